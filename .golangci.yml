@@ -15,10 +15,6 @@ linters:
       # A row of a table of text may be long: it starts with a string, perhaps after a key.
       - linters: [lll]
         source: '^\s*([\w.]+:\s+)?(lang\.Text)?\{*["`]'
-      # The interfaces that these fakes implement document their methods.
-      - path: tui/internal/story/
-        linters: [revive]
-        text: "exported method (Desk|HallWindow)"
       # A failed write to a closed pipe cannot be reported either.
       - path: tui/command/
         linters: [errcheck]

@@ -20,12 +20,13 @@ func Example() {
 	board := meeting.EnglishTemplates()[1].Setup(2026, evening, func() meeting.ID { return "chair" })
 	board.Units = []meeting.NewUnit{{ID: "ann", Name: "Ann"}, {ID: "ben", Name: "Ben"}, {ID: "cara", Name: "Cara"}}
 	hands := meeting.MotionRule() // more than half of those present
+	unanimous := tally.Totals{Returned: 2, Valid: 2, Names: []tally.Votes{{Agree: 2}}}
 	events, err := meeting.Begin([]meeting.Body{
 		meeting.Created{Setup: board},
 		meeting.UnitsMarked{Units: []meeting.ID{"ann", "ben"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: board.Items[0].ID},
 		meeting.RoundOpened{ID: "motion", Question: "That the accounts be approved", Rule: &hands},
-		meeting.TotalsEntered{Round: "motion", Totals: tally.Totals{Returned: 2, Valid: 2, Names: []tally.Votes{{Agree: 2}}}},
+		meeting.TotalsEntered{Round: "motion", Totals: unanimous},
 	}, evening, meeting.SecretarySeat)
 	if err != nil {
 		log.Fatal(err)

@@ -27,7 +27,7 @@ func appAction(name lang.Text, do func() tea.Cmd, keys ...string) ui.Action {
 
 // globalActions returns the actions that work on every screen of a meeting.
 func (a *App) globalActions(c *ui.Context) []ui.Action {
-	if a.opts.Seat != nil {
+	if a.opts.Station != nil {
 		return a.stationActions(c)
 	}
 	onVoteScreen := a.screenIndex == ui.VoteScreen
@@ -69,7 +69,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	out = append(out, setup.DetailsAction(c), attendance.InterestAction(c))
 	out = append(out, minutes.DetailActions(c)...)
 	if a.opts.Demo {
-		out = append(out, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.Own{} }})
+		out = append(out, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.LeaveDemo{} }})
 	}
 	return append(out,
 		appAction(text.LanguageName, a.switchLanguage, "ctrl+l"),
@@ -101,7 +101,7 @@ func (a *App) screenStepper(by int) func() tea.Cmd {
 func (a *App) nextMeetingAction() ui.Action {
 	act := appAction(text.AfterName, func() tea.Cmd {
 		id := a.ledger.ID
-		return tea.Batch(a.leaveMeeting(), a.home.After(id, a.backend.NewID))
+		return tea.Batch(a.leaveMeeting(), a.home.StartNextMeeting(id, a.backend.NewID))
 	})
 	if a.ledger.M.Phase() != meeting.Ended {
 		act.DisabledReason = ui.FixedReason(meeting.ErrNotHeld)
@@ -142,8 +142,8 @@ func (a *App) confirmQuit() tea.Cmd {
 	if a.isOffline() {
 		line = a.t(text.QuitBehind) + " " + a.t(text.AloneBack)
 	}
-	if a.opts.Behind != nil {
-		if since := a.opts.Behind(); !since.IsZero() {
+	if a.opts.BackupBehindSince != nil {
+		if since := a.opts.BackupBehindSince(); !since.IsZero() {
 			line = a.t(text.QuitBehind) + " " + a.t(text.StandbyBehind, a.consoleFrame().FormatTime(since))
 		}
 	}

@@ -27,15 +27,15 @@ var barPattern = regexp.MustCompile(`[█│]*█[█│]*[▏▎▍▌▋▊▉
 
 // A bar reaches its new length within 200 ms, and keys work meanwhile.
 func TestVoteBar_GrowsSmoothly(t *testing.T) {
-	s := story.On(t, story.Counting(13, 13, 2, "a-", "a-"))
-	s.Restart(s.WithLater)
+	s := story.Open(t, story.Counting(13, 13, 2, "a-", "a-"))
+	s.Restart(s.ManualTimers)
 	s.Press("5", "enter")
 	before := longestBar(s.Screen())
 	s.Press("1", "enter")
 	lengths := []int{longestBar(s.Screen())}
 	for range 8 {
-		s.Moment(50 * time.Millisecond)
-		s.Ring()
+		s.Advance(50 * time.Millisecond)
+		s.FireTimers()
 		lengths = append(lengths, longestBar(s.Screen()))
 	}
 	after := lengths[len(lengths)-1]
@@ -43,10 +43,10 @@ func TestVoteBar_GrowsSmoothly(t *testing.T) {
 		t.Errorf("from %d the bar went through %v", before, lengths)
 	}
 	s.Press("1", "enter") // a key during the animation is handled at once
-	s.That(len(s.M().Rounds[0].Papers) == 4, "a key was lost: %d papers", len(s.M().Rounds[0].Papers))
+	s.Assert(len(s.M().Rounds[0].Papers) == 4, "a key was lost: %d papers", len(s.M().Rounds[0].Papers))
 
-	s.Restart(s.WithLater, func(o *tui.Options) { o.NoMotion = true })
+	s.Restart(s.ManualTimers, func(o *tui.Options) { o.NoAnimation = true })
 	before = longestBar(s.Screen())
 	s.Press("1", "enter")
-	s.That(longestBar(s.Screen()) > before, "without animation the bar is still %d cells long", before)
+	s.Assert(longestBar(s.Screen()) > before, "without animation the bar is still %d cells long", before)
 }

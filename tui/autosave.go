@@ -17,7 +17,7 @@ const positionDraftKey = "place"
 // viewDraftKeys are the keys of the drafts that hold display state, in the
 // order in which they are saved.
 var viewDraftKeys = []string{
-	roomChoiceDraftKey, introsDraftKey, pendingTopicsDraftKey, HostKey, GuestsKey, positionDraftKey,
+	roomChoiceDraftKey, introsDraftKey, pendingTopicsDraftKey, HostDraftKey, GuestsDraftKey, positionDraftKey,
 }
 
 // autosave saves the first draft that has changed, so that the next start can
@@ -27,10 +27,10 @@ func (a *App) autosave() tea.Cmd {
 	if a.saving != nil || a.ledger.M == nil {
 		return nil
 	}
-	if key := a.dialogs.Left(); a.ledger.Drafts[key] != "" {
+	if key := a.dialogs.TakeCancelledDraftKey(); a.ledger.Drafts[key] != "" {
 		return a.autosaveDraft(key, "")
 	}
-	if d, ok := a.dialogs.Top().(dialog.Drafted); ok {
+	if d, ok := a.dialogs.Top().(dialog.Drafter); ok {
 		if key, text := d.Draft(); key != "" && text != a.ledger.Drafts[key] {
 			return a.autosaveDraft(key, text)
 		}
@@ -41,7 +41,7 @@ func (a *App) autosave() tea.Cmd {
 		pendingTopicsDraftKey: a.nextStep.encodePendingTopics(),
 		positionDraftKey:      strconv.Itoa(a.screenIndex) + " " + a.vote.Position(),
 	}
-	maps.Copy(current, a.opts.Devices.Kept())
+	maps.Copy(current, a.opts.Devices.Drafts())
 	for _, key := range viewDraftKeys {
 		if value, known := current[key]; known && value != a.ledger.Drafts[key] {
 			return a.autosaveDraft(key, value)

@@ -18,11 +18,11 @@ func withImportedMembers(n int) []meeting.Body {
 	for i := range n {
 		p := meeting.Points(9000 + i%1000)
 		list.Units = append(list.Units, meeting.RosterUnit{
-			ID: story.Unit(i + 1), Name: "Phòng Giáo dục và Đào tạo số " + strconv.Itoa(i+1), Phone: "0912 345 678",
+			ID: story.MemberID(i + 1), Name: "Phòng Giáo dục và Đào tạo số " + strconv.Itoa(i+1), Phone: "0912 345 678",
 			Representative: meeting.Person{Honorific: "ông", Name: "Nguyễn Văn Bình", Office: "Trưởng phòng"},
 		})
 		points.Scores = append(points.Scores, meeting.Score{
-			Unit: story.Unit(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: &p,
+			Unit: story.MemberID(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: &p,
 		})
 	}
 	return []meeting.Body{

@@ -25,27 +25,27 @@ func largeCongress(n, events int) []meeting.Body {
 	c.Units = nil
 	var all []meeting.ID
 	for i := range n {
-		id := story.Unit(i + 1)
+		id := story.MemberID(i + 1)
 		c.Units = append(c.Units, meeting.NewUnit{
 			ID: id, Name: "Đại biểu số " + strconv.Itoa(i+1) + ", đoàn Cục Kế hoạch - Tài chính",
 		})
 		all = append(all, id)
 	}
-	out := []meeting.Body{c, meeting.ItemBegun{Item: story.Item(1)}}
+	out := []meeting.Body{c, meeting.ItemBegun{Item: story.ItemID(1)}}
 	for _, id := range all {
 		out = append(out, meeting.UnitsMarked{Units: []meeting.ID{id}, Status: meeting.Present})
 	}
-	out = append(out, meeting.ItemBegun{Item: story.Item(4)})
+	out = append(out, meeting.ItemBegun{Item: story.ItemID(4)})
 	for i := range 13 {
 		out = append(out, meeting.Nominated{
-			Title:      story.Ministry,
-			NewNominee: meeting.NewNominee{ID: meeting.ID("x" + strconv.Itoa(i+1)), Unit: story.Unit(i + 1)},
+			Title:      story.MinistryAward,
+			NewNominee: meeting.NewNominee{ID: meeting.ID("x" + strconv.Itoa(i+1)), Unit: story.MemberID(i + 1)},
 		})
 	}
-	out = append(out, meeting.NominationsClosed{Title: story.Ministry})
+	out = append(out, meeting.NominationsClosed{Title: story.MinistryAward})
 	for r := 1; ; r++ {
 		id := meeting.ID("r" + strconv.Itoa(r))
-		out = append(out, meeting.RoundOpened{ID: id, Title: story.Ministry},
+		out = append(out, meeting.RoundOpened{ID: id, Title: story.MinistryAward},
 			meeting.PapersIssued{Round: id, Issued: 1_000_000})
 		for i := range n - 100 {
 			if len(out) == events {
@@ -61,9 +61,9 @@ func largeCongress(n, events int) []meeting.Body {
 
 // storeUnchecked stores bodies with valid hashes. It is fast because it does
 // not validate them.
-func storeUnchecked(tb testing.TB, bodies []meeting.Body) (*story.Desk, *story.Watch) {
+func storeUnchecked(tb testing.TB, bodies []meeting.Body) (*story.Backend, *story.Clock) {
 	tb.Helper()
-	d, now := story.NewDesk(), &story.Watch{}
+	d, now := story.NewBackend(), &story.Clock{}
 	var last meeting.Event
 	for _, b := range bodies {
 		now.Wait(1)
@@ -72,16 +72,16 @@ func storeUnchecked(tb testing.TB, bodies []meeting.Body) (*story.Desk, *story.W
 			tb.Fatal(err)
 		}
 		e := meeting.Event{At: now.Now(), Occurred: now.Now(), Seat: "secretary", Kind: b.Kind(), Body: raw}.Seal(last)
-		d.Records[story.ID] = append(d.Records[story.ID], e)
+		d.Records[story.MeetingID] = append(d.Records[story.MeetingID], e)
 		last = e
 	}
-	d.Order = []string{story.ID}
+	d.Order = []string{story.MeetingID}
 	return d, now
 }
 
 // cloneBackend returns a copy of d that can be written to.
-func cloneBackend(d *story.Desk) *story.Desk {
-	c := story.NewDesk()
+func cloneBackend(d *story.Backend) *story.Backend {
+	c := story.NewBackend()
 	c.Order, c.Records, c.Drafts = d.Order, maps.Clone(d.Records), maps.Clone(d.Drafts)
 	return c
 }
@@ -96,7 +96,7 @@ func BenchmarkKey(b *testing.B) {
 			bodies := append(story.Counting(13, 13, 13), meeting.PapersIssued{Round: "r1", Issued: 1_000_000})
 			for len(bodies) < size.events && size.units == 13 {
 				bodies = append(bodies,
-					meeting.ItemNoted{Item: story.Item(1), Note: "lần " + strconv.Itoa(len(bodies))})
+					meeting.ItemNoted{Item: story.ItemID(1), Note: "lần " + strconv.Itoa(len(bodies))})
 			}
 			if size.units > 13 {
 				bodies = largeCongress(size.units, size.events)
@@ -121,9 +121,9 @@ func BenchmarkKey(b *testing.B) {
 
 // benchKeys presses the keys in setup, and then measures those in keys
 // repeatedly.
-func benchKeys(b *testing.B, d *story.Desk, now *story.Watch, setup, keys []string) {
+func benchKeys(b *testing.B, d *story.Backend, now *story.Clock, setup, keys []string) {
 	// Measure the update and the drawing alone.
-	s := &story.Story{T: b, Desk: d, Watch: now}
+	s := &story.Story{T: b, Backend: d, Clock: now}
 	s.Restart()
 	s.Press(setup...)
 	var work []time.Duration
@@ -195,7 +195,7 @@ func measureCountOutput(b *testing.B, view string, marks int) (marked, counted i
 	bodies := append(story.Nominated(13, 13, 13), meeting.TitleChanged{NewTitle: title},
 		meeting.RoundOpened{ID: "r1", Title: title.ID}, meeting.PapersIssued{Round: "r1", Issued: 13})
 	var frames []tea.Msg
-	s := story.On(b, bodies)
+	s := story.Open(b, bodies)
 	s.Restart(func(o *tui.Options) {
 		o.After = func(d time.Duration, msg func(time.Time) tea.Msg) tea.Cmd {
 			if d < 100*time.Millisecond { // an animation frame, not a clock tick
@@ -204,8 +204,8 @@ func measureCountOutput(b *testing.B, view string, marks int) (marked, counted i
 			return nil
 		}
 	})
-	mirror := story.On(b, bodies)
-	mirror.Watch = s.Watch
+	mirror := story.Open(b, bodies)
+	mirror.Clock = s.Clock
 	mirror.Restart(func(o *tui.Options) {
 		o.After = func(time.Duration, func(time.Time) tea.Msg) tea.Cmd { return nil }
 	})
@@ -239,7 +239,7 @@ func measureCountOutput(b *testing.B, view string, marks int) (marked, counted i
 		for len(frames) > 0 {
 			due := frames
 			frames = nil
-			s.Moment(50 * time.Millisecond)
+			s.Advance(50 * time.Millisecond)
 			for _, msg := range due {
 				s.Send(msg)
 				term.Send(msg)

@@ -24,34 +24,34 @@ type Devices interface {
 	// WaitingGuest returns the name of a person who is waiting to join, and a
 	// dialog that asks whether to admit them. The dialog is nil if nobody is
 	// waiting.
-	Waiting(*ui.Context) (who string, ask dialog.Dialog)
+	WaitingGuest(*ui.Context) (who string, ask dialog.Dialog)
 	// Helpers returns the names of the assistants who are now entering data,
 	// keyed by station.
 	Helpers() map[string]string
 	// ConnectedText returns the header's list of connected people, or "" if
 	// no device can connect.
-	Connected(*ui.Context) string
+	ConnectedText(*ui.Context) string
 	// Drafts returns the values to save under HostDraftKey and GuestsDraftKey.
-	Kept() map[string]string
+	Drafts() map[string]string
 }
 
 // The keys of the drafts that [Devices] saves.
 const (
-	HostKey   = "host"
-	GuestsKey = "guests"
+	HostDraftKey   = "host"
+	GuestsDraftKey = "guests"
 )
 
 // NoteGracePeriod is how long after a meeting closes an assistant may still
 // finish a note on another device.
-const LastWords = 5 * time.Minute
+const NoteGracePeriod = 5 * time.Minute
 
 // ShareRecord is a request to start following other writers of the meeting
 // record, unless App already does. It cannot be undone, because an event may
 // still arrive after the device that sent it has disconnected.
-type Share struct{ Others }
+type ShareRecord struct{ Peers }
 
 // IsRequest implements [request.Request].
-func (Share) IsRequest() {}
+func (ShareRecord) IsRequest() {}
 
 // syncDevices lets the other devices follow the meeting, and saves their drafts
 // if those have changed.
@@ -65,10 +65,10 @@ func (a *App) syncDevices() tea.Cmd {
 // noDevices is the Devices that App uses if no device can take part.
 type noDevices struct{}
 
-func (noDevices) Actions(*ui.Context) []ui.Action             { return nil }
-func (noDevices) Follow(*ui.Context) request.Request          { return nil }
-func (noDevices) Leave(*ui.Context) request.Request           { return nil }
-func (noDevices) Waiting(*ui.Context) (string, dialog.Dialog) { return "", nil }
-func (noDevices) Helpers() map[string]string                  { return nil }
-func (noDevices) Connected(*ui.Context) string                { return "" }
-func (noDevices) Kept() map[string]string                     { return nil }
+func (noDevices) Actions(*ui.Context) []ui.Action                  { return nil }
+func (noDevices) Follow(*ui.Context) request.Request               { return nil }
+func (noDevices) Leave(*ui.Context) request.Request                { return nil }
+func (noDevices) WaitingGuest(*ui.Context) (string, dialog.Dialog) { return "", nil }
+func (noDevices) Helpers() map[string]string                       { return nil }
+func (noDevices) ConnectedText(*ui.Context) string                 { return "" }
+func (noDevices) Drafts() map[string]string                        { return nil }

@@ -14,14 +14,14 @@ import (
 // Under a dialog, the footer has the dialog's keys and the room view's. The
 // screen's keys would not work.
 func TestFooter_ShowsOnlyDialogKeys(t *testing.T) {
-	for _, v := range story.Sights() {
+	for _, v := range story.Scenarios() {
 		switch v.Name {
 		case "agenda-form", "agenda-note", "attendance-pick", "heads-form", "quit", "retime", "declare", "title-form",
 			"adjourned":
 		default:
 			continue
 		}
-		s := v.See(t, lang.Vietnamese)
+		s := v.Open(t, lang.Vietnamese)
 		lines := s.LinesAtSize(80, 45)
 		foot := ansi.Strip(strings.Join(lines[len(lines)-4:], "\n"))
 		for _, key := range []string{"Space", "Ctrl+E", "Del", "F2"} {
@@ -39,11 +39,11 @@ func TestFooter_ShowsOnlyDialogKeys(t *testing.T) {
 
 func TestDialog_DimsScreenBehindIt(t *testing.T) {
 	dim := strings.TrimSuffix(theme.New(theme.Dark, true, theme.TrueColour).Dim.Render("x"), "x\x1b[m")
-	for _, v := range story.Sights() {
+	for _, v := range story.Scenarios() {
 		if v.Name != "quit" {
 			continue
 		}
-		for i, l := range v.See(t, lang.Vietnamese).LinesAtSize(120, 36)[1:31] {
+		for i, l := range v.Open(t, lang.Vietnamese).LinesAtSize(120, 36)[1:31] {
 			if strings.ContainsAny(l, "╭│╰") {
 				continue
 			}

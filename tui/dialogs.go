@@ -21,7 +21,7 @@ func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 	}
 	_, isForm := top.(*dialog.Form)
 	viaNextKey := isForm && a.inMeeting() && slices.Contains(nextstep.Keys, key.String())
-	return a.dialogs.Take(a.dialogFrame(), msg, func(answer request.Request, left bool) tea.Cmd {
+	return a.dialogs.Dispatch(a.dialogFrame(), msg, func(answer request.Request, left bool) tea.Cmd {
 		return a.handle(a.chainNextStep(top, answer, left, viaNextKey))
 	})
 }

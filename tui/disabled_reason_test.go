@@ -11,17 +11,17 @@ import (
 )
 
 func TestDisabledReason_FitsAt80x24(t *testing.T) {
-	keys := story.Unless([]string{"enter", "+", "delete", "ctrl+r"}, []string{
+	keys := story.Cases([]string{"enter", "+", "delete", "ctrl+r"}, []string{
 		"enter", "space", "+", "-", "*", "delete", "ctrl+a", "ctrl+e", "ctrl+n", "ctrl+o", "ctrl+r", "ctrl+x", "ctrl+z",
 		"ctrl+y", "ctrl+t",
 		"pgup", "pgdown", "f5", "f6", "f8", "1", "esc", "tab",
 	})
-	for _, v := range story.Sights() {
-		for _, lang := range story.Unless([]lang.Lang{lang.Vietnamese}, []lang.Lang{lang.Vietnamese, lang.English}) {
+	for _, v := range story.Scenarios() {
+		for _, lang := range story.Cases([]lang.Lang{lang.Vietnamese}, []lang.Lang{lang.Vietnamese, lang.English}) {
 			t.Run(v.Name+"/"+lang.String(), func(t *testing.T) {
 				t.Parallel()
 				for _, key := range keys {
-					s := v.See(t, lang).Press(key)
+					s := v.Open(t, lang).Press(key)
 					if s.Ended() {
 						continue
 					}

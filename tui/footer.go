@@ -68,11 +68,12 @@ func (a *App) statusText() (theme.Style, string) {
 			return a.Theme.Warn, message
 		}
 	}
-	if a.opts.Seat != nil && a.ledger.M.Phase() == meeting.Ended {
-		return a.Theme.Warn, a.t(text.StationEnding, a.consoleFrame().FormatTime(a.ledger.M.Adjourned.Add(LastWords)))
+	if a.opts.Station != nil && a.ledger.M.Phase() == meeting.Ended {
+		return a.Theme.Warn,
+			a.t(text.StationEnding, a.consoleFrame().FormatTime(a.ledger.M.Adjourned.Add(NoteGracePeriod)))
 	}
-	if a.opts.Behind != nil {
-		if since := a.opts.Behind(); !since.IsZero() {
+	if a.opts.BackupBehindSince != nil {
+		if since := a.opts.BackupBehindSince(); !since.IsZero() {
 			return a.Theme.Warn, a.t(text.StandbyBehind, a.consoleFrame().FormatTime(since))
 		}
 	}
@@ -137,9 +138,9 @@ func (a *App) footerLines(c *ui.Context) []string {
 		return append(a.withBandStyle(a.nextStepLine(next.Name)), a.keyHintLines(c, actions)...)
 	}
 	var next string
-	if s := a.opts.Seat; s != nil {
+	if s := a.opts.Station; s != nil {
 		next = widget.JoinLeftRight(" "+a.Theme.Strong.Render(a.stationLabel()),
-			a.Theme.Text.Render(a.t(text.StationReturn, s.Code))+" ", a.W)
+			a.Theme.Text.Render(a.t(text.StationReturn, s.ReconnectCode))+" ", a.W)
 	} else {
 		next = a.nextStepLine(a.nextStepAction(c).Name)
 	}
@@ -170,7 +171,7 @@ func (a *App) currentItemLine(c *ui.Context) string {
 	// The item's name is truncated first, because its time matters more.
 	const minNameWidth = 12 // cells
 	width := a.W - widget.Width(progress) - 4
-	if a.opts.Seat == nil {
+	if a.opts.Station == nil {
 		roomLabel = a.roomViewLabel()
 		if !a.privacy.SingleScreen { // on a single screen, the audience reads it
 			roomLabel = widget.Truncate(roomLabel, a.W*2/5)
@@ -188,7 +189,7 @@ func (a *App) nextStepLine(label lang.Text) string {
 	top := a.dialogs.Top()
 	if top != nil {
 		next, _ := top.Keys()
-		label = next.Does
+		label = next.Description
 		if next.Name == "" {
 			keyStyle, labelStyle = a.Theme.Dim.Padded(1), a.Theme.Text
 		}
@@ -220,9 +221,9 @@ func (a *App) keyHints(actions []ui.Action) (hints, last []keyHint) {
 	if top := a.dialogs.Top(); top != nil {
 		_, keys := top.Keys()
 		for _, k := range keys {
-			hints = append(hints, newHint(k.Name, k.Does))
+			hints = append(hints, newHint(k.Name, k.Description))
 		}
-		if a.inMeeting() && a.opts.Seat == nil && len(hints) < len(fixedKeys)+1 {
+		if a.inMeeting() && a.opts.Station == nil && len(hints) < len(fixedKeys)+1 {
 			hints = append(hints, newHint("f12", text.RoomHideKey))
 		}
 		if _, helpKeys := dialogHelp(top); helpKeys != nil {
@@ -239,7 +240,7 @@ func (a *App) keyHints(actions []ui.Action) (hints, last []keyHint) {
 			hints = append(hints, hint)
 		}
 	}
-	if a.inMeeting() && a.opts.Seat == nil {
+	if a.inMeeting() && a.opts.Station == nil {
 		last = append(last, newHint("f2", text.PaletteName))
 	}
 	return hints, append(last, newHint("f1", text.HelpName))

@@ -12,7 +12,7 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-func TestFrames(t *testing.T) { story.KeepLooks(t, story.Frames()) }
+func TestFrames(t *testing.T) { story.CheckGoldens(t, story.AppScenarios()) }
 
 var picturesDir = flag.String("pictures", "", "folder in which to save every screen as SVG")
 
@@ -23,10 +23,10 @@ func TestPictures(t *testing.T) {
 	if *picturesDir == "" {
 		t.Skip("no -pictures")
 	}
-	for _, v := range append(story.Sights(), story.HallPictures(t)...) {
+	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
 		for _, th := range theme.Names()[1:] {
 			for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
-				s := v.See(t, lang, func(o *tui.Options) { o.Theme = th })
+				s := v.Open(t, lang, func(o *tui.Options) { o.Theme = th })
 				for _, size := range [][2]int{{80, 24}, {100, 30}, {120, 33}, {200, 50}} {
 					s.Resize(size[0], size[1])
 					s.WriteSVG(filepath.Join(*picturesDir, fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))

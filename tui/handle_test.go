@@ -109,10 +109,10 @@ func TestUpdate_FailsOnUnhandledMessage(t *testing.T) {
 		{"known request", request.Call(func() {}), false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			a := &App{Terminal: terminal.New("dark"), exporter: &exporter.Export{}}
+			a := &App{Terminal: terminal.New("dark"), exporter: &exporter.Exporter{}}
 			a.clock.system = time.Now
 			a.W, a.H = 80, 24
-			a.dialogs.Open(dialog.NewPick("", []dialog.Option{{Label: "a", Out: unknownRequest{}}}, nil))
+			a.dialogs.Open(dialog.NewPick("", []dialog.Option{{Label: "a", Result: unknownRequest{}}}, nil))
 			defer func() {
 				cause := recover()
 				_, failed := cause.(unhandledError)

@@ -25,7 +25,7 @@ func (a *App) titleLine(c *ui.Context) string {
 		saved = badge + "  " + saved
 	}
 	right := saved + "  " + a.Theme.Strong.Render(c.FormatTime(c.Now)) + " "
-	if connected := a.opts.Devices.Connected(c); connected != "" {
+	if connected := a.opts.Devices.ConnectedText(c); connected != "" {
 		right = a.Theme.Good.Render(widget.Truncate(connected, a.W/3)) + "  " + right
 	}
 	sample := c.Meeting.Info.Notice != ""

@@ -46,23 +46,23 @@ func showsText(s *story.Story, format string) bool {
 
 func TestHints_LeadWhereTheySay(t *testing.T) {
 	begun, createdWith := story.Begun(5, 5), func(change func(*meeting.Setup)) []meeting.Body {
-		return story.With(story.Created(5), change)
+		return story.WithSetup(story.Created(5), change)
 	}
 	noTitles := createdWith(func(s *meeting.Setup) { s.Titles = nil })
 	noUnits := createdWith(func(s *meeting.Setup) { s.Units = nil })
 	bare := createdWith(func(s *meeting.Setup) { s.Guests, s.Officers = nil, nil })
 	closed := append(story.Begun(5, 5), meeting.Closed{Draft: true})
 	hands := append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Mua máy tính", Rule: story.HandsRule()})
-	pledging := story.With(begun, func(s *meeting.Setup) { s.Items[1].Part = meeting.Pledging })
+	pledging := story.WithSetup(begun, func(s *meeting.Setup) { s.Items[1].Part = meeting.Pledging })
 	listed := story.Nominated(5, 5, 2)
 	again := append(story.Tied(t), meeting.RecountBegun{Round: "r1", Teller: "Lan"})
 	for _, paper := range []string{"aa-", "aa-", "aa-", "a--", "--a"} {
 		again = append(again, meeting.PaperRecounted{Round: "r1", Marks: story.Marks(paper)})
 	}
 	noTellers := append(listed, meeting.OfficerRemoved{Officer: "o2"})
-	motionsOnly := story.With(begun, func(s *meeting.Setup) { s.Titles = nil })
+	motionsOnly := story.WithSetup(begun, func(s *meeting.Setup) { s.Titles = nil })
 	recounted := append(again, meeting.RecountEnded{Round: "r1"})
-	unscored := story.Scored(story.Begun(5, 5))[:4]
+	unscored := story.WithScores(story.Begun(5, 5))[:4]
 	for name, h := range map[string]hintCase{
 		"members":               {noUnits, "8 enter", text.ErrNoUnits, "", "2", lang.Text{}, text.UnitAdd},
 		"guests":                {bare, "2 right", text.GuestsNone, "", "+", lang.Text{}, text.GuestAdd},
@@ -98,7 +98,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 	} {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(name+"/"+l.String(), func(t *testing.T) {
-				s := story.Speaking(t, l, h.bodies).Press(strings.Fields(h.reach)...)
+				s := story.OpenIn(t, l, h.bodies).Press(strings.Fields(h.reach)...)
 				message := ""
 				switch says := h.message.(type) {
 				case lang.Text:
@@ -106,25 +106,25 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 				case error:
 					message = text.Explain(l, says)
 				}
-				s.That(showsText(s, message), "it does not say %q", message)
+				s.Assert(showsText(s, message), "it does not say %q", message)
 				for _, key := range strings.Fields(h.press) {
-					named := strings.Contains(message+s.Keys(), tui.KeyName(key))
-					s.That(message == "" || named, "neither %q nor the footer names %s", message, key)
+					named := strings.Contains(message+s.KeyHints(), tui.KeyName(key))
+					s.Assert(message == "" || named, "neither %q nor the footer names %s", message, key)
 				}
 				s.Press(strings.Fields(h.prepare)...).Press(strings.Fields(h.press)...)
 				if h.typed[l] != "" {
 					s.Press(h.typed[l], "enter")
 				}
-				s.That(showsText(s, h.want[l]), "it does not lead to %q", h.want[l])
+				s.Assert(showsText(s, h.want[l]), "it does not lead to %q", h.want[l])
 			})
 		}
 	}
 }
 
 func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
-	all := story.On(t, story.Tied(t))
-	s := startStation(t, all.Desk, all.Watch, meeting.TellerSeat)
-	s.Says(text.StationBegin, 5)
+	all := story.Open(t, story.Tied(t))
+	s := startStation(t, all.Backend, all.Clock, meeting.TellerSeat)
+	s.WantText(text.StationBegin, 5)
 	s.Press("enter", "enter")
-	s.Says(text.RecountPaper, 1, "Lan")
+	s.WantText(text.RecountPaper, 1, "Lan")
 }

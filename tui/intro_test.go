@@ -9,8 +9,8 @@ import (
 // An introduction lasts until the next key, and never appears on a single
 // screen.
 func TestIntro_AppearsOncePerScreen(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
-	delete(s.Desk.Drafts, story.ID+"/introduced")
+	s := story.Open(t, story.Begun(5, 5))
+	delete(s.Backend.Drafts, story.MeetingID+"/introduced")
 	s.Restart()
 	s.Want("▶ là mục đang diễn ra")
 	s.Press("3")

@@ -44,11 +44,11 @@ func checkSingleLanguage(t *testing.T, l lang.Lang, where string, lines []string
 }
 
 func TestScreens_UseOneLanguage(t *testing.T) {
-	for _, v := range append(story.Sights(), story.HallPictures(t)...) {
+	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(v.Name+"/"+l.String(), func(t *testing.T) {
 				t.Parallel()
-				s := v.See(t, l)
+				s := v.Open(t, l)
 				for _, size := range [][2]int{{80, 24}, {160, 70}} {
 					checkSingleLanguage(t, l, v.Name, s.LinesAtSize(size[0], size[1]))
 				}
@@ -58,15 +58,17 @@ func TestScreens_UseOneLanguage(t *testing.T) {
 }
 
 func TestPaletteCommands_UseOneLanguage(t *testing.T) {
-	sights := story.Unless([]string{"paper"}, []string{"agenda-planned", "agenda", "paper", "declared", "adjourned"})
+	sights := story.Cases([]string{"paper"}, []string{"agenda-planned", "agenda", "paper", "declared", "adjourned"})
 	for _, name := range sights {
-		v := story.Sights()[slices.IndexFunc(story.Sights(), func(v story.Sight) bool { return v.Name == name })]
+		v := story.Scenarios()[slices.IndexFunc(story.Scenarios(), func(v story.Scenario) bool {
+			return v.Name == name
+		})]
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(name+"/"+l.String(), func(t *testing.T) {
 				t.Parallel()
 				for n, last := 0, ""; ; n++ {
 					const page = 16
-					s := v.See(t, l).Press("esc", "esc", "f2")
+					s := v.Open(t, l).Press("esc", "esc", "f2")
 					s.Press(slices.Repeat([]string{"pgdown"}, n/page)...)
 					s.Press(slices.Repeat([]string{"down"}, n%page)...)
 					at := cursorRow(s.LinesAtSize(80, 24))
@@ -101,18 +103,18 @@ var britishSpelling = regexp.MustCompile(
 	`(?i)\b\w*(avour|onour|olour|ghbour|centre|organis|ecognis|uthoris|programme|ancelled|cheque)\w*`)
 
 func TestAmericanMeeting_UsesAmericanSpelling(t *testing.T) {
-	for i, v := range append(story.Sights(), story.HallPictures(t)...) {
-		noMeetingOpen := len(v.Bodies) == 0 || hasSeveralMeetings(v.Bodies)
+	for i, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+		noMeetingOpen := len(v.Events) == 0 || hasSeveralMeetings(v.Events)
 		leftForLongRun := !*story.Long && i%4 > 0
 		if noMeetingOpen || leftForLongRun {
 			continue
 		}
 		t.Run(v.Name, func(t *testing.T) {
 			t.Parallel()
-			bodies := story.With(story.InEnglish(t, v.Bodies), func(s *meeting.Setup) {
+			bodies := story.WithSetup(story.InEnglish(t, v.Events), func(s *meeting.Setup) {
 				s.Info.Locale.Language = meeting.America
 			})
-			s := story.Speaking(t, lang.English, bodies).Press(v.Script(lang.English)...)
+			s := story.OpenIn(t, lang.English, bodies).Press(v.KeysFor(lang.English)...)
 			m, content := buildMeeting(t, bodies), strings.Join(s.LinesAtSize(160, 70), "\n")
 			for _, k := range paper.Kinds() {
 				for _, d := range k.Build(m) {

@@ -19,24 +19,25 @@ import (
 // truncated.
 func TestFooter_ShowsKeysOnEveryScreen(t *testing.T) {
 	t.Parallel()
-	for _, v := range story.Sights() {
+	for _, v := range story.Scenarios() {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-			s := v.See(t, l)
+			s := v.Open(t, l)
 			violet, _, _ := strings.Cut(s.App.Theme.NextKey.Render("F4"), "F4")
-			if len(strings.TrimSpace(s.Next())) < len("F4  Ghi") || strings.Count(s.App.View().Content, violet) > 1 {
-				t.Errorf("%s, %s: the next step is %q", v.Name, l, s.Next())
+			lacksStep := len(strings.TrimSpace(s.NextStepLine())) < len("F4  Ghi")
+			if lacksStep || strings.Count(s.App.View().Content, violet) > 1 {
+				t.Errorf("%s, %s: the next step is %q", v.Name, l, s.NextStepLine())
 			}
-			first, second, _ := strings.Cut(s.Keys(), "\n")
+			first, second, _ := strings.Cut(s.KeyHints(), "\n")
 			for i, key := range []string{" Enter ", " Space ", " + ", " - "} {
 				before, _, named := strings.Cut(first, key)
 				inWrongSlot := named && ansi.StringWidth(before) != 19*i
 				if inWrongSlot || strings.Contains(second, key) {
-					t.Errorf("%s, %s:%sis out of its place:\n%s", v.Name, l, key, s.Keys())
+					t.Errorf("%s, %s:%sis out of its place:\n%s", v.Name, l, key, s.KeyHints())
 				}
 			}
-			labels := strings.NewReplacer(s.App.LabelWithEllipsis(), "", "a…z", "").Replace(s.Keys())
+			labels := strings.NewReplacer(s.App.LabelWithEllipsis(), "", "a…z", "").Replace(s.KeyHints())
 			if strings.TrimSpace(first) == "" || strings.Contains(labels, "…") {
-				t.Errorf("%s, %s: the keys are\n%s", v.Name, l, s.Keys())
+				t.Errorf("%s, %s: the keys are\n%s", v.Name, l, s.KeyHints())
 			}
 		}
 	}
@@ -55,7 +56,7 @@ func TestShortLabels_FitTheirSlot(t *testing.T) {
 
 func TestLongMotion_IsPagedWithPgDn(t *testing.T) {
 	motion := strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa năm tới. ", 14) + "Báo cáo lại vào kỳ sau."
-	s := story.On(t,
+	s := story.Open(t,
 		append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: motion, Rule: story.HandsRule()}))
 	s.Press("5", "end", "enter", "3")
 	s.Want("▌ Đề nghị sửa mái nhà kho trước mùa mưa năm tới.", "PgDn 1/2", "3_")
@@ -70,50 +71,52 @@ func TestLongMotion_IsPagedWithPgDn(t *testing.T) {
 // The program's name is drawn large if there is space, even on the Windows
 // console.
 func TestStartScreen_OffersDemoAndNewMeeting(t *testing.T) {
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	s.Want("▌", "F4  "+text.HomeDemo[lang.Vietnamese])
 	s.App.WindowsConsole = true
-	s.That(strings.Contains(s.Screen(), "█") && !strings.ContainsAny(s.Screen(), "▘▖▝▞▛▗▚▙▐▜▟"),
+	s.Assert(strings.Contains(s.Screen(), "█") && !strings.ContainsAny(s.Screen(), "▘▖▝▞▛▗▚▙▐▜▟"),
 		"the logo is missing or uses glyphs that the console lacks")
-	s.Press("+").Says(text.MeetingTypePick)
+	s.Press("+").WantText(text.MeetingTypePick)
 	s.Press("esc", "f4")
-	s.That(s.Ended() && s.App.Next() == tui.OpenDemo, "the demo was not requested")
+	s.Assert(s.Ended() && s.App.ExitAction() == tui.OpenDemo, "the demo was not requested")
 }
 
 func TestStartScreen_ListsTodaysMeetingFirst(t *testing.T) {
-	s := story.On(t, story.Years())
-	s.Desk.Held(t, "2020-som", s.Watch, story.With(story.Created(5), func(made *meeting.Setup) {
+	s := story.Open(t, story.ThreeYears())
+	s.Backend.Record(t, "2020-som", s.Clock, story.WithSetup(story.Created(5), func(made *meeting.Setup) {
 		made.Info.Title, made.Info.Start = "Họp hôm nay", s.Now().Add(35*time.Minute)
 	})...)
-	s.Desk.Held(t, "2020-toi", s.Watch,
-		story.With(story.Created(5), func(made *meeting.Setup) { made.Info.Start = s.Now().Add(5 * time.Hour) })...)
-	s.Restart(story.Unnamed)
-	s.Row("▸", "Họp hôm nay", "hôm nay, 14:", "sau 35 phút")
+	s.Backend.Record(t, "2020-toi", s.Clock,
+		story.WithSetup(story.Created(5), func(made *meeting.Setup) {
+			made.Info.Start = s.Now().Add(5 * time.Hour)
+		})...)
+	s.Restart(story.StartAtHome)
+	s.WantRow("▸", "Họp hôm nay", "hôm nay, 14:", "sau 35 phút")
 	s.Want("! Chưa ghi: thư ký", "F4  Mở: Họp hôm nay")
 	s.Press("f4").Want("Chưa khai mạc", "F4  Ghi thư ký")
 }
 
 func TestRoomPreview_AppearsInLargeWindow(t *testing.T) {
-	s := story.On(t, story.Nominated(5, 5, 3)).Press("1")
+	s := story.Open(t, story.Nominated(5, 5, 3)).Press("1")
 	pane := "╭─ " + text.RoomPane[lang.Vietnamese]
 	for size, shown := range map[[2]int]bool{{109, 40}: false, {120, 29}: false, {110, 30}: true, {200, 50}: true} {
 		s.Resize(size[0], size[1])
-		s.That(strings.Contains(s.Screen(), pane) == shown, "at %v the preview is shown: %v", size, !shown)
+		s.Assert(strings.Contains(s.Screen(), pane) == shown, "at %v the preview is shown: %v", size, !shown)
 	}
 	s.Resize(120, 33)
-	picture, _ := s.App.Picture()
+	picture, _ := s.App.RoomPicture()
 	_, corner, _ := strings.Cut(s.Screen(), pane)
-	s.That(strings.Contains(corner, picture.Rows[2].Name), "the preview does not have %v", picture.Rows)
+	s.Assert(strings.Contains(corner, picture.Rows[2].Name), "the preview does not have %v", picture.Rows)
 	s.Find("mot man hinh")
 	s.WantNot(pane)
 }
 
 func TestAttendance_FindsMemberByTyping(t *testing.T) {
-	s := story.On(t, story.Created(13)).Press("enter", "2")
+	s := story.Open(t, story.Created(13)).Press("enter", "2")
 	s.Type("phia nam")
-	s.Press("enter").Row("▸", "Cục Công tác phía Nam")
+	s.Press("enter").WantRow("▸", "Cục Công tác phía Nam")
 	s.Press("space")
-	s.That(s.M().Present() == 1 && s.M().Unit(story.Unit(11)).Status == meeting.Present, "%d are present",
+	s.Assert(s.M().Present() == 1 && s.M().Unit(story.MemberID(11)).Status == meeting.Present, "%d are present",
 		s.M().Present())
 }
 
@@ -124,26 +127,26 @@ func TestShowOfHands_FieldsBehaveLikeForm(t *testing.T) {
 		Question: strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa. ", 20) + "Hết.",
 		Rule:     story.HandsRule(),
 	}
-	s := story.On(t, append(story.Begun(13, 13), long)).Press("5", "end", "enter", "enter", "enter")
-	s.Explains(text.ErrNoVotes)
-	s.Press("12", "down").Row("▸", "Không đồng ý")
+	s := story.Open(t, append(story.Begun(13, 13), long)).Press("5", "end", "enter", "enter", "enter")
+	s.WantError(text.ErrNoVotes)
+	s.Press("12", "down").WantRow("▸", "Không đồng ý")
 	s.Press("5", "enter").Want("! Tổng cộng 17", "PgDn 1/3")
-	s.Press("up").Row("▸", "Đồng ý", "12")
+	s.Press("up").WantRow("▸", "Đồng ý", "12")
 	s.Press("tab", "backspace", "1", "enter")
-	s.Row("Không đồng ý", "1")
+	s.WantRow("Không đồng ý", "1")
 	s.Press("space", "ctrl+u", "down", "2", "enter") // start again, and enter only the minority
 	votes := s.M().Round("m1").Totals.Names[0]
-	s.That(votes.Agree == 11 && votes.Disagree == 2, "the hands are %+v", votes)
+	s.Assert(votes.Agree == 11 && votes.Disagree == 2, "the hands are %+v", votes)
 	s.Press("f4").Want("Được 11", "Cần trên")
 }
 
 // F4 neither picks the first row of a list nor confirms an unknown name.
 func TestNextStep_NeverPicksForUser(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	for _, keys := range [][]string{{"2", "enter"}, {"4", "+", "Nguyễn Văn Lạ"}} {
-		s.Unchanged(func() { s.Press(keys...).Press("f4", "f4", "f4") })
+		s.WantNoEvents(func() { s.Press(keys...).Press("f4", "f4", "f4") })
 		s.Press("esc")
 	}
 	s.Press("+", "thanh tra", "f4", "f4")
-	s.That(len(s.M().Titles[0].Nominees) == 1, "the member that was searched for is not nominated")
+	s.Assert(len(s.M().Titles[0].Nominees) == 1, "the member that was searched for is not nominated")
 }

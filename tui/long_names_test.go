@@ -29,14 +29,14 @@ func withNumberedNames(bodies []meeting.Body, format string) []meeting.Body {
 
 func TestLongNames_StayDistinctOnEveryScreen(t *testing.T) {
 	count := withLongNames(story.Counting(13, 12, 13, "aa-----------", "a-a----------"))
-	sealed := withLongNames(append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }),
-		meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+	sealed := withLongNames(append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
+		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	for name, s := range map[string]*story.Story{
-		"paper":        story.On(t, count).Press("5", "enter"),
-		"sealed paper": story.On(t, sealed).Press("5", "enter"),
-		"nominations":  story.On(t, withLongNames(story.Nominated(13, 12, 13))).Press("4"),
-		"roll":         story.On(t, withLongNames(story.Begun(13, 12))).Press("2"),
-		"result":       story.On(t, count).Press("5", "enter", "ctrl+r"),
+		"paper":        story.Open(t, count).Press("5", "enter"),
+		"sealed paper": story.Open(t, sealed).Press("5", "enter"),
+		"nominations":  story.Open(t, withLongNames(story.Nominated(13, 12, 13))).Press("4"),
+		"roll":         story.Open(t, withLongNames(story.Begun(13, 12))).Press("2"),
+		"result":       story.Open(t, count).Press("5", "enter", "ctrl+r"),
 	} {
 		for _, size := range [][2]int{{80, 24}, {120, 36}} {
 			all := ansi.Strip(strings.Join(s.LinesAtSize(size[0], size[1]), "\n"))
@@ -57,7 +57,7 @@ func TestResultBars_ShareOneScale(t *testing.T) {
 	for range 10 {
 		papers = append(papers, "a--")
 	}
-	s := story.On(t, story.Counting(13, 11, 3, papers...)).Press("5", "enter", "ctrl+r", "enter", "enter")
+	s := story.Open(t, story.Counting(13, 11, 3, papers...)).Press("5", "enter", "ctrl+r", "enter", "enter")
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 60}} {
 		columns := map[int]bool{}
 		lines := s.LinesAtSize(size[0], size[1])

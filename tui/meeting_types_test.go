@@ -14,7 +14,7 @@ import (
 
 // A staff meeting asks for no year, agenda, election or letterhead.
 func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
-	s := story.On(t, nil).Press("enter", "giao ban tuan", "enter")
+	s := story.Open(t, nil).Press("enter", "giao ban tuan", "enter")
 	s.Want("▸ " + text.NewOrganisation[lang.Vietnamese])
 	s.WantNot(text.NewYear[lang.Vietnamese])
 	s.Press("Sở Nội vụ", "f4")
@@ -28,25 +28,25 @@ func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
 	s.WantNot("đơn vị", "Hội nghị", "năm 20")
 	s.Press("2", "ctrl+a", "1", "enter")
 	t.Logf("a staff meeting runs after %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
-	s.That(s.Presses <= 14, "it took %d keys", s.Presses)
+	s.Assert(s.Presses <= 14, "it took %d keys", s.Presses)
 
 	m := lastMeeting(s)
-	s.That(m.Phase() == meeting.Running && m.Info.Form.Persons && m.Info.Form.Every == meeting.Weekly &&
+	s.Assert(m.Phase() == meeting.Running && m.Info.Form.Persons && m.Info.Form.Every == meeting.Weekly &&
 		m.Info.Year == 2020,
 		"the meeting is %+v", m.Info)
-	s.That(m.Info.Cluster == "Sở Nội vụ" && m.Info.Start.Equal(story.Start.Truncate(5*60e9)), "it begins at %v",
+	s.Assert(m.Info.Cluster == "Sở Nội vụ" && m.Info.Start.Equal(story.StartTime.Truncate(5*60e9)), "it begins at %v",
 		m.Info.Start)
 	second := meeting.Person{Honorific: "bà", Office: "Trưởng phòng Tổ chức"}
-	s.That(len(m.Units) == 3 && m.Units[1].Name == "Lê Thị Bình" && m.Units[1].Representative == second,
+	s.Assert(len(m.Units) == 3 && m.Units[1].Name == "Lê Thị Bình" && m.Units[1].Representative == second,
 		"the members are %+v", m.Units[1])
-	s.That(m.Units[2].Representative.Office == "Trưởng phòng Hành chính" && m.Units[2].Phone == "024 1080",
+	s.Assert(m.Units[2].Representative.Office == "Trưởng phòng Hành chính" && m.Units[2].Phone == "024 1080",
 		"the last one is %+v", m.Units[2])
-	s.That(len(m.Titles) == 0 && len(m.Officers) == 2 && len(m.Items) == 6, "got %+v, %+v", m.Titles, m.Officers)
+	s.Assert(len(m.Titles) == 0 && len(m.Officers) == 2 && len(m.Items) == 6, "got %+v, %+v", m.Titles, m.Officers)
 }
 
 func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
-	s := story.On(t, nil).Press("enter", "hop hoi dong", "enter")
-	s.Row(text.NewOrganisation[lang.Vietnamese], "Hội đồng Thi đua - Khen thưởng")
+	s := story.Open(t, nil).Press("enter", "hop hoi dong", "enter")
+	s.WantRow(text.NewOrganisation[lang.Vietnamese], "Hội đồng Thi đua - Khen thưởng")
 	s.Fill("Hội đồng Thi đua - Khen thưởng tỉnh")
 	s.Press("f4")
 	s.Paste("Họ và tên\tChức vụ\nNguyễn Văn An\tPhó Chủ tịch UBND tỉnh\nLê Thị Bình\tGiám đốc Sở Nội vụ\n" +
@@ -57,9 +57,9 @@ func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
 	s.Want("Cờ thi đua", "Chiến sĩ thi đua cơ sở")
 	s.WantNot("đơn vị", "Cụm")
 	m := lastMeeting(s)
-	s.That(m.Info.Head == "Chủ tịch Hội đồng" && m.Info.Symbol == "BB-HĐTĐKT" && m.Info.Form.Member == "ủy viên",
+	s.Assert(m.Info.Head == "Chủ tịch Hội đồng" && m.Info.Symbol == "BB-HĐTĐKT" && m.Info.Form.Member == "ủy viên",
 		"the meeting is %+v", m.Info)
-	s.That(len(m.Titles) == 2 && m.Titles[1].Rule.Quota == 0 && m.Titles[1].Rule.Threshold.String() == "4/5" &&
+	s.Assert(len(m.Titles) == 2 && m.Titles[1].Rule.Quota == 0 && m.Titles[1].Rule.Threshold.String() == "4/5" &&
 		m.Titles[1].Office == meeting.Award,
 		"the elections are %+v", m.Titles)
 }
@@ -69,7 +69,7 @@ func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
 func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
 	k := meeting.TemplateOf("giao-ban", meeting.Templates())
 	n := 0
-	setup := k.For("Sở Nội vụ").Setup(2020, story.Start, func() meeting.ID {
+	setup := k.For("Sở Nội vụ").Setup(2020, story.StartTime, func() meeting.ID {
 		n++
 		return meeting.ID(fmt.Sprint("t", n))
 	})
@@ -77,48 +77,48 @@ func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
 		{ID: "u1", Name: "Nguyễn Văn An", Representative: meeting.Person{Office: "Giám đốc"}},
 		{ID: "u2", Name: "Lê Thị Bình"},
 	}
-	s := story.On(t, []meeting.Body{
+	s := story.Open(t, []meeting.Body{
 		meeting.Created{Setup: setup},
 		meeting.UnitsMarked{Units: []meeting.ID{"u1", "u2"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: setup.Items[0].ID},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Gửi báo cáo quý"}},
 		meeting.Closed{},
-	}, story.Unnamed)
-	s.Row("Họp giao ban", "18/12/2020", "đã kết thúc") // the date distinguishes it
+	}, story.StartAtHome)
+	s.WantRow("Họp giao ban", "18/12/2020", "đã kết thúc") // the date distinguishes it
 	s.Press("end", "up", "up", "enter", "enter")
-	s.Says(text.AfterName)
+	s.WantText(text.AfterName)
 	s.Want("25/12/2020", "Tên cuộc họp")
 	s.Press("ctrl+s")
 	t.Logf("next week's staff meeting is ready after %d keys", s.Presses)
-	m := s.Desk.Fold(t, s.Ids()[1])
-	s.That(m.Info.Year == 2020 && m.Info.Start.Equal(setup.Info.Start.AddDate(0, 0, 7)) &&
+	m := s.Backend.Replay(t, s.MeetingIDs()[1])
+	s.Assert(m.Info.Year == 2020 && m.Info.Start.Equal(setup.Info.Start.AddDate(0, 0, 7)) &&
 		m.Info.Form == setup.Info.Form,
 		"the meeting is %+v", m.Info)
-	s.That(len(m.FollowUps()) == 1 && m.Items[1].Part == meeting.FollowUp && len(m.Units) == 2, "it begins with %+v",
+	s.Assert(len(m.FollowUps()) == 1 && m.Items[1].Part == meeting.FollowUp && len(m.Units) == 2, "it begins with %+v",
 		m.FollowUps())
 	s.Find("danh sach cuoc hop")
 	s.Press("end", "up", "up", "enter", "end", "enter", "ctrl+s") // create the same meeting again
-	s.Says(text.AfterTwin, "Ngày 25/12/2020", "Họp giao ban", text.States["planned"][lang.Vietnamese])
+	s.WantText(text.AfterTwin, "Ngày 25/12/2020", "Họp giao ban", text.States["planned"][lang.Vietnamese])
 }
 
 func TestImportRoster_AsksMeetingTypeForPeople(t *testing.T) {
-	s := story.On(t, nil)
-	s.WithFile("/nhà/phòng.xlsx",
-		story.List([]string{"Họ và tên", "Chức vụ"}, []string{"Nguyễn Văn An", "Giám đốc"},
+	s := story.Open(t, nil)
+	s.SetRosterFile("/nhà/phòng.xlsx",
+		story.Roster([]string{"Họ và tên", "Chức vụ"}, []string{"Nguyễn Văn An", "Giám đốc"},
 			[]string{"Lê Thị Bình", "Chánh Văn phòng"}))
 	s.Press("down", "enter", "enter")
-	s.Says(text.MeetingTypeOfList)
+	s.WantText(text.MeetingTypeOfList)
 	s.Press("giao ban", "enter", "enter", "Sở Nội vụ", "f4")
-	ids, err := s.Desk.IDs()
-	s.That(err == nil && len(ids) == 1, "got %v, %v", ids, err)
-	m := s.Desk.Fold(t, ids[0])
-	s.That(m.Info.Form.Persons && m.Info.Form.Every != meeting.Yearly && len(m.Units) == 2, "got %+v", m.Info)
+	ids, err := s.Backend.IDs()
+	s.Assert(err == nil && len(ids) == 1, "got %v, %v", ids, err)
+	m := s.Backend.Replay(t, ids[0])
+	s.Assert(m.Info.Form.Persons && m.Info.Form.Every != meeting.Yearly && len(m.Units) == 2, "got %+v", m.Info)
 }
 
 // The chosen variety of English decides the conventions, whatever the time
 // zone. The typed title replaces "Chair".
 func TestBoard_FollowsConventionsOfCountry(t *testing.T) {
-	s := story.On(t, nil, func(o *tui.Options) { o.Lang = lang.English }).Press("enter", "board", "down", "enter")
+	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English }).Press("enter", "board", "down", "enter")
 	s.Press("Lakeside Library", "f4")
 	s.Want("Roll call")
 	s.Find("meeting's details")
@@ -128,9 +128,9 @@ func TestBoard_FollowsConventionsOfCountry(t *testing.T) {
 	}
 	s.Press("President", "ctrl+s")
 	m := lastMeeting(s)
-	s.That(m.Info.Head == "President" && m.Info.Form.Over, "got %+v", m.Info)
+	s.Assert(m.Info.Head == "President" && m.Info.Form.Over, "got %+v", m.Info)
 	for _, it := range m.Items {
-		s.That(it.Who != "Chair", "%s leads %q", it.Who, it.Name)
+		s.Assert(it.Who != "Chair", "%s leads %q", it.Who, it.Name)
 	}
-	s.That(m.Items[0].Who == "President", "%q leads the first item", m.Items[0].Who)
+	s.Assert(m.Items[0].Who == "President", "%q leads the first item", m.Items[0].Who)
 }

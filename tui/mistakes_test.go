@@ -15,7 +15,7 @@ import (
 func preparedAgenda(t *testing.T) *story.Story {
 	t.Helper()
 	motion := meeting.Submission{ID: "m1", Question: "That the fee be raised", Rule: meeting.MotionRule()}
-	return story.Speaking(t, lang.English, append(story.Committee(5)[:1],
+	return story.OpenIn(t, lang.English, append(story.Committee(5)[:1],
 		meeting.AgendaPlanned{Items: []meeting.NewItem{
 			{ID: "a", Name: "Profit | loss", Part: meeting.Report, Minutes: 5},
 			{ID: "b", Name: "General business", Part: meeting.Discussion, Minutes: 10},
@@ -30,16 +30,16 @@ func TestAgendaForm_RewordedItemKeepsNoteAndMotion(t *testing.T) {
 		s.Find("agenda")
 		s.Press("ctrl+u", "5 | Welcome", "enter", "10 | "+reworded, "f4")
 		items := s.M().Items
-		s.That(len(items) == 3 && items[0].Name == "Profit | loss", "the first item is %q", items[0].Name)
+		s.Assert(len(items) == 3 && items[0].Name == "Profit | loss", "the first item is %q", items[0].Name)
 		it := items[2]
-		s.That(it.Name == reworded && it.Note == "Prepared note" && len(it.Submissions) == 1, "the item is %+v", it)
+		s.Assert(it.Name == reworded && it.Note == "Prepared note" && len(it.Submissions) == 1, "the item is %+v", it)
 	}
 }
 
 func TestAgendaForm_AsksBeforeDroppingNoteAndMotion(t *testing.T) {
 	s := preparedAgenda(t)
 	s.Find("agenda")
-	s.Unchanged(func() {
+	s.WantNoEvents(func() {
 		s.Press("ctrl+u", "10 | Private business", "f4")
 		s.Want("“General business” will be removed with its note.", "That the fee be")
 		s.Press("esc")
@@ -47,47 +47,48 @@ func TestAgendaForm_AsksBeforeDroppingNoteAndMotion(t *testing.T) {
 	})
 	s.Press("f4", "enter")
 	it := s.M().Items[1]
-	s.That(it.Name == "Private business" && it.Note == "" && it.Submissions == nil, "the item is %+v", it)
+	s.Assert(it.Name == "Private business" && it.Note == "" && it.Submissions == nil, "the item is %+v", it)
 }
 
 func TestAgenda_DelAsksBeforeDroppingNote(t *testing.T) {
 	s := preparedAgenda(t)
-	s.Unchanged(func() { s.Press("down", "delete") })
+	s.WantNoEvents(func() { s.Press("down", "delete") })
 	s.Want("will be removed with its note")
 	s.Press("enter")
-	s.That(len(s.M().Items) == 1, "the item was not removed")
+	s.Assert(len(s.M().Items) == 1, "the item was not removed")
 }
 
 func TestAgenda_InsertedItemsKeepTheirOrder(t *testing.T) {
 	s := inCommittee(t).Press("+", "Sale of the pavilion", "f4", "+", "Parking permits", "f4")
 	items := s.M().Items
-	s.That(items[1].Number == "1a" && items[2].Number == "1b" && items[2].Name == "Parking permits", "1b is not last")
+	s.Assert(items[1].Number == "1a" && items[2].Number == "1b" && items[2].Name == "Parking permits", "1b is not last")
 }
 
 func TestNominations_DelRemovesOnlyTheSelectedNominee(t *testing.T) {
 	open := story.Nominated(5, 5, 3)
-	s := story.On(t, open[:len(open)-1]).Press("4", "home", "down")
+	s := story.Open(t, open[:len(open)-1]).Press("4", "home", "down")
 	s.Want("Del xóa Vụ Tổ chức cán bộ")
 	s.Press("delete")
 	m := s.M()
-	nominees := m.Title(story.Ministry).Nominees
-	s.That(len(m.Titles) == 2 && len(nominees) == 2 && nominees[1].Unit == story.Unit(3), "the list is %+v", nominees)
+	nominees := m.Title(story.MinistryAward).Nominees
+	s.Assert(len(m.Titles) == 2 && len(nominees) == 2 && nominees[1].Unit == story.MemberID(3), "the list is %+v",
+		nominees)
 	s.Press("space", "7")
 	s.Resize(109, 250)
 	s.WantNot("xin rút", "- Vụ Tổ chức cán bộ")
 
 	s.Press("4")
-	s.Refuses("delete", meeting.ErrNominationsClosed, m.Title(story.Ministry).Name)
+	s.WantRefused("delete", meeting.ErrNominationsClosed, m.Title(story.MinistryAward).Name)
 	s.Press("ctrl+z", "ctrl+z")
-	s.That(len(s.M().Title(story.Ministry).Nominees) == 3, "undo did not restore the nominee")
+	s.Assert(len(s.M().Title(story.MinistryAward).Nominees) == 3, "undo did not restore the nominee")
 }
 
 func TestNextStep_SavesMirroredNoteWithoutShowingIt(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	s.Find("mot man hinh")
 	s.Press("space", "bí mật", "f4")
 	s.WantNot("bí mật")
-	s.That(s.M().Items[0].Note == "bí mật", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.M().Items[0].Note == "bí mật", "the note is %q", s.M().Items[0].Note)
 
 	for _, keys := range [][]string{{"space", "f4"}, {"7", "f4"}, {"f3", "f4"}} {
 		s.Press(keys...)
@@ -96,9 +97,9 @@ func TestNextStep_SavesMirroredNoteWithoutShowingIt(t *testing.T) {
 }
 
 func TestNextStep_StaysOnUnfinishedAttendance(t *testing.T) {
-	apology := meeting.UnitsMarked{Units: []meeting.ID{story.Unit(1)}, Status: meeting.Excused}
-	s := story.Speaking(t, lang.English, append(story.Committee(5)[:2], apology)).Press("2")
-	s.Unchanged(func() {
+	apology := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(1)}, Status: meeting.Excused}
+	s := story.OpenIn(t, lang.English, append(story.Committee(5)[:2], apology)).Press("2")
+	s.WantNoEvents(func() {
 		for _, keys := range [][]string{{"f4", "f4", "f4", "esc"}, {"f4", "esc"}} {
 			s.Want("Mark the other 4 members")
 			s.Press(keys...)
@@ -108,7 +109,7 @@ func TestNextStep_StaysOnUnfinishedAttendance(t *testing.T) {
 	})
 	s.Press("enter")
 	m := s.M()
-	s.That(m.Present() == 4 && m.Counted(meeting.Excused) == 1, "%d are present", m.Present())
+	s.Assert(m.Present() == 4 && m.Counted(meeting.Excused) == 1, "%d are present", m.Present())
 	s.Want("Begin item 2")
 }
 
@@ -125,28 +126,28 @@ func TestNextMeeting_CarriesDeferredItems(t *testing.T) {
 	s.Resize(160, 40)
 	s.Want("Carried over: Pavilion; Parking.")
 	motions := map[string]int{}
-	for _, it := range s.Desk.Fold(t, s.Ids()[1]).Items {
+	for _, it := range s.Backend.Replay(t, s.MeetingIDs()[1]).Items {
 		motions[it.Name] = len(it.Submissions)
 	}
 	_, parking := motions["Parking (carried over)"]
 	_, raffle := motions["Raffle (carried over)"]
-	s.That(motions["Pavilion (carried over)"] == 1 && parking && !raffle, "the motions per item are %v", motions)
+	s.Assert(motions["Pavilion (carried over)"] == 1 && parking && !raffle, "the motions per item are %v", motions)
 }
 
 func TestRetime_CrossesMidnight(t *testing.T) {
 	for _, typed := range []string{"23:59", "11.59 pm", "23:59 18/12/2020", "18/12 23:59"} {
-		s := story.On(t, story.Begun(5, 5), func(o *tui.Options) { o.Lang = lang.English })
-		s.Passed = 10 * time.Hour // from 14:00 to midnight
+		s := story.Open(t, story.Begun(5, 5), func(o *tui.Options) { o.Lang = lang.English })
+		s.Elapsed = 10 * time.Hour // from 14:00 to midnight
 		s.Press("down", "enter", "ctrl+t", "enter", typed, "f4")
-		began, want := s.M().Items[1].Spans[0].From, story.Start.Add(10*time.Hour-time.Minute)
-		s.That(began.Equal(want), "%q set the time to %v", typed, began)
+		began, want := s.M().Items[1].Spans[0].From, story.StartTime.Add(10*time.Hour-time.Minute)
+		s.Assert(began.Equal(want), "%q set the time to %v", typed, began)
 	}
 }
 
 func TestNextStep_SavesNoteUnderRoomViewWithoutShowingIt(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f9", "space", "bí mật", "f4")
+	s := story.Open(t, story.Begun(5, 5)).Press("f9", "space", "bí mật", "f4")
 	s.WantNot("bí mật")
-	s.That(s.M().Items[0].Note == "bí mật", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.M().Items[0].Note == "bí mật", "the note is %q", s.M().Items[0].Note)
 }
 
 func TestAgendaForm_PastedCellDoesNotReplaceAgenda(t *testing.T) {
@@ -155,7 +156,7 @@ func TestAgendaForm_PastedCellDoesNotReplaceAgenda(t *testing.T) {
 	s.Paste("Cleo Marsh\n")
 	s.Press("f4")
 	items := s.M().Items
-	s.That(len(items) == 2 && items[1].Who == "Cleo Marsh", "the agenda has %d items", len(items))
+	s.Assert(len(items) == 2 && items[1].Who == "Cleo Marsh", "the agenda has %d items", len(items))
 }
 
 func TestWindowsConsole_AgendaIsPastedOnTheScreen(t *testing.T) {

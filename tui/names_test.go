@@ -13,7 +13,7 @@ import (
 // clubOf returns an English meeting of five people, all present. It adds
 // default names to the given ones as needed.
 func clubOf(names ...string) []meeting.Body {
-	return story.With(meetingOfPeople(append(names, "Joan Whitby", "Tom Fletcher", "Ruth Pemberton")[:5]...),
+	return story.WithSetup(meetingOfPeople(append(names, "Joan Whitby", "Tom Fletcher", "Ruth Pemberton")[:5]...),
 		func(s *meeting.Setup) {
 			s.Info.Locale = meeting.Locale{Language: meeting.Britain}
 		})
@@ -23,27 +23,28 @@ func clubOf(names ...string) []meeting.Body {
 // confirmation, because it may be a guest.
 func TestOfficerForm_ResolvesOrConfirmsName(t *testing.T) {
 	persons := meetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")
-	units := story.With(story.Begun(5, 5), func(s *meeting.Setup) {
+	units := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
 		s.Officers, s.Guests = nil, nil
 		for i, fullName := range []string{"Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"} {
 			s.Units[i].Representative = meeting.Person{Name: fullName}
 		}
 	})
 	for _, met := range [][]meeting.Body{persons, units} {
-		s := story.On(t, met).Press("2", "left", "+", "nguyen thi hoa", "ctrl+s", "+", "Hoàng Minh Lon", "ctrl+s", "+",
+		s := story.Open(t, met).Press("2", "left", "+", "nguyen thi hoa", "ctrl+s", "+", "Hoàng Minh Lon", "ctrl+s",
+			"+",
 			"ha")
-		s.Refuses("ctrl+s", text.ErrSeveral, "ha", 2)
+		s.WantRefused("ctrl+s", text.ErrSeveral, "ha", 2)
 		s.Press("Hoàng Minh Lpng")
-		s.Refuses("ctrl+s", text.ErrNoMember, "Hoàng Minh Lpng")
+		s.WantRefused("ctrl+s", text.ErrNoMember, "Hoàng Minh Lpng")
 		s.Want("→ Hoàng Minh Long")
 		s.Press("Phan Chí Hiếu")
-		s.Refuses("f4", text.ErrNoMember, "Phan Chí Hiếu")
+		s.WantRefused("f4", text.ErrNoMember, "Phan Chí Hiếu")
 		s.Press("enter", "ctrl+s", "+", "bà Vũ Yến, Kế toán", "ctrl+s") // with honorific and job title
 		var names []string
 		for _, o := range s.M().Officers {
 			names = append(names, o.Person.Name)
 		}
-		s.That(slices.Equal(names, []string{"Nguyễn Thị Hoa", "Hoàng Minh Long", "Phan Chí Hiếu", "Vũ Yến"}),
+		s.Assert(slices.Equal(names, []string{"Nguyễn Thị Hoa", "Hoàng Minh Long", "Phan Chí Hiếu", "Vũ Yến"}),
 			"the officers are %q", names)
 	}
 }
@@ -51,7 +52,7 @@ func TestOfficerForm_ResolvesOrConfirmsName(t *testing.T) {
 // An owner is often a department, so only a near miss of a known name is
 // queried. Two names are always separated.
 func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {
-	s := story.Speaking(t, lang.English, clubOf("Nora Quinn", "Ha Nguyen"))
+	s := story.OpenIn(t, lang.English, clubOf("Nora Quinn", "Ha Nguyen"))
 	give := func(owner ...string) string {
 		s.Press("6", "+", "Write to the council.", "tab")
 		s.Press(owner...)
@@ -70,30 +71,30 @@ func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {
 		{[]string{"Tom Fletcher nora quinn and Ha Nguyen"}, "Tom Fletcher, Nora Quinn and Ha Nguyen"},
 	} {
 		got := give(c.keys...)
-		s.That(got == c.want, "%q gives it to %q", c.keys, got)
+		s.Assert(got == c.want, "%q gives it to %q", c.keys, got)
 	}
 	s.Press("+", "Write to the council.", "tab", "Nroa")
-	s.Unchanged(func() { s.Press("f4", "ctrl+s") })
+	s.WantNoEvents(func() { s.Press("f4", "ctrl+s") })
 	s.Want("→ Nora Quinn")
 	s.Press("Joan Whitby, Nroa")
-	s.Unchanged(func() { s.Press("f4", "ctrl+s") })
+	s.WantNoEvents(func() { s.Press("f4", "ctrl+s") })
 	s.Want("Nobody known is called “Nroa”", "→ Joan Whitby, Nora Quinn")
 	s.Press("right", "f4")
 	last := s.M().Directives[len(s.M().Directives)-1]
-	s.That(last.Owner == "Joan Whitby, Nora Quinn", "it is given to %q", last.Owner)
+	s.Assert(last.Owner == "Joan Whitby, Nora Quinn", "it is given to %q", last.Owner)
 }
 
 func TestSecondTeller_RejectsNumberAndQueriesCandidate(t *testing.T) {
-	s := story.On(t,
+	s := story.Open(t,
 		append(meetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
 			story.Counting(5, 5, 3, "a--")[len(story.Begun(5, 5)):]...))
 	s.Press("5", "enter", "ctrl+k", "13")
-	s.Refuses("enter", text.ErrLetters, "13")
-	s.Refuses("enter", text.ErrLetters, "13")
+	s.WantRefused("enter", text.ErrLetters, "13")
+	s.WantRefused("enter", text.ErrLetters, "13")
 	s.Press("6")
-	s.Refuses("ctrl+s", text.ErrLetters, "6")
+	s.WantRefused("ctrl+s", text.ErrLetters, "6")
 	s.Press("thi hoa")
-	s.Refuses("ctrl+s", text.ErrStands, "Nguyễn Thị Hoa")
+	s.WantRefused("ctrl+s", text.ErrStands, "Nguyễn Thị Hoa")
 	s.Press("vu yen", "ctrl+s")
-	s.That(s.M().Rounds[0].Second.Teller == "Vũ Yến", "%q counts", s.M().Rounds[0].Second.Teller)
+	s.Assert(s.M().Rounds[0].Second.Teller == "Vũ Yến", "%q counts", s.M().Rounds[0].Second.Teller)
 }

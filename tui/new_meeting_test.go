@@ -18,7 +18,7 @@ import (
 // pastes in any members.
 func createMeeting(s *story.Story, organisation string, members ...string) *meeting.Meeting {
 	s.T.Helper()
-	s.Make(story.AsItIs, organisation)
+	s.CreateMeeting(story.Keep, organisation)
 	if len(members) > 0 {
 		s.Press("f4")
 		s.Paste(strings.Join(members, "\n"))
@@ -30,29 +30,29 @@ func createMeeting(s *story.Story, organisation string, members ...string) *meet
 // lastMeeting returns the most recently created meeting.
 func lastMeeting(s *story.Story) *meeting.Meeting {
 	s.T.Helper()
-	ids := s.Ids()
-	s.That(len(ids) > 0, "no meeting was made")
-	return s.Desk.Fold(s.T, ids[len(ids)-1])
+	ids := s.MeetingIDs()
+	s.Assert(len(ids) > 0, "no meeting was made")
+	return s.Backend.Replay(s.T, ids[len(ids)-1])
 }
 
 // A meeting needs only a type and an organisation before it can begin.
 func TestNewMeeting_BeginsAfterFiveKeys(t *testing.T) {
-	s := story.On(t, nil).Press("enter", "enter", "Cụm thi đua số 2", "shift+tab", "enter")
+	s := story.Open(t, nil).Press("enter", "enter", "Cụm thi đua số 2", "shift+tab", "enter")
 	s.Want("Chưa ghi: đơn vị, chủ trì, thư ký")
 	s.Program.Press("enter") // a double press must not begin the meeting
-	s.That(lastMeeting(s).Phase() == meeting.Planned, "the meeting has begun")
+	s.Assert(lastMeeting(s).Phase() == meeting.Planned, "the meeting has begun")
 	s.Press("enter")
-	s.That(lastMeeting(s).Phase() == meeting.Running && lastMeeting(s).Info.Cluster == "Cụm thi đua số 2", "got %+v",
+	s.Assert(lastMeeting(s).Phase() == meeting.Running && lastMeeting(s).Info.Cluster == "Cụm thi đua số 2", "got %+v",
 		lastMeeting(s).Info)
-	s.That(s.Presses == 5, "it took %d keys", s.Presses)
+	s.Assert(s.Presses == 5, "it took %d keys", s.Presses)
 	s.WantNot("Chưa ghi")
 }
 
 // F4 visits each setup topic. Those that remain are listed on the agenda and
 // suggested again after a restart.
 func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
-	s := story.On(t, nil).Press("enter", "enter")
-	s.Fill("Cụm thi đua số 2", "Hội nghị tổng kết Cụm 2", "Bộ Tư pháp", story.AsItIs, "8:30 22/12/2026",
+	s := story.Open(t, nil).Press("enter", "enter")
+	s.Fill("Cụm thi đua số 2", "Hội nghị tổng kết Cụm 2", "Bộ Tư pháp", story.Keep, "8:30 22/12/2026",
 		"Hội trường tầng 3")
 	s.Press("f4")
 	s.Paste("1. Văn phòng Bộ | ông Nguyễn Văn An, Chánh Văn phòng | 024 1080\r\n" +
@@ -71,7 +71,7 @@ func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
 	s.Press("f4", "f4") // accept the suggestion
 	s.Want("10 | Ổn định tổ chức")
 	s.Press("f4")
-	s.Part("Cờ thi đua")
+	s.WantTab("Cờ thi đua")
 	s.Want("F4  " + text.DueSetUp[meeting.AskPapers][lang.Vietnamese])
 	s.Press("f4")
 	s.Want("▸ " + text.NewQuorum[lang.Vietnamese])
@@ -81,84 +81,84 @@ func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
 	t.Logf("all of it: %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
 
 	m := lastMeeting(s)
-	s.That(m.Info.Title == "Hội nghị tổng kết Cụm 2" && m.Info.Start.In(meeting.Zone).Hour() == 8 &&
+	s.Assert(m.Info.Title == "Hội nghị tổng kết Cụm 2" && m.Info.Start.In(meeting.Zone).Hour() == 8 &&
 		m.Info.Place == "Hội trường tầng 3" && m.Info.Superior == "Bộ Tư pháp",
 		"the meeting is %+v", m.Info)
-	s.That(len(m.Units) == 3 && m.Units[0].Phone == "024 1080" && m.Units[1].Representative.Office == "Phó Vụ trưởng",
+	s.Assert(len(m.Units) == 3 && m.Units[0].Phone == "024 1080" && m.Units[1].Representative.Office == "Phó Vụ trưởng",
 		"the members are %+v", m.Units)
-	s.That(m.With(meeting.Chair)[0].Person.Office == "Chánh Văn phòng" &&
+	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Chánh Văn phòng" &&
 		m.With(meeting.Secretary)[0].Person.Name == "Lê Thị Bình" && len(m.Guests) == 1,
 		"got %+v", m.Officers)
-	s.That(len(m.InForce()) == 5, "the record has %d events, want 5", len(m.InForce()))
+	s.Assert(len(m.InForce()) == 5, "the record has %d events, want 5", len(m.InForce()))
 }
 
 func TestNewMeeting_CancelLeavesNothing(t *testing.T) {
-	s := story.On(t, nil).Press("enter", "enter", "ctrl+s")
-	s.Explains(meeting.ErrEmpty) // the suggested "Cụm thi đua số" is not a whole name
+	s := story.Open(t, nil).Press("enter", "enter", "ctrl+s")
+	s.WantError(meeting.ErrEmpty) // the suggested "Cụm thi đua số" is not a whole name
 	s.Press("Cụm 2", "esc", "esc")
-	s.Says(text.HomeMotto)
-	s.That(len(s.Ids()) == 0, "there is a meeting")
+	s.WantText(text.HomeMotto)
+	s.Assert(len(s.MeetingIDs()) == 0, "there is a meeting")
 }
 
 func TestNewMeeting_DefaultsFollowYearAndOrganisation(t *testing.T) {
-	s := story.On(t, nil).Press("enter", "giao uoc", "enter")
+	s := story.Open(t, nil).Press("enter", "giao uoc", "enter")
 	pledge := meeting.Templates()[2]
-	s.Fill("Khối thi đua các sở, ngành", story.AsItIs, story.AsItIs, "2027")
+	s.Fill("Khối thi đua các sở, ngành", story.Keep, story.Keep, "2027")
 	m := lastMeeting(s)
-	s.That(m.Info.Year == 2027 && m.Info.Title == pledge.TitleIn(2027) && m.Info.Head == "Trưởng Khối",
+	s.Assert(m.Info.Year == 2027 && m.Info.Title == pledge.TitleIn(2027) && m.Info.Head == "Trưởng Khối",
 		"the meeting is %+v", m.Info)
-	s.That(len(m.Items) == 8 && m.Items[5].Name == "Ký giao ước thi đua năm 2028" && len(m.Titles) == 0,
+	s.Assert(len(m.Items) == 8 && m.Items[5].Name == "Ký giao ước thi đua năm 2028" && len(m.Titles) == 0,
 		"the items are %+v", m.Items)
 }
 
 // Declining the question reopens the form with its text.
 func TestNewMeeting_ConfirmsSecondInSameYear(t *testing.T) {
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	createMeeting(s, "Cụm 2")
 	s.Find("danh sach hoi nghi")
 	s.Press("down")
-	s.Make("Hội nghị B", "Cụm 2")
-	s.Says(text.AfterTwinTitle)
+	s.CreateMeeting("Hội nghị B", "Cụm 2")
+	s.WantText(text.AfterTwinTitle)
 	s.Press("esc")
 	s.Want("Hội nghị B")
-	s.That(len(s.Ids()) == 1, "got %v", s.Ids())
+	s.Assert(len(s.MeetingIDs()) == 1, "got %v", s.MeetingIDs())
 	s.Press("ctrl+s", "enter")
-	s.That(len(s.Ids()) == 2, "got %v", s.Ids())
+	s.Assert(len(s.MeetingIDs()) == 2, "got %v", s.MeetingIDs())
 }
 
 func TestAgendaForm_EditsLinesAndUndoesAsOneStep(t *testing.T) {
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	original := createMeeting(s, "Cụm 2").Items
 	s.Find("nghi trinh")
 	s.Press("ctrl+end", "ctrl+u") // the last line
 	s.Type("năm phút bế mạc")
 	s.Press("ctrl+s")
-	s.Explains(text.ErrItemLine, 13, "năm phút")
+	s.WantError(text.ErrItemLine, 13, "năm phút")
 	s.Press("ctrl+u", "5 | Bế mạc | Chủ trì", "ctrl+s")
 	items := lastMeeting(s).Items
 	end := items[len(items)-1]
-	s.That(len(items) == 13 && end.Name == "Bế mạc" && end.Part == meeting.Closing && end.Who == "Chủ trì",
+	s.Assert(len(items) == 13 && end.Name == "Bế mạc" && end.Part == meeting.Closing && end.Who == "Chủ trì",
 		"the last item is %+v", end)
-	s.That(items[0].ID == original[0].ID && items[0].Part == meeting.RollCall, "the first item is %+v", items[0])
+	s.Assert(items[0].ID == original[0].ID && items[0].Part == meeting.RollCall, "the first item is %+v", items[0])
 	s.Press("ctrl+z")
-	s.That(lastMeeting(s).Items[12].Name == original[12].Name, "the last item is %+v", lastMeeting(s).Items[12])
+	s.Assert(lastMeeting(s).Items[12].Name == original[12].Name, "the last item is %+v", lastMeeting(s).Items[12])
 }
 
 // Officers are suggested by the members' job titles, and found by part of a
 // name.
 func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
-	s := story.On(t, nil, func(o *tui.Options) { o.Lang = lang.English })
+	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
 	createMeeting(s, "Riverside Chess Club", "Ann Lee, Treasurer", "Ms Ruth Pemberton, Hon. Secretary",
 		"Tom Fletcher, Chair", "Joan Whitby", "John Whitby")
 	s.Press("f4")
-	s.Row("▸ Name", "Tom Fletcher")
+	s.WantRow("▸ Name", "Tom Fletcher")
 	s.Press("f4")
-	s.Row("▸ Name", "Ruth Pemberton")
+	s.WantRow("▸ Name", "Ruth Pemberton")
 	s.Press("ctrl+s", "2", "left", "+", "whitby", "ctrl+s") // two members have this surname
 	s.Want("“whitby” is part of 2 names")
 	m := lastMeeting(s)
-	s.That(m.With(meeting.Chair)[0].Person.Office == "Chair", "the chair is %+v", m.With(meeting.Chair))
-	s.That(m.With(meeting.Secretary)[0].Person == meeting.Person{
+	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Chair", "the chair is %+v", m.With(meeting.Chair))
+	s.Assert(m.With(meeting.Secretary)[0].Person == meeting.Person{
 		Honorific: "Ms", Name: "Ruth Pemberton", Office: "Hon. Secretary",
 	},
 		"the secretary is %+v", m.With(meeting.Secretary))
@@ -167,33 +167,33 @@ func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
 // The city on documents comes from the organisation's name, or else from the
 // last meeting. It is never guessed.
 func TestNewMeeting_CityFollowsOrganisation(t *testing.T) {
-	s := story.On(t, nil).Press("enter", "giao ban tuan", "enter")
+	s := story.Open(t, nil).Press("enter", "giao ban tuan", "enter")
 	city := text.NewCity[lang.Vietnamese]
-	s.Row(city, "....")
+	s.WantRow(city, "....")
 	s.Type("Văn phòng Sở Nội vụ")
 	s.WantNot("Hà Nội")
 	s.Press("tab", "tab", "Sở Nội vụ tỉnh Hòa Bình")
-	s.Row(city, "Hòa Bình")
+	s.WantRow(city, "Hòa Bình")
 	s.Press("ctrl+s")
 	i := lastMeeting(s).Info
-	s.That(i.City == "Hòa Bình" && i.Superior == "Sở Nội vụ tỉnh Hòa Bình", "got %+v", i)
+	s.Assert(i.City == "Hòa Bình" && i.Superior == "Sở Nội vụ tỉnh Hòa Bình", "got %+v", i)
 	s.Find("danh sach cuoc hop")
 	s.Press("down", "enter", "giao ban tuan", "enter")
-	s.Row(city, "Hòa Bình")
+	s.WantRow(city, "Hòa Bình")
 	s.Type("Sở Y tế thành phố Cần Thơ")
-	s.Row(city, "Cần Thơ")
+	s.WantRow(city, "Cần Thơ")
 }
 
 func TestNewMeeting_OpensBelowStartupWarnings(t *testing.T) {
 	asked := func(o *tui.Options) {
-		o.New, o.Kind, o.Warnings = true, "giao-ban", []error{errors.New("the backup"), story.ErrDisk}
+		o.NewMeeting, o.MeetingType, o.Warnings = true, "giao-ban", []error{errors.New("the backup"), story.ErrDisk}
 	}
-	s := story.On(t, nil, asked)
+	s := story.Open(t, nil, asked)
 	s.Want(story.ErrDisk.Error())
 	s.Press("esc")
 	s.Want("the backup")
 	s.Press("enter")
-	s.Row("▸", text.NewOrganisation[lang.Vietnamese])
+	s.WantRow("▸", text.NewOrganisation[lang.Vietnamese])
 	s.Want("Họp giao ban")
 }
 
@@ -206,41 +206,42 @@ func TestNewMeeting_ResumesLegacyDraft(t *testing.T) {
 	older := `{"at":1,"typed":[["mid-year","2027"],[null,"Cụm 2",null,null,null],null,null,null,null,` +
 		`["Bộ Tư pháp","Ban tổ chức",null,null,null,null,null,null,null,null]]}`
 	for _, saved := range []string{whole, older} {
-		s := story.On(t, nil)
-		s.That(s.Desk.SaveSetting(newmeeting.LegacyDraftKey, []byte(saved)) == nil, "cannot save the draft")
+		s := story.Open(t, nil)
+		s.Assert(s.Backend.SaveSetting(newmeeting.LegacyDraftKey, []byte(saved)) == nil, "cannot save the draft")
 		s.Press("enter")
-		s.Row("▸", text.HomeGoOn[lang.Vietnamese])
+		s.WantRow("▸", text.HomeGoOn[lang.Vietnamese])
 		s.Press("enter")
 		s.Want("Cụm 2", "2027", "Bộ Tư pháp")
 		s.Press("f4")
 		m := lastMeeting(s)
-		s.That(m.Info.Year == 2027 && m.Info.Cluster == "Cụm 2" && m.Info.Agency == "Ban tổ chức" &&
+		s.Assert(m.Info.Year == 2027 && m.Info.Cluster == "Cụm 2" && m.Info.Agency == "Ban tổ chức" &&
 			m.Info.Superior == "Bộ Tư pháp",
 			"got %+v", m.Info)
-		s.That(len(s.Desk.Settings[newmeeting.LegacyDraftKey]) == 0, "the draft was not deleted")
+		s.Assert(len(s.Backend.Settings[newmeeting.LegacyDraftKey]) == 0, "the draft was not deleted")
 		if saved == older {
-			s.That(m.Info.Title == meeting.Templates()[1].TitleIn(2027), "got %+v", m.Info)
+			s.Assert(m.Info.Title == meeting.Templates()[1].TitleIn(2027), "got %+v", m.Info)
 			continue
 		}
 		start := time.Date(2027, 12, 20, 8, 30, 0, 0, meeting.Zone)
-		s.That(m.Info.Title == "Hội nghị Cụm 2" && m.Info.Place == "Hội trường A" && m.Info.Start.Equal(start),
+		s.Assert(m.Info.Title == "Hội nghị Cụm 2" && m.Info.Place == "Hội trường A" && m.Info.Start.Equal(start),
 			"got %+v", m.Info)
-		s.That(len(m.Officers) == 3 && m.Officers[2].Role == meeting.Teller && len(m.Guests) == 1 && len(m.Items) == 2,
+		hasTeller := len(m.Officers) == 3 && m.Officers[2].Role == meeting.Teller
+		s.Assert(hasTeller && len(m.Guests) == 1 && len(m.Items) == 2,
 			"got %+v", m.Officers)
-		s.That(len(m.Titles) == 2 && m.Titles[0].Name == "Cờ thi đua Ngành" && m.Titles[0].Rule.Quota == 2 &&
+		s.Assert(len(m.Titles) == 2 && m.Titles[0].Name == "Cờ thi đua Ngành" && m.Titles[0].Rule.Quota == 2 &&
 			m.Titles[1].Name == "Bằng khen",
 			"the elections are %+v", m.Titles)
 		s.Press("f4") // opens the members from the draft
 		s.Want("Vụ A", "Vụ B")
 		s.Press("ctrl+s")
-		s.That(len(lastMeeting(s).Units) == 2, "the members are %+v", lastMeeting(s).Units)
+		s.Assert(len(lastMeeting(s).Units) == 2, "the members are %+v", lastMeeting(s).Units)
 	}
 }
 
 func TestNewMeeting_TypeOptionAppliesOnce(t *testing.T) {
-	s := story.On(t, nil, func(o *tui.Options) { o.New, o.Kind = true, "giao-ban" })
+	s := story.Open(t, nil, func(o *tui.Options) { o.NewMeeting, o.MeetingType = true, "giao-ban" })
 	s.Press("esc", "enter")
-	s.Says(text.MeetingTypePick)
+	s.WantText(text.MeetingTypePick)
 }
 
 func TestNewMeeting_EachTypeBeginsInFourKeys(t *testing.T) {
@@ -252,48 +253,48 @@ func TestNewMeeting_EachTypeBeginsInFourKeys(t *testing.T) {
 		{lang.English, "annual", "Riverside Chess Club"},
 		{lang.English, "board", "Riverside Trust"},
 	} {
-		s := story.On(t, nil, func(o *tui.Options) { o.Lang = c.speaks })
+		s := story.Open(t, nil, func(o *tui.Options) { o.Lang = c.speaks })
 		s.Press("enter", c.finds, "enter", c.body, "f4", "enter")
 		m := lastMeeting(s)
-		s.That(m.Phase() == meeting.Running && s.Presses == 4, "%s is %s after %d keys", c.body, m.Phase(), s.Presses)
+		s.Assert(m.Phase() == meeting.Running && s.Presses == 4, "%s is %s after %d keys", c.body, m.Phase(), s.Presses)
 	}
 }
 
 func TestMembersForm_CtrlOImportsFile(t *testing.T) {
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	createMeeting(s, "Cụm 2")
 	s.Press("f4")
 	s.Want("Ctrl+O:")
 	s.Press("ctrl+o")
-	s.Says(text.RosterPick)
+	s.WantText(text.RosterPick)
 }
 
 // The agenda may be pasted on its screen or in its form. A second paste starts
 // a new line.
 func TestPastedAgenda_ReplacesSuggestion(t *testing.T) {
 	for _, inForm := range []bool{false, true} {
-		s := story.On(t, nil)
+		s := story.Open(t, nil)
 		createMeeting(s, "Cụm 2")
 		if inForm {
 			s.Find("nghi trinh")
 		}
-		s.Unchanged(func() { s.Paste("1. Khai mạc\r\n\r\n2.\tBáo cáo\r\n") })
+		s.WantNoEvents(func() { s.Paste("1. Khai mạc\r\n\r\n2.\tBáo cáo\r\n") })
 		s.Paste("5\tBế mạc\tChủ trì")
 		s.Want("10 | Khai mạc", "10 | Báo cáo")
 		s.Press("ctrl+s")
 		items := lastMeeting(s).Items
-		s.That(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì",
+		s.Assert(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì",
 			"%+v", items)
-		s.That(inForm || !strings.Contains(s.Screen(), "nghị trình,"), "the agenda is still pending")
+		s.Assert(inForm || !strings.Contains(s.Screen(), "nghị trình,"), "the agenda is still pending")
 	}
-	s := story.On(t, story.Begun(3, 3))
+	s := story.Open(t, story.Begun(3, 3))
 	s.Paste("1. Khai mạc\n2. Báo cáo")
 	s.WantNot("10 | Khai mạc")
 }
 
 // Ctrl+S marks the topic as reviewed, as F4 does, and records nothing.
 func TestSetupForm_SavingUnchangedAcceptsSuggestion(t *testing.T) {
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	before := createMeeting(s, "Cụm 2").Head().Seq
 	for _, topic := range []meeting.Topic{meeting.AskAgenda, meeting.AskPapers} {
 		due := text.DueSetUp[topic][lang.Vietnamese]
@@ -302,19 +303,19 @@ func TestSetupForm_SavingUnchangedAcceptsSuggestion(t *testing.T) {
 		}
 		s.Press("f4", "ctrl+s", "1")
 		s.WantNot("╭─", due)
-		pending := strings.Contains(s.Line("Chưa ghi"), text.MissingTopics[string(topic)][lang.Vietnamese])
-		s.That(!pending, "%s is still pending", topic)
+		pending := strings.Contains(s.LineWith("Chưa ghi"), text.MissingTopics[string(topic)][lang.Vietnamese])
+		s.Assert(!pending, "%s is still pending", topic)
 	}
-	s.That(lastMeeting(s).Head().Seq == before, "something was recorded")
+	s.Assert(lastMeeting(s).Head().Seq == before, "something was recorded")
 }
 
 // A meeting created in the evening is not late, and an empty venue is not
 // listed as missing.
 func TestNewMeeting_IsNotLateAndNeedsNoVenue(t *testing.T) {
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	s.Wait(4*3600 + 31*60)
 	start := createMeeting(s, "Cụm 2", "Vụ A").Info.Start
-	s.That(start.After(s.Now()) && start.Sub(s.Now()) < 5*time.Minute, "at %s it is proposed for %s", s.Now(), start)
+	s.Assert(start.After(s.Now()) && start.Sub(s.Now()) < 5*time.Minute, "at %s it is proposed for %s", s.Now(), start)
 	s.Press("1")
 	s.Want("Chưa khai mạc")
 	s.Want("Chưa ghi: chủ trì", "F4  "+text.DueChair[lang.Vietnamese])

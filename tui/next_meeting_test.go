@@ -27,28 +27,28 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 			NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"},
 		},
 		meeting.Closed{})
-	s := story.On(t, events, story.Unnamed).Press("down", "down", "down", "enter")
-	s.Says(text.AfterPick)
+	s := story.Open(t, events, story.StartAtHome).Press("down", "down", "down", "enter")
+	s.WantText(text.AfterPick)
 	s.Press("enter")
-	s.Says(text.AfterName)
+	s.WantText(text.AfterName)
 	s.Want("năm 2021", "14:00 17/12/2021")
 	s.Press("ctrl+s")
-	s.Says(text.AfterMade, 13, 6, 2, 1)
+	s.WantText(text.AfterMade, 13, 6, 2, 1)
 	t.Logf("from last year alone: %d keys, %d letters", s.Presses, s.Letters)
-	s.That(s.Presses+s.Letters < 30, "it took %d keys", s.Presses)
+	s.Assert(s.Presses+s.Letters < 30, "it took %d keys", s.Presses)
 
-	m := s.Desk.Fold(t, s.Ids()[1])
-	s.That(m.Info.Year == 2021 && len(m.Units) == 13 && len(m.Titles) == 2 && m.Titles[1].From == m.Titles[0].ID,
+	m := s.Backend.Replay(t, s.MeetingIDs()[1])
+	s.Assert(m.Info.Year == 2021 && len(m.Units) == 13 && len(m.Titles) == 2 && m.Titles[1].From == m.Titles[0].ID,
 		"the meeting is %+v", m.Info)
-	s.That(m.ClusterHeads != nil && m.ClusterHeads.Head.Name == "Bạch Quốc An" &&
+	s.Assert(m.ClusterHeads != nil && m.ClusterHeads.Head.Name == "Bạch Quốc An" &&
 		m.With(meeting.Chair)[0].Person.Name == "Bạch Quốc An",
 		"the heads are %+v", m.ClusterHeads)
-	s.That(len(m.Directives) == 1 && m.Directives[0].Origin != "" && m.Items[2].Part == meeting.FollowUp,
+	s.Assert(len(m.Directives) == 1 && m.Directives[0].Origin != "" && m.Items[2].Part == meeting.FollowUp,
 		"the follow-ups are %+v", m.Directives)
 	s.Press("6", "left")
 	s.Want("Kiện toàn Hội đồng")
 	s.Press("2", "ctrl+a", "1", "enter")
-	s.That(s.Desk.Fold(t, s.Ids()[1]).Phase() == meeting.Running, "the meeting did not begin")
+	s.Assert(s.Backend.Replay(t, s.MeetingIDs()[1]).Phase() == meeting.Running, "the meeting did not begin")
 }
 
 func TestNextMeeting_AdjustsForSummerTime(t *testing.T) {
@@ -60,16 +60,16 @@ func TestNextMeeting_AdjustsForSummerTime(t *testing.T) {
 	setup.Info.Locale = meeting.Locale{Language: meeting.Britain}
 	setup.Info.Start = time.Date(2020, time.March, 3, 19, 0, 0, 0, london)
 	events := append([]meeting.Body{setup}, story.Begun(3, 3)[1:]...)
-	s := story.On(t, append(events, meeting.Closed{}))
-	s.Restart(story.Unnamed, func(o *tui.Options) { o.Now = func() time.Time { return s.Now().In(london) } })
+	s := story.Open(t, append(events, meeting.Closed{}))
+	s.Restart(story.StartAtHome, func(o *tui.Options) { o.Now = func() time.Time { return s.Now().In(london) } })
 	s.Press("end", "up", "up", "enter", "enter", "tab", "ctrl+u", "7 pm 1 June 2021", "ctrl+s")
-	i := s.Desk.Fold(t, s.Ids()[1]).Info
-	s.That(i.Locale.Offset == 60 && i.Start.Equal(time.Date(2021, time.June, 1, 18, 0, 0, 0, time.UTC)),
+	i := s.Backend.Replay(t, s.MeetingIDs()[1]).Info
+	s.Assert(i.Locale.Offset == 60 && i.Start.Equal(time.Date(2021, time.June, 1, 18, 0, 0, 0, time.UTC)),
 		"it begins at %v, %+v", i.Start, i.Locale)
 }
 
 func TestNextMeeting_ConfirmsDuplicateYear(t *testing.T) {
-	s := story.On(t, append(story.Begun(3, 3), meeting.Closed{}), story.Unnamed)
+	s := story.Open(t, append(story.Begun(3, 3), meeting.Closed{}), story.StartAtHome)
 	next := func() {
 		s.Press("end", "up", "up", "enter", "end", "enter")
 	}
@@ -78,18 +78,18 @@ func TestNextMeeting_ConfirmsDuplicateYear(t *testing.T) {
 	s.Find("danh sach hoi nghi")
 	next()
 	s.Press("ctrl+s")
-	s.Says(text.AfterTwinTitle)
+	s.WantText(text.AfterTwinTitle)
 	s.Want("năm 2021")
 	s.Press("esc")
-	s.Says(text.AfterName) // the form returns with its text
-	s.That(len(s.Ids()) == 2, "%v", s.Ids())
+	s.WantText(text.AfterName) // the form returns with its text
+	s.Assert(len(s.MeetingIDs()) == 2, "%v", s.MeetingIDs())
 	s.Press("ctrl+s", "enter")
-	s.That(len(s.Ids()) == 3, "%v", s.Ids())
+	s.Assert(len(s.MeetingIDs()) == 3, "%v", s.MeetingIDs())
 }
 
 // This year's head and deputies appear with the officers.
 func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
-	s := story.On(t, append(story.Created(5), meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{
+	s := story.Open(t, append(story.Created(5), meeting.ClusterHeadsNamed{ClusterHeads: meeting.ClusterHeads{
 		Head:     meeting.Person{Honorific: "ông", Name: "Bạch Quốc An"},
 		Deputies: []meeting.Person{{Honorific: "ông", Name: "Phan Anh Tuấn"}, {Name: "Lê Thị Bình"}},
 	}}))
@@ -97,10 +97,10 @@ func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
 	s.Want("Trưởng Cụm năm 2020: ông Bạch Quốc An", "Phó Trưởng Cụm năm 2020: ông Phan Anh Tuấn",
 		"Phó Trưởng Cụm năm 2020: Lê Thị Bình")
 	s.Press("ctrl+o")
-	s.Fill(story.AsItIs, story.AsItIs, "Cục trưởng", "bà", "Trần Thị Hoa")
+	s.Fill(story.Keep, story.Keep, "Cục trưởng", "bà", "Trần Thị Hoa")
 	s.Want("ông Bạch Quốc An, Cục trưởng", "Phó Trưởng Cụm năm 2020: bà Trần Thị Hoa", "Lê Thị Bình")
 	s.Press("ctrl+o")
-	s.Fill(story.AsItIs, story.AsItIs, story.AsItIs, "", "", "") // the first deputy goes, the others stay
+	s.Fill(story.Keep, story.Keep, story.Keep, "", "", "") // the first deputy goes, the others stay
 	s.WantNot("Trần Thị Hoa")
 	s.Want("Phó Trưởng Cụm năm 2020: Lê Thị Bình")
 	s.Find("truong, pho nam nay")
@@ -108,82 +108,83 @@ func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
 }
 
 func TestNextMeeting_NeedsClosedMeeting(t *testing.T) {
-	s := story.On(t, story.Created(5), story.Unnamed).Press("down", "down", "down", "enter")
-	s.Says(text.AfterNone)
+	s := story.Open(t, story.Created(5), story.StartAtHome).Press("down", "down", "down", "enter")
+	s.WantText(text.AfterNone)
 }
 
 // The user opens the help while last year's meeting is still loading.
 func TestNextMeeting_IsAbandonedIfUserMovesOn(t *testing.T) {
-	s := story.On(t, append(story.Begun(3, 3), meeting.Closed{}), story.Unnamed)
+	s := story.Open(t, append(story.Begun(3, 3), meeting.Closed{}), story.StartAtHome)
 	s.HoldCommands()
 	s.Press("down", "down", "down", "enter", "enter", "f1")
 	s.ReleaseCommands()
-	s.Says(text.HelpTitle)
+	s.WantText(text.HelpTitle)
 	s.Press("esc")
 	s.WantNot(text.NewPlace[lang.Vietnamese])
-	s.Says(text.HomeMotto)
+	s.WantText(text.HomeMotto)
 }
 
 func TestImportRoster_CreatesMeetingAfterPreview(t *testing.T) {
-	s := story.On(t, nil)
-	s.WithFile("/nhà/danh sách.xlsx", story.List(story.Head,
+	s := story.Open(t, nil)
+	s.SetRosterFile("/nhà/danh sách.xlsx", story.Roster(story.RosterHeader,
 		[]string{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "Chánh Văn phòng", "024 1080", "97,5"},
 		[]string{"2", "Thanh tra Bộ", "bà Lê Bình", "Chánh Thanh tra", "abc", "chín"},
 		[]string{"3", "Vụ Tổ chức cán bộ", "", "", "", "98"}))
 	s.Press("down", "enter")
 	s.Want("danh sách.xlsx")
 	s.Press("enter")
-	s.Says(text.RosterCount, 3, 2)
-	s.Says(text.RosterOut, 1, text.RosterInvalid)
+	s.WantText(text.RosterCount, 3, 2)
+	s.WantText(text.RosterOut, 1, text.RosterInvalid)
 	s.Want("✗ Thanh tra Bộ", "“abc”", "E3", "“chín”", "F3")
 	s.Press("up")
 	s.Want("+ Văn phòng Bộ")
-	s.That(len(s.Ids()) == 0, "something was written")
+	s.Assert(len(s.MeetingIDs()) == 0, "something was written")
 	s.Press("enter", "enter", "Cụm 2", "f4")
-	s.Says(text.RosterImported, 2, 0)
+	s.WantText(text.RosterImported, 2, 0)
 	t.Logf("from a spreadsheet alone: %d keys, %d letters", s.Presses, s.Letters)
-	m := s.Desk.Fold(t, s.Ids()[0])
-	s.That(len(m.Units) == 2 && m.Units[0].Phone == "024 1080" && len(m.Items) > 0, "the members are %+v", m.Units)
+	m := s.Backend.Replay(t, s.MeetingIDs()[0])
+	s.Assert(len(m.Units) == 2 && m.Units[0].Phone == "024 1080" && len(m.Items) > 0, "the members are %+v", m.Units)
 	total, _ := m.Total(m.Units[1].ID)
-	s.That(total == 9800, "the total is %v", total)
-	s.That(m.Info.Start.In(meeting.Zone).Hour() == 14, "it begins at %v", m.Info.Start)
+	s.Assert(total == 9800, "the total is %v", total)
+	s.Assert(m.Info.Start.In(meeting.Zone).Hour() == 14, "it begins at %v", m.Info.Start)
 	s.Find("thong tin")
 	s.Want("14:00 18/12/2020")
 	s.Press("esc", "2", "ctrl+a", "1", "enter")
-	s.That(s.Desk.Fold(t, s.Ids()[0]).Phase() == meeting.Running, "the meeting did not begin")
+	s.Assert(s.Backend.Replay(t, s.MeetingIDs()[0]).Phase() == meeting.Running, "the meeting did not begin")
 }
 
 func TestImportRoster_UpdatesExistingMembers(t *testing.T) {
-	s := story.On(t, story.Begun(3, 3))
-	s.WithFile("/nhà/danh sách.xlsx", story.List(story.Head,
+	s := story.Open(t, story.Begun(3, 3))
+	s.SetRosterFile("/nhà/danh sách.xlsx", story.Roster(story.RosterHeader,
 		[]string{"1", "VĂN PHÒNG BỘ", "ông Nguyễn Văn An", "Chánh Văn phòng", "", "97,5"},
 		[]string{"2", "Đơn vị mới", "", "", "", ""}))
 	take := func() {
 		s.Press("2", "ctrl+o", "enter")
 	}
 	take()
-	s.Says(text.RosterCount, 2, 0)
-	s.Says(text.RosterUpdated, 1)
+	s.WantText(text.RosterCount, 2, 0)
+	s.WantText(text.RosterUpdated, 1)
 	s.Press("up")
 	s.Want("~ VĂN PHÒNG BỘ", "→ “Nguyễn Văn An”")
 	s.Press("enter", "enter")
 	m := s.M()
-	s.That(len(m.Units) == 3 && m.Units[0].Representative.Name == "Nguyễn Văn An" && m.Units[0].Name == "Văn phòng Bộ",
+	s.Assert(len(m.Units) == 3 && m.Units[0].Representative.Name == "Nguyễn Văn An" && m.Units[0].Name == "Văn phòng Bộ",
 		"the members are %+v", m.Units)
 	take()
-	s.Says(text.RosterSame, 1)
-	s.Unchanged(func() { s.Press("enter") })
-	s.Says(text.RosterNothing)
+	s.WantText(text.RosterSame, 1)
+	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantText(text.RosterNothing)
 	s.Press("esc")
-	s.Says(text.AttendanceName)
+	s.WantText(text.AttendanceName)
 }
 
 // The test also pastes a path, and tries a file that does not exist.
 func TestImportRoster_RetriesWithAnotherEncoding(t *testing.T) {
-	s := story.On(t, story.Begun(3, 3))
-	good := story.List(story.Head, []string{"1", "Vụ Hợp tác quốc tế", "bà Lê Bình", "", "", ""})
-	s.Desk.Rosters = map[string]roster.Roster{
-		"/nhà/cũ.csv": story.List(story.Head, []string{"1", "Vụ Hîp t¸c", "", "", "", ""}), "/nhà/cũ.csvutf-8": good,
+	s := story.Open(t, story.Begun(3, 3))
+	good := story.Roster(story.RosterHeader, []string{"1", "Vụ Hợp tác quốc tế", "bà Lê Bình", "", "", ""})
+	s.Backend.Rosters = map[string]roster.Roster{
+		"/nhà/cũ.csv":      story.Roster(story.RosterHeader, []string{"1", "Vụ Hîp t¸c", "", "", "", ""}),
+		"/nhà/cũ.csvutf-8": good,
 	}
 	s.Press("8", "ctrl+o")
 	s.Paste("/nhà/cũ.csv")
@@ -194,28 +195,29 @@ func TestImportRoster_RetriesWithAnotherEncoding(t *testing.T) {
 	s.Press("esc", "ctrl+o")
 	s.Paste("/nhà/không có")
 	s.Press("enter")
-	s.Says(text.Failed)
+	s.WantText(text.Failed)
 }
 
 func TestImportRoster_AsksForUndetectedEncoding(t *testing.T) {
-	s := story.On(t, story.Begun(3, 3))
-	s.Desk.Rosters = map[string]roster.Roster{
-		"/nhà/cũ.csvtcvn3": story.List(story.Head, []string{"1", "Vụ Hợp tác quốc tế", "bà Lê Bình", "", "", ""}),
+	s := story.Open(t, story.Begun(3, 3))
+	s.Backend.Rosters = map[string]roster.Roster{
+		"/nhà/cũ.csvtcvn3": story.Roster(story.RosterHeader,
+			[]string{"1", "Vụ Hợp tác quốc tế", "bà Lê Bình", "", "", ""}),
 	}
 	s.Press("8", "ctrl+o")
 	s.Paste("/nhà/cũ.csv")
 	s.Press("enter")
-	s.Says(text.RosterEncoding, "cũ.csv")
+	s.WantText(text.RosterEncoding, "cũ.csv")
 	s.Press("enter")
 	s.Want("~ Vụ Hợp tác quốc tế")
 }
 
 func TestNextMeeting_CityFollowsVenue(t *testing.T) {
-	s := story.On(t, append(story.Begun(5, 5), meeting.Closed{}), story.Unnamed)
+	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{}), story.StartAtHome)
 	s.Press("end", "up", "up", "enter", "enter", "tab", "tab", "ctrl+u")
 	s.Type("Nhà văn hóa, Sơn La")
-	s.Row(text.NewCity[lang.Vietnamese], "Sơn La")
+	s.WantRow(text.NewCity[lang.Vietnamese], "Sơn La")
 	s.Press("ctrl+s")
-	i := s.Desk.Fold(t, s.Ids()[1]).Info
-	s.That(i.City == "Sơn La" && i.Place == "Nhà văn hóa, Sơn La", "it is at %s, %s", i.Place, i.City)
+	i := s.Backend.Replay(t, s.MeetingIDs()[1]).Info
+	s.Assert(i.City == "Sơn La" && i.Place == "Nhà văn hóa, Sơn La", "it is at %s, %s", i.Place, i.City)
 }

@@ -156,7 +156,7 @@ func (a *App) suggestedAction(c *ui.Context) ui.Action {
 // nextStepAction returns the action of F4. It offers to admit a waiting guest,
 // unless the user has just skipped that, and otherwise returns suggestedAction.
 func (a *App) nextStepAction(c *ui.Context) ui.Action {
-	guest, question := a.opts.Devices.Waiting(c)
+	guest, question := a.opts.Devices.WaitingGuest(c)
 	step := fmt.Sprint("guest ", guest, " ", a.ledger.M.Head().Seq) // ask again after the next event
 	if question == nil || a.nextStep.skips[step] > 0 {
 		return a.suggestedAction(c)
@@ -253,7 +253,7 @@ func (a *App) chainNextStep(top dialog.Dialog, answer request.Request, left, via
 // nextStepHelp returns the first lines of the help: the next step, what the
 // chair says to begin it, and the current screen's introduction.
 func (a *App) nextStepHelp(f widget.Frame) (lines []string) {
-	if !a.inMeeting() || a.opts.Seat != nil {
+	if !a.inMeeting() || a.opts.Station != nil {
 		return nil
 	}
 	c := a.screenContext()

@@ -16,7 +16,7 @@ import (
 func markPresent(n int) meeting.UnitsMarked {
 	b := meeting.UnitsMarked{Status: meeting.Present}
 	for i := range n {
-		b.Units = append(b.Units, story.Unit(i+1))
+		b.Units = append(b.Units, story.MemberID(i+1))
 	}
 	return b
 }
@@ -26,7 +26,7 @@ var secretaryNamed = meeting.OfficerAdded{
 }
 
 func TestNextStep_HandlesEmptyAgenda(t *testing.T) {
-	s := story.On(t, append(story.Created(5), secretaryNamed)).Press("delete", "delete", "delete", "delete", "delete")
+	s := story.Open(t, append(story.Created(5), secretaryNamed)).Press("delete", "delete", "delete", "delete", "delete")
 	s.WantNot("runtime error")
 }
 
@@ -34,17 +34,17 @@ func TestNextStep_TreatsElectionAsVoteNotMotion(t *testing.T) {
 	bodies := story.Nominated(5, 5, 3)
 	c := bodies[0].(meeting.Created)
 	c.Items[3].Name = "Bầu Ban Chấp hành"
-	s := story.On(t, bodies)
+	s := story.Open(t, bodies)
 	s.Want("F4  Bỏ phiếu")
 }
 
 func TestNextStep_DoesNotSkipResult(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Press("f4", "esc")
+	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Press("f4", "esc")
 	s.Want("F4  Công bố kết quả")
 }
 
 func TestNextStep_DeclaresOnlyEnteredVote(t *testing.T) {
-	s := story.On(t,
+	s := story.Open(t,
 		append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Motion one", Rule: story.HandsRule()},
 			meeting.RoundOpened{ID: "m2", Question: "Motion two", Rule: story.HandsRule()}))
 	s.Press("5", "f4", "f4")
@@ -54,21 +54,21 @@ func TestNextStep_DeclaresOnlyEnteredVote(t *testing.T) {
 }
 
 func TestNextStep_IgnoresHeldKeyUnderRoomView(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f9")
-	s.Unchanged(func() { s.Press("f4"); s.Moment(30 * time.Millisecond); s.Program.Press("f4") })
+	s := story.Open(t, story.Begun(5, 5)).Press("f9")
+	s.WantNoEvents(func() { s.Press("f4"); s.Advance(30 * time.Millisecond); s.Program.Press("f4") })
 }
 
 func TestNextStep_HeldKeyTakesOneStep(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f4")
-	s.Moment(500 * time.Millisecond)
-	s.Unchanged(func() { s.Program.Press("f4") })
+	s := story.Open(t, story.Begun(5, 5)).Press("f4")
+	s.Advance(500 * time.Millisecond)
+	s.WantNoEvents(func() { s.Program.Press("f4") })
 }
 
 func TestNextStep_SuggestsNoMotionWithoutQuorum(t *testing.T) {
 	c := story.Conference(5)
 	c.Items[1].Name = "Thông qua chương trình"
-	s := story.On(t, []meeting.Body{
-		c, meeting.ItemBegun{Item: story.Item(1)}, markPresent(1), meeting.ItemBegun{Item: story.Item(2)},
+	s := story.Open(t, []meeting.Body{
+		c, meeting.ItemBegun{Item: story.ItemID(1)}, markPresent(1), meeting.ItemBegun{Item: story.ItemID(2)},
 	})
 	s.Press("f4", "f4", "esc", "f4")
 	s.WantNot("F4  Biểu quyết")
@@ -77,8 +77,8 @@ func TestNextStep_SuggestsNoMotionWithoutQuorum(t *testing.T) {
 func TestNextStep_SuggestsEachMotionOfItem(t *testing.T) {
 	c := story.Conference(5)
 	c.Items[1].Name = "Khai mạc; bầu Đoàn Chủ tịch, thư ký; thông qua chương trình"
-	s := story.On(t, []meeting.Body{
-		c, meeting.ItemBegun{Item: story.Item(1)}, markPresent(5), meeting.ItemBegun{Item: story.Item(2)},
+	s := story.Open(t, []meeting.Body{
+		c, meeting.ItemBegun{Item: story.ItemID(1)}, markPresent(5), meeting.ItemBegun{Item: story.ItemID(2)},
 	}).Press("f4")
 	s.Type("5")
 	s.Press("f4", "enter")
@@ -88,16 +88,16 @@ func TestNextStep_SuggestsEachMotionOfItem(t *testing.T) {
 func TestNextStep_CountsUnsignedMemberAfterSignerLeaves(t *testing.T) {
 	bodies := story.Begun(5, 5)
 	for i := 2; i <= 5; i++ {
-		bodies = append(bodies, meeting.ItemBegun{Item: story.Item(i)})
+		bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(i)})
 	}
-	s := story.On(t,
+	s := story.Open(t,
 		append(bodies, meeting.PledgeSigned{Units: markPresent(4).Units},
-			meeting.UnitsMarked{Units: []meeting.ID{story.Unit(1)}, Status: meeting.Left}))
+			meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(1)}, Status: meeting.Left}))
 	s.Want("F4  Giao ước: 1")
 }
 
 func TestRightClick_DoesNotPasteUnderRoomView(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5), func(o *tui.Options) {
+	s := story.Open(t, story.Begun(5, 5), func(o *tui.Options) {
 		o.Clipboard = func() (string, error) { return "DAN", nil }
 	})
 	s.Find("dùng chuột")
@@ -108,16 +108,16 @@ func TestRightClick_DoesNotPasteUnderRoomView(t *testing.T) {
 }
 
 func TestMouse_QuickClicksOnTwoTargetsBothCount(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dùng chuột")
 	clickText(s, "Điểm danh")
 	for y, line := range strings.Split(s.Screen(), "\n") {
 		if strings.Contains(line, " 4 Thanh tra") {
-			s.Moment(300 * time.Millisecond)
+			s.Advance(300 * time.Millisecond)
 			s.Send(tea.MouseClickMsg{X: 30, Y: y, Button: tea.MouseLeft})
 		}
 	}
-	s.Row("▸  4 ", "✓ có mặt")
+	s.WantRow("▸  4 ", "✓ có mặt")
 }
 
 func TestNextStep_ReplacesAbsentTeller(t *testing.T) {
@@ -128,16 +128,16 @@ func TestNextStep_ReplacesAbsentTeller(t *testing.T) {
 		meeting.OfficerAdded{
 			Officer: meeting.Officer{ID: "o7", Role: meeting.Teller, Person: c.Units[4].Representative},
 		},
-		meeting.ItemBegun{Item: story.Item(1)},
+		meeting.ItemBegun{Item: story.ItemID(1)},
 		markPresent(4),
-		meeting.UnitsMarked{Units: []meeting.ID{story.Unit(5)}, Status: meeting.Excused},
-		meeting.ItemBegun{Item: story.Item(2)},
+		meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(5)}, Status: meeting.Excused},
+		meeting.ItemBegun{Item: story.ItemID(2)},
 	}
-	s := story.On(t, bodies)
+	s := story.Open(t, bodies)
 	s.Want("F4  Thay người kiểm phiếu vắng mặt")
 	s.Press("f4", "Vũ Thị Nga", "f4")
 	s.Want("F4  Biểu quyết: Bầu Tổ kiểm phiếu")
 	for _, o := range s.M().With(meeting.Teller) {
-		s.That(o.Person.Called() != c.Units[4].Representative.Called(), "%s is still a teller", o.Person)
+		s.Assert(o.Person.Called() != c.Units[4].Representative.Called(), "%s is still a teller", o.Person)
 	}
 }

@@ -51,11 +51,11 @@ func (p *fuzzer) followNextSteps() {
 	awaitsVote := func() bool { return p.showsText(text.AskWait) || p.showsText(text.RollWait) }
 	chosen, lastKey, idlePresses := 0, "", 0
 	for len(p.trail) < 1000 {
-		m := p.Desk.Fold(p.T, story.ID)
-		if m.Phase() == meeting.Ended && (len(p.Desk.Exported) > 0 || !m.Signing.IsZero()) {
+		m := p.Backend.Replay(p.T, story.MeetingID)
+		if m.Phase() == meeting.Ended && (len(p.Backend.Exported) > 0 || !m.Signing.IsZero()) {
 			return
 		}
-		before, key, events := p.topDialog(), "f4", len(p.Desk.Records[story.ID])
+		before, key, events := p.topDialog(), "f4", len(p.Backend.Records[story.MeetingID])
 		choiceBefore, covered := p.App.RoomState()
 		switch before.(type) {
 		case nil:
@@ -80,21 +80,21 @@ func (p *fuzzer) followNextSteps() {
 		default:
 			key = "esc"
 		}
-		p.That(strings.TrimPrefix(p.App.NextStepText(), "F4  ") != "", "nothing comes next after %q", p.trail)
+		p.Assert(strings.TrimPrefix(p.App.NextStepText(), "F4  ") != "", "nothing comes next after %q", p.trail)
 		p.sendAndCheck(teatest.Key(key))
-		p.That(key != "f4" || before != nil || covered || !p.App.LastKeyRefused(), "F4 is refused after %q", p.trail)
+		p.Assert(key != "f4" || before != nil || covered || !p.App.LastKeyRefused(), "F4 is refused after %q", p.trail)
 		lastKey = key
 		if p.topDialog() != before {
 			lastKey = ""
 		}
 		choiceAfter, _ := p.App.RoomState()
 		noDialog := before == nil && p.topDialog() == nil
-		changed := len(p.Desk.Records[story.ID]) > events || choiceAfter != choiceBefore
+		changed := len(p.Backend.Records[story.MeetingID]) > events || choiceAfter != choiceBefore
 		idlePresses++
 		if key != "f4" || !noDialog || changed || awaitsVote() {
 			idlePresses = 0
 		}
-		p.That(idlePresses < 3, "F4 only navigated three times in a row: %q", p.trail[max(0, len(p.trail)-40):])
+		p.Assert(idlePresses < 3, "F4 only navigated three times in a row: %q", p.trail[max(0, len(p.trail)-40):])
 	}
 	p.T.Fatalf("F4 is in a loop: %q\n%s", p.trail[len(p.trail)-40:], p.View().Content)
 }
@@ -108,19 +108,19 @@ func TestNextStep_ReachesDocumentsFromAnyState(t *testing.T) {
 		all[string(method)] = openVoteBy(method)
 	}
 	for at, name := range slices.Sorted(maps.Keys(all)) {
-		for i := range story.Times(1, 25) {
+		for i := range story.Repeats(1, 25) {
 			t.Run(name+"/"+strconv.FormatUint(i, 10), func(t *testing.T) {
 				p := newFuzzer(t, rand.New(rand.NewPCG(uint64(at), i)), all[name])
 				for range 40 {
 					p.sendAndCheck(p.randomInput())
 				}
-				if len(p.Desk.Records[story.ID]) == 0 { // it was deleted
+				if len(p.Backend.Records[story.MeetingID]) == 0 { // it was deleted
 					return
 				}
 				p.closeDialogs()
 				p.trail = nil
 				if p.Ended() || p.App.NextStepText() == "" {
-					p.Restart(func(o *tui.Options) { o.Meeting = story.ID })
+					p.Restart(func(o *tui.Options) { o.MeetingID = story.MeetingID })
 				}
 				p.followNextSteps()
 			})

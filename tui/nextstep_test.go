@@ -10,29 +10,29 @@ import (
 )
 
 func TestNextStep_RunsOncePerPress(t *testing.T) {
-	s := story.On(t, story.Created(5))
-	s.Says(text.DueSecretary)
+	s := story.Open(t, story.Created(5))
+	s.WantText(text.DueSecretary)
 	s.Press("f4")
 	s.Fill("thư ký", "bà", "Lê Thị Bình")
 	s.Want("F4  Bắt đầu mục 1")
 	s.Press("f4")
 	s.Want("F4  Cả 5 đơn vị có mặt")
-	s.Unchanged(func() { s.Program.Press("f4") }) // it was held a little too long
+	s.WantNoEvents(func() { s.Program.Press("f4") }) // it was held a little too long
 	s.Press("f4")
-	s.That(s.M().Present() == 5, "%d are present", s.M().Present())
+	s.Assert(s.M().Present() == 5, "%d are present", s.M().Present())
 	s.Press("ctrl+b")
 	s.Want("▶ 2 · Báo cáo tổng kết")
 }
 
 func TestNextStep_IsSkippedByEsc(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("f4", "esc")
+	s := story.Open(t, story.Created(5)).Press("f4", "esc")
 	s.Want("F4  Bắt đầu mục 1")
 }
 
 func TestNextStep_UncoversConsoleFirst(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f9")
+	s := story.Open(t, story.Begun(5, 5)).Press("f9")
 	s.WantNot(" F4  ")
-	s.Unchanged(func() { s.Press("f4") })
+	s.WantNoEvents(func() { s.Press("f4") })
 	s.Want("F4  Bắt đầu mục 2")
 	s.Press("f4")
 	s.Want("▶ 2 · Báo cáo tổng kết")
@@ -41,29 +41,29 @@ func TestNextStep_UncoversConsoleFirst(t *testing.T) {
 func TestNextStep_NeedsEnterToCloseMeeting(t *testing.T) {
 	bodies := story.Begun(5, 5)
 	for i := 2; i <= 5; i++ {
-		bodies = append(bodies, meeting.ItemBegun{Item: story.Item(i)})
+		bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(i)})
 	}
-	s := story.On(t, append(bodies, meeting.ItemFinished{Item: story.Item(5)}))
+	s := story.Open(t, append(bodies, meeting.ItemFinished{Item: story.ItemID(5)}))
 	s.Press("f4", "esc") // nobody signs the pledge
 	s.Want("F4  Bế mạc")
-	s.Unchanged(func() { s.Press("f4", "f4", "f4") })
+	s.WantNoEvents(func() { s.Press("f4", "f4", "f4") })
 	s.Press("enter", "enter")
-	s.That(s.M().Phase() == meeting.Ended, "it is %s", s.M().Phase())
+	s.Assert(s.M().Phase() == meeting.Ended, "it is %s", s.M().Phase())
 }
 
 func TestNextStep_SuggestsUnfinishedBusinessBeforeClosing(t *testing.T) {
 	bodies := story.Begun(5, 4)
 	for i := 2; i <= 5; i++ {
-		bodies = append(bodies, meeting.ItemBegun{Item: story.Item(i)})
+		bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(i)})
 	}
-	s := story.On(t,
-		append(bodies, meeting.PledgeSigned{Units: []meeting.ID{story.Unit(1), story.Unit(2)}},
-			meeting.ItemFinished{Item: story.Item(5)}))
+	s := story.Open(t,
+		append(bodies, meeting.PledgeSigned{Units: []meeting.ID{story.MemberID(1), story.MemberID(2)}},
+			meeting.ItemFinished{Item: story.ItemID(5)}))
 	s.Want("F4  Giao ước: 2 đơn vị chưa ký")
 	s.Press("f4")
-	s.Want(story.UnitNames[2], story.UnitNames[3])
+	s.Want(story.MemberNames[2], story.MemberNames[3])
 	s.Press("enter")
-	s.That(s.M().Signed() == 4, "%d have signed", s.M().Signed())
+	s.Assert(s.M().Signed() == 4, "%d have signed", s.M().Signed())
 	s.Want("F4  1 đơn vị chưa điểm danh")
 	s.Press("f4", "esc")
 	s.Want("F4  Bế mạc")
@@ -71,8 +71,8 @@ func TestNextStep_SuggestsUnfinishedBusinessBeforeClosing(t *testing.T) {
 
 func TestNextStep_SuggestsPrintingOnceBeforeMeeting(t *testing.T) {
 	tomorrow := story.Conference(5)
-	tomorrow.Info.Start = story.Start.AddDate(0, 0, 1)
-	s := story.On(t, []meeting.Body{tomorrow})
+	tomorrow.Info.Start = story.StartTime.AddDate(0, 0, 1)
+	s := story.Open(t, []meeting.Body{tomorrow})
 	s.Press("f4", "esc") // no secretary is named
 	s.Want("F4  In phiếu, danh sách ký")
 	s.Press("f4", "enter", "esc")
@@ -80,17 +80,17 @@ func TestNextStep_SuggestsPrintingOnceBeforeMeeting(t *testing.T) {
 }
 
 func TestArrows_SwitchScreensExceptDuringCount(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 2)).Press("1", "right")
-	s.Part("Đơn vị")
+	s := story.Open(t, story.Counting(5, 5, 2)).Press("1", "right")
+	s.WantTab("Đơn vị")
 	s.Press("5", "enter", "right", "left")
 	s.Want("Đang nhập phiếu số 1")
 }
 
 func TestNextStep_LabelFitsAt80x24(t *testing.T) {
-	for _, v := range append(story.Sights(), story.HallSights(t)...) {
+	for _, v := range append(story.Scenarios(), story.RoomScenarios(t)...) {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(v.Name+"/"+l.String(), func(t *testing.T) {
-				s := v.See(t, l)
+				s := v.Open(t, l)
 				if _, covered := s.App.RoomState(); covered {
 					s.Press("f9")
 				}

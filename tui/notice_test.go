@@ -17,7 +17,7 @@ import (
 func TestStaffMeeting_LeadsToNoticeOfConclusions(t *testing.T) {
 	n := 0
 	id := func() meeting.ID { n++; return meeting.ID(fmt.Sprint("t", n)) }
-	setup := meeting.TemplateOf("giao-ban", meeting.Templates()).For("Sở Nội vụ").Setup(2020, story.Start, id)
+	setup := meeting.TemplateOf("giao-ban", meeting.Templates()).For("Sở Nội vụ").Setup(2020, story.StartTime, id)
 	chair := meeting.Person{Name: "Nguyễn Văn An", Office: "Giám đốc Sở"}
 	setup.Info.Place = "Phòng họp"
 	setup.Units = []meeting.NewUnit{
@@ -27,7 +27,7 @@ func TestStaffMeeting_LeadsToNoticeOfConclusions(t *testing.T) {
 		{ID: "o1", Role: meeting.Chair, Person: chair},
 		{ID: "o2", Role: meeting.Secretary, Person: meeting.Person{Name: "Hồ Chi"}},
 	}
-	s := story.On(t, []meeting.Body{
+	s := story.Open(t, []meeting.Body{
 		meeting.Created{Setup: setup},
 		meeting.UnitsMarked{Units: []meeting.ID{"u1"}, Status: meeting.Present},
 		meeting.ItemBegun{Item: setup.Items[0].ID},
@@ -36,42 +36,42 @@ func TestStaffMeeting_LeadsToNoticeOfConclusions(t *testing.T) {
 		},
 		meeting.Closed{Draft: true},
 	})
-	s.Says(text.DueNotice)
+	s.WantText(text.DueNotice)
 	s.Press("f4")
-	s.Fill("52", story.AsItIs, "SNV", "An Bình", "TL.", "Chánh Văn phòng", story.AsItIs, "Các phòng")
-	s.That(len(s.Desk.Exported) == 1 && slices.Equal(s.Desk.Wanted, []string{"conclusions", "docx", "pdf"}),
-		"written: %v", s.Desk.Wanted)
-	content := fmt.Sprint(paper.Conclusions(s.Desk.Exported[0]))
+	s.Fill("52", story.Keep, "SNV", "An Bình", "TL.", "Chánh Văn phòng", story.Keep, "Các phòng")
+	s.Assert(len(s.Backend.Exported) == 1 && slices.Equal(s.Backend.ExportArgs, []string{"conclusions", "docx", "pdf"}),
+		"written: %v", s.Backend.ExportArgs)
+	content := fmt.Sprint(paper.Conclusions(s.Backend.Exported[0]))
 	for _, want := range []string{
 		"Số: 52/TB-SNV", "An Bình, ngày 18", "giao ban ngày 18/12/2020", "TL. GIÁM ĐỐC CHÁNH VĂN PHÒNG   Lê Thị Bình",
 		"Các phòng]",
 	} {
-		s.That(strings.Contains(content, want), "%q is not in %s", want, content)
+		s.Assert(strings.Contains(content, want), "%q is not in %s", want, content)
 	}
 	s.Press("esc")
-	s.Says(text.DueMinutes)
+	s.WantText(text.DueMinutes)
 	s.Press("f7", "enter", "ctrl+s") // export again unchanged
-	s.That(len(s.Desk.Exported) == 2, "it was written %d times", len(s.Desk.Exported))
+	s.Assert(len(s.Backend.Exported) == 2, "it was written %d times", len(s.Backend.Exported))
 
 	bodies, err := meeting.After(s.M(), id)
-	s.That(err == nil, "no next meeting: %v", err)
+	s.Assert(err == nil, "no next meeting: %v", err)
 	was, next := s.M().Info, bodies[0].(meeting.Created).Info
-	s.That(next.Conclusions == meeting.Dated{} && next.City == was.City && len(was.Changes(next.Letterhead)) == 0,
+	s.Assert(next.Conclusions == meeting.Dated{} && next.City == was.City && len(was.Changes(next.Letterhead)) == 0,
 		"next week has %+v", next)
 }
 
 func TestProposal_AsksForAddresseeBeforePrinting(t *testing.T) {
 	counted := story.Counting(3, 3, 1, "a", "a", "a")
-	m := story.On(t, counted).M()
+	m := story.Open(t, counted).M()
 	declared, err := m.Declare(m.Rounds[0], "")
 	if err != nil {
 		t.Fatal(err)
 	}
 	secretary := meeting.Officer{ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Hồ Chi"}}
-	s := story.On(t, append(counted, declared, meeting.OfficerAdded{Officer: secretary}, meeting.Closed{Draft: true}))
-	s.Says(text.DueAddressee)
+	s := story.Open(t, append(counted, declared, meeting.OfficerAdded{Officer: secretary}, meeting.Closed{Draft: true}))
+	s.WantText(text.DueAddressee)
 	s.Press("f4", "Hội đồng tỉnh", "ctrl+s")
-	s.Says(text.DueMinutes)
+	s.WantText(text.DueMinutes)
 	content := fmt.Sprint(paper.Proposal(s.M()))
-	s.That(strings.Contains(content, "Kính gửi: Hội đồng tỉnh"), "%s", content)
+	s.Assert(strings.Contains(content, "Kính gửi: Hội đồng tỉnh"), "%s", content)
 }

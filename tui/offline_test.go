@@ -22,15 +22,15 @@ func (c *fakeLocalCopy) Offline() bool              { return c.offline }
 func (*fakeLocalCopy) LocalCopyPath() string        { return "/nhà/bản-sao.db" }
 
 // startWithLocalCopy starts machine "a" on d with a fakeLocalCopy.
-func startWithLocalCopy(t *testing.T, d *story.Desk, clock *story.Watch) *machine {
+func startWithLocalCopy(t *testing.T, d *story.Backend, clock *story.Clock) *machine {
 	t.Helper()
-	backend := &peerBackend{Desk: d, name: "a"}
-	return startMachine(t, clock, backend, func(o *tui.Options) { o.Copy = &fakeLocalCopy{backend: backend} })
+	backend := &peerBackend{Backend: d, name: "a"}
+	return startMachine(t, clock, backend, func(o *tui.Options) { o.LocalCopy = &fakeLocalCopy{backend: backend} })
 }
 
 func TestLocalCopy_SavesTypedNoteOnEnter(t *testing.T) {
-	d, clock := story.NewDesk(), &story.Watch{}
-	d.Shelve(t, clock, story.Begun(5, 5)...)
+	d, clock := story.NewBackend(), &story.Clock{}
+	d.AddMeetings(t, clock, story.Begun(5, 5)...)
 	a := startWithLocalCopy(t, d, clock)
 	a.backend.outage = errUnreachable
 	a.Want("Không có quá nửa số máy chủ trả lời")
@@ -42,18 +42,18 @@ func TestLocalCopy_SavesTypedNoteOnEnter(t *testing.T) {
 	first := clock.Now()
 	a.WaitMinutes(1)
 	a.Press("ctrl+s", "enter")
-	a.That(!a.M().Head().At.After(first), "the saved event is not that of the first attempt")
-	a.That(a.M().Items[0].Note == "Hội nghị vỗ tay", "the note is %q", a.M().Items[0].Note)
+	a.Assert(!a.M().Head().At.After(first), "the saved event is not that of the first attempt")
+	a.Assert(a.M().Items[0].Note == "Hội nghị vỗ tay", "the note is %q", a.M().Items[0].Note)
 	a.WantNot("Ctrl+S", "quá nửa")
 	a.Press("down")
-	a.Says(text.StatusAlone)
+	a.WantText(text.StatusAlone)
 	a.Press("ctrl+q")
 	a.Want("Khi các máy chủ chạy lại")
 }
 
 func TestLocalCopy_KeepsHalfMarkedBallotPaper(t *testing.T) {
-	d, clock := story.NewDesk(), &story.Watch{}
-	d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+	d, clock := story.NewBackend(), &story.Clock{}
+	d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
 	a := startWithLocalCopy(t, d, clock)
 	a.Press("5", "enter", "1")
 	a.backend.outage = errUnreachable
@@ -66,8 +66,8 @@ func TestLocalCopy_KeepsHalfMarkedBallotPaper(t *testing.T) {
 // The secretary keeps typing while the first mark waits for the servers.
 func TestLocalCopy_CountsPapersTypedDuringOutage(t *testing.T) {
 	for answer, counted := range map[string]string{"enter": ".1. 1.. .1. ", "esc": ""} {
-		d, clock := story.NewDesk(), &story.Watch{}
-		d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+		d, clock := story.NewBackend(), &story.Clock{}
+		d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
 		a := startWithLocalCopy(t, d, clock)
 		a.Press("5", "enter")
 		a.backend.outage = errUnreachable
@@ -82,14 +82,14 @@ func TestLocalCopy_CountsPapersTypedDuringOutage(t *testing.T) {
 			marked, _ := p.Marks.MarshalText()
 			papers += string(marked) + " "
 		}
-		a.That(papers == counted, "after %s the papers are %q", answer, papers)
+		a.Assert(papers == counted, "after %s the papers are %q", answer, papers)
 	}
 }
 
 func TestFailedSave_ReportsDroppedKeys(t *testing.T) {
-	d, clock := story.NewDesk(), &story.Watch{}
-	d.Shelve(t, clock, story.Counting(5, 5, 3)...)
-	a := startMachine(t, clock, &peerBackend{Desk: d, name: "a"})
+	d, clock := story.NewBackend(), &story.Clock{}
+	d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
+	a := startMachine(t, clock, &peerBackend{Backend: d, name: "a"})
 	a.Press("5", "enter")
 	a.backend.outage = errUnreachable
 	a.HoldCommands()
@@ -99,8 +99,8 @@ func TestFailedSave_ReportsDroppedKeys(t *testing.T) {
 }
 
 func TestLateSave_ReportsDroppedKeys(t *testing.T) {
-	d, clock := story.NewDesk(), &story.Watch{}
-	d.Shelve(t, clock, story.Counting(5, 5, 3)...)
+	d, clock := story.NewBackend(), &story.Clock{}
+	d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
 	a := startWithLocalCopy(t, d, clock)
 	a.Press("5", "enter", "2")
 	a.backend.loseReply = true

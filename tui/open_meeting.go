@@ -37,7 +37,7 @@ type loadedMeeting struct {
 // loadMeeting reads the meeting id and its drafts.
 func loadMeeting(backend Backend, id string) loadedMeeting {
 	loaded := loadedMeeting{id: id, drafts: map[string]string{}}
-	loaded.m, loaded.err = home.Fold(backend, id)
+	loaded.m, loaded.err = home.LoadMeeting(backend, id)
 	if loaded.err != nil {
 		return loaded
 	}
@@ -58,7 +58,7 @@ func loadMeeting(backend Backend, id string) loadedMeeting {
 }
 
 // openMeeting loads a meeting in the background and then shows it.
-func (a *App) openMeeting(req home.Open) tea.Cmd {
+func (a *App) openMeeting(req home.OpenMeeting) tea.Cmd {
 	backend := a.backend
 	a.openRequests++
 	number := a.openRequests
@@ -75,8 +75,8 @@ func (a *App) openMeeting(req home.Open) tea.Cmd {
 
 // finishOpening shows a loaded meeting at the place that req names, unless the
 // user has moved on while it was loading.
-func (a *App) finishOpening(loaded loadedMeeting, req home.Open) {
-	over, found := req.Over, req.Found
+func (a *App) finishOpening(loaded loadedMeeting, req home.OpenMeeting) {
+	over, found := req.Origin, req.Found
 	if a.ledger.M != nil || a.dialogs.Top() != over {
 		return
 	}
@@ -112,8 +112,8 @@ func (a *App) resumeMeeting(loaded loadedMeeting) {
 // enterMeeting makes m the open meeting and creates its screens.
 func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]string) {
 	a.ledger, a.clock.override, a.nextStep = ledger.New(a.backend, id, m, drafts), nil, nextStepState{}
-	if a.opts.Clock != nil {
-		a.clock.override = a.opts.Clock(id, m)
+	if a.opts.MeetingClock != nil {
+		a.clock.override = a.opts.MeetingClock(id, m)
 	}
 	a.agenda, a.vote = &agenda.Screen{}, &vote.Screen{}
 	a.decisions, a.nominations = &decisions.Screen{}, &nominations.Screen{}
@@ -149,7 +149,7 @@ func (a *App) leaveMeeting() tea.Cmd {
 	if r := a.rehearsal; r != nil {
 		a.backend, a.privacy.SingleScreen, a.rehearsal = r.Backend, r.singleScreen, nil
 	} else {
-		a.home.Know(a.ledger.ID, a.ledger.M)
+		a.home.UpdateMeeting(a.ledger.ID, a.ledger.M)
 	}
 	a.ledger.M, a.clock.override = nil, nil
 	a.dialogs.Clear()

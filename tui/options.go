@@ -12,56 +12,56 @@ import (
 
 // Options configure an App. The command line sets most of them.
 type Options struct {
-	// Meeting is the meeting to open. If it is empty, App opens the meeting in
+	// MeetingID is the meeting to open. If it is empty, App opens the meeting in
 	// progress, or else the list of meetings.
-	Meeting string
+	MeetingID string
 	// Offered holds the IDs of meetings for the user to choose from. The first
 	// heads the list. If Offered is not nil, a meeting in progress opens
 	// automatically only if it is one of them.
 	Offered []string
-	// New starts with the dialog that creates a meeting.
-	New bool
-	// Take holds the paths of files from other computers to import at startup.
-	Take []string
+	// NewMeeting starts with the dialog that creates a meeting.
+	NewMeeting bool
+	// ImportFiles holds the paths of files from other computers to import at startup.
+	ImportFiles []string
 	// Demo marks the meetings as samples, and adds a command that returns to the
 	// user's own.
 	Demo bool
-	// Kind is the key of the type to suggest for a new meeting. The default is
+	// MeetingType is the key of the type to suggest for a new meeting. The default is
 	// the first type.
-	Kind string
-	// Clock returns a meeting's own clock, or nil if it uses Now. The demo uses
+	MeetingType string
+	// MeetingClock returns a meeting's own clock, or nil if it uses Now. The demo uses
 	// it to run on the day of its sample meeting. It may be nil.
-	Clock func(id string, m *meeting.Meeting) func() time.Time
-	Lang  lang.Lang
-	Theme theme.Name
-	// Choose saves the user's language and theme for the next start. If it is
+	MeetingClock func(id string, m *meeting.Meeting) func() time.Time
+	Lang         lang.Lang
+	Theme        theme.Name
+	// SavePreferences saves the user's language and theme for the next start. If it is
 	// nil, they are not saved.
-	Choose func(lang.Lang, theme.Name) error
-	Now    func() time.Time
-	// Seat restricts the App to an assistant's work. It is nil for the
+	SavePreferences func(lang.Lang, theme.Name) error
+	Now             func() time.Time
+	// Station restricts the App to an assistant's work. It is nil for the
 	// secretary, who has every screen.
-	Seat *Seat
-	// Others connects to the other machines that write to the same records. It
+	Station *Station
+	// Peers connects to the other machines that write to the same records. It
 	// is nil if there are none.
-	Others Others
-	// Copy lets a meeting continue while the shared records are unreachable. It
+	Peers Peers
+	// LocalCopy lets a meeting continue while the shared records are unreachable. It
 	// may be nil.
-	Copy Copy
+	LocalCopy LocalCopy
 	// Devices lets other devices in the building take part. It may be nil.
 	Devices Devices
-	// Hall feeds the room view's window. It is nil if there can be no window.
-	Hall RoomPublisher
-	// NoMotion turns off the animation of vote bars.
-	NoMotion bool
-	// Behind returns the time since which the second backup location has been
+	// RoomPublisher feeds the room view's window. It is nil if there can be no window.
+	RoomPublisher RoomPublisher
+	// NoAnimation turns off the animation of vote bars.
+	NoAnimation bool
+	// BackupBehindSince returns the time since which the second backup location has been
 	// missing events, or zero if it is up to date. It may be nil.
-	Behind func() time.Time
+	BackupBehindSince func() time.Time
 	// Stick watches the second backup location for events from another computer.
 	// It may be nil.
 	Stick Stick
-	// Places lists folders on removable drives to propose as the second backup
+	// RemovableDrives lists folders on removable drives to propose as the second backup
 	// location. If it is nil, none is proposed.
-	Places func() []string
+	RemovableDrives func() []string
 	// Warnings appear at startup. A failed backup is one example.
 	Warnings []error
 	// Clipboard returns the text in the clipboard. It may be nil.

@@ -30,10 +30,10 @@ func (a *App) openPalette() tea.Cmd {
 				continue
 			}
 			seen[label] = true
-			o := dialog.Option{Label: label, After: actsImmediately(act)}
-			if !o.After {
+			o := dialog.Option{Label: label, Demoted: actsImmediately(act)}
+			if !o.Demoted {
 				synonyms := text.Synonyms[act.Name]
-				o.Also = strings.Join(synonyms[:], ", ")
+				o.Keywords = strings.Join(synonyms[:], ", ")
 			}
 			if len(act.Keys) > 0 {
 				o.Detail = keyName(act.Keys[0])
@@ -42,9 +42,9 @@ func (a *App) openPalette() tea.Cmd {
 				o.Detail = a.t(ui.ScreenNames[screen]) + " · " + o.Detail
 			}
 			if err := act.Err(); err != nil {
-				o.Why = text.Explain(a.opts.Lang, err)
+				o.DisabledReason = text.Explain(a.opts.Lang, err)
 			}
-			o.Out = request.Run(func() tea.Cmd { return a.runOnScreen(screen, act) })
+			o.Result = request.Run(func() tea.Cmd { return a.runOnScreen(screen, act) })
 			opts = append(opts, o)
 		}
 	}

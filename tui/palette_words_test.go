@@ -19,7 +19,7 @@ func TestPalette_FindsLetterheadBeforeSigning(t *testing.T) {
 		{lang.Vietnamese, "phan dau"},
 	} {
 		t.Run(c.typed, func(t *testing.T) {
-			s := story.Speaking(t, c.language, story.Begun(5, 5))
+			s := story.OpenIn(t, c.language, story.Begun(5, 5))
 			s.Find(c.typed)
 			s.Want(text.NewAgency.In(c.language), text.NewReceivers.In(c.language))
 		})

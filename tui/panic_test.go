@@ -35,11 +35,11 @@ func (f *panickingDialog) Update(_ widget.Frame, msg tea.Msg) (bool, request.Req
 
 func (f *panickingDialog) View(widget.Frame) (string, *tea.Cursor) { return f.typed, nil }
 
-func (f *panickingDialog) Keys() (next dialog.Key, all []dialog.Key) { return dialog.Close, nil }
+func (f *panickingDialog) Keys() (next dialog.Key, all []dialog.Key) { return dialog.CloseKey, nil }
 
 func TestDialogPanic_IsReportedAndKeepsText(t *testing.T) {
 	d := &panickingDialog{}
-	a := &App{Terminal: terminal.New("dark"), exporter: &exporter.Export{}}
+	a := &App{Terminal: terminal.New("dark"), exporter: &exporter.Exporter{}}
 	a.clock.system = time.Now
 	a.dialogs.Open(d)
 	a.W, a.H = 80, 24

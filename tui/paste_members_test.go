@@ -8,7 +8,7 @@ import (
 )
 
 func TestPastedMembers_UseHeaderRow(t *testing.T) {
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	createMeeting(s, "Cụm 2")
 	s.Press("f4")
 	s.Paste("STT\tTên đơn vị\tĐiện thoại\tChức vụ\tHọ và tên\n" +
@@ -19,16 +19,16 @@ func TestPastedMembers_UseHeaderRow(t *testing.T) {
 	s.Paste("\tThanh tra Bộ\t0912 345 678\t\t")
 	s.Press("ctrl+s")
 	m := lastMeeting(s)
-	s.That(len(m.Units) == 2 && m.Units[0].Name == "Văn phòng Bộ" && m.Units[1].Name == "Thanh tra Bộ",
+	s.Assert(len(m.Units) == 2 && m.Units[0].Name == "Văn phòng Bộ" && m.Units[1].Name == "Thanh tra Bộ",
 		"the members are %+v", m.Units)
 	first := meeting.Person{Honorific: "ông", Name: "Nguyễn Văn An", Office: "Chánh Văn phòng"}
-	s.That(m.Units[0].Representative == first && m.Units[0].Phone == "024 1080", "the first one is %+v", m.Units[0])
-	s.That(m.Units[1].Representative.IsZero() && m.Units[1].Phone == "0912 345 678", "the second one is %+v",
+	s.Assert(m.Units[0].Representative == first && m.Units[0].Phone == "024 1080", "the first one is %+v", m.Units[0])
+	s.Assert(m.Units[1].Representative.IsZero() && m.Units[1].Phone == "0912 345 678", "the second one is %+v",
 		m.Units[1])
 }
 
 func TestPastedMembers_SkipTitlesSectionsAndTotals(t *testing.T) {
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	m := createMeeting(s, "Cụm 2",
 		"DANH SÁCH ĐƠN VỊ\t\t\t\t\t",
 		"STT\tTên đơn vị\tHọ và tên\tChức vụ\tĐiện thoại\tĐiểm tự chấm",
@@ -37,7 +37,7 @@ func TestPastedMembers_SkipTitlesSectionsAndTotals(t *testing.T) {
 		"2\tVụ B\tBà Trần B\tVụ trưởng\t\t90",
 		"\tTổng cộng\t\t\t\t185,5")
 	s.Want("Không lấy: KHỐI VỤ; Tổng cộng.")
-	s.That(len(m.Units) == 2 && m.Units[0].Phone == "0912.345.678" && m.Units[1].Representative.Name == "Trần B",
+	s.Assert(len(m.Units) == 2 && m.Units[0].Phone == "0912.345.678" && m.Units[1].Representative.Name == "Trần B",
 		"the members are %+v", m.Units)
 }
 
@@ -48,13 +48,13 @@ func TestPastedMembers_SkipSectionsAndTotalsWithoutHeader(t *testing.T) {
 		"roman":   {"I. Vụ A | Ông Nguyễn Văn A, Vụ trưởng | 0912.345.678", "II. Vụ B | Bà Trần B, Vụ trưởng"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := story.On(t, nil)
+			s := story.Open(t, nil)
 			m := createMeeting(s, "Cụm 2", lines...)
-			s.That(len(m.Units) == 2 && m.Units[0].Name == "Vụ A" && m.Units[1].Name == "Vụ B" &&
+			s.Assert(len(m.Units) == 2 && m.Units[0].Name == "Vụ A" && m.Units[1].Name == "Vụ B" &&
 				m.Units[0].Phone == "0912.345.678",
 				"the members are %+v", m.Units)
 			want := meeting.Person{Honorific: "bà", Name: "Trần B", Office: "Vụ trưởng"}
-			s.That(m.Units[1].Representative == want, "the second one is %+v", m.Units[1])
+			s.Assert(m.Units[1].Representative == want, "the second one is %+v", m.Units[1])
 		})
 	}
 }
@@ -76,15 +76,15 @@ func TestPastedMembers_ReportInvalidLine(t *testing.T) {
 		{[]string{"Tổng cộng"}, "Dòng 1: Tổng cộng (dòng tổng), bỏ qua."},
 		{[]string{"STT\tĐơn vị\tĐiện thoại", "\tTổng cộng\t"}, "không dòng nào được nhận là đơn vị"},
 	} {
-		s := story.On(t, nil)
+		s := story.Open(t, nil)
 		m := createMeeting(s, "Cụm 2", c.lines...)
 		s.Want(c.want)
-		s.That(len(m.Units) == 0, "the members are %+v", m.Units)
+		s.Assert(len(m.Units) == 0, "the members are %+v", m.Units)
 	}
 }
 
 func TestPastedMembers_RecognisePhoneInAnyColumn(t *testing.T) {
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	m := createMeeting(s, "Cụm 2", "Văn phòng Bộ | Nguyễn Văn An | 0912 345 678", "Thanh tra Bộ |  | 024 1080",
 		"Cục Kế hoạch\tbà Lê Bình\tCục trưởng\t0912 345 679")
 	for i, want := range []struct {
@@ -96,7 +96,7 @@ func TestPastedMembers_RecognisePhoneInAnyColumn(t *testing.T) {
 		{meeting.Person{Honorific: "bà", Name: "Lê Bình", Office: "Cục trưởng"}, "0912 345 679"},
 	} {
 		u := m.Units[i]
-		s.That(u.Representative == want.who && u.Phone == want.phone, "%s has %+v, telephone %q", u.Name,
+		s.Assert(u.Representative == want.who && u.Phone == want.phone, "%s has %+v, telephone %q", u.Name,
 			u.Representative, u.Phone)
 	}
 }

@@ -13,7 +13,7 @@ import (
 // inCommittee opens an English meeting of five people at its first item.
 func inCommittee(tb testing.TB, more ...meeting.Body) *story.Story {
 	tb.Helper()
-	return story.Speaking(tb, lang.English, append(story.Committee(5), more...))
+	return story.OpenIn(tb, lang.English, append(story.Committee(5), more...))
 }
 
 func TestPaste_KeepsSpacesAndLineBreaksAtItsEnds(t *testing.T) {
@@ -26,23 +26,23 @@ func TestPaste_KeepsSpacesAndLineBreaksAtItsEnds(t *testing.T) {
 	s.Paste("Second paragraph.\n")
 	s.Press("f4")
 	want := "The annual report was read by Cleo Marsh\nFirst paragraph.\nSecond paragraph."
-	s.That(s.M().Items[0].Note == want, "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.M().Items[0].Note == want, "the note is %q", s.M().Items[0].Note)
 
 	s.Press("ctrl+e", "Annual")
 	s.Paste(" general\t")
 	s.Press("business", "f4")
-	s.That(s.M().Items[0].Name == "Annual general business", "the item is %q", s.M().Items[0].Name)
+	s.Assert(s.M().Items[0].Name == "Annual general business", "the item is %q", s.M().Items[0].Name)
 }
 
 func TestPaste_ReplacesProposedNote(t *testing.T) {
 	s := inCommittee(t, meeting.ItemChanged{NewItem: meeting.NewItem{
-		ID: story.Item(1), Name: "Minutes of the last meeting", Part: meeting.LastTime,
+		ID: story.ItemID(1), Name: "Minutes of the last meeting", Part: meeting.LastTime,
 	}}).Press("space")
 	s.Want("were approved")
 	s.Paste("The minutes were not approved.\nItem 3 is to be corrected.")
 	s.Press("f4")
 	note := s.M().Items[0].Note
-	s.That(note == "The minutes were not approved.\nItem 3 is to be corrected.", "the note is %q", note)
+	s.Assert(note == "The minutes were not approved.\nItem 3 is to be corrected.", "the note is %q", note)
 }
 
 func TestPaste_RejectionMustBeDismissed(t *testing.T) {
@@ -59,13 +59,13 @@ func TestPaste_RejectionMustBeDismissed(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := inCommittee(t).Press(test.keys...)
 			before := s.App.TopDialog()
-			s.Unchanged(func() {
+			s.WantNoEvents(func() {
 				s.Paste(test.paste)
 				s.Press("ctrl+s") // the message takes this key
 				s.Want("Nothing was pasted", test.want)
 				s.Press("esc")
 			})
-			s.That(s.App.TopDialog() == before, "the dialog did not come back")
+			s.Assert(s.App.TopDialog() == before, "the dialog did not come back")
 			s.WantNot("One", "word", "aaa")
 		})
 	}
@@ -81,7 +81,7 @@ func TestPaste_LimitCountsExistingText(t *testing.T) {
 
 func TestPaste_OutsideAFieldIsReported(t *testing.T) {
 	s := inCommittee(t)
-	s.Unchanged(func() { s.Paste("A note") })
+	s.WantNoEvents(func() { s.Paste("A note") })
 	s.Want("Nothing was pasted")
 }
 
@@ -89,20 +89,20 @@ func TestInput_RepairsLookAlikeLettersOnlyInVietnamese(t *testing.T) {
 	s := inCommittee(t).Press("space", "Guðrún and ")
 	s.Paste("Xiǎomíng")
 	s.Press("f4")
-	s.That(s.M().Items[0].Note == "Guðrún and Xiǎomíng", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.M().Items[0].Note == "Guðrún and Xiǎomíng", "the note is %q", s.M().Items[0].Note)
 
-	s = story.On(t, story.Begun(5, 5)).Press("space", "Ðà Nẵng, ")
+	s = story.Open(t, story.Begun(5, 5)).Press("space", "Ðà Nẵng, ")
 	s.Paste("trƣờng nǎm")
 	s.Want("Đà Nẵng, trường năm")
 	s.Press("f4")
-	s.That(s.M().Items[0].Note == "Đà Nẵng, trường năm", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.M().Items[0].Note == "Đà Nẵng, trường năm", "the note is %q", s.M().Items[0].Note)
 }
 
 func TestNewMeeting_KeepsEnglishSpelling(t *testing.T) {
-	s := story.Speaking(t, lang.English, nil)
-	s.Make("Annual meeting", "Friends of Þingvellir, Suðurland")
-	organisation := s.Desk.Fold(t, s.Ids()[0]).Info.Cluster
-	s.That(organisation == "Friends of Þingvellir, Suðurland", "the organisation is %q", organisation)
+	s := story.OpenIn(t, lang.English, nil)
+	s.CreateMeeting("Annual meeting", "Friends of Þingvellir, Suðurland")
+	organisation := s.Backend.Replay(t, s.MeetingIDs()[0]).Info.Cluster
+	s.Assert(organisation == "Friends of Þingvellir, Suðurland", "the organisation is %q", organisation)
 }
 
 func TestWindowsConsole_LongBurstIsOnePaste(t *testing.T) {
@@ -112,7 +112,7 @@ func TestWindowsConsole_LongBurstIsOnePaste(t *testing.T) {
 	s.Press("ctrl+z") // a typed paragraph would lose only its last word
 	s.WantNot("word")
 	s.Press("ctrl+y", "ctrl+s")
-	s.That(s.M().Items[0].Note == strings.TrimSpace(paragraph), "the note has %d bytes", len(s.M().Items[0].Note))
+	s.Assert(s.M().Items[0].Note == strings.TrimSpace(paragraph), "the note has %d bytes", len(s.M().Items[0].Note))
 }
 
 // BenchmarkConsolePaste measures a paragraph that arrives as key presses, with a
@@ -127,7 +127,7 @@ func BenchmarkConsolePaste(b *testing.B) {
 					s.TypeBurst(string(letter))
 					s.View()
 				}
-				for _, alarm := range s.Alarms() {
+				for _, alarm := range s.TakeTimers() {
 					s.Send(alarm)
 					s.View()
 				}

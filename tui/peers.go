@@ -20,7 +20,7 @@ import (
 
 // Peers connects App to the other machines that write to the same meeting
 // records.
-type Others interface {
+type Peers interface {
 	// Machine returns the name of this machine, which is stored in the Seat
 	// field of its events.
 	Machine() string
@@ -39,7 +39,7 @@ type Others interface {
 
 // LocalCopy is this machine's copy of the records that it shares with its
 // peers.
-type Copy interface {
+type LocalCopy interface {
 	// IsUnreachable reports whether err means that the shared records cannot be
 	// reached.
 	IsUnreachable(err error) bool
@@ -55,11 +55,11 @@ type Copy interface {
 // canGoOfflineAfter reports whether switching to the local copy would get round
 // err.
 func (a *App) canGoOfflineAfter(err error) bool {
-	return a.opts.Copy != nil && !a.isOffline() && a.opts.Copy.IsUnreachable(err)
+	return a.opts.LocalCopy != nil && !a.isOffline() && a.opts.LocalCopy.IsUnreachable(err)
 }
 
 // isOffline reports whether App is working in the local copy.
-func (a *App) isOffline() bool { return a.opts.Copy != nil && a.opts.Copy.Offline() }
+func (a *App) isOffline() bool { return a.opts.LocalCopy != nil && a.opts.LocalCopy.Offline() }
 
 // explainError returns a sentence that describes err. For unreachable servers
 // it omits their addresses, which are of no use in the middle of a meeting.
@@ -76,7 +76,7 @@ func (a *App) explainError(err error) string {
 // records diverge.
 func (a *App) goOfflineQuestion(s *pendingSave) dialog.Dialog {
 	lines := []string{
-		a.t(text.AwayInputSaved), "", a.t(text.AloneOffer, a.opts.Copy.LocalCopyPath()), "", a.t(text.AloneBack),
+		a.t(text.AwayInputSaved), "", a.t(text.AloneOffer, a.opts.LocalCopy.LocalCopyPath()), "", a.t(text.AloneBack),
 	}
 	var delay time.Duration
 	// The user is typing without looking. An Enter that was meant to end a ballot
@@ -86,7 +86,7 @@ func (a *App) goOfflineQuestion(s *pendingSave) dialog.Dialog {
 		delay = noticeTime
 	}
 	return dialog.NewConfirm(a.clock.now, a.t(text.SaveFailed), lines, a.t(text.AloneName), request.Run(func() tea.Cmd {
-		a.opts.Copy.GoOffline()
+		a.opts.LocalCopy.GoOffline()
 		a.keyboard.requeue(s.queued)
 		same := func(failed *pendingSave) bool { return s.SameEvents(failed.Write) }
 		if first := slices.IndexFunc(a.peers.uncertainSaves, same); first >= 0 {
@@ -97,8 +97,8 @@ func (a *App) goOfflineQuestion(s *pendingSave) dialog.Dialog {
 		a.peers.uncertainSaves = slices.DeleteFunc(a.peers.uncertainSaves, same)
 		a.dialogs.Close(s.source)
 		a.ledger.Retry(s.Write)
-		return a.dialogs.During(s.source, func() tea.Cmd { return a.startSave(*s) })
-	})).Sudden(delay)
+		return a.dialogs.WithAnswered(s.source, func() tea.Cmd { return a.startSave(*s) })
+	})).DelayAnswer(delay)
 }
 
 // peerState is the state of following other machines' changes to the open
@@ -117,12 +117,12 @@ type peerState struct {
 // this machine in role, which defaults to the secretary. A station always uses
 // its own role.
 func (a *App) eventSource(role string) string {
-	if a.opts.Seat != nil {
-		return a.opts.Seat.eventSource()
+	if a.opts.Station != nil {
+		return a.opts.Station.eventSource()
 	}
 	role = cmp.Or(role, meeting.SecretarySeat)
-	if a.opts.Others != nil && a.opts.Others.Machine() != "" {
-		role += "/" + a.opts.Others.Machine()
+	if a.opts.Peers != nil && a.opts.Peers.Machine() != "" {
+		role += "/" + a.opts.Peers.Machine()
 	}
 	return role
 }
@@ -131,7 +131,7 @@ func (a *App) eventSource(role string) string {
 // meeting is watched.
 func (a *App) followPeers() tea.Cmd {
 	id := ""
-	if a.opts.Others != nil && a.inMeeting() && a.rehearsal == nil {
+	if a.opts.Peers != nil && a.inMeeting() && a.rehearsal == nil {
 		id = a.ledger.ID
 	}
 	if id == a.peers.id {
@@ -146,7 +146,7 @@ func (a *App) followPeers() tea.Cmd {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	a.peers.cancel = cancel
-	return a.awaitRemoteEvents(ctx, a.opts.Others.Follow(ctx, id, a.ledger.M.Head().Seq))
+	return a.awaitRemoteEvents(ctx, a.opts.Peers.Follow(ctx, id, a.ledger.M.Head().Seq))
 }
 
 // refreshMeetingList reloads the list of meetings if it is showing, peers may
@@ -154,11 +154,11 @@ func (a *App) followPeers() tea.Cmd {
 func (a *App) refreshMeetingList() tea.Cmd {
 	const stale = 5 * time.Second
 	now := a.opts.Now()
-	if a.opts.Others == nil || a.ledger.M != nil || now.Sub(a.listRefreshedAt) < stale {
+	if a.opts.Peers == nil || a.ledger.M != nil || now.Sub(a.listRefreshedAt) < stale {
 		return nil
 	}
 	a.listRefreshedAt = now
-	return a.home.Renew()
+	return a.home.Reload()
 }
 
 // awaitRemoteEvents returns a command that waits for next, applies its result
@@ -263,8 +263,8 @@ func (a *App) currentInput(s *pendingSave) string {
 	input := ""
 	switch d := s.source.(type) {
 	case *dialog.Form:
-		input = d.Said()
-	case dialog.Drafted:
+		input = d.AllText()
+	case dialog.Drafter:
 		_, input = d.Draft()
 	}
 	return input + a.ledger.Drafts[s.draftKey]
@@ -273,17 +273,17 @@ func (a *App) currentInput(s *pendingSave) string {
 // trackPeerDialogs shows any notices from the peers. It also notes the last
 // event at the time each dialog opened, to detect conflicting edits later.
 func (a *App) trackPeerDialogs() {
-	if a.opts.Others == nil {
+	if a.opts.Peers == nil {
 		return
 	}
-	for _, notice := range a.opts.Others.Notices() {
+	for _, notice := range a.opts.Peers.Notices() {
 		a.dialogs.Open(dialog.NewMessage(a.t(text.Attention), text.Explain(a.consoleFrame(), notice)))
 	}
 	if !a.inMeeting() {
 		return
 	}
 	knownSeq := map[dialog.Dialog]uint64{}
-	for _, d := range append(a.dialogs.Kept(), a.dialogBeingSaved()) {
+	for _, d := range append(a.dialogs.AllWithSuspended(), a.dialogBeingSaved()) {
 		if seq, known := a.peers.knownSeq[d]; known {
 			knownSeq[d] = seq
 		} else {
@@ -304,10 +304,10 @@ func (a *App) dialogBeingSaved() dialog.Dialog {
 // clockOffsetText describes how far this machine's clock differs from the
 // shared clock. It returns "" if they agree.
 func (a *App) clockOffsetText(f widget.Frame) string {
-	if a.opts.Others == nil {
+	if a.opts.Peers == nil {
 		return ""
 	}
-	offset, direction := a.opts.Others.Behind().Round(time.Second), text.ClockSlow
+	offset, direction := a.opts.Peers.Behind().Round(time.Second), text.ClockSlow
 	switch {
 	case offset == 0:
 		return ""
@@ -320,7 +320,7 @@ func (a *App) clockOffsetText(f widget.Frame) string {
 // clockOffsetWarning returns clockOffsetText if the meeting has not begun and
 // the difference is large enough to correct. Otherwise it returns "".
 func (a *App) clockOffsetWarning() string {
-	peers, m := a.opts.Others, a.ledger.M
+	peers, m := a.opts.Peers, a.ledger.M
 	if peers == nil || m == nil || m.Phase() != meeting.Planned || peers.Behind().Abs() < clockTolerance {
 		return ""
 	}

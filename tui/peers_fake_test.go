@@ -24,7 +24,7 @@ type machine struct {
 // peerBackend is one machine's view of shared storage. It implements Backend
 // and Peers, and can simulate network failures.
 type peerBackend struct {
-	*story.Desk
+	*story.Backend
 	name     string
 	clockLag time.Duration // how far its clock is behind
 
@@ -41,39 +41,41 @@ var errUnreachable = errors.New("the cable is out")
 // bodies.
 func startMachines(t *testing.T, bodies []meeting.Body, names ...string) []*machine {
 	t.Helper()
-	d, clock := story.NewDesk(), &story.Watch{}
-	d.Shelve(t, clock, bodies...)
+	d, clock := story.NewBackend(), &story.Clock{}
+	d.AddMeetings(t, clock, bodies...)
 	var machines []*machine
 	for _, name := range names {
-		machines = append(machines, startMachine(t, clock, &peerBackend{Desk: d, name: name}))
+		machines = append(machines, startMachine(t, clock, &peerBackend{Backend: d, name: name}))
 	}
 	return machines
 }
 
 // startMachine starts the program on backend.
-func startMachine(t *testing.T, clock *story.Watch, backend *peerBackend, options ...func(*tui.Options)) *machine {
+func startMachine(t *testing.T, clock *story.Clock, backend *peerBackend, options ...func(*tui.Options)) *machine {
 	t.Helper()
 	backend.settings = map[string][]byte{}
-	opts := tui.Options{Now: clock.Now, Theme: "dark", Meeting: story.ID, Others: backend}
+	opts := tui.Options{Now: clock.Now, Theme: "dark", MeetingID: story.MeetingID, Peers: backend}
 	for _, option := range options {
 		option(&opts)
 	}
-	s := &story.Story{T: t, Desk: backend.Desk, Watch: clock}
+	s := &story.Story{T: t, Backend: backend.Backend, Clock: clock}
 	s.Run(backend, opts)
 	return &machine{s, backend}
 }
 
 func (s *peerBackend) Append(id string, e meeting.Event, drafts ...string) error {
-	return s.writeIfNext(id, []meeting.Event{e}, func() error { return s.Desk.Append(id, e, s.draftKeys(drafts)...) })
+	return s.writeIfNext(id, []meeting.Event{e}, func() error {
+		return s.Backend.Append(id, e, s.draftKeys(drafts)...)
+	})
 }
 
 func (s *peerBackend) Import(id string, events []meeting.Event) error {
-	return s.writeIfNext(id, events, func() error { return s.Desk.Import(id, events) })
+	return s.writeIfNext(id, events, func() error { return s.Backend.Import(id, events) })
 }
 
 // writeIfNext calls store if events continue the stored record.
 func (s *peerBackend) writeIfNext(id string, events []meeting.Event, store func() error) error {
-	record, err := s.Desk.Events(id)
+	record, err := s.Backend.Events(id)
 	if s.outage != nil || err != nil {
 		return errors.Join(s.outage, err)
 	}
@@ -107,30 +109,32 @@ func (s *peerBackend) Events(id string) ([]meeting.Event, error) {
 	if s.outage != nil {
 		return nil, s.outage
 	}
-	return s.Desk.Events(id)
+	return s.Backend.Events(id)
 }
 
 func (s *peerBackend) SaveDraft(id, key string, value []byte) error {
 	if s.outage != nil {
 		return s.outage
 	}
-	return s.Desk.SaveDraft(id, key+"@"+s.name, value)
+	return s.Backend.SaveDraft(id, key+"@"+s.name, value)
 }
 
-func (s *peerBackend) Draft(id, key string) ([]byte, error) { return s.Desk.Draft(id, key+"@"+s.name) }
+func (s *peerBackend) Draft(id, key string) ([]byte, error) {
+	return s.Backend.Draft(id, key+"@"+s.name)
+}
 
 func (s *peerBackend) Setting(key string) ([]byte, error) {
-	value, err := s.Desk.Setting(key)
+	value, err := s.Backend.Setting(key)
 	s.settings[key] = value
 	return value, err
 }
 
 func (s *peerBackend) SaveSetting(key string, value []byte) error {
-	if now, err := s.Desk.Setting(key); err != nil || !bytes.Equal(now, s.settings[key]) {
+	if now, err := s.Backend.Setting(key); err != nil || !bytes.Equal(now, s.settings[key]) {
 		return errors.Join(meeting.ErrChain, err)
 	}
 	s.settings[key] = value
-	return s.Desk.SaveSetting(key, value)
+	return s.Backend.SaveSetting(key, value)
 }
 
 func (s *peerBackend) Notices() []error { return nil }

@@ -66,7 +66,7 @@ func TestPeers_TwoTellersShareOneCount(t *testing.T) {
 		marked, _ := p.Marks.MarshalText()
 		read = append(read, string(marked))
 	}
-	b.That(slices.Equal(read, encodeMarks(t, "a--", "-a-", "aa-", "--a")), "the papers are %q", read)
+	b.Assert(slices.Equal(read, encodeMarks(t, "a--", "-a-", "aa-", "--a")), "the papers are %q", read)
 }
 
 // encodeMarks converts ballot papers from the notation of story.Marks to their
@@ -88,8 +88,8 @@ func TestPeers_ReportConflict(t *testing.T) {
 	a, b := machines[0], machines[1]
 	b.backend.paused = true
 	a.Press("down", "enter")
-	b.Unchanged(func() { b.Press("down", "enter") })
-	b.Says(text.OthersFirst, "")
+	b.WantNoEvents(func() { b.Press("down", "enter") })
+	b.WantText(text.OthersFirst, "")
 	b.Want("▶ 2 · Báo cáo tổng kết")
 }
 
@@ -122,8 +122,8 @@ func TestPeers_AgendaCursorFollowsEventsFoundOnSave(t *testing.T) {
 	b.backend.paused = true
 	a.Press("down", "enter")
 	b.Press("-", "1")
-	b.Row("▸ ", "Báo cáo tổng kết")
-	b.That(b.M().Present() == 4, "%d are present", b.M().Present())
+	b.WantRow("▸ ", "Báo cáo tổng kết")
+	b.Assert(b.M().Present() == 4, "%d are present", b.M().Present())
 }
 
 func TestPeers_RedoAfterConflictUndoesNothing(t *testing.T) {
@@ -134,8 +134,8 @@ func TestPeers_RedoAfterConflictUndoesNothing(t *testing.T) {
 	b.Press("1")
 	a.backend.paused = true
 	b.Press("down", "enter")
-	a.Unchanged(func() { a.Press("ctrl+y") })
-	a.That(a.M().Present() == 4, "%d are present", a.M().Present())
+	a.WantNoEvents(func() { a.Press("ctrl+y") })
+	a.Assert(a.M().Present() == 4, "%d are present", a.M().Present())
 }
 
 // Both tellers enter the last ballot paper at once.
@@ -147,8 +147,8 @@ func TestPeers_ConfirmExtraPaperAfterConflict(t *testing.T) {
 	}
 	b.backend.paused = true
 	a.Press("enter")
-	b.Unchanged(func() { b.Press("enter") })
-	b.Says(text.AskExtra, 5, 6)
+	b.WantNoEvents(func() { b.Press("enter") })
+	b.WantText(text.AskExtra, 5, 6)
 }
 
 // Both tellers confirm an extra ballot paper at once, and both papers count.
@@ -161,7 +161,7 @@ func TestPeers_CountConfirmedExtraPaperAfterConflict(t *testing.T) {
 	b.backend.paused = true
 	a.Press("enter")
 	b.Press("enter")
-	b.That(len(b.M().Rounds[0].Papers) == 7, "%d papers", len(b.M().Rounds[0].Papers))
+	b.Assert(len(b.M().Rounds[0].Papers) == 7, "%d papers", len(b.M().Rounds[0].Papers))
 }
 
 // The first count is complete, but a paper of the second must not be taken for
@@ -174,7 +174,7 @@ func TestPeers_SecondCountContinuesAfterConflict(t *testing.T) {
 	b.backend.paused = true
 	a.Press("2", "end", "-")
 	b.Press("enter", "1", "enter")
-	b.That(len(b.M().Rounds[0].Second.Papers) == 2, "%d papers", len(b.M().Rounds[0].Second.Papers))
+	b.Assert(len(b.M().Rounds[0].Second.Papers) == 2, "%d papers", len(b.M().Rounds[0].Second.Papers))
 }
 
 // The teller types the first digit of a number and then views an earlier paper.
@@ -187,8 +187,8 @@ func TestBallotPaper_TypedDigitDoesNotCarryOver(t *testing.T) {
 func TestBallotPaper_MarksSurviveCorrectionOfAnother(t *testing.T) {
 	a := startMachines(t, story.Counting(5, 5, 3, "a--"), "a")[0]
 	a.Press("5", "enter", "2", "pgup", "3", "enter", "gõ nhầm", "enter")
-	a.That(len(a.M().Rounds[0].Corrected) == 1, "the paper was not corrected")
-	a.Says(text.PaperNext, 2)
+	a.Assert(len(a.M().Rounds[0].Corrected) == 1, "the paper was not corrected")
+	a.WantText(text.PaperNext, 2)
 	a.Want(" 2. [✓]")
 }
 
@@ -208,12 +208,12 @@ func TestPeers_DropQueuedKeysAfterConflict(t *testing.T) {
 func TestLateSave_RecordsNoteOnce(t *testing.T) {
 	machines := startMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
-	before := a.Desk.Count()
+	before := a.Backend.EventCount()
 	a.Find("ghi diễn biến")
 	a.Type("Hội nghị vỗ tay")
 	a.backend.loseReply = true
 	a.Press("ctrl+s")
-	a.Says(text.SaveFailed)
+	a.WantText(text.SaveFailed)
 	a.Press("esc")
 	a.Want("Hội nghị vỗ tay") // nothing typed is lost
 	a.backend.outage = nil
@@ -221,7 +221,7 @@ func TestLateSave_RecordsNoteOnce(t *testing.T) {
 	a.WantNot("Ctrl+S") // the form has gone
 	b.Press("f3")
 	b.Want("Hội nghị vỗ tay")
-	a.That(a.Desk.Count() == before+1, "%d events for one note", a.Desk.Count()-before)
+	a.Assert(a.Backend.EventCount() == before+1, "%d events for one note", a.Backend.EventCount()-before)
 }
 
 // The reply to the first Enter is lost, and the user presses it again during
@@ -231,12 +231,12 @@ func TestLateSave_CountsRetriedPaperOnce(t *testing.T) {
 	a.Press("5", "enter", "1")
 	a.backend.loseReply = true
 	a.Press("enter", "esc", "enter")
-	a.Says(text.SaveFailed)
+	a.WantText(text.SaveFailed)
 	a.backend.outage = nil
 	a.Want("thu về 1")
 	a.WantNot(text.SaveFailed[lang.Vietnamese])
-	a.Unchanged(func() { a.Press("enter") })
-	a.Says(text.AskBlank, 2)
+	a.WantNoEvents(func() { a.Press("enter") })
+	a.WantText(text.AskBlank, 2)
 }
 
 func TestLateSave_KeepsTextTypedSince(t *testing.T) {
@@ -248,7 +248,7 @@ func TestLateSave_KeepsTextTypedSince(t *testing.T) {
 	a.backend.outage = nil
 	a.Want("đã có trong hồ sơ", "Hội nghị vỗ tay rất lâu")
 	a.Press("ctrl+s")
-	a.That(a.M().Items[0].Note == "Hội nghị vỗ tay rất lâu", "the note is %q", a.M().Items[0].Note)
+	a.Assert(a.M().Items[0].Note == "Hội nghị vỗ tay rất lâu", "the note is %q", a.M().Items[0].Note)
 }
 
 // The next note is saved before the machine learns that the first one arrived.
@@ -261,7 +261,7 @@ func TestLateSave_DoesNotSwallowNextSave(t *testing.T) {
 	a.backend.outage = nil
 	a.Press("down", "space", "Báo cáo đã gửi trước", "ctrl+s")
 	items := a.M().Items
-	a.That(items[0].Note == "Hội nghị vỗ tay" && items[1].Note == "Báo cáo đã gửi trước", "the notes are %q and %q",
+	a.Assert(items[0].Note == "Hội nghị vỗ tay" && items[1].Note == "Báo cáo đã gửi trước", "the notes are %q and %q",
 		items[0].Note, items[1].Note)
 }
 
@@ -270,7 +270,7 @@ func TestPeers_ReportOutageUntilItEnds(t *testing.T) {
 	a.backend.outage = errUnreachable
 	a.Want(errUnreachable.Error())
 	a.Press("down", "enter")
-	a.Says(text.SaveFailed)
+	a.WantText(text.SaveFailed)
 	a.Press("esc")
 	a.backend.outage = nil
 	a.Press("enter")
@@ -279,9 +279,9 @@ func TestPeers_ReportOutageUntilItEnds(t *testing.T) {
 }
 
 func TestPeers_WarnOfClockOffsetBeforeMeeting(t *testing.T) {
-	d, clock := story.NewDesk(), &story.Watch{}
-	d.Shelve(t, clock, story.Created(5)...)
-	m := startMachine(t, clock, &peerBackend{Desk: d, name: "a", clockLag: 3 * time.Minute})
+	d, clock := story.NewBackend(), &story.Clock{}
+	d.AddMeetings(t, clock, story.Created(5)...)
+	m := startMachine(t, clock, &peerBackend{Backend: d, name: "a", clockLag: 3 * time.Minute})
 	m.Want("chậm 03:00")
 	m.Press("enter")
 	m.WantNot("chậm 03:00")
@@ -290,11 +290,11 @@ func TestPeers_WarnOfClockOffsetBeforeMeeting(t *testing.T) {
 }
 
 func TestPeers_NewMeetingAppearsInList(t *testing.T) {
-	d, clock := story.NewDesk(), &story.Watch{}
-	d.Shelve(t, clock, story.Created(5)...)
-	m := startMachine(t, clock, &peerBackend{Desk: d, name: "a"}, story.Unnamed)
+	d, clock := story.NewBackend(), &story.Clock{}
+	d.AddMeetings(t, clock, story.Created(5)...)
+	m := startMachine(t, clock, &peerBackend{Backend: d, name: "a"}, story.StartAtHome)
 	m.Press("down") // select the row for a new meeting
-	d.Held(t, "2021-thu", clock, story.Created(7)...)
+	d.Record(t, "2021-thu", clock, story.Created(7)...)
 	clock.Wait(10)
 	m.Press("left")
 	m.Press("up", "up").Want("7 đơn vị")
@@ -312,7 +312,7 @@ func TestPeers_WarnBeforeOverwriting(t *testing.T) {
 	}
 	a.Press("ctrl+s")
 	b.Want("ghi diễn biến")
-	b.Unchanged(func() { b.Press("ctrl+s") })
+	b.WantNoEvents(func() { b.Press("ctrl+s") })
 	b.Want("đã sửa chỗ này", "Điều của b")
 	b.Press("ctrl+s")
 	a.Want("Điều của b")
@@ -327,7 +327,7 @@ func TestPeers_IgnoreKeyReboundByRemoteChange(t *testing.T) {
 	a.WaitMinutes(1)
 	a.Press("enter")
 	b.Want("▶ 2 · Báo cáo tổng kết")
-	b.Unchanged(func() { b.Program.Press("enter") })
+	b.WantNoEvents(func() { b.Program.Press("enter") })
 	b.Want("Phím Enter nay là: kết thúc")
 	b.Press("enter")
 	a.Want("✓  2 Báo cáo tổng kết")
@@ -340,19 +340,19 @@ func TestPeers_KeepCursorInPlace(t *testing.T) {
 	for _, m := range machines {
 		m.Press("4", "home", "down")
 	}
-	before := a.Line("▸ ")
+	before := a.LineWith("▸ ")
 	b.Press("+", "Thanh tra", "enter", "enter")
 	a.Want("máy b")
-	a.That(a.Line("▸ ") == before, "the cursor was at %q", before)
+	a.Assert(a.LineWith("▸ ") == before, "the cursor was at %q", before)
 }
 
 func TestPeers_FormRefusesRemovedElection(t *testing.T) {
 	a := startMachines(t, story.Created(5), "a")[0]
 	a.Press("8", "left", "+", "shift+tab", "right") // the second award
-	a.Row("▸ ", "Cờ thi đua Chính phủ")
-	a.Desk.Held(t, story.ID, a.Watch, meeting.TitleRemoved{Title: story.Government})
+	a.WantRow("▸ ", "Cờ thi đua Chính phủ")
+	a.Backend.Record(t, story.MeetingID, a.Clock, meeting.TitleRemoved{Title: story.GovernmentAward})
 	a.Want("Thư ký: ")
-	a.Refuses("ctrl+s", meeting.ErrUnknown)
+	a.WantRefused("ctrl+s", meeting.ErrUnknown)
 }
 
 func TestPeers_CursorFollowsMovedRow(t *testing.T) {
@@ -365,7 +365,7 @@ func TestPeers_CursorFollowsMovedRow(t *testing.T) {
 	b.Press("delete")
 	a.Want("máy b")
 	a.Press("space")
-	a.That(a.M().Unit(story.Unit(3)).Status == meeting.Present, "the third member is not present")
+	a.Assert(a.M().Unit(story.MemberID(3)).Status == meeting.Present, "the third member is not present")
 
 	for _, m := range machines {
 		m.Press("1", "end")
@@ -374,7 +374,7 @@ func TestPeers_CursorFollowsMovedRow(t *testing.T) {
 	a.Want("máy b")
 	a.Press("-", "hết giờ", "ctrl+s")
 	it := a.M().Items[2]
-	a.That(it.ID == story.Item(5) && it.Skipped, "the third item is %s", it.Name)
+	a.Assert(it.ID == story.ItemID(5) && it.Skipped, "the third item is %s", it.Name)
 }
 
 // Voting rules and column headings are shared, so each machine must add to what
@@ -386,8 +386,8 @@ func TestPeers_MergeSharedSettings(t *testing.T) {
 		m.Fill("Thể lệ " + m.backend.name)
 	}
 	for _, m := range machines { // both read a file before either assigns its columns
-		m.WithFile("/nhà/a.xlsx",
-			story.List([]string{"Đơn vị", "Cột lạ " + m.backend.name, "SĐT"}, []string{
+		m.SetRosterFile("/nhà/a.xlsx",
+			story.Roster([]string{"Đơn vị", "Cột lạ " + m.backend.name, "SĐT"}, []string{
 				"Thanh tra Bộ", "x", map[string]string{"a": "0912345678", "b": "0912345679"}[m.backend.name],
 			}))
 		m.Find("lấy danh sách")
@@ -396,7 +396,7 @@ func TestPeers_MergeSharedSettings(t *testing.T) {
 	for _, m := range machines {
 		m.Press("right", "0", "enter")
 	}
-	saved := machines[0].Desk.Settings
+	saved := machines[0].Backend.Settings
 	var rules []meeting.Profile
 	if err := json.Unmarshal(saved[meeting.ProfilesKey], &rules); err != nil || len(rules) != 2 {
 		t.Errorf("the rules are %s", saved[meeting.ProfilesKey])
@@ -417,7 +417,7 @@ func TestPeers_ShowRemotePaperCorrection(t *testing.T) {
 	b.Press("3", "enter", "đọc nhầm nữa", "ctrl+s")
 	a.Want("máy b")
 	marked, _ := a.M().Round("r1").Papers[1].Marks.MarshalText()
-	a.That(string(marked) == encodeMarks(t, "aaa")[0], "it is %q", marked)
+	a.Assert(string(marked) == encodeMarks(t, "aaa")[0], "it is %q", marked)
 }
 
 // Another machine moves a criterion while its score is typed, and again while
@@ -431,8 +431,8 @@ func TestPeers_InputFollowsMovedCriterion(t *testing.T) {
 	b.Press("8", "right", "home", "ctrl+down")
 	a.Want("máy b")
 	a.Press("enter", "ctrl+s")
-	points, ok := a.M().Score(story.Unit(1), "c1", meeting.CrossChecked)
-	a.That(ok && points == 3000, "it has %v points", points)
+	points, ok := a.M().Score(story.MemberID(1), "c1", meeting.CrossChecked)
+	a.Assert(ok && points == 3000, "it has %v points", points)
 
 	a.Press("right", "end", "enter") // the same criterion, now last
 	b.Want("máy a")
@@ -441,15 +441,15 @@ func TestPeers_InputFollowsMovedCriterion(t *testing.T) {
 	a.Fill("Nhiệm vụ chính trị")
 	a.Want("đã sửa chỗ này")
 	a.Press("ctrl+s")
-	a.That(a.M().Criterion("c1").Name == "Nhiệm vụ chính trị", "the criteria are %+v", a.M().Criteria)
+	a.Assert(a.M().Criterion("c1").Name == "Nhiệm vụ chính trị", "the criteria are %+v", a.M().Criteria)
 
 	a.Press("left", "enter", "down")
 	a.Type("20") // for the second member
 	b.Press("2", "home", "delete")
 	a.Want("máy b")
 	a.Press("enter", "ctrl+s")
-	points, ok = a.M().Score(story.Unit(2), "c1", meeting.CrossChecked)
-	a.That(ok && points == 2000, "the second member has %v points", points)
+	points, ok = a.M().Score(story.MemberID(2), "c1", meeting.CrossChecked)
+	a.Assert(ok && points == 2000, "the second member has %v points", points)
 }
 
 // Both notes are kept, whether or not the second machine has received the
@@ -469,7 +469,7 @@ func TestPeers_MergeNotesOnOneSpeech(t *testing.T) {
 		a.Press("ctrl+s")
 		b.Press("ctrl+s")
 		note := b.M().Speeches[0].Note
-		b.That(note == "Mở đầu. Ý của a\nÝ của b", "the note is %q", note)
+		b.Assert(note == "Mở đầu. Ý của a\nÝ của b", "the note is %q", note)
 	}
 }
 

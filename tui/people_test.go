@@ -25,21 +25,21 @@ func savePicture(s *story.Story, name string) {
 }
 
 func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
-	s := story.On(t, story.GiaoBan(t)).Press("2")
+	s := story.Open(t, story.StaffMeeting(t)).Press("2")
 	s.Want("Nguyễn Thị Hạnh, Trưởng phòng Tổ chức")
 
 	s.Press("+") // add a member, with honorific and job title
 	savePicture(s, "person-form")
-	s.Fill(story.AsItIs, "bà Đỗ Thị Dung, Chánh Văn phòng")
+	s.Fill(story.Keep, "bà Đỗ Thị Dung, Chánh Văn phòng")
 	s.Press("end", "ctrl+e") // correct the job title
-	s.Fill(story.AsItIs, story.AsItIs, "Phó Chánh Văn phòng")
+	s.Fill(story.Keep, story.Keep, "Phó Chánh Văn phòng")
 	s.Want("Đỗ Thị Dung, Phó Chánh Văn phòng")
 	u := s.M().Units[4]
 	want := meeting.Person{Honorific: "bà", Office: "Phó Chánh Văn phòng"}
-	s.That(u.Name == "Đỗ Thị Dung" && u.Representative == want, "the member is %+v", u.NewUnit)
+	s.Assert(u.Name == "Đỗ Thị Dung" && u.Representative == want, "the member is %+v", u.NewUnit)
 
 	s.Press("1", "enter", "2", "home", "down", "down", "enter", "down", "enter") // Lê Văn Bình is excused
-	s.Row("Lê Văn Bình, Trưởng phòng Kế hoạch", "○", text.Statuses[meeting.Excused][lang.Vietnamese])
+	s.WantRow("Lê Văn Bình, Trưởng phòng Kế hoạch", "○", text.Statuses[meeting.Excused][lang.Vietnamese])
 	s.Press("end", "enter", "du thay")
 	savePicture(s, "stand-in")
 	s.Press("enter")
@@ -58,14 +58,14 @@ func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
 	s.Press("f9")
 	s.WaitMinutes(3)
 	s.Press("enter", "f8", "enter", "7")
-	s.Minute("Có mặt 04 trên 05 thành viên:", "Ông Trần Văn An, Giám đốc",
+	s.WantMinutes("Có mặt 04 trên 05 thành viên:", "Ông Trần Văn An, Giám đốc",
 		"Ông Vũ Văn Em, Chuyên viên (dự thay bà Đỗ Thị Dung)", "Vắng có lý do: Ông Lê Văn Bình, Trưởng phòng Kế hoạch.",
 		"Bà Nguyễn Thị Hạnh phát biểu.", "Cuộc họp kết thúc vào")
 	savePicture(s, "minutes")
 }
 
 func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
-	s := story.On(t, story.GiaoBan(t))
+	s := story.Open(t, story.StaffMeeting(t))
 	conference := regexp.MustCompile(`(?i)danh hiệu|giao ước|tờ trình|trưởng, phó|cấp phó năm|bảng điểm|` +
 		`năm tổng kết|khai mạc|bế mạc|quyết định|chỉ đạo|dự họp`)
 	checkScreens := func(keys string) {
@@ -79,7 +79,7 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 	checkScreens("1 2 left 3 4 5 esc 6 right 7 8 f2 esc")
 	s.Find("sua thong tin")
 	checkScreens("end")
-	s.Says(text.NewOrganisation)
+	s.WantText(text.NewOrganisation)
 	s.Press("esc", "1", "enter")
 	checkScreens("6 + esc") // the form for an action
 	s.Press("left", "+")
@@ -91,26 +91,26 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 	checkScreens("f9 1 tab tab tab tab tab tab")
 	s.Want("BIÊN BẢN")
 	s.Press("tab") // there is no scores screen
-	s.Says(text.ShortLabels[text.ItemFinish])
+	s.WantText(text.ShortLabels[text.ItemFinish])
 
 	s.Press("+") // an item for scoring adds that screen
 	s.Press("Chấm điểm thi đua", "tab", "tab", "tab")
 	for range meeting.Parts() {
 		s.Press("right")
-		checkNoMatch(t, conference, "the parts of an agenda", s.Line("▸"))
+		checkNoMatch(t, conference, "the parts of an agenda", s.LineWith("▸"))
 	}
 	s.Press("esc", "esc", "+", "Chấm điểm thi đua", "ctrl+s", "8")
-	s.Says(text.ScoresFirst)
+	s.WantText(text.ScoresFirst)
 }
 
 // setupWithFivePeople returns a meeting of the given type with five individual
 // members.
 func setupWithFivePeople(kind meeting.Template) meeting.Setup {
 	n := 0
-	setup := kind.Setup(2020, story.Start, func() meeting.ID { n++; return meeting.ID(fmt.Sprintf("t-%d", n)) })
+	setup := kind.Setup(2020, story.StartTime, func() meeting.ID { n++; return meeting.ID(fmt.Sprintf("t-%d", n)) })
 	for i, office := range []string{"Giám đốc", "Trưởng phòng", "", "Chuyên viên", "Treasurer"} {
 		setup.Units = append(setup.Units, meeting.NewUnit{
-			ID:             story.Unit(i + 1),
+			ID:             story.MemberID(i + 1),
 			Name:           "Person " + string(rune('A'+i)),
 			Representative: meeting.Person{Office: office},
 		})
@@ -145,7 +145,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 					forbidden = conferencePattern
 				}
 				created := meeting.Created{Setup: setupWithFivePeople(kind)}
-				s := story.On(t, []meeting.Body{created}, func(o *tui.Options) { o.Lang = l })
+				s := story.Open(t, []meeting.Body{created}, func(o *tui.Options) { o.Lang = l })
 				checkScreens := func(at string) {
 					s.Resize(160, 70)
 					const tour = "1 2 left left left 3 4 5 esc 6 right right right 7 8 " +
@@ -187,7 +187,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				s.Press("f8", "enter")
 				checkScreens("after it")
 				m := s.M()
-				s.That(m.Phase() == meeting.Ended && len(m.Speeches) == 1 && len(m.Rounds) == votes &&
+				s.Assert(m.Phase() == meeting.Ended && len(m.Speeches) == 1 && len(m.Rounds) == votes &&
 					m.Rounds[votes-1].State == meeting.Declared,
 					"the meeting is incomplete: %d speeches, %d votes", len(m.Speeches), len(m.Rounds))
 			})
@@ -198,15 +198,16 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 // Signing warns of an absent chair. The replacement is found by part of a name,
 // with the job title.
 func TestAbsentChair_IsReportedAndReplaced(t *testing.T) {
-	s := story.On(t, story.GiaoBan(t))
+	s := story.Open(t, story.StaffMeeting(t))
 	m := s.M()
-	s.Desk.Held(t, story.ID, s.Watch, meeting.UnitsMarked{Units: []meeting.ID{m.Units[0].ID}, Status: meeting.Excused},
+	s.Backend.Record(t, story.MeetingID, s.Clock,
+		meeting.UnitsMarked{Units: []meeting.ID{m.Units[0].ID}, Status: meeting.Excused},
 		meeting.UnitsMarked{Units: []meeting.ID{m.Units[1].ID, m.Units[2].ID}, Status: meeting.Present},
 		meeting.ItemBegun{Item: m.Items[0].ID})
 	s.Restart()
 	s.Press("f8", "enter", "f8") // close the meeting, then try to sign
-	s.Says(text.MissingPresence, "Trần Văn An")
+	s.WantText(text.MissingPresence, "Trần Văn An")
 	s.Press("esc", "2", "left", "enter", "tab", "tab", "ctrl+u", "hạnh", "tab", "ctrl+s")
 	chair := s.M().With(meeting.Chair)[0].Person
-	s.That(chair.Name == "Nguyễn Thị Hạnh" && chair.Office == "Trưởng phòng Tổ chức", "in the chair is %+v", chair)
+	s.Assert(chair.Name == "Nguyễn Thị Hạnh" && chair.Office == "Trưởng phòng Tổ chức", "in the chair is %+v", chair)
 }

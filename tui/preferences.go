@@ -23,7 +23,7 @@ func (a *App) switchLanguage() tea.Cmd {
 func (a *App) chooseTheme() tea.Cmd {
 	var options []dialog.Option
 	for _, n := range theme.Names() {
-		o := dialog.Option{Label: text.Capitalise(a.t(text.Themes[n])), Out: request.Run(func() tea.Cmd {
+		o := dialog.Option{Label: text.Capitalise(a.t(text.Themes[n])), Result: request.Run(func() tea.Cmd {
 			a.SetTheme(n)
 			return a.savePreferences()
 		})}
@@ -39,11 +39,11 @@ func (a *App) chooseTheme() tea.Cmd {
 // savePreferences saves the language and theme in the background. Only one save
 // runs at a time, so that the latest choice is written last.
 func (a *App) savePreferences() tea.Cmd {
-	if a.opts.Choose == nil || a.savingPreferences {
+	if a.opts.SavePreferences == nil || a.savingPreferences {
 		return nil
 	}
 	a.savingPreferences = true
-	l, t, write := a.opts.Lang, a.ThemeName, a.opts.Choose
+	l, t, write := a.opts.Lang, a.ThemeName, a.opts.SavePreferences
 	return func() tea.Msg {
 		err := write(l, t)
 		return request.Run(func() tea.Cmd { return a.finishPreferencesSave(l, t, err) })

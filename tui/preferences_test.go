@@ -18,7 +18,7 @@ type savedPreferences []string
 
 // install is an option that makes the program save its preferences in c.
 func (c *savedPreferences) install(o *tui.Options) {
-	o.Choose = func(l lang.Lang, t theme.Name) error {
+	o.SavePreferences = func(l lang.Lang, t theme.Name) error {
 		*c = append(*c, l.String()+" "+string(t))
 		return nil
 	}
@@ -33,34 +33,34 @@ func (c *savedPreferences) last() string {
 
 func TestLanguage_IsOfferedOnStartScreenAndSaved(t *testing.T) {
 	var saved savedPreferences
-	s := story.On(t, nil, saved.install)
-	s.Row("Ctrl+L", "English")
+	s := story.Open(t, nil, saved.install)
+	s.WantRow("Ctrl+L", "English")
 	s.Press("ctrl+l")
 	s.Want("Ctrl+L Tiếng Việt", text.HomeNew[lang.English])
-	s.That(saved.last() == "en dark", "the saved preferences are %q", saved.last())
+	s.Assert(saved.last() == "en dark", "the saved preferences are %q", saved.last())
 	s.Press("enter")
 	s.WantNot("Ctrl+L") // an open dialog cannot change its language
 	s.Press("esc", "ctrl+l")
 	s.Want("Ctrl+L English", text.HomeNew[lang.Vietnamese])
-	s.That(saved.last() == "vi dark", "the saved preferences are %q", saved.last())
+	s.Assert(saved.last() == "vi dark", "the saved preferences are %q", saved.last())
 }
 
 func TestTheme_IsChosenAndSaved(t *testing.T) {
 	var saved savedPreferences
-	s := story.On(t, story.Created(5), saved.install)
+	s := story.Open(t, story.Created(5), saved.install)
 	s.Find("giao dien")
-	s.Row(text.Capitalise(text.Themes[theme.Dark][lang.Vietnamese]), "✓")
+	s.WantRow(text.Capitalise(text.Themes[theme.Dark][lang.Vietnamese]), "✓")
 	s.Press("sang", "enter")
-	s.That(saved.last() == "vi light", "the saved preferences are %q", saved.last())
+	s.Assert(saved.last() == "vi light", "the saved preferences are %q", saved.last())
 	s.Find("theme")
-	s.Row(text.Capitalise(text.Themes[theme.Light][lang.Vietnamese]), "✓")
+	s.WantRow(text.Capitalise(text.Themes[theme.Light][lang.Vietnamese]), "✓")
 }
 
 func TestRoomView_UsesMeetingLanguage(t *testing.T) {
-	s := story.On(t, story.InEnglish(t, story.Begun(5, 5)))
-	s.Says(text.AgendaName)
-	s.Hall("roll", "5 of 5 present")
-	story.Speaking(t, lang.English, story.Begun(5, 5)).Hall("roll", "Có mặt 5 trên 5")
+	s := story.Open(t, story.InEnglish(t, story.Begun(5, 5)))
+	s.WantText(text.AgendaName)
+	s.WantRoom("roll", "5 of 5 present")
+	story.OpenIn(t, lang.English, story.Begun(5, 5)).WantRoom("roll", "Có mặt 5 trên 5")
 }
 
 func TestPalette_FindsCommandsBySynonym(t *testing.T) {
@@ -86,7 +86,7 @@ func TestPalette_FindsCommandsBySynonym(t *testing.T) {
 			"adjourn":   {text.CloseMeetingName},
 		},
 	} {
-		s := story.Speaking(t, l, story.Nominated(5, 5, 3))
+		s := story.OpenIn(t, l, story.Nominated(5, 5, 3))
 		for word, want := range words {
 			s.Press("f2")
 			s.Press(strings.Split(word, "")...)
@@ -103,7 +103,7 @@ func TestPalette_FindsCommandsBySynonym(t *testing.T) {
 // The handbook follows the keys, in the console's language and without material
 // for programmers.
 func TestHelp_IncludesHandbook(t *testing.T) {
-	s := story.On(t, nil).Press("f1")
+	s := story.Open(t, nil).Press("f1")
 	s.Want("→ " + text.HandbookName[lang.Vietnamese])
 	s.Press("tab")
 	s.Want("Sổ tay thư ký")
@@ -121,8 +121,8 @@ func TestHelp_IncludesHandbook(t *testing.T) {
 }
 
 func TestNewMeeting_InEnglishHasNoVietnameseDefaults(t *testing.T) {
-	s := story.On(t, nil, func(o *tui.Options) { o.Lang = lang.English }).Press("enter", "annual", "down", "enter")
-	s.Fill("Lakeside Association", story.AsItIs, story.AsItIs, "2:30 pm 13/4/2026")
+	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English }).Press("enter", "annual", "down", "enter")
+	s.Fill("Lakeside Association", story.Keep, story.Keep, "2:30 pm 13/4/2026")
 	s.Want("is not an hour and a date such as 2:00 pm")
 	s.Fill("2:30 pm April 3, 2026")
 	s.Press("f4")
@@ -138,15 +138,15 @@ func TestNewMeeting_InEnglishHasNoVietnameseDefaults(t *testing.T) {
 	s.Press("ctrl+u", "new yo")
 	s.Want("Enter New York (Eastern Time)")
 	s.Press("enter", "ctrl+s")
-	m := s.Desk.Fold(t, s.Ids()[0])
-	s.That(m.Info.Locale == meeting.Locale{Language: meeting.America, Offset: -4 * 60}, "its locale is %+v",
+	m := s.Backend.Replay(t, s.MeetingIDs()[0])
+	s.Assert(m.Info.Locale == meeting.Locale{Language: meeting.America, Offset: -4 * 60}, "its locale is %+v",
 		m.Info.Locale)
-	s.That(m.Info.Start.UTC().Format("2006-01-02 15:04") == "2026-04-03 18:30", "it begins at %v", m.Info.Start)
-	s.That(len(m.Units) == 2 && m.Units[0].Representative.IsZero(), "the members are %+v", m.Units[0])
-	s.That(m.Titles[0].Office == meeting.HeadOffice && m.Titles[1].Office == meeting.DeputyOffice,
+	s.Assert(m.Info.Start.UTC().Format("2006-01-02 15:04") == "2026-04-03 18:30", "it begins at %v", m.Info.Start)
+	s.Assert(len(m.Units) == 2 && m.Units[0].Representative.IsZero(), "the members are %+v", m.Units[0])
+	s.Assert(m.Titles[0].Office == meeting.HeadOffice && m.Titles[1].Office == meeting.DeputyOffice,
 		"the elections are %+v", m.Titles)
 	raw, err := meeting.EncodeBody(meeting.Created{Setup: meeting.Setup{Info: m.Info}})
-	s.That(err == nil && !vietnameseLetter.Match(raw), "%s, %v", raw, err)
+	s.Assert(err == nil && !vietnameseLetter.Match(raw), "%s, %v", raw, err)
 	s.Press("f7", "papers and formats")
 	s.Press("enter") // only the documents for this meeting type
 	s.Want("[✓] Minutes")
@@ -154,13 +154,13 @@ func TestNewMeeting_InEnglishHasNoVietnameseDefaults(t *testing.T) {
 }
 
 func TestMeetingDetails_ChangeLanguageAndTimeZone(t *testing.T) {
-	s := story.On(t, story.Created(5))
+	s := story.Open(t, story.Created(5))
 	s.Find("mui gio")
-	s.First()
+	s.FirstField()
 	s.Press("tab", "tab", "tab", "tab", "+01:00", "tab", "right", "ctrl+s")
 	i := s.M().Info
-	s.That(i.Locale == meeting.Locale{Language: meeting.Britain, Offset: 60}, "its locale is %+v", i.Locale)
-	s.That(i.Start.Equal(story.Start.Add(6*3600e9)), "it begins at %v, want the same hour in the new zone",
+	s.Assert(i.Locale == meeting.Locale{Language: meeting.Britain, Offset: 60}, "its locale is %+v", i.Locale)
+	s.Assert(i.Start.Equal(story.StartTime.Add(6*3600e9)), "it begins at %v, want the same hour in the new zone",
 		i.Start)
 	s.Press("f3")
 	s.Want("Múi giờ: +07:00 → +01:00", "Ngôn ngữ: Tiếng Việt →")

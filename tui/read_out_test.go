@@ -13,7 +13,7 @@ import (
 // threeWinners returns a count that elects three of four candidates. By votes,
 // their order is the second, the first and the third.
 func threeWinners() []meeting.Body {
-	return story.With(story.Counting(5, 5, 4, "aaa-", "aaa-", "aaa-", "aa--", "-a--"), func(s *meeting.Setup) {
+	return story.WithSetup(story.Counting(5, 5, 4, "aaa-", "aaa-", "aaa-", "aa--", "-a--"), func(s *meeting.Setup) {
 		s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 3, 3
 	})
 }
@@ -29,22 +29,23 @@ const (
 // The room view shows each winner as the chair reads the name, then all of
 // them. Space shows the table.
 func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
-	s, sees := story.WithWindow(t, threeWinners())
+	s, sees := story.OpenWithRoom(t, threeWinners())
 	checkRoom := func(lines ...string) {
 		t.Helper()
-		s.That(sees().String() == strings.Join(append([]string{awardName}, lines...), "\n"), "the room view shows\n%s",
+		s.Assert(sees().String() == strings.Join(append([]string{awardName}, lines...), "\n"),
+			"the room view shows\n%s",
 			sees())
 	}
 	s.Press("5", "enter", "ctrl+r", "enter", "enter")
 	checkRoom(winner1)
 	s.Press("enter")
 	checkRoom(winner2, "1 "+winner1)
-	s.Unchanged(func() { s.Press("ctrl+z") }) // undoes the name, not the result
+	s.WantNoEvents(func() { s.Press("ctrl+z") }) // undoes the name, not the result
 	checkRoom(winner1)
 	s.Press("enter", "enter")
 	checkRoom(winner3, "1 "+winner1, "2 "+winner2)
 	s.Press("enter")
-	s.Unchanged(func() { s.Press("enter") }) // once too often
+	s.WantNoEvents(func() { s.Press("enter") }) // once too often
 	checkRoom(winner1, winner2, winner3)
 	s.Press("space")
 	checkRoom("✓ "+winner1+" 5", "✓ "+winner2+" 4", "✓ "+winner3+" 3", "Thanh tra Bộ 0", "5 phiếu hợp lệ trên 5, cần 3")
@@ -57,23 +58,23 @@ func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
 // The reading survives the table and a restart. Leaving the screen shows all
 // the winners.
 func TestReadOut_ResumesWhereItWas(t *testing.T) {
-	s := story.On(t, threeWinners()).Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "space")
-	s.Hall("result")
-	s.Press("enter").Hall("winner", winner3)
+	s := story.Open(t, threeWinners()).Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "space")
+	s.WantRoom("result")
+	s.Press("enter").WantRoom("winner", winner3)
 	s.Press("ctrl+z")
 	s.Restart()
-	s.Hall("winner", winner2)
-	s.Says(text.ReadNext, 3)
-	s.Press("1").Hall("winners", winner1, winner2, winner3)
+	s.WantRoom("winner", winner2)
+	s.WantText(text.ReadNext, 3)
+	s.Press("1").WantRoom("winners", winner1, winner2, winner3)
 }
 
 func TestReadOut_WorksOnSingleScreen(t *testing.T) {
-	s := story.On(t, threeWinners())
+	s := story.Open(t, threeWinners())
 	s.Find("mot man hinh")
-	s.Press("5", "enter", "ctrl+r", "enter", "enter").Covered("winner", winner1)
-	s.Press("enter").Covered("winner", winner2)
-	s.Press("enter", "enter").Covered("winners", winner3)
-	s.Press("space").Covered("result")
+	s.Press("5", "enter", "ctrl+r", "enter", "enter").WantRoomOnTop("winner", winner1)
+	s.Press("enter").WantRoomOnTop("winner", winner2)
+	s.Press("enter", "enter").WantRoomOnTop("winners", winner3)
+	s.Press("space").WantRoomOnTop("result")
 	s.Press("f9").Want("F1")
 }
 
@@ -84,19 +85,19 @@ func TestReadOut_LeadsToSettlingTie(t *testing.T) {
 		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aaa-")},
 		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aaa-")},
 		meeting.PaperSealed{Round: "r1", Marks: story.Marks("--aa")})
-	s := story.On(t, bodies).Press("5", "enter", "ctrl+r", "enter", "enter")
-	s.Hall("winner", winner2)
-	s.Press("enter", "enter").Hall("tie", "Bằng phiếu, còn 1 chỉ tiêu", "= "+winner3, "= Thanh tra Bộ")
+	s := story.Open(t, bodies).Press("5", "enter", "ctrl+r", "enter", "enter")
+	s.WantRoom("winner", winner2)
+	s.Press("enter", "enter").WantRoom("tie", "Bằng phiếu, còn 1 chỉ tiêu", "= "+winner3, "= Thanh tra Bộ")
 	s.Press("enter").Want(text.Capitalise(text.SettleName[lang.Vietnamese]))
 	s.Press("ket luan", "enter", "right")
-	s.Fill(story.AsItIs, "có sáng kiến được nhân rộng")
-	s.Press("enter").Hall("winner", winner3) // the winner of the tie is read out too
-	s.Press("enter").Hall("winners", winner2, winner1, winner3, "Chủ trì kết luận")
+	s.Fill(story.Keep, "có sáng kiến được nhân rộng")
+	s.Press("enter").WantRoom("winner", winner3) // the winner of the tie is read out too
+	s.Press("enter").WantRoom("winners", winner2, winner1, winner3, "Chủ trì kết luận")
 }
 
 func TestReadOut_ShowsSingleWinnerBeforeTie(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa")).
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa")).
 		Press("5", "enter", "ctrl+r", "enter", "enter")
-	s.Hall("winner", winner2)
-	s.Press("f4").Hall("tie", "= "+winner1, "= "+winner3)
+	s.WantRoom("winner", winner2)
+	s.Press("f4").WantRoom("tie", "= "+winner1, "= "+winner3)
 }

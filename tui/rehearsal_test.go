@@ -11,51 +11,51 @@ import (
 )
 
 func TestRehearsal_LeavesRecordUnchanged(t *testing.T) {
-	s := story.On(t, story.Nominated(5, 5, 3)).Press("5")
-	before := len(s.Desk.Drafts)
+	s := story.Open(t, story.Nominated(5, 5, 3)).Press("5")
+	before := len(s.Backend.Drafts)
 	s.Find("dien tap")
-	s.Unchanged(func() {
+	s.WantNoEvents(func() {
 		s.Press("1", "home", "enter", "2", "end", "-", "5", "enter") // the last member leaves
 		s.Fill("0")
 		s.Press("enter")
 		s.Fill("4")
 		s.Press("1", "2", "enter", "1", "3", "enter", "1", "enter", "ctrl+r", "enter", "enter")
-		s.Says(text.ElectedAre, "Văn phòng Bộ")
+		s.WantText(text.ElectedAre, "Văn phòng Bộ")
 	})
-	s.That(len(s.Desk.Drafts) == before, "the drafts are %v", s.Desk.Drafts)
+	s.Assert(len(s.Backend.Drafts) == before, "the drafts are %v", s.Backend.Drafts)
 
 	s.Find("danh sach hoi nghi") // discards the rehearsal
 	s.Press("enter")
 	s.WantNot(text.Rehearsal[lang.Vietnamese])
 	s.Press("5")
-	s.That(len(s.M().Rounds) == 0, "a round was held")
+	s.Assert(len(s.M().Rounds) == 0, "a round was held")
 	s.WantNot(text.RoundStates[meeting.Declared][lang.Vietnamese])
 }
 
 func TestRehearsal_KeepsConsoleCovered(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f9")
+	s := story.Open(t, story.Begun(5, 5)).Press("f9")
 	s.Find("dien tap")
-	s.Says(text.RehearsalShort)
+	s.WantText(text.RehearsalShort)
 	s.WantNot("F1 ")
 	s.Press("f9")
 	s.Want("F1 ")
 }
 
 func TestRehearsal_ShowsBadgeOnEveryScreen(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	for i := range 7 {
 		s.Press(strconv.Itoa(i + 1))
-		s.Says(text.Rehearsal)
+		s.WantText(text.Rehearsal)
 	}
 	s.Press("ctrl+l")
 	s.Want(text.Rehearsal[lang.English])
 }
 
 func TestRehearsal_NeedsNoDisk(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dien tap")
-	s.Desk.Fail(story.Fault{Err: story.ErrDisk}, story.Fault{Err: story.ErrDisk})
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk}, story.Failure{Err: story.ErrDisk})
 	s.Press("2", "-")
 	s.WantNot(text.SaveFailed[lang.Vietnamese])
 	s.Want(text.Statuses[meeting.Left][lang.Vietnamese])
@@ -63,14 +63,14 @@ func TestRehearsal_NeedsNoDisk(t *testing.T) {
 
 // Its documents would overwrite the real ones.
 func TestRehearsal_RefusesExport(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Press("f7")
-	s.That(len(s.Desk.Exported) == 0, "the minutes of a rehearsal were written")
+	s.Assert(len(s.Backend.Exported) == 0, "the minutes of a rehearsal were written")
 }
 
 func TestRehearsal_CannotBeNested(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Press("f2", "dien tap", "enter")
 	s.Want("! ", "▸") // the palette says why not
@@ -78,9 +78,9 @@ func TestRehearsal_CannotBeNested(t *testing.T) {
 
 // A handover exports documents, which would overwrite the real ones.
 func TestRehearsal_RefusesHandover(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Press("f8", "enter", "f8", "enter", "f8")
-	s.Explains(text.ErrRehearsal)
-	s.That(len(s.Desk.Handed) == 0, "it was handed over")
+	s.WantError(text.ErrRehearsal)
+	s.Assert(len(s.Backend.Handovers) == 0, "it was handed over")
 }

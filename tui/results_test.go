@@ -19,11 +19,11 @@ import (
 )
 
 // plainScreen returns the screen of the named scenario without its styles.
-func plainScreen(t *testing.T, all []story.Sight, name string, lang lang.Lang, w, h int) string {
+func plainScreen(t *testing.T, all []story.Scenario, name string, lang lang.Lang, w, h int) string {
 	t.Helper()
 	for _, v := range all {
 		if v.Name == name {
-			return ansi.Strip(strings.Join(v.See(t, lang).LinesAtSize(w, h), "\n"))
+			return ansi.Strip(strings.Join(v.Open(t, lang).LinesAtSize(w, h), "\n"))
 		}
 	}
 	t.Fatalf("there is no scenario %s", name)
@@ -31,8 +31,8 @@ func plainScreen(t *testing.T, all []story.Sight, name string, lang lang.Lang, w
 }
 
 func TestPledge_FitsThirteenMembersAt80x24(t *testing.T) {
-	got := plainScreen(t, story.Sights(), "pledge", lang.Vietnamese, 80, 24)
-	for _, n := range story.UnitNames {
+	got := plainScreen(t, story.Scenarios(), "pledge", lang.Vietnamese, 80, 24)
+	for _, n := range story.MemberNames {
 		if !strings.Contains(got, n) {
 			t.Errorf("%s is not shown:\n%s", n, got)
 		}
@@ -40,8 +40,8 @@ func TestPledge_FitsThirteenMembersAt80x24(t *testing.T) {
 }
 
 func TestFooter_AlwaysDescribesRoomView(t *testing.T) {
-	for _, v := range story.Sights() {
-		s := story.On(t, v.Bodies)
+	for _, v := range story.Scenarios() {
+		s := story.Open(t, v.Events)
 		if !strings.Contains(strings.Join(s.LinesAtSize(80, 24), "\n"), "phòng đang xem: ") { // no meeting is open
 			continue
 		}
@@ -61,7 +61,7 @@ var passMarkPattern = regexp.MustCompile(`[·█▄] ✓`)
 func TestCount_TicksNoMoreCandidatesThanSeats(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	ties := 0
-	for range story.Times(10, 60) {
+	for range story.Repeats(10, 60) {
 		var papers []string
 		for range 3 + random.IntN(10) {
 			p := []byte("------")
@@ -70,19 +70,19 @@ func TestCount_TicksNoMoreCandidatesThanSeats(t *testing.T) {
 			}
 			papers = append(papers, string(p))
 		}
-		bodies := story.With(story.Counting(13, 13, 6, papers...), func(s *meeting.Setup) {
+		bodies := story.WithSetup(story.Counting(13, 13, 6, papers...), func(s *meeting.Setup) {
 			s.Titles[0].Rule.Base = tally.Valid
 			s.Titles[0].Rule.Threshold = tally.Fraction{Num: 1, Den: 4}
 		})
-		s := story.On(t, bodies)
+		s := story.Open(t, bodies)
 		v, err := s.M().Round("r1").Count()
 		if err != nil {
 			t.Fatal(err)
 		}
-		p, _ := s.App.Picture()
+		p, _ := s.App.RoomPicture()
 		good := slices.DeleteFunc(p.Rows, func(r roomview.Row) bool { return r.Tone != roomview.Good })
 		n := len(passMarkPattern.FindAllString(s.Press("5", "enter").Screen(), -1))
-		s.That(n == len(v.Elected) && len(good) == n && n <= 2,
+		s.Assert(n == len(v.Elected) && len(good) == n && n <= 2,
 			"after %v %d names pass, in the room view %v; %v would be elected", papers, n, good, v.Elected)
 		ties += len(v.Tied)
 	}
@@ -95,21 +95,21 @@ func TestCount_ShowsNoThresholdForPlurality(t *testing.T) {
 	bodies := story.InEnglish(t, story.Counting(5, 5, 3, "aa-", "a-a", "a-a", "a--", "--a"))
 	setup := bodies[0].(meeting.Created)
 	setup.Titles[0].Rule.Threshold, setup.Titles[0].Rule.Strict = tally.Fraction{Num: 0, Den: 1}, false
-	s := story.On(t, bodies, func(o *tui.Options) { o.Lang = lang.English })
-	s.Hall("counting", "5 of 5 papers counted")
+	s := story.Open(t, bodies, func(o *tui.Options) { o.Lang = lang.English })
+	s.WantRoom("counting", "5 of 5 papers counted")
 	s.Press("5", "enter")
-	s.That(strings.Count(s.Screen(), "✓") == 1 && !strings.Contains(s.Screen(), "needed"),
+	s.Assert(strings.Count(s.Screen(), "✓") == 1 && !strings.Contains(s.Screen(), "needed"),
 		"the count shows a tick or a threshold")
 	s.Press("enter")
 	s.Want("✓ ", "4 votes (80%)")
 	s.WantNot("eeded", "enough")
 	s.Press("enter", "enter", "space")
-	s.Hall("result", "5 valid papers of 5")
+	s.WantRoom("result", "5 valid papers of 5")
 }
 
 func TestResult_IsProvisionalUntilAllPapersAreCounted(t *testing.T) {
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-		got := plainScreen(t, story.Sights(), "result", l, 80, 24)
+		got := plainScreen(t, story.Scenarios(), "result", l, 80, 24)
 		if want := text.Provisional.In(l, 6, 12); !strings.Contains(got, want) {
 			t.Errorf("%q is missing in\n%s", want, got)
 		}

@@ -16,9 +16,9 @@ import (
 )
 
 func TestRoomWindow_ReloadsAfterMissingEvent(t *testing.T) {
-	d, now := story.NewDesk(), &story.Watch{}
-	d.Held(t, story.ID, now, story.Begun(5, 5)...)
-	events, _ := d.Events(story.ID)
+	d, now := story.NewBackend(), &story.Clock{}
+	d.Record(t, story.MeetingID, now, story.Begun(5, 5)...)
+	events, _ := d.Events(story.MeetingID)
 	asked := make(chan bool, 10)
 	x := roomview.NewWindow(func(again bool) (roomview.FeedItem, error) {
 		asked <- again
@@ -56,38 +56,39 @@ func batchedCommands(cmd tea.Cmd) []tea.Cmd {
 }
 
 func TestRoomWindow_FollowsConsole(t *testing.T) {
-	h := &story.HallWindow{Open: true}
-	s := story.On(t, story.Begun(13, 12), func(o *tui.Options) { o.Hall = h }).Press("f12")
+	h := &story.RoomRecorder{Open: true}
+	s := story.Open(t, story.Begun(13, 12), func(o *tui.Options) { o.RoomPublisher = h }).Press("f12")
 	s.Want("F1") // with a room window, the console stays visible
 	last := h.Views[len(h.Views)-1]
-	s.That(last.ForceSlide, "the window received %+v", last)
+	s.Assert(last.ForceSlide, "the window received %+v", last)
 	s.Press("f12")
 	s.Find("dien tap")
 	last = h.Views[len(h.Views)-1]
-	s.That(last.Rehearsal && !last.ForceSlide, "in a rehearsal the window received %+v", last)
+	s.Assert(last.Rehearsal && !last.ForceSlide, "in a rehearsal the window received %+v", last)
 }
 
 func TestRoomWindow_ShowsRehearsal(t *testing.T) {
-	s, sees := story.WithWindow(t, story.Begun(5, 5))
+	s, sees := story.OpenWithRoom(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Press("1", "down", "enter") // the report begins
 	rehearsed := func(state string) bool {
 		return sees().State == state && sees().Footer.Notice == text.Rehearsal[lang.Vietnamese]
 	}
-	s.That(rehearsed("item") && strings.Contains(sees().String(), "Báo cáo tổng kết"),
+	s.Assert(rehearsed("item") && strings.Contains(sees().String(), "Báo cáo tổng kết"),
 		"in a rehearsal the room view shows\n%s", sees())
 	s.Press("f12")
-	s.That(rehearsed("title"), "behind the slide the room view shows\n%s", sees())
+	s.Assert(rehearsed("title"), "behind the slide the room view shows\n%s", sees())
 	s.Press("f12")
 	s.Find("danh sach hoi nghi")
 	s.Press("enter")
-	s.That(sees().State == "roll" && sees().Footer.Notice == "", "after the rehearsal the room view shows\n%s", sees())
+	s.Assert(sees().State == "roll" && sees().Footer.Notice == "", "after the rehearsal the room view shows\n%s",
+		sees())
 }
 
 func TestRoomWindow_ShowsItsFeed(t *testing.T) {
-	d, now := story.NewDesk(), &story.Watch{}
-	d.Held(t, story.ID, now, story.Begun(13, 12)...)
-	events, _ := d.Events(story.ID)
+	d, now := story.NewBackend(), &story.Clock{}
+	d.Record(t, story.MeetingID, now, story.Begun(13, 12)...)
+	events, _ := d.Events(story.MeetingID)
 	feed := make(chan roomview.FeedItem)
 	x := roomview.NewWindow(func(bool) (roomview.FeedItem, error) { return <-feed, nil },
 		roomview.WindowOptions{Theme: "dark", Now: now.Now})

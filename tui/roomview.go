@@ -54,7 +54,7 @@ func (a *App) roomActions(c *ui.Context) []ui.Action {
 // save. While the title slide covers this terminal, it swallows all other
 // input, including pastes. It reports whether it used msg.
 func (a *App) handleRoomKey(msg tea.Msg) (done bool) {
-	if !a.inMeeting() || a.opts.Seat != nil {
+	if !a.inMeeting() || a.opts.Station != nil {
 		return false
 	}
 	if key, ok := msg.(tea.KeyPressMsg); ok {
@@ -141,7 +141,7 @@ func (a *App) askIfMirrored(r ui.Record) bool {
 	}
 	option := func(single bool, label, note lang.Text) dialog.Option {
 		choose := func() tea.Cmd { return tea.Batch(a.setSingleScreen(single), a.recordEvent(r)) }
-		return dialog.Option{Label: a.t(label), Note: a.t(note), Out: request.Run(choose)}
+		return dialog.Option{Label: a.t(label), Note: a.t(note), Result: request.Run(choose)}
 	}
 	options := []dialog.Option{
 		option(false, text.MirrorNo, text.MirrorNoNote), option(true, text.MirrorYes, text.MirrorYesNote),
@@ -171,7 +171,7 @@ func (a *App) consoleState() roomview.ConsoleState {
 	return roomview.ConsoleState{
 		Scene:         a.visibleScene(),
 		Private:       a.privateContent(),
-		HasRoomWindow: a.opts.Hall != nil && a.opts.Hall.Watched(a.ledger.ID),
+		HasRoomWindow: a.opts.RoomPublisher != nil && a.opts.RoomPublisher.Watched(a.ledger.ID),
 	}
 }
 
@@ -209,7 +209,7 @@ func (a *App) privateContent() any {
 
 // RoomPicture returns the content of the room view, and reports whether it
 // covers this terminal.
-func (a *App) Picture() (p roomview.Picture, covers bool) {
+func (a *App) RoomPicture() (p roomview.Picture, covers bool) {
 	if !a.inMeeting() {
 		return p, false
 	}
@@ -239,7 +239,7 @@ func (a *App) coveredHint(f widget.Frame) string {
 			return f.T(text.RoomBehindSlide)
 		}
 	case top != nil:
-		if form, ok := top.(*dialog.Form); ok && form.Leaving() {
+		if form, ok := top.(*dialog.Form); ok && form.CancelPending() {
 			return f.T(text.RoomWaiting)
 		} else if ok && form.Failed() {
 			return f.T(text.RoomRefused)
@@ -272,7 +272,7 @@ func (a *App) updateRoomView() {
 	}
 	a.privacy.ExpireDismissals(a.consoleState())
 	a.pageTimer.Update(a.ledger.M, a.privacy.Choice, a.clock.now())
-	if a.opts.Hall == nil {
+	if a.opts.RoomPublisher == nil {
 		return
 	}
 	a.publishViewState(roomview.ViewState{
@@ -288,7 +288,7 @@ func (a *App) updateRoomView() {
 // resetRoomWindow shows the title slide in the room window when the user leaves
 // a meeting.
 func (a *App) resetRoomWindow() {
-	if a.opts.Hall != nil && a.ledger.M != nil && a.ledger.M.Head().Seq > 0 {
+	if a.opts.RoomPublisher != nil && a.ledger.M != nil && a.ledger.M.Head().Seq > 0 {
 		a.publishViewState(roomview.ViewState{
 			Choice: roomview.Choice{ForceSlide: true}, Lang: a.ledger.M.Info.Locale.Lang().String(),
 		})
@@ -304,7 +304,7 @@ func (a *App) publishViewState(v roomview.ViewState) {
 	sent.Now, sent.SentAt = a.clock.now(), a.opts.Now()
 	raw, err := json.Marshal(sent)
 	if err == nil {
-		err = a.opts.Hall.Show(a.ledger.ID, raw)
+		err = a.opts.RoomPublisher.Show(a.ledger.ID, raw)
 	}
 	if err != nil {
 		a.showError(err)

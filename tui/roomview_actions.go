@@ -30,16 +30,16 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 		{
 			Label:  c.T(text.RoomFollow),
 			Detail: sceneName(c.Frame, c.Meeting, roomview.AutoScene(c.Meeting)),
-			Out:    ui.SetRoomChoice{Choice: roomview.Choice{}},
+			Result: ui.SetRoomChoice{Choice: roomview.Choice{}},
 		},
-		{Label: c.T(text.RoomText), Out: ui.OpenDialog{Dialog: roomMessageForm(c)}},
-		{Label: c.T(text.RoomPause), Out: ui.OpenDialog{Dialog: breakForm(c)}},
+		{Label: c.T(text.RoomText), Result: ui.OpenDialog{Dialog: roomMessageForm(c)}},
+		{Label: c.T(text.RoomPause), Result: ui.OpenDialog{Dialog: breakForm(c)}},
 	}
 	for _, scene := range roomview.AvailableScenes(c.Meeting) {
 		opts = append(opts,
 			dialog.Option{
-				Label: text.Capitalise(sceneName(c.Frame, c.Meeting, scene)),
-				Out:   ui.SetRoomChoice{Choice: roomview.PinScene(c.Meeting, scene)},
+				Label:  text.Capitalise(sceneName(c.Frame, c.Meeting, scene)),
+				Result: ui.SetRoomChoice{Choice: roomview.PinScene(c.Meeting, scene)},
 			})
 	}
 	return dialog.NewPick(text.Capitalise(c.T(text.RoomShow)), opts, nil)

@@ -13,31 +13,33 @@ import (
 )
 
 func TestRoomView_HintsAtFailedSave(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("1", "f9")
+	s := story.Open(t, story.Begun(5, 5)).Press("1", "f9")
 	s.WantNot("F1")
-	s.Desk.Fail(story.Fault{Err: story.ErrDisk})
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
 	s.Press("enter")
-	s.Says(text.RoomWaiting)
+	s.WantText(text.RoomWaiting)
 	s.WantNot(text.SaveFailed[lang.Vietnamese])
 	s.Press("f9")
-	s.Says(text.SaveFailed)
+	s.WantText(text.SaveFailed)
 }
 
 func TestRoomView_HintsAtEachWaitingDialog(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 2, "a-")).Press("5", "enter", "ctrl+x")
+	s := story.Open(t, story.Counting(5, 5, 2, "a-")).Press("5", "enter", "ctrl+x")
 	s.Press("f9") // over the list of reasons
 	s.WantNot(text.PaperSpoil[lang.Vietnamese])
 	s.Press("esc")
 	s.WantNot("F1")
 	s.Press("f2")
-	s.Says(text.RoomWaiting)
+	s.WantText(text.RoomWaiting)
 	s.WantNot(text.Capitalise(text.PaletteName[lang.Vietnamese]))
 }
 
 func TestTitleSlide_NeverRevealsConsole(t *testing.T) {
 	// In single-screen mode the slide covers this terminal, even if a window is
 	// open too.
-	s := story.On(t, story.Counting(5, 5, 2, "a-"), func(o *tui.Options) { o.Hall = &story.HallWindow{Open: true} })
+	s := story.Open(t, story.Counting(5, 5, 2, "a-"), func(o *tui.Options) {
+		o.RoomPublisher = &story.RoomRecorder{Open: true}
+	})
 	s.Find("mot man hinh")
 	s.WantNot("F1")
 	s.Press("f12")
@@ -47,29 +49,29 @@ func TestTitleSlide_NeverRevealsConsole(t *testing.T) {
 	s.WantNot("F1") // the count again
 
 	// The cover from F9 outlasts the slide.
-	s = story.On(t, story.Begun(5, 5)).Press("f9", "f12", "f12")
+	s = story.Open(t, story.Begun(5, 5)).Press("f9", "f12", "f12")
 	s.WantNot("F1")
-	s.Says(text.RoomRoll)
+	s.WantText(text.RoomRoll)
 	s.Press("f9")
 	s.Want("F1")
 }
 
 func TestTitleSlide_BlocksPaste(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("1", "space", "f12")
+	s := story.Open(t, story.Begun(5, 5)).Press("1", "space", "f12")
 	s.Paste("không được vào")
 	s.Press("f12")
 	s.WantNot("không được vào")
 }
 
 func TestTitleSlide_SurvivesFailedSave(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	s.HoldCommands()
 	s.Press("1", "enter")
-	s.Desk.Fail(story.Fault{Err: story.ErrDisk})
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
 	s.Press("f12")
 	s.ReleaseCommands()
 	s.Screen()
-	s.Desk.Fail()
+	s.Backend.Fail()
 	s.Restart()
 	s.WantNot("F1")
 	s.Press("f9")
@@ -77,7 +79,7 @@ func TestTitleSlide_SurvivesFailedSave(t *testing.T) {
 }
 
 func TestTitleSlide_HidesAndRestoresConsole(t *testing.T) {
-	s := story.On(t, story.Begun(13, 12)).Press("1", "space", "Điều không phải cho phòng họp", "f12")
+	s := story.Open(t, story.Begun(13, 12)).Press("1", "space", "Điều không phải cho phòng họp", "f12")
 	s.Want("Hội nghị tổng kết thi đua năm 2020")
 	s.WantNot("Điều không phải", "F1", text.NoteHint[lang.Vietnamese])
 	s.Press("x", "enter", "esc") // no key does anything meanwhile
@@ -88,7 +90,7 @@ func TestTitleSlide_HidesAndRestoresConsole(t *testing.T) {
 }
 
 func TestTitleSlide_AppearsDuringSave(t *testing.T) {
-	s := story.On(t, story.Begun(13, 12))
+	s := story.Open(t, story.Begun(13, 12))
 	s.HoldCommands()
 	s.Press("1", "enter", "f12")
 	s.Want("Cụm thi đua số 1\n")
@@ -102,7 +104,7 @@ func TestTitleSlide_AppearsDuringSave(t *testing.T) {
 }
 
 func TestTitleSlide_ReturnsAfterF9(t *testing.T) {
-	s := story.On(t, story.Begun(13, 12)).Press("f12", "f9")
+	s := story.Open(t, story.Begun(13, 12)).Press("f12", "f9")
 	s.Want("F1")
 	s.Press("f12")
 	s.Want("Cụm thi đua số 1\n")
@@ -113,23 +115,23 @@ func TestTitleSlide_ReturnsAfterF9(t *testing.T) {
 }
 
 func TestRoomView_HintsAtRefusedKey(t *testing.T) {
-	s := story.On(t, story.Begun(13, 12)).Press("4", "f9", "ctrl+d")
-	s.Says(text.RoomRefused)
+	s := story.Open(t, story.Begun(13, 12)).Press("4", "f9", "ctrl+d")
+	s.WantText(text.RoomRefused)
 	s.WantNot("F1")
 	s.Press("f12")
 	s.WantNot("F12")
 	s.Press("x")
-	s.Says(text.RoomBehindSlide)
+	s.WantText(text.RoomBehindSlide)
 	s.Press("f12", "f9")
 	s.Want("F1")
 }
 
 func TestRoomView_HidesMarksOfSealedPaper(t *testing.T) {
-	s := story.On(t,
-		append(story.Ruled(func(r *meeting.Rule) { r.Sealed = true }),
-			meeting.RoundOpened{ID: "r1", Title: story.Ministry}, meeting.PapersIssued{Round: "r1", Issued: 1}))
+	s := story.Open(t,
+		append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
+			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 1}))
 	s.Press("5", "enter", "f9")
-	s.Says(text.RoomPaper, 1)
+	s.WantText(text.RoomPaper, 1)
 	s.Press("1", "2", "3")
 	s.Want(text.RoomPaper.In(lang.Vietnamese, 1) + " ✎")
 	s.WantNot("dấu", "✗", "✓")
@@ -141,24 +143,24 @@ func TestRoomView_HidesMarksOfSealedPaper(t *testing.T) {
 // A speaker replaces a pinned scene, but another ballot paper of the same count
 // does not.
 func TestRoomView_SpeakerOverridesPinnedScene(t *testing.T) {
-	s := story.On(t,
+	s := story.Open(t,
 		append(story.Counting(5, 5, 3), meeting.SpeechQueued{
 			NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 300},
 		}))
 	s.Find("phong xem gi")
 	s.Press("ky giao uoc", "enter")
-	s.Says(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
+	s.WantText(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
 	s.Press("5", "enter", "1", "2", "enter") // a paper
-	s.Says(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
+	s.WantText(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
 	s.Press("shift+tab", "shift+tab", "enter")
-	s.Says(text.RoomWouldSee, text.SceneSpeaker[lang.Vietnamese])
+	s.WantText(text.RoomWouldSee, text.SceneSpeaker[lang.Vietnamese])
 	s.WantNot("■")
 	s.Press("enter") // the speech has ended
-	s.Says(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
+	s.WantText(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
 }
 
 func TestRoomView_CoverSurvivesRestart(t *testing.T) {
-	s := story.On(t, story.Begun(13, 12)).Press("3", "f9")
+	s := story.Open(t, story.Begun(13, 12)).Press("3", "f9")
 	s.WantNot("F1")
 	s.Restart()
 	s.WantNot("F1")
@@ -171,34 +173,34 @@ func TestRoomView_CoverSurvivesRestart(t *testing.T) {
 // The ballot paper is hidden, so the cursor must start predictably at the first
 // name of each paper.
 func TestRoomView_SecondCountStartsAtFirstName(t *testing.T) {
-	s := story.On(t, story.SixUnits())
-	s.Issue("6")
-	s.Enter("12", "12", "12", "12", "12", "12")
+	s := story.Open(t, story.SixMembers())
+	s.IssuePapers("6")
+	s.EnterPapers("12", "12", "12", "12", "12", "12")
 	s.Press("ctrl+k")
-	s.Fill(story.AsItIs)
+	s.Fill(story.Keep)
 	s.Press("f9", "down", "down", "space", "enter", "space", "enter")
 	p := s.M().Rounds[0].Second.Papers
-	s.That(len(p) == 2 && p[1].Marks[0] == tally.Agree, "the second papers are %+v", p)
+	s.Assert(len(p) == 2 && p[1].Marks[0] == tally.Agree, "the second papers are %+v", p)
 }
 
 // The hint must not return to the last paper of the first count, even if some
 // papers were not returned.
 func TestRoomView_HidesPaperHintAfterSecondCount(t *testing.T) {
 	for _, papers := range []int{5, 6} {
-		s := story.On(t, story.SixUnits())
-		s.Issue("6")
-		s.Enter(slices.Repeat([]string{"12"}, papers)...)
+		s := story.Open(t, story.SixMembers())
+		s.IssuePapers("6")
+		s.EnterPapers(slices.Repeat([]string{"12"}, papers)...)
 		last := text.RoomPaperMarked.In(lang.Vietnamese, papers, 2)
 		s.Press("f9")
 		s.Want(last)
 		s.Press("f9", "ctrl+k")
-		s.Fill(story.AsItIs)
+		s.Fill(story.Keep)
 		s.Press("f9")
 		for range papers {
 			s.Press("1", "2", "enter")
 		}
 		s.Press("ctrl+k")
-		s.That(s.M().Rounds[0].Second.Ended, "the second count goes on: %+v", s.M().Rounds[0].Second.Papers)
+		s.Assert(s.M().Rounds[0].Second.Ended, "the second count goes on: %+v", s.M().Rounds[0].Second.Papers)
 		s.WantNot(last, text.RoomPaper.In(lang.Vietnamese, papers+1))
 	}
 }
@@ -206,22 +208,22 @@ func TestRoomView_HidesPaperHintAfterSecondCount(t *testing.T) {
 // The hint reports an unbound key, and a form that asks whether to discard its
 // text.
 func TestRoomView_HintFollowsCoveredConsole(t *testing.T) {
-	s := story.On(t, story.Begun(13, 12)).Press("f9", "ctrl+k")
-	s.Says(text.RoomRefused)
+	s := story.Open(t, story.Begun(13, 12)).Press("f9", "ctrl+k")
+	s.WantText(text.RoomRefused)
 	s.Press("f9", "space", "a", "f9")
-	s.Says(text.RoomWriting)
+	s.WantText(text.RoomWriting)
 	s.Press("esc")
-	s.Says(text.RoomWaiting)
+	s.WantText(text.RoomWaiting)
 	s.WantNot(text.RoomWriting.In(lang.Vietnamese))
 	s.Press("b")
-	s.Says(text.RoomWriting)
+	s.WantText(text.RoomWriting)
 }
 
 func TestVote_IsNotReadyWithoutTellers(t *testing.T) {
-	s := story.On(t, story.Nominated(13, 12, 4)).Press("5")
-	s.Says(text.RoundReady, 4, 2)
-	bodies := story.With(story.Nominated(13, 12, 4), func(s *meeting.Setup) { s.Officers = nil })
-	s = story.On(t, bodies).Press("5")
+	s := story.Open(t, story.Nominated(13, 12, 4)).Press("5")
+	s.WantText(text.RoundReady, 4, 2)
+	bodies := story.WithSetup(story.Nominated(13, 12, 4), func(s *meeting.Setup) { s.Officers = nil })
+	s = story.Open(t, bodies).Press("5")
 	s.WantNot(text.RoundReady.In(lang.Vietnamese, 4, 2))
-	s.Says(text.RoundNotYet)
+	s.WantText(text.RoundNotYet)
 }

@@ -28,7 +28,7 @@ const secret = "zqx"
 type watchedSession struct {
 	*story.Story
 	window       *roomview.Window
-	publisher    *story.HallWindow
+	publisher    *story.RoomRecorder
 	eventsSent   int  // the number of events sent to window
 	staysCovered bool // the console is covered from the start
 }
@@ -37,12 +37,12 @@ type watchedSession struct {
 // speaker.
 func newWatchedSession(t testing.TB) *watchedSession {
 	t.Helper()
-	window := &story.HallWindow{Open: true}
+	window := &story.RoomRecorder{Open: true}
 	title := story.Conference(5).Titles[0]
 	title.Rule.Sealed = true
-	s := story.On(t, append(story.Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title},
+	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.TitleChanged{NewTitle: title},
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 10}}),
-		func(o *tui.Options) { o.Hall = window })
+		func(o *tui.Options) { o.RoomPublisher = window })
 	s.Resize(120, 40)
 	g := &watchedSession{
 		Story: s, publisher: window, window: roomview.NewWindow(nil, roomview.WindowOptions{Theme: "dark", Now: s.Now}),
@@ -60,7 +60,7 @@ func (g *watchedSession) pressOrType(key string) {
 // receive, and of the covered console. It presses F9 before and after, unless
 // the console stays covered.
 func (g *watchedSession) roomViews() (window, covered string) {
-	events, _ := g.Desk.Events(story.ID)
+	events, _ := g.Backend.Events(story.MeetingID)
 	for ; g.eventsSent < len(events); g.eventsSent++ {
 		g.window.Update(roomview.FeedItem{Event: events[g.eventsSent]})
 	}
@@ -72,7 +72,7 @@ func (g *watchedSession) roomViews() (window, covered string) {
 		g.Program.Press("f9")
 		defer g.Program.Press("f9")
 	}
-	p, _ := g.App.Picture()
+	p, _ := g.App.RoomPicture()
 	return fmt.Sprintf("%#v", g.window.Picture()), fmt.Sprintf("%#v\n%s", p, ansi.Strip(g.View().Content))
 }
 
@@ -124,7 +124,7 @@ func TestRoomView_ShowsNoSecrets(t *testing.T) {
 			}
 			g.pressOrType(k)
 			window, covered := g.roomViews()
-			m := g.Desk.Fold(t, story.ID)
+			m := g.Backend.Replay(t, story.MeetingID)
 			for name, frame := range map[string]string{"window": window, "console under F9": covered} {
 				if what := findLeak(m, frame); what != "" {
 					rt.Fatalf("after %v the %s shows %s\n%s", trail[:i+1], name, what, frame)
@@ -206,10 +206,10 @@ func isPublic(m *meeting.Meeting, word string) bool {
 
 func TestSingleScreen_HidesNotesAndSpeakerOvertime(t *testing.T) {
 	note := "Đại diện phát biểu còn dài dòng"
-	bodies := append(story.Begun(13, 12), meeting.ItemNoted{Item: story.Item(1), Note: note},
+	bodies := append(story.Begun(13, 12), meeting.ItemNoted{Item: story.ItemID(1), Note: note},
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra Bộ", Seconds: 60}},
 		meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: note})
-	s := story.On(t, bodies)
+	s := story.Open(t, bodies)
 	s.Want(note)
 	s.WaitMinutes(5)
 	s.Press("3")
@@ -223,7 +223,7 @@ func TestSingleScreen_HidesNotesAndSpeakerOvertime(t *testing.T) {
 }
 
 func TestSingleScreen_HidesAgendaOvertime(t *testing.T) {
-	s := story.On(t, story.Begun(13, 12))
+	s := story.Open(t, story.Begun(13, 12))
 	s.WaitMinutes(25)
 	s.Press("up")
 	s.Want("25:", "chậm")
@@ -236,11 +236,11 @@ func TestSingleScreen_HidesAgendaOvertime(t *testing.T) {
 func TestCorrection_TextIsShownOnlyToSecretary(t *testing.T) {
 	letterhead := story.Conference(13).Info.Letterhead
 	letterhead.Symbol = "BB-X"
-	s := story.On(t,
+	s := story.Open(t,
 		append(story.Begun(13, 12), meeting.Closed{},
 			meeting.LetterheadAmended{Letterhead: letterhead, Reason: "văn thư nhầm", By: "Thư ký"}))
 	s.WantNot("văn thư nhầm")
-	s = story.On(t,
+	s = story.Open(t,
 		append(story.Begun(13, 12), meeting.Amended{
 			Amendment: meeting.Amendment{Text: "Ghi nhầm lời đồng chí Thứ trưởng", Reason: "nghe nhầm", By: "Thư ký"},
 		}))

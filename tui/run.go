@@ -10,20 +10,20 @@ import (
 )
 
 // An ExitAction tells the caller how to continue after the interface closes.
-type Next int
+type ExitAction int
 
 // The exit actions.
 const (
-	Quit     Next = iota
-	OpenDemo      // open the demo, which has its own database
-	OpenOwn       // return from the demo to the user's own meetings
+	Quit     ExitAction = iota
+	OpenDemo            // open the demo, which has its own database
+	OpenOwn             // return from the demo to the user's own meetings
 )
 
 // Run shows the interface on this terminal until the user quits or the terminal
 // closes. It sets opts.After and opts.Clipboard, and opts.Now defaults to
 // [time.Now]. It returns an error from [New], a [*terminal.Crash], or an error
 // if the terminal cannot be used.
-func Run(backend Backend, opts Options) (Next, error) {
+func Run(backend Backend, opts Options) (ExitAction, error) {
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
@@ -33,5 +33,5 @@ func Run(backend Backend, opts Options) (Next, error) {
 		return Quit, err
 	}
 	err = terminal.Run(app) // must run before the exit action is read
-	return app.Next(), err
+	return app.ExitAction(), err
 }

@@ -13,44 +13,46 @@ import (
 )
 
 // withDrive is an option that simulates one removable drive.
-func withDrive(o *tui.Options) { o.Places = func() []string { return []string{`E:\thuky`} } }
+func withDrive(o *tui.Options) { o.RemovableDrives = func() []string { return []string{`E:\thuky`} } }
 
 func TestProposeDrive_AsksOnce(t *testing.T) {
 	for _, bodies := range [][]meeting.Body{story.Created(5), story.Begun(5, 5)} {
-		s := story.On(t, bodies, withDrive)
-		s.Says(text.DriveLine, `E:\thuky`)
+		s := story.Open(t, bodies, withDrive)
+		s.WantText(text.DriveLine, `E:\thuky`)
 		s.Press("esc")
 		s.Restart(withDrive)
 		s.WantNot(text.DriveTitle[lang.Vietnamese])
 
-		delete(s.Desk.Settings, "drive-proposed")
+		delete(s.Backend.Settings, "drive-proposed")
 		s.Restart(withDrive)
 		s.Press("enter")
-		s.That(string(s.Desk.Settings["backup-folder"]) == `E:\thuky`, "the second backup location is %q",
-			s.Desk.Settings["backup-folder"])
-		s.That(slices.Equal(s.Desk.Backups, []string{"place"}), "%v", s.Desk.Backups)
-		delete(s.Desk.Settings, "drive-proposed")
+		s.Assert(string(s.Backend.Settings["backup-folder"]) == `E:\thuky`, "the second backup location is %q",
+			s.Backend.Settings["backup-folder"])
+		s.Assert(slices.Equal(s.Backend.Backups, []string{"place"}), "%v", s.Backend.Backups)
+		delete(s.Backend.Settings, "drive-proposed")
 		s.Restart(withDrive)
 		s.WantNot(text.DriveTitle[lang.Vietnamese]) // a location is already set
 	}
 }
 
 func TestProposeDrive_WaitsUntilDistantMeetingBegins(t *testing.T) {
-	later := story.With(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(0, 1, 0) })
-	s := story.On(t, later, withDrive)
+	later := story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(0, 1, 0) })
+	s := story.Open(t, later, withDrive)
 	s.WantNot(text.DriveTitle[lang.Vietnamese])
 	s.Press("enter")
-	s.Says(text.DriveTitle)
+	s.WantText(text.DriveTitle)
 }
 
 func TestSecondBackup_WarnsWhileBehind(t *testing.T) {
 	var behind time.Time
-	s := story.On(t, story.Begun(5, 5), func(o *tui.Options) { o.Behind = func() time.Time { return behind } })
+	s := story.Open(t, story.Begun(5, 5), func(o *tui.Options) {
+		o.BackupBehindSince = func() time.Time { return behind }
+	})
 	behind = s.Now()
 	s.Press("down")
-	s.Says(text.StandbyBehind, behind.In(meeting.Zone).Format("15:04"))
+	s.WantText(text.StandbyBehind, behind.In(meeting.Zone).Format("15:04"))
 	s.Press("ctrl+q")
-	s.Row(text.QuitBehind[lang.Vietnamese], "Nơi sao lưu thứ hai chưa có")
+	s.WantRow(text.QuitBehind[lang.Vietnamese], "Nơi sao lưu thứ hai chưa có")
 	s.Press("esc")
 	behind = time.Time{}
 	s.Press("down")
@@ -60,34 +62,34 @@ func TestSecondBackup_WarnsWhileBehind(t *testing.T) {
 // The question names the last event. If the records have diverged, it says
 // where, and how many events each has added.
 func TestTakeOver_ContinuesRunningMeeting(t *testing.T) {
-	from := story.On(t, story.Counting(5, 5, 2, "a-", "-b")).Desk
-	take := func(o *tui.Options) { o.Meeting, o.Take = "", []string{"USB/" + story.ID + ".thuky"} }
-	s := story.On(t, nil)
-	s.Desk.Handed = from.Records
+	from := story.Open(t, story.Counting(5, 5, 2, "a-", "-b")).Backend
+	take := func(o *tui.Options) { o.MeetingID, o.ImportFiles = "", []string{"USB/" + story.MeetingID + ".thuky"} }
+	s := story.Open(t, nil)
+	s.Backend.Handovers = from.Records
 	s.Restart(take)
-	s.Says(text.GoOnTitle)
+	s.WantText(text.GoOnTitle)
 	s.Want("Ghi phiếu 2: Cờ thi đua Ngành ·")
 	s.Press("enter")
 	s.Want("Đang nhập phiếu số 3")
 
-	s.Desk.Apart = &meeting.ApartError{Shared: s.Desk.Count() - 1, Here: 1, There: 12}
+	s.Backend.Diverged = &meeting.ApartError{Shared: s.Backend.EventCount() - 1, Here: 1, There: 12}
 	s.Restart(take)
 	s.Want("sau việc này: Ghi phiếu 1: Cờ thi đua Ngành ·", "thêm 12 bản ghi, bản kia thêm 1")
 }
 
 func TestTakeOver_ContinuesUnsignedMinutes(t *testing.T) {
-	s := story.On(t, nil)
-	s.Desk.Handed = story.On(t, append(story.Begun(3, 3), meeting.Closed{Draft: true})).Desk.Records
-	s.Restart(func(o *tui.Options) { o.Meeting, o.Take = "", []string{"USB/" + story.ID + ".thuky"} })
-	s.Says(text.GoOnTitle)
+	s := story.Open(t, nil)
+	s.Backend.Handovers = story.Open(t, append(story.Begun(3, 3), meeting.Closed{Draft: true})).Backend.Records
+	s.Restart(func(o *tui.Options) { o.MeetingID, o.ImportFiles = "", []string{"USB/" + story.MeetingID + ".thuky"} })
+	s.WantText(text.GoOnTitle)
 }
 
 // divergingBackend reports that every imported file but the first has diverged.
-type divergingBackend struct{ *story.Desk }
+type divergingBackend struct{ *story.Backend }
 
 func (d divergingBackend) TakeOver(path string) (string, error) {
-	id, err := d.Desk.TakeOver(path)
-	if id != story.ID {
+	id, err := d.Backend.TakeOver(path)
+	if id != story.MeetingID {
 		return id, &meeting.ApartError{Shared: 1, Here: 1, There: 2}
 	}
 	return id, err
@@ -97,11 +99,14 @@ func (d divergingBackend) TakeOver(path string) (string, error) {
 // of each.
 func TestTakeOver_DistinguishesDivergedRecords(t *testing.T) {
 	for _, key := range []string{"enter", "esc"} {
-		s := story.On(t, nil)
-		s.Desk.Handed[story.ID] = story.On(t, story.Counting(5, 5, 2, "a-")).Desk.Records[story.ID]
-		s.Desk.Handed[story.ID+"-2"] = story.On(t, story.Counting(5, 5, 2, "-b", "-b")).Desk.Records[story.ID]
-		s.Run(divergingBackend{s.Desk}, tui.Options{
-			Now: s.Now, Theme: "dark", Take: []string{story.ID + ".thuky", story.ID + "-2.thuky"},
+		s := story.Open(t, nil)
+		counted := func(papers ...string) []meeting.Event {
+			return story.Open(t, story.Counting(5, 5, 2, papers...)).Backend.Records[story.MeetingID]
+		}
+		s.Backend.Handovers[story.MeetingID] = counted("a-")
+		s.Backend.Handovers[story.MeetingID+"-2"] = counted("-b", "-b")
+		s.Run(divergingBackend{s.Backend}, tui.Options{
+			Now: s.Now, Theme: "dark", ImportFiles: []string{story.MeetingID + ".thuky", story.MeetingID + "-2.thuky"},
 		})
 		s.Want("Enter họp tiếp bản này, ghi sau cùng: Ghi phiếu 2")
 		s.WantNot("máy này có thêm")

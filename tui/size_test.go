@@ -18,13 +18,13 @@ var (
 )
 
 func TestScreens_FitEverySize(t *testing.T) {
-	for _, v := range append(story.Sights(), story.HallPictures(t)...) {
+	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
 		for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(v.Name+"/"+lang.String(), func(t *testing.T) {
 				t.Parallel()
-				s := v.See(t, lang)
-				for _, w := range story.Unless([]int{60, 80, 160}, widths) {
-					for _, h := range story.Unless([]int{18, 24}, heights) {
+				s := v.Open(t, lang)
+				for _, w := range story.Cases([]int{60, 80, 160}, widths) {
+					for _, h := range story.Cases([]int{18, 24}, heights) {
 						if err := teatest.CheckFrame(s.LinesAtSize(w, h), w, h); err != nil {
 							t.Fatalf("%d×%d: %v", w, h, err)
 						}
@@ -39,10 +39,10 @@ func TestScreens_FitEveryWidthAndHeight(t *testing.T) {
 	if !*story.Long {
 		t.Skip("twenty thousand frames")
 	}
-	for _, v := range append(story.Sights(), story.HallPictures(t)...) {
+	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
 		t.Run(v.Name, func(t *testing.T) {
 			t.Parallel()
-			s := v.See(t, lang.Vietnamese)
+			s := v.Open(t, lang.Vietnamese)
 			for w := 20; w <= 240; w++ {
 				if err := teatest.CheckFrame(s.LinesAtSize(w, 24), w, 24); err != nil {
 					t.Fatalf("%d×24: %v", w, err)
@@ -69,7 +69,7 @@ func TestScreens_NeverSplitCombiningSequence(t *testing.T) {
 		for _, keys := range [][]string{
 			nil, {"2"}, {"2", "enter"}, {"3", "+"}, {"4", "+"}, {"6", "right"}, {"7"}, {"ctrl+e"},
 		} {
-			s := story.On(t, bodies).Press(keys...)
+			s := story.Open(t, bodies).Press(keys...)
 			for w := 60; w < 130; w += 5 {
 				if err := teatest.CheckFrame(s.LinesAtSize(w, 24), w, 24); err != nil {
 					t.Fatalf("%v at %d×24: %v", keys, w, err)

@@ -22,25 +22,25 @@ import (
 
 // A Station is the device of one of the secretary's assistants. An App at a
 // station has only the screens for that assistant's role.
-type Seat struct {
-	Of   string // limits what may be entered; see meeting.MayEnter
-	Name string // the assistant's name
-	Code string // lets the device rejoin after a lost connection
+type Station struct {
+	Role          string // limits what may be entered; see meeting.MayEnter
+	Name          string // the assistant's name
+	ReconnectCode string // lets the device rejoin after a lost connection
 	// LegacyName marks a station that an earlier version admitted. That version
 	// identified assistants by their ASCII letters alone, so the record does
 	// too.
-	Early bool
+	LegacyName bool
 }
 
 // Machine returns the station's name in the meeting record, which is the
 // assistant's name reduced to ASCII. If that loses information, a hash is
 // appended to keep similar names distinct.
-func (s Seat) Machine() string {
+func (s Station) Machine() string {
 	isSeparator := func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') }
 	words := strings.FieldsFunc(name.Search(s.Name), isSeparator)
 	plain, full := strings.Join(words, "-"), name.Fold(s.Name)
 	switch {
-	case s.Early:
+	case s.LegacyName:
 		return cmp.Or(plain, "guest")
 	case plain == strings.ReplaceAll(full, " ", "-"):
 		return plain
@@ -51,11 +51,11 @@ func (s Seat) Machine() string {
 
 // eventSource returns the value of [meeting.Event.Seat] for events entered at
 // s.
-func (s Seat) eventSource() string { return s.Of + "/" + s.Machine() }
+func (s Station) eventSource() string { return s.Role + "/" + s.Machine() }
 
 // stationScreens returns the indexes of the screens for the station's role.
 func (a *App) stationScreens() []int {
-	if a.opts.Seat.Of == meeting.NotesSeat {
+	if a.opts.Station.Role == meeting.NotesSeat {
 		return []int{ui.SpeakersScreen, ui.DecisionsScreen}
 	}
 	return []int{ui.VoteScreen}
@@ -64,7 +64,7 @@ func (a *App) stationScreens() []int {
 // hasScreen reports whether the screen at index is available, given the station
 // or the meeting type.
 func (a *App) hasScreen(index int) bool {
-	if a.opts.Seat != nil {
+	if a.opts.Station != nil {
 		return slices.Contains(a.stationScreens(), index)
 	}
 	return ui.HasScreen(a.ledger.M, index)
@@ -73,18 +73,18 @@ func (a *App) hasScreen(index int) bool {
 // restrictToStation replaces a station's screens with versions that allow only
 // the work of its role. It does nothing for the secretary.
 func (a *App) restrictToStation() {
-	if a.opts.Seat == nil {
+	if a.opts.Station == nil {
 		return
 	}
 	restrict := func(index int, screen ui.Screen, keys ...string) {
 		a.screens[index] = station.Screen{Screen: screen, AllowedKeys: keys}
 	}
-	if a.opts.Seat.Of == meeting.NotesSeat {
+	if a.opts.Station.Role == meeting.NotesSeat {
 		restrict(ui.SpeakersScreen, a.screens[ui.SpeakersScreen], "ctrl+n")
 		restrict(ui.DecisionsScreen, decisions.DirectivesScreen{Screen: a.decisions}, "+", "enter")
 	} else {
 		count := &vote.TellerScreen{
-			Screen: a.vote, SecondCount: a.opts.Seat.Of == meeting.TellerSeat, Teller: a.opts.Seat.Name,
+			Screen: a.vote, SecondCount: a.opts.Station.Role == meeting.TellerSeat, Teller: a.opts.Station.Name,
 		}
 		restrict(ui.VoteScreen, count)
 	}
@@ -116,6 +116,6 @@ func (a *App) stationActions(c *ui.Context) []ui.Action {
 // stationLabel returns the station's role and the assistant's name, for the
 // footer.
 func (a *App) stationLabel() string {
-	s := a.opts.Seat
-	return text.Capitalise(a.t(text.DeviceRoles[s.Of])) + " · " + name.Normalize(s.Name)
+	s := a.opts.Station
+	return text.Capitalise(a.t(text.DeviceRoles[s.Role])) + " · " + name.Normalize(s.Name)
 }

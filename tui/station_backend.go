@@ -9,7 +9,7 @@ import (
 // NewStationBackend returns a Backend that can only read a meeting, append
 // events from station and store that station's drafts. Nothing else in backend
 // can be reached through it.
-func Seated(backend Backend, station Seat) Backend {
+func NewStationBackend(backend Backend, station Station) Backend {
 	return stationBackend{backend: backend, source: station.eventSource()}
 }
 

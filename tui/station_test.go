@@ -18,18 +18,19 @@ import (
 )
 
 // startStation starts the program at a station with the given role.
-func startStation(t testing.TB, d *story.Desk, now *story.Watch, role string) *story.Story {
+func startStation(t testing.TB, d *story.Backend, now *story.Clock, role string) *story.Story {
 	t.Helper()
-	station := tui.Seat{Of: role, Name: "Lan", Code: "12345678"}
-	s := &story.Story{T: t, Desk: d, Watch: now}
-	s.Run(tui.Seated(d, station), tui.Options{Meeting: story.ID, Seat: &station, Now: now.Now, Theme: "dark"})
+	station := tui.Station{Role: role, Name: "Lan", ReconnectCode: "12345678"}
+	s := &story.Story{T: t, Backend: d, Clock: now}
+	s.Run(tui.NewStationBackend(d, station),
+		tui.Options{MeetingID: story.MeetingID, Station: &station, Now: now.Now, Theme: "dark"})
 	s.Resize(120, 40)
 	return s
 }
 
 // stationViews returns the text of every screen that a new station with the
 // given role can reach.
-func stationViews(t testing.TB, d *story.Desk, now *story.Watch, role string) string {
+func stationViews(t testing.TB, d *story.Backend, now *story.Clock, role string) string {
 	t.Helper()
 	s := startStation(t, d, now, role)
 	frame := s.View().Content
@@ -62,9 +63,9 @@ func TestStation_ShowsNoSecrets(t *testing.T) {
 		for _, k := range slices.Concat(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 20).Draw(rt, "keys")) {
 			g.pressOrType(k)
 		}
-		m := g.Desk.Fold(t, story.ID)
+		m := g.Backend.Replay(t, story.MeetingID)
 		for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat} {
-			frame := stationViews(t, g.Desk, g.Watch, seat)
+			frame := stationViews(t, g.Backend, g.Clock, seat)
 			allowed := isPublic(m, secret) || (seat == meeting.NotesSeat && notesContainSecret(m))
 			if strings.Contains(strings.ToLower(frame), secret) && !allowed {
 				rt.Fatalf("%s sees what was typed\n%s", seat, frame)
@@ -87,12 +88,12 @@ func notesContainSecret(m *meeting.Meeting) bool {
 
 // The two counts must be independent.
 func TestStation_HidesFirstCountFromSecondTeller(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3, "aa-", "a--"))
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a--"))
 	const bars = "█"
-	if first := stationViews(t, s.Desk, s.Watch, meeting.CountSeat); !strings.Contains(first, bars) {
+	if first := stationViews(t, s.Backend, s.Clock, meeting.CountSeat); !strings.Contains(first, bars) {
 		t.Errorf("the first teller sees no count\n%s", first)
 	}
-	again := stationViews(t, s.Desk, s.Watch, meeting.TellerSeat)
+	again := stationViews(t, s.Backend, s.Clock, meeting.TellerSeat)
 	if strings.Contains(again, bars) || !strings.Contains(again, "2 trên 5") {
 		t.Errorf("the second teller sees\n%s", again)
 	}
@@ -105,17 +106,17 @@ func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
 		"ctrl+z", "a", "b")
 	entered := 0
 	rapid.Check(t, func(rt *rapid.T) {
-		d, now := story.NewDesk(), &story.Watch{}
-		d.Held(t, story.ID, now, append(story.Counting(5, 5, 3, "aa-", "a--"),
+		d, now := story.NewBackend(), &story.Clock{}
+		d.Record(t, story.MeetingID, now, append(story.Counting(5, 5, 3, "aa-", "a--"),
 			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra"}},
 			meeting.SpeechBegun{Speech: "s1"})...)
-		before, saved := len(d.Records[story.ID]), maps.Clone(d.Drafts)
+		before, saved := len(d.Records[story.MeetingID]), maps.Clone(d.Drafts)
 		seat := rapid.SampledFrom([]string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat}).Draw(rt, "seat")
 		s := startStation(t, d, now, seat)
 		for _, key := range rapid.SliceOfN(rapid.SampledFrom(keys), 20, 60).Draw(rt, "keys") {
 			s.Program.Press(key)
 		}
-		for _, e := range d.Records[story.ID][before:] {
+		for _, e := range d.Records[story.MeetingID][before:] {
 			body, err := meeting.DecodeBody(e)
 			entered++
 			if err != nil || e.Seat != seat+"/lan" || meeting.MayEnter(seat, body) != nil {
@@ -126,8 +127,8 @@ func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
 		if !reflect.DeepEqual(d.Drafts, saved) {
 			rt.Fatalf("%s left %q", seat, slices.Collect(maps.Keys(d.Drafts)))
 		}
-		sideEffects := len(d.Exported) + len(d.Shown) + len(d.Backups) + len(d.Handed)
-		if !reflect.DeepEqual(d.Settings, story.NewDesk().Settings) || sideEffects > 0 {
+		sideEffects := len(d.Exported) + len(d.Opened) + len(d.Backups) + len(d.Handovers)
+		if !reflect.DeepEqual(d.Settings, story.NewBackend().Settings) || sideEffects > 0 {
 			rt.Fatalf("%s changed more than the record", seat)
 		}
 	})
@@ -138,7 +139,7 @@ func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
 
 // A teller must not be told to wait for ballot papers that will not come.
 func TestStation_ExplainsCountByTotals(t *testing.T) {
-	s := story.On(t, append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
-		meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
-	startStation(t, s.Desk, s.Watch, meeting.CountSeat).Says(text.StationTotals)
+	s := story.Open(t, append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
+		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
+	startStation(t, s.Backend, s.Clock, meeting.CountSeat).WantText(text.StationTotals)
 }

@@ -25,15 +25,15 @@ func onTerminal(t *testing.T, app tea.Model, last string) *teatest.Terminal {
 // A system broadcast would otherwise stay on the projector until that part of
 // the screen changes.
 func TestTerminal_RepaintsOverBroadcast(t *testing.T) {
-	s := story.On(t, story.Created(5))
+	s := story.Open(t, story.Created(5))
 	window := roomview.NewWindow(func(bool) (roomview.FeedItem, error) { select {} },
 		roomview.WindowOptions{Now: s.Now})
 	for _, x := range []struct {
 		app                 tea.Model
 		last, open, repaint string
 	}{
-		{s.App, "F2 tìm lệnh", "", "\x1b[21~"},                                     // a screen, and F10
-		{story.On(t, story.Created(5)).App, "F2 tìm lệnh", "\x1b[15~", "\x1b[21~"}, // a dialog
+		{s.App, "F2 tìm lệnh", "", "\x1b[21~"},                                       // a screen, and F10
+		{story.Open(t, story.Created(5)).App, "F2 tìm lệnh", "\x1b[15~", "\x1b[21~"}, // a dialog
 		{window, "chờ chương trình", "", " "},
 	} {
 		const broadcast = "The system will reboot at 14:00"
@@ -53,7 +53,7 @@ func TestTerminal_RepaintsOverBroadcast(t *testing.T) {
 // A window that grows during a scroll keeps its old scrolling region, which
 // would leave its last lines empty.
 func TestTerminal_RepaintsAfterGrowing(t *testing.T) {
-	term := onTerminal(t, story.On(t, story.Created(5)).App, "F2 tìm lệnh")
+	term := onTerminal(t, story.Open(t, story.Created(5)).App, "F2 tìm lệnh")
 	term.Resize(80, 50)
 	term.Type("\x1bOP") // F1: all lines are full
 	term.Want("Trợ giúp")
@@ -71,7 +71,8 @@ func TestTerminal_RepaintsAfterGrowing(t *testing.T) {
 // The program is ended during text input, with a theme that changes the
 // terminal's colours.
 func TestTerminal_IsRestoredOnExit(t *testing.T) {
-	term := onTerminal(t, story.On(t, story.Begun(5, 5), func(o *tui.Options) { o.Theme = "light" }).App, "F2 tìm lệnh")
+	term := onTerminal(t, story.Open(t, story.Begun(5, 5), func(o *tui.Options) { o.Theme = "light" }).App,
+		"F2 tìm lệnh")
 	term.Type("\x1b[15~") // F5
 	term.Want("╭─")
 	term.Type("Thông qua")

@@ -29,7 +29,7 @@ var toKhoi = strings.NewReplacer("Cụm", "Khối", "CỤM", "KHỐI", "CTĐ", "
 // asKhoi returns bodies rewritten for the meeting of a Khối.
 func asKhoi(tb testing.TB, bodies []meeting.Body) []meeting.Body {
 	tb.Helper()
-	return story.InWords(tb, bodies, toKhoi)
+	return story.ReplaceText(tb, bodies, toKhoi)
 }
 
 // checkNoMatch reports each line of content that matches forbidden. It ignores
@@ -51,14 +51,14 @@ func checkNoMatch(t *testing.T, forbidden *regexp.Regexp, where, content string)
 var fileTextPattern = regexp.MustCompile(`Danh sách đơn vị 2020\.xlsx|cột: Đơn vị, Người đại diện|STT.*`)
 
 func TestScreens_NeverConfuseCumAndKhoi(t *testing.T) {
-	for _, v := range append(story.Sights(), story.HallPictures(t)...) {
-		if len(v.Bodies) == 0 {
+	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+		if len(v.Events) == 0 {
 			continue // no organisation yet
 		}
 		t.Run(v.Name, func(t *testing.T) {
 			t.Parallel()
-			checkNoMatch(t, khoiPattern, "Cụm", strings.Join(v.See(t, lang.Vietnamese).LinesAtSize(160, 70), "\n"))
-			khoi := story.On(t, asKhoi(t, v.Bodies))
+			checkNoMatch(t, khoiPattern, "Cụm", strings.Join(v.Open(t, lang.Vietnamese).LinesAtSize(160, 70), "\n"))
+			khoi := story.Open(t, asKhoi(t, v.Events))
 			for _, key := range v.Keys {
 				khoi.Press(toKhoi.Replace(key))
 			}
@@ -72,13 +72,14 @@ func TestScreens_NeverConfuseCumAndKhoi(t *testing.T) {
 var conferencePattern = regexp.MustCompile(`(?i)đơn vị|cụm|đại diện|hội nghị|trưởng, phó`)
 
 func TestScreens_UseNoConferenceTermsForCouncil(t *testing.T) {
-	for _, v := range append(story.Sights(), story.HallPictures(t)...) {
-		if len(v.Bodies) == 0 || hasSeveralMeetings(v.Bodies) {
+	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+		if len(v.Events) == 0 || hasSeveralMeetings(v.Events) {
 			continue // no meeting is open
 		}
 		t.Run(v.Name, func(t *testing.T) {
 			t.Parallel()
-			seen := strings.Join(story.On(t, story.OfPersons(t, v.Bodies)).Press(v.Keys...).LinesAtSize(160, 70), "\n")
+			seen := strings.Join(story.Open(t, story.AsCouncil(t, v.Events)).Press(v.Keys...).LinesAtSize(160, 70),
+				"\n")
 			seen = fileTextPattern.ReplaceAllString(seen, "")
 			checkNoMatch(t, conferencePattern, "persons", seen)
 		})
@@ -109,14 +110,14 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 	} {
 		t.Run(c.head, func(t *testing.T) {
 			t.Parallel()
-			s := story.On(t, nil)
+			s := story.Open(t, nil)
 			m := createMeeting(s, c.body, "Sở Nội vụ | ông Nguyễn Văn An, Giám đốc",
 				"Sở Tài chính | bà Lê Thị Bình, Giám đốc", "Sở Xây dựng")
 			s.Press("f4", "Nguyễn Văn An", "f4", "Lê Thị Bình", "f4", "esc", "2", "left", "+", "Đỗ Thị Dung", "enter",
 				"enter", "enter", "right")
-			s.That(m.Info.Head == c.head && m.Info.Deputy == "Phó "+c.head && m.Info.Symbol == c.symbol,
+			s.Assert(m.Info.Head == c.head && m.Info.Deputy == "Phó "+c.head && m.Info.Symbol == c.symbol,
 				"the meeting is %+v", m.Info)
-			s.That(m.Items[1].Who == "Đơn vị "+c.head && m.Items[3].Who == c.head && m.Items[5].Who == "Phó "+c.head,
+			s.Assert(m.Items[1].Who == "Đơn vị "+c.head && m.Items[3].Who == c.head && m.Items[5].Who == "Phó "+c.head,
 				"the agenda is %+v", m.Items[5].Who)
 
 			checkScreens := func(at string) {
@@ -138,7 +139,7 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 			}
 			s.Press("enter", "enter", "enter", "6", "ctrl+o")
 			checkScreens("heads")
-			s.Fill(story.AsItIs, "ông", "Nguyễn Văn An", "Giám đốc Sở Nội vụ")
+			s.Fill(story.Keep, "ông", "Nguyễn Văn An", "Giám đốc Sở Nội vụ")
 			s.Press("f8", "enter")
 			s.Want("đã bế mạc lúc")
 			for _, key := range strings.Fields("1 2 3 4 5 6 7 8 f1 f2 f3 f9") {
@@ -149,12 +150,12 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 				}
 			}
 
-			m = s.Desk.Fold(t, s.Ids()[0])
-			s.That(len(m.Decisions) == 2 && m.Heads != nil && m.Heads.Head.Name == "Nguyễn Văn An" &&
+			m = s.Backend.Replay(t, s.MeetingIDs()[0])
+			s.Assert(len(m.Decisions) == 2 && m.Heads != nil && m.Heads.Head.Name == "Nguyễn Văn An" &&
 				m.Phase() == meeting.Ended,
 				"the meeting is incomplete: %+v, %+v", m.Decisions, m.Heads)
-			bodies, err := meeting.After(m, s.Desk.NewID)
-			s.That(err == nil, "%v", err)
+			bodies, err := meeting.After(m, s.Backend.NewID)
+			s.Assert(err == nil, "%v", err)
 			for _, made := range []*meeting.Meeting{m, buildMeeting(t, bodies)} {
 				for _, k := range paper.Kinds() {
 					for _, d := range k.Build(made) {
@@ -169,7 +170,7 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 // buildMeeting returns the meeting that results from bodies.
 func buildMeeting(tb testing.TB, bodies []meeting.Body) *meeting.Meeting {
 	tb.Helper()
-	events, err := meeting.Begin(bodies, story.Start, meeting.SecretarySeat)
+	events, err := meeting.Begin(bodies, story.StartTime, meeting.SecretarySeat)
 	if err != nil {
 		tb.Fatal(err)
 	}

@@ -89,7 +89,7 @@ func findFields(start func() *story.Story, seen map[string]bool) (paths []fieldP
 				label := fmt.Sprintf("%s (%d of %d)", field.Label[lang.English], tabs+1, len(fields))
 				if id := label + field.Hint + fields[0].Label[lang.English]; field.Choices == nil && !seen[id] {
 					seen[id] = true
-					paths = append(paths, fieldPath{path, tabs, label, field.Lines > 1 && !field.Table})
+					paths = append(paths, fieldPath{path, tabs, label, field.Lines > 1 && !field.Tabular})
 				}
 			}
 		}
@@ -207,8 +207,8 @@ func checkDocuments(t *testing.T, m *meeting.Meeting, field, want string) {
 func TestForms_StoreAndPrintWhatWasTyped(t *testing.T) {
 	counted := story.Counting(5, 5, 3, "aa-", "a-a")
 	states := map[string][]meeting.Body{
-		"planned":    story.Scored(story.Created(5)),
-		"nominating": append(story.Queued(), story.Nominated(5, 5, 3)[3:5]...),
+		"planned":    story.WithScores(story.Created(5)),
+		"nominating": append(story.SpeakersQueued(), story.Nominated(5, 5, 3)[3:5]...),
 		"counting":   counted,
 		"closed": append(story.Begun(5, 5), meeting.DecisionMade{ID: "d1", Text: "Agreed"},
 			meeting.Closed{Draft: true}),
@@ -223,9 +223,9 @@ func TestForms_StoreAndPrintWhatWasTyped(t *testing.T) {
 				if language == lang.English {
 					bodies = story.InEnglish(t, bodies)
 				}
-				start := func() *story.Story { return story.Speaking(t, language, bodies) }
+				start := func() *story.Story { return story.OpenIn(t, language, bodies) }
 				for _, path := range findFields(start, tried) {
-					for range story.Times(1, 20) {
+					for range story.Repeats(1, 20) {
 						if enterRandomText(t, start(), path, randomText(random, language), random.IntN(2) == 0) {
 							stored++
 						}
@@ -260,7 +260,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, text string, 
 		s.Type(text)
 	}
 	if !saveForm(s, form, target) {
-		s.That(form.Failed(), "%s: the form refuses %q without a reason", label, text)
+		s.Assert(form.Failed(), "%s: the form refuses %q without a reason", label, text)
 		return false
 	}
 	m, want := s.M(), name.Normalize(text)

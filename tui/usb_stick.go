@@ -68,7 +68,7 @@ func (q *stickQuestion) Update(f widget.Frame, msg tea.Msg) (done bool, answer r
 // Keys returns the two answers.
 func (q *stickQuestion) Keys() (next dialog.Key, all []dialog.Key) {
 	next, all = q.Confirm.Keys()
-	return next, []dialog.Key{all[0], {Name: "esc", Does: q.declineLabel}}
+	return next, []dialog.Key{all[0], {Name: "esc", Description: q.declineLabel}}
 }
 
 // watchedMeeting returns the ID of the meeting whose copy is watched, or "" if there is none.
@@ -144,7 +144,7 @@ func (a *App) handleStickRefusal(s *pendingSave, err error) bool {
 	}
 	a.syncStickWatch()
 	a.stick.status, a.stick.stale = refusal.Status, a.stick.checks
-	a.dialogs.During(s.source, func() tea.Cmd { a.dialogs.Return(); return nil })
+	a.dialogs.WithAnswered(s.source, func() tea.Cmd { a.dialogs.ReopenAnswered(); return nil })
 	a.askAboutStick(refusal.Status, s)
 	return true
 }
@@ -186,7 +186,7 @@ func (a *App) askAboutStick(status meeting.CopyStatus, refused *pendingSave) {
 	now, opened := a.opts.Now, a.opts.Now()
 	q.visible = func() bool { return now().Sub(opened).Abs() >= noticeTime }
 	q.Confirm = dialog.NewConfirm(now, a.t(title), lines, a.t(yes), request.Run(accept)).
-		Sudden(noticeTime - dialog.Grace)
+		DelayAnswer(noticeTime - dialog.GracePeriod)
 	a.stick.question = q
 	a.dialogs.Open(q)
 }
@@ -226,7 +226,7 @@ func (a *App) finishStickResolution(q *stickQuestion, loaded loadedMeeting, useT
 		return a.retryRefusedSave(q.refused, true)
 	case loaded.id == a.ledger.ID:
 		a.stick.imported = map[dialog.Dialog][]meeting.Step{}
-		for _, d := range a.dialogs.Kept() {
+		for _, d := range a.dialogs.AllWithSuspended() {
 			a.stick.imported[d] = loaded.m.Trail()[q.status.Shared:]
 		}
 		cmd := a.showRemoteChange(func() error {
@@ -239,12 +239,12 @@ func (a *App) finishStickResolution(q *stickQuestion, loaded loadedMeeting, useT
 		a.status = statusMessage{text: strings.TrimSpace(message)}
 		return cmd
 	}
-	a.home.Know(loaded.id, loaded.m)
+	a.home.UpdateMeeting(loaded.id, loaded.m)
 	if !useTheirs {
 		a.status = statusMessage{text: a.t(text.StickSavedBoth)}
 		return a.retryRefusedSave(q.refused, true)
 	}
-	to := home.Open{ID: loaded.id}
+	to := home.OpenMeeting{ID: loaded.id}
 	if rounds := loaded.m.OpenRounds(); len(rounds) > 0 { // the other computer was in the middle of a vote
 		to.Round = rounds[len(rounds)-1].ID
 	}
@@ -283,7 +283,7 @@ func (a *App) retryRefusedSave(s *pendingSave, valid bool) tea.Cmd {
 	a.keyboard.requeue(s.queued)
 	a.dialogs.Close(s.source)
 	a.ledger.Retry(s.Write)
-	return a.dialogs.During(s.source, func() tea.Cmd { return a.startSave(*s) })
+	return a.dialogs.WithAnswered(s.source, func() tea.Cmd { return a.startSave(*s) })
 }
 
 // notRecordedText returns a message that s and the keys typed after it were
@@ -301,7 +301,7 @@ func (a *App) notRecordedText(s *pendingSave) string {
 // redrawWhenBehind redraws the screen just after a new event would count as
 // missing from the stick, which may be up to a second before the next tick.
 func (a *App) redrawWhenBehind() tea.Cmd {
-	if a.opts.Behind == nil {
+	if a.opts.BackupBehindSince == nil {
 		return nil
 	}
 	const lag = 2*time.Second + 50*time.Millisecond
@@ -324,7 +324,7 @@ func (a *App) stickBadge() (badge string, inStep bool) {
 		return a.Theme.Bad.Reverse(true).Render(" " + a.t(label) + " "), false
 	case ok:
 		return a.Theme.Warn.Render(a.t(label)), true
-	case a.opts.Behind != nil && !a.opts.Behind().IsZero():
+	case a.opts.BackupBehindSince != nil && !a.opts.BackupBehindSince().IsZero():
 		return a.Theme.Warn.Render(a.t(text.StickBehindBadge)), true
 	}
 	return "", true

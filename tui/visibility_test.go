@@ -16,7 +16,7 @@ func TestPalette_FindsCommandsOfHiddenTabs(t *testing.T) {
 		text.UnitEdit, text.SpeechAdd, text.TitleAdd, text.NominationsClose, text.ItemSkip, text.MotionOpen,
 		text.AmendName,
 	} {
-		s := story.On(t, story.Begun(5, 5)).Press("f2")
+		s := story.Open(t, story.Begun(5, 5)).Press("f2")
 		s.Type(want[lang.Vietnamese])
 		s.Want(text.Capitalise(want[lang.Vietnamese]))
 	}
@@ -24,7 +24,7 @@ func TestPalette_FindsCommandsOfHiddenTabs(t *testing.T) {
 
 func TestStartScreen_HintsOnlyWorkingKeys(t *testing.T) {
 	for _, key := range []string{"f1", "ctrl+l", "enter"} {
-		s := story.On(t, nil)
+		s := story.Open(t, nil)
 		s.WantNot("F2") // there are no commands to find
 		s.Press(key)
 		s.WantNot("không có tác dụng ở đây", "does nothing here")
@@ -32,25 +32,25 @@ func TestStartScreen_HintsOnlyWorkingKeys(t *testing.T) {
 }
 
 func TestFailedSave_ReopensFormWithText(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("space", "Cả buổi chiều ghi được chừng này.")
-	s.Desk.Fail(story.Fault{Err: story.ErrDisk})
+	s := story.Open(t, story.Created(5)).Press("space", "Cả buổi chiều ghi được chừng này.")
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
 	s.Press("ctrl+s")
-	s.Says(text.SaveFailed)
-	s.Desk.Fail()
+	s.WantText(text.SaveFailed)
+	s.Backend.Fail()
 	s.Press("esc")
 	s.Want("Cả buổi chiều ghi được chừng này.")
 	s.Press("ctrl+s")
-	s.That(s.M().Items[0].Note == "Cả buổi chiều ghi được chừng này.", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.M().Items[0].Note == "Cả buổi chiều ghi được chừng này.", "the note is %q", s.M().Items[0].Note)
 }
 
 func TestStartScreen_ShowsDemoLabelInFull(t *testing.T) {
-	s := story.On(t, nil)
-	s.Says(text.HomeDemo)
+	s := story.Open(t, nil)
+	s.WantText(text.HomeDemo)
 	s.Press("ctrl+l")
 	s.Want(text.HomeDemo[lang.English])
 }
 
 func TestOfficers_ShowJobTitleInFull(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("2", "left")
+	s := story.Open(t, story.Created(5)).Press("2", "left")
 	s.Want("Đại diện Vụ Pháp luật quốc tế")
 }

@@ -15,7 +15,7 @@ import (
 // startInEnglish starts the program in English with no meetings.
 func startInEnglish(t *testing.T) *story.Story {
 	t.Helper()
-	return story.On(t, nil, func(o *tui.Options) { o.Lang = lang.English })
+	return story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
 }
 
 // prepareMeeting creates a meeting of the type that typeKeys select, and pastes
@@ -58,7 +58,7 @@ func enterMoversAndSave(s *story.Story, names []string) {
 func amendMotion(s *story.Story, by string, changes ...string) {
 	s.T.Helper()
 	s.Press("esc", "ctrl+e", "home")
-	line := s.Line("▸ " + text.AmendedText[lang.English])
+	line := s.LineWith("▸ " + text.AmendedText[lang.English])
 	cursor := 0 // how far the cursor is in the text
 	motion := strings.TrimRight(line[strings.Index(line, "That"):], " .│") + "."
 	for i := 0; i < len(changes); i += 2 {
@@ -94,7 +94,7 @@ func checkMinutes(s *story.Story, want string) {
 // beginFirstItem begins the meeting at half past two.
 func beginFirstItem(s *story.Story) {
 	s.T.Helper()
-	s.Passed = 30 * time.Minute
+	s.Elapsed = 30 * time.Minute
 	s.Press("1", "enter")
 }
 
@@ -130,7 +130,7 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 	beginFirstItem(s)
 	s.Press("down", "down", "down", "down", "enter")
 	proposeMotion(s, "That the accounts for 2025 be approved", "Member A", "Member B")
-	s.Hands("9 0 1")
+	s.CountHands("9 0 1")
 
 	s.Press("4")
 	for _, who := range "ABCDEFG" {
@@ -140,7 +140,7 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 	}
 	s.Press("space", "5", "esc", "home", "enter", "enter", "enter", "enter")
 	// The last ballot paper has one mark too many.
-	s.Enter("12345", "12345", "12345", "12345", "12346", "12367", "12367", "1457", "6", "123456")
+	s.EnterPapers("12345", "12345", "12345", "12345", "12346", "12367", "12367", "1457", "6", "123456")
 	s.Declare()
 	excuseMembers(s, 1, 0)
 	s.Press("f8", "enter")
@@ -172,9 +172,9 @@ func TestWalkthrough_BoardAmendsMotion(t *testing.T) {
 	s.Press("down", "down", "down", "down", "enter")
 	proposeMotion(s, "That the Association buy two laptops for up to $2,000.", "Director A")
 	amendMotion(s, "Director B", "two", "three", "$2", "$3")
-	s.Hands("3 2")
+	s.CountHands("3 2")
 	s.Press("2", "end", "up", "space", "5", "enter", "enter") // Director E arrives
-	s.Hands("5 1")
+	s.CountHands("5 1")
 	s.Press("2", "end", "enter", "down", "down", "enter", "f8", "enter") // Director D never came
 	t.Logf("in all: %d keys, %d letters typed", s.Presses, s.Letters)
 	checkMinutes(s, `The meeting was called to order at 2:30 p.m., the President presiding.

@@ -16,9 +16,9 @@ import (
 func onWindowsConsole(t testing.TB, bodies []meeting.Body, options ...func(*tui.Options)) *story.Story {
 	t.Helper()
 	t.Setenv("THUKY_CONSOLE", "windows")
-	s := &story.Story{T: t, Desk: story.NewDesk(), Watch: &story.Watch{}}
-	s.Desk.Shelve(t, s.Watch, bodies...)
-	s.Restart(append([]func(*tui.Options){s.WithLater}, options...)...)
+	s := &story.Story{T: t, Backend: story.NewBackend(), Clock: &story.Clock{}}
+	s.Backend.AddMeetings(t, s.Clock, bodies...)
+	s.Restart(append([]func(*tui.Options){s.ManualTimers}, options...)...)
 	return s
 }
 
@@ -28,7 +28,7 @@ func onWindowsConsole(t testing.TB, bodies []meeting.Body, options ...func(*tui.
 func sendBurst(s *story.Story, keys string) {
 	s.T.Helper()
 	s.TypeBurst(keys)
-	for _, alarm := range s.Alarms() {
+	for _, alarm := range s.TakeTimers() {
 		s.Send(alarm)
 	}
 }
@@ -42,15 +42,15 @@ func TestWindowsConsole_IgnoresLoneModifier(t *testing.T) {
 	}
 	sendBurst(s, "\x00\x13") // Ctrl+S
 	name := s.M().Items[0].Name
-	s.That(name == "Huế", "the item is called %q", name)
+	s.Assert(name == "Huế", "the item is called %q", name)
 }
 
 func TestWindowsConsole_PastesRowsAsOneUndoStep(t *testing.T) {
-	s := onWindowsConsole(t, story.Scored(story.Begun(5, 5)))
+	s := onWindowsConsole(t, story.WithScores(story.Begun(5, 5)))
 	scores := func() (out []meeting.Points) {
 		for i := range 3 {
 			for _, c := range []meeting.ID{"c1", "c2"} {
-				p, _ := s.M().Score(story.Unit(i+1), c, meeting.SelfScored)
+				p, _ := s.M().Score(story.MemberID(i+1), c, meeting.SelfScored)
 				out = append(out, p)
 			}
 		}
@@ -60,17 +60,17 @@ func TestWindowsConsole_PastesRowsAsOneUndoStep(t *testing.T) {
 	s.Press("8", "ctrl+e")
 	sendBurst(s, "9,5\t10\r9,4\t20\r9,2\t30\r")
 	sendBurst(s, "\x1a\x13")
-	s.That(slices.Equal(scores(), before), "one undo leaves %v", scores())
+	s.Assert(slices.Equal(scores(), before), "one undo leaves %v", scores())
 	s.Press("ctrl+e")
 	sendBurst(s, "9,5\t10\r9,4\t20\r9,2\t30\r")
 	sendBurst(s, "\x13")
-	s.That(slices.Equal(scores(), []meeting.Points{950, 1000, 940, 2000, 920, 3000}), "the scores are %v", scores())
+	s.Assert(slices.Equal(scores(), []meeting.Points{950, 1000, 940, 2000, 920, 3000}), "the scores are %v", scores())
 }
 
 // A busy computer may pause in the middle of a row.
 func TestWindowsConsole_PasteSurvivesPause(t *testing.T) {
 	var short []tea.Msg // messages from timers of up to 100 ms
-	s := onWindowsConsole(t, story.Scored(story.Begun(5, 5)), func(o *tui.Options) {
+	s := onWindowsConsole(t, story.WithScores(story.Begun(5, 5)), func(o *tui.Options) {
 		later := o.After
 		o.After = func(d time.Duration, msg func(time.Time) tea.Msg) tea.Cmd {
 			if d <= 100*time.Millisecond {
@@ -89,11 +89,11 @@ func TestWindowsConsole_PasteSurvivesPause(t *testing.T) {
 	var scores []meeting.Points
 	for i := range 2 {
 		for _, c := range []meeting.ID{"c1", "c2"} {
-			p, _ := s.M().Score(story.Unit(i+1), c, meeting.SelfScored)
+			p, _ := s.M().Score(story.MemberID(i+1), c, meeting.SelfScored)
 			scores = append(scores, p)
 		}
 	}
-	s.That(slices.Equal(scores, []meeting.Points{950, 1000, 940, 2000}), "the scores are %v", scores)
+	s.Assert(slices.Equal(scores, []meeting.Points{950, 1000, 940, 2000}), "the scores are %v", scores)
 }
 
 // A pasted tab must not move to the next field.
@@ -107,22 +107,22 @@ func TestWindowsConsole_PastedListKeepsColumns(t *testing.T) {
 // An input method deletes and retypes letters quickly, and a user may tap one
 // key ten times.
 func TestWindowsConsole_FastKeysAreNotPaste(t *testing.T) {
-	s := onWindowsConsole(t, story.Scored(story.Begun(5, 5)))
+	s := onWindowsConsole(t, story.WithScores(story.Begun(5, 5)))
 	s.Press("8", "ctrl+e")
 	sendBurst(s, "5\x7f6")
 	sendBurst(s, "\r")
 	sendBurst(s, "7\r")
 	sendBurst(s, "\x13")
-	a, _ := s.M().Score(story.Unit(1), "c1", meeting.SelfScored)
-	b, _ := s.M().Score(story.Unit(2), "c1", meeting.SelfScored)
-	s.That(a == 600 && b == 700, "the scores are %v and %v", a, b)
+	a, _ := s.M().Score(story.MemberID(1), "c1", meeting.SelfScored)
+	b, _ := s.M().Score(story.MemberID(2), "c1", meeting.SelfScored)
+	s.Assert(a == 600 && b == 700, "the scores are %v and %v", a, b)
 
 	s.Press("6", "+") // a multi-line field, which Tab leaves
 	s.Wait(1)
 	sendBurst(s, "++++++++++")
 	sendBurst(s, "!\t")
 	sendBurst(s, "\x13")
-	s.That(s.M().Decisions[0].Text == "++++++++++!", "the decision is %q", s.M().Decisions[0].Text)
+	s.Assert(s.M().Decisions[0].Text == "++++++++++!", "the decision is %q", s.M().Decisions[0].Text)
 }
 
 func TestClipboard_PastesOnCtrlVAndRightClick(t *testing.T) {
@@ -135,7 +135,7 @@ func TestClipboard_PastesOnCtrlVAndRightClick(t *testing.T) {
 	s.Send(tea.MouseClickMsg{Button: tea.MouseRight})
 	s.Press("ctrl+s")
 	it := s.M().Items[0]
-	s.That(it.Name == "Chào cờ" && it.Who == "Chủ trì", "the item is %+v", it)
+	s.Assert(it.Name == "Chào cờ" && it.Who == "Chủ trì", "the item is %+v", it)
 }
 
 func TestWindowsConsole_DrawsMarksWithAvailableGlyphs(t *testing.T) {

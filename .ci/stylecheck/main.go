@@ -10,6 +10,7 @@
 package main
 
 import (
+	"flag"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -26,7 +27,8 @@ const (
 
 func main() {
 	files, failed := token.NewFileSet(), false
-	for _, path := range os.Args[1:] {
+	flag.Parse()
+	for _, path := range flag.Args() {
 		file, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)
 		if err != nil {
 			fmt.Fprintln(os.Stderr, err)

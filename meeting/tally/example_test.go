@@ -17,7 +17,8 @@ func Example() {
 	}
 	const x, o = tally.Agree, tally.None
 	for i, marks := range []tally.Marks{{x, x, o}, {x, o, x}, {x, x, o}, {o, x, o}, {x, x, x}} {
-		if invalid, err := count.Add(tally.Paper{Serial: fmt.Sprint(i + 1), Marks: marks}); err != nil || invalid != "" {
+		invalid, err := count.Add(tally.Paper{Serial: fmt.Sprint(i + 1), Marks: marks})
+		if err != nil || invalid != "" {
 			fmt.Println("paper", i+1, "is invalid:", invalid, err)
 		}
 	}

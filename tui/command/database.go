@@ -25,7 +25,7 @@ func (p *program) databasePath() (string, error) {
 // database. If do asks for the demo or for the user's own meetings,
 // withDatabase then opens those. If the database is damaged, it salvages the
 // readable records and returns an error that says where they are.
-func (p *program) withDatabase(path string, do func(data.Keeper) (tui.Next, error)) error {
+func (p *program) withDatabase(path string, do func(data.Keeper) (tui.ExitAction, error)) error {
 	keeper, err := data.OpenKeeper(path)
 	if err != nil {
 		return backup.Rescue(err)
@@ -37,7 +37,7 @@ func (p *program) withDatabase(path string, do func(data.Keeper) (tui.Next, erro
 	case next == tui.OpenDemo:
 		return p.openDemo("", p.defaultDemo()) // in the scratch database, apart from the user's meetings
 	case next == tui.OpenOwn:
-		return p.withUserDatabase(func(own data.Keeper) (tui.Next, error) { return p.runUI(own, tui.Options{}) })
+		return p.withUserDatabase(func(own data.Keeper) (tui.ExitAction, error) { return p.runUI(own, tui.Options{}) })
 	}
 	return nil
 }
@@ -47,12 +47,12 @@ func (p *program) withDatabase(path string, do func(data.Keeper) (tui.Next, erro
 // If the language was guessed from the system and the database has a Vietnamese
 // meeting, it switches to Vietnamese. For the default database it also saves
 // that language, because some commands print before they open a database.
-func (p *program) withUserDatabase(do func(data.Keeper) (tui.Next, error)) error {
+func (p *program) withUserDatabase(do func(data.Keeper) (tui.ExitAction, error)) error {
 	path, err := p.databasePath()
 	if err != nil {
 		return err
 	}
-	return p.withDatabase(path, func(keeper data.Keeper) (tui.Next, error) {
+	return p.withDatabase(path, func(keeper data.Keeper) (tui.ExitAction, error) {
 		if p.langGuessed && keeper.Vietnamese() {
 			p.lang = lang.Vietnamese
 			if p.db == "" {

@@ -61,7 +61,7 @@ func (p *program) openDemo(path string, choice demoOptions) error {
 			return err
 		}
 	}
-	return p.withDatabase(path, func(keeper data.Keeper) (tui.Next, error) {
+	return p.withDatabase(path, func(keeper data.Keeper) (tui.ExitAction, error) {
 		if !hasTerminal() {
 			record := demo.Of(choice.kind, p.lang)
 			err := choice.importDemo(keeper, record)
@@ -77,7 +77,7 @@ func (p *program) openDemo(path string, choice demoOptions) error {
 // runDemoUI runs the user interface on the demos in the current language. If
 // the user asks for the demo again, it starts over, because the language may
 // have changed.
-func (p *program) runDemoUI(keeper data.Keeper, opts tui.Options, choice demoOptions) (tui.Next, error) {
+func (p *program) runDemoUI(keeper data.Keeper, opts tui.Options, choice demoOptions) (tui.ExitAction, error) {
 	opts, err := choice.prepareDemos(keeper, opts, p.lang)
 	if err != nil {
 		return tui.Quit, err
@@ -97,9 +97,9 @@ func (p *program) defaultDemo() demoOptions { return demoOptions{kind: demo.Kind
 // no demo is selected, it imports both and sets opts up to list them.
 func (d demoOptions) prepareDemos(keeper data.Keeper, opts tui.Options, l lang.Lang) (tui.Options, error) {
 	kinds := demo.Kinds(l)
-	opts.Meeting, opts.Offered = "", nil
+	opts.MeetingID, opts.Offered = "", nil
 	if d.kind != "" {
-		kinds, opts.Meeting = []string{d.kind}, string(demo.Of(d.kind, l))
+		kinds, opts.MeetingID = []string{d.kind}, string(demo.Of(d.kind, l))
 	}
 	for _, kind := range kinds {
 		record := demo.Of(kind, l)

@@ -131,7 +131,9 @@ func BenchmarkKeyPressWithBrowsers(b *testing.B) {
 	var clock atomic.Int64 // advances a second per key, because faster keys count as auto-repeat
 	clock.Store(time.Now().Unix())
 	backend := data.Backend{Keeper: backup.Keep(store), Out: b.TempDir()}
-	opts := tui.Options{Meeting: demo.ID, Now: func() time.Time { return time.Unix(clock.Load(), 0) }, Hall: liveServer}
+	opts := tui.Options{
+		MeetingID: demo.ID, Now: func() time.Time { return time.Unix(clock.Load(), 0) }, RoomPublisher: liveServer,
+	}
 	server := devices.Serve(backend, &opts, filepath.Join(b.TempDir(), "key"))
 	b.Cleanup(func() { <-server.Close() })
 	app, err := tui.New(backend, opts)
@@ -182,7 +184,7 @@ func BenchmarkKeyPressWithBrowsers(b *testing.B) {
 		for range turns {
 			measure("alone", nil)
 			time.Sleep(pace) // let the page catch up with the last key
-			a := connectAudience(b, server.Address(), browsers)
+			a := connectAudience(b, server.PageURL(), browsers)
 			measure("beside-200", a)
 			a.cancel()
 			a.readers.Wait()

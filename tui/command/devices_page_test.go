@@ -33,7 +33,7 @@ func TestRoomPage_ShowsEveryState(t *testing.T) {
 	t.Parallel()
 	news := make(chan roomview.FeedItem)
 	server := devices.New(devices.Options{
-		Key: filepath.Join(t.TempDir(), "key"), Page: devices.PageOptions{Now: time.Now, NoMotion: true},
+		KeyFile: filepath.Join(t.TempDir(), "key"), Page: devices.PageOptions{Now: time.Now, NoMotion: true},
 		Feed: func(ctx context.Context, _ string) roomview.Feed {
 			return func(bool) (roomview.FeedItem, error) {
 				select {
@@ -45,17 +45,17 @@ func TestRoomPage_ShowsEveryState(t *testing.T) {
 			}
 		},
 	})
-	if err := server.Open(netip.MustParseAddrPort("127.0.0.1:0"), story.ID, ""); err != nil {
+	if err := server.Open(netip.MustParseAddrPort("127.0.0.1:0"), story.MeetingID, ""); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { <-server.Close() })
-	b := openBrowser(t, server.Address())
-	for i, v := range story.HallSights(t) {
+	b := openBrowser(t, server.PageURL())
+	for i, v := range story.RoomScenarios(t) {
 		languages := []lang.Lang{lang.Vietnamese, lang.English}
-		for j, l := range story.Unless(languages[i%2:][:1], languages) {
-			window, themeName := &story.HallWindow{}, theme.Names()[1+(i+j)%3]
-			s := v.See(t, l, func(o *tui.Options) { o.Hall, o.Theme = window, themeName })
-			events, _ := s.Desk.Events(story.ID)
+		for j, l := range story.Cases(languages[i%2:][:1], languages) {
+			window, themeName := &story.RoomRecorder{}, theme.Names()[1+(i+j)%3]
+			s := v.Open(t, l, func(o *tui.Options) { o.RoomPublisher, o.Theme = window, themeName })
+			events, _ := s.Backend.Events(story.MeetingID)
 			news <- roomview.FeedItem{Reset: true}
 			for _, e := range events {
 				news <- roomview.FeedItem{Event: e}
@@ -64,8 +64,8 @@ func TestRoomPage_ShowsEveryState(t *testing.T) {
 			view.Now, view.SentAt = s.Now(), time.Now()
 			raw, _ := json.Marshal(view)
 			news <- roomview.FeedItem{View: raw}
-			p, _ := s.App.Picture()
-			for _, w := range story.Unless(viewports[i/4%3:][:1], viewports) {
+			p, _ := s.App.RoomPicture()
+			for _, w := range story.Cases(viewports[i/4%3:][:1], viewports) {
 				b.wantPicture(w, p)
 				b.saveScreenshot(fmt.Sprintf("%s-%s-%v.png", v.Name, l, w.width))
 			}
@@ -152,14 +152,14 @@ func TestRoomPage_ReconnectsAfterRestart(t *testing.T) {
 	s.hostKeyFile = filepath.Join(t.TempDir(), "key")
 	_ = port.Close()
 	server := s.restartWithSavedAddress(port)
-	b := openBrowser(t, server.Address())
+	b := openBrowser(t, server.PageURL())
 	s.beginItem("Ổn định tổ chức")
 	s.press("2", "home")
 	s.pressTimes(7, "space")
 	b.awaitText(w, "Có mặt 7 trên 13")
 	b.await(w, "a playing video", func(s pageState) bool { return s.Awake })
 	again := s.crashAndRestart()
-	at, _ := server.At()
+	at, _ := server.PageAddr()
 	if err := server.Open(at, "another", ""); err != nil {
 		t.Fatal(err)
 	}
@@ -175,5 +175,5 @@ func TestDevices_BusyPortIsReported(t *testing.T) {
 	t.Parallel()
 	s, port := newSecretary(t, 14, 0), listenOnFreePort(t, 18880)
 	server := s.restartWithSavedAddress(port)
-	s.term.Want("đang bị chương trình khác dùng", server.Address())
+	s.term.Want("đang bị chương trình khác dùng", server.PageURL())
 }

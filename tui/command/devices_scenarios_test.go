@@ -156,7 +156,7 @@ func TestDevices_DisconnectAllListsTellersAndAsksFirst(t *testing.T) {
 func TestDevices_WrongCodeIsReported(t *testing.T) {
 	t.Parallel()
 	s := newSecretary(t, 14, 0)
-	command, _ := s.startSharing().Command()
+	command, _ := s.startSharing().SSHCommand()
 	port := strings.Fields(command)[2]
 	s.pickFromList("f2", "moi may khac")
 	s.press("down", "enter")
@@ -223,11 +223,11 @@ func TestDevices_ServerClosesAfterMeeting(t *testing.T) {
 			t.Parallel()
 			s := newSecretary(t, 14, 0)
 			server := s.startSharing()
-			if server.Address() == "" {
+			if server.PageURL() == "" {
 				t.Fatal("the server is not listening")
 			}
 			endMeeting(s)
-			if at := server.Address(); at != "" {
+			if at := server.PageURL(); at != "" {
 				t.Errorf("%s is open\n%s", at, s.term.Screen())
 			}
 		})
@@ -248,7 +248,7 @@ func TestDevices_AdmissionWaitsForVote(t *testing.T) {
 	}
 	changed := server.Changes()
 	s.connectDevice(server, g.Code)
-	for server.Guests()[0].Here != devices.Waiting {
+	for server.Guests()[0].Presence != devices.Waiting {
 		<-changed
 		changed = server.Changes()
 	}
@@ -256,7 +256,7 @@ func TestDevices_AdmissionWaitsForVote(t *testing.T) {
 	s.term.Want("Công bố kết quả?")
 	s.press("enter")
 	s.term.Await("F4  Cho Lan vào")
-	if r := s.savedMeeting().Rounds[0]; r.State != meeting.Declared || server.Guests()[0].Here != devices.Waiting {
+	if r := s.savedMeeting().Rounds[0]; r.State != meeting.Declared || server.Guests()[0].Presence != devices.Waiting {
 		t.Errorf("the vote is %s, and the guest is %+v", r.State, server.Guests()[0])
 	}
 	s.press("f4", "esc") // postpone the admission
@@ -270,7 +270,7 @@ func TestDevices_AdmissionWaitsForVote(t *testing.T) {
 	s.press("enter")
 	s.term.Want(text.GuestLetIn[lang.Vietnamese])
 	s.press("enter")
-	for server.Guests()[0].Here != devices.Present {
+	for server.Guests()[0].Presence != devices.Present {
 		<-changed
 		changed = server.Changes()
 	}
@@ -318,7 +318,7 @@ func TestDevices_ReconnectAfterRestart(t *testing.T) {
 	teller.Want("phiếu số 1")
 	teller.typeKeys("1")
 	teller.Want("đã chọn 1")
-	code, page := teller.reconnectCode(), server.Address()
+	code, page := teller.reconnectCode(), server.PageURL()
 	s.press("1")
 	var copied bytes.Buffer
 	if err := s.store.Backup(&copied); err != nil || bytes.Contains(copied.Bytes(), []byte(code)) {
@@ -329,8 +329,8 @@ func TestDevices_ReconnectAfterRestart(t *testing.T) {
 	server.Close()
 	server = restarted.startDeviceServer(backup.Keep(restarted.store), nil)
 	_, oldAddress, _ := strings.Cut(page, "/127")
-	if oldPath := oldAddress[strings.LastIndex(oldAddress, "/"):]; !strings.HasSuffix(server.Address(), oldPath) {
-		t.Errorf("the page has moved from %s to %s", page, server.Address())
+	if oldPath := oldAddress[strings.LastIndex(oldAddress, "/"):]; !strings.HasSuffix(server.PageURL(), oldPath) {
+		t.Errorf("the page has moved from %s to %s", page, server.PageURL())
 	}
 	teller = restarted.connectDevice(server, code)
 	teller.Want("đã chọn 1")

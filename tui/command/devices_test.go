@@ -31,7 +31,7 @@ func (s *secretary) startSharing() *devices.Server {
 
 // startDeviceServer starts the program with a server for other devices, without
 // inviting any. others is nil for a local database.
-func (s *secretary) startDeviceServer(keeper data.Keeper, others tui.Others) *devices.Server {
+func (s *secretary) startDeviceServer(keeper data.Keeper, others tui.Peers) *devices.Server {
 	s.t.Helper()
 	liveServer, err := live.Serve(s.store)
 	if err != nil {
@@ -39,7 +39,7 @@ func (s *secretary) startDeviceServer(keeper data.Keeper, others tui.Others) *de
 	}
 	s.t.Cleanup(func() { _ = liveServer.Close() })
 	backend := data.Backend{Keeper: keeper, Out: s.exportDir}
-	opts := tui.Options{Meeting: demo.ID, Now: s.now, Hall: liveServer, Others: others}
+	opts := tui.Options{MeetingID: demo.ID, Now: s.now, RoomPublisher: liveServer, Peers: others}
 	server := devices.Serve(backend, &opts, cmp.Or(s.hostKeyFile, filepath.Join(s.t.TempDir(), "key")))
 	s.t.Cleanup(func() { <-server.Close() })
 	app, err := tui.New(backend, opts)
@@ -51,7 +51,7 @@ func (s *secretary) startDeviceServer(keeper data.Keeper, others tui.Others) *de
 }
 
 // startSharingWith is like startSharing, but uses the given database.
-func (s *secretary) startSharingWith(keeper data.Keeper, others tui.Others) *devices.Server {
+func (s *secretary) startSharingWith(keeper data.Keeper, others tui.Peers) *devices.Server {
 	s.t.Helper()
 	server := s.startDeviceServer(keeper, others)
 	s.pickFromList("f2", "moi may khac")
@@ -78,7 +78,7 @@ func (s *secretary) connectDevice(server *devices.Server, code string) *device {
 		Terminal:     teatest.NewTerminal(t, 80, 24),
 		advanceClock: func(d time.Duration) { s.clock.Add(int64(d / time.Second)) },
 	}
-	command, key := server.Command()
+	command, key := server.SSHCommand()
 	fields := strings.Fields(command)
 	var err error
 	d.conn, err = ssh.Dial("tcp", fields[3]+":"+fields[2], &ssh.ClientConfig{

@@ -83,7 +83,7 @@ func startUp(tb testing.TB, db, id string) {
 	fixture.Must(tb, err)
 	keeper.Vietnamese()
 	fixture.Must(tb, keeper.Backup("opening"))
-	app, err := tui.New(data.Backend{Keeper: keeper}, tui.Options{Lang: lang.English, Now: time.Now, Meeting: id})
+	app, err := tui.New(data.Backend{Keeper: keeper}, tui.Options{Lang: lang.English, Now: time.Now, MeetingID: id})
 	fixture.Must(tb, err)
 	app.Update(tea.WindowSizeMsg{Width: 120, Height: 40})
 	app.View()

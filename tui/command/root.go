@@ -63,9 +63,9 @@ func (p *program) rootCommand() *cobra.Command {
 			}
 			var opts tui.Options
 			if len(args) == 1 {
-				opts.Take = args
+				opts.ImportFiles = args
 			}
-			err := p.withUserDatabase(func(keeper data.Keeper) (tui.Next, error) { return p.runUI(keeper, opts) })
+			err := p.withUserDatabase(func(keeper data.Keeper) (tui.ExitAction, error) { return p.runUI(keeper, opts) })
 			switch inUse := errors.Is(err, fault.ErrInUse); {
 			case inUse && len(args) == 1:
 				return lang.Errorf(err, lang.Text{

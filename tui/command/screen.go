@@ -25,8 +25,8 @@ import (
 // A sharedKeeper is a database that several machines write to. They all use its
 // clock.
 type sharedKeeper interface {
-	tui.Others
-	tui.Copy
+	tui.Peers
+	tui.LocalCopy
 	Now() time.Time
 }
 
@@ -34,32 +34,32 @@ type sharedKeeper interface {
 // open next. It backs the database up before and afterwards. Meanwhile, it
 // serves the database to other processes and keeps the second backup location
 // up to date.
-func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.Next, err error) {
+func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitAction, err error) {
 	file := keeper.File()
 	if server, err := live.Serve(file); err == nil { // the meeting can go ahead without a socket
 		defer func() { _ = server.Close() }()
-		opts.Hall = server
+		opts.RoomPublisher = server
 	}
 	if others, ok := keeper.(sharedKeeper); ok {
-		opts.Others, opts.Copy, opts.Now = others, others, others.Now
+		opts.Peers, opts.LocalCopy, opts.Now = others, others, others.Now
 	}
-	opts.NoMotion = p.noMotion
+	opts.NoAnimation = p.noMotion
 	opts.Warnings = keeper.Warnings()
 	backend := data.Backend{Keeper: keeper, Lang: p.lang}
 	_ = backend.Aside() // copies nothing yet, but stops later backups from waiting for the USB stick
 	if err := backend.Backup("opening"); err != nil {
 		opts.Warnings = append(opts.Warnings, err) // the meeting can go ahead without a backup
 	}
-	if opts.Offered == nil && !opts.New && opts.Meeting == "" && len(opts.Take) == 0 {
+	if opts.Offered == nil && !opts.NewMeeting && opts.MeetingID == "" && len(opts.ImportFiles) == 0 {
 		var answered bool
-		opts.Take, answered = standby.Look(backend.Ahead)
+		opts.ImportFiles, answered = standby.Look(backend.Ahead)
 		if !answered {
 			opts.Warnings = append(opts.Warnings, lang.Errorf(fault.ErrAway, text.StandbySilent))
 		}
 	}
 	mirror := data.NewMirror(backend, place.Drives)
 	syncer := standby.Keep(file.Changes, mirror.Sync)
-	opts.Stick, opts.Behind, opts.Places = mirror, syncer.Behind, place.WritableSticks
+	opts.Stick, opts.BackupBehindSince, opts.RemovableDrives = mirror, syncer.Behind, place.WritableSticks
 	backend = mirror.Backend() // other devices also record through the mirror
 	go func() {
 		if folder, _ := backup.Locate(keeper, place.Drives); folder != "" {
@@ -68,13 +68,13 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.Next, er
 	}()
 	var prefsMu sync.Mutex
 	opts.Lang, opts.Theme = p.lang, p.theme
-	opts.Choose = func(l lang.Lang, t theme.Name) error {
+	opts.SavePreferences = func(l lang.Lang, t theme.Name) error {
 		prefsMu.Lock()
 		defer prefsMu.Unlock()
 		return p.savePreferences(l, t)
 	}
 	var clocks sync.Map // one demo clock per meeting ID, shared with other devices
-	opts.Clock = func(id string, m *meeting.Meeting) func() time.Time {
+	opts.MeetingClock = func(id string, m *meeting.Meeting) func() time.Time {
 		if !demo.Is(id) {
 			return nil
 		}

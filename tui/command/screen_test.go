@@ -56,7 +56,7 @@ func TestWithUserDatabase_InfersVietnameseFromMeetings(t *testing.T) {
 	}
 	langAfterOpening := func(db string, guessed bool) lang.Lang {
 		p := &program{db: db, lang: lang.English, langGuessed: guessed}
-		if err := p.withUserDatabase(func(data.Keeper) (tui.Next, error) { return tui.Quit, nil }); err != nil {
+		if err := p.withUserDatabase(func(data.Keeper) (tui.ExitAction, error) { return tui.Quit, nil }); err != nil {
 			t.Fatal(err)
 		}
 		return p.lang

@@ -65,7 +65,7 @@ func (s *secretary) openDatabase(path string) {
 func (s *secretary) startUI() {
 	s.t.Helper()
 	app, err := tui.New(data.Backend{Keeper: backup.Keep(s.store), Out: s.exportDir},
-		tui.Options{Meeting: demo.ID, Now: s.now})
+		tui.Options{MeetingID: demo.ID, Now: s.now})
 	if err != nil {
 		s.t.Fatal(err)
 	}

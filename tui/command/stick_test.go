@@ -25,7 +25,7 @@ type stickLaptop struct {
 
 func newStickLaptop(t *testing.T) *stickLaptop {
 	t.Helper()
-	l := &stickLaptop{Story: &story.Story{T: t, Watch: &story.Watch{Passed: time.Hour}}}
+	l := &stickLaptop{Story: &story.Story{T: t, Clock: &story.Clock{Elapsed: time.Hour}}}
 	keeper, err := data.OpenKeeper(filepath.Join(t.TempDir(), "thuky.db"))
 	l.must(err)
 	t.Cleanup(func() { l.must(keeper.Close()) })
@@ -43,8 +43,8 @@ func (l *stickLaptop) must(err error) {
 }
 
 func (l *stickLaptop) startUI() {
-	opts := tui.Options{Now: l.Now, Theme: "dark", Meeting: story.ID, Stick: l.mirror, NoMotion: true}
-	l.WithLater(&opts)
+	opts := tui.Options{Now: l.Now, Theme: "dark", MeetingID: story.MeetingID, Stick: l.mirror, NoAnimation: true}
+	l.ManualTimers(&opts)
 	l.Run(l.backend, opts)
 }
 
@@ -64,17 +64,17 @@ func (l *stickLaptop) savedMeeting(id string) *meeting.Meeting {
 func (l *stickLaptop) wantPapers(id string, want int) {
 	l.T.Helper()
 	got := len(l.savedMeeting(id).OpenRounds()[0].Papers)
-	l.That(got == want, "%s has %d ballot papers, want %d", id, got, want)
+	l.Assert(got == want, "%s has %d ballot papers, want %d", id, got, want)
 }
 
 // startOnStick returns a laptop that has recorded bodies, and the stick that holds its copy.
 func startOnStick(t *testing.T, bodies []meeting.Body) (l *stickLaptop, stick string) {
 	l, stick = newStickLaptop(t), t.TempDir()
-	l.must(l.backend.Import(story.ID, story.On(t, bodies).Desk.Records[story.ID]))
+	l.must(l.backend.Import(story.MeetingID, story.Open(t, bodies).Backend.Records[story.MeetingID]))
 	l.must(l.backend.ChooseSecondPlace(stick))
 	l.sync()
 	l.startUI()
-	l.Ring()
+	l.FireTimers()
 	return l, stick
 }
 
@@ -94,7 +94,7 @@ func carryOnFrom(t *testing.T, stick string, work func(*stickLaptop)) {
 
 func enterTwoPapers(l *stickLaptop) {
 	l.Press("5", "enter")
-	l.Enter("2", "2")
+	l.EnterPapers("2", "2")
 }
 
 // startCount returns a laptop that is ready to enter the second ballot paper of
@@ -110,18 +110,18 @@ func TestStick_OffersToCatchUpAfterSleep(t *testing.T) {
 		l, stick := startCount(t)
 		l.Press("1") // these marks must not end up on a later paper
 		carryOnFrom(t, stick, enterTwoPapers)
-		l.Ring()
-		l.Says(text.StickAheadTitle)
-		l.Says(text.StickAheadBadge)
+		l.FireTimers()
+		l.WantText(text.StickAheadTitle)
+		l.WantText(text.StickAheadBadge)
 		l.WantNot(text.AllSaved[lang.Vietnamese])
 		l.Program.Press("enter", "esc") // keys typed before the user saw the question are ignored
-		l.Says(text.StickAheadTitle)
+		l.WantText(text.StickAheadTitle)
 		l.Press("enter")
-		l.wantPapers(story.ID, 3)
+		l.wantPapers(story.MeetingID, 3)
 		l.Want("Đang nhập phiếu số 4", text.AllSaved[lang.Vietnamese])
-		l.Enter("2")
-		papers := l.savedMeeting(story.ID).OpenRounds()[0].Papers
-		l.That(len(papers) == 4 && papers[3].Marks[0] == papers[2].Marks[0], "the papers are %v", papers)
+		l.EnterPapers("2")
+		papers := l.savedMeeting(story.MeetingID).OpenRounds()[0].Papers
+		l.Assert(len(papers) == 4 && papers[3].Marks[0] == papers[2].Marks[0], "the papers are %v", papers)
 	})
 }
 
@@ -129,17 +129,17 @@ func TestStick_RefusesKeyPressedBeforeFirstCheck(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, stick := startCount(t)
 		carryOnFrom(t, stick, enterTwoPapers)
-		l.Enter("1")
-		l.Says(text.StickAheadTitle)
-		l.Says(text.StickNotRecorded)
-		l.Press("esc").Ring()
+		l.EnterPapers("1")
+		l.WantText(text.StickAheadTitle)
+		l.WantText(text.StickNotRecorded)
+		l.Press("esc").FireTimers()
 		l.WantNot(text.StickAheadTitle[lang.Vietnamese])
-		l.Says(text.StickAheadBadge)
+		l.WantText(text.StickAheadBadge)
 		l.Press("enter") // asks again
-		l.wantPapers(story.ID, 1)
+		l.wantPapers(story.MeetingID, 1)
 		l.Press("enter")
-		l.wantPapers(story.ID, 3)
-		l.Says(text.StickNotRecorded)
+		l.wantPapers(story.MeetingID, 3)
+		l.WantText(text.StickNotRecorded)
 	})
 }
 
@@ -148,15 +148,15 @@ func TestStick_WarnsBeforeOpenFormReplacesImportedText(t *testing.T) {
 		l, stick := startOnStick(t, story.Begun(5, 5))
 		l.Press("1", "space", "typed here")
 		carryOnFrom(t, stick, func(other *stickLaptop) { other.Press("1", "space", "typed there", "ctrl+s") })
-		l.Ring()
-		l.Says(text.StickAheadBadge)
+		l.FireTimers()
+		l.WantText(text.StickAheadBadge)
 		l.Press("ctrl+s", "enter")
 		l.Want("typed here")
 		l.Press("ctrl+s")
-		l.Want(story.Cut(text.StickOverwrites[lang.Vietnamese], 30))
-		l.That(l.savedMeeting(story.ID).RunningItem().Note == "typed there", "the other note was replaced")
+		l.Want(story.Truncate(text.StickOverwrites[lang.Vietnamese], 30))
+		l.Assert(l.savedMeeting(story.MeetingID).RunningItem().Note == "typed there", "the other note was replaced")
 		l.Press("ctrl+s")
-		l.That(l.savedMeeting(story.ID).RunningItem().Note == "typed here", "the note was not saved")
+		l.Assert(l.savedMeeting(story.MeetingID).RunningItem().Note == "typed here", "the note was not saved")
 	})
 }
 
@@ -174,13 +174,13 @@ func TestStick_ReplacesQuestionWhenStickReturns(t *testing.T) {
 				l, stick := startCount(t)
 				l.must(os.Rename(stick, stick+"-out"))
 				carryOnFrom(t, stick+"-out", c.work)
-				l.Enter("1")
-				l.Says(text.StickDoubtTitle)
+				l.EnterPapers("1")
+				l.WantText(text.StickDoubtTitle)
 				l.must(os.Rename(stick+"-out", stick))
-				l.Ring()
+				l.FireTimers()
 				l.WantNot(text.StickDoubtTitle[lang.Vietnamese])
-				l.Says(c.shows)
-				l.wantPapers(story.ID, c.papers)
+				l.WantText(c.shows)
+				l.wantPapers(story.MeetingID, c.papers)
 			})
 		})
 	}
@@ -193,20 +193,20 @@ func TestStick_OffersBothRecordsIfTheyDiverged(t *testing.T) {
 				l, stick := startCount(t)
 				l.must(os.Rename(stick, stick+"-out"))
 				carryOnFrom(t, stick+"-out", enterTwoPapers)
-				l.Enter("1")
+				l.EnterPapers("1")
 				l.Press("enter") // carry on without the stick
-				l.wantPapers(story.ID, 2)
+				l.wantPapers(story.MeetingID, 2)
 				l.must(os.Rename(stick+"-out", stick))
-				l.Ring()
-				l.Says(text.StickApartTitle)
+				l.FireTimers()
+				l.WantText(text.StickApartTitle)
 				l.Want("Máy này có thêm 1 bản ghi", "USB có thêm 2 bản ghi")
-				l.Press(key).Ring()
+				l.Press(key).FireTimers()
 				if key == "enter" {
 					l.Want("Đang nhập phiếu số 4")
 				}
-				l.Enter("1")
-				l.wantPapers(story.ID, want[0])
-				l.wantPapers(story.ID+"-2", want[1])
+				l.EnterPapers("1")
+				l.wantPapers(story.MeetingID, want[0])
+				l.wantPapers(story.MeetingID+"-2", want[1])
 			})
 		})
 	}

@@ -58,7 +58,7 @@ func TestDocuments_MatchRandomMeetings(t *testing.T) {
 	for seed := range meetings {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			w := &witness{
-				Story:  story.On(t, story.Created(5+seed%5)),
+				Story:  story.Open(t, story.Created(5+seed%5)),
 				random: rand.New(rand.NewPCG(uint64(seed), 0)),
 				useF4:  seed%2 == 1,
 			}
@@ -85,7 +85,7 @@ func (w *witness) performStep(label string, keys ...string) {
 		return
 	}
 	for range 9 {
-		if strings.Contains(w.Next(), "F4  "+label+" ") {
+		if strings.Contains(w.NextStepLine(), "F4  "+label+" ") {
 			w.Press("f4")
 			return
 		}
@@ -207,7 +207,7 @@ func (w *witness) voteOnMotion() {
 	if w.useF4 {
 		w.Press(typed, "f4", "enter")
 	} else {
-		w.Hands(typed)
+		w.CountHands(typed)
 	}
 	w.Press("esc", "esc")
 	w.motions = append(w.motions, m)
@@ -267,7 +267,7 @@ func (w *witness) holdElection() {
 		return
 	}
 	w.Press("enter")
-	for !strings.Contains(w.Line("▸"), "ốc thăm") {
+	for !strings.Contains(w.LineWith("▸"), "ốc thăm") {
 		w.Press("down")
 	}
 	w.Press("enter")

@@ -14,11 +14,11 @@ import (
 // A Group is a list of checkboxes in a [Checks] dialog. The user must tick at
 // least one of them.
 type Group struct {
-	Name  lang.Text
-	Items []string          // the label of each checkbox
-	On    []bool            // whether each item is ticked
-	Notes []string          // optional: a remark on each item, shown while the cursor is on it
-	Mends []request.Request // optional: for each item, the request by which Right resolves its note
+	Name    lang.Text
+	Items   []string          // the label of each checkbox
+	Checked []bool            // whether each item is ticked
+	Notes   []string          // optional: a remark on each item, shown while the cursor is on it
+	Fixes   []request.Request // optional: for each item, the request by which Right resolves its note
 }
 
 // Checks is a dialog with one or more groups of checkboxes.
@@ -53,8 +53,8 @@ func (c *Checks) cursorPosition() (group, item int) {
 // selectedFix returns the request that resolves the note of the item under the
 // cursor, or nil if there is none.
 func (c *Checks) selectedFix() request.Request {
-	if g, i := c.cursorPosition(); i < len(c.groups[g].Mends) {
-		return c.groups[g].Mends[i]
+	if g, i := c.cursorPosition(); i < len(c.groups[g].Fixes) {
+		return c.groups[g].Fixes[i]
 	}
 	return nil
 }
@@ -89,11 +89,11 @@ func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	case "pgdown", "end":
 		move(c.itemCount())
 	case "space", "+", "-":
-		c.groups[g].On[i] = !c.groups[g].On[i]
+		c.groups[g].Checked[i] = !c.groups[g].Checked[i]
 	case "ctrl+a":
-		allChecked := !slices.Contains(c.groups[g].On, false)
-		for j := range c.groups[g].On {
-			c.groups[g].On[j] = !allChecked
+		allChecked := !slices.Contains(c.groups[g].Checked, false)
+		for j := range c.groups[g].Checked {
+			c.groups[g].Checked[j] = !allChecked
 		}
 	case "right":
 		if fix := c.selectedFix(); fix != nil {
@@ -101,7 +101,7 @@ func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		}
 	case "enter":
 		for _, g := range c.groups {
-			if !slices.Contains(g.On, true) {
+			if !slices.Contains(g.Checked, true) {
 				c.errText = text.ChecksNone
 				return false, nil
 			}
@@ -124,7 +124,7 @@ func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 		lines = append(lines, f.Theme.Title.Render(f.T(g.Name)))
 		for i, label := range widget.TruncateDistinct(g.Items, f.W-4-6) {
 			box, marker, style := "[ ] ", "  ", f.Theme.Text
-			if g.On[i] {
+			if g.Checked[i] {
 				box = "[✓] "
 			}
 			if n == c.cursor {
@@ -156,5 +156,5 @@ func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 // Keys implements [Dialog].
 func (c *Checks) Keys() (next Key, all []Key) {
 	next = Key{"enter", text.KeyOn}
-	return next, []Key{next, {"space", text.KeyTick}, Cancel, {"ctrl+a", text.KeyGroup}, Move}
+	return next, []Key{next, {"space", text.KeyTick}, CancelKey, {"ctrl+a", text.KeyGroup}, MoveKey}
 }

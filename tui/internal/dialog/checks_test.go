@@ -24,7 +24,7 @@ func TestChecks_TicksAndSubmits(t *testing.T) {
 				nil,
 			},
 			{lang.Text{"Định dạng", "Formats"}, []string{"Word", "PDF", "Excel"}, []bool{true, false, false}, nil, nil},
-		}, func(g []Group) request.Request { return testAnswer{fmt.Sprint(g[0].On, g[1].On)} })
+		}, func(g []Group) request.Request { return testAnswer{fmt.Sprint(g[0].Checked, g[1].Checked)} })
 	}
 	press := func(c *Checks, keys ...tea.KeyPressMsg) (bool, any) {
 		for _, k := range keys[:len(keys)-1] {

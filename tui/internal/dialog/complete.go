@@ -43,11 +43,11 @@ type nameMatch struct {
 }
 
 func newNameMatcher(f Field) *nameMatcher {
-	known := f.Known
+	known := f.KnownNames
 	keys := lazySearchKeys(len(known), func(i int) string { return known[i] })
 	return &nameMatcher{
-		known: known, memberCount: f.Units, membersArePersons: f.Persons,
-		multipleNames: f.Several, isName: f.Who, searchKeys: keys,
+		known: known, memberCount: f.MemberCount, membersArePersons: f.MembersArePersons,
+		multipleNames: f.MultipleNames, isName: f.IsName, searchKeys: keys,
 	}
 }
 
@@ -218,7 +218,7 @@ func (fm *Form) suggestionIsAutomatic() bool {
 // unless the name has no letters.
 func (fm *Form) warnAboutName(at int, key string) bool {
 	matcher := fm.matchers[at]
-	if matcher == nil || fm.fields[at].Unasked || fm.values()[at] == fm.fields[at].Value {
+	if matcher == nil || fm.fields[at].Hidden || fm.values()[at] == fm.fields[at].Value {
 		return false
 	}
 	if at == fm.focus {
@@ -265,11 +265,11 @@ func (fm *Form) warnAboutAnyName() bool {
 func (fm *Form) nameWarning(at int, typed string) error {
 	matcher, fd := fm.matchers[at], fm.fields[at]
 	match := matcher.match(typed)
-	if match.ambiguity != nil || !fd.Who {
+	if match.ambiguity != nil || !fd.IsName {
 		return match.ambiguity
 	}
-	if fd.Within != nil {
-		isTypedName := func(known string) bool { return name.Equal(known, fd.Within(typed)) }
+	if fd.ExtractName != nil {
+		isTypedName := func(known string) bool { return name.Equal(known, fd.ExtractName(typed)) }
 		if slices.ContainsFunc(matcher.known, isTypedName) {
 			return nil
 		}
@@ -279,7 +279,7 @@ func (fm *Form) nameWarning(at int, typed string) error {
 			return &meeting.Refusal{Why: text.ErrLetters, Details: []any{unknown}}
 		}
 		corrected := matcher.correctTypo(unknown)
-		if corrected == "" && fd.Doubt == nil {
+		if corrected == "" && fd.NameWarning == nil {
 			continue
 		}
 		if corrected != "" {
@@ -289,10 +289,10 @@ func (fm *Form) nameWarning(at int, typed string) error {
 		return &meeting.Refusal{Why: text.ErrNoMember, Details: []any{unknown}}
 	}
 	switch {
-	case fd.Doubt == nil:
+	case fd.NameWarning == nil:
 		return nil
 	case match.certain:
-		return fd.Doubt(match.completed)
+		return fd.NameWarning(match.completed)
 	}
 	return &meeting.Refusal{Why: text.ErrNoMember, Details: []any{typed}}
 }

@@ -14,7 +14,7 @@ import (
 // GracePeriod is how long a [Confirm] ignores Enter after it opens, and again
 // after each ignored Enter. A key that was typed ahead or is held down must not
 // confirm a question that nobody has read.
-const Grace = 250 * time.Millisecond
+const GracePeriod = 250 * time.Millisecond
 
 // Confirm is a yes-or-no dialog, shown before a step that cannot be undone.
 type Confirm struct {
@@ -52,7 +52,7 @@ func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 	case "pgdown":
 		c.pageIndex++
 	case "enter":
-		if !c.strayKey && c.now().Sub(c.graceStart) >= Grace {
+		if !c.strayKey && c.now().Sub(c.graceStart) >= GracePeriod {
 			return true, c.onYes
 		}
 		c.strayKey, c.graceStart = false, c.now()
@@ -67,21 +67,21 @@ func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 
 // ForwardOtherKeys makes any key that the dialog does not use close it and act
 // on whatever is underneath. It returns c.
-func (c *Confirm) Passing() *Confirm {
+func (c *Confirm) ForwardOtherKeys() *Confirm {
 	c.forwardKeys = true
 	return c
 }
 
 // DelayAnswer extends the initial grace period by delay and returns c. Use it
 // for a dialog that may open while the user is typing.
-func (c *Confirm) Sudden(delay time.Duration) *Confirm {
+func (c *Confirm) DelayAnswer(delay time.Duration) *Confirm {
 	c.graceStart = c.graceStart.Add(delay)
 	return c
 }
 
 // WithPreamble adds text above the question and returns c. preamble is called
 // with the number of lines that the question leaves free; any excess is cut.
-func (c *Confirm) Above(preamble func(lines int) []string) *Confirm {
+func (c *Confirm) WithPreamble(preamble func(lines int) []string) *Confirm {
 	c.preamble = preamble
 	return c
 }
@@ -92,7 +92,7 @@ func (c *Confirm) Keys() (next Key, all []Key) { return yesNoKeys(c.yesLabel) }
 
 // yesNoKeys returns the keys of a dialog that only Enter can confirm.
 func yesNoKeys(yesLabel string) (next Key, all []Key) {
-	return Key{Does: text.ConfirmLed.With(yesLabel)}, []Key{{"enter", lang.Same(yesLabel)}, {"esc", text.No}}
+	return Key{Description: text.ConfirmLed.With(yesLabel)}, []Key{{"enter", lang.Same(yesLabel)}, {"esc", text.No}}
 }
 
 // View implements [Dialog]. A long text is split into pages.

@@ -26,15 +26,15 @@ type Dialog interface {
 
 // A Key describes a key of a dialog for the foot of the screen.
 type Key struct {
-	Name string // such as "enter" or "ctrl+s"
-	Does lang.Text
+	Name        string // such as "enter" or "ctrl+s"
+	Description lang.Text
 }
 
 // Keys that many dialogs have.
 var (
-	Cancel = Key{"esc", text.FormEsc}
-	Close  = Key{"esc", text.KeyClose}
-	Move   = Key{"↑↓", text.KeyMove}
+	CancelKey = Key{"esc", text.FormEsc}
+	CloseKey  = Key{"esc", text.KeyClose}
+	MoveKey   = Key{"↑↓", text.KeyMove}
 )
 
 // keyPressMsg returns the message for a press of k. It supports only Enter, Esc

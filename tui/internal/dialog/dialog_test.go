@@ -59,17 +59,17 @@ func TestConfirm_IgnoresEnterDuringGracePeriod(t *testing.T) {
 	if done, _ := sendAll(c, keyPress(tea.KeyEnter), keyPresses("y")[0]); done {
 		t.Fatal("the dialog was confirmed immediately")
 	}
-	now = now.Add(Grace - time.Millisecond)
+	now = now.Add(GracePeriod - time.Millisecond)
 	if done, _ := sendAll(c, keyPress(tea.KeyEnter)); done {
 		t.Fatal("the dialog was confirmed during the grace period")
 	}
 	for range 30 { // Enter is held down.
-		now = now.Add(Grace / 8)
+		now = now.Add(GracePeriod / 8)
 		if done, _ := sendAll(c, keyPress(tea.KeyEnter)); done {
 			t.Fatal("holding Enter down confirmed the dialog")
 		}
 	}
-	now = now.Add(Grace)
+	now = now.Add(GracePeriod)
 	if done, out := sendAll(c, keyPress(tea.KeyEnter)); !done || out != "yes" {
 		t.Errorf("Enter after the grace period: done = %t, result = %v", done, out)
 	}
@@ -182,9 +182,9 @@ func TestForm_FocusedFieldStaysVisible(t *testing.T) {
 
 func newMemberPick() *Pick {
 	return NewPick("Đơn vị", []Option{
-		{Label: "Văn phòng Bộ", Out: testAnswer{"vp"}},
-		{Label: "Thanh tra Bộ", Out: testAnswer{"tt"}},
-		{Label: "Vụ Tổ chức cán bộ", Out: testAnswer{"tc"}, Why: "đã có"},
+		{Label: "Văn phòng Bộ", Result: testAnswer{"vp"}},
+		{Label: "Thanh tra Bộ", Result: testAnswer{"tt"}},
+		{Label: "Vụ Tổ chức cán bộ", Result: testAnswer{"tc"}, DisabledReason: "đã có"},
 	}, func(s string) request.Request { return testAnswer{"new: " + s} })
 }
 
@@ -208,7 +208,7 @@ func TestPick_FiltersAndChooses(t *testing.T) {
 	if done, out := sendAll(newMemberPick(), keyPresses("x")[0], keyPress(tea.KeyEscape)); !done || out != nil {
 		t.Errorf("Esc chooses %v", out)
 	}
-	strict := NewPick("Đơn vị", []Option{{Label: "Văn phòng Bộ", Out: testAnswer{"vp"}}}, nil)
+	strict := NewPick("Đơn vị", []Option{{Label: "Văn phòng Bộ", Result: testAnswer{"vp"}}}, nil)
 	if done, _ := sendAll(strict, append(keyPresses("xyz"), keyPress(tea.KeyEnter))...); done {
 		t.Error("free text was accepted without a freeText function")
 	}

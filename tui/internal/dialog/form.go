@@ -22,61 +22,61 @@ type Field struct {
 	Lines int    // if above 1, the height of a text area with word wrap
 
 	// KnownNames are suggested after a few letters. Right accepts a suggestion.
-	Known []string
+	KnownNames []string
 	// MembersArePersons is true if members are people, not organisations.
-	Persons bool
+	MembersArePersons bool
 	// MemberCount is the number of members at the start of KnownNames. If it is
 	// positive, an unambiguous match is accepted without pressing Right.
-	Units int
+	MemberCount int
 	// MultipleNames allows a list of names, separated by commas.
-	Several bool
+	MultipleNames bool
 	// IsName is true if the value names a member or a person. The form then
 	// requires letters and warns about a misspelling of a known name.
-	Who bool
+	IsName bool
 
 	// Choices, if not nil, makes the field a selection that is changed with the
 	// arrow keys. Value is the initial choice.
 	Choices []string
 	// ChoiceNotes, if not nil, has a note for each choice. The note of the
 	// current choice replaces Hint.
-	Notes []string
+	ChoiceNotes []string
 
 	// Public is true if the audience may read what is typed in the field.
 	Public bool
 	// SkipInitialFocus marks a field that is rarely the reason for opening the
 	// form, so the focus does not start there.
-	Aside bool
+	SkipInitialFocus bool
 	// Tabular is true if each line has columns. A paste from a spreadsheet then
 	// keeps its cells apart.
-	Table bool
+	Tabular bool
 	// ValueIsDefault is true if Value is only a proposal. Typing then replaces
 	// all of it, even in a text area.
-	Usual bool
+	ValueIsDefault bool
 	// Hidden hides the field. It keeps its value in case it is shown again.
-	Unasked bool
+	Hidden bool
 
 	// NameWarning, if set, returns a warning about a known name, or nil. Setting
 	// it also makes the form warn about a name that is not in KnownNames.
-	Doubt func(name string) error
+	NameWarning func(name string) error
 	// ExtractName, if set, returns the name within a text that may also have an
 	// honorific and an office. By default the whole text is the name.
-	Within func(typed string) string
+	ExtractName func(typed string) string
 	// ShowIf, if set, decides from the values of all fields whether this field
 	// is shown. It overrides Hidden.
-	Asked func(values []string) bool
+	ShowIf func(values []string) bool
 	// DeriveValue, if set, computes the value from those of the other fields
 	// until the user edits this one.
-	Follows func(values []string) string
+	DeriveValue func(values []string) string
 	// FormatRow, if set, converts each line of a pasted table to the format of
 	// this field. The rows then replace Value if it is unchanged, and otherwise
 	// start on a new line. By default a paste is inserted at the cursor.
-	Row func(pasted string) string
+	FormatRow func(pasted string) string
 	// Check validates this field against the values of all fields before the
 	// form is submitted. It runs only if the user has changed the field.
 	Check func(values []string) error
 	// Interpret, if set, describes how the value will be understood. A non-empty
 	// result replaces Hint.
-	Heard func(value string) string
+	Interpret func(value string) string
 }
 
 // Form is a dialog with one or more fields that are submitted together.
@@ -103,7 +103,7 @@ type Form struct {
 	confirm         func(result request.Request) request.Request // see ConfirmWith
 	alternatives    map[string]request.Request                   // see WithAlternative
 	required        bool                                         // see Required
-	inline          func(Typed) widget.Page                      // see Inline
+	inline          func(InlineState) widget.Page                // see Inline
 	acceptUnchanged bool                                         // see AcceptUnchanged
 	locale          *meeting.Locale                              // see InLocale
 	draftKey        string                                       // see WithDraft
@@ -129,7 +129,7 @@ func NewForm(
 		chosen:    make([]int, len(fields)),
 	}
 	for i, fd := range fields {
-		if len(fd.Known) > 0 {
+		if len(fd.KnownNames) > 0 {
 			fm.matchers[i] = newNameMatcher(fd)
 		}
 		switch {
@@ -140,7 +140,7 @@ func NewForm(
 				}
 			}
 		case fd.Lines > 1:
-			fm.inputs[i] = newAreaInput(fd.Value, fd.Lines, fd.Table)
+			fm.inputs[i] = newAreaInput(fd.Value, fd.Lines, fd.Tabular)
 		default:
 			fm.inputs[i] = newLineInput(fd.Value)
 		}
@@ -153,8 +153,8 @@ func NewForm(
 // updateVisibility shows or hides each field that has a ShowIf function.
 func (fm *Form) updateVisibility() {
 	for i, fd := range fm.fields {
-		if fd.Asked != nil {
-			fm.fields[i].Unasked = !fd.Asked(fm.values())
+		if fd.ShowIf != nil {
+			fm.fields[i].Hidden = !fd.ShowIf(fm.values())
 		}
 	}
 }
@@ -163,10 +163,10 @@ func (fm *Form) updateVisibility() {
 // edited, and then updates which fields are shown.
 func (fm *Form) updateDerivedValues() {
 	for i, fd := range fm.fields {
-		if fd.Follows == nil || i == fm.focus || fm.values()[i] != fd.Value {
+		if fd.DeriveValue == nil || i == fm.focus || fm.values()[i] != fd.Value {
 			continue
 		}
-		fm.fields[i].Value = fd.Follows(fm.values())
+		fm.fields[i].Value = fd.DeriveValue(fm.values())
 		if fd.Choices == nil {
 			fm.inputs[i].setValue(fm.fields[i].Value)
 		} else {
@@ -183,7 +183,7 @@ func (fm *Form) updateDerivedValues() {
 //
 // It also sets skipLabel if the initial values cannot be saved.
 func (fm *Form) focusInitialField() {
-	canStartAt := func(fd Field) bool { return !fd.Unasked && !fd.Aside }
+	canStartAt := func(fd Field) bool { return !fd.Hidden && !fd.SkipInitialFocus }
 	fm.focusField(max(0, slices.IndexFunc(fm.fields, canStartAt)))
 	switch _, err := fm.submit(fm.values()); {
 	case errors.Is(err, meeting.ErrNoChange):
@@ -206,7 +206,7 @@ func (fm *Form) moveFocus(by int) {
 	fm.acceptAutomaticSuggestion()
 	n := len(fm.fields)
 	at := (fm.focus + by + n) % n
-	for fm.fields[at].Unasked {
+	for fm.fields[at].Hidden {
 		at = (at + by + n) % n
 	}
 	fm.focusField(at)
@@ -223,7 +223,7 @@ func (fm *Form) focusField(at int) {
 	if in := fm.inputs[at]; in != nil {
 		in.setFocus(true)
 		fd := fm.fields[at]
-		isDefault := fd.Usual && in.value() == fd.Value
+		isDefault := fd.ValueIsDefault && in.value() == fd.Value
 		fm.selected = in.value() != "" && (fd.Lines <= 1 || isDefault)
 	}
 }
@@ -231,7 +231,7 @@ func (fm *Form) focusField(at int) {
 // WithDraft makes the text of the first field a draft, which the application
 // saves under key while the user types. A non-empty saved is the draft of an
 // earlier, unfinished form and is restored. It returns fm.
-func (fm *Form) Keep(key, saved string) *Form {
+func (fm *Form) WithDraft(key, saved string) *Form {
 	fm.draftKey = key
 	if saved != "" {
 		fm.inputs[0].setValue(saved)
@@ -241,7 +241,7 @@ func (fm *Form) Keep(key, saved string) *Form {
 }
 
 // WithSubject shows subject above the fields and returns fm.
-func (fm *Form) Of(subject string) *Form {
+func (fm *Form) WithSubject(subject string) *Form {
 	fm.subject = subject
 	return fm
 }
@@ -256,7 +256,7 @@ func (fm *Form) InLocale(locale meeting.Locale) *Form {
 // ConfirmWith makes the form ask for confirmation after a successful submit.
 // confirm receives the form's result and returns the request that replaces it,
 // which usually opens a [Confirm]. It returns fm.
-func (fm *Form) Asking(confirm func(result request.Request) request.Request) *Form {
+func (fm *Form) ConfirmWith(confirm func(result request.Request) request.Request) *Form {
 	fm.confirm = confirm
 	return fm
 }
@@ -264,7 +264,7 @@ func (fm *Form) Asking(confirm func(result request.Request) request.Request) *Fo
 // AcceptUnchanged sets whether the user may save the form without changing it.
 // The form then closes with a result that does nothing, instead of showing
 // [meeting.ErrNoChange]. It returns fm.
-func (fm *Form) Proposed(accept bool) *Form {
+func (fm *Form) AcceptUnchanged(accept bool) *Form {
 	fm.acceptUnchanged = accept
 	return fm
 }
@@ -272,7 +272,7 @@ func (fm *Form) Proposed(accept bool) *Form {
 // WithAlternative makes key close the form with the result alternative, which
 // offers another way to enter the same data. If the form has changes that no
 // draft preserves, the key has its usual effect instead. It returns fm.
-func (fm *Form) Or(key string, alternative request.Request) *Form {
+func (fm *Form) WithAlternative(key string, alternative request.Request) *Form {
 	if fm.alternatives == nil {
 		fm.alternatives = map[string]request.Request{}
 	}
@@ -291,12 +291,12 @@ func (fm *Form) Draft() (key, text string) {
 }
 
 // AllText returns the current values of all fields, joined by line breaks.
-func (fm *Form) Said() string { return strings.Join(fm.values(), "\n") }
+func (fm *Form) AllText() string { return strings.Join(fm.values(), "\n") }
 
 // Discreet reports whether the form shows a text field that the audience may
 // not read.
 func (fm *Form) Discreet() bool {
-	return slices.ContainsFunc(fm.fields, func(f Field) bool { return f.Choices == nil && !f.Unasked && !f.Public })
+	return slices.ContainsFunc(fm.fields, func(f Field) bool { return f.Choices == nil && !f.Hidden && !f.Public })
 }
 
 // HasPrivateText reports whether a field that the audience may not read
@@ -304,8 +304,8 @@ func (fm *Form) Discreet() bool {
 func (fm *Form) HasPrivateText() bool {
 	for i, value := range fm.values() {
 		field := fm.fields[i]
-		private := field.Choices == nil && !field.Unasked && !field.Public
-		proposed := field.Usual && value == field.Value
+		private := field.Choices == nil && !field.Hidden && !field.Public
+		proposed := field.ValueIsDefault && value == field.Value
 		if private && value != "" && !proposed {
 			return true
 		}
@@ -321,7 +321,7 @@ func (fm *Form) Failed() bool { return fm.failure.message != "" }
 
 // CancelPending reports whether the form is waiting for a second Esc before it
 // discards its changes.
-func (fm *Form) Leaving() bool { return fm.cancelPending }
+func (fm *Form) CancelPending() bool { return fm.cancelPending }
 
 func (fm *Form) values() []string {
 	out := make([]string, len(fm.fields))
@@ -341,13 +341,13 @@ func (fm *Form) enterSubmits() bool { return fm.onLastField() && fm.fields[fm.fo
 
 // onLastField reports whether no visible field follows the focused one.
 func (fm *Form) onLastField() bool {
-	return !slices.ContainsFunc(fm.fields[fm.focus+1:], func(fd Field) bool { return !fd.Unasked })
+	return !slices.ContainsFunc(fm.fields[fm.focus+1:], func(fd Field) bool { return !fd.Hidden })
 }
 
 // enterLeavesTable reports whether Enter moves to the next field instead of
 // adding a line. It does so on an empty line of a tabular field.
 func (fm *Form) enterLeavesTable() bool {
-	return fm.fields[fm.focus].Table && !fm.onLastField() && fm.inputs[fm.focus].state().cursorLine() == ""
+	return fm.fields[fm.focus].Tabular && !fm.onLastField() && fm.inputs[fm.focus].state().cursorLine() == ""
 }
 
 func (fm *Form) isChanged() bool {
@@ -459,7 +459,7 @@ func (fm *Form) editField(msg tea.Msg) {
 		return
 	}
 	before := in.state()
-	if p, _ := msg.(tea.PasteMsg); fm.fields[fm.focus].Row != nil && hasRowsOrCells(p.Content) {
+	if p, _ := msg.(tea.PasteMsg); fm.fields[fm.focus].FormatRow != nil && hasRowsOrCells(p.Content) {
 		msg = fm.prepareRowPaste(p.Content)
 	} else if fm.selected && replacesSelection(msg) {
 		in.setValue("")
@@ -489,7 +489,7 @@ func (fm *Form) prepareRowPaste(paste string) tea.PasteMsg {
 	for line := range strings.Lines(cleanPaste(paste)) {
 		line = strings.TrimSpace(line)
 		if line != "" {
-			rows = append(rows, fd.Row(line))
+			rows = append(rows, fd.FormatRow(line))
 		}
 	}
 	return tea.PasteMsg{Content: strings.Join(rows, "\n")}
@@ -536,11 +536,11 @@ func (fm *Form) Keys() (next Key, all []Key) {
 	next, enter := Key{"ctrl+s", text.KeySave}, Key{"enter", text.KeyField}
 	switch {
 	case fm.enterSubmits():
-		enter.Does = text.KeySave
+		enter.Description = text.KeySave
 	case fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesTable():
-		enter.Does = text.KeyLine
+		enter.Description = text.KeyLine
 	}
-	all = []Key{enter, Cancel, next}
+	all = []Key{enter, CancelKey, next}
 	if len(fm.fields) > 1 {
 		all = append(all, Key{"tab", text.KeyField})
 	}
@@ -551,30 +551,30 @@ func (fm *Form) Keys() (next Key, all []Key) {
 }
 
 // Required stops the next-step key from skipping the form. It returns fm.
-func (fm *Form) Needed() *Form {
+func (fm *Form) Required() *Form {
 	fm.required = true
 	return fm
 }
 
 // InlineState is the current input of an inline form, from which a screen draws
 // it. See [Form.Inline].
-type Typed struct {
-	Values  []string
-	Focus   int
-	Before  string        // the text before the cursor in the focused field
-	Remarks []widget.Span // the hint, interpretation, warning or error to show
+type InlineState struct {
+	Values       []string
+	Focus        int
+	BeforeCursor string        // the text before the cursor in the focused field
+	Remarks      []widget.Span // the hint, interpretation, warning or error to show
 }
 
 // Inline makes the form appear in the body of the screen instead of in a box.
 // page builds that body. It returns fm.
-func (fm *Form) Inline(page func(Typed) widget.Page) *Form {
+func (fm *Form) Inline(page func(InlineState) widget.Page) *Form {
 	fm.inline = page
 	return fm
 }
 
 // InlinePage returns the screen body of an inline form. It reports false if the
 // form is not inline.
-func (fm *Form) Page(f widget.Frame) (p widget.Page, inline bool) {
+func (fm *Form) InlinePage(f widget.Frame) (p widget.Page, inline bool) {
 	if fm.inline == nil {
 		return p, false
 	}
@@ -589,13 +589,13 @@ func (fm *Form) Page(f widget.Frame) (p widget.Page, inline bool) {
 	}
 	state := fm.inputs[fm.focus].state()
 	beforeCursor := string([]rune(state.value)[:state.col])
-	return fm.inline(Typed{fm.values(), fm.focus, beforeCursor, []widget.Span{remark}}), true
+	return fm.inline(InlineState{fm.values(), fm.focus, beforeCursor, []widget.Span{remark}}), true
 }
 
 // interpretation returns the result of the focused field's Interpret function,
 // or "" if it has none.
 func (fm *Form) interpretation() string {
-	if interpret := fm.fields[fm.focus].Heard; interpret != nil {
+	if interpret := fm.fields[fm.focus].Interpret; interpret != nil {
 		return interpret(fm.values()[fm.focus])
 	}
 	return ""
@@ -605,7 +605,7 @@ func (fm *Form) interpretation() string {
 func (fm *Form) checkFields() error {
 	values := fm.values()
 	for i, field := range fm.fields {
-		if field.Check == nil || field.Unasked || values[i] == field.Value {
+		if field.Check == nil || field.Hidden || values[i] == field.Value {
 			continue
 		}
 		if err := field.Check(values); err != nil {

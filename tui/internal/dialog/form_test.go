@@ -12,7 +12,7 @@ import (
 )
 
 func TestForm_UnfocusedLinesUseThemeColour(t *testing.T) {
-	s := story.On(t, []meeting.Body{story.Conference(5)}).Press("f2", "sua thong tin hoi nghi", "enter")
+	s := story.Open(t, []meeting.Body{story.Conference(5)}).Press("f2", "sua thong tin hoi nghi", "enter")
 	styled := theme.New(theme.Dark, true, theme.TrueColour).Text.Render("x")
 	want := styled[:strings.Index(styled, "x")]
 	found := false
@@ -30,64 +30,64 @@ func TestForm_UnfocusedLinesUseThemeColour(t *testing.T) {
 }
 
 func TestForm_HidesBallotPaperFieldsForShowOfHands(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+e", "tab", "tab", "left")
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+e", "tab", "tab", "left")
 	s.Want(text.MarksLabel[lang.Vietnamese])
 	s.Press("tab", "tab", "right", "right") // show of hands
 	s.WantNot(text.MarksLabel[lang.Vietnamese], text.BlankLabel[lang.Vietnamese], text.BothLabel[lang.Vietnamese])
 	s.Press("ctrl+s")
-	s.That(s.M().Titles[0].Rule.Method == meeting.ShowOfHands && s.M().Titles[0].Rule.Marks == 2, "the rule is %+v",
+	s.Assert(s.M().Titles[0].Rule.Method == meeting.ShowOfHands && s.M().Titles[0].Rule.Marks == 2, "the rule is %+v",
 		s.M().Titles[0].Rule)
 }
 
 func TestForm_StartsAtFirstEmptyField(t *testing.T) {
-	s := story.On(t, story.Created(5))
+	s := story.Open(t, story.Created(5))
 	s.Press("2", "right", "+") // The honorific has a default.
 	s.Press("Phan Chí Hiếu", "ctrl+s")
-	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu"}, "the guest is %+v",
+	s.Assert(s.M().Guests[2].Person == meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu"}, "the guest is %+v",
 		s.M().Guests[2])
 	s.Press("ctrl+e")
 	s.Type("bà Lê Thị Bình, Vụ trưởng") // honorific, name and office in one field
 	s.Press("ctrl+s")
-	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "bà", Name: "Lê Thị Bình", Office: "Vụ trưởng"},
+	s.Assert(s.M().Guests[2].Person == meeting.Person{Honorific: "bà", Name: "Lê Thị Bình", Office: "Vụ trưởng"},
 		"the guest is %+v", s.M().Guests[2])
 	s.Press("ctrl+e")
 	s.Type("ông Ông Văn Bưởi, Phó Vụ trưởng") // another person with another office
 	s.Press("ctrl+s", "ctrl+e", "tab")
 	s.Type("Vụ trưởng") // changes only the office
 	s.Press("ctrl+s")
-	s.That(s.M().Guests[2].Person == meeting.Person{Honorific: "ông", Name: "Ông Văn Bưởi", Office: "Vụ trưởng"},
+	s.Assert(s.M().Guests[2].Person == meeting.Person{Honorific: "ông", Name: "Ông Văn Bưởi", Office: "Vụ trưởng"},
 		"the guest is %+v", s.M().Guests[2])
 	s.Press("ctrl+z")
-	s.That(s.M().Guests[2].Person.Office == "Phó Vụ trưởng", "the guest is %+v", s.M().Guests[2])
+	s.Assert(s.M().Guests[2].Person.Office == "Phó Vụ trưởng", "the guest is %+v", s.M().Guests[2])
 }
 
 // Typing replaces the value of a one-line field, also in a form that edits
 // existing data. Moving the cursor first keeps the value.
 func TestForm_TypingReplacesSelectedValue(t *testing.T) {
-	s := story.On(t, story.Created(5))
+	s := story.Open(t, story.Created(5))
 	s.Press("ctrl+e") // No field of this item is empty.
-	s.Says(text.FormSelected)
+	s.WantText(text.FormSelected)
 	s.Press(" Điểm danh", "tab", "end")
 	s.WantNot(text.FormSelected[lang.Vietnamese])
 	s.Press(" Cụm", "tab")
 	s.Type("7")
 	s.Press("ctrl+s")
 	it := s.M().Items[0]
-	s.That(it.Name == "Điểm danh" && it.Who == "Thư ký Cụm" && it.Minutes == 7, "the item is %+v", it.NewItem)
+	s.Assert(it.Name == "Điểm danh" && it.Who == "Thư ký Cụm" && it.Minutes == 7, "the item is %+v", it.NewItem)
 }
 
 func TestForm_ErrorNamesEmptyField(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("+", "tab", "Chủ trì", "ctrl+s")
-	s.Row("! ", text.ItemNameLabel[lang.Vietnamese])
+	s := story.Open(t, story.Created(5)).Press("+", "tab", "Chủ trì", "ctrl+s")
+	s.WantRow("! ", text.ItemNameLabel[lang.Vietnamese])
 	s.Type("Chào cờ") // The error moved the focus to this field.
 	s.Press("tab", "tab", "mười", "shift+tab", "ctrl+s")
-	s.Explains(text.ErrNumber, "mười")
+	s.WantError(text.ErrNumber, "mười")
 	s.Press("10", "ctrl+s")
 	it := s.M().Items[1]
-	s.That(it.Name == "Chào cờ" && it.Who == "Chủ trì" && it.Minutes == 10, "the item is %+v", it.NewItem)
+	s.Assert(it.Name == "Chào cờ" && it.Who == "Chủ trì" && it.Minutes == 10, "the item is %+v", it.NewItem)
 
 	s.Press("f8", "enter", "f8", "enter", "f6", "Số đơn vị là 5.", "ctrl+s")
-	s.Row("│ ! ", text.Reason[lang.Vietnamese])
+	s.WantRow("│ ! ", text.Reason[lang.Vietnamese])
 }
 
 // An unambiguous match becomes the known name. Any other text causes a warning
@@ -103,7 +103,7 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 		"Văn phòng Bộ":   "Văn phòng Bộ",  // exact
 		"ông Thanh tra ": "ông Thanh tra", // has more words than the member's name
 	} {
-		s := story.On(t,
+		s := story.Open(t,
 			append(story.Begun(5, 5), meeting.OfficerAdded{
 				Officer: meeting.Officer{
 					ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Lê Thị Bình"},
@@ -112,52 +112,52 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 		s.Press("4", "+", "enter")
 		s.Type(typed)
 		if want != typed && want != strings.TrimSpace(typed) {
-			s.Row("Enter", want) // The match is shown before it is accepted.
+			s.WantRow("Enter", want) // The match is shown before it is accepted.
 		}
 		s.Press("enter")
 		if want == strings.TrimSpace(typed) && want != "Văn phòng Bộ" {
-			s.Explains(text.ErrNoMember, want)
+			s.WantError(text.ErrNoMember, want)
 			s.Press("enter")
 		}
-		by := s.M().Title(story.Ministry).Nominees[0].By
-		s.That(by == want, "%q was resolved to %q", typed, by)
+		by := s.M().Title(story.MinistryAward).Nominees[0].By
+		s.Assert(by == want, "%q was resolved to %q", typed, by)
 	}
 
-	s := story.On(t, story.Begun(5, 5)) // An ambiguous name causes a warning first.
+	s := story.Open(t, story.Begun(5, 5)) // An ambiguous name causes a warning first.
 	s.Press("4", "+", "enter", "vu")
-	s.Refuses("enter", text.ErrSeveral, "vu", 2)
+	s.WantRefused("enter", text.ErrSeveral, "vu", 2)
 	s.Press("enter")
-	s.That(s.M().Title(story.Ministry).Nominees[0].By == "vu", "the text was resolved to a member")
+	s.Assert(s.M().Title(story.MinistryAward).Nominees[0].By == "vu", "the text was resolved to a member")
 
-	s = story.On(t, story.Begun(5, 5)) // Moving the cursor keeps the text as typed.
+	s = story.Open(t, story.Begun(5, 5)) // Moving the cursor keeps the text as typed.
 	s.Press("4", "+", "enter", "thanh tra", "left", "enter")
-	s.That(s.M().Title(story.Ministry).Nominees[0].By == "thanh tra", "the text was resolved to a member")
+	s.Assert(s.M().Title(story.MinistryAward).Nominees[0].By == "thanh tra", "the text was resolved to a member")
 	s.Press("3", "+", "enter", "up", "thanh tra")
 	s.Press("tab") // Leaving any other name field also accepts the match.
-	s.Row("Thanh tra Bộ", text.Speaker[lang.Vietnamese])
+	s.WantRow("Thanh tra Bộ", text.Speaker[lang.Vietnamese])
 }
 
 // A paste of several lines must not replace a one-line value. Typing replaces a
 // number that was just rejected.
 func TestForm_ReplacesSelectionOnlyWithSuitableInput(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	title := s.M().Info.Title
 	s.Find("sua thong tin")
-	s.First()
+	s.FirstField()
 	s.Paste("Các đơn vị thi đua:\n1. Hoàn thành nhiệm vụ.")
-	s.Explains(text.ErrPaste)
+	s.WantError(text.ErrPaste)
 	s.Press("enter")
 	s.Want(title)
 	s.Paste("Hội nghị tổng kết\n")
 	s.Press("ctrl+s")
-	s.That(s.M().Info.Title == "Hội nghị tổng kết", "the meeting's title is %q", s.M().Info.Title)
+	s.Assert(s.M().Info.Title == "Hội nghị tổng kết", "the meeting's title is %q", s.M().Info.Title)
 
 	s.Press("f5")
 	s.Fill("Thông qua chương trình")
 	s.Press("enter")
 	s.Type("8")
-	s.Unchanged(func() { s.Press("enter") })
+	s.WantNoEvents(func() { s.Press("enter") })
 	s.Press("* 3", "enter")
 	votes := s.M().Rounds[0].Totals.Names[0]
-	s.That(votes.Agree == 2 && votes.Disagree == 3, "the votes are %+v", votes)
+	s.Assert(votes.Agree == 2 && votes.Disagree == 3, "the votes are %+v", votes)
 }

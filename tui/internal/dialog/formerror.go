@@ -90,7 +90,7 @@ func (fm *Form) guessErrorField(err error) int {
 	const placeholder = "1" // valid as a name, a number or a text
 	message, fallback := fm.explain(err), -1
 	for i, v := range values {
-		if v != "" || fm.inputs[i] == nil || fm.fields[i].Unasked {
+		if v != "" || fm.inputs[i] == nil || fm.fields[i].Hidden {
 			continue
 		}
 		values[i] = placeholder

@@ -45,7 +45,7 @@ func (fm *Form) layOutLabels(f widget.Frame) (names []string, labelWidth int, in
 	f = f.WithSize(f.W-4, f.H)
 	names = make([]string, len(fm.fields))
 	for i, fd := range fm.fields {
-		if fd.Unasked {
+		if fd.Hidden {
 			continue
 		}
 		names[i] = f.T(fd.Label)
@@ -61,7 +61,7 @@ func (fm *Form) drawFields(f widget.Frame) scrollBox {
 	p := scrollBox{status: fm.selectionNotice(f)}
 	names, labelWidth, inner := fm.layOutLabels(f)
 	for i, fd := range fm.fields {
-		if fd.Unasked {
+		if fd.Hidden {
 			continue
 		}
 		mark, style := " ", f.Theme.Dim
@@ -110,8 +110,8 @@ func (fm *Form) hintLines(f widget.Frame, fd Field) []string {
 		return widget.StyleLines(f.Theme.Text, widget.FirstLines(in.value(), f.W, maxValueLines))
 	}
 	hint := fd.Hint
-	if fd.Notes != nil {
-		hint = fd.Notes[fm.chosen[fm.focus]]
+	if fd.ChoiceNotes != nil {
+		hint = fd.ChoiceNotes[fm.chosen[fm.focus]]
 	}
 	hint = cmp.Or(fm.interpretation(), hint)
 	if hint == "" {

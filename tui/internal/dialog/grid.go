@@ -13,10 +13,10 @@ import (
 )
 
 // A GridSpec defines the rows, columns, values and validation of a [Grid].
-type Sheet struct {
-	Rows, Cols []Axis
+type GridSpec struct {
+	Rows, Cols []GridHeader
 	Cells      [][]string // the initial values, by row and then column
-	Total      lang.Text  // heading of the column of sums; unused if Sum is nil
+	SumHeading lang.Text  // heading of the column of sums; unused if Sum is nil
 	Sum        func(row int, cells []string) string
 	Check      func(row, col int, value string) error // validates a cell; never called for an empty value
 	Submit     func(cells [][]string) (request.Request, error)
@@ -24,10 +24,10 @@ type Sheet struct {
 }
 
 // A GridHeader names a row or a column of a [GridSpec].
-type Axis struct {
-	Key  string // unique; identifies the row or column in a draft
-	Name string
-	Head string // for a column, a heading that is about as short as its values
+type GridHeader struct {
+	Key       string // unique; identifies the row or column in a draft
+	Name      string
+	ShortName string // for a column, a heading that is about as short as its values
 }
 
 // Grid is a dialog that edits a table of values like a spreadsheet. Typing
@@ -36,7 +36,7 @@ type Axis struct {
 // cursor. All cells are submitted together.
 type Grid struct {
 	title         string
-	spec          Sheet
+	spec          GridSpec
 	cells         [][]string
 	row, col      int
 	startCol      int        // the column in which the current run of Tab presses started
@@ -51,7 +51,7 @@ type Grid struct {
 // NewGrid returns a grid whose changes the application saves as a draft under
 // draftKey. saved is the draft of an earlier, unfinished grid, which is
 // restored if it is valid.
-func NewGrid(title string, spec Sheet, draftKey, saved string) *Grid {
+func NewGrid(title string, spec GridSpec, draftKey, saved string) *Grid {
 	g := &Grid{title: title, spec: spec, cells: cloneCells(spec.Cells), draftKey: draftKey}
 	var changes map[string]map[string]string
 	if saved == "" || json.Unmarshal([]byte(saved), &changes) != nil {
@@ -112,7 +112,7 @@ func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	g.cancelPending = false
 	if paste, ok := msg.(tea.PasteMsg); ok {
 		if err := g.paste(paste.Content); err != nil {
-			return false, Rejected{err}
+			return false, PasteRejected{err}
 		}
 		return false, nil
 	}

@@ -21,13 +21,13 @@ var errTooMuch = errors.New("at most 99")
 // newTestGrid returns a 3 × 3 grid that accepts numbers up to 99 and submits
 // its cells. saved is a draft to restore.
 func newTestGrid(saved string) *Grid {
-	axis := func(names ...string) (out []Axis) {
+	axis := func(names ...string) (out []GridHeader) {
 		for _, n := range names {
-			out = append(out, Axis{Key: n, Name: n, Head: n})
+			out = append(out, GridHeader{Key: n, Name: n, ShortName: n})
 		}
 		return out
 	}
-	return NewGrid("Điểm", Sheet{
+	return NewGrid("Điểm", GridSpec{
 		Rows: axis("một", "hai", "ba"), Cols: axis("a", "b", "c"),
 		Cells: [][]string{{"11", "12", ""}, {"21", "", ""}, {"", "", "33"}},
 		Check: func(_, _ int, value string) error {
@@ -205,7 +205,7 @@ func TestGrid_PasteIsAtomic(t *testing.T) {
 	for _, large := range []string{"4\t5\t6", "4\n5\n6", "4\t5\t\n"} {
 		_, out := g.Update(widget.Frame{}, tea.PasteMsg{Content: large})
 		g.wantRows(t, "11 12 ·", "21 1 2", "· 3 ·")
-		if out != (Rejected{text.ErrOutside}) {
+		if out != (PasteRejected{text.ErrOutside}) {
 			t.Errorf("pasting %q returned %v, want a rejection", large, out)
 		}
 	}

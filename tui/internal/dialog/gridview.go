@@ -32,7 +32,7 @@ func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
 
 	header := widget.Fit("", labelWidth+2)
 	for j := left; j < right; j++ {
-		name := widget.FitRight(g.spec.Cols[j].Head, gridColumnWidth)
+		name := widget.FitRight(g.spec.Cols[j].ShortName, gridColumnWidth)
 		if j == g.col {
 			header += " " + f.Theme.Strong.Render(name)
 		} else {
@@ -40,7 +40,7 @@ func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
 		}
 	}
 	if sumWidth > 0 {
-		header += " " + f.Theme.Title.Render(widget.FitRight(f.T(g.spec.Total), gridColumnWidth))
+		header += " " + f.Theme.Title.Render(widget.FitRight(f.T(g.spec.SumHeading), gridColumnWidth))
 	}
 	footer := g.footerLines(f)
 	height := max(1, f.H-2-1-len(footer))
@@ -114,7 +114,7 @@ func (g *Grid) Keys() (next Key, all []Key) {
 	next = Key{"ctrl+s", text.KeySave}
 	return next, []Key{
 		{"enter", text.Down},
-		Cancel,
+		CancelKey,
 		next,
 		{"tab", text.KeyRight},
 		{"ctrl+v", text.KeyPaste},

@@ -17,10 +17,10 @@ import (
 // A PasteRejected request reports that a dialog did not accept a paste. The
 // dialog stays open and unchanged. The application shows Reason in a message
 // that must be dismissed, so that the old value is not saved by mistake.
-type Rejected struct{ Reason error }
+type PasteRejected struct{ Reason error }
 
 // IsRequest implements [request.Request].
-func (Rejected) IsRequest() {}
+func (PasteRejected) IsRequest() {}
 
 // Limits on the contents of a field after a paste. The cost of each later key
 // grows with the length of the text. Other fields take [meeting.MaxText]
@@ -88,7 +88,7 @@ func (fm *Form) checkPaste(content string) error {
 		return text.ErrPasteChoice
 	}
 	limit := meeting.MaxText
-	if field.Table {
+	if field.Tabular {
 		limit = maxListChars
 	}
 	kept := in.state().value

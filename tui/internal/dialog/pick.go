@@ -14,16 +14,16 @@ import (
 
 // An Option is one entry of a [Pick].
 type Option struct {
-	Label  string
-	Also   string // further words that the filter matches; not shown
-	Detail string // shown on the right, such as a shortcut key
-	Note   string // shown below the list while the cursor is on the option
-	Why    string // if not empty, why the option cannot be chosen now
+	Label          string
+	Keywords       string // further words that the filter matches; not shown
+	Detail         string // shown on the right, such as a shortcut key
+	Note           string // shown below the list while the cursor is on the option
+	DisabledReason string // if not empty, why the option cannot be chosen now
 	// Demoted sorts the option after the other matches and warns before choosing
 	// it, unless the filter text is its name.
-	After bool
+	Demoted bool
 	// Result is the dialog's result if the option is chosen.
-	Out request.Request
+	Result request.Request
 }
 
 // Pick is a dialog for choosing one option from a list. Typing filters the
@@ -62,14 +62,14 @@ func NewPick(title string, options []Option, freeText func(string) request.Reque
 
 // WarnIfNotMember declares that the options are members, so that the dialog
 // warns once before it accepts any other name. It returns p.
-func (p *Pick) OfMembers() *Pick {
+func (p *Pick) WarnIfNotMember() *Pick {
 	p.warnIfNotMember = p.optionCount > 0
 	return p
 }
 
 // WithQuery starts the filter with query, such as a letter typed before the
 // dialog opened. It returns p.
-func (p *Pick) Typed(query string) *Pick {
+func (p *Pick) WithQuery(query string) *Pick {
 	p.filter.setValue(query)
 	p.applyFilter()
 	return p
@@ -77,8 +77,8 @@ func (p *Pick) Typed(query string) *Pick {
 
 // StartAtEnabled puts the cursor on the first option that is not disabled. It
 // returns p.
-func (p *Pick) FromPossible() *Pick {
-	p.cursor = max(0, slices.IndexFunc(p.options, func(o Option) bool { return o.Why == "" }))
+func (p *Pick) StartAtEnabled() *Pick {
+	p.cursor = max(0, slices.IndexFunc(p.options, func(o Option) bool { return o.DisabledReason == "" }))
 	return p
 }
 
@@ -143,7 +143,7 @@ func (p *Pick) offerTypedText(typed, query string) {
 		}
 	}
 	if len(p.shown) > 0 {
-		p.options = append(p.options, Option{Label: "“" + typed + "”", Out: p.freeText(typed)})
+		p.options = append(p.options, Option{Label: "“" + typed + "”", Result: p.freeText(typed)})
 		p.shown = slices.Insert(p.shown, 0, len(p.options)-1)
 	}
 }
@@ -160,7 +160,7 @@ func (p *Pick) sortMatches() {
 			groups[i] = 0
 		case !matchesDiacritics(o.searchText()):
 			groups[i] = 2
-		case o.After && !o.isNamedBy(query):
+		case o.Demoted && !o.isNamedBy(query):
 			groups[i] = 3
 		default:
 			groups[i] = 1
@@ -179,7 +179,7 @@ func (o Option) isNamedBy(query string) bool {
 }
 
 // searchText returns the label and keywords that the filter matches against.
-func (o Option) searchText() string { return o.Label + " " + o.Also }
+func (o Option) searchText() string { return o.Label + " " + o.Keywords }
 
 // Private marks the whole list as unsuitable for the audience. It returns p.
 func (p *Pick) Private() *Pick {
@@ -239,7 +239,7 @@ func (p *Pick) warning(f widget.Frame) string {
 	case p.warnIfNotMember && len(p.shown) == 0 && typed != "":
 		return f.T(text.PickStranger)
 	case typed != "" && len(p.shown) > 0 && p.cursor == 0:
-		if o := p.options[p.shown[0]]; o.After && o.Why == "" && !o.isNamedBy(name.Search(typed)) {
+		if o := p.options[p.shown[0]]; o.Demoted && o.DisabledReason == "" && !o.isNamedBy(name.Search(typed)) {
 			return f.T(text.PickAfter, o.Label)
 		}
 	}
@@ -260,18 +260,18 @@ func (p *Pick) chooseSelected() (bool, request.Request) {
 		return false, nil
 	}
 	o := p.options[p.shown[p.cursor]]
-	if o.Why != "" {
-		p.errText = o.Why
+	if o.DisabledReason != "" {
+		p.errText = o.DisabledReason
 		return false, nil
 	}
-	return true, o.Out
+	return true, o.Result
 }
 
 // tableRow returns the option as a row of w cells. If label and detail do not
 // both fit, the detail gets at most half of the width.
 func (o Option) tableRow(w int) widget.Row {
 	detail := widget.Truncate(o.Detail, max(w/2, w-widget.Width(o.Label)-2))
-	return widget.Row{Cells: []string{widget.JoinLeftRight(o.Label, detail, w)}, Dim: o.Why != ""}
+	return widget.Row{Cells: []string{widget.JoinLeftRight(o.Label, detail, w)}, Dim: o.DisabledReason != ""}
 }
 
 // Keys implements [Dialog]. The next-step key chooses only after the user has
@@ -286,9 +286,9 @@ func (p *Pick) Keys() (next Key, all []Key) {
 	case p.warnIfNotMember && !interacted:
 		next = Key{"esc", text.KeyNobody}
 	default:
-		next = Key{Does: text.PickFirst}
+		next = Key{Description: text.PickFirst}
 	}
-	return next, []Key{choose, Cancel, Move}
+	return next, []Key{choose, CancelKey, MoveKey}
 }
 
 // View implements [Dialog]. It draws the filter, the matching options and a
@@ -296,7 +296,7 @@ func (p *Pick) Keys() (next Key, all []Key) {
 func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	const maxHeight = 30 // in lines; a longer list scrolls
 	noteLines := 1
-	if slices.ContainsFunc(p.options, func(o Option) bool { return o.Note != "" || o.Why != "" }) {
+	if slices.ContainsFunc(p.options, func(o Option) bool { return o.Note != "" || o.DisabledReason != "" }) {
 		noteLines = 2
 	}
 	f = dialogFrame(f, 84, min(maxHeight, max(1, len(p.options))+5+noteLines))
@@ -314,8 +314,8 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	switch {
 	case p.errText != "":
 		remark = widget.Bad.Span("! " + p.errText)
-	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].Why != "":
-		remark = widget.Warning.Span("· " + p.options[p.shown[p.cursor]].Why)
+	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].DisabledReason != "":
+		remark = widget.Warning.Span("· " + p.options[p.shown[p.cursor]].DisabledReason)
 	case len(p.shown) > 0:
 		remark = widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
 	case p.freeText != nil && p.filter.value() != "":

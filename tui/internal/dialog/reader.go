@@ -34,7 +34,7 @@ func NewReader(title string, build func(widget.Frame) []string) *Reader {
 }
 
 // AddPages appends pages to the reader and returns r.
-func (r *Reader) Then(pages ...Page) *Reader {
+func (r *Reader) AddPages(pages ...Page) *Reader {
 	r.pages = append(r.pages, pages...)
 	return r
 }
@@ -125,7 +125,7 @@ func (r *Reader) View(f widget.Frame) (string, *tea.Cursor) {
 // leads to the last page: troubleshooting, which is needed in a hurry.
 func (r *Reader) Keys() (next Key, all []Key) {
 	next = Key{"enter", text.KeyClose}
-	all = []Key{next, Close}
+	all = []Key{next, CloseKey}
 	switch {
 	case len(r.pages) > 1 && r.pageIndex == 0:
 		return next, append(all, Key{"right", text.HandbookName}, Key{"left", text.KeyTrouble})

@@ -27,14 +27,14 @@ type suspendedForm struct {
 
 // A Drafter is a dialog whose input is saved as a draft while the user types.
 // Draft returns the key of the draft and its current text.
-type Drafted interface{ Draft() (key, text string) }
+type Drafter interface{ Draft() (key, text string) }
 
 // Open pushes d onto the stack.
 func (s *Stack) Open(d Dialog) { s.open = append(s.open, d) }
 
 // OpenFollowUp opens d in response to the result of another dialog. If that
 // dialog is a form, it reopens with its input if the user cancels d.
-func (s *Stack) Ask(d Dialog) {
+func (s *Stack) OpenFollowUp(d Dialog) {
 	if form, ok := s.answered.(*Form); ok {
 		s.suspended = suspendedForm{form, d}
 	}
@@ -60,7 +60,7 @@ func (s *Stack) All() []Dialog { return slices.Clone(s.open) }
 
 // AllWithSuspended returns every dialog that may hold input: the open ones,
 // followed by any form that is waiting for its follow-up question.
-func (s *Stack) Kept() []Dialog {
+func (s *Stack) AllWithSuspended() []Dialog {
 	if s.suspended.form == nil {
 		return s.All()
 	}
@@ -82,13 +82,13 @@ func (s *Stack) Clear() { *s = Stack{answered: s.answered} }
 // to handle. If the dialog closes, [Stack.Answered] returns it while handle
 // runs, and cancelled is true if it closed without an answer. The stack must
 // not be empty.
-func (s *Stack) Take(
+func (s *Stack) Dispatch(
 	f widget.Frame, msg tea.Msg, handle func(answer request.Request, cancelled bool) tea.Cmd,
 ) tea.Cmd {
 	top := s.Top()
 	if paste, ok := msg.(tea.PasteMsg); ok {
 		if err := checkPaste(top, paste.Content); err != nil {
-			return handle(Rejected{err}, false)
+			return handle(PasteRejected{err}, false)
 		}
 	}
 	done, answer := top.Update(f, repairInput(f, top, translateNextKey(top, msg)))
@@ -100,19 +100,19 @@ func (s *Stack) Take(
 	s.suspended = suspendedForm{}
 	if cancelled {
 		// Only a cancelled draft is noted, because an answer discards its own.
-		if d, ok := top.(Drafted); ok {
+		if d, ok := top.(Drafter); ok {
 			s.cancelledDraftKey, _ = d.Draft()
 		}
 		if suspended.form != nil && top == suspended.question {
 			s.Open(suspended.form)
 		}
 	}
-	return s.During(top, func() tea.Cmd { return handle(answer, cancelled) })
+	return s.WithAnswered(top, func() tea.Cmd { return handle(answer, cancelled) })
 }
 
 // WithAnswered calls do and returns its result. During the call,
 // [Stack.Answered] returns d.
-func (s *Stack) During(d Dialog, do func() tea.Cmd) tea.Cmd {
+func (s *Stack) WithAnswered(d Dialog, do func() tea.Cmd) tea.Cmd {
 	s.answered = d
 	defer func() { s.answered = nil }()
 	return do()
@@ -124,7 +124,7 @@ func (s *Stack) Answered() Dialog { return s.answered }
 // ReopenAnswered reopens the dialog whose answer is being handled, with its
 // input intact. Call it if the answer is refused. It does not reopen a
 // [Confirm], which has no input to correct and would only be refused again.
-func (s *Stack) Return() {
+func (s *Stack) ReopenAnswered() {
 	if _, isConfirm := s.answered.(*Confirm); s.answered != nil && !isConfirm {
 		s.Open(s.answered)
 	}
@@ -132,7 +132,7 @@ func (s *Stack) Return() {
 
 // TakeCancelledDraftKey returns and forgets the draft key of the dialog that
 // was cancelled last. It returns "" if there is none.
-func (s *Stack) Left() (key string) {
+func (s *Stack) TakeCancelledDraftKey() (key string) {
 	key, s.cancelledDraftKey = s.cancelledDraftKey, ""
 	return key
 }

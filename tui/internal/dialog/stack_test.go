@@ -27,7 +27,7 @@ func newEchoForm(value string) *Form {
 func dispatchKeys(s *Stack, keys ...tea.KeyPressMsg) (answer any) {
 	for _, key := range keys {
 		answer = nil
-		s.Take(widget.Frame{}, key, func(a request.Request, _ bool) tea.Cmd { answer = unwrap(a); return nil })
+		s.Dispatch(widget.Frame{}, key, func(a request.Request, _ bool) tea.Cmd { answer = unwrap(a); return nil })
 	}
 	return answer
 }
@@ -44,8 +44,8 @@ func TestStack_TopDialogReceivesKeys(t *testing.T) {
 	below, top := newEchoForm(""), newEchoForm("")
 	s.Open(below)
 	s.Open(top)
-	if got := dispatchKeys(&s, letter, enter); got != "x" || s.Top() != Dialog(below) || below.Said() != "" {
-		t.Errorf("the answer is %v, and the lower form contains %q", got, below.Said())
+	if got := dispatchKeys(&s, letter, enter); got != "x" || s.Top() != Dialog(below) || below.AllText() != "" {
+		t.Errorf("the answer is %v, and the lower form contains %q", got, below.AllText())
 	}
 }
 
@@ -58,7 +58,7 @@ func TestStack_ReopensFormIfFollowUpIsCancelled(t *testing.T) {
 		form, question := newEchoForm(""), newEchoForm("?")
 		s.Open(form)
 		form.Update(widget.Frame{}, letter)
-		s.Take(widget.Frame{}, enter, func(request.Request, bool) tea.Cmd { s.Ask(question); return nil })
+		s.Dispatch(widget.Frame{}, enter, func(request.Request, bool) tea.Cmd { s.OpenFollowUp(question); return nil })
 		if key == enter {
 			dispatchKeys(&s, letter)
 		}
@@ -78,8 +78,8 @@ func TestStack_ReopensAnsweredForm(t *testing.T) {
 	var s Stack
 	form := newEchoForm("")
 	s.Open(form)
-	s.Take(widget.Frame{}, letter, func(request.Request, bool) tea.Cmd { return nil })
-	s.Take(widget.Frame{}, enter, func(request.Request, bool) tea.Cmd { s.Return(); return nil })
+	s.Dispatch(widget.Frame{}, letter, func(request.Request, bool) tea.Cmd { return nil })
+	s.Dispatch(widget.Frame{}, enter, func(request.Request, bool) tea.Cmd { s.ReopenAnswered(); return nil })
 	if s.Top() != Dialog(form) || s.Answered() != nil {
 		t.Errorf("%v is on top", s.Top())
 	}

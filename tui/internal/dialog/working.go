@@ -26,4 +26,4 @@ func (w *Working) View(f widget.Frame) (string, *tea.Cursor) {
 
 // Keys implements [Dialog]. There are no keys, so the message takes the place
 // of the next-step hint.
-func (w *Working) Keys() (next Key, all []Key) { return Key{Does: lang.Same(w.message)}, nil }
+func (w *Working) Keys() (next Key, all []Key) { return Key{Description: lang.Same(w.message)}, nil }

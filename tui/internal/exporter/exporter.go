@@ -36,7 +36,7 @@ type Files interface {
 
 // An Exporter runs one export at a time and remembers the user's last selection
 // of documents and formats.
-type Export struct {
+type Exporter struct {
 	after         func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
 	files         Files
 	lastSelection map[string][]byte // JSON of a selection, by setting key
@@ -57,8 +57,8 @@ const keyBeforeClose, keyAfterClose = "papers", "papers-after"
 // New returns an exporter with the saved selections, ignoring any that cannot
 // be read. after schedules a message, like [tea.Tick]; if it is nil, progress
 // is not redrawn.
-func New(files Files, after func(time.Duration, func(time.Time) tea.Msg) tea.Cmd) *Export {
-	x := &Export{after: after, files: files, lastSelection: map[string][]byte{}}
+func New(files Files, after func(time.Duration, func(time.Time) tea.Msg) tea.Cmd) *Exporter {
+	x := &Exporter{after: after, files: files, lastSelection: map[string][]byte{}}
 	for _, key := range []string{keyBeforeClose, keyAfterClose} {
 		if value, err := files.Setting(key); err == nil {
 			x.lastSelection[key] = value
@@ -76,12 +76,12 @@ func selectionKey(m *meeting.Meeting) string {
 }
 
 // Action returns the F7 action, which opens the export menu.
-func (x *Export) Action(c *ui.Context) ui.Action {
-	return ui.Action{Keys: []string{"f7"}, Name: text.ExportName, Do: func() request.Request { return x.Choose(c) }}
+func (x *Exporter) Action(c *ui.Context) ui.Action {
+	return ui.Action{Keys: []string{"f7"}, Name: text.ExportName, Do: func() request.Request { return x.OpenMenu(c) }}
 }
 
 // availableDocuments returns the names of the documents that apply to m.
-func (x *Export) availableDocuments(m *meeting.Meeting) []string {
+func (x *Exporter) availableDocuments(m *meeting.Meeting) []string {
 	documents, _ := x.files.Papers()
 	for _, k := range paper.Kinds() {
 		if !minutes.OffersDocument(m, k) {
@@ -94,7 +94,7 @@ func (x *Export) availableDocuments(m *meeting.Meeting) []string {
 // previousSelection returns the last selection for m's phase. The default is
 // all of documents as DOCX and PDF, except those that are written only on
 // request and, once the meeting has closed, those that are filled in by hand.
-func (x *Export) previousSelection(m *meeting.Meeting, documents []string) selection {
+func (x *Exporter) previousSelection(m *meeting.Meeting, documents []string) selection {
 	last := selection{nil, []string{"docx", "pdf"}}
 	for _, k := range paper.Kinds() {
 		obsolete := m.Phase() == meeting.Ended && paper.ByHand(k.Name)
@@ -111,7 +111,7 @@ func (x *Export) previousSelection(m *meeting.Meeting, documents []string) selec
 
 // chooseIndividually returns a request that opens a checklist of documents and
 // formats and exports the ticked ones.
-func (x *Export) chooseIndividually(c *ui.Context) request.Request {
+func (x *Exporter) chooseIndividually(c *ui.Context) request.Request {
 	_, formats := x.files.Papers()
 	documents := x.availableDocuments(c.Meeting)
 	last := x.previousSelection(c.Meeting, documents)
@@ -122,7 +122,7 @@ func (x *Export) chooseIndividually(c *ui.Context) request.Request {
 	markEmptyDocuments(c, &groups[0], documents)
 	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capitalise(c.T(text.ExportName)), groups,
 		func(g []dialog.Group) request.Request {
-			sel := selection{checkedNames(documents, g[0].On), checkedNames(formats, g[1].On)}
+			sel := selection{checkedNames(documents, g[0].Checked), checkedNames(formats, g[1].Checked)}
 			return request.Batch{x.writeDocuments(c.Meeting, sel), x.saveSelection(c.Meeting, sel)}
 		})}
 }
@@ -136,11 +136,11 @@ func checkboxGroup(f widget.Frame, title lang.Text, names, checked []string, lab
 		if w, ok := labels[n]; ok {
 			label = f.T(w)
 		}
-		g.Items, g.On = append(g.Items, label), append(g.On, slices.Contains(checked, n))
+		g.Items, g.Checked = append(g.Items, label), append(g.Checked, slices.Contains(checked, n))
 	}
-	if !slices.Contains(g.On, true) {
-		for i := range g.On {
-			g.On[i] = true
+	if !slices.Contains(g.Checked, true) {
+		for i := range g.Checked {
+			g.Checked[i] = true
 		}
 	}
 	return g
@@ -150,12 +150,12 @@ func checkboxGroup(f widget.Frame, title lang.Text, names, checked []string, lab
 // yet, and gives each a note with the reason and a request that supplies the
 // content.
 func markEmptyDocuments(c *ui.Context, g *dialog.Group, documents []string) {
-	g.Notes, g.Mends = make([]string, len(documents)), make([]request.Request, len(documents))
+	g.Notes, g.Fixes = make([]string, len(documents)), make([]request.Request, len(documents))
 	for _, k := range paper.Kinds() {
 		if i := slices.Index(documents, k.Name); i >= 0 && len(k.Build(c.Meeting)) == 0 {
 			g.Items[i] = c.T(text.DocumentEmpty, g.Items[i])
 			g.Notes[i] = text.Capitalise(text.EmptyDocumentReason(c, k, c.Meeting.Phase() == meeting.Ended))
-			g.Mends[i] = minutes.FixRequest(c, k.Lack)
+			g.Fixes[i] = minutes.FixRequest(c, k.Lack)
 		}
 	}
 }
@@ -172,21 +172,21 @@ func checkedNames(names []string, checked []bool) []string {
 }
 
 // startProgress marks the exporter as busy and resets its progress.
-func (x *Export) startProgress() {
+func (x *Exporter) startProgress() {
 	x.busy = true
 	x.setProgress(0, 0)
 }
 
 // setProgress records how many files have been written. It may be called from
 // any goroutine.
-func (x *Export) setProgress(done, total int) {
+func (x *Exporter) setProgress(done, total int) {
 	x.done.Store(int64(done))
 	x.total.Store(int64(total))
 }
 
 // writeDocuments returns a request that exports the selected documents in the
 // background. It works on a snapshot of m, so the meeting can continue.
-func (x *Export) writeDocuments(m *meeting.Meeting, sel selection) request.Request {
+func (x *Exporter) writeDocuments(m *meeting.Meeting, sel selection) request.Request {
 	x.startProgress()
 	events := make([]meeting.Event, 0, len(m.Trail()))
 	for _, s := range m.Trail() {
@@ -213,7 +213,7 @@ func (x *Export) writeDocuments(m *meeting.Meeting, sel selection) request.Reque
 
 // saveSelection makes sel the default for m's phase and returns a request that
 // stores it.
-func (x *Export) saveSelection(m *meeting.Meeting, sel selection) request.Request {
+func (x *Exporter) saveSelection(m *meeting.Meeting, sel selection) request.Request {
 	raw, err := json.Marshal(sel)
 	if err != nil { // Slices of strings always encode.
 		return nil
@@ -225,7 +225,7 @@ func (x *Export) saveSelection(m *meeting.Meeting, sel selection) request.Reques
 
 // scheduleRedraw returns a command that redraws the screen five times a second
 // until the export ends, so that its progress is visible.
-func (x *Export) scheduleRedraw() tea.Cmd {
+func (x *Exporter) scheduleRedraw() tea.Cmd {
 	if !x.busy || x.after == nil {
 		return nil
 	}
@@ -234,7 +234,7 @@ func (x *Export) scheduleRedraw() tea.Cmd {
 
 // Progress returns a status text for the running export, or "" if there is
 // none.
-func (x *Export) Progress(f widget.Frame) string {
+func (x *Exporter) Progress(f widget.Frame) string {
 	if !x.busy {
 		return ""
 	}
@@ -247,7 +247,7 @@ func (x *Export) Progress(f widget.Frame) string {
 // reportResult returns a request that reports a finished export. It lists the
 // files with the number of copies to print, and offers to open a file or the
 // folder. If err is only a warning, it shows the warning first.
-func (x *Export) reportResult(c *ui.Context, copies map[string]int, paths []string, err error) request.Request {
+func (x *Exporter) reportResult(c *ui.Context, copies map[string]int, paths []string, err error) request.Request {
 	f := c.Frame
 	if err != nil && !isWarning(err) {
 		details := text.ExplainAll(f, err)
@@ -262,9 +262,9 @@ func (x *Export) reportResult(c *ui.Context, copies map[string]int, paths []stri
 	}
 	folder := filepath.Dir(paths[0])
 	show := func(path string) request.Request { return request.Try(func() error { return x.files.Open(path) }) }
-	options := []dialog.Option{{Label: text.Capitalise(f.T(text.OpenFolder)), Note: folder, Out: show(folder)}}
+	options := []dialog.Option{{Label: text.Capitalise(f.T(text.OpenFolder)), Note: folder, Result: show(folder)}}
 	for _, p := range paths {
-		o := dialog.Option{Label: filepath.Base(p), Out: show(p)}
+		o := dialog.Option{Label: filepath.Base(p), Result: show(p)}
 		if n := copies[strings.TrimSuffix(o.Label, filepath.Ext(p))]; n > 1 {
 			o.Detail = f.T(text.Copies, n)
 		}

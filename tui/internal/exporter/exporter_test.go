@@ -20,48 +20,49 @@ func openDocumentChecklist(s *story.Story, key string) {
 // The documents to print beforehand, to sign and to send are one menu entry
 // each. The menu also offers to fill in missing details.
 func TestExport_DocumentSets(t *testing.T) {
-	s := story.On(t, story.Created(5))
-	s.Desk.MorePapers = []string{"invitation", "draft", "news"}
+	s := story.Open(t, story.Created(5))
+	s.Backend.ExtraDocuments = []string{"invitation", "draft", "news"}
 	s.Press("f7")
 	s.Want("▸ In trước hội nghị", "1 loại văn bản  │", "Giấy mời", "+ Bổ sung: chưa có thư ký")
-	s.Unchanged(func() { s.Press("enter") })
-	s.That(strings.Join(s.Desk.Wanted, " ") == "invitation ballot docx pdf", "requested %v", s.Desk.Wanted)
+	s.WantNoEvents(func() { s.Press("enter") })
+	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "invitation ballot docx pdf", "requested %v",
+		s.Backend.ExportArgs)
 	s.Press("esc", "1", "enter", "f8", "enter", "f7")
 	s.Want("▸ Để ký")
 	s.Press("down", "enter")
-	s.That(strings.Join(s.Desk.Wanted, " ") == "draft news docx pdf", "requested %v", s.Desk.Wanted)
+	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "draft news docx pdf", "requested %v", s.Backend.ExportArgs)
 	s.Press("esc", "f7", "thư ký", "enter")
-	s.Fill(story.AsItIs, "Bà", "Lê Thị Minh", "Chuyên viên")
-	s.That(len(s.M().With(meeting.Secretary)) == 1, "the officers are %v", s.M().Officers)
+	s.Fill(story.Keep, "Bà", "Lê Thị Minh", "Chuyên viên")
+	s.Assert(len(s.M().With(meeting.Secretary)) == 1, "the officers are %v", s.M().Officers)
 	s.Press("f7")
 	s.WantNot("chưa có thư ký")
 }
 
 func TestExport_DuringMeeting(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("7")
+	s := story.Open(t, story.Begun(5, 5)).Press("7")
 	openDocumentChecklist(s, "enter")
 	s.Want("[✓] Biên bản Hội nghị", "[✓] Phiếu bầu", "[✓] Word", "[✓] PDF", "[ ] Markdown")
 	s.Press("down", "space", "enter")
-	s.Says(text.Exported)
+	s.WantText(text.Exported)
 	s.Want("giấy", "bien-ban.docx", "bien-ban.pdf")
 	s.Press("enter")
-	s.That(len(s.Desk.Exported) == 1 && s.Desk.Exported[0].Present() == 5, "exported %v", s.Desk.Exported)
-	s.That(len(s.Desk.Shown) == 1 && s.Desk.Shown[0] == "giấy", "opened %v", s.Desk.Shown)
-	s.That(strings.Join(s.Desk.Wanted, " ") == "minutes docx pdf", "requested %v", s.Desk.Wanted)
+	s.Assert(len(s.Backend.Exported) == 1 && s.Backend.Exported[0].Present() == 5, "exported %v", s.Backend.Exported)
+	s.Assert(len(s.Backend.Opened) == 1 && s.Backend.Opened[0] == "giấy", "opened %v", s.Backend.Opened)
+	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "minutes docx pdf", "requested %v", s.Backend.ExportArgs)
 	s.Press("1")
 	openDocumentChecklist(s, "f7")
 	s.Want("[ ] Phiếu bầu")           // The selection is remembered.
 	s.Press("enter", "down", "enter") // Export, then open a file.
-	s.That(s.Desk.Shown[1] == "giấy/bien-ban.docx", "opened %v", s.Desk.Shown)
+	s.Assert(s.Backend.Opened[1] == "giấy/bien-ban.docx", "opened %v", s.Backend.Opened)
 	s.Press("enter")
-	s.That(len(s.Desk.Exported) == 2 && s.M().RunningItem() == nil, "exported %v", s.Desk.Exported)
-	s.That(s.Desk.Exported[1].RunningItem() != nil, "the exported snapshot changed with the meeting")
+	s.Assert(len(s.Backend.Exported) == 2 && s.M().RunningItem() == nil, "exported %v", s.Backend.Exported)
+	s.Assert(s.Backend.Exported[1].RunningItem() != nil, "the exported snapshot changed with the meeting")
 }
 
 // Once the meeting has closed, ballot papers and other blank forms are not
 // ticked by default, but can still be chosen.
 func TestExport_BlankFormsUntickedAfterClose(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	openDocumentChecklist(s, "f7")
 	s.Press("enter", "esc", "f8", "enter")
 	openDocumentChecklist(s, "f7")
@@ -79,21 +80,21 @@ func TestExport_BlankFormsUntickedAfterClose(t *testing.T) {
 // The checklist marks a document that has no content yet, and Right opens the
 // form that supplies it.
 func TestExport_EmptyDocumentOffersFix(t *testing.T) {
-	s := story.On(t, story.With(story.Begun(5, 5), func(s *meeting.Setup) { s.Info.Pledge = "" }))
-	s.Desk.MorePapers = []string{"pledge"}
+	s := story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Info.Pledge = "" }))
+	s.Backend.ExtraDocuments = []string{"pledge"}
 	openDocumentChecklist(s, "f7")
 	s.Want("Bản giao ước thi đua · chưa có")
-	for !strings.Contains(s.Line("▸"), "Bản giao ước") {
+	for !strings.Contains(s.LineWith("▸"), "Bản giao ước") {
 		s.Press("down")
 	}
 	s.Want("→ bổ sung · Chưa có nội dung giao ước (")
 	s.Press("right", "Thi đua", "ctrl+s")
-	s.That(s.M().Info.Pledge == "Thi đua", "the pledge says %q", s.M().Info.Pledge)
+	s.Assert(s.M().Info.Pledge == "Thi đua", "the pledge says %q", s.M().Info.Pledge)
 }
 
 func TestExport_OffersShortMinutes(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f7")
+	s := story.Open(t, story.Begun(5, 5)).Press("f7")
 	s.Want("Để ký", "Biên bản rút gọn để đọc")
 	s.Press("rut gon", "enter")
-	s.That(strings.Join(s.Desk.Wanted, " ") == "reading docx pdf", "requested %v", s.Desk.Wanted)
+	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "reading docx pdf", "requested %v", s.Backend.ExportArgs)
 }

@@ -15,7 +15,7 @@ import (
 // HandOver returns a request that writes the handover file for the next
 // secretary in the background and reports its path. It returns nil if an export
 // is already running.
-func (x *Export) HandOver(c *ui.Context) request.Request {
+func (x *Exporter) HandOver(c *ui.Context) request.Request {
 	if x.busy {
 		return nil
 	}

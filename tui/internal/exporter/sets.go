@@ -68,7 +68,7 @@ func (s documentSet) nonEmptyDocuments(m *meeting.Meeting, available []string) [
 
 // documentFormats returns the last selected formats, or DOCX and PDF if none of
 // them is a document format.
-func (x *Export) documentFormats(m *meeting.Meeting) []string {
+func (x *Exporter) documentFormats(m *meeting.Meeting) []string {
 	// JSON exports the meeting's data, not a document.
 	formats := slices.DeleteFunc(x.previousSelection(m, nil).Formats, func(f string) bool { return f == "json" })
 	if len(formats) == 0 {
@@ -80,7 +80,7 @@ func (x *Export) documentFormats(m *meeting.Meeting) []string {
 // ExportConclusions returns a request that exports only the notice of
 // conclusions (Thông báo kết luận). It returns nil if an export is already
 // running.
-func (x *Export) Notice(c *ui.Context) request.Request {
+func (x *Exporter) ExportConclusions(c *ui.Context) request.Request {
 	if x.busy {
 		return nil
 	}
@@ -90,7 +90,7 @@ func (x *Export) Notice(c *ui.Context) request.Request {
 // OpenMenu returns a request that opens the export menu. The menu offers the
 // document sets, the checklist of individual documents, and the details that
 // the minutes still lack. OpenMenu returns nil if an export is already running.
-func (x *Export) Choose(c *ui.Context) request.Request {
+func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	if x.busy {
 		return nil
 	}
@@ -100,8 +100,8 @@ func (x *Export) Choose(c *ui.Context) request.Request {
 	concluded := c.Form.Concludes() && c.Meeting.Phase() == meeting.Ended
 	if concluded && len(conclusionsSet.nonEmptyDocuments(c.Meeting, available)) > 0 {
 		options = append(options, dialog.Option{
-			Label: c.T(conclusionsSet.name),
-			Out:   ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
+			Label:  c.T(conclusionsSet.name),
+			Result: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
 		})
 	}
 	for _, s := range orderedSets(c.Meeting) {
@@ -110,22 +110,22 @@ func (x *Export) Choose(c *ui.Context) request.Request {
 			names = append(names, c.T(text.DocumentNames[name]))
 		}
 		o := dialog.Option{Label: c.T(s.name), Detail: c.T(text.SetCount, len(names)), Note: strings.Join(names, ", ")}
-		o.Out = ui.WithContext(func(c *ui.Context) request.Request {
+		o.Result = ui.WithContext(func(c *ui.Context) request.Request {
 			return x.writeDocuments(c.Meeting, selection{documents, formats})
 		})
 		if len(documents) == 0 {
-			o.Why = c.T(text.SetEmpty)
+			o.DisabledReason = c.T(text.SetEmpty)
 		}
 		options = append(options, o)
 	}
 	options = append(options, dialog.Option{
-		Label: c.T(text.SetSingle), Out: ui.WithContext(x.chooseIndividually),
+		Label: c.T(text.SetSingle), Result: ui.WithContext(x.chooseIndividually),
 	})
 	if c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
 		shortMinutes := selection{[]string{"reading"}, formats}
 		write := func(c *ui.Context) request.Request { return x.writeDocuments(c.Meeting, shortMinutes) }
 		options = append(options, dialog.Option{
-			Label: c.T(text.DocumentNames["reading"]), Out: ui.WithContext(write),
+			Label: c.T(text.DocumentNames["reading"]), Result: ui.WithContext(write),
 		})
 	}
 	omissions := append(minutes.Omissions(c), minutes.MissingNumber(c)...)
@@ -134,13 +134,13 @@ func (x *Export) Choose(c *ui.Context) request.Request {
 		options = append(options, dialog.Option{
 			Label:  c.T(text.SignedSave),
 			Detail: c.Meeting.SignedCopy.File,
-			Out:    ui.WithContext(func(c *ui.Context) request.Request { return x.chooseSignedCopy(c) }),
+			Result: ui.WithContext(func(c *ui.Context) request.Request { return x.chooseSignedCopy(c) }),
 		})
 	}
 	for _, l := range omissions {
-		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Description), Out: l.Fix})
+		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Description), Result: l.Fix})
 	}
-	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capitalise(c.T(text.ExportName)), options, nil).FromPossible()}
+	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capitalise(c.T(text.ExportName)), options, nil).StartAtEnabled()}
 }
 
 // copyCounts returns the number of copies to print of each document, keyed by

@@ -12,7 +12,7 @@ import (
 // chooseSignedCopy returns a request that lets the user pick a file with the
 // signed minutes. It copies the file next to the exported documents and records
 // its hash. Input is blocked during the copy.
-func (x *Export) chooseSignedCopy(c *ui.Context) request.Request {
+func (x *Exporter) chooseSignedCopy(c *ui.Context) request.Request {
 	id, m, files := c.MeetingID, c.Meeting, x.files
 	notice := dialog.NewWorking(c.T(text.SignedPick), c.T(text.SignedSaving))
 	save := func(path string) request.Request {

@@ -33,7 +33,7 @@ func (l *List) deleteAction(c *ui.Context) ui.Action {
 func (l *List) loadForDeletion() tea.Cmd {
 	records, id := l.records, l.sorted[l.cursor].ID
 	return func() tea.Msg {
-		m, err := Fold(records, id)
+		m, err := LoadMeeting(records, id)
 		return ui.Reply{Do: func(c *ui.Context) request.Request {
 			f := c.Frame
 			if err != nil {

@@ -11,22 +11,22 @@ import (
 
 // readCounter is a Desk that notes which records are read.
 type readCounter struct {
-	*story.Desk
+	*story.Backend
 	read map[string]bool
 }
 
 func (c readCounter) Events(id string) ([]meeting.Event, error) {
 	c.read[id] = true
-	return c.Desk.Events(id)
+	return c.Backend.Events(id)
 }
 
 func TestList_ReadsOnlyVisibleRows(t *testing.T) {
 	const meetings = 200
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	for i := range meetings {
-		s.Desk.Held(t, "today"+strconv.Itoa(i), &story.Watch{}, story.Created(3)...)
+		s.Backend.Record(t, "today"+strconv.Itoa(i), &story.Clock{}, story.Created(3)...)
 	}
-	desk := readCounter{s.Desk, map[string]bool{}}
+	desk := readCounter{s.Backend, map[string]bool{}}
 	s.Run(desk, tui.Options{Now: s.Now})
 	s.App.View()
 	firstScreen := len(desk.read)
@@ -47,17 +47,17 @@ func BenchmarkNextMeetingOnScreen(b *testing.B) {
 		b.Run(strconv.Itoa(members), func(b *testing.B) {
 			created := story.Conference(0)
 			for i := range members {
-				member := meeting.NewUnit{ID: story.Unit(i + 1), Name: "Member " + strconv.Itoa(i+1)}
+				member := meeting.NewUnit{ID: story.MemberID(i + 1), Name: "Member " + strconv.Itoa(i+1)}
 				created.Units = append(created.Units, member)
 			}
-			bodies := []meeting.Body{created, meeting.ItemBegun{Item: story.Item(1)}, meeting.Closed{}}
+			bodies := []meeting.Body{created, meeting.ItemBegun{Item: story.ItemID(1)}, meeting.Closed{}}
 			for b.Loop() {
 				b.StopTimer()
-				s := story.On(b, bodies, story.Unnamed)
+				s := story.Open(b, bodies, story.StartAtHome)
 				b.StartTimer()
 				s.Press("f4", "enter", "ctrl+s")
 				s.App.View()
-				s.That(len(s.Ids()) == 2, "the next meeting was not made")
+				s.Assert(len(s.MeetingIDs()) == 2, "the next meeting was not made")
 			}
 		})
 	}

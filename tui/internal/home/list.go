@@ -37,38 +37,38 @@ type Records interface {
 type (
 	// OpenMeeting opens a meeting. It shows Round or Found if one is set, and
 	// otherwise the screen on which the meeting was left.
-	Open struct {
-		ID    string
-		Over  dialog.Dialog // the dialog that sent the request; nil for the list
-		Round meeting.ID
-		Found meeting.Finding
+	OpenMeeting struct {
+		ID     string
+		Origin dialog.Dialog // the dialog that sent the request; nil for the list
+		Round  meeting.ID
+		Found  meeting.Finding
 	}
 	// OpenDemo switches to the demo meetings.
-	Demo struct{}
+	OpenDemo struct{}
 	// LeaveDemo switches from the demo to the user's own meetings.
-	Own struct{}
+	LeaveDemo struct{}
 )
 
 // IsRequest implements [request.Request].
-func (Open) IsRequest() {}
+func (OpenMeeting) IsRequest() {}
 
 // IsRequest implements [request.Request].
-func (Demo) IsRequest() {}
+func (OpenDemo) IsRequest() {}
 
 // IsRequest implements [request.Request].
-func (Own) IsRequest() {}
+func (LeaveDemo) IsRequest() {}
 
 // List is the start screen: a list of meetings above a menu of ways to begin
 // one. The menu is always present, so the screen is never empty.
 type List struct {
-	Meetings   []meeting.Summary // oldest first
-	Demo       bool              // the meetings are those of the demo
-	Kind       string            // the type of the next new meeting; if empty, the user is asked
-	promotedID string            // see Promote
-	records    Records
-	now        func() time.Time
-	sorted     []meeting.Summary // Meetings in display order; see setMeetings
-	cursor     int               // an index into sorted, continuing into the menu items
+	Meetings    []meeting.Summary // oldest first
+	InDemo      bool              // the meetings are those of the demo
+	TemplateKey string            // the type of the next new meeting; if empty, the user is asked
+	promotedID  string            // see Promote
+	records     Records
+	now         func() time.Time
+	sorted      []meeting.Summary // Meetings in display order; see setMeetings
+	cursor      int               // an index into sorted, continuing into the menu items
 
 	details        map[string]*rowDetails // by meeting ID
 	takeOverPrompt dialog.Dialog          // the dialog opened after the last takeover
@@ -76,7 +76,7 @@ type List struct {
 
 // Load returns the list of the meetings in records. The list is usable even if
 // there is an error.
-func Read(records Records, now func() time.Time) (*List, error) {
+func Load(records Records, now func() time.Time) (*List, error) {
 	summaries, err := records.Summaries()
 	l := &List{records: records, now: now}
 	l.setMeetings(summaries)
@@ -86,7 +86,7 @@ func Read(records Records, now func() time.Time) (*List, error) {
 
 // Promote sorts the meeting with the given ID among the upcoming ones, as if it
 // were planned for today.
-func (l *List) Lead(id string) {
+func (l *List) Promote(id string) {
 	l.promotedID = id
 	l.setMeetings(l.Meetings)
 }
@@ -161,7 +161,7 @@ func (l *List) detailsOf(id string) rowDetails {
 		return *d
 	}
 	d.loaded = true
-	m, err := Fold(l.records, id)
+	m, err := LoadMeeting(l.records, id)
 	if err != nil { // Opening the meeting reports the error.
 		d.forked = false
 		return *d
@@ -187,7 +187,7 @@ func (l *List) selectMeeting(id string) {
 // Reload returns a command that reads the list again, for use when other
 // machines can create meetings too. The cursor stays on the same meeting or
 // menu item.
-func (l *List) Renew() tea.Cmd {
+func (l *List) Reload() tea.Cmd {
 	records := l.records
 	return func() tea.Msg {
 		summaries, err := records.Summaries()
@@ -207,7 +207,7 @@ func (l *List) Renew() tea.Cmd {
 }
 
 // LoadMeeting reads all events of a meeting and returns its current state.
-func Fold(records Records, id string) (*meeting.Meeting, error) {
+func LoadMeeting(records Records, id string) (*meeting.Meeting, error) {
 	events, err := records.Events(id)
 	if err != nil {
 		return nil, err
@@ -217,7 +217,7 @@ func Fold(records Records, id string) (*meeting.Meeting, error) {
 
 // UpdateMeeting adds or refreshes the row for m, which was just open or
 // imported, and moves the cursor to it.
-func (l *List) Know(id string, m *meeting.Meeting) {
+func (l *List) UpdateMeeting(id string, m *meeting.Meeting) {
 	if at := slices.IndexFunc(l.Meetings, func(s meeting.Summary) bool { return s.ID == id }); at >= 0 {
 		l.Meetings[at] = meeting.Summarize(id, m)
 	} else {
@@ -230,7 +230,7 @@ func (l *List) Know(id string, m *meeting.Meeting) {
 
 // RunningMeetingID returns the ID of the running meeting. It returns "" unless
 // exactly one is running.
-func (l *List) InProgress() string {
+func (l *List) RunningMeetingID() string {
 	found := ""
 	for _, s := range l.Meetings {
 		if s.State == meeting.Running {
@@ -269,9 +269,9 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 		l.searchAction(),
 		l.deleteAction(c),
 	}
-	if l.Demo {
+	if l.InDemo {
 		actions = append(actions,
-			ui.Action{Keys: []string{"esc"}, Name: text.HomeOwn, Do: func() request.Request { return Own{} }})
+			ui.Action{Keys: []string{"esc"}, Name: text.HomeOwn, Do: func() request.Request { return LeaveDemo{} }})
 	}
 	return actions
 }
@@ -282,7 +282,7 @@ func (l *List) openSelected(c *ui.Context) request.Request {
 	if i := l.cursor - len(l.Meetings); i >= 0 {
 		return l.menuItems(c)[i].do()
 	}
-	return Open{ID: l.sorted[l.cursor].ID}
+	return OpenMeeting{ID: l.sorted[l.cursor].ID}
 }
 
 // nextStepAction returns the action of the next-step key. It opens the first
@@ -294,7 +294,7 @@ func (l *List) nextStepAction(c *ui.Context) ui.Action {
 	isUnfinished := func(s meeting.Summary) bool { return s.State == meeting.Planned || s.State == meeting.Running }
 	if at := slices.IndexFunc(l.sorted, isUnfinished); at >= 0 {
 		s := l.sorted[at]
-		next = menuItem{name: text.HomeGoTo.With(s.Title), do: func() request.Request { return Open{ID: s.ID} }}
+		next = menuItem{name: text.HomeGoTo.With(s.Title), do: func() request.Request { return OpenMeeting{ID: s.ID} }}
 	} else if len(l.sorted) == 0 {
 		items := l.menuItems(c)
 		next = items[len(items)-1]
@@ -316,11 +316,11 @@ func (l *List) menuItems(c *ui.Context) []menuItem {
 		{"+", text.HomeAfter, func() request.Request { return l.choosePreviousMeeting(c) }},
 		{"+", text.HomeTakeOver, l.chooseHandoverFile},
 	}
-	if l.Demo {
+	if l.InDemo {
 		// Drop the takeover item: a real meeting must not be imported into the demo.
-		return append(items[:len(items)-1], menuItem{"‹", text.HomeOwn, func() request.Request { return Own{} }})
+		return append(items[:len(items)-1], menuItem{"‹", text.HomeOwn, func() request.Request { return LeaveDemo{} }})
 	}
-	return append(items, menuItem{"›", text.HomeDemo, func() request.Request { return Demo{} }})
+	return append(items, menuItem{"›", text.HomeDemo, func() request.Request { return OpenDemo{} }})
 }
 
 // countMembers returns the number of members that the event payloads of a new

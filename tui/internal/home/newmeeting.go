@@ -19,7 +19,7 @@ import (
 // the dialog for choosing one.
 func (l *List) chooseMeetingType() tea.Cmd {
 	return func() tea.Msg {
-		picker, err := l.Kinds()
+		picker, err := l.LoadTypePicker()
 		return ui.Reply{
 			Do: func(c *ui.Context) request.Request {
 				return request.Batch{ui.OpenDialog{Dialog: picker(c)}, request.Error{Err: err}}
@@ -31,7 +31,7 @@ func (l *List) chooseMeetingType() tea.Cmd {
 // LoadTypePicker reads the custom meeting types and any unfinished draft, and
 // returns a function that builds the dialog for choosing a type. The function
 // is usable even if there is an error; it omits what could not be read.
-func (l *List) Kinds() (picker func(*ui.Context) dialog.Dialog, err error) {
+func (l *List) LoadTypePicker() (picker func(*ui.Context) dialog.Dialog, err error) {
 	custom, err := l.records.Agendas()
 	legacyDraft, draftErr := l.records.Setting(newmeeting.LegacyDraftKey)
 	picker = func(c *ui.Context) dialog.Dialog { return l.meetingTypeDialog(c, custom, legacyDraft) }
@@ -43,9 +43,9 @@ func (l *List) Kinds() (picker func(*ui.Context) dialog.Dialog, err error) {
 // it returns the form for that type instead.
 func (l *List) meetingTypeDialog(c *ui.Context, custom []meeting.Template, legacyDraft []byte) dialog.Dialog {
 	templates := meeting.AllTemplates(c.Lang, custom, c.Now)
-	if at := slices.IndexFunc(templates, func(t meeting.Template) bool { return t.Key == l.Kind }); at >= 0 {
-		l.Kind = "" // It applies to one meeting only.
-		return l.Begin(c, l.planFromTemplate(c, templates[at]))
+	if at := slices.IndexFunc(templates, func(t meeting.Template) bool { return t.Key == l.TemplateKey }); at >= 0 {
+		l.TemplateKey = "" // It applies to one meeting only.
+		return l.NewMeetingForm(c, l.planFromTemplate(c, templates[at]))
 	}
 	for _, language := range meeting.Languages() { // Add the other regional variants of English.
 		for _, t := range meeting.TemplatesOf(language, custom) {
@@ -61,13 +61,13 @@ func (l *List) meetingTypeDialog(c *ui.Context, custom []meeting.Template, legac
 		plan.Then = request.Batch{
 			then, request.Try(func() error { return records.SaveSetting(newmeeting.LegacyDraftKey, nil) }),
 		}
-		options = append(options, dialog.Option{Label: c.T(text.HomeGoOn), Out: newmeeting.Start{Plan: plan}})
+		options = append(options, dialog.Option{Label: c.T(text.HomeGoOn), Result: newmeeting.Start{Plan: plan}})
 	}
 	for _, t := range templates {
 		option := dialog.Option{
-			Label: t.In(c.Lang.String()),
-			After: t.Language.Lang() != c.Lang,
-			Out:   newmeeting.Start{Plan: l.planFromTemplate(c, t)},
+			Label:   t.In(c.Lang.String()),
+			Demoted: t.Language.Lang() != c.Lang,
+			Result:  newmeeting.Start{Plan: l.planFromTemplate(c, t)},
 		}
 		if t.Language != templates[0].Language {
 			option.Detail = text.Languages[cmp.Or(t.Language, meeting.Vietnam)]
@@ -84,7 +84,7 @@ func (l *List) planFromTemplate(c *ui.Context, t meeting.Template) newmeeting.Pl
 // NewMeetingForm returns the form that asks for the organisation, time and
 // place of a new meeting. It asks for confirmation if the organisation already
 // has a meeting for the same year.
-func (l *List) Begin(c *ui.Context, plan newmeeting.Plan) dialog.Dialog {
+func (l *List) NewMeetingForm(c *ui.Context, plan newmeeting.Plan) dialog.Dialog {
 	return newmeeting.Form(c.Frame, plan, c.Now, func(create ui.CreateMeeting) request.Request {
 		duplicate := meeting.SameYear(create.Bodies[0].(meeting.Created).Info, l.Meetings)
 		if duplicate == nil {

@@ -24,7 +24,7 @@ func (l *List) choosePreviousMeeting(c *ui.Context) request.Request {
 			options = append(options, dialog.Option{
 				Label:  s.Title,
 				Detail: text.YearOrDate(s),
-				Out:    request.Background(l.After(s.ID, c.NewID)),
+				Result: request.Background(l.StartNextMeeting(s.ID, c.NewID)),
 			})
 		}
 	}
@@ -36,11 +36,11 @@ func (l *List) choosePreviousMeeting(c *ui.Context) request.Request {
 
 // StartNextMeeting returns a command that loads the meeting with the given ID
 // and opens the form for a new meeting based on it.
-func (l *List) After(id string, newID func() meeting.ID) tea.Cmd {
+func (l *List) StartNextMeeting(id string, newID func() meeting.ID) tea.Cmd {
 	records, local := l.records, l.now().Location()
 	return func() tea.Msg {
 		var bodies []meeting.Body
-		last, err := Fold(records, id)
+		last, err := LoadMeeting(records, id)
 		if err == nil {
 			bodies, err = meeting.AfterIn(last, local, newID)
 		}
@@ -51,7 +51,7 @@ func (l *List) After(id string, newID func() meeting.ID) tea.Cmd {
 			created := bodies[0].(meeting.Created)
 			carriedOver := describeCarriedOver(c.Frame, bodies)
 			summary := strings.TrimSpace(carriedOver + " " + text.DeferredItems(c, last.Deferred()))
-			return ui.OpenDialog{Dialog: l.Begin(c, newmeeting.Plan{
+			return ui.OpenDialog{Dialog: l.NewMeetingForm(c, newmeeting.Plan{
 				Setup:         func(string, int) meeting.Setup { return created.Setup },
 				ExtraEvents:   bodies[1:],
 				PreviousStart: last.Info.Start,

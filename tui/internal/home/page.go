@@ -17,7 +17,7 @@ import (
 // Page returns the start screen: the banner, the meetings and the menu.
 func (l *List) Page(c *ui.Context) widget.Page {
 	p := widget.Page{Intro: []widget.Passage{l.banner(c)}, List: l.meetingTable(c.Frame)}
-	if l.Demo {
+	if l.InDemo {
 		p.Intro = append(p.Intro, widget.NewPassage(widget.Warning.Span(c.T(text.HomeInDemo))))
 	} else if len(l.sorted) == 0 {
 		p.Intro = append(p.Intro, widget.NewPassage(widget.Plain.Span(c.T(text.HomeWelcome))))
@@ -32,7 +32,7 @@ func (l *List) Page(c *ui.Context) widget.Page {
 		return p
 	}
 	p.Pinned.Title = strings.ToUpper(c.T(text.HomeOr))
-	if !l.Demo {
+	if !l.InDemo {
 		p.List.Title = strings.ToUpper(c.T(text.HomeYours))
 	}
 	return p

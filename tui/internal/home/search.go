@@ -33,7 +33,7 @@ func (l *List) searchAction() ui.Action {
 func (l *List) openSearch() request.Request {
 	newest := slices.Clone(l.Meetings)
 	slices.SortStableFunc(newest, func(a, b meeting.Summary) int { return cmp.Compare(b.Year, a.Year) })
-	s := &searchDialog{total: len(newest), query: dialog.NewLine()}
+	s := &searchDialog{total: len(newest), query: dialog.NewSearchInput()}
 	return request.Batch{ui.OpenDialog{Dialog: s}, request.Background(s.loadNext(l.records, newest))}
 }
 
@@ -45,7 +45,7 @@ func (s *searchDialog) loadNext(records Records, remaining []meeting.Summary) te
 		return nil
 	}
 	return func() tea.Msg {
-		m, err := Fold(records, remaining[0].ID)
+		m, err := LoadMeeting(records, remaining[0].ID)
 		if err != nil {
 			m = nil // The list marks it as unreadable, and opening it explains why.
 		}
@@ -64,7 +64,7 @@ type searchDialog struct {
 	meetings   []*loadedMeeting // newest first
 	results    []searchResult   // everything that can be found
 	shown      []int            // indexes of the results that match the query
-	query      *dialog.Line
+	query      *dialog.SearchInput
 	cursor     int // an index into shown
 }
 
@@ -186,16 +186,16 @@ func (s *searchDialog) openSelected(f widget.Frame) request.Request {
 	case result.Kind == meeting.FoundUnit:
 		return ui.OpenDialog{Dialog: memberHistoryDialog(f, s, result.Name)}
 	}
-	return Open{ID: result.source.id, Over: s, Found: result.Finding}
+	return OpenMeeting{ID: result.source.id, Origin: s, Found: result.Finding}
 }
 
 // Keys implements [dialog.Dialog].
 func (s *searchDialog) Keys() (next dialog.Key, all []dialog.Key) {
-	next = dialog.Key{Name: "enter", Does: text.HomeOpen}
+	next = dialog.Key{Name: "enter", Description: text.HomeOpen}
 	if result, ok := s.selected(); ok && result.Kind == meeting.FoundUnit {
-		next.Does = text.KeyYears
+		next.Description = text.KeyYears
 	}
-	return next, []dialog.Key{next, dialog.Close, dialog.Move}
+	return next, []dialog.Key{next, dialog.CloseKey, dialog.MoveKey}
 }
 
 // View implements [dialog.Dialog]. It draws the query, a row for each match and

@@ -10,70 +10,70 @@ import (
 )
 
 func TestSearch_CoversAllMeetings(t *testing.T) {
-	s := story.On(t, story.Years()).Press("ctrl+f")
-	s.Want(story.Cut(text.SearchHint[lang.Vietnamese], 20))
+	s := story.Open(t, story.ThreeYears()).Press("ctrl+f")
+	s.Want(story.Truncate(text.SearchHint[lang.Vietnamese], 20))
 	s.Type("thanh tra co thi dua nganh")
-	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
-	s.Row("2019 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["not-proposed"][lang.Vietnamese])
+	s.WantRow("2020 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
+	s.WantRow("2019 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["not-proposed"][lang.Vietnamese])
 	s.Press("ctrl+u", "co thi dua nganh 2019 to chuc")
-	s.Row("2019 Cụm thi đua số 1  Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
+	s.WantRow("2019 Cụm thi đua số 1  Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
 	s.WantNot("2020 Cụm")
 	s.Press("ctrl+u", "quy che cham diem")
-	s.Row("Rà soát quy chế chấm điểm", text.Outcomes["done"][lang.Vietnamese])
+	s.WantRow("Rà soát quy chế chấm điểm", text.Outcomes["done"][lang.Vietnamese])
 	s.Press("ctrl+u", "tran thi hoa")
-	s.Row("bà Trần Thị Hoa", "đại diện")
+	s.WantRow("bà Trần Thị Hoa", "đại diện")
 	s.Press("ctrl+u", "benh thanh tich")
-	s.Row("Đại diện Thanh tra Bộ", text.Outcomes["did-not-speak"][lang.Vietnamese])
+	s.WantRow("Đại diện Thanh tra Bộ", text.Outcomes["did-not-speak"][lang.Vietnamese])
 	s.Press("ctrl+u", "xqz")
-	s.Says(text.SearchCount, 0, 3)
+	s.WantText(text.SearchCount, 0, 3)
 	s.Press("enter", "esc")
-	s.Says(text.HomeMotto)
+	s.WantText(text.HomeMotto)
 }
 
 func TestSearch_MatchesOutcome(t *testing.T) {
-	s := story.On(t, story.Years()).Press("ctrl+f", "xin rut")
-	s.Row("Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
+	s := story.Open(t, story.ThreeYears()).Press("ctrl+f", "xin rut")
+	s.WantRow("Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
 	s.Press("ctrl+u", "de nghi tang 2020")
-	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
+	s.WantRow("2020 Cụm thi đua số 1  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
 }
 
 func TestSearch_OpensMeetingAtResult(t *testing.T) {
-	s := story.On(t, story.Years()).Press("ctrl+f", "2019 thanh tra co thi dua", "enter")
+	s := story.Open(t, story.ThreeYears()).Press("ctrl+f", "2019 thanh tra co thi dua", "enter")
 	s.Want("Hội nghị tổng kết thi đua năm 2019")
-	s.Part("Cờ thi đua Ngành")
-	s.Row("Vụ Tổ chức cán bộ", text.Standings["withdrawn"][lang.Vietnamese])
+	s.WantTab("Cờ thi đua Ngành")
+	s.WantRow("Vụ Tổ chức cán bộ", text.Standings["withdrawn"][lang.Vietnamese])
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+f", "quy che cham diem", "enter")
-	s.Part(text.DirectivesSection[lang.Vietnamese])
-	s.Row("▸ ", "Rà soát quy chế chấm điểm")
+	s.WantTab(text.DirectivesSection[lang.Vietnamese])
+	s.WantRow("▸ ", "Rà soát quy chế chấm điểm")
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+f", "phong tong hop", "enter")
-	s.Part(text.RegisterSection[lang.Vietnamese])
-	s.Row("▸  2", "Phòng Tổng hợp")
+	s.WantTab(text.RegisterSection[lang.Vietnamese])
+	s.WantRow("▸  2", "Phòng Tổng hợp")
 	s.Find("danh sach hoi nghi")
 	s.Press("ctrl+f", "tran thi hoa", "enter")
-	s.Row("▸  4", "Thanh tra Bộ")
+	s.WantRow("▸  4", "Thanh tra Bộ")
 }
 
 // A meeting loads in the background. If the user opens something else first,
 // the meeting does not open.
 func TestOpen_DropsLateResult(t *testing.T) {
-	s := story.On(t, story.Years())
+	s := story.Open(t, story.ThreeYears())
 	s.HoldCommands()
 	s.Press("enter")
-	s.Says(text.MeetingReading)
+	s.WantText(text.MeetingReading)
 	s.Press("f1")
 	s.ReleaseCommands()
-	s.Says(text.HelpTitle)
+	s.WantText(text.HelpTitle)
 	s.Press("esc", "enter")
 	s.Want("Ổn định tổ chức, điểm danh", "▸")
 }
 
 func TestMemberHistory_ListsEveryYear(t *testing.T) {
-	s := story.On(t, story.Years())
+	s := story.Open(t, story.ThreeYears())
 	s.Resize(100, 40)
 	s.Press("ctrl+f", "thanh tra bo", "enter")
-	s.Says(text.UnitYears, "Thanh tra Bộ")
+	s.WantText(text.UnitYears, "Thanh tra Bộ")
 	s.Want("2021 · Hội nghị", text.Statuses[""][lang.Vietnamese],
 		"2020 · Hội nghị", "bà Trần Thị Hoa, Phó Chánh Thanh tra (dự thay Đại diện",
 		"Cờ thi đua Ngành: đề nghị tặng, 11 phiếu (84,62%)",
@@ -90,33 +90,33 @@ func TestMemberHistory_ListsEveryYear(t *testing.T) {
 // A renamed member keeps its earlier years, whether it was renamed in this
 // meeting or was imported under a new name with its former name recorded.
 func TestMemberHistory_FollowsRenames(t *testing.T) {
-	s := story.On(t, story.Years())
+	s := story.Open(t, story.ThreeYears())
 	s.Press("enter") // 2021
 	s.Press("2", "down", "down", "down", "ctrl+e")
-	s.First()
+	s.FirstField()
 	s.Press("Thanh tra Bộ Tư pháp", "ctrl+s", "up", "ctrl+e")
-	s.First()
+	s.FirstField()
 	s.Press("end", " và đối ngoại", "tab", "tab", "tab", "tab", "tab")
-	s.Says(text.FormerlyTip)
+	s.WantText(text.FormerlyTip)
 	s.Press("ctrl+s")
 	s.Find("danh sach hoi nghi")
 	s.Resize(100, 40)
 	s.Press("ctrl+f", "thanh tra bo tu phap 2021", "enter")
-	s.Says(text.UnitYears, "Thanh tra Bộ Tư pháp")
+	s.WantText(text.UnitYears, "Thanh tra Bộ Tư pháp")
 	s.Want("2021 · Hội nghị", "2020 · Hội nghị", "2019 · Hội nghị")
-	s.Row(text.YearCalled[lang.Vietnamese], "Thanh tra Bộ")
+	s.WantRow(text.YearCalled[lang.Vietnamese], "Thanh tra Bộ")
 	s.Want("99 điểm, thứ 1 trên 5 đơn vị")
 }
 
 func TestSearch_UsableWhileLoading(t *testing.T) {
-	s := story.On(t, story.Years())
+	s := story.Open(t, story.ThreeYears())
 	s.HoldCommands()
 	s.Press("ctrl+f")
-	s.Says(text.SearchReading, 1, 3)
+	s.WantText(text.SearchReading, 1, 3)
 	s.Type("thanh tra bo")
 	s.RunNextHeld()
-	s.Says(text.SearchReading, 2, 3)
-	s.Row("2021 Cụm thi đua số 1  Thanh tra Bộ", "▸")
+	s.WantText(text.SearchReading, 2, 3)
+	s.WantRow("2021 Cụm thi đua số 1  Thanh tra Bộ", "▸")
 	s.WantNot("2020 Cụm")
 	s.Press("enter") // The history covers only the meetings loaded so far.
 	s.Want("2021 · Hội nghị")
@@ -124,35 +124,35 @@ func TestSearch_UsableWhileLoading(t *testing.T) {
 	s.RunNextHeld()
 	s.Want("2020 · Hội nghị")
 	s.Press("esc", "down")
-	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸")
+	s.WantRow("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸")
 	s.ReleaseCommands()
-	s.Says(text.SearchCount, 15, 3)
-	s.Row("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸") // The cursor has not moved.
+	s.WantText(text.SearchCount, 15, 3)
+	s.WantRow("2020 Cụm thi đua số 1  Thanh tra Bộ", "▸") // The cursor has not moved.
 }
 
 func TestSearch_StopsLoadingWhenClosed(t *testing.T) {
-	s := story.On(t, story.Years())
+	s := story.Open(t, story.ThreeYears())
 	s.HoldCommands()
 	s.Press("ctrl+f", "esc")
 	s.RunNextHeld()
-	s.Says(text.HomeMotto)
-	s.That(!s.RunNextHeld(), "the closed search continued to load meetings")
+	s.WantText(text.HomeMotto)
+	s.Assert(!s.RunNextHeld(), "the closed search continued to load meetings")
 }
 
 func TestSearch_SkipsUnreadableMeeting(t *testing.T) {
-	s := story.On(t, story.Years())
-	s.Desk.Records["2020-thu"][0].Kind = "created/9"
+	s := story.Open(t, story.ThreeYears())
+	s.Backend.Records["2020-thu"][0].Kind = "created/9"
 	s.Press("ctrl+f", "thanh tra bo")
-	s.Says(text.SearchUnread, 1)
-	s.Row("2019 Cụm thi đua số 1  Thanh tra Bộ", text.Statuses["present"][lang.Vietnamese])
+	s.WantText(text.SearchUnread, 1)
+	s.WantRow("2019 Cụm thi đua số 1  Thanh tra Bộ", text.Statuses["present"][lang.Vietnamese])
 }
 
 func TestList_SearchAndDeleteNeedAMeeting(t *testing.T) {
-	s := story.On(t, nil).Press("ctrl+f")
-	s.Explains(text.ErrNoMeetings)
+	s := story.Open(t, nil).Press("ctrl+f")
+	s.WantError(text.ErrNoMeetings)
 	s.Press("delete")
-	s.Explains(text.ErrNotOne)
-	s = story.On(t, story.Years(), func(o *tui.Options) { o.Lang = lang.English }).
+	s.WantError(text.ErrNotOne)
+	s = story.Open(t, story.ThreeYears(), func(o *tui.Options) { o.Lang = lang.English }).
 		Press("end", "down", "down", "down", "delete")
 	s.Want("Choose a meeting of the list first")
 }

@@ -21,7 +21,7 @@ func (l *List) chooseHandoverFile() request.Request {
 	return request.Background(func() tea.Msg {
 		paths := records.HandoverFiles()
 		return ui.Reply{Do: func(c *ui.Context) request.Request {
-			open := func(path string) request.Request { return request.Background(l.Take(path)) }
+			open := func(path string) request.Request { return request.Background(l.TakeOver(path)) }
 			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.TakeOverPick, text.TakeOverPickNone, paths, open)}
 		}}
 	})
@@ -31,14 +31,14 @@ func (l *List) chooseHandoverFile() request.Request {
 // written on another computer. It then offers to continue the meeting or, if
 // its minutes are signed, to start the next one. The outcome is reported even
 // if the user has opened something else in the meantime.
-func (l *List) Take(path string) tea.Cmd {
+func (l *List) TakeOver(path string) tea.Cmd {
 	records := l.records
 	return func() tea.Msg {
 		id, err := records.TakeOver(path)
 		var m *meeting.Meeting
 		if id != "" {
 			var loadErr error
-			m, loadErr = Fold(records, id)
+			m, loadErr = LoadMeeting(records, id)
 			if loadErr != nil {
 				m, err = nil, loadErr
 			}
@@ -48,7 +48,7 @@ func (l *List) Take(path string) tea.Cmd {
 				message := text.Explain(c, err)
 				return ui.Report{Line: message, IsError: true, Dialog: dialog.NewMessage(c.T(text.Failed), message)}
 			}
-			l.Know(id, m)
+			l.UpdateMeeting(id, m)
 			if c.MeetingID != "" { // The user has opened another meeting in the meantime.
 				return request.Batch{
 					ui.ReloadProfiles{}, ui.Report{Line: c.T(text.TakenOverTitle) + ": " + m.Info.Title},
@@ -79,7 +79,7 @@ func (l *List) takeOverDialog(c *ui.Context, id string, m *meeting.Meeting, err 
 	}
 	if m.Signing.IsZero() {
 		lines = append(lines, c.T(recorded, history.DescribeEvent(c.Frame, m, int(last.Seq))))
-		resume := Open{ID: id}
+		resume := OpenMeeting{ID: id}
 		if open := m.OpenRounds(); len(open) > 0 { // A vote was in progress on the other computer.
 			resume.Round = open[len(open)-1].ID
 		}
@@ -87,5 +87,5 @@ func (l *List) takeOverDialog(c *ui.Context, id string, m *meeting.Meeting, err 
 	}
 	lines = append(lines, c.T(text.TakenOver, last.Seq, last.Hash.Fingerprint()), "", c.T(text.TakenOverNext))
 	return dialog.NewConfirm(c.Clock, c.T(text.TakenOverTitle), lines, c.T(text.AfterName),
-		request.Background(l.After(id, c.NewID)))
+		request.Background(l.StartNextMeeting(id, c.NewID)))
 }

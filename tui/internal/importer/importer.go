@@ -50,7 +50,7 @@ type importFile struct {
 
 // ChooseFile returns a command that lists the files that may contain members
 // and opens a dialog for choosing one to import.
-func Choose(c *ui.Context, files Files) tea.Cmd {
+func ChooseFile(c *ui.Context, files Files) tea.Cmd {
 	f := importFile{Files: files, meetingID: c.MeetingID}
 	return func() tea.Msg {
 		paths := files.RosterFiles()
@@ -163,9 +163,9 @@ func (f importFile) meetingTypePicker(c *ui.Context, err error) dialog.Dialog {
 		chosen := f
 		chosen.templateKey = t.Key
 		options = append(options, dialog.Option{
-			Label: t.In(c.Lang.String()),
-			After: !t.Form.Persons,
-			Out: ui.Reply{Do: func(c *ui.Context) request.Request {
+			Label:   t.In(c.Lang.String()),
+			Demoted: !t.Form.Persons,
+			Result: ui.Reply{Do: func(c *ui.Context) request.Request {
 				return ui.OpenDialog{Dialog: chosen.resultDialog(c, err)}
 			}},
 		})
@@ -210,7 +210,7 @@ func (f importFile) encodingPicker(c *ui.Context) dialog.Dialog {
 	var options []dialog.Option
 	for _, encoding := range f.Encodings()[1:] { // The first entry is automatic detection.
 		if !strings.HasPrefix(encoding, "utf-") { // Unicode would have been detected.
-			options = append(options, dialog.Option{Label: encoding, Out: f.read(c.Frame, encoding, f.sheet)})
+			options = append(options, dialog.Option{Label: encoding, Result: f.read(c.Frame, encoding, f.sheet)})
 		}
 	}
 	return dialog.NewPick(c.T(text.RosterEncoding, f.displayName()), options, nil)

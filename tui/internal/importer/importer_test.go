@@ -16,30 +16,30 @@ import (
 )
 
 func TestChooseFile_DropsLateListAfterOpeningMeeting(t *testing.T) {
-	s := story.On(t, story.Created(3), story.Unnamed)
+	s := story.Open(t, story.Created(3), story.StartAtHome)
 	s.HoldCommands()
 	s.Press("down", "down", "enter")
 	s.StopHolding()
 	s.Press("home", "enter") // Open the existing meeting instead.
 	s.ReleaseCommands()
 	s.Want("Chưa khai mạc")
-	s.WantNot(story.Cut(text.RosterPick[lang.Vietnamese], 10))
+	s.WantNot(story.Truncate(text.RosterPick[lang.Vietnamese], 10))
 }
 
 func TestChooseFile_OpensOnlyOnePicker(t *testing.T) {
-	s := story.On(t, nil)
+	s := story.Open(t, nil)
 	s.HoldCommands()
 	s.Press("down", "enter", "enter")
 	s.ReleaseCommands()
-	s.Says(text.RosterPick)
+	s.WantText(text.RosterPick)
 	s.Press("esc")
-	s.WantNot(story.Cut(text.RosterPick[lang.Vietnamese], 10))
-	s.Says(text.HomeEmpty)
+	s.WantNot(story.Truncate(text.RosterPick[lang.Vietnamese], 10))
+	s.WantText(text.HomeEmpty)
 }
 
 func TestImport_DropsLateFileAfterOpeningMeeting(t *testing.T) {
-	s := story.On(t, story.Created(3), story.Unnamed)
-	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Đơn vị lạ", "", "", "", ""}))
+	s := story.Open(t, story.Created(3), story.StartAtHome)
+	s.SetRosterFile("/nhà/a.xlsx", story.Roster(story.RosterHeader, []string{"1", "Đơn vị lạ", "", "", "", ""}))
 	s.Press("down", "down", "enter")
 	s.HoldCommands()
 	s.Press("enter") // Import into a new meeting.
@@ -48,26 +48,26 @@ func TestImport_DropsLateFileAfterOpeningMeeting(t *testing.T) {
 	s.ReleaseCommands()
 	s.Want("Chưa khai mạc")
 	s.WantNot("Đơn vị lạ")
-	s.That(len(s.Ids()) == 1 && len(s.M().Units) == 3,
-		"the meetings are %v, with %d members", s.Ids(), len(s.M().Units))
+	s.Assert(len(s.MeetingIDs()) == 1 && len(s.M().Units) == 3,
+		"the meetings are %v, with %d members", s.MeetingIDs(), len(s.M().Units))
 }
 
 // The import is planned again on Enter, so it sees events that were recorded
 // after the preview opened.
 func TestImport_UsesCurrentMeetingState(t *testing.T) {
-	s := story.On(t, story.Created(3))
-	s.WithFile("/nhà/a.xlsx",
-		story.List(story.Head, []string{"1", "Thanh tra Bộ", "ông Nguyễn Văn An", "Chánh Thanh tra", "", ""}))
+	s := story.Open(t, story.Created(3))
+	s.SetRosterFile("/nhà/a.xlsx",
+		story.Roster(story.RosterHeader, []string{"1", "Thanh tra Bộ", "ông Nguyễn Văn An", "Chánh Thanh tra", "", ""}))
 	s.Press("2", "ctrl+o")
 	s.HoldCommands()
 	s.Press("enter", "+", "Thanh tra Bộ", "ctrl+s")
-	s.RunNextHeld()                // Read the file.
-	s.Says(text.RosterCount, 1, 1) // The new member has not been saved yet.
+	s.RunNextHeld()                    // Read the file.
+	s.WantText(text.RosterCount, 1, 1) // The new member has not been saved yet.
 	s.ReleaseCommands()
 	s.Press("enter")
-	s.Says(text.RosterImported, 0, 1)
+	s.WantText(text.RosterImported, 0, 1)
 	units := s.M().Units
-	s.That(len(units) == 4 && units[3].Name == "Thanh tra Bộ" && units[3].Representative.Name == "Nguyễn Văn An",
+	s.Assert(len(units) == 4 && units[3].Name == "Thanh tra Bộ" && units[3].Representative.Name == "Nguyễn Văn An",
 		"the members are %+v", units)
 }
 
@@ -93,71 +93,72 @@ func TestNewMeeting_IsAtomic(t *testing.T) {
 			},
 		},
 		{"from a list", nil, func(s *story.Story) {
-			s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Văn phòng Bộ", "", "", "", "97"}))
+			s.SetRosterFile("/nhà/a.xlsx",
+				story.Roster(story.RosterHeader, []string{"1", "Văn phòng Bộ", "", "", "", "97"}))
 			s.Press("down", "enter", "enter", "enter", "Cụm 2")
 		}, "ctrl+s", func(m *meeting.Meeting) bool { p, ok := m.Total(m.Units[0].ID); return ok && p == 9700 }},
 		{"from last year", closedMeeting, func(s *story.Story) {
 			s.Press("down", "down", "down", "enter", "enter")
-			s.Says(text.NewPlace)
+			s.WantText(text.NewPlace)
 		}, "ctrl+s", func(m *meeting.Meeting) bool { return len(m.Directives) == 1 }},
 	} {
-		for _, f := range []story.Fault{
+		for _, f := range []story.Failure{
 			{Err: story.ErrDisk},
 			{Err: story.ErrDisk, After: 1},
 			{Err: story.ErrDisk, After: 2},
 			{Err: story.ErrDisk, After: 3},
-			{Err: story.ErrDisk, Lands: true},
+			{Err: story.ErrDisk, Written: true},
 		} {
 			t.Run(tc.name, func(t *testing.T) {
-				s := story.On(t, tc.before, story.Unnamed)
-				existing := len(s.Ids())
+				s := story.Open(t, tc.before, story.StartAtHome)
+				existing := len(s.MeetingIDs())
 				isComplete := func() bool {
-					ids := s.Ids()
-					return len(ids) == existing+1 && tc.check(s.Desk.Fold(t, ids[existing]))
+					ids := s.MeetingIDs()
+					return len(ids) == existing+1 && tc.check(s.Backend.Replay(t, ids[existing]))
 				}
 				tc.prepare(s)
-				s.Desk.Fail(f)
+				s.Backend.Fail(f)
 				s.Press(tc.key)
-				s.Desk.Fail()
-				s.That(len(s.Ids()) == existing || isComplete(), "part of a meeting was made")
-				if len(s.Ids()) == existing {
-					s.Says(text.SaveFailed)
+				s.Backend.Fail()
+				s.Assert(len(s.MeetingIDs()) == existing || isComplete(), "part of a meeting was made")
+				if len(s.MeetingIDs()) == existing {
+					s.WantText(text.SaveFailed)
 					s.Press("esc", tc.key) // The form still has its input.
 				}
 				s.Want("Chưa khai mạc")
-				s.That(isComplete(), "the meetings are %v", s.Ids())
+				s.Assert(isComplete(), "the meetings are %v", s.MeetingIDs())
 			})
 		}
 	}
 }
 
 func TestPreview_SwitchesWorksheet(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	first := story.List(story.Head, []string{"1", "Thanh tra Bộ", "", "", "", ""})
-	second := story.List(story.Head, []string{"1", "Báo Pháp luật", "", "", "", ""})
+	s := story.Open(t, story.Created(1))
+	first := story.Roster(story.RosterHeader, []string{"1", "Thanh tra Bộ", "", "", "", ""})
+	second := story.Roster(story.RosterHeader, []string{"1", "Báo Pháp luật", "", "", "", ""})
 	first.Sheets, first.Unread = []string{"Năm 2020", "Năm 2021"}, []string{"Ghi chép"}
 	first.Sheet, second.Sheet, second.Sheets = "Năm 2020", "Năm 2021", first.Sheets
-	s.Desk.Rosters = map[string]roster.Roster{
+	s.Backend.Rosters = map[string]roster.Roster{
 		"/nhà/a.xlsx": first, "/nhà/a.xlsxNăm 2021": second, "/nhà/a.xlsxNăm 2020": first,
 	}
 	s.Press("2", "ctrl+o")
 	s.Press("enter") // The fake lists each worksheet as a file; the first is the workbook.
-	s.Says(text.RosterWorksheets, "Năm 2021")
+	s.WantText(text.RosterWorksheets, "Năm 2021")
 	s.Want("+ Thanh tra Bộ")
 	s.Press("tab")
 	s.Want("+ Báo Pháp luật")
-	s.Says(text.RosterWorksheets, "Năm 2020")
+	s.WantText(text.RosterWorksheets, "Năm 2020")
 	s.Press("tab")
 	s.Want("+ Thanh tra Bộ")
 	s.Press("tab", "enter")
-	s.That(len(s.M().Units) == 2 && s.M().Units[1].Name == "Báo Pháp luật", "the members are %+v", s.M().Units)
+	s.Assert(len(s.M().Units) == 2 && s.M().Units[1].Name == "Báo Pháp luật", "the members are %+v", s.M().Units)
 }
 
 // The n key visits each row with a problem in turn, and the problem is shown in
 // full even if its line wraps.
 func TestPreview_JumpsToNextProblem(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	lines := [][]string{story.Head}
+	s := story.Open(t, story.Created(1))
+	lines := [][]string{story.RosterHeader}
 	for i := range 200 {
 		phone := ""
 		if i == 60 || i == 198 {
@@ -168,7 +169,7 @@ func TestPreview_JumpsToNextProblem(t *testing.T) {
 			"Trưởng phòng", phone, "97",
 		})
 	}
-	s.WithFile("/nhà/a.xlsx", story.List(lines...))
+	s.SetRosterFile("/nhà/a.xlsx", story.Roster(lines...))
 	s.Press("2", "ctrl+o", "enter")
 	s.Want("+ Phòng Giáo dục và Đào tạo số 61", "“gọi sau 60”")
 	s.Press("n")
@@ -182,92 +183,93 @@ func TestPreview_JumpsToNextProblem(t *testing.T) {
 // A total that differs from the sum of the imported scores and an unknown
 // column are both reported in the preview and again after the import.
 func TestPreview_WarnsAboutWrongTotalAndUnknownColumn(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.xlsx", story.List([]string{"STT", "Đơn vị", "Tự chấm", "Thẩm định", "Điểm nóng", "Tổng điểm"},
-		[]string{"1", "Vụ A", "90", "91", "1", "91"}, []string{"2", "Vụ B", "80", "81", "1", "81"},
-		[]string{"3", "Vụ C", "70", "71", "1", "141"}))
+	s := story.Open(t, story.Created(1))
+	s.SetRosterFile("/nhà/a.xlsx",
+		story.Roster([]string{"STT", "Đơn vị", "Tự chấm", "Thẩm định", "Điểm nóng", "Tổng điểm"},
+			[]string{"1", "Vụ A", "90", "91", "1", "91"}, []string{"2", "Vụ B", "80", "81", "1", "81"},
+			[]string{"3", "Vụ C", "70", "71", "1", "141"}))
 	s.Press("2", "ctrl+o", "enter")
-	s.Says(text.RosterLeftOut, "Điểm nóng")
-	s.Says(text.RosterCount, 3, 3)
+	s.WantText(text.RosterLeftOut, "Điểm nóng")
+	s.WantText(text.RosterCount, 3, 3)
 	s.Want("chưa biết cột này")
 	s.Press("n")
 	s.Want("+ Vụ C", "ô F4: tổng trong danh sách là 141, cộng các cột được 71")
-	s.Unchanged(func() { s.Press("enter") }) // The first Enter only warns.
-	s.Says(text.RosterSure)
+	s.WantNoEvents(func() { s.Press("enter") }) // The first Enter only warns.
+	s.WantText(text.RosterSure)
 	s.Press("enter")
 	s.Want("Không lấy: 1 cột. Có 1 tổng không khớp.")
-	s.That(len(s.M().Units) == 4, "the members are %+v", s.M().Units)
+	s.Assert(len(s.M().Units) == 4, "the members are %+v", s.M().Units)
 	total, _ := s.M().Total(s.M().Units[3].ID)
-	s.That(total == 7100, "the total is %v", total)
+	s.Assert(total == 7100, "the total is %v", total)
 }
 
 // The +, - and Space keys decide whether a doubtful or skipped row is a member.
 // The choice affects only that row and applies to the import.
 func TestPreview_IncludesAndExcludesRows(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.csv",
-		story.List([]string{"Đơn vị", "Người đại diện"}, []string{"KHỐI SỞ", ""}, []string{"Sở A", "Lê A"},
+	s := story.Open(t, story.Created(1))
+	s.SetRosterFile("/nhà/a.csv",
+		story.Roster([]string{"Đơn vị", "Người đại diện"}, []string{"KHỐI SỞ", ""}, []string{"Sở A", "Lê A"},
 			[]string{"Sở B", "Lê B"}, []string{"Sở C", ""}, []string{"Tổng cộng", ""}, []string{"Người lập", ""},
 			[]string{"Lê Ký", ""}))
 	s.Press("2", "ctrl+o", "enter")
-	s.Says(text.RosterCount, 7, 4)
+	s.WantText(text.RosterCount, 7, 4)
 	s.Want("+ KHỐI SỞ (chỉ có tên)") // the row under the cursor
 	s.Press("+")                     // It is already included.
-	s.Says(text.RosterCount, 7, 4)
+	s.WantText(text.RosterCount, 7, 4)
 	s.Press("-")
-	s.Says(text.RosterCount, 7, 3)
+	s.WantText(text.RosterCount, 7, 3)
 	s.Press("n")
 	s.Want("+ Sở C (chỉ có tên)")
 	s.Press("end", "+")
 	s.Want("+ Lê Ký")
-	s.Says(text.RosterCount, 7, 4)
+	s.WantText(text.RosterCount, 7, 4)
 	s.Press("space") // Exclude it again.
-	s.Says(text.RosterCount, 7, 3)
+	s.WantText(text.RosterCount, 7, 3)
 	s.Press("enter")
 	var names []string
 	for _, u := range s.M().Units[1:] {
 		names = append(names, u.Name)
 	}
-	s.That(slices.Equal(names, []string{"Sở A", "Sở B", "Sở C"}), "the members are %q", names)
+	s.Assert(slices.Equal(names, []string{"Sở A", "Sở B", "Sở C"}), "the members are %q", names)
 	s.Press("ctrl+z")
-	s.That(len(s.M().Units) == 1, "after undo the members are %+v", s.M().Units)
+	s.Assert(len(s.M().Units) == 1, "after undo the members are %+v", s.M().Units)
 }
 
 // A list in which no member was detected still has a preview, so that the user
 // can include rows by hand.
 func TestPreview_IncludesRowsWhenNoneDetected(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.csv", story.List([]string{"Đơn vị"}, []string{"I. Sở A"}, []string{"II. Sở B"}))
+	s := story.Open(t, story.Created(1))
+	s.SetRosterFile("/nhà/a.csv", story.Roster([]string{"Đơn vị"}, []string{"I. Sở A"}, []string{"II. Sở B"}))
 	s.Press("2", "ctrl+o", "enter")
-	s.Says(text.RosterEmpty)
+	s.WantText(text.RosterEmpty)
 	s.Press("enter", "+", "down", "+")
-	s.Says(text.RosterCount, 2, 2)
+	s.WantText(text.RosterCount, 2, 2)
 	s.Press("enter")
-	s.That(len(s.M().Units) == 3, "the members are %+v", s.M().Units)
+	s.Assert(len(s.M().Units) == 3, "the members are %+v", s.M().Units)
 }
 
 // A digit assigns a meaning to an unknown column, including a missing column of
 // members. The meaning is remembered for the next import.
 func TestPreview_AssignsAndRemembersColumnMeaning(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.xlsx",
-		story.List([]string{"Nhóm", "Cán bộ đi họp", "Điểm nóng"}, []string{"Khoa Nội", "Nguyễn Văn A", "91"},
+	s := story.Open(t, story.Created(1))
+	s.SetRosterFile("/nhà/a.xlsx",
+		story.Roster([]string{"Nhóm", "Cán bộ đi họp", "Điểm nóng"}, []string{"Khoa Nội", "Nguyễn Văn A", "91"},
 			[]string{"Khoa Ngoại", "Trần Thị B", "92"}))
 	s.Press("2", "ctrl+o", "enter")
-	s.Says(text.RosterNoUnit)
+	s.WantText(text.RosterNoUnit)
 	s.Press("enter") // There is nothing to import yet.
-	s.Says(text.RosterNoUnit)
+	s.WantText(text.RosterNoUnit)
 	s.Press("1", "2", "6") // Each digit moves on to the next unresolved column.
-	s.That(len(s.Desk.Settings[roster.SettingKey]) == 0, "the headings were saved before the import")
-	s.Says(text.RosterCount, 2, 2)
+	s.Assert(len(s.Backend.Settings[roster.SettingKey]) == 0, "the headings were saved before the import")
+	s.WantText(text.RosterCount, 2, 2)
 	s.Want("+ Khoa Nội · Nguyễn Văn A · Điểm nóng 91")
 	s.Press("enter")
-	s.That(len(s.M().Units) == 3 && s.M().Units[2].Representative.Name == "Trần Thị B", "the members are %+v",
+	s.Assert(len(s.M().Units) == 3 && s.M().Units[2].Representative.Name == "Trần Thị B", "the members are %+v",
 		s.M().Units)
 
-	s.WithFile("/nhà/b.xlsx", story.List([]string{"Nhóm", "Cán bộ đi họp"}, []string{"Khoa Sản", "Lê C"}))
+	s.SetRosterFile("/nhà/b.xlsx", story.Roster([]string{"Nhóm", "Cán bộ đi họp"}, []string{"Khoa Sản", "Lê C"}))
 	s.Press("ctrl+o", "enter")
-	s.Says(text.RosterCount, 1, 1)
+	s.WantText(text.RosterCount, 1, 1)
 	s.Want("+ Khoa Sản · Lê C")
 }
 
@@ -300,7 +302,7 @@ func wideRoster(criteria, columns int) roster.Roster {
 		}
 		lines = append(lines, line)
 	}
-	return story.List(lines...)
+	return story.Roster(lines...)
 }
 
 // However many columns a list has, the preview shows the cursor's column with
@@ -308,8 +310,8 @@ func wideRoster(criteria, columns int) roster.Roster {
 func TestPreview_CursorStaysVisibleInWideList(t *testing.T) {
 	for _, size := range [][2]int{{80, 24}, {60, 18}, {120, 36}} {
 		t.Run(fmt.Sprintf("%dx%d", size[0], size[1]), func(t *testing.T) {
-			s := story.On(t, nil)
-			s.WithFile("/nhà/rộng.csv", wideRoster(10, 2))
+			s := story.Open(t, nil)
+			s.SetRosterFile("/nhà/rộng.csv", wideRoster(10, 2))
 			s.Resize(size[0], size[1])
 			s.Press("down", "enter", "enter")
 			for _, row := range []string{"7", "8", "7"} {
@@ -325,35 +327,35 @@ func TestPreview_CursorStaysVisibleInWideList(t *testing.T) {
 			s.Resize(size[0], 70)
 			read := strings.Join(strings.Fields(strings.ReplaceAll(s.Screen(), "│", " ")), " ")
 			for _, c := range wideRoster(10, 2).Columns[3:] {
-				s.That(strings.Contains(read, c.Title), "the summary omits %q", c.Title)
+				s.Assert(strings.Contains(read, c.Title), "the summary omits %q", c.Title)
 			}
 		})
 	}
 }
 
 func TestPreview_ChangesHeaderRow(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.csv",
-		story.List([]string{"Đơn vị", "Điện thoại"}, []string{"Đơn vị", "Chức vụ"}, []string{"Sở A", "Giám đốc"}))
+	s := story.Open(t, story.Created(1))
+	s.SetRosterFile("/nhà/a.csv",
+		story.Roster([]string{"Đơn vị", "Điện thoại"}, []string{"Đơn vị", "Chức vụ"}, []string{"Sở A", "Giám đốc"}))
 	s.Press("2", "ctrl+o", "enter", "home", "down", "h", "down")
 	s.Want("+ Sở A · Giám đốc")
 }
 
 // The number of skipped rows is shown after the import, until the next key.
 func TestImport_ReportsSkippedRows(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/rộng.csv", wideRoster(1, 1))
+	s := story.Open(t, story.Created(1))
+	s.SetRosterFile("/nhà/rộng.csv", wideRoster(1, 1))
 	s.Press("2", "ctrl+o", "enter", "enter", "enter")
-	s.Says(text.RosterImported, 6, 0)
+	s.WantText(text.RosterImported, 6, 0)
 	s.Want("Không lấy: 2 dòng có lỗi.")
 	s.Press("down")
 	s.WantNot("Không lấy: 2 dòng có lỗi")
 
-	s = story.On(t, nil) // a new meeting
-	s.WithFile("/nhà/rộng.csv", wideRoster(1, 1))
+	s = story.Open(t, nil) // a new meeting
+	s.SetRosterFile("/nhà/rộng.csv", wideRoster(1, 1))
 	s.Resize(60, 18)
 	s.Press("down", "enter", "enter", "enter", "enter", "Cụm 2", "ctrl+s")
-	s.Says(text.RosterImported, 6, 0)
+	s.WantText(text.RosterImported, 6, 0)
 	s.Want("Không lấy: 2 dòng có lỗi.")
 	s.Press("1")
 	s.WantNot("Không lấy: 2 dòng có lỗi")
@@ -361,41 +363,41 @@ func TestImport_ReportsSkippedRows(t *testing.T) {
 
 func TestImport_EnglishPlurals(t *testing.T) {
 	english := func(o *tui.Options) { o.Lang = lang.English }
-	s := story.On(t, nil, english)
-	s.WithFile("/nhà/a.xlsx", story.List(story.Head, []string{"1", "Thanh tra Bộ", "", "", "", ""}))
+	s := story.Open(t, nil, english)
+	s.SetRosterFile("/nhà/a.xlsx", story.Roster(story.RosterHeader, []string{"1", "Thanh tra Bộ", "", "", "", ""}))
 	s.Press("down", "enter", "enter", "enter", "Riverside", "ctrl+s")
 	s.Want("1 member taken, 0 updated.")
 
-	s = story.On(t, story.Created(1), english)
-	s.WithFile("/nhà/a.xlsx",
-		story.List(story.Head, []string{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "", "", "97"},
+	s = story.Open(t, story.Created(1), english)
+	s.SetRosterFile("/nhà/a.xlsx",
+		story.Roster(story.RosterHeader, []string{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "", "", "97"},
 			[]string{"2", "Thanh tra Bộ", "", "", "", "96"}, []string{"3", "Cục Kế hoạch", "", "", "", "95"}))
 	s.Press("2", "ctrl+o", "enter", "enter")
 	s.Want("2 members taken, 1 updated.")
 	s.Press("ctrl+z")
-	s.That(len(s.M().Units) == 1 && len(s.M().Criteria) == 0 && s.M().Units[0].Representative.Name == "",
+	s.Assert(len(s.M().Units) == 1 && len(s.M().Criteria) == 0 && s.M().Units[0].Representative.Name == "",
 		"after undo the members are %+v", s.M().Units)
 	s.Press("ctrl+y")
-	s.That(len(s.M().Units) == 3 && len(s.M().Criteria) == 1, "after redo the members are %+v", s.M().Units)
+	s.Assert(len(s.M().Units) == 3 && len(s.M().Criteria) == 1, "after redo the members are %+v", s.M().Units)
 
-	s = story.On(t,
+	s = story.Open(t,
 		append(story.Begun(1, 1),
 			meeting.DirectiveGiven{
 				NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn", Owner: "Các đơn vị"},
 			},
 			meeting.Closed{}),
-		english, story.Unnamed)
+		english, story.StartAtHome)
 	s.Press("down", "down", "down", "enter", "enter", "ctrl+s")
 	s.Want("1 member, 6 items, 2 ballots, 1 action.")
 }
 
-func TestImport_Golden(t *testing.T) { story.KeepLooks(t, story.Files()) }
+func TestImport_Golden(t *testing.T) { story.CheckGoldens(t, story.ImportScenarios()) }
 
 // If the audience can see the secretary's screen, the preview hides phone
 // numbers.
 func TestPreview_MasksPhoneNumbersFromAudience(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.xlsx", story.List([]string{"Đơn vị", "Điện thoại"}, []string{"Khoa Nội", "0912345678"}))
+	s := story.Open(t, story.Created(1))
+	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"Đơn vị", "Điện thoại"}, []string{"Khoa Nội", "0912345678"}))
 	s.Find("mot man hinh")
 	s.Press("2", "ctrl+o", "enter")
 	s.Want("Khoa Nội")
@@ -405,44 +407,44 @@ func TestPreview_MasksPhoneNumbersFromAudience(t *testing.T) {
 // All columns of a name stay visible beside an unresolved column on the far
 // right, and the preview says that other columns are hidden.
 func TestPreview_NameColumnsStayVisible(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.csv", story.List(
+	s := story.Open(t, story.Created(1))
+	s.SetRosterFile("/nhà/a.csv", story.Roster(
 		[]string{"Membership No.", "Title", "First Name", "Surname", "Post", "Mobile no.", "Email", "Handicap"},
 		[]string{"101", "Mr", "Seán", "Kelly", "Chair", "07700 900101", "sean@example.org", "12"}))
 	s.Press("2", "ctrl+o", "enter")
-	s.Row("Surname  ", "First Name", "Handicap")
+	s.WantRow("Surname  ", "First Name", "Handicap")
 	s.Want("cột bị khuất")
 }
 
 func TestPreview_ExcludingDoubtfulRowClearsWarning(t *testing.T) {
-	s := story.On(t, story.Created(1))
-	s.WithFile("/nhà/a.csv",
-		story.List([]string{"STT", "Đơn vị"}, []string{"1", "Sở A"}, []string{"", "Khối hai"}, []string{"2", "Sở B"}))
+	s := story.Open(t, story.Created(1))
+	s.SetRosterFile("/nhà/a.csv",
+		story.Roster([]string{"STT", "Đơn vị"}, []string{"1", "Sở A"}, []string{"", "Khối hai"}, []string{"2", "Sở B"}))
 	s.Press("2", "ctrl+o", "enter")
 	s.Want("1 dòng có thể là đơn vị")
 	s.Press("-")
 	s.WantNot("có thể là đơn vị")
 	s.Press("enter")
-	s.Says(text.RosterImported, 2, 0)
+	s.WantText(text.RosterImported, 2, 0)
 }
 
 // Ctrl+E switches to the next encoding that changes the text and quotes a
 // changed cell. The user's choices of rows and columns are kept.
 func TestPreview_ChangingEncodingKeepsChoices(t *testing.T) {
-	s := story.On(t, story.Created(1))
+	s := story.Open(t, story.Created(1))
 	list := func(heading, who string) roster.Roster {
-		return story.List([]string{"Member", heading}, []string{"Zoë", "0912345670"}, []string{who, "0912345678"})
+		return story.Roster([]string{"Member", heading}, []string{"Zoë", "0912345670"}, []string{who, "0912345678"})
 	}
 	western := list("Gäi", "Seán")
-	s.Desk.Rosters = map[string]roster.Roster{"/a.csv": western, "/a.csvauto": western, "/a.csvutf-8": western}
-	s.Desk.Rosters["/a.csvtcvn3"] = list("Gọi", "Sến")
+	s.Backend.Rosters = map[string]roster.Roster{"/a.csv": western, "/a.csvauto": western, "/a.csvutf-8": western}
+	s.Backend.Rosters["/a.csvtcvn3"] = list("Gọi", "Sến")
 	s.Press("2", "ctrl+o", "enter", "4", "-", "ctrl+e")
-	s.Says(text.RosterReads, "Sến", "Seán")
+	s.WantText(text.RosterReads, "Sến", "Seán")
 	s.Press("enter")
 	units := s.M().Units
-	s.That(len(units) == 2 && units[1].Name == "Sến" && units[1].Phone == "0912345678", "the members are %+v", units)
+	s.Assert(len(units) == 2 && units[1].Name == "Sến" && units[1].Phone == "0912345678", "the members are %+v", units)
 
-	s.Desk.Rosters["/a.csvtcvn3"] = western
+	s.Backend.Rosters["/a.csvtcvn3"] = western
 	s.Press("ctrl+o", "enter", "ctrl+e")
-	s.Says(text.RosterReadsAlike)
+	s.WantText(text.RosterReadsAlike)
 }

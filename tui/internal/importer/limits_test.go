@@ -22,8 +22,8 @@ func TestPreview_RefusesColumnThatExceedsLimit(t *testing.T) {
 		cells[0], cells[1] = "Chi hội "+strconv.Itoa(row), "1"
 		lines = append(lines, cells)
 	}
-	s := story.On(t, nil)
-	s.WithFile("/a.xlsx", story.List(lines...))
+	s := story.Open(t, nil)
+	s.SetRosterFile("/a.xlsx", story.Roster(lines...))
 	s.Press("down", "enter", "enter", "7")
 	s.Want("hơn 1.000.000 ô")
 }

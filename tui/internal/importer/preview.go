@@ -428,21 +428,21 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 
 // Keys implements [dialog.Dialog].
 func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
-	next = dialog.Key{Name: "enter", Does: text.KeyAccept}
+	next = dialog.Key{Name: "enter", Description: text.KeyAccept}
 	all = []dialog.Key{
 		next,
-		{Name: "+", Does: text.KeyImportRow},
-		{Name: "-", Does: text.KeyLeaveRow},
-		dialog.Cancel,
+		{Name: "+", Description: text.KeyImportRow},
+		{Name: "-", Description: text.KeyLeaveRow},
+		dialog.CancelKey,
 	}
 	if len(v.plan.Roster.Sheets) > 1 {
-		all = append(all, dialog.Key{Name: "tab", Does: text.KeyWorksheet})
+		all = append(all, dialog.Key{Name: "tab", Description: text.KeyWorksheet})
 	}
 	return next, append(all, []dialog.Key{
-		{Name: "n", Does: text.KeyCheck},
-		{Name: "h", Does: text.KeyHeadings},
-		{Name: "ctrl+e", Does: text.KeyEncoding},
-		{Name: "f1", Does: text.KeyMore},
+		{Name: "n", Description: text.KeyCheck},
+		{Name: "h", Description: text.KeyHeadings},
+		{Name: "ctrl+e", Description: text.KeyEncoding},
+		{Name: "f1", Description: text.KeyMore},
 	}...)
 }
 

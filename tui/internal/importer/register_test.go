@@ -11,34 +11,34 @@ import (
 func TestImport_Registrations(t *testing.T) {
 	headings := map[lang.Lang]string{lang.Vietnamese: "Đăng ký danh hiệu năm 2020", lang.English: "Entered for"}
 	for l, heading := range headings {
-		s := story.Speaking(t, l, story.Created(3))
+		s := story.OpenIn(t, l, story.Created(3))
 		first, second := s.M().Titles[0], s.M().Titles[1]
-		s.WithFile("/nhà/a.xlsx", story.List([]string{"STT", "Đơn vị", heading},
+		s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"STT", "Đơn vị", heading},
 			[]string{"1", s.M().Units[0].Name, first.Name + " và " + second.OnPaper()},
 			[]string{"2", "Báo Mẫu", first.Name + "; " + first.Name + " hạng nhất"},
 			[]string{"3", "Viện Mẫu", "Không"}))
 		s.Press("2", "ctrl+o", "enter")
 		s.Want("“" + first.Name + " hạng nhất”")
 		s.Press("enter", "enter")
-		s.That(len(s.M().Units) == 5 && len(s.M().Register) == 3, "%d members, registered: %+v", len(s.M().Units),
+		s.Assert(len(s.M().Units) == 5 && len(s.M().Register) == 3, "%d members, registered: %+v", len(s.M().Units),
 			s.M().Register)
 		s.Press("ctrl+o", "enter", "enter", "enter", "esc")
-		s.That(len(s.M().Register) == 3, "after a second import there are %d registrations", len(s.M().Register))
+		s.Assert(len(s.M().Register) == 3, "after a second import there are %d registrations", len(s.M().Register))
 		s.Press("ctrl+z")
-		s.That(len(s.M().Units) == 3 && len(s.M().Register) == 0, "%d members and %d registrations remain after undo",
+		s.Assert(len(s.M().Units) == 3 && len(s.M().Register) == 0, "%d members and %d registrations remain after undo",
 			len(s.M().Units), len(s.M().Register))
 	}
 }
 
 func TestImport_RegistrationsFromAssignedColumn(t *testing.T) {
-	award := meeting.Templates()[0].Setup(2020, story.Start, func() meeting.ID { return "t" }).Titles[0].Name
-	s := story.On(t, nil)
-	s.WithFile("/nhà/a.xlsx", story.List([]string{"STT", "Đơn vị", "Phấn đấu"}, []string{"1", "Báo Mẫu", award}))
+	award := meeting.Templates()[0].Setup(2020, story.StartTime, func() meeting.ID { return "t" }).Titles[0].Name
+	s := story.Open(t, nil)
+	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"STT", "Đơn vị", "Phấn đấu"}, []string{"1", "Báo Mẫu", award}))
 	s.Press("down", "enter", "enter", "right")
 	s.Want("d đăng ký")
 	s.Press("d")
 	s.Want("đăng ký: " + award)
 	s.Press("enter", "Cụm 2", "ctrl+s")
-	m := s.Desk.Fold(t, s.Ids()[0])
-	s.That(len(m.Registrations(m.Titles[0].ID)) == 1, "registered: %+v", m.Register)
+	m := s.Backend.Replay(t, s.MeetingIDs()[0])
+	s.Assert(len(m.Registrations(m.Titles[0].ID)) == 1, "registered: %+v", m.Register)
 }

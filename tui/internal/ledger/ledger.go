@@ -153,7 +153,7 @@ func (l *Ledger) CatchUp() error {
 	l.remoteEvents = nil
 	for _, e := range events {
 		if err := l.M.Apply(e); err != nil {
-			return err //nolint:wrapcheck // meeting errors need no context
+			return err
 		}
 	}
 	return nil

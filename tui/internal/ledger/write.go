@@ -93,30 +93,30 @@ func (w *Write) saveDraft() error {
 	if w.Draft.Value != "" {
 		value = []byte(w.Draft.Value)
 	}
-	return w.store.SaveDraft(w.id, w.Draft.Key, value) //nolint:wrapcheck // store errors need no context
+	return w.store.SaveDraft(w.id, w.Draft.Key, value)
 }
 
 // saveEvents appends a single event. It saves several events, or the first
 // event, by importing the whole record.
 func (w *Write) saveEvents() error {
 	if len(w.Steps) == 1 && len(w.trail) > 0 {
-		return w.store.Append(w.id, w.Steps[0].Event, w.UsedDrafts...) //nolint:wrapcheck // store errors need no context
+		return w.store.Append(w.id, w.Steps[0].Event, w.UsedDrafts...)
 	}
 	record := make([]meeting.Event, 0, len(w.trail)+len(w.Steps))
 	for _, s := range slices.Concat(w.trail, w.Steps) {
 		record = append(record, s.Event)
 	}
-	return w.store.Import(w.id, record) //nolint:wrapcheck // store errors need no context
+	return w.store.Import(w.id, record)
 }
 
 func (w *Write) reloadMeeting() (*meeting.Meeting, error) {
 	events, err := w.store.Events(w.id)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // store errors need no context
+		return nil, err
 	}
 	m, err := meeting.Fold(events)
 	if err != nil {
-		return nil, err //nolint:wrapcheck // meeting errors need no context
+		return nil, err
 	}
 	return m, nil
 }
@@ -161,10 +161,10 @@ func (w *Write) prepare(m *meeting.Meeting, known uint64) error {
 
 func stepsForRequest(m *meeting.Meeting, r Request) ([]meeting.Step, error) {
 	if len(r.Bodies) > 1 {
-		return m.NextSteps(r.Bodies, r.At, r.Device) //nolint:wrapcheck // meeting errors need no context
+		return m.NextSteps(r.Bodies, r.At, r.Device)
 	}
 	step, err := m.NextStep(r.Bodies[0], r.At, r.At, r.Device)
-	return []meeting.Step{step}, err //nolint:wrapcheck // meeting errors need no context
+	return []meeting.Step{step}, err
 }
 
 func (w *Write) lastEvent() meeting.Event { return w.Steps[len(w.Steps)-1].Event }

@@ -19,11 +19,11 @@ func TestDraw_EveryState(t *testing.T) {
 	goldenSizes := map[string][2]int{
 		"guest": {80, 24}, "counting-many": {80, 24}, "time-up": {100, 30}, "result": {120, 33},
 	}
-	for _, v := range story.HallSights(t) {
-		s := v.See(t, lang.Vietnamese)
+	for _, v := range story.RoomScenarios(t) {
+		s := v.Open(t, lang.Vietnamese)
 		for _, size := range [][2]int{{120, 33}, {200, 50}} {
 			s.Resize(size[0], size[1])
-			s.That(strings.ContainsAny(s.Screen(), "█▀▄"), "%s has no large letters", v.Name)
+			s.Assert(strings.ContainsAny(s.Screen(), "█▀▄"), "%s has no large letters", v.Name)
 		}
 		if size, ok := goldenSizes[v.Name]; ok {
 			s.Resize(size[0], size[1])
@@ -35,13 +35,13 @@ func TestDraw_EveryState(t *testing.T) {
 // A list starts at its first page, and the pages of a count keep turning while
 // ballot papers are entered.
 func TestDraw_TurnsPages(t *testing.T) {
-	s := story.On(t, story.Nominated(13, 13, 13))
+	s := story.Open(t, story.Nominated(13, 13, 13))
 	s.Resize(120, 33)
 	s.Press("f9").Want("Trang 1/")
 	s.Wait(8)
 	s.Press("up").Want("Trang 2/")
 
-	s = story.On(t, story.Counting(13, 13, 13))
+	s = story.Open(t, story.Counting(13, 13, 13))
 	s.Resize(60, 18)
 	s.Press("5", "enter", "f9")
 	s.Resize(40, 10)
@@ -49,15 +49,15 @@ func TestDraw_TurnsPages(t *testing.T) {
 	for range 6 {
 		seen = append(seen, s.Press("1", "enter").Screen())
 	}
-	s.That(slices.ContainsFunc(seen, func(shown string) bool { return strings.Contains(shown, "Trang 2/") }),
+	s.Assert(slices.ContainsFunc(seen, func(shown string) bool { return strings.Contains(shown, "Trang 2/") }),
 		"the second page is never seen")
 }
 
 // BenchmarkDraw draws the pictures of all states in turn.
 func BenchmarkDraw(b *testing.B) {
 	var pictures []roomview.Picture
-	for _, v := range story.HallSights(b) {
-		p, _ := v.See(b, lang.Vietnamese).App.Picture()
+	for _, v := range story.RoomScenarios(b) {
+		p, _ := v.Open(b, lang.Vietnamese).App.RoomPicture()
 		pictures = append(pictures, p)
 	}
 	for _, size := range [][2]int{{80, 24}, {120, 33}, {200, 50}} {

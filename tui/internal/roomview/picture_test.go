@@ -24,11 +24,11 @@ func TestDescribe_EveryState(t *testing.T) {
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		t.Run(l.String(), func(t *testing.T) {
 			var all strings.Builder
-			for _, v := range story.HallSights(t) {
-				s := v.See(t, l).Press("ctrl+l")
+			for _, v := range story.RoomScenarios(t) {
+				s := v.Open(t, l).Press("ctrl+l")
 				state, _, _ := strings.Cut(strings.Replace(v.Name, "time-up", "time_up", 1), "-")
-				s.Covered(strings.Replace(state, "_", "-", 1))
-				p, _ := s.App.Picture()
+				s.WantRoomOnTop(strings.Replace(state, "_", "-", 1))
+				p, _ := s.App.RoomPicture()
 				p.Footer.Time = ""
 				encoded, _ := json.Marshal(p)
 				fmt.Fprintf(&all, "%s\n", encoded)
@@ -39,17 +39,17 @@ func TestDescribe_EveryState(t *testing.T) {
 }
 
 func TestRollCall_ReportsNoQuorumOnlyAfterCalling(t *testing.T) {
-	s := story.On(t, story.Begun(5, 2))
-	p, _ := s.App.Picture()
-	s.That(!strings.Contains(p.String(), "Cần thêm"), "while names are called the hall sees\n%s", p)
+	s := story.Open(t, story.Begun(5, 2))
+	p, _ := s.App.RoomPicture()
+	s.Assert(!strings.Contains(p.String(), "Cần thêm"), "while names are called the hall sees\n%s", p)
 	away := meeting.UnitsMarked{
-		Units: []meeting.ID{story.Unit(3), story.Unit(4), story.Unit(5)}, Status: meeting.Absent,
+		Units: []meeting.ID{story.MemberID(3), story.MemberID(4), story.MemberID(5)}, Status: meeting.Absent,
 	}
-	story.On(t, append(story.Begun(5, 2), away)).Hall("roll", "Có mặt 2 trên 5", "Cần thêm 2 đơn vị để họp")
+	story.Open(t, append(story.Begun(5, 2), away)).WantRoom("roll", "Có mặt 2 trên 5", "Cần thêm 2 đơn vị để họp")
 
 	vote := meeting.NewItem{ID: "i9", Name: "Biểu quyết quy chế", Part: meeting.Other}
-	s = story.On(t, append(story.Begun(5, 2), meeting.ItemInserted{NewItem: vote}, meeting.ItemBegun{Item: vote.ID}))
-	s.Press("f4", "enter").Hall("roll", "Cần thêm 2 đơn vị để họp")
+	s = story.Open(t, append(story.Begun(5, 2), meeting.ItemInserted{NewItem: vote}, meeting.ItemBegun{Item: vote.ID}))
+	s.Press("f4", "enter").WantRoom("roll", "Cần thêm 2 đơn vị để họp")
 }
 
 // The guest is introduced although nobody added them to the list of speakers.
@@ -60,85 +60,85 @@ func TestSpeaker_GuestIntroducedAtTheirItem(t *testing.T) {
 	}
 	at := func(it meeting.NewItem) *story.Story {
 		it.ID = "i9"
-		begun := story.With(story.Begun(5, 5), func(s *meeting.Setup) { s.Guests = guests })
-		return story.On(t, append(begun, meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID}))
+		begun := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Guests = guests })
+		return story.Open(t, append(begun, meeting.ItemInserted{NewItem: it}, meeting.ItemBegun{Item: it.ID}))
 	}
 	s := at(meeting.NewItem{Name: "Phát biểu chỉ đạo", Who: "Lãnh đạo Bộ", Part: meeting.Directing})
-	s.Unchanged(func() { s.Press("f4") })
-	s.Hall("item")
-	s.Press("enter").Hall("guest", "Đồng chí", "Trần Văn Mẫu", "Thứ trưởng", "Phát biểu chỉ đạo")
-	s.Says(text.DueDirective) // the action is noted while the guest is on screen
+	s.WantNoEvents(func() { s.Press("f4") })
+	s.WantRoom("item")
+	s.Press("enter").WantRoom("guest", "Đồng chí", "Trần Văn Mẫu", "Thứ trưởng", "Phát biểu chỉ đạo")
+	s.WantText(text.DueDirective) // the action is noted while the guest is on screen
 
 	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Other}).Press("f4", "enter").
-		Hall("guest", "Lê Thị Thử")
+		WantRoom("guest", "Lê Thị Thử")
 	at(meeting.NewItem{Name: "Kết luận", Who: "Chủ trì", Part: meeting.Directing}).WantNot("Trần Văn Mẫu")
 }
 
 func TestSpeaker_ShowsRepresentativeButNoOvertime(t *testing.T) {
-	s := story.On(t, story.With(story.Queued(), func(s *meeting.Setup) {
+	s := story.Open(t, story.WithSetup(story.SpeakersQueued(), func(s *meeting.Setup) {
 		s.Units = slices.Clone(s.Units)
 		s.Units[0].Representative = meeting.Person{Honorific: "bà", Name: "Lê Thị Thử"}
 	})).Press("3", "enter")
 	s.Wait(28)
-	s.Hall("member", "Lê Thị Thử", story.UnitNames[0], "còn 4:32")
+	s.WantRoom("member", "Lê Thị Thử", story.MemberNames[0], "còn 4:32")
 	s.WaitMinutes(20)
-	p, _ := s.App.Picture()
-	s.That(p.String() == "Lê Thị Thử\nHết giờ\n"+story.UnitNames[0], "the hall sees\n%s", p)
+	p, _ := s.App.RoomPicture()
+	s.Assert(p.String() == "Lê Thị Thử\nHết giờ\n"+story.MemberNames[0], "the hall sees\n%s", p)
 }
 
 // The visibility is chosen when the vote opens. The record stores that totals
 // are hidden, so that another computer can continue without showing them.
 func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 	for presses, want := range [][]string{
-		{"counting", story.UnitNames[0] + " 1", "Đã kiểm 1 trên 5 phiếu, cần 3"},
+		{"counting", story.MemberNames[0] + " 1", "Đã kiểm 1 trên 5 phiếu, cần 3"},
 		{"sealed", "Đang kiểm phiếu", "1 trên 5 phiếu"},
 		{"unseen", "Đang kiểm phiếu"},
 	} {
-		s := story.On(t, story.Nominated(5, 5, 3)).Press("5", "enter", "up").
+		s := story.Open(t, story.Nominated(5, 5, 3)).Press("5", "enter", "up").
 			Press(slices.Repeat([]string{"right"}, presses)...)
-		chosen := strings.TrimSpace(strings.Trim(s.Line(text.CountVisibilityLabel[lang.Vietnamese]), " │"))
+		chosen := strings.TrimSpace(strings.Trim(s.LineWith(text.CountVisibilityLabel[lang.Vietnamese]), " │"))
 		s.Press("ctrl+s", "enter", "enter", "1", "enter")
 		s.Restart()
-		s.Hall(want[0], want[1:]...)
-		p, _ := s.App.Picture()
-		s.That(s.M().Rounds[0].Sealed == (presses > 0) && (presses < 2 || len(p.Details) == 0), "the hall sees\n%s", p)
+		s.WantRoom(want[0], want[1:]...)
+		p, _ := s.App.RoomPicture()
+		s.Assert(s.M().Rounds[0].Sealed == (presses > 0) && (presses < 2 || len(p.Details) == 0), "the hall sees\n%s", p)
 		// The same visibility is offered for the next vote.
 		s.Press("delete", "in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "up").Want(chosen)
 	}
-	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Sealed = true })).Press("5", "enter", "up")
+	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Sealed = true })).Press("5", "enter", "up")
 	for range 3 {
 		s.Press("right").WantNot(text.CountVisibilities[""][lang.Vietnamese] + " ◂") // the rule forbids this choice
 	}
 }
 
 func TestSingleScreen_AskedOnce(t *testing.T) {
-	s := story.On(t, story.Created(5))
-	delete(s.Desk.Settings, "one-screen")
+	s := story.Open(t, story.Created(5))
+	delete(s.Backend.Settings, "one-screen")
 	s.Restart()
-	s.Unchanged(func() { s.Press("enter") })
-	s.Says(text.MirrorAsk)
+	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantText(text.MirrorAsk)
 	s.Press("down", "enter")
-	s.That(s.M().Phase() == meeting.Running, "the meeting has not begun")
+	s.Assert(s.M().Phase() == meeting.Running, "the meeting has not begun")
 	s.Press("ctrl+z")
 	s.Restart()
-	s.Press("1", "enter").Says(text.RoomSeesThis)
-	s.That(s.M().Phase() == meeting.Running, "it is asked again")
+	s.Press("1", "enter").WantText(text.RoomSeesThis)
+	s.Assert(s.M().Phase() == meeting.Running, "it is asked again")
 
-	s = story.On(t, story.Created(5))
-	delete(s.Desk.Settings, "one-screen")
-	s.Restart(func(o *tui.Options) { o.Hall = &story.HallWindow{Open: true} })
+	s = story.Open(t, story.Created(5))
+	delete(s.Backend.Settings, "one-screen")
+	s.Restart(func(o *tui.Options) { o.RoomPublisher = &story.RoomRecorder{Open: true} })
 	s.Press("enter").WantNot(text.MirrorAsk[lang.Vietnamese]) // the room view has its own window
 }
 
 func TestStayAwakeAdvice_ShownOnce(t *testing.T) {
-	hall := func(o *tui.Options) { o.Hall = &story.HallWindow{} }
-	s := story.On(t, story.Created(5), hall)
+	hall := func(o *tui.Options) { o.RoomPublisher = &story.RoomRecorder{} }
+	s := story.Open(t, story.Created(5), hall)
 	s.Want("ắm sạc")
 	s.Press("down")
 	s.Restart(hall)
 	s.WantNot("ắm sạc")
-	week := story.With(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(0, 0, 7) })
-	story.On(t, week, hall).WantNot("ắm sạc")
+	week := story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(0, 0, 7) })
+	story.Open(t, week, hall).WantNot("ắm sạc")
 }
 
 // In a roll-call vote, members who have not been called yet must not appear as
@@ -149,9 +149,9 @@ func TestRollCallVote_UncalledMembersDoNotAbstain(t *testing.T) {
 	bodies := append(story.Begun(13, 12),
 		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: &rule})
 	for i, m := range story.Marks("aaad-") {
-		bodies = append(bodies, meeting.VoteCast{Round: "m1", Unit: story.Unit(i + 1), Marks: tally.Marks{m}})
+		bodies = append(bodies, meeting.VoteCast{Round: "m1", Unit: story.MemberID(i + 1), Marks: tally.Marks{m}})
 	}
-	story.On(t, bodies).Hall("motion", "3 đồng ý, 1 không đồng ý, 1 không ý kiến", "Đã gọi 5 trên 12 đơn vị")
+	story.Open(t, bodies).WantRoom("motion", "3 đồng ý, 1 không đồng ý, 1 không ý kiến", "Đã gọi 5 trên 12 đơn vị")
 }
 
 func TestAutoScene_DefersEventsDuringSpeech(t *testing.T) {
@@ -172,30 +172,30 @@ func TestAutoScene_DefersEventsDuringSpeech(t *testing.T) {
 		{"item", append([]meeting.Body{decided}, speech("s1")...)},
 		{"item", append(speech("s1", decided), speech("s2")...)},
 	} {
-		story.On(t, append(append(story.Begun(13, 12), meeting.ItemBegun{Item: story.Item(3)}), c.bodies...)).
-			Hall(c.state)
+		story.Open(t, append(append(story.Begun(13, 12), meeting.ItemBegun{Item: story.ItemID(3)}), c.bodies...)).
+			WantRoom(c.state)
 	}
 }
 
 // An event in the format of an earlier version produces the same picture.
 func TestDescribe_HeadsAnnouncedInOldFormat(t *testing.T) {
 	heads := meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Trần Văn Mẫu"}}
-	story.On(t, append(story.Begun(13, 12), meeting.HeadsAnnouncedFirst{Heads: heads})).
-		Hall("heads", "Trần Văn Mẫu Trưởng Cụm", "Năm 2021")
+	story.Open(t, append(story.Begun(13, 12), meeting.HeadsAnnouncedFirst{Heads: heads})).
+		WantRoom("heads", "Trần Văn Mẫu Trưởng Cụm", "Năm 2021")
 }
 
 // After a run-off, the winners of both rounds appear together, and the first
 // round no longer shows an open tie.
 func TestResult_CombinesWinnersOfTwoRounds(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")).Press("5", "enter")
 	s.Declare()
-	s.Press("enter").Hall("tie", "= "+story.UnitNames[1])
+	s.Press("enter").WantRoom("tie", "= "+story.MemberNames[1])
 	s.Press("enter", "enter", "ctrl+s", "enter", "enter")
-	s.Enter("1", "1", "1", "2", "2")
+	s.EnterPapers("1", "1", "1", "2", "2")
 	s.Declare()
-	s.Hall("winners", story.UnitNames[0], story.UnitNames[1])
+	s.WantRoom("winners", story.MemberNames[0], story.MemberNames[1])
 	first := roomview.Describe(lang.Vietnamese, roomview.State{
 		M: s.M(), Choice: roomview.PinScene(s.M(), roomview.Scene{Kind: roomview.Result, ID: "r1"}),
 	})
-	s.That(first.State == "result", "of the first round the hall sees\n%s", first)
+	s.Assert(first.State == "result", "of the first round the hall sees\n%s", first)
 }

@@ -11,130 +11,130 @@ import (
 )
 
 func TestAgenda_EnterRunsItemsInOrder(t *testing.T) {
-	s := story.On(t, story.Created(5))
+	s := story.Open(t, story.Created(5))
 	s.Want("Chưa khai mạc")
 	s.Press("enter")
-	s.That(s.M().RunningItem().ID == story.Item(1), "the first item is not running")
-	s.Row("▶  1 Ổn định", "14:00")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(1), "the first item is not running")
+	s.WantRow("▶  1 Ổn định", "14:00")
 	s.Press("enter", "enter") // finish the first item, then begin the second
 	m := s.M()
-	s.That(m.RunningItem().ID == story.Item(2) && m.Item(story.Item(1)).State() == meeting.ItemDone,
+	s.Assert(m.RunningItem().ID == story.ItemID(2) && m.Item(story.ItemID(1)).State() == meeting.ItemDone,
 		"want the first item done and the second running")
-	s.Row("Ổn định", "✓")
+	s.WantRow("Ổn định", "✓")
 
 	s.WaitMinutes(14)
 	s.Press("up") // restarting an earlier item ends the running one
 	s.Press("enter")
 	m = s.M()
-	s.That(m.RunningItem().ID == story.Item(1) && len(m.Item(story.Item(1)).Spans) == 2,
+	s.Assert(m.RunningItem().ID == story.ItemID(1) && len(m.Item(story.ItemID(1)).Spans) == 2,
 		"the first item was not begun again")
-	s.Row("✓  2 Báo cáo", "14:0")
+	s.WantRow("✓  2 Báo cáo", "14:0")
 }
 
 func TestAgenda_ShowsDelay(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("enter")
+	s := story.Open(t, story.Created(5)).Press("enter")
 	s.WantNot("chậm")
 	s.WaitMinutes(25) // 15 minutes longer than planned
 	s.Press("down")
-	s.Says(text.Late, "15 phút")
+	s.WantText(text.Late, "15 phút")
 	s.Press("up", "enter", "enter", "enter")
-	s.That(s.M().RunningItem() == nil, "an item is still running")
+	s.Assert(s.M().RunningItem() == nil, "an item is still running")
 	s.WaitMinutes(1)
 	s.Press("-")
 	s.Fill("hết giờ")
-	s.That(s.M().Item(story.Item(3)).Reason == "hết giờ", "the reason for skipping was not saved")
-	s.Row("Thảo luận", "–")
+	s.Assert(s.M().Item(story.ItemID(3)).Reason == "hết giờ", "the reason for skipping was not saved")
+	s.WantRow("Thảo luận", "–")
 	s.Press("up")
 	s.Want("hết giờ")
 	s.WantNot("chậm")
 }
 
 func TestAgenda_MovesAddsAndEditsItems(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("down", "ctrl+down")
-	s.That(s.M().Items[2].ID == story.Item(2), "the item was not moved down")
+	s := story.Open(t, story.Created(5)).Press("down", "ctrl+down")
+	s.Assert(s.M().Items[2].ID == story.ItemID(2), "the item was not moved down")
 	s.Press("ctrl+up", "ctrl+up")
-	s.That(s.M().Items[0].ID == story.Item(2), "the cursor did not follow the item")
+	s.Assert(s.M().Items[0].ID == story.ItemID(2), "the cursor did not follow the item")
 	s.Press("ctrl+up")
-	s.Explains(text.ErrEdge)
+	s.WantError(text.ErrEdge)
 
 	s.Press("+")
 	s.Fill("Chào cờ", "Chủ trì", "3")
 	added := s.M().Items[1]
-	s.That(added.Name == "Chào cờ" && added.Minutes == 3 && !added.Inserted,
+	s.Assert(added.Name == "Chào cờ" && added.Minutes == 3 && !added.Inserted,
 		"the item was not inserted after the cursor: %+v", added)
 	s.Press("down", "ctrl+e")
-	s.Fill("Chào cờ, hát Quốc ca", story.AsItIs, "5")
-	s.That(s.M().Items[1].Name == "Chào cờ, hát Quốc ca" && s.M().Items[1].Minutes == 5, "the item was not changed")
+	s.Fill("Chào cờ, hát Quốc ca", story.Keep, "5")
+	s.Assert(s.M().Items[1].Name == "Chào cờ, hát Quốc ca" && s.M().Items[1].Minutes == 5, "the item was not changed")
 	s.Want("Chào cờ, hát Quốc ca")
 
 	s.Press("+")
 	s.Fill("Văn nghệ", "", "mười")
-	s.Explains(text.ErrNumber, "mười")
+	s.WantError(text.ErrNumber, "mười")
 	s.Press("shift+tab") // the form is still open
-	s.That(len(s.M().Items) == 6, "an item with an invalid duration was added")
+	s.Assert(len(s.M().Items) == 6, "an item with an invalid duration was added")
 }
 
 // Once the meeting has begun, an item can only be skipped.
 func TestAgenda_RemovesItemOnlyBeforeMeeting(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("end")
+	s := story.Open(t, story.Created(5)).Press("end")
 	last, n := s.M().Items[len(s.M().Items)-1], len(s.M().Items)
 	s.Press("delete")
-	s.That(len(s.M().Items) == n-1 && s.M().Item(last.ID) == nil, "the item was not removed")
+	s.Assert(len(s.M().Items) == n-1 && s.M().Item(last.ID) == nil, "the item was not removed")
 	s.Press("f3")
-	s.Row("xóa mục", last.Name)
+	s.WantRow("xóa mục", last.Name)
 	s.Press("esc", "ctrl+z")
-	s.That(s.M().Item(last.ID) != nil, "undo did not restore the item")
+	s.Assert(s.M().Item(last.ID) != nil, "undo did not restore the item")
 	s.Press("enter")
-	s.Refuses("delete", meeting.ErrPlanFixed)
+	s.WantRefused("delete", meeting.ErrPlanFixed)
 }
 
 func TestAgenda_SavesNote(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("space", "Hội nghị nghe báo cáo.\nCác đơn vị nhất trí.", "ctrl+s")
-	s.That(s.M().Items[0].Note == "Hội nghị nghe báo cáo.\nCác đơn vị nhất trí.",
+	s := story.Open(t, story.Created(5)).Press("space", "Hội nghị nghe báo cáo.\nCác đơn vị nhất trí.", "ctrl+s")
+	s.Assert(s.M().Items[0].Note == "Hội nghị nghe báo cáo.\nCác đơn vị nhất trí.",
 		"the note is %q", s.M().Items[0].Note)
 	s.Want("Hội nghị nghe báo cáo.", "Các đơn vị nhất trí.")
 
 	s.Press("space", " Thêm.")
-	s.Unchanged(func() { s.Press("esc"); s.Says(text.FormLeave); s.Press("esc") })
+	s.WantNoEvents(func() { s.Press("esc"); s.WantText(text.FormLeave); s.Press("esc") })
 	s.WantNot(text.FormLeave[lang.Vietnamese])
 }
 
 func TestAgenda_RefusesToSkipRunningItem(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("enter")
-	s.Refuses("-", meeting.ErrItemRunning)
-	s.That(strings.Contains(s.Line("!"), text.Capitalise(text.ItemSkip[lang.Vietnamese])),
+	s := story.Open(t, story.Created(5)).Press("enter")
+	s.WantRefused("-", meeting.ErrItemRunning)
+	s.Assert(strings.Contains(s.LineWith("!"), text.Capitalise(text.ItemSkip[lang.Vietnamese])),
 		"the error does not name the refused command")
 }
 
 // If the meeting's date is not today, it may have been mistyped. The agenda
 // shows that date instead of a delay of thousands of hours.
 func TestAgenda_ShowsDateIfNotToday(t *testing.T) {
-	s := story.On(t,
-		story.With(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(-1, 0, 0) }))
+	s := story.Open(t,
+		story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(-1, 0, 0) }))
 	s.Want("14:00 18/12/2019")
-	s.Press("enter").Says(text.OtherDay, "18/12/2019")
+	s.Press("enter").WantText(text.OtherDay, "18/12/2019")
 	s.WantNot("giờ 0", "chậm")
 }
 
 func TestClosing_WarnsOfOpenSeatsAndUnsignedPledge(t *testing.T) {
-	s := story.On(t, story.Tied(t)).Press("5", "enter")
+	s := story.Open(t, story.Tied(t)).Press("5", "enter")
 	s.Declare()
 	s.Press("f8")
 	s.Want("chỉ tiêu còn lại", "0 trên 5 đơn vị")
 }
 
 func TestAgenda_BeginsAtFirstItemWhereverCursorIs(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("end", "enter")
-	s.That(s.M().RunningItem().ID == story.Item(1), "the running item is %s", s.M().RunningItem().Name)
-	s.Row("▸", "Ổn định tổ chức")
+	s := story.Open(t, story.Created(5)).Press("end", "enter")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(1), "the running item is %s", s.M().RunningItem().Name)
+	s.WantRow("▸", "Ổn định tổ chức")
 }
 
 func TestAgenda_SkipSelectsNextItem(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("enter", "enter", "-")
+	s := story.Open(t, story.Created(5)).Press("enter", "enter", "-")
 	s.Fill("gửi văn bản")
-	s.Row("▸", "Thảo luận")
+	s.WantRow("▸", "Thảo luận")
 	s.Press("enter")
-	s.That(s.M().RunningItem().ID == story.Item(3) && s.M().Item(story.Item(2)).Skipped,
+	s.Assert(s.M().RunningItem().ID == story.ItemID(3) && s.M().Item(story.ItemID(2)).Skipped,
 		"the running item is %s", s.M().RunningItem().Name)
 }
 
@@ -148,24 +148,24 @@ func atPreviousMinutes() []meeting.Body {
 
 // The item's note defaults to a sentence that approves the minutes.
 func TestPreviousMinutes_Approved(t *testing.T) {
-	s := story.On(t, atPreviousMinutes()).Press("1", "space")
+	s := story.Open(t, atPreviousMinutes()).Press("1", "space")
 	s.Want("Biên bản ngày 05/11/2020 được thông qua.")
 	s.Press("ctrl+s")
-	s.Minute("Biên bản ngày 05/11/2020 được thông qua.")
+	s.WantMinutes("Biên bản ngày 05/11/2020 được thông qua.")
 }
 
 // While this item is running, F6 corrects the previous minutes, not those of
 // the current meeting.
 func TestPreviousMinutes_Corrected(t *testing.T) {
-	s := story.On(t, atPreviousMinutes()).Press("f6")
-	s.Unchanged(func() { s.Press("ctrl+s") }) // no correction has been typed yet
+	s := story.Open(t, atPreviousMinutes()).Press("f6")
+	s.WantNoEvents(func() { s.Press("ctrl+s") }) // no correction has been typed yet
 	s.Press("có mặt 12 đơn vị, không phải 13.", "ctrl+s")
-	s.That(len(s.M().Amendments) == 0, "today's minutes were corrected")
-	s.Minute("Biên bản ngày 05/11/2020 được thông qua, sau khi sửa: có mặt 12 đơn vị, không phải 13.")
+	s.Assert(len(s.M().Amendments) == 0, "today's minutes were corrected")
+	s.WantMinutes("Biên bản ngày 05/11/2020 được thông qua, sau khi sửa: có mặt 12 đơn vị, không phải 13.")
 }
 
 func TestPreviousMinutes_WarnsBeforeSigningIfNotApproved(t *testing.T) {
-	s := story.On(t, atPreviousMinutes()).Press("f8", "enter", "f8")
+	s := story.Open(t, atPreviousMinutes()).Press("f8", "enter", "f8")
 	s.Want("Thông qua biên bản ngày 05/11/2020: chưa ghi là đã")
 	s.Press("esc", "1", "home", "down", "space", "ctrl+s", "f8")
 	s.WantNot("chưa ghi là đã")
@@ -174,8 +174,8 @@ func TestPreviousMinutes_WarnsBeforeSigningIfNotApproved(t *testing.T) {
 // An approval during another item counts too. The minutes report it under the
 // item for the previous minutes.
 func TestPreviousMinutes_NoWarningIfApprovedLater(t *testing.T) {
-	s := story.On(t,
-		append(atPreviousMinutes(), meeting.ItemBegun{Item: story.Item(3)},
+	s := story.Open(t,
+		append(atPreviousMinutes(), meeting.ItemBegun{Item: story.ItemID(3)},
 			meeting.DecisionMade{ID: "d1", Text: "Thông qua biên bản ngày 05/11/2020"}))
 	s.Press("f8", "enter", "f8")
 	s.WantNot("chưa ghi là đã")
@@ -184,10 +184,10 @@ func TestPreviousMinutes_NoWarningIfApprovedLater(t *testing.T) {
 // An accidental Enter ends an item and moves the cursor on. Undo must move it
 // back, so that the next note goes to the right item.
 func TestAgenda_UndoSelectsRunningItem(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("1", "enter")
-	s.That(s.M().RunningItem() == nil, "the first item is still running")
+	s := story.Open(t, story.Begun(5, 5)).Press("1", "enter")
+	s.Assert(s.M().RunningItem() == nil, "the first item is still running")
 	s.Press("ctrl+z", "space", "Đủ thành phần", "ctrl+s")
-	s.That(s.M().Items[0].Note == "Đủ thành phần", "the items are %+v", s.M().Items[:2])
+	s.Assert(s.M().Items[0].Note == "Đủ thành phần", "the items are %+v", s.M().Items[:2])
 }
 
 // Typing replaces a suggested note, unless an arrow key is pressed first.
@@ -195,15 +195,15 @@ func TestAgenda_TypingReplacesSuggestedNote(t *testing.T) {
 	for _, c := range []struct{ first, want string }{
 		{"", "Chưa thông qua."}, {"right", "Biên bản ngày 05/11/2020 được thông qua.Chưa thông qua."},
 	} {
-		s := story.On(t, atPreviousMinutes()).Press("1", "space")
-		s.Says(text.FormSelected)
+		s := story.Open(t, atPreviousMinutes()).Press("1", "space")
+		s.WantText(text.FormSelected)
 		if c.first != "" {
 			s.Press(c.first)
 		}
 		s.Press("Chưa thông qua.", "ctrl+s")
 		note := s.M().Items[1].Note
-		s.That(note == c.want, "the note is %q", note)
+		s.Assert(note == c.want, "the note is %q", note)
 		s.Press("1", "home", "down", "space", "!", "ctrl+s") // typing appends to a saved note
-		s.That(s.M().Items[1].Note == c.want+"!", "the note is %q", s.M().Items[1].Note)
+		s.Assert(s.M().Items[1].Note == c.want+"!", "the note is %q", s.M().Items[1].Note)
 	}
 }

@@ -19,14 +19,14 @@ import (
 // item. All are present, and the quorum is half.
 func openBoardOfSix(t *testing.T, l meeting.Language) *story.Story {
 	t.Helper()
-	bodies := story.With(story.Begun(6, 6), func(s *meeting.Setup) {
+	bodies := story.WithSetup(story.Begun(6, 6), func(s *meeting.Setup) {
 		s.Info.Form.Persons, s.Info.Quorum, s.Info.Locale = true, tally.Fraction{Num: 1, Den: 2}, meeting.LocaleAt(l,
-			story.Start.In(meeting.Zone))
+			story.StartTime.In(meeting.Zone))
 		for i, name := range []string{"Ann Abbot", "Ben Brook", "Cara Cole", "Dan Ellis", "Eve Ford", "Fay Grant"} {
 			s.Units[i].Name, s.Units[i].Representative = name, meeting.Person{}
 		}
 	})
-	s := story.On(t, bodies)
+	s := story.Open(t, bodies)
 	s.WaitMinutes(5)
 	s.Press("1", "enter", "enter")
 	s.WaitMinutes(5)
@@ -42,7 +42,7 @@ func checkMinutesByLanguage(t *testing.T, steps func(*story.Story), want map[mee
 		t.Run(string(l), func(t *testing.T) {
 			s := openBoardOfSix(t, l)
 			steps(s)
-			s.Minute(sentences...)
+			s.WantMinutes(sentences...)
 		})
 	}
 }
@@ -59,16 +59,16 @@ func TestInterest_ExcludesMemberFromVoteAndQuorum(t *testing.T) {
 	t.Parallel()
 	checkMinutesByLanguage(t, func(s *story.Story) {
 		declareInterest(s, "dan", "tab", "tab", "Ellis and Son")
-		s.Press("2").Row("Dan Ellis", text.InterestStatus[lang.Vietnamese])
-		s.Says(text.QuorumLine, 5, 5)
+		s.Press("2").WantRow("Dan Ellis", text.InterestStatus[lang.Vietnamese])
+		s.WantText(text.QuorumLine, 5, 5)
 		s.Press("f5", "That the contract be renewed", "ctrl+s")
 		s.Want("không tính 1")
 		roomText := roomview.Describe(lang.English, roomview.State{M: s.M(), Now: s.Now()}).String()
-		s.That(strings.Contains(roomText, ": Dan Ellis"), "the room view shows %s", roomText)
-		s.Hands("3 2")
+		s.Assert(strings.Contains(roomText, ": Dan Ellis"), "the room view shows %s", roomText)
+		s.CountHands("3 2")
 		n := s.M().Rounds[0].Verdict.Names[0]
-		s.That(n.Passes && n.Base == 5 && n.None == 0, "the result is %+v", n)
-		s.Press("1", "enter", "2").Says(text.QuorumLine, 6, 6) // the exclusion ends with the item
+		s.Assert(n.Passes && n.Base == 5 && n.None == 0, "the result is %+v", n)
+		s.Press("1", "enter", "2").WantText(text.QuorumLine, 6, 6) // the exclusion ends with the item
 	}, map[meeting.Language][]string{
 		meeting.Britain: {
 			"Dan Ellis declared an interest (Ellis and Son) and took no part in this item. A quorum remained: 5 of the other 5 members.",
@@ -92,72 +92,72 @@ func TestInterest_CommandFoundBySynonyms(t *testing.T) {
 
 func TestInterest_DeclaredDuringRollCall(t *testing.T) {
 	rule := meeting.Rule{Method: meeting.RollCallVote, Rule: tally.Default(tally.Members)}
-	s := story.On(t,
+	s := story.Open(t,
 		append(story.Committee(5), meeting.RoundOpened{ID: "r1", Question: "That it be renewed", Rule: &rule})).
 		Press("5", "end", "enter", "+")
 	declareInterest(s, "ruth")
-	s.Explains(meeting.ErrHasVoted, "Ruth Pemberton")
+	s.WantError(meeting.ErrHasVoted, "Ruth Pemberton")
 	s.Press("esc")
 	declareInterest(s, "peter", "right")
 	s.WantNot("Peter Ashdown  ")
 	s.Press("+", "+", "-")
 	s.Declare()
-	s.That(s.M().Rounds[0].State == meeting.Declared, "the result was not declared")
+	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the result was not declared")
 	n := s.M().Rounds[0].Verdict.Names[0]
-	s.That(n.Passes && n.Base == 4 && n.None == 0, "the result is %+v", n)
-	minutes := s.MinutesRead()
+	s.Assert(n.Passes && n.Base == 4 && n.None == 0, "the result is %+v", n)
+	minutes := s.MinutesText()
 	at := strings.Index(minutes, "Peter Ashdown declared an interest, left the room and took no part in this item.")
-	s.That(at > 0 && at < strings.Index(minutes, "be renewed") && !strings.Contains(minutes, "No answer"),
+	s.Assert(at > 0 && at < strings.Index(minutes, "be renewed") && !strings.Contains(minutes, "No answer"),
 		"the minutes are %s", minutes)
 }
 
 func TestInterest_WithdrawsBallotPaper(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3)).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 3)).Press("5", "enter")
 	declareInterest(s, "thanh tra")
 	r := s.M().Rounds[0]
-	s.That(*r.Issued == 4 && r.Members == 4 && r.Present == 4 && len(s.M().Unserved(r)) == 0, "the ballot is %+v", r)
+	s.Assert(*r.Issued == 4 && r.Members == 4 && r.Present == 4 && len(s.M().Unserved(r)) == 0, "the ballot is %+v", r)
 	s.Press("ctrl+z")
-	s.That(*s.M().Rounds[0].Issued == 5, "undo did not reissue the ballot paper")
+	s.Assert(*s.M().Rounds[0].Issued == 5, "undo did not reissue the ballot paper")
 	s.Press("ctrl+y")
-	s.Enter("1", "1", "1", "2")
+	s.EnterPapers("1", "1", "1", "2")
 	s.Declare()
-	s.Minute("Không tính Thanh tra Bộ do có lợi ích liên quan.")
+	s.WantMinutes("Không tính Thanh tra Bộ do có lợi ích liên quan.")
 }
 
 func TestInterest_CanLoseQuorumForItem(t *testing.T) {
-	s := story.On(t, story.With(story.Committee(4), func(s *meeting.Setup) { s.Info.Form.Least = 3 }))
+	s := story.Open(t, story.WithSetup(story.Committee(4), func(s *meeting.Setup) { s.Info.Form.Least = 3 }))
 	declareInterest(s, "ruth", "tab", "right") // for the next item
 	declareInterest(s, "priya", "tab", "right")
-	s.That(s.M().Quorum().Met, "the quorum is lost before that item")
-	s.Press("1", "enter", "enter", "f5", "That it be sold", "ctrl+s").Says(lang.Same("cần 3 trên 3, có 2"))
+	s.Assert(s.M().Quorum().Met, "the quorum is lost before that item")
+	s.Press("1", "enter", "enter", "f5", "That it be sold", "ctrl+s").WantText(lang.Same("cần 3 trên 3, có 2"))
 	s.Press("esc", "esc")
-	s.Minute("No quorum remained: 2 of the other 3 members.")
+	s.WantMinutes("No quorum remained: 2 of the other 3 members.")
 }
 
 func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 	t.Parallel()
 	checkMinutesByLanguage(t, func(s *story.Story) {
-		s.Press("f5", "That Gwen Hall be co-opted", "ctrl+s").Hands("6 0")
-		s.Press("2", "+", "Gwen Hall", "ctrl+s").Says(text.QuorumLine, 7, 7)
-		s.Press("f5", "That a van be bought", "ctrl+s").Hands("4 3")
+		s.Press("f5", "That Gwen Hall be co-opted", "ctrl+s").CountHands("6 0")
+		s.Press("2", "+", "Gwen Hall", "ctrl+s").WantText(text.QuorumLine, 7, 7)
+		s.Press("f5", "That a van be bought", "ctrl+s").CountHands("4 3")
 		s.WaitMinutes(10)
 		s.Find("resign")
-		s.Press("ben", "enter", "moving away", "ctrl+s").Says(text.QuorumLine, 6, 6)
-		s.Row("Ben Brook", text.Passages[meeting.Resigned][lang.Vietnamese])
-		s.Press("f5", "That the van be sold", "ctrl+s").Hands("4 2")
+		s.Press("ben", "enter", "moving away", "ctrl+s").WantText(text.QuorumLine, 6, 6)
+		s.WantRow("Ben Brook", text.Passages[meeting.Resigned][lang.Vietnamese])
+		s.Press("f5", "That the van be sold", "ctrl+s").CountHands("4 2")
 		for i, members := range []int{6, 7, 6} {
 			r := s.M().Rounds[i]
-			s.That(r.Members == members && r.Present == members && r.Verdict.Names[0].Passes,
+			s.Assert(r.Members == members && r.Present == members && r.Verdict.Names[0].Passes,
 				"vote %d is %+v", i+1, r)
 		}
 		n := 0
-		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.Unit(n) })
-		s.That(err == nil, "there is no next meeting: %v", err)
+		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.MemberID(n) })
+		s.Assert(err == nil, "there is no next meeting: %v", err)
 		var names []string
 		for _, u := range next[0].(meeting.Created).Units {
 			names = append(names, u.Name)
 		}
-		s.That(len(names) == 6 && names[5] == "Gwen Hall" && !slices.Contains(names, "Ben Brook"),
+		s.Assert(len(names) == 6 && names[5] == "Gwen Hall" && !slices.Contains(names, "Ben Brook"),
 			"the next meeting has %v", names)
 	}, map[meeting.Language][]string{
 		meeting.Britain: {
@@ -176,29 +176,29 @@ func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 }
 
 func TestMembers_AdmittedDuringBallotGetsPaper(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3)).
+	s := story.Open(t, story.Counting(5, 5, 3)).
 		Press("2", "+", "Báo Pháp luật", "shift+tab", "shift+tab", "right", "ctrl+s")
-	s.That(s.M().Rounds[0].Members == 5 && s.M().Units[5].Joined.How == meeting.Admitted,
+	s.Assert(s.M().Rounds[0].Members == 5 && s.M().Units[5].Joined.How == meeting.Admitted,
 		"want the new member admitted but not yet in the ballot")
 	s.Press("ctrl+n")
 	r := s.M().Rounds[0]
-	s.That(r.Members == 6 && r.Present == 6 && *r.Issued == 6, "the ballot is %+v", r)
+	s.Assert(r.Members == 6 && r.Present == 6 && *r.Issued == 6, "the ballot is %+v", r)
 }
 
 func TestMembers_NamesakesGetQualifiers(t *testing.T) {
 	t.Parallel()
 	checkMinutesByLanguage(t, func(s *story.Story) {
-		s.Press("2", "+", "Dan Ellis", "ctrl+s").Explains(meeting.ErrNamesake, "Dan Ellis")
+		s.Press("2", "+", "Dan Ellis", "ctrl+s").WantError(meeting.ErrNamesake, "Dan Ellis")
 		s.Press("esc", "esc", "+", "Dan Ellis", "tab", "North Ward", "tab", "0912 345 678", "ctrl+s")
 		s.Want("Dan Ellis (1)", "Dan Ellis (North Ward)")
-		s.Press("ctrl+z").That(len(s.M().Units) == 6 && s.M().Units[3].Name == "Dan Ellis",
+		s.Press("ctrl+z").Assert(len(s.M().Units) == 6 && s.M().Units[3].Name == "Dan Ellis",
 			"a single undo did not restore the members")
-		s.Press("ctrl+y", "4", "+", "dan").Row("Dan Ellis (North Ward)", "345 678")
+		s.Press("ctrl+y", "4", "+", "dan").WantRow("Dan Ellis (North Ward)", "345 678")
 		s.Press("down", "enter", "ctrl+s")
-		s.That(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)",
+		s.Assert(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)",
 			"the wrong namesake was nominated")
-		minutes := s.MinutesRead()
-		s.That(!strings.Contains(minutes, "345") && !strings.Contains(minutes, "Ward), North"),
+		minutes := s.MinutesText()
+		s.Assert(!strings.Contains(minutes, "345") && !strings.Contains(minutes, "Ward), North"),
 			"the minutes are %s", minutes)
 	}, map[meeting.Language][]string{
 		meeting.Britain: {"Dan Ellis (1)", "Dan Ellis (North Ward) was co-opted"},
@@ -207,7 +207,7 @@ func TestMembers_NamesakesGetQualifiers(t *testing.T) {
 }
 
 func TestMembers_PastedNamesakesGetQualifiers(t *testing.T) {
-	s := story.On(t, story.Committee(0)[:1])
+	s := story.Open(t, story.Committee(0)[:1])
 	for _, list := range []string{
 		"Name | Ward | Telephone\nAnn Lee | North | \nAnn Lee | South | \nBo Ray | East | 0912345678\nBo Ray | East | 0987654321",
 		// The same people again, in a different order.
@@ -220,10 +220,10 @@ func TestMembers_PastedNamesakesGetQualifiers(t *testing.T) {
 		for _, u := range s.M().Units[5:] {
 			names = append(names, u.Name)
 		}
-		s.That(slices.Equal(names, []string{"Ann Lee (North)", "Ann Lee (South)", "Bo Ray (1)", "Bo Ray (2)"}),
+		s.Assert(slices.Equal(names, []string{"Ann Lee (North)", "Ann Lee (South)", "Bo Ray (1)", "Bo Ray (2)"}),
 			"the members are %q", names)
 	}
-	s.That(s.M().Units[6].Phone != "" && strings.HasSuffix(s.M().Units[7].Phone, "678"),
+	s.Assert(s.M().Units[6].Phone != "" && strings.HasSuffix(s.M().Units[7].Phone, "678"),
 		"the telephones are mixed up")
 }
 
@@ -232,7 +232,7 @@ func TestMembers_PastedNamesakesGetQualifiers(t *testing.T) {
 func typeQuorum(s *story.Story, rule string) {
 	s.T.Helper()
 	s.Find("túc số địa điểm")
-	s.First()
+	s.FirstField()
 	for range 12 {
 		if strings.Contains(s.Screen(), "▸ "+text.NewQuorum[lang.Vietnamese]) {
 			break
@@ -244,26 +244,26 @@ func typeQuorum(s *story.Story, rule string) {
 
 func TestQuorum_FixedNumberIgnoresNewMembers(t *testing.T) {
 	t.Parallel()
-	s := story.On(t, story.Created(13))
+	s := story.Open(t, story.Created(13))
 	typeQuorum(s, "năm sáu")
-	s.Press("ctrl+s").Explains(text.ErrQuorum, "năm sáu")
+	s.Press("ctrl+s").WantError(text.ErrQuorum, "năm sáu")
 	s.Press("ctrl+u", "5")
 	s.WantNot(text.QuorumWhy[lang.Vietnamese])
-	s.Press("ctrl+s", "2", "+", "Báo Pháp luật", "ctrl+s").Says(text.QuorumMissing, 5)
-	s.Minute("khi có mặt ít nhất 05 đơn vị: cần 05 trên 14 đơn vị.")
+	s.Press("ctrl+s", "2", "+", "Báo Pháp luật", "ctrl+s").WantText(text.QuorumMissing, 5)
+	s.WantMinutes("khi có mặt ít nhất 05 đơn vị: cần 05 trên 14 đơn vị.")
 }
 
 func TestQuorum_ChangeNeedsReasonAndIsMinuted(t *testing.T) {
 	t.Parallel()
 	checkMinutesByLanguage(t, func(s *story.Story) {
 		typeQuorum(s, "one fifth, at least 10")
-		s.Press("ctrl+s").Explains(meeting.ErrReason)
-		s.Press("rule 12", "ctrl+s", "2").Says(text.QuorumNeeds, 10, "1/5, ít nhất 10")
+		s.Press("ctrl+s").WantError(meeting.ErrReason)
+		s.Press("rule 12", "ctrl+s", "2").WantText(text.QuorumNeeds, 10, "1/5, ít nhất 10")
 		n := 0
-		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.Unit(n) })
-		s.That(err == nil && next[0].(meeting.Created).Info.QuorumRule() == s.M().Info.QuorumRule(),
+		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.MemberID(n) })
+		s.Assert(err == nil && next[0].(meeting.Created).Info.QuorumRule() == s.M().Info.QuorumRule(),
 			"the next meeting has a different quorum (error: %v)", err)
-		s.Press("ctrl+z").Says(text.QuorumNeeds, 3, "1/2")
+		s.Press("ctrl+z").WantText(text.QuorumNeeds, 3, "1/2")
 		typeQuorum(s, "một phần năm, ít nhất 10")
 		s.Press("tab", "rule 12", "ctrl+s")
 	}, map[meeting.Language][]string{
@@ -277,18 +277,18 @@ func TestQuorum_ChangeNeedsReasonAndIsMinuted(t *testing.T) {
 
 // resignation returns an event in which the member with this number resigns.
 func resignation(member int) meeting.Body {
-	return meeting.MembershipChanged{Unit: story.Unit(member), How: meeting.Resigned}
+	return meeting.MembershipChanged{Unit: story.MemberID(member), How: meeting.Resigned}
 }
 
 func TestResignation_AbsentMemberLeftOutOfRollCall(t *testing.T) {
-	bodies := story.With(story.Committee(3), func(s *meeting.Setup) {
+	bodies := story.WithSetup(story.Committee(3), func(s *meeting.Setup) {
 		s.Info.Quorum = tally.Fraction{Num: 2, Den: 3}
 	})
-	away := meeting.UnitsMarked{Units: []meeting.ID{story.Unit(4), story.Unit(5)}, Status: meeting.Excused}
-	s := story.On(t, append(bodies, away, resignation(5)))
+	away := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(4), story.MemberID(5)}, Status: meeting.Excused}
+	s := story.Open(t, append(bodies, away, resignation(5)))
 	s.WaitMinutes(5)
-	s.Press("1", "enter", "enter").That(s.M().Quorum().Met, "there is no quorum")
-	s.Minute("(3 of 4 members; quorum 3)", "A quorum was present: 3 of 4 members.", "Joan Whitby resigned at")
+	s.Press("1", "enter", "enter").Assert(s.M().Quorum().Met, "there is no quorum")
+	s.WantMinutes("(3 of 4 members; quorum 3)", "A quorum was present: 3 of 4 members.", "Joan Whitby resigned at")
 }
 
 func TestNews_CountsMembersAtRollCall(t *testing.T) {
@@ -298,40 +298,40 @@ func TestNews_CountsMembersAtRollCall(t *testing.T) {
 }
 
 func TestBlankCounts_ExcludeResignedAndInterestedMembers(t *testing.T) {
-	s := story.On(t,
+	s := story.Open(t,
 		append(councilOfNine(), resignation(8),
-			meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}))
+			meeting.InterestDeclared{Unit: story.MemberID(7), Item: story.ItemID(4)}))
 	wantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
 	s.Press("f4", "ctrl+s")
 	wantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
 }
 
 func TestCombinedPaper_ShowsVotersBetweenItems(t *testing.T) {
-	declared := meeting.InterestDeclared{Unit: story.Unit(7), Item: story.Item(4)}
-	s := story.On(t, append(councilOfNine(), declared, meeting.ItemFinished{Item: story.Item(4)}))
-	s.Press("5", "enter").Says(text.CombinedPaperVoters, 8, 7)
+	declared := meeting.InterestDeclared{Unit: story.MemberID(7), Item: story.ItemID(4)}
+	s := story.Open(t, append(councilOfNine(), declared, meeting.ItemFinished{Item: story.ItemID(4)}))
+	s.Press("5", "enter").WantText(text.CombinedPaperVoters, 8, 7)
 }
 
 func TestPledge_ExcludesResignedMember(t *testing.T) {
-	signed := meeting.PledgeSigned{Units: []meeting.ID{story.Unit(1), story.Unit(2)}}
-	s := story.On(t, append(story.Begun(3, 3), resignation(3), signed))
-	s.Minute("02 trên 02")
+	signed := meeting.PledgeSigned{Units: []meeting.ID{story.MemberID(1), story.MemberID(2)}}
+	s := story.Open(t, append(story.Begun(3, 3), resignation(3), signed))
+	s.WantMinutes("02 trên 02")
 }
 
 func TestInterest_DeclaredDuringShowOfHands(t *testing.T) {
 	s := openBoardOfSix(t, meeting.Britain)
 	s.Press("f5", "That the contract be renewed", "ctrl+s")
 	declareInterest(s, "dan")
-	s.That(len(s.M().Rounds[0].Interested) == 1, "nobody has an interest")
-	s.Press("enter").Hands("3 2")
-	s.That(s.M().Rounds[0].Verdict.Names[0].Base == 5, "the vote is %+v", s.M().Rounds[0])
+	s.Assert(len(s.M().Rounds[0].Interested) == 1, "nobody has an interest")
+	s.Press("enter").CountHands("3 2")
+	s.Assert(s.M().Rounds[0].Verdict.Names[0].Base == 5, "the vote is %+v", s.M().Rounds[0])
 }
 
 func TestMinutes_MergeQualifierAndJoiningNote(t *testing.T) {
 	s := openBoardOfSix(t, meeting.Britain)
 	s.Press("2", "+", "Dan Ellis", "tab", "North Ward", "ctrl+s")
 	s.Press("+", "Eve Ford", "tab", "tab", "0912 345 678", "ctrl+s")
-	s.Minute("Dan Ellis (North Ward; co-opted at 2.10 pm)", "Eve Ford (2; co-opted at 2.10 pm)")
+	s.WantMinutes("Dan Ellis (North Ward; co-opted at 2.10 pm)", "Eve Ford (2; co-opted at 2.10 pm)")
 }
 
 func TestInterest_QuorumCountsAllAfterRetiming(t *testing.T) {
@@ -349,13 +349,13 @@ func TestInterest_EndsWithinItem(t *testing.T) {
 	checkMinutesByLanguage(t, func(s *story.Story) {
 		declareInterest(s, "Dan")
 		s.Press("f5", "Ellis and Son", "ctrl+s")
-		s.Hands("3 2")
+		s.CountHands("3 2")
 		s.WaitMinutes(5)
 		declareInterest(s, "Dan", "left")
 		s.Press("f5", "The picnic", "ctrl+s")
-		s.Hands("6 0")
+		s.CountHands("6 0")
 		first, second := s.M().Rounds[0], s.M().Rounds[1]
-		s.That(first.Members == 5 && second.Members == 6 && second.Present == 6,
+		s.Assert(first.Members == 5 && second.Members == 6 && second.Present == 6,
 			"the votes have %d and %d members", first.Members, second.Members)
 	}, map[meeting.Language][]string{
 		meeting.Vietnam: {

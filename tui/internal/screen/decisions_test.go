@@ -12,100 +12,100 @@ import (
 )
 
 func TestDecisions_AddEditAndStrikeOut(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
+	s := story.Open(t, story.Begun(5, 5)).Press("6", "+")
 	s.Fill("Thống nhất phát động phong trào thi đua chuyên đề.")
 	s.Press("+")
 	s.Fill("Giao Văn phòng Bộ tổng hợp.")
 	m := s.M()
-	s.That(len(m.Decisions) == 2 && m.Decisions[1].Number == 2, "the decisions are %+v", m.Decisions)
+	s.Assert(len(m.Decisions) == 2 && m.Decisions[1].Number == 2, "the decisions are %+v", m.Decisions)
 	s.Press("end", "ctrl+e", " Thời hạn: quý I.", "ctrl+s")
 	s.Want("Giao Văn phòng Bộ tổng hợp. Thời hạn: quý I.")
 	s.Press("-")
-	s.Unchanged(func() { s.Fill("") })
-	s.Explains(meeting.ErrReason)
+	s.WantNoEvents(func() { s.Fill("") })
+	s.WantError(meeting.ErrReason)
 	s.Fill("trùng nhiệm vụ")
-	s.Says(text.StruckBecause, "trùng nhiệm vụ")
-	s.That(s.M().Decisions[1].Struck == "trùng nhiệm vụ", "the decision is %+v", s.M().Decisions[1])
-	s.Refuses("ctrl+e", meeting.ErrStruck, 2)
-	s.Minute("Thống nhất phát động phong trào thi đua chuyên đề.")
+	s.WantText(text.StruckBecause, "trùng nhiệm vụ")
+	s.Assert(s.M().Decisions[1].Struck == "trùng nhiệm vụ", "the decision is %+v", s.M().Decisions[1])
+	s.WantRefused("ctrl+e", meeting.ErrStruck, 2)
+	s.WantMinutes("Thống nhất phát động phong trào thi đua chuyên đề.")
 }
 
 func TestDecisions_DeclaredResultCannotBeEdited(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).
 		Press("5", "enter", "ctrl+r", "enter", "enter", "6")
 	for _, k := range []string{"ctrl+e", "-"} {
-		s.Refuses(k, meeting.ErrDeclaredFinal)
+		s.WantRefused(k, meeting.ErrDeclaredFinal)
 	}
 }
 
 func TestHeads_AnnouncedForNextYear(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("6", "ctrl+o")
+	s := story.Open(t, story.Begun(5, 5)).Press("6", "ctrl+o")
 	s.Fill("2021", "", "", "Vụ trưởng Vụ Hợp tác quốc tế", "", "", "Chánh Văn phòng Bộ", "05/QĐ-CTĐ1",
 		"ngày 15 tháng 12 năm 2020")
 	h := s.M().Heads
-	s.That(h.Head.Office == "Vụ trưởng Vụ Hợp tác quốc tế" && len(h.Deputies) == 1 && h.Number == "05/QĐ-CTĐ1",
+	s.Assert(h.Head.Office == "Vụ trưởng Vụ Hợp tác quốc tế" && len(h.Deputies) == 1 && h.Number == "05/QĐ-CTĐ1",
 		"the heads are %+v", h)
 	s.Want("05/QĐ-CTĐ1")
 	s.Press("ctrl+o") // the form is prefilled, and the new announcement replaces the old
-	s.Fill(story.AsItIs, story.AsItIs, story.AsItIs, "Chánh Thanh tra Bộ")
+	s.Fill(story.Keep, story.Keep, story.Keep, "Chánh Thanh tra Bộ")
 	m := s.M()
-	s.That(m.Heads.Head.Office == "Chánh Thanh tra Bộ" && m.Heads.Number == "05/QĐ-CTĐ1",
+	s.Assert(m.Heads.Head.Office == "Chánh Thanh tra Bộ" && m.Heads.Number == "05/QĐ-CTĐ1",
 		"the heads are %+v", m.Heads)
-	s.That(m.Decisions[0].Struck != "", "the first announcement was not struck out")
-	s.Minute("Chánh Thanh tra Bộ", "05/QĐ-CTĐ1")
+	s.Assert(m.Decisions[0].Struck != "", "the first announcement was not struck out")
+	s.WantMinutes("Chánh Thanh tra Bộ", "05/QĐ-CTĐ1")
 }
 
 func TestPledge_SignedByMembersPresent(t *testing.T) {
-	s := story.On(t, story.Begun(5, 4)).Press("6", "right", "space")
-	s.Says(text.PledgeCount, 1, 5)
+	s := story.Open(t, story.Begun(5, 4)).Press("6", "right", "space")
+	s.WantText(text.PledgeCount, 1, 5)
 	s.Press("ctrl+a")
-	s.Says(text.PledgeCount, 4, 5)
-	s.That(!s.M().Units[4].Signed, "an absent member signed")
-	s.Refuses("ctrl+a", meeting.ErrNoChange)
+	s.WantText(text.PledgeCount, 4, 5)
+	s.Assert(!s.M().Units[4].Signed, "an absent member signed")
+	s.WantRefused("ctrl+a", meeting.ErrNoChange)
 	s.Press("home", "space")
-	s.Says(text.PledgeCount, 3, 5)
+	s.WantText(text.PledgeCount, 3, 5)
 }
 
 // Enter assigns a decision to an owner, which creates an action to follow up.
 func TestDecisions_AssignedAsAction(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
+	s := story.Open(t, story.Begun(5, 5)).Press("6", "+")
 	s.Fill("Mua hai máy tính.")
 	s.Press("enter")
 	s.Fill("", "Thanh tra Bộ")
-	s.Explains(meeting.ErrEmpty)
+	s.WantError(meeting.ErrEmpty)
 	s.Fill("Văn phòng Bộ", "Thanh tra Bộ", "31/3")
 	s.Want("Mua hai máy tính", "→ Văn phòng Bộ")
 	s.Press("ctrl+e")
 	s.Fill("Mua ba máy tính.")
-	s.Minute("Mua ba máy tính. Thực hiện: Văn phòng Bộ; phối hợp: Thanh tra Bộ; " +
+	s.WantMinutes("Mua ba máy tính. Thực hiện: Văn phòng Bộ; phối hợp: Thanh tra Bộ; " +
 		"thời hạn: ngày 31 tháng 3 năm 2021.")
 	s.Press("6", "left")
-	s.Row("Mua ba máy tính", "Văn phòng Bộ", "31/03/2021")
+	s.WantRow("Mua ba máy tính", "Văn phòng Bộ", "31/03/2021")
 	s.Press("enter")
 	s.Fill("Cục Kế hoạch – Tài chính")
-	s.That(s.M().Task(s.M().Decisions[0].ID).Owner == "Cục Kế hoạch – Tài chính",
+	s.Assert(s.M().Task(s.M().Decisions[0].ID).Owner == "Cục Kế hoạch – Tài chính",
 		"the owner did not change: %+v", s.M().Directives[0])
 	s.Press("ctrl+z", "ctrl+z")
-	s.That(s.M().Task(s.M().Decisions[0].ID).Text == "Mua hai máy tính.", "the action is %+v", s.M().Directives[0])
+	s.Assert(s.M().Task(s.M().Decisions[0].ID).Text == "Mua hai máy tính.", "the action is %+v", s.M().Directives[0])
 }
 
 func TestActions_AddEditAndComplete(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s := story.Open(t, story.Begun(5, 5)).Press("6", "left", "+")
 	s.Fill("Nâng cao nhận thức về công tác thi đua.", "Các đơn vị", "", "30/2/2021")
-	s.Explains(text.ErrNoDay, "30/2/2021")
+	s.WantError(text.ErrNoDay, "30/2/2021")
 	s.Press("shift+tab", "ctrl+u", "tab", "ctrl+u", "31/3", "ctrl+s")
 	d := s.M().Directives[0]
-	s.That(d.Due == "2021-03-31" && d.By == "", "the action is %+v", d)
-	s.Row("Nâng cao nhận thức", "31/03/2021")
+	s.Assert(d.Due == "2021-03-31" && d.By == "", "the action is %+v", d)
+	s.WantRow("Nâng cao nhận thức", "31/03/2021")
 	s.Press("enter")
-	s.Fill(story.AsItIs, "Văn phòng Bộ")
-	s.Row("Nâng cao nhận thức", "Văn phòng Bộ")
+	s.Fill(story.Keep, "Văn phòng Bộ")
+	s.WantRow("Nâng cao nhận thức", "Văn phòng Bộ")
 	s.Press("space")
-	s.That(s.M().Directives[0].Done, "the action is not done")
-	s.Row("Nâng cao nhận thức", "✓")
+	s.Assert(s.M().Directives[0].Done, "the action is not done")
+	s.WantRow("Nâng cao nhận thức", "✓")
 	s.Press("space")
-	s.That(!s.M().Directives[0].Done, "the action was not reopened")
-	s.Minute("Nâng cao nhận thức về công tác thi đua", "thực hiện: Văn phòng Bộ", "ngày 31 tháng 3 năm 2021")
+	s.Assert(!s.M().Directives[0].Done, "the action was not reopened")
+	s.WantMinutes("Nâng cao nhận thức về công tác thi đua", "thực hiện: Văn phòng Bộ", "ngày 31 tháng 3 năm 2021")
 }
 
 // An action is attributed to a speaker only if they spoke during an item for
@@ -121,59 +121,59 @@ func TestActions_AttributedOnlyToDirectingSpeaker(t *testing.T) {
 	directing := story.Conference(5).Items[4]
 	directing.Part = meeting.Directing
 	bodies := append(story.Begun(5, 5), meeting.ItemChanged{NewItem: directing},
-		meeting.ItemBegun{Item: story.Item(3)})
+		meeting.ItemBegun{Item: story.ItemID(3)})
 	bodies = append(bodies, speech("s1", "Thanh tra Bộ")...)
-	s := story.On(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
-	s.That(s.M().Directives[0].By == "", "the action is from %q", s.M().Directives[0].By)
+	s := story.Open(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
+	s.Assert(s.M().Directives[0].By == "", "the action is from %q", s.M().Directives[0].By)
 
-	bodies = append(append(bodies, meeting.ItemBegun{Item: story.Item(5)}), speech("s2", "đồng chí Phan Chí Hiếu")...)
-	s = story.On(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
-	s.That(s.M().Directives[0].By == "đồng chí Phan Chí Hiếu", "the action is from %q", s.M().Directives[0].By)
+	bodies = append(append(bodies, meeting.ItemBegun{Item: story.ItemID(5)}), speech("s2", "đồng chí Phan Chí Hiếu")...)
+	s = story.Open(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
+	s.Assert(s.M().Directives[0].By == "đồng chí Phan Chí Hiếu", "the action is from %q", s.M().Directives[0].By)
 }
 
 func TestDecisions_RefusedBeforeMeeting(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("6")
+	s := story.Open(t, story.Created(5)).Press("6")
 	for _, k := range []string{"+", "ctrl+o"} {
-		s.Refuses(k, meeting.ErrNotRunning)
+		s.WantRefused(k, meeting.ErrNotRunning)
 	}
 	s.Press("right")
-	s.Refuses("space", meeting.ErrNotRunning)
+	s.WantRefused("space", meeting.ErrNotRunning)
 }
 
 // Clearing the first deputy must keep the second, even if the form is rejected
 // before it is accepted.
 func TestHeads_RemovingDeputyKeepsOthers(t *testing.T) {
 	two := []meeting.Person{{Name: "Phan Anh Tuấn"}, {Name: "Lê Thị Bình"}}
-	s := story.On(t,
+	s := story.Open(t,
 		append(story.Begun(5, 5), meeting.HeadsAnnounced{
 			Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Deputies: two},
 		}))
 	s.Press("6", "ctrl+o")
-	s.Fill(story.AsItIs, "", "Bạch Quốc An", "", "", "", "", "", "32/13/2020")
+	s.Fill(story.Keep, "", "Bạch Quốc An", "", "", "", "", "", "32/13/2020")
 	s.Press("18/12/2020", "ctrl+s")
 	h := s.M().Heads
-	s.That(h.Date != "" && len(h.Deputies) == 1 && h.Deputies[0] == two[1], "the heads are %+v", h)
+	s.Assert(h.Date != "" && len(h.Deputies) == 1 && h.Deputies[0] == two[1], "the heads are %+v", h)
 }
 
 // The form spells out a date as it is typed. A date without a year that was a
 // few days ago is overdue; it does not move to next year.
 func TestActions_DueDateShownInFull(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
+	s := story.Open(t, story.Begun(5, 5)).Press("6", "+")
 	s.Fill("Mua máy tính")
 	s.Press("enter")
 	s.Fill("Văn phòng Bộ", "", "31 tháng 2 năm 2021")
-	s.Explains(text.ErrNoDay, "31 tháng 2 năm 2021")
+	s.WantError(text.ErrNoDay, "31 tháng 2 năm 2021")
 	s.Press("ctrl+u", "15/12")
 	s.Want("Thứ Ba, ngày 15 tháng 12 năm 2020 (đã qua)")
 	s.Press("ctrl+s")
-	s.That(s.M().Directives[0].Due == "2020-12-15", "the action is %+v", s.M().Directives[0])
+	s.Assert(s.M().Directives[0].Due == "2020-12-15", "the action is %+v", s.M().Directives[0])
 }
 
 func TestActions_FormShowsDecisionText(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("6", "+")
+	s := story.Open(t, story.Begun(5, 5)).Press("6", "+")
 	s.Fill("Thay máy chiếu ở Hội trường")
 	s.Press("enter")
-	s.Row("│ Thay máy chiếu", "Thay máy chiếu ở Hội trường.")
+	s.WantRow("│ Thay máy chiếu", "Thay máy chiếu ở Hội trường.")
 	s.Press("thanh tra", "ctrl+s")
 	s.Want("Thay máy chiếu ở Hội trường.", "→ Thanh tra Bộ")
 }
@@ -181,23 +181,23 @@ func TestActions_FormShowsDecisionText(t *testing.T) {
 // Any action can have helpers, like one that comes from a decision, and the
 // minutes name them.
 func TestActions_NameHelpers(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s := story.Open(t, story.Begun(5, 5)).Press("6", "left", "+")
 	s.Fill("Tổng kết chuyên đề", "Văn phòng Bộ", "Thanh tra Bộ", "31/3/21")
 	d := s.M().Directives[0]
-	s.That(d.Owner == "Văn phòng Bộ" && d.With == "Thanh tra Bộ" && d.Due == "2021-03-31", "the action is %+v", d)
-	s.Minute("Thanh tra Bộ")
+	s.Assert(d.Owner == "Văn phòng Bộ" && d.With == "Thanh tra Bộ" && d.Due == "2021-03-31", "the action is %+v", d)
+	s.WantMinutes("Thanh tra Bộ")
 	s.Press("6", "enter")
-	s.Row(text.ActionHelpers[0], "Thanh tra Bộ")
-	s.Fill(story.AsItIs, story.AsItIs, "")
-	s.That(s.M().Directives[0].With == "", "the action is %+v", s.M().Directives[0])
+	s.WantRow(text.ActionHelpers[0], "Thanh tra Bộ")
+	s.Fill(story.Keep, story.Keep, "")
+	s.Assert(s.M().Directives[0].With == "", "the action is %+v", s.M().Directives[0])
 	s.Press("ctrl+z")
-	s.That(s.M().Directives[0].With == "Thanh tra Bộ", "the action is %+v", s.M().Directives[0])
+	s.Assert(s.M().Directives[0].With == "Thanh tra Bộ", "the action is %+v", s.M().Directives[0])
 }
 
 // A carried-over action names the meeting it came from, and whether it was part
 // of that meeting's pledge.
 func TestActions_CarriedOverShowOrigin(t *testing.T) {
-	s := story.On(t, append(story.Begun(5, 5), meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
+	s := story.Open(t, append(story.Begun(5, 5), meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{
 			NewDirective: meeting.NewDirective{ID: "v1", Text: "Kiện toàn Hội đồng", By: "Thứ trưởng"},
 			Origin:       "Hội nghị năm 2019",
@@ -217,33 +217,33 @@ func TestActions_CarriedOverShowOrigin(t *testing.T) {
 // Pledge commitments and carried-over actions use the same form as other
 // actions. A carried-over action can be added before the meeting begins.
 func TestActions_AddCommitmentsAndCarriedOver(t *testing.T) {
-	s := story.On(t, story.Created(5)).Press("6", "left", "+")
-	s.Fill("Kiện toàn Hội đồng", "Văn phòng Bộ", "31/3", "", story.AsItIs, "Hội nghị năm 2019")
+	s := story.Open(t, story.Created(5)).Press("6", "left", "+")
+	s.Fill("Kiện toàn Hội đồng", "Văn phòng Bộ", "31/3", "", story.Keep, "Hội nghị năm 2019")
 	d := s.M().Directives[0]
-	s.That(d.Origin == "Hội nghị năm 2019" && d.Item == "" && d.Due != "", "the action is %+v", d)
+	s.Assert(d.Origin == "Hội nghị năm 2019" && d.Item == "" && d.Due != "", "the action is %+v", d)
 
-	s = story.On(t, story.Begun(5, 5)).Press("6", "left", "+")
-	s.Fill("Mỗi đơn vị một mô hình", story.AsItIs, story.AsItIs, story.AsItIs)
-	s.That(s.M().Directives[0].Own(), "the action does not belong to this meeting")
+	s = story.Open(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s.Fill("Mỗi đơn vị một mô hình", story.Keep, story.Keep, story.Keep)
+	s.Assert(s.M().Directives[0].Own(), "the action does not belong to this meeting")
 	s.Press("+", "Nộp báo cáo đúng hạn", "tab", "tab", "tab", "tab", "tab", "right", "ctrl+s")
-	s.That(s.M().Directives[1].Pledge, "the action is not a pledge commitment: %+v", s.M().Directives[1])
+	s.Assert(s.M().Directives[1].Pledge, "the action is not a pledge commitment: %+v", s.M().Directives[1])
 	s.Press("+", "Kiện toàn Hội đồng", "tab", "tab", "tab", "tab", "tab", "left")
-	s.Refuses("ctrl+s", meeting.ErrEmpty)
+	s.WantRefused("ctrl+s", meeting.ErrEmpty)
 }
 
 // The chair moves on to a motion and an election while the secretary is still
 // on the roll call item. Both results must appear as resolutions.
 func TestConclusions_IncludeVotesOfAnyItem(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s")
-	s.Hands("5 0")
+	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s")
+	s.CountHands("5 0")
 	s.Press("4", "+", "Thanh tra Bộ", "enter", "ctrl+s", "space", "5", "home", "enter")
 	s.Fill("0")
 	s.Press("enter")
 	s.Fill("5")
-	s.Enter("1", "1", "1", "1", "1")
+	s.EnterPapers("1", "1", "1", "1", "1")
 	s.Declare()
 	conclusions := strings.Join(strings.Fields(fmt.Sprint(paper.Conclusions(s.M()))), " ")
 	hasMotion := strings.Contains(conclusions, "Thông qua: Mua 02 máy tính")
 	hasAward := strings.Contains(conclusions, "cho 01 đơn vị: Thanh tra Bộ")
-	s.That(hasMotion && hasAward, "the resolutions are %s", conclusions)
+	s.Assert(hasMotion && hasAward, "the resolutions are %s", conclusions)
 }

@@ -12,7 +12,7 @@ func TestMinutes_RecordChangeOfChair(t *testing.T) {
 	checkMinutesByLanguage(t, func(s *story.Story) {
 		s.Find("chuyen quyen dieu hanh")
 		s.Press("Ben Brook", "ctrl+s")
-		s.That(s.M().Presiding() == "Ben Brook", "%q presides", s.M().Presiding())
+		s.Assert(s.M().Presiding() == "Ben Brook", "%q presides", s.M().Presiding())
 	}, map[meeting.Language][]string{
 		meeting.Vietnam: {"Ben Brook, nội dung 2.", "Ben Brook điều hành từ"},
 		meeting.Britain: {"for items 1 and 2; Ben Brook for item 2.", "Ben Brook took the chair at"},
@@ -32,8 +32,8 @@ func TestMinutes_AbsentUnnamedSettingCanBeUndone(t *testing.T) {
 	s := openBoardOfSix(t, meeting.Britain)
 	s.Find("neu ten nguoi vang")
 	s.Press("right", "ctrl+s")
-	s.That(s.M().Info.Form.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"),
+	s.Assert(s.M().Info.Form.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"),
 		"recorded as %s", s.M().Head().Kind)
 	s.Press("ctrl+z", "enter")
-	s.That(!s.M().Info.Form.AbsentUnnamed, "the setting was not undone")
+	s.Assert(!s.M().Info.Form.AbsentUnnamed, "the setting was not undone")
 }

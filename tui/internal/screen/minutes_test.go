@@ -12,30 +12,30 @@ import (
 )
 
 func TestMinutes_ScrollAndStayUpToDate(t *testing.T) {
-	s := story.On(t, story.Begun(13, 13)).Press("7")
+	s := story.Open(t, story.Begun(13, 13)).Press("7")
 	s.Want("CỤM THI ĐUA SỐ 1", "BIÊN BẢN", text.MinutesDraft[lang.Vietnamese])
 	s.WantNot("THƯ KÝ")
 	s.Press("end")
 	s.Want("THƯ KÝ", "CHỦ TỌA", "Nơi nhận:")
 	last := s.Screen()
 	s.Press("down", "pgdown", "space") // already at the end
-	s.That(strings.Split(s.Screen(), "\n")[8] == strings.Split(last, "\n")[8], "the minutes scrolled beyond the end")
+	s.Assert(strings.Split(s.Screen(), "\n")[8] == strings.Split(last, "\n")[8], "the minutes scrolled beyond the end")
 	s.Press("up")
-	s.That(strings.Split(s.Screen(), "\n")[9] == strings.Split(last, "\n")[8], "Up did not scroll by one line")
+	s.Assert(strings.Split(s.Screen(), "\n")[9] == strings.Split(last, "\n")[8], "Up did not scroll by one line")
 	s.Press("home")
 	s.Want("BIÊN BẢN")
 
 	s.Press("1", "space", "Ghi sau cùng.", "ctrl+s")
-	s.Minute("Ghi sau cùng.")
+	s.WantMinutes("Ghi sau cùng.")
 }
 
 func TestPreview_ShowsEveryDocument(t *testing.T) {
 	t.Parallel()
-	s := story.On(t, story.Counting(5, 5, 3, "aa-")).Press("7")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("7")
 	seen := map[string]bool{}
 	for range 40 {
 		for _, w := range text.DocumentNames {
-			if strings.Contains(s.Line("←→"), " "+w[lang.Vietnamese]) {
+			if strings.Contains(s.LineWith("←→"), " "+w[lang.Vietnamese]) {
 				seen[w[lang.Vietnamese]] = true
 			}
 		}
@@ -58,7 +58,7 @@ func TestPreview_ShowsEveryDocument(t *testing.T) {
 	runSheet := text.DocumentNames["runsheet"][lang.Vietnamese]
 	for {
 		s.Press("left")
-		if tabs := s.Line("←→"); strings.Contains(tabs, programme) && !strings.Contains(tabs, runSheet) {
+		if tabs := s.LineWith("←→"); strings.Contains(tabs, programme) && !strings.Contains(tabs, runSheet) {
 			break
 		}
 	}
@@ -67,7 +67,7 @@ func TestPreview_ShowsEveryDocument(t *testing.T) {
 }
 
 func TestPreview_SkipsEmptyScoreTable(t *testing.T) {
-	s := story.On(t, story.InEnglish(t, story.Begun(5, 5)), func(o *tui.Options) { o.Lang = lang.English }).Press("7")
+	s := story.Open(t, story.InEnglish(t, story.Begun(5, 5)), func(o *tui.Options) { o.Lang = lang.English }).Press("7")
 	for range paper.Kinds() {
 		s.WantNot(text.DocumentNames["scores"][lang.English])
 		s.Press("right")

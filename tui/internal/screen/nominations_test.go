@@ -12,100 +12,100 @@ import (
 )
 
 func TestNominations_AddCloseAndReopen(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("4", "+", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "enter")
 	s.Fill("Thanh tra Bộ")
 	s.Press("+", "to chuc", "enter")
 	s.Fill("")
-	nominees := s.M().Title(story.Ministry).Nominees
-	s.That(len(nominees) == 2 && nominees[0].By == "Thanh tra Bộ" && nominees[1].Unit == story.Unit(2),
+	nominees := s.M().Title(story.MinistryAward).Nominees
+	s.Assert(len(nominees) == 2 && nominees[0].By == "Thanh tra Bộ" && nominees[1].Unit == story.MemberID(2),
 		"the nominees are %+v", nominees)
-	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 ứng viên")
 
 	s.Press("+", "pgup", "enter") // nominate the first member again
-	s.Explains(meeting.ErrSameName, "Văn phòng Bộ")
+	s.WantError(meeting.ErrSameName, "Văn phòng Bộ")
 	s.Press("esc", "space")
-	s.That(s.M().Title(story.Ministry).Closed, "the list is open")
-	s.Row(text.ListClosed[lang.Vietnamese], "2 ứng viên")
-	s.Refuses("+", meeting.ErrNominationsClosed)
+	s.Assert(s.M().Title(story.MinistryAward).Closed, "the list is open")
+	s.WantRow(text.ListClosed[lang.Vietnamese], "2 ứng viên")
+	s.WantRefused("+", meeting.ErrNominationsClosed)
 	s.Press("space")
-	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 ứng viên")
 }
 
 func TestNominations_AcceptNonMember(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("4", "+", "Chuyên viên Phòng Thi đua", "enter", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "Chuyên viên Phòng Thi đua", "enter", "enter")
 	s.Fill("Văn phòng Bộ")
-	n := s.M().Title(story.Ministry).Nominees[0]
-	s.That(n.Name == "Chuyên viên Phòng Thi đua" && n.Unit == "", "the nominee is %+v", n)
+	n := s.M().Title(story.MinistryAward).Nominees[0]
+	s.Assert(n.Name == "Chuyên viên Phòng Thi đua" && n.Unit == "", "the nominee is %+v", n)
 }
 
 // An extra Enter after a nomination asks why the candidate is ineligible. The
 // keys for the next nomination must not be accepted as the reason.
 func TestNominations_StrayKeysRejectedAsReason(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("4", "+", "enter", "enter", "enter")
-	s.Unchanged(func() { s.Type("+thanh tra"); s.Press("enter") })
-	s.Explains(meeting.ErrReason)
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "enter", "enter", "enter")
+	s.WantNoEvents(func() { s.Type("+thanh tra"); s.Press("enter") })
+	s.WantError(meeting.ErrReason)
 }
 
 func TestNominations_WithdrawAndRuleIneligible(t *testing.T) {
-	s := story.On(t, story.Nominated(5, 5, 3)).Press("4")
-	s.Refuses("-", meeting.ErrNominationsClosed)
+	s := story.Open(t, story.Nominated(5, 5, 3)).Press("4")
+	s.WantRefused("-", meeting.ErrNominationsClosed)
 	s.Press("space", "-")
 	s.Fill("nhường đơn vị khác")
-	s.Row("Văn phòng Bộ", "✗", text.Standings[meeting.Withdrawn][lang.Vietnamese])
+	s.WantRow("Văn phòng Bộ", "✗", text.Standings[meeting.Withdrawn][lang.Vietnamese])
 	s.Press("down", "enter")
 	s.Fill("")
-	s.Explains(meeting.ErrReason)
+	s.WantError(meeting.ErrReason)
 	s.Fill("có đơn thư đang giải quyết")
-	s.Row("Vụ Tổ chức cán bộ", "✗", text.Standings[meeting.Ineligible][lang.Vietnamese])
+	s.WantRow("Vụ Tổ chức cán bộ", "✗", text.Standings[meeting.Ineligible][lang.Vietnamese])
 	s.Want("có đơn thư đang giải quyết")
-	s.Row(text.ListOpen[lang.Vietnamese], "1 ứng viên")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "1 ứng viên")
 	s.Press("enter") // reverse the ruling
-	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
-	s.That(s.M().Title(story.Ministry).Nominees[1].Standing == meeting.Eligible,
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 ứng viên")
+	s.Assert(s.M().Title(story.MinistryAward).Nominees[1].Standing == meeting.Eligible,
 		"the nominee is still ineligible")
 }
 
 func TestNominations_FrozenOnceVotingOpens(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3)).Press("4")
-	s.Row(text.ListFrozen[lang.Vietnamese], "3 ứng viên")
+	s := story.Open(t, story.Counting(5, 5, 3)).Press("4")
+	s.WantRow(text.ListFrozen[lang.Vietnamese], "3 ứng viên")
 	for _, k := range []string{"+", "-", "space"} {
-		s.Refuses(k, meeting.ErrListFrozen)
+		s.WantRefused(k, meeting.ErrListFrozen)
 	}
 }
 
 // The nominator can be corrected at any time. The candidate can be corrected
 // only while nominations are open.
 func TestNominations_Corrected(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3)).Press("4", "down", "ctrl+e")
+	s := story.Open(t, story.Counting(5, 5, 3)).Press("4", "down", "ctrl+e")
 	s.Fill("Thanh tra Bộ")
-	s.Minute("Vụ Tổ chức cán bộ (Thanh tra Bộ đề cử)")
+	s.WantMinutes("Vụ Tổ chức cán bộ (Thanh tra Bộ đề cử)")
 	s.Press("ctrl+z")
-	s.That(s.M().Title(story.Ministry).Nominees[1].By != "Thanh tra Bộ", "the correction was not undone")
+	s.Assert(s.M().Title(story.MinistryAward).Nominees[1].By != "Thanh tra Bộ", "the correction was not undone")
 
-	s = story.On(t, story.Begun(5, 5)).Press("4", "+", "enter")
+	s = story.Open(t, story.Begun(5, 5)).Press("4", "+", "enter")
 	s.Fill("")
 	s.Press("ctrl+e", "enter")
 	s.Fill("tự ứng cử")
-	s.Explains(text.ErrNoMember, "tự ứng cử")
+	s.WantError(text.ErrNoMember, "tự ứng cử")
 	s.Press("enter", "hop tac", "ctrl+s")
-	n := s.M().Title(story.Ministry).Nominees[0]
-	s.That(n.Unit == story.Unit(3) && n.Name == "", "the nominee is %+v", n)
-	s.Minute("Vụ Hợp tác quốc tế (tự ứng cử)")
+	n := s.M().Title(story.MinistryAward).Nominees[0]
+	s.Assert(n.Unit == story.MemberID(3) && n.Name == "", "the nominee is %+v", n)
+	s.WantMinutes("Vụ Hợp tác quốc tế (tự ứng cử)")
 	s.Press("4", "ctrl+e", "down", "enter") // the same key also edits the award
-	s.Says(text.TitleNameLabel)
+	s.WantText(text.TitleNameLabel)
 }
 
 func TestNominations_DrawnFromWinnersOfAnotherAward(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa")).Press("4", "right")
-	s.Says(text.NomineesWait, "Cờ thi đua Ngành")
-	s.Refuses("+", meeting.ErrDrawn)
-	s.Refuses("space", meeting.ErrSourcePending, "Cờ thi đua Ngành")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa")).Press("4", "right")
+	s.WantText(text.NomineesWait, "Cờ thi đua Ngành")
+	s.WantRefused("+", meeting.ErrDrawn)
+	s.WantRefused("space", meeting.ErrSourcePending, "Cờ thi đua Ngành")
 
 	s.Press("5", "enter", "ctrl+r", "enter", "enter", "4")
-	s.Row(text.ListOpen[lang.Vietnamese], "2 ứng viên")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 ứng viên")
 	s.Want("Văn phòng Bộ", "Vụ Tổ chức cán bộ")
 	s.Press("space")
-	s.That(s.M().Title(story.Government).Closed, "the drawn list is not closed")
+	s.Assert(s.M().Title(story.GovernmentAward).Closed, "the drawn list is not closed")
 }
 
 // customRule, typed in the form's rule field, selects the last choice. That
@@ -117,36 +117,36 @@ const customRule = "-"
 func TestElection_AddedByNameAndSeats(t *testing.T) {
 	created := story.Conference(7)
 	created.Titles, created.Info.Locale = nil, meeting.Locale{Language: meeting.Britain}
-	s := story.On(t, story.InEnglish(t, []meeting.Body{created}), func(o *tui.Options) { o.Lang = lang.English }).
+	s := story.Open(t, story.InEnglish(t, []meeting.Body{created}), func(o *tui.Options) { o.Lang = lang.English }).
 		Press("4", "+")
-	s.Row(text.RuleN[lang.English], "Most votes")
+	s.WantRow(text.RuleN[lang.English], "Most votes")
 	s.WantNot(text.MethodLabel[lang.English], text.CeilingLabel[lang.English], text.SourceLabel[lang.English])
 	s.Fill("Board", "3")
 	title := s.M().Titles[0]
 	threeSeats := title.Rule.Quota == 3 && title.Rule.Marks == 3
-	s.That(threeSeats && title.Rule.Threshold.Num == 0 && title.Office == meeting.DeputyOffice,
+	s.Assert(threeSeats && title.Rule.Threshold.Num == 0 && title.Office == meeting.DeputyOffice,
 		"the election is %+v", title)
 	s.Press("ctrl+e")
-	s.Fill(story.AsItIs, story.AsItIs, "+") // the next rule
+	s.Fill(story.Keep, story.Keep, "+") // the next rule
 	rule := s.M().Titles[0].Rule
-	s.That(rule.Quota == 3 && rule.Threshold == meeting.Majorities()[1].Rule.Threshold, "the rule is %+v", rule)
+	s.Assert(rule.Quota == 3 && rule.Threshold == meeting.Majorities()[1].Rule.Threshold, "the rule is %+v", rule)
 }
 
 func TestAward_AddedWithCustomRuleAndRemoved(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+o")
-	s.Fill("Bằng khen", "3", customRule, "Bằng khen của Bộ trưởng", story.AsItIs, story.AsItIs, story.AsItIs,
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+o")
+	s.Fill("Bằng khen", "3", customRule, "Bằng khen của Bộ trưởng", story.Keep, story.Keep, story.Keep,
 		"sáu phần", "0")
-	s.Explains(text.ErrFraction, "sáu phần")
+	s.WantError(text.ErrFraction, "sáu phần")
 	s.Type("6/10")                          // the invalid field has the focus
 	s.Press("shift+tab", "right", "ctrl+s") // "at least" instead of "more than"
-	s.That(len(s.M().Titles) == 3, "no award was added")
+	s.Assert(len(s.M().Titles) == 3, "no award was added")
 	r := s.M().Titles[2].Rule
-	s.That(r.Threshold.String() == "6/10" && !r.Strict && r.Quota == 3 && r.Marks == 0, "the rule is %+v", r)
+	s.Assert(r.Threshold.String() == "6/10" && !r.Strict && r.Quota == 3 && r.Marks == 0, "the rule is %+v", r)
 	s.Want("6/10", " Bằng khen  ←→") // the new award is selected
 	s.Find("xoa danh hieu")
 	s.Press("enter")
-	s.That(len(s.M().Titles) == 2, "the award was not removed")
-	s.Unchanged(func() { s.Press("left").Find("xoa danh hieu") }) // another award draws its candidates from this one
+	s.Assert(len(s.M().Titles) == 2, "the award was not removed")
+	s.WantNoEvents(func() { s.Press("left").Find("xoa danh hieu") }) // another award draws its candidates from this one
 }
 
 // In the United States each winner needs a majority, so that is the default
@@ -155,50 +155,50 @@ func TestElection_AmericanDefaultNeedsMajority(t *testing.T) {
 	created := story.Conference(7)
 	created.Titles = nil
 	created.Info.Locale = meeting.Locale{Language: meeting.America}
-	s := story.On(t, []meeting.Body{created}).Press("4", "+")
+	s := story.Open(t, []meeting.Body{created}).Press("4", "+")
 	s.Fill("Treasurer")
-	s.That(s.M().Titles[0].Rule.Threshold == tally.Fraction{Num: 1, Den: 2}, "the rule is %+v", s.M().Titles[0].Rule)
+	s.Assert(s.M().Titles[0].Rule.Threshold == tally.Fraction{Num: 1, Den: 2}, "the rule is %+v", s.M().Titles[0].Rule)
 }
 
 // On a ballot, a share of the votes cast would elect anyone with a single vote.
 // An award that was prepared with that rule uses the valid papers as its base
 // instead.
 func TestBallot_UsesValidPapersInsteadOfVotesCast(t *testing.T) {
-	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Base = tally.Cast })).Press("5", "enter", "enter")
+	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Base = tally.Cast })).Press("5", "enter", "enter")
 	r := s.M().Rounds[0]
-	s.That(r.Rule.Base == tally.Valid && r.Rule.Blank == tally.BlankInvalid, "the rule is %+v", r.Rule)
+	s.Assert(r.Rule.Base == tally.Valid && r.Rule.Blank == tally.BlankInvalid, "the rule is %+v", r.Rule)
 }
 
 // Rules with similar names are distinguished by their thresholds. The selected
 // rule is described in full.
 func TestRuleList_ShowsThresholds(t *testing.T) {
-	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Source = "Nghị định 98/2023/NĐ-CP, Điều 30" })).
+	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Source = "Nghị định 98/2023/NĐ-CP, Điều 30" })).
 		Press("4", "ctrl+r")
-	s.Row("cờ và cấp cơ sở", "từ 4/5")
-	s.Row("cấp tỉnh và toàn quốc", "từ 9/10")
+	s.WantRow("cờ và cấp cơ sở", "từ 4/5")
+	s.WantRow("cấp tỉnh và toàn quốc", "từ 9/10")
 	s.Want("Đạt từ 4/5 tổng số đơn vị thành viên trở lên.")
 }
 
 // A typing error must not silently create a new candidate. Members with similar
 // names are offered below the typed name.
 func TestNominations_SuggestMemberForMisspeltName(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("4", "+", "Thanh ta Bộ")
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "Thanh ta Bộ")
 	s.Want("▸ “Thanh ta Bộ”")
 	s.Press("enter")
-	s.Says(text.PickNearly, "Thanh tra Bộ")
+	s.WantText(text.PickNearly, "Thanh tra Bộ")
 	s.Press("down", "enter", "enter")
-	s.That(s.M().Titles[0].Nominees[0].Unit == story.Unit(4), "the nominee is %+v", s.M().Titles[0].Nominees[0])
+	s.Assert(s.M().Titles[0].Nominees[0].Unit == story.MemberID(4), "the nominee is %+v", s.M().Titles[0].Nominees[0])
 	s.Press("+", "Phòng Hành chinh", "enter", "enter", "enter")
-	s.That(s.M().Titles[0].Nominees[1].Name == "Phòng Hành chinh", "the nominee is %+v", s.M().Titles[0].Nominees[1])
+	s.Assert(s.M().Titles[0].Nominees[1].Name == "Phòng Hành chinh", "the nominee is %+v", s.M().Titles[0].Nominees[1])
 }
 
 func TestRoomView_ShowsCandidatesNominatedTogether(t *testing.T) {
-	s := story.On(t,
-		append(story.Begun(5, 5), meeting.ItemBegun{Item: story.Item(4)},
-			meeting.NominatedAll{Title: story.Ministry, Nominees: []meeting.NewNominee{
-				{ID: "x1", Unit: story.Unit(2)}, {ID: "x2", Unit: story.Unit(4)},
+	s := story.Open(t,
+		append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(4)},
+			meeting.NominatedAll{Title: story.MinistryAward, Nominees: []meeting.NewNominee{
+				{ID: "x1", Unit: story.MemberID(2)}, {ID: "x2", Unit: story.MemberID(4)},
 			}}))
 	s.Press("f9")
-	m := s.Desk.Fold(t, story.ID)
-	s.Want(m.Titles[0].Name, m.Unit(story.Unit(2)).Name, m.Unit(story.Unit(4)).Name)
+	m := s.Backend.Replay(t, story.MeetingID)
+	s.Want(m.Titles[0].Name, m.Unit(story.MemberID(2)).Name, m.Unit(story.MemberID(4)).Name)
 }

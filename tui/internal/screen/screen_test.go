@@ -6,4 +6,4 @@ import (
 	"thuky/tui/internal/story"
 )
 
-func TestScreens(t *testing.T) { story.KeepLooks(t, story.Screens()) }
+func TestScreens(t *testing.T) { story.CheckGoldens(t, story.ScreenScenarios()) }

@@ -14,52 +14,52 @@ import (
 // changed. A change needs a reason and an author, and the form offers no other
 // meeting details.
 func TestLetterhead_AmendedAfterSigning(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f8", "enter", "f8", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Press("f8", "enter", "f8", "enter")
 	s.Find("phan dau")
-	s.Fill(story.AsItIs, story.AsItIs, "4") // filling in a blank number is not a correction
-	s.That(s.M().Info.Number == "4" && len(s.M().Amendments) == 0, "%+v", s.M().Amendments)
+	s.Fill(story.Keep, story.Keep, "4") // filling in a blank number is not a correction
+	s.Assert(s.M().Info.Number == "4" && len(s.M().Amendments) == 0, "%+v", s.M().Amendments)
 	s.Press("ctrl+z")
 	s.Find("phan dau")
 	s.Want(text.Capitalise(text.LetterheadAmend[lang.Vietnamese]), text.Addressee[lang.Vietnamese])
 	s.WantNot(text.NewStart[lang.Vietnamese], text.NewQuorum[lang.Vietnamese])
-	s.Fill("BỘ TƯ PHÁP", "CỤM THI ĐUA SỐ 1", "5", "BB-CTĐ1", story.AsItIs, "", "20/12/2020", "",
+	s.Fill("BỘ TƯ PHÁP", "CỤM THI ĐUA SỐ 1", "5", "BB-CTĐ1", story.Keep, "", "20/12/2020", "",
 		"Hội đồng Thi đua - Khen thưởng", "KT.", "", "", "", "Thư ký")
-	s.Explains(meeting.ErrReason) // the reason field now has the focus
+	s.WantError(meeting.ErrReason) // the reason field now has the focus
 	s.Fill("văn thư cấp số")
-	s.That(s.M().Info.Number == "5" && len(s.M().Amendments) == 1, "%+v", s.M().Info.Letterhead)
-	s.Minute("05/BB-CTĐ1") // the blank number is filled in
+	s.Assert(s.M().Info.Number == "5" && len(s.M().Amendments) == 1, "%+v", s.M().Info.Letterhead)
+	s.WantMinutes("05/BB-CTĐ1") // the blank number is filled in
 	s.Find("phan dau")
-	s.Fill(story.AsItIs, story.AsItIs, "6", story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs,
-		story.AsItIs, story.AsItIs, story.AsItIs, story.AsItIs, "văn thư cấp lại", "Thư ký")
-	s.Minute("06/BB-CTĐ1", "số biên bản “05” sửa thành “06”", "văn thư cấp lại")
-	s.Desk.OwnWords = phrase.Set{"minutes.place": "Nơi họp"}
+	s.Fill(story.Keep, story.Keep, "6", story.Keep, story.Keep, story.Keep, story.Keep, story.Keep,
+		story.Keep, story.Keep, story.Keep, story.Keep, "văn thư cấp lại", "Thư ký")
+	s.WantMinutes("06/BB-CTĐ1", "số biên bản “05” sửa thành “06”", "văn thư cấp lại")
+	s.Backend.CustomPhrases = phrase.Set{"minutes.place": "Nơi họp"}
 	s.Find("cau chu")
 	s.Fill("theo mẫu của cơ quan", "Chánh Văn phòng")
-	s.That(len(s.M().Amendments) == 3 && s.M().Phrases["minutes.place"] == "Nơi họp", "%+v", s.M().Amendments)
-	s.Minute("Nơi họp: ")
-	s.Unchanged(func() {
+	s.Assert(len(s.M().Amendments) == 3 && s.M().Phrases["minutes.place"] == "Nơi họp", "%+v", s.M().Amendments)
+	s.WantMinutes("Nơi họp: ")
+	s.WantNoEvents(func() {
 		s.Find("cau chu")
-		s.Explains(meeting.ErrNoChange)
+		s.WantError(meeting.ErrNoChange)
 	})
 }
 
 // The command first creates the phrases file. Later it loads the file, or
 // reports what is wrong with it.
 func TestPhrases_CreatedThenLoadedFromFile(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	s.Find("cau chu")
 	s.Want("nhà/phrases.toml", "Sửa tệp ấy")
 	s.Press("enter")
-	s.That(len(s.Desk.Shown) == 1 && s.Desk.Shown[0] == "nhà", "opened %v", s.Desk.Shown)
+	s.Assert(len(s.Backend.Opened) == 1 && s.Backend.Opened[0] == "nhà", "opened %v", s.Backend.Opened)
 
-	s.Desk.WordsErr = &phrase.Error{
+	s.Backend.PhrasesErr = &phrase.Error{
 		Kind: phrase.ErrPlaceholder, Key: "minutes.ended", What: "giờ", Has: []string{"thời gian"},
 	}
 	s.Find("cau chu")
 	s.Want("Câu “minutes.ended” không có chỗ điền {giờ}; có: {thời gian}.")
 	s.Press("esc")
 
-	s.Desk.OwnWords, s.Desk.WordsErr = phrase.Set{"minutes.place": "Nơi họp"}, nil
+	s.Backend.CustomPhrases, s.Backend.PhrasesErr = phrase.Set{"minutes.place": "Nơi họp"}, nil
 	s.Find("cau chu")
 	s.Want("Đã nạp 1 câu")
 	s.Press("7")

@@ -20,7 +20,7 @@ import (
 func unionCongress(item int) []meeting.Body {
 	n := 0
 	s := meeting.TemplateOf("cong-doan", meeting.Templates()).For("Công đoàn Công ty Mẫu").
-		Setup(2020, story.Start, func() meeting.ID {
+		Setup(2020, story.StartTime, func() meeting.ID {
 			n++
 			return meeting.ID(fmt.Sprint("t", n))
 		})
@@ -29,8 +29,8 @@ func unionCongress(item int) []meeting.Body {
 	for i, name := range []string{
 		"Lê Văn An", "Vũ Thị Bình", "Đỗ Văn Cường", "Hồ Thị Dung", "Mai Văn Em", "Tạ Thị Gấm",
 	} {
-		s.Units = append(s.Units, meeting.NewUnit{ID: story.Unit(i + 1), Name: name})
-		delegates = append(delegates, story.Unit(i+1))
+		s.Units = append(s.Units, meeting.NewUnit{ID: story.MemberID(i + 1), Name: name})
+		delegates = append(delegates, story.MemberID(i+1))
 	}
 	for i, role := range []meeting.Role{meeting.Chair, meeting.Secretary, meeting.HeadTeller} {
 		s.Officers = append(s.Officers, meeting.Officer{
@@ -46,14 +46,14 @@ func unionCongress(item int) []meeting.Body {
 
 func TestUnion_ElectsPanels(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
-		s := story.Speaking(t, l, unionCongress(3))
+		s := story.OpenIn(t, l, unionCongress(3))
 		for range 2 {
 			s.Press("f4")
-			s.Hands("6")
+			s.CountHands("6")
 		}
 		s.Want(text.DueCredentials[l])
 		s.Press("f4", "Lê Văn An", "ctrl+s", "f4")
-		s.Hands("6")
+		s.CountHands("6")
 		wantMinutesIn(s, l, "Đoàn Chủ tịch: Hồ Thị Dung.", "Đoàn Thư ký: Mai Văn Em.",
 			"Ban thẩm tra tư cách đại biểu: Lê Văn An.",
 			"Ban bầu cử: Tạ Thị Gấm (Trưởng ban).", "Ban thẩm tra tư cách đại biểu gồm Lê Văn An")
@@ -63,45 +63,45 @@ func TestUnion_ElectsPanels(t *testing.T) {
 func TestUnion_LaterActionNotAttributedToEarlierSpeaker(t *testing.T) {
 	bodies := unionCongress(10)
 	speech := meeting.NewSpeech{ID: "s1", Speaker: "Hồ Văn Khôi"}
-	s := story.On(t, append(bodies, meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: "s1"},
+	s := story.Open(t, append(bodies, meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: "s1"},
 		meeting.SpeechEnded{Speech: "s1"}, meeting.ItemBegun{Item: bodies[0].(meeting.Created).Items[13].ID}))
 	s.Find("giao việc")
 	s.Press("Gửi hồ sơ bầu cử", "ctrl+s")
 	actions := s.M().Directives
-	s.That(len(actions) == 1 && actions[0].By == "", "the actions are %+v", actions)
+	s.Assert(len(actions) == 1 && actions[0].By == "", "the actions are %+v", actions)
 }
 
 func TestUnion_AsksForMoreTellersUntilCancelled(t *testing.T) {
-	s := story.On(t, story.With(unionCongress(12), func(s *meeting.Setup) { s.Officers = s.Officers[:2] }))
+	s := story.Open(t, story.WithSetup(unionCongress(12), func(s *meeting.Setup) { s.Officers = s.Officers[:2] }))
 	s.Press("f4", "Lê Văn An", "ctrl+s")
 	s.Want("F4  Ghi thêm người vào Ban bầu cử")
 	s.Press("f4", "Vũ Thị Bình", "f4", "Tạ Thị Gấm", "f4", "esc")
 	s.Want("F4  Biểu quyết: Bầu Ban bầu cử")
-	s.Minute("Ban bầu cử: Lê Văn An (Trưởng ban); Vũ Thị Bình; Tạ Thị Gấm.")
+	s.WantMinutes("Ban bầu cử: Lê Văn An (Trưởng ban); Vũ Thị Bình; Tạ Thị Gấm.")
 }
 
 func TestUnion_OffersOnlyUnionRules(t *testing.T) {
 	const source = "Điều lệ Công đoàn Việt Nam khóa XII, năm 2020"
-	s := story.On(t, unionCongress(13)).Press("4", "right", "ctrl+r")
+	s := story.Open(t, unionCongress(13)).Press("4", "right", "ctrl+r")
 	s.Want("Đại hội công đoàn")
 	s.WantNot("Hội đồng", "Kiểm sát")
 	s.Press("esc", "+", "An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "space", "5", "end", "enter", "ctrl+s",
 		"f4", "ctrl+s")
-	s.Enter("1", "1", "1", "2", "2", "2")
+	s.EnterPapers("1", "1", "1", "2", "2", "2")
 	s.Press("f4", "enter", "enter")
 	s.Want(text.Capitalise(text.Ways[meeting.LeaveOpen][0]))
 	s.WantNot("Hội đồng")
 	s.Press("esc")
-	s.Minute("trên 1/2 tổng số phiếu thu về", "Căn cứ: "+source)
-	s.That(!meeting.Outlived(source, story.Start.AddDate(50, 0, 0)), "later minutes would not name the source")
+	s.WantMinutes("trên 1/2 tổng số phiếu thu về", "Căn cứ: "+source)
+	s.Assert(!meeting.Outlived(source, story.StartTime.AddDate(50, 0, 0)), "later minutes would not name the source")
 }
 
 func TestRuleList_OmitsSupersededRules(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+r")
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+r")
 	s.Want("Kiểm sát")
 	s.WantNot("Hội đồng Thi đua", "Đại hội công đoàn")
 	_, found := meeting.ProfileNamed("Tòa án", nil)
-	s.That(found, "a file that names the superseded rule can no longer be read")
+	s.Assert(found, "a file that names the superseded rule can no longer be read")
 }
 
 func TestRuleList_CouncilGetsOnlyCouncilRules(t *testing.T) {
@@ -127,8 +127,8 @@ func TestNextStep_KeepsElectionNameUnchanged(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		bodies := unionCongress(11)
 		first := bodies[0].(meeting.Created).Titles[0].ID
-		s := story.Speaking(t, l, append(bodies,
-			meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(1)}},
+		s := story.OpenIn(t, l, append(bodies,
+			meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
 			meeting.NominationsClosed{Title: first}))
 		s.Want(text.DueNominate.In(l, "Đại biểu dự"))
 	})
@@ -138,9 +138,9 @@ func TestNextStep_ReplacesTellerWhoIsCandidate(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		bodies := unionCongress(12)
 		first := bodies[0].(meeting.Created).Titles[0].ID
-		s := story.Speaking(t, l,
+		s := story.OpenIn(t, l,
 			append(bodies,
-				meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(6)}}))
+				meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(6)}}))
 		s.Want(text.DueStanding.In(l, "Tạ Thị Gấm"))
 		s.Press("f4", "Lê Văn An", "ctrl+s")
 		s.WantNot(text.DueStanding.In(l, ""))
@@ -152,8 +152,8 @@ func TestVoteList_ShowsUnlimitedSeats(t *testing.T) {
 		bodies := unionCongress(13)
 		title := &bodies[0].(meeting.Created).Titles[0]
 		title.Rule.Quota, title.Rule.Marks = 0, 0
-		s := story.Speaking(t, l, append(bodies,
-			meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.Unit(1)}},
+		s := story.OpenIn(t, l, append(bodies,
+			meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
 			meeting.NominationsClosed{Title: title.ID}))
 		s.Press("5").Want(text.RoundReadyAll.In(l, 1))
 	})
@@ -169,10 +169,10 @@ func openUnionElection(t *testing.T) *story.Story {
 	for i := 1; i <= 3; i++ {
 		bodies = append(bodies, meeting.Nominated{
 			Title:      title.ID,
-			NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.Unit(i)},
+			NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.MemberID(i)},
 		})
 	}
-	return story.On(t, bodies).Press("4")
+	return story.Open(t, bodies).Press("4")
 }
 
 // wantUnionDocuments fails the test unless documents contain each of texts. If
@@ -180,17 +180,17 @@ func openUnionElection(t *testing.T) *story.Story {
 func wantUnionDocuments(s *story.Story, documents []paper.Document, texts ...string) {
 	content := fmt.Sprint(documents)
 	for _, want := range texts {
-		s.That(strings.Contains(content, want), "%q is not in %s", want, content)
+		s.Assert(strings.Contains(content, want), "%q is not in %s", want, content)
 	}
 	mentionsBoxes := strings.Contains(strings.ToLower(content), "đánh dấu")
-	s.That(!mentionsBoxes || !s.M().Titles[0].Rule.Strike, "marking boxes is mentioned in %s", content)
+	s.Assert(!mentionsBoxes || !s.M().Titles[0].Rule.Strike, "marking boxes is mentioned in %s", content)
 }
 
 func TestStrikeOutBallot_EnteredByStruckNames(t *testing.T) {
 	s := openUnionElection(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
 	ballots := paper.Ballots(s.M())[:1]
 	wantUnionDocuments(s, ballots, "gạch ngang cả họ và tên", "để lại quá 02 tên", "gạch hết các tên")
-	s.That(!strings.Contains(fmt.Sprint(ballots), "Đồng ý"), "the paper has boxes: %v", ballots)
+	s.Assert(!strings.Contains(fmt.Sprint(ballots), "Đồng ý"), "the paper has boxes: %v", ballots)
 	wantUnionDocuments(s, slices.Concat(paper.TallySheets(s.M()), paper.BlankCounts(s.M())),
 		"tên bị gạch là Không đồng ý",
 		"tên không bị gạch tính là đồng ý")
@@ -200,7 +200,7 @@ func TestStrikeOutBallot_EnteredByStruckNames(t *testing.T) {
 	s.Press("3").Want("hợp lệ, gạch 1, để lại 2")
 	s.Press("enter").Want("gõ số các tên BỊ GẠCH")
 	s.Press("1", "1", "3", "enter") // the second 1 cancels the first
-	s.Enter("3", "23")
+	s.EnterPapers("3", "23")
 	s.Press("1", "2", "3").Want("gạch hết các tên")
 	s.Press("enter")
 	s.Press("enter").Want("không gạch tên nào", "để lại quá số lượng")
@@ -228,12 +228,12 @@ func TestStrikeOutBallot_TotalsNeedOneNumberPerName(t *testing.T) {
 
 func TestStrikeOutBallot_RecountComparesStruckNames(t *testing.T) {
 	s := openUnionElection(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
-	s.Enter("123", "3", "3", "3", "3", "3")
+	s.EnterPapers("123", "3", "3", "3", "3", "3")
 	s.Press("pgup", "ctrl+x", "rach", "enter", "nhập sót", "enter", "ctrl+k", "ctrl+s")
-	s.Enter("12", "3", "3", "3", "3")
+	s.EnterPapers("12", "3", "3", "3", "3")
 	s.Press("3", "ctrl+x", "rach", "enter", "enter")
 	s.Want("gạch 1 2 3", "gạch 1 2 ")
-	s.That(len(s.M().Rounds[0].Differences()) == 1, "the counts differ in %+v", s.M().Rounds[0].Differences())
+	s.Assert(len(s.M().Rounds[0].Differences()) == 1, "the counts differ in %+v", s.M().Rounds[0].Differences())
 }
 
 func TestUnion_CanUseBallotWithBoxes(t *testing.T) {

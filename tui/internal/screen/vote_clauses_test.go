@@ -45,15 +45,15 @@ func wantParagraphs(t *testing.T, d paper.Document, want ...string) {
 // asAmerican returns bodies with the meeting's language set to American
 // English.
 func asAmerican(bodies []meeting.Body) []meeting.Body {
-	return story.With(bodies, func(s *meeting.Setup) { s.Info.Locale.Language = meeting.America })
+	return story.WithSetup(bodies, func(s *meeting.Setup) { s.Info.Locale.Language = meeting.America })
 }
 
 func TestClauses_PrintedOnSeparateLines(t *testing.T) {
-	s := story.Speaking(t, lang.English, story.Committee(5)).Press("f5")
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5")
 	s.Paste(motionWithClauses)
 	s.Press("tab", "Priya Nair", "ctrl+s")
 	s.Want("▌ 2. asks the Treasurer to report in June; and")
-	s.Hands("4 1")
+	s.CountHands("4 1")
 	clauses := []string{
 		"1. raises the fee to 12 pounds;", "2. asks the Treasurer to report in June; and", "3. thanks the volunteers.",
 	}
@@ -64,17 +64,17 @@ func TestClauses_PrintedOnSeparateLines(t *testing.T) {
 }
 
 func TestClauses_VotedOnSeparately(t *testing.T) {
-	s := story.On(t, asAmerican(story.Committee(5))).Press("f5")
+	s := story.Open(t, asAmerican(story.Committee(5))).Press("f5")
 	s.Paste(motionWithClauses)
 	s.Press("tab", "Priya Nair", "ctrl+s")
 	s.Want("Ctrl+D biểu quyết từng khoản")
 	s.Press("ctrl+d", "Helen", "enter")
-	s.Hands("1 4")
+	s.CountHands("1 4")
 	for range 2 {
 		s.Press("f4")
-		s.Hands("5 0")
+		s.CountHands("5 0")
 	}
-	s.Minute("Priya Nair moved the following: That the club",
+	s.WantMinutes("Priya Nair moved the following: That the club",
 		"The clauses were voted on separately at the request of Helen Carter.",
 		"The question was put on “That the club raises the fee to 12 pounds.” The clause was lost, 1-4.",
 		"“That the club asks the Treasurer to report in June.” The clause was adopted unanimously",
@@ -82,23 +82,23 @@ func TestClauses_VotedOnSeparately(t *testing.T) {
 }
 
 func TestClauses_AmendedAndDividedInVietnamese(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f5", "Cụm thống nhất: a) lập quỹ; b) họp hằng quý.", "ctrl+s", "esc",
+	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Cụm thống nhất: a) lập quỹ; b) họp hằng quý.", "ctrl+s", "esc",
 		"ctrl+e")
 	s.Press("Cụm thống nhất: a) lập quỹ; b) họp hằng tháng.", "ctrl+s")
-	s.Hands("3 2")
+	s.CountHands("3 2")
 	s.Press("enter")
-	s.Hands("5 0")
+	s.CountHands("5 0")
 	minutes := paper.Minutes(s.M())
 	wantParagraphs(t, minutes, "Nội dung đưa ra Hội nghị: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng quý.", "Lúc")
 	wantParagraphs(t, minutes, "Nội dung đưa ra biểu quyết: Cụm thống nhất:",
 		"a) lập quỹ;", "b) họp hằng tháng.", "Lúc")
 	wantParagraphs(t, minutes, "1. Thông qua: Cụm thống nhất:", "a) lập quỹ;", "b) họp hằng tháng.")
 	s.Press("f5", "Sửa Quy chế như sau: a) họp mỗi quý; b) bỏ Điều 5.", "ctrl+s", "ctrl+d", "enter")
-	s.Hands("5 0")
-	s.Minute("Thông qua: Sửa Quy chế như sau: a) họp mỗi quý.")
+	s.CountHands("5 0")
+	s.WantMinutes("Thông qua: Sửa Quy chế như sau: a) họp mỗi quý.")
 	s.Press("f5", "Giao Văn phòng 1. mua máy; 2. sửa mái.", "ctrl+s", "ctrl+d", "enter")
-	s.Hands("5 0")
-	s.Minute("Hội nghị biểu quyết riêng từng khoản.", "Thông qua: Giao Văn phòng mua máy.")
+	s.CountHands("5 0")
+	s.WantMinutes("Hội nghị biểu quyết riêng từng khoản.", "Thông qua: Giao Văn phòng mua máy.")
 	s.Want("Giao Văn phòng sửa mái")
 }
 
@@ -107,7 +107,7 @@ func TestClauses_AmendedAndDividedInVietnamese(t *testing.T) {
 // the first of bodies is used.
 func submitMotions(t *testing.T, l lang.Lang, bodies []meeting.Body, mover string, motions ...string) *story.Story {
 	t.Helper()
-	s := story.Speaking(t, l,
+	s := story.OpenIn(t, l,
 		append(bodies[:1:1],
 			meeting.UnitsMarked{Status: meeting.Present, Units: []meeting.ID{"u1", "u2", "u3", "u4", "u5"}}))
 	for i, motion := range motions {
@@ -137,11 +137,11 @@ func TestSubmittedMotions_EditedAndPutByNextStep(t *testing.T) {
 	s.Press("enter")
 	for range 2 {
 		s.Press("f4") // motions with different rules get separate votes
-		s.Hands("5 0")
+		s.CountHands("5 0")
 	}
-	s.Minute("RESOLVED: That nets be bought. Proposed Priya Nair. Carried",
+	s.WantMinutes("RESOLVED: That nets be bought. Proposed Priya Nair. Carried",
 		"RESOLVED: That the van be sold. Proposed Priya Nair, seconded Joan Whitby.")
-	s.That(s.M().Rounds[0].Rule != s.M().Rounds[1].Rule && len(s.M().Waiting(s.M().Items[0])) == 0,
+	s.Assert(s.M().Rounds[0].Rule != s.M().Rounds[1].Rule && len(s.M().Waiting(s.M().Items[0])) == 0,
 		"the rounds are %+v", s.M().Rounds)
 }
 
@@ -152,9 +152,9 @@ func TestJointVote_OneMotionTakenOut(t *testing.T) {
 	s.Want("▌ - That the van be sold")
 	s.Press("ctrl+d", "right", "tab", "Helen", "enter")
 	s.WantNot("▌ - That the van be sold")
-	s.Hands("5 0")
+	s.CountHands("5 0")
 	s.Press("f4")
-	s.Hands("2 3")
+	s.CountHands("2 3")
 	wantParagraphs(t, paper.Minutes(s.M()),
 		"“That the van be sold” was taken out for a separate vote at the request of Helen Carter.",
 		"RESOLVED, in one vote:", "That nets be bought (proposed Priya Nair).",
@@ -166,15 +166,15 @@ func TestJointVote_OneMotionTakenOut(t *testing.T) {
 func TestJointVote_CalledConsentAgendaInAmerica(t *testing.T) {
 	s := submitMotions(t, lang.English, asAmerican(story.Committee(5)), "Priya Nair",
 		"That nets be bought", "That it be sold", "That Ann be thanked")
-	s.Press("enter", "f4", "down", "enter", "ctrl+d", "right", "tab", "enter").Hands("5 0")
-	s.Minute("“That it be sold” was removed from the consent agenda.", "taken up as a consent agenda:",
+	s.Press("enter", "f4", "down", "enter", "ctrl+d", "right", "tab", "enter").CountHands("5 0")
+	s.WantMinutes("“That it be sold” was removed from the consent agenda.", "taken up as a consent agenda:",
 		"The consent agenda was adopted")
 }
 
 func TestClauses_MoverNamedOnce(t *testing.T) {
-	s := story.Speaking(t, lang.English, story.Committee(5)).Press("f5")
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5")
 	s.Paste(motionWithClauses)
-	s.Press("tab", "Priya Nair", "ctrl+s", "ctrl+d", "enter").Hands("5 0")
+	s.Press("tab", "Priya Nair", "ctrl+s", "ctrl+d", "enter").CountHands("5 0")
 	wantParagraphs(t, paper.Minutes(s.M()), "Proposed Priya Nair. The clauses were voted on separately.",
 		"RESOLVED: That the club raises the fee to 12 pounds. Carried")
 }
@@ -185,29 +185,29 @@ func TestJointVote_MinutedInVietnamese(t *testing.T) {
 	s.Press("enter", "f4")
 	s.Want("Biểu quyết chung một lần cả 3 nội dung")
 	s.Press("down", "enter")
-	s.Hands("5 0")
+	s.CountHands("5 0")
 	s.Press("1")
 	s.Find("ghi san noi dung")
 	// Typing in the list of submitted motions starts another one.
 	s.Press("Mua máy", "ctrl+s", "ctrl+o", "Bán xe", "enter", "ctrl+s", "f8")
-	s.Says(text.MissingMotion, "Bán xe")
-	s.Says(text.MissingMotion, "Mua máy")
+	s.WantText(text.MissingMotion, "Bán xe")
+	s.WantText(text.MissingMotion, "Mua máy")
 	s.Press("enter")
-	s.Minute("Chưa đưa ra biểu quyết: “Mua máy”.", "Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:",
+	s.WantMinutes("Chưa đưa ra biểu quyết: “Mua máy”.", "Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:",
 		"Thông qua phương hướng (người đề xuất: Thanh tra Bộ).", "về nội dung trên.", "Đồng ý: 05")
 }
 
 func TestJointVote_CarriedAsOneResolution(t *testing.T) {
 	s := submitMotions(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
 	s.Press("enter", "f4", "down", "enter")
-	s.Hands("5 0")
+	s.CountHands("5 0")
 	wantParagraphs(t, paper.Conclusions(s.M())[0], "1. Thông qua các nội dung sau:", "Báo cáo.", "Quy chế.")
 }
 
 func TestJointVote_LostIsNotWordedAsAdopted(t *testing.T) {
 	s := submitMotions(t, lang.Vietnamese, story.Begun(5, 5), "Thanh tra Bộ", "Thông qua báo cáo", "Thông qua quy chế")
 	s.Press("enter", "f4", "down", "enter")
-	s.Hands("1 4")
+	s.CountHands("1 4")
 	wantParagraphs(t, paper.Conclusions(s.M())[0], "1. Không thông qua các nội dung biểu quyết chung sau:",
 		"Thông qua báo cáo")
 }
@@ -215,16 +215,16 @@ func TestJointVote_LostIsNotWordedAsAdopted(t *testing.T) {
 func TestJointVote_OfferedAgainAfterVoiding(t *testing.T) {
 	s := submitMotions(t, lang.English, story.Committee(5), "Priya Nair", "That nets be bought", "That the van be sold")
 	s.Press("enter", "f4", "down", "enter")
-	s.Hands("4 1")
+	s.CountHands("4 1")
 	s.Press("delete", "Miscounted", "ctrl+s", "f4", "down", "enter")
-	s.Hands("5 0")
-	s.That(len(s.M().Rounds) == 2 && len(s.M().Rounds[1].Together) == 2, "the rounds are %+v", s.M().Rounds)
+	s.CountHands("5 0")
+	s.Assert(len(s.M().Rounds) == 2 && len(s.M().Rounds[1].Together) == 2, "the rounds are %+v", s.M().Rounds)
 	wantParagraphs(t, paper.News(s.M())[0], "The meeting resolved:")
 }
 
 func TestSubmittedMotions_MinutedIfNotReached(t *testing.T) {
 	motion := meeting.Submission{ID: "m1", Question: "Mua máy", Rule: meeting.MotionRule()}
-	s := story.On(t,
-		append(story.Begun(5, 5), meeting.MotionSubmitted{Item: story.Item(4), Submission: motion}, meeting.Closed{}))
-	s.Minute("Chưa đưa ra biểu quyết: “Mua máy”.")
+	s := story.Open(t,
+		append(story.Begun(5, 5), meeting.MotionSubmitted{Item: story.ItemID(4), Submission: motion}, meeting.Closed{}))
+	s.WantMinutes("Chưa đưa ra biểu quyết: “Mua máy”.")
 }

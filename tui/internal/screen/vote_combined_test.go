@@ -18,11 +18,11 @@ import (
 // elections. Election i has candidateCounts[i] candidates, starting at member
 // i+1, and its nominations are closed.
 func withCandidates(begun []meeting.Body, titles []meeting.NewTitle, candidateCounts ...int) []meeting.Body {
-	bodies := append(story.With(begun, func(s *meeting.Setup) { s.Titles = titles }),
-		meeting.ItemBegun{Item: story.Item(4)})
+	bodies := append(story.WithSetup(begun, func(s *meeting.Setup) { s.Titles = titles }),
+		meeting.ItemBegun{Item: story.ItemID(4)})
 	for i, t := range titles {
 		for n := range candidateCounts[i] {
-			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(t.ID, "-", n)), Unit: story.Unit(i + n + 1)}
+			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint(t.ID, "-", n)), Unit: story.MemberID(i + n + 1)}
 			bodies = append(bodies, meeting.Nominated{Title: t.ID, NewNominee: nominee})
 		}
 		bodies = append(bodies, meeting.NominationsClosed{Title: t.ID})
@@ -77,7 +77,7 @@ func declareOpenVotes(s *story.Story) {
 }
 
 func TestCombinedPaper_CouncilDecidesThreeAwards(t *testing.T) {
-	s := story.On(t, councilOfNine())
+	s := story.Open(t, councilOfNine())
 	wantOnceInDocument(t, paper.Ballots(s.M()), "4 Huân chương: Vụ Tổ chức cán bộ", "6 Bằng khen: Thanh tra Bộ",
 		"Mỗi nội dung được kiểm riêng")
 	wantOnceInDocument(t, paper.BlankCounts(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
@@ -86,36 +86,36 @@ func TestCombinedPaper_CouncilDecidesThreeAwards(t *testing.T) {
 	s.Press("f4")
 	s.Want("9 đơn vị thành viên, 8 có mặt.")
 	s.Press("1", "f4")
-	s.That(!strings.Contains(s.Screen(), "Đạt trên"), "the combined paper has a rule of its own")
+	s.Assert(!strings.Contains(s.Screen(), "Đạt trên"), "the combined paper has a rule of its own")
 	s.Press("f4", "enter")
-	s.Enter("123456", "123456", "123456", "123456", "12345", "1235")
+	s.EnterPapers("123456", "123456", "123456", "123456", "12345", "1235")
 	s.Press("ctrl+z")
-	s.Enter("12345")
+	s.EnterPapers("12345")
 	s.Press("1", "2")
 	s.Restart()
-	s.Row("Cờ thi đua: Vụ Tổ chức cán bộ", "[✓]")
+	s.WantRow("Cờ thi đua: Vụ Tổ chức cán bộ", "[✓]")
 	for _, r := range s.M().Rounds {
-		s.That(len(r.Papers) == 6 && r.Written == 1,
+		s.Assert(len(r.Papers) == 6 && r.Written == 1,
 			"%s has %d papers, %d in writing", r.Subject, len(r.Papers), r.Written)
 	}
-	s.Enter("4", "124", "2")
+	s.EnterPapers("4", "124", "2")
 	s.Press("pgup", "1", "enter")
 	s.Fill("đọc sót")
-	s.Refuses("ctrl+k", meeting.ErrSheetOnce)
+	s.WantRefused("ctrl+k", meeting.ErrSheetOnce)
 	s.Press("f9")
 	s.Want("Phiếu chung cho 3 nội dung", "Huân chương: Vụ Tổ chức cán bộ")
 	s.Press("f9")
 	declareOpenVotes(s)
 	m := s.M()
 	won := fmt.Sprint(len(m.Winners(m.Titles[0])), len(m.Winners(m.Titles[1])), len(m.Winners(m.Titles[2])))
-	s.That(won == "2 0 1", "the awards have %s winners", won)
+	s.Assert(won == "2 0 1", "the awards have %s winners", won)
 	once := []string{
 		"chung trên một phiếu cho 03 nội dung: Cờ thi đua; Huân chương; Bằng khen.",
 		"Số phiếu phát ra: 09; thu về: 09.", "bằng văn bản: 01",
 	}
 	wantOnceInDocument(t, paper.Counts(m), append(once, "đọc sót")...)
 	wantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, once...)
-	s.Minute("Ở nội dung này, số phiếu hợp lệ: 09")
+	s.WantMinutes("Ở nội dung này, số phiếu hợp lệ: 09")
 }
 
 func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
@@ -126,7 +126,7 @@ func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 		n.Rule.Quota, n.Rule.Marks = seats, seats
 		return n
 	}
-	s := story.Speaking(t, lang.English, withCandidates(story.Committee(5),
+	s := story.OpenIn(t, lang.English, withCandidates(story.Committee(5),
 		[]meeting.NewTitle{office("a", "Chair", 1), office("b", "Treasurer", 1), office("c", "Committee", 2)}, 2, 2, 3))
 	s.Want("Open the vote on Chair")
 	s.Press("4")
@@ -134,21 +134,21 @@ func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 	s.Press("enter")
 	wantOnceInDocument(t, paper.Ballots(s.M()), "7 Committee: Joan Whitby", "Committee: vote for no more than 2.")
 	s.Press("f4", "f4", "f4", "enter")
-	s.Enter("1356", "1356", "1457")
+	s.EnterPapers("1356", "1356", "1457")
 	s.Press("1", "2", "4", "5", "6")
 	s.Want("✗ Chair: ")
 	s.Press("enter", "ctrl+x", "enter")
 	declareOpenVotes(s)
 	m := s.M()
 	chair, treasurer := m.Rounds[0].Verdict, m.Rounds[1].Verdict
-	s.That(chair.Invalid == 2 && treasurer.Invalid == 1 && treasurer.Status == tally.Tied,
+	s.Assert(chair.Invalid == 2 && treasurer.Invalid == 1 && treasurer.Status == tally.Tied,
 		"%+v, %+v", chair, treasurer)
 	wantOnceInDocument(t, []paper.Document{paper.Minutes(m)},
 		"One ballot paper was used for 3 votes, each counted separately: Chair; Treasurer; Committee.",
 		"Papers issued 5, returned 5.", "Papers for this vote: valid 3, spoilt 2", "Ruth Pemberton was elected")
 	s.Press("5", "esc", "home", "down", "down", "enter", "ctrl+s")
 	again := s.M().LastRound(m.Titles[1])
-	s.That(again.Number == 2 && again.Sheet == "" && len(again.Candidates) == 2, "%+v", again)
+	s.Assert(again.Number == 2 && again.Sheet == "" && len(again.Candidates) == 2, "%+v", again)
 }
 
 func TestCombinedPaper_DeviceCountsButCannotRecount(t *testing.T) {
@@ -156,17 +156,17 @@ func TestCombinedPaper_DeviceCountsButCannotRecount(t *testing.T) {
 		ID: "r1", Title: "a", With: []meeting.RoundOpened{{ID: "r2", Title: "b"}, {ID: "r3", Title: "c"}},
 	}
 	asDevice := func(role string) func(*tui.Options) {
-		return func(o *tui.Options) { o.Seat = &tui.Seat{Of: role, Name: "Lan"} }
+		return func(o *tui.Options) { o.Station = &tui.Station{Role: role, Name: "Lan"} }
 	}
-	s := story.On(t, append(councilOfNine(), opened, meeting.PapersIssued{Round: "r1", Issued: 2}),
+	s := story.Open(t, append(councilOfNine(), opened, meeting.PapersIssued{Round: "r1", Issued: 2}),
 		asDevice(meeting.CountSeat))
-	s.Enter("146", "2")
+	s.EnterPapers("146", "2")
 	s.Press("ctrl+z")
-	s.Enter("25")
+	s.EnterPapers("25")
 	s.Press("enter") // the other awards need no separate count
 	m := s.M()
 	papers := m.Pile(m.Round("r1")).Papers
-	s.That(len(papers) == 2 && slices.Equal(papers[1].Marks, story.Marks("-a--a-")), "the pile is %v", papers)
+	s.Assert(len(papers) == 2 && slices.Equal(papers[1].Marks, story.Marks("-a--a-")), "the pile is %v", papers)
 	s.Restart(asDevice(meeting.TellerSeat))
-	s.Explains(meeting.ErrSheetOnce)
+	s.WantError(meeting.ErrSheetOnce)
 }

@@ -19,7 +19,7 @@ import (
 // candidates. The nobody argument is the "none of these" option, or empty for
 // none.
 func openElection(t *testing.T, l lang.Lang, nobody meeting.Nobody, seats int, candidateCounts ...int) *story.Story {
-	bodies := story.With(story.Begun(6, 6), func(s *meeting.Setup) {
+	bodies := story.WithSetup(story.Begun(6, 6), func(s *meeting.Setup) {
 		s.Info.Form.Persons, s.Titles = true, nil
 		offices := []string{"Ban Chấp hành", "Thủ quỹ"}
 		if l == lang.English {
@@ -36,25 +36,25 @@ func openElection(t *testing.T, l lang.Lang, nobody meeting.Nobody, seats int, c
 			})
 		}
 	})
-	bodies = append(bodies, meeting.ItemBegun{Item: story.Item(4)})
+	bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(4)})
 	for i, n := range candidateCounts {
 		office := meeting.ID(fmt.Sprint("t", i))
 		for u := 1; u <= n; u++ {
 			bodies = append(bodies, meeting.Nominated{
-				Title: office, NewNominee: meeting.NewNominee{ID: office + story.Unit(u), Unit: story.Unit(u)},
+				Title: office, NewNominee: meeting.NewNominee{ID: office + story.MemberID(u), Unit: story.MemberID(u)},
 			})
 		}
 		if n > 0 {
 			bodies = append(bodies, meeting.NominationsClosed{Title: office})
 		}
 	}
-	return story.Speaking(t, l, bodies)
+	return story.OpenIn(t, l, bodies)
 }
 
 // countNextBallot opens the next ballot with F4 and enters papers.
 func countNextBallot(s *story.Story, papers ...string) {
 	s.Press("f4", "ctrl+s", "f4", "ctrl+s")
-	s.Enter(papers...)
+	s.EnterPapers(papers...)
 }
 
 // inBothLanguages runs test as a subtest in Vietnamese and in English.
@@ -73,7 +73,7 @@ func wantMinutesIn(s *story.Story, l lang.Lang, sentences ...string) {
 		s.Press("ctrl+l")
 		defer s.Press("ctrl+l")
 	}
-	s.Minute(sentences...)
+	s.WantMinutes(sentences...)
 }
 
 // roomViewText returns the text of the room view in language l.
@@ -94,7 +94,7 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 		s := openDeclineForm(t, l)
 		s.Press("ctrl+s")
 		roomText := roomViewText(s, l)
-		s.That(strings.Contains(roomText, "Ben Cole\nCora Dunn\nDan Eyre\nAda Brook"),
+		s.Assert(strings.Contains(roomText, "Ben Cole\nCora Dunn\nDan Eyre\nAda Brook"),
 			"the room view shows %s", roomText)
 		wantMinutesIn(s, l, lang.Text{
 			"Ada Brook trúng cử nhưng xin không nhận nhiệm vụ. Dan Eyre có số phiếu cao liền kề, trúng cử thay.",
@@ -110,7 +110,7 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 		s.Press("f4", "enter")
 		m := s.M()
 		won := strings.Join(meeting.Names(m.Winners(m.Titles[0])), ", ")
-		s.That(won == "Ben Cole, Cora Dunn, Eve Ford", "the winners are %s", won)
+		s.Assert(won == "Ben Cole, Cora Dunn, Eve Ford", "the winners are %s", won)
 		wantMinutesIn(s, l,
 			lang.Text{
 				"Bầu lại 01 vị trí, danh sách gồm: Dan Eyre",
@@ -135,8 +135,8 @@ func TestReopenNominations_WinsNoSeat(t *testing.T) {
 		s.Press("ctrl+s")
 		countNextBallot(s, "3", "3", "3", "1", "1", "2")
 		s.Press("f4", "enter")
-		s.That(len(s.M().Winners(s.M().Titles[0])) == 0, "somebody is elected")
-		s.That(strings.Contains(roomViewText(s, l), text.RoomReopened[l]),
+		s.Assert(len(s.M().Winners(s.M().Titles[0])) == 0, "somebody is elected")
+		s.Assert(strings.Contains(roomViewText(s, l), text.RoomReopened[l]),
 			"the room view shows %s", roomViewText(s, l))
 		s.Press([]string{"f4", "enter"}[l]) // either key leads to the nominations
 		if l == lang.English {
@@ -157,7 +157,7 @@ func TestNoneOfThese_CanDefeatOnlyCandidate(t *testing.T) {
 		s := openElection(t, l, meeting.NoneOfThese, 1, 1)
 		countNextBallot(s, "2", "2", "2", "2", "1", "1")
 		s.Press("f4", "enter")
-		s.That(s.M().Titles[0].Closed && len(s.M().Winners(s.M().Titles[0])) == 0,
+		s.Assert(s.M().Titles[0].Closed && len(s.M().Winners(s.M().Titles[0])) == 0,
 			"the election is %+v", s.M().Titles[0])
 		wantMinutesIn(s, l,
 			lang.Text{"nhiều phiếu hơn dòng “Không chọn ai”.", "had more votes than “None of these”."}[l])
@@ -168,7 +168,7 @@ func TestElection_WarnsOfSecondOffice(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		s := openElection(t, l, "", 1, 2, 0)
 		s.Press("5", "home", "enter", "ctrl+s", "f4", "ctrl+s")
-		s.Enter("1", "1", "1", "1", "2", "2")
+		s.EnterPapers("1", "1", "1", "1", "2", "2")
 		s.Press("f4", "enter", "4", "right", "+", "Ada")
 		warning := text.AlreadyElected.In(l, s.M().Titles[0].Name)
 		s.Want(warning)
@@ -178,10 +178,10 @@ func TestElection_WarnsOfSecondOffice(t *testing.T) {
 		if l == lang.Vietnamese { // a Vietnamese meeting votes even on an unopposed candidate
 			countNextBallot(s, "1", "1", "1", "1", "1", "1")
 		}
-		s.Unchanged(func() { s.Press("f4") })
+		s.WantNoEvents(func() { s.Press("f4") })
 		s.Want("Ada Brook " + warning)
 		s.Press("enter")
-		s.That(len(s.M().Winners(s.M().Titles[1])) == 1, "the warning prevented the election")
+		s.Assert(len(s.M().Winners(s.M().Titles[1])) == 1, "the warning prevented the election")
 	})
 }
 
@@ -198,16 +198,16 @@ func TestDecline_NoLongerShownAsElected(t *testing.T) {
 func TestNoneOfThese_NotCountedAsCandidate(t *testing.T) {
 	s := openElection(t, lang.Vietnamese, meeting.NoneOfThese, 1, 2)
 	s.Press("5")
-	s.Says(text.RoundReady, 2, 1)
+	s.WantText(text.RoundReady, 2, 1)
 	s.Press("f4")
 	s.Want("2 ứng viên")
 	s.Press("ctrl+s")
-	s.That(strings.Contains(roomViewText(s, lang.Vietnamese), text.RoomChoose.In(lang.Vietnamese, 1, 2)),
+	s.Assert(strings.Contains(roomViewText(s, lang.Vietnamese), text.RoomChoose.In(lang.Vietnamese, 1, 2)),
 		"the room view shows %s", roomViewText(s, lang.Vietnamese))
 	s.Press("f4", "ctrl+s")
-	s.Enter("3", "3", "3", "3", "1", "1")
+	s.EnterPapers("3", "3", "3", "3", "1", "1")
 	s.Press("f4", "enter")
 	s.WantNot("Không đạt")
 	log := fmt.Sprint(paper.Logs(s.M())[0].Body)
-	s.That(strings.Count(log, "Không đạt") == 2, "want exactly two defeated candidates in %s", log)
+	s.Assert(strings.Count(log, "Không đạt") == 2, "want exactly two defeated candidates in %s", log)
 }

@@ -12,7 +12,7 @@ import (
 )
 
 func TestRecount_UsesSameKeysAsFirstCount(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3, "a--"))
+	s := story.Open(t, story.Counting(5, 5, 3, "a--"))
 	// Mark the first name for, the others against, then both boxes of the first.
 	paper := []string{"1", "ctrl+a", "*", "enter"}
 	s.Press("5", "enter")
@@ -21,7 +21,7 @@ func TestRecount_UsesSameKeysAsFirstCount(t *testing.T) {
 	s.Press(paper...)
 	r := s.M().Round("r1")
 	first, second := r.Papers[1].Marks, r.Second.Papers[1].Marks
-	s.That(slices.Equal(first, second) && first[1] == tally.Disagree && first[0] == tally.BothBoxes,
+	s.Assert(slices.Equal(first, second) && first[1] == tally.Disagree && first[0] == tally.BothBoxes,
 		"the counts read %v and %v", first, second)
 }
 
@@ -44,36 +44,36 @@ func TestPaperEntry_TwoDigitNumbers(t *testing.T) {
 		{"13-", "------------x"},
 		{"2+", "-a-----------"},
 	} {
-		s := story.On(t, story.Counting(13, 12, 13, "a------------")).Press("5", "enter")
+		s := story.Open(t, story.Counting(13, 12, 13, "a------------")).Press("5", "enter")
 		s.Type(c.keys)
 		s.Press("enter")
 		if c.marks == strings.Repeat("-", 13) {
-			s.Says(text.AskBlank, 2)
+			s.WantText(text.AskBlank, 2)
 			continue
 		}
 		got := s.M().Round("r1").Papers[1].Marks
-		s.That(slices.Equal(got, story.Marks(strings.ReplaceAll(c.marks, "x", "d"))), "%q marks %v", c.keys, got)
+		s.Assert(slices.Equal(got, story.Marks(strings.ReplaceAll(c.marks, "x", "d"))), "%q marks %v", c.keys, got)
 	}
-	s := story.On(t, story.Counting(13, 12, 13, "a------------")).Press("5", "enter", "1")
+	s := story.Open(t, story.Counting(13, 12, 13, "a------------")).Press("5", "enter", "1")
 	s.Want("▸  1_ [✓] ")
 	s.Press("3")
 	s.Want("▸ 13_ [✓] ")
 	s.Press("up", "space", "enter")
 	got := s.M().Round("r1").Papers[1].Marks
-	s.That(got[11] == tally.Agree && got[12] == tally.Agree, "the marks are %v", got)
+	s.Assert(got[11] == tally.Agree && got[12] == tally.Agree, "the marks are %v", got)
 }
 
 // Once all issued papers are entered, a stray digit asks for confirmation
 // before it starts another.
 func TestPaperEntry_AsksBeforeExtraPaper(t *testing.T) {
-	s := story.On(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-", "--a")).Press("5", "enter", "1")
-	s.Says(text.AskExtra, 5, 6)
+	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-", "--a")).Press("5", "enter", "1")
+	s.WantText(text.AskExtra, 5, 6)
 	s.Press("esc")
-	s.Says(text.PaperAll, 5)
+	s.WantText(text.PaperAll, 5)
 	s.Press("1", "enter")
-	s.Unchanged(func() { s.Press("2") })
+	s.WantNoEvents(func() { s.Press("2") })
 	s.Press("enter")
-	s.That(len(s.M().Round("r1").Papers) == 6, "the papers are %v", s.M().Round("r1").Papers)
+	s.Assert(len(s.M().Round("r1").Papers) == 6, "the papers are %v", s.M().Round("r1").Papers)
 }
 
 // When a vote in favour is removed from an earlier paper, that name gets the
@@ -89,11 +89,11 @@ func TestPaperCorrection_InfersReplacementMark(t *testing.T) {
 		{"aaaa", "adaa", []string{"enter"}},
 		{"aad-", "a-d-", []string{"down", "enter"}},
 	} {
-		s := story.On(t, story.Counting(5, 5, 4, c.paper)).Press("5", "enter", "pgup", "2")
+		s := story.Open(t, story.Counting(5, 5, 4, c.paper)).Press("5", "enter", "pgup", "2")
 		s.Press(c.keys...)
 		s.Press("enter", "đọc nhầm", "ctrl+s")
 		got := s.M().Round("r1").Papers[0].Marks
-		s.That(slices.Equal(got, story.Marks(c.want)), "%s without the second name is %v", c.paper, got)
+		s.Assert(slices.Equal(got, story.Marks(c.want)), "%s without the second name is %v", c.paper, got)
 	}
 }
 
@@ -108,24 +108,24 @@ func TestRecount_IgnoresOrderUnlessNumbered(t *testing.T) {
 		s.Press("enter")
 	}
 	pile := []string{"aa--", "-aa-", "a---", "a--a"}
-	s := story.On(t, story.Counting(5, 4, 4, pile...)).Press("5", "enter", "ctrl+k", "ctrl+s")
+	s := story.Open(t, story.Counting(5, 4, 4, pile...)).Press("5", "enter", "ctrl+k", "ctrl+s")
 	recount(s, "14", "1", "23", "12")
 	s.Press("ctrl+r")
-	s.Says(text.RecountAgreed, 4)
+	s.WantText(text.RecountAgreed, 4)
 
-	s = story.On(t, story.Counting(5, 4, 4, pile...)).Press("5", "enter", "ctrl+k", "ctrl+s")
+	s = story.Open(t, story.Counting(5, 4, 4, pile...)).Press("5", "enter", "ctrl+k", "ctrl+s")
 	recount(s, "14", "1", "23", "13") // one paper is read differently
-	s.Row("▸", "1 2", "1 3")
+	s.WantRow("▸", "1 2", "1 3")
 	s.Press("enter", "enter")
 	s.Fill("Đọc lại phiếu")
 	s.Press("ctrl+r")
-	s.Says(text.RecountAgreed, 4)
+	s.WantText(text.RecountAgreed, 4)
 	s.Press("enter", "enter")
 	wantOnceInDocument(t, paper.Logs(s.M()), "lần thứ nhất đồng ý, lần thứ hai không đánh dấu, thống nhất là đồng ý")
 
-	s = story.On(t, story.Counting(5, 4, 4, pile...))
+	s = story.Open(t, story.Counting(5, 4, 4, pile...))
 	s.Press("5", "enter", "ctrl+k", "tab", "right", "ctrl+s") // the papers are numbered
 	recount(s, "14", "1", "23", "12")
-	s.Says(text.DifferHead)
-	s.That(len(s.M().Round("r1").Differences()) == 4, "%d papers differ", len(s.M().Round("r1").Differences()))
+	s.WantText(text.DifferHead)
+	s.Assert(len(s.M().Round("r1").Differences()) == 4, "%d papers differ", len(s.M().Round("r1").Differences()))
 }

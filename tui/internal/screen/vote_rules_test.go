@@ -15,13 +15,13 @@ import (
 )
 
 func TestSealedCount_HiddenUntilDeclared(t *testing.T) {
-	s := story.On(t, story.Ruled(func(r *meeting.Rule) { r.Sealed = true }))
-	s.Issue("5")
-	s.Enter("1", "1", "1", "1", "2")
-	s.Says(text.SealedNote)
+	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Sealed = true }))
+	s.IssuePapers("5")
+	s.EnterPapers("1", "1", "1", "1", "2")
+	s.WantText(text.SealedNote)
 	s.WantNot("····", "hợp lệ 5")
 	s.Press("ctrl+r")
-	s.Says(text.SealedNote)
+	s.WantText(text.SealedNote)
 	s.WantNot("80%", "Đề nghị tặng")
 	s.Press("enter") // the confirmation does not reveal the result either
 	s.WantNot("Đề nghị tặng")
@@ -35,39 +35,39 @@ func TestTie_SettledByEachMethod(t *testing.T) {
 		words  string
 	}{
 		meeting.HigherScore: {
-			func(s *story.Story) { s.Press("right"); s.Fill(story.AsItIs, "Điểm cao hơn 2 điểm") },
+			func(s *story.Story) { s.Press("right"); s.Fill(story.Keep, "Điểm cao hơn 2 điểm") },
 			"Điểm cao hơn 2 điểm",
 		},
 		meeting.ChairWay: {
-			func(s *story.Story) { s.Press("right"); s.Fill(story.AsItIs, "Chủ trì kết luận") }, "Chủ trì kết luận",
+			func(s *story.Story) { s.Press("right"); s.Fill(story.Keep, "Chủ trì kết luận") }, "Chủ trì kết luận",
 		},
 		meeting.Lot: {func(s *story.Story) {
 			s.Press("right")
-			s.Fill(story.AsItIs, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
+			s.Fill(story.Keep, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
 		}, "Đại diện Thanh tra Bộ"},
 		meeting.ChairVote: {func(s *story.Story) {
 			s.Press("right")
-			s.Fill(story.AsItIs, "Chủ trì đồng ý cho Văn phòng Bộ")
+			s.Fill(story.Keep, "Chủ trì đồng ý cho Văn phòng Bộ")
 		}, "theo phiếu của chủ tọa"},
 		meeting.Council: {
-			func(s *story.Story) { s.Says(text.RoomTextHint); s.Fill("Hội đồng quyết định") },
+			func(s *story.Story) { s.WantText(text.RoomTextHint); s.Fill("Hội đồng quyết định") },
 			"Hội đồng quyết định",
 		},
 		meeting.LeaveOpen: {func(s *story.Story) { s.Fill("Để trống năm nay") }, "Để trống năm nay"},
 	} {
 		t.Run(string(way), func(t *testing.T) {
-			s := story.On(t, story.Tied(t)).Press("5", "enter")
+			s := story.Open(t, story.Tied(t)).Press("5", "enter")
 			s.Declare()
 			s.Press("enter")
 			s.Type(text.Ways[way][lang.Vietnamese])
 			s.Press("enter")
-			s.Unchanged(func() { c.choose(s) })
-			s.Says(text.DeclareQuestion)
+			s.WantNoEvents(func() { c.choose(s) })
+			s.WantText(text.DeclareQuestion)
 			s.Press("enter")
 			got := s.M().Rounds[0].Settlement
-			s.That(got != nil && got.Way == way && len(s.M().Decisions) == 1, "the settlement is %+v", got)
+			s.Assert(got != nil && got.Way == way && len(s.M().Decisions) == 1, "the settlement is %+v", got)
 			s.Want("Đã xử lý")
-			s.Minute(c.words)
+			s.WantMinutes(c.words)
 		})
 	}
 }
@@ -75,8 +75,8 @@ func TestTie_SettledByEachMethod(t *testing.T) {
 // A council with no scores and no superior is not offered the higher score or a
 // referral as a way to settle a tie.
 func TestTie_OffersOnlyApplicableMethods(t *testing.T) {
-	s := story.On(t,
-		story.With(story.OfPersons(t, story.Tied(t)), func(s *meeting.Setup) { s.Info.Superior = "" })).
+	s := story.Open(t,
+		story.WithSetup(story.AsCouncil(t, story.Tied(t)), func(s *meeting.Setup) { s.Info.Superior = "" })).
 		Press("5", "enter")
 	s.Declare()
 	s.Press("enter")
@@ -88,12 +88,12 @@ func TestTie_OffersOnlyApplicableMethods(t *testing.T) {
 func TestLot_WinnerAppearsInResultTable(t *testing.T) {
 	s := openLotForm(t)
 	s.Press("right", "right")
-	s.Fill(story.AsItIs, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
+	s.Fill(story.Keep, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
 	s.Press("enter")
-	s.Row("Vụ Tổ chức cán bộ", "✓")
+	s.WantRow("Vụ Tổ chức cán bộ", "✓")
 	s.WantNot("Bằng phiếu", "=")
 	for _, d := range append(paper.Counts(s.M()), paper.Minutes(s.M())) {
-		s.That(slices.ContainsFunc(d.Body, func(b paper.Block) bool {
+		s.Assert(slices.ContainsFunc(d.Body, func(b paper.Block) bool {
 			t, ok := b.(paper.Table)
 			if !ok || len(t.Rows) != 3 {
 				return false
@@ -107,7 +107,7 @@ func TestLot_WinnerAppearsInResultTable(t *testing.T) {
 // openLotForm declares a tied result and opens the form that settles it by lot.
 func openLotForm(t *testing.T) *story.Story {
 	t.Helper()
-	s := story.On(t, story.Tied(t)).Press("5", "enter")
+	s := story.Open(t, story.Tied(t)).Press("5", "enter")
 	s.Declare()
 	s.Press("enter", "boc tham", "enter")
 	return s
@@ -116,87 +116,87 @@ func openLotForm(t *testing.T) *story.Story {
 func TestLot_NeedsWitnesses(t *testing.T) {
 	s := openLotForm(t)
 	s.Press("right")
-	s.Unchanged(func() { s.Fill(story.AsItIs, "Bốc thăm tại chỗ") })
-	s.Explains(meeting.ErrWitness)
+	s.WantNoEvents(func() { s.Fill(story.Keep, "Bốc thăm tại chỗ") })
+	s.WantError(meeting.ErrWitness)
 }
 
 // The form suggests no winner, because a lot cannot be known in advance. The
 // entry must be confirmed before the room sees it.
 func TestLot_HasNoDefaultWinner(t *testing.T) {
 	s := openLotForm(t)
-	s.Row("▸", "Chỉ tiêu 1")
-	s.Says(text.SettleHint)
+	s.WantRow("▸", "Chỉ tiêu 1")
+	s.WantText(text.SettleHint)
 	s.WantNot("Văn phòng Bộ ◂", "Vụ Tổ chức cán bộ ◂")
 	s.Press("enter", "Bốc thăm tại chỗ", "enter", "Đại diện Thanh tra Bộ")
-	s.Unchanged(func() { s.Press("ctrl+s") })
-	s.Row("! ", "Chỉ tiêu 1")
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
+	s.WantRow("! ", "Chỉ tiêu 1")
 	s.Press("right", "right")
-	s.Unchanged(func() { s.Press("ctrl+s") })
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.Want(": Vụ Tổ chức cán bộ (", "Lý do: Bốc thăm tại chỗ")
 	s.Press("esc", "left") // choose the other candidate; the typed text is kept
 	s.Want("Bốc thăm tại chỗ")
 	s.Press("ctrl+s", "enter")
 	got := s.M().Rounds[0].Settlement
-	s.That(got != nil && len(got.Names) == 1 && got.Names[0] == "Văn phòng Bộ", "the settlement is %+v", got)
+	s.Assert(got != nil && len(got.Names) == 1 && got.Names[0] == "Văn phòng Bộ", "the settlement is %+v", got)
 }
 
 func TestHands_AsteriskCountsRestAsInFavour(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f5")
+	s := story.Open(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua chương trình")
 	s.Press("enter")
 	s.Fill("* 1 1")
 	got := s.M().Rounds[0].Totals.Names[0]
-	s.That(got == tally.Votes{Agree: 3, Disagree: 1, None: 1, Computed: tally.Agree}, "the votes are %+v", got)
+	s.Assert(got == tally.Votes{Agree: 3, Disagree: 1, None: 1, Computed: tally.Agree}, "the votes are %+v", got)
 	s.Declare()
-	s.Says(text.ComputedVotes[tally.Agree])
-	s.Minute("Số đồng ý là số còn lại, không đếm riêng.")
+	s.WantText(text.ComputedVotes[tally.Agree])
+	s.WantMinutes("Số đồng ý là số còn lại, không đếm riêng.")
 }
 
 func TestRollCall_MemberChangesVote(t *testing.T) {
-	s := story.On(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s")
+	s := story.Open(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s")
 	r := s.M().Rounds[0]
-	s.That(r.Method == meeting.RollCallVote && len(r.Electorate) == 4, "the round is %+v", r)
+	s.Assert(r.Method == meeting.RollCallVote && len(r.Electorate) == 4, "the round is %+v", r)
 	s.Press("enter", "enter", "enter", "-", "up", "-", "home", "-")
 	v := s.M().Rounds[0]
-	s.That(len(v.Votes) == 4 && v.Votes[0].Changes == 1, "the votes are %+v", v.Votes)
+	s.Assert(len(v.Votes) == 4 && v.Votes[0].Changes == 1, "the votes are %+v", v.Votes)
 	s.Declare()
-	s.Minute("Đổi ý kiến 01 lần")
+	s.WantMinutes("Đổi ý kiến 01 lần")
 }
 
 // An extra Enter after the last member must not change that member's vote from
 // against to for.
 func TestRollCall_ExtraEnterKeepsLastAnswer(t *testing.T) {
-	s := story.On(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "enter",
+	s := story.Open(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "enter",
 		"enter", "enter", "-")
-	s.Unchanged(func() { s.Press("enter") })
-	s.Says(text.Declare) // the result is showing
+	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantText(text.Declare) // the result is showing
 	s.Press("esc", "end", "+")
 	v := s.M().Rounds[0].Votes[3]
-	s.That(v.Marks[0] == tally.Agree && v.Changes == 1, "the last member's vote is %+v", v)
+	s.Assert(v.Marks[0] == tally.Agree && v.Changes == 1, "the last member's vote is %+v", v)
 }
 
 func TestConsensus_PassesWithoutCount(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "tab", "right", "right", "ctrl+s")
-	s.Says(text.AskWait)
+	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "tab", "right", "right", "ctrl+s")
+	s.WantText(text.AskWait)
 	s.Press("enter", "enter", "enter", "enter")
 	r := s.M().Rounds[0]
-	s.That(r.State == meeting.Declared && r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 0,
+	s.Assert(r.State == meeting.Declared && r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 0,
 		"the consensus is %+v", r.Verdict)
-	s.Hall("decided", "Thông qua chương trình", "Đã thông qua")
-	s.Minute("nhất trí")
+	s.WantRoom("decided", "Thông qua chương trình", "Đã thông qua")
+	s.WantMinutes("nhất trí")
 }
 
 func TestRuleProfile_AppliedAndSaved(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("4", "ctrl+r", "vien kiem sat", "esc", "ctrl+r", "kiem sat", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+r", "vien kiem sat", "esc", "ctrl+r", "kiem sat", "enter")
 	rule := s.M().Titles[0].Rule
-	s.That(rule.Threshold == tally.Fraction{Num: 4, Den: 5} && !rule.Strict && rule.Quota == 2,
+	s.Assert(rule.Threshold == tally.Fraction{Num: 4, Den: 5} && !rule.Strict && rule.Quota == 2,
 		"the rule is %+v", rule)
 	s.Want("Đã lấy thể lệ Kiểm sát", "Tỷ lệ: 1/2 → 4/5", "Căn cứ: – → ")
 	s.Press("esc")
 	s.Want("01/2019/TT-VKSTC")
 	s.Press("ctrl+k")
 	s.Fill("Thể lệ Cụm 1")
-	s.Says(text.ProfileSaved)
+	s.WantText(text.ProfileSaved)
 	s.Restart()
 	s.Press("4", "right", "ctrl+r")
 	s.Want("Thể lệ Cụm 1")
@@ -205,76 +205,76 @@ func TestRuleProfile_AppliedAndSaved(t *testing.T) {
 // A user's own profile also has seats, marks and a ceiling. All of them are
 // applied, and the changes are listed.
 func TestRuleProfile_AppliesEveryField(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	rule := s.M().Titles[0].Rule
 	rule.Quota, rule.Marks = 3, 4
 	profiles, err := json.Marshal([]meeting.Profile{
 		{Name: "Cụm 1", Rule: rule, Ceiling: meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 5}, Source: "Quy chế"}},
 	})
-	s.That(err == nil, "%v", err)
-	s.Desk.Settings["profiles"] = profiles
+	s.Assert(err == nil, "%v", err)
+	s.Backend.Settings["profiles"] = profiles
 	s.Restart()
 	s.Press("4", "ctrl+r", "cum 1", "enter")
 	title := s.M().Titles[0]
-	s.That(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế",
+	s.Assert(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế",
 		"the award is %+v", title)
 	s.Want("Chỉ tiêu: 2 → 3", "Số được chọn mỗi phiếu: 2 → 4", "Mức khuyến nghị: – → 1/5")
 }
 
 func TestRollCall_SwitchesToAlphabeticalOrder(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s")
-	s.Row("▸", "Văn phòng Bộ")
+	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s")
+	s.WantRow("▸", "Văn phòng Bộ")
 	s.Press("ctrl+o")
-	s.Row("▸", "Cục Công nghệ thông tin")
+	s.WantRow("▸", "Cục Công nghệ thông tin")
 	s.Press("enter")
-	s.That(s.M().Rounds[0].Votes[0].Unit == story.Unit(5), "the votes are %+v", s.M().Rounds[0].Votes)
+	s.Assert(s.M().Rounds[0].Votes[0].Unit == story.MemberID(5), "the votes are %+v", s.M().Rounds[0].Votes)
 }
 
 func TestCeiling_WarnsWithoutBlocking(t *testing.T) {
-	bodies := story.Ruled(func(*meeting.Rule) {})
+	bodies := story.WithRule(func(*meeting.Rule) {})
 	title := bodies[len(bodies)-1].(meeting.TitleChanged).NewTitle
 	title.Ceiling = meeting.Ceiling{Share: tally.Fraction{Num: 1, Den: 10}, Source: "quy định thử"}
-	s := story.On(t, append(bodies, meeting.TitleChanged{NewTitle: title}))
-	s.Issue("5")
-	s.Enter("1", "1", "1", "1", "1")
+	s := story.Open(t, append(bodies, meeting.TitleChanged{NewTitle: title}))
+	s.IssuePapers("5")
+	s.EnterPapers("1", "1", "1", "1", "1")
 	s.Declare()
 	s.Want("Đề nghị tặng: Văn phòng Bộ", "1 trên 5", "quy định thử", "không chặn")
-	s.Minute("Đề nghị tặng Cờ thi đua")
-	s.That(!strings.Contains(s.MinutesRead(), "quy định thử"), "the warning appears in the minutes")
+	s.WantMinutes("Đề nghị tặng Cờ thi đua")
+	s.Assert(!strings.Contains(s.MinutesText(), "quy định thử"), "the warning appears in the minutes")
 }
 
 func TestElection_WinnerBecomesNextYearsHead(t *testing.T) {
-	bodies := story.Ruled(func(*meeting.Rule) {})
+	bodies := story.WithRule(func(*meeting.Rule) {})
 	title := bodies[len(bodies)-1].(meeting.TitleChanged).NewTitle
 	title.Name, title.Office = "Trưởng Cụm năm 2021", meeting.HeadOffice
-	s := story.On(t, append(bodies, meeting.TitleChanged{NewTitle: title}))
-	s.Issue("5")
-	s.Enter("1", "1", "1", "1", "1")
+	s := story.Open(t, append(bodies, meeting.TitleChanged{NewTitle: title}))
+	s.IssuePapers("5")
+	s.EnterPapers("1", "1", "1", "1", "1")
 	s.Declare()
-	s.Says(text.ElectedOffice, "Văn phòng Bộ")
+	s.WantText(text.ElectedOffice, "Văn phòng Bộ")
 	h := s.M().NextHeads()
-	s.That(h != nil && h.Head.Name == "Văn phòng Bộ" && h.Year == 2021, "the heads are %+v", h)
-	s.Minute("bầu")
+	s.Assert(h != nil && h.Head.Name == "Văn phòng Bộ" && h.Year == 2021, "the heads are %+v", h)
+	s.WantMinutes("bầu")
 }
 
 func TestBallot_CountsAbsenteeVoters(t *testing.T) {
 	bodies := story.Begun(6, 4)
 	bodies = append(bodies, story.Nominated(6, 4, 2)[len(bodies):]...)
-	s := story.On(t, bodies).Press("5", "enter")
-	s.Unchanged(func() { s.Fill(story.AsItIs, "3") }) // only two are absent
+	s := story.Open(t, bodies).Press("5", "enter")
+	s.WantNoEvents(func() { s.Fill(story.Keep, "3") }) // only two are absent
 	s.Press("2", "ctrl+s")
 	r := s.M().Rounds[0]
-	s.That(r.Voters() == 6 && r.Present == 4, "the round is %+v", r)
+	s.Assert(r.Voters() == 6 && r.Present == 4, "the round is %+v", r)
 	s.Press("enter")
 	s.Want("6") // as many papers as there are voters
 	s.Press("ctrl+s")
-	s.That(*s.M().Rounds[0].Issued == 6, "%d papers were issued", *s.M().Rounds[0].Issued)
+	s.Assert(*s.M().Rounds[0].Issued == 6, "%d papers were issued", *s.M().Rounds[0].Issued)
 }
 
 // The text of a motion defaults to the decision in the running item's name. It
 // is empty if the name contains none.
 func TestMotion_SuggestedByItemName(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	for name, want := range map[string]string{
 		"Giới thiệu chủ trì, thư ký; thông qua chương trình": "Nội dung   Thông qua chương trình",
 		"Bầu Tổ kiểm phiếu":                                  "Nội dung   Bầu Tổ kiểm phiếu",
@@ -292,7 +292,7 @@ func TestMotion_SuggestedByItemName(t *testing.T) {
 func TestLot_ChecksWitnessName(t *testing.T) {
 	s := openLotForm(t)
 	s.Press("right", "enter", "Bốc thăm tại chỗ", "enter", "Thanh tra Bọo")
-	s.Refuses("ctrl+s", text.ErrNoMember, "Thanh tra Bọo")
+	s.WantRefused("ctrl+s", text.ErrNoMember, "Thanh tra Bọo")
 	s.Press("Tổ kiểm phiếu", "ctrl+s")
-	s.Says(text.DeclareQuestion)
+	s.WantText(text.DeclareQuestion)
 }

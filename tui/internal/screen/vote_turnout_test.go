@@ -21,7 +21,7 @@ func putMotion(s *story.Story, method meeting.Method) {
 		s.Press("right")
 	}
 	s.Press("ctrl+s")
-	s.That(s.M().Rounds[0].Method == method, "the vote is by %s", s.M().Rounds[0].Method)
+	s.Assert(s.M().Rounds[0].Method == method, "the vote is by %s", s.M().Rounds[0].Method)
 }
 
 // toggleAttendance opens the attendance screen and marks the member with this
@@ -40,7 +40,7 @@ func toggleAttendance(s *story.Story, member int) {
 }
 
 func TestTurnout_HandsExcludeMemberWhoLeft(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5))
 	putMotion(s, meeting.ShowOfHands)
 	s.Press("esc", "esc")
 	toggleAttendance(s, 5)
@@ -59,45 +59,45 @@ func TestTurnout_HandsExcludeMemberWhoLeft(t *testing.T) {
 	s.Press("5", "+", "ctrl+u")
 	s.Fill("2 1") // count again, among the three who remain
 	s.Declare()
-	s.Says(text.MotionCarried)
-	s.Minute("có mặt khi biểu quyết: 03. Đã rời phòng họp: Văn phòng Bộ; Cục Công nghệ thông tin. "+
+	s.WantText(text.MotionCarried)
+	s.WantMinutes("có mặt khi biểu quyết: 03. Đã rời phòng họp: Văn phòng Bộ; Cục Công nghệ thông tin. "+
 		"Đồng ý: 02; không đồng ý: 01",
 		"Hội nghị thông qua")
 }
 
 func TestTurnout_HandsIncludeLateArrival(t *testing.T) {
-	s := story.On(t, story.Begun(5, 4))
+	s := story.Open(t, story.Begun(5, 4))
 	putMotion(s, meeting.ShowOfHands)
 	s.Press("esc", "esc", "ctrl+l")
 	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin came: 3 of 5 needed")
 	s.Press("5", "end", "enter", "enter")
 	s.Fill("5 0")
-	s.That(s.M().Rounds[0].Totals.Names[0].Agree == 5, "the hands are %+v", s.M().Rounds[0].Totals)
+	s.Assert(s.M().Rounds[0].Totals.Names[0].Agree == 5, "the hands are %+v", s.M().Rounds[0].Totals)
 	s.Press("ctrl+l")
 }
 
 func TestTurnout_ConsensusFixedOnceAgreed(t *testing.T) {
-	s := story.On(t, story.Begun(5, 4))
+	s := story.Open(t, story.Begun(5, 4))
 	putMotion(s, meeting.Consensus)
 	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin đến: 5 biểu quyết")
 	s.Press("5", "enter") // the room agrees
-	s.Says(text.AskYes)
-	s.Says(text.MotionCarried)
+	s.WantText(text.AskYes)
+	s.WantText(text.MotionCarried)
 	s.Want("5 biểu quyết")
 	toggleAttendance(s, 1)
 	s.Press("5", "enter") // the result is already showing
-	s.Says(text.DeclareQuestion)
+	s.WantText(text.DeclareQuestion)
 	s.Press("enter")
 	r := s.M().Rounds[0]
-	s.That(r.State == meeting.Declared && r.Present == 5, "the round is %+v", r)
+	s.Assert(r.State == meeting.Declared && r.Present == 5, "the round is %+v", r)
 }
 
 // The cursor stays on its member while others come and go. A member who leaves
 // before being called is out of the vote, and one who arrives is called.
 func TestTurnout_RollCallFollowsAttendance(t *testing.T) {
-	s := story.On(t, story.Begun(5, 4))
+	s := story.Open(t, story.Begun(5, 4))
 	putMotion(s, meeting.RollCallVote)
 	s.Press("enter", "-") // the first two members answer
 	toggleAttendance(s, 3)
@@ -107,83 +107,83 @@ func TestTurnout_RollCallFollowsAttendance(t *testing.T) {
 	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin đến: gọi tên thì mới tính; cần 2 trên 3")
 	s.Press("5")
-	s.Row("▸", "Thanh tra Bộ") // the first member who has not answered
+	s.WantRow("▸", "Thanh tra Bộ") // the first member who has not answered
 	s.WantNot("Vụ Hợp tác quốc tế")
-	s.Says(text.RollProgress, 2, 3)
+	s.WantText(text.RollProgress, 2, 3)
 	s.Press("enter", "-", "enter")
 	s.Want("Cần trên 1/2 tổng số 4 đơn vị có mặt", "Không đồng ý 2, không ý kiến 0")
 	s.Press("enter", "enter")
-	s.Minute("Đồng ý: 02; không đồng ý: 02; không ý kiến: 0", "Hội nghị không thông qua")
-	s.That(!strings.Contains(s.MinutesRead(), "Không trả lời"), "a member who left is listed as not answering")
+	s.WantMinutes("Đồng ý: 02; không đồng ý: 02; không ý kiến: 0", "Hội nghị không thông qua")
+	s.Assert(!strings.Contains(s.MinutesText(), "Không trả lời"), "a member who left is listed as not answering")
 }
 
 // A member who arrives after everyone has answered may be called too, but
 // counts only if called.
 func TestTurnout_LateArrivalCountsOnlyIfCalled(t *testing.T) {
-	s := story.On(t, story.Begun(4, 3))
+	s := story.Open(t, story.Begun(4, 3))
 	putMotion(s, meeting.RollCallVote)
 	s.Press("enter", "enter", "-")
 	toggleAttendance(s, 4)
 	s.Press("5")
-	s.Row("Thanh tra Bộ", text.RollLate[lang.Vietnamese])
-	s.Says(text.RollProgress, 3, 3)
+	s.WantRow("Thanh tra Bộ", text.RollLate[lang.Vietnamese])
+	s.WantText(text.RollProgress, 3, 3)
 	s.Press("ctrl+r")
 	s.Want("Cần trên 1/2 tổng số 3 đơn vị có mặt", "Được 2 (66,67%)", "không ý kiến 0")
 	s.Press("esc", "-") // call the member after all
 	s.Press("enter")
 	s.Want("Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
 	s.Press("ctrl+z", "enter", "enter")
-	s.That(s.M().Rounds[0].Verdict.Names[0].Passes, "the motion is lost")
-	s.Minute("có mặt khi biểu quyết: 03. Không được gọi tên: Thanh tra Bộ. " +
+	s.Assert(s.M().Rounds[0].Verdict.Names[0].Passes, "the motion is lost")
+	s.WantMinutes("có mặt khi biểu quyết: 03. Không được gọi tên: Thanh tra Bộ. " +
 		"Đồng ý: 02; không đồng ý: 01; không ý kiến: 0")
-	s.That(!strings.Contains(s.MinutesRead(), "Không trả lời"), "an uncalled member is listed as not answering")
+	s.Assert(!strings.Contains(s.MinutesText(), "Không trả lời"), "an uncalled member is listed as not answering")
 }
 
 func TestVote_DoubledEnterRecordsNoAnswer(t *testing.T) {
 	for _, method := range []int{1, 2} { // roll call, consensus
-		s := story.On(t, story.Begun(5, 5)).Press("f5", "Thông qua báo cáo", "tab")
+		s := story.Open(t, story.Begun(5, 5)).Press("f5", "Thông qua báo cáo", "tab")
 		for range method {
 			s.Press("right")
 		}
 		s.Press("tab", "enter")
-		s.That(len(s.M().Rounds) == 1, "no vote is open")
-		s.Unchanged(func() {
-			s.Moment(200 * time.Millisecond)
+		s.Assert(len(s.M().Rounds) == 1, "no vote is open")
+		s.WantNoEvents(func() {
+			s.Advance(200 * time.Millisecond)
 			s.Program.Press("enter")
 		})
 		s.Press("enter")
-		s.That(s.M().Rounds[0].Counted(), "no answer was recorded")
+		s.Assert(s.M().Rounds[0].Counted(), "no answer was recorded")
 	}
 }
 
 // After a stray key in a confirmation, the next Enter does not confirm. The
 // dialog says how to continue.
 func TestConfirmation_IgnoresEnterAfterStrayKey(t *testing.T) {
-	s := story.On(t, story.Begun(5, 5)).Press("f8", "6")
-	s.Says(text.ConfirmAstray, text.CloseMeetingName[lang.Vietnamese])
-	s.Unchanged(func() { s.Press("enter") })
+	s := story.Open(t, story.Begun(5, 5)).Press("f8", "6")
+	s.WantText(text.ConfirmAstray, text.CloseMeetingName[lang.Vietnamese])
+	s.WantNoEvents(func() { s.Press("enter") })
 	s.Press("enter")
-	s.That(!s.M().Adjourned.IsZero(), "the meeting has not closed")
+	s.Assert(!s.M().Adjourned.IsZero(), "the meeting has not closed")
 }
 
 func TestRollCall_KeepsCandidateWhenAttendanceChanges(t *testing.T) {
-	s := story.On(t,
-		append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
-			meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+	s := story.Open(t,
+		append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
+			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
 	s.Press("5", "enter", "enter", "enter", "enter", "enter", "-", "enter", "-")
-	s.Says(text.RollProgress, 1, 5)
+	s.WantText(text.RollProgress, 1, 5)
 	toggleAttendance(s, 5)
 	toggleAttendance(s, 5)
 	s.Press("5")
-	s.Says(text.RollProgress, 1, 5)
-	s.Row("▸", story.UnitNames[1])
+	s.WantText(text.RollProgress, 1, 5)
+	s.WantRow("▸", story.MemberNames[1])
 	s.Press("esc", "enter")
-	s.Says(text.RollProgress, 1, 5)
+	s.WantText(text.RollProgress, 1, 5)
 }
 
 func TestRoomView_KeepsOpenVoteWhenAttendanceChanges(t *testing.T) {
-	s := story.On(t, story.Begun(5, 4))
-	s.Says(text.RoomWouldSee, text.SceneRoll[lang.Vietnamese])
+	s := story.Open(t, story.Begun(5, 4))
+	s.WantText(text.RoomWouldSee, text.SceneRoll[lang.Vietnamese])
 	putMotion(s, meeting.RollCallVote)
 	s.Want("F9 phòng xem: biểu quyết")
 	toggleAttendance(s, 5)
@@ -193,54 +193,54 @@ func TestRoomView_KeepsOpenVoteWhenAttendanceChanges(t *testing.T) {
 // Keys that were meant for a form that refused to open must not act on the
 // screen underneath.
 func TestRefusedForm_SwallowsTypedAheadKeys(t *testing.T) {
-	s := story.On(t, story.Begun(5, 2)).Press("2", "end")
-	s.Unchanged(func() {
+	s := story.Open(t, story.Begun(5, 2)).Press("2", "end")
+	s.WantNoEvents(func() {
 		s.Press("f5")
-		s.Explains(meeting.ErrNoQuorum, 4, 5, 2)
+		s.WantError(meeting.ErrNoQuorum, 4, 5, 2)
 		s.Press("Thông qua báo cáo 2", "enter")
 	})
 	s.Press("esc", "space")
-	s.That(s.M().Present() == 3, "%d are present", s.M().Present())
+	s.Assert(s.M().Present() == 3, "%d are present", s.M().Present())
 }
 
 // Both Right and Enter move to the next candidate and start again at the first
 // member.
 func TestRollCall_NextCandidateStartsAtFirstMember(t *testing.T) {
 	for _, key := range []string{"right", "enter"} {
-		s := story.On(t,
-			append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
-				meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+		s := story.Open(t,
+			append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
+				meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
 		s.Press("5", "enter", "enter", "enter", "enter", "enter", "-")
-		s.Says(text.RollProgress, 5, 5)
-		s.Unchanged(func() { s.Press(key) })
-		s.Says(text.RollProgress, 0, 5)
+		s.WantText(text.RollProgress, 5, 5)
+		s.WantNoEvents(func() { s.Press(key) })
+		s.WantText(text.RollProgress, 0, 5)
 		s.Want("▸  1 Văn phòng Bộ")
 		s.Press("-")
 		r := s.M().Rounds[0]
-		firstAgainst := r.Vote(story.Unit(1)).Marks[1] == tally.Disagree
-		lastAgainst := r.Vote(story.Unit(5)).Marks[0] == tally.Disagree
-		s.That(firstAgainst && lastAgainst && r.UnansweredOn(1) == 4, "the answers are %+v", r.Votes)
+		firstAgainst := r.Vote(story.MemberID(1)).Marks[1] == tally.Disagree
+		lastAgainst := r.Vote(story.MemberID(5)).Marks[0] == tally.Disagree
+		s.Assert(firstAgainst && lastAgainst && r.UnansweredOn(1) == 4, "the answers are %+v", r.Votes)
 	}
 }
 
 // After an answer is undone or corrected, the cursor returns to the next member
 // to be called.
 func TestRollCall_CursorReturnsAfterCorrection(t *testing.T) {
-	s := story.On(t,
-		append(story.Ruled(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
-			meeting.RoundOpened{ID: "r1", Title: story.Ministry}))
+	s := story.Open(t,
+		append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
+			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
 	symbols := map[tally.Mark]string{tally.Agree: "+", tally.Disagree: "-", tally.None: "0"}
 	wantAnswers := func(want string) {
 		t.Helper()
 		var got strings.Builder
 		for i := range 5 {
 			mark := "."
-			if r := s.M().Rounds[0]; r.Answered(story.Unit(i+1), 0) {
-				mark = symbols[r.Vote(story.Unit(i + 1)).Marks[0]]
+			if r := s.M().Rounds[0]; r.Answered(story.MemberID(i+1), 0) {
+				mark = symbols[r.Vote(story.MemberID(i + 1)).Marks[0]]
 			}
 			got.WriteString(mark)
 		}
-		s.That(got.String() == want, "the answers are %s, not %s", got.String(), want)
+		s.Assert(got.String() == want, "the answers are %s, not %s", got.String(), want)
 	}
 	s.Press("5", "enter", "enter", "enter", "-")
 	wantAnswers("++-..")
@@ -251,25 +251,25 @@ func TestRollCall_CursorReturnsAfterCorrection(t *testing.T) {
 }
 
 func TestTurnout_LateArrivalIsOfferedBallotPaper(t *testing.T) {
-	s := story.On(t, story.Counting(5, 4, 3))
+	s := story.Open(t, story.Counting(5, 4, 3))
 	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin đến: Ctrl+N để phát phiếu", "Ctrl+N phát phiếu cho Cục Công nghệ")
 	s.Press("ctrl+n")
 	toggleAttendance(s, 4)
 	s.Want("Thanh tra Bộ về: vẫn được tính; cần 3 trên 5")
 	r := s.M().Rounds[0]
-	s.That(*r.Issued == 5 && r.Present == 5, "the round is %+v", r)
-	s.Unchanged(func() { s.Press("ctrl+n") })
+	s.Assert(*r.Issued == 5 && r.Present == 5, "the round is %+v", r)
+	s.WantNoEvents(func() { s.Press("ctrl+n") })
 
 	s.Press("5", "enter") // from the list of votes
-	s.Enter("12", "12", "12", "1")
+	s.EnterPapers("12", "12", "12", "1")
 	s.Press("ctrl+r")
 	s.Want("5 đơn vị thành viên, 5 nhận phiếu", "Theo điểm danh, đã về trước khi có kết quả: Thanh tra Bộ.")
 	s.Press("enter")
-	s.Says(text.DeclareFewer, 4, 5)
+	s.WantText(text.DeclareFewer, 4, 5)
 	s.Want("Thanh tra Bộ")
 	s.Press("enter") // no reason is asked for
-	s.That(s.M().Rounds[0].State == meeting.Declared && s.M().Rounds[0].Reason == "",
+	s.Assert(s.M().Rounds[0].State == meeting.Declared && s.M().Rounds[0].Reason == "",
 		"the round is %+v", s.M().Rounds[0])
-	s.Minute("Số phiếu phát ra: 05; thu về: 04", "Theo điểm danh, ra về trước khi có kết quả: Thanh tra Bộ.")
+	s.WantMinutes("Số phiếu phát ra: 05; thu về: 04", "Theo điểm danh, ra về trước khi có kết quả: Thanh tra Bộ.")
 }

@@ -21,64 +21,64 @@ import (
 // Backend is an in-memory fake of [tui.Backend]. Like a database, it outlives a
 // restart of the program. Use Fail and the error fields to simulate disk
 // failures.
-type Desk struct {
+type Backend struct {
 	Order    []string                   // meeting IDs, oldest first
 	Records  map[string][]meeting.Event // by meeting ID
 	Drafts   map[string][]byte          // by meeting ID + "/" + key
 	Settings map[string][]byte
 
-	Exported []*meeting.Meeting // the meeting of each call to Export
-	Wanted   []string           // the documents, then the formats, of the last export
-	Shown    []string           // the path of each call to Open
-	Backups  []string           // the reason of each call to Backup
+	Exported   []*meeting.Meeting // the meeting of each call to Export
+	ExportArgs []string           // the documents, then the formats, of the last export
+	Opened     []string           // the path of each call to Open
+	Backups    []string           // the reason of each call to Backup
 
 	BackupErr error // returned by Backup
 	ExportErr error // returned by Export
 
-	OwnWords   phrase.Set // contents of the phrases file; nil if there is no file yet
-	WordsErr   error      // returned by Phrases
-	MorePapers []string   // documents that Papers lists after the standard two
+	CustomPhrases  phrase.Set // contents of the phrases file; nil if there is no file yet
+	PhrasesErr     error      // returned by Phrases
+	ExtraDocuments []string   // documents that Papers lists after the standard two
 
-	Handed map[string][]meeting.Event // records in handover files, by meeting ID
-	Apart  *meeting.ApartError        // if set, TakeOver fails with it because the records have diverged
+	Handovers map[string][]meeting.Event // records in handover files, by meeting ID
+	Diverged  *meeting.ApartError        // if set, TakeOver fails with it because the records have diverged
 
 	Rosters map[string]roster.Roster // member lists, by path + encoding + worksheet
 
 	lastID int // number of the last ID that NewID returned
 
-	appendFailure, draftFailure, readFailure Fault
+	appendFailure, draftFailure, readFailure Failure
 }
 
 // NewBackend returns a Backend with no meetings and two member lists to import.
-func NewDesk() *Desk {
-	return &Desk{
-		Records:  map[string][]meeting.Event{},
-		Drafts:   map[string][]byte{},
-		Settings: map[string][]byte{"one-screen": []byte("off")},
-		Handed:   map[string][]meeting.Event{},
-		Rosters:  sampleRosters(),
+func NewBackend() *Backend {
+	return &Backend{
+		Records:   map[string][]meeting.Event{},
+		Drafts:    map[string][]byte{},
+		Settings:  map[string][]byte{"one-screen": []byte("off")},
+		Handovers: map[string][]meeting.Event{},
+		Rosters:   sampleRosters(),
 	}
 }
 
 // IDs returns the IDs of all meetings, oldest first. It never fails.
-func (b *Desk) IDs() ([]string, error) {
+func (b *Backend) IDs() ([]string, error) {
 	return slices.Clone(b.Order), nil
 }
 
 // Summaries returns a summary of each meeting, oldest first.
-func (b *Desk) Summaries() ([]meeting.Summary, error) {
+func (b *Backend) Summaries() ([]meeting.Summary, error) {
 	ids, err := b.IDs()
 	return meeting.Summaries(ids, b.Events), err
 }
 
 // Events returns a copy of a meeting's record.
-func (b *Desk) Events(id string) ([]meeting.Event, error) {
+func (b *Backend) Events(id string) ([]meeting.Event, error) {
 	return slices.Clone(b.Records[id]), b.readFailure.Err
 }
 
 // Append adds e to a meeting's record and deletes the drafts with the given
 // keys.
-func (b *Desk) Append(id string, e meeting.Event, drafts ...string) error {
+func (b *Backend) Append(id string, e meeting.Event, drafts ...string) error {
 	written, err := b.appendFailure.next()
 	if !written {
 		return err
@@ -94,7 +94,7 @@ func (b *Desk) Append(id string, e meeting.Event, drafts ...string) error {
 }
 
 // Import stores events as the whole record of a meeting.
-func (b *Desk) Import(id string, events []meeting.Event) error {
+func (b *Backend) Import(id string, events []meeting.Event) error {
 	written, err := b.appendFailure.next()
 	if !written {
 		return err
@@ -107,7 +107,7 @@ func (b *Desk) Import(id string, events []meeting.Event) error {
 }
 
 // SaveDraft stores a draft, or deletes it if value is nil.
-func (b *Desk) SaveDraft(id, key string, value []byte) error {
+func (b *Backend) SaveDraft(id, key string, value []byte) error {
 	written, err := b.draftFailure.next()
 	if !written {
 		return err
@@ -121,62 +121,62 @@ func (b *Desk) SaveDraft(id, key string, value []byte) error {
 }
 
 // Draft returns a stored draft, or nil if there is none.
-func (b *Desk) Draft(id, key string) ([]byte, error) {
+func (b *Backend) Draft(id, key string) ([]byte, error) {
 	return b.Drafts[id+"/"+key], nil
 }
 
 // Setting returns a stored setting, or nil if there is none.
-func (b *Desk) Setting(key string) ([]byte, error) {
+func (b *Backend) Setting(key string) ([]byte, error) {
 	return b.Settings[key], nil
 }
 
 // SaveSetting stores a setting.
-func (b *Desk) SaveSetting(key string, value []byte) error {
+func (b *Backend) SaveSetting(key string, value []byte) error {
 	b.Settings[key] = slices.Clone(value)
 	return nil
 }
 
 // Papers returns the names of the documents and formats that can be exported.
-func (b *Desk) Papers() (papers, formats []string) {
-	return append([]string{"minutes", "ballot"}, b.MorePapers...), []string{"docx", "pdf", "md"}
+func (b *Backend) Papers() (papers, formats []string) {
+	return append([]string{"minutes", "ballot"}, b.ExtraDocuments...), []string{"docx", "pdf", "md"}
 }
 
 // Export notes its arguments, reports progress once and returns two fixed
 // paths. It writes no files.
-func (b *Desk) Export(m *meeting.Meeting, documents, formats []string, progress func(int, int)) ([]string, error) {
+func (b *Backend) Export(m *meeting.Meeting, documents, formats []string, progress func(int, int)) ([]string, error) {
 	b.Exported = append(b.Exported, m)
-	b.Wanted = append(documents, formats...)
+	b.ExportArgs = append(documents, formats...)
 	progress(1, 2)
 	return []string{"giấy/bien-ban.docx", "giấy/bien-ban.pdf"}, b.ExportErr
 }
 
 // Phrases returns CustomPhrases and a fixed path. If CustomPhrases is nil, it
 // reports that it has just created the file.
-func (b *Desk) Phrases() (custom phrase.Set, path string, created bool, err error) {
-	return b.OwnWords, "nhà/phrases.toml", b.OwnWords == nil, b.WordsErr
+func (b *Backend) Phrases() (custom phrase.Set, path string, created bool, err error) {
+	return b.CustomPhrases, "nhà/phrases.toml", b.CustomPhrases == nil, b.PhrasesErr
 }
 
 // Agendas returns the standard meeting types.
-func (b *Desk) Agendas() ([]meeting.Template, error) { return meeting.Templates(), nil }
+func (b *Backend) Agendas() ([]meeting.Template, error) { return meeting.Templates(), nil }
 
 // Rules returns the standard voting rules.
-func (b *Desk) Rules() ([]meeting.Profile, error) { return meeting.Profiles(), nil }
+func (b *Backend) Rules() ([]meeting.Profile, error) { return meeting.Profiles(), nil }
 
 // Open adds path to Opened instead of starting another program.
-func (b *Desk) Open(path string) error {
-	b.Shown = append(b.Shown, path)
+func (b *Backend) Open(path string) error {
+	b.Opened = append(b.Opened, path)
 	return nil
 }
 
 // Backup adds reason to Backups and returns BackupErr.
-func (b *Desk) Backup(reason string) error {
+func (b *Backend) Backup(reason string) error {
 	b.Backups = append(b.Backups, reason)
 	return b.BackupErr
 }
 
 // ChooseSecondPlace tests path with a backup, then saves it as the second
 // backup location. An empty path turns that location off.
-func (b *Desk) ChooseSecondPlace(path string) error {
+func (b *Backend) ChooseSecondPlace(path string) error {
 	if path != "" {
 		if err := b.Backup("place"); err != nil {
 			return err
@@ -187,7 +187,7 @@ func (b *Desk) ChooseSecondPlace(path string) error {
 
 // Delete deletes a meeting and returns a fixed backup path. Like the real
 // database, it deletes nothing if the backup fails.
-func (b *Desk) Delete(id string) (string, error) {
+func (b *Backend) Delete(id string) (string, error) {
 	if err := b.Backup("deleting"); err != nil {
 		return "", err
 	}
@@ -197,57 +197,57 @@ func (b *Desk) Delete(id string) (string, error) {
 }
 
 // NewID returns the next ID in the sequence n1, n2, n3.
-func (b *Desk) NewID() meeting.ID {
+func (b *Backend) NewID() meeting.ID {
 	b.lastID++
 	return meeting.ID("n" + strconv.Itoa(b.lastID))
 }
 
 // Path returns a fixed name for the database file.
-func (b *Desk) Path() string { return "thuky.db" }
+func (b *Backend) Path() string { return "thuky.db" }
 
 // HandOver copies a meeting's record to Handovers and returns the path of the
 // simulated handover file.
-func (b *Desk) HandOver(id string, _ func(done, all int)) (string, error) {
-	b.Handed[id] = slices.Clone(b.Records[id])
+func (b *Backend) HandOver(id string, _ func(done, all int)) (string, error) {
+	b.Handovers[id] = slices.Clone(b.Records[id])
 	return "giấy/" + id + ".thuky", nil
 }
 
 // TakeOver imports the record that HandOver stored for path, and returns the
 // meeting's ID.
-func (b *Desk) TakeOver(path string) (string, error) {
+func (b *Backend) TakeOver(path string) (string, error) {
 	id := strings.TrimSuffix(filepath.Base(path), ".thuky")
-	if b.Apart != nil {
-		return id, b.Apart
+	if b.Diverged != nil {
+		return id, b.Diverged
 	}
-	return id, b.Import(id, b.Handed[id])
+	return id, b.Import(id, b.Handovers[id])
 }
 
 // KeepSigned returns an event that records path as the signed minutes, with a
 // fixed checksum. It copies no file.
-func (b *Desk) KeepSigned(_ *meeting.Meeting, path string) (meeting.SignedCopyKept, error) {
+func (b *Backend) KeepSigned(_ *meeting.Meeting, path string) (meeting.SignedCopyKept, error) {
 	return meeting.SignedCopyKept{File: filepath.Base(path), Sum: strings.Repeat("0f", 32)}, nil
 }
 
 // SignedFiles returns the path of one simulated scan of the signed minutes.
-func (b *Desk) SignedFiles() []string { return []string{"tải về/quét.pdf"} }
+func (b *Backend) SignedFiles() []string { return []string{"tải về/quét.pdf"} }
 
 // HandoverFiles returns a path for each record in Handovers.
-func (b *Desk) HandoverFiles() []string {
+func (b *Backend) HandoverFiles() []string {
 	var files []string
-	for id := range b.Handed {
+	for id := range b.Handovers {
 		files = append(files, "giấy/"+id+".thuky")
 	}
 	return files
 }
 
 // EventCount returns the number of saved events of the meeting [MeetingID].
-func (b *Desk) Count() int {
-	return len(b.Records[ID])
+func (b *Backend) EventCount() int {
+	return len(b.Records[MeetingID])
 }
 
 // Replay rebuilds a meeting from its saved events, independently of the
 // screen. It fails the test if the record is invalid.
-func (b *Desk) Fold(tb testing.TB, id string) *meeting.Meeting {
+func (b *Backend) Replay(tb testing.TB, id string) *meeting.Meeting {
 	tb.Helper()
 	m, err := meeting.Fold(b.Records[id])
 	if err != nil {
@@ -259,11 +259,11 @@ func (b *Desk) Fold(tb testing.TB, id string) *meeting.Meeting {
 // Record validates and appends an event for each payload, without going through
 // the UI. It advances clock by ten seconds before each event. It also marks the
 // screens' introductions as seen, so that they do not appear in tests.
-func (b *Desk) Held(tb testing.TB, id string, clock *Watch, bodies ...meeting.Body) {
+func (b *Backend) Record(tb testing.TB, id string, clock *Clock, bodies ...meeting.Body) {
 	tb.Helper()
 	b.Drafts[id+"/introduced"] = []byte("0 1 2 3 4 5 6 7")
-	m, key := b.Fold(tb, id), sha256.New()
-	err := json.NewEncoder(key).Encode([]any{m.Head().Hash, clock.Passed, bodies})
+	m, key := b.Replay(tb, id), sha256.New()
+	err := json.NewEncoder(key).Encode([]any{m.Head().Hash, clock.Elapsed, bodies})
 	for _, body := range bodies {
 		key.Write([]byte(body.Kind()))
 	}
@@ -290,7 +290,7 @@ var eventCache sync.Map
 // AddMeetings records one or more meetings, each starting at a
 // [meeting.Created] in bodies. A single meeting gets the ID [MeetingID]. If
 // there are several, each ID is the meeting's year followed by "-thu".
-func (b *Desk) Shelve(tb testing.TB, clock *Watch, bodies ...meeting.Body) {
+func (b *Backend) AddMeetings(tb testing.TB, clock *Clock, bodies ...meeting.Body) {
 	tb.Helper()
 	var starts []int
 	for i, body := range bodies {
@@ -299,7 +299,7 @@ func (b *Desk) Shelve(tb testing.TB, clock *Watch, bodies ...meeting.Body) {
 		}
 	}
 	if len(starts) < 2 {
-		b.Held(tb, ID, clock, bodies...)
+		b.Record(tb, MeetingID, clock, bodies...)
 		return
 	}
 	for i, from := range starts {
@@ -308,31 +308,31 @@ func (b *Desk) Shelve(tb testing.TB, clock *Watch, bodies ...meeting.Body) {
 			to = starts[i+1]
 		}
 		created := bodies[from].(meeting.Created) //nolint:forcetypeassert // checked above
-		b.Held(tb, strconv.Itoa(created.Info.Year)+"-thu", clock, bodies[from:to]...)
+		b.Record(tb, strconv.Itoa(created.Info.Year)+"-thu", clock, bodies[from:to]...)
 	}
 }
 
 // HasOnlyFixture reports whether [MeetingID] is the only meeting. If so,
 // [Story.Restart] opens it instead of the start screen.
-func (b *Desk) Only() bool {
-	return len(b.Order) == 1 && b.Order[0] == ID
+func (b *Backend) HasOnlyFixture() bool {
+	return len(b.Order) == 1 && b.Order[0] == MeetingID
 }
 
 // A Failure describes how one type of Backend operation fails. The zero value
 // never fails.
-type Fault struct {
-	Err   error // the error to return
-	Lands bool  // the write takes effect despite the error
-	After int   // number of writes that succeed before the first failure
+type Failure struct {
+	Err     error // the error to return
+	Written bool  // the write takes effect despite the error
+	After   int   // number of writes that succeed before the first failure
 }
 
 // next reports whether the next write takes effect, and the error it returns.
-func (f *Fault) next() (written bool, err error) {
+func (f *Failure) next() (written bool, err error) {
 	if f.After > 0 {
 		f.After--
 		return true, nil
 	}
-	return f.Lands || f.Err == nil, f.Err
+	return f.Written || f.Err == nil, f.Err
 }
 
 // ErrDisk is the error of a simulated disk failure.
@@ -340,15 +340,15 @@ var ErrDisk = errors.New("the disk does not answer")
 
 // Fail sets how appends, draft saves and reads fail from now on, in that order.
 // Operations without an argument succeed, so Fail() ends all failures.
-func (b *Desk) Fail(failures ...Fault) {
-	padded := append(failures, Fault{}, Fault{}, Fault{})
+func (b *Backend) Fail(failures ...Failure) {
+	padded := append(failures, Failure{}, Failure{}, Failure{})
 	b.appendFailure, b.draftFailure, b.readFailure = padded[0], padded[1], padded[2]
 }
 
 // Roster returns a member list from Rosters. It returns [roster.ErrUndetected]
 // if the list needs the TCVN3 encoding and none was given, and [ErrDisk] if
 // there is no such list.
-func (b *Desk) Roster(path, encoding, sheet string) (roster.Roster, error) {
+func (b *Backend) Roster(path, encoding, sheet string) (roster.Roster, error) {
 	if r, ok := b.Rosters[path+encoding+sheet]; ok {
 		return r, nil
 	}
@@ -359,9 +359,9 @@ func (b *Desk) Roster(path, encoding, sheet string) (roster.Roster, error) {
 }
 
 // RosterFiles returns the sorted keys of Rosters.
-func (b *Desk) RosterFiles() []string {
+func (b *Backend) RosterFiles() []string {
 	return slices.Sorted(maps.Keys(b.Rosters))
 }
 
 // Encodings returns a fixed list of text encodings.
-func (b *Desk) Encodings() []string { return []string{"auto", "utf-8", "tcvn3"} }
+func (b *Backend) Encodings() []string { return []string{"auto", "utf-8", "tcvn3"} }

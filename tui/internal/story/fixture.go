@@ -16,13 +16,13 @@ import (
 
 // StartTime is the planned start of the [Conference], and the time at which
 // every Clock starts.
-var Start = time.Date(2020, 12, 18, 14, 0, 0, 0, meeting.Zone)
+var StartTime = time.Date(2020, 12, 18, 14, 0, 0, 0, meeting.Zone)
 
 // MeetingID is the ID of a test's meeting in the Backend.
-const ID = "2020-thu"
+const MeetingID = "2020-thu"
 
 // MemberNames lists the names of the members of the [Conference], in order.
-var UnitNames = []string{
+var MemberNames = []string{
 	"Văn phòng Bộ", "Vụ Tổ chức cán bộ", "Vụ Hợp tác quốc tế", "Thanh tra Bộ", "Cục Công nghệ thông tin",
 	"Vụ Pháp luật hình sự - hành chính", "Vụ Pháp luật dân sự - kinh tế", "Vụ Các vấn đề chung về xây dựng pháp luật",
 	"Cục Kế hoạch - Tài chính", "Vụ Pháp luật quốc tế", "Cục Công tác phía Nam", "Vụ Thi đua - Khen thưởng",
@@ -31,17 +31,17 @@ var UnitNames = []string{
 
 // The IDs of the two awards that the [Conference] votes on.
 const (
-	Ministry   meeting.ID = "t-nganh"
-	Government meeting.ID = "t-chinh-phu"
+	MinistryAward   meeting.ID = "t-nganh"
+	GovernmentAward meeting.ID = "t-chinh-phu"
 )
 
 // MemberID returns the ID of the ith member of the [Conference], counting from
 // 1.
-func Unit(i int) meeting.ID { return meeting.ID("u" + strconv.Itoa(i)) }
+func MemberID(i int) meeting.ID { return meeting.ID("u" + strconv.Itoa(i)) }
 
 // ItemID returns the ID of the ith agenda item of the [Conference], counting
 // from 1.
-func Item(i int) meeting.ID { return meeting.ID("i" + strconv.Itoa(i)) }
+func ItemID(i int) meeting.ID { return meeting.ID("i" + strconv.Itoa(i)) }
 
 // Conference returns the event that creates the standard test meeting: a
 // Vietnamese conference of n members, at most 13, with five agenda items.
@@ -59,7 +59,7 @@ func Conference(n int) meeting.Created {
 			Title:   "Hội nghị tổng kết thi đua năm 2020",
 			Cluster: "Cụm thi đua số 1",
 			Year:    2020,
-			Start:   Start,
+			Start:   StartTime,
 			Place:   "Hội trường",
 			City:    "Hà Nội",
 			Letterhead: meeting.Letterhead{
@@ -82,20 +82,20 @@ func Conference(n int) meeting.Created {
 			{ID: "o2", Role: meeting.HeadTeller, Person: office("Đại diện Thanh tra Bộ")},
 		},
 		Items: []meeting.NewItem{
-			{ID: Item(1), Name: "Ổn định tổ chức, điểm danh", Part: meeting.RollCall, Who: "Thư ký", Minutes: 10},
-			{ID: Item(2), Name: "Báo cáo tổng kết", Part: meeting.Report, Who: "Trưởng Cụm", Minutes: 20},
-			{ID: Item(3), Name: "Thảo luận", Part: meeting.Discussion, Who: "Các đơn vị", Minutes: 30},
-			{ID: Item(4), Name: "Bỏ phiếu", Part: meeting.Balloting, Who: "Tổ kiểm phiếu", Minutes: 30},
-			{ID: Item(5), Name: "Bế mạc", Part: meeting.Closing, Who: "Chủ trì", Minutes: 5},
+			{ID: ItemID(1), Name: "Ổn định tổ chức, điểm danh", Part: meeting.RollCall, Who: "Thư ký", Minutes: 10},
+			{ID: ItemID(2), Name: "Báo cáo tổng kết", Part: meeting.Report, Who: "Trưởng Cụm", Minutes: 20},
+			{ID: ItemID(3), Name: "Thảo luận", Part: meeting.Discussion, Who: "Các đơn vị", Minutes: 30},
+			{ID: ItemID(4), Name: "Bỏ phiếu", Part: meeting.Balloting, Who: "Tổ kiểm phiếu", Minutes: 30},
+			{ID: ItemID(5), Name: "Bế mạc", Part: meeting.Closing, Who: "Chủ trì", Minutes: 5},
 		},
 		Titles: []meeting.NewTitle{
-			{ID: Ministry, Name: "Cờ thi đua Ngành", Rule: rule},
-			{ID: Government, Name: "Cờ thi đua Chính phủ", Rule: second, From: Ministry},
+			{ID: MinistryAward, Name: "Cờ thi đua Ngành", Rule: rule},
+			{ID: GovernmentAward, Name: "Cờ thi đua Chính phủ", Rule: second, From: MinistryAward},
 		},
 	}
-	for i, name := range UnitNames[:n] {
+	for i, name := range MemberNames[:n] {
 		s.Units = append(s.Units,
-			meeting.NewUnit{ID: Unit(i + 1), Name: name, Representative: office("Đại diện " + name)})
+			meeting.NewUnit{ID: MemberID(i + 1), Name: name, Representative: office("Đại diện " + name)})
 	}
 	return meeting.Created{Setup: s}
 }
@@ -105,7 +105,7 @@ func Created(n int) []meeting.Body { return []meeting.Body{Conference(n)} }
 
 // WithSetup returns a copy of bodies in which change has edited the meeting's
 // set-up. Slices in the set-up are shared with the original.
-func With(bodies []meeting.Body, change func(*meeting.Setup)) []meeting.Body {
+func WithSetup(bodies []meeting.Body, change func(*meeting.Setup)) []meeting.Body {
 	created := bodies[0].(meeting.Created) //nolint:forcetypeassert // the first is always the set-up
 	change(&created.Setup)
 	return append([]meeting.Body{created}, bodies[1:]...)
@@ -116,30 +116,30 @@ func With(bodies []meeting.Body, change func(*meeting.Setup)) []meeting.Body {
 func Begun(n, present int) []meeting.Body {
 	var attendees []meeting.ID
 	for i := range present {
-		attendees = append(attendees, Unit(i+1))
+		attendees = append(attendees, MemberID(i+1))
 	}
-	return append(Created(n), meeting.ItemBegun{Item: Item(1)},
+	return append(Created(n), meeting.ItemBegun{Item: ItemID(1)},
 		meeting.UnitsMarked{Units: attendees, Status: meeting.Present})
 }
 
 // Nominated extends [Begun] to the voting item. The members numbered 1 to
 // nominees are candidates for [MinistryAward], and nominations are closed.
 func Nominated(n, present, nominees int) []meeting.Body {
-	out := append(Begun(n, present), meeting.ItemBegun{Item: Item(4)})
+	out := append(Begun(n, present), meeting.ItemBegun{Item: ItemID(4)})
 	for i := range nominees {
 		id := meeting.ID("x" + strconv.Itoa(i+1))
 		out = append(out, meeting.Nominated{
-			Title: Ministry, NewNominee: meeting.NewNominee{ID: id, Unit: Unit(i + 1)},
+			Title: MinistryAward, NewNominee: meeting.NewNominee{ID: id, Unit: MemberID(i + 1)},
 		})
 	}
-	return append(out, meeting.NominationsClosed{Title: Ministry})
+	return append(out, meeting.NominationsClosed{Title: MinistryAward})
 }
 
 // Counting extends [Nominated] with an open vote, "r1", in which each member
 // present was issued a ballot paper. The given papers, in the notation of
 // [Marks], have been entered.
 func Counting(n, present, nominees int, papers ...string) []meeting.Body {
-	out := append(Nominated(n, present, nominees), meeting.RoundOpened{ID: "r1", Title: Ministry},
+	out := append(Nominated(n, present, nominees), meeting.RoundOpened{ID: "r1", Title: MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: present})
 	for _, p := range papers {
 		out = append(out, meeting.PaperSealed{Round: "r1", Marks: Marks(p)})
@@ -161,17 +161,17 @@ func Marks(s string) tally.Marks {
 // WithScores returns bodies followed by four criteria, scores for the first
 // five members, and four registrations for awards. The registration "g-2" is
 // struck out.
-func Scored(bodies []meeting.Body) []meeting.Body {
+func WithScores(bodies []meeting.Body) []meeting.Body {
 	points := func(p meeting.Points) *meeting.Points { return &p }
 	var scores meeting.ScoresEntered
 	for i, p := range []meeting.Points{5900, 5950, 5900, 5725, 5800} {
 		scores.Scores = append(scores.Scores,
-			meeting.Score{Unit: Unit(i + 1), Criterion: "c1", Stage: meeting.SelfScored, Points: points(6000)},
-			meeting.Score{Unit: Unit(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: points(p)},
-			meeting.Score{Unit: Unit(i + 1), Criterion: "c2", Stage: meeting.SelfScored, Points: points(3800)})
+			meeting.Score{Unit: MemberID(i + 1), Criterion: "c1", Stage: meeting.SelfScored, Points: points(6000)},
+			meeting.Score{Unit: MemberID(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: points(p)},
+			meeting.Score{Unit: MemberID(i + 1), Criterion: "c2", Stage: meeting.SelfScored, Points: points(3800)})
 	}
 	scores.Scores = append(scores.Scores,
-		meeting.Score{Unit: Unit(2), Criterion: "c4", Stage: meeting.CrossChecked, Points: points(50)})
+		meeting.Score{Unit: MemberID(2), Criterion: "c4", Stage: meeting.CrossChecked, Points: points(50)})
 	return append(bodies[:len(bodies):len(bodies)],
 		meeting.CriteriaSet{Criteria: []meeting.Criterion{
 			{ID: "c1", Name: "Thực hiện nhiệm vụ chính trị, chuyên môn", Max: 6000},
@@ -181,17 +181,17 @@ func Scored(bodies []meeting.Body) []meeting.Body {
 		}},
 		scores,
 		meeting.Registered{Registrations: []meeting.NewRegistration{
-			{ID: "g-1", Title: Ministry, Unit: Unit(1)},
-			{ID: "g-2", Title: Ministry, Unit: Unit(2)},
-			{ID: "g-3", Title: Ministry, Unit: Unit(4), Name: "Phòng Tổng hợp"},
-			{ID: "g-4", Title: Government, Unit: Unit(3)},
+			{ID: "g-1", Title: MinistryAward, Unit: MemberID(1)},
+			{ID: "g-2", Title: MinistryAward, Unit: MemberID(2)},
+			{ID: "g-3", Title: MinistryAward, Unit: MemberID(4), Name: "Phòng Tổng hợp"},
+			{ID: "g-4", Title: GovernmentAward, Unit: MemberID(3)},
 		}},
 		meeting.RegistrationRuled{Registration: "g-2", Struck: true, Reason: "chậm nộp báo cáo quá 30 ngày"})
 }
 
 // Roster returns the member list that a spreadsheet with these rows would be
 // imported as.
-func List(lines ...[]string) roster.Roster {
+func Roster(lines ...[]string) roster.Roster {
 	sheet := roster.Sheet{Name: "Sheet1"}
 	for i, cells := range lines {
 		sheet.Lines = append(sheet.Lines, roster.Line{Number: i + 1, Cells: cells})
@@ -204,21 +204,21 @@ func List(lines ...[]string) roster.Roster {
 }
 
 // RosterHeader is the header row of a Vietnamese member list.
-var Head = []string{"STT", "Đơn vị", "Người đại diện", "Chức vụ", "Điện thoại", "Tổng điểm"}
+var RosterHeader = []string{"STT", "Đơn vị", "Người đại diện", "Chức vụ", "Điện thoại", "Tổng điểm"}
 
 // rosterRows holds the rows of the sample member lists, by path. In the first
 // list, two members have an invalid cell each, and one member is not in the
 // [Conference].
 var rosterRows = map[string][][]string{
 	"/nhà/Danh sách đơn vị 2020.xlsx": {
-		Head,
+		RosterHeader,
 		{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "Chánh Văn phòng", "024 1080", "97,5"},
 		{"2", "Thanh tra Bộ", "bà Lê Thị Bình", "Chánh Thanh tra", "gọi sau", "96"},
 		{"3", "Vụ Tổ chức cán bộ", "ông Trần Văn Cường", "Vụ trưởng", "", "chín mươi"},
 		{"4", "Báo Pháp luật Việt Nam", "bà Đỗ Thị Dung", "Tổng Biên tập", "0912 345 678", "95,25"},
 		{"", "Tổng cộng", "", "", "", "386"},
 	},
-	"/nhà/tải về/danh-sach-cu.csv": {Head, {"1", "Văn phòng Bộ", "", "", "", ""}},
+	"/nhà/tải về/danh-sach-cu.csv": {RosterHeader, {"1", "Văn phòng Bộ", "", "", "", ""}},
 }
 
 // sampleRosters returns the default value of Backend.Rosters, as a new map.
@@ -228,7 +228,7 @@ func sampleRosters() map[string]roster.Roster { return maps.Clone(parsedRosters(
 var parsedRosters = sync.OnceValue(func() map[string]roster.Roster {
 	out := map[string]roster.Roster{}
 	for path, lines := range rosterRows {
-		out[path] = List(lines...)
+		out[path] = Roster(lines...)
 	}
 	return out
 })
@@ -237,20 +237,20 @@ var parsedRosters = sync.OnceValue(func() map[string]roster.Roster {
 // needs the votes of four fifths of the members. One award has three candidates
 // and a secret ballot. Another has one candidate and a roll call, in which the
 // candidate may not vote.
-func SixUnits() []meeting.Body {
+func SixMembers() []meeting.Body {
 	secret := Conference(6).Titles[0]
 	secret.Rule.Threshold, secret.Rule.Strict = tally.Fraction{Num: 4, Den: 5}, false
 	secret.Rule.Quota, secret.Rule.Marks = 1, 2
 	rollCall := meeting.NewTitle{ID: "t-open", Name: "Tập thể Lao động tiên tiến", Rule: secret.Rule}
 	rollCall.Rule.Method, rollCall.Rule.Recuse, rollCall.Rule.Marks = meeting.RollCallVote, true, 0
 	return append(Nominated(6, 6, 3), meeting.TitleChanged{NewTitle: secret}, meeting.TitleAdded{NewTitle: rollCall},
-		meeting.Nominated{Title: "t-open", NewNominee: meeting.NewNominee{ID: "y1", Unit: Unit(1)}},
+		meeting.Nominated{Title: "t-open", NewNominee: meeting.NewNominee{ID: "y1", Unit: MemberID(1)}},
 		meeting.NominationsClosed{Title: "t-open"})
 }
 
 // StaffMeeting returns the events of a monthly staff meeting of four people,
 // created from its standard meeting type. The meeting has not begun.
-func GiaoBan(tb testing.TB) []meeting.Body {
+func StaffMeeting(tb testing.TB) []meeting.Body {
 	tb.Helper()
 	n := 0
 	id := func() meeting.ID { n++; return meeting.ID(fmt.Sprintf("t-%d", n)) }
@@ -258,8 +258,8 @@ func GiaoBan(tb testing.TB) []meeting.Body {
 		if template.Key != "giao-ban-thang" {
 			continue
 		}
-		setup := template.For("Sở Ngoại vụ").Setup(2020, Start, id)
-		setup.Info.Title, setup.Info.Start, setup.Info.Place = "Họp giao ban tháng 12", Start, "Phòng họp tầng 2"
+		setup := template.For("Sở Ngoại vụ").Setup(2020, StartTime, id)
+		setup.Info.Title, setup.Info.Start, setup.Info.Place = "Họp giao ban tháng 12", StartTime, "Phòng họp tầng 2"
 		for _, p := range []meeting.Person{
 			{Honorific: "ông", Name: "Trần Văn An", Office: "Giám đốc"},
 			{Honorific: "bà", Name: "Nguyễn Thị Hạnh", Office: "Trưởng phòng Tổ chức"},
@@ -285,23 +285,23 @@ func GiaoBan(tb testing.TB) []meeting.Body {
 
 // SpeakersQueued returns the events of a conference at its discussion item. Two
 // members are waiting to speak, for five minutes and for one.
-func Queued() []meeting.Body {
+func SpeakersQueued() []meeting.Body {
 	return append(Begun(5, 5),
-		meeting.ItemBegun{Item: Item(3)},
+		meeting.ItemBegun{Item: ItemID(3)},
 		meeting.SpeechQueued{
 			NewSpeech: meeting.NewSpeech{
-				ID: "s1", Unit: Unit(1), Speaker: "Văn phòng Bộ", Topic: "Phong trào chuyên đề", Seconds: 300,
+				ID: "s1", Unit: MemberID(1), Speaker: "Văn phòng Bộ", Topic: "Phong trào chuyên đề", Seconds: 300,
 			},
 		},
 		meeting.SpeechQueued{
-			NewSpeech: meeting.NewSpeech{ID: "s2", Unit: Unit(2), Speaker: "Vụ Tổ chức cán bộ", Seconds: 60},
+			NewSpeech: meeting.NewSpeech{ID: "s2", Unit: MemberID(2), Speaker: "Vụ Tổ chức cán bộ", Seconds: 60},
 		})
 }
 
 // GuestQueued returns the events of a conference at its discussion item. A
 // guest, who is a deputy minister, is waiting to speak, with a topic and a time
 // limit.
-func Honoured() []meeting.Body {
+func GuestQueued() []meeting.Body {
 	return append(Begun(5, 5),
 		meeting.GuestAdded{
 			Guest: meeting.Guest{
@@ -309,7 +309,7 @@ func Honoured() []meeting.Body {
 				Person: meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu", Office: "Thứ trưởng Bộ Tư pháp"},
 			},
 		},
-		meeting.ItemBegun{Item: Item(3)},
+		meeting.ItemBegun{Item: ItemID(3)},
 		meeting.SpeechQueued{
 			NewSpeech: meeting.NewSpeech{
 				ID:      "s1",
@@ -323,7 +323,7 @@ func Honoured() []meeting.Body {
 // WithRule returns the events of a conference of five, with three candidates
 // for the single seat of [MinistryAward]. The change function edits the voting
 // rule.
-func Ruled(change func(*meeting.Rule)) []meeting.Body {
+func WithRule(change func(*meeting.Rule)) []meeting.Body {
 	title := Conference(5).Titles[0]
 	title.Rule.Quota, title.Rule.Marks = 1, 2
 	change(&title.Rule)
@@ -334,7 +334,7 @@ func Ruled(change func(*meeting.Rule)) []meeting.Body {
 // first two of three candidates have four votes each, and there is one seat.
 func Tied(t testing.TB) []meeting.Body {
 	t.Helper()
-	bodies := append(Ruled(func(*meeting.Rule) {}), meeting.RoundOpened{ID: "r1", Title: Ministry},
+	bodies := append(WithRule(func(*meeting.Rule) {}), meeting.RoundOpened{ID: "r1", Title: MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 5})
 	for _, p := range []string{"aa-", "aa-", "aa-", "aa-", "--a"} {
 		bodies = append(bodies, meeting.PaperSealed{Round: "r1", Marks: Marks(p)})
@@ -344,7 +344,7 @@ func Tied(t testing.TB) []meeting.Body {
 
 // Committee is like [Begun], but for a British committee of five people.
 func Committee(present int) []meeting.Body {
-	return With(Begun(5, present), func(s *meeting.Setup) {
+	return WithSetup(Begun(5, present), func(s *meeting.Setup) {
 		s.Info.Form.Persons, s.Info.Locale = true, meeting.Locale{Language: meeting.Britain}
 		for i, name := range []string{
 			"Ruth Pemberton", "Priya Nair", "Peter Ashdown", "Helen Carter", "Joan Whitby",

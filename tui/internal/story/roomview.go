@@ -13,13 +13,13 @@ import (
 
 // RoomRecorder is a fake [tui.Hall] that records the updates which the program
 // sends to a separate room view window.
-type HallWindow struct {
+type RoomRecorder struct {
 	Views []roomview.ViewState // the updates so far, oldest first
 	Open  bool                 // whether to report that a window is open
 }
 
 // Show decodes view and adds it to Views.
-func (r *HallWindow) Show(_ string, view json.RawMessage) error {
+func (r *RoomRecorder) Show(_ string, view json.RawMessage) error {
 	var v roomview.ViewState
 	if err := json.Unmarshal(view, &v); err != nil {
 		return err
@@ -29,19 +29,19 @@ func (r *HallWindow) Show(_ string, view json.RawMessage) error {
 }
 
 // Watched returns the Open field.
-func (r *HallWindow) Watched(string) bool { return r.Open }
+func (r *RoomRecorder) Watched(string) bool { return r.Open }
 
 // OpenWithRoom is like [Open], but also simulates a separate room view window.
 // The roomPicture function returns what that window currently shows.
-func WithWindow(t *testing.T, bodies []meeting.Body) (s *Story, roomPicture func() roomview.Picture) {
+func OpenWithRoom(t *testing.T, bodies []meeting.Body) (s *Story, roomPicture func() roomview.Picture) {
 	t.Helper()
-	recorder := &HallWindow{Open: true}
-	s = On(t, bodies, func(o *tui.Options) { o.Hall = recorder })
+	recorder := &RoomRecorder{Open: true}
+	s = Open(t, bodies, func(o *tui.Options) { o.RoomPublisher = recorder })
 	return s, func() roomview.Picture {
 		t.Helper()
 		s.Screen() // wait for pending commands
 		window := roomview.NewWindow(nil, roomview.WindowOptions{Theme: "dark", Now: s.Now})
-		events, _ := s.Desk.Events(ID)
+		events, _ := s.Backend.Events(MeetingID)
 		for _, e := range events {
 			window.Update(roomview.FeedItem{Event: e})
 		}
@@ -58,24 +58,24 @@ func WithWindow(t *testing.T, bodies []meeting.Body) (s *Story, roomPicture func
 
 // WantRoom fails the test unless the room view is in the given state and
 // contains each of lines as a whole line, in order.
-func (s *Story) Hall(state string, lines ...string) {
+func (s *Story) WantRoom(state string, lines ...string) {
 	s.T.Helper()
-	p, _ := s.App.Picture()
+	p, _ := s.App.RoomPicture()
 	rest := strings.Split(p.String(), "\n")
 	for _, line := range lines {
 		at := slices.Index(rest, line)
-		s.That(at >= 0, "the room view lacks the line %q:\n%s", line, p)
+		s.Assert(at >= 0, "the room view lacks the line %q:\n%s", line, p)
 		rest = rest[at+1:]
 	}
-	s.That(p.State == state, "the room view is in state %s, want %s:\n%s", p.State, state, p)
+	s.Assert(p.State == state, "the room view is in state %s, want %s:\n%s", p.State, state, p)
 }
 
 // WantRoomOnTop is like WantRoom, but also requires the room view to cover the
 // secretary's screen in this terminal.
-func (s *Story) Covered(state string, lines ...string) {
+func (s *Story) WantRoomOnTop(state string, lines ...string) {
 	s.T.Helper()
-	s.Hall(state, lines...)
+	s.WantRoom(state, lines...)
 	s.WantNot("F1 ")
-	_, covers := s.App.Picture()
-	s.That(covers, "the room view does not cover the secretary's screen")
+	_, covers := s.App.RoomPicture()
+	s.Assert(covers, "the room view does not cover the secretary's screen")
 }

@@ -12,36 +12,36 @@ import (
 )
 
 // A Scenario describes how to reach one state of the UI.
-type Sight struct {
+type Scenario struct {
 	Name   string         // also names the folder of its golden files
-	Bodies []meeting.Body // the events to record before the program starts
+	Events []meeting.Body // the events to record before the program starts
 	Keys   []string       // the keys to press, as for Story.Press
 }
 
 // Scenarios returns a scenario for each visibly different state of every screen
 // and dialog, except those of the room view.
-func Sights() []Sight {
-	return slices.Concat(Lists(), Files(), Screens(), Frames())
+func Scenarios() []Scenario {
+	return slices.Concat(HomeScenarios(), ImportScenarios(), ScreenScenarios(), AppScenarios())
 }
 
 // HomeScenarios returns the scenarios of the start screen and its dialogs.
-func Lists() []Sight {
-	return []Sight{
+func HomeScenarios() []Scenario {
+	return []Scenario{
 		{"home-empty", nil, nil},
-		{"home", Years(), nil},
-		{"search", Years(), []string{"ctrl+f", "thanh tra"}},
-		{"search-person", Years(), []string{"ctrl+f", "quoc an"}},
-		{"search-none", Years(), []string{"ctrl+f", "xqz"}},
-		{"unit-years", Years(), []string{"ctrl+f", "phap luat quoc te", "enter"}},
-		{"delete", Years(), []string{"down", "delete"}},
-		{"delete-wrong", Years(), []string{"down", "delete", "Cum 1", "enter"}},
-		{"deleted", Years(), []string{"down", "delete", "Cụm thi đua số 1", "enter"}},
+		{"home", ThreeYears(), nil},
+		{"search", ThreeYears(), []string{"ctrl+f", "thanh tra"}},
+		{"search-person", ThreeYears(), []string{"ctrl+f", "quoc an"}},
+		{"search-none", ThreeYears(), []string{"ctrl+f", "xqz"}},
+		{"unit-years", ThreeYears(), []string{"ctrl+f", "phap luat quoc te", "enter"}},
+		{"delete", ThreeYears(), []string{"down", "delete"}},
+		{"delete-wrong", ThreeYears(), []string{"down", "delete", "Cum 1", "enter"}},
+		{"deleted", ThreeYears(), []string{"down", "delete", "Cụm thi đua số 1", "enter"}},
 	}
 }
 
 // ImportScenarios returns the scenarios of importing a member list.
-func Files() []Sight {
-	return []Sight{
+func ImportScenarios() []Scenario {
+	return []Scenario{
 		{"roster-files", inProgress(), []string{"2", "ctrl+o"}},
 		{"roster-preview", inProgress(), []string{"2", "ctrl+o", "enter"}},
 		{"roster-new", nil, []string{"down", "enter", "enter"}},
@@ -50,8 +50,8 @@ func Files() []Sight {
 
 // AppScenarios returns the scenarios of creating a meeting, and of features
 // that all screens share, such as help and the command palette.
-func Frames() []Sight {
-	return []Sight{
+func AppScenarios() []Scenario {
+	return []Scenario{
 		{"new-kind", nil, []string{"enter"}},
 		{"new-beginning", nil, []string{"enter", "enter"}},
 		{"new-meeting", nil, []string{"enter", "enter", "Riverside", "f4"}},
@@ -69,22 +69,22 @@ func Frames() []Sight {
 func inProgress() []meeting.Body {
 	return append(Begun(13, 12),
 		meeting.ItemNoted{
-			Item: Item(1),
+			Item: ItemID(1),
 			Note: "Thư ký điểm danh từng đơn vị.\nCác đơn vị có mặt đông đủ, đúng giờ, theo giấy mời đã gửi.",
 		},
 		meeting.SubstituteNamed{
-			Unit:      Unit(2),
+			Unit:      MemberID(2),
 			Person:    meeting.Person{Office: "Phó Vụ trưởng Vụ Tổ chức cán bộ"},
 			Authority: "Giấy ủy quyền số 05",
 		},
-		meeting.ItemBegun{Item: Item(2)},
-		meeting.UnitsMarked{Units: []meeting.ID{Unit(13)}, Status: meeting.Present},
-		meeting.UnitsMarked{Units: []meeting.ID{Unit(3)}, Status: meeting.Left},
-		meeting.ItemSkipped{Item: Item(3), Reason: "không có đăng ký phát biểu"})
+		meeting.ItemBegun{Item: ItemID(2)},
+		meeting.UnitsMarked{Units: []meeting.ID{MemberID(13)}, Status: meeting.Present},
+		meeting.UnitsMarked{Units: []meeting.ID{MemberID(3)}, Status: meeting.Left},
+		meeting.ItemSkipped{Item: ItemID(3), Reason: "không có đăng ký phát biểu"})
 }
 
 // ScreenScenarios returns the scenarios of the screens of an open meeting.
-func Screens() []Sight {
+func ScreenScenarios() []Scenario {
 	voting := Counting(13, 12, 13, "aa-----------", "a-a----------", "-aa----------", "aab----------", "aaa----------",
 		"-------------")
 	corrected := append(Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "---"),
@@ -113,7 +113,7 @@ func Screens() []Sight {
 				Number: "05/QĐ-BTP",
 			},
 		},
-		meeting.PledgeSigned{Units: []meeting.ID{Unit(1), Unit(2)}},
+		meeting.PledgeSigned{Units: []meeting.ID{MemberID(1), MemberID(2)}},
 		meeting.DirectiveGiven{
 			NewDirective: meeting.NewDirective{
 				ID:    "k1",
@@ -123,14 +123,14 @@ func Screens() []Sight {
 				Due:   "2021-03-31",
 			},
 		})
-	scored := Scored(Begun(13, 12))
+	scored := WithScores(Begun(13, 12))
 	nominatedByScore := append(slices.Clip(scored), meeting.NominatedAll{
-		Title: Ministry,
+		Title: MinistryAward,
 		Nominees: []meeting.NewNominee{
-			{ID: "x1", Unit: Unit(2)}, {ID: "x2", Unit: Unit(1)}, {ID: "x3", Name: "Phòng Tổng hợp"},
+			{ID: "x1", Unit: MemberID(2)}, {ID: "x2", Unit: MemberID(1)}, {ID: "x3", Name: "Phòng Tổng hợp"},
 		},
 	})
-	return []Sight{
+	return []Scenario{
 		{"scores", scored, []string{"8"}},
 		{"scores-none", Begun(13, 12), []string{"8"}},
 		{"scores-grid", scored, []string{"8", "enter", "down", "right", "9"}},
@@ -149,7 +149,7 @@ func Screens() []Sight {
 		{"guests", running, []string{"2", "right"}},
 		{"officers", running, []string{"2", "left"}},
 		{"speakers-empty", Begun(13, 12), []string{"3"}},
-		{"speakers", Queued(), []string{"3", "enter"}},
+		{"speakers", SpeakersQueued(), []string{"3", "enter"}},
 		{"nominations", Nominated(13, 12, 6), []string{"4"}},
 		{"nominations-drawn", Nominated(13, 12, 6), []string{"4", "right"}},
 		{"title-form", Begun(13, 12), []string{"4", "ctrl+e"}},
@@ -200,7 +200,7 @@ var englishKeys = map[string][]string{
 }
 
 // KeysFor returns the keys that reach the scenario in language l.
-func (sc Sight) Script(l lang.Lang) []string {
+func (sc Scenario) KeysFor(l lang.Lang) []string {
 	if keys, ok := englishKeys[strings.TrimPrefix(sc.Name, "room-")]; ok && l == lang.English {
 		return keys
 	}
@@ -208,31 +208,31 @@ func (sc Sight) Script(l lang.Lang) []string {
 }
 
 // eventsFor returns the scenario's events, translated if l is English.
-func (sc Sight) eventsFor(tb testing.TB, l lang.Lang) []meeting.Body {
+func (sc Scenario) eventsFor(tb testing.TB, l lang.Lang) []meeting.Body {
 	tb.Helper()
 	if l == lang.English {
-		return InEnglish(tb, sc.Bodies)
+		return InEnglish(tb, sc.Events)
 	}
-	return sc.Bodies
+	return sc.Events
 }
 
 // Open starts the program in language l on the scenario's events, and presses
 // its keys.
-func (sc Sight) See(tb testing.TB, l lang.Lang, options ...func(*tui.Options)) *Story {
+func (sc Scenario) Open(tb testing.TB, l lang.Lang, options ...func(*tui.Options)) *Story {
 	tb.Helper()
-	return Speaking(tb, l, sc.eventsFor(tb, l), options...).Press(sc.Script(l)...)
+	return OpenIn(tb, l, sc.eventsFor(tb, l), options...).Press(sc.KeysFor(l)...)
 }
 
 // CheckGoldens compares each scenario's screen with its golden files: in both
 // languages at 80 by 24 cells, and in Vietnamese at 160 by 45. Run go test
 // -update to rewrite the files, and review the differences.
-func KeepLooks(t *testing.T, scenarios []Sight) {
+func CheckGoldens(t *testing.T, scenarios []Scenario) {
 	t.Helper()
 	for _, sc := range scenarios {
 		t.Run(sc.Name, func(t *testing.T) {
 			t.Parallel()
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
-				s := sc.See(t, l)
+				s := sc.Open(t, l)
 				s.Golden(l.String() + "-80x24")
 				if l == lang.Vietnamese { // a large English window would show nothing new
 					s.Resize(160, 45)
@@ -245,7 +245,7 @@ func KeepLooks(t *testing.T, scenarios []Sight) {
 
 // RoomScenarios returns a scenario for each picture of the room view, shown on
 // top of the secretary's screen. Each name starts with the picture's state.
-func HallSights(t testing.TB) []Sight {
+func RoomScenarios(t testing.TB) []Scenario {
 	t.Helper()
 	papers := []string{
 		"aa-----------", "a-a----------", "-aa----------", "aab----------", "aaa----------", "-------------",
@@ -275,8 +275,8 @@ func HallSights(t testing.TB) []Sight {
 			Number: "05/QĐ-BTP",
 		},
 	})
-	sealed := append(Ruled(func(r *meeting.Rule) { r.Sealed = true }),
-		meeting.RoundOpened{ID: "r1", Title: Ministry},
+	sealed := append(WithRule(func(r *meeting.Rule) { r.Sealed = true }),
+		meeting.RoundOpened{ID: "r1", Title: MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 5}, meeting.PaperSealed{Round: "r1", Marks: Marks("aa-")})
 	beginItem := func(part meeting.Part) []meeting.Body {
 		it := meeting.NewItem{ID: "i9", Name: "Thông qua bảng điểm", Part: part, Minutes: 10}
@@ -289,17 +289,17 @@ func HallSights(t testing.TB) []Sight {
 	consensus := HandsRule()
 	consensus.Method = meeting.Consensus
 	decision := "Thống nhất phát động phong trào thi đua chuyên đề về chuyển đổi số trong toàn Cụm."
-	scenarios := []Sight{
+	scenarios := []Scenario{
 		{"title", Created(13), nil},
 		{"roll", Begun(13, 11), nil},
-		{"item", append(Begun(13, 12), meeting.ItemBegun{Item: Item(2)}), nil},
-		{"guest", append(Honoured(), meeting.SpeechBegun{Speech: "s1"}), nil},
-		{"member", Queued(), []string{"3", "enter"}},
+		{"item", append(Begun(13, 12), meeting.ItemBegun{Item: ItemID(2)}), nil},
+		{"guest", append(GuestQueued(), meeting.SpeechBegun{Speech: "s1"}), nil},
+		{"member", SpeakersQueued(), []string{"3", "enter"}},
 		// Each key takes a second, so the time runs out.
-		{"time-up", Queued(), append([]string{"3", "down", "enter"}, slices.Repeat([]string{"down"}, 60)...)},
+		{"time-up", SpeakersQueued(), append([]string{"3", "down", "enter"}, slices.Repeat([]string{"down"}, 60)...)},
 		{"nominees", Nominated(13, 12, 4), nil},
 		{"nominees-many", Nominated(13, 12, 13), nil},
-		{"ballot", append(Nominated(13, 12, 6), meeting.RoundOpened{ID: "r1", Title: Ministry}), nil},
+		{"ballot", append(Nominated(13, 12, 6), meeting.RoundOpened{ID: "r1", Title: MinistryAward}), nil},
 		{"counting", partlyCounted, nil},
 		{"counting-many", voting, nil},
 		{"sealed", sealed, nil},
@@ -316,9 +316,9 @@ func HallSights(t testing.TB) []Sight {
 		{"tie", Tied(t), declareThen()},
 		{"decision", append(Begun(13, 12), meeting.DecisionMade{ID: "d1", Text: decision}), nil},
 		{"heads", heads, nil},
-		{"pledge", append(Begun(13, 12), meeting.PledgeSigned{Units: []meeting.ID{Unit(1)}},
-			meeting.PledgeSigned{Units: []meeting.ID{Unit(2)}}), nil},
-		{"scores", append(Scored(Begun(13, 12)), beginItem(meeting.Scores)...), nil},
+		{"pledge", append(Begun(13, 12), meeting.PledgeSigned{Units: []meeting.ID{MemberID(1)}},
+			meeting.PledgeSigned{Units: []meeting.ID{MemberID(2)}}), nil},
+		{"scores", append(WithScores(Begun(13, 12)), beginItem(meeting.Scores)...), nil},
 		{"tasks", append(append(Begun(13, 12), carried), beginItem(meeting.FollowUp)...), nil},
 		{"break", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "down", "enter", "ctrl+s"}},
 		{"message", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "enter", "Mời họp", "ctrl+s"}},
@@ -332,8 +332,8 @@ func HallSights(t testing.TB) []Sight {
 
 // PrefixedRoomScenarios returns [RoomScenarios] with "room-" before each name,
 // so that the names differ from those in [Scenarios].
-func HallPictures(t testing.TB) []Sight {
-	out := HallSights(t)
+func PrefixedRoomScenarios(t testing.TB) []Scenario {
+	out := RoomScenarios(t)
 	for i := range out {
 		out[i].Name = "room-" + out[i].Name
 	}

@@ -23,10 +23,10 @@ import (
 // clock.
 type Story struct {
 	*teatest.Program
-	T    testing.TB
-	App  *tui.App
-	Desk *Desk
-	*Watch
+	T       testing.TB
+	App     *tui.App
+	Backend *Backend
+	*Clock
 
 	Presses, Letters int // keys pressed and characters typed so far
 
@@ -35,21 +35,21 @@ type Story struct {
 
 // Open records an event for each of bodies on a new Backend, and starts the
 // program on it.
-func On(t testing.TB, bodies []meeting.Body, options ...func(*tui.Options)) *Story {
+func Open(t testing.TB, bodies []meeting.Body, options ...func(*tui.Options)) *Story {
 	t.Helper()
-	s := &Story{T: t, Desk: NewDesk(), Watch: &Watch{}}
-	s.Desk.Shelve(t, s.Watch, bodies...)
+	s := &Story{T: t, Backend: NewBackend(), Clock: &Clock{}}
+	s.Backend.AddMeetings(t, s.Clock, bodies...)
 	s.Restart(options...)
 	return s
 }
 
 // OpenIn is like [Open], but sets the language of the UI. In English, the
 // member lists to import are English too.
-func Speaking(t testing.TB, l lang.Lang, bodies []meeting.Body, options ...func(*tui.Options)) *Story {
+func OpenIn(t testing.TB, l lang.Lang, bodies []meeting.Body, options ...func(*tui.Options)) *Story {
 	t.Helper()
-	s := On(t, bodies, append(options, func(o *tui.Options) { o.Lang = l })...)
+	s := Open(t, bodies, append(options, func(o *tui.Options) { o.Lang = l })...)
 	if l == lang.English {
-		s.Desk.Rosters = englishRosters()
+		s.Backend.Rosters = englishRosters()
 	}
 	return s
 }
@@ -59,13 +59,13 @@ func Speaking(t testing.TB, l lang.Lang, bodies []meeting.Body, options ...func(
 func (s *Story) Restart(options ...func(*tui.Options)) {
 	s.T.Helper()
 	opts := tui.Options{Now: s.Now, Theme: "dark"}
-	if s.Desk.Only() {
-		opts.Meeting = ID
+	if s.Backend.HasOnlyFixture() {
+		opts.MeetingID = MeetingID
 	}
 	for _, o := range options {
 		o(&opts)
 	}
-	s.Run(s.Desk, opts)
+	s.Run(s.Backend, opts)
 }
 
 // Run starts the program on backend, in a window of 80 by 24 cells.
@@ -77,7 +77,7 @@ func (s *Story) Run(backend tui.Backend, opts tui.Options) {
 	}
 	s.App, s.Program = app, teatest.Start(s.T, app, 80, 24)
 	s.LargeText = func() string {
-		if p, covers := app.Picture(); covers {
+		if p, covers := app.RoomPicture(); covers {
 			return "\n" + p.String()
 		}
 		return ""
@@ -86,7 +86,7 @@ func (s *Story) Run(backend tui.Backend, opts tui.Options) {
 
 // ManualTimers is an option for Restart that collects the program's timers, so
 // that the test can fire them with FireTimers.
-func (s *Story) WithLater(o *tui.Options) {
+func (s *Story) ManualTimers(o *tui.Options) {
 	o.After = func(_ time.Duration, msg func(time.Time) tea.Msg) tea.Cmd {
 		s.timers = append(s.timers, msg(s.Now()))
 		return nil
@@ -94,16 +94,16 @@ func (s *Story) WithLater(o *tui.Options) {
 }
 
 // TakeTimers removes the pending timers and returns their messages.
-func (s *Story) Alarms() []tea.Msg {
+func (s *Story) TakeTimers() []tea.Msg {
 	msgs := s.timers
 	s.timers = nil
 	return msgs
 }
 
 // FireTimers sends the messages of all pending timers to the program.
-func (s *Story) Ring() {
+func (s *Story) FireTimers() {
 	s.T.Helper()
-	for _, msg := range s.Alarms() {
+	for _, msg := range s.TakeTimers() {
 		s.Send(msg)
 	}
 }
@@ -137,7 +137,7 @@ func (s *Story) Type(input string) {
 
 // FirstField moves the focus to the first field of the open form. It recognises
 // that field by the border or blank line above it.
-func (s *Story) First() {
+func (s *Story) FirstField() {
 	s.T.Helper()
 	for {
 		lines := strings.Split(s.Screen(), "\n")
@@ -145,7 +145,7 @@ func (s *Story) First() {
 		if row < 0 && strings.Contains(s.Screen(), "Ctrl+S") { // a multi-line text area has the focus
 			return
 		}
-		s.That(row > 0, "there is no form")
+		s.Assert(row > 0, "there is no form")
 		if above := strings.Trim(lines[row-1], " │"); above == "" || strings.Contains(above, "╭─") {
 			return
 		}
@@ -159,13 +159,13 @@ func (s *Story) First() {
 func (s *Story) Fill(values ...string) {
 	s.T.Helper()
 	if !strings.Contains(s.Screen(), "│ ! ") {
-		s.First()
+		s.FirstField()
 	}
 	for i, v := range values {
 		if i > 0 {
 			s.Press("tab")
 		}
-		if v == AsItIs {
+		if v == Keep {
 			continue
 		}
 		s.Press("ctrl+u")
@@ -176,14 +176,14 @@ func (s *Story) Fill(values ...string) {
 
 // CreateMeeting creates a meeting from the start screen, with the default for
 // everything except its title and organisation.
-func (s *Story) Make(title, organisation string) {
+func (s *Story) CreateMeeting(title, organisation string) {
 	s.T.Helper()
 	s.Press("enter", "enter")
 	s.Fill(organisation, title)
 }
 
 // Keep is the value that makes [Story.Fill] leave a field unchanged.
-const AsItIs = "\x00"
+const Keep = "\x00"
 
 // Find searches the command palette for query and runs the first match.
 func (s *Story) Find(query string) {
@@ -194,11 +194,11 @@ func (s *Story) Find(query string) {
 }
 
 // M returns the meeting [MeetingID], rebuilt from its saved events.
-func (s *Story) M() *meeting.Meeting { s.T.Helper(); return s.Desk.Fold(s.T, ID) }
+func (s *Story) M() *meeting.Meeting { s.T.Helper(); return s.Backend.Replay(s.T, MeetingID) }
 
 // WantText fails the test unless the screen shows the Vietnamese form of w,
 // formatted with args.
-func (s *Story) Says(w lang.Text, args ...any) {
+func (s *Story) WantText(w lang.Text, args ...any) {
 	s.T.Helper()
 	s.Want(w.In(lang.Vietnamese, args...))
 }
@@ -206,41 +206,41 @@ func (s *Story) Says(w lang.Text, args ...any) {
 // WantError fails the test unless the screen shows the Vietnamese message for
 // err, formatted with details. It checks only the first 24 characters, because
 // the rest may be wrapped.
-func (s *Story) Explains(err error, details ...any) {
+func (s *Story) WantError(err error, details ...any) {
 	s.T.Helper()
 	if len(details) > 0 {
 		err = &meeting.Refusal{Why: err, Details: details}
 	}
-	s.Want(Cut(text.Explain(lang.Vietnamese, err), 24))
+	s.Want(Truncate(text.Explain(lang.Vietnamese, err), 24))
 }
 
 // WantRefused presses key, and fails the test unless the program saves no event
 // and shows the message for err.
-func (s *Story) Refuses(key string, err error, details ...any) {
+func (s *Story) WantRefused(key string, err error, details ...any) {
 	s.T.Helper()
-	s.Unchanged(func() { s.Press(key) })
-	s.Explains(err, details...)
+	s.WantNoEvents(func() { s.Press(key) })
+	s.WantError(err, details...)
 }
 
 // Truncate returns the first n runes of s, or all of s if it is shorter.
-func Cut(s string, n int) string {
+func Truncate(s string, n int) string {
 	runes := []rune(s)
 	return string(runes[:min(len(runes), n)])
 }
 
 // WantNoEvents calls do, and fails the test if that saves an event.
-func (s *Story) Unchanged(do func()) {
+func (s *Story) WantNoEvents(do func()) {
 	s.T.Helper()
-	before := s.Desk.Count()
+	before := s.Backend.EventCount()
 	do()
-	if n := s.Desk.Count(); n != before {
+	if n := s.Backend.EventCount(); n != before {
 		s.T.Errorf("the record grew by %d events", n-before)
 	}
 }
 
 // Assert stops the test if ok is false. It prints the formatted message and the
 // screen.
-func (s *Story) That(ok bool, format string, args ...any) {
+func (s *Story) Assert(ok bool, format string, args ...any) {
 	s.T.Helper()
 	if !ok {
 		s.T.Fatalf(format+"\n%s", append(args, s.Screen())...)
@@ -250,7 +250,7 @@ func (s *Story) That(ok bool, format string, args ...any) {
 // LineWith returns the first line of the screen that contains substr, and fails
 // the test if there is none. It ignores the F4 suggestion, which often repeats
 // the text of a row, and the "all saved" indicator.
-func (s *Story) Line(substr string) string {
+func (s *Story) LineWith(substr string) string {
 	s.T.Helper()
 	for _, line := range strings.Split(s.Screen(), "\n") {
 		line = strings.Replace(line, text.AllSaved[lang.Vietnamese], "", 1)
@@ -264,9 +264,9 @@ func (s *Story) Line(substr string) string {
 
 // WantRow fails the test unless the first line that contains label also
 // contains each of parts.
-func (s *Story) Row(label string, parts ...string) {
+func (s *Story) WantRow(label string, parts ...string) {
 	s.T.Helper()
-	line := s.Line(label)
+	line := s.LineWith(label)
 	for _, part := range parts {
 		if !strings.Contains(line, part) {
 			s.T.Fatalf("the line with %q does not show %q\n%s", label, part, s.Screen())
@@ -277,7 +277,7 @@ func (s *Story) Row(label string, parts ...string) {
 // MinutesText opens the minutes screen and returns its whole text, with each
 // run of white space replaced by one space. The UI must be in Vietnamese. The
 // window is 80 by 24 cells afterwards.
-func (s *Story) MinutesRead() string {
+func (s *Story) MinutesText() string {
 	s.T.Helper()
 	s.Find(text.ScreenGo.With(text.MinutesName)[lang.Vietnamese])
 	s.Resize(109, 250) // narrow enough for a single column
@@ -288,9 +288,9 @@ func (s *Story) MinutesRead() string {
 
 // WantMinutes opens the minutes screen, and fails the test unless the minutes
 // contain each of sentences.
-func (s *Story) Minute(sentences ...string) {
+func (s *Story) WantMinutes(sentences ...string) {
 	s.T.Helper()
-	minutes := s.MinutesRead()
+	minutes := s.MinutesText()
 	for _, want := range sentences {
 		if !strings.Contains(minutes, want) {
 			s.T.Fatalf("the minutes do not contain %q\n%s", want, minutes)
@@ -300,7 +300,7 @@ func (s *Story) Minute(sentences ...string) {
 
 // EnterPapers enters ballot papers in the open count. Each string lists the
 // numbers of the marked candidates, so "13" marks the first and the third.
-func (s *Story) Enter(papers ...string) {
+func (s *Story) EnterPapers(papers ...string) {
 	s.T.Helper()
 	for _, p := range papers {
 		for _, n := range p {
@@ -312,7 +312,7 @@ func (s *Story) Enter(papers ...string) {
 
 // IssuePapers opens the first vote with no absentee voters, and enters count as
 // the number of ballot papers issued.
-func (s *Story) Issue(count string) {
+func (s *Story) IssuePapers(count string) {
 	s.T.Helper()
 	s.Press("5", "enter", "ctrl+s", "enter")
 	s.Fill(count)
@@ -320,25 +320,25 @@ func (s *Story) Issue(count string) {
 
 // CountHands enters the votes of a show of hands, such as "4 1" for four in
 // favour and one against, and declares the result.
-func (s *Story) Hands(votes string) {
+func (s *Story) CountHands(votes string) {
 	s.T.Helper()
 	s.Type(votes)
 	s.Press("enter", "enter", "enter", "enter")
 }
 
 // MeetingIDs returns the IDs of all saved meetings, oldest first.
-func (s *Story) Ids() []string {
-	ids, _ := s.Desk.IDs() // never fails
+func (s *Story) MeetingIDs() []string {
+	ids, _ := s.Backend.IDs() // never fails
 	return ids
 }
 
 // StartAtHome is an option that shows the start screen instead of opening a
 // meeting.
-func Unnamed(o *tui.Options) { o.Meeting = "" }
+func StartAtHome(o *tui.Options) { o.MeetingID = "" }
 
 // SetRosterFile makes r, at path, the only member list that can be imported.
-func (s *Story) WithFile(path string, r roster.Roster) {
-	s.Desk.Rosters = map[string]roster.Roster{path: r}
+func (s *Story) SetRosterFile(path string, r roster.Roster) {
+	s.Backend.Rosters = map[string]roster.Roster{path: r}
 }
 
 // Long is the -long flag, which enables the slow versions of tests.
@@ -346,7 +346,7 @@ var Long = seeded.Long
 
 // Repeats returns the number of times to repeat a random test: long with the
 // -long flag, and short without it.
-func Times(short, long uint64) uint64 {
+func Repeats(short, long uint64) uint64 {
 	if *Long {
 		return long
 	}
@@ -354,7 +354,7 @@ func Times(short, long uint64) uint64 {
 }
 
 // Cases returns the cases to test: all with the -long flag, and few without it.
-func Unless[T any](few, all []T) []T {
+func Cases[T any](few, all []T) []T {
 	if *Long {
 		return all
 	}
@@ -363,7 +363,7 @@ func Unless[T any](few, all []T) []T {
 
 // WantClock fails the test unless the screen shows digits, such as "05:00", in
 // large type.
-func (s *Story) Clock(digits string) {
+func (s *Story) WantClock(digits string) {
 	s.T.Helper()
 	for _, l := range widget.BigDigits(digits, 2) {
 		s.Want(strings.TrimRight(l, " "))
@@ -374,17 +374,17 @@ func (s *Story) Clock(digits string) {
 func (s *Story) Declare() { s.Press("ctrl+r", "enter", "enter") }
 
 // WantTab fails the test unless the tab with this name is selected.
-func (s *Story) Part(name string) {
+func (s *Story) WantTab(name string) {
 	s.T.Helper()
 	style, _, _ := strings.Cut(s.App.Theme.Tab.Render(" "+name), name)
-	s.That(strings.Contains(s.App.View().Content, style+name), "the selected tab is not %s", name)
+	s.Assert(strings.Contains(s.App.View().Content, style+name), "the selected tab is not %s", name)
 }
 
 // KeyHints returns the last two lines of the screen, which list the keys.
-func (s *Story) Keys() string { return strings.Join(s.lastLines(2), "\n") }
+func (s *Story) KeyHints() string { return strings.Join(s.lastLines(2), "\n") }
 
 // NextStepLine returns the line of the screen that names the next step, F4.
-func (s *Story) Next() string { return s.lastLines(3)[0] }
+func (s *Story) NextStepLine() string { return s.lastLines(3)[0] }
 
 // lastLines returns the last n lines of the screen, without colours.
 func (s *Story) lastLines(n int) []string {

@@ -10,7 +10,7 @@ import (
 
 // ReplaceText returns a copy of bodies with replacer applied to the JSON
 // encoding of each payload.
-func InWords(tb testing.TB, bodies []meeting.Body, replacer *strings.Replacer) []meeting.Body {
+func ReplaceText(tb testing.TB, bodies []meeting.Body, replacer *strings.Replacer) []meeting.Body {
 	tb.Helper()
 	out := make([]meeting.Body, len(bodies))
 	for i, b := range bodies {
@@ -28,13 +28,13 @@ func InWords(tb testing.TB, bodies []meeting.Body, replacer *strings.Replacer) [
 // AsCouncil converts the events of a conference of organisations to those of a
 // council of people. It also replaces the words for a conference in the user's
 // own texts, so that any such word on screen must come from the program.
-func OfPersons(tb testing.TB, bodies []meeting.Body) []meeting.Body {
+func AsCouncil(tb testing.TB, bodies []meeting.Body) []meeting.Body {
 	tb.Helper()
 	replacer := strings.NewReplacer(
 		"Cụm", "Hội đồng", "CỤM", "HỘI ĐỒNG", "CTĐ", "HĐ", "Hội nghị", "Phiên họp",
 		"Đơn vị", "Phòng", "đơn vị", "phòng", "Đại diện ", "",
 	)
-	out := InWords(tb, bodies, replacer)
+	out := ReplaceText(tb, bodies, replacer)
 	created := out[0].(meeting.Created) //nolint:forcetypeassert // the first is always the set-up
 	created.Info.Form = meeting.Form{Persons: true, Member: "ủy viên", Called: "phiên họp"}
 	out[0] = created
@@ -128,7 +128,7 @@ func englishRosters() map[string]roster.Roster {
 				translated[i] = append(translated[i], toEnglish.Replace(cell))
 			}
 		}
-		out[toEnglish.Replace(path)] = List(translated...)
+		out[toEnglish.Replace(path)] = Roster(translated...)
 	}
 	return out
 }

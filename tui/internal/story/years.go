@@ -9,22 +9,22 @@ import (
 
 // ThreeYears returns the events of three annual meetings of one organisation.
 // Those of 2019 and 2020 are closed, and that of 2021 has not begun.
-func Years() []meeting.Body {
+func ThreeYears() []meeting.Body {
 	out := closedMeeting(2019, 12,
 		meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Thực hiện nhiệm vụ", Max: 100_00}}},
 		firstCriterionScores(97_50, 96_00, 96_00, 99_00, 91_25),
 		meeting.Registered{
 			Registrations: []meeting.NewRegistration{
-				{ID: "q1", Title: Ministry, Unit: Unit(4)},
-				{ID: "q2", Title: Ministry, Unit: Unit(4), Name: "Phòng Tổng hợp"},
+				{ID: "q1", Title: MinistryAward, Unit: MemberID(4)},
+				{ID: "q2", Title: MinistryAward, Unit: MemberID(4), Name: "Phòng Tổng hợp"},
 			},
 		},
 		meeting.RegistrationRuled{Registration: "q2", Struck: true, Reason: "chưa đủ hai năm"},
 		meeting.NomineeRuled{
-			Title: Ministry, Nominee: "x2", Standing: meeting.Withdrawn, Reason: "nhường đơn vị bạn",
+			Title: MinistryAward, Nominee: "x2", Standing: meeting.Withdrawn, Reason: "nhường đơn vị bạn",
 		},
-		meeting.NominationsClosed{Title: Ministry},
-		meeting.RoundOpened{ID: "r1", Title: Ministry},
+		meeting.NominationsClosed{Title: MinistryAward},
+		meeting.RoundOpened{ID: "r1", Title: MinistryAward},
 		handTotals(12, 12, 3, 11, 7), meeting.RoundDeclared{Round: "r1"},
 		meeting.HeadsAnnounced{
 			Heads: meeting.Heads{
@@ -33,7 +33,7 @@ func Years() []meeting.Body {
 				Head: meeting.Person{Honorific: "ông", Name: "Bạch Quốc An", Office: "Vụ trưởng Vụ Pháp luật quốc tế"},
 			},
 		},
-		meeting.PledgeSigned{Units: []meeting.ID{Unit(4), Unit(10)}},
+		meeting.PledgeSigned{Units: []meeting.ID{MemberID(4), MemberID(10)}},
 		meeting.DirectiveGiven{
 			NewDirective: meeting.NewDirective{
 				ID:    "k1",
@@ -47,16 +47,16 @@ func Years() []meeting.Body {
 	)
 	out = append(out, closedMeeting(2020, 11,
 		meeting.SubstituteNamed{
-			Unit:   Unit(4),
+			Unit:   MemberID(4),
 			Person: meeting.Person{Honorific: "bà", Name: "Trần Thị Hoa", Office: "Phó Chánh Thanh tra"},
 		},
 		meeting.SpeechQueued{
 			NewSpeech: meeting.NewSpeech{
-				ID: "s1", Unit: Unit(4), Speaker: "Đại diện Thanh tra Bộ", Topic: "Phòng, chống bệnh thành tích",
+				ID: "s1", Unit: MemberID(4), Speaker: "Đại diện Thanh tra Bộ", Topic: "Phòng, chống bệnh thành tích",
 			},
 		},
-		meeting.NominationsClosed{Title: Ministry},
-		meeting.RoundOpened{ID: "r1", Title: Ministry},
+		meeting.NominationsClosed{Title: MinistryAward},
+		meeting.RoundOpened{ID: "r1", Title: MinistryAward},
 		handTotals(11, 2, 9, 11, 4, 5), meeting.RoundDeclared{Round: "r1"},
 	)...)
 	return append(out, conferenceInYear(2021))
@@ -66,7 +66,7 @@ func Years() []meeting.Body {
 // decided by a show of hands.
 func conferenceInYear(year int) meeting.Created {
 	c := Conference(13)
-	c.Info.Year, c.Info.Start = year, Start.AddDate(year-2020, 0, 0)
+	c.Info.Year, c.Info.Start = year, StartTime.AddDate(year-2020, 0, 0)
 	c.Info.Title = "Hội nghị tổng kết thi đua năm " + strconv.Itoa(year)
 	for i := range c.Titles {
 		c.Titles[i].Rule.Method, c.Titles[i].Rule.Marks = meeting.ShowOfHands, 0
@@ -81,11 +81,11 @@ func conferenceInYear(year int) meeting.Created {
 func closedMeeting(year, present int, business ...meeting.Body) []meeting.Body {
 	bodies := Begun(13, present)
 	bodies[0] = conferenceInYear(year)
-	bodies = append(bodies, meeting.ItemBegun{Item: Item(4)})
+	bodies = append(bodies, meeting.ItemBegun{Item: ItemID(4)})
 	for i, u := range []int{1, 2, 4, 10, 12} {
 		id := meeting.ID("x" + strconv.Itoa(i+1))
 		bodies = append(bodies, meeting.Nominated{
-			Title: Ministry, NewNominee: meeting.NewNominee{ID: id, Unit: Unit(u)},
+			Title: MinistryAward, NewNominee: meeting.NewNominee{ID: id, Unit: MemberID(u)},
 		})
 	}
 	bodies = append(append(bodies, business...), meeting.Closed{})
@@ -98,7 +98,7 @@ func closedMeeting(year, present int, business ...meeting.Body) []meeting.Body {
 			}
 			b, bodies[i] = declared, declared
 		}
-		e, err := m.Decide(b, Start, Start, "secretary")
+		e, err := m.Decide(b, StartTime, StartTime, "secretary")
 		if err == nil {
 			err = m.Apply(e)
 		}
@@ -115,7 +115,7 @@ func firstCriterionScores(points ...meeting.Points) meeting.ScoresEntered {
 	var out meeting.ScoresEntered
 	for i := range points {
 		out.Scores = append(out.Scores, meeting.Score{
-			Unit: Unit(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: &points[i],
+			Unit: MemberID(i + 1), Criterion: "c1", Stage: meeting.CrossChecked, Points: &points[i],
 		})
 	}
 	return out

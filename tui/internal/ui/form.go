@@ -62,5 +62,5 @@ func (c *Context) NewNoteForm(
 		// Keep both texts.
 		draft = value + "\n" + draft
 	}
-	return form.Keep(noteDraftKey(id), draft)
+	return form.WithDraft(noteDraftKey(id), draft)
 }

@@ -18,7 +18,9 @@ func FilePicker(
 	var options []dialog.Option
 	for _, path := range paths {
 		options = append(options, dialog.Option{
-			Label: name.Normalize(filepath.Base(path)), Detail: name.Normalize(filepath.Dir(path)), Out: choose(path),
+			Label:  name.Normalize(filepath.Base(path)),
+			Detail: name.Normalize(filepath.Dir(path)),
+			Result: choose(path),
 		})
 	}
 	if len(options) == 0 {

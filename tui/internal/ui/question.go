@@ -61,7 +61,7 @@ func Fields[T any](questions []Question[T]) []dialog.Field {
 // questions. An invalid answer yields a [dialog.FieldError].
 func ParseAnswers[T any](questions []Question[T], values []string, into T) (T, error) {
 	for i, q := range questions {
-		if q.Unasked {
+		if q.Hidden {
 			continue
 		}
 		if err := q.Parse(values[i], &into); err != nil {

@@ -23,7 +23,7 @@ import (
 // dialogs and notifications for other devices.
 type console struct {
 	server             *Server
-	others             tui.Others            // follows the events that the devices record
+	others             tui.Peers             // follows the events that the devices record
 	hosting            *hostingState         // replaced whenever a meeting is left
 	lastInvitation     dialog.Dialog         // the invitation dialog that was opened last
 	reportedWrongCodes int                   // the number of wrong codes already reported
@@ -41,7 +41,7 @@ type hostingState struct {
 // them.
 func (d *console) Actions(c *ui.Context) []ui.Action {
 	manage := ui.Action{Name: text.RemoteName, Do: func() request.Request {
-		if d.server.Address() == "" {
+		if d.server.PageURL() == "" {
 			return ui.OpenDialog{Dialog: d.addressPicker(c)}
 		}
 		return ui.OpenDialog{Dialog: d.devicesMenu(c, d.server.Guests())}
@@ -51,7 +51,7 @@ func (d *console) Actions(c *ui.Context) []ui.Action {
 		Name: text.RemoteEnd,
 		Do:   func() request.Request { return d.confirmDismissAll(c) },
 	}
-	if d.server.Address() == "" {
+	if d.server.PageURL() == "" {
 		dismiss.DisabledReason = ui.FixedReason(text.ErrNobodyIn)
 	}
 	if c.Meeting.Phase() == meeting.Ended {
@@ -60,11 +60,11 @@ func (d *console) Actions(c *ui.Context) []ui.Action {
 	return []ui.Action{manage, dismiss}
 }
 
-// Waiting returns the name of the first guest who is waiting for admission and
+// WaitingGuest returns the name of the first guest who is waiting for admission and
 // the dialog that admits them. It returns "" and nil if nobody is waiting.
-func (d *console) Waiting(c *ui.Context) (name string, confirm dialog.Dialog) {
+func (d *console) WaitingGuest(c *ui.Context) (name string, confirm dialog.Dialog) {
 	for _, g := range d.server.Guests() {
-		if g.Here == Waiting {
+		if g.Presence == Waiting {
 			return g.Name, d.admissionDialog(c, g)
 		}
 	}
@@ -78,12 +78,12 @@ func (d *console) Waiting(c *ui.Context) (name string, confirm dialog.Dialog) {
 func (d *console) Follow(c *ui.Context) request.Request {
 	ended := c.Meeting.Phase() == meeting.Ended
 	if d.hosting.restored {
-		if ended && c.Now.Sub(c.Meeting.Adjourned) >= tui.LastWords {
+		if ended && c.Now.Sub(c.Meeting.Adjourned) >= tui.NoteGracePeriod {
 			return ui.WithContext(d.dismissAll)
 		}
 		return d.reportPiles(c)
 	}
-	d.hosting.restored, d.hosting.address = true, c.Draft(tui.HostKey)
+	d.hosting.restored, d.hosting.address = true, c.Draft(tui.HostDraftKey)
 	at, err := netip.ParseAddrPort(d.hosting.address)
 	if err != nil || ended {
 		return nil
@@ -112,15 +112,15 @@ func (d *console) reportPiles(c *ui.Context) (report request.Request) {
 	return report
 }
 
-// Kept returns the drafts that restore the server when the meeting is reopened:
+// Drafts returns the drafts that restore the server when the meeting is reopened:
 // its address and its guests.
-func (d *console) Kept() map[string]string {
+func (d *console) Drafts() map[string]string {
 	drafts := map[string]string{}
 	if d.hosting.restored {
-		drafts[tui.HostKey] = d.hosting.address
+		drafts[tui.HostDraftKey] = d.hosting.address
 	}
 	if d.hosting.listening { // Saved even if empty, so that dismissed guests need a new code.
-		drafts[tui.GuestsKey] = d.server.EncodeGuests()
+		drafts[tui.GuestsDraftKey] = d.server.EncodeGuests()
 	}
 	return drafts
 }
@@ -129,7 +129,7 @@ func (d *console) Kept() map[string]string {
 // runs in the background because a firewall may first ask for an administrator.
 // If showAddress is true, it then opens the dialog with the web page's address.
 func (d *console) startServer(c *ui.Context, at netip.AddrPort, showAddress bool) tea.Cmd {
-	hosting, id, guests := d.hosting, c.MeetingID, c.Draft(tui.GuestsKey)
+	hosting, id, guests := d.hosting, c.MeetingID, c.Draft(tui.GuestsDraftKey)
 	return func() tea.Msg {
 		if err := d.server.Open(at, id, guests); err != nil {
 			return request.Error{Err: err}
@@ -139,14 +139,14 @@ func (d *console) startServer(c *ui.Context, at netip.AddrPort, showAddress bool
 				d.server.Close()
 				return nil
 			}
-			actual, _ := d.server.At()
+			actual, _ := d.server.PageAddr()
 			hosting.address, hosting.listening = actual.String(), true
 			if showAddress {
 				report = ui.BuildDialog(func() dialog.Dialog { return d.webPageDialog(c) })
 			} else if actual != at {
-				report = ui.Report{Line: c.T(text.PageMoved, at.Port()) + " " + d.server.Address(), IsError: true}
+				report = ui.Report{Line: c.T(text.PageMoved, at.Port()) + " " + d.server.PageURL(), IsError: true}
 			}
-			return request.Batch{tui.Share{Others: d.others}, report, d.watchGuests(c, d.server.Guests())}
+			return request.Batch{tui.ShareRecord{Peers: d.others}, report, d.watchGuests(c, d.server.Guests())}
 		})
 	}
 }
@@ -159,7 +159,7 @@ func (d *console) watchGuests(c *ui.Context, before []Guest) request.Request {
 	return append(d.reportGuestChanges(c, before, now), request.Background(func() tea.Msg {
 		<-changed
 		return ui.WithContext(func(c *ui.Context) request.Request {
-			if d.server.Address() == "" {
+			if d.server.PageURL() == "" {
 				return nil
 			}
 			return d.watchGuests(c, now)
@@ -178,14 +178,14 @@ func (d *console) reportGuestChanges(c *ui.Context, before, now []Guest) (report
 	}
 	for _, g := range now {
 		i := slices.IndexFunc(before, func(x Guest) bool { return x.Role == g.Role && x.Name == g.Name })
-		unchanged := i >= 0 && before[i].Here == g.Here
-		if unchanged || messages[g.Here] == (lang.Text{}) {
+		unchanged := i >= 0 && before[i].Presence == g.Presence
+		if unchanged || messages[g.Presence] == (lang.Text{}) {
 			continue
 		}
-		reports = append(reports, ui.Report{Line: c.T(messages[g.Here], g.Name), IsError: g.Here == Away})
+		reports = append(reports, ui.Report{Line: c.T(messages[g.Presence], g.Name), IsError: g.Presence == Away})
 		// If the invitation is still on screen, the secretary is waiting for this
 		// guest, so replace it with the admission dialog.
-		if invitation := d.lastInvitation; invitation != nil && g.Here == Waiting {
+		if invitation := d.lastInvitation; invitation != nil && g.Presence == Waiting {
 			replace := func(c *ui.Context) request.Request {
 				return request.Batch{ui.CloseDialog{Dialog: invitation}, ui.OpenDialog{Dialog: d.admissionDialog(c, g)}}
 			}
@@ -201,8 +201,8 @@ func (d *console) reportGuestChanges(c *ui.Context, before, now []Guest) (report
 func (d *console) Helpers() map[string]string {
 	namesByRole := map[string]string{}
 	for _, g := range d.server.Guests() {
-		expectedBack := g.Here == Away && time.Since(g.disconnectedAt) < 3*time.Minute
-		if g.Here == Present || expectedBack {
+		expectedBack := g.Presence == Away && time.Since(g.disconnectedAt) < 3*time.Minute
+		if g.Presence == Present || expectedBack {
 			namesByRole[g.Role] = strings.TrimPrefix(namesByRole[g.Role]+", "+g.Name, ", ")
 		}
 	}
@@ -229,23 +229,23 @@ func (d *console) Leave(c *ui.Context) request.Request {
 // stopServer stops the server and returns a notification, or nil if it was not
 // running.
 func (d *console) stopServer(c *ui.Context) request.Request {
-	if d.server.Address() == "" {
+	if d.server.PageURL() == "" {
 		return nil
 	}
 	d.server.Close()
 	return ui.Notify{Text: c.T(text.RemoteEnded)}
 }
 
-// Connected returns the header text that lists the connected devices, or "" if
+// ConnectedText returns the header text that lists the connected devices, or "" if
 // the server is not running. The numbers come first because the names may be
 // truncated.
-func (d *console) Connected(c *ui.Context) string {
-	if d.server.Address() == "" {
+func (d *console) ConnectedText(c *ui.Context) string {
+	if d.server.PageURL() == "" {
 		return ""
 	}
 	var names []string
 	for _, g := range d.server.Guests() {
-		if g.Here == Present {
+		if g.Presence == Present {
 			words := strings.Fields(g.Name)
 			if c.Locale.Lang() == lang.Vietnamese { // The given name comes last.
 				slices.Reverse(words)

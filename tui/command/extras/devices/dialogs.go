@@ -18,7 +18,7 @@ func (d *console) addressPicker(c *ui.Context) dialog.Dialog {
 	for _, at := range LocalAddresses() {
 		label := cmp.Or(at.Network, c.T(text.RemoteHere))
 		start := request.Background(d.startServer(c, DefaultPageAddr(at.Host), true))
-		opts = append(opts, dialog.Option{Label: label, Detail: at.Host.String(), Out: start})
+		opts = append(opts, dialog.Option{Label: label, Detail: at.Host.String(), Result: start})
 	}
 	return dialog.NewPick(c.T(text.RemoteWhere), opts, nil)
 }
@@ -63,25 +63,25 @@ func (d *console) devicesMenu(c *ui.Context, guests []Guest) dialog.Dialog {
 	opts := []dialog.Option{
 		{
 			Label:  c.T(text.RemotePage),
-			Detail: d.server.Address(),
-			Out:    ui.BuildDialog(func() dialog.Dialog { return d.webPageDialog(c) }),
+			Detail: d.server.PageURL(),
+			Result: ui.BuildDialog(func() dialog.Dialog { return d.webPageDialog(c) }),
 		},
 	}
 	for _, role := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat, meeting.ObserverSeat} {
 		opts = append(opts, dialog.Option{
-			Label: c.T(text.InviteAsRole, c.T(text.DeviceRoles[role])),
-			Out:   ui.BuildDialog(func() dialog.Dialog { return d.inviteForm(c, role) }),
+			Label:  c.T(text.InviteAsRole, c.T(text.DeviceRoles[role])),
+			Result: ui.BuildDialog(func() dialog.Dialog { return d.inviteForm(c, role) }),
 		})
 	}
 	for _, g := range guests {
 		opts = append(opts, dialog.Option{
 			Label:  g.Name + " · " + c.T(text.DeviceRoles[g.Role]),
-			Detail: c.T(text.Presences[int(g.Here)]),
-			Out:    ui.BuildDialog(func() dialog.Dialog { return d.guestDialog(c, g) }),
+			Detail: c.T(text.Presences[int(g.Presence)]),
+			Result: ui.BuildDialog(func() dialog.Dialog { return d.guestDialog(c, g) }),
 		})
 	}
 	opts = append(opts, dialog.Option{
-		Label: text.Capitalise(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Out: ui.WithContext(d.confirmDismissAll),
+		Label: text.Capitalise(c.T(text.RemoteEnd)), Detail: "Ctrl+W", Result: ui.WithContext(d.confirmDismissAll),
 	})
 	return dialog.NewPick(text.Capitalise(c.T(text.RemoteName)), opts, nil)
 }
@@ -91,7 +91,7 @@ func (d *console) devicesMenu(c *ui.Context, guests []Guest) dialog.Dialog {
 func (d *console) guestDialog(c *ui.Context, g Guest) dialog.Dialog {
 	confirmDismiss := dialog.NewConfirm(c.Clock, c.T(text.GuestDismiss)+"?", []string{c.T(text.GuestDismissed, g.Name)},
 		c.T(text.GuestDismiss), request.Call(func() { d.server.Dismiss(g) }))
-	switch g.Here {
+	switch g.Presence {
 	case Present:
 		return confirmDismiss
 	case Waiting:
@@ -99,10 +99,10 @@ func (d *console) guestDialog(c *ui.Context, g Guest) dialog.Dialog {
 	}
 	opts := []dialog.Option{
 		{
-			Label: c.T(text.GuestCode),
-			Out:   ui.BuildDialog(func() dialog.Dialog { return d.invite(c, g.Role, g.Name) }),
+			Label:  c.T(text.GuestCode),
+			Result: ui.BuildDialog(func() dialog.Dialog { return d.invite(c, g.Role, g.Name) }),
 		},
-		{Label: text.Capitalise(c.T(text.GuestDismiss)), Out: ui.OpenDialog{Dialog: confirmDismiss}},
+		{Label: text.Capitalise(c.T(text.GuestDismiss)), Result: ui.OpenDialog{Dialog: confirmDismiss}},
 	}
 	return dialog.NewPick(g.Name, opts, nil)
 }
@@ -144,7 +144,7 @@ func (d *console) invite(c *ui.Context, role, name string) dialog.Dialog {
 // command, the code and the host key fingerprint.
 func (d *console) invitationDialog(c *ui.Context, g Guest) dialog.Dialog {
 	return privateReader{dialog.NewReader(g.Name+" · "+c.T(text.DeviceRoles[g.Role]), func(f widget.Frame) []string {
-		command, fingerprint := d.server.Command()
+		command, fingerprint := d.server.SSHCommand()
 		lines := widget.Wrap(f.T(text.InviteCommand), f.W)
 		lines = append(lines, "", "    "+f.Theme.Strong.Render(command), "")
 		lines = append(lines, widget.Wrap(f.T(text.InviteCode), f.W)...)
@@ -168,7 +168,7 @@ func (privateReader) Discreet() bool { return true }
 // network administrator for if none can.
 func (d *console) webPageDialog(c *ui.Context) dialog.Dialog {
 	return dialog.NewReader(c.T(text.RemotePage), func(f widget.Frame) []string {
-		address := d.server.Address()
+		address := d.server.PageURL()
 		lines := []string{"  " + f.Theme.Strong.Render(address), ""}
 		viewers, reached := d.server.Viewers()
 		status, help := f.Theme.Warn.Render(f.T(text.PageUnreached)), f.T(text.PageHelp, d.server.Ports())
@@ -178,7 +178,7 @@ func (d *console) webPageDialog(c *ui.Context) dialog.Dialog {
 		if strings.Contains(address, "/127.") {
 			status, help = "", f.T(text.PageHere)
 		}
-		if at, wanted := d.server.At(); at != wanted {
+		if at, wanted := d.server.PageAddr(); at != wanted {
 			help = f.T(text.PageMoved, wanted.Port()) + "\n\n" + help
 		}
 		code, sideText := QRCode(address), widget.Wrap(help, max(20, f.W-36))

@@ -19,7 +19,7 @@ import (
 
 func init() {
 	extras.UIHooks = append(extras.UIHooks, func(backend data.Backend, opts *tui.Options) func() {
-		if opts.Hall == nil { // The socket that feeds the room view could not be created.
+		if opts.RoomPublisher == nil { // The socket that feeds the room view could not be created.
 			return func() {}
 		}
 		server := Serve(backend, opts, hostKeyPath())
@@ -42,8 +42,8 @@ func hostKeyPath() string {
 // other devices. keyPath is the file of the SSH host key. The returned server
 // does not listen until the secretary starts it, and the caller must close it.
 func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
-	file, others, now := backend.File(), opts.Others, opts.Now
-	othersFor := func(machine string) tui.Others {
+	file, others, now := backend.File(), opts.Peers, opts.Now
+	othersFor := func(machine string) tui.Peers {
 		if others != nil {
 			return sharedOthers{others, machine}
 		}
@@ -52,18 +52,24 @@ func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
 	feed := func(ctx context.Context, id string) roomview.Feed {
 		return extras.RoomFeed(ctx, live.NewWatch(id, file.Path()).Aside())
 	}
-	page := PageOptions{Lang: opts.Lang, Theme: opts.Theme.Resolve(true), NoMotion: opts.NoMotion, Now: time.Now}
+	page := PageOptions{Lang: opts.Lang, Theme: opts.Theme.Resolve(true), NoMotion: opts.NoAnimation, Now: time.Now}
 	server := New(Options{
-		Key: keyPath, Feed: feed, Page: page,
+		KeyFile: keyPath, Feed: feed, Page: page,
 		NewModel: func(ctx context.Context, id string, g Guest) (tea.Model, error) {
 			if g.Role == meeting.ObserverSeat {
 				return roomview.NewWindow(feed(ctx, id),
 					roomview.WindowOptions{Lang: opts.Lang, Theme: theme.Auto, Now: time.Now, After: tea.Tick}), nil
 			}
-			seat := tui.Seat{Of: g.Role, Name: g.Name, Code: g.Code, Early: g.LegacyDeviceName}
-			return tui.New(tui.Seated(backend, seat), tui.Options{
-				Meeting: id, Seat: &seat, Others: sessionOthers{othersFor(seat.Machine()), ctx}, Clock: opts.Clock,
-				Lang: opts.Lang, Now: now, After: tea.Tick, NoMotion: opts.NoMotion,
+			seat := tui.Station{Role: g.Role, Name: g.Name, ReconnectCode: g.Code, LegacyName: g.LegacyDeviceName}
+			return tui.New(tui.NewStationBackend(backend, seat), tui.Options{
+				MeetingID:    id,
+				Station:      &seat,
+				Peers:        sessionOthers{othersFor(seat.Machine()), ctx},
+				MeetingClock: opts.MeetingClock,
+				Lang:         opts.Lang,
+				Now:          now,
+				After:        tea.Tick,
+				NoAnimation:  opts.NoAnimation,
 			})
 		},
 	})
@@ -77,7 +83,7 @@ func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
 // shares the record with other machines. It gives the device its own name and
 // passes on no notices.
 type sharedOthers struct {
-	tui.Others
+	tui.Peers
 	name string
 }
 
@@ -87,12 +93,12 @@ func (sharedOthers) Notices() []error  { return nil }
 // sessionOthers is a [tui.Others] that stops following the record when a
 // device's session ends.
 type sessionOthers struct {
-	tui.Others
+	tui.Peers
 	session context.Context
 }
 
 func (l sessionOthers) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
 	ctx, cancel := context.WithCancel(ctx)
 	context.AfterFunc(l.session, cancel)
-	return l.Others.Follow(ctx, id, after)
+	return l.Peers.Follow(ctx, id, after)
 }

@@ -34,11 +34,11 @@ const (
 
 // A Guest is a person who has been invited to work at another device.
 type Guest struct {
-	Role   string // determines what the guest may enter; see meeting.MayEnter
-	Name   string // the person's name
-	Device string // the SSH user name and address of the guest's device
-	Here   Presence
-	Code   string // lets a device connect once
+	Role     string // determines what the guest may enter; see meeting.MayEnter
+	Name     string // the person's name
+	Device   string // the SSH user name and address of the guest's device
+	Presence Presence
+	Code     string // lets a device connect once
 	// LegacyDeviceName is true if an earlier version of the program invited the
 	// guest. The record then names the device by that version's rule.
 	LegacyDeviceName bool
@@ -59,7 +59,7 @@ func (s *Server) Invite(role, guestName string) (Guest, error) {
 	defer s.mu.Unlock()
 	g := s.findGuest(Guest{Role: role, Name: guestName})
 	switch {
-	case g != nil && g.Here == Present:
+	case g != nil && g.Presence == Present:
 		return *g, nil
 	case g == nil && len(s.guests) >= maxGuests:
 		return Guest{}, text.ErrTooManyDevices
@@ -124,11 +124,11 @@ func decodeGuests(raw string) (guests []*Guest) {
 	}
 	for _, k := range saved[:min(len(saved), maxGuests)] {
 		g := &Guest{
-			Role: k.Role, Name: k.Name, Code: k.Code, Here: Away, LegacyDeviceName: !k.Exact,
+			Role: k.Role, Name: k.Name, Code: k.Code, Presence: Away, LegacyDeviceName: !k.Exact,
 			admittedHost: k.AdmittedHost, disconnectedAt: time.Now(),
 		}
 		if k.AdmittedHost == "" {
-			g.Here, g.codeExpiry = Invited, time.Now().Add(codeLifetime)
+			g.Presence, g.codeExpiry = Invited, time.Now().Add(codeLifetime)
 		}
 		guests = append(guests, g)
 	}
@@ -159,8 +159,8 @@ func (s *Server) findGuest(g Guest) *Guest {
 func (s *Server) Admit(g Guest) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if guest := s.findGuest(g); guest != nil && guest.Here == Waiting {
-		guest.Here = Present
+	if guest := s.findGuest(g); guest != nil && guest.Presence == Waiting {
+		guest.Presence = Present
 		close(guest.admitted)
 		s.notifyChange()
 	}
@@ -232,16 +232,16 @@ func (s *Server) noteDisconnect(g *Guest, conn *deviceConn) {
 		g.waitingConn = nil
 		switch {
 		case g.conn != nil:
-			g.Here = Present
+			g.Presence = Present
 		case g.admittedHost != "":
-			g.Here, g.disconnectedAt = Away, time.Now()
+			g.Presence, g.disconnectedAt = Away, time.Now()
 		default:
-			g.Here = Invited
+			g.Presence = Invited
 		}
 	case g.conn:
 		g.conn = nil
 		if g.waitingConn == nil {
-			g.Here, g.disconnectedAt = Away, time.Now()
+			g.Presence, g.disconnectedAt = Away, time.Now()
 		}
 	default:
 		return

@@ -57,7 +57,7 @@ func (h *testServer) openViewer(from string) *viewer {
 	h.t.Helper()
 	ctx, cancel := context.WithTimeout(h.t.Context(), testTimeout)
 	h.t.Cleanup(cancel)
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, h.Address()+"/picture", http.NoBody)
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, h.PageURL()+"/picture", http.NoBody)
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -85,7 +85,7 @@ func (v *viewer) waitForText(words string) {
 func TestWebPage_OnlySecretPathIsServed(t *testing.T) {
 	t.Parallel()
 	h := newTestServer(t)
-	page := h.Address()
+	page := h.PageURL()
 	root := page[:strings.LastIndex(page, "/")]
 	browser := httpClientFrom(localHost)
 	for _, asked := range []struct {
@@ -119,7 +119,7 @@ func TestWebPage_OnlySecretPathIsServed(t *testing.T) {
 // to this server.
 func TestWebPage_ContentSecurityPolicy(t *testing.T) {
 	t.Parallel()
-	r, err := http.Get(newTestServer(t).Address())
+	r, err := http.Get(newTestServer(t).PageURL())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -197,7 +197,7 @@ func TestWebPage_PolicyIgnoresCRLF(t *testing.T) {
 func TestWebPage_LimitsViewers(t *testing.T) {
 	t.Parallel()
 	h := newTestServer(t)
-	page := strings.Split(h.Address(), "/")[2]
+	page := strings.Split(h.PageURL(), "/")[2]
 	var viewers []*viewer
 	for range maxViewers {
 		dial(t, localHost, page)

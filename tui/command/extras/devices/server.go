@@ -34,7 +34,7 @@ const (
 // Options configure a [Server].
 type Options struct {
 	// KeyFile is the path of the SSH host key. It is created if it is missing.
-	Key string
+	KeyFile string
 	// Feed returns the room view's updates for a meeting, until ctx ends.
 	Feed func(ctx context.Context, id string) roomview.Feed
 	Page PageOptions
@@ -123,7 +123,7 @@ func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 		return err
 	}
 	run.page = newWebPage(pageHTML)
-	key, err := os.ReadFile(s.opts.Key)
+	key, err := os.ReadFile(s.opts.KeyFile)
 	if err != nil { // Without the key, the page's path and the saved codes change.
 		key = []byte(rand.Text())
 	}
@@ -215,7 +215,7 @@ func (s *Server) Changes() <-chan struct{} {
 }
 
 // PageURL returns the URL of the web page, or "" if the server is not running.
-func (s *Server) Address() string {
+func (s *Server) PageURL() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.running == nil {
@@ -238,7 +238,7 @@ func (s *Server) Ports() string {
 
 // PageAddr returns the address of the web page and the one that was given to
 // Open. They differ if another program had that port.
-func (s *Server) At() (at, wanted netip.AddrPort) {
+func (s *Server) PageAddr() (at, wanted netip.AddrPort) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.running == nil {

@@ -50,7 +50,7 @@ func newTestServer(t *testing.T, options ...func(*Server)) *testServer {
 		t: t, feed: make(chan roomview.FeedItem), admitted: make(chan Guest, 9), inputs: make(chan string, 999),
 	}
 	h.Server = New(Options{
-		Key: filepath.Join(t.TempDir(), "key"),
+		KeyFile: filepath.Join(t.TempDir(), "key"),
 		Feed: func(ctx context.Context, _ string) roomview.Feed {
 			return func(bool) (roomview.FeedItem, error) {
 				select {
@@ -127,7 +127,7 @@ func (h *testServer) waitForGuest(p Presence) Guest {
 	h.t.Helper()
 	for end := time.After(testTimeout); ; {
 		next, all := h.Changes(), h.Guests()
-		if len(all) == 1 && all[0].Here == p {
+		if len(all) == 1 && all[0].Presence == p {
 			return all[0]
 		}
 		select {
@@ -149,7 +149,7 @@ func (h *testServer) mustInvite(who string) Guest {
 
 // sshAddr returns the host and port of the SSH server.
 func (h *testServer) sshAddr() string {
-	command, _ := h.Command()
+	command, _ := h.SSHCommand()
 	f := strings.Fields(command)
 	return net.JoinHostPort(f[3], f[2])
 }
@@ -296,7 +296,7 @@ func TestClose_DisconnectsEveryoneAndFreesPorts(t *testing.T) {
 	device.waitForText("<Lan>")
 	viewer := h.openViewer(localHost)
 	viewer.waitForText("picture")
-	sshAddr, page, oldURL := h.sshAddr(), strings.Split(h.Address(), "/")[2], h.Address()
+	sshAddr, page, oldURL := h.sshAddr(), strings.Split(h.PageURL(), "/")[2], h.PageURL()
 
 	h.Close()
 	wantFree := func(at string) {
@@ -315,8 +315,8 @@ func TestClose_DisconnectsEveryoneAndFreesPorts(t *testing.T) {
 	if _, err := io.Copy(io.Discard, viewer.body); isTimeout(err) {
 		t.Error("a viewer is still connected")
 	}
-	if command, _ := h.Command(); command != "" || h.Address() != "" || len(h.Guests()) != 0 {
-		t.Errorf("the closed server still reports %q, %q and %v", command, h.Address(), h.Guests())
+	if command, _ := h.SSHCommand(); command != "" || h.PageURL() != "" || len(h.Guests()) != 0 {
+		t.Errorf("the closed server still reports %q, %q and %v", command, h.PageURL(), h.Guests())
 	}
 
 	for range 20 { // Close may come before the server has started to accept.
@@ -326,7 +326,7 @@ func TestClose_DisconnectsEveryoneAndFreesPorts(t *testing.T) {
 		wantFree(sshAddr)
 	}
 	h.mustOpen()
-	if h.Address() == oldURL {
+	if h.PageURL() == oldURL {
 		t.Error("the page's URL did not change after reopening")
 	}
 	h.openViewer(localHost).waitForText("picture")
@@ -347,7 +347,7 @@ func TestServer_FloodDoesNotAffectOtherDevices(t *testing.T) {
 	device.waitForText("<Lan>")
 	viewer := h.openViewer(localHost)
 	viewer.waitForText("picture")
-	page := strings.Split(h.Address(), "/")[2]
+	page := strings.Split(h.PageURL(), "/")[2]
 
 	long := strings.Repeat("x", 1<<20)
 	var all sync.WaitGroup

@@ -34,7 +34,7 @@ const maxWidth, maxHeight, maxUserWidth = 400, 150, 32
 
 // newSSHServer returns the SSH server and the fingerprint of its host key.
 func (s *Server) newSSHServer() (*ssh.Server, string, error) {
-	srv, err := wish.NewServer(wish.WithHostKeyPath(s.opts.Key), wish.WithIdleTimeout(idleTimeout),
+	srv, err := wish.NewServer(wish.WithHostKeyPath(s.opts.KeyFile), wish.WithIdleTimeout(idleTimeout),
 		wish.WithKeyboardInteractiveAuth(s.authenticate))
 	if err != nil {
 		return nil, "", err
@@ -50,7 +50,7 @@ func (s *Server) newSSHServer() (*ssh.Server, string, error) {
 
 // SSHCommand returns the command that connects another device and the
 // fingerprint of the host key. Both are empty if the server is not running.
-func (s *Server) Command() (command, fingerprint string) {
+func (s *Server) SSHCommand() (command, fingerprint string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.running == nil {
@@ -296,7 +296,7 @@ func (s *Server) awaitAdmission(g *Guest, session ssh.Session, conn *deviceConn)
 	if returning {
 		g.conn = conn
 	} else {
-		g.waitingConn, g.Here, g.admitted = conn, Waiting, make(chan struct{})
+		g.waitingConn, g.Presence, g.admitted = conn, Waiting, make(chan struct{})
 	}
 	admitted := g.admitted
 	s.notifyChange()
@@ -320,7 +320,7 @@ func (s *Server) awaitAdmission(g *Guest, session ssh.Session, conn *deviceConn)
 	if g.conn != conn {
 		return false
 	}
-	g.Here, g.admittedHost, g.codeExpiry = Present, host, time.Time{} // The code is now for reconnecting.
+	g.Presence, g.admittedHost, g.codeExpiry = Present, host, time.Time{} // The code is now for reconnecting.
 	s.notifyChange()
 	return true
 }

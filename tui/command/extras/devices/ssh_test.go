@@ -137,7 +137,7 @@ func TestSession_AllowsOnlyATerminal(t *testing.T) {
 	if _, err := link.Listen("tcp", localHost+":0"); err == nil {
 		t.Error("the server allowed remote port forwarding")
 	}
-	if conn, err := link.Dial("tcp", strings.Split(h.Address(), "/")[2]); err == nil {
+	if conn, err := link.Dial("tcp", strings.Split(h.PageURL(), "/")[2]); err == nil {
 		_ = conn.Close()
 		t.Error("the server allowed local port forwarding")
 	}
@@ -242,7 +242,7 @@ func TestServer_ClosesSilentConnections(t *testing.T) {
 	silent := []net.Conn{
 		dial(t, localHost, h.sshAddr()),
 		dial(t, localHost, h.sshAddr()),
-		dial(t, localHost, strings.Split(h.Address(), "/")[2]),
+		dial(t, localHost, strings.Split(h.PageURL(), "/")[2]),
 	}
 	_, _ = io.WriteString(silent[0], "SSH-2.0-x\r\n")
 	for i, conn := range silent {

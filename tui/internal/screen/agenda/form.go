@@ -18,20 +18,20 @@ import (
 // the meeting. It asks before it drops an item that has a note or motions.
 func Form(c *ui.Context) *dialog.Form {
 	field := dialog.Field{
-		Label: text.AgendaLabel,
-		Value: strings.Join(ui.Labels(c.Meeting.Items, formatItemLine), "\n"),
-		Lines: 13,
-		Table: true,
-		Hint:  c.T(text.AgendaTip),
-		Row:   normalisePastedItem,
+		Label:     text.AgendaLabel,
+		Value:     strings.Join(ui.Labels(c.Meeting.Items, formatItemLine), "\n"),
+		Lines:     13,
+		Tabular:   true,
+		Hint:      c.T(text.AgendaTip),
+		FormatRow: normalisePastedItem,
 	}
 	form := c.NewForm(text.Capitalise(c.T(text.AgendaList)), []dialog.Field{field},
 		func(v []string) (meeting.Body, error) {
 			items, err := Parse(ui.NonBlankLines(v[0]), c.Meeting.Items, c.NewID)
 			return meeting.AgendaPlanned{Items: items}, err
 		})
-	return form.Keep(ui.AgendaDraftKey, c.Draft(ui.AgendaDraftKey)).Proposed(true).
-		Asking(func(submitted request.Request) request.Request {
+	return form.WithDraft(ui.AgendaDraftKey, c.Draft(ui.AgendaDraftKey)).AcceptUnchanged(true).
+		ConfirmWith(func(submitted request.Request) request.Request {
 			record := submitted.(ui.Record)
 			record.DraftKey = ui.AgendaDraftKey
 			planned := record.Body.(meeting.AgendaPlanned).Items

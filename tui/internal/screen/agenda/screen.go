@@ -152,7 +152,7 @@ func NoteForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 // NoteFormWithDefault returns a form that edits an agenda item's note for the
 // minutes. If there is no note yet, the form suggests defaultNote.
 func NoteFormWithDefault(c *ui.Context, it *meeting.Item, defaultNote string) dialog.Dialog {
-	field := dialog.Field{Value: cmp.Or(it.Note, defaultNote), Usual: it.Note == ""}
+	field := dialog.Field{Value: cmp.Or(it.Note, defaultNote), ValueIsDefault: it.Note == ""}
 	return c.NewNoteForm(it.Name, it.ID, field, func(s string) (meeting.Body, error) {
 		return meeting.ItemNoted{Item: it.ID, Note: s}, nil
 	})

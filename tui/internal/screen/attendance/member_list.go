@@ -25,7 +25,7 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 	if c.Form.Persons {
 		hint = text.MembersTip
 	}
-	fields := []dialog.Field{{Label: text.NewUnits, Lines: 12, Table: true, Hint: c.T(hint)}}
+	fields := []dialog.Field{{Label: text.NewUnits, Lines: 12, Tabular: true, Hint: c.T(hint)}}
 	return dialog.NewForm(text.Capitalise(c.T(text.MembersList)), fields, c.Explain,
 		func(v []string) (request.Request, error) {
 			r, err := parseTypedRoster(strings.Split(v[0], "\n"), c.Form.Persons)
@@ -48,7 +48,7 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 				message += " " + c.T(text.ListLeft, strings.Join(skipped, "; "))
 			}
 			return ui.RecordAll{Bodies: bodies, Then: ui.Notify{Text: message}}, nil
-		}).Keep(ui.MembersDraftKey, c.Draft(ui.MembersDraftKey)).Or("ctrl+o", ui.ImportRoster{})
+		}).WithDraft(ui.MembersDraftKey, c.Draft(ui.MembersDraftKey)).WithAlternative("ctrl+o", ui.ImportRoster{})
 }
 
 // parseTypedRoster parses typed or pasted lines as a member list. If they have

@@ -45,13 +45,13 @@ func memberPicker(
 		options[i] = dialog.Option{
 			Label:  u.Label(),
 			Detail: people.NamesakeDetail(c, u),
-			Out:    ui.BuildDialog(func() dialog.Dialog { return form(u) }),
+			Result: ui.BuildDialog(func() dialog.Dialog { return form(u) }),
 		}
 		if err := disabledReason(u); err != nil {
-			options[i].Why = c.Explain(err)
+			options[i].DisabledReason = c.Explain(err)
 		}
 	}
-	return dialog.NewPick(text.Capitalise(c.T(title)), options, nil).FromPossible()
+	return dialog.NewPick(text.Capitalise(c.T(title)), options, nil).StartAtEnabled()
 }
 
 // interestForm returns a form that records, changes or ends the conflict of
@@ -81,7 +81,7 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	fields := []dialog.Field{
 		participation,
 		{Label: text.InterestItem, Choices: names, Value: names[selected]},
-		{Label: text.InterestNature, Value: declared.Nature, Hint: c.T(text.ForMinutes), Aside: true},
+		{Label: text.InterestNature, Value: declared.Nature, Hint: c.T(text.ForMinutes), SkipInitialFocus: true},
 	}
 	return c.NewForm(text.Capitalise(c.T(text.InterestName))+": "+u.Name, fields,
 		func(v []string) (meeting.Body, error) {

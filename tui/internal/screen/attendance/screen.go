@@ -120,15 +120,15 @@ func (a *Screen) findMemberPicker(c *ui.Context, firstKey string) dialog.Dialog 
 	options := make([]dialog.Option, len(c.Meeting.Units))
 	for i, u := range c.Meeting.Units {
 		options[i] = dialog.Option{
-			Label:  u.Label(),
-			Also:   u.Attendee().Name,
-			Detail: ui.JoinParts(people.NamesakeDetail(c, u), c.T(text.Statuses[u.Status])),
-			Out: request.Call(func() {
+			Label:    u.Label(),
+			Keywords: u.Attendee().Name,
+			Detail:   ui.JoinParts(people.NamesakeDetail(c, u), c.T(text.Statuses[u.Status])),
+			Result: request.Call(func() {
 				a.members.Index, a.justMarked = max(0, slices.Index(people.MemberIDs(c.Meeting.Units), u.ID)), ""
 			}),
 		}
 	}
-	return dialog.NewPick(c.T(text.FindName), options, nil).Typed(strings.TrimPrefix(firstKey, "shift+"))
+	return dialog.NewPick(c.T(text.FindName), options, nil).WithQuery(strings.TrimPrefix(firstKey, "shift+"))
 }
 
 // statusPicker returns a dialog that sets the attendance status of u, corrects
@@ -140,26 +140,26 @@ func (a *Screen) statusPicker(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	} {
 		body := meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: s}
 		opts = append(opts, dialog.Option{
-			Label: text.Capitalise(c.T(text.Statuses[s])),
-			Also:  c.T(text.StatusAlso[s]),
-			Why:   c.RefusalText(body),
-			Out:   ui.Record{Body: body},
+			Label:          text.Capitalise(c.T(text.Statuses[s])),
+			Keywords:       c.T(text.StatusAlso[s]),
+			DisabledReason: c.RefusalText(body),
+			Result:         ui.Record{Body: body},
 		})
 	}
 	if !u.Arrived().IsZero() && c.Meeting.Phase() == meeting.Running {
 		opts = append(opts, dialog.Option{
-			Label: text.Capitalise(c.T(text.StayEdit)), Out: ui.OpenDialog{Dialog: a.correctTimesForm(c, u)},
+			Label: text.Capitalise(c.T(text.StayEdit)), Result: ui.OpenDialog{Dialog: a.correctTimesForm(c, u)},
 		})
 	}
 	opts = append(opts, dialog.Option{
-		Label: c.T(text.SubstituteName), Out: ui.OpenDialog{Dialog: a.substituteForm(c, u)},
+		Label: c.T(text.SubstituteName), Result: ui.OpenDialog{Dialog: a.substituteForm(c, u)},
 	})
 	if !u.Substitute.IsZero() {
 		opts = append(opts, dialog.Option{
-			Label: c.T(text.SubstituteGone), Out: ui.Record{Body: meeting.SubstituteNamed{Unit: u.ID}},
+			Label: c.T(text.SubstituteGone), Result: ui.Record{Body: meeting.SubstituteNamed{Unit: u.ID}},
 		})
 	}
-	return dialog.NewPick(u.Name, opts, nil).FromPossible()
+	return dialog.NewPick(u.Name, opts, nil).StartAtEnabled()
 }
 
 // substituteForm returns a form that names a substitute for u and the document
@@ -252,7 +252,7 @@ func personMemberFields(
 	previous.Name = n.Name
 	fields = people.PersonFields(c, 0, previous)
 	// The form defines this person, so it must not fill in anyone else's details.
-	fields[0].Follows, fields[1].Known, fields[2].Follows = nil, nil, nil
+	fields[0].DeriveValue, fields[1].KnownNames, fields[2].DeriveValue = nil, nil, nil
 	return fields, func(v []string) (string, meeting.Person) {
 		p := people.ParsePerson(previous, v)
 		return p.Name, meeting.Person{Honorific: p.Honorific, Office: p.Office}

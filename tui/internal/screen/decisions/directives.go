@@ -90,8 +90,8 @@ func NewDirectiveForm(c *ui.Context) dialog.Dialog {
 	fields := append(directiveFields(c, n, ""),
 		dialog.Field{Label: text.DirectiveSort, Choices: types, Value: defaultType},
 		dialog.Field{Label: text.DirectiveOrigin, Value: origin, Hint: c.T(text.DirectiveOriginTip)})
-	fields[helpersIndex].Asked = func(v []string) bool { return v[typeIndex] == given }
-	fields[originIndex].Asked = func(v []string) bool { return v[typeIndex] == carried }
+	fields[helpersIndex].ShowIf = func(v []string) bool { return v[typeIndex] == given }
+	fields[originIndex].ShowIf = func(v []string) bool { return v[typeIndex] == carried }
 	return c.NewForm(c.T(text.DirectiveAdd), fields, func(v []string) (meeting.Body, error) {
 		n, err := parseDirective(c, n, v)
 		switch v[typeIndex] {
@@ -104,7 +104,7 @@ func NewDirectiveForm(c *ui.Context) dialog.Dialog {
 			return carryOverPayload(n, v[originIndex]), err
 		}
 		return meeting.DirectiveGiven{NewDirective: n, With: v[helpersIndex]}, err
-	}).Keep(ui.DirectiveDraftKey, c.Draft(ui.DirectiveDraftKey))
+	}).WithDraft(ui.DirectiveDraftKey, c.Draft(ui.DirectiveDraftKey))
 }
 
 // lastDirectiveSpeaker returns who spoke last during an agenda item for
@@ -161,10 +161,10 @@ func directiveFields(c *ui.Context, n meeting.NewDirective, helpers string) []di
 // Its hint shows how the typed text is understood.
 func dueDateField(c *ui.Context, due string) dialog.Field {
 	return dialog.Field{
-		Label: text.DirectiveDue,
-		Value: text.FormatISODate(c.Locale, due),
-		Hint:  c.T(text.DirectiveDueHint, text.DateExample(c.Locale)),
-		Heard: func(s string) string { return text.DescribeDueDate(c.Lang, c.Locale, s, c.Now) },
+		Label:     text.DirectiveDue,
+		Value:     text.FormatISODate(c.Locale, due),
+		Hint:      c.T(text.DirectiveDueHint, text.DateExample(c.Locale)),
+		Interpret: func(s string) string { return text.DescribeDueDate(c.Lang, c.Locale, s, c.Now) },
 	}
 }
 

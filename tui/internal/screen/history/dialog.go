@@ -25,7 +25,7 @@ type Dialog struct {
 	matches    []int       // the indexes of the rows that pass the filter
 	groups     []lang.Text // the names of the groups of event types
 	group      int         // the selected index in groups; 0 shows all events
-	search     *dialog.Line
+	search     *dialog.SearchInput
 	selected   int       // an index in matches
 	meetingDay time.Time // events on other days show their date instead of their time
 }
@@ -47,7 +47,7 @@ func OpenAction(c *ui.Context) ui.Action {
 // newDialog returns the history dialog for the open meeting.
 func newDialog(c *ui.Context) dialog.Dialog {
 	h := &Dialog{
-		search:     dialog.NewLine(),
+		search:     dialog.NewSearchInput(),
 		groups:     append([]lang.Text{text.HistoryAll}, text.EventGroups()...),
 		meetingDay: c.Meeting.Info.Start,
 	}
@@ -207,8 +207,11 @@ func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 
 // Keys returns the keys to show in the footer.
 func (h *Dialog) Keys() (next dialog.Key, all []dialog.Key) {
-	return dialog.Close, []dialog.Key{
-		{Name: "enter", Does: text.KeyWhole}, dialog.Close, {Name: "←→", Does: text.KeyKind}, dialog.Move,
+	return dialog.CloseKey, []dialog.Key{
+		{Name: "enter", Description: text.KeyWhole},
+		dialog.CloseKey,
+		{Name: "←→", Description: text.KeyKind},
+		dialog.MoveKey,
 	}
 }
 

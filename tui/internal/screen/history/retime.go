@@ -46,7 +46,7 @@ func retimeEventPicker(c *ui.Context) dialog.Dialog {
 		opts = append(opts, dialog.Option{
 			Label:  summary,
 			Detail: c.FormatTime(s.Event.Occurred),
-			Out:    ui.OpenDialog{Dialog: retimeForm(c, s, summary)},
+			Result: ui.OpenDialog{Dialog: retimeForm(c, s, summary)},
 		})
 	}
 	return dialog.NewPick(text.Capitalise(c.T(text.RetimeName)), opts, nil).Private()

@@ -106,7 +106,7 @@ func undoRequest(c *ui.Context, step *meeting.Step, body meeting.Body, summary s
 	record := ui.Record{Body: body, Then: then, Rebuild: func(m *meeting.Meeting) (meeting.Body, error) {
 		step, err := m.LastActionAt(c.Machine)
 		if err != nil {
-			return nil, err //nolint:wrapcheck // the meeting's error is shown to the user as it is
+			return nil, err
 		}
 		return m.TakeBack(step)
 	}}
@@ -141,7 +141,7 @@ func RedoAction(c *ui.Context, voting *vote.Screen, shown bool) ui.Action {
 			Rebuild: func(m *meeting.Meeting) (meeting.Body, error) {
 				next, err := m.NextActionAt(c.Machine)
 				if err != nil {
-					return nil, err //nolint:wrapcheck // the meeting's error is shown to the user as it is
+					return nil, err
 				}
 				return meeting.Redone{Seq: next.Event.Seq}, nil
 			},

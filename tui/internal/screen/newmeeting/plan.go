@@ -115,7 +115,7 @@ func Form(f widget.Frame, plan Plan, now time.Time, done func(ui.CreateMeeting) 
 				return nil, err
 			}
 			return done(ui.CreateMeeting{Bodies: bodies, PendingTopics: plan.PendingTopics, Then: plan.Then}), nil
-		}).Needed().InLocale(i.Locale)
+		}).Required().InLocale(i.Locale)
 }
 
 // questions returns the questions about the organisation and the meeting's
@@ -128,7 +128,7 @@ func (p Plan) questions(f widget.Frame, i meeting.Info) []ui.Question[meeting.In
 	if i.Form.Persons {
 		organisation.Label, organisation.Hint = text.NewOrganisation, f.T(text.OrganisationTip)
 	}
-	organisation.Unasked = hasPrevious
+	organisation.Hidden = hasPrevious
 	if hasPrevious {
 		organisation.Value = i.Cluster
 	}
@@ -136,14 +136,14 @@ func (p Plan) questions(f widget.Frame, i meeting.Info) []ui.Question[meeting.In
 	superior := ui.TextQuestion(text.NewSuperior, i.Superior, f.T(text.SuperiorTip), func(i *meeting.Info) *string {
 		return &i.Superior
 	})
-	superior.Unasked = hasPrevious || !vietnamese
+	superior.Hidden = hasPrevious || !vietnamese
 	year := ui.ParsedQuestion(text.NewYear, strconv.Itoa(i.Year), "", func(i *meeting.Info, s string) (err error) {
 		i.Year, err = setup.ParseYear(s)
 		return err
 	})
-	year.Unasked = hasPrevious || i.Form.Every != meeting.Yearly
-	if !year.Unasked {
-		title.Follows = func(v []string) string {
+	year.Hidden = hasPrevious || i.Form.Every != meeting.Yearly
+	if !year.Hidden {
+		title.DeriveValue = func(v []string) string {
 			if n, err := setup.ParseYear(v[yearIndex]); err == nil {
 				return p.Setup(v[organisationIndex], n).Info.Title
 			}
@@ -151,8 +151,8 @@ func (p Plan) questions(f widget.Frame, i meeting.Info) []ui.Question[meeting.In
 		}
 	}
 	city := ui.TextQuestion(text.NewCity, i.City, "", func(i *meeting.Info) *string { return &i.City })
-	city.Unasked = !vietnamese
-	city.Follows = func(v []string) string {
+	city.Hidden = !vietnamese
+	city.DeriveValue = func(v []string) string {
 		info := i
 		info.Cluster, info.Superior, info.Place = v[organisationIndex], v[superiorIndex], v[placeIndex]
 		return cmp.Or(info.Town(), i.City)

@@ -228,8 +228,8 @@ func noQuorumStep(c *ui.Context) (lang.Text, handler) {
 	return text.DueQuorum, dialogHandler(func() dialog.Dialog {
 		rollCall := ui.ShowScene{Scene: roomview.Scene{Kind: roomview.RollCall}, Then: screenForPart[meeting.RollCall]}
 		return dialog.NewPick(title, []dialog.Option{
-			{Label: c.T(text.CountAgain), Out: rollCall},
-			{Label: text.Capitalise(c.T(text.CloseMeetingName)), Out: minutes.CloseAction(c).Do()},
+			{Label: c.T(text.CountAgain), Result: rollCall},
+			{Label: text.Capitalise(c.T(text.CloseMeetingName)), Result: minutes.CloseAction(c).Do()},
 		}, nil)
 	})
 }
@@ -360,12 +360,12 @@ func markRestPicker(c *ui.Context, rest []*meeting.Unit) dialog.Dialog {
 	names := ui.JoinNames(rest, func(u *meeting.Unit) string { return u.Name })
 	mark := func(label lang.Text, status meeting.Status) dialog.Option {
 		marked := ui.Record{Body: meeting.UnitsMarked{Units: people.MemberIDs(rest), Status: status}}
-		return dialog.Option{Label: c.T(label, len(rest)), Note: names, Out: marked}
+		return dialog.Option{Label: c.T(label, len(rest)), Note: names, Result: marked}
 	}
 	options := []dialog.Option{
 		mark(text.MarkRestPresent, meeting.Present),
 		mark(text.MarkRestAbsent, meeting.Absent),
-		{Label: c.T(text.MarkRestLater), Note: names, Out: ui.SkipStep{}},
+		{Label: c.T(text.MarkRestLater), Note: names, Result: ui.SkipStep{}},
 	}
 	picker := dialog.NewPick(c.T(text.MarkRestTitle, len(rest)), options, nil)
 	if c.Meeting.Came() > 0 {

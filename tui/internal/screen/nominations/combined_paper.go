@@ -26,10 +26,10 @@ func CombinedPaperActions(c *ui.Context) []ui.Action {
 		group := dialog.Group{Name: text.CombinedPaperWhich}
 		for _, t := range titles {
 			group.Items = append(group.Items, t.Name)
-			group.On = append(group.On, t.Shared || !anyShared)
+			group.Checked = append(group.Checked, t.Shared || !anyShared)
 		}
 		return dialog.NewChecks(text.Capitalise(c.T(text.CombinedPaperChoose)), []dialog.Group{group},
-			func(ticked []dialog.Group) request.Request { return combinedPaperRequest(c, titles, ticked[0].On) })
+			func(ticked []dialog.Group) request.Request { return combinedPaperRequest(c, titles, ticked[0].Checked) })
 	})}
 }
 

@@ -40,12 +40,12 @@ func (n *Screen) editAction(c *ui.Context, t *meeting.Title) ui.Action {
 			{
 				Label:  c.Meeting.NomineeName(nom),
 				Detail: c.T(text.NomineeEdit),
-				Out:    ui.BuildDialog(func() dialog.Dialog { return editNomineeForm(c, t, nom) }),
+				Result: ui.BuildDialog(func() dialog.Dialog { return editNomineeForm(c, t, nom) }),
 			},
 			{
 				Label:  t.Name,
 				Detail: c.T(text.TitleEdit),
-				Out:    ui.BuildDialog(func() dialog.Dialog { return titleForm(c, t) }),
+				Result: ui.BuildDialog(func() dialog.Dialog { return titleForm(c, t) }),
 			},
 		}, nil)
 	})

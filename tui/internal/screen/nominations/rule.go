@@ -43,7 +43,7 @@ func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	const methodIndex, officeIndex, markingIndex = 3, 14, 20
 	// Questions about marking apply only to a vote with ballot papers.
 	ifSecret := func(f TitleQuestion) TitleQuestion {
-		f.Asked = func(values []string) bool {
+		f.ShowIf = func(values []string) bool {
 			labels := ui.Labels(meeting.Methods(), ui.LabelFunc(c, text.Methods))
 			return meeting.Methods()[ui.ChoiceIndex(labels, values[methodIndex])].Secret()
 		}
@@ -51,13 +51,15 @@ func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	}
 	// Questions about boxes do not apply if voters strike out names instead.
 	ifBoxes := func(f TitleQuestion) TitleQuestion {
-		secret := ifSecret(f).Asked
-		f.Asked = func(values []string) bool { return secret(values) && values[markingIndex] == c.T(text.MarkingBoxes) }
+		secret := ifSecret(f).ShowIf
+		f.ShowIf = func(values []string) bool {
+			return secret(values) && values[markingIndex] == c.T(text.MarkingBoxes)
+		}
 		return f
 	}
 	// Only awards have a type of recipient and a ceiling.
 	ifAward := func(f TitleQuestion) TitleQuestion {
-		f.Asked = func(values []string) bool { return values[officeIndex] == c.T(text.Offices[meeting.Award]) }
+		f.ShowIf = func(values []string) bool { return values[officeIndex] == c.T(text.Offices[meeting.Award]) }
 		return f
 	}
 	return []TitleQuestion{
@@ -137,7 +139,7 @@ func recipientsQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 	q := ui.ChoiceQuestion(text.RecipientsLabel, "", choices, n.Recipients(), label,
 		func(n *meeting.NewTitle, r meeting.Recipients) { n.For = r })
 	if n.Name == "" {
-		q.Follows = func(values []string) string { return label(meeting.RecipientsOf(values[0])) }
+		q.DeriveValue = func(values []string) string { return label(meeting.RecipientsOf(values[0])) }
 	}
 	return q
 }

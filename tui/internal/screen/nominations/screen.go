@@ -147,11 +147,11 @@ func profilePicker(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		changes := t.Name + "\n\n" + strings.Join(describeTitleChanges(c, t.NewTitle, applied), "\n")
 		report := ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.ProfileApplied, p.Name), changes)}
 		opts = append(opts, dialog.Option{
-			Label:  p.Name,
-			Detail: formatThreshold(c.Frame, p),
-			Note:   describeProfile(c.Frame, p),
-			Why:    c.RefusalText(body),
-			Out:    ui.Record{Body: body, Then: report},
+			Label:          p.Name,
+			Detail:         formatThreshold(c.Frame, p),
+			Note:           describeProfile(c.Frame, p),
+			DisabledReason: c.RefusalText(body),
+			Result:         ui.Record{Body: body, Then: report},
 		})
 	}
 	return dialog.NewPick(c.T(text.ProfilePick), opts, nil)
@@ -221,8 +221,8 @@ func NomineePicker(c *ui.Context, t *meeting.Title, then ...request.Request) dia
 		nom := meeting.NewNominee{ID: c.NewID(), Unit: u.ID}
 		opts = append(opts, dialog.Option{
 			Label: u.Name, Detail: ui.JoinParts(people.NamesakeDetail(c, u), nomineePickerDetail(c, t, scored, u.ID)),
-			Why: c.RefusalText(meeting.Nominated{Title: t.ID, NewNominee: nom}),
-			Out: ui.BuildDialog(func() dialog.Dialog { return proposerForm(c, t, nom, u.Name, then...) }),
+			DisabledReason: c.RefusalText(meeting.Nominated{Title: t.ID, NewNominee: nom}),
+			Result:         ui.BuildDialog(func() dialog.Dialog { return proposerForm(c, t, nom, u.Name, then...) }),
 		})
 	}
 	title := c.T(text.Nominate) + ": " + t.Name
@@ -231,7 +231,7 @@ func NomineePicker(c *ui.Context, t *meeting.Title, then ...request.Request) dia
 	}
 	return dialog.NewPick(title, opts, func(typed string) request.Request {
 		return ui.OpenDialog{Dialog: proposerForm(c, t, meeting.NewNominee{ID: c.NewID(), Name: typed}, typed, then...)}
-	}).OfMembers().FromPossible()
+	}).WarnIfNotMember().StartAtEnabled()
 }
 
 // proposerForm returns a form that asks who proposes nom for t, and records the

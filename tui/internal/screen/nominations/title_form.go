@@ -36,7 +36,7 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			if values[i] == f.Value {
 				continue
 			}
-			if f.Asked != nil && !f.Asked(values) {
+			if f.ShowIf != nil && !f.ShowIf(values) {
 				continue
 			}
 			if err := f.Parse(values[i], &answer); err != nil {
@@ -82,8 +82,8 @@ func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQ
 	names, notes = append(names, details), append(notes, tip)
 	for i := range questions[ruleIndex:] {
 		q := &questions[ruleIndex+i]
-		asked := q.Asked
-		q.Asked = func(values []string) bool {
+		asked := q.ShowIf
+		q.ShowIf = func(values []string) bool {
 			if values[ruleIndex] != details {
 				return false
 			}
@@ -91,7 +91,7 @@ func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQ
 			return asked == nil || asked(slices.Delete(slices.Clone(values), ruleIndex, ruleIndex+1))
 		}
 	}
-	field := dialog.Field{Label: text.RuleN, Choices: names, Value: names[0], Notes: notes}
+	field := dialog.Field{Label: text.RuleN, Choices: names, Value: names[0], ChoiceNotes: notes}
 	return slices.Insert(questions, ruleIndex,
 		TitleQuestion{Field: field, Parse: func(s string, into *meeting.NewTitle) error {
 			if s == details {

@@ -16,10 +16,12 @@ import (
 // offset is the number of fields before them in the form. Entering a known name
 // fills in that person's office.
 func PersonFields(c *ui.Context, offset int, p meeting.Person) []dialog.Field {
-	nameField := dialog.Field{Label: text.PersonName, Value: p.Name, Known: knownPersonNames(c), Who: true}
-	nameField.Within = func(typed string) string { return ParsePerson(meeting.Person{}, []string{"", typed, ""}).Name }
+	nameField := dialog.Field{Label: text.PersonName, Value: p.Name, KnownNames: knownPersonNames(c), IsName: true}
+	nameField.ExtractName = func(typed string) string {
+		return ParsePerson(meeting.Person{}, []string{"", typed, ""}).Name
+	}
 	if c.Form.Persons { // part of a name is enough to select a person
-		nameField.Units, nameField.Persons = len(nameField.Known), true
+		nameField.MemberCount, nameField.MembersArePersons = len(nameField.KnownNames), true
 	}
 	resolved := func(values []string) meeting.Person { return resolvePerson(c, p, values[offset+1]) }
 	requireName := func(v []string) error { // an honorific without a name would be dropped
@@ -30,11 +32,11 @@ func PersonFields(c *ui.Context, offset int, p meeting.Person) []dialog.Field {
 	}
 	return []dialog.Field{
 		{
-			Label: text.Honorific, Value: p.Honorific, Aside: true, Check: requireName,
-			Follows: func(v []string) string { return resolved(v).Honorific },
+			Label: text.Honorific, Value: p.Honorific, SkipInitialFocus: true, Check: requireName,
+			DeriveValue: func(v []string) string { return resolved(v).Honorific },
 		},
 		nameField,
-		{Label: text.Office, Value: p.Office, Follows: func(v []string) string { return resolved(v).Office }},
+		{Label: text.Office, Value: p.Office, DeriveValue: func(v []string) string { return resolved(v).Office }},
 	}
 }
 
@@ -91,7 +93,8 @@ func KnownNames(c *ui.Context) []string {
 
 // NameField returns fd set up to complete the name of a member or person.
 func NameField(c *ui.Context, fd dialog.Field) dialog.Field {
-	fd.Known, fd.Units, fd.Persons, fd.Who = KnownNames(c), len(c.Meeting.Units), c.Meeting.Info.Form.Persons, true
+	fd.KnownNames, fd.IsName = KnownNames(c), true
+	fd.MemberCount, fd.MembersArePersons = len(c.Meeting.Units), c.Meeting.Info.Form.Persons
 	return fd
 }
 
@@ -101,7 +104,7 @@ func NameField(c *ui.Context, fd dialog.Field) dialog.Field {
 func KnownNameField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd = NameField(c, fd)
 	if len(c.Meeting.Units) > 0 {
-		fd.Doubt = func(string) error { return nil }
+		fd.NameWarning = func(string) error { return nil }
 	}
 	return fd
 }
@@ -114,7 +117,7 @@ func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
 		return fd
 	}
 	m := c.Meeting
-	fd.Doubt = func(typedName string) error {
+	fd.NameWarning = func(typedName string) error {
 		u := MemberByName(m, typedName)
 		if u != nil && m.Phase() != meeting.Planned && u.Status != meeting.Present {
 			return &meeting.Refusal{Why: text.ErrNotThere, Details: []any{typedName}}
@@ -128,9 +131,9 @@ func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
 // need not be a member. Part of a name selects the known person who has it. If
 // any member's attendee is named, an unknown name needs confirmation.
 func OfficerField(c *ui.Context, fd dialog.Field) dialog.Field {
-	fd.Units, fd.Persons = len(fd.Known), true
+	fd.MemberCount, fd.MembersArePersons = len(fd.KnownNames), true
 	if slices.ContainsFunc(c.Meeting.Units, func(u *meeting.Unit) bool { return u.Attendee().Name != "" }) {
-		fd.Doubt = func(string) error { return nil }
+		fd.NameWarning = func(string) error { return nil }
 	}
 	return fd
 }
@@ -138,7 +141,7 @@ func OfficerField(c *ui.Context, fd dialog.Field) dialog.Field {
 // OwnersField is like [NameField], but accepts several names.
 func OwnersField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd = NameField(c, fd)
-	fd.Several = true
+	fd.MultipleNames = true
 	return fd
 }
 

@@ -147,7 +147,7 @@ func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog
 	}
 	sheet.Sum = func(row int, cells []string) string {
 		total, ok := m.Sum(func(criterion meeting.ID) (meeting.Points, bool) {
-			col := slices.IndexFunc(sheet.Cols, func(a dialog.Axis) bool { return a.Key == string(criterion) })
+			col := slices.IndexFunc(sheet.Cols, func(a dialog.GridHeader) bool { return a.Key == string(criterion) })
 			if col >= 0 {
 				if p, err := meeting.ParsePoints(cells[col]); err == nil {
 					return p, true
@@ -185,15 +185,16 @@ func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog
 
 // storedScoresTable returns the rows, columns and initial cells of the score
 // grid for stage.
-func storedScoresTable(c *ui.Context, stage meeting.Stage) dialog.Sheet {
+func storedScoresTable(c *ui.Context, stage meeting.Stage) dialog.GridSpec {
 	m := c.Meeting
-	sheet := dialog.Sheet{Total: text.ColTotal, Explain: c.Explain}
+	sheet := dialog.GridSpec{SumHeading: text.ColTotal, Explain: c.Explain}
 	for i, x := range m.Criteria {
 		hint := c.T(text.MaxOf, x.Name+" ("+c.T(text.CriterionKinds[x.Kind])+")", formatMaxPoints(c, x))
-		sheet.Cols = append(sheet.Cols, dialog.Axis{Key: string(x.ID), Name: hint, Head: criterionHeader(i, x)})
+		sheet.Cols = append(sheet.Cols,
+			dialog.GridHeader{Key: string(x.ID), Name: hint, ShortName: criterionHeader(i, x)})
 	}
 	for _, u := range m.Units {
-		sheet.Rows = append(sheet.Rows, dialog.Axis{Key: string(u.ID), Name: u.Name})
+		sheet.Rows = append(sheet.Rows, dialog.GridHeader{Key: string(u.ID), Name: u.Name})
 		var cells []string
 		for _, x := range m.Criteria {
 			cell := ""

@@ -63,7 +63,7 @@ func startField(f widget.Frame, i meeting.Info) dialog.Field {
 		Label: text.NewStart,
 		Value: text.FormatDateTime(i.Locale, i.Start),
 		Hint:  f.T(text.SuchAs, text.DateTimeExample(i.Locale)),
-		Heard: func(s string) string {
+		Interpret: func(s string) string {
 			start, err := text.ParseDateTimeNear(i.Locale, s, i.Start)
 			if err != nil {
 				return ""
@@ -94,13 +94,13 @@ func zoneQuestion(f widget.Frame, i meeting.Info, now time.Time) ui.Question[mee
 func zoneField(f widget.Frame, value string, now time.Time) dialog.Field {
 	zones := text.ZoneNames(f.Lang)
 	return dialog.Field{
-		Label:   text.NewClock,
-		Value:   value,
-		Hint:    f.T(text.NewClockHint),
-		Known:   zones,
-		Units:   len(zones),
-		Persons: true,
-		Heard: func(s string) string {
+		Label:             text.NewClock,
+		Value:             value,
+		Hint:              f.T(text.NewClockHint),
+		KnownNames:        zones,
+		MemberCount:       len(zones),
+		MembersArePersons: true,
+		Interpret: func(s string) string {
 			zone, err := ParseZone(s, now)
 			if err != nil {
 				return ""
@@ -176,7 +176,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	questions := adaptToMeeting(c, DetailQuestions(c.Frame, c.Meeting.Info, c.Now))
 	for i, q := range questions {
 		if len(labels) > 0 && !slices.Contains(labels, q.Label) {
-			questions[i].Unasked = true
+			questions[i].Hidden = true
 		}
 	}
 
@@ -186,7 +186,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	reason := ui.ParsedQuestion(text.QuorumWhy, "", c.T(text.QuorumWhyHint), func(*meeting.Info, string) error {
 		return nil
 	})
-	reason.Asked = func(v []string) bool {
+	reason.ShowIf = func(v []string) bool {
 		r, ok := meeting.ParseQuorum(v[quorumIndex])
 		return ok && r != c.Meeting.Info.QuorumRule() && c.Meeting.Phase() == meeting.Running
 	}
@@ -198,14 +198,14 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 			i.Year = i.Start.In(i.Locale.Zone()).Year()
 		}
 		b := c.Meeting.ChangeInfo(i)
-		if err == nil && reason.Asked(v) {
+		if err == nil && reason.ShowIf(v) {
 			b.Reason = v[reasonIndex]
 			if b.Reason == "" {
 				err = &dialog.FieldError{Field: reasonIndex, Err: &meeting.Refusal{Why: meeting.ErrReason}}
 			}
 		}
 		return b, err
-	}).Proposed(len(labels) > 0)
+	}).AcceptUnchanged(len(labels) > 0)
 }
 
 // questionIndex returns the index of the question with the given label, or -1.
@@ -245,7 +245,7 @@ func adaptToMeeting(c *ui.Context, questions []ui.Question[meeting.Info]) []ui.Q
 	}
 	for i := range questions {
 		q := &questions[i]
-		q.Unasked = hidden[q.Label]
+		q.Hidden = hidden[q.Label]
 		if label, ok := personLabels[q.Label]; ok && c.Meeting.Info.Form.Persons {
 			q.Label = label
 		}

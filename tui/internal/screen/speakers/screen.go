@@ -113,7 +113,7 @@ func Picker(c *ui.Context) dialog.Dialog {
 	var opts []dialog.Option
 	addOption := func(label, detail string, n meeting.NewSpeech) {
 		out := ui.BuildDialog(func() dialog.Dialog { return speechForm(c, n, false) })
-		opts = append(opts, dialog.Option{Label: label, Also: detail, Detail: detail, Out: out})
+		opts = append(opts, dialog.Option{Label: label, Keywords: detail, Detail: detail, Result: out})
 	}
 	for _, u := range c.Meeting.Units {
 		n, detail := meeting.NewSpeech{ID: c.NewID(), Unit: u.ID, Speaker: u.Name, Seconds: defaultSeconds}, ""
@@ -137,7 +137,7 @@ func Picker(c *ui.Context) dialog.Dialog {
 			n.Seconds = 0
 		}
 		return ui.OpenDialog{Dialog: speechForm(c, n, false)}
-	}).OfMembers()
+	}).WarnIfNotMember()
 }
 
 // GuestPicker returns a dialog that gives the floor to one of guests during the
@@ -149,7 +149,7 @@ func GuestPicker(c *ui.Context, it *meeting.Item, guests []meeting.Guest) dialog
 		queueAndBegin := ui.RecordAll{
 			Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}},
 		}
-		opts = append(opts, dialog.Option{Label: text.Capitalise(g.Person.String()), Out: queueAndBegin})
+		opts = append(opts, dialog.Option{Label: text.Capitalise(g.Person.String()), Result: queueAndBegin})
 	}
 	return dialog.NewPick(c.T(text.GuestWho), opts, nil)
 }
@@ -217,7 +217,7 @@ func NoteForm(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
 	return c.NewNoteForm(sp.Speaker, id, dialog.Field{Value: original}, func(s string) (meeting.Body, error) {
 		typed = s
 		return payload(c.Meeting), nil
-	}).Asking(func(submitted request.Request) request.Request {
+	}).ConfirmWith(func(submitted request.Request) request.Request {
 		r, _ := submitted.(ui.Record)
 		r.Rebuild = func(m *meeting.Meeting) (meeting.Body, error) { return payload(m), nil }
 		return r

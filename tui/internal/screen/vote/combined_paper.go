@@ -20,10 +20,10 @@ func combinedPaperField(c *ui.Context, t *meeting.Title, titles []*meeting.Title
 	}
 	choices := []string{c.T(text.CombinedPaperHeading, len(titles)), c.T(text.CombinedPaperAlone, t.Name)}
 	return dialog.Field{
-		Label:   text.CombinedPaperLabel,
-		Choices: choices,
-		Value:   choices[0],
-		Notes:   []string{strings.Join(names, "; "), ""},
+		Label:       text.CombinedPaperLabel,
+		Choices:     choices,
+		Value:       choices[0],
+		ChoiceNotes: []string{strings.Join(names, "; "), ""},
 	}
 }
 

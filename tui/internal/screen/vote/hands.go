@@ -20,7 +20,7 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	r = c.Meeting.Asked(r)
 	fields := candidateVoteFields(c, r, visibleTotals(r))
 	for i := range fields {
-		fields[i].Heard = func(s string) string { return handCountFeedback(c, r, i, s) }
+		fields[i].Interpret = func(s string) string { return handCountFeedback(c, r, i, s) }
 		if r.Title == "" {
 			fields[i].Hint = c.T(text.HandsHint)
 		}
@@ -42,11 +42,11 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		return recordHandCounts(c, r, votes)
 	}
 	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, fields, c.Explain, submit).
-		Inline(func(typed dialog.Typed) widget.Page { return voteInputPage(c, r, typed) }).
-		Needed().
-		Or("f2", ui.OpenPalette{})
+		Inline(func(typed dialog.InlineState) widget.Page { return voteInputPage(c, r, typed) }).
+		Required().
+		WithAlternative("f2", ui.OpenPalette{})
 	for _, divide := range divideMotionActions(c, r) {
-		form.Or(divide.Keys[0], divide.Do())
+		form.WithAlternative(divide.Keys[0], divide.Do())
 	}
 	return form
 }
@@ -72,7 +72,7 @@ func votesAgainstForm(c *ui.Context, r *meeting.Round, votes []tally.Votes, i in
 	return dialog.NewForm(question, []dialog.Field{{
 		Label: text.HandsAgainst,
 		Hint:  c.T(text.AgainstHint, votes[i].Agree, votes[i].Uncounted),
-		Heard: func(s string) string {
+		Interpret: func(s string) string {
 			if s == "" {
 				return ""
 			}
@@ -89,16 +89,18 @@ func votesAgainstForm(c *ui.Context, r *meeting.Round, votes []tally.Votes, i in
 		updated := slices.Clone(votes)
 		updated[i] = v
 		return recordHandCounts(c, r, updated)
-	}).Inline(func(typed dialog.Typed) widget.Page {
-		updated := dialog.Typed{
-			Focus: i, Before: agree, Remarks: append([]widget.Span{widget.Strong.Span(question)}, typed.Remarks...),
+	}).Inline(func(typed dialog.InlineState) widget.Page {
+		updated := dialog.InlineState{
+			Focus:        i,
+			BeforeCursor: agree,
+			Remarks:      append([]widget.Span{widget.Strong.Span(question)}, typed.Remarks...),
 		}
 		for _, v := range votes {
 			updated.Values = append(updated.Values, formatVotes(v))
 		}
 		updated.Values[i] = agree + typed.Values[0]
 		return voteInputPage(c, r, updated)
-	}).Needed()
+	}).Required()
 }
 
 // handCountFeedback returns a message that says how the input s for candidate i

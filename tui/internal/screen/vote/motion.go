@@ -95,8 +95,8 @@ func matterQuestion(c *ui.Context, x motionInput) ui.Question[motionInput] {
 	q := ui.ChoiceQuestion(text.MatterLabel, c.T(text.MatterHint), meeting.Matters(),
 		cmp.Or(x.About, meeting.MatterOf(x.Question)), label,
 		func(x *motionInput, m meeting.Matter) { x.About = m })
-	q.Follows = func(values []string) string { return label(meeting.MatterOf(values[0])) }
-	q.Asked = func(values []string) bool { return meeting.MatterOf(values[0]) != meeting.Business }
+	q.DeriveValue = func(values []string) string { return label(meeting.MatterOf(values[0])) }
+	q.ShowIf = func(values []string) bool { return meeting.MatterOf(values[0]) != meeting.Business }
 	return q
 }
 
@@ -196,7 +196,7 @@ func moverQuestions(c *ui.Context, current meeting.Motion) []ui.Question[motionI
 	}
 	for i := range questions {
 		questions[i].Field = people.PresentMemberField(c, questions[i].Field)
-		questions[i].Aside = true
+		questions[i].SkipInitialFocus = true
 	}
 	return questions
 }
@@ -233,7 +233,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 			}
 			return parse(s, into)
 		}
-		q.Asked = func(values []string) bool { return values[offset+1] == c.T(text.MajorityOther) }
+		q.ShowIf = func(values []string) bool { return values[offset+1] == c.T(text.MajorityOther) }
 		return q
 	}
 	bases := []tally.Base{tally.Present, tally.Cast, tally.Members, tally.Voters}
@@ -333,8 +333,8 @@ func abandonMotionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	ifChosen := func(s int) func([]string) bool { return func(v []string) bool { return v[0] == names[s] } }
 	return c.NewForm(c.T(text.MotionEnd)+": "+r.Subject, []dialog.Field{
 		{Label: text.MotionEnd, Choices: names, Value: names[0]},
-		{Label: text.MotionUntil, Hint: c.T(text.MotionUntilHint), Asked: ifChosen(1)},
-		{Label: text.Reason, Hint: c.T(text.ForMethod(r.Method, text.VoidHint)), Asked: ifChosen(2)},
+		{Label: text.MotionUntil, Hint: c.T(text.MotionUntilHint), ShowIf: ifChosen(1)},
+		{Label: text.Reason, Hint: c.T(text.ForMethod(r.Method, text.VoidHint)), ShowIf: ifChosen(2)},
 	}, func(v []string) (meeting.Body, error) {
 		switch state := states[ui.ChoiceIndex(names, v[0])]; state {
 		case meeting.Dropped:

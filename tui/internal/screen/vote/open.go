@@ -36,7 +36,7 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 		}
 	}
 	visibilities, visibilityField := countVisibilityField(c, rule)
-	visibilityField.Aside = askWritten
+	visibilityField.SkipInitialFocus = askWritten
 	reason := text.SeatsOpen
 	if further && paper.Tie(last.Verdict) {
 		reason = text.SeatsTied
@@ -44,17 +44,17 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 	fields := []dialog.Field{
 		visibilityField,
 		{
-			Label:   text.Reason,
-			Value:   strings.TrimSuffix(c.InMeetingLanguage(reason.With(next.Seats)), "."),
-			Hint:    hint,
-			Unasked: !further,
+			Label:  text.Reason,
+			Value:  strings.TrimSuffix(c.InMeetingLanguage(reason.With(next.Seats)), "."),
+			Hint:   hint,
+			Hidden: !further,
 		},
 		{
-			Label:   text.ForMethod(t.Rule.Method, text.WrittenLabel),
-			Value:   "0",
-			Hint:    hint,
-			Unasked: !askWritten,
-			Public:  true,
+			Label:  text.ForMethod(t.Rule.Method, text.WrittenLabel),
+			Value:  "0",
+			Hint:   hint,
+			Hidden: !askWritten,
+			Public: true,
 		},
 	}
 	title := c.T(text.ForMethod(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
@@ -98,7 +98,7 @@ func countVisibilityField(c *ui.Context, rule meeting.Rule) ([]roomview.CountVis
 		allowed = allowed[1:]
 	}
 	field := dialog.Field{
-		Label: text.CountVisibilityLabel, Hint: c.T(text.CountVisibilityHint), Unasked: !rule.Method.Secret(),
+		Label: text.CountVisibilityLabel, Hint: c.T(text.CountVisibilityHint), Hidden: !rule.Method.Secret(),
 	}
 	for _, visibility := range allowed {
 		label := c.T(text.CountVisibilities[string(visibility)])

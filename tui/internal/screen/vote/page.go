@@ -36,7 +36,7 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 	case r.Counted() && (r.Method.Secret() || r.Uncounted()): // there are no input boxes to review
 		return v.resultPage(c, r)
 	}
-	typed := dialog.Typed{Values: make([]string, len(r.Candidates)), Focus: -1}
+	typed := dialog.InlineState{Values: make([]string, len(r.Candidates)), Focus: -1}
 	for i, votes := range visibleTotals(r).Names {
 		typed.Values[i] = formatVotes(votes)
 	}
@@ -157,7 +157,7 @@ func rulePassage(c *ui.Context, r *meeting.Round) widget.Passage {
 // voteInputPage returns the page on which the votes of r are typed. It has an
 // input box for each candidate or, for a motion, boxes for votes in favour,
 // votes against and abstentions. typed is the input so far.
-func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.Typed) widget.Page {
+func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.InlineState) widget.Page {
 	p := widget.Page{
 		Intro:   []widget.Passage{subjectPassage(c, r)},
 		Remarks: typed.Remarks,
@@ -181,7 +181,7 @@ func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.Typed) widget.P
 			boxes[0] = "-"
 		}
 		boxes[2] = strings.TrimSpace(strings.Join(boxes[2:], " ")) // keep any surplus numbers visible
-		focus = min(len(splitVoteNumbers(typed.Before+"0"))-1, len(labels)-1)
+		focus = min(len(splitVoteNumbers(typed.BeforeCursor+"0"))-1, len(labels)-1)
 		if typed.Focus < 0 {
 			focus = -1
 		}

@@ -138,7 +138,8 @@ func (v *Screen) toggleMark(c *ui.Context, r *meeting.Round, p meeting.Paper, i 
 	}
 	option := func(word lang.Text, m tally.Mark) dialog.Option {
 		return dialog.Option{
-			Label: text.Capitalise(c.T(word)), Out: ui.WithContext(func(*ui.Context) request.Request { return set(m) }),
+			Label:  text.Capitalise(c.T(word)),
+			Result: ui.WithContext(func(*ui.Context) request.Request { return set(m) }),
 		}
 	}
 	options := []dialog.Option{option(text.MarkDisagree, tally.Disagree), option(text.MarkNone, tally.None)}
@@ -253,7 +254,7 @@ func (v *Screen) spoilAction(c *ui.Context, r *meeting.Round, p meeting.Paper) u
 func spoilReasonPicker(c *ui.Context, set func(reason string) request.Request) dialog.Dialog {
 	var opts []dialog.Option
 	for _, w := range text.SpoilReasons {
-		opts = append(opts, dialog.Option{Label: c.T(w), Out: set(c.InMeetingLanguage(w))})
+		opts = append(opts, dialog.Option{Label: c.T(w), Result: set(c.InMeetingLanguage(w))})
 	}
 	return dialog.NewPick(c.T(text.PaperSpoil), opts, func(typed string) request.Request {
 		if !ui.LooksLikeReason(typed) {

@@ -63,7 +63,7 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 			// Enter may have been pressed twice, so let the next mark dismiss the
 			// question and apply to this ballot paper.
 			return ui.BuildDialog(func() dialog.Dialog {
-				return question(unmarkedPaperQuestion(c, r, p)...).Passing()
+				return question(unmarkedPaperQuestion(c, r, p)...).ForwardOtherKeys()
 			})
 		case p.Number > issued && !v.entry.extraConfirmed:
 			return ui.BuildDialog(func() dialog.Dialog { return question(c.T(text.AskExtra, issued, p.Number)) })

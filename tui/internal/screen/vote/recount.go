@@ -32,7 +32,7 @@ func (v *Screen) beginRecountAction(c *ui.Context, r *meeting.Round) ui.Action {
 		loose := c.T(text.PapersLoose)
 		tellerField := people.OfficerField(c,
 			people.NameField(c, dialog.Field{Label: text.RecountTeller, Value: teller}))
-		tellerField.Doubt = func(typed string) error {
+		tellerField.NameWarning = func(typed string) error {
 			isTeller := func(x meeting.Candidate) bool { return name.Equal(x.Name, typed) }
 			if slices.ContainsFunc(r.Candidates, isTeller) {
 				return &meeting.Refusal{Why: text.ErrStands, Details: []any{typed}}
@@ -111,7 +111,7 @@ func (v *Screen) differencePicker(c *ui.Context, r *meeting.Round, d meeting.Dif
 				return b, nil
 			})
 		return dialog.Option{
-			Label: c.T(word, reading), Why: c.RefusalText(probe), Out: ui.OpenDialog{Dialog: reasonForm},
+			Label: c.T(word, reading), DisabledReason: c.RefusalText(probe), Result: ui.OpenDialog{Dialog: reasonForm},
 		}
 	}
 	first, second := formatBothReadings(c, r, d)

@@ -96,7 +96,8 @@ func confirmDeclarationDialog(c *ui.Context, r *meeting.Round, body meeting.Roun
 		return summary
 	}
 	declare := declareResultRequest(r, body)
-	return dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), declare).Above(drawSummary)
+	return dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), declare).
+		WithPreamble(drawSummary)
 }
 
 // declareWarnings returns the warnings that the user should read before

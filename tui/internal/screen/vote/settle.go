@@ -40,15 +40,15 @@ func (v *Screen) settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Ro
 		label = text.RunOffOpen
 	}
 	options := []dialog.Option{{
-		Label: text.Capitalise(c.T(text.ForMethod(t.Rule.Method, label))),
-		Why:   c.RefusalText(nextRound),
-		Out:   ui.OpenDialog{Dialog: OpenRoundForm(c, t, nextRound, true)},
+		Label:          text.Capitalise(c.T(text.ForMethod(t.Rule.Method, label))),
+		DisabledReason: c.RefusalText(nextRound),
+		Result:         ui.OpenDialog{Dialog: OpenRoundForm(c, t, nextRound, true)},
 	}}
 	if !t.Closed { // nominations are open, and come before a further round
 		nominate := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t, ui.RunNextStep{}) })
 		options[0] = dialog.Option{
-			Label: c.T(text.DueMore, t.Name),
-			Out:   request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, nominate},
+			Label:  c.T(text.DueMore, t.Name),
+			Result: request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, nominate},
 		}
 	}
 	ways := c.Meeting.WaysFor(t.Office)
@@ -62,12 +62,12 @@ func (v *Screen) settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Ro
 			continue
 		}
 		options = append(options, dialog.Option{
-			Label: text.Capitalise(c.T(text.ForMethod(r.Method, text.Ways[w]))),
-			Why:   c.RefusalText(v.trialSettlement(c, r, w)),
-			Out:   ui.OpenDialog{Dialog: v.settlementForm(c, r, w)},
+			Label:          text.Capitalise(c.T(text.ForMethod(r.Method, text.Ways[w]))),
+			DisabledReason: c.RefusalText(v.trialSettlement(c, r, w)),
+			Result:         ui.OpenDialog{Dialog: v.settlementForm(c, r, w)},
 		})
 	}
-	return dialog.NewPick(c.T(text.SettleName)+": "+r.Subject, options, nil).FromPossible()
+	return dialog.NewPick(c.T(text.SettleName)+": "+r.Subject, options, nil).StartAtEnabled()
 }
 
 // trialSettlement returns a placeholder event payload for checking whether r
@@ -150,7 +150,7 @@ func (v *Screen) settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) 
 			b.Witnesses = val[n+1]
 		}
 		return b, nil
-	}).Asking(func(decided request.Request) request.Request {
+	}).ConfirmWith(func(decided request.Request) request.Request {
 		details := text.Capitalise(countview.SettlementDetails(c.Frame, r,
 			&meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
 		lines := []string{

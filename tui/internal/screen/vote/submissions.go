@@ -55,12 +55,12 @@ func submissionDialog(c *ui.Context, item *meeting.Item, x motionInput) dialog.D
 		return submitMotionForm(c, item, x)
 	}
 	options := []dialog.Option{
-		{Label: c.T(text.MotionAnother), Out: ui.OpenDialog{Dialog: submitMotionForm(c, item, x)}},
+		{Label: c.T(text.MotionAnother), Result: ui.OpenDialog{Dialog: submitMotionForm(c, item, x)}},
 	}
 	for _, s := range waiting {
 		edit := submitMotionForm(c, item, motionFromEvent(meeting.Put(s.ID, s)))
 		options = append(options, dialog.Option{
-			Label: s.Question, Note: c.T(text.MotionChange), Out: ui.OpenDialog{Dialog: edit},
+			Label: s.Question, Note: c.T(text.MotionChange), Result: ui.OpenDialog{Dialog: edit},
 		})
 	}
 	return dialog.NewPick(item.Name, options, func(typed string) request.Request {
@@ -112,11 +112,11 @@ func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) 
 		return putAlone
 	}
 	options := []dialog.Option{
-		{Label: c.T(text.MotionsInTurn), Out: putAlone},
+		{Label: c.T(text.MotionsInTurn), Result: putAlone},
 		{
-			Label: text.Capitalise(c.T(text.MotionsTogether, len(combinable))),
-			Note:  c.T(text.MotionsTogetherHint),
-			Out:   openMotionVote(meeting.Put(c.NewID(), combinable...)),
+			Label:  text.Capitalise(c.T(text.MotionsTogether, len(combinable))),
+			Note:   c.T(text.MotionsTogetherHint),
+			Result: openMotionVote(meeting.Put(c.NewID(), combinable...)),
 		},
 	}
 	if strings.Contains(name.Search(item.Name), "consent") { // a consent agenda is usually voted on as a whole
@@ -134,7 +134,7 @@ func divideMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	}
 	b, label := meeting.MotionDivided{Round: r.ID}, text.MotionDivide
 	by := ui.TextQuestion(text.DivideBy, "", "", func(b *meeting.MotionDivided) *string { return &b.By })
-	by.Field, by.Aside = people.PresentMemberField(c, by.Field), len(r.Together) > 0
+	by.Field, by.SkipInitialFocus = people.PresentMemberField(c, by.Field), len(r.Together) > 0
 	questions := []ui.Question[meeting.MotionDivided]{by}
 	if len(r.Together) > 0 {
 		b.Out, label = r.Together[0].ID, text.MotionTakeOut

@@ -87,8 +87,8 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 				loose := begin
 				loose.Loose = true
 				return dialog.NewPick(text.Capitalise(c.T(text.RecountBegin))+": "+r.Subject, []dialog.Option{
-					{Label: c.T(text.PapersLoose), Detail: c.T(text.PapersBearHint), Out: ui.Record{Body: loose}},
-					{Label: c.T(text.PapersNumbered), Out: ui.Record{Body: begin}},
+					{Label: c.T(text.PapersLoose), Detail: c.T(text.PapersBearHint), Result: ui.Record{Body: loose}},
+					{Label: c.T(text.PapersNumbered), Result: ui.Record{Body: begin}},
 				}, nil)
 			})}
 	case s.SecondCount, r.Recounting():

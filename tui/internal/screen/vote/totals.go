@@ -27,16 +27,16 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		{Label: text.ReturnedLabel, Value: strconv.Itoa(old.Returned)},
 		{Label: text.InvalidLabel, Value: strconv.Itoa(old.Invalid)},
 		{
-			Label: text.InvalidReasons,
-			Aside: true,
-			Value: formatInvalidReasons(old.Reasons),
-			Hint:  c.T(text.InvalidReasonsHint),
+			Label:            text.InvalidReasons,
+			SkipInitialFocus: true,
+			Value:            formatInvalidReasons(old.Reasons),
+			Hint:             c.T(text.InvalidReasonsHint),
 		},
 		{
-			Label:   text.BlankPapers,
-			Value:   strconv.Itoa(old.Blank),
-			Hint:    c.T(text.BlankPapersHint),
-			Unasked: r.Rule.Strike,
+			Label:  text.BlankPapers,
+			Value:  strconv.Itoa(old.Blank),
+			Hint:   c.T(text.BlankPapersHint),
+			Hidden: r.Rule.Strike,
 		},
 	}
 	headerFields := len(fields)

@@ -168,7 +168,8 @@ func TestImportRoster_UpdatesExistingMembers(t *testing.T) {
 	s.Want("~ VĂN PHÒNG BỘ", "→ “Nguyễn Văn An”")
 	s.Press("enter", "enter")
 	m := s.M()
-	s.Assert(len(m.Units) == 3 && m.Units[0].Representative.Name == "Nguyễn Văn An" && m.Units[0].Name == "Văn phòng Bộ",
+	office := m.Units[0]
+	s.Assert(len(m.Units) == 3 && office.Representative.Name == "Nguyễn Văn An" && office.Name == "Văn phòng Bộ",
 		"the members are %+v", m.Units)
 	take()
 	s.WantText(text.RosterSame, 1)

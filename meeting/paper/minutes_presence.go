@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/phrase"
 )
 
 // writeChairsByItem writes who chaired which items, if the chair changed hands.
@@ -113,7 +114,9 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 func (w *writer) timedElectorateTemplate(key string) string {
 	custom := w.m.Phrases[key]
 	if custom == "" {
-		return w.localise(lang.Text{lang.English: timedElectoratePhrases[key]})
+		standard := phrase.Text(key)
+		standard[lang.English] = timedElectoratePhrases[key]
+		return w.localise(standard)
 	}
 	if counts, ok := strings.CutPrefix(custom, "Present: "); ok {
 		return "Present at {time}: " + counts

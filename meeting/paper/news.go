@@ -56,5 +56,5 @@ func (w *writer) newsWinnersSentence(r *meeting.Round, names []string) string {
 		return w.purposePrefix(r) + w.winnersSentence(r, names)
 	}
 	result := lowerFirst(w.resultPredicate(r, len(names)))
-	return w.decisionStyle().localise(lang.Text{lang.Vietnamese: "Hội nghị %s: %s."}, result, w.joinNames(names))
+	return w.decisionStyle().localise(lang.Text{"Hội nghị %s: %s.", "The meeting %s: %s."}, result, w.joinNames(names))
 }

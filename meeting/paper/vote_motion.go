@@ -486,7 +486,7 @@ func (w *writer) writeEnglishRollCall(r *meeting.Round) {
 	if r.Method != meeting.RollCallVote {
 		return
 	}
-	noAnswer := lang.Text{lang.English: "No answer, counted as abstaining"}
+	noAnswer := lang.Text{"Không trả lời, tính là không có ý kiến", "No answer, counted as abstaining"}
 	namesByAnswer := map[lang.Text][]string{}
 	for _, id := range r.Electorate {
 		answer := noAnswer

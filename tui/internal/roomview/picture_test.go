@@ -83,7 +83,7 @@ func TestSpeaker_ShowsRepresentativeButNoOvertime(t *testing.T) {
 	s.WantRoom("member", "Lê Thị Thử", story.MemberNames[0], "còn 4:32")
 	s.WaitMinutes(20)
 	p, _ := s.App.RoomPicture()
-	s.Assert(p.String() == "Lê Thị Thử\nHết giờ\n"+story.MemberNames[0], "the hall sees\n%s", p)
+	s.Assert(p.String() == "Lê Thị Thử\nHết giờ\n"+story.MemberNames[0], "slide:\n%s", p)
 }
 
 // The visibility is chosen when the vote opens. The record stores that totals

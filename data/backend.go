@@ -59,8 +59,8 @@ func (be Backend) Export(
 // created.
 func (be Backend) exportDir() string { return cmp.Or(be.Out, place.PapersFolder()) }
 
-// Open opens a folder or file in the system's default program, without waiting
-// for it.
+// Open opens a folder, file or web address in the system's default program,
+// without waiting for it.
 func (Backend) Open(path string) error {
 	command := map[string][]string{"windows": {"explorer"}, "darwin": {"open"}}[runtime.GOOS]
 	if command == nil {

@@ -71,7 +71,7 @@ type Backend interface {
 	KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCopyKept, error)
 	// SignedFiles lists files that may contain signed minutes.
 	SignedFiles() []string
-	// Open opens a folder or file in the system's default application.
+	// Open opens a folder, file or web address in the system's default application.
 	Open(path string) error
 	// Backup makes a backup. The reason is a single word, such as "declared".
 	Backup(reason string) error

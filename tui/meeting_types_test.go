@@ -26,7 +26,7 @@ func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
 	s.Want("Nguyễn Văn An") // the first member is suggested as chair
 	s.Press("f4", "Đỗ Thị Dung", "f4", "enter", "enter")
 	s.WantNot("đơn vị", "Hội nghị", "năm 20")
-	s.Press("2", "ctrl+a", "1", "enter")
+	s.Press("2", "ctrl+a", "1", "enter", "enter") // no projector
 	t.Logf("a staff meeting runs after %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
 	s.Assert(s.Presses <= 14, "it took %d keys", s.Presses)
 

@@ -36,15 +36,15 @@ func lastMeeting(s *story.Story) *meeting.Meeting {
 }
 
 // A meeting needs only a type and an organisation before it can begin.
-func TestNewMeeting_BeginsAfterFiveKeys(t *testing.T) {
+func TestNewMeeting_BeginsAfterSixKeys(t *testing.T) {
 	s := story.Open(t, nil).Press("enter", "enter", "Cụm thi đua số 2", "shift+tab", "enter")
 	s.Want("Chưa ghi: đơn vị, chủ trì, thư ký")
 	s.Program.Press("enter") // a double press must not begin the meeting
 	s.Assert(lastMeeting(s).Phase() == meeting.Planned, "the meeting has begun")
-	s.Press("enter")
+	s.Press("enter", "enter") // no projector
 	s.Assert(lastMeeting(s).Phase() == meeting.Running && lastMeeting(s).Info.Cluster == "Cụm thi đua số 2", "got %+v",
 		lastMeeting(s).Info)
-	s.Assert(s.Presses == 5, "it took %d keys", s.Presses)
+	s.Assert(s.Presses == 6, "it took %d keys", s.Presses)
 	s.WantNot("Chưa ghi")
 }
 
@@ -244,7 +244,7 @@ func TestNewMeeting_TypeOptionAppliesOnce(t *testing.T) {
 	s.WantText(text.MeetingTypePick)
 }
 
-func TestNewMeeting_EachTypeBeginsInFourKeys(t *testing.T) {
+func TestNewMeeting_EachTypeBeginsInFiveKeys(t *testing.T) {
 	for _, c := range []struct {
 		speaks      lang.Lang
 		finds, body string
@@ -254,9 +254,9 @@ func TestNewMeeting_EachTypeBeginsInFourKeys(t *testing.T) {
 		{lang.English, "board", "Riverside Trust"},
 	} {
 		s := story.Open(t, nil, func(o *tui.Options) { o.Lang = c.speaks })
-		s.Press("enter", c.finds, "enter", c.body, "f4", "enter")
+		s.Press("enter", c.finds, "enter", c.body, "f4", "enter", "enter") // no projector
 		m := lastMeeting(s)
-		s.Assert(m.Phase() == meeting.Running && s.Presses == 4, "%s is %s after %d keys", c.body, m.Phase(), s.Presses)
+		s.Assert(m.Phase() == meeting.Running && s.Presses == 5, "%s is %s after %d keys", c.body, m.Phase(), s.Presses)
 	}
 }
 

@@ -47,7 +47,7 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 		"the follow-ups are %+v", m.Directives)
 	s.Press("6", "left")
 	s.Want("Kiện toàn Hội đồng")
-	s.Press("2", "ctrl+a", "1", "enter")
+	s.Press("2", "ctrl+a", "1", "enter", "enter") // no projector
 	s.Assert(s.Backend.Replay(t, s.MeetingIDs()[1]).Phase() == meeting.Running, "the meeting did not begin")
 }
 
@@ -149,7 +149,7 @@ func TestImportRoster_CreatesMeetingAfterPreview(t *testing.T) {
 	s.Assert(m.Info.Start.In(meeting.Zone).Hour() == 14, "it begins at %v", m.Info.Start)
 	s.Find("thong tin")
 	s.Want("14:00 18/12/2020")
-	s.Press("esc", "2", "ctrl+a", "1", "enter")
+	s.Press("esc", "2", "ctrl+a", "1", "enter", "enter") // no projector
 	s.Assert(s.Backend.Replay(t, s.MeetingIDs()[0]).Phase() == meeting.Running, "the meeting did not begin")
 }
 

@@ -147,7 +147,8 @@ func (a *App) leaveMeeting() tea.Cmd {
 	a.resetRoomWindow()
 	a.handle(a.opts.Devices.Leave(a.screenContext()))
 	if r := a.rehearsal; r != nil {
-		a.backend, a.privacy.SingleScreen, a.rehearsal = r.Backend, r.singleScreen, nil
+		a.backend, a.rehearsal = r.Backend, nil
+		a.setProjector(r.projector)
 	} else {
 		a.home.UpdateMeeting(a.ledger.ID, a.ledger.M)
 	}

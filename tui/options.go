@@ -51,6 +51,8 @@ type Options struct {
 	Devices Devices
 	// RoomPublisher feeds the room view's window. It is nil if there can be no window.
 	RoomPublisher RoomPublisher
+	// RoomPage serves the room view to a browser on a second screen. It may be nil.
+	RoomPage RoomPage
 	// NoAnimation turns off the animation of vote bars.
 	NoAnimation bool
 	// BackupBehindSince returns the time since which the second backup location has been

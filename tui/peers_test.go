@@ -283,7 +283,7 @@ func TestPeers_WarnOfClockOffsetBeforeMeeting(t *testing.T) {
 	d.AddMeetings(t, clock, story.Created(5)...)
 	m := startMachine(t, clock, &peerBackend{Backend: d, name: "a", clockLag: 3 * time.Minute})
 	m.Want("chậm 03:00")
-	m.Press("enter")
+	m.Press("enter", "enter") // no projector
 	m.WantNot("chậm 03:00")
 	m.Press("f1", "end")
 	m.Want("chậm 03:00")

@@ -6,7 +6,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/dialog"
@@ -25,11 +24,9 @@ import (
 // chose to show in the room view.
 const roomChoiceDraftKey = "stage"
 
-// The keys of the room view's settings.
-const (
-	singleScreenSetting    = "one-screen"  // whether the audience sees this terminal
-	countVisibilitySetting = "count-sight" // how much of the last secret count it saw
-)
+// countVisibilitySetting is the key of the setting that holds how much of the
+// last secret count the audience saw.
+const countVisibilitySetting = "count-sight"
 
 // roomActions returns the actions that control the room view. They are always
 // enabled.
@@ -37,17 +34,10 @@ func (a *App) roomActions(c *ui.Context) []ui.Action {
 	act := func(name lang.Text, do func() request.Request, keys ...string) ui.Action {
 		return ui.Action{Keys: keys, Name: name, Do: do}
 	}
-	singleScreenLabel := text.RoomSingleScreen
-	if a.privacy.SingleScreen {
-		singleScreenLabel = text.RoomSingleScreenEnd
-	}
 	toggleCover := func() request.Request { a.privacy.ToggleCover(a.consoleState()); return nil }
 	toggleSlide := func() request.Request { a.privacy.ToggleSlide(a.consoleState()); return nil }
-	toggleSingleScreen := func() request.Request {
-		return request.Background(a.setSingleScreen(!a.privacy.SingleScreen))
-	}
 	out := []ui.Action{act(text.RoomCover, toggleCover, "f9", "ctrl+g"), act(text.RoomHide, toggleSlide, "f12")}
-	return append(append(out, sceneActions(c)...), act(singleScreenLabel, toggleSingleScreen))
+	return slices.Concat(out, sceneActions(c), a.projectorActions())
 }
 
 // handleRoomKey handles F9 and F12 immediately, even over a dialog or during a
@@ -111,43 +101,10 @@ func (a *App) holdsPrivateText(d dialog.Dialog) bool {
 	return ok && private.Discreet()
 }
 
-// setSingleScreen sets whether the audience sees this terminal, and saves that
-// for all meetings.
-func (a *App) setSingleScreen(single bool) tea.Cmd {
-	a.privacy.SetSingleScreen(single)
-	message, value := text.RoomSingleScreenOff, "off"
-	if single {
-		message, value = text.RoomSingleScreenOn, "on"
-	}
-	a.status = statusMessage{text: a.t(message)}
-	return a.saveSetting(singleScreenSetting, value)
-}
-
 // saveSetting returns a command that saves a setting and reports any error.
 func (a *App) saveSetting(key, value string) tea.Cmd {
 	backend := a.backend
 	return tea.Cmd(request.Try(func() error { return backend.SaveSetting(key, []byte(value)) }))
-}
-
-// askIfMirrored asks whether the audience sees this terminal, if r begins the
-// meeting and the answer is not yet known. It reports whether it asked. If so,
-// r is recorded after the answer.
-func (a *App) askIfMirrored(r ui.Record) bool {
-	_, begins := r.Body.(meeting.ItemBegun)
-	practice := a.rehearsal != nil || a.opts.Demo
-	beginsMeeting := begins && !practice && a.ledger.M.Phase() == meeting.Planned
-	if !beginsMeeting || a.privacy.SingleScreenKnown || a.consoleState().HasRoomWindow {
-		return false
-	}
-	option := func(single bool, label, note lang.Text) dialog.Option {
-		choose := func() tea.Cmd { return tea.Batch(a.setSingleScreen(single), a.recordEvent(r)) }
-		return dialog.Option{Label: a.t(label), Note: a.t(note), Result: request.Run(choose)}
-	}
-	options := []dialog.Option{
-		option(false, text.MirrorNo, text.MirrorNoNote), option(true, text.MirrorYes, text.MirrorYesNote),
-	}
-	a.dialogs.Open(dialog.NewPick(a.t(text.MirrorAsk), options, nil))
-	return true
 }
 
 // showScene pins the scene that a screen requests, or unpins it if the scene is
@@ -171,7 +128,7 @@ func (a *App) consoleState() roomview.ConsoleState {
 	return roomview.ConsoleState{
 		Scene:         a.visibleScene(),
 		Private:       a.privateContent(),
-		HasRoomWindow: a.opts.RoomPublisher != nil && a.opts.RoomPublisher.Watched(a.ledger.ID),
+		HasRoomWindow: a.hasRoomWindow(),
 	}
 }
 

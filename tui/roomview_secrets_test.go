@@ -85,7 +85,7 @@ func (g *watchedSession) enterWouldUncover() bool {
 	}
 	console := ansi.Strip(g.View().Content)
 	commands := []lang.Text{
-		text.RoomCover, text.RoomSingleScreen, text.RoomSingleScreenEnd, text.HomeName, text.RehearseEnd,
+		text.RoomCover, text.ProjectorUseSecond, text.ProjectorUseNone, text.HomeName, text.RehearseEnd,
 	}
 	return slices.ContainsFunc(commands, func(w lang.Text) bool {
 		return strings.Contains(console, "▸ "+text.Capitalise(w[lang.Vietnamese]))

@@ -125,8 +125,8 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 				checkNoMatch(t, c.other, at, s.Screen())
 				s.Resize(80, 24)
 			}
-			s.Press("2", "ctrl+a", "1", "enter")
-			for range 12 { // every item, on its screen
+			s.Press("2", "ctrl+a", "1", "enter", "enter") // no projector
+			for range 12 {                                // every item, on its screen
 				checkScreens("agenda")
 				s.Press("1", "enter")
 			}

@@ -95,7 +95,7 @@ func checkMinutes(s *story.Story, want string) {
 func beginFirstItem(s *story.Story) {
 	s.T.Helper()
 	s.Elapsed = 30 * time.Minute
-	s.Press("1", "enter")
+	s.Press("1", "enter", "enter") // no projector
 }
 
 // excuseMembers records apologies for the members at the given distances from

@@ -26,7 +26,7 @@ func TestDevices_CountOnCluster(t *testing.T) {
 	t.Cleanup(func() { _ = keeper.Close() })
 	events, err := demo.Planned()
 	if err == nil {
-		err = errors.Join(keeper.Import(demo.ID, events), keeper.SaveSetting("one-screen", []byte("off")))
+		err = errors.Join(keeper.Import(demo.ID, events), skipProjectorQuestion(keeper))
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -40,12 +40,21 @@ func newSecretary(t *testing.T, hour, minute int) *secretary {
 	s.setClock(hour, minute)
 	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
 	events, err := demo.Planned()
-	err = errors.Join(err, s.store.Put(demo.ID, events, false), s.store.SaveSetting("one-screen", []byte("off")))
+	err = errors.Join(err, s.store.Put(demo.ID, events, false), skipProjectorQuestion(s.store))
 	if err != nil {
 		t.Fatal(err)
 	}
 	s.startUI()
 	return s
+}
+
+// skipProjectorQuestion marks the projector question of the demo conference as
+// answered.
+func skipProjectorQuestion(store interface {
+	SaveDraft(id, key string, value []byte) error
+},
+) error {
+	return store.SaveDraft(demo.ID, "introduced", []byte("projector"))
 }
 
 func (s *secretary) openDatabase(path string) {

@@ -31,7 +31,6 @@ func newStickLaptop(t *testing.T) *stickLaptop {
 	t.Cleanup(func() { l.must(keeper.Close()) })
 	l.mirror = data.NewMirror(data.Backend{Keeper: keeper, Out: t.TempDir()}, func() []string { return nil })
 	l.backend = l.mirror.Backend()
-	l.must(l.backend.SaveSetting("one-screen", []byte("off")))
 	return l
 }
 

@@ -31,8 +31,8 @@ func TestDemo_OffersBothAndResumes(t *testing.T) {
 	x.press("\r")
 	x.awaitText("Attendance and apologies")
 	x.press("\r") // the first item
-	x.awaitText("Does the room see this screen?")
-	x.press("only\r")
+	x.awaitText("Is there a projector?")
+	x.press("no pro\r")
 	x.awaitText("Ctrl+Z")
 	x.kill()
 	startOnTerminal(t, program, "--db", db, "--lang", "en", "demo").awaitText("▶ 1 · Attendance")

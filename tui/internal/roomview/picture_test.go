@@ -111,25 +111,6 @@ func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 	}
 }
 
-func TestSingleScreen_AskedOnce(t *testing.T) {
-	s := story.Open(t, story.Created(5))
-	delete(s.Backend.Settings, "one-screen")
-	s.Restart()
-	s.WantNoEvents(func() { s.Press("enter") })
-	s.WantText(text.MirrorAsk)
-	s.Press("down", "enter")
-	s.Assert(s.M().Phase() == meeting.Running, "the meeting has not begun")
-	s.Press("ctrl+z")
-	s.Restart()
-	s.Press("1", "enter").WantText(text.RoomSeesThis)
-	s.Assert(s.M().Phase() == meeting.Running, "it is asked again")
-
-	s = story.Open(t, story.Created(5))
-	delete(s.Backend.Settings, "one-screen")
-	s.Restart(func(o *tui.Options) { o.RoomPublisher = &story.RoomRecorder{Open: true} })
-	s.Press("enter").WantNot(text.MirrorAsk[lang.Vietnamese]) // the room view has its own window
-}
-
 func TestStayAwakeAdvice_ShownOnce(t *testing.T) {
 	hall := func(o *tui.Options) { o.RoomPublisher = &story.RoomRecorder{} }
 	s := story.Open(t, story.Created(5), hall)

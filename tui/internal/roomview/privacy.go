@@ -22,15 +22,14 @@ const (
 // see the secretary's terminal, directly or mirrored by a projector, Privacy
 // also decides when the room view covers the console and its private content.
 type Privacy struct {
-	Choice            Choice
-	Visibility        CountVisibility // the most recent choice
-	SingleScreen      bool            // the audience sees this terminal, so important scenes take it over
-	SingleScreenKnown bool            // the secretary has answered whether there is a single screen
-	covered           bool            // F9 has put the room view over the console
-	slide             bool            // F12 on this terminal has put the title slide over the console
-	dismissed         Scene           // the scene that the secretary dismissed with F9
-	uncovered         any             // the private content that the secretary chose to uncover
-	InputRefused      bool            // the last input was ignored because the title slide was showing
+	Choice       Choice
+	Visibility   CountVisibility // the most recent choice
+	SingleScreen bool            // the audience sees this terminal, so important scenes take it over
+	covered      bool            // F9 has put the room view over the console
+	slide        bool            // F12 on this terminal has put the title slide over the console
+	dismissed    Scene           // the scene that the secretary dismissed with F9
+	uncovered    any             // the private content that the secretary chose to uncover
+	InputRefused bool            // the last input was ignored because the title slide was showing
 }
 
 // ConsoleState describes the secretary's console, as far as Privacy needs to
@@ -103,7 +102,7 @@ func (p *Privacy) ToggleSlide(c ConsoleState) {
 // SetSingleScreen turns single-screen mode on or off, and forgets anything that
 // was dismissed or uncovered.
 func (p *Privacy) SetSingleScreen(single bool) {
-	p.SingleScreen, p.SingleScreenKnown = single, true
+	p.SingleScreen = single
 	p.dismissed, p.uncovered = Scene{}, nil
 }
 
@@ -156,12 +155,11 @@ func (p *Privacy) Restore(raw string) {
 		saved = savedPrivacy{}
 	}
 	*p = Privacy{
-		Choice:            saved.Choice,
-		Visibility:        p.Visibility,
-		SingleScreen:      p.SingleScreen,
-		SingleScreenKnown: p.SingleScreenKnown,
-		covered:           saved.Cover,
-		slide:             saved.ForceSlide,
+		Choice:       saved.Choice,
+		Visibility:   p.Visibility,
+		SingleScreen: p.SingleScreen,
+		covered:      saved.Cover,
+		slide:        saved.ForceSlide,
 	}
 }
 

@@ -34,6 +34,7 @@ type Backend struct {
 
 	BackupErr error // returned by Backup
 	ExportErr error // returned by Export
+	OpenErr   error // returned by Open
 
 	CustomPhrases  phrase.Set // contents of the phrases file; nil if there is no file yet
 	PhrasesErr     error      // returned by Phrases
@@ -54,7 +55,7 @@ func NewBackend() *Backend {
 	return &Backend{
 		Records:   map[string][]meeting.Event{},
 		Drafts:    map[string][]byte{},
-		Settings:  map[string][]byte{"one-screen": []byte("off")},
+		Settings:  map[string][]byte{},
 		Handovers: map[string][]meeting.Event{},
 		Rosters:   sampleRosters(),
 	}
@@ -162,10 +163,11 @@ func (b *Backend) Agendas() ([]meeting.Template, error) { return meeting.Templat
 // Rules returns the standard voting rules.
 func (b *Backend) Rules() ([]meeting.Profile, error) { return meeting.Profiles(), nil }
 
-// Open adds path to Opened instead of starting another program.
+// Open adds path to Opened instead of starting another program, and returns
+// OpenErr.
 func (b *Backend) Open(path string) error {
 	b.Opened = append(b.Opened, path)
-	return nil
+	return b.OpenErr
 }
 
 // Backup adds reason to Backups and returns BackupErr.
@@ -258,10 +260,11 @@ func (b *Backend) Replay(tb testing.TB, id string) *meeting.Meeting {
 
 // Record validates and appends an event for each payload, without going through
 // the UI. It advances clock by ten seconds before each event. It also marks the
-// screens' introductions as seen, so that they do not appear in tests.
+// screens' introductions and the projector question as seen, so that they do
+// not appear in tests.
 func (b *Backend) Record(tb testing.TB, id string, clock *Clock, bodies ...meeting.Body) {
 	tb.Helper()
-	b.Drafts[id+"/introduced"] = []byte("0 1 2 3 4 5 6 7")
+	b.Drafts[id+"/introduced"] = []byte("0 1 2 3 4 5 6 7 projector")
 	m, key := b.Replay(tb, id), sha256.New()
 	err := json.NewEncoder(key).Encode([]any{m.Head().Hash, clock.Elapsed, bodies})
 	for _, body := range bodies {

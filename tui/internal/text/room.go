@@ -60,18 +60,6 @@ var (
 	RoomShow         = lang.Text{"phòng xem gì", "what the room sees"}
 	RoomCover        = lang.Text{"đổi sang màn hình phòng họp và trở lại", "switch to the room view and back"}
 	RoomHide         = lang.Text{"hiện ngay trang tiêu đề, và trở lại", "show the title slide at once, and back"}
-	RoomSingleScreen = lang.Text{
-		"một màn hình: tự đổi sang màn hình phòng họp", "one screen: switch to the room view by itself",
-	}
-	RoomSingleScreenEnd = lang.Text{"thôi chế độ một màn hình", "no longer one screen"}
-	RoomSingleScreenOn  = lang.Text{
-		"Một màn hình: bật. Đồng hồ, kết quả… tự hiện cho phòng; F9 đổi qua lại.",
-		"One screen: on. Clocks, counts and results come up for the room; F9 switches.",
-	}
-	RoomSingleScreenOff = lang.Text{
-		"Một màn hình: tắt. Phòng xem bằng `thuky room`, hoặc F9.",
-		"One screen: off. The room sees `thuky room`, or F9.",
-	}
 	RoomFollow       = lang.Text{"Theo diễn biến hội nghị", "Follow the meeting"}
 	RoomText         = lang.Text{"Thông báo…", "A message…"}
 	RoomPause        = lang.Text{"Giải lao…", "A break…"}
@@ -91,17 +79,6 @@ var (
 
 // Questions and advice about the room view, shown before they are needed.
 var (
-	MirrorAsk    = lang.Text{"Phòng họp có nhìn thấy màn hình này không?", "Does the room see this screen?"}
-	MirrorNo     = lang.Text{"Không, chỉ tôi thấy", "No, only I see it"}
-	MirrorYes    = lang.Text{"Có, máy chiếu lặp lại màn hình này", "Yes, the projector mirrors it"}
-	MirrorNoNote = lang.Text{
-		"Phòng có thể xem ở cửa sổ riêng (thuky room) hoặc trên trình duyệt. Đổi lại: F2, gõ “một màn hình”.",
-		"The room can have its own window (thuky room) or a browser. To change it later: F2, type “one screen”.",
-	}
-	MirrorYesNote = lang.Text{
-		"Người phát biểu, kiểm phiếu, kết quả tự hiện chữ lớn; ghi chép được che đi. F9 đổi qua lại.",
-		"Speakers, counts and results come up large by themselves, and your notes are covered. F9 switches.",
-	}
 	CountVisibilityLabel = lang.Text{"Khi kiểm phiếu, phòng thấy", "Of the count, the room sees"}
 	CountVisibilityHint  = lang.Text{
 		"← → chọn. Số phiếu mà phòng không thấy thì màn hình này cũng giấu đến khi công bố.",

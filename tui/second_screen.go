@@ -1,0 +1,92 @@
+package tui
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// A RoomPage serves the room view of the open meeting to a browser on this
+// computer.
+type RoomPage interface {
+	// Serve starts serving the page, unless it has already, and returns its
+	// address. It keeps previous, an address from an earlier run, if it can. If
+	// it returns both an address and an error, the error concerns only the logo.
+	Serve(previous string) (address string, err error)
+}
+
+// roomPageSetting is the key of the setting that holds the page's last address.
+const roomPageSetting = "room-page"
+
+// openSecondScreen returns a command that opens the room view in the default
+// browser, and then explains how to move it to the projector. If the program
+// has no [RoomPage], it explains how to use a second terminal instead.
+func (a *App) openSecondScreen() tea.Cmd {
+	if a.opts.RoomPage == nil {
+		a.dialogs.Open(dialog.NewMessage(a.t(text.SecondScreenTitle), a.t(text.SecondScreenTerminal)))
+		return nil
+	}
+	page, backend := a.opts.RoomPage, a.backend
+	return func() tea.Msg {
+		address, err := serveRoomPage(page, backend)
+		if address == "" {
+			return request.Error{Err: err}
+		}
+		opened := backend.Open(address) == nil
+		return ui.WithContext(func(c *ui.Context) request.Request {
+			a.roomPageAddress = address
+			return secondScreenReport(c, address, opened, err)
+		})
+	}
+}
+
+// resumeSecondScreen returns a command that serves the page again if the
+// program starts in the middle of a meeting, so that a browser which is still
+// on the projector reconnects. It returns nil if there can be no such browser.
+func (a *App) resumeSecondScreen() tea.Cmd {
+	running := a.inMeeting() && a.ledger.M.Phase() == meeting.Running
+	if !running || a.projector != secondScreen || a.opts.RoomPage == nil {
+		return nil
+	}
+	page, backend := a.opts.RoomPage, a.backend
+	return func() tea.Msg {
+		address, err := serveRoomPage(page, backend)
+		if address == "" {
+			return request.Error{Err: err}
+		}
+		return request.Call(func() { a.roomPageAddress = address })
+	}
+}
+
+// serveRoomPage calls [RoomPage.Serve] with the page's last address, and saves
+// the new one. If that setting cannot be read or saved, the only loss is that
+// the browser must be opened again after a restart.
+func serveRoomPage(page RoomPage, backend Backend) (address string, err error) {
+	previous, _ := backend.Setting(roomPageSetting)
+	address, err = page.Serve(string(previous))
+	if address != "" && address != string(previous) {
+		_ = backend.SaveSetting(roomPageSetting, []byte(address))
+	}
+	return address, err
+}
+
+// secondScreenReport returns the message that gives the page's address and the
+// steps that put it on the projector. logoErr may be nil.
+func secondScreenReport(c *ui.Context, address string, opened bool, logoErr error) ui.Report {
+	line := c.T(text.SecondScreenOpened, address)
+	if !opened {
+		line = c.T(text.SecondScreenNoBrowser, address)
+	}
+	paragraphs := []string{line, c.T(text.SecondScreenSteps)}
+	if logoErr != nil {
+		paragraphs = append(paragraphs, c.Explain(logoErr))
+	}
+	message := dialog.NewMessage(c.T(text.SecondScreenTitle), strings.Join(paragraphs, "\n\n"))
+	return ui.Report{Line: line, IsError: !opened, Dialog: message}
+}

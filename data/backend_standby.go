@@ -57,9 +57,10 @@ func resolveTypedPath(typed string) (string, error) {
 	return filepath.Abs(path)
 }
 
-// needsStandbyCopy reports whether the meeting id is running or planned within a day,
-// or has a file in folder that may be out of date.
-func (be Backend) needsStandbyCopy(folder, id string) bool {
+// needsSecondLocationCopy reports whether the meeting id should be copied to folder,
+// the second backup location. It should if it is running or planned within a
+// day, or already has a copy there that may be out of date.
+func (be Backend) needsSecondLocationCopy(folder, id string) bool {
 	events, _ := be.File().Events(id)
 	m, err := meeting.Fold(events)
 	if err != nil || len(events) == 0 {
@@ -68,14 +69,14 @@ func (be Backend) needsStandbyCopy(folder, id string) bool {
 	if near := m.Near(time.Now()); near || folder == "" {
 		return near
 	}
-	_, err = os.Lstat(standbyPathStem(folder, events) + handover.Extension)
+	_, err = os.Lstat(handoverPathStem(folder, events) + handover.Extension)
 	return err == nil
 }
 
-// standbyPathStem returns the path of a record's handover file in folder,
+// handoverPathStem returns the path of a record's handover file in folder,
 // without number or extension. It depends only on the first event, so it
 // survives a change of title.
-func standbyPathStem(folder string, events []meeting.Event) string {
+func handoverPathStem(folder string, events []meeting.Event) string {
 	created, _ := meeting.Fold(events[:1])
 	return filepath.Join(folder, export.MeetingFolder(created))
 }
@@ -89,10 +90,11 @@ func commonPrefixLen(a, b []meeting.Event) int {
 	return n
 }
 
-// Ahead returns the handover files that have events which this database lacks,
-// oldest first. It searches the second backup location, for meetings that are
-// already here. If the program itself runs from such a location, it includes
-// any meeting there, because the user has started it to take over.
+// Ahead returns the paths of the handover files in the second backup location
+// that have events which this database lacks, oldest first. It normally
+// considers only meetings that this database has. If the program itself runs
+// from a backup location, it considers every meeting there, because the user
+// has started it to take over from another computer.
 func (be Backend) Ahead() (files []string) {
 	secondBackupDir, _ := backup.Locate(be, place.Drives)
 	program, _ := os.Executable()

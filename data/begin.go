@@ -30,28 +30,29 @@ type Beginning struct {
 // meeting. No meeting has this ID.
 const AnotherMeeting = "new"
 
-// Begin prepares a meeting without recording anything. If after is set, the new
-// meeting follows the one that [Find] returns for it. If r is not nil, its
-// members are imported.
+// Begin prepares the creation of a meeting or an import of members, without
+// recording anything. The after and into arguments are queries for [Find]. If
+// after is set, the new meeting is based on the earlier meeting that it finds.
 //
-// Without after, r goes into the planned meeting that Find returns for into, or
-// into a new meeting if into is [AnotherMeeting]. If into is empty, Begin looks
-// for a planned meeting with at least half of its members in r, so that
-// importing a list again updates the meeting that it created. It creates a
-// meeting if there is none, and fails if there are several.
+// If r is not nil, its members are imported. Unless after is set, they go into
+// the planned meeting that into finds, or into a new meeting if into is
+// [AnotherMeeting]. If into is empty, Begin looks for a planned meeting with at
+// least half of its members in r, so that importing a list again updates the
+// meeting that it created. It creates a meeting if there is none, and fails if
+// there are several.
 func (be Backend) Begin(after, into string, r *units.Roster, now time.Time) (Beginning, error) {
 	b := Beginning{m: &meeting.Meeting{}}
 	var err error
 	switch {
 	case after != "":
-		if b.Bodies, err = be.followUpPayloads(after, now.Location()); err == nil {
-			b.SameYear, err = be.findSameYear(b.Bodies[0].(meeting.Created).Info)
+		if b.Bodies, err = be.nextMeetingPayloads(after, now.Location()); err == nil {
+			b.SameYear, err = be.findMeetingInSameYear(b.Bodies[0].(meeting.Created).Info)
 		}
 	case r == nil, into == AnotherMeeting:
 	case into != "":
-		err = be.loadPlannedMeeting(&b, into)
+		err = be.selectMeetingByQuery(&b, into)
 	default:
-		err = be.matchPlannedMeeting(&b, *r)
+		err = be.selectMeetingByMembers(&b, *r)
 	}
 	if err == nil && !b.Known && b.Bodies == nil {
 		b.Bodies, err = be.defaultMeetingPayloads(now, r)
@@ -104,9 +105,10 @@ func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meet
 	return []meeting.Body{meeting.Created{Setup: setup}}, nil
 }
 
-// followUpPayloads returns the payloads that create the meeting after the one
-// that the query after finds.
-func (be Backend) followUpPayloads(after string, local *time.Location) ([]meeting.Body, error) {
+// nextMeetingPayloads returns the event payloads that create a new meeting based
+// on an earlier one. The after argument is a query for [Find] that identifies
+// the earlier meeting.
+func (be Backend) nextMeetingPayloads(after string, local *time.Location) ([]meeting.Body, error) {
 	id, err := Find(be.Source(), after)
 	if err != nil {
 		return nil, err
@@ -118,17 +120,18 @@ func (be Backend) followUpPayloads(after string, local *time.Location) ([]meetin
 	return meeting.AfterIn(last, local, be.NewID)
 }
 
-// findSameYear returns an existing meeting with the same year and organisation
+// findMeetingInSameYear returns an existing meeting with the same year and organisation
 // as info, or nil. It ignores unreadable meetings.
-func (be Backend) findSameYear(info meeting.Info) (*meeting.Summary, error) {
+func (be Backend) findMeetingInSameYear(info meeting.Info) (*meeting.Summary, error) {
 	list, err := be.Summaries()
 	return meeting.SameYear(info, list), err
 }
 
-// loadPlannedMeeting points b at the meeting that the query into finds. It
-// fails if that meeting has begun, since its members can then no longer be
-// imported from the command line.
-func (be Backend) loadPlannedMeeting(b *Beginning, into string) error {
+// selectMeetingByQuery makes an existing meeting the target of the import b. The
+// into argument is a query for [Find] that identifies it. It fails if that
+// meeting has begun, since its members can then no longer be imported from the
+// command line.
+func (be Backend) selectMeetingByQuery(b *Beginning, into string) error {
 	id, err := Find(be.Source(), into)
 	if err != nil {
 		return err
@@ -148,10 +151,10 @@ func (be Backend) loadPlannedMeeting(b *Beginning, into string) error {
 	return nil
 }
 
-// matchPlannedMeeting points b at the planned meeting that has at least half of
-// its members in r. It does nothing if there is none, and fails if there are
-// several.
-func (be Backend) matchPlannedMeeting(b *Beginning, r units.Roster) error {
+// selectMeetingByMembers finds the planned meeting that has at least half of its
+// members in r, and makes it the target of the import b. It does nothing if
+// there is none, and fails if there are several.
+func (be Backend) selectMeetingByMembers(b *Beginning, r units.Roster) error {
 	meetings, err := be.plannedMeetings()
 	if err != nil {
 		return err
@@ -174,7 +177,7 @@ func (be Backend) matchPlannedMeeting(b *Beginning, r units.Roster) error {
 		}
 	}
 	if len(matches) == 1 {
-		return be.loadPlannedMeeting(b, id)
+		return be.selectMeetingByQuery(b, id)
 	}
 	if len(matches) > 1 {
 		return lang.Errorf(units.ErrInput, lang.Text{

@@ -10,14 +10,15 @@ import (
 	"thuky/meeting"
 )
 
-// Open is like store.Open, but consults the automatic backups if the file is
-// missing, empty or overwritten.
+// Open opens the database at path for reading and writing. Unlike store.Open,
+// it consults the automatic backups if the file is missing, empty or
+// overwritten.
 func Open(path string) (*Store, error) {
 	return store.OpenWith(path, store.Options{Create: true, Newest: backup.Newest})
 }
 
-// OpenReadOnly is like store.OpenReadOnly, but if the file is missing, the
-// error names its newest backup.
+// OpenReadOnly opens the database at path for reading. If the file is missing,
+// the error names its newest backup.
 func OpenReadOnly(path string) (*Store, error) {
 	return store.OpenWith(path, store.Options{ReadOnly: true, Newest: backup.Newest})
 }

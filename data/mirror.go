@@ -35,8 +35,9 @@ type Mirror struct {
 	meetings map[string]*watchState // by meeting ID
 }
 
-// NewMirror returns a Mirror for the database of be. If the stick is not at its
-// last path, the Mirror looks for it below the roots that drives returns.
+// NewMirror returns a Mirror for the backend's database. If the second backup
+// location, usually a USB stick, is not at its last path, the Mirror looks for
+// it below the roots that drives returns.
 func NewMirror(be Backend, drives func() []string) *Mirror {
 	return &Mirror{
 		be: be, drives: drives, synced: map[string]syncState{},
@@ -86,7 +87,7 @@ func (s syncState) isIntact(folder string) bool {
 // describes. It must not be called from two goroutines at once.
 func (m *Mirror) Sync() (busy time.Duration, err error) {
 	be := m.be
-	if !m.isEnabled() { // the database may be unreadable, and then needs its backup most
+	if !m.hasSecondLocation() { // the database may be unreadable, and then needs its backup most
 		return 0, be.Aside()
 	}
 	folder, absentErr := backup.Locate(be, m.drives)
@@ -100,7 +101,7 @@ func (m *Mirror) Sync() (busy time.Duration, err error) {
 		head, _ := be.File().Head(id) // an unreadable record is reported when it is opened
 		switch {
 		case head.Hash == last.head && last.isIntact(folder):
-		case !known && !be.needsStandbyCopy(folder, id):
+		case !known && !be.needsSecondLocationCopy(folder, id):
 			m.synced[id] = syncState{head: head.Hash}
 		case folder == "":
 			m.synced[id], err = syncState{}, absentErr
@@ -109,7 +110,7 @@ func (m *Mirror) Sync() (busy time.Duration, err error) {
 			file, took, writeErr := m.writeCopy(folder, id)
 			if writeErr == nil {
 				m.synced[id] = syncState{head.Hash, file}
-				m.updateState(id, func(w *watchState) { w.seen = true })
+				m.updateWatchState(id, func(w *watchState) { w.seen = true })
 			}
 			busy, err = busy+took, errors.Join(err, writeErr)
 		}
@@ -117,8 +118,8 @@ func (m *Mirror) Sync() (busy time.Duration, err error) {
 	return busy, errors.Join(err, be.Aside()) // last, because the running meeting comes first
 }
 
-// isEnabled reports whether a second backup location is set.
-func (m *Mirror) isEnabled() bool {
+// hasSecondLocation reports whether a second backup location is set.
+func (m *Mirror) hasSecondLocation() bool {
 	folder, _ := m.be.Setting(backup.SecondPlace)
 	return len(folder) > 0
 }
@@ -132,7 +133,7 @@ func (m *Mirror) writeCopy(folder, id string) (file fileVersion, busy time.Durat
 	if err != nil {
 		return fileVersion{}, 0, err
 	}
-	name := standbyPathStem(folder, events)
+	name := handoverPathStem(folder, events)
 	path := name + handover.Extension
 	var old fileVersion
 	for n := 2; ; n++ {
@@ -160,17 +161,18 @@ func (m *Mirror) writeCopy(folder, id string) (file fileVersion, busy time.Durat
 			return err
 		}
 		file.name = filepath.Base(to)
-		m.updateState(id, func(w *watchState) { w.files[file] = true }) // Check need not read it
-		return disk.RenameIf(from, to, func() error { return m.checkUnchanged(to, old) })
+		m.updateWatchState(id, func(w *watchState) { w.files[file] = true }) // Check need not read it
+		return disk.RenameIf(from, to, func() error { return m.checkCopyUnchanged(to, old) })
 	}
 	_, err = handover.WriteWith(path, archive.Archive{ID: id, Events: events}, "", m.be.databaseDir(), rules, rename)
 	return file, busy, err
 }
 
-// checkUnchanged returns an error unless path is still the version old, on the
-// same stick. The computer may have slept since it read the file, and another
-// may have carried on in the meantime.
-func (m *Mirror) checkUnchanged(path string, old fileVersion) error {
+// checkCopyUnchanged returns an error unless the file at path still has the given
+// version and is still in the second backup location. The computer may have
+// slept since it read the file, and another computer may have added events to
+// it in the meantime.
+func (m *Mirror) checkCopyUnchanged(path string, old fileVersion) error {
 	folder, _ := backup.Locate(m.be, m.drives)
 	if folder != filepath.Dir(path) {
 		return &fault.Error{Kind: fault.ErrAway, Path: filepath.Dir(path)}

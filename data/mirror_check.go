@@ -49,15 +49,16 @@ type watchState struct {
 	pending map[string]foreignCopy
 }
 
-// A foreignCopy is a verified record that another computer wrote to the stick.
+// A foreignCopy is a verified meeting record that another computer wrote to the
+// second backup location.
 type foreignCopy struct {
 	events  []meeting.Event
 	meeting *meeting.Meeting
 }
 
-// updateState calls change with the state of a meeting, while it holds the
+// updateWatchState calls change with the state of a meeting, while it holds the
 // lock.
-func (m *Mirror) updateState(id string, change func(*watchState)) {
+func (m *Mirror) updateWatchState(id string, change func(*watchState)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.meetings[id] == nil {
@@ -66,9 +67,9 @@ func (m *Mirror) updateState(id string, change func(*watchState)) {
 	change(m.meetings[id])
 }
 
-// snapshotState returns a snapshot of the state of a meeting, without its files.
-func (m *Mirror) snapshotState(id string) (snapshot watchState) {
-	m.updateState(id, func(w *watchState) {
+// copyWatchState returns a snapshot of the state of a meeting, without its files.
+func (m *Mirror) copyWatchState(id string) (snapshot watchState) {
+	m.updateWatchState(id, func(w *watchState) {
 		snapshot = *w
 		snapshot.files, snapshot.pending = nil, maps.Clone(w.pending)
 	})
@@ -113,21 +114,22 @@ func withoutMirrorCheck(k Keeper) Keeper {
 	return k
 }
 
-// Check compares a meeting record with its copies on the stick. Call it every
-// second while the meeting is open: it takes a pause of more than three seconds
-// to mean that the computer has slept.
+// Check compares a meeting record with its copies in the second backup
+// location, usually a USB stick, to detect events that another computer has
+// added. Call it every second while the meeting is open: it takes a pause of
+// more than three seconds to mean that the computer has slept.
 //
 // Check waits for the stick for 25 ms, or for two seconds after a sleep or if a
 // copy has changed. If the stick has not answered by then, the result rests on
 // earlier checks. Check is safe for concurrent use.
 func (m *Mirror) Check(id string) meeting.CopyStatus {
-	if !m.isEnabled() {
+	if !m.hasSecondLocation() {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		delete(m.meetings, id)
 		return meeting.CopyStatus{}
 	}
-	m.updateState(id, func(w *watchState) {
+	m.updateWatchState(id, func(w *watchState) {
 		now := time.Now()
 		wall := now.Round(0) // on some systems the monotonic clock stops during sleep
 		if wall.Sub(w.checked).Abs() > sleepGap {
@@ -137,18 +139,19 @@ func (m *Mirror) Check(id string) meeting.CopyStatus {
 		w.checked = wall
 	})
 	for {
-		m.awaitScan(id)
-		w := m.snapshotState(id)
+		m.scanWithTimeout(id)
+		w := m.copyWatchState(id)
 		if !w.doubt || !time.Now().Before(w.waitUntil) {
-			return m.computeStatus(id, w)
+			return m.compareWithCopies(id, w)
 		}
 		time.Sleep(retryDelay)
 	}
 }
 
-// awaitScan starts a scan and waits for it, but no longer than Check allows.
-// It never uses a scan that is already running, which may date from before a sleep.
-func (m *Mirror) awaitScan(id string) {
+// scanWithTimeout scans the second backup location in the background, and waits for
+// the result no longer than Check allows. It never uses a scan that is already
+// running, which may date from before the computer slept.
+func (m *Mirror) scanWithTimeout(id string) {
 	timer := time.NewTimer(shortWait)
 	defer timer.Stop()
 	start, done := m.scanning, make(chan struct{})
@@ -159,12 +162,12 @@ func (m *Mirror) awaitScan(id string) {
 			go func() {
 				defer close(done)
 				defer func() { <-m.scanning }()
-				m.scanStick(id)
+				m.scanSecondLocation(id)
 			}()
 		case <-done:
 			return
 		case <-timer.C:
-			left := time.Until(m.snapshotState(id).waitUntil)
+			left := time.Until(m.copyWatchState(id).waitUntil)
 			if left <= 0 {
 				return
 			}
@@ -173,19 +176,20 @@ func (m *Mirror) awaitScan(id string) {
 	}
 }
 
-// scanStick reads the copies of a meeting and updates its watchState.
-func (m *Mirror) scanStick(id string) {
-	before := m.snapshotState(id)
+// scanSecondLocation reads the copies of a meeting in the second backup location, and
+// records the result in the meeting's watchState.
+func (m *Mirror) scanSecondLocation(id string) {
+	before := m.copyWatchState(id)
 	name := before.name
 	if name == "" {
 		events, err := m.be.File().Events(id)
 		if err != nil || len(events) == 0 { // a new meeting has no copies
 			return
 		}
-		name = standbyPathStem("", events)
+		name = handoverPathStem("", events)
 	}
-	found, err := m.readCopies(id, name)
-	m.updateState(id, func(w *watchState) {
+	found, err := m.inspectCopies(id, name)
+	m.updateWatchState(id, func(w *watchState) {
 		if w.wakes != before.wakes { // the result is out of date
 			return
 		}
@@ -196,9 +200,10 @@ func (m *Mirror) scanStick(id string) {
 	})
 }
 
-// readCopies reads the new versions of the files called name on the stick. It
-// reports whether there are any files of that name.
-func (m *Mirror) readCopies(id, name string) (found bool, err error) {
+// inspectCopies checks each handover file in the second backup location whose name
+// starts with name for events that the database lacks. It reports whether there
+// are any such files.
+func (m *Mirror) inspectCopies(id, name string) (found bool, err error) {
 	folder, err := backup.Locate(m.be, m.drives)
 	if folder == "" {
 		return false, err
@@ -209,21 +214,23 @@ func (m *Mirror) readCopies(id, name string) (found bool, err error) {
 	}
 	for _, e := range entries {
 		if e.Type().IsRegular() && strings.HasPrefix(e.Name(), name) && handover.Named(e.Name()) {
-			found, err = true, errors.Join(err, m.readCopy(id, filepath.Join(folder, e.Name())))
+			found, err = true, errors.Join(err, m.inspectCopy(id, filepath.Join(folder, e.Name())))
 		}
 	}
 	return found, err
 }
 
-// readCopy reads the file at path, unless this version of it is already known.
-// It returns an error only if the stick fails.
-func (m *Mirror) readCopy(id, path string) error {
+// inspectCopy reads the handover file at path, and notes in the meeting's
+// watchState if it has events that the database lacks. It skips a version of
+// the file that it has read before. It returns an error only if the drive
+// fails.
+func (m *Mirror) inspectCopy(id, path string) error {
 	version, err := statVersion(path)
 	if err != nil || version == (fileVersion{}) {
 		return err
 	}
 	var read bool
-	m.updateState(id, func(w *watchState) {
+	m.updateWatchState(id, func(w *watchState) {
 		var met bool
 		read, met = w.files[version]
 		if !met { // only the first attempt is worth a long wait
@@ -244,7 +251,7 @@ func (m *Mirror) readCopy(id, path string) error {
 			other, err = meeting.Fold(a.Events)
 		}
 	}
-	m.updateState(id, func(w *watchState) {
+	m.updateWatchState(id, func(w *watchState) {
 		w.files[version] = true
 		switch {
 		case err != nil: // it is damaged, or a later version wrote it
@@ -271,8 +278,9 @@ func (m *Mirror) hasAllEvents(id string, events []meeting.Event) bool {
 	})
 }
 
-// computeStatus compares a meeting record with the copies that the scans found.
-func (m *Mirror) computeStatus(id string, w watchState) meeting.CopyStatus {
+// compareWithCopies compares a meeting record with the copies that were found in
+// the second backup location, and returns the status that Check reports.
+func (m *Mirror) compareWithCopies(id string, w watchState) meeting.CopyStatus {
 	var statuses []meeting.CopyStatus
 	for _, name := range slices.Sorted(maps.Keys(w.pending)) {
 		other := w.pending[name]
@@ -305,23 +313,24 @@ func (m *Mirror) computeStatus(id string, w watchState) meeting.CopyStatus {
 	return meeting.CopyStatus{}
 }
 
-// dismissCopy stops Check from reporting the copy that holds other.
+// dismissCopy stops Check from reporting the copy of the meeting id whose state
+// is other, once the user has dealt with it.
 func (m *Mirror) dismissCopy(id string, other *meeting.Meeting) {
-	m.updateState(id, func(w *watchState) {
+	m.updateWatchState(id, func(w *watchState) {
 		maps.DeleteFunc(w.pending, func(_ string, c foreignCopy) bool { return c.meeting == other })
 	})
 }
 
-// Resolve acts on a status from Check that needs an answer, so that recording
-// can continue.
+// Resolve carries out the user's answer to a status from Check, so that
+// recording can continue. For CopyAhead it adds the events from the second
+// backup location to the meeting. For CopyApart it saves the record from there
+// as a separate meeting, and changes neither record. It returns the ID of the
+// meeting that then holds those events.
 //
-// For CopyAhead it adds the stick's events to the meeting. For CopyApart it
-// saves the stick's record as a separate meeting, and changes neither record.
-// It returns the ID of the meeting that then holds the stick's events. For
-// CopyUnchecked it stops asking until the stick has been seen again.
+// For CopyUnchecked it stops asking until the location has been seen again.
 func (m *Mirror) Resolve(id string, status meeting.CopyStatus) (holder string, err error) {
 	if status.Other == nil {
-		m.updateState(id, func(w *watchState) { w.seen, w.doubt, w.unreadable = false, false, false })
+		m.updateWatchState(id, func(w *watchState) { w.seen, w.doubt, w.unreadable = false, false, false })
 		return id, nil
 	}
 	var events []meeting.Event

@@ -18,7 +18,7 @@ import (
 // year if year is 0. It verifies each record first. It leaves out an invalid
 // record and passes the error to onSkip.
 func Proposed(from Source, year int, onSkip func(error)) ([]paper.Proposed, error) {
-	ids, err := candidateIDs(from, year)
+	ids, err := meetingIDsForYear(from, year)
 	if err != nil {
 		return nil, err
 	}
@@ -38,9 +38,9 @@ func Proposed(from Source, year int, onSkip func(error)) ([]paper.Proposed, erro
 	return proposals, nil
 }
 
-// candidateIDs returns the IDs of the meetings that may be in year. It filters
+// meetingIDsForYear returns the IDs of the meetings that may be in year. It filters
 // them only if that is possible without reading the records.
-func candidateIDs(from Source, year int) (ids []string, err error) {
+func meetingIDsForYear(from Source, year int) (ids []string, err error) {
 	lister, ok := from.(summariser)
 	if !ok || year == 0 {
 		return from.IDs()
@@ -54,9 +54,9 @@ func candidateIDs(from Source, year int) (ids []string, err error) {
 	return ids, err
 }
 
-// ProposedIn is like [Proposed], but reads the archives and handover files in
-// folder and its subfolders. Of several copies of a record, it uses the
-// longest.
+// ProposedIn returns the award proposals in the archives and handover files in
+// folder and its subfolders. It treats year and onSkip as [Proposed] does. Of
+// several copies of a record, it uses the longest.
 func ProposedIn(folder string, year int, onSkip func(error)) ([]paper.Proposed, error) {
 	type verifiedCopy struct {
 		archive.Archive

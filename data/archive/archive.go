@@ -54,7 +54,7 @@ type archiveHeader struct {
 
 // An archiveTrailer is the last line of an archive. It reveals truncation, and
 // its checksum protects the meeting ID, which is in no event. Version 1 had no
-// checksum, and wrote a salvage as if it were complete.
+// checksum, and did not mark a record with missing events as incomplete.
 type archiveTrailer struct {
 	Events int    `json:"events"`
 	Head   string `json:"head"`          // the hash of the last event: the record's fingerprint
@@ -126,14 +126,16 @@ func WriteHeader(w io.Writer, id string) error {
 	return json.NewEncoder(w).Encode(archiveHeader{Thuky: archiveName, Version: archiveVersion, Meeting: id})
 }
 
-// File writes the archive to f. It is a fill function for disk.Write.
+// File writes the archive to the open file f. Its signature lets it be passed
+// to disk.Write.
 func (a Archive) File(f *os.File) error { return a.Write(f) }
 
 // maxTrailerSize is an upper bound on the length of the trailer line.
 const maxTrailerSize = 256
 
-// checkFollows returns an error unless e may come directly after last. After a
-// gap in a salvage, it checks only e's own hash.
+// checkFollows returns an error unless the event e continues the hash chain
+// from the event last. If events are missing between the two, as in a record
+// recovered from a damaged database, it checks only e's own hash.
 func (a Archive) checkFollows(e, last meeting.Event) error {
 	if a.Gaps != nil && e.Seq > last.Seq+1 {
 		last = meeting.Event{Seq: e.Seq - 1, Hash: e.Prev}
@@ -141,8 +143,8 @@ func (a Archive) checkFollows(e, last meeting.Event) error {
 	return e.Follows(last)
 }
 
-// Beginning returns the number of events before the first gap. For a complete
-// record that is all of them.
+// Beginning returns the number of events before the first missing one. For a
+// complete record that is all of them.
 func (a Archive) Beginning() int {
 	for i, e := range a.Events {
 		if e.Seq != uint64(i)+1 {
@@ -184,7 +186,7 @@ func Read(r io.Reader) (Archive, error) {
 			}
 			return a, nil
 		}
-		in.addToSum(line)
+		in.addToChecksum(line)
 		e, err := meeting.DecodeEvent(line)
 		if err == nil {
 			err = a.checkFollows(e, last)
@@ -211,11 +213,11 @@ type lineReader struct {
 	r          *bufio.Reader
 	lineNumber int       // number of the last line read, from 1
 	size       int       // bytes read
-	sum        hash.Hash // of the lines passed to addToSum
+	sum        hash.Hash // of the lines passed to addToChecksum
 }
 
-// addToSum adds line to the checksum that the trailer must match.
-func (l *lineReader) addToSum(line []byte) {
+// addToChecksum adds line to the checksum that the trailer must match.
+func (l *lineReader) addToChecksum(line []byte) {
 	_, _ = l.sum.Write(line) // a hash never fails
 	_, _ = l.sum.Write([]byte{'\n'})
 }
@@ -271,7 +273,7 @@ func (l *lineReader) readHeader() (h archiveHeader, err error) {
 	if err != nil {
 		return h, &fault.Error{Kind: fault.ErrNotArchive, Line: l.lineNumber, Cause: err}
 	}
-	l.addToSum(line)
+	l.addToChecksum(line)
 	switch err := json.Unmarshal(line, &h); {
 	case h.Thuky == archiveName && h.Version > archiveVersion: // even if the rest does not parse
 		return h, &fault.Error{

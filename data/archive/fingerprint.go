@@ -35,9 +35,9 @@ func ParseFingerprint(text string) (Fingerprint, error) {
 }
 
 // Printed checks that a document with the given fingerprint was printed from
-// this record, and returns fault.ErrOtherRecord if not. If the record is a
-// salvage that lacks the event in question, or ends before it, the answer is
-// unknown and the error is fault.ErrPartial.
+// this record, and returns fault.ErrOtherRecord if not. If the record was
+// recovered from a damaged database and lacks the event that the fingerprint
+// names, the answer is unknown and the error is fault.ErrPartial.
 func (v Verified) Printed(printed Fingerprint) error {
 	for _, event := range v.events {
 		if event.Seq != printed.Events {

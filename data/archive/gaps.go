@@ -11,7 +11,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Gaps lists the events that are missing from a salvaged record.
+// Gaps lists the events that are missing from a salvage, which is a record
+// recovered from a damaged database.
 type Gaps struct {
 	Known   uint64 // the original number of events, or 0 if that is unknown
 	Missing []Span // in order, up to Known or the last surviving event
@@ -48,7 +49,8 @@ func (g *Gaps) validate(last meeting.Event) error {
 	return nil
 }
 
-// A gapsHeader is the part of an archive header that marks a salvage.
+// A gapsHeader is the part of an archive header that marks the record as
+// incomplete.
 type gapsHeader struct {
 	Known   uint64 `json:"of"`
 	Missing string `json:"missing"` // "5, 9-12"
@@ -96,8 +98,8 @@ func (g *Gaps) Words() lang.Text {
 	return lang.Same("%s, %s").With(missing, unknownEnd)
 }
 
-// partialError returns the fault.ErrPartial for a salvage that was read from
-// path.
+// partialError returns the fault.ErrPartial which reports that the archive read
+// from path has missing events.
 func (a Archive) partialError(path string) error {
 	return lang.Errorf(fault.ErrPartial, lang.Text{
 		"%s là phần cứu được của hồ sơ %s: có %d bản ghi đúng như đã ghi, %s; không phải cả hồ sơ.",
@@ -106,5 +108,5 @@ func (a Archive) partialError(path string) error {
 }
 
 // Partial reports whether err wraps fault.ErrPartial, which means that a record
-// is an incomplete salvage but its events are valid.
+// has missing events but the remaining ones are valid.
 func Partial(err error) bool { return errors.Is(err, fault.ErrPartial) }

@@ -46,8 +46,8 @@ type localBackup struct{ path, reason string }
 // not backed up.
 //
 // Backup also copies the backup to the second location, unless [Keeper.Aside]
-// has ever been called and so does that. With the reason [Placing], it marks
-// the second location and always copies at once.
+// has taken over that job. If the reason is [Placing], which means that the
+// location is new, Backup writes its marker file and always copies at once.
 //
 // If the database file was overwritten, a *RescueError lists the meetings whose
 // saved events are not all in the backup.
@@ -75,9 +75,9 @@ func (k *Keeper) Backup(reason string) error {
 	return err
 }
 
-// BackupDiffering backs up the local copy of a cluster database before one of
-// its records is replaced by a different one. It returns the path of the
-// backup.
+// BackupDiffering makes a backup and returns its path. Call it on the local
+// copy of a cluster database, before replacing a meeting record with the
+// cluster's different version.
 func (k *Keeper) BackupDiffering() (path string, err error) {
 	if path, err = backUpLocally(k.Store, "differing", time.Now(), backupsPerReason); err == nil {
 		k.uncopied.Store(&localBackup{path, "differing"})
@@ -101,8 +101,9 @@ func (k *Keeper) Aside() error {
 	return err
 }
 
-// copyToSecondLocation writes made to the second backup location, if one is
-// set. If made cannot be read, it backs up the open store instead.
+// copyToSecondLocation copies a local backup to the second backup location, if
+// one is set. If that backup cannot be read, it backs up the open store
+// instead.
 func (k *Keeper) copyToSecondLocation(made *localBackup) (err error) {
 	folder, err := k.secondBackupDir()
 	if err != nil || folder == "" {
@@ -130,8 +131,9 @@ func (k *Keeper) copyToSecondLocation(made *localBackup) (err error) {
 	return errors.Join(err, writeLocationNote(k.Store, folder))
 }
 
-// saveLocationID saves the ID of folder, which the SecondPlace setting already
-// names.
+// saveLocationID saves in the database the ID from the marker file of folder,
+// so that the second backup location can be recognised at another path. The
+// SecondPlace setting must already name folder.
 func (k *Keeper) saveLocationID(folder string) error {
 	setting, err := k.Setting(SecondPlace) // may be a relative path
 	if err != nil {
@@ -160,12 +162,13 @@ func (k *Keeper) secondBackupDir() (string, error) {
 	return filepath.Abs(string(folder))
 }
 
-// Events is like Store.Events, but for a damaged record it salvages the
-// database and returns a *RescueError.
+// Events returns the whole record of the meeting id. If the record is damaged,
+// Events writes the database's readable events to archive files and returns a
+// *RescueError that lists them.
 func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 	events, err := k.Store.Events(id)
 	if err != nil {
-		return nil, k.rescue(err)
+		return nil, k.salvageIfDamaged(err)
 	}
 	return events, nil
 }
@@ -183,19 +186,21 @@ func (k *Keeper) Summaries() ([]meeting.Summary, error) {
 	return summaries, err
 }
 
-// Append is like Store.Append, but reopens the store after a failed save.
-// Events then shows whether the event was saved despite the error.
+// Append saves e at the end of a record, as Store.Append does, and reopens the
+// store if the save fails. Events then shows whether the event was saved
+// despite the error.
 func (k *Keeper) Append(id string, e meeting.Event, drafts ...string) error {
 	return k.recoverFromSave(k.Store.Append(id, e, drafts...))
 }
 
-// SaveDraft is like Store.SaveDraft, but reopens the store after a failed save.
+// SaveDraft saves unfinished input, as Store.SaveDraft does, and reopens the
+// store if the save fails.
 func (k *Keeper) SaveDraft(id, key string, value []byte) error {
 	return k.recoverFromSave(k.Store.SaveDraft(id, key, value))
 }
 
-// SaveSetting is like Store.SaveSetting, but reopens the store after a failed
-// save.
+// SaveSetting saves a setting, as Store.SaveSetting does, and reopens the store
+// if the save fails.
 func (k *Keeper) SaveSetting(key string, value []byte) error {
 	err := k.recoverFromSave(k.Store.SaveSetting(key, value))
 	// Remove the note now, since the file may be overwritten before the next backup.

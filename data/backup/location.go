@@ -68,7 +68,7 @@ func Locate(db Database, drives func() []string) (string, error) {
 	if folder == "" {
 		return "", absentErr
 	}
-	folder = preferEarlierPath(db, folder, id)
+	folder = originalLocationPath(db, folder, id)
 	if folder == last && id != "" {
 		return folder, nil
 	}
@@ -81,10 +81,11 @@ func Locate(db Database, drives func() []string) (string, error) {
 	return folder, replaceLocation(db, last, folder, id)
 }
 
-// preferEarlierPath returns the first known path at which the location with the
-// given ID is present, or folder if there is no earlier one. A copy of the
-// location has the same ID, and must give way when the original returns.
-func preferEarlierPath(db Database, folder, id string) string {
+// originalLocationPath chooses between folders that carry the same location ID, as
+// a USB stick and a copy of it do. It returns the earliest used path at which
+// that ID is present now, or else folder, so that the copy gives way when the
+// original returns.
+func originalLocationPath(db Database, folder, id string) string {
 	for _, path := range readLocation(db).Paths {
 		if path == folder || id == "" {
 			break
@@ -122,7 +123,8 @@ func Choose(db Database, folder string) error {
 	return nil
 }
 
-// Adopt makes folder, which another computer has marked, the second backup location.
+// Adopt makes folder the second backup location. Another computer must already
+// have set folder up as its own backup location.
 func Adopt(db Database, folder string) error {
 	previous, _ := db.Setting(SecondPlace) // an unreadable setting is replaced
 	id, _ := ensureMarkerID(folder)        // Locate tries again
@@ -151,8 +153,8 @@ func writeFirstBackup(s *store.Store, folder string) (err error) {
 }
 
 // replaceLocation saves folder and its ID as the second backup location. It
-// fails if the setting is no longer previous: a stick that answers late must
-// not replace one that was chosen in the meantime.
+// fails if the setting no longer equals the previous argument: a slow USB stick
+// must not replace one that was chosen in the meantime.
 func replaceLocation(db Database, previous, folder, id string) error {
 	locationMu.Lock()
 	defer locationMu.Unlock()
@@ -206,7 +208,7 @@ func checkLocation(db Database, folder string) error {
 	want := knownLocationID(db, folder)
 	swapped := found != want
 	if want == "" {
-		swapped = belongsToAnother(db.File(), folder)
+		swapped = holdsOnlyForeignBackups(db.File(), folder)
 	}
 	if swapped {
 		return &fault.Error{Kind: fault.ErrAway, Path: folder, Cause: errors.New("another stick has its path")}
@@ -214,15 +216,16 @@ func checkLocation(db Database, folder string) error {
 	return nil
 }
 
-// belongsToAnother reports whether a location without a known ID has been
-// swapped: s has used that path, but only other databases have backups there.
-func belongsToAnother(s *store.Store, folder string) bool {
+// holdsOnlyForeignBackups reports whether s used to back up to folder, but folder now
+// holds only the backups of other databases. This detects a swapped USB stick
+// if the location has no known ID.
+func holdsOnlyForeignBackups(s *store.Store, folder string) bool {
 	if readLocationNote(s.Path()).folder != folder {
 		return false
 	}
 	entries, _ := os.ReadDir(folder)
 	used := slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return filepath.Ext(e.Name()) == ".db" })
-	return used && !hasBackups(secondSeries(s, folder)) && !hasBackups(seriesWithIdentity(s.Path(), folder, ""))
+	return used && !hasBackups(secondSeries(s, folder)) && !hasBackups(secondSeriesByIdentity(s.Path(), folder, ""))
 }
 
 func hasBackups(series backupSeries) bool {
@@ -230,9 +233,10 @@ func hasBackups(series backupSeries) bool {
 	return len(files) > 0
 }
 
-// findMovedLocation returns the folder on drives to which the location at last
-// has moved, or "" if there is none. If id is empty, it accepts a marked folder
-// that is the only one to hold backups of s.
+// findMovedLocation searches drives for the second backup location with the
+// given ID, whose previous path was last. It returns the new path, or "" if
+// there is none. If id is empty, it accepts a backup location that is the only
+// one to hold backups of s.
 func findMovedLocation(s *store.Store, last, id string, drives []string) string {
 	var legacy []string
 	for _, folder := range candidatePaths(last, drives) {
@@ -266,7 +270,8 @@ func candidatePaths(folder string, drives []string) []string {
 	return paths
 }
 
-// markerID returns the ID in the marker file of folder, or "" if an older version wrote the marker.
+// markerID returns the ID in the marker file that identifies folder as a second
+// backup location. It returns "" if an older version wrote the marker.
 func markerID(folder string) (string, error) {
 	f, err := regular.Open(filepath.Join(folder, markerFile))
 	if err != nil {
@@ -289,7 +294,8 @@ func markerID(folder string) (string, error) {
 // ID and a hung stick does not hold up another.
 var markerLocks sync.Map
 
-// ensureMarkerID returns the ID of a marked folder, giving it one if it has none.
+// ensureMarkerID returns the ID in the marker file of the backup location
+// folder. If the file has no ID, it writes a new one.
 func ensureMarkerID(folder string) (string, error) {
 	value, _ := markerLocks.LoadOrStore(folder, new(sync.Mutex))
 	lock := value.(*sync.Mutex)

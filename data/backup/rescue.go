@@ -164,9 +164,11 @@ func isSameArchive(path string, s archive.Archive) bool {
 		slices.EqualFunc(existing.Events, s.Events, func(a, b meeting.Event) bool { return a.Hash == b.Hash })
 }
 
-// rescue is like Rescue, for damage found while the store is open. It salvages
-// once for each meeting, and then returns the same error again.
-func (k *Keeper) rescue(err error) error {
+// salvageIfDamaged handles damage that is found while the store is open. If err reports
+// damage, it writes the readable events to archive files and returns a
+// *RescueError that lists them. It does this once for each meeting, and then
+// returns the same error again. Any other error is returned unchanged.
+func (k *Keeper) salvageIfDamaged(err error) error {
 	faultErr, ok := errors.AsType[*fault.Error](err)
 	if !ok || !errors.Is(faultErr.Kind, fault.ErrDamaged) {
 		return err

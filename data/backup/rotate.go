@@ -25,8 +25,9 @@ const backupsPerReason = 20
 // Folder returns the folder for the automatic backups of the database at path.
 func Folder(path string) string { return filepath.Join(filepath.Dir(path), "backups") }
 
-// backUpLocally writes a backup of s to Folder and returns its path. See
-// writeAndRotate for the details.
+// backUpLocally writes a backup of s to the backups folder next to the
+// database, and returns its path. It keeps only the newest keep backups with
+// the same reason; see writeAndRotate.
 func backUpLocally(s *store.Store, reason string, now time.Time, keep int) (path string, err error) {
 	series := localSeries(s.Path())
 	if err := makeBackupFolder(series.folder); err != nil {
@@ -40,8 +41,8 @@ func backUpLocally(s *store.Store, reason string, now time.Time, keep int) (path
 // out by routine opening and closing.
 var milestoneReasons = map[string]bool{"declared": true, "adjourned": true, "differing": true, reasonDeleting: true}
 
-// writeAndRotate adds a backup of from to series and returns its path. It then
-// deletes the oldest backups with the same reason, leaving keep of them. If the
+// writeAndRotate adds a backup of a database to series and returns its path. It
+// then deletes all but the newest keep backups with the same reason. If the
 // previous backup is identical, it returns that one instead, except as
 // milestoneReasons describes.
 //
@@ -111,8 +112,9 @@ func Newest(path string, accept func(*store.Store) error) (string, error) {
 	return newest.path, nil
 }
 
-// newestInSeries is like Newest for one series. An unreadable folder counts as
-// empty.
+// newestInSeries returns the newest backup in series whose records are all
+// readable and for which accept returns nil. It reports false if there is none.
+// An unreadable folder counts as empty.
 func newestInSeries(series backupSeries, accept func(*store.Store) error) (backupFile, bool) {
 	if series.folder == "" {
 		return backupFile{}, false
@@ -194,9 +196,9 @@ func listBackups(series backupSeries) ([]backupFile, error) {
 	return files, nil
 }
 
-// pruneBackups deletes the oldest backups with the given reason, leaving keep
-// of them but at least one. It deletes nothing if the newest backup is invalid,
-// so that backups of a damaged database do not displace good ones.
+// pruneBackups deletes all but the newest keep backups with the given reason,
+// and always leaves at least one. It deletes nothing if the newest backup is
+// invalid, so that backups of a damaged database do not displace good ones.
 func pruneBackups(files []backupFile, reason string, keep int) error {
 	newest := files[len(files)-1].path
 	files = slices.DeleteFunc(files, func(b backupFile) bool { return b.reason != reason })

@@ -35,13 +35,14 @@ const (
 		"This folder takes backups of thuky. Please keep this file: without it thuky writes here no more.\n"
 )
 
-// backUpToSecondLocation is like backUpLocally, but writes to folder. It reads
-// the contents from from, so that s need not wait for a slow stick.
+// backUpToSecondLocation writes a backup of s to folder, the second backup
+// location, deletes old backups there, and returns the new path. The from
+// argument supplies the contents, so that s need not wait for a slow USB stick.
 //
-// With the reason Placing it marks the folder, which must exist
-// (fault.ErrNoFolder) and must not hold the database or its local backups
+// With the reason Placing it writes a marker file to the folder, which must
+// exist (fault.ErrNoFolder) and must not hold the database or its local backups
 // (fault.ErrFirstPlace). With any other reason it returns fault.ErrAway if the
-// folder is missing or unmarked. Backups therefore never go to the local disk
+// folder or its marker is missing. Backups therefore never go to the local disk
 // in place of a removed stick.
 func backUpToSecondLocation(
 	s *store.Store, from store.Source, folder, reason string, now time.Time, keep int,
@@ -83,8 +84,8 @@ func BringProgram(folder string) error {
 	return copyIfDifferent(program, filepath.Join(folder, "thuky.exe"))
 }
 
-// copyIfDifferent copies the file program to the path to, unless an identical
-// file is already there.
+// copyIfDifferent copies the executable at the first path to the second path,
+// unless an identical file is already there.
 func copyIfDifferent(program, to string) error {
 	if same, err := sameBytes(program, to); err == nil && same {
 		return nil
@@ -130,9 +131,10 @@ func writeMarker(folder string) error {
 	return nil
 }
 
-// checkMarker returns an error unless folder is marked as a second backup
-// location. Older versions wrote no marker or location note, so it marks a
-// folder that has backups of the database at path but is not in its note.
+// checkMarker returns an error unless folder has the marker file of a second
+// backup location. Older versions wrote no marker, so it adds one if folder has
+// backups of the database at path and that database's location note (see
+// locationNotePath) does not name folder.
 func checkMarker(folder, path string) error {
 	if _, err := os.Stat(folder); err != nil {
 		return unavailableError(folder, err)
@@ -161,11 +163,13 @@ func unavailableError(folder string, err error) error {
 // folder. The names include the database's identity, because other databases
 // with the same file name may share the folder.
 func secondSeries(s *store.Store, folder string) backupSeries {
-	return seriesWithIdentity(s.Path(), folder, s.Identity())
+	return secondSeriesByIdentity(s.Path(), folder, s.Identity())
 }
 
-// seriesWithIdentity is like secondSeries for a database that is not open.
-func seriesWithIdentity(path, folder, identity string) backupSeries {
+// secondSeriesByIdentity returns the series of backups in the second location
+// folder for the database with the given path and identity. Unlike
+// secondSeries, it does not need the database to be open.
+func secondSeriesByIdentity(path, folder, identity string) backupSeries {
 	if identity == "" {
 		return backupSeries{folder, backupPrefix(path)} // the naming that predates identities
 	}
@@ -179,7 +183,8 @@ func locationNotePath(path string) string {
 	return filepath.Join(filepath.Dir(path), backupPrefix(path)+"noi-sao-luu.txt")
 }
 
-// writeLocationNote writes the location note of s, unless it is up to date.
+// writeLocationNote records, in a file next to the database, that folder is its
+// second backup location. It does nothing if that file is up to date.
 func writeLocationNote(s *store.Store, folder string) error {
 	if readLocationNote(s.Path()) == secondSeries(s, folder) {
 		return nil
@@ -189,8 +194,8 @@ func writeLocationNote(s *store.Store, folder string) error {
 	return fault.Writing(file, disk.Write(file, disk.Holding([]byte(note)), disk.Rename))
 }
 
-// removeLocationNote deletes the location note of the database at path, if it
-// exists.
+// removeLocationNote deletes the file that names the second backup location of
+// the database at path, if it exists.
 func removeLocationNote(path string) error {
 	file := locationNotePath(path)
 	if err := disk.Remove(file); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -199,8 +204,9 @@ func removeLocationNote(path string) error {
 	return nil
 }
 
-// readLocationNote returns the series that the location note of the database at
-// path describes, or the zero series if there is no valid note.
+// readLocationNote reads the file that names the second backup location of the
+// database at path, and returns the series of backups there. It returns the
+// zero series if the file is missing or invalid.
 func readLocationNote(path string) backupSeries {
 	f, err := regular.Open(locationNotePath(path))
 	if err != nil {
@@ -219,5 +225,5 @@ func readLocationNote(path string) backupSeries {
 	if !store.IsIdentity(identity) {
 		identity = ""
 	}
-	return seriesWithIdentity(path, folder, identity)
+	return secondSeriesByIdentity(path, folder, identity)
 }

@@ -37,9 +37,11 @@ func CountFiles(ballotPath, rulePath string) (r Result, err error) {
 		return err
 	}
 	if ballotPath == StandardInput {
-		return r, count(os.Stdin)
+		err = count(os.Stdin)
+	} else {
+		err = withFile(ballotPath, count)
 	}
-	return r, withFile(ballotPath, count)
+	return r, err
 }
 
 // withFile opens the file at path, calls read on it and closes it.

@@ -57,14 +57,14 @@ func Holding(content []byte) func(*os.File) error {
 	}
 }
 
-// Rename is like os.Rename, but on Windows it retries for up to two seconds
-// while another program has either file open.
+// Rename renames a file, as os.Rename does. On Windows it retries for up to two
+// seconds while another program has either file open.
 func Rename(from, to string) error {
 	return retry(isInUseError, func() error { return os.Rename(from, to) })
 }
 
-// RenameIf is like [Rename], but calls check before each attempt and stops if
-// it returns an error.
+// RenameIf renames a file with the retries of [Rename]. It calls check before
+// each attempt, and stops if check returns an error.
 func RenameIf(from, to string, check func() error) error {
 	return retry(isInUseError, func() error {
 		if err := check(); err != nil {
@@ -105,9 +105,10 @@ func RemoveLeft(dir string, age time.Duration) {
 	}
 }
 
-// Link creates the hard link to for the file from. Unlike a rename it never
-// replaces a file: it returns fs.ErrExist if to exists. On a file system
-// without links, it checks that to is free and then renames the file.
+// Link gives a file a second name by creating a hard link. Unlike a rename it
+// never replaces a file: it returns fs.ErrExist if the new name exists. On a
+// file system without links, it checks that the name is free and then renames
+// the file.
 func Link(from, to string) error {
 	err := os.Link(from, to)
 	if err == nil || errors.Is(err, fs.ErrExist) {

@@ -39,9 +39,9 @@ func (s *clusterStore) advanceCache(id string, after uint64, head recordHead, ev
 	}
 }
 
-// expectedHead returns the head after which e should be written. It uses the
-// cached head if e follows it, although another machine may have moved it
-// since. Otherwise it reads the head.
+// expectedHead returns the end of the record to which e should be appended. It
+// uses the cached head if e follows it, although another machine may have
+// written since. Otherwise it reads the head from the cluster.
 func (s *clusterStore) expectedHead(id string, e meeting.Event) (recordHead, error) {
 	s.mu.Lock()
 	last := s.cache
@@ -52,9 +52,12 @@ func (s *clusterStore) expectedHead(id string, e meeting.Event) (recordHead, err
 	return s.readHead(id)
 }
 
-// replayWith returns the meeting at head with events applied, or nil if they
-// cannot be replayed.
-func (s *clusterStore) replayWith(id string, head recordHead, events []meeting.Event) (*meeting.Meeting, error) {
+// meetingAfterAppend returns the state that the meeting id will have once events are
+// appended to the record that ends at head. It returns nil if the events cannot
+// be replayed.
+func (s *clusterStore) meetingAfterAppend(
+	id string, head recordHead, events []meeting.Event,
+) (*meeting.Meeting, error) {
 	last := s.swapCache(cachedRecord{}) // empty until the outcome of the write is known
 	m := last.m
 	if last.id != id || last.head.Hash != head.Hash {
@@ -100,8 +103,8 @@ func applyEvents(m *meeting.Meeting, events []meeting.Event) error {
 	return nil
 }
 
-// replayPrefix returns m as it was after the given number of events.
-func replayPrefix(m *meeting.Meeting, events uint64) *meeting.Meeting {
+// replayFirstEvents returns m as it was after the given number of events.
+func replayFirstEvents(m *meeting.Meeting, events uint64) *meeting.Meeting {
 	earlier := &meeting.Meeting{}
 	for _, step := range m.Trail()[:events] {
 		_ = earlier.Take(step) // these steps were valid before

@@ -62,7 +62,7 @@ func batchPuts(id string, events []meeting.Event, lines [][]byte) (batches [][]c
 func (s *clusterStore) tryAppend(
 	id string, head recordHead, events []meeting.Event, lines [][]byte, drafts []string,
 ) (written bool, err error) {
-	m, err := s.replayWith(id, head, events)
+	m, err := s.meetingAfterAppend(id, head, events)
 	if err != nil {
 		return false, err
 	}
@@ -76,15 +76,16 @@ func (s *clusterStore) tryAppend(
 	if written {
 		s.swapCache(cachedRecord{id, next, m})
 	} else if m != nil {
-		s.swapCache(cachedRecord{id, head, replayPrefix(m, head.Seq)})
+		s.swapCache(cachedRecord{id, head, replayFirstEvents(m, head.Seq)})
 	}
 	return written, err
 }
 
-// commitBatches writes batches beyond head, and replaces head with next in the
-// last transaction. Readers see nothing until then. It returns the revision of
-// that transaction, or 0 if the record has changed or another machine is
-// writing after the same head. The second writer must start again.
+// commitBatches appends events to a record, in one transaction for each batch.
+// The last transaction moves the end of the record from head to next, and
+// readers see nothing until then. It returns the revision of that transaction.
+// It returns 0 if the record has changed or another machine is appending to it,
+// and the caller must then start again.
 func (s *clusterStore) commitBatches(
 	id string, head, next recordHead, batches [][]clientv3.Op, drafts []string,
 ) (revision int64, err error) {
@@ -168,8 +169,8 @@ func (s *clusterStore) removeUncommitted(id string, head recordHead) error {
 	}
 }
 
-// readLines returns the encoded events from Seq from to Seq to inclusive, with
-// their parts joined.
+// readLines returns the encoded events of the meeting id in an inclusive range
+// of sequence numbers. It rejoins events that are stored in several parts.
 func (s *clusterStore) readLines(id string, from, to uint64) ([][]byte, error) {
 	var lines [][]byte
 	next, end := logKey(id, from), logKey(id, to+1)

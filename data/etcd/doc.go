@@ -10,8 +10,8 @@
 //	thuky/1/log/ID/0000000057/0       an encoded event; a long one has several parts
 //	thuky/1/draft/ID/KEY/MACHINE/0    one machine's draft
 //	thuky/1/setting/KEY/0             a setting that all machines share
-//	thuky/1/machine/MACHINE           a registered machine's answer to a roll call
-//	thuky/1/call                      the latest roll call
+//	thuky/1/machine/MACHINE           a registered machine's answer to a ping
+//	thuky/1/call                      the latest ping
 //
 // A record ends where its head says. Log keys beyond that are uncommitted.
 //

@@ -33,9 +33,9 @@ func (s *clusterStore) SaveDraft(id, key string, value []byte) error {
 	return s.saveValue(s.ownDraftPrefix(id, key), key, value)
 }
 
-// Draft returns the newest draft under key from this machine or from one that
-// has gone, or nil if there is none. This machine takes over a draft that it
-// gets from another.
+// Draft returns the newest draft under key, or nil if there is none. It
+// considers the drafts of this machine and of machines that no longer respond.
+// A draft from another machine is moved to this one.
 func (s *clusterStore) Draft(id, key string) ([]byte, error) {
 	found, err := s.get(draftPrefix(id, key), clientv3.WithPrefix())
 	if err != nil {
@@ -57,7 +57,7 @@ func (s *clusterStore) Draft(id, key string) ([]byte, error) {
 		}
 		available := prefix == own
 		if !available {
-			available, err = s.isAbsent(draftOwner(prefix))
+			available, err = s.isMachineGone(draftOwner(prefix))
 		}
 		if err != nil {
 			return nil, err
@@ -79,10 +79,11 @@ func (s *clusterStore) Draft(id, key string) ([]byte, error) {
 	return value, err
 }
 
-// takeOverDraft moves the draft at the prefix from, of a machine that has gone,
-// to this machine. If that machine was only asleep, it finds a marker when it
-// returns. If it has changed the draft since revision, it keeps the draft and
-// takeOverDraft returns nil.
+// takeOverDraft moves a draft to this machine from one that no longer responds,
+// and returns its value. The from argument is the draft's key prefix. If the
+// other machine was only asleep, it finds a marker there when it returns. If it
+// has changed the draft since revision, it keeps the draft and takeOverDraft
+// returns nil.
 func (s *clusterStore) takeOverDraft(id, key, from string, revision int64, value []byte) ([]byte, error) {
 	if err := s.SaveDraft(id, key, value); err != nil {
 		return nil, err

@@ -30,7 +30,7 @@ func TestDraft_IsTakenOverFromAbsentMachine(t *testing.T) {
 	url := etcdtest.Start(t, 1).URL()
 	closed, killed, here := openMachine(t, url, "closed"), openMachine(t, url, "killed"), openMachine(t, url, "here")
 	for x, marked := range map[*testMachine]string{closed: "1 x", killed: "2 xx", here: "3 xxx"} {
-		fixture.Must(t, x.register())
+		fixture.Must(t, x.registerMachine())
 		fixture.Must(t, x.SaveDraft(demo.ID, ballotDraftKey, []byte(marked)))
 	}
 	openMachine(t, url, "idle").checkDraft(t, "")
@@ -39,7 +39,7 @@ func TestDraft_IsTakenOverFromAbsentMachine(t *testing.T) {
 	left := map[string]bool{}
 	for _, name := range []string{"next", "other", "third"} {
 		x := openMachine(t, url, name)
-		fixture.Must(t, x.register())
+		fixture.Must(t, x.registerMachine())
 		draft, err := x.Draft(demo.ID, ballotDraftKey)
 		fixture.Must(t, err)
 		left[string(draft)] = true
@@ -62,7 +62,7 @@ func TestDraft_IsRecordedByOneMachine(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			next := openMachine(t, cluster.URL(), "next")
-			asleep := openMachine(t, cluster.URL(), "asleep") // not registered, so it misses roll calls
+			asleep := openMachine(t, cluster.URL(), "asleep") // not registered, so it misses pings
 			record := importPlannedDemo(t, next.clusterStore)
 			fixture.Must(t, asleep.SaveDraft(demo.ID, ballotDraftKey, []byte("1 x")))
 			next.checkDraft(t, "1 x")
@@ -79,17 +79,17 @@ func TestDraft_IsRecordedByOneMachine(t *testing.T) {
 	}
 }
 
-// A machine must answer a roll call that comes immediately after it registers.
+// A machine must answer a ping that comes immediately after it registers.
 // Otherwise its drafts would be taken over.
-func TestRegister_AnswersImmediateRollCall(t *testing.T) {
+func TestRegisterMachine_AnswersImmediatePing(t *testing.T) {
 	t.Parallel()
 	cluster := etcdtest.Start(t, 1)
 	for i := range fixture.Times(40, 200) {
 		name := fmt.Sprint("m", i)
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
 		updates := cluster.Client().Watch(ctx, machinePrefix+name)
-		fixture.Must(t, openMachine(t, cluster.URL(), name).register())
-		_, err := cluster.Client().Put(ctx, rollCallKey, "anybody?")
+		fixture.Must(t, openMachine(t, cluster.URL(), name).registerMachine())
+		_, err := cluster.Client().Put(ctx, pingKey, "anybody?")
 		fixture.Must(t, err)
 		answered := false
 		for !answered {

@@ -64,7 +64,8 @@ func OpenKeeper(url string) (*Keeper, error) {
 	return openKeeperAt(url, path)
 }
 
-// openKeeperAt is like OpenKeeper, but uses the local copy at path.
+// openKeeperAt implements OpenKeeper, with the local copy of the cluster stored
+// in the file at path.
 func openKeeperAt(url, path string) (*Keeper, error) {
 	file, err := store.OpenWith(path, store.Options{Create: true, Newest: backup.Newest})
 	if err != nil {
@@ -85,7 +86,7 @@ func openKeeperAt(url, path string) (*Keeper, error) {
 	if err := k.uploadLocalChanges(); err != nil {
 		return nil, errors.Join(err, k.Close())
 	}
-	if err := k.register(); err != nil { // a full or read-only cluster can still be viewed
+	if err := k.registerMachine(); err != nil { // a full or read-only cluster can still be viewed
 		k.notices = append(k.notices, err)
 	}
 	return k, nil

@@ -104,7 +104,7 @@ func (s *clusterStore) appendMissing(id string, events []meeting.Event, drafts [
 		if err != nil {
 			return err
 		}
-		stored, err := s.countStored(id, head, events, lines)
+		stored, err := s.countAlreadyStored(id, head, events, lines)
 		if err != nil || stored == len(events) {
 			return err
 		}
@@ -125,9 +125,9 @@ func (s *clusterStore) appendMissing(id string, events []meeting.Event, drafts [
 	}
 }
 
-// countStored returns how many leading events are already in the record that
+// countAlreadyStored returns how many leading events are already in the record that
 // ends at head. It returns fault.ErrConflict if the stored ones differ.
-func (s *clusterStore) countStored(
+func (s *clusterStore) countAlreadyStored(
 	id string, head recordHead, events []meeting.Event, lines [][]byte,
 ) (count int, err error) {
 	for count < len(events) && events[count].Seq <= head.Seq {
@@ -151,8 +151,8 @@ func (s *clusterStore) countStored(
 // Events returns the whole record of a meeting, like store.Store.Events.
 func (s *clusterStore) Events(id string) ([]meeting.Event, error) { return s.EventsAfter(id, 0) }
 
-// EventsAfter is like Events, but returns only the events whose Seq is greater
-// than after.
+// EventsAfter returns the events of the meeting id whose sequence numbers are
+// greater than the given one.
 func (s *clusterStore) EventsAfter(id string, after uint64) ([]meeting.Event, error) {
 	head, err := s.readHead(id)
 	switch {

@@ -43,7 +43,7 @@ func TestIsTransient_RecognisesServerDeadline(t *testing.T) {
 	}
 }
 
-// After its token has expired, a machine still answers roll calls, records
+// After its token has expired, a machine still answers pings, records
 // events and follows others.
 func TestOutage_ExpiredToken(t *testing.T) {
 	skipUnlessOutages(t)
@@ -64,7 +64,7 @@ func TestOutage_ExpiredToken(t *testing.T) {
 	writer, reader := openMachine(t, cluster.URL(), "writer"), openMachine(t, cluster.URL(), "reader")
 	idle := openMachine(t, cluster.URL(), "idle")
 	next := reader.Follow(ctx, demo.ID, uint64(len(importPlannedDemo(t, writer.clusterStore))))
-	fixture.Must(t, errors.Join(idle.register(), idle.SaveDraft(demo.ID, ballotDraftKey, []byte("1 x"))))
+	fixture.Must(t, errors.Join(idle.registerMachine(), idle.SaveDraft(demo.ID, ballotDraftKey, []byte("1 x"))))
 	time.Sleep(2500 * time.Millisecond) // the server expires tokens once a second
 	fixture.Must(t, writer.recordNote())
 	if events, err := next(); err != nil || !fixture.Same(events, writer.saved) {
@@ -95,7 +95,7 @@ func TestOutage_OneServer(t *testing.T) {
 					return x
 				}
 				working, other := at("working", failing), at("other", failing+1)
-				fixture.Must(t, working.register())
+				fixture.Must(t, working.registerMachine())
 				fixture.Must(t, working.SaveDraft(demo.ID, ballotDraftKey, []byte("1 x")))
 				fixture.Must(t, working.catchUp())
 				next, heard := working.Follow(t.Context(), demo.ID, working.m.Head().Seq), make(chan error)
@@ -103,7 +103,7 @@ func TestOutage_OneServer(t *testing.T) {
 				other.checkDraft(t, "")
 				fails[0](c, failing)
 				begun := time.Now()
-				other.lastRollCall = time.Time{}
+				other.lastPing = time.Time{}
 				other.checkDraft(t, "")
 				fixture.Must(t, errors.Join(other.recordNote(), <-heard, working.recordNote(ballotDraftKey)))
 				if took := time.Since(begun); took > 15*time.Second {

@@ -9,10 +9,10 @@ import (
 	"thuky/meeting/lang"
 )
 
-// createdKey returns the key of a setting in the local copy. It holds
-// recordHead.created, and so distinguishes a meeting from a later one with the
-// same ID.
-func createdKey(id string) string { return "created/" + id }
+// creationRevisionKey returns the key of the local setting that holds the etcd revision
+// at which the meeting id was created. That revision distinguishes the meeting
+// from a later one with the same ID.
+func creationRevisionKey(id string) string { return "created/" + id }
 
 // Events returns the record of a meeting, and brings the local copy up to date.
 // If the copy has events that the cluster lacks, Events uploads them. That
@@ -34,7 +34,7 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 	}
 	local, _ := k.local.Store.Events(id) // an unreadable copy counts as empty
 	created := strconv.FormatInt(head.created, 10)
-	copyCreated, _ := k.local.Setting(createdKey(id))
+	copyCreated, _ := k.local.Setting(creationRevisionKey(id))
 	sameMeeting := string(copyCreated) == created || copyCreated == nil // nil: the copy got the meeting while offline
 	switch n := min(len(local), len(remote)); {
 	case n > 0 && local[n-1].Hash != remote[n-1].Hash, len(local) > len(remote) && !sameMeeting:
@@ -46,7 +46,7 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 	}
 	_ = k.local.Import(id, remote) // the next backup reports any problem
 	if string(copyCreated) != created {
-		_ = k.local.SaveSetting(createdKey(id), []byte(created))
+		_ = k.local.SaveSetting(creationRevisionKey(id), []byte(created))
 	}
 	return remote, nil
 }
@@ -111,7 +111,7 @@ func (k *Keeper) uploadLocalChanges() error {
 // cluster, which may show a ballot paper that has since been entered.
 func (k *Keeper) uploadMeeting(id string, remote recordHead) error {
 	if remote.Seq == 0 {
-		created, err := k.local.Setting(createdKey(id))
+		created, err := k.local.Setting(creationRevisionKey(id))
 		if err != nil || created != nil { // it was deleted from the cluster
 			return err
 		}

@@ -52,11 +52,11 @@ type clusterStore struct {
 	switches       int // number of switches to another server
 	cache          cachedRecord
 	knownRevisions map[string]int64 // the last revision seen of each draft and setting
-	registered     bool             // this machine answers roll calls
+	registered     bool             // this machine answers pings
 
-	rollCallMu   sync.Mutex
-	present      map[string]bool // the machines that answered the last roll call
-	lastRollCall time.Time
+	pingMu   sync.Mutex
+	present  map[string]bool // the machines that answered the last ping
+	lastPing time.Time
 }
 
 // openCluster connects to the cluster at url, such as
@@ -126,7 +126,7 @@ func (s *clusterStore) Path() string { return s.url }
 
 // Close unregisters this machine and disconnects from the cluster.
 func (s *clusterStore) Close() error {
-	s.unregister()
+	s.unregisterMachine()
 	s.cancel()
 	if err := s.client.Close(); err != nil && !errors.Is(err, context.Canceled) {
 		return err
@@ -237,8 +237,8 @@ func (s *clusterStore) get(key string, options ...clientv3.OpOption) (found *cli
 	return found, err
 }
 
-// transact runs a transaction, with retries. It applies then if all conditions
-// are true, and otherwise if not.
+// transact runs an etcd transaction, with retries. It applies the first list of
+// operations if all conditions are true, and the second list if not.
 func (s *clusterStore) transact(
 	conditions []clientv3.Cmp, then, otherwise []clientv3.Op,
 ) (response *clientv3.TxnResponse, err error) {

@@ -103,10 +103,12 @@ func Reading(path string, err, fallback error) error {
 // *Error that already has a path.
 func Writing(path string, err error) error { return outputError(path, err, ErrNotSaved) }
 
-// MakingFolder is like [Writing] for an error from creating a folder. Its
-// default Kind is [ErrNoFolder].
+// MakingFolder converts an error from creating the folder at path to an
+// [*Error], as [Writing] does for a file. Its default Kind is [ErrNoFolder].
 func MakingFolder(path string, err error) error { return outputError(path, err, ErrNoFolder) }
 
+// outputError implements Writing and MakingFolder. fallback is the Kind to use
+// if no more specific one applies.
 func outputError(path string, err, fallback error) error {
 	detailed, ok := errors.AsType[*Error](err)
 	hasPath := ok && detailed.Path != ""

@@ -34,15 +34,15 @@ func (k *sentinel) Error() string { return k.logText }
 // sentinels lists every sentinel, for tests.
 var sentinels []*sentinel
 
-// newFailure returns a sentinel for a problem that the command's arguments did
-// not cause.
-func newFailure(logText string, message lang.Text, variants ...variant) error {
+// newSentinel declares a sentinel error for a problem that the user's arguments
+// did not cause, such as a full disk.
+func newSentinel(logText string, message lang.Text, variants ...variant) error {
 	return registerSentinel(&sentinel{logText: logText, message: message, variants: variants})
 }
 
-// newMisuse returns a sentinel for a problem that the command's arguments
-// caused.
-func newMisuse(logText string, message lang.Text) error {
+// newUsageSentinel declares a sentinel error for a problem that the user can fix by
+// changing a command's arguments.
+func newUsageSentinel(logText string, message lang.Text) error {
 	return registerSentinel(&sentinel{logText: logText, message: message, misuse: true})
 }
 
@@ -57,15 +57,15 @@ type variant struct {
 	message lang.Text
 }
 
-// archiveVariant returns a variant for errors that refer to a line of an
+// messageForArchive returns a variant for errors that refer to a line of an
 // archive.
-func archiveVariant(message lang.Text) variant {
+func messageForArchive(message lang.Text) variant {
 	return variant{func(e *Error) bool { return e.Line != 0 }, message}
 }
 
-// outputVariant returns a variant for errors that refer to a command's output
+// messageForOutputFile returns a variant for errors that refer to a command's output
 // file, and not to the database.
-func outputVariant(message lang.Text) variant {
+func messageForOutputFile(message lang.Text) variant {
 	return variant{func(e *Error) bool { return e.Output }, message}
 }
 

@@ -15,52 +15,52 @@ import (
 // names the file.
 var (
 	// ErrNoDatabase means that a required database does not exist.
-	ErrNoDatabase = newMisuse("there is no database", lang.Text{
+	ErrNoDatabase = newUsageSentinel("there is no database", lang.Text{
 		"Không có cơ sở dữ liệu tại %s: lập bằng “thuky”, hoặc kiểm tra đường dẫn sau --db.",
 		"There is no database at %s: make it with “thuky”, or check the path after --db.",
 	})
 	// ErrInUse means that another process has the database open.
-	ErrInUse = newFailure("the database is in use by another program", lang.Text{
+	ErrInUse = newSentinel("the database is in use by another program", lang.Text{
 		"Cơ sở dữ liệu %s đang được một chương trình khác mở: đóng chương trình đó hoặc chọn tệp khác bằng --db.",
 		"The database %s is open in another program: close that one, or name another file with --db.",
-	}, outputVariant(lang.Text{
+	}, messageForOutputFile(lang.Text{
 		"%s đang được một chương trình khác mở: đóng chương trình đó hoặc chọn tên tệp khác.",
 		"%s is open in another program: close that one, or choose another name.",
 	}))
 	// ErrNotDatabase means that a path is not a thuky database. The file,
 	// folder or device is left unchanged.
-	ErrNotDatabase = newMisuse("not a database of this program", lang.Text{
+	ErrNotDatabase = newUsageSentinel("not a database of this program", lang.Text{
 		"%s không phải là cơ sở dữ liệu của chương trình này, tệp được giữ nguyên: chọn tệp khác bằng --db.",
 		"%s is not a database of this program and was left as it is: name another file with --db.",
 	})
 	// ErrNewerSchema means that a newer version of thuky wrote the database. It
 	// is left unchanged.
-	ErrNewerSchema = newMisuse("the database was written by a newer version of this program", lang.Text{
+	ErrNewerSchema = newUsageSentinel("the database was written by a newer version of this program", lang.Text{
 		"%s do một phiên bản mới hơn tạo ra, tệp được giữ nguyên: hãy dùng phiên bản mới.",
 		"%s was written by a newer version of this program and was left as it is: use the newer version.",
 	})
 	// ErrReadOnly means that a write failed because the file or medium is
 	// read-only.
-	ErrReadOnly = newFailure("the database can only be read", lang.Text{
+	ErrReadOnly = newSentinel("the database can only be read", lang.Text{
 		"%s chỉ đọc được, không ghi được: bỏ thuộc tính chỉ đọc hoặc chép sang nơi khác rồi dùng --db.",
 		"%s can only be read: make it writable, or copy it elsewhere and name the copy with --db.",
-	}, outputVariant(lang.Text{
+	}, messageForOutputFile(lang.Text{
 		"Không ghi được %s vì nơi ấy chỉ đọc được: chọn nơi khác.",
 		"%s lies where nothing can be written: choose another place.",
 	}))
 	// ErrNoPermission means that the user may not read or create the file.
-	ErrNoPermission = newFailure("no permission for the database", lang.Text{
+	ErrNoPermission = newSentinel("no permission for the database", lang.Text{
 		"Không có quyền đọc hoặc ghi %s: kiểm tra quyền truy cập hoặc chọn nơi khác.",
 		"No permission to read or write %s: check its permissions, or name another place.",
 	})
 	// ErrNotRunning means that no running program is serving the database.
-	ErrNotRunning = newFailure("no running program serves the database", lang.Text{
+	ErrNotRunning = newSentinel("no running program serves the database", lang.Text{
 		"Không có chương trình nào đang mở %s: mở bằng “thuky” rồi làm lại.",
 		"No running program has %s open: start “thuky” and do it again.",
 	})
 	// ErrNoSockets means that the system lacks Unix sockets, as Windows 10 does
 	// before version 1803.
-	ErrNoSockets = newFailure("the system has no Unix sockets", lang.Text{
+	ErrNoSockets = newSentinel("the system has no Unix sockets", lang.Text{
 		"Cửa sổ phòng họp không theo được chương trình đang mở %s vì Windows này quá cũ (cần Windows 10 bản 1803 trở lên): " +
 			"chiếu cửa sổ chính, F9 ở đó đổi sang màn hình phòng họp.",
 		"The hall's window cannot follow the program that has %s open, since this Windows is too old (it takes " +
@@ -68,7 +68,7 @@ var (
 	})
 	// ErrClosed means that the store was used after Close, or after a failed
 	// Reopen.
-	ErrClosed = newFailure("the database is closed", lang.Text{
+	ErrClosed = newSentinel("the database is closed", lang.Text{
 		"Cơ sở dữ liệu %s đã đóng: mở lại chương trình.",
 		"The database %s is closed: start the program again.",
 	})
@@ -78,18 +78,18 @@ var (
 var (
 	// ErrUnreachable means that no majority of the servers responds. A change
 	// that was being saved may still have been saved.
-	ErrUnreachable = newFailure("the cluster is out of reach", lang.Text{
+	ErrUnreachable = newSentinel("the cluster is out of reach", lang.Text{
 		"Cụm %s không có quá nửa số máy chủ trả lời: kiểm tra các máy chủ, mạng, và chứng thư nếu cụm cần, rồi làm lại.",
 		"No majority of the servers of %s answers: check them, the network, and the certificates if they ask for any, and do it again.",
 	})
 	// ErrCredentials means that the cluster rejected this computer's
 	// credentials, or denied it the access that it needs.
-	ErrCredentials = newFailure("the cluster refuses this machine", lang.Text{
+	ErrCredentials = newSentinel("the cluster refuses this machine", lang.Text{
 		"Cụm máy chủ %s không cho máy này vào: kiểm tra tên, mật khẩu và chứng thư trong etcd.toml hoặc các biến ETCDCTL_….",
 		"The cluster %s does not let this machine in: check name, password and certificates in etcd.toml, or the variables ETCDCTL_….",
 	})
 	// ErrQuota means that the cluster has reached its storage quota.
-	ErrQuota = newFailure("the cluster is full", lang.Text{
+	ErrQuota = newSentinel("the cluster is full", lang.Text{
 		"Cụm máy chủ %s đã hết chỗ, chưa ghi được: người quản trị cần thu gọn và tăng hạn mức của etcd; những gì đã ghi vẫn còn.",
 		"The cluster %s is full and nothing was written: " +
 			"its administrator has to compact it or raise the quota; what was recorded is kept.",
@@ -99,7 +99,7 @@ var (
 	ErrAddress = errors.New("not the address of a cluster")
 	// ErrDraftTaken means that a change was rejected because another computer
 	// has continued the draft that it came from.
-	ErrDraftTaken = newFailure("another machine has gone on with the draft", lang.Text{
+	ErrDraftTaken = newSentinel("another machine has gone on with the draft", lang.Text{
 		"Phần đang dở này một máy khác của %s đã làm tiếp, nên không ghi từ đây nữa: xem sổ rồi mới nhập tiếp.",
 		"Another machine on %s has gone on with what was half done here, so it was not recorded from here: " +
 			"look at the record before you go on.",
@@ -110,20 +110,20 @@ var (
 // disk. See Store.Reopen.
 var (
 	// ErrFull means that the disk is full, or the user's disk quota is used up.
-	ErrFull = newFailure("the disk is full", lang.Text{
+	ErrFull = newSentinel("the disk is full", lang.Text{
 		"Đĩa đã đầy, chưa ghi được vào %s: giải phóng chỗ trống rồi làm lại; những việc đã hiện vẫn được giữ.",
 		"The disk is full and nothing was written to %s: make room and do it again; what was shown before is kept.",
-	}, outputVariant(lang.Text{
+	}, messageForOutputFile(lang.Text{
 		"Đĩa đã đầy, chưa ghi được vào %s: giải phóng chỗ trống hoặc chọn nơi khác rồi làm lại.",
 		"The disk is full and nothing was written to %s: make room or choose another place, and do it again.",
 	}))
 	// ErrNotSaved means that a change could not be written for any other
 	// reason. After a failed save, the store returns it from every call until
 	// it is reopened.
-	ErrNotSaved = newFailure("the change could not be saved", lang.Text{
+	ErrNotSaved = newSentinel("the change could not be saved", lang.Text{
 		"Chưa ghi được vào %s: kiểm tra đĩa rồi làm lại; những việc đã hiện vẫn được giữ.",
 		"Nothing was written to %s: check the disk and do it again; what was shown before is kept.",
-	}, outputVariant(lang.Text{
+	}, messageForOutputFile(lang.Text{
 		"Chưa ghi được vào %s: kiểm tra đĩa hoặc chọn nơi khác rồi làm lại.",
 		"Nothing was written to %s: check the disk or choose another place, and do it again.",
 	}))
@@ -132,48 +132,48 @@ var (
 // Errors about files other than the database.
 var (
 	// ErrNoFile means that a required file does not exist.
-	ErrNoFile = newMisuse("there is no such file", lang.Text{
+	ErrNoFile = newUsageSentinel("there is no such file", lang.Text{
 		"Không có tệp %s: kiểm tra tên tệp và thư mục.",
 		"There is no file %s: check its name and folder.",
 	})
 	// ErrNotFile means that a path is a folder, pipe or device instead of a
 	// regular file.
-	ErrNotFile = newMisuse("not a plain file", lang.Text{
+	ErrNotFile = newUsageSentinel("not a plain file", lang.Text{
 		"%s không phải là tệp mà là thư mục, đường ống hoặc thiết bị: chọn một tệp.",
 		"%s is no file but a folder, a pipe or a device: name a file.",
 	})
 	// ErrLongName means that a path exceeds the system's length limit.
-	ErrLongName = newMisuse("the name is too long", lang.Text{
+	ErrLongName = newUsageSentinel("the name is too long", lang.Text{
 		"Tên %s dài quá mức hệ thống cho phép: chọn tên ngắn hơn.",
 		"The name %s is longer than the system allows: choose a shorter one.",
 	})
 	// ErrNoFolder means that a file cannot be written because its folder does
 	// not exist.
-	ErrNoFolder = newMisuse("there is no such folder", lang.Text{
+	ErrNoFolder = newUsageSentinel("there is no such folder", lang.Text{
 		"Không có thư mục %s: lập thư mục ấy hoặc chọn nơi khác.",
 		"There is no folder %s: make it, or name another place.",
 	})
 	// ErrNoDrive means that a path is on a drive or network computer that is
 	// not available.
-	ErrNoDrive = newMisuse("there is no such drive", lang.Text{
+	ErrNoDrive = newUsageSentinel("there is no such drive", lang.Text{
 		"Không có ổ đĩa %s: cắm hoặc kết nối lại ổ ấy, hoặc chọn nơi khác.",
 		"There is no drive %s: connect it, or name another place.",
 	})
 	// ErrFirstPlace means that the proposed second backup location already
 	// holds the database or its primary backups.
-	ErrFirstPlace = newMisuse("the first place is no second one", lang.Text{
+	ErrFirstPlace = newUsageSentinel("the first place is no second one", lang.Text{
 		"%s đã giữ cơ sở dữ liệu hoặc bản sao lưu thứ nhất, không phải là nơi thứ hai: chọn nơi khác, như một USB.",
 		"%s holds the database or its first backups and is no second place: choose another, such as a stick.",
 	})
 	// ErrOccupied means that an output path holds something that must not be
 	// replaced. It is left unchanged, and the cause describes it.
-	ErrOccupied = newMisuse("something else stands there", lang.Text{
+	ErrOccupied = newUsageSentinel("something else stands there", lang.Text{
 		"%s đã có và không phải là bản cũ của cùng hồ sơ này, được giữ nguyên: chọn tên tệp khác.",
 		"%s exists, is no older copy of the same record, and was left as it is: choose another name.",
 	})
 	// ErrMoved means that the database file was removed, renamed or replaced
 	// while it was open.
-	ErrMoved = newFailure("the file of the database is not in its place any more", lang.Text{
+	ErrMoved = newSentinel("the file of the database is not in its place any more", lang.Text{
 		"%s đã bị xóa, đổi tên hoặc thay bằng tệp khác trong khi chương trình đang chạy, không ghi thêm được: " +
 			"đưa tệp ấy về chỗ cũ, hoặc thoát rồi lấy bản sao lưu lúc thoát trong thư mục backups bên cạnh.",
 		"%s was removed, renamed or replaced while the program was running, and nothing more can be written: " +
@@ -181,24 +181,24 @@ var (
 	})
 	// ErrAway means that the second backup location is unavailable, for example
 	// because a USB drive was removed.
-	ErrAway = newFailure("the second place for backups is not there", lang.Text{
+	ErrAway = newSentinel("the second place for backups is not there", lang.Text{
 		"Không thấy nơi sao lưu thứ hai %s: cắm lại USB, hoặc chọn lại nơi ấy.",
 		"The second place for backups %s is not there: put the stick back, or choose a place again.",
 	})
 	// ErrTaken means that new files were not written because their names are in
 	// use. The existing files are left unchanged.
-	ErrTaken = newMisuse("the name is in use", lang.Text{
+	ErrTaken = newUsageSentinel("the name is in use", lang.Text{
 		"Đã có %s, không ghi đè lên: đổi tên hoặc chuyển đi, hoặc chọn thư mục khác.",
 		"Nothing is written over what is there: rename or move %s, or choose another folder.",
 	})
 	// ErrNoViewer means that the system has no file manager to show a folder.
-	ErrNoViewer = newFailure("no program shows folders", lang.Text{
+	ErrNoViewer = newSentinel("no program shows folders", lang.Text{
 		"Không mở được thư mục %s: mở bằng trình quản lý tệp.",
 		"The folder %s could not be shown: open it with the file manager.",
 	})
 	// ErrNoPlace means that the system does not define a folder for the user's
 	// data.
-	ErrNoPlace = newMisuse("there is no folder for data", lang.Text{
+	ErrNoPlace = newUsageSentinel("there is no folder for data", lang.Text{
 		"Không rõ thư mục dữ liệu của người dùng: chỉ rõ tệp bằng --db.",
 		"The folder for the user's data is unknown: name a file with --db.",
 	})
@@ -209,18 +209,18 @@ var (
 	// ErrDamaged means that stored data differs from the data that was written.
 	// If the damage is in an event, the enclosing [*Error] names the meeting
 	// and the first invalid event.
-	ErrDamaged = newFailure("the record is damaged", lang.Text{
+	ErrDamaged = newSentinel("the record is damaged", lang.Text{
 		"%s bị hỏng: dùng bản sao lưu gần nhất trong thư mục backups bên cạnh; " +
 			"“thuky verify” cho biết bản nào tốt và ghi riêng phần còn đọc được.",
 		"%s is damaged: use the newest backup in the folder backups beside it; " +
 			"“thuky verify” tells which one holds, and writes what can be read into a file of its own.",
-	}, archiveVariant(lang.Text{
+	}, messageForArchive(lang.Text{
 		"Tệp lưu trữ %s bị hỏng ở dòng %l: lấy một bản khác của tệp, hoặc ghi lại từ cơ sở dữ liệu bằng “thuky archive”.",
 		"The archive %s is damaged in line %l: take another copy of it, or write it again from the database with “thuky archive”.",
 	}))
 	// ErrNoMeeting means that no meeting in the database matches an ID or a
 	// search word.
-	ErrNoMeeting = newMisuse("no such meeting", lang.Text{
+	ErrNoMeeting = newUsageSentinel("no such meeting", lang.Text{
 		"Không có hội nghị này trong %s: xem “thuky list”.",
 		"There is no such meeting in %s: see “thuky list”.",
 	})
@@ -236,23 +236,23 @@ var (
 	ErrOtherRecord = errors.New("not the record that the paper was printed from")
 	// ErrConflict means that new events do not continue the stored record of
 	// their meeting.
-	ErrConflict = newMisuse("the events do not continue the record", lang.Text{
+	ErrConflict = newUsageSentinel("the events do not continue the record", lang.Text{
 		"Trong %s đã có một bản khác của hội nghị %m, không ghi gì: đưa vào tệp khác bằng --db.",
 		"%s holds another record of the meeting %m and nothing was written: name another file with --db.",
 	})
 	// ErrNotArchive means that a file does not start like an archive.
-	ErrNotArchive = newMisuse("not an archive that this program can read", lang.Text{
+	ErrNotArchive = newUsageSentinel("not an archive that this program can read", lang.Text{
 		"%s không phải là tệp lưu trữ mà chương trình này đọc được: chọn tệp do “thuky archive” ghi.",
 		"%s is not an archive that this program can read: name a file that “thuky archive” wrote.",
 	})
 	// ErrNewerArchive means that a newer version of thuky wrote the archive.
-	ErrNewerArchive = newMisuse("the archive was written by a newer version of this program", lang.Text{
+	ErrNewerArchive = newUsageSentinel("the archive was written by a newer version of this program", lang.Text{
 		"%s do một phiên bản mới hơn ghi: hãy cập nhật thuky rồi làm lại.",
 		"%s was written by a newer version: update thuky and do it again.",
 	})
 	// ErrNoBeginning means that a salvaged record lacks its first event, so the
 	// later events cannot be replayed.
-	ErrNoBeginning = newMisuse("the salvaged record lacks its first event", lang.Text{
+	ErrNoBeginning = newUsageSentinel("the salvaged record lacks its first event", lang.Text{
 		"%s là phần cứu được của hồ sơ %m và thiếu bản ghi đầu tiên nên không đưa vào được gì: " +
 			"lấy bản sao lưu; các bản ghi cứu được vẫn đọc được trong tệp ấy.",
 		"%s is salvaged of the record of %m and lacks its first event, so that nothing of it can be taken in: " +
@@ -260,33 +260,33 @@ var (
 	})
 	// ErrNotFingerprint means that the input does not have the form of a
 	// printed fingerprint.
-	ErrNotFingerprint = newMisuse("not a fingerprint as it is printed", lang.Text{
+	ErrNotFingerprint = newUsageSentinel("not a fingerprint as it is printed", lang.Text{
 		"“%t” không phải là mã in trên giấy: viết số bản ghi rồi mười sáu chữ số, như “57 1a2b 3c4d 5e6f 7a8b”.",
 		"“%t” is not a code as it is printed: write how many events, then sixteen digits, as “57 1a2b 3c4d 5e6f 7a8b”.",
 	})
 	// ErrItself means that a backup would overwrite its own database.
-	ErrItself = newMisuse("a backup cannot replace its own database", lang.Text{
+	ErrItself = newUsageSentinel("a backup cannot replace its own database", lang.Text{
 		"Không thể sao lưu đè lên chính %s: chọn tên tệp khác.",
 		"A backup cannot replace its own database %s: choose another name.",
 	})
 	// ErrOlderCopy means that the database already has every event of an
 	// imported record, and later ones too.
-	ErrOlderCopy = newMisuse("the database holds all of the record, and more", lang.Text{
+	ErrOlderCopy = newUsageSentinel("the database holds all of the record, and more", lang.Text{
 		"Trong %s đã có hội nghị %m cùng những việc ghi sau tệp này, không ghi gì: muốn xem bản cũ thì đưa vào tệp khác bằng --db.",
 		"%s holds the meeting %m already, and more than this file, so nothing was written: " +
 			"to see the older copy name another file with --db.",
 	})
 	// ErrBadID means that a meeting ID is malformed. See ValidID.
-	ErrBadID = newMisuse("not an id of a meeting", lang.Text{
+	ErrBadID = newUsageSentinel("not an id of a meeting", lang.Text{
 		"Mã hội nghị không hợp lệ trong %s: chỉ dùng chữ thường không dấu, chữ số và dấu gạch nối.",
 		"Not a meeting's id in %s: use small letters, digits and hyphens.",
 	})
 	// ErrTooLarge means that the input is larger than anything that thuky
 	// writes.
-	ErrTooLarge = newFailure("too large", lang.Text{
+	ErrTooLarge = newSentinel("too large", lang.Text{
 		"%s quá lớn để đọc: kiểm tra xem có đúng tệp không.",
 		"%s is too large to read: check that it is the right file.",
-	}, archiveVariant(lang.Text{
+	}, messageForArchive(lang.Text{
 		"Tệp lưu trữ %s quá lớn từ dòng %l: kiểm tra xem có đúng tệp không.",
 		"The archive %s is too large from line %l on: check that it is the right file.",
 	}))
@@ -297,20 +297,20 @@ var (
 var (
 	// ErrMetaLost warns that one of the database's two meta pages is
 	// unreadable. If it was the newer page, the last change is lost.
-	ErrMetaLost = newFailure("one of the two head pages of the database is unreadable", lang.Text{
+	ErrMetaLost = newSentinel("one of the two head pages of the database is unreadable", lang.Text{
 		"Một trong hai trang đầu của %s không đọc được, có thể mất việc ghi cuối cùng: nên sao lưu ngay.",
 		"One of the two head pages of %s is unreadable and the last change may be lost: make a backup now.",
 	})
 	// ErrEventRestored warns that an event was lost with a meta page, and was
 	// then found in the file and restored.
-	ErrEventRestored = newFailure("an event lost with a head page was put back", lang.Text{
+	ErrEventRestored = newSentinel("an event lost with a head page was put back", lang.Text{
 		"Đã khôi phục một việc ghi bị mất trong %s: nên sao lưu ngay.",
 		"An event that was lost in %s was put back: make a backup now.",
 	})
 	// ErrUnclosed warns that an archive has the first version of the format.
 	// That version cannot show whether the record is complete, or that it
 	// belongs to the meeting's ID.
-	ErrUnclosed = newFailure("an archive of the first form cannot tell whether it is whole", lang.Text{
+	ErrUnclosed = newSentinel("an archive of the first form cannot tell whether it is whole", lang.Text{
 		"%s do một phiên bản cũ ghi, không kiểm tra được có đủ đến bản ghi cuối và đúng tên hội nghị hay không: " +
 			"còn cơ sở dữ liệu thì ghi lại bằng “thuky archive”.",
 		"%s was written by an older version, so that its end and the meeting's id cannot be checked: " +
@@ -318,7 +318,7 @@ var (
 	})
 	// ErrDraftLost warns that a saved draft or setting is damaged and cannot be
 	// used.
-	ErrDraftLost = newFailure("a draft or a setting is damaged", lang.Text{
+	ErrDraftLost = newSentinel("a draft or a setting is damaged", lang.Text{
 		"Một bản nháp trong %s bị hỏng và không dùng được: nhập lại.",
 		"A draft in %s is damaged and cannot be used: enter it again.",
 	})

@@ -74,9 +74,10 @@ var templateValidators = map[string]func(name string, content io.Reader) error{
 // notepadSuffix is the extension that Notepad may append to a template's name.
 const notepadSuffix = ".txt"
 
-// Write writes a handover file to the path to. It contains the record a, the
-// documents in documentDir, the templates in templateDir, and rules, the saved
-// voting rules in their stored form.
+// Write creates a handover file, a ZIP file with everything that another
+// secretary needs to continue a meeting. It contains the record a, the
+// documents in documentDir, the templates in templateDir, and the saved voting
+// rules in their stored form.
 //
 // If err is nil, the file was written. skipped then reports any documents or
 // templates that could not be included.
@@ -84,8 +85,9 @@ func Write(to string, a archive.Archive, documentDir, templateDir string, rules 
 	return WriteWith(to, a, documentDir, templateDir, rules, disk.Rename)
 }
 
-// WriteWith is like Write, but calls rename to move the finished file into
-// place. If rename returns an error, the file at to stays as it was.
+// WriteWith creates a handover file as [Write] does, and calls rename to move
+// the finished file into place. If rename returns an error, any existing file
+// stays as it was.
 func WriteWith(
 	to string, a archive.Archive, documentDir, templateDir string, rules []byte, rename func(from, to string) error,
 ) (skipped, err error) {
@@ -124,8 +126,8 @@ func fileExists(path string) bool {
 	return err == nil
 }
 
-// addFile adds the file at from to z under name. It does nothing if the file
-// does not exist.
+// addFile copies a file into z under name. It does nothing if the file does not
+// exist.
 func addFile(z *zip.Writer, name, from string) (err error) {
 	f, err := regular.Open(from)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -149,8 +151,8 @@ func addFile(z *zip.Writer, name, from string) (err error) {
 	return err
 }
 
-// Unpack extracts the documents of the handover file from into documentDir, and
-// its templates into templateDir. It never replaces an existing file. It skips
+// Unpack extracts the documents of a handover file into documentDir, and its
+// templates into templateDir. It never replaces an existing file. It skips
 // files that are invalid or cannot be written, reports them in the error, and
 // extracts the rest. For a plain archive it does nothing.
 func Unpack(from, documentDir, templateDir string) error {
@@ -191,7 +193,7 @@ func Unpack(from, documentDir, templateDir string) error {
 	return errors.Join(skipped, z.Close())
 }
 
-// Rules returns the saved voting rules in the handover file from, in their
+// Rules returns the saved voting rules that a handover file contains, in their
 // stored form. It returns nil if there are none or they cannot be read.
 func Rules(from string) []byte {
 	z, err := zip.OpenReader(from)
@@ -226,8 +228,8 @@ func readEntry(f *zip.File, limit int64) (content []byte, err error) {
 	return content, nil
 }
 
-// writeIfAbsent writes content to the path to, creating its folder. It does
-// nothing if the file exists.
+// writeIfAbsent creates a file with the given content, and its folder if
+// necessary. It does nothing if the file exists.
 func writeIfAbsent(to string, content []byte) error {
 	if err := disk.MakeFolder(filepath.Dir(to)); err != nil {
 		return fault.MakingFolder(filepath.Dir(to), err)

@@ -116,16 +116,17 @@ func (srv *Server) Show(id string, view json.RawMessage) error {
 	return nil
 }
 
-// Watched reports whether a room view is following the meeting id.
+// Watched reports whether a room view, the display for the audience, is
+// following the meeting id.
 func (srv *Server) Watched(id string) bool {
 	srv.mu.Lock()
 	defer srv.mu.Unlock()
 	return slices.Contains(slices.Collect(maps.Values(srv.watching)), id)
 }
 
-// trackWatcher returns the meeting that a request follows and its current view.
-// That is want, or the meeting shown last if want is empty. It also registers
-// the request for Watched, unless the client opted out.
+// trackWatcher registers request as a watcher for Watched, unless the client
+// opted out. It returns the ID and current view of the meeting to follow: the
+// wanted one or, if want is empty, the one shown last.
 func (srv *Server) trackWatcher(request *http.Request, want string) (id string, view json.RawMessage) {
 	srv.mu.Lock()
 	defer srv.mu.Unlock()

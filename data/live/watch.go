@@ -31,8 +31,8 @@ type Watch struct {
 // program's screen.
 func NewWatch(id string, paths ...string) *Watch { return &Watch{paths: paths, wantID: id} }
 
-// Aside stops w from counting as a room view in [Server.Watched], and returns
-// w.
+// Aside marks w as a background watch, which [Server.Watched] does not count as
+// a display for the audience. It returns w.
 func (w *Watch) Aside() *Watch {
 	w.aside = "yes"
 	return w

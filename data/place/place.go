@@ -97,7 +97,8 @@ func UserFolders() (dirs []string) {
 	return append(dirs, Sticks()...)
 }
 
-// WritableSticks is like Sticks, but leaves out read-only drives. It writes nothing to find them.
+// WritableSticks returns the path of the folder "thuky" on each removable drive
+// that is not read-only. It writes nothing to find them.
 func WritableSticks() []string { return slices.DeleteFunc(Sticks(), isReadOnly) }
 
 // PapersFolder returns the default folder for exported documents. It is the

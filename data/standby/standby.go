@@ -12,8 +12,9 @@ import (
 	"time"
 )
 
-// A Copy runs a write function in the background after each change. Only Close
-// ever waits for a write.
+// A Copy keeps a spare copy of a database up to date, by calling a write
+// function in the background after each change. Only Close ever waits for a
+// write.
 type Copy struct {
 	closing, ended chan struct{}
 	changed        chan struct{} // signals that queued has been set

@@ -14,7 +14,7 @@ import (
 // [BackupFile].
 func (s *Store) BackupFile(path string) error { return BackupFile(s, path) }
 
-// BackupFile writes a backup of from to path, with mode 0600. It writes a
+// BackupFile writes a backup of a database to path, with mode 0600. It writes a
 // temporary file, syncs it and checks every page before renaming it, so path
 // holds either a complete backup or its previous contents.
 //
@@ -38,13 +38,13 @@ func BackupFile(from Source, path string) error {
 		if err != nil {
 			return err
 		}
-		_, err = examine(f, info.Size())
+		_, err = examinePages(f, info.Size())
 		return err
 	}, disk.Rename))
 }
 
-// checkReplaceable returns an error if a backup of from must not replace the
-// file at path.
+// checkReplaceable returns an error if the file at path must not be replaced by
+// a backup of the given database.
 func checkReplaceable(from Source, path string) (err error) {
 	info, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -76,8 +76,8 @@ func checkReplaceable(from Source, path string) (err error) {
 	return nil
 }
 
-// Contains returns an error unless from has every event that old has for the
-// meeting id.
+// Contains returns an error unless the first database has every event that the
+// second has for the meeting id.
 func Contains(from Source, old *Store, id string) error {
 	oldEvents, err := old.Events(id)
 	if err != nil {

@@ -144,13 +144,13 @@ func (c *summaryCache) save() error {
 	if err := disk.MakeFolder(dir); err != nil {
 		return err
 	}
-	removeExpired(dir)
+	removeExpiredCaches(dir)
 	return disk.Write(c.path, disk.Holding(content), disk.Rename)
 }
 
-// removeExpired deletes the files in dir that are older than cacheLifetime.
+// removeExpiredCaches deletes the files in dir that are older than cacheLifetime.
 // Their databases may no longer exist.
-func removeExpired(dir string) {
+func removeExpiredCaches(dir string) {
 	files, _ := os.ReadDir(dir) // A file that stays is harmless.
 	for _, file := range files {
 		if info, err := file.Info(); err == nil && time.Since(info.ModTime()) > cacheLifetime {

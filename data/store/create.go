@@ -27,8 +27,8 @@ func create(path string) error {
 	}, linkIfAbsent)
 }
 
-// linkIfAbsent links the file from to the name to. It does nothing if that name
-// exists.
+// linkIfAbsent gives a file a second name by creating a hard link. It does
+// nothing if that name exists.
 func linkIfAbsent(from, to string) error {
 	if err := disk.Link(from, to); !errors.Is(err, fs.ErrExist) {
 		return err

@@ -66,7 +66,7 @@ func (s *Store) Append(id string, e meeting.Event, drafts ...string) error {
 		return deleteDrafts(tx, id, drafts)
 	})
 	if err == nil || s.hasFailed() {
-		s.rememberSaved(id, e)
+		s.rememberSavedEvents(id, e)
 	}
 	return err
 }
@@ -119,9 +119,10 @@ func (s *Store) appendToLog(
 // invalid event. An unknown id gives fault.ErrNoMeeting.
 func (s *Store) Events(id string) ([]meeting.Event, error) { return s.EventsAfter(id, 0) }
 
-// EventsAfter is like Events, but returns only the events whose Seq is greater
-// than after. It does not read the earlier ones, so the caller must check that
-// the first result follows them.
+// EventsAfter returns the events of the meeting id whose sequence numbers are
+// greater than the given one, checked as in [Store.Events]. It does not read
+// the earlier events, so the caller must check that the first result follows
+// them.
 func (s *Store) EventsAfter(id string, after uint64) ([]meeting.Event, error) {
 	var events []meeting.Event
 	err := s.view(func(tx *bbolt.Tx) (err error) {
@@ -247,7 +248,7 @@ func (s *Store) Import(id string, events []meeting.Event) error {
 		return s.appendToLog(tx, log, entry, id, events[entry.seq:], lines[entry.seq:])
 	})
 	if err == nil || s.hasFailed() {
-		s.rememberSaved(id, events...)
+		s.rememberSavedEvents(id, events...)
 	}
 	return err
 }
@@ -306,7 +307,7 @@ func (s *Store) Delete(id string) error {
 		return tx.Bucket(indexBucket).Delete([]byte(id))
 	})
 	if err == nil {
-		s.forgetSaved(id)
+		s.forgetSavedEvents(id)
 	}
 	return err
 }

@@ -244,15 +244,15 @@ func TestPut_KeepsOrReplaces(t *testing.T) {
 func TestSaved_ReplacesEventAfterFailedSave(t *testing.T) {
 	s := &Store{}
 	events, others := makeChain(meeting.Event{}, 4, ""), []meeting.Event{}
-	s.rememberSaved("m", events[:3]...)
+	s.rememberSavedEvents("m", events[:3]...)
 	others = append(others, makeChain(events[1], 2, "other")...)
-	s.rememberSaved("m", others[0])
-	s.rememberSaved("m", events[0])
-	s.rememberSaved("m", others[1])
+	s.rememberSavedEvents("m", others[0])
+	s.rememberSavedEvents("m", events[0])
+	s.rememberSavedEvents("m", others[1])
 	if got := s.Saved()[0].Events; !sameEvents(got, append(events[:2:2], others...)) {
 		t.Errorf("%d events", len(got))
 	}
-	s.forgetSaved("m")
+	s.forgetSavedEvents("m")
 	if got := s.Saved(); len(got) > 0 {
 		t.Errorf("%v", got)
 	}

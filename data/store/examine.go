@@ -36,7 +36,7 @@ func examineFile(path string, wait time.Duration) (status fileStatus, err error)
 	if err != nil {
 		return fileStatus{}, err
 	}
-	status, err = examine(f, info.Size())
+	status, err = examinePages(f, info.Size())
 	if err != nil && !errors.Is(err, fault.ErrNotDatabase) {
 		return fileStatus{}, &fault.Error{Kind: fault.ErrDamaged, Path: path, Cause: err}
 	} else if err != nil {
@@ -59,10 +59,10 @@ func waitForLock(f *os.File, path string, wait time.Duration) error {
 	}
 }
 
-// examine checks every page of a database and reads its schema version, before
+// examinePages checks every page of a database and reads its schema version, before
 // bbolt is allowed to open it. Any error other than fault.ErrNotDatabase
 // describes corruption.
-func examine(r io.ReaderAt, size int64) (fileStatus, error) {
+func examinePages(r io.ReaderAt, size int64) (fileStatus, error) {
 	status := fileStatus{empty: true, blank: size == 0}
 	if status.blank {
 		return status, nil

@@ -97,7 +97,7 @@ func readIndex(tx *bbolt.Tx) ([]indexEntry, error) {
 // draft and setting. A missing log is an error. A corrupt draft or setting only
 // adds a warning.
 func (s *Store) checkIndex() error {
-	return s.addPath(s.catchPanics(func() error { return s.db.View(s.checkBuckets) }))
+	return s.addPathToError(s.catchPanics(func() error { return s.db.View(s.checkBuckets) }))
 }
 
 // checkBuckets implements checkIndex within tx.

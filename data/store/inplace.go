@@ -25,7 +25,9 @@ func (s *Store) InPlace() error {
 	return s.checkInPlace()
 }
 
-// checkInPlace is like InPlace, but the caller must hold s.mu and s.writeMu.
+// checkInPlace returns fault.ErrMoved if another program has removed, renamed,
+// replaced or overwritten the open file. The caller must hold s.mu and
+// s.writeMu.
 func (s *Store) checkInPlace() error {
 	atPath, err := os.Stat(s.path)
 	if err != nil {
@@ -50,9 +52,9 @@ type fileSnapshot struct {
 	metaPages [2][pages.HeadSize]byte
 }
 
-// snapshotFile records the current state of the file in s.snapshot. The caller
+// recordFileState records the current state of the file in s.snapshot. The caller
 // must hold s.writeMu or have exclusive access to s.
-func (s *Store) snapshotFile() {
+func (s *Store) recordFileState() {
 	s.snapshot = fileSnapshot{}
 	if info, err := s.file.Stat(); err == nil {
 		s.snapshot.modified, s.snapshot.size = info.ModTime(), info.Size()
@@ -90,10 +92,10 @@ func (s *Store) detectOverwrite(info fs.FileInfo) bool {
 	return false
 }
 
-// detectOverwriteNoWait is like detectOverwrite, but is for readers and does
-// not wait for a save in progress. During a save it checks only that the file
-// has not shrunk, because reading mapped memory past its end would fault. The
-// caller must hold s.mu.
+// detectOverwriteNoWait reports whether another program has written to the
+// file, without waiting for a save in progress. It is for readers. During a
+// save it checks only that the file has not shrunk, because reading mapped
+// memory past its end would fault. The caller must hold s.mu.
 func (s *Store) detectOverwriteNoWait() bool {
 	info, err := s.file.Stat()
 	if err != nil {

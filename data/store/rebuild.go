@@ -22,9 +22,10 @@ import (
 // no other copy if the file is overwritten. This costs little: the interface
 // has the same events in memory.
 
-// rememberSaved remembers events that were saved, or may have been. After a
+// rememberSavedEvents keeps in memory the events that were saved, or may have been,
+// so that the database can be rebuilt if its file is overwritten. After a
 // failed save, a different event with the same Seq replaces the earlier one.
-func (s *Store) rememberSaved(id string, events ...meeting.Event) {
+func (s *Store) rememberSavedEvents(id string, events ...meeting.Event) {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()
 	i := slices.IndexFunc(s.savedEvents, func(a archive.Archive) bool { return a.ID == id })
@@ -44,9 +45,9 @@ func (s *Store) rememberSaved(id string, events ...meeting.Event) {
 	s.savedEvents[i].Events = tail
 }
 
-// forgetSaved drops the remembered events of a deleted meeting, whose ID may be
+// forgetSavedEvents drops the remembered events of a deleted meeting, whose ID may be
 // reused.
-func (s *Store) forgetSaved(id string) {
+func (s *Store) forgetSavedEvents(id string) {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()
 	s.savedEvents = slices.DeleteFunc(s.savedEvents, func(a archive.Archive) bool { return a.ID == id })
@@ -89,12 +90,12 @@ func (s *Store) newestBackup(accept func(*Store) error) (string, error) {
 	return s.findBackup(s.path, accept)
 }
 
-// writeRebuilt reconstructs the database as it was before its file was
+// writeRebuiltDatabase reconstructs the database as it was before its file was
 // overwritten, and writes it to w. It takes the newest backup that the
 // remembered events continue, and adds those events. Drafts newer than the
 // backup are lost. Events that do not continue it are left out, and package
 // backup writes them to separate files.
-func (s *Store) writeRebuilt(w io.Writer) (err error) {
+func (s *Store) writeRebuiltDatabase(w io.Writer) (err error) {
 	dir, err := os.MkdirTemp(filepath.Dir(s.path), disk.Beside) // 0700
 	if err != nil {
 		return err
@@ -146,7 +147,7 @@ func (s *Store) writeRebuilt(w io.Writer) (err error) {
 // newest backup and the events saved since the store was opened.
 func (s *Store) Backup(w io.Writer) error {
 	if s.Overwritten() {
-		return s.writeRebuilt(w)
+		return s.writeRebuiltDatabase(w)
 	}
 	return s.view(func(tx *bbolt.Tx) error {
 		_, err := tx.WriteTo(w)

@@ -10,11 +10,11 @@ import (
 	"thuky/data/pages"
 )
 
-// resync rewrites a database with its own bytes and syncs it, data pages first
+// rewriteAndSync rewrites a database with its own bytes and syncs it, data pages first
 // and meta pages last. After a failed sync, a system may mark cached pages as
 // written although they never reached the disk. Writing them again makes it
 // retry. The caller must hold the file lock.
-func resync(path string) (err error) {
+func rewriteAndSync(path string) (err error) {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
 		return err

@@ -29,7 +29,7 @@ import (
 //
 //  1. scanEvents and scanIndexEntries search the raw bytes of the file, including
 //     pages that are no longer reachable.
-//  2. locateLogs walks the remains of the tree, with the code that checks a file
+//  2. findLogEndsAndOwners walks the remains of the tree, with the code that checks a file
 //     before opening, to learn which meeting each event belongs to.
 //  3. assembleRecords follows the chain back from the newest event until a link
 //     is missing. The fragments of one log become one record. Events missing
@@ -45,7 +45,8 @@ import (
 // Finding no meetings is not an error.
 func Salvage(path string) ([]archive.Archive, error) { return salvage(path, true) }
 
-// Salvage is like the function [Salvage], but reads the store's own file.
+// Salvage recovers the readable events from the store's own file, which may be
+// damaged. See the function [Salvage].
 func (s *Store) Salvage() ([]archive.Archive, error) { return salvage(s.path, false) }
 
 // salvage implements Salvage. lock is false if the caller already has the
@@ -65,7 +66,7 @@ func salvage(path string, lock bool) (found []archive.Archive, err error) {
 	if err != nil {
 		return nil, fault.Opening(path, err)
 	}
-	ends, logs := locateLogs(f, info.Size())
+	ends, logs := findLogEndsAndOwners(f, info.Size())
 	return assembleRecords(scanEvents(f, info.Size()), ends, logs), nil
 }
 
@@ -153,9 +154,9 @@ func scanIndexEntries(r io.ReaderAt, size int64) map[uint64][]indexEntry {
 	return found
 }
 
-// locateLogs returns the newest index entry of each current meeting, and the
+// findLogEndsAndOwners returns the newest index entry of each current meeting, and the
 // meeting ID of each event that is still reachable.
-func locateLogs(r io.ReaderAt, size int64) (ends map[string]indexEntry, owners map[meeting.Hash]string) {
+func findLogEndsAndOwners(r io.ReaderAt, size int64) (ends map[string]indexEntry, owners map[meeting.Hash]string) {
 	entriesByPage := scanIndexEntries(r, size)
 	ends = map[string]indexEntry{}
 	for _, page := range entriesByPage {
@@ -231,7 +232,7 @@ func guessNewestTree(entriesByPage map[uint64][]indexEntry, ends map[string]inde
 }
 
 // assembleRecords joins events into records by following their hash links. ends
-// and owners are the results of locateLogs.
+// and owners are the results of findLogEndsAndOwners.
 func assembleRecords(
 	events map[meeting.Hash]meeting.Event, ends map[string]indexEntry, owners map[meeting.Hash]string,
 ) []archive.Archive {

@@ -49,7 +49,7 @@ type Store struct {
 	db          *bbolt.DB    // nil once closed
 	file        *os.File     // the file under db, so that it can be closed if db is stuck
 	recordMu    sync.Mutex   // held from changing a record until savedEvents is updated
-	writeMu     sync.Mutex   // held by a write from checkInPlace until snapshotFile
+	writeMu     sync.Mutex   // held by a write from checkInPlace until recordFileState
 	snapshot    fileSnapshot // the state of the file after this store last wrote it
 	minFileSize atomic.Int64 // the last known file size; bbolt never shrinks the file
 	stuck       bool         // bbolt panicked, and may still hold its locks
@@ -59,7 +59,7 @@ type Store struct {
 	stateMu     sync.Mutex        // guards the fields below
 	saveErr     error             // why the last save failed; blocks all use until Reopen
 	changed     chan struct{}     // closed and replaced after each save
-	savedEvents []archive.Archive // events saved since opening; see rememberSaved
+	savedEvents []archive.Archive // events saved since opening; see rememberSavedEvents
 }
 
 // A Source gives read access to a database. Implementations are safe for
@@ -128,7 +128,8 @@ type Newest func(path string, accept func(*Store) error) (backup string, err err
 // Any is the accept function for a [Newest] that accepts every backup.
 func Any(*Store) error { return nil }
 
-// OpenWith is like [Open] and [OpenReadOnly], but takes options.
+// OpenWith opens the database at path with the given options. See [Open] and
+// [OpenReadOnly] for its errors.
 func OpenWith(path string, o Options) (*Store, error) {
 	abs, err := filepath.Abs(path)
 	if err != nil {
@@ -224,7 +225,7 @@ func (s *Store) openBolt(wait time.Duration) (err error) {
 		return fault.Opening(s.path, err)
 	}
 	s.db.AllocSize = 1 << 20 // the file grows by this much at a time
-	s.snapshotFile()
+	s.recordFileState()
 	return nil
 }
 
@@ -292,10 +293,10 @@ func (s *Store) Reopen() error {
 		return errors.Join(err, closeErr)
 	}
 	if s.hasFailed() {
-		if err := resync(s.path); err != nil {
+		if err := rewriteAndSync(s.path); err != nil {
 			return errors.Join(fault.Saving(s.path, err), s.closeBolt())
 		}
-		s.snapshotFile()
+		s.recordFileState()
 		s.setFailed(nil, false)
 	}
 	s.Announce()

@@ -42,7 +42,7 @@ func (s *Store) view(fn func(*bbolt.Tx) error) error {
 	if !begun { // bbolt panicked while holding a lock that it will never release
 		s.setFailed(err, true)
 	}
-	return s.addPath(err)
+	return s.addPathToError(err)
 }
 
 // update runs fn in a write transaction. If fn returns an error, nothing
@@ -56,8 +56,8 @@ func (s *Store) update(fn func(*bbolt.Tx) error) error {
 	return s.updateLocked(fn)
 }
 
-// updateLocked is like update, but the caller must hold s.mu. If fn returns
-// errUpToDate, it rolls back and returns nil.
+// updateLocked runs fn in a write transaction. If fn returns errUpToDate, it
+// rolls back and returns nil. The caller must hold s.mu.
 func (s *Store) updateLocked(fn func(*bbolt.Tx) error) error {
 	if s.readOnly {
 		return &fault.Error{Kind: fault.ErrReadOnly, Path: s.path}
@@ -84,10 +84,10 @@ func (s *Store) updateLocked(fn func(*bbolt.Tx) error) error {
 		return nil
 	}
 	if fnErr != nil && finished {
-		return s.addPath(fnErr)
+		return s.addPathToError(fnErr)
 	}
 	if err == nil {
-		s.snapshotFile()
+		s.recordFileState()
 		err = s.injectedFault(true)
 	}
 	if err == nil {
@@ -101,9 +101,9 @@ func (s *Store) updateLocked(fn func(*bbolt.Tx) error) error {
 	return err
 }
 
-// addPath fills in the database path if err wraps a *fault.Error without one,
+// addPathToError fills in the database path if err wraps a *fault.Error without one,
 // as errors from functions that see only a transaction do.
-func (s *Store) addPath(err error) error {
+func (s *Store) addPathToError(err error) error {
 	if faultErr, ok := errors.AsType[*fault.Error](err); ok && faultErr.Path == "" {
 		faultErr.Path = s.path
 	}

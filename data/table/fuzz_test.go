@@ -53,7 +53,7 @@ func checkParseResult(t *testing.T, sheets []roster.Sheet, err error) {
 
 func checkSheet(t *testing.T, s roster.Sheet) {
 	t.Helper()
-	if len(s.Lines) > roster.MaxLines || name.Clean(s.Name) != s.Name {
+	if len(s.Lines) > roster.MaxLines || name.Normalize(s.Name) != s.Name {
 		t.Fatalf("%d lines of %q", len(s.Lines), s.Name)
 	}
 	last := 0
@@ -63,8 +63,8 @@ func checkSheet(t *testing.T, s roster.Sheet) {
 		}
 		last = l.Number
 		for _, c := range l.Cells {
-			if name.Clean(c) != c || utf8.RuneCountInString(c) > roster.MaxCell {
-				t.Fatalf("not clean: %q", c)
+			if name.Normalize(c) != c || utf8.RuneCountInString(c) > roster.MaxCell {
+				t.Fatalf("cell is too long or not normalised: %q", c)
 			}
 		}
 	}

@@ -56,8 +56,8 @@ func Read(path string, encoding Encoding) (sheets []roster.Sheet, err error) {
 	return sheets, nil
 }
 
-// readSheets reads all tables from in. It returns ErrLarge if in exceeds
-// maxBytes.
+// readSheets reads all tables of a CSV or XLSX file. It returns ErrLarge if the
+// file exceeds maxBytes.
 func readSheets(in io.Reader, encoding Encoding) ([]roster.Sheet, error) {
 	limited := &io.LimitedReader{R: in, N: maxBytes + 1}
 	sheets, reader, err := openTable(limited, encoding)
@@ -71,8 +71,8 @@ func readSheets(in io.Reader, encoding Encoding) ([]roster.Sheet, error) {
 	return sheets, err
 }
 
-// openTable detects the type of the file in in. It returns the worksheets of a
-// workbook, or a reader for a CSV file.
+// openTable reads the start of a file to detect its type. It returns the
+// worksheets of a workbook, or a reader for a CSV file.
 func openTable(in io.Reader, encoding Encoding) ([]roster.Sheet, *csvReader, error) {
 	file := bufio.NewReaderSize(in, sampleSize)
 	head, err := file.Peek(sampleSize)
@@ -99,8 +99,8 @@ func openTable(in io.Reader, encoding Encoding) ([]roster.Sheet, *csvReader, err
 	return nil, reader, err
 }
 
-// readCSVLines returns the non-empty rows of in. It fails if they exceed the
-// limits of a roster.
+// readCSVLines returns the non-empty rows of a CSV file. It fails if they
+// exceed the size limits of a member list.
 func readCSVLines(in *csvReader) (lines []roster.Line, err error) {
 	for {
 		line, err := in.nextRow()
@@ -198,11 +198,11 @@ func Rows(path string, in io.Reader) iter.Seq2[roster.Line, error] {
 }
 
 // activeSheetLines returns the lines of the active worksheet, padded to equal
-// width. It fails if any line fails checkLineVisible.
+// width. It fails if any line fails checkNoHiddenData.
 func activeSheetLines(sheets []roster.Sheet) ([]roster.Line, error) {
 	s, width := sheets[slices.IndexFunc(sheets, func(s roster.Sheet) bool { return s.Open })], 0
 	for _, line := range s.Lines {
-		if err := checkLineVisible(s, line); err != nil {
+		if err := checkNoHiddenData(s, line); err != nil {
 			return nil, err
 		}
 		width = max(width, len(line.Cells))
@@ -213,9 +213,9 @@ func activeSheetLines(sheets []roster.Sheet) ([]roster.Line, error) {
 	return s.Lines, nil
 }
 
-// checkLineVisible returns an error if line is hidden, has data in a hidden
+// checkNoHiddenData returns an error if line is hidden, has data in a hidden
 // column, or has a formula without a cached value.
-func checkLineVisible(s roster.Sheet, line roster.Line) error {
+func checkNoHiddenData(s roster.Sheet, line roster.Line) error {
 	if line.Hidden {
 		return cellError(ErrInput, s.Name, line.Number, 0, lang.Text{
 			"dòng này bị ẩn: cho hiện mọi dòng, hoặc xóa dòng này, rồi lưu lại",

@@ -49,7 +49,7 @@ func restoreCapitals(cell string) string {
 	}
 	hasUpperWord, hasLower, capitalised, others := false, false, 0, 0
 	for word := range strings.FieldsFuncSeq(cell, notLetter) {
-		cased, upper := countReliableCase(word)
+		cased, upper := countUntonedLetters(word)
 		isUpperWord := upper >= 2 && cased == upper
 		hasUpperWord = hasUpperWord || isUpperWord
 		hasLower = hasLower || cased > upper
@@ -67,7 +67,7 @@ func restoreCapitals(cell string) string {
 			end = len(rest)
 		}
 		word := rest[:end]
-		cased, upper := countReliableCase(word)
+		cased, upper := countUntonedLetters(word)
 		switch first, n := utf8.DecodeRuneInString(word); {
 		case hasUpperWord && !hasLower, upper >= 2 && cased == upper:
 			b.WriteString(strings.ToUpper(word))
@@ -85,9 +85,9 @@ func restoreCapitals(cell string) string {
 
 func notLetter(r rune) bool { return !unicode.IsLetter(r) }
 
-// countReliableCase returns the number of letters in word whose case TCVN3
+// countUntonedLetters returns the number of letters in word whose case TCVN3
 // preserves, and how many of those are capitals.
-func countReliableCase(word string) (cased, upper int) {
+func countUntonedLetters(word string) (cased, upper int) {
 	for _, r := range word {
 		if !isTonedLower(r) {
 			cased++

@@ -42,9 +42,9 @@ type book struct {
 	cells         int // the number of cells so far
 }
 
-// reserve counts more cells and more bytes of text towards the limits of the
+// countTowardsLimits counts more cells and more bytes of text towards the limits of the
 // workbook. It returns an error if either limit is exceeded.
-func (b *book) reserve(cells, textBytes int) error {
+func (b *book) countTowardsLimits(cells, textBytes int) error {
 	b.cells += cells
 	b.textBudget -= textBytes
 	switch {

@@ -47,7 +47,7 @@ func (r *sheetReader) startElement(e xml.StartElement) {
 		if isXMLTrue(attribute(e, "hidden")) || attribute(e, "width") == "0" {
 			first, last := parseIndex(attribute(e, "min")), parseIndex(attribute(e, "max"))
 			for c := first; 0 < c && c <= min(last, roster.MaxColumns); c++ {
-				r.sheet.HiddenColumns = withColumn(r.sheet.HiddenColumns, c-1)
+				r.sheet.HiddenColumns = insertSortedColumn(r.sheet.HiddenColumns, c-1)
 			}
 		}
 	case "row":
@@ -114,26 +114,26 @@ func (r *sheetReader) addCell() error {
 		return checkLineLimits(r.sheet.Name, 0, tooWide)
 	}
 	more := max(0, r.column+1-len(r.line.Cells))
-	if err := r.reserve(more, len(text)); err != nil {
+	if err := r.countTowardsLimits(more, len(text)); err != nil {
 		return err
 	}
 	if uncomputed {
-		r.line.Uncomputed = withColumn(r.line.Uncomputed, r.column)
+		r.line.Uncomputed = insertSortedColumn(r.line.Uncomputed, r.column)
 		return nil
 	}
 	if r.hasFormula {
-		r.line.Computed = withColumn(r.line.Computed, r.column)
+		r.line.Computed = insertSortedColumn(r.line.Computed, r.column)
 	}
 	if isNumber {
-		r.line.Numbers = withColumn(r.line.Numbers, r.column)
+		r.line.Numbers = insertSortedColumn(r.line.Numbers, r.column)
 	}
 	r.line.Cells = append(r.line.Cells, make([]string, more)...)
 	r.line.Cells[r.column] = text
 	return nil
 }
 
-// withColumn adds column to the sorted list columns, unless it is there already.
-func withColumn(columns []int, column int) []int {
+// insertSortedColumn adds column to the sorted list columns, unless it is there already.
+func insertSortedColumn(columns []int, column int) []int {
 	if at, found := slices.BinarySearch(columns, column); !found {
 		return slices.Insert(columns, at, column)
 	}
@@ -213,10 +213,10 @@ func (b *book) fillMergedCells(lines []roster.Line, merged []cellRange) error {
 		}
 		if slices.Contains(lines[at].Uncomputed, a.left-1) {
 			for below := at + 1; below < len(lines) && lines[below].Number <= a.bottom; below++ {
-				if err := b.reserve(1, 0); err != nil {
+				if err := b.countTowardsLimits(1, 0); err != nil {
 					return err
 				}
-				lines[below].Uncomputed = withColumn(lines[below].Uncomputed, a.left-1)
+				lines[below].Uncomputed = insertSortedColumn(lines[below].Uncomputed, a.left-1)
 			}
 		}
 		if len(lines[at].Cells) < a.left || lines[at].Cells[a.left-1] == "" {
@@ -227,7 +227,7 @@ func (b *book) fillMergedCells(lines []roster.Line, merged []cellRange) error {
 		for ; at < len(lines) && lines[at].Number <= a.bottom && filled < maxFilled; at++ {
 			line := &lines[at]
 			more := max(0, right-len(line.Cells))
-			if err := b.reserve(more, len(value)*(right-a.left+1)); err != nil {
+			if err := b.countTowardsLimits(more, len(value)*(right-a.left+1)); err != nil {
 				return err
 			}
 			line.Cells = append(line.Cells, make([]string, more)...)

@@ -28,7 +28,8 @@ func Agendas(path string, src io.Reader) ([]meeting.Template, error) {
 	return parseAgendas(path, src, nil)
 }
 
-// parseAgendas is like Agendas, but votes may also refer to the given rules.
+// parseAgendas parses a file of meeting types, whose votes may refer to the
+// given rules as well as the standard ones. See Agendas.
 func parseAgendas(path string, src io.Reader, rules []meeting.Profile) ([]meeting.Template, error) {
 	convert := func(t tomlTable) meeting.Template { return readMeetingType(t, rules) }
 	return parseTableArray(path, src, "meeting", "key", convert)

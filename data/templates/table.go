@@ -35,7 +35,8 @@ func (t tomlTable) reportKeyError(key string, kind error, detail lang.Text, args
 	t.reportKeyErrorAt(t.lineOf(key), key, kind, detail, args...)
 }
 
-// reportKeyErrorAt is like reportKeyError for a specific line.
+// reportKeyErrorAt records an error about key on the given line, unless the
+// file already has an error.
 func (t tomlTable) reportKeyErrorAt(line int, key string, kind error, detail lang.Text, args ...any) {
 	err := lang.Errorf(kind, lang.Text{"mục “%s” %s.", "“%s” %s."}, name.Normalize(key), detail.With(args...))
 	t.reportError(line, err)
@@ -110,8 +111,8 @@ func (t tomlTable) readText(key string) string {
 	return s
 }
 
-// readTextWithPlaceholders is like readText, but it also reports any
-// placeholder that is not in allowed.
+// readTextWithPlaceholders returns the normalised string at key, and records an
+// error if it has a placeholder that is not in allowed.
 func (t tomlTable) readTextWithPlaceholders(key string, allowed []string) string {
 	s := t.readText(key)
 	if s == "" {

@@ -94,12 +94,12 @@ func Normalize(s string) string {
 	return norm.NFC.String(b.String())
 }
 
-// CleanText is [Clean] for text of several lines. It keeps line breaks as "\n",
-// except at the ends.
+// CleanText applies [Clean], which normalises text and repairs Vietnamese
+// letters, to each line of s. It keeps line breaks as "\n", except at the ends.
 func CleanText(s string) string { return mapLines(s, Clean) }
 
-// NormalizeText is [Normalize] for text of several lines. It keeps line breaks
-// as "\n", except at the ends.
+// NormalizeText applies [Normalize], which makes text safe to store and draw,
+// to each line of s. It keeps line breaks as "\n", except at the ends.
 func NormalizeText(s string) string { return mapLines(s, Normalize) }
 
 // Recordable reports whether an event may contain s, which is the case if

@@ -28,10 +28,11 @@ var toneReplacer = strings.NewReplacer(
 // new tone placement. The result is not meant for display. Fold is idempotent.
 func Fold(s string) string { return foldNormalized(Clean(s)) }
 
-// Recorded is like [Fold] but treats lookalike letters such as Đ and Ð as
-// distinct. It is the form in which names in a meeting record are compared, so
-// that an existing record with two names that differ only in this way remains
-// valid. Names that have passed through [Clean] contain only Đ.
+// Recorded returns the form in which names in a meeting record are compared. It
+// folds case, dashes and tone placement as [Fold] does, but keeps lookalike
+// letters such as Đ and Ð distinct, so that an existing record with two names
+// that differ only in this way remains valid. Names that have passed through
+// [Clean] contain only Đ.
 func Recorded(s string) string { return foldNormalized(Normalize(s)) }
 
 // foldNormalized folds the case, dashes and tone placement of s, which must

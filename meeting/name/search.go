@@ -112,8 +112,9 @@ func Rank(text, query string) int { return RankSearched(Search(text), Search(que
 // somewhere in the text.
 const Scattered = 4
 
-// RankSearched is [Rank] for arguments already converted by [Search]. Use it
-// for lists that are searched on every key press.
+// RankSearched returns how well text matches query, on the scale of [Rank].
+// Both must already be converted by [Search]. Use it for lists that are
+// searched on every key press.
 func RankSearched(text, query string) int {
 	switch {
 	case text == query || query == "":

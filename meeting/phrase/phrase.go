@@ -1,5 +1,6 @@
-// Package phrase holds the standard sentences of a meeting's documents, and
-// fills in their placeholders.
+// Package phrase holds those sentences of a meeting's documents that an
+// organisation can override with its own wording, and fills in their
+// placeholders. All other document text is in package meeting/paper.
 //
 // A [Phrase] is a template in each language, found by its key. An organisation
 // can reword phrases with a [Set], which the meeting stores in its record, so

@@ -17,9 +17,9 @@ type Change struct {
 	To     string
 }
 
-// mergeRepresentative returns the member's representative after an import. If
-// listed is a different person, it replaces current. Otherwise its blank fields
-// are filled from current.
+// mergeRepresentative returns a member's representative after an import. If the
+// list names a different person, that person replaces the current one.
+// Otherwise the list's blank fields keep their current values.
 func mergeRepresentative(current, listed meeting.Person) meeting.Person {
 	if listed.IsZero() {
 		return current

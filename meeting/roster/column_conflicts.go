@@ -43,9 +43,9 @@ type LeftColumn struct {
 // skip marks c as Ignored for the given reason.
 func (c *Column) skip(reason Aside) { c.Field, c.skipReason = Ignored, reason }
 
-// isPoints reports whether the heading of c denotes a score or total, even if c
+// hasScoreHeading reports whether the heading of c denotes a score or total, even if c
 // is skipped.
-func (c Column) isPoints() bool { return c.Criterion != "" }
+func (c Column) hasScoreHeading() bool { return c.Criterion != "" }
 
 // isCriterionScore reports whether c is the basic score for one named
 // criterion.
@@ -79,7 +79,7 @@ func skipRedundantScores(columns []Column) {
 		c := &columns[i]
 		hasSameCriterion := func(o Column) bool { return o.isCriterionScore() && o.Criterion == c.Criterion }
 		switch {
-		case !c.isPoints(), c.explicit:
+		case !c.hasScoreHeading(), c.explicit:
 		case c.latestYear() != "" && slices.ContainsFunc(columns, c.isSupersededBy):
 			c.skip(Earlier)
 		case c.Field == Sum && slices.ContainsFunc(columns, hasSameCriterion): // a criterion's subtotal
@@ -94,7 +94,7 @@ func skipRedundantScores(columns []Column) {
 // columns[i].
 func isCountedTwice(columns []Column, i int) bool {
 	c := columns[i]
-	hasSameTitle := func(o Column) bool { return o.isPoints() && !o.explicit && name.Equal(o.Title, c.Title) }
+	hasSameTitle := func(o Column) bool { return o.hasScoreHeading() && !o.explicit && name.Equal(o.Title, c.Title) }
 	includesAdjustments := func(o Column) bool {
 		relevant := o.At == c.At || o.isCriterionScore() || o.isOverallScore()
 		return relevant && alreadyIncludedPattern().MatchString(name.Fold(o.Title))
@@ -113,13 +113,15 @@ func isCountedTwice(columns []Column, i int) bool {
 	return c.Field == Sum && c.Criterion != TotalCriterion
 }
 
-// isSupersededBy reports whether o replaces c, whose heading has a year. That is
-// so if o has scores for a later year, or if o is undated and both are overall
-// scores that are not self-assessed: "Điểm thẩm định" replaces "Điểm năm 2025".
+// isSupersededBy reports whether the score column c, whose heading has a year,
+// should be skipped in favour of column o. That is so if o has scores for a
+// later year, or if o is undated and both are overall scores that are not
+// self-assessed: "Điểm thẩm định" (reviewed score) replaces "Điểm năm 2025"
+// (score for 2025).
 func (c Column) isSupersededBy(o Column) bool {
 	// The year may be part of a criterion's name, as in "Chỉ thị năm 2016".
 	sameSubject := !c.isCriterionScore() || o.Criterion == c.Criterion
-	if sameSubject && o.isPoints() && o.latestYear() > c.latestYear() {
+	if sameSubject && o.hasScoreHeading() && o.latestYear() > c.latestYear() {
 		return true
 	}
 	bothOverall := c.isOverallScore() && o.isOverallScore()
@@ -228,7 +230,7 @@ func resolveMemberColumns(columns []Column) {
 		case c.Field == Representative && c.Title == primary.Title && columns[i-1].Title == c.Title: // merged heading
 		case c.Field == Unit, c.Field == Representative:
 			c.skip(Twice)
-		case !c.isPoints():
+		case !c.hasScoreHeading():
 			c.Field = Ignored
 		}
 	}

@@ -13,8 +13,8 @@ func Place(sheet string, line, column int) lang.Text {
 	return where
 }
 
-// describeCell is Place without the worksheet name. grid selects a reference
-// such as B3.
+// describeCell describes the position of a cell for the user: as a reference
+// such as B3 if grid is set, and otherwise by row and column.
 func describeCell(grid bool, line, column int) lang.Text {
 	switch {
 	case grid && column > 0:

@@ -34,9 +34,9 @@ func TellApart(members []meeting.RosterUnit) []string {
 	return names
 }
 
-// qualifyNamesakes assigns distinct names to rows for different people with the
+// disambiguateNamesakes assigns distinct names to rows for different people with the
 // same name, and removes their SameUnit problems.
-func qualifyNamesakes(rows []Row) {
+func disambiguateNamesakes(rows []Row) {
 	const maxNamesakes = 50 // with more, this is not a list of people
 	byName := map[string][]*Row{}
 	for i, row := range rows {

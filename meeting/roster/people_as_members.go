@@ -40,7 +40,7 @@ func (r Roster) RowsOfPersons() Roster {
 	for i, row := range r.Rows {
 		r.Rows[i] = row.Person()
 	}
-	qualifyNamesakes(r.Rows)
+	disambiguateNamesakes(r.Rows)
 	return r
 }
 

@@ -22,7 +22,7 @@ var (
 // zero that spreadsheets drop from Vietnamese numbers. It does so for nine
 // digits, and for ten that begin with 2 (a landline).
 func Telephone(text string) (string, bool) {
-	if meansNone(text) {
+	if isEmptyOrPlaceholder(text) {
 		return "", true
 	}
 	if whole, ok := strings.CutSuffix(text, ".0"); ok && len(whole) > 8 && strings.Trim(whole, "0123456789") == "" {

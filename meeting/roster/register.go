@@ -12,11 +12,12 @@ import (
 // row. A row of a few kilobytes could otherwise yield thousands.
 const maxAwardProblems = 50
 
-// registration identifies a member's own registration for an award.
+// A registration identifies a member that is entered for an award.
 type registration struct{ title, unit meeting.ID }
 
-// ownRegistrations returns the set of the members' own registrations in m.
-func ownRegistrations(m *meeting.Meeting) map[registration]bool {
+// memberAwardRegistrations returns the awards for which each member of m is
+// itself entered. It leaves out entries that name someone else.
+func memberAwardRegistrations(m *meeting.Meeting) map[registration]bool {
 	set := map[registration]bool{}
 	for _, r := range m.Register {
 		if r.Unit != "" && r.Name == "" {
@@ -69,7 +70,7 @@ func parseAwardCell(m *meeting.Meeting, cell string) (titles []*meeting.Title, u
 	for part := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(";,\n", r) }) {
 		found := matchAwardNames(m, part)
 		part = name.Normalize(part)
-		if found == nil && !meansNone(part) {
+		if found == nil && !isEmptyOrPlaceholder(part) {
 			unknown = append(unknown, part)
 		}
 		titles = append(titles, found...)

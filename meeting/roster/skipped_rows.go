@@ -64,7 +64,7 @@ func (k LeftKind) Words() lang.Text { return leftKindTexts[k] }
 type outline struct {
 	rows            []Row      // each line, parsed as a member
 	kindByText      []LeftKind // skip reason evident from each line's text, or ""
-	lastCertain     int        // last line that satisfies isCertainlyMember, or -1
+	lastCertain     int        // last line that satisfies isCertainlyMemberRow, or -1
 	signaturesStart int        // first signature line after lastCertain, or len(rows)
 	lastComplete    int        // last line that satisfies hasMemberDetails, or -1
 	mostlyComplete  bool       // most named lines up to lastComplete have member details
@@ -96,11 +96,11 @@ func (r *Roster) buildOutline(lines []Line) outline {
 		case o.kindByText[i] == Another:
 			sameHeadings = false
 		case o.kindByText[i] == Maxima && o.lastCertain < 0: // below members, it is the highest score achieved
-			r.readMaxima(l)
+			r.readMaxScores(l)
 		case o.kindByText[i] != "":
-		case r.isCertainlyMember(l, row):
+		case r.isCertainlyMemberRow(l, row):
 			o.lastCertain, o.signaturesStart = i, n
-		case i > 0 && r.startsSignatures(l):
+		case i > 0 && r.startsSignatureBlock(l):
 			o.signaturesStart = min(o.signaturesStart, i)
 		}
 		if o.kindByText[i] != "" || row.Unit == "" || i >= o.signaturesStart {
@@ -134,9 +134,9 @@ func (r *Roster) startsNewTable(lines []Line, at, last int) bool {
 	return lines[at].Number > lines[last].Number+1
 }
 
-// isCertainlyMember reports whether a line has data that a signature never has:
+// isCertainlyMemberRow reports whether a line has data that a signature never has:
 // a telephone number, a row number or, in an unnumbered list, scores.
-func (r *Roster) isCertainlyMember(l Line, row Row) bool {
+func (r *Roster) isCertainlyMemberRow(l Line, row Row) bool {
 	hasContent := row.Unit != "" || !row.hasOnlyName()
 	numberedEntry := hasContent && r.hasRowNumber(l)
 	scoredEntry := !r.numbered && len(row.Scores)+len(row.Sums) > 0
@@ -144,11 +144,11 @@ func (r *Roster) isCertainlyMember(l Line, row Row) bool {
 }
 
 // hasMemberDetails reports whether a line has enough data to count as a member.
-// It must satisfy isCertainlyMember, or have a member name and a representative
+// It must satisfy isCertainlyMemberRow, or have a member name and a representative
 // with an office. In an unnumbered or hand-typed list, any detail besides the
 // name is enough.
 func (r *Roster) hasMemberDetails(l Line, row Row) bool {
-	if r.isCertainlyMember(l, row) {
+	if r.isCertainlyMemberRow(l, row) {
 		return true
 	}
 	if row.Unit == "" {
@@ -186,13 +186,13 @@ func (r *Roster) skipReason(l Line, i int, o outline) LeftKind {
 		return Apart
 	case i >= o.signaturesStart:
 		return Signature
-	case r.isMergedTextRow(l) && !r.isCertainlyMember(l, row):
+	case r.isMergedTextRow(l) && !r.isCertainlyMemberRow(l, row):
 		return Heading
 	case r.hasMemberDetails(l, row):
 		return ""
 	case bare && !hasLetter(first) && !rowNumberPattern().MatchString(unit):
 		return Blank
-	case bare && row.Unit == "", (bare || nameless) && (footnotePattern().MatchString(first) || r.startsSignatures(l)):
+	case bare && row.Unit == "", (bare || nameless) && (footnotePattern().MatchString(first) || r.startsSignatureBlock(l)):
 		return Footnote
 	case nobody && r.numbered && sectionNumberPattern().MatchString(l.cell(r.columnOf(Number))),
 		nobody && sectionTitlePattern().MatchString(unit):
@@ -262,9 +262,9 @@ func (r *Roster) leadingText(l Line) string {
 	return cmp.Or(l.cell(r.columnOf(Unit)), cmp.Or(l.Cells...))
 }
 
-// startsSignatures reports whether l looks like the start of the signature
+// startsSignatureBlock reports whether l looks like the start of the signature
 // block below a list.
-func (r *Roster) startsSignatures(l Line) bool {
+func (r *Roster) startsSignatureBlock(l Line) bool {
 	isSignature := func(cell string) bool { return signaturePattern().MatchString(name.Fold(cell)) }
 	if isSignature(r.leadingText(l)) {
 		return true

@@ -126,5 +126,5 @@ func (c *Count) Verdict() Verdict {
 	for serial := range c.serials.duplicates() {
 		duplicates = append(duplicates, "paper "+serial+" twice")
 	}
-	return c.setup.decide(c.Totals(), duplicates)
+	return c.setup.computeVerdict(c.Totals(), duplicates)
 }

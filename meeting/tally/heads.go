@@ -9,9 +9,10 @@ type Heads struct {
 	Issued  *int `json:"issued,omitempty"`  // ballot papers issued
 }
 
-// forBase returns the head count that base refers to. It returns nil if that
-// count is unknown or base is not a head count.
-func (h Heads) forBase(base Base) *int {
+// countForBase returns the number on which a majority is based, such as the number
+// of members or of those present. It returns nil if that number is unknown or
+// is not a field of Heads.
+func (h Heads) countForBase(base Base) *int {
 	switch base {
 	case Members:
 		return h.Members
@@ -29,7 +30,7 @@ func (h Heads) forBase(base Base) *int {
 // r.Base refers to is unknown.
 func (h Heads) Check(r Rule) error {
 	for _, base := range [...]Base{Members, Present, Voters, Issued} {
-		switch n := h.forBase(base); {
+		switch n := h.countForBase(base); {
 		case n != nil && *n < 0:
 			return &RuleError{string(base), "must not be negative"}
 		case n == nil && r.Base == base:

@@ -58,7 +58,7 @@ type NameResult struct {
 // Unlike Open, it includes seats for which there was no candidate.
 func (v Verdict) Unfilled(seats int) int { return max(0, seats-len(v.Elected)) }
 
-// OverLast returns v recomputed for a ballot paper whose last name is an option
+// OverLast returns v recomputed for a ballot paper whose last line is an option
 // such as "none of these". That option cannot win a seat, and a candidate
 // passes only with more votes than it received. quota is the number of seats.
 func (v Verdict) OverLast(quota int) Verdict {
@@ -68,15 +68,15 @@ func (v Verdict) OverLast(quota int) Verdict {
 		results[i].Passes, results[i].Elected = n.Passes && n.Agree > results[last].Agree, false
 	}
 	v.Names, v.Elected, v.Tied = results[:last], []string{}, []string{}
-	v.elect(quota)
+	v.fillSeats(quota)
 	v.Names = results
 	return v
 }
 
-// decide returns the verdict for t, which must be consistent. problems lists
+// computeVerdict returns the verdict for t, which must be consistent. problems lists
 // the problems found in the ballot papers; decide adds those of the head
 // counts.
-func (b voteSetup) decide(t Totals, problems []string) Verdict {
+func (b voteSetup) computeVerdict(t Totals, problems []string) Verdict {
 	v := Verdict{
 		Title: b.title, Issued: b.heads.clone().Issued, Returned: t.Returned, Valid: t.Valid, Invalid: t.Invalid,
 		InvalidReasons: map[string]int{}, Blank: t.Blank,
@@ -90,7 +90,7 @@ func (b voteSetup) decide(t Totals, problems []string) Verdict {
 	for i, name := range b.names {
 		v.Names[i] = b.nameResult(name, t, t.Names[i])
 	}
-	v.elect(b.rule.Quota)
+	v.fillSeats(b.rule.Quota)
 	return v
 }
 
@@ -110,7 +110,7 @@ func (b voteSetup) nameResult(name string, t Totals, votes Votes) NameResult {
 	case Members:
 		base = *b.heads.Members - votes.Recused - votes.Away // non-nil: checked by newVoteSetup
 	default:
-		base = *b.heads.forBase(b.rule.Base) - votes.Recused - votes.Gone // non-nil: checked by newVoteSetup
+		base = *b.heads.countForBase(b.rule.Base) - votes.Recused - votes.Gone // non-nil: checked by newVoteSetup
 	}
 	base = max(base, 0)
 	n := NameResult{
@@ -129,10 +129,10 @@ func (b voteSetup) nameResult(name string, t Totals, votes Votes) NameResult {
 	return n
 }
 
-// elect fills up to quota seats from the names that pass, and sets v.Elected,
+// fillSeats fills up to quota seats from the names that pass, and sets v.Elected,
 // v.Tied, v.Open and v.Status. It ranks names by votes in favour, never by
 // percentage, and never uses ballot order to break a tie.
-func (v *Verdict) elect(quota int) {
+func (v *Verdict) fillSeats(quota int) {
 	var passing []*NameResult
 	for i := range v.Names {
 		if v.Names[i].Passes {

@@ -44,7 +44,7 @@ func (p *program) archiveCommand() *cobra.Command {
 			})
 		},
 	}
-	p.addMeetingArgument(c)
+	p.addMeetingArgHelp(c)
 	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
 		"tệp, không ghi là mã hội nghị và .jsonl; - là đầu ra chuẩn",
 		"output file, or - for standard output (default: the meeting's ID plus .jsonl)",

@@ -21,7 +21,7 @@ func (p *program) backupCommand() *cobra.Command {
 		Example: p.translate(lang.Text{"thuky backup sao-luu.db", "thuky backup backup.db"}),
 		Args:    argsBetween(1, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			return p.withSource(func(source data.Source) error {
+			return p.withReadOnlyDatabase(func(source data.Source) error {
 				if err := data.BackupFile(source, args[0]); err != nil {
 					return err
 				}

@@ -58,10 +58,10 @@ func (p *program) completionCommand() *cobra.Command {
 	return c
 }
 
-// addMeetingArgument explains the MEETING argument in the help of c, and sets
+// addMeetingArgHelp explains the MEETING argument in the help of c, and sets
 // up its completion. The shell may also offer files, which some commands accept
 // in place of a meeting.
-func (p *program) addMeetingArgument(c *cobra.Command) {
+func (p *program) addMeetingArgHelp(c *cobra.Command) {
 	c.Long += "\n" + p.translate(lang.Text{
 		"HỘI-NGHỊ là phần đầu của mã, năm, hoặc một chữ trong tên; chỉ có một hội nghị thì không cần ghi.",
 		"MEETING is the start of an ID, a year, or a word from the title. You can omit it if there is only one meeting.",
@@ -78,7 +78,7 @@ func (p *program) addMeetingArgument(c *cobra.Command) {
 // meetingCompletions returns the ID and title of each meeting, separated by a
 // tab. It ignores database errors, which completion has no place to show.
 func (p *program) meetingCompletions() (completions []string) {
-	_ = p.withSource(func(source data.Source) error {
+	_ = p.withReadOnlyDatabase(func(source data.Source) error {
 		summaries, err := data.List(source)
 		for _, s := range summaries {
 			completions = append(completions, s.ID+"\t"+name.Normalize(s.Title))

@@ -21,10 +21,10 @@ func (p *program) databasePath() (string, error) {
 	return place.DefaultPath()
 }
 
-// withDatabase opens the database at path for writing, calls do and closes the
-// database. If do asks for the demo or for the user's own meetings,
-// withDatabase then opens those. If the database is damaged, it salvages the
-// readable records and returns an error that says where they are.
+// withDatabase opens the database at path for writing, passes it to the
+// callback and closes it. If the callback asks for the demo or for the user's
+// own meetings, withDatabase then opens those. If the database is damaged, it
+// salvages the readable records and returns an error that says where they are.
 func (p *program) withDatabase(path string, do func(data.Keeper) (tui.ExitAction, error)) error {
 	keeper, err := data.OpenKeeper(path)
 	if err != nil {
@@ -35,18 +35,18 @@ func (p *program) withDatabase(path string, do func(data.Keeper) (tui.ExitAction
 	case err != nil:
 		return err
 	case next == tui.OpenDemo:
-		return p.openDemo("", p.defaultDemo()) // in the scratch database, apart from the user's meetings
+		return p.openDemo("", p.defaultDemoOptions()) // in the scratch database, apart from the user's meetings
 	case next == tui.OpenOwn:
 		return p.withUserDatabase(func(own data.Keeper) (tui.ExitAction, error) { return p.runUI(own, tui.Options{}) })
 	}
 	return nil
 }
 
-// withUserDatabase calls withDatabase for the path that databasePath returns.
-//
-// If the language was guessed from the system and the database has a Vietnamese
-// meeting, it switches to Vietnamese. For the default database it also saves
-// that language, because some commands print before they open a database.
+// withUserDatabase opens the database that --db names, or else the default one,
+// and runs the callback as withDatabase does. If the language was guessed from
+// the system and the database has a Vietnamese meeting, it switches to
+// Vietnamese. For the default database it also saves that language, because
+// some commands print before they open a database.
 func (p *program) withUserDatabase(do func(data.Keeper) (tui.ExitAction, error)) error {
 	path, err := p.databasePath()
 	if err != nil {
@@ -64,11 +64,11 @@ func (p *program) withUserDatabase(do func(data.Keeper) (tui.ExitAction, error))
 	})
 }
 
-// withMeeting opens the database for reading and calls do with the ID of the
-// meeting that args[0] identifies. args may be empty if there is only one
+// withMeeting opens the database for reading and passes the callback the ID of
+// the meeting that args[0] identifies. args may be empty if there is only one
 // meeting.
 func (p *program) withMeeting(args []string, do func(source data.Source, id string) error) error {
-	return p.withSource(func(source data.Source) error {
+	return p.withReadOnlyDatabase(func(source data.Source) error {
 		id, err := data.Find(source, cmp.Or(append(args, "")...))
 		if err != nil {
 			return err
@@ -77,9 +77,10 @@ func (p *program) withMeeting(args []string, do func(source data.Source, id stri
 	})
 }
 
-// withSource opens the database for reading, calls do and closes the database.
-// If a running program has the database open, it reads through that program.
-func (p *program) withSource(do func(data.Source) error) error {
+// withReadOnlyDatabase opens the database for reading, passes it to the callback and
+// closes it. If a running program has the database open, it reads through that
+// program.
+func (p *program) withReadOnlyDatabase(do func(data.Source) error) error {
 	path, err := p.databasePath()
 	if err != nil {
 		return err

@@ -86,12 +86,12 @@ func (p *program) runDemoUI(keeper data.Keeper, opts tui.Options, choice demoOpt
 	if err != nil || next != tui.OpenDemo {
 		return next, err
 	}
-	return p.runDemoUI(keeper, opts, p.defaultDemo())
+	return p.runDemoUI(keeper, opts, p.defaultDemoOptions())
 }
 
-// defaultDemo returns the options for the demo that the start screen opens with
+// defaultDemoOptions returns the options for the demo that the start screen opens with
 // one key.
-func (p *program) defaultDemo() demoOptions { return demoOptions{kind: demo.Kinds(p.lang)[0]} }
+func (p *program) defaultDemoOptions() demoOptions { return demoOptions{kind: demo.Kinds(p.lang)[0]} }
 
 // prepareDemos imports the selected demo and returns opts set up to open it. If
 // no demo is selected, it imports both and sets opts up to list them.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -12,6 +13,7 @@ import (
 	"thuky/data/templates"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/text"
 )
 
@@ -47,18 +49,26 @@ func (p *program) exportCommand() *cobra.Command {
 			})
 		},
 	}
-	p.addMeetingArgument(c)
+	p.addMeetingArgHelp(c)
 	c.Flags().StringVar(&out, "out", ".", p.translate(lang.Text{
 		"thư mục để ghi vào, lập mới nếu chưa có", "output folder, which is created if necessary",
 	}))
 	c.Flags().StringSliceVar(&documents, "paper", nil, p.translate(lang.Text{
-		"văn bản, không ghi là các loại đứng trước draft; tất cả", "documents to export (default: those listed before draft)",
-	}))
+		"văn bản cần ghi (mặc định: từ minutes đến %s). Chọn trong",
+		"documents to export (default: all from minutes to %s). Choose from",
+	}, lastDefaultDocument()))
 	setFlagChoices(c, "paper", export.Papers())
 	c.Flags().StringSliceVar(&formats, "format", nil,
 		p.translate(lang.Text{"định dạng, không ghi là tất cả", "formats (default: all)"}))
 	setFlagChoices(c, "format", export.Formats())
 	return c
+}
+
+// lastDefaultDocument returns the name of the last type of document that export
+// writes without --paper. Those after it are written only on request.
+func lastDefaultDocument() string {
+	kinds := paper.Kinds()
+	return kinds[slices.IndexFunc(kinds, func(k paper.Kind) bool { return k.Asked })-1].Name
 }
 
 // exportMeeting writes the documents of m to a folder in out and prints their

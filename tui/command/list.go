@@ -25,7 +25,7 @@ func (p *program) listCommand() *cobra.Command {
 		Example: "thuky list\nthuky list --json",
 		Args:    argsBetween(0, 0),
 		RunE: func(*cobra.Command, []string) error {
-			return p.withSource(func(source data.Source) error {
+			return p.withReadOnlyDatabase(func(source data.Source) error {
 				list, err := data.List(source)
 				if err != nil {
 					return err

@@ -11,7 +11,7 @@ import (
 
 // applyColumnFlags returns meanings with the assignments of the --column flags
 // added.
-func (f newFlags) applyColumnFlags(meanings roster.Named) (roster.Named, error) {
+func (f newMeetingFlags) applyColumnFlags(meanings roster.Named) (roster.Named, error) {
 	for _, column := range f.columns {
 		split := max(0, strings.LastIndex(column, "=")) // the heading itself may contain "="
 		value := strings.TrimPrefix(column[split:], "=")
@@ -26,7 +26,7 @@ func (f newFlags) applyColumnFlags(meanings roster.Named) (roster.Named, error) 
 
 // checkColumnsExist returns a usage error if a --column flag names a heading
 // that r lacks.
-func (f newFlags) checkColumnsExist(r roster.Roster) error {
+func (f newMeetingFlags) checkColumnsExist(r roster.Roster) error {
 	var titles []string
 	for _, c := range r.Columns {
 		titles = append(titles, name.Normalize(c.Title))

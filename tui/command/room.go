@@ -17,9 +17,9 @@ import (
 	"thuky/tui/internal/roomview"
 )
 
-// roomCommand returns the command that shows the room view in a second
+// roomViewCommand returns the command that shows the room view in a second
 // terminal.
-func (p *program) roomCommand() *cobra.Command {
+func (p *program) roomViewCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: p.translate(lang.Text{"room [HỘI-NGHỊ]", "room [MEETING]"}),
 		Short: p.translate(lang.Text{
@@ -35,7 +35,7 @@ func (p *program) roomCommand() *cobra.Command {
 		Args:    argsBetween(0, 1),
 		RunE:    p.runRoomView,
 	}
-	p.addMeetingArgument(c)
+	p.addMeetingArgHelp(c)
 	return c
 }
 

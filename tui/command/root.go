@@ -13,7 +13,8 @@ import (
 	"thuky/tui"
 )
 
-// By default, cobra refuses to run a program that was started by a double click.
+// init lets the program start from a double click in Windows Explorer, which
+// cobra refuses by default.
 func init() { cobra.MousetrapHelpText = "" }
 
 // checkFlags rejects invalid flag values before a command creates any file.
@@ -118,9 +119,9 @@ func (p *program) rootCommand() *cobra.Command {
 		p.exportCommand(),
 		p.listCommand(),
 		p.manCommand(),
-		p.newCommand(),
+		p.newMeetingCommand(),
 		p.restoreCommand(),
-		p.roomCommand(),
+		p.roomViewCommand(),
 		p.summaryCommand(),
 		p.templateCommand(),
 		p.verifyCommand(),

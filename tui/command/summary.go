@@ -44,7 +44,7 @@ func (p *program) summaryCommand() *cobra.Command {
 			if len(args) > 0 {
 				rows, err = data.ProposedIn(args[0], year, skip)
 			} else {
-				err = p.withSource(func(source data.Source) (err error) {
+				err = p.withReadOnlyDatabase(func(source data.Source) (err error) {
 					rows, err = data.Proposed(source, year, skip)
 					return err
 				})

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// StartRelayed is like [Start], but routes the traffic between servers through
-// this process, so that [Cluster.Cut] can block it.
+// StartRelayed starts a cluster as [Start] does, and routes the traffic between
+// its servers through this process, so that [Cluster.Cut] can block it.
 func StartRelayed(t testing.TB, n int, args ...string) *Cluster {
 	t.Helper()
 	return startCluster(t, n, func(c *Cluster, peer string) string {
@@ -44,7 +44,7 @@ func (c *Cluster) relayConnection(from net.Conn, peer string) {
 	}
 	first := make([]byte, 4<<10)
 	n, _ := from.Read(first)
-	cut := func(m *member) bool { return m != nil && bytes.Contains(first[:n], []byte(m.peer)) }
+	cut := func(m *serverProcess) bool { return m != nil && bytes.Contains(first[:n], []byte(m.peer)) }
 	forward := func(to, from net.Conn, pending []byte) {
 		defer func() { _ = to.Close() }()
 		for buffer := make([]byte, 32<<10); ; {

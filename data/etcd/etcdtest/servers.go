@@ -25,12 +25,13 @@ import (
 // A Cluster is a set of etcd servers, numbered from 0.
 type Cluster struct {
 	t       testing.TB
-	members []*member
+	members []*serverProcess
 	client  *clientv3.Client
-	cut     atomic.Pointer[member] // the isolated server, or nil
+	cut     atomic.Pointer[serverProcess] // the isolated server, or nil
 }
 
-type member struct {
+// A serverProcess is one etcd server of a Cluster.
+type serverProcess struct {
 	args    []string
 	address string
 	peer    string // the address that the other servers use
@@ -60,7 +61,7 @@ func startCluster(t testing.TB, n int, via func(c *Cluster, peer string) string,
 		client, peer := freeAddress(t), freeAddress(t)
 		name, advertised := fmt.Sprintf("m%d", i), via(c, peer)
 		peers = append(peers, name+"=http://"+advertised)
-		c.members = append(c.members, &member{address: client, peer: advertised, args: append([]string{
+		c.members = append(c.members, &serverProcess{address: client, peer: advertised, args: append([]string{
 			program, "--name", name, "--data-dir", filepath.Join(dir, name), "--log-level", "error",
 			"--listen-client-urls", "http://" + client, "--advertise-client-urls", "http://" + client,
 			"--listen-peer-urls", "http://" + peer, "--initial-advertise-peer-urls", "http://" + advertised,

@@ -109,9 +109,9 @@ func (x *Exporter) previousSelection(m *meeting.Meeting, documents []string) sel
 	return last
 }
 
-// chooseIndividually returns a request that opens a checklist of documents and
+// openDocumentChecklist returns a request that opens a checklist of documents and
 // formats and exports the ticked ones.
-func (x *Exporter) chooseIndividually(c *ui.Context) request.Request {
+func (x *Exporter) openDocumentChecklist(c *ui.Context) request.Request {
 	_, formats := x.files.Papers()
 	documents := x.availableDocuments(c.Meeting)
 	last := x.previousSelection(c.Meeting, documents)
@@ -197,7 +197,7 @@ func (x *Exporter) writeDocuments(m *meeting.Meeting, sel selection) request.Req
 		var copies map[string]int
 		m, err := meeting.Fold(events)
 		if err == nil {
-			copies = copyCounts(m, sel.Documents)
+			copies = copiesToPrint(m, sel.Documents)
 			paths, err = x.files.Export(m, sel.Documents, sel.Formats, x.setProgress)
 		}
 		return ui.WithContext(func(c *ui.Context) request.Request {

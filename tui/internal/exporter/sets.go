@@ -38,9 +38,9 @@ var (
 	conclusionsSet = documentSet{text.DocumentNames["conclusions"], []string{"conclusions"}}
 )
 
-// orderedSets returns the document sets in menu order. Those printed in
+// documentSetsInMenuOrder returns the document sets in menu order. Those printed in
 // preparation come first until the meeting opens, and last afterwards.
-func orderedSets(m *meeting.Meeting) []documentSet {
+func documentSetsInMenuOrder(m *meeting.Meeting) []documentSet {
 	if m.Phase() == meeting.Planned {
 		return []documentSet{preparationSet, signingSet, sendingSet}
 	}
@@ -104,7 +104,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 			Result: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
 		})
 	}
-	for _, s := range orderedSets(c.Meeting) {
+	for _, s := range documentSetsInMenuOrder(c.Meeting) {
 		documents, names := s.nonEmptyDocuments(c.Meeting, available), []string(nil)
 		for _, name := range documents {
 			names = append(names, c.T(text.DocumentNames[name]))
@@ -119,7 +119,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 		options = append(options, o)
 	}
 	options = append(options, dialog.Option{
-		Label: c.T(text.SetSingle), Result: ui.WithContext(x.chooseIndividually),
+		Label: c.T(text.SetSingle), Result: ui.WithContext(x.openDocumentChecklist),
 	})
 	if c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
 		shortMinutes := selection{[]string{"reading"}, formats}
@@ -134,7 +134,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 		options = append(options, dialog.Option{
 			Label:  c.T(text.SignedSave),
 			Detail: c.Meeting.SignedCopy.File,
-			Result: ui.WithContext(func(c *ui.Context) request.Request { return x.chooseSignedCopy(c) }),
+			Result: ui.WithContext(func(c *ui.Context) request.Request { return x.attachSignedMinutes(c) }),
 		})
 	}
 	for _, l := range omissions {
@@ -143,9 +143,9 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capitalise(c.T(text.ExportName)), options, nil).StartAtEnabled()}
 }
 
-// copyCounts returns the number of copies to print of each document, keyed by
+// copiesToPrint returns the number of copies to print of each document, keyed by
 // its file name without the extension.
-func copyCounts(m *meeting.Meeting, documents []string) map[string]int {
+func copiesToPrint(m *meeting.Meeting, documents []string) map[string]int {
 	copies := map[string]int{}
 	for _, k := range paper.Kinds() {
 		if slices.Contains(documents, k.Name) {

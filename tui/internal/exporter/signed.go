@@ -9,10 +9,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// chooseSignedCopy returns a request that lets the user pick a file with the
+// attachSignedMinutes returns a request that lets the user pick a file with the
 // signed minutes. It copies the file next to the exported documents and records
 // its hash. Input is blocked during the copy.
-func (x *Exporter) chooseSignedCopy(c *ui.Context) request.Request {
+func (x *Exporter) attachSignedMinutes(c *ui.Context) request.Request {
 	id, m, files := c.MeetingID, c.Meeting, x.files
 	notice := dialog.NewWorking(c.T(text.SignedPick), c.T(text.SignedSaving))
 	save := func(path string) request.Request {

@@ -19,7 +19,7 @@ import (
 // must type its name, and a backup is made first.
 func (l *List) deleteAction(c *ui.Context) ui.Action {
 	act := ui.Action{Keys: []string{"delete"}, Name: text.DeleteName, Do: func() request.Request {
-		return request.Batch{ui.Notify{Text: c.T(text.MeetingReading)}, request.Background(l.loadForDeletion())}
+		return request.Batch{ui.Notify{Text: c.T(text.MeetingReading)}, request.Background(l.loadAndConfirmDeletion())}
 	}}
 	if l.cursor >= len(l.Meetings) {
 		act.DisabledReason = ui.FixedReason(text.ErrNotOne)
@@ -27,10 +27,10 @@ func (l *List) deleteAction(c *ui.Context) ui.Action {
 	return act
 }
 
-// loadForDeletion returns a command that loads the selected meeting and then
+// loadAndConfirmDeletion returns a command that loads the selected meeting and then
 // asks for confirmation. A meeting that cannot be read is not deleted, because
 // the user could not be told what would be lost.
-func (l *List) loadForDeletion() tea.Cmd {
+func (l *List) loadAndConfirmDeletion() tea.Cmd {
 	records, id := l.records, l.sorted[l.cursor].ID
 	return func() tea.Msg {
 		m, err := LoadMeeting(records, id)
@@ -53,7 +53,7 @@ func (l *List) deletionDialog(f widget.Frame, id string, m *meeting.Meeting) dia
 		m.Info.Title,
 		f.T(text.DeleteState, m.Info.Year, f.T(text.States[string(m.Phase())])),
 		"",
-		f.T(text.DeleteLoses, describeLosses(f, m)),
+		f.T(text.DeleteLoses, summariseContents(f, m)),
 		f.T(text.DeleteBackup, l.records.Path()),
 		f.T(text.DeleteForGood),
 	}
@@ -65,8 +65,8 @@ func (l *List) deletionDialog(f widget.Frame, id string, m *meeting.Meeting) dia
 	return dialog.NewRetype(yes, lines, prompt, yes, matches, f.T(text.DeleteWrong), onYes)
 }
 
-// describeLosses lists the numbers of events, ballot papers and decisions in m.
-func describeLosses(f widget.Frame, m *meeting.Meeting) string {
+// summariseContents lists the numbers of events, ballot papers and decisions in m.
+func summariseContents(f widget.Frame, m *meeting.Meeting) string {
 	parts := []string{f.T(text.DeleteEvents, m.Head().Seq)}
 	papers := 0
 	for _, r := range m.Rounds {

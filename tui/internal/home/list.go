@@ -80,7 +80,7 @@ func Load(records Records, now func() time.Time) (*List, error) {
 	summaries, err := records.Summaries()
 	l := &List{records: records, now: now}
 	l.setMeetings(summaries)
-	l.resetDetails()
+	l.resetRowDetails()
 	return l, err
 }
 
@@ -98,34 +98,35 @@ func (l *List) setMeetings(summaries []meeting.Summary) {
 	l.Meetings, l.sorted = summaries, slices.Clone(summaries)
 	slices.Reverse(l.sorted)
 	slices.SortStableFunc(l.sorted, func(a, b meeting.Summary) int {
-		if order := cmp.Compare(l.urgency(b), l.urgency(a)); order != 0 || l.urgency(a) > 0 {
+		if order := cmp.Compare(l.sortPriority(b), l.sortPriority(a)); order != 0 || l.sortPriority(a) > 0 {
 			return cmp.Or(order, a.Start.Compare(b.Start))
 		}
 		return b.Start.Compare(a.Start)
 	})
 }
 
-// urgency returns 2 for a running meeting, 1 for an upcoming or promoted one,
+// sortPriority returns 2 for a running meeting, 1 for an upcoming or promoted one,
 // and 0 for any other.
-func (l *List) urgency(s meeting.Summary) int {
+func (l *List) sortPriority(s meeting.Summary) int {
 	switch {
 	case s.State == meeting.Running:
 		return 2
-	case l.isToday(s), s.State == meeting.Planned && s.Start.After(l.now()), s.ID == l.promotedID:
+	case l.isRunningOrToday(s), s.State == meeting.Planned && s.Start.After(l.now()), s.ID == l.promotedID:
 		return 1
 	}
 	return 0
 }
 
-// isToday reports whether a meeting is running or is planned for today.
-func (l *List) isToday(s meeting.Summary) bool {
+// isRunningOrToday reports whether a meeting is running or is planned for today.
+func (l *List) isRunningOrToday(s meeting.Summary) bool {
 	if s.State == meeting.Planned {
 		return text.FormatDate(s.Locale, s.Start) == text.FormatDate(s.Locale, l.now())
 	}
 	return s.State == meeting.Running
 }
 
-// rowDetails holds the facts in a row of the list that a summary lacks.
+// rowDetails holds what a row of the meeting list shows beyond the fields of
+// meeting.Summary.
 type rowDetails struct {
 	today     bool          // the meeting is planned for today
 	forked    bool          // two computers continued the record separately
@@ -134,11 +135,11 @@ type rowDetails struct {
 	lastEvent lang.Text     // the last event of a forked record, with its time
 }
 
-// resetDetails discards the details of all rows, and notes which rows need any.
-func (l *List) resetDetails() {
+// resetRowDetails discards the details of all rows, and notes which rows need any.
+func (l *List) resetRowDetails() {
 	l.details = make(map[string]*rowDetails, len(l.Meetings))
 	for _, s := range l.Meetings {
-		l.details[s.ID] = &rowDetails{today: s.State == meeting.Planned && l.isToday(s)}
+		l.details[s.ID] = &rowDetails{today: s.State == meeting.Planned && l.isRunningOrToday(s)}
 	}
 	for id, d := range l.details {
 		// A fork has the ID of the original, followed by a number.
@@ -225,7 +226,7 @@ func (l *List) UpdateMeeting(id string, m *meeting.Meeting) {
 	}
 	l.setMeetings(l.Meetings)
 	l.selectMeeting(id)
-	l.resetDetails()
+	l.resetRowDetails()
 }
 
 // RunningMeetingID returns the ID of the running meeting. It returns "" unless
@@ -285,10 +286,10 @@ func (l *List) openSelected(c *ui.Context) request.Request {
 	return OpenMeeting{ID: l.sorted[l.cursor].ID}
 }
 
-// nextStepAction returns the action of the next-step key. It opens the first
-// meeting that has not closed, or else starts a new meeting from an earlier
-// one. If there are no meetings, it runs the last menu item, which is normally
-// the demo.
+// nextStepAction returns the action of F4, the key that proposes the next step.
+// It opens the first meeting that has not closed, or else starts a new meeting
+// from an earlier one. If there are no meetings, it runs the last menu item,
+// which is normally the demo.
 func (l *List) nextStepAction(c *ui.Context) ui.Action {
 	next := menuItem{name: text.HomeAfter, do: func() request.Request { return l.choosePreviousMeeting(c) }}
 	isUnfinished := func(s meeting.Summary) bool { return s.State == meeting.Planned || s.State == meeting.Running }

@@ -33,15 +33,15 @@ func memberHistoryDialog(f widget.Frame, s *searchDialog, member string) dialog.
 			}
 			head := f.T(text.YearMeeting, loaded.m.Info.Year, name.Normalize(loaded.m.Info.Title))
 			lines = append(lines, widget.StyleLines(f.Theme.Title, widget.Wrap(head, f.W))...)
-			lines = append(lines, memberYearLines(f, loaded.m, y, member)...)
+			lines = append(lines, memberFactLines(f, loaded.m, y, member)...)
 		}
 		return lines
 	})
 }
 
-// memberYearLines returns the labelled facts that m records about a member.
+// memberFactLines returns the labelled facts that m records about a member.
 // They include the member's name at the time if it differs from currentName.
-func memberYearLines(f widget.Frame, m *meeting.Meeting, y *meeting.UnitYear, currentName string) []string {
+func memberFactLines(f widget.Frame, m *meeting.Meeting, y *meeting.UnitYear, currentName string) []string {
 	const labelWidth = 12
 	f = f.ForMeeting(m)
 	var lines []string

@@ -75,7 +75,7 @@ func (l *List) meetingTable(f widget.Frame) widget.Table {
 	for _, s := range l.sorted {
 		f := frameForSummary(f, s)
 		when, state := text.YearOrDate(s), f.T(text.States[string(s.State)])
-		if l.isToday(s) && s.State == meeting.Planned {
+		if l.isRunningOrToday(s) && s.State == meeting.Planned {
 			when = f.T(text.HomeToday, f.FormatTime(s.Start))
 			if s.Start.After(l.now()) {
 				state = f.T(text.HomeIn, ui.FormatDuration(f, s.Start.Sub(l.now()).Round(time.Minute)))
@@ -98,8 +98,9 @@ func (l *List) meetingTable(f widget.Frame) widget.Table {
 }
 
 // detailLine returns the second line of a meeting's row: any preparations that
-// are still needed, then the organisation and number of members. A forked
-// record shows its last event instead of those two.
+// are still needed, then the organisation and number of members. If two
+// computers continued the meeting separately, each version shows its last event
+// instead of those two.
 func (l *List) detailLine(f widget.Frame, s meeting.Summary) string {
 	facts := []string{name.Normalize(s.Cluster), f.T(text.HomeUnits, s.Units)}
 	d := l.detailsOf(s.ID)

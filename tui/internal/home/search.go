@@ -34,13 +34,13 @@ func (l *List) openSearch() request.Request {
 	newest := slices.Clone(l.Meetings)
 	slices.SortStableFunc(newest, func(a, b meeting.Summary) int { return cmp.Compare(b.Year, a.Year) })
 	s := &searchDialog{total: len(newest), query: dialog.NewSearchInput()}
-	return request.Batch{ui.OpenDialog{Dialog: s}, request.Background(s.loadNext(l.records, newest))}
+	return request.Batch{ui.OpenDialog{Dialog: s}, request.Background(s.loadRemainingMeetings(l.records, newest))}
 }
 
-// loadNext returns a command that loads the first of the remaining meetings and
+// loadRemainingMeetings returns a command that loads the first of the remaining meetings and
 // then continues with the rest. Loading one at a time lets the dialog show
 // progress.
-func (s *searchDialog) loadNext(records Records, remaining []meeting.Summary) tea.Cmd {
+func (s *searchDialog) loadRemainingMeetings(records Records, remaining []meeting.Summary) tea.Cmd {
 	if len(remaining) == 0 {
 		return nil
 	}
@@ -51,7 +51,7 @@ func (s *searchDialog) loadNext(records Records, remaining []meeting.Summary) te
 		}
 		return ui.Reply{Dialog: s, Do: func(*ui.Context) request.Request {
 			s.addMeeting(remaining[0].ID, m)
-			return request.Background(s.loadNext(records, remaining[1:]))
+			return request.Background(s.loadRemainingMeetings(records, remaining[1:]))
 		}}
 	}
 }
@@ -74,15 +74,16 @@ type loadedMeeting struct {
 	m  *meeting.Meeting
 }
 
-// A searchResult is a finding together with its meeting.
+// A searchResult is a search hit, such as a member or a decision, together with
+// its meeting.
 type searchResult struct {
 	meeting.Finding
 	source    *loadedMeeting
 	searchKey string // name.Search of the row's text in both languages
 }
 
-// addMeeting adds the findings of m, keeping the cursor on the same result. A
-// nil m counts as an unreadable meeting.
+// addMeeting makes the contents of m searchable, keeping the cursor on the same
+// result. A nil m counts as an unreadable meeting.
 func (s *searchDialog) addMeeting(id string, m *meeting.Meeting) {
 	if m == nil {
 		s.unreadable++

@@ -58,16 +58,16 @@ func (l *List) TakeOver(path string) tea.Cmd {
 			if errors.As(err, new(*meeting.ApartError)) { // The new prompt covers both records.
 				closePrevious = ui.CloseDialog{Dialog: l.takeOverPrompt}
 			}
-			l.takeOverPrompt = l.takeOverDialog(c, id, m, err)
+			l.takeOverPrompt = l.afterHandoverDialog(c, id, m, err)
 			return request.Batch{ui.ReloadProfiles{}, closePrevious, ui.OpenDialog{Dialog: l.takeOverPrompt}}
 		})
 	}
 }
 
-// takeOverDialog returns the dialog that offers the next step after m has been
+// afterHandoverDialog returns the dialog that offers the next step after m has been
 // imported. err, if not nil, reports that the record has forked or that part of
 // the handover could not be imported.
-func (l *List) takeOverDialog(c *ui.Context, id string, m *meeting.Meeting, err error) dialog.Dialog {
+func (l *List) afterHandoverDialog(c *ui.Context, id string, m *meeting.Meeting, err error) dialog.Dialog {
 	lines, last := []string{m.Info.Title, ""}, m.Head()
 	recorded := text.RecordedLast
 	if apart, ok := errors.AsType[*meeting.ApartError](err); ok {

@@ -65,7 +65,7 @@ func ChooseFile(c *ui.Context, files Files) tea.Cmd {
 func (f importFile) filePicker(c *ui.Context, paths []string) dialog.Dialog {
 	readFile := func(path string) request.Request {
 		f.path = path
-		return f.read(c.Frame, "", "")
+		return f.readAndPreview(c.Frame, "", "")
 	}
 	return ui.FilePicker(c, text.RosterPick, text.RosterPickNone, paths, readFile)
 }
@@ -75,11 +75,11 @@ func (f importFile) displayName() string {
 	return name.Normalize(filepath.Base(strings.Trim(f.path, `'"`)))
 }
 
-// read returns a request that reads the file in the background and then opens
-// its preview. If the same worksheet has been read before, it tries the
-// encodings from encoding onwards until one gives different text, and keeps the
+// readAndPreview returns a request that reads the file in the background and then opens
+// its preview. If the same worksheet has been read before, it tries the given
+// encoding and then the following ones until the text changes, and keeps the
 // user's choices of rows and columns.
-func (f importFile) read(frame widget.Frame, encoding, sheet string) request.Request {
+func (f importFile) readAndPreview(frame widget.Frame, encoding, sheet string) request.Request {
 	before, rereading := f.roster, sheet == f.sheet && len(f.roster.Lines()) > 0
 	f.encoding, f.sheet, f.encodingNote = encoding, sheet, lang.Text{}
 	return request.Batch{
@@ -92,7 +92,7 @@ func (f importFile) read(frame widget.Frame, encoding, sheet string) request.Req
 				if rereading {
 					f.encodingNote = describeEncodingChange(before, f.roster)
 				}
-				readable := err == nil || f.isFixable(err)
+				readable := err == nil || f.isFixableInPreview(err)
 				suitable := readable && f.encodingNote != text.RosterReadsAlike
 				if encoding == "" || suitable {
 					break
@@ -108,12 +108,12 @@ func (f importFile) read(frame widget.Frame, encoding, sheet string) request.Req
 			if len(f.headings) > 0 && len(f.roster.Columns) > 0 {
 				f.roster, err = f.roster.Knowing(f.headings)
 			}
-			if f.meetingID == "" && (err == nil || f.isFixable(err)) {
+			if f.meetingID == "" && (err == nil || f.isFixableInPreview(err)) {
 				templates, templateErr := f.Agendas()
 				f.templates, err = templates, errors.Join(err, templateErr)
 			}
 			return ui.Reply{MeetingID: f.meetingID, Do: func(c *ui.Context) request.Request {
-				return request.Batch{ui.Notify{}, ui.OpenDialog{Dialog: f.resultDialog(c, err)}}
+				return request.Batch{ui.Notify{}, ui.OpenDialog{Dialog: f.dialogAfterRead(c, err)}}
 			}}
 		}),
 	}
@@ -138,14 +138,14 @@ func describeEncodingChange(before, after roster.Roster) lang.Text {
 	return note
 }
 
-// resultDialog returns the dialog to open after reading the file ended with
-// err: the preview, an error message, or a question about the encoding or
-// meeting type.
-func (f importFile) resultDialog(c *ui.Context, err error) dialog.Dialog {
+// dialogAfterRead returns the dialog to open once the file has been read: the
+// preview, an error message, or a question about the encoding or meeting type.
+// err is the error from reading, if any.
+func (f importFile) dialogAfterRead(c *ui.Context, err error) dialog.Dialog {
 	switch {
 	case errors.Is(err, roster.ErrUndetected):
 		return f.encodingPicker(c)
-	case err != nil && !f.isFixable(err):
+	case err != nil && !f.isFixableInPreview(err):
 		return dialog.NewMessage(c.T(text.Failed), text.Explain(c.Lang, err))
 	}
 	if f.meetingID == "" && f.templateKey == "" && f.roster.OfPersons() {
@@ -166,16 +166,16 @@ func (f importFile) meetingTypePicker(c *ui.Context, err error) dialog.Dialog {
 			Label:   t.In(c.Lang.String()),
 			Demoted: !t.Form.Persons,
 			Result: ui.Reply{Do: func(c *ui.Context) request.Request {
-				return ui.OpenDialog{Dialog: chosen.resultDialog(c, err)}
+				return ui.OpenDialog{Dialog: chosen.dialogAfterRead(c, err)}
 			}},
 		})
 	}
 	return dialog.NewPick(c.T(text.MeetingTypeOfList), options, nil)
 }
 
-// isFixable reports whether the user can resolve err in the preview, by
+// isFixableInPreview reports whether the user can resolve err in the preview, by
 // choosing the column of members or by including rows that were left out.
-func (f importFile) isFixable(err error) bool {
+func (f importFile) isFixableInPreview(err error) bool {
 	if errors.Is(err, roster.ErrNoHeader) && len(f.roster.Columns) > 0 {
 		return true
 	}
@@ -210,7 +210,8 @@ func (f importFile) encodingPicker(c *ui.Context) dialog.Dialog {
 	var options []dialog.Option
 	for _, encoding := range f.Encodings()[1:] { // The first entry is automatic detection.
 		if !strings.HasPrefix(encoding, "utf-") { // Unicode would have been detected.
-			options = append(options, dialog.Option{Label: encoding, Result: f.read(c.Frame, encoding, f.sheet)})
+			options = append(options,
+				dialog.Option{Label: encoding, Result: f.readAndPreview(c.Frame, encoding, f.sheet)})
 		}
 	}
 	return dialog.NewPick(c.T(text.RosterEncoding, f.displayName()), options, nil)

@@ -66,7 +66,7 @@ func newPreview(c *ui.Context, source importFile, p roster.Plan) *preview {
 		v.columnWidths = append(v.columnWidths, w)
 	}
 	first := max(0, slices.IndexFunc(v.lines, func(l roster.Line) bool { return l.Number > p.Roster.Header }))
-	v.row, v.column = first-1, v.unresolvedColumn(0)
+	v.row, v.column = first-1, v.nextUnresolvedColumn(0)
 	if v.column < 0 {
 		v.column = max(0, v.memberColumn())
 		v.moveToNextProblem()
@@ -129,10 +129,10 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		}
 		return v.importRequest != nil, v.importRequest
 	case "ctrl+e":
-		return true, v.read(f, v.nextEncoding(), v.sheet)
+		return true, v.readAndPreview(f, v.nextEncoding(), v.sheet)
 	case "tab":
 		if len(v.plan.Roster.Sheets) > 1 {
-			return true, v.read(f, v.encoding, nextSheet(v.plan.Roster))
+			return true, v.readAndPreview(f, v.encoding, nextSheet(v.plan.Roster))
 		}
 	case "f1":
 		return false, ui.OpenDialog{Dialog: dialog.NewReader(v.title(f), v.summaryLines)}
@@ -140,7 +140,7 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		v.moveToNextProblem()
 	case "space", "+", "-", "h":
 		if v.row < len(v.lines) {
-			updated, err := v.applyRowKey(k)
+			updated, err := v.fileAfterRowKey(k)
 			if err != nil {
 				return false, request.Error{Err: err}
 			}
@@ -158,8 +158,8 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 // title returns the dialog's title, which names the file.
 func (v *preview) title(f widget.Frame) string { return f.T(text.RosterTitle, v.displayName()) }
 
-// summaryLines returns the full description of the file and all doubts about
-// it, which F1 shows.
+// summaryLines returns the text that F1 shows: a full description of the file
+// and every warning about it.
 func (v *preview) summaryLines(f widget.Frame) (lines []string) {
 	for _, h := range append(text.RosterHeader(f, v.plan, math.MaxInt), text.RosterDoubts(f, v.plan, math.MaxInt)...) {
 		lines = append(lines, widget.Wrap(h, f.W)...)
@@ -176,9 +176,9 @@ func (v *preview) moveCursor(key string) {
 	v.column = max(0, min(v.column+map[string]int{"left": -1, "right": 1}[key], len(v.plan.Roster.Columns)-1))
 }
 
-// unresolvedColumn returns the first column at or after from that is left out
+// nextUnresolvedColumn returns the first column at or after from that is left out
 // until the user gives it a meaning. It returns -1 if there is none.
-func (v *preview) unresolvedColumn(from int) int {
+func (v *preview) nextUnresolvedColumn(from int) int {
 	columns := v.plan.Roster.Columns
 	if at := slices.IndexFunc(columns[min(from, len(columns)):], v.plan.Leaves); at >= 0 {
 		return from + at
@@ -189,14 +189,14 @@ func (v *preview) unresolvedColumn(from int) int {
 // moveToNextProblem moves the cursor to the next unresolved column, or else to
 // the next row that has a problem or is doubtful. It wraps around.
 func (v *preview) moveToNextProblem() {
-	if at := v.unresolvedColumn(v.column + 1); at >= 0 {
+	if at := v.nextUnresolvedColumn(v.column + 1); at >= 0 {
 		v.column = at
 		return
 	}
 	for step := range v.lines {
 		at := (v.row + 1 + step) % len(v.lines)
-		if at <= v.row && v.unresolvedColumn(0) >= 0 {
-			v.column = v.unresolvedColumn(0)
+		if at <= v.row && v.nextUnresolvedColumn(0) >= 0 {
+			v.column = v.nextUnresolvedColumn(0)
 		}
 		if row := v.rows[v.lines[at].Number]; row.HasProblem || row.Doubtful {
 			v.row = at
@@ -222,10 +222,10 @@ func (v *preview) setColumnMeaning(meaning roster.Meaning) request.Request {
 	return v.refresh(updated)
 }
 
-// applyRowKey returns the file with the row under the cursor included ("+"),
+// fileAfterRowKey returns the file with the row under the cursor included ("+"),
 // excluded ("-"), toggled ("space") or made the header row ("h"). It returns an
 // error if the list would then be too large to import.
-func (v *preview) applyRowKey(key string) (importFile, error) {
+func (v *preview) fileAfterRowKey(key string) (importFile, error) {
 	updated, line := v.importFile, v.lines[v.row].Number
 	if key == "h" {
 		headed, err := updated.roster.Headed(line)
@@ -252,7 +252,7 @@ func (v *preview) refresh(updated importFile) request.Request {
 		if v.lines[v.row].Number > fresh.plan.Roster.Header {
 			fresh.row = v.row
 		}
-		if fresh.unresolvedColumn(0) < 0 {
+		if fresh.nextUnresolvedColumn(0) < 0 {
 			fresh.column = v.column
 		}
 		*v = *fresh

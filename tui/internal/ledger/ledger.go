@@ -68,14 +68,15 @@ func (l *Ledger) Prepare(r Request) (*Write, error) {
 	w.UsedDrafts = slices.DeleteFunc(slices.Clone(r.Drafts), func(key string) bool {
 		return l.Drafts[key] == "" && !l.uncertainDrafts[key]
 	})
-	if err := w.prepare(l.M, r.KnownSeq); err != nil {
+	if err := w.buildEvents(l.M, r.KnownSeq); err != nil {
 		return nil, err
 	}
 	l.writing = true
 	return w, nil
 }
 
-// Retry notes that w, which failed to save, is being run again.
+// Retry marks w as in progress again. Call it before running a Write that
+// failed to save a second time; it does not run w itself.
 func (l *Ledger) Retry(w *Write) { l.writing = w.Steps != nil }
 
 // PrepareDraft returns a Write that saves a draft. An empty value deletes the
@@ -91,7 +92,7 @@ func (l *Ledger) Apply(w *Write, o Outcome) error {
 	if w.Steps == nil {
 		l.uncertainDrafts[w.Draft.Key] = o.Err != nil
 		if o.Err == nil {
-			l.applyDraft(w.Draft)
+			l.setDraftInMemory(w.Draft)
 		}
 		return o.Err
 	}
@@ -125,7 +126,9 @@ func (l *Ledger) DropUsedDrafts(w *Write) {
 	}
 }
 
-func (l *Ledger) applyDraft(d Draft) {
+// setDraftInMemory stores d in l.Drafts, or removes its entry if the value is empty.
+// It does not write to the store.
+func (l *Ledger) setDraftInMemory(d Draft) {
 	if d.Value == "" {
 		delete(l.Drafts, d.Key)
 	} else {

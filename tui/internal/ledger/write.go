@@ -81,7 +81,7 @@ func (w *Write) Run() (o Outcome) {
 			o.Err = &ConflictError{ErrRepeated}
 			return o
 		}
-		if err := w.prepareAgain(o.Reloaded, last); err != nil {
+		if err := w.rebuildAfterConflict(o.Reloaded, last); err != nil {
 			o.Err = &ConflictError{err}
 			return o
 		}
@@ -121,11 +121,11 @@ func (w *Write) reloadMeeting() (*meeting.Meeting, error) {
 	return m, nil
 }
 
-// prepareAgain rebuilds the events of w for m, to which other machines have
-// added events after number after.
-func (w *Write) prepareAgain(m *meeting.Meeting, after uint64) error {
+// rebuildAfterConflict rebuilds the events of w on top of m, after other machines have
+// added events to it. baseSeq is the last event that w was based on.
+func (w *Write) rebuildAfterConflict(m *meeting.Meeting, baseSeq uint64) error {
 	if w.request.KnownSeq > 0 {
-		w.request.KnownSeq = after
+		w.request.KnownSeq = baseSeq
 	}
 	if rebuild := w.request.Rebuild; rebuild != nil {
 		b, err := rebuild(m)
@@ -134,17 +134,17 @@ func (w *Write) prepareAgain(m *meeting.Meeting, after uint64) error {
 		}
 		w.request.Bodies = []meeting.Body{b}
 	}
-	return w.prepare(m, w.request.KnownSeq)
+	return w.buildEvents(m, w.request.KnownSeq)
 }
 
-// prepare validates the request against m and sets w.Steps. It returns an
-// OverwriteError if another machine has set the same value after event number
-// known.
-func (w *Write) prepare(m *meeting.Meeting, known uint64) error {
+// buildEvents validates the request against m and sets w.Steps to its events. It
+// returns an OverwriteError if another machine has set the same value after
+// event knownSeq, the last one that the user saw.
+func (w *Write) buildEvents(m *meeting.Meeting, knownSeq uint64) error {
 	r := w.request
-	if known > 0 {
+	if knownSeq > 0 {
 		_, thisMachine := meeting.Event{Seat: r.Device}.EnteredBy()
-		for _, s := range m.Trail()[min(known, m.Head().Seq):] {
+		for _, s := range m.Trail()[min(knownSeq, m.Head().Seq):] {
 			overwrites := func(b meeting.Body) bool { return meeting.SetsAnew(b, s.Body) }
 			if _, machine := s.Event.EnteredBy(); machine != thisMachine && slices.ContainsFunc(r.Bodies, overwrites) {
 				return &OverwriteError{s.Event}
@@ -183,8 +183,8 @@ func (w *Write) SameEvents(other *Write) bool {
 	})
 }
 
-// Repeats reports whether w ends with the same event as other, or was typed in
-// the same dialog.
+// Repeats reports whether w is a second attempt at the same entry as other:
+// both end with the same event, or were typed in the same dialog.
 func (w *Write) Repeats(other *Write) bool {
 	a, b := w.lastEvent(), other.lastEvent()
 	sameEvent := a.Kind == b.Kind && bytes.Equal(a.Body, b.Body)

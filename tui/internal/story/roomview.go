@@ -11,8 +11,8 @@ import (
 	"thuky/tui/internal/roomview"
 )
 
-// RoomRecorder is a fake [tui.Hall] that records the updates which the program
-// sends to a separate room view window.
+// RoomRecorder is a fake [tui.RoomPublisher] that records the updates which the
+// program sends to a separate room view window.
 type RoomRecorder struct {
 	Views []roomview.ViewState // the updates so far, oldest first
 	Open  bool                 // whether to report that a window is open

@@ -48,6 +48,12 @@ var (
 	DetailVotes    = lang.Text{
 		"%s: %d đồng ý, %d không đồng ý, %d không ý kiến", "%s: %d in favour, %d against, %d abstained",
 	}
+	DetailMotionVotes = lang.Text{
+		"%d đồng ý, %d không đồng ý, %d không ý kiến", "%d in favour, %d against, %d abstained",
+	}
+	DetailMotionAgree = lang.Text{
+		"%d đồng ý, không đếm %d", "%d in favour, %d not counted",
+	}
 	DetailAgree   = lang.Text{"%s: %d đồng ý, không đếm %d", "%s: %d in favour, %d not counted"}
 	DetailScore   = lang.Text{"%s, %s (%s): %s", "%s, %s (%s): %s"}
 	ActionDone    = lang.Text{"đã xong", "done"}

@@ -73,27 +73,3 @@ func FormatPoints(l lang.Lang, p meeting.Points) string {
 	}
 	return s
 }
-
-// openVoteReplacer replaces Vietnamese terms for a secret ballot with those for
-// an open vote, which has no ballot papers.
-var openVoteReplacer = strings.NewReplacer(
-	"gửi phiếu", "gửi ý kiến", "bỏ phiếu", "biểu quyết", "Bỏ phiếu", "Biểu quyết", "bằng phiếu", "bằng nhau",
-	"Bằng phiếu", "Bằng nhau",
-)
-
-// ForMethod adapts a text about a vote to the voting method m. For an open
-// vote, the Vietnamese text must not mention ballot papers.
-func ForMethod(m meeting.Method, w lang.Text) lang.Text {
-	if !m.Secret() {
-		w[lang.Vietnamese] = openVoteReplacer.Replace(w[lang.Vietnamese])
-	}
-	return w
-}
-
-// ForElection adapts a text about the winners of an award to an election, by
-// replacing "chosen" with "elected".
-func ForElection(w lang.Text) lang.Text {
-	w[lang.Vietnamese] = strings.Replace(w[lang.Vietnamese], "đạt", "trúng cử", 1)
-	w[lang.English] = strings.Replace(w[lang.English], "chosen", "elected", 1)
-	return w
-}

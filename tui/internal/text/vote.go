@@ -380,10 +380,12 @@ var (
 	SettledShort     = lang.Text{"%d đạt, đã xử lý chỉ tiêu còn lại", "%d chosen, open seats settled"}
 	TiedShort        = lang.Text{"%d đạt, bằng phiếu cho %d chỉ tiêu", "%d chosen, tied for %d"}
 	TiedAre          = lang.Text{"Bằng phiếu cho %d chỉ tiêu còn lại: %s.", "Tied for %d seat(s): %s."}
-	SeatsTied        = lang.Text{"Bằng phiếu cho %d chỉ tiêu còn lại.", "A tie for %d seat(s)."}
+	ReasonTied       = lang.Text{"Bằng phiếu cho %d chỉ tiêu còn lại", "A tie for %d seat(s)"}
+	ReasonSeatsOpen  = lang.Text{"Còn %d chỉ tiêu chưa có đơn vị đạt", "%d seat(s) left open"}
 	SeatsOpen        = lang.Text{"Còn %d chỉ tiêu chưa có đơn vị đạt.", "%d seat(s) left open."}
 	HasVotes         = lang.Text{"Được %d", "%d vote(s)"}
 	TiedName         = lang.Text{"Bằng phiếu.", "Tied."}
+	TiedBadge        = lang.Text{"Bằng phiếu", "Tied"}
 	DisagreeUnmarked = lang.Text{"Không đồng ý %d, không đánh dấu %d.", "%d against, %d not marked."}
 	DisagreeNone     = lang.Text{"Không đồng ý %d, không ý kiến %d.", "%d against, %d abstained."}
 	OthersUncounted  = lang.Text{"Không đếm %d.", "%d not counted."}

@@ -45,7 +45,7 @@ func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
 	file, others, now := backend.File(), opts.Peers, opts.Now
 	othersFor := func(machine string) tui.Peers {
 		if others != nil {
-			return sharedOthers{others, machine}
+			return devicePeers{others, machine}
 		}
 		return data.Seat{Store: file, Name: machine}
 	}
@@ -64,7 +64,7 @@ func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
 			return tui.New(tui.NewStationBackend(backend, seat), tui.Options{
 				MeetingID:    id,
 				Station:      &seat,
-				Peers:        sessionOthers{othersFor(seat.Machine()), ctx},
+				Peers:        sessionPeers{othersFor(seat.Machine()), ctx},
 				MeetingClock: opts.MeetingClock,
 				Lang:         opts.Lang,
 				Now:          now,
@@ -79,25 +79,25 @@ func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
 	return server
 }
 
-// sharedOthers is the [tui.Others] of one device when this machine already
+// devicePeers is the [tui.Peers] of one device when this machine already
 // shares the record with other machines. It gives the device its own name and
 // passes on no notices.
-type sharedOthers struct {
+type devicePeers struct {
 	tui.Peers
 	name string
 }
 
-func (s sharedOthers) Machine() string { return s.name }
-func (sharedOthers) Notices() []error  { return nil }
+func (s devicePeers) Machine() string { return s.name }
+func (devicePeers) Notices() []error  { return nil }
 
-// sessionOthers is a [tui.Others] that stops following the record when a
+// sessionPeers is a [tui.Peers] that stops following the record when a
 // device's session ends.
-type sessionOthers struct {
+type sessionPeers struct {
 	tui.Peers
 	session context.Context
 }
 
-func (l sessionOthers) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
+func (l sessionPeers) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
 	ctx, cancel := context.WithCancel(ctx)
 	context.AfterFunc(l.session, cancel)
 	return l.Peers.Follow(ctx, id, after)

@@ -69,12 +69,17 @@ func (d describer) formatTotals(before *meeting.Meeting, b meeting.TotalsEntered
 	}
 	var parts []string
 	for i, v := range b.Totals.Names {
-		line := d.T(text.DetailVotes, r.Candidates[i].Name, v.Agree, v.Disagree, v.None)
-		if v.Uncounted > 0 {
+		isMotion := r.Title == "" // the summary already names the motion
+		var line string
+		switch {
+		case isMotion && v.Uncounted > 0:
+			line = d.T(text.DetailMotionAgree, v.Agree, v.Uncounted)
+		case isMotion:
+			line = d.T(text.DetailMotionVotes, v.Agree, v.Disagree, v.None)
+		case v.Uncounted > 0:
 			line = d.T(text.DetailAgree, r.Candidates[i].Name, v.Agree, v.Uncounted)
-		}
-		if r.Title == "" { // the summary already names the motion
-			line = strings.TrimPrefix(line, r.Candidates[i].Name+": ")
+		default:
+			line = d.T(text.DetailVotes, r.Candidates[i].Name, v.Agree, v.Disagree, v.None)
 		}
 		parts = append(parts, line)
 	}

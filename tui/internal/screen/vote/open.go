@@ -2,7 +2,6 @@ package vote
 
 import (
 	"slices"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -37,15 +36,15 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 	}
 	visibilities, visibilityField := countVisibilityField(c, rule)
 	visibilityField.SkipInitialFocus = askWritten
-	reason := text.SeatsOpen
+	reason := text.ReasonSeatsOpen
 	if further && paper.Tie(last.Verdict) {
-		reason = text.SeatsTied
+		reason = text.ReasonTied
 	}
 	fields := []dialog.Field{
 		visibilityField,
 		{
 			Label:  text.Reason,
-			Value:  strings.TrimSuffix(c.InMeetingLanguage(reason.With(next.Seats)), "."),
+			Value:  c.InMeetingLanguage(reason.With(next.Seats)),
 			Hint:   hint,
 			Hidden: !further,
 		},

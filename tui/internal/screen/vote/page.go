@@ -254,7 +254,7 @@ func verdictBadge(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Span 
 	case r.Title == "":
 		return widget.Strong.Span("✗ " + strings.ToUpper(c.T(text.Lost)))
 	case v.Status == tally.Tied && r.Settlement == nil:
-		tied := strings.TrimSuffix(c.T(text.ForMethod(r.Method, text.TiedName)), ".")
+		tied := c.T(text.ForMethod(r.Method, text.TiedBadge))
 		return widget.Warning.Span("= " + strings.ToUpper(tied))
 	}
 	return widget.Span{}

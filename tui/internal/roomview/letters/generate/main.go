@@ -1,5 +1,7 @@
 // Command generate builds the glyph table of package letters from a font. Run
 // it with go generate ./tui/internal/roomview/letters.
+//
+// It may import font and image libraries, but no package of this module.
 package main
 
 import (

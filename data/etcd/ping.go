@@ -9,24 +9,26 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
-// Presence is checked on demand, by a roll call. A machine that does not answer
+// Presence is checked on demand, by a ping. A machine that does not answer
 // counts as gone, and others may take over its drafts. A working machine
 // therefore writes no heartbeats.
 
-// rollCallTimeout is how long a machine has to answer a roll call.
-const rollCallTimeout = 700 * time.Millisecond
+// pingTimeout is how long a machine has to answer a ping.
+const pingTimeout = 700 * time.Millisecond
 
-const rollCallKey, machinePrefix = keyPrefix + "call", keyPrefix + "machine/"
+const pingKey, machinePrefix = keyPrefix + "call", keyPrefix + "machine/"
 
-// register makes this machine answer roll calls until Close.
-func (s *clusterStore) register() error {
+// registerMachine adds this machine to the cluster's list of machines. Until Close, it
+// then answers the pings by which the others check that it is still
+// running.
+func (s *clusterStore) registerMachine() error {
 	response, err := s.transact(nil, []clientv3.Op{clientv3.OpPut(machinePrefix+s.machine, "")}, nil)
 	if err != nil {
 		return err
 	}
 	s.registered = true
 	// Listen on every server, because noticing that one has failed takes longer
-	// than a roll call lasts.
+	// than a ping lasts.
 	for _, address := range s.servers {
 		config := s.config
 		config.Endpoints = []string{address}
@@ -34,17 +36,18 @@ func (s *clusterStore) register() error {
 		if err != nil {
 			return s.wrapError(err)
 		}
-		go s.answerRollCalls(server, response.Header.Revision) // a roll call may already have started
+		go s.answerPings(server, response.Header.Revision) // a ping may already have started
 	}
 	return nil
 }
 
-// answerRollCalls watches one server, and answers every roll call made after
-// the revision answered, until the store is closed.
-func (s *clusterStore) answerRollCalls(server *clientv3.Client, answered int64) {
+// answerPings watches one server for pings, by which other machines
+// check that this one is running. It answers each one that is newer than the
+// given revision, until the store is closed.
+func (s *clusterStore) answerPings(server *clientv3.Client, answered int64) {
 	defer func() { _ = server.Close() }()
 	answer := func(ctx context.Context) error {
-		call, err := server.Get(ctx, rollCallKey)
+		call, err := server.Get(ctx, pingKey)
 		if err == nil && len(call.Kvs) > 0 && call.Kvs[0].ModRevision > answered {
 			_, err = server.Put(ctx, machinePrefix+s.machine, string(call.Kvs[0].Value))
 		}
@@ -59,7 +62,7 @@ func (s *clusterStore) answerRollCalls(server *clientv3.Client, answered int64) 
 		cancel()
 		switch {
 		case err == nil:
-			waitForKey(s.ctx, server, rollCallKey, answered)
+			waitForKey(s.ctx, server, pingKey, answered)
 		case isTransient(err):
 			time.Sleep(retryDelay)
 		default:
@@ -68,10 +71,11 @@ func (s *clusterStore) answerRollCalls(server *clientv3.Client, answered int64) 
 	}
 }
 
-// unregister removes this machine's key, so that no roll call waits for it.
-func (s *clusterStore) unregister() {
+// unregisterMachine removes this machine from the cluster's list of machines, so that
+// the others do not wait for it to answer.
+func (s *clusterStore) unregisterMachine() {
 	if s.registered {
-		ctx, cancel := context.WithTimeout(s.ctx, rollCallTimeout)
+		ctx, cancel := context.WithTimeout(s.ctx, pingTimeout)
 		defer cancel()
 		_ = s.token.withRenewal(ctx, s.client, func(ctx context.Context) error {
 			_, err := s.client.Delete(ctx, machinePrefix+s.machine)
@@ -80,23 +84,24 @@ func (s *clusterStore) unregister() {
 	}
 }
 
-// isAbsent reports whether a machine has gone. It reuses a recent roll call.
-func (s *clusterStore) isAbsent(machine string) (bool, error) {
-	s.rollCallMu.Lock()
-	defer s.rollCallMu.Unlock()
-	if time.Since(s.lastRollCall) > requestTimeout {
-		present, err := s.rollCall()
+// isMachineGone reports whether the named machine has stopped responding. It reuses
+// the result of a recent check.
+func (s *clusterStore) isMachineGone(machine string) (bool, error) {
+	s.pingMu.Lock()
+	defer s.pingMu.Unlock()
+	if time.Since(s.lastPing) > requestTimeout {
+		present, err := s.pingMachines()
 		if err != nil {
 			return false, err
 		}
-		s.present, s.lastRollCall = present, time.Now()
+		s.present, s.lastPing = present, time.Now()
 	}
 	return !s.present[machine], nil
 }
 
-// rollCall returns the registered machines that answer in time. It returns nil
-// at once if no other machine is registered.
-func (s *clusterStore) rollCall() (present map[string]bool, err error) {
+// pingMachines asks all machines that use the cluster to respond, and returns those
+// that do so in time. It returns nil at once if no other machine is registered.
+func (s *clusterStore) pingMachines() (present map[string]bool, err error) {
 	machines, err := s.get(machinePrefix, clientv3.WithPrefix(), clientv3.WithKeysOnly())
 	if err != nil {
 		return nil, err
@@ -105,21 +110,21 @@ func (s *clusterStore) rollCall() (present map[string]bool, err error) {
 	if !slices.ContainsFunc(machines.Kvs, isOther) {
 		return nil, nil
 	}
-	call, err := s.transact(nil, []clientv3.Op{clientv3.OpPut(rollCallKey, s.machine)}, nil)
+	call, err := s.transact(nil, []clientv3.Op{clientv3.OpPut(pingKey, s.machine)}, nil)
 	if err != nil {
 		return nil, err
 	}
 	// Poll for the answers. A watch on an isolated server would report none.
-	deadline, hardLimit := time.Now().Add(rollCallTimeout), time.Now().Add(requestTimeout)
+	deadline, hardLimit := time.Now().Add(pingTimeout), time.Now().Add(requestTimeout)
 	for ; ; time.Sleep(retryDelay) {
 		sent, server := time.Now(), s.currentServer()
 		if machines, err = s.get(machinePrefix, clientv3.WithPrefix(), clientv3.WithKeysOnly()); err != nil {
 			return nil, err
 		}
 		// Whatever delayed this read has delayed the answers too.
-		delayed := s.currentServer() != server || time.Since(sent) > rollCallTimeout/2
+		delayed := s.currentServer() != server || time.Since(sent) > pingTimeout/2
 		if delayed && sent.Before(hardLimit) {
-			deadline = time.Now().Add(attemptTimeout + rollCallTimeout)
+			deadline = time.Now().Add(attemptTimeout + pingTimeout)
 		}
 		present = map[string]bool{}
 		for _, kv := range machines.Kvs {

@@ -1,0 +1,61 @@
+package text
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// tiedInElection is the version of TiedShort for an election. It has a name
+// because it has a version for open votes in turn.
+var tiedInElection = lang.Text{"%d trúng cử, bằng phiếu cho %d chỉ tiêu", "%d elected, tied for %d"}
+
+// electionTexts maps a text about the winners of an award to its version for an
+// election.
+var electionTexts = map[lang.Text]lang.Text{
+	ElectedShort: {"%d trúng cử", "%d elected"},
+	SettledShort: {"%d trúng cử, đã xử lý chỉ tiêu còn lại", "%d elected, open seats settled"},
+	TiedShort:    tiedInElection,
+}
+
+// openVoteTexts maps a text about a secret ballot to its version for an open
+// vote, in which the Vietnamese must not mention ballot papers (phiếu).
+var openVoteTexts = map[lang.Text]lang.Text{
+	RoundOpen:  {"mở biểu quyết", "open the ballot"},
+	RoundVoid:  {"hủy kết quả biểu quyết", "declare the result void"},
+	RoundAgain: {"biểu quyết tiếp cho chỉ tiêu còn lại", "another ballot for the open seats"},
+	RunOffOpen: {"biểu quyết lại giữa những đơn vị bằng nhau", "another ballot between the tied"},
+	VoidHint: {
+		"Ghi vào biên bản; sau đó có thể biểu quyết lại.", "It goes into the minutes; the vote can then be held again.",
+	},
+	WrittenLabel:   {"Số đơn vị vắng gửi ý kiến", "Absent members voting in writing"},
+	FrozenWritten:  {", %d gửi ý kiến bằng văn bản", ", %d in writing"},
+	TiesLabel:      {"Khi bằng nhau", "In a tie"},
+	TiedAre:        {"Bằng nhau cho %d chỉ tiêu còn lại: %s.", "Tied for %d seat(s): %s."},
+	TiedName:       {"Bằng nhau.", "Tied."},
+	TiedBadge:      {"Bằng nhau", "Tied"},
+	TiedShort:      {"%d đạt, bằng nhau cho %d chỉ tiêu", "%d chosen, tied for %d"},
+	tiedInElection: {"%d trúng cử, bằng nhau cho %d chỉ tiêu", "%d elected, tied for %d"},
+
+	Ways[meeting.RunOff]: {"biểu quyết lại giữa những đơn vị bằng nhau", "another ballot between the tied"},
+	Ways[meeting.HeadsWay]: {
+		"người đứng đầu và cấp phó quyết định, sau hai lần biểu quyết", "the officers decide, after two ballots",
+	},
+}
+
+// ForMethod returns the version of the text w for the voting method m. That is
+// w itself, unless the vote is open and openVoteTexts has another version.
+func ForMethod(m meeting.Method, w lang.Text) lang.Text {
+	if open, ok := openVoteTexts[w]; ok && !m.Secret() {
+		return open
+	}
+	return w
+}
+
+// ForElection returns the version for an election of w, a text about the
+// winners of an award. It returns w if electionTexts has no such version.
+func ForElection(w lang.Text) lang.Text {
+	if election, ok := electionTexts[w]; ok {
+		return election
+	}
+	return w
+}

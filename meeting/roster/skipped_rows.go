@@ -192,7 +192,8 @@ func (r *Roster) skipReason(l Line, i int, o outline) LeftKind {
 		return ""
 	case bare && !hasLetter(first) && !rowNumberPattern().MatchString(unit):
 		return Blank
-	case bare && row.Unit == "", (bare || nameless) && (footnotePattern().MatchString(first) || r.startsSignatureBlock(l)):
+	case bare && row.Unit == "",
+		(bare || nameless) && (footnotePattern().MatchString(first) || r.startsSignatureBlock(l)):
 		return Footnote
 	case nobody && r.numbered && sectionNumberPattern().MatchString(l.cell(r.columnOf(Number))),
 		nobody && sectionTitlePattern().MatchString(unit):

@@ -1,0 +1,124 @@
+package markup
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting/lazy"
+)
+
+// A Span is a piece of text in one style.
+type Span struct {
+	Text         string
+	Bold, Italic bool
+	Link         string // the address that Text leads to, or ""
+}
+
+// Text returns the text of spans without styles.
+func Text(spans []Span) string {
+	var text strings.Builder
+	for _, span := range spans {
+		text.WriteString(span.Text)
+	}
+	return text.String()
+}
+
+// ParseInline splits one line into spans at its emphasis and web addresses.
+// Asterisks that do not form a pair stay in the text.
+func ParseInline(line string) []Span {
+	var (
+		spans []Span
+		style Span
+		start int
+	)
+	for _, run := range pairedRuns(line) {
+		spans = appendText(spans, line[start:run.at], style)
+		style.Bold = style.Bold != (run.length >= 2)
+		style.Italic = style.Italic != (run.length != 2)
+		start = run.at + run.length
+	}
+	return appendText(spans, line[start:], style)
+}
+
+// An asteriskRun is one to three adjacent asterisks.
+type asteriskRun struct {
+	at, length int
+	paired     bool
+}
+
+// pairedRuns returns, in order, the runs of asterisks in line that open or close
+// emphasis. A run closes the open run of the same length.
+func pairedRuns(line string) []asteriskRun {
+	const longest = 3
+	var (
+		runs []asteriskRun
+		open [longest + 1]int // by length: 1 + the index of the open run, or 0
+	)
+	for at := 0; at < len(line); at++ {
+		if line[at] != '*' {
+			continue
+		}
+		length := len(line[at:]) - len(strings.TrimLeft(line[at:], "*"))
+		before, _ := utf8.DecodeLastRuneInString(" " + line[max(0, at-utf8.UTFMax):at])
+		after, _ := utf8.DecodeRuneInString(line[at+length:min(len(line), at+length+utf8.UTFMax)] + " ")
+		run := asteriskRun{at: at, length: length}
+		at += length - 1
+		switch {
+		case length > longest:
+			continue
+		case open[length] > 0 && !unicode.IsSpace(before) && !isWordRune(after):
+			runs[open[length]-1].paired, run.paired, open[length] = true, true, 0
+		case !isWordRune(before) && !unicode.IsSpace(after):
+			open[length] = len(runs) + 1
+		}
+		runs = append(runs, run)
+	}
+	paired := runs[:0]
+	for _, run := range runs {
+		if run.paired {
+			paired = append(paired, run)
+		}
+	}
+	return paired
+}
+
+func isWordRune(r rune) bool { return unicode.In(r, unicode.L, unicode.M, unicode.N) }
+
+var webAddress = lazy.Regexp(`\b(?:https?://|www\.)[^\s<>"“”]+`)
+
+// appendText appends text to spans in the given style. Each web address gets a
+// span of its own.
+func appendText(spans []Span, text string, style Span) []Span {
+	add := func(text, link string) {
+		if text != "" {
+			spans = append(spans, Span{text, style.Bold, style.Italic, link})
+		}
+	}
+	start := 0
+	if strings.Contains(text, "://") || strings.Contains(text, "www.") {
+		for _, match := range webAddress().FindAllStringIndex(text, -1) {
+			address := trimAddress(text[match[0]:match[1]])
+			link := address
+			if !strings.HasPrefix(address, "http") {
+				link = "https://" + address
+			}
+			add(text[start:match[0]], "")
+			add(address, link)
+			start = match[0] + len(address)
+		}
+	}
+	add(text[start:], "")
+	return spans
+}
+
+// trimAddress removes the punctuation of the surrounding sentence from the end
+// of a web address. A bracket that the address itself opened stays.
+func trimAddress(address string) string {
+	const punctuation = ".,;:!?'’]"
+	address = strings.TrimRight(address, punctuation)
+	for surplus := strings.Count(address, ")") - strings.Count(address, "("); surplus > 0; surplus-- {
+		address = strings.TrimRight(strings.TrimSuffix(address, ")"), punctuation)
+	}
+	return address
+}

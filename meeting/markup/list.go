@@ -1,0 +1,188 @@
+package markup
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting/lazy"
+)
+
+// MaxLevel is the deepest level of a list.
+const MaxLevel = 4
+
+// A Marker labels an item of a list. It is a bullet (- + * • –), a dotted number
+// such as 8.1, or up to three digits, a letter or a Roman numeral that is in
+// brackets or followed by one of . ) /.
+//
+// The style of a marker sets its level: a new style opens a deeper level, and
+// the style of an open level returns to that level.
+type Marker string
+
+// bullets are the bullet markers in the order in which deeper levels use them.
+var bullets = []Marker{"-", "+", "*", "•", "–"}
+
+const ordinal = `(?:\d{1,3}|\pL|[ivx]{2,6}|[IVX]{2,6})`
+
+var markerPattern = lazy.Regexp(
+	`^(?:[-+*•–]|\d{1,3}(?:\.\d{1,2}){1,3}\.?|` + ordinal + `[.)/]|\(` + ordinal + `\))$`)
+
+// CutMarker splits a list item into its marker and its text. It returns an empty
+// marker and the whole line if line is not a list item.
+func CutMarker(line string) (marker Marker, text string) {
+	const longest = len("100.10.10.10.")
+	word, text, found := strings.Cut(line, " ")
+	if !found || len(word) > longest || !markerPattern().MatchString(word) {
+		return "", line
+	}
+	return Marker(word), strings.TrimLeft(text, " ")
+}
+
+// IsBullet reports whether m has no number or letter.
+func (m Marker) IsBullet() bool { return slices.Contains(bullets, m) }
+
+// label returns m without its punctuation.
+func (m Marker) label() string { return strings.Trim(string(m), "().)/") }
+
+// withLabel returns m with another number or letter.
+func (m Marker) withLabel(label string) Marker {
+	return Marker(strings.Replace(string(m), m.label(), label, 1))
+}
+
+// An openList is a level of a list that later items can return to.
+type openList struct {
+	style Marker // the first marker of such a list: "1.", "(a)", "I)", "-"
+	last  Marker // of its latest item
+}
+
+// openLists holds the open levels, outermost first.
+type openLists []openList
+
+// find returns the index of the open level with the given style, or -1.
+func (open openLists) find(style Marker) int {
+	return slices.IndexFunc(open, func(l openList) bool { return l.style == style })
+}
+
+// enter adds an item with the given marker and returns its level. following are
+// the lines after the item.
+func (open *openLists) enter(marker Marker, following []string) int {
+	style := open.styleOf(marker, following)
+	depth := open.find(style)
+	if depth < 0 {
+		depth = min(len(*open), MaxLevel-1)
+	}
+	*open = append((*open)[:depth], openList{style, marker})
+	return depth + 1
+}
+
+// styleOf returns the style of marker. A lone i, v or x is a letter if a
+// lettered list of that style is open, unless it starts or continues a series
+// of Roman numerals.
+func (open openLists) styleOf(marker Marker, following []string) Marker {
+	label := marker.label()
+	first, _ := utf8.DecodeRuneInString(label)
+	switch {
+	case marker.IsBullet():
+		return marker
+	case strings.Contains(label, "."):
+		return Marker("1" + strings.Repeat(".1", strings.Count(label, ".")))
+	case unicode.IsDigit(first):
+		return marker.withLabel("1")
+	}
+	letters, numerals := marker.withLabel("a"), marker.withLabel("i")
+	if unicode.IsUpper(first) {
+		letters, numerals = marker.withLabel("A"), marker.withLabel("I")
+	}
+	if !slices.Contains(romanNumerals, strings.ToLower(label)) && utf8.RuneCountInString(label) == 1 {
+		return letters
+	}
+	if len(label) > 1 || open.find(letters) < 0 {
+		return numerals
+	}
+	if at := open.find(numerals); at >= 0 && open[at].next() == marker {
+		return numerals
+	}
+	if marker == numerals && len(following) > 0 {
+		if next, _ := CutMarker(following[0]); next == (openList{numerals, marker}).next() {
+			return numerals
+		}
+	}
+	return letters
+}
+
+var romanNumerals = strings.Fields("i ii iii iv v vi vii viii ix x xi xii xiii xiv xv xvi xvii xviii xix xx")
+
+// next returns the marker that follows the latest one in the list. It repeats a
+// marker whose successor it does not know.
+func (l openList) next() Marker {
+	label := l.last.label()
+	prefix, digits := "", label
+	if dot := strings.LastIndex(label, "."); dot >= 0 {
+		prefix, digits = label[:dot+1], label[dot+1:]
+	}
+	if n, err := strconv.Atoi(digits); err == nil && n < 99 {
+		return l.last.withLabel(prefix + strconv.Itoa(n+1))
+	}
+	series := strings.Split("abcdefghijklmnopqrstuvwxyz", "")
+	if strings.EqualFold(l.style.label(), "i") {
+		series = romanNumerals
+	}
+	at := slices.Index(series[:len(series)-1], strings.ToLower(label))
+	switch {
+	case at < 0:
+		return l.last
+	case label == series[at]:
+		return l.last.withLabel(series[at+1])
+	}
+	return l.last.withLabel(strings.ToUpper(series[at+1]))
+}
+
+// listsAfter returns the levels that are open after lines.
+func listsAfter(lines []string) (open openLists) {
+	for _, block := range Parse(lines) {
+		switch block.Kind {
+		case ListItem:
+			open.enter(Marker(block.Marker), lines[block.Line+1:])
+		case Paragraph, Heading:
+			open = nil
+		}
+	}
+	return open
+}
+
+// Indent returns line one list level deeper, given the lines before it. A
+// paragraph becomes a list item. Indent returns line unchanged if it cannot go
+// deeper, which is at most one level below the previous item.
+func Indent(before []string, line string) string {
+	open := listsAfter(before)
+	marker, text := CutMarker(line)
+	depth := 0
+	if marker != "" {
+		depth = new(slices.Clone(open)).enter(marker, nil)
+	}
+	if depth < len(open) {
+		return string(open[depth].next()) + " " + text
+	}
+	if depth > len(open) || depth == MaxLevel {
+		return line
+	}
+	unused := slices.IndexFunc(bullets, func(bullet Marker) bool { return open.find(bullet) < 0 })
+	return string(bullets[unused]) + " " + text
+}
+
+// Outdent returns line one list level higher, given the lines before it. An item
+// on the first level becomes a paragraph.
+func Outdent(before []string, line string) string {
+	open := listsAfter(before)
+	marker, text := CutMarker(line)
+	if marker == "" {
+		return line
+	}
+	level := new(slices.Clone(open)).enter(marker, nil)
+	if level == 1 {
+		return text
+	}
+	return string(open[level-2].next()) + " " + text
+}

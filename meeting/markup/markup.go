@@ -1,0 +1,94 @@
+// Package markup parses the text that a secretary types for the minutes.
+//
+// The grammar works line by line, and never changes her words or numbers:
+//
+//   - A line is a paragraph.
+//   - "# " starts a sub-heading and "> " a quotation.
+//   - A marker and a space start a list item. See [Marker].
+//   - Lines that start with "|" form a table. A "|---|" row follows the header.
+//   - **Bold** and *italic* need word boundaries and stay within a line.
+//   - A bare web address is a link.
+//   - A leading backslash makes the rest of the line literal.
+//
+// Markdown would not do: it renumbers lists, does not know "a)", reads 2*3*4 as
+// italics and nests by indentation, which a meeting record cannot store.
+//
+// [Parse] returns the [Block] values of a text. [Paste] converts text from other
+// programs to the grammar. The package imports only meeting/lazy from this
+// module.
+package markup
+
+import "strings"
+
+// Kind is the type of a [Block].
+type Kind int
+
+// The kinds of block.
+const (
+	Paragraph Kind = iota
+	Heading
+	Quotation
+	ListItem
+	TableBlock
+)
+
+// A Block is one line of text, or the adjacent lines of a table.
+type Block struct {
+	Kind   Kind
+	Line   int    // index of its first line in the parsed text
+	Spans  []Span // its text; nil for a table
+	Marker string // of a list item, as typed: "-", "a)", "8.1"
+	Level  int    // of a list item, from 1 to MaxLevel
+	Table  *Table // of a TableBlock
+}
+
+// Parse returns the blocks of a text. Empty lines produce none. A paragraph or
+// a heading ends a list; a table, a quotation or an empty line does not.
+func Parse(lines []string) []Block {
+	var (
+		blocks []Block
+		open   openLists
+	)
+	for i := 0; i < len(lines); i++ {
+		line := strings.TrimSpace(lines[i])
+		block := Block{Line: i}
+		marker, item := CutMarker(line)
+		switch {
+		case line == "":
+			continue
+		case IsTableRow(line):
+			end := i + 1
+			for end < len(lines) && IsTableRow(lines[end]) {
+				end++
+			}
+			block.Kind, block.Table = TableBlock, parseTable(lines[i:end])
+			i = end - 1
+			if block.Table == nil {
+				continue
+			}
+		case strings.HasPrefix(line, "> "):
+			block.Kind, block.Spans = Quotation, ParseInline(line[len("> "):])
+		case marker != "":
+			block.Kind, block.Spans, block.Marker = ListItem, ParseInline(item), string(marker)
+			block.Level = open.enter(marker, lines[i+1:])
+		case strings.HasPrefix(line, "# "):
+			block.Kind, block.Spans, open = Heading, ParseInline(line[len("# "):]), nil
+		case len(line) > 1 && line[0] == '\\':
+			block.Spans, open = []Span{{Text: line[1:]}}, nil
+		default:
+			block.Spans, open = ParseInline(line), nil
+		}
+		blocks = append(blocks, block)
+	}
+	return blocks
+}
+
+// Escape returns a line that parses as a paragraph with exactly the text of
+// line. It adds a backslash only if line contains markup.
+func Escape(line string) string {
+	blocks := Parse([]string{line})
+	if line == "" || (len(blocks) == 1 && blocks[0].Kind == Paragraph && Text(blocks[0].Spans) == line) {
+		return line
+	}
+	return `\` + line
+}

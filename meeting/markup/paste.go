@@ -1,0 +1,159 @@
+package markup
+
+import (
+	"encoding/csv"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Paste converts text from a word processor, a spreadsheet or a text file to the
+// grammar. Lines with tabs become table rows, and indented bullets get the
+// marker of their level. Line breaks must be "\n". Spaces and line breaks at the
+// ends are kept, because a paste may be the middle of a sentence.
+func Paste(text string) string {
+	if rows := quotedRows(text); rows != nil {
+		return strings.Join(FormatTable(rows, HasHeader(rows)), "\n") + text[len(strings.TrimRight(text, "\n")):]
+	}
+	var (
+		lines     = strings.Split(text, "\n")
+		converted []string
+		levels    bulletLevels
+	)
+	for i := 0; i < len(lines); i++ {
+		if rows := tabbedRows(lines[i:]); rows != nil {
+			converted = append(converted, FormatTable(rows, HasHeader(rows))...)
+			i += len(rows) - 1
+			continue
+		}
+		converted = append(converted, levels.convert(lines[i]))
+	}
+	return strings.Join(converted, "\n")
+}
+
+// quotedRows returns the cells of a spreadsheet range in which a cell has a line
+// break, and is therefore quoted. It returns nil for any other text.
+func quotedRows(text string) [][]string {
+	if !strings.Contains(text, "\t") || !strings.Contains(text, `"`) {
+		return nil
+	}
+	reader := csv.NewReader(strings.NewReader(text))
+	reader.Comma = '\t'
+	rows, err := reader.ReadAll()
+	hasBreak := func(cell string) bool { return strings.Contains(cell, "\n") }
+	if err != nil || !slices.ContainsFunc(slices.Concat(rows...), hasBreak) {
+		return nil
+	}
+	return rows
+}
+
+// tabbedRows returns the cells of the table rows at the start of lines, or nil
+// if the first line is not one. A tab that indents text or follows a list marker
+// makes a row only within a table.
+func tabbedRows(lines []string) (rows [][]string) {
+	for i, line := range lines {
+		cells := strings.Split(line, "\t")
+		_, text := cutPastedMarker(strings.TrimSpace(line))
+		isRow := strings.Contains(text, "\t")
+		fitsTable := i > 0 && len(cells) == len(rows[0])
+		if !isRow && !fitsTable {
+			break
+		}
+		rows = append(rows, cells)
+	}
+	return rows
+}
+
+// wordBullets maps the bullets that Word copies to the depth at which it uses
+// them. Most are code points of its symbol fonts.
+var wordBullets = map[string]int{"·": 0, "\uf0b7": 0, "o": 1, "◦": 1, "§": 2, "▪": 2, "\uf0a7": 2}
+
+// cutPastedMarker is CutMarker for a line from another program, in which a tab
+// may follow the marker, and the marker may be one of Word's bullets.
+func cutPastedMarker(line string) (marker Marker, text string) {
+	end := strings.IndexFunc(line, unicode.IsSpace)
+	if end < 0 {
+		return "", line
+	}
+	word, text := line[:end], strings.TrimLeftFunc(line[end:], unicode.IsSpace)
+	first, size := utf8.DecodeRuneInString(word)
+	depth, known := wordBullets[word]
+	known = known && (line[end] == '\t' || (word != "o" && word != "§")) // these two are also text
+	if isSymbol := size == len(word) && first >= '\uf020' && first <= '\uf0ff'; known || isSymbol {
+		return bullets[depth], text
+	}
+	if marker, _ := CutMarker(word + " "); marker != "" {
+		return marker, text
+	}
+	return "", line
+}
+
+// bulletLevels holds the indentation and the marker of each open level of
+// bullets in a paste.
+type bulletLevels []bulletLevel
+
+type bulletLevel struct {
+	indent        int
+	typed, marker Marker
+}
+
+// convert returns a pasted line that is not a table row. A bullet gets a marker
+// that no level above it uses.
+func (levels *bulletLevels) convert(line string) string {
+	unindented := strings.TrimLeftFunc(line, unicode.IsSpace)
+	typed, text := cutPastedMarker(unindented)
+	if typed == "" {
+		if unindented != "" {
+			*levels = nil
+		}
+		return strings.ReplaceAll(line, "\t", " ")
+	}
+	text = strings.ReplaceAll(text, "\t", " ")
+	if !typed.IsBullet() {
+		return string(typed) + " " + text
+	}
+	indent := len(strings.ReplaceAll(line[:len(line)-len(unindented)], "\t", "    "))
+	*levels = slices.DeleteFunc(*levels, func(l bulletLevel) bool { return l.indent > indent })
+	if at := slices.IndexFunc(*levels, func(l bulletLevel) bool { return l.indent == indent && l.typed == typed }); at >= 0 {
+		*levels = (*levels)[:at+1]
+		return string((*levels)[at].marker) + " " + text
+	}
+	marker := typed
+	for _, other := range bullets {
+		if slices.ContainsFunc(*levels, func(l bulletLevel) bool { return l.marker == marker }) {
+			marker = other
+		}
+	}
+	if len(*levels) < MaxLevel {
+		*levels = append(*levels, bulletLevel{indent, typed, marker})
+	}
+	return string(marker) + " " + text
+}
+
+// Join undoes hard line wrapping, as in text copied from a PDF or an e-mail. It
+// appends each paragraph line to the line before it. An empty line separates
+// paragraphs and is removed. List items, headings, quotations and table rows
+// start a new line.
+func Join(lines []string) []string {
+	var joined []string
+	continues := false
+	for _, line := range lines {
+		blocks := Parse([]string{line})
+		if strings.TrimSpace(line) == "" {
+			continues = false
+			continue
+		}
+		kind := TableBlock
+		if len(blocks) > 0 {
+			kind = blocks[0].Kind
+		}
+		if kind == Paragraph && continues {
+			joined[len(joined)-1] += " " + strings.TrimSpace(line)
+			continue
+		}
+		joined = append(joined, line)
+		continues = kind != TableBlock && kind != Heading
+	}
+	return joined
+}

@@ -1,0 +1,110 @@
+package markup
+
+import (
+	"strings"
+
+	"thuky/meeting/lazy"
+)
+
+// A Table is a grid of text. All rows have as many cells as the longest.
+type Table struct {
+	Header  []string   // nil if the table has none
+	Rows    [][]string // emphasis is removed, because cells have one style
+	Numeric []bool     // by column: its cells below the header are numbers or empty
+}
+
+// IsTableRow reports whether line belongs to a table.
+func IsTableRow(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), "|") }
+
+// headerRule matches the row below a header, such as |---|:-:|.
+var headerRule = lazy.Regexp(`^\|[-|: ]*---[-|: ]*$`)
+
+// number matches an amount with an optional sign, currency or unit.
+var number = lazy.Regexp(`^[-+−–(]?\p{Sc}?[-+−–]? ?\d[\d.,' ]*(?:%|\p{Sc}|đ|[A-Z]{3})?\)?$`)
+
+// parseTable returns the table that lines form, or nil if it has no cells.
+func parseTable(lines []string) *Table {
+	var table Table
+	columns := 0
+	for i, line := range lines {
+		if headerRule().MatchString(strings.TrimSpace(line)) {
+			if i == 1 && len(table.Rows) == 1 {
+				table.Header, table.Rows = table.Rows[0], nil
+			}
+			continue
+		}
+		row := splitRow(line)
+		table.Rows, columns = append(table.Rows, row), max(columns, len(row))
+	}
+	if columns == 0 {
+		return nil
+	}
+	if table.Header != nil {
+		table.Header = append(table.Header, make([]string, columns-len(table.Header))...)
+	}
+	for i, row := range table.Rows {
+		table.Rows[i] = append(row, make([]string, columns-len(row))...)
+	}
+	table.Numeric = make([]bool, columns)
+	for column := range columns {
+		table.Numeric[column] = isNumeric(table.Rows, column)
+	}
+	return &table
+}
+
+// splitRow returns the cells of a table row. "\|" is a bar within a cell.
+func splitRow(line string) []string {
+	const bar = "\x00" // stands for an escaped bar; stored text has no control characters
+	line = strings.ReplaceAll(strings.TrimSpace(line)[1:], `\|`, bar)
+	cells := strings.Split(strings.TrimSuffix(line, "|"), "|")
+	for i, cell := range cells {
+		cells[i] = Text(ParseInline(strings.ReplaceAll(strings.TrimSpace(cell), bar, "|")))
+	}
+	return cells
+}
+
+// isNumeric reports whether a column has a number, and nothing else but empty
+// cells and dashes.
+func isNumeric(rows [][]string, column int) bool {
+	found := false
+	for _, row := range rows {
+		if column >= len(row) || strings.Trim(row[column], "-– ") == "" {
+			continue
+		}
+		if !number().MatchString(row[column]) {
+			return false
+		}
+		found = true
+	}
+	return found
+}
+
+// FormatTable returns the lines of a table with the given cells. If header is
+// true, the first row is the header.
+func FormatTable(rows [][]string, header bool) []string {
+	var lines []string
+	for i, row := range rows {
+		var line strings.Builder
+		for _, cell := range row {
+			line.WriteString(strings.Join(strings.Fields("| "+strings.ReplaceAll(cell, "|", `\|`)), " ") + " ")
+		}
+		lines = append(lines, line.String()+"|")
+		if i == 0 && header {
+			lines = append(lines, "|---|")
+		}
+	}
+	return lines
+}
+
+// HasHeader reports whether the first of rows looks like a header: it has no
+// number, and stands above a numeric column.
+func HasHeader(rows [][]string) bool {
+	aboveNumbers := false
+	for column, cell := range rows[0] {
+		if number().MatchString(cell) {
+			return false
+		}
+		aboveNumbers = aboveNumbers || isNumeric(rows[1:], column)
+	}
+	return aboveNumbers
+}

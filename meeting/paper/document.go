@@ -20,6 +20,7 @@ type Document struct {
 	Body       []Block     // in reading order
 	Signatures []Signature // from left to right, three to a row
 	Receivers  []string    // recipients ("Nơi nhận"), one per line, without dashes; may be empty
+	Annexes    []Annex     // each starts a new page, after the signatures and recipients
 	Landscape  bool        // for wide tables
 	Blank      bool        // printed before the candidates are known, with space for their names
 	Unpaged    bool        // omit page numbers, which would identify secret ballot papers
@@ -29,6 +30,12 @@ type Document struct {
 	// The caller sets these options before printing.
 	Logo    []byte // PNG image above the letterhead, or nil
 	Compact bool   // use smaller type to save a page
+}
+
+// An Annex is an attachment to a document, printed in full after it.
+type Annex struct {
+	Title string
+	Body  []Block // must not contain a Sheet or a Plate
 }
 
 // Letterhead is the top of an official document (Thể thức văn bản, NĐ
@@ -48,37 +55,52 @@ var DraftMark = lang.Text{"DỰ THẢO", "DRAFT"}
 // Plate or Break.
 type Block interface{ block() }
 
-// Heading is the title of a section. Level 1 is numbered "I." and level 2 "1."
+// Heading is the title of a section. Level is from 1 to [MaxHeadingLevel]. In
+// Vietnamese, level 1 is usually numbered "I." and level 2 "1."
 type Heading struct {
 	Level int
 	Text  string
 }
+
+// MaxHeadingLevel is the deepest level of a [Heading]. Minutes use level 1 for
+// their parts, 2 to 4 for the agenda, and one more for a typed sub-heading.
+const MaxHeadingLevel = 5
 
 // Paragraph is justified text with an indented first line. If Center is set, it
 // is a centred line, such as "Kính gửi".
 type Paragraph struct {
 	Runs   []Run
 	Center bool
+	Quote  bool // a quotation, indented as a whole
 }
 
-// Item is a list item, printed with a leading dash.
-type Item struct{ Runs []Run }
+// Item is a list item.
+type Item struct {
+	Runs []Run
+	// Marker is printed as typed, such as "3." or "a)". English documents print
+	// bullets as • on odd levels and – on even ones. An empty Marker is the
+	// usual bullet of the language.
+	Marker string
+	Level  int // from 1 to 4; 0 is the same as 1
+}
 
 // Run is a stretch of text in one style.
 type Run struct {
 	Text         string
 	Bold, Italic bool
+	Link         string // web address that the text leads to, in formats that have links
 }
 
 // Table is a grid whose header row repeats on every page. Every row has one
 // cell per column.
 type Table struct {
-	Caption string // centred above the table; may be empty
-	Name    string // describes a table without a caption if it is exported alone; may be empty
-	Columns []Column
-	Rows    [][]string
-	Tall    float64 // row height in lines, to leave space for handwriting; 0 fits the text
-	Data    *Table  // if not nil, replaces the table in spreadsheets, whose columns programs rely on
+	Caption  string // centred above the table; may be empty
+	Name     string // describes a table without a caption if it is exported alone; may be empty
+	Columns  []Column
+	Rows     [][]string
+	NoHeader bool    // do not print the titles of the columns
+	Tall     float64 // row height in lines, to leave space for handwriting; 0 fits the text
+	Data     *Table  // if not nil, replaces the table in spreadsheets, whose columns programs rely on
 }
 
 // Column is one column of a Table.

@@ -42,6 +42,7 @@ type partInfo struct {
 
 	preliminary bool // precedes the main business; carried-over items go after it
 	election    bool // left off the next agenda if no seats remain to be filled
+	hasSteps    bool // the record is filled in, or minuted, under an item of this part
 	addedLater  bool // newer than the first record format; see kindWithParts
 
 	// relevantTo reports whether a meeting uses the part even without an agenda
@@ -60,6 +61,7 @@ type keywords map[int][]string
 var partTable = []partInfo{
 	{
 		part: RollCall, name: lang.Text{"Điểm danh", "Roll call"}, preliminary: true,
+		hasSteps: true,
 		keywords: keywords{20: {"diem danh", "on dinh to chuc", "roll call", "attendance", "apologies"}},
 	},
 	{
@@ -82,6 +84,7 @@ var partTable = []partInfo{
 	},
 	{
 		part: FollowUp, name: lang.Text{"Kiểm điểm việc đã giao", "Actions from the last meeting"}, preliminary: true,
+		hasSteps: true,
 		keywords: keywords{30: {
 			"kiem diem viec", "kiem diem nhiem vu", "viec thuc hien y kien chi dao", "viec da giao",
 			"viec hoi nghi truoc",
@@ -97,6 +100,7 @@ var partTable = []partInfo{
 	},
 	{
 		part: Scores, name: lang.Text{"Bảng điểm", "Scores"},
+		hasSteps: true,
 		keywords: keywords{50: {"bang diem", "cham diem", "diem thi dua", "scores"}},
 		relevantTo: func(m *Meeting) bool {
 			return m.Info.conventions().expectsAllParts || len(m.Criteria)+len(m.Register) > 0
@@ -104,14 +108,17 @@ var partTable = []partInfo{
 	},
 	{
 		part: Nomination, name: lang.Text{"Đề cử", "Nominations"}, election: true,
+		hasSteps: true,
 		keywords: keywords{80: {"de cu", "ung cu", "xin rut", "chot danh sach", "nomination"}},
 	},
 	{
 		part: Tellers, name: lang.Text{"Bầu Tổ kiểm phiếu", "Appointing tellers"}, election: true,
+		hasSteps: true,
 		keywords: keywords{60: {"to kiem phieu", "ban kiem phieu", "ban bau cu", "the le", "tellers", "scrutineers"}},
 	},
 	{
 		part: Balloting, name: lang.Text{"Bỏ phiếu, công bố", "Voting and results"}, election: true,
+		hasSteps: true,
 		keywords: keywords{70: {
 			"bo phieu", "kiem phieu", "ket qua bau", "^bau ban", "binh xet",
 			"voting", "ballot", "^election", " election",
@@ -119,6 +126,7 @@ var partTable = []partInfo{
 	},
 	{
 		part: NewHeads, name: lang.Text{"Trưởng, Phó năm sau", "Who leads next year"}, election: true,
+		hasSteps: true,
 		keywords: keywords{90: {
 			"cong bo truong", "cong bo don vi truong", "cong bo quyet dinh", "bau truong",
 			"bau don vi truong", "cu truong", "ban giao", "new heads",
@@ -127,6 +135,7 @@ var partTable = []partInfo{
 	},
 	{
 		part: Pledging, name: lang.Text{"Ký giao ước", "Pledge"},
+		hasSteps:   true,
 		keywords:   keywords{120: {"giao uoc", "ky ket", "pledge"}},
 		relevantTo: func(m *Meeting) bool { return m.Info.conventions().expectsPledge || m.Info.Pledge != "" },
 	},

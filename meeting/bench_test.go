@@ -1,7 +1,9 @@
 package meeting
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	"thuky/meeting/tally"
@@ -51,6 +53,40 @@ func BenchmarkUndo(b *testing.B) {
 	for _, events := range []int{10_000, 100_000} {
 		b.Run(strconv.Itoa(events), func(b *testing.B) {
 			r := longRecord(b, events)
+			for b.Loop() {
+				r.undo()
+				r.redo()
+			}
+		})
+	}
+}
+
+// autosavedRecord returns a meeting in which texts of 300 words were saved the
+// given number of times, followed by a decision.
+func autosavedRecord(b *testing.B, saves int) *harness {
+	b.Helper()
+	r := newHarnessAt(b, "item")
+	paragraph := strings.Repeat("Hội nghị nghe báo cáo ", 10)
+	for i := range saves {
+		lines := slices.Repeat([]string{paragraph + strconv.Itoa(i)}, 6)
+		r.do(writeText(ID("t"+strconv.Itoa(i%50)), ItemSection("i2"), lines...))
+	}
+	r.do(DecisionMade{"d9", "Mua máy"})
+	return r
+}
+
+// BenchmarkAutosaves replays a record, and undoes and redoes its last action. The
+// record without autosaves is the baseline.
+func BenchmarkAutosaves(b *testing.B) {
+	for _, saves := range []int{0, 3000} {
+		b.Run("fold/"+strconv.Itoa(saves), func(b *testing.B) {
+			r := autosavedRecord(b, saves)
+			for b.Loop() {
+				r.snapshot()
+			}
+		})
+		b.Run("undo/"+strconv.Itoa(saves), func(b *testing.B) {
+			r := autosavedRecord(b, saves)
 			for b.Loop() {
 				r.undo()
 				r.redo()

@@ -17,6 +17,13 @@
 // such as agenda.go, attendance.go and vote.go. Rules never test the language
 // or the meeting type directly: conventions.go derives every such difference.
 //
+// # The minutes
+//
+// The minutes are a list of entries in sections; see [EntryKey] and [SectionID].
+// This package stores the secretary's own text, wording and order, which
+// [MinutesEdited] changes. Package paper combines them with the passages that it
+// generates from the facts.
+//
 // # Terms
 //
 // Some exported names differ from the terms that the comments use:
@@ -32,7 +39,7 @@
 // # Dependencies
 //
 // The package does no I/O and reads no clock: times and IDs are arguments. It
-// may import its sub-packages lang, lazy, name, phrase and tally, but nothing
-// under data or tui. The wording of documents belongs to package paper, which
+// may import its sub-packages lang, lazy, markup, name, phrase and tally, but
+// nothing under data or tui. The wording of documents belongs to package paper, which
 // imports this one.
 package meeting

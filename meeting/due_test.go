@@ -79,7 +79,7 @@ func (d generator) eventForDue(due Due) Body {
 	case EndSpeech:
 		return SpeechEnded{due.Speech.ID}
 	case NoteSpeech:
-		return SpeechNoted{due.Speech.ID, "Nhất trí."}
+		return SpeechNoted{Speech: due.Speech.ID, Note: "Nhất trí."}
 	case InviteSpeaker:
 		return SpeechBegun{due.Speech.ID}
 	case CloseList:

@@ -461,8 +461,11 @@ func sameTarget(a, b Body) bool {
 // such as a ballot paper added to a count, overwrite nothing.
 func SetsAnew(b, set Body) bool {
 	switch b := b.(type) {
-	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed: // these have no ID
+	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed, OutlineSet: // these have no ID
 		return reflect.TypeOf(b) == reflect.TypeOf(set)
+	case MinutesEdited:
+		other, _ := set.(MinutesEdited)
+		return b.sharesEntryWith(other)
 	case PaperMended:
 		other, ok := set.(PaperMended)
 		return ok && b.Round == other.Round && b.Paper == other.Paper

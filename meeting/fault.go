@@ -63,6 +63,19 @@ var (
 	ErrItemRunning = newUserError("the item is running", lang.Text{"Mục này đang diễn ra.", "The item is running."})
 	ErrItemIdle    = newUserError("the item is not running",
 		lang.Text{"Mục này không đang diễn ra.", "The item is not running."})
+	ErrItemLevel = newUserError("the item cannot be on that level", lang.Text{
+		"Chương trình có tối đa ba cấp, và mục con phải nằm ngay dưới một mục cấp trên.",
+		"An agenda has up to three levels, and a sub-item needs an item above it.",
+	})
+	ErrSubItemBegun = newUserError("a sub-item has begun", lang.Text{
+		"Đã bắt đầu một mục con: bỏ qua từng mục con còn lại.", "A sub-item has begun. Skip the others one by one.",
+	})
+	ErrItemLabel = newUserError("the label is too long", lang.Text{
+		"Ký hiệu của mục quá dài: dùng tối đa %v ký tự.", "The label is too long. Use up to %v characters.",
+	})
+	ErrAgendaChanged = newUserError("the outline does not list every item", lang.Text{
+		"Chương trình vừa thay đổi: xem lại rồi làm lại.", "The agenda has just changed. Check it and try again.",
+	})
 	ErrItemDone = newUserError("the item is over", lang.Text{"Mục này đã xong.", "The item is over."})
 	ErrSpeaking = newUserError("somebody is speaking",
 		lang.Text{"%v đang phát biểu: kết thúc phát biểu trước.", "%v has the floor: end that speech first."})

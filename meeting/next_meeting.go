@@ -15,7 +15,7 @@ import (
 // After returns the payloads that set up the meeting following last, to be
 // recorded in order in an empty record. Form.Every determines its date.
 //
-// The new meeting inherits the members, guests, chairs, secretaries, agenda,
+// The new meeting inherits the members, guests, chairs, secretaries, outline,
 // elections, awards, texts and criteria, with the years in them advanced if the
 // date's year changes. It also inherits the phrases unchanged, the newly chosen
 // heads and the outstanding actions. Attendance, scores, registrations,
@@ -46,10 +46,10 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 		Units:    builder.nextMembers(),
 		Guests:   builder.nextGuests(),
 		Officers: builder.nextOfficers(),
-		Items:    builder.nextAgenda(len(followUps) > 0),
-		Titles:   builder.nextElections(),
 	}
-	bodies := builder.setupEvents(setup)
+	agenda, renewed := builder.nextAgenda(len(followUps) > 0)
+	setup.Items, setup.Titles = agenda, builder.nextElections()
+	bodies := append(builder.setupEvents(setup), builder.outlineEvents(agenda, renewed)...)
 	if heads := builder.nextHeads(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})
 	}
@@ -234,14 +234,14 @@ func (b nextMeetingBuilder) nextHeads() (heads ClusterHeads) {
 }
 
 // nextAgenda returns the agenda of the next meeting, based on the last one as
-// it was planned.
+// it was planned. renewed maps the IDs of the recurring items to their new IDs.
 //
 // It has an item for reviewing actions only if hasFollowUps is true. If that
 // item has to be added, it goes after the report in a yearly conference of
 // organisations, and before the reports otherwise. Postponed motions and
 // deferred items follow it. Election items are dropped if every seat is filled.
-func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) []NewItem {
-	var out []NewItem
+func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (out []NewItem, renewed map[ID]ID) {
+	renewed = map[ID]ID{}
 	conventions, elected := b.last.Info.conventions(), b.allSeatsFilled()
 	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withOrganisationWords())
 	for _, it := range b.prepared.Items {
@@ -255,9 +255,11 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) []NewItem {
 			itemName = b.minutesItemName()
 		}
 		out = append(out, NewItem{b.newID(), itemName, it.Part, b.advanceDates(reworded(it.Who)), it.plannedMinutes})
+		renewed[it.ID] = out[len(out)-1].ID
 		planned = planned || it.Part == FollowUp
 		yearlyReport := it.Part == Report && conventions.reportBeforeActions
-		if it.Part.info().preliminary || yearlyReport {
+		continuesBranch := it.Level > 1 && at > 0 && at == len(out)-1
+		if it.Part.info().preliminary || yearlyReport || continuesBranch {
 			at = len(out)
 		}
 	}
@@ -273,7 +275,36 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) []NewItem {
 		out = slices.Insert(out, at, item)
 		at++
 	}
-	return slices.Insert(out, at, append(b.postponedMotionItems(), b.deferredItems()...)...)
+	return slices.Insert(out, at, append(b.postponedMotionItems(), b.deferredItems()...)...), renewed
+}
+
+// outlineEvents returns the event that gives the recurring items of agenda their
+// levels and labels, or nil if they have none. A sub-item rises by a level if
+// its parent does not recur.
+func (b nextMeetingBuilder) outlineEvents(agenda []NewItem, renewed map[ID]ID) []Body {
+	outline := OutlineSet{Unnumbered: b.prepared.Unnumbered}
+	for _, n := range agenda {
+		outline.Items = append(outline.Items, OutlineItem{Item: n.ID, Level: 1})
+	}
+	needed := outline.Unnumbered
+	for _, it := range b.prepared.Items {
+		at := slices.IndexFunc(agenda, func(n NewItem) bool { return n.ID == renewed[it.ID] })
+		if at < 0 {
+			continue
+		}
+		o := &outline.Items[at]
+		o.Label = it.Label
+		for parent := b.prepared.Parent(it); parent != nil; parent = b.prepared.Parent(parent) {
+			if renewed[parent.ID] != "" {
+				o.Level++
+			}
+		}
+		needed = needed || o.Level > 1 || o.Label != ""
+	}
+	if !needed {
+		return nil
+	}
+	return []Body{outline}
 }
 
 // carriedOver is the suffix of the name of an item that was deferred from an
@@ -287,11 +318,13 @@ func (it *Item) isCarriedOver() bool {
 
 // Deferred returns the one-off items that were skipped or not reached: those
 // added during the meeting, and those carried over to it. [After] puts them on
-// the next agenda, as it does with every recurring item.
+// the next agenda, as it does with every recurring item. An item that is written
+// up in the minutes counts as reached, even if it never began.
 func (m *Meeting) Deferred() []*Item {
 	return filter(m.Items, func(it *Item) bool {
 		oneOff := it.Inserted || it.isCarriedOver()
-		return oneOff && len(it.Spans) == 0 && it.Motion() == ""
+		unreached := m.IsWaiting(it) && !m.isWrittenUp(it) && m.BranchBegan(it).IsZero()
+		return oneOff && (it.Skipped || unreached) && it.Motion() == ""
 	})
 }
 
@@ -328,7 +361,7 @@ func (b nextMeetingBuilder) preparedTextEvents(agenda []NewItem) []Body {
 		if len(old.Spans) > 0 {
 			continue
 		}
-		if old.Note != "" {
+		if note, exists := b.last.Text(NoteKey(old.ID)); exists && note.Plain {
 			bodies = append(bodies, ItemNoted{agenda[at].ID, old.Note})
 		}
 		for _, s := range b.last.Waiting(old) {

@@ -208,8 +208,8 @@ var generalRefusals = []refusalCase{
 		r.do(SpeechWithdrawn{"s1"})
 		return SpeechBegun{"s1"}
 	}, ErrSpeechDone},
-	{"a note on no speech", "item", func(*harness) Body { return SpeechNoted{"s9", "ghi"} }, ErrUnknown},
-	{"the same note on a speech", "item", func(*harness) Body { return SpeechNoted{"s1", ""} }, ErrNoChange},
+	{"a note on no speech", "item", func(*harness) Body { return SpeechNoted{Speech: "s9", Note: "ghi"} }, ErrUnknown},
+	{"the same note on a speech", "item", func(*harness) Body { return SpeechNoted{Speech: "s1", Note: ""} }, ErrNoChange},
 
 	{"to sign by no unit", "item", func(*harness) Body { return PledgeSigned{} }, ErrEmpty},
 	{"to sign by an unknown unit", "item", func(*harness) Body { return PledgeSigned{Units: []ID{"u9"}} }, ErrUnknown},

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"thuky/meeting/markup"
 	"thuky/meeting/name"
 )
 
@@ -22,6 +23,8 @@ const (
 	FoundRegistration FindingKind = "registration"
 	FoundPerson       FindingKind = "person"
 	FoundSpeech       FindingKind = "speech"
+	FoundItem         FindingKind = "item" // an agenda item
+	FoundText         FindingKind = "text" // a line that the secretary typed in the minutes
 )
 
 // The outcomes of findings other than nominations. The outcome of a member is
@@ -48,9 +51,10 @@ type Finding struct {
 	About      string // the context: an election, post, action's owner, speech topic or person's member
 	Year       int    // the year of a headship; otherwise the meeting's year
 	Outcome    Outcome
-	ID         ID     // the entity's ID; for a person, that of the member, guest or officer; empty for an elected head
-	Title      ID     // the election or award, for FoundProposal
-	searchText string // all searchable text, in the form that name.Search returns
+	ID         ID       // the entity's ID; for a person, the member's, guest's or officer's; empty for an elected head
+	Title      ID       // the election or award, for FoundProposal
+	Entry      EntryKey // the entry of the minutes, for FoundText; its ID is that of the item, if any
+	searchText string   // all searchable text, in the form that name.Search returns
 }
 
 // Rank scores how well the finding matches query, as name.RankSearched does.
@@ -118,10 +122,38 @@ func (m *Meeting) Findings() []Finding {
 			ID:      s.ID,
 			Name:    s.Speaker,
 			About:   s.Topic,
-			Outcome: outcomeIf(len(s.Spans) > 0 && !s.Withdrawn, Spoke, DidNot),
-		})
+			Outcome: outcomeIf(s.WasMade(), Spoke, DidNot),
+		}, s.Note)
 	}
+	m.addMinutesFindings(fs)
 	return fs.all
+}
+
+// addMinutesFindings adds the agenda items to fs, followed by each line of the
+// notes, the typed texts and the secretary's own wording.
+func (m *Meeting) addMinutesFindings(fs *findingList) {
+	for _, it := range m.Items {
+		fs.add(Finding{Kind: FoundItem, ID: it.ID, Name: it.Name})
+	}
+	addLines := func(key EntryKey, lines []string) {
+		f := Finding{Kind: FoundText, Entry: key}
+		if it := m.Item(cmp.Or(m.SectionOf(key), ItemSection(key.NoteOf())).Item()); it != nil {
+			f.ID, f.About = it.ID, it.Name
+		}
+		for _, f.Name = range lines {
+			if f.Name != "" {
+				fs.add(f)
+			}
+		}
+	}
+	for _, it := range m.Items {
+		if note, exists := m.Text(NoteKey(it.ID)); exists && note.Plain {
+			addLines(note.Key, note.Lines)
+		}
+	}
+	for _, key := range m.WordedKeys() {
+		addLines(key, markup.PlainLines(m.Wording(key).Lines))
+	}
 }
 
 // findingList collects the findings of a meeting that reviews year.

@@ -14,12 +14,18 @@ type NewSpeech struct {
 // Speech is an entry in the speaker queue and its progress.
 type Speech struct {
 	NewSpeech
-	Item      ID // the item during which it began
-	Spans     []Span
+	Item      ID        // the item during which it began
+	Spans     []Span    // empty for a speech that was added afterwards
+	Added     time.Time // when SpeechAdded recorded it, which is not when it was made
 	Over      bool
 	Withdrawn bool
 	Note      string // a summary for the minutes
+	Markup    bool   // Note uses the grammar of package markup
 }
+
+// WasMade reports whether the speech has begun or was added afterwards, and has
+// not been withdrawn.
+func (s *Speech) WasMade() bool { return (len(s.Spans) > 0 || s.Over) && !s.Withdrawn }
 
 // SpeechState is the progress of a speech.
 type SpeechState int
@@ -76,6 +82,13 @@ type SpeechQueued struct {
 	NewSpeech
 }
 
+// SpeechAdded records a speech that was made under an item but not recorded at
+// the time. The speech is over, and has no times.
+type SpeechAdded struct {
+	NewSpeech
+	Item ID `json:"item"`
+}
+
 // SpeechChanged corrects the speaker, the topic or the limit.
 type SpeechChanged struct {
 	NewSpeech
@@ -108,21 +121,25 @@ type SpeechWithdrawn struct {
 	Speech ID `json:"speech"`
 }
 
-// SpeechNoted replaces a speech's summary for the minutes.
+// SpeechNoted replaces a speech's summary for the minutes. If Markup is set, the
+// note uses the grammar of package markup and is printed as typed. Otherwise, as
+// in version 1 of the event, it is plain text.
 type SpeechNoted struct {
 	Speech ID     `json:"speech"`
 	Note   string `json:"note"`
+	Markup bool   `json:"markup,omitempty"`
 }
 
 var (
 	_ = registerEvent[SpeechQueued]()
+	_ = registerEvent[SpeechAdded]()
 	_ = registerEvent[SpeechChanged]()
 	_ = registerEvent[SpeechMoved]()
 	_ = registerEvent[SpeechBegun]()
 	_ = registerEvent[SpeechPaused]()
 	_ = registerEvent[SpeechEnded]()
 	_ = registerEvent[SpeechWithdrawn]()
-	_ = registerEvent[SpeechNoted]()
+	_ = registerEvent[SpeechNoted]("speech-noted/2")
 )
 
 // Kind returns the name and version of the event in the record.
@@ -142,6 +159,19 @@ func (m *Meeting) checkSpeech(n NewSpeech) error {
 
 func (b SpeechQueued) apply(m *Meeting, _ Event) {
 	m.Speeches = append(m.Speeches, &Speech{NewSpeech: b.NewSpeech})
+}
+
+// Kind returns the name and version of the event in the record.
+func (SpeechAdded) Kind() string { return "speech-added/1" }
+
+func (b SpeechAdded) check(m *Meeting, at time.Time) error {
+	return firstError(
+		m.checkBegun(at), m.checkNewID(b.ID), m.checkSpeech(b.NewSpeech), errorOf(requireByID(m.Items, b.Item)),
+	)
+}
+
+func (b SpeechAdded) apply(m *Meeting, e Event) {
+	m.Speeches = append(m.Speeches, &Speech{NewSpeech: b.NewSpeech, Item: b.Item, Added: e.Occurred, Over: true})
 }
 
 // Kind returns the name and version of the event in the record.
@@ -267,14 +297,17 @@ func (b SpeechWithdrawn) check(m *Meeting, _ time.Time) error {
 func (b SpeechWithdrawn) apply(m *Meeting, _ Event) { m.findSpeech(b.Speech).Withdrawn = true }
 
 // Kind returns the name and version of the event in the record.
-func (SpeechNoted) Kind() string { return "speech-noted/1" }
+func (b SpeechNoted) Kind() string { return versionedKind("speech-noted", b.Markup) }
 
 func (b SpeechNoted) check(m *Meeting, _ time.Time) error {
 	s, err := requireByID(m.Speeches, b.Speech)
 	if err != nil {
 		return err
 	}
-	return refuseIf(s.Note == b.Note, ErrNoChange)
+	return refuseIf(s.Note == b.Note && (s.Markup == b.Markup || b.Note == ""), ErrNoChange)
 }
 
-func (b SpeechNoted) apply(m *Meeting, _ Event) { m.findSpeech(b.Speech).Note = b.Note }
+func (b SpeechNoted) apply(m *Meeting, _ Event) {
+	s := m.findSpeech(b.Speech)
+	s.Note, s.Markup = b.Note, b.Markup
+}

@@ -385,7 +385,8 @@ func (m *Meeting) Prepared() *Meeting {
 }
 
 // InForce returns the steps that have not been undone, as recorded, oldest
-// first. The caller must not modify the slice.
+// first. It omits [MinutesEdited], which is outside the undo stack. The caller
+// must not modify the slice.
 func (m *Meeting) InForce() []Step { return m.history.done }
 
 // Actions returns a copy of the steps that have not been undone, oldest first,

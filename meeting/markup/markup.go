@@ -83,6 +83,23 @@ func Parse(lines []string) []Block {
 	return blocks
 }
 
+// PlainLines returns the words of a text without markers and styles: one line
+// for each block, or for each row of a table.
+func PlainLines(lines []string) (plain []string) {
+	for _, block := range Parse(lines) {
+		if block.Kind != TableBlock {
+			plain = append(plain, Text(block.Spans))
+			continue
+		}
+		for _, row := range append([][]string{block.Table.Header}, block.Table.Rows...) {
+			if row != nil {
+				plain = append(plain, strings.Join(row, " | "))
+			}
+		}
+	}
+	return plain
+}
+
 // Escape returns a line that parses as a paragraph with exactly the text of
 // line. It adds a backslash only if line contains markup.
 func Escape(line string) string {

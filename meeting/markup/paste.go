@@ -54,7 +54,7 @@ func quotedRows(text string) [][]string {
 func tabbedRows(lines []string) (rows [][]string) {
 	for i, line := range lines {
 		cells := strings.Split(line, "\t")
-		_, text := cutPastedMarker(strings.TrimSpace(line))
+		_, text := CutPastedMarker(strings.TrimSpace(line))
 		isRow := strings.Contains(text, "\t")
 		fitsTable := i > 0 && len(cells) == len(rows[0])
 		if !isRow && !fitsTable {
@@ -69,9 +69,9 @@ func tabbedRows(lines []string) (rows [][]string) {
 // them. Most are code points of its symbol fonts.
 var wordBullets = map[string]int{"·": 0, "\uf0b7": 0, "o": 1, "◦": 1, "§": 2, "▪": 2, "\uf0a7": 2}
 
-// cutPastedMarker is CutMarker for a line from another program, in which a tab
+// CutPastedMarker is [CutMarker] for a line from another program, in which a tab
 // may follow the marker, and the marker may be one of Word's bullets.
-func cutPastedMarker(line string) (marker Marker, text string) {
+func CutPastedMarker(line string) (marker Marker, text string) {
 	end := strings.IndexFunc(line, unicode.IsSpace)
 	if end < 0 {
 		return "", line
@@ -102,7 +102,7 @@ type bulletLevel struct {
 // that no level above it uses.
 func (levels *bulletLevels) convert(line string) string {
 	unindented := strings.TrimLeftFunc(line, unicode.IsSpace)
-	typed, text := cutPastedMarker(unindented)
+	typed, text := CutPastedMarker(unindented)
 	if typed == "" {
 		if unindented != "" {
 			*levels = nil

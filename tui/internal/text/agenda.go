@@ -97,6 +97,8 @@ var agendaEventNames = map[string]lang.Text{
 	"item-inserted":    {"chèn mục", "item inserted"},
 	"item-changed":     {"sửa mục", "item edited"},
 	"item-noted":       {"ghi diễn biến", "note written"},
+	"outline-set":      {"sửa cấp, ký hiệu các mục", "outline changed"},
+	"minutes-edited":   {"sửa biên bản", "minutes edited"},
 	"adjourned":        {"bế mạc", "meeting closed"},
 	"signed-copy-kept": {"giữ bản đã ký", "signed minutes kept"},
 	"minutes-signed":   {"biên bản đã ký", "minutes signed"},

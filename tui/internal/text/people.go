@@ -176,5 +176,6 @@ var speechEventNames = map[string]lang.Text{
 	"speech-paused":    {"tạm dừng phát biểu", "speech paused"},
 	"speech-ended":     {"kết thúc phát biểu", "speech ended"},
 	"speech-withdrawn": {"thôi phát biểu", "speaker withdrew"},
+	"speech-added":     {"ghi bổ sung phát biểu", "speech added"},
 	"speech-noted":     {"ghi nội dung phát biểu", "speech noted"},
 }

@@ -1,0 +1,253 @@
+package meeting
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+)
+
+// EntryWording is what the secretary wrote for one entry of the minutes. The zero
+// EntryWording deletes a text, and restores a generated entry or an item's note.
+type EntryWording struct {
+	Lines []string `json:"lines,omitempty"` // in the grammar of package markup
+	Omit  bool     `json:"omit,omitempty"`  // the entry is not printed
+	// Was is the generated text or the note that she replaced, so that a later
+	// change to the record can be detected.
+	Was       []string `json:"was,omitempty"`
+	Confirmed bool     `json:"confirmed,omitempty"` // she kept Lines despite a warning
+}
+
+// Equal reports whether w and other are the same in every field.
+func (w EntryWording) Equal(other EntryWording) bool {
+	sameFlags := w.Omit == other.Omit && w.Confirmed == other.Confirmed
+	return sameFlags && slices.Equal(w.Lines, other.Lines) && slices.Equal(w.Was, other.Was)
+}
+
+// An EntryEdit replaces the wording of one entry.
+type EntryEdit struct {
+	Key EntryKey `json:"key"`
+	EntryWording
+}
+
+// A SectionOrder puts entries into a section, in the given order.
+type SectionOrder struct {
+	Section SectionID  `json:"section"`
+	Keys    []EntryKey `json:"keys"`
+}
+
+// Keeping returns o with the keys of earlier that it lacks. Each follows the
+// key that it followed in earlier, or comes first if it did so there.
+func (o SectionOrder) Keeping(earlier []EntryKey) SectionOrder {
+	named := make(map[EntryKey]bool, len(o.Keys))
+	for _, key := range o.Keys {
+		named[key] = true
+	}
+	followers, anchor := map[EntryKey][]EntryKey{}, EntryKey("")
+	for _, key := range earlier {
+		if named[key] {
+			anchor = key
+		} else {
+			followers[anchor] = append(followers[anchor], key)
+		}
+	}
+	keys := followers[""]
+	for _, key := range o.Keys {
+		keys = append(append(keys, key), followers[key]...)
+	}
+	return SectionOrder{o.Section, keys}
+}
+
+// MinutesEdited changes the wording and order of the minutes, but none of their
+// facts. Package paper builds it from what the secretary sees.
+//
+// An entry belongs to the section whose order named it last. An entry that a new
+// order leaves out keeps its place, so that a vote returns there if it is undone
+// and redone. A text must be named by an order when it is first written.
+//
+// The event is outside the undo stack, because it is recorded automatically as
+// she types. It is not a user action: [Undone] passes over it, and it neither
+// prevents a redo nor is lost by one. [Meeting.Versions] leads back to earlier
+// wording.
+type MinutesEdited struct {
+	Entries []EntryEdit    `json:"entries,omitempty"`
+	Orders  []SectionOrder `json:"orders,omitempty"`
+}
+
+var _ = registerEvent[MinutesEdited]()
+
+// minutesEdits is the result of all MinutesEdited events. Its slices are never
+// modified, so they can be shared with payloads and callers.
+type minutesEdits struct {
+	wordings map[EntryKey]EntryWording // without zero values
+	orders   map[SectionID][]EntryKey
+	sections map[EntryKey]SectionID // the order that has each key
+}
+
+// Kind returns the name and version of the event in the record.
+func (MinutesEdited) Kind() string { return "minutes-edited/1" }
+
+// check does not require entries and items to exist. They may have been undone
+// while she typed, and her text must not be refused for that.
+func (b MinutesEdited) check(m *Meeting, _ time.Time) error {
+	placed, err := b.placedKeys()
+	if err != nil {
+		return err
+	}
+	edits, edited := m.history.edits, map[EntryKey]bool{}
+	for _, e := range b.Entries {
+		isPlaced := placed[e.Key] || edits.sections[e.Key] != ""
+		err := firstError(
+			e.Key.check(),
+			refuseIf(edited[e.Key], ErrTaken, e.Key),
+			refuseIf(slices.ContainsFunc(e.Lines, hasLineBreak), ErrText),
+			refuseIf(e.Key.IsText() && len(e.Lines) > 0 && !isPlaced, ErrUnknown, e.Key),
+		)
+		if err != nil {
+			return err
+		}
+		edited[e.Key] = true
+	}
+	rewords := func(e EntryEdit) bool { return !e.Equal(edits.wordings[e.Key]) }
+	reorders := func(o SectionOrder) bool {
+		return !slices.Equal(o.Keeping(edits.orders[o.Section]).Keys, edits.orders[o.Section])
+	}
+	return refuseIf(!slices.ContainsFunc(b.Entries, rewords) && !slices.ContainsFunc(b.Orders, reorders), ErrNoChange)
+}
+
+func hasLineBreak(s string) bool { return strings.Contains(s, "\n") }
+
+// placedKeys returns the set of keys in the orders of b. It returns an error if
+// a key or section is malformed or repeated.
+func (b MinutesEdited) placedKeys() (map[EntryKey]bool, error) {
+	placed, ordered := map[EntryKey]bool{}, map[SectionID]bool{}
+	for _, o := range b.Orders {
+		if err := firstError(o.Section.check(), refuseIf(ordered[o.Section], ErrTaken, o.Section)); err != nil {
+			return nil, err
+		}
+		ordered[o.Section] = true
+		for _, key := range o.Keys {
+			if err := firstError(key.check(), refuseIf(placed[key], ErrTaken, key)); err != nil {
+				return nil, err
+			}
+			placed[key] = true
+		}
+	}
+	return placed, nil
+}
+
+func (b MinutesEdited) apply(m *Meeting, _ Event) {
+	edits := &m.history.edits
+	if edits.wordings == nil {
+		*edits = minutesEdits{map[EntryKey]EntryWording{}, map[SectionID][]EntryKey{}, map[EntryKey]SectionID{}}
+	}
+	for _, e := range b.Entries {
+		edits.wordings[e.Key] = e.EntryWording
+		if e.Equal(EntryWording{}) {
+			delete(edits.wordings, e.Key)
+		}
+	}
+	edits.reorder(b.Orders)
+	if slices.ContainsFunc(m.history.undone, func(s Step) bool { return s.Body == Body(MinutesSigned{}) }) {
+		m.history.undone = nil // a redo would date the signature before this edit
+	}
+}
+
+// reorder stores orders, and removes their keys from other sections.
+func (edits *minutesEdits) reorder(orders []SectionOrder) {
+	left := map[SectionID]bool{}
+	for _, o := range orders {
+		for _, key := range o.Keys {
+			if from, placed := edits.sections[key]; placed && from != o.Section {
+				left[from] = true
+			}
+			edits.sections[key] = o.Section
+		}
+	}
+	for section := range left {
+		stays := func(key EntryKey) bool { return edits.sections[key] == section }
+		edits.orders[section] = filter(edits.orders[section], stays)
+	}
+	for _, o := range orders {
+		edits.orders[o.Section] = o.Keeping(edits.orders[o.Section]).Keys
+	}
+}
+
+// sharesEntryWith reports whether b and other reword the same entry.
+func (b MinutesEdited) sharesEntryWith(other MinutesEdited) bool {
+	return slices.ContainsFunc(b.Entries, func(e EntryEdit) bool { return other.indexOf(e.Key) >= 0 })
+}
+
+// indexOf returns the index of key in b.Entries, or -1.
+func (b MinutesEdited) indexOf(key EntryKey) int {
+	return slices.IndexFunc(b.Entries, func(e EntryEdit) bool { return e.Key == key })
+}
+
+// Wording returns what the secretary wrote for an entry, or the zero EntryWording if
+// there is nothing. The caller must not modify its slices.
+func (m *Meeting) Wording(key EntryKey) EntryWording { return m.history.edits.wordings[key] }
+
+// WordedKeys returns, sorted, the keys of all entries that have an [EntryWording].
+func (m *Meeting) WordedKeys() []EntryKey { return slices.Sorted(maps.Keys(m.history.edits.wordings)) }
+
+// SectionOf returns the section in which the secretary put an entry, or "" if
+// she did not. If its item no longer exists, a text belongs to [OtherSection]
+// and any other entry counts as not placed.
+func (m *Meeting) SectionOf(key EntryKey) SectionID {
+	section := m.history.edits.sections[key]
+	switch {
+	case !m.isRemovedItem(section):
+		return section
+	case key.IsText():
+		return OtherSection
+	}
+	return ""
+}
+
+func (m *Meeting) isRemovedItem(s SectionID) bool { return s.Item() != "" && m.Item(s.Item()) == nil }
+
+// Order returns the keys of the entries that the secretary put in a section. It
+// includes entries that were since deleted or undone. The caller must not modify
+// the slice.
+func (m *Meeting) Order(section SectionID) []EntryKey {
+	orders := m.history.edits.orders
+	if m.isRemovedItem(section) {
+		return nil
+	}
+	keys := slices.Clip(orders[section])
+	if section == OtherSection {
+		for _, removed := range filter(slices.Sorted(maps.Keys(orders)), m.isRemovedItem) {
+			keys = append(keys, filter(orders[removed], EntryKey.IsText)...)
+		}
+	}
+	return keys
+}
+
+// IsOrdered reports whether the secretary has ever ordered a section, which she
+// does by typing in it.
+func (m *Meeting) IsOrdered(section SectionID) bool {
+	_, ordered := m.history.edits.orders[section]
+	return ordered
+}
+
+// A Version is the wording that one event gave to an entry.
+type Version struct {
+	Event Event
+	EntryEdit
+}
+
+// Versions returns every wording that an entry has had, oldest first. The last
+// is the current one.
+func (m *Meeting) Versions(key EntryKey) (versions []Version) {
+	for _, s := range m.history.trail {
+		b, _ := s.Body.(MinutesEdited)
+		if at := b.indexOf(key); at >= 0 {
+			versions = append(versions, Version{s.Event, b.Entries[at]})
+		}
+	}
+	return versions
+}
+
+// Restore returns the payload that gives the entry this wording again. A deleted
+// text returns to the place that it had.
+func (v Version) Restore() MinutesEdited { return MinutesEdited{Entries: []EntryEdit{v.EntryEdit}} }

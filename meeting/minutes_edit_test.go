@@ -1,0 +1,225 @@
+package meeting
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+)
+
+// writeText returns the payload that puts a text in a section.
+func writeText(id ID, section SectionID, lines ...string) MinutesEdited {
+	return MinutesEdited{
+		Entries: []EntryEdit{{TextKey(id), EntryWording{Lines: lines}}},
+		Orders:  []SectionOrder{{section, []EntryKey{TextKey(id)}}},
+	}
+}
+
+func placeEntries(section SectionID, keys ...EntryKey) MinutesEdited {
+	return MinutesEdited{Orders: []SectionOrder{{section, keys}}}
+}
+
+func reword(key EntryKey, wording EntryWording) MinutesEdited {
+	return MinutesEdited{Entries: []EntryEdit{{key, wording}}}
+}
+
+func (r *harness) wantReportText(want string) {
+	r.t.Helper()
+	if got := r.m.ItemText(r.m.Item("i2")); got != want {
+		r.t.Fatalf("the text under the report is %q, want %q", got, want)
+	}
+}
+
+func (r *harness) wantOrder(section SectionID, want ...EntryKey) {
+	r.t.Helper()
+	if got := r.m.Order(section); !slices.Equal(got, want) {
+		r.t.Fatalf("the order of %s is %s, want %s", section, got, want)
+	}
+}
+
+func TestMinutesEdited_IsOutsideUndoStack(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.useMachine("laptop-1")
+	r.do(DecisionMade{"d2", "Mua máy"})
+	decided := r.m.Head()
+	r.do(writeText("t1", ItemSection("i2"), "một"))
+	r.undo()
+	if r.m.Decision("d2") != nil {
+		t.Fatal("the edit buried the decision")
+	}
+	r.do(writeText("t1", ItemSection("i2"), "một", "hai"))
+	r.redo()
+	r.do(Retimed{decided.Seq, decided.Occurred.Add(-time.Second)}, ChairTaken{"Lê Văn A"})
+	r.useMachine("laptop-2")
+	r.do(GuestRemoved{"g1"})
+	r.undoAt("laptop-1")
+	if r.m.Decision("d2") == nil || len(r.m.Handovers) > 0 {
+		t.Error("redo, or undo on one machine, did not work")
+	}
+	r.wantReportText("một\nhai")
+	r.checkConsistent()
+}
+
+// No event other than an edit changes the wording or the stored order, and an
+// edit changes nothing else.
+func TestMinutesEdited_IsIndependentOfOtherEvents(t *testing.T) {
+	t.Parallel()
+	kinds := slices.DeleteFunc(Kinds(), isCreated)
+	kinds = append(kinds, slices.Repeat([]string{"minutes-edited/1", "undone/1", "redone/1"}, 30)...)
+	rapid.Check(t, func(t *rapid.T) {
+		d := newGenerator(t)
+		for range 30 {
+			before := d.r.cloneMeeting()
+			b, _ := d.tryRandomEvent(kinds)
+			if _, isEdit := b.(MinutesEdited); isEdit {
+				wantSameState(t, d.r.m, before)
+				if !reflect.DeepEqual(d.r.m.history.done, before.history.done) {
+					t.Fatal("an edit changed the undo stack")
+				}
+			} else if !reflect.DeepEqual(d.r.m.history.edits, before.history.edits) {
+				t.Fatalf("%s changed the edits", b.Kind())
+			}
+		}
+	})
+}
+
+func TestMinutesEdited_PreventsRedoOfSigning(t *testing.T) {
+	r := newHarnessAt(t, "finishing")
+	r.do(MinutesSigned{})
+	signed := r.m.Head().Seq
+	r.wantRefusal(writeText("t1", EndSection, "một"), ErrAdjourned)
+	r.undo()
+	r.do(writeText("t1", EndSection, "một"))
+	r.wantRefusal(Redone{signed}, ErrNothingToRedo)
+}
+
+func TestMinutesEdited_Refusals(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	written := writeText("t1", HeadSection, "một")
+	r.do(written)
+	r.wantRefusal(written, ErrNoChange)
+	r.wantRefusal(MinutesEdited{}, ErrNoChange)
+	r.wantRefusal(reword(TextKey("t2"), EntryWording{Lines: []string{"in no section"}}), ErrUnknown)
+	r.wantRefusal(reword("vote", EntryWording{Omit: true}), ErrUnknown)
+	r.wantRefusal(writeText("t2", HeadSection, "two\nlines"), ErrText)
+	r.wantRefusal(writeText("t2", "appendix", "một"), errUnsupported)
+	r.wantRefusal(placeEntries(EndSection, "text/t1", "text/t1"), ErrTaken)
+	r.wantRefusal(MinutesEdited{Entries: slices.Repeat(written.Entries, 2)}, ErrTaken)
+	r.seat = NotesSeat
+	r.wantRefusal(writeText("t2", HeadSection, "hai"), ErrSeat)
+	r.do(SpeechNoted{Speech: "s1", Note: "- một", Markup: true})
+	r.undo()
+}
+
+func TestOrder_KeepsPlaceOfKeysLeftOut(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	report := ItemSection("i2")
+	r.do(placeEntries(report, "vote/a", "text/b", "vote/c", "text/d"),
+		placeEntries(report, "text/b", "text/e", "text/d"))
+	r.wantOrder(report, "vote/a", "text/b", "vote/c", "text/e", "text/d")
+	r.do(placeEntries(EndSection, "text/b"))
+	r.wantOrder(report, "vote/a", "vote/c", "text/e", "text/d")
+	r.wantOrder(EndSection, "text/b")
+}
+
+func TestOrder_MovesTextOfRemovedItemToOtherBusiness(t *testing.T) {
+	r := newHarnessAt(t, "planned")
+	r.do(writeText("t1", ItemSection("i2"), "một"), placeEntries(ItemSection("i2"), "head/attendance"),
+		ItemRemoved{"i2"})
+	r.wantOrder(OtherSection, "text/t1")
+	if got := r.m.SectionOf("head/attendance"); got != "" {
+		t.Errorf("the attendance is in %s, want its usual place", got)
+	}
+	r.undo()
+	r.wantOrder(OtherSection)
+	r.wantReportText("một")
+}
+
+func TestItemText_CombinesNoteAndTexts(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	note := NoteKey("i2")
+	r.do(ItemNoted{"i2", "cũ"}, writeText("t1", ItemSection("i2"), "mới"),
+		placeEntries(ItemSection("i2"), note, "text/t1"))
+	r.wantReportText("cũ\nmới")
+	r.do(reword(note, EntryWording{Omit: true, Was: []string{"cũ"}}))
+	r.wantReportText("mới")
+	r.do(ItemNoted{"i2", "khác"})
+	r.wantReportText("khác\nmới")
+	r.do(reword(note, EntryWording{Lines: []string{"đã sửa"}, Was: []string{"khác"}}))
+	r.undo()
+	r.undo()
+	r.wantReportText("đã sửa\nmới")
+}
+
+func TestVersions_RestoreDeletedText(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	report := ItemSection("i2")
+	r.do(writeText("t1", report, "một"), writeText("t2", report, "ba"), writeText("t1", report, "hai"),
+		reword("text/t1", EntryWording{}))
+	r.wantReportText("ba")
+	versions := r.m.Versions("text/t1")
+	if len(versions) != 3 || versions[2].Event.Seq != r.m.Head().Seq {
+		t.Fatalf("the versions are %v", versions)
+	}
+	r.do(versions[0].Restore())
+	r.wantReportText("một\nba")
+}
+
+func TestSetsAnew_MatchesEditsOfOneEntry(t *testing.T) {
+	mine := writeText("t1", HeadSection, "một")
+	if !SetsAnew(mine, writeText("t1", EndSection, "hai")) || SetsAnew(mine, writeText("t2", HeadSection, "hai")) {
+		t.Error("only an edit of the same entry overwrites")
+	}
+}
+
+func TestDues_SeeTypedText(t *testing.T) {
+	r := newHarnessAt(t, "idle")
+	asksForNote := func() bool {
+		return slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Duty == NoteItem })
+	}
+	r.do(ItemChanged{NewItem{ID: "i2", Name: "Biên bản lần trước", Part: LastTime}}, ItemBegun{"i2"})
+	before := asksForNote()
+	r.do(writeText("t1", ItemSection("i2"), "Đã thông qua"))
+	if !before || asksForNote() {
+		t.Errorf("a note is due without text: %t, with text: %t", before, asksForNote())
+	}
+}
+
+func TestFind_FindsTextNotesAndItems(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.do(ItemNoted{"i1", "The boiler was inspected"}, SpeechNoted{Speech: "s1", Note: "Asked about the mower"},
+		ItemInserted{NewItem: NewItem{ID: "i9", Name: "Sale of the pavilion", Part: Other}},
+		writeText("t1", ItemSection("i2"), "First line", "- A **new** roof", "| Lamp | 31 |"),
+		writeText("t2", ItemSection("i2"), "A deleted hedge"), reword("text/t2", EntryWording{}),
+		reword(DecisionKey("d1"), EntryWording{Lines: []string{"Agreed without demur"}}))
+	for query, want := range map[string]string{
+		"boiler":   "text i1 The boiler was inspected",
+		"pavilion": "item i9 Sale of the pavilion",
+		"mower":    "speech s1 Đại diện Văn phòng Bộ",
+		"new roof": "text i2 A new roof",
+		"lamp":     "text i2 Lamp | 31",
+		"demur":    "text  Agreed without demur",
+		"hedge":    "",
+	} {
+		var got []string
+		for _, f := range r.m.Find(query) {
+			got = append(got, string(f.Kind), string(f.ID), f.Name)
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s finds %q, want %q", query, got, want)
+		}
+	}
+}
+
+func TestDeferred_OmitsItemThatIsWrittenUp(t *testing.T) {
+	r := newHarnessAt(t, "finishing")
+	r.do(ItemInserted{NewItem: NewItem{ID: "i9", Name: "Việc khác", Part: Other}})
+	before := len(r.m.Deferred())
+	r.do(writeText("t1", ItemSection("i9"), "Đã bàn"))
+	if after := len(r.m.Deferred()); before != 1 || after != 0 {
+		t.Errorf("%d items are deferred without text and %d with it, want 1 and 0", before, after)
+	}
+}

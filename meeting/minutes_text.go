@@ -1,0 +1,76 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+)
+
+// A Text is an entry of the minutes that the secretary typed.
+type Text struct {
+	Key   EntryKey
+	Lines []string
+	// Plain is set for an item's note that she has not edited since. Its lines
+	// are plain text. Other lines use the grammar of package markup.
+	Plain bool
+}
+
+// Text returns the typed text with the given key, and reports whether it exists.
+// A text exists even if it is omitted from the minutes.
+func (m *Meeting) Text(key EntryKey) (Text, bool) {
+	wording := m.Wording(key)
+	if len(wording.Lines) > 0 {
+		return Text{Key: key, Lines: wording.Lines}, key.IsText()
+	}
+	note := m.NoteLines(key)
+	deleted := wording.Omit && slices.Equal(wording.Was, note) // a newer note appears again
+	return Text{key, note, true}, len(note) > 0 && !deleted
+}
+
+// NoteLines returns the lines of the item's note that key identifies, whatever
+// the secretary has made of it. It returns nil if there is no such note.
+func (m *Meeting) NoteLines(key EntryKey) []string {
+	it := m.Item(key.NoteOf())
+	if it == nil || it.Note == "" {
+		return nil
+	}
+	return strings.Split(it.Note, "\n")
+}
+
+// Texts returns the typed texts of a section in order, except for omitted ones.
+func (m *Meeting) Texts(section SectionID) (texts []Text) {
+	keys := m.Order(section)
+	if note := NoteKey(section.Item()); section.Item() != "" && m.SectionOf(note) == "" {
+		keys = append(keys, note)
+	}
+	for _, key := range filter(keys, EntryKey.IsText) {
+		if text, exists := m.Text(key); exists && (text.Plain || !m.Wording(key).Omit) {
+			texts = append(texts, text)
+		}
+	}
+	return texts
+}
+
+// ItemText returns all the typed text under an item, with line breaks between
+// its lines. Unlike Item.Note, it reflects [MinutesEdited].
+func (m *Meeting) ItemText(it *Item) string {
+	var lines []string
+	for _, text := range m.Texts(ItemSection(it.ID)) {
+		lines = append(lines, text.Lines...)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// HasText reports whether there is typed text under an item.
+func (m *Meeting) HasText(it *Item) bool { return len(m.Texts(ItemSection(it.ID))) > 0 }
+
+// IsLeftOut reports whether the secretary omitted the heading of an item. That
+// is how she removes an item once the meeting has begun.
+func (m *Meeting) IsLeftOut(it *Item) bool { return m.Wording(HeadingKey(ItemSection(it.ID))).Omit }
+
+// isWrittenUp reports whether the secretary wrote, moved or added anything under
+// an item.
+func (m *Meeting) isWrittenUp(it *Item) bool {
+	return m.hasSpeech(it) || slices.ContainsFunc(m.Order(ItemSection(it.ID)), func(key EntryKey) bool {
+		return !key.IsText() || len(m.Wording(key).Lines) > 0
+	})
+}

@@ -1,0 +1,251 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf8"
+)
+
+const (
+	// MaxItemLevel is the deepest level of an agenda item.
+	MaxItemLevel = 3
+	// MaxLabel is the length, in runes, of the longest label of an agenda item.
+	MaxLabel = 20
+)
+
+// An OutlineItem holds the level and label of an agenda item.
+type OutlineItem struct {
+	Item  ID     `json:"item"`
+	Level int    `json:"level"`           // from 1 to MaxItemLevel
+	Label string `json:"label,omitempty"` // as typed; empty for an item that is counted
+}
+
+// OutlineSet sets the order, levels and labels of all agenda items. The first
+// item is on level 1, and no item is more than one level below the previous one.
+// [Meeting.IndentItem] and similar methods build the event.
+type OutlineSet struct {
+	Items      []OutlineItem `json:"items"`
+	Unnumbered bool          `json:"unnumbered,omitempty"` // items without a label have no number either
+	With       bool          `json:"with,omitempty"`       // undone together with the previous event
+}
+
+var _ = registerEvent[OutlineSet]()
+
+// Kind returns the name and version of the event in the record.
+func (OutlineSet) Kind() string { return "outline-set/1" }
+
+func (b OutlineSet) joinsPrevious() bool { return b.With }
+
+func (b OutlineSet) check(m *Meeting, _ time.Time) error {
+	listed, previousLevel := map[ID]bool{}, 0
+	for _, o := range b.Items {
+		err := firstError(
+			errorOf(requireByID(m.Items, o.Item)),
+			refuseIf(listed[o.Item], ErrTaken, o.Item),
+			refuseIf(o.Level < 1 || o.Level > min(previousLevel+1, MaxItemLevel), ErrItemLevel),
+			refuseIf(utf8.RuneCountInString(o.Label) > MaxLabel || hasLineBreak(o.Label), ErrItemLabel, MaxLabel),
+		)
+		if err != nil {
+			return err
+		}
+		listed[o.Item], previousLevel = true, o.Level
+	}
+	return firstError(refuseIf(len(b.Items) != len(m.Items), ErrAgendaChanged), refuseIf(m.hasSame(b), ErrNoChange))
+}
+
+// hasSame reports whether the agenda already has the outline b.
+func (m *Meeting) hasSame(b OutlineSet) bool {
+	return b.Unnumbered == m.Unnumbered && slices.Equal(b.Items, m.Outline().Items)
+}
+
+func (b OutlineSet) apply(m *Meeting, _ Event) {
+	items, restructured := make([]*Item, len(b.Items)), false
+	for i, o := range b.Items {
+		it := m.Item(o.Item)
+		restructured = restructured || (it.Level != o.Level && !it.Inserted)
+		items[i], it.Level, it.Label = it, o.Level, o.Label
+	}
+	m.Items, m.Unnumbered = items, b.Unnumbered
+	if restructured { // the numbers of the adopted agenda would now have gaps
+		for _, it := range m.Items {
+			it.counted = ""
+		}
+	}
+	m.numberItems()
+}
+
+// Outline returns the payload that describes the current outline. The caller may
+// change it, for example to set Unnumbered, and record it.
+func (m *Meeting) Outline() OutlineSet {
+	b := OutlineSet{Items: make([]OutlineItem, len(m.Items)), Unnumbered: m.Unnumbered}
+	for i, it := range m.Items {
+		b.Items[i] = OutlineItem{it.ID, it.Level, it.Label}
+	}
+	return b
+}
+
+// HasOutline reports whether the agenda is more than a list that counts from 1.
+func (m *Meeting) HasOutline() bool {
+	return m.Unnumbered || slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Level > 1 || it.Label != "" })
+}
+
+// branchRange returns the range in m.Items of an item and all items below it.
+// The item must exist.
+func (m *Meeting) branchRange(id ID) (from, to int) {
+	from = indexByID(m.Items, id)
+	for to = from + 1; to < len(m.Items) && m.Items[to].Level > m.Items[from].Level; {
+		to++
+	}
+	return from, to
+}
+
+// Branch returns an item followed by its sub-items on every level. The caller
+// must not modify the slice.
+func (m *Meeting) Branch(it *Item) []*Item {
+	from, to := m.branchRange(it.ID)
+	return m.Items[from:to:to]
+}
+
+// SubItems returns the items directly below parent, or those on level 1 if
+// parent is nil.
+func (m *Meeting) SubItems(parent *Item) []*Item {
+	if parent == nil {
+		return filter(m.Items, func(it *Item) bool { return it.Level == 1 })
+	}
+	return filter(m.Branch(parent), func(it *Item) bool { return it.Level == parent.Level+1 })
+}
+
+// Parent returns the item directly above a sub-item, or nil for an item on
+// level 1.
+func (m *Meeting) Parent(it *Item) *Item {
+	for _, earlier := range slices.Backward(m.Items[:indexByID(m.Items, it.ID)]) {
+		if earlier.Level < it.Level {
+			return earlier
+		}
+	}
+	return nil
+}
+
+// BranchBegan returns when an item or any of its sub-items first began, or zero
+// if none has.
+func (m *Meeting) BranchBegan(it *Item) time.Time { return firstStart(m.Branch(it)) }
+
+// OnlyGroups reports whether an item is merely a heading for its sub-items, and
+// so need not begin. An item has business of its own if motions were submitted
+// for it, or if it is, for example, an election and no sub-item is.
+func (m *Meeting) OnlyGroups(it *Item) bool {
+	below := m.Branch(it)[1:]
+	delegated := slices.ContainsFunc(below, func(sub *Item) bool { return sub.Part == it.Part })
+	return len(below) > 0 && len(it.Submissions) == 0 && (delegated || !it.Part.info().hasSteps)
+}
+
+// shiftLevels moves items by the given number of levels, but no deeper than
+// MaxItemLevel.
+func shiftLevels(items []*Item, by int) {
+	for _, it := range items {
+		it.Level = min(it.Level+by, MaxItemLevel)
+	}
+}
+
+// levelBefore returns the level of an item that is put in front of the item
+// before, or at the end if before is empty. On that level it takes no sub-items
+// from another item.
+func (m *Meeting) levelBefore(before ID) int {
+	if before == "" {
+		return 1
+	}
+	return m.Item(before).Level
+}
+
+// ShownNumber returns what identifies the item in lists: its label as typed, or
+// a number such as "3", "3.1" or "4a". It is empty if the item has neither.
+func (it *Item) ShownNumber() string { return cmp.Or(it.Label, it.counted) }
+
+// Heading returns the item's name after its label or number: "3. Reports",
+// "3.1 Treasurer", "a) Hedges".
+func (it *Item) Heading() string {
+	if it.counted != "" && it.Level == 1 {
+		return it.counted + ". " + it.Name
+	}
+	return strings.TrimSpace(it.ShownNumber() + " " + it.Name)
+}
+
+// ItemReference returns the words by which a sentence refers to an item: "3",
+// "3.1", "IV(a)", or its name in quotation marks if it has no number.
+func (m *Meeting) ItemReference(it *Item) string {
+	number, parent := bareLabel(it.ShownNumber()), m.Parent(it)
+	switch {
+	case number == "":
+		return "“" + it.Name + "”"
+	case parent == nil || strings.Contains(number, "."):
+		return number
+	}
+	return m.ItemReference(parent) + "(" + number + ")"
+}
+
+// bareLabel returns label without the punctuation around it.
+func bareLabel(label string) string { return strings.Trim(label, "().:/") }
+
+// countItems numbers the items that have no label. Once the meeting has begun,
+// an item keeps its number for as long as its parent keeps its own.
+func (m *Meeting) countItems() {
+	flat, planned := !m.HasOutline(), m.isPlanned()
+	for _, it := range m.Items {
+		switch {
+		case flat:
+			it.counted = it.Number
+		case planned || m.Unnumbered || it.Label != "":
+			it.counted = ""
+		}
+	}
+	if !flat && !m.Unnumbered {
+		m.countSubItems(nil)
+	}
+}
+
+// countSubItems numbers the items below parent, or all items if parent is nil.
+// An item continues the count of the previous one. If that number is taken, it
+// gets a letter instead, as in "4a".
+func (m *Meeting) countSubItems(parent *Item) {
+	prefix := ""
+	if parent != nil && parent.ShownNumber() != "" {
+		prefix = bareLabel(parent.ShownNumber()) + "."
+	}
+	siblings, countable := m.SubItems(parent), parent == nil || prefix != ""
+	taken := map[string]bool{}
+	for _, it := range siblings {
+		if own, fits := strings.CutPrefix(it.counted, prefix); !countable || !fits || strings.Contains(own, ".") {
+			it.counted = ""
+		}
+		taken[bareLabel(it.ShownNumber())] = true
+	}
+	count := 0
+	for _, it := range siblings {
+		next := prefix + strconv.Itoa(count+1)
+		addedLate := it.Inserted && parent == nil && !m.isPlanned()
+		switch {
+		case it.ShownNumber() != "" || !countable:
+		case !taken[next] && !addedLate:
+			it.counted = next
+		case count > 0 || it.Inserted: // a planned item before her item 1 stays unnumbered
+			it.counted = withFreeLetter(prefix+strconv.Itoa(count), func(n string) bool { return taken[n] })
+		}
+		if number := bareLabel(it.ShownNumber()); number != "" {
+			taken[number], count = true, lastCount(number, count+1)
+		}
+		m.countSubItems(it)
+	}
+}
+
+// lastCount returns the last figure of an item's number, such as 2 for "3.2a".
+// It returns otherwise for a number such as "IV".
+func lastCount(number string, otherwise int) int {
+	count, err := strconv.Atoi(strings.TrimRight(number[strings.LastIndex(number, ".")+1:], letters))
+	if err != nil {
+		return otherwise
+	}
+	return count
+}

@@ -1,0 +1,95 @@
+package meeting
+
+import (
+	"slices"
+
+	"thuky/meeting/name"
+)
+
+// The methods in this file build the events that change the outline. They do not
+// validate: Check reports why a change is impossible. Their items must be those
+// of m.
+
+// IndentItem returns the payload that makes an item, with its sub-items, a
+// sub-item of the one above it.
+func (m *Meeting) IndentItem(it *Item) OutlineSet { return m.shiftedOutline(it, +1) }
+
+// OutdentItem returns the payload that raises an item and its sub-items by one
+// level. The order stays, so the items that followed it on its level become its
+// sub-items, as in a word processor.
+func (m *Meeting) OutdentItem(it *Item) OutlineSet { return m.shiftedOutline(it, -1) }
+
+func (m *Meeting) shiftedOutline(it *Item, by int) OutlineSet {
+	b := m.Outline()
+	from, to := m.branchRange(it.ID)
+	for i := from; i < to; i++ {
+		b.Items[i].Level += by
+	}
+	return b
+}
+
+// RelabelItem returns the payload that gives an item a label, such as "a)". An
+// empty label lets the item be counted again.
+func (m *Meeting) RelabelItem(it *Item, label string) OutlineSet {
+	b := m.Outline()
+	b.Items[indexByID(m.Items, it.ID)].Label = name.Normalize(label)
+	return b
+}
+
+// MoveItemUp returns the payload that swaps an item with the previous one under
+// the same parent. Both keep their sub-items.
+func (m *Meeting) MoveItemUp(it *Item) ItemMoved {
+	siblings := m.SubItems(m.Parent(it))
+	return ItemMoved{it.ID, siblings[max(0, indexByID(siblings, it.ID)-1)].ID}
+}
+
+// MoveItemDown returns the payload that swaps an item with the next one under
+// the same parent. Both keep their sub-items.
+func (m *Meeting) MoveItemDown(it *Item) ItemMoved {
+	siblings := m.SubItems(m.Parent(it))
+	switch later := siblings[indexByID(siblings, it.ID)+1:]; {
+	case len(later) == 0:
+		return ItemMoved{it.ID, it.ID}
+	case len(later) > 1:
+		return ItemMoved{it.ID, later[1].ID}
+	case it.Level == 1:
+		return ItemMoved{it.ID, ""}
+	default: // ItemMoved cannot name the end of a parent's sub-items
+		return ItemMoved{later[0].ID, it.ID}
+	}
+}
+
+// InsertItemAfter returns the payloads that add n after an item and its
+// sub-items, on the same level. They are undone together.
+func (m *Meeting) InsertItemAfter(it *Item, n NewItem) []Body {
+	inserted := ItemInserted{NewItem: n, Planned: m.isPlanned()}
+	_, end := m.branchRange(it.ID)
+	if end < len(m.Items) {
+		inserted.Before = m.Items[end].ID
+	}
+	if m.levelBefore(inserted.Before) == it.Level {
+		return []Body{inserted}
+	}
+	outline := m.Outline()
+	outline.Items, outline.With = slices.Insert(outline.Items, end, OutlineItem{Item: n.ID, Level: it.Level}), true
+	return []Body{inserted, outline}
+}
+
+// PlanAgenda returns the payloads that replace the agenda before the meeting.
+// lines gives the level and label of each of items. The payloads are undone
+// together, and there are none if nothing would change.
+func (m *Meeting) PlanAgenda(items []NewItem, lines []AgendaLine) (bodies []Body) {
+	planned, after := AgendaPlanned{items}, &Meeting{Items: m.Items, Unnumbered: m.Unnumbered}
+	if !planned.isCurrent(m) {
+		planned.apply(after, Event{}) // this leaves the items of m unchanged
+		bodies = append(bodies, planned)
+	}
+	outline := OutlineSet{Unnumbered: m.Unnumbered, With: len(bodies) > 0}
+	for i, line := range lines {
+		outline.Items = append(outline.Items, OutlineItem{items[i].ID, line.Level, line.Label})
+	}
+	if !after.hasSame(outline) {
+		bodies = append(bodies, outline)
+	}
+	return bodies
+}

@@ -1,0 +1,98 @@
+package meeting
+
+import (
+	"strings"
+	"unicode"
+
+	"thuky/meeting/markup"
+)
+
+// An AgendaLine is one item of a typed or pasted agenda.
+type AgendaLine struct {
+	Level int    // from 1 to MaxItemLevel
+	Label string // such as "3.1", "a)" or "IV."; empty for a bullet or a plain line
+	Name  string // the rest of the line
+}
+
+// AgendaLine returns the item as a line of an agenda.
+func (it *Item) AgendaLine() AgendaLine { return AgendaLine{it.Level, it.Label, it.Name} }
+
+// String returns the line in the form that [ParseAgenda] reads. A sub-item
+// without a label gets a bullet.
+func (l AgendaLine) String() string {
+	switch {
+	case l.Label != "":
+		return l.Label + " " + l.Name
+	case l.Level == 2:
+		return "- " + l.Name
+	case l.Level == MaxItemLevel:
+		return "+ " + l.Name
+	}
+	return l.Name
+}
+
+// ParseAgenda returns the items in the lines of a typed or pasted agenda, and
+// skips blank lines. Their levels always form a valid outline.
+//
+// Levels follow the list rule of package markup: a new style of marker opens a
+// deeper level, and an open style returns to its level. A line without a marker
+// is on level 1, unless it is indented.
+func ParseAgenda(lines []string) []AgendaLine {
+	var (
+		items   []AgendaLine
+		markers []markup.Marker
+		indents []string
+	)
+	for _, line := range lines {
+		text := strings.TrimSpace(line)
+		if text == "" {
+			continue
+		}
+		marker, name := markup.CutPastedMarker(text)
+		item := AgendaLine{Name: name}
+		if !marker.IsBullet() {
+			item.Label = string(marker)
+		}
+		items, markers = append(items, item), append(markers, marker)
+		indents = append(indents, line[:strings.Index(line, text)])
+	}
+	for i, block := range markup.Parse(asList(markers, indents)) {
+		items[i].Level = min(block.Level, MaxItemLevel)
+	}
+	return items
+}
+
+// asList returns one line of a markup list for each marker and its indentation.
+// It supplies the missing markers.
+func asList(markers []markup.Marker, indents []string) []string {
+	list, topLevel := make([]string, len(markers)), topLevelMarker(markers, indents)
+	for i, marker := range markers {
+		switch {
+		case marker != "":
+		case len(indents[i]) > len(indents[0]):
+			marker = "–"
+		default:
+			marker = topLevel
+		}
+		list[i] = indents[i] + string(marker) + " item"
+	}
+	return strings.Split(markup.Paste(strings.Join(list, "\n")), "\n")
+}
+
+// topLevelMarker returns a marker that puts a plain line on level 1. If the
+// agenda starts with plain lines, a list such as "1." or "I." continues them, but
+// a list such as "a)", "1.1" or "-" is below them.
+func topLevelMarker(markers []markup.Marker, indents []string) markup.Marker {
+	for i, marker := range markers {
+		if marker == "" {
+			continue
+		}
+		label := bareLabel(string(marker))
+		isMinor := marker.IsBullet() || strings.Contains(label, ".") || strings.ContainsFunc(label, unicode.IsLower)
+		if i == 0 || (!isMinor && indents[i] == indents[0]) {
+			return marker
+		}
+		break
+	}
+	return "(XX)" // a style that agendas do not use
+}

@@ -253,6 +253,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, text string, 
 		markers := []string{"", "- ", "+ ", "• ", "7. ", "b) "}
 		listMarker := markers[len(text)%len(markers)]
 		s.Paste("First line:\n" + listMarker)
+		text = strings.Replace(text, "*a* ", "*a ", 1) // in text of several lines, a pair means italics
 	}
 	if paste {
 		s.Paste(text)

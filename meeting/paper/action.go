@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -175,28 +176,48 @@ func (w *writer) actionsByAssigner(include func(*meeting.Directive) bool) [][]*m
 // writeActionGroup writes the actions that one person assigned. If they all
 // have the same owner and deadline, it states those once.
 func (w *writer) writeActionGroup(group []*meeting.Directive) {
-	if by := asClause(group[0].By); by != "" {
+	common := w.haveCommonAssignment(group)
+	for i := range group {
+		w.writeListedAction(group, i, common)
+	}
+}
+
+// haveCommonAssignment reports whether there are several actions, and all have
+// the same owner and deadline.
+func (w *writer) haveCommonAssignment(actions []*meeting.Directive) bool {
+	differs := func(d *meeting.Directive) bool { return w.assignmentClause(d) != w.assignmentClause(actions[0]) }
+	return len(actions) > 1 && w.assignmentClause(actions[0]) != "" && !slices.ContainsFunc(actions, differs)
+}
+
+// writeListedAction writes group[i] as an item of a list of actions. The first
+// follows the introduction of the list. If common is set, the owner and deadline
+// follow the last, instead of being part of each.
+func (w *writer) writeListedAction(group []*meeting.Directive, i int, common bool) {
+	d, isLast := group[i], i == len(group)-1
+	switch by := asClause(d.By); {
+	case i > 0:
+	case by != "":
 		w.writePhrase("minutes.directed-by", "người", lowerHonorific(by))
-	} else {
+	default:
 		w.writePhrase("minutes.directed")
 	}
-	common := len(group) > 1
-	for _, d := range group {
-		common = common && w.assignmentClause(d) == w.assignmentClause(group[0])
+	if !common {
+		w.writeListItem(w.actionWithAssignment(d), isLast)
+		return
 	}
-	var lines []string
-	for _, d := range group {
-		if common {
-			lines = append(lines, name.NormalizeText(d.Text))
-		} else {
-			lines = append(lines, w.actionWithAssignment(d))
-		}
-	}
-	w.writeList(lines)
-	if common {
+	w.writeListItem(name.NormalizeText(d.Text), isLast)
+	if isLast {
 		w.writeParagraph(w.localise(lang.Text{"%s", "Responsible for all of these: %s"},
-			asSentence(upperFirst(w.assignmentClause(group[0])))))
+			asSentence(upperFirst(w.assignmentClause(d)))))
 	}
+}
+
+// actionEntry returns the entry for the action d, which sorts at the given time.
+// Its blocks are final only once its neighbours are known; see printActions.
+func (w *writer) actionEntry(d *meeting.Directive, at time.Time) Entry {
+	return w.newEntry(meeting.ActionKey(d.ID), source{at: at, action: d}, func() {
+		w.writeActionGroup([]*meeting.Directive{d})
+	})
 }
 
 // actionWithAssignment returns the text of the action d, with its owner and

@@ -69,7 +69,7 @@ func (w *writer) applyVietnameseNoticeForm(d *Document) {
 	concludes := w.decisionStyle().localise(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
 	if w.meetingType.isStaffMeeting {
 		reports := ""
-		if len(w.minutedItemsOfType(meeting.Report)) > 0 {
+		if len(w.heldItemsOfType(meeting.Report)) > 0 {
 			reports = "báo cáo"
 		}
 		subject = "Kết luận của " + withClosingComma(chairNames) + " tại " + meetingName
@@ -137,18 +137,30 @@ func (w *writer) placeClause() string {
 	return ""
 }
 
-// minutedItemsOfType returns the agenda items of type part that were held and
-// appear in the minutes.
-func (w *writer) minutedItemsOfType(part meeting.Part) []*meeting.Item {
+// heldItemsOfType returns the agenda items of type part that were held and are
+// not left out of the minutes.
+func (w *writer) heldItemsOfType(part meeting.Part) []*meeting.Item {
 	return slices.DeleteFunc(slices.Clone(w.m.Items), func(it *meeting.Item) bool {
-		return it.Part != part || it.Skipped || len(it.Spans) == 0 || w.omitsItem(it)
+		return it.Part != part || w.m.BranchBegan(it).IsZero() || w.m.IsLeftOut(it)
+	})
+}
+
+// wasDiscussed reports whether a discussion item is in progress, or the minutes
+// report anything under one.
+func (w *writer) wasDiscussed() bool {
+	sections := newWriter(w.m).buildSections()
+	hasContent := func(it *meeting.Item) bool {
+		return it.State() == meeting.ItemRunning || sectionByID(sections, meeting.ItemSection(it.ID)).hasContent()
+	}
+	return slices.ContainsFunc(w.heldItemsOfType(meeting.Discussion), func(it *meeting.Item) bool {
+		return slices.ContainsFunc(w.m.Branch(it), hasContent)
 	})
 }
 
 // afterHearingClause returns the Vietnamese clause "After hearing …, " for the
 // given reports and any discussion. It returns "" if there was neither.
 func (w *writer) afterHearingClause(reports string) string {
-	switch discussed := len(w.minutedItemsOfType(meeting.Discussion)) > 0; {
+	switch discussed := w.wasDiscussed(); {
 	case reports != "" && discussed:
 		return "Sau khi nghe " + reports + " và ý kiến thảo luận, "
 	case reports != "":
@@ -172,10 +184,14 @@ func (w *writer) leadWithChairOffice(lead string) string {
 // instruction from the chair that has no owner or deadline counts as a
 // conclusion and not as an action.
 func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
-	var conclusions []string
+	type point struct {
+		text    string
+		asTyped bool
+	}
+	var conclusions []point
 	var actions []meeting.Directive
 	for i, d := range decisions {
-		conclusions = append(conclusions, DecisionText(w.m, d))
+		conclusions = append(conclusions, point{DecisionText(w.m, d), w.isPrintedAsTyped(d)})
 		if t := w.m.Task(d.ID); t != nil {
 			actions = append(actions, *t)
 			actions[len(actions)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(i+1)
@@ -185,19 +201,16 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 		switch {
 		case !d.Own():
 		case d.Owner+d.With+d.Due+w.assignerRemark(*d) == "":
-			conclusions = append(conclusions, w.typedDecisionText(d.Text))
+			conclusions = append(conclusions, point{w.typedDecisionText(d.Text), hasLines(d.Text)})
 		default:
 			actions = append(actions, *d)
 		}
 	}
-	for _, it := range w.m.Items {
-		if it.Part == meeting.Directing && w.meetingType.isStaffMeeting {
-			w.writeNote(it.Note)
-		}
+	if w.meetingType.isStaffMeeting {
+		w.writeChairsRemarks()
 	}
-	for i, s := range conclusions {
-		s, more, _ := strings.Cut(s, "\n")
-		w.writeNumberedPoint(strconv.Itoa(i+1)+". ", s, more)
+	for i, p := range conclusions {
+		w.writeNumberedPoint(strconv.Itoa(i+1)+". ", p.text, p.asTyped)
 	}
 	heading := "Nhiệm vụ cụ thể:"
 	if assigner := w.commonAssignerRemark(actions); assigner != "" { // name them once instead of in every row
@@ -207,6 +220,23 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 		}
 	}
 	w.writeSection(heading, func() { w.writeActionTable(actions) })
+}
+
+// writeChairsRemarks writes the typed text under the items in which the chair
+// concludes, and under their sub-items.
+func (w *writer) writeChairsRemarks() {
+	for _, it := range w.m.Items {
+		concluding := it
+		for concluding != nil && concluding.Part != meeting.Directing {
+			concluding = w.m.Parent(concluding)
+		}
+		if concluding == nil {
+			continue
+		}
+		for _, text := range w.m.Texts(meeting.ItemSection(it.ID)) {
+			w.writeUnnumbered(strings.Join(text.Lines, "\n"), !text.Plain)
+		}
+	}
 }
 
 // commonAssignerRemark returns the assignerRemark that all actions share. It

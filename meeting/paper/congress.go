@@ -59,8 +59,13 @@ func Resolution(m *meeting.Meeting) []Document {
 	}
 	for _, d := range m.Directives {
 		if w.isCongressOwnAction(d) && !afterAdoption(d.At) {
-			text, more, _ := strings.Cut(w.actionWithAssignment(d), "\n")
-			w.writeNumberedPoint(nextNumber(), typedSentence(text), more)
+			text := w.actionWithAssignment(d)
+			if hasLines(text) {
+				text = withKnownBullets(text)
+			} else {
+				text = typedSentence(text)
+			}
+			w.writeNumberedPoint(nextNumber(), text, hasLines(text))
 		}
 	}
 	if n == 0 {
@@ -117,7 +122,7 @@ func (w *writer) writeResolutionPreamble() {
 	w.writeParagraphf("%s họp %s,%s %s.",
 		withClosingComma(asClause(w.m.Info.Title)), w.formatDate(startTime(w.m)), w.placeClause(), attendance)
 	var reports []string
-	for _, it := range w.minutedItemsOfType(meeting.Report) {
+	for _, it := range w.heldItemsOfType(meeting.Report) {
 		if strings.HasPrefix(it.Name, "Báo cáo ") { // other names describe a step, not a report
 			reports = append(reports, asClause(it.Name))
 		}

@@ -147,18 +147,23 @@ func (w *writer) tellersSignatures() []Signature {
 }
 
 // writeTellersIfUnnamed names the tellers under the item that appoints them,
-// unless the blocks already written for that item name them all.
-func (w *writer) writeTellersIfUnnamed(item meeting.ID, written []Block) {
+// unless its entries and text name them all.
+func (w *writer) writeTellersIfUnnamed(item meeting.ID, entries []Entry) {
 	namedAtTop := w.forReading && w.isVietnamese()
 	if item == "" || w.m.ItemAbout(meeting.Tellers) != item || namedAtTop {
 		return
 	}
 	var prose strings.Builder
-	for _, b := range written {
-		if p, ok := b.(Paragraph); ok {
-			for _, r := range p.Runs {
-				prose.WriteString(r.Text + " ")
+	for _, e := range entries {
+		for _, b := range e.Generated {
+			if p, ok := b.(Paragraph); ok {
+				prose.WriteString(runsText(p.Runs) + " ")
 			}
+		}
+	}
+	for _, typed := range w.m.Texts(meeting.ItemSection(item)) {
+		if !typed.Plain { // a note is among entries
+			prose.WriteString(strings.Join(typed.Lines, " ") + " ")
 		}
 	}
 	text := name.Search(prose.String())

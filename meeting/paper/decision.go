@@ -3,7 +3,6 @@ package paper
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -68,11 +67,13 @@ func (w *writer) overallResultText(t *meeting.Title) string {
 	return text
 }
 
-// typedDecisionText returns a decision that the secretary typed as a sentence.
-// Any further lines follow unchanged.
+// typedDecisionText returns a decision that the secretary typed. One line becomes
+// a sentence, and several lines stay as typed.
 func (w *writer) typedDecisionText(text string) string {
 	text, list, more := strings.Cut(name.NormalizeText(text), "\n")
-	text = typedSentence(text)
+	if !more {
+		text = typedSentence(text)
+	}
 	// The secretary may or may not have typed the label.
 	motion := strings.TrimPrefix(text, "RESOLVED: ")
 	switch {
@@ -83,7 +84,7 @@ func (w *writer) typedDecisionText(text string) string {
 		text = w.resolvedLine("")
 	}
 	if more {
-		text += "\n" + list
+		text = withKnownBullets(text + "\n" + list)
 	}
 	return text
 }
@@ -149,25 +150,52 @@ func (w *writer) writeUnvotedDecision(d *meeting.Decision) {
 // writeDecision writes d after its number, with the reason if it is void and
 // any action that it assigns.
 func (w *writer) writeDecision(number string, d *meeting.Decision) {
-	text, list, _ := strings.Cut(DecisionText(w.m, d)+w.voidDecisionNote(d), "\n")
-	action := w.decisionActionSentence(d)
-	if list == "" {
-		text, action = text+action, ""
+	text, void, action := DecisionText(w.m, d), w.voidDecisionNote(d), w.decisionActionSentence(d)
+	switch {
+	case w.isPrintedAsTyped(d):
+		w.writeNumberedPoint(number, text, true)
+		w.writeParagraph(void)
+		w.writeParagraph(action)
+	case hasLines(text):
+		w.writeNumberedPoint(number, text+void, false)
+		w.writeParagraph(action)
+	default:
+		w.writeNumberedPoint(number, text+void+action, false)
 	}
-	w.writeNumberedPoint(number, text, list)
-	w.writeNote(strings.TrimSpace(action))
 }
 
-// writeNumberedPoint writes text after number, followed by the lines of list.
-// In Vietnamese, numbered clauses get number as a prefix, as in "7.1.", so that
-// they are not mistaken for the next points. In English, "RESOLVED" already
-// marks each point.
-func (w *writer) writeNumberedPoint(number, text, list string) {
-	if w.isVietnamese() {
-		list = numberedClausePattern().ReplaceAllString(list, strings.TrimSpace(number)+"$1")
+// isPrintedAsTyped reports whether the text of d has several lines that the
+// secretary typed, as opposed to clauses that were found in one line.
+func (w *writer) isPrintedAsTyped(d *meeting.Decision) bool {
+	r := w.m.Round(d.Round)
+	return hasLines(d.Text) || (r != nil && hasLines(r.Subject) && hasLines(w.decisionText(d)))
+}
+
+// writeNumberedPoint writes text after number. If asTyped is set, it uses the
+// grammar of package markup. In Vietnamese, numbered clauses get number as a
+// prefix, as in "7.1.", so that they are not mistaken for the next points. In
+// English, "RESOLVED" already marks each point.
+func (w *writer) writeNumberedPoint(number, text string, asTyped bool) {
+	if w.isVietnamese() && hasLines(text) {
+		text = numberedClausePattern().ReplaceAllString(text, strings.TrimSpace(number)+"$1")
 	}
+	if asTyped {
+		w.writeTyped(number, text)
+		return
+	}
+	text, list, _ := strings.Cut(text, "\n")
 	w.writeParagraphf("%s%s", number, text)
 	w.writeNote(list)
+}
+
+// writeUnnumbered writes the text of a decision outside a list. See
+// writeNumberedPoint for asTyped.
+func (w *writer) writeUnnumbered(text string, asTyped bool) {
+	if asTyped {
+		w.writeTyped("", text)
+	} else {
+		w.writeNote(text)
+	}
 }
 
 var numberedClausePattern = lazy.Regexp(`(?m)^(\d+\. )`)
@@ -183,19 +211,40 @@ func (w *writer) decisionActionSentence(d *meeting.Decision) string {
 	return " " + w.localise(lang.Text{"%s", "Action: %s"}, asSentence(upperFirst(w.assignmentClause(t))))
 }
 
-// writeDecisionList writes the numbered list of the meeting's own decisions,
+// listedKey returns the key of a decision in the numbered list of Vietnamese
+// minutes.
+func listedKey(d *meeting.Decision) meeting.EntryKey { return meeting.EntryKey("listed/" + d.ID) }
+
+// decisionListEntries returns the numbered list of the meeting's own decisions,
 // which excludes announcements. A void decision keeps its number and shows the
-// reason.
-func (w *writer) writeDecisionList() {
-	listed := slices.DeleteFunc(slices.Clone(w.m.Decisions), func(d *meeting.Decision) bool {
-		return d.Number == 0 || w.onlyApprovesMinutes(d)
-	})
-	if len(listed) > 0 {
-		w.writeSectionHeading("minutes.decisions")
+// reason. Short minutes give the whole vote here, instead of under its item.
+func (w *writer) decisionListEntries() (entries []Entry) {
+	for _, d := range w.m.Decisions {
+		r, number := w.m.Round(d.Round), w.decisionNumberPrefix(d)
+		write := func() { w.writeDecision(number, d) }
+		switch {
+		case w.onlyApprovesMinutes(d):
+			continue
+		case w.gathersConclusions() && r != nil && d.Struck == "":
+			write = func() { w.writeNumberedVote(number, r, d) }
+		case d.Number == 0:
+			continue
+		}
+		entries = append(entries, w.newEntry(listedKey(d), source{round: r}, write))
 	}
-	for _, d := range listed {
-		w.writeDecision(w.decisionNumberPrefix(d), d)
+	return entries
+}
+
+// writeNumberedVote writes the vote r after number, and any action that its
+// decision d assigns.
+func (w *writer) writeNumberedVote(number string, r *meeting.Round, d *meeting.Decision) {
+	blocks := w.capture(func() { w.writeVote(r) })
+	if startsWithParagraph(blocks) {
+		first := &runsIn(blocks[0])[0]
+		first.Text = number + first.Text
 	}
+	w.writeBlocks(blocks...)
+	w.writeParagraph(w.decisionActionSentence(d))
 }
 
 // decisionNumberPrefix returns the number of d as a prefix, such as "3. ". It

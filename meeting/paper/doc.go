@@ -6,6 +6,10 @@
 // the builders. Functions such as [DecisionText] and [RuleWords] return single
 // sentences, so that the screens can use the same wording.
 //
+// The minutes are built from entries: the secretary's own text, and passages
+// generated from the record, which she can reword, omit and move. An editor reads
+// them with [Entries], and turns her changes into an event with [Edit].
+//
 // The package decides nothing: it asks the meeting who won, which seats are
 // vacant and which agenda item an event belongs to. Package data/export renders
 // a Document as DOCX, PDF or another format.

@@ -2,6 +2,7 @@ package paper
 
 import (
 	"strconv"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -24,7 +25,7 @@ func Extracts(m *meeting.Meeting) []Document {
 func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	w := newWriter(m)
 	w.writeParagraph("…")
-	w.writeDecision(w.decisionNumberPrefix(decision), decision)
+	w.writeDecisionAsMinuted(decision)
 	w.writeParagraph("…")
 	w.writeCentred(extractSeparator)
 	if w.isVietnamese() {
@@ -46,12 +47,32 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	if !w.isVietnamese() {
 		d.Heading, d.Subject = w.englishHeading(d.Heading)
 	}
+	if title := m.Wording(meeting.HeadingKey(meeting.HeadSection)).Lines; len(title) > 0 {
+		d.setTitle(titledBlocks(title, 1))
+	}
 	d.Draft = m.Signing.IsZero() // only signed minutes can be certified
 	d.Signatures = []Signature{w.secretarySignature()}
 	if w.isVietnamese() {
 		d.Signatures = []Signature{w.headSignature()}
 	}
 	return d
+}
+
+// writeDecisionAsMinuted writes d in the secretary's own words, if she reworded
+// it in the minutes.
+func (w *writer) writeDecisionAsMinuted(d *meeting.Decision) {
+	number, underItem := w.decisionNumberPrefix(d), meeting.DecisionKey(d.ID)
+	if r := w.m.Round(d.Round); r != nil && r.Title == "" { // one round of an election may not decide it
+		underItem = meeting.VoteKey(r.ID)
+	}
+	switch listed, own := w.m.Wording(listedKey(d)).Lines, w.m.Wording(underItem).Lines; {
+	case len(listed) > 0:
+		w.writeBlocks(typedBlocks(listed)...)
+	case len(own) > 0:
+		w.writeTyped(number, strings.Join(own, "\n"))
+	default:
+		w.writeDecision(number, d)
+	}
 }
 
 // extractSeparator is the line between the copied text and its certification.

@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -185,9 +186,9 @@ func bodyLines(d Document) []string {
 		case Heading:
 			out = append(out, strings.Repeat("#", b.Level)+" "+b.Text)
 		case Paragraph:
-			out = append(out, join(b.Runs))
+			out = append(out, map[bool]string{true: "> "}[b.Quote]+join(b.Runs))
 		case Item:
-			out = append(out, "- "+join(b.Runs))
+			out = append(out, strings.Repeat("  ", max(0, b.Level-1))+cmp.Or(b.Marker, "-")+" "+join(b.Runs))
 		case Table:
 			for _, row := range b.Rows {
 				out = append(out, strings.Join(row, " | "))
@@ -289,6 +290,10 @@ func dumpDocument(d Document) string {
 	}
 	for _, r := range d.Receivers {
 		out = append(out, "to: "+r)
+	}
+	for _, a := range d.Annexes {
+		out = append(out, "=== annex: "+a.Title+" ===")
+		out = append(out, strings.Split(dumpDocument(Document{Body: a.Body}), "\n")[1:]...)
 	}
 	var b strings.Builder
 	for _, s := range out {

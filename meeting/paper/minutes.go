@@ -13,47 +13,97 @@ import (
 // Minutes returns the minutes for the current state of m (Biên bản hội nghị, NĐ
 // 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.9). They are a draft until the meeting
 // closes. Form fields with no value get a blank to fill in by hand, and
-// sections with no content are omitted.
+// sections other than agenda items are omitted if they have no content. See
+// [Entries] for the secretary's own text and wording.
 func Minutes(m *meeting.Meeting) Document { return newWriter(m).buildMinutes() }
 
 func (w *writer) buildMinutes() Document {
-	m := w.m
-	w.isMinutes = true
-	if w.isVietnamese() {
-		w.writeVietnameseOpening()
-		if w.usesShortMinutes() {
-			w.writeSection(w.phrase("minutes.course")+":", w.writeAgendaItems)
-			w.writeSection(w.localise(lang.Same("Kết luận, giao nhiệm vụ:")), w.writeConclusions)
-		} else {
-			w.writeSectionHeading("minutes.course")
-			w.writeAgendaItems()
-			if !w.forReading { // listeners have heard each decision under its item
-				w.writeDecisionList()
-			}
-		}
-		w.writeCorrections()
-		w.writeAttachments()
-		w.writeClosingTime()
-	} else {
-		w.writeEnglishOpening()
-		w.writeAgendaItems()
-		w.writeClosingTime()
-		w.writeAttachments()
-		w.writeCorrections()
-	}
+	m, sections := w.m, w.buildSections()
+	title, annexes := sections[0].Entries[0], sections[len(sections)-1]
+	sections[0].Entries = sections[0].body()
+	w.body = printedBlocks(sections[:len(sections)-1]...)
 	d := w.newDocument(slug(w.localise(lang.Text{"biên bản Hội nghị", "minutes"})), w.phrase("names.minutes"))
+	d.setTitle(title.Printed)
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.referenceLine(m.Info.Number, m.Info.Symbol)
-	d.Subject = w.subjectLines()
-	if w.usesShortMinutes() {
-		d.Subject = w.briefSubjectLines()
-	}
-	if !w.isVietnamese() {
-		d.Heading, d.Subject = w.englishHeading(d.Heading)
-	}
 	d.Signatures = w.minutesSignatures()
 	d.Receivers = w.recipientLines()
+	d.Annexes = annexesOf(annexes)
 	return d
+}
+
+// generateSections returns all sections of the minutes in printed order, with
+// the entries that the record gives them. An entry may have no blocks.
+//
+// Short minutes end with the conclusions: the chair's concluding remarks, then
+// the decisions and actions, whenever they were recorded, and then the closing
+// item.
+func (w *writer) generateSections() []Section {
+	sections := []Section{{ID: meeting.HeadSection, Entries: w.headEntries()}}
+	merged := map[meeting.Part][]Section{}
+	for _, s := range w.itemSections() {
+		if w.isConclusionsItem(s.Item) {
+			merged[s.Item.Part] = append(merged[s.Item.Part], s)
+		} else {
+			sections = append(sections, s)
+		}
+	}
+	title := w.localise(lang.Text{"Kết luận, giao nhiệm vụ:", "Conclusions"})
+	conclusions := headingEntry(meeting.ConclusionsSection, Heading{Level: 1, Text: title})
+	sections = append(sections, w.otherSection(),
+		Section{ID: meeting.ConclusionsSection, Entries: []Entry{conclusions}})
+	return slices.Concat(sections, merged[meeting.Directing], []Section{w.decisionsSection()}, merged[meeting.Closing],
+		[]Section{{ID: meeting.EndSection, Entries: w.endEntries()}, {ID: meeting.AnnexSection}})
+}
+
+// courseKey identifies the heading above the agenda items of Vietnamese minutes.
+const courseKey = "head/course"
+
+// headEntries returns the title and the top of the minutes.
+func (w *writer) headEntries() []Entry {
+	heading, subject := w.phrase("names.minutes"), w.subjectLines()
+	entries := w.vietnameseHeadEntries
+	switch {
+	case !w.isVietnamese():
+		heading, subject = w.englishHeading(heading)
+		entries = w.englishHeadEntries
+	case w.usesShortMinutes():
+		subject = w.briefSubjectLines()
+	}
+	title := []Block{Heading{Level: 1, Text: heading}}
+	for _, line := range subject {
+		title = append(title, Paragraph{Runs: []Run{{Text: line}}, Center: true})
+	}
+	return append([]Entry{headingEntry(meeting.HeadSection, title...)}, entries()...)
+}
+
+// decisionsSection returns the list of decisions in Vietnamese minutes. In short
+// minutes, the actions follow.
+func (w *writer) decisionsSection() Section {
+	heading := w.capture(func() { w.writeSectionHeading("minutes.decisions") })
+	entries := []Entry{headingEntry(meeting.DecisionsSection, heading...)}
+	gathered := w.gathersConclusions()
+	repeated := w.isVietnamese() && !w.usesShortMinutes() && !w.forReading // listeners have heard each under its item
+	if gathered || repeated {
+		entries = append(entries, w.decisionListEntries()...)
+	}
+	for _, d := range w.m.Directives {
+		if gathered && d.Own() {
+			entries = append(entries, w.actionEntry(d, d.At))
+		}
+	}
+	return Section{ID: meeting.DecisionsSection, Entries: entries}
+}
+
+// endEntries returns the closing time, the list of attachments and the formal
+// corrections.
+func (w *writer) endEntries() []Entry {
+	closing := w.fixtureEntry("end/time", w.writeClosingTime)
+	attachments := w.fixtureEntry("end/attachments", w.writeAttachments)
+	if w.isVietnamese() {
+		return append(w.correctionEntries(), attachments, closing)
+	}
+	return append([]Entry{closing, attachments}, w.correctionEntries()...)
 }
 
 // Draft returns a copy of the minutes for review, marked as a draft and with
@@ -69,75 +119,54 @@ func Draft(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// writeVietnameseOpening writes the top of Vietnamese minutes: the time, place,
+// vietnameseHeadEntries returns the top of Vietnamese minutes: the time, place,
 // attendance and officers.
-func (w *writer) writeVietnameseOpening() {
-	w.writeTimeAndPlace()
-	w.writeAttendance()
-	w.writeOfficers()
-}
-
-// writeConclusions writes the main section of short minutes: the decisions,
-// with or without a vote, and the actions, whenever they were recorded. The
-// chair's concluding remarks come before them, and the notes of the closing
-// item after.
-func (w *writer) writeConclusions() {
-	w.writeItemsOfType(meeting.Directing)
-	for _, d := range slices.DeleteFunc(slices.Clone(w.m.Decisions), w.onlyApprovesMinutes) {
-		number := w.decisionNumberPrefix(d)
-		if r := w.m.Round(d.Round); r != nil && d.Struck == "" {
-			start := len(w.body)
-			w.writeVote(r)
-			if p, ok := w.body[start].(Paragraph); ok {
-				p.Runs[0].Text = number + p.Runs[0].Text
-			}
-			w.writeParagraph(strings.TrimSpace(w.decisionActionSentence(d)))
-		} else if d.Number > 0 {
-			w.writeDecision(number, d)
-		}
+func (w *writer) vietnameseHeadEntries() []Entry {
+	officers := func(key string, role meeting.Role) func() {
+		return func() { w.writeField(key, asSentence(orBlank(joinSemicolons(w.officerNames(role))))) }
 	}
-	w.writeActions(func(*meeting.Directive) bool { return true })
-	w.writeItemsOfType(meeting.Closing)
-}
-
-// writeItemsOfType writes the content of each agenda item of type part that has
-// begun, without its heading.
-func (w *writer) writeItemsOfType(part meeting.Part) {
-	for _, it := range sortedByStart(w.m.Items) {
-		if it.Part == part && len(it.Spans) > 0 {
-			w.writeItemContent(it.ID)
-		}
+	return []Entry{
+		w.fixtureEntry("head/time", w.writeOpeningTime),
+		w.fixtureEntry("head/place", func() { w.writeField("minutes.place", asSentence(orBlank(w.m.Info.Place))) }),
+		w.fixtureEntry("head/participants", func() { w.writeSectionHeading("minutes.attendance") }),
+		w.fixtureEntry("head/guests", w.writeGuests),
+		w.fixtureEntry("head/attendance", w.writeVietnameseAttendance),
+		w.fixtureEntry("head/quorum", func() {
+			if !w.usesShortMinutes() {
+				w.writeQuorum()
+			}
+		}),
+		w.fixtureEntry("head/chairs", officers("minutes.chairs", meeting.Chair)),
+		w.fixtureEntry("head/handovers", w.writeChairsByItem),
+		w.fixtureEntry("head/secretaries", officers("minutes.secretaries", meeting.Secretary)),
+		w.fixtureEntry("head/credentials", func() {
+			w.writePanel("Ban thẩm tra tư cách đại biểu", w.officerNames(meeting.Credentials))
+		}),
+		w.fixtureEntry("head/tellers", func() { w.writePanel(w.phrase("minutes.tellers"), w.tellerNames()) }),
+		w.fixtureEntry(courseKey, func() { w.writeSectionHeading("minutes.course") }),
 	}
 }
 
 // isListedInConclusions reports whether the vote r appears among the
 // conclusions of short minutes instead of under its agenda item.
 func (w *writer) isListedInConclusions(r *meeting.Round) bool {
-	return w.usesShortMinutes() && slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool {
+	return w.gathersConclusions() && slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool {
 		return d.Round == r.ID && d.Number > 0 && d.Struck == "" && !w.onlyApprovesMinutes(d)
 	})
 }
 
-func (w *writer) writeTimeAndPlace() {
+func (w *writer) writeOpeningTime() {
 	begun := w.blankTime() + ", " + w.formatDate(w.m.Info.Start)
 	if t := w.m.Began(); !t.IsZero() {
 		begun = w.formatDateTime(t)
 	}
 	w.writeField("minutes.begun", asSentence(begun))
-	w.writeField("minutes.place", asSentence(orBlank(w.m.Info.Place)))
 }
 
-// writeOfficers writes the chairs and secretaries and, if there are any, the
-// credentials committee and the tellers.
-func (w *writer) writeOfficers() {
-	w.writeField("minutes.chairs", asSentence(orBlank(joinSemicolons(w.officerNames(meeting.Chair)))))
-	w.writeChairsByItem()
-	w.writeField("minutes.secretaries", asSentence(orBlank(joinSemicolons(w.officerNames(meeting.Secretary)))))
-	if panel := w.officerNames(meeting.Credentials); len(panel) > 0 {
-		w.writeLabelled("Ban thẩm tra tư cách đại biểu", asSentence(joinSemicolons(panel)))
-	}
-	if tellers := w.tellerNames(); len(tellers) > 0 {
-		w.writeField("minutes.tellers", asSentence(joinSemicolons(tellers)))
+// writePanel writes names after a bold label, or nothing if there are none.
+func (w *writer) writePanel(label string, names []string) {
+	if len(names) > 0 {
+		w.writeLabelled(label, asSentence(joinSemicolons(names)))
 	}
 }
 
@@ -195,32 +224,42 @@ var leadingArticlePattern = lazy.Regexp(`^(?i:the) `)
 // "in the Village Hall" or "online".
 var placePrepositionPattern = lazy.Regexp(`^((?i:at|in|on|by|via) |online\b|Online$)`)
 
-// writeEnglishOpening writes the top of English minutes: the officers,
+// englishHeadEntries returns the top of English minutes: the officers,
 // attendance, apologies and quorum. Unlike Vietnamese minutes, they are short
 // sentences and not a form.
-func (w *writer) writeEnglishOpening() {
-	if w.American() && !w.m.Began().IsZero() {
-		w.writeCallToOrder()
-	}
-	w.writeOfficersInRole("minutes.chairs", meeting.Chair)
-	w.writeChairsByItem()
-	w.writeOfficersInRole("minutes.secretaries", meeting.Secretary)
-	w.writeMembers()
-	w.writeGuests()
-	closedWithoutVotes := w.m.Phase() == meeting.Ended && len(w.m.Rounds) == 0
-	hasOwnItem := w.m.ItemAbout(meeting.Tellers) != "" // that item names the tellers
-	if tellers := w.tellerNames(); len(tellers) > 0 && !closedWithoutVotes && !hasOwnItem {
-		w.writeNameList(w.phrase("minutes.tellers"), tellers)
-	}
+func (w *writer) englishHeadEntries() []Entry {
+	writeQuorum := w.writeQuorum
 	if w.settings.Persons {
-		w.writeBriefQuorum()
-	} else {
-		w.writeQuorum()
+		writeQuorum = w.writeBriefQuorum
+	}
+	return []Entry{
+		w.fixtureEntry("head/time", w.writeCallToOrder),
+		w.fixtureEntry("head/chairs", func() { w.writeOfficersInRole("minutes.chairs", meeting.Chair) }),
+		w.fixtureEntry("head/handovers", w.writeChairsByItem),
+		w.fixtureEntry("head/secretaries", func() { w.writeOfficersInRole("minutes.secretaries", meeting.Secretary) }),
+		w.fixtureEntry("head/attendance", w.writeMembers),
+		w.fixtureEntry("head/guests", w.writeGuests),
+		w.fixtureEntry("head/tellers", w.writeEnglishTellers),
+		w.fixtureEntry("head/quorum", writeQuorum),
 	}
 }
 
-// writeCallToOrder writes the first sentence of American minutes.
+// writeEnglishTellers names the tellers, unless they had nothing to count or an
+// agenda item names them.
+func (w *writer) writeEnglishTellers() {
+	closedWithoutVotes := w.m.Phase() == meeting.Ended && len(w.m.Rounds) == 0
+	hasOwnItem := w.m.ItemAbout(meeting.Tellers) != ""
+	if tellers := w.tellerNames(); len(tellers) > 0 && !closedWithoutVotes && !hasOwnItem {
+		w.writeNameList(w.phrase("minutes.tellers"), tellers)
+	}
+}
+
+// writeCallToOrder writes the first sentence of American minutes, once the
+// meeting has begun.
 func (w *writer) writeCallToOrder() {
+	if !w.American() || w.m.Began().IsZero() {
+		return
+	}
 	presiding := ""
 	if chairs := w.m.With(meeting.Chair); len(chairs) > 0 {
 		chair := chairs[0].Person.Called()

@@ -13,19 +13,15 @@ import (
 	"thuky/meeting/name"
 )
 
-// writeAttendance writes the attendance section of Vietnamese minutes.
-func (w *writer) writeAttendance() {
-	w.writeSectionHeading("minutes.attendance")
-	w.writeGuests()
+// writeVietnameseAttendance writes the members in Vietnamese minutes, as a table
+// or as running text.
+func (w *writer) writeVietnameseAttendance() {
 	if w.settings.Persons || w.forReading || len(w.m.Units) > maxAttendanceRows {
 		w.writeMembers()
-	} else {
-		w.writeField("minutes.members", w.rollCallWriter().attendanceTotals())
-		w.writeBlocks(w.attendanceTable())
+		return
 	}
-	if !w.usesShortMinutes() {
-		w.writeQuorum()
-	}
+	w.writeField("minutes.members", w.rollCallWriter().attendanceTotals())
+	w.writeBlocks(w.attendanceTable())
 }
 
 // maxAttendanceRows is the largest number of members that are shown in a table.
@@ -58,6 +54,11 @@ func (w *writer) usesShortMinutes() bool {
 	}
 	return w.meetingType.isStaffMeeting || len(w.m.Rounds) == 0
 }
+
+// gathersConclusions reports whether the decisions and actions are gathered at
+// the end of short minutes, instead of appearing under their items. An outline is
+// the secretary's own structure, so they then stay in place.
+func (w *writer) gathersConclusions() bool { return w.usesShortMinutes() && !w.m.HasOutline() }
 
 // attendanceTotals returns the phrase with the numbers of members invited,
 // present and absent.

@@ -8,27 +8,35 @@ import (
 	"thuky/meeting/lang"
 )
 
-// writeCorrections writes the formal corrections (đính chính), which leave the
+// correctionEntries returns the formal corrections (đính chính), which leave the
 // earlier text unchanged. Filling in an empty letterhead field is not listed,
 // because it corrects nothing and the value appears in its place.
-func (w *writer) writeCorrections() {
+func (w *writer) correctionEntries() (entries []Entry) {
 	isCorrection := func(c meeting.Change) bool { return c.Was != "" || letterheadFieldNames[c.Field] == (lang.Text{}) }
-	corrections := slices.DeleteFunc(slices.Clone(w.m.Amendments), func(a meeting.Amendment) bool {
-		return len(a.Of) > 0 && !slices.ContainsFunc(a.Of, isCorrection)
-	})
-	if len(corrections) == 0 {
-		return
-	}
-	w.writeSectionHeading("minutes.amendments")
-	for _, a := range corrections {
-		when := w.formatDateTime(a.At)
-		if a.After {
-			when += w.localise(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})
+	for i, a := range w.m.Amendments {
+		key := indexedKey("correction", i)
+		if !w.m.Signing.IsZero() && a.At.After(w.m.Signing) {
+			key += "/signed" // wording for an earlier correction, since undone, must not hide it
 		}
-		w.writePhrase("minutes.amended",
-			"giờ", when, "người", asClause(a.By), "nội dung", asClause(AmendmentText(w.m, a)),
-			"lý do", reasonClause(a.Reason))
+		if len(a.Of) == 0 || slices.ContainsFunc(a.Of, isCorrection) {
+			entries = append(entries, w.fixtureEntry(key, func() { w.writeCorrection(a) }))
+		}
 	}
+	if entries == nil {
+		return nil
+	}
+	heading := w.fixtureEntry("end/corrections", func() { w.writeSectionHeading("minutes.amendments") })
+	return slices.Insert(entries, 0, heading)
+}
+
+func (w *writer) writeCorrection(a meeting.Amendment) {
+	when := w.formatDateTime(a.At)
+	if a.After {
+		when += w.localise(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})
+	}
+	w.writePhrase("minutes.amended",
+		"giờ", when, "người", asClause(a.By), "nội dung", asClause(AmendmentText(w.m, a)),
+		"lý do", reasonClause(a.Reason))
 }
 
 // AmendmentText describes the correction a to the minutes. It lists the

@@ -114,8 +114,8 @@ func (w *writer) describeQuorumRule(r meeting.QuorumRule) string {
 
 // membershipEntries returns the entries for the members who joined or resigned
 // during item, and for changes to the quorum rule.
-func (w *writer) membershipEntries(item meeting.ID) (entries []timedEntry) {
-	addEntry := func(c meeting.Membership, change string) {
+func (w *writer) membershipEntries(item meeting.ID) (entries []Entry) {
+	addEntry := func(key meeting.EntryKey, c meeting.Membership, change string) {
 		text, q := w.sentenceWithReason(change, c.Reason), w.m.QuorumAt(c.At, "")
 		// A quorum that is a fixed number does not depend on the membership.
 		if !w.meetingType.isStaffMeeting && w.m.QuorumRuleAt(c.At).Share.Num > 0 {
@@ -124,22 +124,23 @@ func (w *writer) membershipEntries(item meeting.ID) (entries []timedEntry) {
 			}
 			text += w.localise(format, w.formatCount(q.Members), w.formatCount(q.Needed))
 		}
-		entries = append(entries, timedEntry{c.At, func() { w.writeParagraph(text) }})
+		entries = append(entries, w.sentenceEntry(key, c.At, text))
 	}
 	for _, u := range w.m.Units {
 		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
 			if c != nil && c.Item == item {
-				addEntry(*c, w.localise(membershipTexts[c.How].sentence, w.memberName(u), w.formatTime(c.At)))
+				addEntry(meeting.EntryKey(string(c.How)+"/"+string(u.ID)), *c,
+					w.localise(membershipTexts[c.How].sentence, w.memberName(u), w.formatTime(c.At)))
 			}
 		}
 	}
-	for _, c := range w.m.QuorumChanges {
+	for i, c := range w.m.QuorumChanges {
 		if c.Item == item {
 			format := lang.Text{
 				"Lúc %s, điều kiện tiến hành được đổi từ “%s” thành “%s”",
 				"At %s the quorum was changed from “%s” to “%s”",
 			}
-			addEntry(meeting.Membership{At: c.At, Reason: c.Reason},
+			addEntry(indexedKey("quorum", i), meeting.Membership{At: c.At, Reason: c.Reason},
 				w.localise(format, w.formatTime(c.At), w.describeQuorumRule(c.Was), w.describeQuorumRule(c.Now)))
 		}
 	}
@@ -149,7 +150,7 @@ func (w *writer) membershipEntries(item meeting.ID) (entries []timedEntry) {
 // interestEntries returns the entries for the interests declared in item. Each
 // sorts before the votes that it affects, and the last one states the remaining
 // quorum.
-func (w *writer) interestEntries(item meeting.ID) (entries []timedEntry) {
+func (w *writer) interestEntries(item meeting.ID) (entries []Entry) {
 	declared := slices.DeleteFunc(slices.Clone(w.m.Interests), func(i *meeting.Interest) bool { return i.Item != item })
 	slices.SortStableFunc(declared, func(a, b *meeting.Interest) int { return a.At.Compare(b.At) })
 	for n, i := range declared {
@@ -170,11 +171,12 @@ func (w *writer) interestEntries(item meeting.ID) (entries []timedEntry) {
 		if (n == len(declared)-1 || !i.Until.IsZero()) && !w.meetingType.isStaffMeeting {
 			text += " " + w.remainingQuorumSentence(w.m.QuorumAt(quorumTime, item))
 		}
-		entries = append(entries, timedEntry{entryTime, func() { w.writeParagraph(text) }})
+		key := indexedKey("interest", slices.Index(w.m.Interests, i))
+		entries = append(entries, w.sentenceEntry(key, entryTime, text))
 		if !i.Until.IsZero() {
 			again := w.localise(lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
 				w.memberName(w.m.Unit(i.Unit)), w.formatTime(i.Until))
-			entries = append(entries, timedEntry{i.Until, func() { w.writeParagraph(again) }})
+			entries = append(entries, w.sentenceEntry(key+"/end", i.Until, again))
 		}
 	}
 	return entries

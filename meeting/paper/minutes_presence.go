@@ -24,11 +24,11 @@ func (w *writer) writeChairsByItem() {
 	turns := append([]meeting.Handover{{Who: orBlank(w.joinNames(first))}}, w.m.Handovers...)
 	for i, turn := range turns {
 		var items []string
-		for _, it := range sortedByStart(w.m.Items) {
+		for _, it := range itemsAsTaken(w.m, nil) {
 			if slices.ContainsFunc(it.Spans, func(s meeting.Span) bool {
 				return (s.To.IsZero() || s.To.After(turn.At)) && (i+1 == len(turns) || s.From.Before(turns[i+1].At))
 			}) {
-				items = append(items, it.Number)
+				items = append(items, w.m.ItemReference(it))
 			}
 		}
 		if len(items) == 0 {
@@ -48,14 +48,14 @@ func (w *writer) writeChairsByItem() {
 // chairHandoverEntries returns the entries for changes of chair during item. A
 // change that precedes all of the item's nominations gets the zero time, so
 // that it sorts before their list, which has no time either.
-func (w *writer) chairHandoverEntries(item meeting.ID) (entries []timedEntry) {
+func (w *writer) chairHandoverEntries(item meeting.ID) (entries []Entry) {
 	var nominated []time.Time
 	for _, t := range w.m.Titles {
 		if i := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool { return c.Item == item }); i >= 0 {
 			nominated = append(nominated, t.Course[i].At)
 		}
 	}
-	for _, h := range w.m.Handovers {
+	for i, h := range w.m.Handovers {
 		if h.Item != item {
 			continue
 		}
@@ -65,7 +65,7 @@ func (w *writer) chairHandoverEntries(item meeting.ID) (entries []timedEntry) {
 		if len(nominated) > 0 && !slices.ContainsFunc(nominated, h.At.After) {
 			at = time.Time{}
 		}
-		entries = append(entries, timedEntry{at, func() { w.writeParagraph(text) }})
+		entries = append(entries, w.sentenceEntry(indexedKey("chair", i), at, text))
 	}
 	return entries
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // Reading returns the minutes shortened for reading aloud: the number present,
-// the notes, the decisions and the actions. Lists of names, times, speeches,
+// the text, the decisions and the actions. Lists of names, times, speeches,
 // rules and tables appear only in the full minutes, which are the ones that are
 // signed. It returns nil before the meeting begins.
 func Reading(m *meeting.Meeting) []Document {
@@ -19,7 +19,7 @@ func Reading(m *meeting.Meeting) []Document {
 	d := w.buildMinutes()
 	d.File += w.localise(lang.Text{"-ban-doc", "-to-read"})
 	d.Subject = append(d.Subject, w.localise(lang.Text{"(Bản rút gọn để đọc)", "(shortened for reading aloud)"}))
-	d.Signatures, d.Receivers = nil, nil
+	d.Signatures, d.Receivers, d.Annexes = nil, nil, nil
 	return []Document{d}
 }
 
@@ -34,7 +34,7 @@ func (w *writer) writeBriefResult(r *meeting.Round) {
 		if it != nil && name.Equal(asClause(text), it.Name) { // the heading has just been read out
 			text = w.decisionStyle().localise(lang.Text{"Hội nghị thông qua.", "Carried."})
 		}
-		w.writeNote(text)
+		w.writeUnnumbered(text, hasLines(r.Subject) && hasLines(text))
 		if r.Consensus == nil {
 			w.writeParagraphf("Đồng ý: %s; %s.", w.formatCount(v.Names[0].Agree),
 				w.votesNotInFavourClause(r, v.Names[0]))
@@ -54,16 +54,12 @@ func (w *writer) writeBriefResult(r *meeting.Round) {
 	}
 }
 
-// briefSpeechEntries returns an entry that counts the speeches, for reading
-// aloud.
-func (w *writer) briefSpeechEntries(speeches []*meeting.Speech) []timedEntry {
-	switch len(speeches) {
-	case 0:
-		return nil
-	case 1: // a single address or report is kept in full
-		return []timedEntry{{speeches[0].Spans[0].From, func() { w.writeSpeech(speeches[0], false) }}}
-	}
+// speechCountEntry returns an entry that counts several speeches, for reading
+// aloud. It takes the place of the first.
+func (w *writer) speechCountEntry(speeches []*meeting.Speech) Entry {
 	text := w.localise(lang.Text{"Có %s ý kiến phát biểu.", "There were %s contributions."},
 		w.formatCount(len(speeches)))
-	return []timedEntry{{speeches[0].Spans[0].From, func() { w.writeParagraph(text) }}}
+	first := speeches[0]
+	return w.newEntry(meeting.SpeechKey(first.ID), source{role: summary, at: speechTime(first)},
+		func() { w.writeParagraph(text) })
 }

@@ -160,16 +160,19 @@ func TestMinutes_BusinessDoneWithoutItsItem(t *testing.T) {
 // and capitalisation.
 func TestMinutes_ListPastedFromWord(t *testing.T) {
 	const list = "Các ý kiến:\n• Thống nhất với báo cáo\n1. Giao Vụ An chủ trì,\na) báo cáo trước ngày 20/12\n" +
-		"\uf0b7 Hoàn thành trong quý I\no mở lớp;\n\uf0a7\n."
+		"\uf0b7 Hoàn thành trong quý I\no mở lớp;\n\uf0a7"
 	const want = "Các ý kiến:\n- Thống nhất với báo cáo.\n1. Giao Vụ An chủ trì.\na) báo cáo trước ngày 20/12.\n" +
 		"- Hoàn thành trong quý I.\n- mở lớp;\n"
-	newTestMeeting(t).callRoll().at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemNoted{Item: "talk", Note: list},
+	const asTyped = "Các ý kiến:\n• Thống nhất với báo cáo\n  1. Giao Vụ An chủ trì,\n" +
+		"    a) báo cáo trước ngày 20/12\n      - Hoàn thành trong quý I\n      + mở lớp;\n"
+	newTestMeeting(t).callRoll().at(8, 10, meeting.ItemBegun{Item: "talk"},
+		meeting.ItemNoted{Item: "talk", Note: list + "\n."},
 		meeting.DecisionMade{ID: "free", Text: list},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v", Text: list, Owner: "Vụ An"}},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "w", Text: "a) gửi báo cáo,"}}).
-		wantMinutes(want, want, "- Các ý kiến (thực hiện: Vụ An):\n+ Thống nhất với báo cáo.\n1. Giao",
+		wantMinutes(want, asTyped, "- Các ý kiến (thực hiện: Vụ An):\n  • Thống nhất với báo cáo\n    1. Giao",
 			"- a) gửi báo cáo.",
-			"1. "+strings.Replace(want, "1. Giao", "1.1. Giao", 1)).wantNotInMinutes("\n.", "\uf0a7")
+			"1. "+strings.Replace(asTyped, "1. Giao", "1.1. Giao", 1)).wantNotInMinutes("\n.", "\uf0a7")
 }
 
 func TestMinutes_LeavesPunctuatedTextUnchanged(t *testing.T) {
@@ -348,12 +351,11 @@ func TestMinutes_HeadsWithoutAppointingDecision(t *testing.T) {
 			"Công bố Quyết định số …… ngày …… của Bộ trưởng cử ông Lê A, Cục trưởng, làm Trưởng Cụm; bà Lê B làm Phó Trưởng Cụm năm 2025.")
 }
 
-// TestMinutes_OmitsEmptyItem checks that an empty item is left out and that the
-// others keep their numbers.
-func TestMinutes_OmitsEmptyItem(t *testing.T) {
+func TestMinutes_EmptyItemKeepsPlaceAndNumber(t *testing.T) {
 	h := newTestMeeting(t).callRoll().at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemBegun{Item: "vote"},
 		meeting.ItemBegun{Item: "rest"}).
-		wantMinutes("## 1. Điểm danh", "## 4. Việc khác").wantNotInMinutes("Thảo luận", "## 3.", "chưa tiến hành")
+		wantMinutes("## 1. Điểm danh", "## 2. Thảo luận\n## 3. Bỏ phiếu\n## 4. Việc khác").
+		wantNotInMinutes("chưa tiến hành")
 	h.at(8, 11, meeting.ItemNoted{Item: "talk", Note: "Không có ý kiến"}).
 		wantMinutes("## 2. Thảo luận", "Lúc 08 giờ 10.", "Không có ý kiến.", "## 4. Việc khác")
 }
@@ -363,14 +365,14 @@ func TestMinutes_KeepsReportWithoutNote(t *testing.T) {
 		s.Items[1].Name, s.Items[1].Part = "Báo cáo tổng kết", meeting.Report
 	})
 	h.callRoll().at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.ItemBegun{Item: "rest"}).
-		wantMinutes("\n2. Báo cáo tổng kết.\n## 4. Việc khác")
+		wantMinutes("\n## 2. Báo cáo tổng kết\n## 4. Việc khác")
 }
 
 func TestMinutes_PrintsFormatVerbsAndLineBreaksSafely(t *testing.T) {
 	h := newTestMeeting(t).callRoll().at(8, 10, meeting.ItemBegun{Item: "talk"},
 		meeting.DecisionMade{ID: "free", Text: "dòng một\ndòng hai"},
 		meeting.ItemNoted{Item: "talk", Note: "-\n\n100%\n- %s"})
-	h.wantMinutes("100%.", "- %s.", "1. Dòng một.\nDòng hai.")
+	h.wantMinutes("100%.", "- %s.", "1. dòng một\ndòng hai")
 	r := tally.Default(tally.Present)
 	h.at(8, 20, meeting.RoundOpened{
 		ID: "m", Question: "100% %d", Rule: &meeting.Rule{Method: meeting.ShowOfHands, Rule: r},

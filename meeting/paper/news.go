@@ -40,7 +40,7 @@ func News(m *meeting.Meeting) []Document {
 		r := m.Round(d.Round)
 		carriedMotion := r != nil && r.Title == "" && r.Carried()
 		if d.Struck == "" && !w.isProcedural(d) && (r == nil || carriedMotion) {
-			w.writeNote(w.decisionText(d))
+			w.writeUnnumbered(w.decisionText(d), w.isPrintedAsTyped(d))
 		}
 	}
 	d := w.newDocument(w.localise(lang.Text{"tin-ngan", "news"}), name.Normalize(m.Info.Title))

@@ -21,25 +21,32 @@ func (w *writer) itemForNominations(t *meeting.Title) meeting.ID {
 	return item
 }
 
-// writeNominations writes the registrations and nominees that belong under
-// item. Without a nominations item, they appear before the first round of each
-// vote instead.
-func (w *writer) writeNominations(item meeting.ID) {
+// nominationEntries returns the entries for the registrations and nominees that
+// belong under item. Without a nominations item, they appear before the first
+// round of each vote instead.
+func (w *writer) nominationEntries(item meeting.ID) (entries []Entry) {
 	for _, t := range w.m.Titles {
 		listedAtVote := item == "" && w.firstRound(t) != nil
 		if w.itemForNominations(t) != item || listedAtVote {
 			continue
 		}
-		if item != "" || len(t.Nominees) > 0 || w.m.Phase() == meeting.Ended {
-			w.writeRegistrations(t)
-		}
-		if t.From == "" {
-			w.writeNominees(t)
-		}
+		entries = append(entries, w.newEntry(nominationsKey(t), source{}, func() {
+			if item != "" || len(t.Nominees) > 0 || w.m.Phase() == meeting.Ended {
+				w.writeRegistrations(t)
+			}
+			if t.From == "" {
+				w.writeNominees(t)
+			}
+		}))
 	}
 	if item != "" && w.m.ItemAbout(meeting.Nomination) == item {
-		w.writeOverallRegistrationTotals()
+		entries = append(entries, w.newEntry("register/totals", source{}, w.writeOverallRegistrationTotals))
 	}
+	return entries
+}
+
+func nominationsKey(t *meeting.Title) meeting.EntryKey {
+	return meeting.EntryKey("nominations/" + t.ID)
 }
 
 // writeIntroducedList writes lead followed by a list of lines. A short English
@@ -297,15 +304,15 @@ func countEligible(list []*meeting.Nominee) int {
 
 // nominationChangeEntries returns the entries for the changes to lists of
 // nominees that are reported separately under item.
-func (w *writer) nominationChangeEntries(item meeting.ID) []timedEntry {
-	var entries []timedEntry
+func (w *writer) nominationChangeEntries(item meeting.ID) (entries []Entry) {
 	for _, t := range w.m.Titles {
 		if t.From != "" {
 			continue
 		}
 		for i := range t.Course {
 			if t.Course[i].Item == item && w.isReportedSeparately(t, i) {
-				entries = append(entries, timedEntry{t.Course[i].At, func() { w.writeNominationChange(t, i) }})
+				entries = append(entries, w.newEntry(indexedKey(nominationsKey(t), i), source{at: t.Course[i].At},
+					func() { w.writeNominationChange(t, i) }))
 			}
 		}
 	}

@@ -292,7 +292,7 @@ func TestMinutes_ConclusionsAppearOnce(t *testing.T) {
 	h.at(8, 41, meeting.DecisionMade{ID: "d2", Text: "Gửi thông báo kết luận trong tuần"},
 		meeting.ItemNoted{Item: "closing", Note: "Thư ký đọc lại kết luận, các thành viên nhất trí"})
 	h.at(8, 45, meeting.ItemFinished{Item: "closing"}, meeting.Closed{})
-	h.wantMinutes("## Báo cáo", "# Kết luận, giao nhiệm vụ:\nGiám đốc ghi nhận", "1. Giữ lịch", "2. Gửi thông báo",
+	h.wantMinutes("## 3. Báo cáo", "# Kết luận, giao nhiệm vụ:\nGiám đốc ghi nhận", "1. Giữ lịch", "2. Gửi thông báo",
 		"Nhiệm vụ:", "Thư ký đọc lại kết luận", "Cuộc họp kết thúc").
 		wantNotInMinutes("## 4", "Thông qua kết luận, kết thúc", "chưa tiến hành")
 	text := strings.Join(bodyLines(Minutes(h.m)), "\n")

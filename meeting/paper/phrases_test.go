@@ -76,5 +76,5 @@ func TestNews_ReportsResolutionsInProse(t *testing.T) {
 		"The meeting resolved that the fee be raised.",
 		"The meeting resolved that the hall be painted.",
 		"The meeting resolved that the roof be mended.",
-		"The meeting resolved:\n- to buy a table.")
+		"The meeting resolved:\n- to buy a table")
 }

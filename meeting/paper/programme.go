@@ -62,13 +62,22 @@ func (w *writer) agendaTable(brief bool) (t Table, end time.Time) {
 		if !hasTimes && len(t.Rows) > 0 {
 			when = "" // only the start of the meeting is known
 		}
-		row := []string{s.item.Number, when, name.Normalize(s.item.Name), name.Normalize(s.item.Who)}
+		row := []string{s.item.ShownNumber(), when, nameInTable(s.item), name.Normalize(s.item.Who)}
 		t.Rows = append(t.Rows, row[:len(t.Columns)])
 	}
 	if !hasTimes {
 		end = time.Time{}
 	}
 	return t, end
+}
+
+// nameInTable returns the name of an item for an agenda table. A sub-item without
+// a number gets a bullet, because nothing else would show its level.
+func nameInTable(it *meeting.Item) string {
+	if it.ShownNumber() == "" {
+		return name.Normalize(it.AgendaLine().String())
+	}
+	return name.Normalize(it.Name)
 }
 
 // Invitation returns the invitation with the agenda (Giấy mời, NĐ
@@ -154,8 +163,11 @@ func RunSheet(m *meeting.Meeting) []Document {
 	total, hasTimes := 0, hasItemDurations(m)
 	for i, s := range slots {
 		row := []string{
-			s.item.Number, w.formatSlot(s), name.Normalize(s.item.Name), name.Normalize(s.item.Who), "",
+			s.item.ShownNumber(), w.formatSlot(s), nameInTable(s.item), name.Normalize(s.item.Who), "",
 			w.itemCue(s.item), "",
+		}
+		if m.OnlyGroups(s.item) {
+			row[5] = ""
 		}
 		switch {
 		case s.from.IsZero():

@@ -9,13 +9,44 @@ import (
 	"thuky/meeting/lazy"
 )
 
+// motionText is the text of a motion, split for printing.
+type motionText struct {
+	lead    string   // continues the paragraph that introduces the motion
+	parts   []string // its clauses or further lines
+	asTyped bool     // it was typed on several lines, in the grammar of package markup
+}
+
+// splitMotion splits text into its lines or, if it has one, its clauses. The
+// first of several lines is the lead if it introduces a list or a table.
+func splitMotion(text string) motionText {
+	if !hasLines(text) {
+		lead, clauses := meeting.Clauses(text)
+		return motionText{lead: lead, parts: clauses}
+	}
+	lines := splitLines(withKnownBullets(text))
+	if blocks := typedBlocks(lines); startsWithParagraph(blocks) && !startsWithParagraph(blocks[1:]) {
+		return motionText{lines[0], lines[1:], true}
+	}
+	return motionText{"", lines, true}
+}
+
+// motionTextOf returns the text of the vote r. It has no parts for an election,
+// an amendment, and a motion that is one sentence.
+func motionTextOf(r *meeting.Round) motionText {
+	if r.Title == "" && r.Amends == "" && len(r.Together) == 0 {
+		return splitMotion(r.Subject)
+	}
+	lead, parts := r.Lines()
+	return motionText{lead, parts, hasLines(r.Subject)}
+}
+
 // writeMultipartMotion writes a motion that has clauses, or several motions
 // taken in one vote, with a line for each part and then the vote. It reports
 // whether it handled r. If not, it has written nothing.
 func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
-	lead, parts := r.Lines()
+	text := motionTextOf(r)
 	switch {
-	case len(parts) == 0, w.narratesMotions() && r.State == meeting.Dropped:
+	case len(text.parts) == 0, w.narratesMotions() && r.State == meeting.Dropped:
 		return false
 	case r.Division.Out != "": // the remaining motions appear with their own vote
 		w.writeParagraph(w.setAsideSentence(r))
@@ -27,13 +58,12 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 	}
 	for i, s := range r.Together {
 		if by := w.moverClause(&meeting.Round{Motion: s.Motion}); by != "" {
-			parts[i] = asClause(parts[i]) + " (" + by + ")"
+			text.parts[i] = asClause(text.parts[i]) + " (" + by + ")"
 		}
 	}
 	opening := w.multipartIntroduction(r, isResolution(r))
 	if amendments := w.m.AmendmentsTo(r); len(amendments) > 0 {
-		originalLead, clauses := meeting.Clauses(r.AsMoved)
-		w.writeMotionParts(w.multipartIntroduction(r, false), originalLead, clauses)
+		w.writeMotionParts(w.multipartIntroduction(r, false), splitMotion(r.AsMoved))
 		w.writeParagraph(movers)
 		w.writeAmendments(amendments)
 		movers = ""
@@ -41,7 +71,7 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 			opening = w.localise(lang.Text{"Nội dung đưa ra biểu quyết:", "The motion then read:"})
 		}
 	}
-	w.writeMotionParts(opening, lead, parts)
+	w.writeMotionParts(opening, text)
 	switch {
 	case isSetAside(r):
 		w.writeParagraphf("%s %s", movers, w.setAsideSentence(r))
@@ -79,11 +109,15 @@ func (w *writer) multipartIntroduction(r *meeting.Round, resolved bool) string {
 	return w.localise(lang.Text{"Nội dung đưa ra Hội nghị:", word + ":"})
 }
 
-// writeMotionParts writes opening and lead as one paragraph, followed by a line
-// for each part.
-func (w *writer) writeMotionParts(opening, lead string, parts []string) {
-	w.writeParagraphf("%s %s", opening, upperFirst(lead))
-	w.writeNote(strings.Join(parts, "\n"))
+// writeMotionParts writes opening and the lead of text as one paragraph, followed
+// by its parts.
+func (w *writer) writeMotionParts(opening string, text motionText) {
+	if text.asTyped {
+		w.writeTyped(opening, text.lead)
+	} else {
+		w.writeParagraphf("%s %s", opening, upperFirst(text.lead))
+	}
+	w.writeUnnumbered(strings.Join(text.parts, "\n"), text.asTyped)
 }
 
 // multipartDecisionText returns a carried multipart motion as a decision, with
@@ -91,7 +125,8 @@ func (w *writer) writeMotionParts(opening, lead string, parts []string) {
 // one vote, because in a single sentence every "Thông qua" but the first would
 // read as carried. It returns "" for any other motion.
 func (w *writer) multipartDecisionText(r *meeting.Round) string {
-	lead, parts := r.Lines()
+	text := motionTextOf(r)
+	lead, parts := text.lead, text.parts
 	if len(r.Together) > 0 && w.isVietnamese() && !hasPassed(r) {
 		return "Không thông qua các nội dung biểu quyết chung sau:\n" + strings.Join(parts, "\n")
 	}
@@ -135,16 +170,20 @@ func (w *writer) dividedMotionSentence(r *meeting.Round) string {
 	return text + "."
 }
 
-// writeUnvotedMotions lists the motions that were submitted for the item but
-// never put to the vote. It writes nothing until the meeting has closed.
-func (w *writer) writeUnvotedMotions(it *meeting.Item) {
+// unvotedMotionEntries returns the entries for the motions that were submitted
+// for the item but never put to the vote. There are none until the meeting has
+// closed.
+func (w *writer) unvotedMotionEntries(it *meeting.Item, role role) (entries []Entry) {
 	if it == nil || w.m.Phase() != meeting.Ended {
-		return
+		return nil
 	}
 	for _, s := range w.m.Waiting(it) {
-		w.writeParagraph(w.localise(lang.Text{"Chưa đưa ra biểu quyết: “%s”.", "Not put to the vote: “%s”."},
-			asClause(s.Question)))
+		entries = append(entries, w.newEntry(meeting.EntryKey("unvoted/"+s.ID), source{role: role}, func() {
+			w.writeParagraph(w.localise(lang.Text{"Chưa đưa ra biểu quyết: “%s”.", "Not put to the vote: “%s”."},
+				asClause(s.Question)))
+		}))
 	}
+	return entries
 }
 
 // writeSubmittedMotions writes the motions that were submitted in advance. They
@@ -152,13 +191,17 @@ func (w *writer) writeUnvotedMotions(it *meeting.Item) {
 func (w *writer) writeSubmittedMotions() {
 	for _, it := range w.m.Items {
 		for _, s := range it.Submissions {
-			lead, clauses := meeting.Clauses(s.Question)
-			if len(clauses) == 0 {
-				lead = asSentence(lead)
+			label := w.localise(lang.Text{"Biểu quyết ở nội dung %s", "Motion under item %s"}, w.m.ItemReference(it))
+			switch text := splitMotion(s.Question); {
+			case text.asTyped:
+				w.writeLabelled(label, "")
+				w.writeTyped("", withKnownBullets(s.Question))
+			case len(text.parts) == 0:
+				w.writeLabelled(label, upperFirst(asSentence(text.lead)))
+			default:
+				w.writeLabelled(label, upperFirst(text.lead))
+				w.writeNote(strings.Join(text.parts, "\n"))
 			}
-			w.writeLabelled(w.localise(lang.Text{"Biểu quyết ở nội dung %s", "Motion under item %s"}, it.Number),
-				upperFirst(lead))
-			w.writeNote(strings.Join(clauses, "\n"))
 			w.writeParagraph(w.moverSentence(&meeting.Round{Motion: s.Motion}))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
 	"thuky/meeting/name"
 )
 
@@ -54,6 +55,17 @@ var americanQuoteReplacer = strings.NewReplacer("?”.", "?”", "!”.", "!”"
 	"”,", ",”")
 
 func (w *blockWriter) writeBlocks(b ...Block) { w.body = append(w.body, b...) }
+
+// capture returns the blocks that write produces, instead of adding them to the
+// body. It returns nil if there are none.
+func (w *blockWriter) capture(write func()) []Block {
+	body := w.body
+	w.body = nil
+	write()
+	written := w.body
+	w.body = body
+	return written
+}
 
 func (w *blockWriter) writeHeading(level int, text string) {
 	w.writeBlocks(Heading{Level: level, Text: w.normaliseProse(text)})
@@ -102,30 +114,27 @@ func (w *blockWriter) writeLabelled(label, s string) {
 }
 
 // writeList writes a list whose items end with semicolons, except for the last,
-// which ends with a full stop. If an item has several lines, those after the
-// first become a nested list.
+// which ends with a full stop.
 func (w *blockWriter) writeList(lines []string) {
 	for i, s := range lines {
-		s, more, _ := strings.Cut(s, "\n")
-		s = asClause(upperFirst(w.normaliseProse(s)))
-		switch {
-		case more != "":
-			s += ":"
-		case i < len(lines)-1 && !endsWithAddressPattern().MatchString(s):
-			s += ";"
-		}
-		w.writeBlocks(Dash(asSentence(s)))
-		w.writeTypedLines(more, w.nestedListItem)
+		w.writeListItem(s, i == len(lines)-1)
 	}
 }
 
-// nestedListItem returns s as an item of a nested list. Vietnamese documents
-// mark such items with a plus sign.
-func (w *blockWriter) nestedListItem(s string) Block {
-	if w.isVietnamese() {
-		return Text("+ " + s)
+// writeListItem writes one item of such a list. If it has several lines, those
+// after the first are nested below it, as typed.
+func (w *blockWriter) writeListItem(s string, isLast bool) {
+	s, more, _ := strings.Cut(s, "\n")
+	s = asClause(upperFirst(w.normaliseProse(s)))
+	switch {
+	case more != "":
+		w.writeBlocks(Item{Runs: runsOf(markup.ParseInline(s + ":"))})
+		w.writeNested(withKnownBullets(more))
+		return
+	case !isLast && !endsWithAddressPattern().MatchString(s):
+		s += ";"
 	}
-	return Dash(s)
+	w.writeBlocks(Dash(asSentence(s)))
 }
 
 // bulletPattern matches the marker at the start of a list line. A dash or a
@@ -134,15 +143,9 @@ func (w *blockWriter) nestedListItem(s string) Block {
 // on the second level.
 var bulletPattern = lazy.Regexp(`^(?:[•·▪◦\x{f020}-\x{f0ff}]+ ?|[-–—+]+(?: |$)|o )`)
 
-// writeNote writes text that the secretary typed. Each line becomes a
+// writeNote writes plain text. Each non-empty line becomes a sentence: a
 // paragraph, or a list item if it starts with a bullet.
 func (w *blockWriter) writeNote(s string) {
-	w.writeTypedLines(s, func(item string) Block { return Dash(item) })
-}
-
-// writeTypedLines writes each non-empty line of s as a paragraph. If a line
-// starts with a bullet, it writes the block that listItem returns instead.
-func (w *blockWriter) writeTypedLines(s string, listItem func(string) Block) {
 	for line := range strings.Lines(s) {
 		line = w.normaliseLine(line)
 		item := line[len(bulletPattern().FindString(line)):]
@@ -151,7 +154,7 @@ func (w *blockWriter) writeTypedLines(s string, listItem func(string) Block) {
 		case item == line:
 			w.writeBlocks(Text(typedSentence(item)))
 		default:
-			w.writeBlocks(listItem(typedListItem(item)))
+			w.writeBlocks(Dash(typedListItem(item)))
 		}
 	}
 }

@@ -1,0 +1,164 @@
+package paper
+
+import (
+	"slices"
+
+	"thuky/meeting"
+)
+
+// SectionState is the part of a [Section] that the secretary controls: its
+// entries in order.
+type SectionState struct {
+	ID      meeting.SectionID
+	Entries []EntryState
+}
+
+// State returns the current state of s, for an editor to change and pass to
+// [Edit]. Replace the Lines of an entry; do not modify them in place.
+func (s Section) State() SectionState {
+	state := SectionState{ID: s.ID, Entries: make([]EntryState, len(s.Entries))}
+	for i, e := range s.Entries {
+		state.Entries[i] = e.EntryState
+	}
+	return state
+}
+
+// Edit returns the smallest payload that turns read, a result of [Entries], into
+// want. It reports false if nothing would change. want needs only the sections
+// that changed, and no key may occur in it twice. In want:
+//
+//   - A new key from [meeting.TextKey] adds a text.
+//   - A text that has no words, or is missing from its section, is deleted.
+//   - A key from another section moves that entry.
+//   - Lines reword a generated entry. No lines, or its GeneratedLines, restore it.
+//   - A generated entry that is missing stays where it is, and so does a heading.
+//
+// Edit normalises the lines, and splits one that exceeds meeting.MaxText. It does
+// not build the minutes, so it is fast enough to call for every key.
+//
+// The payload stays valid if other events were recorded since read. A new vote
+// follows the text, and one that changed gets a warning if she reworded it. Use
+// [MergeEdit] if another machine may have edited the minutes.
+func Edit(read []Section, want []SectionState) (_ meeting.MinutesEdited, changed bool) {
+	d := differ{read: map[meeting.EntryKey]*Entry{}, wanted: map[meeting.EntryKey]meeting.SectionID{}}
+	for _, s := range read {
+		for i := range s.Entries {
+			d.read[s.Entries[i].Key] = &s.Entries[i]
+		}
+	}
+	for _, s := range want {
+		for _, e := range s.Entries {
+			d.wanted[e.Key] = s.ID
+		}
+	}
+	for _, s := range want {
+		d.compareSection(sectionByID(read, s.ID), s)
+	}
+	return d.edit, len(d.edit.Entries)+len(d.edit.Orders) > 0
+}
+
+// MoveEntry returns the payload that moves an entry of read to the end of a
+// section. It reports false if the entry is there already or cannot be moved.
+func MoveEntry(read []Section, key meeting.EntryKey, to meeting.SectionID) (_ meeting.MinutesEdited, changed bool) {
+	_, e := FindEntry(read, key)
+	if e == nil {
+		return meeting.MinutesEdited{}, false
+	}
+	state := sectionByID(read, to).State()
+	state.Entries = slices.DeleteFunc(state.Entries, func(other EntryState) bool { return other.Key == key })
+	state.Entries = append(state.Entries, e.EntryState)
+	return Edit(read, []SectionState{state})
+}
+
+// sectionByID returns the section with the given ID, or an empty one if sections
+// lacks it.
+func sectionByID(sections []Section, id meeting.SectionID) Section {
+	if at := slices.IndexFunc(sections, func(s Section) bool { return s.ID == id }); at >= 0 {
+		return sections[at]
+	}
+	return Section{ID: id}
+}
+
+// differ implements Edit.
+type differ struct {
+	read   map[meeting.EntryKey]*Entry
+	wanted map[meeting.EntryKey]meeting.SectionID
+	edit   meeting.MinutesEdited
+}
+
+// compareSection adds what turns the section read into want.
+func (d *differ) compareSection(read Section, want SectionState) {
+	order, mustPlace := meeting.SectionOrder{Section: want.ID}, false
+	for _, state := range want.Entries {
+		e := d.read[state.Key]
+		if e == nil {
+			e = unreadEntry(state.Key)
+		}
+		wording := d.reword(e, state)
+		if e.Kind == RecordedEntry || (e.Kind == TextEntry && e.hasWordsWith(wording)) {
+			order.Keys = append(order.Keys, state.Key)
+		}
+		mustPlace = mustPlace || (e.isPlainNote() && len(wording.Lines) > 0)
+	}
+	var staying []meeting.EntryKey
+	for _, key := range read.keys() {
+		e, section := d.read[key], d.wanted[key]
+		switch {
+		case e.Kind == TextEntry && section == "":
+			d.reword(e, EntryState{Key: key})
+		case section == "" || slices.Contains(order.Keys, key):
+			staying = append(staying, key)
+		}
+	}
+	order = order.Keeping(staying)
+	if mustPlace || !slices.Equal(order.Keys, staying) {
+		d.edit.Orders = append(d.edit.Orders, order)
+	}
+}
+
+// hasWordsWith reports whether the text e has any words once it has wording.
+func (e *Entry) hasWordsWith(wording meeting.EntryWording) bool {
+	unchanged := wording.Equal(e.wording)
+	return len(wording.Lines) > 0 || (unchanged && len(e.Lines) > 0)
+}
+
+// unreadEntry returns the entry for a key that the editor did not read: an empty
+// text, or a generated entry that can only be placed.
+func unreadEntry(key meeting.EntryKey) *Entry {
+	if key.IsText() {
+		return &Entry{EntryState: EntryState{Key: key}, Kind: TextEntry}
+	}
+	return &Entry{EntryState: EntryState{Key: key}, Locked: true}
+}
+
+// reword adds the edit that gives e the state want, if one is needed. It returns
+// the wording that e then has.
+func (d *differ) reword(e *Entry, want EntryState) meeting.EntryWording {
+	wording := e.wordingFor(want)
+	if !wording.Equal(e.wording) {
+		d.edit.Entries = append(d.edit.Entries, meeting.EntryEdit{Key: e.Key, EntryWording: wording})
+	}
+	return wording
+}
+
+// wordingFor returns the wording that gives e the state want.
+func (e *Entry) wordingFor(want EntryState) meeting.EntryWording {
+	lines := want.Lines
+	if !slices.Equal(lines, e.Lines) {
+		lines = storableLines(lines, e.Lines)
+	}
+	sameLines := slices.Equal(lines, e.Lines)
+	switch {
+	case e.Locked || (sameLines && want.Omit == e.Omit):
+		return e.wording
+	case e.Kind == TextEntry && len(lines) == 0:
+		return meeting.EntryWording{Omit: len(e.note) > 0, Was: e.note}
+	case e.Kind != TextEntry && (len(lines) == 0 || slices.Equal(lines, e.GeneratedLines)):
+		return meeting.EntryWording{Omit: want.Omit}
+	case len(e.wording.Lines) == 0:
+		return meeting.EntryWording{Lines: lines, Omit: want.Omit, Was: e.replaced()}
+	}
+	// Was stays, so that only KeepMine ends the warning that the record changed.
+	confirmed := e.wording.Confirmed && (sameLines || e.Generated == nil)
+	return meeting.EntryWording{Lines: lines, Omit: want.Omit, Was: e.wording.Was, Confirmed: confirmed}
+}

@@ -1,0 +1,81 @@
+package paper
+
+import (
+	"slices"
+
+	"thuky/meeting"
+)
+
+// A Conflict is an entry that two machines changed at the same time. The other
+// machine's version stays in the entry.
+type Conflict struct {
+	Key meeting.EntryKey
+	// Copy is the new text below the entry that has this machine's version. It is
+	// empty if this machine only deleted, restored or omitted the entry.
+	Copy meeting.EntryKey
+}
+
+// MergeEdit returns b adapted to m, for a record that other machines share. b was
+// built from the minutes as they were after the event known. No words are lost:
+// if the other machine changed the same entry, this version becomes a new text
+// below it, with an ID from newID. An entry that it moved to another section
+// stays there.
+//
+// If m already has all of b, Check rejects the result with meeting.ErrNoChange.
+func MergeEdit(
+	m *meeting.Meeting, b meeting.MinutesEdited, known uint64, newID func() meeting.ID,
+) (merged meeting.MinutesEdited, conflicts []Conflict) {
+	base := m.AsOf(known)
+	now := Entries(m)
+	merged.Orders = withoutMovedKeys(b.Orders, Entries(base), now)
+	for _, mine := range b.Entries {
+		theirs := m.Wording(mine.Key)
+		unchanged := slices.Equal(theirs.Lines, base.Wording(mine.Key).Lines)
+		switch {
+		case unchanged || len(theirs.Lines) == 0 || slices.Equal(theirs.Lines, mine.Lines):
+			merged.Entries = append(merged.Entries, mine)
+		case len(mine.Lines) == 0:
+			conflicts = append(conflicts, Conflict{Key: mine.Key})
+		default:
+			c := Conflict{mine.Key, meeting.TextKey(newID())}
+			wording := meeting.EntryWording{Lines: mine.Lines, Omit: mine.Omit}
+			merged.Entries = append(merged.Entries, meeting.EntryEdit{Key: c.Copy, EntryWording: wording})
+			merged.Orders, conflicts = withCopyPlaced(merged.Orders, now, c), append(conflicts, c)
+		}
+	}
+	return merged, conflicts
+}
+
+// withoutMovedKeys returns a copy of orders without the keys that merely stay in
+// the section that they had in base, but are now in another.
+func withoutMovedKeys(orders []meeting.SectionOrder, base, now []Section) []meeting.SectionOrder {
+	orders = slices.Clone(orders)
+	for i, o := range orders {
+		orders[i].Keys = slices.DeleteFunc(slices.Clone(o.Keys), func(key meeting.EntryKey) bool {
+			was, _ := FindEntry(base, key)
+			is, _ := FindEntry(now, key)
+			return was != nil && is != nil && was.ID == o.Section && is.ID != o.Section
+		})
+	}
+	return orders
+}
+
+// withCopyPlaced returns orders with c.Copy below c.Key, which must be in now.
+func withCopyPlaced(orders []meeting.SectionOrder, now []Section, c Conflict) []meeting.SectionOrder {
+	naming := func(key meeting.EntryKey) int {
+		return slices.IndexFunc(orders, func(o meeting.SectionOrder) bool { return slices.Contains(o.Keys, key) })
+	}
+	at := naming(c.Key)
+	if at < 0 {
+		section, _ := FindEntry(now, c.Key)
+		at = slices.IndexFunc(orders, func(o meeting.SectionOrder) bool { return o.Section == section.ID })
+		if at < 0 {
+			orders, at = append(orders, meeting.SectionOrder{Section: section.ID}), len(orders)
+		}
+		movesAway := func(key meeting.EntryKey) bool { return naming(key) >= 0 && naming(key) != at }
+		orders[at] = orders[at].Keeping(slices.DeleteFunc(section.keys(), movesAway))
+	}
+	keys := orders[at].Keys
+	orders[at].Keys = slices.Insert(keys, slices.Index(keys, c.Key)+1, c.Copy) // a heading has no index
+	return orders
+}

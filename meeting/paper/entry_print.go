@@ -1,0 +1,185 @@
+package paper
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+)
+
+// printSection sets the Printed blocks of the entries of s. It removes entries
+// that have neither generated text nor words of the secretary.
+func (w *writer) printSection(s *Section) {
+	s.Entries = slices.DeleteFunc(s.Entries, func(e Entry) bool { return e.Generated == nil && len(e.Lines) == 0 })
+	w.printActions(s.Entries)
+	level := w.headingLevel(*s)
+	for i := range s.Entries {
+		e := &s.Entries[i]
+		switch {
+		case !e.prints():
+			e.Printed = nil
+		case e.Kind == HeadingEntry && e.isReworded():
+			e.Printed = titledBlocks(e.Lines, max(level, 1))
+		case e.Kind == HeadingEntry:
+			e.Printed = e.Generated
+		case e.Kind == TextEntry && s.ID == meeting.AnnexSection:
+			e.Printed = titledBlocks(e.Lines, level)
+		case len(e.Lines) > 0 && !e.isPlainNote():
+			e.Printed = withHeadingLevel(typedBlocks(e.Lines), level+1)
+		case e.action == nil:
+			e.Printed = withHeadingLevel(e.Generated, level+1)
+		}
+	}
+}
+
+// headingLevel returns the level of the heading of s. Headings within its entries
+// are one level deeper. Vietnamese minutes have parts on level 1, but English
+// ones start with the agenda items on level 2.
+func (w *writer) headingLevel(s Section) int {
+	switch {
+	case s.Item != nil:
+		return s.Item.Level + 1
+	case s.ID == meeting.OtherSection:
+		return 2
+	case w.isVietnamese() && (s.ID == meeting.HeadSection || s.ID == meeting.EndSection):
+		return 0
+	}
+	return 1
+}
+
+// withHeadingLevel returns a copy of blocks whose headings have the given level.
+func withHeadingLevel(blocks []Block, level int) []Block {
+	blocks = slices.Clone(blocks)
+	for i, b := range blocks {
+		if heading, ok := b.(Heading); ok {
+			blocks[i] = Heading{Level: level, Text: heading.Text}
+		}
+	}
+	return blocks
+}
+
+// titledBlocks returns the first of lines as a heading, followed by the blocks of
+// the others. A label such as "1." stays part of the heading.
+func titledBlocks(lines []string, level int) []Block {
+	title := markup.Text(markup.ParseInline(lines[0]))
+	if first := markup.Parse(lines[:1]); len(first) == 1 && first[0].Marker == "" && first[0].Table == nil {
+		title = markup.Text(first[0].Spans)
+	}
+	return append([]Block{Heading{Level: level, Text: title}}, withHeadingLevel(typedBlocks(lines[1:]), level+1)...)
+}
+
+// printActions sets the blocks of the actions among entries. Adjacent actions
+// from the same person form one list, and the first has its introduction.
+func (w *writer) printActions(entries []Entry) {
+	var list []*Entry
+	for i := range entries {
+		e := &entries[i]
+		if !e.prints() {
+			continue
+		}
+		if len(list) > 0 && (e.action == nil || e.action.By != list[0].action.By) {
+			w.printActionList(list)
+			list = nil
+		}
+		if e.action != nil {
+			list = append(list, e)
+		}
+	}
+	w.printActionList(list)
+}
+
+// printActionList sets the blocks of entries that form one list of actions. An
+// owner and deadline that all have in common are printed once, unless one is
+// reworded. The generated text of each always names its own.
+func (w *writer) printActionList(list []*Entry) {
+	actions := make([]*meeting.Directive, len(list))
+	for i, e := range list {
+		actions[i] = e.action
+	}
+	common := w.haveCommonAssignment(actions) && !slices.ContainsFunc(list, (*Entry).isReworded)
+	for i, e := range list {
+		e.Printed = w.capture(func() { w.writeListedAction(actions, i, common) })
+		e.Generated = w.capture(func() { w.writeListedAction(actions[:i+1], i, false) })
+	}
+}
+
+// hasContent reports whether s prints anything that calls for its heading.
+func (s Section) hasContent() bool {
+	return slices.ContainsFunc(s.body(), func(e Entry) bool {
+		return e.prints() && e.role != afterword && (e.role != remark || e.isReworded())
+	})
+}
+
+// hideEmptyHeadings hides the generated headings, other than those of agenda
+// items, that have nothing below them.
+func (w *writer) hideEmptyHeadings(sections []Section) {
+	index := func(id meeting.SectionID) int {
+		return slices.IndexFunc(sections, func(s Section) bool { return s.ID == id })
+	}
+	hideUnless := func(needed bool, key meeting.EntryKey) {
+		if _, e := FindEntry(sections, key); e != nil && !needed {
+			e.Printed = nil
+		}
+	}
+	other, conclusions := index(meeting.OtherSection), index(meeting.ConclusionsSection)
+	decisions, end := index(meeting.DecisionsSection), index(meeting.EndSection)
+	gathered := w.gathersConclusions() // the conclusions then include all sections up to the end
+
+	hideUnless(sections[other].hasContent(), meeting.HeadingKey(meeting.OtherSection))
+	hideUnless(sections[decisions].hasContent() && !gathered, meeting.HeadingKey(meeting.DecisionsSection))
+	concludes := gathered && slices.ContainsFunc(sections[conclusions:end], Section.hasContent)
+	hideUnless(concludes || sections[conclusions].hasContent(), meeting.HeadingKey(meeting.ConclusionsSection))
+	hideUnless(!w.usesShortMinutes() || len(printedBlocks(sections[1:conclusions]...)) > 0, courseKey)
+}
+
+// printedBlocks returns the Printed blocks of all entries of sections.
+func printedBlocks(sections ...Section) (blocks []Block) {
+	for _, s := range sections {
+		for _, e := range s.Entries {
+			blocks = append(blocks, e.Printed...)
+		}
+	}
+	return blocks
+}
+
+// annexesOf returns the annexes that the section s prints. Each text starts one,
+// and a recorded entry continues the one before it.
+func annexesOf(s Section) (annexes []Annex) {
+	for _, e := range s.Entries {
+		switch {
+		case len(e.Printed) == 0:
+		case e.Kind == TextEntry:
+			title, _ := e.Printed[0].(Heading)
+			annexes = append(annexes, Annex{Title: title.Text, Body: slices.Clip(e.Printed[1:])})
+		case len(annexes) == 0:
+			annexes = append(annexes, Annex{Body: slices.Clip(e.Printed)})
+		default:
+			last := &annexes[len(annexes)-1]
+			last.Body = append(last.Body, e.Printed...)
+		}
+	}
+	return annexes
+}
+
+// setTitle gives d the heading and subject that blocks form. If there are none,
+// the former heading becomes the name of d.
+func (d *Document) setTitle(blocks []Block) {
+	if len(blocks) == 0 {
+		d.Name, d.Heading, d.Subject = d.Heading, "", nil
+		return
+	}
+	var lines []string
+	for _, b := range blocks {
+		switch b := b.(type) {
+		case Heading:
+			lines = append(lines, b.Text)
+		case Paragraph:
+			lines = append(lines, runsText(b.Runs))
+		case Item:
+			lines = append(lines, b.Marker+" "+runsText(b.Runs))
+		case Table:
+			lines = append(lines, markup.PlainLines(tableLines(b))...)
+		}
+	}
+	d.Heading, d.Subject = lines[0], lines[1:]
+}

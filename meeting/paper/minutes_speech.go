@@ -1,0 +1,136 @@
+package paper
+
+import (
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+)
+
+// speechEntries returns the entries for the speeches made during item. Minutes
+// for reading aloud keep a single address or report, but only count several.
+func (w *writer) speechEntries(item meeting.ID) (entries []Entry) {
+	speeches := w.speechesIn(item)
+	if w.forReading && len(speeches) > 1 {
+		return []Entry{w.speechCountEntry(speeches)}
+	}
+	for _, s := range speeches {
+		entries = append(entries,
+			w.newEntry(meeting.SpeechKey(s.ID), source{at: speechTime(s)}, func() {
+				w.writeSpeech(s, len(speeches) > 1)
+			}))
+	}
+	return entries
+}
+
+// speechTime returns the time by which s is sorted.
+func speechTime(s *meeting.Speech) time.Time {
+	if len(s.Spans) == 0 {
+		return s.Added
+	}
+	return s.Spans[0].From
+}
+
+// speechesIn returns the speeches that were made during item.
+func (w *writer) speechesIn(item meeting.ID) []*meeting.Speech {
+	var out []*meeting.Speech
+	for _, s := range w.m.Speeches {
+		if s.Item == item && s.WasMade() && !isAccidentalSpeech(s) {
+			out = append(out, s)
+		}
+	}
+	return out
+}
+
+// minSpeechDuration is the shortest time that a real speech takes. A shorter
+// one is the result of a stray key press.
+const minSpeechDuration = time.Second
+
+// isAccidentalSpeech reports whether s ended at once and has no note.
+func isAccidentalSpeech(s *meeting.Speech) bool {
+	// Elapsed does not need the current time once the speech is over.
+	timed := s.State() == meeting.SpeechOver && len(s.Spans) > 0
+	return timed && s.Elapsed(time.Time{}) < minSpeechDuration && asClause(s.Note) == ""
+}
+
+// writeSpeech writes the speaker, the topic and the secretary's note. It writes
+// a list item if asListItem is set. The minutes do not say whether the speaker
+// kept to the time limit.
+func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
+	write := func(text string, more ...Run) {
+		runs := append([]Run{{Text: name.Normalize(text)}}, more...)
+		if asListItem {
+			w.writeBlocks(Item{Runs: runs})
+		} else {
+			w.writeBlocks(Paragraph{Runs: runs})
+		}
+	}
+	lead, note := w.speechIntroduction(s), strings.TrimSpace(s.Note)
+	typed := typedBlocks(splitLines(note))
+	switch {
+	case asClause(note) == "":
+		write(asSentence(lead))
+	case s.Markup && len(typed) == 1 && startsWithParagraph(typed):
+		write(lead+w.byLanguage(":", "."), append([]Run{{Text: " "}}, runsIn(typed[0])...)...)
+	case s.Markup && asListItem:
+		write(lead + ":")
+		w.writeNested(note)
+	case s.Markup || hasLines(note):
+		write(lead + ":")
+		w.writeUnnumbered(note, s.Markup)
+	default:
+		write(w.localise(lang.Text{"%s: %s", "%s. %s"}, lead, asSentence(w.byLanguage(note, upperFirst(note)))))
+	}
+}
+
+// speechIntroduction returns the clause that says who spoke and on which topic.
+// For a Vietnamese conference of organisations it adds the duration, if that is
+// at least a minute; a timer that ran for seconds did not time the speech.
+func (w *writer) speechIntroduction(s *meeting.Speech) string {
+	lead := upperFirst(asClause(s.Speaker))
+	u := w.m.Unit(s.Unit)
+	if u != nil {
+		lead = u.Renamed(lead)
+	}
+	switch {
+	case u == nil || name.Fold(lead) != name.Fold(u.Name):
+	case w.settings.Persons:
+		lead = upperFirst(u.Attendee().Called())
+	default:
+		lead += attendeeInBrackets(u)
+	}
+	if u != nil && !w.settings.Persons && !strings.Contains(name.Fold(lead), name.Fold(u.Name)) {
+		lead += " (" + u.Name + ")"
+	} else if strings.Contains(lead, ", ") { // close the office that follows the name
+		lead += ","
+	}
+	topic, speechType := asClause(s.Topic), ""
+	if words := strings.Fields(topic); len(words) > 2 && name.Equal(words[0]+" "+words[1], "phát biểu") {
+		topic, speechType = "", " "+strings.Join(words[2:], " ") // as in "phát biểu khai mạc" (opening speech)
+	}
+	if s.State() != meeting.SpeechOver {
+		lead += w.localise(lang.Text{" đang phát biểu", " is speaking"}) + speechType
+	} else {
+		lead += w.localise(lang.Text{" phát biểu", " spoke"}) + speechType
+		took := s.Elapsed(time.Time{}) // the speech is over, so no current time is needed
+		if took >= time.Minute && w.isVietnamese() && !w.settings.Persons {
+			lead += " trong " + w.formatDuration(took)
+		}
+	}
+	if topic != "" {
+		lead += w.localise(lang.Text{" về %s", " on %s"}, w.lowerFirstUnlessName(topic))
+	}
+	return lead
+}
+
+// attendeeInBrackets returns " (name)" for the person who attends for u. It
+// returns "" if that name is unknown or only repeats the member's.
+func attendeeInBrackets(u *meeting.Unit) string {
+	attendee := u.Attendee()
+	if asClause(attendee.Name) == "" || strings.Contains(name.Fold(attendee.Name), name.Fold(u.Name)) {
+		return ""
+	}
+	return " (" + lowerHonorific(asClause(attendee.Called())) + ")"
+}

@@ -1,0 +1,251 @@
+package paper
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+)
+
+// This file converts between blocks and lines in the grammar of package markup.
+
+// typedHeadingLevel is the level of a typed sub-heading, until a section of the
+// minutes gives it its own.
+const typedHeadingLevel = 3
+
+// typedBlocks returns the blocks that lines form, with their words unchanged.
+func typedBlocks(lines []string) (blocks []Block) {
+	for _, b := range markup.Parse(lines) {
+		switch b.Kind {
+		case markup.Heading:
+			blocks = append(blocks, Heading{Level: typedHeadingLevel, Text: markup.Text(b.Spans)})
+		case markup.ListItem:
+			blocks = append(blocks, Item{Runs: runsOf(b.Spans), Marker: b.Marker, Level: b.Level})
+		case markup.TableBlock:
+			blocks = append(blocks, typedTable(b.Table))
+		case markup.Paragraph, markup.Quotation:
+			blocks = append(blocks, Paragraph{Runs: runsOf(b.Spans), Quote: b.Kind == markup.Quotation})
+		}
+	}
+	return blocks
+}
+
+func runsOf(spans []markup.Span) []Run {
+	runs := make([]Run, len(spans))
+	for i, span := range spans {
+		runs[i] = Run(span)
+	}
+	return runs
+}
+
+// typedTable returns t with columns as wide as their longest cell, within limits.
+func typedTable(t *markup.Table) Table {
+	const narrowest, widest, padding = 3, 40, 2
+	table := Table{Columns: make([]Column, len(t.Numeric)), Rows: t.Rows, NoHeader: t.Header == nil}
+	for i := range table.Columns {
+		column := &table.Columns[i]
+		if t.Header != nil {
+			column.Title = t.Header[i]
+		}
+		if t.Numeric[i] {
+			column.Align = Right
+		}
+		longest := utf8.RuneCountInString(column.Title)
+		for _, row := range t.Rows {
+			longest = max(longest, utf8.RuneCountInString(row[i]))
+		}
+		column.Width = min(max(longest, narrowest), widest) + padding
+	}
+	return table
+}
+
+// hasLines reports whether text has several lines. Such a motion, decision or
+// action is printed by the grammar, instead of as a sentence.
+func hasLines(text string) bool { return strings.Contains(text, "\n") }
+
+func splitLines(text string) []string { return strings.Split(text, "\n") }
+
+// withKnownBullets replaces the bullets of other programs in the text of a motion,
+// decision or action with those of the grammar. Forms store them as pasted.
+func withKnownBullets(text string) string {
+	lines := splitLines(text)
+	for i, line := range lines {
+		bullet := bulletPattern().FindString(line)
+		if known, _ := markup.CutMarker(line); known != "" || bullet == "" {
+			continue
+		}
+		marker, _ := markup.CutPastedMarker(strings.TrimSpace(bullet) + "\titem")
+		lines[i] = ""
+		if item := line[len(bullet):]; item != "" {
+			lines[i] = string(cmp.Or(marker, "-")) + " " + item
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// writeTyped writes text by the grammar. lead, which may be empty, starts its
+// first paragraph, or gets its own if text starts with another kind of block.
+func (w *blockWriter) writeTyped(lead, text string) {
+	blocks := typedBlocks(splitLines(text))
+	lead = w.normaliseProse(lead)
+	if lead != "" && startsWithParagraph(blocks) {
+		blocks[0] = Paragraph{Runs: slices.Insert(runsIn(blocks[0]), 0, Run{Text: lead + " "})}
+	} else {
+		w.writeParagraph(lead)
+	}
+	w.writeBlocks(blocks...)
+}
+
+// writeNested writes text by the grammar, with its lists below the list item
+// that was written last.
+func (w *blockWriter) writeNested(text string) {
+	for _, b := range typedBlocks(splitLines(text)) {
+		if item, ok := b.(Item); ok {
+			item.Level = min(item.Level+1, markup.MaxLevel)
+			b = item
+		}
+		w.writeBlocks(b)
+	}
+}
+
+// startsWithParagraph reports whether the first of blocks is a paragraph other
+// than a quotation.
+func startsWithParagraph(blocks []Block) bool {
+	if len(blocks) == 0 {
+		return false
+	}
+	p, ok := blocks[0].(Paragraph)
+	return ok && !p.Quote
+}
+
+// runsIn returns the runs of a paragraph or list item, and nil for other blocks.
+func runsIn(b Block) []Run {
+	switch b := b.(type) {
+	case Paragraph:
+		return b.Runs
+	case Item:
+		return b.Runs
+	}
+	return nil
+}
+
+func runsText(runs []Run) string {
+	var text strings.Builder
+	for _, run := range runs {
+		text.WriteString(run.Text)
+	}
+	return text.String()
+}
+
+// markupLines returns lines that print the words of blocks, with as much of
+// their form as the grammar has. An event can store them.
+func markupLines(blocks []Block) []string {
+	var lines []string
+	for _, b := range blocks {
+		switch b := b.(type) {
+		case Heading:
+			lines = append(lines, "# "+b.Text)
+		case Paragraph:
+			lines = append(lines, paragraphLine(b))
+		case Item:
+			lines = append(lines, listMarker(b)+" "+inlineMarkup(b.Runs))
+		case Table:
+			lines = append(append(lines, markup.Escape(b.Caption)), tableLines(b)...)
+		}
+	}
+	return storableLines(lines, nil)
+}
+
+func paragraphLine(p Paragraph) string {
+	line, plain := inlineMarkup(p.Runs), name.Normalize(runsText(p.Runs))
+	if p.Quote {
+		return "> " + line
+	}
+	if parsed := typedBlocks([]string{line}); startsWithParagraph(parsed) && runsText(runsIn(parsed[0])) == plain {
+		return line
+	}
+	return markup.Escape(plain)
+}
+
+// listMarker returns the marker that puts item on its level. A typed dash would
+// return to the level of the generated list around it.
+func listMarker(item Item) string {
+	switch {
+	case item.Marker == "":
+		return "-"
+	case item.Marker == "-" && item.Level > 1:
+		return "–"
+	}
+	return item.Marker
+}
+
+// inlineMarkup returns runs as one line, with asterisks for their styles.
+func inlineMarkup(runs []Run) string {
+	var line strings.Builder
+	for _, run := range runs {
+		words, marks := strings.TrimSpace(run.Text), ""
+		if run.Bold {
+			marks += "**"
+		}
+		if run.Italic {
+			marks += "*"
+		}
+		if words == "" {
+			marks = ""
+		}
+		line.WriteString(strings.Replace(run.Text, words, marks+words+marks, 1))
+	}
+	return name.Normalize(line.String())
+}
+
+func tableLines(t Table) []string {
+	if t.NoHeader {
+		return markup.FormatTable(t.Rows, false)
+	}
+	header := make([]string, len(t.Columns))
+	for i, column := range t.Columns {
+		header[i] = column.Title
+	}
+	return markup.FormatTable(append([][]string{header}, t.Rows...), true)
+}
+
+// storableLines returns lines as an event must have them: normalised, within
+// meeting.MaxText, and without empty lines at the ends. The lines of stored are
+// known to be so already, which saves work on a long text.
+func storableLines(lines, stored []string) []string {
+	out := make([]string, 0, len(lines))
+	for i, typed := range lines {
+		if i < len(stored) && stored[i] == typed {
+			out = append(out, typed)
+			continue
+		}
+		for line := range strings.SplitSeq(name.NormalizeText(typed), "\n") {
+			out = append(out, splitLongLine(line)...)
+		}
+	}
+	first := slices.IndexFunc(out, func(line string) bool { return line != "" })
+	if first < 0 {
+		return nil
+	}
+	for out[len(out)-1] == "" {
+		out = out[:len(out)-1]
+	}
+	return out[first:]
+}
+
+// splitLongLine splits line into pieces of at most meeting.MaxText runes, at a
+// space if there is one.
+func splitLongLine(line string) (pieces []string) {
+	for len(line) > meeting.MaxText && utf8.RuneCountInString(line) > meeting.MaxText {
+		piece := string([]rune(line)[:meeting.MaxText])
+		if space := strings.LastIndexByte(piece, ' '); space > 0 {
+			piece = piece[:space]
+		}
+		pieces, line = append(pieces, piece), strings.TrimLeft(line[len(piece):], " ")
+	}
+	return append(pieces, line)
+}

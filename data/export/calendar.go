@@ -2,7 +2,6 @@ package export
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"strings"
 
@@ -33,7 +32,7 @@ func Calendar(w io.Writer, m *meeting.Meeting) (err error) {
 	e.SetLocation(cmp.Or(info.Place, info.City))
 	var agenda []string
 	for _, it := range m.Items {
-		agenda = append(agenda, fmt.Sprintf("%s. %s", it.Number, it.Name))
+		agenda = append(agenda, it.Heading())
 	}
 	e.SetDescription(strings.Join(agenda, "\n"))
 	return c.SerializeTo(w, ics.WithNewLineWindows)

@@ -78,6 +78,19 @@ type Data struct {
 	Phrases      phrase.Set            `json:"phrases"`       // custom wording for documents, by key
 
 	QuorumChanges []QuorumChangeData `json:"quorum_changes,omitempty"`
+
+	Entries []EntryData `json:"entries"` // the minutes, in printed order
+}
+
+// EntryData describes an entry of the minutes. It has only what the secretary
+// wrote. The facts behind a generated entry are in the other fields of [Data],
+// and her wording never changes them.
+type EntryData struct {
+	Key     meeting.EntryKey  `json:"key"`
+	Section meeting.SectionID `json:"section"` // head, item/ID, other, conclusions, decisions, end, annexes
+	Kind    string            `json:"kind"`    // text, recorded, heading
+	Text    string            `json:"text"`    // her text or own words, with their markup; empty if there are none
+	Printed bool              `json:"printed"` // the minutes contain the entry
 }
 
 // QuorumData reports whether enough members are present for a quorum.
@@ -150,7 +163,9 @@ type ItemData struct {
 	Inserted        bool       `json:"inserted"` // added during the meeting
 	Spans           []SpanData `json:"spans"`
 	Reason          string     `json:"reason"` // why the item was skipped
-	Note            string     `json:"note"`   // for the minutes
+	Note            string     `json:"note"`   // the typed text under the item
+	Level           int        `json:"level"`  // in the outline, from 1 to 3
+	Label           string     `json:"label"`  // its label as typed, or else its number; may be empty
 
 	Motions []SubmissionData `json:"motions,omitempty"` // motions submitted for the item
 }

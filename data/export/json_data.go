@@ -3,6 +3,7 @@ package export
 import (
 	"cmp"
 	"maps"
+	"strings"
 	"time"
 
 	"thuky/meeting"
@@ -28,7 +29,7 @@ func DataOf(m *meeting.Meeting) Data {
 		Guests:    nonNilCopy(m.Guests),
 		Officers:  nonNilCopy(m.Officers),
 		Handovers: m.Handovers,
-		Items:     mapSlice(m.Items, toItemData),
+		Items:     mapSlice(m.Items, func(it *meeting.Item) ItemData { return toItemData(m, it) }),
 		Speeches:  mapSlice(m.Speeches, toSpeechData),
 		Titles:    mapSlice(m.Titles, func(t *meeting.Title) TitleData { return toTitleData(m, t) }),
 		Rounds:    mapSlice(m.Rounds, toRoundData),
@@ -51,6 +52,7 @@ func DataOf(m *meeting.Meeting) Data {
 			return RegistrationData{r.NewRegistration, r.Struck, r.Reason}
 		}),
 		Phrases: phrase.Set{},
+		Entries: toEntriesData(m),
 	}
 	for _, c := range m.QuorumChanges {
 		oldRule, newRule := c.Was.Words()[lang.English], c.Now.Words()[lang.English]
@@ -92,7 +94,7 @@ func toUnitData(m *meeting.Meeting, u *meeting.Unit) UnitData {
 	return d
 }
 
-func toItemData(it *meeting.Item) ItemData {
+func toItemData(m *meeting.Meeting, it *meeting.Item) ItemData {
 	state := map[meeting.ItemState]string{
 		meeting.ItemPending:     "pending",
 		meeting.ItemRunning:     "running",
@@ -102,7 +104,23 @@ func toItemData(it *meeting.Item) ItemData {
 	motions := mapSlice(it.Submissions, func(s *meeting.Submission) SubmissionData {
 		return SubmissionData{s.ID, s.Question, s.Mover, s.Seconder}
 	})
-	return ItemData{it.NewItem, state, it.Inserted, mapSlice(it.Spans, toSpanData), it.Reason, it.Note, motions}
+	return ItemData{
+		NewItem: it.NewItem, State: state, Inserted: it.Inserted, Spans: mapSlice(it.Spans, toSpanData),
+		Reason: it.Reason, Note: m.ItemText(it), Level: it.Level, Label: it.ShownNumber(), Motions: motions,
+	}
+}
+
+func toEntriesData(m *meeting.Meeting) []EntryData {
+	kinds := map[paper.EntryKind]string{
+		paper.TextEntry: "text", paper.RecordedEntry: "recorded", paper.HeadingEntry: "heading",
+	}
+	out := []EntryData{}
+	for _, s := range paper.Entries(m) {
+		for _, e := range s.Entries {
+			out = append(out, EntryData{e.Key, s.ID, kinds[e.Kind], strings.Join(e.Lines, "\n"), e.Printed != nil})
+		}
+	}
+	return out
 }
 
 func toSpeechData(s *meeting.Speech) SpeechData {

@@ -6,8 +6,10 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"thuky/data/demo"
 	"thuky/meeting"
@@ -160,5 +162,52 @@ func TestJSON_IncludesDeclinesAndDividedMotions(t *testing.T) {
 				t.Errorf("%s: %s is missing", record, want)
 			}
 		}
+	}
+}
+
+func TestDataOf_KeepsFactsApartFromWording(t *testing.T) {
+	t.Parallel()
+	at := time.Date(2026, time.March, 3, 19, 30, 0, 0, time.UTC)
+	setup := meeting.Setup{
+		Info: meeting.EnglishTemplates()[1].Setup(2026, at, func() meeting.ID { return "x" }).Info,
+		Items: []meeting.NewItem{
+			{ID: "i1", Name: "Reports", Part: meeting.Report}, {ID: "i2", Name: "Treasurer", Part: meeting.Report},
+		},
+	}
+	events, err := meeting.Begin([]meeting.Body{
+		meeting.Created{Setup: setup},
+		meeting.OutlineSet{Items: []meeting.OutlineItem{{Item: "i1", Level: 1}, {Item: "i2", Level: 2, Label: "a)"}}},
+		meeting.ItemBegun{Item: "i2"},
+		meeting.DecisionMade{ID: "d1", Text: "Buy a lamp"},
+		meeting.MinutesEdited{
+			Entries: []meeting.EntryEdit{
+				{Key: "text/t1", EntryWording: meeting.EntryWording{Lines: []string{"**Bank**", "- £5"}}},
+				{Key: "decision/d1", EntryWording: meeting.EntryWording{Lines: []string{"Agreed"}, Omit: true}},
+			},
+			Orders: []meeting.SectionOrder{{Section: "item/i2", Keys: []meeting.EntryKey{"text/t1"}}},
+		},
+	}, at, meeting.SecretarySeat)
+	if err != nil {
+		t.Fatal(err)
+	}
+	m, err := meeting.Fold(events)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := DataOf(m)
+	if it := d.Items[1]; it.Note != "**Bank**\n- £5" || it.Level != 2 || it.Label != "a)" {
+		t.Errorf("the item is %+v", it)
+	}
+	if got := d.Decisions[0].Text; got != "Buy a lamp" {
+		t.Errorf("the decision is %q", got)
+	}
+	want := []EntryData{
+		{"heading/item/i2", "item/i2", "heading", "", true},
+		{"text/t1", "item/i2", "text", "**Bank**\n- £5", true},
+		{"decision/d1", "item/i2", "recorded", "Agreed", false},
+	}
+	got := slices.DeleteFunc(d.Entries, func(e EntryData) bool { return e.Section != "item/i2" })
+	if !slices.Equal(got, want) {
+		t.Errorf("the entries are %+v", got)
 	}
 }

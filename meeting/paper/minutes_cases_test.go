@@ -107,7 +107,8 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	h.now(meeting.TitleAdded{NewTitle: meeting.NewTitle{
 		ID: "captain", Name: "Captain", Office: meeting.HeadOffice, Rule: unopposed,
 	}})
-	h.write(meeting.HeadSection, slices.Concat([]string{"**Called for:** 18:30", "# Agenda"}, agenda[:3], agenda[6:])...)
+	mainItems := slices.Concat(agenda[:3], agenda[6:])
+	h.write(meeting.HeadSection, append([]string{"**Called for:** 18:30", "# Agenda"}, mainItems...)...)
 	h.mark(meeting.Present, 1, 2, 3, 4).at(18, 36, meeting.ItemBegun{Item: "i0"}).
 		typeHere("Odo Brambleworth took the chair and opened the meeting at 18:36.", "# Attendance").
 		move("head/attendance", meeting.ItemSection("i0")).typeHere("**Apologies:** none", "**Visitors:** none").

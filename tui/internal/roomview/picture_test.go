@@ -101,7 +101,8 @@ func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 		s.Restart()
 		s.WantRoom(want[0], want[1:]...)
 		p, _ := s.App.RoomPicture()
-		s.Assert(s.M().Rounds[0].Sealed == (presses > 0) && (presses < 2 || len(p.Details) == 0), "the hall sees\n%s", p)
+		sealed := s.M().Rounds[0].Sealed
+		s.Assert(sealed == (presses > 0) && (presses < 2 || len(p.Details) == 0), "the room sees\n%s", p)
 		// The same visibility is offered for the next vote.
 		s.Press("delete", "in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "up").Want(chosen)
 	}

@@ -50,9 +50,6 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		appAction(text.ScreenBack, a.screenStepper(-1), back...))
 	voting := a.voteCapturesDigits(c)
 	for i, name := range ui.ScreenNames {
-		if !ui.HasScreen(a.ledger.M, i) {
-			continue
-		}
 		show := appAction(text.ScreenGo.With(name), func() tea.Cmd {
 			a.switchScreen(i, a.vote.CurrentOpenRound(a.ledger.M))
 			return nil
@@ -82,12 +79,12 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	)
 }
 
-// screenStepper returns a function that switches to the next available screen
-// if by is 1, or to the previous one if by is -1.
+// screenStepper returns a function that switches to the next tab if by is 1, or
+// to the previous one if by is -1.
 func (a *App) screenStepper(by int) func() tea.Cmd {
 	return func() tea.Cmd {
 		to := (a.screenIndex + by + len(a.screens)) % len(a.screens)
-		for !a.hasScreen(to) {
+		for !a.showsTab(to) {
 			to = (to + by + len(a.screens)) % len(a.screens)
 		}
 		a.switchScreen(to, a.vote.CurrentRound())

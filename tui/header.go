@@ -3,16 +3,107 @@ package tui
 import (
 	"strconv"
 	"strings"
+	"time"
 
+	"thuky/meeting"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
-// titleLine returns the first line of the header. It has the meeting's title, a
-// badge for a rehearsal or sample, the save status and the time.
-func (a *App) titleLine(c *ui.Context) string {
-	const wide = 110 // columns needed for the long badge
+// headerLines returns the lines above the body. The first shows the running
+// item, warnings, the room's state and the time, and the second has the tabs.
+// Warnings that do not fit in the first line follow on lines of their own. On
+// the start screen, the header offers the other language.
+func (a *App) headerLines(c *ui.Context) []string {
+	style, sentence := a.systemWarning()
+	sentences := widget.Indent(widget.StyleLines(style, widget.FirstLines(sentence, a.W-2, maxWarningLines)), 1)
+	switch {
+	case a.inMeeting():
+		return a.withBandStyle(append(a.meetingHeader(c), sentences...)...)
+	case a.dialogs.Top() != nil: // an open dialog cannot change its language
+		return append([]string{""}, sentences...)
+	}
+	language := widget.JoinLeftRight("", a.renderKeyHint("ctrl+l", a.t(text.OtherLanguage))+" ", a.W)
+	return append([]string{language}, sentences...)
+}
+
+const (
+	maxWarningLines = 2  // for each of meetingWarnings and systemWarning
+	minHeadingWidth = 14 // cells that the running item's name always keeps
+	minRoomWidth    = 25 // cells to which the room's state may be shortened
+)
+
+// meetingHeader lays out the header of an open meeting. The item's name is
+// shortened first, and then the room's state. Nothing else is ever cut.
+func (a *App) meetingHeader(c *ui.Context) []string {
+	heading, state := a.heading(c)
+	right, tabs := a.saveStatus(c), a.tabLine(c)
+	free := a.W - widget.Width(state+right) - min(widget.Width(heading), minHeadingWidth) - 3
+	var below []string
+
+	audience, least := a.audienceLabel()
+	switch width := widget.Width(audience); {
+	case audience == "":
+	case widget.Width(tabs)+width+3 <= a.W:
+		tabs = widget.JoinLeftRight(tabs, audience+" ", a.W)
+	case least+2 <= free:
+		spare := free - 2 - max(0, widget.Width(heading)-minHeadingWidth)
+		audience = widget.Truncate(audience, max(least, spare))
+		right, free = audience+"  "+right, free-widget.Width(audience)-2
+	default:
+		below = append(below, widget.JoinLeftRight("", widget.Truncate(audience, a.W-3)+" ", a.W))
+	}
+
+	switch warnings := a.meetingWarnings(c); {
+	case warnings == "":
+	case widget.Width(warnings)+2 <= free:
+		right = a.Theme.Warn.Render(warnings) + "  " + right
+	default:
+		lines := widget.StyleLines(a.Theme.Warn, widget.FirstLines(warnings, a.W-2, maxWarningLines))
+		below = append(widget.Indent(lines, 1), below...)
+	}
+
+	heading = widget.Truncate(heading, a.W-widget.Width(state+right)-3)
+	return append([]string{widget.JoinLeftRight(" "+heading+state, right, a.W), tabs}, below...)
+}
+
+// heading returns the running item's name and its clock. If no item is running,
+// it returns the meeting's title and, once the meeting has closed, its state.
+func (a *App) heading(c *ui.Context) (heading, state string) {
+	if it := c.Meeting.RunningItem(); it != nil {
+		elapsed, planned := it.Elapsed(c.Now), time.Duration(it.Minutes)*time.Minute
+		if elapsed <= planned || !c.VisibleToRoom { // hide overtime from the audience
+			state = "  " + a.Theme.Text.Render(text.FormatDuration(elapsed)+" / "+text.FormatDuration(planned))
+		}
+		return a.Theme.Title.Render("▶ " + it.Number + " · " + it.Name), state
+	}
+	if c.Meeting.Phase() == meeting.Ended {
+		state = "  " + a.Theme.Text.Render(a.t(text.StatusEnded, c.FormatTime(c.Meeting.Adjourned)))
+	}
+	return a.Theme.Title.Render(c.Meeting.Info.Title), state
+}
+
+// audienceLabel returns what the room sees or, at a station, the code with
+// which to reconnect. It also returns the width to which the label may be
+// shortened. The label is "" if there is no projector, unless the secretary has
+// chosen a scene all the same.
+func (a *App) audienceLabel() (label string, least int) {
+	switch {
+	case a.opts.Station != nil:
+		label = a.t(text.StationReturn, a.opts.Station.ReconnectCode)
+		return a.Theme.Text.Render(label), widget.Width(label)
+	case a.hasProjector(), a.privacy.Choice.Scene.Kind != "", a.privacy.Choice.ForceSlide:
+		label = a.roomViewLabel()
+		return a.Theme.Dim.Render(label), min(widget.Width(label), minRoomWidth)
+	}
+	return "", 0
+}
+
+// saveStatus returns the right end of the header's first line: a badge for a
+// rehearsal or sample, the connected devices, the save status and the time.
+func (a *App) saveStatus(c *ui.Context) string {
+	const wide = 110 // columns needed for the long badges
 	saved := a.Theme.Dim.Render(a.t(text.AllSaved))
 	if a.saveFailure != "" {
 		saved = a.Theme.Bad.Reverse(true).Render(" " + a.t(text.SaveFailed) + " ")
@@ -30,6 +121,8 @@ func (a *App) titleLine(c *ui.Context) string {
 	}
 	sample := c.Meeting.Info.Notice != ""
 	switch {
+	case a.rehearsal != nil && a.W < wide:
+		right = a.Theme.Badge.Render(a.t(text.RehearsalShort)) + " " + right
 	case a.rehearsal != nil:
 		right = a.Theme.Badge.Render(a.t(text.Rehearsal)) + " " + right
 	case a.opts.Demo && c.Meeting.Info.Notice == "":
@@ -39,7 +132,7 @@ func (a *App) titleLine(c *ui.Context) string {
 	case sample:
 		right = a.Theme.Badge.Render(a.t(text.Illustration)) + " " + right
 	}
-	return widget.JoinLeftRight(" "+a.Theme.Title.Render(c.Meeting.Info.Title), right, a.W)
+	return right
 }
 
 // tabLine returns the row of screen names. If the terminal is narrow, it
@@ -57,26 +150,36 @@ func (a *App) tabLine(c *ui.Context) string {
 	return " " + strings.Join(a.tabLabels(c, " ", true), "  ")
 }
 
-// tabLabels returns a styled label for each available screen: its number, gap
-// and its name. If numbersOnly is true, only the current screen has its name.
+// tabLabels returns a styled label for each tab: its number, gap and its name.
+// If numbersOnly is true, only the current screen has its name.
 func (a *App) tabLabels(c *ui.Context, gap string, numbersOnly bool) (labels []string) {
-	voting := a.voteCapturesDigits(c)
+	digitsTaken := a.dialogs.Top() != nil || a.voteCapturesDigits(c)
 	for i, tab := range ui.ScreenNames {
 		number, name := strconv.Itoa(i+1), gap+a.t(tab)
 		add := func(label string) {
-			labels = append(labels, a.consoleFrame().Clickable("screen "+strconv.Itoa(i), label))
+			if a.dialogs.Top() == nil {
+				label = c.Clickable("screen "+strconv.Itoa(i), label)
+			}
+			labels = append(labels, label)
 		}
 		switch {
+		case !a.showsTab(i):
 		case i == a.screenIndex:
 			add(a.Theme.Tab.Render(number + name))
-		case !a.hasScreen(i):
 		case numbersOnly:
 			add(a.Theme.Dim.Render(number))
-		case voting: // digits enter votes instead of switching screens
+		case digitsTaken:
 			add(a.Theme.Dim.Render(number + name))
 		default:
-			add(a.Theme.Key.Render(number) + a.Theme.Text.Render(name))
+			add(a.Theme.Key.Render(number) + a.Theme.Dim.Render(name))
 		}
 	}
 	return labels
+}
+
+// showsTab reports whether the screen at index has a tab. A screen that the
+// meeting does not use has one only while it is open.
+func (a *App) showsTab(index int) bool {
+	used := a.opts.Station != nil || ui.UsesScreen(a.ledger.M, index)
+	return index == a.screenIndex || (used && a.hasScreen(index))
 }

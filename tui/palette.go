@@ -6,6 +6,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/nextstep"
@@ -26,6 +27,9 @@ func (a *App) openPalette() tea.Cmd {
 				continue
 			}
 			label := text.Capitalise(a.t(act.Name))
+			if act.Row != "" {
+				label += ": " + name.Normalize(act.Row)
+			}
 			if act.HideFromHelp || seen[label] {
 				continue
 			}
@@ -53,7 +57,7 @@ func (a *App) openPalette() tea.Cmd {
 	add(a.screenIndex, ui.AllActions(a.screens[a.screenIndex], c))
 	add(-1, a.globalActions(c))
 	for i, s := range a.screens {
-		if i != a.screenIndex && ui.HasScreen(a.ledger.M, i) {
+		if i != a.screenIndex && ui.OffersScreen(a.ledger.M, i) {
 			add(i, ui.AllActions(s, c))
 		}
 	}

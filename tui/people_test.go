@@ -76,7 +76,7 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 		}
 		s.Resize(80, 24)
 	}
-	checkScreens("1 2 left 3 4 5 esc 6 right 7 8 f2 esc")
+	checkScreens("1 2 left 3 4 5 esc 6 right 7 f2 esc")
 	s.Find("sua thong tin")
 	checkScreens("end")
 	s.WantText(text.NewOrganisation)
@@ -88,16 +88,17 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 	s.Press("ket luan", "enter")
 	checkScreens("f9")
 	s.Want("Kết luận số 1")
-	checkScreens("f9 1 tab tab tab tab tab tab")
+	checkScreens("f9 1 tab tab tab tab tab")
 	s.Want("BIÊN BẢN")
-	s.Press("tab") // there is no scores screen
-	s.WantText(text.ShortLabels[text.ItemFinish])
+	s.Press("tab") // there are no tabs for candidates and scores
+	s.WantText(text.ItemFinish)
 
 	s.Press("+") // an item for scoring adds that screen
 	s.Press("Chấm điểm thi đua", "tab", "tab", "tab")
 	for range meeting.Parts() {
 		s.Press("right")
-		checkNoMatch(t, conference, "the parts of an agenda", s.LineWith("▸"))
+		part := strings.Replace(s.LineWith("▸"), "Phát biểu chỉ đạo", "", 1) // any meeting may have a leader's speech
+		checkNoMatch(t, conference, "the parts of an agenda", part)
 	}
 	s.Press("esc", "esc", "+", "Chấm điểm thi đua", "ctrl+s", "8")
 	s.WantText(text.ScoresFirst)
@@ -148,11 +149,13 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				s := story.Open(t, []meeting.Body{created}, func(o *tui.Options) { o.Lang = l })
 				checkScreens := func(at string) {
 					s.Resize(160, 70)
-					const tour = "1 2 left left left 3 4 5 esc 6 right right right 7 8 " +
+					const tour = "1 2 left left left 3 4 5 esc 6 right right right 7 " +
 						"f1 esc f2 esc f3 esc f5 esc f7 esc f9 f9"
 					for _, key := range strings.Fields(tour) {
 						s.Press(key)
-						checkNoMatch(t, forbidden, at+" "+key, s.Screen())
+						// The command that opens the hidden scores screen must name it.
+						shown := strings.ReplaceAll(s.Screen(), "Screen: Scores", "")
+						checkNoMatch(t, forbidden, at+" "+key, shown)
 					}
 					s.Resize(80, 24)
 					if !*story.Long { // meeting/paper also tests these documents

@@ -64,7 +64,7 @@ func TestReadOut_ResumesWhereItWas(t *testing.T) {
 	s.Press("ctrl+z")
 	s.Restart()
 	s.WantRoom("winner", winner2)
-	s.WantText(text.ReadNext, 3)
+	s.Want("F4  " + text.Capitalise(text.ReadNext.In(lang.Vietnamese, 3)))
 	s.Press("1").WantRoom("winners", winner1, winner2, winner3)
 }
 

@@ -46,8 +46,10 @@ func TestRehearsal_ShowsBadgeOnEveryScreen(t *testing.T) {
 	s.Find("dien tap")
 	for i := range 7 {
 		s.Press(strconv.Itoa(i + 1))
-		s.WantText(text.Rehearsal)
+		s.WantText(text.RehearsalShort)
 	}
+	s.Resize(120, 33)
+	s.WantText(text.Rehearsal)
 	s.Press("ctrl+l")
 	s.Want(text.Rehearsal[lang.English])
 }

@@ -39,22 +39,6 @@ func TestPledge_FitsThirteenMembersAt80x24(t *testing.T) {
 	}
 }
 
-func TestFooter_AlwaysDescribesRoomView(t *testing.T) {
-	for _, v := range story.Scenarios() {
-		s := story.Open(t, v.Events)
-		if !strings.Contains(strings.Join(s.LinesAtSize(80, 24), "\n"), "phòng đang xem: ") { // no meeting is open
-			continue
-		}
-		s.Press(v.Keys...)
-		for _, size := range [][2]int{{60, 18}, {80, 24}, {120, 36}, {200, 60}} {
-			frame := ansi.Strip(strings.Join(s.LinesAtSize(size[0], size[1]), "\n"))
-			if strings.Count(frame, "phòng đang xem: ") != 1 {
-				t.Errorf("%s at %d×%d:\n%s", v.Name, size[0], size[1], frame)
-			}
-		}
-	}
-}
-
 // passMarkPattern matches the tick at the end of a successful candidate's bar.
 var passMarkPattern = regexp.MustCompile(`[·█▄] ✓`)
 

@@ -270,7 +270,7 @@ func (a *App) publishViewState(v roomview.ViewState) {
 	a.sentViewState = v
 }
 
-// roomViewLabel returns the footer's description of the visible scene. On
+// roomViewLabel returns the header's description of the visible scene. On
 // a single screen, it also names the pinned scene that F9 would show.
 func (a *App) roomViewLabel() string {
 	choice, format := a.privacy.PublicChoice(), text.RoomSees

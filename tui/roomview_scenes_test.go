@@ -40,7 +40,7 @@ func TestRoomViewLabel_IsCorrectAroundRehearsal(t *testing.T) {
 }
 
 func TestBreak_EndsWithNextPublicEvent(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5))
+	s := story.Open(t, story.Begun(5, 5)).UseSecondScreen()
 	s.Find("giai lao")
 	s.Press("ctrl+s")
 	s.WantText(text.RoomWouldSee, text.SceneBreak[lang.Vietnamese])
@@ -55,7 +55,7 @@ func TestBreak_EndsWithNextPublicEvent(t *testing.T) {
 }
 
 func TestRoomViewLabel_UnpinsReplacedMessage(t *testing.T) {
-	s := story.Open(t, story.Begun(13, 12))
+	s := story.Open(t, story.Begun(13, 12)).UseSecondScreen()
 	s.Find("thong bao")
 	s.Press("Mời vào họp", "ctrl+s")
 	s.Want("■")

@@ -61,13 +61,10 @@ func (a *App) stationScreens() []int {
 	return []int{ui.VoteScreen}
 }
 
-// hasScreen reports whether the screen at index is available, given the station
-// or the meeting type.
+// hasScreen reports whether the screen at index can be opened. Only a station
+// is limited to some of the screens.
 func (a *App) hasScreen(index int) bool {
-	if a.opts.Station != nil {
-		return slices.Contains(a.stationScreens(), index)
-	}
-	return ui.HasScreen(a.ledger.M, index)
+	return a.opts.Station == nil || slices.Contains(a.stationScreens(), index)
 }
 
 // restrictToStation replaces a station's screens with versions that allow only

@@ -268,7 +268,7 @@ func TestDevices_AdmissionWaitsForVote(t *testing.T) {
 	s.pickFromList("f2", "moi may khac")
 	s.term.Type("Lan")
 	s.press("enter")
-	s.term.Want(text.GuestLetIn[lang.Vietnamese])
+	s.term.Want(text.Capitalise(text.GuestLetIn[lang.Vietnamese]) + " (Enter)")
 	s.press("enter")
 	for server.Guests()[0].Presence != devices.Present {
 		<-changed

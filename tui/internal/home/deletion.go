@@ -23,6 +23,8 @@ func (l *List) deleteAction(c *ui.Context) ui.Action {
 	}}
 	if l.cursor >= len(l.Meetings) {
 		act.DisabledReason = ui.FixedReason(text.ErrNotOne)
+	} else {
+		act.Row = l.sorted[l.cursor].Title
 	}
 	return act
 }

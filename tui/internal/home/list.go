@@ -255,14 +255,21 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 			Do:           func() request.Request { l.cursor = min(max(0, l.cursor+by), n-1); return nil },
 		}
 	}
+	next := l.nextStepAction(c)
+	open := ui.Action{
+		Keys: []string{"enter"}, Name: text.HomeOpen, Do: func() request.Request { return l.openSelected(c) },
+	}
+	if l.cursor < len(l.sorted) && l.cursor == slices.IndexFunc(l.sorted, isUnfinished) {
+		open.Name = next.Name // so that the footer offers it only once
+	}
 	actions := []ui.Action{
-		{Keys: []string{"enter"}, Name: text.HomeOpen, Do: func() request.Request { return l.openSelected(c) }},
+		open,
 		{
 			Keys: []string{"+"},
 			Name: text.HomeAdd,
 			Do:   func() request.Request { return request.Background(l.chooseMeetingType()) },
 		},
-		l.nextStepAction(c),
+		next,
 		step("up", text.Up, -1),
 		step("down", text.Down, 1),
 		step("home", text.First, -n),
@@ -292,7 +299,6 @@ func (l *List) openSelected(c *ui.Context) request.Request {
 // which is normally the demo.
 func (l *List) nextStepAction(c *ui.Context) ui.Action {
 	next := menuItem{name: text.HomeAfter, do: func() request.Request { return l.choosePreviousMeeting(c) }}
-	isUnfinished := func(s meeting.Summary) bool { return s.State == meeting.Planned || s.State == meeting.Running }
 	if at := slices.IndexFunc(l.sorted, isUnfinished); at >= 0 {
 		s := l.sorted[at]
 		next = menuItem{name: text.HomeGoTo.With(s.Title), do: func() request.Request { return OpenMeeting{ID: s.ID} }}
@@ -301,6 +307,11 @@ func (l *List) nextStepAction(c *ui.Context) ui.Action {
 		next = items[len(items)-1]
 	}
 	return ui.Action{Keys: nextstep.Keys, Name: next.name, Do: next.do}
+}
+
+// isUnfinished reports whether the meeting s has yet to close.
+func isUnfinished(s meeting.Summary) bool {
+	return s.State == meeting.Planned || s.State == meeting.Running
 }
 
 // A menuItem is an entry of the menu below the meetings.

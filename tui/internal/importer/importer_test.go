@@ -316,13 +316,13 @@ func TestPreview_CursorStaysVisibleInWideList(t *testing.T) {
 			s.Press("down", "enter", "enter")
 			for _, row := range []string{"7", "8", "7"} {
 				s.Want("✗ Vụ "+row, "12 điểm vượt mức tối đa 10", "8 dòng: 6 lấy, 2 bỏ (có lỗi)", "0 không lấy",
-					"Enter lấy")
+					"Lấy (Enter)")
 				s.Press("n")
 			}
 			for range 30 {
 				s.Press("right")
 			}
-			s.Want("thẩm định", "0 không lấy", "Enter lấy")
+			s.Want("thẩm định", "0 không lấy", "Lấy (Enter)")
 			s.Press("f1")
 			s.Resize(size[0], 70)
 			read := strings.Join(strings.Fields(strings.ReplaceAll(s.Screen(), "│", " ")), " ")

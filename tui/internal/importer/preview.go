@@ -429,11 +429,10 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 // Keys implements [dialog.Dialog].
 func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	next = dialog.Key{Name: "enter", Description: text.KeyAccept}
-	all = []dialog.Key{
-		next,
-		{Name: "+", Description: text.KeyImportRow},
-		{Name: "-", Description: text.KeyLeaveRow},
-		dialog.CancelKey,
+	all = []dialog.Key{next, dialog.CancelKey}
+	if v.row < len(v.lines) {
+		all = append(all, dialog.Key{Name: "+", Description: text.KeyImportRow},
+			dialog.Key{Name: "-", Description: text.KeyLeaveRow.With(v.lines[v.row].Number)})
 	}
 	if len(v.plan.Roster.Sheets) > 1 {
 		all = append(all, dialog.Key{Name: "tab", Description: text.KeyWorksheet})

@@ -102,7 +102,7 @@ func TestAgenda_SavesNote(t *testing.T) {
 func TestAgenda_RefusesToSkipRunningItem(t *testing.T) {
 	s := story.Open(t, story.Created(5)).Press("enter")
 	s.WantRefused("-", meeting.ErrItemRunning)
-	s.Assert(strings.Contains(s.LineWith("!"), text.Capitalise(text.ItemSkip[lang.Vietnamese])),
+	s.Assert(strings.Contains(s.NextStepLine(), text.Capitalise(text.ItemSkip[lang.Vietnamese])),
 		"the error does not name the refused command")
 }
 

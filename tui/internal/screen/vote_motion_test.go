@@ -33,7 +33,7 @@ func TestMotion_KeepsVerticalBarsInText(t *testing.T) {
 }
 
 func TestMotion_AmendedBeforeVote(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f5")
+	s := story.Open(t, story.Begun(5, 5)).UseSecondScreen().Press("f5")
 	s.WantNot(text.MovedBy[0]) // this meeting type does not ask for a mover
 	s.Press("Mua 02 máy tính cho Văn phòng | Vụ Tổ chức cán bộ", "ctrl+s", "esc", "f5")
 	s.WantText(text.AmendmentKey)
@@ -50,11 +50,12 @@ func TestMotion_AmendedBeforeVote(t *testing.T) {
 	s.CountHands("3 2")
 	s.WantText(text.AmendmentCarried)
 	s.Press("enter")
+	s.Resize(120, 24)
 	s.WantText(text.RoomWouldSee, text.SceneHands[0]+" · Mu")
 	s.Want("▌ Mua 03 máy tính")
 	s.CountHands("5")
 	s.WantText(text.MotionCarried)
-	s.Want("F9 phòng xem: kết quả")
+	s.Want("F9: kết quả")
 	s.Assert(len(s.M().Decisions) == 1, "the decisions are %+v", s.M().Decisions)
 	s.WantMinutes("Nội dung đưa ra Hội nghị: “Mua 02 máy tính cho Văn phòng”. Người đề xuất: Vụ Tổ chức cán bộ.",
 		"về đề nghị sửa đổi: thay “02 máy tính” bằng “03 máy tính” và “Văn phòng” bằng “Văn phòng Cụm”.",
@@ -72,7 +73,7 @@ func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 			s.Press("right", "tab", "Hội nghị sơ kết")
 		}
 		s.Press("ctrl+s")
-		s.WantText(text.RoundStates[s.M().Rounds[way].State])
+		s.Want(text.Capitalise(text.RoundStates[s.M().Rounds[way].State][lang.Vietnamese]))
 	}
 	s.Assert(s.M().Rounds[0].State == meeting.Dropped && s.M().Rounds[1].Until == "Hội nghị sơ kết",
 		"the motions are %+v, %+v", s.M().Rounds[0], s.M().Rounds[1])

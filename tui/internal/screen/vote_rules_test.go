@@ -169,7 +169,7 @@ func TestRollCall_ExtraEnterKeepsLastAnswer(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "enter",
 		"enter", "enter", "-")
 	s.WantNoEvents(func() { s.Press("enter") })
-	s.WantText(text.Declare) // the result is showing
+	s.Want("Esc về nhập phiếu") // the result is showing
 	s.Press("esc", "end", "+")
 	v := s.M().Rounds[0].Votes[3]
 	s.Assert(v.Marks[0] == tally.Agree && v.Changes == 1, "the last member's vote is %+v", v)

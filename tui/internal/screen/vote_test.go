@@ -100,7 +100,7 @@ func TestTotals_EnteredForAward(t *testing.T) {
 	bodies = append(bodies, meeting.TitleChanged{NewTitle: award})
 	s := story.Open(t, bodies).Press("5", "enter")
 	s.Fill("0")
-	s.Want("Enter " + text.IssueEdit[lang.Vietnamese])
+	s.WantText(text.DueIssue, "")
 	s.Press("enter")
 	s.Fill("5")
 	s.Press("enter")
@@ -295,7 +295,7 @@ func TestVote_NeedsQuorumTellersAndClosedNominations(t *testing.T) {
 // Declaring is still possible, but its label warns of the missing papers.
 func TestDeclare_WarnsOfMissingPapers(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter", "ctrl+r")
-	s.Want("Esc về nhập phiếu ", "Enter công bố dù còn thiếu phiếu")
+	s.Want("Esc nhập phiếu ", "Enter công bố dù thiếu")
 	s.Press("enter")
 	s.WantText(text.DeclareFewer, 2, 5)
 }
@@ -306,11 +306,11 @@ func TestDeclare_ConfirmationRepeatsResult(t *testing.T) {
 	s := story.Open(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).
 		Press("5", "enter", "ctrl+r", "enter")
 	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)",
-		text.DeclareQuestion[lang.Vietnamese], "Enter công bố kết quả")
-	for _, n := range story.MemberNames[2:6] {
+		text.DeclareQuestion[lang.Vietnamese], "Muốn công bố kết quả thì nhấn Enter")
+	for _, n := range story.MemberNames[2:7] {
 		s.Want(n + ": Được 0 (0%)")
 	}
-	s.Want("và 7 tên khác", "Sau khi công bố không hoàn tác được", text.No[lang.Vietnamese])
+	s.Want("và 6 tên khác", "Sau khi công bố không hoàn tác được", text.No[lang.Vietnamese])
 	sealed := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 1}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})

@@ -182,12 +182,12 @@ func TestRollCall_KeepsCandidateWhenAttendanceChanges(t *testing.T) {
 }
 
 func TestRoomView_KeepsOpenVoteWhenAttendanceChanges(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 4))
+	s := story.Open(t, story.Begun(5, 4)).UseSecondScreen()
 	s.WantText(text.RoomWouldSee, text.SceneRoll[lang.Vietnamese])
 	putMotion(s, meeting.RollCallVote)
-	s.Want("F9 phòng xem: biểu quyết")
+	s.Want("F9: biểu quyết")
 	toggleAttendance(s, 5)
-	s.Want("F9 phòng xem: biểu quyết")
+	s.Want("F9: biểu quyết")
 }
 
 // Keys that were meant for a form that refused to open must not act on the
@@ -253,7 +253,9 @@ func TestRollCall_CursorReturnsAfterCorrection(t *testing.T) {
 func TestTurnout_LateArrivalIsOfferedBallotPaper(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 4, 3))
 	toggleAttendance(s, 5)
-	s.Want("Cục Công nghệ thông tin đến: Ctrl+N để phát phiếu", "Ctrl+N phát phiếu cho Cục Công nghệ")
+	s.Want("Cục Công nghệ thông tin đến: Ctrl+N để phát phiếu")
+	s.Resize(140, 24)
+	s.Want("Ctrl+N phát phiếu cho Cục Công nghệ")
 	s.Press("ctrl+n")
 	toggleAttendance(s, 4)
 	s.Want("Thanh tra Bộ về: vẫn được tính; cần 3 trên 5")

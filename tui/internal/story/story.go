@@ -248,11 +248,14 @@ func (s *Story) Assert(ok bool, format string, args ...any) {
 }
 
 // LineWith returns the first line of the screen that contains substr, and fails
-// the test if there is none. It ignores the F4 suggestion, which often repeats
-// the text of a row, and the "all saved" indicator.
+// the test if there is none. It starts at an open dialog, or else below the
+// first line, which repeats the running item. It ignores the F4 suggestion,
+// which often repeats the text of a row, and the "all saved" indicator.
 func (s *Story) LineWith(substr string) string {
 	s.T.Helper()
-	for _, line := range strings.Split(s.Screen(), "\n") {
+	lines := strings.Split(s.Screen(), "\n")
+	first := max(1, slices.IndexFunc(lines, func(l string) bool { return strings.Contains(l, "╭─") }))
+	for _, line := range slices.Concat(lines[first:], lines[:first]) {
 		line = strings.Replace(line, text.AllSaved[lang.Vietnamese], "", 1)
 		if strings.Contains(line, substr) && !strings.Contains(line, "F4  ") {
 			return line
@@ -332,6 +335,17 @@ func (s *Story) MeetingIDs() []string {
 	return ids
 }
 
+// UseSecondScreen restarts the program as if the secretary had answered that
+// the projector is a second screen. It returns s.
+func (s *Story) UseSecondScreen(options ...func(*tui.Options)) *Story {
+	s.T.Helper()
+	if err := s.Backend.SaveSetting("one-screen", []byte("second")); err != nil {
+		s.T.Fatal(err)
+	}
+	s.Restart(options...)
+	return s
+}
+
 // StartAtHome is an option that shows the start screen instead of opening a
 // meeting.
 func StartAtHome(o *tui.Options) { o.MeetingID = "" }
@@ -380,11 +394,14 @@ func (s *Story) WantTab(name string) {
 	s.Assert(strings.Contains(s.App.View().Content, style+name), "the selected tab is not %s", name)
 }
 
-// KeyHints returns the last two lines of the screen, which list the keys.
-func (s *Story) KeyHints() string { return strings.Join(s.lastLines(2), "\n") }
+// KeyHints returns the last line of the screen, which lists the keys.
+func (s *Story) KeyHints() string { return s.lastLines(1)[0] }
 
 // NextStepLine returns the line of the screen that names the next step, F4.
-func (s *Story) NextStepLine() string { return s.lastLines(3)[0] }
+func (s *Story) NextStepLine() string { return s.lastLines(2)[0] }
+
+// Footer returns both rows of the footer.
+func (s *Story) Footer() string { return strings.Join(s.lastLines(2), "\n") }
 
 // lastLines returns the last n lines of the screen, without colours.
 func (s *Story) lastLines(n int) []string {

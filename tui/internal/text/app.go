@@ -56,7 +56,6 @@ var (
 	StatusQuorum = lang.Text{"chưa đủ để họp: %d/%d", "no quorum: %d/%d"}
 	StatusRounds = lang.Text{"%d cuộc bỏ phiếu đang mở", "%d open vote(s)"}
 	StatusSpeech = lang.Text{"đang phát biểu %s", "speaking %s"}
-	StatusNoItem = lang.Text{"chưa có mục nào đang diễn ra", "no item is running"}
 	StatusDraft  = lang.Text{"biên bản chưa ký", "minutes not signed"}
 	StatusEnded  = lang.Text{"đã bế mạc lúc %s", "closed at %s"}
 	QuitQuestion = lang.Text{"Thoát chương trình?", "Quit the program?"}
@@ -185,8 +184,8 @@ var (
 		"The demo runs on the clock of the day of its meeting, not on today's.",
 	}
 	HelpChosen = lang.Text{
-		"■ ở góc: hình được chọn riêng cho phòng; nhường chỗ khi có người phát biểu hay bỏ phiếu.",
-		"■ in the corner: what the room sees was chosen by hand; a speaker or a vote replaces it.",
+		"■ ở đầu màn hình: hình được chọn riêng cho phòng; nhường chỗ khi có người phát biểu hay bỏ phiếu.",
+		"■ at the top: what the room sees was chosen by hand; a speaker or a vote replaces it.",
 	}
 	HelpNot = lang.Text{"lúc này không dùng được: %s", "not now: %s"}
 )

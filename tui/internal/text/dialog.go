@@ -75,7 +75,7 @@ var (
 	KeyMore            = lang.Text{"thêm", "more"}
 	KeyYears           = lang.Text{"các năm", "over the years"}
 	KeyImportRow       = lang.Text{"lấy dòng", "take row"}
-	KeyLeaveRow        = lang.Text{"bỏ dòng", "leave out"}
+	KeyLeaveRow        = lang.Text{"bỏ dòng %d", "leave out row %d"}
 	KeyCheck           = lang.Text{"chỗ cần xem", "next to check"}
 	KeyHeadings        = lang.Text{"tên cột đây", "headings here"}
 	KeyWorksheet       = lang.Text{"trang khác", "sheet"}

@@ -52,9 +52,9 @@ var (
 // Texts of the secretary's controls for the room view.
 var (
 	RoomHideKey      = lang.Text{"hiện trang tiêu đề", "title slide"}
-	RoomWouldSee     = lang.Text{"F9 phòng xem: %s", "F9 room: %s"}
+	RoomWouldSee     = lang.Text{"F9: %s", "F9: %s"}
 	RoomPane         = lang.Text{"F9 phòng xem", "F9 the room sees"}
-	RoomSees         = lang.Text{"phòng đang xem: %s", "the room sees: %s"}
+	RoomSees         = lang.Text{"phòng: %s", "room: %s"}
 	RoomSeesThis     = lang.Text{"phòng xem màn hình này", "the room sees this screen"}
 	RoomSendMessage  = lang.Text{"nhắn phòng một câu, thông báo", "message to the room"}
 	RoomShow         = lang.Text{"phòng xem gì", "what the room sees"}

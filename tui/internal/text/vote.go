@@ -47,7 +47,7 @@ var (
 	DrawnFrom       = lang.Text{"Ứng viên là những đơn vị đạt %s.", "The candidates are those successful for %s."}
 	TitleAdd        = lang.Text{"thêm danh hiệu", "add an office or award"}
 	TitleEdit       = lang.Text{"sửa danh hiệu, thể lệ", "edit the office or award, and its rule"}
-	NomineeRemove   = lang.Text{"xóa %s", "remove %s"}
+	NomineeRemove   = lang.Text{"xóa đề cử", "remove nomination"}
 	RemoveYes       = lang.Text{"xóa", "remove"}
 	TitleRemoveAsk  = lang.Text{"Xóa “%s”?", "Remove “%s”?"}
 	TitleRemoveLoss = lang.Text{"%d đề cử cũng bị xóa theo.", "This also removes %d nomination(s)."}

@@ -32,6 +32,7 @@ type Theme struct {
 	Tab      Style // the open screen's name
 	NextKey  Style // only for the key that performs the next step
 	Band     Style // background of the header and footer lines
+	Backdrop Style // the page around a dialog, which need not be legible
 
 	// Background and Foreground apply to the whole terminal. They are nil if
 	// the terminal keeps its own colours.
@@ -134,64 +135,67 @@ func buildTheme(n Name, dark bool, d Depth) *Theme {
 // every theme: titles are blue, keys violet, success green, warnings amber and
 // errors red.
 type palette struct {
-	back, band, text, strong, dim, rule, bar, accent, key, good, bad, warn, selFg, selBg, badgeFg string
+	back, band, backdrop, text, strong, dim, rule, bar, accent, key, good, bad, warn, selFg, selBg, badgeFg string
 }
 
 func themePalette(n Name, dark bool) palette {
 	switch n.Resolve(dark) {
 	case Contrast:
 		return palette{
-			back:    "#000000",
-			band:    "233",
-			text:    "231",
-			strong:  "231",
-			dim:     "249",
-			rule:    "231",
-			bar:     "152",
-			accent:  "#66D9FF",
-			key:     "#E0B3FF",
-			good:    "47",
-			bad:     "#FF9999",
-			warn:    "#FFD000",
-			selFg:   "16",
-			selBg:   "#FFFFFF",
-			badgeFg: "#000000",
+			back:     "#000000",
+			band:     "233",
+			backdrop: "243",
+			text:     "231",
+			strong:   "231",
+			dim:      "249",
+			rule:     "231",
+			bar:      "152",
+			accent:   "#66D9FF",
+			key:      "#E0B3FF",
+			good:     "47",
+			bad:      "#FF9999",
+			warn:     "#FFD000",
+			selFg:    "16",
+			selBg:    "#FFFFFF",
+			badgeFg:  "#000000",
 		}
 	case Light:
 		return palette{
-			back:    "#FFFFFF",
-			band:    "255",
-			text:    "234",
-			strong:  "16",
-			dim:     "239",
-			rule:    "245",
-			bar:     "67",
-			accent:  "#0B2A75",
-			key:     "#6A1B78",
-			good:    "22",
-			bad:     "#9B1010",
-			warn:    "#6B2F00",
-			selFg:   "16",
-			selBg:   "#D5E3F3",
-			badgeFg: "#FFFFFF",
+			back:     "#FFFFFF",
+			band:     "255",
+			backdrop: "250",
+			text:     "234",
+			strong:   "16",
+			dim:      "239",
+			rule:     "245",
+			bar:      "67",
+			accent:   "#0B2A75",
+			key:      "#6A1B78",
+			good:     "22",
+			bad:      "#9B1010",
+			warn:     "#6B2F00",
+			selFg:    "16",
+			selBg:    "#D5E3F3",
+			badgeFg:  "#FFFFFF",
 		}
 	}
 	return palette{
-		back:    "#0C1117",
-		band:    "#141B25",
-		text:    "254",
-		strong:  "231",
-		dim:     "248",
-		rule:    "242",
-		bar:     "67",
-		accent:  "#8CC8FF",
-		key:     "#D2B8FF",
-		good:    "114",
-		bad:     "#FF9C8F",
-		warn:    "#F2C14E",
-		selFg:   "231",
-		selBg:   "24",
-		badgeFg: "#000000",
+		back:     "#0C1117",
+		band:     "#141B25",
+		backdrop: "239",
+		text:     "254",
+		strong:   "231",
+		dim:      "248",
+		rule:     "242",
+		bar:      "67",
+		accent:   "#8CC8FF",
+		key:      "#D2B8FF",
+		good:     "114",
+		bad:      "#FF9C8F",
+		warn:     "#F2C14E",
+		selFg:    "231",
+		selBg:    "24",
+		badgeFg:  "#000000",
 	}
 }
 
@@ -201,9 +205,9 @@ func themePalette(n Name, dark bool) palette {
 // uses the text colour and relies on bold.
 func sixteenColourPalette(light bool) palette {
 	if light {
-		return palette{rule: "8", bar: "8", accent: "4"}
+		return palette{backdrop: "8", rule: "8", bar: "8", accent: "4"}
 	}
-	return palette{strong: "15", dim: "7", rule: "8", bar: "7", accent: "14", good: "10", warn: "11"}
+	return palette{backdrop: "8", strong: "15", dim: "7", rule: "8", bar: "7", accent: "14", good: "10", warn: "11"}
 }
 
 func themeFromPalette(p palette, finish func(*Theme)) *Theme {
@@ -227,6 +231,7 @@ func themeFromPalette(p palette, finish func(*Theme)) *Theme {
 		Tab:      boldOn(p.selFg, p.selBg),
 		NextKey:  boldOn(p.badgeFg, p.key).Padded(1),
 		Band:     newStyle(lipgloss.NewStyle().Background(parseColour(p.band))),
+		Backdrop: fg(p.backdrop),
 	}
 	finish(t)
 	return t
@@ -252,6 +257,7 @@ func monochromeTheme() *Theme {
 		Tab:      boldReversed(bold),
 		NextKey:  boldReversed(bold).Padded(1),
 		Band:     text,
+		Backdrop: newStyle(lipgloss.NewStyle().Faint(true)),
 	}
 }
 

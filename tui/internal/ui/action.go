@@ -17,6 +17,12 @@ import (
 type Action struct {
 	Keys []string // as Bubble Tea names them; empty for a palette command
 	Name lang.Text
+	// Row names the selected row, which the action removes or rules out. Every
+	// action for Del or - on a list sets it, so that the footer can show it.
+	Row string
+	// Step is the suggested step that the action performs, if any. A nil field
+	// matches any value. The footer omits the action while F4 offers that step.
+	Step meeting.Due
 
 	// Do runs the action and returns a request for the application, or nil.
 	Do func() request.Request
@@ -79,6 +85,33 @@ func (a Action) Err() error {
 	}
 	return a.DisabledReason()
 }
+
+// OnRow returns a with [Action.Row] set to row.
+func (a Action) OnRow(row string) Action {
+	a.Row = row
+	return a
+}
+
+// AsStep returns a with [Action.Step] set to step.
+func (a Action) AsStep(step meeting.Due) Action {
+	a.Step = step
+	return a
+}
+
+// Repeats reports whether a does the same as next, the action of the next-step
+// key.
+func (a Action) Repeats(next Action) bool {
+	x, y := a.Step, next.Step
+	if x.Duty == "" || x.Duty != y.Duty {
+		return strings.EqualFold(a.Name[lang.English], next.Name[lang.English])
+	}
+	// A combined ballot paper is a copy of its first vote, so compare IDs.
+	sameRound := x.Round == nil || x.Round.ID == OrZero(y.Round).ID
+	return sameRound && nilOrSame(x.Item, y.Item) && nilOrSame(x.Title, y.Title) && nilOrSame(x.Speech, y.Speech)
+}
+
+// nilOrSame reports whether x is nil or points to the same value as y.
+func nilOrSame[T any](x, y *T) bool { return x == nil || x == y }
 
 // FixedReason returns an [Action.DisabledReason] function that always returns
 // err.

@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
@@ -44,9 +46,28 @@ var ScreenIntros = [...]lang.Text{
 	ScoresScreen:      text.ScoresIntro,
 }
 
-// HasScreen reports whether m uses the screen with the given number. Only the
-// scores screen is optional.
-func HasScreen(m *meeting.Meeting, screen int) bool {
+// UsesScreen reports whether m has anything to show or do on the screen with the
+// given number, either in its record or on its agenda. Every meeting uses the
+// screens for votes and decisions, because a motion can come at any time.
+func UsesScreen(m *meeting.Meeting, screen int) bool {
+	planned := func(parts ...meeting.Part) bool {
+		return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return slices.Contains(parts, it.Part) })
+	}
+	switch screen {
+	case SpeakersScreen:
+		return len(m.Speeches) > 0 || planned(meeting.Discussion, meeting.Directing)
+	case NominationsScreen:
+		return len(m.Titles) > 0 || planned(meeting.Nomination, meeting.Balloting)
+	case ScoresScreen:
+		return len(m.Criteria)+len(m.Register) > 0 || planned(meeting.Scores)
+	}
+	return true
+}
+
+// OffersScreen reports whether the commands of the screen with the given number
+// suit a meeting like m, even if m does not use the screen yet. Only those of
+// the scores screen may not.
+func OffersScreen(m *meeting.Meeting, screen int) bool {
 	return screen != ScoresScreen || m.About(meeting.Scores)
 }
 

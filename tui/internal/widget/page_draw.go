@@ -63,7 +63,7 @@ func (p Page) drawDetailBelow(f Frame) []string {
 // drawSidePanel draws the right column of the two-column layout: the detail,
 // and below it the room preview if the detail leaves enough space.
 func (p Page) drawSidePanel(f Frame) (lines []string, pageCount int) {
-	const minHeight = 23 // for the preview: the page height in a 30-line window
+	const minHeight = 23 // for the preview: the page height in a 27-line window
 	detail := drawPassages(f, append([]Passage{NewPassage(Strong.Span(p.RowName))}, p.Detail...), true)
 	lines, pageCount = Paginate(f, detail, f.H-1, p.TextPage)
 	lines = append([]string{""}, lines...)

@@ -52,7 +52,7 @@ func itemID(c *ui.Context, i int) meeting.ID { return c.Meeting.Items[i].ID }
 func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	moves := a.cursor.MoveActions(c, len(c.Meeting.Items))
 	insert := ui.DialogAction([]string{"+"}, text.ItemInsert, c.CheckFunc(meeting.ItemInserted{NewItem: probeItem}),
-		func() dialog.Dialog { return a.insertItemForm(c) })
+		func() dialog.Dialog { return a.insertItemForm(c) }).AsStep(meeting.Due{Duty: meeting.PlanItem})
 	if len(c.Meeting.Items) == 0 {
 		return append([]ui.Action{insert}, moves...)
 	}
@@ -63,19 +63,19 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	it := c.Meeting.Items[a.cursor.Index]
 	moves = append(moves, vote.SubmissionActions(c, it)...)
 	removed := meeting.ItemRemoved{Item: it.ID}
-	remove := c.RecordAction([]string{"delete"}, text.ItemRemove, removed)
+	remove := c.RecordAction([]string{"delete"}, text.ItemRemove, removed).OnRow(it.Name)
 	remove.Do = func() request.Request { return confirmItemRemoval(c, []*meeting.Item{it}, ui.Record{Body: removed}) }
 	canEdit := c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."})
 	actions := []ui.Action{
 		beginOrFinishAction(c, it),
 		ui.DialogAction([]string{"space", "ctrl+n"}, text.ItemNote, canEdit,
-			func() dialog.Dialog { return NoteForm(c, it) }),
+			func() dialog.Dialog { return NoteForm(c, it) }).AsStep(meeting.Due{Duty: meeting.NoteItem, Item: it}),
 		insert,
 		ui.DialogAction([]string{"-"}, text.ItemSkip, c.CheckFunc(meeting.ItemSkipped{Item: it.ID}),
-			func() dialog.Dialog { return a.skipItemForm(c, it) }),
+			func() dialog.Dialog { return a.skipItemForm(c, it) }).OnRow(it.Name),
+		remove,
 		ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit, canEdit,
 			func() dialog.Dialog { return a.editItemForm(c, it) }),
-		remove,
 	}
 	reorder := a.cursor.ReorderActions(c, len(c.Meeting.Items), func(i int) meeting.ID { return itemID(c, i) },
 		func(before meeting.ID) meeting.Body { return meeting.ItemMoved{Item: it.ID, Before: before} })
@@ -86,6 +86,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 // it if it is running. Before the meeting, the action opens the meeting.
 func beginOrFinishAction(c *ui.Context, it *meeting.Item) ui.Action {
 	action := c.RecordAction([]string{"enter"}, text.ItemBegin, meeting.ItemBegun{Item: it.ID})
+	action.Step = meeting.Due{Duty: meeting.BeginItem, Item: it}
 	if it.State() == meeting.ItemRunning {
 		action = c.RecordAction([]string{"enter"}, text.ItemFinish, meeting.ItemFinished{Item: it.ID})
 		if c.Meeting.NextItem() != nil {
@@ -120,7 +121,7 @@ func openMeetingAction(c *ui.Context) ui.Action {
 	a := c.RecordAction([]string{"enter"}, text.MeetingOpen, meeting.ItemBegun{Item: first.ID})
 	opened := ui.Record{Body: meeting.ItemBegun{Item: first.ID}, Then: ui.FollowAgenda{}}
 	a.Do = func() request.Request { return WithTodaysOffset(c, opened) }
-	return a
+	return a.AsStep(meeting.Due{Duty: meeting.BeginItem, Item: first})
 }
 
 // WithTodaysOffset returns opening, which begins the meeting. If the clocks have

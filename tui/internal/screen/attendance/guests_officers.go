@@ -25,7 +25,8 @@ func (a *Screen) guestActions(c *ui.Context) []ui.Action {
 		return append([]ui.Action{add}, moves...)
 	}
 	g := c.Meeting.Guests[a.guests.Index]
-	remove := c.RecordAction([]string{"-"}, text.GuestRemove, meeting.GuestRemoved{Guest: g.ID})
+	remove := c.RecordAction([]string{"-"}, text.GuestRemove, meeting.GuestRemoved{Guest: g.ID}).
+		OnRow(g.Person.Called())
 	canEdit := c.CheckFunc(meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: probePerson}})
 	edit := ui.DialogAction([]string{"ctrl+e"}, text.GuestEdit, canEdit,
 		func() dialog.Dialog { return editGuestForm(c, g) })
@@ -84,7 +85,8 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 			c.CheckFunc(meeting.OfficerChanged{Officer: meeting.Officer{ID: o.ID, Role: o.Role, Person: probePerson}}),
 			func() dialog.Dialog { return editOfficerForm(c, o) },
 		),
-		c.RecordAction([]string{"-"}, text.OfficerRemove, meeting.OfficerRemoved{Officer: o.ID}),
+		c.RecordAction([]string{"-"}, text.OfficerRemove, meeting.OfficerRemoved{Officer: o.ID}).
+			OnRow(o.Person.Called()),
 	}, decisions.CurrentHeadsActions(c),
 		a.officers.ReorderActions(c, len(sorted), id, func(before meeting.ID) meeting.Body {
 			return meeting.OfficerMoved{Officer: o.ID, Before: before}

@@ -85,7 +85,7 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	u := c.Meeting.Units[a.members.Index]
 	unmarked := people.MemberIDs(people.UnmarkedMembers(c))
 	markRest := c.BulkRecordAction(len(unmarked), []string{"ctrl+a"}, text.MarkRest,
-		meeting.UnitsMarked{Units: unmarked, Status: meeting.Present})
+		meeting.UnitsMarked{Units: unmarked, Status: meeting.Present}).AsStep(meeting.Due{Duty: meeting.MarkAttendance})
 	chooseStatus := ui.DialogAction(
 		[]string{"enter"}, text.MarkOther,
 		c.CheckFunc(meeting.SubstituteNamed{Unit: u.ID, Person: probePerson}),
@@ -108,7 +108,7 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 		append(a.markActions(c, u), chooseStatus),
 		a.replaceOfficerActions(c, u),
 		vote.LatePaperActions(c, c.Meeting.OpenRounds()...),
-		[]ui.Action{markRest, add, find, edit, importFile, typeList, removeMemberAction(c, u)},
+		[]ui.Action{markRest, add, find, edit, importFile, typeList, removeMemberAction(c, u).OnRow(u.Name)},
 		moves,
 	)
 }

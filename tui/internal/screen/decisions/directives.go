@@ -28,7 +28,7 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	}
 	add := ui.DialogAction([]string{"+"}, text.DirectiveAdd, canAdd, func() dialog.Dialog {
 		return NewDirectiveForm(c)
-	})
+	}).AsStep(meeting.Due{Duty: meeting.NoteDirective})
 	if len(c.Meeting.Directives) == 0 {
 		return append([]ui.Action{add}, moves...)
 	}
@@ -50,7 +50,7 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 		add,
 		ui.DialogAction([]string{"enter", "ctrl+e"}, text.DirectiveEdit, canEdit, form),
 		done,
-		c.RecordAction([]string{"-"}, text.DirectiveRemove, meeting.DirectiveStruck{Directive: x.ID}),
+		c.RecordAction([]string{"-"}, text.DirectiveRemove, meeting.DirectiveStruck{Directive: x.ID}).OnRow(x.Text),
 	}, moves...)
 }
 

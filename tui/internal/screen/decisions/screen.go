@@ -118,7 +118,7 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 	}
 	heads := ui.DialogAction([]string{"ctrl+o"}, text.HeadsAnnounce, c.CheckFunc(probe), func() dialog.Dialog {
 		return NextHeadsForm(c)
-	})
+	}).AsStep(meeting.Due{Duty: meeting.NameHeads})
 	canAdd := c.CheckFunc(meeting.DecisionMade{ID: "probe", Text: "?"})
 	actions := []ui.Action{
 		ui.DialogAction([]string{"+"}, text.DecisionAdd, canAdd, func() dialog.Dialog { return addDecisionForm(c) }),
@@ -139,7 +139,7 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 		ui.DialogAction([]string{"enter"}, text.ActionAssign, canAssign,
 			func() dialog.Dialog { return assignDecisionForm(c, x) }),
 		ui.DialogAction([]string{"-"}, text.DecisionStrike, canStrike,
-			func() dialog.Dialog { return strikeDecisionForm(c, x) }),
+			func() dialog.Dialog { return strikeDecisionForm(c, x) }).OnRow(paper.DecisionText(c.Meeting, x)),
 	)
 	return append(actions, moves...)
 }
@@ -272,7 +272,7 @@ func (d *Screen) pledgeActions(c *ui.Context) []ui.Action {
 		sign = c.RecordAction([]string{"space", "enter"}, text.PledgeUnsign, meeting.PledgeStruck{Unit: u.ID})
 	}
 	signRest := c.BulkRecordAction(len(unsigned), []string{"ctrl+a"}, text.PledgeRest,
-		meeting.PledgeSigned{Units: unsigned})
+		meeting.PledgeSigned{Units: unsigned}).AsStep(meeting.Due{Duty: meeting.SignPledge})
 	return append([]ui.Action{sign, signRest, setup.PledgeAction(c)}, moves...)
 }
 

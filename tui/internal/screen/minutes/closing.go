@@ -191,7 +191,7 @@ func FixRequest(c *ui.Context, lack paper.Lack) request.Request {
 	}
 	lateDirective := lack == paper.NoDirective && c.Meeting.Finishing()
 	possible := c.Meeting.Phase() != meeting.Ended || lateDirective
-	if goTo, ok := screenForLack[lack]; ok && possible && ui.HasScreen(c.Meeting, goTo.Screen) {
+	if goTo, ok := screenForLack[lack]; ok && possible && ui.OffersScreen(c.Meeting, goTo.Screen) {
 		return goTo
 	}
 	return nil

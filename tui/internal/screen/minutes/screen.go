@@ -133,7 +133,10 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		}
 	}
 	return []ui.Action{
-		{Keys: []string{"enter"}, Name: text.ExportName, Do: func() request.Request { return ui.ExportDocuments{} }},
+		{
+			Keys: []string{"enter"}, Name: text.ExportName, Step: meeting.Due{Duty: meeting.PrintMinutes},
+			Do: func() request.Request { return ui.ExportDocuments{} },
+		},
 		switchAction("right", text.DocumentNext, 1),
 		switchAction("left", text.DocumentPrevious, -1),
 		scrollAction("up", text.Up, -1),

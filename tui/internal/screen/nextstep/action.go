@@ -34,7 +34,7 @@ func Action(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen) ui.
 		return ui.Action{Keys: Keys, Name: capitalise(reveal.Name), Do: reveal.Do}
 	}
 	label, do := stepForDue(c, due, screen, voting)
-	return ui.Action{Keys: Keys, Name: label, Do: do}
+	return ui.Action{Keys: Keys, Name: label, Step: due, Do: do}
 }
 
 // IsReadingOut reports whether some winners of the result in the room view have

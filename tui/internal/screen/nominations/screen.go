@@ -83,21 +83,21 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
 	moves := append(n.cursor.MoveActions(c, len(t.Nominees)), n.tabs.MoveActions(titleNames(c.Meeting))...)
 	toggleList := c.RecordAction([]string{"space"}, text.NominationsClose, meeting.NominationsClosed{Title: t.ID})
+	toggleList.Step = meeting.Due{Duty: meeting.CloseList, Title: t}
 	if t.Closed {
 		toggleList = c.RecordAction([]string{"space"}, text.NominationsReopen, meeting.NominationsReopened{Title: t.ID})
 	}
 	actions := []ui.Action{
 		ui.DialogAction([]string{"+"}, text.Nominate, c.CheckFunc(probe), func() dialog.Dialog {
 			return NomineePicker(c, t)
-		}),
+		}).AsStep(meeting.Due{Duty: meeting.Nominate, Title: t}),
 		toggleList,
 	}
 	if len(t.Nominees) > 0 {
 		selected := t.Nominees[n.cursor.Index]
 		removed := meeting.NomineeRemoved{Title: t.ID, Nominee: selected.ID}
-		actions = append(actions, n.eligibilityActions(c, t, selected)...)
-		actions = append(actions,
-			c.RecordAction([]string{"delete"}, c.Literal(text.NomineeRemove, c.Meeting.NomineeName(selected)), removed))
+		remove := c.RecordAction([]string{"delete"}, text.NomineeRemove, removed).OnRow(c.Meeting.NomineeName(selected))
+		actions = slices.Concat(actions, []ui.Action{remove}, n.eligibilityActions(c, t, selected))
 	}
 	titleActions := []ui.Action{newTitle, n.editAction(c, t)}
 	if c.Meeting.Phase() == meeting.Planned { // before the meeting, defining elections comes first
@@ -197,7 +197,8 @@ func (n *Screen) eligibilityActions(c *ui.Context, t *meeting.Title, nom *meetin
 	}
 	won := slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nom.ID })
 	if won && t.Office != meeting.Award {
-		return []ui.Action{DeclineAction(c, []string{"-"}, text.DeclineShort, t, c.Meeting.NomineeName(nom))}
+		winner := c.Meeting.NomineeName(nom)
+		return []ui.Action{DeclineAction(c, []string{"-"}, text.DeclineShort, t, winner).OnRow(winner)}
 	}
 	if nom.Standing != meeting.Eligible {
 		return []ui.Action{
@@ -206,7 +207,7 @@ func (n *Screen) eligibilityActions(c *ui.Context, t *meeting.Title, nom *meetin
 		}
 	}
 	return []ui.Action{
-		ruling([]string{"-"}, text.NomineeWithdraw, meeting.Withdrawn),
+		ruling([]string{"-"}, text.NomineeWithdraw, meeting.Withdrawn).OnRow(c.Meeting.NomineeName(nom)),
 		ruling([]string{"enter"}, text.NomineeBar, meeting.Ineligible),
 	}
 }

@@ -37,7 +37,7 @@ func (s *Screen) criteriaActions(c *ui.Context) []ui.Action {
 	reorder := s.criteria.ReorderActions(c, n, id, func(before meeting.ID) meeting.Body {
 		return meeting.CriteriaSet{Criteria: moveCriterion(c.Meeting.Criteria, index, before)}
 	})
-	return slices.Concat([]ui.Action{add, edit, remove}, reorder, moves)
+	return slices.Concat([]ui.Action{add, edit, remove.OnRow(c.Meeting.Criteria[index].Name)}, reorder, moves)
 }
 
 // moveCriterion returns a copy of criteria in which the element at index

@@ -57,7 +57,7 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 		})
 	}
 	remove := c.RecordAction([]string{"delete"}, text.RegisterRemove, meeting.RegistrationRemoved{Registration: r.ID})
-	return slices.Concat(actions, []ui.Action{ruling, remove}, moves)
+	return slices.Concat(actions, []ui.Action{ruling, remove.OnRow(c.Meeting.RegisteredName(r))}, moves)
 }
 
 // selectedAward returns the award of the selected entry. If entries is empty,

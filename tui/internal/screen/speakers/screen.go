@@ -45,7 +45,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		[]string{"+"}, text.SpeechAdd,
 		c.CheckFunc(meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "probe", Speaker: "?"}}),
 		func() dialog.Dialog { return Picker(c) },
-	)
+	).AsStep(meeting.Due{Duty: meeting.QueueSpeaker})
 	if len(c.Meeting.Speeches) == 0 {
 		return append([]ui.Action{add}, moves...)
 	}
@@ -55,8 +55,9 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		s.beginOrEndAction(c, sp),
 		s.pauseOrResumeAction(c, sp),
 		add,
-		ui.DialogAction([]string{"ctrl+n"}, text.SpeechNote, canEdit, func() dialog.Dialog { return NoteForm(c, sp) }),
-		c.RecordAction([]string{"-"}, text.SpeechWithdraw, meeting.SpeechWithdrawn{Speech: sp.ID}),
+		ui.DialogAction([]string{"ctrl+n"}, text.SpeechNote, canEdit, func() dialog.Dialog { return NoteForm(c, sp) }).
+			AsStep(meeting.Due{Duty: meeting.NoteSpeech, Speech: sp}),
+		c.RecordAction([]string{"-"}, text.SpeechWithdraw, meeting.SpeechWithdrawn{Speech: sp.ID}).OnRow(sp.Speaker),
 		ui.DialogAction([]string{"ctrl+e"}, text.SpeechEdit, canEdit,
 			func() dialog.Dialog { return speechForm(c, sp.NewSpeech, true) }),
 	}
@@ -72,9 +73,10 @@ func (s *Screen) beginOrEndAction(c *ui.Context, sp *meeting.Speech) ui.Action {
 		end := c.RecordAction([]string{"enter"}, text.SpeechEnd, meeting.SpeechEnded{Speech: sp.ID})
 		do := end.Do
 		end.Do = func() request.Request { s.selectNextQueued(c); return do() }
-		return end
+		return end.AsStep(meeting.Due{Duty: meeting.EndSpeech, Speech: sp})
 	}
-	return c.RecordAction([]string{"enter"}, text.SpeechBegin, meeting.SpeechBegun{Speech: sp.ID})
+	return c.RecordAction([]string{"enter"}, text.SpeechBegin, meeting.SpeechBegun{Speech: sp.ID}).
+		AsStep(meeting.Due{Duty: meeting.InviteSpeaker, Speech: sp})
 }
 
 // selectNextQueued moves the cursor to the first speaker who is waiting, if

@@ -314,7 +314,7 @@ func (v *Screen) papersIssuedAction(c *ui.Context, r *meeting.Round) ui.Action {
 			n, err := ui.ParseInt(val[0])
 			return meeting.PapersIssued{Round: r.ID, Issued: n}, err
 		})
-	})
+	}).AsStep(meeting.Due{Duty: meeting.IssuePapers, Round: r})
 }
 
 // allPapersEntered reports whether the first count of r has every ballot paper

@@ -46,16 +46,17 @@ func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 	if err != nil {
 		return ui.Action{Keys: []string{"enter"}, Name: text.Declare, DisabledReason: ui.FixedReason(err)}
 	}
+	step := meeting.Due{Duty: meeting.DeclareResult, Round: r}
 	if !body.Verdict.Balanced {
 		probe := body
 		probe.Reason = "?"
 		return ui.DialogAction([]string{"enter"}, text.Declare, c.CheckFunc(probe), func() dialog.Dialog {
 			return declareUnbalancedForm(c, r, body)
-		})
+		}).AsStep(step)
 	}
 	return ui.DialogAction([]string{"enter"}, text.Declare, c.CheckFunc(body), func() dialog.Dialog {
 		return confirmDeclarationDialog(c, r, body)
-	})
+	}).AsStep(step)
 }
 
 // declareUnbalancedForm returns a form that asks for the chair's reason for
@@ -164,7 +165,7 @@ func (v *Screen) totalsEntryActions(c *ui.Context, r *meeting.Round) []ui.Action
 			return totalsForm(c, r)
 		}
 		return showOfHandsForm(c, r)
-	})
+	}).AsStep(meeting.Due{Duty: meeting.CountVotes, Round: r})
 	if r.Method == meeting.ShowOfHands && !r.Counted() { // "+" is input for the form: see startEntryAction
 		enter.Keys = []string{"space"}
 	}
@@ -231,7 +232,8 @@ func UnopposedActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if c.Locale.Lang() == lang.Vietnamese || c.Meeting.Check(b, c.Now) != nil {
 		return nil
 	}
-	return []ui.Action{{Keys: []string{"space"}, Name: text.UnopposedDeclare, Do: func() request.Request {
+	step := meeting.Due{Duty: meeting.DeclareElected, Title: t}
+	return []ui.Action{{Keys: []string{"space"}, Name: text.UnopposedDeclare, Step: step, Do: func() request.Request {
 		declared := ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID}}
 		next, _ := c.Meeting.NextRound(t) // cannot fail after the check above
 		if warning := nominations.OfficeHolderWarning(c, t, next.Candidates...); warning != "" {

@@ -142,7 +142,7 @@ func (v *Screen) rollCallActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	}
 	actions := []ui.Action{
 		answer(yesKeys, text.RollYes, tally.Agree),
-		answer([]string{"-"}, text.RollNo, tally.Disagree),
+		answer([]string{"-"}, text.RollNo, tally.Disagree).OnRow(members[v.rollCall.Index].Name),
 		answer([]string{"space"}, text.RollNone, tally.None),
 		showResult,
 		v.voidAction(c, r),

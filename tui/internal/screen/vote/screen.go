@@ -346,7 +346,7 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 			Name: text.RoundShow,
 			Do:   func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: item.round.ID} },
 		}
-		actions := []ui.Action{show, motion, v.voidAction(c, item.round)}
+		actions := []ui.Action{show, motion, v.voidAction(c, item.round).OnRow(item.round.Subject)}
 		return slices.Concat(actions, editMotionActions(c, item.round), moves)
 	}
 	id := c.NewID()
@@ -354,7 +354,7 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 	name := text.ForMethod(item.title.Rule.Method, text.RoundOpen)
 	begin := ui.DialogAction([]string{"enter"}, name, c.CheckFunc(body), func() dialog.Dialog {
 		return OpenRoundForm(c, item.title, body, true)
-	})
+	}).AsStep(meeting.Due{Duty: meeting.OpenVote, Title: item.title})
 	return slices.Concat([]ui.Action{begin}, UnopposedActions(c, item.title), []ui.Action{motion}, moves)
 }
 

@@ -27,7 +27,7 @@ func (v *Screen) settleSeatsActions(c *ui.Context, r *meeting.Round) []ui.Action
 	}
 	return []ui.Action{ui.DialogAction([]string{"enter"}, text.SettleName, nil, func() dialog.Dialog {
 		return v.settlementPicker(c, t, r)
-	})}
+	}).AsStep(meeting.Due{Duty: meeting.SettleSeats, Title: t})}
 }
 
 // settlementPicker returns a dialog that offers the ways to deal with the seats

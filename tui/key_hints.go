@@ -1,0 +1,170 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// A keyHint is a key and its label in the footer's second row.
+type keyHint struct {
+	key   string
+	name  lang.Text // the action
+	label string    // name in the user's language, possibly shortened
+	row   string    // see ui.Action.Row
+}
+
+// leadingKeys come first in the footer, and always in this order.
+var leadingKeys = []string{"enter", "space", "+", "-", "delete"}
+
+// position returns the index of the hint's key in leadingKeys. All other keys
+// share the position after those.
+func (h keyHint) position() int {
+	if i := slices.Index(leadingKeys, h.key); i >= 0 {
+		return i
+	}
+	return len(leadingKeys)
+}
+
+// hintGap separates two hints.
+const hintGap = "  "
+
+// dialogHints returns the hints for d, the most important first. It returns nil
+// if d is nil.
+func (a *App) dialogHints(d dialog.Dialog) (hints []keyHint) {
+	if d == nil {
+		return nil
+	}
+	_, keys := d.Keys()
+	for _, k := range keys {
+		hints = append(hints, keyHint{key: k.Name, name: k.Description})
+	}
+	if a.inMeeting() && a.opts.Station == nil && a.hasProjector() {
+		hints = append(hints, keyHint{key: "f12", name: text.RoomHideKey})
+	}
+	return hints
+}
+
+// actionHints returns the hints for the actions that can run now and do not
+// repeat next, the most important first. That is the screen's own order, except
+// that the first key that names the selected row, and Esc, follow the first key.
+func (a *App) actionHints(actions []ui.Action, next ui.Action) (hints []keyHint) {
+	for _, act := range actions {
+		listed := !act.HideFromHelp && len(act.Keys) > 0 && act.Keys[0] != "f1" && act.Keys[0] != nextstep.Keys[0]
+		if listed && !act.Repeats(next) && act.Err() == nil {
+			hints = append(hints, keyHint{key: act.Keys[0], name: act.Name, row: name.Normalize(act.Row)})
+		}
+	}
+	promote := func(wanted func(keyHint) bool) {
+		if i := slices.IndexFunc(hints, wanted); i > 1 {
+			hint := hints[i]
+			hints = slices.Insert(slices.Delete(hints, i, i+1), 1, hint)
+		}
+	}
+	promote(func(h keyHint) bool { return h.key == "esc" })
+	promote(func(h keyHint) bool { return h.row != "" })
+	return hints
+}
+
+// keyHintLine returns the footer's second row: as many of hints as fit, and
+// then F2 and F1 if they work. The help lists all keys.
+func (a *App) keyHintLine(c *ui.Context, hints []keyHint) string {
+	top := a.dialogs.Top()
+	clickable := top == nil && (!a.inMeeting() || !a.voteCapturesDigits(c)) // a click must not mark a ballot paper
+	render := func(hints []keyHint) string {
+		parts := make([]string, len(hints))
+		for i, h := range hints {
+			parts[i] = a.renderKeyHint(h.key, h.label)
+			if h.row != "" {
+				parts[i] += a.Theme.Dim.Render(": " + h.row)
+			}
+			if clickable {
+				parts[i] = c.Clickable("key "+h.key, parts[i])
+			}
+		}
+		return strings.Join(parts, hintGap)
+	}
+	var last []keyHint
+	if top == nil && a.inMeeting() && a.opts.Station == nil {
+		last = append(last, keyHint{key: "f2", label: a.t(text.PaletteName)})
+	}
+	if i := slices.IndexFunc(hints, func(h keyHint) bool { return h.key == "f1" }); i >= 0 { // a dialog's own help
+		last, hints = append(last, keyHint{key: "f1", label: a.t(hints[i].name)}), slices.Delete(hints, i, i+1)
+	} else if _, helpKeys := dialogHelp(top); top == nil || helpKeys != nil {
+		last = append(last, keyHint{key: "f1", label: a.t(text.HelpName)})
+	}
+	right := render(last) + " "
+	return widget.JoinLeftRight(" "+render(a.fitHints(hints, a.W-widget.Width(right)-1-len(hintGap))), right, a.W)
+}
+
+// fitHints returns the hints to show in width cells, labelled and in display
+// order. It shortens all labels if a leading key would not fit otherwise.
+func (a *App) fitHints(hints []keyHint, width int) []keyHint {
+	var distinct []keyHint
+	for _, h := range hints {
+		i := slices.IndexFunc(distinct, func(earlier keyHint) bool { return earlier.name == h.name })
+		h.label = a.t(h.name)
+		if i < 0 {
+			distinct = append(distinct, h)
+		} else if h.row != "" {
+			distinct[i] = h
+		}
+	}
+	shown, complete := packHints(distinct, width)
+	if !complete {
+		for i, h := range distinct {
+			if short, ok := text.ShortLabels[h.name]; ok {
+				distinct[i].label = a.t(short)
+			}
+		}
+		shown, _ = packHints(distinct, width)
+	}
+	return shown
+}
+
+// packHints selects hints, in order of importance, until width cells are used,
+// and returns them in display order. It reports whether it selected every
+// leading key. Only the last key that acts on the selected row names that row,
+// in as many cells as are left.
+func packHints(hints []keyHint, width int) (shown []keyHint, complete bool) {
+	complete = true
+	free, rowWidth := width+len(hintGap), 0
+	for _, h := range hints {
+		needed, reserved := widget.Width(keyName(h.key)+" "+h.label+hintGap), 0
+		if h.row != "" && rowWidth == 0 {
+			reserved = min(widget.Width(h.row), max(minRowNameWidth, width/4))
+			needed += len(": ") + reserved
+		}
+		if needed > free {
+			complete = complete && !slices.Contains(leadingKeys, h.key)
+			continue
+		}
+		shown, free, rowWidth = append(shown, h), free-needed, rowWidth+reserved
+	}
+	slices.SortStableFunc(shown, func(x, y keyHint) int { return cmp.Compare(x.position(), y.position()) })
+	named := false
+	for i, h := range slices.Backward(shown) {
+		shown[i].row = ""
+		if h.row != "" && !named {
+			shown[i].row, named = widget.Truncate(h.row, rowWidth+free), true
+		}
+	}
+	return shown, complete
+}
+
+// minRowNameWidth is the least number of cells in which the footer names the
+// selected row.
+const minRowNameWidth = 12
+
+// renderKeyHint returns the name of key followed by label.
+func (a *App) renderKeyHint(key, label string) string {
+	return a.Theme.Key.Render(keyName(key)) + " " + a.Theme.Text.Render(label)
+}

@@ -37,7 +37,22 @@ func checkDocument(d paper.Document) error {
 			return fmt.Errorf("block %d: %w", i+1, err)
 		}
 	}
+	for n, annex := range d.Annexes {
+		for i, b := range annex.Body {
+			if err := checkAnnexBlock(b); err != nil {
+				return fmt.Errorf("annex %d, block %d: %w", n+1, i+1, err)
+			}
+		}
+	}
 	return nil
+}
+
+func checkAnnexBlock(b paper.Block) error {
+	switch b.(type) {
+	case paper.Sheet, paper.Plate:
+		return fmt.Errorf("%w: %T in an annex", ErrBlock, b)
+	}
+	return checkBlock(b)
 }
 
 func checkBlock(b paper.Block) error {

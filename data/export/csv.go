@@ -20,8 +20,8 @@ var ErrNoTable = errors.New("the document has no table with rows")
 const byteOrderMark = "\ufeff"
 
 // CSV writes t to w as comma-separated UTF-8 with a byte order mark and CRLF
-// line endings (RFC 4180). The first line has the column titles. Numbers keep
-// their printed form, such as "1.234,5". A cell that a spreadsheet would treat
+// line endings (RFC 4180). The first line has the column titles, unless t has no
+// header. Numbers keep their printed form, such as "1.234,5". A cell that a spreadsheet would treat
 // as a formula is prefixed with an apostrophe, which makes it text.
 //
 // If t is malformed, CSV returns [ErrColumns] or [ErrCells] and writes nothing.
@@ -49,8 +49,10 @@ func writeCSV(w io.Writer, t paper.Table, separator rune) (err error) {
 		}
 		return lines.Write(cells)
 	}
-	if err := write(columnTitles(t)); err != nil {
-		return err
+	if !t.NoHeader {
+		if err := write(columnTitles(t)); err != nil {
+			return err
+		}
 	}
 	for _, row := range t.Rows {
 		if err := write(row); err != nil {

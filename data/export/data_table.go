@@ -25,7 +25,7 @@ type dataTable struct {
 func dataTables(d paper.Document) []dataTable {
 	var tables []dataTable
 	taken, heading, label := map[string]bool{}, "", typographyOf(d).tableLabel
-	for _, b := range flattenSheets(d.Body) {
+	for _, b := range allBlocks(d) {
 		if h, ok := b.(paper.Heading); ok {
 			heading = h.Text
 		}

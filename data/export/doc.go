@@ -16,7 +16,8 @@
 //
 // Each format has an entry in the formats table, and source files that start
 // with its name. The typography files define each country's page and styles.
-// layout.go and closing.go arrange the text around a document's body.
+// layout.go and closing.go arrange the text around a document's body, and list.go
+// its lists. The fit files adapt a document to its pages before it is rendered.
 //
 // The package may import the meeting packages and the file helpers data/disk,
 // data/fault and data/regular. It must not import tui.

@@ -23,7 +23,8 @@ func DOCX(w io.Writer, d paper.Document) (err error) {
 		return err
 	}
 	z := zip.NewWriter(w)
-	x := docxWriter{doc: d, page: pageLayoutOf(d)}
+	x := docxWriter{doc: d, page: pageLayoutOf(d), links: documentLinks(d)}
+	x.linkIDs = linkIDs(x.links)
 	for _, p := range x.parts() {
 		// Word rejects archives dated before 1980, so use the first day of that
 		// year to mean "no date".
@@ -35,7 +36,7 @@ func DOCX(w io.Writer, d paper.Document) (err error) {
 		}
 		// A bufio.Writer returns its first error from Flush, so the writes need
 		// no checks.
-		x.wordMLWriter = wordMLWriter{bufio.NewWriter(part)}
+		x.Writer = bufio.NewWriter(part)
 		if !strings.HasSuffix(p.name, ".png") {
 			x.writeRaw(xmlDeclaration)
 		}
@@ -51,8 +52,9 @@ func DOCX(w io.Writer, d paper.Document) (err error) {
 type docxWriter struct {
 	wordMLWriter
 
-	doc  paper.Document
-	page pageLayout
+	doc   paper.Document
+	page  pageLayout
+	links []string // the addresses that doc links to
 }
 
 // A docxPart is a file in a DOCX archive, with its content type and the

@@ -1,6 +1,10 @@
 package export
 
-import "thuky/meeting/paper"
+import (
+	"slices"
+
+	"thuky/meeting/paper"
+)
 
 // writeDocument writes the main part, which has everything except the headers
 // and footers.
@@ -13,6 +17,9 @@ func (x *docxWriter) writeDocument() {
 	x.writeLetterhead()
 	x.writeColumn(textColumn{x.page.textWidth(), titleLines(x.doc)})
 	x.writeBodyAndClosing()
+	for _, annex := range x.doc.Annexes {
+		x.writeAnnex(annex)
+	}
 	x.writeSectionProperties()
 	x.writeRaw(`</w:body></w:document>`)
 }
@@ -23,7 +30,7 @@ func (x *docxWriter) writeDocument() {
 func (x *docxWriter) writeBodyAndClosing() {
 	keep := keepWithNextFlags(x.doc)
 	for i, b := range x.doc.Body {
-		if t, ok := b.(paper.Table); ok && keep[i] {
+		if t, ok := b.(paper.Table); ok && keep[i] && x.canHoldClosing(t, x.doc.Body[i+1:]) {
 			x.writeTable(t, true, x.doc.Body[i+1:]...)
 			return
 		}
@@ -32,21 +39,37 @@ func (x *docxWriter) writeBodyAndClosing() {
 	x.writeClosing()
 }
 
+// canHoldClosing reports whether t can take rest and the closing in an extra
+// row. That row cannot split, so rest must be short.
+func (x *docxWriter) canHoldClosing(t paper.Table, rest []paper.Block) bool {
+	isTall := func(b paper.Block) bool {
+		return x.page.isTallText(plainText(runsOf(b)), x.page.typography.bodySize, mmToTwips(x.page.textWidth()))
+	}
+	return hasRows(t) && !slices.ContainsFunc(rest, isTall)
+}
+
+// writeAnnex writes an annex on a new page.
+func (x *docxWriter) writeAnnex(annex paper.Annex) {
+	x.writePlainParagraph(paragraphProps{style: styleAnnexTitle, newPage: true}, annex.Title)
+	keep := keepFlags(annex.Body, false)
+	for i, b := range annex.Body {
+		x.writeBlock(b, keep[i])
+	}
+}
+
 // writeBlock writes one block of the body. If keepNext is true, the block stays
 // on the same page as the next.
 func (x *docxWriter) writeBlock(b paper.Block, keepNext bool) {
 	switch b := b.(type) {
 	case paper.Heading:
-		x.writePlainParagraph(paragraphProps{style: headingStyle(b.Level)}, b.Text) // the style sets keepNext
+		x.writePlainParagraph(paragraphProps{style: headingStyle(b)}, b.Text) // the style sets keepNext
 	case paper.Paragraph:
-		style := styleBody
-		if b.Center {
-			style = styleCentred
-		}
-		x.writeParagraph(paragraphProps{style: style, keepNext: keepNext}, b.Runs...)
+		x.writeParagraph(paragraphProps{style: paragraphStyle(b), keepNext: keepNext}, b.Runs...)
 	case paper.Item:
-		runs := append([]paper.Run{{Text: x.page.typography.bullet}}, b.Runs...)
-		x.writeParagraph(paragraphProps{style: styleItem, keepNext: keepNext}, runs...)
+		l := x.page.typography.layOutItem(b)
+		ownIndents := !x.page.typography.hasStyleIndents(l)
+		x.writeParagraph(paragraphProps{style: styleItem, keepNext: keepNext, item: &l, itemIndents: ownIndents},
+			b.Runs...)
 	case paper.Table:
 		x.writeTable(b, false) // writeBodyAndClosing handles a table that contains the closing
 	case paper.Sheet:

@@ -24,7 +24,7 @@ func (x *docxWriter) writeSignatureRow(cells []func(), moreRows bool) {
 	columns := make([]paper.Column, len(cells))
 	widths := columnWidths(columns, mmToTwips(x.page.textWidth()))
 	x.openTable(styleFrame, widths)
-	x.openRow(false, 0)
+	x.openRow(wholeRow, 0)
 	for i, write := range cells {
 		x.openCell(widths[i], x.page.typography.signatureAlign)
 		write()

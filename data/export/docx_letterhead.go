@@ -25,7 +25,7 @@ func (x *docxWriter) writeLetterhead() {
 	}
 	x.openTable(styleFrame, mapSlice(rows[0], func(c textColumn) int { return mmToTwips(c.width) }))
 	for i, row := range rows {
-		x.openRow(false, 0)
+		x.openRow(wholeRow, 0)
 		for j, c := range row {
 			x.openCell(mmToTwips(c.width), "")
 			x.writeColumn(c)

@@ -14,7 +14,11 @@ const (
 )
 
 // A wordMLWriter writes WordprocessingML. Write errors are returned by Flush.
-type wordMLWriter struct{ *bufio.Writer }
+type wordMLWriter struct {
+	*bufio.Writer
+
+	linkIDs map[string]string // relationship ID by web address
+}
 
 // writeRaw writes s without escaping it.
 func (m wordMLWriter) writeRaw(s string) { _, _ = m.WriteString(s) }
@@ -32,10 +36,12 @@ func (m wordMLWriter) writeEscaped(s string) { _, _ = xmlEscape.WriteString(m, c
 // Lengths are in twips.
 type paragraphProps struct {
 	style       string
-	keepNext    bool // keep on the same page as the next paragraph
-	newPage     bool // start a new page
-	after       int  // space below; 0 uses the style's
-	left, right int  // indents
+	keepNext    bool        // keep on the same page as the next paragraph
+	newPage     bool        // start a new page
+	after       int         // space below; 0 uses the style's
+	left, right int         // indents
+	item        *itemLayout // the marker of a list item
+	itemIndents bool        // the indents of item replace those of the style
 	align       string
 }
 
@@ -55,14 +61,35 @@ func (m wordMLWriter) writeParagraph(p paragraphProps, runs ...paper.Run) {
 	if p.left != 0 || p.right != 0 {
 		m.writeRawf(`<w:ind w:left="%d" w:right="%d"/>`, p.left, p.right)
 	}
+	if p.itemIndents {
+		m.writeItemIndents(*p.item)
+	}
 	if p.align != "" {
 		m.writeRawf(`<w:jc w:val="%s"/>`, p.align)
 	}
 	m.writeRaw(`</w:pPr>`)
+	if p.item != nil {
+		m.writeRun(paper.Run{Text: p.item.marker})
+		if p.item.tabbed {
+			m.writeRaw(tabRun)
+		}
+	}
 	for _, r := range runs {
 		m.writeRun(r)
 	}
 	m.writeRaw("</w:p>\n")
+}
+
+// tabRun moves to the next tab stop, or to a hanging indent.
+const tabRun = `<w:r><w:tab/></w:r>`
+
+func (m wordMLWriter) writeItemIndents(l itemLayout) {
+	left, firstLine := int(l.left*twipsPerPoint), int(l.firstLine*twipsPerPoint)
+	if firstLine < 0 {
+		m.writeRawf(`<w:ind w:left="%d" w:hanging="%d"/>`, left, -firstLine)
+	} else {
+		m.writeRawf(`<w:ind w:left="%d" w:firstLine="%d"/>`, left, firstLine)
+	}
 }
 
 // writePlainParagraph writes a paragraph of unformatted text.
@@ -75,14 +102,21 @@ func (m wordMLWriter) writeRun(r paper.Run) {
 	if r.Text == "" {
 		return
 	}
+	props := ""
+	if link := linkOf(r); link != "" {
+		m.writeRawf(`<w:hyperlink r:id="%s">`, m.linkIDs[link])
+		defer m.writeRaw(`</w:hyperlink>`)
+		props = `<w:rStyle w:val="` + styleLink + `"/>`
+	}
+	if r.Bold {
+		props += `<w:b/><w:bCs/>`
+	}
+	if r.Italic {
+		props += `<w:i/><w:iCs/>`
+	}
 	m.writeRaw(`<w:r>`)
-	switch {
-	case r.Bold && r.Italic:
-		m.writeRaw(`<w:rPr><w:b/><w:bCs/><w:i/><w:iCs/></w:rPr>`)
-	case r.Bold:
-		m.writeRaw(`<w:rPr><w:b/><w:bCs/></w:rPr>`)
-	case r.Italic:
-		m.writeRaw(`<w:rPr><w:i/><w:iCs/></w:rPr>`)
+	if props != "" {
+		m.writeRaw(`<w:rPr>` + props + `</w:rPr>`)
 	}
 	needsBreak := false
 	for s := range strings.SplitSeq(cleanText(r.Text), "\n") {
@@ -126,14 +160,25 @@ func (m wordMLWriter) closeFinalTable() {
 	m.writeParagraph(paragraphProps{style: styleEnd})
 }
 
-// openRow starts a row that is at least height twips high and never splits
-// across pages. A header row repeats on every page.
-func (m wordMLWriter) openRow(isHeader bool, height int) {
-	m.writeRaw(`<w:tr><w:trPr><w:cantSplit/>`)
+// A rowKind says how a table row behaves at the end of a page.
+type rowKind int
+
+const (
+	wholeRow  rowKind = iota // moves to the next page if it does not fit
+	headerRow                // is also repeated on every page
+	tallRow                  // continues on the next page
+)
+
+// openRow starts a row that is at least height twips high.
+func (m wordMLWriter) openRow(kind rowKind, height int) {
+	m.writeRaw(`<w:tr><w:trPr>`)
+	if kind != tallRow {
+		m.writeRaw(`<w:cantSplit/>`)
+	}
 	if height > 0 {
 		m.writeRawf(`<w:trHeight w:val="%d" w:hRule="atLeast"/>`, height)
 	}
-	if isHeader {
+	if kind == headerRow {
 		m.writeRaw(`<w:tblHeader/>`)
 	}
 	m.writeRaw("</w:trPr>\n")

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"strconv"
 	"strings"
 
 	"thuky/meeting/paper"
@@ -8,10 +9,11 @@ import (
 
 // Identifiers for the Open Packaging Conventions (ECMA-376, part 2).
 const (
-	officeRelations  = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
-	packageRelations = "http://schemas.openxmlformats.org/package/2006/relationships"
-	officeTypes      = "application/vnd.openxmlformats-officedocument."
-	packageTypes     = "application/vnd.openxmlformats-package."
+	officeRelations   = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
+	packageRelations  = "http://schemas.openxmlformats.org/package/2006/relationships"
+	hyperlinkRelation = officeRelations + "/hyperlink"
+	officeTypes       = "application/vnd.openxmlformats-officedocument."
+	packageTypes      = "application/vnd.openxmlformats-package."
 
 	firstHeaderFooterID = "rId3"
 	laterHeaderFooterID = "rId4"
@@ -32,13 +34,19 @@ func (x *docxWriter) writeContentTypes() {
 	x.writeRaw(`</Types>`)
 }
 
-// A relationship links the package or its main part to another part.
+// A relationship links the package or its main part to another part, or to a web
+// address.
 type relationship struct{ id, kind, target string }
 
 func (x *docxWriter) writeRelationships(relationships []relationship) {
 	x.writeRaw(`<Relationships xmlns="` + packageRelations + `">`)
 	for _, r := range relationships {
-		x.writeRaw(`<Relationship Id="` + r.id + `" Type="` + r.kind + `" Target="` + r.target + `"/>`)
+		x.writeRaw(`<Relationship Id="` + r.id + `" Type="` + r.kind + `" Target="`)
+		x.writeEscaped(r.target)
+		if r.kind == hyperlinkRelation {
+			x.writeRaw(`" TargetMode="External`)
+		}
+		x.writeRaw(`"/>`)
 	}
 	x.writeRaw(`</Relationships>`)
 }
@@ -61,7 +69,19 @@ func (x *docxWriter) writeDocumentRelationships() {
 	if x.doc.Logo != nil {
 		relationships = append(relationships, relationship{logoID, officeRelations + "/image", "media/logo.png"})
 	}
+	for _, link := range x.links {
+		relationships = append(relationships, relationship{x.linkIDs[link], hyperlinkRelation, link})
+	}
 	x.writeRelationships(relationships)
+}
+
+// linkIDs returns a relationship ID for each of links.
+func linkIDs(links []string) map[string]string {
+	ids := map[string]string{}
+	for i, link := range links {
+		ids[link] = "link" + strconv.Itoa(i+1)
+	}
+	return ids
 }
 
 // writeCoreProperties writes the document's title, creator and language. It
@@ -127,19 +147,18 @@ func (x *docxWriter) writeLaterHeaderFooter() { x.writeHeaderFooter(headerFooter
 // writeHeaderFooter writes a header or footer. The first tab moves to the
 // centre of the page, and the second to the right margin.
 func (x *docxWriter) writeHeaderFooter(content headerFooter) {
-	const tab = `<w:r><w:tab/></w:r>`
 	field := func(name string) {
 		x.writeRaw(`<w:fldSimple w:instr=" ` + name + ` "><w:r><w:t>2</w:t></w:r></w:fldSimple>`)
 	}
 	x.openHeaderFooter()
 	defer x.closeHeaderFooter()
 	if content.totalSeparator == "" {
-		x.writeRaw(tab)
+		x.writeRaw(tabRun)
 		if content.numbered {
 			field("PAGE")
 		}
 		if content.draft != "" {
-			x.writeRaw(tab)
+			x.writeRaw(tabRun)
 			x.writeRun(paper.Run{Text: content.draft, Bold: true})
 		}
 		return
@@ -148,10 +167,10 @@ func (x *docxWriter) writeHeaderFooter(content headerFooter) {
 	// A long name has already passed the centre tab stop.
 	nameWidth := timesRegular.width(content.organisation, float64(x.page.typography.style(styleFooter).size))
 	if nameWidth < mmToPoints(x.page.textWidth())/2 {
-		x.writeRaw(tab)
+		x.writeRaw(tabRun)
 	}
 	x.writeRun(paper.Run{Text: content.draft, Bold: true})
-	x.writeRaw(tab)
+	x.writeRaw(tabRun)
 	field("PAGE")
 	x.writeRun(paper.Run{Text: content.totalSeparator})
 	field("NUMPAGES")

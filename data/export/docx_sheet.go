@@ -16,7 +16,7 @@ func (x *docxWriter) writeBallotSheet(s paper.Sheet) {
 	}
 	x.openTable(styleFrame, widths)
 	for j := range s.Down {
-		x.openRow(false, mmToTwips(rows[j+1])-mmToTwips(rows[j]))
+		x.openRow(wholeRow, mmToTwips(rows[j+1])-mmToTwips(rows[j]))
 		for i := range s.Across {
 			x.page = fullPage.ballotLayout(s, i, j)
 			x.openBallotCell(widths[i], i > 0, j > 0, i < s.Across-1, j < s.Down-1)

@@ -114,11 +114,14 @@ var wordAttributes = map[string]map[string]string{
 	"iCs":                     {},
 	"doNotExpandShiftReturn":  {},
 	"pStyle":                  {"val": identifier},
+	"rStyle":                  {"val": identifier},
+	"hyperlink":               {"id": identifier},
+	"u":                       {"val": "single"},
 	"tblStyle":                {"val": identifier},
 	"basedOn":                 {"val": identifier},
 	"next":                    {"val": identifier},
 	"name":                    {"val": anyText},
-	"style":                   {"type": "paragraph|table", "styleId": identifier, "default": "1", "customStyle": "1"},
+	"style":                   {"type": "paragraph|table|character", "styleId": identifier, "default": "1", "customStyle": "1"},
 	"spacing":                 {"before": twipsNum, "after": twipsNum, "line": twipsNum, "lineRule": "auto|exact"},
 	"ind":                     {"left": twipsNum, "right": twipsNum, "firstLine": twipsNum, "hanging": twipsNum},
 	"jc":                      {"val": "both|center|right"},
@@ -290,7 +293,8 @@ func relationshipProblems(roots map[string]*xmlElement) (problems []string) {
 		for _, c := range roots[r.part].children {
 			target := path.Join(r.base, c.attrs["Target"])
 			knownType := strings.HasPrefix(c.attrs["Type"], "http://schemas.openxmlformats.org/")
-			if ids[c.attrs["Id"]] || roots[target] == nil || !knownType {
+			exists := roots[target] != nil || c.attrs["TargetMode"] == "External"
+			if ids[c.attrs["Id"]] || !exists || !knownType {
 				problems = append(problems, fmt.Sprintf("%s: relation %v", r.part, c.attrs))
 			}
 			ids[c.attrs["Id"]], reached[target] = true, true

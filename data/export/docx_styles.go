@@ -1,5 +1,7 @@
 package export
 
+import "thuky/meeting/paper"
+
 func (x *docxWriter) writeStyles() {
 	typography := x.page.typography
 	x.writeRaw(`<w:styles ` + wordNamespace + `><w:docDefaults><w:rPrDefault><w:rPr>` +
@@ -17,8 +19,25 @@ func (x *docxWriter) writeStyles() {
 	for _, s := range typography.customStyles {
 		x.writeStyle(s, customStyleAttr)
 	}
+	if needsExtraStyles(x.doc) {
+		x.writeExtraStyles()
+	}
 	x.writeTableStyles()
 	x.writeRaw(`</w:styles>`)
+}
+
+// writeExtraStyles writes the styles that only some documents need. Links are
+// underlined but stay black, like all text in a formal document.
+func (x *docxWriter) writeExtraStyles() {
+	for _, s := range x.page.typography.extraStyles {
+		if s.id == styleAnnexTitle { // Word predefines the others
+			x.writeStyle(s, customStyleAttr)
+		} else {
+			x.writeStyle(s, "")
+		}
+	}
+	x.writeRawf(`<w:style w:type="character" w:styleId="%s"><w:name w:val="Hyperlink"/>`, styleLink)
+	x.writeRaw(`<w:rPr><w:u w:val="single"/></w:rPr></w:style>` + "\n")
 }
 
 // customStyleAttr marks a style that Word does not predefine.
@@ -52,7 +71,9 @@ func (x *docxWriter) writeStyle(s style, custom string) {
 	case s.rightIndent > 0:
 		x.writeRawf(`<w:ind w:right="%d"/>`, s.rightIndent*twipsPerPoint)
 	case s.hanging:
-		x.writeRawf(`<w:ind w:left="%d" w:hanging="%[1]d"/>`, int(x.page.typography.hangingIndent()*twipsPerPoint))
+		x.writeItemIndents(x.page.typography.layOutItem(paper.Item{}))
+	case s.inset > 0:
+		x.writeRawf(`<w:ind w:left="%d" w:right="%[1]d"/>`, s.inset*twipsPerPoint)
 	}
 	if s.align != "" {
 		x.writeRawf(`<w:jc w:val="%s"/>`, s.align)

@@ -10,27 +10,31 @@ func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.B
 	if t.Caption != "" {
 		x.writePlainParagraph(paragraphProps{style: styleCaption}, t.Caption)
 	}
+	if !hasRows(t) { // Word rejects an empty table
+		return
+	}
 	widths := columnWidths(t.Columns, mmToTwips(x.page.textWidth()))
 	head, cell := x.page.tableStyles(t)
-	height := rowHeight(t.Tall, cell.size)
-	x.openTable(styleGrid, widths)
-	x.openRow(true, 0)
-	for i, title := range columnTitles(t) {
-		x.openCell(widths[i], "")
-		x.writePlainParagraph(paragraphProps{style: head.id, align: head.cellAlignment(t.Columns[i])}, title)
-		x.closeCell()
-	}
-	x.closeRow()
-	keep := rowKeepFlags(t, x.page, withClosing)
-	for n, row := range t.Rows {
-		x.openRow(false, height)
-		for i, s := range row {
+	writeRow := func(cells []string, s style, kind rowKind, height int, keepNext bool) {
+		if x.page.isTallRow(cells, s.size, widths) {
+			kind, keepNext = tallRow, false
+		}
+		x.openRow(kind, height)
+		for i, text := range cells {
 			x.openCell(widths[i], "")
-			props := paragraphProps{style: cell.id, keepNext: keep[n], align: cell.cellAlignment(t.Columns[i])}
-			x.writePlainParagraph(props, s)
+			x.writePlainParagraph(paragraphProps{style: s.id, keepNext: keepNext, align: s.cellAlignment(t.Columns[i])},
+				text)
 			x.closeCell()
 		}
 		x.closeRow()
+	}
+	x.openTable(styleGrid, widths)
+	if !t.NoHeader {
+		writeRow(columnTitles(t), head, headerRow, 0, false) // the style sets keepNext
+	}
+	keep := rowKeepFlags(t, x.page, withClosing)
+	for n, row := range t.Rows {
+		writeRow(row, cell, wholeRow, rowHeight(t.Tall, cell.size), keep[n])
 	}
 	if withClosing {
 		x.writeSpanningRow(widths, func() {
@@ -50,9 +54,12 @@ func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.B
 // write for its content. The cell has no side margins, and no border except
 // that of the row above.
 func (x *docxWriter) writeSpanningRow(widths []int, write func()) {
-	x.openRow(false, 0)
-	x.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:gridSpan w:val="%d"/><w:tcBorders>`,
-		mmToTwips(x.page.textWidth()), len(widths))
+	x.openRow(wholeRow, 0)
+	x.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/>`, mmToTwips(x.page.textWidth()))
+	if len(widths) > 1 {
+		x.writeRawf(`<w:gridSpan w:val="%d"/>`, len(widths))
+	}
+	x.writeRaw(`<w:tcBorders>`)
 	for _, side := range []string{"left", "bottom", "right"} {
 		x.writeRawf(`<w:%s w:val="nil"/>`, side)
 	}

@@ -55,7 +55,7 @@ func TestDOCX_DefinesUsedStylesAndRelationships(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, kind := range []string{"pStyle", "tblStyle", "basedOn", "next"} {
+			for _, kind := range []string{"pStyle", "rStyle", "tblStyle", "basedOn", "next"} {
 				for _, e := range root.findAll(kind) {
 					if !known[e.attrs["val"]] {
 						t.Errorf("%s: no style %q", p.name, e.attrs["val"])
@@ -67,8 +67,9 @@ func TestDOCX_DefinesUsedStylesAndRelationships(t *testing.T) {
 		for _, r := range parseDOCXPart(t, d, "word/_rels/document.xml.rels").findAll("Relationship") {
 			relations[r.attrs["Id"]] = true
 		}
+		links := parseDOCXPart(t, d, "word/document.xml").findAll("hyperlink")
 		section := parseDOCXPart(t, d, "word/document.xml").findFirst("sectPr")
-		for _, h := range append(section.findAll("headerReference"), section.findAll("footerReference")...) {
+		for _, h := range slices.Concat(section.findAll("headerReference"), section.findAll("footerReference"), links) {
 			if !relations[h.attrs["id"]] {
 				t.Errorf("no relation %q", h.attrs["id"])
 			}

@@ -162,7 +162,7 @@ func (o Office) writeDocument(to *exportFolder, d paper.Document, want []string)
 	if d.Letterhead.Agency != "" && !isCutOrFolded(d) {
 		d.Logo = o.Logo
 	}
-	d = fitToOnePage(d)
+	d = fitToPages(d)
 	for _, f := range formats {
 		if !isSelected(want, f.name) {
 			continue

@@ -2,9 +2,14 @@ package export
 
 import "thuky/meeting/paper"
 
+// fitToPages returns d as it is exported: with tables that fit the width of the
+// page, and in smaller type if that saves a page.
+func fitToPages(d paper.Document) paper.Document { return fitToOnePage(fitTables(d)) }
+
 // fitToOnePage returns d in its compact typography if that saves a second page,
 // and d unchanged otherwise. The PDF layout decides for all formats. It uses
 // only the built-in fonts, so that a DOCX is the same on every computer.
+// Annexes do not count, because each starts a new page anyway.
 func fitToOnePage(d paper.Document) paper.Document {
 	const maxSize = 60 // more blocks and rows than this never fit on one page
 	size := len(d.Body)
@@ -39,10 +44,12 @@ func withShorterRows(b paper.Block) paper.Block {
 	return b
 }
 
-// fitsOnOnePage reports whether d fits on one page with a little space to
-// spare, because word processors break lines slightly differently.
+// fitsOnOnePage reports whether d, without its annexes, fits on one page with a
+// little space to spare, because word processors break lines slightly
+// differently.
 func fitsOnOnePage(d paper.Document) bool {
 	const spare = 10 // points
+	d.Annexes = nil
 	p := newPDFRenderer(d)
 	p.flow.dryRun = true
 	p.layOutPages()

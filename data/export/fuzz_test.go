@@ -6,6 +6,7 @@ import (
 	"testing"
 	"unicode"
 
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 )
 
@@ -37,6 +38,16 @@ func documentFilledWith(s string, n int) paper.Document {
 				Rows:    [][]string{{s, s}, {"", s}},
 			},
 		},
+	}
+	linked := []paper.Run{{Text: s, Link: s}, {Text: s, Bold: true, Link: "https://example.org/" + s}}
+	d.Annexes = []paper.Annex{{Title: s, Body: []paper.Block{
+		paper.Item{Runs: linked, Marker: s, Level: n},
+		paper.Paragraph{Runs: linked, Quote: true},
+		paper.Table{Columns: []paper.Column{{Title: "hidden"}}, Rows: [][]string{{s}}, NoHeader: true},
+		paper.Item{Marker: "1.", Level: n + 1},
+	}}}
+	if n%4 == 1 {
+		d.Lang = lang.English
 	}
 	for range min(max(n, 0), 9) {
 		d.Signatures = append(d.Signatures, paper.Signature{Office: s, Hint: s, Name: s})

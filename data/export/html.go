@@ -24,7 +24,7 @@ func HTML(w io.Writer, d paper.Document) (err error) {
 	if err := checkDocument(d); err != nil {
 		return err
 	}
-	h := htmlWriter{bufio.NewWriter(w), typographyOf(d), headingLevels(d)}
+	h := htmlWriter{bufio.NewWriter(w), typographyOf(d), headingLevels(d.Body)}
 	h.writeDocument(d)
 	return h.Flush()
 }
@@ -37,10 +37,11 @@ type htmlWriter struct {
 	levels     []int // the heading levels that the document uses, in ascending order
 }
 
-func headingLevels(d paper.Document) (levels []int) {
-	for _, b := range d.Body {
+// headingLevels returns the levels of the headings in blocks, in ascending order.
+func headingLevels(blocks []paper.Block) (levels []int) {
+	for _, b := range blocks {
 		if h, ok := b.(paper.Heading); ok {
-			levels = append(levels, min(max(h.Level, 1), 3))
+			levels = append(levels, headingLevel(h))
 		}
 	}
 	slices.Sort(levels)
@@ -100,7 +101,18 @@ func (h htmlWriter) writeDocument(d paper.Document) {
 	h.writeLines(titleLines(d))
 	h.writeBody(d.Body)
 	h.writeClosing(d)
+	for _, annex := range d.Annexes {
+		h.writeAnnex(annex)
+	}
 	h.writeRaw("</article>\n</body>\n</html>\n")
+}
+
+// writeAnnex writes an annex, which starts a new page in print.
+func (h htmlWriter) writeAnnex(annex paper.Annex) {
+	h.writeRaw("<hr class=\"annex\">\n")
+	h.writeElement("h2", "annex", annex.Title)
+	h.levels = append([]int{0}, headingLevels(annex.Body)...) // the title comes first
+	h.writeBody(annex.Body)
 }
 
 // writeLetterhead writes the letterhead, with one grid cell per column if it
@@ -174,21 +186,14 @@ func (h htmlWriter) writeBlock(b paper.Block) {
 	case paper.Heading:
 		// Screen readers navigate by headings, so the tags skip no level. The
 		// class preserves the original appearance.
-		level := min(max(b.Level, 1), 3)
-		tag := fmt.Sprintf("h%d", max(0, slices.Index(h.levels, level))+2)
+		const deepestTag = 6
+		level := headingLevel(b)
+		tag := fmt.Sprintf("h%d", min(max(0, slices.Index(h.levels, level))+2, deepestTag))
 		h.writeElement(tag, fmt.Sprintf("level%d", level), b.Text)
 	case paper.Paragraph:
-		class := ""
-		if b.Center {
-			class = "centred"
-		}
-		h.openTag("p", class)
-		h.writeRuns(b.Runs)
-		h.writeRaw("</p>\n")
+		h.writeParagraph(b)
 	case paper.Item:
-		h.writeRaw("<li>", h.typography.bullet) // a CSS list marker would be lost when the text is copied
-		h.writeRuns(b.Runs)
-		h.writeRaw("</li>\n")
+		h.writeItem(b)
 	case paper.Table:
 		h.writeTable(b)
 	case paper.Sheet:
@@ -200,12 +205,51 @@ func (h htmlWriter) writeBlock(b paper.Block) {
 	}
 }
 
+func (h htmlWriter) writeParagraph(p paper.Paragraph) {
+	tag, class := "p", ""
+	switch paragraphStyle(p) {
+	case styleQuote:
+		tag = "blockquote"
+	case styleCentred:
+		class = "centred"
+	}
+	h.openTag(tag, class)
+	h.writeRuns(p.Runs)
+	h.writeRaw("</", tag, ">\n")
+}
+
+// writeItem writes a list item. Its marker is text, because a CSS list marker
+// would be lost when the text is copied.
+func (h htmlWriter) writeItem(it paper.Item) {
+	l := h.typography.layOutItem(it)
+	h.writeRaw("<li")
+	if level := itemLevel(it); level > 1 {
+		h.writeRawf(` aria-level="%d"`, level)
+	}
+	if !h.typography.hasStyleIndents(l) {
+		h.writeRawf(` style="padding-left:%.1fpt;text-indent:%.1fpt"`, l.left, l.firstLine)
+	}
+	h.writeRaw(">")
+	if l.tabbed {
+		h.writeRawf(`<span class="marker" style="min-width:%.1fpt">`, -l.firstLine)
+		h.writeEscaped(l.prefix())
+		h.writeRaw("</span>")
+	} else {
+		h.writeEscaped(l.marker)
+	}
+	h.writeRuns(it.Runs)
+	h.writeRaw("</li>\n")
+}
+
 func (h htmlWriter) writeRuns(runs []paper.Run) {
 	for _, r := range runs {
 		if r.Text == "" {
 			continue
 		}
 		open, closing := emphasisTags(r)
+		if link := linkOf(r); link != "" {
+			open, closing = `<a href="`+html.EscapeString(link)+`">`+open, closing+"</a>"
+		}
 		h.writeRaw(open)
 		h.writeEscaped(r.Text)
 		h.writeRaw(closing)

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"fmt"
 	"unicode"
 
@@ -26,7 +27,49 @@ func documentCSS(d paper.Document) string {
 		htmlFont, body.size, paragraphGap, align, indent, p.typography.css,
 		size(styleNotice), size(styleTableText), wide.size, size(styleHint),
 		p.typography.style(styleSigner).before, size(styleRecipientsHeading), size(styleRecipients))
-	return printPageCSS(d, p) + article + base + ballotSheetCSS(d) + namePlateCSS(d)
+	return printPageCSS(d, p) + article + base + extraCSS(d) + ballotSheetCSS(d) + namePlateCSS(d)
+}
+
+// extraCSS returns the rules for the extra styles, or "" if d does not need
+// them. See needsExtraStyles.
+func extraCSS(d paper.Document) string {
+	if !needsExtraStyles(d) {
+		return ""
+	}
+	css := `article { overflow-wrap: break-word; }
+a { color: inherit; }
+.marker { display: inline-block; text-indent: 0; white-space: pre; }
+h5, h6 { break-after: avoid; }
+hr.annex { margin: 24pt 0; border: 0; border-top: .75pt dashed #888; }
+@media print { hr.annex { margin: 0; border: 0; break-before: page; } }
+`
+	selectors := map[string]string{
+		"Heading4": ".level4", "Heading5": ".level5", styleQuote: "blockquote", styleAnnexTitle: "h2.annex",
+	}
+	typography := typographyOf(d)
+	for _, s := range typography.extraStyles {
+		css += fmt.Sprintf("article %s { %s }\n", selectors[s.id], typography.style(s.id).css())
+	}
+	return css
+}
+
+// css returns the CSS declarations for s.
+func (s style) css() string {
+	align, indent, weight, slant := cmp.Or(s.align, "left"), 0.0, "normal", "normal"
+	if s.align == "both" {
+		align = "justify"
+	}
+	if s.indented {
+		indent = firstLineIndent
+	}
+	if s.bold {
+		weight = "bold"
+	}
+	if s.italic {
+		slant = "italic"
+	}
+	return fmt.Sprintf("margin: %dpt %dpt %dpt; font-size: %dpt; font-weight: %s; font-style: %s; "+
+		"text-align: %s; text-indent: %gmm;", s.before, s.inset, s.after, s.size, weight, slant, align, indent)
 }
 
 // printPageCSS returns the @page rules for printing: the paper size, the

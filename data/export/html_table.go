@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/paper"
 )
 
-// writeTable writes t with a header row that repeats on each printed page.
+// writeTable writes t. Its header row repeats on each printed page.
 func (h htmlWriter) writeTable(t paper.Table) {
 	class := ""
 	if len(t.Columns) >= wideTableColumns {
@@ -20,7 +20,19 @@ func (h htmlWriter) writeTable(t paper.Table) {
 	for _, w := range columnWidths(t.Columns, 1000) {
 		h.writeRaw(`<col style="width:`, strconv.FormatFloat(float64(w)/10, 'f', 1, 64), `%">`)
 	}
-	h.writeRaw("</colgroup>\n<thead><tr>")
+	h.writeRaw("</colgroup>\n")
+	if !t.NoHeader {
+		h.writeTableHeader(t)
+	}
+	h.writeRaw("<tbody>\n")
+	for _, row := range t.Rows {
+		h.writeTableRow(t, row)
+	}
+	h.writeRaw("</tbody>\n</table>\n")
+}
+
+func (h htmlWriter) writeTableHeader(t paper.Table) {
+	h.writeRaw("<thead><tr>")
 	for i, s := range columnTitles(t) {
 		h.writeRaw(`<th scope="col"`)
 		if class := alignClasses[t.Columns[i].Align]; class != "" && h.typography.style(styleTableHead).align == "" {
@@ -30,11 +42,7 @@ func (h htmlWriter) writeTable(t paper.Table) {
 		h.writeEscaped(s)
 		h.writeRaw("</th>")
 	}
-	h.writeRaw("</tr></thead>\n<tbody>\n")
-	for _, row := range t.Rows {
-		h.writeTableRow(t, row)
-	}
-	h.writeRaw("</tbody>\n</table>\n")
+	h.writeRaw("</tr></thead>\n")
 }
 
 // alignClasses maps centre and right alignment to the CSS classes for table

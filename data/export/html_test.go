@@ -48,9 +48,9 @@ func TestHTML_Golden(t *testing.T) {
 }
 
 // allowedTag matches the tags and attributes that the renderer may write.
-var allowedTag = regexp.MustCompile(`^</?(article|body|br|caption|col|colgroup|div|em|footer|h[1-4]|head|header|hr|` +
-	`html|li|meta|p|section|strong|style|table|tbody|td|th|thead|title|tr|ul)` +
-	`( (class|style|scope|lang|charset|name|content|http-equiv)="[^"<>]*")*>$`)
+var allowedTag = regexp.MustCompile(`^</?(a|article|blockquote|body|br|caption|col|colgroup|div|em|footer|h[1-6]|` +
+	`head|header|hr|html|li|meta|p|section|span|strong|style|table|tbody|td|th|thead|title|tr|ul)` +
+	`( (class|style|scope|lang|charset|name|content|http-equiv|aria-level)="[^"<>]*"| href="https://[^"<>]*")*>$`)
 
 func FuzzHTML(f *testing.F) {
 	for _, s := range []string{

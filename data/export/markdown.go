@@ -40,27 +40,49 @@ func (m markdownWriter) writeDocument(d paper.Document) {
 	m.writeLines(titleLines(d))
 	m.writeBody(d.Body)
 	m.writeClosing(d)
+	for _, annex := range d.Annexes {
+		m.writeBlock(paper.Break{})
+		m.writeBlock(paper.Heading{Level: 1, Text: annex.Title})
+		m.writeBody(annex.Body)
+	}
 }
 
-// writeBody writes blocks, and groups consecutive items into one list.
+// writeBody writes blocks. It groups consecutive items into one list, and
+// consecutive quotations into one.
 func (m markdownWriter) writeBody(blocks []paper.Block) {
-	inList, number := false, 0
-	for _, b := range blocks {
-		_, item := b.(paper.Item)
-		if inList && !item { // a blank line ends the list
+	number := 0 // of the last paragraph or item, if Markdown would count on from it
+	for len(blocks) > 0 {
+		n := 1
+		switch b := blocks[0].(type) {
+		case paper.Item:
+			n = listLength(blocks)
+			number = m.writeList(blocks[:n], number)
 			m.writeRaw("\n")
-		}
-		if p, ok := b.(paper.Paragraph); ok {
-			number = m.writeNumberedParagraph(p, number)
-		} else {
+		case paper.Paragraph:
+			if b.Quote {
+				n, number = m.writeQuotation(blocks), 0
+			} else {
+				number = m.writeNumberedParagraph(b, number)
+			}
+		default:
 			m.writeBlock(b)
 			number = 0
 		}
-		inList = item
+		blocks = blocks[n:]
 	}
-	if inList {
-		m.writeRaw("\n")
+}
+
+// writeQuotation writes the quoted paragraphs at the start of blocks, and
+// returns their number.
+func (m markdownWriter) writeQuotation(blocks []paper.Block) (n int) {
+	for ; n < len(blocks) && isQuote(blocks[n]); n++ {
+		if n > 0 {
+			m.writeRaw(">\n")
+		}
+		m.writeRaw("> " + withHardBreaks(runsToMarkdown(runsOf(blocks[n])), "> ") + "\n")
 	}
+	m.writeRaw("\n")
+	return n
 }
 
 // writeLetterhead writes the letterhead, as a table if it has several columns.
@@ -107,14 +129,12 @@ func (m markdownWriter) formatLines(lines ...styledLine) (text string) {
 	return text
 }
 
+// writeBlock writes any block but a paragraph or an item, which depend on their
+// neighbours.
 func (m markdownWriter) writeBlock(b paper.Block) {
 	switch b := b.(type) {
 	case paper.Heading:
-		m.writeHeading(min(max(b.Level, 1), 3)+1, b.Text)
-	case paper.Paragraph:
-		m.writeParagraph(runsToMarkdown(b.Runs))
-	case paper.Item:
-		m.writeListItem(runsToMarkdown(b.Runs))
+		m.writeHeading(headingLevel(b)+1, b.Text)
 	case paper.Table:
 		m.writeTable(b)
 	case paper.Sheet:
@@ -133,7 +153,11 @@ func (m markdownWriter) writeTable(t paper.Table) {
 	if t.Caption != "" {
 		m.writeParagraph(boldMarkdown(t.Caption))
 	}
-	m.writeTableRow(mapSlice(columnTitles(t), escapeMarkdown)...)
+	titles := columnTitles(t)
+	if t.NoHeader { // a Markdown table needs a header, but it may be empty
+		clear(titles)
+	}
+	m.writeTableRow(mapSlice(titles, escapeMarkdown)...)
 	m.writeDelimiterRow(mapSlice(t.Columns, func(c paper.Column) paper.Align { return c.Align }))
 	for _, row := range t.Rows {
 		m.writeTableRow(mapSlice(row, escapeMarkdown)...)

@@ -59,10 +59,14 @@ func runsToMarkdown(runs []paper.Run) string {
 		at := strings.Index(r.Text, core)
 		before, after := r.Text[:at], r.Text[at+len(core):]
 		open, closing := emphasisAsterisks(r)
+		first, last := firstRune(core), lastRune(core)
+		if r.Link != "" {
+			first, last = '[', ')'
+		}
 		startClashes := i > 0 && before == "" &&
-			!canUseAsterisks(merged[i-1], lastRune(merged[i-1].Text), firstRune(core))
+			!canUseAsterisks(merged[i-1], lastRune(merged[i-1].Text), first)
 		endClashes := i+1 < len(merged) && after == "" &&
-			!canUseAsterisks(merged[i+1], firstRune(merged[i+1].Text), lastRune(core))
+			!canUseAsterisks(merged[i+1], firstRune(merged[i+1].Text), last)
 		if startClashes || endClashes {
 			open, closing = emphasisTags(r)
 		}
@@ -73,29 +77,50 @@ func runsToMarkdown(runs []paper.Run) string {
 			}
 			line = strings.TrimSpace(line)
 			if line != "" {
-				b.WriteString(open + escapeMarkdown(line) + closing)
+				b.WriteString(open + linkMarkdown(line, r.Link) + closing)
 			}
 		}
 		b.WriteString(escapeMarkdown(after))
 	}
-	return b.String()
+	// Brackets in text are escaped, so this is a link that would become an image.
+	return strings.ReplaceAll(b.String(), "![", `\![`)
 }
 
-// mergeRuns joins adjacent runs of the same style and drops empty runs.
+// addressEscape escapes the characters that would change a link's address.
+var addressEscape = strings.NewReplacer("(", `\(`, ")", `\)`, "&", "&amp;")
+
+// linkMarkdown returns text as a link to address, or as plain text if address is
+// empty.
+func linkMarkdown(text, address string) string {
+	switch {
+	case address == "":
+		return escapeMarkdown(text)
+	case text == address && !strings.Contains(address, "&"):
+		return "<" + address + ">"
+	}
+	return "[" + escapeMarkdown(text) + "](" + addressEscape.Replace(address) + ")"
+}
+
+// mergeRuns joins adjacent runs of the same style, drops empty runs, and
+// replaces each Link by the result of linkOf.
 func mergeRuns(runs []paper.Run) []paper.Run {
 	var merged []paper.Run
 	for _, r := range runs {
-		r.Text = cleanText(r.Text)
+		r.Text, r.Link = cleanText(r.Text), linkOf(r)
 		if r.Text == "" {
 			continue
 		}
-		if n := len(merged); n > 0 && merged[n-1].Bold == r.Bold && merged[n-1].Italic == r.Italic {
+		if n := len(merged); n > 0 && hasSameStyle(merged[n-1], r) {
 			merged[n-1].Text += r.Text
 		} else {
 			merged = append(merged, r)
 		}
 	}
 	return merged
+}
+
+func hasSameStyle(a, b paper.Run) bool {
+	return a.Bold == b.Bold && a.Italic == b.Italic && a.Link == b.Link
 }
 
 // emphasisAsterisks returns the Markdown delimiters for the style of r.

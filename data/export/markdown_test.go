@@ -26,7 +26,7 @@ func TestMarkdown_EscapesMarkup(t *testing.T) {
 		{paper.Text("một\n+ hai\n\nba"), "một\\\n\\+ hai\\\n\\\nba"},
 		{paper.Dash("một\n1) hai"), "- một\\\n  1\\) hai"},
 		{paper.Heading{Level: 1, Text: "I. PHẦN\n#"}, `## I. PHẦN \#`},
-		{paper.Heading{Level: 99, Text: "sâu"}, "#### sâu"},
+		{paper.Heading{Level: 99, Text: "sâu"}, "###### sâu"},
 		{
 			paper.Table{Columns: []paper.Column{{Title: "a|b", Align: paper.Right}}, Rows: [][]string{{"1\n2"}}},
 			"| a\\|b |\n| ---: |\n| 1<br>2 |",

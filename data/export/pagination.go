@@ -16,27 +16,31 @@ import (
 //   - a line for handwriting, and the prompt before it;
 //   - the last two blocks before the signatures, so that nobody signs a page
 //     that only says when the meeting ended.
-func keepWithNextFlags(d paper.Document) []bool {
-	keep := make([]bool, len(d.Body))
-	for i, b := range d.Body {
-		if i == len(d.Body)-1 {
-			keep[i] = len(d.Signatures) > 0
+func keepWithNextFlags(d paper.Document) []bool { return keepFlags(d.Body, len(d.Signatures) > 0) }
+
+// keepFlags is like keepWithNextFlags for any blocks. signed reports whether
+// signatures follow them.
+func keepFlags(blocks []paper.Block, signed bool) []bool {
+	keep := make([]bool, len(blocks))
+	for i, b := range blocks {
+		if i == len(blocks)-1 {
+			keep[i] = signed
 			continue
 		}
-		nextParagraph, nextIsParagraph := d.Body[i+1].(paper.Paragraph)
-		endsBody := i == len(d.Body)-2 && nextIsParagraph && len(d.Signatures) > 0
+		nextParagraph, nextIsParagraph := blocks[i+1].(paper.Paragraph)
+		endsBody := i == len(blocks)-2 && nextIsParagraph && signed
 		switch b := b.(type) {
 		case paper.Heading:
 			keep[i] = true
 		case paper.Paragraph:
 			byHand := isHandwritingLine(b.Runs) || isHandwritingLine(nextParagraph.Runs)
-			opensSection := i > 0 && isSectionOpener(d.Body[i-1], d.Body[i+1])
-			keep[i] = endsBody || byHand || introducesBlock(b.Runs, d.Body[i+1]) || opensSection
+			opensSection := i > 0 && isSectionOpener(blocks[i-1], blocks[i+1])
+			keep[i] = endsBody || byHand || introducesBlock(b.Runs, blocks[i+1]) || opensSection
 		case paper.Table:
-			beforeBlankTable := i == len(d.Body)-2 && isSmallBlankTable(d.Body[i+1]) && len(d.Signatures) > 0
+			beforeBlankTable := i == len(blocks)-2 && isSmallBlankTable(blocks[i+1]) && signed
 			keep[i] = endsBody || beforeBlankTable
 		case paper.Item:
-			keep[i] = endsBody || introducesBlock(b.Runs, d.Body[i+1])
+			keep[i] = endsBody || introducesBlock(b.Runs, blocks[i+1])
 		}
 	}
 	return keep
@@ -117,9 +121,36 @@ func estimateTableHeight(t paper.Table, p pageLayout) float64 {
 		}
 		return lines*pdfLineHeight*size + 2*cellPaddingY + borderWidth
 	}
-	sum := height(columnTitles(t), timesBold, 0)
+	sum := 0.0
+	if !t.NoHeader {
+		sum = height(columnTitles(t), timesBold, 0)
+	}
 	for _, row := range t.Rows {
 		sum += height(row, timesRegular, t.Tall)
 	}
 	return sum
+}
+
+// isTallText reports whether s may take most of a page, in a column that
+// is width twips wide. Word cuts off a row that is taller than the page unless
+// the row may split.
+func (p pageLayout) isTallText(s string, size, width int) bool {
+	maxLines := mmToPoints(p.height-p.top-p.bottom) * 3 / 4 / (pdfLineHeight * float64(size))
+	room := max(float64(width)/twipsPerPoint-2*cellPaddingX, 1)
+	if float64(len(s)*size)/room+float64(strings.Count(s, "\n")) < maxLines { // measuring is slow
+		return false
+	}
+	s = cleanText(s)
+	lines, _ := timesBold.measureWrapped(s, float64(size), room)
+	return max(float64(lines), timesBold.width(s, float64(size))/room) > maxLines
+}
+
+// isTallRow reports whether any of cells is tall. See pageLayout.isTallText.
+func (p pageLayout) isTallRow(cells []string, size int, widths []int) bool {
+	for i, s := range cells {
+		if p.isTallText(s, size, widths[i]) {
+			return true
+		}
+	}
+	return false
 }

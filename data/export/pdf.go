@@ -51,7 +51,7 @@ func (fonts *fontSet) writePDF(w io.Writer, d paper.Document) (err error) {
 // Pages returns the text of each printed page of d, without headers and
 // footers. It is much faster than [PDF] for a short document, because it builds
 // no file and embeds no fonts.
-func Pages(d paper.Document) []string { return pageTexts(fitToOnePage(d)) }
+func Pages(d paper.Document) []string { return pageTexts(fitToPages(d)) }
 
 // pageTexts is like Pages, but it does not try to fit d on one page.
 func pageTexts(d paper.Document) []string {
@@ -69,6 +69,7 @@ type pdfRenderer struct {
 	flow     *pdfFlow
 	add      func(...pdfBox) // adds boxes to the flow, or to the current ballot paper
 	headings []pdfHeading
+	inAnnex  bool // bookmarks go below that of the annex
 }
 
 // A pdfHeading records a heading and its position, for a bookmark.
@@ -120,12 +121,33 @@ func (p *pdfRenderer) layOutPages() {
 	p.addLogo()
 	p.addLetterhead()
 	p.addTitle()
-	stays := keepWithNextFlags(p.doc)
-	for i, b := range p.doc.Body {
-		p.addBlock(b, stays[i])
-	}
+	unsigned := len(p.doc.Signatures) == 0 && len(p.doc.Receivers) == 0
+	p.addBlocks(p.doc.Body, keepWithNextFlags(p.doc), unsigned && len(p.doc.Annexes) > 0)
 	p.addClosing()
+	for _, annex := range p.doc.Annexes {
+		p.addAnnex(annex)
+	}
 	p.flow.flush()
+}
+
+// addAnnex lays out an annex on a new page.
+func (p *pdfRenderer) addAnnex(annex paper.Annex) {
+	p.flow.add(pdfBox{pageBreak: true})
+	p.addHeading(styleAnnexTitle, annex.Title, 0)
+	p.inAnnex = true
+	p.addBlocks(annex.Body, keepFlags(annex.Body, false), true)
+}
+
+// addBlocks lays out blocks with their flags from keepFlags. If endsPage is
+// true, a final table has no gap below it, which could start an empty page.
+func (p *pdfRenderer) addBlocks(blocks []paper.Block, keep []bool, endsPage bool) {
+	for i, b := range blocks {
+		if t, ok := b.(paper.Table); ok && endsPage && i == len(blocks)-1 {
+			p.addTable(t, false)
+		} else {
+			p.addBlock(b, keep[i])
+		}
+	}
 }
 
 // addBlock lays out one block of the body. If keepNext is true, the block stays
@@ -133,18 +155,18 @@ func (p *pdfRenderer) layOutPages() {
 func (p *pdfRenderer) addBlock(b paper.Block, keepNext bool) {
 	switch b := b.(type) {
 	case paper.Heading:
-		p.addHeading(b)
-	case paper.Paragraph:
-		style := styleBody
-		if b.Center {
-			style = styleCentred
+		depth := headingLevel(b) - 1
+		if p.inAnnex {
+			depth = max(depth, 1)
 		}
-		p.addParagraph(p.styledParagraph(style, b.Runs...).withKeepNext(keepNext))
+		p.addHeading(headingStyle(b), b.Text, depth)
+	case paper.Paragraph:
+		p.addParagraph(p.styledParagraph(paragraphStyle(b), b.Runs...).withKeepNext(keepNext))
 	case paper.Item:
-		runs := append([]paper.Run{{Text: p.page.typography.bullet}}, b.Runs...)
-		p.addParagraph(p.styledParagraph(styleItem, runs...).withKeepNext(keepNext))
+		p.addParagraph(p.itemParagraph(b).withKeepNext(keepNext))
 	case paper.Table:
 		p.addTable(b, keepNext)
+		p.add(pdfBox{height: paragraphGap, keepNext: keepNext})
 	case paper.Sheet:
 		p.addBallotSheet(b)
 	case paper.Plate:
@@ -154,17 +176,16 @@ func (p *pdfRenderer) addBlock(b paper.Block, keepNext bool) {
 	}
 }
 
-// addHeading lays out h on the same page as the start of its section, and
-// records its position.
-func (p *pdfRenderer) addHeading(h paper.Heading) {
-	t := p.styledParagraph(headingStyle(h.Level), paper.Run{Text: h.Text})
+// addHeading lays out a heading on the same page as the start of its section,
+// and records its position for a bookmark at the given depth, from 0.
+func (p *pdfRenderer) addHeading(style, text string, depth int) {
+	t := p.styledParagraph(style, paper.Run{Text: text})
 	t.onFirstLine = func(top float64) {
-		// A PDF outline cannot skip a level.
-		depth := 0
+		deepest := 0 // a PDF outline cannot skip a level
 		if n := len(p.headings); n > 0 {
-			depth = min(p.page.typography.style(headingStyle(h.Level)).outline-1, p.headings[n-1].level+1)
+			deepest = p.headings[n-1].level + 1
 		}
-		p.headings = append(p.headings, pdfHeading{oneLine(h.Text), depth, p.canvas.PageNo(), top})
+		p.headings = append(p.headings, pdfHeading{oneLine(text), min(depth, deepest), p.canvas.PageNo(), top})
 	}
 	p.addParagraph(t)
 }

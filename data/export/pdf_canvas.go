@@ -59,22 +59,44 @@ func (s *pdfCanvas) drawLine(l pdfLine, x, y, maxWidth, size float64, align pape
 		x += (maxWidth - l.width) / 2
 	case align == paper.Right:
 		x += maxWidth - l.width
-	case justified && !l.hardBreak:
+	case justified && !l.hardBreak && len(l.words) > 1:
 		s.drawJustified(l, x, baseline, maxWidth, size)
 		return
 	}
 	s.drawWords(l.words, x, baseline, size)
+	s.drawLinks(l.words, x, baseline, 0, size)
+}
+
+// drawLinks underlines the linked text in words and makes it clickable. extra is
+// the width that justification adds to each gap.
+func (s *pdfCanvas) drawLinks(words []pdfWord, x, baseline, extra, size float64) {
+	link, start, end := "", x, x
+	flush := func() {
+		if link != "" {
+			s.SetLineWidth(size / 20)
+			s.Line(start, baseline+size/8, end, baseline+size/8)
+			s.LinkString(start, baseline-pdfAscent*size, end-start, pdfLineHeight*size, link)
+		}
+	}
+	for _, w := range words {
+		for _, p := range w.pieces {
+			if p.link != link {
+				flush()
+				link, start = p.link, x
+			}
+			x += p.width
+			end = x
+		}
+		x += w.gap + extra
+	}
+	flush()
 }
 
 // drawJustified draws l with its spare width divided among the gaps between
 // words.
 func (s *pdfCanvas) drawJustified(l pdfLine, x, baseline, maxWidth, size float64) {
-	gaps := len(l.words) - 1
-	if gaps == 0 {
-		s.drawWords(l.words, x, baseline, size)
-		return
-	}
-	extra := (maxWidth - l.width) / float64(gaps)
+	extra := (maxWidth - l.width) / float64(len(l.words)-1)
+	s.drawLinks(l.words, x, baseline, extra, size)
 	for i, w := range l.words {
 		s.drawWords(l.words[i:i+1], x, baseline, size)
 		x += w.width + w.gap + extra

@@ -10,7 +10,17 @@ type pdfBox struct {
 	keepNext  bool              // keep on the same page as the next box
 	header    *pdfBox           // table header to repeat if this box starts a page
 	split     func(maxHeight float64) (first, rest pdfBox)
+	tall      bool // splits wherever it starts, because no page could hold it
 	pageBreak bool // start a new page instead of drawing
+}
+
+// leastHeight returns the space that b needs on the page where it starts.
+func (b pdfBox) leastHeight() float64 {
+	const aFewLines = 60
+	if b.tall {
+		return aFewLines
+	}
+	return b.height
 }
 
 // A pdfFlow places boxes from top to bottom, and starts a new page when they no
@@ -90,13 +100,13 @@ func (f *pdfFlow) flush() {
 // and their total height. It never ends on a table header, which must stay with
 // the first row.
 func (f *pdfFlow) countFitting(group []pdfBox) (n int, height float64) {
-	height, before := group[0].height, 0.0
+	height, before := group[0].leastHeight(), 0.0
 	maxHeight := f.textHeight()
 	if f.atTop && f.canvas.PageNo() == 1 { // the first page keeps the space above its first box
 		maxHeight -= group[0].before
 	}
 	for n = 1; n < len(group); n++ {
-		next := max(group[n-1].after, group[n].before) + group[n].height
+		next := max(group[n-1].after, group[n].before) + group[n].leastHeight()
 		if height+next > maxHeight+tolerance {
 			if n > 1 && group[n].header != nil && group[n-1].header == nil {
 				return n - 1, before
@@ -115,7 +125,7 @@ const tolerance = 0.01
 // repeats the table header on a new page, and splits a box that is still too
 // tall.
 func (f *pdfFlow) place(b pdfBox) {
-	if !f.atTop && f.y+max(f.gap, b.before)+b.height > f.bottom()+tolerance {
+	if !f.atTop && f.y+max(f.gap, b.before)+b.leastHeight() > f.bottom()+tolerance {
 		f.newPage()
 	}
 	switch {

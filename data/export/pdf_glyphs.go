@@ -3,6 +3,7 @@ package export
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -28,9 +29,10 @@ type MissingGlyph struct {
 // not apply.
 type Place struct {
 	Part   Part
-	Block  int    // block number in the body
+	Annex  int    // number of the annex that Part belongs to
+	Block  int    // block number in the body or annex
 	Row    int    // table row, not counting the header
-	Column string // column title
+	Column string // column title, or its number if the table has no header
 	Near   string // the surrounding text
 }
 
@@ -118,6 +120,9 @@ func (p Place) describe() lang.Text {
 	if p.Part == PartTable && p.Row > 0 {
 		where = lang.Text{"%s, dòng %d", "%s, row %d"}.With(where, p.Row)
 	}
+	if p.Annex > 0 {
+		where = lang.Text{"%s của phụ lục %d", "%s of annex %d"}.With(where, p.Annex)
+	}
 	return lang.Same("%s: “%s”").With(where, p.Near)
 }
 
@@ -153,41 +158,61 @@ func (c *glyphCheck) scanDocument(d paper.Document) {
 	c.scanTexts(Place{Part: PartTitle}, d.Subject...)
 	c.scanTexts(Place{Part: PartTitle}, d.Notice)
 	for i, b := range d.Body {
-		c.scanBlock(i+1, b)
+		c.scanBlock(Place{Part: PartBody, Block: i + 1}, b)
 	}
 	for _, s := range d.Signatures {
 		c.scanTexts(Place{Part: PartSignatures}, s.Authority, s.Office, s.Hint, s.Post, s.Name)
 	}
 	c.scanTexts(Place{Part: PartReceivers}, d.Receivers...)
+	for n, annex := range d.Annexes {
+		c.scanTexts(Place{Part: PartTitle, Annex: n + 1}, annex.Title)
+		for i, b := range annex.Body {
+			c.scanBlock(Place{Part: PartBody, Annex: n + 1, Block: i + 1}, b)
+		}
+	}
 }
 
-func (c *glyphCheck) scanBlock(n int, b paper.Block) {
-	body := Place{Part: PartBody, Block: n}
+func (c *glyphCheck) scanBlock(body Place, b paper.Block) {
 	switch b := b.(type) {
 	case paper.Heading:
 		c.scanTexts(body, b.Text)
 	case paper.Paragraph:
 		c.scanRuns(body, b.Runs)
 	case paper.Item:
+		c.scanTexts(body, b.Marker)
 		c.scanRuns(body, b.Runs)
 	case paper.Sheet:
 		for _, ballot := range ballotCopies(b) {
 			for _, b := range ballot {
-				c.scanBlock(n, b)
+				c.scanBlock(body, b)
 			}
 		}
 	case paper.Plate:
 		c.scanTexts(body, b.Name, b.Below)
 	case paper.Table:
 		c.scanTexts(body, b.Caption)
-		for i, title := range columnTitles(b) {
-			c.scanTexts(Place{Part: PartTable, Block: n, Column: oneLine(b.Columns[i].Title)}, title)
-		}
-		for r, row := range b.Rows {
-			for i, s := range row {
-				c.scanTexts(Place{Part: PartTable, Block: n, Row: r + 1, Column: oneLine(b.Columns[i].Title)}, s)
+		c.scanCells(body, b)
+	}
+}
+
+// scanCells scans the header and the rows of t, which is at the given place.
+func (c *glyphCheck) scanCells(place Place, t paper.Table) {
+	place.Part = PartTable
+	scanRow := func(cells []string) {
+		for i, s := range cells {
+			place.Column = oneLine(t.Columns[i].Title)
+			if t.NoHeader {
+				place.Column = strconv.Itoa(i + 1)
 			}
+			c.scanTexts(place, s)
 		}
+	}
+	if !t.NoHeader {
+		scanRow(columnTitles(t))
+	}
+	for _, row := range t.Rows {
+		place.Row++
+		scanRow(row)
 	}
 }
 

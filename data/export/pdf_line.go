@@ -15,6 +15,7 @@ type pdfPiece struct {
 	width     float64       // points
 	isTickBox bool          // the piece is one tick box, which is drawn because the font lacks it
 	glyph     *clusterGlyph // if not nil, the piece is this one fallback glyph
+	link      string        // the address that the piece leads to, or ""
 }
 
 // A pdfWord is text without a break opportunity, and the spaces after it. The
@@ -54,7 +55,7 @@ func splitWords(fonts *fontSet, runs []paper.Run, size float64) []pdfWord {
 		fonts: fonts, size: size, words: make([]pdfWord, 0, spaces+1), pieces: make([]pdfPiece, 0, spaces+len(runs)),
 	}
 	for _, r := range runs {
-		b.face = faceOf(r)
+		b.face, b.link = faceOf(r), linkOf(r)
 		b.addRun(cleanText(r.Text))
 	}
 	return b.finish()
@@ -65,6 +66,7 @@ func splitWords(fonts *fontSet, runs []paper.Run, size float64) []pdfWord {
 type pdfWordBuilder struct {
 	fonts  *fontSet
 	face   *pdfFace
+	link   string
 	size   float64
 	words  []pdfWord
 	word   pdfWord    // the word in progress
@@ -141,6 +143,7 @@ func (b *pdfWordBuilder) addMainFontText(s string) {
 }
 
 func (b *pdfWordBuilder) addPiece(p pdfPiece) {
+	p.link = b.link
 	b.pieces = append(b.pieces, p)
 	b.word.width += p.width
 }

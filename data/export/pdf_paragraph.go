@@ -4,15 +4,17 @@ import "thuky/meeting/paper"
 
 // A pdfParagraph is a paragraph before line breaking. Lengths are in points.
 type pdfParagraph struct {
-	runs           []paper.Run
-	size           float64
-	align          paper.Align
-	justified      bool
-	indent         float64 // first-line indent; negative for a hanging indent
-	left, maxWidth float64 // the column; a maxWidth of 0 means the whole text area
-	before, after  float64
-	keepNext       bool
-	onFirstLine    func(top float64) // called with the position of the first line
+	runs                  []paper.Run
+	size                  float64
+	align                 paper.Align
+	justified             bool
+	indent                float64 // first-line indent; negative for a hanging indent
+	insetLeft, insetRight float64 // indents from the edges of the column, which indent adds to
+	marker                string  // drawn in the hanging indent, where the text then does not start
+	left, maxWidth        float64 // the column; a maxWidth of 0 means the whole text area
+	before, after         float64
+	keepNext              bool
+	onFirstLine           func(top float64) // called with the position of the first line
 }
 
 // styledParagraph returns a paragraph of runs in the style with the given
@@ -20,21 +22,33 @@ type pdfParagraph struct {
 func (p *pdfRenderer) styledParagraph(id string, runs ...paper.Run) pdfParagraph {
 	s := p.page.typography.style(id)
 	t := pdfParagraph{
-		size:      float64(s.size),
-		align:     s.alignment(),
-		justified: s.align == "both",
-		before:    float64(s.before),
-		after:     float64(s.after),
-		keepNext:  s.keepNext,
+		size:       float64(s.size),
+		align:      s.alignment(),
+		justified:  s.align == "both",
+		before:     float64(s.before),
+		after:      float64(s.after),
+		keepNext:   s.keepNext,
+		insetLeft:  float64(s.inset),
+		insetRight: float64(s.inset),
 	}
 	for _, r := range runs {
 		t.runs = append(t.runs, s.applyTo(r))
 	}
-	switch {
-	case s.indented:
+	if s.indented {
 		t.indent = mmToPoints(firstLineIndent)
-	case s.hanging:
-		t.indent = -p.page.typography.hangingIndent()
+	}
+	return t
+}
+
+// itemParagraph returns the paragraph of a list item, with its marker.
+func (p *pdfRenderer) itemParagraph(it paper.Item) pdfParagraph {
+	l := p.page.typography.layOutItem(it)
+	t := p.styledParagraph(styleItem, it.Runs...)
+	t.insetLeft, t.indent = l.left, l.firstLine
+	if l.tabbed {
+		t.marker = l.prefix()
+	} else {
+		t.runs = append([]paper.Run{{Text: l.marker}}, t.runs...)
 	}
 	return t
 }
@@ -70,8 +84,11 @@ func (p *pdfRenderer) addParagraph(t pdfParagraph) {
 
 // lineBoxes breaks t into lines and returns one box for each.
 func (p *pdfRenderer) lineBoxes(t pdfParagraph) []pdfBox {
-	left, right := t.left, t.left+t.maxWidth
-	left -= min(t.indent, 0) // a hanging indent moves the later lines to the right
+	left, right := t.left+t.insetLeft, t.left+t.maxWidth-t.insetRight
+	markerLeft := left + t.indent
+	if t.marker != "" {
+		t.indent = 0
+	}
 	lines := breakLines(splitWords(p.canvas.fonts, t.runs, t.size), right-left, t.indent, t.size)
 	boxes := make([]pdfBox, len(lines))
 	for i, l := range lines {
@@ -82,6 +99,10 @@ func (p *pdfRenderer) lineBoxes(t pdfParagraph) []pdfBox {
 		boxes[i] = pdfBox{height: pdfLineHeight * t.size, draw: func(top float64) {
 			if i == 0 && t.onFirstLine != nil {
 				t.onFirstLine(top)
+			}
+			if i == 0 && t.marker != "" {
+				p.canvas.drawLine(p.canvas.unwrappedLine(t.marker, t.size, false), markerLeft, top, 0, t.size,
+					paper.Left, false)
 			}
 			p.canvas.drawLine(l, x, top, width, t.size, t.align, t.justified)
 		}}

@@ -38,18 +38,22 @@ func (p *pdfRenderer) addTable(t paper.Table, keepLast bool) {
 	if t.Caption != "" {
 		p.addParagraph(p.styledParagraph(styleCaption, paper.Run{Text: t.Caption}))
 	}
-	head := row(columnTitles(t), headStyle).box()
-	first := head
-	first.keepNext = len(t.Rows) > 0 || keepLast
-	p.add(first)
+	var repeated *pdfBox
+	if !t.NoHeader {
+		head := row(columnTitles(t), headStyle).box()
+		if head.height < p.flow.textHeight()/2 { // a taller header would crowd out the rows
+			repeated = new(head)
+		}
+		head.keepNext = len(t.Rows) > 0 || keepLast
+		p.add(head)
+	}
 	keep := rowKeepFlags(t, p.page, keepLast)
 	for i, cells := range t.Rows {
 		r := row(cells, cellStyle)
 		r.minHeight = t.Tall*pdfLineHeight*size + 2*cellPaddingY
 		b := r.box()
-		b.header = &head
+		b.header, b.tall = repeated, b.height > p.flow.textHeight()
 		b.keepNext = keep[i]
 		p.add(b)
 	}
-	p.add(pdfBox{height: paragraphGap, keepNext: keepLast})
 }

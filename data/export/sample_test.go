@@ -190,5 +190,6 @@ func decreeSamples() []paper.Document {
 
 // allSamples returns the Documents that the golden and round-trip tests share.
 func allSamples() []paper.Document {
-	return append(decreeSamples(), sampleBallots(), clubMinutes(), boardLetter(), englishScores(), englishBallots())
+	return append(decreeSamples(), sampleBallots(), clubMinutes(), boardLetter(), englishScores(), englishBallots(),
+		foundationMinutes(), subjectGroupMinutes())
 }

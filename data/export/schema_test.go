@@ -49,6 +49,7 @@ var schemaOrder = map[string]string{
 		"decimalSymbol listSeparator",
 	"compat":         "doNotExpandShiftReturn compatSetting",
 	"fldSimple":      "r",
+	"hyperlink":      "r",
 	"Types":          "Default Override",
 	"Relationships":  "Relationship",
 	"Properties":     "Application",
@@ -58,7 +59,7 @@ var schemaOrder = map[string]string{
 // unorderedChildren lists the children of elements that allow any order.
 var unorderedChildren = map[string]string{
 	"body": "p tbl sectPr",
-	"p":    "pPr r fldSimple",
+	"p":    "pPr r fldSimple hyperlink",
 	"tc":   "tcPr tbl p",
 	"trPr": "cantSplit trHeight tblHeader",
 	"r":    "rPr t br tab",

@@ -2,6 +2,7 @@ package export
 
 import (
 	"cmp"
+	"strconv"
 
 	"thuky/meeting/paper"
 )
@@ -15,6 +16,9 @@ const (
 	styleTitle             = "Title"
 	styleSubject           = "Subtitle"
 	styleCaption           = "Caption"
+	styleQuote             = "Quote"
+	styleAnnexTitle        = "AnnexTitle"
+	styleLink              = "Hyperlink"
 	styleCentred           = "Centred"
 	styleNewPage           = "NewPage"
 	styleHeader            = "Header"
@@ -47,11 +51,8 @@ const (
 // name below it.
 const signatureLineGap = 2
 
-// headingStyle returns the style identifier for a heading level, which it
-// clamps to the range 1 to 3.
-func headingStyle(level int) string {
-	return [...]string{"Heading1", "Heading2", "Heading3"}[min(max(level, 1), 3)-1]
-}
+// headingStyle returns the style identifier for h.
+func headingStyle(h paper.Heading) string { return "Heading" + strconv.Itoa(headingLevel(h)) }
 
 // A style is a paragraph style. Sizes and spacing are in points. A size of 0 is
 // inherited from the base style.
@@ -70,13 +71,14 @@ type style struct {
 	outline       int    // outline level, from 1; 0 is body text
 	border        string // "top", "bottom", "box" or empty
 	rightIndent   int
+	inset         int  // indent of all lines, on both sides
 	tabs          bool // set tab stops at the centre and right of the text area
 }
 
 // style returns the style with the given identifier, including the properties
 // that it inherits from its base styles.
 func (t *typography) style(id string) style {
-	for _, styles := range [][]style{t.builtInStyles, t.customStyles} {
+	for _, styles := range [][]style{t.builtInStyles, t.customStyles, t.extraStyles} {
 		for _, s := range styles {
 			if s.id != id {
 				continue
@@ -112,10 +114,4 @@ func (s style) fontMetrics() fontMetrics {
 		return timesBold
 	}
 	return timesRegular
-}
-
-// hangingIndent returns the indent of a list item's later lines, in points. It
-// equals the width of the bullet.
-func (t *typography) hangingIndent() float64 {
-	return faceOf(paper.Run{}).width(t.bullet, float64(t.style(styleItem).size))
 }

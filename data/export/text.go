@@ -28,6 +28,12 @@ func Text(d paper.Document) string {
 	if recipientsBelowSignatures(d) {
 		t.addStyledLines(recipientLines(d))
 	}
+	for _, annex := range d.Annexes {
+		t.addLine(annex.Title)
+		for _, b := range annex.Body {
+			t.addBlock(b)
+		}
+	}
 	return strings.Join(t.lines, "\n")
 }
 
@@ -50,7 +56,7 @@ func (t *textCollector) addBlock(b paper.Block) {
 	case paper.Paragraph:
 		t.addLine(plainText(b.Runs))
 	case paper.Item:
-		t.addLine(t.typography.bullet + plainText(b.Runs))
+		t.addLine(t.typography.layOutItem(b).prefix() + plainText(b.Runs))
 	case paper.Sheet:
 		for _, ballot := range ballotCopies(b) {
 			for _, b := range ballot {
@@ -64,7 +70,9 @@ func (t *textCollector) addBlock(b paper.Block) {
 		}
 	case paper.Table:
 		t.addLine(b.Caption)
-		t.addLine(columnTitles(b)...)
+		if !b.NoHeader {
+			t.addLine(columnTitles(b)...)
+		}
 		for _, row := range b.Rows {
 			t.addLine(row...)
 		}

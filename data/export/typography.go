@@ -17,6 +17,7 @@ type typography struct {
 	headerFooterOffset float64 // distance from the page edge, in millimetres
 	followsDecree30    bool    // use the layout of NĐ 30/2020/NĐ-CP; see vietnamese
 	bullet             string  // prefix of a list item
+	evenBullet         string  // replaces bullet on even levels of a list with hanging markers
 	decimalSeparator   string
 	listSeparator      string // separates values in a formula
 	signatureAlign     string // vertical alignment in a row: "bottom", or empty for top
@@ -29,6 +30,7 @@ type typography struct {
 	bodySize      int     // default font size, in points
 	builtInStyles []style // styles that Word predefines
 	customStyles  []style
+	extraStyles   []style // see needsExtraStyles
 }
 
 // typographyOf returns the typography for the language, paper size and Compact

@@ -15,6 +15,7 @@ var british = typography{
 	headerFooterStyle:  styleFooter,
 	headerFooterOffset: 12.5,
 	bullet:             "•\u2002",
+	evenBullet:         "–\u2002",
 	decimalSeparator:   ".",
 	listSeparator:      ",",
 	draftMark:          paper.DraftMark[lang.English],
@@ -121,6 +122,21 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 			keepNext: true,
 		},
 		{id: styleRecipients, name: "Recipients", size: 11},
+	},
+	extraStyles: []style{
+		{
+			id: "Heading4", name: "heading 4", next: styleBody, size: 11, bold: true, italic: true,
+			before: 6, after: 3, keepNext: true, outline: 4,
+		},
+		{
+			id: "Heading5", name: "heading 5", next: styleBody, size: 11, italic: true,
+			before: 6, after: 3, keepNext: true, outline: 5,
+		},
+		{id: styleQuote, name: "Quote", next: styleBody, after: paragraphGap, inset: 36},
+		{
+			id: styleAnnexTitle, name: "Annex title", next: styleBody, size: 14, bold: true, align: "center",
+			after: 12, keepNext: true, outline: 1,
+		},
 	},
 }
 

@@ -207,4 +207,19 @@ article > p.draft { text-indent: 0; margin-bottom: 12pt; }
 		},
 		{id: styleRecipients, name: "Danh sách nơi nhận", size: sizeRecipients},
 	},
+	extraStyles: []style{
+		{
+			id: "Heading4", name: "heading 4", next: styleBody, italic: true, align: "both",
+			after: paragraphGap, indented: true, keepNext: true, outline: 4,
+		},
+		{
+			id: "Heading5", name: "heading 5", next: styleBody, size: sizeBody - 1, italic: true, align: "both",
+			after: paragraphGap, indented: true, keepNext: true, outline: 5,
+		},
+		{id: styleQuote, name: "Quote", next: styleBody, align: "both", after: paragraphGap, inset: 54},
+		{
+			id: styleAnnexTitle, name: "Tên phụ lục", next: styleBody, bold: true, align: "center",
+			after: 12, keepNext: true, outline: 1,
+		},
+	},
 }

@@ -19,7 +19,7 @@ import (
 )
 
 // XLSX writes the tables of d to w as a workbook with one worksheet per table.
-// The first row has the column titles. It is frozen on screen and repeated on
+// The first row has the column titles, if the table has a header. It is frozen on screen and repeated on
 // every printed page. Each column is sized to its text.
 //
 // A column of numbers, such as "1.234,5" or "92,31%", is stored as numbers.
@@ -50,7 +50,7 @@ func XLSX(w io.Writer, d paper.Document) (err error) {
 	// excelize writes the properties without their usual namespace prefix,
 	// which some readers reject.
 	var core bytes.Buffer
-	x := docxWriter{wordMLWriter{bufio.NewWriter(&core)}, d, pageLayoutOf(d)}
+	x := docxWriter{wordMLWriter: wordMLWriter{Writer: bufio.NewWriter(&core)}, doc: d, page: pageLayoutOf(d)}
 	x.writeRaw(xmlDeclaration)
 	x.writeCoreProperties()
 	if err := x.Flush(); err != nil {
@@ -121,6 +121,11 @@ func (b workbook) addWorksheet(n int, t dataTable, title string) error {
 	if err := b.setPrintLayout(name, columns); err != nil {
 		return err
 	}
+	if !t.NoHeader {
+		if err := b.repeatFirstRow(name); err != nil {
+			return err
+		}
+	}
 	s, err := b.NewStreamWriter(name) // copies the page setup, so it must come after it
 	if err != nil {
 		return err
@@ -134,8 +139,7 @@ func (b workbook) addWorksheet(n int, t dataTable, title string) error {
 	return s.Flush()
 }
 
-// setPrintLayout makes a worksheet print one page wide, with its first row on
-// every page. It uses landscape orientation if the columns are too wide for
+// setPrintLayout makes a worksheet print one page wide. It uses landscape orientation if the columns are too wide for
 // portrait.
 func (b workbook) setPrintLayout(name string, columns []columnFormat) error {
 	const portraitChars = 85 // characters that fit across a portrait page
@@ -153,13 +157,17 @@ func (b workbook) setPrintLayout(name string, columns []columnFormat) error {
 			Size: &size, Orientation: &orientation, FitToWidth: &pages, FitToHeight: &anyNumber,
 		}),
 		b.SetHeaderFooter(name, &excelize.HeaderFooterOptions{OddFooter: "&C&P/&N"}),
-		b.SetDefinedName(&excelize.DefinedName{
-			Name: "_xlnm.Print_Titles", RefersTo: "'" + strings.ReplaceAll(name, "'", "''") + "'!$1:$1", Scope: name,
-		}),
 	)
 }
 
-// setUpColumns sets the column widths and styles, and freezes the first row. It
+// repeatFirstRow makes a worksheet print its first row on every page.
+func (b workbook) repeatFirstRow(name string) error {
+	return b.SetDefinedName(&excelize.DefinedName{
+		Name: "_xlnm.Print_Titles", RefersTo: "'" + strings.ReplaceAll(name, "'", "''") + "'!$1:$1", Scope: name,
+	})
+}
+
+// setUpColumns sets the column widths and styles, and freezes any header. It
 // must be called before writeRows.
 func (b workbook) setUpColumns(s *excelize.StreamWriter, t paper.Table, columns []columnFormat) error {
 	for i, c := range columns {
@@ -174,27 +182,38 @@ func (b workbook) setUpColumns(s *excelize.StreamWriter, t paper.Table, columns 
 			return err
 		}
 	}
+	if t.NoHeader {
+		return nil
+	}
 	return s.SetPanes(&excelize.Panes{Freeze: true, YSplit: 1, TopLeftCell: "A2", ActivePane: "bottomLeft"})
 }
 
-// writeRows writes the column titles and the rows of t.
-func (b workbook) writeRows(s *excelize.StreamWriter, t paper.Table, columns []columnFormat) error {
+// writeHeader writes the column titles of t in the first row.
+func (b workbook) writeHeader(s *excelize.StreamWriter, t paper.Table) error {
 	head, err := b.headerStyle()
 	if err != nil {
 		return err
 	}
+	return s.SetRow("A1", mapSlice(columnTitles(t), func(title string) any {
+		return excelize.Cell{StyleID: head, Value: truncateToCellLimit(cleanText(title))}
+	}))
+}
+
+// writeRows writes the header of t, if it has one, and its rows.
+func (b workbook) writeRows(s *excelize.StreamWriter, t paper.Table, columns []columnFormat) error {
+	firstRow := 1
+	if !t.NoHeader {
+		if err := b.writeHeader(s, t); err != nil {
+			return err
+		}
+		firstRow++
+	}
 	cells := make([]any, len(columns))
-	for i, title := range columnTitles(t) {
-		cells[i] = excelize.Cell{StyleID: head, Value: truncateToCellLimit(cleanText(title))}
-	}
-	if err := s.SetRow("A1", cells); err != nil {
-		return err
-	}
 	for n, row := range t.Rows {
 		for i, text := range row {
 			cells[i] = b.cellValue(columns[i], cleanText(text))
 		}
-		if err := s.SetRow(fmt.Sprintf("A%d", n+2), cells); err != nil {
+		if err := s.SetRow(fmt.Sprintf("A%d", firstRow+n), cells); err != nil {
 			return err
 		}
 	}

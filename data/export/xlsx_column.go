@@ -23,7 +23,9 @@ func (b workbook) columnFormats(t paper.Table) []columnFormat {
 	columns := make([]columnFormat, len(t.Columns))
 	for i, c := range t.Columns {
 		numbers, percents, allNumbers := 0, 0, true
-		columns[i].widenToFit(c.Title)
+		if !t.NoHeader {
+			columns[i].widenToFit(c.Title)
+		}
 		for _, row := range t.Rows {
 			s := cleanText(row[i])
 			columns[i].widenToFit(s)

@@ -27,8 +27,10 @@ func TestXLSX_IsValidAndReadyToPrint(t *testing.T) {
 			continue
 		}
 		f := openAsWorkbook(t, d)
-		for _, sheet := range f.GetSheetList() {
-			checkPrintSetup(t, d.File+", "+sheet, f, sheet)
+		for i, sheet := range f.GetSheetList() {
+			if !dataTables(d)[i].NoHeader {
+				checkPrintSetup(t, d.File+", "+sheet, f, sheet)
+			}
 		}
 		var b bytes.Buffer
 		if err := XLSX(&b, d); err != nil {

@@ -106,7 +106,7 @@ type Table struct {
 // Column is one column of a Table.
 type Column struct {
 	Title string
-	Width int   // relative to the other columns, at least 1
+	Width int   // relative to the other columns; if all are 0, an export fits them to their text
 	Align Align // applies to the cells; the header is always centred
 }
 

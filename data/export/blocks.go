@@ -1,0 +1,65 @@
+package export
+
+import (
+	"slices"
+
+	"thuky/meeting/paper"
+)
+
+// allBlocks returns the blocks of the body and the annexes of d, in reading
+// order. The title of an annex becomes a heading, and a paper.Sheet is replaced
+// by one of its ballot papers.
+func allBlocks(d paper.Document) []paper.Block {
+	blocks := flattenSheets(d.Body)
+	for _, annex := range d.Annexes {
+		blocks = append(append(blocks, paper.Heading{Level: 1, Text: annex.Title}), annex.Body...)
+	}
+	return blocks
+}
+
+// runsOf returns the runs of a paragraph or a list item, and nil for any other
+// block.
+func runsOf(b paper.Block) []paper.Run {
+	switch b := b.(type) {
+	case paper.Paragraph:
+		return b.Runs
+	case paper.Item:
+		return b.Runs
+	}
+	return nil
+}
+
+// paragraphStyle returns the style identifier for p.
+func paragraphStyle(p paper.Paragraph) string {
+	switch {
+	case p.Quote:
+		return styleQuote
+	case p.Center:
+		return styleCentred
+	}
+	return styleBody
+}
+
+// headingLevel returns the level of h, from 1 to paper.MaxHeadingLevel.
+func headingLevel(h paper.Heading) int { return min(max(h.Level, 1), paper.MaxHeadingLevel) }
+
+// needsExtraStyles reports whether d has an annex, a quotation, a link, a deep
+// heading or a numbered item. Other documents do not define the styles for
+// these, so that exporting an old meeting again gives the same files.
+func needsExtraStyles(d paper.Document) bool {
+	isExtra := func(b paper.Block) bool {
+		switch b := b.(type) {
+		case paper.Heading:
+			return b.Level > 3
+		case paper.Paragraph:
+			return b.Quote
+		case paper.Item:
+			return !isBullet(b)
+		}
+		return false
+	}
+	return len(d.Annexes) > 0 || slices.ContainsFunc(allBlocks(d), isExtra) || len(documentLinks(d)) > 0
+}
+
+// hasRows reports whether t prints a header or any other row.
+func hasRows(t paper.Table) bool { return !t.NoHeader || len(t.Rows) > 0 }

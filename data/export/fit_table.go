@@ -1,0 +1,138 @@
+package export
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"thuky/meeting/paper"
+)
+
+// fitTables returns d with every table made to fit the width of the page. See
+// pageLayout.fitTable.
+func fitTables(d paper.Document) paper.Document {
+	page := pageLayoutOf(d)
+	fit := func(blocks []paper.Block) (fitted []paper.Block) {
+		for _, b := range blocks {
+			if t, ok := b.(paper.Table); ok && page.needsFitting(t) {
+				fitted = append(fitted, page.fitTable(t)...)
+			} else {
+				fitted = append(fitted, b)
+			}
+		}
+		return fitted
+	}
+	d.Body = fit(d.Body)
+	d.Annexes = mapSlice(d.Annexes, func(a paper.Annex) paper.Annex {
+		a.Body = fit(a.Body)
+		return a
+	})
+	return d
+}
+
+// needsFitting reports whether t is a well-formed table that has no column
+// widths, or has a column that is too narrow for one letter.
+func (p pageLayout) needsFitting(t paper.Table) bool {
+	const narrowest = 2*cellPaddingX + minFontSize
+	isRagged := func(row []string) bool { return len(row) != len(t.Columns) }
+	if len(t.Columns) == 0 || slices.ContainsFunc(t.Rows, isRagged) {
+		return false
+	}
+	hasWidths := slices.ContainsFunc(t.Columns, func(c paper.Column) bool { return c.Width > 0 })
+	return !hasWidths || slices.Min(columnWidths(t.Columns, mmToTwips(p.textWidth()))) < narrowest*twipsPerPoint
+}
+
+// fitTable returns t with column widths that suit its text. If the words of all
+// columns do not fit side by side, it returns several tables, each of which
+// repeats the first column. Spreadsheets still get one table if they can.
+func (p pageLayout) fitTable(t paper.Table) (parts []paper.Block) {
+	extents := measureColumns(t)
+	for next := 1; next < len(t.Columns) || parts == nil; {
+		chosen := []int{0}
+		for ; next < len(t.Columns); next++ {
+			if _, fits := p.shareWidth(extents, append(chosen, next)); !fits {
+				break
+			}
+			chosen = append(chosen, next)
+		}
+		part := selectColumns(t, chosen)
+		widths, _ := p.shareWidth(extents, chosen)
+		for i, width := range widths {
+			part.Columns[i].Width = int(math.Round(width * twipsPerPoint))
+		}
+		switch {
+		case len(t.Columns) > maxColumns: // each part is a table of its own
+		case parts != nil:
+			part.Data = &paper.Table{}
+		case part.Data == nil:
+			part.Data = &t
+		}
+		parts = append(parts, part)
+	}
+	return parts
+}
+
+// selectColumns returns a copy of t with only the chosen columns.
+func selectColumns(t paper.Table, chosen []int) paper.Table {
+	t.Columns = mapSlice(chosen, func(i int) paper.Column { return t.Columns[i] })
+	t.Rows = mapSlice(t.Rows, func(row []string) []string {
+		return mapSlice(chosen, func(i int) string { return row[i] })
+	})
+	return t
+}
+
+// A columnExtent holds the widths of a column's longest word and longest cell,
+// at a font size of one point.
+type columnExtent struct{ word, cell float64 }
+
+// measureColumns returns the extent of each column of t.
+func measureColumns(t paper.Table) []columnExtent {
+	extents := slices.Repeat([]columnExtent{{1, 1}}, len(t.Columns))
+	measure := func(row []string, font fontMetrics) {
+		for i, text := range row {
+			cell := 0.0
+			for word := range strings.FieldsFuncSeq(cleanText(text), isBreakingSpace) {
+				width := font.width(word, 1)
+				extents[i].word = max(extents[i].word, width)
+				cell += width + font.width(" ", 1)
+			}
+			extents[i].cell = max(extents[i].cell, cell)
+		}
+	}
+	if !t.NoHeader {
+		measure(columnTitles(t), timesBold)
+	}
+	for _, row := range t.Rows {
+		measure(row, timesRegular)
+	}
+	return extents
+}
+
+// shareWidth divides the width of the page among the chosen columns, in points,
+// and reports whether their words fit. Each column gets the width of its longest
+// word. The rest goes to the columns whose cells would wrap. A word wider than a
+// quarter of the page, such as a web address, may be broken, so two columns
+// always fit.
+func (p pageLayout) shareWidth(extents []columnExtent, chosen []int) (widths []float64, fits bool) {
+	const margin = 2*cellPaddingX + widthSlack
+	_, cell := p.tableStyles(paper.Table{Columns: make([]paper.Column, len(chosen))})
+	size, total := float64(cell.size), mmToPoints(p.textWidth())
+	var (
+		wanted        []float64 // the further width at which no cell would wrap
+		spare, demand = total, 0.0
+	)
+	for _, i := range chosen {
+		least := min(extents[i].word*size+margin, total/4)
+		more := min(extents[i].cell*size+margin, total) - least
+		widths, wanted = append(widths, least), append(wanted, more)
+		spare, demand = spare-least, demand+more
+	}
+	for i := range widths {
+		if demand > max(spare, 0) {
+			widths[i] += spare * wanted[i] / demand
+		} else {
+			widths[i] = (widths[i] + wanted[i]) * total / (total - spare + demand)
+		}
+	}
+	return widths, spare >= 0
+}

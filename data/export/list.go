@@ -1,0 +1,80 @@
+package export
+
+import (
+	"math"
+	"strings"
+
+	"thuky/meeting/markup"
+	"thuky/meeting/paper"
+)
+
+// Measurements of a list, in points.
+const (
+	listStep  = 24.0 // indent of each level, and least width of a hanging number
+	markerGap = 5.0  // least space between a hanging number and its text
+)
+
+// An itemLayout places the marker and the text of a list item. Lengths are in
+// points.
+type itemLayout struct {
+	marker    string  // includes the space before the text, unless tabbed is set
+	tabbed    bool    // the text starts at left, whatever the width of the marker
+	left      float64 // indent of the lines after the first
+	firstLine float64 // indent of the first line from left; negative if it hangs
+}
+
+// itemLevel returns the level of it, from 1 to markup.MaxLevel.
+func itemLevel(it paper.Item) int { return min(max(it.Level, 1), markup.MaxLevel) }
+
+// itemMarker returns the marker of it as clean text on one line.
+func itemMarker(it paper.Item) string { return strings.TrimSpace(oneLine(it.Marker)) }
+
+// isBullet reports whether it has no number or letter.
+func isBullet(it paper.Item) bool {
+	marker := itemMarker(it)
+	return marker == "" || markup.Marker(marker).IsBullet()
+}
+
+// layOutItem returns the layout of it. In English, the marker hangs to the left
+// of the text. Under Decree 30, an item is set like a paragraph, so only the
+// indent of its first line shows its level.
+func (t *typography) layOutItem(it paper.Item) itemLayout {
+	marker, level := itemMarker(it), itemLevel(it)
+	indent := float64(level-1) * listStep
+	if t.followsDecree30 {
+		l := itemLayout{marker: t.bullet, firstLine: mmToPoints(firstLineIndent) + indent*3/4}
+		if marker != "" {
+			l.marker = marker + " "
+		}
+		return l
+	}
+	width := func(s string) float64 { return faceOf(paper.Run{}).width(s, float64(t.style(styleItem).size)) }
+	if !isBullet(it) {
+		const widest = 4 * listStep // a longer marker pushes its text along
+		hang := max(listStep, math.Ceil(width(marker)+markerGap))
+		if hang > widest {
+			return itemLayout{marker: marker + " ", left: indent + listStep, firstLine: -listStep}
+		}
+		return itemLayout{marker: marker, tabbed: true, left: indent + hang, firstLine: -hang}
+	}
+	marker = t.bullet
+	if level%2 == 0 {
+		marker = t.evenBullet
+	}
+	return itemLayout{marker: marker, left: indent + width(marker), firstLine: -width(marker)}
+}
+
+// hasStyleIndents reports whether the list item style already has the indents
+// of l.
+func (t *typography) hasStyleIndents(l itemLayout) bool {
+	plain := t.layOutItem(paper.Item{})
+	return l.left == plain.left && l.firstLine == plain.firstLine
+}
+
+// prefix returns the marker followed by a space.
+func (l itemLayout) prefix() string {
+	if l.tabbed {
+		return l.marker + " "
+	}
+	return l.marker
+}

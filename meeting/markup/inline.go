@@ -25,14 +25,19 @@ func Text(spans []Span) string {
 }
 
 // ParseInline splits one line into spans at its emphasis and web addresses.
-// Asterisks that do not form a pair stay in the text.
+// Asterisks that do not form a pair stay in the text. A leading backslash keeps
+// them all, and itself stays only if there is no pair.
 func ParseInline(line string) []Span {
+	runs := pairedRuns(line)
+	if len(runs) > 0 && line[0] == '\\' {
+		return appendText(nil, line[1:], Span{})
+	}
 	var (
 		spans []Span
 		style Span
 		start int
 	)
-	for _, run := range pairedRuns(line) {
+	for _, run := range runs {
 		spans = appendText(spans, line[start:run.at], style)
 		style.Bold = style.Bold != (run.length >= 2)
 		style.Italic = style.Italic != (run.length != 2)

@@ -44,7 +44,7 @@ func CutMarker(line string) (marker Marker, text string) {
 func (m Marker) IsBullet() bool { return slices.Contains(bullets, m) }
 
 // label returns m without its punctuation.
-func (m Marker) label() string { return strings.Trim(string(m), "().)/") }
+func (m Marker) label() string { return strings.Trim(string(m), "()./") }
 
 // withLabel returns m with another number or letter.
 func (m Marker) withLabel(label string) Marker {

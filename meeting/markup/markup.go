@@ -8,13 +8,14 @@
 //   - Lines that start with "|" form a table. A "|---|" row follows the header.
 //   - **Bold** and *italic* need word boundaries and stay within a line.
 //   - A bare web address is a link.
-//   - A leading backslash makes the rest of the line literal.
+//   - A leading backslash makes the rest of the line literal. After a marker or
+//     in a cell, it keeps asterisks from being emphasis.
 //
 // Markdown would not do: it renumbers lists, does not know "a)", reads 2*3*4 as
 // italics and nests by indentation, which a meeting record cannot store.
 //
-// [Parse] returns the [Block] values of a text. [Paste] converts text from other
-// programs to the grammar. The package imports only meeting/lazy from this
+// [Parse] returns the [Block] values of a text, and [Format] does the reverse.
+// [Paste] converts text from other programs to the grammar. The package imports only meeting/lazy from this
 // module.
 package markup
 

@@ -60,6 +60,7 @@ var parseTests = map[string]string{
 	"1. A⏎- B⏎| x |⏎⏎- C":                `L1[1.] A ⏎ L2[-] B ⏎ T[][["x"]][false] ⏎ L2[-] C`,
 	"# Title⏎> Quoted⏎\\# *not* so":      "H Title ⏎ Q Quoted ⏎ # *not* so",
 	"**Bold:** and *it*, ***both***":     "<b>Bold:</b> and <i>it</i>, <b><i>both</i></b>",
+	`- \*a*⏎- \\host`:                    `L1[-] *a* ⏎ L1[-] \\host`,
 	"**a *b* c**":                        "<b>a </b><b><i>b</i></b><b> c</b>",
 	"See (https://example.org/a_(b)).":   "See (<a https://example.org/a_(b)>https://example.org/a_(b)).",
 	"www.example.org, too":               "<a https://www.example.org>www.example.org, too",

@@ -115,7 +115,8 @@ func (levels *bulletLevels) convert(line string) string {
 	}
 	indent := len(strings.ReplaceAll(line[:len(line)-len(unindented)], "\t", "    "))
 	*levels = slices.DeleteFunc(*levels, func(l bulletLevel) bool { return l.indent > indent })
-	if at := slices.IndexFunc(*levels, func(l bulletLevel) bool { return l.indent == indent && l.typed == typed }); at >= 0 {
+	isSibling := func(l bulletLevel) bool { return l.indent == indent && l.typed == typed }
+	if at := slices.IndexFunc(*levels, isSibling); at >= 0 {
 		*levels = (*levels)[:at+1]
 		return string((*levels)[at].marker) + " " + text
 	}

@@ -1,0 +1,187 @@
+package markup
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// Format returns lines that [Parse] reads as blocks with the same text. That text
+// must be on one line, without spaces at its ends. Text that looks like markup
+// is escaped.
+//
+// The Level of a list item is relative to the items before it, and may be 0 if
+// it is unknown. An empty Marker stands for any bullet. A nested item with the
+// same style of marker as its parent gets another bullet or other punctuation,
+// such as "1)" below "1.", because only the style shows the level.
+func Format(blocks []Block) []string {
+	var (
+		lines []string
+		list  listWriter
+	)
+	for i, b := range blocks {
+		text := FormatInline(b.Spans)
+		switch b.Kind {
+		case Paragraph:
+			lines, list = append(lines, formatParagraph(text, b.Spans)), listWriter{}
+		case Heading:
+			lines, list = append(lines, "# "+text), listWriter{}
+		case Quotation:
+			lines = append(lines, "> "+text)
+		case ListItem:
+			lines = append(lines, string(list.add(b, blocks[i+1:]))+" "+text)
+		case TableBlock:
+			if i > 0 && blocks[i-1].Kind == TableBlock {
+				lines = append(lines, "")
+			}
+			lines = append(lines, b.Table.format()...)
+		}
+	}
+	return lines
+}
+
+// formatParagraph returns line, the formatted spans, or their escaped text if
+// line would not be read as a paragraph with that text.
+func formatParagraph(line string, spans []Span) string {
+	blocks := Parse([]string{line})
+	if len(blocks) == 1 && blocks[0].Kind == Paragraph && Text(blocks[0].Spans) == Text(spans) {
+		return line
+	}
+	return Escape(Text(spans))
+}
+
+func (t *Table) format() []string {
+	var rows [][]string
+	for _, row := range append([][]string{t.Header}, t.Rows...) {
+		if row == nil {
+			continue
+		}
+		cells := make([]string, len(row))
+		for i, cell := range row {
+			cells[i] = escapeInline(cell)
+		}
+		rows = append(rows, cells)
+	}
+	return FormatTable(rows, t.Header != nil)
+}
+
+// A listWriter chooses the markers of a list.
+type listWriter struct {
+	open   openLists
+	levels []int // the Level of the latest item in each of open
+}
+
+// add returns the marker to write for item, given the blocks after it.
+func (w *listWriter) add(item Block, after []Block) Marker {
+	var following []string // only the next marker matters: see openLists.styleOf
+	if len(after) > 0 {
+		following = []string{after[0].Marker + " text"}
+	}
+	parents := len(w.levels)
+	for parents > 0 && w.levels[parents-1] >= item.Level {
+		parents--
+	}
+	marker := Marker(item.Marker)
+	if marker == "" || w.open[:parents].find(w.open.styleOf(marker, following)) >= 0 {
+		marker = w.distinctMarker(marker, w.open[:parents])
+	}
+	w.levels = append(w.levels[:w.open.enter(marker, following)-1], item.Level)
+	return marker
+}
+
+// distinctMarker returns an equivalent of marker in a style that none of parents
+// has, or marker if there is none. A number changes its style only at the start of
+// a series.
+func (w *listWriter) distinctMarker(marker Marker, parents openLists) Marker {
+	choices := bullets
+	if marker != "" && !marker.IsBullet() {
+		label := Marker(marker.label())
+		choices = []Marker{label + ".", label + ")", "(" + label + ")", label + "/"}
+	}
+	for _, choice := range choices {
+		style := w.open.styleOf(choice, nil)
+		inSeries := style == choice || w.open.find(style) >= 0
+		if inSeries && parents.find(style) < 0 && markerPattern().MatchString(string(choice)) {
+			return choice
+		}
+	}
+	return marker
+}
+
+// FormatInline returns a line that [ParseInline] reads as spans with the same
+// text. It leaves out any emphasis that the grammar cannot express, as on a part
+// of a word. It ignores Link, because a web address is its own link.
+func FormatInline(spans []Span) string {
+	var (
+		text = []rune(Text(spans))
+		line strings.Builder
+		done int // runes of text that are in line
+		end  int
+	)
+	for _, span := range mergeSpans(spans) {
+		start := end
+		end += len([]rune(span.Text))
+		stars := span.asterisks()
+		if start > 0 && start == done { // adjacent asterisks would form one run
+			start++
+		}
+		from, to := emphasisBounds(text, start, end)
+		if stars != "" && from < to {
+			line.WriteString(string(text[done:from]) + stars + string(text[from:to]) + stars)
+			done = to
+		}
+	}
+	line.WriteString(string(text[done:]))
+	if Text(ParseInline(line.String())) != Text(spans) {
+		return escapeInline(Text(spans))
+	}
+	return line.String()
+}
+
+// asterisks returns the markup on each side of s.
+func (s Span) asterisks() (stars string) {
+	if s.Bold {
+		stars = "**"
+	}
+	if s.Italic {
+		stars += "*"
+	}
+	return stars
+}
+
+// mergeSpans joins adjacent spans that have the same emphasis. A span of spaces
+// takes the emphasis of the span before it.
+func mergeSpans(spans []Span) (merged []Span) {
+	for len(spans) > 0 {
+		first := spans[0]
+		n := 1 + slices.IndexFunc(spans[1:], func(s Span) bool {
+			return s.asterisks() != first.asterisks() && strings.TrimSpace(s.Text) != ""
+		})
+		if n == 0 {
+			n = len(spans)
+		}
+		first.Text = Text(spans[:n])
+		merged, spans = append(merged, first), spans[n:]
+	}
+	return merged
+}
+
+// emphasisBounds shrinks text[from:to] until emphasis can open and close there.
+func emphasisBounds(text []rune, from, to int) (int, int) {
+	inWord := func(i int) bool { return i >= 0 && i < len(text) && isWordRune(text[i]) }
+	for from < to && (inWord(from-1) || unicode.IsSpace(text[from])) {
+		from++
+	}
+	for from < to && (inWord(to) || unicode.IsSpace(text[to-1])) {
+		to--
+	}
+	return from, to
+}
+
+// escapeInline returns a line that ParseInline reads as exactly text.
+func escapeInline(text string) string {
+	if len(pairedRuns(text)) > 0 {
+		return `\` + text
+	}
+	return text
+}

@@ -13,6 +13,7 @@ import (
 	"thuky/data/store"
 	"thuky/data/table"
 	"thuky/data/templates"
+	"thuky/data/textfile"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
@@ -114,6 +115,18 @@ func (Backend) Encodings() []string { return table.Encodings() }
 func (be Backend) RosterFiles() []string {
 	return be.findUserFiles(".xlsx", ".csv")
 }
+
+// ReadText converts a .txt, .md or .docx file to lines for the minutes. The path
+// may be quoted or escaped as a terminal pastes it. dropped is a sentence about
+// the content that the lines lack, or is empty if they lack nothing.
+func (Backend) ReadText(path string) (lines []string, dropped lang.Text, err error) {
+	text, err := textfile.Read(path)
+	return text.Lines, text.Dropped.Sentence(), err
+}
+
+// TextFiles returns the files that ReadText may accept, newest first. It searches
+// the same folders as RosterFiles.
+func (be Backend) TextFiles() []string { return be.findUserFiles(".docx", ".md", ".txt") }
 
 // findUserFiles returns the files with the given extensions in the database's
 // folder, the working directory and the user's folders, newest first.

@@ -14,6 +14,7 @@ import (
 	"thuky/data/demo"
 	"thuky/data/export"
 	"thuky/meeting"
+	"thuky/meeting/lang"
 )
 
 // No computer prints a private-use character, whatever fonts it has.
@@ -91,5 +92,27 @@ func TestHandOver_RoundTrip(t *testing.T) {
 	must(t, os.Truncate(file, 1000))
 	if _, err := to.TakeOver(file); err == nil {
 		t.Error("a truncated file was accepted")
+	}
+}
+
+func TestBackend_FindsAndReadsTextFiles(t *testing.T) {
+	home := t.TempDir()
+	for _, name := range []string{"HOME", "USERPROFILE"} {
+		t.Setenv(name, home)
+	}
+	t.Chdir(t.TempDir())
+	must(t, os.MkdirAll(filepath.Join(home, "Downloads"), 0o700))
+	report := filepath.Join(home, "Downloads", "báo cáo.MD")
+	for _, name := range []string{"báo cáo.MD", "~$báo cáo.docx", "list.csv"} {
+		must(t, os.WriteFile(filepath.Join(home, "Downloads", name), []byte("## Report\n![](a.png)\n"), 0o600))
+	}
+	be := Backend{Keeper: backup.NewKeeper(newStore(t))}
+	if got := be.TextFiles(); !slices.Equal(got, []string{report}) {
+		t.Errorf("TextFiles = %q", got)
+	}
+	lines, dropped, err := be.ReadText(`"` + report + `" `)
+	must(t, err)
+	if !slices.Equal(lines, []string{"# Report"}) || dropped[lang.English] != "Left out: 1 picture." {
+		t.Errorf("ReadText = %q, %q", lines, dropped)
 	}
 }

@@ -19,7 +19,7 @@
 //	fault      errors and their messages for the user
 //	regular    opens regular files only
 //
-// Packages ballots, table and templates read users' files, export writes
+// Packages ballots, table, templates and textfile read users' files, export writes
 // documents, and handover packs a meeting for the next secretary. Package etcd
 // stores records on a cluster, and plugs in through [Places].
 //

@@ -292,6 +292,56 @@ var (
 	}))
 )
 
+// Errors about a report that is to be included in the minutes. Package textfile
+// sets the limits that the messages state.
+var (
+	// ErrReportFormat means that a file is of a type that cannot be included.
+	ErrReportFormat = newUsageSentinel("not a .docx, .md or .txt file", lang.Text{
+		"%s không phải là tệp .docx, .md hay .txt: mở bằng Word rồi lưu thành .docx.",
+		"%s is not a .docx, .md or .txt file: open it in Word and save it as .docx.",
+	})
+	// ErrReportPDF means that a report is a PDF.
+	ErrReportPDF = newUsageSentinel("the report is a PDF", lang.Text{
+		"%s là tệp PDF, không chèn được: xin tệp Word, hoặc chép phần chữ rồi dán vào.",
+		"%s is a PDF, which cannot be included: ask for the Word file, or copy the text and paste it.",
+	})
+	// ErrReportLocked means that a report is encrypted.
+	ErrReportLocked = newUsageSentinel("the report has a password", lang.Text{
+		"%s có mật khẩu: mở bằng Word, bỏ mật khẩu rồi lưu lại.",
+		"%s has a password: open it in Word, remove the password and save it.",
+	})
+	// ErrReportDamaged means that a report cannot be read or parsed.
+	ErrReportDamaged = newUsageSentinel("the report is damaged", lang.Text{
+		"%s bị hỏng hoặc không đọc được: mở bằng Word rồi lưu lại, hoặc xin bản khác.",
+		"%s is damaged or cannot be read: open it in Word and save it again, or ask for another copy.",
+	})
+	// ErrReportEncoding means that the encoding of a text file is unclear.
+	ErrReportEncoding = newUsageSentinel("the encoding of the report is unknown", lang.Text{
+		"Không nhận ra bảng mã của %s: mở tệp rồi lưu lại theo UTF-8.",
+		"The encoding of %s is not recognised: open the file and save it as UTF-8.",
+	})
+	// ErrReportEmpty means that a report has no text.
+	ErrReportEmpty = newUsageSentinel("the report has no text", lang.Text{
+		"%s không có chữ nào để chèn, còn hình ảnh thì không chèn được: chọn tệp khác.",
+		"%s has no text to include, and pictures cannot be included: choose another file.",
+	})
+	// ErrReportLarge means that a report's file is too large.
+	ErrReportLarge = newUsageSentinel("the report's file is too large", lang.Text{
+		"%s quá lớn (tối đa 64 MiB với tệp Word, 4 MiB với tệp chữ): bỏ bớt hình ảnh hoặc chia thành nhiều tệp.",
+		"%s is too large (the limit is 64 MiB for Word and 4 MiB for text): remove its pictures or split it.",
+	})
+	// ErrReportUnpacked means that a report's structure is too large to parse.
+	ErrReportUnpacked = newUsageSentinel("the report unpacks to too much", lang.Text{
+		"%s quá phức tạp hoặc giải nén ra hơn 32 MiB: chép phần cần dùng sang tệp mới.",
+		"%s is too complex, or unpacks to more than 32 MiB: copy the part that you need to a new file.",
+	})
+	// ErrReportLong means that a report has too much text.
+	ErrReportLong = newUsageSentinel("the report is too long", lang.Text{
+		"%s dài hơn 50.000 từ hoặc 500.000 ký tự: chia thành nhiều tệp.",
+		"%s has more than 50,000 words or 500,000 characters: split it into several files.",
+	})
+)
+
 // Warnings about problems that the store found but can work with. See
 // Store.Warnings.
 var (

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"io"
 	"strings"
-	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
 
@@ -42,11 +41,10 @@ func newCSVReader(file *bufio.Reader, chosen Encoding) (*csvReader, error) {
 	r := &csvReader{in: bufio.NewReaderSize(text, sampleSize), fileEncoding: fileEncoding, font: fileEncoding}
 	head, _ := r.in.Peek(sampleSize) // any error recurs when the text is read
 	sample := string(head)
-	// Binary data such as an image can pass for UTF-16, but decodes badly.
-	badUTF16 := fileEncoding == UTF16 && strings.Count(sample, "\ufffd")*10 > utf8.RuneCountInString(sample)
+	if err := checkText(sample, fileEncoding); err != nil {
+		return nil, err
+	}
 	switch {
-	case badUTF16, strings.ContainsFunc(sample, isBinaryControl):
-		return nil, ErrNotText
 	case strings.TrimSpace(sample) == "" && len(sample) < sampleSize:
 		return nil, ErrEmpty
 	case fileEncoding == UTF8, fileEncoding == UTF16:

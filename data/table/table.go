@@ -3,7 +3,8 @@
 // columns are hidden. It does not interpret them; see meeting/roster.
 //
 // [Read] loads a whole file, and [Rows] streams a table of any length. [Unread]
-// turns an error into a message for the user.
+// turns an error into a message for the user. [DecodeText] applies the same
+// detection to prose.
 //
 // Within this module it imports only data/regular and packages under meeting.
 // It must not import tui.

@@ -1,0 +1,175 @@
+package docx
+
+import (
+	"cmp"
+	"strings"
+)
+
+// A bodyReader reads the main part of a document.
+type bodyReader struct {
+	*archive
+
+	links     relationships
+	styles    styles
+	numbering numbering
+	fields    []field // the open fields, outermost first; they may span paragraphs
+	omitted   Omitted
+}
+
+// readBlocks reads the paragraphs and tables in the current element, including
+// those in content controls and other wrappers. If the element is a table cell,
+// it also returns its properties.
+func (r *bodyReader) readBlocks() (blocks []Block, cellProperties *element) {
+	p := &paragraphReader{bodyReader: r}
+	flush := func() {
+		blocks = append(blocks, p.finish()...)
+		p = &paragraphReader{bodyReader: r}
+	}
+	r.walk(func(e *element) bool {
+		switch e.name {
+		case "p":
+			p.read()
+			if !p.joinsNext {
+				flush()
+			}
+		case "tbl":
+			if p.joinsNext {
+				flush()
+			}
+			if t := r.readTable(); len(t.Rows) > 0 {
+				blocks = append(blocks, t)
+			}
+		case "tcPr":
+			cellProperties = r.load(e)
+		case "altChunk":
+			r.omitted.Pictures++
+		case "oMath":
+			r.omitted.Equations++
+		default:
+			return true
+		}
+		return false
+	})
+	if p.joinsNext {
+		flush()
+	}
+	return blocks, cellProperties
+}
+
+// A paragraphReader collects one paragraph.
+type paragraphReader struct {
+	*bodyReader
+
+	properties *element
+	style      style
+	styleID    string
+	joinsNext  bool // it is a drop capital, or its end is a tracked deletion
+
+	runs    []Run
+	pending strings.Builder // the text of the last of runs
+	boxes   []Block         // the content of its text boxes
+	gap     *int            // the count of omissions that the latest text went to, if any
+}
+
+// read reads the current p element. It may be called again if joinsNext is set.
+func (p *paragraphReader) read() {
+	p.setProperties(nil)
+	p.readInline("")
+}
+
+func (p *paragraphReader) setProperties(properties *element) {
+	p.properties, p.styleID = properties, cmp.Or(properties.value("pStyle"), p.styles.normal)
+	p.style = p.styles.resolve(p.styleID)
+	mark := properties.child("rPr")
+	dropCap := properties.child("framePr").attr("dropCap")
+	p.joinsNext = mark.child("del") != nil || mark.child("moveFrom") != nil || dropCap == "drop" || dropCap == "margin"
+}
+
+// finish returns the paragraph, unless it is empty, and its text boxes.
+func (p *paragraphReader) finish() []Block {
+	p.endRun()
+	paragraph := Paragraph{Runs: p.runs, Quote: p.style.role == quoteRole}
+	isBlank := strings.TrimSpace(paragraph.Text()) == ""
+	if isBlank && p.joinsNext {
+		return p.boxes
+	}
+	own := paragraphFormatOf(p.properties)
+	format := own.over(p.style.paragraph)
+	marker, at, level := p.numbering.next(format, p.styleID)
+	if level != nil {
+		p.count(len(marker))
+		paragraph.Marker, paragraph.Level, paragraph.Bullet = marker, at, level.format == "bullet"
+		format = own.over(level.paragraph).over(p.style.paragraph)
+	}
+	paragraph.Indent = format.indent()
+	paragraph.Heading = p.style.role == headingRole || (format.outline != "" && format.outline != "9")
+	switch {
+	case isBlank && (paragraph.Bullet || paragraph.Marker == ""):
+		return p.boxes
+	case p.style.role == contentsRole:
+		p.omitted.Contents++
+		return p.boxes
+	}
+	return append([]Block{paragraph}, p.boxes...)
+}
+
+// readTable reads the current tbl element.
+func (r *bodyReader) readTable() (t Table) {
+	r.walk(func(e *element) bool {
+		switch e.name {
+		case "tblPr":
+			properties := r.load(e)
+			marksHeader := r.styles.resolve(properties.value("tblStyle")).marksHeader
+			t.Header = marksHeader && !isOff(properties.child("tblLook").attr("firstRow"))
+		case "tr":
+			cells, properties := r.readRow()
+			if properties.child("del") != nil || len(cells) == 0 {
+				break
+			}
+			t.Header = t.Header || (len(t.Rows) == 0 && properties.child("tblHeader").isOn())
+			t.Rows = append(t.Rows, cells)
+		default:
+			return true
+		}
+		return false
+	})
+	return t
+}
+
+// maxColumns is the most columns that Word allows.
+const maxColumns = 63
+
+// readRow reads the current tr element, and returns its cells and properties.
+func (r *bodyReader) readRow() (cells []Cell, properties *element) {
+	addEmpty := func(n int) {
+		r.count(n)
+		cells = append(cells, make([]Cell, n)...)
+	}
+	r.walk(func(e *element) bool {
+		switch e.name {
+		case "trPr":
+			properties = r.load(e)
+			addEmpty(toInt(properties.value("gridBefore"), 0, maxColumns))
+		case "tc":
+			cell, span := r.readCell()
+			cells = append(cells, cell)
+			addEmpty(span - 1)
+		default:
+			return true
+		}
+		return false
+	})
+	return cells, properties
+}
+
+// readCell reads the current tc element, and returns its content and the number of
+// columns that it spans.
+func (r *bodyReader) readCell() (cell Cell, span int) {
+	cell, properties := r.readBlocks()
+	span = toInt(properties.value("gridSpan"), 1, maxColumns)
+	startsMerge := properties.value("vMerge") == "restart" || properties.value("hMerge") == "restart"
+	if startsMerge || (span > 1 && properties.child("vMerge") == nil) {
+		r.omitted.Merges++
+	}
+	return cell, span
+}

@@ -1,0 +1,130 @@
+// Package docx reads the paragraphs and tables of a Word document (ECMA-376).
+//
+// [Read] returns the text as it would print with all tracked changes accepted.
+// It resolves styles and automatic numbering, and counts the content that it
+// leaves out. It does not normalise or interpret the text.
+//
+// The package imports only the standard library.
+package docx
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"strings"
+	"unicode"
+)
+
+// MaxUnpacked limits the uncompressed size of the parts that are read, in bytes.
+// Pictures are not read.
+const MaxUnpacked = 32 << 20
+
+// The errors that Read wraps.
+var (
+	ErrNotDocument = errors.New("docx: the archive is not a Word document")
+	ErrDamaged     = errors.New("docx: the document is damaged")
+	ErrTooLarge    = errors.New("docx: the document unpacks to too much")
+)
+
+// A Document is the body of a Word document.
+type Document struct {
+	Blocks  []Block // in reading order; a text box follows the paragraph that anchors it
+	Omitted Omitted
+}
+
+// Omitted counts the content that a Document lacks.
+type Omitted struct {
+	Pictures  int // also charts, diagrams and embedded objects
+	Equations int
+	Symbols   int // characters of symbol fonts without a known equivalent
+	Footnotes int // also endnotes
+	Comments  int
+	Headers   int // page headers and footers that have words
+	Contents  int // lines of a table of contents
+	Deletions int // tracked deletions and struck-out text
+	Hidden    int // passages of hidden text
+	Merges    int // merged cells, which are split again
+}
+
+// A Block is a Paragraph or a Table.
+type Block interface{ block() }
+
+// A Paragraph has text, an automatic number, or both.
+type Paragraph struct {
+	Runs    []Run
+	Marker  string // the automatic number as shown, such as "2.1" or "a)", or the bullet
+	Bullet  bool   // Marker is a bullet, often a character of a symbol font
+	Level   int    // of the automatic number, from 0
+	Indent  int    // of the first line, in twentieths of a point
+	Heading bool
+	Quote   bool
+}
+
+// A Run is a stretch of text in one style. A line break is "\n".
+type Run struct {
+	Text         string
+	Bold, Italic bool
+	Font         string
+	Link         string // the address that the text leads to, or ""
+}
+
+// A Table is a list of rows.
+type Table struct {
+	Rows   [][]Cell // a merged cell is followed by empty cells in the places that it covers
+	Header bool     // the first row repeats on each page, or the table's style sets it apart
+}
+
+// A Cell is the content of a table cell.
+type Cell []Block
+
+func (Paragraph) block() {}
+func (Table) block()     {}
+
+// Text returns the text of p, without its marker.
+func (p Paragraph) Text() string {
+	var text strings.Builder
+	for _, run := range p.Runs {
+		text.WriteString(run.Text)
+	}
+	return text.String()
+}
+
+// Read reads the DOCX file in, which has the given size. Every error wraps
+// [ErrNotDocument], [ErrDamaged] or [ErrTooLarge].
+func Read(in io.ReaderAt, size int64) (Document, error) {
+	a, err := openArchive(in, size)
+	if err != nil {
+		return Document{}, err
+	}
+	main := cmp.Or(a.relationships("").part("officeDocument"), "word/document.xml")
+	links := a.relationships(main)
+	r := bodyReader{archive: a, links: links, styles: readStyles(a, links.part("styles"))}
+	r.numbering = readNumbering(a, links.part("numbering"), r.styles)
+	var blocks []Block
+	root := a.read(main, func() { blocks, _ = r.readBlocks() })
+	for _, part := range append(links.parts("header"), links.parts("footer")...) {
+		if hasWords(a, part) {
+			r.omitted.Headers++
+		}
+	}
+	switch {
+	case a.err != nil:
+		return Document{}, a.err
+	case root != "document":
+		return Document{}, ErrNotDocument
+	}
+	return Document{blocks, r.omitted}, nil
+}
+
+// hasWords reports whether a part has any text but page numbers.
+func hasWords(a *archive, part string) (found bool) {
+	a.read(part, func() {
+		a.walk(func(e *element) bool {
+			if e.name == "t" && strings.ContainsFunc(a.text(), unicode.IsLetter) {
+				found = true
+			}
+			return true
+		})
+	})
+	return found
+}

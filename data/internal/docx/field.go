@@ -1,0 +1,89 @@
+package docx
+
+import (
+	"cmp"
+	"strings"
+)
+
+// A field is an instruction to Word, such as HYPERLINK "address", followed by the
+// text that it last produced.
+type field struct {
+	instruction string
+	hasResult   bool   // the instruction is complete
+	link        string // of a hyperlink, once hasResult is set
+}
+
+// Limits of fields. Real ones are far smaller.
+const (
+	maxFieldDepth  = 50
+	maxInstruction = 4096 // bytes
+)
+
+// readFieldMark handles a fldChar element, which begins, divides or ends a field.
+// It returns the text of a tick box, which has no result, and otherwise "".
+func (r *bodyReader) readFieldMark(e *element) string {
+	last := len(r.fields) - 1
+	switch kind := e.attr("fldCharType"); {
+	case kind == "begin" && last < maxFieldDepth:
+		box := e.child("ffData").child("checkBox")
+		r.fields = append(r.fields, field{hasResult: box != nil})
+		if box == nil {
+			return ""
+		}
+		if cmp.Or(box.child("checked"), box.child("default")).isOn() {
+			return "☒"
+		}
+		return "☐"
+	case kind == "separate" && last >= 0:
+		r.fields[last].hasResult, r.fields[last].link = true, fieldLink(r.fields[last].instruction)
+	case kind == "end" && last >= 0:
+		r.fields = r.fields[:last]
+	}
+	return ""
+}
+
+// addInstruction appends text to the instruction of the innermost field.
+func (r *bodyReader) addInstruction(text string) {
+	if last := len(r.fields) - 1; last >= 0 && len(r.fields[last].instruction) < maxInstruction {
+		r.fields[last].instruction += text
+	}
+}
+
+// fieldState returns the address that the open fields lead to, and reports whether
+// text at this point belongs to an instruction.
+func (r *bodyReader) fieldState() (link string, inInstruction bool) {
+	for _, f := range r.fields {
+		link, inInstruction = cmp.Or(f.link, link), inInstruction || !f.hasResult
+	}
+	return link, inInstruction
+}
+
+// fieldLink returns the address in a HYPERLINK instruction. It returns "" for
+// another instruction, or for a link within the document.
+func fieldLink(instruction string) string {
+	arguments, ok := strings.CutPrefix(strings.TrimSpace(instruction), "HYPERLINK ")
+	arguments = strings.TrimSpace(arguments)
+	if !ok || strings.HasPrefix(arguments, `\`) {
+		return ""
+	}
+	_, anchor, _ := strings.Cut(arguments, ` \l `)
+	return withAnchor(firstArgument(arguments), firstArgument(strings.TrimSpace(anchor)))
+}
+
+// firstArgument returns the first word or quoted string of arguments.
+func firstArgument(arguments string) string {
+	end := " "
+	if rest, quoted := strings.CutPrefix(arguments, `"`); quoted {
+		arguments, end = rest, `"`
+	}
+	first, _, _ := strings.Cut(arguments, end)
+	return first
+}
+
+// withAnchor returns address with anchor as its fragment, if neither is empty.
+func withAnchor(address, anchor string) string {
+	if address == "" || anchor == "" {
+		return address
+	}
+	return address + "#" + anchor
+}

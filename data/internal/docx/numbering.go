@@ -1,0 +1,196 @@
+package docx
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+)
+
+const (
+	listLevels   = 9
+	maxNumber    = 1 << 20
+	maxLevelText = 200 // bytes
+)
+
+// A level defines the marker on one level of a list.
+type level struct {
+	start     int
+	format    string // such as "decimal", "lowerRoman" or "bullet"
+	text      string // the marker, with %1 for the number on the first level, and so on
+	style     string // ID of the paragraph style that selects this level
+	legal     bool   // all its numbers are decimal
+	restart   int    // it restarts after an item on one of this many first levels
+	paragraph paragraphFormat
+}
+
+func levelOf(e *element) *level {
+	l := &level{
+		start: toInt(e.value("start"), 0, maxNumber), format: e.value("numFmt"), text: e.value("lvlText"),
+		style: e.value("pStyle"), legal: e.child("isLgl").isOn(), restart: listLevels,
+		paragraph: paragraphFormatOf(e.child("pPr")),
+	}
+	if restart := e.value("lvlRestart"); restart != "" {
+		l.restart = toInt(restart, 0, listLevels)
+	}
+	if len(l.text) > maxLevelText {
+		l.text = ""
+	}
+	return l
+}
+
+func levelIndex(s string) int { return toInt(s, 0, listLevels-1) }
+
+// A series is an abstract numbering. All the lists that share it count together.
+type series struct {
+	levels    [listLevels]*level
+	styleLink string // ID of the style whose list has the real series
+	numbers   [listLevels]int
+	begun     [listLevels]bool
+}
+
+// A list is the use of a series that a paragraph refers to.
+type list struct {
+	series    string
+	overrides [listLevels]*level
+	restarts  map[int]int // by level: the number of its first item in this list
+}
+
+// numbering computes automatic numbers, paragraph by paragraph.
+type numbering struct {
+	series map[string]*series
+	lists  map[string]*list
+}
+
+func readNumbering(a *archive, part string, styles styles) numbering {
+	n := numbering{map[string]*series{}, map[string]*list{}}
+	a.read(part, func() {
+		for e := range a.children() {
+			switch e.name {
+			case "abstractNum":
+				n.series[e.attr("abstractNumId")] = seriesOf(a.load(e))
+			case "num":
+				n.lists[e.attr("numId")] = listOf(a.load(e))
+			}
+		}
+	})
+	for _, l := range n.lists {
+		if s := n.series[l.series]; s != nil && s.styleLink != "" {
+			if linked := n.lists[styles.resolve(s.styleLink).paragraph.list]; linked != nil {
+				l.series = linked.series
+			}
+		}
+	}
+	delete(n.lists, "")
+	delete(n.lists, "0") // which switches off the numbering of a style
+	return n
+}
+
+func seriesOf(e *element) *series {
+	s := &series{styleLink: e.value("numStyleLink")}
+	for _, child := range e.children {
+		if child.name == "lvl" {
+			s.levels[levelIndex(child.attr("ilvl"))] = levelOf(child)
+		}
+	}
+	return s
+}
+
+func listOf(e *element) *list {
+	l := &list{series: e.value("abstractNumId"), restarts: map[int]int{}}
+	for _, override := range e.children {
+		at := levelIndex(override.attr("ilvl"))
+		if definition := override.child("lvl"); definition != nil {
+			l.overrides[at] = levelOf(definition)
+		}
+		if start := override.value("startOverride"); start != "" {
+			l.restarts[at] = toInt(start, 0, maxNumber)
+		}
+	}
+	return l
+}
+
+// next counts a paragraph with the given format and style. It returns the marker,
+// the index of its level and that level, which is nil if there is no number.
+func (n numbering) next(f paragraphFormat, styleID string) (marker string, at int, l *level) {
+	list := n.lists[f.list]
+	if list == nil || n.series[list.series] == nil {
+		return "", 0, nil
+	}
+	s, at := n.series[list.series], levelIndex(f.level)
+	var levels [listLevels]*level
+	for i := range levels {
+		levels[i] = cmp.Or(list.overrides[i], s.levels[i], &level{})
+		if f.level == "" && styleID != "" && levels[i].style == styleID {
+			at = i
+		}
+	}
+	s.advance(levels, at)
+	if start, ok := list.restarts[at]; ok {
+		s.numbers[at] = start
+		delete(list.restarts, at)
+	}
+	return s.marker(levels, at), at, levels[at]
+}
+
+// advance counts an item on the level at. Higher levels without an item count as
+// begun, and deeper levels start again.
+func (s *series) advance(levels [listLevels]*level, at int) {
+	for i, l := range levels {
+		switch {
+		case i > at:
+			s.begun[i] = s.begun[i] && at >= l.restart
+		case !s.begun[i]:
+			s.numbers[i], s.begun[i] = l.start, true
+		case i == at:
+			s.numbers[i]++
+		}
+	}
+}
+
+// marker returns the marker of the latest item on the level at.
+func (s *series) marker(levels [listLevels]*level, at int) string {
+	marker := levels[at].text
+	for i, l := range levels {
+		format := l.format
+		if levels[at].legal {
+			format = "decimal"
+		}
+		if placeholder := "%" + strconv.Itoa(i+1); strings.Contains(marker, placeholder) {
+			marker = strings.ReplaceAll(marker, placeholder, formatNumber(s.numbers[i], format))
+		}
+	}
+	return marker
+}
+
+// formatNumber returns n in one of Word's number formats. Unknown formats, and
+// numbers that a format cannot show, are decimal.
+func formatNumber(n int, format string) string {
+	const alphabet, mostLetters, mostRoman = 26, 780, 3999
+	text := strconv.Itoa(n)
+	switch {
+	case format == "none":
+		return ""
+	case format == "decimalZero":
+		return fmt.Sprintf("%02d", n)
+	case n < 1:
+	case strings.HasSuffix(format, "Letter") && n <= mostLetters: // z is followed by aa and bb
+		text = strings.Repeat(string(rune('a'+(n-1)%alphabet)), (n-1)/alphabet+1)
+	case strings.HasSuffix(format, "Roman") && n <= mostRoman:
+		text = romanNumeral(n)
+	}
+	if strings.HasPrefix(format, "upper") {
+		return strings.ToUpper(text)
+	}
+	return text
+}
+
+func romanNumeral(n int) string {
+	var numeral strings.Builder
+	values := []int{1000, 900, 500, 400, 100, 90, 50, 40, 10, 9, 5, 4, 1}
+	for i, digits := range strings.Fields("m cm d cd c xc l xl x ix v iv i") {
+		numeral.WriteString(strings.Repeat(digits, n/values[i]))
+		n %= values[i]
+	}
+	return numeral.String()
+}

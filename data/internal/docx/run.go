@@ -1,0 +1,153 @@
+package docx
+
+import (
+	"cmp"
+	"strings"
+)
+
+// readInline reads the runs in the current element, including those in tracked
+// insertions, content controls and other wrappers. link is the address that they
+// lead to.
+func (p *paragraphReader) readInline(link string) {
+	p.walk(func(e *element) bool {
+		switch e.name {
+		case "pPr":
+			p.setProperties(p.load(e))
+		case "r":
+			p.readRun(link)
+		case "hyperlink":
+			address := withAnchor(p.links[e.attr("id")].target, e.attr("anchor"))
+			p.count(len(address))
+			p.readInline(address)
+		case "fldSimple":
+			p.readInline(cmp.Or(fieldLink(e.attr("instr")), link))
+		case "del":
+			p.omit(&p.omitted.Deletions)
+		case "moveFrom": // the text is in the corresponding moveTo
+		case "oMath":
+			p.omitted.Equations++
+		default:
+			return true
+		}
+		return false
+	})
+}
+
+// omit adds one to count, unless it continues the latest omission.
+func (p *paragraphReader) omit(count *int) {
+	if p.gap != count {
+		*count++
+	}
+	p.gap = count
+}
+
+// specialText maps the elements that stand for one character to its text.
+var specialText = map[string]string{"tab": "\t", "ptab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
+
+// readRun reads the current r element.
+func (p *paragraphReader) readRun(link string) {
+	inherited := p.style.run.over(p.styles.defaults)
+	format := inherited
+	p.walk(func(e *element) bool {
+		switch e.name {
+		case "rPr":
+			format = runFormatOf(p.load(e)).over(p.styles.resolve(e.value("rStyle")).run).over(inherited)
+		case "t":
+			p.addText(p.text(), format, link)
+		case "sym":
+			p.addText(p.symbolText(e), format, link)
+		case "fldChar":
+			p.addText(p.readFieldMark(p.load(e)), format, link)
+		case "instrText":
+			p.addInstruction(p.text())
+		case "footnoteReference", "endnoteReference":
+			p.omitted.Footnotes++
+		case "commentReference":
+			p.omitted.Comments++
+		case "drawing", "pict", "object":
+			p.readDrawing()
+		case "rubyBase":
+			p.readInline(link)
+		default:
+			p.addText(specialText[e.name], format, link)
+		}
+		return e.name == "AlternateContent" || e.name == "ruby"
+	})
+}
+
+// addText appends text to the paragraph, unless it does not print or is struck out.
+func (p *paragraphReader) addText(text string, format runFormat, link string) {
+	fieldLink, inInstruction := p.fieldState()
+	switch {
+	case text == "" || inInstruction:
+		return
+	case format.hidden == on:
+		p.omit(&p.omitted.Hidden)
+		return
+	case format.strike == on || format.doubleStrike == on:
+		p.omit(&p.omitted.Deletions)
+		return
+	}
+	p.gap = nil
+	run := Run{Bold: format.bold == on, Italic: format.italic == on, Font: format.font, Link: cmp.Or(link, fieldLink)}
+	if n := len(p.runs); n == 0 || p.runs[n-1] != run {
+		p.endRun()
+		p.runs = append(p.runs, run)
+	}
+	if digits := scriptDigits[format.position]; digits != nil {
+		text = digits.Replace(text)
+	}
+	p.pending.WriteString(text)
+}
+
+// endRun stores the pending text in the last run.
+func (p *paragraphReader) endRun() {
+	if n := len(p.runs); n > 0 {
+		p.runs[n-1].Text = p.pending.String()
+	}
+	p.pending.Reset()
+}
+
+// scriptDigits replaces raised and lowered digits by characters of their own, so
+// that 10² does not become 102.
+var scriptDigits = map[string]*strings.Replacer{
+	"superscript": strings.NewReplacer(strings.Split("0⁰1¹2²3³4⁴5⁵6⁶7⁷8⁸9⁹", "")...),
+	"subscript":   strings.NewReplacer(strings.Split("0₀1₁2₂3₃4₄5₅6₆7₇8₈9₉", "")...),
+}
+
+// symbols maps the common characters of symbol fonts, by font and code, to Unicode.
+var symbols = map[string]string{
+	"Wingdings 6F": "☐", "Wingdings A8": "☐", "Wingdings FE": "☑", "Wingdings 78": "☒", "Wingdings FD": "☒",
+	"Wingdings FC": "✓", "Wingdings FB": "✗", "Wingdings E0": "→",
+	"Symbol 2D": "−", "Symbol 2B": "+", "Symbol B7": "•", "Symbol B0": "°", "Symbol B1": "±", "Symbol B4": "×",
+	"Symbol A3": "≤", "Symbol B3": "≥", "Symbol AE": "→", "Symbol DE": "⇒",
+}
+
+// symbolText returns the text of a sym element, or "" if it is unknown.
+func (r *bodyReader) symbolText(e *element) string {
+	code := strings.ToUpper(e.attr("char"))
+	text := symbols[e.attr("font")+" "+code[max(0, len(code)-2):]]
+	if text == "" {
+		r.omitted.Symbols++
+	}
+	return text
+}
+
+// readDrawing reads the text boxes in the current element, and counts it if it has
+// a picture. Plain shapes, such as the rules of a letterhead, do not count.
+func (p *paragraphReader) readDrawing() {
+	hasPicture := false
+	p.walk(func(e *element) bool {
+		switch e.name {
+		case "txbxContent":
+			blocks, _ := p.readBlocks()
+			p.boxes = append(p.boxes, blocks...)
+		case "blip", "imagedata", "chart", "relIds", "OLEObject":
+			hasPicture = true
+		}
+		return true
+	})
+	if hasPicture {
+		p.omitted.Pictures++
+	}
+}

@@ -1,0 +1,169 @@
+package docx
+
+import (
+	"cmp"
+	"strings"
+)
+
+// runFormat holds the properties of a run, as written. An empty field is
+// inherited.
+type runFormat struct {
+	bold, italic, hidden, strike, doubleStrike string // "on", "off" or ""
+	position                                   string // "superscript", "subscript" or "baseline"
+	font                                       string
+}
+
+const on = "on"
+
+// runFormatOf returns the format that an rPr element sets.
+func runFormatOf(properties *element) runFormat {
+	setting := func(name string) string {
+		switch e := properties.child(name); {
+		case e == nil:
+			return ""
+		case e.isOn():
+			return on
+		}
+		return "off"
+	}
+	fonts := properties.child("rFonts")
+	return runFormat{
+		bold: setting("b"), italic: setting("i"), hidden: setting("vanish"),
+		strike: setting("strike"), doubleStrike: setting("dstrike"),
+		position: properties.value("vertAlign"), font: cmp.Or(fonts.attr("hAnsiTheme"), fonts.attr("hAnsi")),
+	}
+}
+
+// over returns f with its empty fields taken from base.
+func (f runFormat) over(base runFormat) runFormat {
+	return runFormat{
+		cmp.Or(f.bold, base.bold), cmp.Or(f.italic, base.italic), cmp.Or(f.hidden, base.hidden),
+		cmp.Or(f.strike, base.strike), cmp.Or(f.doubleStrike, base.doubleStrike),
+		cmp.Or(f.position, base.position), cmp.Or(f.font, base.font),
+	}
+}
+
+// paragraphFormat holds the properties of a paragraph, as written. An empty field
+// is inherited.
+type paragraphFormat struct {
+	list, level     string // of its automatic number
+	outline         string // "0" to "8" for a heading
+	left, firstLine string // indents; firstLine is negative if it hangs
+}
+
+// paragraphFormatOf returns the format that a pPr element sets.
+func paragraphFormatOf(properties *element) paragraphFormat {
+	number, indent := properties.child("numPr"), properties.child("ind")
+	f := paragraphFormat{
+		list: number.value("numId"), level: number.value("ilvl"), outline: properties.value("outlineLvl"),
+		left: cmp.Or(indent.attr("left"), indent.attr("start")), firstLine: indent.attr("firstLine"),
+	}
+	if hanging := indent.attr("hanging"); hanging != "" {
+		f.firstLine = "-" + hanging
+	}
+	return f
+}
+
+// over returns f with its empty fields taken from base.
+func (f paragraphFormat) over(base paragraphFormat) paragraphFormat {
+	return paragraphFormat{
+		cmp.Or(f.list, base.list), cmp.Or(f.level, base.level), cmp.Or(f.outline, base.outline),
+		cmp.Or(f.left, base.left), cmp.Or(f.firstLine, base.firstLine),
+	}
+}
+
+// indent returns the position of the first line, in twentieths of a point.
+func (f paragraphFormat) indent() int {
+	const widest = 31_680 // Word's largest page
+	return toInt(f.left, -widest, widest) + toInt(f.firstLine, -widest, widest)
+}
+
+// A role is the purpose of a paragraph style.
+type role int
+
+const (
+	noRole role = iota
+	headingRole
+	quoteRole
+	contentsRole
+)
+
+// roleOf returns the role of a built-in style of Word or LibreOffice. Their names
+// are stored in English, whatever the user's language.
+func roleOf(name string) role {
+	switch strings.TrimRight(strings.ToLower(name), " 123456789") {
+	case "heading", "title":
+		return headingRole
+	case "quote", "intense quote", "block text", "block quotation", "quotations":
+		return quoteRole
+	case "toc", "contents":
+		return contentsRole
+	}
+	return noRole
+}
+
+// A style is a paragraph, character or table style.
+type style struct {
+	base        string // ID of the style that it inherits from
+	role        role
+	run         runFormat
+	paragraph   paragraphFormat
+	marksHeader bool // a table style with a format for the first row
+}
+
+// styles holds the styles of a document.
+type styles struct {
+	byID     map[string]style
+	normal   string    // ID of the default paragraph style
+	defaults runFormat // below all styles
+}
+
+func readStyles(a *archive, part string) styles {
+	all := styles{byID: map[string]style{}}
+	a.read(part, func() {
+		for e := range a.children() {
+			switch e.name {
+			case "docDefaults":
+				all.defaults = runFormatOf(a.load(e).child("rPrDefault").child("rPr"))
+			case "style":
+				all.add(a.load(e))
+			}
+		}
+	})
+	return all
+}
+
+func (all *styles) add(e *element) {
+	s := style{
+		base: e.value("basedOn"), role: roleOf(e.value("name")),
+		run: runFormatOf(e.child("rPr")), paragraph: paragraphFormatOf(e.child("pPr")),
+	}
+	for _, child := range e.children {
+		if child.name == "tblStylePr" && child.attr("type") == "firstRow" {
+			s.marksHeader = true
+		}
+	}
+	id, isDefault := e.attr("styleId"), e.attr("default")
+	if e.attr("type") == "paragraph" && isDefault != "" && !isOff(isDefault) {
+		all.normal = id
+	}
+	if id != "" {
+		all.byID[id] = s
+	}
+}
+
+// resolve returns a style with all that it inherits, or the zero style if id is
+// unknown.
+func (all *styles) resolve(id string) (s style) {
+	const maxChain = 20 // also ends a cycle
+	for range maxChain {
+		base, ok := all.byID[id]
+		if !ok {
+			break
+		}
+		s.role, s.marksHeader = cmp.Or(s.role, base.role), s.marksHeader || base.marksHeader
+		s.run, s.paragraph = s.run.over(base.run), s.paragraph.over(base.paragraph)
+		id = base.base
+	}
+	return s
+}

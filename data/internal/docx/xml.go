@@ -1,0 +1,172 @@
+package docx
+
+import (
+	"encoding/xml"
+	"errors"
+	"io"
+	"iter"
+	"strconv"
+	"strings"
+)
+
+// Limits of all the XML that is read. A few bytes can describe an element, so
+// MaxUnpacked alone bounds neither the memory nor the stack.
+const (
+	maxElements = 2_000_000
+	maxDepth    = 500
+)
+
+// A scanner streams XML. It ignores namespaces, which differ between the strict
+// and transitional forms of the standard. After its first error it reads nothing.
+type scanner struct {
+	in       *xml.Decoder
+	depth    int // number of open elements
+	elements int
+	err      error
+}
+
+func (s *scanner) start(in io.Reader) { s.in, s.depth = xml.NewDecoder(in), 0 }
+
+// fail records err, unless it is nil or an error is already recorded.
+func (s *scanner) fail(err error) {
+	switch {
+	case err == nil || s.err != nil:
+	case errors.Is(err, ErrTooLarge):
+		s.err = err
+	default:
+		s.err = errors.Join(ErrDamaged, err)
+	}
+}
+
+// count adds n to the number of elements, and fails beyond the limits. Callers
+// also count the cells and bytes that one element expands to.
+func (s *scanner) count(n int) {
+	s.elements += n
+	if s.elements > maxElements || s.depth > maxDepth {
+		s.fail(ErrTooLarge)
+	}
+}
+
+// next returns the next token, or nil if there is none while at least depth
+// elements are open.
+func (s *scanner) next(depth int) xml.Token {
+	if s.err != nil || s.depth < depth {
+		return nil
+	}
+	token, err := s.in.Token()
+	if !errors.Is(err, io.EOF) { // the end of an open element is another error
+		s.fail(err)
+	}
+	switch token.(type) {
+	case xml.StartElement:
+		s.depth++
+		s.count(1)
+	case xml.EndElement:
+		s.depth--
+	}
+	return token
+}
+
+// children returns an iterator over the children of the current element. Each
+// becomes the current element, and is skipped as far as the caller leaves it
+// unread.
+func (s *scanner) children() iter.Seq[*element] {
+	return func(yield func(*element) bool) {
+		depth := s.depth
+		for token := s.next(depth); token != nil; token = s.next(depth) {
+			start, ok := token.(xml.StartElement)
+			if ok && s.depth == depth+1 && !yield(&element{name: start.Name.Local, attrs: start.Attr}) {
+				return
+			}
+		}
+	}
+}
+
+// walk calls visit for each child of the current element. If visit returns true
+// without having read the child, walk descends into it. Of alternative content, it
+// visits only one form.
+func (s *scanner) walk(visit func(*element) bool) {
+	chosen := false
+	for e := range s.children() {
+		depth := s.depth
+		switch e.name {
+		case "Choice", "Fallback":
+			// The wp namespaces are those of shapes and text boxes.
+			if !chosen && (e.name == "Fallback" || strings.HasPrefix(e.attr("Requires"), "wp")) {
+				chosen = true
+				s.walk(visit)
+			}
+		default:
+			if visit(e) && s.depth == depth {
+				s.walk(visit)
+			}
+		}
+	}
+}
+
+// text reads the rest of the current element and returns its text.
+func (s *scanner) text() string {
+	var text strings.Builder
+	depth := s.depth
+	for token := s.next(depth); token != nil; token = s.next(depth) {
+		if data, ok := token.(xml.CharData); ok {
+			text.Write(data)
+		}
+	}
+	return text.String()
+}
+
+// load reads the descendants of e, the current element, and returns e.
+func (s *scanner) load(e *element) *element {
+	for child := range s.children() {
+		e.children = append(e.children, s.load(child))
+	}
+	return e
+}
+
+// An element is an XML element without its text. The methods treat nil as an
+// element that is absent.
+type element struct {
+	name     string
+	attrs    []xml.Attr
+	children []*element // set by scanner.load
+}
+
+// child returns the first child with the given name, or nil.
+func (e *element) child(name string) *element {
+	if e != nil {
+		for _, child := range e.children {
+			if child.name == name {
+				return child
+			}
+		}
+	}
+	return nil
+}
+
+// attr returns the value of an attribute, or "" if it is absent.
+func (e *element) attr(name string) string {
+	if e != nil {
+		for _, a := range e.attrs {
+			if a.Name.Local == name {
+				return a.Value
+			}
+		}
+	}
+	return ""
+}
+
+// value returns the val attribute of the named child.
+func (e *element) value(name string) string { return e.child(name).attr("val") }
+
+// isOn reports whether e is present and not switched off.
+func (e *element) isOn() bool { return e != nil && !isOff(e.attr("val")) }
+
+func isOff(value string) bool { return value == "0" || value == "false" || value == "off" }
+
+// toInt returns the number in s, limited to the range from low to high. Any other
+// text counts as 0.
+func toInt(s string, low, high int) int {
+	n, _ := strconv.Atoi(s)
+	return min(max(n, low), high)
+}

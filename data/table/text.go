@@ -1,0 +1,93 @@
+package table
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"io"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
+)
+
+// CheckSignature returns a sentinel such as [ErrPDF] or [ErrLocked] if the file
+// raw is empty, or is known to be neither text nor a zip archive.
+func CheckSignature(raw []byte) error {
+	if bytes.HasPrefix(raw, []byte(oleMagic)) {
+		return oleFileError(raw)
+	}
+	return checkFileSignature(raw)
+}
+
+// DecodeText returns the prose in the file raw as UTF-8, detecting its encoding
+// and any legacy font. It returns [ErrNotText] for binary data, and
+// [ErrUndetected] if the encoding is unclear.
+func DecodeText(raw []byte) (string, error) {
+	chosen, western := Auto, decodeCodePage(charmap.Windows1252, string(raw))
+	if !mayBeVietnamese(western) {
+		chosen = Windows1252 // Unicode is recognised all the same
+	}
+	in, detected, err := newDecodingReader(bufio.NewReaderSize(bytes.NewReader(raw), sampleSize), chosen)
+	if err != nil {
+		return "", errors.Join(checkText(western, ""), err)
+	}
+	decoded, err := io.ReadAll(in)
+	if err != nil {
+		return "", errors.Join(ErrUndetected, err)
+	}
+	text, font := string(decoded), detected
+	if err := checkText(text, detected); err != nil {
+		return "", err
+	}
+	isUnicode := detected == UTF8 || detected == UTF16
+	if isUnicode && mayBeVietnamese(text) {
+		if font, err = detectLegacyFont(strings.Lines(text), Auto); err != nil {
+			return "", err
+		}
+	}
+	var converted strings.Builder
+	for line := range strings.Lines(text) {
+		converted.WriteString(decodeLegacyFont(line, font, isUnicode))
+	}
+	return converted.String(), nil
+}
+
+// mayBeVietnamese reports whether more than a quarter of the words in text are
+// neither ASCII nor amounts. The legacy encodings would make letters of the odd £ or ² in English
+// prose.
+func mayBeVietnamese(text string) bool {
+	words, accented := 0, 0
+	for word := range strings.FieldsSeq(text) {
+		words++
+		if !isASCII(word) && !strings.ContainsAny(word, "0123456789") {
+			accented++
+		}
+	}
+	return 4*accented > words
+}
+
+// checkText returns ErrNotText if text, decoded from the given encoding, is binary
+// data. An image can pass for UTF-16, but decodes badly.
+func checkText(text string, from Encoding) error {
+	badUTF16 := from == UTF16 && strings.Count(text, "\ufffd")*10 > utf8.RuneCountInString(text)
+	if badUTF16 || strings.ContainsFunc(text, isBinaryControl) {
+		return ErrNotText
+	}
+	return nil
+}
+
+// ConvertFont returns text as Unicode if it was typed for the named legacy font,
+// such as ".VnTime" or "VNI-Times". It returns any other text unchanged.
+func ConvertFont(text, font string) string {
+	font = strings.ToLower(font)
+	switch {
+	case !fitsWindows1252(text):
+		return text
+	case strings.HasPrefix(font, ".vn"):
+		return decodeLegacyFont(text, TCVN3, false)
+	case strings.HasPrefix(font, "vni-"):
+		return decodeLegacyFont(text, VNI, false)
+	}
+	return text
+}

@@ -1,0 +1,180 @@
+package textfile
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"thuky/data/internal/docx"
+	"thuky/data/table"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+)
+
+// addDocument appends the content of a Word document.
+func (b *builder) addDocument(d docx.Document) {
+	o := d.Omitted
+	b.dropped = Dropped{
+		Pictures: o.Pictures, Equations: o.Equations, Symbols: o.Symbols, Footnotes: o.Footnotes, Comments: o.Comments,
+		Headers: o.Headers, Contents: o.Contents, Deletions: o.Deletions, Hidden: o.Hidden, Merges: o.Merges,
+	}
+	c := documentConverter{builder: b}
+	c.addBlocks(d.Blocks)
+}
+
+// A documentConverter adds the blocks of a Word document to a builder.
+type documentConverter struct {
+	*builder
+
+	indents []int // of the open levels of the current list, outermost first
+}
+
+func (c *documentConverter) addBlocks(blocks []docx.Block) {
+	for _, block := range blocks {
+		switch block := block.(type) {
+		case docx.Paragraph:
+			c.addParagraph(block)
+		case docx.Table:
+			c.addWordTable(block)
+		}
+	}
+}
+
+// maxHeading is the length of the longest heading. Authors leave heading styles on
+// whole paragraphs by mistake.
+const maxHeading = 300
+
+func (c *documentConverter) addParagraph(p docx.Paragraph) {
+	spans := c.spans(p)
+	switch {
+	case p.Heading && !p.Bullet && utf8.RuneCountInString(p.Text()) <= maxHeading:
+		c.add(markup.Block{Kind: markup.Heading, Spans: plain(p.Marker + " " + markup.Text(spans))})
+	case p.Bullet:
+		c.addBulleted(p, spans)
+	case p.Marker != "":
+		c.addItem(p.Marker, c.listLevel(p), spans)
+	default:
+		for _, line := range splitLines(spans) {
+			c.addLine(p, line)
+		}
+	}
+}
+
+// addLine appends one line of p, which has no automatic number.
+func (c *documentConverter) addLine(p docx.Paragraph, line []markup.Span) {
+	marker, rest := cutTypedMarker(line)
+	switch {
+	case p.Quote:
+		c.add(markup.Block{Kind: markup.Quotation, Spans: line})
+	case marker == "":
+		c.add(markup.Block{Spans: line})
+	case marker == "•" || (marker == "–" && !mayBeText(marker, rest)): // awkward to type in the editor
+		c.addItem("", c.listLevel(p), rest)
+	default:
+		c.addTypedItem(marker, c.listLevel(p), rest)
+	}
+}
+
+// addBulleted appends p, which has an automatic bullet. Only a dash, a plus and a
+// tick box are kept, because other bullets are mere decoration.
+func (c *documentConverter) addBulleted(p docx.Paragraph, spans []markup.Span) {
+	marker := ""
+	switch p.Marker {
+	case "-", "+":
+		marker = p.Marker
+	case "☐", "☑", "☒":
+		spans = append(plain(p.Marker+" "), spans...)
+	}
+	c.addItem(marker, c.listLevel(p), spans)
+}
+
+// listLevel returns the level of the list item p. It goes by the indents, because
+// authors often nest by starting another list further to the right.
+func (c *documentConverter) listLevel(p docx.Paragraph) int {
+	const (
+		levelIndent = 360 // twentieths of a point, for lists whose levels are not indented
+		slack       = 150 // a smaller difference is an accident
+	)
+	if n := len(c.blocks); n > 0 && (c.blocks[n-1].Kind == markup.Paragraph || c.blocks[n-1].Kind == markup.Heading) {
+		c.indents = nil
+	}
+	indent := p.Indent + p.Level*levelIndent
+	c.indents = append(slices.DeleteFunc(c.indents, func(open int) bool { return open+slack > indent }), indent)
+	return len(c.indents)
+}
+
+// spans returns the text of p in Unicode, with the address after each link.
+func (c *documentConverter) spans(p docx.Paragraph) (spans []markup.Span) {
+	label := 0 // index of the first span with the current link
+	for i, run := range p.Runs {
+		text := strings.Map(symbolToBullet, table.ConvertFont(run.Text, run.Font))
+		spans = append(spans, markup.Span{Text: text, Bold: run.Bold, Italic: run.Italic})
+		if i == len(p.Runs)-1 || p.Runs[i+1].Link != run.Link {
+			spans = c.appendAddress(spans, label, run.Link)
+			label = len(spans)
+		}
+	}
+	return spans
+}
+
+// symbolToBullet replaces the private characters of Word's symbol fonts, which no
+// other font has. In running text they are nearly always bullets.
+func symbolToBullet(r rune) rune {
+	if r >= '\uf020' && r <= '\uf0ff' {
+		return '•'
+	}
+	return r
+}
+
+// addWordTable appends t. A table of one cell is only a frame around its content.
+func (c *documentConverter) addWordTable(t docx.Table) {
+	if len(t.Rows) == 1 && len(t.Rows[0]) == 1 {
+		c.addBlocks(t.Rows[0][0])
+		return
+	}
+	rows := make([][]string, len(t.Rows))
+	for i, row := range t.Rows {
+		for _, cell := range row {
+			rows[i] = append(rows[i], name.Normalize(strings.Join(c.appendCell(nil, cell), " ")))
+		}
+	}
+	boldHeader := len(t.Rows) > 1 && isBoldRow(t.Rows[0]) && !isBoldRow(t.Rows[len(t.Rows)/2])
+	c.addTable(rows, t.Header || boldHeader)
+}
+
+// appendCell appends the text of each paragraph in cell, including those of nested
+// tables.
+func (c *documentConverter) appendCell(texts []string, cell docx.Cell) []string {
+	for _, block := range cell {
+		switch block := block.(type) {
+		case docx.Paragraph:
+			if block.Bullet {
+				block.Marker = "-"
+			}
+			texts = append(texts, block.Marker, markup.Text(c.spans(block)))
+		case docx.Table:
+			c.dropped.Grids++
+			for _, inner := range slices.Concat(block.Rows...) {
+				texts = c.appendCell(texts, inner)
+			}
+		}
+	}
+	return texts
+}
+
+// isBoldRow reports whether row has text, and all of it is bold.
+func isBoldRow(row []docx.Cell) (found bool) {
+	for _, block := range slices.Concat(row...) {
+		p, _ := block.(docx.Paragraph)
+		for _, run := range p.Runs {
+			if strings.TrimSpace(run.Text) == "" {
+				continue
+			}
+			if !run.Bold {
+				return false
+			}
+			found = true
+		}
+	}
+	return found
+}

@@ -1,0 +1,44 @@
+package textfile
+
+import "thuky/meeting/lang"
+
+// Dropped counts the content of a file that its lines lack.
+type Dropped struct {
+	Pictures  int // also charts, diagrams and embedded objects
+	Equations int
+	Symbols   int // characters of symbol fonts without a known equivalent
+	Footnotes int // also endnotes
+	Comments  int
+	Headers   int // page headers and footers, and the front matter of Markdown
+	Contents  int // lines of a table of contents
+	Deletions int // tracked deletions and struck-out text
+	Hidden    int // passages of hidden text
+	Merges    int // merged cells, which are split; their text is kept
+	Grids     int // tables within a cell or with very long rows; their text is kept
+}
+
+// Sentence returns a sentence that lists the counts, or the zero Text if nothing
+// was dropped.
+func (d Dropped) Sentence() lang.Text {
+	var parts []lang.Text
+	add := func(n int, what lang.Text) {
+		if n > 0 {
+			parts = append(parts, what.With(n))
+		}
+	}
+	add(d.Pictures, lang.Text{"%d hình ảnh", "%d picture(s)"})
+	add(d.Equations, lang.Text{"%d công thức", "%d equation(s)"})
+	add(d.Symbols, lang.Text{"%d ký hiệu đặc biệt", "%d special symbol(s)"})
+	add(d.Footnotes, lang.Text{"%d chú thích", "%d footnote(s)"})
+	add(d.Comments, lang.Text{"%d nhận xét", "%d comment(s)"})
+	add(d.Headers, lang.Text{"%d đầu trang hoặc chân trang", "%d header or footer text(s)"})
+	add(d.Contents, lang.Text{"%d dòng mục lục", "%d line(s) of the table of contents"})
+	add(d.Deletions, lang.Text{"%d chỗ đã xóa hoặc gạch bỏ", "%d deleted or struck-out passage(s)"})
+	add(d.Hidden, lang.Text{"%d chỗ chữ ẩn", "%d hidden passage(s)"})
+	add(d.Merges, lang.Text{"việc gộp ô ở %d chỗ", "the merging of cells in %d place(s)"})
+	add(d.Grids, lang.Text{"khung của %d bảng", "the grid of %d table(s)"})
+	if len(parts) == 0 {
+		return lang.Text{}
+	}
+	return lang.Text{"Không giữ được: %s.", "Left out: %s."}.With(lang.Join(parts, ", "))
+}

@@ -1,0 +1,60 @@
+package textfile
+
+import (
+	"strings"
+	"unicode"
+
+	"thuky/data/fault"
+	"thuky/data/internal/docx"
+)
+
+// The limits of a report. Its lines always fit in one event. The errors in package
+// fault state these numbers.
+const (
+	MaxDocumentSize = 64 << 20 // bytes of a .docx file, which may have many pictures
+	MaxTextSize     = 4 << 20  // bytes of a .md or .txt file
+	MaxUnpacked     = docx.MaxUnpacked
+	MaxWords        = 50_000
+	MaxCharacters   = 500_000
+)
+
+// maxCells limits a table once its short rows are filled up, which can make it far
+// larger than its text.
+const maxCells = 1_000_000
+
+// checkSource returns an error if the content of a text file would take too much
+// time or memory to parse.
+func checkSource(text string, isMarkdown bool) error {
+	if countWords(text) > 2*MaxWords { // some words may be markup
+		return fault.ErrReportLong
+	}
+	rows, columns := 0, 0 // since the last empty line
+	for line := range strings.Lines(text) {
+		rows, columns = rows+1, max(columns, strings.Count(line, "|")+strings.Count(line, "\t"))
+		if strings.Trim(line, " \n") == "" {
+			rows, columns = 0, 0
+		}
+		if rows*columns > maxCells || (isMarkdown && isTangled(line)) {
+			return fault.ErrReportUnpacked
+		}
+	}
+	return nil
+}
+
+// isTangled reports whether a line of Markdown may have so many levels or links
+// that goldmark, whose time is quadratic in them, would take minutes.
+func isTangled(line string) bool {
+	const most = 1000
+	markers := len(line) - len(strings.TrimLeft(line, ">-+*.)0123456789 \t"))
+	return markers > most || strings.Count(line, "](") > most
+}
+
+// countWords returns the number of words in text that have a letter or a digit.
+func countWords(text string) (n int) {
+	for word := range strings.FieldsSeq(text) {
+		if strings.ContainsFunc(word, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,238 @@
+package textfile
+
+import (
+	"bufio"
+	"bytes"
+	"html"
+	"strings"
+
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	east "github.com/yuin/goldmark/extension/ast"
+	htmlrenderer "github.com/yuin/goldmark/renderer/html"
+	"github.com/yuin/goldmark/text"
+
+	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+)
+
+// frontMatter matches the settings that site generators put before a page.
+var frontMatter = lazy.Regexp(`\A(?:---\n[\w-]+:(?s:.*?)\n(?:---|\.\.\.)|\+\+\+\n(?s:.*?)\n\+\+\+)(?:\n|\z)`)
+
+// addMarkdown appends the content of GitHub Flavored Markdown.
+func (b *builder) addMarkdown(markdown string) {
+	if settings := frontMatter().FindString(markdown); settings != "" {
+		b.dropped.Headers++
+		markdown = markdown[len(settings):]
+	}
+	c := markdownConverter{builder: b, source: []byte(markdown)}
+	extensions := goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.Footnote)
+	c.addChildren(goldmark.New(extensions).Parser().Parse(text.NewReader(c.source)))
+}
+
+// A markdownConverter adds the nodes of a Markdown document to a builder.
+type markdownConverter struct {
+	*builder
+
+	source []byte
+	level  int  // number of lists around the current node
+	quoted bool // the current node is in a quotation
+}
+
+func (c markdownConverter) addChildren(parent ast.Node) {
+	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
+		c.addNode(n)
+	}
+}
+
+func (c markdownConverter) addNode(n ast.Node) {
+	switch n := n.(type) {
+	case *ast.Heading:
+		c.add(markup.Block{Kind: markup.Heading, Spans: plain(markup.Text(c.inline(n)))})
+	case *ast.Paragraph, *ast.TextBlock:
+		c.addLines(c.inline(n))
+	case *ast.CodeBlock, *ast.FencedCodeBlock:
+		c.addLines(plain(string(n.Lines().Value(c.source))))
+	case *ast.HTMLBlock:
+		raw := n.Lines().Value(c.source)
+		if n.HasClosure() {
+			raw = append(raw, n.ClosureLine.Value(c.source)...)
+		}
+		c.addLines(plain(c.htmlText(string(raw))))
+	case *ast.Blockquote:
+		c.quoted = true
+		c.addChildren(n)
+	case *ast.ListItem:
+		c.level++
+		c.addListItem(n)
+	case *east.Table:
+		c.addMarkdownTable(n)
+	case *east.FootnoteList: // counted at the references
+	default:
+		c.addChildren(n)
+	}
+}
+
+// addLines appends each line of spans as a paragraph or a quotation. A line that
+// starts with a marker such as "a)", which Markdown lacks, is a list item.
+func (c markdownConverter) addLines(spans []markup.Span) {
+	for _, line := range splitLines(spans) {
+		switch marker, rest := cutTypedMarker(line); {
+		case c.quoted:
+			c.add(markup.Block{Kind: markup.Quotation, Spans: line})
+		case marker != "" && !marker.IsBullet():
+			c.addItem(string(marker), c.level+1, rest)
+		default:
+			c.add(markup.Block{Spans: line})
+		}
+	}
+}
+
+// writtenNumber matches the number of a list item in the source.
+var writtenNumber = lazy.Regexp(`\A[ \t]*(\d+[.)])`)
+
+// addListItem appends an item with its number as written, and the blocks in it.
+func (c markdownConverter) addListItem(item *ast.ListItem) {
+	marker := ""
+	if match := writtenNumber().FindSubmatch(c.source[min(max(item.Pos(), 0), len(c.source)):]); match != nil {
+		marker = string(match[1])
+	}
+	lines, next := make([][]markup.Span, 1), item.FirstChild()
+	if next != nil && (next.Kind() == ast.KindParagraph || next.Kind() == ast.KindTextBlock) {
+		lines, next = splitLines(c.inline(next)), next.NextSibling()
+	}
+	c.addItem(marker, c.level, lines[0])
+	for _, line := range lines[1:] {
+		c.addLines(line)
+	}
+	for ; next != nil; next = next.NextSibling() {
+		c.addNode(next)
+	}
+}
+
+func (c markdownConverter) addMarkdownTable(t *east.Table) {
+	var rows [][]string
+	for row := t.FirstChild(); row != nil; row = row.NextSibling() {
+		var cells []string
+		for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
+			cells = append(cells, plainText(c.inline(cell)))
+		}
+		rows = append(rows, append(cells, c.surplusCells(row)...))
+	}
+	if strings.Join(rows[0], "") == "" { // the usual way to do without a header
+		c.addTable(rows[1:], false)
+	} else {
+		c.addTable(rows, true)
+	}
+}
+
+// surplusCells returns the cells of row beyond those of the header, which goldmark
+// ignores.
+func (c markdownConverter) surplusCells(row ast.Node) (cells []string) {
+	last := row.LastChild()
+	if last == nil || last.Lines().Len() == 0 {
+		return nil
+	}
+	rest, _, _ := bytes.Cut(c.source[last.Lines().At(0).Stop:], []byte("\n"))
+	_, surplus, _ := strings.Cut(strings.TrimRight(string(rest), "| \t"), "|")
+	if surplus != "" {
+		for cell := range strings.SplitSeq(surplus, "|") {
+			cells = append(cells, name.Normalize(cell))
+		}
+	}
+	return cells
+}
+
+// inline returns the text in a block, with "\n" for each line break.
+func (c markdownConverter) inline(block ast.Node) []markup.Span {
+	return c.appendInline(nil, block, markup.Span{})
+}
+
+// appendInline appends the text of the children of parent, in the given style.
+func (c markdownConverter) appendInline(spans []markup.Span, parent ast.Node, style markup.Span) []markup.Span {
+	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
+		span := style
+		switch n := n.(type) {
+		case *ast.Text:
+			span.Text = c.textOf(n)
+		case *ast.AutoLink:
+			span.Text = string(n.Label(c.source))
+		case *ast.RawHTML:
+			span.Text = c.htmlText(string(n.Segments.Value(c.source)))
+		case *ast.Emphasis:
+			span.Bold, span.Italic = span.Bold || n.Level == 2, span.Italic || n.Level == 1
+			spans = c.appendInline(spans, n, span)
+		case *ast.Link:
+			label := len(spans)
+			spans = c.appendAddress(c.appendInline(spans, n, style), label, unescape(n.Destination))
+		case *ast.Image:
+			c.dropped.Pictures++
+		case *east.FootnoteLink:
+			c.dropped.Footnotes++
+		case *east.Strikethrough:
+			c.dropped.Deletions++
+		default:
+			spans = c.appendInline(spans, n, style)
+		}
+		spans = append(spans, span)
+	}
+	return spans
+}
+
+// textOf returns the text of n with the break that follows it. A wrapped line is
+// rejoined, unless the next line starts with a marker such as "a)".
+func (c markdownConverter) textOf(n *ast.Text) string {
+	value := string(n.Value(c.source))
+	if !n.IsRaw() {
+		value = unescape(n.Value(c.source))
+	}
+	switch {
+	case n.HardLineBreak():
+		return value + "\n"
+	case n.SoftLineBreak() && letteredLine().Match(c.source[n.Segment.Stop:]):
+		return value + "\n"
+	case n.SoftLineBreak():
+		return value + " "
+	}
+	return strings.ReplaceAll(value, "\n", " ") // in a code span
+}
+
+// letteredLine matches a line break before a lettered point.
+var letteredLine = lazy.Regexp(`\A *\n[ \t]*\(?(?:\p{Ll}|[ivx]+)[.)] `)
+
+// unescape resolves the backslashes and character references in Markdown text.
+func unescape(source []byte) string {
+	if !bytes.ContainsAny(source, `\&`) {
+		return string(source)
+	}
+	var escaped strings.Builder
+	w := bufio.NewWriterSize(&escaped, len(source))
+	htmlrenderer.DefaultWriter.Write(w, source)
+	_ = w.Flush() // a strings.Builder cannot fail
+	return html.UnescapeString(escaped.String())
+}
+
+// htmlMarkup matches a comment, a style sheet, a script or a common tag. Other text
+// in angle brackets, such as <name>, is more likely meant to be read.
+var htmlMarkup = lazy.Regexp(`(?is)<!--.*?-->|<style\b.*?</style>|<script\b.*?</script>|` +
+	`</?(a|b|blockquote|br|center|code|details|div|em|font|h[1-6]|hr|i|img|li|ol|p|pre|span|strong|sub|summary|sup|` +
+	`table|tbody|td|th|thead|tr|u|ul)(?:\s[^<>]*)?/?>`)
+
+// htmlText returns the text in a piece of HTML.
+func (c markdownConverter) htmlText(raw string) string {
+	return html.UnescapeString(htmlMarkup().ReplaceAllStringFunc(raw, func(match string) string {
+		switch strings.ToLower(htmlMarkup().FindStringSubmatch(match)[1]) {
+		case "":
+			c.dropped.Comments++
+		case "img":
+			c.dropped.Pictures++
+		case "br", "p", "div", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6":
+			return "\n"
+		case "td", "th":
+			return " "
+		}
+		return ""
+	}))
+}

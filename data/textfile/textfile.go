@@ -1,0 +1,119 @@
+// Package textfile converts a report to text for the minutes.
+//
+// [Read] turns a .docx, .md or .txt file into lines of the grammar of package
+// meeting/markup, and counts the content that the grammar cannot hold. Fonts,
+// colours, underlining and alignment are dropped without being counted.
+//
+// Each format has a source file, which passes its content to a builder.
+package textfile
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"thuky/data/fault"
+	"thuky/data/internal/docx"
+	"thuky/data/regular"
+	"thuky/data/table"
+)
+
+// Text is the content of a report.
+type Text struct {
+	Lines   []string // normalised, and none longer than meeting.MaxText; empty only between two tables
+	Dropped Dropped
+}
+
+// Read converts the file at path, which may be quoted or escaped as a terminal
+// pastes it. A Word document is recognised by its content, and Markdown by its
+// extension. Every error is a [*fault.Error], with a message for the user.
+func Read(path string) (Text, error) {
+	path = table.Pasted(path)
+	raw, err := readFile(path)
+	if err != nil {
+		return Text{}, fault.Reading(path, err, fault.ErrReportDamaged)
+	}
+	text, err := convert(raw, strings.ToLower(filepath.Ext(path)))
+	if err != nil {
+		return Text{}, &fault.Error{Kind: errorKind(err), Path: path, Cause: err}
+	}
+	return text, nil
+}
+
+// readFile returns the content of a regular file, up to one byte more than
+// MaxDocumentSize.
+func readFile(path string) ([]byte, error) {
+	f, err := regular.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	raw, err := io.ReadAll(io.LimitReader(f, MaxDocumentSize+1))
+	return raw, errors.Join(err, f.Close())
+}
+
+// convert converts the content of a file with the given extension.
+func convert(raw []byte, extension string) (Text, error) {
+	if err := table.CheckSignature(raw); err != nil {
+		return Text{}, err
+	}
+	isDocument := bytes.HasPrefix(raw, []byte("PK\x03\x04")) || extension == ".docx"
+	if len(raw) > MaxDocumentSize || (!isDocument && len(raw) > MaxTextSize) {
+		return Text{}, fault.ErrReportLarge
+	}
+	var b builder
+	if isDocument {
+		document, err := docx.Read(bytes.NewReader(raw), int64(len(raw)))
+		if err != nil {
+			return Text{}, err
+		}
+		b.addDocument(document)
+		return b.finish()
+	}
+	text, err := table.DecodeText(raw)
+	if err != nil {
+		return Text{}, err
+	}
+	text = lineBreaks.Replace(text)
+	isMarkdown := extension == ".md" || extension == ".markdown"
+	if err := checkSource(text, isMarkdown); err != nil {
+		return Text{}, err
+	}
+	if isMarkdown {
+		b.addMarkdown(text)
+	} else {
+		b.addPlainText(text)
+	}
+	return b.finish()
+}
+
+var lineBreaks = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\f", "\n", "\v", "\n", "\u2028", "\n", "\u2029", "\n")
+
+// errorKinds lists the errors of convert that lead to each message. The first
+// match applies.
+var errorKinds = []struct {
+	kind   error
+	causes []error
+}{
+	{fault.ErrReportLarge, []error{fault.ErrReportLarge}},
+	{fault.ErrReportLong, []error{fault.ErrReportLong}},
+	{fault.ErrReportEmpty, []error{fault.ErrReportEmpty, table.ErrEmpty}},
+	{fault.ErrReportPDF, []error{table.ErrPDF}},
+	{fault.ErrReportLocked, []error{table.ErrLocked}},
+	{fault.ErrReportDamaged, []error{docx.ErrDamaged}},
+	{fault.ErrReportUnpacked, []error{fault.ErrReportUnpacked, docx.ErrTooLarge}},
+	{fault.ErrReportFormat, []error{table.ErrNotText}},
+	{fault.ErrReportEncoding, []error{table.ErrUndetected}},
+}
+
+// errorKind returns the sentinel of package fault for an error from convert.
+func errorKind(err error) error {
+	for _, k := range errorKinds {
+		if slices.ContainsFunc(k.causes, func(cause error) bool { return errors.Is(err, cause) }) {
+			return k.kind
+		}
+	}
+	return fault.ErrReportFormat // one of the other types that table and docx recognise
+}

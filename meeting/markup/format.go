@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // Format returns lines that [Parse] reads as blocks with the same text. That text
@@ -120,7 +121,7 @@ func FormatInline(spans []Span) string {
 	)
 	for _, span := range mergeSpans(spans) {
 		start := end
-		end += len([]rune(span.Text))
+		end = min(end+utf8.RuneCountInString(span.Text), len(text)) // a span may end within a character
 		stars := span.asterisks()
 		if start > 0 && start == done { // adjacent asterisks would form one run
 			start++

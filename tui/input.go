@@ -30,8 +30,11 @@ func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 // screen.
 func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	defer a.recoverInputPanic(msg, a.dialogs.Clone())
-	a.status, a.intro.visible = statusMessage{}, false
 	key, pressed := msg.(tea.KeyPressMsg)
+	if a.handleStripKey(key.String()) {
+		return nil
+	}
+	a.status, a.intro.visible = statusMessage{}, false
 	if pressed && a.keyboard.filterDialogOpener(key.String(), a.dialogs.Top(), a.clock.now()) {
 		return nil
 	}

@@ -8,17 +8,15 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/countview"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/screen/nextstep"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
-	"thuky/tui/internal/widget"
 )
 
 // Package roomview decides what the audience sees and whether that covers the
-// console. This file handles the room view's keys and updates its window.
+// console. This file handles the room view's keys and updates its window, and
+// strip.go has the control strip below the slide.
 
 // roomChoiceDraftKey is the key of the draft that holds what the secretary
 // chose to show in the room view.
@@ -34,8 +32,8 @@ func (a *App) roomActions(c *ui.Context) []ui.Action {
 	act := func(name lang.Text, do func() request.Request, keys ...string) ui.Action {
 		return ui.Action{Keys: keys, Name: name, Do: do}
 	}
-	toggleCover := func() request.Request { a.privacy.ToggleCover(a.consoleState()); return nil }
-	toggleSlide := func() request.Request { a.privacy.ToggleSlide(a.consoleState()); return nil }
+	toggleCover := func() request.Request { a.privacy.ToggleCover(a.hasRoomWindow()); return nil }
+	toggleSlide := func() request.Request { a.privacy.ToggleSlide(a.hasRoomWindow()); return nil }
 	out := []ui.Action{act(text.RoomCover, toggleCover, "f9", "ctrl+g"), act(text.RoomHide, toggleSlide, "f12")}
 	return slices.Concat(out, sceneActions(c), a.projectorActions())
 }
@@ -50,55 +48,14 @@ func (a *App) handleRoomKey(msg tea.Msg) (done bool) {
 	if key, ok := msg.(tea.KeyPressMsg); ok {
 		switch key.String() {
 		case "f9", "ctrl+g":
-			a.privacy.ToggleCover(a.consoleState())
+			a.privacy.ToggleCover(a.hasRoomWindow())
 			return true
 		case "f12":
-			a.privacy.ToggleSlide(a.consoleState())
+			a.privacy.ToggleSlide(a.hasRoomWindow())
 			return true
-		case nextstep.Keys[0], nextstep.Keys[1]:
-			if a.uncoverForNextStep() {
-				return true
-			}
 		}
 	}
-	return a.privacy.RefuseInput(a.consoleState())
-}
-
-// uncoverForNextStep lifts the room view so that the secretary sees the next
-// step before taking it. It reports whether that used up the key. It never
-// reveals private text: such a dialog gets the key while it stays covered.
-func (a *App) uncoverForNextStep() bool {
-	// The audience must keep seeing the winners while they are read out.
-	if !a.isConsoleCovered() || nextstep.IsReadingOut(a.screenContext()) {
-		return false
-	}
-	top := a.dialogs.Top()
-	// Ballot papers are entered under the cover.
-	if a.privacy.SingleScreen && top == nil && a.isMarkingPaper(a.screenContext()) {
-		return false
-	}
-	if a.holdsPrivateText(top) {
-		return a.privacy.RefuseInput(a.consoleState())
-	}
-	if slices.ContainsFunc(a.dialogs.All(), a.holdsPrivateText) { // a question above a note needs F9
-		return true
-	}
-	if a.screenIndex == ui.MinutesScreen && a.privateContent() != nil { // the minutes contain the notes
-		a.switchScreen(ui.AgendaScreen, "")
-	}
-	if a.isConsoleCovered() {
-		a.privacy.ToggleCover(a.consoleState())
-	}
-	return true
-}
-
-// holdsPrivateText reports whether d shows text that the audience must not read.
-func (a *App) holdsPrivateText(d dialog.Dialog) bool {
-	if form, ok := d.(*dialog.Form); ok {
-		return form.HasPrivateText()
-	}
-	private, ok := d.(discreetDialog)
-	return ok && private.Discreet()
+	return a.privacy.RefuseInput(a.hasRoomWindow())
 }
 
 // saveSetting returns a command that saves a setting and reports any error.
@@ -119,50 +76,15 @@ func (a *App) showScene(s ui.ShowScene) {
 	a.privacy.Choice = next
 }
 
-// visibleScene returns the scene that the room view shows on this terminal.
-func (a *App) visibleScene() roomview.Scene { return a.privacy.Choice.VisibleScene(a.ledger.M) }
-
-// consoleState returns the facts that decide whether the room view covers the
-// console.
-func (a *App) consoleState() roomview.ConsoleState {
-	return roomview.ConsoleState{
-		Scene:         a.visibleScene(),
-		Private:       a.privateContent(),
-		HasRoomWindow: a.hasRoomWindow(),
-	}
-}
-
-// isConsoleCovered reports whether this terminal shows the room view instead of
-// the console.
+// isConsoleCovered reports whether this terminal shows the room view or the
+// title slide instead of the console.
 func (a *App) isConsoleCovered() bool {
-	return a.inMeeting() && a.privacy.CoversConsole(a.consoleState())
+	return a.inMeeting() && a.privacy.CoversConsole(a.hasRoomWindow())
 }
 
-// A discreetDialog may contain text that the audience must not see, such as
-// unfinished input or a list of notes. Discreet reports whether it does now.
-type discreetDialog interface{ Discreet() bool }
-
-// privateContent identifies what on the console the audience must not see: a
-// discreet dialog at any depth, the ballot paper being marked, or the draft
-// minutes, which contain the notes. It returns nil if there is no such content
-// or no audience.
-func (a *App) privateContent() any {
-	if !roomview.AudiencePresent(a.ledger.M, a.clock.now()) {
-		return nil
-	}
-	for _, open := range slices.Backward(a.dialogs.All()) {
-		if d, ok := open.(discreetDialog); ok && d.Discreet() {
-			return d
-		}
-	}
-	if a.screenIndex == ui.MinutesScreen {
-		return a.screens[a.screenIndex]
-	}
-	if a.privacy.SingleScreen && a.dialogs.Top() == nil && a.isMarkingPaper(a.screenContext()) {
-		return a.vote.CurrentRound()
-	}
-	return nil
-}
+// isVisibleToRoom reports whether the audience is assumed to see this terminal:
+// in mirrored mode, and whenever it shows the room view.
+func (a *App) isVisibleToRoom() bool { return a.privacy.SingleScreen || a.isConsoleCovered() }
 
 // RoomPicture returns the content of the room view, and reports whether it
 // covers this terminal.
@@ -178,43 +100,7 @@ func (a *App) RoomPicture() (p roomview.Picture, covers bool) {
 		Now:        a.clock.now(),
 		Rehearsal:  a.rehearsal != nil,
 	})
-	covers = a.isConsoleCovered()
-	if covers {
-		p.Footer.CoveredHint = a.coveredHint(f)
-	}
-	return p, covers
-}
-
-// coveredHint returns a hint about the covered console that reveals no content:
-// text is being typed, a question is waiting, a ballot paper is being marked or
-// a key was refused. It returns "" if there is nothing to report.
-func (a *App) coveredHint(f widget.Frame) string {
-	top, console := a.dialogs.Top(), a.consoleState()
-	switch {
-	case a.privacy.ShowsSlide(console):
-		if a.privacy.InputRefused {
-			return f.T(text.RoomBehindSlide)
-		}
-	case top != nil:
-		if form, ok := top.(*dialog.Form); ok && form.CancelPending() {
-			return f.T(text.RoomWaiting)
-		} else if ok && form.Failed() {
-			return f.T(text.RoomRefused)
-		}
-		if d, ok := top.(discreetDialog); ok && d.Discreet() {
-			return f.T(text.RoomWriting)
-		}
-		return f.T(text.RoomWaiting)
-	case a.status.isError:
-		return f.T(text.RoomRefused)
-	case a.screenIndex == ui.VoteScreen:
-		c := a.screenContext()
-		c.Lang = f.Lang
-		return a.vote.PaperStatus(c)
-	case a.privacy.HidesPrivateContent(console): // the draft minutes
-		return f.T(text.RoomWaiting)
-	}
-	return ""
+	return p, a.isConsoleCovered()
 }
 
 // updateRoomView brings the room view up to date, on this terminal and in its
@@ -227,7 +113,8 @@ func (a *App) updateRoomView() {
 	if a.privacy.Choice.WinnersRead > 0 && !showsResult {
 		a.showScene(ui.ShowScene{}) // leaving a result ends the reading of its winners
 	}
-	a.privacy.ExpireDismissals(a.consoleState())
+	a.privacy.Follow(a.ledger.M, a.clock.now())
+	a.expireReveal()
 	a.pageTimer.Update(a.ledger.M, a.privacy.Choice, a.clock.now())
 	if a.opts.RoomPublisher == nil {
 		return
@@ -274,7 +161,7 @@ func (a *App) publishViewState(v roomview.ViewState) {
 // a single screen, it also names the pinned scene that F9 would show.
 func (a *App) roomViewLabel() string {
 	choice, format := a.privacy.PublicChoice(), text.RoomSees
-	if !a.privacy.SingleScreen && !a.consoleState().HasRoomWindow { // no other screen is known
+	if !a.privacy.SingleScreen && !a.hasRoomWindow() { // no other screen is known
 		format = text.RoomWouldSee
 	}
 	shown := choice.VisibleScene(a.ledger.M)

@@ -116,34 +116,23 @@ func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 	f = dialogFrame(f, 76, f.H)
 	var lines []string
-	cursorLine, n, note := 0, 0, ""
+	cursorLine, n := 0, 0
 	for _, g := range c.groups {
 		if len(lines) > 0 {
 			lines = append(lines, "")
 		}
 		lines = append(lines, f.Theme.Title.Render(f.T(g.Name)))
 		for i, label := range widget.TruncateDistinct(g.Items, f.W-4-6) {
-			box, marker, style := "[ ] ", "  ", f.Theme.Text
-			if g.Checked[i] {
-				box = "[✓] "
-			}
+			marker, style := "  ", f.Theme.Text
 			if n == c.cursor {
 				marker, style, cursorLine = "▸ ", f.Theme.Selected, len(lines)
-				if i < len(g.Notes) {
-					note = g.Notes[i]
-				}
 			}
-			lines = append(lines, style.Render(widget.Fit(marker+box+label, f.W-4)))
+			lines = append(lines, style.Render(widget.Fit(marker+g.checkbox(i)+label, f.W-4)))
 			n++
 		}
 	}
-	if c.selectedFix() != nil {
-		note = f.T(text.ChecksCorrect) + " · " + note
-	}
-	footer := []string{f.Theme.Warn.Render(widget.Fit(note, f.W-4))}
-	if c.errText != (lang.Text{}) {
-		footer[0] = f.Theme.Bad.Render("! " + f.T(c.errText))
-	}
+	remark := c.remark(f)
+	footer := []string{f.RenderTone(remark.Tone, widget.Fit(remark.Text, f.W-4))}
 	height := max(1, f.H-2-len(footer))
 	if len(lines) > height {
 		from := min(max(0, cursorLine-height/2), len(lines)-height)
@@ -151,6 +140,30 @@ func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
 	}
 	lines = append(lines, footer...)
 	return widget.Box(f.WithSize(f.W, len(lines)+2), c.title, lines), nil
+}
+
+// checkbox returns the box of item i, followed by a space.
+func (g Group) checkbox(i int) string {
+	if g.Checked[i] {
+		return "[✓] "
+	}
+	return "[ ] "
+}
+
+// remark returns the error of the last key, or else the note of the item under
+// the cursor.
+func (c *Checks) remark(f widget.Frame) widget.Span {
+	if c.errText != (lang.Text{}) {
+		return widget.Bad.Span("! " + f.T(c.errText))
+	}
+	note := ""
+	if g, i := c.cursorPosition(); i < len(c.groups[g].Notes) {
+		note = c.groups[g].Notes[i]
+	}
+	if c.selectedFix() != nil {
+		note = f.T(text.ChecksCorrect) + " · " + note
+	}
+	return widget.Warning.Span(note)
 }
 
 // Keys implements [Dialog].

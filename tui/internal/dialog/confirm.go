@@ -21,6 +21,7 @@ type Confirm struct {
 	title          string
 	preamble       func(lines int) []string // may be nil; see WithPreamble
 	lines          []string
+	publicLines    []string // see WithPublicLines
 	yesLabel       string
 	onYes          request.Request
 	graceStart     time.Time
@@ -35,7 +36,9 @@ type Confirm struct {
 // yesLabel describes the effect of Enter, and onYes is the result if the user
 // presses it. now is the clock for [GracePeriod].
 func NewConfirm(now func() time.Time, title string, lines []string, yesLabel string, onYes request.Request) *Confirm {
-	return &Confirm{title: title, lines: lines, yesLabel: yesLabel, onYes: onYes, graceStart: now(), now: now}
+	return &Confirm{
+		title: title, lines: lines, publicLines: lines, yesLabel: yesLabel, onYes: onYes, graceStart: now(), now: now,
+	}
 }
 
 // Update implements [Dialog]. Enter confirms and Esc cancels.
@@ -86,6 +89,14 @@ func (c *Confirm) WithPreamble(preamble func(lines int) []string) *Confirm {
 	return c
 }
 
+// WithPublicLines sets the lines that the strip shows in place of the dialog's
+// own. Use it if those contain something that the audience must not read. It
+// returns c.
+func (c *Confirm) WithPublicLines(lines ...string) *Confirm {
+	c.publicLines = lines
+	return c
+}
+
 // Keys implements [Dialog]. The next-step key does not confirm, because it may
 // have opened the dialog and is easily pressed once too often.
 func (c *Confirm) Keys() (next Key, all []Key) { return yesNoKeys(c.yesLabel) }
@@ -106,15 +117,20 @@ func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
 		lines = append(preamble[:min(free, len(preamble))], lines...)
 	}
 	lines, _ = widget.Paginate(f, widget.StyleLines(f.Theme.Text, lines), inner.H, c.pageIndex)
-	warning := ""
-	if c.nextKeyPressed {
-		warning = f.T(text.ConfirmLed, c.yesLabel)
-	}
-	if c.strayKey {
-		warning = f.T(text.ConfirmAstray, c.yesLabel)
-	}
-	lines = append(lines, f.RenderTone(widget.Warning, warning))
+	lines = append(lines, f.RenderTone(widget.Warning, c.reminder(f)))
 	return widget.Box(f.WithSize(f.W, len(lines)+2), c.title, lines), nil
+}
+
+// reminder returns how to confirm if the user has pressed a key that does not
+// answer the question, and otherwise "".
+func (c *Confirm) reminder(f widget.Frame) string {
+	switch {
+	case c.strayKey:
+		return f.T(text.ConfirmAstray, c.yesLabel)
+	case c.nextKeyPressed:
+		return f.T(text.ConfirmLed, c.yesLabel)
+	}
+	return ""
 }
 
 // wrapAll wraps each paragraph to w cells and returns all the lines.

@@ -41,8 +41,9 @@ type Field struct {
 	// current choice replaces Hint.
 	ChoiceNotes []string
 
-	// Public is true if the audience may read what is typed in the field.
-	Public bool
+	// Private is true if the audience must not read the value, as for a note, a
+	// reason, a correction, a telephone number or a pasted list.
+	Private bool
 	// SkipInitialFocus marks a field that is rarely the reason for opening the
 	// form, so the focus does not start there.
 	SkipInitialFocus bool
@@ -293,35 +294,11 @@ func (fm *Form) Draft() (key, text string) {
 // AllText returns the current values of all fields, joined by line breaks.
 func (fm *Form) AllText() string { return strings.Join(fm.values(), "\n") }
 
-// Discreet reports whether the form shows a text field that the audience may
-// not read.
-func (fm *Form) Discreet() bool {
-	return slices.ContainsFunc(fm.fields, func(f Field) bool { return f.Choices == nil && !f.Hidden && !f.Public })
-}
-
-// HasPrivateText reports whether a field that the audience may not read
-// contains text other than its default.
-func (fm *Form) HasPrivateText() bool {
-	for i, value := range fm.values() {
-		field := fm.fields[i]
-		private := field.Choices == nil && !field.Hidden && !field.Public
-		proposed := field.ValueIsDefault && value == field.Value
-		if private && value != "" && !proposed {
-			return true
-		}
-	}
-	return false
-}
-
 // Focused returns the index and the definition of the field with the focus.
 func (fm *Form) Focused() (int, Field) { return fm.focus, fm.fields[fm.focus] }
 
 // Failed reports whether the last attempt to save the form was refused.
 func (fm *Form) Failed() bool { return fm.failure.message != "" }
-
-// CancelPending reports whether the form is waiting for a second Esc before it
-// discards its changes.
-func (fm *Form) CancelPending() bool { return fm.cancelPending }
 
 func (fm *Form) values() []string {
 	out := make([]string, len(fm.fields))

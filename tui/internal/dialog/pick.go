@@ -17,6 +17,7 @@ type Option struct {
 	Label          string
 	Keywords       string // further words that the filter matches; not shown
 	Detail         string // shown on the right, such as a shortcut key
+	PrivateDetail  string // precedes Detail, but is left out of the strip
 	Note           string // shown below the list while the cursor is on the option
 	DisabledReason string // if not empty, why the option cannot be chosen now
 	// Demoted sorts the option after the other matches and warns before choosing
@@ -41,8 +42,9 @@ type Pick struct {
 	errText         string
 	warnIfNotMember bool   // see WarnIfNotMember
 	warnedAbout     string // the filter text that the user was last warned about
-	private         bool
-	moved           bool // the user has moved the cursor
+	private         bool   // see Private
+	privateText     bool   // see PrivateText
+	moved           bool   // the user has moved the cursor
 }
 
 // NewPick returns a dialog that lists options. If freeText is not nil, the user
@@ -181,17 +183,18 @@ func (o Option) isNamedBy(query string) bool {
 // searchText returns the label and keywords that the filter matches against.
 func (o Option) searchText() string { return o.Label + " " + o.Keywords }
 
-// Private marks the whole list as unsuitable for the audience. It returns p.
+// Private marks the whole list as unsuitable for the audience, so that the strip
+// shows none of it. It returns p.
 func (p *Pick) Private() *Pick {
 	p.private = true
 	return p
 }
 
-// Discreet reports whether the audience must not see the dialog, because the
-// list is private or the user is typing text that is not an option.
-func (p *Pick) Discreet() bool {
-	unlisted := p.filter.value() != "" && (len(p.shown) == 0 || len(p.options) > p.optionCount)
-	return p.private || unlisted
+// PrivateText marks the typed text as private, like [Field.Private]. The
+// options stay visible. It returns p.
+func (p *Pick) PrivateText() *Pick {
+	p.privateText = true
+	return p
 }
 
 // Update implements [Dialog].
@@ -270,7 +273,7 @@ func (p *Pick) chooseSelected() (bool, request.Request) {
 // tableRow returns the option as a row of w cells. If label and detail do not
 // both fit, the detail gets at most half of the width.
 func (o Option) tableRow(w int) widget.Row {
-	detail := widget.Truncate(o.Detail, max(w/2, w-widget.Width(o.Label)-2))
+	detail := widget.Truncate(widget.JoinCells(o.PrivateDetail, o.Detail), max(w/2, w-widget.Width(o.Label)-2))
 	return widget.Row{Cells: []string{widget.JoinLeftRight(o.Label, detail, w)}, Dim: o.DisabledReason != ""}
 }
 
@@ -310,17 +313,7 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	input, cursor := p.filter.view(inner.WithSize(inner.W-2-widget.Width(count)-1, 1))
 	row := func(i int) widget.Row { return p.options[p.shown[i]].tableRow(inner.W - 3) }
 	list := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, Cursor: p.cursor}.Draw(inner)
-	remark := widget.Faint.Span(f.T(text.PickNone))
-	switch {
-	case p.errText != "":
-		remark = widget.Bad.Span("! " + p.errText)
-	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].DisabledReason != "":
-		remark = widget.Warning.Span("· " + p.options[p.shown[p.cursor]].DisabledReason)
-	case len(p.shown) > 0:
-		remark = widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
-	case p.freeText != nil && p.filter.value() != "":
-		remark.Text = f.T(text.PickFree)
-	}
+	remark := p.remark(f)
 	lines := []string{widget.JoinLeftRight(f.Theme.Key.Render("› ")+input[0], f.Theme.Dim.Render(count), inner.W), ""}
 	lines = append(append(lines, list...), make([]string, max(0, inner.H-len(list))+1)...)
 	if cursor != nil {
@@ -329,4 +322,20 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	remarkLines := widget.FirstLines(remark.Text, inner.W, noteLines)
 	lines = append(lines, widget.StyleLines(f.Style(remark.Tone), remarkLines)...)
 	return widget.Box(f, p.title, lines), cursor
+}
+
+// remark returns the error of the last key, or else a note on the option under
+// the cursor or on the lack of matches.
+func (p *Pick) remark(f widget.Frame) widget.Span {
+	switch {
+	case p.errText != "":
+		return widget.Bad.Span("! " + p.errText)
+	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].DisabledReason != "":
+		return widget.Warning.Span("· " + p.options[p.shown[p.cursor]].DisabledReason)
+	case len(p.shown) > 0:
+		return widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
+	case p.freeText != nil && p.filter.value() != "":
+		return widget.Faint.Span(f.T(text.PickFree))
+	}
+	return widget.Faint.Span(f.T(text.PickNone))
 }

@@ -16,7 +16,8 @@ import (
 type Reader struct {
 	pages     []Page
 	pageIndex int
-	offset    int // the first visible line
+	offset    int    // the first visible line
+	message   string // the text from NewMessage; empty for a document
 
 	strayKey bool // the last key was printable, so the next Enter is probably not meant for the dialog
 }
@@ -39,11 +40,14 @@ func (r *Reader) AddPages(pages ...Page) *Reader {
 	return r
 }
 
-// NewMessage returns a reader that shows message with word wrap.
+// NewMessage returns a reader that shows message with word wrap. Unlike other
+// readers, it also appears in the strip, where the audience can read it.
 func NewMessage(title, message string) *Reader {
-	return NewReader(title, func(f widget.Frame) []string {
+	r := NewReader(title, func(f widget.Frame) []string {
 		return widget.StyleLines(f.Theme.Text, widget.Wrap(message, f.W))
 	})
+	r.message = message
+	return r
 }
 
 // Update implements [Dialog]. Only Esc, Enter and F1 close the reader, so that

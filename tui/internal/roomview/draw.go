@@ -24,6 +24,18 @@ func Draw(f widget.Frame, p Picture, shown time.Duration) []string {
 	return append(l.render(l.arrangeBlocks()), l.renderFooter())
 }
 
+// DrawSlide is like Draw, but omits the footer, because the control strip takes
+// its place. It also returns the page number, or "" if p has only one page.
+func DrawSlide(f widget.Frame, p Picture, shown time.Duration) (lines []string, pageLabel string) {
+	if f.H < 1 || f.W < 3 {
+		return make([]string, f.H), ""
+	}
+	l := newLayout(f, p, shown)
+	l.sizes = letters.Sizes()
+	lines = l.render(l.arrangeBlocks())
+	return lines, l.pageLabel
+}
+
 // DrawPreview is like Draw, but uses ordinary text and omits the footer. It is
 // for the preview in a corner of the secretary's screen.
 func DrawPreview(f widget.Frame, p Picture, shown time.Duration) []string {

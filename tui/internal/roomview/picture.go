@@ -54,7 +54,7 @@ type Footer struct {
 	Notice      string `json:"notice,omitempty"`  // rehearsal or sample-data warning; always shown
 	ShortNotice string `json:"-"`                 // replaces Notice in a narrow window
 	Time        string `json:"hour,omitempty"`
-	CoveredHint string `json:"-"` // on the secretary's terminal, what the picture is covering
+	CoveredHint string `json:"-"` // on the secretary's terminal, the key that ends the title slide
 }
 
 // String returns the text of p from top to bottom, one element per line,

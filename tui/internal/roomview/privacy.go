@@ -18,103 +18,83 @@ const (
 	NothingUntilDeclared CountVisibility = "nothing"
 )
 
-// Privacy holds the secretary's choices for the room view. If the audience can
-// see the secretary's terminal, directly or mirrored by a projector, Privacy
-// also decides when the room view covers the console and its private content.
+// Privacy holds the secretary's choices for the room view, and decides whether
+// this terminal shows the room view or the console.
+//
+// The room view is a slide above a control strip. F9 switches to it and back.
+// In mirrored mode it also appears by itself; see [Privacy.Follow].
 type Privacy struct {
 	Choice       Choice
 	Visibility   CountVisibility // the most recent choice
-	SingleScreen bool            // the audience sees this terminal, so important scenes take it over
-	covered      bool            // F9 has put the room view over the console
-	slide        bool            // F12 on this terminal has put the title slide over the console
-	dismissed    Scene           // the scene that the secretary dismissed with F9
-	uncovered    any             // the private content that the secretary chose to uncover
+	SingleScreen bool            // mirrored mode: the audience sees this terminal
 	InputRefused bool            // the last input was ignored because the title slide was showing
+	covered      bool            // the room view is over the console
+	slide        bool            // F12 on this terminal has put the title slide over everything
+	lastScene    Scene           // the scene at the last call of Follow; zero without an audience
 }
 
-// ConsoleState describes the secretary's console, as far as Privacy needs to
-// know it.
-type ConsoleState struct {
-	Scene         Scene // the scene that the audience should see
-	Private       any   // identifies content that the audience must not see; nil if none
-	HasRoomWindow bool  // the room view has its own window
-}
+// CoversConsole reports whether the terminal shows the room view or the title
+// slide instead of the console. hasWindow is true if the room view also has a
+// window of its own.
+func (p *Privacy) CoversConsole(hasWindow bool) bool { return p.covered || p.ShowsSlide(hasWindow) }
 
-// CoversConsole reports whether the terminal shows the room view instead of the
-// console. A dialog that opens meanwhile waits until the console is uncovered.
-func (p *Privacy) CoversConsole(c ConsoleState) bool {
-	sceneTakesOver := p.SingleScreen && p.claimsScreen(c.Scene) && c.Scene != p.dismissed
-	return p.ShowsSlide(c) || p.covered || sceneTakesOver || p.HidesPrivateContent(c)
-}
-
-// claimsScreen reports whether s should fill a single screen, because it always
-// takes over or because it is pinned.
-func (p *Privacy) claimsScreen(s Scene) bool { return s.TakesOverScreen() || s == p.Choice.Scene }
-
-// HidesPrivateContent reports whether a single screen is covered because the
-// console shows private content.
-func (p *Privacy) HidesPrivateContent(c ConsoleState) bool {
-	return p.SingleScreen && c.Private != nil && c.Private != p.uncovered
-}
-
-// ShowsSlide reports whether the title slide covers this terminal. It does so
-// only if the audience has no other screen.
-func (p *Privacy) ShowsSlide(c ConsoleState) bool {
-	return p.slide && p.Choice.ForceSlide && p.audienceSeesTerminal(c)
+// ShowsSlide reports whether the title slide fills this terminal, without a
+// strip. It does so only if the audience has no other screen.
+func (p *Privacy) ShowsSlide(hasWindow bool) bool {
+	return p.slide && p.Choice.ForceSlide && p.audienceSeesTerminal(hasWindow)
 }
 
 // RefuseInput reports whether a key or paste must be ignored because the title
-// slide covers this terminal. It stores the result in p.InputRefused.
-func (p *Privacy) RefuseInput(c ConsoleState) bool {
-	p.InputRefused = p.ShowsSlide(c)
+// slide fills this terminal. It stores the result in p.InputRefused.
+func (p *Privacy) RefuseInput(hasWindow bool) bool {
+	p.InputRefused = p.ShowsSlide(hasWindow)
 	return p.InputRefused
 }
 
 // audienceSeesTerminal reports whether the audience is assumed to see this
-// terminal: in single-screen mode, or if the room view has no window of its
-// own.
-func (p *Privacy) audienceSeesTerminal(c ConsoleState) bool {
-	return p.SingleScreen || !c.HasRoomWindow
-}
+// terminal: in mirrored mode, or if the room view has no window of its own.
+func (p *Privacy) audienceSeesTerminal(hasWindow bool) bool { return p.SingleScreen || !hasWindow }
 
 // ToggleCover handles F9, which switches between the room view and the console.
-func (p *Privacy) ToggleCover(c ConsoleState) {
-	sceneDismissed := p.dismissed != Scene{} && p.claimsScreen(c.Scene)
-	switch {
-	case p.CoversConsole(c):
-		p.covered, p.slide, p.dismissed, p.uncovered = false, false, c.Scene, c.Private
-	case p.SingleScreen && (sceneDismissed || p.uncovered != nil):
-		p.dismissed, p.uncovered = Scene{}, nil
-	default:
-		p.covered = true
+// In mirrored mode it also ends the title slide, which would otherwise hide
+// every later scene.
+func (p *Privacy) ToggleCover(hasWindow bool) {
+	p.covered, p.slide = !p.CoversConsole(hasWindow), false
+	if p.SingleScreen {
+		p.Choice.ForceSlide = false
 	}
 }
 
 // ToggleSlide handles F12, which immediately replaces everything with the title
-// slide, or restores the previous view. If F9 has uncovered the console since
-// the last F12, the slide comes back instead.
-func (p *Privacy) ToggleSlide(c ConsoleState) {
-	consoleExposed := p.audienceSeesTerminal(c) && !p.slide
-	p.Choice.ForceSlide = !p.Choice.ForceSlide || consoleExposed
+// slide, or restores the previous view. If F9 has been pressed since the last
+// F12, the slide comes back instead.
+func (p *Privacy) ToggleSlide(hasWindow bool) {
+	exposed := p.audienceSeesTerminal(hasWindow) && !p.slide
+	p.Choice.ForceSlide = !p.Choice.ForceSlide || exposed
 	p.slide, p.InputRefused = p.Choice.ForceSlide, false
 }
 
-// SetSingleScreen turns single-screen mode on or off, and forgets anything that
-// was dismissed or uncovered.
+// SetSingleScreen turns mirrored mode on or off. Turning it off also returns to
+// the console.
 func (p *Privacy) SetSingleScreen(single bool) {
-	p.SingleScreen = single
-	p.dismissed, p.uncovered = Scene{}, nil
+	if p.SingleScreen && !single {
+		p.covered = false
+	}
+	p.SingleScreen, p.lastScene = single, Scene{}
 }
 
-// ExpireDismissals forgets the dismissed scene and the uncovered private
-// content once they are no longer current, so that the room view can cover the
-// console again.
-func (p *Privacy) ExpireDismissals(c ConsoleState) {
-	if p.dismissed != c.Scene {
-		p.dismissed = Scene{}
+// Follow brings up the room view in mirrored mode when the audience arrives and
+// whenever the scene changes. A forgotten F9 therefore ends at the next slide.
+// Call it after every update.
+func (p *Privacy) Follow(m *meeting.Meeting, now time.Time) {
+	if !p.SingleScreen || !AudiencePresent(m, now) {
+		p.lastScene = Scene{}
+		return
 	}
-	if p.uncovered != c.Private {
-		p.uncovered = nil
+	choice := p.Choice
+	choice.ForceSlide = false // a second F12 returns to the view before the first
+	if scene := choice.VisibleScene(m); scene != p.lastScene {
+		p.covered, p.lastScene = true, scene
 	}
 }
 

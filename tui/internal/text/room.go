@@ -67,12 +67,7 @@ var (
 	RoomTextHint     = lang.Text{"Phòng họp thấy lời này khi ghi xong.", "The room sees it once it is saved."}
 	RoomMinutes      = lang.Text{"Số phút", "Minutes"}
 	RoomBreakText    = lang.Text{"Lời trên màn hình", "Words on the screen"}
-	RoomWriting      = lang.Text{"✎ đang ghi", "✎ writing"}
-	RoomWaiting      = lang.Text{"? F9", "? F9"}
-	RoomRefused      = lang.Text{"! F9", "! F9"}
 	RoomBehindSlide  = lang.Text{"F12", "F12"}
-	RoomPaper        = lang.Text{"phiếu %d", "paper %d"}
-	RoomPaperMarked  = lang.Text{"phiếu %d: %d dấu", "paper %d: %d marked"}
 	RoomDisconnected = lang.Text{"chờ chương trình", "waiting for the program"}
 	RoomOthers       = lang.Text{"và %d tên khác, cao nhất %d phiếu", "and %d other name(s), with up to %d"}
 )

@@ -30,8 +30,8 @@ type Context struct {
 	// a teller on another device is counting too.
 	LocalRound meeting.ID
 
-	// VisibleToRoom is true if the audience can see this screen, which must
-	// then hide notes and overtime.
+	// VisibleToRoom is true in mirrored mode and in the room view. A screen
+	// must then hide notes and overtime.
 	VisibleToRoom bool
 	// RoomChoice holds the secretary's settings for the room view.
 	RoomChoice roomview.Choice

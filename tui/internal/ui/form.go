@@ -54,6 +54,7 @@ func (c *Context) NewNoteForm(
 ) *dialog.Form {
 	value := field.Value
 	field.Label, field.Lines, field.Hint = text.Note, 8, c.T(text.NoteHint)
+	field.Private = true
 	form := c.NewForm(title, []dialog.Field{field}, func(v []string) (meeting.Body, error) { return body(v[0]) })
 	draft := c.Draft(noteDraftKey(id))
 	shared := c.Machine != "" || c.Helpers[meeting.NotesSeat] != ""

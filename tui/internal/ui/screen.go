@@ -82,3 +82,12 @@ type Screen interface {
 	// Page returns the content for the application to draw.
 	Page(*Context) widget.Page
 }
+
+// A StripScreen is a [Screen] that describes itself in the control strip of the
+// room view. A screen needs this only if it edits text, or if the selected row
+// of its page is not suitable for the audience. Otherwise the application uses
+// [widget.Page.Strip].
+type StripScreen interface {
+	// Strip returns the content of the strip, for the width of the context.
+	Strip(*Context) widget.Strip
+}

@@ -143,7 +143,7 @@ func (d *console) invite(c *ui.Context, role, name string) dialog.Dialog {
 // invitationDialog returns the instructions for connecting g's device: the SSH
 // command, the code and the host key fingerprint.
 func (d *console) invitationDialog(c *ui.Context, g Guest) dialog.Dialog {
-	return privateReader{dialog.NewReader(g.Name+" · "+c.T(text.DeviceRoles[g.Role]), func(f widget.Frame) []string {
+	return dialog.NewReader(g.Name+" · "+c.T(text.DeviceRoles[g.Role]), func(f widget.Frame) []string {
 		command, fingerprint := d.server.SSHCommand()
 		lines := widget.Wrap(f.T(text.InviteCommand), f.W)
 		lines = append(lines, "", "    "+f.Theme.Strong.Render(command), "")
@@ -154,14 +154,8 @@ func (d *console) invitationDialog(c *ui.Context, g Guest) dialog.Dialog {
 		port, host, _ := strings.Cut(strings.TrimPrefix(command, "ssh -p "), " ")
 		hints = append(hints, `    ssh-keygen -R "[`+host+"]:"+port+`"`) // Windows does not accept single quotes.
 		return append(lines, widget.StyleLines(f.Theme.Dim, hints)...)
-	})}
+	})
 }
-
-// privateReader is a reader that the audience must not see.
-type privateReader struct{ *dialog.Reader }
-
-// Discreet reports that the dialog must be hidden from the audience.
-func (privateReader) Discreet() bool { return true }
 
 // webPageDialog returns a dialog with the URL and QR code of the web page. It
 // shows whether another device has reached the page, and what to ask the

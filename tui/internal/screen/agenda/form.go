@@ -22,6 +22,7 @@ func Form(c *ui.Context) *dialog.Form {
 		Value:     strings.Join(ui.Labels(c.Meeting.Items, formatItemLine), "\n"),
 		Lines:     13,
 		Tabular:   true,
+		Private:   true,
 		Hint:      c.T(text.AgendaTip),
 		FormatRow: normalisePastedItem,
 	}

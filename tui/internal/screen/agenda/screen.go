@@ -169,7 +169,7 @@ func (a *Screen) skipItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		a.cursor.Index += max(0, next)
 		return nil
 	}
-	return c.NewForm(c.T(text.ItemSkip)+": "+it.Name, []dialog.Field{{Label: text.Reason}},
+	return c.NewForm(c.T(text.ItemSkip)+": "+it.Name, []dialog.Field{{Label: text.Reason, Private: true}},
 		func(v []string) (meeting.Body, error) { return meeting.ItemSkipped{Item: it.ID, Reason: v[0]}, nil },
 		request.Run(selectNextPending))
 }

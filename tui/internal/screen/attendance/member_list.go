@@ -25,7 +25,7 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 	if c.Form.Persons {
 		hint = text.MembersTip
 	}
-	fields := []dialog.Field{{Label: text.NewUnits, Lines: 12, Tabular: true, Hint: c.T(hint)}}
+	fields := []dialog.Field{{Label: text.NewUnits, Lines: 12, Tabular: true, Private: true, Hint: c.T(hint)}}
 	return dialog.NewForm(text.Capitalise(c.T(text.MembersList)), fields, c.Explain,
 		func(v []string) (request.Request, error) {
 			r, err := parseTypedRoster(strings.Split(v[0], "\n"), c.Form.Persons)
@@ -42,13 +42,24 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 			if len(bodies) == 0 {
 				return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 			}
-			message := c.T(text.RosterImported, plan.Count(roster.New), plan.Count(roster.Changed))
-			if len(r.Left) > 0 {
-				skipped := ui.Labels(r.Left, func(l roster.Left) string { return name.Normalize(l.Text) })
-				message += " " + c.T(text.ListLeft, strings.Join(skipped, "; "))
-			}
-			return ui.RecordAll{Bodies: bodies, Then: ui.Notify{Text: message}}, nil
+			report := func(c *ui.Context) request.Request { return ui.Notify{Text: importSummary(c, plan, r.Left)} }
+			return ui.RecordAll{Bodies: bodies, Then: ui.WithContext(report)}, nil
 		}).WithDraft(ui.MembersDraftKey, c.Draft(ui.MembersDraftKey)).WithAlternative("ctrl+o", ui.ImportRoster{})
+}
+
+// importSummary reports how many members plan added and changed, and which
+// lines were left out. It only counts those lines if the room can see this
+// screen.
+func importSummary(c *ui.Context, plan roster.Plan, left []roster.Left) string {
+	summary := c.T(text.RosterImported, plan.Count(roster.New), plan.Count(roster.Changed))
+	switch {
+	case len(left) == 0:
+		return summary
+	case c.VisibleToRoom:
+		return summary + " " + c.T(text.StripLeftOut, len(left))
+	}
+	skipped := ui.Labels(left, func(l roster.Left) string { return name.Normalize(l.Text) })
+	return summary + " " + c.T(text.ListLeft, strings.Join(skipped, "; "))
 }
 
 // parseTypedRoster parses typed or pasted lines as a member list. If they have
@@ -113,7 +124,7 @@ func lineError(line string, p roster.Problem) error {
 // noMembersError returns the error for a list in which no line names a member.
 // It explains why the given line was skipped.
 func noMembersError(skipped roster.Left) error {
-	reason := text.RosterLeft.With(skipped.Line, name.Normalize(skipped.Text), skipped.Why.Words())
+	reason := text.RosterLeft.With(skipped.Line, "“"+name.Normalize(skipped.Text)+"”", skipped.Why.Words())
 	return capitalisedError(lang.Same("%s.").With(reason))
 }
 

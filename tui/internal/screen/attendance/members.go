@@ -43,9 +43,9 @@ func memberPicker(
 	options := make([]dialog.Option, len(c.Meeting.Units))
 	for i, u := range c.Meeting.Units {
 		options[i] = dialog.Option{
-			Label:  u.Label(),
-			Detail: people.NamesakeDetail(c, u),
-			Result: ui.BuildDialog(func() dialog.Dialog { return form(u) }),
+			Label:         u.Label(),
+			PrivateDetail: people.NamesakeDetail(c, u),
+			Result:        ui.BuildDialog(func() dialog.Dialog { return form(u) }),
 		}
 		if err := disabledReason(u); err != nil {
 			options[i].DisabledReason = c.Explain(err)
@@ -81,7 +81,10 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	fields := []dialog.Field{
 		participation,
 		{Label: text.InterestItem, Choices: names, Value: names[selected]},
-		{Label: text.InterestNature, Value: declared.Nature, Hint: c.T(text.ForMinutes), SkipInitialFocus: true},
+		{
+			Label: text.InterestNature, Value: declared.Nature, Hint: c.T(text.ForMinutes), SkipInitialFocus: true,
+			Private: true,
+		},
 	}
 	return c.NewForm(text.Capitalise(c.T(text.InterestName))+": "+u.Name, fields,
 		func(v []string) (meeting.Body, error) {
@@ -117,7 +120,7 @@ func removeMemberAction(c *ui.Context, u *meeting.Unit) ui.Action {
 
 // resignForm returns a form that records the resignation of u, with a reason.
 func resignForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
-	fields := []dialog.Field{{Label: text.Reason, Hint: c.T(text.ResignHint)}}
+	fields := []dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(text.ResignHint)}}
 	return c.NewForm(text.Capitalise(c.T(text.MemberResign))+": "+u.Name, fields,
 		func(v []string) (meeting.Body, error) {
 			return meeting.MembershipChanged{Unit: u.ID, How: meeting.Resigned, Reason: v[0]}, nil

@@ -120,9 +120,10 @@ func (a *Screen) findMemberPicker(c *ui.Context, firstKey string) dialog.Dialog 
 	options := make([]dialog.Option, len(c.Meeting.Units))
 	for i, u := range c.Meeting.Units {
 		options[i] = dialog.Option{
-			Label:    u.Label(),
-			Keywords: u.Attendee().Name,
-			Detail:   ui.JoinParts(people.NamesakeDetail(c, u), c.T(text.Statuses[u.Status])),
+			Label:         u.Label(),
+			Keywords:      u.Attendee().Name,
+			Detail:        c.T(text.Statuses[u.Status]),
+			PrivateDetail: people.NamesakeDetail(c, u),
 			Result: request.Call(func() {
 				a.members.Index, a.justMarked = max(0, slices.Index(people.MemberIDs(c.Meeting.Units), u.ID)), ""
 			}),
@@ -173,7 +174,7 @@ func (a *Screen) substituteForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 }
 
 // memberForm returns a form that edits the member u, or adds a member if u is
-// nil. It omits the telephone number if the room can see this screen.
+// nil.
 func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	n, title, phone := meeting.NewUnit{ID: c.NewID()}, text.UnitAdd, ""
 	if u != nil {
@@ -184,9 +185,7 @@ func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		fields, parse = personMemberFields(c, n)
 	}
 	phoneIndex := len(fields)
-	if !c.VisibleToRoom {
-		fields = append(fields, dialog.Field{Label: text.Phone, Value: phone})
-	}
+	fields = append(fields, dialog.Field{Label: text.Phone, Value: phone, Private: true})
 	var joining []ui.Question[meeting.MembershipChanged]
 	if u == nil && c.Meeting.Phase() == meeting.Running {
 		joining = joinQuestions(c)
@@ -199,7 +198,7 @@ func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		if !c.Form.Persons && joining == nil {
 			member.Formerly = v[len(v)-1]
 		}
-		if !c.VisibleToRoom && v[phoneIndex] != phone {
+		if v[phoneIndex] != phone {
 			var ok bool
 			if member.Phone, ok = roster.Telephone(v[phoneIndex]); !ok {
 				return nil, &meeting.Refusal{Why: text.ErrPhone, Details: []any{v[phoneIndex]}}

@@ -163,7 +163,7 @@ func editDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
 
 // strikeDecisionForm returns a form that asks for a reason and strikes out d.
 func strikeDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
-	fields := []dialog.Field{{Label: text.Reason}}
+	fields := []dialog.Field{{Label: text.Reason, Private: true}}
 	return c.NewForm(c.T(text.DecisionStrike), fields, func(v []string) (meeting.Body, error) {
 		return meeting.DecisionStruck{Decision: d.ID, Reason: v[0]}, nil
 	})

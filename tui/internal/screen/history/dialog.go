@@ -129,10 +129,6 @@ func parseHashPrefix(query string) string {
 	return prefix
 }
 
-// Discreet reports that the dialog must be hidden from the room, even though it
-// omits notes there. F9 can uncover it.
-func (h *Dialog) Discreet() bool { return true }
-
 // Update handles the keys that move through, filter and close the list.
 func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)

@@ -37,10 +37,6 @@ func Action(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen) ui.
 	return ui.Action{Keys: Keys, Name: label, Step: due, Do: do}
 }
 
-// IsReadingOut reports whether some winners of the result in the room view have
-// not been revealed yet.
-func IsReadingOut(c *ui.Context) bool { return revealWinnerAction(c) != nil }
-
 // revealWinnerAction returns the action that reveals the next winner in the
 // room view, or nil if no winners are being read out.
 func revealWinnerAction(c *ui.Context) *ui.Action {

@@ -62,7 +62,7 @@ func editNomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dial
 	}
 	eligible, listClosed := nom.Standing == meeting.Eligible, t.Closed || c.Meeting.LastRound(t) != nil
 	if !eligible {
-		fields = append(fields, dialog.Field{Label: text.Reason, Value: nom.Reason})
+		fields = append(fields, dialog.Field{Label: text.Reason, Private: true, Value: nom.Reason})
 	}
 	if !listClosed {
 		fields = append(fields, people.KnownNameField(c, dialog.Field{Label: text.ColNominee, Value: oldName}))

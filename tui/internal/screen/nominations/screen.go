@@ -186,7 +186,7 @@ func (n *Screen) eligibilityActions(c *ui.Context, t *meeting.Title, nom *meetin
 			})
 		}
 		return ui.DialogAction(keys, name, disabledReason, func() dialog.Dialog {
-			return c.NewForm(c.T(name)+": "+c.Meeting.NomineeName(nom), []dialog.Field{{Label: text.Reason}},
+			return c.NewForm(c.T(name)+": "+c.Meeting.NomineeName(nom), []dialog.Field{{Label: text.Reason, Private: true}},
 				func(v []string) (meeting.Body, error) {
 					if st == meeting.Ineligible && !ui.LooksLikeReason(v[0]) {
 						return nil, &meeting.Refusal{Why: meeting.ErrReason}
@@ -221,7 +221,7 @@ func NomineePicker(c *ui.Context, t *meeting.Title, then ...request.Request) dia
 	for _, u := range c.Meeting.Units {
 		nom := meeting.NewNominee{ID: c.NewID(), Unit: u.ID}
 		opts = append(opts, dialog.Option{
-			Label: u.Name, Detail: ui.JoinParts(people.NamesakeDetail(c, u), nomineePickerDetail(c, t, scored, u.ID)),
+			Label: u.Name, Detail: nomineePickerDetail(c, t, scored, u.ID), PrivateDetail: people.NamesakeDetail(c, u),
 			DisabledReason: c.RefusalText(meeting.Nominated{Title: t.ID, NewNominee: nom}),
 			Result:         ui.BuildDialog(func() dialog.Dialog { return proposerForm(c, t, nom, u.Name, then...) }),
 		})

@@ -28,7 +28,7 @@ func ImportAction(c *ui.Context) ui.Action {
 
 // NamesakeDetail returns the [PhoneLabel] of a person whose name carries a
 // qualifier, to help the secretary tell namesakes apart. It returns "" for
-// other members.
+// other members. Use it as a [dialog.Option.PrivateDetail].
 func NamesakeDetail(c *ui.Context, u *meeting.Unit) string {
 	if !c.Form.Persons || u.Name == name.Bare(u.Name) {
 		return ""

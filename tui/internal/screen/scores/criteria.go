@@ -70,7 +70,7 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 		lines = 4
 	}
 	return c.NewForm(c.T(title), []dialog.Field{
-		{Label: text.CriterionName, Value: old.Name, Lines: lines, Tabular: true},
+		{Label: text.CriterionName, Value: old.Name, Lines: lines, Tabular: true, Private: adding},
 		{Label: text.CriterionKind, Choices: kinds, Value: c.T(text.CriterionKinds[old.Kind])},
 		{Label: text.CriterionMax, Value: text.FormatPoints(c.Lang, old.Max), Hint: c.T(text.CriterionMaxTip)},
 	}, func(v []string) (meeting.Body, error) {

@@ -49,7 +49,7 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 	if !r.Struck {
 		strike := meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: "?"}
 		ruling = ui.DialogAction([]string{"enter"}, text.RegisterStrike, c.CheckFunc(strike), func() dialog.Dialog {
-			fields := []dialog.Field{{Label: text.Reason, KnownNames: previousStrikeOffReasons(c.Meeting)}}
+			fields := []dialog.Field{{Label: text.Reason, Private: true, KnownNames: previousStrikeOffReasons(c.Meeting)}}
 			return c.NewForm(c.T(text.RegisterStrike)+": "+c.Meeting.RegisteredName(r), fields,
 				func(v []string) (meeting.Body, error) {
 					return meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: v[0]}, nil
@@ -124,7 +124,7 @@ func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	return c.NewForm(c.T(text.RegisterAdd), []dialog.Field{
 		{Label: text.TitleNameLabel, Choices: titles, Value: t.Name},
 		{Label: text.RegisterUnit, KnownNames: units, MemberCount: len(units)},
-		{Label: text.RegisterNames, Lines: 4, Tabular: true, Hint: c.T(text.RegisterHint)},
+		{Label: text.RegisterNames, Lines: 4, Tabular: true, Private: true, Hint: c.T(text.RegisterHint)},
 	}, func(v []string) (meeting.Body, error) {
 		title, unit := awards[ui.ChoiceIndex(titles, v[0])].ID, meeting.ID("")
 		if v[1] != "" {

@@ -186,6 +186,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	reason := ui.ParsedQuestion(text.QuorumWhy, "", c.T(text.QuorumWhyHint), func(*meeting.Info, string) error {
 		return nil
 	})
+	reason.Private = true
 	reason.ShowIf = func(v []string) bool {
 		r, ok := meeting.ParseQuorum(v[quorumIndex])
 		return ok && r != c.Meeting.Info.QuorumRule() && c.Meeting.Phase() == meeting.Running
@@ -333,7 +334,7 @@ func previousMinutesCorrectionForm(c *ui.Context, it *meeting.Item) dialog.Dialo
 // amendmentForm returns a form that records an amendment to this meeting's
 // minutes. The text, the reason and the author are all required.
 func amendmentForm(c *ui.Context) dialog.Dialog {
-	fields := []dialog.Field{{Label: text.AmendText, Lines: 4}, {Label: text.Reason}, {Label: text.AmendBy}}
+	fields := append([]dialog.Field{{Label: text.AmendText, Lines: 4, Private: true}}, amendmentFields...)
 	return c.NewForm(c.T(text.AmendName), fields, func(v []string) (meeting.Body, error) {
 		for i, errEmpty := range []error{meeting.ErrEmpty, meeting.ErrReason, meeting.ErrEmpty} {
 			if v[i] == "" {

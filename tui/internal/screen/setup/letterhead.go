@@ -75,7 +75,7 @@ func amendLetterheadForm(c *ui.Context) dialog.Dialog {
 }
 
 // amendmentFields are the fields for the reason and the author of an amendment.
-var amendmentFields = []dialog.Field{{Label: text.Reason}, {Label: text.AmendBy}}
+var amendmentFields = []dialog.Field{{Label: text.Reason, Private: true}, {Label: text.AmendBy}}
 
 // checkAmendmentFields returns a [dialog.FieldError] if reason or by is empty.
 // offset is the index in the form of the first of the amendmentFields.

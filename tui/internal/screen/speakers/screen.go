@@ -113,25 +113,27 @@ func (s *Screen) pauseOrResumeAction(c *ui.Context, sp *meeting.Speech) ui.Actio
 func Picker(c *ui.Context) dialog.Dialog {
 	const defaultSeconds = 300 // five minutes, the usual limit of a speech
 	var opts []dialog.Option
-	addOption := func(label, detail string, n meeting.NewSpeech) {
+	addOption := func(label, detail, phone string, n meeting.NewSpeech) {
 		out := ui.BuildDialog(func() dialog.Dialog { return speechForm(c, n, false) })
-		opts = append(opts, dialog.Option{Label: label, Keywords: detail, Detail: detail, Result: out})
+		opts = append(opts, dialog.Option{
+			Label: label, Keywords: detail + phone, Detail: detail, PrivateDetail: phone, Result: out,
+		})
 	}
 	for _, u := range c.Meeting.Units {
 		n, detail := meeting.NewSpeech{ID: c.NewID(), Unit: u.ID, Speaker: u.Name, Seconds: defaultSeconds}, ""
-		attendee := u.Attendee()
+		attendee, phone := u.Attendee(), ""
 		switch {
 		case !c.Form.Persons:
 			detail = attendee.Called()
 		case u.Substitute.IsZero():
-			detail = people.NamesakeDetail(c, u)
+			phone = people.NamesakeDetail(c, u)
 		default:
 			n.Speaker, detail = attendee.Called(), c.T(text.ByAuthority)+" "+u.Name
 		}
-		addOption(n.Speaker, detail, n)
+		addOption(n.Speaker, detail, phone, n)
 	}
 	for _, g := range c.Meeting.Guests {
-		addOption(g.Person.Called(), g.Person.Office, meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()})
+		addOption(g.Person.Called(), g.Person.Office, "", meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()})
 	}
 	return dialog.NewPick(c.T(text.SpeechAdd), opts, func(typed string) request.Request {
 		n := meeting.NewSpeech{ID: c.NewID(), Speaker: typed, Seconds: defaultSeconds}

@@ -25,16 +25,23 @@ func (v *Screen) consensusActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // question and the room's answer.
 func consensusPage(c *ui.Context, r *meeting.Round) widget.Page {
 	question := widget.Passage{Title: c.T(text.ChairAsks), ReadAloud: roomview.ConsentQuestion(c.Frame, c.Meeting, r)}
-	answer := widget.NewPassage(widget.Plain.Span(c.T(text.AskWait)))
+	answer := widget.NewPassage(consensusAnswer(c, r))
 	if r.Consensus != nil {
-		answer.Lines[0] = widget.Good.Span("✓ " + c.T(text.AskYes))
-		if !*r.Consensus {
-			answer.Lines[0] = widget.Bad.Span("✗ " + c.T(text.AskNo))
-		}
 		verdict, _ := r.Count() // cannot fail for a consensus
 		answer.Lines = append(answer.Lines, countview.OutcomeSentences(c.Frame, c.Meeting, r, verdict)...)
 	}
 	return widget.Page{
 		Intro: []widget.Passage{subjectPassage(c, r), question, answer}, Detail: []widget.Passage{rulePassage(c, r)},
 	}
+}
+
+// consensusAnswer returns the room's answer to r, or how to record it.
+func consensusAnswer(c *ui.Context, r *meeting.Round) widget.Span {
+	switch {
+	case r.Consensus == nil:
+		return widget.Plain.Span(c.T(text.AskWait))
+	case *r.Consensus:
+		return widget.Good.Span("✓ " + c.T(text.AskYes))
+	}
+	return widget.Bad.Span("✗ " + c.T(text.AskNo))
 }

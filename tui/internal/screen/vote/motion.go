@@ -334,7 +334,7 @@ func abandonMotionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	return c.NewForm(c.T(text.MotionEnd)+": "+r.Subject, []dialog.Field{
 		{Label: text.MotionEnd, Choices: names, Value: names[0]},
 		{Label: text.MotionUntil, Hint: c.T(text.MotionUntilHint), ShowIf: ifChosen(1)},
-		{Label: text.Reason, Hint: c.T(text.ForMethod(r.Method, text.VoidHint)), ShowIf: ifChosen(2)},
+		{Label: text.Reason, Private: true, Hint: c.T(text.ForMethod(r.Method, text.VoidHint)), ShowIf: ifChosen(2)},
 	}, func(v []string) (meeting.Body, error) {
 		switch state := states[ui.ChoiceIndex(names, v[0])]; state {
 		case meeting.Dropped:

@@ -89,6 +89,8 @@ func (v *Screen) entryHint(c *ui.Context, r *meeting.Round) string {
 	case v.IsMarkingPaper(c):
 		switch p := v.currentPaper(c, r); {
 		case !isUnmarked(p), allPapersEntered(r, p), allPapersRecounted(r, p):
+		case c.VisibleToRoom && isProgressHidden(c, r):
+			return c.T(text.StripMarkPaper)
 		case r.Rule.Strike && len(p.Marks) > len(digitKeys):
 			return c.T(text.StrikeNumbers, p.Number)
 		case r.Rule.Strike:

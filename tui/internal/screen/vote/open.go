@@ -43,17 +43,17 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 	fields := []dialog.Field{
 		visibilityField,
 		{
-			Label:  text.Reason,
-			Value:  c.InMeetingLanguage(reason.With(next.Seats)),
-			Hint:   hint,
-			Hidden: !further,
+			Label:   text.Reason,
+			Value:   c.InMeetingLanguage(reason.With(next.Seats)),
+			Hint:    hint,
+			Hidden:  !further,
+			Private: true,
 		},
 		{
 			Label:  text.ForMethod(t.Rule.Method, text.WrittenLabel),
 			Value:  "0",
 			Hint:   hint,
 			Hidden: !askWritten,
-			Public: true,
 		},
 	}
 	title := c.T(text.ForMethod(t.Rule.Method, text.RoundOpen)) + ": " + t.Name

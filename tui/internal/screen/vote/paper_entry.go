@@ -143,7 +143,11 @@ func (v *Screen) toggleMark(c *ui.Context, r *meeting.Round, p meeting.Paper, i 
 		}
 	}
 	options := []dialog.Option{option(text.MarkDisagree, tally.Disagree), option(text.MarkNone, tally.None)}
-	return ui.OpenDialog{Dialog: dialog.NewPick(r.Candidates[i].Name, options, nil)}
+	picker := dialog.NewPick(r.Candidates[i].Name, options, nil)
+	if r.Sealed { // the question shows that the paper had a vote for this candidate
+		picker.Private()
+	}
+	return ui.OpenDialog{Dialog: picker}
 }
 
 // commonNonVoteMark returns the mark shared by all candidates who got no vote
@@ -261,7 +265,7 @@ func spoilReasonPicker(c *ui.Context, set func(reason string) request.Request) d
 			return ui.OpenDialog{Dialog: spoilReasonPicker(c, set)}
 		}
 		return set(typed)
-	})
+	}).PrivateText()
 }
 
 // browsePapersAction returns the action that moves by offset ballot papers in

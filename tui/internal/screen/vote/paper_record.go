@@ -63,7 +63,11 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 			// Enter may have been pressed twice, so let the next mark dismiss the
 			// question and apply to this ballot paper.
 			return ui.BuildDialog(func() dialog.Dialog {
-				return question(unmarkedPaperQuestion(c, r, p)...).ForwardOtherKeys()
+				confirm := question(unmarkedPaperQuestion(c, r, p)...).ForwardOtherKeys()
+				if r.Sealed {
+					confirm.WithPublicLines(c.T(text.StripCheckPaper))
+				}
+				return confirm
 			})
 		case p.Number > issued && !v.entry.extraConfirmed:
 			return ui.BuildDialog(func() dialog.Dialog { return question(c.T(text.AskExtra, issued, p.Number)) })
@@ -99,7 +103,7 @@ func (v *Screen) correctPaperAction(c *ui.Context, r *meeting.Round, p meeting.P
 	probe.Reason = "?" // the form asks for the real reason
 	name := lang.Same("%s %d").With(text.PaperCorrect, body.Paper)
 	return ui.DialogAction([]string{"enter"}, name, c.CheckFunc(probe), func() dialog.Dialog {
-		return c.NewForm(c.T(name), []dialog.Field{{Label: text.Reason, Hint: c.T(text.PaperCorrectHint)}},
+		return c.NewForm(c.T(name), []dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(text.PaperCorrectHint)}},
 			func(val []string) (meeting.Body, error) {
 				body.Reason = val[0]
 				if !ui.LooksLikeReason(body.Reason) {

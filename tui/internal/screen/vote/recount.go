@@ -105,7 +105,7 @@ func (v *Screen) differencePicker(c *ui.Context, r *meeting.Round, d meeting.Dif
 		}
 		probe := b
 		probe.Reason = "?"
-		reasonForm := c.NewForm(c.T(text.DifferSettle, d.Number), []dialog.Field{{Label: text.Reason}},
+		reasonForm := c.NewForm(c.T(text.DifferSettle, d.Number), []dialog.Field{{Label: text.Reason, Private: true}},
 			func(val []string) (meeting.Body, error) {
 				b.Reason = val[0]
 				return b, nil
@@ -119,7 +119,7 @@ func (v *Screen) differencePicker(c *ui.Context, r *meeting.Round, d meeting.Dif
 		option(text.DifferFirst, first, d.First),
 		option(text.DifferSecond, second, d.Second),
 	}
-	return dialog.NewPick(c.T(text.DifferSettle, d.Number), options, nil)
+	return dialog.NewPick(c.T(text.DifferSettle, d.Number), options, nil).Private()
 }
 
 // formatBothReadings formats the marks that each count read on the ballot paper

@@ -63,7 +63,7 @@ func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 // declaring a count that does not balance, and then for confirmation.
 func declareUnbalancedForm(c *ui.Context, r *meeting.Round, body meeting.RoundDeclared) dialog.Dialog {
 	hint := c.T(text.UnbalancedHint, text.FormatImbalances(c.Lang, body.Verdict.Problems))
-	fields := []dialog.Field{{Label: text.ChairReason, Hint: hint}}
+	fields := []dialog.Field{{Label: text.ChairReason, Private: true, Hint: hint}}
 	title := c.T(text.Declare) + ": " + r.Subject
 	return dialog.NewForm(title, fields, c.Explain, func(val []string) (request.Request, error) {
 		body.Reason = val[0]
@@ -73,7 +73,8 @@ func declareUnbalancedForm(c *ui.Context, r *meeting.Round, body meeting.RoundDe
 		lines := []string{roomview.VoteHeading(c.Frame, r), "", c.T(text.ChairReason) + ": " + body.Reason, ""}
 		warnings := withOfficeHolderWarning(c, r, possibleWinners(r, body.Verdict), c.T(text.DeclareWarning))
 		confirm := dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), append(lines, warnings...),
-			c.T(text.Declare), declareResultRequest(r, body))
+			c.T(text.Declare), declareResultRequest(r, body)).
+			WithPublicLines(publicDeclarationLines(c, r, body.Verdict)...)
 		return ui.OpenDialog{Dialog: confirm}, nil
 	})
 }
@@ -82,7 +83,7 @@ func declareUnbalancedForm(c *ui.Context, r *meeting.Round, body meeting.RoundDe
 // result of r. Because it covers the result page, it repeats the outcome and
 // the figures, unless they must stay hidden.
 func confirmDeclarationDialog(c *ui.Context, r *meeting.Round, body meeting.RoundDeclared) dialog.Dialog {
-	lines := declareWarnings(c, r, body.Verdict)
+	lines := declareWarnings(c, r, body.Verdict, possibleWinners(r, body.Verdict))
 	if !roomview.TotalsHidden(r) {
 		lines = append([]string{countview.OutcomeText(c.Frame, c.Meeting, r, body.Verdict), ""}, lines...)
 	}
@@ -98,13 +99,20 @@ func confirmDeclarationDialog(c *ui.Context, r *meeting.Round, body meeting.Roun
 	}
 	declare := declareResultRequest(r, body)
 	return dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), declare).
-		WithPreamble(drawSummary)
+		WithPreamble(drawSummary).WithPublicLines(publicDeclarationLines(c, r, body.Verdict)...)
+}
+
+// publicDeclarationLines returns the warnings before declaring the result v of
+// r, in a form that does not tell the audience who has won.
+func publicDeclarationLines(c *ui.Context, r *meeting.Round, v tally.Verdict) []string {
+	return declareWarnings(c, r, v, meeting.Names(r.Candidates))
 }
 
 // declareWarnings returns the warnings that the user should read before
-// declaring the result v of r, such as missing ballot papers.
-func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict) []string {
-	lines := withOfficeHolderWarning(c, r, possibleWinners(r, v))
+// declaring the result v of r, such as missing ballot papers. winners are the
+// candidates to check for other offices.
+func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict, winners []string) []string {
+	lines := withOfficeHolderWarning(c, r, winners)
 	if w := tooManyWinnersWarning(c, r); w != "" {
 		lines = append(lines, w, "")
 	}

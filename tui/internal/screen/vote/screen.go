@@ -381,7 +381,7 @@ func (v *Screen) voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 			if r.Title == "" && r.State == meeting.Open {
 				hint = text.VotedHint
 			}
-			fields := []dialog.Field{{Label: text.Reason, Hint: c.T(hint)}}
+			fields := []dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(hint)}}
 			subject := r.Subject
 			if r.State == meeting.Open { // every vote on a combined ballot paper ends with it
 				subject = roomview.VoteHeading(c.Frame, c.Meeting.Pile(r))

@@ -133,7 +133,7 @@ func (v *Screen) settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) 
 			Label: text.SettleSeat.With(i + 1), Choices: choices, Value: names[i], Hint: c.T(text.SettleHint),
 		})
 	}
-	fields = append(fields, dialog.Field{Label: text.Reason, Value: reason, Hint: c.T(text.RoomTextHint)})
+	fields = append(fields, dialog.Field{Label: text.Reason, Private: true, Value: reason})
 	if w == meeting.Lot {
 		fields = append(fields, people.OwnersField(c, dialog.Field{Label: text.SettleWitness}))
 	}
@@ -158,7 +158,8 @@ func (v *Screen) settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) 
 			c.T(text.SettleWarning),
 		}
 		lines = withOfficeHolderWarning(c, r, names, lines...)
-		confirm := dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), decided)
+		confirm := dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), decided).
+			WithPublicLines(withOfficeHolderWarning(c, r, names, details, c.T(text.SettleWarning))...)
 		return ui.OpenDialog{Dialog: confirm}
 	})
 }

@@ -29,14 +29,16 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		{
 			Label:            text.InvalidReasons,
 			SkipInitialFocus: true,
+			Private:          true,
 			Value:            formatInvalidReasons(old.Reasons),
 			Hint:             c.T(text.InvalidReasonsHint),
 		},
 		{
-			Label:  text.BlankPapers,
-			Value:  strconv.Itoa(old.Blank),
-			Hint:   c.T(text.BlankPapersHint),
-			Hidden: r.Rule.Strike,
+			Label:   text.BlankPapers,
+			Value:   strconv.Itoa(old.Blank),
+			Hint:    c.T(text.BlankPapersHint),
+			Hidden:  r.Rule.Strike,
+			Private: roomview.TotalsHidden(r),
 		},
 	}
 	headerFields := len(fields)
@@ -102,7 +104,7 @@ func visibleTotals(r *meeting.Round) tally.Totals {
 func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []dialog.Field {
 	fields := make([]dialog.Field, len(r.Candidates))
 	for i, cand := range r.Candidates {
-		fields[i] = dialog.Field{Label: lang.Same(cand.Name), Hint: c.T(text.VotesHint)}
+		fields[i] = dialog.Field{Label: lang.Same(cand.Name), Hint: c.T(text.VotesHint), Private: roomview.TotalsHidden(r)}
 		if r.Rule.Strike {
 			fields[i].Hint = c.T(text.StrikeVotes)
 		}

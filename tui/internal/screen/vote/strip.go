@@ -1,0 +1,148 @@
+package vote
+
+import (
+	"cmp"
+	"unicode/utf8"
+
+	"thuky/meeting"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/countview"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// Strip implements [ui.StripScreen]. The pages of a vote would show its winners
+// before the slide does, and the marks of a sealed count.
+func (v *Screen) Strip(c *ui.Context) widget.Strip {
+	r := v.shownRound(c)
+	if r == nil {
+		return v.listPage(c).Strip(c.Frame, c.T(text.VoteName))
+	}
+	s := widget.Strip{Title: ui.JoinParts(roundStateLabel(c, r), roomview.VoteHeading(c.Frame, r))}
+	switch {
+	case r.State != meeting.Open:
+		s.Line = c.RenderTone(widget.Plain, endedVoteLine(c, r))
+	case len(r.Differences()) > 0:
+		return widget.DocumentStrip(c.Frame, c.T(text.DueCompare, roomview.VoteHeading(c.Frame, r)))
+	case v.showingResult:
+		addUndeclaredResult(c, r, &s)
+	case r.Method == meeting.RollCallVote:
+		if r.Title != "" {
+			s.Title = "◂ " + c.T(text.RollFor, r.Candidates[v.rollCall.candidate].Name) + " ▸"
+		}
+		return widget.Page{List: v.rollCallPage(c, r).List}.Strip(c.Frame, s.Title)
+	case r.Method == meeting.Consensus:
+		answer := consensusAnswer(c, r)
+		s.Line = c.RenderTone(answer.Tone, answer.Text)
+	case isCountingPapers(r):
+		v.addPaper(c, r, &s)
+	case r.Counted():
+		addUndeclaredResult(c, r, &s)
+	case r.Method == meeting.ShowOfHands && r.Title == "":
+		s.Line = c.RenderTone(widget.Faint, c.T(text.HandsHint))
+	default:
+		s.Line = c.RenderTone(widget.Plain, countview.VotersLine(c.Frame, r))
+	}
+	return s
+}
+
+// endedVoteLine returns the progress of reading out the winners of r, or else
+// its outcome without any name.
+func endedVoteLine(c *ui.Context, r *meeting.Round) string {
+	shown, winners := WinnersShown(c, r), len(roomview.DeclaredWinners(r))
+	switch {
+	case r.State != meeting.Declared:
+		return ""
+	case shown > 0 && shown <= winners:
+		return c.T(text.StripName, shown, winners)
+	}
+	return text.Capitalise(outcomeSummary(c, r))
+}
+
+// addUndeclaredResult adds to s whether the result of the open vote r is ready
+// to be declared. It says nothing about the outcome, except that the chair must
+// give a casting vote.
+func addUndeclaredResult(c *ui.Context, r *meeting.Round, s *widget.Strip) {
+	verdict, err := r.Count()
+	state := c.T(text.NotDeclared)
+	switch {
+	case err != nil:
+		s.Message = append(s.Message, widget.Bad.Span("! "+c.Explain(err)))
+	case !verdict.Balanced:
+		problem := c.T(text.Unbalanced, text.FormatImbalances(c.Lang, verdict.Problems))
+		s.Message = append(s.Message, widget.Bad.Span("! "+problem))
+	case roomview.TotalsHidden(r):
+	case r.Cast == nil && r.Casting():
+		state = c.T(text.CastingWait)
+	case isProvisional(r, verdict):
+		state = c.T(text.Provisional, verdict.Returned, *r.Issued)
+	}
+	s.Line = c.RenderTone(widget.Plain, state)
+}
+
+// addPaper adds the ballot paper that is being entered to s.
+func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
+	p := v.currentPaper(c, r)
+	if remoteTellerName(c, r) != "" || allPapersEntered(r, p) || allPapersRecounted(r, p) {
+		s.Line = widget.StyleNested(c.Theme.Text, v.paperHeading(c, r, p))
+		return
+	}
+	// Only these keys are available whatever the marks are.
+	s.Keys = []string{"enter", "ctrl+x", "pgup", "ctrl+k"}
+	if !isProgressHidden(c, r) {
+		s.Position = c.T(text.StripPaper, p.Number, *r.Issued)
+		if r.Recounting() || v.entry.earlier != nil {
+			s.Title = v.paperHeading(c, r, p)
+		}
+	}
+	label, how, marks := text.MarkAgree, text.PaperHow, ""
+	if r.Rule.Strike {
+		label, how = text.StrikeName, text.StrikeHow
+	}
+	s.Line = c.RenderTone(widget.Faint, c.T(how))
+	switch {
+	case r.Sealed && !isUnmarked(p):
+		marks, s.Line = c.T(text.StripMarking), ""
+	case r.Sealed:
+	case !isUnmarked(p):
+		marks, s.Line = formatMarks(r, p), widget.JoinCells(paperValidityLine(c, r, p), v.selectedCandidate(c, r))
+	case v.entry.Index > 0:
+		s.Line = v.selectedCandidate(c, r)
+	case p.Number > 1 && !r.Recounting():
+		s.Line = c.RenderTone(widget.Faint, previousPaperLine(c, r, r.Papers[p.Number-2]))
+	}
+	s.Input = &widget.StripInput{Label: text.Capitalise(c.T(label)), Text: marks, Col: utf8.RuneCountInString(marks)}
+}
+
+// isProgressHidden reports whether the audience must not even see how many
+// ballot papers of r have been counted.
+func isProgressHidden(c *ui.Context, r *meeting.Round) bool {
+	return r.Sealed && c.CountVisibility == roomview.NothingUntilDeclared
+}
+
+// selectedCandidate returns the styled name of the candidate whom Space marks.
+func (v *Screen) selectedCandidate(c *ui.Context, r *meeting.Round) string {
+	return c.RenderTone(widget.Faint, "▸ "+r.Candidates[v.entry.Index].Name)
+}
+
+// formatMarks formats the marks on the ballot paper p as the numbers that the
+// tellers read out, such as "1 2 5". Other marks follow, each after its sign.
+func formatMarks(r *meeting.Round, p meeting.Paper) string {
+	if r.Rule.Strike {
+		return formatMarkedNumbers("", p.Marks, tally.Disagree)
+	}
+	return ui.JoinParts(formatMarkedNumbers("", p.Marks, tally.Agree),
+		formatMarkedNumbers("– ", p.Marks, tally.Disagree), formatMarkedNumbers("✱ ", p.Marks, tally.BothBoxes))
+}
+
+// previousPaperLine returns the marks on the recorded ballot paper p and a sign
+// for whether it is valid, so that the user can check the last entry.
+func previousPaperLine(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
+	sign := " ✓"
+	if r.Invalid(p) != "" {
+		sign = " ✗"
+	}
+	return c.T(text.StripLastPaper, p.Number, cmp.Or(formatMarks(r, p), "–")+sign)
+}

@@ -1,0 +1,208 @@
+package widget
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/tui/internal/text"
+)
+
+// StripHeight is the number of rows of a [Strip], without its message.
+const StripHeight = 3
+
+// inputGap separates the input of a strip from the rest of its row.
+const inputGap = "   "
+
+// A Strip describes a screen or a dialog in the three rows below the slide. The
+// first row says where the user is, the second shows the input or the selected
+// row, and the third lists keys. The audience can read all of it, except the
+// text of a private Input.
+type Strip struct {
+	Title    string
+	Position string // such as "3/10"; shown at the right of the title
+	// TitleIsQuestion is true if Title must be read in full. A title that does
+	// not fit is then repeated at the end of Message.
+	TitleIsQuestion bool
+
+	Input *StripInput // the text being edited; nil if there is none
+	Line  string      // follows Input and is truncated to fit; may be styled
+
+	// Keys names the keys to list, in order. If it is nil, the application
+	// lists all the keys of the dialog or screen that fit.
+	Keys []string
+
+	// Message is an error or a question. It is drawn above the strip, over the
+	// slide, and is never truncated.
+	Message []Span
+}
+
+// A StripInput is the text being edited in a [Strip]. The strip shows the line
+// that has the cursor, and scrolls it sideways.
+type StripInput struct {
+	Label    string
+	Text     string // the whole text, which may have several lines
+	Row, Col int    // the cursor's line, and its offset in that line in runes
+	Selected bool   // typing replaces Text
+	// Private is true if the audience must not read Text. The strip then shows
+	// the number of words, unless the user has chosen to reveal the line.
+	Private bool
+}
+
+// DocumentStrip returns the strip for content that is too long or too private
+// for three rows. It tells the user how to see that content.
+func DocumentStrip(f Frame, title string) Strip {
+	return Strip{Title: title, Line: f.RenderTone(Plain, f.T(text.StripNeedsF9))}
+}
+
+// IsPrivate reports whether s has a private input.
+func (s Strip) IsPrivate() bool { return s.Input != nil && s.Input.Private }
+
+// FormatPosition formats the zero-based index of one of n things for
+// [Strip.Position]. It returns "" if n is less than 2.
+func FormatPosition(index, n int) string {
+	if n < 2 {
+		return ""
+	}
+	return strconv.Itoa(index+1) + "/" + strconv.Itoa(n)
+}
+
+// TitleRow draws the first row, which ends with the styled text status. It also
+// reports whether the title is complete.
+func (s Strip) TitleRow(f Frame, status string) (row string, complete bool) {
+	line := ""
+	if in := s.Input; in != nil && strings.Contains(in.Text, "\n") {
+		line = f.T(text.StripLine, in.Row+1, strings.Count(in.Text, "\n")+1)
+	}
+	right := JoinCells(f.RenderTone(Plain, line), f.RenderTone(Plain, s.Position), status)
+	title := text.Capitalise(oneLine(s.Title))
+	return JoinLeftRight(f.RenderTone(Strong, title), right, f.W), Width(title)+1+Width(right) <= f.W
+}
+
+// InputRow draws the second row, and returns the column of the cursor, or -1 if
+// there is no input. If reveal is true, it shows the text of a private input.
+func (s Strip) InputRow(f Frame, reveal bool) (row string, cursor int) {
+	if s.Input == nil {
+		return Truncate(oneLine(s.Line), f.W), -1
+	}
+	row, cursor = s.Input.draw(f, reveal)
+	const minLineWidth = 8
+	if free := f.W - Width(row) - len(inputGap); s.Line != "" && free >= minLineWidth {
+		row += inputGap + Truncate(oneLine(s.Line), free)
+	}
+	return row, cursor
+}
+
+// LineWidth returns the number of cells that the input leaves for Line while
+// its private text is hidden.
+func (s Strip) LineWidth(f Frame) int {
+	if s.Input == nil {
+		return f.W
+	}
+	row, _ := s.Input.draw(f, false)
+	return f.W - Width(row) - len(inputGap)
+}
+
+// draw returns the label and the visible text, and the column of the cursor.
+func (in *StripInput) draw(f Frame, reveal bool) (row string, cursor int) {
+	prompt := f.Theme.Key.Render("› ")
+	if in.Label != "" {
+		prompt = f.RenderTone(Plain, Truncate(oneLine(in.Label), f.W/2)) + " " + prompt
+	}
+	style, width := f.Theme.Strong, f.W-Width(prompt)
+	if in.Selected {
+		style = f.Theme.Selected
+	}
+	var shown string
+	switch {
+	case in.Private && !reveal:
+		shown = Truncate(f.T(text.StripHidden, len(strings.Fields(in.Text))), width-1)
+		cursor = Width(shown)
+		if !in.Selected {
+			style = f.Theme.Dim
+		}
+	case in.Selected: // a value that is about to be replaced is shown from its start
+		shown = Truncate(strings.Split(in.Text, "\n")[in.Row], width-1)
+		cursor = Width(shown)
+	default:
+		shown, cursor = scrollToCursor(strings.Split(in.Text, "\n")[in.Row], in.Col, width)
+	}
+	return prompt + style.Render(shown), Width(prompt) + cursor
+}
+
+// scrollToCursor returns at most w cells of line around the cursor, which is col
+// runes from its start, and the column of the cursor in the result. An ellipsis
+// marks each end that was cut.
+func scrollToCursor(line string, col, w int) (shown string, cursor int) {
+	runes := []rune(line)
+	before, after := string(runes[:col]), string(runes[col:])
+	maxBefore := w - max(1, min(Width(RoughTruncate(after, w)), w/3))
+	if excess := Width(before) - maxBefore; excess > 0 {
+		before = ansi.TruncateLeft(before, excess+1, "…")
+	}
+	return before + Truncate(after, w-Width(before)), Width(before)
+}
+
+// MessageRows wraps the message to the width of f. If it needs more than f.H
+// rows, MessageRows returns the page with the given index. It also returns the
+// number of pages.
+func (s Strip) MessageRows(f Frame, page int) (rows []string, pageCount int) {
+	for _, span := range s.Message {
+		if span.Text != "" {
+			rows = append(rows, StyleLines(f.Style(span.Tone), Wrap(span.Text, f.W))...)
+		}
+	}
+	return Paginate(f, rows, f.H, page)
+}
+
+// Strip describes p in a strip whose title begins with name. The title also has
+// the selected tab and the main text of the summary. The second row is the
+// selected row of the list, or the message of an empty list.
+func (p Page) Strip(f Frame, name string) Strip {
+	parts := []string{name, "", p.Summary.Text, p.Summary.Outcome.Text}
+	if len(p.Tabs) > 0 {
+		parts[1] = p.Tabs[p.Tab]
+	}
+	s := Strip{Title: strings.Join(slices.DeleteFunc(parts, isEmpty), " · ")}
+	switch list := p.List; {
+	case p.DrawBody != nil:
+		return DocumentStrip(f, s.Title)
+	case list.Cursor >= 0 && list.Cursor < list.Len:
+		s.Position, s.Line = FormatPosition(list.Cursor, list.Len), list.cursorLine(f)
+	case len(p.Intro) > 0:
+		for _, span := range p.Intro[len(p.Intro)-1].Lines {
+			s.Line = JoinCells(s.Line, f.RenderTone(Plain, span.Text))
+		}
+	}
+	return s
+}
+
+// cursorLine returns the cells of the cursor row on one line, each after the
+// header of its column. If they do not fit, it shortens the name.
+func (t Table) cursorLine(f Frame) string {
+	const minNameWidth = 24
+	cells, name := make([]string, len(t.Columns)), t.nameColumn()
+	copy(cells, t.Row(t.Cursor).Cells)
+	for i, cell := range cells {
+		if header := t.Columns[i].Header; header != "" && cell != "" && i > name {
+			cells[i] = header + " " + cell
+		}
+	}
+	if name >= 0 {
+		others := Width(JoinCells(slices.Concat(cells[:name], cells[name+1:])...))
+		cells[name] = f.RenderTone(Strong, Truncate(cells[name], max(minNameWidth, f.W-cursorWidth-others-2)))
+	}
+	return f.Theme.Key.Render("▸ ") + StyleNested(f.Theme.Text, JoinCells(cells...))
+}
+
+// JoinCells joins the cells that are not empty, with two spaces between them.
+func JoinCells(cells ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(cells), isEmpty), "  ")
+}
+
+func isEmpty(s string) bool { return s == "" }
+
+// oneLine returns s with spaces in place of its line breaks.
+func oneLine(s string) string { return strings.ReplaceAll(s, "\n", " ") }

@@ -54,8 +54,8 @@ func TestNextStep_DeclaresOnlyEnteredVote(t *testing.T) {
 }
 
 func TestNextStep_IgnoresHeldKeyUnderRoomView(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f9")
-	s.WantNoEvents(func() { s.Press("f4"); s.Advance(30 * time.Millisecond); s.Program.Press("f4") })
+	s := story.Open(t, story.Begun(5, 5)).Press("f9", "f4")
+	s.WantNoEvents(func() { s.Advance(30 * time.Millisecond); s.Program.Press("f4") })
 }
 
 func TestNextStep_HeldKeyTakesOneStep(t *testing.T) {

@@ -29,13 +29,11 @@ func TestNextStep_IsSkippedByEsc(t *testing.T) {
 	s.Want("F4  Bắt đầu mục 1")
 }
 
-func TestNextStep_UncoversConsoleFirst(t *testing.T) {
+func TestNextStep_ActsInRoomView(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f9")
-	s.WantNot(" F4  ")
-	s.WantNoEvents(func() { s.Press("f4") })
-	s.Want("F4  Bắt đầu mục 2")
+	s.WantStrip("F4  Bắt đầu mục 2")
 	s.Press("f4")
-	s.Want("▶ 2 · Báo cáo tổng kết")
+	s.WantStrip("▶  2  Báo cáo tổng kết")
 }
 
 func TestNextStep_NeedsEnterToCloseMeeting(t *testing.T) {

@@ -73,7 +73,7 @@ func TestPastedMembers_ReportInvalidLine(t *testing.T) {
 			[]string{"STT\tĐơn vị\tĐiện thoại", "1\tVụ A\t024 1080", "2\t\t024 1081"},
 			"Dòng 3, cột 2 (“2 | | 024 1081”): thiếu tên đơn vị",
 		},
-		{[]string{"Tổng cộng"}, "Dòng 1: Tổng cộng (dòng tổng), bỏ qua."},
+		{[]string{"Tổng cộng"}, "Dòng 1: “Tổng cộng” (dòng tổng), bỏ qua."},
 		{[]string{"STT\tĐơn vị\tĐiện thoại", "\tTổng cộng\t"}, "không dòng nào được nhận là đơn vị"},
 	} {
 		s := story.Open(t, nil)

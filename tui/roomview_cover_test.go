@@ -12,28 +12,6 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestRoomView_HintsAtFailedSave(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("1", "f9")
-	s.WantNot("F1")
-	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
-	s.Press("enter")
-	s.WantText(text.RoomWaiting)
-	s.WantNot(text.SaveFailed[lang.Vietnamese])
-	s.Press("f9")
-	s.WantText(text.SaveFailed)
-}
-
-func TestRoomView_HintsAtEachWaitingDialog(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 2, "a-")).Press("5", "enter", "ctrl+x")
-	s.Press("f9") // over the list of reasons
-	s.WantNot(text.PaperSpoil[lang.Vietnamese])
-	s.Press("esc")
-	s.WantNot("F1")
-	s.Press("f2")
-	s.WantText(text.RoomWaiting)
-	s.WantNot(text.Capitalise(text.PaletteName[lang.Vietnamese]))
-}
-
 func TestTitleSlide_NeverRevealsConsole(t *testing.T) {
 	// In single-screen mode the slide covers this terminal, even if a window is
 	// open too.
@@ -114,12 +92,9 @@ func TestTitleSlide_ReturnsAfterF9(t *testing.T) {
 	s.WantNot("■")
 }
 
-func TestRoomView_HintsAtRefusedKey(t *testing.T) {
-	s := story.Open(t, story.Begun(13, 12)).Press("4", "f9", "ctrl+d")
-	s.WantText(text.RoomRefused)
-	s.WantNot("F1")
-	s.Press("f12")
-	s.WantNot("F12")
+func TestTitleSlide_HasNoStripAndHintsAtRefusedKey(t *testing.T) {
+	s := story.Open(t, story.Begun(13, 12)).Press("4", "f9", "f12")
+	s.WantNot("F12", "F4")
 	s.Press("x")
 	s.WantText(text.RoomBehindSlide)
 	s.Press("f12", "f9")
@@ -131,13 +106,10 @@ func TestRoomView_HidesMarksOfSealedPaper(t *testing.T) {
 		append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 1}))
 	s.Press("5", "enter", "f9")
-	s.WantText(text.RoomPaper, 1)
-	s.Press("1", "2", "3")
-	s.Want(text.RoomPaper.In(lang.Vietnamese, 1) + " ✎")
-	s.WantNot("dấu", "✗", "✓")
-	s.Press("enter", "enter") // confirm the paper despite too many marks
-	s.Press("f9")
-	s.Screen()
+	s.WantStrip("phiếu 1/1")
+	s.Press("1", "2", "3") // one mark too many
+	s.WantStrip("phiếu 1/1", text.StripMarking[lang.Vietnamese])
+	s.WantNot("1 2", "đã chọn", "✗", "✓")
 }
 
 // A speaker replaces a pinned scene, but another ballot paper of the same count
@@ -183,40 +155,28 @@ func TestRoomView_SecondCountStartsAtFirstName(t *testing.T) {
 	s.Assert(len(p) == 2 && p[1].Marks[0] == tally.Agree, "the second papers are %+v", p)
 }
 
-// The hint must not return to the last paper of the first count, even if some
-// papers were not returned.
-func TestRoomView_HidesPaperHintAfterSecondCount(t *testing.T) {
+// The second count must not see the papers of the first, even if some papers
+// were not returned.
+func TestRoomView_HidesFirstCountDuringSecond(t *testing.T) {
 	for _, papers := range []int{5, 6} {
 		s := story.Open(t, story.SixMembers())
 		s.IssuePapers("6")
 		s.EnterPapers(slices.Repeat([]string{"12"}, papers)...)
-		last := text.RoomPaperMarked.In(lang.Vietnamese, papers, 2)
-		s.Press("f9")
-		s.Want(last)
+		last := text.StripLastPaper.In(lang.Vietnamese, 5, "1 2 ✓")
+		if papers == 6 {
+			last = text.PaperAll.In(lang.Vietnamese, 6)
+		}
+		s.Press("f9").WantStrip(last)
 		s.Press("f9", "ctrl+k")
 		s.Fill(story.Keep)
 		s.Press("f9")
 		for range papers {
+			s.WantNot(last)
 			s.Press("1", "2", "enter")
 		}
 		s.Press("ctrl+k")
 		s.Assert(s.M().Rounds[0].Second.Ended, "the second count goes on: %+v", s.M().Rounds[0].Second.Papers)
-		s.WantNot(last, text.RoomPaper.In(lang.Vietnamese, papers+1))
 	}
-}
-
-// The hint reports an unbound key, and a form that asks whether to discard its
-// text.
-func TestRoomView_HintFollowsCoveredConsole(t *testing.T) {
-	s := story.Open(t, story.Begun(13, 12)).Press("f9", "ctrl+k")
-	s.WantText(text.RoomRefused)
-	s.Press("f9", "space", "a", "f9")
-	s.WantText(text.RoomWriting)
-	s.Press("esc")
-	s.WantText(text.RoomWaiting)
-	s.WantNot(text.RoomWriting.In(lang.Vietnamese))
-	s.Press("b")
-	s.WantText(text.RoomWriting)
 }
 
 func TestVote_IsNotReadyWithoutTellers(t *testing.T) {

@@ -3,12 +3,10 @@ package tui_test
 import (
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
 	tea "charm.land/bubbletea/v2"
-	"github.com/charmbracelet/x/ansi"
 	"pgregory.net/rapid"
 
 	"thuky/meeting"
@@ -27,10 +25,9 @@ const secret = "zqx"
 // after every key.
 type watchedSession struct {
 	*story.Story
-	window       *roomview.Window
-	publisher    *story.RoomRecorder
-	eventsSent   int  // the number of events sent to window
-	staysCovered bool // the console is covered from the start
+	window     *roomview.Window
+	publisher  *story.RoomRecorder
+	eventsSent int // the number of events sent to window
 }
 
 // newWatchedSession starts a meeting with a sealed election and a queued
@@ -56,10 +53,9 @@ func (g *watchedSession) pressOrType(key string) {
 	g.Program.Press(strings.Fields(strings.Replace(key, secret, strings.Join(strings.Split(secret, ""), " "), 1))...)
 }
 
-// roomViews returns the content of the room window, which browsers also
-// receive, and of the covered console. It presses F9 before and after, unless
-// the console stays covered.
-func (g *watchedSession) roomViews() (window, covered string) {
+// pictures returns the content of the room window, which browsers also receive,
+// and of the slide on this terminal.
+func (g *watchedSession) pictures() (window, slide string) {
 	events, _ := g.Backend.Events(story.MeetingID)
 	for ; g.eventsSent < len(events); g.eventsSent++ {
 		g.window.Update(roomview.FeedItem{Event: events[g.eventsSent]})
@@ -68,32 +64,13 @@ func (g *watchedSession) roomViews() (window, covered string) {
 		raw, _ := json.Marshal(g.publisher.Views[n-1])
 		g.window.Update(roomview.FeedItem{View: raw})
 	}
-	if !g.staysCovered {
-		g.Program.Press("f9")
-		defer g.Program.Press("f9")
-	}
 	p, _ := g.App.RoomPicture()
-	return fmt.Sprintf("%#v", g.window.Picture()), fmt.Sprintf("%#v\n%s", p, ansi.Strip(g.View().Content))
+	return fmt.Sprintf("%#v", g.window.Picture()), fmt.Sprintf("%#v", p)
 }
 
-// enterWouldUncover reports whether Enter would run a command that uncovers the
-// console or leaves the meeting. Whatever appears after that is intended.
-func (g *watchedSession) enterWouldUncover() bool {
-	if g.staysCovered {
-		g.Press("f9")
-		defer g.Press("f9")
-	}
-	console := ansi.Strip(g.View().Content)
-	commands := []lang.Text{
-		text.RoomCover, text.ProjectorUseSecond, text.ProjectorUseNone, text.HomeName, text.RehearseEnd,
-	}
-	return slices.ContainsFunc(commands, func(w lang.Text) bool {
-		return strings.Contains(console, "▸ "+text.Capitalise(w[lang.Vietnamese]))
-	})
-}
-
-// After random keys, neither room view shows a note, an input, the palette, a
-// key hint or the totals of a sealed count.
+// After random keys, no slide shows a note, an input, the palette, a key hint or
+// the totals of a sealed count. TestMirroredMode_KeepsItsPromises checks the
+// strip.
 func TestRoomView_ShowsNoSecrets(t *testing.T) {
 	t.Parallel()
 	keys := []string{
@@ -105,10 +82,6 @@ func TestRoomView_ShowsNoSecrets(t *testing.T) {
 	}
 	rapid.Check(t, func(rt *rapid.T) {
 		g := newWatchedSession(t)
-		g.staysCovered = rapid.Bool().Draw(rt, "held")
-		if g.staysCovered {
-			g.Press("f9")
-		}
 		// Some runs start in a sensitive state, such as a sealed count or an
 		// unfinished note.
 		trail := rapid.SampledFrom([][]string{
@@ -119,13 +92,10 @@ func TestRoomView_ShowsNoSecrets(t *testing.T) {
 		}).Draw(rt, "begin")
 		trail = append(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 25).Draw(rt, "keys")...)
 		for i, k := range trail {
-			if k == "enter" && slices.Contains(trail[:i], "f2") && g.enterWouldUncover() {
-				return
-			}
 			g.pressOrType(k)
-			window, covered := g.roomViews()
+			window, slide := g.pictures()
 			m := g.Backend.Replay(t, story.MeetingID)
-			for name, frame := range map[string]string{"window": window, "console under F9": covered} {
+			for name, frame := range map[string]string{"window": window, "slide": slide} {
 				if what := findLeak(m, frame); what != "" {
 					rt.Fatalf("after %v the %s shows %s\n%s", trail[:i+1], name, what, frame)
 				}
@@ -228,7 +198,8 @@ func TestSingleScreen_HidesAgendaOvertime(t *testing.T) {
 	s.Press("up")
 	s.Want("25:", "chậm")
 	s.Find("mot man hinh")
-	s.Want("F1")
+	s.WantNot("25:", "chậm")
+	s.Press("f9").Want("F1")
 	s.WantNot("25:", "chậm")
 }
 

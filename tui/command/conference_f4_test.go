@@ -64,7 +64,14 @@ func (h *keyCounter) enterPapers(pile ...string) {
 // user who knows only F4, Enter, the arrows and the keys for marks and text.
 func TestConference_RunsByF4(t *testing.T) {
 	t.Parallel()
-	h := &keyCounter{secretary: newSecretary(t, 13, 50)}
+	holdConferenceByF4(t, newSecretary(t, 13, 50))
+}
+
+// holdConferenceByF4 runs the conference from the roll call to the exported
+// minutes, and checks its record.
+func holdConferenceByF4(t *testing.T, s *secretary) {
+	t.Helper()
+	h := &keyCounter{secretary: s}
 
 	// In the roll call, one member is excused and one has not arrived yet.
 	h.pressF4(2)

@@ -247,6 +247,11 @@ func (s *secretary) wantElected(want ...string) {
 	if !slices.Equal(v.Elected, want) || v.Status != tally.Decided || !v.Balanced {
 		s.t.Fatalf("elected %q, %s", v.Elected, v.Status)
 	}
+	if s.mirrored { // the slide has the first winner, and the strip has none
+		s.term.Want(text.StripName.In(lang.Vietnamese, 1, len(want)))
+		s.term.WantNot(want[1:]...)
+		return
+	}
 	s.term.Want(want...)
 }
 

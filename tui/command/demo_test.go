@@ -106,7 +106,7 @@ func startDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.term = teatest.Start(t, app, 80, 24)
+	s.app, s.term = app, teatest.Start(t, app, 80, 24)
 	return s, demo.Record(opts.Offered[0])
 }
 
@@ -118,7 +118,7 @@ func (s *secretary) followTableRow(row string) {
 	for _, step := range regexp.MustCompile("`([^`]+)`(?:[^`*]*\\*([^*]+)\\*)?").FindAllStringSubmatch(row, -1) {
 		switch key, until := step[1], step[2]; {
 		case until != "":
-			for n := 0; !strings.Contains(s.term.Screen(), " F4  "+until); n++ {
+			for n := 0; !s.offers(until); n++ {
 				if n == 12 {
 					s.t.Fatalf("%s: the footer never offers this step:\n%s", step[0], s.term.Screen())
 				}
@@ -132,7 +132,14 @@ func (s *secretary) followTableRow(row string) {
 					s.press("enter")
 				}
 				s.term.Type(typed)
+				s.checkTyped(typed)
 			}
 		}
 	}
+}
+
+// offers reports whether the next step begins with label. The strip has the
+// answer to a question in its second row instead.
+func (s *secretary) offers(label string) bool {
+	return strings.Contains(s.term.Screen(), " F4  "+label) || (s.mirrored && strings.HasPrefix(s.strip()[1], " "+label))
 }

@@ -28,6 +28,8 @@ type secretary struct {
 	store       *data.Store
 	clock       *atomic.Int64 // Unix seconds
 	term        *teatest.Program
+	app         *tui.App
+	mirrored    bool // after every key, check that the strip is enough to go on
 	exportDir   string
 	hostKeyFile string // the SSH host key; empty for a new one at each start
 }
@@ -78,7 +80,7 @@ func (s *secretary) startUI() {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	s.term = teatest.Start(s.t, app, 80, 24)
+	s.app, s.term = app, teatest.Start(s.t, app, 80, 24)
 }
 
 // crashAndRestart simulates a power cut. It returns a new secretary whose
@@ -89,7 +91,7 @@ func (s *secretary) crashAndRestart() *secretary {
 	if err := os.WriteFile(copyPath, readFile(s.t, s.store.Path()), 0o600); err != nil {
 		s.t.Fatal(err)
 	}
-	restarted := &secretary{t: s.t, clock: s.clock, exportDir: s.exportDir}
+	restarted := &secretary{t: s.t, clock: s.clock, exportDir: s.exportDir, mirrored: s.mirrored}
 	restarted.openDatabase(copyPath)
 	restarted.startUI()
 	return restarted
@@ -122,6 +124,7 @@ func (s *secretary) press(keys ...string) {
 		s.term.View()
 		s.clock.Add(1)
 		s.term.Press(key)
+		s.checkStrip()
 	}
 }
 
@@ -137,6 +140,7 @@ func (s *secretary) pressTimes(n int, key string) {
 func (s *secretary) typeText(words string) {
 	s.t.Helper()
 	s.term.Type(norm.NFD.String(words))
+	s.checkTyped(words)
 }
 
 // pickFromList presses key to open a list, searches it for query and selects

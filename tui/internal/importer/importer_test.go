@@ -400,6 +400,9 @@ func TestPreview_MasksPhoneNumbersFromAudience(t *testing.T) {
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"Đơn vị", "Điện thoại"}, []string{"Khoa Nội", "0912345678"}))
 	s.Find("mot man hinh")
 	s.Press("2", "ctrl+o", "enter")
+	s.WantText(text.StripNeedsF9)
+	s.WantNot("Khoa Nội", "0912345678")
+	s.Press("f9")
 	s.Want("Khoa Nội")
 	s.WantNot("0912345678")
 }

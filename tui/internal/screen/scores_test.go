@@ -121,17 +121,13 @@ func TestScoreGrid_DraftSurvivesRestart(t *testing.T) {
 	s.WantRow("Văn phòng Bộ", "95")
 }
 
-// A grid that opens underneath the room view is announced there. F9 switches
-// between the two.
-func TestScoreGrid_WaitsUnderRoomView(t *testing.T) {
-	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "f9")
-	s.WantNot("F1")
-	s.Press("enter")
-	s.WantText(text.RoomWaiting)
-	s.WantNot(text.KeyRight[lang.Vietnamese])
-	s.Press("f9")
-	s.Want(text.KeyRight[lang.Vietnamese])
+// The strip shows one cell of a grid, and F9 shows all of it.
+func TestScoreGrid_WorksInStrip(t *testing.T) {
+	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "f9", "enter")
+	s.WantStrip("Văn phòng Bộ", "1/5")
 	s.Type("57")
+	s.WantStrip("› 57")
+	s.Press("f9")
 	s.WantRow("Văn phòng Bộ", "57")
 	s.Press("f9", "ctrl+s")
 	s.WantNot("F1", text.KeyRight[lang.Vietnamese])

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/widget"
 )
 
 // RoomRecorder is a fake [tui.RoomPublisher] that records the updates which the
@@ -79,3 +80,28 @@ func (s *Story) WantRoomOnTop(state string, lines ...string) {
 	_, covers := s.App.RoomPicture()
 	s.Assert(covers, "the room view does not cover the secretary's screen")
 }
+
+// OpenMirrored is like [Open], but starts in mirrored mode.
+func OpenMirrored(t testing.TB, bodies []meeting.Body, options ...func(*tui.Options)) *Story {
+	t.Helper()
+	s := &Story{T: t, Backend: NewBackend(), Clock: &Clock{}}
+	s.Backend.AddMeetings(t, s.Clock, bodies...)
+	s.Backend.Settings["one-screen"] = []byte("on")
+	s.Restart(options...)
+	return s
+}
+
+// WantStrip fails the test unless the terminal shows the room view, and the
+// three rows of its control strip contain each of texts.
+func (s *Story) WantStrip(texts ...string) {
+	s.T.Helper()
+	_, covers := s.App.RoomPicture()
+	s.Assert(covers, "the room view does not cover the secretary's screen")
+	for _, want := range texts {
+		s.Assert(strings.Contains(s.Strip(), want), "the strip does not show %q", want)
+	}
+}
+
+// Strip returns the last three rows of the screen, which are the control strip
+// of the room view.
+func (s *Story) Strip() string { return strings.Join(s.lastLines(widget.StripHeight), "\n") }

@@ -165,6 +165,9 @@ func (p Page) Strip(f Frame, name string) Strip {
 	if len(p.Tabs) > 0 {
 		parts[1] = p.Tabs[p.Tab]
 	}
+	if strings.HasPrefix(parts[1], name) {
+		parts = parts[1:]
+	}
 	s := Strip{Title: strings.Join(slices.DeleteFunc(parts, isEmpty), " · ")}
 	switch list := p.List; {
 	case p.DrawBody != nil:

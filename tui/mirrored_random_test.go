@@ -1,0 +1,314 @@
+package tui_test
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// A twinSession gives the same input to a program in mirrored mode and to one
+// without a projector, and checks the mirrored one after every step.
+type twinSession struct {
+	mirrored, plain *story.Story
+	rand            *rand.Rand
+	lang            lang.Lang
+	trail           []string        // the steps so far
+	markers         int             // how many markers have been typed
+	seen            map[string]bool // the markers that any frame has shown
+	savedPrivately  map[string]int  // how many markers were saved under each private key
+}
+
+var (
+	// markerPattern matches the texts and telephone numbers that a twinSession
+	// types.
+	markerPattern = regexp.MustCompile(`zq\d+x|0987\d{6}`)
+	// privateValuePattern matches the values in an event's JSON that the
+	// audience must not read. Only an amendment has a text next to a reason.
+	privateValuePattern = regexp.MustCompile(
+		`"(note|reason|phone|nature|spoiled)":"([^"]*)"|"(text)":"([^"]*)","reason"`)
+	// newIDPattern matches the IDs that story.Backend generates.
+	newIDPattern = regexp.MustCompile(`"n\d+"`)
+)
+
+// newTwinSession opens bodies twice, with a random language, console and size.
+func newTwinSession(t *testing.T, random *rand.Rand, bodies []meeting.Body) *twinSession {
+	t.Helper()
+	w := &twinSession{rand: random, lang: lang.Lang(random.IntN(2)), seen: map[string]bool{}}
+	inLanguage := func(o *tui.Options) { o.Lang = w.lang }
+	w.mirrored, w.plain = story.OpenMirrored(t, bodies, inLanguage), story.Open(t, bodies, inLanguage)
+	width, height, windows := 80+random.IntN(2)*random.IntN(121), 24+random.IntN(2)*random.IntN(27), random.IntN(2) == 0
+	w.step("start", func(s *story.Story) {
+		s.App.WindowsConsole = windows
+		s.Resize(width, height)
+	})
+	return w
+}
+
+// step applies do to both programs and checks them.
+func (w *twinSession) step(name string, do func(*story.Story)) {
+	w.mirrored.T.Helper()
+	w.trail = append(w.trail, name)
+	do(w.mirrored)
+	do(w.plain)
+	w.checkFrame()
+	w.checkRecord()
+}
+
+// assert stops the test with the steps so far if ok is false.
+func (w *twinSession) assert(ok bool, format string, args ...any) {
+	w.mirrored.T.Helper()
+	w.mirrored.Assert(ok, "after %q: "+format, append([]any{w.trail}, args...)...)
+}
+
+// checkFrame checks that the frame is the slide above a strip, with the cursor
+// of any input in the strip's second row. It notes the markers in the frame.
+func (w *twinSession) checkFrame() {
+	s := w.mirrored
+	s.T.Helper()
+	picture, covers := s.App.RoomPicture()
+	w.assert(covers, "the room view has gone")
+	view, slide := s.View(), s.App.Slide()
+	rows := strings.Split(view.Content, "\n")
+	err := teatest.CheckFrame(rows, s.App.W, s.App.H)
+	w.assert(err == nil, "%v", err)
+	const maxMessageRows = 8
+	w.assert(len(slide) >= s.App.H-widget.StripHeight-maxMessageRows, "only %d rows of the slide are left", len(slide))
+	w.assert(slices.Equal(rows[:len(slide)], slide), "the slide differs from\n%s", strings.Join(slide, "\n"))
+	if form, ok := s.App.TopDialog().(*dialog.Form); ok {
+		_, field := form.Focused()
+		w.assert(field.Choices != nil || view.Cursor != nil, "the field has no cursor")
+	}
+	if c := view.Cursor; c != nil {
+		w.assert(c.Y == s.App.H-2 && c.X < s.App.W, "the cursor is at %d, %d", c.X, c.Y)
+	}
+	for _, marker := range markerPattern.FindAllString(s.Screen()+picture.String(), -1) {
+		w.seen[marker] = true
+	}
+}
+
+// checkRecord checks that both programs have saved the same events, and that no
+// frame has shown a marker that is now in a private field.
+func (w *twinSession) checkRecord() {
+	w.mirrored.T.Helper()
+	record, want := recordText(w.mirrored), recordText(w.plain)
+	w.assert(record == want, "the record is\n%s\nbut without a projector\n%s", record, want)
+	w.savedPrivately = map[string]int{}
+	for _, match := range privateValuePattern.FindAllStringSubmatch(record, -1) {
+		key, value := match[1]+match[3], match[2]+match[4]
+		for _, marker := range markerPattern.FindAllString(value, -1) {
+			w.assert(!w.seen[marker], "the audience has read the %s %q", key, marker)
+			w.savedPrivately[key]++
+		}
+	}
+}
+
+// recordText returns the type and payload of each saved event. It renumbers new
+// IDs, because drawing the working view uses up more of them.
+func recordText(s *story.Story) string {
+	var all strings.Builder
+	for _, e := range s.Backend.Records[story.MeetingID] {
+		fmt.Fprintf(&all, "%s %s\n", e.Kind, e.Body)
+	}
+	var ids []string
+	return newIDPattern.ReplaceAllStringFunc(all.String(), func(id string) string {
+		if !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+		return "#" + strconv.Itoa(slices.Index(ids, id))
+	})
+}
+
+func (w *twinSession) press(keys ...string) {
+	w.mirrored.T.Helper()
+	for _, key := range keys {
+		w.step(key, func(s *story.Story) { s.Press(key) })
+	}
+}
+
+// enterMarker types or pastes a text that has not been used before.
+func (w *twinSession) enterMarker() {
+	w.mirrored.T.Helper()
+	w.markers++
+	marker := fmt.Sprintf("zq%dx", w.markers)
+	if form, ok := w.mirrored.App.TopDialog().(*dialog.Form); ok {
+		if _, field := form.Focused(); field.Label == text.Phone {
+			marker = fmt.Sprintf("0987%06d", w.markers)
+		}
+	}
+	if w.rand.IntN(2) == 0 {
+		w.step("paste "+marker, func(s *story.Story) { s.Paste(marker) })
+	} else {
+		w.step(marker, func(s *story.Story) { s.Type(marker) })
+	}
+}
+
+// answerDialog enters a marker in the focused field, and saves. If that is
+// refused, it goes on to the next field that the form asks for.
+func (w *twinSession) answerDialog() {
+	w.mirrored.T.Helper()
+	for range 4 {
+		switch d := w.mirrored.App.TopDialog().(type) {
+		case *dialog.Form:
+			if _, field := d.Focused(); field.Choices != nil {
+				w.press("left", "tab")
+			}
+			w.enterMarker()
+			w.press("ctrl+s")
+		case *dialog.Pick:
+			w.press("down", "enter")
+		case *dialog.Confirm:
+			w.press("enter")
+		}
+	}
+}
+
+// commands returns the commands of the palette that keep both programs in their
+// mode and in the meeting.
+func (w *twinSession) commands() []string {
+	leaving := []lang.Text{
+		text.RoomCover, text.RoomHide, text.ProjectorUseNone, text.ProjectorUseSecond, text.HomeName, text.AfterName,
+		text.QuitName, text.RehearseName, text.LanguageName,
+	}
+	return slices.DeleteFunc(w.mirrored.App.CommandNames(), func(name string) bool {
+		return slices.ContainsFunc(leaving, func(t lang.Text) bool { return strings.EqualFold(t[w.lang], name) })
+	})
+}
+
+// runCommand runs a command from the palette, or closes the palette again if
+// the command is disabled.
+func (w *twinSession) runCommand(name string) {
+	w.mirrored.T.Helper()
+	w.press("f2")
+	palette := w.mirrored.App.TopDialog()
+	w.step(name, func(s *story.Story) { s.Paste(name) })
+	w.press("enter")
+	if w.mirrored.App.TopDialog() == palette {
+		w.press("esc")
+	}
+}
+
+// randomStep presses a random key, enters a marker, or makes a save fail.
+func (w *twinSession) randomStep() {
+	w.mirrored.T.Helper()
+	keys := []string{
+		"1", "2", "3", "4", "5", "6", "7", "8", "enter", "enter", "enter", "f4", "f4", "f4", "space", "+", "-", "delete",
+		"up", "down", "left", "right", "tab", "esc", "esc", "ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+k", "ctrl+x",
+		"ctrl+z", "ctrl+y", "ctrl+a", "ctrl+t", "f1", "f3", "f5", "f6", "f8", "pgup",
+	}
+	switch n := w.rand.IntN(20); {
+	case n < 2:
+		w.enterMarker()
+	case n < 4:
+		w.answerDialog()
+	case n < 5:
+		w.step("fail", func(s *story.Story) { s.Backend.Fail(story.Failure{Err: story.ErrDisk}) })
+		w.press("f4")
+		w.step("recover", func(s *story.Story) { s.Backend.Fail() })
+	case n < 6 && w.mirrored.App.TopDialog() == nil:
+		w.press("ctrl+r")
+	default:
+		w.press(keys[w.rand.IntN(len(keys))])
+	}
+}
+
+// Every command is run in mirrored mode and answered with markers, and random
+// keys follow. See twinSession for what is checked after each.
+func TestMirroredMode_KeepsItsPromises(t *testing.T) {
+	t.Parallel()
+	states := map[string][]meeting.Body{
+		"running":  story.SpeakersQueued(),
+		"listed":   story.WithScores(story.Nominated(5, 5, 3)),
+		"counting": story.Counting(5, 5, 3, "aa-", "a-a"),
+		"tied":     story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--"),
+		"ended":    append(story.Begun(5, 5), meeting.Closed{}),
+	}
+	steps, every, private := story.Repeats(8, 60), int(story.Repeats(4, 1)), map[string]int{}
+	for at, name := range slices.Sorted(maps.Keys(states)) {
+		for i := 0; ; i++ {
+			if (i+at)%every != 0 {
+				continue
+			}
+			w := newTwinSession(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), states[name])
+			commands := w.commands()
+			if i >= len(commands) {
+				break
+			}
+			w.trail = append(w.trail, name)
+			w.runCommand(commands[i])
+			w.answerDialog()
+			for range steps {
+				w.randomStep()
+			}
+			for key, n := range w.savedPrivately {
+				private[key] += n
+			}
+		}
+	}
+	t.Logf("markers in private fields: %v", private)
+	for _, key := range []string{"note", "reason", "text"} {
+		if private[key] == 0 {
+			t.Errorf("no marker was saved as a %s", key)
+		}
+	}
+}
+
+// Two sealed counts with different valid marks look the same until the result is
+// declared, whichever other keys are pressed between the marks.
+func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
+	t.Parallel()
+	interruptions := [][]string{
+		nil,
+		{"ctrl+r", "esc"},
+		{"ctrl+x", "esc"},
+		{"f2", "down", "esc"},
+		{"tab", "shift+tab"},
+		{"pgup", "pgdown"},
+		{"ctrl+q", "esc"},
+		{"down", "up"},
+	}
+	ballots := []string{"1", "2", "3", "12", "13", "23", "31"}
+	for seed := range story.Repeats(3, 50) {
+		random := rand.New(rand.NewPCG(52, seed))
+		bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
+			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
+		one, other := story.OpenMirrored(t, bodies), story.OpenMirrored(t, bodies)
+		compare := func() {
+			same := one.View().Content == other.View().Content && reflect.DeepEqual(one.View().Cursor, other.View().Cursor)
+			one.Assert(same, "seed %d: the other count shows\n%s", seed, other.Screen())
+		}
+		pressInBoth := func(keys ...string) {
+			for _, key := range keys {
+				one.Press(key)
+				other.Press(key)
+				compare()
+			}
+		}
+		pressInBoth("5", "enter")
+		for paper := range 5 {
+			one.Type(ballots[random.IntN(len(ballots))])
+			other.Type(ballots[random.IntN(len(ballots))])
+			compare()
+			if paper > 0 {
+				pressInBoth(interruptions[random.IntN(len(interruptions))]...)
+			}
+			pressInBoth("enter")
+		}
+		pressInBoth("ctrl+z", "ctrl+y", "enter", "enter")
+		one.WantStrip(text.DeclareQuestion[lang.Vietnamese])
+	}
+}

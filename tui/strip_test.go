@@ -1,0 +1,224 @@
+package tui_test
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/charmbracelet/x/exp/golden"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// The golden files have the strip and its message in every state of the working
+// view.
+func TestStrip_Golden(t *testing.T) {
+	t.Parallel()
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		t.Run(l.String(), func(t *testing.T) {
+			t.Parallel()
+			var all strings.Builder
+			for _, sc := range story.ScreenScenarios() {
+				s := sc.Open(t, l).Press("f9")
+				rows := strings.Split(s.Screen(), "\n")[len(s.App.Slide()):]
+				all.WriteString(sc.Name + "\n" + strings.Join(rows, "\n") + "\n\n")
+			}
+			golden.RequireEqual(t, all.String())
+		})
+	}
+}
+
+// wantCursorAfter fails the test unless the cursor is in the strip's second row,
+// just after the text end.
+func wantCursorAfter(s *story.Story, end string) {
+	s.T.Helper()
+	rows, cursor := strings.Split(s.Screen(), "\n"), s.View().Cursor
+	s.Assert(cursor != nil && cursor.Y == len(rows)-2, "the cursor is %+v", cursor)
+	before := story.Truncate(widget.Fit(rows[cursor.Y], s.App.W), cursor.X)
+	s.Assert(strings.HasSuffix(before, end), "the cursor is after %q, want %q", before, end)
+}
+
+func TestStrip_CtrlRShowsCurrentLineUntilPressedAgain(t *testing.T) {
+	revealed := text.StripRevealed[lang.Vietnamese]
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("space", "dòng đầu", "enter", "chưa xong")
+	s.WantStrip("dòng 2/2", "Ctrl+R")
+	s.WantNot("dòng đầu", "chưa xong", revealed)
+	wantCursorAfter(s, "4 chữ, đang ẩn")
+
+	s.Press("ctrl+r", " hẳn").WantStrip(revealed)
+	s.WantNot("dòng đầu")
+	wantCursorAfter(s, "› chưa xong hẳn")
+	s.Press("up").WantStrip("dòng 1/2", "dòng đầu")
+	s.WantNot("chưa xong")
+
+	s.Press("ctrl+r").WantNot("dòng đầu", revealed)
+	s.Press("f9").Want("dòng đầu", "chưa xong hẳn")
+	s.Press("f9", "f4")
+	s.Assert(s.M().Items[0].Note == "dòng đầu\nchưa xong hẳn", "the note is %q", s.M().Items[0].Note)
+}
+
+func TestStrip_HidesNextPrivateTextAgain(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("space", "riêng tư", "ctrl+r", "f4")
+	s.Press("space").WantStrip("2 chữ, đang ẩn")
+	s.WantNot("riêng tư")
+}
+
+func TestStrip_CtrlRKeepsItsMeaningOutsidePrivateText(t *testing.T) {
+	s := story.OpenMirrored(t, story.Counting(5, 5, 3, "aa-")).Press("5", "enter", "ctrl+r")
+	s.WantStrip(text.Provisional.In(lang.Vietnamese, 1, 5))
+	s.Press("delete", "nhầm phiếu", "ctrl+r").WantStrip("nhầm phiếu")
+	s = story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "ctrl+r")
+	s.WantStrip(text.Capitalise(text.ProfilePick[lang.Vietnamese]))
+}
+
+func TestStrip_ScrollsLongTextSideways(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f5", "Đầu"+strings.Repeat(" rất dài", 30)+" cuối")
+	s.WantStrip("› …")
+	wantCursorAfter(s, "dài cuối")
+	s.Press("home", "right", "right", "right")
+	wantCursorAfter(s, "› Đầu")
+}
+
+func TestStrip_NamesNobodyUntilSecretaryTypes(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(13, 12)).Press("4", "+")
+	s.Assert(!strings.Contains(s.Strip(), "Văn phòng"), "the strip suggests a member")
+	s.Press("quoc te").WantStrip("1/2", "[Vụ Hợp tác quốc tế]", "Vụ Pháp luật quốc tế")
+	wantCursorAfter(s, "› quoc te")
+	s.Press("down").WantStrip("2/2", "[Vụ Pháp luật quốc tế]")
+	s.Press("enter", "thanh tra").WantStrip("› thanh tra", "Thanh tra Bộ")
+	s.Press("enter").WantRoomOnTop("nominees", "1 Vụ Pháp luật quốc tế")
+}
+
+func TestStrip_HidesTelephoneNumbers(t *testing.T) {
+	s := story.OpenMirrored(t, story.Created(5)).Press("2", "+", "Vụ Mới", "tab", "tab", "tab", "tab", "số riêng")
+	s.WantStrip(text.Phone[lang.Vietnamese], "2 chữ, đang ẩn")
+	s.Press("ctrl+s").Want("“…” không phải là số điện thoại")
+	s.WantNot("số riêng")
+	s.Press("0912345678").WantNot("0912")
+	s.Press("ctrl+s")
+	s.Assert(s.M().Units[5].Phone != "", "the number was not saved")
+}
+
+// A list that was opened before F9 may have details that are only for the
+// secretary.
+func TestStrip_HidesNamesakesTelephone(t *testing.T) {
+	members := []meeting.RosterUnit{{ID: "x1", Name: "Lê An (Tổ 1)", Phone: "0912345678"}}
+	s := story.Open(t, []meeting.Body{story.Committee(5)[0], meeting.RosterTaken{Units: members}})
+	s.Press("3", "+", "to 1")
+	s.Want("0912")
+	s.Press("f9").WantStrip("Lê An (Tổ 1)")
+	s.WantNot("0912")
+}
+
+func TestStrip_HidesPastedList(t *testing.T) {
+	s := story.OpenMirrored(t, story.Created(5))
+	s.Find(text.MembersList[lang.Vietnamese])
+	s.Paste("Vụ Kín\tông An\nVụ Kín\tông Ba")
+	s.WantStrip("dòng 2/2")
+	s.Press("ctrl+s").Want("! ")
+	s.WantNot("Vụ Kín")
+}
+
+func TestStrip_ShowsRefusals(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5))
+	s.Press("ctrl+k").WantText(text.NoSuchKey, "Ctrl+K")
+	s.Press("space", "a", "esc").WantText(text.FormLeave)
+	s.Paste(strings.Repeat("x", meeting.MaxText+1))
+	s.WantStrip(text.Capitalise(text.PasteRejected[lang.Vietnamese]), "Enter")
+	s.WantError(text.ErrPasteSize, meeting.MaxText+2, meeting.MaxText)
+	s.Press("enter").WantStrip("1 chữ, đang ẩn")
+}
+
+func TestStrip_ShowsFailedSaveAndKeepsNote(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("space", "riêng tư")
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
+	s.Press("f4").WantStrip(text.SaveFailed[lang.Vietnamese])
+	s.WantError(story.ErrDisk)
+	s.Backend.Fail()
+	s.Press("enter").WantStrip(text.SaveFailed[lang.Vietnamese], "2 chữ, đang ẩn")
+	s.Press("f4").WantNot(text.SaveFailed[lang.Vietnamese], "riêng tư")
+	s.Assert(s.M().Items[0].Note == "riêng tư", "the note is %q", s.M().Items[0].Note)
+}
+
+func TestStrip_AsksAboutUSBDrive(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5), withDrive)
+	s.WantStrip(text.DriveTitle[lang.Vietnamese], "Enter "+text.DriveYes[lang.Vietnamese], "Esc")
+	s.Want(`E:\thuky`)
+	s.Press("enter")
+	s.Assert(len(s.Backend.Settings["backup-folder"]) > 0, "the drive was not chosen")
+}
+
+func TestStrip_WarnsThatUSBCopyIsBehind(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5), func(o *tui.Options) {
+		o.BackupBehindSince = func() time.Time { return story.StartTime }
+	})
+	s.WantStrip("USB")
+}
+
+func TestStrip_RunsPaletteAndReportsExport(t *testing.T) {
+	s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.Closed{})).Press("f2", "xuat")
+	s.WantStrip("› xuat", "["+text.Capitalise(text.ExportName[lang.Vietnamese]), "F7")
+	s.Press("enter", "enter").WantStrip(text.Exported[lang.Vietnamese], text.Capitalise(text.OpenFolder[lang.Vietnamese]))
+	s.Want("giấy")
+	s.Press("down").WantStrip("[bien-ban")
+}
+
+func TestStrip_PagesLongQuestionOverSlide(t *testing.T) {
+	const titles = 12
+	bodies := story.WithSetup(story.Begun(5, 5), func(setup *meeting.Setup) {
+		for i := range titles {
+			title := setup.Titles[0]
+			title.ID, title.Name = meeting.ID("t"+strconv.Itoa(10+i)), "Giải số "+strconv.Itoa(10+i)
+			setup.Titles = append(setup.Titles, title)
+		}
+	})
+	s := story.OpenMirrored(t, bodies)
+	before := strings.Split(s.Screen(), "\n")
+	s.Press("f8").Want("PgDn 1/", strings.Join(before[:24-widget.StripHeight-8], "\n"))
+	read := s.Screen() + s.Press("pgdown").Screen() + s.Press("pgdown").Screen()
+	for i := range titles {
+		s.Assert(strings.Contains(read, "Giải số "+strconv.Itoa(10+i)), "award %d is not listed", i)
+	}
+	s.Press("enter").WantRoomOnTop("closed")
+}
+
+func TestStrip_ShowsMarksOfOpenCount(t *testing.T) {
+	s := story.OpenMirrored(t, story.Counting(5, 5, 3)).Press("5", "enter", "1", "3")
+	s.WantStrip("phiếu 1/5", text.PaperValidOf.In(lang.Vietnamese, 2, 2))
+	wantCursorAfter(s, "› 1 3")
+	s.Press("2").WantStrip("1 2 3", "✗")
+	s.Press("2", "enter").WantStrip("phiếu 2/5", "1 3 ✓")
+}
+
+func TestStrip_NamesNoWinnerBeforeSlide(t *testing.T) {
+	s := story.OpenMirrored(t, threeWinners()).Press("5", "enter")
+	for _, step := range []struct{ key, want string }{
+		{"enter", text.NotDeclared[lang.Vietnamese]},
+		{"enter", text.DeclareQuestion[lang.Vietnamese]},
+		{"enter", "Tên thứ 1 trên 3"},
+		{"down", "Tên thứ 1 trên 3"},
+		{"f4", "Tên thứ 2 trên 3"},
+		{"enter", "Tên thứ 3 trên 3"},
+	} {
+		s.Press(step.key).WantStrip(step.want)
+		below := strings.Join(strings.Split(s.Screen(), "\n")[len(s.App.Slide()):], "\n")
+		for _, winner := range []string{winner1, winner2, winner3} {
+			s.Assert(!strings.Contains(below, winner), "the strip names %s", winner)
+		}
+	}
+}
+
+func TestStrip_HoldsRunOff(t *testing.T) {
+	s := story.OpenMirrored(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa"))
+	s.Press("5", "enter", "f4", "enter", "f4").WantRoomOnTop("tie")
+	s.Press("f4").WantStrip("[" + text.Capitalise(text.RunOffOpen[lang.Vietnamese]))
+	s.Press("enter", "f4", "f4", "f4").WantStrip("phiếu 1/5")
+	s.EnterPapers("1", "1", "2", "1", "2")
+	s.Press("f4", "enter").WantRoomOnTop("winners", winner2, winner1)
+}

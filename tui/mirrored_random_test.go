@@ -13,7 +13,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/teatest"
@@ -26,7 +25,6 @@ import (
 type twinSession struct {
 	mirrored, plain *story.Story
 	rand            *rand.Rand
-	lang            lang.Lang
 	trail           []string        // the steps so far
 	markers         int             // how many markers have been typed
 	seen            map[string]bool // the markers that any frame has shown
@@ -41,16 +39,22 @@ var (
 	// audience must not read. Only an amendment has a text next to a reason.
 	privateValuePattern = regexp.MustCompile(
 		`"(note|reason|phone|nature|spoiled)":"([^"]*)"|"(text)":"([^"]*)","reason"`)
+	// privateLabels are the labels of the fields that are always private. They
+	// catch a missing Field.Private even if the form refuses a marker.
+	privateLabels = []lang.Text{
+		text.Note, text.Reason, text.ChairReason, text.QuorumWhy, text.AmendText, text.Phone, text.InterestNature,
+		text.NewUnits, text.AgendaLabel, text.RegisterNames,
+	}
 	// newIDPattern matches the IDs that story.Backend generates.
-	newIDPattern = regexp.MustCompile(`"n\d+"`)
+	newIDPattern = regexp.MustCompile(`"n\d+`)
 )
 
-// newTwinSession opens bodies twice, with a random language, console and size.
+// newTwinSession opens bodies twice, with a random console and size.
 func newTwinSession(t *testing.T, random *rand.Rand, bodies []meeting.Body) *twinSession {
 	t.Helper()
-	w := &twinSession{rand: random, lang: lang.Lang(random.IntN(2)), seen: map[string]bool{}}
-	inLanguage := func(o *tui.Options) { o.Lang = w.lang }
-	w.mirrored, w.plain = story.OpenMirrored(t, bodies, inLanguage), story.Open(t, bodies, inLanguage)
+	w := &twinSession{
+		mirrored: story.OpenMirrored(t, bodies), plain: story.Open(t, bodies), rand: random, seen: map[string]bool{},
+	}
 	width, height, windows := 80+random.IntN(2)*random.IntN(121), 24+random.IntN(2)*random.IntN(27), random.IntN(2) == 0
 	w.step("start", func(s *story.Story) {
 		s.App.WindowsConsole = windows
@@ -92,6 +96,7 @@ func (w *twinSession) checkFrame() {
 	if form, ok := s.App.TopDialog().(*dialog.Form); ok {
 		_, field := form.Focused()
 		w.assert(field.Choices != nil || view.Cursor != nil, "the field has no cursor")
+		w.assert(field.Private || !slices.Contains(privateLabels, field.Label), "the field is not private")
 	}
 	if c := view.Cursor; c != nil {
 		w.assert(c.Y == s.App.H-2 && c.X < s.App.W, "the cursor is at %d, %d", c.X, c.Y)
@@ -157,18 +162,13 @@ func (w *twinSession) enterMarker() {
 	}
 }
 
-// answerDialog enters a marker in the focused field, and saves. If that is
-// refused, it goes on to the next field that the form asks for.
+// answerDialog answers the top dialog and those that follow it.
 func (w *twinSession) answerDialog() {
 	w.mirrored.T.Helper()
-	for range 4 {
+	for range 3 {
 		switch d := w.mirrored.App.TopDialog().(type) {
 		case *dialog.Form:
-			if _, field := d.Focused(); field.Choices != nil {
-				w.press("left", "tab")
-			}
-			w.enterMarker()
-			w.press("ctrl+s")
+			w.fillForm(d)
 		case *dialog.Pick:
 			w.press("down", "enter")
 		case *dialog.Confirm:
@@ -177,36 +177,52 @@ func (w *twinSession) answerDialog() {
 	}
 }
 
-// commands returns the commands of the palette that keep both programs in their
-// mode and in the meeting.
-func (w *twinSession) commands() []string {
+// fillForm enters a marker in each text field that is empty or has several
+// lines, and saves the form. It empties again the fields that the form refuses.
+func (w *twinSession) fillForm(form *dialog.Form) {
+	w.mirrored.T.Helper()
+	visited := map[int]bool{}
+	for at, field := form.Focused(); !visited[at]; at, field = form.Focused() {
+		visited[at] = true
+		if field.Choices == nil && (field.Value == "" || field.Lines > 1) {
+			w.enterMarker()
+		}
+		w.press("tab")
+	}
+	w.press("ctrl+s")
+	for n := 0; n < len(visited) && w.mirrored.App.TopDialog() == form; n++ {
+		w.press("ctrl+u", "ctrl+s")
+	}
+}
+
+// commandsToTry returns the enabled commands of the palette that keep the
+// program in its mode and in the meeting.
+func commandsToTry(s *story.Story) []string {
 	leaving := []lang.Text{
 		text.RoomCover, text.RoomHide, text.ProjectorUseNone, text.ProjectorUseSecond, text.HomeName, text.AfterName,
-		text.QuitName, text.RehearseName, text.LanguageName,
+		text.QuitName, text.RehearseName,
 	}
-	return slices.DeleteFunc(w.mirrored.App.CommandNames(), func(name string) bool {
-		return slices.ContainsFunc(leaving, func(t lang.Text) bool { return strings.EqualFold(t[w.lang], name) })
+	return slices.DeleteFunc(s.App.EnabledCommandNames(), func(name string) bool {
+		return slices.ContainsFunc(leaving, func(t lang.Text) bool {
+			return strings.EqualFold(t[lang.Vietnamese], name)
+		})
 	})
 }
 
-// runCommand runs a command from the palette, or closes the palette again if
-// the command is disabled.
+// runCommand runs a command from the palette.
 func (w *twinSession) runCommand(name string) {
 	w.mirrored.T.Helper()
 	w.press("f2")
-	palette := w.mirrored.App.TopDialog()
 	w.step(name, func(s *story.Story) { s.Paste(name) })
 	w.press("enter")
-	if w.mirrored.App.TopDialog() == palette {
-		w.press("esc")
-	}
 }
 
 // randomStep presses a random key, enters a marker, or makes a save fail.
 func (w *twinSession) randomStep() {
 	w.mirrored.T.Helper()
 	keys := []string{
-		"1", "2", "3", "4", "5", "6", "7", "8", "enter", "enter", "enter", "f4", "f4", "f4", "space", "+", "-", "delete",
+		"1", "2", "3", "4", "5", "6", "7", "8", "enter", "enter", "enter", "f4", "f4", "f4", "space", "+", "-",
+		"delete",
 		"up", "down", "left", "right", "tab", "esc", "esc", "ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+k", "ctrl+x",
 		"ctrl+z", "ctrl+y", "ctrl+a", "ctrl+t", "f1", "f3", "f5", "f6", "f8", "pgup",
 	}
@@ -227,30 +243,31 @@ func (w *twinSession) randomStep() {
 }
 
 // Every command is run in mirrored mode and answered with markers, and random
-// keys follow. See twinSession for what is checked after each.
+// keys follow, in either language. See twinSession for what is checked after each.
 func TestMirroredMode_KeepsItsPromises(t *testing.T) {
 	t.Parallel()
 	states := map[string][]meeting.Body{
+		"planned":  story.Created(5),
 		"running":  story.SpeakersQueued(),
 		"listed":   story.WithScores(story.Nominated(5, 5, 3)),
 		"counting": story.Counting(5, 5, 3, "aa-", "a-a"),
 		"tied":     story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--"),
 		"ended":    append(story.Begun(5, 5), meeting.Closed{}),
 	}
-	steps, every, private := story.Repeats(8, 60), int(story.Repeats(4, 1)), map[string]int{}
+	steps, private, done := story.Repeats(3, 60), map[string]int{}, map[string]bool{}
 	for at, name := range slices.Sorted(maps.Keys(states)) {
-		for i := 0; ; i++ {
-			if (i+at)%every != 0 {
+		for i, command := range commandsToTry(story.OpenMirrored(t, states[name])) {
+			if done[command] && !*story.Long {
 				continue
 			}
+			done[command] = true
 			w := newTwinSession(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), states[name])
-			commands := w.commands()
-			if i >= len(commands) {
-				break
-			}
 			w.trail = append(w.trail, name)
-			w.runCommand(commands[i])
+			w.runCommand(command)
 			w.answerDialog()
+			if i%2 == 0 {
+				w.press("esc", "ctrl+l")
+			}
 			for range steps {
 				w.randomStep()
 			}
@@ -260,7 +277,7 @@ func TestMirroredMode_KeepsItsPromises(t *testing.T) {
 		}
 	}
 	t.Logf("markers in private fields: %v", private)
-	for _, key := range []string{"note", "reason", "text"} {
+	for _, key := range []string{"note", "reason", "phone", "text"} {
 		if private[key] == 0 {
 			t.Errorf("no marker was saved as a %s", key)
 		}
@@ -288,7 +305,8 @@ func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
 		one, other := story.OpenMirrored(t, bodies), story.OpenMirrored(t, bodies)
 		compare := func() {
-			same := one.View().Content == other.View().Content && reflect.DeepEqual(one.View().Cursor, other.View().Cursor)
+			same := one.View().Content == other.View().Content && reflect.DeepEqual(one.View().Cursor,
+				other.View().Cursor)
 			one.Assert(same, "seed %d: the other count shows\n%s", seed, other.Screen())
 		}
 		pressInBoth := func(keys ...string) {

@@ -108,6 +108,8 @@ func (a *App) stripStatus(footer roomview.Footer, pageLabel string) string {
 	}
 	if a.saveFailure != "" {
 		badges = append(badges, a.Theme.Bad.Reverse(true).Render(" "+a.t(text.SaveFailed)+" "))
+	} else if badge, _ := a.stickBadge(); badge != "" {
+		badges = append(badges, badge)
 	}
 	if footer.ShortNotice != "" {
 		badges = append(badges, a.Theme.Badge.Render(footer.ShortNotice))
@@ -168,7 +170,8 @@ func (a *App) stripKeys(c *ui.Context, s widget.Strip) (keys []dialog.Key) {
 		next, all := top.Keys()
 		keys = slices.DeleteFunc(all, func(k dialog.Key) bool { return k == next && k.Name != "enter" })
 	} else {
-		keys = append(enabledKeys(a.screens[a.screenIndex].Actions(c)), dialog.Key{Name: "f2", Description: text.PaletteName})
+		keys = append(enabledKeys(a.screens[a.screenIndex].Actions(c)),
+			dialog.Key{Name: "f2", Description: text.PaletteName})
 	}
 	if s.Keys != nil {
 		keys = slices.DeleteFunc(keys, func(k dialog.Key) bool { return !slices.Contains(s.Keys, k.Name) })

@@ -158,13 +158,14 @@ func TestStrip_WarnsThatUSBCopyIsBehind(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5), func(o *tui.Options) {
 		o.BackupBehindSince = func() time.Time { return story.StartTime }
 	})
-	s.WantStrip("USB")
+	s.WantStrip(text.StickBehindBadge[lang.Vietnamese])
 }
 
 func TestStrip_RunsPaletteAndReportsExport(t *testing.T) {
 	s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.Closed{})).Press("f2", "xuat")
 	s.WantStrip("› xuat", "["+text.Capitalise(text.ExportName[lang.Vietnamese]), "F7")
-	s.Press("enter", "enter").WantStrip(text.Exported[lang.Vietnamese], text.Capitalise(text.OpenFolder[lang.Vietnamese]))
+	s.Press("enter", "enter").WantStrip(text.Exported[lang.Vietnamese],
+		text.Capitalise(text.OpenFolder[lang.Vietnamese]))
 	s.Want("giấy")
 	s.Press("down").WantStrip("[bien-ban")
 }

@@ -86,7 +86,7 @@ func (c Choice) isTemporary() bool {
 }
 
 // TakesOverScreen reports whether the scene is a speaker's clock, a count or a
-// result. In single-screen mode such a scene replaces the secretary's console.
+// result. Such a scene replaces one that the secretary pinned earlier.
 func (s Scene) TakesOverScreen() bool {
 	return slices.Contains([]SceneKind{Speaker, Count, Result, ResultTable}, s.Kind)
 }

@@ -186,7 +186,8 @@ func (n *Screen) eligibilityActions(c *ui.Context, t *meeting.Title, nom *meetin
 			})
 		}
 		return ui.DialogAction(keys, name, disabledReason, func() dialog.Dialog {
-			return c.NewForm(c.T(name)+": "+c.Meeting.NomineeName(nom), []dialog.Field{{Label: text.Reason, Private: true}},
+			return c.NewForm(c.T(name)+": "+c.Meeting.NomineeName(nom),
+				[]dialog.Field{{Label: text.Reason, Private: true}},
 				func(v []string) (meeting.Body, error) {
 					if st == meeting.Ineligible && !ui.LooksLikeReason(v[0]) {
 						return nil, &meeting.Refusal{Why: meeting.ErrReason}

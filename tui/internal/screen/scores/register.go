@@ -49,7 +49,9 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 	if !r.Struck {
 		strike := meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: "?"}
 		ruling = ui.DialogAction([]string{"enter"}, text.RegisterStrike, c.CheckFunc(strike), func() dialog.Dialog {
-			fields := []dialog.Field{{Label: text.Reason, Private: true, KnownNames: previousStrikeOffReasons(c.Meeting)}}
+			fields := []dialog.Field{
+				{Label: text.Reason, Private: true, KnownNames: previousStrikeOffReasons(c.Meeting)},
+			}
 			return c.NewForm(c.T(text.RegisterStrike)+": "+c.Meeting.RegisteredName(r), fields,
 				func(v []string) (meeting.Body, error) {
 					return meeting.RegistrationRuled{Registration: r.ID, Struck: true, Reason: v[0]}, nil

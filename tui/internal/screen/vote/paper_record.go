@@ -103,7 +103,8 @@ func (v *Screen) correctPaperAction(c *ui.Context, r *meeting.Round, p meeting.P
 	probe.Reason = "?" // the form asks for the real reason
 	name := lang.Same("%s %d").With(text.PaperCorrect, body.Paper)
 	return ui.DialogAction([]string{"enter"}, name, c.CheckFunc(probe), func() dialog.Dialog {
-		return c.NewForm(c.T(name), []dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(text.PaperCorrectHint)}},
+		return c.NewForm(c.T(name),
+			[]dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(text.PaperCorrectHint)}},
 			func(val []string) (meeting.Body, error) {
 				body.Reason = val[0]
 				if !ui.LooksLikeReason(body.Reason) {

@@ -104,7 +104,9 @@ func visibleTotals(r *meeting.Round) tally.Totals {
 func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []dialog.Field {
 	fields := make([]dialog.Field, len(r.Candidates))
 	for i, cand := range r.Candidates {
-		fields[i] = dialog.Field{Label: lang.Same(cand.Name), Hint: c.T(text.VotesHint), Private: roomview.TotalsHidden(r)}
+		fields[i] = dialog.Field{
+			Label: lang.Same(cand.Name), Hint: c.T(text.VotesHint), Private: roomview.TotalsHidden(r),
+		}
 		if r.Rule.Strike {
 			fields[i].Hint = c.T(text.StrikeVotes)
 		}

@@ -86,8 +86,8 @@ func TestHistory_HidesMarksAndNotes(t *testing.T) {
 	s.Want(note, "✓ Văn")
 	s.Press("esc")
 	s.Find("mot man hinh")
-	s.Press("f9", "f3")
-	s.WantNot(note, "✓", "ghi diễn biến") // the history opens underneath the room view
+	s.Press("f3").WantStrip(text.StripNeedsF9[lang.Vietnamese])
+	s.WantNot(note, "✓ Văn", "ghi diễn biến")
 	s.Press("f9")
 	s.Want("ghi diễn biến")
 	s.WantNot(note, "· ✓")

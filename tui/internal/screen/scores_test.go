@@ -231,10 +231,14 @@ func TestRegister_HidesReasonsOnSharedScreen(t *testing.T) {
 	s.Want("còn 2: chậm nộp báo cáo")
 	s.Find("mot man hinh")
 	s.Press("8")
-	s.WantText(text.FunnelLine, 3, 1, 2)
 	for range 3 {
 		s.WantNot("chậm nộp")
 		s.Press("down")
+	}
+	s.Press("f9")
+	for range 3 {
+		s.Press("up").WantText(text.FunnelLine, 3, 1, 2)
+		s.WantNot("chậm nộp")
 	}
 	s.WantText(text.RegisterStruck)
 }

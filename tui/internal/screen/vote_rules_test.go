@@ -49,10 +49,7 @@ func TestTie_SettledByEachMethod(t *testing.T) {
 			s.Press("right")
 			s.Fill(story.Keep, "Chủ trì đồng ý cho Văn phòng Bộ")
 		}, "theo phiếu của chủ tọa"},
-		meeting.Council: {
-			func(s *story.Story) { s.WantText(text.RoomTextHint); s.Fill("Hội đồng quyết định") },
-			"Hội đồng quyết định",
-		},
+		meeting.Council:   {func(s *story.Story) { s.Fill("Hội đồng quyết định") }, "Hội đồng quyết định"},
 		meeting.LeaveOpen: {func(s *story.Story) { s.Fill("Để trống năm nay") }, "Để trống năm nay"},
 	} {
 		t.Run(string(way), func(t *testing.T) {

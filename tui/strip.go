@@ -6,11 +6,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/screen/nextstep"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -123,10 +121,15 @@ func (a *App) stripStatus(footer roomview.Footer, pageLabel string) string {
 // the next step on the right. A short report takes the place of the keys. An
 // error or a long report is returned as overflow, for the strip's message.
 func (a *App) stripKeyRow(c *ui.Context, s widget.Strip) (row string, overflow widget.Span) {
-	next := widget.Truncate(a.stripNextStep(c), c.W*3/5)
-	width := c.W - widget.Width(next) - 2
-	left := a.stripKeyHints(c, s, width)
-	switch style, report := a.statusText(); {
+	step, hints := a.stripOffers(c)
+	step = widget.Truncate(step, c.W*3/5)
+	width := c.W - widget.Width(step) - 1
+	left := a.stripKeyHints(s, hints, width)
+	style, report := a.statusText()
+	if report == "" {
+		style, report = a.systemWarning()
+	}
+	switch {
 	case a.status.isError:
 		overflow = widget.Bad.Span("! " + a.status.text)
 	case widget.Width(a.status.text) > width:
@@ -135,65 +138,47 @@ func (a *App) stripKeyRow(c *ui.Context, s widget.Strip) (row string, overflow w
 		// A warning may last an hour, so it must not cover the slide.
 		left = style.Render(widget.Truncate(name.Normalize(report), width))
 	}
-	return widget.JoinLeftRight(left, next, c.W), overflow
+	return widget.JoinLeftRight(left, step, c.W), overflow
 }
 
-// stripNextStep returns the next-step key and its label, or "" if the key does
-// nothing in the top dialog.
-func (a *App) stripNextStep(c *ui.Context) string {
-	var label lang.Text
-	if top := a.dialogs.Top(); top == nil {
-		label = a.nextStepAction(c).Name
-	} else if next, _ := top.Keys(); next.Name != "" {
-		label = next.Description
-	} else {
-		return ""
-	}
-	return a.Theme.NextKey.Render(keyName(nextstep.Keys[0])) + " " +
-		a.Theme.Strong.Render(text.Capitalise(name.Normalize(a.t(label))))
-}
-
-// stripKeyHints returns as many of the keys for s as fit in width cells.
-func (a *App) stripKeyHints(c *ui.Context, s widget.Strip, width int) (row string) {
-	for _, key := range a.stripKeys(c, s) {
-		longer := widget.JoinCells(row, a.renderKeyHint(key.Name, a.t(key.Description), false))
-		if widget.Width(longer) <= width {
-			row = longer
+// stripOffers is like footerOffers for the strip. step is "" if F4 does nothing
+// in the top dialog. The hints have short labels, and none names the selected
+// row, which is just above them.
+func (a *App) stripOffers(c *ui.Context) (step string, hints []keyHint) {
+	top := a.dialogs.Top()
+	if top == nil {
+		next := a.nextStepAction(c)
+		hints = a.actionHints(a.screens[a.screenIndex].Actions(c), next)
+		for i, h := range hints {
+			hints[i] = keyHint{key: h.key, name: cmp.Or(text.ShortLabels[h.name], h.name)}
 		}
+		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, next.Name)
+		return step, append(hints, keyHint{key: "f2", name: text.PaletteName})
 	}
-	return row
+	next, _ := top.Keys()
+	if next.Name != "" {
+		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, next.Description)
+	}
+	return step, slices.DeleteFunc(a.dialogHints(top), func(h keyHint) bool {
+		return h.key == "f12" || (h.name == next.Description && h.key != "enter")
+	})
 }
 
-// stripKeys returns the keys to list for s, the most important first.
-func (a *App) stripKeys(c *ui.Context, s widget.Strip) (keys []dialog.Key) {
-	if top := a.dialogs.Top(); top != nil {
-		next, all := top.Keys()
-		keys = slices.DeleteFunc(all, func(k dialog.Key) bool { return k == next && k.Name != "enter" })
-	} else {
-		keys = append(enabledKeys(a.screens[a.screenIndex].Actions(c)),
-			dialog.Key{Name: "f2", Description: text.PaletteName})
-	}
+// stripKeyHints draws as many of hints as s allows and as fit in width cells.
+// It adds the keys of the strip itself.
+func (a *App) stripKeyHints(s widget.Strip, hints []keyHint, width int) (row string) {
 	if s.Keys != nil {
-		keys = slices.DeleteFunc(keys, func(k dialog.Key) bool { return !slices.Contains(s.Keys, k.Name) })
+		hints = slices.DeleteFunc(hints, func(h keyHint) bool { return !slices.Contains(s.Keys, h.key) })
 	}
 	if s.IsPrivate() {
-		reveal := dialog.Key{Name: revealKey, Description: text.StripReveal}
+		reveal := keyHint{key: revealKey, name: text.StripReveal}
 		if a.strip.revealed {
-			reveal.Description = text.StripConceal
+			reveal.name = text.StripConceal
 		}
-		keys = slices.Insert(keys, 0, reveal)
+		hints = slices.Insert(hints, 0, reveal)
 	}
-	return append(keys, dialog.Key{Name: "f9", Description: text.StripLeave})
-}
-
-// enabledKeys returns the first key and the short label of each action that the
-// user can run now.
-func enabledKeys(actions []ui.Action) (keys []dialog.Key) {
-	for _, act := range actions {
-		if act.HideFromHelp || len(act.Keys) == 0 || act.Err() != nil {
-			continue
-		}
-		keys = append(keys, dialog.Key{Name: act.Keys[0], Description: cmp.Or(text.ShortLabels[act.Name], act.Name)})
+	for _, h := range a.fitHints(append(hints, keyHint{key: "f9", name: text.StripLeave}), width) {
+		row = widget.JoinCells(row, a.renderKeyHint(h.key, h.label))
 	}
-	return keys
+	return row
 }

@@ -30,7 +30,7 @@ type Strip struct {
 	Input *StripInput // the text being edited; nil if there is none
 	Line  string      // follows Input and is truncated to fit; may be styled
 
-	// Keys names the keys to list, in order. If it is nil, the application
+	// Keys names the only keys to list. If it is nil, the application
 	// lists all the keys of the dialog or screen that fit.
 	Keys []string
 

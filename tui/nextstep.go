@@ -140,10 +140,7 @@ func (a *App) suggestedAction(c *ui.Context) ui.Action {
 		return request.Run(func() tea.Cmd {
 			cmd := a.handle(do())
 			if top := a.dialogs.Top(); top != nil {
-				// A vote on a motion and the attendance must be finished.
-				votingOnMotion := due.Round != nil && due.Title == nil
-				a.nextStep.mandatory = votingOnMotion || due.Duty == meeting.MarkAttendance
-				a.nextStep.dialog, a.nextStep.step, a.nextStep.topic = top, a.stepKey(due), due.Topic
+				a.trackStepDialog(top, due)
 			} else {
 				a.nextStep.markReviewed(due.Topic) // showing a topic counts as reviewing it
 			}
@@ -151,6 +148,23 @@ func (a *App) suggestedAction(c *ui.Context) ui.Action {
 		})
 	}
 	return act
+}
+
+// trackStepDialog notes that d performs the step due.
+func (a *App) trackStepDialog(d dialog.Dialog, due meeting.Due) {
+	// A vote on a motion and the attendance must be finished.
+	votingOnMotion := due.Round != nil && due.Title == nil
+	a.nextStep.mandatory = votingOnMotion || due.Duty == meeting.MarkAttendance
+	a.nextStep.dialog, a.nextStep.step, a.nextStep.topic = d, a.stepKey(due), due.Topic
+}
+
+// openStepDialog opens the dialog in req, and tracks it if it performs the
+// suggested step.
+func (a *App) openStepDialog(req ui.OpenStepDialog) {
+	a.dialogs.Open(req.Dialog)
+	if due := a.nextDue(a.screenContext()); ui.MatchesStep(req.Step, due) {
+		a.trackStepDialog(req.Dialog, due)
+	}
 }
 
 // nextStepAction returns the action of F4. It offers to admit a waiting guest,

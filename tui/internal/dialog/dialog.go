@@ -54,6 +54,13 @@ func TakesText(d Dialog) bool {
 	return false
 }
 
+// TakesName reports whether d is a picker that also accepts a typed name. d may
+// be nil.
+func TakesName(d Dialog) bool {
+	p, ok := d.(*Pick)
+	return ok && p.freeText != nil
+}
+
 // TakesRows reports whether d currently accepts spreadsheet rows as a paste.
 // That is true of a grid, and of a form whose focused field has several lines.
 func TakesRows(d Dialog) bool {

@@ -40,6 +40,7 @@ type Pick struct {
 	shown           []int // indexes of the matching options, in display order
 	cursor          int   // an index into shown
 	errText         string
+	noMatchRemark   string // see WithNoMatchRemark
 	warnIfNotMember bool   // see WarnIfNotMember
 	warnedAbout     string // the filter text that the user was last warned about
 	private         bool   // see Private
@@ -74,6 +75,13 @@ func (p *Pick) WarnIfNotMember() *Pick {
 func (p *Pick) WithQuery(query string) *Pick {
 	p.filter.setValue(query)
 	p.applyFilter()
+	return p
+}
+
+// WithNoMatchRemark makes the dialog show remark while no option matches. It
+// returns p.
+func (p *Pick) WithNoMatchRemark(remark string) *Pick {
+	p.noMatchRemark = remark
 	return p
 }
 
@@ -226,6 +234,9 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		}
 		return p.chooseSelected()
 	default:
+		if key.Text == "+" && p.freeText != nil && p.filter.value() == "" {
+			break // The user pressed + to open a picker that had already reopened.
+		}
 		p.filter.update(msg)
 		p.applyFilter()
 	}
@@ -299,7 +310,8 @@ func (p *Pick) Keys() (next Key, all []Key) {
 func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	const maxHeight = 30 // in lines; a longer list scrolls
 	noteLines := 1
-	if slices.ContainsFunc(p.options, func(o Option) bool { return o.Note != "" || o.DisabledReason != "" }) {
+	hasNote := func(o Option) bool { return o.Note != "" || o.DisabledReason != "" }
+	if p.noMatchRemark != "" || slices.ContainsFunc(p.options, hasNote) {
 		noteLines = 2
 	}
 	f = dialogFrame(f, 84, min(maxHeight, max(1, len(p.options))+5+noteLines))
@@ -334,6 +346,8 @@ func (p *Pick) remark(f widget.Frame) widget.Span {
 		return widget.Warning.Span("· " + p.options[p.shown[p.cursor]].DisabledReason)
 	case len(p.shown) > 0:
 		return widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
+	case p.noMatchRemark != "":
+		return widget.Warning.Span(p.noMatchRemark)
 	case p.freeText != nil && p.filter.value() != "":
 		return widget.Faint.Span(f.T(text.PickFree))
 	}

@@ -21,7 +21,8 @@ import (
 
 // searchAction returns the action that searches all meetings.
 func (l *List) searchAction() ui.Action {
-	act := ui.Action{Keys: []string{"ctrl+f"}, Name: text.SearchName, Do: l.openSearch}
+	act := ui.Action{Keys: []string{"ctrl+f", ui.AnyLetter}, Name: text.SearchName, DoKey: l.openSearch}
+	act.Do = func() request.Request { return l.openSearch("") }
 	if len(l.Meetings) == 0 {
 		act.DisabledReason = ui.FixedReason(text.ErrNoMeetings)
 	}
@@ -29,11 +30,15 @@ func (l *List) searchAction() ui.Action {
 }
 
 // openSearch returns a request that opens the search dialog immediately and
-// loads the meetings into it in the background, newest year first.
-func (l *List) openSearch() request.Request {
+// loads the meetings into it in the background, newest year first. If key is a
+// letter, it starts the query.
+func (l *List) openSearch(key string) request.Request {
 	newest := slices.Clone(l.Meetings)
 	slices.SortStableFunc(newest, func(a, b meeting.Summary) int { return cmp.Compare(b.Year, a.Year) })
 	s := &searchDialog{total: len(newest), query: dialog.NewSearchInput()}
+	if ui.IsLetter(key) {
+		s.query.Update(tea.PasteMsg{Content: ui.TypedLetter(key)})
+	}
 	return request.Batch{ui.OpenDialog{Dialog: s}, request.Background(s.loadRemainingMeetings(l.records, newest))}
 }
 

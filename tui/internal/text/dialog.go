@@ -14,6 +14,8 @@ var (
 	}
 	PickType   = lang.Text{"gõ để tìm, không cần dấu", "type to find"}
 	PickFirst  = lang.Text{"Hãy chọn một dòng, rồi Enter", "Choose a row, then press Enter"}
+	FindRow    = lang.Text{"tìm trong danh sách", "find in the list"}
+	AddByName  = lang.Text{"gõ tên để thêm", "type a name to add it"}
 	PickNone   = lang.Text{"Không tìm thấy.", "Nothing matches."}
 	PickCount  = lang.Text{"%d trên %d", "%d of %d"}
 	PickNearly = lang.Text{

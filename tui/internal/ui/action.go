@@ -3,8 +3,6 @@ package ui
 import (
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -45,15 +43,6 @@ type Action struct {
 	TakesText bool
 	// Variants replace the action in the palette, if it starts with a choice.
 	Variants []Action
-}
-
-// AnyLetter matches every letter key when it appears in [Action.Keys].
-const AnyLetter = "a…z"
-
-// IsLetter reports whether key names a single letter, with or without Shift.
-func IsLetter(key string) bool {
-	r, size := utf8.DecodeRuneInString(strings.TrimPrefix(key, "shift+"))
-	return size == len(strings.TrimPrefix(key, "shift+")) && unicode.IsLetter(r)
 }
 
 // FindAction returns the first action that is bound to key, and reports whether
@@ -101,9 +90,17 @@ func (a Action) AsStep(step meeting.Due) Action {
 // Repeats reports whether a does the same as next, the action of the next-step
 // key.
 func (a Action) Repeats(next Action) bool {
-	x, y := a.Step, next.Step
-	if x.Duty == "" || x.Duty != y.Duty {
+	if a.Step.Duty == "" || a.Step.Duty != next.Step.Duty {
 		return strings.EqualFold(a.Name[lang.English], next.Name[lang.English])
+	}
+	return MatchesStep(a.Step, next.Step)
+}
+
+// MatchesStep reports whether x describes the step y. A nil field of x matches
+// any value.
+func MatchesStep(x, y meeting.Due) bool {
+	if x.Duty != y.Duty {
+		return false
 	}
 	// A combined ballot paper is a copy of its first vote, so compare IDs.
 	sameRound := x.Round == nil || x.Round.ID == OrZero(y.Round).ID

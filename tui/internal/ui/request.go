@@ -110,8 +110,12 @@ type FollowAgenda struct{}
 // step is about.
 type FollowNominations struct{}
 
-// RunNextStep is a request to run the next step, as F4 does.
-type RunNextStep struct{}
+// OpenStepDialog is a request to open Dialog, which performs Step. If F4 offers
+// that step, leaving the dialog skips it, as if F4 had opened the dialog.
+type OpenStepDialog struct {
+	Dialog dialog.Dialog
+	Step   meeting.Due
+}
 
 // SkipStep is a request to skip the step whose dialog F4 opened last.
 type SkipStep struct{}
@@ -195,7 +199,7 @@ func (FollowAgenda) IsRequest() {}
 func (FollowNominations) IsRequest() {}
 
 // IsRequest implements [request.Request].
-func (RunNextStep) IsRequest() {}
+func (OpenStepDialog) IsRequest() {}
 
 // IsRequest implements [request.Request].
 func (SkipStep) IsRequest() {}

@@ -17,7 +17,8 @@ import (
 // guestActions returns the actions of the guests tab.
 func (a *Screen) guestActions(c *ui.Context) []ui.Action {
 	id := func(i int) meeting.ID { return c.Meeting.Guests[i].ID }
-	moves := a.guests.MoveActions(c, len(c.Meeting.Guests))
+	moves := append(a.guests.MoveActions(c, len(c.Meeting.Guests)),
+		ui.FindRowAction(c, &a.guests, c.Meeting.Guests, func(g meeting.Guest) string { return g.Person.String() }))
 	probe := meeting.Guest{ID: "probe", Person: meeting.Person{Name: "?"}}
 	add := ui.DialogAction([]string{"+"}, text.GuestAdd, c.CheckFunc(meeting.GuestAdded{Guest: probe}),
 		func() dialog.Dialog { return GuestForm(c) })
@@ -59,7 +60,8 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 	roles := c.Meeting.Roles()
 	sorted := c.Meeting.With(roles...)
 	id := func(i int) meeting.ID { return sorted[i].ID }
-	moves := a.officers.MoveActions(c, len(sorted))
+	moves := append(a.officers.MoveActions(c, len(sorted)),
+		ui.FindRowAction(c, &a.officers, sorted, func(o meeting.Officer) string { return o.Person.String() }))
 	add := ui.DialogAction(
 		[]string{"+"}, text.OfficerAdd,
 		c.CheckFunc(meeting.OfficerAdded{

@@ -2,7 +2,6 @@ package attendance
 
 import (
 	"slices"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -78,9 +77,11 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	}
 	importFile := people.ImportAction(c)
 	typeList := ui.DialogAction(nil, text.MembersList, canAdd, func() dialog.Dialog { return MemberListForm(c) })
+	find := ui.LetterAction(text.FindName, func() *dialog.Pick { return a.findMemberPicker(c) })
 	if len(c.Meeting.Units) == 0 {
-		return append([]ui.Action{add, importFile, typeList}, moves...)
+		return append([]ui.Action{add, importFile, typeList, find}, moves...)
 	}
+	find.HideFromHelp = false // it is the quickest way through a roll call
 
 	u := c.Meeting.Units[a.members.Index]
 	unmarked := people.MemberIDs(people.UnmarkedMembers(c))
@@ -91,12 +92,6 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 		c.CheckFunc(meeting.SubstituteNamed{Unit: u.ID, Person: probePerson}),
 		func() dialog.Dialog { return a.statusPicker(c, u) },
 	)
-	find := ui.Action{
-		Keys:  []string{ui.AnyLetter},
-		Name:  text.FindName,
-		DoKey: func(key string) request.Request { return ui.OpenDialog{Dialog: a.findMemberPicker(c, key)} },
-		Do:    func() request.Request { return ui.OpenDialog{Dialog: a.findMemberPicker(c, "")} },
-	}
 	edit := ui.DialogAction(
 		[]string{"ctrl+e"}, text.UnitEdit,
 		c.CheckFunc(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: u.ID, Name: u.Name + "."}}),
@@ -114,9 +109,8 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 }
 
 // findMemberPicker returns a dialog that moves the cursor to a member, found by
-// its own or its attendee's name. firstKey, if not empty, is the letter key
-// that starts the search.
-func (a *Screen) findMemberPicker(c *ui.Context, firstKey string) dialog.Dialog {
+// its own or its attendee's name.
+func (a *Screen) findMemberPicker(c *ui.Context) *dialog.Pick {
 	options := make([]dialog.Option, len(c.Meeting.Units))
 	for i, u := range c.Meeting.Units {
 		options[i] = dialog.Option{
@@ -129,7 +123,7 @@ func (a *Screen) findMemberPicker(c *ui.Context, firstKey string) dialog.Dialog 
 			}),
 		}
 	}
-	return dialog.NewPick(c.T(text.FindName), options, nil).WithQuery(strings.TrimPrefix(firstKey, "shift+"))
+	return dialog.NewPick(c.T(text.FindName), options, nil)
 }
 
 // statusPicker returns a dialog that sets the attendance status of u, corrects

@@ -18,7 +18,8 @@ import (
 // directiveActions returns the actions of the directives tab. The tab lists all
 // assigned work, including commitments and work left by earlier meetings.
 func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
-	moves := d.directives.MoveActions(c, len(c.Meeting.Directives))
+	moves := append(d.directives.MoveActions(c, len(c.Meeting.Directives)),
+		ui.FindRowAction(c, &d.directives, c.Meeting.Directives, func(x *meeting.Directive) string { return x.Text }))
 	canAdd := func() error {
 		probe := meeting.NewDirective{ID: "probe", Text: "?"}
 		if c.Meeting.Check(carryOverPayload(probe, "?"), c.Now) == nil {

@@ -110,7 +110,10 @@ func (d *Screen) Page(c *ui.Context) widget.Page {
 
 // decisionActions returns the actions of the decisions tab.
 func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
-	moves := d.decisions.MoveActions(c, len(c.Meeting.Decisions))
+	moves := append(d.decisions.MoveActions(c, len(c.Meeting.Decisions)),
+		ui.FindRowAction(c, &d.decisions, c.Meeting.Decisions, func(x *meeting.Decision) string {
+			return paper.DecisionText(c.Meeting, x)
+		}))
 	probe := meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "probe", Year: 2000, Head: meeting.Person{Name: "?"}}}
 	if current := c.Meeting.Heads; current != nil {
 		probe.Heads = *current
@@ -259,7 +262,8 @@ func formatStrikeReason(c *ui.Context, d *meeting.Decision) string {
 // pledgeActions returns the actions of the pledge tab. Recording a member's
 // signature moves the cursor to the next member.
 func (d *Screen) pledgeActions(c *ui.Context) []ui.Action {
-	moves := d.pledge.MoveActions(c, len(c.Meeting.Units))
+	moves := append(d.pledge.MoveActions(c, len(c.Meeting.Units)),
+		ui.FindRowAction(c, &d.pledge, c.Meeting.Units, (*meeting.Unit).Label))
 	if len(c.Meeting.Units) == 0 {
 		return append([]ui.Action{setup.PledgeAction(c)}, moves...)
 	}

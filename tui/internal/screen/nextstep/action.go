@@ -251,15 +251,14 @@ func putMotionStep(c *ui.Context, due meeting.Due) (lang.Text, handler) {
 	return c.Literal(text.DueMotion, question), func() request.Request { return vote.PutItemMotion(c, due.Item) }
 }
 
-// nominateStep returns the step that nominates a candidate for t and then runs
-// the next step.
+// nominateStep returns the step that nominates candidates for t.
 func nominateStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
 	label := text.DueNominate
 	if len(t.Nominees) > 0 {
 		label = text.DueMore
 	}
 	show := ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}
-	pick := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t, ui.RunNextStep{}) })
+	pick := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t) })
 	return c.Literal(label, t.Name), requestHandler(request.Batch{show, pick})
 }
 

@@ -78,7 +78,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	t := n.SelectedTitle(c.Meeting)
 	if t == nil {
 		newTitle.Keys = []string{"+", "ctrl+o"}
-		return []ui.Action{newTitle}
+		return []ui.Action{newTitle, ui.FindRowAction(c, &n.cursor, nil, c.Meeting.NomineeName)}
 	}
 	probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
 	moves := append(n.cursor.MoveActions(c, len(t.Nominees)), n.tabs.MoveActions(titleNames(c.Meeting))...)
@@ -87,12 +87,13 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	if t.Closed {
 		toggleList = c.RecordAction([]string{"space"}, text.NominationsReopen, meeting.NominationsReopened{Title: t.ID})
 	}
-	actions := []ui.Action{
-		ui.DialogAction([]string{"+"}, text.Nominate, c.CheckFunc(probe), func() dialog.Dialog {
-			return NomineePicker(c, t)
-		}).AsStep(meeting.Due{Duty: meeting.Nominate, Title: t}),
-		toggleList,
-	}
+	nominate := ui.DialogAction([]string{"+"}, text.Nominate, c.CheckFunc(probe), func() dialog.Dialog {
+		return NomineePicker(c, t)
+	}).AsStep(meeting.Due{Duty: meeting.Nominate, Title: t})
+	letters := ui.AddByNameAction(c, nominate, func() *dialog.Pick { return NomineePicker(c, t) }, func() *dialog.Pick {
+		return ui.RowPicker(c, &n.cursor, t.Nominees, c.Meeting.NomineeName)
+	})
+	actions := []ui.Action{nominate, letters, toggleList}
 	if len(t.Nominees) > 0 {
 		selected := t.Nominees[n.cursor.Index]
 		removed := meeting.NomineeRemoved{Title: t.ID, Nominee: selected.ID}
@@ -214,9 +215,8 @@ func (n *Screen) eligibilityActions(c *ui.Context, t *meeting.Title, nom *meetin
 }
 
 // NomineePicker returns a dialog that nominates a member, or a person whose
-// name is typed, for t. If a request is passed in then, it is handled after the
-// nomination is saved.
-func NomineePicker(c *ui.Context, t *meeting.Title, then ...request.Request) dialog.Dialog {
+// name is typed, for t. It opens again after each nomination is saved.
+func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 	var opts []dialog.Option
 	scored := scores.RankingByMember(c.Meeting)
 	for _, u := range c.Meeting.Units {
@@ -224,7 +224,7 @@ func NomineePicker(c *ui.Context, t *meeting.Title, then ...request.Request) dia
 		opts = append(opts, dialog.Option{
 			Label: u.Name, Detail: nomineePickerDetail(c, t, scored, u.ID), PrivateDetail: people.NamesakeDetail(c, u),
 			DisabledReason: c.RefusalText(meeting.Nominated{Title: t.ID, NewNominee: nom}),
-			Result:         ui.BuildDialog(func() dialog.Dialog { return proposerForm(c, t, nom, u.Name, then...) }),
+			Result:         ui.BuildDialog(func() dialog.Dialog { return proposerForm(c, t, nom, u.Name) }),
 		})
 	}
 	title := c.T(text.Nominate) + ": " + t.Name
@@ -232,16 +232,14 @@ func NomineePicker(c *ui.Context, t *meeting.Title, then ...request.Request) dia
 		title += " · " + c.T(text.NominatedSoFar, n, c.Meeting.NomineeName(t.Nominees[n-1]))
 	}
 	return dialog.NewPick(title, opts, func(typed string) request.Request {
-		return ui.OpenDialog{Dialog: proposerForm(c, t, meeting.NewNominee{ID: c.NewID(), Name: typed}, typed, then...)}
+		return ui.OpenDialog{Dialog: proposerForm(c, t, meeting.NewNominee{ID: c.NewID(), Name: typed}, typed)}
 	}).WarnIfNotMember().StartAtEnabled()
 }
 
 // proposerForm returns a form that asks who proposes nom for t, and records the
 // nomination. label is the nominee's name. The form warns if the nominee has
 // already won another office.
-func proposerForm(
-	c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label string, then ...request.Request,
-) dialog.Dialog {
+func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label string) dialog.Dialog {
 	warning := OfficeHolderWarning(c, t, meeting.Candidate{Name: label, Unit: nom.Unit})
 	fields := []dialog.Field{
 		people.PresentMemberField(c,
@@ -250,7 +248,16 @@ func proposerForm(
 	return c.NewForm(c.T(text.Nominate)+": "+label, fields, func(v []string) (meeting.Body, error) {
 		nom.By = v[0]
 		return meeting.Nominated{Title: t.ID, NewNominee: nom}, nil
-	}, then...)
+	}, nominateAnother(t.ID))
+}
+
+// nominateAnother returns the request that asks for a further nominee for the
+// election or award id.
+func nominateAnother(id meeting.ID) ui.WithContext {
+	return func(c *ui.Context) request.Request {
+		t := c.Meeting.Title(id)
+		return ui.OpenStepDialog{Dialog: NomineePicker(c, t), Step: meeting.Due{Duty: meeting.Nominate, Title: t}}
+	}
 }
 
 // Page returns the list of candidates for the selected election.

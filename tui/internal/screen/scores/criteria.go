@@ -16,7 +16,8 @@ import (
 // the whole new list of criteria.
 func (s *Screen) criteriaActions(c *ui.Context) []ui.Action {
 	n := len(c.Meeting.Criteria)
-	moves := s.criteria.MoveActions(c, n)
+	moves := append(s.criteria.MoveActions(c, n),
+		ui.FindRowAction(c, &s.criteria, c.Meeting.Criteria, func(x meeting.Criterion) string { return x.Name }))
 	probe := append(slices.Clone(c.Meeting.Criteria), meeting.Criterion{ID: "probe", Name: "?"})
 	add := ui.DialogAction([]string{"+"}, text.CriterionAdd, c.CheckFunc(meeting.CriteriaSet{Criteria: probe}),
 		func() dialog.Dialog { return criterionForm(c, n) })

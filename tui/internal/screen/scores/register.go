@@ -28,7 +28,10 @@ func allRegistrations(m *meeting.Meeting) []*meeting.Registration {
 // off, restore and remove entries.
 func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 	entries := allRegistrations(c.Meeting)
-	moves := s.register.MoveActions(c, len(entries))
+	moves := append(s.register.MoveActions(c, len(entries)),
+		ui.FindRowAction(c, &s.register, entries, func(r *meeting.Registration) string {
+			return ui.JoinParts(c.Meeting.RegisteredName(r), c.Meeting.Title(r.Title).Name)
+		}))
 	t := s.selectedAward(c, entries)
 	if t == nil {
 		add := ui.Action{Keys: []string{"+"}, Name: text.RegisterAdd, DisabledReason: ui.FixedReason(text.ErrNoTitles)}

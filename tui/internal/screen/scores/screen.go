@@ -86,7 +86,28 @@ func (s *Screen) rankingActions(c *ui.Context) []ui.Action {
 		enter("enter", text.ScoresCrossed, meeting.CrossChecked),
 		enter("ctrl+e", text.ScoresSelf, meeting.SelfScored),
 		people.ImportAction(c),
+		ui.LetterAction(text.FindRow, func() *dialog.Pick {
+			return ui.RowPicker(c, &s.ranking, membersByRank(c.Meeting, c.Meeting.Ranking()), (*meeting.Unit).Label)
+		}),
 	}, s.ranking.MoveActions(c, len(c.Meeting.Units))...)
+}
+
+// membersByRank returns the members of m in the order of ranking, followed by
+// those that have no rank. It returns nil if ranking is empty.
+func membersByRank(m *meeting.Meeting, ranking []meeting.Ranked) []*meeting.Unit {
+	if len(ranking) == 0 {
+		return nil
+	}
+	units, ranked := make([]*meeting.Unit, 0, len(m.Units)), make(map[meeting.ID]bool, len(ranking))
+	for _, r := range ranking {
+		units, ranked[r.Unit.ID] = append(units, r.Unit), true
+	}
+	for _, u := range m.Units {
+		if !ranked[u.ID] {
+			units = append(units, u)
+		}
+	}
+	return units
 }
 
 // checkCanEnterScores returns the reason why scores cannot be entered now, or
@@ -251,15 +272,7 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 	case len(ranking) == 0:
 		return c.EmptyPage(p, text.ScoresNone)
 	}
-	scored, units := RankingByMember(c.Meeting), make([]*meeting.Unit, 0, len(c.Meeting.Units))
-	for _, r := range ranking {
-		units = append(units, r.Unit)
-	}
-	for _, u := range c.Meeting.Units {
-		if _, ok := scored[u.ID]; !ok {
-			units = append(units, u)
-		}
-	}
+	scored, units := RankingByMember(c.Meeting), membersByRank(c.Meeting, ranking)
 	p.Summary.Text = c.T(text.ScoresOf, len(ranking), len(units))
 	if len(ranking) < len(units) {
 		p.Summary.Outcome = widget.Warning.Span("! " + c.T(text.ScoresLack, len(units)-len(ranking)))

@@ -40,12 +40,15 @@ func speechID(c *ui.Context, i int) meeting.ID { return c.Meeting.Speeches[i].ID
 
 // Actions returns the actions for the queue and the selected speaker.
 func (s *Screen) Actions(c *ui.Context) []ui.Action {
-	moves := s.cursor.MoveActions(c, len(c.Meeting.Speeches))
 	add := ui.DialogAction(
 		[]string{"+"}, text.SpeechAdd,
 		c.CheckFunc(meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "probe", Speaker: "?"}}),
 		func() dialog.Dialog { return Picker(c) },
 	).AsStep(meeting.Due{Duty: meeting.QueueSpeaker})
+	letters := ui.AddByNameAction(c, add, func() *dialog.Pick { return Picker(c) }, func() *dialog.Pick {
+		return ui.RowPicker(c, &s.cursor, c.Meeting.Speeches, func(sp *meeting.Speech) string { return sp.Speaker })
+	})
+	moves := append(s.cursor.MoveActions(c, len(c.Meeting.Speeches)), letters)
 	if len(c.Meeting.Speeches) == 0 {
 		return append([]ui.Action{add}, moves...)
 	}
@@ -110,7 +113,7 @@ func (s *Screen) pauseOrResumeAction(c *ui.Context, sp *meeting.Speech) ui.Actio
 
 // Picker returns a dialog that adds a speaker to the queue. It offers the
 // members, or their substitutes, and the guests, and accepts any typed name.
-func Picker(c *ui.Context) dialog.Dialog {
+func Picker(c *ui.Context) *dialog.Pick {
 	const defaultSeconds = 300 // five minutes, the usual limit of a speech
 	var opts []dialog.Option
 	addOption := func(label, detail, phone string, n meeting.NewSpeech) {

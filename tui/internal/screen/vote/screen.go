@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
@@ -238,7 +239,21 @@ func (v *Screen) Actions(c *ui.Context) []ui.Action {
 	if r != nil && v.CapturesDigits(c) && awaitsEntry(r) && !v.IsMarkingPaper(c) {
 		actions = append(actions, v.startEntryAction(r))
 	}
+	if r == nil || r.State != meeting.Open { // a stray letter must not interrupt a count
+		actions = append(actions, ui.LetterAction(text.FindRow, func() *dialog.Pick { return v.findVotePicker(c) }))
+	}
 	return actions
+}
+
+// findVotePicker returns a dialog that selects a row in the list of votes.
+func (v *Screen) findVotePicker(c *ui.Context) *dialog.Pick {
+	var options []dialog.Option
+	for i, item := range v.listItems(c) {
+		label, _, _ := describeListItem(c, item)
+		show := request.Batch{ui.GoTo{Screen: ui.VoteScreen}, request.Call(func() { v.cursor.Index = i })}
+		options = append(options, dialog.Option{Label: name.Normalize(label), Result: show})
+	}
+	return dialog.NewPick(c.T(text.FindRow), options, nil)
 }
 
 // startEntryAction returns the action that lets a digit start the count of r:

@@ -45,7 +45,7 @@ func (v *Screen) settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Ro
 		Result:         ui.OpenDialog{Dialog: OpenRoundForm(c, t, nextRound, true)},
 	}}
 	if !t.Closed { // nominations are open, and come before a further round
-		nominate := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t, ui.RunNextStep{}) })
+		nominate := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t) })
 		options[0] = dialog.Option{
 			Label:  c.T(text.DueMore, t.Name),
 			Result: request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, nominate},

@@ -208,5 +208,5 @@ func TestNextStep_RepeatsSkippedNominations(t *testing.T) {
 	s.Press("f4", "esc").WantText(text.DueNominate, "Bằng khen")
 	s.Press("+", "thanh tra", "enter", "enter")
 	s.Assert(len(s.M().Titles[1].Nominees) == 1, "+ has added to another list")
-	s.Press("esc", "f4", "esc", "f4").WantText(text.DueNominate, "Cờ thi đua Ngành")
+	s.Press("esc", "f4").WantText(text.DueNominate, "Cờ thi đua Ngành")
 }

@@ -176,8 +176,8 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				votes := 1
 				if len(s.M().Titles) > 0 {
 					votes = 2
-					s.Press("4", "home", "+", "enter", "enter", "+", "enter", "enter", "space", "5", "esc", "home",
-						"enter", "enter", "enter", "enter")
+					s.Press("4", "home", "+", "enter", "enter", "+", "enter", "enter", "esc", "space", "5", "esc",
+						"home", "enter", "enter", "enter", "enter")
 					for range 5 { // papers
 						s.Press("1", "enter", "f9")
 						checkNoMatch(t, forbidden, "count", s.Screen())

@@ -160,14 +160,16 @@ func TestQuickEnter_KeepsNextNameOutOfForm(t *testing.T) {
 }
 
 // A third Enter would otherwise choose the first member in the reopened picker.
-func TestQuickEnter_ChoosesNobodyUnseen(t *testing.T) {
-	s := story.Open(t, openNominations(1)).Press("4")
-	s.Type(s.M().Units[3].Name)
-	for range 3 {
-		s.Advance(120 * time.Millisecond)
-		s.Program.Press("enter")
+func TestExtraEnter_ChoosesNobodyUnseen(t *testing.T) {
+	for _, pause := range []time.Duration{120 * time.Millisecond, time.Second} {
+		s := story.Open(t, openNominations(1)).Press("4")
+		s.Type(s.M().Units[3].Name)
+		for range 3 {
+			s.Advance(pause)
+			s.Program.Press("enter")
+		}
+		s.Assert(isPicking(s) && len(nomineeIDs(s)) == 2, "after %v, the third Enter has chosen a member", pause)
 	}
-	s.Assert(isPicking(s) && len(nomineeIDs(s)) == 2, "the third Enter has chosen a member")
 }
 
 func TestHeldEnter_DoesNotSaveFormItOpened(t *testing.T) {

@@ -130,7 +130,7 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 				checkScreens("agenda")
 				s.Press("1", "enter")
 			}
-			s.Press("4", "+", "enter", "enter", "+", "enter", "enter", "space")
+			s.Press("4", "+", "enter", "enter", "+", "enter", "enter", "esc", "space")
 			checkScreens("nominations")
 			s.Press("5", "enter", "enter", "enter", "enter")
 			for range 3 { // papers

@@ -213,7 +213,7 @@ func (s *secretary) nominate(query, by string) {
 	s.t.Helper()
 	s.pickFromList("+", query)
 	s.typeText(by)
-	s.press("enter")
+	s.press("enter", "esc") // the picker reopens for the next name
 }
 
 // issuePapers records that n ballot papers were handed out.

@@ -220,9 +220,6 @@ func (w *witness) nominateCandidates() {
 		w.Press(n.name, "enter")
 		w.Fill(n.by)
 		w.nominees = append(w.nominees, n)
-		if !w.useF4 {
-			w.Press("+")
-		}
 	}
 	w.Press("esc", "home")
 	for i := range w.nominees {

@@ -132,7 +132,7 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 	s = story.Open(t, story.Begun(5, 5)) // Moving the cursor keeps the text as typed.
 	s.Press("4", "+", "enter", "thanh tra", "left", "enter")
 	s.Assert(s.M().Title(story.MinistryAward).Nominees[0].By == "thanh tra", "the text was resolved to a member")
-	s.Press("3", "+", "enter", "up", "thanh tra")
+	s.Press("esc", "3", "+", "enter", "up", "thanh tra")
 	s.Press("tab") // Leaving any other name field also accepts the match.
 	s.WantRow("Thanh tra Bộ", text.Speaker[lang.Vietnamese])
 }

@@ -45,6 +45,7 @@ type Pick struct {
 	warnedAbout     string // the filter text that the user was last warned about
 	private         bool   // see Private
 	privateText     bool   // see PrivateText
+	reopened        bool   // see Reopened
 	moved           bool   // the user has moved the cursor
 }
 
@@ -82,6 +83,13 @@ func (p *Pick) WithQuery(query string) *Pick {
 // returns p.
 func (p *Pick) WithNoMatchRemark(remark string) *Pick {
 	p.noMatchRemark = remark
+	return p
+}
+
+// Reopened declares that the dialog opens by itself, to take a further name.
+// Enter then chooses nothing until the user types or moves. It returns p.
+func (p *Pick) Reopened() *Pick {
+	p.reopened = true
 	return p
 }
 
@@ -214,6 +222,9 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		return false, nil
 	}
 	p.errText = ""
+	if p.filterStrayKey(f, key.String()) {
+		return false, nil
+	}
 	page := max(1, f.H-7)
 	switch key.String() {
 	case "esc":
@@ -234,13 +245,27 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		}
 		return p.chooseSelected()
 	default:
-		if key.Text == "+" && p.freeText != nil && p.filter.value() == "" {
-			break // The user pressed + to open a picker that had already reopened.
-		}
 		p.filter.update(msg)
 		p.applyFilter()
 	}
 	return false, nil
+}
+
+// filterStrayKey reports whether to ignore key because the dialog has reopened
+// by itself and is untouched. Enter is then one press too many, and + asks for
+// the dialog that is open already.
+func (p *Pick) filterStrayKey(f widget.Frame, key string) bool {
+	switch {
+	case !p.reopened || p.moved || p.filter.value() != "":
+		return false
+	case key == "enter":
+		p.errText = f.T(text.PickFirst)
+	case key == "+":
+		p.reopened = false
+	default:
+		return false
+	}
+	return true
 }
 
 // warning returns the warning to show before Enter accepts a probable

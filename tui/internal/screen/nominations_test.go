@@ -38,10 +38,10 @@ func TestNominations_AcceptNonMember(t *testing.T) {
 	s.Assert(n.Name == "Chuyên viên Phòng Thi đua" && n.Unit == "", "the nominee is %+v", n)
 }
 
-// An extra Enter after a nomination asks why the candidate is ineligible. The
+// A stray Enter on a candidate asks why the candidate is ineligible. The
 // keys for the next nomination must not be accepted as the reason.
 func TestNominations_StrayKeysRejectedAsReason(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "enter", "enter", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "enter", "enter", "esc", "enter")
 	s.WantNoEvents(func() { s.Type("+thanh tra"); s.Press("enter") })
 	s.WantError(meeting.ErrReason)
 }
@@ -84,7 +84,7 @@ func TestNominations_Corrected(t *testing.T) {
 
 	s = story.Open(t, story.Begun(5, 5)).Press("4", "+", "enter")
 	s.Fill("")
-	s.Press("ctrl+e", "enter")
+	s.Press("esc", "ctrl+e", "enter")
 	s.Fill("tự ứng cử")
 	s.WantError(text.ErrNoMember, "tự ứng cử")
 	s.Press("enter", "hop tac", "ctrl+s")

@@ -196,7 +196,7 @@ func TestNominations_TopScorersExcludeStruckOut(t *testing.T) {
 	s.WantRow("Vụ Tổ chức cán bộ", "bị loại khi đăng ký: chậm nộp")
 	s.Press("enter")
 	s.Fill("")
-	s.Press("end")
+	s.Press("esc", "end")
 	s.Want("Bị loại khi đăng ký: chậm nộp báo cáo quá 30 ngày")
 }
 

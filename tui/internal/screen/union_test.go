@@ -85,8 +85,8 @@ func TestUnion_OffersOnlyUnionRules(t *testing.T) {
 	s := story.Open(t, unionCongress(13)).Press("4", "right", "ctrl+r")
 	s.Want("Đại hội công đoàn")
 	s.WantNot("Hội đồng", "Kiểm sát")
-	s.Press("esc", "+", "An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "space", "5", "end", "enter", "ctrl+s",
-		"f4", "ctrl+s")
+	s.Press("esc", "+", "An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "esc", "space", "5", "end", "enter",
+		"ctrl+s", "f4", "ctrl+s")
 	s.EnterPapers("1", "1", "1", "2", "2", "2")
 	s.Press("f4", "enter", "enter")
 	s.Want(text.Capitalise(text.Ways[meeting.LeaveOpen][0]))

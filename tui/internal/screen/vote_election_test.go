@@ -174,7 +174,7 @@ func TestElection_WarnsOfSecondOffice(t *testing.T) {
 		s.Want(warning)
 		s.Press("enter")
 		s.Want("Ada Brook " + warning)
-		s.Press("ctrl+s", "space")
+		s.Press("ctrl+s", "esc", "space")
 		if l == lang.Vietnamese { // a Vietnamese meeting votes even on an unopposed candidate
 			countNextBallot(s, "1", "1", "1", "1", "1", "1")
 		}

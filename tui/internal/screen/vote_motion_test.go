@@ -135,7 +135,7 @@ func TestElection_WinnerReportedAsElected(t *testing.T) {
 		s.Type(who)
 		s.Press("enter", "enter")
 	}
-	s.Press("space", "5", "end", "enter")
+	s.Press("esc", "space", "5", "end", "enter")
 	s.Fill("0")
 	s.Press("enter", "enter")
 	s.EnterPapers("1", "1", "1", "1", "2")

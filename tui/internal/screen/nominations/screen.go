@@ -256,7 +256,8 @@ func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label
 func nominateAnother(id meeting.ID) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		t := c.Meeting.Title(id)
-		return ui.OpenStepDialog{Dialog: NomineePicker(c, t), Step: meeting.Due{Duty: meeting.Nominate, Title: t}}
+		step := meeting.Due{Duty: meeting.Nominate, Title: t}
+		return ui.OpenStepDialog{Dialog: NomineePicker(c, t).Reopened(), Step: step}
 	}
 }
 

@@ -87,9 +87,9 @@ func cloneBackend(d *story.Backend) *story.Backend {
 }
 
 // BenchmarkKey measures the time from a key press until its frame is on the
-// virtual terminal. It moves the cursor on each screen, and enters ballot
-// papers. The "work" metrics cover only the update and the drawing, without the
-// terminal.
+// virtual terminal. It moves the cursor on each screen and in the control strip,
+// and enters ballot papers. The "work" metrics cover only the update and the
+// drawing, without the terminal.
 func BenchmarkKey(b *testing.B) {
 	for _, size := range []struct{ units, events int }{{13, 200}, {5000, 100_000}} {
 		b.Run(fmt.Sprintf("units=%d/events=%d", size.units, size.events), func(b *testing.B) {
@@ -112,6 +112,7 @@ func BenchmarkKey(b *testing.B) {
 				{"nominations", []string{"4"}, []string{"down", "up"}},
 				{"papers", []string{"5", "end", "up", "enter"}, []string{"1", "2", "enter"}},
 				{"minutes", []string{"7"}, []string{"down", "up"}},
+				{"strip", []string{"2", "f9"}, []string{"down", "up"}},
 			} {
 				b.Run(at.name, func(b *testing.B) { benchKeys(b, cloneBackend(d), now, at.to, at.keys) })
 			}

@@ -169,6 +169,8 @@ func (a *App) stripOffers(c *ui.Context) (step string, hints []keyHint) {
 func (a *App) stripKeyHints(s widget.Strip, hints []keyHint, width int) (row string) {
 	if s.Keys != nil {
 		hints = slices.DeleteFunc(hints, func(h keyHint) bool { return !slices.Contains(s.Keys, h.key) })
+		rank := func(h keyHint) int { return slices.Index(s.Keys, h.key) }
+		slices.SortFunc(hints, func(x, y keyHint) int { return cmp.Compare(rank(x), rank(y)) })
 	}
 	if s.IsPrivate() {
 		reveal := keyHint{key: revealKey, name: text.StripReveal}

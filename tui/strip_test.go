@@ -90,7 +90,7 @@ func TestStrip_NamesNobodyUntilSecretaryTypes(t *testing.T) {
 	s.Assert(!strings.Contains(s.Strip(), "Văn phòng"), "the strip suggests a member")
 	s.Press("quoc te").WantStrip("1/2", "[Vụ Hợp tác quốc tế]", "Vụ Pháp luật quốc tế")
 	wantCursorAfter(s, "› quoc te")
-	s.Press("down").WantStrip("2/2", "[Vụ Pháp luật quốc tế]")
+	s.Press("down").WantStrip("2/2", "[Vụ Pháp luật quốc tế]", "↑ Vụ Hợp tác quốc tế")
 	s.Press("enter", "thanh tra").WantStrip("› thanh tra", "Thanh tra Bộ")
 	s.Press("enter").WantRoomOnTop("nominees", "1 Vụ Pháp luật quốc tế")
 }
@@ -194,7 +194,22 @@ func TestStrip_ShowsMarksOfOpenCount(t *testing.T) {
 	s.WantStrip("phiếu 1/5", text.PaperValidOf.In(lang.Vietnamese, 2, 2))
 	wantCursorAfter(s, "› 1 3")
 	s.Press("2").WantStrip("1 2 3", "✗")
-	s.Press("2", "enter").WantStrip("phiếu 2/5", "1 3 ✓")
+	s.Press("2", "enter").WantStrip("phiếu 2/5", "1 3 ✓", "Ctrl+X")
+}
+
+// The question covers the bottom of the slide, where the votes may be.
+func TestStrip_RepeatsVotesOnMotionBeforeDeclaring(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "ctrl+s", "3 2", "f4")
+	s.WantStrip(text.DeclareQuestion[lang.Vietnamese])
+	s.Want("Được 3 (60%). Không đồng ý 2")
+}
+
+func TestStrip_OmitsOvertimeUndoHintAndScript(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("1")
+	s.WaitMinutes(25)
+	secretaryOnly := []string{"/ 10:00", "chậm", "Ctrl+Z", "CHỦ TRÌ NÓI"}
+	s.Want(secretaryOnly...)
+	s.Press("f9").WantNot(secretaryOnly...)
 }
 
 func TestStrip_NamesNoWinnerBeforeSlide(t *testing.T) {

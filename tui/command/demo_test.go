@@ -141,5 +141,6 @@ func (s *secretary) followTableRow(row string) {
 // offers reports whether the next step begins with label. The strip has the
 // answer to a question in its second row instead.
 func (s *secretary) offers(label string) bool {
-	return strings.Contains(s.term.Screen(), " F4  "+label) || (s.mirrored && strings.HasPrefix(s.strip()[1], " "+label))
+	inStrip := s.mirrored && strings.HasPrefix(s.strip()[1], " "+label)
+	return inStrip || strings.Contains(s.term.Screen(), " F4  "+label)
 }

@@ -140,7 +140,7 @@ func withoutQuotations(message string) string {
 	return out.String()
 }
 
-// Strip shows the filter, the selected match, and as many later matches as fit.
+// Strip shows the filter, the selected match, and as many other matches as fit.
 // A list of members shows no name until the user types or moves, because the
 // audience would take the first name for a suggestion.
 func (p *Pick) Strip(f widget.Frame) widget.Strip {
@@ -162,8 +162,9 @@ func (p *Pick) Strip(f widget.Frame) widget.Strip {
 	return s
 }
 
-// addMatches adds the selected option and those after it to s. If the selected
-// option does not fit, the message repeats it in full.
+// addMatches adds the selected option to s, then those after it, and then those
+// before it, each marked with an arrow. If the selected option does not fit, the
+// message repeats it in full.
 func (p *Pick) addMatches(f widget.Frame, s *widget.Strip) {
 	if len(p.shown) == 0 {
 		return
@@ -182,11 +183,11 @@ func (p *Pick) addMatches(f widget.Frame, s *widget.Strip) {
 	if detail := p.options[selected].Detail; detail != "" {
 		s.Line += " " + f.RenderTone(widget.Plain, detail)
 	}
-	for _, i := range p.shown[p.cursor+1:] {
-		if widget.Width(s.Line) >= width {
-			break
-		}
-		s.Line += f.Theme.Dim.Render(" · " + label(i))
+	for at := p.cursor + 1; at < len(p.shown) && widget.Width(s.Line) < width; at++ {
+		s.Line += f.Theme.Dim.Render(" · " + label(p.shown[at]))
+	}
+	for at := p.cursor - 1; at >= 0 && widget.Width(s.Line) < width; at-- {
+		s.Line += f.Theme.Dim.Render("  ↑ " + label(p.shown[at]))
 	}
 }
 

@@ -30,8 +30,8 @@ type Strip struct {
 	Input *StripInput // the text being edited; nil if there is none
 	Line  string      // follows Input and is truncated to fit; may be styled
 
-	// Keys names the only keys to list. If it is nil, the application
-	// lists all the keys of the dialog or screen that fit.
+	// Keys names the only keys to list, the most important first. If it is nil,
+	// the application lists all the keys of the dialog or screen that fit.
 	Keys []string
 
 	// Message is an error or a question. It is drawn above the strip, over the
@@ -157,18 +157,10 @@ func (s Strip) MessageRows(f Frame, page int) (rows []string, pageCount int) {
 	return Paginate(f, rows, f.H, page)
 }
 
-// Strip describes p in a strip whose title begins with name. The title also has
-// the selected tab and the main text of the summary. The second row is the
-// selected row of the list, or the message of an empty list.
+// Strip describes p, the page of the screen called name, in a strip. The second
+// row is the selected row of the list, or the message of an empty list.
 func (p Page) Strip(f Frame, name string) Strip {
-	parts := []string{name, "", p.Summary.Text, p.Summary.Outcome.Text}
-	if len(p.Tabs) > 0 {
-		parts[1] = p.Tabs[p.Tab]
-	}
-	if strings.HasPrefix(parts[1], name) {
-		parts = parts[1:]
-	}
-	s := Strip{Title: strings.Join(slices.DeleteFunc(parts, isEmpty), " · ")}
+	s := Strip{Title: p.stripTitle(f, name)}
 	switch list := p.List; {
 	case p.DrawBody != nil:
 		return DocumentStrip(f, s.Title)
@@ -180,6 +172,22 @@ func (p Page) Strip(f Frame, name string) Strip {
 		}
 	}
 	return s
+}
+
+// stripTitle returns name, the selected tab and the main text of the summary. It
+// omits name if the tab repeats it, or if there is a tab and space is short.
+func (p Page) stripTitle(f Frame, name string) string {
+	const statusWidth = 26 // cells for the position, a badge and the time
+	join := func(parts ...string) string { return strings.Join(slices.DeleteFunc(parts, isEmpty), " · ") }
+	summary := join(p.Summary.Text, p.Summary.Outcome.Text)
+	if len(p.Tabs) == 0 {
+		return join(name, summary)
+	}
+	tab := p.Tabs[p.Tab]
+	if full := join(name, tab, summary); !strings.HasPrefix(tab, name) && Width(full) <= f.W-statusWidth {
+		return full
+	}
+	return join(tab, summary)
 }
 
 // cursorLine returns the cells of the cursor row on one line, each after the

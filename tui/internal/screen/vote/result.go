@@ -103,9 +103,14 @@ func confirmDeclarationDialog(c *ui.Context, r *meeting.Round, body meeting.Roun
 }
 
 // publicDeclarationLines returns the warnings before declaring the result v of
-// r, in a form that does not tell the audience who has won.
+// r, in a form that does not tell the audience who has won. For a motion, it
+// repeats the votes, because the question may cover them on the slide.
 func publicDeclarationLines(c *ui.Context, r *meeting.Round, v tally.Verdict) []string {
-	return declareWarnings(c, r, v, meeting.Names(r.Candidates))
+	warnings := declareWarnings(c, r, v, meeting.Names(r.Candidates))
+	if r.Title != "" || r.Uncounted() || roomview.TotalsHidden(r) {
+		return warnings
+	}
+	return append(countview.TopResultLines(c.Frame, r, v, 1), warnings...)
 }
 
 // declareWarnings returns the warnings that the user should read before

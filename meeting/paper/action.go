@@ -31,8 +31,8 @@ func FollowUps(m *meeting.Meeting) []Document {
 	}}
 	for i, d := range actions {
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), upperFirst(asClause(name.NormalizeText(d.Text))), w.actionSource(d),
-			upperFirst(w.actionOwners(d)), w.formatDeadline(d.Due), upperFirst(w.localise(actionStatus(d))),
+			strconv.Itoa(i + 1), upperFirst(asClause(name.NormalizeText(d.Text))), w.describeWhoAssignedAction(d),
+			upperFirst(w.actionOwnerAndAssistant(d)), w.formatDeadline(d.Due), upperFirst(w.localise(actionStatus(d))),
 		})
 	}
 	w.writeBlocks(t.withoutEmptyColumns())
@@ -46,8 +46,8 @@ func FollowUps(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// actionOwners names who is responsible for the action d, and who assists.
-func (s style) actionOwners(d *meeting.Directive) string {
+// actionOwnerAndAssistant names who is responsible for the action d, and who assists.
+func (s style) actionOwnerAndAssistant(d *meeting.Directive) string {
 	owner, with := asClause(name.Normalize(d.Owner)), asClause(name.Normalize(d.With))
 	if with == "" {
 		return owner
@@ -55,9 +55,9 @@ func (s style) actionOwners(d *meeting.Directive) string {
 	return strings.Trim(s.localise(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, owner, with), "; ,")
 }
 
-// actionSource names who assigned the action d and, if it is from an earlier
+// describeWhoAssignedAction names who assigned the action d and, if it is from an earlier
 // meeting, that meeting.
-func (w *writer) actionSource(d *meeting.Directive) string {
+func (w *writer) describeWhoAssignedAction(d *meeting.Directive) string {
 	var parts []string
 	if by := asClause(name.Normalize(d.By)); by != "" {
 		parts = append(parts, by)
@@ -95,7 +95,8 @@ func actionStatus(d *meeting.Directive) lang.Text {
 }
 
 // writeEarlierActions writes the actions of earlier meetings with their owners
-// and status, grouped by meeting, if item is the one that reviews them.
+// and status, grouped by meeting. It writes nothing unless item is the agenda
+// item that reviews those actions.
 func (w *writer) writeEarlierActions(item meeting.ID) {
 	if item == "" || w.m.ItemAbout(meeting.FollowUp) != item {
 		return
@@ -118,21 +119,22 @@ func (w *writer) writeEarlierActions(item meeting.ID) {
 			if d.Done {
 				done++
 			}
-			lines = append(lines, name.Normalize(w.actionWithAssignment(d))+": "+w.localise(actionStatus(d)))
+			lines = append(lines, name.Normalize(w.actionWithOwnerAndDeadline(d))+": "+w.localise(actionStatus(d)))
 		}
 		from := asClause(name.Normalize(origin))
 		w.writePhrase("minutes.followed-up",
 			"số", w.formatCount(len(lines)),
-			"hội nghị", w.byLanguage(meetingNameInSentence(from), withDefiniteArticle(from)),
+			"hội nghị", w.chooseByLanguage(meetingNameInSentence(from), withDefiniteArticle(from)),
 			"số xong", w.formatCount(done), "số chưa xong", w.formatCount(len(lines)-done))
 		w.writeList(lines)
 	}
 }
 
-// writeCommitments lists the commitments in this meeting's pledge, if item is
-// the pledge item. They appear nowhere until that item begins, unless members
-// sign the pledge without one.
-func (w *writer) writeCommitments(item meeting.ID) {
+// writePledgeCommitments lists the commitments that members make in this
+// meeting's pledge (giao ước), if item is the agenda item for signing it. They
+// appear nowhere until that item begins, unless members sign the pledge without
+// such an item.
+func (w *writer) writePledgeCommitments(item meeting.ID) {
 	noPledgeYet := item == "" && w.m.Signed() == 0
 	if w.m.ItemAbout(meeting.Pledging) != item || noPledgeYet {
 		return
@@ -140,7 +142,7 @@ func (w *writer) writeCommitments(item meeting.ID) {
 	var lines []string
 	for _, d := range w.m.Directives {
 		if d.Pledge && d.Origin == "" {
-			lines = append(lines, w.actionWithAssignment(d))
+			lines = append(lines, w.actionWithOwnerAndDeadline(d))
 		}
 	}
 	if len(lines) > 0 {
@@ -149,15 +151,16 @@ func (w *writer) writeCommitments(item meeting.ID) {
 	}
 }
 
-// writeActions writes this meeting's own actions that satisfy include.
+// writeActions writes the actions that were assigned at this meeting and
+// satisfy include.
 func (w *writer) writeActions(include func(*meeting.Directive) bool) {
 	for _, group := range w.actionsByAssigner(include) {
 		w.writeActionGroup(group)
 	}
 }
 
-// actionsByAssigner returns this meeting's own actions that satisfy include.
-// Consecutive actions from the same person form a group.
+// actionsByAssigner returns the actions that were assigned at this meeting and
+// satisfy include. Consecutive actions from the same person form a group.
 func (w *writer) actionsByAssigner(include func(*meeting.Directive) bool) [][]*meeting.Directive {
 	var groups [][]*meeting.Directive
 	for _, d := range w.m.Directives {
@@ -176,23 +179,25 @@ func (w *writer) actionsByAssigner(include func(*meeting.Directive) bool) [][]*m
 // writeActionGroup writes the actions that one person assigned. If they all
 // have the same owner and deadline, it states those once.
 func (w *writer) writeActionGroup(group []*meeting.Directive) {
-	common := w.haveCommonAssignment(group)
+	common := w.shareOwnerAndDeadline(group)
 	for i := range group {
-		w.writeListedAction(group, i, common)
+		w.writeActionListItem(group, i, common)
 	}
 }
 
-// haveCommonAssignment reports whether there are several actions, and all have
+// shareOwnerAndDeadline reports whether there are several actions, and all have
 // the same owner and deadline.
-func (w *writer) haveCommonAssignment(actions []*meeting.Directive) bool {
-	differs := func(d *meeting.Directive) bool { return w.assignmentClause(d) != w.assignmentClause(actions[0]) }
-	return len(actions) > 1 && w.assignmentClause(actions[0]) != "" && !slices.ContainsFunc(actions, differs)
+func (w *writer) shareOwnerAndDeadline(actions []*meeting.Directive) bool {
+	differs := func(d *meeting.Directive) bool {
+		return w.ownerAndDeadlineClause(d) != w.ownerAndDeadlineClause(actions[0])
+	}
+	return len(actions) > 1 && w.ownerAndDeadlineClause(actions[0]) != "" && !slices.ContainsFunc(actions, differs)
 }
 
-// writeListedAction writes group[i] as an item of a list of actions. The first
-// follows the introduction of the list. If common is set, the owner and deadline
-// follow the last, instead of being part of each.
-func (w *writer) writeListedAction(group []*meeting.Directive, i int, common bool) {
+// writeActionListItem writes the action group[i] as a list item, after the
+// list's introduction if i is 0. If common is set, all the actions have the
+// same owner and deadline, which are written once after the last action.
+func (w *writer) writeActionListItem(group []*meeting.Directive, i int, common bool) {
 	d, isLast := group[i], i == len(group)-1
 	switch by := asClause(d.By); {
 	case i > 0:
@@ -202,30 +207,31 @@ func (w *writer) writeListedAction(group []*meeting.Directive, i int, common boo
 		w.writePhrase("minutes.directed")
 	}
 	if !common {
-		w.writeListItem(w.actionWithAssignment(d), isLast)
+		w.writeListItem(w.actionWithOwnerAndDeadline(d), isLast)
 		return
 	}
 	w.writeListItem(name.NormalizeText(d.Text), isLast)
 	if isLast {
 		w.writeParagraph(w.localise(lang.Text{"%s", "Responsible for all of these: %s"},
-			asSentence(upperFirst(w.assignmentClause(d)))))
+			asSentence(upperFirst(w.ownerAndDeadlineClause(d)))))
 	}
 }
 
-// actionEntry returns the entry for the action d, which sorts at the given time.
-// Its blocks are final only once its neighbours are known; see printActions.
-func (w *writer) actionEntry(d *meeting.Directive, at time.Time) Entry {
-	return w.newEntry(meeting.ActionKey(d.ID), source{at: at, action: d}, func() {
+// minutesEntryForAction returns the entry of the minutes for the action d,
+// which is sorted by the given time. Adjacent actions form one list, so
+// setActionBlocks replaces the entry's blocks once the order is known.
+func (w *writer) minutesEntryForAction(d *meeting.Directive, at time.Time) Entry {
+	return w.newEntry(meeting.ActionKey(d.ID), entrySource{at: at, action: d}, func() {
 		w.writeActionGroup([]*meeting.Directive{d})
 	})
 }
 
-// actionWithAssignment returns the text of the action d, with its owner and
-// deadline in brackets after the first line.
-func (s style) actionWithAssignment(d *meeting.Directive) string {
+// actionWithOwnerAndDeadline returns the text of the action d, with its owner
+// and deadline in brackets after the first line.
+func (s style) actionWithOwnerAndDeadline(d *meeting.Directive) string {
 	text, list, more := strings.Cut(name.NormalizeText(d.Text), "\n")
 	text = asClause(text)
-	if t := s.assignmentClause(d); t != "" {
+	if t := s.ownerAndDeadlineClause(d); t != "" {
 		text += " (" + t + ")"
 	}
 	if more {
@@ -234,9 +240,9 @@ func (s style) actionWithAssignment(d *meeting.Directive) string {
 	return text
 }
 
-// assignmentClause returns a clause stating who must do the action d and by
-// when: "thực hiện: các đơn vị; thời hạn: ngày 31 tháng 01 năm 2021".
-func (s style) assignmentClause(d *meeting.Directive) string {
+// ownerAndDeadlineClause returns a clause stating who must do the action d and
+// by when: "thực hiện: các đơn vị; thời hạn: ngày 31 tháng 01 năm 2021".
+func (s style) ownerAndDeadlineClause(d *meeting.Directive) string {
 	var parts []string
 	if owner := asClause(d.Owner); owner != "" {
 		parts = append(parts, s.localise(lang.Text{"thực hiện: %s", "%s"}, owner))

@@ -29,7 +29,7 @@ func Proposal(m *meeting.Meeting) []Document {
 	w.writeProposalBody(titles)
 	d := w.newDocument(w.localise(lang.Text{"to-trinh-de-nghi-khen-thuong", "proposal"}), w.phrase("names.proposal"))
 	d.Draft = m.Phase() != meeting.Ended
-	d.Letterhead.Number = w.referenceLine(m.Info.ProposalNumber, proposalSymbol(w.m.Info))
+	d.Letterhead.Number = w.referenceLine(m.Info.ProposalNumber, proposalReferenceSuffix(w.m.Info))
 	d.Letterhead.PlaceDate = w.placeDateLine(w.proposalDate())
 	d.Subject = []string{keepNamesTogether(m, w.proposalSubject(titles))}
 	d.Signatures = []Signature{signer}
@@ -37,9 +37,10 @@ func Proposal(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// newProposalWriter returns a writer for the proposal or its list, and their
-// signature block. A council only advises, so its parent organisation submits
-// the proposal, unless the user named a signer.
+// newProposalWriter returns a writer for the award proposal or its list of
+// winners, and the signature block for both. If the meeting is a council, which
+// only advises, its parent organisation submits the proposal, unless the user
+// named a signer.
 func newProposalWriter(m *meeting.Meeting) (*writer, Signature) {
 	w, submitter, parent := newWriter(m), *m, awardsCouncilPattern().ReplaceAllString(issuerName(m.Info), "$1")
 	hasParent := parent != "" && !strings.HasPrefix(name.Fold(parent), "hội đồng")
@@ -56,7 +57,7 @@ func newProposalWriter(m *meeting.Meeting) (*writer, Signature) {
 	// Consider only the chairs. Other members may head subordinate
 	// organisations.
 	for _, chair := range m.With(meeting.Chair) {
-		office := officeWithoutOrganisation(w.outsideOfficeOf(chair.Person.Name), submitter.Info)
+		office := officeWithoutOrganisation(w.officeOutsideCouncilByName(chair.Person.Name), submitter.Info)
 		if head := leaderOfficePattern().FindStringSubmatch(office); head != nil && head[3] == "" {
 			return w, w.newSignature(head[2], w.officeHolderName(head[2]))
 		}
@@ -101,13 +102,13 @@ func (w *writer) proposalRecipients() []string {
 	return append([]string{"Như trên"}, others...)
 }
 
-// proposalSymbol returns the reference symbol of the proposal, or "" in
-// English.
-func proposalSymbol(info meeting.Info) string {
+// proposalReferenceSuffix returns the letters that follow the number in the
+// award proposal's reference, such as "TTr-CTĐ1". It returns "" in English.
+func proposalReferenceSuffix(info meeting.Info) string {
 	if info.Locale.Lang() != lang.Vietnamese {
 		return ""
 	}
-	return documentSymbol("TTr", info)
+	return referenceSuffix("TTr", info)
 }
 
 // writeProposalBody writes the text of the proposal: the law that an awards
@@ -125,12 +126,12 @@ func (w *writer) writeProposalBody(titles []*meeting.Title) {
 		w.writeParagraph(law + ".")
 	}
 	key := "proposal.held-planned"
-	atRollCall := w.rollCallWriter().m
+	atRollCall := w.withMembersAtRollCall().m
 	came := atRollCall.Came()
 	if came > 0 {
 		key = "proposal.held"
 	}
-	meetingName := w.byLanguage(meetingNameInSentence(info.Title), asClause(info.Title))
+	meetingName := w.chooseByLanguage(meetingNameInSentence(info.Title), asClause(info.Title))
 	if w.meetingType.isCouncil {
 		meetingName = "phiên họp xét tặng " + w.joinAwardNames(titles, false) + " năm " + strconv.Itoa(info.Year)
 	}
@@ -149,7 +150,7 @@ func (w *writer) writeProposalBody(titles []*meeting.Title) {
 			w.phrase("proposal.title", "danh hiệu", award, "số", w.formatCount(len(names)), "loại", w.nomineeNoun(t)))
 		w.writeList(names)
 	}
-	w.writeReferredSeats()
+	w.writeSeatsReferredToCouncil()
 	w.writePhrase("proposal.attached")
 	submitter := info.Cluster
 	if w.meetingType.isCouncil {
@@ -159,20 +160,20 @@ func (w *writer) writeProposalBody(titles []*meeting.Title) {
 		"cụm", asClause(submitter), "cấp trên", cmp.Or(asClause(name.Normalize(info.Addressee)), blankField+blankField))
 }
 
-// writeReferredSeats writes the award seats that the meeting could not fill and
-// referred to the awards council.
-func (w *writer) writeReferredSeats() {
+// writeSeatsReferredToCouncil writes the award seats that the meeting could not
+// fill and referred to the awards council.
+func (w *writer) writeSeatsReferredToCouncil() {
 	for _, r := range w.m.Rounds {
 		referred := r.Settlement != nil && r.Settlement.Way == meeting.Council
 		if r.State == meeting.Declared && referred && !w.isElection(r) {
-			w.writeParagraphf("%s%s", w.purposePrefix(r), w.settlementSentence(r, *r.Settlement))
+			w.writeParagraphf("%s%s", w.votePurposePrefix(r), w.tieSettlementSentence(r, *r.Settlement))
 		}
 	}
 }
 
 // joinAwardNames joins the official names of awards for use in a sentence.
-// afterNoun is true if the sentence already has "danh hiệu" before the first
-// one.
+// afterNoun is true if the sentence already has the noun "danh hiệu" (honorary
+// title) before the first name.
 func (s style) joinAwardNames(titles []*meeting.Title, afterNoun bool) string {
 	names := make([]string, len(titles))
 	for i, t := range titles {
@@ -200,10 +201,11 @@ func AwardList(m *meeting.Meeting) []Document {
 	}
 	w, signer := newProposalWriter(m)
 	w.writeCentredItalic(w.phrase("list.attached",
-		"số tờ trình", w.referenceNumber(m.Info.ProposalNumber, proposalSymbol(w.m.Info)), "ngày", w.proposalDate(),
+		"số tờ trình", w.referenceNumber(m.Info.ProposalNumber, proposalReferenceSuffix(w.m.Info)),
+		"ngày", w.proposalDate(),
 		"cơ quan", issuerName(w.m.Info)))
 	w.writeBlocks(w.awardTable(titles))
-	w.writePercentageBases(titles)
+	w.writePercentageDenominators(titles)
 	d := w.newDocument(w.localise(lang.Text{"danh-sach-de-nghi-khen-thuong", "proposed-awards"}),
 		w.phrase("names.list"))
 	d.Draft = m.Phase() != meeting.Ended
@@ -237,28 +239,29 @@ func (w *writer) awardTable(titles []*meeting.Title) Table {
 			t.Rows = append(t.Rows, []string{
 				strconv.Itoa(len(t.Rows) + 1), x.Name, w.candidateWithOffice(x.Candidate).Office, title.OnPaper(),
 				w.formatWinnerVotes(x), formatPercent(w.Lang(), x.Result), w.formatPoints(w.m.Total(x.Unit)),
-				w.winRemark(x),
+				w.howWonRemark(x),
 			})
 		}
 	}
 	if w.meetingType.isCouncil {
-		return w.groupedAwardTable(t, nouns)
+		return w.groupAwardRowsByWinnerType(t, nouns)
 	}
 	return t.withoutEmptyColumns()
 }
 
-// groupedAwardTable returns a council's version of the award table flat. It
-// adds a column for merits, and groups collectives and individuals by nouns,
-// which has one entry per row.
-func (w *writer) groupedAwardTable(flat Table, nouns []lang.Text) Table {
-	merits, at, letter := Column{Title: "Tóm tắt thành tích", Width: 16}, len(flat.Columns)-1, 'A'
-	t := Table{Columns: slices.Insert(slices.Clone(flat.Columns), at, merits), Data: new(flat.withoutEmptyColumns())}
+// groupAwardRowsByWinnerType returns a copy of the table of award winners in
+// the form that a council uses. The rows are grouped under the headings for
+// collectives and individuals, and there is an empty column for the winners'
+// merits. winnerTypes[i] is the group of table.Rows[i].
+func (w *writer) groupAwardRowsByWinnerType(table Table, winnerTypes []lang.Text) Table {
+	merits, at, letter := Column{Title: "Tóm tắt thành tích", Width: 16}, len(table.Columns)-1, 'A'
+	t := Table{Columns: slices.Insert(slices.Clone(table.Columns), at, merits), Data: new(table.withoutEmptyColumns())}
 	t.Columns[0].Width++
 	// The last group has the winners whom the record does not classify.
 	for _, noun := range []lang.Text{collectivesNoun, individualsNoun, mixedNoun} {
 		var rows [][]string
-		for i, row := range flat.Rows {
-			if nouns[i] == noun {
+		for i, row := range table.Rows {
+			if winnerTypes[i] == noun {
 				rows = append(rows,
 					slices.Concat([]string{strconv.Itoa(len(rows) + 1)}, row[1:at], []string{""}, row[at:]))
 			}
@@ -278,7 +281,7 @@ func (w *writer) votesColumnTitle(titles []*meeting.Title) string {
 	var heads []string
 	for _, t := range titles {
 		for _, x := range w.m.Wins(t) {
-			if head := w.localise(voteCountNoun(x.Round.Method)); !slices.Contains(heads, head) {
+			if head := w.localise(nounForNumberOfVotes(x.Round.Method)); !slices.Contains(heads, head) {
 				heads = append(heads, head)
 			}
 		}
@@ -286,14 +289,15 @@ func (w *writer) votesColumnTitle(titles []*meeting.Title) string {
 	return upperFirst(strings.Join(heads, ", "))
 }
 
-// writePercentageBases writes which totals the percentages refer to: once if
-// all awards share a total, or else for each award.
-func (w *writer) writePercentageBases(titles []*meeting.Title) {
+// writePercentageDenominators writes the total that the winners' percentages
+// are calculated from, such as the number of members. It writes it once if all
+// awards share a total, or else for each award.
+func (w *writer) writePercentageDenominators(titles []*meeting.Title) {
 	var bases, perAward []string
 	for _, t := range titles {
 		var awardBases []string
 		for _, x := range w.m.Wins(t) {
-			if s := w.describePercentageBase(x); s != "" && !slices.Contains(awardBases, s) {
+			if s := w.describePercentageDenominator(x); s != "" && !slices.Contains(awardBases, s) {
 				awardBases = append(awardBases, s)
 			}
 		}
@@ -332,9 +336,9 @@ func (s style) formatWinnerVotes(x meeting.Win) string {
 	return strconv.Itoa(x.Result.Agree)
 }
 
-// winRemark returns text stating how the winner's tie was settled, or in which
-// later round they won. It returns "" for a first-round win.
-func (s style) winRemark(x meeting.Win) string {
+// howWonRemark returns text stating how the winner's tie was settled, or in
+// which later round they won. It returns "" for a first-round win.
+func (s style) howWonRemark(x meeting.Win) string {
 	switch {
 	case x.Settled:
 		return s.localise(lang.Text{"%s, %s", "%s; %s"}, upperFirst(s.localise(tiedAdjective(x.Round.Method))),
@@ -345,12 +349,13 @@ func (s style) winRemark(x meeting.Win) string {
 	return ""
 }
 
-// describePercentageBase names the total that a winner's percentage refers to,
-// such as "13 đơn vị thành viên". It returns "" if there is no percentage.
-func (s style) describePercentageBase(x meeting.Win) string {
+// describePercentageDenominator names the total that a winner's percentage is
+// calculated from, such as "13 members". It returns "" if there is no
+// percentage.
+func (s style) describePercentageDenominator(x meeting.Win) string {
 	n := x.Result
 	if n.Percent == "" {
 		return ""
 	}
-	return s.localise(lang.Same("%s %s"), s.formatCount(n.Base), baseNounsFor(x.Round.Method)[x.Round.Rule.Base])
+	return s.localise(lang.Same("%s %s"), s.formatCount(n.Base), majorityBaseNouns(x.Round.Method)[x.Round.Rule.Base])
 }

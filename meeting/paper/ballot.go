@@ -34,7 +34,7 @@ func ballotPapersOf(m *meeting.Meeting) []ballotPaper {
 	var out []ballotPaper
 	for _, t := range m.Titles {
 		if m.Phase() == meeting.Ended {
-			out = append(out, heldBallotPapers(m, t)...)
+			out = append(out, ballotPapersOfPastRounds(m, t)...)
 		} else if s, secret := currentBallotPaper(m, t); secret {
 			out = append(out, s)
 		}
@@ -42,9 +42,9 @@ func ballotPapersOf(m *meeting.Meeting) []ballotPaper {
 	return mergeCombinedPapers(out)
 }
 
-// heldBallotPapers returns the ballot papers of the secret rounds on t that are
-// not void.
-func heldBallotPapers(m *meeting.Meeting, t *meeting.Title) []ballotPaper {
+// ballotPapersOfPastRounds returns the ballot papers of the secret rounds on
+// the election or award t that are not void.
+func ballotPapersOfPastRounds(m *meeting.Meeting, t *meeting.Title) []ballotPaper {
 	var out []ballotPaper
 	for _, r := range m.RoundsOn(t) {
 		if r.State != meeting.Void && r.Method.Secret() {
@@ -79,10 +79,10 @@ func ballotPaperForRound(m *meeting.Meeting, r *meeting.Round) ballotPaper {
 	}
 }
 
-// purpose returns the purpose of the vote, such as "đề nghị tặng Cờ thi đua của
-// Chính phủ, lần 2".
-func (s ballotPaper) purpose() string {
-	return s.newWriter().combinedPurpose(s.electionsAndAwards()) + s.roundSuffix()
+// votePurpose returns a phrase that says what the ballot paper decides and in
+// which round, such as "bầu Trưởng Cụm, lần 2" (to elect the head, round 2).
+func (s ballotPaper) votePurpose() string {
+	return s.newWriter().purposeOfVotes(s.electionsAndAwards()) + s.roundSuffix()
 }
 
 // newWriter returns an empty writer for the ballot paper's meeting.
@@ -105,7 +105,7 @@ func (s ballotPaper) roundSuffix() string {
 // fileName returns an unused file name that starts with prefix and identifies
 // the vote.
 func (s ballotPaper) fileName(used fileNamer, prefix lang.Text) string {
-	subject := s.newWriter().fileSubject(s.electionsAndAwards())
+	subject := s.newWriter().fileNameSubject(s.electionsAndAwards())
 	if s.roundNumber > 1 {
 		subject += " " + s.newWriter().roundLabel(s.roundNumber)
 	}
@@ -135,8 +135,8 @@ func (s ballotPaper) namesColumnTitle() string {
 	return s.localise(nameColumn)
 }
 
-// formatQuota formats the number of seats to fill.
-func (s ballotPaper) formatQuota() string { return s.newWriter().formatQuota(s.rule) }
+// formatSeatCount formats the number of seats to fill.
+func (s ballotPaper) formatSeatCount() string { return s.newWriter().formatSeatCount(s.rule) }
 
 // isDraft reports whether the printed names may still change. A ballot paper
 // without names is never a draft.
@@ -204,7 +204,7 @@ func Ballots(m *meeting.Meeting) []Document {
 // printedPages returns enough full pages of ballot papers for all members, and
 // one more page to replace spoiled ones.
 func (s ballotPaper) printedPages() []Block {
-	g := s.chooseGrid()
+	g := s.choosePageGrid()
 	perSheet := g.across * g.down
 	sheets := (len(s.m.Units)+perSheet-1)/perSheet + 1
 	content := s.contentBlocks(g)
@@ -258,15 +258,15 @@ func (s ballotPaper) contentBlocks(g pageGrid) []Block {
 // box beside each name.
 func (s ballotPaper) hasOneBoxPerName() bool {
 	return !slices.ContainsFunc(s.partsOrSelf(), func(part ballotPaper) bool {
-		return !usesOneBox(s.newWriter(), part.rule)
+		return !usesOneBoxPerName(s.newWriter(), part.rule)
 	})
 }
 
-// usesOneBox reports whether ballot papers under the rule r have no box for
-// voting against. That applies in English if the most votes win or a majority
-// of the ballot papers is needed, because a mark against then counts the same
-// as no mark.
-func usesOneBox(l lang.Speaker, r tally.Rule) bool {
+// usesOneBoxPerName reports whether ballot papers under the rule r have no box
+// for voting against. That applies in English if the most votes win or a
+// majority of the ballot papers is needed, because a mark against then counts
+// the same as no mark.
+func usesOneBoxPerName(l lang.Speaker, r tally.Rule) bool {
 	againstHasNoEffect := r.Threshold.Num == 0 || r.Base == tally.Valid || r.Base == tally.Marked
 	return l.Speaks() == lang.English && !r.Strike && againstHasNoEffect
 }
@@ -277,10 +277,10 @@ func (s ballotPaper) isElection() bool { return s.title.Office != meeting.Award 
 // NGHỊ TẶNG CỜ THI ĐUA CỦA CHÍNH PHỦ NĂM 2020".
 func (s ballotPaper) heading() string {
 	key, year := "ballot.name", s.m.Info.Year
-	if s.isElection() { // as in "phiếu bầu Trưởng Cụm", for next year
+	if s.isElection() { // the head is elected for next year
 		key, year = "ballot.name-office", year+1
 	}
-	heading := s.newWriter().phrase(key, "mục đích", s.newWriter().combinedPurpose(s.electionsAndAwards()))
+	heading := s.newWriter().phrase(key, "mục đích", s.newWriter().purposeOfVotes(s.electionsAndAwards()))
 	if !s.newWriter().isVietnamese() {
 		return upperFirst(heading + s.roundSuffix())
 	}
@@ -304,12 +304,12 @@ func (s ballotPaper) instructions() string {
 	}
 	if s.hasNoCandidates() {
 		return s.newWriter().phrase("ballot.guide-blank",
-			"cụm", asClause(s.m.Info.Cluster), "số lượng", s.formatQuota(), "loại", s.localise(s.candidateNoun()),
+			"cụm", asClause(s.m.Info.Cluster), "số lượng", s.formatSeatCount(), "loại", s.localise(s.candidateNoun()),
 			"cách đánh dấu", s.markingInstructions(), "lý do", s.joinAlternatives(s.invalidityReasons()),
 			"ghi chú", s.m.Info.Notice)
 	}
 	return s.newWriter().phrase("ballot.guide",
-		"cụm", asClause(s.m.Info.Cluster), "số lượng", s.formatQuota(), "cách đánh dấu", s.markingInstructions(),
+		"cụm", asClause(s.m.Info.Cluster), "số lượng", s.formatSeatCount(), "cách đánh dấu", s.markingInstructions(),
 		"lý do", s.joinAlternatives(s.invalidityReasons()), "ghi chú", s.m.Info.Notice)
 }
 

@@ -20,8 +20,9 @@ var (
 	}
 )
 
-// writeCombinedPaperNote writes, once per document, that r shared a combined
-// ballot paper, with the electorate and the number of ballot papers.
+// writeCombinedPaperNote writes that the vote r shared a ballot paper with
+// other votes, with the numbers of voters and of ballot papers. It does so once
+// per document.
 func (w *writer) writeCombinedPaperNote(r *meeting.Round) {
 	if r.Sheet == "" || w.hasDescribedCombinedPaper(r) {
 		return
@@ -36,8 +37,8 @@ func (w *writer) writeCombinedPaperNote(r *meeting.Round) {
 		}
 	}
 	w.writeParagraphf("%s %s %s",
-		w.decisionStyle().localise(combinedPaperFormat, w.formatCount(len(titles)), joinSemicolons(titles)),
-		w.electorateSentences(r), papers)
+		w.styleForDecisions().localise(combinedPaperFormat, w.formatCount(len(titles)), joinSemicolons(titles)),
+		w.attendanceAtVoteSentences(r), papers)
 	w.describedSheets = append(w.describedSheets, r.Sheet)
 }
 
@@ -64,9 +65,10 @@ func groupByBallotPaper(m *meeting.Meeting) (groups [][]*meeting.Title) {
 	return groups
 }
 
-// combinedPurpose returns the purpose of a vote on titles. For several it
-// returns a general term, because their names appear below it.
-func (w *writer) combinedPurpose(titles []*meeting.Title) string {
+// purposeOfVotes returns a phrase that says what a ballot paper for the given
+// elections or awards decides. If there are several, the phrase is a general
+// one, because their names are printed below it.
+func (w *writer) purposeOfVotes(titles []*meeting.Title) string {
 	switch {
 	case len(titles) == 1:
 		return w.electionOrAwardPurpose(titles[0])
@@ -78,13 +80,13 @@ func (w *writer) combinedPurpose(titles []*meeting.Title) string {
 	return w.localise(lang.Text{"bầu cử và khen thưởng", "elections and awards"})
 }
 
-// fileSubject returns the text from which the file name of a document about
-// titles is made.
-func (w *writer) fileSubject(titles []*meeting.Title) string {
+// fileNameSubject returns the words that identify the given elections or awards
+// in a document's file name.
+func (w *writer) fileNameSubject(titles []*meeting.Title) string {
 	if len(titles) == 1 {
 		return titles[0].OnPaper()
 	}
-	return w.combinedPurpose(titles)
+	return w.purposeOfVotes(titles)
 }
 
 // mergeCombinedPapers replaces the ballot papers of votes that share a combined
@@ -167,16 +169,17 @@ func (s ballotPaper) combinedInstructions() string {
 	return strings.TrimSpace(strings.Join(sentences, " "))
 }
 
-// writeEachPart calls write for each vote on the ballot paper. For a combined
-// one, it first writes blanks for the totals, and gives each vote a heading.
-func (s ballotPaper) writeEachPart(w *writer, write func(ballotPaper, *writer)) {
+// writeEachVote calls write for each vote on the ballot paper. If the paper
+// combines several votes, it first writes blanks for the totals, and gives each
+// vote a heading.
+func (s ballotPaper) writeEachVote(w *writer, write func(ballotPaper, *writer)) {
 	if s.parts == nil {
 		write(s, w)
 		return
 	}
 	w.writeParagraph(w.localise(combinedPaperCountsFormat, blankField, blankField))
 	for _, part := range s.parts {
-		w.writeHeading(1, upperFirst(part.purpose()))
+		w.writeHeading(1, upperFirst(part.votePurpose()))
 		write(part, w)
 	}
 }

@@ -36,10 +36,10 @@ func (s ballotPaper) columnWidths(g pageGrid) [4]int {
 	return [...]int{4, 28, 6, 9}
 }
 
-// chooseGrid returns the layout with the most ballot papers per page that fits:
+// choosePageGrid returns the layout with the most ballot papers per page that fits:
 // four, two or one. The rows are as tall as space allows. It estimates from the
 // dimensions that all renderers share, and from an average letter width.
-func (s ballotPaper) chooseGrid() pageGrid {
+func (s ballotPaper) choosePageGrid() pageGrid {
 	minHeight := 1.0
 	if s.hasNoCandidates() {
 		minHeight = handwrittenNameHeight

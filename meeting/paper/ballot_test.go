@@ -231,7 +231,7 @@ func TestBallotPaper_PrintedPages(t *testing.T) {
 		for i := range count {
 			s.names = append(s.names, meeting.Candidate{Name: strings.Repeat("Sở ", 1+i%3), Unit: "a"})
 		}
-		g := s.chooseGrid()
+		g := s.choosePageGrid()
 		perSheet := g.across * g.down
 		seen[perSheet] = true
 		if perSheet > last || perSheet < 1 || g.rowHeight < 1 {

@@ -36,7 +36,7 @@ func Conclusions(m *meeting.Meeting) []Document {
 	d.Draft = m.Phase() != meeting.Ended
 	d.Signatures = []Signature{w.headSignature()}
 	if w.isVietnamese() {
-		w.applyVietnameseNoticeForm(&d)
+		w.applyVietnameseNoticeLayout(&d)
 	} else {
 		w.body = nil
 		w.writeAttendanceCount()
@@ -46,19 +46,19 @@ func Conclusions(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// applyVietnameseNoticeForm adds the opening, closing, subject and letterhead
-// of a Vietnamese notice to d. It attributes the conclusions to the chair at a
-// staff meeting, and to the meeting otherwise.
-func (w *writer) applyVietnameseNoticeForm(d *Document) {
+// applyVietnameseNoticeLayout adds the opening, closing, subject and letterhead
+// of a Vietnamese notice of conclusions to d. It attributes the conclusions to
+// the chair at a staff meeting, and to the meeting otherwise.
+func (w *writer) applyVietnameseNoticeLayout(d *Document) {
 	info, day := w.m.Info, startTime(w.m)
 	var chairs []string
 	for _, o := range w.m.With(meeting.Chair) {
-		chairs = append(chairs, nameAsComrade(o.Person))
+		chairs = append(chairs, nameWithComradeHonorific(o.Person))
 	}
-	meetingName, chairNames := meetingNameInSentence(info.Title), orBlank(joinSemicolons(chairs))
+	meetingName, chairNames := meetingNameInSentence(info.Title), textOrBlankField(joinSemicolons(chairs))
 	opening := upperFirst(w.formatDate(day)) + "," + w.placeClause() + " " +
-		withClosingComma(chairNames) + " chủ trì " + meetingName + "."
-	attendees := joinSemicolons(w.noticeAttendees())
+		withCommaAfterOffice(chairNames) + " chủ trì " + meetingName + "."
+	attendees := joinSemicolons(w.attendeesForConclusionsNotice())
 	if attendees != "" && w.m.Came() > 0 { // otherwise the roll was never called
 		opening += " Tham dự có " + attendees + "."
 	}
@@ -66,14 +66,14 @@ func (w *writer) applyVietnameseNoticeForm(d *Document) {
 		meetingName += " ngày " + w.Date(day)
 	}
 	subject := "Kết luận của " + meetingName
-	concludes := w.decisionStyle().localise(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
+	concludes := w.styleForDecisions().localise(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
 	if w.meetingType.isStaffMeeting {
 		reports := ""
 		if len(w.heldItemsOfType(meeting.Report)) > 0 {
 			reports = "báo cáo"
 		}
-		subject = "Kết luận của " + withClosingComma(chairNames) + " tại " + meetingName
-		concludes = w.leadWithChairOffice(w.afterHearingClause(reports)) + " kết luận như sau:"
+		subject = "Kết luận của " + withCommaAfterOffice(chairNames) + " tại " + meetingName
+		concludes = w.appendWhoConcluded(w.afterHearingReportsClause(reports)) + " kết luận như sau:"
 		day = cmp.Or(w.m.Adjourned, day)
 	}
 	signed := w.blankDate()
@@ -84,7 +84,7 @@ func (w *writer) applyVietnameseNoticeForm(d *Document) {
 	}
 	closing := asClause(name.Normalize(info.Cluster)) + " thông báo để biết, thực hiện./."
 	d.Body = slices.Concat([]Block{Text(opening), Text(concludes)}, d.Body, []Block{Text(closing)})
-	d.Letterhead.Number = w.referenceLine(info.Conclusions.Number, documentSymbol("TB", info))
+	d.Letterhead.Number = w.referenceLine(info.Conclusions.Number, referenceSuffix("TB", info))
 	d.Letterhead.PlaceDate = w.placeDateLine(signed)
 	d.Subject, d.Receivers = []string{keepNamesTogether(w.m, subject)}, w.recipientLines()
 	hasActions := slices.ContainsFunc(d.Body, func(b Block) bool { _, ok := b.(Table); return ok })
@@ -94,10 +94,10 @@ func (w *writer) applyVietnameseNoticeForm(d *Document) {
 	}
 }
 
-// noticeAttendees returns the attendees other than the chair, for the notice.
-// If the members would take more than a few lines, it gives their number
-// instead.
-func (w *writer) noticeAttendees() (attendees []string) {
+// attendeesForConclusionsNotice returns the attendees other than the chair, as
+// the notice of conclusions lists them. If the members would take more than a
+// few lines, it gives their number instead.
+func (w *writer) attendeesForConclusionsNotice() (attendees []string) {
 	const maxNamed = 15
 	for _, u := range w.m.Units {
 		isChair := slices.ContainsFunc(w.m.With(meeting.Chair), func(o meeting.Officer) bool {
@@ -106,7 +106,7 @@ func (w *writer) noticeAttendees() (attendees []string) {
 		if came := u.Status == meeting.Present || u.Status == meeting.Left; came && !w.settings.Persons {
 			attendees = append(attendees, u.Name)
 		} else if came && !isChair {
-			attendees = append(attendees, nameAsComrade(u.Attendee()))
+			attendees = append(attendees, nameWithComradeHonorific(u.Attendee()))
 		}
 	}
 	switch {
@@ -120,7 +120,7 @@ func (w *writer) noticeAttendees() (attendees []string) {
 	}
 	var guests []string
 	for _, g := range w.m.Guests {
-		guests = append(guests, nameAsComrade(g.Person))
+		guests = append(guests, nameWithComradeHonorific(g.Person))
 	}
 	if w.meetingType.isStaffMeeting { // guests at a staff meeting are not superiors, so they come last
 		return append(attendees, guests...)
@@ -128,8 +128,8 @@ func (w *writer) noticeAttendees() (attendees []string) {
 	return append(guests, attendees...)
 }
 
-// placeClause returns the Vietnamese clause " tại PLACE,", or "" if the place
-// is not set.
+// placeClause returns the Vietnamese clause " tại PLACE," (at PLACE), or "" if
+// the meeting's place is not set.
 func (w *writer) placeClause() string {
 	if place := asClause(name.Normalize(w.m.Info.Place)); place != "" {
 		return " tại " + place + ","
@@ -145,22 +145,22 @@ func (w *writer) heldItemsOfType(part meeting.Part) []*meeting.Item {
 	})
 }
 
-// wasDiscussed reports whether a discussion item is in progress, or the minutes
-// report anything under one.
-func (w *writer) wasDiscussed() bool {
+// hadDiscussion reports whether an agenda item for discussion is in progress,
+// or the minutes report anything under such an item.
+func (w *writer) hadDiscussion() bool {
 	sections := newWriter(w.m).buildSections()
 	hasContent := func(it *meeting.Item) bool {
-		return it.State() == meeting.ItemRunning || sectionByID(sections, meeting.ItemSection(it.ID)).hasContent()
+		return it.State() == meeting.ItemRunning || sectionByID(sections, meeting.ItemSection(it.ID)).needsHeading()
 	}
 	return slices.ContainsFunc(w.heldItemsOfType(meeting.Discussion), func(it *meeting.Item) bool {
 		return slices.ContainsFunc(w.m.Branch(it), hasContent)
 	})
 }
 
-// afterHearingClause returns the Vietnamese clause "After hearing …, " for the
+// afterHearingReportsClause returns the Vietnamese clause "After hearing …, " for the
 // given reports and any discussion. It returns "" if there was neither.
-func (w *writer) afterHearingClause(reports string) string {
-	switch discussed := w.wasDiscussed(); {
+func (w *writer) afterHearingReportsClause(reports string) string {
+	switch discussed := w.hadDiscussion(); {
 	case reports != "" && discussed:
 		return "Sau khi nghe " + reports + " và ý kiến thảo luận, "
 	case reports != "":
@@ -171,9 +171,10 @@ func (w *writer) afterHearingClause(reports string) string {
 	return ""
 }
 
-// leadWithChairOffice returns lead followed by the subject of "concluded": the
-// chair's office if there is one chair who has one, or else a generic term.
-func (w *writer) leadWithChairOffice(lead string) string {
+// appendWhoConcluded returns the opening words lead, followed by the subject of
+// the verb "concluded". The subject is the chair's office if there is one chair
+// and they have an office, or else a generic term.
+func (w *writer) appendWhoConcluded(lead string) string {
 	if chairs := w.m.With(meeting.Chair); len(chairs) == 1 && asClause(chairs[0].Person.Office) != "" {
 		return lead + upperFirst(asClause(chairs[0].Person.Office))
 	}
@@ -191,7 +192,7 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 	var conclusions []point
 	var actions []meeting.Directive
 	for i, d := range decisions {
-		conclusions = append(conclusions, point{DecisionText(w.m, d), w.isPrintedAsTyped(d)})
+		conclusions = append(conclusions, point{DecisionText(w.m, d), w.isTypedOnSeveralLines(d)})
 		if t := w.m.Task(d.ID); t != nil {
 			actions = append(actions, *t)
 			actions[len(actions)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(i+1)
@@ -201,7 +202,7 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 		switch {
 		case !d.Own():
 		case d.Owner+d.With+d.Due+w.assignerRemark(*d) == "":
-			conclusions = append(conclusions, point{w.typedDecisionText(d.Text), hasLines(d.Text)})
+			conclusions = append(conclusions, point{w.typedDecisionText(d.Text), isMultiline(d.Text)})
 		default:
 			actions = append(actions, *d)
 		}
@@ -210,7 +211,7 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 		w.writeChairsRemarks()
 	}
 	for i, p := range conclusions {
-		w.writeNumberedPoint(strconv.Itoa(i+1)+". ", p.text, p.asTyped)
+		w.writeNumberedDecisionText(strconv.Itoa(i+1)+". ", p.text, p.asTyped)
 	}
 	heading := "Nhiệm vụ cụ thể:"
 	if assigner := w.commonAssignerRemark(actions); assigner != "" { // name them once instead of in every row
@@ -234,14 +235,15 @@ func (w *writer) writeChairsRemarks() {
 			continue
 		}
 		for _, text := range w.m.Texts(meeting.ItemSection(it.ID)) {
-			w.writeUnnumbered(strings.Join(text.Lines, "\n"), !text.Plain)
+			w.writeUnnumberedDecisionText(strings.Join(text.Lines, "\n"), !text.Plain)
 		}
 	}
 }
 
-// commonAssignerRemark returns the assignerRemark that all actions share. It
-// returns "" if there are fewer than two, if they differ, or if earlier
-// meetings add rows to the table.
+// commonAssignerRemark returns the remark "assigned by …" if it is the same for
+// all actions. It returns "" if there are fewer than two actions, if their
+// remarks differ, or if the table of actions also has rows from earlier
+// meetings.
 func (w *writer) commonAssignerRemark(actions []meeting.Directive) string {
 	differs := func(t meeting.Directive) bool { return t.By != actions[0].By }
 	if len(actions) < 2 || len(w.m.Carried()) > 0 || slices.ContainsFunc(actions, differs) {
@@ -310,7 +312,7 @@ func (w *writer) assignerRemark(d meeting.Directive) string {
 	if by == "" || slices.ContainsFunc(w.m.With(meeting.Chair), isAssigner) {
 		return ""
 	}
-	return withClosingComma(by) + " giao"
+	return withCommaAfterOffice(by) + " giao"
 }
 
 // expandInformalNames replaces each informal name in noted, such as "chị Hạnh,
@@ -324,7 +326,7 @@ func (w *writer) expandInformalNames(noted string) string {
 		matches := func(p meeting.Person) bool { return s != "" && strings.HasSuffix(" "+name.Fold(p.Name), suffix) }
 		switch p, ok := w.findUniquePerson(matches); {
 		case ok:
-			text, last = text+"; "+upperFirst(nameAsComrade(p)), p
+			text, last = text+"; "+upperFirst(nameWithComradeHonorific(p)), p
 		case last.IsZero(): // an organisation's name may contain commas
 			text += ", " + s
 		case !name.Equal(s, last.Office):
@@ -334,9 +336,9 @@ func (w *writer) expandInformalNames(noted string) string {
 	return upperFirst(strings.TrimLeft(text, ";, "))
 }
 
-// nameAsComrade returns p's name and office with the honorific "đồng chí",
+// nameWithComradeHonorific returns p's name and office with the honorific "đồng chí",
 // which official notices use.
-func nameAsComrade(p meeting.Person) string {
+func nameWithComradeHonorific(p meeting.Person) string {
 	p.Honorific = "đồng chí"
 	return p.String()
 }

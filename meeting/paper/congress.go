@@ -50,7 +50,7 @@ func Resolution(m *meeting.Meeting) []Document {
 			names = append(names, w.candidateWithOffice(c).String())
 		}
 		if len(names) > 0 {
-			w.writeParagraphf("%s%s:", nextNumber(), upperFirst(w.resultPredicate(m.LastRound(t), len(names))))
+			w.writeParagraphf("%s%s:", nextNumber(), upperFirst(w.electedOrProposedPhrase(m.LastRound(t), len(names))))
 			w.writeList(names)
 			if left := t.Rule.Quota - len(names); left > 0 {
 				w.writePhrase("votes.seats-left", "số chỗ", w.formatSeats(m.LastRound(t), left))
@@ -58,14 +58,14 @@ func Resolution(m *meeting.Meeting) []Document {
 		}
 	}
 	for _, d := range m.Directives {
-		if w.isCongressOwnAction(d) && !afterAdoption(d.At) {
-			text := w.actionWithAssignment(d)
-			if hasLines(text) {
-				text = withKnownBullets(text)
+		if w.isAssignedByCongress(d) && !afterAdoption(d.At) {
+			text := w.actionWithOwnerAndDeadline(d)
+			if isMultiline(text) {
+				text = replacePastedBullets(text)
 			} else {
-				text = typedSentence(text)
+				text = punctuateTypedSentence(text)
 			}
-			w.writeNumberedPoint(nextNumber(), text, hasLines(text))
+			w.writeNumberedDecisionText(nextNumber(), text, isMultiline(text))
 		}
 	}
 	if n == 0 {
@@ -75,7 +75,7 @@ func Resolution(m *meeting.Meeting) []Document {
 		w.writeParagraphf("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./.",
 			w.formatTime(adoption.Opened))
 	} else {
-		w.writeEndMark()
+		w.writeEndOfDocumentMark()
 	}
 	d := w.newDocument("nghi-quyet-dai-hoi", "NGHỊ QUYẾT")
 	d.Letterhead.Number = w.referenceLine("", "NQ-ĐH")
@@ -99,9 +99,9 @@ func (w *writer) isProcedural(d *meeting.Decision) bool {
 	return w.meetingType.isCongress && congressProcedurePattern().MatchString(name.Search(subject))
 }
 
-// writeEndMark turns the last full stop of the body into "./.", which ends a
-// Vietnamese document.
-func (w *blockWriter) writeEndMark() {
+// writeEndOfDocumentMark turns the last full stop of the body into "./.", which
+// ends a Vietnamese document.
+func (w *blockWriter) writeEndOfDocumentMark() {
 	var runs []Run
 	switch last := w.body[len(w.body)-1].(type) {
 	case Paragraph:
@@ -120,14 +120,14 @@ func (w *writer) writeResolutionPreamble() {
 	attendance := w.localise(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"},
 		w.formatCount(w.m.Came()), w.formatCount(len(w.m.Units)))
 	w.writeParagraphf("%s họp %s,%s %s.",
-		withClosingComma(asClause(w.m.Info.Title)), w.formatDate(startTime(w.m)), w.placeClause(), attendance)
+		withCommaAfterOffice(asClause(w.m.Info.Title)), w.formatDate(startTime(w.m)), w.placeClause(), attendance)
 	var reports []string
 	for _, it := range w.heldItemsOfType(meeting.Report) {
 		if strings.HasPrefix(it.Name, "Báo cáo ") { // other names describe a step, not a report
 			reports = append(reports, asClause(it.Name))
 		}
 	}
-	if after := w.afterHearingClause(joinSemicolons(reports)); after != "" {
+	if after := w.afterHearingReportsClause(joinSemicolons(reports)); after != "" {
 		w.writeParagraphf("%sĐại hội", after)
 		w.writeBlocks(Paragraph{Runs: []Run{{Text: "QUYẾT NGHỊ:", Bold: true}}, Center: true})
 	} else {
@@ -135,9 +135,10 @@ func (w *writer) writeResolutionPreamble() {
 	}
 }
 
-// congressLetterheadName returns the congress as the issuer of its resolution:
-// "ĐẠI HỘI CÔNG ĐOÀN … / LẦN THỨ V, NHIỆM KỲ 2025 - 2030". It returns "" unless
-// the title names both the organisation and the number of the congress.
+// congressLetterheadName returns the name of a congress for the letterhead of
+// its resolution: the organisation, then the congress's number and term of
+// office. It returns "" unless the meeting's title has both the organisation
+// and the number.
 func (w *writer) congressLetterheadName() string {
 	part := congressNumberPattern().FindStringSubmatch(name.Normalize(w.m.Info.Title))
 	if part == nil || !strings.Contains(name.Fold(part[1]), name.Fold(w.m.Info.Cluster)) {
@@ -148,8 +149,8 @@ func (w *writer) congressLetterheadName() string {
 }
 
 // breakBeforeCongressNumber adds no-break spaces to a congress's title, so that
-// it wraps before the number: "… / lần thứ V, nhiệm kỳ 2025 - 2030". Other
-// titles are returned unchanged.
+// it wraps just before the congress's number, such as "lần thứ V" (the fifth).
+// Other titles are returned unchanged.
 func breakBeforeCongressNumber(title string) string {
 	at := congressNumberPattern().FindStringSubmatchIndex(title)
 	if at == nil {
@@ -168,8 +169,9 @@ var (
 	termOfOfficePattern   = lazy.Regexp(`(?i)nhiệm kỳ \(?(\d{4}) ?[-–] ?(\d{4})`)
 )
 
-// withTermOfOffice appends the term in the congress's title to office. It
-// ignores a term that ends this year, which is the one under review.
+// withTermOfOffice returns office followed by the term of office, such as 2025
+// - 2030, that the congress's title names. It ignores a term that ends this
+// year, which is the one under review.
 func (w *writer) withTermOfOffice(office string) string {
 	terms := termOfOfficePattern().FindAllStringSubmatch(name.Normalize(w.m.Info.Title), -1)
 	isFutureTerm := len(terms) == 1 && terms[0][2] > strconv.Itoa(startTime(w.m).In(w.Zone()).Year())
@@ -179,14 +181,15 @@ func (w *writer) withTermOfOffice(office string) string {
 	return office + " nhiệm kỳ " + terms[0][1] + " - " + terms[0][2]
 }
 
-// takesNoTermPattern matches, in name.Search form, an office that gets no term:
+// takesNoTermPattern matches an office to which no term of office is appended:
 // one that already names a term, a delegate to a higher congress, or one of
-// this congress's panels.
+// this congress's panels. Its input is a result of name.Search.
 var takesNoTermPattern = lazy.Regexp(`nhiem ky|dai bieu|doan chu tich|^(?:doan )?thu ky|kiem phieu|bau cu`)
 
-// isCongressOwnAction reports whether a congress set the action d itself.
-// Actions from a superior, who speaks under a separate item, do not count.
-func (w *writer) isCongressOwnAction(d *meeting.Directive) bool {
+// isAssignedByCongress reports whether the congress itself assigned the action
+// d. It is false for an action from a senior guest, who speaks under a separate
+// agenda item.
+func (w *writer) isAssignedByCongress(d *meeting.Directive) bool {
 	it := w.m.Item(d.Item)
 	fromSuperior := it != nil && it.Part == meeting.Directing
 	if !w.meetingType.isCongress || !d.Own() || fromSuperior {

@@ -29,7 +29,7 @@ func Counts(m *meeting.Meeting) []Document {
 		}
 		w := newWriter(m)
 		d := w.buildTellersReport(titles, ended,
-			used.uniqueName(w.localise(lang.Text{"bien-ban-kiem-phieu", "tellers-report"}), w.fileSubject(titles)))
+			used.uniqueName(w.localise(lang.Text{"bien-ban-kiem-phieu", "tellers-report"}), w.fileNameSubject(titles)))
 		d.Draft = len(ended) < len(rounds)
 		out = append(out, d)
 	}
@@ -38,8 +38,8 @@ func Counts(m *meeting.Meeting) []Document {
 
 func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.Round, file string) Document {
 	w.writeField("minutes.begun", asSentence(w.formatDateTime(rounds[0].Opened)))
-	w.writeField("minutes.place", asSentence(orBlank(w.m.Info.Place)))
-	w.writeField("minutes.tellers", asSentence(orBlank(w.joinNames(w.tellerNames()))))
+	w.writeField("minutes.place", asSentence(textOrBlankField(w.m.Info.Place)))
+	w.writeField("minutes.tellers", asSentence(textOrBlankField(w.joinNames(w.tellerNames()))))
 	for _, t := range titles {
 		titleRounds := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.Title != t.ID })
 		for _, r := range titleRounds {
@@ -47,7 +47,7 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 			if len(titles) > 1 && r == titleRounds[0] {
 				w.writeHeading(1, upperFirst(w.electionOrAwardPurpose(t)))
 			}
-			w.writeTellersRound(r, len(titleRounds) > 1)
+			w.writeRoundInTellersReport(r, len(titleRounds) > 1)
 		}
 	}
 	last := rounds[0]
@@ -65,7 +65,7 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 		end += w.localise(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled places were settled"})
 	}
 	w.writePhrase("count.ended", "thời gian", end)
-	return w.newTellersDocument(file, "names.count", upperFirst(w.combinedPurpose(titles)))
+	return w.newTellersDocument(file, "names.count", upperFirst(w.purposeOfVotes(titles)))
 }
 
 // newTellersDocument returns a document that the tellers sign. In Vietnamese it
@@ -78,18 +78,18 @@ func (w *writer) newTellersDocument(file, headingKey, subject string) Document {
 	return d
 }
 
-// formatQuota formats the number of seats under the rule r, or says that there
-// is no limit.
-func (s style) formatQuota(r tally.Rule) string {
+// formatSeatCount formats the number of seats under the rule r, or says that
+// there is no limit.
+func (s style) formatSeatCount(r tally.Rule) string {
 	if r.Quota > 0 {
 		return s.formatCount(r.Quota)
 	}
 	return s.localise(lang.Text{"không hạn chế", "no limit"})
 }
 
-// writeTellersRound writes the round r in the tellers' report. several is true
+// writeRoundInTellersReport writes the round r in the tellers' report. several is true
 // if the election or award had more than one round.
-func (w *writer) writeTellersRound(r *meeting.Round, several bool) {
+func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 	if several {
 		w.writeHeading(1, w.localise(lang.Text{"Lần %d:", "Round %d"}, r.Number))
 	}
@@ -103,17 +103,17 @@ func (w *writer) writeTellersRound(r *meeting.Round, several bool) {
 	}
 	if !w.hasDescribedCombinedPaper(r) {
 		w.writeField("count.units",
-			attendance+w.lateMembersSentence(r)+w.missedVoteSentences(r)+w.interestedMembersSentence(r))
+			attendance+w.lateMembersSentence(r)+w.missedVoteSentences(r)+w.recusedMembersSentence(r))
 	}
-	w.writeField("count.quota", w.formatQuota(r.Rule)+".")
+	w.writeField("count.quota", w.formatSeatCount(r.Rule)+".")
 	w.writeField("count.list", w.joinNames(w.candidateNames(r))+".")
 	if several {
-		w.writeParagraph(w.openingAndRuleSentences(r))
+		w.writeParagraph(w.voteOpeningAndRuleSentences(r))
 	} else {
 		w.writeParagraph(w.ruleSentence(r)) // the top of the report gives the time
 	}
 	if len(r.Verdict.Names) == 0 {
-		w.writeParagraph(w.voidSentence(r))
+		w.writeParagraph(w.voidedVoteSentence(r))
 		return
 	}
 	w.writeParagraph(w.ballotPaperCounts(r))
@@ -146,8 +146,9 @@ func (w *writer) tellersSignatures() []Signature {
 	return out
 }
 
-// writeTellersIfUnnamed names the tellers under the item that appoints them,
-// unless its entries and text name them all.
+// writeTellersIfUnnamed writes the tellers' names if item is the agenda item
+// that appoints them. It writes nothing if the item's entries and typed text
+// already name them all.
 func (w *writer) writeTellersIfUnnamed(item meeting.ID, entries []Entry) {
 	namedAtTop := w.forReading && w.isVietnamese()
 	if item == "" || w.m.ItemAbout(meeting.Tellers) != item || namedAtTop {
@@ -162,7 +163,7 @@ func (w *writer) writeTellersIfUnnamed(item meeting.ID, entries []Entry) {
 		}
 	}
 	for _, typed := range w.m.Texts(meeting.ItemSection(item)) {
-		if !typed.Plain { // a note is among entries
+		if !typed.Plain { // plain text is an item's note, which entries includes
 			prose.WriteString(strings.Join(typed.Lines, " ") + " ")
 		}
 	}

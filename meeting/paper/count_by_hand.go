@@ -20,7 +20,7 @@ func BlankCounts(m *meeting.Meeting) []Document {
 		s.writeBlankReport(w)
 		out = append(out,
 			w.newTellersDocument(s.fileName(used, lang.Text{"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"}),
-				"names.count", upperFirst(s.purpose())))
+				"names.count", upperFirst(s.votePurpose())))
 	}
 	return out
 }
@@ -48,7 +48,7 @@ func (s ballotPaper) writeBlankPaperCounts(w *writer, reasonBlank string) {
 
 func (s ballotPaper) writeBlankReport(w *writer) {
 	w.writeField("minutes.begun", w.blankDateTime())
-	w.writeField("minutes.place", asSentence(orBlank(s.m.Info.Place)))
+	w.writeField("minutes.place", asSentence(textOrBlankField(s.m.Info.Place)))
 	w.writeField("minutes.tellers", asSentence(w.joinNames(w.tellerNames())))
 	if len(w.tellerNames()) == 0 {
 		w.writeBlankLine()
@@ -56,14 +56,14 @@ func (s ballotPaper) writeBlankReport(w *writer) {
 	attendance := w.phrase("count.called",
 		"triệu tập", w.formatCount(s.memberCount()), "có mặt", blankField, "vắng mặt", blankField)
 	w.writeField("count.units", attendance)
-	s.writeEachPart(w, ballotPaper.writeBlankResult)
+	s.writeEachVote(w, ballotPaper.writeBlankResult)
 	w.writePhrase("count.ended", "thời gian", w.blankDateTime())
 }
 
 // writeBlankResult writes the rule of one vote, and blanks for its figures and
 // result.
 func (s ballotPaper) writeBlankResult(w *writer) {
-	w.writeField("count.quota", s.formatQuota()+".")
+	w.writeField("count.quota", s.formatSeatCount()+".")
 	w.writePhrase("votes.rule",
 		"thể lệ", RuleWords(w, meeting.SecretPapers, s.rule, w.formatCount)+"; "+MarkWords(w, s.rule, w.formatCount))
 	s.writeBlankPaperCounts(w, blankField+blankField+blankField)
@@ -122,7 +122,7 @@ func (s ballotPaper) winnersIntroduction() string {
 			s.newWriter().electedRoleName(trimElectionVerb(true, s.title.OnPaper())))
 	}
 	format := lang.Text{"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:"}
-	return s.newWriter().decisionStyle().localise(format, s.newWriter().electionOrAwardPurpose(s.title), blankField,
+	return s.newWriter().styleForDecisions().localise(format, s.newWriter().electionOrAwardPurpose(s.title), blankField,
 		s.localise(s.candidateNoun()))
 }
 
@@ -147,7 +147,7 @@ func (s ballotPaper) votesNeededSentence() string {
 	default:
 		base := lang.Same("%s (" + blankField + ")").With(ballotBaseNouns[s.rule.Base])
 		return s.localise(lang.Text{"Cần %s: %s phiếu.", "Needed, %s: %s votes."},
-			describeShare(w, s.rule.Threshold, s.rule.Strict, base, s.formatCount), blankField)
+			describeRequiredShare(w, s.rule.Threshold, s.rule.Strict, base, s.formatCount), blankField)
 	}
 }
 
@@ -160,7 +160,7 @@ func TallySheets(m *meeting.Meeting) []Document {
 	used := fileNamer{}
 	for _, s := range ballotPapersOf(m) {
 		w := s.newWriter()
-		s.writeEachPart(w, func(part ballotPaper, w *writer) {
+		s.writeEachVote(w, func(part ballotPaper, w *writer) {
 			part.writeBlankPaperCounts(w, blankField+blankField)
 			w.writeBlocks(part.tallyTable())
 		})
@@ -176,7 +176,7 @@ func TallySheets(m *meeting.Meeting) []Document {
 		}
 		w.writeItalic(w.localise(instructions, stroke))
 		d := w.newTellersDocument(s.fileName(used, lang.Text{"phieu-kiem", "tally-sheet"}), "names.tally",
-			upperFirst(s.purpose()))
+			upperFirst(s.votePurpose()))
 		d.Letterhead.Number = ""
 		out = append(out, d)
 	}

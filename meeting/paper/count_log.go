@@ -23,7 +23,7 @@ func Logs(m *meeting.Meeting) []Document {
 			continue
 		}
 		w := newWriter(m)
-		subject := trimElectionVerb(w.isElection(r), w.officialSubject(r))
+		subject := trimElectionVerb(w.isElection(r), w.officialElectionOrAwardName(r))
 		if r.Title != "" && r.Number > 1 {
 			subject += " " + w.roundLabel(r.Number)
 		}
@@ -36,10 +36,10 @@ func Logs(m *meeting.Meeting) []Document {
 func (w *writer) buildBallotLog(r *meeting.Round, file string) Document {
 	w.writeLabelled(w.localise(lang.Text{"Thời gian bỏ phiếu", "Date of the ballot"}),
 		asSentence(w.formatDate(r.Opened)))
-	w.writeField("minutes.tellers", asSentence(orBlank(w.joinNames(w.tellerNames()))))
+	w.writeField("minutes.tellers", asSentence(textOrBlankField(w.joinNames(w.tellerNames()))))
 	w.writeParagraph(w.ruleSentence(r))
 	w.writeHeading(1, w.localise(lang.Text{"Các phiếu đã nhập:", "Papers as entered"}))
-	w.writeEnteredPapers(r)
+	w.writeBallotPaperTable(r)
 	if len(r.Corrected) > 0 {
 		w.writeHeading(1, w.localise(lang.Text{"Phiếu nhập sai đã sửa:", "Entries corrected"}))
 		w.writePaperCorrections(r)
@@ -49,7 +49,7 @@ func (w *writer) buildBallotLog(r *meeting.Round, file string) Document {
 		w.writeRecount(r)
 	}
 	w.writeHeading(1, w.localise(lang.Text{"Kết quả:", "Result"}))
-	w.writeLogResult(r)
+	w.writeBallotLogResult(r)
 	w.writeFingerprint()
 	d := w.newDocument(file, w.phrase("names.log"))
 	d.Subject = append([]string{keepNamesTogether(w.m, upperFirst(w.voteName(r)))}, w.briefSubjectLines()...)
@@ -62,9 +62,9 @@ var logMarkSigns = map[tally.Mark]lang.Text{
 	tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"), tally.BothBoxes: {"ĐK", "FA"},
 }
 
-// writeEnteredPapers writes a table of every ballot paper in r, with a key to
+// writeBallotPaperTable writes a table of every ballot paper in r, with a key to
 // its signs.
-func (w *writer) writeEnteredPapers(r *meeting.Round) {
+func (w *writer) writeBallotPaperTable(r *meeting.Round) {
 	signs := lang.Text{
 		"Đ là đồng ý; K là không đồng ý; ĐK là đánh dấu cả hai ô; – là không đánh dấu",
 		"F: for; A: against; FA: both boxes marked; –: no mark",
@@ -75,7 +75,7 @@ func (w *writer) writeEnteredPapers(r *meeting.Round) {
 			"Đ là đồng ý (tên để lại); K là không đồng ý (tên bị gạch); – là không kiểm",
 			"F: for (left); A: against (struck out); –: not read",
 		}
-	case usesOneBox(w, r.Rule):
+	case usesOneBoxPerName(w, r.Rule):
 		signs[lang.English] = "F: for; –: no mark"
 	}
 	legend := lang.Text{
@@ -103,7 +103,7 @@ func (w *writer) writeEnteredPapers(r *meeting.Round) {
 		}
 		s.rows = append(s.rows, row)
 	}
-	w.writeMarkTables(s)
+	w.writeVoteMarkTables(s)
 }
 
 // writePaperCorrections lists each correction to the ballot papers of r.
@@ -119,9 +119,9 @@ func (w *writer) writePaperCorrections(r *meeting.Round) {
 // logResultLabel labels the result in a ballot log, which gives no times.
 var logResultLabel = lang.Text{"Kết luận", "Result"}
 
-// writeLogResult writes the result of r, with the arithmetic for each
+// writeBallotLogResult writes the result of r, with the arithmetic for each
 // candidate.
-func (w *writer) writeLogResult(r *meeting.Round) {
+func (w *writer) writeBallotLogResult(r *meeting.Round) {
 	if len(r.Verdict.Names) == 0 {
 		w.writeParagraph(w.sentenceWithReason(w.cancellationClause(r), r.VoidReason))
 		return
@@ -140,7 +140,7 @@ func (w *writer) writeLogResult(r *meeting.Round) {
 		if r.IsNobody(n.Name) { // the "none of these" line neither passes nor fails
 			explanation = w.localise(lang.Text{"Được %s.", "Received %s."}, w.formatCount(n.Agree))
 		}
-		if usesOneBox(w, r.Rule) || r.Rule.Strike {
+		if usesOneBoxPerName(w, r.Rule) || r.Rule.Strike {
 			w.writeBlocks(Dash(w.candidateNames(r)[i] + ": " + lowerFirst(explanation)))
 			continue
 		}
@@ -156,17 +156,17 @@ func (w *writer) writeLogResult(r *meeting.Round) {
 	case r.Title == "":
 		w.writeLabelled(w.localise(logResultLabel), w.outcomeUnlessVoid(r))
 	case len(r.Verdict.Elected) == 0:
-		w.writeLabelled(w.localise(logResultLabel), upperFirst(w.noWinnerSentence(r))+w.openSeatsSentence(r))
+		w.writeLabelled(w.localise(logResultLabel), upperFirst(w.noWinnerSentence(r))+w.unfilledSeatsSentence(r))
 	default:
-		w.writeLabelled(w.localise(logResultLabel), w.winnersSentence(r, r.Verdict.Elected)+w.openSeatsSentence(r))
+		w.writeLabelled(w.localise(logResultLabel), w.winnersSentence(r, r.Verdict.Elected)+w.unfilledSeatsSentence(r))
 	}
-	w.writeOpenSeatsOutcome(r)
+	w.writeUnfilledSeatsOutcome(r)
 	w.writeParagraph(w.declinedSeatsText(r))
 }
 
-// writeOpenSeatsOutcome writes the outcome for the seats that r left open,
-// which its ballot papers cannot show.
-func (w *writer) writeOpenSeatsOutcome(r *meeting.Round) {
+// writeUnfilledSeatsOutcome writes what became of the seats that the vote r did
+// not fill, which its ballot papers cannot show.
+func (w *writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
 	if r.State != meeting.Declared || r.Verdict.Open == 0 {
 		return
 	}
@@ -175,13 +175,14 @@ func (w *writer) writeOpenSeatsOutcome(r *meeting.Round) {
 		label = w.localise(lang.Text{"Giải quyết trường hợp bằng phiếu", "The tie"})
 	}
 	if r.Settlement != nil {
-		w.writeLabelled(label, w.settlementSentence(r, *r.Settlement))
+		w.writeLabelled(label, w.tieSettlementSentence(r, *r.Settlement))
 		return
 	}
 	for _, x := range w.m.Rounds {
 		if previous, _ := w.previousRounds(x); previous == r && x.State != meeting.Void {
 			format := lang.Text{"%s tiếp, %s.", "a further %s, %s."}
-			w.writeLabelled(label, upperFirst(w.localise(format, votingNoun(x.Method), w.roundLabel(x.Number))))
+			w.writeLabelled(label,
+				upperFirst(w.localise(format, nounForVotingMethod(x.Method), w.roundLabel(x.Number))))
 		}
 	}
 }

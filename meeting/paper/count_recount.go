@@ -104,7 +104,7 @@ func (s style) describeRecountAgreement(a meeting.Agreement, names []string) str
 			"%s at the first count, %s at the second, finally %s",
 		}
 		parts = append(parts,
-			s.localise(format, s.describeRejection(x), s.describeRejection(y), s.describeRejection(z)))
+			s.localise(format, s.describePaperRejection(x), s.describePaperRejection(y), s.describePaperRejection(z)))
 	}
 	return joinSemicolons(parts)
 }
@@ -117,12 +117,12 @@ var markNames = map[tally.Mark]lang.Text{
 	tally.BothBoxes: {"đánh dấu cả hai ô", "both boxes"},
 }
 
-// describeRejection returns text stating that the tellers rejected a ballot
-// paper for the reason spoiled, or accepted it if spoiled is empty.
-func (s style) describeRejection(spoiled string) string {
-	spoiled = asClause(spoiled)
-	if spoiled != "" {
-		return s.localise(lang.Text{"không hợp lệ (%s)", "rejected (%s)"}, spoiled)
+// describePaperRejection returns text stating that the tellers rejected a
+// ballot paper for the given reason, or accepted it if reason is empty.
+func (s style) describePaperRejection(reason string) string {
+	reason = asClause(reason)
+	if reason != "" {
+		return s.localise(lang.Text{"không hợp lệ (%s)", "rejected (%s)"}, reason)
 	}
 	return s.localise(lang.Text{"không loại", "accepted"})
 }
@@ -142,7 +142,7 @@ func (s style) describePaperMarks(a meeting.Reading, names []string) string {
 		}
 	}
 	if a.Spoiled != "" {
-		parts = append(parts, s.describeRejection(a.Spoiled))
+		parts = append(parts, s.describePaperRejection(a.Spoiled))
 	}
 	return joinSemicolons(parts)
 }
@@ -159,7 +159,7 @@ func (s style) describePaperCorrection(c meeting.Correction, names []string) str
 	}
 	if x, y := c.Before.Spoiled, c.After.Spoiled; x != y {
 		format := lang.Text{"trước ghi %s, sửa thành %s", "from %s to %s"}
-		parts = append(parts, s.localise(format, s.describeRejection(x), s.describeRejection(y)))
+		parts = append(parts, s.localise(format, s.describePaperRejection(x), s.describePaperRejection(y)))
 	}
 	return joinSemicolons(parts)
 }

@@ -16,7 +16,7 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 	w := newWriter(m)
 	switch {
 	case next.Item != nil:
-		return w.itemCue(next.Item)
+		return w.chairScriptForItem(next.Item)
 	case next.Duty == meeting.InviteSpeaker:
 		nextSpeaker := ""
 		for _, s := range m.Speeches {
@@ -34,10 +34,11 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 	return ""
 }
 
-// itemCue returns the words with which the chair opens the item: the phrase for
-// its type, with the facts filled in.
-func (w *writer) itemCue(it *meeting.Item) string {
-	part, presenter, title := it.Part, orBlank(name.Normalize(it.Who)), name.Normalize(it.Name)
+// chairScriptForItem returns the words with which the chair opens an agenda
+// item. They are the standard phrase for that type of item, with the meeting's
+// details filled in.
+func (w *writer) chairScriptForItem(it *meeting.Item) string {
+	part, presenter, title := it.Part, textOrBlankField(name.Normalize(it.Who)), name.Normalize(it.Name)
 	if rest, several := strings.CutPrefix(presenter, "Các "); several {
 		presenter = "các " + rest
 	}
@@ -66,7 +67,7 @@ func (w *writer) itemCue(it *meeting.Item) string {
 	}
 	text := w.phrase("chair."+string(cmp.Or(part, meeting.Other)),
 		"nội dung", title, "người", presenter, "có mặt", present, "tổng số", total, "cụm", w.m.Info.Cluster,
-		"danh sách", orBlank(w.joinNames(tellers)))
+		"danh sách", textOrBlankField(w.joinNames(tellers)))
 	if part == meeting.Closing {
 		return strings.TrimSpace(motion + " " + text)
 	}

@@ -19,7 +19,8 @@ func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
 	return newWriter(m).decisionText(d)
 }
 
-// decisionText implements DecisionText in the style of w's document.
+// decisionText is like [DecisionText], but words d to suit the document that w
+// is building.
 func (w *writer) decisionText(d *meeting.Decision) string {
 	m := w.m
 	switch {
@@ -38,13 +39,13 @@ func (w *writer) decisionText(d *meeting.Decision) string {
 	v, t := r.Verdict, m.Title(r.Title)
 	switch {
 	case d.Whole && d.Struck == "" && len(m.DeclaredOn(t)) > 0:
-		return w.purposePrefix(r) + w.overallResultText(t)
+		return w.votePurposePrefix(r) + w.overallResultText(t)
 	case d.Settles:
-		return w.purposePrefix(r) + w.settlementSentence(r, *cmp.Or(r.Settlement, d.Settlement))
+		return w.votePurposePrefix(r) + w.tieSettlementSentence(r, *cmp.Or(r.Settlement, d.Settlement))
 	case len(v.Elected) == 0:
-		return w.purposePrefix(r) + upperFirst(w.noWinnerSentence(r)) + w.openSeatsSentence(r)
+		return w.votePurposePrefix(r) + upperFirst(w.noWinnerSentence(r)) + w.unfilledSeatsSentence(r)
 	}
-	return w.purposePrefix(r) + w.winnersSentence(r, v.Elected) + w.openSeatsSentence(r)
+	return w.votePurposePrefix(r) + w.winnersSentence(r, v.Elected) + w.unfilledSeatsSentence(r)
 }
 
 // overallResultText sums up all rounds on t: every winner, whether in the first
@@ -60,9 +61,9 @@ func (w *writer) overallResultText(t *meeting.Title) string {
 	text = cmp.Or(text, upperFirst(w.noWinnerSentence(last)))
 	switch s := last.Settlement; {
 	case s == nil:
-		return text + w.openSeatsSentence(last)
+		return text + w.unfilledSeatsSentence(last)
 	case len(s.Names) == 0:
-		return text + " " + w.settlementSentence(last, *s)
+		return text + " " + w.tieSettlementSentence(last, *s)
 	}
 	return text
 }
@@ -72,26 +73,27 @@ func (w *writer) overallResultText(t *meeting.Title) string {
 func (w *writer) typedDecisionText(text string) string {
 	text, list, more := strings.Cut(name.NormalizeText(text), "\n")
 	if !more {
-		text = typedSentence(text)
+		text = punctuateTypedSentence(text)
 	}
 	// The secretary may or may not have typed the label.
 	motion := strings.TrimPrefix(text, "RESOLVED: ")
 	switch {
 	case w.isVietnamese():
 	case strings.HasPrefix(motion, "That "):
-		text = w.resolvedLine(motion)
+		text = w.carriedMotionLine(motion)
 	case text == "RESOLVED:" && more:
-		text = w.resolvedLine("")
+		text = w.carriedMotionLine("")
 	}
 	if more {
-		text = withKnownBullets(text + "\n" + list)
+		text = replacePastedBullets(text + "\n" + list)
 	}
 	return text
 }
 
-// appointmentText announces the organisation's next heads. In Vietnamese,
-// missing details of the appointing decision become blanks, and the decision is
-// not cited if all are missing. In English, missing details are omitted.
+// appointmentText returns the sentence that announces the organisation's next
+// head and deputies, and cites the decision that appoints them. In Vietnamese,
+// missing details of that decision become blanks, and it is not cited if all
+// are missing. In English, missing details are omitted.
 func (w *writer) appointmentText(d *meeting.Decision) string {
 	h, info := w.m.Heads, w.m.Info
 	if h == nil || h.ID != d.ID { // d is superseded; the meeting keeps only the last announcement
@@ -100,14 +102,14 @@ func (w *writer) appointmentText(d *meeting.Decision) string {
 	}
 	date := strings.TrimPrefix(h.Date, "ngày ")
 	if w.isVietnamese() && asClause(h.Number+date+h.Signer) == "" {
-		return w.uncitedAppointmentText(h)
+		return w.appointmentTextWithoutCitation(h)
 	}
 	heads := []string{w.appointeeClause(h.Head, info.Head)}
 	for _, p := range h.Deputies {
 		heads = append(heads, w.appointeeClause(p, info.Deputy))
 	}
 	text := w.phrase("minutes.heads",
-		"số", orBlank(h.Number), "ngày", orBlank(date), "cơ quan", orBlank(h.Signer),
+		"số", textOrBlankField(h.Number), "ngày", textOrBlankField(date), "cơ quan", textOrBlankField(h.Signer),
 		"danh sách", joinSemicolons(heads), "năm", strconv.Itoa(h.Year))
 	if w.isVietnamese() {
 		return text
@@ -124,9 +126,9 @@ func (w *writer) appointmentText(d *meeting.Decision) string {
 	return text
 }
 
-// uncitedAppointmentText announces the next heads in Vietnamese, without citing
+// appointmentTextWithoutCitation announces the next heads in Vietnamese, without citing
 // an appointing decision.
-func (w *writer) uncitedAppointmentText(h *meeting.Heads) string {
+func (w *writer) appointmentTextWithoutCitation(h *meeting.Heads) string {
 	text := fmt.Sprintf("Công bố %s năm %d: %s", w.m.Info.Head, h.Year, lowerHonorific(h.Head.String()))
 	if len(h.Deputies) > 0 {
 		deputies := make([]string, len(h.Deputies))
@@ -138,10 +140,10 @@ func (w *writer) uncitedAppointmentText(h *meeting.Heads) string {
 	return asSentence(text)
 }
 
-// writeUnvotedDecision writes a decision that was made without a vote, under
+// writeDecisionWithoutVote writes a decision that was made without a vote, under
 // its agenda item. Vietnamese minutes show a void decision only in their list
 // of decisions.
-func (w *writer) writeUnvotedDecision(d *meeting.Decision) {
+func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
 	if d.Struck == "" || !w.isVietnamese() {
 		w.writeDecision("", d)
 	}
@@ -152,35 +154,36 @@ func (w *writer) writeUnvotedDecision(d *meeting.Decision) {
 func (w *writer) writeDecision(number string, d *meeting.Decision) {
 	text, void, action := DecisionText(w.m, d), w.voidDecisionNote(d), w.decisionActionSentence(d)
 	switch {
-	case w.isPrintedAsTyped(d):
-		w.writeNumberedPoint(number, text, true)
+	case w.isTypedOnSeveralLines(d):
+		w.writeNumberedDecisionText(number, text, true)
 		w.writeParagraph(void)
 		w.writeParagraph(action)
-	case hasLines(text):
-		w.writeNumberedPoint(number, text+void, false)
+	case isMultiline(text):
+		w.writeNumberedDecisionText(number, text+void, false)
 		w.writeParagraph(action)
 	default:
-		w.writeNumberedPoint(number, text+void+action, false)
+		w.writeNumberedDecisionText(number, text+void+action, false)
 	}
 }
 
-// isPrintedAsTyped reports whether the text of d has several lines that the
-// secretary typed, as opposed to clauses that were found in one line.
-func (w *writer) isPrintedAsTyped(d *meeting.Decision) bool {
+// isTypedOnSeveralLines reports whether the secretary typed the text of d on
+// several lines. It is false for a single line that is split into clauses for
+// printing.
+func (w *writer) isTypedOnSeveralLines(d *meeting.Decision) bool {
 	r := w.m.Round(d.Round)
-	return hasLines(d.Text) || (r != nil && hasLines(r.Subject) && hasLines(w.decisionText(d)))
+	return isMultiline(d.Text) || (r != nil && isMultiline(r.Subject) && isMultiline(w.decisionText(d)))
 }
 
-// writeNumberedPoint writes text after number. If asTyped is set, it uses the
-// grammar of package markup. In Vietnamese, numbered clauses get number as a
-// prefix, as in "7.1.", so that they are not mistaken for the next points. In
-// English, "RESOLVED" already marks each point.
-func (w *writer) writeNumberedPoint(number, text string, asTyped bool) {
-	if w.isVietnamese() && hasLines(text) {
+// writeNumberedDecisionText writes the text of a decision after its number. If
+// asTyped is set, text is parsed by package markup. In Vietnamese, numbered
+// clauses get number as a prefix, as in "7.1.", so that they are not mistaken
+// for the next decisions. In English, "RESOLVED" already marks each decision.
+func (w *writer) writeNumberedDecisionText(number, text string, asTyped bool) {
+	if w.isVietnamese() && isMultiline(text) {
 		text = numberedClausePattern().ReplaceAllString(text, strings.TrimSpace(number)+"$1")
 	}
 	if asTyped {
-		w.writeTyped(number, text)
+		w.writeMarkup(number, text)
 		return
 	}
 	text, list, _ := strings.Cut(text, "\n")
@@ -188,11 +191,11 @@ func (w *writer) writeNumberedPoint(number, text string, asTyped bool) {
 	w.writeNote(list)
 }
 
-// writeUnnumbered writes the text of a decision outside a list. See
-// writeNumberedPoint for asTyped.
-func (w *writer) writeUnnumbered(text string, asTyped bool) {
+// writeUnnumberedDecisionText writes the text of a decision that is not in a
+// numbered list. If asTyped is set, text is parsed by package markup.
+func (w *writer) writeUnnumberedDecisionText(text string, asTyped bool) {
 	if asTyped {
-		w.writeTyped("", text)
+		w.writeMarkup("", text)
 	} else {
 		w.writeNote(text)
 	}
@@ -208,29 +211,32 @@ func (w *writer) decisionActionSentence(d *meeting.Decision) string {
 	if t == nil {
 		return ""
 	}
-	return " " + w.localise(lang.Text{"%s", "Action: %s"}, asSentence(upperFirst(w.assignmentClause(t))))
+	return " " + w.localise(lang.Text{"%s", "Action: %s"}, asSentence(upperFirst(w.ownerAndDeadlineClause(t))))
 }
 
-// listedKey returns the key of a decision in the numbered list of Vietnamese
-// minutes.
-func listedKey(d *meeting.Decision) meeting.EntryKey { return meeting.EntryKey("listed/" + d.ID) }
+// decisionListEntryKey returns the key of the entry for d in the numbered list
+// of decisions that Vietnamese minutes have.
+func decisionListEntryKey(d *meeting.Decision) meeting.EntryKey {
+	return meeting.EntryKey("listed/" + d.ID)
+}
 
-// decisionListEntries returns the numbered list of the meeting's own decisions,
-// which excludes announcements. A void decision keeps its number and shows the
-// reason. Short minutes give the whole vote here, instead of under its item.
-func (w *writer) decisionListEntries() (entries []Entry) {
+// minutesEntriesForDecisionList returns the entries that form the numbered list
+// of the meeting's decisions, which excludes announcements. A void decision
+// keeps its number and shows the reason. Short minutes report the whole vote
+// here, instead of under its agenda item.
+func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 	for _, d := range w.m.Decisions {
 		r, number := w.m.Round(d.Round), w.decisionNumberPrefix(d)
 		write := func() { w.writeDecision(number, d) }
 		switch {
 		case w.onlyApprovesMinutes(d):
 			continue
-		case w.gathersConclusions() && r != nil && d.Struck == "":
+		case w.listsDecisionsAtEnd() && r != nil && d.Struck == "":
 			write = func() { w.writeNumberedVote(number, r, d) }
 		case d.Number == 0:
 			continue
 		}
-		entries = append(entries, w.newEntry(listedKey(d), source{round: r}, write))
+		entries = append(entries, w.newEntry(decisionListEntryKey(d), entrySource{round: r}, write))
 	}
 	return entries
 }
@@ -238,9 +244,9 @@ func (w *writer) decisionListEntries() (entries []Entry) {
 // writeNumberedVote writes the vote r after number, and any action that its
 // decision d assigns.
 func (w *writer) writeNumberedVote(number string, r *meeting.Round, d *meeting.Decision) {
-	blocks := w.capture(func() { w.writeVote(r) })
+	blocks := w.captureBlocks(func() { w.writeVote(r) })
 	if startsWithParagraph(blocks) {
-		first := &runsIn(blocks[0])[0]
+		first := &runsOfBlock(blocks[0])[0]
 		first.Text = number + first.Text
 	}
 	w.writeBlocks(blocks...)
@@ -257,8 +263,8 @@ func (w *writer) decisionNumberPrefix(d *meeting.Decision) string {
 	return ""
 }
 
-// writeVoteActions writes who carries out the decisions that the vote r made.
-func (w *writer) writeVoteActions(r *meeting.Round) {
+// writeActionsAssignedByVote writes who carries out the decisions that the vote r made.
+func (w *writer) writeActionsAssignedByVote(r *meeting.Round) {
 	for _, d := range w.m.Decisions {
 		if d.Round == r.ID {
 			w.writeParagraph(strings.TrimSpace(w.decisionActionSentence(d)))
@@ -295,8 +301,8 @@ func (w *writer) voidDecisionNote(d *meeting.Decision) string {
 	return w.localise(lang.Text{" (Không còn hiệu lực. Lý do: %s.)", " (Void: %s.)"}, reasonClause(d.Struck))
 }
 
-// appointeeClause returns a clause stating that p takes post: "ông Bạch Quốc
-// An, Vụ trưởng Vụ Pháp luật quốc tế, làm Trưởng Cụm".
+// appointeeClause returns a clause stating that p takes post, such as "ông
+// Nguyễn Văn A làm Trưởng Cụm" (Mr Nguyễn Văn A as head).
 func (s style) appointeeClause(p meeting.Person, post string) string {
 	person := lowerHonorific(p.String())
 	if p.Name != "" && p.Office != "" {

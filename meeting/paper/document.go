@@ -16,7 +16,7 @@ type Document struct {
 	Heading    string      // "BIÊN BẢN", "Minutes of the Annual General Meeting"
 	Name       string      // describes a document that has no Heading
 	Subject    []string    // centred lines below the heading
-	Notice     string      // optional remark below the subject, such as "Số liệu minh họa"
+	Notice     string      // optional remark below the subject, such as that the figures are examples
 	Body       []Block     // in reading order
 	Signatures []Signature // from left to right, three to a row
 	Receivers  []string    // recipients ("Nơi nhận"), one per line, without dashes; may be empty
@@ -100,7 +100,7 @@ type Table struct {
 	Rows     [][]string
 	NoHeader bool    // do not print the titles of the columns
 	Tall     float64 // row height in lines, to leave space for handwriting; 0 fits the text
-	Data     *Table  // if not nil, replaces the table in spreadsheets, whose columns programs rely on
+	Data     *Table  // if not nil, exported to spreadsheets instead, so that their columns stay fixed
 }
 
 // Column is one column of a Table.
@@ -148,7 +148,7 @@ const (
 
 // Signature is the space for one signature at the end of a Document.
 type Signature struct {
-	Authority string // optional line above the office, naming for whom it signs: "KT. TRƯỞNG CỤM"
+	Authority string // optional line above the office, naming on whose behalf the person signs
 	Office    string // "THƯ KÝ", "Secretary"
 	Hint      string // instruction to the signer: "(Ký, ghi rõ họ tên)", "(Signature and date)"
 	Post      string // optional line above the name: the signer's post outside this organisation

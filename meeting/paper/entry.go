@@ -33,8 +33,9 @@ const (
 // EntryState is the part of an [Entry] that the secretary controls.
 type EntryState struct {
 	Key meeting.EntryKey
-	// Lines is her text in the grammar of package markup. For an entry that is
-	// not a TextEntry, it replaces the generated text unless it is empty.
+	// Lines is the secretary's text, in the grammar of package markup. For an
+	// entry that is not a TextEntry, it replaces the generated text unless it
+	// is empty.
 	Lines []string
 	Omit  bool
 }
@@ -45,10 +46,10 @@ type Entry struct {
 	Kind   EntryKind
 	Locked bool // an open vote, which can be moved but not reworded or omitted
 
-	// Generated is what the record says, and GeneratedLines is the same in the
-	// grammar of package markup, as the starting point for rewording. They are
-	// nil for typed text other than an item's note, and if the Warning is
-	// RecordGone.
+	// Generated is the passage that was generated from the meeting record.
+	// GeneratedLines is the same passage in the grammar of package markup, as
+	// the starting point for rewording. Both are nil for typed text other than
+	// an item's note, and if the Warning is RecordGone.
 	Generated      []Block
 	GeneratedLines []string
 
@@ -57,30 +58,32 @@ type Entry struct {
 	Printed []Block
 	Warning Warning
 
-	wording meeting.EntryWording // as stored
-	note    []string             // the lines of the item's note, if the entry is one
-	hidden  bool                 // not printed, although it is not omitted
-	source
+	wording meeting.EntryWording // the secretary's wording, as the record stores it
+	note    []string             // the lines of the agenda item's note, if this entry is that note
+	hidden  bool                 // not printed, although the secretary did not omit it
+	entrySource
 }
 
-// source describes where a generated entry comes from.
-type source struct {
-	role   role
-	at     time.Time          // orders the happenings of an item
-	round  *meeting.Round     // the vote that the entry reports, if any
-	action *meeting.Directive // the action that the entry reports, if any
+// An entrySource holds the facts behind a generated entry, and its place in the
+// minutes.
+type entrySource struct {
+	placement placement
+	at        time.Time          // when it happened; sorts the entries of an agenda item
+	round     *meeting.Round     // the vote that the entry reports, if any
+	action    *meeting.Directive // the action that the entry reports, if any
 }
 
-// A role determines where a generated entry goes if the secretary has ordered
-// its section without it, and how it depends on the section's heading.
-type role int
+// A placement determines where a generated entry goes if the secretary arranged
+// its section before the entry existed, and how the entry depends on the
+// section's heading.
+type placement int
 
 const (
-	happening role = iota // follows what she has ordered
-	summary               // a happening that stands for several others, so her wording does not apply
-	afterword             // follows what she has ordered, but needs no heading
-	fixture               // stays beside the entry before it
-	remark                // a fixture about its agenda item, which is omitted with the heading
+	placeAtEnd        placement = iota // goes after the entries that the secretary arranged
+	placeAsSummary                     // like placeAtEnd, but replaces several entries, so it ignores rewording
+	placeAsPostscript                  // like placeAtEnd, but does not make the section's heading appear
+	placeFixed                         // stays after the generated entry that precedes it
+	placeWithHeading                   // like placeFixed, but is omitted with its agenda item's heading
 )
 
 // Entries returns the whole minutes of m as sections, in printed order. [Minutes]
@@ -99,7 +102,7 @@ func Entries(m *meeting.Meeting) []Section {
 			e := &s.Entries[i]
 			e.GeneratedLines = e.generatedLines()
 			if m.Signing.IsZero() {
-				e.Warning = e.warning()
+				e.Warning = e.findWarning()
 			}
 		}
 	}
@@ -110,35 +113,36 @@ func Entries(m *meeting.Meeting) []Section {
 // Entry that only an editor needs.
 func (w *writer) buildSections() []Section {
 	w.isMinutes = true
-	sections := w.arrange(w.generateSections())
-	w.selectItems(sections)
+	sections := w.applyOrderAndWording(w.generateSections())
+	w.hideUnreachedItems(sections)
 	for i := range sections {
-		w.printSection(&sections[i])
+		w.setPrintedBlocks(&sections[i])
 	}
 	w.hideEmptyHeadings(sections)
-	return slices.DeleteFunc(sections, w.isUnused)
+	return slices.DeleteFunc(sections, w.isUnusedSection)
 }
 
-// isUnused reports whether s is an empty section that the form of the minutes
-// does not have.
-func (w *writer) isUnused(s Section) bool {
-	unusedConclusions := s.ID == meeting.ConclusionsSection && !w.gathersConclusions()
+// isUnusedSection reports whether s is empty and is not a section that this
+// meeting's type of minutes has.
+func (w *writer) isUnusedSection(s Section) bool {
+	unusedConclusions := s.ID == meeting.ConclusionsSection && !w.listsDecisionsAtEnd()
 	unusedDecisions := s.ID == meeting.DecisionsSection && !w.isVietnamese()
-	return (unusedConclusions || unusedDecisions) && len(s.body()) == 0
+	return (unusedConclusions || unusedDecisions) && len(s.entriesAfterHeading()) == 0
 }
 
-// body returns the entries of s after its heading.
-func (s Section) body() []Entry {
+// entriesAfterHeading returns the entries of s without its heading.
+func (s Section) entriesAfterHeading() []Entry {
 	if len(s.Entries) > 0 && s.Entries[0].Kind == HeadingEntry {
 		return s.Entries[1:]
 	}
 	return s.Entries
 }
 
-// keys returns the keys of the entries of s after its heading.
-func (s Section) keys() []meeting.EntryKey {
-	keys := make([]meeting.EntryKey, len(s.body()))
-	for i, e := range s.body() {
+// keysAfterHeading returns the keys of the entries of s, without that of its
+// heading.
+func (s Section) keysAfterHeading() []meeting.EntryKey {
+	keys := make([]meeting.EntryKey, len(s.entriesAfterHeading()))
+	for i, e := range s.entriesAfterHeading() {
 		keys[i] = e.Key
 	}
 	return keys
@@ -162,23 +166,25 @@ func (e *Entry) generatedLines() []string {
 	blocks := e.Generated
 	if e.Kind == HeadingEntry && len(blocks) > 0 {
 		heading, _ := blocks[0].(Heading)
-		return storableLines(append([]string{heading.Text}, markupLines(blocks[1:])...), nil)
+		return normaliseLinesForStorage(append([]string{heading.Text}, blocksToMarkup(blocks[1:])...), nil)
 	}
-	return markupLines(blocks)
+	return blocksToMarkup(blocks)
 }
 
-// isReworded reports whether her words replace the generated text of e.
+// isReworded reports whether the secretary's words replace the generated text
+// of e.
 func (e *Entry) isReworded() bool { return e.Kind != TextEntry && len(e.Lines) > 0 }
 
-// isPlainNote reports whether e is an item's note that she has not edited.
-func (e *Entry) isPlainNote() bool { return e.Kind == TextEntry && len(e.wording.Lines) == 0 }
+// isUneditedNote reports whether e is an agenda item's plain-text note that the
+// secretary has not edited in the minutes.
+func (e *Entry) isUneditedNote() bool { return e.Kind == TextEntry && len(e.wording.Lines) == 0 }
 
-// isGone reports whether the record no longer has what she reworded in e, and
-// she has not chosen to keep her words regardless.
-func (e *Entry) isGone() bool {
+// isOrphanedRewording reports whether e rewords a fact that the record no
+// longer has, and the secretary has not chosen to keep the words regardless.
+func (e *Entry) isOrphanedRewording() bool {
 	kept := e.isReworded() && e.wording.Confirmed && len(e.wording.Was) == 0
 	return e.Kind != TextEntry && e.Generated == nil && !kept
 }
 
-// prints reports whether the minutes contain e.
-func (e *Entry) prints() bool { return !e.Omit && !e.hidden && !e.isGone() }
+// isPrinted reports whether the minutes contain e.
+func (e *Entry) isPrinted() bool { return !e.Omit && !e.hidden && !e.isOrphanedRewording() }

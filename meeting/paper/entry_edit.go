@@ -40,7 +40,7 @@ func (s Section) State() SectionState {
 // follows the text, and one that changed gets a warning if she reworded it. Use
 // [MergeEdit] if another machine may have edited the minutes.
 func Edit(read []Section, want []SectionState) (_ meeting.MinutesEdited, changed bool) {
-	d := differ{read: map[meeting.EntryKey]*Entry{}, wanted: map[meeting.EntryKey]meeting.SectionID{}}
+	d := editBuilder{read: map[meeting.EntryKey]*Entry{}, wanted: map[meeting.EntryKey]meeting.SectionID{}}
 	for _, s := range read {
 		for i := range s.Entries {
 			d.read[s.Entries[i].Key] = &s.Entries[i]
@@ -52,7 +52,7 @@ func Edit(read []Section, want []SectionState) (_ meeting.MinutesEdited, changed
 		}
 	}
 	for _, s := range want {
-		d.compareSection(sectionByID(read, s.ID), s)
+		d.addSectionChanges(sectionByID(read, s.ID), s)
 	}
 	return d.edit, len(d.edit.Entries)+len(d.edit.Orders) > 0
 }
@@ -79,33 +79,35 @@ func sectionByID(sections []Section, id meeting.SectionID) Section {
 	return Section{ID: id}
 }
 
-// differ implements Edit.
-type differ struct {
+// An editBuilder collects the changes that [Edit] finds between the minutes
+// that an editor read and the state that it wants.
+type editBuilder struct {
 	read   map[meeting.EntryKey]*Entry
 	wanted map[meeting.EntryKey]meeting.SectionID
 	edit   meeting.MinutesEdited
 }
 
-// compareSection adds what turns the section read into want.
-func (d *differ) compareSection(read Section, want SectionState) {
+// addSectionChanges adds to the edit the changes that turn the section read
+// into want.
+func (d *editBuilder) addSectionChanges(read Section, want SectionState) {
 	order, mustPlace := meeting.SectionOrder{Section: want.ID}, false
 	for _, state := range want.Entries {
 		e := d.read[state.Key]
 		if e == nil {
-			e = unreadEntry(state.Key)
+			e = placeholderEntry(state.Key)
 		}
-		wording := d.reword(e, state)
-		if e.Kind == RecordedEntry || (e.Kind == TextEntry && e.hasWordsWith(wording)) {
+		wording := d.addWordingChange(e, state)
+		if e.Kind == RecordedEntry || (e.Kind == TextEntry && e.hasWordsAfterEdit(wording)) {
 			order.Keys = append(order.Keys, state.Key)
 		}
-		mustPlace = mustPlace || (e.isPlainNote() && len(wording.Lines) > 0)
+		mustPlace = mustPlace || (e.isUneditedNote() && len(wording.Lines) > 0)
 	}
 	var staying []meeting.EntryKey
-	for _, key := range read.keys() {
+	for _, key := range read.keysAfterHeading() {
 		e, section := d.read[key], d.wanted[key]
 		switch {
 		case e.Kind == TextEntry && section == "":
-			d.reword(e, EntryState{Key: key})
+			d.addWordingChange(e, EntryState{Key: key})
 		case section == "" || slices.Contains(order.Keys, key):
 			staying = append(staying, key)
 		}
@@ -116,36 +118,39 @@ func (d *differ) compareSection(read Section, want SectionState) {
 	}
 }
 
-// hasWordsWith reports whether the text e has any words once it has wording.
-func (e *Entry) hasWordsWith(wording meeting.EntryWording) bool {
+// hasWordsAfterEdit reports whether the typed text e would contain any words if
+// it had the given wording.
+func (e *Entry) hasWordsAfterEdit(wording meeting.EntryWording) bool {
 	unchanged := wording.Equal(e.wording)
 	return len(wording.Lines) > 0 || (unchanged && len(e.Lines) > 0)
 }
 
-// unreadEntry returns the entry for a key that the editor did not read: an empty
-// text, or a generated entry that can only be placed.
-func unreadEntry(key meeting.EntryKey) *Entry {
+// placeholderEntry returns an entry for a key that was not in the minutes when
+// the editor read them. It is an empty text, or a generated entry that can be
+// moved but not reworded.
+func placeholderEntry(key meeting.EntryKey) *Entry {
 	if key.IsText() {
 		return &Entry{EntryState: EntryState{Key: key}, Kind: TextEntry}
 	}
 	return &Entry{EntryState: EntryState{Key: key}, Locked: true}
 }
 
-// reword adds the edit that gives e the state want, if one is needed. It returns
-// the wording that e then has.
-func (d *differ) reword(e *Entry, want EntryState) meeting.EntryWording {
-	wording := e.wordingFor(want)
+// addWordingChange adds to the edit the change that gives e the state want, if
+// one is needed. It returns the wording that e then has.
+func (d *editBuilder) addWordingChange(e *Entry, want EntryState) meeting.EntryWording {
+	wording := e.wordingForState(want)
 	if !wording.Equal(e.wording) {
 		d.edit.Entries = append(d.edit.Entries, meeting.EntryEdit{Key: e.Key, EntryWording: wording})
 	}
 	return wording
 }
 
-// wordingFor returns the wording that gives e the state want.
-func (e *Entry) wordingFor(want EntryState) meeting.EntryWording {
+// wordingForState returns the wording to store so that e has the lines and
+// omission of want.
+func (e *Entry) wordingForState(want EntryState) meeting.EntryWording {
 	lines := want.Lines
 	if !slices.Equal(lines, e.Lines) {
-		lines = storableLines(lines, e.Lines)
+		lines = normaliseLinesForStorage(lines, e.Lines)
 	}
 	sameLines := slices.Equal(lines, e.Lines)
 	switch {
@@ -156,9 +161,10 @@ func (e *Entry) wordingFor(want EntryState) meeting.EntryWording {
 	case e.Kind != TextEntry && (len(lines) == 0 || slices.Equal(lines, e.GeneratedLines)):
 		return meeting.EntryWording{Omit: want.Omit}
 	case len(e.wording.Lines) == 0:
-		return meeting.EntryWording{Lines: lines, Omit: want.Omit, Was: e.replaced()}
+		return meeting.EntryWording{Lines: lines, Omit: want.Omit, Was: e.originalLines()}
 	}
-	// Was stays, so that only KeepMine ends the warning that the record changed.
+	// Keep the stored Was, so that only KeepMine ends the warning that the
+	// record changed.
 	confirmed := e.wording.Confirmed && (sameLines || e.Generated == nil)
 	return meeting.EntryWording{Lines: lines, Omit: want.Omit, Was: e.wording.Was, Confirmed: confirmed}
 }

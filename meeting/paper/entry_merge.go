@@ -27,7 +27,7 @@ func MergeEdit(
 ) (merged meeting.MinutesEdited, conflicts []Conflict) {
 	base := m.AsOf(known)
 	now := Entries(m)
-	merged.Orders = withoutMovedKeys(b.Orders, Entries(base), now)
+	merged.Orders = withoutKeysMovedByOthers(b.Orders, Entries(base), now)
 	for _, mine := range b.Entries {
 		theirs := m.Wording(mine.Key)
 		unchanged := slices.Equal(theirs.Lines, base.Wording(mine.Key).Lines)
@@ -40,15 +40,15 @@ func MergeEdit(
 			c := Conflict{mine.Key, meeting.TextKey(newID())}
 			wording := meeting.EntryWording{Lines: mine.Lines, Omit: mine.Omit}
 			merged.Entries = append(merged.Entries, meeting.EntryEdit{Key: c.Copy, EntryWording: wording})
-			merged.Orders, conflicts = withCopyPlaced(merged.Orders, now, c), append(conflicts, c)
+			merged.Orders, conflicts = insertConflictCopy(merged.Orders, now, c), append(conflicts, c)
 		}
 	}
 	return merged, conflicts
 }
 
-// withoutMovedKeys returns a copy of orders without the keys that merely stay in
+// withoutKeysMovedByOthers returns a copy of orders without the keys that merely stay in
 // the section that they had in base, but are now in another.
-func withoutMovedKeys(orders []meeting.SectionOrder, base, now []Section) []meeting.SectionOrder {
+func withoutKeysMovedByOthers(orders []meeting.SectionOrder, base, now []Section) []meeting.SectionOrder {
 	orders = slices.Clone(orders)
 	for i, o := range orders {
 		orders[i].Keys = slices.DeleteFunc(slices.Clone(o.Keys), func(key meeting.EntryKey) bool {
@@ -60,8 +60,9 @@ func withoutMovedKeys(orders []meeting.SectionOrder, base, now []Section) []meet
 	return orders
 }
 
-// withCopyPlaced returns orders with c.Copy below c.Key, which must be in now.
-func withCopyPlaced(orders []meeting.SectionOrder, now []Section, c Conflict) []meeting.SectionOrder {
+// insertConflictCopy returns orders with the key c.Copy inserted below c.Key.
+// c.Key must be in now, the current sections of the minutes.
+func insertConflictCopy(orders []meeting.SectionOrder, now []Section, c Conflict) []meeting.SectionOrder {
 	naming := func(key meeting.EntryKey) int {
 		return slices.IndexFunc(orders, func(o meeting.SectionOrder) bool { return slices.Contains(o.Keys, key) })
 	}
@@ -73,7 +74,7 @@ func withCopyPlaced(orders []meeting.SectionOrder, now []Section, c Conflict) []
 			orders, at = append(orders, meeting.SectionOrder{Section: section.ID}), len(orders)
 		}
 		movesAway := func(key meeting.EntryKey) bool { return naming(key) >= 0 && naming(key) != at }
-		orders[at] = orders[at].Keeping(slices.DeleteFunc(section.keys(), movesAway))
+		orders[at] = orders[at].Keeping(slices.DeleteFunc(section.keysAfterHeading(), movesAway))
 	}
 	keys := orders[at].Keys
 	orders[at].Keys = slices.Insert(keys, slices.Index(keys, c.Key)+1, c.Copy) // a heading has no index

@@ -7,25 +7,25 @@ import (
 	"thuky/meeting/markup"
 )
 
-// printSection sets the Printed blocks of the entries of s. It removes entries
-// that have neither generated text nor words of the secretary.
-func (w *writer) printSection(s *Section) {
+// setPrintedBlocks sets the Printed field of each entry of s. It removes
+// entries that have neither generated text nor words of the secretary.
+func (w *writer) setPrintedBlocks(s *Section) {
 	s.Entries = slices.DeleteFunc(s.Entries, func(e Entry) bool { return e.Generated == nil && len(e.Lines) == 0 })
-	w.printActions(s.Entries)
+	w.setActionBlocks(s.Entries)
 	level := w.headingLevel(*s)
 	for i := range s.Entries {
 		e := &s.Entries[i]
 		switch {
-		case !e.prints():
+		case !e.isPrinted():
 			e.Printed = nil
 		case e.Kind == HeadingEntry && e.isReworded():
-			e.Printed = titledBlocks(e.Lines, max(level, 1))
+			e.Printed = blocksWithFirstLineAsHeading(e.Lines, max(level, 1))
 		case e.Kind == HeadingEntry:
 			e.Printed = e.Generated
 		case e.Kind == TextEntry && s.ID == meeting.AnnexSection:
-			e.Printed = titledBlocks(e.Lines, level)
-		case len(e.Lines) > 0 && !e.isPlainNote():
-			e.Printed = withHeadingLevel(typedBlocks(e.Lines), level+1)
+			e.Printed = blocksWithFirstLineAsHeading(e.Lines, level)
+		case len(e.Lines) > 0 && !e.isUneditedNote():
+			e.Printed = withHeadingLevel(blocksFromMarkup(e.Lines), level+1)
 		case e.action == nil:
 			e.Printed = withHeadingLevel(e.Generated, level+1)
 		}
@@ -58,55 +58,59 @@ func withHeadingLevel(blocks []Block, level int) []Block {
 	return blocks
 }
 
-// titledBlocks returns the first of lines as a heading, followed by the blocks of
-// the others. A label such as "1." stays part of the heading.
-func titledBlocks(lines []string, level int) []Block {
+// blocksWithFirstLineAsHeading returns the first of lines as a heading,
+// followed by the blocks of the others. A label such as "1." stays part of the
+// heading.
+func blocksWithFirstLineAsHeading(lines []string, level int) []Block {
 	title := markup.Text(markup.ParseInline(lines[0]))
 	if first := markup.Parse(lines[:1]); len(first) == 1 && first[0].Marker == "" && first[0].Table == nil {
 		title = markup.Text(first[0].Spans)
 	}
-	return append([]Block{Heading{Level: level, Text: title}}, withHeadingLevel(typedBlocks(lines[1:]), level+1)...)
+	body := withHeadingLevel(blocksFromMarkup(lines[1:]), level+1)
+	return append([]Block{Heading{Level: level, Text: title}}, body...)
 }
 
-// printActions sets the blocks of the actions among entries. Adjacent actions
-// from the same person form one list, and the first has its introduction.
-func (w *writer) printActions(entries []Entry) {
+// setActionBlocks sets the blocks of the entries that report actions. Adjacent
+// actions from the same person form one list, and the first entry has the
+// list's introduction.
+func (w *writer) setActionBlocks(entries []Entry) {
 	var list []*Entry
 	for i := range entries {
 		e := &entries[i]
-		if !e.prints() {
+		if !e.isPrinted() {
 			continue
 		}
 		if len(list) > 0 && (e.action == nil || e.action.By != list[0].action.By) {
-			w.printActionList(list)
+			w.setActionListBlocks(list)
 			list = nil
 		}
 		if e.action != nil {
 			list = append(list, e)
 		}
 	}
-	w.printActionList(list)
+	w.setActionListBlocks(list)
 }
 
-// printActionList sets the blocks of entries that form one list of actions. An
-// owner and deadline that all have in common are printed once, unless one is
-// reworded. The generated text of each always names its own.
-func (w *writer) printActionList(list []*Entry) {
+// setActionListBlocks sets the blocks of entries that form one list of actions.
+// If all have the same owner and deadline, these are printed once, unless an
+// action is reworded. The Generated text of each entry always names its own.
+func (w *writer) setActionListBlocks(list []*Entry) {
 	actions := make([]*meeting.Directive, len(list))
 	for i, e := range list {
 		actions[i] = e.action
 	}
-	common := w.haveCommonAssignment(actions) && !slices.ContainsFunc(list, (*Entry).isReworded)
+	common := w.shareOwnerAndDeadline(actions) && !slices.ContainsFunc(list, (*Entry).isReworded)
 	for i, e := range list {
-		e.Printed = w.capture(func() { w.writeListedAction(actions, i, common) })
-		e.Generated = w.capture(func() { w.writeListedAction(actions[:i+1], i, false) })
+		e.Printed = w.captureBlocks(func() { w.writeActionListItem(actions, i, common) })
+		e.Generated = w.captureBlocks(func() { w.writeActionListItem(actions[:i+1], i, false) })
 	}
 }
 
-// hasContent reports whether s prints anything that calls for its heading.
-func (s Section) hasContent() bool {
-	return slices.ContainsFunc(s.body(), func(e Entry) bool {
-		return e.prints() && e.role != afterword && (e.role != remark || e.isReworded())
+// needsHeading reports whether s prints any entry that needs the section's
+// heading above it.
+func (s Section) needsHeading() bool {
+	return slices.ContainsFunc(s.entriesAfterHeading(), func(e Entry) bool {
+		return e.isPrinted() && e.placement != placeAsPostscript && (e.placement != placeWithHeading || e.isReworded())
 	})
 }
 
@@ -123,13 +127,13 @@ func (w *writer) hideEmptyHeadings(sections []Section) {
 	}
 	other, conclusions := index(meeting.OtherSection), index(meeting.ConclusionsSection)
 	decisions, end := index(meeting.DecisionsSection), index(meeting.EndSection)
-	gathered := w.gathersConclusions() // the conclusions then include all sections up to the end
+	gathered := w.listsDecisionsAtEnd() // the conclusions then include all sections up to the end
 
-	hideUnless(sections[other].hasContent(), meeting.HeadingKey(meeting.OtherSection))
-	hideUnless(sections[decisions].hasContent() && !gathered, meeting.HeadingKey(meeting.DecisionsSection))
-	concludes := gathered && slices.ContainsFunc(sections[conclusions:end], Section.hasContent)
-	hideUnless(concludes || sections[conclusions].hasContent(), meeting.HeadingKey(meeting.ConclusionsSection))
-	hideUnless(!w.usesShortMinutes() || len(printedBlocks(sections[1:conclusions]...)) > 0, courseKey)
+	hideUnless(sections[other].needsHeading(), meeting.HeadingKey(meeting.OtherSection))
+	hideUnless(sections[decisions].needsHeading() && !gathered, meeting.HeadingKey(meeting.DecisionsSection))
+	concludes := gathered && slices.ContainsFunc(sections[conclusions:end], Section.needsHeading)
+	hideUnless(concludes || sections[conclusions].needsHeading(), meeting.HeadingKey(meeting.ConclusionsSection))
+	hideUnless(!w.usesShortMinutes() || len(printedBlocks(sections[1:conclusions]...)) > 0, proceedingsHeadingKey)
 }
 
 // printedBlocks returns the Printed blocks of all entries of sections.
@@ -161,9 +165,9 @@ func annexesOf(s Section) (annexes []Annex) {
 	return annexes
 }
 
-// setTitle gives d the heading and subject that blocks form. If there are none,
-// the former heading becomes the name of d.
-func (d *Document) setTitle(blocks []Block) {
+// setTitleFromBlocks sets the Heading and Subject of d from the text of blocks.
+// If blocks is empty, the former heading becomes the Name of d.
+func (d *Document) setTitleFromBlocks(blocks []Block) {
 	if len(blocks) == 0 {
 		d.Name, d.Heading, d.Subject = d.Heading, "", nil
 		return
@@ -178,7 +182,7 @@ func (d *Document) setTitle(blocks []Block) {
 		case Item:
 			lines = append(lines, b.Marker+" "+runsText(b.Runs))
 		case Table:
-			lines = append(lines, markup.PlainLines(tableLines(b))...)
+			lines = append(lines, markup.PlainLines(tableToMarkup(b))...)
 		}
 	}
 	d.Heading, d.Subject = lines[0], lines[1:]

@@ -68,7 +68,7 @@ func (s *randomSession) recordFact() {
 func (s *randomSession) changeStates(read []Section) (want []SectionState) {
 	for _, section := range read[:len(read)-1] { // the annexes print elsewhere
 		want = append(want,
-			SectionState{section.ID, section.State().Entries[len(section.Entries)-len(section.body()):]})
+			SectionState{section.ID, section.State().Entries[len(section.Entries)-len(section.entriesAfterHeading()):]})
 	}
 	insert := func(e EntryState) {
 		to := &want[s.upTo(len(want)-1)]
@@ -119,7 +119,7 @@ func (s *randomSession) edit() {
 				s.texts[state.ID] = append(s.texts[state.ID], e.Lines...)
 			}
 		}
-		got := sectionByID(now, state.ID).keys()
+		got := sectionByID(now, state.ID).keysAfterHeading()
 		if wanted := commonKeys(keys, got); !stale && !slices.Equal(commonKeys(got, keys), wanted) {
 			s.rapid.Fatalf("%s has %s, want %s", state.ID, got, keys)
 		}
@@ -168,12 +168,12 @@ func (s *randomSession) checkKeysStayed(before []Section) {
 	now := Entries(s.m)
 	for _, section := range before {
 		var placed []meeting.EntryKey
-		for _, key := range commonKeys(section.keys(), s.m.Order(section.ID)) {
+		for _, key := range commonKeys(section.keysAfterHeading(), s.m.Order(section.ID)) {
 			if _, e := FindEntry(now, key); e != nil {
 				placed = append(placed, key)
 			}
 		}
-		if got := commonKeys(sectionByID(now, section.ID).keys(), placed); !slices.Equal(got, placed) {
+		if got := commonKeys(sectionByID(now, section.ID).keysAfterHeading(), placed); !slices.Equal(got, placed) {
 			s.rapid.Fatalf("%s has %s, want %s", section.ID, got, placed)
 		}
 	}
@@ -250,7 +250,7 @@ func BenchmarkEdit(b *testing.B) {
 			read := Entries(minutesOfLength(b, words))
 			section, e := FindEntry(read, "text/d0")
 			state := section.State()
-			state.Entries[slices.Index(section.keys(), e.Key)+1].Lines = append(slices.Clip(e.Lines), "a")
+			state.Entries[slices.Index(section.keysAfterHeading(), e.Key)+1].Lines = append(slices.Clip(e.Lines), "a")
 			for b.Loop() {
 				if _, changed := Edit(read, []SectionState{state}); !changed {
 					b.Fatal("nothing changed")

@@ -262,8 +262,8 @@ func TestEntries_GeneratedLinesHaveGeneratedWords(t *testing.T) {
 		enterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").declare(9, 30, "r", "")
 	for _, h := range []*testMeeting{conference, closedStaffMeeting(t), federationInSession(t)} {
 		for _, s := range Entries(h.m) {
-			for _, e := range s.body() {
-				got, want := bodyLines(Document{Body: typedBlocks(e.GeneratedLines)}), bodyLines(Document{
+			for _, e := range s.entriesAfterHeading() {
+				got, want := bodyLines(Document{Body: blocksFromMarkup(e.GeneratedLines)}), bodyLines(Document{
 					Body: e.Generated,
 				})
 				if !slices.Equal(wordsIn(got), wordsIn(want)) {

@@ -17,17 +17,19 @@ type Warning int
 // The warnings about an entry.
 const (
 	NoWarning Warning = iota
-	// RecordChanged means that the generated text has changed since she reworded
-	// it. Her words are still printed.
+	// RecordChanged means that an entry's generated text has changed since the
+	// secretary reworded it. Her words are still printed.
 	RecordChanged
-	// FiguresDiffer means that her words have a number in digits that is neither
-	// in the generated text nor among the counts of the vote. They are still
-	// printed. Swapped figures are not detected.
+	// FiguresDiffer means that the secretary's words have a number in digits
+	// that is neither in the generated text nor among the counts of the vote.
+	// Her words are still printed. Swapped figures are not detected.
 	FiguresDiffer
-	// RecordGone means that the entry no longer exists, for example because it
-	// was undone. Her words are kept but not printed.
+	// RecordGone means that a reworded entry no longer exists, for example
+	// because its event was undone. The secretary's words are kept but not
+	// printed.
 	RecordGone
-	// VoteOmitted means that she left a vote out. Only [UseRecord] ends it.
+	// VoteOmitted means that the secretary left a vote out of the minutes. Only
+	// [UseRecord] ends this warning.
 	VoteOmitted
 )
 
@@ -46,49 +48,54 @@ func Warnings(sections []Section) (warned []Entry) {
 // KeepMine returns the payload that ends the warning of e and prints the
 // secretary's words. She is warned again if the record changes once more.
 func KeepMine(e Entry) meeting.MinutesEdited {
-	return rewording(e.Key, meeting.EntryWording{Lines: e.Lines, Omit: e.Omit, Was: e.replaced(), Confirmed: true})
+	return newWordingEdit(e.Key,
+		meeting.EntryWording{Lines: e.Lines, Omit: e.Omit, Was: e.originalLines(), Confirmed: true})
 }
 
 // UseRecord returns the payload that discards the secretary's words for e, and
 // prints the generated text again. For typed text, it deletes the entry.
-func UseRecord(e Entry) meeting.MinutesEdited { return rewording(e.Key, meeting.EntryWording{}) }
+func UseRecord(e Entry) meeting.MinutesEdited { return newWordingEdit(e.Key, meeting.EntryWording{}) }
 
-func rewording(key meeting.EntryKey, wording meeting.EntryWording) meeting.MinutesEdited {
+func newWordingEdit(key meeting.EntryKey, wording meeting.EntryWording) meeting.MinutesEdited {
 	return meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: key, EntryWording: wording}}}
 }
 
-// replaced returns the text that her words for e replace, for EntryWording.Was.
-func (e *Entry) replaced() []string {
+// originalLines returns the text that the secretary's wording replaces: the
+// generated text of e, or the agenda item's note. It is stored in
+// EntryWording.Was.
+func (e *Entry) originalLines() []string {
 	if e.Kind == TextEntry {
 		return e.note
 	}
 	return e.GeneratedLines
 }
 
-// warning returns the warning about e, whose GeneratedLines must be set.
-func (e *Entry) warning() Warning {
+// findWarning returns the [Warning] that applies to e, if any. e.GeneratedLines
+// must be set.
+func (e *Entry) findWarning() Warning {
 	was := e.wording.Was
 	switch {
 	case e.Omit && e.round != nil:
 		return VoteOmitted
-	case e.Omit || len(e.Lines) == 0 || e.isPlainNote():
+	case e.Omit || len(e.Lines) == 0 || e.isUneditedNote():
 	case e.Kind == TextEntry:
 		if len(e.note) > 0 && len(was) > 0 && !slices.Equal(was, e.note) {
 			return RecordChanged
 		}
-	case e.isGone():
+	case e.isOrphanedRewording():
 		return RecordGone
-	case e.wordsOf(was) != e.wordsOf(e.GeneratedLines):
+	case e.wordsWithoutMarkup(was) != e.wordsWithoutMarkup(e.GeneratedLines):
 		return RecordChanged
-	case !e.wording.Confirmed && e.hasUnknownFigure():
+	case !e.wording.Confirmed && e.hasNumberNotInRecord():
 		return FiguresDiffer
 	}
 	return NoWarning
 }
 
-// wordsOf returns the words of lines of e without their markup. A speech that
-// becomes a list item, because another follows it, has the same words.
-func (e *Entry) wordsOf(lines []string) string {
+// wordsWithoutMarkup returns the words of lines, a version of the text of e,
+// for comparison with another version. It ignores markup, so a speech does not
+// count as changed when it becomes a list item.
+func (e *Entry) wordsWithoutMarkup(lines []string) string {
 	if e.Kind != HeadingEntry { // the number of a heading is not a list marker
 		lines = markup.PlainLines(lines)
 	}
@@ -103,23 +110,24 @@ var separatorRemover = strings.NewReplacer(".", "", ",", "")
 // digitsOf returns figure without separators and leading zeros.
 func digitsOf(figure string) string { return strings.TrimLeft(separatorRemover.Replace(figure), "0") }
 
-// hasUnknownFigure reports whether her words for e have a number that the record
-// does not. The markers of her own lists do not count.
-func (e *Entry) hasUnknownFigure() bool {
+// hasNumberNotInRecord reports whether the secretary's wording of e has a
+// number that the record does not. The markers of her own lists do not count.
+func (e *Entry) hasNumberNotInRecord() bool {
 	known := map[string]bool{}
-	record := strings.Join(slices.Concat(e.GeneratedLines, countsOf(e.round)), " ")
+	record := strings.Join(slices.Concat(e.GeneratedLines, voteFigures(e.round)), " ")
 	for _, figure := range figurePattern().FindAllString(record, -1) {
 		known[digitsOf(figure)] = true
 		for part := range strings.FieldsFuncSeq(figure, func(r rune) bool { return r == '.' || r == ',' }) {
-			known[digitsOf(part)] = true // she may write 7.30 as 7:30
+			known[digitsOf(part)] = true // the secretary may write 7.30 as 7:30
 		}
 	}
 	hers := figurePattern().FindAllString(strings.Join(markup.PlainLines(e.Lines), " "), -1)
 	return slices.ContainsFunc(hers, func(figure string) bool { return !known[digitsOf(figure)] })
 }
 
-// countsOf returns the figures of the vote r, which may be nil.
-func countsOf(r *meeting.Round) (figures []string) {
+// voteFigures returns the numbers that were counted in the vote r, as text. r
+// may be nil.
+func voteFigures(r *meeting.Round) (figures []string) {
 	if r == nil {
 		return nil
 	}

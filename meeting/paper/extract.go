@@ -25,12 +25,12 @@ func Extracts(m *meeting.Meeting) []Document {
 func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	w := newWriter(m)
 	w.writeParagraph("…")
-	w.writeDecisionAsMinuted(decision)
+	w.writeDecisionAsWordedInMinutes(decision)
 	w.writeParagraph("…")
 	w.writeCentred(extractSeparator)
 	if w.isVietnamese() {
 		w.writeBlocks(Paragraph{Runs: []Run{{Text: normaliseUpper(issuerName(m.Info)), Bold: true}}, Center: true})
-		w.writeCentred("Số: " + w.referenceNumber("", documentSymbol("TrS", m.Info)))
+		w.writeCentred("Số: " + w.referenceNumber("", referenceSuffix("TrS", m.Info)))
 	}
 	w.writeBlocks(Paragraph{Runs: []Run{{Text: w.phrase("names.extract"), Bold: true}}, Center: true})
 	if w.isVietnamese() {
@@ -48,7 +48,7 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
 		d.Heading, d.Subject = w.englishHeading(d.Heading)
 	}
 	if title := m.Wording(meeting.HeadingKey(meeting.HeadSection)).Lines; len(title) > 0 {
-		d.setTitle(titledBlocks(title, 1))
+		d.setTitleFromBlocks(blocksWithFirstLineAsHeading(title, 1))
 	}
 	d.Draft = m.Signing.IsZero() // only signed minutes can be certified
 	d.Signatures = []Signature{w.secretarySignature()}
@@ -58,18 +58,18 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	return d
 }
 
-// writeDecisionAsMinuted writes d in the secretary's own words, if she reworded
+// writeDecisionAsWordedInMinutes writes d in the secretary's own words, if she reworded
 // it in the minutes.
-func (w *writer) writeDecisionAsMinuted(d *meeting.Decision) {
+func (w *writer) writeDecisionAsWordedInMinutes(d *meeting.Decision) {
 	number, underItem := w.decisionNumberPrefix(d), meeting.DecisionKey(d.ID)
 	if r := w.m.Round(d.Round); r != nil && r.Title == "" { // one round of an election may not decide it
 		underItem = meeting.VoteKey(r.ID)
 	}
-	switch listed, own := w.m.Wording(listedKey(d)).Lines, w.m.Wording(underItem).Lines; {
+	switch listed, own := w.m.Wording(decisionListEntryKey(d)).Lines, w.m.Wording(underItem).Lines; {
 	case len(listed) > 0:
-		w.writeBlocks(typedBlocks(listed)...)
+		w.writeBlocks(blocksFromMarkup(listed)...)
 	case len(own) > 0:
-		w.writeTyped(number, strings.Join(own, "\n"))
+		w.writeMarkup(number, strings.Join(own, "\n"))
 	default:
 		w.writeDecision(number, d)
 	}

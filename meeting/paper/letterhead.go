@@ -35,7 +35,7 @@ func (w *writer) newDocument(file, heading string) Document {
 // is signed.
 func (w *writer) placeDateLine(date string) string {
 	if city := name.Normalize(w.m.Info.City); city != "" || w.isVietnamese() {
-		return orBlank(city) + ", " + date
+		return textOrBlankField(city) + ", " + date
 	}
 	return date
 }
@@ -50,20 +50,21 @@ func (s style) referenceLine(number, symbol string) string {
 	return s.localise(lang.Text{"Số: %s", "No. %s"}, s.referenceNumber(number, symbol))
 }
 
-// referenceNumber joins a document's number and symbol: "05/BB-CTĐ1", or
-// "……/BB-CTĐ1" if number is empty. A number that already includes a symbol is
-// returned unchanged.
+// referenceNumber joins a document's number and its suffix of letters, symbol,
+// as in "05/BB-CTĐ1". An empty number becomes a blank. A number that already
+// includes a suffix is returned unchanged.
 func (s style) referenceNumber(number, symbol string) string {
-	number = orBlank(number)
+	number = textOrBlankField(number)
 	needsSymbol := s.isVietnamese() || name.Normalize(symbol) != ""
 	if strings.Contains(number, "/") || !needsSymbol {
 		return number
 	}
-	return s.padDocumentNumber(number) + "/" + orBlank(symbol)
+	return s.padDocumentNumber(number) + "/" + textOrBlankField(symbol)
 }
 
-// padDocumentNumber formats a positive integer as formatCount does. It returns
-// any other text unchanged.
+// padDocumentNumber adds a leading zero to a document's number if it is from 1
+// to 9 and the document is in Vietnamese. It returns text that is not a
+// positive integer unchanged.
 func (s style) padDocumentNumber(number string) string {
 	if n, err := strconv.Atoi(number); err == nil && n > 0 {
 		return s.formatCount(n)
@@ -86,12 +87,12 @@ func startTime(m *meeting.Meeting) time.Time {
 	return m.Info.Start
 }
 
-// documentSymbol returns the organisation's reference symbol for the document
-// type with the given abbreviation. If the minutes have "BB-CTĐ1", then "TTr"
-// gives "TTr-CTĐ1".
-func documentSymbol(abbreviation string, info meeting.Info) string {
+// referenceSuffix returns the letters that follow a document's number. They are
+// the abbreviation of the document's type and that of the organisation: if the
+// minutes have "BB-CTĐ1", the abbreviation "TTr" gives "TTr-CTĐ1".
+func referenceSuffix(abbreviation string, info meeting.Info) string {
 	_, office, _ := strings.Cut(name.Normalize(info.Symbol), "-")
-	return abbreviation + "-" + orBlank(office)
+	return abbreviation + "-" + textOrBlankField(office)
 }
 
 // subjectLines returns the subject of the meeting's documents: its title,
@@ -115,9 +116,9 @@ func (w *writer) briefSubjectLines() []string {
 	return lines
 }
 
-// yearSubjectLines returns the subject of a document that covers a whole year
+// subjectLinesForYear returns the subject of a document that covers a whole year
 // and not just this meeting.
-func (w *writer) yearSubjectLines(year int) []string {
+func (w *writer) subjectLinesForYear(year int) []string {
 	return w.subjectWithOrganisation(w.formatYear(year))
 }
 
@@ -159,8 +160,8 @@ const noBreakSpace = "\u00a0"
 const maxUnbrokenLength = 40
 
 // keepNamesTogether puts no-break spaces into the names of elections and awards
-// in s, and into some common terms. Line breaks such as "Cờ thi đua Ngành Tư /
-// pháp" and "Giám / đốc" read badly.
+// in s, and into some common terms. A Vietnamese word can contain spaces, and
+// reads badly if a line breaks within it.
 func keepNamesTogether(m *meeting.Meeting, s string) string {
 	names := []string{"Giám đốc Sở", "Giám đốc", "Chủ tịch", "danh hiệu"}
 	for _, t := range m.Titles {

@@ -33,9 +33,9 @@ const (
 	maxNamedColumns = 5
 )
 
-// writeMarkTables writes grid, split into several tables if it has many
+// writeVoteMarkTables writes grid, split into several tables if it has many
 // candidates. If the columns are numbered, a key comes first.
-func (w *writer) writeMarkTables(grid markGrid) {
+func (w *writer) writeVoteMarkTables(grid markGrid) {
 	if len(grid.names) > maxNamedColumns {
 		var key []string
 		for i, n := range grid.names {

@@ -20,10 +20,10 @@ func Minutes(m *meeting.Meeting) Document { return newWriter(m).buildMinutes() }
 func (w *writer) buildMinutes() Document {
 	m, sections := w.m, w.buildSections()
 	title, annexes := sections[0].Entries[0], sections[len(sections)-1]
-	sections[0].Entries = sections[0].body()
+	sections[0].Entries = sections[0].entriesAfterHeading()
 	w.body = printedBlocks(sections[:len(sections)-1]...)
 	d := w.newDocument(slug(w.localise(lang.Text{"biên bản Hội nghị", "minutes"})), w.phrase("names.minutes"))
-	d.setTitle(title.Printed)
+	d.setTitleFromBlocks(title.Printed)
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.referenceLine(m.Info.Number, m.Info.Symbol)
 	d.Signatures = w.minutesSignatures()
@@ -39,9 +39,9 @@ func (w *writer) buildMinutes() Document {
 // the decisions and actions, whenever they were recorded, and then the closing
 // item.
 func (w *writer) generateSections() []Section {
-	sections := []Section{{ID: meeting.HeadSection, Entries: w.headEntries()}}
+	sections := []Section{{ID: meeting.HeadSection, Entries: w.minutesEntriesBeforeAgenda()}}
 	merged := map[meeting.Part][]Section{}
-	for _, s := range w.itemSections() {
+	for _, s := range w.agendaItemSections() {
 		if w.isConclusionsItem(s.Item) {
 			merged[s.Item.Part] = append(merged[s.Item.Part], s)
 		} else {
@@ -50,23 +50,25 @@ func (w *writer) generateSections() []Section {
 	}
 	title := w.localise(lang.Text{"Kết luận, giao nhiệm vụ:", "Conclusions"})
 	conclusions := headingEntry(meeting.ConclusionsSection, Heading{Level: 1, Text: title})
-	sections = append(sections, w.otherSection(),
+	sections = append(sections, w.otherBusinessSection(),
 		Section{ID: meeting.ConclusionsSection, Entries: []Entry{conclusions}})
 	return slices.Concat(sections, merged[meeting.Directing], []Section{w.decisionsSection()}, merged[meeting.Closing],
-		[]Section{{ID: meeting.EndSection, Entries: w.endEntries()}, {ID: meeting.AnnexSection}})
+		[]Section{{ID: meeting.EndSection, Entries: w.minutesEntriesAfterAgenda()}, {ID: meeting.AnnexSection}})
 }
 
-// courseKey identifies the heading above the agenda items of Vietnamese minutes.
-const courseKey = "head/course"
+// proceedingsHeadingKey identifies the heading above the agenda items of
+// Vietnamese minutes.
+const proceedingsHeadingKey = "head/course"
 
-// headEntries returns the title and the top of the minutes.
-func (w *writer) headEntries() []Entry {
+// minutesEntriesBeforeAgenda returns the entries at the top of the minutes: the
+// title, and details such as the attendance and officers.
+func (w *writer) minutesEntriesBeforeAgenda() []Entry {
 	heading, subject := w.phrase("names.minutes"), w.subjectLines()
-	entries := w.vietnameseHeadEntries
+	entries := w.vietnameseOpeningEntries
 	switch {
 	case !w.isVietnamese():
 		heading, subject = w.englishHeading(heading)
-		entries = w.englishHeadEntries
+		entries = w.englishOpeningEntries
 	case w.usesShortMinutes():
 		subject = w.briefSubjectLines()
 	}
@@ -80,30 +82,30 @@ func (w *writer) headEntries() []Entry {
 // decisionsSection returns the list of decisions in Vietnamese minutes. In short
 // minutes, the actions follow.
 func (w *writer) decisionsSection() Section {
-	heading := w.capture(func() { w.writeSectionHeading("minutes.decisions") })
+	heading := w.captureBlocks(func() { w.writeSectionHeading("minutes.decisions") })
 	entries := []Entry{headingEntry(meeting.DecisionsSection, heading...)}
-	gathered := w.gathersConclusions()
+	gathered := w.listsDecisionsAtEnd()
 	repeated := w.isVietnamese() && !w.usesShortMinutes() && !w.forReading // listeners have heard each under its item
 	if gathered || repeated {
-		entries = append(entries, w.decisionListEntries()...)
+		entries = append(entries, w.minutesEntriesForDecisionList()...)
 	}
 	for _, d := range w.m.Directives {
 		if gathered && d.Own() {
-			entries = append(entries, w.actionEntry(d, d.At))
+			entries = append(entries, w.minutesEntryForAction(d, d.At))
 		}
 	}
 	return Section{ID: meeting.DecisionsSection, Entries: entries}
 }
 
-// endEntries returns the closing time, the list of attachments and the formal
-// corrections.
-func (w *writer) endEntries() []Entry {
-	closing := w.fixtureEntry("end/time", w.writeClosingTime)
-	attachments := w.fixtureEntry("end/attachments", w.writeAttachments)
+// minutesEntriesAfterAgenda returns the entries at the end of the minutes: the
+// closing time, the list of attachments and the formal corrections.
+func (w *writer) minutesEntriesAfterAgenda() []Entry {
+	closing := w.newFixedPlaceEntry("end/time", w.writeClosingTime)
+	attachments := w.newFixedPlaceEntry("end/attachments", w.writeAttachments)
 	if w.isVietnamese() {
-		return append(w.correctionEntries(), attachments, closing)
+		return append(w.minutesEntriesForCorrections(), attachments, closing)
 	}
-	return append([]Entry{closing, attachments}, w.correctionEntries()...)
+	return append([]Entry{closing, attachments}, w.minutesEntriesForCorrections()...)
 }
 
 // Draft returns a copy of the minutes for review, marked as a draft and with
@@ -119,38 +121,42 @@ func Draft(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// vietnameseHeadEntries returns the top of Vietnamese minutes: the time, place,
-// attendance and officers.
-func (w *writer) vietnameseHeadEntries() []Entry {
+// vietnameseOpeningEntries returns the entries at the top of Vietnamese
+// minutes: the time, place, attendance and officers.
+func (w *writer) vietnameseOpeningEntries() []Entry {
 	officers := func(key string, role meeting.Role) func() {
-		return func() { w.writeField(key, asSentence(orBlank(joinSemicolons(w.officerNames(role))))) }
+		return func() { w.writeField(key, asSentence(textOrBlankField(joinSemicolons(w.officerNames(role))))) }
 	}
 	return []Entry{
-		w.fixtureEntry("head/time", w.writeOpeningTime),
-		w.fixtureEntry("head/place", func() { w.writeField("minutes.place", asSentence(orBlank(w.m.Info.Place))) }),
-		w.fixtureEntry("head/participants", func() { w.writeSectionHeading("minutes.attendance") }),
-		w.fixtureEntry("head/guests", w.writeGuests),
-		w.fixtureEntry("head/attendance", w.writeVietnameseAttendance),
-		w.fixtureEntry("head/quorum", func() {
+		w.newFixedPlaceEntry("head/time", w.writeOpeningTime),
+		w.newFixedPlaceEntry("head/place", func() {
+			w.writeField("minutes.place", asSentence(textOrBlankField(w.m.Info.Place)))
+		}),
+		w.newFixedPlaceEntry("head/participants", func() { w.writeSectionHeading("minutes.attendance") }),
+		w.newFixedPlaceEntry("head/guests", w.writeGuests),
+		w.newFixedPlaceEntry("head/attendance", w.writeVietnameseAttendance),
+		w.newFixedPlaceEntry("head/quorum", func() {
 			if !w.usesShortMinutes() {
 				w.writeQuorum()
 			}
 		}),
-		w.fixtureEntry("head/chairs", officers("minutes.chairs", meeting.Chair)),
-		w.fixtureEntry("head/handovers", w.writeChairsByItem),
-		w.fixtureEntry("head/secretaries", officers("minutes.secretaries", meeting.Secretary)),
-		w.fixtureEntry("head/credentials", func() {
-			w.writePanel("Ban thẩm tra tư cách đại biểu", w.officerNames(meeting.Credentials))
+		w.newFixedPlaceEntry("head/chairs", officers("minutes.chairs", meeting.Chair)),
+		w.newFixedPlaceEntry("head/handovers", w.writeChairsByItem),
+		w.newFixedPlaceEntry("head/secretaries", officers("minutes.secretaries", meeting.Secretary)),
+		w.newFixedPlaceEntry("head/credentials", func() {
+			w.writePanelMembers("Ban thẩm tra tư cách đại biểu", w.officerNames(meeting.Credentials))
 		}),
-		w.fixtureEntry("head/tellers", func() { w.writePanel(w.phrase("minutes.tellers"), w.tellerNames()) }),
-		w.fixtureEntry(courseKey, func() { w.writeSectionHeading("minutes.course") }),
+		w.newFixedPlaceEntry("head/tellers", func() {
+			w.writePanelMembers(w.phrase("minutes.tellers"), w.tellerNames())
+		}),
+		w.newFixedPlaceEntry(proceedingsHeadingKey, func() { w.writeSectionHeading("minutes.course") }),
 	}
 }
 
 // isListedInConclusions reports whether the vote r appears among the
 // conclusions of short minutes instead of under its agenda item.
 func (w *writer) isListedInConclusions(r *meeting.Round) bool {
-	return w.gathersConclusions() && slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool {
+	return w.listsDecisionsAtEnd() && slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool {
 		return d.Round == r.ID && d.Number > 0 && d.Struck == "" && !w.onlyApprovesMinutes(d)
 	})
 }
@@ -163,8 +169,9 @@ func (w *writer) writeOpeningTime() {
 	w.writeField("minutes.begun", asSentence(begun))
 }
 
-// writePanel writes names after a bold label, or nothing if there are none.
-func (w *writer) writePanel(label string, names []string) {
+// writePanelMembers writes the names of a panel, such as the tellers, after a
+// bold label. It writes nothing if there are no names.
+func (w *writer) writePanelMembers(label string, names []string) {
 	if len(names) > 0 {
 		w.writeLabelled(label, asSentence(joinSemicolons(names)))
 	}
@@ -187,9 +194,9 @@ func (w *writer) officerNames(role meeting.Role) []string {
 
 // writeClosingTime writes the sentence that says when the meeting closed.
 func (w *writer) writeClosingTime() {
-	ended := w.byLanguage(w.blankDateTime(), w.blankTime())
+	ended := w.chooseByLanguage(w.blankDateTime(), w.blankTime())
 	if t := w.m.Adjourned; !t.IsZero() {
-		ended = w.byLanguage(w.formatDateTime(t), w.formatTime(t))
+		ended = w.chooseByLanguage(w.formatDateTime(t), w.formatTime(t))
 	}
 	w.writePhrase("minutes.ended", "thời gian", ended)
 }
@@ -224,23 +231,25 @@ var leadingArticlePattern = lazy.Regexp(`^(?i:the) `)
 // "in the Village Hall" or "online".
 var placePrepositionPattern = lazy.Regexp(`^((?i:at|in|on|by|via) |online\b|Online$)`)
 
-// englishHeadEntries returns the top of English minutes: the officers,
-// attendance, apologies and quorum. Unlike Vietnamese minutes, they are short
-// sentences and not a form.
-func (w *writer) englishHeadEntries() []Entry {
+// englishOpeningEntries returns the entries at the top of English minutes: the
+// officers, attendance, apologies and quorum. Unlike in Vietnamese minutes,
+// they are short sentences and not fields of a form.
+func (w *writer) englishOpeningEntries() []Entry {
 	writeQuorum := w.writeQuorum
 	if w.settings.Persons {
 		writeQuorum = w.writeBriefQuorum
 	}
 	return []Entry{
-		w.fixtureEntry("head/time", w.writeCallToOrder),
-		w.fixtureEntry("head/chairs", func() { w.writeOfficersInRole("minutes.chairs", meeting.Chair) }),
-		w.fixtureEntry("head/handovers", w.writeChairsByItem),
-		w.fixtureEntry("head/secretaries", func() { w.writeOfficersInRole("minutes.secretaries", meeting.Secretary) }),
-		w.fixtureEntry("head/attendance", w.writeMembers),
-		w.fixtureEntry("head/guests", w.writeGuests),
-		w.fixtureEntry("head/tellers", w.writeEnglishTellers),
-		w.fixtureEntry("head/quorum", writeQuorum),
+		w.newFixedPlaceEntry("head/time", w.writeCallToOrder),
+		w.newFixedPlaceEntry("head/chairs", func() { w.writeOfficersInRole("minutes.chairs", meeting.Chair) }),
+		w.newFixedPlaceEntry("head/handovers", w.writeChairsByItem),
+		w.newFixedPlaceEntry("head/secretaries", func() {
+			w.writeOfficersInRole("minutes.secretaries", meeting.Secretary)
+		}),
+		w.newFixedPlaceEntry("head/attendance", w.writeMembers),
+		w.newFixedPlaceEntry("head/guests", w.writeGuests),
+		w.newFixedPlaceEntry("head/tellers", w.writeEnglishTellers),
+		w.newFixedPlaceEntry("head/quorum", writeQuorum),
 	}
 }
 
@@ -280,7 +289,7 @@ var officeAsNamePattern = lazy.Regexp(
 // A longer one has a line per name, unless that would fill the page.
 func (w *writer) writeNameList(label string, names []string) {
 	const maxVietnameseInline = 3 // each Vietnamese name comes with an office
-	joined := asSentence(orBlank(w.joinNames(names)))
+	joined := asSentence(textOrBlankField(w.joinNames(names)))
 	inlineAllowed := len(names) <= maxVietnameseInline || !w.isVietnamese() || w.usesShortMinutes()
 	fitsInline := inlineAllowed && len(joined) <= maxInlineListBytes
 	if fitsInline || len(names) > maxNameLines {
@@ -318,7 +327,7 @@ func (w *writer) writeAttachments() {
 	for _, titles := range groupByBallotPaper(w.m) {
 		if slices.ContainsFunc(w.m.RoundsOn(titles[0]), isEndedBallot) {
 			attachments = append(attachments,
-				w.localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.combinedPurpose(titles)))
+				w.localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.purposeOfVotes(titles)))
 		}
 	}
 	if typed := joinLines(w.m.Info.Attached); asClause(typed) != "" {

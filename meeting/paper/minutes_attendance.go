@@ -20,7 +20,7 @@ func (w *writer) writeVietnameseAttendance() {
 		w.writeMembers()
 		return
 	}
-	w.writeField("minutes.members", w.rollCallWriter().attendanceTotals())
+	w.writeField("minutes.members", w.withMembersAtRollCall().attendanceTotals())
 	w.writeBlocks(w.attendanceTable())
 }
 
@@ -31,23 +31,23 @@ const maxAttendanceRows = 20
 func (w *writer) writeGuests() {
 	var names []string
 	for _, g := range w.m.Guests {
-		names = append(names, w.byLanguage(upperFirst(g.Person.String()), g.Person.String()))
+		names = append(names, w.chooseByLanguage(upperFirst(g.Person.String()), g.Person.String()))
 	}
 	if len(names) > 0 {
 		w.writeNameList(w.phrase("minutes.guests"), names)
 	}
 }
 
-// hidesNames reports whether members with status s are counted but not named.
+// hidesNamesOfMembersWithStatus reports whether members with status s are counted but not named.
 // An organisation can choose this for its absentees.
-func (w *writer) hidesNames(s meeting.Status) bool {
+func (w *writer) hidesNamesOfMembersWithStatus(s meeting.Status) bool {
 	return w.settings.AbsentUnnamed && (s == meeting.Excused || s == meeting.Absent)
 }
 
-// usesShortMinutes reports whether the minutes focus on conclusions and
-// actions. That applies to a Vietnamese meeting of people that has no elections
-// or awards, and that either is a staff meeting (họp giao ban) or holds no
-// votes.
+// usesShortMinutes reports whether the meeting gets short minutes, which focus
+// on conclusions and actions. That applies to a Vietnamese meeting whose
+// members are individuals, if it has no elections or awards, and either is a
+// staff meeting (họp giao ban) or holds no votes.
 func (w *writer) usesShortMinutes() bool {
 	if !w.settings.Persons || !w.isVietnamese() || len(w.m.Titles) > 0 {
 		return false
@@ -55,10 +55,11 @@ func (w *writer) usesShortMinutes() bool {
 	return w.meetingType.isStaffMeeting || len(w.m.Rounds) == 0
 }
 
-// gathersConclusions reports whether the decisions and actions are gathered at
-// the end of short minutes, instead of appearing under their items. An outline is
-// the secretary's own structure, so they then stay in place.
-func (w *writer) gathersConclusions() bool { return w.usesShortMinutes() && !w.m.HasOutline() }
+// listsDecisionsAtEnd reports whether the decisions and actions are gathered at
+// the end of the minutes, instead of appearing under their agenda items. That
+// applies to short minutes, unless the secretary gave the agenda her own
+// outline.
+func (w *writer) listsDecisionsAtEnd() bool { return w.usesShortMinutes() && !w.m.HasOutline() }
 
 // attendanceTotals returns the phrase with the numbers of members invited,
 // present and absent.
@@ -93,7 +94,7 @@ func (w *writer) attendanceTable() Table {
 		if u.Status == meeting.Unmarked && !byHand {
 			status = "Chưa điểm danh"
 		}
-		if !w.hidesNames(u.Status) {
+		if !w.hidesNamesOfMembersWithStatus(u.Status) {
 			t.Rows = append(t.Rows, []string{
 				strconv.Itoa(len(t.Rows) + 1), u.Name, w.attendeeName(u), status,
 				upperFirst(strings.Join(w.attendanceRemarks(u), "; ")),
@@ -127,13 +128,13 @@ func (w *writer) attendeeName(u *meeting.Unit) string {
 // joining or resigning, a substitute, and late arrivals, departures and
 // returns.
 func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
-	moves, remarks := reportedMoves(u), w.membershipRemark(u.Joined)
+	moves, remarks := arrivalsAndDepartures(u), w.membershipRemark(u.Joined)
 	if len(moves) > 0 && !u.Substitute.IsZero() {
 		s := w.localise(lang.Text{"được ủy quyền", "substitute"})
 		sent := lowerHonorific(u.Sent().Called())
 		switch {
 		case w.settings.Persons:
-			s = w.byLanguage("dự thay "+sent, s)
+			s = w.chooseByLanguage("dự thay "+sent, s)
 		case u.Representative.Name != "":
 			s = w.localise(lang.Text{"dự thay %s, được ủy quyền", "for %s"}, sent)
 		}
@@ -146,7 +147,7 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 	for _, mv := range moves {
 		switch {
 		case u.Joined != nil && mv.At.Equal(u.Joined.At), u.Resigned != nil && mv.At.Equal(u.Resigned.At):
-			// The remark on joining or resigning covers this move.
+			// The remark on joining or resigning covers this change of status.
 		case mv.Status == meeting.Left:
 			remarks = append(remarks, w.localise(lang.Text{"ra về lúc %s", "left at %s"}, w.formatTime(mv.At)))
 		case mv.Status == meeting.Present && previous == meeting.Left:
@@ -159,10 +160,10 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 	return append(remarks, w.membershipRemark(u.Resigned)...)
 }
 
-// reportedMoves returns u's arrivals and departures for the minutes. It drops a
-// departure that is followed by a return within a minute, which is taken as a
-// mistaken entry.
-func reportedMoves(u *meeting.Unit) []meeting.Move {
+// arrivalsAndDepartures returns the times at which the member u came and left,
+// for the minutes. It drops a departure that is followed by a return within a
+// minute, which is taken as a mistaken entry.
+func arrivalsAndDepartures(u *meeting.Unit) []meeting.Move {
 	var out []meeting.Move
 	for _, mv := range u.Stay() {
 		last := len(out) - 1
@@ -210,7 +211,7 @@ func (w *writer) writeMembersByStatus() {
 		if status == meeting.Left {
 			status = meeting.Present
 		}
-		namesByStatus[status] = append(namesByStatus[status], w.attendanceEntry(u))
+		namesByStatus[status] = append(namesByStatus[status], w.attendanceListLine(u))
 	}
 	if len(namesByStatus[meeting.Present]) == 0 && w.m.Counted(meeting.Unmarked) == 0 {
 		namesByStatus[meeting.Present] = []string{w.localise(lang.Text{"không có ai", "none"})}
@@ -219,12 +220,12 @@ func (w *writer) writeMembersByStatus() {
 	if w.forReading {
 		w.writeParagraph(w.presentCountSentence())
 	} else if w.meetingType.isCongress && w.m.Came() > 0 {
-		w.writeLabelled(w.presentLabel(), "có danh sách kèm theo.")
+		w.writeLabelled(w.membersPresentLabel(), "có danh sách kèm theo.")
 	} else if w.settings.Persons && len(present) > maxListedAttendees {
-		w.writeLabelled(w.presentLabel(),
+		w.writeLabelled(w.membersPresentLabel(),
 			w.localise(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
 	} else {
-		w.writeNameList(w.presentLabel(), present)
+		w.writeNameList(w.membersPresentLabel(), present)
 	}
 	excused := lang.Text{"Vắng có lý do", "Apologies"}
 	if w.American() {
@@ -241,7 +242,7 @@ func (w *writer) writeMembersByStatus() {
 	for _, away := range absences {
 		switch names := namesByStatus[away.status]; {
 		case len(names) == 0, away.status == meeting.Unmarked && len(names) == len(w.m.Units):
-		case w.hidesNames(away.status), w.forReading && len(names) > maxNameLines,
+		case w.hidesNamesOfMembersWithStatus(away.status), w.forReading && len(names) > maxNameLines,
 			away.status == meeting.Unmarked && len(names) > maxListedAttendees:
 			w.writeLabelled(w.localise(away.label),
 				w.localise(lang.Text{"%s đơn vị.", "%s member(s)."}, w.formatCount(len(names))))
@@ -257,9 +258,9 @@ var notMarkedLabel = lang.Text{"Chưa điểm danh", "Not marked"}
 // a larger meeting, they refer to the signed attendance sheet.
 const maxListedAttendees = 50
 
-// presentLabel returns the label of the list of members present, which includes
+// membersPresentLabel returns the label of the list of members present, which includes
 // their number and the total.
-func (w *writer) presentLabel() string {
+func (w *writer) membersPresentLabel() string {
 	if w.isVietnamese() {
 		came := w.formatCount(w.m.Came())
 		if w.m.Counted(meeting.Unmarked) == len(w.m.Units) { // nobody is marked, so leave a blank
@@ -275,7 +276,7 @@ func (w *writer) presentLabel() string {
 // for minutes that do not list them.
 func (w *writer) presentCountSentence() string {
 	if w.isVietnamese() {
-		return w.presentLabel() + "."
+		return w.membersPresentLabel() + "."
 	}
 	return w.phrase("minutes.members") + ": " + w.englishAttendanceFigures() + "."
 }
@@ -309,9 +310,9 @@ func (w *writer) membersChairsFirst() []*meeting.Unit {
 	return append(first, others...)
 }
 
-// attendanceEntry returns the entry for u in an attendance list: the member's
+// attendanceListLine returns the line for u in an attendance list: the member's
 // name, with its attendee or office and any remarks.
-func (w *writer) attendanceEntry(u *meeting.Unit) string {
+func (w *writer) attendanceListLine(u *meeting.Unit) string {
 	away := u.Status != meeting.Present && u.Status != meeting.Left
 	if w.isVietnamese() && w.settings.Persons {
 		if away {
@@ -324,7 +325,7 @@ func (w *writer) attendanceEntry(u *meeting.Unit) string {
 	}
 	var remarks []string
 	attendee := u.Attendee()
-	attendee.Office = officeWithinMember(attendee, u.Name)
+	attendee.Office = officeWithoutMemberName(attendee, u.Name)
 	if name.Tells(u.Name, attendee.Office) {
 		attendee.Office = ""
 	}
@@ -397,10 +398,10 @@ func (w *writer) writeQuorum() {
 	w.writeParagraph(s)
 }
 
-// writeBriefQuorum writes whether an English meeting of people had a quorum,
-// unless that is clear already. British minutes show the quorum beside the
-// attendance, and a roll-call item states the result. It always writes when the
-// quorum was later lost or reached.
+// writeBriefQuorum writes whether the meeting had a quorum, in English minutes
+// of a meeting whose members are individuals. It omits this if the attendance
+// line of British minutes or a roll-call item already says so. It always writes
+// when the quorum was later lost or reached.
 func (w *writer) writeBriefQuorum() {
 	if w.m.Phase() == meeting.Planned {
 		return
@@ -439,11 +440,11 @@ type headCount struct {
 	arrived, departed []string // names of the members who arrived or left at that time
 }
 
-// headCounts returns the count at the roll call, followed by one for each
-// minute in which someone arrived or left or the quorum changed. The first
-// count includes everyone who had arrived by the roll call, even if they left
-// before it ended.
-func (w *writer) headCounts() []headCount {
+// attendanceOverTime returns the number of members present at the roll call,
+// followed by a count for each minute in which someone arrived or left or the
+// quorum changed. The first count includes everyone who had arrived by the roll
+// call, even if they left before it ended.
+func (w *writer) attendanceOverTime() []headCount {
 	type move struct {
 		at    time.Time
 		delta int
@@ -453,7 +454,7 @@ func (w *writer) headCounts() []headCount {
 	var moves []move
 	for _, u := range w.m.Units {
 		wasPresent := 0
-		for i, mv := range reportedMoves(u) {
+		for i, mv := range arrivalsAndDepartures(u) {
 			isPresent := 0
 			if mv.Status == meeting.Present {
 				isPresent = 1

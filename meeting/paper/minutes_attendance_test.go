@@ -7,9 +7,9 @@ import (
 	"thuky/meeting"
 )
 
-// TestReportedMoves_IgnoresBriefAbsence checks that a departure that is undone
+// TestArrivalsAndDepartures_IgnoresBriefAbsence checks that a departure that is undone
 // at once stays in the record but not in the minutes.
-func TestReportedMoves_IgnoresBriefAbsence(t *testing.T) {
+func TestArrivalsAndDepartures_IgnoresBriefAbsence(t *testing.T) {
 	at := time.Date(2026, 12, 22, 9, 0, 0, 0, time.UTC)
 	for away, want := range map[time.Duration]int{20 * time.Second: 1, 5 * time.Minute: 3} {
 		u := &meeting.Unit{Moves: []meeting.Move{
@@ -17,7 +17,7 @@ func TestReportedMoves_IgnoresBriefAbsence(t *testing.T) {
 			{Status: meeting.Left, At: at.Add(time.Hour)},
 			{Status: meeting.Present, At: at.Add(time.Hour + away)},
 		}}
-		if got := reportedMoves(u); len(got) != want {
+		if got := arrivalsAndDepartures(u); len(got) != want {
 			t.Errorf("away for %v: %+v", away, got)
 		}
 	}

@@ -8,42 +8,45 @@ import (
 	"thuky/meeting"
 )
 
-// businessEntries returns the entries for what happened under an item. One that
-// never began can have only a note, and speeches that were added afterwards.
-func (w *writer) businessEntries(it *meeting.Item) []Entry {
+// minutesEntriesForItem returns the entries of the minutes for what happened
+// under an agenda item. An item that never began can have only a note, and
+// speeches that were added afterwards.
+func (w *writer) minutesEntriesForItem(it *meeting.Item) []Entry {
 	if len(it.Spans) > 0 {
-		return w.contentEntries(it.ID)
+		return w.minutesEntriesInTimeOrder(it.ID)
 	}
-	return append(w.noteEntries(it, nil), w.speechEntries(it.ID)...)
+	return append(w.minutesEntriesForNote(it, nil), w.minutesEntriesForSpeeches(it.ID)...)
 }
 
-// contentEntries returns everything that happened during item in time order,
-// followed by the pledge. An empty item stands for the time outside any item.
-func (w *writer) contentEntries(item meeting.ID) []Entry {
-	it, outcomes := w.m.Item(item), w.outcomeEntries(item)
-	entries := slices.Concat(w.noteEntries(it, outcomes), w.speechEntries(item), outcomes)
+// minutesEntriesInTimeOrder returns the entries for everything that happened
+// during an agenda item, in time order, followed by the signing of the pledge.
+// An empty item selects what happened outside any item.
+func (w *writer) minutesEntriesInTimeOrder(item meeting.ID) []Entry {
+	it, outcomes := w.m.Item(item), w.minutesEntriesForOutcomes(item)
+	entries := slices.Concat(w.minutesEntriesForNote(it, outcomes), w.minutesEntriesForSpeeches(item), outcomes)
 	slices.SortStableFunc(entries, func(a, b Entry) int { return a.at.Compare(b.at) })
 	if it != nil {
-		entries = slices.Concat(entries, w.unfilledOfficesEntries(item, happening),
-			w.unvotedMotionEntries(it, happening))
+		entries = slices.Concat(entries, w.minutesEntriesForUnfilledOffices(item, placeAtEnd),
+			w.minutesEntriesForUnvotedMotions(it, placeAtEnd))
 	}
-	return append(entries, withBlocks([]Entry{
-		w.newEntry("tellers/names", source{}, func() { w.writeTellersIfUnnamed(item, entries) }),
-		w.newEntry("pledge/commitments", source{}, func() { w.writeCommitments(item) }),
-		w.newEntry("pledge/signers", source{}, func() { w.writePledgeSigners(item) }),
+	return append(entries, withoutEmptyEntries([]Entry{
+		w.newEntry("tellers/names", entrySource{}, func() { w.writeTellersIfUnnamed(item, entries) }),
+		w.newEntry("pledge/commitments", entrySource{}, func() { w.writePledgeCommitments(item) }),
+		w.newEntry("pledge/signers", entrySource{}, func() { w.writePledgeSigners(item) }),
 	})...)
 }
 
-// withBlocks returns the entries that have generated text, modifying the slice.
-// Entries whose key does not name an item need it, so that only one item has the
-// key.
-func withBlocks(entries []Entry) []Entry {
+// withoutEmptyEntries returns the entries that have generated text, modifying
+// the slice. Without it, an entry whose key does not include an item's ID would
+// occur under every agenda item.
+func withoutEmptyEntries(entries []Entry) []Entry {
 	return slices.DeleteFunc(entries, func(e Entry) bool { return e.Generated == nil })
 }
 
-// noteEntries returns the entry for the note of the item, if there is one. The
-// note introduces the item's outcomes, although it is often typed after them.
-func (w *writer) noteEntries(it *meeting.Item, outcomes []Entry) []Entry {
+// minutesEntriesForNote returns a slice with the entry for an agenda item's
+// note, if it has one. The note is sorted before outcomes, the item's votes and
+// decisions, although it is often typed after them.
+func (w *writer) minutesEntriesForNote(it *meeting.Item, outcomes []Entry) []Entry {
 	if it == nil || asClause(it.Note) == "" {
 		return nil
 	}
@@ -53,78 +56,83 @@ func (w *writer) noteEntries(it *meeting.Item, outcomes []Entry) []Entry {
 			at = e.at
 		}
 	}
-	return []Entry{w.newEntry(meeting.NoteKey(it.ID), source{at: at}, func() { w.writeNote(it.Note) })}
+	return []Entry{w.newEntry(meeting.NoteKey(it.ID), entrySource{at: at}, func() { w.writeNote(it.Note) })}
 }
 
-// unfilledOfficesEntries returns the entry for the offices that were not filled,
-// if it belongs under item.
-func (w *writer) unfilledOfficesEntries(item meeting.ID, role role) []Entry {
-	return withBlocks([]Entry{
-		w.newEntry("offices/unfilled", source{role: role}, func() { w.writeUnfilledOffices(item) }),
+// minutesEntriesForUnfilledOffices returns a slice with the entry that lists
+// the offices on which no vote was held, if that list belongs under the given
+// agenda item.
+func (w *writer) minutesEntriesForUnfilledOffices(item meeting.ID, place placement) []Entry {
+	return withoutEmptyEntries([]Entry{
+		w.newEntry("offices/unfilled", entrySource{placement: place}, func() { w.writeUnfilledOffices(item) }),
 	})
 }
 
 // sentenceEntry returns an entry of one paragraph, for something that happened at
 // the given time.
 func (w *writer) sentenceEntry(key meeting.EntryKey, at time.Time, text string) Entry {
-	return w.newEntry(key, source{at: at}, func() { w.writeParagraph(text) })
+	return w.newEntry(key, entrySource{at: at}, func() { w.writeParagraph(text) })
 }
 
-// indexedKey returns the key of a fact that has no ID, but an index in a list of
-// the meeting.
-func indexedKey(list meeting.EntryKey, index int) meeting.EntryKey {
+// entryKeyWithIndex returns the entry key "list/index". It identifies a fact
+// that has no ID of its own, such as the second change of chair.
+func entryKeyWithIndex(list meeting.EntryKey, index int) meeting.EntryKey {
 	return list + meeting.EntryKey("/"+strconv.Itoa(index))
 }
 
-// outcomeEntries returns the entries for everything in item except its speeches
-// and note.
-func (w *writer) outcomeEntries(item meeting.ID) []Entry {
-	entries := slices.Concat(w.chairHandoverEntries(item), w.untimedEntries(item), w.membershipEntries(item),
-		w.interestEntries(item), w.nominationChangeEntries(item), w.voteEntries(item))
-	gathered := w.gathersConclusions()
+// minutesEntriesForOutcomes returns the entries for the votes, decisions,
+// actions and other facts under an agenda item. It leaves out the item's
+// speeches and note.
+func (w *writer) minutesEntriesForOutcomes(item meeting.ID) []Entry {
+	entries := slices.Concat(w.minutesEntriesForChairHandovers(item), w.minutesEntriesWithoutTime(item),
+		w.minutesEntriesForMembershipChanges(item),
+		w.minutesEntriesForDeclaredInterests(item), w.minutesEntriesForNomineeChanges(item),
+		w.minutesEntriesForVotes(item))
+	gathered := w.listsDecisionsAtEnd()
 	for _, d := range w.m.Decisions {
 		if d.Round == "" && w.m.DecidedUnder(d) == item && (!gathered || w.onlyApprovesMinutes(d)) {
 			entries = append(entries,
-				w.newEntry(meeting.DecisionKey(d.ID), source{at: d.At}, func() { w.writeUnvotedDecision(d) }))
+				w.newEntry(meeting.DecisionKey(d.ID), entrySource{at: d.At}, func() { w.writeDecisionWithoutVote(d) }))
 		}
 	}
 	if gathered {
 		return entries
 	}
-	return append(entries, w.actionEntries(item)...)
+	return append(entries, w.minutesEntriesForActions(item)...)
 }
 
-// untimedEntries returns the roll call, earlier meetings' actions, scores and
-// nominations that belong under item. They have no time, so they sort before the
-// votes, decisions and actions.
-func (w *writer) untimedEntries(item meeting.ID) []Entry {
+// minutesEntriesWithoutTime returns the entries for the roll call, earlier
+// meetings' actions, scores and nominations that belong under an agenda item.
+// They have no time, so they sort before the votes, decisions and actions.
+func (w *writer) minutesEntriesWithoutTime(item meeting.ID) []Entry {
 	entries := []Entry{
-		w.newEntry("roll-call/result", source{}, func() { w.writeRollCallResult(item) }),
-		w.newEntry("actions/earlier", source{}, func() { w.writeEarlierActions(item) }),
+		w.newEntry("roll-call/result", entrySource{}, func() { w.writeRollCallResult(item) }),
+		w.newEntry("actions/earlier", entrySource{}, func() { w.writeEarlierActions(item) }),
 	}
 	if !w.forReading {
-		entries = append(entries, w.newEntry("scores/ranking", source{}, func() { w.writeScoreRanking(item) }))
-		entries = append(entries, w.nominationEntries(item)...)
+		entries = append(entries, w.newEntry("scores/ranking", entrySource{}, func() { w.writeScoreRanking(item) }))
+		entries = append(entries, w.minutesEntriesForNominations(item)...)
 	}
-	return withBlocks(entries)
+	return withoutEmptyEntries(entries)
 }
 
-// voteEntries returns the entries for the votes under item. An amendment is part
-// of the entry of its motion.
-func (w *writer) voteEntries(item meeting.ID) (entries []Entry) {
+// minutesEntriesForVotes returns an entry for each vote under an agenda item.
+// An amendment is part of the entry of its motion.
+func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
 	for _, r := range w.m.Rounds {
 		if r.Amends == "" && w.m.VotedUnder(r) == item && !w.isListedInConclusions(r) {
 			entries = append(entries,
-				w.newEntry(meeting.VoteKey(r.ID), source{at: r.Opened, round: r}, func() { w.writeVote(r) }))
+				w.newEntry(meeting.VoteKey(r.ID), entrySource{at: r.Opened, round: r}, func() { w.writeVote(r) }))
 		}
 	}
 	return entries
 }
 
-// actionEntries returns the entries for the actions under item. Until the
-// secretary types in the item or orders it, consecutive actions from the same
-// person stay together, even if a vote came between them.
-func (w *writer) actionEntries(item meeting.ID) (entries []Entry) {
+// minutesEntriesForActions returns an entry for each action that was assigned
+// under an agenda item. Until the secretary types in the item or rearranges it,
+// consecutive actions from the same person stay together, even if a vote came
+// between them.
+func (w *writer) minutesEntriesForActions(item meeting.ID) (entries []Entry) {
 	ordered := w.m.IsOrdered(meeting.ItemSection(item))
 	if item == "" {
 		ordered = w.m.IsOrdered(meeting.OtherSection)
@@ -139,7 +147,7 @@ func (w *writer) actionEntries(item meeting.ID) (entries []Entry) {
 			if timed.Item != item { // the action was recorded during another item
 				at = w.m.Head().At
 			}
-			entries = append(entries, w.actionEntry(d, at))
+			entries = append(entries, w.minutesEntryForAction(d, at))
 		}
 	}
 	return entries
@@ -150,7 +158,7 @@ func (w *writer) actionEntries(item meeting.ID) (entries []Entry) {
 // agreed by an English meeting or a congress stays in the item where it was
 // recorded.
 func (w *writer) itemForAction(d *meeting.Directive) meeting.ID {
-	if w.isVietnamese() && !w.isCongressOwnAction(d) {
+	if w.isVietnamese() && !w.isAssignedByCongress(d) {
 		return w.m.Belongs(d.Item, meeting.Directing)
 	}
 	return d.Item

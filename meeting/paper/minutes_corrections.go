@@ -8,24 +8,25 @@ import (
 	"thuky/meeting/lang"
 )
 
-// correctionEntries returns the formal corrections (đính chính), which leave the
-// earlier text unchanged. Filling in an empty letterhead field is not listed,
-// because it corrects nothing and the value appears in its place.
-func (w *writer) correctionEntries() (entries []Entry) {
+// minutesEntriesForCorrections returns an entry for each formal correction
+// (đính chính). A correction is listed at the end, and leaves the earlier text
+// unchanged. Filling in an empty letterhead field is not listed, because it
+// corrects nothing and the value appears in its place.
+func (w *writer) minutesEntriesForCorrections() (entries []Entry) {
 	isCorrection := func(c meeting.Change) bool { return c.Was != "" || letterheadFieldNames[c.Field] == (lang.Text{}) }
 	for i, a := range w.m.Amendments {
-		key := indexedKey("correction", i)
+		key := entryKeyWithIndex("correction", i)
 		if !w.m.Signing.IsZero() && a.At.After(w.m.Signing) {
-			key += "/signed" // wording for an earlier correction, since undone, must not hide it
+			key += "/signed" // a new key, so that wording for an undone correction cannot hide this one
 		}
 		if len(a.Of) == 0 || slices.ContainsFunc(a.Of, isCorrection) {
-			entries = append(entries, w.fixtureEntry(key, func() { w.writeCorrection(a) }))
+			entries = append(entries, w.newFixedPlaceEntry(key, func() { w.writeCorrection(a) }))
 		}
 	}
 	if entries == nil {
 		return nil
 	}
-	heading := w.fixtureEntry("end/corrections", func() { w.writeSectionHeading("minutes.amendments") })
+	heading := w.newFixedPlaceEntry("end/corrections", func() { w.writeSectionHeading("minutes.amendments") })
 	return slices.Insert(entries, 0, heading)
 }
 

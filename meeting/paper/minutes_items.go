@@ -10,12 +10,13 @@ import (
 	"thuky/meeting/lang"
 )
 
-// itemSections returns a section for each agenda item, in the order in which they
-// were taken. selectItems later decides which of them are printed.
-func (w *writer) itemSections() (sections []Section) {
+// agendaItemSections returns a section of the minutes for each agenda item, in
+// the order in which they were taken. hideUnreachedItems later decides which of
+// them are printed.
+func (w *writer) agendaItemSections() (sections []Section) {
 	unnumbered := w.omitsItemNumbers()
-	reached := map[*meeting.Item]int{} // by parent: the highest agenda number so far
-	for _, it := range itemsAsTaken(w.m, nil) {
+	highestTaken := map[*meeting.Item]int{} // by parent: the highest agenda number so far
+	for _, it := range itemsInOrderBegun(w.m, nil) {
 		s, title := Section{ID: meeting.ItemSection(it.ID), Item: it}, it.Heading()
 		if unnumbered {
 			title = it.Name
@@ -23,21 +24,21 @@ func (w *writer) itemSections() (sections []Section) {
 		s.Entries = []Entry{headingEntry(s.ID, Heading{Level: w.headingLevel(s), Text: w.normaliseProse(title)})}
 		if !w.isConclusionsItem(it) {
 			parent := w.m.Parent(it)
-			s.Entries = append(s.Entries, w.remarkEntries(it, reached[parent])...)
+			s.Entries = append(s.Entries, w.minutesEntriesForItemTiming(it, highestTaken[parent])...)
 			if !w.m.BranchBegan(it).IsZero() {
-				reached[parent] = max(reached[parent], agendaNumber(it))
+				highestTaken[parent] = max(highestTaken[parent], agendaNumber(it))
 			}
 		}
-		s.Entries = append(s.Entries, w.businessEntries(it)...)
+		s.Entries = append(s.Entries, w.minutesEntriesForItem(it)...)
 		sections = append(sections, s)
 	}
 	return sections
 }
 
-// itemsAsTaken returns the items below parent, or all items if it is nil. Each
-// precedes its sub-items, and siblings are sorted by when they began. An item
-// that never began stays after its predecessor on the agenda.
-func itemsAsTaken(m *meeting.Meeting, parent *meeting.Item) (items []*meeting.Item) {
+// itemsInOrderBegun returns the agenda items below parent, or all items if it
+// is nil. Each precedes its sub-items, and siblings are sorted by when they
+// began. An item that never began stays after its predecessor on the agenda.
+func itemsInOrderBegun(m *meeting.Meeting, parent *meeting.Item) (items []*meeting.Item) {
 	siblings, begun := m.SubItems(parent), map[*meeting.Item]time.Time{}
 	var last time.Time
 	for _, it := range siblings {
@@ -48,27 +49,28 @@ func itemsAsTaken(m *meeting.Meeting, parent *meeting.Item) (items []*meeting.It
 	}
 	slices.SortStableFunc(siblings, func(a, b *meeting.Item) int { return begun[a].Compare(begun[b]) })
 	for _, it := range siblings {
-		items = append(append(items, it), itemsAsTaken(m, it)...)
+		items = append(append(items, it), itemsInOrderBegun(m, it)...)
 	}
 	return items
 }
 
-func timesKey(it *meeting.Item) meeting.EntryKey { return meeting.EntryKey("times/" + it.ID) }
+func itemTimesEntryKey(it *meeting.Item) meeting.EntryKey { return meeting.EntryKey("times/" + it.ID) }
 
-// remarkEntries returns the sentences that say whether, when and in which order
-// the item was taken. See writeOrderChange for reached.
-func (w *writer) remarkEntries(it *meeting.Item, reached int) (entries []Entry) {
+// minutesEntriesForItemTiming returns the entries that say whether, when and in
+// which order an agenda item was taken. highestTaken is the highest agenda
+// number among its siblings that were taken before it.
+func (w *writer) minutesEntriesForItemTiming(it *meeting.Item, highestTaken int) (entries []Entry) {
 	add := func(key meeting.EntryKey, write func()) {
-		entries = append(entries, w.newEntry(key, source{role: remark}, write))
+		entries = append(entries, w.newEntry(key, entrySource{placement: placeWithHeading}, write))
 	}
 	if parent := w.m.Parent(it); it.Skipped && (parent == nil || !parent.Skipped) {
-		add(meeting.EntryKey("skipped/"+it.ID), func() { w.writeParagraph(w.skippedSentence(it)) })
+		add(meeting.EntryKey("skipped/"+it.ID), func() { w.writeParagraph(w.skippedItemSentence(it)) })
 	}
 	if len(it.Spans) > 0 && w.isVietnamese() && !w.usesShortMinutes() && !w.forReading {
-		add(timesKey(it), func() { w.writeItalic(w.itemTimesSentence(it)) })
+		add(itemTimesEntryKey(it), func() { w.writeItalic(w.itemTimesSentence(it)) })
 	}
 	if !w.m.BranchBegan(it).IsZero() {
-		add(meeting.EntryKey("order/"+it.ID), func() { w.writeOrderChange(it, reached) })
+		add(meeting.EntryKey("order/"+it.ID), func() { w.writeAgendaOrderChange(it, highestTaken) })
 	}
 	return entries
 }
@@ -76,27 +78,28 @@ func (w *writer) remarkEntries(it *meeting.Item, reached int) (entries []Entry) 
 // notReachedKey identifies the list of the items that were not reached.
 const notReachedKey = "other/not-reached"
 
-// otherSection returns the business outside any item, followed by what was left
-// undone. selectItems fills in the items that were not reached.
-func (w *writer) otherSection() Section {
+// otherBusinessSection returns the section of the minutes for business outside
+// any agenda item, followed by the business that was left undone.
+// hideUnreachedItems fills in the items that were not reached.
+func (w *writer) otherBusinessSection() Section {
 	entries := []Entry{headingEntry(meeting.OtherSection, Heading{Level: 2, Text: w.phrase("minutes.other")})}
 	if w.m.Phase() != meeting.Planned {
-		entries = append(entries, w.contentEntries("")...)
+		entries = append(entries, w.minutesEntriesInTimeOrder("")...)
 	}
-	entries = append(entries, w.newEntry(notReachedKey, source{role: afterword}, func() {}))
+	entries = append(entries, w.newEntry(notReachedKey, entrySource{placement: placeAsPostscript}, func() {}))
 	for _, it := range w.m.Items {
 		if len(it.Spans) == 0 {
-			entries = append(entries, w.unvotedMotionEntries(it, afterword)...)
+			entries = append(entries, w.minutesEntriesForUnvotedMotions(it, placeAsPostscript)...)
 		}
 	}
-	entries = append(entries, w.unfilledOfficesEntries("", afterword)...)
+	entries = append(entries, w.minutesEntriesForUnfilledOffices("", placeAsPostscript)...)
 	return Section{ID: meeting.OtherSection, Entries: entries}
 }
 
-// selectItems hides what the minutes do not print of the agenda items in
-// sections, and lists the items that were not reached. An item is printed, with
-// its parents, if it began, was skipped or has content.
-func (w *writer) selectItems(sections []Section) {
+// hideUnreachedItems hides the entries of the agenda items that the minutes do
+// not print, and lists the items that were not reached. An item is printed,
+// with its parents, if it began, was skipped or has content.
+func (w *writer) hideUnreachedItems(sections []Section) {
 	var notReached []string
 	for _, s := range sections {
 		it := s.Item
@@ -104,35 +107,36 @@ func (w *writer) selectItems(sections []Section) {
 			continue
 		}
 		printed := slices.ContainsFunc(w.m.Branch(it), func(part *meeting.Item) bool {
-			return w.isPrintedItself(sectionByID(sections, meeting.ItemSection(part.ID)))
+			return w.isPrintedRegardlessOfSubItems(sectionByID(sections, meeting.ItemSection(part.ID)))
 		})
 		w.hideItemEntries(s, printed)
-		if !printed && w.m.IsWaiting(it) && w.m.BranchBegan(it).IsZero() && !w.businessDoneElsewhere(it.Part) {
+		if !printed && w.m.IsWaiting(it) && w.m.BranchBegan(it).IsZero() && !w.wasDoneUnderAnotherItem(it.Part) {
 			notReached = append(notReached, it.Name)
 		}
 	}
 	if len(notReached) > 0 && w.m.Phase() == meeting.Ended {
 		_, e := FindEntry(sections, notReachedKey)
-		e.Generated = w.capture(func() { w.writePhrase("minutes.left", "nội dung", joinSemicolons(notReached)) })
+		e.Generated = w.captureBlocks(func() { w.writePhrase("minutes.left", "nội dung", joinSemicolons(notReached)) })
 	}
 }
 
-// isPrintedItself reports whether the item of s is printed regardless of its
-// sub-items. Minutes for reading aloud leave out an empty item.
-func (w *writer) isPrintedItself(s Section) bool {
+// isPrintedRegardlessOfSubItems reports whether the agenda item of s would be
+// printed even if none of its sub-items were. Minutes for reading aloud leave
+// out an empty item.
+func (w *writer) isPrintedRegardlessOfSubItems(s Section) bool {
 	if len(s.Item.Spans) > 0 {
-		return !w.forReading || s.hasContent()
+		return !w.forReading || s.needsHeading()
 	}
-	return s.Item.Skipped || s.isWrittenUp()
+	return s.Item.Skipped || s.hasSecretaryEdits()
 }
 
-// isWrittenUp reports whether the secretary has written or put anything in the
-// section of an item. An unedited note does not count, because it may have been
-// prepared for an item that was then not reached.
-func (s Section) isWrittenUp() bool {
+// hasSecretaryEdits reports whether the secretary has typed or moved anything
+// into s, the section of an agenda item. An unedited note does not count,
+// because it may have been prepared for an item that was then not reached.
+func (s Section) hasSecretaryEdits() bool {
 	return slices.ContainsFunc(s.Entries, func(e Entry) bool {
-		isGeneratedFrame := (e.Kind == HeadingEntry || e.role == remark) && !e.isReworded()
-		return e.prints() && !e.isPlainNote() && !isGeneratedFrame
+		isGeneratedFrame := (e.Kind == HeadingEntry || e.placement == placeWithHeading) && !e.isReworded()
+		return e.isPrinted() && !e.isUneditedNote() && !isGeneratedFrame
 	})
 }
 
@@ -140,16 +144,16 @@ func (s Section) isWrittenUp() bool {
 // printed.
 func (w *writer) hideItemEntries(s Section, printed bool) {
 	it, heading := s.Item, &s.Entries[0]
-	noteIsPrepared := w.m.BranchBegan(it).IsZero() && !s.isWrittenUp()
-	endedEmpty := it.State() == meeting.ItemDone && !s.hasContent()
+	noteIsPrepared := w.m.BranchBegan(it).IsZero() && !s.hasSecretaryEdits()
+	endedEmpty := it.State() == meeting.ItemDone && !s.needsHeading()
 	heading.hidden = !printed || (w.isConclusionsItem(it) && !heading.isReworded())
-	for i := range s.body() {
-		switch e := &s.body()[i]; {
-		case e.Key == timesKey(it) && endedEmpty && !e.Omit:
+	for i := range s.entriesAfterHeading() {
+		switch e := &s.entriesAfterHeading()[i]; {
+		case e.Key == itemTimesEntryKey(it) && endedEmpty && !e.Omit:
 			e.Generated = nil
-		case e.role == remark && !e.isReworded():
-			e.hidden = !heading.prints()
-		case e.Key == meeting.NoteKey(it.ID) && e.isPlainNote():
+		case e.placement == placeWithHeading && !e.isReworded():
+			e.hidden = !heading.isPrinted()
+		case e.Key == meeting.NoteKey(it.ID) && e.isUneditedNote():
 			e.hidden = noteIsPrepared
 		}
 	}
@@ -166,26 +170,27 @@ func (w *writer) omitsItemNumbers() bool {
 	}
 	isOmitted := func(it *meeting.Item) bool {
 		unwritten := len(w.m.Order(meeting.ItemSection(it.ID))) == 0
-		notRead := w.forReading && len(it.Spans) > 0 && w.hasNoBusiness(it)
+		notRead := w.forReading && len(it.Spans) > 0 && w.hasNothingRecorded(it)
 		return w.isConclusionsItem(it) || (unwritten && (notRead || w.m.IsWaiting(it)))
 	}
 	first := slices.IndexFunc(w.m.Items, isOmitted)
 	hasGap := first >= 0 && slices.ContainsFunc(w.m.Items[first:], func(it *meeting.Item) bool {
 		return !isOmitted(it)
 	})
-	return hasGap && slices.Equal(itemsAsTaken(w.m, nil), w.m.Items)
+	return hasGap && slices.Equal(itemsInOrderBegun(w.m, nil), w.m.Items)
 }
 
-// hasNoBusiness reports whether the record has nothing to print under an item.
-func (w *writer) hasNoBusiness(it *meeting.Item) bool {
+// hasNothingRecorded reports whether the meeting record has nothing to print
+// under an agenda item.
+func (w *writer) hasNothingRecorded(it *meeting.Item) bool {
 	scratch := *w // a combined ballot paper must still be described later
-	return len(withBlocks(scratch.businessEntries(it))) == 0
+	return len(withoutEmptyEntries(scratch.minutesEntriesForItem(it))) == 0
 }
 
-// writeOrderChange notes that the item it was added to the agenda, or taken
-// before earlier items with the same parent. It does not name items numbered up
-// to reached, because an earlier note covers them.
-func (w *writer) writeOrderChange(it *meeting.Item, reached int) {
+// writeAgendaOrderChange writes that an item was added to the agenda, or was
+// taken before earlier items with the same parent. It does not name items
+// numbered up to highestTaken, because an earlier remark covers them.
+func (w *writer) writeAgendaOrderChange(it *meeting.Item, highestTaken int) {
 	if it.Inserted {
 		w.writeItalic(w.localise(lang.Text{
 			"Nội dung được bổ sung tại Hội nghị.", "Added to the agenda at the meeting.",
@@ -194,7 +199,7 @@ func (w *writer) writeOrderChange(it *meeting.Item, reached int) {
 	}
 	var later []string
 	for _, x := range w.m.SubItems(w.m.Parent(it)) {
-		overtaken := agendaNumber(x) > reached && agendaNumber(x) < agendaNumber(it)
+		overtaken := agendaNumber(x) > highestTaken && agendaNumber(x) < agendaNumber(it)
 		if overtaken && w.m.BranchBegan(x).After(w.m.BranchBegan(it)) && !w.m.IsLeftOut(x) {
 			later = append(later, w.m.ItemReference(x))
 		}
@@ -216,16 +221,16 @@ func agendaNumber(it *meeting.Item) int {
 // conclusions.
 func (w *writer) isConclusionsItem(it *meeting.Item) bool {
 	concludes := len(it.Spans) > 0 && (it.Part == meeting.Directing || it.Part == meeting.Closing)
-	return concludes && w.gathersConclusions()
+	return concludes && w.listsDecisionsAtEnd()
 }
 
-// businessDoneElsewhere reports whether the business of an item of type part
-// was recorded although the item never began. Listing that item as not reached
-// would contradict the minutes.
-func (w *writer) businessDoneElsewhere(part meeting.Part) bool {
+// wasDoneUnderAnotherItem reports whether business of the type part was
+// recorded, although the agenda item for it never began. Listing that item as
+// not reached would contradict the minutes.
+func (w *writer) wasDoneUnderAnotherItem(part meeting.Part) bool {
 	switch part {
 	case meeting.Directing:
-		if w.gathersConclusions() && len(w.m.Decisions) > 0 {
+		if w.listsDecisionsAtEnd() && len(w.m.Decisions) > 0 {
 			return true
 		}
 		return slices.ContainsFunc(w.m.Directives, func(d *meeting.Directive) bool { return d.Own() })
@@ -237,9 +242,9 @@ func (w *writer) businessDoneElsewhere(part meeting.Part) bool {
 	return slices.ContainsFunc(w.m.Decisions, func(d *meeting.Decision) bool { return w.m.Procedure(d) == part })
 }
 
-// skippedSentence returns the sentence that says the item was not taken, and
+// skippedItemSentence returns the sentence that says the item was not taken, and
 // why.
-func (w *writer) skippedSentence(it *meeting.Item) string {
+func (w *writer) skippedItemSentence(it *meeting.Item) string {
 	if reason := reasonClause(it.Reason); reason != "" {
 		return w.phrase("minutes.skipped-why", "lý do", reason)
 	}
@@ -251,7 +256,7 @@ func (w *writer) skippedSentence(it *meeting.Item) string {
 func (w *writer) itemTimesSentence(it *meeting.Item) string {
 	var parts []string
 	for _, s := range it.Spans {
-		parts = append(parts, w.formatSpan(s))
+		parts = append(parts, w.formatTimeSpan(s))
 	}
 	s := upperFirst(strings.Join(parts, "; tiếp tục "))
 	if who := asClause(it.Who); who != "" {
@@ -260,7 +265,7 @@ func (w *writer) itemTimesSentence(it *meeting.Item) string {
 	return asSentence(s)
 }
 
-func (w *writer) formatSpan(s meeting.Span) string {
+func (w *writer) formatTimeSpan(s meeting.Span) string {
 	from, to := w.formatTime(s.From), w.formatTime(s.To)
 	switch {
 	case s.To.IsZero():

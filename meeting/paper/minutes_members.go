@@ -9,10 +9,10 @@ import (
 	"thuky/meeting/tally"
 )
 
-// rollCallWriter returns a new writer whose meeting has only the members at the
-// time of the roll call. It leaves out those who joined later, and those who
-// had resigned without attending.
-func (w *writer) rollCallWriter() *writer {
+// withMembersAtRollCall returns a new writer whose meeting has only the members
+// at the time of the roll call. It leaves out those who joined later, and those
+// who had resigned without attending.
+func (w *writer) withMembersAtRollCall() *writer {
 	rollCall, joinedLater := w.rollCallTime(), w.joinedAfterRollCall()
 	return newWriter(w.m.LeavingOut(func(u *meeting.Unit) bool {
 		resignedUnseen := u.Resigned != nil && !u.Resigned.At.After(rollCall) && u.Arrived().IsZero()
@@ -23,7 +23,7 @@ func (w *writer) rollCallWriter() *writer {
 // writeAttendanceCount writes how many of the members at the roll call
 // attended.
 func (w *writer) writeAttendanceCount() {
-	m := w.rollCallWriter().m
+	m := w.withMembersAtRollCall().m
 	w.writeParagraph(
 		w.localise(lang.Text{"Có mặt %s trên %s đơn vị.", "%s of %s member(s) attended."}, w.formatCount(m.Came()),
 			w.formatCount(len(m.Units))))
@@ -39,20 +39,21 @@ func (w *writer) joinedAfterRollCall() func(*meeting.Unit) bool {
 // quorumAtRollCall returns the state of the quorum at the roll call, ignoring
 // later changes.
 func (w *writer) quorumAtRollCall() meeting.Quorum {
-	return w.m.QuorumRuleAt(w.rollCallTime()).Of(len(w.rollCallWriter().m.Units), w.headCounts()[0].present)
+	return w.m.QuorumRuleAt(w.rollCallTime()).
+		Of(len(w.withMembersAtRollCall().m.Units), w.attendanceOverTime()[0].present)
 }
 
 // writeMembers lists the members at the roll call, followed by those who joined
 // after it.
 func (w *writer) writeMembers() {
-	atRollCall, joinedLater := w.rollCallWriter(), w.joinedAfterRollCall()
+	atRollCall, joinedLater := w.withMembersAtRollCall(), w.joinedAfterRollCall()
 	atRollCall.forReading = w.forReading
 	atRollCall.writeMembersByStatus()
 	w.writeBlocks(atRollCall.body...)
 	var joined []string
 	for _, u := range w.m.Units {
 		if joinedLater(u) {
-			joined = append(joined, w.attendanceEntry(u))
+			joined = append(joined, w.attendanceListLine(u))
 		}
 	}
 	if len(joined) > 0 {
@@ -102,7 +103,7 @@ func (w *writer) memberName(u *meeting.Unit) string {
 
 // describeQuorumRule returns the quorum rule r in words.
 func (w *writer) describeQuorumRule(r meeting.QuorumRule) string {
-	share := describeShare(w, r.Share, r.Over, ballotBaseNouns[tally.Members], w.formatCount)
+	share := describeRequiredShare(w, r.Share, r.Over, ballotBaseNouns[tally.Members], w.formatCount)
 	switch {
 	case r.Least == 0:
 		return share
@@ -112,9 +113,9 @@ func (w *writer) describeQuorumRule(r meeting.QuorumRule) string {
 	return w.localise(lang.Text{"%s và không dưới %s đơn vị", "%s and no fewer than %s"}, share, w.formatCount(r.Least))
 }
 
-// membershipEntries returns the entries for the members who joined or resigned
-// during item, and for changes to the quorum rule.
-func (w *writer) membershipEntries(item meeting.ID) (entries []Entry) {
+// minutesEntriesForMembershipChanges returns the entries for the members who
+// joined or resigned during an agenda item, and for changes to the quorum rule.
+func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []Entry) {
 	addEntry := func(key meeting.EntryKey, c meeting.Membership, change string) {
 		text, q := w.sentenceWithReason(change, c.Reason), w.m.QuorumAt(c.At, "")
 		// A quorum that is a fixed number does not depend on the membership.
@@ -140,17 +141,17 @@ func (w *writer) membershipEntries(item meeting.ID) (entries []Entry) {
 				"Lúc %s, điều kiện tiến hành được đổi từ “%s” thành “%s”",
 				"At %s the quorum was changed from “%s” to “%s”",
 			}
-			addEntry(indexedKey("quorum", i), meeting.Membership{At: c.At, Reason: c.Reason},
+			addEntry(entryKeyWithIndex("quorum", i), meeting.Membership{At: c.At, Reason: c.Reason},
 				w.localise(format, w.formatTime(c.At), w.describeQuorumRule(c.Was), w.describeQuorumRule(c.Now)))
 		}
 	}
 	return entries
 }
 
-// interestEntries returns the entries for the interests declared in item. Each
-// sorts before the votes that it affects, and the last one states the remaining
-// quorum.
-func (w *writer) interestEntries(item meeting.ID) (entries []Entry) {
+// minutesEntriesForDeclaredInterests returns an entry for each conflict of
+// interest that a member declared in an agenda item. Each sorts before the
+// votes that it affects, and the last one states the remaining quorum.
+func (w *writer) minutesEntriesForDeclaredInterests(item meeting.ID) (entries []Entry) {
 	declared := slices.DeleteFunc(slices.Clone(w.m.Interests), func(i *meeting.Interest) bool { return i.Item != item })
 	slices.SortStableFunc(declared, func(a, b *meeting.Interest) int { return a.At.Compare(b.At) })
 	for n, i := range declared {
@@ -167,11 +168,11 @@ func (w *writer) interestEntries(item meeting.ID) (entries []Entry) {
 				hasVoted = true
 			}
 		}
-		text := w.interestSentence(i, hasVoted)
+		text := w.declaredInterestSentence(i, hasVoted)
 		if (n == len(declared)-1 || !i.Until.IsZero()) && !w.meetingType.isStaffMeeting {
 			text += " " + w.remainingQuorumSentence(w.m.QuorumAt(quorumTime, item))
 		}
-		key := indexedKey("interest", slices.Index(w.m.Interests, i))
+		key := entryKeyWithIndex("interest", slices.Index(w.m.Interests, i))
 		entries = append(entries, w.sentenceEntry(key, entryTime, text))
 		if !i.Until.IsZero() {
 			again := w.localise(lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
@@ -182,9 +183,10 @@ func (w *writer) interestEntries(item meeting.ID) (entries []Entry) {
 	return entries
 }
 
-// interestSentence returns the sentence that records the declared interest i.
-// hasVoted is true if the member had already voted in that item.
-func (w *writer) interestSentence(i *meeting.Interest, hasVoted bool) string {
+// declaredInterestSentence returns the sentence that records a member's
+// conflict of interest. hasVoted is true if the member had already voted under
+// that agenda item.
+func (w *writer) declaredInterestSentence(i *meeting.Interest, hasVoted bool) string {
 	text := w.localise(lang.Text{"%s báo cáo có lợi ích liên quan", "%s declared an interest"},
 		w.memberName(w.m.Unit(i.Unit)))
 	if nature := asClause(i.Nature); nature != "" {
@@ -223,10 +225,10 @@ func (w *writer) remainingQuorumSentence(q meeting.Quorum) string {
 	return w.localise(format, w.formatCount(q.Present), w.formatCount(q.Members))
 }
 
-// interestedMembersSentence names the members whom the figures of r exclude
+// recusedMembersSentence names the members whom the figures of r exclude
 // because they declared an interest. The result starts with a space, or is
 // empty if there are none.
-func (w *writer) interestedMembersSentence(r *meeting.Round) string {
+func (w *writer) recusedMembersSentence(r *meeting.Round) string {
 	var names []string
 	for _, id := range r.Interested {
 		names = append(names, w.memberNameByID(id))

@@ -21,10 +21,10 @@ func (w *writer) writeChairsByItem() {
 	for _, o := range w.m.With(meeting.Chair) {
 		first = append(first, o.Person.Called())
 	}
-	turns := append([]meeting.Handover{{Who: orBlank(w.joinNames(first))}}, w.m.Handovers...)
+	turns := append([]meeting.Handover{{Who: textOrBlankField(w.joinNames(first))}}, w.m.Handovers...)
 	for i, turn := range turns {
 		var items []string
-		for _, it := range itemsAsTaken(w.m, nil) {
+		for _, it := range itemsInOrderBegun(w.m, nil) {
 			if slices.ContainsFunc(it.Spans, func(s meeting.Span) bool {
 				return (s.To.IsZero() || s.To.After(turn.At)) && (i+1 == len(turns) || s.From.Before(turns[i+1].At))
 			}) {
@@ -40,15 +40,18 @@ func (w *writer) writeChairsByItem() {
 		}
 		ranges := collapseRanges(items)
 		parts = append(parts,
-			w.localise(format, upperFirst(turn.Who), w.byLanguage(strings.Join(ranges, ", "), w.joinNames(ranges))))
+			w.localise(format, upperFirst(turn.Who),
+				w.chooseByLanguage(strings.Join(ranges, ", "), w.joinNames(ranges))))
 	}
-	w.writeLabelled(w.localise(lang.Text{"Điều hành", "In the chair"}), asSentence(orBlank(joinSemicolons(parts))))
+	w.writeLabelled(w.localise(lang.Text{"Điều hành", "In the chair"}),
+		asSentence(textOrBlankField(joinSemicolons(parts))))
 }
 
-// chairHandoverEntries returns the entries for changes of chair during item. A
-// change that precedes all of the item's nominations gets the zero time, so
-// that it sorts before their list, which has no time either.
-func (w *writer) chairHandoverEntries(item meeting.ID) (entries []Entry) {
+// minutesEntriesForChairHandovers returns an entry for each time that another
+// person took the chair during an agenda item. A handover that precedes all of
+// the item's nominations gets the zero time, so that it sorts before their
+// list, which has no time either.
+func (w *writer) minutesEntriesForChairHandovers(item meeting.ID) (entries []Entry) {
 	var nominated []time.Time
 	for _, t := range w.m.Titles {
 		if i := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool { return c.Item == item }); i >= 0 {
@@ -65,7 +68,7 @@ func (w *writer) chairHandoverEntries(item meeting.ID) (entries []Entry) {
 		if len(nominated) > 0 && !slices.ContainsFunc(nominated, h.At.After) {
 			at = time.Time{}
 		}
-		entries = append(entries, w.sentenceEntry(indexedKey("chair", i), at, text))
+		entries = append(entries, w.sentenceEntry(entryKeyWithIndex("chair", i), at, text))
 	}
 	return entries
 }
@@ -99,19 +102,20 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 		return ""
 	}
 	at := w.formatTime(voteTime(r))
-	key, facts := w.electorateFacts(r)
-	template := w.timedElectorateTemplate(key)
+	key, facts := w.attendanceAtVotePhrase(r)
+	template := w.attendanceTemplateWithVoteTime(key)
 	if template == "" || w.hasDescribedCombinedPaper(r) {
-		return "Vote at " + at + ". " + w.electorateSentences(r)
+		return "Vote at " + at + ". " + w.attendanceAtVoteSentences(r)
 	}
 	return w.fillTemplate(template, append(facts, "giờ", at)...) +
-		w.missedVoteSentences(r) + w.interestedMembersSentence(r)
+		w.missedVoteSentences(r) + w.recusedMembersSentence(r)
 }
 
-// timedElectorateTemplate returns the English template of the phrase key with a
-// placeholder for the time of the vote. It returns "" if the organisation's
-// custom text does not start with the label that the time belongs in.
-func (w *writer) timedElectorateTemplate(key string) string {
+// attendanceTemplateWithVoteTime returns the English template for the members
+// present at a vote, with an added placeholder for the time of the vote. key
+// names the template. It returns "" if the organisation's custom text does not
+// start with the label that the time belongs in.
+func (w *writer) attendanceTemplateWithVoteTime(key string) string {
 	custom := w.m.Phrases[key]
 	if custom == "" {
 		standard := phrase.Text(key)
@@ -160,11 +164,12 @@ func (w *writer) missedVoteSentences(r *meeting.Round) string {
 			late = append(late, u.Name)
 		}
 	}
-	return w.formatWithMembers(gone, lang.Text{" Đã rời phòng họp: %s.", " %s had left."}) +
-		w.formatWithMembers(late, lang.Text{" Chưa đến: %s.", " %s had not yet arrived."}) +
-		w.formatWithMembers(uncalled,
+	return w.formatWithNamesOrCount(gone, lang.Text{" Đã rời phòng họp: %s.", " %s had left."}) +
+		w.formatWithNamesOrCount(late, lang.Text{" Chưa đến: %s.", " %s had not yet arrived."}) +
+		w.formatWithNamesOrCount(uncalled,
 			lang.Text{" Không được gọi tên: %s.", " %s came in during the roll call and did not vote."}) +
-		w.formatWithMembers(uncounted, lang.Text{" Có mặt nhưng không được tính: %s.", " Present but not counted: %s."})
+		w.formatWithNamesOrCount(uncounted,
+			lang.Text{" Có mặt nhưng không được tính: %s.", " Present but not counted: %s."})
 }
 
 func isPresentAt(moves []meeting.Move, at time.Time) (present bool) {
@@ -176,15 +181,16 @@ func isPresentAt(moves []meeting.Move, at time.Time) (present bool) {
 	return present
 }
 
-// isPresentJustBefore is like isPresentAt, but ignores a move at exactly that
-// time, which may have been entered after the vote.
+// isPresentJustBefore reports whether a member with the given arrivals and
+// departures was present just before the time at. It ignores a change at
+// exactly that time, which may have been entered after the vote.
 func isPresentJustBefore(moves []meeting.Move, at time.Time) bool {
 	return isPresentAt(moves, at.Add(-time.Nanosecond))
 }
 
-// formatWithMembers fills format with the members' names, or with their number
+// formatWithNamesOrCount fills format with the members' names, or with their number
 // if there are many. It returns "" if names is empty.
-func (w *writer) formatWithMembers(names []string, format lang.Text) string {
+func (w *writer) formatWithNamesOrCount(names []string, format lang.Text) string {
 	switch {
 	case len(names) == 0:
 		return ""
@@ -199,7 +205,7 @@ func (w *writer) formatWithMembers(names []string, format lang.Text) string {
 // withCounts is set, it also reports each change in the number present. Each
 // sentence starts with a space.
 func (w *writer) quorumChangeSentences(withCounts bool) (text string) {
-	counts := w.headCounts()
+	counts := w.attendanceOverTime()
 	counts[0].quorumMet = w.quorumAtRollCall().Met
 	for i, c := range counts[1:] {
 		if withCounts && c.present != counts[i].present {
@@ -210,11 +216,11 @@ func (w *writer) quorumChangeSentences(withCounts bool) (text string) {
 		case c.quorumMet:
 			format := lang.Text{" Đủ điều kiện tiến hành từ %s", " A quorum was present from %s"}
 			text += w.localise(format, w.formatTime(c.at)) +
-				w.formatWithMembers(c.arrived, lang.Text{", khi %s đến", ", when %s arrived"}) + "."
+				w.formatWithNamesOrCount(c.arrived, lang.Text{", khi %s đến", ", when %s arrived"}) + "."
 		default:
 			format := lang.Text{" Không đủ điều kiện tiến hành từ %s", " There was no quorum from %s"}
 			text += w.localise(format, w.formatTime(c.at)) +
-				w.formatWithMembers(c.departed, lang.Text{", khi %s ra về", ", when %s left"}) + "."
+				w.formatWithNamesOrCount(c.departed, lang.Text{", khi %s ra về", ", when %s left"}) + "."
 		}
 	}
 	return text

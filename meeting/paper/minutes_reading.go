@@ -32,25 +32,26 @@ func (w *writer) writeBriefResult(r *meeting.Round) {
 		text := w.motionDecisionText(r)
 		it := w.m.Item(w.m.VotedUnder(r))
 		if it != nil && name.Equal(asClause(text), it.Name) { // the heading has just been read out
-			text = w.decisionStyle().localise(lang.Text{"Hội nghị thông qua.", "Carried."})
+			text = w.styleForDecisions().localise(lang.Text{"Hội nghị thông qua.", "Carried."})
 		}
-		w.writeUnnumbered(text, hasLines(r.Subject) && hasLines(text))
+		w.writeUnnumberedDecisionText(text, isMultiline(r.Subject) && isMultiline(text))
 		if r.Consensus == nil {
 			w.writeParagraphf("Đồng ý: %s; %s.", w.formatCount(v.Names[0].Agree),
 				w.votesNotInFavourClause(r, v.Names[0]))
 		}
 	case len(v.Elected) == 0:
-		w.writeParagraphf("%s%s%s", w.purposePrefix(r), upperFirst(w.noWinnerSentence(r)), w.openSeatsSentence(r))
+		w.writeParagraphf("%s%s%s", w.votePurposePrefix(r), upperFirst(w.noWinnerSentence(r)),
+			w.unfilledSeatsSentence(r))
 	case r.Method == meeting.Consensus:
-		w.writeParagraphf("%s%s%s", w.purposePrefix(r), w.winnersSentence(r, v.Elected), w.openSeatsSentence(r))
+		w.writeParagraphf("%s%s%s", w.votePurposePrefix(r), w.winnersSentence(r, v.Elected), w.unfilledSeatsSentence(r))
 	default:
-		w.writeParagraphf("%s%s%s", w.purposePrefix(r), w.winnersSentence(r, w.winnersWithVotes(r)),
-			w.openSeatsSentence(r))
+		w.writeParagraphf("%s%s%s", w.votePurposePrefix(r), w.winnersSentence(r, w.winnersWithVotes(r)),
+			w.unfilledSeatsSentence(r))
 	}
-	w.writeSettlement(r)
+	w.writeTieSettlement(r)
 	w.writeOverallResult(r)
 	if !w.isListedInConclusions(r) { // otherwise the conclusions list the actions
-		w.writeVoteActions(r)
+		w.writeActionsAssignedByVote(r)
 	}
 }
 
@@ -60,6 +61,6 @@ func (w *writer) speechCountEntry(speeches []*meeting.Speech) Entry {
 	text := w.localise(lang.Text{"Có %s ý kiến phát biểu.", "There were %s contributions."},
 		w.formatCount(len(speeches)))
 	first := speeches[0]
-	return w.newEntry(meeting.SpeechKey(first.ID), source{role: summary, at: speechTime(first)},
+	return w.newEntry(meeting.SpeechKey(first.ID), entrySource{placement: placeAsSummary, at: speechTime(first)},
 		func() { w.writeParagraph(text) })
 }

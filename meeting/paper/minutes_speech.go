@@ -9,16 +9,17 @@ import (
 	"thuky/meeting/name"
 )
 
-// speechEntries returns the entries for the speeches made during item. Minutes
-// for reading aloud keep a single address or report, but only count several.
-func (w *writer) speechEntries(item meeting.ID) (entries []Entry) {
+// minutesEntriesForSpeeches returns an entry for each speech that was made
+// during an agenda item. Minutes for reading aloud keep a single speech, but
+// replace several with their number.
+func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 	speeches := w.speechesIn(item)
 	if w.forReading && len(speeches) > 1 {
 		return []Entry{w.speechCountEntry(speeches)}
 	}
 	for _, s := range speeches {
 		entries = append(entries,
-			w.newEntry(meeting.SpeechKey(s.ID), source{at: speechTime(s)}, func() {
+			w.newEntry(meeting.SpeechKey(s.ID), entrySource{at: speechTime(s)}, func() {
 				w.writeSpeech(s, len(speeches) > 1)
 			}))
 	}
@@ -68,20 +69,20 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 		}
 	}
 	lead, note := w.speechIntroduction(s), strings.TrimSpace(s.Note)
-	typed := typedBlocks(splitLines(note))
+	typed := blocksFromMarkup(splitLines(note))
 	switch {
 	case asClause(note) == "":
 		write(asSentence(lead))
 	case s.Markup && len(typed) == 1 && startsWithParagraph(typed):
-		write(lead+w.byLanguage(":", "."), append([]Run{{Text: " "}}, runsIn(typed[0])...)...)
+		write(lead+w.chooseByLanguage(":", "."), append([]Run{{Text: " "}}, runsOfBlock(typed[0])...)...)
 	case s.Markup && asListItem:
 		write(lead + ":")
-		w.writeNested(note)
-	case s.Markup || hasLines(note):
+		w.writeMarkupUnderListItem(note)
+	case s.Markup || isMultiline(note):
 		write(lead + ":")
-		w.writeUnnumbered(note, s.Markup)
+		w.writeUnnumberedDecisionText(note, s.Markup)
 	default:
-		write(w.localise(lang.Text{"%s: %s", "%s. %s"}, lead, asSentence(w.byLanguage(note, upperFirst(note)))))
+		write(w.localise(lang.Text{"%s: %s", "%s. %s"}, lead, asSentence(w.chooseByLanguage(note, upperFirst(note)))))
 	}
 }
 
@@ -103,7 +104,7 @@ func (w *writer) speechIntroduction(s *meeting.Speech) string {
 	}
 	if u != nil && !w.settings.Persons && !strings.Contains(name.Fold(lead), name.Fold(u.Name)) {
 		lead += " (" + u.Name + ")"
-	} else if strings.Contains(lead, ", ") { // close the office that follows the name
+	} else if strings.Contains(lead, ", ") { // the speaker's office follows the name, and needs a closing comma
 		lead += ","
 	}
 	topic, speechType := asClause(s.Topic), ""

@@ -40,7 +40,7 @@ func News(m *meeting.Meeting) []Document {
 		r := m.Round(d.Round)
 		carriedMotion := r != nil && r.Title == "" && r.Carried()
 		if d.Struck == "" && !w.isProcedural(d) && (r == nil || carriedMotion) {
-			w.writeUnnumbered(w.decisionText(d), w.isPrintedAsTyped(d))
+			w.writeUnnumberedDecisionText(w.decisionText(d), w.isTypedOnSeveralLines(d))
 		}
 	}
 	d := w.newDocument(w.localise(lang.Text{"tin-ngan", "news"}), name.Normalize(m.Info.Title))
@@ -53,8 +53,9 @@ func News(m *meeting.Meeting) []Document {
 // of the vote r. In Vietnamese its subject is the meeting.
 func (w *writer) newsWinnersSentence(r *meeting.Round, names []string) string {
 	if !w.isVietnamese() {
-		return w.purposePrefix(r) + w.winnersSentence(r, names)
+		return w.votePurposePrefix(r) + w.winnersSentence(r, names)
 	}
-	result := lowerFirst(w.resultPredicate(r, len(names)))
-	return w.decisionStyle().localise(lang.Text{"Hội nghị %s: %s.", "The meeting %s: %s."}, result, w.joinNames(names))
+	result := lowerFirst(w.electedOrProposedPhrase(r, len(names)))
+	return w.styleForDecisions().localise(lang.Text{"Hội nghị %s: %s.", "The meeting %s: %s."}, result,
+		w.joinNames(names))
 }

@@ -21,16 +21,16 @@ func (w *writer) itemForNominations(t *meeting.Title) meeting.ID {
 	return item
 }
 
-// nominationEntries returns the entries for the registrations and nominees that
-// belong under item. Without a nominations item, they appear before the first
-// round of each vote instead.
-func (w *writer) nominationEntries(item meeting.ID) (entries []Entry) {
+// minutesEntriesForNominations returns the entries for the registrations and
+// nominees that belong under an agenda item. If the agenda has no item for
+// nominations, they appear before the first round of each vote instead.
+func (w *writer) minutesEntriesForNominations(item meeting.ID) (entries []Entry) {
 	for _, t := range w.m.Titles {
 		listedAtVote := item == "" && w.firstRound(t) != nil
 		if w.itemForNominations(t) != item || listedAtVote {
 			continue
 		}
-		entries = append(entries, w.newEntry(nominationsKey(t), source{}, func() {
+		entries = append(entries, w.newEntry(nominationsEntryKey(t), entrySource{}, func() {
 			if item != "" || len(t.Nominees) > 0 || w.m.Phase() == meeting.Ended {
 				w.writeRegistrations(t)
 			}
@@ -40,18 +40,18 @@ func (w *writer) nominationEntries(item meeting.ID) (entries []Entry) {
 		}))
 	}
 	if item != "" && w.m.ItemAbout(meeting.Nomination) == item {
-		entries = append(entries, w.newEntry("register/totals", source{}, w.writeOverallRegistrationTotals))
+		entries = append(entries, w.newEntry("register/totals", entrySource{}, w.writeOverallRegistrationTotals))
 	}
 	return entries
 }
 
-func nominationsKey(t *meeting.Title) meeting.EntryKey {
+func nominationsEntryKey(t *meeting.Title) meeting.EntryKey {
 	return meeting.EntryKey("nominations/" + t.ID)
 }
 
-// writeIntroducedList writes lead followed by a list of lines. A short English
-// list shares one paragraph with lead.
-func (w *writer) writeIntroducedList(lead string, lines []string) {
+// writeListWithIntroduction writes the introduction lead, followed by lines as
+// a list. A short English list shares one paragraph with lead.
+func (w *writer) writeListWithIntroduction(lead string, lines []string) {
 	if s := w.joinNames(lines); !w.isVietnamese() && len(s) <= maxInlineListBytes {
 		w.writeParagraphf("%s %s", lead, asSentence(s))
 		return
@@ -72,26 +72,26 @@ func (w *writer) firstRound(t *meeting.Title) *meeting.Round {
 // any withdrawals or disqualifications. Changes during later items appear under
 // those items.
 func (w *writer) writeNominees(t *meeting.Title) {
-	list, closed := replayNominations(t, t.Course[:w.changesInNomineeList(t)])
+	list, closed := replayNominations(t, t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)])
 	removedEarlier := map[meeting.ID]bool{} // an earlier item reports the removal
 	for i, c := range t.Course {
-		if b, ok := c.Body.(meeting.NomineeRuled); ok && i < w.changesInNomineeList(t) {
-			removedEarlier[b.Nominee] = b.Standing != meeting.Eligible && w.isReportedSeparately(t, i)
+		if b, ok := c.Body.(meeting.NomineeRuled); ok && i < w.countChangesBeforeNomineeListIsPrinted(t) {
+			removedEarlier[b.Nominee] = b.Standing != meeting.Eligible && w.isNomineeChangeReportedSeparately(t, i)
 		}
 	}
 	list = slices.DeleteFunc(list, func(n *meeting.Nominee) bool { return removedEarlier[n.ID] })
 	if len(list) == 0 {
 		return
 	}
-	subject := w.byLanguage(t.OnPaper(), trimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
-	subject = w.typedAwardNameFor("minutes.nominated", subject)
+	subject := w.chooseByLanguage(t.OnPaper(), trimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
+	subject = w.typedAwardNameForPhrase("minutes.nominated", subject)
 	lead := w.phrase("minutes.nominated",
 		"danh hiệu", subject, "số", w.formatCount(len(list)), "loại", w.nomineeNoun(t))
 	var lines []string
 	for _, n := range list {
-		lines = append(lines, w.nomineeEntry(n, w.nominatorClause(t, n)))
+		lines = append(lines, w.nomineeListLine(n, w.nominatorClause(t, n)))
 	}
-	w.writeIntroducedList(lead, lines)
+	w.writeListWithIntroduction(lead, lines)
 	if closed && w.isVietnamese() {
 		w.writePhrase("minutes.list-closed", "số", w.formatCount(countEligible(list)), "loại", w.nomineeNoun(t))
 	}
@@ -149,20 +149,21 @@ func (w *writer) writeCandidatesFromWinners(t *meeting.Title, method meeting.Met
 		return
 	}
 	w.writePhrase("minutes.drawn",
-		"cách biểu quyết", votingNoun(method), "loại", w.nomineeNoun(t),
-		"mục đích", w.purposePhrase(source.Office != meeting.Award, source.OnPaper()))
+		"cách biểu quyết", nounForVotingMethod(method), "loại", w.nomineeNoun(t),
+		"mục đích", w.formatVotePurpose(source.Office != meeting.Award, source.OnPaper()))
 	var lines []string
 	for _, n := range t.Nominees {
 		if w.nomineeStatus(n) != "" {
-			lines = append(lines, w.nomineeEntry(n, ""))
+			lines = append(lines, w.nomineeListLine(n, ""))
 		}
 	}
 	w.writeList(lines)
 }
 
-// nomineeEntry returns the name of n, followed by the clause nominator and, if
-// n does not stand, the reason.
-func (w *writer) nomineeEntry(n *meeting.Nominee, nominator string) string {
+// nomineeListLine returns the line for n in a list of nominees. It has the
+// name, the clause nominator that says who nominated them and, if n is no
+// longer a candidate, the reason.
+func (w *writer) nomineeListLine(n *meeting.Nominee, nominator string) string {
 	s, status := w.m.NomineeName(n), w.nomineeStatus(n)
 	if !w.isVietnamese() && nominator != "" && status != "" {
 		nominator, status = nominator+"; "+status, ""
@@ -214,9 +215,10 @@ func (s style) nomineeNoun(t *meeting.Title) lang.Text {
 	return s.chooseCandidateNoun(t, members, len(t.Nominees))
 }
 
-// chooseCandidateNoun returns the noun for total candidates for t, of whom the
-// given number are members. If the members are people, a non-member may still
-// be an organisation, unless t is an election.
+// chooseCandidateNoun returns the noun, such as "collectives" or "individuals",
+// for the candidates for t. There are total candidates, and members is how many
+// of them are members of the meeting. If the members are individuals, a
+// non-member may still be an organisation, unless t is an election.
 func (s style) chooseCandidateNoun(t *meeting.Title, members, total int) lang.Text {
 	switch recipients := t.Recipients(); {
 	case s.meetingType.isCongress && s.settings.Persons && t.Office != meeting.Award:
@@ -233,11 +235,15 @@ func (s style) chooseCandidateNoun(t *meeting.Title, members, total int) lang.Te
 	return mixedNoun
 }
 
-// changesInNomineeList returns how many of the changes in t.Course the printed
-// list of nominees includes. It stops where nominations reopened, or at the
-// first change during a later item. A list without an item of its own appears
-// at its vote, in the state that it had then.
-func (w *writer) changesInNomineeList(t *meeting.Title) int {
+// countChangesBeforeNomineeListIsPrinted returns how many nominations,
+// withdrawals and other changes from the start of t.Course are reflected in the
+// list of nominees that the minutes print. The minutes report later changes one
+// by one.
+//
+// The count stops where nominations reopened, or at the first change during a
+// later agenda item. If the agenda has no item for nominations, it stops when
+// the first vote opened.
+func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Title) int {
 	listedIn, vote := w.m.Item(w.itemForNominations(t)), w.firstRound(t)
 	later := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
 		if afterVote := vote != nil && c.At.After(vote.Opened); afterVote || listedIn == nil {
@@ -254,11 +260,13 @@ func (w *writer) changesInNomineeList(t *meeting.Title) int {
 	return later
 }
 
-// isReportedSeparately reports whether the change t.Course[index] appears under
-// its own agenda item and not in the list of nominees. If the list appears at
-// the vote, that includes rulings on a nominee during an earlier item.
-func (w *writer) isReportedSeparately(t *meeting.Title, index int) bool {
-	if index >= w.changesInNomineeList(t) {
+// isNomineeChangeReportedSeparately reports whether the minutes give the change
+// t.Course[index], such as a withdrawal, its own sentence under the agenda item
+// in which it happened. Otherwise the list of nominees reflects it. If that
+// list is printed at the vote, a ruling on a nominee during an earlier item
+// also gets its own sentence.
+func (w *writer) isNomineeChangeReportedSeparately(t *meeting.Title, index int) bool {
+	if index >= w.countChangesBeforeNomineeListIsPrinted(t) {
 		return true
 	}
 	c, vote := t.Course[index], w.firstRound(t)
@@ -302,24 +310,29 @@ func countEligible(list []*meeting.Nominee) int {
 	return n
 }
 
-// nominationChangeEntries returns the entries for the changes to lists of
-// nominees that are reported separately under item.
-func (w *writer) nominationChangeEntries(item meeting.ID) (entries []Entry) {
+// minutesEntriesForNomineeChanges returns an entry for each nomination,
+// withdrawal or other change to a list of nominees that happened during an
+// agenda item. It skips changes that the printed list of nominees already
+// reflects.
+func (w *writer) minutesEntriesForNomineeChanges(item meeting.ID) (entries []Entry) {
 	for _, t := range w.m.Titles {
 		if t.From != "" {
 			continue
 		}
 		for i := range t.Course {
-			if t.Course[i].Item == item && w.isReportedSeparately(t, i) {
-				entries = append(entries, w.newEntry(indexedKey(nominationsKey(t), i), source{at: t.Course[i].At},
-					func() { w.writeNominationChange(t, i) }))
+			if t.Course[i].Item == item && w.isNomineeChangeReportedSeparately(t, i) {
+				entries = append(entries,
+					w.newEntry(entryKeyWithIndex(nominationsEntryKey(t), i), entrySource{at: t.Course[i].At},
+						func() { w.writeNominationChange(t, i) }))
 			}
 		}
 	}
 	return entries
 }
 
-// writeNominationChange writes the change t.Course[index].
+// writeNominationChange writes a sentence about t.Course[index], which is a
+// nomination, a ruling on a nominee, or the closing or reopening of
+// nominations.
 func (w *writer) writeNominationChange(t *meeting.Title, index int) {
 	list, _ := replayNominations(t, t.Course[:index+1])
 	text := ""
@@ -327,10 +340,10 @@ func (w *writer) writeNominationChange(t *meeting.Title, index int) {
 	case meeting.Nominated:
 		n := list[len(list)-1]
 		text = w.localise(lang.Text{"giới thiệu thêm %s", "%s was also nominated"},
-			w.nomineeEntry(n, w.nominatorClause(t, n)))
+			w.nomineeListLine(n, w.nominatorClause(t, n)))
 	case meeting.NomineeRuled:
 		n := list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == b.Nominee })]
-		text = w.nomineeEntry(n, "")
+		text = w.nomineeListLine(n, "")
 		if n.Standing == meeting.Eligible {
 			text = w.localise(lang.Text{"%s ở lại danh sách", "%s was restored to the list"}, text)
 		}

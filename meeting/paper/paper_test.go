@@ -307,7 +307,7 @@ func TestSignIn_AttendeesAndOffices(t *testing.T) {
 		{meeting.Person{Office: "Đại diện Sở A"}, "Sở A", ""},
 		{meeting.Person{Office: "Giám đốc Sở B"}, "Sở A", "Giám đốc Sở B"},
 	} {
-		if got := officeWithinMember(c.person, c.unit); got != c.want {
+		if got := officeWithoutMemberName(c.person, c.unit); got != c.want {
 			t.Errorf("%+v: %q, want %q", c.person, got, c.want)
 		}
 	}

@@ -33,19 +33,19 @@ func officeOutsideCouncil(p meeting.Person) string {
 	return cmp.Or(slices.DeleteFunc(offices, councilOfficePattern().MatchString)...)
 }
 
-// outsideOfficeOf returns officeOutsideCouncil for the person called fullName,
-// or "" if the record shows no such office.
-func (w *writer) outsideOfficeOf(fullName string) string {
+// officeOutsideCouncilByName returns the office that the person called fullName
+// holds apart from any position on a council, or "" if the record shows none.
+func (w *writer) officeOutsideCouncilByName(fullName string) string {
 	p, _ := w.findUniquePerson(func(p meeting.Person) bool {
 		return name.Equal(p.Name, fullName) && officeOutsideCouncil(p) != ""
 	})
 	return officeOutsideCouncil(p)
 }
 
-// decisionStyle returns the style for sentences in which the meeting votes or
-// decides. For a council, their subject is the council itself and not its
-// session.
-func (w *writer) decisionStyle() style {
+// styleForDecisions returns the style for sentences in which the meeting votes
+// or decides. If the meeting is a council, their subject is "the council" and
+// not "the session".
+func (w *writer) styleForDecisions() style {
 	s := w.style
 	if w.meetingType.isCouncil {
 		s.settings.Called = "Hội đồng"

@@ -19,7 +19,8 @@ var americanPhrases = phrase.Set{
 }
 
 // councilPhrases replaces the standard Vietnamese phrases that announce a
-// result. A council is said to agree (thống nhất) on it.
+// result if the meeting is a council, which is said to "agree on" (thống nhất)
+// a result.
 var councilPhrases = phrase.Set{
 	"votes.concluded":            "Hội đồng thống nhất {kết quả}: {tên}.",
 	"votes.concluded-order":      "Hội đồng thống nhất {kết quả}, theo số phiếu từ cao xuống thấp: {tên}.",
@@ -56,7 +57,7 @@ func (w *writer) standardTemplate(key string) string {
 		text[lang.Vietnamese] = council
 	}
 	if strings.HasPrefix(key, "votes.") || key == "minutes.list-closed" || key == "minutes.decisions" {
-		return w.decisionStyle().localise(text)
+		return w.styleForDecisions().localise(text)
 	}
 	return w.localise(text)
 }
@@ -67,12 +68,13 @@ func (s style) fillTemplate(template string, pairs ...any) string {
 	return phrase.Fill(s.Lang(), template, s.settings.Worded(s.Lang(), pairs)...)
 }
 
-// awardNounPattern matches the noun "danh hiệu" before a placeholder. Its group
-// is the placeholder's name.
+// awardNounPattern matches the noun "danh hiệu" (honorary title) before a
+// placeholder. Its group is the placeholder's name.
 var awardNounPattern = lazy.Regexp(`[Dd]anh hiệu \{([^}]*)\}`)
 
-// phraseHasAwardNoun reports whether the custom text of the phrase key has the
-// noun "danh hiệu" just before the name of the award.
+// phraseHasAwardNoun reports whether the organisation's custom text for the
+// phrase key has the noun "danh hiệu" (honorary title) just before the name of
+// the award.
 func (w *writer) phraseHasAwardNoun(key string) bool {
 	isAwardName := func(match []string) bool {
 		placeholder := name.Search(match[1])
@@ -81,19 +83,22 @@ func (w *writer) phraseHasAwardNoun(key string) bool {
 	return slices.ContainsFunc(awardNounPattern().FindAllStringSubmatch(w.m.Phrases[key], -1), isAwardName)
 }
 
-// typedAwardNameFor returns the name of an award, as the user typed it, for the
-// phrase key. It drops a leading "danh hiệu" if the phrase has that noun itself.
-func (w *writer) typedAwardNameFor(key, award string) string {
+// typedAwardNameForPhrase returns the name of an award, as the user typed it,
+// for insertion into the phrase key. It drops a leading "danh hiệu" (honorary
+// title) if the phrase has that noun itself.
+func (w *writer) typedAwardNameForPhrase(key, award string) string {
 	if w.phraseHasAwardNoun(key) {
 		return strings.TrimPrefix(award, "danh hiệu ")
 	}
 	return award
 }
 
-// awardNameFor is like awardName, but omits the noun if the phrase key has it.
-func (w *writer) awardNameFor(key, award string) string {
+// awardNameForPhrase returns the name of an award for insertion into the phrase
+// key. An honorary title gets the noun "danh hiệu" before it, unless the phrase
+// has that noun itself.
+func (w *writer) awardNameForPhrase(key, award string) string {
 	if w.phraseHasAwardNoun(key) {
-		return w.typedAwardNameFor(key, award)
+		return w.typedAwardNameForPhrase(key, award)
 	}
 	return w.awardName(award)
 }

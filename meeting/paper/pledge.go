@@ -20,7 +20,7 @@ func Pledge(m *meeting.Meeting) []Document {
 	w.writeMemberSignatureBoxes()
 	d := w.newDocument(w.localise(lang.Text{"ban-giao-uoc-thi-dua", "pledge"}), w.phrase("names.pledge"))
 	d.Letterhead.PlaceDate = w.placeDateLine(w.formatDate(startTime(m)))
-	d.Subject = w.yearSubjectLines(m.Info.Year + 1)
+	d.Subject = w.subjectLinesForYear(m.Info.Year + 1)
 	d.Signatures = append(w.witnessSignature(), w.chairSignatures()...)
 	return []Document{d}
 }

@@ -22,10 +22,10 @@ func Programme(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w.writeLabelled(w.localise(timeColumn), asSentence(w.formatDateTime(m.Info.Start)))
-	w.writeField("minutes.place", asSentence(orBlank(m.Info.Place)))
+	w.writeField("minutes.place", asSentence(textOrBlankField(m.Info.Place)))
 	w.writeBlocks(t.withoutEmptyColumns())
 	if !end.IsZero() {
-		w.writePhrase("programme.ends", "giờ", w.formatSlot(timeSlot{from: end, to: end}))
+		w.writePhrase("programme.ends", "giờ", w.formatTimeSlot(timeSlot{from: end, to: end}))
 	}
 	w.writeSubmittedMotions()
 	d := w.newDocument(w.localise(lang.Text{"chuong-trinh", "agenda"}), w.phrase("names.programme"))
@@ -58,11 +58,11 @@ func (w *writer) agendaTable(brief bool) (t Table, end time.Time) {
 		if brief {
 			s.to = s.from
 		}
-		when := w.formatSlot(s)
+		when := w.formatTimeSlot(s)
 		if !hasTimes && len(t.Rows) > 0 {
 			when = "" // only the start of the meeting is known
 		}
-		row := []string{s.item.ShownNumber(), when, nameInTable(s.item), name.Normalize(s.item.Who)}
+		row := []string{s.item.ShownNumber(), when, itemNameForAgendaTable(s.item), name.Normalize(s.item.Who)}
 		t.Rows = append(t.Rows, row[:len(t.Columns)])
 	}
 	if !hasTimes {
@@ -71,9 +71,9 @@ func (w *writer) agendaTable(brief bool) (t Table, end time.Time) {
 	return t, end
 }
 
-// nameInTable returns the name of an item for an agenda table. A sub-item without
+// itemNameForAgendaTable returns the name of an item for an agenda table. A sub-item without
 // a number gets a bullet, because nothing else would show its level.
-func nameInTable(it *meeting.Item) string {
+func itemNameForAgendaTable(it *meeting.Item) string {
 	if it.ShownNumber() == "" {
 		return name.Normalize(it.AgendaLine().String())
 	}
@@ -96,10 +96,10 @@ func Invitation(m *meeting.Meeting) []Document {
 		w.writeBlankLine()
 		w.writeParagraphf("Tới dự %s.", meetingNameInSentence(m.Info.Title))
 		if !w.meetingType.isCongress { // a congress has yet to elect its chairs
-			w.writeField("minutes.chairs", asSentence(orBlank(joinSemicolons(w.officerNames(meeting.Chair)))))
+			w.writeField("minutes.chairs", asSentence(textOrBlankField(joinSemicolons(w.officerNames(meeting.Chair)))))
 		}
 		w.writeLabelled(w.localise(timeColumn), asSentence(w.formatDateTime(m.Info.Start)))
-		w.writeField("minutes.place", asSentence(orBlank(m.Info.Place)))
+		w.writeField("minutes.place", asSentence(textOrBlankField(m.Info.Place)))
 	}
 	w.writeBlocks(t.withoutEmptyColumns())
 	w.writeSubmittedMotions()
@@ -108,7 +108,7 @@ func Invitation(m *meeting.Meeting) []Document {
 	}
 	d := w.newDocument(w.localise(lang.Text{"giay-moi", "notice"}), w.phrase("names.invitation"))
 	if w.isVietnamese() {
-		d.Letterhead.Number = w.referenceLine("", documentSymbol("GM", m.Info))
+		d.Letterhead.Number = w.referenceLine("", referenceSuffix("GM", m.Info))
 		d.Letterhead.PlaceDate = w.placeDateLine(w.blankDate())
 		d.Signatures = []Signature{w.headSignature()}
 		d.Receivers, d.Subject = w.recipientLines(), w.subjectLines()[:1] // the first line already names the host
@@ -124,7 +124,7 @@ func Invitation(m *meeting.Meeting) []Document {
 // blank.
 func (w *writer) englishNoticeHeading(documentName string) (heading string, subject []string) {
 	info := w.m.Info
-	lines, place := w.subjectLines(), orBlank(info.Place)
+	lines, place := w.subjectLines(), textOrBlankField(info.Place)
 	if !placePrepositionPattern().MatchString(place) {
 		place = "at " + place
 	}
@@ -163,15 +163,15 @@ func RunSheet(m *meeting.Meeting) []Document {
 	total, hasTimes := 0, hasItemDurations(m)
 	for i, s := range slots {
 		row := []string{
-			s.item.ShownNumber(), w.formatSlot(s), nameInTable(s.item), name.Normalize(s.item.Who), "",
-			w.itemCue(s.item), "",
+			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), name.Normalize(s.item.Who), "",
+			w.chairScriptForItem(s.item), "",
 		}
 		if m.OnlyGroups(s.item) {
 			row[5] = ""
 		}
 		switch {
 		case s.from.IsZero():
-			row[5], row[6] = "", w.skippedSentence(s.item)
+			row[5], row[6] = "", w.skippedItemSentence(s.item)
 		case hasTimes:
 			total += s.item.Minutes
 			row[4] = strconv.Itoa(s.item.Minutes)
@@ -183,9 +183,9 @@ func RunSheet(m *meeting.Meeting) []Document {
 	when := w.formatClock(m.Info.Start)
 	if hasTimes {
 		when = w.localise(lang.Text{"%s (%d phút)", "%s (%d minute(s))"},
-			w.formatSlot(timeSlot{from: m.Info.Start, to: end}), total)
+			w.formatTimeSlot(timeSlot{from: m.Info.Start, to: end}), total)
 	}
-	w.writeCentred(when + ", " + w.formatDate(m.Info.Start) + ", " + orBlank(m.Info.Place))
+	w.writeCentred(when + ", " + w.formatDate(m.Info.Start) + ", " + textOrBlankField(m.Info.Place))
 	w.writeBlocks(t.withoutEmptyColumns(w.localise(remarkColumn)))
 	w.writeParagraph(w.localise(laptopFailureAdvice))
 	d := w.newDocument(w.localise(lang.Text{"chuong-trinh-dieu-hanh", "running-order"}), w.phrase("names.runsheet"))
@@ -227,9 +227,9 @@ func hasItemDurations(m *meeting.Meeting) bool {
 	return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Minutes > 0 })
 }
 
-// formatSlot formats planned times: "14 giờ 00 - 14 giờ 10". It adds the date
+// formatTimeSlot formats planned times: "14 giờ 00 - 14 giờ 10". It adds the date
 // to a time that is not on the first day.
-func (w *writer) formatSlot(s timeSlot) string {
+func (w *writer) formatTimeSlot(s timeSlot) string {
 	clock := func(t time.Time) string {
 		if w.formatDate(t) != w.formatDate(w.m.Info.Start) {
 			return w.formatDateTime(t)

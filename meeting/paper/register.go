@@ -41,7 +41,7 @@ func Register(m *meeting.Meeting) []Document {
 	}
 	w.writeOverallRegistrationTotals()
 	d := w.newDocument(w.localise(lang.Text{"danh-sach-dang-ky-thi-dua", "register"}), w.phrase("names.register"))
-	d.Subject = w.yearSubjectLines(m.Info.Year)
+	d.Subject = w.subjectLinesForYear(m.Info.Year)
 	d.Signatures = []Signature{w.secretarySignature(), w.headSignature()}
 	d.Landscape = true
 	return []Document{d}
@@ -85,11 +85,11 @@ func (w *writer) writeRegistrationTotals(t *meeting.Title) {
 	}
 	noun := w.chooseCandidateNoun(t, members, f.Registered)
 	if f.Struck == 0 {
-		award := w.typedAwardNameFor("minutes.registered", t.OnPaper())
+		award := w.typedAwardNameForPhrase("minutes.registered", t.OnPaper())
 		w.writePhrase("minutes.registered", "danh hiệu", award, "số", w.formatCount(f.Registered), "loại", noun)
 		return
 	}
-	award := w.typedAwardNameFor("minutes.registered-struck", t.OnPaper())
+	award := w.typedAwardNameForPhrase("minutes.registered-struck", t.OnPaper())
 	w.writePhrase("minutes.registered-struck",
 		"danh hiệu", award, "số", w.formatCount(f.Registered), "loại", noun,
 		"số không đủ", w.formatCount(f.Struck), "lý do", w.describeIneligibility(f),
@@ -118,8 +118,8 @@ func (w *writer) writeOverallRegistrationTotals() {
 }
 
 // describeIneligibility lists the reasons for ineligible registrations with
-// their counts: "chưa đủ hồ sơ: 10; chậm báo cáo: 06". A single reason has no
-// count.
+// their counts, in the form "incomplete file: 10; late report: 6". A single
+// reason has no count.
 func (s style) describeIneligibility(f meeting.Funnel) string {
 	var parts []string
 	for _, r := range f.Reasons {

@@ -37,7 +37,7 @@ func Scores(m *meeting.Meeting) []Document {
 		}
 	}
 	d := w.newDocument(w.localise(lang.Text{"bang-diem", "scores"}), w.phrase("names.scores"))
-	d.Subject = w.yearSubjectLines(m.Info.Year)
+	d.Subject = w.subjectLinesForYear(m.Info.Year)
 	d.Signatures = []Signature{
 		w.newSignature(w.localise(lang.Text{"Người lập bảng", "Prepared by"}), ""), w.headSignature(),
 	}
@@ -213,8 +213,8 @@ func (w *writer) writeScoresByCriterion(stage meeting.Stage, caption string) {
 	}
 }
 
-// criterionLabel returns the name of c with its type and maximum: "Sáng kiến
-// (thưởng, tối đa 5)".
+// criterionLabel returns the name of the scoring criterion c with its type and
+// maximum, in the form "Initiatives (bonus, at most 5)".
 func (s style) criterionLabel(c meeting.Criterion) string {
 	var details []string
 	switch c.Kind {

@@ -33,15 +33,15 @@ func (w *writer) newSignature(office, signer string) Signature {
 		s.Hint = w.phrase("signatures.hint")
 	} else if w.meetingType.isCouncil && strings.HasSuffix(s.Office, "CHỦ TỊCH HỘI ĐỒNG") {
 		// A council's chair signs with their post outside the council.
-		s.Post = w.outsideOfficeOf(signer)
+		s.Post = w.officeOutsideCouncilByName(signer)
 	}
 	return s
 }
 
 // minutesSignatures returns the signature blocks of the minutes. Vietnamese
-// minutes follow Mẫu 1.9, with the secretary on the left and the chair on the
-// right. British minutes are signed by the chair and the secretary, and
-// American ones by the secretary alone.
+// minutes follow the official form (Mẫu 1.9), with the secretary on the left
+// and the chair on the right. British minutes are signed by the chair and the
+// secretary, and American ones by the secretary alone.
 func (w *writer) minutesSignatures() []Signature {
 	secretary := w.secretarySignature()
 	switch {
@@ -113,8 +113,8 @@ func (w *writer) headSignature() Signature {
 	}
 	info.Head = officeWithoutOrganisation(info.Head, info)
 	info.Authority = officeWithoutOrganisation(info.Authority, info)
-	above, prefix, usual := signingAuthority(info)
-	office := orBlank(officeWithoutOrganisation(cmp.Or(name.Normalize(info.Signatory), usual), info))
+	above, prefix, usual := parseSigningAuthority(info)
+	office := textOrBlankField(officeWithoutOrganisation(cmp.Or(name.Normalize(info.Signatory), usual), info))
 	signer := name.Normalize(info.Signer)
 	if signer == "" && name.Equal(office, info.Head) {
 		signer = w.headName()
@@ -163,14 +163,15 @@ func (w *writer) headName() string {
 // head, and as authorised by the head.
 var authorityAbbreviations = []string{"TM.", "KT.", "TL.", "TUQ."}
 
-// signingAuthority interprets info.Authority for a signature block.
+// parseSigningAuthority interprets info.Authority, which says on whose behalf a
+// person signs, for a signature block.
 //
 // It returns the line above the signer's office, a prefix for the office itself
 // (only "Q. ", for an acting head), and the office that usually signs with this
 // authority. The usual office is empty for signing by order or as authorised,
 // which anyone may do. If the user typed only an abbreviation, the line also
 // names the issuing organisation or its head.
-func signingAuthority(info meeting.Info) (above, prefix, usualOffice string) {
+func parseSigningAuthority(info meeting.Info) (above, prefix, usualOffice string) {
 	typed := normaliseUpper(info.Authority)
 	abbreviation, principal, _ := strings.Cut(typed, " ")
 	abbreviation = strings.TrimSuffix(abbreviation, ".") + "."

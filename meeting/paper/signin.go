@@ -22,9 +22,10 @@ func SignIn(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w := newWriter(m)
-	// These take one line each, to leave the page for the rows. They come
-	// first, so that the secretary never signs a page that has no rows.
-	w.writeCentred(w.formatDateTime(m.Info.Start) + ", " + orBlank(m.Info.Place))
+	// The details of the meeting take one line each, to leave the page for the
+	// rows. They come first, so that the secretary never signs a page that has
+	// no rows.
+	w.writeCentred(w.formatDateTime(m.Info.Start) + ", " + textOrBlankField(m.Info.Place))
 	w.writeCentred(w.phrase("signin.sums", "tổng số", w.formatCount(len(m.Units)), "gạch", blankField))
 	w.writeBlocks(w.memberSignInTable(), w.guestSignInTable())
 	d := w.newDocument(w.localise(lang.Text{"danh-sach-diem-danh", "attendance-sheet"}), w.phrase("names.signin"))
@@ -47,7 +48,7 @@ func (w *writer) memberSignInTable() Table {
 	for i, u := range w.m.Units {
 		p := u.Attendee()
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), u.Name, name.Normalize(p.Name), officeWithinMember(p, u.Name), "",
+			strconv.Itoa(i + 1), u.Name, name.Normalize(p.Name), officeWithoutMemberName(p, u.Name), "",
 		})
 	}
 	return t
@@ -76,10 +77,11 @@ func (w *writer) personSignInTable() Table {
 	return t
 }
 
-// officeWithinMember returns p's office without the name of the member
-// organisation, which has its own column. It returns "" for a generic "Đại diện
-// …" or "Representative of …", so that the person can write the office in.
-func officeWithinMember(p meeting.Person, member string) string {
+// officeWithoutMemberName returns p's office without the name of the member
+// organisation, which has its own column in the attendance sheet. It returns ""
+// for a generic "Representative of …" in either language, so that the person
+// can write the office in.
+func officeWithoutMemberName(p meeting.Person, member string) string {
 	office := name.Normalize(p.Office)
 	for _, generic := range []string{"Đại diện", "Representative of"} {
 		if strings.HasPrefix(name.Fold(office), name.Fold(generic)) {

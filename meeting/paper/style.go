@@ -59,9 +59,9 @@ var americanBallotTerms = strings.NewReplacer("{papers}", "{papers}", "wording o
 // placeholder.
 var britishClubBallotTerms = strings.NewReplacer("{invalid}", "{invalid}", "invalid", "spoilt", "Invalid", "Spoilt")
 
-// byLanguage returns the argument for the meeting's language, unchanged. Unlike
+// chooseByLanguage returns the argument for the meeting's language, unchanged. Unlike
 // localise, it is safe for text that the user typed.
-func (s style) byLanguage(vietnamese, english string) string {
+func (s style) chooseByLanguage(vietnamese, english string) string {
 	if s.isVietnamese() {
 		return vietnamese
 	}

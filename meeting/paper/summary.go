@@ -59,12 +59,12 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 			if n.Agree != last || x.Settled || x.Round != round {
 				rank, last, round = i+1, n.Agree, x.Round
 			}
-			remark := w.winRemark(x)
+			remark := w.howWonRemark(x)
 			if x.Round.Method == meeting.Consensus {
 				remark = w.formatWinnerVotes(x)
 			}
-			base := baseNounsFor(x.Round.Method)[rule.Base]
-			share := describeShare(w, rule.Threshold, rule.Strict, base, strconv.Itoa)
+			base := majorityBaseNouns(x.Round.Method)[rule.Base]
+			share := describeRequiredShare(w, rule.Threshold, rule.Strict, base, strconv.Itoa)
 			out = append(out, Proposed{
 				Meeting: id,
 				Year:    m.Info.Year,

@@ -44,18 +44,18 @@ var endsWithAddressPattern = lazy.Regexp(`(?:^|\s)(?:\S*(?:://|@)\S+|(?:[\w-]+\.
 // "and" or "or".
 var finishedTextPattern = lazy.Regexp(`[.!?…][)”"]?$|[;,] (?:and|or|và|hoặc)$`)
 
-// typedSentence returns the user's text s with a capital and a full stop. Text
+// punctuateTypedSentence returns the user's text s with a capital and a full stop. Text
 // that is already punctuated is returned unchanged.
-func typedSentence(s string) string {
+func punctuateTypedSentence(s string) string {
 	if finishedTextPattern().MatchString(s) {
 		return s
 	}
 	return asSentence(upperFirst(s))
 }
 
-// typedListItem returns the user's list item s with a full stop, unless it is
+// punctuateTypedListItem returns the user's list item s with a full stop, unless it is
 // already punctuated. It leaves the first letter as typed.
-func typedListItem(s string) string {
+func punctuateTypedListItem(s string) string {
 	if finishedTextPattern().MatchString(s) {
 		return s
 	}
@@ -136,8 +136,8 @@ func lowerHonorific(person string) string {
 
 var honorificPattern = lazy.Regexp(`^(?:Ông|Bà|Đồng chí) `)
 
-// orBlank returns s as one line, or blankField if s is empty.
-func orBlank(s string) string {
+// textOrBlankField returns s as one line, or blankField if s is empty.
+func textOrBlankField(s string) string {
 	s = name.Normalize(s)
 	if s == "" {
 		return blankField
@@ -146,7 +146,8 @@ func orBlank(s string) string {
 }
 
 // meetingNameInSentence returns a meeting's Vietnamese title in the form that
-// fits inside a sentence: "tại cuộc họp giao ban", never "tại Họp giao ban".
+// fits inside a sentence. For example, the title "Họp giao ban" (staff meeting)
+// becomes the noun phrase "cuộc họp giao ban".
 func meetingNameInSentence(title string) string {
 	title = asClause(name.Normalize(title))
 	switch {
@@ -160,9 +161,9 @@ func meetingNameInSentence(title string) string {
 	return title
 }
 
-// awardName returns the name of an award for use inside a sentence. An honorary
-// title gets its noun, as in "danh hiệu Chiến sĩ thi đua cơ sở". A flag or a
-// certificate (Bằng khen) does not.
+// awardName returns the name of an award for use inside a sentence. The name of
+// an honorary title gets the noun "danh hiệu" before it. That of a flag or a
+// certificate does not.
 func (s style) awardName(title string) string {
 	if s.isVietnamese() && honoraryTitlePattern().MatchString(title) {
 		return "danh hiệu " + title
@@ -170,9 +171,9 @@ func (s style) awardName(title string) string {
 	return title
 }
 
-// withClosingComma appends a comma to "name, office", so that the sentence can
+// withCommaAfterOffice appends a comma to "name, office", so that the sentence can
 // continue. It returns a name without an office unchanged.
-func withClosingComma(person string) string {
+func withCommaAfterOffice(person string) string {
 	if strings.Contains(person, ",") {
 		return person + ","
 	}

@@ -17,24 +17,25 @@ import (
 // minutes gives it its own.
 const typedHeadingLevel = 3
 
-// typedBlocks returns the blocks that lines form, with their words unchanged.
-func typedBlocks(lines []string) (blocks []Block) {
+// blocksFromMarkup parses lines with package markup and returns them as the
+// blocks of a document, with their words unchanged.
+func blocksFromMarkup(lines []string) (blocks []Block) {
 	for _, b := range markup.Parse(lines) {
 		switch b.Kind {
 		case markup.Heading:
 			blocks = append(blocks, Heading{Level: typedHeadingLevel, Text: markup.Text(b.Spans)})
 		case markup.ListItem:
-			blocks = append(blocks, Item{Runs: runsOf(b.Spans), Marker: b.Marker, Level: b.Level})
+			blocks = append(blocks, Item{Runs: runsFromSpans(b.Spans), Marker: b.Marker, Level: b.Level})
 		case markup.TableBlock:
-			blocks = append(blocks, typedTable(b.Table))
+			blocks = append(blocks, tableFromMarkup(b.Table))
 		case markup.Paragraph, markup.Quotation:
-			blocks = append(blocks, Paragraph{Runs: runsOf(b.Spans), Quote: b.Kind == markup.Quotation})
+			blocks = append(blocks, Paragraph{Runs: runsFromSpans(b.Spans), Quote: b.Kind == markup.Quotation})
 		}
 	}
 	return blocks
 }
 
-func runsOf(spans []markup.Span) []Run {
+func runsFromSpans(spans []markup.Span) []Run {
 	runs := make([]Run, len(spans))
 	for i, span := range spans {
 		runs[i] = Run(span)
@@ -42,8 +43,9 @@ func runsOf(spans []markup.Span) []Run {
 	return runs
 }
 
-// typedTable returns t with columns as wide as their longest cell, within limits.
-func typedTable(t *markup.Table) Table {
+// tableFromMarkup converts a typed table to a document's Table. Each column is
+// as wide as its longest cell, within limits.
+func tableFromMarkup(t *markup.Table) Table {
 	const narrowest, widest, padding = 3, 40, 2
 	table := Table{Columns: make([]Column, len(t.Numeric)), Rows: t.Rows, NoHeader: t.Header == nil}
 	for i := range table.Columns {
@@ -63,15 +65,17 @@ func typedTable(t *markup.Table) Table {
 	return table
 }
 
-// hasLines reports whether text has several lines. Such a motion, decision or
-// action is printed by the grammar, instead of as a sentence.
-func hasLines(text string) bool { return strings.Contains(text, "\n") }
+// isMultiline reports whether text has several lines. A motion, decision or
+// action with several lines is parsed by package markup, instead of being
+// printed as one sentence.
+func isMultiline(text string) bool { return strings.Contains(text, "\n") }
 
 func splitLines(text string) []string { return strings.Split(text, "\n") }
 
-// withKnownBullets replaces the bullets of other programs in the text of a motion,
-// decision or action with those of the grammar. Forms store them as pasted.
-func withKnownBullets(text string) string {
+// replacePastedBullets replaces the bullets of other programs in text with
+// those that package markup knows. The text of a motion, decision or action is
+// stored as it was pasted into a form.
+func replacePastedBullets(text string) string {
 	lines := splitLines(text)
 	for i, line := range lines {
 		bullet := bulletPattern().FindString(line)
@@ -87,23 +91,24 @@ func withKnownBullets(text string) string {
 	return strings.Join(lines, "\n")
 }
 
-// writeTyped writes text by the grammar. lead, which may be empty, starts its
-// first paragraph, or gets its own if text starts with another kind of block.
-func (w *blockWriter) writeTyped(lead, text string) {
-	blocks := typedBlocks(splitLines(text))
+// writeMarkup parses text with package markup and writes its blocks. lead,
+// which may be empty, is put at the start of the first paragraph. If text
+// starts with another kind of block, lead gets its own paragraph.
+func (w *blockWriter) writeMarkup(lead, text string) {
+	blocks := blocksFromMarkup(splitLines(text))
 	lead = w.normaliseProse(lead)
 	if lead != "" && startsWithParagraph(blocks) {
-		blocks[0] = Paragraph{Runs: slices.Insert(runsIn(blocks[0]), 0, Run{Text: lead + " "})}
+		blocks[0] = Paragraph{Runs: slices.Insert(runsOfBlock(blocks[0]), 0, Run{Text: lead + " "})}
 	} else {
 		w.writeParagraph(lead)
 	}
 	w.writeBlocks(blocks...)
 }
 
-// writeNested writes text by the grammar, with its lists below the list item
-// that was written last.
-func (w *blockWriter) writeNested(text string) {
-	for _, b := range typedBlocks(splitLines(text)) {
+// writeMarkupUnderListItem parses text with package markup and writes its
+// blocks, with its lists nested below the list item that was written last.
+func (w *blockWriter) writeMarkupUnderListItem(text string) {
+	for _, b := range blocksFromMarkup(splitLines(text)) {
 		if item, ok := b.(Item); ok {
 			item.Level = min(item.Level+1, markup.MaxLevel)
 			b = item
@@ -122,8 +127,8 @@ func startsWithParagraph(blocks []Block) bool {
 	return ok && !p.Quote
 }
 
-// runsIn returns the runs of a paragraph or list item, and nil for other blocks.
-func runsIn(b Block) []Run {
+// runsOfBlock returns the runs of a paragraph or list item, and nil for other blocks.
+func runsOfBlock(b Block) []Run {
 	switch b := b.(type) {
 	case Paragraph:
 		return b.Runs
@@ -141,39 +146,42 @@ func runsText(runs []Run) string {
 	return text.String()
 }
 
-// markupLines returns lines that print the words of blocks, with as much of
-// their form as the grammar has. An event can store them.
-func markupLines(blocks []Block) []string {
+// blocksToMarkup returns blocks as lines in the grammar of package markup,
+// which an event can store. It keeps all the words, and as much formatting as
+// the grammar can express.
+func blocksToMarkup(blocks []Block) []string {
 	var lines []string
 	for _, b := range blocks {
 		switch b := b.(type) {
 		case Heading:
 			lines = append(lines, "# "+b.Text)
 		case Paragraph:
-			lines = append(lines, paragraphLine(b))
+			lines = append(lines, paragraphToMarkup(b))
 		case Item:
-			lines = append(lines, listMarker(b)+" "+inlineMarkup(b.Runs))
+			lines = append(lines, markerForListLevel(b)+" "+runsToMarkup(b.Runs))
 		case Table:
-			lines = append(append(lines, markup.Escape(b.Caption)), tableLines(b)...)
+			lines = append(append(lines, markup.Escape(b.Caption)), tableToMarkup(b)...)
 		}
 	}
-	return storableLines(lines, nil)
+	return normaliseLinesForStorage(lines, nil)
 }
 
-func paragraphLine(p Paragraph) string {
-	line, plain := inlineMarkup(p.Runs), name.Normalize(runsText(p.Runs))
+func paragraphToMarkup(p Paragraph) string {
+	line, plain := runsToMarkup(p.Runs), name.Normalize(runsText(p.Runs))
 	if p.Quote {
 		return "> " + line
 	}
-	if parsed := typedBlocks([]string{line}); startsWithParagraph(parsed) && runsText(runsIn(parsed[0])) == plain {
+	parsed := blocksFromMarkup([]string{line})
+	if startsWithParagraph(parsed) && runsText(runsOfBlock(parsed[0])) == plain {
 		return line
 	}
 	return markup.Escape(plain)
 }
 
-// listMarker returns the marker that puts item on its level. A typed dash would
-// return to the level of the generated list around it.
-func listMarker(item Item) string {
+// markerForListLevel returns the marker that puts item on its list level when
+// the line is parsed by package markup. A typed dash is not kept, because it
+// would return to the level of the generated list around it.
+func markerForListLevel(item Item) string {
 	switch {
 	case item.Marker == "":
 		return "-"
@@ -183,8 +191,8 @@ func listMarker(item Item) string {
 	return item.Marker
 }
 
-// inlineMarkup returns runs as one line, with asterisks for their styles.
-func inlineMarkup(runs []Run) string {
+// runsToMarkup returns runs as one line, with asterisks for their styles.
+func runsToMarkup(runs []Run) string {
 	var line strings.Builder
 	for _, run := range runs {
 		words, marks := strings.TrimSpace(run.Text), ""
@@ -202,7 +210,7 @@ func inlineMarkup(runs []Run) string {
 	return name.Normalize(line.String())
 }
 
-func tableLines(t Table) []string {
+func tableToMarkup(t Table) []string {
 	if t.NoHeader {
 		return markup.FormatTable(t.Rows, false)
 	}
@@ -213,10 +221,11 @@ func tableLines(t Table) []string {
 	return markup.FormatTable(append([][]string{header}, t.Rows...), true)
 }
 
-// storableLines returns lines as an event must have them: normalised, within
-// meeting.MaxText, and without empty lines at the ends. The lines of stored are
-// known to be so already, which saves work on a long text.
-func storableLines(lines, stored []string) []string {
+// normaliseLinesForStorage returns lines as an event must have them:
+// normalised, within meeting.MaxText, and without empty lines at the ends. It
+// does not normalise a line again if it is in stored, which saves work on a
+// long text.
+func normaliseLinesForStorage(lines, stored []string) []string {
 	out := make([]string, 0, len(lines))
 	for i, typed := range lines {
 		if i < len(stored) && stored[i] == typed {

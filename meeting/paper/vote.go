@@ -30,7 +30,7 @@ func (w *writer) writeVote(r *meeting.Round) {
 		if !w.writeMultipartMotion(r) {
 			w.writeEnglishMotion(r)
 		}
-		w.writeVoteActions(r)
+		w.writeActionsAssignedByVote(r)
 		return
 	case !w.isVietnamese():
 		w.writeEnglishElection(r)
@@ -39,12 +39,12 @@ func (w *writer) writeVote(r *meeting.Round) {
 	w.writeHeading(3, upperFirst(w.voteName(r)))
 	w.writeCandidatesBeforeVote(r)
 	w.writeRepeatVoteReason(r)
-	w.writeParagraph(w.openingAndRuleSentences(r))
+	w.writeParagraph(w.voteOpeningAndRuleSentences(r))
 	if s := w.noResultSentence(r); s != "" {
-		w.writeParagraphf("%s %s", w.electorateSentences(r), s)
+		w.writeParagraphf("%s %s", w.attendanceAtVoteSentences(r), s)
 		return
 	}
-	w.writeParagraphf("%s %s", w.electorateSentences(r), w.ballotPaperCounts(r))
+	w.writeParagraphf("%s %s", w.attendanceAtVoteSentences(r), w.ballotPaperCounts(r))
 	w.writeCountAndResult(r)
 }
 
@@ -78,12 +78,13 @@ func (w *writer) writeCountAndResult(r *meeting.Round) {
 		w.writeResultTable(r)
 	}
 	w.writeDeclaredResult(r)
-	w.writeSettlement(r)
+	w.writeTieSettlement(r)
 	w.writeOverallResult(r)
 }
 
-// voteName returns the method and purpose of r, such as "bỏ phiếu kín đề nghị
-// tặng Cờ thi đua Ngành Tư pháp, lần 2".
+// voteName returns a phrase that names the vote r by its method, purpose and
+// round, such as "bỏ phiếu kín bầu Trưởng Cụm, lần 2" (secret ballot to elect
+// the head, round 2).
 func (w *writer) voteName(r *meeting.Round) string {
 	if r.Title == "" {
 		return w.localise(methodName(r.Method)) + ": " + asClause(r.Subject)
@@ -100,10 +101,10 @@ func (s style) roundLabel(round int) string {
 	return s.localise(lang.Text{"lần %d", "round %d"}, round)
 }
 
-// openingAndRuleSentences returns text stating when r opened and how it is
+// voteOpeningAndRuleSentences returns text stating when r opened and how it is
 // decided. If the rule is that of the previous round, it refers to that round
 // instead.
-func (w *writer) openingAndRuleSentences(r *meeting.Round) string {
+func (w *writer) voteOpeningAndRuleSentences(r *meeting.Round) string {
 	opened := w.phrase("votes.opened", "giờ", w.formatTime(r.Opened))
 	rule := w.ruleSentence(r)
 	for _, x := range w.m.Rounds {
@@ -119,15 +120,15 @@ func (w *writer) ruleSentence(r *meeting.Round) string {
 	var s string
 	switch {
 	case r.Method == meeting.Consensus:
-		s = w.decisionStyle().localise(lang.Text{
+		s = w.styleForDecisions().localise(lang.Text{
 			"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "general consent, without a count",
 		})
 	case r.Method.Secret():
-		s = w.localise(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.successVerb(r),
+		s = w.localise(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.verbForWinningVote(r),
 			RuleWords(w, r.Method, r.Rule, w.formatCount))
 		s += "; " + MarkWords(w, r.Rule, w.formatCount)
 	default:
-		s = w.localise(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.successVerb(r),
+		s = w.localise(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.verbForWinningVote(r),
 			RuleWords(w, r.Method, r.Rule, w.formatCount))
 	}
 	if r.Nobody != "" {
@@ -155,9 +156,9 @@ func (w *writer) ruleSentence(r *meeting.Round) string {
 	return w.phrase("votes.rule", "thể lệ", s)
 }
 
-// successVerb returns the word for winning the vote r: carried, elected or
+// verbForWinningVote returns the word for winning the vote r: carried, elected or
 // chosen.
-func (w *writer) successVerb(r *meeting.Round) lang.Text {
+func (w *writer) verbForWinningVote(r *meeting.Round) lang.Text {
 	if r.Title == "" {
 		return lang.Text{"được thông qua", "carried"}
 	}
@@ -170,23 +171,23 @@ func (w *writer) successVerb(r *meeting.Round) lang.Text {
 	return lang.Text{"được chọn", "chosen"}
 }
 
-// electorateSentences returns text stating how many members there were when r
+// attendanceAtVoteSentences returns text stating how many members there were when r
 // opened, how many were present, and who did not take part. It returns "" if
 // the description of a combined ballot paper has already said so.
-func (w *writer) electorateSentences(r *meeting.Round) string {
+func (w *writer) attendanceAtVoteSentences(r *meeting.Round) string {
 	if w.hasDescribedCombinedPaper(r) {
 		return ""
 	}
-	key, facts := w.electorateFacts(r)
-	return w.phrase(key, facts...) + w.missedVoteSentences(r) + w.interestedMembersSentence(r)
+	key, facts := w.attendanceAtVotePhrase(r)
+	return w.phrase(key, facts...) + w.missedVoteSentences(r) + w.recusedMembersSentence(r)
 }
 
-// electorateFacts returns the key of the phrase that counts the members at the
-// vote r, and the names and values of its placeholders.
-func (w *writer) electorateFacts(r *meeting.Round) (key string, facts []any) {
+// attendanceAtVotePhrase returns the key of the phrase that counts the members
+// at the vote r, and the names and values of its placeholders.
+func (w *writer) attendanceAtVotePhrase(r *meeting.Round) (key string, facts []any) {
 	facts = []any{
 		"thành viên", w.formatCount(totalMembers(r)),
-		"cách biểu quyết", w.localise(votingNoun(r.Method)),
+		"cách biểu quyết", w.localise(nounForVotingMethod(r.Method)),
 		"có mặt", w.formatCount(r.Present),
 	}
 	if r.Written == 0 {
@@ -204,22 +205,22 @@ func (w *writer) electorateFacts(r *meeting.Round) (key string, facts []any) {
 // withdrawn, postponed, divided or called off. It returns "" if r has a result.
 func (w *writer) noResultSentence(r *meeting.Round) string {
 	switch {
-	case isSetAside(r):
-		return w.setAsideSentence(r)
+	case isMotionSetAside(r):
+		return w.motionSetAsideSentence(r)
 	case r.State == meeting.Open && r.Method.Secret():
 		return w.phrase("votes.counting")
 	case r.State == meeting.Open:
 		return w.phrase("votes.voting")
 	case len(r.Verdict.Names) == 0:
-		return w.voidSentence(r) + w.cancelledHandsSentence(r)
+		return w.voidedVoteSentence(r) + w.handsCountedBeforeCancellationSentence(r)
 	}
 	return ""
 }
 
-// cancelledHandsSentence reports the hands that were counted before the motion
+// handsCountedBeforeCancellationSentence reports the hands that were counted before the motion
 // r was called off, since everyone in the room saw them. The result starts with
 // a space, or is empty if there was no such count.
-func (w *writer) cancelledHandsSentence(r *meeting.Round) string {
+func (w *writer) handsCountedBeforeCancellationSentence(r *meeting.Round) string {
 	v, err := r.Count()
 	if err != nil || r.Title != "" || r.Totals == nil || r.Method.Secret() {
 		return ""
@@ -231,9 +232,9 @@ func (w *writer) cancelledHandsSentence(r *meeting.Round) string {
 	return " The hands counted were " + w.formatForAndAgainst(n, true) + "."
 }
 
-// voidSentence returns a sentence stating when and why r was cancelled, before
+// voidedVoteSentence returns a sentence stating when and why r was cancelled, before
 // or after its result was declared.
-func (w *writer) voidSentence(r *meeting.Round) string {
+func (w *writer) voidedVoteSentence(r *meeting.Round) string {
 	when := w.localise(lang.Text{" (lúc %s)", " at %s"}, w.formatTime(r.Voided))
 	return w.sentenceWithReason(w.cancellationClause(r)+when, r.VoidReason)
 }
@@ -253,7 +254,7 @@ func (s style) sentenceWithReason(statement, reason string) string {
 func (s style) cancellationClause(r *meeting.Round) string {
 	if len(r.Verdict.Names) == 0 {
 		return s.localise(lang.Text{"Lần %s này bị hủy trước khi công bố kết quả", "This %s was called off"},
-			votingNoun(r.Method))
+			nounForVotingMethod(r.Method))
 	}
 	return s.localise(lang.Text{"Kết quả lần này bị hủy", "This result was declared void"})
 }
@@ -271,7 +272,7 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 	w.writeCandidatesBeforeVote(r)
 	w.writeRepeatVoteReason(r)
 	if s := w.noResultSentence(r); s != "" {
-		w.writeParagraphf("%s %s", w.electorateSentences(r), s)
+		w.writeParagraphf("%s %s", w.attendanceAtVoteSentences(r), s)
 		return
 	}
 	switch {
@@ -280,14 +281,14 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 		if previous, _ := w.previousRounds(r); previous == nil && r.Rule.Quota > 0 {
 			method += " for " + w.formatSeats(r, r.Rule.Quota)
 		}
-		w.writeParagraphf("%s at %s. %s %s", method, w.formatTime(voteTime(r)), w.electorateSentences(r),
+		w.writeParagraphf("%s at %s. %s %s", method, w.formatTime(voteTime(r)), w.attendanceAtVoteSentences(r),
 			w.ballotPaperCounts(r))
 		w.writeDiscrepancies(r)
 		w.writeRollCallTable(r)
 		w.writeParagraphf("Votes: %s.", w.englishVoteRanking(r))
 		if r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 { // the number needed differs for each candidate
 			w.writeParagraphf("Needed: %s.",
-				describeShare(w, r.Rule.Threshold, r.Rule.Strict, ballotBaseNouns[tally.Cast], w.formatCount))
+				describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, ballotBaseNouns[tally.Cast], w.formatCount))
 		} else {
 			w.writeVotesNeeded(r)
 		}
@@ -295,7 +296,7 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 		w.writeConsensusQuestion(r)
 	}
 	w.writeEnglishWinners(r)
-	w.writeSettlement(r)
+	w.writeTieSettlement(r)
 	w.writeOverallResult(r)
 }
 
@@ -304,15 +305,15 @@ func (w *writer) writeEnglishWinners(r *meeting.Round) {
 	v := r.Verdict
 	switch {
 	case r.State == meeting.Void:
-		w.writeParagraph(w.voidSentence(r))
+		w.writeParagraph(w.voidedVoteSentence(r))
 	case len(v.Elected) == 0:
-		w.writeParagraphf("%s%s", upperFirst(w.noWinnerSentence(r)), w.openSeatsSentence(r))
+		w.writeParagraphf("%s%s", upperFirst(w.noWinnerSentence(r)), w.unfilledSeatsSentence(r))
 	case r.Method == meeting.Consensus:
 		unopposed := w.phrase("votes.concluded-unanimous",
-			"kết quả", w.resultPredicate(r, len(v.Elected)), "tên", w.joinNames(v.Elected))
-		w.writeParagraphf("%s%s %s", upperFirst(unopposed), w.openSeatsSentence(r), w.presentAtVoteSentence(r))
+			"kết quả", w.electedOrProposedPhrase(r, len(v.Elected)), "tên", w.joinNames(v.Elected))
+		w.writeParagraphf("%s%s %s", upperFirst(unopposed), w.unfilledSeatsSentence(r), w.presentAtVoteSentence(r))
 	default:
-		w.writeParagraphf("%s%s", w.winnersSentence(r, v.Elected), w.openSeatsSentence(r))
+		w.writeParagraphf("%s%s", w.winnersSentence(r, v.Elected), w.unfilledSeatsSentence(r))
 	}
 }
 
@@ -354,7 +355,7 @@ var ambiguousNamePattern = lazy.Regexp(`,|\d$`)
 func (w *writer) writeRepeatVoteReason(r *meeting.Round) {
 	previous, voided := w.previousRounds(r)
 	if previous != nil {
-		noun := upperFirst(w.localise(votingNoun(r.Method)))
+		noun := upperFirst(w.localise(nounForVotingMethod(r.Method)))
 		seats, number := w.formatSeats(r, r.Rule.Quota), w.formatCount(len(r.Standing()))
 		text, names := "", w.joinNames(meeting.Names(r.Standing()))
 		switch {
@@ -428,7 +429,7 @@ func (w *writer) writeOverallResult(r *meeting.Round) {
 	}
 	changed := len(winners) > 1 && len(r.Declined) > 0 && (w.isVietnamese() || len(w.m.DeclaredOn(t)) > 1)
 	if len(winners) > len(alreadyNamed) || changed {
-		w.writePhrase("votes.total", "kết quả", w.resultPredicate(r, len(winners)), "tên", w.joinNames(winners))
+		w.writePhrase("votes.total", "kết quả", w.electedOrProposedPhrase(r, len(winners)), "tên", w.joinNames(winners))
 	}
 	w.writeNextYearsHeads(r)
 }
@@ -462,21 +463,22 @@ func (w *writer) writeNextYearsHeads(r *meeting.Round) {
 // officeOrAwardName returns the name of the office or award that r decides, as
 // it was when r opened, for use in a sentence.
 func (w *writer) officeOrAwardName(r *meeting.Round) string {
-	return w.subjectWithTerm(w.isElection(r), w.officialSubject(r))
+	return w.officeWithTermOrAwardName(w.isElection(r), w.officialElectionOrAwardName(r))
 }
 
-// officialSubject returns the official name of r's election or award. If that
+// officialElectionOrAwardName returns the official name of r's election or award. If that
 // has been renamed since r opened, or r is a motion, it returns r.Subject.
-func (w *writer) officialSubject(r *meeting.Round) string {
+func (w *writer) officialElectionOrAwardName(r *meeting.Round) string {
 	if t := w.m.Title(r.Title); t != nil && t.Name == r.Subject {
 		return t.OnPaper()
 	}
 	return r.Subject
 }
 
-// subjectWithTerm returns an office without its leading verb and with its term
-// of office. It returns the name of an award unchanged.
-func (w *writer) subjectWithTerm(isElection bool, name string) string {
+// officeWithTermOrAwardName returns name in the form that fits in a sentence.
+// If isElection is set, it removes a leading "Election of" or similar, and adds
+// the term of office. It returns the name of an award unchanged.
+func (w *writer) officeWithTermOrAwardName(isElection bool, name string) string {
 	if isElection {
 		return w.withTermOfOffice(trimElectionVerb(isElection, name))
 	}
@@ -494,11 +496,12 @@ func trimElectionVerb(isElection bool, name string) string {
 	return name
 }
 
-// electionOrAwardPurpose is like votePurpose, but takes the election or award
-// t, so it works before any vote is held.
+// electionOrAwardPurpose returns a phrase that says what a vote on t decides,
+// such as "bầu Trưởng Cụm" (to elect the head). Unlike votePurpose, it works
+// before any vote is held.
 func (w *writer) electionOrAwardPurpose(t *meeting.Title) string {
 	isElection := t.Office != meeting.Award
-	return w.purposePhrase(isElection, w.subjectWithTerm(isElection, t.OnPaper()))
+	return w.formatVotePurpose(isElection, w.officeWithTermOrAwardName(isElection, t.OnPaper()))
 }
 
 // isElection reports whether r elects someone to an office, as opposed to
@@ -508,23 +511,23 @@ func (w *writer) isElection(r *meeting.Round) bool {
 	return t != nil && t.Office != meeting.Award
 }
 
-// votePurpose returns the purpose of a vote on candidates, such as "đề nghị
-// tặng Cờ thi đua của Chính phủ" or "bầu Trưởng Cụm năm 2021".
+// votePurpose returns a phrase that says what the vote r on candidates decides,
+// such as "bầu Trưởng Cụm năm 2021" (to elect the head for 2021).
 func (w *writer) votePurpose(r *meeting.Round) string {
-	return w.purposePhrase(w.isElection(r), w.officeOrAwardName(r))
+	return w.formatVotePurpose(w.isElection(r), w.officeOrAwardName(r))
 }
 
-func (w *writer) purposePhrase(isElection bool, title string) string {
+func (w *writer) formatVotePurpose(isElection bool, title string) string {
 	if isElection {
 		return w.phrase("votes.purpose-office", "chức vụ", title)
 	}
-	return w.phrase("votes.purpose", "danh hiệu", w.awardNameFor("votes.purpose", title))
+	return w.phrase("votes.purpose", "danh hiệu", w.awardNameForPhrase("votes.purpose", title))
 }
 
-// resultPredicate returns the outcome of r for n winners, without their names:
-// "đề nghị tặng Cờ thi đua Ngành Tư pháp cho 04 đơn vị" or "was elected".
-func (w *writer) resultPredicate(r *meeting.Round, n int) string {
-	award := w.awardNameFor("votes.result", w.officeOrAwardName(r))
+// electedOrProposedPhrase returns the words that say what the n winners of r
+// have won, without their names, such as "was elected".
+func (w *writer) electedOrProposedPhrase(r *meeting.Round, n int) string {
+	award := w.awardNameForPhrase("votes.result", w.officeOrAwardName(r))
 	text := w.phrase("votes.result", "danh hiệu", award, "số", w.formatCount(n), "loại", w.candidateNounForVote(r))
 	if w.isElection(r) {
 		text = w.phrase("votes.result-office",
@@ -554,20 +557,20 @@ func (s style) electedRoleName(office string) string {
 
 var committeePattern = lazy.Regexp(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)
 
-// purposePrefix returns the purpose of r and a colon, to start an English
+// votePurposePrefix returns the purpose of r and a colon, to start an English
 // decision. It returns "" in Vietnamese, because the decision itself states the
 // purpose.
-func (w *writer) purposePrefix(r *meeting.Round) string {
+func (w *writer) votePurposePrefix(r *meeting.Round) string {
 	if w.isVietnamese() {
 		return ""
 	}
 	return upperFirst(w.votePurpose(r)) + ": "
 }
 
-// winnersSentence returns the sentence that names the winners of r: "Đề nghị
-// tặng Cờ thi đua Ngành Tư pháp cho 04 đơn vị: …" or "Member A was elected."
+// winnersSentence returns the sentence that names the winners of the vote r,
+// such as "Member A was elected."
 func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
-	result, winners := w.resultPredicate(r, len(names)), w.joinNames(names)
+	result, winners := w.electedOrProposedPhrase(r, len(names)), w.joinNames(names)
 	if w.isVietnamese() {
 		return upperFirst(result) + ": " + winners + "."
 	}
@@ -586,8 +589,8 @@ func (w *writer) noWinnerSentence(r *meeting.Round) string {
 	return w.phrase("votes.nobody", "loại", w.candidateNounForVote(r), "mục đích", w.votePurpose(r))
 }
 
-// formatSeats formats a number of seats: "01 chỉ tiêu" for an award, or "01 vị
-// trí" for an office.
+// formatSeats formats n with the noun for a seat. Vietnamese has one noun for
+// an award (chỉ tiêu) and another for an office (vị trí).
 func (w *writer) formatSeats(r *meeting.Round, n int) string {
 	if w.isElection(r) {
 		return w.localise(lang.Text{"%s vị trí", "%s place(s)"}, w.formatCount(n))
@@ -618,7 +621,7 @@ func Question(m *meeting.Meeting, r *meeting.Round) string {
 	}
 	w := newWriter(m)
 	return w.phrase("votes.question",
-		"kết quả", w.resultPredicate(r, len(r.Candidates)), "tên", w.joinNames(w.candidateNames(r)))
+		"kết quả", w.electedOrProposedPhrase(r, len(r.Candidates)), "tên", w.joinNames(w.candidateNames(r)))
 }
 
 // consensusAnswer returns the sentence that says whether the meeting agreed to

@@ -17,7 +17,7 @@ import (
 // text and amendments, if it had any, and then the vote on the final text.
 func (w *writer) writeVietnameseMotion(r *meeting.Round) {
 	amendments := w.m.AmendmentsTo(r)
-	if len(amendments) == 0 && !isSetAside(r) {
+	if len(amendments) == 0 && !isMotionSetAside(r) {
 		w.writeVietnameseMotionVote(r, w.questionSentence(r, asClause(r.Subject))+" "+w.moverSentence(r))
 		return
 	}
@@ -28,8 +28,8 @@ func (w *writer) writeVietnameseMotion(r *meeting.Round) {
 	}
 	w.writeParagraphf("%s %s", opening, w.moverSentence(r))
 	w.writeAmendments(amendments)
-	if isSetAside(r) {
-		w.writeParagraph(w.setAsideSentence(r))
+	if isMotionSetAside(r) {
+		w.writeParagraph(w.motionSetAsideSentence(r))
 		return
 	}
 	w.writeVietnameseMotionVote(r, w.questionSentence(r, asClause(r.Subject)))
@@ -40,14 +40,14 @@ func (w *writer) writeAmendments(amendments []*meeting.Round) {
 	for _, a := range amendments {
 		switch {
 		case w.isVietnamese():
-			opening := w.decisionStyle().localise(lang.Text{
+			opening := w.styleForDecisions().localise(lang.Text{
 				"Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s.", "At %s, %s on an amendment: %s.",
 			}, w.formatTime(a.Opened), methodName(a.Method), lowerFirst(asClause(a.Subject)))
 			w.writeVietnameseMotionVote(a, opening+" "+w.moverSentence(a))
-		case !w.narratesMotions():
+		case !w.usesNarrativeMotions():
 			w.writeEnglishMotionVote(a, "AMENDMENT: "+w.motionAsSentence(a.Subject)+" "+w.moverSentence(a), "")
 		case a.State != meeting.Dropped:
-			w.writeEnglishMotionVote(a, americanMovedSentence(a, lowerFirst(asSentence(a.Subject))),
+			w.writeEnglishMotionVote(a, americanMoverSentence(a, lowerFirst(asSentence(a.Subject))),
 				"The amendment was")
 		}
 	}
@@ -64,34 +64,35 @@ func (w *writer) resumesPostponedMotion(r *meeting.Round) bool {
 // the motion r. For a roll call, each member's answer follows.
 func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
 	if s := w.noResultSentence(r); s != "" {
-		w.writeParagraphf("%s %s %s", opening, w.electorateSentences(r), s)
+		w.writeParagraphf("%s %s %s", opening, w.attendanceAtVoteSentences(r), s)
 		return
 	}
 	n := r.Verdict.Names[0]
 	switch {
 	case r.Method == meeting.Consensus:
-		w.writeParagraphf("%s %s %s", opening, w.electorateSentences(r), w.consensusAnswer(r))
+		w.writeParagraphf("%s %s %s", opening, w.attendanceAtVoteSentences(r), w.consensusAnswer(r))
 	case r.Consensus != nil:
-		w.writeParagraphf("%s %s Chủ tọa kết luận theo số giơ tay, không đếm. %s", opening, w.electorateSentences(r),
+		w.writeParagraphf("%s %s Chủ tọa kết luận theo số giơ tay, không đếm. %s", opening,
+			w.attendanceAtVoteSentences(r),
 			w.outcomeUnlessVoid(r))
 	default:
 		w.writeParagraphf("%s %s %s Đồng ý: %s; %s. %s %s %s",
-			opening, w.electorateSentences(r), w.ballotPaperCounts(r),
+			opening, w.attendanceAtVoteSentences(r), w.ballotPaperCounts(r),
 			w.formatCount(n.Agree), w.votesNotInFavourClause(r, n),
-			w.remainderSentence(n.Computed), w.vietnameseMotionArithmetic(r), w.outcomeUnlessVoid(r))
+			w.votesBySubtractionSentence(n.Computed), w.explainVietnameseMotionResult(r), w.outcomeUnlessVoid(r))
 	}
 	w.writeDiscrepancies(r)
 	w.writeCorrectionsAndRecount(r)
 	w.writeRollCallTable(r)
 	if r.State == meeting.Void {
-		w.writeParagraph(w.voidSentence(r))
+		w.writeParagraph(w.voidedVoteSentence(r))
 	}
 }
 
-// vietnameseMotionArithmetic explains the result of the motion r: the votes
+// explainVietnameseMotionResult explains the result of the motion r: the votes
 // needed and received, or the chair's casting vote. It does not say whether the
 // motion was carried, because the next sentence does.
-func (w *writer) vietnameseMotionArithmetic(r *meeting.Round) string {
+func (w *writer) explainVietnameseMotionResult(r *meeting.Round) string {
 	if r.Cast != nil && r.Casting() {
 		return "Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: " +
 			lowerFirst(w.localise(answerLabels[castingVoteMark(*r.Cast)])) + "."
@@ -110,7 +111,8 @@ func (w *writer) votesNotInFavourClause(r *meeting.Round, n tally.NameResult) st
 	if n.Uncounted > 0 {
 		return "không đếm: " + w.formatCount(n.Uncounted)
 	}
-	return "không đồng ý: " + w.formatCount(n.Disagree) + "; " + lowerFirst(w.localise(noVoteLabel(r.Method))) + ": " +
+	return "không đồng ý: " + w.formatCount(n.Disagree) + "; " + lowerFirst(w.localise(abstentionLabel(r.Method))) +
+		": " +
 		w.formatCount(n.None)
 }
 
@@ -145,7 +147,7 @@ func (w *writer) moverClause(r *meeting.Round) string {
 	}
 	moved := lang.Text{"người đề xuất: %s", "proposed %s"}
 	seconded := lang.Text{"người tán thành: %s", "seconded %s"}
-	if w.narratesMotions() {
+	if w.usesNarrativeMotions() {
 		moved[lang.English], seconded[lang.English] = "moved by %s", "seconded by %s"
 	}
 	var clauses []string
@@ -155,7 +157,7 @@ func (w *writer) moverClause(r *meeting.Round) string {
 	if seconder := asClause(r.Seconder); seconder != "" {
 		clauses = append(clauses, w.localise(seconded, seconder))
 	}
-	return strings.Join(clauses, w.byLanguage("; ", ", "))
+	return strings.Join(clauses, w.chooseByLanguage("; ", ", "))
 }
 
 // isClauseOfDividedMotion reports whether r is one clause of a motion that was
@@ -169,14 +171,14 @@ func (w *writer) isClauseOfDividedMotion(r *meeting.Round) bool {
 	})
 }
 
-// isSetAside reports whether the motion r was withdrawn, postponed or divided.
-func isSetAside(r *meeting.Round) bool {
+// isMotionSetAside reports whether the motion r was withdrawn, postponed or divided.
+func isMotionSetAside(r *meeting.Round) bool {
 	return r.State == meeting.Dropped || r.State == meeting.PutOff || r.State == meeting.Divided
 }
 
-// setAsideSentence returns a sentence stating that the motion r was withdrawn,
+// motionSetAsideSentence returns a sentence stating that the motion r was withdrawn,
 // postponed or divided.
-func (w *writer) setAsideSentence(r *meeting.Round) string {
+func (w *writer) motionSetAsideSentence(r *meeting.Round) string {
 	if r.State == meeting.Divided {
 		return w.dividedMotionSentence(r)
 	}
@@ -220,7 +222,8 @@ func (w *writer) putToVoteAt(r *meeting.Round) time.Time {
 	return at
 }
 
-// outcomeUnlessVoid is like motionOutcome, but returns "" if r is void.
+// outcomeUnlessVoid returns the sentence that says whether the motion r was
+// carried, or "" if the vote is void.
 func (w *writer) outcomeUnlessVoid(r *meeting.Round) string {
 	if r.State == meeting.Void {
 		return ""
@@ -254,7 +257,7 @@ func (w *writer) motionDecisionText(r *meeting.Round) string {
 
 // vietnameseMotionDecision returns a Vietnamese clause stating that the motion
 // subject was carried or lost. A motion that starts with a verb of decision,
-// such as "Bầu" or "Thông qua", needs no second verb.
+// such as "Bầu" (elect) or "Thông qua" (approve), needs no second verb.
 func vietnameseMotionDecision(passed bool, subject string) string {
 	subject = bulletPattern().ReplaceAllString(name.Normalize(subject), "")
 	switch verb := decisionVerbPattern().FindString(subject); {
@@ -285,15 +288,15 @@ const approvalVerbs = `thông qua|nhất trí|thống nhất|đồng ý|tán th�
 func (w *writer) motionLine(r *meeting.Round) string {
 	text := w.motionAsSentence(r.Subject)
 	if isResolution(r) {
-		return w.resolvedLine(text)
+		return w.carriedMotionLine(text)
 	}
 	return w.questionSentence(r, text)
 }
 
-// resolvedLine returns the English line that records a carried motion. An empty
+// carriedMotionLine returns the English line that records a carried motion. An empty
 // motion yields the line that introduces a list of clauses. A news item uses a
 // full sentence where the motion's wording allows it.
-func (w *writer) resolvedLine(motion string) string {
+func (w *writer) carriedMotionLine(motion string) string {
 	proposal, isThatClause := strings.CutPrefix(motion, "That ")
 	switch {
 	case w.isNews && isThatClause:
@@ -331,7 +334,7 @@ func (w *writer) englishMotionDecision(r *meeting.Round) string {
 // amendments, and the outcome with the votes.
 func (w *writer) writeEnglishMotion(r *meeting.Round) {
 	amendments := w.m.AmendmentsTo(r)
-	if w.narratesMotions() {
+	if w.usesNarrativeMotions() {
 		w.writeAmericanMotion(r, amendments)
 		return
 	}
@@ -344,9 +347,9 @@ func (w *writer) writeEnglishMotion(r *meeting.Round) {
 	w.writeEnglishMotionVote(r, w.motionLine(r), "")
 }
 
-// narratesMotions reports whether motions are written in full sentences, as in
-// American minutes. Custom phrases for the outcome turn this off.
-func (w *writer) narratesMotions() bool {
+// usesNarrativeMotions reports whether motions are written in full sentences,
+// as in American minutes. Custom phrases for the outcome turn this off.
+func (w *writer) usesNarrativeMotions() bool {
 	return w.American() && w.m.Phrases["votes.passed"] == "" && w.m.Phrases["votes.failed"] == ""
 }
 
@@ -356,7 +359,7 @@ func (w *writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Rou
 	if r.State == meeting.Dropped {
 		return
 	}
-	opening, outcomeLead := americanMovedSentence(r, "“"+w.motionAsSentence(r.AsMoved)+"”"), "The motion was"
+	opening, outcomeLead := americanMoverSentence(r, "“"+w.motionAsSentence(r.AsMoved)+"”"), "The motion was"
 	if w.isClauseOfDividedMotion(r) {
 		opening, outcomeLead = "The question was put on “"+w.motionAsSentence(r.AsMoved)+"”", "The clause was"
 	}
@@ -383,9 +386,9 @@ func (w *writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Rou
 	}
 }
 
-// americanMovedSentence returns a sentence stating that motion was moved,
+// americanMoverSentence returns a sentence stating that motion was moved,
 // naming the mover and seconder of r if they are known.
-func americanMovedSentence(r *meeting.Round, motion string) string {
+func americanMoverSentence(r *meeting.Round, motion string) string {
 	switch mover, seconder := asClause(r.Mover), asClause(r.Seconder); {
 	case mover != "" && seconder != "":
 		return mover + ", seconded by " + seconder + ", moved " + motion
@@ -412,14 +415,15 @@ func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead st
 	w.writeDiscrepancies(r)
 	w.writeEnglishRollCall(r)
 	if r.State == meeting.Void {
-		w.writeParagraph(w.voidSentence(r))
+		w.writeParagraph(w.voidedVoteSentence(r))
 	}
 }
 
 // englishOutcomeWithVotes returns the outcome of the motion r with its figures:
 // "Carried, 9 for, 2 against." or "The motion was adopted, 9-2." It adds the
-// number needed if the votes alone do not explain the result. See
-// writeEnglishMotionVote for outcomeLead.
+// number needed if the votes alone do not explain the result. outcomeLead is
+// the start of the sentence in American minutes, such as "The motion was", and
+// is otherwise empty.
 func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) string {
 	n := r.Verdict.Names[0]
 	var outcome string
@@ -446,7 +450,7 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 	case n.Passes && n.Disagree+n.Uncounted == 0 && r.Rule.Base == tally.Cast && outcomeLead == "":
 		// Abstentions are not votes cast, so nobody opposed the motion.
 		return fmt.Sprintf("%s nem. con. (%d for, %d abstaining). %s", outcome, n.Agree, n.None,
-			w.remainderSentence(n.Computed))
+			w.votesBySubtractionSentence(n.Computed))
 	case casting:
 		outcome += " on the Chair's casting vote"
 	}
@@ -458,7 +462,7 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 	case !w.American(): // American minutes omit abstentions
 		text += fmt.Sprintf(", %d abstaining", n.None)
 	}
-	text += ". " + w.remainderSentence(n.Computed)
+	text += ". " + w.votesBySubtractionSentence(n.Computed)
 	simpleMajority := r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2} && n.Passes == (n.Agree > n.Disagree)
 	if !casting && !simpleMajority && n.Needed > 0 {
 		text += " " + Needed(w, r.Method, r.Rule, n, w.formatCount)

@@ -11,7 +11,7 @@ import (
 
 // motionText is the text of a motion, split for printing.
 type motionText struct {
-	lead    string   // continues the paragraph that introduces the motion
+	lead    string   // opening words, printed in the paragraph that introduces the motion
 	parts   []string // its clauses or further lines
 	asTyped bool     // it was typed on several lines, in the grammar of package markup
 }
@@ -19,12 +19,12 @@ type motionText struct {
 // splitMotion splits text into its lines or, if it has one, its clauses. The
 // first of several lines is the lead if it introduces a list or a table.
 func splitMotion(text string) motionText {
-	if !hasLines(text) {
+	if !isMultiline(text) {
 		lead, clauses := meeting.Clauses(text)
 		return motionText{lead: lead, parts: clauses}
 	}
-	lines := splitLines(withKnownBullets(text))
-	if blocks := typedBlocks(lines); startsWithParagraph(blocks) && !startsWithParagraph(blocks[1:]) {
+	lines := splitLines(replacePastedBullets(text))
+	if blocks := blocksFromMarkup(lines); startsWithParagraph(blocks) && !startsWithParagraph(blocks[1:]) {
 		return motionText{lines[0], lines[1:], true}
 	}
 	return motionText{"", lines, true}
@@ -37,7 +37,7 @@ func motionTextOf(r *meeting.Round) motionText {
 		return splitMotion(r.Subject)
 	}
 	lead, parts := r.Lines()
-	return motionText{lead, parts, hasLines(r.Subject)}
+	return motionText{lead, parts, isMultiline(r.Subject)}
 }
 
 // writeMultipartMotion writes a motion that has clauses, or several motions
@@ -46,14 +46,14 @@ func motionTextOf(r *meeting.Round) motionText {
 func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 	text := motionTextOf(r)
 	switch {
-	case len(text.parts) == 0, w.narratesMotions() && r.State == meeting.Dropped:
+	case len(text.parts) == 0, w.usesNarrativeMotions() && r.State == meeting.Dropped:
 		return false
 	case r.Division.Out != "": // the remaining motions appear with their own vote
-		w.writeParagraph(w.setAsideSentence(r))
+		w.writeParagraph(w.motionSetAsideSentence(r))
 		return true
 	}
 	movers := w.moverSentence(r)
-	if w.narratesMotions() {
+	if w.usesNarrativeMotions() {
 		movers = ""
 	}
 	for i, s := range r.Together {
@@ -61,27 +61,27 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 			text.parts[i] = asClause(text.parts[i]) + " (" + by + ")"
 		}
 	}
-	opening := w.multipartIntroduction(r, isResolution(r))
+	opening := w.multipartMotionIntroduction(r, isResolution(r))
 	if amendments := w.m.AmendmentsTo(r); len(amendments) > 0 {
-		w.writeMotionParts(w.multipartIntroduction(r, false), splitMotion(r.AsMoved))
+		w.writeMotionParts(w.multipartMotionIntroduction(r, false), splitMotion(r.AsMoved))
 		w.writeParagraph(movers)
 		w.writeAmendments(amendments)
 		movers = ""
-		if w.isVietnamese() || w.narratesMotions() {
+		if w.isVietnamese() || w.usesNarrativeMotions() {
 			opening = w.localise(lang.Text{"Nội dung đưa ra biểu quyết:", "The motion then read:"})
 		}
 	}
 	w.writeMotionParts(opening, text)
 	switch {
-	case isSetAside(r):
-		w.writeParagraphf("%s %s", movers, w.setAsideSentence(r))
+	case isMotionSetAside(r):
+		w.writeParagraphf("%s %s", movers, w.motionSetAsideSentence(r))
 	case w.isVietnamese():
 		format := lang.Text{"Lúc %s, Hội nghị %s về nội dung trên.", "At %s, %s."}
-		voteSentence := w.decisionStyle().localise(format, w.formatTime(w.putToVoteAt(r)), methodName(r.Method))
+		voteSentence := w.styleForDecisions().localise(format, w.formatTime(w.putToVoteAt(r)), methodName(r.Method))
 		w.writeVietnameseMotionVote(r, movers+" "+voteSentence)
-	case w.narratesMotions() && len(r.Together) > 0:
+	case w.usesNarrativeMotions() && len(r.Together) > 0:
 		w.writeEnglishMotionVote(r, "", "The consent agenda was")
-	case w.narratesMotions():
+	case w.usesNarrativeMotions():
 		w.writeEnglishMotionVote(r, "", "The motion was")
 	default:
 		w.writeEnglishMotionVote(r, movers, "")
@@ -89,18 +89,18 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 	return true
 }
 
-// multipartIntroduction returns the words that introduce the parts of the
+// multipartMotionIntroduction returns the words that introduce the parts of the
 // motion r.
-func (w *writer) multipartIntroduction(r *meeting.Round, resolved bool) string {
+func (w *writer) multipartMotionIntroduction(r *meeting.Round, resolved bool) string {
 	together, word := len(r.Together) > 0, "MOTION"
 	if resolved {
 		word = "RESOLVED"
 	}
 	switch {
-	case w.narratesMotions() && together:
+	case w.usesNarrativeMotions() && together:
 		return "The following were taken up as a consent agenda:"
-	case w.narratesMotions():
-		return americanMovedSentence(r, "the following:")
+	case w.usesNarrativeMotions():
+		return americanMoverSentence(r, "the following:")
 	case together:
 		return w.localise(lang.Text{
 			"Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", word + ", in one vote:",
@@ -113,16 +113,16 @@ func (w *writer) multipartIntroduction(r *meeting.Round, resolved bool) string {
 // by its parts.
 func (w *writer) writeMotionParts(opening string, text motionText) {
 	if text.asTyped {
-		w.writeTyped(opening, text.lead)
+		w.writeMarkup(opening, text.lead)
 	} else {
 		w.writeParagraphf("%s %s", opening, upperFirst(text.lead))
 	}
-	w.writeUnnumbered(strings.Join(text.parts, "\n"), text.asTyped)
+	w.writeUnnumberedDecisionText(strings.Join(text.parts, "\n"), text.asTyped)
 }
 
-// multipartDecisionText returns a carried multipart motion as a decision, with
-// a line for each part. It also handles Vietnamese motions that were lost in
-// one vote, because in a single sentence every "Thông qua" but the first would
+// multipartDecisionText returns a carried motion that has several parts as a
+// decision, with a line for each part. It also handles Vietnamese motions that
+// were lost in one vote, because in a single sentence all but the first would
 // read as carried. It returns "" for any other motion.
 func (w *writer) multipartDecisionText(r *meeting.Round) string {
 	text := motionTextOf(r)
@@ -133,7 +133,7 @@ func (w *writer) multipartDecisionText(r *meeting.Round) string {
 	if len(parts) == 0 || !isResolution(r) {
 		return ""
 	}
-	opening := w.resolvedLine(strings.TrimSpace(upperFirst(lead)))
+	opening := w.carriedMotionLine(strings.TrimSpace(upperFirst(lead)))
 	switch {
 	case w.isVietnamese() && lead == "":
 		// The opening has the verb, so the lines do not repeat it.
@@ -154,12 +154,12 @@ var approvalLinePattern = lazy.Regexp(`(?m)^(\S{1,2} )?[Tt]hông qua (.+)`)
 // dividedMotionSentence returns a sentence stating that the motion r was
 // divided for separate votes, and at whose request.
 func (w *writer) dividedMotionSentence(r *meeting.Round) string {
-	text := w.decisionStyle().localise(lang.Text{
+	text := w.styleForDecisions().localise(lang.Text{
 		"Hội nghị biểu quyết riêng từng khoản", "The clauses were voted on separately",
 	})
 	if at := slices.IndexFunc(r.Together, func(s *meeting.Submission) bool { return s.ID == r.Division.Out }); at >= 0 {
 		format := lang.Text{"Nội dung “%s” được tách ra để biểu quyết riêng", "“%s” was taken out for a separate vote"}
-		if w.narratesMotions() {
+		if w.usesNarrativeMotions() {
 			format[lang.English] = "“%s” was removed from the consent agenda"
 		}
 		text = w.localise(format, asClause(r.Together[at].Question))
@@ -170,15 +170,15 @@ func (w *writer) dividedMotionSentence(r *meeting.Round) string {
 	return text + "."
 }
 
-// unvotedMotionEntries returns the entries for the motions that were submitted
-// for the item but never put to the vote. There are none until the meeting has
-// closed.
-func (w *writer) unvotedMotionEntries(it *meeting.Item, role role) (entries []Entry) {
+// minutesEntriesForUnvotedMotions returns an entry for each motion that was
+// submitted for an agenda item but never put to the vote. There are none until
+// the meeting has closed.
+func (w *writer) minutesEntriesForUnvotedMotions(it *meeting.Item, place placement) (entries []Entry) {
 	if it == nil || w.m.Phase() != meeting.Ended {
 		return nil
 	}
 	for _, s := range w.m.Waiting(it) {
-		entries = append(entries, w.newEntry(meeting.EntryKey("unvoted/"+s.ID), source{role: role}, func() {
+		entries = append(entries, w.newEntry(meeting.EntryKey("unvoted/"+s.ID), entrySource{placement: place}, func() {
 			w.writeParagraph(w.localise(lang.Text{"Chưa đưa ra biểu quyết: “%s”.", "Not put to the vote: “%s”."},
 				asClause(s.Question)))
 		}))
@@ -195,7 +195,7 @@ func (w *writer) writeSubmittedMotions() {
 			switch text := splitMotion(s.Question); {
 			case text.asTyped:
 				w.writeLabelled(label, "")
-				w.writeTyped("", withKnownBullets(s.Question))
+				w.writeMarkup("", replacePastedBullets(s.Question))
 			case len(text.parts) == 0:
 				w.writeLabelled(label, upperFirst(asSentence(text.lead)))
 			default:

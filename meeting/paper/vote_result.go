@@ -38,7 +38,7 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 	w.writeBlocks(t)
 	for _, mark := range []tally.Mark{tally.Agree, tally.Disagree} {
 		if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Computed == mark }) {
-			w.writeParagraphf("(*) %s", w.remainderSentence(mark))
+			w.writeParagraphf("(*) %s", w.votesBySubtractionSentence(mark))
 		}
 	}
 }
@@ -118,11 +118,12 @@ func (w *writer) resultColumns(r *meeting.Round) []resultColumnSpec {
 		{Column{Title: w.localise(candidateColumn), Width: 11}, func(n tally.NameResult) string { return n.Name }},
 		markSpec(agreeColumn, tally.Agree, func(n tally.NameResult) int { return n.Agree }),
 	}
-	if !r.Method.Secret() || !usesOneBox(w, r.Rule) {
+	if !r.Method.Secret() || !usesOneBoxPerName(w, r.Rule) {
 		columns = append(columns,
 			markSpec(againstColumn, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }))
 		if !r.Rule.Strike || slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.None > 0 }) {
-			columns = append(columns, numberSpec(noVoteLabel(r.Method), func(n tally.NameResult) int { return n.None }))
+			columns = append(columns,
+				numberSpec(abstentionLabel(r.Method), func(n tally.NameResult) int { return n.None }))
 		}
 	}
 	if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Uncounted > 0 }) {
@@ -149,10 +150,10 @@ func (w *writer) resultColumns(r *meeting.Round) []resultColumnSpec {
 	)
 }
 
-// noVoteLabel returns the label for those who voted neither for nor against. A
+// abstentionLabel returns the label for those who voted neither for nor against. A
 // secret ballot says "no mark", because a blank does not show that the voter
 // meant to abstain.
-func noVoteLabel(m meeting.Method) lang.Text {
+func abstentionLabel(m meeting.Method) lang.Text {
 	if m.Secret() {
 		return noMarkColumn
 	}
@@ -172,21 +173,21 @@ func (w *writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) stri
 	case !n.Passes:
 		return w.localise(lang.Text{"Không đạt", "Too few votes"})
 	case n.Elected:
-		return w.localise(lang.Text{"Đạt", upperFirst(w.successVerb(r)[lang.English])})
+		return w.localise(lang.Text{"Đạt", upperFirst(w.verbForWinningVote(r)[lang.English])})
 	case !slices.Contains(r.Verdict.Tied, n.Name):
-		return w.localise(lang.Text{"Đạt, ngoài số lượng", "Not " + w.successVerb(r)[lang.English]})
+		return w.localise(lang.Text{"Đạt, ngoài số lượng", "Not " + w.verbForWinningVote(r)[lang.English]})
 	case r.Settlement == nil || len(r.Settlement.Names) == 0:
 		return upperFirst(w.localise(tiedAdjective(r.Method)))
 	case slices.Contains(r.Settlement.Names, n.Name):
-		return upperFirst(w.localise(lang.Same("%s, %s"), w.successVerb(r), tieBreakLabels[r.Settlement.Way]))
+		return upperFirst(w.localise(lang.Same("%s, %s"), w.verbForWinningVote(r), tieBreakLabels[r.Settlement.Way]))
 	}
-	return w.localise(lang.Text{"Không %s", "Not %s"}, w.successVerb(r))
+	return w.localise(lang.Text{"Không %s", "Not %s"}, w.verbForWinningVote(r))
 }
 
-// remainderSentence returns a sentence stating that the votes with the given
-// mark were calculated as the remainder and not counted. It returns "" unless
-// mark is Agree or Disagree.
-func (s style) remainderSentence(mark tally.Mark) string {
+// votesBySubtractionSentence returns a sentence stating that the votes with the
+// given mark were not counted, but calculated by subtracting the others from
+// the total. It returns "" unless mark is Agree or Disagree.
+func (s style) votesBySubtractionSentence(mark tally.Mark) string {
 	label := agreeColumn
 	switch mark {
 	case tally.Agree:
@@ -204,12 +205,12 @@ func (s style) remainderSentence(mark tally.Mark) string {
 // seats remain open and why.
 func (w *writer) writeDeclaredResult(r *meeting.Round) {
 	if r.State == meeting.Void {
-		w.writeParagraph(w.voidSentence(r))
+		w.writeParagraph(w.voidedVoteSentence(r))
 		return
 	}
 	v := r.Verdict
 	s := upperFirst(w.noWinnerSentence(r))
-	elected := w.resultPredicate(r, len(v.Elected))
+	elected := w.electedOrProposedPhrase(r, len(v.Elected))
 	switch {
 	case len(v.Elected) == 0:
 	case r.Method == meeting.Consensus:
@@ -223,7 +224,7 @@ func (w *writer) writeDeclaredResult(r *meeting.Round) {
 	default:
 		s = w.phrase("votes.concluded-order", "kết quả", elected, "tên", w.joinNames(w.winnersWithVotes(r)))
 	}
-	w.writeLabelled(w.localise(declaredResultLabel, w.formatTime(r.Ended)), s+w.openSeatsSentence(r))
+	w.writeLabelled(w.localise(declaredResultLabel, w.formatTime(r.Ended)), s+w.unfilledSeatsSentence(r))
 }
 
 // declaredResultLabel labels the result of a count, with the time of its
@@ -239,12 +240,12 @@ func (w *writer) winnersWithVotes(r *meeting.Round) []string {
 		for _, n := range v.Names {
 			if n.Name == elected {
 				votes := w.formatCount(n.Agree)
-				// Their rules seldom count out of those present, so show the
-				// total.
+				// The rules of these meetings seldom take a share of those
+				// present, so show the total that the percentage refers to.
 				if n.Percent != "" && (w.meetingType.isCouncil || w.meetingType.isCongress) {
 					votes += "/" + w.formatCount(n.Base)
 				}
-				s := w.localise(lang.Same("%s %s"), votes, voteUnitNoun(r.Method))
+				s := w.localise(lang.Same("%s %s"), votes, nounAfterVoteCount(r.Method))
 				if n.Percent != "" {
 					s += ", " + formatPercent(w.Lang(), n)
 				}
@@ -255,10 +256,10 @@ func (w *writer) winnersWithVotes(r *meeting.Round) []string {
 	return out
 }
 
-// openSeatsSentence returns a sentence stating how many seats r left open, and
+// unfilledSeatsSentence returns a sentence stating how many seats r left open, and
 // whether a tie or too few votes caused it. The result starts with a space, or
 // is empty if all seats were filled.
-func (w *writer) openSeatsSentence(r *meeting.Round) string {
+func (w *writer) unfilledSeatsSentence(r *meeting.Round) string {
 	v := r.Verdict
 	switch unfilled := r.Vacant(); {
 	case v.Status == tally.Tied:
@@ -271,7 +272,7 @@ func (w *writer) openSeatsSentence(r *meeting.Round) string {
 	case unfilled > 0 && (r.Method == meeting.Consensus || v.Status == tally.Decided): // no other candidates
 		return " " + w.phrase("votes.seats-left", "số chỗ", w.formatSeats(r, unfilled))
 	case v.Status == tally.Short && len(tiedBelowThreshold(v)) > 0:
-		return w.tieSentence(r, tiedBelowThreshold(v)) + w.byLanguage(" Số đồng ý này chưa đủ theo thể lệ.", "")
+		return w.tieSentence(r, tiedBelowThreshold(v)) + w.chooseByLanguage(" Số đồng ý này chưa đủ theo thể lệ.", "")
 	case v.Status == tally.Short:
 		return " " + w.phrase("votes.seats-short",
 			"số chỗ", w.formatSeats(r, unfilled), "loại", w.candidateNounForVote(r))
@@ -290,7 +291,7 @@ func (w *writer) tieSentence(r *meeting.Round, names []string) string {
 	}
 	return " " + w.phrase("votes.tied",
 		"số", w.formatCount(len(names)), "loại", w.candidateNounForVote(r), "bằng phiếu", tiedAdjective(r.Method),
-		"số phiếu", w.localise(lang.Same("%s %s"), w.formatCount(votes), voteUnitNoun(r.Method)),
+		"số phiếu", w.localise(lang.Same("%s %s"), w.formatCount(votes), nounAfterVoteCount(r.Method)),
 		"số chỗ", w.formatSeats(r, r.Vacant()), "tên", w.joinNames(names))
 }
 
@@ -323,9 +324,10 @@ func Tie(v tally.Verdict) bool {
 	return v.Status == tally.Tied
 }
 
-// writeSettlement writes how the seats that r left open were settled without a
-// further round, if they were.
-func (w *writer) writeSettlement(r *meeting.Round) {
+// writeTieSettlement writes how the seats that the vote r did not fill were
+// dealt with, for example by drawing lots. It writes nothing unless they were
+// settled without a further round.
+func (w *writer) writeTieSettlement(r *meeting.Round) {
 	s := r.Settlement
 	if s == nil {
 		return
@@ -334,17 +336,19 @@ func (w *writer) writeSettlement(r *meeting.Round) {
 	if r.Verdict.Status == tally.Tied {
 		label = w.phrase("votes.settling-tie", "bằng phiếu", tiedAdjective(r.Method), "giờ", w.formatTime(s.At))
 	}
-	w.writeLabelled(label, w.settlementSentence(r, *s))
+	w.writeLabelled(label, w.tieSettlementSentence(r, *s))
 }
 
-// settlementSentence describes the settlement s of r's open seats: the method,
-// the winners, the reason, and the witnesses if lots were drawn.
-func (w *writer) settlementSentence(r *meeting.Round, s meeting.Settlement) string {
+// tieSettlementSentence describes how the seats that the vote r did not fill
+// were dealt with: the method, the winners, the reason, and the witnesses if
+// lots were drawn.
+func (w *writer) tieSettlementSentence(r *meeting.Round, s meeting.Settlement) string {
 	purpose := w.votePurpose(r)
 	if w.isElection(r) {
 		purpose = w.officeOrAwardName(r)
 	}
-	seats, chosen, reason := w.formatSeats(r, r.Vacant()), w.resultPredicate(r, len(s.Names)), reasonClause(s.Reason)
+	seats, chosen := w.formatSeats(r, r.Vacant()), w.electedOrProposedPhrase(r, len(s.Names))
+	reason := reasonClause(s.Reason)
 	noun, tied, names := w.candidateNounForVote(r), w.localise(tiedAdjective(r.Method)), w.joinNames(s.Names)
 	text := ""
 	switch s.Way {
@@ -455,9 +459,8 @@ func (s style) describeInvalidReason(reason string) string {
 	return reason
 }
 
-// describeInvalidPapers lists the reasons for invalid ballot papers with their
-// counts: "đánh dấu quá số lượng: 01". In English, a single reason has no
-// count.
+// describeInvalidPapers lists the reasons for invalid ballot papers, each with
+// its count. In English, a single reason has no count.
 func (s style) describeInvalidPapers(reasons map[string]int) string {
 	var parts []string
 	for _, r := range slices.Sorted(maps.Keys(reasons)) {
@@ -469,8 +472,8 @@ func (s style) describeInvalidPapers(reasons map[string]int) string {
 	return joinSemicolons(parts)
 }
 
-// discrepancyNouns names the numbers that the problems of a tally.Verdict
-// compare.
+// discrepancyNouns holds the display name of each figure that can disagree with
+// another in a count, such as the ballot papers issued and returned.
 var discrepancyNouns = map[string]lang.Text{
 	string(tally.Members):  {"số đơn vị thành viên", "members"},
 	string(tally.Present):  {"số đơn vị có mặt", "members present"},
@@ -563,7 +566,7 @@ func (w *writer) writeRollCallTable(r *meeting.Round) {
 		}
 		s.rows = append(s.rows, row)
 	}
-	w.writeMarkTables(s)
+	w.writeVoteMarkTables(s)
 }
 
 func (w *writer) memberNameByID(id meeting.ID) string {

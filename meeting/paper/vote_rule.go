@@ -24,7 +24,8 @@ var ballotBaseNouns = map[tally.Base]lang.Text{
 // membersVotingNoun replaces the nouns for ballot papers in an open vote.
 var membersVotingNoun = lang.Text{"đơn vị tham gia biểu quyết", "member(s) voting"}
 
-// openVoteBaseNouns is the equivalent of ballotBaseNouns for an open vote.
+// openVoteBaseNouns names each total that a majority can be calculated from in
+// a vote that is not secret.
 var openVoteBaseNouns = map[tally.Base]lang.Text{
 	tally.Members:  ballotBaseNouns[tally.Members],
 	tally.Present:  ballotBaseNouns[tally.Present],
@@ -51,7 +52,7 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) s
 			format(r.Quota))
 	}
 	s := l.T(lang.Text{"đạt %s", "%s in favour"},
-		describeShare(l, r.Threshold, r.Strict, baseNounsFor(m)[r.Base], format))
+		describeRequiredShare(l, r.Threshold, r.Strict, majorityBaseNouns(m)[r.Base], format))
 	if r.Threshold.Num == 0 {
 		s = l.T(lang.Text{"đạt ít nhất %s, không tính theo tỷ lệ", "at least %s in favour, whatever the share"},
 			format(1))
@@ -59,14 +60,14 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) s
 	if r.Quota > 0 {
 		s += l.T(lang.Text{
 			"; lấy không quá %s theo thứ tự %s từ cao xuống thấp", "; %s place(s), filled in order of %s",
-		}, format(r.Quota), voteCountNoun(m))
+		}, format(r.Quota), nounForNumberOfVotes(m))
 	}
 	return s
 }
 
-// describeShare describes the share f of base that is needed, such as "more
-// than half of the members".
-func describeShare(l lang.Speaker, f tally.Fraction, strict bool, base lang.Text, format Figures) string {
+// describeRequiredShare describes the fraction f of the total named base that a
+// candidate needs, such as "more than half of the members".
+func describeRequiredShare(l lang.Speaker, f tally.Fraction, strict bool, base lang.Text, format Figures) string {
 	switch {
 	case f.Num == 0:
 		return l.T(lang.Text{"ít nhất %s, không tính theo tỷ lệ", "at least %s"}, format(1))
@@ -94,7 +95,7 @@ func MarkWords(l lang.Speaker, r tally.Rule, format Figures) string {
 		add(lang.Text{"mỗi phiếu đồng ý không quá %s tên", "at most %s name(s) marked on a paper"}, format(r.Marks))
 	}
 	switch {
-	case usesOneBox(l, r):
+	case usesOneBoxPerName(l, r):
 	case r.Both == tally.BothPaper:
 		add(lang.Text{
 			"phiếu đánh dấu cả hai ô của một tên là không hợp lệ",
@@ -116,8 +117,7 @@ func MarkWords(l lang.Speaker, r tally.Rule, format Figures) string {
 }
 
 // Arithmetic explains why the candidate n passes or fails, so that anyone can
-// check it: "Cần trên 1/2 tổng số 13 đơn vị thành viên: 07 phiếu. Được 09
-// (69,23%). Đạt."
+// check it. It gives the votes needed, the votes received and the outcome.
 func Arithmetic(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, format Figures) string {
 	if n.Needed == 0 { // the total is unknown
 		return Got(l, r, n, format)
@@ -125,8 +125,8 @@ func Arithmetic(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResu
 	return Needed(l, m, r, n, format) + " " + Got(l, r, n, format)
 }
 
-// Got returns text stating how many votes the candidate n received and whether
-// they are enough: "Được 09 (69,23%). Đạt." If the most votes win, the English
+// Got returns text stating how many votes the candidate n received, with their
+// percentage, and whether they are enough. If the most votes win, the English
 // text gives only the votes.
 func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, format Figures) string {
 	if r.Threshold.Num == 0 && l.Speaks() == lang.English {
@@ -143,7 +143,7 @@ func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, format Figures) strin
 }
 
 // votesReceivedClause returns a clause stating how many votes the candidate n
-// received, with their share if it is known: "Được 09 (69,23%)".
+// received, with their percentage if it is known.
 func votesReceivedClause(l lang.Speaker, n tally.NameResult, format Figures) string {
 	s := l.T(lang.Text{"Được %s", "Received %s"}, format(n.Agree))
 	if n.Percent != "" {
@@ -152,24 +152,26 @@ func votesReceivedClause(l lang.Speaker, n tally.NameResult, format Figures) str
 	return s
 }
 
-// Needed returns a sentence stating how many votes the candidate n needs: "Cần
-// trên 1/2 tổng số 13 đơn vị thành viên: 07 phiếu." The total excludes a member
-// who may not vote on their own candidacy.
+// Needed returns a sentence stating how many votes the candidate n needs, and
+// which share of which total that is. The total excludes a member who may not
+// vote on their own candidacy.
 func Needed(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, format Figures) string {
 	return l.T(lang.Text{"Cần %s.", "Needed: %s."}, votesNeededClause(l, m, r, n, format))
 }
 
-// votesNeededClause returns the text of Needed without its label and full stop.
+// votesNeededClause returns a clause stating how many votes the candidate n
+// needs, and which share of which total that is. Unlike [Needed], it has no
+// label or full stop.
 func votesNeededClause(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, format Figures) string {
 	if r.Threshold.Num == 0 {
-		return l.T(lang.Text{"ít nhất %s %s", "at least %s %s"}, format(n.Needed), voteUnitNoun(m))
+		return l.T(lang.Text{"ít nhất %s %s", "at least %s %s"}, format(n.Needed), nounAfterVoteCount(m))
 	}
-	return l.T(lang.Text{"%[3]s: %[1]s %[2]s", "%[1]s %[2]s, %[3]s"}, format(n.Needed), voteUnitNoun(m),
+	return l.T(lang.Text{"%[3]s: %[1]s %[2]s", "%[1]s %[2]s, %[3]s"}, format(n.Needed), nounAfterVoteCount(m),
 		thresholdClause(l, m, r, n, format))
 }
 
-// thresholdClause describes the share of the total that n needs: "trên 1/2 tổng
-// số 13 đơn vị thành viên".
+// thresholdClause describes the share of the total that the candidate n needs,
+// such as more than half of the 13 members.
 func thresholdClause(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, format Figures) string {
 	template := lang.Text{"ít nhất %s tổng số %s %s", "at least %s of %s %s"}
 	switch {
@@ -178,7 +180,7 @@ func thresholdClause(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.Nam
 	case r.Threshold.Num == r.Threshold.Den:
 		template = lang.Text{"%s tổng số %s %s", "%s of %s %s"}
 	}
-	s := l.T(template, formatFraction(r.Threshold), format(n.Base), baseNounsFor(m)[r.Base])
+	s := l.T(template, formatFraction(r.Threshold), format(n.Base), majorityBaseNouns(m)[r.Base])
 	if excluded := n.Recused + n.Away; excluded > 0 && r.Base != tally.Cast {
 		s += l.T(lang.Text{
 			" (không tính %s đơn vị không biểu quyết về chính đơn vị mình)", ", excluding %s as the candidate",
@@ -233,9 +235,9 @@ func methodName(m meeting.Method) lang.Text {
 	return lang.Text{"biểu quyết giơ tay", "show of hands"}
 }
 
-// votingNoun returns the general word for a vote by method m, such as "ballot"
+// nounForVotingMethod returns the general word for a vote by method m, such as "ballot"
 // or "vote".
-func votingNoun(m meeting.Method) lang.Text {
+func nounForVotingMethod(m meeting.Method) lang.Text {
 	switch {
 	case m.Secret():
 		return lang.Text{"bỏ phiếu", "ballot"}
@@ -245,18 +247,18 @@ func votingNoun(m meeting.Method) lang.Text {
 	return lang.Text{"biểu quyết", "vote"}
 }
 
-// voteUnitNoun returns the word that follows a number of votes in favour under
+// nounAfterVoteCount returns the word that follows a number of votes in favour under
 // method m.
-func voteUnitNoun(m meeting.Method) lang.Text {
+func nounAfterVoteCount(m meeting.Method) lang.Text {
 	if m.Secret() {
 		return lang.Text{"phiếu", "vote(s)"}
 	}
 	return lang.Text{"ý kiến đồng ý", "vote(s)"}
 }
 
-// voteCountNoun returns the name of the number by which candidates are ranked
+// nounForNumberOfVotes returns the name of the number by which candidates are ranked
 // under method m.
-func voteCountNoun(m meeting.Method) lang.Text {
+func nounForNumberOfVotes(m meeting.Method) lang.Text {
 	if m.Secret() {
 		return lang.Text{"số phiếu", "votes"}
 	}
@@ -272,9 +274,9 @@ func tiedAdjective(m meeting.Method) lang.Text {
 	return lang.Text{"bằng nhau", "tied"}
 }
 
-// baseNounsFor returns the names of the totals that a majority can be
+// majorityBaseNouns returns the names of the totals that a majority can be
 // calculated from under method m.
-func baseNounsFor(m meeting.Method) map[tally.Base]lang.Text {
+func majorityBaseNouns(m meeting.Method) map[tally.Base]lang.Text {
 	if m.Secret() {
 		return ballotBaseNouns
 	}
@@ -285,7 +287,7 @@ func baseNounsFor(m meeting.Method) map[tally.Base]lang.Text {
 func (s style) describeTieBreak(way meeting.Way, m meeting.Method) string {
 	switch way {
 	case meeting.RunOff:
-		return s.localise(lang.Text{"%s lại giữa những tên %s", "a further %s between the %s"}, votingNoun(m),
+		return s.localise(lang.Text{"%s lại giữa những tên %s", "a further %s between the %s"}, nounForVotingMethod(m),
 			tiedAdjective(m))
 	case meeting.HigherScore:
 		return s.localise(lang.Text{"chọn theo điểm cao hơn", "the higher score"})

@@ -56,9 +56,9 @@ var americanQuoteReplacer = strings.NewReplacer("?”.", "?”", "!”.", "!”"
 
 func (w *blockWriter) writeBlocks(b ...Block) { w.body = append(w.body, b...) }
 
-// capture returns the blocks that write produces, instead of adding them to the
-// body. It returns nil if there are none.
-func (w *blockWriter) capture(write func()) []Block {
+// captureBlocks returns the blocks that write produces, instead of adding them
+// to the body. It returns nil if there are none.
+func (w *blockWriter) captureBlocks(write func()) []Block {
 	body := w.body
 	w.body = nil
 	write()
@@ -121,15 +121,16 @@ func (w *blockWriter) writeList(lines []string) {
 	}
 }
 
-// writeListItem writes one item of such a list. If it has several lines, those
-// after the first are nested below it, as typed.
+// writeListItem writes s as a list item that ends with a semicolon, or with a
+// full stop if isLast is set. If s has several lines, those after the first are
+// nested below it, as typed.
 func (w *blockWriter) writeListItem(s string, isLast bool) {
 	s, more, _ := strings.Cut(s, "\n")
 	s = asClause(upperFirst(w.normaliseProse(s)))
 	switch {
 	case more != "":
-		w.writeBlocks(Item{Runs: runsOf(markup.ParseInline(s + ":"))})
-		w.writeNested(withKnownBullets(more))
+		w.writeBlocks(Item{Runs: runsFromSpans(markup.ParseInline(s + ":"))})
+		w.writeMarkupUnderListItem(replacePastedBullets(more))
 		return
 	case !isLast && !endsWithAddressPattern().MatchString(s):
 		s += ";"
@@ -152,9 +153,9 @@ func (w *blockWriter) writeNote(s string) {
 		switch {
 		case asClause(item) == "":
 		case item == line:
-			w.writeBlocks(Text(typedSentence(item)))
+			w.writeBlocks(Text(punctuateTypedSentence(item)))
 		default:
-			w.writeBlocks(Dash(typedListItem(item)))
+			w.writeBlocks(Dash(punctuateTypedListItem(item)))
 		}
 	}
 }

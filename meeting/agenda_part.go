@@ -14,7 +14,7 @@ import (
 // to offer the matching screen.
 type Part string
 
-// The parts of a year-end conference, in the usual order.
+// The types of agenda item, in the usual order of a year-end conference.
 const (
 	RollCall   Part = "roll-call"  // attendance (ổn định tổ chức, điểm danh)
 	Opening    Part = "opening"    // introductions and adoption of the agenda (tuyên bố lý do, giới thiệu đại biểu)
@@ -33,8 +33,9 @@ const (
 	Other      Part = "other"
 )
 
-// partInfo describes a Part. The chair's script for the part is not here: it is
-// the phrase whose key is "chair." followed by the Part.
+// partInfo describes a Part, which is a type of agenda item. The chair's script
+// for the part is stored separately, as the phrase whose key is "chair."
+// followed by the Part.
 type partInfo struct {
 	part     Part
 	name     lang.Text // the label in pickers
@@ -42,18 +43,20 @@ type partInfo struct {
 
 	preliminary bool // precedes the main business; carried-over items go after it
 	election    bool // left off the next agenda if no seats remain to be filled
-	hasSteps    bool // the record is filled in, or minuted, under an item of this part
-	addedLater  bool // newer than the first record format; see kindWithParts
+	hasSteps    bool // an item of this type has business of its own, such as a vote
+	addedLater  bool // newer than the first record format; see eventKindForItemTypes
 
-	// relevantTo reports whether a meeting uses the part even without an agenda
-	// item for it. It is set only for parts that few organisations use.
+	// relevantTo reports whether a meeting has this type of business even
+	// without an agenda item for it. It is set only for types that few
+	// organisations use.
 	relevantTo func(*Meeting) bool
 }
 
-// keywords maps a rank to phrases that identify a part in an item's name. The
-// phrases are in the form that name.Search returns, and a leading "^" anchors
-// one to the start of the name. The match with the lowest rank wins: "thông qua
-// bảng điểm" is Scores, and "Giới thiệu Trưởng Cụm" is Opening whatever else it
+// keywords maps a rank to phrases that identify this type of item by its name.
+// The phrases are in the form that name.Search returns, and a leading "^"
+// anchors one to the start of the name. If the keywords of several types match,
+// the lowest rank wins: "thông qua bảng điểm" (approve the scores) is Scores,
+// and "Giới thiệu Trưởng Cụm" (introduce the head) is Opening whatever else it
 // contains.
 type keywords map[int][]string
 
@@ -169,19 +172,20 @@ func (p Part) info() partInfo {
 // Name returns the part's label for pickers.
 func (p Part) Name() lang.Text { return p.info().name }
 
-// Rare reports whether few organisations use the part. A rare part is offered
-// only if [Meeting.About] returns true for it.
+// Rare reports whether few organisations have agenda items of type p. A rare
+// type is offered only if [Meeting.About] returns true for it.
 func (p Part) Rare() bool { return p.info().relevantTo != nil }
 
-// About reports whether part p is relevant to the meeting. Any part may be
-// relevant to a conference of organisations. For a meeting of persons, parts
-// such as scores, the pledge and rotating heads are relevant only if its agenda
-// or record includes them, so that it is not prompted for them needlessly.
+// About reports whether business of type p is relevant to the meeting. Any type
+// may be relevant to a conference of organisations. If the members are
+// individuals, types such as scores, the pledge and rotating heads are relevant
+// only if the agenda or record includes them, so that the user is not prompted
+// for them needlessly.
 func (m *Meeting) About(p Part) bool {
 	if usual := p.info().relevantTo; usual != nil {
-		return usual(m) || m.hasItemOfPart(p)
+		return usual(m) || m.hasItemOfType(p)
 	}
-	return m.Info.conventions().expectsAllParts || m.hasItemOfPart(p)
+	return m.Info.conventions().expectsAllParts || m.hasItemOfType(p)
 }
 
 // PartOf guesses the Part of an agenda item from its name. It returns Other if
@@ -200,10 +204,11 @@ func PartOf(item string) Part {
 	return found
 }
 
-// kindWithParts returns the event type for a payload that contains items. An
-// existing event version never accepts new values, so each newer part in items
-// is appended to kind to form a new version: "item-inserted/1/lunch".
-func kindWithParts(kind string, items ...NewItem) string {
+// eventKindForItemTypes returns the event type for a payload that contains the
+// given agenda items. An existing event version never accepts new values, so
+// each Part that is newer than the first record format is appended to kind,
+// which forms a new version: "item-inserted/1/lunch".
+func eventKindForItemTypes(kind string, items ...NewItem) string {
 	var added []string
 	for _, it := range items {
 		if it.Part.info().addedLater {
@@ -214,8 +219,9 @@ func kindWithParts(kind string, items ...NewItem) string {
 	return kind + strings.Join(slices.Compact(added), "")
 }
 
-// ListedKind returns kind as [Kinds] lists it, without any suffixes that name
-// newer agenda parts.
+// ListedKind returns the event type kind as [Kinds] lists it. It removes any
+// suffixes that name newer types of agenda item, so "item-inserted/1/lunch"
+// becomes "item-inserted/1".
 func ListedKind(kind string) string {
 	if at := strings.LastIndex(kind, "/"); at >= 0 && Part(kind[at+1:]).info().addedLater {
 		return ListedKind(kind[:at])
@@ -242,54 +248,55 @@ func (m *Meeting) currentItemID() ID {
 	return last.ID
 }
 
-// begunItems returns the items of part p that have begun, in agenda order.
-func (m *Meeting) begunItems(p Part) []*Item {
+// begunItemsOfType returns the agenda items of type p that have begun, in
+// agenda order.
+func (m *Meeting) begunItemsOfType(p Part) []*Item {
 	return filter(m.Items, func(it *Item) bool { return it.Part == p && len(it.Spans) > 0 })
 }
 
-// itemIDForPart returns the item under which business of part p is minuted.
-// This is the first item of that part that has begun, even if it is no longer
-// running. If there is none, it is the current item.
-func (m *Meeting) itemIDForPart(p Part) ID {
-	if begun := m.begunItems(p); len(begun) > 0 {
+// itemIDForBusinessType returns the agenda item under which the minutes report
+// business of type p. This is the first item of that type that has begun, even
+// if it is no longer running. If there is none, it is the current item.
+func (m *Meeting) itemIDForBusinessType(p Part) ID {
+	if begun := m.begunItemsOfType(p); len(begun) > 0 {
 		return begun[0].ID
 	}
 	return m.currentItemID()
 }
 
-// ItemAbout returns the item of part p that began first, or "" if none has
-// begun. Content without a time of its own, such as the scores, is minuted
-// there.
+// ItemAbout returns the agenda item of type p that began first, or "" if none
+// has begun. The minutes put content without a time of its own, such as the
+// scores, under that item.
 func (m *Meeting) ItemAbout(p Part) ID {
-	begun := m.begunItems(p)
+	begun := m.begunItemsOfType(p)
 	if len(begun) == 0 {
 		return ""
 	}
 	return slices.MinFunc(begun, func(a, b *Item) int { return a.Spans[0].From.Compare(b.Spans[0].From) }).ID
 }
 
-// Belongs returns the item under which to minute something that was entered
-// during the item recorded and concerns one of the given parts, the most likely
-// first.
+// Belongs returns the agenda item under which the minutes should report a fact.
+// recorded is the item during which the fact was entered, and about lists the
+// types of item that suit the fact, the best first.
 //
-// If that item has one of the parts, Belongs returns it. Otherwise Belongs
-// takes the most likely part that is on the agenda and returns its item, or
-// recorded if no item of that part has begun. That item may begin later, so the
-// result is computed on demand rather than stored.
+// If recorded has one of those types, Belongs returns it. Otherwise Belongs
+// takes the best type that is on the agenda and returns its item, or recorded
+// if no item of that type has begun. That item may begin later, so the result
+// is computed on demand rather than stored.
 func (m *Meeting) Belongs(recorded ID, about ...Part) ID {
 	if it := m.Item(recorded); it != nil && slices.Contains(about, it.Part) {
 		return recorded
 	}
 	for _, p := range about {
-		if m.hasItemOfPart(p) {
+		if m.hasItemOfType(p) {
 			return cmp.Or(m.ItemAbout(p), recorded)
 		}
 	}
 	return recorded
 }
 
-// hasItemOfPart reports whether the agenda has an item of part p, even a
+// hasItemOfType reports whether the agenda has an item of type p, even a
 // skipped one.
-func (m *Meeting) hasItemOfPart(p Part) bool {
+func (m *Meeting) hasItemOfType(p Part) bool {
 	return slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Part == p })
 }

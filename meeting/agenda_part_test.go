@@ -115,9 +115,9 @@ func TestPartTable_IsComplete(t *testing.T) {
 	}
 }
 
-// TestKindWithParts_AddedPartMakesNewVersion checks that a program which lacks
+// TestEventKind_AddedPartMakesNewVersion checks that a program which lacks
 // the part reports the event as coming from a newer version.
-func TestKindWithParts_AddedPartMakesNewVersion(t *testing.T) {
+func TestEventKind_AddedPartMakesNewVersion(t *testing.T) {
 	known := partTable
 	defer func() { partTable = known }()
 	partTable = append(slices.Clip(known), partInfo{part: "tea", addedLater: true},

@@ -23,9 +23,10 @@ type Move struct {
 	Status Status
 }
 
-// Stay returns the member's arrivals and departures. A member who has arrived
-// can only leave, so any other status marks the moves before it as mistakes,
-// and Stay omits them.
+// Stay returns the member's arrivals and departures. The only change that can
+// follow an arrival is a departure. If a member who arrived is later given
+// another status, such as absent, the earlier changes were mistakes and Stay
+// omits them.
 func (u *Unit) Stay() []Move {
 	for i, mv := range slices.Backward(u.Moves) {
 		if mv.Status != Present && mv.Status != Left {
@@ -152,7 +153,7 @@ func (b UnitsMarked) check(m *Meeting, at time.Time) error {
 	}
 	seen := make(map[ID]bool, len(b.Units))
 	for _, id := range b.Units {
-		u, err := m.requireUnit(id)
+		u, err := m.requireMember(id)
 		if err != nil {
 			return err
 		}
@@ -188,7 +189,7 @@ func (b UnitsMarked) apply(m *Meeting, e Event) {
 func (SubstituteNamed) Kind() string { return "substitute-named/1" }
 
 func (b SubstituteNamed) check(m *Meeting, _ time.Time) error {
-	u, err := m.requireUnit(b.Unit)
+	u, err := m.requireMember(b.Unit)
 	if err != nil {
 		return err
 	}
@@ -219,7 +220,7 @@ var _ = registerEvent[StayCorrected]()
 func (StayCorrected) Kind() string { return "stay-corrected/1" }
 
 func (b StayCorrected) check(m *Meeting, at time.Time) error {
-	u, err := m.requireUnit(b.Unit)
+	u, err := m.requireMember(b.Unit)
 	if err != nil {
 		return err
 	}
@@ -236,13 +237,13 @@ func (b StayCorrected) check(m *Meeting, at time.Time) error {
 		refuseIf(b.Came.IsZero() || (u.Status == Left) == b.Left.IsZero(), ErrTimeOrder),
 		refuseIf(u.Status == Left && b.Left.Before(b.Came), ErrTimeOrder, b.Came),
 		refuseIf(cameBeforeJoining || leftAfterResigning, ErrTimeOrder),
-		refuseIf(sameMoves(u.Moves, b.toMoves()), ErrNoChange),
+		refuseIf(sameStatusChanges(u.Moves, b.toStatusChanges()), ErrNoChange),
 	)
 }
 
-func (b StayCorrected) apply(m *Meeting, _ Event) { m.Unit(b.Unit).Moves = b.toMoves() }
+func (b StayCorrected) apply(m *Meeting, _ Event) { m.Unit(b.Unit).Moves = b.toStatusChanges() }
 
-func (b StayCorrected) toMoves() []Move {
+func (b StayCorrected) toStatusChanges() []Move {
 	moves := []Move{{b.Came.UTC(), Present}}
 	if !b.Left.IsZero() {
 		moves = append(moves, Move{b.Left.UTC(), Left})
@@ -250,7 +251,7 @@ func (b StayCorrected) toMoves() []Move {
 	return moves
 }
 
-func sameMoves(a, b []Move) bool {
+func sameStatusChanges(a, b []Move) bool {
 	return slices.EqualFunc(a, b, func(a, b Move) bool { return a.Status == b.Status && a.At.Equal(b.At) })
 }
 
@@ -269,12 +270,15 @@ func (q Quorum) MetBy(present int) bool { return present >= q.Needed && q.Member
 // interest in the current business.
 func (m *Meeting) Quorum() Quorum { return m.quorumWithout(m.Interested()) }
 
-// Voting returns the quorum for a vote that is opened now. Between items, such
-// a vote belongs to the item that ran last, so interests in that item still
-// apply.
-func (m *Meeting) Voting() Quorum { return m.quorumWithout(m.interestedMembers(m.currentItemID())) }
+// Voting returns the quorum for a vote that is opened now. It excludes members
+// who declared a conflict of interest in the current agenda item or, between
+// items, in the item that ran last.
+func (m *Meeting) Voting() Quorum {
+	return m.quorumWithout(m.membersWithDeclaredInterest(m.currentItemID()))
+}
 
-// quorumWithout returns the current quorum, excluding the interested members.
+// quorumWithout returns the current quorum without the given members, who have
+// declared a conflict of interest.
 func (m *Meeting) quorumWithout(interested []ID) Quorum {
 	here := countFunc(interested, func(id ID) bool { return m.Unit(id).Status == Present })
 	return m.Info.QuorumRule().Of(m.Members()-len(interested), m.Present()-here)

@@ -24,7 +24,7 @@ type conventions struct {
 
 	// The agenda.
 	expectsGuests       bool // the set-up asks for guests and officers
-	expectsAllParts     bool // scores, heads and other parts are relevant even without an item
+	expectsAllParts     bool // every type of business, such as scores, is relevant even without an item
 	expectsPledge       bool // the members normally sign a pledge
 	reportBeforeActions bool // a yearly meeting hears its report before reviewing actions
 
@@ -117,10 +117,10 @@ func conventionsOf(language Language, form Form) conventions {
 // conventions returns the conventions of the meeting that i describes.
 func (i Info) conventions() conventions { return conventionsOf(i.Locale.Language, i.Form) }
 
-// typeConventions returns the conventions of a meeting with the settings f. Use
-// it only for the fields that describe the type of meeting, which do not depend
-// on the language.
-func (f Form) typeConventions() conventions { return conventionsOf(Vietnam, f) }
+// meetingTypeConventions returns the conventions of a meeting with the settings
+// f. Use it only for the fields that describe the type of meeting, which do not
+// depend on the language.
+func (f Form) meetingTypeConventions() conventions { return conventionsOf(Vietnam, f) }
 
 // languageConventions returns the conventions of a default meeting in l, for
 // callers that know neither its country nor its settings.
@@ -134,8 +134,9 @@ func languageConventions(l lang.Lang) conventions {
 // unionRuleName is the name of the standard rule for trade union elections.
 const unionRuleName = "Đại hội công đoàn"
 
-// suitsStandardRule reports whether the named standard rule is meant for this
-// type of meeting. Sector regulations apply to clusters of organisations.
+// suitsStandardRule reports whether the named built-in voting rule is meant for
+// this type of meeting. The rules from ministries' regulations are only for
+// meetings whose members are organisations.
 func (c conventions) suitsStandardRule(rule string) bool {
 	switch issuer, _, _ := strings.Cut(rule, ","); {
 	case c.tradeUnion || issuer == unionRuleName:

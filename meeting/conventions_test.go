@@ -18,7 +18,7 @@ var (
 	wordingDeclarations = []string{
 		// These write text in the meeting's language.
 		"CopyError.Error", "Form.membersLabel", "Meeting.Ballot", "nextMeetingBuilder.format",
-		"Template.effectiveWords", "Template.fillPlaceholders", "Template.organisationName",
+		"Template.organisationTerms", "Template.fillPlaceholders", "Template.organisationName",
 		// These select the standard files of a language.
 		"EnglishTemplates", "LanguageIn", "Majorities", "Profiles", "StandardAgendas", "Templates", "TemplatesOf",
 		// These set the locale, time zone and letterhead of a new meeting.

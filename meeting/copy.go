@@ -41,7 +41,7 @@ type CopyError struct{ Status CopyStatus }
 
 func (e *CopyError) Error() string { return e.Sentence()[lang.English] }
 
-// Sentence returns the error as it is shown to a helper at another device.
+// Sentence returns the error as it is shown to an assistant at another device.
 func (*CopyError) Sentence() lang.Text {
 	return lang.Text{
 		"Chưa ghi, vì có thể máy khác đã họp tiếp từ USB: nhờ thư ký trả lời câu hỏi trên máy chính, rồi ghi lại.",

@@ -31,7 +31,7 @@ func TestDirectiveChanged_UpdatesAction(t *testing.T) {
 	r.do(DirectiveGiven{NewDirective: d})
 	d.Due = "2021-06-30"
 	r.do(DirectiveChanged{d, "Thanh tra Bộ"}, DirectiveDone{"v2", true})
-	got := *r.m.findDirective("v2")
+	got := *r.m.findAction("v2")
 	if got.NewDirective != d || got.With != "Thanh tra Bộ" || !got.Done || got.Item != "i2" {
 		t.Errorf("%+v", got)
 	}

@@ -32,7 +32,8 @@ func VoteKey(round ID) EntryKey { return EntryKey("vote/" + round) }
 // SpeechKey returns the key of a speech and its note.
 func SpeechKey(speech ID) EntryKey { return EntryKey("speech/" + speech) }
 
-// DecisionKey returns the key of a decision without a vote, under its item.
+// DecisionKey returns the key of the entry that reports a decision made without
+// a vote.
 func DecisionKey(decision ID) EntryKey { return EntryKey("decision/" + decision) }
 
 // ActionKey returns the key of an action.
@@ -42,11 +43,11 @@ func ActionKey(action ID) EntryKey { return EntryKey("action/" + action) }
 func (k EntryKey) IsText() bool { return strings.HasPrefix(string(k), textPrefix) || k.NoteOf() != "" }
 
 // NoteOf returns the item whose note k identifies, or "" for any other key.
-func (k EntryKey) NoteOf() ID { return idAfter(string(k), notePrefix) }
+func (k EntryKey) NoteOf() ID { return idAfterPrefix(string(k), notePrefix) }
 
 func (k EntryKey) check() error {
 	kind, rest, _ := strings.Cut(string(k), "/")
-	return refuseIf(kind == "" || rest == "" || len(k) > maxKeyLength || !isPlainWord(string(k)), ErrUnknown, k)
+	return refuseIf(kind == "" || rest == "" || len(k) > maxKeyLength || !isSafeIdentifier(string(k)), ErrUnknown, k)
 }
 
 // A SectionID identifies a section of the minutes: one of the constants below,
@@ -60,14 +61,14 @@ const (
 	ConclusionsSection SectionID = "conclusions" // opens the last part of short Vietnamese minutes
 	DecisionsSection   SectionID = "decisions"   // the numbered decisions of Vietnamese minutes
 	EndSection         SectionID = "end"         // the closing time, attachments and corrections
-	AnnexSection       SectionID = "annexes"     // each text is an annex, and its first line the title
+	AnnexSection       SectionID = "annexes"     // each typed text is an annex, whose title is its first line
 )
 
 // ItemSection returns the section of an agenda item.
 func ItemSection(item ID) SectionID { return SectionID(itemPrefix + item) }
 
 // Item returns the agenda item of the section, or "" if it has none.
-func (s SectionID) Item() ID { return idAfter(string(s), itemPrefix) }
+func (s SectionID) Item() ID { return idAfterPrefix(string(s), itemPrefix) }
 
 func (s SectionID) check() error {
 	if s.Item().valid() {
@@ -76,8 +77,8 @@ func (s SectionID) check() error {
 	return checkOneOf(s, HeadSection, OtherSection, ConclusionsSection, DecisionsSection, EndSection, AnnexSection)
 }
 
-// idAfter returns the rest of path after prefix, or "" if path lacks the prefix.
-func idAfter(path, prefix string) ID {
+// idAfterPrefix returns the rest of path after prefix, or "" if path lacks the prefix.
+func idAfterPrefix(path, prefix string) ID {
 	if id, found := strings.CutPrefix(path, prefix); found {
 		return ID(id)
 	}

@@ -172,7 +172,7 @@ func (e Event) checkWritable() error {
 	if n := len(e.Encode()); n > MaxEventSize {
 		return tooLargeError(n)
 	}
-	if !isPlainWord(e.Seat) {
+	if !isSafeIdentifier(e.Seat) {
 		return fmt.Errorf("%w: the seat %q is not one word", ErrEventForm, e.Seat)
 	}
 	return nil
@@ -215,7 +215,7 @@ func DecodeEvent(line []byte) (Event, error) {
 	if err := json.Compact(&compact, e.Body); err != nil || !bytes.Equal(compact.Bytes(), e.Body) {
 		return Event{}, fmt.Errorf("%w: the body of event %d is not compact", ErrEventForm, e.Seq)
 	}
-	if !isPlainWord(e.Seat) || !isPlainWord(e.Kind) || !bytes.Equal(e.Encode(), line) {
+	if !isSafeIdentifier(e.Seat) || !isSafeIdentifier(e.Kind) || !bytes.Equal(e.Encode(), line) {
 		return Event{}, fmt.Errorf("%w: event %d is not written as this program writes it", ErrEventForm, e.Seq)
 	}
 	return e, nil
@@ -229,9 +229,9 @@ func decodeHash(h *Hash, s string) error {
 	return err
 }
 
-// isPlainWord reports whether s is not empty and has only lower-case letters,
+// isSafeIdentifier reports whether s is not empty and has only lower-case letters,
 // digits, '-' and '/', so that it needs no escaping in JSON.
-func isPlainWord(s string) bool {
+func isSafeIdentifier(s string) bool {
 	for i := range len(s) {
 		c := s[i]
 		isLetter, isDigit := 'a' <= c && c <= 'z', '0' <= c && c <= '9'
@@ -439,9 +439,9 @@ func idInField(b Body, field string) ID {
 	return ID(reflect.ValueOf(b).FieldByIndex(at).String())
 }
 
-// sameTarget reports whether a and b have the same type and refer to the same
+// referToSameEntities reports whether a and b have the same type and refer to the same
 // entities. It returns false if they refer to none.
-func sameTarget(a, b Body) bool {
+func referToSameEntities(a, b Body) bool {
 	if reflect.TypeOf(a) != reflect.TypeOf(b) {
 		return false
 	}
@@ -456,9 +456,10 @@ func sameTarget(a, b Body) bool {
 	return hasID
 }
 
-// SetsAnew reports whether b overwrites a value that set has written. If so,
-// the user who entered b should have seen set first. Events that only append,
-// such as a ballot paper added to a count, overwrite nothing.
+// SetsAnew reports whether the payload b overwrites a value that the earlier
+// payload set wrote. If so, the user who entered b should have seen that value
+// first. Events that only append, such as a ballot paper added to a count,
+// overwrite nothing.
 func SetsAnew(b, set Body) bool {
 	switch b := b.(type) {
 	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed, OutlineSet: // these have no ID
@@ -472,7 +473,7 @@ func SetsAnew(b, set Body) bool {
 	case PaperSealed, PaperRecounted, PaperHanded:
 		return false
 	}
-	return sameTarget(b, set)
+	return referToSameEntities(b, set)
 }
 
 // RoundOf returns the vote that b opens or changes, or nil if there is none.

@@ -9,9 +9,9 @@ import (
 )
 
 // RoundOpenedFirst is version 1 of [RoundOpened], kept so that old results
-// remain as declared. It has no reason for a further round. Under a recusal
-// rule, it leaves an absent nominated member in the base for their own
-// candidacy.
+// remain as declared. It stores no reason for a further round. If members may
+// not vote on themselves, it still counts an absent nominee in the total from
+// which their own majority is calculated.
 type RoundOpenedFirst struct {
 	ID       ID     `json:"id"`
 	Title    ID     `json:"title,omitempty"`
@@ -104,5 +104,5 @@ func (b HeadsAnnouncedFirst) check(m *Meeting, at time.Time) error {
 
 func (b HeadsAnnouncedFirst) apply(m *Meeting, e Event) {
 	m.setNextHeads(b.Heads, Superseded+" "+strconv.Itoa(len(m.Decisions)+1))
-	m.addDecision(Decision{ID: b.ID, Heads: true, Item: m.itemIDForPart(NewHeads), At: e.Occurred})
+	m.addDecision(Decision{ID: b.ID, Heads: true, Item: m.itemIDForBusinessType(NewHeads), At: e.Occurred})
 }

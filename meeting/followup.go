@@ -17,7 +17,7 @@ type NewDirective struct {
 // any of these carried over from an earlier meeting.
 type Directive struct {
 	NewDirective
-	Item   ID // the item during which it was assigned; empty unless Own returns true
+	Item   ID // the agenda item during which it was assigned; see Own
 	At     time.Time
 	Done   bool
 	Origin string // the earlier meeting that it comes from; empty for this meeting
@@ -58,7 +58,7 @@ var (
 	_ = registerEvent[DirectiveStruck]()
 )
 
-func (m *Meeting) findDirective(id ID) *Directive { return findByID(m.Directives, id) }
+func (m *Meeting) findAction(id ID) *Directive { return findByID(m.Directives, id) }
 
 func (n NewDirective) check() error { return checkNotBlank(n.Text) }
 
@@ -90,7 +90,7 @@ func (b DirectiveChanged) check(m *Meeting, _ time.Time) error {
 }
 
 func (b DirectiveChanged) apply(m *Meeting, _ Event) {
-	d := m.findDirective(b.ID)
+	d := m.findAction(b.ID)
 	d.NewDirective, d.With = b.NewDirective, b.With
 }
 
@@ -105,7 +105,7 @@ func (b DirectiveDone) check(m *Meeting, _ time.Time) error {
 	return refuseIf(d.Done == b.Done, ErrNoChange)
 }
 
-func (b DirectiveDone) apply(m *Meeting, _ Event) { m.findDirective(b.Directive).Done = b.Done }
+func (b DirectiveDone) apply(m *Meeting, _ Event) { m.findAction(b.Directive).Done = b.Done }
 
 // Kind returns the name and version of the event in the record.
 func (DirectiveStruck) Kind() string { return "directive-struck/1" }
@@ -137,10 +137,10 @@ func (m *Meeting) Task(decision ID) *Directive {
 	return findFunc(m.Directives, func(d *Directive) bool { return decision != "" && d.Decision == decision })
 }
 
-// directiveText returns the text of an action that would carry out d: the
-// carried motion or the decision's own text. It returns "" for an election or
-// award, which assigns no work.
-func (m *Meeting) directiveText(d *Decision) string {
+// actionTextForDecision returns the text of an action that would carry out d:
+// the carried motion or the decision's own text. It returns "" for an election
+// or award, which assigns no work.
+func (m *Meeting) actionTextForDecision(d *Decision) string {
 	if r := m.Round(d.Round); r != nil && r.Title == "" && len(r.Verdict.Elected) > 0 {
 		return r.Subject
 	}
@@ -157,7 +157,7 @@ func (b TaskGiven) check(m *Meeting, _ time.Time) error {
 	}
 	err = firstError(
 		refuseIf(d.Struck != "", ErrStruck, d.Number),
-		refuseIf(m.directiveText(d) == "", ErrNoDuty),
+		refuseIf(m.actionTextForDecision(d) == "", ErrNoDuty),
 		checkNotBlank(b.Owner),
 	)
 	if err != nil {
@@ -176,20 +176,22 @@ func (b TaskGiven) apply(m *Meeting, _ Event) {
 		t = &Directive{Decision: b.Decision}
 		m.Directives = append(m.Directives, t)
 	}
-	t.NewDirective = NewDirective{ID: b.ID, Text: m.directiveText(m.Decision(b.Decision)), Owner: b.Owner, Due: b.Due}
+	t.NewDirective = NewDirective{
+		ID: b.ID, Text: m.actionTextForDecision(m.Decision(b.Decision)), Owner: b.Owner, Due: b.Due,
+	}
 	t.With = b.With
 }
 
-// syncDirective updates the text of the action that carries out d, or removes
-// the action if d has been cancelled.
-func (m *Meeting) syncDirective(d *Decision) {
+// updateActionForDecision updates the text of the action that carries out d, or
+// removes the action if d has been cancelled.
+func (m *Meeting) updateActionForDecision(d *Decision) {
 	t := m.Task(d.ID)
 	switch {
 	case t == nil:
 	case d.Struck != "":
 		m.Directives = removeByID(m.Directives, t.ID)
 	default:
-		t.Text = m.directiveText(d)
+		t.Text = m.actionTextForDecision(d)
 	}
 }
 
@@ -313,7 +315,7 @@ func (b PledgeSigned) check(m *Meeting, at time.Time) error {
 	}
 	seen := map[ID]bool{}
 	for _, id := range b.Units {
-		u, err := m.requireUnit(id)
+		u, err := m.requireMember(id)
 		if err != nil {
 			return err
 		}
@@ -339,7 +341,7 @@ func (b PledgeSigned) apply(m *Meeting, _ Event) {
 func (PledgeStruck) Kind() string { return "pledge-struck/1" }
 
 func (b PledgeStruck) check(m *Meeting, _ time.Time) error {
-	u, err := m.requireUnit(b.Unit)
+	u, err := m.requireMember(b.Unit)
 	if err != nil {
 		return err
 	}

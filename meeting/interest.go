@@ -2,10 +2,11 @@ package meeting
 
 import "time"
 
-// InterestDeclared records that a member has an interest in an item and takes
-// no part in it. For that item they count neither as a member nor as present. A
-// second event for the same member and item corrects the declaration or, if
-// Over is true, ends it because the item has moved on to other business.
+// InterestDeclared records that a member has a conflict of interest in an
+// agenda item and takes no part in it. For that item they count neither as a
+// member nor as present. A second event for the same member and item corrects
+// the declaration or, if Over is true, ends it because the item has moved on to
+// other business.
 type InterestDeclared struct {
 	Unit   ID     `json:"unit"`
 	Item   ID     `json:"item"`
@@ -14,7 +15,8 @@ type InterestDeclared struct {
 	Over   bool   `json:"over,omitempty"`   // the member takes part again
 }
 
-// Interest is a declared interest and the period for which it applies.
+// Interest is a member's declared conflict of interest, and the period for
+// which it applies.
 type Interest struct {
 	InterestDeclared
 	At    time.Time
@@ -38,7 +40,7 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 		voted := r.Vote(b.Unit) != nil || (r.Method != RollCallVote && r.Counted())
 		err := firstError(
 			refuseIf(voted && r.ballotPaperHolders()[b.Unit], ErrHasVoted, u.Name),
-			errorOf(m.requireChangeablePile(r.ID)),
+			errorOf(m.requireEditableBallotCount(r.ID)),
 		)
 		if r.Item == b.Item && err != nil {
 			return err
@@ -52,7 +54,7 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 func (b InterestDeclared) checkReplay(m *Meeting) error {
 	return firstError(
 		refuseIf(m.Phase() == Planned, ErrNotHeld),
-		errorOf(m.requireUnit(b.Unit)),
+		errorOf(m.requireMember(b.Unit)),
 		errorOf(requireByID(m.Items, b.Item)),
 		refuseIf(b.Over && m.Interest(b.Item, b.Unit) == nil, ErrNoChange),
 	)
@@ -70,7 +72,7 @@ func (b InterestDeclared) apply(m *Meeting, e Event) {
 	}
 	m.Interests = append(m.Interests, &Interest{InterestDeclared: b, At: e.Occurred})
 	for _, r := range m.OpenRounds() {
-		if r.Item == b.Item && r.Follows && r.Method.Secret() && r.votersFixed() {
+		if r.Item == b.Item && r.Follows && r.Method.Secret() && r.isVoterListFixed() {
 			r.withdrawBallotPaper(m, b.Unit)
 		}
 	}
@@ -112,12 +114,12 @@ func (m *Meeting) Interested() []ID {
 	if len(m.Interests) == 0 || idle() {
 		return nil
 	}
-	return m.interestedMembers(m.currentItemID())
+	return m.membersWithDeclaredInterest(m.currentItemID())
 }
 
-// interestedMembers returns the current members whose declared interest in item
-// has not ended.
-func (m *Meeting) interestedMembers(item ID) (units []ID) {
+// membersWithDeclaredInterest returns the current members whose declared
+// conflict of interest in an agenda item has not ended.
+func (m *Meeting) membersWithDeclaredInterest(item ID) (units []ID) {
 	for _, i := range m.Interests {
 		if i.Item == item && i.Until.IsZero() && m.Unit(i.Unit).Resigned == nil {
 			units = append(units, i.Unit)

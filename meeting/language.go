@@ -23,7 +23,7 @@ func (f Form) Say(l lang.Lang, t lang.Text, args ...any) string {
 // Worded returns values with the meeting's own terms substituted in each
 // lang.Text, as [Form.Say] does. It does not modify values.
 func (f Form) Worded(l lang.Lang, values []any) []any {
-	if f.typeConventions().defaultTerms {
+	if f.meetingTypeConventions().defaultTerms {
 		return values
 	}
 	values = slices.Clone(values)
@@ -38,7 +38,7 @@ func (f Form) Worded(l lang.Lang, values []any) []any {
 // replaceTerms returns t with the meeting's own terms substituted in its text
 // for language l. It preserves an initial capital.
 func (f Form) replaceTerms(l lang.Lang, t lang.Text) lang.Text {
-	if f.typeConventions().defaultTerms || t == lang.Same(t[l]) {
+	if f.meetingTypeConventions().defaultTerms || t == lang.Same(t[l]) {
 		return t
 	}
 	replaced := mapUnquoted(t[l], f.termReplacer(l).Replace)
@@ -72,16 +72,16 @@ func (f Form) termReplacer(l lang.Lang) *strings.Replacer {
 	}{f, l}
 	made, known := termReplacers.Load(key)
 	if !known {
-		made, _ = termReplacers.LoadOrStore(key, strings.NewReplacer(f.termPairs(l)...))
+		made, _ = termReplacers.LoadOrStore(key, strings.NewReplacer(f.termReplacementPairs(l)...))
 	}
 	return made.(*strings.Replacer)
 }
 
-// termPairs returns the arguments for strings.NewReplacer: each default term
+// termReplacementPairs returns the arguments for strings.NewReplacer: each default term
 // followed by its replacement. Longer phrases come before those they contain.
-func (f Form) termPairs(l lang.Lang) []string {
+func (f Form) termReplacementPairs(l lang.Lang) []string {
 	pairs := slices.Clone(protectedPlaceholders[l])
-	c := f.typeConventions()
+	c := f.meetingTypeConventions()
 	if c.staffMeeting && l == lang.Vietnamese {
 		pairs = append(pairs, staffMeetingTerms...)
 	}
@@ -119,7 +119,7 @@ func (f Form) termPairs(l lang.Lang) []string {
 // Concludes reports whether the meeting is a staff meeting (họp giao ban), in
 // which the chair draws conclusions and assigns actions instead of putting
 // motions to the vote.
-func (f Form) Concludes() bool { return f.typeConventions().staffMeeting }
+func (f Form) Concludes() bool { return f.meetingTypeConventions().staffMeeting }
 
 // staffMeetingTerms holds the Vietnamese replacement pairs for a staff meeting,
 // which "begins" and "ends" whereas others are formally opened and closed.
@@ -132,7 +132,7 @@ var staffMeetingTerms = []string{
 
 // Congress reports whether the meeting is the congress of an association or a
 // trade union.
-func (f Form) Congress() bool { return f.typeConventions().congress }
+func (f Form) Congress() bool { return f.meetingTypeConventions().congress }
 
 // congressTerms holds the Vietnamese replacement pairs for a congress.
 var congressTerms = []string{

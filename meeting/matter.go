@@ -27,8 +27,8 @@ func Matters() []Matter {
 	return []Matter{Business, OwnAgenda, ChoosingTellers, LastMinutes, OwnMinutes}
 }
 
-// partsByMatter lists the agenda parts under which each procedural matter is
-// minuted, the most likely first.
+// partsByMatter lists, for each category of procedural motion, the types of
+// agenda item under which the minutes report it, the best first.
 var partsByMatter = map[Matter][]Part{
 	ChoosingTellers: {Tellers}, LastMinutes: {LastTime, Closing}, OwnMinutes: {Closing, LastTime},
 }
@@ -75,9 +75,9 @@ var (
 		`(?:that )?the (?:agenda|scores) be\b)`)
 )
 
-// matter returns the recorded Matter of the vote, or a guess from its text if
-// none was recorded. An election or award is always Business.
-func (r *Round) matter() Matter {
+// motionCategory returns the recorded Matter of the vote, or a guess from its
+// text if none was recorded. An election or award is always Business.
+func (r *Round) motionCategory() Matter {
 	switch {
 	case r.Title != "":
 		return Business
@@ -87,18 +87,21 @@ func (r *Round) matter() Matter {
 	return r.About
 }
 
-// decisionMatter returns the Matter of the vote behind d. A decision without a
-// vote can be reworded, so its Matter is guessed from its current text.
-func (m *Meeting) decisionMatter(d *Decision) Matter {
+// decisionCategory returns the Matter of the vote that made the decision d. A
+// decision without a vote can be reworded, so its Matter is guessed from its
+// current text.
+func (m *Meeting) decisionCategory(d *Decision) Matter {
 	if r := m.Round(d.Round); r != nil {
-		return r.matter()
+		return r.motionCategory()
 	}
 	return MatterOf(d.Text)
 }
 
 // VotedUnder returns the item under which r is minuted. For a procedural motion
 // this may differ from the item during which it was put.
-func (m *Meeting) VotedUnder(r *Round) ID { return m.Belongs(r.Item, partsByMatter[r.matter()]...) }
+func (m *Meeting) VotedUnder(r *Round) ID {
+	return m.Belongs(r.Item, partsByMatter[r.motionCategory()]...)
+}
 
 // DecidedUnder returns the item under which a decision, or the announcement of
 // next year's heads, is minuted.
@@ -109,13 +112,13 @@ func (m *Meeting) DecidedUnder(d *Decision) ID {
 	if d.Heads {
 		return m.Belongs(d.Item, NewHeads)
 	}
-	return m.Belongs(d.Item, partsByMatter[m.decisionMatter(d)]...)
+	return m.Belongs(d.Item, partsByMatter[m.decisionCategory(d)]...)
 }
 
-// Procedure returns the agenda part that d deals with if it appoints tellers or
-// approves minutes, and "" otherwise.
-func (m *Meeting) Procedure(d *Decision) Part { return cmp.Or(partsByMatter[m.decisionMatter(d)]...) }
+// Procedure returns the type of agenda item that d belongs to if it appoints
+// tellers or approves minutes, and "" otherwise.
+func (m *Meeting) Procedure(d *Decision) Part { return cmp.Or(partsByMatter[m.decisionCategory(d)]...) }
 
 // Procedural reports whether d only concerns the running of the meeting: its
 // agenda, scores, tellers or minutes.
-func (m *Meeting) Procedural(d *Decision) bool { return m.decisionMatter(d) != Business }
+func (m *Meeting) Procedural(d *Decision) bool { return m.decisionCategory(d) != Business }

@@ -40,7 +40,7 @@ func TestStandardAgenda_CoversUsualParts(t *testing.T) {
 	}
 	for _, p := range Parts() {
 		optional := p == Other || p == FollowUp || p == LastTime || p.info().addedLater
-		if !optional && !r.m.hasItemOfPart(p) {
+		if !optional && !r.m.hasItemOfType(p) {
 			t.Errorf("no item for %s", p)
 		}
 	}

@@ -53,7 +53,7 @@ func (b MembershipChanged) check(m *Meeting, at time.Time) error {
 		return err
 	}
 	if b.How != Resigned {
-		return m.checkUnit(b.toNewUnit())
+		return m.checkMemberName(b.toNewUnit())
 	}
 	u := m.Unit(b.Unit)
 	for _, mv := range u.Moves {
@@ -69,7 +69,7 @@ func (b MembershipChanged) check(m *Meeting, at time.Time) error {
 
 func (b MembershipChanged) checkReplay(m *Meeting) error {
 	if b.How == Resigned {
-		return firstError(errorOf(m.requireUnit(b.Unit)), checkOneOf(b.Status, Unmarked))
+		return firstError(errorOf(m.requireMember(b.Unit)), checkOneOf(b.Status, Unmarked))
 	}
 	return firstError(
 		checkOneOf(b.How, CoOpted, Admitted),

@@ -12,10 +12,10 @@ import (
 type EntryWording struct {
 	Lines []string `json:"lines,omitempty"` // in the grammar of package markup
 	Omit  bool     `json:"omit,omitempty"`  // the entry is not printed
-	// Was is the generated text or the note that she replaced, so that a later
-	// change to the record can be detected.
+	// Was is the generated text or the note that the secretary replaced, so
+	// that a later change to the record can be detected.
 	Was       []string `json:"was,omitempty"`
-	Confirmed bool     `json:"confirmed,omitempty"` // she kept Lines despite a warning
+	Confirmed bool     `json:"confirmed,omitempty"` // the secretary kept Lines despite a warning
 }
 
 // Equal reports whether w and other are the same in every field.
@@ -36,8 +36,9 @@ type SectionOrder struct {
 	Keys    []EntryKey `json:"keys"`
 }
 
-// Keeping returns o with the keys of earlier that it lacks. Each follows the
-// key that it followed in earlier, or comes first if it did so there.
+// Keeping returns o with the keys of earlier that o lacks added to it. Each
+// added key follows the key that preceded it in earlier, or comes first if none
+// did.
 func (o SectionOrder) Keeping(earlier []EntryKey) SectionOrder {
 	named := make(map[EntryKey]bool, len(o.Keys))
 	for _, key := range o.Keys {
@@ -81,16 +82,17 @@ var _ = registerEvent[MinutesEdited]()
 type minutesEdits struct {
 	wordings map[EntryKey]EntryWording // without zero values
 	orders   map[SectionID][]EntryKey
-	sections map[EntryKey]SectionID // the order that has each key
+	sections map[EntryKey]SectionID // the section whose order lists each key
 }
 
 // Kind returns the name and version of the event in the record.
 func (MinutesEdited) Kind() string { return "minutes-edited/1" }
 
-// check does not require entries and items to exist. They may have been undone
-// while she typed, and her text must not be refused for that.
+// check validates b, but does not require its entries and agenda items to
+// exist. They may have been undone while the secretary typed, and her text must
+// not be refused for that.
 func (b MinutesEdited) check(m *Meeting, _ time.Time) error {
-	placed, err := b.placedKeys()
+	placed, err := b.keysInSectionOrders()
 	if err != nil {
 		return err
 	}
@@ -117,9 +119,9 @@ func (b MinutesEdited) check(m *Meeting, _ time.Time) error {
 
 func hasLineBreak(s string) bool { return strings.Contains(s, "\n") }
 
-// placedKeys returns the set of keys in the orders of b. It returns an error if
-// a key or section is malformed or repeated.
-func (b MinutesEdited) placedKeys() (map[EntryKey]bool, error) {
+// keysInSectionOrders returns the set of entry keys in b.Orders. It returns an
+// error if a key or section is malformed or repeated.
+func (b MinutesEdited) keysInSectionOrders() (map[EntryKey]bool, error) {
 	placed, ordered := map[EntryKey]bool{}, map[SectionID]bool{}
 	for _, o := range b.Orders {
 		if err := firstError(o.Section.check(), refuseIf(ordered[o.Section], ErrTaken, o.Section)); err != nil {
@@ -147,14 +149,15 @@ func (b MinutesEdited) apply(m *Meeting, _ Event) {
 			delete(edits.wordings, e.Key)
 		}
 	}
-	edits.reorder(b.Orders)
+	edits.storeSectionOrders(b.Orders)
 	if slices.ContainsFunc(m.history.undone, func(s Step) bool { return s.Body == Body(MinutesSigned{}) }) {
 		m.history.undone = nil // a redo would date the signature before this edit
 	}
 }
 
-// reorder stores orders, and removes their keys from other sections.
-func (edits *minutesEdits) reorder(orders []SectionOrder) {
+// storeSectionOrders stores the new order of entries for each section in
+// orders, and removes those entries from other sections.
+func (edits *minutesEdits) storeSectionOrders(orders []SectionOrder) {
 	left := map[SectionID]bool{}
 	for _, o := range orders {
 		for _, key := range o.Keys {
@@ -196,7 +199,7 @@ func (m *Meeting) WordedKeys() []EntryKey { return slices.Sorted(maps.Keys(m.his
 func (m *Meeting) SectionOf(key EntryKey) SectionID {
 	section := m.history.edits.sections[key]
 	switch {
-	case !m.isRemovedItem(section):
+	case !m.isSectionOfRemovedItem(section):
 		return section
 	case key.IsText():
 		return OtherSection
@@ -204,27 +207,29 @@ func (m *Meeting) SectionOf(key EntryKey) SectionID {
 	return ""
 }
 
-func (m *Meeting) isRemovedItem(s SectionID) bool { return s.Item() != "" && m.Item(s.Item()) == nil }
+func (m *Meeting) isSectionOfRemovedItem(s SectionID) bool {
+	return s.Item() != "" && m.Item(s.Item()) == nil
+}
 
 // Order returns the keys of the entries that the secretary put in a section. It
 // includes entries that were since deleted or undone. The caller must not modify
 // the slice.
 func (m *Meeting) Order(section SectionID) []EntryKey {
 	orders := m.history.edits.orders
-	if m.isRemovedItem(section) {
+	if m.isSectionOfRemovedItem(section) {
 		return nil
 	}
 	keys := slices.Clip(orders[section])
 	if section == OtherSection {
-		for _, removed := range filter(slices.Sorted(maps.Keys(orders)), m.isRemovedItem) {
+		for _, removed := range filter(slices.Sorted(maps.Keys(orders)), m.isSectionOfRemovedItem) {
 			keys = append(keys, filter(orders[removed], EntryKey.IsText)...)
 		}
 	}
 	return keys
 }
 
-// IsOrdered reports whether the secretary has ever ordered a section, which she
-// does by typing in it.
+// IsOrdered reports whether an order of entries is stored for a section of the
+// minutes. Typing in a section or moving an entry stores one.
 func (m *Meeting) IsOrdered(section SectionID) bool {
 	_, ordered := m.history.edits.orders[section]
 	return ordered

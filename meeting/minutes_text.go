@@ -9,8 +9,9 @@ import (
 type Text struct {
 	Key   EntryKey
 	Lines []string
-	// Plain is set for an item's note that she has not edited since. Its lines
-	// are plain text. Other lines use the grammar of package markup.
+	// Plain is set if the text is an agenda item's note that the secretary has
+	// not edited in the minutes. Its lines are then plain text. Otherwise they
+	// use the grammar of package markup.
 	Plain bool
 }
 
@@ -26,8 +27,9 @@ func (m *Meeting) Text(key EntryKey) (Text, bool) {
 	return Text{key, note, true}, len(note) > 0 && !deleted
 }
 
-// NoteLines returns the lines of the item's note that key identifies, whatever
-// the secretary has made of it. It returns nil if there is no such note.
+// NoteLines returns the original lines of the agenda item's note that key
+// identifies, ignoring later edits of the minutes. It returns nil if there is
+// no such note.
 func (m *Meeting) NoteLines(key EntryKey) []string {
 	it := m.Item(key.NoteOf())
 	if it == nil || it.Note == "" {
@@ -67,9 +69,9 @@ func (m *Meeting) HasText(it *Item) bool { return len(m.Texts(ItemSection(it.ID)
 // is how she removes an item once the meeting has begun.
 func (m *Meeting) IsLeftOut(it *Item) bool { return m.Wording(HeadingKey(ItemSection(it.ID))).Omit }
 
-// isWrittenUp reports whether the secretary wrote, moved or added anything under
-// an item.
-func (m *Meeting) isWrittenUp(it *Item) bool {
+// hasMinutesContent reports whether the secretary typed, moved or added
+// anything under an agenda item.
+func (m *Meeting) hasMinutesContent(it *Item) bool {
 	return m.hasSpeech(it) || slices.ContainsFunc(m.Order(ItemSection(it.ID)), func(key EntryKey) bool {
 		return !key.IsText() || len(m.Wording(key).Lines) > 0
 	})

@@ -40,7 +40,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	}
 	resigned := func(u *Unit) bool { return u.Resigned != nil }
 	builder := nextMeetingBuilder{last.LeavingOut(resigned), last.Prepared(), filter(last.Units, resigned), local, id}
-	followUps := builder.carriedFollowUps()
+	followUps := builder.actionsToCarryOver()
 	setup := Setup{
 		Info:     builder.nextInfo(),
 		Units:    builder.nextMembers(),
@@ -59,7 +59,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	if len(last.Phrases) > 0 {
 		bodies = append(bodies, PhrasesSet{maps.Clone(last.Phrases)})
 	}
-	bodies = append(bodies, builder.preparedTextEvents(setup.Items)...)
+	bodies = append(bodies, builder.eventsForUnreachedNotesAndMotions(setup.Items)...)
 	if len(followUps) > 0 {
 		bodies = append(bodies, FollowUpsCarried{followUps})
 	}
@@ -73,7 +73,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 // nextMeetingBuilder derives the set-up of the next meeting from the last one.
 type nextMeetingBuilder struct {
 	last            *Meeting       // without the members who resigned
-	prepared        *Meeting       // last as it was before it began, without one-off changes
+	prepared        *Meeting       // the last meeting as it was planned, without changes made during it
 	resignedMembers []*Unit        // the members omitted from last
 	local           *time.Location // time zone of the machine
 	newID           func() ID
@@ -112,7 +112,7 @@ func (b nextMeetingBuilder) format(t lang.Text, args ...any) string {
 // nextInfo returns the details of the next meeting, with its new date.
 // References to rules and their sources are left unchanged.
 func (b nextMeetingBuilder) nextInfo() Info {
-	i := b.last.Info.withOrganisationWords()
+	i := b.last.Info.withTermsForOrganisationType()
 	i.Title, i.Cluster, i.Pledge = b.advanceDates(i.Title), b.advanceDates(i.Cluster), b.advanceDates(i.Pledge)
 	i.Attached = ""
 	i.Letterhead = i.forNextMeeting(b.advanceDates, !b.nextHeads().Head.IsZero())
@@ -148,7 +148,7 @@ func (b nextMeetingBuilder) nextGuests() []Guest {
 // organisation's new head becomes the first chair, replacing the outgoing head.
 // Tellers are omitted, because each meeting elects its own.
 func (b nextMeetingBuilder) nextOfficers() []Officer {
-	withOriginalOfficers := *b.last // so that With uses the members' current names
+	withOriginalOfficers := *b.last // a copy, so that Meeting.With uses the members' current names
 	withOriginalOfficers.Officers = b.prepared.Officers
 	chairs, offices := withOriginalOfficers.With(Chair), b.electedOffices()
 	if head := b.nextChair(); !head.IsZero() {
@@ -195,7 +195,7 @@ func (b nextMeetingBuilder) nextChair() Person {
 
 // isOutgoingHead reports whether p headed the organisation until now. Either
 // the record says so, or p's office contains the organisation's term for its
-// head, as in "Vụ trưởng, Trưởng Cụm".
+// head.
 func (b nextMeetingBuilder) isOutgoingHead(p Person) bool {
 	if now := b.last.ClusterHeads; now != nil && !now.Head.IsZero() && p.sameAs(now.Head) {
 		return true
@@ -243,7 +243,7 @@ func (b nextMeetingBuilder) nextHeads() (heads ClusterHeads) {
 func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (out []NewItem, renewed map[ID]ID) {
 	renewed = map[ID]ID{}
 	conventions, elected := b.last.Info.conventions(), b.allSeatsFilled()
-	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withOrganisationWords())
+	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withTermsForOrganisationType())
 	for _, it := range b.prepared.Items {
 		unneeded := (it.Part == FollowUp && !hasFollowUps) || (elected && it.Part.info().election)
 		oneOff := it.Motion() != "" || it.isCarriedOver()
@@ -252,7 +252,7 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (out []NewItem, renewe
 		}
 		itemName := b.advanceDates(reworded(it.Name))
 		if it.Part == LastTime {
-			itemName = b.minutesItemName()
+			itemName = b.minutesApprovalItemName()
 		}
 		out = append(out, NewItem{b.newID(), itemName, it.Part, b.advanceDates(reworded(it.Who)), it.plannedMinutes})
 		renewed[it.ID] = out[len(out)-1].ID
@@ -323,7 +323,7 @@ func (it *Item) isCarriedOver() bool {
 func (m *Meeting) Deferred() []*Item {
 	return filter(m.Items, func(it *Item) bool {
 		oneOff := it.Inserted || it.isCarriedOver()
-		unreached := m.IsWaiting(it) && !m.isWrittenUp(it) && m.BranchBegan(it).IsZero()
+		unreached := m.IsWaiting(it) && !m.hasMinutesContent(it) && m.BranchBegan(it).IsZero()
 		return oneOff && (it.Skipped || unreached) && it.Motion() == ""
 	})
 }
@@ -332,27 +332,28 @@ func (m *Meeting) Deferred() []*Item {
 func (b nextMeetingBuilder) deferredItems() []NewItem {
 	var items []NewItem
 	for _, it := range b.last.Deferred() {
-		items = append(items, NewItem{b.newID(), b.deferredName(it), it.Part, it.Who, it.Minutes})
+		items = append(items, NewItem{b.newID(), b.deferredItemName(it), it.Part, it.Who, it.Minutes})
 	}
 	return items
 }
 
-// deferredName returns the name that a deferred item has on the next agenda.
-func (b nextMeetingBuilder) deferredName(it *Item) string {
+// deferredItemName returns the name that a deferred item has on the next agenda.
+func (b nextMeetingBuilder) deferredItemName(it *Item) string {
 	if it.isCarriedOver() {
 		return it.Name
 	}
 	return it.Name + b.format(carriedOver)
 }
 
-// preparedTextEvents returns events that enter again the notes and motions of
-// items that never began. Each goes under the item of the same name in agenda.
-func (b nextMeetingBuilder) preparedTextEvents(agenda []NewItem) []Body {
+// eventsForUnreachedNotesAndMotions returns events that copy to the next
+// meeting the notes and motions of agenda items that never began. Each goes
+// under the item of the same name in agenda.
+func (b nextMeetingBuilder) eventsForUnreachedNotesAndMotions(agenda []NewItem) []Body {
 	var bodies []Body
 	used := map[ID]bool{}
 	for _, old := range b.last.Items {
 		at := slices.IndexFunc(agenda, func(n NewItem) bool {
-			return !used[n.ID] && (n.Name == b.deferredName(old) || n.Name == b.advanceDates(old.Name))
+			return !used[n.ID] && (n.Name == b.deferredItemName(old) || n.Name == b.advanceDates(old.Name))
 		})
 		if at < 0 {
 			continue
@@ -397,20 +398,20 @@ func (b nextMeetingBuilder) postponedMotionItems() []NewItem {
 	return out
 }
 
-// minutesItemName returns the name of the item in which the next meeting
+// minutesApprovalItemName returns the name of the item in which the next meeting
 // approves or corrects the last meeting's minutes.
-func (b nextMeetingBuilder) minutesItemName() string {
+func (b nextMeetingBuilder) minutesApprovalItemName() string {
 	return b.format(lang.Text{"Thông qua biên bản ngày %s", "Minutes of %s"}, b.last.Info.Locale.Date(b.last.Began()))
 }
 
 // nextElections returns the elections and awards that still need a vote. They
 // keep their rules, ceilings, offices and sources of candidates.
 func (b nextMeetingBuilder) nextElections() []NewTitle {
-	names := advancedNames(b, b.last.Titles, func(t *Title) string { return t.Name })
+	names := namesWithYearsAdvanced(b, b.last.Titles, func(t *Title) string { return t.Name })
 	var out []NewTitle
 	newIDs := map[ID]ID{}
 	for i, t := range b.last.Titles {
-		rule, ok := b.remainingRule(t)
+		rule, ok := b.ruleForRemainingSeats(t)
 		if !ok {
 			continue
 		}
@@ -422,9 +423,9 @@ func (b nextMeetingBuilder) nextElections() []NewTitle {
 	return out
 }
 
-// advancedNames returns the names of the elements of list for the next meeting.
-// Years in them are advanced, provided that the names stay distinct.
-func advancedNames[T any](b nextMeetingBuilder, list []T, nameOf func(T) string) []string {
+// namesWithYearsAdvanced returns the names of the elements of list for the next
+// meeting. Years in them are advanced, provided that the names stay distinct.
+func namesWithYearsAdvanced[T any](b nextMeetingBuilder, list []T, nameOf func(T) string) []string {
 	names := make([]string, len(list))
 	for i, x := range list {
 		names[i] = nameOf(x)
@@ -436,7 +437,7 @@ func advancedNames[T any](b nextMeetingBuilder, list []T, nameOf func(T) string)
 }
 
 func (b nextMeetingBuilder) nextCriteria() []Criterion {
-	names := advancedNames(b, b.last.Criteria, func(c Criterion) string { return c.Name })
+	names := namesWithYearsAdvanced(b, b.last.Criteria, func(c Criterion) string { return c.Name })
 	out := slices.Clone(b.last.Criteria)
 	for i := range out {
 		out[i].ID, out[i].Name = b.newID(), names[i]
@@ -459,10 +460,10 @@ func (b nextMeetingBuilder) lastMeetingName() string {
 	return b.format(lang.Text{"%s năm %s", "%s %s"}, title, year)
 }
 
-// carriedFollowUps returns the actions to carry over: all open ones and, for a
+// actionsToCarryOver returns the actions to carry over: all open ones and, for a
 // yearly meeting, the completed ones that it assigned itself. Completed actions
 // that it inherited are omitted, because it has already reported them.
-func (b nextMeetingBuilder) carriedFollowUps() []CarriedFollowUp {
+func (b nextMeetingBuilder) actionsToCarryOver() []CarriedFollowUp {
 	origin, yearly := b.lastMeetingName(), b.last.Info.Form.Every == Yearly
 	var out []CarriedFollowUp
 	for _, d := range b.last.FollowUps() {
@@ -572,10 +573,10 @@ func (b nextMeetingBuilder) nextAttendee(u *Unit, offices []electedOffice) Perso
 	return next.Sent()
 }
 
-// remainingRule returns the rule for t at the next meeting, and reports whether
+// ruleForRemainingSeats returns the rule for t at the next meeting, and reports whether
 // anything remains to be voted on. A yearly meeting fills every seat again.
 // More frequent meetings fill only vacant seats.
-func (b nextMeetingBuilder) remainingRule(t *Title) (rule Rule, ok bool) {
+func (b nextMeetingBuilder) ruleForRemainingSeats(t *Title) (rule Rule, ok bool) {
 	rule = t.Rule.Contested()
 	rule.Ties = slices.Clone(rule.Ties)
 	last := b.last.LastRound(t)
@@ -590,7 +591,7 @@ func (b nextMeetingBuilder) remainingRule(t *Title) (rule Rule, ok bool) {
 // them carries over to the next.
 func (b nextMeetingBuilder) allSeatsFilled() bool {
 	return len(b.last.Titles) > 0 && !slices.ContainsFunc(b.last.Titles, func(t *Title) bool {
-		_, ok := b.remainingRule(t)
+		_, ok := b.ruleForRemainingSeats(t)
 		return ok
 	})
 }

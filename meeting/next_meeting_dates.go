@@ -49,7 +49,7 @@ func advanceYears(s string, year int) string {
 		from, to, end := found[0], found[1], found[len(found)-1]
 		n, err := strconv.Atoi(s[from:to])
 		isNearYear := err == nil && to-from == 4 && n >= year-1 && n <= year+1
-		if !isNearYear || !isRecurringYear(s[:from], s[end:]) {
+		if !isNearYear || !shouldAdvanceYear(s[:from], s[end:]) {
 			continue
 		}
 		for at := range slices.Chunk(found, 2) {
@@ -70,10 +70,10 @@ func yearsBetween(first, last string) int {
 	return max(b-a%100, 0)
 }
 
-// isRecurringYear reports whether a year or pair of years, with the given text
+// shouldAdvanceYear reports whether a year or pair of years, with the given text
 // before and after it, should advance with each meeting. It returns false for a
 // year inside a word or a reference number.
-func isRecurringYear(before, after string) bool {
+func shouldAdvanceYear(before, after string) bool {
 	last, _ := utf8.DecodeLastRuneInString(before)
 	next, _ := utf8.DecodeRuneInString(after)
 	inWord := unicode.IsLetter(last) || unicode.IsLetter(next)

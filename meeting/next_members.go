@@ -11,7 +11,7 @@ const maxMemberBytes = MaxEventSize - 512<<10
 // event are added by the events after it.
 func (b nextMeetingBuilder) setupEvents(setup Setup) []Body {
 	members := setup.Units
-	setup.Units = members[:countFitting(members)]
+	setup.Units = members[:countMembersFittingInEvent(members)]
 	var rest []RosterUnit
 	for i, n := range members {
 		if phone := b.last.Units[i].Phone; phone != "" || i >= len(setup.Units) {
@@ -20,16 +20,16 @@ func (b nextMeetingBuilder) setupEvents(setup Setup) []Body {
 	}
 	bodies := []Body{Created{setup}}
 	for len(rest) > 0 {
-		n := countFitting(rest)
+		n := countMembersFittingInEvent(rest)
 		bodies = append(bodies, RosterTaken{Units: rest[:n], With: len(bodies) > 1})
 		rest = rest[n:]
 	}
 	return bodies
 }
 
-// countFitting returns how many members from the start of the list fit in one
+// countMembersFittingInEvent returns how many members from the start of the list fit in one
 // event. It returns 0 only for an empty list.
-func countFitting[T NewUnit | RosterUnit](members []T) int {
+func countMembersFittingInEvent[T NewUnit | RosterUnit](members []T) int {
 	size := 0
 	for i, member := range members {
 		raw, _ := json.Marshal(member) // A member consists of strings, so this cannot fail.

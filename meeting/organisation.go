@@ -13,11 +13,11 @@ import (
 // Words holds the terms that a type of organisation uses for its leaders,
 // members and documents.
 type Words struct {
-	Kind    string // the word in an organisation's name that identifies its type: "Cụm", "Khối"
-	Head    string // "Trưởng Cụm"
-	Deputy  string // "Phó Trưởng Cụm"
+	Kind    string // the word in an organisation's name that identifies its type, such as "Cụm" (cluster)
+	Head    string // the term for its head: "Trưởng Cụm"
+	Deputy  string // the term for a deputy head: "Phó Trưởng Cụm"
 	Host    string // the party that opens its meetings: "Đơn vị Trưởng Cụm"
-	Members string // "Các đơn vị"
+	Members string // the term for all members together: "Các đơn vị"
 	Symbol  string // the symbol in the reference number of its minutes: "BB-CTĐ"
 }
 
@@ -40,9 +40,9 @@ var (
 	englishWords = Words{Head: "Chair", Deputy: "Vice-Chair", Host: "Chair", Members: "Members"}
 )
 
-// WordsOf returns the terms for the organisation named body. The type that
-// appears first in the name decides: "Cụm thi đua số 1, khối các đơn vị thuộc
-// Bộ Tư pháp" is a Cụm, not a Khối.
+// WordsOf returns the terms for the organisation named body. If the name
+// mentions several types of organisation, such as "Cụm" (cluster) and "Khối"
+// (bloc), the first one decides.
 func WordsOf(body string, l lang.Lang) Words {
 	if l != lang.Vietnamese {
 		return englishWords
@@ -64,18 +64,18 @@ func (w Words) fillPlaceholders(l lang.Lang, text string, year int) string {
 		TheMembers, w.Members)
 }
 
-// withHeads returns w with other terms for the head and deputy. An empty
+// withHeadAndDeputyTerms returns w with other terms for the head and deputy. An empty
 // argument leaves that term unchanged.
-func (w Words) withHeads(head, deputy string) Words {
+func (w Words) withHeadAndDeputyTerms(head, deputy string) Words {
 	w.Host = strings.ReplaceAll(w.Host, w.Head, cmp.Or(head, w.Head))
 	w.Head, w.Deputy = cmp.Or(head, w.Head), cmp.Or(deputy, w.Deputy)
 	return w
 }
 
-// effectiveWords returns the terms for the organisation's type, overridden by
+// organisationTerms returns the terms for the organisation's type, overridden by
 // those that the meeting sets itself.
-func (i Info) effectiveWords() Words {
-	w := WordsOf(i.Cluster, i.Locale.Lang()).withHeads(i.Head, i.Deputy)
+func (i Info) organisationTerms() Words {
+	w := WordsOf(i.Cluster, i.Locale.Lang()).withHeadAndDeputyTerms(i.Head, i.Deputy)
 	w.Members = cmp.Or(i.Form.membersLabel(i.Locale.Lang()), w.Members)
 	return w
 }
@@ -129,10 +129,10 @@ func (i Info) withUpdatedDefaults(previous Info) Info {
 	return i
 }
 
-// withOrganisationWords returns i with any terms of a Cụm replaced by those of
-// the organisation's actual type. Early versions gave every meeting the terms
-// of a Cụm.
-func (i Info) withOrganisationWords() Info {
+// withTermsForOrganisationType returns i with any terms for a cluster (Cụm)
+// replaced by those for the organisation's actual type. Early versions gave
+// every meeting the terms for a cluster.
+func (i Info) withTermsForOrganisationType() Info {
 	if WordsOf(i.Cluster, i.Locale.Lang()).Kind == "" {
 		return i
 	}
@@ -152,7 +152,7 @@ var standardAgendaTexts = map[lang.Lang][]string{
 func (i Info) agendaRewriter(next Info) func(text string) string {
 	l, replacements := i.Locale.Lang(), map[string]string{}
 	for _, s := range slices.Backward(standardAgendaTexts[l]) { // backwards, so that the first of two equal texts wins
-		replacements[i.effectiveWords().fillPlaceholders(l, s, i.Year)] = next.effectiveWords().
+		replacements[i.organisationTerms().fillPlaceholders(l, s, i.Year)] = next.organisationTerms().
 			fillPlaceholders(l, s, i.Year)
 	}
 	return func(text string) string {

@@ -20,7 +20,7 @@ const (
 type OutlineItem struct {
 	Item  ID     `json:"item"`
 	Level int    `json:"level"`           // from 1 to MaxItemLevel
-	Label string `json:"label,omitempty"` // as typed; empty for an item that is counted
+	Label string `json:"label,omitempty"` // as typed; empty if the item is numbered automatically
 }
 
 // OutlineSet sets the order, levels and labels of all agenda items. The first
@@ -53,11 +53,12 @@ func (b OutlineSet) check(m *Meeting, _ time.Time) error {
 		}
 		listed[o.Item], previousLevel = true, o.Level
 	}
-	return firstError(refuseIf(len(b.Items) != len(m.Items), ErrAgendaChanged), refuseIf(m.hasSame(b), ErrNoChange))
+	return firstError(refuseIf(len(b.Items) != len(m.Items), ErrAgendaChanged),
+		refuseIf(m.hasSameOutline(b), ErrNoChange))
 }
 
-// hasSame reports whether the agenda already has the outline b.
-func (m *Meeting) hasSame(b OutlineSet) bool {
+// hasSameOutline reports whether the agenda already has the outline b.
+func (m *Meeting) hasSameOutline(b OutlineSet) bool {
 	return b.Unnumbered == m.Unnumbered && slices.Equal(b.Items, m.Outline().Items)
 }
 
@@ -71,7 +72,7 @@ func (b OutlineSet) apply(m *Meeting, _ Event) {
 	m.Items, m.Unnumbered = items, b.Unnumbered
 	if restructured { // the numbers of the adopted agenda would now have gaps
 		for _, it := range m.Items {
-			it.counted = ""
+			it.outlineNumber = ""
 		}
 	}
 	m.numberItems()
@@ -87,14 +88,15 @@ func (m *Meeting) Outline() OutlineSet {
 	return b
 }
 
-// HasOutline reports whether the agenda is more than a list that counts from 1.
+// HasOutline reports whether the agenda has sub-items, typed labels or
+// unnumbered items, as opposed to a flat list numbered from 1.
 func (m *Meeting) HasOutline() bool {
 	return m.Unnumbered || slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Level > 1 || it.Label != "" })
 }
 
-// branchRange returns the range in m.Items of an item and all items below it.
+// itemAndSubItemsRange returns the range in m.Items of an item and all items below it.
 // The item must exist.
-func (m *Meeting) branchRange(id ID) (from, to int) {
+func (m *Meeting) itemAndSubItemsRange(id ID) (from, to int) {
 	from = indexByID(m.Items, id)
 	for to = from + 1; to < len(m.Items) && m.Items[to].Level > m.Items[from].Level; {
 		to++
@@ -105,7 +107,7 @@ func (m *Meeting) branchRange(id ID) (from, to int) {
 // Branch returns an item followed by its sub-items on every level. The caller
 // must not modify the slice.
 func (m *Meeting) Branch(it *Item) []*Item {
-	from, to := m.branchRange(it.ID)
+	from, to := m.itemAndSubItemsRange(it.ID)
 	return m.Items[from:to:to]
 }
 
@@ -131,11 +133,12 @@ func (m *Meeting) Parent(it *Item) *Item {
 
 // BranchBegan returns when an item or any of its sub-items first began, or zero
 // if none has.
-func (m *Meeting) BranchBegan(it *Item) time.Time { return firstStart(m.Branch(it)) }
+func (m *Meeting) BranchBegan(it *Item) time.Time { return earliestStartTime(m.Branch(it)) }
 
-// OnlyGroups reports whether an item is merely a heading for its sub-items, and
-// so need not begin. An item has business of its own if motions were submitted
-// for it, or if it is, for example, an election and no sub-item is.
+// OnlyGroups reports whether an agenda item is merely a heading for its
+// sub-items, and so need not begin. It is false if motions were submitted for
+// the item, or if the item's type has business, such as an election, and no
+// sub-item has that type.
 func (m *Meeting) OnlyGroups(it *Item) bool {
 	below := m.Branch(it)[1:]
 	delegated := slices.ContainsFunc(below, func(sub *Item) bool { return sub.Part == it.Part })
@@ -150,10 +153,10 @@ func shiftLevels(items []*Item, by int) {
 	}
 }
 
-// levelBefore returns the level of an item that is put in front of the item
-// before, or at the end if before is empty. On that level it takes no sub-items
-// from another item.
-func (m *Meeting) levelBefore(before ID) int {
+// levelForInsertionBefore returns the outline level for an item that is
+// inserted in front of the item before, or at the end if before is empty. On
+// that level, the new item does not become the parent of existing items.
+func (m *Meeting) levelForInsertionBefore(before ID) int {
 	if before == "" {
 		return 1
 	}
@@ -162,13 +165,13 @@ func (m *Meeting) levelBefore(before ID) int {
 
 // ShownNumber returns what identifies the item in lists: its label as typed, or
 // a number such as "3", "3.1" or "4a". It is empty if the item has neither.
-func (it *Item) ShownNumber() string { return cmp.Or(it.Label, it.counted) }
+func (it *Item) ShownNumber() string { return cmp.Or(it.Label, it.outlineNumber) }
 
 // Heading returns the item's name after its label or number: "3. Reports",
 // "3.1 Treasurer", "a) Hedges".
 func (it *Item) Heading() string {
-	if it.counted != "" && it.Level == 1 {
-		return it.counted + ". " + it.Name
+	if it.outlineNumber != "" && it.Level == 1 {
+		return it.outlineNumber + ". " + it.Name
 	}
 	return strings.TrimSpace(it.ShownNumber() + " " + it.Name)
 }
@@ -176,7 +179,7 @@ func (it *Item) Heading() string {
 // ItemReference returns the words by which a sentence refers to an item: "3",
 // "3.1", "IV(a)", or its name in quotation marks if it has no number.
 func (m *Meeting) ItemReference(it *Item) string {
-	number, parent := bareLabel(it.ShownNumber()), m.Parent(it)
+	number, parent := trimLabelPunctuation(it.ShownNumber()), m.Parent(it)
 	switch {
 	case number == "":
 		return "“" + it.Name + "”"
@@ -186,66 +189,69 @@ func (m *Meeting) ItemReference(it *Item) string {
 	return m.ItemReference(parent) + "(" + number + ")"
 }
 
-// bareLabel returns label without the punctuation around it.
-func bareLabel(label string) string { return strings.Trim(label, "().:/") }
+// trimLabelPunctuation returns label without the punctuation around it.
+func trimLabelPunctuation(label string) string { return strings.Trim(label, "().:/") }
 
-// countItems numbers the items that have no label. Once the meeting has begun,
-// an item keeps its number for as long as its parent keeps its own.
-func (m *Meeting) countItems() {
-	flat, planned := !m.HasOutline(), m.isPlanned()
+// assignOutlineNumbers numbers the agenda items that have no typed label: 1,
+// 1.1, 1.1.1. Once the meeting has begun, an item keeps its number for as long
+// as its parent keeps its own.
+func (m *Meeting) assignOutlineNumbers() {
+	flat, planned := !m.HasOutline(), m.hasNotBegun()
 	for _, it := range m.Items {
 		switch {
 		case flat:
-			it.counted = it.Number
+			it.outlineNumber = it.Number
 		case planned || m.Unnumbered || it.Label != "":
-			it.counted = ""
+			it.outlineNumber = ""
 		}
 	}
 	if !flat && !m.Unnumbered {
-		m.countSubItems(nil)
+		m.numberSubItems(nil)
 	}
 }
 
-// countSubItems numbers the items below parent, or all items if parent is nil.
+// numberSubItems numbers the items below parent, or all items if parent is nil.
 // An item continues the count of the previous one. If that number is taken, it
 // gets a letter instead, as in "4a".
-func (m *Meeting) countSubItems(parent *Item) {
+func (m *Meeting) numberSubItems(parent *Item) {
 	prefix := ""
 	if parent != nil && parent.ShownNumber() != "" {
-		prefix = bareLabel(parent.ShownNumber()) + "."
+		prefix = trimLabelPunctuation(parent.ShownNumber()) + "."
 	}
 	siblings, countable := m.SubItems(parent), parent == nil || prefix != ""
 	taken := map[string]bool{}
 	for _, it := range siblings {
-		if own, fits := strings.CutPrefix(it.counted, prefix); !countable || !fits || strings.Contains(own, ".") {
-			it.counted = ""
+		if own, fits := strings.CutPrefix(it.outlineNumber, prefix); !countable || !fits || strings.Contains(own, ".") {
+			it.outlineNumber = ""
 		}
-		taken[bareLabel(it.ShownNumber())] = true
+		taken[trimLabelPunctuation(it.ShownNumber())] = true
 	}
 	count := 0
 	for _, it := range siblings {
 		next := prefix + strconv.Itoa(count+1)
-		addedLate := it.Inserted && parent == nil && !m.isPlanned()
+		addedLate := it.Inserted && parent == nil && !m.hasNotBegun()
 		switch {
 		case it.ShownNumber() != "" || !countable:
 		case !taken[next] && !addedLate:
-			it.counted = next
-		case count > 0 || it.Inserted: // a planned item before her item 1 stays unnumbered
-			it.counted = withFreeLetter(prefix+strconv.Itoa(count), func(n string) bool { return taken[n] })
+			it.outlineNumber = next
+		case count > 0 || it.Inserted: // a planned item before one labelled "1" stays unnumbered
+			it.outlineNumber = withUnusedLetterSuffix(prefix+strconv.Itoa(count), func(n string) bool {
+				return taken[n]
+			})
 		}
-		if number := bareLabel(it.ShownNumber()); number != "" {
-			taken[number], count = true, lastCount(number, count+1)
+		if number := trimLabelPunctuation(it.ShownNumber()); number != "" {
+			taken[number], count = true, lastNumberComponent(number, count+1)
 		}
-		m.countSubItems(it)
+		m.numberSubItems(it)
 	}
 }
 
-// lastCount returns the last figure of an item's number, such as 2 for "3.2a".
-// It returns otherwise for a number such as "IV".
-func lastCount(number string, otherwise int) int {
+// lastNumberComponent returns the last component of an item's number, such as 2
+// for "3.2a". It returns fallback if that is not in digits, as in "IV".
+func lastNumberComponent(number string, fallback int) int {
 	count, err := strconv.Atoi(strings.TrimRight(number[strings.LastIndex(number, ".")+1:], letters))
 	if err != nil {
-		return otherwise
+		return fallback
 	}
 	return count
 }

@@ -12,24 +12,24 @@ import (
 
 // IndentItem returns the payload that makes an item, with its sub-items, a
 // sub-item of the one above it.
-func (m *Meeting) IndentItem(it *Item) OutlineSet { return m.shiftedOutline(it, +1) }
+func (m *Meeting) IndentItem(it *Item) OutlineSet { return m.outlineWithLevelShifted(it, +1) }
 
 // OutdentItem returns the payload that raises an item and its sub-items by one
 // level. The order stays, so the items that followed it on its level become its
 // sub-items, as in a word processor.
-func (m *Meeting) OutdentItem(it *Item) OutlineSet { return m.shiftedOutline(it, -1) }
+func (m *Meeting) OutdentItem(it *Item) OutlineSet { return m.outlineWithLevelShifted(it, -1) }
 
-func (m *Meeting) shiftedOutline(it *Item, by int) OutlineSet {
+func (m *Meeting) outlineWithLevelShifted(it *Item, by int) OutlineSet {
 	b := m.Outline()
-	from, to := m.branchRange(it.ID)
+	from, to := m.itemAndSubItemsRange(it.ID)
 	for i := from; i < to; i++ {
 		b.Items[i].Level += by
 	}
 	return b
 }
 
-// RelabelItem returns the payload that gives an item a label, such as "a)". An
-// empty label lets the item be counted again.
+// RelabelItem returns the payload that gives an item a label, such as "a)".
+// With an empty label, the item is numbered automatically again.
 func (m *Meeting) RelabelItem(it *Item, label string) OutlineSet {
 	b := m.Outline()
 	b.Items[indexByID(m.Items, it.ID)].Label = name.Normalize(label)
@@ -62,12 +62,12 @@ func (m *Meeting) MoveItemDown(it *Item) ItemMoved {
 // InsertItemAfter returns the payloads that add n after an item and its
 // sub-items, on the same level. They are undone together.
 func (m *Meeting) InsertItemAfter(it *Item, n NewItem) []Body {
-	inserted := ItemInserted{NewItem: n, Planned: m.isPlanned()}
-	_, end := m.branchRange(it.ID)
+	inserted := ItemInserted{NewItem: n, Planned: m.hasNotBegun()}
+	_, end := m.itemAndSubItemsRange(it.ID)
 	if end < len(m.Items) {
 		inserted.Before = m.Items[end].ID
 	}
-	if m.levelBefore(inserted.Before) == it.Level {
+	if m.levelForInsertionBefore(inserted.Before) == it.Level {
 		return []Body{inserted}
 	}
 	outline := m.Outline()
@@ -80,7 +80,7 @@ func (m *Meeting) InsertItemAfter(it *Item, n NewItem) []Body {
 // together, and there are none if nothing would change.
 func (m *Meeting) PlanAgenda(items []NewItem, lines []AgendaLine) (bodies []Body) {
 	planned, after := AgendaPlanned{items}, &Meeting{Items: m.Items, Unnumbered: m.Unnumbered}
-	if !planned.isCurrent(m) {
+	if !planned.matchesCurrentAgenda(m) {
 		planned.apply(after, Event{}) // this leaves the items of m unchanged
 		bodies = append(bodies, planned)
 	}
@@ -88,7 +88,7 @@ func (m *Meeting) PlanAgenda(items []NewItem, lines []AgendaLine) (bodies []Body
 	for i, line := range lines {
 		outline.Items = append(outline.Items, OutlineItem{items[i].ID, line.Level, line.Label})
 	}
-	if !after.hasSame(outline) {
+	if !after.hasSameOutline(outline) {
 		bodies = append(bodies, outline)
 	}
 	return bodies

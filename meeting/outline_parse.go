@@ -56,15 +56,16 @@ func ParseAgenda(lines []string) []AgendaLine {
 		items, markers = append(items, item), append(markers, marker)
 		indents = append(indents, line[:strings.Index(line, text)])
 	}
-	for i, block := range markup.Parse(asList(markers, indents)) {
+	for i, block := range markup.Parse(markersAsListLines(markers, indents)) {
 		items[i].Level = min(block.Level, MaxItemLevel)
 	}
 	return items
 }
 
-// asList returns one line of a markup list for each marker and its indentation.
-// It supplies the missing markers.
-func asList(markers []markup.Marker, indents []string) []string {
+// markersAsListLines returns a list item in the grammar of package markup for
+// each line of an agenda, given the lines' markers and indentation. It supplies
+// a marker for a line that has none.
+func markersAsListLines(markers []markup.Marker, indents []string) []string {
 	list, topLevel := make([]string, len(markers)), topLevelMarker(markers, indents)
 	for i, marker := range markers {
 		switch {
@@ -87,7 +88,7 @@ func topLevelMarker(markers []markup.Marker, indents []string) markup.Marker {
 		if marker == "" {
 			continue
 		}
-		label := bareLabel(string(marker))
+		label := trimLabelPunctuation(string(marker))
 		isMinor := marker.IsBullet() || strings.Contains(label, ".") || strings.ContainsFunc(label, unicode.IsLower)
 		if i == 0 || (!isMinor && indents[i] == indents[0]) {
 			return marker

@@ -190,8 +190,8 @@ func TestOutline_StaysValidUnderRandomEvents(t *testing.T) {
 			_, _ = d.tryRandomEvent(kinds)
 			m, level, counted := d.r.m, 0, map[string]bool{}
 			for _, it := range m.Items {
-				place := strconv.Itoa(slices.Index(m.Items, m.Parent(it))) + " " + it.counted
-				if it.Level < 1 || it.Level > min(level+1, MaxItemLevel) || (it.counted != "" && counted[place]) {
+				place := strconv.Itoa(slices.Index(m.Items, m.Parent(it))) + " " + it.outlineNumber
+				if it.Level < 1 || it.Level > min(level+1, MaxItemLevel) || (it.outlineNumber != "" && counted[place]) {
 					t.Fatalf("%s is invalid in %v", it.Heading(), m.Outline())
 				}
 				level, counted[place] = it.Level, true

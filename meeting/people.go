@@ -10,7 +10,7 @@ import (
 )
 
 // Person identifies someone at the meeting. A person without a name is known by
-// their office alone, as in "Đại diện Thanh tra Bộ".
+// their office alone, such as "Representative of the Inspectorate".
 type Person struct {
 	Honorific string `json:"honorific,omitempty"` // such as đồng chí, ông or bà
 	Name      string `json:"name,omitempty"`

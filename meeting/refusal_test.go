@@ -221,7 +221,7 @@ var generalRefusals = []refusalCase{
 		return DirectiveGiven{NewDirective: NewDirective{ID: "v9"}}
 	}, ErrEmpty},
 	{"the same directive", "item", func(r *harness) Body {
-		return DirectiveChanged{NewDirective: r.m.findDirective("v1").NewDirective}
+		return DirectiveChanged{NewDirective: r.m.findAction("v1").NewDirective}
 	}, ErrNoChange},
 	{"to strike no directive", "item", func(*harness) Body { return DirectiveStruck{"v9"} }, ErrUnknown},
 	{"to do no directive", "item", func(*harness) Body { return DirectiveDone{"v9", true} }, ErrUnknown},

@@ -77,12 +77,12 @@ func (m *Meeting) RegisteredName(r *Registration) string {
 	if u := m.Unit(r.Unit); u != nil && r.Name != "" {
 		return r.Name + ", " + u.Name
 	}
-	return m.bareRegisteredName(r.NewRegistration)
+	return m.registrantNameWithoutMember(r.NewRegistration)
 }
 
-// bareRegisteredName returns the registrant's name, without the member to which
+// registrantNameWithoutMember returns the registrant's name, without the member to which
 // they belong.
-func (m *Meeting) bareRegisteredName(n NewRegistration) string {
+func (m *Meeting) registrantNameWithoutMember(n NewRegistration) string {
 	if u := m.Unit(n.Unit); u != nil && n.Name == "" {
 		return u.Name
 	}
@@ -101,7 +101,9 @@ func (b Registered) check(m *Meeting, _ time.Time) error {
 		title, unit ID
 		folded      string
 	}
-	keyOf := func(n NewRegistration) line { return line{n.Title, n.Unit, name.Recorded(m.bareRegisteredName(n))} }
+	keyOf := func(n NewRegistration) line {
+		return line{n.Title, n.Unit, name.Recorded(m.registrantNameWithoutMember(n))}
+	}
 	seen, added := map[line]bool{}, []ID{}
 	for _, r := range m.Register {
 		seen[keyOf(r.NewRegistration)] = true
@@ -110,7 +112,7 @@ func (b Registered) check(m *Meeting, _ time.Time) error {
 		if _, err := requireByID(m.Titles, n.Title); err != nil {
 			return err
 		}
-		label := m.bareRegisteredName(n)
+		label := m.registrantNameWithoutMember(n)
 		err := firstError(
 			refuseIf(n.Unit != "" && m.Unit(n.Unit) == nil, ErrUnknown, n.Unit),
 			checkNotBlank(label),
@@ -176,15 +178,15 @@ type StruckFor struct {
 }
 
 // Funnel summarises the registrations for one award.
-func (m *Meeting) Funnel(title ID) Funnel { return newFunnel(m.Registrations(title)) }
+func (m *Meeting) Funnel(title ID) Funnel { return summariseRegistrations(m.Registrations(title)) }
 
 // WholeFunnel summarises the registrations for all awards. Someone who
 // registered for two awards counts twice.
-func (m *Meeting) WholeFunnel() Funnel { return newFunnel(m.Register) }
+func (m *Meeting) WholeFunnel() Funnel { return summariseRegistrations(m.Register) }
 
-// newFunnel summarises lines. It groups reasons that are equal under name.Fold,
+// summariseRegistrations summarises lines. It groups reasons that are equal under name.Fold,
 // ignoring trailing punctuation.
-func newFunnel(lines []*Registration) Funnel {
+func summariseRegistrations(lines []*Registration) Funnel {
 	f, at := Funnel{Registered: len(lines)}, map[string]int{}
 	for _, r := range lines {
 		if !r.Struck {

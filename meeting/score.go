@@ -18,8 +18,8 @@ type CriterionKind string
 // subtracted.
 const (
 	Basic   CriterionKind = ""
-	Bonus   CriterionKind = "bonus"   // điểm thưởng
-	Penalty CriterionKind = "penalty" // điểm trừ
+	Bonus   CriterionKind = "bonus"   // added to the total (điểm thưởng)
+	Penalty CriterionKind = "penalty" // subtracted from the total (điểm trừ)
 )
 
 // Criterion is a heading under which members are scored (tiêu chí chấm điểm).

@@ -53,7 +53,7 @@ type Finding struct {
 	Outcome    Outcome
 	ID         ID       // the entity's ID; for a person, the member's, guest's or officer's; empty for an elected head
 	Title      ID       // the election or award, for FoundProposal
-	Entry      EntryKey // the entry of the minutes, for FoundText; its ID is that of the item, if any
+	Entry      EntryKey // for FoundText, the entry of the minutes; ID is then its agenda item, if any
 	searchText string   // all searchable text, in the form that name.Search returns
 }
 
@@ -156,7 +156,8 @@ func (m *Meeting) addMinutesFindings(fs *findingList) {
 	}
 }
 
-// findingList collects the findings of a meeting that reviews year.
+// A findingList collects the searchable entities of a meeting. Its year is the
+// year that the meeting reviews.
 type findingList struct {
 	year int
 	all  []Finding

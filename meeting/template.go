@@ -104,16 +104,16 @@ func (t Template) organisationName() string {
 		return t.Body
 	case t.Language.Lang() != lang.Vietnamese:
 		return "Organisation"
-	case !t.Form.typeConventions().defaultTerms:
+	case !t.Form.meetingTypeConventions().defaultTerms:
 		return defaultAgency
 	}
 	return defaultCluster
 }
 
-// effectiveWords returns the terms for the organisation's type, overridden by
+// organisationTerms returns the terms for the organisation's type, overridden by
 // those that the template sets.
-func (t Template) effectiveWords() Words {
-	own := WordsOf(t.organisationName(), t.Language.Lang()).withHeads(t.Head, t.Deputy)
+func (t Template) organisationTerms() Words {
+	own := WordsOf(t.organisationName(), t.Language.Lang()).withHeadAndDeputyTerms(t.Head, t.Deputy)
 	own.Members = cmp.Or(t.Members, t.Form.membersLabel(t.Language.Lang()), own.Members)
 	own.Symbol = cmp.Or(t.Symbol, own.Symbol)
 	return own
@@ -178,7 +178,7 @@ func (t Template) Agenda(prefix string, year int) []NewItem {
 }
 
 func (t Template) fillPlaceholders(text string, year int) string {
-	return t.effectiveWords().fillPlaceholders(t.Language.Lang(), text, year)
+	return t.organisationTerms().fillPlaceholders(t.Language.Lang(), text, year)
 }
 
 // Setup returns a new meeting of this type that reviews year and starts at
@@ -186,7 +186,7 @@ func (t Template) fillPlaceholders(text string, year int) string {
 // must add members and officers, and name the organisation unless it used
 // [Template.For].
 func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
-	start, words, ballots := t.defaultStart(day), t.effectiveWords(), t.Ballots
+	start, words, ballots := t.defaultStart(day), t.organisationTerms(), t.Ballots
 	conventions := conventionsOf(t.Language, t.Form)
 	s := Setup{
 		Info: Info{
@@ -370,7 +370,7 @@ func LanguageIn(l lang.Lang, now time.Time) Language {
 func ElectionRule(l Language) Profile {
 	switch c := conventionsOf(l, Form{}); {
 	case !c.namedMajorities:
-		return Profile{Rule: majorityOfMembers()}
+		return Profile{Rule: majorityOfMembersRule()}
 	case c.winnerNeedsHalf:
 		p, _ := ProfileNamed("Majority of the papers", nil)
 		return p

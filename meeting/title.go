@@ -37,7 +37,7 @@ func (n NewTitle) eventVersion() int {
 		return 4
 	case n.For != "", n.Shared, n.Rule.Nobody != "":
 		return 3
-	case n.Rule.usesMarkedBase():
+	case n.Rule.countsShareOfMarkedPapers():
 		return 2
 	}
 	return 1
@@ -60,7 +60,7 @@ type ListChange struct {
 	Item ID // the running item or the last one; empty before the first
 }
 
-func (m *Meeting) logListChange(t *Title, b Body, e Event) {
+func (m *Meeting) logNomineeListChange(t *Title, b Body, e Event) {
 	t.Course = append(t.Course, ListChange{b, e.Occurred, m.currentItemID()})
 }
 
@@ -83,9 +83,9 @@ func (m *Meeting) checkNotVotedOn(t *Title) error {
 	return refuseIf(m.LastRound(t) != nil, ErrListFrozen, t.Name)
 }
 
-// checkListNotFrozen is like checkNotVotedOn, but accepts a list of nominees
-// that was reopened for a new election.
-func (m *Meeting) checkListNotFrozen(t *Title) error {
+// checkNomineesNotFrozen returns ErrListFrozen if t has a round that has not
+// been voided, unless its nominations were reopened for a new election.
+func (m *Meeting) checkNomineesNotFrozen(t *Title) error {
 	return refuseIf(t.Closed && m.LastRound(t) != nil, ErrListFrozen, t.Name)
 }
 
@@ -115,10 +115,10 @@ var (
 func (b TitleAdded) Kind() string { return "title-added/" + strconv.Itoa(b.eventVersion()) }
 
 func (b TitleAdded) check(m *Meeting, _ time.Time) error {
-	return firstError(m.checkNewID(b.ID), m.checkTitle(b.NewTitle))
+	return firstError(m.checkNewID(b.ID), m.checkElectionOrAward(b.NewTitle))
 }
 
-func (m *Meeting) checkTitle(n NewTitle) error {
+func (m *Meeting) checkElectionOrAward(n NewTitle) error {
 	for _, t := range m.Titles {
 		if t.ID != n.ID && name.Recorded(t.Name) == name.Recorded(n.Name) {
 			return refuse(ErrSameName, t.Name)
@@ -131,12 +131,12 @@ func (m *Meeting) checkTitle(n NewTitle) error {
 			return refuse(ErrUnknown, n.From)
 		}
 	}
-	return firstError(checkNotBlank(n.Name), n.checkOfficeAndCeiling(), n.Rule.check())
+	return firstError(checkNotBlank(n.Name), n.checkOfficeAndWinnerLimit(), n.Rule.check())
 }
 
 func (b TitleAdded) apply(m *Meeting, _ Event) {
 	m.Titles = append(m.Titles, &Title{NewTitle: b.NewTitle})
-	m.refreshDrawnNominees()
+	m.refreshNomineesFromWinners()
 }
 
 // Kind returns the name and version of the event in the record.
@@ -150,7 +150,7 @@ func (b TitleChanged) check(m *Meeting, _ time.Time) error {
 	hasOwnNominees := slices.ContainsFunc(t.Nominees, func(*Nominee) bool { return t.From == "" })
 	return firstError(
 		m.checkNotVotedOn(t),
-		m.checkTitle(b.NewTitle),
+		m.checkElectionOrAward(b.NewTitle),
 		refuseIf(t.equal(b.NewTitle), ErrNoChange),
 		refuseIf(b.From != t.From && hasOwnNominees, ErrStillNeeded, t.Name),
 	)
@@ -170,7 +170,7 @@ func (b TitleChanged) apply(m *Meeting, _ Event) {
 		t.Nominees, t.Course, t.Closed = nil, nil, false
 	}
 	t.NewTitle = b.NewTitle
-	m.refreshDrawnNominees()
+	m.refreshNomineesFromWinners()
 }
 
 // Kind returns the name and version of the event in the record.
@@ -197,9 +197,10 @@ func (b TitleRemoved) check(m *Meeting, _ time.Time) error {
 
 func (b TitleRemoved) apply(m *Meeting, _ Event) { m.Titles = removeByID(m.Titles, b.Title) }
 
-// checkOfficeAndCeiling validates the office, recipients and ceiling of n. An
-// election of the head must have exactly one seat.
-func (n NewTitle) checkOfficeAndCeiling() error {
+// checkOfficeAndWinnerLimit validates the office that n fills, who may receive
+// it, and its Ceiling on the share of winners. An election of the head must
+// have exactly one seat.
+func (n NewTitle) checkOfficeAndWinnerLimit() error {
 	ceiling := n.Ceiling.Share
 	return firstError(
 		checkOneOf(n.Office, Award, HeadOffice, DeputyOffice),
@@ -241,9 +242,9 @@ func hasTitlePrefix(title string, prefixes []string) bool {
 	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(subject, prefix) })
 }
 
-// namesOffice reports whether a Vietnamese name is that of an election to an
+// isNameOfOffice reports whether a Vietnamese name is that of an election to an
 // office, rather than of an award.
-func namesOffice(title string) bool {
+func isNameOfOffice(title string) bool {
 	return hasTitlePrefix(title, slices.Concat(headOfficePrefixes, otherOfficePrefixes)) ||
 		strings.HasPrefix(strings.ToLower(title), "bầu ")
 }
@@ -258,7 +259,7 @@ func (i Info) OfficeOf(title string, places int) Office {
 		if places == 1 && name.Equal(title, i.Head) {
 			return HeadOffice
 		}
-	case !namesOffice(title):
+	case !isNameOfOffice(title):
 		return Award
 	case places == 1 && head != "" && hasTitlePrefix(title, []string{head + " "}):
 		return HeadOffice
@@ -271,14 +272,14 @@ type Recipients string
 
 // The types of recipient.
 const (
-	Anybody     Recipients = "anybody"     // tập thể và cá nhân
-	Individuals Recipients = "individuals" // cá nhân
-	Collectives Recipients = "collectives" // tập thể
+	Anybody     Recipients = "anybody"     // groups and individuals (tập thể và cá nhân)
+	Individuals Recipients = "individuals" // individuals only (cá nhân)
+	Collectives Recipients = "collectives" // groups only (tập thể)
 )
 
-// RecipientsOf guesses who may receive an award from its name. It returns
-// Anybody for names that suit both, such as Bằng khen, Giấy khen and Huân
-// chương.
+// RecipientsOf guesses from an award's name whether it is for individuals or
+// for groups. It returns Anybody for an award that suits both, such as a
+// certificate of merit or a medal.
 func RecipientsOf(award string) Recipients {
 	award = strings.TrimPrefix(strings.ToLower(name.Normalize(award)), "danh hiệu ")
 	switch {
@@ -308,9 +309,10 @@ func (n NewTitle) WithRecipients() NewTitle {
 	return n
 }
 
-// Ceiling is the share that the number of winners should not exceed. Exceeding
-// it causes only a warning, because the legal limit of 20% for the Government's
-// emulation flag applies to a whole ministry, not to one cluster.
+// Ceiling is the share of candidates or members that the number of winners
+// should not exceed. Exceeding it causes only a warning, because the legal
+// limit (20% for one Government award) applies to a whole ministry, not to one
+// meeting.
 type Ceiling struct {
 	Share  tally.Fraction `json:"share"`
 	Source string         `json:"source"`

@@ -106,27 +106,27 @@ func (m *Meeting) checkUndoable(from int) error {
 // set-up at index 0 is never undone.
 func (m *Meeting) lastActionStart(match func(Event) bool) int {
 	i := len(m.history.done) - 1
-	for i > 0 && (!m.startsAction(i) || !match(m.history.done[i].Event)) {
+	for i > 0 && (!m.startsUserAction(i) || !match(m.history.done[i].Event)) {
 		i--
 	}
 	return i
 }
 
-// startsAction reports whether the step at index i in history.done is the first
+// startsUserAction reports whether the step at index i in history.done is the first
 // of a user action.
-func (m *Meeting) startsAction(i int) bool { return i <= 1 || !m.history.done[i].joinsPrevious() }
+func (m *Meeting) startsUserAction(i int) bool { return i <= 1 || !m.history.done[i].joinsPrevious() }
 
-// actionRange returns the range in history.done of the user action whose first
+// userActionRange returns the range in history.done of the user action whose first
 // event is seq. It returns 0, 0 if there is no such action or it is the set-up.
-func (m *Meeting) actionRange(seq uint64) (from, to int) {
+func (m *Meeting) userActionRange(seq uint64) (from, to int) {
 	done := m.history.done
 	from, found := slices.BinarySearchFunc(done, seq, func(s Step, seq uint64) int {
 		return cmp.Compare(s.Event.Seq, seq)
 	})
-	if !found || from == 0 || !m.startsAction(from) {
+	if !found || from == 0 || !m.startsUserAction(from) {
 		return 0, 0
 	}
-	for to = from + 1; to < len(done) && !m.startsAction(to); {
+	for to = from + 1; to < len(done) && !m.startsUserAction(to); {
 		to++
 	}
 	return from, to
@@ -135,7 +135,7 @@ func (m *Meeting) actionRange(seq uint64) (from, to int) {
 // Together returns the steps of the user action that begins with s. They are
 // undone together.
 func (m *Meeting) Together(s *Step) []Step {
-	from, to := m.actionRange(s.Event.Seq)
+	from, to := m.userActionRange(s.Event.Seq)
 	return m.history.done[from:to]
 }
 
@@ -296,11 +296,12 @@ func (m *Meeting) rebuild(done []Step) {
 	*m = *again
 }
 
-// checkSequence returns an error if the current rules reject done, a version of
-// the steps in force in which some are retimed, reordered or omitted. The first
-// known steps are unchanged and are not checked. A step that the current rules
-// reject even in its original place was recorded under earlier rules, so it
-// only has to pass checkReplay.
+// checkSequence returns an error if the current rules reject done, a copy of
+// the meeting's steps in which some have another time, are reordered or are
+// omitted. The number known says how many steps at the start are unchanged;
+// those are not checked. A step that the current rules reject even in its
+// original place was recorded under earlier rules, so it only has to pass
+// checkReplay.
 func (m *Meeting) checkSequence(done []Step, known int) error {
 	if simulate(done, known, checkStepRules) == nil {
 		return nil
@@ -325,9 +326,9 @@ func checkStepRules(m *Meeting, s Step) error { return m.Check(s.Body, s.Event.O
 // checkStepReplay returns an error if s cannot be replayed next in m.
 func checkStepReplay(m *Meeting, s Step) error { return m.checkReplay(s.Body, s.Event.Occurred) }
 
-// simulate applies done to an empty meeting, with corrected times, and returns
-// the first error from check. It calls check before each step except the first
-// known, which are assumed to be valid.
+// simulate applies done to an empty meeting, with corrected times. It calls
+// check before each step, and returns the first error. The number known says
+// how many steps at the start are assumed to be valid and are not checked.
 func simulate(done []Step, known int, check func(m *Meeting, s Step) error) error {
 	m := &Meeting{}
 	t := collectCorrectedTimes(done)
@@ -413,7 +414,7 @@ var _ = registerEvent[UndoneAlone]()
 // returns an error if a later event depends on that action or has overwritten
 // all of its effects.
 func (m *Meeting) TakeBack(s *Step) (Body, error) {
-	if _, to := m.actionRange(s.Event.Seq); to == len(m.history.done) {
+	if _, to := m.userActionRange(s.Event.Seq); to == len(m.history.done) {
 		return Undone{s.Event.Seq}, nil
 	}
 	b := UndoneAlone{s.Event.Seq}
@@ -434,7 +435,7 @@ func (m *Meeting) Without(s *Step) *Meeting {
 // stepsWithout returns the steps in force, except for the user action whose
 // first event is seq.
 func (m *Meeting) stepsWithout(seq uint64) []Step {
-	from, to := m.actionRange(seq)
+	from, to := m.userActionRange(seq)
 	return append(slices.Clip(m.history.done[:from]), m.history.done[to:]...)
 }
 
@@ -453,7 +454,7 @@ func (UndoneAlone) Kind() string { return "undone/2" }
 // example, removing a candidate from a list that has since closed, or a member
 // from a meeting that has since begun.
 func (b UndoneAlone) check(m *Meeting, _ time.Time) error {
-	from, to := m.actionRange(b.Seq)
+	from, to := m.userActionRange(b.Seq)
 	if from == 0 {
 		return refuse(ErrNothingToUndo)
 	}
@@ -478,7 +479,7 @@ func (b UndoneAlone) check(m *Meeting, _ time.Time) error {
 // checkReplay only requires that the later steps can be replayed without the
 // action.
 func (b UndoneAlone) checkReplay(m *Meeting) error {
-	from, _ := m.actionRange(b.Seq)
+	from, _ := m.userActionRange(b.Seq)
 	if from == 0 {
 		return refuse(ErrNothingToUndo)
 	}
@@ -497,7 +498,7 @@ func (s Step) dependsOn(earlier Step) bool {
 			return paper.Round == b.Round
 		}
 	}
-	return sameTarget(s.Body, earlier.Body)
+	return referToSameEntities(s.Body, earlier.Body)
 }
 
 func (b UndoneAlone) apply(m *Meeting, _ Event) {

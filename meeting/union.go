@@ -9,7 +9,7 @@ import (
 
 // Union reports whether the meeting is a trade union congress, which has its
 // own panels and uses only the union's voting rules.
-func (f Form) Union() bool { return f.typeConventions().tradeUnion }
+func (f Form) Union() bool { return f.meetingTypeConventions().tradeUnion }
 
 // unionTerms holds the Vietnamese replacement pairs for the panels of a trade
 // union congress.

@@ -77,9 +77,9 @@ const placeholderOffice = "Đại diện "
 // Unit returns the member with the given ID, or nil if there is none.
 func (m *Meeting) Unit(id ID) *Unit { return m.membersByID[id] }
 
-// addUnit appends u to the members and indexes it. The ID of u must not change
+// addMember appends u to the members and indexes it. The ID of u must not change
 // afterwards.
-func (m *Meeting) addUnit(u *Unit) {
+func (m *Meeting) addMember(u *Unit) {
 	if m.membersByID == nil {
 		m.membersByID, m.nameCounts = map[ID]*Unit{}, map[string]int{}
 	}
@@ -88,23 +88,23 @@ func (m *Meeting) addUnit(u *Unit) {
 	u.isPerson = m.Info.conventions().membersArePersons
 }
 
-// changeUnit replaces the details of u with n, and keeps the index of names up
+// changeMember replaces the details of u with n, and keeps the index of names up
 // to date.
-func (m *Meeting) changeUnit(u *Unit, n NewUnit) {
-	m.releaseName(u)
+func (m *Meeting) changeMember(u *Unit, n NewUnit) {
+	m.removeFromNameIndex(u)
 	u.setDetails(n)
 	m.nameCounts[u.foldedName]++
 }
 
-// releaseName removes the name of u from the index of names.
-func (m *Meeting) releaseName(u *Unit) {
+// removeFromNameIndex removes the name of u from the index of names.
+func (m *Meeting) removeFromNameIndex(u *Unit) {
 	m.nameCounts[u.foldedName]--
 	if m.nameCounts[u.foldedName] == 0 {
 		delete(m.nameCounts, u.foldedName)
 	}
 }
 
-func (m *Meeting) requireUnit(id ID) (*Unit, error) {
+func (m *Meeting) requireMember(id ID) (*Unit, error) {
 	if u := m.Unit(id); u != nil {
 		return u, nil
 	}
@@ -136,12 +136,12 @@ var (
 func (UnitAdded) Kind() string { return "unit-added/1" }
 
 func (b UnitAdded) check(m *Meeting, _ time.Time) error {
-	return firstError(refuseIf(m.Phase() != Planned, ErrUnitsFixed), m.checkNewID(b.ID), m.checkUnit(b.NewUnit))
+	return firstError(refuseIf(m.Phase() != Planned, ErrUnitsFixed), m.checkNewID(b.ID), m.checkMemberName(b.NewUnit))
 }
 
-// checkUnit returns an error if the name of n is blank or belongs to another
+// checkMemberName returns an error if the name of n is blank or belongs to another
 // member.
-func (m *Meeting) checkUnit(n NewUnit) error {
+func (m *Meeting) checkMemberName(n NewUnit) error {
 	if err := checkNotBlank(n.Name); err != nil {
 		return err
 	}
@@ -158,22 +158,22 @@ func (m *Meeting) checkUnit(n NewUnit) error {
 }
 
 func (b UnitAdded) apply(m *Meeting, _ Event) {
-	m.addUnit(&Unit{NewUnit: b.NewUnit, foldedName: name.Recorded(b.Name)})
+	m.addMember(&Unit{NewUnit: b.NewUnit, foldedName: name.Recorded(b.Name)})
 }
 
 // Kind returns the name and version of the event in the record.
 func (UnitChanged) Kind() string { return "unit-changed/1" }
 
 func (b UnitChanged) check(m *Meeting, _ time.Time) error {
-	u, err := m.requireUnit(b.ID)
+	u, err := m.requireMember(b.ID)
 	if err != nil {
 		return err
 	}
-	return firstError(m.checkUnit(b.NewUnit), refuseIf(u.NewUnit == b.NewUnit, ErrNoChange))
+	return firstError(m.checkMemberName(b.NewUnit), refuseIf(u.NewUnit == b.NewUnit, ErrNoChange))
 }
 
 func (b UnitChanged) apply(m *Meeting, _ Event) {
-	m.changeUnit(m.Unit(b.ID), b.NewUnit)
+	m.changeMember(m.Unit(b.ID), b.NewUnit)
 }
 
 // setDetails replaces the member's details with n. If the name changes, it adds
@@ -233,7 +233,7 @@ func (m *Meeting) memberByPersonName(personName string) *Unit {
 func (UnitRemoved) Kind() string { return "unit-removed/1" }
 
 func (b UnitRemoved) check(m *Meeting, _ time.Time) error {
-	if _, err := m.requireUnit(b.Unit); err != nil {
+	if _, err := m.requireMember(b.Unit); err != nil {
 		return err
 	}
 	for _, t := range m.Titles {
@@ -257,7 +257,7 @@ func (b UnitRemoved) check(m *Meeting, _ time.Time) error {
 }
 
 func (b UnitRemoved) apply(m *Meeting, _ Event) {
-	m.releaseName(m.Unit(b.Unit))
+	m.removeFromNameIndex(m.Unit(b.Unit))
 	m.Units = removeByID(m.Units, b.Unit)
 	delete(m.membersByID, b.Unit)
 }
@@ -355,9 +355,9 @@ func (b RosterTaken) apply(m *Meeting, _ Event) {
 		u := m.Unit(n.ID)
 		if u == nil {
 			u = &Unit{NewUnit: n.toNewUnit()}
-			m.addUnit(u)
+			m.addMember(u)
 		}
-		m.changeUnit(u, n.toNewUnit())
+		m.changeMember(u, n.toNewUnit())
 		u.Phone = n.Phone
 	}
 }

@@ -91,7 +91,7 @@ func (b SeatDeclined) apply(m *Meeting, e Event) {
 	if b.Then == NewBallot && len(m.remainingCandidates(t)) == 0 {
 		m.reopenNominations(t, e)
 	}
-	m.refreshDrawnNominees()
+	m.refreshNomineesFromWinners()
 }
 
 // RunnerUp returns the candidate without a seat who passed the threshold in r

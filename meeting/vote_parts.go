@@ -98,9 +98,9 @@ func Put(id ID, motions ...*Submission) RoundOpened {
 	return b
 }
 
-// submissionsByID returns the submitted motions with the given IDs, from any
+// submittedMotionsByID returns the submitted motions with the given IDs, from any
 // item.
-func (m *Meeting) submissionsByID(ids []ID) (submissions []*Submission) {
+func (m *Meeting) submittedMotionsByID(ids []ID) (submissions []*Submission) {
 	for _, it := range m.Items {
 		submissions = append(submissions,
 			filter(it.Submissions, func(s *Submission) bool { return slices.Contains(ids, s.ID) })...)
@@ -259,7 +259,7 @@ func Clauses(text string) (lead string, clauses []string) {
 			marks, found := strings.Fields(numbering), []int(nil)
 			for i, word := range words[:max(0, len(words)-1)] {
 				isNextLabel := len(found) < len(marks) && word == form[0]+marks[len(found)]+form[1]
-				if isNextLabel && (i == 0 || !introducesReference(words[i-1])) {
+				if isNextLabel && (i == 0 || !precedesCrossReference(words[i-1])) {
 					found = append(found, i)
 				}
 			}
@@ -282,9 +282,9 @@ func Clauses(text string) (lead string, clauses []string) {
 	return strings.Join(words[:at[0]], " "), clauses
 }
 
-// introducesReference reports whether a number after word refers to another
+// precedesCrossReference reports whether a number after word refers to another
 // text, as in "rule 1.", rather than labelling a clause.
-func introducesReference(word string) bool {
+func precedesCrossReference(word string) bool {
 	return slices.Contains(strings.Fields("rule article clause section item paragraph điều khoản mục điểm số"),
 		strings.ToLower(word))
 }

@@ -26,9 +26,9 @@ type entryOrigin struct {
 	machine string
 }
 
-// noteEntry notes the machine on which e entered a ballot paper. earlier is the
-// number of papers entered before it.
-func (o *entryOrigin) noteEntry(e Event, earlier int) {
+// recordEnteringMachine records the machine on which the event e entered a
+// ballot paper. earlier is the number of papers entered before it.
+func (o *entryOrigin) recordEnteringMachine(e Event, earlier int) {
 	_, machine := e.EnteredBy()
 	o.Apart = o.Apart || (earlier > 0 && machine != o.machine)
 	o.machine = machine
@@ -56,16 +56,16 @@ func (r *Round) Differences() []Difference {
 		if i < len(r.Second.Papers) {
 			d.Second = &r.Second.Papers[i]
 		}
-		if d.First == nil || d.Second == nil || !readAlike(*d.First, *d.Second) {
+		if d.First == nil || d.Second == nil || !haveSameMarksAndValidity(*d.First, *d.Second) {
 			out = append(out, d)
 		}
 	}
 	return out
 }
 
-// readAlike reports whether two entries of a ballot paper have the same marks
+// haveSameMarksAndValidity reports whether two entries of a ballot paper have the same marks
 // and the same reason for rejection, if any.
-func readAlike(a, b Paper) bool {
+func haveSameMarksAndValidity(a, b Paper) bool {
 	return slices.Equal(a.Marks, b.Marks) && name.Recorded(a.Spoiled) == name.Recorded(b.Spoiled)
 }
 
@@ -197,7 +197,7 @@ func (b PaperRecounted) checkReplay(m *Meeting) error {
 
 func (b PaperRecounted) apply(m *Meeting, e Event) {
 	s := m.Round(b.Round).Second
-	s.noteEntry(e, len(s.Papers))
+	s.recordEnteringMachine(e, len(s.Papers))
 	s.Papers = append(s.Papers, Paper{Number: len(s.Papers) + 1, Marks: b.Marks, Spoiled: b.Spoiled})
 }
 
@@ -218,14 +218,14 @@ func (b RecountEnded) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
 	r.Second.Ended = true
 	if r.Second.Loose || r.Apart || r.Second.Apart {
-		r.Second.Papers = alignPapers(r.Papers, r.Second.Papers)
+		r.Second.Papers = reorderRecountToMatch(r.Papers, r.Second.Papers)
 	}
 }
 
-// alignPapers reorders and renumbers the second count to match the first, for
+// reorderRecountToMatch reorders and renumbers the second count to match the first, for
 // counts whose order is unknown. Each paper is paired with an identical one if
 // possible, and the rest fill the remaining positions.
-func alignPapers(first, second []Paper) []Paper {
+func reorderRecountToMatch(first, second []Paper) []Paper {
 	type content struct{ marks, spoiled string }
 	contentOf := func(p Paper) content {
 		marks, _ := p.Marks.MarshalText() // cannot fail for valid marks
@@ -308,7 +308,10 @@ func (b DifferenceSettled) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
 	i := b.Paper - 1
 	agreed := Agreement{
-		Paper: b.Paper, First: readingAt(r.Papers, i), Second: readingAt(r.Second.Papers, i), Reason: b.Reason,
+		Paper:  b.Paper,
+		First:  paperContentAt(r.Papers, i),
+		Second: paperContentAt(r.Second.Papers, i),
+		Reason: b.Reason,
 	}
 	if !b.Absent {
 		agreed.Final = &Reading{b.Marks, b.Spoiled}
@@ -318,22 +321,22 @@ func (b DifferenceSettled) apply(m *Meeting, _ Event) {
 		r.Papers, r.Second.Papers = r.Papers[:min(i, len(r.Papers))], r.Second.Papers[:min(i, len(r.Second.Papers))]
 		return
 	}
-	r.Papers = settlePaper(r.Papers, b)
-	r.Second.Papers = settlePaper(r.Second.Papers, b)
+	r.Papers = applyAgreedPaperContent(r.Papers, b)
+	r.Second.Papers = applyAgreedPaperContent(r.Second.Papers, b)
 }
 
-// readingAt returns the content of the ballot paper at the given index, or nil
+// paperContentAt returns the content of the ballot paper at the given index, or nil
 // if there is none.
-func readingAt(papers []Paper, at int) *Reading {
+func paperContentAt(papers []Paper, at int) *Reading {
 	if at >= len(papers) {
 		return nil
 	}
 	return &Reading{papers[at].Marks, papers[at].Spoiled}
 }
 
-// settlePaper sets a ballot paper in one count to the agreed content, appending
+// applyAgreedPaperContent sets a ballot paper in one count to the agreed content, appending
 // it if it is missing. The previous content is kept in Mends.
-func settlePaper(papers []Paper, b DifferenceSettled) []Paper {
+func applyAgreedPaperContent(papers []Paper, b DifferenceSettled) []Paper {
 	if b.Paper > len(papers) {
 		return append(papers, Paper{Number: b.Paper, Marks: b.Marks, Spoiled: b.Spoiled})
 	}

@@ -223,25 +223,27 @@ func TestDifferenceSettled_MakesCountsAgree(t *testing.T) {
 	})
 }
 
-// TestAlignPapers_FindsMisreadPapersInAnyOrder checks that there are as many
+// TestReorderRecountToMatch_FindsMisreadPapersInAnyOrder checks that there are as many
 // differences as misread papers, even if the order is unknown.
-func TestAlignPapers_FindsMisreadPapersInAnyOrder(t *testing.T) {
+func TestReorderRecountToMatch_FindsMisreadPapersInAnyOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		marks := rapid.SliceOfN(rapid.SampledFrom([]tally.Mark{tally.Agree, tally.None}), 3, 3)
 		pile := rapid.SliceOfN(marks, 1, 12).Draw(t, "pile")
 		first := paperPile(pile)
 		order := rapid.Permutation(pile).Draw(t, "order")
-		r := Round{Papers: first, Second: &SecondCount{Ended: true, Papers: alignPapers(first, paperPile(order))}}
+		r := Round{
+			Papers: first, Second: &SecondCount{Ended: true, Papers: reorderRecountToMatch(first, paperPile(order))},
+		}
 		if d := r.Differences(); len(d) > 0 {
 			t.Fatalf("the same papers differ: %+v", d)
 		}
 		misread := slices.Clone(order)
 		misread[0] = tally.Marks{tally.Disagree, tally.Disagree, tally.Disagree}
-		r.Second.Papers = alignPapers(first, paperPile(misread))
+		r.Second.Papers = reorderRecountToMatch(first, paperPile(misread))
 		if d := r.Differences(); len(d) != 1 {
 			t.Fatalf("one was misread, %d differ", len(d))
 		}
-		r.Second.Papers = alignPapers(first, paperPile(order[1:]))
+		r.Second.Papers = reorderRecountToMatch(first, paperPile(order[1:]))
 		if d := r.Differences(); len(d) < 1 || len(d) > 2 {
 			t.Fatalf("one is missing, %d differ", len(d))
 		}

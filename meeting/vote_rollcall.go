@@ -38,7 +38,7 @@ type AnswerGiven struct {
 // judgement of an uncounted show of hands.
 type ConsensusAsked struct {
 	Round  ID   `json:"round"`
-	Agreed bool `json:"agreed"` // nhất trí
+	Agreed bool `json:"agreed"` // the meeting agreed (nhất trí)
 }
 
 var (
@@ -142,10 +142,10 @@ func (r *Round) Recusals(c Candidate) int {
 	return 0
 }
 
-// withAbsentNominees returns t with Away set for each nominated member who is
-// recused but not in the room. Such a member is still excluded from a base of
-// all members, so that present and absent nominees need the same number of
-// votes.
+// withAbsentNominees returns the totals t with Away set for each nominated
+// member who may not vote on themselves and is not in the room. Such a member
+// is still left out of the total for their own majority, so that present and
+// absent nominees need the same number of votes.
 func (r *Round) withAbsentNominees(t tally.Totals) tally.Totals {
 	t.Names = slices.Clone(t.Names)
 	for i, c := range r.Candidates {
@@ -245,7 +245,7 @@ func (m *Meeting) requireRollCallVoter(round, unit ID) (*Round, *Unit, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	u, err := m.requireUnit(unit)
+	u, err := m.requireMember(unit)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -262,7 +262,7 @@ func (b VoteCast) checkReplay(m *Meeting) error {
 	if err != nil {
 		return err
 	}
-	return firstError(errorOf(m.requireUnit(b.Unit)), r.checkMarks(b.Marks))
+	return firstError(errorOf(m.requireMember(b.Unit)), r.checkMarks(b.Marks))
 }
 
 func (b VoteCast) apply(m *Meeting, _ Event) {
@@ -313,7 +313,7 @@ func (b AnswerGiven) checkReplay(m *Meeting) error {
 		return err
 	}
 	return firstError(
-		errorOf(m.requireUnit(b.Unit)),
+		errorOf(m.requireMember(b.Unit)),
 		refuseIf(indexByID(r.Candidates, b.Candidate) < 0, ErrUnknown, b.Candidate),
 	)
 }

@@ -162,10 +162,10 @@ func (r *Round) Parts() []*Round {
 // Split yields each of [Round.Parts] with its portion of the marks of a whole
 // ballot paper.
 func (r *Round) Split(marks tally.Marks) iter.Seq2[*Round, tally.Marks] {
-	return splitMarks(r.Parts(), marks)
+	return splitMarksByVote(r.Parts(), marks)
 }
 
-func splitMarks(parts []*Round, marks tally.Marks) iter.Seq2[*Round, tally.Marks] {
+func splitMarksByVote(parts []*Round, marks tally.Marks) iter.Seq2[*Round, tally.Marks] {
 	return func(yield func(*Round, tally.Marks) bool) {
 		from := 0
 		for _, part := range parts {
@@ -178,10 +178,10 @@ func splitMarks(parts []*Round, marks tally.Marks) iter.Seq2[*Round, tally.Marks
 	}
 }
 
-// countParts returns the current count of a combined ballot paper. The totals
-// refer to whole papers, and each candidate is judged by the rule of their own
-// election.
-func (r *Round) countParts() (v tally.Verdict, err error) {
+// countCombinedPaper returns the current count of a ballot paper that combines
+// several elections. The totals refer to whole papers, and each candidate is
+// judged by the rule of their own election.
+func (r *Round) countCombinedPaper() (v tally.Verdict, err error) {
 	var lines []tally.NameResult
 	for _, part := range r.parts {
 		if v, err = part.Count(); err != nil {
@@ -202,10 +202,10 @@ func (r *Round) countParts() (v tally.Verdict, err error) {
 	}, nil
 }
 
-// requireChangeablePile returns the Pile of the open vote with the given ID. It
-// returns an error if another vote on the same ballot paper has ended, because
-// the number of papers is then fixed.
-func (m *Meeting) requireChangeablePile(id ID) (*Round, error) {
+// requireEditableBallotCount returns the open vote with the given ID, merged
+// with any others on its ballot paper as by [Meeting.Pile]. It returns an error
+// if one of those others has ended, because the number of papers is then fixed.
+func (m *Meeting) requireEditableBallotCount(id ID) (*Round, error) {
 	r, err := m.requireOpenRound(id)
 	if err != nil {
 		return nil, err

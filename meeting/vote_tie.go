@@ -113,17 +113,17 @@ func (b RoundSettled) check(m *Meeting, at time.Time) error {
 		return refuse(ErrOneBallot)
 	}
 	return firstError(
-		r.checkChosen(b),
-		m.checkScores(r, b),
+		r.checkChosenTieWinners(b),
+		m.checkTieWinnersHaveHigherScores(r, b),
 		checkNotBefore(at, r.Ended),
 		checkReason(b.Reason),
 		refuseIf(b.Way == Lot && name.Normalize(b.Witnesses) == "", ErrWitness),
 	)
 }
 
-// checkChosen returns an error unless b chooses one distinct tied candidate for
+// checkChosenTieWinners returns an error unless b chooses one distinct tied candidate for
 // each seat that it fills.
-func (r *Round) checkChosen(b RoundSettled) error {
+func (r *Round) checkChosenTieWinners(b RoundSettled) error {
 	seats := r.Verdict.Open
 	if b.Way == Council || b.Way == LeaveOpen {
 		seats = 0
@@ -143,11 +143,11 @@ func (r *Round) checkChosen(b RoundSettled) error {
 	return nil
 }
 
-// checkScores returns an error if b settles a tie by HigherScore, but a chosen
+// checkTieWinnersHaveHigherScores returns an error if b settles a tie by HigherScore, but a chosen
 // candidate does not have more points than every other tied one. If a tied
 // candidate has no score, it accepts the choice and relies on the stated
 // reason.
-func (m *Meeting) checkScores(r *Round, b RoundSettled) error {
+func (m *Meeting) checkTieWinnersHaveHigherScores(r *Round, b RoundSettled) error {
 	if b.Way != HigherScore {
 		return nil
 	}
@@ -201,5 +201,5 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 	if d := m.Decision(m.decisionIDFor(r)); d == nil || !d.Whole {
 		m.addDecision(Decision{ID: b.ID, Round: r.ID, Settles: true, Settlement: s, Item: r.Item, At: e.Occurred})
 	}
-	m.refreshDrawnNominees()
+	m.refreshNomineesFromWinners()
 }

@@ -25,10 +25,10 @@ func (m *Meeting) updateVoters() {
 	for _, r := range m.Rounds {
 		switch {
 		case !r.Follows || r.State != Open:
-		case r.votersFixed() && r.Method.Secret():
+		case r.isVoterListFixed() && r.Method.Secret():
 			r.setVoters(m, r.votersWhoAttended(m))
-		case r.votersFixed():
-			r.noteDepartures(m)
+		case r.isVoterListFixed():
+			r.updateDepartedVoters(m)
 		default:
 			r.setVotersFromAttendance(m)
 		}
@@ -45,9 +45,9 @@ func (r *Round) votersWhoAttended(m *Meeting) map[ID]bool {
 	return voters
 }
 
-// votersFixed reports whether arrivals and departures no longer change who
+// isVoterListFixed reports whether arrivals and departures no longer change who
 // votes.
-func (r *Round) votersFixed() bool {
+func (r *Round) isVoterListFixed() bool {
 	if r.Method.Secret() {
 		return r.Issued != nil
 	}
@@ -59,7 +59,7 @@ func (r *Round) votersFixed() bool {
 // has answered.
 func (r *Round) setVotersFromAttendance(m *Meeting) {
 	voters, joined := map[ID]bool{}, r.nonMembers
-	r.Interested, r.nonMembers = m.interestedMembers(r.Item), nil
+	r.Interested, r.nonMembers = m.membersWithDeclaredInterest(r.Item), nil
 	for _, u := range m.Units {
 		joinedDuringRollCall := r.Method == RollCallVote && slices.Contains(joined, u.ID)
 		if u.Resigned != nil || joinedDuringRollCall {
@@ -94,8 +94,8 @@ func (r *Round) setVoters(m *Meeting, voters map[ID]bool) {
 	if r.Method == RollCallVote {
 		r.voterSet = r.electorateSet()
 	}
-	r.Present, r.Written = len(r.Electorate), min(r.writtenAtOpening, len(r.possibleWrittenVoters()))
-	r.noteDepartures(m)
+	r.Present, r.Written = len(r.Electorate), min(r.writtenAtOpening, len(r.possibleAbsenteeVoters()))
+	r.updateDepartedVoters(m)
 }
 
 // countsAsMember reports whether a member counts towards r.Members, whether or
@@ -104,9 +104,9 @@ func (r *Round) countsAsMember(id ID) bool {
 	return !slices.Contains(r.Interested, id) && !slices.Contains(r.nonMembers, id)
 }
 
-// possibleWrittenVoters returns the members who were absent when the vote
+// possibleAbsenteeVoters returns the members who were absent when the vote
 // opened and do not vote in the room. Only they can have voted in writing.
-func (r *Round) possibleWrittenVoters() []ID {
+func (r *Round) possibleAbsenteeVoters() []ID {
 	voters := r.electorateSet()
 	return slices.DeleteFunc(slices.Clone(r.absentAtOpening), func(id ID) bool {
 		return voters[id] || !r.countsAsMember(id)
@@ -121,8 +121,8 @@ func (r *Round) electorateSet() map[ID]bool {
 	return voters
 }
 
-// noteDepartures sets r.Left to the voters who are no longer present.
-func (r *Round) noteDepartures(m *Meeting) {
+// updateDepartedVoters sets r.Left to the voters who are no longer present.
+func (r *Round) updateDepartedVoters(m *Meeting) {
 	r.Left = nil
 	for _, id := range r.Electorate {
 		if m.Unit(id).Status != Present {
@@ -165,7 +165,7 @@ func (m *Meeting) Unserved(r *Round) []*Unit {
 // writing.
 func (r *Round) ballotPaperHolders() map[ID]bool {
 	holders := r.electorateSet()
-	if away := r.possibleWrittenVoters(); len(away) == r.Written {
+	if away := r.possibleAbsenteeVoters(); len(away) == r.Written {
 		for _, id := range away {
 			holders[id] = true
 		}
@@ -190,7 +190,7 @@ func (b PaperHanded) check(m *Meeting, _ time.Time) error {
 	if err != nil {
 		return err
 	}
-	u, err := m.requireUnit(b.Unit)
+	u, err := m.requireMember(b.Unit)
 	if err != nil {
 		return err
 	}
@@ -204,11 +204,11 @@ func (b PaperHanded) check(m *Meeting, _ time.Time) error {
 }
 
 func (b PaperHanded) checkReplay(m *Meeting) error {
-	r, err := m.requireChangeablePile(b.Round)
+	r, err := m.requireEditableBallotCount(b.Round)
 	if err != nil {
 		return err
 	}
-	return firstError(errorOf(m.requireUnit(b.Unit)), refuseIf(r.Issued == nil, ErrIssuedFirst))
+	return firstError(errorOf(m.requireMember(b.Unit)), refuseIf(r.Issued == nil, ErrIssuedFirst))
 }
 
 func (b PaperHanded) apply(m *Meeting, _ Event) {

@@ -18,19 +18,19 @@ import (
 func Format(blocks []Block) []string {
 	var (
 		lines []string
-		list  listWriter
+		list  markerChooser
 	)
 	for i, b := range blocks {
 		text := FormatInline(b.Spans)
 		switch b.Kind {
 		case Paragraph:
-			lines, list = append(lines, formatParagraph(text, b.Spans)), listWriter{}
+			lines, list = append(lines, escapeIfNotParagraph(text, b.Spans)), markerChooser{}
 		case Heading:
-			lines, list = append(lines, "# "+text), listWriter{}
+			lines, list = append(lines, "# "+text), markerChooser{}
 		case Quotation:
 			lines = append(lines, "> "+text)
 		case ListItem:
-			lines = append(lines, string(list.add(b, blocks[i+1:]))+" "+text)
+			lines = append(lines, string(list.markerForNextItem(b, blocks[i+1:]))+" "+text)
 		case TableBlock:
 			if i > 0 && blocks[i-1].Kind == TableBlock {
 				lines = append(lines, "")
@@ -41,9 +41,10 @@ func Format(blocks []Block) []string {
 	return lines
 }
 
-// formatParagraph returns line, the formatted spans, or their escaped text if
-// line would not be read as a paragraph with that text.
-func formatParagraph(line string, spans []Span) string {
+// escapeIfNotParagraph returns line, which is spans with their markup, if
+// [Parse] reads it as a paragraph with the same text. Otherwise it returns the
+// escaped text of spans.
+func escapeIfNotParagraph(line string, spans []Span) string {
 	blocks := Parse([]string{line})
 	if len(blocks) == 1 && blocks[0].Kind == Paragraph && Text(blocks[0].Spans) == Text(spans) {
 		return line
@@ -66,14 +67,16 @@ func (t *Table) format() []string {
 	return FormatTable(rows, t.Header != nil)
 }
 
-// A listWriter chooses the markers of a list.
-type listWriter struct {
+// A markerChooser chooses the marker for each item of a list, so that [Parse]
+// puts the item on the right level.
+type markerChooser struct {
 	open   openLists
-	levels []int // the Level of the latest item in each of open
+	levels []int // for each open list, the Level of its latest item
 }
 
-// add returns the marker to write for item, given the blocks after it.
-func (w *listWriter) add(item Block, after []Block) Marker {
+// markerForNextItem adds item to the list and returns the marker to write for
+// it. after holds the blocks that follow item.
+func (w *markerChooser) markerForNextItem(item Block, after []Block) Marker {
 	var following []string // only the next marker matters: see openLists.styleOf
 	if len(after) > 0 {
 		following = []string{after[0].Marker + " text"}
@@ -83,17 +86,17 @@ func (w *listWriter) add(item Block, after []Block) Marker {
 		parents--
 	}
 	marker := Marker(item.Marker)
-	if marker == "" || w.open[:parents].find(w.open.styleOf(marker, following)) >= 0 {
+	if marker == "" || w.open[:parents].indexOfStyle(w.open.styleOf(marker, following)) >= 0 {
 		marker = w.distinctMarker(marker, w.open[:parents])
 	}
-	w.levels = append(w.levels[:w.open.enter(marker, following)-1], item.Level)
+	w.levels = append(w.levels[:w.open.addItem(marker, following)-1], item.Level)
 	return marker
 }
 
 // distinctMarker returns an equivalent of marker in a style that none of parents
 // has, or marker if there is none. A number changes its style only at the start of
 // a series.
-func (w *listWriter) distinctMarker(marker Marker, parents openLists) Marker {
+func (w *markerChooser) distinctMarker(marker Marker, parents openLists) Marker {
 	choices := bullets
 	if marker != "" && !marker.IsBullet() {
 		label := Marker(marker.label())
@@ -101,8 +104,8 @@ func (w *listWriter) distinctMarker(marker Marker, parents openLists) Marker {
 	}
 	for _, choice := range choices {
 		style := w.open.styleOf(choice, nil)
-		inSeries := style == choice || w.open.find(style) >= 0
-		if inSeries && parents.find(style) < 0 && markerPattern().MatchString(string(choice)) {
+		inSeries := style == choice || w.open.indexOfStyle(style) >= 0
+		if inSeries && parents.indexOfStyle(style) < 0 && markerPattern().MatchString(string(choice)) {
 			return choice
 		}
 	}
@@ -122,11 +125,11 @@ func FormatInline(spans []Span) string {
 	for _, span := range mergeSpans(spans) {
 		start := end
 		end = min(end+utf8.RuneCountInString(span.Text), len(text)) // a span may end within a character
-		stars := span.asterisks()
+		stars := span.emphasisAsterisks()
 		if start > 0 && start == done { // adjacent asterisks would form one run
 			start++
 		}
-		from, to := emphasisBounds(text, start, end)
+		from, to := trimToWordBoundaries(text, start, end)
 		if stars != "" && from < to {
 			line.WriteString(string(text[done:from]) + stars + string(text[from:to]) + stars)
 			done = to
@@ -139,8 +142,9 @@ func FormatInline(spans []Span) string {
 	return line.String()
 }
 
-// asterisks returns the markup on each side of s.
-func (s Span) asterisks() (stars string) {
+// emphasisAsterisks returns the asterisks that go on each side of s to make it
+// bold or italic, or "" if it is neither.
+func (s Span) emphasisAsterisks() (stars string) {
 	if s.Bold {
 		stars = "**"
 	}
@@ -156,7 +160,7 @@ func mergeSpans(spans []Span) (merged []Span) {
 	for len(spans) > 0 {
 		first := spans[0]
 		n := 1 + slices.IndexFunc(spans[1:], func(s Span) bool {
-			return s.asterisks() != first.asterisks() && strings.TrimSpace(s.Text) != ""
+			return s.emphasisAsterisks() != first.emphasisAsterisks() && strings.TrimSpace(s.Text) != ""
 		})
 		if n == 0 {
 			n = len(spans)
@@ -167,8 +171,9 @@ func mergeSpans(spans []Span) (merged []Span) {
 	return merged
 }
 
-// emphasisBounds shrinks text[from:to] until emphasis can open and close there.
-func emphasisBounds(text []rune, from, to int) (int, int) {
+// trimToWordBoundaries narrows the range from:to of text until it starts and
+// ends at word boundaries, where asterisks can open and close emphasis.
+func trimToWordBoundaries(text []rune, from, to int) (int, int) {
 	inWord := func(i int) bool { return i >= 0 && i < len(text) && isWordRune(text[i]) }
 	for from < to && (inWord(from-1) || unicode.IsSpace(text[from])) {
 		from++
@@ -181,7 +186,7 @@ func emphasisBounds(text []rune, from, to int) (int, int) {
 
 // escapeInline returns a line that ParseInline reads as exactly text.
 func escapeInline(text string) string {
-	if len(pairedRuns(text)) > 0 {
+	if len(findEmphasisAsterisks(text)) > 0 {
 		return `\` + text
 	}
 	return text

@@ -25,12 +25,13 @@ func Text(spans []Span) string {
 }
 
 // ParseInline splits one line into spans at its emphasis and web addresses.
-// Asterisks that do not form a pair stay in the text. A leading backslash keeps
-// them all, and itself stays only if there is no pair.
+// Asterisks that do not form a pair stay in the text. If line starts with a
+// backslash, all asterisks stay in the text, and the backslash is removed if
+// any of them form a pair.
 func ParseInline(line string) []Span {
-	runs := pairedRuns(line)
+	runs := findEmphasisAsterisks(line)
 	if len(runs) > 0 && line[0] == '\\' {
-		return appendText(nil, line[1:], Span{})
+		return appendTextWithLinks(nil, line[1:], Span{})
 	}
 	var (
 		spans []Span
@@ -38,12 +39,12 @@ func ParseInline(line string) []Span {
 		start int
 	)
 	for _, run := range runs {
-		spans = appendText(spans, line[start:run.at], style)
+		spans = appendTextWithLinks(spans, line[start:run.at], style)
 		style.Bold = style.Bold != (run.length >= 2)
 		style.Italic = style.Italic != (run.length != 2)
 		start = run.at + run.length
 	}
-	return appendText(spans, line[start:], style)
+	return appendTextWithLinks(spans, line[start:], style)
 }
 
 // An asteriskRun is one to three adjacent asterisks.
@@ -52,9 +53,9 @@ type asteriskRun struct {
 	paired     bool
 }
 
-// pairedRuns returns, in order, the runs of asterisks in line that open or close
-// emphasis. A run closes the open run of the same length.
-func pairedRuns(line string) []asteriskRun {
+// findEmphasisAsterisks returns, in order, the runs of asterisks in line that
+// open or close emphasis. A run closes the open run of the same length.
+func findEmphasisAsterisks(line string) []asteriskRun {
 	const longest = 3
 	var (
 		runs []asteriskRun
@@ -92,9 +93,9 @@ func isWordRune(r rune) bool { return unicode.In(r, unicode.L, unicode.M, unicod
 
 var webAddress = lazy.Regexp(`\b(?:https?://|www\.)[^\s<>"“”]+`)
 
-// appendText appends text to spans in the given style. Each web address gets a
+// appendTextWithLinks appends text to spans in the given style. Each web address gets a
 // span of its own.
-func appendText(spans []Span, text string, style Span) []Span {
+func appendTextWithLinks(spans []Span, text string, style Span) []Span {
 	add := func(text, link string) {
 		if text != "" {
 			spans = append(spans, Span{text, style.Bold, style.Italic, link})
@@ -103,7 +104,7 @@ func appendText(spans []Span, text string, style Span) []Span {
 	start := 0
 	if strings.Contains(text, "://") || strings.Contains(text, "www.") {
 		for _, match := range webAddress().FindAllStringIndex(text, -1) {
-			address := trimAddress(text[match[0]:match[1]])
+			address := trimURLPunctuation(text[match[0]:match[1]])
 			link := address
 			if !strings.HasPrefix(address, "http") {
 				link = "https://" + address
@@ -117,9 +118,9 @@ func appendText(spans []Span, text string, style Span) []Span {
 	return spans
 }
 
-// trimAddress removes the punctuation of the surrounding sentence from the end
+// trimURLPunctuation removes the punctuation of the surrounding sentence from the end
 // of a web address. A bracket that the address itself opened stays.
-func trimAddress(address string) string {
+func trimURLPunctuation(address string) string {
 	const punctuation = ".,;:!?'’]"
 	address = strings.TrimRight(address, punctuation)
 	for surplus := strings.Count(address, ")") - strings.Count(address, "("); surplus > 0; surplus-- {

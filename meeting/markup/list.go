@@ -54,22 +54,23 @@ func (m Marker) withLabel(label string) Marker {
 // An openList is a level of a list that later items can return to.
 type openList struct {
 	style Marker // the first marker of such a list: "1.", "(a)", "I)", "-"
-	last  Marker // of its latest item
+	last  Marker // the marker of the list's latest item
 }
 
 // openLists holds the open levels, outermost first.
 type openLists []openList
 
-// find returns the index of the open level with the given style, or -1.
-func (open openLists) find(style Marker) int {
+// indexOfStyle returns the index of the open list whose markers have the given
+// style, or -1.
+func (open openLists) indexOfStyle(style Marker) int {
 	return slices.IndexFunc(open, func(l openList) bool { return l.style == style })
 }
 
-// enter adds an item with the given marker and returns its level. following are
-// the lines after the item.
-func (open *openLists) enter(marker Marker, following []string) int {
+// addItem adds an item with the given marker to the open lists, and returns its
+// level. following holds the lines after the item.
+func (open *openLists) addItem(marker Marker, following []string) int {
 	style := open.styleOf(marker, following)
-	depth := open.find(style)
+	depth := open.indexOfStyle(style)
 	if depth < 0 {
 		depth = min(len(*open), MaxLevel-1)
 	}
@@ -77,9 +78,9 @@ func (open *openLists) enter(marker Marker, following []string) int {
 	return depth + 1
 }
 
-// styleOf returns the style of marker. A lone i, v or x is a letter if a
-// lettered list of that style is open, unless it starts or continues a series
-// of Roman numerals.
+// styleOf returns the style of marker, which is the first marker of its series,
+// such as "a)" for "c)". A lone i, v or x is a letter if a lettered list of
+// that style is open, unless it starts or continues a series of Roman numerals.
 func (open openLists) styleOf(marker Marker, following []string) Marker {
 	label := marker.label()
 	first, _ := utf8.DecodeRuneInString(label)
@@ -98,14 +99,14 @@ func (open openLists) styleOf(marker Marker, following []string) Marker {
 	if !slices.Contains(romanNumerals, strings.ToLower(label)) && utf8.RuneCountInString(label) == 1 {
 		return letters
 	}
-	if len(label) > 1 || open.find(letters) < 0 {
+	if len(label) > 1 || open.indexOfStyle(letters) < 0 {
 		return numerals
 	}
-	if at := open.find(numerals); at >= 0 && open[at].next() == marker {
+	if at := open.indexOfStyle(numerals); at >= 0 && open[at].nextMarker() == marker {
 		return numerals
 	}
 	if marker == numerals && len(following) > 0 {
-		if next, _ := CutMarker(following[0]); next == (openList{numerals, marker}).next() {
+		if next, _ := CutMarker(following[0]); next == (openList{numerals, marker}).nextMarker() {
 			return numerals
 		}
 	}
@@ -114,9 +115,9 @@ func (open openLists) styleOf(marker Marker, following []string) Marker {
 
 var romanNumerals = strings.Fields("i ii iii iv v vi vii viii ix x xi xii xiii xiv xv xvi xvii xviii xix xx")
 
-// next returns the marker that follows the latest one in the list. It repeats a
-// marker whose successor it does not know.
-func (l openList) next() Marker {
+// nextMarker returns the marker that follows the latest one in the list. It
+// repeats a marker whose successor it does not know.
+func (l openList) nextMarker() Marker {
 	label := l.last.label()
 	prefix, digits := "", label
 	if dot := strings.LastIndex(label, "."); dot >= 0 {
@@ -139,12 +140,13 @@ func (l openList) next() Marker {
 	return l.last.withLabel(strings.ToUpper(series[at+1]))
 }
 
-// listsAfter returns the levels that are open after lines.
-func listsAfter(lines []string) (open openLists) {
+// openListsAfter returns the levels of a list that an item after lines could
+// continue.
+func openListsAfter(lines []string) (open openLists) {
 	for _, block := range Parse(lines) {
 		switch block.Kind {
 		case ListItem:
-			open.enter(Marker(block.Marker), lines[block.Line+1:])
+			open.addItem(Marker(block.Marker), lines[block.Line+1:])
 		case Paragraph, Heading:
 			open = nil
 		}
@@ -156,33 +158,33 @@ func listsAfter(lines []string) (open openLists) {
 // paragraph becomes a list item. Indent returns line unchanged if it cannot go
 // deeper, which is at most one level below the previous item.
 func Indent(before []string, line string) string {
-	open := listsAfter(before)
+	open := openListsAfter(before)
 	marker, text := CutMarker(line)
 	depth := 0
 	if marker != "" {
-		depth = new(slices.Clone(open)).enter(marker, nil)
+		depth = new(slices.Clone(open)).addItem(marker, nil)
 	}
 	if depth < len(open) {
-		return string(open[depth].next()) + " " + text
+		return string(open[depth].nextMarker()) + " " + text
 	}
 	if depth > len(open) || depth == MaxLevel {
 		return line
 	}
-	unused := slices.IndexFunc(bullets, func(bullet Marker) bool { return open.find(bullet) < 0 })
+	unused := slices.IndexFunc(bullets, func(bullet Marker) bool { return open.indexOfStyle(bullet) < 0 })
 	return string(bullets[unused]) + " " + text
 }
 
 // Outdent returns line one list level higher, given the lines before it. An item
 // on the first level becomes a paragraph.
 func Outdent(before []string, line string) string {
-	open := listsAfter(before)
+	open := openListsAfter(before)
 	marker, text := CutMarker(line)
 	if marker == "" {
 		return line
 	}
-	level := new(slices.Clone(open)).enter(marker, nil)
+	level := new(slices.Clone(open)).addItem(marker, nil)
 	if level == 1 {
 		return text
 	}
-	return string(open[level-2].next()) + " " + text
+	return string(open[level-2].nextMarker()) + " " + text
 }

@@ -38,9 +38,9 @@ type Block struct {
 	Kind   Kind
 	Line   int    // index of its first line in the parsed text
 	Spans  []Span // its text; nil for a table
-	Marker string // of a list item, as typed: "-", "a)", "8.1"
-	Level  int    // of a list item, from 1 to MaxLevel
-	Table  *Table // of a TableBlock
+	Marker string // a list item's marker, as typed: "-", "a)", "8.1"
+	Level  int    // a list item's level, from 1 to MaxLevel
+	Table  *Table // set if Kind is TableBlock
 }
 
 // Parse returns the blocks of a text. Empty lines produce none. A paragraph or
@@ -71,7 +71,7 @@ func Parse(lines []string) []Block {
 			block.Kind, block.Spans = Quotation, ParseInline(line[len("> "):])
 		case marker != "":
 			block.Kind, block.Spans, block.Marker = ListItem, ParseInline(item), string(marker)
-			block.Level = open.enter(marker, lines[i+1:])
+			block.Level = open.addItem(marker, lines[i+1:])
 		case strings.HasPrefix(line, "# "):
 			block.Kind, block.Spans, open = Heading, ParseInline(line[len("# "):]), nil
 		case len(line) > 1 && line[0] == '\\':

@@ -13,7 +13,7 @@ import (
 // marker of their level. Line breaks must be "\n". Spaces and line breaks at the
 // ends are kept, because a paste may be the middle of a sentence.
 func Paste(text string) string {
-	if rows := quotedRows(text); rows != nil {
+	if rows := parseQuotedRows(text); rows != nil {
 		return strings.Join(FormatTable(rows, HasHeader(rows)), "\n") + text[len(strings.TrimRight(text, "\n")):]
 	}
 	var (
@@ -22,19 +22,20 @@ func Paste(text string) string {
 		levels    bulletLevels
 	)
 	for i := 0; i < len(lines); i++ {
-		if rows := tabbedRows(lines[i:]); rows != nil {
+		if rows := parseTabbedRows(lines[i:]); rows != nil {
 			converted = append(converted, FormatTable(rows, HasHeader(rows))...)
 			i += len(rows) - 1
 			continue
 		}
-		converted = append(converted, levels.convert(lines[i]))
+		converted = append(converted, levels.convertLine(lines[i]))
 	}
 	return strings.Join(converted, "\n")
 }
 
-// quotedRows returns the cells of a spreadsheet range in which a cell has a line
-// break, and is therefore quoted. It returns nil for any other text.
-func quotedRows(text string) [][]string {
+// parseQuotedRows returns the cells of text if it is a range copied from a
+// spreadsheet in which a cell has a line break, and is therefore quoted. It
+// returns nil for any other text.
+func parseQuotedRows(text string) [][]string {
 	if !strings.Contains(text, "\t") || !strings.Contains(text, `"`) {
 		return nil
 	}
@@ -48,10 +49,10 @@ func quotedRows(text string) [][]string {
 	return rows
 }
 
-// tabbedRows returns the cells of the table rows at the start of lines, or nil
+// parseTabbedRows returns the cells of the table rows at the start of lines, or nil
 // if the first line is not one. A tab that indents text or follows a list marker
 // makes a row only within a table.
-func tabbedRows(lines []string) (rows [][]string) {
+func parseTabbedRows(lines []string) (rows [][]string) {
 	for i, line := range lines {
 		cells := strings.Split(line, "\t")
 		_, text := CutPastedMarker(strings.TrimSpace(line))
@@ -79,7 +80,7 @@ func CutPastedMarker(line string) (marker Marker, text string) {
 	word, text := line[:end], strings.TrimLeftFunc(line[end:], unicode.IsSpace)
 	first, size := utf8.DecodeRuneInString(word)
 	depth, known := wordBullets[word]
-	known = known && (line[end] == '\t' || (word != "o" && word != "§")) // these two are also text
+	known = known && (line[end] == '\t' || (word != "o" && word != "§")) // without a tab, "o" and "§" are ordinary text
 	if isSymbol := size == len(word) && first >= '\uf020' && first <= '\uf0ff'; known || isSymbol {
 		return bullets[depth], text
 	}
@@ -98,9 +99,9 @@ type bulletLevel struct {
 	typed, marker Marker
 }
 
-// convert returns a pasted line that is not a table row. A bullet gets a marker
-// that no level above it uses.
-func (levels *bulletLevels) convert(line string) string {
+// convertLine converts a pasted line that is not a table row to the grammar. A
+// bullet gets a marker that no level above it uses.
+func (levels *bulletLevels) convertLine(line string) string {
 	unindented := strings.TrimLeftFunc(line, unicode.IsSpace)
 	typed, text := CutPastedMarker(unindented)
 	if typed == "" {

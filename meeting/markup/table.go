@@ -47,7 +47,7 @@ func parseTable(lines []string) *Table {
 	}
 	table.Numeric = make([]bool, columns)
 	for column := range columns {
-		table.Numeric[column] = isNumeric(table.Rows, column)
+		table.Numeric[column] = isNumericColumn(table.Rows, column)
 	}
 	return &table
 }
@@ -63,9 +63,9 @@ func splitRow(line string) []string {
 	return cells
 }
 
-// isNumeric reports whether a column has a number, and nothing else but empty
+// isNumericColumn reports whether a column has a number, and nothing else but empty
 // cells and dashes.
-func isNumeric(rows [][]string, column int) bool {
+func isNumericColumn(rows [][]string, column int) bool {
 	found := false
 	for _, row := range rows {
 		if column >= len(row) || strings.Trim(row[column], "-– ") == "" {
@@ -104,7 +104,7 @@ func HasHeader(rows [][]string) bool {
 		if number().MatchString(cell) {
 			return false
 		}
-		aboveNumbers = aboveNumbers || isNumeric(rows[1:], column)
+		aboveNumbers = aboveNumbers || isNumericColumn(rows[1:], column)
 	}
 	return aboveNumbers
 }

@@ -7,13 +7,14 @@ import (
 )
 
 // sheetBottomMargin is the bottom margin, in millimetres, of a page that is cut
-// into ballot papers. It is smaller than their own margin, so that the width of
-// an extra border or two does not push them onto the next page.
+// into ballot papers. It is smaller than the margin of each ballot paper, so
+// that the width of an extra border or two does not push the last row onto the
+// next page.
 const sheetBottomMargin = paper.SheetEdge - 4
 
-// isCutOrFolded reports whether the pages of d are cut into ballot papers or
+// isBallotSheetOrNamePlate reports whether the pages of d are cut into ballot papers or
 // folded into name plates. Such pages are printed almost to their edges.
-func isCutOrFolded(d paper.Document) bool {
+func isBallotSheetOrNamePlate(d paper.Document) bool {
 	return hasBlock[paper.Sheet](d) || hasBlock[paper.Plate](d)
 }
 
@@ -24,7 +25,7 @@ func hasBlock[B paper.Block](d paper.Document) bool {
 
 // showsDraftMark reports whether the renderer prints the draft mark on the
 // pages of d. Ballot papers that are cut apart carry their own mark.
-func showsDraftMark(d paper.Document) bool { return d.Draft && !isCutOrFolded(d) }
+func showsDraftMark(d paper.Document) bool { return d.Draft && !isBallotSheetOrNamePlate(d) }
 
 // ballotLayout returns the layout for the ballot paper in the given column and
 // row of s, counted from 0. Its margins cover all of the page except that
@@ -48,9 +49,9 @@ func cutPositions(length float64, parts int) []float64 {
 	return positions
 }
 
-// flattenSheets returns body with each paper.Sheet replaced by the blocks of
-// one of its ballot papers.
-func flattenSheets(body []paper.Block) []paper.Block {
+// withOneBallotPerSheet returns body with each paper.Sheet, a page of identical
+// ballot papers, replaced by the blocks of one ballot paper.
+func withOneBallotPerSheet(body []paper.Block) []paper.Block {
 	var blocks []paper.Block
 	for _, b := range body {
 		if s, ok := b.(paper.Sheet); ok {

@@ -10,7 +10,7 @@ import (
 // order. The title of an annex becomes a heading, and a paper.Sheet is replaced
 // by one of its ballot papers.
 func allBlocks(d paper.Document) []paper.Block {
-	blocks := flattenSheets(d.Body)
+	blocks := withOneBallotPerSheet(d.Body)
 	for _, annex := range d.Annexes {
 		blocks = append(append(blocks, paper.Heading{Level: 1, Text: annex.Title}), annex.Body...)
 	}
@@ -54,7 +54,7 @@ func needsExtraStyles(d paper.Document) bool {
 		case paper.Paragraph:
 			return b.Quote
 		case paper.Item:
-			return !isBullet(b)
+			return !isBulletItem(b)
 		}
 		return false
 	}

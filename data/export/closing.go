@@ -20,12 +20,11 @@ func recipientsBelowSignatures(d paper.Document) bool {
 	return len(d.Receivers) > 0 && !recipientsBesideSignature(d)
 }
 
-// closingRows arranges the closing of d, its signature blocks, into rows of
-// cells. P is the renderer's type for a cell. The recipients are included only
-// if they go beside a single signature. Otherwise a lone signature shares its
-// row with an empty cell, and goes on the right under Decree 30 or on the left
-// in English.
-func closingRows[P any](d paper.Document, signatureCell func(paper.Signature) P, recipients, empty P) [][]P {
+// arrangeSignatureCells arranges the signature blocks of d into rows of cells.
+// P is the renderer's type for a cell. The recipients are included only if they
+// go beside a single signature. Otherwise a lone signature shares its row with
+// an empty cell, and goes on the right in Vietnamese or on the left in English.
+func arrangeSignatureCells[P any](d paper.Document, signatureCell func(paper.Signature) P, recipients, empty P) [][]P {
 	if recipientsBesideSignature(d) {
 		return [][]P{{recipients, signatureCell(d.Signatures[0])}}
 	}
@@ -54,9 +53,9 @@ func signatureRows(signatures []paper.Signature) [][]paper.Signature {
 	return rows
 }
 
-// formatRecipients returns one line per recipient. Under Decree 30, each line
-// starts with a dash and ends with a semicolon, or with a full stop if it is
-// the last.
+// formatRecipients returns one line per recipient. In Vietnamese documents,
+// each line starts with a dash and ends with a semicolon, or with a full stop
+// if it is the last.
 func (t *typography) formatRecipients(recipients []string) []string {
 	marked := make([]string, len(recipients))
 	for i, s := range recipients {
@@ -68,7 +67,7 @@ func (t *typography) formatRecipients(recipients []string) []string {
 		switch {
 		case i < len(recipients)-1:
 			s += ";"
-		case !strings.HasSuffix(s, ".") && !strings.HasSuffix(s, "…"): // as in "Lưu: VT, …"
+		case !strings.HasSuffix(s, ".") && !strings.HasSuffix(s, "…"): // a line may already end with an ellipsis
 			s += "."
 		}
 		marked[i] = t.bullet + s

@@ -48,20 +48,20 @@ func TestDOCX_RecipientPositionDependsOnSignatureCount(t *testing.T) {
 	}
 }
 
-func TestBalancedWidth_KeepsLineCount(t *testing.T) {
+func TestNarrowestWidth_KeepsLineCount(t *testing.T) {
 	t.Parallel()
 	const s = "BAN TỔ CHỨC HỘI NGHỊ TỔNG KẾT CỤM THI ĐUA SỐ 1"
 	lines, widest := timesBold.measureWrapped(s, 12, 195)
 	if lines != 2 {
 		t.Fatalf("%d lines", lines)
 	}
-	narrow := timesBold.balancedWidth(s, 12, 195)
+	narrow := timesBold.narrowestWidthForSameLineCount(s, 12, 195)
 	if n, w := timesBold.measureWrapped(s, 12, narrow+.01); n != 2 || w > widest {
 		t.Errorf("balanced, it is %d lines of %.1f points; %.1f before", n, w, widest)
 	}
 	// A word that is wider than the column counts as exactly the column's
 	// width.
-	if got := timesBold.balancedWidth(strings.Repeat("Ư", 100), 14, 200); got > 200 {
+	if got := timesBold.narrowestWidthForSameLineCount(strings.Repeat("Ư", 100), 14, 200); got > 200 {
 		t.Errorf("a long word is %.1f points wide", got)
 	}
 }

@@ -123,7 +123,7 @@ func TestDOCX_RulesFollowDecree30(t *testing.T) {
 		_, agency := timesBold.measureWrapped(d.Letterhead.Agency, sizeAgency, mmToPoints(left))
 		subject := 0.0
 		for _, s := range d.Subject {
-			subject = max(subject, timesBold.balancedWidth(s, sizeBody, mmToPoints(x.textWidth())))
+			subject = max(subject, timesBold.narrowestWidthForSameLineCount(s, sizeBody, mmToPoints(x.textWidth())))
 		}
 		var lengths []float64
 		columnWidths := []float64{mmToPoints(left), mmToPoints(right), mmToPoints(x.textWidth())}

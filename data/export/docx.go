@@ -67,7 +67,8 @@ type docxPart struct {
 // parts returns the files of the archive in the order in which they are
 // written.
 func (x *docxWriter) parts() []docxPart {
-	partName := x.headerOrFooter()
+	partName := x.pageNumberPartName()
+	partType := officeTypes + "wordprocessingml." + partName
 	parts := []docxPart{
 		{"[Content_Types].xml", "", (*docxWriter).writeContentTypes},
 		{"_rels/.rels", "", (*docxWriter).writePackageRelationships},
@@ -77,8 +78,8 @@ func (x *docxWriter) parts() []docxPart {
 		{"word/_rels/document.xml.rels", "", (*docxWriter).writeDocumentRelationships},
 		{"word/styles.xml", officeTypes + "wordprocessingml.styles", (*docxWriter).writeStyles},
 		{"word/settings.xml", officeTypes + "wordprocessingml.settings", (*docxWriter).writeSettings},
-		{"word/" + partName + "1.xml", officeTypes + "wordprocessingml." + partName, (*docxWriter).writeFirstHeaderFooter},
-		{"word/" + partName + "2.xml", officeTypes + "wordprocessingml." + partName, (*docxWriter).writeLaterHeaderFooter},
+		{"word/" + partName + "1.xml", partType, (*docxWriter).writeFirstPageHeaderFooter},
+		{"word/" + partName + "2.xml", partType, (*docxWriter).writeLaterPagesHeaderFooter},
 	}
 	if x.doc.Logo != nil {
 		writeImage := func(x *docxWriter) { x.writeRaw(string(x.doc.Logo)) }

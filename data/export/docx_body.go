@@ -15,8 +15,8 @@ func (x *docxWriter) writeDocument() {
 	}
 	x.writeLogo()
 	x.writeLetterhead()
-	x.writeColumn(textColumn{x.page.textWidth(), titleLines(x.doc)})
-	x.writeBodyAndClosing()
+	x.writeTextColumn(textColumn{x.page.textWidth(), titleLines(x.doc)})
+	x.writeBodyAndSignatures()
 	for _, annex := range x.doc.Annexes {
 		x.writeAnnex(annex)
 	}
@@ -24,24 +24,25 @@ func (x *docxWriter) writeDocument() {
 	x.writeRaw(`</w:body></w:document>`)
 }
 
-// writeBodyAndClosing writes the body, the signatures and the recipients. If a
-// table must stay with the signatures, everything after it goes into an extra
-// row of that table.
-func (x *docxWriter) writeBodyAndClosing() {
+// writeBodyAndSignatures writes the body, the signatures and the recipients. If
+// a table must stay on the same page as the signatures, everything after it
+// goes into an extra row of that table.
+func (x *docxWriter) writeBodyAndSignatures() {
 	keep := keepWithNextFlags(x.doc)
 	for i, b := range x.doc.Body {
-		if t, ok := b.(paper.Table); ok && keep[i] && x.canHoldClosing(t, x.doc.Body[i+1:]) {
+		if t, ok := b.(paper.Table); ok && keep[i] && x.canHoldSignaturesInLastRow(t, x.doc.Body[i+1:]) {
 			x.writeTable(t, true, x.doc.Body[i+1:]...)
 			return
 		}
 		x.writeBlock(b, keep[i])
 	}
-	x.writeClosing()
+	x.writeSignaturesAndRecipients()
 }
 
-// canHoldClosing reports whether t can take rest and the closing in an extra
-// row. That row cannot split, so rest must be short.
-func (x *docxWriter) canHoldClosing(t paper.Table, rest []paper.Block) bool {
+// canHoldSignaturesInLastRow reports whether an extra row of the table t can
+// hold the blocks rest, the signatures and the recipients. That row cannot
+// split across pages, so rest must be short.
+func (x *docxWriter) canHoldSignaturesInLastRow(t paper.Table, rest []paper.Block) bool {
 	isTall := func(b paper.Block) bool {
 		return x.page.isTallText(plainText(runsOf(b)), x.page.typography.bodySize, mmToTwips(x.page.textWidth()))
 	}
@@ -51,7 +52,7 @@ func (x *docxWriter) canHoldClosing(t paper.Table, rest []paper.Block) bool {
 // writeAnnex writes an annex on a new page.
 func (x *docxWriter) writeAnnex(annex paper.Annex) {
 	x.writePlainParagraph(paragraphProps{style: styleAnnexTitle, newPage: true}, annex.Title)
-	keep := keepFlags(annex.Body, false)
+	keep := keepWithNextFlagsForBlocks(annex.Body, false)
 	for i, b := range annex.Body {
 		x.writeBlock(b, keep[i])
 	}
@@ -66,12 +67,12 @@ func (x *docxWriter) writeBlock(b paper.Block, keepNext bool) {
 	case paper.Paragraph:
 		x.writeParagraph(paragraphProps{style: paragraphStyle(b), keepNext: keepNext}, b.Runs...)
 	case paper.Item:
-		l := x.page.typography.layOutItem(b)
-		ownIndents := !x.page.typography.hasStyleIndents(l)
+		l := x.page.typography.layOutListItem(b)
+		ownIndents := !x.page.typography.matchesListStyleIndents(l)
 		x.writeParagraph(paragraphProps{style: styleItem, keepNext: keepNext, item: &l, itemIndents: ownIndents},
 			b.Runs...)
 	case paper.Table:
-		x.writeTable(b, false) // writeBodyAndClosing handles a table that contains the closing
+		x.writeTable(b, false) // writeBodyAndSignatures handles a table that contains the signatures
 	case paper.Sheet:
 		x.writeBallotSheet(b)
 	case paper.Plate:
@@ -89,8 +90,9 @@ func (x *docxWriter) writeSectionProperties() {
 	if x.page.landscape() {
 		orientation = ` w:orient="landscape"`
 	}
-	x.writeRaw(`<w:sectPr><w:` + x.headerOrFooter() + `Reference w:type="first" r:id="` + firstHeaderFooterID + `"/>`)
-	x.writeRaw(`<w:` + x.headerOrFooter() + `Reference w:type="default" r:id="` + laterHeaderFooterID + `"/>`)
+	part := x.pageNumberPartName()
+	x.writeRaw(`<w:sectPr><w:` + part + `Reference w:type="first" r:id="` + firstHeaderFooterID + `"/>`)
+	x.writeRaw(`<w:` + part + `Reference w:type="default" r:id="` + laterHeaderFooterID + `"/>`)
 	x.writeRawf(`<w:pgSz w:w="%d" w:h="%d"%s/>`, mmToTwips(x.page.width), mmToTwips(x.page.height), orientation)
 	edge := mmToTwips(x.page.typography.headerFooterOffset / x.page.typography.margins.top * x.page.top)
 	x.writeRawf(`<w:pgMar w:top="%d" w:right="%d" w:bottom="%d" w:left="%d" w:header="%d" w:footer="%d" w:gutter="0"/>`,

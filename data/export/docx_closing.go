@@ -2,13 +2,13 @@ package export
 
 import "thuky/meeting/paper"
 
-// writeClosing writes the signatures and the recipients. The recipients go to
+// writeSignaturesAndRecipients writes the signatures and the recipients. The recipients go to
 // the left of a single signature, or below several, as in minutes (NĐ
 // 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.9).
-func (x *docxWriter) writeClosing() {
+func (x *docxWriter) writeSignaturesAndRecipients() {
 	signatureCell := func(s paper.Signature) func() { return func() { x.writeSignature(s) } }
 	emptyCell := func() { x.writePlainParagraph(paragraphProps{style: styleHint, keepNext: true}, "") }
-	rows := closingRows(x.doc, signatureCell, x.writeRecipients, emptyCell)
+	rows := arrangeSignatureCells(x.doc, signatureCell, x.writeRecipients, emptyCell)
 	for i, cells := range rows {
 		x.writeSignatureRow(cells, i < len(rows)-1)
 	}

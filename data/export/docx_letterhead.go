@@ -20,7 +20,7 @@ func (x *docxWriter) writeLetterhead() {
 		return
 	}
 	if len(rows[0]) == 1 {
-		x.writeColumn(rows[0][0])
+		x.writeTextColumn(rows[0][0])
 		return
 	}
 	x.openTable(styleFrame, mapSlice(rows[0], func(c textColumn) int { return mmToTwips(c.width) }))
@@ -28,7 +28,7 @@ func (x *docxWriter) writeLetterhead() {
 		x.openRow(wholeRow, 0)
 		for j, c := range row {
 			x.openCell(mmToTwips(c.width), "")
-			x.writeColumn(c)
+			x.writeTextColumn(c)
 			if i == 0 && j == 0 && x.doc.Letterhead.Agency == "" { // a cell needs a paragraph
 				x.writePlainParagraph(paragraphProps{style: styleAgency}, "")
 			}
@@ -39,19 +39,19 @@ func (x *docxWriter) writeLetterhead() {
 	x.closeTable(true)
 }
 
-// writeColumn writes the lines of c. It balances a line by indenting its
-// paragraph on both sides.
-func (x *docxWriter) writeColumn(c textColumn) {
+// writeTextColumn writes the lines of c. To wrap a centred paragraph into lines
+// of similar length, it indents the paragraph on both sides.
+func (x *docxWriter) writeTextColumn(c textColumn) {
 	maxWidth := mmToPoints(c.width)
 	for _, l := range c.lines {
 		p := paragraphProps{style: l.style, after: int(l.spaceAfter * twipsPerPoint)}
 		if l.style == styleRule {
-			x.writeRule(l.length, maxWidth, p.after)
+			x.writeHorizontalRule(l.length, maxWidth, p.after)
 			continue
 		}
 		if l.balanced {
 			l.text = cleanText(l.text)
-			if widest, wraps := x.page.typography.measureBalanced(l, maxWidth); wraps {
+			if widest, wraps := x.page.typography.measureEvenlyWrapped(l, maxWidth); wraps {
 				side := max(int((maxWidth-widest-widthSlack)/2*twipsPerPoint), 0)
 				p.left, p.right = side, side
 			}

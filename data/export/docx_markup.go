@@ -41,7 +41,7 @@ type paragraphProps struct {
 	after       int         // space below; 0 uses the style's
 	left, right int         // indents
 	item        *itemLayout // the marker of a list item
-	itemIndents bool        // the indents of item replace those of the style
+	itemIndents bool        // use the list item's own indents instead of the style's
 	align       string
 }
 
@@ -103,7 +103,7 @@ func (m wordMLWriter) writeRun(r paper.Run) {
 		return
 	}
 	props := ""
-	if link := linkOf(r); link != "" {
+	if link := safeLinkURL(r); link != "" {
 		m.writeRawf(`<w:hyperlink r:id="%s">`, m.linkIDs[link])
 		defer m.writeRaw(`</w:hyperlink>`)
 		props = `<w:rStyle w:val="` + styleLink + `"/>`
@@ -199,10 +199,10 @@ func (m wordMLWriter) openCell(width int, verticalAlign string) {
 
 func (m wordMLWriter) closeCell() { m.writeRaw("</w:tc>\n") }
 
-// writeRule writes a horizontal rule as a short empty paragraph with a bottom
+// writeHorizontalRule writes a horizontal rule as a short empty paragraph with a bottom
 // border. The rule is length points long, and centred in a column of maxWidth
 // points.
-func (m wordMLWriter) writeRule(length, maxWidth float64, after int) {
+func (m wordMLWriter) writeHorizontalRule(length, maxWidth float64, after int) {
 	side := int((maxWidth - min(length, maxWidth)) / 2 * twipsPerPoint)
 	m.writeParagraph(paragraphProps{style: styleRule, keepNext: true, after: after, left: side, right: side})
 }

@@ -63,8 +63,8 @@ func (x *docxWriter) writeDocumentRelationships() {
 	relationships := []relationship{
 		{"rId1", officeRelations + "/styles", "styles.xml"},
 		{"rId2", officeRelations + "/settings", "settings.xml"},
-		{firstHeaderFooterID, officeRelations + "/" + x.headerOrFooter(), x.headerOrFooter() + "1.xml"},
-		{laterHeaderFooterID, officeRelations + "/" + x.headerOrFooter(), x.headerOrFooter() + "2.xml"},
+		{firstHeaderFooterID, officeRelations + "/" + x.pageNumberPartName(), x.pageNumberPartName() + "1.xml"},
+		{laterHeaderFooterID, officeRelations + "/" + x.pageNumberPartName(), x.pageNumberPartName() + "2.xml"},
 	}
 	if x.doc.Logo != nil {
 		relationships = append(relationships, relationship{logoID, officeRelations + "/image", "media/logo.png"})
@@ -115,9 +115,9 @@ func (x *docxWriter) writeSettings() {
 	x.writeRawf(`<w:listSeparator w:val="%s"/></w:settings>`, x.page.typography.listSeparator)
 }
 
-// headerOrFooter returns Word's name for the part with the page number:
+// pageNumberPartName returns Word's name for the part with the page number:
 // "header" or "footer".
-func (x *docxWriter) headerOrFooter() string {
+func (x *docxWriter) pageNumberPartName() string {
 	return strings.ToLower(x.page.typography.headerFooterStyle)
 }
 
@@ -126,7 +126,7 @@ func (x *docxWriter) headerOrFooter() string {
 // otherwise displace the body.
 func (x *docxWriter) openHeaderFooter() {
 	style := x.page.typography.headerFooterStyle
-	if isCutOrFolded(x.doc) {
+	if isBallotSheetOrNamePlate(x.doc) {
 		style = styleEnd
 	}
 	x.writeRawf(`<w:%s %s><w:p><w:pPr><w:pStyle w:val="%s"/></w:pPr>`,
@@ -140,9 +140,9 @@ func (x *docxWriter) closeHeaderFooter() {
 // headerFooterTags maps the header and footer styles to their root elements.
 var headerFooterTags = map[string]string{styleHeader: "hdr", styleFooter: "ftr"}
 
-func (x *docxWriter) writeFirstHeaderFooter() { x.writeHeaderFooter(headerFooterOf(x.doc, true)) }
+func (x *docxWriter) writeFirstPageHeaderFooter() { x.writeHeaderFooter(headerFooterOf(x.doc, true)) }
 
-func (x *docxWriter) writeLaterHeaderFooter() { x.writeHeaderFooter(headerFooterOf(x.doc, false)) }
+func (x *docxWriter) writeLaterPagesHeaderFooter() { x.writeHeaderFooter(headerFooterOf(x.doc, false)) }
 
 // writeHeaderFooter writes a header or footer. The first tab moves to the
 // centre of the page, and the second to the right margin.

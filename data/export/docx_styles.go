@@ -71,7 +71,7 @@ func (x *docxWriter) writeStyle(s style, custom string) {
 	case s.rightIndent > 0:
 		x.writeRawf(`<w:ind w:right="%d"/>`, s.rightIndent*twipsPerPoint)
 	case s.hanging:
-		x.writeItemIndents(x.page.typography.layOutItem(paper.Item{}))
+		x.writeItemIndents(x.page.typography.layOutListItem(paper.Item{}))
 	case s.inset > 0:
 		x.writeRawf(`<w:ind w:left="%d" w:right="%[1]d"/>`, s.inset*twipsPerPoint)
 	}
@@ -128,7 +128,8 @@ func (x *docxWriter) writeBorder(kind string) {
 
 // writeTableStyles writes the default table style, the grid style for tables
 // with borders, and the frame style for side-by-side layout. A frame has no
-// borders, and no cell margins because the nation's name needs the full width.
+// borders, and no cell margins because the country's name in a Vietnamese
+// letterhead needs the full width.
 func (x *docxWriter) writeTableStyles() {
 	const open = `<w:style w:type="table"%s w:styleId="%s"><w:name w:val="%s"/>` +
 		`<w:basedOn w:val="TableNormal"/><w:tblPr>`

@@ -3,9 +3,9 @@ package export
 import "thuky/meeting/paper"
 
 // writeTable writes a full-width table with borders, and repeats its header row
-// on every page. If withClosing is true, it puts rest and the closing in an
-// extra last row, because LibreOffice can keep a row with the next row but not
-// with text after the table.
+// on every page. If withClosing is true, it puts the blocks rest, the
+// signatures and the recipients in an extra last row, because LibreOffice can
+// keep a row with the next row but not with text after the table.
 func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.Block) {
 	if t.Caption != "" {
 		x.writePlainParagraph(paragraphProps{style: styleCaption}, t.Caption)
@@ -32,7 +32,7 @@ func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.B
 	if !t.NoHeader {
 		writeRow(columnTitles(t), head, headerRow, 0, false) // the style sets keepNext
 	}
-	keep := rowKeepFlags(t, x.page, withClosing)
+	keep := rowKeepWithNextFlags(t, x.page, withClosing)
 	for n, row := range t.Rows {
 		writeRow(row, cell, wholeRow, rowHeight(t.Tall, cell.size), keep[n])
 	}
@@ -42,7 +42,7 @@ func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.B
 			for _, b := range rest {
 				x.writeBlock(b, true)
 			}
-			x.writeClosing()
+			x.writeSignaturesAndRecipients()
 		})
 		x.closeFinalTable()
 	} else {

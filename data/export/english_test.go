@@ -176,7 +176,7 @@ func TestEnglishDocuments_UseA4OrLetter(t *testing.T) {
 		size, margins := section.findFirst("pgSz"), section.findFirst("pgMar")
 		checkRange(t, d.File+".docx: width, mm", millimetreAttr(t, size, "w"), width-.05, width+.05)
 		checkRange(t, d.File+".docx: height, mm", millimetreAttr(t, size, "h"), height-.05, height+.05)
-		if !isCutOrFolded(d) {
+		if !isBallotSheetOrNamePlate(d) {
 			for _, side := range []string{"top", "right", "bottom", "left"} {
 				checkRange(t, d.File+".docx: margin, mm", millimetreAttr(t, margins, side), 24.95, 25.05)
 			}

@@ -159,7 +159,7 @@ func onlyJSON(formats []string) bool {
 
 // writeDocument writes d to a folder in each selected format.
 func (o Office) writeDocument(to *exportFolder, d paper.Document, want []string) error {
-	if d.Letterhead.Agency != "" && !isCutOrFolded(d) {
+	if d.Letterhead.Agency != "" && !isBallotSheetOrNamePlate(d) {
 		d.Logo = o.Logo
 	}
 	d = fitToPages(d)

@@ -110,11 +110,11 @@ func writeFile(dir, name string, render func(io.Writer) error, rename func(from,
 	if err != nil {
 		return "", &FileError{Step: "name", Path: dir, Err: err}
 	}
-	return writeFileAs(dir, safeName, render, rename)
+	return writeFileWithExactName(dir, safeName, render, rename)
 }
 
-// writeFileAs is like writeFile, but it does not sanitise the name.
-func writeFileAs(
+// writeFileWithExactName is like writeFile, but it does not sanitise the name.
+func writeFileWithExactName(
 	dir, safeName string, render func(io.Writer) error, rename func(from, to string) error,
 ) (string, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {

@@ -6,8 +6,8 @@ import "thuky/meeting/paper"
 // page, and in smaller type if that saves a page.
 func fitToPages(d paper.Document) paper.Document { return fitToOnePage(fitTables(d)) }
 
-// fitToOnePage returns d in its compact typography if that saves a second page,
-// and d unchanged otherwise. The PDF layout decides for all formats. It uses
+// fitToOnePage returns d in smaller type if that saves a second page, and d
+// unchanged otherwise. It measures the PDF layout, whatever the format. It uses
 // only the built-in fonts, so that a DOCX is the same on every computer.
 // Annexes do not count, because each starts a new page anyway.
 func fitToOnePage(d paper.Document) paper.Document {
@@ -18,7 +18,7 @@ func fitToOnePage(d paper.Document) paper.Document {
 			size += len(t.Rows)
 		}
 	}
-	if size > maxSize || isCutOrFolded(d) || checkDocument(d) != nil || fitsOnOnePage(d) {
+	if size > maxSize || isBallotSheetOrNamePlate(d) || checkDocument(d) != nil || fitsOnOnePage(d) {
 		return d
 	}
 	small := d
@@ -58,7 +58,7 @@ func fitsOnOnePage(d paper.Document) bool {
 
 // compactTypography returns t with text one point smaller, tables two points
 // smaller, and less space around the title and for signatures. Vietnamese body
-// text stays within the sizes that Decree 30 allows.
+// text stays within the sizes that the law prescribes (NĐ 30/2020/NĐ-CP).
 func compactTypography(t typography) typography {
 	t.bodySize--
 	t.builtInStyles, t.customStyles = mapSlice(t.builtInStyles, compactStyle), mapSlice(t.customStyles, compactStyle)

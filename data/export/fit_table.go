@@ -14,7 +14,7 @@ func fitTables(d paper.Document) paper.Document {
 	page := pageLayoutOf(d)
 	fit := func(blocks []paper.Block) (fitted []paper.Block) {
 		for _, b := range blocks {
-			if t, ok := b.(paper.Table); ok && page.needsFitting(t) {
+			if t, ok := b.(paper.Table); ok && page.needsColumnFitting(t) {
 				fitted = append(fitted, page.fitTable(t)...)
 			} else {
 				fitted = append(fitted, b)
@@ -30,9 +30,9 @@ func fitTables(d paper.Document) paper.Document {
 	return d
 }
 
-// needsFitting reports whether t is a well-formed table that has no column
+// needsColumnFitting reports whether t is a well-formed table that has no column
 // widths, or has a column that is too narrow for one letter.
-func (p pageLayout) needsFitting(t paper.Table) bool {
+func (p pageLayout) needsColumnFitting(t paper.Table) bool {
 	const narrowest = 2*cellPaddingX + minFontSize
 	isRagged := func(row []string) bool { return len(row) != len(t.Columns) }
 	if len(t.Columns) == 0 || slices.ContainsFunc(t.Rows, isRagged) {
@@ -50,13 +50,13 @@ func (p pageLayout) fitTable(t paper.Table) (parts []paper.Block) {
 	for next := 1; next < len(t.Columns) || parts == nil; {
 		chosen := []int{0}
 		for ; next < len(t.Columns); next++ {
-			if _, fits := p.shareWidth(extents, append(chosen, next)); !fits {
+			if _, fits := p.distributeColumnWidths(extents, append(chosen, next)); !fits {
 				break
 			}
 			chosen = append(chosen, next)
 		}
 		part := selectColumns(t, chosen)
-		widths, _ := p.shareWidth(extents, chosen)
+		widths, _ := p.distributeColumnWidths(extents, chosen)
 		for i, width := range widths {
 			part.Columns[i].Width = int(math.Round(width * twipsPerPoint))
 		}
@@ -108,17 +108,17 @@ func measureColumns(t paper.Table) []columnExtent {
 	return extents
 }
 
-// shareWidth divides the width of the page among the chosen columns, in points,
+// distributeColumnWidths divides the width of the page among the chosen columns, in points,
 // and reports whether their words fit. Each column gets the width of its longest
 // word. The rest goes to the columns whose cells would wrap. A word wider than a
 // quarter of the page, such as a web address, may be broken, so two columns
 // always fit.
-func (p pageLayout) shareWidth(extents []columnExtent, chosen []int) (widths []float64, fits bool) {
+func (p pageLayout) distributeColumnWidths(extents []columnExtent, chosen []int) (widths []float64, fits bool) {
 	const margin = 2*cellPaddingX + widthSlack
 	_, cell := p.tableStyles(paper.Table{Columns: make([]paper.Column, len(chosen))})
 	size, total := float64(cell.size), mmToPoints(p.textWidth())
 	var (
-		wanted        []float64 // the further width at which no cell would wrap
+		wanted        []float64 // the extra width that each column needs so that no cell wraps
 		spare, demand = total, 0.0
 	)
 	for _, i := range chosen {

@@ -129,5 +129,5 @@ func (f *exportFolder) saveManifest() {
 		return
 	}
 	encode := func(w io.Writer) error { return json.NewEncoder(w).Encode(f.checksums) }
-	_, _ = writeFileAs(f.dir, manifestName, encode, disk.Rename)
+	_, _ = writeFileWithExactName(f.dir, manifestName, encode, disk.Rename)
 }

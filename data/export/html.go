@@ -100,7 +100,7 @@ func (h htmlWriter) writeDocument(d paper.Document) {
 	h.writeLetterhead(letterheadRows(d))
 	h.writeLines(titleLines(d))
 	h.writeBody(d.Body)
-	h.writeClosing(d)
+	h.writeSignaturesAndRecipients(d)
 	for _, annex := range d.Annexes {
 		h.writeAnnex(annex)
 	}
@@ -221,18 +221,18 @@ func (h htmlWriter) writeParagraph(p paper.Paragraph) {
 // writeItem writes a list item. Its marker is text, because a CSS list marker
 // would be lost when the text is copied.
 func (h htmlWriter) writeItem(it paper.Item) {
-	l := h.typography.layOutItem(it)
+	l := h.typography.layOutListItem(it)
 	h.writeRaw("<li")
-	if level := itemLevel(it); level > 1 {
+	if level := listItemLevel(it); level > 1 {
 		h.writeRawf(` aria-level="%d"`, level)
 	}
-	if !h.typography.hasStyleIndents(l) {
+	if !h.typography.matchesListStyleIndents(l) {
 		h.writeRawf(` style="padding-left:%.1fpt;text-indent:%.1fpt"`, l.left, l.firstLine)
 	}
 	h.writeRaw(">")
 	if l.tabbed {
 		h.writeRawf(`<span class="marker" style="min-width:%.1fpt">`, -l.firstLine)
-		h.writeEscaped(l.prefix())
+		h.writeEscaped(l.markerWithSpace())
 		h.writeRaw("</span>")
 	} else {
 		h.writeEscaped(l.marker)
@@ -247,7 +247,7 @@ func (h htmlWriter) writeRuns(runs []paper.Run) {
 			continue
 		}
 		open, closing := emphasisTags(r)
-		if link := linkOf(r); link != "" {
+		if link := safeLinkURL(r); link != "" {
 			open, closing = `<a href="`+html.EscapeString(link)+`">`+open, closing+"</a>"
 		}
 		h.writeRaw(open)

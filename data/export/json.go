@@ -89,7 +89,7 @@ type EntryData struct {
 	Key     meeting.EntryKey  `json:"key"`
 	Section meeting.SectionID `json:"section"` // head, item/ID, other, conclusions, decisions, end, annexes
 	Kind    string            `json:"kind"`    // text, recorded, heading
-	Text    string            `json:"text"`    // her text or own words, with their markup; empty if there are none
+	Text    string            `json:"text"`    // the secretary's text or rewording, with its markup; may be empty
 	Printed bool              `json:"printed"` // the minutes contain the entry
 }
 
@@ -108,7 +108,7 @@ type UnitData struct {
 	Representative meeting.Person  `json:"representative"`
 	Status         string          `json:"status"`     // unmarked, present, excused, absent, left
 	Substitute     *meeting.Person `json:"substitute"` // attended in place of the representative
-	Authority      string          `json:"authority"`  // the substitute's authorisation
+	Authority      string          `json:"authority"`  // the document that authorises the substitute
 	Arrived        *time.Time      `json:"arrived"`
 	Late           bool            `json:"late"`
 	Moves          []MoveData      `json:"moves"` // every change of status, in the order recorded
@@ -325,7 +325,7 @@ type RoundData struct {
 	Candidates []CandidateData `json:"candidates"`
 	Nobody     meeting.Nobody  `json:"nobody,omitempty"` // set if the last candidate is an option to elect nobody
 	Declined   []DeclineData   `json:"declined,omitempty"`
-	Members    int             `json:"members"` // this and the next two are counted when the vote opens
+	Members    int             `json:"members"` // counted when the vote opens, as are Present and Written
 	Present    int             `json:"present"`
 	Written    int             `json:"written"` // absent members who vote in writing
 	Issued     *int            `json:"issued"`  // number of ballot papers issued

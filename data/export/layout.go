@@ -26,9 +26,9 @@ type textColumn struct {
 	lines []styledLine
 }
 
-// balancedLine returns a slice with one balanced line of text, or nil if text
-// is empty.
-func balancedLine(style, text string) []styledLine {
+// evenlyWrappedLine returns a slice with one centred paragraph that wraps into
+// lines of similar length, or nil if text is empty.
+func evenlyWrappedLine(style, text string) []styledLine {
 	if text == "" {
 		return nil
 	}
@@ -36,29 +36,32 @@ func balancedLine(style, text string) []styledLine {
 }
 
 // letterheadRows returns the letterhead of d as rows of columns, or nil if d
-// has none. Under Decree 30 (NĐ 30/2020/NĐ-CP, Phụ lục I), the first row has
-// the issuing agency on the left and the nation's name on the right. The second
-// has the document number, and the place and date. English letterheads have one
-// column.
+// has none. In Vietnamese documents (NĐ 30/2020/NĐ-CP, Phụ lục I), the first
+// row has the issuing agency on the left and the country's name on the right.
+// The second has the document number, and the place and date. English
+// letterheads have one column.
 func letterheadRows(d paper.Document) [][]textColumn {
 	h, p := d.Letterhead, pageLayoutOf(d)
 	if h == (paper.Letterhead{}) {
 		return nil
 	}
-	superior, agency := balancedLine(styleSuperior, h.Superior), balancedLine(styleAgency, h.Agency)
+	superior, agency := evenlyWrappedLine(styleSuperior, h.Superior), evenlyWrappedLine(styleAgency, h.Agency)
 	if !p.typography.followsDecree30 {
-		number, date := balancedLine(styleNumber, h.Number), balancedLine(stylePlaceDate, h.PlaceDate)
+		number, date := evenlyWrappedLine(styleNumber, h.Number), evenlyWrappedLine(stylePlaceDate, h.PlaceDate)
 		lines := slices.Concat(superior, agency, number, date)
 		return [][]textColumn{{{p.textWidth(), lines}}}
 	}
 	left, right := p.letterheadWidths()
 	if agency != nil {
-		agency = append(agency, p.ruleBelow(agency, left, ruleFraction))
+		agency = append(agency, p.horizontalRuleBelow(agency, left, ruleFraction))
 	}
-	mottoLines := balancedLine(styleMotto, nationalMotto)
-	mottoLines = append(mottoLines, p.ruleBelow(mottoLines, right, 1))
+	mottoLines := evenlyWrappedLine(styleMotto, nationalMotto)
+	mottoLines = append(mottoLines, p.horizontalRuleBelow(mottoLines, right, 1))
 	rows := [][]textColumn{
-		{{left, append(superior, agency...)}, {right, append(balancedLine(styleNation, nationName), mottoLines...)}},
+		{
+			{left, append(superior, agency...)},
+			{right, append(evenlyWrappedLine(styleNation, nationName), mottoLines...)},
+		},
 	}
 	if h.Number != "" || h.PlaceDate != "" {
 		number := styledLine{style: styleNumber, text: h.Number}
@@ -74,11 +77,12 @@ func titleLines(d paper.Document) []styledLine {
 	subject := mapSlice(d.Subject, func(s string) styledLine {
 		return styledLine{style: styleSubject, text: s, balanced: true}
 	})
-	lines := append(balancedLine(styleTitle, d.Heading), subject...)
+	lines := append(evenlyWrappedLine(styleTitle, d.Heading), subject...)
 	// Separate the title from the body with a rule, or with a gap if there is
 	// nothing to underline.
 	const spaceBelow = 12
-	if rule := p.ruleBelow(subject, p.textWidth(), ruleFraction); rule.length > 0 && p.typography.followsDecree30 {
+	rule := p.horizontalRuleBelow(subject, p.textWidth(), ruleFraction)
+	if rule.length > 0 && p.typography.followsDecree30 {
 		rule.spaceAfter = spaceBelow
 		lines = append(lines, rule)
 	} else if d.Heading != "" {
@@ -90,12 +94,13 @@ func titleLines(d paper.Document) []styledLine {
 	return lines
 }
 
-// ruleBelow returns a rule whose length is the given fraction of the widest of
-// lines, when they are wrapped in a column of width millimetres.
-func (p pageLayout) ruleBelow(lines []styledLine, width, fraction float64) styledLine {
+// horizontalRuleBelow returns a horizontal line to draw below lines. Its length
+// is the given fraction of the widest of them, when they are wrapped in a
+// column of width millimetres.
+func (p pageLayout) horizontalRuleBelow(lines []styledLine, width, fraction float64) styledLine {
 	rule := styledLine{style: styleRule}
 	for _, l := range lines {
-		widest, _ := p.typography.measureBalanced(l, mmToPoints(width))
+		widest, _ := p.typography.measureEvenlyWrapped(l, mmToPoints(width))
 		rule.length = max(rule.length, fraction*widest)
 	}
 	return rule
@@ -109,12 +114,13 @@ const columnPadding = 4.0
 // processor may set it slightly wider than this package measures it.
 const widthSlack = 2.0
 
-// measureBalanced returns the width of l when it is balanced in a column of
-// maxWidth points, and whether it wraps there.
-func (t *typography) measureBalanced(l styledLine, maxWidth float64) (widest float64, wraps bool) {
+// measureEvenlyWrapped returns the width of l when it is wrapped into lines of
+// similar length in a column of maxWidth points, and whether it needs more than
+// one line.
+func (t *typography) measureEvenlyWrapped(l styledLine, maxWidth float64) (widest float64, wraps bool) {
 	s, text := t.style(l.style), cleanText(l.text)
 	count, _ := s.fontMetrics().measureWrapped(text, float64(s.size), maxWidth-2*columnPadding)
-	return s.fontMetrics().balancedWidth(text, float64(s.size), maxWidth-2*columnPadding), count > 1
+	return s.fontMetrics().narrowestWidthForSameLineCount(text, float64(s.size), maxWidth-2*columnPadding), count > 1
 }
 
 // signatureLines returns the lines of a signature block: the signer's office, a
@@ -161,15 +167,15 @@ type headerFooter struct {
 }
 
 // headerFooterOf returns the header or footer for the first page of d, or for
-// its later pages. Under Decree 30, page numbers start on the second page.
-// Every English page shows the organisation, the page number and the page
+// its later pages. In Vietnamese documents, page numbers start on the second
+// page. Every English page shows the organisation, the page number and the page
 // count.
 func headerFooterOf(d paper.Document, first bool) headerFooter {
 	p, content := pageLayoutOf(d), headerFooter{numbered: !d.Unpaged && !first, draftAlign: paper.Right}
 	if showsDraftMark(d) && !first {
 		content.draft = p.typography.draftMark
 	}
-	if p.typography.followsDecree30 || d.Unpaged || isCutOrFolded(d) {
+	if p.typography.followsDecree30 || d.Unpaged || isBallotSheetOrNamePlate(d) {
 		return content
 	}
 	content.numbered, content.totalSeparator, content.draftAlign = true, " of ", paper.Center

@@ -8,10 +8,11 @@ import (
 	"thuky/meeting/paper"
 )
 
-// linkOf returns the address that r leads to, in ASCII and without characters
-// that would end it in any format. It returns "" unless the address is a valid
-// http or https URL, so that a document cannot open files or run scripts.
-func linkOf(r paper.Run) string {
+// safeLinkURL returns the URL that r links to, with non-ASCII characters and
+// those that could end a URL in any export format percent-encoded. It returns
+// "" unless the URL is a valid http or https one, so that a document cannot
+// open files or run scripts.
+func safeLinkURL(r paper.Run) string {
 	if r.Link == "" || r.Text == "" {
 		return ""
 	}
@@ -39,7 +40,7 @@ func documentLinks(d paper.Document) (links []string) {
 	seen := map[string]bool{"": true}
 	for _, b := range allBlocks(d) {
 		for _, r := range runsOf(b) {
-			if link := linkOf(r); !seen[link] {
+			if link := safeLinkURL(r); !seen[link] {
 				seen[link], links = true, append(links, link)
 			}
 		}

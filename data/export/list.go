@@ -18,28 +18,31 @@ const (
 // points.
 type itemLayout struct {
 	marker    string  // includes the space before the text, unless tabbed is set
-	tabbed    bool    // the text starts at left, whatever the width of the marker
+	tabbed    bool    // the text starts at the indent left, whatever the width of the marker
 	left      float64 // indent of the lines after the first
 	firstLine float64 // indent of the first line from left; negative if it hangs
 }
 
-// itemLevel returns the level of it, from 1 to markup.MaxLevel.
-func itemLevel(it paper.Item) int { return min(max(it.Level, 1), markup.MaxLevel) }
+// listItemLevel returns the nesting level of a list item, from 1 to
+// markup.MaxLevel.
+func listItemLevel(it paper.Item) int { return min(max(it.Level, 1), markup.MaxLevel) }
 
-// itemMarker returns the marker of it as clean text on one line.
-func itemMarker(it paper.Item) string { return strings.TrimSpace(oneLine(it.Marker)) }
+// listItemMarker returns the bullet or number of a list item, as clean text on
+// one line.
+func listItemMarker(it paper.Item) string { return strings.TrimSpace(oneLine(it.Marker)) }
 
-// isBullet reports whether it has no number or letter.
-func isBullet(it paper.Item) bool {
-	marker := itemMarker(it)
+// isBulletItem reports whether a list item has a bullet, as opposed to a number
+// or letter.
+func isBulletItem(it paper.Item) bool {
+	marker := listItemMarker(it)
 	return marker == "" || markup.Marker(marker).IsBullet()
 }
 
-// layOutItem returns the layout of it. In English, the marker hangs to the left
-// of the text. Under Decree 30, an item is set like a paragraph, so only the
-// indent of its first line shows its level.
-func (t *typography) layOutItem(it paper.Item) itemLayout {
-	marker, level := itemMarker(it), itemLevel(it)
+// layOutListItem returns the marker and indents of a list item. In English, the
+// marker hangs to the left of the text. In Vietnamese, an item is set like a
+// paragraph, so only the indent of its first line shows its level.
+func (t *typography) layOutListItem(it paper.Item) itemLayout {
+	marker, level := listItemMarker(it), listItemLevel(it)
 	indent := float64(level-1) * listStep
 	if t.followsDecree30 {
 		l := itemLayout{marker: t.bullet, firstLine: mmToPoints(firstLineIndent) + indent*3/4}
@@ -48,8 +51,8 @@ func (t *typography) layOutItem(it paper.Item) itemLayout {
 		}
 		return l
 	}
-	width := func(s string) float64 { return faceOf(paper.Run{}).width(s, float64(t.style(styleItem).size)) }
-	if !isBullet(it) {
+	width := func(s string) float64 { return fontFaceForRun(paper.Run{}).width(s, float64(t.style(styleItem).size)) }
+	if !isBulletItem(it) {
 		const widest = 4 * listStep // a longer marker pushes its text along
 		hang := max(listStep, math.Ceil(width(marker)+markerGap))
 		if hang > widest {
@@ -64,15 +67,15 @@ func (t *typography) layOutItem(it paper.Item) itemLayout {
 	return itemLayout{marker: marker, left: indent + width(marker), firstLine: -width(marker)}
 }
 
-// hasStyleIndents reports whether the list item style already has the indents
-// of l.
-func (t *typography) hasStyleIndents(l itemLayout) bool {
-	plain := t.layOutItem(paper.Item{})
+// matchesListStyleIndents reports whether the paragraph style for list items
+// already has the indents of l.
+func (t *typography) matchesListStyleIndents(l itemLayout) bool {
+	plain := t.layOutListItem(paper.Item{})
 	return l.left == plain.left && l.firstLine == plain.firstLine
 }
 
-// prefix returns the marker followed by a space.
-func (l itemLayout) prefix() string {
+// markerWithSpace returns the marker followed by a space.
+func (l itemLayout) markerWithSpace() string {
 	if l.tabbed {
 		return l.marker + " "
 	}

@@ -39,7 +39,7 @@ func (m markdownWriter) writeDocument(d paper.Document) {
 	m.writeLetterhead(letterheadRows(d))
 	m.writeLines(titleLines(d))
 	m.writeBody(d.Body)
-	m.writeClosing(d)
+	m.writeSignaturesAndRecipients(d)
 	for _, annex := range d.Annexes {
 		m.writeBlock(paper.Break{})
 		m.writeBlock(paper.Heading{Level: 1, Text: annex.Title})
@@ -50,12 +50,12 @@ func (m markdownWriter) writeDocument(d paper.Document) {
 // writeBody writes blocks. It groups consecutive items into one list, and
 // consecutive quotations into one.
 func (m markdownWriter) writeBody(blocks []paper.Block) {
-	number := 0 // of the last paragraph or item, if Markdown would count on from it
+	number := 0 // list number of the previous block, which Markdown would continue; 0 if none
 	for len(blocks) > 0 {
 		n := 1
 		switch b := blocks[0].(type) {
 		case paper.Item:
-			n = listLength(blocks)
+			n = countBlocksInList(blocks)
 			number = m.writeList(blocks[:n], number)
 			m.writeRaw("\n")
 		case paper.Paragraph:
@@ -165,10 +165,10 @@ func (m markdownWriter) writeTable(t paper.Table) {
 	m.writeRaw("\n")
 }
 
-// writeClosing writes each row of signatures as a table, with the offices and
+// writeSignaturesAndRecipients writes each row of signatures as a table, with the offices and
 // hints in its header and the names below. The recipients come first if the
 // printed document has them on the left.
-func (m markdownWriter) writeClosing(d paper.Document) {
+func (m markdownWriter) writeSignaturesAndRecipients(d paper.Document) {
 	if recipientsBesideSignature(d) {
 		m.writeRecipients(d)
 	}

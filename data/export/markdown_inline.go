@@ -82,7 +82,8 @@ func runsToMarkdown(runs []paper.Run) string {
 		}
 		b.WriteString(escapeMarkdown(after))
 	}
-	// Brackets in text are escaped, so this is a link that would become an image.
+	// Brackets in text are escaped, so "![" can only be a "!" before a link.
+	// Markdown would read that as an image.
 	return strings.ReplaceAll(b.String(), "![", `\![`)
 }
 
@@ -101,12 +102,12 @@ func linkMarkdown(text, address string) string {
 	return "[" + escapeMarkdown(text) + "](" + addressEscape.Replace(address) + ")"
 }
 
-// mergeRuns joins adjacent runs of the same style, drops empty runs, and
-// replaces each Link by the result of linkOf.
+// mergeRuns joins adjacent runs of the same style and drops empty runs. It also
+// replaces each Link with its safe form; see safeLinkURL.
 func mergeRuns(runs []paper.Run) []paper.Run {
 	var merged []paper.Run
 	for _, r := range runs {
-		r.Text, r.Link = cleanText(r.Text), linkOf(r)
+		r.Text, r.Link = cleanText(r.Text), safeLinkURL(r)
 		if r.Text == "" {
 			continue
 		}

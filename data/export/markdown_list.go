@@ -9,14 +9,14 @@ import (
 	"thuky/meeting/paper"
 )
 
-// listLength returns the number of blocks in the list that starts with the item
+// countBlocksInList returns the number of blocks in the list that starts with the item
 // blocks[0]. The list includes any tables and quotations that are followed by a
 // nested item, which would otherwise lose its parent.
-func listLength(blocks []paper.Block) (n int) {
+func countBlocksInList(blocks []paper.Block) (n int) {
 	for i, b := range blocks {
 		_, isTable := b.(paper.Table)
 		it, isItem := b.(paper.Item)
-		continues := i == n || itemLevel(it) > 1
+		continues := i == n || listItemLevel(it) > 1
 		switch {
 		case isItem && continues:
 			n = i + 1
@@ -38,12 +38,13 @@ type listNode struct {
 	nested []paper.Block
 }
 
-// listNodes groups the blocks of a list under its outermost items.
-func listNodes(blocks []paper.Block) (nodes []listNode) {
+// groupByTopLevelItem returns a node for each outermost item of a list, with
+// the blocks that are nested below it.
+func groupByTopLevelItem(blocks []paper.Block) (nodes []listNode) {
 	for _, b := range blocks {
 		it, isItem := b.(paper.Item)
 		last := len(nodes) - 1
-		if last >= 0 && (!isItem || itemLevel(it) > itemLevel(nodes[last].item)) {
+		if last >= 0 && (!isItem || listItemLevel(it) > listItemLevel(nodes[last].item)) {
 			nodes[last].nested = append(nodes[last].nested, b)
 		} else {
 			nodes = append(nodes, listNode{item: it})
@@ -55,11 +56,12 @@ func listNodes(blocks []paper.Block) (nodes []listNode) {
 // markdownNumber matches the markers that Markdown shows unchanged.
 var markdownNumber = lazy.Regexp(`^(?:0|[1-9]\d{0,8})\.$`)
 
-// numberRange returns the first and last numbers of nodes. It reports whether
-// Markdown, which counts on from the first, would give each node its own number.
-func numberRange(nodes []listNode) (first, last int, ok bool) {
+// consecutiveNumberRange returns the first and last numbers of a list's items.
+// It reports whether the numbers are consecutive, so that Markdown, which
+// renumbers from the first, would show them unchanged.
+func consecutiveNumberRange(nodes []listNode) (first, last int, ok bool) {
 	for i, node := range nodes {
-		marker := itemMarker(node.item)
+		marker := listItemMarker(node.item)
 		last, _ = strconv.Atoi(strings.TrimSuffix(marker, "."))
 		if i == 0 {
 			first = last
@@ -73,35 +75,35 @@ func numberRange(nodes []listNode) (first, last int, ok bool) {
 
 // writeList writes a list without the blank line that ends it. Markdown
 // renumbers lists and has no letters, so unless the numbers are consecutive,
-// they become the first word of a bulleted item.
+// each number becomes the first word of a bulleted item.
 //
-// previous is the number of the paragraph before the list, or 0. Markdown would
-// count on from it. writeList returns the corresponding number of its own last
-// item.
+// previous is the list number of the paragraph before the list, from which
+// Markdown would continue, or 0. writeList returns the number from which
+// Markdown would continue after this list.
 func (m markdownWriter) writeList(blocks []paper.Block, previous int) int {
-	nodes := listNodes(blocks)
-	first, last, numbered := numberRange(nodes)
+	nodes := groupByTopLevelItem(blocks)
+	first, last, numbered := consecutiveNumberRange(nodes)
 	if previous != 0 && first != previous+1 {
 		last, numbered = 0, false
 	}
 	for _, node := range nodes {
-		marker, runs := itemMarker(node.item), node.item.Runs
+		marker, runs := listItemMarker(node.item), node.item.Runs
 		switch {
 		case numbered, marker == "+", marker == "*":
-		case isBullet(node.item):
+		case isBulletItem(node.item):
 			marker = "-"
 		default:
 			marker, runs = "-", append([]paper.Run{{Text: marker + " "}}, runs...)
 		}
 		indent := strings.Repeat(" ", len(marker)+1)
 		m.writeRaw(marker + " " + withHardBreaks(runsToMarkdown(runs), indent) + "\n")
-		m.writeNested(node.nested, indent)
+		m.writeBlocksUnderListItem(node.nested, indent)
 	}
 	return last
 }
 
-// writeNested writes the blocks below a list item, each line after indent.
-func (m markdownWriter) writeNested(blocks []paper.Block, indent string) {
+// writeBlocksUnderListItem writes the blocks below a list item, each line after indent.
+func (m markdownWriter) writeBlocksUnderListItem(blocks []paper.Block, indent string) {
 	if len(blocks) == 0 {
 		return
 	}

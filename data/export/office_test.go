@@ -139,7 +139,7 @@ func TestPDF_StrandsNoSignatureOrHeading(t *testing.T) {
 			}
 		}
 	}
-	for _, d := range mapSlice(slices.DeleteFunc(documents, isCutOrFolded), fitToOnePage) {
+	for _, d := range mapSlice(slices.DeleteFunc(documents, isBallotSheetOrNamePlate), fitToOnePage) {
 		pages := pageBodies(t, d, pdfFile(t, d))
 		if words := mapSlice(Pages(d), withoutSpaces); !slices.Equal(words, pages) {
 			t.Errorf("the pages of %s are\n%q\nnot\n%q", d.File, words, pages)

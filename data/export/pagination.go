@@ -16,11 +16,14 @@ import (
 //   - a line for handwriting, and the prompt before it;
 //   - the last two blocks before the signatures, so that nobody signs a page
 //     that only says when the meeting ended.
-func keepWithNextFlags(d paper.Document) []bool { return keepFlags(d.Body, len(d.Signatures) > 0) }
+func keepWithNextFlags(d paper.Document) []bool {
+	return keepWithNextFlagsForBlocks(d.Body, len(d.Signatures) > 0)
+}
 
-// keepFlags is like keepWithNextFlags for any blocks. signed reports whether
-// signatures follow them.
-func keepFlags(blocks []paper.Block, signed bool) []bool {
+// keepWithNextFlagsForBlocks reports, for each of blocks, whether it must be on
+// the same page as the next. signed is true if signatures follow the blocks.
+// See keepWithNextFlags for the rules.
+func keepWithNextFlagsForBlocks(blocks []paper.Block, signed bool) []bool {
 	keep := make([]bool, len(blocks))
 	for i, b := range blocks {
 		if i == len(blocks)-1 {
@@ -34,7 +37,7 @@ func keepFlags(blocks []paper.Block, signed bool) []bool {
 			keep[i] = true
 		case paper.Paragraph:
 			byHand := isHandwritingLine(b.Runs) || isHandwritingLine(nextParagraph.Runs)
-			opensSection := i > 0 && isSectionOpener(blocks[i-1], blocks[i+1])
+			opensSection := i > 0 && isFirstBlockOfSection(blocks[i-1], blocks[i+1])
 			keep[i] = endsBody || byHand || introducesBlock(b.Runs, blocks[i+1]) || opensSection
 		case paper.Table:
 			beforeBlankTable := i == len(blocks)-2 && isSmallBlankTable(blocks[i+1]) && signed
@@ -77,9 +80,9 @@ func isHandwritingLine(runs []paper.Run) bool {
 	return s != "" && strings.Trim(s, "…") == ""
 }
 
-// isSectionOpener reports whether the block between previous and next is the
+// isFirstBlockOfSection reports whether the block between previous and next is the
 // first in its section, and is followed by more content or by a subheading.
-func isSectionOpener(previous, next paper.Block) bool {
+func isFirstBlockOfSection(previous, next paper.Block) bool {
 	heading, ok := previous.(paper.Heading)
 	nextHeading, isHeading := next.(paper.Heading)
 	isSubheading := isHeading && nextHeading.Level > heading.Level
@@ -90,12 +93,12 @@ func isSectionOpener(previous, next paper.Block) bool {
 // one page.
 const smallTableRows = 6
 
-// rowKeepFlags reports, for each row of t, whether it must be on the same page
+// rowKeepWithNextFlags reports, for each row of t, whether it must be on the same page
 // as the next. A small table is not split unless it is too tall to move. Other
 // tables have at least two rows on their first and last pages. If keepLast is
 // true, the last row stays with the signatures after the table. They then take
 // two rows with them to a new page, never the whole table.
-func rowKeepFlags(t paper.Table, p pageLayout, keepLast bool) []bool {
+func rowKeepWithNextFlags(t paper.Table, p pageLayout, keepLast bool) []bool {
 	keep := make([]bool, len(t.Rows))
 	textHeight := mmToPoints(p.height - p.top - p.bottom)
 	unsplit := !keepLast && len(t.Rows) <= smallTableRows && estimateTableHeight(t, p) < textHeight*2/3
@@ -145,7 +148,8 @@ func (p pageLayout) isTallText(s string, size, width int) bool {
 	return max(float64(lines), timesBold.width(s, float64(size))/room) > maxLines
 }
 
-// isTallRow reports whether any of cells is tall. See pageLayout.isTallText.
+// isTallRow reports whether any of cells may take most of a page, so that Word
+// must be allowed to split the row.
 func (p pageLayout) isTallRow(cells []string, size int, widths []int) bool {
 	for i, s := range cells {
 		if p.isTallText(s, size, widths[i]) {

@@ -129,23 +129,23 @@ func TestDOCX_SetsKeepNext(t *testing.T) {
 	}
 }
 
-func TestRowKeepFlags_SplitsTallTable(t *testing.T) {
+func TestRowPagination_SplitsTallTable(t *testing.T) {
 	t.Parallel()
 	high := paper.Table{Columns: []paper.Column{{}}, Rows: make([][]string, 4), Tall: 12}
 	for i := range high.Rows {
 		high.Rows[i] = []string{"x"}
 	}
 	page := pageLayoutOf(paper.Document{})
-	if got := rowKeepFlags(high, page, false); !slices.Equal(got, []bool{true, false, true, false}) {
+	if got := rowKeepWithNextFlags(high, page, false); !slices.Equal(got, []bool{true, false, true, false}) {
 		t.Errorf("%v", got)
 	}
 	low := high
 	low.Tall = 0
-	if got := rowKeepFlags(low, page, false); !slices.Equal(got, []bool{true, true, true, false}) {
+	if got := rowKeepWithNextFlags(low, page, false); !slices.Equal(got, []bool{true, true, true, false}) {
 		t.Errorf("%v", got)
 	}
 	// The signatures stay with the last two rows, not with the whole table.
-	if got := rowKeepFlags(low, page, true); !slices.Equal(got, []bool{true, false, true, true}) {
+	if got := rowKeepWithNextFlags(low, page, true); !slices.Equal(got, []bool{true, false, true, true}) {
 		t.Errorf("%v", got)
 	}
 }

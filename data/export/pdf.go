@@ -27,7 +27,8 @@ import (
 // writes nothing. Any other error comes from w.
 func PDF(w io.Writer, d paper.Document) error { return newFontSet().writePDF(w, d) }
 
-// writePDF is like PDF, but it takes the fallback fonts from fonts.
+// writePDF writes d to w as [PDF] does, but takes characters that the main font
+// lacks from fonts.
 func (fonts *fontSet) writePDF(w io.Writer, d paper.Document) (err error) {
 	defer prefixError("pdf", &err)
 	if err := checkDocument(d); err != nil {
@@ -40,7 +41,7 @@ func (fonts *fontSet) writePDF(w io.Writer, d paper.Document) (err error) {
 	if err := p.canvas.Output(&file); err != nil {
 		return err
 	}
-	complete, err := p.canvas.type3.embed(withSubsetNames(file.Bytes(), p.canvas.usedFaces))
+	complete, err := p.canvas.type3.embedInPDF(withSubsetNames(file.Bytes(), p.canvas.usedFaces))
 	if err != nil {
 		return err
 	}
@@ -53,7 +54,8 @@ func (fonts *fontSet) writePDF(w io.Writer, d paper.Document) (err error) {
 // no file and embeds no fonts.
 func Pages(d paper.Document) []string { return pageTexts(fitToPages(d)) }
 
-// pageTexts is like Pages, but it does not try to fit d on one page.
+// pageTexts returns the text of each printed page of d. Unlike [Pages], it does
+// not shrink d to fit on one page.
 func pageTexts(d paper.Document) []string {
 	p := newPDFRenderer(d)
 	p.canvas.capturedText = []string{""}
@@ -69,13 +71,13 @@ type pdfRenderer struct {
 	flow     *pdfFlow
 	add      func(...pdfBox) // adds boxes to the flow, or to the current ballot paper
 	headings []pdfHeading
-	inAnnex  bool // bookmarks go below that of the annex
+	inAnnex  bool // an annex is being laid out, so bookmarks are nested below its own
 }
 
 // A pdfHeading records a heading and its position, for a bookmark.
 type pdfHeading struct {
 	text  string
-	level int // from 0
+	level int // depth among the bookmarks, from 0
 	page  int
 	top   float64
 }
@@ -123,7 +125,7 @@ func (p *pdfRenderer) layOutPages() {
 	p.addTitle()
 	unsigned := len(p.doc.Signatures) == 0 && len(p.doc.Receivers) == 0
 	p.addBlocks(p.doc.Body, keepWithNextFlags(p.doc), unsigned && len(p.doc.Annexes) > 0)
-	p.addClosing()
+	p.addSignaturesAndRecipients()
 	for _, annex := range p.doc.Annexes {
 		p.addAnnex(annex)
 	}
@@ -135,11 +137,12 @@ func (p *pdfRenderer) addAnnex(annex paper.Annex) {
 	p.flow.add(pdfBox{pageBreak: true})
 	p.addHeading(styleAnnexTitle, annex.Title, 0)
 	p.inAnnex = true
-	p.addBlocks(annex.Body, keepFlags(annex.Body, false), true)
+	p.addBlocks(annex.Body, keepWithNextFlagsForBlocks(annex.Body, false), true)
 }
 
-// addBlocks lays out blocks with their flags from keepFlags. If endsPage is
-// true, a final table has no gap below it, which could start an empty page.
+// addBlocks lays out blocks. keep[i] is true if blocks[i] must stay on the same
+// page as the next. If endsPage is true, a final table has no gap below it,
+// which could start an empty page.
 func (p *pdfRenderer) addBlocks(blocks []paper.Block, keep []bool, endsPage bool) {
 	for i, b := range blocks {
 		if t, ok := b.(paper.Table); ok && endsPage && i == len(blocks)-1 {

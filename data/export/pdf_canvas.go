@@ -129,7 +129,7 @@ func (s *pdfCanvas) drawWords(words []pdfWord, x, baseline, size float64) {
 			}
 			face = p.face
 			if fallback {
-				s.showGlyph(p.glyph, face, x, baseline, size)
+				s.drawFallbackGlyph(p.glyph, face, x, baseline, size)
 				x += p.width
 				continue
 			}
@@ -142,7 +142,7 @@ func (s *pdfCanvas) drawWords(words []pdfWord, x, baseline, size float64) {
 			text.WriteString(p.text)
 			width += p.width
 		}
-		if text.Len() > 0 || w.endsInFallback() {
+		if text.Len() > 0 || w.endsWithFallbackGlyph() {
 			text.WriteString(w.spaces)
 		}
 		width += w.gap
@@ -196,9 +196,9 @@ func (s *pdfCanvas) drawTickBox(char string, x, baseline, size float64) {
 	s.SetTextRenderingMode(visible)
 }
 
-// drawRule draws a horizontal rule, centred in a column that starts at x and is
+// drawHorizontalRule draws a horizontal rule, centred in a column that starts at x and is
 // maxWidth wide.
-func (s *pdfCanvas) drawRule(x, y, maxWidth, length float64) {
+func (s *pdfCanvas) drawHorizontalRule(x, y, maxWidth, length float64) {
 	const thickness = 0.75 // same as the rule in the DOCX
 	side := (maxWidth - min(length, maxWidth)) / 2
 	s.SetLineWidth(thickness)

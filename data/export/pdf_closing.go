@@ -2,11 +2,13 @@ package export
 
 import "thuky/meeting/paper"
 
-// addClosing lays out the signatures and the recipients in the same positions
+// addSignaturesAndRecipients lays out the signatures and the recipients in the same positions
 // as the DOCX.
-func (p *pdfRenderer) addClosing() {
+func (p *pdfRenderer) addSignaturesAndRecipients() {
 	below := recipientsBelowSignatures(p.doc)
-	rows := closingRows(p.doc, p.signatureCell, p.recipientsCell, func(float64, float64) pdfCell { return nil })
+	rows := arrangeSignatureCells(p.doc, p.signatureCell, p.recipientsCell, func(float64, float64) pdfCell {
+		return nil
+	})
 	for i, cells := range rows {
 		p.addSignatureRow(cells, i < len(rows)-1 || below)
 	}
@@ -15,8 +17,8 @@ func (p *pdfRenderer) addClosing() {
 	}
 }
 
-// A pdfCellFunc lays out one cell of the closing, given the left edge and width
-// of its column.
+// A pdfCellFunc lays out a signature block or the list of recipients, given the
+// left edge and width of its column.
 type pdfCellFunc func(left, width float64) pdfCell
 
 // addSignatureRow lays out cells side by side in equal columns, on one page.
@@ -29,7 +31,7 @@ func (p *pdfRenderer) addSignatureRow(cells []pdfCellFunc, keepNext bool) {
 	for i, layOut := range cells {
 		r.cells = append(r.cells, layOut(edges[i], edges[i+1]-edges[i]))
 	}
-	b := r.box()
+	b := r.toBox()
 	b.keepNext = keepNext
 	p.flow.add(b)
 	if keepNext { // a gap after the last row could add an empty page
@@ -45,17 +47,17 @@ func (p *pdfRenderer) signatureCell(s paper.Signature) pdfCellFunc {
 		name := len(lines) - 1
 		cell, nameBoxes := p.layOutColumn(lines[:name], left, width), p.layOutColumn(lines[name:], left, width)
 		if nameStyle := p.page.typography.style(styleSigner); nameStyle.border != "" {
-			cell = append(cell, p.signatureRuleBox(nameBoxes[0].before, left, width-float64(nameStyle.rightIndent)))
+			cell = append(cell, p.signatureLineBox(nameBoxes[0].before, left, width-float64(nameStyle.rightIndent)))
 			nameBoxes[0].before = 0
 		}
 		return append(cell, nameBoxes...)
 	}
 }
 
-// signatureRuleBox returns a box with the line to sign on, and the given space
+// signatureLineBox returns a box with the line to sign on, and the given space
 // above it.
-func (p *pdfRenderer) signatureRuleBox(above, left, width float64) pdfBox {
-	draw := func(top float64) { p.canvas.drawRule(left, top, width, width) }
+func (p *pdfRenderer) signatureLineBox(above, left, width float64) pdfBox {
+	draw := func(top float64) { p.canvas.drawHorizontalRule(left, top, width, width) }
 	return pdfBox{before: above, after: signatureLineGap, draw: draw}
 }
 

@@ -104,13 +104,14 @@ func TestPDF_RulesFollowDecree30(t *testing.T) {
 		}
 		p := pageLayoutOf(d)
 		left, _ := p.letterheadWidths()
-		bold := faceOf(paper.Run{Bold: true})
+		bold := fontFaceForRun(paper.Run{Bold: true})
 		subject := 0.0
 		for _, s := range d.Subject {
-			subject = max(subject, timesBold.balancedWidth(s, sizeBody, mmToPoints(p.textWidth())))
+			subject = max(subject, timesBold.narrowestWidthForSameLineCount(s, sizeBody, mmToPoints(p.textWidth())))
 		}
 		checkRange(t, "rule of the agency",
-			rules[0].length/timesBold.balancedWidth(d.Letterhead.Agency, sizeAgency, mmToPoints(left)), 1./3, 1./2)
+			rules[0].length/timesBold.narrowestWidthForSameLineCount(d.Letterhead.Agency, sizeAgency, mmToPoints(left)),
+			1./3, 1./2)
 		checkRange(t, "rule of the motto", rules[1].length/bold.width(nationalMotto, sizeMotto), .99, 1.01)
 		checkRange(t, "rule of the subject", rules[2].length/subject, 1./3, 1./2)
 	}

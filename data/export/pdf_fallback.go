@@ -24,11 +24,12 @@ type span struct {
 	text    string
 	glyph   *clusterGlyph // nil for the main font
 	missing rune          // the character that text replaces if text is the Placeholder, or 0
-	offset  int           // of missing in the original text, in bytes
+	offset  int           // byte offset of the missing character in the original text
 }
 
-// spans decides how a PDF prints the clean text s. Layout and the warning about
-// placeholders both call it, so they always agree.
+// splitByFont splits the clean text s into spans, and chooses the font that
+// prints each in a PDF. Layout and the warning about placeholders both call it,
+// so they always agree.
 //
 // Each grapheme cluster (a character with its marks) is printed in the first of
 // these ways that works:
@@ -38,22 +39,22 @@ type span struct {
 //  3. in the first fallback font that has the whole cluster;
 //  4. in the main font, as the plain form of a decorated letter;
 //  5. with a Placeholder for each character that the main font lacks.
-func (fonts *fontSet) spans(s string) []span {
+func (fonts *fontSet) splitByFont(s string) []span {
 	var (
 		spans []span
 		run   fallbackRun
 	)
 	flush := func() {
-		spans = fonts.appendRun(spans, s[run.start:run.end], run)
+		spans = fonts.appendFallbackGlyphs(spans, s[run.start:run.end], run)
 		run = fallbackRun{}
 	}
-	eachCluster(s, func(cluster string, offset int) {
-		if text, ok := mainFontText(cluster, lookalikeRune); ok {
+	eachGraphemeCluster(s, func(cluster string, offset int) {
+		if text, ok := textForMainFont(cluster, lookalikeRune); ok {
 			flush()
 			spans = append(spans, span{text: text})
 			return
 		}
-		if font := fonts.find(cluster); font != nil {
+		if font := fonts.cachedFontFor(cluster); font != nil {
 			if script := scriptOf(cluster); font != run.font || script != run.script {
 				flush()
 				run = fallbackRun{font: font, script: script, start: offset}
@@ -62,7 +63,7 @@ func (fonts *fontSet) spans(s string) []span {
 			return
 		}
 		flush()
-		if text, ok := mainFontText(cluster, plainForm); ok {
+		if text, ok := textForMainFont(cluster, undecoratedRune); ok {
 			spans = append(spans, span{text: text})
 		} else {
 			spans = appendPlaceholders(spans, cluster, offset)
@@ -79,13 +80,13 @@ type fallbackRun struct {
 	start, end int
 }
 
-// appendRun appends the glyphs of run, whose text is text, to spans. It appends
-// placeholders if the font fails.
-func (fonts *fontSet) appendRun(spans []span, text string, run fallbackRun) []span {
+// appendFallbackGlyphs appends to spans the glyphs that print text in the
+// fallback font of run. It appends placeholders if the font fails.
+func (fonts *fontSet) appendFallbackGlyphs(spans []span, text string, run fallbackRun) []span {
 	if run.font == nil {
 		return spans
 	}
-	glyphs := fonts.shape(run.font, text, run.script)
+	glyphs := fonts.shapeText(run.font, text, run.script)
 	if glyphs == nil {
 		return appendPlaceholders(spans, text, run.start)
 	}
@@ -99,7 +100,7 @@ func (fonts *fontSet) appendRun(spans []span, text string, run fallbackRun) []sp
 // for each that the main font lacks. The original text has s at offset.
 func appendPlaceholders(spans []span, s string, offset int) []span {
 	for i, r := range s {
-		if text, ok := mainFontText(string(r), lookalikeRune); ok {
+		if text, ok := textForMainFont(string(r), lookalikeRune); ok {
 			spans = append(spans, span{text: text})
 		} else {
 			spans = append(spans, span{text: Placeholder, missing: r, offset: offset + i})
@@ -108,9 +109,9 @@ func appendPlaceholders(spans []span, s string, offset int) []span {
 	return spans
 }
 
-// eachCluster calls yield with each grapheme cluster of s and its byte offset.
+// eachGraphemeCluster calls yield with each grapheme cluster of s and its byte offset.
 // Spaces and tick boxes never take marks, because layout splits text there.
-func eachCluster(s string, yield func(cluster string, offset int)) {
+func eachGraphemeCluster(s string, yield func(cluster string, offset int)) {
 	for offset := 0; offset < len(s); {
 		part := s[offset:]
 		if end := strings.IndexAny(part, " \n\u00a0"+tickBoxes); end >= 0 {
@@ -124,10 +125,10 @@ func eachCluster(s string, yield func(cluster string, offset int)) {
 	}
 }
 
-// mainFontText returns cluster as the main font can print it: unchanged, or
+// textForMainFont returns cluster as the main font can print it: unchanged, or
 // composed and with its characters mapped by replace. It reports false if the
 // main font can print neither.
-func mainFontText(cluster string, replace func(rune) rune) (string, bool) {
+func textForMainFont(cluster string, replace func(rune) rune) (string, bool) {
 	if inMainFont(cluster) {
 		return cluster, true
 	}
@@ -138,7 +139,7 @@ func mainFontText(cluster string, replace func(rune) rune) (string, bool) {
 // inMainFont reports whether a PDF can print s without any fallback. All faces
 // have the same characters, so the regular face represents them.
 func inMainFont(s string) bool {
-	face := faceOf(paper.Run{})
+	face := fontFaceForRun(paper.Run{})
 	for _, r := range s {
 		hasGlyph := face.hasGlyph(r) && !isRightToLeft(r)
 		if !hasGlyph && r != '\n' && !strings.ContainsRune(tickBoxes, r) {
@@ -168,10 +169,11 @@ func lookalikeRune(r rune) rune {
 	return r
 }
 
-// plainForm is like equivalent, but it also maps full-width forms and
-// mathematical letters to ordinary ones. It leaves other compatibility forms
-// alone, because their meaning can change: 10⁵ is not 105.
-func plainForm(r rune) rune {
+// undecoratedRune returns a common character that looks like r, as
+// lookalikeRune does. It also maps full-width forms and mathematical letters to
+// ordinary ones. It leaves other compatibility forms alone, because their
+// meaning can change: 10⁵ is not 105.
+func undecoratedRune(r rune) rune {
 	fullWidth, mathematical := r >= 0xff01 && r <= 0xff5e, r >= 0x1d400 && r <= 0x1d7ff
 	if fullWidth || mathematical {
 		r, _ = utf8.DecodeRuneInString(norm.NFKC.String(string(r)))
@@ -213,8 +215,9 @@ func scriptOf(cluster string) language.Script {
 	return language.Common
 }
 
-// needsShaping reports whether script is wrong without a font's own rules for
-// joining, reordering and stacking letters. An unlisted script counts as one.
+// needsShaping reports whether text in script can be printed correctly only
+// with a font's own rules for joining, reordering and stacking letters. It is
+// true for any script that it does not know.
 func needsShaping(script language.Script) bool {
 	return !slices.Contains([]language.Script{
 		language.Common, language.Latin, language.Greek, language.Cyrillic, language.Armenian, language.Georgian,

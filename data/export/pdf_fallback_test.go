@@ -226,7 +226,7 @@ func TestFontSet_PrefersKnownFonts(t *testing.T) {
 	t.Parallel()
 	ttf := testFont(t, chineseLetters, nil)
 	fonts := newFontSet(fontDir(t, map[string][]byte{"Brush.ttf": ttf, "SimSun.ttc": fontCollection(ttf)}))
-	if f := fonts.find("王"); f == nil || filepath.Base(f.path) != "SimSun.ttc" {
+	if f := fonts.cachedFontFor("王"); f == nil || filepath.Base(f.path) != "SimSun.ttc" {
 		t.Errorf("find = %+v", f)
 	}
 }
@@ -263,7 +263,7 @@ func TestFontSet_NeedsShapingRulesForThai(t *testing.T) {
 		if got := missingChars(fonts, text); got != want {
 			t.Errorf("rules for %q: placeholders for %q, want %q", rules, got, want)
 		}
-		if spans := fonts.spans(text); want == "" && len(spans) != 1 {
+		if spans := fonts.splitByFont(text); want == "" && len(spans) != 1 {
 			t.Errorf("the letter and its mark are %d glyphs, want 1", len(spans))
 		}
 	}

@@ -14,8 +14,8 @@ type pdfBox struct {
 	pageBreak bool // start a new page instead of drawing
 }
 
-// leastHeight returns the space that b needs on the page where it starts.
-func (b pdfBox) leastHeight() float64 {
+// minHeightOnFirstPage returns the space that b needs on the page where it starts.
+func (b pdfBox) minHeightOnFirstPage() float64 {
 	const aFewLines = 60
 	if b.tall {
 		return aFewLines
@@ -85,7 +85,7 @@ func (f *pdfFlow) flush() {
 	group := f.pending
 	f.pending = nil
 	for len(group) > 0 {
-		n, need := f.countFitting(group)
+		n, need := f.countBoxesThatFit(group)
 		if !f.atTop && f.y+max(f.gap, group[0].before)+need > f.bottom()+tolerance {
 			f.newPage()
 		}
@@ -96,17 +96,17 @@ func (f *pdfFlow) flush() {
 	}
 }
 
-// countFitting returns how many boxes of group fit on one page, at least one,
+// countBoxesThatFit returns how many boxes of group fit on one page, at least one,
 // and their total height. It never ends on a table header, which must stay with
 // the first row.
-func (f *pdfFlow) countFitting(group []pdfBox) (n int, height float64) {
-	height, before := group[0].leastHeight(), 0.0
+func (f *pdfFlow) countBoxesThatFit(group []pdfBox) (n int, height float64) {
+	height, before := group[0].minHeightOnFirstPage(), 0.0
 	maxHeight := f.textHeight()
 	if f.atTop && f.canvas.PageNo() == 1 { // the first page keeps the space above its first box
 		maxHeight -= group[0].before
 	}
 	for n = 1; n < len(group); n++ {
-		next := max(group[n-1].after, group[n].before) + group[n].leastHeight()
+		next := max(group[n-1].after, group[n].before) + group[n].minHeightOnFirstPage()
 		if height+next > maxHeight+tolerance {
 			if n > 1 && group[n].header != nil && group[n-1].header == nil {
 				return n - 1, before
@@ -125,7 +125,7 @@ const tolerance = 0.01
 // repeats the table header on a new page, and splits a box that is still too
 // tall.
 func (f *pdfFlow) place(b pdfBox) {
-	if !f.atTop && f.y+max(f.gap, b.before)+b.leastHeight() > f.bottom()+tolerance {
+	if !f.atTop && f.y+max(f.gap, b.before)+b.minHeightOnFirstPage() > f.bottom()+tolerance {
 		f.newPage()
 	}
 	switch {

@@ -44,7 +44,7 @@ var pdfFaces = sync.OnceValue(func() [4]*pdfFace {
 	}
 })
 
-func faceOf(r paper.Run) *pdfFace {
+func fontFaceForRun(r paper.Run) *pdfFace {
 	at := 0
 	if r.Bold {
 		at |= 1

@@ -64,12 +64,12 @@ const maxFontBytes = 96 << 20
 // the fonts in dirs. It reads a font only when the fonts before it lack a
 // character. It is not safe for concurrent use.
 type fontSet struct {
-	dirs        []string // not searched yet
+	dirs        []string // folders that have not been searched for fonts yet
 	fonts       []*fallbackFont
 	loadedBytes int64
-	byCluster   map[string]*fallbackFont // results of find
+	byCluster   map[string]*fallbackFont // results of cachedFontFor
 	glyphs      map[glyphKey]*clusterGlyph
-	buffer      *harfbuzz.Buffer // reused by shape
+	buffer      *harfbuzz.Buffer // reused by shapeText
 }
 
 // A fallbackFont is a font file that is read in two steps: first its character
@@ -97,20 +97,20 @@ var builtInFallback = sync.OnceValue(func() *font.Font {
 	return face.Font
 })
 
-// find returns the first font that can print cluster, or nil if there is none.
-func (fonts *fontSet) find(cluster string) *fallbackFont {
+// cachedFontFor returns the first font that can print cluster, or nil if there is none.
+func (fonts *fontSet) cachedFontFor(cluster string) *fallbackFont {
 	found, known := fonts.byCluster[cluster]
 	if !known && mayUseFallback(cluster) {
-		found = fonts.search(cluster)
+		found = fonts.searchFontFor(cluster)
 		fonts.byCluster[cluster] = found
 	}
 	return found
 }
 
-func (fonts *fontSet) search(cluster string) *fallbackFont {
+func (fonts *fontSet) searchFontFor(cluster string) *fallbackFont {
 	script := scriptOf(cluster)
 	for i := 0; i < len(fonts.fonts); i++ {
-		if f := fonts.fonts[i]; fonts.covers(f, cluster) && fonts.shape(f, cluster, script) != nil {
+		if f := fonts.fonts[i]; fonts.loadIfCovers(f, cluster) && fonts.shapeText(f, cluster, script) != nil {
 			return f
 		}
 		if i == len(fonts.fonts)-1 {
@@ -120,9 +120,9 @@ func (fonts *fontSet) search(cluster string) *fallbackFont {
 	return nil
 }
 
-// covers reports whether f has every visible character of cluster. If it does,
-// covers also loads f.
-func (fonts *fontSet) covers(f *fallbackFont, cluster string) (ok bool) {
+// loadIfCovers reports whether the font f has every visible character of
+// cluster, and loads f if it does.
+func (fonts *fontSet) loadIfCovers(f *fallbackFont, cluster string) (ok bool) {
 	defer f.disableOnPanic()
 	if f.cmap == nil && !f.unusable {
 		f.unusable = !f.readCmap()
@@ -136,7 +136,7 @@ func (fonts *fontSet) covers(f *fallbackFont, cluster string) (ok bool) {
 		}
 	}
 	if f.shaper == nil {
-		f.unusable = !fonts.load(f)
+		f.unusable = !fonts.loadFont(f)
 	}
 	return !f.unusable
 }
@@ -170,8 +170,8 @@ func (f *fallbackFont) readCmap() bool {
 	})
 }
 
-// load reads the outlines and shaping rules of f and reports whether it succeeded.
-func (fonts *fontSet) load(f *fallbackFont) bool {
+// loadFont reads the outlines and shaping rules of f and reports whether it succeeded.
+func (fonts *fontSet) loadFont(f *fallbackFont) bool {
 	return withRegularFace(f.path, func(face *opentype.Loader, fileSize int64) bool {
 		if fonts.loadedBytes+fileSize > maxFontBytes {
 			return false
@@ -206,16 +206,16 @@ func withRegularFace(path string, use func(face *opentype.Loader, fileSize int64
 	for _, face := range faces {
 		description, _ := font.Describe(face, nil)
 		weight, upright := description.Aspect.Weight, description.Aspect.Style == font.StyleNormal
-		if upright && weight >= font.WeightLight && weight <= font.WeightMedium && embeddable(face) {
+		if upright && weight >= font.WeightLight && weight <= font.WeightMedium && isEmbeddableFont(face) {
 			return use(face, info.Size())
 		}
 	}
 	return false
 }
 
-// embeddable reports whether face has outlines, and its licence flags (fsType
+// isEmbeddableFont reports whether face has outlines, and its licence flags (fsType
 // in the OS/2 table) allow a document to hold some of them.
-func embeddable(face *opentype.Loader) bool {
+func isEmbeddableFont(face *opentype.Loader) bool {
 	const usageMask, restricted, noSubsetting, bitmapsOnly = 0x000e, 0x0002, 0x0100, 0x0200
 	has := func(table string) bool { return face.HasTable(opentype.MustNewTag(table)) }
 	if !has("glyf") && !has("CFF ") && !has("CFF2") {
@@ -241,7 +241,9 @@ func listFonts(dirs []string) []*fallbackFont {
 			return nil
 		})
 	}
-	slices.SortStableFunc(fonts, func(a, b *fallbackFont) int { return cmp.Compare(a.rank(), b.rank()) })
+	slices.SortStableFunc(fonts, func(a, b *fallbackFont) int {
+		return cmp.Compare(a.preferenceRank(), b.preferenceRank())
+	})
 	return fonts
 }
 
@@ -252,8 +254,9 @@ func isFontFile(name string) bool {
 		!strings.HasPrefix(name, "lastresort")
 }
 
-// rank returns the position of f in preferredFonts, or their number if it is not there.
-func (f *fallbackFont) rank() int {
+// preferenceRank returns the index of f in preferredFonts, or
+// len(preferredFonts) if it is not listed.
+func (f *fallbackFont) preferenceRank() int {
 	name := strings.ToLower(filepath.Base(f.path))
 	for i, prefix := range preferredFonts {
 		if strings.HasPrefix(name, prefix) {

@@ -51,8 +51,8 @@ const (
 
 func (e *GlyphError) Error() string { return e.Sentence()[lang.English] }
 
-// Warning reports true. It lets a caller that does not import this package
-// distinguish e from a failure.
+// Warning always returns true. It lets a caller that does not import this
+// package tell that e is a warning and not a failure.
 func (e *GlyphError) Warning() bool { return true }
 
 // Chars returns each character that got a placeholder, once, in order of first appearance.
@@ -67,7 +67,9 @@ func (e *GlyphError) Chars() []rune {
 	return chars
 }
 
-// Sentence names the characters, the files and the first place, and points to the DOCX files.
+// Sentence returns the warning for the user. It names the missing characters,
+// the affected files and the first occurrence, and suggests using the DOCX
+// files.
 func (e *GlyphError) Sentence() lang.Text {
 	if len(e.Missing) == 0 {
 		return lang.Text{}
@@ -85,21 +87,22 @@ func (e *GlyphError) Sentence() lang.Text {
 		"The PDF shows %s for characters that it cannot print: %s. See %s, first %s. " +
 			"For the full text, use %s (export the Word format if you have not yet).",
 	}.With(
-		Placeholder, shortList(mapSlice(e.Chars(), charName), maxChars),
-		shortList(pdfs, maxFiles), e.Missing[0].Place.describe(), shortList(docxs, maxFiles),
+		Placeholder, joinWithLimit(mapSlice(e.Chars(), charWithCodePoint), maxChars),
+		joinWithLimit(pdfs, maxFiles), e.Missing[0].Place.describe(), joinWithLimit(docxs, maxFiles),
 	)
 }
 
-// charName returns r with its code point, which a console without the character can still show.
-func charName(r rune) string {
+// charWithCodePoint returns r with its code point, so that a console that
+// cannot show the character still identifies it.
+func charWithCodePoint(r rune) string {
 	if !unicode.IsGraphic(r) {
 		return fmt.Sprintf("%U", r)
 	}
 	return fmt.Sprintf("“%c” (%U)", r, r)
 }
 
-// shortList joins up to limit items with commas, and counts the rest.
-func shortList(items []string, limit int) lang.Text {
+// joinWithLimit joins up to limit items with commas, and counts the rest.
+func joinWithLimit(items []string, limit int) lang.Text {
 	if len(items) <= limit {
 		return lang.Same(strings.Join(items, ", "))
 	}
@@ -137,66 +140,67 @@ func CheckGlyphs(d paper.Document) error {
 
 // missingGlyphs returns the characters of d that get a placeholder with these fonts.
 func (fonts *fontSet) missingGlyphs(d paper.Document) []MissingGlyph {
-	c := glyphCheck{fonts: fonts, file: d.File, index: map[rune]int{}}
-	c.scanDocument(d)
+	c := missingGlyphFinder{fonts: fonts, file: d.File, index: map[rune]int{}}
+	c.findInDocument(d)
 	return c.missing
 }
 
-// A glyphCheck collects the characters of a Document that get a placeholder, in
-// reading order.
-type glyphCheck struct {
+// A missingGlyphFinder collects, in reading order, the characters of a Document
+// that no font can print. A PDF shows a [Placeholder] for them.
+type missingGlyphFinder struct {
 	fonts   *fontSet
 	file    string
 	missing []MissingGlyph
 	index   map[rune]int // position of each character in missing
 }
 
-func (c *glyphCheck) scanDocument(d paper.Document) {
+func (c *missingGlyphFinder) findInDocument(d paper.Document) {
 	h := d.Letterhead
-	c.scanTexts(Place{Part: PartHead}, h.Superior, h.Agency, h.Number, h.PlaceDate)
-	c.scanTexts(Place{Part: PartTitle}, d.Heading)
-	c.scanTexts(Place{Part: PartTitle}, d.Subject...)
-	c.scanTexts(Place{Part: PartTitle}, d.Notice)
+	c.findInTexts(Place{Part: PartHead}, h.Superior, h.Agency, h.Number, h.PlaceDate)
+	c.findInTexts(Place{Part: PartTitle}, d.Heading)
+	c.findInTexts(Place{Part: PartTitle}, d.Subject...)
+	c.findInTexts(Place{Part: PartTitle}, d.Notice)
 	for i, b := range d.Body {
-		c.scanBlock(Place{Part: PartBody, Block: i + 1}, b)
+		c.findInBlock(Place{Part: PartBody, Block: i + 1}, b)
 	}
 	for _, s := range d.Signatures {
-		c.scanTexts(Place{Part: PartSignatures}, s.Authority, s.Office, s.Hint, s.Post, s.Name)
+		c.findInTexts(Place{Part: PartSignatures}, s.Authority, s.Office, s.Hint, s.Post, s.Name)
 	}
-	c.scanTexts(Place{Part: PartReceivers}, d.Receivers...)
+	c.findInTexts(Place{Part: PartReceivers}, d.Receivers...)
 	for n, annex := range d.Annexes {
-		c.scanTexts(Place{Part: PartTitle, Annex: n + 1}, annex.Title)
+		c.findInTexts(Place{Part: PartTitle, Annex: n + 1}, annex.Title)
 		for i, b := range annex.Body {
-			c.scanBlock(Place{Part: PartBody, Annex: n + 1, Block: i + 1}, b)
+			c.findInBlock(Place{Part: PartBody, Annex: n + 1, Block: i + 1}, b)
 		}
 	}
 }
 
-func (c *glyphCheck) scanBlock(body Place, b paper.Block) {
+func (c *missingGlyphFinder) findInBlock(body Place, b paper.Block) {
 	switch b := b.(type) {
 	case paper.Heading:
-		c.scanTexts(body, b.Text)
+		c.findInTexts(body, b.Text)
 	case paper.Paragraph:
-		c.scanRuns(body, b.Runs)
+		c.findInRuns(body, b.Runs)
 	case paper.Item:
-		c.scanTexts(body, b.Marker)
-		c.scanRuns(body, b.Runs)
+		c.findInTexts(body, b.Marker)
+		c.findInRuns(body, b.Runs)
 	case paper.Sheet:
 		for _, ballot := range ballotCopies(b) {
 			for _, b := range ballot {
-				c.scanBlock(body, b)
+				c.findInBlock(body, b)
 			}
 		}
 	case paper.Plate:
-		c.scanTexts(body, b.Name, b.Below)
+		c.findInTexts(body, b.Name, b.Below)
 	case paper.Table:
-		c.scanTexts(body, b.Caption)
-		c.scanCells(body, b)
+		c.findInTexts(body, b.Caption)
+		c.findInTable(body, b)
 	}
 }
 
-// scanCells scans the header and the rows of t, which is at the given place.
-func (c *glyphCheck) scanCells(place Place, t paper.Table) {
+// findInTable records the unprintable characters in the header and the rows of
+// t, which is at the given place.
+func (c *missingGlyphFinder) findInTable(place Place, t paper.Table) {
 	place.Part = PartTable
 	scanRow := func(cells []string) {
 		for i, s := range cells {
@@ -204,7 +208,7 @@ func (c *glyphCheck) scanCells(place Place, t paper.Table) {
 			if t.NoHeader {
 				place.Column = strconv.Itoa(i + 1)
 			}
-			c.scanTexts(place, s)
+			c.findInTexts(place, s)
 		}
 	}
 	if !t.NoHeader {
@@ -216,30 +220,32 @@ func (c *glyphCheck) scanCells(place Place, t paper.Table) {
 	}
 }
 
-func (c *glyphCheck) scanTexts(place Place, texts ...string) {
+func (c *missingGlyphFinder) findInTexts(place Place, texts ...string) {
 	for _, s := range texts {
 		s = cleanText(s)
-		c.scan(place, s, 0, len(s))
+		c.findInSubstring(place, s, 0, len(s))
 	}
 }
 
-// scanRuns scans each run separately, as layout does, but quotes context from
-// all of them.
-func (c *glyphCheck) scanRuns(place Place, runs []paper.Run) {
+// findInRuns records the unprintable characters in runs. It examines each run
+// separately, as layout does, but quotes the surrounding text from all of them.
+func (c *missingGlyphFinder) findInRuns(place Place, runs []paper.Run) {
 	texts := mapSlice(runs, func(r paper.Run) string { return cleanText(r.Text) })
 	whole, start := strings.Join(texts, ""), 0
 	for _, s := range texts {
-		c.scan(place, whole, start, start+len(s))
+		c.findInSubstring(place, whole, start, start+len(s))
 		start += len(s)
 	}
 }
 
-// scan records the placeholders in s[start:end].
-func (c *glyphCheck) scan(place Place, s string, start, end int) {
+// findInSubstring adds to c.missing each character of s[start:end] that no font
+// can print, or increases its count if it is already listed. A new character is
+// recorded with place and with the text around it in s.
+func (c *missingGlyphFinder) findInSubstring(place Place, s string, start, end int) {
 	if inMainFont(s[start:end]) {
 		return
 	}
-	for _, span := range c.fonts.spans(s[start:end]) {
+	for _, span := range c.fonts.splitByFont(s[start:end]) {
 		if span.missing == 0 {
 			continue
 		}

@@ -29,7 +29,7 @@ func (p *pdfRenderer) addLetterhead() {
 			p.flow.add(keepTogether(r.cells[0])...)
 			return
 		}
-		p.flow.add(keepTogether([]pdfBox{r.box()})...)
+		p.flow.add(keepTogether([]pdfBox{r.toBox()})...)
 	}
 	if len(rows) > 0 {
 		p.flow.add(pdfBox{height: paragraphGap, keepNext: true})
@@ -60,13 +60,13 @@ func (p *pdfRenderer) layOutColumn(lines []styledLine, left, maxWidth float64) (
 	for _, l := range lines {
 		switch l.style {
 		case styleRule:
-			draw := func(top float64) { p.canvas.drawRule(left, top+ruleHeight, maxWidth, l.length) }
+			draw := func(top float64) { p.canvas.drawHorizontalRule(left, top+ruleHeight, maxWidth, l.length) }
 			cell = append(cell, pdfBox{height: ruleHeight, after: l.spaceAfter, keepNext: true, draw: draw})
 		case styleAfterTable:
 			cell = append(cell, pdfBox{height: paragraphGap, after: l.spaceAfter})
 		default:
 			width := maxWidth
-			if widest, wraps := p.page.typography.measureBalanced(l, maxWidth); l.balanced && wraps {
+			if widest, wraps := p.page.typography.measureEvenlyWrapped(l, maxWidth); l.balanced && wraps {
 				width = min(widest+widthSlack, maxWidth)
 			}
 			paragraph := p.styledParagraph(l.style, paper.Run{Text: l.text}).inColumn(left+(maxWidth-width)/2, width)

@@ -55,7 +55,7 @@ func splitWords(fonts *fontSet, runs []paper.Run, size float64) []pdfWord {
 		fonts: fonts, size: size, words: make([]pdfWord, 0, spaces+1), pieces: make([]pdfPiece, 0, spaces+len(runs)),
 	}
 	for _, r := range runs {
-		b.face, b.link = faceOf(r), linkOf(r)
+		b.face, b.link = fontFaceForRun(r), safeLinkURL(r)
 		b.addRun(cleanText(r.Text))
 	}
 	return b.finish()
@@ -113,7 +113,7 @@ func (b *pdfWordBuilder) addText(s string) {
 		b.addMainFontText(s)
 		return
 	}
-	for _, span := range b.fonts.spans(s) {
+	for _, span := range b.fonts.splitByFont(s) {
 		if span.glyph == nil {
 			b.addMainFontText(span.text)
 			continue
@@ -245,7 +245,7 @@ func (w *pdfWord) add(p pdfPiece) {
 	w.width += p.width
 }
 
-// endsInFallback reports whether the last piece of w is a fallback glyph.
-func (w pdfWord) endsInFallback() bool {
+// endsWithFallbackGlyph reports whether the last piece of w is a fallback glyph.
+func (w pdfWord) endsWithFallbackGlyph() bool {
 	return len(w.pieces) > 0 && w.pieces[len(w.pieces)-1].glyph != nil
 }

@@ -9,8 +9,8 @@ type pdfParagraph struct {
 	align                 paper.Align
 	justified             bool
 	indent                float64 // first-line indent; negative for a hanging indent
-	insetLeft, insetRight float64 // indents from the edges of the column, which indent adds to
-	marker                string  // drawn in the hanging indent, where the text then does not start
+	insetLeft, insetRight float64 // indents from the edges of the column; the first line adds indent
+	marker                string  // a list item's marker, drawn in the hanging indent before the text
 	left, maxWidth        float64 // the column; a maxWidth of 0 means the whole text area
 	before, after         float64
 	keepNext              bool
@@ -42,11 +42,11 @@ func (p *pdfRenderer) styledParagraph(id string, runs ...paper.Run) pdfParagraph
 
 // itemParagraph returns the paragraph of a list item, with its marker.
 func (p *pdfRenderer) itemParagraph(it paper.Item) pdfParagraph {
-	l := p.page.typography.layOutItem(it)
+	l := p.page.typography.layOutListItem(it)
 	t := p.styledParagraph(styleItem, it.Runs...)
 	t.insetLeft, t.indent = l.left, l.firstLine
 	if l.tabbed {
-		t.marker = l.prefix()
+		t.marker = l.markerWithSpace()
 	} else {
 		t.runs = append([]paper.Run{{Text: l.marker}}, t.runs...)
 	}

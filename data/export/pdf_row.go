@@ -39,7 +39,7 @@ func (r pdfRow) height() float64 {
 	return height
 }
 
-func (r pdfRow) box() pdfBox {
+func (r pdfRow) toBox() pdfBox {
 	return pdfBox{height: r.height(), draw: r.draw, split: r.split}
 }
 
@@ -87,7 +87,7 @@ func (r pdfRow) split(maxHeight float64) (first, rest pdfBox) {
 		return pdfBox{height: r.height(), draw: r.draw}, pdfBox{}
 	}
 	if !slices.ContainsFunc(lower.cells, func(c pdfCell) bool { return len(c) > 0 }) {
-		return upper.box(), pdfBox{}
+		return upper.toBox(), pdfBox{}
 	}
-	return upper.box(), lower.box()
+	return upper.toBox(), lower.toBox()
 }

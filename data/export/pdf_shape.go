@@ -56,9 +56,9 @@ type glyphKey struct {
 	text, layout string
 }
 
-// shape returns the glyphs that print text, which is in one script, in the
+// shapeText returns the glyphs that print text, which is in one script, in the
 // loaded font f. It returns nil if f cannot print all of text correctly.
-func (fonts *fontSet) shape(f *fallbackFont, text string, script language.Script) []*clusterGlyph {
+func (fonts *fontSet) shapeText(f *fallbackFont, text string, script language.Script) []*clusterGlyph {
 	defer f.disableOnPanic()
 	if needsShaping(script) && !hasShapingRules(f.shaper.Face().Font, script) {
 		return nil
@@ -84,7 +84,7 @@ func (fonts *fontSet) shape(f *fallbackFont, text string, script language.Script
 		if next < len(buffer.Info) {
 			end = buffer.Info[next].Cluster
 		}
-		glyph := fonts.combine(f, text[start:end], buffer.Info[first:next], buffer.Pos[first:next])
+		glyph := fonts.combineGlyphs(f, text[start:end], buffer.Info[first:next], buffer.Pos[first:next])
 		if glyph == nil {
 			return nil
 		}
@@ -94,9 +94,10 @@ func (fonts *fontSet) shape(f *fallbackFont, text string, script language.Script
 	return glyphs
 }
 
-// combine joins the shaped glyphs of text into one. It returns nil if a glyph
-// is missing or nothing would be visible, as with a font of colour pictures.
-func (fonts *fontSet) combine(
+// combineGlyphs joins the shaped glyphs of text into one. It returns nil if a
+// glyph is missing or nothing would be visible, as with a font of colour
+// pictures.
+func (fonts *fontSet) combineGlyphs(
 	f *fallbackFont, text string, parts []harfbuzz.GlyphInfo, positions []harfbuzz.GlyphPosition,
 ) *clusterGlyph {
 	var layout []byte

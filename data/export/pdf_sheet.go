@@ -23,7 +23,7 @@ func (p *pdfRenderer) addBallotSheet(s paper.Sheet) {
 			}
 			r.cells = append(r.cells, cell)
 		}
-		b := r.box()
+		b := r.toBox()
 		b.draw = func(top float64) {
 			p.drawCutLines(columns, j > 0, top, r.height())
 			r.draw(top)

@@ -50,7 +50,7 @@ func TestPDF_NamesFontSubsets(t *testing.T) {
 
 func TestWithSubsetNames_ReplacesOnlyFontNames(t *testing.T) {
 	t.Parallel()
-	regular, bold := faceOf(paper.Run{}), faceOf(paper.Run{Bold: true})
+	regular, bold := fontFaceForRun(paper.Run{}), fontFaceForRun(paper.Run{Bold: true})
 	used := map[*pdfFace]hash.Hash64{regular: fnv.New64a(), bold: fnv.New64a()}
 	_, _ = used[bold].Write([]byte("a"))
 	for in, want := range map[string]string{

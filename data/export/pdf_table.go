@@ -40,18 +40,18 @@ func (p *pdfRenderer) addTable(t paper.Table, keepLast bool) {
 	}
 	var repeated *pdfBox
 	if !t.NoHeader {
-		head := row(columnTitles(t), headStyle).box()
+		head := row(columnTitles(t), headStyle).toBox()
 		if head.height < p.flow.textHeight()/2 { // a taller header would crowd out the rows
 			repeated = new(head)
 		}
 		head.keepNext = len(t.Rows) > 0 || keepLast
 		p.add(head)
 	}
-	keep := rowKeepFlags(t, p.page, keepLast)
+	keep := rowKeepWithNextFlags(t, p.page, keepLast)
 	for i, cells := range t.Rows {
 		r := row(cells, cellStyle)
 		r.minHeight = t.Tall*pdfLineHeight*size + 2*cellPaddingY
-		b := r.box()
+		b := r.toBox()
 		b.header, b.tall = repeated, b.height > p.flow.textHeight()
 		b.keepNext = keep[i]
 		p.add(b)

@@ -110,7 +110,7 @@ func TestPDF_ExtractedWordsAreSeparate(t *testing.T) {
 
 func TestPDF_PagesFollowDecree30(t *testing.T) {
 	t.Parallel()
-	for _, d := range slices.DeleteFunc(append(decreeSamples(), demoDocuments()...), isCutOrFolded) {
+	for _, d := range slices.DeleteFunc(append(decreeSamples(), demoDocuments()...), isBallotSheetOrNamePlate) {
 		var book struct {
 			Pages []bboxPage `xml:"body>doc>page"`
 		}

@@ -38,17 +38,18 @@ type type3Fonts struct {
 	index  map[styledGlyph]int
 }
 
-// showGlyph prints a fallback glyph in the style of face.
-func (s *pdfCanvas) showGlyph(glyph *clusterGlyph, face *pdfFace, x, baseline, size float64) {
-	both := face == faceOf(paper.Run{Bold: true, Italic: true})
+// drawFallbackGlyph prints a fallback glyph in the style of face.
+func (s *pdfCanvas) drawFallbackGlyph(glyph *clusterGlyph, face *pdfFace, x, baseline, size float64) {
+	both := face == fontFaceForRun(paper.Run{Bold: true, Italic: true})
 	styled := styledGlyph{
 		clusterGlyph: glyph,
-		bold:         both || face == faceOf(paper.Run{Bold: true}),
-		italic:       both || face == faceOf(paper.Run{Italic: true}),
+		bold:         both || face == fontFaceForRun(paper.Run{Bold: true}),
+		italic:       both || face == fontFaceForRun(paper.Run{Italic: true}),
 	}
 	n := s.type3.add(styled)
 	_, pageHeight := s.GetPageSize()
-	// q and Q restore the font that fpdf believes to be current.
+	// The operators q and Q save and restore the graphics state, so the font
+	// that fpdf believes to be current stays selected.
 	s.RawWriteStr(fmt.Sprintf("q BT /T%d %.2f Tf %.2f %.2f Td <%02X> Tj ET Q",
 		n/type3Codes, size, x, pageHeight-baseline, type3FirstCode+n%type3Codes))
 }
@@ -68,12 +69,12 @@ func (t *type3Fonts) add(glyph styledGlyph) int {
 
 var errPDFStructure = errors.New("unexpected file structure from fpdf")
 
-// embed returns file, a PDF from fpdf, with the fonts added. It returns file
+// embedInPDF returns file, a PDF from fpdf, with the fonts added. It returns file
 // unchanged if no fallback glyph was used.
 //
 // It appends the fonts and a new copy of object 2, the resource dictionary of
 // all pages, as an incremental update (ISO 32000-1, 7.5.6).
-func (t *type3Fonts) embed(file []byte) ([]byte, error) {
+func (t *type3Fonts) embedInPDF(file []byte) ([]byte, error) {
 	if len(t.glyphs) == 0 {
 		return file, nil
 	}
@@ -226,7 +227,9 @@ func (g styledGlyph) drawingProcedure() ([]byte, glyphBounds) {
 		case opentype.SegmentOpLineTo:
 			operator = "l\n"
 		case opentype.SegmentOpQuadTo: // PDF has only cubic curves
-			points = []font.SegmentPoint{twoThirds(pen, points[0]), twoThirds(points[1], points[0]), points[1]}
+			points = []font.SegmentPoint{
+				pointTwoThirdsAlong(pen, points[0]), pointTwoThirdsAlong(points[1], points[0]), points[1],
+			}
 		}
 		for _, point := range points {
 			x, y := g.transformPoint(point)
@@ -237,7 +240,7 @@ func (g styledGlyph) drawingProcedure() ([]byte, glyphBounds) {
 	return append(out, paint...), bounds
 }
 
-// twoThirds returns the point two thirds of the way from a to b.
-func twoThirds(a, b font.SegmentPoint) font.SegmentPoint {
+// pointTwoThirdsAlong returns the point two thirds of the way from a to b.
+func pointTwoThirdsAlong(a, b font.SegmentPoint) font.SegmentPoint {
 	return font.SegmentPoint{X: (a.X + 2*b.X) / 3, Y: (a.Y + 2*b.Y) / 3}
 }

@@ -68,7 +68,7 @@ func wrapNamePlateText(r paper.Run, size int, length float64) (t plateText, fits
 	lines, widest := metrics.measureWrapped(r.Text, fontSize, maxWidth)
 	t = plateText{runs: []paper.Run{r}, size: size, width: length, height: float64(lines) * pdfLineHeight * fontSize}
 	if lines > 1 {
-		t.width = metrics.balancedWidth(r.Text, fontSize, maxWidth) + 2*columnPadding
+		t.width = metrics.narrowestWidthForSameLineCount(r.Text, fontSize, maxWidth) + 2*columnPadding
 	}
 	return t, widest < maxWidth
 }

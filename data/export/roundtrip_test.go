@@ -87,7 +87,7 @@ func pageBodies(t *testing.T, d paper.Document, file string) []string {
 			number = strconv.Itoa(i + 1)
 		}
 		wanted := []string{number + draft, draft + number}
-		if d.Lang == lang.English && !d.Unpaged && !isCutOrFolded(d) {
+		if d.Lang == lang.English && !d.Unpaged && !isBallotSheetOrNamePlate(d) {
 			wanted = []string{
 				fmt.Sprintf("%s%s%d of %d", headerFooterOf(d, i == 0).organisation, draft, i+1, len(pages)),
 			}

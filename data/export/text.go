@@ -22,7 +22,7 @@ func Text(d paper.Document) string {
 	for _, b := range d.Body {
 		t.addBlock(b)
 	}
-	for _, cell := range slices.Concat(closingRows(d, signatureLines, recipientLines(d), nil)...) {
+	for _, cell := range slices.Concat(arrangeSignatureCells(d, signatureLines, recipientLines(d), nil)...) {
 		t.addStyledLines(cell)
 	}
 	if recipientsBelowSignatures(d) {
@@ -56,7 +56,7 @@ func (t *textCollector) addBlock(b paper.Block) {
 	case paper.Paragraph:
 		t.addLine(plainText(b.Runs))
 	case paper.Item:
-		t.addLine(t.typography.layOutItem(b).prefix() + plainText(b.Runs))
+		t.addLine(t.typography.layOutListItem(b).markerWithSpace() + plainText(b.Runs))
 	case paper.Sheet:
 		for _, ballot := range ballotCopies(b) {
 			for _, b := range ballot {

@@ -24,7 +24,7 @@ var timesRegular, timesBold = fontMetrics{horn: 42}, fontMetrics{bold: true, hor
 // nor Vietnamese counts as a digit. A character that needs a fallback counts as
 // a placeholder, which is a little wider than a Chinese character.
 func (f fontMetrics) width(s string, size float64) float64 {
-	sum, widths := 0, &faceOf(paper.Run{Bold: f.bold}).widths
+	sum, widths := 0, &fontFaceForRun(paper.Run{Bold: f.bold}).widths
 	// A letter is as wide as its base letter. Of the combining marks, only the
 	// horn adds width.
 	for _, r := range norm.NFD.String(s) {
@@ -35,7 +35,7 @@ func (f fontMetrics) width(s string, size float64) float64 {
 			sum += f.horn
 		case r >= '\u1160' && r <= '\u11ff': // the rest of a decomposed Korean syllable
 		case r > '\u036f' && !inMainFont(string(r)) && lookalikeRune(r) == r:
-			sum += int(faceOf(paper.Run{Bold: f.bold}).width(Placeholder, 1000))
+			sum += int(fontFaceForRun(paper.Run{Bold: f.bold}).width(Placeholder, 1000))
 		case r < '\u0300' || r > '\u036f': // not a combining mark
 			sum += int(widths['0'])
 		}
@@ -77,10 +77,10 @@ func measureWrappedFunc(s string, maxWidth float64, width func(word string) floa
 	return count, min(widest, maxWidth)
 }
 
-// balancedWidth returns the smallest width, in points, at which s needs no more
-// lines than it does at maxWidth. At that width the lines have similar lengths,
-// and no word is stranded on the last.
-func (f fontMetrics) balancedWidth(s string, size, maxWidth float64) float64 {
+// narrowestWidthForSameLineCount returns the smallest width, in points, at
+// which s needs no more lines than it does at maxWidth. At that width the lines
+// have similar lengths, and no word is stranded on the last.
+func (f fontMetrics) narrowestWidthForSameLineCount(s string, size, maxWidth float64) float64 {
 	cache := map[string]float64{} // the search wraps the same words about ten times
 	width := func(word string) float64 {
 		w, ok := cache[word]

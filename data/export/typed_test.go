@@ -32,13 +32,13 @@ func TestText_PrintsMarkers(t *testing.T) {
 	}
 }
 
-func TestLayOutItem_IndentsEachLevel(t *testing.T) {
+func TestLayOutListItem_IndentsEachLevel(t *testing.T) {
 	t.Parallel()
 	for _, typography := range []*typography{&british, &vietnamese} {
 		for _, marker := range []string{"", "+", "9.", "(viii)", "100.10.10.10."} {
 			previous := -1.0
 			for level := 1; level <= 4; level++ {
-				l := typography.layOutItem(paper.Item{Marker: marker, Level: level})
+				l := typography.layOutListItem(paper.Item{Marker: marker, Level: level})
 				start, hangs := l.left+l.firstLine, l.firstLine < 0
 				overlaps := l.tabbed && timesRegular.width(marker, 12) >= -l.firstLine
 				if start <= previous || hangs == typography.followsDecree30 || overlaps {

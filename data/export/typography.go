@@ -15,7 +15,7 @@ type typography struct {
 	margins            margins
 	headerFooterStyle  string  // style of the page number: styleHeader or styleFooter
 	headerFooterOffset float64 // distance from the page edge, in millimetres
-	followsDecree30    bool    // use the layout of NĐ 30/2020/NĐ-CP; see vietnamese
+	followsDecree30    bool    // use the layout that Vietnamese law prescribes (NĐ 30/2020/NĐ-CP)
 	bullet             string  // prefix of a list item
 	evenBullet         string  // replaces bullet on even levels of a list with hanging markers
 	decimalSeparator   string
@@ -30,7 +30,7 @@ type typography struct {
 	bodySize      int     // default font size, in points
 	builtInStyles []style // styles that Word predefines
 	customStyles  []style
-	extraStyles   []style // see needsExtraStyles
+	extraStyles   []style // styles that are written only if a document uses them
 }
 
 // typographyOf returns the typography for the language, paper size and Compact
@@ -76,7 +76,7 @@ type pageLayout struct {
 func pageLayoutOf(d paper.Document) pageLayout {
 	typography := typographyOf(d)
 	p := pageLayout{typography.margins, typography, typography.paperSize.width, typography.paperSize.height}
-	if isCutOrFolded(d) {
+	if isBallotSheetOrNamePlate(d) {
 		p.margins = margins{paper.SheetEdge, paper.SheetEdge, sheetBottomMargin, paper.SheetEdge}
 	}
 	if d.Landscape {
@@ -92,7 +92,7 @@ func (p pageLayout) textWidth() float64 { return p.width - p.left - p.right }
 
 // letterheadWidths returns the widths of the letterhead's two columns, in
 // millimetres. The ratio of 3 to 4 leaves just enough space on a portrait page
-// for the nation's name, which must not wrap.
+// for the country's name, which must not wrap.
 func (p pageLayout) letterheadWidths() (left, right float64) {
 	left = p.textWidth() * 3 / 7
 	return left, p.textWidth() - left

@@ -42,8 +42,7 @@ func trimHeadingNumber(s string) string {
 }
 
 // lastWordsThatFit drops words from the start of s until it fits in a worksheet
-// name. The end of a vote's name is its most distinctive part: "…tặng Cờ thi
-// đua Ngành Tư pháp".
+// name. It suits the name of a vote, whose end is its most distinctive part.
 func lastWordsThatFit(s string) string {
 	words := strings.Fields(s)
 	for from := 1; utf8.RuneCountInString(s) > excelize.MaxSheetNameLength && from < len(words); from++ {
@@ -53,7 +52,7 @@ func lastWordsThatFit(s string) string {
 }
 
 // firstWordsThatFit drops words from the end of s until it fits in a worksheet
-// name: "Phiếu bình xét đề nghị tặng Cờ…".
+// name.
 func firstWordsThatFit(s string) string {
 	words := strings.Fields(s)
 	for to := len(words) - 1; utf8.RuneCountInString(s) > excelize.MaxSheetNameLength && to > 0; to-- {

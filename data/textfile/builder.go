@@ -14,20 +14,20 @@ import (
 
 // A builder collects the blocks of a report.
 type builder struct {
-	blocks       []markup.Block
-	doubtful     []int // indexes of the items that may be paragraphs
-	dropped      Dropped
-	cells        int // in all tables, with short rows filled up
-	addressBytes int // of the addresses of links so far
+	blocks         []markup.Block
+	ambiguousItems []int // indexes of list items that may really be paragraphs; see mayBeOrdinaryText
+	dropped        Dropped
+	cells          int // number of cells in all tables, with short rows filled up
+	addressBytes   int // total length of the links' addresses so far
 }
 
 // maxLine is the most characters in the text of a line. It leaves room for a
 // marker.
 const maxLine = meeting.MaxText - 20
 
-// add normalises the text of block and appends it, unless it is empty. Text that
+// addBlock normalises the text of block and appends it, unless it is empty. Text that
 // is too long for one line loses its emphasis and continues in further paragraphs.
-func (b *builder) add(block markup.Block) {
+func (b *builder) addBlock(block markup.Block) {
 	block.Spans = normalizeSpans(block.Spans)
 	if len(block.Spans) == 0 {
 		return
@@ -37,8 +37,8 @@ func (b *builder) add(block markup.Block) {
 		return
 	}
 	for rest := []rune(markup.Text(block.Spans)); len(rest) > 0; {
-		n := breakPoint(rest)
-		block.Spans, rest = plain(strings.TrimSpace(string(rest[:n]))), rest[n:]
+		n := lineBreakIndex(rest)
+		block.Spans, rest = unstyledSpans(strings.TrimSpace(string(rest[:n]))), rest[n:]
 		b.blocks = append(b.blocks, block)
 		if block.Kind != markup.Quotation {
 			block = markup.Block{}
@@ -46,9 +46,9 @@ func (b *builder) add(block markup.Block) {
 	}
 }
 
-// breakPoint returns how much of text goes on one line. It breaks after a space if
-// it can.
-func breakPoint(text []rune) int {
+// lineBreakIndex returns the number of runes of text that fit in one stored
+// line. It breaks after a space if it can.
+func lineBreakIndex(text []rune) int {
 	if len(text) <= maxLine {
 		return len(text)
 	}
@@ -66,27 +66,28 @@ func (b *builder) addItem(marker string, level int, spans []markup.Span) {
 	marker = name.Normalize(marker)
 	known, _ := markup.CutMarker(marker + " text")
 	if string(known) != marker || len(normalizeSpans(spans)) == 0 {
-		b.add(markup.Block{Spans: append(plain(marker+" "), spans...)})
+		b.addBlock(markup.Block{Spans: append(unstyledSpans(marker+" "), spans...)})
 		return
 	}
-	b.add(markup.Block{Kind: markup.ListItem, Marker: marker, Level: level, Spans: spans})
+	b.addBlock(markup.Block{Kind: markup.ListItem, Marker: marker, Level: level, Spans: spans})
 }
 
-// addTypedItem is like addItem for a marker that was typed as part of the text.
+// addTypedItem appends a list item whose marker the author typed as part of the
+// text. If the line may be ordinary text, it notes the item as ambiguous.
 func (b *builder) addTypedItem(marker markup.Marker, level int, spans []markup.Span) {
-	if mayBeText(marker, spans) {
-		b.doubtful = append(b.doubtful, len(b.blocks))
+	if mayBeOrdinaryText(marker, spans) {
+		b.ambiguousItems = append(b.ambiguousItems, len(b.blocks))
 	}
 	b.addItem(string(marker), level, spans)
 }
 
-// settleDoubtfulItems turns each doubtful item into a paragraph, unless it is next
-// to another item.
-func (b *builder) settleDoubtfulItems() {
+// resolveAmbiguousItems turns each list item that may be ordinary text, such as
+// "- 5 degrees", into a paragraph, unless it is next to another item.
+func (b *builder) resolveAmbiguousItems() {
 	isItem := func(i int) bool { return i >= 0 && i < len(b.blocks) && b.blocks[i].Kind == markup.ListItem }
-	for _, i := range b.doubtful {
+	for _, i := range b.ambiguousItems {
 		if isItem(i) && !isItem(i-1) && !isItem(i+1) {
-			b.blocks[i] = markup.Block{Spans: append(plain(b.blocks[i].Marker+" "), b.blocks[i].Spans...)}
+			b.blocks[i] = markup.Block{Spans: append(unstyledSpans(b.blocks[i].Marker+" "), b.blocks[i].Spans...)}
 		}
 	}
 }
@@ -116,14 +117,14 @@ func (b *builder) addTable(rows [][]string, header bool) {
 	}
 	b.dropped.Grids++
 	for _, cell := range slices.Concat(rows...) {
-		b.add(markup.Block{Spans: plain(cell)})
+		b.addBlock(markup.Block{Spans: unstyledSpans(cell)})
 	}
 }
 
-// appendAddress appends the address of a link in brackets after its label, which
+// appendLinkAddress appends the address of a link in brackets after its label, which
 // is spans[start:]. It appends nothing if the label already is the address, or if
 // the link stays within the document.
-func (b *builder) appendAddress(spans []markup.Span, start int, address string) []markup.Span {
+func (b *builder) appendLinkAddress(spans []markup.Span, start int, address string) []markup.Span {
 	if address == "" || address[0] == '#' || b.addressBytes > maxAddressBytes {
 		return spans
 	}
@@ -136,17 +137,18 @@ func (b *builder) appendAddress(spans []markup.Span, start int, address string) 
 	if label == bare || (label == withoutScheme && strings.HasPrefix(label, "www.")) {
 		return spans
 	}
-	spaces := text[len(strings.TrimRightFunc(text, unicode.IsSpace)):] // which separate the label from the next word
+	spaces := text[len(strings.TrimRightFunc(text, unicode.IsSpace)):] // the spaces between the label and the next word
 	return append(spans, markup.Span{Text: " (" + address + ")" + spaces})
 }
 
-// maxAddressBytes bounds the memory that a small file can take by linking to one
-// long address many times. So much text also exceeds MaxCharacters.
+// maxAddressBytes limits the total length of the links' addresses. Without it,
+// a small file could use much memory by linking to one long address many times.
+// A report that reaches the limit also exceeds MaxCharacters.
 const maxAddressBytes = utf8.UTFMax * MaxCharacters
 
 // finish returns the text, or an error if it is empty or too long.
 func (b *builder) finish() (Text, error) {
-	b.settleDoubtfulItems()
+	b.resolveAmbiguousItems()
 	lines := markup.Format(b.blocks)
 	words, characters := 0, 0
 	for i, line := range lines {

@@ -26,7 +26,7 @@ func (b *builder) addDocument(d docx.Document) {
 type documentConverter struct {
 	*builder
 
-	indents []int // of the open levels of the current list, outermost first
+	indents []int // indent of each open level of the current list, outermost first
 }
 
 func (c *documentConverter) addBlocks(blocks []docx.Block) {
@@ -45,12 +45,12 @@ func (c *documentConverter) addBlocks(blocks []docx.Block) {
 const maxHeading = 300
 
 func (c *documentConverter) addParagraph(p docx.Paragraph) {
-	spans := c.spans(p)
+	spans := c.paragraphSpans(p)
 	switch {
 	case p.Heading && !p.Bullet && utf8.RuneCountInString(p.Text()) <= maxHeading:
-		c.add(markup.Block{Kind: markup.Heading, Spans: plain(p.Marker + " " + markup.Text(spans))})
+		c.addBlock(markup.Block{Kind: markup.Heading, Spans: unstyledSpans(p.Marker + " " + markup.Text(spans))})
 	case p.Bullet:
-		c.addBulleted(p, spans)
+		c.addBulletItem(p, spans)
 	case p.Marker != "":
 		c.addItem(p.Marker, c.listLevel(p), spans)
 	default:
@@ -60,30 +60,32 @@ func (c *documentConverter) addParagraph(p docx.Paragraph) {
 	}
 }
 
-// addLine appends one line of p, which has no automatic number.
+// addLine appends one line of the paragraph p, which Word does not number
+// automatically.
 func (c *documentConverter) addLine(p docx.Paragraph, line []markup.Span) {
 	marker, rest := cutTypedMarker(line)
 	switch {
 	case p.Quote:
-		c.add(markup.Block{Kind: markup.Quotation, Spans: line})
+		c.addBlock(markup.Block{Kind: markup.Quotation, Spans: line})
 	case marker == "":
-		c.add(markup.Block{Spans: line})
-	case marker == "•" || (marker == "–" && !mayBeText(marker, rest)): // awkward to type in the editor
+		c.addBlock(markup.Block{Spans: line})
+	case marker == "•" || (marker == "–" && !mayBeOrdinaryText(marker, rest)): // awkward to type in the editor
 		c.addItem("", c.listLevel(p), rest)
 	default:
 		c.addTypedItem(marker, c.listLevel(p), rest)
 	}
 }
 
-// addBulleted appends p, which has an automatic bullet. Only a dash, a plus and a
-// tick box are kept, because other bullets are mere decoration.
-func (c *documentConverter) addBulleted(p docx.Paragraph, spans []markup.Span) {
+// addBulletItem appends the paragraph p, which has an automatic bullet, as a
+// list item. It keeps the bullet only if it is a dash, a plus or a tick box,
+// because other bullets are mere decoration.
+func (c *documentConverter) addBulletItem(p docx.Paragraph, spans []markup.Span) {
 	marker := ""
 	switch p.Marker {
 	case "-", "+":
 		marker = p.Marker
 	case "☐", "☑", "☒":
-		spans = append(plain(p.Marker+" "), spans...)
+		spans = append(unstyledSpans(p.Marker+" "), spans...)
 	}
 	c.addItem(marker, c.listLevel(p), spans)
 }
@@ -103,14 +105,15 @@ func (c *documentConverter) listLevel(p docx.Paragraph) int {
 	return len(c.indents)
 }
 
-// spans returns the text of p in Unicode, with the address after each link.
-func (c *documentConverter) spans(p docx.Paragraph) (spans []markup.Span) {
+// paragraphSpans returns the text of p in Unicode, with the address after each
+// link.
+func (c *documentConverter) paragraphSpans(p docx.Paragraph) (spans []markup.Span) {
 	label := 0 // index of the first span with the current link
 	for i, run := range p.Runs {
 		text := strings.Map(symbolToBullet, table.ConvertFont(run.Text, run.Font))
 		spans = append(spans, markup.Span{Text: text, Bold: run.Bold, Italic: run.Italic})
 		if i == len(p.Runs)-1 || p.Runs[i+1].Link != run.Link {
-			spans = c.appendAddress(spans, label, run.Link)
+			spans = c.appendLinkAddress(spans, label, run.Link)
 			label = len(spans)
 		}
 	}
@@ -135,27 +138,27 @@ func (c *documentConverter) addWordTable(t docx.Table) {
 	rows := make([][]string, len(t.Rows))
 	for i, row := range t.Rows {
 		for _, cell := range row {
-			rows[i] = append(rows[i], name.Normalize(strings.Join(c.appendCell(nil, cell), " ")))
+			rows[i] = append(rows[i], name.Normalize(strings.Join(c.appendCellTexts(nil, cell), " ")))
 		}
 	}
 	boldHeader := len(t.Rows) > 1 && isBoldRow(t.Rows[0]) && !isBoldRow(t.Rows[len(t.Rows)/2])
 	c.addTable(rows, t.Header || boldHeader)
 }
 
-// appendCell appends the text of each paragraph in cell, including those of nested
+// appendCellTexts appends the text of each paragraph in cell, including those of nested
 // tables.
-func (c *documentConverter) appendCell(texts []string, cell docx.Cell) []string {
+func (c *documentConverter) appendCellTexts(texts []string, cell docx.Cell) []string {
 	for _, block := range cell {
 		switch block := block.(type) {
 		case docx.Paragraph:
 			if block.Bullet {
 				block.Marker = "-"
 			}
-			texts = append(texts, block.Marker, markup.Text(c.spans(block)))
+			texts = append(texts, block.Marker, markup.Text(c.paragraphSpans(block)))
 		case docx.Table:
 			c.dropped.Grids++
 			for _, inner := range slices.Concat(block.Rows...) {
-				texts = c.appendCell(texts, inner)
+				texts = c.appendCellTexts(texts, inner)
 			}
 		}
 	}

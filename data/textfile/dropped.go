@@ -2,7 +2,8 @@ package textfile
 
 import "thuky/meeting/lang"
 
-// Dropped counts the content of a file that its lines lack.
+// Dropped counts, by type, the content of a file that was lost or simplified
+// when it was converted to text.
 type Dropped struct {
 	Pictures  int // also charts, diagrams and embedded objects
 	Equations int

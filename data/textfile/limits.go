@@ -8,8 +8,8 @@ import (
 	"thuky/data/internal/docx"
 )
 
-// The limits of a report. Its lines always fit in one event. The errors in package
-// fault state these numbers.
+// The size limits of a report. A report within them always fits in one event.
+// The error messages in package fault state these numbers.
 const (
 	MaxDocumentSize = 64 << 20 // bytes of a .docx file, which may have many pictures
 	MaxTextSize     = 4 << 20  // bytes of a .md or .txt file
@@ -18,13 +18,13 @@ const (
 	MaxCharacters   = 500_000
 )
 
-// maxCells limits a table once its short rows are filled up, which can make it far
-// larger than its text.
+// maxCells limits the number of table cells in a report. Short rows are filled
+// up with empty cells, which can make a table far larger than its text.
 const maxCells = 1_000_000
 
-// checkSource returns an error if the content of a text file would take too much
+// checkParsingLimits returns an error if the content of a text file would take too much
 // time or memory to parse.
-func checkSource(text string, isMarkdown bool) error {
+func checkParsingLimits(text string, isMarkdown bool) error {
 	if countWords(text) > 2*MaxWords { // some words may be markup
 		return fault.ErrReportLong
 	}
@@ -34,16 +34,17 @@ func checkSource(text string, isMarkdown bool) error {
 		if strings.Trim(line, " \n") == "" {
 			rows, columns = 0, 0
 		}
-		if rows*columns > maxCells || (isMarkdown && isTangled(line)) {
+		if rows*columns > maxCells || (isMarkdown && isTooSlowToParse(line)) {
 			return fault.ErrReportUnpacked
 		}
 	}
 	return nil
 }
 
-// isTangled reports whether a line of Markdown may have so many levels or links
-// that goldmark, whose time is quadratic in them, would take minutes.
-func isTangled(line string) bool {
+// isTooSlowToParse reports whether a line of Markdown may have so many nesting
+// levels or links that goldmark, whose time is quadratic in them, would take
+// minutes.
+func isTooSlowToParse(line string) bool {
 	const most = 1000
 	markers := len(line) - len(strings.TrimLeft(line, ">-+*.)0123456789 \t"))
 	return markers > most || strings.Count(line, "](") > most

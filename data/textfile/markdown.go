@@ -50,17 +50,17 @@ func (c markdownConverter) addChildren(parent ast.Node) {
 func (c markdownConverter) addNode(n ast.Node) {
 	switch n := n.(type) {
 	case *ast.Heading:
-		c.add(markup.Block{Kind: markup.Heading, Spans: plain(markup.Text(c.inline(n)))})
+		c.addBlock(markup.Block{Kind: markup.Heading, Spans: unstyledSpans(markup.Text(c.inlineSpans(n)))})
 	case *ast.Paragraph, *ast.TextBlock:
-		c.addLines(c.inline(n))
+		c.addLines(c.inlineSpans(n))
 	case *ast.CodeBlock, *ast.FencedCodeBlock:
-		c.addLines(plain(string(n.Lines().Value(c.source))))
+		c.addLines(unstyledSpans(string(n.Lines().Value(c.source))))
 	case *ast.HTMLBlock:
 		raw := n.Lines().Value(c.source)
 		if n.HasClosure() {
 			raw = append(raw, n.ClosureLine.Value(c.source)...)
 		}
-		c.addLines(plain(c.htmlText(string(raw))))
+		c.addLines(unstyledSpans(c.htmlText(string(raw))))
 	case *ast.Blockquote:
 		c.quoted = true
 		c.addChildren(n)
@@ -73,7 +73,7 @@ func (c markdownConverter) addNode(n ast.Node) {
 	default:
 		c.addChildren(n)
 	}
-}
+} // footnotes are counted as dropped where they are referred to
 
 // addLines appends each line of spans as a paragraph or a quotation. A line that
 // starts with a marker such as "a)", which Markdown lacks, is a list item.
@@ -81,11 +81,11 @@ func (c markdownConverter) addLines(spans []markup.Span) {
 	for _, line := range splitLines(spans) {
 		switch marker, rest := cutTypedMarker(line); {
 		case c.quoted:
-			c.add(markup.Block{Kind: markup.Quotation, Spans: line})
+			c.addBlock(markup.Block{Kind: markup.Quotation, Spans: line})
 		case marker != "" && !marker.IsBullet():
 			c.addItem(string(marker), c.level+1, rest)
 		default:
-			c.add(markup.Block{Spans: line})
+			c.addBlock(markup.Block{Spans: line})
 		}
 	}
 }
@@ -101,7 +101,7 @@ func (c markdownConverter) addListItem(item *ast.ListItem) {
 	}
 	lines, next := make([][]markup.Span, 1), item.FirstChild()
 	if next != nil && (next.Kind() == ast.KindParagraph || next.Kind() == ast.KindTextBlock) {
-		lines, next = splitLines(c.inline(next)), next.NextSibling()
+		lines, next = splitLines(c.inlineSpans(next)), next.NextSibling()
 	}
 	c.addItem(marker, c.level, lines[0])
 	for _, line := range lines[1:] {
@@ -117,20 +117,20 @@ func (c markdownConverter) addMarkdownTable(t *east.Table) {
 	for row := t.FirstChild(); row != nil; row = row.NextSibling() {
 		var cells []string
 		for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
-			cells = append(cells, plainText(c.inline(cell)))
+			cells = append(cells, plainText(c.inlineSpans(cell)))
 		}
-		rows = append(rows, append(cells, c.surplusCells(row)...))
+		rows = append(rows, append(cells, c.cellsBeyondHeader(row)...))
 	}
-	if strings.Join(rows[0], "") == "" { // the usual way to do without a header
+	if strings.Join(rows[0], "") == "" { // an empty header is how Markdown writes a table without one
 		c.addTable(rows[1:], false)
 	} else {
 		c.addTable(rows, true)
 	}
 }
 
-// surplusCells returns the cells of row beyond those of the header, which goldmark
+// cellsBeyondHeader returns the cells of row beyond those of the header, which goldmark
 // ignores.
-func (c markdownConverter) surplusCells(row ast.Node) (cells []string) {
+func (c markdownConverter) cellsBeyondHeader(row ast.Node) (cells []string) {
 	last := row.LastChild()
 	if last == nil || last.Lines().Len() == 0 {
 		return nil
@@ -145,8 +145,9 @@ func (c markdownConverter) surplusCells(row ast.Node) (cells []string) {
 	return cells
 }
 
-// inline returns the text in a block, with "\n" for each line break.
-func (c markdownConverter) inline(block ast.Node) []markup.Span {
+// inlineSpans returns the text in a Markdown block as spans, with "\n" for each
+// line break.
+func (c markdownConverter) inlineSpans(block ast.Node) []markup.Span {
 	return c.appendInline(nil, block, markup.Span{})
 }
 
@@ -166,7 +167,7 @@ func (c markdownConverter) appendInline(spans []markup.Span, parent ast.Node, st
 			spans = c.appendInline(spans, n, span)
 		case *ast.Link:
 			label := len(spans)
-			spans = c.appendAddress(c.appendInline(spans, n, style), label, unescape(n.Destination))
+			spans = c.appendLinkAddress(c.appendInline(spans, n, style), label, unescape(n.Destination))
 		case *ast.Image:
 			c.dropped.Pictures++
 		case *east.FootnoteLink:

@@ -13,7 +13,7 @@ import (
 // addPlainText appends the content of a text file. Lists, lines with tabs or bars
 // and "> " quotations keep their meaning. Everything else is literal.
 func (b *builder) addPlainText(text string) {
-	lines := strings.Split(markup.Paste(strings.Join(unwrap(strings.Split(text, "\n")), "\n")), "\n")
+	lines := strings.Split(markup.Paste(strings.Join(joinWrappedLines(strings.Split(text, "\n")), "\n")), "\n")
 	for i, line := range lines {
 		lines[i] = name.Normalize(line)
 	}
@@ -25,18 +25,19 @@ func (b *builder) addPlainText(text string) {
 		case block.Kind == markup.TableBlock:
 			b.addTable(block.Table.Rows, false)
 		case block.Kind == markup.ListItem:
-			b.addTypedItem(markup.Marker(block.Marker), 0, plain(line[len(block.Marker):]))
+			b.addTypedItem(markup.Marker(block.Marker), 0, unstyledSpans(line[len(block.Marker):]))
 		case block.Kind == markup.Quotation:
-			b.add(markup.Block{Kind: markup.Quotation, Spans: plain(line[len(">"):])})
+			b.addBlock(markup.Block{Kind: markup.Quotation, Spans: unstyledSpans(line[len(">"):])})
 		case line != ">": // an empty line of a quotation
-			b.add(markup.Block{Spans: plain(line)})
+			b.addBlock(markup.Block{Spans: unstyledSpans(line)})
 		}
 	}
 }
 
-// unwrap rejoins paragraphs if the text was clearly wrapped at a fixed width: in
-// most places where the next word did not fit, the sentence goes on.
-func unwrap(lines []string) []string {
+// joinWrappedLines rejoins the lines of each paragraph if the text was clearly
+// wrapped at a fixed width. It assumes so if most of the full lines end in the
+// middle of a sentence.
+func joinWrappedLines(lines []string) []string {
 	const narrowest, widest = 40, 120
 	width := 0
 	for _, line := range lines {
@@ -46,7 +47,7 @@ func unwrap(lines []string) []string {
 	}
 	full, midSentence := 0, 0
 	for i := 1; i < len(lines); i++ {
-		if overflows(lines[i-1], lines[i], width) {
+		if looksWrapped(lines[i-1], lines[i], width) {
 			full++
 			if continuesSentence(lines[i-1], lines[i]) {
 				midSentence++
@@ -64,7 +65,7 @@ func unwrap(lines []string) []string {
 	for i, line := range lines {
 		switch {
 		case i == 0:
-		case overflows(lines[i-1], line, width) && (spaced || !endsSentence(lines[i-1])):
+		case looksWrapped(lines[i-1], line, width) && (spaced || !endsSentence(lines[i-1])):
 			joined.WriteByte(' ')
 			line = strings.TrimSpace(line)
 		default:
@@ -87,10 +88,11 @@ func isProse(line string) bool {
 	return !hasColumns && strings.ContainsFunc(line, unicode.IsLetter)
 }
 
-// overflows reports whether next may continue line, because its first word would
-// have made line nearly as wide as width. Wrapping by hand is not exact, so less
-// will do in the middle of a sentence.
-func overflows(line, next string, width int) bool {
+// looksWrapped reports whether next may be the continuation of line in text
+// that is wrapped at width. That is so if the first word of next would have
+// made line nearly as wide as width. Wrapping by hand is not exact, so a
+// shorter line also counts if it ends in the middle of a sentence.
+func looksWrapped(line, next string, width int) bool {
 	if !isProse(line) || !isProse(next) {
 		return false
 	}

@@ -9,8 +9,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// plain returns text as one span without emphasis.
-func plain(text string) []markup.Span { return []markup.Span{{Text: text}} }
+// unstyledSpans returns text as one span without emphasis.
+func unstyledSpans(text string) []markup.Span { return []markup.Span{{Text: text}} }
 
 // plainText returns the normalised text of spans.
 func plainText(spans []markup.Span) string { return name.Normalize(markup.Text(spans)) }
@@ -20,7 +20,7 @@ func plainText(spans []markup.Span) string { return name.Normalize(markup.Text(s
 func normalizeSpans(spans []markup.Span) (normal []markup.Span) {
 	needsSpace := false
 	for _, span := range spans {
-		// The bars preserve the spaces at the ends.
+		// Normalize trims spaces, so put a bar at each end to preserve them.
 		text := name.Normalize("|" + span.Text + "|")
 		text = strings.TrimSuffix(text[len("|"):], "|")
 		span.Text = strings.TrimSpace(text)
@@ -70,10 +70,10 @@ func cutTypedMarker(line []markup.Span) (markup.Marker, []markup.Span) {
 	return marker, line
 }
 
-// mayBeText reports whether a line that starts like a bullet may be something else:
-// a note after an asterisk, or an amount after its sign. English minutes would
-// print • in place of that sign.
-func mayBeText(marker markup.Marker, rest []markup.Span) bool {
+// mayBeOrdinaryText reports whether a line that starts like a list item may be
+// something else: a note after an asterisk, or an amount after its sign.
+// English minutes would print • in place of that sign.
+func mayBeOrdinaryText(marker markup.Marker, rest []markup.Span) bool {
 	first, _ := utf8.DecodeRuneInString(plainText(rest))
 	isAmount := unicode.IsDigit(first) || unicode.Is(unicode.Sc, first)
 	return marker == "*" || (marker.IsBullet() && marker != "•" && isAmount)

@@ -36,9 +36,9 @@ func Read(path string) (Text, error) {
 	if err != nil {
 		return Text{}, fault.Reading(path, err, fault.ErrReportDamaged)
 	}
-	text, err := convert(raw, strings.ToLower(filepath.Ext(path)))
+	text, err := convertFileContent(raw, strings.ToLower(filepath.Ext(path)))
 	if err != nil {
-		return Text{}, &fault.Error{Kind: errorKind(err), Path: path, Cause: err}
+		return Text{}, &fault.Error{Kind: faultSentinelFor(err), Path: path, Cause: err}
 	}
 	return text, nil
 }
@@ -54,8 +54,8 @@ func readFile(path string) ([]byte, error) {
 	return raw, errors.Join(err, f.Close())
 }
 
-// convert converts the content of a file with the given extension.
-func convert(raw []byte, extension string) (Text, error) {
+// convertFileContent converts the content of a file with the given extension.
+func convertFileContent(raw []byte, extension string) (Text, error) {
 	if err := table.CheckSignature(raw); err != nil {
 		return Text{}, err
 	}
@@ -78,7 +78,7 @@ func convert(raw []byte, extension string) (Text, error) {
 	}
 	text = lineBreaks.Replace(text)
 	isMarkdown := extension == ".md" || extension == ".markdown"
-	if err := checkSource(text, isMarkdown); err != nil {
+	if err := checkParsingLimits(text, isMarkdown); err != nil {
 		return Text{}, err
 	}
 	if isMarkdown {
@@ -108,8 +108,8 @@ var errorKinds = []struct {
 	{fault.ErrReportEncoding, []error{table.ErrUndetected}},
 }
 
-// errorKind returns the sentinel of package fault for an error from convert.
-func errorKind(err error) error {
+// faultSentinelFor returns the sentinel of package fault for an error from convert.
+func faultSentinelFor(err error) error {
 	for _, k := range errorKinds {
 		if slices.ContainsFunc(k.causes, func(cause error) bool { return errors.Is(err, cause) }) {
 			return k.kind

@@ -290,7 +290,7 @@ func FuzzConvert(f *testing.F) {
 		for extension, file := range map[string][]byte{
 			".txt": []byte(content), ".md": []byte(content), ".docx": fixture.DOCX(t, content, "", testNumbering),
 		} {
-			text, err := convert(file, extension)
+			text, err := convertFileContent(file, extension)
 			if (err == nil) == (len(text.Lines) == 0) {
 				t.Errorf("%s: got %d lines and the error %v", extension, len(text.Lines), err)
 			}

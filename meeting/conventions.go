@@ -38,6 +38,7 @@ type conventions struct {
 	awardByDefault      bool // a vote is for an award unless its name indicates an office
 	deputyByDefault     bool // a lesser office is a deputy unless its name indicates another post
 	writesAwardProposal bool // winners of awards are submitted in a proposal (Tờ trình)
+	givesOwnAwards      bool // awards are given, not proposed, unless the meeting names an addressee
 	ballotIfUnopposed   bool // a vote is held even if candidates do not outnumber seats
 
 	// Ties.
@@ -97,6 +98,7 @@ func conventionsOf(language Language, form Form) conventions {
 		awardByDefault:      vietnamese,
 		deputyByDefault:     vietnamese && !persons,
 		writesAwardProposal: vietnamese,
+		givesOwnAwards:      club,
 		ballotIfUnopposed:   vietnamese,
 
 		reportsToCouncil: vietnamese && defaultTerms,

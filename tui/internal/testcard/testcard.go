@@ -47,7 +47,7 @@ const probeCount = 5
 // theme first.
 func New(lang lang.Lang, first theme.Name, now func() time.Time, out io.Writer) *Card {
 	c := &Card{lang: lang, now: now, Terminal: terminal.New(first), themes: []theme.Name{first}, out: out}
-	for _, n := range theme.Names() {
+	for _, n := range append(theme.Names(), theme.Ceremony) {
 		if n != first {
 			c.themes = append(c.themes, n)
 		}

@@ -32,7 +32,7 @@ func TestCard_Golden(t *testing.T) {
 			card.Golden("80x24")
 			card.Resize(160, 45)
 			card.Golden("160x45")
-			for _, look := range []theme.Name{theme.Dark, theme.Light, theme.Contrast, theme.Auto} {
+			for _, look := range []theme.Name{theme.Dark, theme.Light, theme.Contrast, theme.Ceremony, theme.Auto} {
 				card.Press("space")
 				card.Want(text.CardTheme.In(lang, text.Themes[look.Resolve(true)]))
 			}

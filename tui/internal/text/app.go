@@ -269,6 +269,7 @@ var Themes = map[theme.Name]lang.Text{
 	theme.Auto:     {"theo nền của cửa sổ", "that of the terminal"},
 	theme.Dark:     {"tối", "dark"},
 	theme.Light:    {"sáng", "light"},
+	theme.Ceremony: {"nghi lễ (đỏ và vàng)", "ceremony (red and gold)"},
 	theme.Contrast: {"tương phản cao", "high contrast"},
 }
 

@@ -8,6 +8,7 @@ package theme
 
 import (
 	"image/color"
+	"slices"
 	"sync"
 
 	"charm.land/lipgloss/v2"
@@ -37,6 +38,14 @@ type Theme struct {
 	// Background and Foreground apply to the whole terminal. They are nil if
 	// the terminal keeps its own colours.
 	Background, Foreground color.Color
+
+	// SlideFill is the background with which a slide must fill its own lines. It
+	// is nil unless the theme comes from [Theme.ForSlides] and differs from the
+	// terminal's.
+	SlideFill *Style
+
+	name  Name // never Auto
+	depth Depth
 }
 
 // A Name identifies a theme.
@@ -48,10 +57,14 @@ const (
 	Dark     Name = "dark"
 	Light    Name = "light"
 	Contrast Name = "contrast"
+	Ceremony Name = "ceremony" // red and gold; for slides only
 )
 
-// Names lists the themes.
+// Names lists the themes of the working screens.
 func Names() []Name { return []Name{Auto, Dark, Light, Contrast} }
+
+// SlideNames lists the themes of the slides.
+func SlideNames() []Name { return []Name{Ceremony, Dark, Light, Contrast} }
 
 // Resolve returns Dark or Light for Auto, depending on whether the terminal's
 // background is dark. It returns any other name unchanged.
@@ -101,10 +114,30 @@ func New(n Name, dark bool, d Depth) *Theme {
 	key := [...]any{n, dark, d}
 	cached, ok := themeCache.Load(key)
 	if !ok {
-		cached, _ = themeCache.LoadOrStore(key, *buildTheme(n, dark, d))
+		built := buildTheme(n, dark, d)
+		built.name, built.depth = n.Resolve(dark), d
+		cached, _ = themeCache.LoadOrStore(key, *built)
 	}
 	t, _ := cached.(Theme)
 	return &t
+}
+
+// ForSlides returns the theme n for slides on the terminal that t was made for.
+// It returns t itself if n is not one of [SlideNames], or if the terminal has 16
+// colours or fewer and so keeps its own background.
+func (t *Theme) ForSlides(n Name) *Theme {
+	if n == t.name || t.depth >= Colours16 || !slices.Contains(SlideNames(), n) {
+		return t
+	}
+	key := [...]any{n, t.depth}
+	cached, ok := themeCache.Load(key)
+	if !ok {
+		slides := New(n, true, t.depth)
+		slides.SlideFill = new(newStyle(lipgloss.NewStyle().Background(slides.Background)))
+		cached, _ = themeCache.LoadOrStore(key, slides)
+	}
+	slides, _ := cached.(*Theme)
+	return slides
 }
 
 func buildTheme(n Name, dark bool, d Depth) *Theme {
@@ -133,13 +166,33 @@ func buildTheme(n Name, dark bool, d Depth) *Theme {
 //
 // The background is back, and titles use accent. Each hue has one meaning in
 // every theme: titles are blue, keys violet, success green, warnings amber and
-// errors red.
+// errors red. Ceremony is the exception: it has only gold for honours and white
+// for the rest.
 type palette struct {
 	back, band, backdrop, text, strong, dim, rule, bar, accent, key, good, bad, warn, selFg, selBg, badgeFg string
 }
 
 func themePalette(n Name, dark bool) palette {
 	switch n.Resolve(dark) {
+	case Ceremony:
+		const red, gold, white = "88", "220", "231" // #870000, #FFD700 and #FFFFFF
+		return palette{
+			back:    red,
+			band:    red,
+			text:    white,
+			strong:  white,
+			dim:     "224", // a pale pink, which sets captions apart from the main text
+			rule:    "174",
+			bar:     "217",
+			accent:  gold,
+			key:     white,
+			good:    gold,
+			bad:     white,
+			warn:    gold,
+			selFg:   red,
+			selBg:   white,
+			badgeFg: red,
+		}
 	case Contrast:
 		return palette{
 			back:     "#000000",

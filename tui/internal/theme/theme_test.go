@@ -9,7 +9,7 @@ import (
 // Text has a contrast of at least 7:1 (WCAG 2.1, level AAA) and graphics at
 // least 3:1, both in true colour and in the nearest of 256 colours.
 func TestContrast_MeetsWCAG(t *testing.T) {
-	for _, n := range Names() {
+	for _, n := range append(Names(), Ceremony) {
 		for _, dark := range []bool{true, false} {
 			for _, d := range []Depth{TrueColour, Colours256} {
 				p := themePalette(n, dark)

@@ -32,7 +32,7 @@ func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
 	s, sees := story.OpenWithRoom(t, threeWinners())
 	checkRoom := func(lines ...string) {
 		t.Helper()
-		s.Assert(sees().String() == strings.Join(append([]string{awardName}, lines...), "\n"),
+		s.Assert(sees().String() == strings.Join(append([]string{"Đề nghị tặng " + awardName}, lines...), "\n"),
 			"the room view shows\n%s",
 			sees())
 	}
@@ -87,12 +87,13 @@ func TestReadOut_LeadsToSettlingTie(t *testing.T) {
 		meeting.PaperSealed{Round: "r1", Marks: story.Marks("--aa")})
 	s := story.Open(t, bodies).Press("5", "enter", "ctrl+r", "enter", "enter")
 	s.WantRoom("winner", winner2)
-	s.Press("enter", "enter").WantRoom("tie", "Bằng phiếu, còn 1 chỉ tiêu", "= "+winner3, "= Thanh tra Bộ")
+	s.Press("enter", "enter").WantRoom("tie", "= "+winner3, "= Thanh tra Bộ", "Bằng phiếu, còn 1 chỉ tiêu")
 	s.Press("enter").Want(text.Capitalise(text.SettleName[lang.Vietnamese]))
 	s.Press("ket luan", "enter", "right")
 	s.Fill(story.Keep, "có sáng kiến được nhân rộng")
 	s.Press("enter").WantRoom("winner", winner3) // the winner of the tie is read out too
-	s.Press("enter").WantRoom("winners", winner2, winner1, winner3, "Chủ trì kết luận")
+	s.Press("enter").WantRoom("winners", winner2, winner1, winner3,
+		"Bằng phiếu, chọn "+winner3+" theo cách: chủ trì kết luận")
 }
 
 func TestReadOut_ShowsSingleWinnerBeforeTie(t *testing.T) {

@@ -97,6 +97,7 @@ var sceneNames = map[roomview.SceneKind]lang.Text{
 	roomview.Item:        text.SceneItem,
 	roomview.RollCall:    text.SceneRoll,
 	roomview.Speaker:     text.SceneSpeaker,
+	roomview.Guest:       text.SceneGuest,
 	roomview.Candidates:  text.SceneCandidates,
 	roomview.Count:       text.SceneCount,
 	roomview.Result:      text.SceneResult,
@@ -109,8 +110,8 @@ var sceneNames = map[roomview.SceneKind]lang.Text{
 	roomview.Break:       text.SceneBreak,
 }
 
-// sceneName returns a short description of scene, including the vote, election
-// or resolution that it concerns.
+// sceneName returns a short description of scene, including the vote, election,
+// resolution or guest that it concerns.
 func sceneName(f widget.Frame, m *meeting.Meeting, scene roomview.Scene) string {
 	name := f.T(sceneNames[scene.Kind])
 	if r := m.Round(scene.ID); scene.Kind == roomview.Count && r != nil && !r.Method.Secret() {
@@ -118,6 +119,8 @@ func sceneName(f widget.Frame, m *meeting.Meeting, scene roomview.Scene) string 
 	}
 	subject := ""
 	switch scene.Kind {
+	case roomview.Guest:
+		subject = roomview.FindGuest(m, scene.ID).Person.Called()
 	case roomview.Candidates:
 		subject = m.Title(scene.ID).Name
 	case roomview.Count, roomview.Result, roomview.ResultTable:

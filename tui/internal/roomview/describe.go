@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
 )
 
@@ -19,8 +20,9 @@ type State struct {
 	M          *meeting.Meeting
 	Choice     Choice
 	Visibility CountVisibility
-	Now        time.Time // by the meeting's clock
-	Rehearsal  bool      // nothing is being recorded, and the footer says so
+	Now        time.Time  // by the meeting's clock
+	Theme      theme.Name // the colours of the slide; empty for those of the terminal
+	Rehearsal  bool       // nothing is being recorded, and the footer says so
 }
 
 // A pictureBuilder builds the Picture for each type of scene.
@@ -38,6 +40,7 @@ func Describe(l lang.Lang, s State) Picture {
 	for i, line := range p.Details {
 		p.Details[i] = preventBadBreaks(line)
 	}
+	p.Colours = s.Theme
 	p.Footer.Time = n.FormatTime(s.Now)
 	if scene.Kind != Slide {
 		p.Footer.Meeting = strings.Join(nonBlank(s.M.Info.Title, s.M.Info.Cluster), " · ")
@@ -59,16 +62,20 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 			State:    "item",
 			Heading:  n.T(text.RoomItem, it.Number, n.M.LastNumber()),
 			Sentence: it.Name,
-			Details:  []string{it.Who},
+		}
+		if it.Who != "" { // without its label, the lead could be read as the end of the item's name
+			p.Details = []string{n.T(text.RoomLead, it.Who)}
 		}
 		return n.withInterestedMembers(p, n.M.Interested())
 	case RollCall:
 		return n.rollCallPicture()
 	case Speaker:
 		return n.speakerPicture(n.M.Speaking())
+	case Guest:
+		return guestPicture(FindGuest(n.M, s.ID).Person)
 	case Candidates:
 		t := n.M.Title(s.ID)
-		return n.candidatesPicture(t.Name, n.M.Candidates(t), t.Rule.Quota)
+		return n.candidatesPicture(n.titleHeading(t, t.Name), n.M.Candidates(t), t.Rule.Quota)
 	case Count:
 		return n.withInterestedMembers(n.countPicture(n.M.Pile(n.M.Round(s.ID))), n.M.Round(s.ID).Interested)
 	case Result:
@@ -117,9 +124,10 @@ func (n pictureBuilder) titleSlidePicture() Picture {
 		separator = " · "
 	}
 	date := withNoBreakSpaces(text.FormatLongDate(n.Lang, n.Locale, info.Start))
-	placeAndDate := nonBlank(cmp.Or(info.Place, info.City), date)
+	placeAndDate := nonBlank(keepPartsWhole(cmp.Or(info.Place, info.City)), date)
 	return Picture{
 		State:    "title",
+		Tone:     Honour,
 		Heading:  info.Cluster,
 		Sentence: info.Title,
 		Details:  []string{text.Capitalise(strings.Join(placeAndDate, separator))},
@@ -160,7 +168,13 @@ func (n pictureBuilder) rollCallPicture() Picture {
 // or a member with the time left.
 func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 	if g := n.M.GuestCalled(sp.Speaker); g != nil {
-		return guestPicture(g.Person, sp)
+		person := g.Person
+		if person.Name == "" { // the guest was listed by office only
+			person = roster.Person(sp.Speaker)
+		}
+		p := guestPicture(person)
+		p.Details = append(p.Details, text.Capitalise(sp.Topic))
+		return p
 	}
 	p := Picture{State: "member", Names: []string{sp.Speaker}}
 	if u := n.M.Unit(sp.Unit); u != nil {
@@ -193,15 +207,12 @@ func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 	return p
 }
 
-func guestPicture(person meeting.Person, sp *meeting.Speech) Picture {
-	if person.Name == "" { // the guest was listed by office only
-		person = roster.Person(sp.Speaker)
-	}
+// guestPicture shows a guest's honorific, name and office.
+func guestPicture(person meeting.Person) Picture {
 	p := Picture{State: "guest", Tone: Honour, Names: []string{text.Capitalise(person.Office)}}
 	if person.Name != "" {
 		p.Heading, p.Names, p.Details = text.Capitalise(person.Honorific), []string{person.Name}, p.Names
 	}
-	p.Details = append(p.Details, text.Capitalise(sp.Topic))
 	return p
 }
 
@@ -213,14 +224,23 @@ func (n pictureBuilder) decisionPicture(d *meeting.Decision) Picture {
 	if !d.Heads || h == nil {
 		return Picture{State: "decision", Heading: n.T(text.RoomDecision, d.Number), Sentence: d.Text}
 	}
-	p, office := Picture{State: "heads", Details: []string{n.T(text.RoomYear, h.Year)}}, n.M.Info.Head
+	return n.headsPicture(h)
+}
+
+// headsPicture shows next year's head below the name of the office, and then
+// the deputies. If no head is named, the first deputy comes first.
+func (n pictureBuilder) headsPicture(h *meeting.Heads) Picture {
+	p, office := Picture{State: "heads", Tone: Honour}, text.Capitalise(n.M.Info.Head)
 	for _, person := range append([]meeting.Person{h.Head}, h.Deputies...) {
-		if !person.IsZero() {
-			p.Rows = append(p.Rows, Row{
-				Name: cmp.Or(person.Name, text.Capitalise(person.Office)), Value: text.Capitalise(office), Tone: Honour,
-			})
+		name := cmp.Or(person.Name, text.Capitalise(person.Office))
+		switch {
+		case person.IsZero():
+		case p.Names == nil:
+			p.Heading, p.Names = n.T(text.RoomOfficeYear, office, h.Year), []string{name}
+		default:
+			p.Details = append(p.Details, withNoBreakSpaces(office)+": "+withNoBreakSpaces(name))
 		}
-		office = n.M.Info.Deputy
+		office = text.Capitalise(n.M.Info.Deputy)
 	}
 	return p
 }

@@ -6,11 +6,41 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
+
+// titleHeading returns subject as the heading of t. If the meeting only
+// recommends the award, the heading says so, unless subject already does.
+func (n pictureBuilder) titleHeading(t *meeting.Title, subject string) string {
+	if t == nil || !n.M.OnlyProposes(t) {
+		return subject
+	}
+	if words := name.Search(subject); strings.HasPrefix(words, "de nghi ") || strings.HasPrefix(words, "proposed ") {
+		return subject
+	}
+	return n.T(text.RoomProposed, subject)
+}
+
+// voteHeading is like [VoteHeading], but words the heading of an award as
+// titleHeading does. A combined ballot paper with such an award is headed by all
+// its parts.
+func (n pictureBuilder) voteHeading(r *meeting.Round) string {
+	var headings []string
+	proposes := false
+	for _, part := range r.Parts() {
+		t := n.M.Title(part.Title)
+		proposes = proposes || (t != nil && n.M.OnlyProposes(t))
+		headings = append(headings, n.titleHeading(t, VoteHeading(n.Frame, part)))
+	}
+	if !proposes {
+		return VoteHeading(n.Frame, r)
+	}
+	return strings.Join(headings, "; ")
+}
 
 // candidatesPicture lists the candidates for an election or award. The audience
 // is not shown who withdrew or is ineligible, or why.
@@ -33,7 +63,10 @@ func (n pictureBuilder) candidatesPicture(title string, candidates []meeting.Can
 
 // countPicture shows a vote that is in progress.
 func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
-	heading := MultilineVoteHeading(n.Frame, r)
+	heading := n.voteHeading(r)
+	if r.Title == "" {
+		heading = MultilineVoteHeading(n.Frame, r)
+	}
 	v, err := r.Count()
 	waiting := err != nil || !r.Counted()
 	switch {
@@ -45,7 +78,7 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 		return p
 	case TotalsHidden(r):
 		return n.sealedCountPicture(r)
-	case r.Method == meeting.Consensus:
+	case r.Method == meeting.Consensus && r.Title == "":
 		return Picture{State: "question", Sentence: ConsentQuestion(n.Frame, n.M, r)}
 	case r.Title == "" && (waiting || r.Uncounted()):
 		// The chair's estimate of the hands is shown only once it is declared.
@@ -57,19 +90,39 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 		p.Details = append(n.candidatesPicture(heading, r.Standing(), r.Rule.Quota).Details, n.T(text.RoomHands))
 		return p
 	}
-	v = DisplayVerdict(r, v, false)
-	return Picture{
-		State:   "counting",
-		Heading: heading,
-		Rows:    candidateRows(r, v, v.Names),
-		Details: []string{n.appendThreshold(n.progressLine(r, v), v)},
+	p := Picture{State: "counting", Heading: heading, Details: []string{n.progressLine(r, v)}}
+	for _, part := range r.Parts() {
+		p.Rows = append(p.Rows, countRows(part, len(r.Parts()) > 1, len(p.Rows))...)
 	}
+	if len(r.Parts()) == 1 { // the parts of a combined ballot paper have thresholds of their own
+		p.Details[0] = n.appendThreshold(p.Details[0], DisplayVerdict(r, v, false))
+	}
+	return p
+}
+
+// countRows returns the rows of the open vote r, numbered as on the ballot
+// paper, where before lines precede them. On a combined paper, each row also
+// names its election.
+func countRows(r *meeting.Round, combined bool, before int) []Row {
+	v, err := r.Count()
+	if err != nil {
+		return nil
+	}
+	v = DisplayVerdict(r, v, false)
+	rows := candidateRows(r, v, v.Names)
+	for i := range rows {
+		rows[i].Mark = strconv.Itoa(before + i + 1)
+		if combined {
+			rows[i].Name = r.Subject + ": " + rows[i].Name
+		}
+	}
+	return rows
 }
 
 // sealedCountPicture shows a count whose totals are hidden. At most it gives
 // the number of ballot papers counted.
 func (n pictureBuilder) sealedCountPicture(r *meeting.Round) Picture {
-	p := Picture{State: "sealed", Heading: VoteHeading(n.Frame, r), Names: []string{n.T(text.RoomCounting)}}
+	p := Picture{State: "sealed", Heading: n.voteHeading(r), Names: []string{n.T(text.RoomCounting)}}
 	counted := len(r.Papers)
 	if r.Recounting() {
 		p.Names, counted = []string{n.T(text.RoomRecounting)}, len(r.Second.Papers)
@@ -175,7 +228,7 @@ func candidateRows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) 
 // all the winners.
 func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 	winners, title := DeclaredWinners(r), n.M.Title(r.Title)
-	p := Picture{State: "winners", Tone: Honour, Heading: VoteHeading(n.Frame, r), Names: winners}
+	p := Picture{State: "winners", Tone: Honour, Heading: n.voteHeading(r), Names: winners}
 	switch openSeats := r.Vacant(); {
 	case r.Title == "":
 		return n.motionResultPicture(r)
@@ -191,14 +244,27 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 	case len(winners) == 0, HasUnsettledTie(r): // a tie here was decided by a later round
 		return n.resultTablePicture(r)
 	case r.Settlement != nil:
-		p.Details = []string{n.tieBreakLabel(r, r.Settlement.Way)}
+		p.Details = []string{n.settlementLine(r)}
 	case openSeats > 0:
 		p.Details = []string{n.T(text.RoomOpen, openSeats)}
 	}
 	if p.State == "winners" && n.M.LastRound(title) == r { // include the winners of earlier rounds
 		p.Names = meeting.Names(n.M.Winners(title))
+		if len(p.Names) > len(winners) {
+			p.Heading = n.titleHeading(title, r.Subject)
+		}
 	}
 	return p
+}
+
+// settlementLine returns how the tie in r was settled. It names those who were
+// chosen, so that it is not read as applying to the other winners.
+func (n pictureBuilder) settlementLine(r *meeting.Round) string {
+	if len(r.Settlement.Names) == 0 {
+		return n.tieBreakLabel(r, r.Settlement.Way)
+	}
+	way := n.T(text.ForMethod(r.Method, text.Ways[r.Settlement.Way]))
+	return n.T(text.RoomSettledFor, strings.Join(r.Settlement.Names, ", "), way)
 }
 
 func (n pictureBuilder) tieBreakLabel(r *meeting.Round, w meeting.Way) string {
@@ -208,12 +274,14 @@ func (n pictureBuilder) tieBreakLabel(r *meeting.Round, w meeting.Way) string {
 // tiePicture lists the candidates tied for the remaining seats. It shows how
 // the tie will be settled, or that the chair will decide that.
 func (n pictureBuilder) tiePicture(r *meeting.Round, seats int) Picture {
-	p := Picture{State: "tie", Heading: n.T(text.RoomTie, seats), Details: []string{n.T(text.RoomTieAsk)}}
+	p := Picture{
+		State: "tie", Heading: n.voteHeading(r), Details: []string{n.T(text.RoomTie, seats), n.T(text.RoomTieAsk)},
+	}
 	for _, name := range r.Verdict.Tied {
 		p.Rows = append(p.Rows, Row{Mark: "=", Name: name})
 	}
 	if len(r.Ties) == 1 {
-		p.Details = []string{n.tieBreakLabel(r, r.Ties[0])}
+		p.Details[1] = n.tieBreakLabel(r, r.Ties[0])
 	}
 	return p
 }
@@ -221,7 +289,7 @@ func (n pictureBuilder) tiePicture(r *meeting.Round, seats int) Picture {
 // motionResultPicture shows whether a motion was carried.
 func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 	x := r.Verdict.Names[0]
-	p := Picture{State: "decided", Heading: VoteHeading(n.Frame, r), Names: []string{n.T(text.RoomLost)}}
+	p := Picture{State: "decided", Heading: n.voteHeading(r), Names: []string{n.T(text.RoomLost)}}
 	if x.Passes {
 		p.Tone, p.Names = Good, []string{n.T(text.RoomCarried)}
 	}
@@ -241,7 +309,7 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 // name.
 func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	v := DisplayVerdict(r, r.Verdict, true)
-	p := Picture{State: "result", Heading: VoteHeading(n.Frame, r), Rows: candidateRows(r, v, SortByVotes(v))}
+	p := Picture{State: "result", Heading: n.voteHeading(r), Rows: candidateRows(r, v, SortByVotes(v))}
 	papers := ""
 	if len(DeclaredWinners(r)) == 0 && v.Status != tally.Tied {
 		p.Details = []string{strings.TrimSuffix(n.T(text.ElectedNone), ".")}

@@ -21,7 +21,7 @@ func Draw(f widget.Frame, p Picture, shown time.Duration) []string {
 	}
 	l := newLayout(f.WithSize(f.W, f.H-1), p, shown)
 	l.sizes = letters.Sizes()
-	return append(l.render(l.arrangeBlocks()), l.renderFooter())
+	return l.paint(append(l.render(l.arrangeBlocks()), l.renderFooter()))
 }
 
 // DrawSlide is like Draw, but omits the footer, because the control strip takes
@@ -32,7 +32,7 @@ func DrawSlide(f widget.Frame, p Picture, shown time.Duration) (lines []string, 
 	}
 	l := newLayout(f, p, shown)
 	l.sizes = letters.Sizes()
-	lines = l.render(l.arrangeBlocks())
+	lines = l.paint(l.render(l.arrangeBlocks()))
 	return lines, l.pageLabel
 }
 
@@ -40,7 +40,19 @@ func DrawSlide(f widget.Frame, p Picture, shown time.Duration) (lines []string, 
 // for the preview in a corner of the secretary's screen.
 func DrawPreview(f widget.Frame, p Picture, shown time.Duration) []string {
 	l := newLayout(f, p, shown)
-	return l.render(l.arrangeBlocks())
+	return l.paint(l.render(l.arrangeBlocks()))
+}
+
+// paint gives lines the background of the slide, if that differs from the
+// terminal's. It modifies lines.
+func (l *layout) paint(lines []string) []string {
+	if l.Theme.SlideFill == nil {
+		return lines
+	}
+	for i, s := range lines {
+		lines[i] = widget.StyleNested(*l.Theme.SlideFill, widget.Fit(s, l.W))
+	}
+	return lines
 }
 
 func newLayout(f widget.Frame, p Picture, shown time.Duration) *layout {
@@ -48,6 +60,7 @@ func newLayout(f widget.Frame, p Picture, shown time.Duration) *layout {
 	if f.NoQuadrants {
 		dotsPerCell = 1
 	}
+	f.Theme = f.Theme.ForSlides(p.Colours)
 	return &layout{
 		Frame:      f,
 		Picture:    p,
@@ -99,10 +112,7 @@ func (l *layout) render(blocks []block) []string {
 
 // placeBlock draws b into rows with its top edge at dot y.
 func (l *layout) placeBlock(rows []screenRow, b block, y int) {
-	widest, spacing := 0, b.lineSpacing()
-	for _, ln := range b.lines {
-		widest = max(widest, ln.width)
-	}
+	widest, spacing := b.width(), b.lineSpacing()
 	for i, ln := range b.lines {
 		if !b.alignLeft {
 			widest = ln.width

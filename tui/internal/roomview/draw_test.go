@@ -13,17 +13,19 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// At a typical projector size and a larger one, every state uses large letters.
-// A few states are also compared with golden files.
+// At a typical projector size and a larger one, every state but a long list uses
+// large letters. A few states are also compared with golden files.
 func TestDraw_EveryState(t *testing.T) {
 	goldenSizes := map[string][2]int{
 		"guest": {80, 24}, "counting-many": {80, 24}, "time-up": {100, 30}, "result": {120, 33},
+		"counting-columns": {80, 24},
 	}
 	for _, v := range story.RoomScenarios(t) {
 		s := v.Open(t, lang.Vietnamese)
 		for _, size := range [][2]int{{120, 33}, {200, 50}} {
 			s.Resize(size[0], size[1])
-			s.Assert(strings.ContainsAny(s.Screen(), "█▀▄"), "%s has no large letters", v.Name)
+			p, _ := s.App.RoomPicture()
+			s.Assert(len(p.Rows) > 4 || strings.ContainsAny(s.Screen(), "█▀▄"), "%s has no large letters", v.Name)
 		}
 		if size, ok := goldenSizes[v.Name]; ok {
 			s.Resize(size[0], size[1])
@@ -36,8 +38,8 @@ func TestDraw_EveryState(t *testing.T) {
 // ballot papers are entered.
 func TestDraw_TurnsPages(t *testing.T) {
 	s := story.Open(t, story.Nominated(13, 13, 13))
-	s.Resize(120, 33)
-	s.Press("f9").Want("Trang 1/")
+	s.Press("f9").Resize(60, 10)
+	s.Want("Trang 1/")
 	s.Wait(8)
 	s.Press("up").Want("Trang 2/")
 

@@ -1,8 +1,8 @@
 package roomview
 
 import (
-	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"thuky/tui/internal/roomview/letters"
@@ -43,21 +43,20 @@ func (l *layout) arrangeBlocks() []block {
 		}
 		l.Names = nil
 	}
-	const maxPagedRows = 40 // more rows would take minutes to page through
-	if l.isList() && len(l.sizes) > 0 && len(l.Rows) <= maxPagedRows {
-		if blocks := l.arrangeLongList(captions); blocks != nil {
-			return blocks
-		}
-	}
 	return l.arrangePlain(captions)
 }
 
 // captions returns the picture's secondary text in order of importance: the
-// first detail line, the heading, then the rest.
+// first detail line, the heading, then the rest. The heading comes first for a
+// list, winners and the new head, whose names could mislead without it.
 func (l *layout) captions() (captions []caption) {
 	add := func(above bool, s string, tone Tone) {
 		if s != "" {
-			plainText := block{lines: l.wrap(plainSize, s, tone, l.width)}
+			plainTone := tone
+			if above { // a faint heading in ordinary text would go unnoticed
+				plainTone = ""
+			}
+			plainText := block{lines: l.wrap(plainSize, s, plainTone, l.width)}
 			captions = append(captions, caption{above, l.typesetCaption(s, tone), plainText})
 		}
 	}
@@ -67,6 +66,9 @@ func (l *layout) captions() (captions []caption) {
 	}
 	add(false, lines[0], tone)
 	add(true, l.Heading, Faint)
+	if l.isList() || l.State == "winners" || l.State == "heads" {
+		slices.Reverse(captions)
+	}
 	for _, s := range lines[1:] {
 		add(false, s, Faint)
 	}
@@ -206,51 +208,104 @@ func (l *layout) withCaptions(main block, captions []caption, largeCount int) []
 	return blocks
 }
 
-// arrangeLongList lays out a list that is too long for one picture, in large
-// letters. A count shows the leaders and a summary of the rest. Any other list
-// is split into pages. It returns nil if fewer than three rows would be visible
-// at once.
-func (l *layout) arrangeLongList(captions []caption) []block {
-	const minRows = 3
-	if l.State != "counting" {
-		pages := paginate(l.typesetTable(l.sizes[0], l.Rows), l.heightLeftBy(captions))
-		if len(pages) == 0 || len(pages) > (len(l.Rows)+minRows-1)/minRows {
-			return nil
-		}
-		return l.withCaptions(l.currentPage(pages), captions, 0)
-	}
-	leading := slices.SortedStableFunc(slices.Values(l.Rows), func(a, b Row) int {
-		return cmp.Compare(b.Bar.Votes, a.Bar.Votes)
-	})
-	entries := l.typesetTable(l.sizes[0], leading)
-	for n := len(entries) - 1; n >= minRows; n-- {
-		summary := l.T(text.RoomOthers, len(entries)-n, leading[n].Bar.Votes)
-		rest := caption{plain: block{lines: l.wrap(plainSize, summary, Faint, l.width)}}
-		leaders := block{slices.Concat(entries[:n]...), true}
-		if blocks := l.withCaptions(leaders, append([]caption{rest}, captions...), 0); blocks != nil {
-			return blocks
-		}
-	}
-	return nil
-}
-
-// arrangePlain lays out everything as ordinary text. In a window that is too
-// low, it drops the least important captions until the main content has half of
-// the height.
+// arrangePlain lays out everything as ordinary text. A list is double-spaced if
+// there is space, and takes two columns before it takes several pages. In a
+// window that is too low, the least important captions are dropped until the
+// main content has half of the height.
 func (l *layout) arrangePlain(captions []caption) []block {
 	entries := l.typesetMain(plainSize)
 	mainHeight := block{lines: slices.Concat(entries...)}.height()
 	for len(captions) > 0 && l.heightLeftBy(captions) < min(mainHeight, l.height/2) {
 		captions = captions[:len(captions)-1]
 	}
-	if mainHeight > l.heightLeftBy(captions) {
-		var split [][]line // entries taller than a page are split
-		for _, e := range entries {
-			split = slices.AppendSeq(split, slices.Chunk(e, max(1, l.heightLeftBy(captions)/2)))
+	height := l.heightLeftBy(captions)
+	pages := paginate(splitTallEntries(entries, height), height)
+	switch spaced := (block{lines: doubleSpaced(entries)}); {
+	case !l.isList():
+	case len(pages) > 1:
+		if paired := l.twoColumnPages(height); paired != nil && len(paired) < len(pages) {
+			pages = paired
 		}
-		entries = split
+	case spaced.height() <= height:
+		pages = [][]line{spaced.lines}
 	}
-	return l.withCaptions(l.currentPage(paginate(entries, l.heightLeftBy(captions))), captions, 0)
+	return l.withCaptions(l.betweenRules(l.currentPage(pages), height), captions, 0)
+}
+
+// betweenRules returns main, which is ordinary text, between two horizontal
+// lines that set it apart from the captions. It returns main unchanged in a
+// preview, or if the result would exceed height.
+func (l *layout) betweenRules(main block, height int) block {
+	isPreview := len(l.sizes) == 0
+	if isPreview || len(main.lines) == 0 || main.height()+4 > height {
+		return main
+	}
+	var rule line
+	rule.addRun(l.typesetRun(plainSize, strings.Repeat("═", main.width()/l.dotsPerCell), Honour), 0)
+	main.lines = slices.Concat([]line{rule}, main.lines, []line{rule})
+	return main
+}
+
+// twoColumnPages sets the rows as ordinary text in two columns, on pages of the
+// given height. It returns nil if the window is too narrow for that.
+func (l *layout) twoColumnPages(height int) (pages [][]line) {
+	const minColumnWidth = 24 // in cells
+	divider := l.typesetRun(plainSize, " ║ ", Honour)
+	cells := (l.width - divider.Width) / l.dotsPerCell / 2
+	if cells < minColumnWidth {
+		return nil
+	}
+	column := l.typesetter
+	column.width = cells * l.dotsPerCell
+	entries := splitTallEntries(column.typesetTable(plainSize, l.Rows), height)
+	divider.x = block{lines: slices.Concat(entries...)}.width()
+	for pair := range slices.Chunk(paginate(entries, height), 2) {
+		pages = append(pages, sideBySide(pair, divider))
+	}
+	return pages
+}
+
+// sideBySide joins one or two columns of ordinary text into single lines. The
+// second column starts after divider, which keeps a name's votes apart from the
+// number of the next name.
+func sideBySide(columns [][]line, divider textRun) []line {
+	if len(columns) == 1 {
+		return columns[0]
+	}
+	lines := make([]line, max(len(columns[0]), len(columns[1])))
+	copy(lines, columns[0])
+	for i := range lines {
+		lines[i].addRun(divider, divider.x)
+	}
+	for i, right := range columns[1] {
+		for _, r := range right.runs {
+			lines[i].addRun(r, divider.x+divider.Width+r.x)
+		}
+	}
+	return lines
+}
+
+// doubleSpaced returns the lines of entries, which are ordinary text, with a
+// blank line between entries.
+func doubleSpaced(entries [][]line) (lines []line) {
+	var blank line
+	blank.addRun(textRun{Line: letters.Line{Ascent: 2}}, 0)
+	for i, e := range entries {
+		if i > 0 {
+			lines = append(lines, blank)
+		}
+		lines = append(lines, e...)
+	}
+	return lines
+}
+
+// splitTallEntries splits each entry of ordinary text that is taller than a page
+// of the given height.
+func splitTallEntries(entries [][]line, height int) (split [][]line) {
+	for _, e := range entries {
+		split = slices.AppendSeq(split, slices.Chunk(e, max(1, height/2)))
+	}
+	return split
 }
 
 // heightLeftBy returns the height in dots that remains when the captions are

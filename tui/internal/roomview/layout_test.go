@@ -100,25 +100,46 @@ func TestLayout_OnlyLineWithUnknownLetterIsPlain(t *testing.T) {
 	}
 }
 
-func TestLayout_LongCountShowsLeadersInStablePositions(t *testing.T) {
-	count := func(votes int) Picture {
-		p := Picture{State: "counting", Heading: "Cờ thi đua", Details: []string{"Đã kiểm 12 trên 13 phiếu"}}
-		for i := range 9 {
-			p.Rows = append(p.Rows, Row{
-				Name: fmt.Sprintf("Phòng %c", 'A'+i), Value: fmt.Sprint(i),
-				Bar: widget.Bar{Votes: i, Need: 7, Total: 13},
-			})
+// countOf returns a count of n candidates, of whom the last has the given votes.
+func countOf(n, votes int) Picture {
+	p := Picture{State: "counting", Heading: "Cờ thi đua", Details: []string{"Đã kiểm 12 trên 13 phiếu"}}
+	for i := range n {
+		bar := widget.Bar{Votes: i % 9, Need: 7, Total: 13}
+		if i == n-1 {
+			bar.Votes = votes
 		}
-		p.Rows[8].Value, p.Rows[8].Bar.Votes = fmt.Sprint(votes), votes
-		return p
+		p.Rows = append(p.Rows, Row{
+			Mark: fmt.Sprint(i + 1), Name: fmt.Sprintf("Phòng %02d", i+1), Value: fmt.Sprint(bar.Votes), Bar: bar,
+		})
 	}
+	return p
+}
+
+func TestLayout_ListShrinksBeforeTurningPages(t *testing.T) {
+	for _, c := range []struct {
+		names, rowsApart int // rowsApart is between the first two names
+		columns          int
+		paged            bool
+	}{{6, 2, 1, false}, {13, 1, 1, false}, {30, 1, 2, false}, {60, 1, 2, true}} {
+		for _, f := range []widget.Frame{testFrame(80, 24, false), testFrame(80, 21, true)} {
+			shown := ansi.Strip(strings.Join(Draw(f, countOf(c.names, 9), 0), "\n"))
+			_, rest, _ := strings.Cut(shown, "Phòng 01")
+			firstRow, _, _ := strings.Cut(rest, "\n")
+			between, _, _ := strings.Cut(rest, "Phòng 02")
+			arranged := strings.Count(between, "\n") == c.rowsApart && 1+strings.Count(firstRow, "Phòng") == c.columns
+			if !arranged || strings.Contains(shown, "Trang 1/") != c.paged || !strings.Contains(shown, "▄") {
+				t.Errorf("want %+v, with bars:\n%s", c, shown)
+			}
+		}
+	}
+}
+
+func TestLayout_CountKeepsNamesInPlace(t *testing.T) {
 	f := testFrame(120, 33, false)
-	drawn, all := typesetText(f, count(9))
-	if !strings.HasPrefix(drawn, "Phòng I 9 Phòng H 7") || !strings.Contains(all, "tên khác") {
-		t.Errorf("large text is %q; all text is %q", drawn, all)
-	}
-	nine, ten := Draw(f, count(9), 0), Draw(f, count(10), 0)
-	if !slices.Equal(nine[f.H/2:], ten[f.H/2:]) {
-		t.Errorf("the other rows have moved:\n%s\n%s", strings.Join(nine, "\n"), strings.Join(ten, "\n"))
+	for _, names := range []int{4, 9, 40} {
+		nine, ten := Draw(f, countOf(names, 9), 0), Draw(f, countOf(names, 10), 0)
+		if !slices.Equal(nine[:f.H/2], ten[:f.H/2]) {
+			t.Errorf("the other rows have moved:\n%s\n%s", strings.Join(nine, "\n"), strings.Join(ten, "\n"))
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting/lazy"
+	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
 )
 
@@ -25,6 +26,8 @@ type Picture struct {
 	Clock   string   `json:"clock,omitempty"` // the last line, which changes while the rest stays
 	Tone    Tone     `json:"tone,omitempty"`
 	Footer  Footer   `json:"foot"`
+
+	Colours theme.Name `json:"-"` // the theme in a terminal; empty for the terminal's own
 }
 
 // A Row is one entry of a list in a Picture.
@@ -85,7 +88,8 @@ const noBreak = "\u00a0"
 const compoundWords = "hội nghị|hội đồng|đại hội|đơn vị|thi đua|khen thưởng|công tác|tổng kết|sơ kết|giao ước|ký kết|" +
 	"chương trình|báo cáo|phương hướng|nhiệm vụ|thông qua|bỏ phiếu|kiểm phiếu|biểu quyết|biên bản|phong trào|" +
 	"thảo luận|tham luận|phát biểu|chỉ đạo|công bố|kết quả|giới thiệu|đại biểu|chủ trì|thư ký|tổ chức|điểm danh|" +
-	"đề cử|danh sách|quy chế|kế hoạch|bế mạc|khai mạc|thành viên"
+	"đề cử|danh sách|quy chế|kế hoạch|bế mạc|khai mạc|thành viên|đề nghị|cờ thi đua|bằng khen|giấy khen|" +
+	"đại diện|văn phòng|phó trưởng cụm|trưởng cụm"
 
 var unbreakablePattern = lazy.Regexp(`(?i)[^,·] \d| [-–—·]|` + compoundWords)
 
@@ -93,6 +97,19 @@ var unbreakablePattern = lazy.Regexp(`(?i)[^,·] \d| [-–—·]|` + compoundWor
 // numbers and dashes.
 func preventBadBreaks(s string) string {
 	return unbreakablePattern().ReplaceAllStringFunc(s, withNoBreakSpaces)
+}
+
+// keepPartsWhole makes a line break in address fall at a comma, not within a
+// name such as Hà Nội. A part that might not fit on a line can still break.
+func keepPartsWhole(address string) string {
+	const maxWidth = 24
+	parts := strings.Split(address, ", ")
+	for i, part := range parts {
+		if widget.Width(part) <= maxWidth {
+			parts[i] = withNoBreakSpaces(part)
+		}
+	}
+	return strings.Join(parts, ", ")
 }
 
 // withNoBreakSpaces replaces every space in name with a no-break space, to keep

@@ -90,7 +90,7 @@ func TestSpeaker_ShowsRepresentativeButNoOvertime(t *testing.T) {
 // are hidden, so that another computer can continue without showing them.
 func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 	for presses, want := range [][]string{
-		{"counting", story.MemberNames[0] + " 1", "Đã kiểm 1 trên 5 phiếu, cần 3"},
+		{"counting", "1 " + story.MemberNames[0] + " 1", "Đã kiểm 1 trên 5 phiếu, cần 3"},
 		{"sealed", "Đang kiểm phiếu", "1 trên 5 phiếu"},
 		{"unseen", "Đang kiểm phiếu"},
 	} {
@@ -163,19 +163,22 @@ func TestAutoScene_DefersEventsDuringSpeech(t *testing.T) {
 func TestDescribe_HeadsAnnouncedInOldFormat(t *testing.T) {
 	heads := meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Trần Văn Mẫu"}}
 	story.Open(t, append(story.Begun(13, 12), meeting.HeadsAnnouncedFirst{Heads: heads})).
-		WantRoom("heads", "Trần Văn Mẫu Trưởng Cụm", "Năm 2021")
+		WantRoom("heads", "Trưởng Cụm năm 2021", "Trần Văn Mẫu")
 }
 
-// After a run-off, the winners of both rounds appear together, and the first
-// round no longer shows an open tie.
+// After a run-off, the winners of both rounds appear together without a round
+// number, and the first round no longer shows an open tie.
 func TestResult_CombinesWinnersOfTwoRounds(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")).Press("5", "enter")
 	s.Declare()
 	s.Press("enter").WantRoom("tie", "= "+story.MemberNames[1])
 	s.Press("enter", "enter", "ctrl+s", "enter", "enter")
 	s.EnterPapers("1", "1", "1", "2", "2")
+	s.WantRoom("counting", "Đề nghị tặng Cờ thi đua Ngành · lần 2")
 	s.Declare()
-	s.WantRoom("winners", story.MemberNames[0], story.MemberNames[1])
+	s.WantRoom("winners", "Đề nghị tặng Cờ thi đua Ngành", story.MemberNames[0], story.MemberNames[1])
+	s.Press("f9").WantStrip("Lần 2 · 1 đạt")
+	s.WantNot("Ngành · lần 2")
 	first := roomview.Describe(lang.Vietnamese, roomview.State{
 		M: s.M(), Choice: roomview.PinScene(s.M(), roomview.Scene{Kind: roomview.Result, ID: "r1"}),
 	})

@@ -16,6 +16,7 @@ const (
 	Item        SceneKind = "item"       // the current agenda item
 	RollCall    SceneKind = "roll"       // attendance and quorum
 	Speaker     SceneKind = "speaker"    // the speaker and the time left
+	Guest       SceneKind = "guest"      // a guest who is being introduced
 	Candidates  SceneKind = "candidates" // the candidates for an election or award
 	Count       SceneKind = "count"      // a vote being counted
 	Result      SceneKind = "result"     // the winners of a declared vote
@@ -28,8 +29,8 @@ const (
 	Break       SceneKind = "break"   // a break, with its end time
 )
 
-// A Scene identifies what the room view shows. ID selects the vote, election or
-// resolution, for the types that need one.
+// A Scene identifies what the room view shows. ID selects the vote, election,
+// resolution or guest, for the types that need one.
 type Scene struct {
 	Kind SceneKind  `json:"kind"`
 	ID   meeting.ID `json:"id,omitempty"`
@@ -79,10 +80,10 @@ func (c Choice) VisibleScene(m *meeting.Meeting) Scene {
 }
 
 // isTemporary reports whether the pinned scene ends as soon as there is
-// something new to show. That applies to a message, a break, a result table and
-// winners being read out.
+// something new to show. That applies to a message, a break, a guest, a result
+// table and winners being read out.
 func (c Choice) isTemporary() bool {
-	return slices.Contains([]SceneKind{Message, Break, ResultTable}, c.Scene.Kind) || c.WinnersRead > 0
+	return slices.Contains([]SceneKind{Message, Break, Guest, ResultTable}, c.Scene.Kind) || c.WinnersRead > 0
 }
 
 // TakesOverScreen reports whether the scene is a speaker's clock, a count or a
@@ -166,7 +167,8 @@ func sceneForEvent(m *meeting.Meeting, b meeting.Body) (s Scene, ok bool) {
 		return decisionScene(m, d.ID)
 	}
 	if t := m.TitleOf(b); t != nil {
-		return Scene{Candidates, t.ID}, true
+		// A list that is prepared in advance must not greet the arriving guests.
+		return Scene{Candidates, t.ID}, m.Phase() != meeting.Planned
 	}
 	return Scene{}, false
 }
@@ -188,6 +190,22 @@ func itemScene(m *meeting.Meeting) Scene {
 		return Scene{Kind: Scores}
 	case it.Part == meeting.FollowUp && len(m.Carried()) > 0:
 		return Scene{Kind: Actions}
+	case it.Part == meeting.Pledging && len(m.Signatories()) > 0:
+		return Scene{Kind: Pledge}
+	case it.Part == meeting.Nomination:
+		return nominationScene(m)
+	}
+	return Scene{Kind: Item}
+}
+
+// nominationScene returns the scene with which an item for nominations begins:
+// the candidates on the first list that is still open. If there is none, it
+// returns the scene of the item.
+func nominationScene(m *meeting.Meeting) Scene {
+	for _, t := range m.Titles {
+		if !t.Closed && t.From == "" {
+			return Scene{Candidates, t.ID}
+		}
 	}
 	return Scene{Kind: Item}
 }
@@ -232,6 +250,8 @@ func sceneExists(m *meeting.Meeting, s Scene) bool {
 		return len(m.Ranking()) > 0
 	case Actions:
 		return len(m.Carried()) > 0
+	case Guest:
+		return FindGuest(m, s.ID) != nil
 	case Candidates:
 		return m.Title(s.ID) != nil
 	case Count:
@@ -245,6 +265,14 @@ func sceneExists(m *meeting.Meeting, s Scene) bool {
 		return ok
 	}
 	return true
+}
+
+// FindGuest returns the guest with the given ID, or nil if there is none.
+func FindGuest(m *meeting.Meeting, id meeting.ID) *meeting.Guest {
+	if i := slices.IndexFunc(m.Guests, func(g meeting.Guest) bool { return g.ID == id }); i >= 0 {
+		return &m.Guests[i]
+	}
+	return nil
 }
 
 // AvailableScenes returns the scenes of m that can be shown, in the order in
@@ -287,6 +315,9 @@ func AvailableScenes(m *meeting.Meeting) []Scene {
 	}
 	if m.About(meeting.Pledging) {
 		out = append(out, Scene{Kind: Pledge})
+	}
+	for _, g := range m.Guests {
+		out = append(out, Scene{Guest, g.ID})
 	}
 	return out
 }

@@ -77,6 +77,14 @@ func stackBlocks(blocks []block, gap int) (tops []int, end int) {
 	return tops, end
 }
 
+// width returns the width of the widest line.
+func (b block) width() (widest int) {
+	for _, ln := range b.lines {
+		widest = max(widest, ln.width)
+	}
+	return widest
+}
+
 func (b block) height() int {
 	if len(b.lines) == 0 {
 		return 0

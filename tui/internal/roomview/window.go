@@ -14,10 +14,11 @@ import (
 
 // WindowOptions holds the command-line settings of a Window.
 type WindowOptions struct {
-	Lang        lang.Lang // used until the main program sends its language
-	KeepLang    bool      // ignore the main program's language
-	AwaitedFile string    // shown while waiting, if the user named a file
-	Theme       theme.Name
+	Lang        lang.Lang  // used until the main program sends its language
+	KeepLang    bool       // ignore the main program's language
+	AwaitedFile string     // shown while waiting, if the user named a file
+	Theme       theme.Name // used until the main program sends the colours of its slides
+	KeepTheme   bool       // ignore the main program's colours
 	Now         func() time.Time
 	After       func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
 }
@@ -107,11 +108,17 @@ func (w *Window) Picture() Picture {
 	if p.State == "waiting" {
 		p.Details = nonBlank(append(p.Details, name.Normalize(w.opts.AwaitedFile))...)
 	}
+	if !w.opts.KeepTheme {
+		p.Colours = w.follower.ViewState.Theme
+	}
 	return p
 }
 
 // View draws the current picture.
 func (w *Window) View() tea.View {
-	lines := Draw(w.NewFrame(w.lang()), w.Picture(), w.opts.Now().Sub(w.pageTimer.Since))
-	return w.NewView(widget.FitBlock(lines, w.W, w.H), nil)
+	p := w.Picture()
+	lines := Draw(w.NewFrame(w.lang()), p, w.opts.Now().Sub(w.pageTimer.Since))
+	view := w.NewView(widget.FitBlock(lines, w.W, w.H), nil)
+	view.BackgroundColor = w.Theme.ForSlides(p.Colours).Background // also colours the window's margins
+	return view
 }

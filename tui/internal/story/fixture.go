@@ -342,6 +342,18 @@ func Tied(t testing.TB) []meeting.Body {
 	return bodies
 }
 
+// Introducing extends [Begun] to an opening item. The first of the two guests is
+// a deputy minister.
+func Introducing() []meeting.Body {
+	begun := WithSetup(Begun(5, 5), func(s *meeting.Setup) {
+		s.Guests[0].Person = meeting.Person{
+			Honorific: "đồng chí", Name: "Phan Chí Hiếu", Office: "Thứ trưởng Bộ Tư pháp",
+		}
+	})
+	opening := meeting.NewItem{ID: "i9", Name: "Tuyên bố lý do, giới thiệu đại biểu", Part: meeting.Opening, Minutes: 5}
+	return append(begun, meeting.ItemInserted{NewItem: opening}, meeting.ItemBegun{Item: opening.ID})
+}
+
 // Committee is like [Begun], but for a British committee of five people.
 func Committee(present int) []meeting.Body {
 	return WithSetup(Begun(5, present), func(s *meeting.Setup) {

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -190,13 +191,14 @@ func HandsRule() *meeting.Rule {
 // englishKeys replaces the keys of scenarios that type Vietnamese text, by
 // scenario name.
 var englishKeys = map[string][]string{
-	"search":        {"ctrl+f", "canoe"},
-	"search-person": {"ctrl+f", "alan baker"},
-	"unit-years":    {"ctrl+f", "judo", "enter"},
-	"delete-wrong":  {"down", "delete", "Federation", "enter"},
-	"deleted":       {"down", "delete", "Riverside Federation", "enter"},
-	"message":       {"f2", "what the room sees", "enter", "down", "enter", "Please be seated", "ctrl+s", "f9"},
-	"break":         {"f2", "what the room sees", "enter", "down", "down", "enter", "ctrl+s", "f9"},
+	"search":           {"ctrl+f", "canoe"},
+	"search-person":    {"ctrl+f", "alan baker"},
+	"unit-years":       {"ctrl+f", "judo", "enter"},
+	"delete-wrong":     {"down", "delete", "Federation", "enter"},
+	"deleted":          {"down", "delete", "Riverside Federation", "enter"},
+	"message":          {"f2", "what the room sees", "enter", "down", "enter", "Please be seated", "ctrl+s", "f9"},
+	"guest-introduced": {"f2", "what the room sees", "enter", "a guest", "enter", "f9"},
+	"break":            {"f2", "what the room sees", "enter", "down", "down", "enter", "ctrl+s", "f9"},
 }
 
 // KeysFor returns the keys that reach the scenario in language l.
@@ -286,6 +288,14 @@ func RoomScenarios(t testing.TB) []Scenario {
 		ID: "k1", Text: "Nâng cao nhận thức về công tác thi đua, khen thưởng.", Owner: "Các đơn vị", Due: "2021-03-31",
 	}
 	carried := meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: action, Origin: "2019"}}}
+	crowded := append(Begun(13, 12), meeting.ItemBegun{Item: ItemID(4)})
+	for i := range 30 {
+		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("x", i)), Name: fmt.Sprint("Phòng số ", i+1)}
+		crowded = append(crowded, meeting.Nominated{Title: MinistryAward, NewNominee: nominee})
+	}
+	crowded = append(crowded, meeting.NominationsClosed{Title: MinistryAward},
+		meeting.RoundOpened{ID: "r1", Title: MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 12},
+		meeting.PaperSealed{Round: "r1", Marks: Marks("a" + strings.Repeat("-", 28) + "a")})
 	consensus := HandsRule()
 	consensus.Method = meeting.Consensus
 	decision := "Thống nhất phát động phong trào thi đua chuyên đề về chuyển đổi số trong toàn Cụm."
@@ -294,14 +304,17 @@ func RoomScenarios(t testing.TB) []Scenario {
 		{"roll", Begun(13, 11), nil},
 		{"item", append(Begun(13, 12), meeting.ItemBegun{Item: ItemID(2)}), nil},
 		{"guest", append(GuestQueued(), meeting.SpeechBegun{Speech: "s1"}), nil},
+		{"guest-introduced", Introducing(), []string{"f2", "phong xem gi", "enter", "dai bieu", "enter"}},
 		{"member", SpeakersQueued(), []string{"3", "enter"}},
 		// Each key takes a second, so the time runs out.
 		{"time-up", SpeakersQueued(), append([]string{"3", "down", "enter"}, slices.Repeat([]string{"down"}, 60)...)},
+		{"nominees-none", append(Begun(13, 12), beginItem(meeting.Nomination)...), nil},
 		{"nominees", Nominated(13, 12, 4), nil},
 		{"nominees-many", Nominated(13, 12, 13), nil},
 		{"ballot", append(Nominated(13, 12, 6), meeting.RoundOpened{ID: "r1", Title: MinistryAward}), nil},
 		{"counting", partlyCounted, nil},
 		{"counting-many", voting, nil},
+		{"counting-columns", crowded, nil},
 		{"sealed", sealed, nil},
 		{"unseen", Nominated(5, 5, 3), []string{"5", "enter", "up", "left", "ctrl+s", "enter", "enter", "1", "enter"}},
 		{"question", append(Begun(13, 12),
@@ -318,6 +331,7 @@ func RoomScenarios(t testing.TB) []Scenario {
 		{"heads", heads, nil},
 		{"pledge", append(Begun(13, 12), meeting.PledgeSigned{Units: []meeting.ID{MemberID(1)}},
 			meeting.PledgeSigned{Units: []meeting.ID{MemberID(2)}}), nil},
+		{"pledge-begun", append(Begun(13, 12), beginItem(meeting.Pledging)...), nil},
 		{"scores", append(WithScores(Begun(13, 12)), beginItem(meeting.Scores)...), nil},
 		{"tasks", append(append(Begun(13, 12), carried), beginItem(meeting.FollowUp)...), nil},
 		{"break", Begun(13, 12), []string{"f2", "phong xem gi", "enter", "down", "down", "enter", "ctrl+s"}},

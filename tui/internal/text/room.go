@@ -6,8 +6,9 @@ import "thuky/meeting/lang"
 var (
 	RoomEnded       = lang.Text{"Hội nghị đã bế mạc", "The meeting is closed"}
 	RoomItem        = lang.Text{"Mục %s trên %d", "Item %s of %d"}
+	RoomLead        = lang.Text{"Phụ trách: %s", "Led by: %s"}
 	RoomDecision    = lang.Text{"Quyết định số %d", "Resolution %d"}
-	RoomYear        = lang.Text{"Năm %d", "For %d"}
+	RoomOfficeYear  = lang.Text{"%s năm %d", "%s for %d"}
 	RoomBreak       = lang.Text{"Giải lao", "Break"}
 	RoomBack        = lang.Text{"Mời vào họp", "Please take your seats"}
 	RoomBackAt      = lang.Text{"Tiếp tục lúc %s", "We resume at %s"}
@@ -19,6 +20,8 @@ var (
 	RoomQuorum      = lang.Text{"✓ Đủ số đơn vị để họp", "✓ A quorum is present"}
 	RoomNoQuorum    = lang.Text{"Cần thêm %d đơn vị để họp", "%d more needed for a quorum"}
 	RoomMissing     = lang.Text{"Chưa có mặt: %s", "Not here: %s"}
+	RoomProposed    = lang.Text{"Đề nghị tặng %s", "Proposed for: %s"}
+	RoomSettledFor  = lang.Text{"Bằng phiếu, chọn %s theo cách: %s", "After a tie, %s: %s"}
 	RoomNominate    = lang.Text{"Mời đề cử", "Nominations are invited"}
 	RoomChoose      = lang.Text{"Chọn %d trên %d", "%d to be chosen from %d"}
 	RoomSeats       = lang.Text{"Có %d chỉ tiêu", "%d seat(s)"}
@@ -51,15 +54,21 @@ var (
 
 // Texts of the secretary's controls for the room view.
 var (
-	RoomHideKey      = lang.Text{"hiện trang tiêu đề", "title slide"}
-	RoomWouldSee     = lang.Text{"F9: %s", "F9: %s"}
-	RoomPane         = lang.Text{"F9 phòng xem", "F9 the room sees"}
-	RoomSees         = lang.Text{"phòng: %s", "room: %s"}
-	RoomSeesThis     = lang.Text{"phòng xem màn hình này", "the room sees this screen"}
-	RoomSendMessage  = lang.Text{"nhắn phòng một câu, thông báo", "message to the room"}
-	RoomShow         = lang.Text{"phòng xem gì", "what the room sees"}
-	RoomCover        = lang.Text{"đổi sang màn hình phòng họp và trở lại", "switch to the room view and back"}
-	RoomHide         = lang.Text{"hiện ngay trang tiêu đề, và trở lại", "show the title slide at once, and back"}
+	RoomHideKey        = lang.Text{"hiện trang tiêu đề", "title slide"}
+	RoomWouldSee       = lang.Text{"F9: %s", "F9: %s"}
+	RoomPane           = lang.Text{"F9 phòng xem", "F9 the room sees"}
+	RoomSees           = lang.Text{"phòng: %s", "room: %s"}
+	RoomSeesThis       = lang.Text{"phòng xem màn hình này", "the room sees this screen"}
+	RoomSendMessage    = lang.Text{"nhắn phòng một câu, thông báo", "message to the room"}
+	RoomShow           = lang.Text{"phòng xem gì", "what the room sees"}
+	RoomCover          = lang.Text{"đổi sang màn hình phòng họp và trở lại", "switch to the room view and back"}
+	RoomHide           = lang.Text{"hiện ngay trang tiêu đề, và trở lại", "show the title slide at once, and back"}
+	SlideThemeName     = lang.Text{"màu trang chiếu", "slide colours"}
+	SlideThemeAuto     = lang.Text{"Tự chọn theo hội nghị", "Automatic"}
+	SlideThemeAutoNote = lang.Text{
+		"Hội nghị tiếng Việt dùng nền đỏ chữ vàng, trừ khi bạn dùng giao diện sáng hoặc tương phản cao.",
+		"Red and gold for a meeting in Vietnamese, unless you use the light or high-contrast theme.",
+	}
 	RoomFollow       = lang.Text{"Theo diễn biến hội nghị", "Follow the meeting"}
 	RoomText         = lang.Text{"Thông báo…", "A message…"}
 	RoomPause        = lang.Text{"Giải lao…", "A break…"}
@@ -69,7 +78,6 @@ var (
 	RoomBreakText    = lang.Text{"Lời trên màn hình", "Words on the screen"}
 	RoomBehindSlide  = lang.Text{"F12", "F12"}
 	RoomDisconnected = lang.Text{"chờ chương trình", "waiting for the program"}
-	RoomOthers       = lang.Text{"và %d tên khác, cao nhất %d phiếu", "and %d other name(s), with up to %d"}
 )
 
 // Questions and advice about the room view, shown before they are needed.
@@ -79,8 +87,10 @@ var (
 		"← → chọn. Số phiếu mà phòng không thấy thì màn hình này cũng giấu đến khi công bố.",
 		"← → choose. Totals that the room does not see are hidden here too, until declared.",
 	}
-	GuestWho     = lang.Text{"Ai phát biểu?", "Who speaks?"}
-	AwakeWindows = lang.Text{
+	GuestIntroduce    = lang.Text{"Giới thiệu đại biểu: %s", "Introduce a guest: %s"}
+	GuestIntroduceWho = lang.Text{"Đang giới thiệu đại biểu nào?", "Which guest is being introduced?"}
+	GuestWho          = lang.Text{"Ai phát biểu?", "Who speaks?"}
+	AwakeWindows      = lang.Text{
 		"Thuky giữ màn hình luôn sáng. Hãy cắm sạc, đừng gập máy; máy nào chiếu bằng trình duyệt thì tắt chế độ ngủ của máy đó.",
 		"Thuky keeps this screen lit. Plug in and leave the lid open; where a browser shows the room, turn that computer’s sleep off.",
 	}
@@ -104,6 +114,7 @@ var (
 	SceneItem       = lang.Text{"mục đang diễn ra", "the running item"}
 	SceneRoll       = lang.Text{"điểm danh", "the roll call"}
 	SceneSpeaker    = lang.Text{"người phát biểu", "the speaker"}
+	SceneGuest      = lang.Text{"đại biểu", "a guest"}
 	SceneCandidates = lang.Text{"danh sách đề cử", "the candidates"}
 	SceneCount      = lang.Text{"kiểm phiếu", "the count"}
 	SceneHands      = lang.Text{"biểu quyết", "a vote"}

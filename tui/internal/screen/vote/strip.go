@@ -22,6 +22,12 @@ func (v *Screen) Strip(c *ui.Context) widget.Strip {
 	}
 	s := widget.Strip{Title: ui.JoinParts(roundStateLabel(c, r), roomview.VoteHeading(c.Frame, r))}
 	switch {
+	case r.State == meeting.Declared && r.Title != "" && r.Number > 1:
+		// The slide may include the winners of earlier rounds, so the round's
+		// number goes with its own outcome, not in the title.
+		s.Title = ui.JoinParts(roundStateLabel(c, r), r.Subject)
+		round := text.Capitalise(c.T(text.RoundNumber, r.Number))
+		s.Line = c.RenderTone(widget.Plain, ui.JoinParts(round, endedVoteLine(c, r)))
 	case r.State != meeting.Open:
 		s.Line = c.RenderTone(widget.Plain, endedVoteLine(c, r))
 	case len(r.Differences()) > 0:

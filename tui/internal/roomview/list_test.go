@@ -1,0 +1,105 @@
+package roomview_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget"
+)
+
+// record applies bodies to m.
+func record(t rapid.TB, m *meeting.Meeting, bodies ...meeting.Body) {
+	t.Helper()
+	for _, body := range bodies {
+		e, err := m.Decide(body, story.StartTime, story.StartTime, "secretary")
+		if err == nil {
+			err = m.Apply(e)
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", body.Kind(), err)
+		}
+	}
+}
+
+// candidateTag returns a word that occurs only in the name of candidate i.
+func candidateTag(i int) string { return fmt.Sprintf("Q%02dz", i) }
+
+// From the nominations to the result, a slide of one page shows every name that
+// belongs on it, and says that the award is only proposed. Up to 30 short names
+// need only one page, even above the control strip of an 80×24 terminal.
+func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
+	starts := map[lang.Lang][]meeting.Body{
+		lang.Vietnamese: story.Begun(5, 5), lang.English: story.InEnglish(t, story.Begun(5, 5)),
+	}
+	words := rapid.SampledFrom([]string{"Vụ", "Pháp", "luật", "Nguyễn", "-", "Müller", "International", "中村"})
+	rapid.Check(t, func(t *rapid.T) {
+		l := rapid.SampledFrom([]lang.Lang{lang.Vietnamese, lang.English}).Draw(t, "language")
+		f := widget.Frame{
+			W: rapid.IntRange(60, 200).Draw(t, "w"), H: rapid.IntRange(15, 50).Draw(t, "h"), Lang: l,
+			Theme: theme.New(theme.Dark, true, theme.TrueColour), NoQuadrants: rapid.Bool().Draw(t, "windows console"),
+		}
+		m := &meeting.Meeting{}
+		record(t, m, starts[l]...)
+		award := m.Title(story.MinistryAward).NewTitle
+		award.Office, award.Rule.Threshold = meeting.Award, tally.Fraction{Den: 1}
+		record(t, m, meeting.TitleChanged{NewTitle: award}, meeting.ItemBegun{Item: story.ItemID(4)})
+
+		count, maxWords := rapid.IntRange(2, 45).Draw(t, "candidates"), rapid.IntRange(1, 7).Draw(t, "words")
+		var names []string
+		for i := range count {
+			parts := rapid.SliceOfN(words, 0, maxWords).Draw(t, "name")
+			names = append(names, strings.Join(append(parts, candidateTag(i)), " "))
+			nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("x", i)), Name: names[i]}
+			record(t, m, meeting.Nominated{Title: award.ID, NewNominee: nominee})
+		}
+		check := func(choice roomview.Choice, want []string) {
+			p := roomview.Describe(l, roomview.State{M: m, Choice: choice, Theme: theme.Ceremony})
+			readable, paged := roomview.ReadSlide(f, p)
+			roomy := f.W >= 80 && f.H >= 21
+			if paged && roomy && count <= 30 && maxWords == 1 {
+				t.Fatalf("%s turns pages for %d short names", p.State, count)
+			}
+			for _, phrase := range append(slices.Clone(want), []string{"Đề nghị tặng", "Proposed for"}[l]) {
+				for _, word := range strings.Fields(phrase) {
+					if !paged && !strings.Contains(readable, word) {
+						t.Fatalf("%s lacks %q:\n%s", p.State, phrase, strings.Join(roomview.Draw(f, p, 0), "\n"))
+					}
+				}
+			}
+		}
+		check(roomview.Choice{}, names)
+
+		record(t, m, meeting.NominationsClosed{Title: award.ID}, meeting.RoundOpened{ID: "r1", Title: award.ID},
+			meeting.PapersIssued{Round: "r1", Issued: 5})
+		for range 5 {
+			marks := story.Marks(strings.Repeat("-", count))
+			for _, i := range rapid.SliceOfN(rapid.IntRange(0, count-1), 1, 2).Draw(t, "marked") {
+				marks[i] = tally.Agree
+			}
+			record(t, m, meeting.PaperSealed{Round: "r1", Marks: marks})
+		}
+		check(roomview.Choice{}, names)
+
+		verdict, err := m.Round("r1").Count()
+		if err != nil {
+			t.Fatal(err)
+		}
+		record(t, m, meeting.RoundDeclared{Round: "r1", Verdict: verdict, Calculator: tally.Version, Decision: "r1"})
+		if verdict.Status == tally.Tied {
+			check(roomview.Choice{}, verdict.Tied)
+		} else {
+			check(roomview.Choice{}, verdict.Elected)
+		}
+		check(roomview.PinScene(m, roomview.Scene{Kind: roomview.ResultTable, ID: "r1"}), names)
+	})
+}

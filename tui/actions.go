@@ -70,7 +70,8 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	}
 	return append(out,
 		appAction(text.LanguageName, a.switchLanguage, "ctrl+l"),
-		appAction(text.ThemeName, a.chooseTheme), appAction(a.toggleMouseLabel(), a.toggleMouse),
+		appAction(text.ThemeName, a.chooseTheme), appAction(text.SlideThemeName, a.chooseSlideTheme),
+		appAction(a.toggleMouseLabel(), a.toggleMouse),
 		a.disableInRehearsal(appAction(text.RehearseName, a.startRehearsal)),
 		a.disableInRehearsal(appAction(text.SecondBackupName, a.askSecondBackupDir)),
 		a.disableInRehearsal(setup.PhrasesAction(c, a.backend)), a.disableInRehearsal(a.nextMeetingAction()),

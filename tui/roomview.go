@@ -98,6 +98,7 @@ func (a *App) RoomPicture() (p roomview.Picture, covers bool) {
 		Choice:     a.privacy.Choice,
 		Visibility: a.privacy.Visibility,
 		Now:        a.clock.now(),
+		Theme:      a.slideTheme(),
 		Rehearsal:  a.rehearsal != nil,
 	})
 	return p, a.isConsoleCovered()
@@ -122,7 +123,7 @@ func (a *App) updateRoomView() {
 	a.publishViewState(roomview.ViewState{
 		Choice:          a.privacy.PublicChoice(),
 		Visibility:      a.privacy.Visibility,
-		Theme:           a.ThemeName.Resolve(a.DarkBackground),
+		Theme:           a.slideTheme(),
 		Lang:            a.ledger.M.Info.Locale.Lang().String(),
 		Rehearsal:       a.rehearsal != nil,
 		RehearsalEvents: a.rehearsal.encodeEvents(a.ledger.M),
@@ -134,7 +135,9 @@ func (a *App) updateRoomView() {
 func (a *App) resetRoomWindow() {
 	if a.opts.RoomPublisher != nil && a.ledger.M != nil && a.ledger.M.Head().Seq > 0 {
 		a.publishViewState(roomview.ViewState{
-			Choice: roomview.Choice{ForceSlide: true}, Lang: a.ledger.M.Info.Locale.Lang().String(),
+			Choice: roomview.Choice{ForceSlide: true},
+			Theme:  a.slideTheme(),
+			Lang:   a.ledger.M.Info.Locale.Lang().String(),
 		})
 	}
 }

@@ -70,7 +70,8 @@ func (p *program) runRoomView(c *cobra.Command, args []string) error {
 	defer stop()
 	feed := extras.RoomFeed(ctx, live.NewWatch(id, paths...))
 	return p.reportCrash(path, roomview.RunWindow(feed, roomview.WindowOptions{
-		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), Theme: p.theme, AwaitedFile: waitingFor,
+		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), AwaitedFile: waitingFor,
+		Theme: p.theme, KeepTheme: c.Flags().Changed("theme"),
 	}))
 }
 

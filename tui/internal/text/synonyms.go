@@ -30,6 +30,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	HelpName:           {"hướng dẫn, sổ tay, sự cố", "handbook, manual, trouble"},
 	LanguageName:       {"tiếng Việt, tiếng Anh", "language, english, vietnamese"},
 	ThemeName:          {"màu, nền, chữ", "theme, colours, colors, background, contrast"},
+	SlideThemeName:     {"nền đỏ, nghi lễ, phông", "ceremony, red, gold, colors"},
 	AmendName:          {"sửa biên bản", "amendment, amend, mistake"},
 	CloseMeetingName:   {"kết thúc", "adjourn, end"},
 	RehearseName:       {"tập thử", "practise, practice, test"},

@@ -29,6 +29,7 @@ type nextStepState struct {
 	mandatory     bool            // leaving that dialog does not skip the step
 	topic         meeting.Topic   // the setup topic of that dialog, if any
 	pendingTopics []meeting.Topic // setup topics that the user has not yet reviewed
+	introduced    []meeting.ID    // the guests whom the room view has introduced
 }
 
 // pendingTopicsDraftKey is the key of the draft that lists the setup topics
@@ -128,9 +129,13 @@ func (a *App) stepKey(d meeting.Due) string {
 	return string(d.Duty)
 }
 
-// suggestedAction returns the action that performs the step from nextDue.
+// suggestedAction returns the action that performs the step from nextDue, or
+// first introduces a guest.
 func (a *App) suggestedAction(c *ui.Context) ui.Action {
 	due := a.nextDue(c)
+	if act, ok := a.introduceGuestAction(c, due); ok {
+		return act
+	}
 	act := nextstep.Action(c, due, a.screenIndex, a.vote)
 	if a.nextStep.skips[a.stepKey(due)] == 1 && due.Decides() {
 		act.Name = c.Literal(text.DueAgainMark, act.Name)
@@ -165,6 +170,24 @@ func (a *App) openStepDialog(req ui.OpenStepDialog) {
 	if due := a.nextDue(a.screenContext()); ui.MatchesStep(req.Step, due) {
 		a.trackStepDialog(req.Dialog, due)
 	}
+}
+
+// introduceGuestAction returns the step that shows the next guest in the room
+// view. ok is false if there is no projector, no guest is waiting to be
+// introduced, or the user has skipped the introductions.
+func (a *App) introduceGuestAction(c *ui.Context, due meeting.Due) (act ui.Action, ok bool) {
+	const step = "introductions"
+	next := nextstep.GuestToIntroduce(c.Meeting, due, a.nextStep.introduced)
+	if next < 0 || a.nextStep.skips[step] > 0 || !a.hasProjector() {
+		return act, false
+	}
+	note := func(guest meeting.ID) { a.nextStep.introduced = append(a.nextStep.introduced, guest) }
+	name := c.Literal(text.GuestIntroduce, c.Meeting.Guests[next].Person.Called())
+	return ui.Action{Keys: nextstep.Keys, Name: name, Do: func() request.Request {
+		picker := nextstep.IntroductionPicker(c, next, note)
+		a.nextStep.dialog, a.nextStep.step, a.nextStep.mandatory, a.nextStep.topic = picker, step, false, ""
+		return ui.OpenDialog{Dialog: picker}
+	}}, true
 }
 
 // nextStepAction returns the action of F4. It offers to admit a waiting guest,

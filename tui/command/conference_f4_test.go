@@ -84,6 +84,11 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.pressF4(1)
 	h.press("enter") // the late member stays unmarked
 	h.pressF4(1)
+	if s.mirrored { // with a projector, F4 first offers to show each guest
+		for range s.savedMeeting().Guests {
+			s.press("f4", "enter")
+		}
+	}
 	h.press("space")
 	h.fillForm(openingNote)
 	h.setClock(14, 10)

@@ -120,6 +120,8 @@ var viewports = []viewport{{1920, 1080, false}, {1366, 768, false}, {412, 915, t
 // video that keeps the display on is playing.
 type pageState struct {
 	Pale, Awake bool
+	Logo        bool   // the logo is visible
+	Paper       string // the background colour
 	Texts       []struct {
 		Text                           string
 		Size, Left, Top, Right, Bottom float64
@@ -155,7 +157,9 @@ func (b *browser) readPage(w viewport) pageState {
 			texts.push({...range.getBoundingClientRect().toJSON(), text: all.currentNode.data,
 				size: parseFloat(style.fontSize), contrast: Math.max(ratio, 1 / ratio)})
 		}
-		return {texts, pale: !!main && getComputedStyle(main).opacity < .5,
+		return {texts, paper: main ? getComputedStyle(document.body).backgroundColor : "",
+			logo: [...document.images].some(e => e.naturalWidth && e.offsetHeight),
+			pale: !!main && getComputedStyle(main).opacity < .5,
 			awake: !!film && !film.paused && film.videoWidth > 0}
 	})`
 	var answer struct{ Result struct{ Value pageState } }

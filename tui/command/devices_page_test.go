@@ -1,10 +1,14 @@
 package command
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
+	"image"
+	"image/png"
 	"net"
 	"net/netip"
 	"os"
@@ -14,14 +18,17 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data"
 	"thuky/data/backup"
 	"thuky/data/demo"
+	"thuky/data/live"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/teatest"
 	"thuky/tui/internal/theme"
 )
 
@@ -53,7 +60,7 @@ func TestRoomPage_ShowsEveryState(t *testing.T) {
 	for i, v := range story.RoomScenarios(t) {
 		languages := []lang.Lang{lang.Vietnamese, lang.English}
 		for j, l := range story.Cases(languages[i%2:][:1], languages) {
-			window, themeName := &story.RoomRecorder{}, theme.Names()[1+(i+j)%3]
+			window, themeName := &story.RoomRecorder{}, theme.Names()[(i+j)%4] // Auto gives Vietnamese slides their own
 			s := v.Open(t, l, func(o *tui.Options) { o.RoomPublisher, o.Theme = window, themeName })
 			events, _ := s.Backend.Events(story.MeetingID)
 			news <- roomview.FeedItem{Reset: true}
@@ -89,19 +96,20 @@ func (b *browser) wantPicture(w viewport, p roomview.Picture) {
 			largestSize = t.Size
 		}
 	}
-	minSize, previousTop := w.height/32, 0.0
+	minSize, previousTop, previousRight := w.height/32, 0.0, 0.0
 	if w.phone {
 		minSize = 14
 	}
 	for _, t := range seen.Texts {
 		within := t.Left >= 0 && t.Right <= w.width && t.Top >= 0 && t.Bottom <= w.height
-		inOrder := t.Top >= previousTop-t.Size/4
+		secondColumn := t.Left > w.width/3 && previousRight < t.Left
+		inOrder := t.Top >= previousTop-t.Size/4 || secondColumn
 		legible := t.Size >= minSize && t.Contrast >= 7
 		tooLarge := t.Size > largestSize && p.Tone != roomview.Urgent
 		if !within || !inOrder || !legible || tooLarge {
 			b.t.Errorf("%s at %v has %+v; the main text has %v px", p.State, w, t, largestSize)
 		}
-		previousTop = t.Top
+		previousTop, previousRight = t.Top, t.Right
 	}
 }
 
@@ -176,4 +184,50 @@ func TestDevices_BusyPortIsReported(t *testing.T) {
 	s, port := newSecretary(t, 14, 0), listenOnFreePort(t, 18880)
 	server := s.restartWithSavedAddress(port)
 	s.term.Want("đang bị chương trình khác dùng", server.PageURL())
+}
+
+// A fakeOpener is a backend that sends each path to opened instead of starting
+// a program.
+type fakeOpener struct {
+	data.Backend
+	opened chan string
+}
+
+func (b fakeOpener) Open(path string) error {
+	b.opened <- path
+	return nil
+}
+
+// One command puts the meeting, in red and gold and with the logo, in a browser.
+func TestSecondScreen_ShowsMeetingInBrowser(t *testing.T) {
+	t.Parallel()
+	s := newSecretary(t, 14, 0)
+	var logo bytes.Buffer
+	err := png.Encode(&logo, image.NewGray(image.Rect(0, 0, 40, 40)))
+	err = errors.Join(err, os.WriteFile(filepath.Join(filepath.Dir(s.store.Path()), "logo.png"), logo.Bytes(), 0o600))
+	if err != nil {
+		t.Fatal(err)
+	}
+	liveServer, err := live.Serve(s.store)
+	if err != nil {
+		t.Skip("this system has no sockets: ", err)
+	}
+	t.Cleanup(func() { _ = liveServer.Close() })
+	backend := fakeOpener{data.Backend{Keeper: backup.Keep(s.store)}, make(chan string, 1)}
+	opts := tui.Options{MeetingID: demo.ID, Now: s.now, RoomPublisher: liveServer}
+	t.Cleanup(devices.ServeLocally(backend.Backend, &opts).Close)
+	app, err := tui.New(backend, opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.term = teatest.Start(t, app, 80, 24)
+	s.pickFromList("f2", "man hinh thu hai")
+	s.term.Await("http://127.0.0.1:")
+
+	b := openBrowser(t, <-backend.opened)
+	b.await(viewports[1], "the logo on red", func(p pageState) bool { return p.Logo && p.Paper == "rgb(135, 0, 0)" })
+	s.press("esc")
+	s.beginItem("Ổn định tổ chức")
+	s.press("2", "ctrl+a")
+	b.awaitText(viewports[1], "Có mặt 13 trên 13")
 }

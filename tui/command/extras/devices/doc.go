@@ -4,7 +4,8 @@
 //
 // [Server] runs the web page and the SSH server. [Serve] connects a server to
 // the application and adds the secretary's dialogs for inviting and admitting
-// guests. The package is optional: importing it registers it with package
+// guests. [LocalPage] serves the web page alone, to a second screen on this
+// computer. The package is optional: importing it registers it with package
 // extras.
 //
 // It may import tui and its internal packages, extras, and the meeting and data

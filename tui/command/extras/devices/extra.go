@@ -10,6 +10,7 @@ import (
 	"thuky/data"
 	"thuky/data/live"
 	"thuky/data/place"
+	"thuky/data/templates"
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/command/extras"
@@ -23,7 +24,11 @@ func init() {
 			return func() {}
 		}
 		server := Serve(backend, opts, hostKeyPath())
-		return func() { <-server.Close() }
+		local := ServeLocally(backend, opts)
+		return func() {
+			local.Close()
+			<-server.Close()
+		}
 	})
 }
 
@@ -49,12 +54,9 @@ func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
 		}
 		return data.Seat{Store: file, Name: machine}
 	}
-	feed := func(ctx context.Context, id string) roomview.Feed {
-		return extras.RoomFeed(ctx, live.NewWatch(id, file.Path()).Aside())
-	}
-	page := PageOptions{Lang: opts.Lang, Theme: opts.Theme.Resolve(true), NoMotion: opts.NoAnimation, Now: time.Now}
+	feed := func(ctx context.Context, id string) roomview.Feed { return roomFeed(ctx, backend, id) }
 	server := New(Options{
-		KeyFile: keyPath, Feed: feed, Page: page,
+		KeyFile: keyPath, Feed: feed, Page: pageOptions(backend, opts),
 		NewModel: func(ctx context.Context, id string, g Guest) (tea.Model, error) {
 			if g.Role == meeting.ObserverSeat {
 				return roomview.NewWindow(feed(ctx, id),
@@ -77,6 +79,31 @@ func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
 		server: server, others: othersFor(""), hosting: &hostingState{}, pileReports: map[meeting.ID]string{},
 	}
 	return server
+}
+
+// ServeLocally sets opts.RoomPage so that the application can show the meeting
+// on its screen in a browser on this computer. The returned page does not listen
+// until the secretary asks for it, and the caller must close it.
+func ServeLocally(backend data.Backend, opts *tui.Options) *LocalPage {
+	feed := func(ctx context.Context) roomview.Feed { return roomFeed(ctx, backend, "") }
+	page := NewLocalPage(feed, pageOptions(backend, opts))
+	opts.RoomPage = page
+	return page
+}
+
+// roomFeed returns the room view's updates for the meeting id, or for the one
+// on screen if id is empty. The feed does not count as a room window.
+func roomFeed(ctx context.Context, backend data.Backend, id string) roomview.Feed {
+	return extras.RoomFeed(ctx, live.NewWatch(id, backend.File().Path()).Aside())
+}
+
+// pageOptions returns the web page's options for an application with opts. The
+// logo is the one that documents use.
+func pageOptions(backend data.Backend, opts *tui.Options) PageOptions {
+	return PageOptions{
+		Lang: opts.Lang, Theme: opts.Theme.Resolve(true), NoMotion: opts.NoAnimation, Now: time.Now,
+		Logo: func() ([]byte, error) { return templates.OwnLogo(filepath.Dir(backend.File().Path())) },
+	}
 }
 
 // devicePeers is the [tui.Peers] of one device when this machine already

@@ -4,6 +4,7 @@ import (
 	"io"
 	"log"
 	"net"
+	"net/netip"
 	"sync"
 	"time"
 )
@@ -127,3 +128,8 @@ func hostOf(address string) string {
 }
 
 func discardLogger() *log.Logger { return log.New(io.Discard, "", 0) }
+
+// addrPort returns the address at which l listens.
+func (l *limitedListener) addrPort() netip.AddrPort {
+	return l.Addr().(*net.TCPAddr).AddrPort() //nolint:forcetypeassert // The listener is TCP.
+}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"crypto/subtle"
 	_ "embed" // for page.html
 	"encoding/base64"
 	"encoding/json"
@@ -27,16 +28,21 @@ type PageOptions struct {
 	Theme    theme.Name
 	NoMotion bool
 	Now      func() time.Time
+	// Logo returns the organisation's logo as a PNG image, or nil if there is
+	// none. The function may be nil.
+	Logo func() ([]byte, error)
 }
 
 // A webPage shows the room view in browsers. All of them receive the same
 // picture and lay it out for their own screens.
 type webPage struct {
-	html    []byte
-	policy  string        // the Content-Security-Policy, which allows loading only the event stream
-	viewers chan struct{} // a semaphore with one slot for each viewer
+	html       []byte
+	secretPath string        // the page's path; knowing it is the only access control
+	policy     string        // the Content-Security-Policy, which allows loading only the event stream and the logo
+	viewers    chan struct{} // a semaphore with one slot for each viewer
 
 	mu              sync.Mutex
+	logo            []byte        // a PNG image, or nil
 	latest          []byte        // the last pageUpdate, as JSON
 	changed         chan struct{} // closed when latest changes
 	reachedRemotely bool          // another device has requested the page
@@ -60,7 +66,7 @@ const (
 //go:embed page.html
 var pageHTML string
 
-func newWebPage(source string) *webPage {
+func newWebPage(source, secretPath string) *webPage {
 	source = strings.ReplaceAll(source, "\r\n", "\n") // Browsers do this before they check the hashes.
 	hash := func(part string) string {
 		_, inner, _ := strings.Cut(source, "<"+part+">")
@@ -69,13 +75,85 @@ func newWebPage(source string) *webPage {
 		return part + "-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'; "
 	}
 	return &webPage{
-		html:    []byte(source),
-		viewers: make(chan struct{}, maxViewers),
-		latest:  []byte(`{"picture":{"foot":{}}}`),
-		changed: make(chan struct{}),
-		policy: "default-src 'none'; connect-src 'self'; " + hash("style") + hash("script") +
+		html:       []byte(source),
+		secretPath: secretPath,
+		viewers:    make(chan struct{}, maxViewers),
+		latest:     []byte(`{"picture":{"foot":{}}}`),
+		changed:    make(chan struct{}),
+		policy: "default-src 'none'; connect-src 'self'; img-src 'self'; " + hash("style") + hash("script") +
 			"frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
 	}
+}
+
+// start serves the page on listener and keeps it up to date from feed, until
+// stop is called. A new connection must send its request within greetingTimeout.
+func (p *webPage) start(
+	listener *limitedListener, feed func(context.Context) roomview.Feed, opts PageOptions,
+	greetingTimeout time.Duration,
+) (stop func()) {
+	ctx, cancel := context.WithCancel(context.Background())
+	web := &http.Server{
+		Handler:                      p,
+		ReadHeaderTimeout:            greetingTimeout,
+		IdleTimeout:                  greetingTimeout,
+		MaxHeaderBytes:               8 << 10,
+		ErrorLog:                     discardLogger(),
+		BaseContext:                  func(net.Listener) context.Context { return ctx },
+		DisableGeneralOptionsHandler: true,
+	}
+	go func() { _ = web.Serve(listener) }()
+	go p.follow(ctx, feed(ctx), opts)
+	return func() {
+		cancel()
+		listener.shutdown(0)
+	}
+}
+
+// ServeHTTP serves the web page at the secret path, and its event stream and
+// logo below that. Any other request gets status 404.
+func (p *webPage) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.ContentLength != 0 { // No request needs a body, so do not wait for one.
+		_ = http.NewResponseController(w).SetReadDeadline(time.Now())
+	}
+	path, serve := r.URL.Path, p.serveHTML
+	if page, ok := strings.CutSuffix(path, "/picture"); ok {
+		path, serve = page, p.serveEvents
+	} else if page, ok := strings.CutSuffix(path, "/logo.png"); ok {
+		path, serve = page, p.serveLogo
+	}
+	known := subtle.ConstantTimeCompare([]byte(strings.ToUpper(path)), []byte("/"+p.secretPath)) == 1
+	if !known || r.Method != http.MethodGet {
+		serve = http.NotFound
+	}
+	serve(w, r)
+}
+
+// loadLogo reads the logo that browsers get from now on. After an error there
+// is none.
+func (p *webPage) loadLogo(opts PageOptions) error {
+	if opts.Logo == nil {
+		return nil
+	}
+	logo, err := opts.Logo()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.logo = logo
+	return err
+}
+
+// serveLogo sends the logo, or status 404 if there is none.
+func (p *webPage) serveLogo(w http.ResponseWriter, r *http.Request) {
+	p.mu.Lock()
+	logo := p.logo
+	p.mu.Unlock()
+	if logo == nil {
+		http.NotFound(w, r)
+		return
+	}
+	w.Header().Set("Content-Type", "image/png")
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	w.Header().Set("Cache-Control", "no-store")
+	_, _ = w.Write(logo) // It fails only if the browser has gone.
 }
 
 // follow applies the updates from feed and broadcasts the resulting picture,

@@ -136,6 +136,7 @@ func TestWebPage_ContentSecurityPolicy(t *testing.T) {
 	want := map[string]string{
 		"default-src":     "'none'",
 		"connect-src":     "'self'",
+		"img-src":         "'self'",
 		"base-uri":        "'none'",
 		"form-action":     "'none'",
 		"frame-ancestors": "'none'",
@@ -169,7 +170,7 @@ func (s slowResponseWriter) Write(p []byte) (int, error) {
 
 func TestWebPage_SlowViewerSkipsToLatestPicture(t *testing.T) {
 	t.Parallel()
-	p := newWebPage(pageHTML)
+	p := newWebPage(pageHTML, "")
 	show := func(n int) { p.broadcast(pageUpdate{Picture: roomview.Picture{Sentence: fmt.Sprint("picture ", n)}}) }
 	show(0)
 	s := slowResponseWriter{httptest.NewRecorder(), make(chan struct{}, 9), make(chan string)}
@@ -187,7 +188,8 @@ func TestWebPage_SlowViewerSkipsToLatestPicture(t *testing.T) {
 // A browser normalises line breaks before it hashes the style and script, so a
 // Windows checkout must give the same policy.
 func TestWebPage_PolicyIgnoresCRLF(t *testing.T) {
-	if built := newWebPage(strings.ReplaceAll(pageHTML, "\n", "\r\n")); built.policy != newWebPage(pageHTML).policy {
+	built := newWebPage(strings.ReplaceAll(pageHTML, "\n", "\r\n"), "")
+	if built.policy != newWebPage(pageHTML, "").policy {
 		t.Errorf("with CRLF the policy is %s", built.policy)
 	}
 }

@@ -4,16 +4,13 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
-	"crypto/subtle"
 	"fmt"
 	"io"
 	"log/slog"
 	"net"
-	"net/http"
 	"net/netip"
 	"os"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -64,7 +61,6 @@ type Server struct {
 type runningServer struct {
 	host        netip.Addr
 	page        *webPage
-	secretPath  string         // the page's path; knowing it is the only access control
 	pageAddr    netip.AddrPort // where the page is served
 	wantedAddr  netip.AddrPort // the address given to Open
 	ssh         *ssh.Server
@@ -97,7 +93,6 @@ func DefaultPageAddr(host netip.Addr) netip.AddrPort { return netip.AddrPortFrom
 func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 	host := at.Addr()
 	<-s.Close()
-	ctx, cancel := context.WithCancel(context.Background())
 	run := &runningServer{host: host, meetingID: id}
 	maxPerHost := 16 // enough for the browser tabs of one device
 	if host.IsLoopback() {
@@ -105,43 +100,28 @@ func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 	}
 	pageListener, err := listen(host, int(at.Port()), maxPageConns+8, maxPerHost)
 	if err != nil {
-		cancel()
 		return err
-	}
-	run.stopPage = func() {
-		cancel()
-		pageListener.shutdown(0)
 	}
 	if run.sshListener, err = listen(host, sshPort, 4*maxGuests, maxGuests); err == nil {
 		run.ssh, run.fingerprint, err = s.newSSHServer()
 	}
 	if err != nil {
-		run.stopPage()
+		pageListener.shutdown(0)
 		if run.sshListener != nil {
 			run.sshListener.shutdown(0)
 		}
 		return err
 	}
-	run.page = newWebPage(pageHTML)
 	key, err := os.ReadFile(s.opts.KeyFile)
 	if err != nil { // Without the key, the page's path and the saved codes change.
 		key = []byte(rand.Text())
 	}
-	run.secretPath = secretPagePath(key, id)
-	run.pageAddr = pageListener.Addr().(*net.TCPAddr).AddrPort() //nolint:forcetypeassert // The listener is TCP.
-	run.pageAddr, run.wantedAddr = netip.AddrPortFrom(host, run.pageAddr.Port()), at
-	web := &http.Server{
-		Handler:                      http.HandlerFunc(run.serveHTTP),
-		ReadHeaderTimeout:            s.greetingTimeout,
-		IdleTimeout:                  s.greetingTimeout,
-		MaxHeaderBytes:               8 << 10,
-		ErrorLog:                     discardLogger(),
-		BaseContext:                  func(net.Listener) context.Context { return ctx },
-		DisableGeneralOptionsHandler: true,
-	}
-	go func() { _ = web.Serve(pageListener) }()
+	run.page = newWebPage(pageHTML, secretPagePath(key, id))
+	_ = run.page.loadLogo(s.opts.Page) // The page works without one, and exporting reports the error.
+	run.pageAddr, run.wantedAddr = netip.AddrPortFrom(host, pageListener.addrPort().Port()), at
+	feed := func(ctx context.Context) roomview.Feed { return s.opts.Feed(ctx, id) }
+	run.stopPage = run.page.start(pageListener, feed, s.opts.Page, s.greetingTimeout)
 	go func() { _ = run.ssh.Serve(run.sshListener) }()
-	go run.page.follow(ctx, s.opts.Feed(ctx, id), s.opts.Page)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.running, s.guests, s.key = run, decodeGuests(guests), key
@@ -154,23 +134,6 @@ func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 func secretPagePath(key []byte, id string) string {
 	sum := sha256.Sum256([]byte(string(key) + id))
 	return fmt.Sprintf("%X", sum[:5]) // No hexadecimal letter looks like a digit.
-}
-
-// serveHTTP serves the web page and its event stream at the secret path. Any
-// other request gets status 404.
-func (run *runningServer) serveHTTP(w http.ResponseWriter, r *http.Request) {
-	if r.ContentLength != 0 { // No request needs a body, so do not wait for one.
-		_ = http.NewResponseController(w).SetReadDeadline(time.Now())
-	}
-	path, isStream := strings.CutSuffix(r.URL.Path, "/picture")
-	switch known := subtle.ConstantTimeCompare([]byte(strings.ToUpper(path)), []byte("/"+run.secretPath)) == 1; {
-	case !known || r.Method != http.MethodGet:
-		http.NotFound(w, r)
-	case isStream:
-		run.page.serveEvents(w, r)
-	default:
-		run.page.serveHTML(w, r)
-	}
 }
 
 // Close stops listening and disconnects all devices, which can reconnect after
@@ -221,7 +184,7 @@ func (s *Server) PageURL() string {
 	if s.running == nil {
 		return ""
 	}
-	return "http://" + s.running.pageAddr.String() + "/" + s.running.secretPath
+	return "http://" + s.running.pageAddr.String() + "/" + s.running.page.secretPath
 }
 
 // Ports returns the web and SSH ports that a firewall must allow, as text. It

@@ -1,0 +1,87 @@
+package devices
+
+import (
+	"context"
+	"crypto/rand"
+	"net/netip"
+	"net/url"
+	"strconv"
+	"sync"
+	"time"
+
+	"thuky/meeting/lazy"
+	"thuky/tui/internal/roomview"
+)
+
+// A LocalPage implements [tui.RoomPage]. It serves the web page and the logo to
+// browsers on this computer. It listens only on 127.0.0.1, for which no firewall
+// asks permission, and is independent of [Server] and its SSH listener.
+type LocalPage struct {
+	feed func(context.Context) roomview.Feed
+	opts PageOptions
+
+	mu      sync.Mutex
+	page    *webPage // nil until Serve succeeds
+	address string
+	stop    func()
+}
+
+// NewLocalPage returns a LocalPage that is not yet listening. feed returns the
+// room view's updates until its context ends. The caller must call Close.
+func NewLocalPage(feed func(context.Context) roomview.Feed, opts PageOptions) *LocalPage {
+	return &LocalPage{feed: feed, opts: opts, stop: func() {}}
+}
+
+// Serve implements [tui.RoomPage]. Each call reads the logo again.
+func (l *LocalPage) Serve(previous string) (address string, err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.page == nil {
+		if err := l.start(previous); err != nil {
+			return "", err
+		}
+	}
+	return l.address, l.page.loadLogo(l.opts)
+}
+
+// start starts serving at the port and secret path of the address previous, or
+// at new ones if that address is invalid or its port is in use.
+func (l *LocalPage) start(previous string) error {
+	const greetingTimeout = 5 * time.Second
+	port, secret := parsePageAddress(previous)
+	listener, err := listen(netip.AddrFrom4([4]byte{127, 0, 0, 1}), int(port), maxPageConns, maxPageConns)
+	if err != nil {
+		return err
+	}
+	at := listener.addrPort()
+	if at.Port() != port {
+		secret = secretPagePath([]byte(rand.Text()), "")
+	}
+	l.page, l.address = newWebPage(pageHTML, secret), "http://"+at.String()+"/"+secret
+	l.stop = l.page.start(listener, l.feed, l.opts, greetingTimeout)
+	return nil
+}
+
+var secretPathPattern = lazy.Regexp(`^/[0-9A-F]{10}$`)
+
+// parsePageAddress returns the port and secret path of an address that Serve
+// returned. It returns zero values for any other text.
+func parsePageAddress(address string) (port uint16, secret string) {
+	u, err := url.Parse(address)
+	if err != nil || !secretPathPattern().MatchString(u.Path) {
+		return 0, ""
+	}
+	n, err := strconv.ParseUint(u.Port(), 10, 16)
+	if err != nil {
+		return 0, ""
+	}
+	return uint16(n), u.Path[1:]
+}
+
+// Close stops listening and disconnects all browsers.
+func (l *LocalPage) Close() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.stop()
+	l.page, l.stop = nil, func() {}
+}

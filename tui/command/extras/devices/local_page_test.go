@@ -1,0 +1,87 @@
+package devices
+
+import (
+	"context"
+	"errors"
+	"net"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/tui/internal/roomview"
+)
+
+// newIdleLocalPage returns a LocalPage whose feed never has an update.
+func newIdleLocalPage(t *testing.T, logo func() ([]byte, error)) *LocalPage {
+	t.Helper()
+	page := NewLocalPage(func(ctx context.Context) roomview.Feed {
+		return func(bool) (roomview.FeedItem, error) {
+			<-ctx.Done()
+			return roomview.FeedItem{}, ctx.Err()
+		}
+	}, PageOptions{Now: time.Now, Logo: logo})
+	t.Cleanup(page.Close)
+	return page
+}
+
+// mustServe calls Serve, and fails the test unless it listens on 127.0.0.1.
+func mustServe(t *testing.T, page *LocalPage, previous string) string {
+	t.Helper()
+	address, err := page.Serve(previous)
+	if err != nil || !strings.HasPrefix(address, "http://127.0.0.1:") {
+		t.Fatalf("Serve(%q) = %q, %v", previous, address, err)
+	}
+	return address
+}
+
+func TestLocalPage_ServesOnlyPageAndLogo(t *testing.T) {
+	t.Parallel()
+	page := mustServe(t, newIdleLocalPage(t, func() ([]byte, error) { return []byte("logo"), nil }), "")
+	root := page[:strings.LastIndex(page, "/")]
+	for address, want := range map[string]int{
+		page:               http.StatusOK,
+		page + "/logo.png": http.StatusOK,
+		page + "/thuky.db": http.StatusNotFound,
+		root + "/logo.png": http.StatusNotFound,
+		root + "/":         http.StatusNotFound,
+	} {
+		if got := responseStatus(t, httpClientFrom(localHost), http.MethodGet, address); got != want {
+			t.Errorf("%s is answered with %d", address, got)
+		}
+	}
+}
+
+func TestLocalPage_WorksWithDamagedLogo(t *testing.T) {
+	t.Parallel()
+	damaged := errors.New("damaged")
+	address, err := newIdleLocalPage(t, func() ([]byte, error) { return nil, damaged }).Serve("")
+	status := func(path string) int {
+		return responseStatus(t, httpClientFrom(localHost), http.MethodGet, address+path)
+	}
+	if !errors.Is(err, damaged) || status("") != http.StatusOK || status("/logo.png") != http.StatusNotFound {
+		t.Errorf("Serve returned %q, %v", address, err)
+	}
+}
+
+func TestLocalPage_KeepsAddressIfPortIsFree(t *testing.T) {
+	page := newIdleLocalPage(t, nil)
+	first := mustServe(t, page, "not an address")
+	if again := mustServe(t, page, ""); again != first {
+		t.Errorf("the running page moved from %s to %s", first, again)
+	}
+	page.Close()
+	if restarted := mustServe(t, newIdleLocalPage(t, nil), first); restarted != first {
+		t.Errorf("after a restart the page moved from %s to %s", first, restarted)
+	}
+
+	busy, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = busy.Close() })
+	moved := mustServe(t, newIdleLocalPage(t, nil), "http://"+busy.Addr().String()+"/0123456789")
+	if strings.Contains(moved, busy.Addr().String()+"/") || strings.HasSuffix(moved, "0123456789") {
+		t.Errorf("with its port in use, the page is at %s", moved)
+	}
+}

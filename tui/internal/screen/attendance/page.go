@@ -30,16 +30,16 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 		return c.EmptyPage(p, text.UnitsNone)
 	}
 	columns := []widget.Column{ui.NumberColumn(len(c.Meeting.Units)), {}, {Width: 1}, {Width: 16}}
-	rollCallEnd := c.Meeting.RollCalled()
+	rollCallEnd := c.Meeting.RollCalled() // Meeting.Late would scan all members for each row
+	isLate := func(u *meeting.Unit) bool { return !rollCallEnd.IsZero() && u.Arrived().After(rollCallEnd) }
 	needsTimes := slices.ContainsFunc(c.Meeting.Units, func(u *meeting.Unit) bool {
-		late := !rollCallEnd.IsZero() && u.Arrived().After(rollCallEnd)
-		return late || u.Status == meeting.Left
+		return isLate(u) || u.Status == meeting.Left
 	})
 	if needsTimes {
 		columns[2] = widget.Column{Width: 5 + text.TimeWidth(c.Locale), Optional: true}
 		p.MinListWidth = min(76, c.W-40)
 	}
-	row := func(i int) widget.Row { return memberRow(c, i, c.Meeting.Units[i]) }
+	row := func(i int) widget.Row { return memberRow(c, i, c.Meeting.Units[i], isLate(c.Meeting.Units[i])) }
 	p.Summary = quorumSummary(c)
 	p.List = widget.Table{Columns: columns, Len: len(c.Meeting.Units), Row: row, Cursor: a.members.Index}
 
@@ -78,13 +78,13 @@ var statusSymbols = map[meeting.Status]widget.Span{
 }
 
 // memberRow returns the table row of u, the member at index i. The row is
-// dimmed if u counts as present.
-func memberRow(c *ui.Context, i int, u *meeting.Unit) widget.Row {
+// dimmed if u counts as present. If late is true, it gives the time of arrival.
+func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	times, symbol := "", statusSymbols[u.Status]
 	switch {
 	case u.Status == meeting.Left:
 		times = c.T(text.LeftAt, c.FormatTime(u.Moves[len(u.Moves)-1].At))
-	case c.Meeting.Late(u):
+	case late:
 		times = c.T(text.ArrivedAt, c.FormatTime(u.Arrived()))
 	case c.Meeting.Phase() == meeting.Planned && u.Status == meeting.Unmarked: // no warning before the meeting
 		symbol = widget.Faint.Span("·")

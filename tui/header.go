@@ -76,7 +76,7 @@ func (a *App) heading(c *ui.Context) (heading, state string) {
 		if elapsed <= planned || !c.VisibleToRoom { // hide overtime from the audience
 			state = "  " + a.Theme.Text.Render(text.FormatDuration(elapsed)+" / "+text.FormatDuration(planned))
 		}
-		return a.Theme.Title.Render("▶ " + it.Number + " · " + it.Name), state
+		return a.Theme.Title.Render("▶ " + ui.JoinParts(text.ItemNumber(c.Meeting, it), it.Name)), state
 	}
 	if c.Meeting.Phase() == meeting.Ended {
 		state = "  " + a.Theme.Text.Render(a.t(text.StatusEnded, c.FormatTime(c.Meeting.Adjourned)))

@@ -59,7 +59,7 @@ func (a *App) dialogHints(d dialog.Dialog) (hints []keyHint) {
 func (a *App) actionHints(actions []ui.Action, next ui.Action) (hints []keyHint) {
 	for _, act := range actions {
 		listed := !act.HideFromHelp && len(act.Keys) > 0 && act.Keys[0] != "f1" && act.Keys[0] != nextstep.Keys[0]
-		if listed && !act.Repeats(next) && act.Err() == nil {
+		if listed && !act.Rare && !act.Repeats(next) && act.Err() == nil {
 			hints = append(hints, keyHint{key: act.Keys[0], name: act.Name, row: name.Normalize(act.Row)})
 		}
 	}

@@ -280,7 +280,7 @@ func TestPastedAgenda_ReplacesSuggestion(t *testing.T) {
 		}
 		s.WantNoEvents(func() { s.Paste("1. Khai mạc\r\n\r\n2.\tBáo cáo\r\n") })
 		s.Paste("5\tBế mạc\tChủ trì")
-		s.Want("10 | Khai mạc", "10 | Báo cáo")
+		s.Want("10 | 1. Khai mạc", "10 | 2. Báo cáo")
 		s.Press("ctrl+s")
 		items := lastMeeting(s).Items
 		s.Assert(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì",
@@ -289,7 +289,7 @@ func TestPastedAgenda_ReplacesSuggestion(t *testing.T) {
 	}
 	s := story.Open(t, story.Begun(3, 3))
 	s.Paste("1. Khai mạc\n2. Báo cáo")
-	s.WantNot("10 | Khai mạc")
+	s.WantNot("10 | 1. Khai mạc")
 }
 
 // Ctrl+S marks the topic as reviewed, as F4 does, and records nothing.

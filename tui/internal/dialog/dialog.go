@@ -62,13 +62,14 @@ func TakesName(d Dialog) bool {
 }
 
 // TakesRows reports whether d currently accepts spreadsheet rows as a paste.
-// That is true of a grid, and of a form whose focused field has several lines.
+// That is true of a grid, and of a form whose focused field can have several
+// lines.
 func TakesRows(d Dialog) bool {
 	switch d := d.(type) {
 	case *Grid:
 		return true
 	case *Form:
-		return d.fields[d.focus].Lines > 1
+		return d.fields[d.focus].Lines > 1 || d.fields[d.focus].Markup
 	}
 	return false
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"unicode"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -50,6 +51,10 @@ type Field struct {
 	// Tabular is true if each line has columns. A paste from a spreadsheet then
 	// keeps its cells apart.
 	Tabular bool
+	// Markup is true if the value is text for the minutes, in the grammar of
+	// package markup. A paste is converted to that grammar, and a field of one line
+	// becomes a text area as soon as it gets a line break.
+	Markup bool
 	// ValueIsDefault is true if Value is only a proposal. Typing then replaces
 	// all of it, even in a text area.
 	ValueIsDefault bool
@@ -68,10 +73,11 @@ type Field struct {
 	// DeriveValue, if set, computes the value from those of the other fields
 	// until the user edits this one.
 	DeriveValue func(values []string) string
-	// FormatRow, if set, converts each line of a pasted table to the format of
-	// this field. The rows then replace Value if it is unchanged, and otherwise
-	// start on a new line. By default a paste is inserted at the cursor.
-	FormatRow func(pasted string) string
+	// FormatRows, if set, converts the lines of a pasted table, with their
+	// indentation, to the format of this field. It gets no blank lines. The rows
+	// then replace Value if it is unchanged, and otherwise start on a new line. By
+	// default a paste is inserted at the cursor.
+	FormatRows func(pasted []string) []string
 	// Check validates this field against the values of all fields before the
 	// form is submitted. It runs only if the user has changed the field.
 	Check func(values []string) error
@@ -132,6 +138,9 @@ func NewForm(
 	for i, fd := range fields {
 		if len(fd.KnownNames) > 0 {
 			fm.matchers[i] = newNameMatcher(fd)
+		}
+		if fd.canGrow() && strings.Contains(fd.Value, "\n") {
+			fd.Lines, fields[i].Lines = grownHeight, grownHeight
 		}
 		switch {
 		case fd.Choices != nil:
@@ -334,6 +343,9 @@ func (fm *Form) isChanged() bool {
 // Update implements [Dialog]. Cancelling a changed form takes two presses of
 // Esc.
 func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	if fm.fields[fm.focus].Markup {
+		msg = fm.prepareMarkup(msg)
+	}
 	_, _, inner := fm.layOutLabels(dialogFrame(f, formWidth, f.H))
 	if in, ok := fm.inputs[fm.focus].(*areaInput); ok {
 		in.resize(inner)
@@ -436,7 +448,7 @@ func (fm *Form) editField(msg tea.Msg) {
 		return
 	}
 	before := in.state()
-	if p, _ := msg.(tea.PasteMsg); fm.fields[fm.focus].FormatRow != nil && hasRowsOrCells(p.Content) {
+	if p, _ := msg.(tea.PasteMsg); fm.fields[fm.focus].FormatRows != nil && hasRowsOrCells(p.Content) {
 		msg = fm.prepareRowPaste(p.Content)
 	} else if fm.selected && replacesSelection(msg) {
 		in.setValue("")
@@ -452,8 +464,8 @@ func (fm *Form) editField(msg tea.Msg) {
 	}
 }
 
-// prepareRowPaste returns paste with each non-empty line converted by the
-// focused field's FormatRow. To make way for the rows, it clears an unchanged
+// prepareRowPaste returns paste with its non-empty lines converted by the
+// focused field's FormatRows. To make way for the rows, it clears an unchanged
 // field or else moves the cursor to an empty line.
 func (fm *Form) prepareRowPaste(paste string) tea.PasteMsg {
 	fd, in := fm.fields[fm.focus], fm.inputs[fm.focus]
@@ -464,12 +476,11 @@ func (fm *Form) prepareRowPaste(paste string) tea.PasteMsg {
 		in.restore(inputState{state.withCursorLine(state.cursorLine() + "\n").value, state.row + 1, 0})
 	}
 	for line := range strings.Lines(cleanPaste(paste)) {
-		line = strings.TrimSpace(line)
-		if line != "" {
-			rows = append(rows, fd.FormatRow(line))
+		if strings.TrimSpace(line) != "" {
+			rows = append(rows, strings.TrimRightFunc(line, unicode.IsSpace))
 		}
 	}
-	return tea.PasteMsg{Content: strings.Join(rows, "\n")}
+	return tea.PasteMsg{Content: strings.Join(fd.FormatRows(rows), "\n")}
 }
 
 // typingReplacesValue reports whether the next letter replaces the value of the
@@ -520,6 +531,9 @@ func (fm *Form) Keys() (next Key, all []Key) {
 	all = []Key{enter, CancelKey, next}
 	if len(fm.fields) > 1 {
 		all = append(all, Key{"tab", text.KeyField})
+	}
+	if fm.fields[fm.focus].canGrow() {
+		all = append(all, Key{lineBreakKey, text.KeyLine})
 	}
 	if fm.skipLabel != (lang.Text{}) && !fm.required && !fm.isChanged() {
 		next = Key{"esc", fm.skipLabel}

@@ -98,7 +98,7 @@ func (fm *Form) checkPaste(content string) error {
 	if err := checkSize(kept+content, limit); err != nil {
 		return err
 	}
-	if field.Lines <= 1 && fm.typingReplacesValue() && exceedsLine(content) {
+	if field.Lines <= 1 && !field.Markup && fm.typingReplacesValue() && exceedsLine(content) {
 		return text.ErrPaste
 	}
 	return nil

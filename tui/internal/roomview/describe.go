@@ -60,7 +60,7 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 		it := n.M.RunningItem()
 		p := Picture{
 			State:    "item",
-			Heading:  n.T(text.RoomItem, it.Number, n.M.LastNumber()),
+			Heading:  n.itemHeading(it),
 			Sentence: it.Name,
 		}
 		if it.Who != "" { // without its label, the lead could be read as the end of the item's name
@@ -222,7 +222,9 @@ func (n pictureBuilder) decisionPicture(d *meeting.Decision) Picture {
 	}
 	h := n.M.Heads
 	if !d.Heads || h == nil {
-		return Picture{State: "decision", Heading: n.T(text.RoomDecision, d.Number), Sentence: d.Text}
+		return Picture{
+			State: "decision", Heading: n.T(text.RoomDecision, d.Number), Sentence: text.WithoutMarkup(d.Text),
+		}
 	}
 	return n.headsPicture(h)
 }
@@ -284,7 +286,7 @@ func (n pictureBuilder) carriedActionsPicture() Picture {
 	for i, d := range n.M.Carried() {
 		row := Row{
 			Mark:  strconv.Itoa(i + 1),
-			Name:  preventBadBreaks(d.Text),
+			Name:  preventBadBreaks(text.OneLine(d.Text)),
 			Value: strings.Join(nonBlank(d.Owner, text.FormatISODate(n.Locale, d.Due)), ", "),
 		}
 		if d.Done {
@@ -309,4 +311,14 @@ func (n pictureBuilder) breakPicture() Picture {
 		State: "break", Heading: label, Names: []string{n.T(text.RoomBackAt, n.FormatTime(n.Choice.Until))},
 		Clock: n.T(text.RoomMinutesLeft, int((left+time.Minute-1)/time.Minute)),
 	}
+}
+
+// itemHeading returns the line above the name of an agenda item: its number and,
+// for a sub-item, the name of the item above it.
+func (n pictureBuilder) itemHeading(it *meeting.Item) string {
+	heading := text.ItemPosition(n, text.RoomItem, n.M, it)
+	if parent := n.M.Parent(it); parent != nil {
+		return strings.Join(nonBlank(heading, parent.Name), " · ")
+	}
+	return heading
 }

@@ -300,7 +300,7 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 		p.Details = append(p.Details, strings.TrimSuffix(n.T(text.CastingGiven), "."))
 	}
 	if motion := n.M.Round(r.Amends); motion != nil && motion.State == meeting.Open {
-		p.Details = append(p.Details, n.T(text.RoomNext, motion.Subject))
+		p.Details = append(p.Details, n.T(text.RoomNext, text.OneLine(motion.Subject)))
 	}
 	return p
 }

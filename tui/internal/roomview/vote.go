@@ -25,7 +25,7 @@ func VoteHeading(f widget.Frame, r *meeting.Round) string {
 	case r.Amends != "":
 		return f.T(text.AmendmentHead, r.Subject)
 	case r.Title == "" || r.Number == 1:
-		return r.Subject
+		return text.OneLine(r.Subject)
 	}
 	return r.Subject + " · " + f.T(text.RoundNumber, r.Number)
 }
@@ -33,8 +33,11 @@ func VoteHeading(f widget.Frame, r *meeting.Round) string {
 // MultilineVoteHeading is like VoteHeading, but puts each part of a motion on
 // its own line.
 func MultilineVoteHeading(f widget.Frame, r *meeting.Round) string {
+	if strings.Contains(r.Subject, "\n") && len(r.Together) == 0 {
+		return text.WithoutMarkup(r.Subject)
+	}
 	if lead, parts := r.Lines(); len(parts) > 0 {
-		return strings.TrimSpace(lead + "\n" + strings.Join(parts, "\n"))
+		return text.WithoutMarkup(strings.TrimSpace(lead + "\n" + strings.Join(parts, "\n")))
 	}
 	return VoteHeading(f, r)
 }
@@ -43,7 +46,7 @@ func MultilineVoteHeading(f widget.Frame, r *meeting.Round) string {
 // consent, where nothing is counted.
 func ConsentQuestion(f widget.Frame, m *meeting.Meeting, r *meeting.Round) string {
 	if f.Lang == lang.Vietnamese || r.Title == "" {
-		return paper.Question(m, r)
+		return text.WithoutMarkup(paper.Question(m, r))
 	}
 	return r.Subject + ": " + strings.Join(meeting.Names(r.Candidates), "; ")
 }

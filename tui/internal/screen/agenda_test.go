@@ -74,7 +74,7 @@ func TestAgenda_MovesAddsAndEditsItems(t *testing.T) {
 	s.Assert(len(s.M().Items) == 6, "an item with an invalid duration was added")
 }
 
-// Once the meeting has begun, an item can only be skipped.
+// Once the meeting has begun, an item can only be skipped or left out.
 func TestAgenda_RemovesItemOnlyBeforeMeeting(t *testing.T) {
 	s := story.Open(t, story.Created(5)).Press("end")
 	last, n := s.M().Items[len(s.M().Items)-1], len(s.M().Items)
@@ -85,7 +85,7 @@ func TestAgenda_RemovesItemOnlyBeforeMeeting(t *testing.T) {
 	s.Press("esc", "ctrl+z")
 	s.Assert(s.M().Item(last.ID) != nil, "undo did not restore the item")
 	s.Press("enter")
-	s.WantRefused("delete", meeting.ErrPlanFixed)
+	s.WantNoEvents(func() { s.Press("delete").WantText(text.ItemLeaveOutTitle) })
 }
 
 func TestAgenda_SavesNote(t *testing.T) {

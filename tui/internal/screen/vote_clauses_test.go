@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -24,6 +25,9 @@ func joinParagraphs(d paper.Document) string {
 		p, _ := b.(paper.Paragraph)
 		if item, ok := b.(paper.Item); ok {
 			p.Runs = item.Runs
+			if !markup.Marker(item.Marker).IsBullet() && item.Marker != "" {
+				joined += item.Marker + " "
+			}
 		}
 		for _, r := range p.Runs {
 			joined += r.Text

@@ -104,9 +104,13 @@ var agendaEventNames = map[string]lang.Text{
 	"minutes-signed":   {"biên bản đã ký", "minutes signed"},
 }
 
-// Texts of the question before an item with a note or motions is removed.
+// Texts of the question before an item with text or motions is removed.
 var (
-	ItemLossTitle   = lang.Text{"Xóa cả nội dung đã chuẩn bị?", "Remove prepared text too?"}
+	ItemLossTitle = lang.Text{"Xóa mục đã có nội dung?", "Remove an item with text or motions?"}
+	ItemTextMoves = lang.Text{
+		"Mục “%s” sẽ bị xóa. Phần đã ghi ở mục này vẫn còn trong biên bản, sau mục cuối cùng (màn hình 7).",
+		"“%s” will be removed. Its text stays in the minutes, after the last item (screen 7).",
+	}
 	ItemLosesNote   = lang.Text{"Mục “%s” sẽ bị xóa cùng ghi chú.", "“%s” will be removed with its note."}
 	ItemLosesMotion = lang.Text{
 		"Mục “%s” sẽ bị xóa cùng nội dung biểu quyết “%s”.", "“%s” will be removed with its motion “%s”.",

@@ -47,6 +47,7 @@ var (
 	ErrReasons        = errors.New("not reasons with their numbers")
 	ErrTooLong        = errors.New("too long for the hall to read")
 	ErrEdge           = errors.New("at the end of the list")
+	ErrSubItemEdge    = errors.New("at the end of the sub-items")
 	ErrOutside        = errors.New("a pasted block that is larger than the table")
 	ErrNoCriteria     = errors.New("no criteria to score by")
 	ErrNoUnits        = errors.New("no units yet")
@@ -155,6 +156,10 @@ var errorSentences = map[error]lang.Text{
 	ErrMarked:     {"%v đã có mặt. Nhầm thì Ctrl+Z; về sớm thì nhấn -.", "%v is present already. Ctrl+Z takes that back, - marks who leaves."},
 	ErrAllOn:      {"Đã đề cử hết, hoặc không còn ai.", "All of them are nominated already, or there is nobody."},
 	ErrPhone:      {"“%v” không phải là số điện thoại.", "“%v” is no telephone number."},
+	ErrSubItemEdge: {
+		"Mục con chỉ đổi chỗ trong mục chứa nó. Muốn đưa ra ngoài, hãy nhấn Ctrl+← trước.",
+		"A sub-item moves only within its item. To take it out, press Ctrl+← first.",
+	},
 	ErrItemLine: {
 		"Dòng %v chưa đúng: “%v”. Viết số phút | nội dung | người phụ trách, như 10 | Báo cáo | Thư ký.",
 		"Line %v is unclear: “%v”. Write minutes | what | who, as in 10 | Report | Secretary.",

@@ -37,8 +37,8 @@ var (
 		"One person a line, the office after a comma. Columns pasted from a spreadsheet will do too. Ctrl+O takes a file.",
 	}
 	AgendaTip = lang.Text{
-		"Mỗi dòng một mục: số phút | nội dung | người phụ trách. ↑↓ xem hết; đổi thứ tự, thêm, bớt dòng tùy ý.",
-		"One item a line: minutes | what | who. ↑↓ for all of it; move, add or delete lines as you like.",
+		"Mỗi dòng một mục: số phút | nội dung | người phụ trách. Mục con: ghi 3.1, a) hoặc - trước nội dung.",
+		"One item a line: minutes | what | who. For a sub-item, put 3.1, a) or - before its name.",
 	}
 	AgendaList  = lang.Text{"nghị trình", "the agenda"}
 	MembersList = lang.Text{"danh sách đơn vị", "members"}

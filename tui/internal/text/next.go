@@ -33,6 +33,7 @@ var (
 	DueElected        = lang.Text{"Công bố trúng cử, không bỏ phiếu: %s", "Declare elected unopposed: %s"}
 	CountAgain        = lang.Text{"Điểm danh lại", "Count again who is here"}
 	DueItem           = lang.Text{"Bắt đầu mục %s: %s", "Begin item %s: %s"}
+	DueUnnumbered     = lang.Text{"Bắt đầu mục: %s", "Begin item: %s"}
 	DueAttendance     = lang.Text{"Điểm danh", "Take the attendance"}
 	DueAll            = lang.Text{"Cả %d đơn vị có mặt", "All %d are present"}
 	DueMotion         = lang.Text{"Biểu quyết: %s", "Put the motion: %s"}

@@ -42,7 +42,11 @@ var Synonyms = map[lang.Text]lang.Text{
 	SecondBackupName:   {"usb, thẻ nhớ", "usb, stick"},
 	MarkOther:          {"có phép, xin nghỉ", "excused, missing, proxy"},
 	SpeechAdd:          {"tham luận", "floor, queue"},
-	DirectiveAdd:       {"giao việc", "task, to do, owner"},
+	ItemEdit:           {"ký hiệu, đổi số mục", "label, relabel, rename, number"},
+	SubItemAdd:         {"cấp, tiểu mục", "outline, level, subitem"},
+	DirectiveAdd:       {"giao việc, quên", "task, to do, owner, forgotten"},
+	DecisionAdd:        {"quên, không biểu quyết", "decision, without a vote, forgotten"},
+	LateSpeechAdd:      {"quên, tham luận", "speaker, late, earlier, missed"},
 	ScreenGo.With(AttendanceName): {
 		"túc số, đủ số, đại biểu", "quorum, roll call, everybody, apologies, members, attendance",
 	},

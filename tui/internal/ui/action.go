@@ -34,6 +34,8 @@ type Action struct {
 	// HideFromHelp omits the action from the help line and the palette. It is
 	// set for navigation keys.
 	HideFromHelp bool
+	// Rare omits the action from the footer only. The help and the palette list it.
+	Rare bool
 	// RecordsAtOnce marks an action that records an event without asking. It
 	// ignores a key that is held down, or was meant for the previous action.
 	RecordsAtOnce bool

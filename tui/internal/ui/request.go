@@ -21,8 +21,9 @@ type Record struct {
 
 // RecordAll is a request to record several events atomically.
 type RecordAll struct {
-	Bodies []meeting.Body
-	Then   request.Request // handled after the events are saved; may be nil
+	Bodies   []meeting.Body
+	Then     request.Request // handled after the events are saved; may be nil
+	DraftKey string          // a draft to delete in the same write; may be empty
 }
 
 // CreateMeeting is a request to create a meeting from its first events.

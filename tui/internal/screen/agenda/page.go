@@ -1,7 +1,9 @@
 package agenda
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"thuky/meeting"
@@ -23,35 +25,78 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 	if len(c.Meeting.Items) == 0 {
 		return c.EmptyPage(p, text.AgendaNone)
 	}
-	number, next := ui.NumberColumn(0), nextItemStart(c)
-	rows := make([]widget.Row, len(c.Meeting.Items))
-	for i, it := range c.Meeting.Items {
-		state, start, minutes := it.State(), "", it.Minutes
-		switch {
-		case len(it.Spans) > 0:
-			start = c.FormatTime(it.Spans[0].From)
-			if state == meeting.ItemDone && !c.VisibleToRoom {
-				minutes = int(it.Elapsed(c.Now).Round(time.Minute) / time.Minute)
-			}
-		case state == meeting.ItemPending && c.Meeting.Phase() != meeting.Ended:
+	it := c.Meeting.Items[a.cursor.Index]
+	p.List, p.RowName, p.Detail = itemTable(c, a.cursor.Index), it.Name, a.itemDetail(c, it)
+	return p
+}
+
+// itemTable returns the outline of the agenda with the state, start and duration
+// of each item. The row with the index cursor is selected.
+func itemTable(c *ui.Context, cursor int) widget.Table {
+	m := c.Meeting
+	numberColumn, next := ui.NumberColumn(0), nextItemStart(c)
+	rows := make([]widget.Row, len(m.Items))
+	for i, it := range m.Items {
+		start := ""
+		switch began := m.BranchBegan(it); {
+		case !began.IsZero():
+			start = c.FormatTime(began)
+		case !it.Skipped && !m.IsLeftOut(it) && m.Phase() != meeting.Ended:
 			start = c.FormatTime(next)
 			next = next.Add(time.Duration(it.Minutes) * time.Minute)
 		}
-		mark := map[meeting.ItemState]string{
-			meeting.ItemRunning: "▶", meeting.ItemDone: "✓", meeting.ItemSkippedOver: "–",
-		}[state]
-		number.Width = max(number.Width, len(it.Number))
+		number, name, who := it.ShownNumber(), it.Name, it.Who
+		if indent := strings.Repeat("  ", it.Level-1); indent != "" {
+			number, name = "", indent+it.Heading()
+			if who != "" {
+				who = indent + who
+			}
+		}
+		numberColumn.Width = max(numberColumn.Width, widget.Width(number))
+		mark := stateMark(m, it)
 		rows[i] = widget.Row{
-			Cells: []string{mark, it.Number, it.Name, start, strconv.Itoa(minutes) + "'"}, SecondLine: it.Who,
-			Dim: state == meeting.ItemDone || state == meeting.ItemSkippedOver || c.Meeting.Phase() == meeting.Ended,
+			Cells: []string{mark, number, name, start, formatItemMinutes(c, it)}, SecondLine: who,
+			Dim: m.Phase() == meeting.Ended || (mark != "" && it.State() != meeting.ItemRunning),
 		}
 	}
 	columns := []widget.Column{
-		ui.MarkerColumn, number, {}, {Width: text.TimeWidth(c.Locale), AlignRight: true}, {Width: 4, AlignRight: true},
+		ui.MarkerColumn, numberColumn,
+		{},
+		{Width: text.TimeWidth(c.Locale), AlignRight: true},
+		{Width: 4, AlignRight: true},
 	}
-	it := c.Meeting.Items[a.cursor.Index]
-	p.List, p.RowName, p.Detail = widget.NewTable(columns, rows, a.cursor.Index), it.Name, a.itemDetail(c, it)
-	return p
+	return widget.NewTable(columns, rows, cursor)
+}
+
+// stateMark returns the symbol for the progress of an item, or "" if it is still
+// to come. A heading is done once all its sub-items are.
+func stateMark(m *meeting.Meeting, it *meeting.Item) string {
+	isUnfinished := func(x *meeting.Item) bool { return m.IsWaiting(x) || x.State() == meeting.ItemRunning }
+	switch state := it.State(); {
+	case state == meeting.ItemRunning:
+		return "▶"
+	case m.IsLeftOut(it):
+		return "✗"
+	case state == meeting.ItemSkippedOver:
+		return "–"
+	case state == meeting.ItemDone, !m.BranchBegan(it).IsZero() && !slices.ContainsFunc(m.Branch(it), isUnfinished):
+		return "✓"
+	}
+	return ""
+}
+
+// formatItemMinutes returns how long an item is planned to take or, unless the
+// room can see this screen, how long it took. It returns "" for a heading that
+// has no time of its own.
+func formatItemMinutes(c *ui.Context, it *meeting.Item) string {
+	minutes := it.Minutes
+	switch {
+	case it.State() == meeting.ItemDone && !c.VisibleToRoom:
+		minutes = int(it.Elapsed(c.Now).Round(time.Minute) / time.Minute)
+	case minutes == 0 && c.Meeting.OnlyGroups(it):
+		return ""
+	}
+	return strconv.Itoa(minutes) + "'"
 }
 
 // progressSummary returns the summary above the agenda: which item is running
@@ -72,7 +117,7 @@ func (a *Screen) progressSummary(c *ui.Context) widget.Summary {
 		return widget.Summary{Extra: text.Capitalise(c.T(text.EndPlanned, expected, planned))}
 	default:
 		return widget.Summary{
-			Text: c.T(text.ItemOf, it.Number, c.Meeting.LastNumber()), Extra: c.T(text.EndPlanned, expected, planned),
+			Text: text.ItemPosition(c, text.ItemOf, c.Meeting, it), Extra: c.T(text.EndPlanned, expected, planned),
 		}
 	}
 }
@@ -94,11 +139,14 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	if it.Skipped {
 		remarks = append(remarks, c.T(text.SkippedBecause, it.Reason))
 	}
+	if c.Meeting.IsLeftOut(it) {
+		remarks = append(remarks, c.T(text.ItemLeftOut))
+	}
 	if n := len(c.Meeting.Carried()); n > 0 && it.Part == meeting.FollowUp && it.State() == meeting.ItemRunning {
 		remarks = append(remarks, c.T(text.ItemActions, n))
 	}
 	var cue widget.Passage
-	if state := it.State(); state == meeting.ItemPending || state == meeting.ItemRunning {
+	if c.Meeting.IsWaiting(it) || it.State() == meeting.ItemRunning {
 		cue = c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Item: it}))
 	}
 	return []widget.Passage{

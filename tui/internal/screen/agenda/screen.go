@@ -3,7 +3,6 @@ package agenda
 import (
 	"cmp"
 	"slices"
-	"strconv"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -18,6 +17,8 @@ import (
 // Screen is the agenda screen. It shows the running item, the items to come and
 // any delay.
 type Screen struct{ cursor ui.Cursor }
+
+var _ ui.Seeker = (*Screen)(nil)
 
 // SelectCurrent moves the cursor to the running item, or to the next one if
 // none is running.
@@ -41,6 +42,11 @@ func (a *Screen) IsOnCurrent(m *meeting.Meeting) bool {
 	return moved.cursor.Index == a.cursor.Index
 }
 
+// Seek moves the cursor to the item of the search result f.
+func (a *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
+	ui.SeekID(&a.cursor, m.Items, func(it *meeting.Item) meeting.ID { return it.ID }, f.ID)
+}
+
 // Refresh keeps the cursor on its item.
 func (a *Screen) Refresh(c *ui.Context) {
 	a.cursor.Sync(len(c.Meeting.Items), func(i int) meeting.ID { return itemID(c, i) })
@@ -51,10 +57,8 @@ func itemID(c *ui.Context, i int) meeting.ID { return c.Meeting.Items[i].ID }
 // Actions returns the actions for the agenda and the selected item.
 func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	moves := a.cursor.MoveActions(c, len(c.Meeting.Items))
-	insert := ui.DialogAction([]string{"+"}, text.ItemInsert, c.CheckFunc(meeting.ItemInserted{NewItem: probeItem}),
-		func() dialog.Dialog { return a.insertItemForm(c) }).AsStep(meeting.Due{Duty: meeting.PlanItem})
 	if len(c.Meeting.Items) == 0 {
-		return append([]ui.Action{insert}, moves...)
+		return append([]ui.Action{insertAction(c, nil)}, moves...)
 	}
 	if c.Meeting.Phase() == meeting.Planned {
 		moves = append(moves,
@@ -62,24 +66,19 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	}
 	it := c.Meeting.Items[a.cursor.Index]
 	moves = append(moves, vote.SubmissionActions(c, it)...)
-	removed := meeting.ItemRemoved{Item: it.ID}
-	remove := c.RecordAction([]string{"delete"}, text.ItemRemove, removed).OnRow(it.Name)
-	remove.Do = func() request.Request { return confirmItemRemoval(c, []*meeting.Item{it}, ui.Record{Body: removed}) }
 	canEdit := c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."})
 	actions := []ui.Action{
 		beginOrFinishAction(c, it),
 		ui.DialogAction([]string{"space", "ctrl+n"}, text.ItemNote, canEdit,
 			func() dialog.Dialog { return NoteForm(c, it) }).AsStep(meeting.Due{Duty: meeting.NoteItem, Item: it}),
-		insert,
+		insertAction(c, it),
 		ui.DialogAction([]string{"-"}, text.ItemSkip, c.CheckFunc(meeting.ItemSkipped{Item: it.ID}),
 			func() dialog.Dialog { return a.skipItemForm(c, it) }).OnRow(it.Name),
-		remove,
+		removeAction(c, it),
 		ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit, canEdit,
-			func() dialog.Dialog { return a.editItemForm(c, it) }),
+			func() dialog.Dialog { return editItemForm(c, it) }),
 	}
-	reorder := a.cursor.ReorderActions(c, len(c.Meeting.Items), func(i int) meeting.ID { return itemID(c, i) },
-		func(before meeting.ID) meeting.Body { return meeting.ItemMoved{Item: it.ID, Before: before} })
-	return slices.Concat(actions, reorder, moves)
+	return slices.Concat(actions, outlineActions(c, it), moves)
 }
 
 // beginOrFinishAction returns the action that begins the item it, or finishes
@@ -136,10 +135,6 @@ func WithTodaysOffset(c *ui.Context, opening ui.Record) ui.Record {
 	return ui.Record{Body: meeting.InfoChanged{Info: info}, Then: opening}
 }
 
-// probeItem is a placeholder for checking whether an item can be added, before
-// the user has typed one.
-var probeItem = meeting.NewItem{ID: "probe", Name: "?", Part: meeting.Other}
-
 // NoteForm returns a form that edits an agenda item's note for the minutes. For
 // the item that approves the previous minutes, it suggests the usual wording.
 func NoteForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
@@ -164,7 +159,7 @@ func NoteFormWithDefault(c *ui.Context, it *meeting.Item, defaultNote string) di
 func (a *Screen) skipItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	selectNextPending := func() tea.Cmd {
 		next := slices.IndexFunc(c.Meeting.Items[a.cursor.Index:], func(x *meeting.Item) bool {
-			return x.State() == meeting.ItemPending && x.ID != it.ID
+			return c.Meeting.IsWaiting(x) && !slices.Contains(c.Meeting.Branch(it), x)
 		})
 		a.cursor.Index += max(0, next)
 		return nil
@@ -172,66 +167,4 @@ func (a *Screen) skipItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	return c.NewForm(c.T(text.ItemSkip)+": "+it.Name, []dialog.Field{{Label: text.Reason, Private: true}},
 		func(v []string) (meeting.Body, error) { return meeting.ItemSkipped{Item: it.ID, Reason: v[0]}, nil },
 		request.Run(selectNextPending))
-}
-
-// itemFields returns the fields for the name, presenter, duration and type of
-// n.
-func (a *Screen) itemFields(c *ui.Context, n meeting.NewItem) []dialog.Field {
-	var parts []string
-	chosen := ""
-	for _, p := range selectableParts(c, n.Part) {
-		parts = append(parts, c.T(p.Name()))
-		if p == n.Part {
-			chosen = parts[len(parts)-1]
-		}
-	}
-	return []dialog.Field{
-		{Label: text.ItemNameLabel, Value: n.Name},
-		{Label: text.Who, Value: n.Who},
-		{Label: text.PlannedMinutes, Value: strconv.Itoa(n.Minutes)},
-		{Label: text.ItemPart, Value: chosen, Choices: parts, Hint: c.T(text.ItemPartHint)},
-	}
-}
-
-// parseItemFields returns n updated with the values v of itemFields.
-func (a *Screen) parseItemFields(c *ui.Context, n meeting.NewItem, v []string) (meeting.NewItem, error) {
-	var err error
-	n.Name, n.Who = v[0], v[1]
-	if n.Minutes, err = ui.ParseInt(v[2]); err != nil {
-		return n, err
-	}
-	for _, p := range meeting.Parts() {
-		if c.T(p.Name()) == v[3] {
-			n.Part = p
-		}
-	}
-	n.Part = inferItemPart(n)
-	return n, nil
-}
-
-// editItemForm returns a form that edits an agenda item.
-func (a *Screen) editItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
-	return c.NewForm(c.T(text.ItemEdit), a.itemFields(c, it.NewItem), func(v []string) (meeting.Body, error) {
-		n, err := a.parseItemFields(c, it.NewItem, v)
-		return meeting.ItemChanged{NewItem: n}, err
-	})
-}
-
-// insertItemForm returns a form that adds an item after the selected one.
-// During the meeting, the item goes after any pending items that were inserted
-// there earlier, so that 4b follows 4a.
-func (a *Screen) insertItemForm(c *ui.Context) dialog.Dialog {
-	n := meeting.NewItem{ID: c.NewID(), Part: meeting.Other, Minutes: 10}
-	before := meeting.ID("")
-	for _, it := range c.Meeting.Items[min(a.cursor.Index+1, len(c.Meeting.Items)):] {
-		if !it.Inserted || it.State() != meeting.ItemPending {
-			before = it.ID
-			break
-		}
-	}
-	planned := c.Meeting.Phase() == meeting.Planned
-	return c.NewForm(c.T(text.ItemInsert), a.itemFields(c, n), func(v []string) (meeting.Body, error) {
-		n, err := a.parseItemFields(c, n, v)
-		return meeting.ItemInserted{NewItem: n, Before: before, Planned: planned}, err
-	})
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
@@ -93,7 +92,8 @@ func NewDirectiveForm(c *ui.Context) dialog.Dialog {
 		dialog.Field{Label: text.DirectiveOrigin, Value: origin, Hint: c.T(text.DirectiveOriginTip)})
 	fields[helpersIndex].ShowIf = func(v []string) bool { return v[typeIndex] == given }
 	fields[originIndex].ShowIf = func(v []string) bool { return v[typeIndex] == carried }
-	return c.NewForm(c.T(text.DirectiveAdd), fields, func(v []string) (meeting.Body, error) {
+	key := meeting.ActionKey(n.ID)
+	return newEntryForm(c, c.T(text.DirectiveAdd), key, fields, func(v []string) (meeting.Body, error) {
 		n, err := parseDirective(c, n, v)
 		switch v[typeIndex] {
 		case pledged:
@@ -148,7 +148,7 @@ func editDirectiveForm(c *ui.Context, x *meeting.Directive) dialog.Dialog {
 // due date and author, in that order.
 func directiveFields(c *ui.Context, n meeting.NewDirective, helpers string) []dialog.Field {
 	return []dialog.Field{
-		{Label: text.DirectiveText, Value: n.Text, Lines: 4, Hint: c.T(text.DirectiveTextHint)},
+		{Label: text.DirectiveText, Value: n.Text, Lines: 4, Markup: true, Hint: c.T(text.DirectiveTextHint)},
 		people.OwnersField(c,
 			dialog.Field{Label: text.DirectiveOwner, Value: n.Owner, Hint: c.T(text.DirectiveOwnerHint)}),
 		people.OwnersField(c,
@@ -198,7 +198,7 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 			mark, owner, due = "", cmp.Or(owner, placeholder), cmp.Or(due, placeholder)
 		}
 		rows = append(rows, widget.Row{
-			Cells: []string{mark, strconv.Itoa(i + 1), name.Normalize(x.Text), owner, due}, Dim: x.Done,
+			Cells: []string{mark, strconv.Itoa(i + 1), text.OneLine(x.Text), owner, due}, Dim: x.Done,
 		})
 	}
 	p.Summary.Text = c.T(text.ActionsOpen, open, len(rows))
@@ -217,7 +217,7 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 		widget.Faint.Span(formatDirectiveSource(c, x)),
 	}
 	p.List = widget.NewTable(columns, rows, d.directives.Index)
-	p.Detail, p.DetailHeight = []widget.Passage{{ReadAloud: x.Text, Lines: lines}}, 4
+	p.Detail, p.DetailHeight = []widget.Passage{{ReadAloud: text.WithoutMarkup(x.Text), Lines: lines}}, 4
 	return p
 }
 

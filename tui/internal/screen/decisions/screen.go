@@ -5,7 +5,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
@@ -150,15 +149,14 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 // addDecisionForm returns a form that records a decision made without a vote.
 func addDecisionForm(c *ui.Context) dialog.Dialog {
 	id := c.NewID()
-	fields := []dialog.Field{{Label: text.DecisionText, Lines: 5}}
-	return c.NewForm(c.T(text.DecisionAdd), fields, func(v []string) (meeting.Body, error) {
-		return meeting.DecisionMade{ID: id, Text: v[0]}, nil
-	})
+	fields := []dialog.Field{{Label: text.DecisionText, Lines: 5, Markup: true}}
+	return newEntryForm(c, c.T(text.DecisionAdd), meeting.DecisionKey(id), fields,
+		func(v []string) (meeting.Body, error) { return meeting.DecisionMade{ID: id, Text: v[0]}, nil })
 }
 
 // editDecisionForm returns a form that edits the text of d.
 func editDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
-	fields := []dialog.Field{{Label: text.DecisionText, Value: d.Text, Lines: 5}}
+	fields := []dialog.Field{{Label: text.DecisionText, Value: d.Text, Lines: 5, Markup: true}}
 	return c.NewForm(c.T(text.DecisionEdit), fields, func(v []string) (meeting.Body, error) {
 		return meeting.DecisionChanged{Decision: d.ID, Text: v[0]}, nil
 	})
@@ -223,7 +221,7 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 	row := func(i int) widget.Row {
 		x := c.Meeting.Decisions[i]
 		return widget.Row{
-			Cells:      []string{decisionNumber(x), name.Normalize(paper.DecisionText(c.Meeting, x))},
+			Cells:      []string{decisionNumber(x), text.OneLine(paper.DecisionText(c.Meeting, x))},
 			SecondLine: secondLine(x),
 			Dim:        x.Struck != "",
 		}
@@ -237,7 +235,10 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 	}
 	p.DetailHeight = 4
 	p.Detail = []widget.Passage{
-		{ReadAloud: paper.DecisionText(c.Meeting, x), Lines: []widget.Span{widget.Plain.Span(secondLine(x))}},
+		{
+			ReadAloud: text.WithoutMarkup(paper.DecisionText(c.Meeting, x)),
+			Lines:     []widget.Span{widget.Plain.Span(secondLine(x))},
+		},
 	}
 	return p
 }

@@ -63,7 +63,7 @@ func (l *bulletList) addIf(cond bool, item string) {
 func unfinishedBusiness(c *ui.Context) (l bulletList) {
 	pending := 0
 	for _, it := range c.Meeting.Items {
-		if it.State() == meeting.ItemPending {
+		if c.Meeting.IsWaiting(it) {
 			pending++
 		}
 	}

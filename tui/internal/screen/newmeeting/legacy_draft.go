@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 	"strconv"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -176,7 +177,10 @@ func (e wizardAnswers) applyAgenda(c *ui.Context, s *meeting.Setup) {
 	for i, item := range s.Items {
 		known[i] = &meeting.Item{NewItem: item}
 	}
-	items, err := agenda.Parse(ui.NonBlankLines(e.answer(agendaStep, 0)), known, c.NewID)
+	items, outline, err := agenda.Parse(ui.NonBlankLines(e.answer(agendaStep, 0)), known, c.NewID)
+	for i, line := range outline { // the wizard had no outline, so a label is part of the name
+		items[i].Name = strings.TrimSpace(line.Label + " " + line.Name)
+	}
 	if err == nil && len(items) > 0 {
 		s.Items = items
 	}

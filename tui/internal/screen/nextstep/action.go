@@ -186,7 +186,10 @@ const earlyOpeningMargin = 6 * time.Hour
 // beginItemStep returns the step that begins the agenda item. It asks for
 // confirmation if that would open the meeting long before its planned start.
 func beginItemStep(c *ui.Context, item *meeting.Item) (lang.Text, handler) {
-	label := c.Literal(text.DueItem, item.Number, item.Name)
+	label := c.Literal(text.DueUnnumbered, item.Name)
+	if number := text.ItemNumber(c.Meeting, item); number != "" {
+		label = c.Literal(text.DueItem, number, item.Name)
+	}
 	begin := agenda.WithTodaysOffset(c, ui.Record{
 		Body: meeting.ItemBegun{Item: item.ID},
 		Then: request.Batch{ui.FollowAgenda{}, screenForPart[item.Part]},
@@ -235,12 +238,12 @@ func noQuorumStep(c *ui.Context) (lang.Text, handler) {
 // the step asks for the wording.
 func putMotionStep(c *ui.Context, due meeting.Due) (lang.Text, handler) {
 	if due.Round != nil {
-		return c.Literal(text.DueAgain, due.Round.Subject), func() request.Request {
+		return c.Literal(text.DueAgain, text.OneLine(due.Round.Subject)), func() request.Request {
 			return vote.PutAgain(c, due.Round)
 		}
 	}
 	if due.Motion != nil {
-		return c.Literal(text.DueMotion, due.Motion.Question), func() request.Request {
+		return c.Literal(text.DueMotion, text.OneLine(due.Motion.Question)), func() request.Request {
 			return vote.PutSubmission(c, due.Item, due.Motion)
 		}
 	}

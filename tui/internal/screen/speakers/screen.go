@@ -40,17 +40,13 @@ func speechID(c *ui.Context, i int) meeting.ID { return c.Meeting.Speeches[i].ID
 
 // Actions returns the actions for the queue and the selected speaker.
 func (s *Screen) Actions(c *ui.Context) []ui.Action {
-	add := ui.DialogAction(
-		[]string{"+"}, text.SpeechAdd,
-		c.CheckFunc(meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "probe", Speaker: "?"}}),
-		func() dialog.Dialog { return Picker(c) },
-	).AsStep(meeting.Due{Duty: meeting.QueueSpeaker})
-	letters := ui.AddByNameAction(c, add, func() *dialog.Pick { return Picker(c) }, func() *dialog.Pick {
+	add, otherAdd := addActions(c)
+	letters := ui.AddByNameAction(c, queueAction(c), func() *dialog.Pick { return Picker(c) }, func() *dialog.Pick {
 		return ui.RowPicker(c, &s.cursor, c.Meeting.Speeches, func(sp *meeting.Speech) string { return sp.Speaker })
 	})
 	moves := append(s.cursor.MoveActions(c, len(c.Meeting.Speeches)), letters)
 	if len(c.Meeting.Speeches) == 0 {
-		return append([]ui.Action{add}, moves...)
+		return append([]ui.Action{add, otherAdd}, moves...)
 	}
 	sp := c.Meeting.Speeches[s.cursor.Index]
 	canEdit := c.CheckFunc(meeting.SpeechNoted{Speech: sp.ID, Note: sp.Note + "."})
@@ -66,8 +62,32 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 	}
 	reorder := s.cursor.ReorderActions(c, len(c.Meeting.Speeches), func(i int) meeting.ID { return speechID(c, i) },
 		func(before meeting.ID) meeting.Body { return meeting.SpeechMoved{Speech: sp.ID, Before: before} })
-	return slices.Concat(actions, reorder, moves)
+	return slices.Concat(actions, reorder, []ui.Action{otherAdd}, moves)
 }
+
+// addActions returns the two actions that add a speech: to the queue, and
+// afterwards. The first has the key "+". It adds to the queue until the meeting
+// has closed.
+func addActions(c *ui.Context) (usual, other ui.Action) {
+	queue, late := queueAction(c), AddLateSpeech(c, "")
+	if c.Meeting.Finishing() {
+		late.Keys, queue.Keys = []string{"+", "ctrl+o"}, nil
+		return late, queue
+	}
+	late.Keys, late.Rare = []string{"ctrl+o"}, true
+	return queue, late
+}
+
+// queueAction returns the action that adds a speaker to the queue.
+func queueAction(c *ui.Context) ui.Action {
+	canQueue := c.CheckFunc(meeting.SpeechQueued{NewSpeech: probeSpeech})
+	return ui.DialogAction([]string{"+"}, text.SpeechAdd, canQueue, func() dialog.Dialog { return Picker(c) }).
+		AsStep(meeting.Due{Duty: meeting.QueueSpeaker})
+}
+
+// probeSpeech is a placeholder for checking whether a speech can be added, before
+// the user has named a speaker.
+var probeSpeech = meeting.NewSpeech{ID: "probe", Speaker: "?"}
 
 // beginOrEndAction returns the action that begins the speech sp. If sp is
 // running or paused, the action ends it and selects the next speaker.
@@ -111,13 +131,21 @@ func (s *Screen) pauseOrResumeAction(c *ui.Context, sp *meeting.Speech) ui.Actio
 	return c.RecordAction([]string{"space"}, text.SpeechPause, meeting.SpeechPaused{Speech: sp.ID})
 }
 
-// Picker returns a dialog that adds a speaker to the queue. It offers the
-// members, or their substitutes, and the guests, and accepts any typed name.
+// Picker returns a dialog that adds a speaker to the queue.
 func Picker(c *ui.Context) *dialog.Pick {
+	return speakerPicker(c, c.T(text.SpeechAdd), func(n meeting.NewSpeech) dialog.Dialog {
+		return speechForm(c, n, false)
+	})
+}
+
+// speakerPicker returns a dialog that opens form for the speaker whom the user
+// chooses. It offers the members, or their substitutes, and the guests, and
+// accepts any typed name.
+func speakerPicker(c *ui.Context, title string, form func(meeting.NewSpeech) dialog.Dialog) *dialog.Pick {
 	const defaultSeconds = 300 // five minutes, the usual limit of a speech
 	var opts []dialog.Option
 	addOption := func(label, detail, phone string, n meeting.NewSpeech) {
-		out := ui.BuildDialog(func() dialog.Dialog { return speechForm(c, n, false) })
+		out := ui.BuildDialog(func() dialog.Dialog { return form(n) })
 		opts = append(opts, dialog.Option{
 			Label: label, Keywords: detail + phone, Detail: detail, PrivateDetail: phone, Result: out,
 		})
@@ -138,12 +166,12 @@ func Picker(c *ui.Context) *dialog.Pick {
 	for _, g := range c.Meeting.Guests {
 		addOption(g.Person.Called(), g.Person.Office, "", meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()})
 	}
-	return dialog.NewPick(c.T(text.SpeechAdd), opts, func(typed string) request.Request {
+	return dialog.NewPick(title, opts, func(typed string) request.Request {
 		n := meeting.NewSpeech{ID: c.NewID(), Speaker: typed, Seconds: defaultSeconds}
 		if c.Meeting.GuestCalled(typed) != nil { // guests have no time limit
 			n.Seconds = 0
 		}
-		return ui.OpenDialog{Dialog: speechForm(c, n, false)}
+		return ui.OpenDialog{Dialog: form(n)}
 	}).WarnIfNotMember()
 }
 
@@ -273,6 +301,10 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: 12}, {Width: 7, AlignRight: true}}
 	p := widget.Page{List: widget.NewTable(columns, rows, s.cursor.Index), RowName: sp.Speaker, DetailHeight: 2}
 	p.List.ExpandCursorRow, p.Detail = true, []widget.Passage{c.NotePassage(sp.Note)}
+	if it := c.Meeting.Item(sp.Item); it != nil && !sp.Added.IsZero() {
+		under := c.T(text.About, c.T(text.UnderItem), text.ItemPath(c.Meeting, it))
+		p.Detail = append(p.Detail, widget.NewPassage(widget.Faint.Span(under)))
+	}
 	if next != nil {
 		p.Detail = append(p.Detail,
 			c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Duty: meeting.InviteSpeaker, Speech: next})))

@@ -83,6 +83,7 @@ func motionQuestions(
 	wording := ui.ParsedQuestion(text.Question, x.Question, hint, func(x *motionInput, s string) error {
 		return parseMotionText(c, x, s)
 	})
+	wording.Markup = true
 	return slices.Concat([]ui.Question[motionInput]{wording}, movers, votingRuleQuestions(c, x, 1+len(movers)),
 		[]ui.Question[motionInput]{matterQuestion(c, x)})
 }
@@ -113,7 +114,7 @@ func PutItemMotion(c *ui.Context, item *meeting.Item) request.Request {
 // them and x has no mover.
 func putMotionAskingMover(c *ui.Context, x motionInput) request.Request {
 	if movers := moverQuestionsIfUsed(c, x.Motion); movers != nil && x.Mover == "" {
-		return ui.OpenDialog{Dialog: putMotionForm(c, lang.Same(x.Question), movers, x)}
+		return ui.OpenDialog{Dialog: putMotionForm(c, lang.Same(text.OneLine(x.Question)), movers, x)}
 	}
 	return openMotionVote(x.openedEvent())
 }
@@ -150,7 +151,8 @@ func putMotionForm(c *ui.Context, title lang.Text, questions []ui.Question[motio
 
 // parseMotionText stores the typed motion s in x. The mover and seconder may
 // follow the text, separated by "|", for meetings whose form does not ask for
-// them. If either is not a name known to the meeting, all of s is the text.
+// them. If either is not a name known to the meeting, or s has several lines,
+// all of s is the text.
 func parseMotionText(c *ui.Context, x *motionInput, s string) error {
 	const maxParts = 3
 	fields := append(ui.ColumnSeparator().Split(s, maxParts), "", "")
@@ -161,7 +163,7 @@ func parseMotionText(c *ui.Context, x *motionInput, s string) error {
 			return strings.Contains(words(known), words(part)) || strings.Contains(words(part), words(known))
 		})
 	}
-	if slices.ContainsFunc(fields[1:], isUnknownName) {
+	if strings.Contains(s, "\n") || slices.ContainsFunc(fields[1:], isUnknownName) {
 		fields = []string{s, "", ""}
 	}
 	x.Question, x.Mover, x.Seconder = fields[0], fields[1], fields[2]
@@ -288,6 +290,7 @@ func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
 				return nil
 			}
 			amendedText := ui.ParsedQuestion(text.AmendedText, r.Subject, c.T(text.AmendedHint), parse)
+			amendedText.Markup = true
 			questions := append([]ui.Question[motionInput]{amendedText}, moverQuestionsIfUsed(c, x.Motion)...)
 			return putMotionForm(c, text.AmendmentOpen, questions, x)
 		})
@@ -310,7 +313,7 @@ func editMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	probe := meeting.MoversCorrected{Round: r.ID, Mover: r.Mover + "x", Seconder: r.Seconder}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+e"}, text.MoversEdit, c.CheckFunc(probe), func() dialog.Dialog {
 		questions := moverQuestions(c, r.Motion)
-		return c.NewForm(text.Capitalise(c.T(text.MoversEdit))+": "+r.Subject, ui.Fields(questions),
+		return c.NewForm(text.Capitalise(c.T(text.MoversEdit))+": "+text.OneLine(r.Subject), ui.Fields(questions),
 			func(v []string) (meeting.Body, error) {
 				x, err := ui.ParseAnswers(questions, v, motionInput{})
 				return meeting.MoversCorrected{Round: r.ID, Mover: x.Mover, Seconder: x.Seconder}, err
@@ -331,7 +334,7 @@ func abandonMotionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	states := []meeting.RoundState{meeting.Dropped, meeting.PutOff, meeting.Void}
 	names := ui.Labels(states, func(s meeting.RoundState) string { return c.T(text.MotionEnds[s]) })
 	ifChosen := func(s int) func([]string) bool { return func(v []string) bool { return v[0] == names[s] } }
-	return c.NewForm(c.T(text.MotionEnd)+": "+r.Subject, []dialog.Field{
+	return c.NewForm(c.T(text.MotionEnd)+": "+text.OneLine(r.Subject), []dialog.Field{
 		{Label: text.MotionEnd, Choices: names, Value: names[0]},
 		{Label: text.MotionUntil, Hint: c.T(text.MotionUntilHint), ShowIf: ifChosen(1)},
 		{Label: text.Reason, Private: true, Hint: c.T(text.ForMethod(r.Method, text.VoidHint)), ShowIf: ifChosen(2)},

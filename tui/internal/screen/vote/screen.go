@@ -397,7 +397,7 @@ func (v *Screen) voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 				hint = text.VotedHint
 			}
 			fields := []dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(hint)}}
-			subject := r.Subject
+			subject := text.OneLine(r.Subject)
 			if r.State == meeting.Open { // every vote on a combined ballot paper ends with it
 				subject = roomview.VoteHeading(c.Frame, c.Meeting.Pile(r))
 			}

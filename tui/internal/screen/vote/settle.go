@@ -67,7 +67,7 @@ func (v *Screen) settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Ro
 			Result:         ui.OpenDialog{Dialog: v.settlementForm(c, r, w)},
 		})
 	}
-	return dialog.NewPick(c.T(text.SettleName)+": "+r.Subject, options, nil).StartAtEnabled()
+	return dialog.NewPick(c.T(text.SettleName)+": "+text.OneLine(r.Subject), options, nil).StartAtEnabled()
 }
 
 // trialSettlement returns a placeholder event payload for checking whether r

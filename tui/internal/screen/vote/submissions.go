@@ -60,7 +60,7 @@ func submissionDialog(c *ui.Context, item *meeting.Item, x motionInput) dialog.D
 	for _, s := range waiting {
 		edit := submitMotionForm(c, item, motionFromEvent(meeting.Put(s.ID, s)))
 		options = append(options, dialog.Option{
-			Label: s.Question, Note: c.T(text.MotionChange), Result: ui.OpenDialog{Dialog: edit},
+			Label: text.OneLine(s.Question), Note: c.T(text.MotionChange), Result: ui.OpenDialog{Dialog: edit},
 		})
 	}
 	return dialog.NewPick(item.Name, options, func(typed string) request.Request {
@@ -138,7 +138,7 @@ func divideMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	questions := []ui.Question[meeting.MotionDivided]{by}
 	if len(r.Together) > 0 {
 		b.Out, label = r.Together[0].ID, text.MotionTakeOut
-		words := func(s *meeting.Submission) string { return s.Question }
+		words := func(s *meeting.Submission) string { return text.OneLine(s.Question) }
 		out := ui.ChoiceQuestion(text.Question, "", r.Together, r.Together[0], words,
 			func(b *meeting.MotionDivided, s *meeting.Submission) { b.Out = s.ID })
 		questions = slices.Insert(questions, 0, out)
@@ -165,7 +165,8 @@ func divideMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 func SubmissionsPassage(c *ui.Context, item *meeting.Item) widget.Passage {
 	p := widget.Passage{Title: c.T(text.MotionsWaiting)}
 	for _, s := range c.Meeting.Waiting(item) {
-		p.Lines = append(p.Lines, widget.Plain.Span(s.Question), widget.Faint.Span(formatMovers(c, s.Motion)))
+		p.Lines = append(p.Lines, widget.Plain.Span(text.WithoutMarkup(s.Question)),
+			widget.Faint.Span(formatMovers(c, s.Motion)))
 	}
 	return p
 }

@@ -86,10 +86,15 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 			func() dialog.Dialog {
 				loose := begin
 				loose.Loose = true
-				return dialog.NewPick(text.Capitalise(c.T(text.RecountBegin))+": "+r.Subject, []dialog.Option{
-					{Label: c.T(text.PapersLoose), Detail: c.T(text.PapersBearHint), Result: ui.Record{Body: loose}},
-					{Label: c.T(text.PapersNumbered), Result: ui.Record{Body: begin}},
-				}, nil)
+				return dialog.NewPick(text.Capitalise(c.T(text.RecountBegin))+": "+text.OneLine(r.Subject),
+					[]dialog.Option{
+						{
+							Label:  c.T(text.PapersLoose),
+							Detail: c.T(text.PapersBearHint),
+							Result: ui.Record{Body: loose},
+						},
+						{Label: c.T(text.PapersNumbered), Result: ui.Record{Body: begin}},
+					}, nil)
 			})}
 	case s.SecondCount, r.Recounting():
 		return nil

@@ -42,7 +42,8 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		},
 	}
 	headerFields := len(fields)
-	return c.NewForm(c.T(text.TotalsEnter)+": "+r.Subject, append(fields, candidateVoteFields(c, r, old)...),
+	return c.NewForm(c.T(text.TotalsEnter)+": "+text.OneLine(r.Subject),
+		append(fields, candidateVoteFields(c, r, old)...),
 		func(val []string) (meeting.Body, error) {
 			t := tally.Totals{}
 			for _, asked := range []struct {

@@ -66,7 +66,7 @@ func describeTurnoutInOpenVotes(
 	for _, r := range rounds {
 		description := describeTurnout(f, m, r, u)
 		if len(rounds) > 1 {
-			description = r.Subject + ": " + description
+			description = text.OneLine(r.Subject) + ": " + description
 		}
 		parts = append(parts, description)
 	}

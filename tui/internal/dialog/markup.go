@@ -1,0 +1,62 @@
+package dialog
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/markup"
+)
+
+const (
+	// lineBreakKey starts a new line in a field with Markup, even if Enter would
+	// leave the field. It is the only such key that every terminal can send.
+	lineBreakKey = "ctrl+j"
+	// grownHeight is the height of a one-line field that has become a text area.
+	grownHeight = 5
+)
+
+// canGrow reports whether fd has one line, but accepts more.
+func (fd Field) canGrow() bool { return fd.Markup && fd.Lines <= 1 }
+
+// prepareMarkup returns msg as the focused field, which has Markup, should
+// receive it. If msg breaks the line, it first makes the field a text area.
+//
+// Enter breaks the line after a colon at the end of the text, because a list
+// must follow.
+func (fm *Form) prepareMarkup(msg tea.Msg) tea.Msg {
+	state := fm.inputs[fm.focus].state()
+	switch msg := msg.(type) {
+	case tea.KeyPressMsg:
+		atEnd := state.col == len([]rune(state.value)) && !fm.typingReplacesValue()
+		introducesList := atEnd && strings.HasSuffix(strings.TrimSpace(state.value), ":")
+		if key := msg.String(); key == lineBreakKey || (key == "enter" && introducesList) {
+			fm.growField()
+			return tea.KeyPressMsg{Code: tea.KeyEnter}
+		}
+	case tea.PasteMsg:
+		content := cleanPaste(msg.Content)
+		if fm.fields[fm.focus].canGrow() && !strings.Contains(strings.TrimSpace(content), "\n") {
+			return msg
+		}
+		fm.growField()
+		content = markup.Paste(content)
+		if state.col > 0 && !fm.typingReplacesValue() && markup.IsTableRow(content) {
+			content = "\n" + content
+		}
+		return tea.PasteMsg{Content: content}
+	}
+	return msg
+}
+
+// growField turns the focused field into a text area with the same text and
+// cursor, unless it is one already.
+func (fm *Form) growField() {
+	if !fm.fields[fm.focus].canGrow() {
+		return
+	}
+	area := newAreaInput("", grownHeight, false)
+	area.restore(fm.inputs[fm.focus].state())
+	area.setFocus(true)
+	fm.inputs[fm.focus], fm.fields[fm.focus].Lines = area, grownHeight
+}

@@ -1,0 +1,198 @@
+package agenda
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// defaultMinutes is the duration of an item for which none was given.
+const defaultMinutes = 10
+
+// An itemLine is one line of the agenda form: "minutes | entry | who".
+type itemLine struct {
+	minutes int
+	entry   string // the item's name after any indentation and label, as meeting.ParseAgenda reads it
+	who     string
+	timed   bool // the line gave the minutes
+	marked  bool // the line starts with a label or bullet
+}
+
+func (l itemLine) String() string {
+	return strings.TrimSpace(strconv.Itoa(l.minutes) + " | " + l.entry + " | " + l.who)
+}
+
+// lineOf returns the line that describes an item.
+func lineOf(it *meeting.Item) itemLine {
+	return itemLine{minutes: it.Minutes, entry: it.AgendaLine().String(), who: it.Who, timed: true}
+}
+
+// formatItemLine returns the line of the agenda form for an item.
+func formatItemLine(it *meeting.Item) string { return lineOf(it).String() }
+
+// splitLine splits a typed or pasted line into its cells. A label or bullet may
+// start the line or the name, and the minutes are optional.
+func splitLine(line string) itemLine {
+	rest := strings.TrimLeftFunc(line, unicode.IsSpace)
+	l := itemLine{minutes: defaultMinutes, entry: line[:len(line)-len(rest)]}
+	if marker, after := markup.CutPastedMarker(rest); marker != "" {
+		l.entry, l.marked, rest = l.entry+string(marker)+" ", true, after
+	}
+	rest = strings.TrimLeft(rest, "| \t")
+	cells := append(ui.ColumnSeparator().Split(rest, 2), "")
+	minutes, err := ui.ParseInt(strings.TrimSpace(strings.TrimRight(cells[0], "'′ phútmines.")))
+	if err == nil && minutes >= 0 && cells[1] != "" {
+		l.minutes, l.timed, cells = minutes, true, append(ui.ColumnSeparator().Split(cells[1], 2), "")
+	}
+	if cells[0] == "" {
+		return itemLine{}
+	}
+	l.entry, l.who = l.entry+cells[0], cells[1]
+	return l
+}
+
+// outlineOf returns the level, label and name of each of lines, none of which
+// may have an empty entry.
+func outlineOf(lines []itemLine) []meeting.AgendaLine {
+	return meeting.ParseAgenda(ui.Labels(lines, func(l itemLine) string { return l.entry }))
+}
+
+// formatPastedLines converts pasted lines to lines of the agenda form, in which
+// bullets replace indentation. An item without a duration gets ten minutes,
+// unless it only heads its sub-items. A line without a name is dropped.
+func formatPastedLines(pasted []string) []string {
+	var lines []itemLine
+	for _, s := range pasted {
+		if l := splitLine(s); l.entry != "" {
+			lines = append(lines, l)
+		}
+	}
+	outline := outlineOf(lines)
+	for i, item := range outline {
+		lines[i].entry = item.String()
+		if hasSubItems := i+1 < len(outline) && outline[i+1].Level > item.Level; hasSubItems && !lines[i].timed {
+			lines[i].minutes = 0
+		}
+	}
+	return ui.Labels(lines, itemLine.String)
+}
+
+// Parse parses one item per line, and returns the items and their outline. A
+// line that repeats or rewords a known item keeps that item's ID, and so its
+// text and motions.
+func Parse(
+	typed []string, known []*meeting.Item, newID func() meeting.ID,
+) ([]meeting.NewItem, []meeting.AgendaLine, error) {
+	lines, repeated := make([]itemLine, len(typed)), make([]*meeting.Item, len(typed))
+	for i, s := range typed {
+		lines[i] = splitLine(s)
+		// An unchanged line is not split, because its name may contain a bar or
+		// start like a label.
+		if at := slices.IndexFunc(known, func(it *meeting.Item) bool { return formatItemLine(it) == s }); at >= 0 {
+			lines[i], repeated[i] = lineOf(known[at]), known[at]
+		}
+		if !lines[i].timed && !lines[i].marked {
+			return nil, nil, &meeting.Refusal{Why: text.ErrItemLine, Details: []any{i + 1, s}}
+		}
+	}
+	items, outline := make([]meeting.NewItem, len(lines)), outlineOf(lines)
+	for i, l := range lines {
+		if it := repeated[i]; it != nil {
+			outline[i].Label, outline[i].Name = it.Label, it.Name
+		}
+		items[i] = meeting.NewItem{Name: outline[i].Name, Who: l.who, Minutes: l.minutes}
+	}
+	matches := matchItems(items, known)
+	keepUnwritableOutline(outline, matches, known)
+	for i, old := range matches {
+		items[i].Name = outline[i].Name
+		items[i].ID, items[i].Part = identify(items[i].Name, old, newID)
+	}
+	return items, outline, nil
+}
+
+// keepUnwritableOutline restores the labels and levels of known items that their
+// lines cannot express, such as the label "Part A" or a sub-item labelled "2.".
+// matches has the known item that each line of outline continues, or nil.
+func keepUnwritableOutline(outline []meeting.AgendaLine, matches, known []*meeting.Item) {
+	asWritten := meeting.ParseAgenda(ui.Labels(known, func(it *meeting.Item) string { return lineOf(it).entry }))
+	previousLevel := 0
+	for i, old := range matches {
+		line := &outline[i]
+		if old != nil {
+			rest, hasLabel := strings.CutPrefix(line.Name, old.Label+" ")
+			if hasLabel && line.Label == "" {
+				line.Label, line.Name = old.Label, rest
+			}
+			if line.Label == old.Label && line.Level == asWritten[slices.Index(known, old)].Level {
+				line.Level = old.Level
+			}
+		}
+		line.Level = min(line.Level, previousLevel+1)
+		previousLevel = line.Level
+	}
+}
+
+// identify returns the ID and type of an item with the given name. old is the
+// known item that it continues, or nil.
+func identify(itemName string, old *meeting.Item, newID func() meeting.ID) (meeting.ID, meeting.Part) {
+	switch {
+	case old == nil:
+		return newID(), meeting.PartOf(itemName)
+	case old.Part == meeting.PartOf(old.Name): // the type was guessed from the name, so guess again
+		return old.ID, meeting.PartOf(itemName)
+	}
+	return old.ID, old.Part
+}
+
+// matchItems returns, for each edited item, the known item that it continues,
+// or nil. Equal names match first, then the most similar of the remaining ones.
+func matchItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item {
+	matches, unmatched := make([]*meeting.Item, len(edited)), slices.Clone(known)
+	for i, item := range edited {
+		if at := slices.IndexFunc(unmatched, func(it *meeting.Item) bool { return it.Name == item.Name }); at >= 0 {
+			matches[i] = unmatched[at]
+			unmatched = slices.Delete(unmatched, at, at+1)
+		}
+	}
+	words := make([][]string, len(edited))
+	for i, item := range edited {
+		words[i] = strings.Fields(name.Search(item.Name))
+	}
+	for _, old := range unmatched {
+		oldWords := strings.Fields(name.Search(old.Name))
+		best, bestShared := -1, 0
+		for i := range edited {
+			if shared := rewordingScore(oldWords, words[i]); matches[i] == nil && shared > bestShared {
+				best, bestShared = i, shared
+			}
+		}
+		if best >= 0 {
+			matches[best] = old
+		}
+	}
+	return matches
+}
+
+// rewordingScore returns the number of words in the shorter of two names if the
+// longer has them all, allowing a typing slip in each. Otherwise it returns 0:
+// "Report of the youth committee" does not reword "Report of the finance
+// committee".
+func rewordingScore(a, b []string) int {
+	if len(b) < len(a) {
+		a, b = b, a
+	}
+	for _, word := range a {
+		if !slices.ContainsFunc(b, func(other string) bool { return name.Slipped(other, word) }) {
+			return 0
+		}
+	}
+	return len(a)
+}

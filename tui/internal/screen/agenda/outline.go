@@ -1,0 +1,85 @@
+package agenda
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// outlineActions returns the actions that change the place and level of the item
+// it, with its sub-items, and the numbering of the agenda.
+func outlineActions(c *ui.Context, it *meeting.Item) []ui.Action {
+	m := c.Meeting
+	siblings := m.SubItems(m.Parent(it))
+	arrow := func(direction string, name lang.Text, b meeting.Body) ui.Action {
+		return c.RecordAction([]string{"ctrl+" + direction, "shift+" + direction}, name, b)
+	}
+	move := func(direction string, name lang.Text, b meeting.Body, edge *meeting.Item) ui.Action {
+		action := arrow(direction, name, b)
+		action.RecordsAtOnce = false // holding the key down keeps moving the item
+		switch {
+		case it == edge && it.Level > 1:
+			action.DisabledReason = ui.FixedReason(text.ErrSubItemEdge)
+		case it == edge:
+			action.DisabledReason = ui.FixedReason(text.ErrEdge)
+		}
+		return action
+	}
+	return append([]ui.Action{
+		move("up", text.MoveUp, m.MoveItemUp(it), siblings[0]),
+		move("down", text.MoveDown, m.MoveItemDown(it), siblings[len(siblings)-1]),
+		arrow("right", text.ItemIndent, m.IndentItem(it)),
+		arrow("left", text.ItemOutdent, m.OutdentItem(it)),
+		addSubItemAction(c, it),
+	}, numberingActions(c)...)
+}
+
+// numberingActions returns the palette commands that switch automatic numbers
+// off or on and, if there are labels, remove them all.
+func numberingActions(c *ui.Context) []ui.Action {
+	toggled, name := c.Meeting.Outline(), text.NumberingOn
+	toggled.Unnumbered = !toggled.Unnumbered
+	if toggled.Unnumbered {
+		name = text.NumberingOff
+	}
+	actions := []ui.Action{c.RecordAction(nil, name, toggled)}
+	if slices.ContainsFunc(c.Meeting.Items, func(it *meeting.Item) bool { return it.Label != "" }) {
+		unlabelled := c.Meeting.Outline()
+		for i := range unlabelled.Items {
+			unlabelled.Items[i].Label = ""
+		}
+		actions = append(actions, c.RecordAction(nil, text.LabelsRemove, unlabelled))
+	}
+	return actions
+}
+
+// removeAction returns the action that removes the item it before the meeting.
+// Afterwards, the action leaves the item out of the minutes or puts it back.
+func removeAction(c *ui.Context, it *meeting.Item) ui.Action {
+	keys := []string{"delete"}
+	heading := meeting.HeadingKey(meeting.ItemSection(it.ID))
+	toggled := meeting.EntryEdit{Key: heading, EntryWording: c.Meeting.Wording(heading)}
+	toggled.Omit = !toggled.Omit
+	edit := meeting.MinutesEdited{Entries: []meeting.EntryEdit{toggled}}
+	switch {
+	case c.Meeting.IsLeftOut(it):
+		return c.RecordAction(keys, text.ItemPutBack, edit)
+	case c.Meeting.Phase() != meeting.Planned: // ask, because Ctrl+Z does not undo an edit of the minutes
+		action := ui.DialogAction(keys, text.ItemLeaveOut, c.CheckFunc(edit), func() dialog.Dialog {
+			lines := []string{c.T(text.ItemLeaveOutEffect, it.Heading()), "", c.T(text.ItemLeaveOutAdvice)}
+			return dialog.NewConfirm(c.Clock, c.T(text.ItemLeaveOutTitle), lines, c.T(text.ItemLeaveOut),
+				ui.Record{Body: edit})
+		})
+		action.Rare = true
+		return action
+	}
+	removed := meeting.ItemRemoved{Item: it.ID}
+	action := c.RecordAction(keys, text.ItemRemove, removed).OnRow(it.Name)
+	action.Do = func() request.Request { return confirmItemRemoval(c, []*meeting.Item{it}, ui.Record{Body: removed}) }
+	return action
+}

@@ -1,0 +1,56 @@
+package speakers
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// AddLateSpeech returns the action that records a speech that was made under an
+// agenda item but not recorded at the time. If item is empty, the action asks for
+// it first. The action has no key.
+func AddLateSpeech(c *ui.Context, item meeting.ID) ui.Action {
+	probe := meeting.SpeechAdded{NewSpeech: probeSpeech, Item: item}
+	if item == "" && len(c.Meeting.Items) > 0 {
+		probe.Item = c.Meeting.Items[0].ID
+	}
+	return ui.DialogAction(nil, text.LateSpeechAdd, c.CheckFunc(probe), func() dialog.Dialog {
+		if item == "" {
+			return itemPicker(c)
+		}
+		return lateSpeakerPicker(c, item)
+	})
+}
+
+// itemPicker returns a dialog that asks for the item of a forgotten speech. It
+// starts at the running item, if there is one.
+func itemPicker(c *ui.Context) dialog.Dialog {
+	m := c.Meeting
+	options := make([]dialog.Option, len(m.Items))
+	for i, it := range m.Items {
+		options[i] = dialog.Option{
+			Label:  text.ItemPath(m, it),
+			Result: ui.BuildDialog(func() dialog.Dialog { return lateSpeakerPicker(c, it.ID) }),
+		}
+	}
+	return dialog.NewPick(c.T(text.LateSpeechItem), options, nil).
+		StartAt(max(0, slices.Index(m.Items, m.RunningItem())))
+}
+
+// lateSpeakerPicker returns a dialog that asks who made a forgotten speech under
+// item, and then for its topic.
+func lateSpeakerPicker(c *ui.Context, item meeting.ID) dialog.Dialog {
+	return speakerPicker(c, c.T(text.LateSpeechWho), func(chosen meeting.NewSpeech) dialog.Dialog {
+		fields := []dialog.Field{
+			people.KnownNameField(c, dialog.Field{Label: text.Speaker, Value: chosen.Speaker}), {Label: text.Topic},
+		}
+		return c.NewForm(c.T(text.LateSpeechAdd), fields, func(v []string) (meeting.Body, error) {
+			n := meeting.NewSpeech{ID: chosen.ID, Unit: memberForSpeaker(c, chosen, v[0]), Speaker: v[0], Topic: v[1]}
+			return meeting.SpeechAdded{NewSpeech: n, Item: item}, nil
+		})
+	})
+}

@@ -1,0 +1,32 @@
+package text
+
+import (
+	"strings"
+
+	"thuky/meeting/markup"
+)
+
+// WithoutMarkup returns the text of a motion, decision or action for a screen
+// that has no styles. Each paragraph, list item and table row keeps its line, and
+// a list item its marker. As in the minutes, a text of one line has no markup.
+func WithoutMarkup(s string) string {
+	if !strings.Contains(s, "\n") {
+		return s
+	}
+	var lines []string
+	for _, block := range markup.Parse(strings.Split(s, "\n")) {
+		if block.Table == nil {
+			lines = append(lines, strings.TrimSpace(block.Marker+" "+markup.Text(block.Spans)))
+			continue
+		}
+		for _, row := range append([][]string{block.Table.Header}, block.Table.Rows...) {
+			if row != nil {
+				lines = append(lines, strings.Join(row, " · "))
+			}
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// OneLine is like [WithoutMarkup], but joins the lines for a title or a row.
+func OneLine(s string) string { return strings.ReplaceAll(WithoutMarkup(s), "\n", " ") }

@@ -1,0 +1,104 @@
+package text
+
+import (
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Texts for the levels, labels and numbers of agenda items.
+var (
+	ItemIndent    = lang.Text{"lùi thành mục con", "indent item"}
+	ItemOutdent   = lang.Text{"đưa lên cấp trên", "outdent item"}
+	SubItemAdd    = lang.Text{"thêm mục con", "add sub-item"}
+	NumberingOff  = lang.Text{"tắt đánh số tự động", "switch automatic numbering off"}
+	NumberingOn   = lang.Text{"bật đánh số tự động", "switch automatic numbering on"}
+	LabelsRemove  = lang.Text{"xóa ký hiệu của mọi mục", "clear the labels of all items"}
+	ItemLevel     = lang.Text{"Cấp", "Level"}
+	ItemLabel     = lang.Text{"Ký hiệu", "Label"}
+	ItemLabelHint = lang.Text{
+		"Ví dụ 3.1, a) hoặc IV. Để trống thì máy tự đánh số.",
+		"Such as 3.1, a) or IV. Leave it empty for automatic numbering.",
+	}
+	ItemNumbered = lang.Text{"Mục %s", "Item %s"}
+)
+
+// Texts for leaving an item out of the minutes.
+var (
+	ItemLeaveOut       = lang.Text{"bỏ mục khỏi biên bản", "leave item out"}
+	ItemPutBack        = lang.Text{"đưa mục lại vào biên bản", "put item back"}
+	ItemLeftOut        = lang.Text{"Đã bỏ khỏi biên bản.", "Left out of the minutes."}
+	ItemLeaveOutTitle  = lang.Text{"Bỏ mục khỏi biên bản?", "Leave this item out of the minutes?"}
+	ItemLeaveOutEffect = lang.Text{
+		"Biên bản sẽ không in tên mục “%s”, và F4 sẽ không bắt đầu mục này. " +
+			"Phần đã ghi, các biểu quyết và mục con của mục này, nếu có, vẫn được in.",
+		"The minutes will not have the heading “%s”, and F4 will not begin the item. " +
+			"Any text, votes and sub-items under it will still be printed.",
+	}
+	ItemLeaveOutAdvice = lang.Text{
+		"Muốn đưa lại, hãy chọn mục ấy rồi nhấn Del lần nữa.", "To put the item back, select it and press Del again.",
+	}
+)
+
+// Texts for adding forgotten business to an item.
+var (
+	LateSpeechAdd  = lang.Text{"ghi bổ sung phát biểu", "add a forgotten speech"}
+	LateSpeechItem = lang.Text{"Phát biểu ở mục nào?", "Under which item was the speech made?"}
+	LateSpeechWho  = lang.Text{"Ai đã phát biểu?", "Who spoke?"}
+	UnderItem      = lang.Text{"Thuộc mục", "Under item"}
+	UnderLastItem  = lang.Text{"mục họp sau cùng", "the item taken last"}
+	UnderItemHint  = lang.Text{"Nơi in trong biên bản; dùng ←→ để chọn.", "Where the minutes print it; choose with ←→."}
+)
+
+// ItemNumber returns the number or label of an item as it is spoken: "3", "3.1"
+// or "2(a)". It returns "" if the item has none.
+func ItemNumber(m *meeting.Meeting, it *meeting.Item) string {
+	if reference := m.ItemReference(it); !strings.HasPrefix(reference, "“") {
+		return reference
+	}
+	return it.ShownNumber() // the item or one above it has no number
+}
+
+// ItemPosition says where an item is in the agenda. It uses withTotal, which takes
+// the item's number and the last number, if the items count from 1. It returns ""
+// if the item has no number.
+func ItemPosition(s lang.Speaker, withTotal lang.Text, m *meeting.Meeting, it *meeting.Item) string {
+	number := ItemNumber(m, it)
+	switch last := lastItemNumber(m); {
+	case number == "":
+		return ""
+	case last == 0:
+		return s.T(ItemNumbered, number)
+	default:
+		return s.T(withTotal, number, last)
+	}
+}
+
+// lastItemNumber returns the number of the last planned item on level 1, or 0 if
+// that number is not the count of those items.
+func lastItemNumber(m *meeting.Meeting) int {
+	if !m.HasOutline() {
+		return m.LastNumber()
+	}
+	count, last := 0, ""
+	for _, it := range m.SubItems(nil) {
+		if !it.Inserted {
+			count, last = count+1, ItemNumber(m, it)
+		}
+	}
+	if last != strconv.Itoa(count) {
+		return 0
+	}
+	return count
+}
+
+// ItemPath returns the heading of an item after those of the items above it, which
+// tells it from a namesake: "2. Reports › a) Finance".
+func ItemPath(m *meeting.Meeting, it *meeting.Item) string {
+	if parent := m.Parent(it); parent != nil {
+		return ItemPath(m, parent) + " › " + it.Heading()
+	}
+	return it.Heading()
+}

@@ -90,7 +90,7 @@ func (a *App) finishOpening(loaded loadedMeeting, req home.OpenMeeting) {
 		a.switchScreen(ui.VoteScreen, req.Round)
 	}
 	if found.Kind != "" {
-		a.switchScreen(ui.ScreenForFinding(found.Kind), a.vote.CurrentRound())
+		a.switchScreen(ui.ScreenForFinding(found), a.vote.CurrentRound())
 		ui.Seek(a.screens[a.screenIndex], a.ledger.M, found)
 	}
 }

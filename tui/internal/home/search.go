@@ -61,8 +61,8 @@ func (s *searchDialog) loadRemainingMeetings(records Records, remaining []meetin
 	}
 }
 
-// searchDialog searches the members, nominations, decisions and people of all
-// meetings. It is usable while the meetings are still loading.
+// searchDialog searches the members, nominations, decisions, people, agendas
+// and minutes of all meetings. It is usable while the meetings are still loading.
 type searchDialog struct {
 	total      int              // the number of meetings to load
 	unreadable int              // the number that failed to load
@@ -273,7 +273,7 @@ func (r searchResult) description() string {
 	if about := name.Normalize(r.About); about != "" && showsAbout {
 		words += sep + about
 	}
-	return name.Normalize(words)
+	return name.Normalize(text.OneLine(words))
 }
 
 // outcome returns the text of the result's last column, such as the outcome of
@@ -283,6 +283,10 @@ func (r searchResult) outcome(f widget.Frame) string {
 	switch r.Kind {
 	case meeting.FoundHead:
 		return r.About + " " + strconv.Itoa(r.Year)
+	case meeting.FoundItem:
+		return f.T(text.SearchItem)
+	case meeting.FoundText:
+		return f.T(text.SearchText)
 	case meeting.FoundUnit:
 		return f.T(text.Statuses[meeting.Status(r.Outcome)])
 	}

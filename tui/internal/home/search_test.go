@@ -3,6 +3,7 @@ package home_test
 import (
 	"testing"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
@@ -155,4 +156,36 @@ func TestList_SearchAndDeleteNeedAMeeting(t *testing.T) {
 	s = story.Open(t, story.ThreeYears(), func(o *tui.Options) { o.Lang = lang.English }).
 		Press("end", "down", "down", "down", "delete")
 	s.Want("Choose a meeting of the list first")
+}
+
+func TestSearch_FindsItemsAndText(t *testing.T) {
+	texts := meeting.MinutesEdited{}
+	for section, line := range map[meeting.SectionID]string{
+		meeting.ItemSection(story.ItemID(4)): "The **boiler** was inspected",
+		meeting.OtherSection:                 "Sale of the pavilion",
+	} {
+		key := meeting.TextKey(meeting.ID("t" + section.Item()))
+		texts.Entries = append(texts.Entries,
+			meeting.EntryEdit{Key: key, EntryWording: meeting.EntryWording{Lines: []string{line}}})
+		texts.Orders = append(texts.Orders, meeting.SectionOrder{Section: section, Keys: []meeting.EntryKey{key}})
+	}
+	bodies := append(story.Begun(5, 5), texts, meeting.ItemNoted{Item: story.ItemID(2), Note: "Hedges were cut"})
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		for _, test := range []struct {
+			query, row string
+			label      lang.Text
+			opened     string
+		}{
+			{"boiler", "The boiler was inspected", text.SearchText, "▸    4 Bỏ phiếu"},
+			{"hedges", "Hedges were cut", text.SearchText, "▸    2 Báo cáo"},
+			{"thao luan", "Thảo luận", text.SearchItem, "▸    3 Thảo luận"},
+			{"pavilion", "Sale of the pavilion", text.SearchText, "BIÊN BẢN"},
+		} {
+			s := story.OpenIn(t, l, bodies)
+			s.Find(text.HomeName[l])
+			s.Press("ctrl+f", test.query)
+			s.WantRow(test.row, test.label[l])
+			s.Press("enter").Want(test.opened)
+		}
+	}
 }

@@ -11,9 +11,11 @@ var (
 	SearchReading = lang.Text{"đang đọc hội nghị %d trên %d…", "reading meeting %d of %d…"}
 	SearchCount   = lang.Text{"%d kết quả trong %d hội nghị", "%d found in %d meeting(s)"}
 	SearchUnread  = lang.Text{"%d hội nghị không đọc được", "%d meeting(s) cannot be read"}
+	SearchItem    = lang.Text{"mục nghị trình", "agenda item"}
+	SearchText    = lang.Text{"trong biên bản", "in the minutes"}
 	SearchHint    = lang.Text{
-		"Tên đơn vị, người, danh hiệu, quyết định, ý kiến chỉ đạo, chủ đề phát biểu; thêm năm để thu hẹp: “thanh tra 2020”.",
-		"A member, a person, an office or award, a resolution, an action, a topic; add a year to narrow it down: “treasurer 2025”.",
+		"Tên đơn vị, người, danh hiệu, quyết định, ý kiến chỉ đạo, tên mục, chữ trong biên bản; thêm năm để thu hẹp: “thanh tra 2020”.",
+		"A name, an office or award, a resolution, an action, an agenda item or words of the minutes; add a year to narrow it down: “treasurer 2025”.",
 	}
 )
 

@@ -154,3 +154,40 @@ func withoutVersion(kind string) string {
 	kind, _, _ = strings.Cut(kind, "/")
 	return kind
 }
+
+// Texts that describe an edit of the minutes or of the outline.
+var (
+	EditTyped        = lang.Text{"ghi nội dung", "text typed"}
+	EditDeleted      = lang.Text{"xóa nội dung", "text deleted"}
+	EditOmitted      = lang.Text{"không in", "left out"}
+	EditReworded     = lang.Text{"viết lại", "reworded"}
+	EditReverted     = lang.Text{"in theo hồ sơ", "printed as recorded"}
+	EditMoved        = lang.Text{"đổi thứ tự", "order changed"}
+	EditRemoved      = lang.Text{"Đã xóa", "Removed"}
+	DetailItems      = lang.Text{"%d mục (%s)", "%d items (%s)"}
+	DetailNumbered   = lang.Text{"bật đánh số", "numbering on"}
+	DetailUnnumbered = lang.Text{"tắt đánh số", "numbering off"}
+)
+
+// EditedSections names the sections of the minutes other than agenda items.
+var EditedSections = map[meeting.SectionID]lang.Text{
+	meeting.HeadSection:        {"phần đầu", "the opening"},
+	meeting.OtherSection:       {"nội dung khác", "other business"},
+	meeting.ConclusionsSection: {"kết luận", "the conclusions"},
+	meeting.DecisionsSection:   {"các quyết định", "the decisions"},
+	meeting.EndSection:         {"phần cuối", "the ending"},
+	meeting.AnnexSection:       {"phụ lục", "the annexes"},
+}
+
+// Texts for restoring an earlier version of a text.
+var (
+	KeyRestore    = lang.Text{"xem, khôi phục", "read or restore"}
+	RestoreWhich  = lang.Text{"Khôi phục đoạn nào?", "Which text do you want to restore?"}
+	RestoreTitle  = lang.Text{"Khôi phục bản này?", "Restore this version?"}
+	RestoreYes    = lang.Text{"khôi phục", "restore"}
+	RestoreEffect = lang.Text{
+		"Bản dưới đây sẽ thay cho lời văn hiện nay của đoạn này. Lời văn hiện nay vẫn còn trong nhật ký.",
+		"The version below replaces the current wording of this passage, which stays in the history.",
+	}
+	Restored = lang.Text{"Đã khôi phục đoạn ấy trong biên bản.", "The text has been restored in the minutes."}
+)

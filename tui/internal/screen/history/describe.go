@@ -119,7 +119,7 @@ func (d describer) formatSummary(b meeting.Body, details eventDetails) string {
 		}
 	}
 	if details.subject != "" {
-		return d.T(text.About, summary, details.subject)
+		return d.T(text.About, summary, text.OneLine(details.subject))
 	}
 	return summary
 }
@@ -161,6 +161,10 @@ func (d describer) formatOldAndNew(from, to string) string {
 func DescribeLatest(c *ui.Context) string {
 	trail := c.Meeting.Trail()
 	i := len(trail) - 1
+	if isEdit(trail[i].Body) { // it is not part of a user action
+		d := describer{Frame: c.Frame, m: c.Meeting, applied: true, current: c.Meeting, brief: true}
+		return text.Capitalise(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summarise(trail[i])
+	}
 	// Go back to the first event of the latest user action.
 	for i > 0 && !isUndoOrRedo(trail[i].Body) && len(c.Meeting.Together(&trail[i])) == 0 {
 		i--

@@ -113,6 +113,10 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		return eventDetails{
 			subject: ui.OrZero(m.Item(b.Item)).Name, extra: func() string { return d.formatNote(b.Note) },
 		}
+	case meeting.MinutesEdited:
+		return d.editDetails(b)
+	case meeting.OutlineSet:
+		return d.outlineDetails(b)
 	case meeting.AgendaPlanned:
 		return eventDetails{
 			subject: strings.Join(ui.Labels(b.Items, func(n meeting.NewItem) string { return n.Name }), "; "),
@@ -238,6 +242,11 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 				return ui.JoinParts(d.formatLabelled(text.Topic, b.Topic), d.formatTimeLimit(b.Seconds))
 			},
 		}
+	case meeting.SpeechAdded:
+		return eventDetails{subject: b.Speaker, extra: func() string {
+			return ui.JoinParts(d.formatLabelled(text.UnderItem, ui.OrZero(before().Item(b.Item)).Name),
+				d.formatLabelled(text.Topic, b.Topic))
+		}}
 	case meeting.SpeechChanged:
 		return eventDetails{subject: b.Speaker, extra: func() string {
 			s := speechByID(before(), b.ID)

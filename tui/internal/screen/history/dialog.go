@@ -68,7 +68,7 @@ func newDialog(c *ui.Context) dialog.Dialog {
 		switch {
 		case nextToUndo[event.Event.Seq]:
 			r.status = text.HistoryNext
-		case !inForce[event.Event.Seq] && !isUndoOrRedo(event.Body):
+		case !inForce[event.Event.Seq] && !isUndoOrRedo(event.Body) && !isEdit(event.Body):
 			r.status, r.undone = text.HistoryUndone, true
 		}
 		h.rows = append(h.rows, r)
@@ -144,7 +144,7 @@ func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		return true, nil
 	case "enter":
 		if len(h.matches) > 0 {
-			return false, ui.OpenDialog{Dialog: fullEventDialog(f, h.rows[h.matches[h.selected]])}
+			return false, h.open(f, h.rows[h.matches[h.selected]])
 		}
 	case "up":
 		moveTo(h.selected - 1)
@@ -169,6 +169,17 @@ func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		h.applyFilter(f)
 	}
 	return false, nil
+}
+
+// open returns a request that shows the event r in full. For an edit of the
+// minutes, it offers to restore the text instead, if that has changed since.
+func (h *Dialog) open(f widget.Frame, r eventRow) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		if versions := restorableVersions(c, r.Step); len(versions) > 0 {
+			return ui.OpenDialog{Dialog: restoreDialog(c, versions, ui.CloseDialog{Dialog: h})}
+		}
+		return ui.OpenDialog{Dialog: fullEventDialog(f, r)}
+	})
 }
 
 // View draws the list and the details of the selected event.
@@ -203,8 +214,12 @@ func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 
 // Keys returns the keys to show in the footer.
 func (h *Dialog) Keys() (next dialog.Key, all []dialog.Key) {
+	enter := dialog.Key{Name: "enter", Description: text.KeyWhole}
+	if len(h.matches) > 0 && isEdit(h.rows[h.matches[h.selected]].Body) {
+		enter.Description = text.KeyRestore
+	}
 	return dialog.CloseKey, []dialog.Key{
-		{Name: "enter", Description: text.KeyWhole},
+		enter,
 		dialog.CloseKey,
 		{Name: "←→", Description: text.KeyKind},
 		dialog.MoveKey,

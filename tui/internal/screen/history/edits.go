@@ -1,0 +1,146 @@
+package history
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// isEdit reports whether b edits the minutes. Such an event is outside the undo
+// stack, so it is neither in force nor undone.
+func isEdit(b meeting.Body) bool {
+	_, ok := b.(meeting.MinutesEdited)
+	return ok
+}
+
+// editDetails returns the details of an edit of the minutes: what it did and
+// where and, for the secretary only, the lines that it changed.
+func (d describer) editDetails(b meeting.MinutesEdited) eventDetails {
+	var effects, places []string
+	add := func(list *[]string, s string) {
+		if s != "" && !slices.Contains(*list, s) {
+			*list = append(*list, s)
+		}
+	}
+	for _, e := range b.Entries {
+		add(&effects, d.T(editEffect(e)))
+		add(&places, d.entryPlace(e.Key, b.Orders))
+	}
+	if len(b.Entries) == 0 {
+		add(&effects, d.T(text.EditMoved))
+		for _, o := range b.Orders {
+			add(&places, d.sectionName(o.Section))
+		}
+	}
+	return eventDetails{
+		qualifier: strings.Join(effects, ", "),
+		subject:   strings.Join(places, "; "),
+		extra:     func() string { return ui.JoinParts(ui.Labels(b.Entries, d.formatChangedLines)...) },
+	}
+}
+
+// editEffect returns the words for what e did to its entry.
+func editEffect(e meeting.EntryEdit) lang.Text {
+	switch hasWords := len(e.Lines) > 0; {
+	case e.Key.IsText() && !hasWords:
+		return text.EditDeleted
+	case e.Omit:
+		return text.EditOmitted
+	case e.Key.IsText():
+		return text.EditTyped
+	case hasWords:
+		return text.EditReworded
+	}
+	return text.EditReverted
+}
+
+// formatChangedLines returns the lines that e added to its entry or, if there are
+// none, those that it removed. It returns "" if others than the secretary may read
+// the description.
+func (d describer) formatChangedLines(e meeting.EntryEdit) string {
+	if !d.private {
+		return ""
+	}
+	earlier, _ := d.before().Text(e.Key)
+	if added := linesNotIn(e.Lines, earlier.Lines); added != "" {
+		return added
+	}
+	return d.formatLabelled(text.EditRemoved, linesNotIn(earlier.Lines, e.Lines))
+}
+
+// linesNotIn joins the lines that others does not have.
+func linesNotIn(lines, others []string) string {
+	known := make(map[string]bool, len(others))
+	for _, line := range others {
+		known[line] = true
+	}
+	return strings.Join(slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return known[line] }), " ")
+}
+
+// entryPlace returns a name by which to find the entry key in the minutes: that
+// of the thing which it reports, or else that of its section. orders are those of
+// the event that edited it.
+func (d describer) entryPlace(key meeting.EntryKey, orders []meeting.SectionOrder) string {
+	first, rest, _ := strings.Cut(string(key), "/")
+	switch id := meeting.ID(rest); key {
+	case meeting.HeadingKey(meeting.SectionID(rest)):
+		return d.sectionName(meeting.SectionID(rest))
+	case meeting.VoteKey(id):
+		return text.OneLine(d.roundName(id))
+	case meeting.SpeechKey(id):
+		return speechByID(d.m, id).Speaker
+	case meeting.DecisionKey(id):
+		return text.OneLine(d.decisionText(id))
+	case meeting.ActionKey(id):
+		return text.OneLine(directiveByID(d.m, id).Text)
+	}
+	ordered := findOrZero(orders, func(o meeting.SectionOrder) bool { return slices.Contains(o.Keys, key) })
+	return cmp.Or(
+		d.sectionName(cmp.Or(ordered.Section, d.m.SectionOf(key))),
+		ui.OrZero(d.m.Item(key.NoteOf())).Name,
+		d.sectionName(meeting.SectionID(first)), // as in "head/attendance"
+	)
+}
+
+// sectionName returns the name of a section of the minutes, or "" if there is no
+// such section.
+func (d describer) sectionName(section meeting.SectionID) string {
+	if it := d.m.Item(section.Item()); it != nil {
+		return it.Name
+	}
+	return d.T(text.EditedSections[section])
+}
+
+// outlineDetails returns the details of a change to the outline: the items whose
+// level or label it changed, and whether it switched the numbering.
+func (d describer) outlineDetails(b meeting.OutlineSet) eventDetails {
+	before := d.before()
+	changed := slices.DeleteFunc(slices.Clone(b.Items), func(o meeting.OutlineItem) bool {
+		it := before.Item(o.Item)
+		return it == nil || (it.Level == o.Level && it.Label == o.Label)
+	})
+	nameOf := func(o meeting.OutlineItem) string { return before.Item(o.Item).Name }
+	formatChange := func(o meeting.OutlineItem) string {
+		it := before.Item(o.Item)
+		change := ui.JoinParts(d.formatFieldChange(text.ItemLevel, strconv.Itoa(it.Level), strconv.Itoa(o.Level)),
+			d.formatFieldChange(text.ItemLabel, it.Label, o.Label))
+		if len(changed) == 1 {
+			return change
+		}
+		return d.T(text.DetailOf, it.Name, change)
+	}
+	details := eventDetails{
+		subject: formatNameList(d, text.DetailItems, changed, nameOf),
+		extra:   func() string { return ui.JoinNames(changed, formatChange) },
+	}
+	if b.Unnumbered != before.Unnumbered {
+		details.qualifier = d.T(map[bool]lang.Text{true: text.DetailUnnumbered, false: text.DetailNumbered}[b.Unnumbered])
+	}
+	return details
+}

@@ -11,7 +11,8 @@ import (
 	"thuky/tui/internal/story"
 )
 
-const pastedOutline = "1. Welcome\n2. Reports\n   a. Chair\n   b. Treasurer\n3. Planning\n   3.1 Barn\n   3.2 Oak\n4. Close\n"
+const pastedOutline = "1. Welcome\n2. Reports\n   a. Chair\n   b. Treasurer\n" +
+	"3. Planning\n   3.1 Barn\n   3.2 Oak\n4. Close\n"
 
 // plannedCommittee opens an English meeting that has not begun, and pastes its
 // agenda.
@@ -34,9 +35,9 @@ func wantOutline(s *story.Story, want string) {
 	s.Assert(got == want, "the outline is\n%s, want\n%s", got, want)
 }
 
-// typedText returns an edit that adds a text with the given ID under an item.
-func typedText(id, item meeting.ID, lines ...string) meeting.MinutesEdited {
-	key := meeting.TextKey(id)
+// typedText returns an edit that sets the lines of the text "t1" under an item.
+func typedText(item meeting.ID, lines ...string) meeting.MinutesEdited {
+	key := meeting.TextKey("t1")
 	return meeting.MinutesEdited{
 		Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}},
 		Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection(item), Keys: []meeting.EntryKey{key}}},
@@ -178,7 +179,7 @@ func TestOutline_LeavesItemOutOfMinutes(t *testing.T) {
 
 func TestOutline_RemovalSaysWhatBecomesOfText(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(story.Committee(5)[:1:1],
-		typedText("t1", story.ItemID(1), "Apologies came by post."),
+		typedText(story.ItemID(1), "Apologies came by post."),
 		meeting.ItemNoted{Item: story.ItemID(2), Note: "An old note."}))
 	s.Press("delete")
 	s.Want("Its text stays")

@@ -36,7 +36,8 @@ func TestForgottenSpeech_UnderEarlierItemDuringMeeting(t *testing.T) {
 }
 
 func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
-	for name, bodies := range map[string][]meeting.Body{"English": story.Committee(5), "Vietnamese": story.Begun(5, 5)} {
+	meetings := map[string][]meeting.Body{"English": story.Committee(5), "Vietnamese": story.Begun(5, 5)}
+	for name, bodies := range meetings {
 		t.Run(name, func(t *testing.T) {
 			s := story.OpenIn(t, lang.English, append(atThirdItem(bodies), meeting.Closed{Draft: true}))
 			s.Press("3", "+", "bao cao", "enter", "enter", "ctrl+s")

@@ -12,8 +12,8 @@ import (
 // and then deleted.
 func editedThrice() []meeting.Body {
 	item := story.ItemID(1)
-	return append(story.Committee(5), typedText("t1", item, "The boiler leaks."),
-		typedText("t1", item, "The boiler leaks.", "A plumber will call."), typedText("t1", item))
+	return append(story.Committee(5), typedText(item, "The boiler leaks."),
+		typedText(item, "The boiler leaks.", "A plumber will call."), typedText(item))
 }
 
 func wantFirstItemText(s *story.Story, want string) {
@@ -49,7 +49,7 @@ func TestHistory_AsksWhichTextToRestore(t *testing.T) {
 	note.Omit, note.Was = true, []string{"An old note."}
 	both := meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: meeting.TextKey("t1")}, note}}
 	s := story.OpenIn(t, lang.English, append(story.Committee(5),
-		meeting.ItemNoted{Item: story.ItemID(1), Note: "An old note."}, typedText("t1", story.ItemID(1), "New."), both))
+		meeting.ItemNoted{Item: story.ItemID(1), Note: "An old note."}, typedText(story.ItemID(1), "New."), both))
 	s.Press("f3", "enter", "old", "enter", "enter")
 	wantFirstItemText(s, "An old note.")
 }

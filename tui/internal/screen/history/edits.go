@@ -139,8 +139,11 @@ func (d describer) outlineDetails(b meeting.OutlineSet) eventDetails {
 		subject: formatNameList(d, text.DetailItems, changed, nameOf),
 		extra:   func() string { return ui.JoinNames(changed, formatChange) },
 	}
-	if b.Unnumbered != before.Unnumbered {
-		details.qualifier = d.T(map[bool]lang.Text{true: text.DetailUnnumbered, false: text.DetailNumbered}[b.Unnumbered])
+	switch {
+	case b.Unnumbered && !before.Unnumbered:
+		details.qualifier = d.T(text.DetailUnnumbered)
+	case !b.Unnumbered && before.Unnumbered:
+		details.qualifier = d.T(text.DetailNumbered)
 	}
 	return details
 }

@@ -36,10 +36,11 @@ func (Backend) NewID() meeting.ID { return meeting.ID(store.NewIdentity()) }
 // be exported.
 func (Backend) Papers() (papers, formats []string) { return export.Papers(), export.Formats() }
 
-// Export writes the named documents of m in the named formats, and returns the
-// file paths. An empty list selects all of them. It calls progress with the
-// number of documents done and the total. The error may be only a warning about
-// placeholders: see [export.GlyphError].
+// Export writes documents of the meeting m, such as its minutes, and returns
+// the file paths. The two lists name the documents and the file formats; an
+// empty list selects all. Export calls progress with the number of documents
+// done and the total. The error may be only a warning about placeholders: see
+// [export.GlyphError].
 func (be Backend) Export(
 	m *meeting.Meeting, papers, formats []string, progress func(done, total int),
 ) ([]string, error) {
@@ -75,8 +76,8 @@ func (Backend) Open(path string) error {
 	return nil
 }
 
-// Agendas returns the organisation's own meeting types, from the template next
-// to the database.
+// Agendas returns the meeting types that the organisation has defined in
+// agenda.toml, next to the database.
 func (be Backend) Agendas() ([]meeting.Template, error) {
 	return templates.OwnAgendas(be.databaseDir())
 }
@@ -86,7 +87,8 @@ func (be Backend) Agendas() ([]meeting.Template, error) {
 func (be Backend) Rules() ([]meeting.Profile, error) { return templates.OwnRules(be.databaseDir()) }
 
 // Phrases returns the organisation's own wording for documents, and the path of
-// its file. made reports that the file was just created for the user to edit.
+// the file that holds it. The boolean is true if the file was just created for
+// the user to edit.
 func (be Backend) Phrases() (own phrase.Set, path string, made bool, err error) {
 	return templates.OwnPhrases(be.databaseDir(), be.Lang)
 }
@@ -95,8 +97,8 @@ func (be Backend) Phrases() (own phrase.Set, path string, made bool, err error) 
 func (be Backend) databaseDir() string { return filepath.Dir(be.File().Path()) }
 
 // Roster reads a member list from a file. The path may be quoted or escaped as
-// a terminal pastes it. An empty encoding is detected from the text, and an
-// empty sheet selects the active worksheet.
+// a terminal pastes it. If encoding is empty, Roster detects it from the text.
+// If sheet is empty, it reads the active worksheet.
 func (Backend) Roster(path, encoding, sheet string) (units.Roster, error) {
 	sheets, err := table.Read(table.Pasted(path), table.Encoding(encoding))
 	if err != nil {
@@ -116,9 +118,10 @@ func (be Backend) RosterFiles() []string {
 	return be.findUserFiles(".xlsx", ".csv")
 }
 
-// ReadText converts a .txt, .md or .docx file to lines for the minutes. The path
-// may be quoted or escaped as a terminal pastes it. dropped is a sentence about
-// the content that the lines lack, or is empty if they lack nothing.
+// ReadText converts a .txt, .md or .docx file to lines for the minutes. The
+// path may be quoted or escaped as a terminal pastes it. The second result is a
+// sentence that lists any content lost in the conversion, such as pictures. It
+// is empty if nothing was lost.
 func (Backend) ReadText(path string) (lines []string, dropped lang.Text, err error) {
 	text, err := textfile.Read(path)
 	return text.Lines, text.Dropped.Sentence(), err

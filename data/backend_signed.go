@@ -19,8 +19,9 @@ import (
 	"thuky/meeting/lang"
 )
 
-// checkSignedCopy returns an error if the record has the hash of a scan of the
-// signed minutes, and the file in folder is missing or does not match it.
+// checkSignedCopy checks the scan of the signed minutes against the hash
+// recorded in m. It returns an error if the scan is missing from folder or does
+// not match. It returns nil if m records no scan.
 func checkSignedCopy(m *meeting.Meeting, folder string) error {
 	scan := m.SignedCopy
 	if scan == (meeting.SignedCopyKept{}) {

@@ -19,10 +19,13 @@ import (
 )
 
 // Standby returns a function that updates the second backup location, if one is
-// set. The function writes a handover file, which TakeOver can import, for each
-// meeting that is running or planned within a day, already has a file there, or has
-// changed since the first call. It then copies the latest backup. busy is the
-// processor time spent on the handover files.
+// set, so that another computer can take over.
+//
+// The function writes a handover file, which TakeOver can import, for each
+// meeting that needs one. A meeting needs one if it is running or planned
+// within a day, already has a file there, or has changed since the first call.
+// The function then copies the latest backup. It returns the processor time
+// spent on the handover files.
 func (be Backend) Standby() func() (busy time.Duration, err error) {
 	return NewMirror(be, place.Drives).Sync
 }
@@ -73,9 +76,9 @@ func (be Backend) needsSecondLocationCopy(folder, id string) bool {
 	return err == nil
 }
 
-// handoverPathStem returns the path of a record's handover file in folder,
-// without number or extension. It depends only on the first event, so it
-// survives a change of title.
+// handoverPathStem returns the path in folder of the file to which a meeting
+// record is copied, without any numeric suffix or extension. The name depends
+// only on the first event, so it stays the same if the meeting is renamed.
 func handoverPathStem(folder string, events []meeting.Event) string {
 	created, _ := meeting.Fold(events[:1])
 	return filepath.Join(folder, export.MeetingFolder(created))
@@ -90,11 +93,13 @@ func commonPrefixLen(a, b []meeting.Event) int {
 	return n
 }
 
-// Ahead returns the paths of the handover files in the second backup location
-// that have events which this database lacks, oldest first. It normally
-// considers only meetings that this database has. If the program itself runs
-// from a backup location, it considers every meeting there, because the user
-// has started it to take over from another computer.
+// Ahead finds meetings that another computer has continued. It returns the
+// paths of the handover files in the second backup location that have events
+// which this database lacks, oldest first.
+//
+// It normally considers only meetings that this database has. If the program
+// itself runs from a backup location, it considers every meeting there, because
+// the user has started it to take over from another computer.
 func (be Backend) Ahead() (files []string) {
 	secondBackupDir, _ := backup.Locate(be, place.Drives)
 	program, _ := os.Executable()
@@ -114,9 +119,10 @@ func (be Backend) Ahead() (files []string) {
 	return files
 }
 
-// localIDFor returns the ID under which the record a is, or should be, stored
-// in this database. If a has diverged from the local record with its ID, the
-// result is a numbered ID, and apart describes the divergence.
+// localIDFor returns the meeting ID under which to store an imported archive in
+// this database. That is normally the archive's own ID. If the local meeting
+// with that ID has diverged from the archive, the ID gets a suffix such as
+// "-2", and the second result describes the divergence.
 func (be Backend) localIDFor(a archive.Archive) (id string, apart *meeting.ApartError) {
 	id = a.ID
 	for n := 2; ; n++ {

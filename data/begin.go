@@ -26,20 +26,23 @@ type Beginning struct {
 	m        *meeting.Meeting // the meeting before the import
 }
 
-// AnotherMeeting is the value of Begin's into argument that forces a new
-// meeting. No meeting has this ID.
+// AnotherMeeting makes [Backend.Begin] create a new meeting when it is passed
+// in place of a meeting to import members into. No meeting has this ID.
 const AnotherMeeting = "new"
 
 // Begin prepares the creation of a meeting or an import of members, without
-// recording anything. The after and into arguments are queries for [Find]. If
-// after is set, the new meeting is based on the earlier meeting that it finds.
+// recording anything. The "after" and "into" arguments identify meetings, as
+// queries for [Find]. If "after" is set, the new meeting is based on that
+// earlier one.
 //
-// If r is not nil, its members are imported. Unless after is set, they go into
-// the planned meeting that into finds, or into a new meeting if into is
-// [AnotherMeeting]. If into is empty, Begin looks for a planned meeting with at
-// least half of its members in r, so that importing a list again updates the
-// meeting that it created. It creates a meeting if there is none, and fails if
-// there are several.
+// If r is not nil, its members are imported. Unless "after" is set, they go
+// into the planned meeting that "into" identifies, or into a new meeting if it
+// is [AnotherMeeting].
+//
+// If "into" is empty, Begin looks for a planned meeting with at least half of
+// its members in r, so that importing a list again updates the meeting that it
+// created. It creates a meeting if there is none, and fails if there are
+// several.
 func (be Backend) Begin(after, into string, r *units.Roster, now time.Time) (Beginning, error) {
 	b := Beginning{m: &meeting.Meeting{}}
 	var err error
@@ -87,8 +90,9 @@ func (b Beginning) Refused() error {
 	return nil
 }
 
-// defaultMeetingPayloads returns the payloads that create a meeting of the type
-// be.Kind for today, adapted to the member list r if there is one.
+// defaultMeetingPayloads returns the event payloads that create a meeting for
+// today, of the type that be.Kind names. If the member list r is not nil, the
+// meeting is adapted to it.
 func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meeting.Body, error) {
 	own, err := be.Agendas()
 	if err != nil {
@@ -105,9 +109,9 @@ func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meet
 	return []meeting.Body{meeting.Created{Setup: setup}}, nil
 }
 
-// nextMeetingPayloads returns the event payloads that create a new meeting based
-// on an earlier one. The after argument is a query for [Find] that identifies
-// the earlier meeting.
+// nextMeetingPayloads returns the event payloads that create a new meeting
+// based on an earlier one. The first argument identifies the earlier meeting,
+// as a query for [Find].
 func (be Backend) nextMeetingPayloads(after string, local *time.Location) ([]meeting.Body, error) {
 	id, err := Find(be.Source(), after)
 	if err != nil {
@@ -127,10 +131,10 @@ func (be Backend) findMeetingInSameYear(info meeting.Info) (*meeting.Summary, er
 	return meeting.SameYear(info, list), err
 }
 
-// selectMeetingByQuery makes an existing meeting the target of the import b. The
-// into argument is a query for [Find] that identifies it. It fails if that
-// meeting has begun, since its members can then no longer be imported from the
-// command line.
+// selectMeetingByQuery makes an existing meeting the target of the member
+// import b. The string argument identifies the meeting, as a query for [Find].
+// It fails if that meeting has begun, since its members can then no longer be
+// imported from the command line.
 func (be Backend) selectMeetingByQuery(b *Beginning, into string) error {
 	id, err := Find(be.Source(), into)
 	if err != nil {
@@ -217,7 +221,8 @@ func (be Backend) plannedMeetings() ([]store.Overview, error) {
 	return planned, nil
 }
 
-// Record saves b in one transaction. It does nothing if b has no changes.
+// Record saves the new meeting or the member import that [Backend.Begin]
+// prepared, in one transaction. It does nothing if b has no changes.
 func (be Backend) Record(b Beginning, now time.Time) error {
 	if len(b.Bodies) == 0 {
 		return nil

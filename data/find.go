@@ -77,7 +77,8 @@ type overviewer interface {
 	Overviews() ([]store.Overview, error)
 }
 
-// listOverviews is List for a Source that has a summary cache.
+// listOverviews returns a summary of every meeting, oldest first, using the
+// database's cache of summaries.
 func listOverviews(from overviewer) ([]meeting.Summary, error) {
 	overviews, err := from.Overviews()
 	if err != nil {

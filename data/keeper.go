@@ -8,9 +8,10 @@ import (
 	"thuky/meeting"
 )
 
-// A Keeper is an open database, as the user interface needs it. It is either a
-// local file (backup.Keeper) or a database at a [Place] with a local copy. The
-// methods behave like those of backup.Keeper.
+// A Keeper is an open database, with the methods that the user interface needs.
+// It is either a local file (backup.Keeper) or a remote database, such as an
+// etcd cluster, with a local copy. The methods behave like those of
+// backup.Keeper.
 type Keeper interface {
 	Path() string // in the form that --db accepts
 	IDs() ([]string, error)
@@ -39,8 +40,9 @@ type Keeper interface {
 	File() *Store
 }
 
-// OpenKeeper opens a database for the user interface. path is a file, which it
-// opens as [Open] does, or the address of a [Place].
+// OpenKeeper opens a database for the user interface. The path names either a
+// file, which it opens as [Open] does, or a remote database such as an etcd
+// cluster; see [Place].
 func OpenKeeper(path string) (Keeper, error) {
 	switch storage, err := placeForAddress(path); {
 	case err != nil:
@@ -55,9 +57,9 @@ func OpenKeeper(path string) (Keeper, error) {
 	return backup.NewKeeper(s), nil
 }
 
-// OpenSource opens a database for reading. path is the address of a [Place] or
-// a file. If a running program has the file open, OpenSource reads a snapshot
-// from it, as live.OpenSource does.
+// OpenSource opens a database for reading. The path names either a file or a
+// remote database; see [Place]. If a running program has the file open,
+// OpenSource gets a snapshot from that program, as live.OpenSource does.
 func OpenSource(path string) (Source, io.Closer, error) {
 	switch storage, err := placeForAddress(path); {
 	case err != nil:

@@ -18,9 +18,9 @@ import (
 	"thuky/meeting"
 )
 
-// A Mirror keeps the meetings in a database and their copies in the second
-// backup location in step. Sync writes the copies. Check finds out whether
-// another computer has carried on from one, and Resolve imports its events.
+// A Mirror keeps an up-to-date copy of meetings in the second backup location,
+// usually a USB stick. Sync writes the copies. Check detects whether another
+// computer has added events to a copy, and Resolve imports those events.
 type Mirror struct {
 	be     Backend
 	drives func() []string
@@ -45,8 +45,9 @@ func NewMirror(be Backend, drives func() []string) *Mirror {
 	}
 }
 
-// A fileVersion tells one version of a file in the second location from the
-// next without reading it. The zero value stands for a file that does not exist.
+// A fileVersion identifies one version of a file in the second backup location,
+// so that a change can be detected without reading the file. The zero value
+// means that the file does not exist.
 type fileVersion struct {
 	name           string
 	size, modified int64
@@ -73,8 +74,9 @@ type syncState struct {
 	file fileVersion  // the copy that holds head; zero if the meeting needs no copy
 }
 
-// isIntact reports whether the copy in folder is still the one that Sync left
-// there.
+// isIntact reports whether the meeting's backup file in folder is unchanged
+// since the last Mirror.Sync. It also returns true if Sync left no file, or if
+// folder is "" because the USB stick is absent.
 func (s syncState) isIntact(folder string) bool {
 	if s.file == (fileVersion{}) || folder == "" {
 		return true
@@ -124,9 +126,9 @@ func (m *Mirror) hasSecondLocation() bool {
 	return len(folder) > 0
 }
 
-// writeCopy copies a meeting record to folder and returns the file that holds it.
-// It replaces a file only if the record has all of that file's events.
-// Otherwise it writes a numbered file beside it.
+// writeCopy copies the record of the meeting id to folder, and returns the file
+// that holds it. It replaces an existing file only if no event would be lost.
+// Otherwise it writes a new file with a number in its name.
 func (m *Mirror) writeCopy(folder, id string) (file fileVersion, busy time.Duration, err error) {
 	begun := time.Now()
 	events, err := m.be.File().Events(id)

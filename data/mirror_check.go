@@ -20,17 +20,19 @@ import (
 const (
 	// shortWait is how long Check normally waits for the stick.
 	shortWait = 25 * time.Millisecond
-	// longWait is how long it waits if it has reason to expect news: after a
-	// sleep, or while it reads a file that this computer did not write.
+	// longWait is how long Check waits for the USB stick if another computer
+	// may have written to it: after this computer has slept, or while Check
+	// reads a file that this computer did not write.
 	longWait = 2 * time.Second
-	// sleepGap is the pause between two checks that counts as a sleep.
+	// sleepGap is the pause between two calls of Check from which this computer
+	// is assumed to have been asleep.
 	sleepGap = 3 * time.Second
 	// retryDelay is the pause between scans for a stick that is still waking up.
 	retryDelay = 100 * time.Millisecond
 )
 
-// A watchState holds the results of checking the copies of one meeting.
-// Mirror.mu guards it.
+// A watchState holds what Mirror.Check has learnt about one meeting's copies in
+// the second backup location. Mirror.mu guards it.
 type watchState struct {
 	name       string    // of the meeting's files, without number and extension
 	checked    time.Time // when Check was last called, by the wall clock
@@ -56,8 +58,8 @@ type foreignCopy struct {
 	meeting *meeting.Meeting
 }
 
-// updateWatchState calls change with the state of a meeting, while it holds the
-// lock.
+// updateWatchState locks m.mu and calls the given function to modify the
+// watchState of the meeting id.
 func (m *Mirror) updateWatchState(id string, change func(*watchState)) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -67,7 +69,8 @@ func (m *Mirror) updateWatchState(id string, change func(*watchState)) {
 	change(m.meetings[id])
 }
 
-// copyWatchState returns a snapshot of the state of a meeting, without its files.
+// copyWatchState returns a copy of the watchState of the meeting id, without
+// its files map.
 func (m *Mirror) copyWatchState(id string) (snapshot watchState) {
 	m.updateWatchState(id, func(w *watchState) {
 		snapshot = *w
@@ -76,17 +79,19 @@ func (m *Mirror) copyWatchState(id string) (snapshot watchState) {
 	return snapshot
 }
 
-// Backend returns the Mirror's backend, changed so that it calls Check before
-// it records anything. While the result needs an answer, Append and Import
-// return a *meeting.CopyError.
+// Backend returns a Backend that calls [Mirror.Check] before it saves any
+// event, in case another computer has continued the meeting. If the user must
+// first decide what to do about that, its Append and Import return a
+// *meeting.CopyError.
 func (m *Mirror) Backend() Backend {
 	be := m.be
 	be.Keeper = guardedKeeper{be.Keeper, m}
 	return be
 }
 
-// A guardedKeeper refuses to record while Mirror.Check needs an answer from the
-// user.
+// A guardedKeeper is a Keeper that refuses to save events while another
+// computer may have continued the meeting and the user has yet to decide what
+// to do. See Mirror.Check.
 type guardedKeeper struct {
 	Keeper
 	mirror *Mirror
@@ -148,9 +153,9 @@ func (m *Mirror) Check(id string) meeting.CopyStatus {
 	}
 }
 
-// scanWithTimeout scans the second backup location in the background, and waits for
-// the result no longer than Check allows. It never uses a scan that is already
-// running, which may date from before the computer slept.
+// scanWithTimeout scans the second backup location in the background, and waits
+// a limited time for the result; see Check. It never relies on a scan that is
+// already running, which may date from before the computer slept.
 func (m *Mirror) scanWithTimeout(id string) {
 	timer := time.NewTimer(shortWait)
 	defer timer.Stop()
@@ -200,9 +205,9 @@ func (m *Mirror) scanSecondLocation(id string) {
 	})
 }
 
-// inspectCopies checks each handover file in the second backup location whose name
-// starts with name for events that the database lacks. It reports whether there
-// are any such files.
+// inspectCopies looks in the second backup location for events of the meeting
+// id that the database lacks. It examines each handover file whose name starts
+// with the given prefix, and reports whether there are any such files.
 func (m *Mirror) inspectCopies(id, name string) (found bool, err error) {
 	folder, err := backup.Locate(m.be, m.drives)
 	if folder == "" {
@@ -264,8 +269,9 @@ func (m *Mirror) inspectCopy(id, path string) error {
 	return nil
 }
 
-// hasAllEvents reports whether the database has all of events, under id or, after two
-// records diverged, under another ID.
+// hasAllEvents reports whether the database has all the given events. They may
+// be in the meeting id, or in a separate meeting that was saved when two copies
+// of it diverged.
 func (m *Mirror) hasAllEvents(id string, events []meeting.Event) bool {
 	if len(events) == 0 {
 		return true
@@ -313,21 +319,23 @@ func (m *Mirror) compareWithCopies(id string, w watchState) meeting.CopyStatus {
 	return meeting.CopyStatus{}
 }
 
-// dismissCopy stops Check from reporting the copy of the meeting id whose state
-// is other, once the user has dealt with it.
+// dismissCopy stops Check from reporting another computer's copy of the meeting
+// id, once the user has dealt with it. The last argument identifies the copy by
+// its replayed meeting.
 func (m *Mirror) dismissCopy(id string, other *meeting.Meeting) {
 	m.updateWatchState(id, func(w *watchState) {
 		maps.DeleteFunc(w.pending, func(_ string, c foreignCopy) bool { return c.meeting == other })
 	})
 }
 
-// Resolve carries out the user's answer to a status from Check, so that
-// recording can continue. For CopyAhead it adds the events from the second
-// backup location to the meeting. For CopyApart it saves the record from there
-// as a separate meeting, and changes neither record. It returns the ID of the
-// meeting that then holds those events.
+// Resolve acts on a status that [Mirror.Check] returned, once the user has
+// agreed, so that recording can continue. It returns the ID of the meeting that
+// then holds the other computer's events.
 //
-// For CopyUnchecked it stops asking until the location has been seen again.
+// For CopyAhead it adds the events from the second backup location to the
+// meeting. For CopyApart it saves the record from there as a separate meeting,
+// and changes neither record. For CopyUnchecked it stops asking the user until
+// the location has been seen again.
 func (m *Mirror) Resolve(id string, status meeting.CopyStatus) (holder string, err error) {
 	if status.Other == nil {
 		m.updateWatchState(id, func(w *watchState) { w.seen, w.doubt, w.unreadable = false, false, false })

@@ -37,9 +37,9 @@ type Shelf interface {
 // data/etcd add to it: see tui/command/extras.
 var Places []Place
 
-// placeForAddress returns the Place whose scheme path starts with, or nil if
-// path is a file. It rejects an etcd address in a build without etcd, which
-// would otherwise create a folder of that name.
+// placeForAddress returns the type of storage whose scheme, such as "etcd://",
+// begins path. It returns nil if path names a file. In a build without etcd it
+// rejects an etcd address, which would otherwise create a folder of that name.
 func placeForAddress(path string) (*Place, error) {
 	for i, storage := range Places {
 		if strings.HasPrefix(path, storage.Scheme) {

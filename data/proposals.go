@@ -14,9 +14,9 @@ import (
 	"thuky/meeting/paper"
 )
 
-// Proposed returns the award proposals of all meetings in year, or in every
-// year if year is 0. It verifies each record first. It leaves out an invalid
-// record and passes the error to onSkip.
+// Proposed returns the awards proposed by all meetings in the given year, or in
+// every year if it is 0. It verifies each meeting record first. If one is
+// invalid, it skips that meeting and passes the error to onSkip.
 func Proposed(from Source, year int, onSkip func(error)) ([]paper.Proposed, error) {
 	ids, err := meetingIDsForYear(from, year)
 	if err != nil {
@@ -38,8 +38,8 @@ func Proposed(from Source, year int, onSkip func(error)) ([]paper.Proposed, erro
 	return proposals, nil
 }
 
-// meetingIDsForYear returns the IDs of the meetings that may be in year. It filters
-// them only if that is possible without reading the records.
+// meetingIDsForYear returns the IDs of the meetings held in the given year. If
+// the years cannot be found without reading every record, it returns all IDs.
 func meetingIDsForYear(from Source, year int) (ids []string, err error) {
 	lister, ok := from.(summariser)
 	if !ok || year == 0 {

@@ -8,8 +8,9 @@ import (
 	"thuky/meeting"
 )
 
-// A Seat is one of several devices that write to a local database through this
-// process. Each can follow the events that the others record.
+// A Seat represents one of several devices that write to a local database
+// through this process. Each device can receive the events that the others
+// record.
 type Seat struct {
 	Store *store.Store
 	Name  string
@@ -26,8 +27,8 @@ func (Seat) Behind() time.Duration { return 0 }
 // event.
 func (Seat) Notices() []error { return nil }
 
-// Follow returns a function that yields the new events of the meeting id,
-// starting after the event with Seq after. Each call blocks until there are new
+// Follow returns a function that returns the new events of the meeting id,
+// starting with sequence number after+1. Each call blocks until there are new
 // events or ctx ends.
 func (s Seat) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
 	return func() ([]meeting.Event, error) {

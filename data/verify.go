@@ -8,11 +8,13 @@ import (
 )
 
 // VerifyIn verifies the meeting that [Find] returns for query, or every meeting
-// if query is empty, and calls report with each result. It stops at the first
-// invalid record. If there are no meetings, it returns fault.ErrNoMeeting.
+// if query is empty, and passes each result to the report function. It stops at
+// the first invalid record. If there are no meetings, it returns
+// fault.ErrNoMeeting.
 //
-// A database that has lost a meta page may have lost its last event too.
-// VerifyIn then reports the valid records and returns fault.ErrDamaged.
+// If one of bbolt's meta pages is unreadable, the database may have lost its
+// last event. VerifyIn then reports the valid records and returns
+// fault.ErrDamaged.
 func VerifyIn(from Source, query string, report func(archive.Verified) error) error {
 	err := verifyMatching(from, query, report)
 	foundNone := query == "" && errors.Is(err, fault.ErrNoMeeting)
@@ -26,8 +28,8 @@ func VerifyIn(from Source, query string, report func(archive.Verified) error) er
 	return err
 }
 
-// verifyMatching implements VerifyIn, apart from the check for a lost meta
-// page.
+// verifyMatching verifies the meetings that query selects, as VerifyIn does,
+// but does not check for an unreadable bbolt meta page.
 func verifyMatching(from Source, query string, report func(archive.Verified) error) error {
 	ids, err := from.IDs()
 	if err != nil {

@@ -133,9 +133,9 @@ func (a Archive) File(f *os.File) error { return a.Write(f) }
 // maxTrailerSize is an upper bound on the length of the trailer line.
 const maxTrailerSize = 256
 
-// checkFollows returns an error unless the event e continues the hash chain
-// from the event last. If events are missing between the two, as in a record
-// recovered from a damaged database, it checks only e's own hash.
+// checkFollows returns an error unless e continues the hash chain from the
+// event before it. A record recovered from a damaged database may lack events
+// between the two. In that case it checks only e's own hash.
 func (a Archive) checkFollows(e, last meeting.Event) error {
 	if a.Gaps != nil && e.Seq > last.Seq+1 {
 		last = meeting.Event{Seq: e.Seq - 1, Hash: e.Prev}

@@ -12,8 +12,8 @@ import (
 )
 
 // WriteFile atomically writes the archive of a meeting to path. It replaces an
-// existing file only if that is an archive of the same record with no
-// additional events. Otherwise it returns fault.ErrOccupied.
+// existing file only if that is an archive of the same meeting, and the new
+// archive has all of its events. Otherwise it returns fault.ErrOccupied.
 func WriteFile(path, id string, events []meeting.Event) error {
 	if err := disk.CheckFolder(path); err != nil {
 		return err
@@ -24,8 +24,9 @@ func WriteFile(path, id string, events []meeting.Event) error {
 	return fault.Writing(path, disk.Write(path, Archive{ID: id, Events: events}.File, disk.Rename))
 }
 
-// checkReplaceable returns an error if an archive of events must not replace
-// the file at path.
+// checkReplaceable returns an error if writing the given events to path would
+// destroy data. The file must be missing, or be a plain archive of the same
+// meeting that has no other events.
 func checkReplaceable(path, id string, events []meeting.Event) error {
 	old, packed, err := readArchiveFile(path)
 	if packed { // the other files in the ZIP would be lost
@@ -40,8 +41,9 @@ func checkReplaceable(path, id string, events []meeting.Event) error {
 	return fault.Occupied(path, err)
 }
 
-// isPrefixOf reports whether a is an earlier or equal state, without gaps, of
-// the given record. a must have at least one event.
+// isPrefixOf reports whether a is an archive of the meeting id, has no missing
+// events, and matches the start of the given events. a must have at least one
+// event.
 func (a Archive) isPrefixOf(id string, events []meeting.Event) bool {
 	n := len(a.Events)
 	if a.ID != id || a.Gaps != nil || n > len(events) {
@@ -60,8 +62,8 @@ func ReadFile(path string) (Archive, error) {
 	return a, err
 }
 
-// readArchiveFile implements ReadFile. packed reports whether the file is a
-// ZIP.
+// readArchiveFile reads the archive at path, for ReadFile. It also reports
+// whether the archive was inside a ZIP file.
 func readArchiveFile(path string) (a Archive, packed bool, err error) {
 	f, err := regular.Open(path)
 	if err != nil {

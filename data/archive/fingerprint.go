@@ -9,8 +9,9 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// A Fingerprint is printed on a document to identify the state of the record
-// that the document was made from.
+// A Fingerprint is an event count and a short hash, printed on a document such
+// as the minutes. It identifies the state of the meeting record from which the
+// document was made.
 type Fingerprint struct {
 	Events uint64 // the number of events at the time of printing
 	Code   string // meeting.Hash.Fingerprint of the last of them

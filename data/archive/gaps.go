@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Gaps lists the events that are missing from a salvage, which is a record
+// Gaps lists the events that are missing from a meeting record that was
 // recovered from a damaged database.
 type Gaps struct {
 	Known   uint64 // the original number of events, or 0 if that is unknown
@@ -21,8 +21,9 @@ type Gaps struct {
 // A Span is an inclusive range of event sequence numbers.
 type Span struct{ From, To uint64 }
 
-// GapsIn returns the gaps in events, which must be sorted by Seq. known is the
-// original number of events, or 0 if that is unknown.
+// GapsIn returns the ranges of sequence numbers that are missing from events,
+// which must be sorted by Seq. The known argument is the original number of
+// events, or 0 if that is unknown.
 func GapsIn(events []meeting.Event, known uint64) *Gaps {
 	g := &Gaps{Known: known}
 	addGap := func(from, to uint64) {
@@ -39,9 +40,9 @@ func GapsIn(events []meeting.Event, known uint64) *Gaps {
 	return g
 }
 
-// validate returns an error if g is contradictory: the original length is
-// known, but nothing is missing or the last event is beyond it. A nil g is
-// valid.
+// validate returns an error if g contradicts itself. If g states the original
+// number of events, some must be missing, and the last event must not lie
+// beyond that number. A nil g is valid.
 func (g *Gaps) validate(last meeting.Event) error {
 	if g != nil && g.Known != 0 && (len(g.Missing) == 0 || g.Known < last.Seq) {
 		return fmt.Errorf("a salvage of %d events that lacks none", g.Known)
@@ -64,8 +65,8 @@ func (g *Gaps) toHeader() *gapsHeader {
 	return &gapsHeader{g.Known, g.Numbers(len(g.Missing))}
 }
 
-// Numbers formats the missing events, as in "5, 9-12". After maxSpans ranges it
-// ends the list with an ellipsis.
+// Numbers formats the sequence numbers of the missing events, as in "5, 9-12".
+// After maxSpans ranges it ends the list with an ellipsis.
 func (g *Gaps) Numbers(maxSpans int) string {
 	var ranges []string
 	for _, s := range g.Missing[:min(maxSpans, len(g.Missing))] {

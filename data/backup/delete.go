@@ -36,8 +36,8 @@ func (k *Keeper) Delete(id string) (backup string, err error) {
 	return backup, nil
 }
 
-// checkBackupContains returns an error unless the backup has every event of the
-// meeting id.
+// checkBackupContains returns an error unless the backup file has every event
+// of the meeting id.
 func (k *Keeper) checkBackupContains(backup, id string) (err error) {
 	b, err := store.OpenReadOnly(backup)
 	if err != nil {

@@ -45,9 +45,10 @@ type localBackup struct{ path, reason string }
 // "declared", and becomes part of the file name. A database without meetings is
 // not backed up.
 //
-// Backup also copies the backup to the second location, unless [Keeper.Aside]
-// has taken over that job. If the reason is [Placing], which means that the
-// location is new, Backup writes its marker file and always copies at once.
+// Backup also copies the backup to the second backup location, such as a USB
+// stick, unless [Keeper.Aside] has taken over that job. The reason [Placing]
+// means that the location was just chosen. Backup then marks the folder as a
+// backup location and always copies at once.
 //
 // If the database file was overwritten, a *RescueError lists the meetings whose
 // saved events are not all in the backup.
@@ -85,9 +86,9 @@ func (k *Keeper) BackupDiffering() (path string, err error) {
 	return path, err
 }
 
-// Aside copies the latest backup to the second location, if one is set and
-// lacks it. It may block for as long as a USB stick takes. After the first
-// call, Backup leaves this copying to Aside.
+// Aside copies the latest backup to the second backup location, if one is set
+// and lacks that backup. It may block on a slow USB stick. Once Aside has been
+// called, Backup no longer makes this copy itself.
 func (k *Keeper) Aside() error {
 	k.copyDeferred.Store(true)
 	last := k.uncopied.Load()
@@ -131,9 +132,9 @@ func (k *Keeper) copyToSecondLocation(made *localBackup) (err error) {
 	return errors.Join(err, writeLocationNote(k.Store, folder))
 }
 
-// saveLocationID saves in the database the ID from the marker file of folder,
-// so that the second backup location can be recognised at another path. The
-// SecondPlace setting must already name folder.
+// saveLocationID reads the random ID that identifies folder as the second
+// backup location, and saves it in the database. The location can then be
+// recognised at another path. The SecondPlace setting must already name folder.
 func (k *Keeper) saveLocationID(folder string) error {
 	setting, err := k.Setting(SecondPlace) // may be a relative path
 	if err != nil {
@@ -147,7 +148,8 @@ func (k *Keeper) saveLocationID(folder string) error {
 }
 
 // secondBackupDir returns the absolute path of the second backup location. If
-// none is set, it returns "" and removes any stale location note.
+// none is set, it returns "" and deletes any file next to the database that
+// still names an old location.
 func (k *Keeper) secondBackupDir() (string, error) {
 	if k.Overwritten() {
 		return readLocationNote(k.Path()).folder, nil
@@ -210,9 +212,9 @@ func (k *Keeper) SaveSetting(key string, value []byte) error {
 	return err
 }
 
-// recoverFromSave handles the result of a save, and returns the error to
-// report. It makes a backup when the file is first found to have moved, and
-// reopens the store after a failed save.
+// recoverFromSave takes the error from a save, which may be nil, and returns
+// the error to report. It makes a backup when it first finds that the database
+// file has moved. It reopens the store after a failed save.
 func (k *Keeper) recoverFromSave(err error) error {
 	moved := errors.Is(err, fault.ErrMoved)
 	wasMoved := k.moved.Swap(moved)

@@ -46,11 +46,12 @@ type Database interface {
 	File() *store.Store
 }
 
-// Locate returns the folder of the second backup location, or "" if none is set.
+// Locate returns the folder of the second backup location, usually on a USB
+// stick, or "" if none is set.
 //
-// If the location is not at its last path, Locate looks for it below each root
-// that drives returns, and saves the path at which it finds it. It returns
-// fault.ErrAway if the location is nowhere, even if another stick has its path.
+// If the folder is no longer at its saved path, Locate searches the mount
+// points returned by the drives function, and saves the new path. It returns
+// fault.ErrAway if the search fails, even if another stick is at the old path.
 func Locate(db Database, drives func() []string) (string, error) {
 	setting, err := db.Setting(SecondPlace)
 	last := string(setting)
@@ -81,10 +82,10 @@ func Locate(db Database, drives func() []string) (string, error) {
 	return folder, replaceLocation(db, last, folder, id)
 }
 
-// originalLocationPath chooses between folders that carry the same location ID, as
-// a USB stick and a copy of it do. It returns the earliest used path at which
-// that ID is present now, or else folder, so that the copy gives way when the
-// original returns.
+// originalLocationPath prefers the original backup USB stick to a copy of it,
+// which carries the same ID. It checks the paths at which the second backup
+// location has been seen, oldest first, and returns the first that has the
+// given ID now. If no earlier path has it, the result is folder.
 func originalLocationPath(db Database, folder, id string) string {
 	for _, path := range readLocation(db).Paths {
 		if path == folder || id == "" {
@@ -152,9 +153,10 @@ func writeFirstBackup(s *store.Store, folder string) (err error) {
 	return err
 }
 
-// replaceLocation saves folder and its ID as the second backup location. It
-// fails if the setting no longer equals the previous argument: a slow USB stick
-// must not replace one that was chosen in the meantime.
+// replaceLocation saves folder and its ID as the second backup location. The
+// previous argument is the path that the caller expects to replace. It fails if
+// the user has chosen another location since, so that a slow USB stick cannot
+// override the newer choice.
 func replaceLocation(db Database, previous, folder, id string) error {
 	locationMu.Lock()
 	defer locationMu.Unlock()
@@ -190,8 +192,9 @@ func readLocation(db Database) location {
 	return known
 }
 
-// knownLocationID returns the ID of the location that was last at folder, or ""
-// if an older version chose that location.
+// knownLocationID returns the saved ID of the second backup location, if folder
+// is one of its known paths. Otherwise it returns "", as it does if an older
+// version of the program chose the location.
 func knownLocationID(db Database, folder string) string {
 	if known := readLocation(db); slices.Contains(known.Paths, folder) {
 		return known.ID
@@ -199,7 +202,8 @@ func knownLocationID(db Database, folder string) string {
 	return ""
 }
 
-// checkLocation returns an error unless folder is the location that was chosen for db.
+// checkLocation returns an error unless folder is the second backup location
+// that was chosen for db.
 func checkLocation(db Database, folder string) error {
 	found, err := markerID(folder)
 	if err != nil {
@@ -233,10 +237,10 @@ func hasBackups(series backupSeries) bool {
 	return len(files) > 0
 }
 
-// findMovedLocation searches drives for the second backup location with the
-// given ID, whose previous path was last. It returns the new path, or "" if
-// there is none. If id is empty, it accepts a backup location that is the only
-// one to hold backups of s.
+// findMovedLocation searches the given drives for the second backup location,
+// and returns its new path or "". The last argument is its previous path. It
+// recognises the location by id. If id is empty, it accepts a location only if
+// no other one holds backups of s.
 func findMovedLocation(s *store.Store, last, id string, drives []string) string {
 	var legacy []string
 	for _, folder := range candidatePaths(last, drives) {
@@ -255,8 +259,9 @@ func findMovedLocation(s *store.Store, last, id string, drives []string) string 
 	return legacy[0]
 }
 
-// candidatePaths returns the paths that folder could have on each of drives. It
-// tries every tail of folder, because the old mount point is not known.
+// candidatePaths returns the paths that folder could have if its drive were
+// mounted at one of the given roots. The old mount point is unknown, so for
+// /a/b it tries ROOT/a/b, ROOT/b and ROOT.
 func candidatePaths(folder string, drives []string) []string {
 	parts := strings.Split(folder[len(filepath.VolumeName(folder)):], string(filepath.Separator))
 	var paths []string
@@ -290,8 +295,9 @@ func markerID(folder string) (string, error) {
 	return "", nil
 }
 
-// markerLocks has a *sync.Mutex for each folder, so that a folder gets only one
-// ID and a hung stick does not hold up another.
+// markerLocks maps each backup folder to the *sync.Mutex that is held while its
+// ID is written. A folder thus gets only one ID, and a hung USB stick does not
+// block another.
 var markerLocks sync.Map
 
 // ensureMarkerID returns the ID in the marker file of the backup location

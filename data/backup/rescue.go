@@ -23,7 +23,8 @@ type RescueError struct {
 	Archives []RescuedArchive // the salvaged records, written next to the database
 }
 
-// A RescuedArchive describes the archive of the salvaged events of one meeting.
+// A RescuedArchive describes a file that holds the events of one meeting,
+// recovered from a damaged database.
 type RescuedArchive struct {
 	Path   string
 	Events int
@@ -87,15 +88,15 @@ func (e *RescueError) describeArchives() lang.Text {
 
 // Rescue turns an error about a damaged database into a *RescueError, and
 // returns any other error unchanged. It finds the newest valid automatic
-// backup, and writes the records from store.Salvage to archives (mode 0600)
-// next to the database.
+// backup. It also writes the events that store.Salvage can still read to
+// archive files (mode 0600) next to the database.
 //
 // Rescue never changes the database, replaces a file or duplicates an earlier
-// rescue. It skips archives that it cannot write, and salvages nothing while a
+// rescue. It skips archives that it cannot write, and recovers nothing while a
 // program has the database open.
 //
-// A file that has lost both meta pages no longer looks like a database. Rescue
-// treats it as damaged if it contains events or has backups.
+// A file that has lost both of bbolt's meta pages no longer looks like a
+// database. Rescue treats it as damaged if it contains events or has backups.
 func Rescue(err error) error {
 	faultErr, ok := errors.AsType[*fault.Error](err)
 	if !ok || faultErr.Path == "" || faultErr.Line != 0 { // an error with a line is about an archive
@@ -134,8 +135,9 @@ func rescueRecords(err error, path string, salvaged []archive.Archive) error {
 // folder.
 const maxRescuesPerMeeting = 99
 
-// writeRescueArchive writes s to folder under the first free name, and returns
-// the path. If an identical archive is already there, it returns that one.
+// writeRescueArchive writes the recovered meeting record s to folder under the
+// first free name, and returns the path. If an identical archive is already
+// there, it returns that file's path instead.
 func writeRescueArchive(folder string, s archive.Archive) (path string, err error) {
 	for n := 1; n <= maxRescuesPerMeeting; n++ {
 		path = filepath.Join(folder, s.ID+"-cuu-duoc.jsonl")

@@ -26,8 +26,8 @@ const backupsPerReason = 20
 func Folder(path string) string { return filepath.Join(filepath.Dir(path), "backups") }
 
 // backUpLocally writes a backup of s to the backups folder next to the
-// database, and returns its path. It keeps only the newest keep backups with
-// the same reason; see writeAndRotate.
+// database, and returns its path. The keep argument is the number of backups
+// with the same reason to retain; see writeAndRotate.
 func backUpLocally(s *store.Store, reason string, now time.Time, keep int) (path string, err error) {
 	series := localSeries(s.Path())
 	if err := makeBackupFolder(series.folder); err != nil {
@@ -36,19 +36,21 @@ func backUpLocally(s *store.Store, reason string, now time.Time, keep int) (path
 	return writeAndRotate(s, series, reason, now, keep)
 }
 
-// milestoneReasons are the reasons that get their own backup even if it
-// duplicates one made for another reason. That other backup could be rotated
-// out by routine opening and closing.
+// milestoneReasons lists the occasions, such as declaring a result, that get
+// their own backup even if the previous backup, made for another reason, is
+// identical. That earlier backup could be deleted as routine opening and
+// closing adds newer ones.
 var milestoneReasons = map[string]bool{"declared": true, "adjourned": true, "differing": true, reasonDeleting: true}
 
-// writeAndRotate adds a backup of a database to series and returns its path. It
-// then deletes all but the newest keep backups with the same reason. If the
-// previous backup is identical, it returns that one instead, except as
-// milestoneReasons describes.
+// writeAndRotate writes a new backup of a database to the folder of the given
+// series, and returns its path. It then deletes the oldest backups with the
+// same reason; the keep argument is the number to retain. If the previous
+// backup is identical, it returns that one instead, except as milestoneReasons
+// describes.
 //
-// The reason is a lower-case word such as "opening". The time now only appears
-// in the file name. Backups are ordered by number, so setting the clock back
-// deletes nothing.
+// The reason is a lower-case word such as "opening". The given time is used
+// only in the file name. Backups are ordered by number, so setting the clock
+// back deletes nothing.
 func writeAndRotate(
 	from store.Source, series backupSeries, reason string, now time.Time, keep int,
 ) (path string, err error) {
@@ -94,10 +96,10 @@ func makeBackupFolder(folder string) error {
 	return disk.SyncFolder(filepath.Dir(folder))
 }
 
-// Newest returns the path of the newest automatic backup of the database at
-// path whose records are all readable and for which accept returns nil. It
-// searches [Folder] and the second backup location. The error wraps
-// fs.ErrNotExist if there is none.
+// Newest returns the path of the newest usable automatic backup of the database
+// at path. A backup is usable if all its records are readable and the accept
+// function returns nil for it. Newest searches [Folder] and the second backup
+// location. The error wraps fs.ErrNotExist if there is none.
 func Newest(path string, accept func(*store.Store) error) (string, error) {
 	var newest backupFile
 	for _, series := range []backupSeries{localSeries(path), readLocationNote(path)} {
@@ -112,9 +114,9 @@ func Newest(path string, accept func(*store.Store) error) (string, error) {
 	return newest.path, nil
 }
 
-// newestInSeries returns the newest backup in series whose records are all
-// readable and for which accept returns nil. It reports false if there is none.
-// An unreadable folder counts as empty.
+// newestInSeries returns the newest usable backup in the given series, or false
+// if there is none. A backup is usable if all its records are readable and the
+// accept function returns nil for it. An unreadable folder counts as empty.
 func newestInSeries(series backupSeries, accept func(*store.Store) error) (backupFile, bool) {
 	if series.folder == "" {
 		return backupFile{}, false
@@ -196,9 +198,10 @@ func listBackups(series backupSeries) ([]backupFile, error) {
 	return files, nil
 }
 
-// pruneBackups deletes all but the newest keep backups with the given reason,
-// and always leaves at least one. It deletes nothing if the newest backup is
-// invalid, so that backups of a damaged database do not displace good ones.
+// pruneBackups deletes the oldest backups with the given reason. The keep
+// argument is the number to retain, and at least one always remains. It deletes
+// nothing if the newest backup is invalid, so that backups of a damaged
+// database do not displace good ones.
 func pruneBackups(files []backupFile, reason string, keep int) error {
 	newest := files[len(files)-1].path
 	files = slices.DeleteFunc(files, func(b backupFile) bool { return b.reason != reason })

@@ -23,7 +23,8 @@ import (
 // automatic backup.
 const SecondPlace = "backup-folder"
 
-// Placing is the reason for the first backup to a newly chosen second location.
+// Placing is the value of [Keeper.Backup]'s reason argument for the first
+// backup to a newly chosen second backup location.
 const Placing = "place"
 
 // The marker file distinguishes the chosen folder from an empty one at the same
@@ -73,9 +74,9 @@ func IsPlace(folder string) bool {
 	return err == nil
 }
 
-// BringProgram copies the running executable to the second backup location
-// folder, so that a double click starts it on another computer. It does nothing
-// except on Windows, or if folder is not marked.
+// BringProgram copies the running executable to folder, the second backup
+// location, so that a double click starts it on another computer. It does so
+// only on Windows, and only if folder is marked as a backup location.
 func BringProgram(folder string) error {
 	program, err := os.Executable()
 	if err != nil || !IsPlace(folder) || runtime.GOOS != "windows" {
@@ -112,8 +113,9 @@ func checkSeparateFolder(folder, path string) error {
 	return nil
 }
 
-// writeMarker marks folder as a second backup location. It creates the folder
-// only if it is one that place.Sticks proposes.
+// writeMarker writes the file that marks folder as a second backup location. It
+// creates a missing folder only if that is the default folder on a USB stick;
+// see place.Sticks.
 func writeMarker(folder string) error {
 	marker := filepath.Join(folder, markerFile)
 	if slices.Contains(place.Sticks(), folder) {
@@ -131,10 +133,12 @@ func writeMarker(folder string) error {
 	return nil
 }
 
-// checkMarker returns an error unless folder has the marker file of a second
-// backup location. Older versions wrote no marker, so it adds one if folder has
-// backups of the database at path and that database's location note (see
-// locationNotePath) does not name folder.
+// checkMarker returns an error unless folder has the marker file that
+// identifies a second backup location.
+//
+// Older versions wrote no marker, so checkMarker adds one to a folder that has
+// backups of the database at path. It does not do so if the file at
+// locationNotePath already names the folder.
 func checkMarker(folder, path string) error {
 	if _, err := os.Stat(folder); err != nil {
 		return unavailableError(folder, err)
@@ -159,16 +163,16 @@ func unavailableError(folder string, err error) error {
 	return &fault.Error{Kind: fault.ErrAway, Path: folder, Cause: err}
 }
 
-// secondSeries returns the series of the backups of s in the second location
-// folder. The names include the database's identity, because other databases
-// with the same file name may share the folder.
+// secondSeries returns the folder and file name prefix of the backups of s in
+// the second backup location. The prefix includes the database's random ID,
+// because other databases with the same file name may share the folder.
 func secondSeries(s *store.Store, folder string) backupSeries {
 	return secondSeriesByIdentity(s.Path(), folder, s.Identity())
 }
 
-// secondSeriesByIdentity returns the series of backups in the second location
-// folder for the database with the given path and identity. Unlike
-// secondSeries, it does not need the database to be open.
+// secondSeriesByIdentity returns the folder and file name prefix of a
+// database's backups in the second backup location. Unlike secondSeries, it
+// takes the database's path and random ID, so the database need not be open.
 func secondSeriesByIdentity(path, folder, identity string) backupSeries {
 	if identity == "" {
 		return backupSeries{folder, backupPrefix(path)} // the naming that predates identities

@@ -70,7 +70,8 @@ func ReadRule(path string, rd io.Reader) (title string, r tally.Rule, h tally.He
 // noProblem is the empty message, which indicates success.
 var noProblem lang.Text
 
-// RuleWords returns err.Why in every language.
+// RuleWords returns the explanation of an invalid voting rule, err.Why, in
+// Vietnamese and English.
 func RuleWords(err *tally.RuleError) lang.Text {
 	return lang.Text{vietnameseRuleErrors[err.Why], err.Why}
 }
@@ -87,8 +88,8 @@ var vietnameseRuleErrors = map[string]string{
 	"must be given, since it is the base": "phải có, vì là số để tính tỷ lệ",
 }
 
-// setter stores the JSON value of a field. It returns noProblem, or a message
-// that says why the value is invalid.
+// A setter validates and stores the value of one JSON field of a voting rule.
+// It returns noProblem, or a message that says why the value is invalid.
 type setter func(value any) (problem lang.Text)
 
 // exampleRule is a hint that shows a valid rule.

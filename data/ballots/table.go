@@ -90,8 +90,8 @@ func summarizePapers(v tally.Verdict) lang.Text {
 	return lang.Same("%s (%s)").With(summary, lang.Join(reasons, ", "))
 }
 
-// formatShare returns n.Percent with each language's decimal separator, or a
-// dash if it is empty.
+// formatShare returns a candidate's percentage of the vote with each language's
+// decimal separator, or a dash if there is no percentage.
 func formatShare(n tally.NameResult) lang.Text {
 	if n.Percent == "" {
 		return lang.Same("–")
@@ -123,8 +123,9 @@ func joinNames(names []string) lang.Text {
 	return lang.Same(strings.Join(clean, "; "))
 }
 
-// describeInvalidReason translates a reason code of package tally. A reason
-// written by the tellers is only normalised.
+// describeInvalidReason returns the text that explains why a ballot paper is
+// invalid. It translates the reason codes of package tally. A reason that the
+// tellers wrote themselves is only normalised.
 func describeInvalidReason(reason string) lang.Text {
 	switch reason {
 	case tally.ReasonBoth:
@@ -137,8 +138,8 @@ func describeInvalidReason(reason string) lang.Text {
 	return lang.Same(name.Normalize(reason))
 }
 
-// headCountTexts names the quantities that a problem such as "returned>issued"
-// compares.
+// headCountTexts maps the words in a counting problem, such as
+// "returned>issued", to their labels for the user.
 var headCountTexts = map[string]lang.Text{
 	string(tally.Members):  {"số thành viên", "members"},
 	string(tally.Present):  {"số có mặt", "people present"},

@@ -6,9 +6,9 @@ import (
 	"thuky/meeting"
 )
 
-// Clock returns a clock that runs on the day of the demo meeting m, at the same
-// rate as now. It starts five minutes before the planned start, or at the last
-// event of m if that is later.
+// Clock returns a simulated clock for the demo meeting m. It starts five
+// minutes before the meeting's planned start, or at its last event if that is
+// later. It advances at the same rate as the real clock that is passed in.
 func Clock(m *meeting.Meeting, now func() time.Time) func() time.Time {
 	start := m.Info.Start.Add(-5 * time.Minute)
 	if last := m.Head().At; last.After(start) {

@@ -14,17 +14,18 @@ type Step struct {
 	Body meeting.Body
 }
 
-// Setup returns the setup from which the conference is created.
+// Setup returns the initial settings from which the demo conference is created.
 func (c Conference) Setup() meeting.Setup {
 	return Record(c.ID()).steps()[0].Body.(meeting.Created).Setup
 }
 
-// Course returns the steps of the conference after its creation, in order. They
-// can be recorded in a meeting created from [Conference.Setup].
+// Course returns everything that happens in the demo conference after its
+// creation, as event payloads with their times, in order. They can be recorded
+// in a meeting created from [Conference.Setup].
 func (c Conference) Course() []Step { return Record(c.ID()).steps()[1:] }
 
-// steps returns the input that produced each event of r, starting with its
-// creation.
+// steps returns the payload and time of each event of the demo r, starting with
+// its creation. It omits the fields that the meeting fills in itself.
 func (r Record) steps() []Step {
 	events, err := r.Finished()
 	if err != nil {
@@ -45,8 +46,10 @@ func (r Record) steps() []Step {
 	return steps
 }
 
-// Setup returns [Conference.Setup] for the Vietnamese conference.
+// Setup returns the initial settings of the Vietnamese demo conference. See
+// [Conference.Setup].
 func Setup() meeting.Setup { return Conference(lang.Vietnamese).Setup() }
 
-// Course returns [Conference.Course] for the Vietnamese conference.
+// Course returns the event payloads of the Vietnamese demo conference after its
+// creation. See [Conference.Course].
 func Course() []Step { return Conference(lang.Vietnamese).Course() }

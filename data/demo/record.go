@@ -15,8 +15,8 @@ import (
 //go:embed *.jsonl
 var records embed.FS
 
-// Planned returns the record of the meeting before it starts: only its
-// creation, on the previous day.
+// Planned returns the events of the demo meeting before it starts. The only one
+// is its creation, dated the day before the meeting.
 func (r Record) Planned() ([]meeting.Event, error) {
 	events, err := r.Finished()
 	if err != nil {
@@ -46,8 +46,10 @@ func (r Record) Finished() ([]meeting.Event, error) {
 // Finished returns the whole record of c. See [Record.Finished].
 func (c Conference) Finished() ([]meeting.Event, error) { return Record(c.ID()).Finished() }
 
-// Planned returns [Record.Planned] for the Vietnamese conference.
+// Planned returns the events of the Vietnamese demo conference before it
+// starts. See [Record.Planned].
 func Planned() ([]meeting.Event, error) { return Record(ID).Planned() }
 
-// Finished returns [Record.Finished] for the Vietnamese conference.
+// Finished returns all events of the Vietnamese demo conference. See
+// [Record.Finished].
 func Finished() ([]meeting.Event, error) { return Record(ID).Finished() }

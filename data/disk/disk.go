@@ -22,10 +22,11 @@ import (
 // process that was killed.
 const Beside = ".thuky-*.tmp"
 
-// Write writes the file at path atomically. It calls fill on a temporary file
-// (mode 0600) in the same folder, syncs the file, and calls publish to move it
-// to path. Pass [Rename] as publish to replace an existing file, or [Link] to
-// refuse to. If writing or publishing fails, path is unchanged.
+// Write writes the file at path atomically. The fill function writes the
+// contents to a temporary file (mode 0600) in the same folder. Write syncs that
+// file, and the publish function then moves it to path. Pass [Rename] to
+// replace an existing file, or [Link] to fail if one exists. After an error
+// from either function, path is unchanged.
 func Write(path string, fill func(*os.File) error, publish func(from, to string) error) (err error) {
 	dir := filepath.Dir(path)
 	f, err := os.CreateTemp(dir, Beside) // 0600
@@ -49,7 +50,8 @@ func Write(path string, fill func(*os.File) error, publish func(from, to string)
 	return SyncFolder(dir)
 }
 
-// Holding returns a fill function for [Write] that writes content.
+// Holding returns a function that writes the given bytes to a file, for use
+// with [Write].
 func Holding(content []byte) func(*os.File) error {
 	return func(f *os.File) error {
 		_, err := f.Write(content)
@@ -91,8 +93,8 @@ func RemoveAll(path string) error {
 var leftoverPattern = lazy.Regexp(`^\.thuky-\d+\.(tmp|new)$`)
 
 // RemoveLeft deletes the temporary files and folders that killed processes left
-// in dir, because they may contain a whole database. It skips those modified
-// within age, which may still be in use. It ignores errors.
+// in dir, because they may contain a whole database. It skips those newer than
+// the given age, which may still be in use. It ignores errors.
 func RemoveLeft(dir string, age time.Duration) {
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {

@@ -7,8 +7,9 @@ import (
 	"thuky/meeting"
 )
 
-// A cachedRecord is the state of the record that this machine last wrote to.
-// The next write then needs to read only what other machines have added.
+// A cachedRecord is the in-memory state of the meeting to which this machine
+// last wrote. With it, the next write needs to read only the events that other
+// machines have added since.
 type cachedRecord struct {
 	id   string
 	head recordHead
@@ -23,8 +24,9 @@ func (s *clusterStore) swapCache(next cachedRecord) (previous cachedRecord) {
 	return previous
 }
 
-// advanceCache applies events that were just read, from Seq after+1 up to head,
-// to the cached record. The next write then need not read them again.
+// advanceCache applies newly read events to the cached meeting, so that the
+// next write need not read them again. Their sequence numbers must run from
+// after+1 to head.Seq.
 func (s *clusterStore) advanceCache(id string, after uint64, head recordHead, events []meeting.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -39,9 +41,10 @@ func (s *clusterStore) advanceCache(id string, after uint64, head recordHead, ev
 	}
 }
 
-// expectedHead returns the end of the record to which e should be appended. It
-// uses the cached head if e follows it, although another machine may have
-// written since. Otherwise it reads the head from the cluster.
+// expectedHead returns the position at which to append e to the meeting id. If
+// e follows the cached end of the record, it returns that, although another
+// machine may have written since. Otherwise it asks the cluster where the
+// record ends.
 func (s *clusterStore) expectedHead(id string, e meeting.Event) (recordHead, error) {
 	s.mu.Lock()
 	last := s.cache
@@ -72,9 +75,9 @@ func (s *clusterStore) meetingAfterAppend(
 	return m, nil
 }
 
-// replayToHead returns the meeting as it is at head, or nil if its events
-// cannot be replayed. If m is an earlier state of that meeting, it continues
-// from m.
+// replayToHead returns the state of the meeting id after the events up to
+// head.Seq, or nil if they cannot be replayed. If m is an earlier state of that
+// meeting, it continues from m.
 func (s *clusterStore) replayToHead(id string, head recordHead, m *meeting.Meeting) (*meeting.Meeting, error) {
 	if head.Seq == 0 {
 		return &meeting.Meeting{}, nil

@@ -64,8 +64,8 @@ func (c *clusterClock) currentOffset(measure func() (time.Duration, bool)) time.
 type offsetRange struct{ lower, upper time.Duration }
 
 // measureClockOffset returns how far this machine's clock is behind the median
-// of the servers' clocks. The offset is 0 if no difference is measurable. ok is
-// false if no server reports its time.
+// of the servers' clocks. The offset is 0 if no difference is measurable. The
+// boolean is false if no server reports its time.
 func (s *clusterStore) measureClockOffset() (behind time.Duration, ok bool) {
 	ranges := make(chan offsetRange)
 	client := &http.Client{

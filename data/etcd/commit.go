@@ -28,7 +28,8 @@ const (
 // they sort in order.
 const maxSeq = 9_999_999_999
 
-// logKey returns the key prefix of the parts of one event.
+// logKey returns the etcd key prefix under which one event is stored. A long
+// event is split across several keys with this prefix.
 func logKey(id string, seq uint64) string { return fmt.Sprintf("%slog/%s/%010d/", keyPrefix, id, seq) }
 
 // splitValue splits text into at least one part of at most maxPartSize bytes.
@@ -39,8 +40,9 @@ func splitValue(text []byte) (parts []string) {
 	return append(parts, string(text))
 }
 
-// batchPuts groups the puts for the parts of events into batches that each fit
-// one transaction.
+// batchPuts returns the etcd put operations that store the events, grouped into
+// batches that each fit in one transaction. lines[i] is the encoding of
+// events[i].
 func batchPuts(id string, events []meeting.Event, lines [][]byte) (batches [][]clientv3.Op) {
 	var batch []clientv3.Op
 	size := 0
@@ -56,9 +58,10 @@ func batchPuts(id string, events []meeting.Event, lines [][]byte) (batches [][]c
 	return append(batches, batch)
 }
 
-// tryAppend makes one attempt to write events after head, with an updated
-// summary. If written is false without an error, the caller should read the
-// head again and retry.
+// tryAppend makes one attempt to append events to the meeting id and update its
+// summary. The head argument is where the record is expected to end. If it
+// returns false without an error, the caller should read the record's end again
+// and retry.
 func (s *clusterStore) tryAppend(
 	id string, head recordHead, events []meeting.Event, lines [][]byte, drafts []string,
 ) (written bool, err error) {
@@ -81,11 +84,13 @@ func (s *clusterStore) tryAppend(
 	return written, err
 }
 
-// commitBatches appends events to a record, in one transaction for each batch.
-// The last transaction moves the end of the record from head to next, and
-// readers see nothing until then. It returns the revision of that transaction.
-// It returns 0 if the record has changed or another machine is appending to it,
-// and the caller must then start again.
+// commitBatches appends events to a meeting record, using one transaction for
+// each batch. The head and next arguments are the old and new ends of the
+// record. Readers see nothing until the last transaction stores the new end.
+//
+// It returns the etcd revision of that transaction. It returns 0 if the record
+// has changed or another machine is appending to it, and the caller must then
+// start again.
 func (s *clusterStore) commitBatches(
 	id string, head, next recordHead, batches [][]clientv3.Op, drafts []string,
 ) (revision int64, err error) {
@@ -111,7 +116,7 @@ func (s *clusterStore) commitBatches(
 			return 0, err
 		}
 		if !response.Succeeded {
-			return 0, s.resolveFailedCommit(id, head, response.Responses[0].GetResponseRange().Kvs, drafts)
+			return 0, s.prepareCommitRetry(id, head, response.Responses[0].GetResponseRange().Kvs, drafts)
 		}
 		revision = response.Header.Revision
 		// Later batches require that this one is still in place.
@@ -123,11 +128,13 @@ func (s *clusterStore) commitBatches(
 	return revision, nil
 }
 
-// resolveFailedCommit deals with a transaction whose conditions failed. If the
-// head has moved, it returns nil so that the caller retries. If a draft was
-// taken over, it returns fault.ErrDraftTaken. Otherwise it clears the
-// uncommitted events beyond the head.
-func (s *clusterStore) resolveFailedCommit(
+// prepareCommitRetry prepares another attempt to append events after etcd
+// rejected the transaction. A nil result means that the caller should retry.
+//
+// If the end of the record has moved, there is nothing to prepare. Otherwise it
+// returns fault.ErrDraftTaken if another machine has taken over one of the
+// drafts, or deletes the uncommitted events that blocked the write.
+func (s *clusterStore) prepareCommitRetry(
 	id string, head recordHead, current []*mvccpb.KeyValue, drafts []string,
 ) error {
 	revision := int64(0)
@@ -147,9 +154,10 @@ func (s *clusterStore) resolveFailedCommit(
 // count as abandoned.
 const abandonedAfter = 500 * time.Millisecond
 
-// removeUncommitted deletes the events that another writer left beyond head. It
-// first waits for a writer that is still active, since restarting costs that
-// writer more, and it would then interrupt others in turn.
+// removeUncommitted deletes the events that another machine wrote beyond the
+// end of a record but never committed. If that machine is still writing, it
+// waits first. Starting again would cost that machine more, and it would then
+// interrupt others in turn.
 func (s *clusterStore) removeUncommitted(id string, head recordHead) error {
 	start, end := logKey(id, head.Seq+1), clientv3.WithRange(logKey(id, maxSeq))
 	newest := clientv3.WithSort(clientv3.SortByModRevision, clientv3.SortDescend)

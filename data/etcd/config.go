@@ -30,9 +30,9 @@ const Scheme = "etcd://"
 var serverListPattern = lazy.Regexp(`^[\w.,:\[\]-]{2,}:\d+/?$`)
 
 // checkMissingScheme returns an error if path is not an existing file and looks
-// like a list of servers, either bare or as etcdctl takes it. The meeting would
-// otherwise be recorded in a new file of that name, which no other machine
-// sees.
+// like a cluster address without "etcd://", such as host:2379 or the form that
+// etcdctl accepts. The meeting would otherwise be recorded in a new file of
+// that name, which no other machine sees.
 func checkMissingScheme(path string) error {
 	servers := strings.NewReplacer("http://", "", "https://", "").Replace(path)
 	if !serverListPattern().MatchString(servers) {

@@ -24,8 +24,9 @@ import (
 // was deleted. A part 0 that is shorter than a hash is the name of the machine
 // that took the draft over.
 
-// SaveDraft saves a draft for this machine, like store.Store.SaveDraft. It
-// returns fault.ErrDraftTaken, once, if another machine has taken the draft over.
+// SaveDraft saves this machine's unfinished input, like store.Store.SaveDraft.
+// If another machine has taken the draft over, the first call after that
+// returns fault.ErrDraftTaken.
 func (s *clusterStore) SaveDraft(id, key string, value []byte) error {
 	if err := archive.CheckID(id); err != nil {
 		return err
@@ -80,10 +81,10 @@ func (s *clusterStore) Draft(id, key string) ([]byte, error) {
 }
 
 // takeOverDraft moves a draft to this machine from one that no longer responds,
-// and returns its value. The from argument is the draft's key prefix. If the
-// other machine was only asleep, it finds a marker there when it returns. If it
-// has changed the draft since revision, it keeps the draft and takeOverDraft
-// returns nil.
+// and returns its value. The "from" argument is the draft's etcd key prefix. A
+// marker is left there, in case the other machine was only asleep. If that
+// machine has changed the draft since the given revision, it keeps the draft
+// and takeOverDraft returns nil.
 func (s *clusterStore) takeOverDraft(id, key, from string, revision int64, value []byte) ([]byte, error) {
 	if err := s.SaveDraft(id, key, value); err != nil {
 		return nil, err
@@ -128,9 +129,10 @@ func (s *clusterStore) knownRevision(prefix string) (int64, error) {
 	return revision, nil
 }
 
-// draftDeletionOps returns the conditions and operations that delete drafts in
-// the same transaction as the event made from them. A delayed save of such a
-// draft then fails, because it names an old revision.
+// draftDeletionOps returns the etcd conditions and operations that delete the
+// given drafts. They belong in the transaction that saves the event made from
+// those drafts. A delayed save of such a draft then fails, because it names an
+// old revision.
 func (s *clusterStore) draftDeletionOps(
 	id string, drafts []string,
 ) (conditions []clientv3.Cmp, ops []clientv3.Op, err error) {
@@ -228,10 +230,11 @@ func (s *clusterStore) Setting(key string) ([]byte, error) {
 
 func settingPrefix(key string) string { return keyPrefix + "setting/" + url.PathEscape(key) + "/" }
 
-// saveValue writes a draft or setting under prefix. It writes part 0 last, and
-// the checksum in it reveals an incomplete write. A nil value leaves an empty
-// part 0. The write is conditional on the revision that this machine knows, so
-// a delayed request cannot overwrite a newer value.
+// saveValue writes a draft or setting in numbered parts under the given key
+// prefix. It writes part 0 last, and the checksum in that part reveals an
+// incomplete write. A nil value leaves an empty part 0. The write succeeds only
+// at the etcd revision that this machine last saw, so a delayed request cannot
+// overwrite a newer value.
 func (s *clusterStore) saveValue(prefix, key string, value []byte) error {
 	if len(key) == 0 || len(key) > store.MaxKeySize || len(value) > store.MaxDraftSize {
 		return &fault.Error{

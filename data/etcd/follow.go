@@ -11,8 +11,8 @@ import (
 	"thuky/meeting"
 )
 
-// pollInterval is how often a follower reads the head without being notified,
-// because a broken connection sends nothing.
+// pollInterval is how often to check a meeting for new events even without a
+// notification from etcd, because a broken connection sends none.
 const pollInterval = 5 * time.Second
 
 // A follower yields the new events of one meeting. It tracks its position by
@@ -26,15 +26,18 @@ type follower struct {
 	onTruncated func() // called if the record has become shorter; may be nil
 }
 
-// Follow returns a function that blocks until any machine adds events later
-// than Seq after to the meeting id, and returns them. It returns an error once
-// when the cluster becomes unreachable, and neither events nor an error when it
-// recovers. It stops when ctx ends or the store is closed.
+// Follow returns a function that waits for any machine to add events to the
+// meeting id, and returns them. It starts with sequence number after+1.
+//
+// The function returns an error once when the cluster becomes unreachable, and
+// neither events nor an error when it recovers. It stops when ctx ends or the
+// store is closed.
 func (s *clusterStore) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
 	return (&follower{ctx: ctx, store: s, id: id, after: after}).next
 }
 
-// next blocks until there is a result, as clusterStore.Follow describes.
+// next blocks until the meeting has new events, or the cluster becomes
+// unreachable or recovers. See clusterStore.Follow.
 func (f *follower) next() ([]meeting.Event, error) {
 	s := f.store
 	for {
@@ -65,7 +68,8 @@ func (f *follower) next() ([]meeting.Event, error) {
 	}
 }
 
-// waitForChange returns when the record may have changed since head was read.
+// waitForChange blocks until the meeting record may have changed. The head
+// argument is the end of the record as it was last read.
 func (f *follower) waitForChange(head recordHead) {
 	ctx, cancel := context.WithTimeout(f.ctx, pollInterval)
 	defer cancel()

@@ -25,8 +25,8 @@ type recordHead struct {
 	created      int64 // when the head was created; changes if the meeting is recreated
 }
 
-// A storedSummary is a meeting.Summary including the fields that it hides from
-// JSON.
+// A storedSummary is the form in which a meeting.Summary is saved in etcd. It
+// includes the fields that meeting.Summary omits from JSON.
 type storedSummary struct {
 	meeting.Summary
 	Cluster string         `json:"cluster"`
@@ -61,14 +61,14 @@ func (h recordHead) lastEvent() (e meeting.Event, err error) {
 	return e, err
 }
 
-// unchangedCondition returns a transaction condition that is true while h is
-// still the head of the meeting id.
+// unchangedCondition returns an etcd transaction condition that is true as long
+// as the record of the meeting id still ends at h.
 func (h recordHead) unchangedCondition(id string) clientv3.Cmp {
 	return clientv3.Compare(clientv3.ModRevision(headKey(id)), "=", h.revision)
 }
 
-// readHead reads the head of the meeting id. Its Seq and revision are 0 if
-// there is no such meeting.
+// readHead reads the key that says where the record of the meeting id ends. The
+// result's Seq and revision are 0 if there is no such meeting.
 func (s *clusterStore) readHead(id string) (h recordHead, err error) {
 	found, err := s.get(headKey(id))
 	if err != nil {

@@ -22,10 +22,11 @@ import (
 	"thuky/meeting/roster"
 )
 
-// A Keeper is a cluster database as one machine's user interface uses it. It
-// implements data.Keeper. It maintains a local copy, an ordinary database file
-// with everything that this machine has seen. Backups are made from the copy,
-// and a meeting can continue in it if the cluster is unreachable.
+// A Keeper gives one machine's user interface access to a database on an etcd
+// cluster. It implements data.Keeper. It maintains a local copy, an ordinary
+// database file with everything that this machine has seen. Backups are made
+// from the copy, and a meeting can continue in it if the cluster is
+// unreachable.
 type Keeper struct {
 	*clusterStore
 	local *backup.Keeper
@@ -111,7 +112,8 @@ func (k *Keeper) Behind() time.Duration { return k.clock.currentOffset(k.measure
 // Now returns the current time by the cluster's clock.
 func (k *Keeper) Now() time.Time { return time.Now().Add(k.Behind()) }
 
-// File returns the local copy.
+// File returns the database file that holds this machine's copy of the
+// cluster's data.
 func (k *Keeper) File() *store.Store { return k.local.Store }
 
 // Warnings returns the warnings of the local copy, followed by the result of
@@ -169,13 +171,15 @@ func (k *Keeper) Import(id string, events []meeting.Event) error {
 	return err
 }
 
-// Follow returns a function that blocks until the meeting id has events later
-// than Seq after, and returns them. It returns an error once when the cluster
-// becomes unreachable, and neither events nor an error when it recovers or the
-// Keeper goes offline. It stops when ctx ends.
+// Follow returns a function that waits for new events of the meeting id, and
+// returns them. It starts with sequence number after+1.
 //
-// Offline, it follows the local copy, to which this machine's other devices
-// write too.
+// The function returns an error once when the cluster becomes unreachable. It
+// returns neither events nor an error when the cluster recovers or the Keeper
+// goes offline. It stops when ctx ends.
+//
+// Offline, it watches the local copy of the database, to which this machine's
+// other devices write too.
 func (k *Keeper) Follow(ctx context.Context, id string, after uint64) (next func() ([]meeting.Event, error)) {
 	onlineCtx, cancel := context.WithCancel(ctx)
 	context.AfterFunc(k.online, cancel)

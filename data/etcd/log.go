@@ -125,8 +125,9 @@ func (s *clusterStore) appendMissing(id string, events []meeting.Event, drafts [
 	}
 }
 
-// countAlreadyStored returns how many leading events are already in the record that
-// ends at head. It returns fault.ErrConflict if the stored ones differ.
+// countAlreadyStored returns how many of the given events, counting from the
+// first, are already stored on the cluster. It returns fault.ErrConflict if a
+// stored event differs from the given one with the same sequence number.
 func (s *clusterStore) countAlreadyStored(
 	id string, head recordHead, events []meeting.Event, lines [][]byte,
 ) (count int, err error) {
@@ -176,7 +177,8 @@ func (s *clusterStore) EventsAfter(id string, after uint64) ([]meeting.Event, er
 	return events, err
 }
 
-// readEvents reads and verifies the events from Seq after+1 up to head.
+// readEvents reads and verifies the events of the meeting id with sequence
+// numbers from after+1 to head.Seq.
 func (s *clusterStore) readEvents(id string, after uint64, head recordHead) ([]meeting.Event, error) {
 	lines, err := s.readLines(id, after+1, head.Seq)
 	if err != nil {
@@ -220,8 +222,8 @@ func (s *clusterStore) Head(id string) (meeting.Event, error) {
 	return events[len(events)-1], nil
 }
 
-// Put imports a record, and replaces an existing one only if replace is set,
-// like store.Store.Put.
+// Put imports a meeting record, like store.Store.Put. It overwrites an existing
+// record only if the replace argument is true.
 func (s *clusterStore) Put(id string, events []meeting.Event, replace bool) error {
 	return store.Put(s, id, events, replace)
 }
@@ -239,8 +241,9 @@ func (s *clusterStore) Delete(id string) error {
 	return s.deleteIfUnchanged(id, head)
 }
 
-// deleteIfUnchanged deletes a record if its head is still head. It returns
-// fault.ErrConflict if the record has since grown or been replaced.
+// deleteIfUnchanged deletes the record of the meeting id if it still ends at
+// the given position. It returns fault.ErrConflict if the record has since
+// grown or been replaced.
 func (s *clusterStore) deleteIfUnchanged(id string, head recordHead) error {
 	response, err := s.transact([]clientv3.Cmp{head.unchangedCondition(id)}, []clientv3.Op{
 		clientv3.OpDelete(headKey(id)),

@@ -58,7 +58,8 @@ func (k *Keeper) IDs() ([]string, error) { return k.activeStore().IDs() }
 // Summaries returns a summary of each meeting in order of creation.
 func (k *Keeper) Summaries() ([]meeting.Summary, error) { return k.activeStore().Summaries() }
 
-// Put imports a record, and replaces an existing one only if replace is set.
+// Put imports a meeting record. It overwrites an existing record only if the
+// replace argument is true.
 func (k *Keeper) Put(id string, events []meeting.Event, replace bool) error {
 	return k.activeStore().Put(id, events, replace)
 }

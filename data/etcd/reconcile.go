@@ -51,8 +51,9 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 	return remote, nil
 }
 
-// restoreToCluster imports a whole record into the cluster, and adds a notice
-// for the user. lost is the number of events that the cluster lacked.
+// restoreToCluster uploads a whole meeting record to the cluster, and queues a
+// message that tells the user so. The last argument is the number of events
+// that the cluster lacked.
 func (k *Keeper) restoreToCluster(id string, events []meeting.Event, lost int) error {
 	if err := k.clusterStore.Import(id, events); err != nil {
 		return err
@@ -64,10 +65,12 @@ func (k *Keeper) restoreToCluster(id string, events []meeting.Event, lost int) e
 	return nil
 }
 
-// replaceLocalRecord backs up the local copy, and replaces its record with the
-// cluster's different one. If sameMeeting is true, the two have diverged and it
-// adds a notice. Otherwise someone recreated the meeting on purpose. It reports
-// whether it succeeded.
+// replaceLocalRecord overwrites this machine's copy of a meeting record with
+// the cluster's different version, after making a backup. It reports whether it
+// succeeded.
+//
+// If sameMeeting is true, the two versions have diverged, and it queues a
+// warning for the user. Otherwise someone recreated the meeting on purpose.
 func (k *Keeper) replaceLocalRecord(id string, events []meeting.Event, sameMeeting bool) (ok bool) {
 	backupPath, err := k.local.BackupDiffering()
 	if err != nil {
@@ -106,9 +109,10 @@ func (k *Keeper) uploadLocalChanges() error {
 	return nil
 }
 
-// uploadMeeting uploads the missing events of one meeting, unless it was
-// deleted from the cluster. It also replaces this machine's drafts on the
-// cluster, which may show a ballot paper that has since been entered.
+// uploadMeeting sends the cluster the events of one meeting that only the local
+// copy has, unless the meeting was deleted from the cluster. It also overwrites
+// this machine's drafts on the cluster with the local ones. An old draft there
+// could show a ballot paper that has since been entered.
 func (k *Keeper) uploadMeeting(id string, remote recordHead) error {
 	if remote.Seq == 0 {
 		created, err := k.local.Setting(creationRevisionKey(id))

@@ -62,7 +62,8 @@ type clusterStore struct {
 // openCluster connects to the cluster at url, such as
 // "etcd://host1:2379,host2:2379", and makes a test request. It returns
 // fault.ErrUnreachable if no server answers, and fault.ErrCredentials if this
-// machine may not read. machine is a plain word that is unique to this machine.
+// machine may not read. The second argument is this machine's unique name, a
+// plain word.
 func openCluster(url, machine string) (*clusterStore, error) {
 	servers, err := parseAddress(url)
 	if err != nil {
@@ -134,9 +135,9 @@ func (s *clusterStore) Close() error {
 	return nil
 }
 
-// withRetry calls request until it gets an answer or s.timeout passes,
-// switching servers after each transient failure. attempt is the time limit for
-// the first call. request must be idempotent.
+// withRetry repeats a request until the cluster answers or s.timeout passes,
+// switching servers after each transient failure. The duration is the time
+// limit for the first attempt. The request must be idempotent.
 func (s *clusterStore) withRetry(attempt time.Duration, request func(context.Context) error) error {
 	deadline := time.Now().Add(s.timeout)
 	if s.unreachable.Load() { // the user has already waited the full timeout once
@@ -163,8 +164,9 @@ func (s *clusterStore) withRetry(attempt time.Duration, request func(context.Con
 	}
 }
 
-// currentServer returns a counter that identifies the server in use. It is 0 at
-// first, when the client may use any server.
+// currentServer returns the number of times that the client has switched
+// servers, which identifies the server in use. While it is 0, the client may
+// use any server.
 func (s *clusterStore) currentServer() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()

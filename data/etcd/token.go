@@ -49,9 +49,9 @@ func (t *authToken) renew(ctx context.Context, server *clientv3.Client) error {
 	return nil
 }
 
-// withRenewal calls request, and calls it again with a new token if the token
-// was rejected. It also makes a server without a leader fail at once instead of
-// waiting for one.
+// withRenewal runs a request, and runs it again with a new authentication token
+// if the old one was rejected. It also makes the request fail at once on a
+// server that has no leader, instead of waiting for an election.
 func (t *authToken) withRenewal(
 	ctx context.Context, server *clientv3.Client, request func(context.Context) error,
 ) error {

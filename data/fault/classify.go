@@ -93,7 +93,8 @@ func Saving(path string, err error) error {
 }
 
 // Reading converts an error from reading a file other than the database to an
-// [*Error]. Its Kind is fallback unless a more specific one applies.
+// [*Error]. The fallback argument becomes its Kind unless a more specific one
+// applies.
 func Reading(path string, err, fallback error) error {
 	return &Error{Kind: classify(err, reading, fallback), Path: path, Cause: err}
 }
@@ -107,8 +108,9 @@ func Writing(path string, err error) error { return outputError(path, err, ErrNo
 // [*Error], as [Writing] does for a file. Its default Kind is [ErrNoFolder].
 func MakingFolder(path string, err error) error { return outputError(path, err, ErrNoFolder) }
 
-// outputError implements Writing and MakingFolder. fallback is the Kind to use
-// if no more specific one applies.
+// outputError converts an error from writing a file or folder to an *Error, for
+// Writing and MakingFolder. The fallback argument becomes its Kind unless a
+// more specific one applies.
 func outputError(path string, err, fallback error) error {
 	detailed, ok := errors.AsType[*Error](err)
 	hasPath := ok && detailed.Path != ""

@@ -51,20 +51,22 @@ func registerSentinel(k *sentinel) error {
 	return k
 }
 
-// A variant is a message that replaces a sentinel's default for some errors.
+// A variant is an alternative message for a sentinel error, with the condition
+// under which it replaces the default message.
 type variant struct {
 	applies func(*Error) bool
 	message lang.Text
 }
 
-// messageForArchive returns a variant for errors that refer to a line of an
-// archive.
+// messageForArchive returns an alternative message for a sentinel error. It is
+// used if the error refers to a line of an archive file.
 func messageForArchive(message lang.Text) variant {
 	return variant{func(e *Error) bool { return e.Line != 0 }, message}
 }
 
-// messageForOutputFile returns a variant for errors that refer to a command's output
-// file, and not to the database.
+// messageForOutputFile returns an alternative message for a sentinel error. It
+// is used if the error refers to a command's output file rather than the
+// database.
 func messageForOutputFile(message lang.Text) variant {
 	return variant{func(e *Error) bool { return e.Output }, message}
 }

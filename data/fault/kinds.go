@@ -98,7 +98,8 @@ var (
 	// cannot be used to reach a cluster.
 	ErrAddress = errors.New("not the address of a cluster")
 	// ErrDraftTaken means that a change was rejected because another computer
-	// has continued the draft that it came from.
+	// has taken over the unfinished input, such as a half-entered ballot paper,
+	// from which the change was made.
 	ErrDraftTaken = newSentinel("another machine has gone on with the draft", lang.Text{
 		"Phần đang dở này một máy khác của %s đã làm tiếp, nên không ghi từ đây nữa: xem sổ rồi mới nhập tiếp.",
 		"Another machine on %s has gone on with what was half done here, so it was not recorded from here: " +
@@ -165,8 +166,9 @@ var (
 		"%s đã giữ cơ sở dữ liệu hoặc bản sao lưu thứ nhất, không phải là nơi thứ hai: chọn nơi khác, như một USB.",
 		"%s holds the database or its first backups and is no second place: choose another, such as a stick.",
 	})
-	// ErrOccupied means that an output path holds something that must not be
-	// replaced. It is left unchanged, and the cause describes it.
+	// ErrOccupied means that an output path already holds a file or folder that
+	// must not be replaced. It is left unchanged, and the error's Cause
+	// describes it.
 	ErrOccupied = newUsageSentinel("something else stands there", lang.Text{
 		"%s đã có và không phải là bản cũ của cùng hồ sơ này, được giữ nguyên: chọn tên tệp khác.",
 		"%s exists, is no older copy of the same record, and was left as it is: choose another name.",
@@ -226,10 +228,11 @@ var (
 	})
 	// ErrSeveral means that more than one meeting matches a search word.
 	ErrSeveral = errors.New("several such meetings")
-	// ErrPartial means that a salvaged record is valid but incomplete.
+	// ErrPartial means that a meeting record recovered from a damaged database
+	// lacks some events. The remaining events are valid.
 	ErrPartial = errors.New("a part of a record")
-	// ErrDoubted means that a record is valid, but has events that the current
-	// rules would reject.
+	// ErrDoubted means that a meeting record is intact, but has events that
+	// this version of the program would refuse to record.
 	ErrDoubted = errors.New("today's rules would not have allowed all of the record")
 	// ErrOtherRecord means that a record is not the one that a document was
 	// printed from.
@@ -250,16 +253,16 @@ var (
 		"%s do một phiên bản mới hơn ghi: hãy cập nhật thuky rồi làm lại.",
 		"%s was written by a newer version: update thuky and do it again.",
 	})
-	// ErrNoBeginning means that a salvaged record lacks its first event, so the
-	// later events cannot be replayed.
+	// ErrNoBeginning means that a meeting record recovered from a damaged
+	// database lacks its first event, so the later events cannot be replayed.
 	ErrNoBeginning = newUsageSentinel("the salvaged record lacks its first event", lang.Text{
 		"%s là phần cứu được của hồ sơ %m và thiếu bản ghi đầu tiên nên không đưa vào được gì: " +
 			"lấy bản sao lưu; các bản ghi cứu được vẫn đọc được trong tệp ấy.",
 		"%s is salvaged of the record of %m and lacks its first event, so that nothing of it can be taken in: " +
 			"take a backup; what was salvaged stays readable in the file.",
 	})
-	// ErrNotFingerprint means that the input does not have the form of a
-	// printed fingerprint.
+	// ErrNotFingerprint means that the input does not look like a fingerprint,
+	// the code printed on a document to identify its meeting record.
 	ErrNotFingerprint = newUsageSentinel("not a fingerprint as it is printed", lang.Text{
 		"“%t” không phải là mã in trên giấy: viết số bản ghi rồi mười sáu chữ số, như “57 1a2b 3c4d 5e6f 7a8b”.",
 		"“%t” is not a code as it is printed: write how many events, then sixteen digits, as “57 1a2b 3c4d 5e6f 7a8b”.",
@@ -351,8 +354,8 @@ var (
 		"Một trong hai trang đầu của %s không đọc được, có thể mất việc ghi cuối cùng: nên sao lưu ngay.",
 		"One of the two head pages of %s is unreadable and the last change may be lost: make a backup now.",
 	})
-	// ErrEventRestored warns that an event was lost with a meta page, and was
-	// then found in the file and restored.
+	// ErrEventRestored warns that damage to one of bbolt's meta pages lost an
+	// event, which was then found elsewhere in the file and restored.
 	ErrEventRestored = newSentinel("an event lost with a head page was put back", lang.Text{
 		"Đã khôi phục một việc ghi bị mất trong %s: nên sao lưu ngay.",
 		"An event that was lost in %s was put back: make a backup now.",

@@ -75,12 +75,12 @@ var templateValidators = map[string]func(name string, content io.Reader) error{
 const notepadSuffix = ".txt"
 
 // Write creates a handover file, a ZIP file with everything that another
-// secretary needs to continue a meeting. It contains the record a, the
+// secretary needs to continue a meeting. It contains the meeting's archive, the
 // documents in documentDir, the templates in templateDir, and the saved voting
 // rules in their stored form.
 //
-// If err is nil, the file was written. skipped then reports any documents or
-// templates that could not be included.
+// If err is nil, the file was written. The other result then reports any
+// documents or templates that could not be included.
 func Write(to string, a archive.Archive, documentDir, templateDir string, rules []byte) (skipped, err error) {
 	return WriteWith(to, a, documentDir, templateDir, rules, disk.Rename)
 }
@@ -126,8 +126,8 @@ func fileExists(path string) bool {
 	return err == nil
 }
 
-// addFile copies a file into z under name. It does nothing if the file does not
-// exist.
+// addFile copies a file from disk into the ZIP archive z, under the given name.
+// It does nothing if the file does not exist.
 func addFile(z *zip.Writer, name, from string) (err error) {
 	f, err := regular.Open(from)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -106,8 +106,9 @@ func Dial(path string) error {
 	return conn.Close()
 }
 
-// httpGet requests target from the program that serves the database at path,
-// and returns the response body. Cancelling ctx ends the response.
+// httpGet sends a GET request to the running program that has the database at
+// path open, and returns the response body. The target argument is the URL
+// path. Cancelling ctx ends the response.
 func httpGet(ctx context.Context, path, target string) (io.ReadCloser, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://thuky"+target, nil)
 	if err != nil {

@@ -94,13 +94,14 @@ func (srv *Server) handleBackup(w http.ResponseWriter, _ *http.Request) error {
 	return srv.store.Backup(w)
 }
 
-// maxViewSize leaves space for the JSON that wraps a view in its line.
+// maxViewSize is the size limit in bytes for the display state passed to Show.
+// It leaves space for the JSON that wraps the state when it is sent.
 const maxViewSize = meeting.MaxEventSize - 16
 
-// Show sends view to all current and future watchers of the meeting id,
-// replacing the previous one. A view is the transient display state of the room
-// view. It is JSON in a format of the caller's choice, limited to just under 4
-// MiB.
+// Show tells every room view (the display for the audience) of the meeting id
+// what to display. The state replaces the previous one, and is also sent to
+// displays that connect later. It is not saved. It is JSON in a format of the
+// caller's choice, limited to just under 4 MiB.
 func (srv *Server) Show(id string, view json.RawMessage) error {
 	var line bytes.Buffer
 	if err := json.Compact(&line, view); err != nil {
@@ -124,9 +125,10 @@ func (srv *Server) Watched(id string) bool {
 	return slices.Contains(slices.Collect(maps.Values(srv.watching)), id)
 }
 
-// trackWatcher registers request as a watcher for Watched, unless the client
-// opted out. It returns the ID and current view of the meeting to follow: the
-// wanted one or, if want is empty, the one shown last.
+// trackWatcher records that a client is displaying a meeting, so that Watched
+// reports it, unless the client opted out. It returns the meeting's ID and
+// current display state. If the requested ID is empty, it uses the meeting last
+// passed to Show.
 func (srv *Server) trackWatcher(request *http.Request, want string) (id string, view json.RawMessage) {
 	srv.mu.Lock()
 	defer srv.mu.Unlock()
@@ -144,13 +146,13 @@ func (srv *Server) forgetWatcher(request *http.Request) {
 	delete(srv.watching, request)
 }
 
-// handleWatch streams a meeting as an endless archive. It sends a header when a
-// record starts, each event as soon as it is saved, and {"view":…} for each
-// Show.
+// handleWatch streams a meeting to a client as JSON Lines, in the archive
+// format but without an end. It sends a header when a record starts, each event
+// as soon as it is saved, and {"view":…} for each call of Show.
 //
-// It follows the meeting in the "meeting" parameter, or else the one shown
-// last. A client that already has "after" events of the meeting "seen" resumes
-// from there.
+// The "meeting" query parameter selects the meeting; the default is the one
+// last passed to Show. To resume, a client passes the ID of the meeting that it
+// has in "seen", and its number of events in "after".
 func (srv *Server) handleWatch(w http.ResponseWriter, r *http.Request) error {
 	want, id := r.FormValue("meeting"), r.FormValue("seen")
 	after, err := strconv.ParseUint(r.FormValue("after"), 10, 64)

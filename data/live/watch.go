@@ -13,9 +13,9 @@ import (
 	"thuky/meeting"
 )
 
-// A Watch follows a meeting through the running program. It waits while no
-// program is running, and resumes after a restart. It is not safe for
-// concurrent use.
+// A Watch receives a meeting's events, as they are saved, from the process that
+// has the database open. It waits while there is no such process, and resumes
+// after a restart. It is not safe for concurrent use.
 type Watch struct {
 	paths  []string      // databases, in order of preference
 	wantID string        // the meeting to follow, or "" for the one on screen
@@ -26,9 +26,9 @@ type Watch struct {
 	aside  string        // "yes" after a call of Aside
 }
 
-// NewWatch returns a Watch of the meeting id, in the first database in paths
-// that a program has open. If id is empty, it follows the meeting on that
-// program's screen.
+// NewWatch returns a Watch that receives the events of the meeting id. It uses
+// the first of the given databases that a running program has open. If id is
+// empty, it receives the meeting on that program's screen.
 func NewWatch(id string, paths ...string) *Watch { return &Watch{paths: paths, wantID: id} }
 
 // Aside marks w as a background watch, which [Server.Watched] does not count as
@@ -38,7 +38,8 @@ func (w *Watch) Aside() *Watch {
 	return w
 }
 
-// Seen is one update from a Watch: the start of a record, an event or a view.
+// Seen is one update from a [Watch]. It holds the start of a meeting record, a
+// new event, or a new state for the audience's display.
 type Seen struct {
 	Fresh bool            // a record starts; discard all earlier updates
 	Event meeting.Event   // the zero Event unless the update is an event

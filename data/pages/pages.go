@@ -67,9 +67,9 @@ type HeadPage struct {
 	Tx       uint64 // ID of the transaction that wrote this page
 }
 
-// ReadHead reads the meta page at offset. hasMagic reports whether the page has
-// bbolt's magic number, and valid whether its version and checksum are correct
-// too.
+// ReadHead reads the bbolt meta page at offset. The first boolean reports
+// whether the page has bbolt's magic number. The second reports whether its
+// version and checksum are correct too.
 func ReadHead(r io.ReaderAt, offset int64) (h HeadPage, hasMagic, valid bool) {
 	var b [HeadSize]byte
 	if _, err := r.ReadAt(b[:], offset); err != nil {
@@ -90,9 +90,10 @@ func ReadHead(r io.ReaderAt, offset int64) (h HeadPage, hasMagic, valid bool) {
 	}, hasMagic, valid
 }
 
-// FindHead returns the meta page that bbolt will use. lost reports that the
-// other meta page is unreadable or is a misplaced copy of this one. The error
-// is fault.ErrNotDatabase if no page has bbolt's magic number.
+// FindHead returns the meta page that bbolt will use, of the two in the file.
+// The boolean is true if the other one is unreadable or is a misplaced copy of
+// this one. The error is fault.ErrNotDatabase if no page has bbolt's magic
+// number.
 func FindHead(r io.ReaderAt, size int64) (h HeadPage, lost bool, err error) {
 	first, hasMagic, valid := ReadHead(r, 0)
 	if valid {
@@ -116,9 +117,10 @@ func FindHead(r io.ReaderAt, size int64) (h HeadPage, lost bool, err error) {
 	return HeadPage{}, true, fault.ErrNotDatabase
 }
 
-// Trees returns the valid meta pages, newest first. The older one describes the
-// tree before the last commit, which stays intact until the next commit. lost
-// reports that a meta page is unreadable, so a newer tree may have existed.
+// Trees returns the valid meta pages of a bbolt file, newest first. The older
+// one describes the tree before the last commit, which stays intact until the
+// next commit. The boolean is true if a meta page is unreadable, so a newer
+// tree may have existed.
 func Trees(r io.ReaderAt, size int64) (trees []HeadPage, lost bool) {
 	newest, lost, err := FindHead(r, size)
 	if err != nil || newest.PageSize < minPageSize {

@@ -9,9 +9,9 @@ import (
 	"thuky/data/fault"
 )
 
-// Check walks every page of a bbolt file and calls visit for each key. lost
-// reports that one of the two meta pages is unreadable. Any error other than
-// fault.ErrNotDatabase describes corruption.
+// Check walks every page of a bbolt file and calls visit for each key. The
+// boolean is true if one of the two meta pages is unreadable. Any error other
+// than fault.ErrNotDatabase describes corruption.
 func Check(r io.ReaderAt, size int64, visit Visit) (lost bool, err error) {
 	head, lost, err := FindHead(r, size)
 	if err != nil {

@@ -71,9 +71,9 @@ var (
 	desktopNames   = []string{"Desktop", "Màn hình nền"}
 )
 
-// candidateFolders returns the possible paths of the standard folder that has
-// the given names. The path that lookup reports comes first, because OneDrive
-// moves these folders.
+// candidateFolders returns the possible paths of a standard folder, such as
+// Documents, given its names in each language. The path from the lookup
+// function comes first, because OneDrive moves these folders.
 func candidateFolders(names []string, lookup func(name string) string) (dirs []string) {
 	if dir := lookup(names[0]); dir != "" {
 		dirs = append(dirs, dir)

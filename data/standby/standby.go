@@ -24,10 +24,12 @@ type Copy struct {
 	queued    time.Time // the oldest change since the last write began
 }
 
-// Keep starts a Copy. changes must return a channel that is closed at the next
-// change. write must bring the copy up to date, and return the processor time
-// that it used. The Copy calls write at once, after each change, and every two
-// seconds when idle.
+// Keep starts updating a spare copy of a database in the background.
+//
+// The first function must return a channel that is closed when the database
+// next changes. The second must bring the copy up to date, and return the
+// processor time that it used. It is called at once, after each change, and
+// every two seconds when idle.
 func Keep(changes func() <-chan struct{}, write func() (busy time.Duration, err error)) *Copy {
 	c := &Copy{closing: make(chan struct{}), ended: make(chan struct{}), changed: make(chan struct{}, 1)}
 	go c.watchChanges(changes(), changes)
@@ -115,9 +117,9 @@ func (c *Copy) writeLoop(write func() (busy time.Duration, err error)) {
 	}
 }
 
-// Look calls files, which searches the second backup location, and waits up to
-// three seconds for the result, because a USB stick may hang. answered is false
-// after a timeout.
+// Look runs a function that searches the second backup location, and returns
+// its result. It waits at most three seconds, because a USB stick may hang. The
+// boolean is false after a timeout.
 func Look(files func() []string) (found []string, answered bool) {
 	const timeout = 3 * time.Second
 	done := make(chan []string, 1)

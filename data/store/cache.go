@@ -20,8 +20,9 @@ import (
 )
 
 const (
-	// minCachedBytes is the size of all records from which a database gets a
-	// cache. A smaller database is replayed too quickly to need one.
+	// minCachedBytes is the total size of meeting records at which a database
+	// starts to cache their summaries. A smaller database is read quickly
+	// enough without a cache.
 	minCachedBytes = 256 << 10
 	// maxCacheBytes bounds how much of a cache file is read.
 	maxCacheBytes = 64 << 20
@@ -45,7 +46,7 @@ type summaryCache struct {
 	changed bool
 }
 
-// cacheEntry is the plain text of an entry.
+// A cacheEntry is one meeting's entry in the summary cache, before encryption.
 type cacheEntry struct {
 	Summary     fullSummary
 	MemberNames []string `json:",omitempty"`
@@ -115,7 +116,8 @@ func (c *summaryCache) get(id string, key cacheKey) (Overview, bool) {
 	return Overview{meeting.Summary(entry.Summary), entry.MemberNames}, true
 }
 
-// put adds the Overview of the meeting id, unless it cannot be encoded.
+// put adds the Overview of the meeting id to the cache, unless it cannot be
+// encoded.
 func (c *summaryCache) put(id string, key cacheKey, o Overview) {
 	aead, err := key.cipher()
 	if err != nil {
@@ -159,7 +161,7 @@ func removeExpiredCaches(dir string) {
 	}
 }
 
-// cipher returns AES-256-GCM under the key, with random nonces.
+// cipher returns an AES-256-GCM cipher that uses this key and random nonces.
 func (key cacheKey) cipher() (cipher.AEAD, error) {
 	block, err := aes.NewCipher(key[:])
 	if err != nil {

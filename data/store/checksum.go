@@ -28,8 +28,8 @@ func addChecksum(bucket, key, value []byte) []byte {
 	return append(packed, value...)
 }
 
-// stripChecksum returns the value within packed, sharing its memory. ok reports
-// whether the checksum matches.
+// stripChecksum removes the leading checksum from a stored value, and reports
+// whether the checksum matches. The result shares memory with the input.
 func stripChecksum(bucket, key, packed []byte) (value []byte, ok bool) {
 	if len(packed) < checksumSize {
 		return nil, false

@@ -13,8 +13,8 @@ import (
 	"thuky/meeting"
 )
 
-// logFillPercent makes bbolt fill the pages of an event log, because keys are
-// only ever appended.
+// logFillPercent makes bbolt pack the pages of a meeting's events almost full,
+// because keys are only ever appended.
 const logFillPercent = 0.95
 
 // IDs returns the meeting IDs in order of creation.
@@ -71,8 +71,9 @@ func (s *Store) Append(id string, e meeting.Event, drafts ...string) error {
 	return err
 }
 
-// compareStored compares line with the stored event seq. It returns errUpToDate
-// if they are equal, and fault.ErrConflict otherwise.
+// compareStored compares an encoded event with the stored event that has the
+// sequence number seq. It returns errUpToDate if they are equal, and
+// fault.ErrConflict otherwise.
 func (s *Store) compareStored(log *bbolt.Bucket, id string, seq uint64, line []byte) error {
 	if bytes.Equal(log.Get(seqKey(seq)), line) {
 		return errUpToDate
@@ -86,8 +87,12 @@ func (s *Store) compareStored(log *bbolt.Bucket, id string, seq uint64, line []b
 	}
 }
 
-// appendToLog writes events, encoded as lines, after the last event that entry
-// describes, and updates the index. If log is nil, it creates the record.
+// appendToLog adds events to the end of the meeting id and updates the index.
+// It returns fault.ErrConflict if they do not continue the hash chain.
+//
+// The bucket holds the meeting's events; if it is nil, a new one is created.
+// The index entry identifies the last stored event. lines[i] is the encoding of
+// events[i].
 func (s *Store) appendToLog(
 	tx *bbolt.Tx, log *bbolt.Bucket, entry indexEntry, id string, events []meeting.Event, lines [][]byte,
 ) (err error) {
@@ -135,7 +140,8 @@ func (s *Store) EventsAfter(id string, after uint64) ([]meeting.Event, error) {
 	return events, nil
 }
 
-// readLog implements EventsAfter within tx.
+// readLog reads and verifies the events of the meeting id within tx, starting
+// with sequence number after+1. See EventsAfter.
 func (s *Store) readLog(tx *bbolt.Tx, id string, after uint64) ([]meeting.Event, error) {
 	log, entry, err := lookupMeeting(tx, id)
 	switch {
@@ -168,7 +174,8 @@ func (s *Store) readLog(tx *bbolt.Tx, id string, after uint64) ([]meeting.Event,
 	return events, nil
 }
 
-// decodeAt decodes line, and checks that it is stored under the key for seq.
+// decodeAt decodes a stored event, and checks that its key matches the sequence
+// number seq.
 func (s *Store) decodeAt(id string, seq uint64, key, line []byte) (meeting.Event, error) {
 	e, err := meeting.DecodeEvent(line)
 	if err == nil && !bytes.Equal(key, seqKey(seq)) {
@@ -204,10 +211,10 @@ func (s *Store) Head(id string) (head meeting.Event, err error) {
 	return head, nil
 }
 
-// Import saves a whole record in one transaction. If the meeting id exists,
-// events must start with every stored event, and Import appends the rest, if
-// any. Anything else, including an older copy, gives fault.ErrConflict. Failed
-// saves are handled as for [Store.Append].
+// Import saves a whole meeting record in one transaction. If the meeting id
+// exists, the given events must begin with all of its stored events, and Import
+// appends any that follow. Anything else, including an older copy, gives
+// fault.ErrConflict. Failed saves are handled as for [Store.Append].
 func (s *Store) Import(id string, events []meeting.Event) error {
 	if err := archive.CheckID(id); err != nil {
 		return err
@@ -253,8 +260,8 @@ func (s *Store) Import(id string, events []meeting.Event) error {
 	return err
 }
 
-// Put imports a record under id. If that meeting exists, Put replaces it if
-// replace is set, and otherwise does nothing.
+// Put imports a meeting record under id. If that meeting exists, Put overwrites
+// it if the replace argument is true, and otherwise does nothing.
 func (s *Store) Put(id string, events []meeting.Event, replace bool) error {
 	return Put(s, id, events, replace)
 }
@@ -312,7 +319,7 @@ func (s *Store) Delete(id string) error {
 	return err
 }
 
-// seqKey returns the key of the event seq in a log bucket.
+// seqKey returns the bbolt key of the event with the sequence number seq.
 func seqKey(seq uint64) []byte { return binary.BigEndian.AppendUint64(nil, seq) }
 
 // verifyChain checks that events form a hash chain after prev. On error, seq is

@@ -20,9 +20,9 @@ type fileStatus struct {
 	lostMeta bool   // one of the two meta pages is unreadable
 }
 
-// examineFile examines the file at path under a shared lock. It returns the
-// errors that Open documents. Whatever the file contains, it does not panic,
-// and it waits for the lock no longer than wait.
+// examineFile checks, under a shared lock, that bbolt can safely open the file
+// at path. It returns the errors that Open documents. It never panics, whatever
+// the file contains. The duration limits how long it waits for the lock.
 func examineFile(path string, wait time.Duration) (status fileStatus, err error) {
 	f, err := regular.Open(path)
 	if err != nil {
@@ -46,7 +46,7 @@ func examineFile(path string, wait time.Duration) (status fileStatus, err error)
 }
 
 // waitForLock takes a shared lock on f. It returns fault.ErrInUse if a writer
-// still has the lock after wait.
+// still holds the lock after the given duration.
 func waitForLock(f *os.File, path string, wait time.Duration) error {
 	for deadline := time.Now().Add(wait); ; time.Sleep(20 * time.Millisecond) {
 		locked, err := tryLock(f)

@@ -40,9 +40,9 @@ func readIdentity(tx *bbolt.Tx) string {
 	return string(value)
 }
 
-// cacheIdentity reads the identity into s.identity, because it is still needed
-// after the file becomes unreadable. The caller must hold s.mu or have
-// exclusive access to s.
+// cacheIdentity reads the database's random ID into s.identity, because the ID
+// is still needed if the file becomes unreadable. The caller must hold s.mu or
+// have exclusive access to s.
 func (s *Store) cacheIdentity() error {
 	return s.catchPanics(func() error {
 		return s.db.View(func(tx *bbolt.Tx) error {
@@ -52,8 +52,9 @@ func (s *Store) cacheIdentity() error {
 	})
 }
 
-// Identify assigns an identity to a database that predates identities. It does
-// nothing if the database has one, or if InPlace fails.
+// Identify assigns a random ID to a database from an older version, which has
+// none. It does nothing if the database already has one, or if its file was
+// moved or overwritten; see [Store.InPlace].
 func (s *Store) Identify() error {
 	if s.Identity() != "" || s.InPlace() != nil {
 		return nil

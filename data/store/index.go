@@ -15,9 +15,9 @@ import (
 	"thuky/meeting/lang"
 )
 
-// An indexEntry records where a meeting's log ends. It is written in the same
-// transaction as each event. A truncated log is therefore detected, and an
-// append need not read the previous event.
+// An indexEntry identifies the last event of a meeting. It is written in the
+// same transaction as each event. The loss of the latest events is therefore
+// detected, and an append need not read the previous event.
 type indexEntry struct {
 	id     string
 	number uint64       // order of creation, from 1
@@ -58,8 +58,8 @@ func parseIndexEntry(key, packed []byte) (indexEntry, error) {
 	return e, nil
 }
 
-// lookupMeeting returns the log bucket and index entry of the meeting id. The
-// bucket is nil if there is no such meeting.
+// lookupMeeting returns the bucket that holds the events of the meeting id, and
+// the meeting's index entry. The bucket is nil if there is no such meeting.
 func lookupMeeting(tx *bbolt.Tx, id string) (*bbolt.Bucket, indexEntry, error) {
 	index := tx.Bucket(indexBucket)
 	if index == nil {
@@ -93,9 +93,9 @@ func readIndex(tx *bbolt.Tx) ([]indexEntry, error) {
 	return list, err
 }
 
-// checkIndex compares the index with the existing buckets, and verifies every
-// draft and setting. A missing log is an error. A corrupt draft or setting only
-// adds a warning.
+// checkIndex compares the index of meetings with the existing buckets, and
+// verifies every draft and setting. It returns an error if a meeting's events
+// are missing. A corrupt draft or setting only adds a warning.
 func (s *Store) checkIndex() error {
 	return s.addPathToError(s.catchPanics(func() error { return s.db.View(s.checkBuckets) }))
 }

@@ -12,7 +12,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// An Overview describes a meeting to callers that go through all meetings.
+// An Overview is a meeting's summary together with its members' names. It lets
+// callers list or search meetings without reading their events.
 type Overview struct {
 	meeting.Summary
 	// MemberNames holds the names of the members, as name.Fold returns them.
@@ -106,12 +107,13 @@ func (s *Store) CheckRecords() error {
 	return err
 }
 
-// recordKey returns the cache key of a meeting's record, and its size in bytes.
+// recordKey returns the key under which a meeting's summary is cached, and the
+// size of its record in bytes.
 //
-// The head of the record changes with every event, whichever program adds it.
-// The stored bytes reveal damage to an earlier event, which leaves the head
-// unchanged. The build matters because another build may accept events that
-// this one refuses.
+// The key is a hash that covers three things. The hash of the last event
+// changes whenever any program adds an event. The stored bytes reveal damage to
+// an earlier event. The program's build ID matters because another build may
+// accept events that this one refuses.
 func recordKey(tx *bbolt.Tx, id string) (key cacheKey, size int, err error) {
 	log, head, err := lookupMeeting(tx, id)
 	if err != nil || log == nil {

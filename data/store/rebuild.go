@@ -61,9 +61,10 @@ func (s *Store) Saved() []archive.Archive {
 	return slices.Clone(s.savedEvents)
 }
 
-// Lacks compares tail, the last events of a record, with the database. It
-// returns the stored events of that meeting, and the events of tail that come
-// after them. It returns fault.ErrConflict if the two do not form one chain.
+// Lacks finds which of a meeting's latest events are missing from the database.
+// The argument holds those latest events. Lacks returns the meeting's stored
+// events, and the given events that come after them. It returns
+// fault.ErrConflict if the two do not form one hash chain.
 func (s *Store) Lacks(tail archive.Archive) (recorded, rest []meeting.Event, err error) {
 	recorded, err = s.Events(tail.ID)
 	if err != nil && !errors.Is(err, fault.ErrNoMeeting) {
@@ -91,10 +92,10 @@ func (s *Store) newestBackup(accept func(*Store) error) (string, error) {
 }
 
 // writeRebuiltDatabase reconstructs the database as it was before its file was
-// overwritten, and writes it to w. It takes the newest backup that the
-// remembered events continue, and adds those events. Drafts newer than the
-// backup are lost. Events that do not continue it are left out, and package
-// backup writes them to separate files.
+// overwritten, and writes it to w. It starts from the newest backup that fits
+// the events saved since the store was opened, and adds those events from
+// memory. Drafts newer than the backup are lost. Events that do not fit are
+// left out, and package backup writes them to separate files.
 func (s *Store) writeRebuiltDatabase(w io.Writer) (err error) {
 	dir, err := os.MkdirTemp(filepath.Dir(s.path), disk.Beside) // 0700
 	if err != nil {
@@ -155,10 +156,10 @@ func (s *Store) Backup(w io.Writer) error {
 	})
 }
 
-// lostDatabaseError returns a fault.ErrNoDatabase that points the user of a
-// missing or empty database to the newest backup with meetings. recreated says
-// whether a new, empty database was created. It returns nil if there is no such
-// backup.
+// lostDatabaseError returns a fault.ErrNoDatabase for a missing or empty
+// database file. Its message names the newest backup that has meetings. If
+// there is no such backup, the result is nil. The argument says whether a new,
+// empty database was created in place of the lost one.
 func (s *Store) lostDatabaseError(recreated bool) error {
 	backup, err := s.newestBackup(func(b *Store) error {
 		if ids, err := b.IDs(); err != nil || len(ids) == 0 {

@@ -49,8 +49,8 @@ func Salvage(path string) ([]archive.Archive, error) { return salvage(path, true
 // damaged. See the function [Salvage].
 func (s *Store) Salvage() ([]archive.Archive, error) { return salvage(s.path, false) }
 
-// salvage implements Salvage. lock is false if the caller already has the
-// database locked.
+// salvage recovers the readable events of the database at path, for Salvage.
+// Pass false if the caller has already locked the file.
 func salvage(path string, lock bool) (found []archive.Archive, err error) {
 	f, err := regular.Open(path)
 	if err != nil {
@@ -128,9 +128,9 @@ func scanEvents(r io.ReaderAt, size int64) map[meeting.Hash]meeting.Event {
 	return found
 }
 
-// scanIndexEntries searches the raw file for index entries, each an ID followed
-// by a checksummed value, and groups them by page. Every save leaves one
-// behind.
+// scanIndexEntries searches the raw bytes of a database file for index entries,
+// and groups them by page. An entry is a meeting ID followed by a checksummed
+// value that identifies its last event. Every save leaves one in the file.
 func scanIndexEntries(r io.ReaderAt, size int64) map[uint64][]indexEntry {
 	const maxPrefix = archive.MaxIDLength + checksumSize
 	found, pageSize := map[uint64][]indexEntry{}, int64(os.Getpagesize())
@@ -154,8 +154,10 @@ func scanIndexEntries(r io.ReaderAt, size int64) map[uint64][]indexEntry {
 	return found
 }
 
-// findLogEndsAndOwners returns the newest index entry of each current meeting, and the
-// meeting ID of each event that is still reachable.
+// findLogEndsAndOwners examines a damaged database and returns two maps. The
+// first gives the newest index entry, and so the last event, of each meeting
+// that has not been deleted. The second maps the hash of each event that is
+// still reachable to its meeting's ID.
 func findLogEndsAndOwners(r io.ReaderAt, size int64) (ends map[string]indexEntry, owners map[meeting.Hash]string) {
 	entriesByPage := scanIndexEntries(r, size)
 	ends = map[string]indexEntry{}
@@ -181,9 +183,10 @@ func findLogEndsAndOwners(r io.ReaderAt, size int64) (ends map[string]indexEntry
 	return ends, owners
 }
 
-// walkLogs returns the meetings in the first readable tree, and the meeting ID
-// of each event in their logs. It tries an older tree only if the newer one is
-// corrupt.
+// walkLogs reads a damaged bbolt file, starting from the given meta pages. It
+// returns the set of meeting IDs in the first readable tree, and a map from
+// each event's hash to its meeting's ID. It tries an older tree only if the
+// newer one is corrupt.
 func walkLogs(
 	r io.ReaderAt, size int64, trees []pages.HeadPage,
 ) (current map[string]bool, owners map[meeting.Hash]string) {
@@ -208,10 +211,10 @@ func walkLogs(
 	return current, owners
 }
 
-// guessNewestTree finds the root page if both meta pages are lost. With few
-// meetings, the index is stored inline in the root. The root is then a page on
-// which every index entry is the newest for its meeting, and which includes the
-// most recently created meeting.
+// guessNewestTree finds the root page of a bbolt file that has lost both meta
+// pages. If there are few meetings, the root page also holds their index. It
+// therefore looks for a page on which every index entry is the newest for its
+// meeting, and which includes the most recently created meeting.
 func guessNewestTree(entriesByPage map[uint64][]indexEntry, ends map[string]indexEntry, size uint64) pages.HeadPage {
 	root, last := uint64(0), uint64(0)
 	for _, page := range slices.Sorted(maps.Keys(entriesByPage)) {
@@ -231,8 +234,9 @@ func guessNewestTree(entriesByPage map[uint64][]indexEntry, ends map[string]inde
 	return pages.HeadPage{PageSize: pageSize, Root: root, Freelist: pages.NoFreelist, Pages: size / pageSize}
 }
 
-// assembleRecords joins events into records by following their hash links. ends
-// and owners are the results of findLogEndsAndOwners.
+// assembleRecords joins recovered events into meeting records by following
+// their hash links. The last two arguments come from findLogEndsAndOwners, and
+// give each meeting's last event and each event's meeting.
 func assembleRecords(
 	events map[meeting.Hash]meeting.Event, ends map[string]indexEntry, owners map[meeting.Hash]string,
 ) []archive.Archive {

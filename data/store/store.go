@@ -120,12 +120,14 @@ type Options struct {
 	Fault func(committed bool) error
 }
 
-// A Newest returns the path of the newest valid backup of the database at path
-// for which accept returns nil. The store calls it if its file is missing,
-// empty or overwritten.
+// A Newest is a function that finds the newest valid backup of the database at
+// path, and returns the backup's path. It skips backups for which the accept
+// function returns an error. The store calls it if its file is missing, empty
+// or overwritten.
 type Newest func(path string, accept func(*Store) error) (backup string, err error)
 
-// Any is the accept function for a [Newest] that accepts every backup.
+// Any accepts every backup. Pass it to a [Newest] function to find the newest
+// valid backup without further conditions.
 func Any(*Store) error { return nil }
 
 // OpenWith opens the database at path with the given options. See [Open] and

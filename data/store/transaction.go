@@ -135,7 +135,7 @@ func (s *Store) checkUsable() error {
 }
 
 // setFailed makes the store unusable until it is reopened. A nil err makes it
-// usable again. stuck records that bbolt panicked.
+// usable again. The boolean records whether bbolt panicked.
 func (s *Store) setFailed(err error, stuck bool) {
 	s.stateMu.Lock()
 	defer s.stateMu.Unlock()

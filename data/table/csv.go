@@ -30,9 +30,9 @@ type csvReader struct {
 	rawCells     []int         // indexes of the cells that may need normalising
 }
 
-// newCSVReader returns a reader for file. It detects the separator and, unless
-// one is chosen, the encoding. It fails if the file is empty or binary, or has
-// lost its accented letters.
+// newCSVReader returns a reader for a CSV file. It detects the separator, and
+// also the encoding unless the caller specifies one. It fails if the file is
+// empty or binary, or if "?" has replaced its accented letters.
 func newCSVReader(file *bufio.Reader, chosen Encoding) (*csvReader, error) {
 	text, fileEncoding, err := newDecodingReader(file, chosen)
 	if err != nil {
@@ -79,8 +79,9 @@ var lostLetterPattern = lazy.Regexp(`(^|[\s,;"])\pL*\?\pL[\pL?]*([\s,;"]|$)`)
 
 var sepDirectivePattern = lazy.Regexp(`^(?i:sep=)([^\r\n])\r?\n`)
 
-// effectiveEncoding returns the encoding to report to the user: that of the
-// legacy font, if any, or else that of the file.
+// effectiveEncoding returns the encoding to report to the user. That is TCVN3
+// or VNI if the text was typed in such a legacy Vietnamese font, and otherwise
+// the file's own encoding.
 func (r *csvReader) effectiveEncoding() Encoding { return cmp.Or(r.font, r.fileEncoding) }
 
 // nextRow returns the next non-blank row with its cells normalised, or io.EOF
@@ -147,9 +148,9 @@ func (r *csvReader) scanPlainCells(text string) (rest string, more bool) {
 	return "", false
 }
 
-// readQuotedCell reads a quoted cell from text, which starts after the opening
-// quote. If a separator follows the cell, it also returns the text after it and
-// true. line and column are used in errors.
+// readQuotedCell reads a quoted CSV cell from text, which starts after the
+// opening quote. If a separator follows the cell, it also returns the remaining
+// text and true. The line and column numbers are used only in errors.
 func (r *csvReader) readQuotedCell(text string, line, column int) (cell, rest string, more bool, err error) {
 	var b strings.Builder
 	for {
@@ -219,13 +220,14 @@ const separators = "\t;,"
 // (sở,ban,ngành)".
 var parenthesesPattern = lazy.Regexp(`\([^()]*\)`)
 
-// detectSeparator returns the separator that splits the most lines of sample
-// into the same number of cells. A tie goes to the one that yields fewer rows,
-// which means that it keeps quoted cells whole.
+// detectSeparator guesses the separator of a CSV sample. It returns the one
+// that splits the most lines into the same number of cells. A tie goes to the
+// one that yields fewer rows, which means that it keeps quoted cells whole.
 //
-// A character that occurs only as punctuation, in parentheses or before a
-// space, must split more than half of the lines. Any other must split more than
-// a tenth. If none qualifies, the result is "\n", so each line is one cell.
+// A separator must split more than a tenth of the lines. If it always looks
+// like punctuation, because it is in parentheses or before a space, it must
+// split more than half. If none qualifies, the result is "\n", so each line is
+// one cell.
 func detectSeparator(sample string) string {
 	best, bestConsistent, bestLines := "\n", 0, 0
 	bare := parenthesesPattern().ReplaceAllString(sample, "")

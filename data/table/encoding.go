@@ -19,9 +19,10 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// Encoding names a text encoding. A workbook is always Unicode, so there it
-// names the legacy font encoding, TCVN3 or VNI, whose fonts draw Vietnamese
-// letters in place of Western ones.
+// Encoding names a text encoding, such as UTF-8. An XLSX workbook is always
+// Unicode, but its text may be typed for a legacy font that draws Vietnamese
+// letters in place of Western ones. For a workbook, Encoding names that font's
+// scheme: TCVN3 or VNI.
 type Encoding string
 
 // The supported encodings: those used by Vietnamese offices, and the one in
@@ -52,11 +53,11 @@ const utf8BOM = "\xef\xbb\xbf"
 // detected encoding. TCVN3 and VNI are decoded as Windows-1252, to be converted
 // later by decodeLegacyFont.
 //
-// A byte-order mark overrides chosen. Text with many zero bytes is UTF-16, in
-// the byte order that makes most of them high bytes, because most characters in
-// a table are below U+0100. Valid UTF-8 is taken to be UTF-8, because
-// single-byte text is practically never valid UTF-8 by chance. Anything else is
-// passed to detectSingleByteEncoding.
+// A byte-order mark overrides the encoding that the caller chose. Text with
+// many zero bytes is UTF-16, in the byte order that makes most of them high
+// bytes, because most characters in a table are below U+0100. Valid UTF-8 is
+// taken to be UTF-8, because single-byte text is practically never valid UTF-8
+// by chance. Anything else is passed to detectSingleByteEncoding.
 func newDecodingReader(file *bufio.Reader, chosen Encoding) (text io.Reader, detected Encoding, err error) {
 	head, _ := file.Peek(sampleSize) // any error recurs when the file is read
 	decoder, bomSize := transform.Transformer(fastUTF8Validator{encoding.UTF8Validator}), 0
@@ -106,8 +107,8 @@ func (v fastUTF8Validator) Transform(dst, src []byte, atEOF bool) (written, read
 	return whole + written, whole + read, err
 }
 
-// isUTF8 reports whether the file sample head is valid UTF-8, ignoring a
-// character cut off at the end of a full sample.
+// isUTF8 reports whether a sample from the start of a file is valid UTF-8. If
+// the sample has the maximum size, it ignores a character cut off at the end.
 func isUTF8(head []byte) bool {
 	for range utf8.UTFMax - 1 {
 		if r, n := utf8.DecodeLastRune(head); r != utf8.RuneError || n != 1 || len(head) < sampleSize-utf8.UTFMax {
@@ -141,10 +142,10 @@ func isBinaryControl(r rune) bool {
 	return r < ' ' && !strings.ContainsRune("\x00\t\n\r\v\f\x1a\x1b", r)
 }
 
-// detectSingleByteEncoding returns chosen unless it is Auto. Otherwise it
-// returns whichever of Windows-1258, TCVN3 and VNI makes s look most
-// Vietnamese, or Windows-1252 if s looks Western instead. It returns
-// ErrUndetected if it cannot decide.
+// detectSingleByteEncoding returns the encoding of s. If the caller chose one
+// other than Auto, it returns that. Otherwise it returns whichever of
+// Windows-1258, TCVN3 and VNI makes s look most Vietnamese, or Windows-1252 if
+// s looks Western instead. It returns ErrUndetected if it cannot decide.
 func detectSingleByteEncoding(s string, chosen Encoding) (Encoding, error) {
 	if chosen != Auto && chosen != "" {
 		return chosen, nil
@@ -174,9 +175,10 @@ func detectSingleByteEncoding(s string, chosen Encoding) (Encoding, error) {
 var nonWesternPattern = lazy.Regexp(
 	`[^\x00-\x7f]{2}|\pL[^\pL\x00-\x7f\x{a0}–—‘’“”…]|[^\pL\x00-\x7f\x{a0}–—‘’“”…•]\pL`)
 
-// classifySpelling reports whether text could be in a Western European language
-// (western), and whether it also clearly is not Vietnamese (foreign). The
-// latter requires that most words are ASCII and are not Vietnamese syllables.
+// classifySpelling guesses the language of text from its spelling. The first
+// result is true if it could be Western European. The second is true if, in
+// addition, it is clearly not Vietnamese: most of its words are ASCII and are
+// not Vietnamese syllables.
 func classifySpelling(text string) (western, foreign bool) {
 	western = !nonWesternPattern().MatchString(text)
 	nonVietnamese, syllables, nonASCII := 0, 0, 0
@@ -215,9 +217,10 @@ func sampleNonASCIILines(s string) string {
 	return b.String()
 }
 
-// mostVietnameseEncoding returns the encoding whose text has the highest
-// vietnameseScore, or "" if none exceeds score. It returns ErrUndetected if
-// different texts tie for the highest score.
+// mostVietnameseEncoding compares several decodings of one text, and returns
+// the encoding that gives the highest vietnameseScore. It returns "" if none
+// beats the given score, and ErrUndetected if different decodings tie for the
+// highest.
 func mostVietnameseEncoding(score int, texts map[Encoding]string) (best Encoding, err error) {
 	for _, candidate := range []Encoding{Windows1258, TCVN3, VNI} {
 		switch n := vietnameseScore(texts[candidate]); {
@@ -234,9 +237,10 @@ func mostVietnameseEncoding(score int, texts map[Encoding]string) (best Encoding
 // Western characters to Vietnamese.
 var fontDecoders = map[Encoding]func(western string) string{TCVN3: decodeTCVN3, VNI: decodeVNI}
 
-// detectLegacyFont returns TCVN3 or VNI if that font is chosen, or if it makes
-// the Western text in cells look more Vietnamese. It returns "" for ordinary
-// Unicode text, and ErrUndetected if both fonts fit equally well.
+// detectLegacyFont returns the legacy Vietnamese font encoding of the cells,
+// TCVN3 or VNI. It uses the one that the caller chose, or else the one that
+// makes the text look more Vietnamese. It returns "" for ordinary Unicode text,
+// and ErrUndetected if both fit equally well.
 func detectLegacyFont(cells iter.Seq[string], chosen Encoding) (Encoding, error) {
 	if fontDecoders[chosen] != nil {
 		return chosen, nil
@@ -269,10 +273,10 @@ func detectLegacyFont(cells iter.Seq[string], chosen Encoding) (Encoding, error)
 	})
 }
 
-// decodeLegacyFont converts cell from a TCVN3 or VNI font, which stores
-// Vietnamese letters as Western characters, to Unicode. If mixed is true, the
-// file may also have Unicode cells, so cell is converted only if that makes it
-// look more Vietnamese.
+// decodeLegacyFont converts the text of a cell to Unicode from a TCVN3 or VNI
+// font, which stores Vietnamese letters as Western characters. The boolean says
+// that the file may also have Unicode cells. In that case the text is converted
+// only if that makes it look more Vietnamese.
 func decodeLegacyFont(cell string, font Encoding, mixed bool) string {
 	if font == "" || isASCII(cell) {
 		return cell

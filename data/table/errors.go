@@ -130,9 +130,9 @@ func Unread(path string, err error) error {
 	}, file, strings.Join(strings.Fields(err.Error()), " "))
 }
 
-// cellError returns an error of the given kind with message prefixed by a
-// location. column is 0 for a whole line, and sheet is "" for a CSV file.
-// Unread adds the file name.
+// cellError returns an error of the given kind, whose message starts with the
+// position of a cell. Pass column 0 for a whole line, and an empty worksheet
+// name for a CSV file. The function Unread adds the file name later.
 func cellError(kind error, sheet string, line, column int, message lang.Text) error {
 	return lang.Errorf(kind, lang.Same("%s: %s"), roster.Place(sheet, line, column), message)
 }

@@ -6,11 +6,12 @@ import (
 	"unicode/utf8"
 )
 
-// vietnameseScore rates how Vietnamese text looks. Each non-ASCII word adds 1
-// if it is a possible syllable and subtracts 2 otherwise. Wrongly decoded text
-// has many impossible words: invalid letter sequences, capitals after
-// lower-case letters, or symbols inside words. A positive score means that the
-// decoding is very probably right. The score depends only on text.
+// vietnameseScore rates how much the text looks like Vietnamese. Each non-ASCII
+// word adds 1 if it is a possible syllable and subtracts 2 otherwise. Wrongly
+// decoded text has many impossible words: invalid letter sequences, capitals
+// after lower-case letters, or symbols inside words. A positive score means
+// that the decoding is very probably right. The same text always gets the same
+// score.
 func vietnameseScore(text string) int {
 	score, words := 0, map[string]int{} // a cache, since rows repeat the same words
 	for word := range strings.FieldsFuncSeq(text, isWordSeparator) {
@@ -135,8 +136,8 @@ var (
 	}
 )
 
-// setOf returns the set of the space-separated words in line and the strings in
-// more.
+// setOf returns a set that contains each space-separated word of the first
+// argument, and each further argument as it is.
 func setOf(line string, more ...string) map[string]bool {
 	set := map[string]bool{}
 	for _, word := range append(strings.Fields(line), more...) {

@@ -133,8 +133,9 @@ func trimTrailingEmpty(cells []string) []string {
 	return cells[:n]
 }
 
-// checkLineLimits returns an error if line exceeds the limits of a roster.
-// before is the number of lines already read.
+// checkLineLimits returns an error if a row would exceed the size limits of a
+// member list: too many rows or columns, or too long a cell. The integer is the
+// number of rows already read.
 func checkLineLimits(sheet string, before int, line roster.Line) error {
 	switch {
 	case before == roster.MaxLines:

@@ -11,8 +11,9 @@ import (
 	"golang.org/x/text/encoding/charmap"
 )
 
-// CheckSignature returns a sentinel such as [ErrPDF] or [ErrLocked] if the file
-// raw is empty, or is known to be neither text nor a zip archive.
+// CheckSignature examines the first bytes of a file. It returns an error such
+// as [ErrPDF] or [ErrLocked] if the file is empty, or is known to be neither
+// text nor a zip archive.
 func CheckSignature(raw []byte) error {
 	if bytes.HasPrefix(raw, []byte(oleMagic)) {
 		return oleFileError(raw)
@@ -20,9 +21,9 @@ func CheckSignature(raw []byte) error {
 	return checkFileSignature(raw)
 }
 
-// DecodeText returns the prose in the file raw as UTF-8, detecting its encoding
-// and any legacy font. It returns [ErrNotText] for binary data, and
-// [ErrUndetected] if the encoding is unclear.
+// DecodeText converts the contents of a text file to UTF-8, detecting its
+// encoding and any legacy Vietnamese font. It returns [ErrNotText] for binary
+// data, and [ErrUndetected] if the encoding is unclear.
 func DecodeText(raw []byte) (string, error) {
 	chosen, western := Auto, decodeCodePage(charmap.Windows1252, string(raw))
 	if !mayBeVietnamese(western) {
@@ -53,9 +54,9 @@ func DecodeText(raw []byte) (string, error) {
 	return converted.String(), nil
 }
 
-// mayBeVietnamese reports whether more than a quarter of the words in text are
-// neither ASCII nor amounts. The legacy encodings would make letters of the odd £ or ² in English
-// prose.
+// mayBeVietnamese reports whether more than a quarter of the words in text have
+// non-ASCII characters, not counting amounts. Without this check, an occasional
+// £ or ² in English prose would be decoded as a Vietnamese letter.
 func mayBeVietnamese(text string) bool {
 	words, accented := 0, 0
 	for word := range strings.FieldsSeq(text) {

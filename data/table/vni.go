@@ -50,8 +50,9 @@ func decodeVNI(western string) string {
 	return b.String()
 }
 
-// decodeVNILetter returns the lower-case letter that starts with first, and
-// reports whether second was consumed as its mark.
+// decodeVNILetter decodes one lower-case Vietnamese letter from the VNI
+// encoding, in which a letter takes one or two characters. It reports whether
+// it used the second character, as an accent mark.
 func decodeVNILetter(first, second rune) (letter rune, marked bool) {
 	letter = first
 	if single, ok := vniSingle[first]; ok {

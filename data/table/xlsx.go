@@ -27,8 +27,9 @@ const (
 	maxCells  = 8_000_000 // in all worksheets, up to the last filled cell of each row
 )
 
-// maxTagBytes bounds one XML tag with the text after it. No spreadsheet writes
-// a longer one, and the decoder needs thirty times its size for the attributes.
+// maxTagBytes is the size limit for one XML tag and the text after it. No
+// spreadsheet writes a longer one, and the decoder needs thirty times as much
+// memory to parse a tag's attributes.
 const maxTagBytes = 4 << 20
 
 // book is the state of reading one XLSX workbook.
@@ -56,8 +57,8 @@ func (b *book) countTowardsLimits(cells, textBytes int) error {
 	return nil
 }
 
-// readWorkbook returns every worksheet of the XLSX file raw, with the hidden
-// ones last.
+// readWorkbook parses the contents of an XLSX file and returns every worksheet,
+// with the hidden ones last.
 func readWorkbook(raw []byte, encoding Encoding) (sheets []roster.Sheet, err error) {
 	z, err := zip.NewReader(bytes.NewReader(raw), int64(len(raw)))
 	if err != nil {
@@ -146,15 +147,15 @@ func normalizeSheet(s *roster.Sheet, font Encoding) {
 	})
 }
 
-// normalizePartName returns path in lower case with forward slashes, because
-// programs differ in both.
+// normalizePartName converts the path of a file inside an XLSX archive to lower
+// case with forward slashes, because programs differ in case and in slashes.
 func normalizePartName(path string) string {
 	return strings.ToLower(strings.ReplaceAll(path, `\`, "/"))
 }
 
-// walkXML parses the named part. It calls begin for each start tag, and end for
-// each end tag with the text since the previous tag. A missing part is not an
-// error.
+// walkXML parses the named XML file inside the workbook. It calls the first
+// function for each start tag. It calls the second for each end tag, with the
+// text since the previous tag. A missing file is not an error.
 func (b *book) walkXML(part string, begin func(xml.StartElement), end func(element, text string) error) error {
 	f := b.files[part]
 	if f == nil {
@@ -222,8 +223,9 @@ type sheetPart struct {
 
 func ignoreEndElement(string, string) error { return nil }
 
-// readRelationships adds the relationships of part to b.links. The empty name
-// denotes the package itself, whose relationships point to the workbook.
+// readRelationships reads the links from the named file in the XLSX archive to
+// other files, and adds them to b.links. An empty name selects the links of the
+// archive itself, which point to the workbook.
 func (b *book) readRelationships(part string) error {
 	folder, file := path.Split(part)
 	return b.walkXML(folder+"_rels/"+file+".rels", func(e xml.StartElement) {
@@ -236,8 +238,9 @@ func (b *book) readRelationships(part string) error {
 	}, ignoreEndElement)
 }
 
-// readWorkbookPart returns the worksheets listed in the part main, still
-// without their lines. It also reads the shared strings and number formats.
+// readWorkbookPart reads the workbook's main XML file, and returns the
+// worksheets that it lists, without their rows. It also reads the shared
+// strings and number formats.
 func (b *book) readWorkbookPart(main string) (sheets []sheetPart, err error) {
 	if err = b.readRelationships(main); err != nil {
 		return nil, err

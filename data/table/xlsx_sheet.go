@@ -29,16 +29,16 @@ type sheetReader struct {
 	hasValue   bool
 }
 
-// readSheet reads the non-empty lines of the named part into s and returns its
-// merged ranges.
+// readSheet reads the non-empty rows of a worksheet into s, from the named XML
+// file in the workbook. It returns the ranges of merged cells.
 func (b *book) readSheet(s *roster.Sheet, part string) ([]cellRange, error) {
 	r := &sheetReader{book: b, sheet: s}
 	err := b.walkXML(part, r.startElement, r.endElement)
 	return r.merged, err
 }
 
-// maxMerged is the number of merged ranges that are honoured. A list has a few
-// in its title, and at most two per member.
+// maxMerged limits how many ranges of merged cells are processed. A member list
+// has a few in its title, and at most two per member.
 const maxMerged = 20_000
 
 func (r *sheetReader) startElement(e xml.StartElement) {

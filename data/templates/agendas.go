@@ -111,8 +111,9 @@ func repairVietnamese(values map[string]any) {
 	}
 }
 
-// readElections adds the elections and awards in tables to meetingType. Their
-// names must be unique after their placeholders are filled in.
+// readElections reads the elections and awards from the given TOML tables, and
+// adds them to meetingType. Their names must be unique after their placeholders
+// are filled in.
 func readElections(tables []tomlTable, rules []meeting.Profile, meetingType *meeting.Template) {
 	for _, t := range tables {
 		meetingType.Ballots = append(meetingType.Ballots, readElection(t, rules))
@@ -124,7 +125,8 @@ func readElections(tables []tomlTable, rules []meeting.Profile, meetingType *mee
 	}
 }
 
-// yearlyKeyword is how the file spells meeting.Yearly, the default period.
+// yearlyKeyword is the word in agenda.toml for meeting.Yearly, the default
+// period.
 const yearlyKeyword meeting.Period = "year"
 
 func readMeetingSettings(t tomlTable) meeting.Form {

@@ -75,10 +75,10 @@ func readOptionalFile[T any](path string, parse func(string, io.Reader) ([]T, er
 	return values, wrapReadError(path, err)
 }
 
-// OwnPhrases returns the custom phrases in the [PhrasesFile] in folder, and the
-// file's path. If the file does not exist, OwnPhrases creates it with the
-// standard phrases in language l for the user to edit. It then returns no
-// phrases, and made is true.
+// OwnPhrases returns the organisation's own wording for documents, from the
+// [PhrasesFile] in folder, and that file's path. If the file does not exist,
+// OwnPhrases creates it with the standard phrases in language l for the user to
+// edit. It then returns no phrases, and the boolean is true.
 func OwnPhrases(folder string, l lang.Lang) (own phrase.Set, path string, made bool, err error) {
 	f, path, err := openWithTxtFallback(filepath.Join(folder, PhrasesFile))
 	switch {

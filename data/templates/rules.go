@@ -13,7 +13,8 @@ import (
 // RulesFile is the name of the file of voting rules, in the database's folder.
 const RulesFile = "rules.toml"
 
-// maxSeats is the largest quota or number of marks that a file may specify.
+// maxSeats is the limit in a rules file on the number of seats to fill, and on
+// the number of names that a voter may mark.
 const maxSeats = 9999
 
 // ruleKeys lists the keys of a rule, in the order in which the default file has

@@ -28,9 +28,9 @@ func (t tomlTable) lineOf(key string) int {
 	return cmp.Or(t.file.lines[keyPath(t.path, key)], t.file.lines[t.path])
 }
 
-// reportKeyError records an error about key, unless the file already has an
-// error. The message starts with the key's name. detail completes that
-// sentence, and should give the remedy.
+// reportKeyError records an error about a TOML key, unless the file already has
+// an error. The message starts with the key's name. The detail argument is the
+// rest of that sentence, and should give the remedy.
 func (t tomlTable) reportKeyError(key string, kind error, detail lang.Text, args ...any) {
 	t.reportKeyErrorAt(t.lineOf(key), key, kind, detail, args...)
 }
@@ -51,7 +51,8 @@ func (t tomlTable) reportError(line int, err error) {
 
 func (t tomlTable) hasKey(key string) bool { _, given := t.values[key]; return given }
 
-// rejectUnknownKeys reports the first key of t that is not in keys.
+// rejectUnknownKeys records an error for the first key in t that is not among
+// the given ones.
 func (t tomlTable) rejectUnknownKeys(keys ...string) {
 	unknown := slices.DeleteFunc(slices.Collect(maps.Keys(t.values)), func(k string) bool {
 		return slices.Contains(keys, k)
@@ -66,7 +67,8 @@ func (t tomlTable) rejectUnknownKeys(keys ...string) {
 		strings.Join(keys, ", "))
 }
 
-// requireKeys reports any of keys that is missing or an empty string.
+// requireKeys records an error if any of the given keys is missing or is an
+// empty string.
 func (t tomlTable) requireKeys(keys ...string) {
 	for _, key := range keys {
 		if !t.hasKey(key) {
@@ -111,8 +113,8 @@ func (t tomlTable) readText(key string) string {
 	return s
 }
 
-// readTextWithPlaceholders returns the normalised string at key, and records an
-// error if it has a placeholder that is not in allowed.
+// readTextWithPlaceholders returns the normalised string at key. It records an
+// error if the string has a placeholder other than the allowed ones.
 func (t tomlTable) readTextWithPlaceholders(key string, allowed []string) string {
 	s := t.readText(key)
 	if s == "" {
@@ -162,8 +164,8 @@ func (t tomlTable) readFraction(key string, dst *tally.Fraction) {
 	*dst = f
 }
 
-// readChoice stores the string at key in dst, if it is present and one of
-// allowed.
+// readChoice stores the string at key in dst, if it is present and is one of
+// the allowed values.
 func readChoice[T ~string](t tomlTable, key string, allowed []T, dst *T) {
 	wanted := lang.Text{"một trong các từ sau, trong ngoặc kép: %s", "one of these words, in quotes: %s"}
 	s, ok := typedValue[string](t, key, wanted, joinWithCommas(allowed))
@@ -172,8 +174,8 @@ func readChoice[T ~string](t tomlTable, key string, allowed []T, dst *T) {
 	}
 }
 
-// readChoices returns the array of strings at key, each of which must be one of
-// allowed.
+// readChoices returns the array of strings at key. Each must be one of the
+// allowed values.
 func readChoices[T ~string](t tomlTable, key string, allowed []T) (out []T) {
 	wanted := lang.Text{`danh sách các từ, như ["%s"]; có: %s`, `a list of words, such as ["%s"]; there are: %s`}
 	list, _ := typedValue[[]any](t, key, wanted, allowed[0], joinWithCommas(allowed))
@@ -194,8 +196,8 @@ func readChoices[T ~string](t tomlTable, key string, allowed []T) (out []T) {
 	return out
 }
 
-// checkChoice reports whether word is in the comma-separated list allowed. If
-// not, it records an error.
+// checkChoice reports whether word is one of the allowed values, which are
+// given as a comma-separated list. If not, it records an error.
 func (t tomlTable) checkChoice(line int, key, word, allowed string) bool {
 	if slices.Contains(strings.Split(allowed, ", "), word) {
 		return true
@@ -213,8 +215,9 @@ func joinWithCommas[T ~string](words []T) string {
 	return strings.Join(out, ", ")
 }
 
-// readTables returns the array of tables at key, which must not be empty. The
-// tables may be inline or under headings. Error messages quote heading.
+// readTables returns the array of TOML tables at key, which must not be empty.
+// The tables may be inline or under headings. The heading argument is quoted in
+// error messages.
 func (t tomlTable) readTables(key, heading string) (out []tomlTable) {
 	wanted := lang.Text{"các bảng, mỗi bảng dưới một dòng %s", "tables, each under a line %s"}
 	list, ok := typedValue[[]any](t, key, wanted, heading)
@@ -236,8 +239,9 @@ func (t tomlTable) readTables(key, heading string) (out []tomlTable) {
 	return out
 }
 
-// parseTableArray parses a file that consists of one array of tables named
-// list, and converts each table. The tables must have different values for key.
+// parseTableArray parses a TOML file that consists of one array of tables, and
+// converts each table to a T. The list argument is the name of the array. The
+// key argument names a field whose value must differ in every table.
 func parseTableArray[T any](
 	path string, src io.Reader, list, key string, convert func(tomlTable) T,
 ) (results []T, err error) {

@@ -34,8 +34,8 @@ var comments embed.FS
 
 // Files returns the default agenda, rules and phrases files in language l. They
 // describe the behaviour that applies if the files do not exist. The time zone
-// of now selects British or American English. Files in any language are parsed
-// in the same way.
+// of the given time selects British or American English. Files in any language
+// are parsed in the same way.
 func Files(l lang.Lang, now time.Time) []File {
 	return []File{
 		{AgendaFile, withHeaderComments(AgendaFile, l, meeting.StandardAgendas(meeting.LanguageIn(l, now)))},

@@ -12,7 +12,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// A builder collects the blocks of a report.
+// A builder collects the paragraphs, list items and tables of a report while
+// its file is converted to text for the minutes.
 type builder struct {
 	blocks         []markup.Block
 	ambiguousItems []int // indexes of list items that may really be paragraphs; see mayBeOrdinaryText
@@ -21,8 +22,8 @@ type builder struct {
 	addressBytes   int // total length of the links' addresses so far
 }
 
-// maxLine is the most characters in the text of a line. It leaves room for a
-// marker.
+// maxLine is the maximum number of characters in the text of a line. It leaves
+// space for a list number or bullet.
 const maxLine = meeting.MaxText - 20
 
 // addBlock normalises the text of block and appends it, unless it is empty. Text that
@@ -60,8 +61,9 @@ func lineBreakIndex(text []rune) int {
 	return maxLine
 }
 
-// addItem appends a list item. An empty marker is a bullet. A marker that the
-// grammar lacks, such as "Article 1", starts a paragraph instead.
+// addItem appends a list item with the given marker, such as "1." or "a)". An
+// empty marker means a bullet. If package markup does not recognise the marker,
+// as with "Article 1", the item becomes an ordinary paragraph.
 func (b *builder) addItem(marker string, level int, spans []markup.Span) {
 	marker = name.Normalize(marker)
 	known, _ := markup.CutMarker(marker + " text")
@@ -72,8 +74,9 @@ func (b *builder) addItem(marker string, level int, spans []markup.Span) {
 	b.addBlock(markup.Block{Kind: markup.ListItem, Marker: marker, Level: level, Spans: spans})
 }
 
-// addTypedItem appends a list item whose marker the author typed as part of the
-// text. If the line may be ordinary text, it notes the item as ambiguous.
+// addTypedItem appends a list item whose number or bullet the author typed by
+// hand. If the line may be ordinary text, such as "- 5 degrees", it marks the
+// item for resolveAmbiguousItems to decide.
 func (b *builder) addTypedItem(marker markup.Marker, level int, spans []markup.Span) {
 	if mayBeOrdinaryText(marker, spans) {
 		b.ambiguousItems = append(b.ambiguousItems, len(b.blocks))
@@ -92,9 +95,9 @@ func (b *builder) resolveAmbiguousItems() {
 	}
 }
 
-// addTable appends a table of normalised cells. The first row is its header if
-// header is true or if it looks like one. If a row is too long for a line, each cell becomes a
-// paragraph.
+// addTable appends a table of normalised cells. The first row becomes the
+// header if the caller says so or if it looks like one. If a row is too long
+// for one stored line, each cell becomes a paragraph.
 func (b *builder) addTable(rows [][]string, header bool) {
 	isFilled := func(row []string) bool { return strings.Join(row, "") != "" }
 	if !slices.ContainsFunc(rows, isFilled) {

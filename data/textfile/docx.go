@@ -40,8 +40,8 @@ func (c *documentConverter) addBlocks(blocks []docx.Block) {
 	}
 }
 
-// maxHeading is the length of the longest heading. Authors leave heading styles on
-// whole paragraphs by mistake.
+// maxHeading is the maximum length of a paragraph that is treated as a heading.
+// Authors leave heading styles on whole paragraphs by mistake.
 const maxHeading = 300
 
 func (c *documentConverter) addParagraph(p docx.Paragraph) {

@@ -128,8 +128,8 @@ func (c markdownConverter) addMarkdownTable(t *east.Table) {
 	}
 }
 
-// cellsBeyondHeader returns the cells of row beyond those of the header, which goldmark
-// ignores.
+// cellsBeyondHeader returns the extra cells of a Markdown table row that has
+// more cells than the header. The goldmark parser drops them.
 func (c markdownConverter) cellsBeyondHeader(row ast.Node) (cells []string) {
 	last := row.LastChild()
 	if last == nil || last.Lines().Len() == 0 {
@@ -200,7 +200,8 @@ func (c markdownConverter) textOf(n *ast.Text) string {
 	return strings.ReplaceAll(value, "\n", " ") // in a code span
 }
 
-// letteredLine matches a line break before a lettered point.
+// letteredLine matches a line break followed by a list marker such as "a)" or
+// "iv.".
 var letteredLine = lazy.Regexp(`\A *\n[ \t]*\(?(?:\p{Ll}|[ivx]+)[.)] `)
 
 // unescape resolves the backslashes and character references in Markdown text.

@@ -88,10 +88,10 @@ func isProse(line string) bool {
 	return !hasColumns && strings.ContainsFunc(line, unicode.IsLetter)
 }
 
-// looksWrapped reports whether next may be the continuation of line in text
-// that is wrapped at width. That is so if the first word of next would have
-// made line nearly as wide as width. Wrapping by hand is not exact, so a
-// shorter line also counts if it ends in the middle of a sentence.
+// looksWrapped reports whether two consecutive lines seem to be one paragraph
+// that was wrapped at the given width. They do if adding the first word of the
+// second line would make the first nearly that wide. Wrapping by hand is not
+// exact, so a shorter line also counts if it ends in the middle of a sentence.
 func looksWrapped(line, next string, width int) bool {
 	if !isProse(line) || !isProse(next) {
 		return false
@@ -111,7 +111,8 @@ func endsSentence(line string) bool {
 	return strings.ContainsRune(".!?:;", last)
 }
 
-// continuesSentence reports whether next starts in the middle of a sentence.
+// continuesSentence reports whether the second line seems to continue a
+// sentence from the first.
 func continuesSentence(line, next string) bool {
 	first, _ := utf8.DecodeRuneInString(strings.TrimSpace(next))
 	return !endsSentence(line) && unicode.IsLower(first)

@@ -71,8 +71,9 @@ func cutTypedMarker(line []markup.Span) (markup.Marker, []markup.Span) {
 }
 
 // mayBeOrdinaryText reports whether a line that starts like a list item may be
-// something else: a note after an asterisk, or an amount after its sign.
-// English minutes would print • in place of that sign.
+// ordinary text, such as the footnote "* estimated" or the amount "- 5
+// degrees". As a list item, the line would lose its sign, because English
+// minutes print • in its place.
 func mayBeOrdinaryText(marker markup.Marker, rest []markup.Span) bool {
 	first, _ := utf8.DecodeRuneInString(plainText(rest))
 	isAmount := unicode.IsDigit(first) || unicode.Is(unicode.Sc, first)

@@ -91,8 +91,8 @@ func convertFileContent(raw []byte, extension string) (Text, error) {
 
 var lineBreaks = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\f", "\n", "\v", "\n", "\u2028", "\n", "\u2029", "\n")
 
-// errorKinds lists the errors of convert that lead to each message. The first
-// match applies.
+// errorKinds maps the errors of convertFileContent to the sentinel errors of
+// package fault, which have messages for the user. The first match applies.
 var errorKinds = []struct {
 	kind   error
 	causes []error
@@ -108,7 +108,8 @@ var errorKinds = []struct {
 	{fault.ErrReportEncoding, []error{table.ErrUndetected}},
 }
 
-// faultSentinelFor returns the sentinel of package fault for an error from convert.
+// faultSentinelFor returns the sentinel error of package fault that describes
+// an error from convertFileContent to the user.
 func faultSentinelFor(err error) error {
 	for _, k := range errorKinds {
 		if slices.ContainsFunc(k.causes, func(cause error) bool { return errors.Is(err, cause) }) {

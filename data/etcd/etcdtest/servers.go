@@ -46,8 +46,9 @@ func Start(t testing.TB, n int, args ...string) *Cluster {
 	return startCluster(t, n, func(_ *Cluster, peer string) string { return peer }, args)
 }
 
-// startCluster implements Start. via maps the peer address on which a server
-// listens to the one that it advertises.
+// startCluster starts n etcd servers, for Start. The via function takes the
+// peer address on which a server listens, and returns the address that it
+// should advertise.
 func startCluster(t testing.TB, n int, via func(c *Cluster, peer string) string, args []string) *Cluster {
 	t.Helper()
 	program, err := exec.LookPath("etcd")

@@ -6,9 +6,10 @@ import (
 	"syscall"
 )
 
-// startRequests passes server starts to one thread that lives as long as the
-// process, because Linux sends Pdeathsig when the starting thread exits. A
-// server that outlived a killed test would keep its ports and inherited files.
+// startRequests carries the functions that start servers to one thread, which
+// lives as long as the process. This is needed because Linux sends a child its
+// Pdeathsig signal when the thread that started it exits. Without that signal,
+// a server would outlive a killed test and keep its ports and inherited files.
 var startRequests = make(chan func())
 
 func init() {

@@ -11,8 +11,8 @@ import (
 	"strings"
 )
 
-// An archive reads the parts of a DOCX file, one at a time. After an error, which
-// is in its scanner, every part reads as empty.
+// An archive reads the XML files (parts) inside a DOCX file, one at a time. Its
+// scanner records the first error, after which every part reads as empty.
 type archive struct {
 	scanner
 
@@ -32,14 +32,15 @@ func openArchive(in io.ReaderAt, size int64) (*archive, error) {
 	return a, nil
 }
 
-// partName returns name in lower case with forward slashes, because programs
-// differ in both.
+// partName normalises the name of a file inside a DOCX archive to lower case
+// with forward slashes, because programs differ in case and in slashes.
 func partName(name string) string {
 	return strings.TrimPrefix(path.Clean(strings.ToLower(strings.ReplaceAll(name, `\`, "/"))), "/")
 }
 
-// read calls visit inside the root element of a part, and returns the name of that
-// element. It returns "" if there is no such part.
+// read opens an XML file in the DOCX archive, and calls visit with the scanner
+// just inside its root element. It returns the name of that element, or "" if
+// there is no such file.
 func (a *archive) read(part string, visit func()) (root string) {
 	f := a.files[part]
 	if f == nil || a.err != nil {
@@ -59,11 +60,12 @@ func (a *archive) read(part string, visit func()) (root string) {
 	return root
 }
 
-// maxTagBytes bounds one XML tag with the text after it. The decoder needs thirty
-// times that size for the attributes.
+// maxTagBytes is the size limit for one XML tag and the text after it. The
+// decoder needs thirty times as much memory to parse a tag's attributes.
 const maxTagBytes = 4 << 20
 
-// A limitedReader fails with ErrTooLarge beyond MaxUnpacked or maxTagBytes.
+// A limitedReader reads a file in a DOCX archive. It fails with ErrTooLarge if
+// all files together exceed MaxUnpacked, or one XML tag exceeds maxTagBytes.
 type limitedReader struct {
 	in       io.Reader
 	unpacked *int // bytes read from all parts
@@ -83,18 +85,21 @@ func (r *limitedReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// A relationship leads from one part to another, or to an external address.
+// A relationship is a link from one file in a DOCX archive to another, or to an
+// external address.
 type relationship struct {
 	kind   string // the last word of its type, such as "styles"
 	target string // as written
 	part   string // the name of the target, if it is a part
 }
 
-// relationships holds the relationships of a part by their IDs.
+// relationships holds the links from one file in a DOCX archive, keyed by their
+// IDs.
 type relationships map[string]relationship
 
-// relationships returns the relationships of a part. The empty name denotes the
-// archive itself.
+// relationships returns the links from the named file in the DOCX archive to
+// other files and addresses. An empty name selects the links of the archive
+// itself.
 func (a *archive) relationships(part string) relationships {
 	folder, file := path.Split(part)
 	all := relationships{}
@@ -111,7 +116,8 @@ func (a *archive) relationships(part string) relationships {
 	return all
 }
 
-// parts returns the distinct names of the related parts of one kind, sorted.
+// parts returns the names of the linked files of one kind, such as "header",
+// sorted and without duplicates.
 func (all relationships) parts(kind string) (names []string) {
 	for _, r := range all {
 		if r.kind == kind {
@@ -122,5 +128,6 @@ func (all relationships) parts(kind string) (names []string) {
 	return slices.Compact(names)
 }
 
-// part returns the name of the related part of one kind, or "" if there is none.
+// part returns the name of the linked file of one kind, such as "styles", or ""
+// if there is none.
 func (all relationships) part(kind string) string { return cmp.Or(all.parts(kind)...) }

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// A bodyReader reads the main part of a document.
+// A bodyReader reads the XML file that holds the main text of a Word document.
 type bodyReader struct {
 	*archive
 
@@ -56,7 +56,8 @@ func (r *bodyReader) readBlocks() (blocks []Block, cellProperties *element) {
 	return blocks, cellProperties
 }
 
-// A paragraphReader collects one paragraph.
+// A paragraphReader collects the text and formatting of one Word paragraph
+// while its XML is read.
 type paragraphReader struct {
 	*bodyReader
 
@@ -71,7 +72,8 @@ type paragraphReader struct {
 	gap     *int            // the count of omissions that the latest text went to, if any
 }
 
-// read reads the current p element. It may be called again if joinsNext is set.
+// read reads the current paragraph element (w:p). If p.joinsNext is then true,
+// the text continues in the next such element, and read may be called again.
 func (p *paragraphReader) read() {
 	p.setProperties(nil)
 	p.readInline("")
@@ -85,7 +87,9 @@ func (p *paragraphReader) setProperties(properties *element) {
 	p.joinsNext = mark.child("del") != nil || mark.child("moveFrom") != nil || dropCap == "drop" || dropCap == "margin"
 }
 
-// finish returns the paragraph, unless it is empty, and its text boxes.
+// finish returns the paragraph that was read, followed by the content of its
+// text boxes. It leaves out the paragraph if that is empty or belongs to a
+// table of contents.
 func (p *paragraphReader) finish() []Block {
 	p.endRun()
 	paragraph := Paragraph{Runs: p.runs, Quote: p.style.role == quoteRole}
@@ -113,7 +117,7 @@ func (p *paragraphReader) finish() []Block {
 	return append([]Block{paragraph}, p.boxes...)
 }
 
-// readTable reads the current tbl element.
+// readTable reads the current table element (w:tbl).
 func (r *bodyReader) readTable() (t Table) {
 	r.walk(func(e *element) bool {
 		switch e.name {
@@ -139,7 +143,8 @@ func (r *bodyReader) readTable() (t Table) {
 // maxColumns is the most columns that Word allows.
 const maxColumns = 63
 
-// readRow reads the current tr element, and returns its cells and properties.
+// readRow reads the current table row element (w:tr), and returns its cells and
+// properties.
 func (r *bodyReader) readRow() (cells []Cell, properties *element) {
 	addEmpty := func(n int) {
 		r.count(n)
@@ -162,8 +167,8 @@ func (r *bodyReader) readRow() (cells []Cell, properties *element) {
 	return cells, properties
 }
 
-// readCell reads the current tc element, and returns its content and the number of
-// columns that it spans.
+// readCell reads the current table cell element (w:tc), and returns its content
+// and the number of columns that it spans.
 func (r *bodyReader) readCell() (cell Cell, span int) {
 	cell, properties := r.readBlocks()
 	span = toInt(properties.value("gridSpan"), 1, maxColumns)

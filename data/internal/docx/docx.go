@@ -32,7 +32,8 @@ type Document struct {
 	Omitted Omitted
 }
 
-// Omitted counts the content that a Document lacks.
+// Omitted counts the items in a Word file, such as pictures and footnotes, that
+// [Read] leaves out.
 type Omitted struct {
 	Pictures  int // also charts, diagrams and embedded objects
 	Equations int
@@ -49,7 +50,8 @@ type Omitted struct {
 // A Block is a Paragraph or a Table.
 type Block interface{ block() }
 
-// A Paragraph has text, an automatic number, or both.
+// A Paragraph is a paragraph of a Word document. It has text, an automatic list
+// number or bullet, or both.
 type Paragraph struct {
 	Runs    []Run
 	Marker  string // the automatic number as shown, such as "2.1" or "a)", or the bullet
@@ -80,7 +82,7 @@ type Cell []Block
 func (Paragraph) block() {}
 func (Table) block()     {}
 
-// Text returns the text of p, without its marker.
+// Text returns the text of p, without its list number or bullet.
 func (p Paragraph) Text() string {
 	var text strings.Builder
 	for _, run := range p.Runs {
@@ -89,7 +91,7 @@ func (p Paragraph) Text() string {
 	return text.String()
 }
 
-// Read reads the DOCX file in, which has the given size. Every error wraps
+// Read reads a DOCX file of the given size in bytes. Every error wraps
 // [ErrNotDocument], [ErrDamaged] or [ErrTooLarge].
 func Read(in io.ReaderAt, size int64) (Document, error) {
 	a, err := openArchive(in, size)
@@ -116,7 +118,8 @@ func Read(in io.ReaderAt, size int64) (Document, error) {
 	return Document{blocks, r.omitted}, nil
 }
 
-// hasWords reports whether a part has any text but page numbers.
+// hasWords reports whether the named file in the DOCX archive, such as a page
+// header, has any text other than page numbers.
 func hasWords(a *archive, part string) (found bool) {
 	a.read(part, func() {
 		a.walk(func(e *element) bool {

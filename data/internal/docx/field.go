@@ -5,8 +5,9 @@ import (
 	"strings"
 )
 
-// A field is an instruction to Word, such as HYPERLINK "address", followed by the
-// text that it last produced.
+// A field is a piece of text that Word generates, such as a link or a page
+// number. It is stored as an instruction, such as HYPERLINK "address", followed
+// by the generated text.
 type field struct {
 	instruction string
 	hasResult   bool   // the instruction is complete
@@ -19,8 +20,9 @@ const (
 	maxInstruction = 4096 // bytes
 )
 
-// readFieldMark handles a fldChar element, which begins, divides or ends a field.
-// It returns the text of a tick box, which has no result, and otherwise "".
+// readFieldMark handles a w:fldChar element, which marks the start or end of a
+// Word field, or the end of its instruction. It returns "☒" or "☐" at the start
+// of a tick box, which stores no text of its own, and otherwise "".
 func (r *bodyReader) readFieldMark(e *element) string {
 	last := len(r.fields) - 1
 	switch kind := e.attr("fldCharType"); {
@@ -49,8 +51,9 @@ func (r *bodyReader) addInstruction(text string) {
 	}
 }
 
-// fieldState returns the address that the open fields lead to, and reports whether
-// text at this point belongs to an instruction.
+// fieldState describes the Word fields that enclose the current position. It
+// returns their hyperlink address, if any, and reports whether the position is
+// in a field's instruction rather than its visible text.
 func (r *bodyReader) fieldState() (link string, inInstruction bool) {
 	for _, f := range r.fields {
 		link, inInstruction = cmp.Or(f.link, link), inInstruction || !f.hasResult
@@ -70,7 +73,8 @@ func fieldLink(instruction string) string {
 	return withAnchor(firstArgument(arguments), firstArgument(strings.TrimSpace(anchor)))
 }
 
-// firstArgument returns the first word or quoted string of arguments.
+// firstArgument returns the first word or quoted string in the arguments of a
+// Word field instruction.
 func firstArgument(arguments string) string {
 	end := " "
 	if rest, quoted := strings.CutPrefix(arguments, `"`); quoted {
@@ -80,7 +84,8 @@ func firstArgument(arguments string) string {
 	return first
 }
 
-// withAnchor returns address with anchor as its fragment, if neither is empty.
+// withAnchor returns the URL "address#anchor". It returns the address unchanged
+// if either argument is empty.
 func withAnchor(address, anchor string) string {
 	if address == "" || anchor == "" {
 		return address

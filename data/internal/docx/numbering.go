@@ -13,7 +13,7 @@ const (
 	maxLevelText = 200 // bytes
 )
 
-// A level defines the marker on one level of a list.
+// A level defines the number or bullet for one nesting level of a Word list.
 type level struct {
 	start     int
 	format    string // such as "decimal", "lowerRoman" or "bullet"
@@ -41,7 +41,8 @@ func levelOf(e *element) *level {
 
 func levelIndex(s string) int { return toInt(s, 0, listLevels-1) }
 
-// A series is an abstract numbering. All the lists that share it count together.
+// A series is a numbering definition in Word (w:abstractNum) with its current
+// counters. Lists that share a series continue each other's numbers.
 type series struct {
 	levels    [listLevels]*level
 	styleLink string // ID of the style whose list has the real series
@@ -49,7 +50,8 @@ type series struct {
 	begun     [listLevels]bool
 }
 
-// A list is the use of a series that a paragraph refers to.
+// A list is a numbered or bulleted list in Word (w:num), to which paragraphs
+// refer. It names a shared numbering definition, and may override its levels.
 type list struct {
 	series    string
 	overrides [listLevels]*level
@@ -110,8 +112,10 @@ func listOf(e *element) *list {
 	return l
 }
 
-// next counts a paragraph with the given format and style. It returns the marker,
-// the index of its level and that level, which is nil if there is no number.
+// next advances the list numbering for a paragraph with the given format and
+// style. It returns the paragraph's number or bullet, its nesting level, and
+// the definition of that level. The definition is nil if the paragraph is not
+// in a list.
 func (n numbering) next(f paragraphFormat, styleID string) (marker string, at int, l *level) {
 	list := n.lists[f.list]
 	if list == nil || n.series[list.series] == nil {
@@ -133,8 +137,9 @@ func (n numbering) next(f paragraphFormat, styleID string) (marker string, at in
 	return s.marker(levels, at), at, levels[at]
 }
 
-// advance counts an item on the level at. Higher levels without an item count as
-// begun, and deeper levels start again.
+// advance updates the list counters for a new item at the given nesting level.
+// Outer levels that have no item yet take their starting number, and deeper
+// levels start again.
 func (s *series) advance(levels [listLevels]*level, at int) {
 	for i, l := range levels {
 		switch {
@@ -148,7 +153,8 @@ func (s *series) advance(levels [listLevels]*level, at int) {
 	}
 }
 
-// marker returns the marker of the latest item on the level at.
+// marker returns the number or bullet, such as "2.1", of the latest list item
+// at the given nesting level.
 func (s *series) marker(levels [listLevels]*level, at int) string {
 	marker := levels[at].text
 	for i, l := range levels {

@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// readInline reads the runs in the current element, including those in tracked
-// insertions, content controls and other wrappers. link is the address that they
-// lead to.
+// readInline reads the text runs in the current element, including those in
+// tracked insertions, content controls and other wrappers. The argument is the
+// address of the enclosing hyperlink, or "".
 func (p *paragraphReader) readInline(link string) {
 	p.walk(func(e *element) bool {
 		switch e.name {
@@ -33,7 +33,8 @@ func (p *paragraphReader) readInline(link string) {
 	})
 }
 
-// omit adds one to count, unless it continues the latest omission.
+// omit increments a counter of content that is left out, such as deleted text.
+// Consecutive omissions of the same type count only once.
 func (p *paragraphReader) omit(count *int) {
 	if p.gap != count {
 		*count++
@@ -41,10 +42,11 @@ func (p *paragraphReader) omit(count *int) {
 	p.gap = count
 }
 
-// specialText maps the elements that stand for one character to its text.
+// specialText maps the XML elements that represent a single character, such as
+// a tab, to that character.
 var specialText = map[string]string{"tab": "\t", "ptab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 
-// readRun reads the current r element.
+// readRun reads the current run element (w:r), a stretch of text in one format.
 func (p *paragraphReader) readRun(link string) {
 	inherited := p.style.run.over(p.styles.defaults)
 	format := inherited
@@ -100,7 +102,7 @@ func (p *paragraphReader) addText(text string, format runFormat, link string) {
 	p.pending.WriteString(text)
 }
 
-// endRun stores the pending text in the last run.
+// endRun moves the buffered text into the paragraph's last Run.
 func (p *paragraphReader) endRun() {
 	if n := len(p.runs); n > 0 {
 		p.runs[n-1].Text = p.pending.String()
@@ -108,8 +110,8 @@ func (p *paragraphReader) endRun() {
 	p.pending.Reset()
 }
 
-// scriptDigits replaces raised and lowered digits by characters of their own, so
-// that 10² does not become 102.
+// scriptDigits converts digits that are formatted as superscript or subscript
+// to the matching Unicode characters, so that 10² does not become 102.
 var scriptDigits = map[string]*strings.Replacer{
 	"superscript": strings.NewReplacer(strings.Split("0⁰1¹2²3³4⁴5⁵6⁶7⁷8⁸9⁹", "")...),
 	"subscript":   strings.NewReplacer(strings.Split("0₀1₁2₂3₃4₄5₅6₆7₇8₈9₉", "")...),
@@ -133,8 +135,9 @@ func (r *bodyReader) symbolText(e *element) string {
 	return text
 }
 
-// readDrawing reads the text boxes in the current element, and counts it if it has
-// a picture. Plain shapes, such as the rules of a letterhead, do not count.
+// readDrawing reads the text boxes in the current drawing element. If the
+// drawing has a picture, it counts that as omitted. Plain shapes, such as the
+// lines in a letterhead, are not counted.
 func (p *paragraphReader) readDrawing() {
 	hasPicture := false
 	p.walk(func(e *element) bool {

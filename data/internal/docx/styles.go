@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// runFormat holds the properties of a run, as written. An empty field is
-// inherited.
+// runFormat holds the character formatting of a stretch of text, as written in
+// the XML. An empty field is inherited from a style.
 type runFormat struct {
 	bold, italic, hidden, strike, doubleStrike string // "on", "off" or ""
 	position                                   string // "superscript", "subscript" or "baseline"
@@ -34,7 +34,7 @@ func runFormatOf(properties *element) runFormat {
 	}
 }
 
-// over returns f with its empty fields taken from base.
+// over returns a copy of f in which each empty field has the value from base.
 func (f runFormat) over(base runFormat) runFormat {
 	return runFormat{
 		cmp.Or(f.bold, base.bold), cmp.Or(f.italic, base.italic), cmp.Or(f.hidden, base.hidden),
@@ -64,7 +64,7 @@ func paragraphFormatOf(properties *element) paragraphFormat {
 	return f
 }
 
-// over returns f with its empty fields taken from base.
+// over returns a copy of f in which each empty field has the value from base.
 func (f paragraphFormat) over(base paragraphFormat) paragraphFormat {
 	return paragraphFormat{
 		cmp.Or(f.list, base.list), cmp.Or(f.level, base.level), cmp.Or(f.outline, base.outline),
@@ -78,7 +78,7 @@ func (f paragraphFormat) indent() int {
 	return toInt(f.left, -widest, widest) + toInt(f.firstLine, -widest, widest)
 }
 
-// A role is the purpose of a paragraph style.
+// A role is the purpose of a paragraph style, such as heading or quotation.
 type role int
 
 const (

@@ -38,8 +38,9 @@ func (s *scanner) fail(err error) {
 	}
 }
 
-// count adds n to the number of elements, and fails beyond the limits. Callers
-// also count the cells and bytes that one element expands to.
+// count adds n to the number of XML elements read. It records ErrTooLarge if
+// there are too many or they nest too deeply. Callers also use it to count the
+// table cells and bytes that a single element expands to.
 func (s *scanner) count(n int) {
 	s.elements += n
 	if s.elements > maxElements || s.depth > maxDepth {
@@ -47,8 +48,8 @@ func (s *scanner) count(n int) {
 	}
 }
 
-// next returns the next token, or nil if there is none while at least depth
-// elements are open.
+// next returns the next XML token. It returns nil at the end of the input,
+// after an error, or once the element at the given depth has been closed.
 func (s *scanner) next(depth int) xml.Token {
 	if s.err != nil || s.depth < depth {
 		return nil
@@ -67,9 +68,9 @@ func (s *scanner) next(depth int) xml.Token {
 	return token
 }
 
-// children returns an iterator over the children of the current element. Each
-// becomes the current element, and is skipped as far as the caller leaves it
-// unread.
+// children returns an iterator over the children of the current XML element.
+// Each child becomes the current element in turn. The iterator skips any
+// content of a child that the caller does not read.
 func (s *scanner) children() iter.Seq[*element] {
 	return func(yield func(*element) bool) {
 		depth := s.depth
@@ -82,9 +83,9 @@ func (s *scanner) children() iter.Seq[*element] {
 	}
 }
 
-// walk calls visit for each child of the current element. If visit returns true
-// without having read the child, walk descends into it. Of alternative content, it
-// visits only one form.
+// walk calls visit for each child of the current XML element. If visit returns
+// true without having read the child, walk descends into it. If Word offers the
+// same content in several forms (Choice and Fallback), walk visits only one.
 func (s *scanner) walk(visit func(*element) bool) {
 	chosen := false
 	for e := range s.children() {
@@ -156,10 +157,12 @@ func (e *element) attr(name string) string {
 	return ""
 }
 
-// value returns the val attribute of the named child.
+// value returns the "val" attribute of the named child element, or "" if either
+// is absent.
 func (e *element) value(name string) string { return e.child(name).attr("val") }
 
-// isOn reports whether e is present and not switched off.
+// isOn reports whether a boolean property element, such as w:b for bold, is
+// present and not set to "0", "false" or "off".
 func (e *element) isOn() bool { return e != nil && !isOff(e.attr("val")) }
 
 func isOff(value string) bool { return value == "0" || value == "false" || value == "off" }

@@ -161,7 +161,8 @@ func (d *Disk) applyRenameOrLink(c Call) error {
 	return nil
 }
 
-// recordNameChange makes c visible to the program and records it as pending.
+// recordNameChange applies the creation, renaming or removal c to the simulated
+// folder tree. It also records c as unsynced, so that a power cut may lose it.
 func (d *Disk) recordNameChange(c nameChange) {
 	c.call = d.applied
 	d.changes = append(d.changes, c)
@@ -214,8 +215,9 @@ func (d *Disk) applyFileCall(c Call) error {
 	return nil
 }
 
-// sync makes the pending changes of n durable, but only those made by the first
-// callsBefore calls, which had finished when the sync began.
+// sync simulates fsync on the file or folder n. It makes durable only the
+// changes from system calls that had finished when the fsync began. callsBefore
+// is the number of those calls.
 func (d *Disk) sync(n *node, callsBefore int) {
 	if n.folder == "" {
 		first := slices.IndexFunc(n.writes, func(w pendingWrite) bool { return w.call >= callsBefore })
@@ -245,9 +247,9 @@ func (n *node) visibleContents() []byte {
 	return b
 }
 
-// applyTo applies w to the contents b and returns the result. keep returns how
-// many bytes of a sector reach the disk. Sectors are numbered from the start of
-// w.
+// applyTo applies the write w to the file contents b, and returns the result.
+// The keep function says how many bytes of each sector reach the disk. Sector 0
+// is the first that w touches.
 func (w pendingWrite) applyTo(b []byte, keep func(sector int) int) []byte {
 	if w.data == nil {
 		if keep(0) < sectorSize {
@@ -287,9 +289,10 @@ func (d *Disk) Pending() int {
 	return count
 }
 
-// A KeepFunc decides how many bytes of one sector of a pending change reach the
-// disk, from 0 to 512. Changes are numbered from 0 to Pending()-1. A name
-// change or resize has only sector 0, and survives only if all of it is kept.
+// A KeepFunc decides how much of an unsynced change survives a simulated power
+// cut. It returns the number of bytes, from 0 to 512, that reach the disk in
+// one sector of the change. Changes are numbered from 0 to Pending()-1. A name
+// change or resize has only sector 0, and survives only if the result is 512.
 type KeepFunc func(change, sector int) int
 
 // FilesAfterCut returns the files that a power cut would leave now, keyed by

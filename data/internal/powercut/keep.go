@@ -2,8 +2,8 @@ package powercut
 
 import "math/rand/v2"
 
-// KeepSubset returns a KeepFunc that keeps change i completely if bit i is set,
-// and otherwise drops it.
+// KeepSubset returns a KeepFunc under which unsynced change i survives a power
+// cut completely if bit i of the argument is set. The other changes are lost.
 func KeepSubset(bits uint64) KeepFunc {
 	return func(change, _ int) int {
 		if change < 64 && bits>>change&1 == 1 {
@@ -13,9 +13,10 @@ func KeepSubset(bits uint64) KeepFunc {
 	}
 }
 
-// KeepRandom returns a KeepFunc that keeps whole changes or single sectors at
-// random. Each KeepFunc gets its own probability. If torn is set, some sectors
-// are written only in part, which a correct disk never does.
+// KeepRandom returns a KeepFunc under which whole unsynced changes, or single
+// sectors of them, survive a power cut at random. Each KeepFunc gets its own
+// probability. If the torn argument is true, some sectors are written only in
+// part, which a correct disk never does.
 func KeepRandom(random *rand.Rand, torn bool) KeepFunc {
 	probability := []float64{0, 0.1, 0.5, 0.5, 0.9, 1}[random.IntN(6)]
 	wholeChanges := random.IntN(2) == 0

@@ -26,9 +26,9 @@ const maxLineSize = 64 << 20
 // errNoStrace means that strace is not installed or is not allowed to trace.
 var errNoStrace = errors.New("strace cannot be run here")
 
-// StraceCommand returns a command line that runs program under strace and
-// writes the trace to the file trace. It returns an error if strace cannot run
-// on this machine.
+// StraceCommand returns a command line that runs a program under strace. The
+// first argument is the path to which strace writes its output. It returns an
+// error if strace cannot run on this machine.
 func StraceCommand(trace, program string, args ...string) ([]string, error) {
 	strace, err := exec.LookPath("strace")
 	if err == nil {

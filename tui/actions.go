@@ -19,8 +19,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// appAction returns an action that calls do. It is for commands that App
-// performs itself, rather than a screen.
+// appAction returns an action with the given name and keys that calls a
+// function. It is for commands that App performs itself instead of a screen.
 func appAction(name lang.Text, do func() tea.Cmd, keys ...string) ui.Action {
 	return ui.Action{Keys: keys, Name: name, Do: func() request.Request { return request.Run(do) }}
 }
@@ -80,8 +80,8 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	)
 }
 
-// screenStepper returns a function that switches to the next tab if by is 1, or
-// to the previous one if by is -1.
+// screenStepper returns a function that switches to a neighbouring tab. Pass 1
+// for the next tab, or -1 for the previous one.
 func (a *App) screenStepper(by int) func() tea.Cmd {
 	return func() tea.Cmd {
 		to := (a.screenIndex + by + len(a.screens)) % len(a.screens)
@@ -93,9 +93,9 @@ func (a *App) screenStepper(by int) func() tea.Cmd {
 	}
 }
 
-// nextMeetingAction returns the action that creates the next meeting from this
-// one, as the list of meetings can. It is disabled until this meeting has
-// closed.
+// nextMeetingAction returns the action that creates the next meeting from the
+// open one. The list of meetings has the same command. The action is disabled
+// until the open meeting has closed.
 func (a *App) nextMeetingAction() ui.Action {
 	act := appAction(text.AfterName, func() tea.Cmd {
 		id := a.ledger.ID

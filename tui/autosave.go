@@ -10,8 +10,8 @@ import (
 	"thuky/tui/internal/ledger"
 )
 
-// positionDraftKey is the key of the draft that holds the current screen and
-// the position on the voting screen.
+// positionDraftKey is the key of the draft that stores where the user is: the
+// current screen, and the position within the voting screen.
 const positionDraftKey = "place"
 
 // viewDraftKeys are the keys of the drafts that hold display state, in the
@@ -50,8 +50,9 @@ func (a *App) autosave() tea.Cmd {
 	return nil
 }
 
-// autosaveDraft saves a draft whose loss would be tolerable. It does not retry
-// a value that has already failed to save.
+// autosaveDraft saves unfinished input or display state under the given key.
+// Losing such a draft is tolerable, so a value that has already failed to save
+// is not tried again.
 func (a *App) autosaveDraft(key, value string) tea.Cmd {
 	if a.failedDraft == (ledger.Draft{Key: key, Value: value}) {
 		return nil

@@ -18,7 +18,8 @@ type meetingClock struct {
 	lag      time.Duration    // how far the raw time is behind the record
 }
 
-// rawNow returns the current time without the correction for lag.
+// rawNow returns the clock's own reading. Unlike [meetingClock.now], it may be
+// earlier than the meeting's last event.
 func (c *meetingClock) rawNow() time.Time {
 	if c.override != nil {
 		return c.override()
@@ -29,8 +30,8 @@ func (c *meetingClock) rawNow() time.Time {
 // now returns the current time, which is never before the last event.
 func (c *meetingClock) now() time.Time { return c.rawNow().Add(c.lag) }
 
-// updateLag measures how far the raw time is behind the last event of m, which
-// may be nil.
+// updateLag measures and stores how far the uncorrected clock is behind the
+// last event of the meeting m. m may be nil.
 func (c *meetingClock) updateLag(m *meeting.Meeting) {
 	if m == nil {
 		c.lag = 0

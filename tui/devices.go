@@ -10,8 +10,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// Devices lets other devices in the building take part in the open meeting. App
-// handles the requests that it returns like those from a screen.
+// Devices lets other devices in the building, such as an assistant's laptop,
+// take part in the open meeting. Several of its methods return a request, which
+// App carries out as it would a request from a screen.
 type Devices interface {
 	// Actions returns commands for every screen. They are disabled during a
 	// rehearsal.
@@ -35,7 +36,8 @@ type Devices interface {
 	Drafts() map[string]string
 }
 
-// The keys of the drafts that [Devices] saves.
+// The keys under which the state of [Devices] is saved for a restart: the
+// server's address and the invited guests.
 const (
 	HostDraftKey   = "host"
 	GuestsDraftKey = "guests"
@@ -45,16 +47,17 @@ const (
 // finish a note on another device.
 const NoteGracePeriod = 5 * time.Minute
 
-// ShareRecord is a request to start following other writers of the meeting
-// record, unless App already does. It cannot be undone, because an event may
-// still arrive after the device that sent it has disconnected.
+// ShareRecord is a request that makes App watch for events which other devices
+// add to the meeting record. It has no effect if App is watching already.
+// Watching cannot be turned off again, because an event may still arrive after
+// the device that sent it has disconnected.
 type ShareRecord struct{ Peers }
 
 // IsRequest implements [request.Request].
 func (ShareRecord) IsRequest() {}
 
-// syncDevices lets the other devices follow the meeting, and saves their drafts
-// if those have changed.
+// syncDevices brings the connected devices up to date with the open meeting. It
+// also saves the server's address and guest list if they have changed.
 func (a *App) syncDevices() tea.Cmd {
 	if !a.inMeeting() || a.rehearsal != nil || a.opts.Devices == (noDevices{}) {
 		return nil

@@ -14,9 +14,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// footerLines returns the two rows below the body. The first has the next step,
-// followed by the last message or else the undo hint. The second has the keys.
-// A message that does not fit in the first row gets lines of its own above it.
+// footerLines returns the two rows at the bottom of the screen. The first shows
+// the suggested next step, then the latest status message or else what Ctrl+Z
+// would undo. The second lists the keys. A message that is too long for the
+// first row gets extra lines above it.
 func (a *App) footerLines(c *ui.Context) []string {
 	step, hints := a.footerOffers(c)
 	style, message := a.statusText()
@@ -34,15 +35,16 @@ func (a *App) footerLines(c *ui.Context) []string {
 // footer's first row.
 const footerGap = 4
 
-// fitsBeside reports whether the footer's first row can show all of step and
-// message.
+// fitsBeside reports whether the next-step label and a status message both fit,
+// uncut, in the footer's first row.
 func (a *App) fitsBeside(step, message string) bool {
 	return !strings.Contains(message, "\n") && widget.Width(step)+widget.Width(message)+footerGap <= a.W
 }
 
-// footerOffers returns the left part of the footer's first row, and the keys
-// for the second. No key repeats the next step. A station has no next step, and
-// shows its role instead.
+// footerOffers returns the label of the suggested next step for the footer's
+// first row, and the key hints for its second row. The hints omit keys that do
+// the same as that step. An assistant's device has no next step, so its label
+// is the assistant's role.
 func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 	top := a.dialogs.Top()
 	switch {
@@ -67,9 +69,9 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 	return c.Clickable("key "+nextstep.Keys[0], step), a.actionHints(actions, next)
 }
 
-// dialogOffers is like footerOffers for the dialog d. Keys that do the same as
-// F4 follow its label in brackets. If F4 does nothing, it is dimmed, and its
-// label says what Enter does.
+// dialogOffers returns the footer's F4 label and key hints while the dialog d
+// is open. Keys that do the same as F4 appear in brackets after the label. If
+// F4 does nothing in d, it is dimmed, and the label says what Enter does.
 func (a *App) dialogOffers(d dialog.Dialog) (step string, hints []keyHint) {
 	next, _ := d.Keys()
 	hints = a.dialogHints(d)
@@ -92,7 +94,8 @@ func (a *App) dialogOffers(d dialog.Dialog) (step string, hints []keyHint) {
 	return step, hints
 }
 
-// renderStep returns F4 and its label in the given styles.
+// renderStep returns the key name "F4" followed by the label of the next step,
+// each in its given style.
 func (a *App) renderStep(keyStyle, labelStyle theme.Style, label lang.Text) string {
 	return " " + keyStyle.Render(keyName(nextstep.Keys[0])) + " " +
 		labelStyle.Render(text.Capitalise(name.Normalize(a.t(label))))
@@ -115,8 +118,9 @@ func (a *App) statusText() (theme.Style, string) {
 	return a.Theme.Dim, a.introText()
 }
 
-// undoHintIn returns the undo hint in at most width cells, or "" if too little
-// of it would be left. It never takes most of the row.
+// undoHintIn returns the description of what Ctrl+Z would undo, shortened to
+// the given width and to three fifths of the terminal's width. It returns "" if
+// too little of the text would be left.
 func (a *App) undoHintIn(c *ui.Context, width int) string {
 	const minWidth = 22 // cells for the key, the verb and the start of the event
 	hint := a.undoHint(c)

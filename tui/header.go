@@ -11,10 +11,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// headerLines returns the lines above the body. The first shows the running
-// item, warnings, the room's state and the time, and the second has the tabs.
-// Warnings that do not fit in the first line follow on lines of their own. On
-// the start screen, the header offers the other language.
+// headerLines returns the lines at the top of the screen. The first shows the
+// current agenda item, warnings, what the audience sees and the time. The
+// second has the tabs. Warnings that do not fit get extra lines. On the start
+// screen, the header offers to switch language.
 func (a *App) headerLines(c *ui.Context) []string {
 	style, sentence := a.systemWarning()
 	sentences := widget.Indent(widget.StyleLines(style, widget.FirstLines(sentence, a.W-2, maxWarningLines)), 1)
@@ -34,8 +34,9 @@ const (
 	minRoomWidth    = 25 // cells to which the room's state may be shortened
 )
 
-// meetingHeader lays out the header of an open meeting. The item's name is
-// shortened first, and then the room's state. Nothing else is ever cut.
+// meetingHeader lays out the header of an open meeting. If space is short, it
+// shortens the agenda item's name first, and then the description of what the
+// audience sees. Nothing else is ever cut.
 func (a *App) meetingHeader(c *ui.Context) []string {
 	heading, state := a.heading(c)
 	right, tabs := a.saveStatus(c), a.tabLine(c)
@@ -84,10 +85,10 @@ func (a *App) heading(c *ui.Context) (heading, state string) {
 	return a.Theme.Title.Render(c.Meeting.Info.Title), state
 }
 
-// audienceLabel returns what the room sees or, at a station, the code with
-// which to reconnect. It also returns the width to which the label may be
-// shortened. The label is "" if there is no projector, unless the secretary has
-// chosen a scene all the same.
+// audienceLabel returns the header text that says what the audience sees, and
+// the minimum width to which it may be shortened. On an assistant's device, the
+// text gives the code for reconnecting instead. It is "" if there is no
+// projector and the secretary has not chosen a slide.
 func (a *App) audienceLabel() (label string, least int) {
 	switch {
 	case a.opts.Station != nil:
@@ -150,8 +151,9 @@ func (a *App) tabLine(c *ui.Context) string {
 	return " " + strings.Join(a.tabLabels(c, " ", true), "  ")
 }
 
-// tabLabels returns a styled label for each tab: its number, gap and its name.
-// If numbersOnly is true, only the current screen has its name.
+// tabLabels returns a styled label for each tab, such as "1 Agenda". gap is the
+// text between the number and the name. If numbersOnly is true, only the
+// current tab includes its name.
 func (a *App) tabLabels(c *ui.Context, gap string, numbersOnly bool) (labels []string) {
 	digitsTaken := a.dialogs.Top() != nil || a.voteCapturesDigits(c)
 	for i, tab := range ui.ScreenNames {

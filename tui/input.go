@@ -51,10 +51,11 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	return tea.Batch(a.dispatchKey(key.String()), a.refreshMeetingList())
 }
 
-// recoverInputPanic is deferred by routeInput so that a panic loses only one
-// key. It restores dialogs, with their text, and shows an error message on top.
-// If the key was Esc, it also closes the top dialog. Nothing has been recorded,
-// because starting a save is the last step in handling a key.
+// recoverInputPanic recovers from a panic while a key is handled, so that only
+// that key press is lost. routeInput defers it. It restores the dialogs that
+// were open, with their text, and shows an error message on top. If the key was
+// Esc, it also closes the top dialog. Nothing has been recorded, because
+// starting a save is the last step in handling a key.
 func (a *App) recoverInputPanic(msg tea.Msg, dialogs dialog.Stack) {
 	cause := recover()
 	if cause == nil {
@@ -84,8 +85,8 @@ func (a *App) dispatchKey(key string) tea.Cmd {
 	return a.runActionForKey(key, a.globalActions(c))
 }
 
-// runActionForKey runs the action that key selects, or reports that there is
-// none.
+// runActionForKey runs the action that is bound to the key. If no action is, it
+// tells the user so.
 func (a *App) runActionForKey(key string, actions []ui.Action) tea.Cmd {
 	if act, found := ui.FindAction(actions, key); found {
 		return a.runAction(key, act)
@@ -94,8 +95,9 @@ func (a *App) runActionForKey(key string, actions []ui.Action) tea.Cmd {
 	return nil
 }
 
-// runAction runs act, which key selected, or reports why it is disabled. It
-// ignores the key if its meaning changed too recently for the user to notice.
+// runAction runs the action that the user chose with a key, or tells the user
+// why the action is disabled. It ignores the key press if the key's meaning
+// changed too recently for the user to notice.
 func (a *App) runAction(key string, act ui.Action) tea.Cmd {
 	if err := act.Err(); err != nil {
 		name, reason := text.Capitalise(a.t(act.Name)), text.Explain(a.consoleFrame(), err)

@@ -25,8 +25,9 @@ type keyHint struct {
 // leadingKeys come first in the footer, and always in this order.
 var leadingKeys = []string{"enter", "space", "+", "-", "delete"}
 
-// position returns the index of the hint's key in leadingKeys. All other keys
-// share the position after those.
+// position returns the hint's sort order in the footer, which is the index of
+// its key in leadingKeys. Every other key gets len(leadingKeys) and so sorts
+// last.
 func (h keyHint) position() int {
 	if i := slices.Index(leadingKeys, h.key); i >= 0 {
 		return i
@@ -53,9 +54,10 @@ func (a *App) dialogHints(d dialog.Dialog) (hints []keyHint) {
 	return hints
 }
 
-// actionHints returns the hints for the actions that can run now and do not
-// repeat next, the most important first. That is the screen's own order, except
-// that the first key that names the selected row, and Esc, follow the first key.
+// actionHints returns the footer's key hints for the enabled actions, most
+// important first. It omits any action that does the same as the suggested next
+// step. The hints keep the screen's order, with two exceptions that move up
+// behind the first hint: the first key that acts on the selected row, and Esc.
 func (a *App) actionHints(actions []ui.Action, next ui.Action) (hints []keyHint) {
 	for _, act := range actions {
 		listed := !act.HideFromHelp && len(act.Keys) > 0 && act.Keys[0] != "f1" && act.Keys[0] != nextstep.Keys[0]
@@ -74,8 +76,9 @@ func (a *App) actionHints(actions []ui.Action, next ui.Action) (hints []keyHint)
 	return hints
 }
 
-// keyHintLine returns the footer's second row: as many of hints as fit, and
-// then F2 and F1 if they work. The help lists all keys.
+// keyHintLine returns the footer's second row: as many of the key hints as fit,
+// followed by F2 and F1 if those work. Keys that do not fit are still listed in
+// the help.
 func (a *App) keyHintLine(c *ui.Context, hints []keyHint) string {
 	top := a.dialogs.Top()
 	clickable := top == nil && (!a.inMeeting() || !a.voteCapturesDigits(c)) // a click must not mark a ballot paper
@@ -105,8 +108,9 @@ func (a *App) keyHintLine(c *ui.Context, hints []keyHint) string {
 	return widget.JoinLeftRight(" "+render(a.fitHints(hints, a.W-widget.Width(right)-1-len(hintGap))), right, a.W)
 }
 
-// fitHints returns the hints to show in width cells, labelled and in display
-// order. It shortens all labels if a leading key would not fit otherwise.
+// fitHints returns the key hints that fit in the given width, labelled and in
+// display order. If one of leadingKeys, such as Enter, would be left out, it
+// switches to short labels for all hints.
 func (a *App) fitHints(hints []keyHint, width int) []keyHint {
 	var distinct []keyHint
 	for _, h := range hints {
@@ -130,10 +134,10 @@ func (a *App) fitHints(hints []keyHint, width int) []keyHint {
 	return shown
 }
 
-// packHints selects hints, in order of importance, until width cells are used,
-// and returns them in display order. It reports whether it selected every
-// leading key. Only the last key that acts on the selected row names that row,
-// in as many cells as are left.
+// packHints takes key hints in order of importance until the given width is
+// full, and returns them in display order. complete is false if one of
+// leadingKeys, such as Enter, did not fit. If several keys act on the selected
+// row, only the last hint shows the row's name, cut to the space that remains.
 func packHints(hints []keyHint, width int) (shown []keyHint, complete bool) {
 	complete = true
 	free, rowWidth := width+len(hintGap), 0

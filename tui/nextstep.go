@@ -61,8 +61,9 @@ func (p *nextStepState) markReviewed(topic meeting.Topic) {
 // be printed. By then the secretary is at the venue.
 const printCutoff = time.Hour
 
-// nextDue returns the first step that the user has not skipped. A decision that
-// was skipped once is offered again before its agenda item ends.
+// nextDue returns the step to suggest to the secretary next, which is the first
+// pending step that they have not skipped. If they skipped a decision once, it
+// is suggested again before its agenda item ends.
 func (a *App) nextDue(c *ui.Context) meeting.Due {
 	dues := a.ledger.M.Dues(a.nextStep.pendingTopics...)
 	if a.screenIndex == ui.NominationsScreen { // prefer the election on screen
@@ -129,8 +130,9 @@ func (a *App) stepKey(d meeting.Due) string {
 	return string(d.Duty)
 }
 
-// suggestedAction returns the action that performs the step from nextDue, or
-// first introduces a guest.
+// suggestedAction returns the action that performs the meeting's next pending
+// step. If a guest should be introduced to the audience first, it returns the
+// action for that instead.
 func (a *App) suggestedAction(c *ui.Context) ui.Action {
 	due := a.nextDue(c)
 	if act, ok := a.introduceGuestAction(c, due); ok {
@@ -155,7 +157,8 @@ func (a *App) suggestedAction(c *ui.Context) ui.Action {
 	return act
 }
 
-// trackStepDialog notes that d performs the step due.
+// trackStepDialog notes that the dialog d was opened for a suggested step, so
+// that answering or cancelling d can complete or skip that step.
 func (a *App) trackStepDialog(d dialog.Dialog, due meeting.Due) {
 	// A vote on a motion and the attendance must be finished.
 	votingOnMotion := due.Round != nil && due.Title == nil
@@ -204,8 +207,9 @@ func (a *App) nextStepAction(c *ui.Context) ui.Action {
 	}}
 }
 
-// skipStepOfDialog skips the suggested step if left, a dialog that was closed
-// without an answer, belongs to it.
+// skipStepOfDialog is called with a dialog that the user closed without
+// answering. If the dialog was opened for the suggested next step, and that
+// step is optional, it marks the step as skipped.
 func (a *App) skipStepOfDialog(left dialog.Dialog) {
 	if left == a.nextStep.dialog && !a.nextStep.mandatory {
 		a.nextStep.skip(a.nextStep.step)
@@ -223,7 +227,8 @@ func (a *App) selectDueElection() {
 	}
 }
 
-// skip counts one more skip of the step with the given key.
+// skip notes that the user has skipped a suggested step once more. key is a
+// result of [App.stepKey].
 func (p *nextStepState) skip(key string) {
 	if p.skips == nil {
 		p.skips = map[string]int{}
@@ -243,11 +248,13 @@ func (a *App) skipPrintStep(p ui.DocumentsExported) {
 	}
 }
 
-// chainNextStep returns the request to handle after the dialog top was answered
-// or left, and updates the state of the suggested step. If viaNextKey is true,
-// F4 closed the dialog, and the request also starts the next step in two cases:
-// to declare the vote whose totals were just saved, and to continue preparing
-// the meeting. Leaving a setup dialog with F4 accepts its suggested values.
+// chainNextStep takes a dialog's answer and returns the request to carry out.
+// It also marks the suggested step as reviewed or skipped. left is true if the
+// dialog was cancelled, and viaNextKey if the user pressed F4.
+//
+// After F4, the request also starts the following step in two cases: declaring
+// the vote whose totals were just saved, and continuing to prepare the meeting.
+// Leaving a setup dialog with F4 accepts its suggested values.
 func (a *App) chainNextStep(top dialog.Dialog, answer request.Request, left, viaNextKey bool) request.Request {
 	suggested := top == a.nextStep.dialog
 	leftByNextKey := left && viaNextKey

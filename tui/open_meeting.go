@@ -34,7 +34,7 @@ type loadedMeeting struct {
 	err       error   // set if the meeting record could not be read
 }
 
-// loadMeeting reads the meeting id and its drafts.
+// loadMeeting reads the meeting with the given ID, and its drafts.
 func loadMeeting(backend Backend, id string) loadedMeeting {
 	loaded := loadedMeeting{id: id, drafts: map[string]string{}}
 	loaded.m, loaded.err = home.LoadMeeting(backend, id)
@@ -73,8 +73,9 @@ func (a *App) openMeeting(req home.OpenMeeting) tea.Cmd {
 	}
 }
 
-// finishOpening shows a loaded meeting at the place that req names, unless the
-// user has moved on while it was loading.
+// finishOpening shows a meeting that has finished loading, at the place that
+// the request asked for. It does nothing if the user has moved on in the
+// meantime.
 func (a *App) finishOpening(loaded loadedMeeting, req home.OpenMeeting) {
 	over, found := req.Origin, req.Found
 	if a.ledger.M != nil || a.dialogs.Top() != over {

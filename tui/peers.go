@@ -52,13 +52,14 @@ type LocalCopy interface {
 	LocalCopyPath() string
 }
 
-// canGoOfflineAfter reports whether switching to the local copy would get round
-// err.
+// canGoOfflineAfter reports whether the failure err could be avoided by working
+// offline, in this machine's copy of the meeting record.
 func (a *App) canGoOfflineAfter(err error) bool {
 	return a.opts.LocalCopy != nil && !a.isOffline() && a.opts.LocalCopy.IsUnreachable(err)
 }
 
-// isOffline reports whether App is working in the local copy.
+// isOffline reports whether App is saving to this machine's own copy of the
+// meeting record instead of the shared one.
 func (a *App) isOffline() bool { return a.opts.LocalCopy != nil && a.opts.LocalCopy.Offline() }
 
 // explainError returns a sentence that describes err. For unreachable servers
@@ -70,10 +71,11 @@ func (a *App) explainError(err error) string {
 	return text.Explain(a.consoleFrame(), err)
 }
 
-// goOfflineQuestion returns a dialog that offers to save s in the local copy
-// and continue there. It saves exactly the event of the first attempt: the
-// peers may have received that event, and a different one would make the
-// records diverge.
+// goOfflineQuestion returns a dialog that offers to continue offline after the
+// save s has failed. If the user agrees, s is saved in this machine's copy of
+// the record. The event must be identical to the first attempt: other machines
+// may have received that attempt, and a different event would make the records
+// diverge.
 func (a *App) goOfflineQuestion(s *pendingSave) dialog.Dialog {
 	lines := []string{
 		a.t(text.AwayInputSaved), "", a.t(text.AloneOffer, a.opts.LocalCopy.LocalCopyPath()), "", a.t(text.AloneBack),
@@ -101,8 +103,8 @@ func (a *App) goOfflineQuestion(s *pendingSave) dialog.Dialog {
 	})).DelayAnswer(delay)
 }
 
-// peerState is the state of following other machines' changes to the open
-// meeting.
+// peerState holds what App needs to track the changes that other machines make
+// to the open meeting.
 type peerState struct {
 	id             string             // the meeting; empty if none is followed
 	cancel         context.CancelFunc // stops following
@@ -113,9 +115,10 @@ type peerState struct {
 	knownSeq map[dialog.Dialog]uint64 // the last sequence number when each dialog opened
 }
 
-// eventSource returns the value of [meeting.Event.Seat] for an event entered on
-// this machine in role, which defaults to the secretary. A station always uses
-// its own role.
+// eventSource returns the label that says who entered an event on this machine,
+// for [meeting.Event.Seat]. The label is the role, followed by "/" and the
+// machine's name if it has one. An empty role means the secretary. An
+// assistant's device always uses its own role.
 func (a *App) eventSource(role string) string {
 	if a.opts.Station != nil {
 		return a.opts.Station.eventSource()
@@ -149,8 +152,8 @@ func (a *App) followPeers() tea.Cmd {
 	return a.awaitRemoteEvents(ctx, a.opts.Peers.Follow(ctx, id, a.ledger.M.Head().Seq))
 }
 
-// refreshMeetingList reloads the list of meetings if it is showing, peers may
-// have changed it, and it is a few seconds old.
+// refreshMeetingList reloads the list of meetings every few seconds while it is
+// on screen, if other machines can change it.
 func (a *App) refreshMeetingList() tea.Cmd {
 	const stale = 5 * time.Second
 	now := a.opts.Now()
@@ -161,8 +164,9 @@ func (a *App) refreshMeetingList() tea.Cmd {
 	return a.home.Reload()
 }
 
-// awaitRemoteEvents returns a command that waits for next, applies its result
-// and then waits again, until ctx ends.
+// awaitRemoteEvents returns a command that waits for events from other
+// machines, applies them and then waits again, until ctx ends. next is the
+// function that blocks until events arrive.
 func (a *App) awaitRemoteEvents(ctx context.Context, next func() ([]meeting.Event, error)) tea.Cmd {
 	return func() tea.Msg {
 		events, err := next()
@@ -186,8 +190,9 @@ func (a *App) applyRemoteEvents() tea.Cmd {
 	return tea.Batch(cmd, a.finishLateSave(a.resolveUncertainSaves()))
 }
 
-// applyReloadedMeeting applies the events that other machines recorded ahead of
-// s, which were found while saving it.
+// applyReloadedMeeting updates the open meeting if the save s found that other
+// machines had added events first. The outcome o holds the meeting as reloaded
+// with those events.
 func (a *App) applyReloadedMeeting(s *pendingSave, o ledger.Outcome) tea.Cmd {
 	if o.Reloaded == nil || s.IsRecordedIn(o.Reloaded) || o.Reloaded.Head().Seq <= a.ledger.M.Head().Seq {
 		return nil
@@ -206,7 +211,7 @@ func (a *App) applyReloadedMeeting(s *pendingSave, o ledger.Outcome) tea.Cmd {
 func (a *App) showRemoteChange(change func() error) tea.Cmd {
 	m, before := a.ledger.M, a.countSnapshot()
 	onCurrentItem, known := a.agenda.IsOnCurrent(m), m.Head().Seq
-	a.keyboard.rememberBindings(a.screens[a.screenIndex].Actions(a.screenContext()), a.opts.Now())
+	a.keyboard.snapshotBindings(a.screens[a.screenIndex].Actions(a.screenContext()), a.opts.Now())
 	a.showError(change())
 	if m.Head().Seq > known && (a.status.text == "" || a.status.text == a.peers.lastMessage) { // keep a local message
 		a.peers.lastMessage = history.DescribeLatest(a.screenContext())
@@ -219,9 +224,10 @@ func (a *App) showRemoteChange(change func() error) tea.Cmd {
 	return a.animation.Start(before, a.countSnapshot(), a.opts.Now())
 }
 
-// resolveUncertainSaves returns the failed save that has reached the record
-// after all, or nil if none has. All uncertain saves compete for one sequence
-// number, so it forgets them once the record reaches that number.
+// resolveUncertainSaves checks whether a save that reported an error was stored
+// after all, and returns that save or nil. All such saves tried to write the
+// same sequence number, so it forgets them once the meeting record has an event
+// with that number.
 func (a *App) resolveUncertainSaves() *pendingSave {
 	saves := a.peers.uncertainSaves
 	if len(saves) == 0 || a.ledger.M.Head().Seq < saves[0].Steps[0].Event.Seq {
@@ -234,9 +240,9 @@ func (a *App) resolveUncertainSaves() *pendingSave {
 	return nil
 }
 
-// finishLateSave completes a save that appeared to fail but has reached the
-// record. It closes the save's dialogs and drops its drafts, unless the user
-// has typed more since. It does nothing if late is nil.
+// finishLateSave completes a save that reported an error but was stored after
+// all. It closes the save's dialogs and deletes its drafts, unless the user has
+// typed more since. It does nothing if its argument is nil.
 func (a *App) finishLateSave(late *pendingSave) tea.Cmd {
 	if late == nil {
 		return nil
@@ -270,8 +276,9 @@ func (a *App) currentInput(s *pendingSave) string {
 	return input + a.ledger.Drafts[s.draftKey]
 }
 
-// trackPeerDialogs shows any notices from the peers. It also notes the last
-// event at the time each dialog opened, to detect conflicting edits later.
+// trackPeerDialogs shows any warnings about the records that are shared with
+// other machines. For each newly opened dialog it also notes the meeting's
+// latest event, to detect conflicting edits later.
 func (a *App) trackPeerDialogs() {
 	if a.opts.Peers == nil {
 		return

@@ -13,27 +13,29 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// A projector is the secretary's answer to how the audience sees the room view.
-// The last answer applies to all meetings, and each meeting asks again once.
+// A projector says how the audience sees the slides: on a second screen, on a
+// mirror of this terminal, or not at all. The secretary is asked once in each
+// meeting, and the latest answer applies to all meetings.
 type projector string
 
-// The answers, as stored under projectorSetting. Older versions wrote only "on"
-// and "off", and read any other value as "off".
+// The projector setups, as stored under projectorSetting. Older versions wrote
+// only "on" and "off", and read any other value as "off".
 const (
 	noProjector       projector = "off"
 	secondScreen      projector = "second"
 	mirroredProjector projector = "on" // the audience sees this terminal
 )
 
-// projectorSetting is the key of the setting that holds the last answer.
+// projectorSetting is the key of the setting that stores how a projector is
+// connected, if at all.
 const projectorSetting = "one-screen"
 
-// projectorIntro is the entry of introState.seen which shows that the question
-// has been answered for the open meeting.
+// projectorIntro is the entry in introState.seen that means the secretary has
+// already been asked about a projector in the open meeting.
 const projectorIntro = "projector"
 
-// loadProjector restores the last answer. If there is none, or it cannot be
-// read, there is no projector.
+// loadProjector restores the saved projector setup. If none is saved, or it
+// cannot be read, App assumes that there is no projector.
 func (a *App) loadProjector() error {
 	saved, err := a.backend.Setting(projectorSetting)
 	a.setProjector(noProjector)
@@ -43,7 +45,7 @@ func (a *App) loadProjector() error {
 	return err
 }
 
-// setProjector makes p the current answer, without saving it.
+// setProjector switches to the projector setup p, without saving it.
 func (a *App) setProjector(p projector) {
 	a.projector = p
 	a.privacy.SetSingleScreen(p == mirroredProjector)
@@ -60,8 +62,9 @@ func (a *App) hasRoomWindow() bool {
 	return inBrowser || (a.opts.RoomPublisher != nil && a.opts.RoomPublisher.Watched(a.ledger.ID))
 }
 
-// projectorActions returns the commands that change the answer. The one for a
-// second screen is always offered, because the browser may have been closed.
+// projectorActions returns the commands that switch to another projector setup.
+// The command for a second screen is offered even if that setup is in use,
+// because its browser may have been closed.
 func (a *App) projectorActions() []ui.Action {
 	choose := func(name lang.Text, p projector) ui.Action {
 		return appAction(name, func() tea.Cmd { return a.chooseProjector(p) })
@@ -76,8 +79,8 @@ func (a *App) projectorActions() []ui.Action {
 	return actions
 }
 
-// chooseProjector applies and saves the answer p. For a second screen, it also
-// opens the room view in the browser.
+// chooseProjector switches to the projector setup p and saves it. For a second
+// screen, it also opens the room view in the browser.
 func (a *App) chooseProjector(p projector) tea.Cmd {
 	a.setProjector(p)
 	if a.rehearsal == nil && !slices.Contains(a.intro.seen, projectorIntro) {
@@ -95,9 +98,9 @@ func (a *App) chooseProjector(p projector) tea.Cmd {
 	return save
 }
 
-// askAboutProjector opens the projector question if r begins the meeting and
-// the question has not been answered for it. It reports whether it asked. If
-// so, r is recorded after the answer.
+// askAboutProjector asks the secretary whether there is a projector, if the
+// request r begins the meeting and they have not been asked in this meeting. It
+// reports whether it asked. If it did, r is recorded after they answer.
 func (a *App) askAboutProjector(r ui.Record) bool {
 	_, begins := r.Body.(meeting.ItemBegun)
 	practice := a.rehearsal != nil || a.opts.Demo

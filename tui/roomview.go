@@ -22,8 +22,9 @@ import (
 // chose to show in the room view.
 const roomChoiceDraftKey = "stage"
 
-// countVisibilitySetting is the key of the setting that holds how much of the
-// last secret count the audience saw.
+// countVisibilitySetting is the key of the setting that stores how much the
+// audience may see while a secret ballot is counted. It holds the latest
+// choice.
 const countVisibilitySetting = "count-sight"
 
 // roomActions returns the actions that control the room view. They are always
@@ -38,9 +39,10 @@ func (a *App) roomActions(c *ui.Context) []ui.Action {
 	return slices.Concat(out, sceneActions(c), a.projectorActions())
 }
 
-// handleRoomKey handles F9 and F12 immediately, even over a dialog or during a
-// save. While the title slide covers this terminal, it swallows all other
-// input, including pastes. It reports whether it used msg.
+// handleRoomKey handles F9 and F12, which switch the audience's view, even
+// while a dialog is open or a save is running. While the title slide covers
+// this terminal, it discards all other input, including pastes. It reports
+// whether it consumed msg.
 func (a *App) handleRoomKey(msg tea.Msg) (done bool) {
 	if !a.inMeeting() || a.opts.Station != nil {
 		return false
@@ -64,8 +66,9 @@ func (a *App) saveSetting(key, value string) tea.Cmd {
 	return tea.Cmd(request.Try(func() error { return backend.SaveSetting(key, []byte(value)) }))
 }
 
-// showScene pins the scene that a screen requests, or unpins it if the scene is
-// zero. A forced title slide stays in front.
+// showScene makes the room view show the requested scene instead of following
+// the meeting. A zero scene makes it follow the meeting again. If the secretary
+// has forced the title slide, that slide still hides the scene.
 func (a *App) showScene(s ui.ShowScene) {
 	next := roomview.Choice{}
 	if s.Scene != (roomview.Scene{}) {
@@ -82,8 +85,9 @@ func (a *App) isConsoleCovered() bool {
 	return a.inMeeting() && a.privacy.CoversConsole(a.hasRoomWindow())
 }
 
-// isVisibleToRoom reports whether the audience is assumed to see this terminal:
-// in mirrored mode, and whenever it shows the room view.
+// isVisibleToRoom reports whether the audience is assumed to see this terminal.
+// That is the case if a projector mirrors it, and whenever it shows the room
+// view.
 func (a *App) isVisibleToRoom() bool { return a.privacy.SingleScreen || a.isConsoleCovered() }
 
 // RoomPicture returns the content of the room view, and reports whether it
@@ -160,8 +164,9 @@ func (a *App) publishViewState(v roomview.ViewState) {
 	a.sentViewState = v
 }
 
-// roomViewLabel returns the header's description of the visible scene. On
-// a single screen, it also names the pinned scene that F9 would show.
+// roomViewLabel returns the header text that says which scene the audience
+// sees. On a single screen, it also names the scene that the secretary has
+// chosen and F9 would show.
 func (a *App) roomViewLabel() string {
 	choice, format := a.privacy.PublicChoice(), text.RoomSees
 	if !a.privacy.SingleScreen && !a.hasRoomWindow() { // no other screen is known
@@ -181,8 +186,8 @@ func (a *App) roomViewLabel() string {
 	return a.t(format, name)
 }
 
-// countSnapshot returns the totals of the vote on the console, from which its
-// bars are animated.
+// countSnapshot returns the current totals of the vote on the secretary's
+// screen. The vote's bars are animated from one snapshot to the next.
 func (a *App) countSnapshot() countview.Snapshot {
 	if a.ledger.M == nil {
 		return countview.Snapshot{}

@@ -21,7 +21,8 @@ type RoomPage interface {
 	Serve(previous string) (address string, err error)
 }
 
-// roomPageSetting is the key of the setting that holds the page's last address.
+// roomPageSetting is the key of the setting that stores the last URL at which
+// the room view was served to a browser.
 const roomPageSetting = "room-page"
 
 // openSecondScreen returns a command that opens the room view in the default
@@ -46,9 +47,10 @@ func (a *App) openSecondScreen() tea.Cmd {
 	}
 }
 
-// resumeSecondScreen returns a command that serves the page again if the
-// program starts in the middle of a meeting, so that a browser which is still
-// on the projector reconnects. It returns nil if there can be no such browser.
+// resumeSecondScreen returns a command that serves the room view's web page
+// again after a restart in the middle of a meeting. A browser that is still
+// open on the projector can then reconnect. It returns nil if there can be no
+// such browser.
 func (a *App) resumeSecondScreen() tea.Cmd {
 	running := a.inMeeting() && a.ledger.M.Phase() == meeting.Running
 	if !running || a.projector != secondScreen || a.opts.RoomPage == nil {
@@ -76,8 +78,9 @@ func serveRoomPage(page RoomPage, backend Backend) (address string, err error) {
 	return address, err
 }
 
-// secondScreenReport returns the message that gives the page's address and the
-// steps that put it on the projector. logoErr may be nil.
+// secondScreenReport returns a message with the URL of the room view's web page
+// and instructions for moving the browser to the projector. logoErr is the
+// error from loading the logo, or nil.
 func secondScreenReport(c *ui.Context, address string, opened bool, logoErr error) ui.Report {
 	line := c.T(text.SecondScreenOpened, address)
 	if !opened {

@@ -20,8 +20,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// A Station is the device of one of the secretary's assistants. An App at a
-// station has only the screens for that assistant's role.
+// A Station is a device on which an assistant helps the secretary, for example
+// by counting votes. An App that runs for a station shows only the screens for
+// the assistant's role.
 type Station struct {
 	Role          string // limits what may be entered; see meeting.MayEnter
 	Name          string // the assistant's name
@@ -49,8 +50,8 @@ func (s Station) Machine() string {
 	return strings.TrimPrefix(plain+"-"+hex.EncodeToString(sum[:3]), "-")
 }
 
-// eventSource returns the value of [meeting.Event.Seat] for events entered at
-// s.
+// eventSource returns the label "role/machine" that marks the events entered on
+// this device. It is stored in [meeting.Event.Seat].
 func (s Station) eventSource() string { return s.Role + "/" + s.Machine() }
 
 // stationScreens returns the indexes of the screens for the station's role.

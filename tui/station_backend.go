@@ -6,9 +6,9 @@ import (
 	"thuky/meeting/roster"
 )
 
-// NewStationBackend returns a Backend that can only read a meeting, append
-// events from station and store that station's drafts. Nothing else in backend
-// can be reached through it.
+// NewStationBackend wraps a Backend for use on an assistant's device. The
+// result can only read a meeting, append that device's events and store that
+// device's drafts. No other operation reaches the wrapped Backend.
 func NewStationBackend(backend Backend, station Station) Backend {
 	return stationBackend{backend: backend, source: station.eventSource()}
 }

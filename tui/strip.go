@@ -14,11 +14,13 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// revealKey shows the current line of private text in the strip, or hides it
-// again. If no private text has the focus, it keeps its usual meaning.
+// revealKey is the key that shows or hides private text, such as a note, while
+// it is typed below the audience's slide. It reveals only the current line. If
+// no private text has the focus, the key keeps its usual meaning.
 const revealKey = "ctrl+r"
 
-// maxMessageRows is the most rows of the slide that the strip's message covers.
+// maxMessageRows is the maximum number of rows of the slide that a message from
+// the control strip may cover.
 const maxMessageRows = 8
 
 // stripState is the state of the control strip below the slide.
@@ -47,9 +49,9 @@ func (a *App) currentStrip(c *ui.Context) widget.Strip {
 	return screen.Page(c).Strip(c.Frame, a.t(ui.ScreenNames[a.screenIndex]))
 }
 
-// handleStripKey handles the two keys that belong to the strip: revealKey in
-// private text, and PgDn in a message of several pages. It reports whether it
-// used key.
+// handleStripKey handles the two keys of the control strip below the slide:
+// Ctrl+R reveals private text, and PgDn turns the page of a long message. It
+// reports whether it consumed the key.
 func (a *App) handleStripKey(key string) bool {
 	if !a.isConsoleCovered() {
 		return false
@@ -74,8 +76,9 @@ func (a *App) expireReveal() {
 	}
 }
 
-// drawStrip draws the control strip. footer and pageLabel belong to the slide,
-// whose own footer the strip replaces.
+// drawStrip draws the secretary's control strip below the slide. The strip
+// replaces the slide's footer, so it is given that footer and the slide's page
+// number to show.
 func (a *App) drawStrip(footer roomview.Footer, pageLabel string) drawnStrip {
 	c := a.screenContext()
 	s := a.currentStrip(c)
@@ -117,9 +120,10 @@ func (a *App) stripStatus(footer roomview.Footer, pageLabel string) string {
 		f.RenderTone(widget.Faint, footer.Time))
 }
 
-// stripKeyRow returns the strip's third row, which has the keys on the left and
-// the next step on the right. A short report takes the place of the keys. An
-// error or a long report is returned as overflow, for the strip's message.
+// stripKeyRow returns the third row of the control strip, with key hints on the
+// left and the next step on the right. A short status message replaces the
+// hints. An error or a long message does not go in the row; it is returned
+// separately, to be shown above the strip.
 func (a *App) stripKeyRow(c *ui.Context, s widget.Strip) (row string, overflow widget.Span) {
 	step, hints := a.stripOffers(c)
 	step = widget.Truncate(step, c.W*3/5)
@@ -141,9 +145,10 @@ func (a *App) stripKeyRow(c *ui.Context, s widget.Strip) (row string, overflow w
 	return widget.JoinLeftRight(left, step, c.W), overflow
 }
 
-// stripOffers is like footerOffers for the strip. step is "" if F4 does nothing
-// in the top dialog. The hints have short labels, and none names the selected
-// row, which is just above them.
+// stripOffers returns the F4 label and the key hints for the control strip
+// below the slide. The label is "" if F4 does nothing in the top dialog. The
+// hints use short labels and omit the name of the selected row, which appears
+// just above them.
 func (a *App) stripOffers(c *ui.Context) (step string, hints []keyHint) {
 	top := a.dialogs.Top()
 	if top == nil {
@@ -164,8 +169,9 @@ func (a *App) stripOffers(c *ui.Context) (step string, hints []keyHint) {
 	})
 }
 
-// stripKeyHints draws as many of hints as s allows and as fit in width cells.
-// It adds the keys of the strip itself.
+// stripKeyHints formats the key hints that fit in the given width. If s.Keys is
+// set, it shows only the hints for those keys. It adds hints for leaving the
+// room view and for revealing private text.
 func (a *App) stripKeyHints(s widget.Strip, hints []keyHint, width int) (row string) {
 	if s.Keys != nil {
 		hints = slices.DeleteFunc(hints, func(h keyHint) bool { return !slices.Contains(s.Keys, h.key) })

@@ -19,8 +19,9 @@ import (
 )
 
 // Stick compares meetings with their copies in the second backup location,
-// which is usually a USB stick. While a status needs an answer, the Backend
-// refuses to record and returns a *meeting.CopyError.
+// which is usually a USB stick. A comparison may need the user's decision, for
+// example if the copy has newer events. Until they decide, the Backend refuses
+// to record and returns a *meeting.CopyError.
 type Stick interface {
 	// Check returns the status of a meeting's copy. It is called every second.
 	Check(id string) meeting.CopyStatus
@@ -43,8 +44,9 @@ type stickWatch struct {
 	imported map[dialog.Dialog][]meeting.Step
 }
 
-// stickQuestion asks what to do about a copy. It can open while the secretary
-// types, so it accepts neither answer until there has been time to notice it.
+// stickQuestion is a dialog that asks what to do about the meeting's copy on
+// the USB stick. It can open while the secretary is typing, so it accepts no
+// answer until they have had time to notice it.
 type stickQuestion struct {
 	*dialog.Confirm
 	status       meeting.CopyStatus
@@ -54,7 +56,8 @@ type stickQuestion struct {
 	visible      func() bool
 }
 
-// Update passes a key to the question, and turns Esc into the second answer.
+// Update implements [dialog.Dialog]. Esc declines, once the dialog has been
+// visible long enough. Other keys go to the embedded confirmation.
 func (q *stickQuestion) Update(f widget.Frame, msg tea.Msg) (done bool, answer request.Request) {
 	if key, _ := msg.(tea.KeyPressMsg); key.String() == "esc" {
 		if !q.visible() {
@@ -65,13 +68,14 @@ func (q *stickQuestion) Update(f widget.Frame, msg tea.Msg) (done bool, answer r
 	return q.Confirm.Update(f, msg)
 }
 
-// Keys returns the two answers.
+// Keys returns the keys that accept and decline the question.
 func (q *stickQuestion) Keys() (next dialog.Key, all []dialog.Key) {
 	next, all = q.Confirm.Keys()
 	return next, []dialog.Key{all[0], {Name: "esc", Description: q.declineLabel}}
 }
 
-// watchedMeeting returns the ID of the meeting whose copy is watched, or "" if there is none.
+// watchedMeeting returns the ID of the meeting that is being compared with its
+// copy on the USB stick, or "" if there is none.
 func (a *App) watchedMeeting() string {
 	if a.opts.Stick == nil || !a.inMeeting() || a.rehearsal != nil {
 		return ""
@@ -79,7 +83,8 @@ func (a *App) watchedMeeting() string {
 	return a.ledger.ID
 }
 
-// syncStickWatch forgets what is known about a meeting that is no longer open.
+// syncStickWatch discards the state of the copy on the USB stick if that state
+// belongs to a meeting that is no longer open.
 func (a *App) syncStickWatch() {
 	if id := a.watchedMeeting(); id != a.stick.id {
 		a.stick = stickWatch{id: id, checks: a.stick.checks, stale: a.stick.checks}
@@ -89,7 +94,8 @@ func (a *App) syncStickWatch() {
 	}
 }
 
-// checkStick checks the copy of the open meeting in the background.
+// checkStick compares the open meeting with its copy on the USB stick, in the
+// background.
 func (a *App) checkStick() tea.Cmd {
 	a.syncStickWatch()
 	if a.stick.id == "" {
@@ -110,7 +116,9 @@ func (a *App) checkStick() tea.Cmd {
 	}
 }
 
-// applyStickStatus opens, replaces or closes the question to suit a new status.
+// applyStickStatus stores the latest result of comparing the meeting with its
+// copy on the USB stick. It opens, replaces or closes the dialog that asks the
+// user about that copy, as needed.
 func (a *App) applyStickStatus(status meeting.CopyStatus) tea.Cmd {
 	a.stick.status = status
 	if !status.State.NeedsAnswer() {
@@ -135,8 +143,9 @@ func (a *App) applyStickStatus(status meeting.CopyStatus) tea.Cmd {
 	return nil
 }
 
-// handleStickRefusal reports whether err refused s because of the copy on the
-// stick. If so, it reopens the form in which s was typed, and asks what to do.
+// handleStickRefusal reports whether the save s failed because of the meeting's
+// copy on the USB stick. If so, it reopens the form in which the change was
+// typed, and asks the user what to do.
 func (a *App) handleStickRefusal(s *pendingSave, err error) bool {
 	refusal, ok := errors.AsType[*meeting.CopyError](err)
 	if !ok || a.watchedMeeting() == "" {
@@ -149,7 +158,9 @@ func (a *App) handleStickRefusal(s *pendingSave, err error) bool {
 	return true
 }
 
-// askAboutStick opens the question for a status that needs an answer.
+// askAboutStick opens a dialog that asks the user what to do about the
+// meeting's copy on the USB stick. refused is the save that the problem
+// blocked, or nil.
 func (a *App) askAboutStick(status meeting.CopyStatus, refused *pendingSave) {
 	q := &stickQuestion{status: status, refused: refused, declineLabel: text.StickNotNow}
 	q.decline = func() tea.Cmd {
@@ -191,8 +202,9 @@ func (a *App) askAboutStick(status meeting.CopyStatus, refused *pendingSave) {
 	a.dialogs.Open(q)
 }
 
-// resolveStick carries out the answer to q. If the records have diverged,
-// useTheirs selects whether to continue with the stick's record.
+// resolveStick carries out the user's decision about the meeting's copy on the
+// USB stick, in the background. If the two records have diverged, useTheirs
+// selects whether to continue with the stick's record.
 func (a *App) resolveStick(q *stickQuestion, useTheirs bool) tea.Cmd {
 	stick, backend, id := a.opts.Stick, a.backend, a.ledger.ID
 	working := dialog.NewWorking(a.t(text.Attention), a.t(text.Saving))
@@ -212,8 +224,9 @@ func (a *App) resolveStick(q *stickQuestion, useTheirs bool) tea.Cmd {
 	}
 }
 
-// finishStickResolution shows the outcome of an answer to q. The loaded meeting
-// is the one that holds the stick's events.
+// finishStickResolution shows the outcome after the user's decision about the
+// copy on the USB stick has been carried out. loaded is the meeting that now
+// contains the stick's events.
 func (a *App) finishStickResolution(q *stickQuestion, loaded loadedMeeting, useTheirs bool) tea.Cmd {
 	if loaded.err != nil {
 		a.stick.postponed = q.status
@@ -254,9 +267,9 @@ func (a *App) finishStickResolution(q *stickQuestion, loaded loadedMeeting, useT
 	return cmd
 }
 
-// warnOfOverwrite reports whether bodies would replace something that arrived
-// from the stick while their form was open. If so, it reopens the form with a
-// warning. It warns only once for each form.
+// warnOfOverwrite reports whether saving the given events would replace a value
+// that was imported from the USB stick while their form was open. If so, it
+// reopens the form with a warning. It warns only once for each form.
 func (a *App) warnOfOverwrite(bodies []meeting.Body) bool {
 	form := a.dialogs.Answered()
 	for _, step := range a.stick.imported[form] {
@@ -270,8 +283,9 @@ func (a *App) warnOfOverwrite(bodies []meeting.Body) bool {
 	return false
 }
 
-// retryRefusedSave records the entry that was refused, if there is one. If
-// valid is false, it only reports that the entry has not been recorded.
+// retryRefusedSave retries a save that a problem with the USB stick had
+// blocked. If valid is false, it only tells the user that the change was not
+// recorded. It does nothing if s is nil.
 func (a *App) retryRefusedSave(s *pendingSave, valid bool) tea.Cmd {
 	if s == nil {
 		return nil
@@ -298,8 +312,9 @@ func (a *App) notRecordedText(s *pendingSave) string {
 	return a.t(text.StickNotRecorded)
 }
 
-// redrawWhenBehind redraws the screen just after a new event would count as
-// missing from the stick, which may be up to a second before the next tick.
+// redrawWhenBehind schedules a redraw for the moment when a new event, if still
+// not copied to the USB stick, causes a warning in the header. Waiting for the
+// regular tick could delay that warning by up to a second.
 func (a *App) redrawWhenBehind() tea.Cmd {
 	if a.opts.BackupBehindSince == nil {
 		return nil
@@ -308,8 +323,9 @@ func (a *App) redrawWhenBehind() tea.Cmd {
 	return a.sendAfter(lag, func(time.Time) tea.Msg { return request.Call(func() {}) })
 }
 
-// stickBadge returns the header's warning about the stick, or "" if there is
-// none. If inStep is false, the header must not say that all is saved.
+// stickBadge returns the header's warning about the USB stick, or "" if there
+// is none. inStep is false while the stick's copy needs the user's decision;
+// the header must not then say that everything is saved.
 func (a *App) stickBadge() (badge string, inStep bool) {
 	state := meeting.CopyClear
 	if a.stick.id == a.watchedMeeting() {

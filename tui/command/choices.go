@@ -16,9 +16,10 @@ import (
 // which the flag accepts.
 const choicesAnnotation = "one of"
 
-// setFlagChoices declares the values that a flag accepts. It adds them to the
-// flag's help and to shell completion. checkFlagChoices enforces them, except
-// for a list flag, whose values are validated by the code that uses them.
+// setFlagChoices declares the values that a flag accepts, and adds them to the
+// flag's help and to shell completion. checkFlagChoices rejects any other
+// value. The exception is a flag that takes a list, which the code that uses it
+// must validate.
 func setFlagChoices(c *cobra.Command, flag string, values []string) {
 	f, separator := c.Flag(flag), ","
 	if _, isList := f.Value.(pflag.SliceValue); !isList {

@@ -88,8 +88,9 @@ func (p *program) meetingCompletions() (completions []string) {
 	return completions
 }
 
-// completeFrom returns a completion function that offers the result of values.
-// In a comma-separated list, it completes the last element.
+// completeFrom returns a shell completion function that calls the given
+// function to get its suggestions. In a comma-separated list, it completes the
+// last element.
 func completeFrom(values func() []string) cobra.CompletionFunc {
 	return func(_ *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
 		prefix := typed[:strings.LastIndex(typed, ",")+1]

@@ -43,10 +43,12 @@ func (p *program) withDatabase(path string, do func(data.Keeper) (tui.ExitAction
 }
 
 // withUserDatabase opens the database that --db names, or else the default one,
-// and runs the callback as withDatabase does. If the language was guessed from
-// the system and the database has a Vietnamese meeting, it switches to
-// Vietnamese. For the default database it also saves that language, because
-// some commands print before they open a database.
+// and runs the callback as withDatabase does.
+//
+// If the language was only guessed from the system and the database has a
+// Vietnamese meeting, the program switches to Vietnamese. With the default
+// database it also saves that choice, because some commands print before they
+// open a database.
 func (p *program) withUserDatabase(do func(data.Keeper) (tui.ExitAction, error)) error {
 	path, err := p.databasePath()
 	if err != nil {

@@ -93,8 +93,9 @@ func (p *program) runDemoUI(keeper data.Keeper, opts tui.Options, choice demoOpt
 // one key.
 func (p *program) defaultDemoOptions() demoOptions { return demoOptions{kind: demo.Kinds(p.lang)[0]} }
 
-// prepareDemos imports the selected demo and returns opts set up to open it. If
-// no demo is selected, it imports both and sets opts up to list them.
+// prepareDemos imports the selected sample meeting and returns UI options that
+// open it. If none is selected, it imports both samples and returns options
+// that list them.
 func (d demoOptions) prepareDemos(keeper data.Keeper, opts tui.Options, l lang.Lang) (tui.Options, error) {
 	kinds := demo.Kinds(l)
 	opts.MeetingID, opts.Offered = "", nil

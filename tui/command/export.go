@@ -64,16 +64,17 @@ func (p *program) exportCommand() *cobra.Command {
 	return c
 }
 
-// lastDefaultDocument returns the name of the last type of document that export
-// writes without --paper. Those after it are written only on request.
+// lastDefaultDocument returns the name of the last document type in the list
+// that "thuky export" writes by default. Later types are written only if
+// --paper asks for them.
 func lastDefaultDocument() string {
 	kinds := paper.Kinds()
 	return kinds[slices.IndexFunc(kinds, func(k paper.Kind) bool { return k.Asked })-1].Name
 }
 
-// exportMeeting writes the documents of m to a folder in out and prints their
-// paths. It shows its progress, and names any empty documents, on standard
-// error. It returns an error if every document was empty.
+// exportMeeting writes the documents of m to a subfolder of the output folder
+// and prints their paths. On standard error, it shows its progress and names
+// any empty documents. It returns an error if every document was empty.
 func (p *program) exportMeeting(
 	office export.Office, m *meeting.Meeting, out string, documents, formats []string,
 ) error {

@@ -13,8 +13,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// helpCommand returns the command that prints the help of another command. It
-// takes root as an argument because it has not been added to root yet.
+// helpCommand returns the command that prints the help of another command. The
+// root command is passed in because the help command has no parent yet.
 func (p *program) helpCommand(root *cobra.Command) *cobra.Command {
 	return &cobra.Command{
 		Use:     p.translate(lang.Text{"help [LỆNH]", "help [COMMAND]"}),

@@ -14,12 +14,12 @@ import (
 const langEnvVar = "THUKY_LANG"
 
 // chooseLanguage returns the language of the command line. It uses the first
-// valid value among --lang, THUKY_LANG and savedLang. If there is none, it
-// returns the system's language and sets guessed.
+// valid value among --lang, THUKY_LANG and the saved preference. If there is
+// none, it returns the system's language, and guessed is true.
 //
-// Output that does not go to a terminal may be read by a program, so it ignores
-// savedLang and the system, and defaults to Vietnamese. Help and completion are
-// exempt, because only people read them.
+// Output that does not go to a terminal may be read by a program. For such
+// output, Vietnamese replaces both the saved preference and the system's
+// language. Help and completion are exempt, because only people read them.
 func chooseLanguage(
 	args []string, terminal bool, savedLang string, systemLang func() lang.Lang,
 ) (l lang.Lang, guessed bool) {

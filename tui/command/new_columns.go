@@ -9,8 +9,9 @@ import (
 	"thuky/meeting/roster"
 )
 
-// applyColumnFlags returns meanings with the assignments of the --column flags
-// added.
+// applyColumnFlags adds each --column HEADING=MEANING flag to the given mapping
+// from spreadsheet headings to meanings, and returns the result. It returns an
+// error for an unknown meaning.
 func (f newMeetingFlags) applyColumnFlags(meanings roster.Named) (roster.Named, error) {
 	for _, column := range f.columns {
 		split := max(0, strings.LastIndex(column, "=")) // the heading itself may contain "="
@@ -40,7 +41,8 @@ func (f newMeetingFlags) checkColumnsExist(r roster.Roster) error {
 	return nil
 }
 
-// columnMeaningNames returns the meanings that --column accepts.
+// columnMeaningNames returns the values that MEANING can have in --column
+// HEADING=MEANING.
 func columnMeaningNames() (names []string) {
 	for _, m := range roster.Meanings {
 		names = append(names, string(m.Meaning))
@@ -48,9 +50,9 @@ func columnMeaningNames() (names []string) {
 	return names
 }
 
-// parseColumnMeaning returns the meaning whose name, or whose label in either
-// language, is word. It ignores case and diacritics, and returns "" if none
-// matches.
+// parseColumnMeaning looks up the meaning of a spreadsheet column by its name,
+// or by its label in either language. It ignores case and diacritics, and
+// returns "" if nothing matches.
 func parseColumnMeaning(word string) roster.Meaning {
 	matches := func(s string) bool { return name.Search(s) == name.Search(word) }
 	for _, m := range roster.Meanings {

@@ -75,9 +75,10 @@ func (p *program) runRoomView(c *cobra.Command, args []string) error {
 	}))
 }
 
-// findMeetingID returns the ID of the meeting that args identifies, in the
-// first database of paths that has it. If none has it, it returns the error
-// from the first database. It returns "" if args is empty.
+// findMeetingID returns the ID of the meeting that the command-line arguments
+// identify. It tries the database at each path in turn. If none has the
+// meeting, it returns the error from the first. It returns "" if there are no
+// arguments.
 func (p *program) findMeetingID(paths, args []string) (id string, err error) {
 	if len(args) == 0 {
 		return "", nil

@@ -30,10 +30,10 @@ type sharedKeeper interface {
 	Now() time.Time
 }
 
-// runUI runs the user interface on keeper and returns what the user asked to
-// open next. It backs the database up before and afterwards. Meanwhile, it
-// serves the database to other processes and keeps the second backup location
-// up to date.
+// runUI runs the user interface on the given database and returns what the user
+// asked to open next. It backs the database up before and afterwards.
+// Meanwhile, it serves the database to other processes and keeps the second
+// backup location up to date.
 func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitAction, err error) {
 	file := keeper.File()
 	if server, err := live.Serve(file); err == nil { // the meeting can go ahead without a socket

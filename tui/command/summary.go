@@ -71,8 +71,8 @@ func (p *program) summaryCommand() *cobra.Command {
 	return c
 }
 
-// writeSummary writes rows to the XLSX or CSV file out. If out is empty, it
-// prints them as a table or as JSON.
+// writeSummary writes the award proposals to an XLSX or CSV file. out is the
+// file's path. If it is empty, the proposals are printed as a table or as JSON.
 func (p *program) writeSummary(rows []paper.Proposed, out string, asJSON bool) error {
 	d := paper.Summary(p.lang, rows)
 	table := d.Body[0].(paper.Table)

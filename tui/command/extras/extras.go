@@ -25,8 +25,8 @@ import (
 // closed. A feature that provides storage registers in data.Places instead.
 var UIHooks []func(backend data.Backend, opts *tui.Options) (cleanup func())
 
-// RoomFeed returns a feed that passes the updates from watch to a room view
-// until ctx ends.
+// RoomFeed adapts a watch on the running program to a [roomview.Feed], from
+// which a room view reads its updates. The feed stops when ctx ends.
 func RoomFeed(ctx context.Context, watch *live.Watch) roomview.Feed {
 	return func(resend bool) (roomview.FeedItem, error) {
 		if resend {

@@ -20,8 +20,9 @@ type Transition struct {
 	progress float64 // from 0 to 1
 }
 
-// barLength returns the length to draw for bar i, whose new total is votes, in
-// thousandths of a vote.
+// barLength returns the length at which to draw bar i at this moment, in
+// thousandths of a vote. The second argument is the total that the bar is
+// growing towards.
 func (t Transition) barLength(i, votes int) int {
 	if i >= len(t.from) {
 		return votes * 1000
@@ -44,8 +45,9 @@ type Animation struct {
 	started time.Time
 }
 
-// NewAnimation returns an Animation that schedules its frames with after. If
-// off is true or after is nil, nothing is animated.
+// NewAnimation returns an Animation that uses the given timer function to
+// schedule its frames. Nothing is animated if that function is nil or if off is
+// true.
 func NewAnimation(off bool, after func(time.Duration, func(time.Time) tea.Msg) tea.Cmd) Animation {
 	if off {
 		after = nil
@@ -53,10 +55,9 @@ func NewAnimation(off bool, after func(time.Duration, func(time.Time) tea.Msg) t
 	return Animation{after: after}
 }
 
-// Start begins animating from the totals before to the totals after, if they
-// differ and belong to the same vote. It returns the command for the first
-// frame, or nil if none is needed. The time now is wall-clock time, not the
-// meeting's.
+// Start begins animating between two snapshots of the totals, if they differ
+// and belong to the same vote. It returns the command for the first frame, or
+// nil if none is needed. Pass the wall-clock time, not the meeting's time.
 func (a *Animation) Start(before, after Snapshot, now time.Time) tea.Cmd {
 	a.from = nil
 	if a.after == nil || before.Round == "" || before.Round != after.Round {
@@ -87,8 +88,8 @@ func (a *Animation) Step(now time.Time) tea.Cmd {
 	return a.scheduleFrame()
 }
 
-// TransitionAt returns the state of the animation at now, and whether it has
-// finished.
+// TransitionAt returns the state of the animation at the given time, and
+// whether it has finished.
 func (a *Animation) TransitionAt(now time.Time) (t Transition, done bool) {
 	if elapsed := now.Sub(a.started); a.from != nil && elapsed < GrowthTime {
 		return Transition{from: a.from, progress: float64(elapsed) / float64(GrowthTime)}, false

@@ -15,9 +15,9 @@ func wrapNames(names []string, w int) [][]string {
 	return out
 }
 
-// fitNames wraps names to w cells, using at most the given total of lines.
-// Earlier names get the spare lines first. The rest are truncated to one line
-// each, so that they still look different.
+// fitNames wraps each name to w cells, keeping all of them within the given
+// total number of lines. Earlier names get the spare lines first. The other
+// names are cut to one line each, in a way that keeps them distinguishable.
 func fitNames(names []string, w, lines int) [][]string {
 	out := wrapNames(names, w)
 	spare := lines - len(names)
@@ -33,8 +33,8 @@ func fitNames(names []string, w, lines int) [][]string {
 
 func flatten(entries [][]string) []string { return slices.Concat(entries...) }
 
-// compactDigits draws s in big digits without their blank bottom line, so that
-// other content can follow directly.
+// compactDigits draws s in big digits, like [widget.BigDigits], but without
+// their blank bottom line, so that other content can follow directly.
 func compactDigits(s string, scale int) []string {
 	return widget.BigDigits(s, scale)[:digitHeight(scale)]
 }

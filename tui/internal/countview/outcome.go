@@ -74,9 +74,10 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 	return out
 }
 
-// VotersLine returns the number of members and of voters: the members present,
-// or those given a ballot paper. For a vote recorded in an earlier format, it
-// counts the members present when the vote opened.
+// VotersLine returns a line that says how many members there are and how many
+// vote in r. The voters are the members present, or those given a ballot paper.
+// For a vote recorded in an older format, they are the members who were present
+// when the vote opened.
 func VotersLine(f widget.Frame, r *meeting.Round) string {
 	format, voting := text.VotersLine, r.Present
 	switch {
@@ -149,8 +150,8 @@ func SettlementSentence(f widget.Frame, r *meeting.Round) string {
 	return f.T(text.Settled, SettlementDetails(f, r, r.Settlement), r.Settlement.Reason)
 }
 
-// SettlementDetails returns the method of the settlement s, its winners and its
-// witnesses.
+// SettlementDetails describes how a tie or an unfilled seat was settled: the
+// method, the winners and the witnesses.
 func SettlementDetails(f widget.Frame, r *meeting.Round, s *meeting.Settlement) string {
 	details := f.T(text.ForMethod(r.Method, text.Ways[s.Way]))
 	if len(s.Names) > 0 {

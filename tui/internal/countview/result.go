@@ -137,8 +137,9 @@ func otherVotesText(f widget.Frame, r *meeting.Round, n tally.NameResult) string
 	return f.T(format, n.Disagree, n.None) + f.T(text.ComputedVotes[n.Computed])
 }
 
-// DrawVoteInputs draws each label with a field of w cells that shows the votes
-// typed for it. It scrolls to keep the row at cursor visible.
+// DrawVoteInputs draws one row for each label, with an input box of w cells
+// that shows the votes typed so far. It scrolls to keep the cursor's row
+// visible.
 func DrawVoteInputs(f widget.Frame, labels, typed []string, w, cursor int) (lines []string) {
 	longest := 0
 	for _, l := range labels {

@@ -19,9 +19,10 @@ const (
 )
 
 // DrawTally draws the candidates in ballot paper order, each with a bar and a
-// total. The rows are as large as the frame allows, down to one line each. If a
-// line is spare, the number of votes needed appears above its marker. The entry
-// is nil unless a ballot paper is being entered.
+// total. The rows are as tall as the frame allows, and at least one line. If
+// there is a spare line, it shows the number of votes needed, above the
+// threshold marker on the bars. entry is nil unless a ballot paper is being
+// entered.
 func DrawTally(f widget.Frame, r *meeting.Round, v tally.Verdict, entry *PaperEntry, transition Transition) []string {
 	v = roomview.DisplayVerdict(r, v, false)
 	t := newTallyLayout(f, v, entry)
@@ -209,10 +210,11 @@ func (t tallyLayout) drawRow(i int, x tally.NameResult, length int) []string {
 	return out
 }
 
-// drawBar draws a bar of w cells for a length in thousandths of a vote, out of
-// fullScale votes. A marker shows the number needed, and stays visible when the
-// bar passes it. The bar is green if x passes. A thin bar is half a line high,
-// so that bars on adjacent lines do not merge.
+// drawBar draws a candidate's vote bar, w cells wide. length is in thousandths
+// of a vote, and fullScale is the number of votes that fills the bar. A marker
+// shows the votes needed, and stays visible when the bar passes it. The bar is
+// green if the candidate has enough votes. A thin bar is half a line high, so
+// that bars on adjacent lines do not merge.
 func drawBar(f widget.Frame, x tally.NameResult, length, fullScale, w int, thin bool) string {
 	if w < 4 {
 		return widget.Fit("", w)
@@ -244,8 +246,8 @@ func renderBarSegment(f widget.Frame, style theme.Style, cells string) string {
 	return style.Render(filled) + f.Theme.Rule.Render(cells[len(filled):])
 }
 
-// thresholdCell returns the index of the cell that marks needed votes in a bar
-// of w cells. It is negative if needed is 0.
+// thresholdCell returns the index of the cell that marks the number of votes
+// needed in a bar of w cells. It is negative if that number is 0.
 func thresholdCell(needed, fullScale, w int) int {
 	return (min(needed, fullScale)*w+fullScale-1)/fullScale - 1
 }

@@ -50,8 +50,8 @@ func (c *Checks) cursorPosition() (group, item int) {
 	return 0, 0
 }
 
-// selectedFix returns the request that resolves the note of the item under the
-// cursor, or nil if there is none.
+// selectedFix returns the request that fixes the problem noted for the checkbox
+// under the cursor, or nil if there is none.
 func (c *Checks) selectedFix() request.Request {
 	if g, i := c.cursorPosition(); i < len(c.groups[g].Fixes) {
 		return c.groups[g].Fixes[i]
@@ -150,8 +150,8 @@ func (g Group) checkbox(i int) string {
 	return "[ ] "
 }
 
-// remark returns the error of the last key, or else the note of the item under
-// the cursor.
+// remark returns the error that the last key press caused, if any. Otherwise it
+// returns the note for the checkbox under the cursor.
 func (c *Checks) remark(f widget.Frame) widget.Span {
 	if c.errText != (lang.Text{}) {
 		return widget.Bad.Span("! " + f.T(c.errText))

@@ -51,9 +51,9 @@ func newNameMatcher(f Field) *nameMatcher {
 	}
 }
 
-// lazySearchKeys returns a function that returns [name.Search] of each of n
-// names. The keys are computed on the first call, because a list may have
-// thousands of names and the user may never type.
+// lazySearchKeys returns a function that returns the search key, from
+// [name.Search], of each of n names. The keys are computed on the first call,
+// because a list may have thousands of names and the user may never type.
 func lazySearchKeys(n int, nameAt func(int) string) func() []string {
 	return sync.OnceValue(func() []string {
 		keys := make([]string, n)
@@ -64,8 +64,8 @@ func lazySearchKeys(n int, nameAt func(int) string) func() []string {
 	})
 }
 
-// match resolves typed, which may omit diacritics, to one known name or to a
-// list of them.
+// match looks up the typed text among the known names. The text may omit
+// diacritics, and may be a single name or a list of names.
 func (nm *nameMatcher) match(typed string) nameMatch {
 	if typed != nm.lastQuery {
 		nm.lastQuery = typed
@@ -110,8 +110,8 @@ func (nm *nameMatcher) matchOne(typed string) nameMatch {
 	return m
 }
 
-// isLowerCasePartOf reports whether typed is in lower case and consists of
-// consecutive whole words of searchKey.
+// isLowerCasePartOf reports whether the typed text is in lower case and equals
+// one or more consecutive whole words of searchKey.
 func isLowerCasePartOf(typed, searchKey string) bool {
 	return typed == strings.ToLower(typed) && strings.Contains(" "+searchKey+" ", " "+name.Search(typed)+" ")
 }
@@ -184,8 +184,9 @@ func looksLikeGivenName(s string) bool {
 	return unicode.IsUpper(first) && !strings.Contains(s, " ")
 }
 
-// suggestion returns the text that Right would complete the focused field to.
-// It returns "" if there is none or the cursor is not at the end of its line.
+// suggestion returns the completion for the focused field, which the user can
+// accept with the Right arrow key. It returns "" if there is none or the cursor
+// is not at the end of its line.
 func (fm *Form) suggestion() string {
 	in, matcher := fm.inputs[fm.focus], fm.matchers[fm.focus]
 	if in == nil || matcher == nil || fm.selected {
@@ -212,10 +213,10 @@ func (fm *Form) suggestionIsAutomatic() bool {
 	return fm.matchers[fm.focus].lastMatch.certain && fm.values()[fm.focus] != fm.fields[fm.focus].Value
 }
 
-// warnAboutName shows a warning about the changed name in the field with index
-// at, and reports whether it did. key is the key that tried to confirm the
-// field or save the form. Pressing Enter after the warning accepts the name,
-// unless the name has no letters.
+// warnAboutName shows a warning if the name typed in the field at the given
+// index looks wrong, and reports whether it did. key is the key with which the
+// user tried to leave the field or save the form. Pressing Enter after the
+// warning accepts the name, unless the name has no letters.
 func (fm *Form) warnAboutName(at int, key string) bool {
 	matcher := fm.matchers[at]
 	if matcher == nil || fm.fields[at].Hidden || fm.values()[at] == fm.fields[at].Value {
@@ -257,11 +258,11 @@ func (fm *Form) warnAboutAnyName() bool {
 	return false
 }
 
-// nameWarning returns the warning for the name typed in the field with index
-// at, or nil. It warns if the name is ambiguous, has no letters, or is a
+// nameWarning returns the warning for a name typed in the field at the given
+// index, or nil. It warns if the name is ambiguous, has no letters, or is a
 // misspelling of a known name, which then becomes the suggestion. If the field
-// has a NameWarning function, it also warns about an unknown name and passes a
-// known one to that function.
+// has a NameWarning function, an unknown name also causes a warning, and a
+// known name is checked by that function.
 func (fm *Form) nameWarning(at int, typed string) error {
 	matcher, fd := fm.matchers[at], fm.fields[at]
 	match := matcher.match(typed)
@@ -297,8 +298,8 @@ func (fm *Form) nameWarning(at int, typed string) error {
 	return &meeting.Refusal{Why: text.ErrNoMember, Details: []any{typed}}
 }
 
-// correctTypo returns the first known name of which typed is a misspelling, or
-// "" if there is none.
+// correctTypo returns the first known name that the typed text seems to be a
+// misspelling of, or "" if there is none.
 func (nm *nameMatcher) correctTypo(typed string) string {
 	query := name.Search(typed)
 	isMisspelt := func(known string) bool { return name.Slipped(known, query) }

@@ -32,9 +32,9 @@ type Confirm struct {
 	strayKey       bool // an unrelated key was pressed, so the next Enter is probably unrelated too
 }
 
-// NewConfirm returns a dialog that shows lines and asks for confirmation.
-// yesLabel describes the effect of Enter, and onYes is the result if the user
-// presses it. now is the clock for [GracePeriod].
+// NewConfirm returns a dialog that shows the given lines and asks for
+// confirmation. yesLabel describes the effect of Enter, and onYes is the result
+// if the user presses it. The now function supplies the time for [GracePeriod].
 func NewConfirm(now func() time.Time, title string, lines []string, yesLabel string, onYes request.Request) *Confirm {
 	return &Confirm{
 		title: title, lines: lines, publicLines: lines, yesLabel: yesLabel, onYes: onYes, graceStart: now(), now: now,
@@ -68,30 +68,32 @@ func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 	return false, nil
 }
 
-// ForwardOtherKeys makes any key that the dialog does not use close it and act
-// on whatever is underneath. It returns c.
+// ForwardOtherKeys changes how the dialog treats keys that it does not use:
+// such a key closes the dialog and goes to the screen or dialog underneath. It
+// returns c.
 func (c *Confirm) ForwardOtherKeys() *Confirm {
 	c.forwardKeys = true
 	return c
 }
 
-// DelayAnswer extends the initial grace period by delay and returns c. Use it
-// for a dialog that may open while the user is typing.
+// DelayAnswer lengthens the time for which the dialog ignores Enter after it
+// opens, and returns c. Use it for a dialog that may open while the user is
+// typing.
 func (c *Confirm) DelayAnswer(delay time.Duration) *Confirm {
 	c.graceStart = c.graceStart.Add(delay)
 	return c
 }
 
-// WithPreamble adds text above the question and returns c. preamble is called
-// with the number of lines that the question leaves free; any excess is cut.
+// WithPreamble adds text above the question and returns c. The given function
+// builds that text from the number of free lines. Any excess lines are cut.
 func (c *Confirm) WithPreamble(preamble func(lines int) []string) *Confirm {
 	c.preamble = preamble
 	return c
 }
 
-// WithPublicLines sets the lines that the strip shows in place of the dialog's
-// own. Use it if those contain something that the audience must not read. It
-// returns c.
+// WithPublicLines sets the text to show instead of the dialog's own while the
+// audience can see this terminal. Use it if the dialog's text is confidential.
+// It returns c.
 func (c *Confirm) WithPublicLines(lines ...string) *Confirm {
 	c.publicLines = lines
 	return c
@@ -121,8 +123,8 @@ func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
 	return widget.Box(f.WithSize(f.W, len(lines)+2), c.title, lines), nil
 }
 
-// reminder returns how to confirm if the user has pressed a key that does not
-// answer the question, and otherwise "".
+// reminder returns a line that tells the user how to confirm. It returns ""
+// unless they have pressed a key that does not answer the question.
 func (c *Confirm) reminder(f widget.Frame) string {
 	switch {
 	case c.strayKey:

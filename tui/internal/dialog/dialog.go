@@ -24,7 +24,7 @@ type Dialog interface {
 	Keys() (next Key, all []Key)
 }
 
-// A Key describes a key of a dialog for the foot of the screen.
+// A Key is a key that a dialog accepts, with its description for the footer.
 type Key struct {
 	Name        string // such as "enter" or "ctrl+s"
 	Description lang.Text

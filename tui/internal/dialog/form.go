@@ -116,9 +116,9 @@ type Form struct {
 	draftKey        string                                       // see WithDraft
 }
 
-// NewForm returns a form with the given fields. submit converts their
-// normalised values into the dialog's result. If it returns an error, the form
-// stays open and shows the text from explain.
+// NewForm returns a form with the given fields. The submit function converts
+// their normalised values into the dialog's result. If it returns an error, the
+// form stays open and shows the error as formatted by the explain function.
 //
 // The form also calls submit to probe values that the user has not submitted,
 // so submit must have no side effects.
@@ -169,8 +169,9 @@ func (fm *Form) updateVisibility() {
 	}
 }
 
-// updateDerivedValues recomputes each derived field that is neither focused nor
-// edited, and then updates which fields are shown.
+// updateDerivedValues recomputes the fields whose values are calculated from
+// other fields, except those that are focused or that the user has edited. It
+// then updates which fields are shown.
 func (fm *Form) updateDerivedValues() {
 	for i, fd := range fm.fields {
 		if fd.DeriveValue == nil || i == fm.focus || fm.values()[i] != fd.Value {
@@ -222,9 +223,10 @@ func (fm *Form) moveFocus(by int) {
 	fm.focusField(at)
 }
 
-// focusField focuses the field with index at. It selects the value of a
-// one-line field and the default text of a text area. Typing in any other text
-// area adds to its text.
+// focusField focuses the field at the given index. In a one-line field it
+// selects the value, so that typing replaces it. It does the same in a text
+// area that still has its default text. In any other text area, typing adds to
+// the text.
 func (fm *Form) focusField(at int) {
 	if in := fm.inputs[fm.focus]; in != nil {
 		in.setFocus(false)
@@ -238,9 +240,10 @@ func (fm *Form) focusField(at int) {
 	}
 }
 
-// WithDraft makes the text of the first field a draft, which the application
-// saves under key while the user types. A non-empty saved is the draft of an
-// earlier, unfinished form and is restored. It returns fm.
+// WithDraft makes the application autosave the text of the first field under
+// the given key while the user types. saved is the text autosaved from an
+// earlier, unfinished form; if it is not empty, it is restored. WithDraft
+// returns fm.
 func (fm *Form) WithDraft(key, saved string) *Form {
 	fm.draftKey = key
 	if saved != "" {
@@ -264,8 +267,8 @@ func (fm *Form) InLocale(locale meeting.Locale) *Form {
 }
 
 // ConfirmWith makes the form ask for confirmation after a successful submit.
-// confirm receives the form's result and returns the request that replaces it,
-// which usually opens a [Confirm]. It returns fm.
+// The given function receives the form's result and returns the request to use
+// instead, which usually opens a [Confirm]. ConfirmWith returns fm.
 func (fm *Form) ConfirmWith(confirm func(result request.Request) request.Request) *Form {
 	fm.confirm = confirm
 	return fm
@@ -279,9 +282,10 @@ func (fm *Form) AcceptUnchanged(accept bool) *Form {
 	return fm
 }
 
-// WithAlternative makes key close the form with the result alternative, which
-// offers another way to enter the same data. If the form has changes that no
-// draft preserves, the key has its usual effect instead. It returns fm.
+// WithAlternative adds a shortcut that switches to another way of entering the
+// same data. Pressing the key closes the form, with the given request as its
+// result. If that would lose changes that are not autosaved, the key has its
+// usual effect instead. WithAlternative returns fm.
 func (fm *Form) WithAlternative(key string, alternative request.Request) *Form {
 	if fm.alternatives == nil {
 		fm.alternatives = map[string]request.Request{}
@@ -395,10 +399,10 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	return false, nil
 }
 
-// moveToVoteBox moves the cursor to the end of the next or previous number in
-// an inline field whose three vote counts are drawn as separate boxes. Moving
-// forward from an empty first box fills it with "*", which stands for all
-// remaining votes.
+// moveToVoteBox moves the cursor to the next or previous number while the votes
+// of a show of hands are typed. The three counts are one text field, but are
+// drawn as separate boxes. Moving forward from an empty first box fills it with
+// "*", which means all remaining votes.
 func (fm *Form) moveToVoteBox(forward bool) {
 	state := fm.inputs[0].state()
 	numbers := append(strings.Fields(state.value), "")
@@ -464,9 +468,10 @@ func (fm *Form) editField(msg tea.Msg) {
 	}
 }
 
-// prepareRowPaste returns paste with its non-empty lines converted by the
-// focused field's FormatRows. To make way for the rows, it clears an unchanged
-// field or else moves the cursor to an empty line.
+// prepareRowPaste converts the non-empty lines of pasted text with the focused
+// field's FormatRows, and returns them as a paste message. To make way for the
+// rows, it clears the field if it is unchanged, and otherwise moves the cursor
+// to an empty line.
 func (fm *Form) prepareRowPaste(paste string) tea.PasteMsg {
 	fd, in := fm.fields[fm.focus], fm.inputs[fm.focus]
 	var rows []string
@@ -505,8 +510,8 @@ func insertsText(msg tea.Msg) bool {
 	return false
 }
 
-// undoOrRedo undoes or redoes one change in the focused field, whose input is
-// in.
+// undoOrRedo undoes or redoes one change in the given input, which belongs to
+// the focused field.
 func (fm *Form) undoOrRedo(in input, redo bool) {
 	step := fm.histories[fm.focus].undoFrom
 	if redo {
@@ -517,9 +522,9 @@ func (fm *Form) undoOrRedo(in input, redo bool) {
 	}
 }
 
-// Keys implements [Dialog]. The next-step key saves the form. It skips the form
-// instead if the form is unchanged, cannot be saved that way and is not
-// required.
+// Keys implements [Dialog]. The next-step key, F4, normally saves the form. It
+// skips the form instead if the form is optional, the user has changed nothing,
+// and the initial values cannot be saved.
 func (fm *Form) Keys() (next Key, all []Key) {
 	next, enter := Key{"ctrl+s", text.KeySave}, Key{"enter", text.KeyField}
 	switch {
@@ -541,7 +546,8 @@ func (fm *Form) Keys() (next Key, all []Key) {
 	return next, all
 }
 
-// Required stops the next-step key from skipping the form. It returns fm.
+// Required marks the form as mandatory, so that the next-step key, F4, cannot
+// skip it. It returns fm.
 func (fm *Form) Required() *Form {
 	fm.required = true
 	return fm
@@ -556,8 +562,9 @@ type InlineState struct {
 	Remarks      []widget.Span // the hint, interpretation, warning or error to show
 }
 
-// Inline makes the form appear in the body of the screen instead of in a box.
-// page builds that body. It returns fm.
+// Inline makes the form appear as part of the screen instead of in a box. The
+// given function builds the screen's content from the form's current input.
+// Inline returns fm.
 func (fm *Form) Inline(page func(InlineState) widget.Page) *Form {
 	fm.inline = page
 	return fm
@@ -606,7 +613,8 @@ func (fm *Form) checkFields() error {
 	return nil
 }
 
-// trySubmit validates and submits the form. It returns the results for Update.
+// trySubmit validates and submits the form. Like Update, it returns whether the
+// dialog should close and the request to carry out.
 func (fm *Form) trySubmit() (bool, request.Request) {
 	if fm.warnAboutAnyName() {
 		return false, nil

@@ -67,9 +67,9 @@ func (fm *Form) describeError(err error) formError {
 }
 
 // guessErrorField returns the index of the field that caused err, or -1 if it
-// cannot tell. It first looks for a field whose value err quotes. If err is
-// about a missing value, it fills each empty field in turn and submits again to
-// see which one removes or changes the error.
+// cannot tell. It first looks for a field whose value is quoted in the error.
+// If the error is about a missing value, it fills each empty field in turn and
+// submits again, to see which field removes or changes the error.
 func (fm *Form) guessErrorField(err error) int {
 	values := fm.values()
 	refusal, _ := errors.AsType[*meeting.Refusal](err)

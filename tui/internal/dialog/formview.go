@@ -26,8 +26,9 @@ func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
 	return p.draw(f)
 }
 
-// selectionNotice returns a line that warns that typing replaces the value, or
-// "" if it does not. The highlight alone may not be visible.
+// selectionNotice returns a warning that typing will replace the focused
+// field's value, or "" if it will not. The warning is needed because the
+// highlight on the value may not be visible.
 func (fm *Form) selectionNotice(f widget.Frame) string {
 	if !fm.typingReplacesValue() {
 		return ""
@@ -164,7 +165,8 @@ func truncateMiddle(s string, w int) string {
 }
 
 // padWithDots fills the rest of a field's line with dots, as on a printed form,
-// to show where the user can type. It leaves a choice unchanged.
+// to show where the user can type. The line of a multiple-choice field is
+// returned unchanged.
 func padWithDots(f widget.Frame, line string) string {
 	text := strings.TrimRight(ansi.Strip(line), " ")
 	if strings.HasSuffix(text, " ▸") {

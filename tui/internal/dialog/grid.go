@@ -202,9 +202,10 @@ func (g *Grid) startEdit(value string) {
 	g.editor.setFocus(true)
 }
 
-// handleEditKey passes key to the cell editor, whose cursor stays at the end of
-// the value. A key that leaves the cell or saves the grid commits a valid
-// value. done is then true, and the caller must still act on the key.
+// handleEditKey passes a key press to the cell editor, whose cursor stays at
+// the end of the value. If the key leaves the cell or saves the grid, and the
+// value is valid, it stores the value and returns true. The caller must then
+// still perform the move or the save.
 func (g *Grid) handleEditKey(key tea.KeyPressMsg) (done bool) {
 	switch key.String() {
 	case "esc":
@@ -243,8 +244,9 @@ func (g *Grid) setCells(values map[[2]int]string) {
 	}
 }
 
-// restoreFrom pops the cells from one of the undo and redo stacks and pushes
-// the current cells onto the other. It does nothing if from is empty.
+// restoreFrom performs one undo or redo. It pushes the current cells onto the
+// destination stack and replaces them with the top of the source stack. It does
+// nothing if the source stack is empty.
 func (g *Grid) restoreFrom(from, to *[][][]string) {
 	n := len(*from)
 	if n == 0 {

@@ -57,8 +57,8 @@ func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
 	return widget.Box(f.WithSize(f.W, len(lines)+len(footer)+2), g.title, append(lines, footer...)), cursor
 }
 
-// drawRow draws row i with its name, the columns from left up to but excluding
-// right, and optionally its sum.
+// drawRow draws row i of the grid: its name, its visible cells and optionally
+// its sum. The visible columns are the half-open range [left, right).
 func (g *Grid) drawRow(f widget.Frame, i int, name string, left, right int, showSum bool) string {
 	mark, style := "  ", f.Theme.Text
 	if i == g.row {

@@ -43,8 +43,8 @@ func newLineInput(value string) *lineInput {
 	return &lineInput{m}
 }
 
-// restoreOnPanic, when deferred, restores in to before if an edit panics. It
-// then continues the panic.
+// restoreOnPanic resets an input to its earlier state if an edit panics, and
+// then panics again. It must be deferred.
 func restoreOnPanic(in input, before inputState) {
 	if cause := recover(); cause != nil {
 		in.restore(before)
@@ -103,8 +103,8 @@ func (in *lineInput) restore(m inputState) {
 	in.m.SetCursor(m.col)
 }
 
-// maxAutoHeight is the height to which a smaller text area grows with its text,
-// so that its first line stays visible.
+// maxAutoHeight is the maximum number of lines to which a text area grows
+// automatically as text is typed. Growing keeps the first line visible.
 const maxAutoHeight = 6
 
 // areaInput is an input of several lines with word wrap.

@@ -16,14 +16,15 @@ const (
 	grownHeight = 5
 )
 
-// canGrow reports whether fd has one line, but accepts more.
+// canGrow reports whether fd starts as a one-line field but becomes a text area
+// if the user adds a line.
 func (fd Field) canGrow() bool { return fd.Markup && fd.Lines <= 1 }
 
-// prepareMarkup returns msg as the focused field, which has Markup, should
-// receive it. If msg breaks the line, it first makes the field a text area.
+// prepareMarkup adapts a key press or paste for a focused field that accepts
+// lists and tables, and returns the message to pass to that field. If the
+// message adds a line, it first turns the field into a text area.
 //
-// Enter breaks the line after a colon at the end of the text, because a list
-// must follow.
+// Enter adds a line if the text ends with a colon, because a list must follow.
 func (fm *Form) prepareMarkup(msg tea.Msg) tea.Msg {
 	state := fm.inputs[fm.focus].state()
 	switch msg := msg.(type) {

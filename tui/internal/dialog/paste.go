@@ -55,8 +55,8 @@ func pasteForText(s string) string {
 	return collapseSpace(leading) + name.NormalizeText(core) + collapseSpace(trailing)
 }
 
-// pasteForLine is pasteForText for a field of one line. Line breaks become
-// spaces.
+// pasteForLine normalises pasted text for a one-line field. It is like
+// pasteForText, but turns line breaks into spaces.
 func pasteForLine(s string) string {
 	return pasteForText(strings.ReplaceAll(cleanPaste(s), "\n", " "))
 }
@@ -125,8 +125,9 @@ func exceedsLine(paste string) bool {
 	return strings.Contains(paste, "\n") || utf8.RuneCountInString(paste) > maxChars
 }
 
-// repairInput repairs look-alike letters in a key or a paste for d if the
-// meeting is in Vietnamese. The user therefore sees the repair before saving.
+// repairInput replaces letters that only look like Vietnamese ones in a key
+// press or paste for the dialog d. It does so only in a Vietnamese meeting.
+// Repairing them on input lets the user see the result before saving.
 func repairInput(f widget.Frame, d Dialog, msg tea.Msg) tea.Msg {
 	locale := f.Locale
 	if form, ok := d.(*Form); ok && form.locale != nil {
@@ -151,8 +152,9 @@ func hasRowsOrCells(paste string) bool {
 	return strings.ContainsAny(strings.TrimSpace(cleanPaste(paste)), "\n\t|")
 }
 
-// PasteRows pastes content as rows into the focused field, even if it is one
-// line. It returns an error, and changes nothing, if content is too large.
+// PasteRows pastes text into the focused field as table rows, even if the text
+// is a single line. It returns an error, and changes nothing, if the text is
+// too large.
 func (fm *Form) PasteRows(content string) error {
 	if err := fm.checkPaste(content); err != nil {
 		return err

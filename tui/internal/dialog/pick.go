@@ -71,23 +71,24 @@ func (p *Pick) WarnIfNotMember() *Pick {
 	return p
 }
 
-// WithQuery starts the filter with query, such as a letter typed before the
-// dialog opened. It returns p.
+// WithQuery sets the initial filter text, such as a letter that was typed
+// before the dialog opened. It returns p.
 func (p *Pick) WithQuery(query string) *Pick {
 	p.filter.setValue(query)
 	p.applyFilter()
 	return p
 }
 
-// WithNoMatchRemark makes the dialog show remark while no option matches. It
-// returns p.
+// WithNoMatchRemark sets the text that the dialog shows while no option matches
+// the filter. It returns p.
 func (p *Pick) WithNoMatchRemark(remark string) *Pick {
 	p.noMatchRemark = remark
 	return p
 }
 
-// Reopened declares that the dialog opens by itself, to take a further name.
-// Enter then chooses nothing until the user types or moves. It returns p.
+// Reopened marks the picker as one that opened again automatically, so that the
+// user can enter another name. Enter then chooses nothing until the user types
+// or moves the cursor. It returns p.
 func (p *Pick) Reopened() *Pick {
 	p.reopened = true
 	return p
@@ -167,8 +168,8 @@ func (p *Pick) offerTypedText(typed, query string) {
 }
 
 // sortMatches sorts the listed options into four groups, keeping the order
-// within each: exact matches, ordinary matches, matches with other diacritics
-// than those typed, and demoted options.
+// within each: exact matches, ordinary matches, matches whose diacritics differ
+// from those typed, and options that are marked to be listed last.
 func (p *Pick) sortMatches() {
 	typed := p.filter.value()
 	query, matchesDiacritics, groups := name.Search(typed), name.Marked(typed), make(map[int]int, len(p.shown))
@@ -187,9 +188,9 @@ func (p *Pick) sortMatches() {
 	slices.SortStableFunc(p.shown, func(a, b int) int { return groups[a] - groups[b] })
 }
 
-// isNamedBy reports whether query, a result of [name.Search], spells out at
-// least half of the option's name. The name is the label up to any colon; the
-// rest is only its subject.
+// isNamedBy reports whether the search text matches at least half of the
+// option's name. The name is the part of the label before any colon. query must
+// be a result of [name.Search].
 func (o Option) isNamedBy(query string) bool {
 	label, _, _ := strings.Cut(o.Label, ": ")
 	label = name.Search(label)
@@ -199,8 +200,8 @@ func (o Option) isNamedBy(query string) bool {
 // searchText returns the label and keywords that the filter matches against.
 func (o Option) searchText() string { return o.Label + " " + o.Keywords }
 
-// Private marks the whole list as unsuitable for the audience, so that the strip
-// shows none of it. It returns p.
+// Private marks the whole list as confidential, so that none of it appears
+// below the slide while the audience can see this terminal. It returns p.
 func (p *Pick) Private() *Pick {
 	p.private = true
 	return p
@@ -251,9 +252,9 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	return false, nil
 }
 
-// filterStrayKey reports whether to ignore key because the dialog has reopened
-// by itself and is untouched. Enter is then one press too many, and + asks for
-// the dialog that is open already.
+// filterStrayKey reports whether to ignore a key in a picker that reopened
+// automatically and has not been used since. Enter is ignored as one press too
+// many, and + because it would only open the same picker.
 func (p *Pick) filterStrayKey(f widget.Frame, key string) bool {
 	switch {
 	case !p.reopened || p.moved || p.filter.value() != "":
@@ -268,9 +269,9 @@ func (p *Pick) filterStrayKey(f widget.Frame, key string) bool {
 	return true
 }
 
-// warning returns the warning to show before Enter accepts a probable
-// misspelling, a name that is not a member's, or a demoted option. It returns
-// "" if none applies.
+// warning returns the warning to show before Enter accepts a doubtful choice: a
+// probable misspelling, a name that is not a member's, or an option that is
+// marked to be listed last. It returns "" for any other choice.
 func (p *Pick) warning(f widget.Frame) string {
 	switch typed := p.filter.value(); {
 	case len(p.options) > p.optionCount && p.cursor == 0:
@@ -289,8 +290,9 @@ func (p *Pick) moveCursor(by int) {
 	p.cursor, p.moved = min(max(0, p.cursor+by), max(0, len(p.shown)-1)), true
 }
 
-// chooseSelected returns the results of Update for the option under the cursor,
-// or for the filter text if no option matches.
+// chooseSelected chooses the option under the cursor, or the typed text if no
+// option matches. Like Update, it returns whether the dialog should close and
+// the request to carry out.
 func (p *Pick) chooseSelected() (bool, request.Request) {
 	if len(p.shown) == 0 {
 		if typed := p.filter.value(); p.freeText != nil && typed != "" {
@@ -313,10 +315,11 @@ func (o Option) tableRow(w int) widget.Row {
 	return widget.Row{Cells: []string{widget.JoinLeftRight(o.Label, detail, w)}, Dim: o.DisabledReason != ""}
 }
 
-// Keys implements [Dialog]. The next-step key chooses only after the user has
-// typed or moved the cursor and if no warning applies, because the first row is
-// not a deliberate choice. In an untouched list of members, it continues
-// without choosing one.
+// Keys implements [Dialog]. The next-step key, F4, chooses an option only if
+// the user has typed or moved the cursor and no warning applies. The cursor
+// starts on the first row, so that row alone is not a deliberate choice. In a
+// list of members that the user has not touched, F4 continues without choosing
+// anyone.
 func (p *Pick) Keys() (next Key, all []Key) {
 	choose := Key{"enter", text.KeyChoose}
 	switch interacted := p.filter.value() != "" || p.moved; {
@@ -361,8 +364,9 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	return widget.Box(f, p.title, lines), cursor
 }
 
-// remark returns the error of the last key, or else a note on the option under
-// the cursor or on the lack of matches.
+// remark returns the error that the last key press caused, if any. Otherwise it
+// returns a note about the option under the cursor, or says that nothing
+// matches.
 func (p *Pick) remark(f widget.Frame) widget.Span {
 	switch {
 	case p.errText != "":

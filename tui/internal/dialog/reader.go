@@ -29,7 +29,8 @@ type Page struct {
 	Build func(widget.Frame) []string
 }
 
-// NewReader returns a reader with one page, whose lines come from build.
+// NewReader returns a reader with one page. The given function builds the
+// page's lines for the available size.
 func NewReader(title string, build func(widget.Frame) []string) *Reader {
 	return &Reader{pages: []Page{{title, build}}}
 }
@@ -40,8 +41,9 @@ func (r *Reader) AddPages(pages ...Page) *Reader {
 	return r
 }
 
-// NewMessage returns a reader that shows message with word wrap. Unlike other
-// readers, it also appears in the strip, where the audience can read it.
+// NewMessage returns a reader that shows a message with word wrap. Unlike other
+// readers, it also appears below the slide in the room view, where the audience
+// can read it.
 func NewMessage(title, message string) *Reader {
 	r := NewReader(title, func(f widget.Frame) []string {
 		return widget.StyleLines(f.Theme.Text, widget.Wrap(message, f.W))
@@ -125,8 +127,9 @@ func (r *Reader) View(f widget.Frame) (string, *tea.Cursor) {
 	return widget.Box(f.WithSize(f.W, len(shown)+2), title, shown), nil
 }
 
-// Keys implements [Dialog]. The first of several pages also offers Left, which
-// leads to the last page: troubleshooting, which is needed in a hurry.
+// Keys implements [Dialog]. On the first of several pages it also lists the
+// Left arrow, which wraps round to the last page. In the help, that page is
+// troubleshooting, which people need in a hurry.
 func (r *Reader) Keys() (next Key, all []Key) {
 	next = Key{"enter", text.KeyClose}
 	all = []Key{next, CloseKey}

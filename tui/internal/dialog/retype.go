@@ -22,9 +22,10 @@ type Retype struct {
 	mismatched   bool // Enter was just pressed with a wrong name
 }
 
-// NewRetype returns a dialog that shows lines and prompt and waits for a name.
-// If matches accepts the name, the result is onYes; otherwise the dialog shows
-// mismatchText. yesLabel describes the effect of Enter.
+// NewRetype returns a dialog that shows some text and a prompt, and waits for
+// the user to type a name. The matches function checks the name. If it is
+// right, the dialog's result is onYes; otherwise the dialog shows mismatchText.
+// yesLabel describes the effect of Enter.
 func NewRetype(
 	title string, lines []string, prompt, yesLabel string,
 	matches func(string) bool, mismatchText string, onYes request.Request,

@@ -78,10 +78,10 @@ func (s *Stack) Close(d Dialog) {
 // Clear closes all dialogs.
 func (s *Stack) Clear() { *s = Stack{answered: s.answered} }
 
-// Dispatch sends msg to the top dialog and passes its answer, which may be nil,
-// to handle. If the dialog closes, [Stack.Answered] returns it while handle
-// runs, and cancelled is true if it closed without an answer. The stack must
-// not be empty.
+// Dispatch sends msg to the top dialog and calls the callback with the dialog's
+// answer, which may be nil. If the dialog has closed, [Stack.Answered] returns
+// it during the callback. cancelled is true if it closed without an answer. The
+// stack must not be empty.
 func (s *Stack) Dispatch(
 	f widget.Frame, msg tea.Msg, handle func(answer request.Request, cancelled bool) tea.Cmd,
 ) tea.Cmd {
@@ -110,8 +110,8 @@ func (s *Stack) Dispatch(
 	return s.WithAnswered(top, func() tea.Cmd { return handle(answer, cancelled) })
 }
 
-// WithAnswered calls do and returns its result. During the call,
-// [Stack.Answered] returns d.
+// WithAnswered runs the callback and returns its result. While the callback
+// runs, [Stack.Answered] returns d.
 func (s *Stack) WithAnswered(d Dialog, do func() tea.Cmd) tea.Cmd {
 	s.answered = d
 	defer func() { s.answered = nil }()
@@ -137,8 +137,9 @@ func (s *Stack) TakeCancelledDraftKey() (key string) {
 	return key
 }
 
-// translateNextKey replaces a press of the next-step key with the key that it
-// stands for in d. It returns any other message unchanged.
+// translateNextKey replaces a press of the next-step key, F4, with the
+// equivalent key of the dialog d, such as Ctrl+S. It returns any other message
+// unchanged.
 func translateNextKey(d Dialog, msg tea.Msg) tea.Msg {
 	if key, ok := msg.(tea.KeyPressMsg); ok && (key.String() == "f4" || key.String() == "ctrl+b") {
 		if next, _ := d.Keys(); next.Name != "" {

@@ -9,15 +9,17 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// A StripDialog is a [Dialog] that can be used in the control strip of the room
-// view, where the audience reads it.
+// A StripDialog is a [Dialog] that also has a compact form for the control
+// strip, the three rows below the audience's slide. The audience can read that
+// form.
 type StripDialog interface {
 	// Strip returns the content of the strip, for rows of f.W cells.
 	Strip(f widget.Frame) widget.Strip
 }
 
-// Strip returns the content of the control strip for d. Unless d is a
-// [StripDialog], the user must leave the room view to see it.
+// Strip returns the compact form of d for the three rows below the audience's
+// slide. If d is not a [StripDialog], the result only tells the user to leave
+// the room view to see d.
 func Strip(d Dialog, f widget.Frame) widget.Strip {
 	if d, ok := d.(StripDialog); ok {
 		return d.Strip(f)
@@ -25,20 +27,21 @@ func Strip(d Dialog, f widget.Frame) widget.Strip {
 	return documentStrip(f)
 }
 
-// documentStrip returns the strip of a dialog that the audience must not see.
-// Even its title is left out.
+// documentStrip returns the placeholder that appears below the slide for a
+// dialog that the audience must not see. It omits even the dialog's title.
 func documentStrip(f widget.Frame) widget.Strip {
 	return widget.DocumentStrip(f, f.T(text.StripDocument))
 }
 
-// stripInput returns in as the input of a strip.
+// stripInput converts a field's text and cursor position to a labelled
+// [widget.StripInput].
 func stripInput(label string, in input) *widget.StripInput {
 	state := in.state()
 	return &widget.StripInput{Label: label, Text: state.value, Row: state.row, Col: state.col}
 }
 
-// addRemark puts remark at the end of the second row of s. If it does not fit
-// there, it becomes part of the message.
+// addRemark appends a short note to the second row of the strip s. If the note
+// does not fit there, it is added to the message above the strip.
 func addRemark(f widget.Frame, s *widget.Strip, remark widget.Span) {
 	if widget.Width(widget.JoinCells(s.Line, remark.Text)) > s.LineWidth(f) {
 		s.Message = append(s.Message, remark)
@@ -47,7 +50,8 @@ func addRemark(f widget.Frame, s *widget.Strip, remark widget.Span) {
 	s.Line = widget.JoinCells(s.Line, f.RenderTone(remark.Tone, remark.Text))
 }
 
-// Strip shows the focused field and any error.
+// Strip implements [StripDialog]. It returns a three-row version of the form,
+// with only the focused field and any error.
 func (fm *Form) Strip(f widget.Frame) widget.Strip {
 	s := widget.Strip{Title: fm.title, Position: fm.position()}
 	if fm.subject != "" {
@@ -74,7 +78,8 @@ func (fm *Form) Strip(f widget.Frame) widget.Strip {
 	return s
 }
 
-// position returns the number of the focused field among the visible ones.
+// position returns a label with the number of the focused field and the number
+// of visible fields. It returns "" if only one field is visible.
 func (fm *Form) position() string {
 	countVisible := func(fields []Field) int {
 		return len(slices.DeleteFunc(slices.Clone(fields), func(fd Field) bool { return fd.Hidden }))
@@ -82,9 +87,10 @@ func (fm *Form) position() string {
 	return widget.FormatPosition(countVisible(fm.fields[:fm.focus]), countVisible(fm.fields))
 }
 
-// addInputRemark adds a suggested name or the interpretation of the focused
-// value to s, unless that would reveal private text. Otherwise it adds the
-// field's hint until the user starts to type.
+// addInputRemark adds a note about the focused field to the strip s. The note
+// is a suggested name or how the typed value is understood, unless that would
+// reveal private text. Otherwise it is the field's hint, until the user starts
+// to type.
 func (fm *Form) addInputRemark(f widget.Frame, s *widget.Strip) {
 	field := fm.fields[fm.focus]
 	switch {
@@ -140,9 +146,10 @@ func withoutQuotations(message string) string {
 	return out.String()
 }
 
-// Strip shows the filter, the selected match, and as many other matches as fit.
-// A list of members shows no name until the user types or moves, because the
-// audience would take the first name for a suggestion.
+// Strip implements [StripDialog]. It returns a three-row version of the picker,
+// with the filter, the selected match and as many other matches as fit. A list
+// of members shows no name until the user types or moves, because the audience
+// would take the first name for a suggestion.
 func (p *Pick) Strip(f widget.Frame) widget.Strip {
 	if p.private {
 		return documentStrip(f)
@@ -162,9 +169,10 @@ func (p *Pick) Strip(f widget.Frame) widget.Strip {
 	return s
 }
 
-// addMatches adds the selected option to s, then those after it, and then those
-// before it, each marked with an arrow. If the selected option does not fit, the
-// message repeats it in full.
+// addMatches lists the matching options in the strip s. The selected option
+// comes first, then the options after it, and then the options before it, which
+// are marked with ↑. If the selected option does not fit, it is repeated in
+// full in the strip's message.
 func (p *Pick) addMatches(f widget.Frame, s *widget.Strip) {
 	if len(p.shown) == 0 {
 		return
@@ -191,8 +199,9 @@ func (p *Pick) addMatches(f widget.Frame, s *widget.Strip) {
 	}
 }
 
-// Strip shows the question, with its explanation as the message. It leaves out
-// the preamble.
+// Strip implements [StripDialog]. It returns a three-row version of the
+// question, with the explanation as a message above it. Text added by
+// [Confirm.WithPreamble] is left out.
 func (c *Confirm) Strip(f widget.Frame) widget.Strip {
 	s := widget.Strip{Title: c.title, TitleIsQuestion: true}
 	for _, line := range c.publicLines {
@@ -206,7 +215,8 @@ func (c *Confirm) Strip(f widget.Frame) widget.Strip {
 	return s
 }
 
-// Strip shows the checkbox under the cursor and its note.
+// Strip implements [StripDialog]. It returns a three-row version of the dialog,
+// with only the checkbox under the cursor and its note.
 func (c *Checks) Strip(f widget.Frame) widget.Strip {
 	s := widget.Strip{Title: c.title, Position: widget.FormatPosition(c.cursor, c.itemCount())}
 	if c.itemCount() == 0 {
@@ -219,7 +229,8 @@ func (c *Checks) Strip(f widget.Frame) widget.Strip {
 	return s
 }
 
-// Strip shows the cell under the cursor, and the sum of its row.
+// Strip implements [StripDialog]. It returns a three-row version of the grid,
+// with only the cell under the cursor and the sum of its row.
 func (g *Grid) Strip(f widget.Frame) widget.Strip {
 	column, value := g.spec.Cols[g.col].Name, g.cells[g.row][g.col]
 	s := widget.Strip{
@@ -242,8 +253,9 @@ func (g *Grid) Strip(f widget.Frame) widget.Strip {
 	return s
 }
 
-// Strip shows the text of a reader from [NewMessage]. Any other reader is a
-// document.
+// Strip implements [StripDialog]. For a reader from [NewMessage], the result
+// contains the message. For any other reader it is a placeholder, because the
+// audience must not see the text.
 func (r *Reader) Strip(f widget.Frame) widget.Strip {
 	if r.message == "" {
 		return documentStrip(f)
@@ -256,7 +268,8 @@ func (r *Reader) Strip(f widget.Frame) widget.Strip {
 	}
 }
 
-// Strip shows the notice.
+// Strip implements [StripDialog]. It returns the dialog's title and its message
+// about the running operation, for the three rows below the audience's slide.
 func (w *Working) Strip(f widget.Frame) widget.Strip {
 	return widget.Strip{Title: w.title, Line: f.RenderTone(widget.Warning, w.message)}
 }

@@ -43,7 +43,8 @@ const (
 // maxUndoSteps limits the undo history of a field or a grid.
 const maxUndoSteps = 200
 
-// record notes that msg has changed the field, whose previous state was before.
+// record adds the field's previous state to the undo history after the key
+// press or paste msg has changed the field.
 func (h *undoHistory) record(before inputState, msg tea.Msg) {
 	kind, startsWord := otherEdit, false
 	if key, ok := msg.(tea.KeyPressMsg); ok {
@@ -61,20 +62,21 @@ func (h *undoHistory) record(before inputState, msg tea.Msg) {
 	h.lastEdit, h.redo = kind, nil
 }
 
-// undoFrom returns the state before the last change and saves current for redo.
-// It reports false if there is nothing to undo.
+// undoFrom returns the state before the last change, and saves the current
+// state for redo. It reports false if there is nothing to undo.
 func (h *undoHistory) undoFrom(current inputState) (inputState, bool) {
 	return h.restoreFrom(&h.undo, &h.redo, current)
 }
 
-// redoFrom returns the state that was last undone and saves current for undo.
-// It reports false if there is nothing to redo.
+// redoFrom returns the state that was last undone, and saves the current state
+// for undo. It reports false if there is nothing to redo.
 func (h *undoHistory) redoFrom(current inputState) (inputState, bool) {
 	return h.restoreFrom(&h.redo, &h.undo, current)
 }
 
-// restoreFrom pops a state from one of the undo and redo stacks and pushes
-// current onto the other.
+// restoreFrom performs one undo or redo. It pops and returns the top of the
+// source stack, and pushes the current state onto the destination stack. It
+// reports false if the source stack is empty.
 func (h *undoHistory) restoreFrom(from, to *[]inputState, current inputState) (inputState, bool) {
 	n := len(*from)
 	if n == 0 {

@@ -75,8 +75,8 @@ func (l *Ledger) Prepare(r Request) (*Write, error) {
 	return w, nil
 }
 
-// Retry marks w as in progress again. Call it before running a Write that
-// failed to save a second time; it does not run w itself.
+// Retry marks w as in progress again. If a Write has failed, call Retry before
+// running it again. Retry does not run w itself.
 func (l *Ledger) Retry(w *Write) { l.writing = w.Steps != nil }
 
 // PrepareDraft returns a Write that saves a draft. An empty value deletes the

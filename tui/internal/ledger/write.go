@@ -48,8 +48,9 @@ func (e *ConflictError) Unwrap() error { return e.Err }
 var ErrRepeated = errors.New("it stands in the record already")
 
 // An OverwriteError reports that a request would replace a value that another
-// machine set while the request was being typed. By is that machine's event. To
-// overwrite it anyway, send the request again with a current KnownSeq.
+// machine set while the user was typing. The By field is that machine's event.
+// To overwrite the value anyway, send the request again with a current
+// KnownSeq.
 type OverwriteError struct{ By meeting.Event }
 
 func (e *OverwriteError) Error() string {
@@ -183,8 +184,8 @@ func (w *Write) SameEvents(other *Write) bool {
 	})
 }
 
-// Repeats reports whether w is a second attempt at the same entry as other:
-// both end with the same event, or were typed in the same dialog.
+// Repeats reports whether w is a second attempt at the given earlier write.
+// That is so if both end with the same event, or were typed in the same dialog.
 func (w *Write) Repeats(other *Write) bool {
 	a, b := w.lastEvent(), other.lastEvent()
 	sameEvent := a.Kind == b.Kind && bytes.Equal(a.Body, b.Body)

@@ -41,8 +41,8 @@ type Call func()
 // it has closed, because the key was meant for the screen or dialog beneath.
 type ForwardKey struct{ Key tea.KeyPressMsg }
 
-// Try returns a request that calls do in the background and shows any error in
-// the status line.
+// Try returns a request that runs the given function in the background and
+// shows any error in the status line.
 func Try(do func() error) Background {
 	return func() tea.Msg {
 		if err := do(); err != nil {

@@ -134,9 +134,10 @@ func (n pictureBuilder) titleSlidePicture() Picture {
 	}
 }
 
-// rollCallPicture shows how many members are present, and names the missing
-// ones if there are few. It reports a lack of quorum only when the chair needs
-// to know: after all members have been called or the roll call has ended.
+// rollCallPicture returns the slide that says how many members are present. It
+// names the missing members if there are few. It mentions a lack of quorum only
+// when the chair needs to know: after all members have been called or the roll
+// call has ended.
 func (n pictureBuilder) rollCallPicture() Picture {
 	q, it := n.M.Quorum(), n.M.RunningItem()
 	calling := n.M.Counted(meeting.Unmarked) > 0 && (it == nil || it.Part == meeting.RollCall)
@@ -164,8 +165,8 @@ func (n pictureBuilder) rollCallPicture() Picture {
 	return p
 }
 
-// speakerPicture shows the current speaker: a guest with honorific and office,
-// or a member with the time left.
+// speakerPicture returns the slide for the current speaker. A guest appears
+// with honorific and job title, and a member with the time left.
 func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 	if g := n.M.GuestCalled(sp.Speaker); g != nil {
 		person := g.Person
@@ -207,7 +208,7 @@ func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 	return p
 }
 
-// guestPicture shows a guest's honorific, name and office.
+// guestPicture returns the slide with a guest's honorific, name and job title.
 func guestPicture(person meeting.Person) Picture {
 	p := Picture{State: "guest", Tone: Honour, Names: []string{text.Capitalise(person.Office)}}
 	if person.Name != "" {
@@ -229,8 +230,9 @@ func (n pictureBuilder) decisionPicture(d *meeting.Decision) Picture {
 	return n.headsPicture(h)
 }
 
-// headsPicture shows next year's head below the name of the office, and then
-// the deputies. If no head is named, the first deputy comes first.
+// headsPicture returns the slide that announces next year's leaders: the head's
+// job title and name, followed by the deputies. If no head is named, the first
+// deputy takes the main position.
 func (n pictureBuilder) headsPicture(h *meeting.Heads) Picture {
 	p, office := Picture{State: "heads", Tone: Honour}, text.Capitalise(n.M.Info.Head)
 	for _, person := range append([]meeting.Person{h.Head}, h.Deputies...) {
@@ -247,8 +249,9 @@ func (n pictureBuilder) headsPicture(h *meeting.Heads) Picture {
 	return p
 }
 
-// pledgePicture shows how many members have signed the pledge. If they sign one
-// by one, it also names the latest.
+// pledgePicture returns the slide that says how many members have signed the
+// joint pledge for next year. If they sign one by one, it also names the member
+// who signed last.
 func (n pictureBuilder) pledgePicture() Picture {
 	p := Picture{
 		State: "pledge", Sentence: n.T(text.RoomPledge, n.M.Info.Year+1),
@@ -265,8 +268,8 @@ func (n pictureBuilder) pledgePicture() Picture {
 	return p
 }
 
-// scoresPicture lists the members with their points, highest first. A shared
-// rank is marked as tied.
+// scoresPicture returns the slide that lists the members with their points,
+// highest first. A shared rank is marked as tied.
 func (n pictureBuilder) scoresPicture() Picture {
 	p := Picture{State: "scores", Heading: n.T(text.RoomScores)}
 	for _, r := range n.M.Ranking() {
@@ -279,8 +282,8 @@ func (n pictureBuilder) scoresPicture() Picture {
 	return p
 }
 
-// carriedActionsPicture lists the actions carried over from earlier meetings,
-// with their owners and due dates.
+// carriedActionsPicture returns the slide that lists the actions carried over
+// from earlier meetings, with their owners and due dates.
 func (n pictureBuilder) carriedActionsPicture() Picture {
 	p := Picture{State: "tasks", Heading: n.T(text.RoomActions)}
 	for i, d := range n.M.Carried() {
@@ -297,8 +300,8 @@ func (n pictureBuilder) carriedActionsPicture() Picture {
 	return p
 }
 
-// breakPicture shows when the break ends or, after that time, asks the audience
-// to return.
+// breakPicture returns the slide that says when the break ends. After that
+// time, the slide asks the audience to return.
 func (n pictureBuilder) breakPicture() Picture {
 	label, left := cmp.Or(n.Choice.Text, n.T(text.RoomBreak)), n.Choice.Until.Sub(n.Now)
 	switch {

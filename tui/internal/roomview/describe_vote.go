@@ -13,8 +13,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// titleHeading returns subject as the heading of t. If the meeting only
-// recommends the award, the heading says so, unless subject already does.
+// titleHeading returns the slide heading for the election or award t, which is
+// normally the given subject. If the meeting can only recommend the award to a
+// higher authority, the heading adds that it is proposed, unless the subject
+// already says so.
 func (n pictureBuilder) titleHeading(t *meeting.Title, subject string) string {
 	if t == nil || !n.M.OnlyProposes(t) {
 		return subject
@@ -25,9 +27,9 @@ func (n pictureBuilder) titleHeading(t *meeting.Title, subject string) string {
 	return n.T(text.RoomProposed, subject)
 }
 
-// voteHeading is like [VoteHeading], but words the heading of an award as
-// titleHeading does. A combined ballot paper with such an award is headed by all
-// its parts.
+// voteHeading is like [VoteHeading], but marks an award as proposed if the
+// meeting can only recommend it. If a combined ballot paper includes such an
+// award, the heading lists every vote on that paper.
 func (n pictureBuilder) voteHeading(r *meeting.Round) string {
 	var headings []string
 	proposes := false
@@ -42,8 +44,8 @@ func (n pictureBuilder) voteHeading(r *meeting.Round) string {
 	return strings.Join(headings, "; ")
 }
 
-// candidatesPicture lists the candidates for an election or award. The audience
-// is not shown who withdrew or is ineligible, or why.
+// candidatesPicture returns the slide that lists the candidates for an election
+// or award. It does not reveal who withdrew or is ineligible, or why.
 func (n pictureBuilder) candidatesPicture(title string, candidates []meeting.Candidate, seats int) Picture {
 	if len(candidates) == 0 {
 		return Picture{State: "nominees", Heading: title, Sentence: n.T(text.RoomNominate)}
@@ -61,7 +63,7 @@ func (n pictureBuilder) candidatesPicture(title string, candidates []meeting.Can
 	return p
 }
 
-// countPicture shows a vote that is in progress.
+// countPicture returns the slide for a vote that is in progress.
 func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	heading := n.voteHeading(r)
 	if r.Title == "" {
@@ -100,9 +102,10 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	return p
 }
 
-// countRows returns the rows of the open vote r, numbered as on the ballot
-// paper, where before lines precede them. On a combined paper, each row also
-// names its election.
+// countRows returns a row for each candidate in the open vote r, numbered as on
+// the ballot paper. The last argument is the number of candidates that precede
+// these on the paper. If the paper combines several votes, each row also names
+// its election.
 func countRows(r *meeting.Round, combined bool, before int) []Row {
 	v, err := r.Count()
 	if err != nil {
@@ -119,8 +122,8 @@ func countRows(r *meeting.Round, combined bool, before int) []Row {
 	return rows
 }
 
-// sealedCountPicture shows a count whose totals are hidden. At most it gives
-// the number of ballot papers counted.
+// sealedCountPicture returns the slide for a count whose totals are hidden. At
+// most it gives the number of ballot papers counted.
 func (n pictureBuilder) sealedCountPicture(r *meeting.Round) Picture {
 	p := Picture{State: "sealed", Heading: n.voteHeading(r), Names: []string{n.T(text.RoomCounting)}}
 	counted := len(r.Papers)
@@ -182,8 +185,8 @@ func (n pictureBuilder) againstAndAbstainedLine(x tally.NameResult) string {
 	return strings.Join(others, ", ")
 }
 
-// appendThreshold appends the number of votes needed to line, if that number is
-// the same for every name.
+// appendThreshold appends the number of votes needed to the given line, if that
+// number is the same for every candidate.
 func (n pictureBuilder) appendThreshold(line string, v tally.Verdict) string {
 	if need, _ := CommonThreshold(v); need > 0 {
 		return text.Capitalise(strings.Join(nonBlank(line, n.T(text.RoomNeeded, need)), ", "))
@@ -191,8 +194,9 @@ func (n pictureBuilder) appendThreshold(line string, v tally.Verdict) string {
 	return line
 }
 
-// candidateRows returns a row with the votes for each of names. During the
-// count, candidates who would be elected now get the Good tone.
+// candidateRows returns a row for each of the given candidates, with their
+// votes. During the count, candidates who would be elected now are coloured
+// with the Good tone.
 func candidateRows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) (out []Row) {
 	fullScale := 1
 	if v.Issued != nil { // a fixed scale keeps the bars from rescaling with each ballot paper
@@ -223,9 +227,10 @@ func candidateRows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) 
 	return out
 }
 
-// resultPicture shows the declared result of r. While the winners are being
-// read out, it shows winner number read. After that it shows an open tie, or
-// all the winners.
+// resultPicture returns the slide with the declared result of r. While the
+// winners are announced one at a time, the last argument is the number of the
+// winner to show, counting from 1. Otherwise the slide shows an unsettled tie,
+// or all the winners.
 func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 	winners, title := DeclaredWinners(r), n.M.Title(r.Title)
 	p := Picture{State: "winners", Tone: Honour, Heading: n.voteHeading(r), Names: winners}
@@ -271,8 +276,9 @@ func (n pictureBuilder) tieBreakLabel(r *meeting.Round, w meeting.Way) string {
 	return text.Capitalise(n.T(text.ForMethod(r.Method, text.Ways[w])))
 }
 
-// tiePicture lists the candidates tied for the remaining seats. It shows how
-// the tie will be settled, or that the chair will decide that.
+// tiePicture returns the slide that lists the candidates tied for the remaining
+// seats. It says how the tie will be settled, or that the chair will decide
+// that.
 func (n pictureBuilder) tiePicture(r *meeting.Round, seats int) Picture {
 	p := Picture{
 		State: "tie", Heading: n.voteHeading(r), Details: []string{n.T(text.RoomTie, seats), n.T(text.RoomTieAsk)},
@@ -286,7 +292,7 @@ func (n pictureBuilder) tiePicture(r *meeting.Round, seats int) Picture {
 	return p
 }
 
-// motionResultPicture shows whether a motion was carried.
+// motionResultPicture returns the slide that says whether a motion was carried.
 func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 	x := r.Verdict.Names[0]
 	p := Picture{State: "decided", Heading: n.voteHeading(r), Names: []string{n.T(text.RoomLost)}}
@@ -305,8 +311,8 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 	return p
 }
 
-// resultTablePicture shows the declared result of r with the votes for each
-// name.
+// resultTablePicture returns the slide with the declared result of r and the
+// votes for each candidate.
 func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	v := DisplayVerdict(r, r.Verdict, true)
 	p := Picture{State: "result", Heading: n.voteHeading(r), Rows: candidateRows(r, v, SortByVotes(v))}

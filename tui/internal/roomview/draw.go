@@ -43,8 +43,8 @@ func DrawPreview(f widget.Frame, p Picture, shown time.Duration) []string {
 	return l.paint(l.render(l.arrangeBlocks()))
 }
 
-// paint gives lines the background of the slide, if that differs from the
-// terminal's. It modifies lines.
+// paint applies the slide's background colour to the given lines, in place, if
+// that colour differs from the terminal's.
 func (l *layout) paint(lines []string) []string {
 	if l.Theme.SlideFill == nil {
 		return lines

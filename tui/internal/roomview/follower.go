@@ -32,9 +32,9 @@ type FeedItem struct {
 }
 
 // A Feed waits for and returns the next update from the main program. While
-// that program does not respond, the room view keeps its picture. If resend is
-// true, the feed starts again with the whole record. It returns an error when
-// there will be no more updates.
+// that program does not respond, the room view keeps its picture. If the
+// argument is true, the feed starts again with the whole meeting record. It
+// returns an error when there will be no more updates.
 type Feed func(again bool) (FeedItem, error)
 
 // A Follower keeps a copy of the main program's meeting, for a room view in
@@ -91,8 +91,9 @@ func (f *Follower) applyRehearsal(encoded string) {
 	}
 }
 
-// State returns the input for Describe at the wall-clock time now. It converts
-// now to the meeting's clock with the offset that the main program sent.
+// State returns the input for Describe at the given wall-clock time. It
+// converts that time to the meeting's clock, using the offset that the main
+// program sent.
 func (f *Follower) State(now time.Time) State {
 	s := State{
 		M:          f.rehearsal,
@@ -113,8 +114,8 @@ func (f *Follower) State(now time.Time) State {
 	return s
 }
 
-// Lang returns the language that the main program sent, or fallback if it has
-// sent none.
+// Lang returns the language that the main program sent, or the given fallback
+// if it has sent none.
 func (f *Follower) Lang(fallback lang.Lang) lang.Lang {
 	if l, ok := lang.Parse(f.ViewState.Lang); ok {
 		return l
@@ -122,8 +123,8 @@ func (f *Follower) Lang(fallback lang.Lang) lang.Lang {
 	return fallback
 }
 
-// Picture returns the picture at the wall-clock time now. Until the first event
-// arrives, it is a waiting message.
+// Picture returns what the audience should see at the given wall-clock time.
+// Until the first event arrives, that is a waiting message.
 func (f *Follower) Picture(l lang.Lang, now time.Time) Picture {
 	if f.record.Head().Seq == 0 {
 		return Picture{State: "waiting", Details: []string{text.RoomDisconnected.In(l)}}

@@ -47,8 +47,9 @@ func (l *layout) arrangeBlocks() []block {
 }
 
 // captions returns the picture's secondary text in order of importance: the
-// first detail line, the heading, then the rest. The heading comes first for a
-// list, winners and the new head, whose names could mislead without it.
+// first detail line, the heading, then the rest. The heading comes first if the
+// picture shows a list, winners or a newly chosen leader, because the names
+// could mislead without it.
 func (l *layout) captions() (captions []caption) {
 	add := func(above bool, s string, tone Tone) {
 		if s != "" {
@@ -89,9 +90,9 @@ func (l *layout) captionSizeIndex() int {
 	return max(0, slices.IndexFunc(l.sizes, func(s letters.Size) bool { return s.XHeight > l.height/heightDivisor })-1)
 }
 
-// typesetCaption sets a caption in large letters on one line. It allows two
-// lines of the smallest size unless they could be mistaken for rows of a list.
-// The block is empty if the caption does not fit.
+// typesetCaption lays out a caption in large letters, normally on one line. It
+// allows two lines in the smallest letter size, unless they could be mistaken
+// for rows of a list. The result is empty if the caption does not fit.
 func (l *layout) typesetCaption(s string, tone Tone) block {
 	largest := l.captionSizeIndex()
 	if tone == Urgent {
@@ -110,9 +111,9 @@ func (l *layout) typesetCaption(s string, tone Tone) block {
 	return block{}
 }
 
-// typesetMain sets the main content at size, with one entry for each name or
-// row. It returns nil if the content is too wide. A name or row may wrap only
-// at the smallest size.
+// typesetMain lays out the slide's main content in letters of the given size,
+// and returns the lines of each name or row. It returns nil if the content is
+// too wide. A name or row may wrap only in the smallest size.
 func (l *layout) typesetMain(size letters.Size) (entries [][]line) {
 	tone := l.Tone
 	if tone == Urgent { // Urgent applies to the first detail line only
@@ -138,10 +139,10 @@ func (l *layout) typesetMain(size letters.Size) (entries [][]line) {
 	return entries
 }
 
-// arrangeLarge lays out all of the main content in large letters, or returns
-// nil if that is impossible. The two most important captions also get large
-// letters if the main content stays clearly the largest. Further captions do
-// only if that shrinks nothing.
+// arrangeLarge lays out all of the slide's main content in large letters, or
+// returns nil if that is impossible. The two most important captions also get
+// large letters if the main content stays clearly the largest. Other captions
+// get large letters only if nothing has to shrink for them.
 func (l *layout) arrangeLarge(captions []caption) []block {
 	var fitting []block // from the largest size down
 	var xHeights []int
@@ -183,9 +184,9 @@ func (l *layout) arrangeLarge(captions []caption) []block {
 	return nil
 }
 
-// withCaptions returns main with the captions above and below it, the first
-// largeCount of them in large letters. It returns nil if they do not fit. Each
-// further large caption requires more spacing.
+// withCaptions returns the main block with the captions above and below it, or
+// nil if they do not fit. The first largeCount captions use large letters. Each
+// large caption requires more free space than the one before.
 func (l *layout) withCaptions(main block, captions []caption, largeCount int) []block {
 	blocks, spacing := []block{main}, 0
 	for i, c := range captions {
@@ -232,9 +233,9 @@ func (l *layout) arrangePlain(captions []caption) []block {
 	return l.withCaptions(l.betweenRules(l.currentPage(pages), height), captions, 0)
 }
 
-// betweenRules returns main, which is ordinary text, between two horizontal
-// lines that set it apart from the captions. It returns main unchanged in a
-// preview, or if the result would exceed height.
+// betweenRules puts a horizontal line above and below a block of ordinary text,
+// to set it apart from the captions. It returns the block unchanged in a
+// preview, or if the result would exceed the given height.
 func (l *layout) betweenRules(main block, height int) block {
 	isPreview := len(l.sizes) == 0
 	if isPreview || len(main.lines) == 0 || main.height()+4 > height {
@@ -265,9 +266,9 @@ func (l *layout) twoColumnPages(height int) (pages [][]line) {
 	return pages
 }
 
-// sideBySide joins one or two columns of ordinary text into single lines. The
-// second column starts after divider, which keeps a name's votes apart from the
-// number of the next name.
+// sideBySide joins one or two columns of ordinary text into single lines. It
+// puts the divider between the columns, so that a candidate's votes on the left
+// do not run into another candidate's number on the right.
 func sideBySide(columns [][]line, divider textRun) []line {
 	if len(columns) == 1 {
 		return columns[0]

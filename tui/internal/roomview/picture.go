@@ -99,8 +99,9 @@ func preventBadBreaks(s string) string {
 	return unbreakablePattern().ReplaceAllStringFunc(s, withNoBreakSpaces)
 }
 
-// keepPartsWhole makes a line break in address fall at a comma, not within a
-// name such as Hà Nội. A part that might not fit on a line can still break.
+// keepPartsWhole inserts no-break spaces into a postal address, so that it
+// wraps at commas and not within a name such as Hà Nội. A part that might not
+// fit on a line can still break.
 func keepPartsWhole(address string) string {
 	const maxWidth = 24
 	parts := strings.Split(address, ", ")

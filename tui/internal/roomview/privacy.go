@@ -10,8 +10,8 @@ import (
 // A CountVisibility is how much of a secret count the audience sees.
 type CountVisibility string
 
-// The levels of visibility. All but EveryPaper seal the vote, which is stored
-// in the meeting record.
+// The levels of visibility. Every level except EveryPaper hides the totals
+// until the result is declared, and that fact is stored in the meeting record.
 const (
 	EveryPaper           CountVisibility = ""
 	PaperCountOnly       CountVisibility = "number"
@@ -52,12 +52,14 @@ func (p *Privacy) RefuseInput(hasWindow bool) bool {
 }
 
 // audienceSeesTerminal reports whether the audience is assumed to see this
-// terminal: in mirrored mode, or if the room view has no window of its own.
+// terminal. That is the case if a projector mirrors it, or if the room view has
+// no window of its own.
 func (p *Privacy) audienceSeesTerminal(hasWindow bool) bool { return p.SingleScreen || !hasWindow }
 
-// ToggleCover handles F9, which switches between the room view and the console.
-// In mirrored mode it also ends the title slide, which would otherwise hide
-// every later scene.
+// ToggleCover handles F9, which switches between the room view and the
+// secretary's interface. If a projector mirrors this terminal, it also turns
+// off the title slide forced by F12, which would otherwise hide every later
+// scene.
 func (p *Privacy) ToggleCover(hasWindow bool) {
 	p.covered, p.slide = !p.CoversConsole(hasWindow), false
 	if p.SingleScreen {
@@ -74,8 +76,8 @@ func (p *Privacy) ToggleSlide(hasWindow bool) {
 	p.slide, p.InputRefused = p.Choice.ForceSlide, false
 }
 
-// SetSingleScreen turns mirrored mode on or off. Turning it off also returns to
-// the console.
+// SetSingleScreen sets whether a projector mirrors this terminal. Turning that
+// off also switches from the room view back to the secretary's interface.
 func (p *Privacy) SetSingleScreen(single bool) {
 	if p.SingleScreen && !single {
 		p.covered = false
@@ -83,9 +85,10 @@ func (p *Privacy) SetSingleScreen(single bool) {
 	p.SingleScreen, p.lastScene = single, Scene{}
 }
 
-// Follow brings up the room view in mirrored mode when the audience arrives and
-// whenever the scene changes. A forgotten F9 therefore ends at the next slide.
-// Call it after every update.
+// Follow switches this terminal to the room view when the audience arrives and
+// whenever the scene changes, if a projector mirrors the terminal. So if the
+// secretary leaves the room view with F9 and forgets to return, the next slide
+// brings it back. Call Follow after every update.
 func (p *Privacy) Follow(m *meeting.Meeting, now time.Time) {
 	if !p.SingleScreen || !AudiencePresent(m, now) {
 		p.lastScene = Scene{}
@@ -98,8 +101,9 @@ func (p *Privacy) Follow(m *meeting.Meeting, now time.Time) {
 	}
 }
 
-// PublicChoice returns the Choice to send to the room view. While the title
-// slide is showing, it omits everything behind the slide.
+// PublicChoice returns the secretary's Choice as it may be sent to the
+// audience's display. While the title slide is forced, the result omits the
+// scene that the slide hides.
 func (p *Privacy) PublicChoice() Choice {
 	if p.Choice.ForceSlide {
 		return Choice{ForceSlide: true}

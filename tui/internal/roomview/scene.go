@@ -53,15 +53,16 @@ type Choice struct {
 	ForceSlide  bool   `json:"hidden,omitempty"` // show the title slide instead of everything else
 }
 
-// PinScene returns a Choice that pins scene, starting from the current state of
-// m.
+// PinScene returns a Choice that shows the given scene instead of following the
+// meeting automatically. It notes the current state of m, so that later events
+// can supersede the scene.
 func PinScene(m *meeting.Meeting, scene Scene) Choice {
 	return Choice{Scene: scene, ChosenAfter: m.Head().Seq, Replaced: AutoScene(m)}
 }
 
-// VisibleScene returns the scene that the audience sees. It is the pinned scene
-// while that still exists and has not been superseded, and otherwise the result
-// of AutoScene.
+// VisibleScene returns the scene that the audience sees. That is the scene
+// which the secretary chose, as long as it still exists and later events have
+// not superseded it. Otherwise it is the result of AutoScene.
 func (c Choice) VisibleScene(m *meeting.Meeting) Scene {
 	if c.ForceSlide {
 		return Scene{Kind: Slide}
@@ -79,9 +80,9 @@ func (c Choice) VisibleScene(m *meeting.Meeting) Scene {
 	return c.Scene
 }
 
-// isTemporary reports whether the pinned scene ends as soon as there is
-// something new to show. That applies to a message, a break, a guest, a result
-// table and winners being read out.
+// isTemporary reports whether the scene that the secretary chose ends as soon
+// as there is something new to show. That applies to a message, a break, a
+// guest, a result table and winners being read out.
 func (c Choice) isTemporary() bool {
 	return slices.Contains([]SceneKind{Message, Break, Guest, ResultTable}, c.Scene.Kind) || c.WinnersRead > 0
 }
@@ -144,10 +145,11 @@ func speechStartCount(m *meeting.Meeting, speech meeting.ID) int {
 	return len(m.Speeches[at].Spans)
 }
 
-// sceneForEvent returns the scene that the event payload b leads to. It returns
-// false if the audience should not see the event. Events about a vote, a new
-// resolution or an election's candidates are handled generically, so only other
-// event types need their own case.
+// sceneForEvent returns the scene to show the audience after the event b. It
+// returns false if the audience should not see the event. All events about a
+// vote, a new resolution or an election's candidates are recognised
+// automatically, so a new event type needs a case here only if it is about
+// something else.
 func sceneForEvent(m *meeting.Meeting, b meeting.Body) (s Scene, ok bool) {
 	switch b.(type) {
 	case meeting.ItemBegun, meeting.ItemFinished:
@@ -198,9 +200,9 @@ func itemScene(m *meeting.Meeting) Scene {
 	return Scene{Kind: Item}
 }
 
-// nominationScene returns the scene with which an item for nominations begins:
-// the candidates on the first list that is still open. If there is none, it
-// returns the scene of the item.
+// nominationScene returns the scene to show when an agenda item for nominations
+// begins: the candidates of the first election or award that is still open for
+// nominations. If there is none, it returns the ordinary agenda item scene.
 func nominationScene(m *meeting.Meeting) Scene {
 	for _, t := range m.Titles {
 		if !t.Closed && t.From == "" {

@@ -17,7 +17,8 @@ type SlideCache struct {
 	pageLabel string
 }
 
-// Draw returns the results of [DrawSlide]. The caller must not modify lines.
+// Draw returns the results of [DrawSlide], from the cache if the slide has not
+// changed. The caller must not modify the returned lines.
 func (c *SlideCache) Draw(f widget.Frame, p Picture, shown time.Duration) (lines []string, pageLabel string) {
 	turnsPages := c.pageLabel != ""
 	if turnsPages || f != c.frame || !reflect.DeepEqual(p, c.picture) {

@@ -61,9 +61,9 @@ func (b block) hasLargeLetters() bool {
 	return slices.ContainsFunc(b.lines, func(l line) bool { return l.runs[0].large })
 }
 
-// stackBlocks returns the top of each block, and the bottom of the last, when
-// they are stacked with gap dots between them. A block of ordinary text starts
-// on a terminal row.
+// stackBlocks stacks blocks of text vertically, with the given gap in dots
+// between them. It returns the y position of each block's top and of the last
+// block's bottom. A block of ordinary text is aligned to a terminal row.
 func stackBlocks(blocks []block, gap int) (tops []int, end int) {
 	for i, b := range blocks {
 		if i > 0 {
@@ -103,8 +103,8 @@ type typesetter struct {
 	sizes       []letters.Size // smallest first
 }
 
-// typesetRun sets text on one line at size. It falls back to ordinary text if a
-// letter has no glyph.
+// typesetRun lays out text on one line in letters of the given size. It falls
+// back to the terminal's ordinary text if a letter has no glyph.
 func (s typesetter) typesetRun(size letters.Size, text string, tone Tone) textRun {
 	if size.XHeight > 0 {
 		if l, ok := size.Typeset(text); ok {
@@ -115,8 +115,8 @@ func (s typesetter) typesetRun(size letters.Size, text string, tone Tone) textRu
 	return textRun{Line: bounds, text: withPlainSpaces(text), tone: tone}
 }
 
-// wrap sets text in as few lines of similar length as fit width. It returns nil
-// if a word is too wide at size.
+// wrap breaks text into the fewest lines that fit the given width, and balances
+// their lengths. It returns nil if a word is too wide in the given letter size.
 func (s typesetter) wrap(size letters.Size, text string, tone Tone, width int) (lines []line) {
 	for paragraph := range strings.Lines(text) {
 		parts := []string{strings.TrimSpace(paragraph)}
@@ -178,10 +178,10 @@ func (s typesetter) breakLines(size letters.Size, text string, width int) []stri
 	return lines
 }
 
-// splitWords splits text at separator and returns the words with their widths.
-// At the smallest size, a word that is too wide is split at its no-break
-// spaces, and in ordinary text anywhere. If a word is still too wide,
-// splitWords returns nil.
+// splitWords splits text at the given separator and returns the words with
+// their widths. In the smallest letter size, a word that is too wide is also
+// split at its no-break spaces. In the terminal's ordinary text it may be split
+// anywhere. If a word is still too wide, splitWords returns nil.
 func (s typesetter) splitWords(size letters.Size, text, separator string, width int) (words []string, widths []int) {
 	for _, word := range nonBlank(strings.Split(text, separator)...) {
 		parts, partWidths := []string{word}, []int{s.typesetRun(size, word, "").Width}
@@ -203,10 +203,10 @@ func (s typesetter) splitWords(size letters.Size, text, separator string, width 
 	return words, widths
 }
 
-// typesetTable sets rows with their marks, names and values in columns. In
-// ordinary text, a bar appears between the name and the value. A name wraps as
-// needed, and a long value gets its own line. It returns nil if the rows do not
-// fit at size.
+// typesetTable lays out rows in three columns: a number or symbol, a name and a
+// value. In the terminal's ordinary text, a bar may appear between the name and
+// the value. Names wrap as needed, and a long value gets its own line. It
+// returns nil if the rows do not fit in the given letter size.
 func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]line) {
 	gap := max(size.XHeight*5/4, s.dotsPerCell)
 	columnWidth := func(field func(Row) string) (width int) {

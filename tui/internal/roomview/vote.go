@@ -16,8 +16,8 @@ import (
 // The functions in this file describe a vote for both the room view and the
 // secretary's screens.
 
-// VoteHeading returns the heading of the vote r. It includes the round number
-// from the second round of an election.
+// VoteHeading returns the heading of the vote r. For the second and later
+// rounds of an election, the heading includes the round number.
 func VoteHeading(f widget.Frame, r *meeting.Round) string {
 	switch {
 	case len(r.Parts()) > 1:
@@ -94,11 +94,11 @@ func SortByVotes(v tally.Verdict) []tally.NameResult {
 	return names
 }
 
-// DisplayVerdict returns v with Passes and Needed adjusted for display. During
-// the count, a candidate passes only if they would be elected now, which
-// excludes candidates beyond the number of seats or tied for the last one. In a
-// plurality vote no threshold is shown, and candidates pass only if final is
-// true.
+// DisplayVerdict returns a copy of the result v with each candidate's Passes
+// and Needed fields adjusted for display. During the count, a candidate passes
+// only if they would be elected now, which excludes those beyond the number of
+// seats or tied for the last seat. In a plurality vote, Needed is 0 and nobody
+// passes until the result is final.
 func DisplayVerdict(r *meeting.Round, v tally.Verdict, final bool) tally.Verdict {
 	plurality := r.Rule.Threshold.Num == 0
 	if r.Title == "" || (final && !plurality) {

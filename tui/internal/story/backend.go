@@ -142,8 +142,8 @@ func (b *Backend) Papers() (papers, formats []string) {
 	return append([]string{"minutes", "ballot"}, b.ExtraDocuments...), []string{"docx", "pdf", "md"}
 }
 
-// Export notes its arguments, reports progress once and returns two fixed
-// paths. It writes no files.
+// Export stores its arguments for the test to inspect, reports progress once
+// and returns two fixed paths. It writes no files.
 func (b *Backend) Export(m *meeting.Meeting, documents, formats []string, progress func(int, int)) ([]string, error) {
 	b.Exported = append(b.Exported, m)
 	b.ExportArgs = append(documents, formats...)
@@ -224,8 +224,9 @@ func (b *Backend) TakeOver(path string) (string, error) {
 	return id, b.Import(id, b.Handovers[id])
 }
 
-// KeepSigned returns an event that records path as the signed minutes, with a
-// fixed checksum. It copies no file.
+// KeepSigned pretends to store the file at the given path as the signed
+// minutes. It returns the event for that, with a fixed checksum, and copies
+// nothing.
 func (b *Backend) KeepSigned(_ *meeting.Meeting, path string) (meeting.SignedCopyKept, error) {
 	return meeting.SignedCopyKept{File: filepath.Base(path), Sum: strings.Repeat("0f", 32)}, nil
 }

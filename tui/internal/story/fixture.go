@@ -103,16 +103,17 @@ func Conference(n int) meeting.Created {
 // Created returns the events of a [Conference] of n members that has not begun.
 func Created(n int) []meeting.Body { return []meeting.Body{Conference(n)} }
 
-// WithSetup returns a copy of bodies in which change has edited the meeting's
-// set-up. Slices in the set-up are shared with the original.
+// WithSetup returns a copy of the events after calling the given function to
+// edit the meeting's set-up. Slices in the set-up are shared with the original.
 func WithSetup(bodies []meeting.Body, change func(*meeting.Setup)) []meeting.Body {
 	created := bodies[0].(meeting.Created) //nolint:forcetypeassert // the first is always the set-up
 	change(&created.Setup)
 	return append([]meeting.Body{created}, bodies[1:]...)
 }
 
-// Begun returns the events of a [Conference] of n members whose first item is
-// running. The members numbered 1 to present are marked as present.
+// Begun returns the events of a [Conference] of n members whose first agenda
+// item is running. The second argument is how many members, counting from the
+// first, are marked as present.
 func Begun(n, present int) []meeting.Body {
 	var attendees []meeting.ID
 	for i := range present {
@@ -122,8 +123,9 @@ func Begun(n, present int) []meeting.Body {
 		meeting.UnitsMarked{Units: attendees, Status: meeting.Present})
 }
 
-// Nominated extends [Begun] to the voting item. The members numbered 1 to
-// nominees are candidates for [MinistryAward], and nominations are closed.
+// Nominated returns the events of [Begun], continued to the agenda item for
+// voting, with nominations closed. The last argument is how many members,
+// counting from the first, are candidates for [MinistryAward].
 func Nominated(n, present, nominees int) []meeting.Body {
 	out := append(Begun(n, present), meeting.ItemBegun{Item: ItemID(4)})
 	for i := range nominees {
@@ -158,8 +160,8 @@ func Marks(s string) tally.Marks {
 	return out
 }
 
-// WithScores returns bodies followed by four criteria, scores for the first
-// five members, and four registrations for awards. The registration "g-2" is
+// WithScores returns the given events followed by four scoring criteria, scores
+// for the first five members, and four entries for awards. The entry "g-2" is
 // struck out.
 func WithScores(bodies []meeting.Body) []meeting.Body {
 	points := func(p meeting.Points) *meeting.Points { return &p }
@@ -342,8 +344,9 @@ func Tied(t testing.TB) []meeting.Body {
 	return bodies
 }
 
-// Introducing extends [Begun] to an opening item. The first of the two guests is
-// a deputy minister.
+// Introducing returns the events of a [Conference] that has reached the agenda
+// item in which guests are introduced. The first of its two guests is a deputy
+// minister.
 func Introducing() []meeting.Body {
 	begun := WithSetup(Begun(5, 5), func(s *meeting.Setup) {
 		s.Guests[0].Person = meeting.Person{

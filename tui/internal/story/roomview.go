@@ -29,7 +29,8 @@ func (r *RoomRecorder) Show(_ string, view json.RawMessage) error {
 	return nil
 }
 
-// Watched returns the Open field.
+// Watched reports whether the simulated window for the audience is open, which
+// is the value of r.Open.
 func (r *RoomRecorder) Watched(string) bool { return r.Open }
 
 // OpenWithRoom is like [Open], but also simulates a separate room view window.
@@ -57,8 +58,8 @@ func OpenWithRoom(t *testing.T, bodies []meeting.Body) (s *Story, roomPicture fu
 	}
 }
 
-// WantRoom fails the test unless the room view is in the given state and
-// contains each of lines as a whole line, in order.
+// WantRoom fails the test unless the room view is in the given state and shows
+// all of the given lines, complete and in order.
 func (s *Story) WantRoom(state string, lines ...string) {
 	s.T.Helper()
 	p, _ := s.App.RoomPicture()
@@ -81,7 +82,8 @@ func (s *Story) WantRoomOnTop(state string, lines ...string) {
 	s.Assert(covers, "the room view does not cover the secretary's screen")
 }
 
-// OpenMirrored is like [Open], but starts in mirrored mode.
+// OpenMirrored is like [Open], but starts as if a projector mirrored the
+// secretary's terminal.
 func OpenMirrored(t testing.TB, bodies []meeting.Body, options ...func(*tui.Options)) *Story {
 	t.Helper()
 	s := &Story{T: t, Backend: NewBackend(), Clock: &Clock{}}
@@ -92,7 +94,7 @@ func OpenMirrored(t testing.TB, bodies []meeting.Body, options ...func(*tui.Opti
 }
 
 // WantStrip fails the test unless the terminal shows the room view, and the
-// three rows of its control strip contain each of texts.
+// three rows below the slide contain all of the given texts.
 func (s *Story) WantStrip(texts ...string) {
 	s.T.Helper()
 	_, covers := s.App.RoomPicture()

@@ -188,8 +188,8 @@ func HandsRule() *meeting.Rule {
 	return &r
 }
 
-// englishKeys replaces the keys of scenarios that type Vietnamese text, by
-// scenario name.
+// englishKeys holds the key presses to use in English for the scenarios that
+// would otherwise type Vietnamese text. It is indexed by scenario name.
 var englishKeys = map[string][]string{
 	"search":           {"ctrl+f", "canoe"},
 	"search-person":    {"ctrl+f", "alan baker"},
@@ -245,8 +245,9 @@ func CheckGoldens(t *testing.T, scenarios []Scenario) {
 	}
 }
 
-// RoomScenarios returns a scenario for each picture of the room view, shown on
-// top of the secretary's screen. Each name starts with the picture's state.
+// RoomScenarios returns a scenario for each type of slide, with the slide
+// covering the secretary's screen. Each name starts with the State field of the
+// slide's [roomview.Picture].
 func RoomScenarios(t testing.TB) []Scenario {
 	t.Helper()
 	papers := []string{

@@ -33,8 +33,8 @@ type Story struct {
 	timers []tea.Msg // messages of the timers that have not fired; see ManualTimers
 }
 
-// Open records an event for each of bodies on a new Backend, and starts the
-// program on it.
+// Open records the given events on a new Backend, and starts the program on
+// that Backend.
 func Open(t testing.TB, bodies []meeting.Body, options ...func(*tui.Options)) *Story {
 	t.Helper()
 	s := &Story{T: t, Backend: NewBackend(), Clock: &Clock{}}
@@ -153,9 +153,10 @@ func (s *Story) FirstField() {
 	}
 }
 
-// Fill replaces the text of successive form fields with values, then submits
-// the form. It starts at the first field, or at the invalid one if the form
-// shows an error. Pass [Keep] to leave a field unchanged.
+// Fill types the given values into successive form fields, replacing their
+// text, and then submits the form. It starts at the first field, or at the
+// invalid one if the form shows an error. Pass [Keep] to leave a field
+// unchanged.
 func (s *Story) Fill(values ...string) {
 	s.T.Helper()
 	if !strings.Contains(s.Screen(), "│ ! ") {
@@ -248,9 +249,10 @@ func (s *Story) Assert(ok bool, format string, args ...any) {
 }
 
 // LineWith returns the first line of the screen that contains substr, and fails
-// the test if there is none. It starts at an open dialog, or else below the
-// first line, which repeats the running item. It ignores the F4 suggestion,
-// which often repeats the text of a row, and the "all saved" indicator.
+// the test if there is none. If a dialog is open, the search starts there.
+// Otherwise it skips the top line, which repeats the current agenda item. It
+// ignores the F4 suggestion, which often repeats the text of a row, and the
+// "all saved" indicator.
 func (s *Story) LineWith(substr string) string {
 	s.T.Helper()
 	lines := strings.Split(s.Screen(), "\n")
@@ -265,8 +267,8 @@ func (s *Story) LineWith(substr string) string {
 	return ""
 }
 
-// WantRow fails the test unless the first line that contains label also
-// contains each of parts.
+// WantRow finds the first line of the screen that contains the label, and fails
+// the test unless that line also contains all of the other strings.
 func (s *Story) WantRow(label string, parts ...string) {
 	s.T.Helper()
 	line := s.LineWith(label)
@@ -290,7 +292,7 @@ func (s *Story) MinutesText() string {
 }
 
 // WantMinutes opens the minutes screen, and fails the test unless the minutes
-// contain each of sentences.
+// contain all of the given sentences.
 func (s *Story) WantMinutes(sentences ...string) {
 	s.T.Helper()
 	minutes := s.MinutesText()
@@ -313,8 +315,8 @@ func (s *Story) EnterPapers(papers ...string) {
 	}
 }
 
-// IssuePapers opens the first vote with no absentee voters, and enters count as
-// the number of ballot papers issued.
+// IssuePapers opens the first vote with no absentee voters, and types the given
+// number of ballot papers issued.
 func (s *Story) IssuePapers(count string) {
 	s.T.Helper()
 	s.Press("5", "enter", "ctrl+s", "enter")
@@ -358,8 +360,8 @@ func (s *Story) SetRosterFile(path string, r roster.Roster) {
 // Long is the -long flag, which enables the slow versions of tests.
 var Long = seeded.Long
 
-// Repeats returns the number of times to repeat a random test: long with the
-// -long flag, and short without it.
+// Repeats returns how many times to repeat a random test. It returns its second
+// argument if the -long flag is set, and otherwise its first.
 func Repeats(short, long uint64) uint64 {
 	if *Long {
 		return long
@@ -367,7 +369,8 @@ func Repeats(short, long uint64) uint64 {
 	return short
 }
 
-// Cases returns the cases to test: all with the -long flag, and few without it.
+// Cases returns the cases to test. It returns the full list if the -long flag
+// is set, and otherwise the short list.
 func Cases[T any](few, all []T) []T {
 	if *Long {
 		return all

@@ -8,8 +8,8 @@ import (
 	"thuky/meeting/roster"
 )
 
-// ReplaceText returns a copy of bodies with replacer applied to the JSON
-// encoding of each payload.
+// ReplaceText returns a copy of the event payloads with the given string
+// replacements made in their JSON encoding.
 func ReplaceText(tb testing.TB, bodies []meeting.Body, replacer *strings.Replacer) []meeting.Body {
 	tb.Helper()
 	out := make([]meeting.Body, len(bodies))
@@ -25,9 +25,10 @@ func ReplaceText(tb testing.TB, bodies []meeting.Body, replacer *strings.Replace
 	return out
 }
 
-// AsCouncil converts the events of a conference of organisations to those of a
-// council of people. It also replaces the words for a conference in the user's
-// own texts, so that any such word on screen must come from the program.
+// AsCouncil converts test events from a conference, whose members are
+// organisations, to a council, whose members are people. It also replaces the
+// words for "conference" in the events' texts, so that any such word on screen
+// must come from the program.
 func AsCouncil(tb testing.TB, bodies []meeting.Body) []meeting.Body {
 	tb.Helper()
 	replacer := strings.NewReplacer(

@@ -74,10 +74,10 @@ func conferenceInYear(year int) meeting.Created {
 	return c
 }
 
-// closedMeeting returns the events of a whole conference in year. Members 1, 2,
-// 4, 10 and 12 are nominated for MinistryAward, then business follows, and then
-// the meeting closes. Each RoundDeclared in business is given the result that
-// its votes produce.
+// closedMeeting returns the events of a complete test conference in the given
+// year. Members 1, 2, 4, 10 and 12 are nominated for MinistryAward. The
+// caller's events come next, and then the meeting closes. The result of each
+// RoundDeclared among those events is filled in from its votes.
 func closedMeeting(year, present int, business ...meeting.Body) []meeting.Body {
 	bodies := Begun(13, present)
 	bodies[0] = conferenceInYear(year)
@@ -109,8 +109,9 @@ func closedMeeting(year, present int, business ...meeting.Body) []meeting.Body {
 	return bodies
 }
 
-// firstCriterionScores returns an event that gives members 1, 2 and so on these
-// cross-checked scores for the criterion "c1".
+// firstCriterionScores returns an event that records verified scores for the
+// criterion "c1". The first argument is the score of member 1, the second of
+// member 2, and so on.
 func firstCriterionScores(points ...meeting.Points) meeting.ScoresEntered {
 	var out meeting.ScoresEntered
 	for i := range points {
@@ -121,8 +122,9 @@ func firstCriterionScores(points ...meeting.Points) meeting.ScoresEntered {
 	return out
 }
 
-// handTotals returns the totals of a show of hands in the vote "r1". Each of
-// votes is the number in favour of one candidate; the other voters are against.
+// handTotals returns the totals of a show of hands in the vote "r1". The
+// variadic arguments are the votes in favour of each candidate. All other
+// voters count as against.
 func handTotals(voters int, votes ...int) meeting.TotalsEntered {
 	t := tally.Totals{Returned: voters, Valid: voters}
 	for _, n := range votes {

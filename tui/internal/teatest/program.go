@@ -43,9 +43,9 @@ type Program struct {
 	arrived chan tea.Msg // results of the outside commands
 }
 
-// Start starts model in a window of the given size. The outside arguments name
-// the functions whose commands wait for something external, such as another
-// device. Those commands run concurrently with the test; see Await.
+// Start starts a model in a window of the given size. The optional arguments
+// name the functions whose commands wait for something external, such as
+// another device. Those commands run concurrently with the test; see Await.
 func Start(t testing.TB, model tea.Model, width, height int, outside ...string) *Program {
 	t.Helper()
 	p := &Program{t: t, model: model, outside: outside, arrived: make(chan tea.Msg, 100)}
@@ -54,10 +54,10 @@ func Start(t testing.TB, model tea.Model, width, height int, outside ...string) 
 	return p
 }
 
-// ErrWouldBlock is the value that a test fake panics with if a command asks it
-// for input and the real implementation would block. The command runs again
-// from its start before each message that the test sends and each time the test
-// reads the screen.
+// ErrWouldBlock is the value that a test fake panics with where the real
+// implementation would block waiting for input. Program catches the panic and
+// later runs the command again from its start. It retries before each message
+// that the test sends, and each time the test reads the screen.
 var ErrWouldBlock = errors.New("there are no news")
 
 // Send delivers all of msgs before it runs any resulting command, as happens
@@ -117,8 +117,9 @@ func (p *Program) runCommands() {
 // closures and method values.
 var within = regexp.MustCompile(`(\.(func)?\d+)+$|-fm$`)
 
-// maker returns the name of the function that is cmd or created it. It drops
-// the names of any functions into which the compiler inlined that function.
+// maker returns the name of the function cmd or, if cmd is a closure, of the
+// function that created it. It drops the names of any callers into which the
+// compiler inlined that function.
 func maker(cmd tea.Cmd) string {
 	name := within.ReplaceAllString(runtime.FuncForPC(reflect.ValueOf(cmd).Pointer()).Name(), "")
 	return name[strings.LastIndex(name, ".")+1:]
@@ -137,8 +138,8 @@ func (p *Program) runCommand(cmd tea.Cmd) tea.Msg {
 	return cmd()
 }
 
-// catchUp retries the blocked commands and delivers the results of outside
-// commands.
+// catchUp retries the commands that panicked with ErrWouldBlock, and delivers
+// the results of commands that run concurrently with the test.
 func (p *Program) catchUp() {
 	p.commands, p.blocked = append(p.commands, p.blocked...), nil
 	p.runCommands()
@@ -270,7 +271,8 @@ func (p *Program) Want(texts ...string) {
 	}
 }
 
-// Await is like Want, but waits for outside commands to produce the texts.
+// Await is like Want, but waits for the texts to appear. Use it if they result
+// from commands that run concurrently with the test; see [Start].
 func (p *Program) Await(texts ...string) {
 	p.t.Helper()
 	isMissing := func(text string) bool { return !strings.Contains(p.Screen(), text) }

@@ -42,9 +42,10 @@ func (b *Burst) Accepts(key tea.KeyPressMsg, takesRows bool) bool {
 	return separator && (takesRows || b.Pending())
 }
 
-// Add holds back a key that the burst accepts. The caller must call End with
-// number after wait. If takesRows is true, a tab or line break between
-// characters marks a paste of any length.
+// Add buffers a key press for which Accepts returned true. It returns a delay
+// and a sequence number: after that delay, the caller must pass the number to
+// End. If takesRows is true, a tab or line break between characters makes the
+// burst count as a paste, however short it is.
 func (b *Burst) Add(key tea.KeyPressMsg, takesRows bool) (wait time.Duration, number int) {
 	b.keys = append(b.keys, key)
 	b.count++
@@ -64,8 +65,8 @@ func (b *Burst) Add(key tea.KeyPressMsg, takesRows bool) (wait time.Duration, nu
 	return pause, b.count
 }
 
-// separators maps the keys that stand for white space in a paste to that
-// character.
+// separators maps the name of each key that a pasted tab or line break arrives
+// as to the character that was pasted.
 var separators = map[string]byte{"tab": '\t', "enter": '\r', "ctrl+j": '\n'}
 
 // isPaste reports whether the keys so far are a paste.
@@ -73,8 +74,8 @@ func (b *Burst) isPaste() bool {
 	return b.hasLetter && (b.pastingRows || len(b.keys) >= pasteLength)
 }
 
-// End calls Flush after a pause. It returns nil if another key was added after
-// key number.
+// End returns the result of Flush, unless more keys have arrived since the call
+// to Add that returned the given number. In that case it returns nil.
 func (b *Burst) End(number int) []tea.Msg {
 	if number != b.count {
 		return nil

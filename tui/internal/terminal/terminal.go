@@ -87,8 +87,8 @@ func (t *Terminal) HandleTerminalMsg(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 }
 
 // Repaint is a command that redraws the whole screen. It first resets the
-// scrolling region, which a frame drawn while the window grew may have left at
-// the old height.
+// terminal's scrolling region, which may still have the old height if a frame
+// was drawn while the window was growing.
 func Repaint() tea.Msg {
 	const resetScrollRegion = ansi.SaveCursor + "\x1b[r" + ansi.RestoreCursor
 	return tea.Sequence(tea.Raw(resetScrollRegion), tea.ClearScreen)()

@@ -43,8 +43,8 @@ type Card struct {
 // by chance.
 const probeCount = 5
 
-// New returns a Card for the terminal that out writes to, starting with the
-// theme first.
+// New returns a Card that starts with the given theme. out must write to the
+// terminal that shows the card.
 func New(lang lang.Lang, first theme.Name, now func() time.Time, out io.Writer) *Card {
 	c := &Card{lang: lang, now: now, Terminal: terminal.New(first), themes: []theme.Name{first}, out: out}
 	for _, n := range append(theme.Names(), theme.Ceremony) {
@@ -117,8 +117,8 @@ func (c *Card) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	return c, nil
 }
 
-// cycleTheme moves step places through the themes and measures the latency
-// again.
+// cycleTheme moves forwards or backwards through the themes by the given number
+// of places, and measures the terminal's latency again.
 func (c *Card) cycleTheme(step int) tea.Cmd {
 	c.themeIndex = (c.themeIndex + step + len(c.themes)) % len(c.themes)
 	c.SetTheme(c.themes[c.themeIndex])

@@ -71,9 +71,10 @@ func MinutesCorrected(l meeting.Locale, item string) string {
 		"were approved as corrected: ")
 }
 
-// lastMinutesSentence returns a sentence about the previous minutes, with the
-// ending for the locale's language. It includes the date from the item's name,
-// if there is one.
+// lastMinutesSentence returns a sentence about the previous meeting's minutes,
+// such as "The minutes of 5 November were approved." The last three arguments
+// are the sentence's ending in each language. The date, if any, comes from the
+// agenda item's name.
 func lastMinutesSentence(l meeting.Locale, item, vietnamese, british, american string) string {
 	prefix, subject, ending := "biên bản", "Biên bản", vietnamese
 	switch l.Language {
@@ -104,7 +105,8 @@ var agendaEventNames = map[string]lang.Text{
 	"minutes-signed":   {"biên bản đã ký", "minutes signed"},
 }
 
-// Texts of the question before an item with text or motions is removed.
+// Texts of the confirmation before an agenda item that has text or motions is
+// removed.
 var (
 	ItemLossTitle = lang.Text{"Xóa mục đã có nội dung?", "Remove an item with text or motions?"}
 	ItemTextMoves = lang.Text{

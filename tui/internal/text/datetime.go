@@ -139,9 +139,10 @@ func DocumentDate(locale meeting.Locale, s string) (string, error) {
 	return acceptFreeText(s, err)
 }
 
-// acceptFreeText handles input s that failed to parse as a date with parseErr.
-// It returns s as free text, unless s has only digits and separators or names a
-// date that does not exist.
+// acceptFreeText decides whether text that failed to parse as a date can be
+// kept as free text. It returns s, unless s has only digits and separators or
+// names a date that does not exist; then it returns an error. parseErr is the
+// error from parsing s.
 func acceptFreeText(s string, parseErr error) (string, error) {
 	if s != "" && (errors.Is(parseErr, ErrNoDay) || strings.Trim(s, "0123456789/-. ") == "") {
 		return "", parseErr
@@ -218,7 +219,8 @@ func parseTimeOfDay(s string) (time.Time, bool) {
 	return time.Time{}, false
 }
 
-// ParseTime parses a time of day and returns that time on the date of near.
+// ParseTime parses a time of day. It takes the date from the reference time,
+// near.
 func ParseTime(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
 	t, ok := parseTimeOfDay(s)
 	if !ok {
@@ -228,10 +230,10 @@ func ParseTime(locale meeting.Locale, s string, near time.Time) (time.Time, erro
 	return time.Date(near.Year(), near.Month(), near.Day(), t.Hour(), t.Minute(), t.Second(), 0, locale.Zone()), nil
 }
 
-// ParseCorrectedTime parses the corrected time of something recorded at
-// original. A time without a date is on the day of original, unless it is
-// within six hours of original on the other side of midnight. Dates are read as
-// by [ParseDateTimeNear].
+// ParseCorrectedTime parses the user's correction of a recorded time. A time
+// without a date keeps the original date, unless it is within six hours of the
+// original time on the other side of midnight. Dates are read as by
+// [ParseDateTimeNear].
 func ParseCorrectedTime(locale meeting.Locale, s string, original time.Time) (time.Time, error) {
 	const window = 6 * time.Hour
 	t, hourErr := ParseTime(locale, s, original)
@@ -270,9 +272,9 @@ func ParseDateTime(locale meeting.Locale, s string) (time.Time, error) {
 	return time.Time{}, failure
 }
 
-// ParseDateTimeNear is like ParseDateTime, but takes the missing parts from
-// near. A time alone is on the date of near, and a date alone keeps its time. A
-// date without a year is completed as by ParseDate.
+// ParseDateTimeNear is like ParseDateTime, but accepts a time alone or a date
+// alone. It takes the missing part from the reference time, near. A date
+// without a year is completed as by ParseDate.
 func ParseDateTimeNear(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
 	t, err := ParseDateTime(locale, s)
 	if err == nil {

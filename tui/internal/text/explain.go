@@ -64,10 +64,10 @@ var (
 	ErrNotOne         = errors.New("no meeting is under the cursor")
 )
 
-// errorSentences holds the sentences for input errors, for errors of package
-// tally, and for meeting errors whose remedy names a key or screen. Other
-// meeting errors have their own; see meeting.Wording. The format verbs take the
-// details of a meeting.Refusal in order.
+// errorSentences maps errors to the sentences that the user sees. It covers
+// input errors, errors of package tally, and meeting errors whose remedy names
+// a key or screen. For other meeting errors, see meeting.Wording. The format
+// verbs take the details of a meeting.Refusal in order.
 var errorSentences = map[error]lang.Text{
 	ErrPaste: {
 		"Đoạn vừa dán quá dài cho ô một dòng này. Ô vẫn giữ nội dung cũ. Muốn thay, hãy xóa ô rồi dán lại.",

@@ -87,8 +87,8 @@ var Answers = map[tally.Mark]lang.Text{
 	tally.None:     RollNone,
 }
 
-// MostHands describes the chair's estimate of an uncounted show of hands. The
-// key is whether the motion was carried.
+// MostHands holds the wording for a show of hands that the chair judged without
+// counting. The key is whether the motion was carried.
 var MostHands = map[bool]lang.Text{
 	true:  {"đa số giơ tay đồng ý", "most hands in favour"},
 	false: {"đa số giơ tay không đồng ý", "most hands against"},

@@ -6,9 +6,10 @@ import (
 	"thuky/meeting/markup"
 )
 
-// WithoutMarkup returns the text of a motion, decision or action for a screen
-// that has no styles. Each paragraph, list item and table row keeps its line, and
-// a list item its marker. As in the minutes, a text of one line has no markup.
+// WithoutMarkup converts the formatted text of a motion, decision or action to
+// plain text. Each paragraph, list item and table row stays on its own line,
+// and list items keep their markers. As in the minutes, a one-line text is
+// never treated as markup.
 func WithoutMarkup(s string) string {
 	if !strings.Contains(s, "\n") {
 		return s

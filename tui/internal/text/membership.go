@@ -36,7 +36,8 @@ var (
 // ErrQuorum reports input that is not a valid quorum.
 var ErrQuorum = errors.New("not a quorum")
 
-// Passages names the ways in which a membership begins or ends.
+// Passages holds the label for each way in which a membership begins or ends,
+// such as "co-opted" or "resigned".
 var Passages = map[meeting.Passage]lang.Text{
 	meeting.CoOpted:  {"được bổ sung", "co-opted"},
 	meeting.Admitted: {"được kết nạp", "admitted"},

@@ -66,7 +66,8 @@ func YearOrDate(s meeting.Summary) string {
 	return FormatDate(s.Locale, s.Start)
 }
 
-// Outdated describes why the regulation that a rule comes from is out of date.
+// Outdated holds the explanation for each way in which the regulation behind a
+// voting rule can be out of date.
 var Outdated = map[meeting.Outdated]lang.Text{
 	meeting.TextReplaced: {"theo %s, đã được thay", "from %s, since replaced"},
 	meeting.LawChanged:   {"theo %s, luật đã đổi", "from %s, the law has changed"},

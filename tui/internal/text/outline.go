@@ -42,7 +42,8 @@ var (
 	}
 )
 
-// Texts for adding forgotten business to an item.
+// Texts for adding something to an earlier agenda item that was not recorded at
+// the time.
 var (
 	LateSpeechAdd  = lang.Text{"ghi bổ sung phát biểu", "add a forgotten speech"}
 	LateSpeechItem = lang.Text{"Phát biểu ở mục nào?", "Under which item was the speech made?"}
@@ -61,9 +62,10 @@ func ItemNumber(m *meeting.Meeting, it *meeting.Item) string {
 	return it.ShownNumber() // the item or one above it has no number
 }
 
-// ItemPosition says where an item is in the agenda. It uses withTotal, which takes
-// the item's number and the last number, if the items count from 1. It returns ""
-// if the item has no number.
+// ItemPosition returns a label for an agenda item's position, such as "Item 3
+// of 7". withTotal is the format for that label, and takes the item's number
+// and the last number. If the items are not numbered from 1, the label omits
+// the total. It is "" if the item has no number.
 func ItemPosition(s lang.Speaker, withTotal lang.Text, m *meeting.Meeting, it *meeting.Item) string {
 	number := ItemNumber(m, it)
 	switch last := lastItemNumber(m); {
@@ -76,8 +78,9 @@ func ItemPosition(s lang.Speaker, withTotal lang.Text, m *meeting.Meeting, it *m
 	}
 }
 
-// lastItemNumber returns the number of the last planned item on level 1, or 0 if
-// that number is not the count of those items.
+// lastItemNumber returns the number of the last planned top-level agenda item.
+// It returns 0 if that number differs from the count of those items, as when
+// the numbering does not start at 1.
 func lastItemNumber(m *meeting.Meeting) int {
 	if !m.HasOutline() {
 		return m.LastNumber()
@@ -94,8 +97,9 @@ func lastItemNumber(m *meeting.Meeting) int {
 	return count
 }
 
-// ItemPath returns the heading of an item after those of the items above it, which
-// tells it from a namesake: "2. Reports › a) Finance".
+// ItemPath returns an agenda item's heading preceded by those of its parents,
+// such as "2. Reports › a) Finance". This distinguishes items with the same
+// name.
 func ItemPath(m *meeting.Meeting, it *meeting.Item) string {
 	if parent := m.Parent(it); parent != nil {
 		return ItemPath(m, parent) + " › " + it.Heading()

@@ -89,7 +89,8 @@ var Statuses = map[meeting.Status]lang.Text{
 	meeting.Left:     {"đã về sớm", "left early"},
 }
 
-// StatusAlso holds other search terms for each attendance status.
+// StatusAlso holds synonyms that find each attendance status in a search, such
+// as "sent apologies" for excused.
 var StatusAlso = map[meeting.Status]lang.Text{
 	meeting.Excused: {"có phép, xin phép, xin nghỉ", "excused, excuse, regrets, sent apologies"},
 	meeting.Absent:  {"không phép, không lý do, đến muộn, trễ", "late, missing, away, not here, no show"},

@@ -2,7 +2,8 @@ package text
 
 import "thuky/meeting/lang"
 
-// The projector question and its three answers.
+// The question of whether and how a projector is connected, and its three
+// answers.
 var (
 	ProjectorAsk      = lang.Text{"Phòng họp có dùng máy chiếu không?", "Is there a projector?"}
 	ProjectorNone     = lang.Text{"Không có máy chiếu", "No projector"}
@@ -22,7 +23,7 @@ var (
 	}
 )
 
-// The commands that change the answer, and their reports.
+// The commands that change the projector setup, and their status messages.
 var (
 	ProjectorUseNone   = lang.Text{"thôi dùng máy chiếu", "stop using the projector"}
 	ProjectorUseSecond = lang.Text{

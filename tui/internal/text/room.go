@@ -80,7 +80,8 @@ var (
 	RoomDisconnected = lang.Text{"chờ chương trình", "waiting for the program"}
 )
 
-// Questions and advice about the room view, shown before they are needed.
+// Questions and advice that help the secretary to set up the audience's display
+// in advance.
 var (
 	CountVisibilityLabel = lang.Text{"Khi kiểm phiếu, phòng thấy", "Of the count, the room sees"}
 	CountVisibilityHint  = lang.Text{

@@ -28,7 +28,8 @@ type RosterRow struct {
 	Text func() []string
 }
 
-// fixedText returns a RosterRow.Text that returns lines.
+// fixedText returns a function for RosterRow.Text that always returns the given
+// lines.
 func fixedText(lines ...string) func() []string { return func() []string { return lines } }
 
 // RosterHeader returns the first lines of the import preview: where the members
@@ -169,8 +170,9 @@ func RosterCounts(l lang.Speaker, p roster.Plan) string {
 	return strings.Join(parts, ", ")
 }
 
-// RosterDoubts lists the rows that may or may not be members, and whether they
-// are imported. Each line names at most maxNames rows.
+// RosterDoubts returns preview lines about the rows of a member list that might
+// not be members, and says whether they will be imported. Each line names at
+// most maxNames rows.
 func RosterDoubts(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	var bare []string
 	for _, e := range p.Entries {
@@ -216,9 +218,9 @@ func DescribeNewCriterion(l lang.Speaker, c meeting.Criterion) string {
 	return c.Name + " (" + l.T(CriterionKinds[c.Kind]) + ", " + maximum + ")"
 }
 
-// RosterPreview yields the whole preview line by line, and whether each line is
-// about something that is not imported. It names the flag for another
-// worksheet.
+// RosterPreview yields each line of the preview of a member list import, with
+// true if the line is about something that will not be imported. If the file
+// has several worksheets, one line names the flag that selects another.
 func RosterPreview(l lang.Speaker, p roster.Plan) iter.Seq2[string, bool] {
 	head := RosterHeader(l, p, math.MaxInt)
 	if len(p.Roster.Sheets) > 1 {
@@ -283,7 +285,8 @@ func RosterSkippedLine(l lang.Speaker, left roster.Left) string {
 	return l.T(RosterLeft, left.Line, name.Normalize(left.Text), left.Why.Words())
 }
 
-// entryLines returns the RosterRow.Text of the entry e.
+// entryLines returns the lines that describe one member in the import preview:
+// values, awards and problems. If public is true, telephone numbers are hidden.
 func entryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bool) []string {
 	lines := entrySummaryLines(l, p, e, public)
 	var awards []string

@@ -27,8 +27,8 @@ func FormatRule(l lang.Speaker, r meeting.Rule) string {
 	return s
 }
 
-// FormatRuleShort describes only the threshold, base and seats of a voting
-// rule.
+// FormatRuleShort describes a voting rule briefly: the share of votes needed,
+// the total that the share is measured against, and the number of seats.
 func FormatRuleShort(l lang.Speaker, m meeting.Method, r tally.Rule) string {
 	return paper.RuleWords(l, m, r, strconv.Itoa)
 }
@@ -39,8 +39,9 @@ func VotesNeededSentence(l lang.Speaker, m meeting.Method, r tally.Rule, n tally
 	return paper.Needed(l, m, r, n, strconv.Itoa)
 }
 
-// OutcomeSentence returns the sentence that states the votes of n and whether
-// they are enough. In paper.Arithmetic it follows the votes needed.
+// OutcomeSentence returns a sentence that states how many votes the candidate n
+// received and whether that is enough. It is the second sentence of
+// paper.Arithmetic, after the one about the votes needed.
 func OutcomeSentence(l lang.Speaker, r tally.Rule, n tally.NameResult) string {
 	return paper.Got(l, r, n, strconv.Itoa)
 }

@@ -47,15 +47,15 @@ var (
 	MaxOf           = lang.Text{"%s · tối đa %s", "%s · at most %s"}
 )
 
-// CriterionKinds names the types of criterion, which determine how its points
-// count.
+// CriterionKinds holds the display name of each type of scoring criterion. The
+// type determines how the criterion's points count towards the total.
 var CriterionKinds = map[meeting.CriterionKind]lang.Text{
 	meeting.Basic:   {"điểm chuẩn", "basic"},
 	meeting.Bonus:   {"điểm thưởng", "bonus"},
 	meeting.Penalty: {"điểm trừ", "penalty"},
 }
 
-// Texts of the register of entries for awards.
+// Texts of the list of members, people and teams that are entered for awards.
 var (
 	RegisterAdd     = lang.Text{"thêm đăng ký", "add an entry"}
 	RegisterUnits   = lang.Text{"mọi đơn vị đăng ký", "enter every member"}
@@ -78,7 +78,8 @@ var (
 	FunnelWhole      = lang.Text{"cả %d danh hiệu: %s", "all %d together: %s"}
 )
 
-// Texts for using scores and entries in nominations and tie-breaks.
+// Texts for using scores and the entries for awards to nominate candidates and
+// to break ties.
 var (
 	NominateTop      = lang.Text{"đề cử theo điểm", "nominate by score"}
 	NominateTopCount = lang.Text{"Số đơn vị điểm cao nhất", "How many of the best"}

@@ -19,8 +19,9 @@ var (
 	}
 )
 
-// Outcomes holds the label for the outcome of each search result. For a
-// member's attendance see Statuses, and for an officer see Roles.
+// Outcomes holds the label that a search result shows for each outcome, such as
+// that of a vote. For a member's attendance see Statuses, and for an officer
+// see Roles.
 var Outcomes = map[meeting.Outcome]lang.Text{
 	meeting.Undecided:    {"chưa có kết quả", "no result yet"},
 	meeting.Proposed:     {"đề nghị tặng", "chosen"},

@@ -452,7 +452,8 @@ var SpoilReasons = []lang.Text{
 	{"ghi thêm tên ngoài danh sách", "other names written in"},
 }
 
-// Ways names the methods of settling open seats.
+// Ways holds the label for each way of dealing with seats that a vote left
+// unfilled, such as another ballot or drawing lots.
 var Ways = map[meeting.Way]lang.Text{
 	meeting.RunOff:      {"bỏ phiếu lại giữa những đơn vị bằng phiếu", "another ballot between the tied"},
 	meeting.HigherScore: {"lấy đơn vị có điểm cao hơn", "the higher score"},
@@ -471,7 +472,8 @@ var Recipients = map[meeting.Recipients]lang.Text{
 	meeting.Collectives: {"tập thể", "groups"},
 }
 
-// Matters names the subjects of a motion: business, or a type of procedure.
+// Matters holds the label for each category of motion: ordinary business, or a
+// procedural matter such as adopting the agenda.
 var Matters = map[meeting.Matter]lang.Text{
 	meeting.Business:        {"công việc, không phải thủ tục", "business, not procedure"},
 	meeting.OwnAgenda:       {"thủ tục: chương trình, bảng điểm", "procedure: the agenda"},
@@ -480,7 +482,8 @@ var Matters = map[meeting.Matter]lang.Text{
 	meeting.OwnMinutes:      {"thủ tục: biên bản lần này", "procedure: these minutes"},
 }
 
-// Offices names what a vote decides: an award or a type of office.
+// Offices holds the label for each thing that candidates can be chosen for: an
+// award, the post of head, or another post.
 var Offices = map[meeting.Office]lang.Text{
 	meeting.Award:        {"đề nghị khen thưởng", "award"},
 	meeting.HeadOffice:   {"bầu người đứng đầu", "election: the head"},

@@ -5,8 +5,9 @@ import (
 	"thuky/meeting/lang"
 )
 
-// tiedInElection is the version of TiedShort for an election. It has a name
-// because it has a version for open votes in turn.
+// tiedInElection is the wording of TiedShort for an election instead of an
+// award. It is a separate variable because both electionTexts and openVoteTexts
+// refer to it.
 var tiedInElection = lang.Text{"%d trúng cử, bằng phiếu cho %d chỉ tiêu", "%d elected, tied for %d"}
 
 // electionTexts maps a text about the winners of an award to its version for an
@@ -51,8 +52,9 @@ func ForMethod(m meeting.Method, w lang.Text) lang.Text {
 	return w
 }
 
-// ForElection returns the version for an election of w, a text about the
-// winners of an award. It returns w if electionTexts has no such version.
+// ForElection takes a text about the winners of an award and returns the
+// equivalent text for an election. It returns w unchanged if electionTexts has
+// no equivalent.
 func ForElection(w lang.Text) lang.Text {
 	if election, ok := electionTexts[w]; ok {
 		return election

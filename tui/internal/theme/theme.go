@@ -122,9 +122,9 @@ func New(n Name, dark bool, d Depth) *Theme {
 	return &t
 }
 
-// ForSlides returns the theme n for slides on the terminal that t was made for.
-// It returns t itself if n is not one of [SlideNames], or if the terminal has 16
-// colours or fewer and so keeps its own background.
+// ForSlides returns the theme named n, adapted to the same terminal as t, for
+// drawing slides. It returns t itself if n is not one of [SlideNames], or if
+// the terminal has 16 colours or fewer and so keeps its own background.
 func (t *Theme) ForSlides(n Name) *Theme {
 	if n == t.name || t.depth >= Colours16 || !slices.Contains(SlideNames(), n) {
 		return t
@@ -164,10 +164,10 @@ func buildTheme(n Name, dark bool, d Depth) *Theme {
 // terminal's default. Colours that are redrawn for every ballot paper use an
 // index, which takes half as many bytes to send.
 //
-// The background is back, and titles use accent. Each hue has one meaning in
-// every theme: titles are blue, keys violet, success green, warnings amber and
-// errors red. Ceremony is the exception: it has only gold for honours and white
-// for the rest.
+// The field back is the background, and the field accent is for titles. Each
+// hue has one meaning in every theme: titles are blue, keys violet, success
+// green, warnings amber and errors red. The Ceremony theme is the exception: it
+// has only gold for honours and white for the rest.
 type palette struct {
 	back, band, backdrop, text, strong, dim, rule, bar, accent, key, good, bad, warn, selFg, selBg, badgeFg string
 }

@@ -40,8 +40,9 @@ func (f Frame) T(w lang.Text, args ...any) string {
 }
 
 // Literal formats w immediately and returns the result as a Text that is the
-// same in both languages. Use it instead of Text.With if args contain user
-// input, in which T would otherwise substitute the meeting's terms.
+// same in both languages. Use it instead of Text.With if the arguments contain
+// user input. Otherwise T would replace words such as "member" in that input
+// with the meeting's own terms.
 func (f Frame) Literal(w lang.Text, args ...any) lang.Text { return lang.Same(f.T(w, args...)) }
 
 // Speaks returns the frame's language. Together with T it implements

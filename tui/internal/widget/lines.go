@@ -66,8 +66,9 @@ func truncateAndMeasure(s string, w int) (short string, unused int) {
 	return short, max(0, w-Width(short))
 }
 
-// JoinLeftRight returns a line of w cells with left and right at its two ends.
-// It truncates left to make space, and omits right if even that does not fit.
+// JoinLeftRight returns a line of w cells with one string aligned to the left
+// and another to the right. It truncates the left string to make space, and
+// omits the right string if that still does not fit.
 func JoinLeftRight(left, right string, w int) string {
 	rw := Width(right)
 	if rw+2 > w {

@@ -8,9 +8,10 @@ import (
 	"thuky/tui/internal/theme"
 )
 
-// Overlay returns line with front drawn over it, starting at cell x. The rest of
-// line keeps its columns, but takes the style backdrop instead of its own. If
-// front covers half of a wide character, the other half becomes a space.
+// Overlay draws one string over another, starting at cell x, and returns the
+// combined line. The uncovered parts of the lower line stay in their columns,
+// but are restyled with the backdrop style. If half of a wide character is
+// covered, the other half becomes a space.
 func Overlay(backdrop theme.Style, line, front string, x int) string {
 	plain, end := strings.TrimRight(ansi.Strip(line), " "), x+Width(front)
 	left, right := ansi.Truncate(plain, x, ""), ""

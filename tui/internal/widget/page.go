@@ -60,7 +60,8 @@ type RoomPreview struct {
 	Draw  func(Frame) []string
 }
 
-// A Span is a text with a tone.
+// A Span is a piece of text with a [Tone], such as Warning, that selects its
+// style.
 type Span struct {
 	Text string
 	Tone Tone

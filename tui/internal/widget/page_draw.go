@@ -79,9 +79,10 @@ func (p Page) drawSidePanel(f Frame) (lines []string, pageCount int) {
 	return lines, pageCount
 }
 
-// drawMainColumn draws the tabs, summary, introduction and list, followed by
-// the lines of detail. It reserves at least detailHeight lines for the detail.
-// Blank lines separate the parts only if the list leaves space for them.
+// drawMainColumn draws the page's tabs, summary, introduction and list,
+// followed by the given lines of detail about the selected row. It reserves at
+// least detailHeight lines for that detail. Blank lines separate the parts only
+// if the list leaves space for them.
 func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (lines []string, pageCount int) {
 	tabs, summary, intro := p.drawTabs(f), p.Summary.draw(f), drawPassages(f, p.Intro, false)
 	pinnedTable := p.Pinned
@@ -151,9 +152,9 @@ func (p Page) mergeTabsAndSummary(f Frame, tabs, summary []string) (_, _ []strin
 	return tabs, summary
 }
 
-// Paginate splits text into pages of height lines and returns the page with the
-// given index, which wraps around, and the page count. If there are several
-// pages, the last line of each is a PgDn hint with the page number.
+// Paginate splits text into pages of the given height. It returns the page at
+// the given index, which wraps around, and the number of pages. If there are
+// several pages, the last line of each is a PgDn hint with the page number.
 func Paginate(f Frame, text []string, height, index int) (shown []string, pageCount int) {
 	if len(text) <= height || height < 2 {
 		return text[:min(len(text), max(0, height))], 1

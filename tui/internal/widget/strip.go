@@ -16,10 +16,10 @@ const StripHeight = 3
 // inputGap separates the input of a strip from the rest of its row.
 const inputGap = "   "
 
-// A Strip describes a screen or a dialog in the three rows below the slide. The
-// first row says where the user is, the second shows the input or the selected
-// row, and the third lists keys. The audience can read all of it, except the
-// text of a private Input.
+// A Strip is a compact form of a screen or dialog, for the three rows below the
+// audience's slide. The first row says where the user is, the second shows the
+// input or the selected row, and the third lists keys. The audience can read
+// all of it, except the text of a private Input.
 type Strip struct {
 	Title    string
 	Position string // such as "3/10"; shown at the right of the title
@@ -69,8 +69,9 @@ func FormatPosition(index, n int) string {
 	return strconv.Itoa(index+1) + "/" + strconv.Itoa(n)
 }
 
-// TitleRow draws the first row, which ends with the styled text status. It also
-// reports whether the title is complete.
+// TitleRow draws the strip's first row, with the title on the left and the
+// given styled status on the right. It also reports whether the whole title
+// fits.
 func (s Strip) TitleRow(f Frame, status string) (row string, complete bool) {
 	line := ""
 	if in := s.Input; in != nil && strings.Contains(in.Text, "\n") {
@@ -95,8 +96,9 @@ func (s Strip) InputRow(f Frame, reveal bool) (row string, cursor int) {
 	return row, cursor
 }
 
-// LineWidth returns the number of cells that the input leaves for Line while
-// its private text is hidden.
+// LineWidth returns the number of cells available for s.Line, which shares the
+// strip's second row with the input. A private input is measured with its text
+// hidden.
 func (s Strip) LineWidth(f Frame) int {
 	if s.Input == nil {
 		return f.W
@@ -157,8 +159,9 @@ func (s Strip) MessageRows(f Frame, page int) (rows []string, pageCount int) {
 	return Paginate(f, rows, f.H, page)
 }
 
-// Strip describes p, the page of the screen called name, in a strip. The second
-// row is the selected row of the list, or the message of an empty list.
+// Strip returns the compact form of the page p for the three rows below the
+// audience's slide. name is the screen's name. The second row shows the list's
+// selected row, or the message for an empty list.
 func (p Page) Strip(f Frame, name string) Strip {
 	s := Strip{Title: p.stripTitle(f, name)}
 	switch list := p.List; {
@@ -174,8 +177,9 @@ func (p Page) Strip(f Frame, name string) Strip {
 	return s
 }
 
-// stripTitle returns name, the selected tab and the main text of the summary. It
-// omits name if the tab repeats it, or if there is a tab and space is short.
+// stripTitle returns a one-line title made of the screen's name, the selected
+// tab and the main text of the summary. It omits the screen's name if the tab
+// repeats it, or if there is a tab and space is short.
 func (p Page) stripTitle(f Frame, name string) string {
 	const statusWidth = 26 // cells for the position, a badge and the time
 	join := func(parts ...string) string { return strings.Join(slices.DeleteFunc(parts, isEmpty), " · ") }

@@ -45,8 +45,8 @@ func NewTable(columns []Column, rows []Row, cursor int) Table {
 	return Table{Columns: columns, Len: len(rows), Row: func(i int) Row { return rows[i] }, Cursor: cursor}
 }
 
-// RowTarget is the click target of a table row. A space and the row's offset
-// from the cursor follow it.
+// RowTarget is the prefix that identifies a table row as the target of a mouse
+// click. The full name adds the row's offset from the cursor, as in "row -2".
 const RowTarget = "row"
 
 const cursorWidth = 2
@@ -116,8 +116,8 @@ func (t Table) extraLines() (n int) {
 	return n
 }
 
-// FitColumn returns a Column as wide as the widest cell at index column in
-// rows.
+// FitColumn returns a Column that is wide enough for every row's cell at the
+// given column index.
 func FitColumn(rows []Row, column int) (c Column) {
 	c.Width = 1
 	for _, r := range rows {
@@ -126,8 +126,9 @@ func FitColumn(rows []Row, column int) (c Column) {
 	return c
 }
 
-// showsSecondLines reports whether any row has a second line and all rows fit
-// in height at two lines each.
+// showsSecondLines reports whether to draw each row on two lines. That requires
+// that some row has a second line and that all rows then fit in the given
+// height.
 func (t Table) showsSecondLines(height int) bool {
 	for i := 0; i < t.Len && 2*t.Len <= height; i++ {
 		if t.Row(i).SecondLine != "" {

@@ -35,8 +35,8 @@ func TruncateDistinct(names []string, w int) []string {
 	return shown
 }
 
-// findCollisions returns the groups of names that differ but have the same text
-// in shown. Each group is a list of indexes.
+// findCollisions returns the groups of different names that look the same after
+// truncation. shown holds the truncated names. Each group is a list of indexes.
 func findCollisions(names, shown []string) [][]int {
 	indexesByText := map[string][]int{}
 	for i, s := range shown {

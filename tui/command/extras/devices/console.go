@@ -71,10 +71,11 @@ func (d *console) WaitingGuest(c *ui.Context) (name string, confirm dialog.Dialo
 	return "", nil
 }
 
-// Follow keeps the server in step with the meeting. On the first call it
-// restarts the server at the saved address, if this machine still has that
-// address, so that browsers and guests can reconnect. Later calls report
-// finished piles and, shortly after the meeting closes, dismiss all devices.
+// Follow implements [tui.Devices]. On the first call it restarts the server at
+// the saved address, if this machine still has that address, so that browsers
+// and guests can reconnect. Later calls notify the secretary when a teller
+// finishes a pile of ballot papers. Shortly after the meeting closes, it
+// disconnects all devices.
 func (d *console) Follow(c *ui.Context) request.Request {
 	ended := c.Meeting.Phase() == meeting.Ended
 	if d.hosting.restored {
@@ -125,9 +126,9 @@ func (d *console) Drafts() map[string]string {
 	return drafts
 }
 
-// startServer returns a command that starts the server at the address at. It
+// startServer returns a command that starts the server at the given address. It
 // runs in the background because a firewall may first ask for an administrator.
-// If showAddress is true, it then opens the dialog with the web page's address.
+// If showAddress is true, it then opens a dialog with the web page's URL.
 func (d *console) startServer(c *ui.Context, at netip.AddrPort, showAddress bool) tea.Cmd {
 	hosting, id, guests := d.hosting, c.MeetingID, c.Draft(tui.GuestsDraftKey)
 	return func() tea.Msg {
@@ -151,8 +152,10 @@ func (d *console) startServer(c *ui.Context, at netip.AddrPort, showAddress bool
 	}
 }
 
-// watchGuests returns a request that reports how the guests differ from before
-// and then waits for the next change, until the server stops.
+// watchGuests returns a request that notifies the secretary of changes to the
+// guests, such as a new connection. before is the earlier guest list to compare
+// with. The request then waits for the next change and repeats, until the
+// server stops.
 func (d *console) watchGuests(c *ui.Context, before []Guest) request.Request {
 	changed := d.server.Changes()
 	now := d.server.Guests()

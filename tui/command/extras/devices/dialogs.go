@@ -37,15 +37,15 @@ func (d *console) admissionDialog(c *ui.Context, g Guest) dialog.Dialog {
 // is safe because an admitted guest can be dismissed again.
 type admissionConfirm struct{ *dialog.Confirm }
 
-// Keys implements [dialog.Dialog]. The next-step key stands for Enter.
+// Keys implements [dialog.Dialog]. The next-step key, F4, acts like Enter.
 func (q admissionConfirm) Keys() (next dialog.Key, all []dialog.Key) {
 	_, all = q.Confirm.Keys()
 	return all[0], all
 }
 
-// confirmDismissAll returns a request that asks before dismissing all guests.
-// The shortcut is easily pressed by mistake, because in a text field it deletes
-// a word.
+// confirmDismissAll returns a request that asks for confirmation before all
+// guests are disconnected. The command's shortcut is easily pressed by mistake,
+// because in a text field the same key deletes a word.
 func (d *console) confirmDismissAll(c *ui.Context) request.Request {
 	lines := []string{c.T(text.RemoteEnding)}
 	for _, g := range d.server.Guests() {

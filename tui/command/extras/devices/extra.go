@@ -81,9 +81,9 @@ func Serve(backend data.Backend, opts *tui.Options, keyPath string) *Server {
 	return server
 }
 
-// ServeLocally sets opts.RoomPage so that the application can show the meeting
-// on its screen in a browser on this computer. The returned page does not listen
-// until the secretary asks for it, and the caller must close it.
+// ServeLocally sets opts.RoomPage so that the application can show the open
+// meeting's room view in a browser on this computer. The returned page does not
+// listen until the secretary asks for it, and the caller must close it.
 func ServeLocally(backend data.Backend, opts *tui.Options) *LocalPage {
 	feed := func(ctx context.Context) roomview.Feed { return roomFeed(ctx, backend, "") }
 	page := NewLocalPage(feed, pageOptions(backend, opts))
@@ -91,8 +91,9 @@ func ServeLocally(backend data.Backend, opts *tui.Options) *LocalPage {
 	return page
 }
 
-// roomFeed returns the room view's updates for the meeting id, or for the one
-// on screen if id is empty. The feed does not count as a room window.
+// roomFeed returns the room view's updates for the meeting with the given ID,
+// or for the open meeting if the ID is empty. Reading this feed does not make
+// the application believe that a window for the audience is open.
 func roomFeed(ctx context.Context, backend data.Backend, id string) roomview.Feed {
 	return extras.RoomFeed(ctx, live.NewWatch(id, backend.File().Path()).Aside())
 }
@@ -106,9 +107,9 @@ func pageOptions(backend data.Backend, opts *tui.Options) PageOptions {
 	}
 }
 
-// devicePeers is the [tui.Peers] of one device when this machine already
-// shares the record with other machines. It gives the device its own name and
-// passes on no notices.
+// devicePeers is the [tui.Peers] for a guest's device, used if the meeting
+// record is already shared with other computers. It reports the device's own
+// machine name and hides warnings about the shared record.
 type devicePeers struct {
 	tui.Peers
 	name string
@@ -117,8 +118,8 @@ type devicePeers struct {
 func (s devicePeers) Machine() string { return s.name }
 func (devicePeers) Notices() []error  { return nil }
 
-// sessionPeers is a [tui.Peers] that stops following the record when a
-// device's session ends.
+// sessionPeers is a [tui.Peers] that stops watching for new events when a
+// device's SSH session ends.
 type sessionPeers struct {
 	tui.Peers
 	session context.Context

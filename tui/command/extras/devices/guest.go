@@ -195,9 +195,9 @@ func (s *Server) wrongCodes() (n int, lastHost string) {
 	return s.wrongCodeCount, s.wrongCodeHost
 }
 
-// redeemCode returns the guest to whom the typed code belongs and replaces the
-// code, so that it works only once. For a wrong or expired code, it notes the
-// attempt by host and returns nil.
+// redeemCode returns the guest whose invitation code was typed, and replaces
+// that code so that it works only once. If the code is wrong or has expired, it
+// notes the attempt and the host that made it, and returns nil.
 func (s *Server) redeemCode(typed, host string) (found *Guest) {
 	code := strings.Map(func(r rune) rune {
 		if unicode.IsSpace(r) || r == '-' {
@@ -222,8 +222,8 @@ func (s *Server) redeemCode(typed, host string) (found *Guest) {
 	return found
 }
 
-// noteDisconnect updates g's presence after conn, which was admitted or
-// waiting, has closed.
+// noteDisconnect updates the connection state of the guest g after one of their
+// connections has closed, whether it was admitted or still waiting.
 func (s *Server) noteDisconnect(g *Guest, conn *deviceConn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -23,9 +23,9 @@ type limitedInput struct {
 	rest   []byte
 }
 
-// readFrom copies source to in.chunks until source fails or ctx ends. It reads
-// ahead of the program, so that it detects a flood from a terminal that pastes
-// as separate keys before the program has processed them.
+// readFrom copies the device's input to in.chunks until a read fails or ctx
+// ends. Some terminals paste text as separate keys. Reading ahead of the
+// program detects such a flood before the program has processed the keys.
 func (in *limitedInput) readFrom(ctx context.Context, source io.Reader, now func() time.Time) {
 	defer close(in.chunks)
 	var windowStart, lastRead time.Time

@@ -101,8 +101,9 @@ func (c *countedConn) Close() error {
 // user anything.
 const minGreetingBytes = 256
 
-// A greetingConn is closed by closeTimer unless it receives more than
-// minGreetingBytes in time.
+// A greetingConn is a connection that a timer closes unless the client soon
+// sends more than minGreetingBytes. This drops clients that connect but never
+// start an SSH handshake.
 type greetingConn struct {
 	net.Conn
 	received   int

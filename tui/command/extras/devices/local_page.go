@@ -44,8 +44,9 @@ func (l *LocalPage) Serve(previous string) (address string, err error) {
 	return l.address, l.page.loadLogo(l.opts)
 }
 
-// start starts serving at the port and secret path of the address previous, or
-// at new ones if that address is invalid or its port is in use.
+// start starts the web server. If possible, it reuses the port and secret path
+// of the given earlier URL. It picks new ones if that URL is invalid or its
+// port is in use.
 func (l *LocalPage) start(previous string) error {
 	const greetingTimeout = 5 * time.Second
 	port, secret := parsePageAddress(previous)

@@ -86,10 +86,10 @@ func New(opts Options) *Server {
 // DefaultPageAddr returns host with the default port of the web page.
 func DefaultPageAddr(host netip.Addr) netip.AddrPort { return netip.AddrPortFrom(host, pagePort) }
 
-// Open starts serving the meeting with the given ID, after closing any earlier
-// one. The web page uses the port of at if it is free. guests is empty or a
-// result of [Server.EncodeGuests]; those guests can reconnect with their
-// existing codes.
+// Open starts serving the meeting with the given ID, and stops serving any
+// earlier meeting. The web page uses the port in the given address if that port
+// is free. guests is empty or a result of [Server.EncodeGuests]; those guests
+// can reconnect with their existing codes.
 func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 	host := at.Addr()
 	<-s.Close()
@@ -199,8 +199,9 @@ func (s *Server) Ports() string {
 	return fmt.Sprint(s.running.pageAddr.Port(), ", ", port)
 }
 
-// PageAddr returns the address of the web page and the one that was given to
-// Open. They differ if another program had that port.
+// PageAddr returns the address at which the web page is served, and the address
+// that was requested in Open. They differ if another program was using the
+// requested port.
 func (s *Server) PageAddr() (at, wanted netip.AddrPort) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

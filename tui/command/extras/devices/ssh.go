@@ -60,8 +60,8 @@ func (s *Server) SSHCommand() (command, fingerprint string) {
 	return "ssh -p " + port + " " + s.running.host.String(), s.running.fingerprint
 }
 
-// Keys in the context of an SSH connection, for its authenticated guest and for
-// whether it has sent a wrong code.
+// Context keys of an SSH connection. One stores the authenticated guest, and
+// the other whether the device has sent a wrong code.
 type (
 	guestKey     struct{}
 	wrongCodeKey struct{}
@@ -244,9 +244,10 @@ func (s *Server) handleSession(session ssh.Session) {
 	}
 }
 
-// latestSizes forwards the sizes of a terminal until sizes closes, keeping only
-// the latest. The SSH library blocks while a size is unread, and would not even
-// notice a lost connection.
+// latestSizes forwards terminal size changes to a new channel until the input
+// channel closes. If the receiver is slow, only the latest size is kept. This
+// is needed because the SSH library blocks while a size is unread, and would
+// not even notice a lost connection.
 func latestSizes(sizes <-chan ssh.Window) <-chan ssh.Window {
 	last := make(chan ssh.Window, 1)
 	go func() {
@@ -278,9 +279,9 @@ func filterMessage(_ tea.Model, msg tea.Msg) tea.Msg {
 	return msg
 }
 
-// awaitAdmission waits until the secretary admits conn and reports whether it
-// became g's connection. A device that was admitted before reconnects without
-// waiting.
+// awaitAdmission waits for the secretary to admit a device of the guest g, and
+// reports whether the device was admitted. A device that was admitted before
+// reconnects without waiting.
 func (s *Server) awaitAdmission(g *Guest, session ssh.Session, conn *deviceConn) bool {
 	host := hostOf(session.RemoteAddr().String())
 	s.mu.Lock()

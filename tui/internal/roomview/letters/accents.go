@@ -37,10 +37,11 @@ var hornedLetters = map[rune]rune{'o': 'ơ', 'u': 'ư', 'O': 'Ơ', 'U': 'Ư'}
 
 func isMarkBelow(mark rune) bool { return mark >= dotBelow }
 
-// composeLetter returns the shapes of base and its combining marks, and the
-// glyph of base. An accent sits one dot above the letter. Following Vietnamese
-// typography, a second accent goes to the right of a circumflex, except that a
-// tilde goes above it. It returns false if the letter or a mark is unknown.
+// composeLetter returns the shapes that make up a letter with its accents, and
+// the glyph of the unaccented letter. An accent sits one dot above the letter.
+// Following Vietnamese typography, a second accent goes to the right of a
+// circumflex, except that a tilde goes above it. It returns false if the letter
+// or an accent is unknown.
 func (s Size) composeLetter(base rune, marks []rune) (letter []shape, g glyph, ok bool) {
 	if base == 'i' && slices.ContainsFunc(marks, func(m rune) bool { return !isMarkBelow(m) }) {
 		base = 'ı'

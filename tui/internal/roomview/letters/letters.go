@@ -33,7 +33,7 @@ type Size struct {
 	glyphs  map[rune]glyph
 }
 
-// A shape is a bitmap with a position.
+// A shape is the bitmap of a letter or an accent, with its position.
 type shape struct {
 	x, y, width int      // x and y locate the top left dot; y grows downwards from the baseline
 	rows        []uint64 // the lowest bit is the leftmost dot
@@ -141,8 +141,8 @@ func lettersWithMarks(text string) iter.Seq2[rune, []rune] {
 	}
 }
 
-// wouldTouch reports whether letter, placed at x position at, would touch the
-// preceding shapes. One dot must stay free between them, even diagonally.
+// wouldTouch reports whether a letter at the given x position would touch the
+// shapes that precede it. One dot must stay free between them, even diagonally.
 func wouldTouch(before, letter []shape, at int) bool {
 	const near = 8 // shapes to check: two letters with all their accents
 	return slices.ContainsFunc(before[max(0, len(before)-near):], func(a shape) bool {

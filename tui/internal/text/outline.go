@@ -62,10 +62,10 @@ func ItemNumber(m *meeting.Meeting, it *meeting.Item) string {
 	return it.ShownNumber() // the item or one above it has no number
 }
 
-// ItemPosition returns a label for an agenda item's position, such as "Item 3
-// of 7". withTotal is the format for that label, and takes the item's number
-// and the last number. If the items are not numbered from 1, the label omits
-// the total. It is "" if the item has no number.
+// ItemPosition returns a label such as "Item 3 / 7" for the position of an
+// agenda item. withTotal is the format for that label, and takes the item's
+// number and the last number. If the items are not numbered from 1, the label
+// omits the total. It is "" if the item has no number.
 func ItemPosition(s lang.Speaker, withTotal lang.Text, m *meeting.Meeting, it *meeting.Item) string {
 	number := ItemNumber(m, it)
 	switch last := lastItemNumber(m); {

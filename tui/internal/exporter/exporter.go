@@ -21,8 +21,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Files writes and opens documents and stores settings. It is a subset of
-// tui.Backend, which documents the methods.
+// Files is the file access that an [Exporter] needs: it writes and opens
+// documents and stores settings. It is a subset of tui.Backend, which documents
+// the methods.
 type Files interface {
 	Papers() (documents, formats []string)
 	Export(m *meeting.Meeting, documents, formats []string, progress func(done, total int)) ([]string, error)
@@ -54,9 +55,11 @@ type selection struct {
 // documents are needed before and after a meeting closes.
 const keyBeforeClose, keyAfterClose = "papers", "papers-after"
 
-// New returns an exporter with the saved selections, ignoring any that cannot
-// be read. after schedules a message, like [tea.Tick]; if it is nil, progress
-// is not redrawn.
+// New returns an exporter that starts with the user's saved selections of
+// documents and formats. It ignores a selection that cannot be read.
+//
+// The parameter after is a timer function such as [tea.Tick]. If it is nil, the
+// progress of an export is not redrawn.
 func New(files Files, after func(time.Duration, func(time.Time) tea.Msg) tea.Cmd) *Exporter {
 	x := &Exporter{after: after, files: files, lastSelection: map[string][]byte{}}
 	for _, key := range []string{keyBeforeClose, keyAfterClose} {
@@ -67,7 +70,8 @@ func New(files Files, after func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
 	return x
 }
 
-// selectionKey returns the setting key of the selection for m's current phase.
+// selectionKey returns the key of the setting that stores the user's selection
+// of documents. The key depends on whether m has closed.
 func selectionKey(m *meeting.Meeting) string {
 	if m.Phase() == meeting.Ended {
 		return keyAfterClose
@@ -91,9 +95,13 @@ func (x *Exporter) availableDocuments(m *meeting.Meeting) []string {
 	return documents
 }
 
-// previousSelection returns the last selection for m's phase. The default is
-// all of documents as DOCX and PDF, except those that are written only on
-// request and, once the meeting has closed, those that are filled in by hand.
+// previousSelection returns the documents and formats that the user last
+// selected. There is one selection for before a meeting closes and one for
+// after.
+//
+// The default is the given documents as DOCX and PDF. It omits documents that
+// are written only on request. Once the meeting has closed, it also omits those
+// that are filled in by hand.
 func (x *Exporter) previousSelection(m *meeting.Meeting, documents []string) selection {
 	last := selection{nil, []string{"docx", "pdf"}}
 	for _, k := range paper.Kinds() {
@@ -127,8 +135,9 @@ func (x *Exporter) openDocumentChecklist(c *ui.Context) request.Request {
 		})}
 }
 
-// checkboxGroup returns a checkbox for each of names, ticked if it is in
-// checked. If that ticks none, it ticks all. labels gives the text for a name.
+// checkboxGroup returns a group with one checkbox for each name. The names
+// listed in checked start ticked. If there are no such names, all start ticked.
+// The labels map gives the text to display for each name.
 func checkboxGroup(f widget.Frame, title lang.Text, names, checked []string, labels map[string]lang.Text) dialog.Group {
 	g := dialog.Group{Name: title}
 	for _, n := range names {
@@ -147,8 +156,8 @@ func checkboxGroup(f widget.Frame, title lang.Text, names, checked []string, lab
 }
 
 // markEmptyDocuments labels the checkboxes of documents that have no content
-// yet, and gives each a note with the reason and a request that supplies the
-// content.
+// yet. Each also gets a note that explains why, and a request that opens the
+// screen or form where the content is entered.
 func markEmptyDocuments(c *ui.Context, g *dialog.Group, documents []string) {
 	g.Notes, g.Fixes = make([]string, len(documents)), make([]request.Request, len(documents))
 	for _, k := range paper.Kinds() {
@@ -211,8 +220,9 @@ func (x *Exporter) writeDocuments(m *meeting.Meeting, sel selection) request.Req
 	}
 }
 
-// saveSelection makes sel the default for m's phase and returns a request that
-// stores it.
+// saveSelection makes sel the default for later exports and returns a request
+// that stores it. There is one default for before a meeting closes and one for
+// after.
 func (x *Exporter) saveSelection(m *meeting.Meeting, sel selection) request.Request {
 	raw, err := json.Marshal(sel)
 	if err != nil { // Slices of strings always encode.

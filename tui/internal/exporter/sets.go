@@ -38,8 +38,9 @@ var (
 	conclusionsSet = documentSet{text.DocumentNames["conclusions"], []string{"conclusions"}}
 )
 
-// documentSetsInMenuOrder returns the document sets in menu order. Those printed in
-// preparation come first until the meeting opens, and last afterwards.
+// documentSetsInMenuOrder returns the document sets in the order of the export
+// menu. The sets that are printed before a meeting come first until m opens,
+// and last afterwards.
 func documentSetsInMenuOrder(m *meeting.Meeting) []documentSet {
 	if m.Phase() == meeting.Planned {
 		return []documentSet{preparationSet, signingSet, sendingSet}
@@ -48,8 +49,8 @@ func documentSetsInMenuOrder(m *meeting.Meeting) []documentSet {
 }
 
 // nonEmptyDocuments returns the documents of s that are available and have
-// content. A set with both versions of the minutes uses the draft until they
-// are signed.
+// content. If s has both the draft and the final minutes, the result has the
+// draft until the minutes are signed.
 func (s documentSet) nonEmptyDocuments(m *meeting.Meeting, available []string) []string {
 	return slices.DeleteFunc(slices.Clone(s.documents), func(name string) bool {
 		if !slices.Contains(available, name) {

@@ -19,8 +19,8 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Records reads and changes the stored meetings. It is a subset of tui.Backend,
-// which documents the methods.
+// Records is the storage that the start screen needs: it reads and changes the
+// stored meetings. It is a subset of tui.Backend, which documents the methods.
 type Records interface {
 	Summaries() ([]meeting.Summary, error)
 	Events(id string) ([]meeting.Event, error)
@@ -35,8 +35,9 @@ type Records interface {
 
 // Requests that the start screen sends to the application.
 type (
-	// OpenMeeting opens a meeting. It shows Round or Found if one is set, and
-	// otherwise the screen on which the meeting was left.
+	// OpenMeeting is a request to open a meeting. If Round or Found is set,
+	// that vote or search result appears. Otherwise the meeting opens on the
+	// screen that the user last had open.
 	OpenMeeting struct {
 		ID     string
 		Origin dialog.Dialog // the dialog that sent the request; nil for the list
@@ -58,8 +59,8 @@ func (OpenDemo) IsRequest() {}
 // IsRequest implements [request.Request].
 func (LeaveDemo) IsRequest() {}
 
-// List is the start screen: a list of meetings above a menu of ways to begin
-// one. The menu is always present, so the screen is never empty.
+// List is the start screen. It shows the stored meetings above a menu for
+// starting a new one. The menu is always present, so the screen is never empty.
 type List struct {
 	Meetings    []meeting.Summary // oldest first
 	InDemo      bool              // the meetings are those of the demo
@@ -74,8 +75,8 @@ type List struct {
 	takeOverPrompt dialog.Dialog          // the dialog opened after the last takeover
 }
 
-// Load returns the list of the meetings in records. The list is usable even if
-// there is an error.
+// Load returns a start screen that lists the stored meetings. The result is
+// usable even if there is an error.
 func Load(records Records, now func() time.Time) (*List, error) {
 	summaries, err := records.Summaries()
 	l := &List{records: records, now: now}
@@ -84,8 +85,8 @@ func Load(records Records, now func() time.Time) (*List, error) {
 	return l, err
 }
 
-// Promote sorts the meeting with the given ID among the upcoming ones, as if it
-// were planned for today.
+// Promote moves the meeting with the given ID up the list, among the upcoming
+// meetings, as if it were planned for today.
 func (l *List) Promote(id string) {
 	l.promotedID = id
 	l.setMeetings(l.Meetings)
@@ -135,7 +136,9 @@ type rowDetails struct {
 	lastEvent lang.Text     // the last event of a forked record, with its time
 }
 
-// resetRowDetails discards the details of all rows, and notes which rows need any.
+// resetRowDetails discards the cached details of every row in the meeting list.
+// It then marks the meetings that are planned for today, and those that two
+// computers continued separately.
 func (l *List) resetRowDetails() {
 	l.details = make(map[string]*rowDetails, len(l.Meetings))
 	for _, s := range l.Meetings {
@@ -216,8 +219,8 @@ func LoadMeeting(records Records, id string) (*meeting.Meeting, error) {
 	return meeting.Fold(events)
 }
 
-// UpdateMeeting adds or refreshes the row for m, which was just open or
-// imported, and moves the cursor to it.
+// UpdateMeeting adds or refreshes the row for m and moves the cursor to it.
+// Call it after the user has left or imported that meeting.
 func (l *List) UpdateMeeting(id string, m *meeting.Meeting) {
 	if at := slices.IndexFunc(l.Meetings, func(s meeting.Summary) bool { return s.ID == id }); at >= 0 {
 		l.Meetings[at] = meeting.Summarize(id, m)
@@ -294,9 +297,9 @@ func (l *List) openSelected(c *ui.Context) request.Request {
 }
 
 // nextStepAction returns the action of F4, the key that proposes the next step.
-// It opens the first meeting that has not closed, or else starts a new meeting
-// from an earlier one. If there are no meetings, it runs the last menu item,
-// which is normally the demo.
+// The action opens the first meeting that has not closed. If all have closed,
+// it starts a new meeting based on an earlier one. If there are no meetings, it
+// runs the last menu item, which is normally the demo.
 func (l *List) nextStepAction(c *ui.Context) ui.Action {
 	next := menuItem{name: text.HomeAfter, do: func() request.Request { return l.choosePreviousMeeting(c) }}
 	if at := slices.IndexFunc(l.sorted, isUnfinished); at >= 0 {
@@ -336,7 +339,8 @@ func (l *List) menuItems(c *ui.Context) []menuItem {
 }
 
 // countMembers returns the number of members that the event payloads of a new
-// meeting add. A very long list does not fit in the first payload.
+// meeting add. It reads all payloads, because a very long member list is split
+// across several.
 func countMembers(bodies []meeting.Body) int {
 	members := map[meeting.ID]bool{}
 	for _, body := range bodies {

@@ -12,9 +12,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// memberHistoryDialog returns a reader with one section for each meeting that
-// member belonged to, newest first. It covers the meetings that s has loaded so
-// far.
+// memberHistoryDialog returns a read-only dialog with the history of the named
+// member. It has one section for each of that member's meetings, newest first.
+// It covers only the meetings that the search s has loaded so far.
 func memberHistoryDialog(f widget.Frame, s *searchDialog, member string) dialog.Dialog {
 	return dialog.NewReader(f.T(text.UnitYears, member), func(f widget.Frame) []string {
 		var lines []string
@@ -39,8 +39,9 @@ func memberHistoryDialog(f widget.Frame, s *searchDialog, member string) dialog.
 	})
 }
 
-// memberFactLines returns the labelled facts that m records about a member.
-// They include the member's name at the time if it differs from currentName.
+// memberFactLines returns labelled lines with what m records about one member,
+// such as their attendance. If the member's name at that meeting differs from
+// currentName, the lines include it.
 func memberFactLines(f widget.Frame, m *meeting.Meeting, y *meeting.UnitYear, currentName string) []string {
 	const labelWidth = 12
 	f = f.ForMeeting(m)
@@ -92,8 +93,9 @@ func memberFactLines(f widget.Frame, m *meeting.Meeting, y *meeting.UnitYear, cu
 	return lines
 }
 
-// describeAttendance returns a member's attendance status, who attended for it,
-// and whom that person replaced.
+// describeAttendance formats a member's attendance at one meeting. It gives the
+// status, the person who represented the member, and the usual representative
+// if that person was a substitute.
 func describeAttendance(f widget.Frame, y *meeting.UnitYear) string {
 	u := y.Unit
 	status := f.T(text.Statuses[u.Status])
@@ -147,7 +149,8 @@ func describeAction(f widget.Frame, d *meeting.Directive) string {
 	return strings.TrimRight(name.Normalize(d.Text), ".") + " (" + s + ")"
 }
 
-// formatEach returns the result of format for each element of list.
+// formatEach formats each element of a list with the given function and returns
+// the results.
 func formatEach[T any](list []T, format func(T) string) []string {
 	out := make([]string, len(list))
 	for i, x := range list {

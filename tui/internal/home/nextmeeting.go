@@ -61,9 +61,9 @@ func (l *List) StartNextMeeting(id string, newID func() meeting.ID) tea.Cmd {
 	}
 }
 
-// describeCarriedOver returns a sentence that counts the members, agenda items,
-// elections and actions that a new meeting takes over from the previous one. It
-// uses the new meeting's terms.
+// describeCarriedOver returns a sentence that says how many members, agenda
+// items, elections and actions a new meeting inherits from the previous one.
+// The sentence uses the vocabulary of the new meeting's type.
 func describeCarriedOver(f widget.Frame, bodies []meeting.Body) string {
 	setup, followUps := bodies[0].(meeting.Created), 0
 	for _, b := range bodies {

@@ -62,8 +62,8 @@ func (l *List) banner(c *ui.Context) widget.Passage {
 	return widget.NewPassage(widget.Strong.Span(c.T(text.Program) + " · " + c.T(text.HomeTitle)))
 }
 
-// frameForSummary returns f set to the terms, locale and time zone of the
-// meeting s.
+// frameForSummary returns a copy of f that formats text with the vocabulary,
+// locale and time zone of the meeting s.
 func frameForSummary(f widget.Frame, s meeting.Summary) widget.Frame {
 	f.Locale, f.Form = s.Locale, s.Form
 	return f
@@ -97,10 +97,10 @@ func (l *List) meetingTable(f widget.Frame) widget.Table {
 	return t
 }
 
-// detailLine returns the second line of a meeting's row: any preparations that
-// are still needed, then the organisation and number of members. If two
-// computers continued the meeting separately, each version shows its last event
-// instead of those two.
+// detailLine returns the second line of a meeting's row. It lists any
+// preparations that are still needed, then the organisation and the number of
+// members. If two computers continued the meeting separately, each version has
+// a row, which shows its last event in place of the organisation and members.
 func (l *List) detailLine(f widget.Frame, s meeting.Summary) string {
 	facts := []string{name.Normalize(s.Cluster), f.T(text.HomeUnits, s.Units)}
 	d := l.detailsOf(s.ID)

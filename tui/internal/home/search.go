@@ -30,8 +30,8 @@ func (l *List) searchAction() ui.Action {
 }
 
 // openSearch returns a request that opens the search dialog immediately and
-// loads the meetings into it in the background, newest year first. If key is a
-// letter, it starts the query.
+// loads the meetings into it in the background, newest year first. If the
+// pressed key is a letter, it becomes the first letter of the query.
 func (l *List) openSearch(key string) request.Request {
 	newest := slices.Clone(l.Meetings)
 	slices.SortStableFunc(newest, func(a, b meeting.Summary) int { return cmp.Compare(b.Year, a.Year) })
@@ -132,8 +132,9 @@ func (s *searchDialog) filter() {
 	slices.SortStableFunc(s.shown, func(a, b int) int { return ranks[a] - ranks[b] })
 }
 
-// matchesWordPrefixes reports whether every word of query is a prefix of a word
-// of text. Both must be results of [name.Search].
+// matchesWordPrefixes reports whether every word in the query is the start of
+// some word in the text. Both strings must have been normalised by
+// [name.Search].
 func matchesWordPrefixes(text, query string) bool {
 	for _, word := range strings.Fields(query) {
 		if !strings.Contains(" "+text, " "+word) {
@@ -245,9 +246,10 @@ func (s *searchDialog) resultRow(f widget.Frame, r searchResult) widget.Row {
 	}
 }
 
-// detailLines returns up to two lines of the selected result's text, which its
-// row may truncate, and the title of its meeting. If the query is empty or
-// nothing matches, it returns a hint on what can be searched.
+// detailLines returns the lines below the search results. They give up to two
+// lines of the selected result's text, which may not fit in its row, and the
+// title of its meeting. If the query is empty or nothing matches, they say what
+// can be searched.
 func (s *searchDialog) detailLines(f widget.Frame) []string {
 	result, ok := s.selected()
 	if !ok || s.query.Value() == "" {

@@ -14,8 +14,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// chooseHandoverFile returns a request that lists the files that may be another
-// secretary's handover and imports the chosen one.
+// chooseHandoverFile returns a request that lets the user pick a handover file
+// and imports it. A handover file contains a meeting that another secretary
+// exported.
 func (l *List) chooseHandoverFile() request.Request {
 	records := l.records
 	return request.Background(func() tea.Msg {
@@ -64,9 +65,10 @@ func (l *List) TakeOver(path string) tea.Cmd {
 	}
 }
 
-// afterHandoverDialog returns the dialog that offers the next step after m has been
-// imported. err, if not nil, reports that the record has forked or that part of
-// the handover could not be imported.
+// afterHandoverDialog returns the dialog that offers the next step after m has
+// been imported from a handover file. A non-nil err means that two computers
+// continued the meeting separately, or that part of the file could not be
+// imported.
 func (l *List) afterHandoverDialog(c *ui.Context, id string, m *meeting.Meeting, err error) dialog.Dialog {
 	lines, last := []string{m.Info.Title, ""}, m.Head()
 	recorded := text.RecordedLast

@@ -22,8 +22,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Files finds and reads member lists and stores settings. It is a subset of
-// tui.Backend, which documents the methods.
+// Files is the file access that an import needs: it finds and reads member
+// lists and stores settings. It is a subset of tui.Backend, which documents the
+// methods.
 type Files interface {
 	Roster(path, encoding, sheet string) (roster.Roster, error)
 	RosterFiles() []string
@@ -61,7 +62,8 @@ func ChooseFile(c *ui.Context, files Files) tea.Cmd {
 	}
 }
 
-// filePicker returns a dialog that lists paths and reads the chosen file.
+// filePicker returns a dialog that offers the given files and reads the one
+// that the user chooses.
 func (f importFile) filePicker(c *ui.Context, paths []string) dialog.Dialog {
 	readFile := func(path string) request.Request {
 		f.path = path
@@ -75,10 +77,12 @@ func (f importFile) displayName() string {
 	return name.Normalize(filepath.Base(strings.Trim(f.path, `'"`)))
 }
 
-// readAndPreview returns a request that reads the file in the background and then opens
-// its preview. If the same worksheet has been read before, it tries the given
-// encoding and then the following ones until the text changes, and keeps the
-// user's choices of rows and columns.
+// readAndPreview returns a request that reads the file in the background and
+// then opens its preview.
+//
+// Reading the same worksheet again keeps the user's choices of rows and
+// columns. In that case it tries each encoding in turn, starting with the given
+// one, until the decoded text differs from the previous reading.
 func (f importFile) readAndPreview(frame widget.Frame, encoding, sheet string) request.Request {
 	before, rereading := f.roster, sheet == f.sheet && len(f.roster.Lines()) > 0
 	f.encoding, f.sheet, f.encodingNote = encoding, sheet, lang.Text{}
@@ -119,9 +123,9 @@ func (f importFile) readAndPreview(frame widget.Frame, encoding, sheet string) r
 	}
 }
 
-// describeEncodingChange returns a note that quotes a cell that differs between
-// two readings of a worksheet, preferably below the header. If none differs,
-// the note says so.
+// describeEncodingChange returns a note that shows the effect of reading a
+// worksheet in another encoding. It quotes one cell that changed, preferably
+// below the header. If no cell changed, the note says so.
 func describeEncodingChange(before, after roster.Roster) lang.Text {
 	const maxWidth = 40
 	note := text.RosterReadsAlike
@@ -183,9 +187,9 @@ func (f importFile) isFixableInPreview(err error) bool {
 	return errors.Is(err, roster.ErrNoRows) && slices.ContainsFunc(f.roster.Left, mayBeMember)
 }
 
-// withHeadingMeaning returns a copy of f in which the column with heading has
-// the given meaning. It returns an error if the list would then be too large to
-// import.
+// withHeadingMeaning returns a copy of f that interprets the column under the
+// given heading in a new way, for example as phone numbers. It returns an error
+// if the list would then be too large to import.
 func (f importFile) withHeadingMeaning(heading string, meaning roster.Meaning) (importFile, error) {
 	f.headings, f.newHeadings = f.headings.With(heading, meaning), f.newHeadings.With(heading, meaning)
 	var err error
@@ -196,8 +200,8 @@ func (f importFile) withHeadingMeaning(heading string, meaning roster.Meaning) (
 	return f, nil // Even if no member is left, the user can still change the meaning.
 }
 
-// saveHeadings stores the newly assigned meanings of headings for use in later
-// imports.
+// saveHeadings stores how the user chose to interpret column headings, so that
+// later imports recognise them.
 func (f importFile) saveHeadings() error {
 	return ui.UpdateSetting(f, roster.SettingKey, func(saved []byte) ([]byte, error) {
 		return roster.ParseNamed(saved).And(f.newHeadings).Encode()

@@ -20,9 +20,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// preview is the dialog that shows a worksheet before it is imported. Each
-// column is headed by its proposed meaning, and cells that will not be imported
-// are dimmed. The user can change both.
+// preview is the dialog that shows a worksheet before it is imported. A label
+// above each column says how it will be read, for example as phone numbers.
+// Cells that will not be imported are dimmed. The user can change the labels,
+// and include or exclude rows.
 type preview struct {
 	importFile
 	plan           roster.Plan
@@ -176,8 +177,9 @@ func (v *preview) moveCursor(key string) {
 	v.column = max(0, min(v.column+map[string]int{"left": -1, "right": 1}[key], len(v.plan.Roster.Columns)-1))
 }
 
-// nextUnresolvedColumn returns the first column at or after from that is left out
-// until the user gives it a meaning. It returns -1 if there is none.
+// nextUnresolvedColumn returns the index of the next column that cannot be
+// imported until the user says what it contains. The search starts at the given
+// index. It returns -1 if there is no such column.
 func (v *preview) nextUnresolvedColumn(from int) int {
 	columns := v.plan.Roster.Columns
 	if at := slices.IndexFunc(columns[min(from, len(columns)):], v.plan.Leaves); at >= 0 {
@@ -186,8 +188,9 @@ func (v *preview) nextUnresolvedColumn(from int) int {
 	return -1
 }
 
-// moveToNextProblem moves the cursor to the next unresolved column, or else to
-// the next row that has a problem or is doubtful. It wraps around.
+// moveToNextProblem moves the cursor to the next column that the user must
+// identify. If there is none, it moves to the next row that is invalid or may
+// have been misread. It wraps around.
 func (v *preview) moveToNextProblem() {
 	if at := v.nextUnresolvedColumn(v.column + 1); at >= 0 {
 		v.column = at
@@ -205,12 +208,13 @@ func (v *preview) moveToNextProblem() {
 	}
 }
 
-// meaningKeys lists the key for each of [roster.Meanings], in the same order.
+// meaningKeys lists the keys with which the user says what a column contains.
+// There is one for each element of [roster.Meanings], in the same order.
 const meaningKeys = "1234567890d"
 
-// setColumnMeaning assigns meaning to the column under the cursor and returns
-// the request that refreshes the preview. Meanings are remembered by heading,
-// so it ignores a column without one.
+// setColumnMeaning sets what the column under the cursor contains, such as
+// phone numbers. It returns the request that refreshes the preview. It ignores
+// a column without a heading, because the choice is stored by heading.
 func (v *preview) setColumnMeaning(meaning roster.Meaning) request.Request {
 	if v.column >= len(v.plan.Roster.Columns) || v.plan.Roster.Columns[v.column].Title == "" {
 		return nil
@@ -222,9 +226,10 @@ func (v *preview) setColumnMeaning(meaning roster.Meaning) request.Request {
 	return v.refresh(updated)
 }
 
-// fileAfterRowKey returns the file with the row under the cursor included ("+"),
-// excluded ("-"), toggled ("space") or made the header row ("h"). It returns an
-// error if the list would then be too large to import.
+// fileAfterRowKey applies a key press to the row under the cursor and returns
+// the updated file. "+" includes the row, "-" excludes it, "space" toggles it,
+// and "h" makes it the header row. It returns an error if the list would then
+// be too large to import.
 func (v *preview) fileAfterRowKey(key string) (importFile, error) {
 	updated, line := v.importFile, v.lines[v.row].Number
 	if key == "h" {
@@ -244,8 +249,9 @@ func (v *preview) fileAfterRowKey(key string) (importFile, error) {
 	return updated, nil
 }
 
-// refresh returns a request that rebuilds the preview from updated. The cursor
-// stays where it is, unless there is an unresolved column to move to.
+// refresh returns a request that rebuilds the preview from the updated file. If
+// the user has yet to identify a column, the cursor moves there. Otherwise it
+// stays where it is.
 func (v *preview) refresh(updated importFile) request.Request {
 	return ui.Reply{MeetingID: v.meetingID, Dialog: v, Do: func(c *ui.Context) request.Request {
 		fresh := newPreview(c, updated, updated.importPlan(c))
@@ -260,15 +266,15 @@ func (v *preview) refresh(updated importFile) request.Request {
 	}}
 }
 
-// isImported reports whether the line with the given number is planned as a
-// member's row.
+// isImported reports whether the worksheet line with the given number will be
+// imported as a member.
 func (v *preview) isImported(line int) bool {
 	row, ok := v.rows[line]
 	return ok && !row.Skipped && line > v.plan.Roster.Header
 }
 
-// roleLabel returns the proposed meaning of column c, or "?" if it is
-// unresolved.
+// roleLabel returns the label that says how column c will be read, or "?" if
+// the user has yet to say what it contains.
 func (v *preview) roleLabel(f widget.Frame, c roster.Column) string {
 	if v.plan.Leaves(c) {
 		return "?"
@@ -276,8 +282,8 @@ func (v *preview) roleLabel(f widget.Frame, c roster.Column) string {
 	return f.T(c.Role())
 }
 
-// visibleColumns returns the indexes and widths of the columns that fit in
-// width cells. They include the members' names, the cursor's column, and as
+// visibleColumns returns the indexes and widths of the columns that fit in the
+// given width. They include the members' names, the cursor's column, and as
 // many columns before the cursor as fit. If a name spans several columns that
 // do not all fit, only the first of them is kept.
 func (v *preview) visibleColumns(width int) (columns, widths []int) {
@@ -311,8 +317,9 @@ const (
 	lineNumberMargin = 5 + len(columnGap) // the width before the first column
 )
 
-// View implements [dialog.Dialog]. It draws the worksheet under the meanings of
-// its columns, and the outcome for the cursor's row below it.
+// View implements [dialog.Dialog]. It draws the worksheet with a label above
+// each column. Below that, it says what the import will do with the selected
+// row.
 func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	const numberWidth = 5
 	f = f.WithSize(f.W-2, f.H)
@@ -374,8 +381,9 @@ func (v *preview) cellStyle(f widget.Frame, row int, c roster.Column) theme.Styl
 	return style.Underline(row == v.row)
 }
 
-// footerLines returns the outcome for the cursor's row, the counts of imported
-// rows, any warning, and the keys that assign a meaning to a column.
+// footerLines returns the lines below the worksheet. They say what the import
+// will do with the selected row, count the imported rows, give any warning, and
+// list the keys that set what a column contains.
 func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	const maxRowLines = 3
 	add := func(style theme.Style, lines ...string) {
@@ -445,8 +453,8 @@ func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	}...)
 }
 
-// wrapKeyHints wraps prefix and a list of key hints to the frame, without
-// breaking a line inside a hint.
+// wrapKeyHints joins a prefix and a list of key hints into lines that fit the
+// width of f. It never breaks a line inside a hint.
 func (v *preview) wrapKeyHints(f widget.Frame, prefix string, keys []string) []string {
 	const noBreakSpace = "\u00a0"
 	for i, k := range keys {

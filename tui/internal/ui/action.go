@@ -15,8 +15,9 @@ import (
 type Action struct {
 	Keys []string // as Bubble Tea names them; empty for a palette command
 	Name lang.Text
-	// Row names the selected row, which the action removes or rules out. Every
-	// action for Del or - on a list sets it, so that the footer can show it.
+	// Row is the name of the selected row, for an action that removes or
+	// excludes it. Every action for the Del or - key on a list sets it, so that
+	// the footer can show which row is affected.
 	Row string
 	// Step is the suggested step that the action performs, if any. A nil field
 	// matches any value. The footer omits the action while F4 offers that step.
@@ -36,19 +37,21 @@ type Action struct {
 	HideFromHelp bool
 	// Rare omits the action from the footer only. The help and the palette list it.
 	Rare bool
-	// RecordsAtOnce marks an action that records an event without asking. It
-	// ignores a key that is held down, or was meant for the previous action.
+	// RecordsAtOnce marks an action that records an event without confirmation.
+	// Such an action ignores a key that is held down, or that was probably
+	// meant for the previous action.
 	RecordsAtOnce bool
-	// TakesText marks an action after whose key the user types text. If it is
-	// disabled, a dialog gives the reason, so that the text does not reach the
-	// screen as commands.
+	// TakesText marks an action that opens a text input. If the action is
+	// disabled, a dialog gives the reason. The dialog absorbs any text that the
+	// user types ahead, which would otherwise run commands.
 	TakesText bool
-	// Variants replace the action in the palette, if it starts with a choice.
+	// Variants lists the options of an action that starts by offering a choice.
+	// The command palette shows them in place of the action.
 	Variants []Action
 }
 
-// FindAction returns the first action that is bound to key, and reports whether
-// there is one.
+// FindAction returns the first action that is bound to the given key, and
+// reports whether there is one.
 func FindAction(actions []Action, key string) (Action, bool) {
 	if IsLetter(key) {
 		key = AnyLetter
@@ -60,8 +63,8 @@ func FindAction(actions []Action, key string) (Action, bool) {
 	return actions[i], true
 }
 
-// Press runs the action for key and returns its request. It does not check
-// whether the action is disabled.
+// Press runs the action as if the user had pressed the given key, and returns
+// its request. It does not check whether the action is disabled.
 func (a Action) Press(key string) request.Request {
 	if a.DoKey != nil {
 		return a.DoKey(key)
@@ -77,20 +80,22 @@ func (a Action) Err() error {
 	return a.DisabledReason()
 }
 
-// OnRow returns a with [Action.Row] set to row.
+// OnRow returns a copy of the action with [Action.Row] set to the name of the
+// row that it affects.
 func (a Action) OnRow(row string) Action {
 	a.Row = row
 	return a
 }
 
-// AsStep returns a with [Action.Step] set to step.
+// AsStep returns a copy of the action with [Action.Step] set to the suggested
+// step that it performs.
 func (a Action) AsStep(step meeting.Due) Action {
 	a.Step = step
 	return a
 }
 
-// Repeats reports whether a does the same as next, the action of the next-step
-// key.
+// Repeats reports whether this action duplicates the given one, which is the
+// action of F4, the key that performs the suggested next step.
 func (a Action) Repeats(next Action) bool {
 	if a.Step.Duty == "" || a.Step.Duty != next.Step.Duty {
 		return strings.EqualFold(a.Name[lang.English], next.Name[lang.English])
@@ -98,8 +103,8 @@ func (a Action) Repeats(next Action) bool {
 	return MatchesStep(a.Step, next.Step)
 }
 
-// MatchesStep reports whether x describes the step y. A nil field of x matches
-// any value.
+// MatchesStep reports whether x and y are the same suggested next step. A nil
+// field of x matches any value in y.
 func MatchesStep(x, y meeting.Due) bool {
 	if x.Duty != y.Duty {
 		return false
@@ -151,7 +156,7 @@ func (c *Context) BulkRecordAction(n int, keys []string, name lang.Text, b meeti
 	return a
 }
 
-// DialogAction returns an action that opens the dialog returned by build.
+// DialogAction returns an action that builds a dialog and opens it.
 // disabledReason may be nil.
 func DialogAction(keys []string, name lang.Text, disabledReason func() error, build func() dialog.Dialog) Action {
 	return Action{

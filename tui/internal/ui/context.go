@@ -21,17 +21,19 @@ type Context struct {
 
 	// Machine names this machine. It is empty unless several share the record.
 	Machine string
-	// Station identifies the helper's device, as events name it. It is empty
-	// on the secretary's screen.
+	// Station identifies the device of a person who helps the secretary, as it
+	// is stored in events. It is empty on the secretary's screen.
 	Station string
-	// Helpers maps each occupied station to the name of its helper.
+	// Helpers maps the ID of each connected device to the name of the person
+	// who uses it.
 	Helpers map[string]string
 	// LocalRound is the vote whose ballot papers are entered here even though
 	// a teller on another device is counting too.
 	LocalRound meeting.ID
 
-	// VisibleToRoom is true in mirrored mode and in the room view. A screen
-	// must then hide notes and overtime.
+	// VisibleToRoom is true if the audience can see this screen, which is so in
+	// mirrored mode and in the room view. A screen must then hide notes and
+	// speakers' overtime.
 	VisibleToRoom bool
 	// RoomChoice holds the secretary's settings for the room view.
 	RoomChoice roomview.Choice
@@ -69,8 +71,8 @@ func (c *Context) LastEventIsLocal() bool {
 	return machine == c.Machine
 }
 
-// CheckFunc returns a function that checks whether b may be recorded now from
-// this station. Use it as an [Action.DisabledReason].
+// CheckFunc returns a function that checks whether this device may record the
+// event payload b now. Use it as an [Action.DisabledReason].
 func (c *Context) CheckFunc(b meeting.Body) func() error {
 	return FirstReason(func() error { return meeting.MayEnter(c.Station, b) }, func() error {
 		return c.Meeting.Check(b, c.Now)

@@ -24,9 +24,10 @@ type Anchor struct {
 	lastID    meeting.ID // the ID of the row at lastIndex
 }
 
-// Track updates *index for a list of n rows, whose IDs id returns. If the user
-// has not moved the selection since the last call, it follows the remembered
-// row. The result is clamped to the list.
+// Track keeps *index on the same row after a list has changed. The list now has
+// n rows, and id(i) returns the ID of row i. If the user has moved the
+// selection since the last call, Track remembers the new row instead. It clamps
+// *index to the list.
 func (a *Anchor) Track(index *int, n int, id func(int) meeting.ID) {
 	userMoved := *index != a.lastIndex
 	if !userMoved && (*index >= n || id(*index) != a.lastID) {
@@ -43,8 +44,8 @@ func (a *Anchor) Track(index *int, n int, id func(int) meeting.ID) {
 	}
 }
 
-// Sync keeps the cursor on the same row of a list that now has n rows, whose
-// IDs id returns.
+// Sync keeps the cursor on the same row after a list has changed. The list now
+// has n rows, and id(i) returns the ID of row i.
 func (cu *Cursor) Sync(n int, id func(int) meeting.ID) { cu.Track(&cu.Index, n, id) }
 
 // SyncGrowing is like [Cursor.Sync], but moves the cursor to the last row
@@ -79,9 +80,9 @@ func (cu *Cursor) MoveActions(c *Context, n int) []Action {
 }
 
 // ReorderActions returns the actions that move the selected row up or down by
-// one in a list of n rows. body returns the event payload that puts the row
-// before the given ID, or last if the ID is empty. [Cursor.Sync] then makes
-// the cursor follow the row.
+// one in a list of n rows. The body function returns the event payload that
+// puts the row before the given ID, or last if the ID is empty. [Cursor.Sync]
+// then makes the cursor follow the row.
 func (cu *Cursor) ReorderActions(
 	c *Context, n int, id func(int) meeting.ID, body func(before meeting.ID) meeting.Body,
 ) []Action {
@@ -97,9 +98,10 @@ func (cu *Cursor) ReorderActions(
 	return []Action{move("up", text.MoveUp, -1), move("down", text.MoveDown, 1)}
 }
 
-// moveTarget returns the ID of the row that will follow the row at index after
-// it moves up (by is -1) or down (by is 1) in a list of n rows. The ID is empty
-// if the row becomes the last. ok is false if the row would leave the list.
+// moveTarget works out where a row goes when it moves by one place in a list of
+// n rows. The direction is -1 for up and 1 for down. It returns the ID of the
+// row that will then follow it, or "" if it will be last. It reports false if
+// the row would leave the list.
 func moveTarget(n, index, by int, id func(int) meeting.ID) (before meeting.ID, ok bool) {
 	switch {
 	case index+by < 0 || index+by >= n:

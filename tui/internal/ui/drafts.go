@@ -4,18 +4,20 @@ import (
 	"thuky/meeting"
 )
 
-// AgendaDraftKey is the key of the draft of the agenda form.
+// AgendaDraftKey is the key under which unfinished input in the agenda form is
+// autosaved.
 const AgendaDraftKey = "agenda"
 
-// MembersDraftKey is the key of the draft of the member list form.
+// MembersDraftKey is the key under which unfinished input in the member list
+// form is autosaved.
 const MembersDraftKey = "members"
 
-// DirectiveDraftKey is the key of the draft of a new directive (an assigned
-// action).
+// DirectiveDraftKey is the key under which unfinished input in the form for a
+// new directive (assigned work) is autosaved.
 const DirectiveDraftKey = "directive"
 
-// noteDraftKey returns the key of the draft of the note about the agenda item
-// or speech id.
+// noteDraftKey returns the key under which an unfinished note is autosaved,
+// given the ID of its agenda item or speech.
 func noteDraftKey(id meeting.ID) string { return "note/" + string(id) }
 
 // DraftKeys returns the keys of all drafts that forms may have saved for m,

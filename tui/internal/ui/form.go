@@ -9,10 +9,10 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// NewForm returns a form that calls body to convert its values to an event
-// payload, and records the event. If body or the meeting rejects the values,
-// the form stays open and shows the error. If a request is passed in then, it
-// is handled after the event is saved.
+// NewForm returns a form that records an event when it is submitted. The body
+// function converts the form's values to the event payload. If that fails or
+// the meeting rejects the payload, the form stays open and shows the error. An
+// optional final request is handled after the event is saved.
 func (c *Context) NewForm(
 	title string, fields []dialog.Field, body func([]string) (meeting.Body, error), then ...request.Request,
 ) *dialog.Form {
@@ -25,9 +25,9 @@ func (c *Context) NewForm(
 	})
 }
 
-// CheckedRecord returns a [Record] request for b, or an error if b cannot be
-// encoded or the meeting rejects it. If a request is passed in then, it is
-// handled after the event is saved.
+// CheckedRecord returns a [Record] request for the event payload b. It returns
+// an error if b cannot be encoded or the meeting rejects it. An optional final
+// request is handled after the event is saved.
 func (c *Context) CheckedRecord(b meeting.Body, then ...request.Request) (request.Request, error) {
 	if _, err := meeting.EncodeBody(b); err != nil {
 		return nil, err
@@ -46,9 +46,9 @@ func (c *Context) CheckedRecord(b meeting.Body, then ...request.Request) (reques
 	return r, nil
 }
 
-// NewNoteForm returns a form that edits the note for the minutes about the item
-// or speech id. field supplies the initial text. The input is autosaved as a
-// draft, so it survives a restart.
+// NewNoteForm returns a form that edits a note for the minutes, given the ID of
+// its agenda item or speech. The field's value is the initial text. The input
+// is autosaved as a draft, so it survives a restart.
 func (c *Context) NewNoteForm(
 	title string, id meeting.ID, field dialog.Field, body func(string) (meeting.Body, error),
 ) *dialog.Form {

@@ -23,7 +23,8 @@ func IsLetter(key string) bool {
 	return unicode.IsLetter(r) && strings.TrimFunc(typed[size:], unicode.IsMark) == ""
 }
 
-// TypedLetter returns the text that the letter key types.
+// TypedLetter converts the name of a letter key to the text that it types. For
+// example, it returns "A" for "shift+a".
 func TypedLetter(key string) string {
 	if letter, shifted := strings.CutPrefix(key, "shift+"); shifted {
 		return strings.ToUpper(letter)
@@ -31,9 +32,10 @@ func TypedLetter(key string) string {
 	return key
 }
 
-// LetterAction returns the action for letters on a list. It opens the picker
-// that build returns, containing the letter. The picker then receives the rest
-// of the text, whose spaces and digits would otherwise run commands.
+// LetterAction returns the action that runs when the user types a letter on a
+// list. It builds a searchable picker and opens it with that letter as the
+// query. The picker then receives the rest of the text, whose spaces and digits
+// would otherwise run commands.
 func LetterAction(label lang.Text, build func() *dialog.Pick) Action {
 	open := func(key string) request.Request { return OpenDialog{build().WithQuery(TypedLetter(key))} }
 	return Action{
@@ -42,14 +44,18 @@ func LetterAction(label lang.Text, build func() *dialog.Pick) Action {
 	}
 }
 
-// FindRowAction returns the [LetterAction] that opens a [RowPicker].
+// FindRowAction returns an action that lets the user find a row of a list by
+// typing its name. The first letter opens a [RowPicker].
 func FindRowAction[T any](c *Context, cu *Cursor, rows []T, label func(T) string) Action {
 	return LetterAction(text.FindRow, func() *dialog.Pick { return RowPicker(c, cu, rows, label) })
 }
 
-// AddByNameAction returns the [LetterAction] of a list to which names are added.
-// It opens the picker that adder returns. If add is disabled, it opens the one
-// that finder returns, which gives the reason if nothing matches.
+// AddByNameAction returns an action that lets the user add a name to a list by
+// typing it. The first letter opens the picker built by the adder function.
+//
+// If adding is disabled, the letter opens the search picker built by the finder
+// function instead. When nothing matches, that picker explains why the name
+// cannot be added.
 func AddByNameAction(c *Context, add Action, adder, finder func() *dialog.Pick) Action {
 	return LetterAction(text.AddByName, func() *dialog.Pick {
 		if err := add.Err(); err != nil {
@@ -59,8 +65,8 @@ func AddByNameAction(c *Context, add Action, adder, finder func() *dialog.Pick) 
 	})
 }
 
-// RowPicker returns a dialog that moves cu to one of rows, which label names.
-// It records nothing.
+// RowPicker returns a dialog that lists the rows by their labels and moves the
+// cursor cu to the chosen one. It records no event.
 func RowPicker[T any](c *Context, cu *Cursor, rows []T, label func(T) string) *dialog.Pick {
 	options := make([]dialog.Option, len(rows))
 	for i, row := range rows {

@@ -9,14 +9,16 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// NotePassage returns a passage that shows the note for the minutes, subject to
-// [Context.PrivateNote].
+// NotePassage returns a block of text that shows a note for the minutes. If the
+// audience can see this screen, a placeholder replaces the note (see
+// [Context.PrivateNote]).
 func (c *Context) NotePassage(note string) widget.Passage {
 	return widget.Passage{Title: c.T(text.ForTheMinutes), Lines: []widget.Span{widget.Plain.Span(c.PrivateNote(note))}}
 }
 
-// PrivateNote returns note, or a placeholder if note is not empty and the room
-// can see this screen.
+// PrivateNote hides a note from the audience. It returns a placeholder if the
+// note is not empty and the audience can see this screen. Otherwise it returns
+// the note unchanged.
 func (c *Context) PrivateNote(note string) string {
 	if c.VisibleToRoom && note != "" {
 		return c.T(text.NoteSaved)
@@ -31,8 +33,8 @@ func (c *Context) EmptyPage(p widget.Page, message lang.Text, args ...any) widge
 }
 
 // ChairScript returns a passage with words for the chair to read out. The
-// passage is empty if the room can see this screen, on a helper's device, and
-// once the meeting has closed.
+// passage is empty if the audience can see this screen, on a helper's device,
+// and once the meeting has closed.
 func (c *Context) ChairScript(words string) widget.Passage {
 	if c.VisibleToRoom || c.Station != "" || c.Meeting.Phase() == meeting.Ended {
 		return widget.Passage{}

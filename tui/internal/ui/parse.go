@@ -20,7 +20,7 @@ func ParseInt(s string) (int, error) {
 	return n, nil
 }
 
-// ColumnSeparator matches the bar or tab, with any surrounding space, between
+// ColumnSeparator matches the "|" or tab, with any surrounding space, between
 // the cells of a typed or pasted line.
 var ColumnSeparator = lazy.Regexp(`\s*[|\t]\s*`)
 
@@ -28,9 +28,10 @@ var ColumnSeparator = lazy.Regexp(`\s*[|\t]\s*`)
 // list.
 var ListPrefix = lazy.Regexp(`^(\d{1,3}\s*[.)|/\t-]\s*|[-•*+]\s+)`)
 
-// LooksLikeReason reports whether typed is plausible as a reason. It rejects
-// keys that a fast typist meant for the screen under the dialog: marks on a
-// ballot paper, or "+" and a name.
+// LooksLikeReason reports whether text typed into a field for a reason is
+// plausible. It must contain a letter and not start with "+". This rejects keys
+// that a fast typist meant for the screen under the dialog, such as the digits
+// that mark a ballot paper.
 func LooksLikeReason(typed string) bool {
 	return strings.ContainsFunc(typed, unicode.IsLetter) && !strings.HasPrefix(typed, "+")
 }

@@ -9,9 +9,9 @@ import (
 	"thuky/tui/internal/request"
 )
 
-// FilePicker returns a dialog that offers paths by file name and also accepts a
-// typed path. emptyTitle replaces title if there are no paths. choose returns
-// the request for the chosen path.
+// FilePicker returns a dialog that lists the given files by name and also
+// accepts a typed path. If there are no files, its title is emptyTitle. The
+// choose function returns the request to run for the chosen path.
 func FilePicker(
 	c *Context, title, emptyTitle lang.Text, paths []string, choose func(path string) request.Request,
 ) dialog.Dialog {

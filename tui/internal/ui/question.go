@@ -9,26 +9,27 @@ import (
 // a T.
 type Question[T any] struct {
 	dialog.Field
-	// Parse validates value and stores it in into.
+	// Parse validates the answer and stores it in the T.
 	Parse func(value string, into *T) error
 }
 
-// ParsedQuestion returns a question with a typed answer, which set parses and
-// stores.
+// ParsedQuestion returns a form question that the user answers by typing. The
+// set function parses the answer and stores it.
 func ParsedQuestion[T any](label lang.Text, value, hint string, set func(*T, string) error) Question[T] {
 	return Question[T]{
 		dialog.Field{Label: label, Value: value, Hint: hint}, func(s string, into *T) error { return set(into, s) },
 	}
 }
 
-// TextQuestion returns a question whose answer is stored unchanged in the
-// string that field points to.
+// TextQuestion returns a form question whose answer is stored unchanged. The
+// field function returns a pointer to the string that receives it.
 func TextQuestion[T any](label lang.Text, value, hint string, field func(*T) *string) Question[T] {
 	return ParsedQuestion(label, value, hint, func(into *T, s string) error { *field(into) = s; return nil })
 }
 
-// ChoiceQuestion returns a question that offers values, labelled by name, with
-// current selected. set stores the chosen value.
+// ChoiceQuestion returns a form question that offers a choice of values, with
+// the current one preselected. The name function labels each value, and the set
+// function stores the chosen one.
 func ChoiceQuestion[T any, V comparable](
 	label lang.Text, hint string, values []V, current V, name func(V) string, set func(*T, V),
 ) Question[T] {
@@ -48,7 +49,7 @@ func (q Question[T]) WithLines(lines int) Question[T] {
 	return q
 }
 
-// Fields returns the form fields of questions.
+// Fields returns the form field of each question.
 func Fields[T any](questions []Question[T]) []dialog.Field {
 	fields := make([]dialog.Field, len(questions))
 	for i, q := range questions {
@@ -57,8 +58,9 @@ func Fields[T any](questions []Question[T]) []dialog.Field {
 	return fields
 }
 
-// ParseAnswers returns into with the answers in values applied. It skips hidden
-// questions. An invalid answer yields a [dialog.FieldError].
+// ParseAnswers stores a form's values in a copy of the given T and returns the
+// copy. It skips hidden questions. An invalid answer yields a
+// [dialog.FieldError].
 func ParseAnswers[T any](questions []Question[T], values []string, into T) (T, error) {
 	for i, q := range questions {
 		if q.Hidden {
@@ -80,8 +82,9 @@ func Labels[T any](list []T, name func(T) string) []string {
 	return out
 }
 
-// ChoiceIndex returns the index of s in list, or 0 if it is missing. A form
-// only returns choices that it was given.
+// ChoiceIndex returns the index of the answer s in a form field's list of
+// choices. It returns 0 if s is missing, which cannot happen with an answer
+// from the form.
 func ChoiceIndex(list []string, s string) int {
 	for i, x := range list {
 		if x == s {
@@ -112,13 +115,14 @@ func ChangedFields(before, after []dialog.Field) []FieldChange {
 // BoolChoices lists the values of a [ChoiceQuestion] with two answers.
 var BoolChoices = []bool{false, true}
 
-// LabelFunc returns a function that looks up the label of a value in table and
-// translates it.
+// LabelFunc returns a function that looks up a value's label in the given table
+// and translates it.
 func LabelFunc[T comparable](c *Context, table map[T]lang.Text) func(T) string {
 	return func(v T) string { return c.T(table[v]) }
 }
 
-// BoolLabelFunc returns a function that labels false as no and true as yes.
+// BoolLabelFunc returns a function that translates the first label for false
+// and the second for true.
 func BoolLabelFunc(c *Context, no, yes lang.Text) func(bool) string {
 	return func(b bool) string { return c.T(map[bool]lang.Text{false: no, true: yes}[b]) }
 }

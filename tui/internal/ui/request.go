@@ -43,8 +43,9 @@ type OpenDialog struct{ Dialog dialog.Dialog }
 // CloseDialog is a request to close a dialog that does not close itself.
 type CloseDialog struct{ Dialog dialog.Dialog }
 
-// BuildDialog is a request to open the dialog that the function returns. It
-// avoids building a dialog for each of thousands of options.
+// BuildDialog is a request to call the function and open the dialog that it
+// returns. Building it late matters in a list with thousands of options, each
+// of which opens a dialog.
 type BuildDialog func() dialog.Dialog
 
 // Reply is the result of background work. The application calls Do with the
@@ -60,9 +61,9 @@ type Reply struct {
 // handle its result. Unlike a [Reply], it is never dropped.
 type WithContext func(*Context) request.Request
 
-// Report is a request to show the outcome of background work in Dialog. If
-// Dialog is nil, or would intercept keys meant for another dialog or a ballot
-// paper, Line appears in the status line instead.
+// Report is a request to tell the user the outcome of background work, by
+// opening Dialog. Line appears in the status line instead if Dialog is nil, or
+// if the user is busy with another dialog or a ballot paper.
 type Report struct {
 	Line    string
 	IsError bool
@@ -87,8 +88,9 @@ type GoTo struct {
 	TypeDigit  string     // a digit to type into the dialog that PressKey opens
 }
 
-// ShowScene is a request to show Scene in the room view. With the zero Scene,
-// the room view follows the meeting.
+// ShowScene is a request to show Scene in the room view, the display for the
+// audience. With the zero Scene, the room view shows whatever is happening in
+// the meeting.
 type ShowScene struct {
 	Scene        roomview.Scene
 	WinnersShown int             // for a result, the number of winners to reveal
@@ -99,26 +101,28 @@ type ShowScene struct {
 // view.
 type SetRoomChoice struct{ Choice roomview.Choice }
 
-// SetCountVisibility is a request to set how much of a secret count the room
-// sees, and to remember that for later counts.
+// SetCountVisibility is a request to set how much of a secret vote's count the
+// audience sees, and to remember that for later counts.
 type SetCountVisibility struct{ Visibility roomview.CountVisibility }
 
 // FollowAgenda is a request to move the agenda and decisions screens to the
 // current agenda item.
 type FollowAgenda struct{}
 
-// FollowNominations is a request to select the list of candidates that the next
-// step is about.
+// FollowNominations is a request to switch the nominations screen to the
+// election that the suggested next step concerns.
 type FollowNominations struct{}
 
-// OpenStepDialog is a request to open Dialog, which performs Step. If F4 offers
-// that step, leaving the dialog skips it, as if F4 had opened the dialog.
+// OpenStepDialog is a request to open Dialog, in which the user performs Step.
+// If Step is the next step that F4 suggests, cancelling the dialog skips that
+// suggestion, as if F4 had opened the dialog.
 type OpenStepDialog struct {
 	Dialog dialog.Dialog
 	Step   meeting.Due
 }
 
-// SkipStep is a request to skip the step whose dialog F4 opened last.
+// SkipStep is a request to skip a suggested next step: the one whose dialog the
+// F4 key opened last.
 type SkipStep struct{}
 
 // OpenPalette is a request to open the command palette.

@@ -65,8 +65,8 @@ func UsesScreen(m *meeting.Meeting, screen int) bool {
 }
 
 // OffersScreen reports whether the commands of the screen with the given number
-// suit a meeting like m, even if m does not use the screen yet. Only those of
-// the scores screen may not.
+// are relevant to m, even if m does not use that screen yet. It is false only
+// for the scores screen, in a meeting that is not about scores.
 func OffersScreen(m *meeting.Meeting, screen int) bool {
 	return screen != ScoresScreen || m.About(meeting.Scores)
 }
@@ -83,10 +83,10 @@ type Screen interface {
 	Page(*Context) widget.Page
 }
 
-// A StripScreen is a [Screen] that describes itself in the control strip of the
-// room view. A screen needs this only if it edits text, or if the selected row
-// of its page is not suitable for the audience. Otherwise the application uses
-// [widget.Page.Strip].
+// A StripScreen is a [Screen] that supplies its own summary for the control
+// strip, the three rows below the audience's display. A screen needs this only
+// if it edits text, or if its selected row is not suitable for the audience.
+// Other screens are summarised by [widget.Page.Strip].
 type StripScreen interface {
 	// Strip returns the content of the strip, for the width of the context.
 	Strip(*Context) widget.Strip

@@ -44,8 +44,8 @@ func Seek(s Screen, m *meeting.Meeting, f meeting.Finding) {
 	}
 }
 
-// SeekID moves cu to the element of list whose ID is want, and reports whether
-// there is one.
+// SeekID moves the cursor cu to the list element with the wanted ID, and
+// reports whether there is one.
 func SeekID[T any](cu *Cursor, list []T, id func(T) meeting.ID, want meeting.ID) bool {
 	at := slices.IndexFunc(list, func(x T) bool { return id(x) == want })
 	if at >= 0 {

@@ -13,9 +13,10 @@ type SettingStore interface {
 	SaveSetting(key string, value []byte) error
 }
 
-// UpdateSetting saves the value returned by update under key. It first calls
-// update with nil. If another machine has changed the setting meanwhile, it
-// calls update again with the current value and retries.
+// UpdateSetting saves the result of the update function as the setting with the
+// given key. It first calls the function with nil. If another machine has
+// changed the setting meanwhile, it calls the function again with the current
+// value and retries.
 func UpdateSetting(store SettingStore, key string, update func(current []byte) ([]byte, error)) error {
 	value, err := update(nil)
 	for err == nil {

@@ -41,9 +41,10 @@ func Form(c *ui.Context) *dialog.Form {
 		WithDraft(ui.AgendaDraftKey, c.Draft(ui.AgendaDraftKey)).AcceptUnchanged(true)
 }
 
-// checkedRecords returns a request that records bodies together and deletes the
-// draft draftKey, if any. It returns an error if there are no bodies or the
-// meeting rejects the first. The others depend on it, so saving checks them.
+// checkedRecords returns a request that records the event payloads together and
+// deletes the draft under draftKey, if any. It returns an error if there are no
+// payloads or the meeting rejects the first. Later payloads depend on the
+// first, so they are checked only when they are saved.
 func checkedRecords(c *ui.Context, bodies []meeting.Body, draftKey string) (request.Request, error) {
 	if len(bodies) == 0 {
 		return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
@@ -57,8 +58,10 @@ func checkedRecords(c *ui.Context, bodies []meeting.Body, draftKey string) (requ
 	return ui.RecordAll{Bodies: bodies, DraftKey: draftKey}, nil
 }
 
-// confirmItemRemoval returns record, which removes items. If any of them has
-// text or motions, it returns a question that says what will become of those.
+// confirmItemRemoval adds a confirmation to a request that removes agenda
+// items, if any of them has text or motions. The confirmation says what will
+// happen to that content. If there is no such content, it returns the request
+// unchanged.
 func confirmItemRemoval(c *ui.Context, items []*meeting.Item, record request.Request) request.Request {
 	var effects []string
 	for _, it := range items {

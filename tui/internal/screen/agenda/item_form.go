@@ -20,8 +20,8 @@ type itemInput struct {
 }
 
 // itemForm returns a form for the name, presenter, duration, label and type of
-// an item, filled in from x. It records the payloads that bodies returns for the
-// answers.
+// an agenda item, filled in from x. The bodies function converts the answers to
+// the event payloads that the form records.
 func itemForm(c *ui.Context, title lang.Text, x itemInput, bodies func(itemInput) []meeting.Body) dialog.Dialog {
 	label := ui.ParsedQuestion(text.ItemLabel, x.label, c.T(text.ItemLabelHint), func(x *itemInput, s string) error {
 		if utf8.RuneCountInString(s) > meeting.MaxLabel {
@@ -68,8 +68,9 @@ func editItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	})
 }
 
-// insertAction returns the action that adds an item after it and its sub-items,
-// on the same level. it is nil if the agenda is empty.
+// insertAction returns the action that adds an agenda item on the same level as
+// the given one, after that item and its sub-items. The given item is nil if
+// the agenda is empty.
 func insertAction(c *ui.Context, it *meeting.Item) ui.Action {
 	return ui.DialogAction([]string{"+"}, text.ItemInsert, checkInsertion(c), func() dialog.Dialog {
 		if it == nil {
@@ -79,7 +80,8 @@ func insertAction(c *ui.Context, it *meeting.Item) ui.Action {
 	}).AsStep(meeting.Due{Duty: meeting.PlanItem})
 }
 
-// addSubItemAction returns the palette command that adds a last sub-item to it.
+// addSubItemAction returns the command palette action that appends a sub-item
+// to the given agenda item.
 func addSubItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 	reason := checkInsertion(c)
 	if it.Level == meeting.MaxItemLevel {
@@ -95,9 +97,10 @@ func checkInsertion(c *ui.Context) func() error {
 	return c.CheckFunc(meeting.ItemInserted{NewItem: meeting.NewItem{ID: "probe", Name: "?", Part: meeting.Other}})
 }
 
-// lastInsertedAfter returns the last of the waiting items that were inserted
-// after it during the meeting, or it if there are none. A new item follows
-// that one, so that 4b follows 4a.
+// lastInsertedAfter returns the agenda item that a new item should follow when
+// the user inserts it after the given one. It skips over items that were
+// inserted there during the meeting and have not begun. For example, a second
+// insertion after item 4 follows 4a and becomes 4b.
 func lastInsertedAfter(m *meeting.Meeting, it *meeting.Item) *meeting.Item {
 	siblings := m.SubItems(m.Parent(it))
 	for _, next := range siblings[slices.Index(siblings, it)+1:] {
@@ -109,8 +112,9 @@ func lastInsertedAfter(m *meeting.Meeting, it *meeting.Item) *meeting.Item {
 	return it
 }
 
-// insertItemForm returns a form that adds an item on the given level, after the
-// item after and its sub-items. If there is no such item, the new one comes last.
+// insertItemForm returns a form that adds an agenda item on the given level.
+// The new item follows the item with the given ID and its sub-items. If no item
+// has that ID, the new one comes last.
 func insertItemForm(c *ui.Context, title lang.Text, after meeting.ID, level int) dialog.Dialog {
 	n := meeting.NewItem{ID: c.NewID(), Part: meeting.Other, Minutes: defaultMinutes}
 	return itemForm(c, title, itemInput{NewItem: n}, func(x itemInput) []meeting.Body {
@@ -118,8 +122,9 @@ func insertItemForm(c *ui.Context, title lang.Text, after meeting.ID, level int)
 	})
 }
 
-// insertionBodies returns the payloads that add x on the given level, after the
-// item previous and its sub-items. If previous is nil, x comes last.
+// insertionBodies returns the event payloads that add the agenda item x on the
+// given level. x follows the given item and its sub-items, or comes last if
+// that item is nil.
 func insertionBodies(m *meeting.Meeting, x itemInput, previous *meeting.Item, level int) []meeting.Body {
 	bodies := []meeting.Body{meeting.ItemInserted{NewItem: x.NewItem, Planned: m.Phase() == meeting.Planned}}
 	at, givenLevel := len(m.Items), 1

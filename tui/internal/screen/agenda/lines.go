@@ -16,7 +16,8 @@ import (
 // defaultMinutes is the duration of an item for which none was given.
 const defaultMinutes = 10
 
-// An itemLine is one line of the agenda form: "minutes | entry | who".
+// An itemLine is one agenda item as it is typed in the agenda form: "duration
+// in minutes | name | presenter".
 type itemLine struct {
 	minutes int
 	entry   string // the item's name after any indentation and label, as meeting.ParseAgenda reads it
@@ -29,7 +30,7 @@ func (l itemLine) String() string {
 	return strings.TrimSpace(strconv.Itoa(l.minutes) + " | " + l.entry + " | " + l.who)
 }
 
-// lineOf returns the line that describes an item.
+// lineOf converts an agenda item to its line in the agenda form.
 func lineOf(it *meeting.Item) itemLine {
 	return itemLine{minutes: it.Minutes, entry: it.AgendaLine().String(), who: it.Who, timed: true}
 }
@@ -37,8 +38,9 @@ func lineOf(it *meeting.Item) itemLine {
 // formatItemLine returns the line of the agenda form for an item.
 func formatItemLine(it *meeting.Item) string { return lineOf(it).String() }
 
-// splitLine splits a typed or pasted line into its cells. A label or bullet may
-// start the line or the name, and the minutes are optional.
+// splitLine splits a typed or pasted agenda line into its duration, name and
+// presenter. The duration is optional. A label such as "2." or a bullet may
+// start the line or the name.
 func splitLine(line string) itemLine {
 	rest := strings.TrimLeftFunc(line, unicode.IsSpace)
 	l := itemLine{minutes: defaultMinutes, entry: line[:len(line)-len(rest)]}
@@ -58,8 +60,8 @@ func splitLine(line string) itemLine {
 	return l
 }
 
-// outlineOf returns the level, label and name of each of lines, none of which
-// may have an empty entry.
+// outlineOf returns the nesting level, label and name of each agenda line. The
+// entry field of every line must be non-empty.
 func outlineOf(lines []itemLine) []meeting.AgendaLine {
 	return meeting.ParseAgenda(ui.Labels(lines, func(l itemLine) string { return l.entry }))
 }
@@ -84,9 +86,10 @@ func formatPastedLines(pasted []string) []string {
 	return ui.Labels(lines, itemLine.String)
 }
 
-// Parse parses one item per line, and returns the items and their outline. A
-// line that repeats or rewords a known item keeps that item's ID, and so its
-// text and motions.
+// Parse parses an agenda with one item per line. It returns the items and their
+// outline, which gives each a level and label. A line that repeats or rewords
+// an existing item keeps that item's ID, so the item keeps its text and
+// motions.
 func Parse(
 	typed []string, known []*meeting.Item, newID func() meeting.ID,
 ) ([]meeting.NewItem, []meeting.AgendaLine, error) {
@@ -118,9 +121,12 @@ func Parse(
 	return items, outline, nil
 }
 
-// keepUnwritableOutline restores the labels and levels of known items that their
-// lines cannot express, such as the label "Part A" or a sub-item labelled "2.".
-// matches has the known item that each line of outline continues, or nil.
+// keepUnwritableOutline restores the labels and levels that are lost when
+// agenda items are edited as lines of text. Examples are the label "Part A" and
+// the level of a sub-item labelled "2.".
+//
+// matches[i] is the existing item that outline[i] corresponds to, or nil if the
+// line is new.
 func keepUnwritableOutline(outline []meeting.AgendaLine, matches, known []*meeting.Item) {
 	asWritten := meeting.ParseAgenda(ui.Labels(known, func(it *meeting.Item) string { return lineOf(it).entry }))
 	previousLevel := 0
@@ -140,8 +146,9 @@ func keepUnwritableOutline(outline []meeting.AgendaLine, matches, known []*meeti
 	}
 }
 
-// identify returns the ID and type of an item with the given name. old is the
-// known item that it continues, or nil.
+// identify returns the ID and type of an agenda item with the given name. If
+// the item existed before the edit, old is its previous version and supplies
+// the ID. For a new item, old is nil.
 func identify(itemName string, old *meeting.Item, newID func() meeting.ID) (meeting.ID, meeting.Part) {
 	switch {
 	case old == nil:
@@ -152,8 +159,9 @@ func identify(itemName string, old *meeting.Item, newID func() meeting.ID) (meet
 	return old.ID, old.Part
 }
 
-// matchItems returns, for each edited item, the known item that it continues,
-// or nil. Equal names match first, then the most similar of the remaining ones.
+// matchItems returns, for each item of an edited agenda, the existing item that
+// it corresponds to, or nil if it is new. Equal names match first, then the
+// most similar of the remaining names.
 func matchItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item {
 	matches, unmatched := make([]*meeting.Item, len(edited)), slices.Clone(known)
 	for i, item := range edited {
@@ -181,10 +189,11 @@ func matchItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item
 	return matches
 }
 
-// rewordingScore returns the number of words in the shorter of two names if the
-// longer has them all, allowing a typing slip in each. Otherwise it returns 0:
-// "Report of the youth committee" does not reword "Report of the finance
-// committee".
+// rewordingScore measures whether one name rewords another. a and b are the
+// words of the two names. If every word of the shorter name is in the longer,
+// allowing a typing error in each, it returns the number of those words.
+// Otherwise it returns 0, as for "Report of the youth committee" and "Report of
+// the finance committee".
 func rewordingScore(a, b []string) int {
 	if len(b) < len(a) {
 		a, b = b, a

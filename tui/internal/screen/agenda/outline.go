@@ -11,8 +11,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// outlineActions returns the actions that change the place and level of the item
-// it, with its sub-items, and the numbering of the agenda.
+// outlineActions returns the actions that move an agenda item or change its
+// nesting level, together with its sub-items. It includes the actions that
+// change the numbering of the agenda.
 func outlineActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	m := c.Meeting
 	siblings := m.SubItems(m.Parent(it))
@@ -39,8 +40,9 @@ func outlineActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	}, numberingActions(c)...)
 }
 
-// numberingActions returns the palette commands that switch automatic numbers
-// off or on and, if there are labels, remove them all.
+// numberingActions returns the command palette actions that switch the
+// automatic numbering of agenda items on or off. If any item has a typed label,
+// a further action removes all labels.
 func numberingActions(c *ui.Context) []ui.Action {
 	toggled, name := c.Meeting.Outline(), text.NumberingOn
 	toggled.Unnumbered = !toggled.Unnumbered
@@ -58,8 +60,9 @@ func numberingActions(c *ui.Context) []ui.Action {
 	return actions
 }
 
-// removeAction returns the action that removes the item it before the meeting.
-// Afterwards, the action leaves the item out of the minutes or puts it back.
+// removeAction returns the action that removes an agenda item before the
+// meeting. Once the meeting has begun, the action instead leaves the item out
+// of the minutes or puts it back.
 func removeAction(c *ui.Context, it *meeting.Item) ui.Action {
 	keys := []string{"delete"}
 	heading := meeting.HeadingKey(meeting.ItemSection(it.ID))

@@ -30,8 +30,8 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 	return p
 }
 
-// itemTable returns the outline of the agenda with the state, start and duration
-// of each item. The row with the index cursor is selected.
+// itemTable returns the agenda as a table, with the state, start and duration
+// of each item. The cursor parameter is the index of the selected row.
 func itemTable(c *ui.Context, cursor int) widget.Table {
 	m := c.Meeting
 	numberColumn, next := ui.NumberColumn(0), nextItemStart(c)
@@ -86,8 +86,8 @@ func stateMark(m *meeting.Meeting, it *meeting.Item) string {
 }
 
 // formatItemMinutes returns how long an item is planned to take or, unless the
-// room can see this screen, how long it took. It returns "" for a heading that
-// has no time of its own.
+// audience can see this screen, how long it took. It returns "" for a heading
+// that has no time of its own.
 func formatItemMinutes(c *ui.Context, it *meeting.Item) string {
 	minutes := it.Minutes
 	switch {
@@ -173,7 +173,7 @@ func nextItemStart(c *ui.Context) time.Time {
 }
 
 // DelayText describes how late a running meeting is. It returns "" if the delay
-// is under five minutes or the room can see this screen.
+// is under five minutes or the audience can see this screen.
 func DelayText(c *ui.Context) string {
 	switch d := c.Meeting.Delay(c.Now).Round(time.Minute); {
 	case c.Meeting.Phase() != meeting.Running || c.VisibleToRoom:

@@ -47,7 +47,8 @@ func (a *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
 	ui.SeekID(&a.cursor, m.Items, func(it *meeting.Item) meeting.ID { return it.ID }, f.ID)
 }
 
-// Refresh keeps the cursor on its item.
+// Refresh keeps the cursor on the same agenda item after the meeting has
+// changed.
 func (a *Screen) Refresh(c *ui.Context) {
 	a.cursor.Sync(len(c.Meeting.Items), func(i int) meeting.ID { return itemID(c, i) })
 }
@@ -81,8 +82,9 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	return slices.Concat(actions, outlineActions(c, it), moves)
 }
 
-// beginOrFinishAction returns the action that begins the item it, or finishes
-// it if it is running. Before the meeting, the action opens the meeting.
+// beginOrFinishAction returns the action that begins the given agenda item, or
+// finishes it if it is running. Before the meeting, the action opens the
+// meeting.
 func beginOrFinishAction(c *ui.Context, it *meeting.Item) ui.Action {
 	action := c.RecordAction([]string{"enter"}, text.ItemBegin, meeting.ItemBegun{Item: it.ID})
 	action.Step = meeting.Due{Duty: meeting.BeginItem, Item: it}
@@ -100,8 +102,9 @@ func beginOrFinishAction(c *ui.Context, it *meeting.Item) ui.Action {
 	return action
 }
 
-// endSpeechBefore wraps do so that it first ends the current speech. It returns
-// do unchanged if nobody is speaking under the running item.
+// endSpeechBefore wraps an action's function so that it first ends the current
+// speech. It returns the function unchanged if nobody is speaking under the
+// running agenda item.
 func endSpeechBefore(c *ui.Context, do func() request.Request) func() request.Request {
 	it, speech := c.Meeting.RunningItem(), c.Meeting.Speaking()
 	if it == nil || speech == nil || speech.Item != it.ID {
@@ -123,8 +126,9 @@ func openMeetingAction(c *ui.Context) ui.Action {
 	return a.AsStep(meeting.Due{Duty: meeting.BeginItem, Item: first})
 }
 
-// WithTodaysOffset returns opening, which begins the meeting. If the clocks have
-// changed since the planned date, it first records today's UTC offset. The
+// WithTodaysOffset adjusts the request that opens the meeting for a change of
+// UTC offset, such as the start of summer time. If today's offset differs from
+// the planned one, the returned request first records the new offset. The
 // planned time of day stays as it was typed.
 func WithTodaysOffset(c *ui.Context, opening ui.Record) ui.Record {
 	info, today := c.Meeting.Info, c.Meeting.Info.LocaleOn(c.Now)

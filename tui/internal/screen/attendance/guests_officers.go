@@ -120,8 +120,9 @@ func ReplaceOfficerForm(c *ui.Context, o *meeting.Officer) dialog.Dialog {
 	return editOfficerForm(c, meeting.Officer{ID: o.ID, Role: o.Role})
 }
 
-// firstVacantRole returns the first role that has no officer. If all are filled
-// it returns Teller, because there can be several tellers.
+// firstVacantRole returns the first role, such as chair or secretary, that
+// nobody has. If all are filled it returns Teller, because there can be several
+// tellers.
 func firstVacantRole(m *meeting.Meeting) meeting.Role {
 	for _, r := range m.Roles() {
 		if len(m.With(r)) == 0 {
@@ -131,7 +132,8 @@ func firstVacantRole(m *meeting.Meeting) meeting.Role {
 	return meeting.Teller
 }
 
-// NewOfficerForm returns a form that appoints a person to role.
+// NewOfficerForm returns a form that appoints a person to the given role, such
+// as chair or secretary.
 func NewOfficerForm(c *ui.Context, role meeting.Role) dialog.Dialog {
 	o := meeting.Officer{ID: c.NewID(), Role: role, Person: suggestOfficer(c, role)}
 	return officerForm(c, text.OfficerAdd, o, func(o meeting.Officer) meeting.Body {
@@ -139,9 +141,10 @@ func NewOfficerForm(c *ui.Context, role meeting.Role) dialog.Dialog {
 	})
 }
 
-// suggestOfficer guesses the chair or the secretary from the members' offices.
-// It picks the member whose office is that of the organisation's head or
-// secretary. Failing that, the first member with any other office chairs.
+// suggestOfficer guesses the chair or the secretary of the meeting from the
+// members' job titles. It picks the organisation's head as chair, and its
+// secretary as secretary. If there is no head, the chair is the first member
+// with any other job title.
 //
 // It returns the zero Person for other roles, for a role that is filled, and if
 // the members are organisations.
@@ -173,8 +176,9 @@ func editOfficerForm(c *ui.Context, o meeting.Officer) dialog.Dialog {
 	})
 }
 
-// officerForm returns a form for the role and the person of o. body converts
-// the edited officer to the event payload.
+// officerForm returns a form that edits the role of the officer o and the
+// person who has it. The body function converts the edited officer to an event
+// payload.
 func officerForm(
 	c *ui.Context, title lang.Text, o meeting.Officer, body func(meeting.Officer) meeting.Body,
 ) dialog.Dialog {

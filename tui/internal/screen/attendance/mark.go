@@ -12,8 +12,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// markActions returns the two actions that mark the attendance of u. Space
-// marks u as present, or reverses that mark. Minus marks u as having left.
+// markActions returns the two actions that record the attendance of the member
+// u. The Space key marks u as present, or reverses that mark. The minus key
+// marks u as having left.
 func (a *Screen) markActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 	mark := func(name lang.Text, s meeting.Status, keys ...string) ui.Action {
 		return c.RecordAction(keys, name, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: s})
@@ -45,9 +46,9 @@ func (a *Screen) markActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 	return []ui.Action{toggle, left.OnRow(u.Name)}
 }
 
-// confirmLeftDialog returns a dialog that asks whether u has left. Space on a
-// member who was marked present long ago could mean either a departure or a
-// correction.
+// confirmLeftDialog returns a dialog that asks whether the member u has left.
+// It is needed when the user presses Space on a member who was marked present
+// long ago, which could mean either a departure or a correction.
 func confirmLeftDialog(c *ui.Context, u *meeting.Unit, onConfirm request.Request) dialog.Dialog {
 	return dialog.NewConfirm(c.Clock, c.T(text.LeftQuestion, u.Name), []string{c.T(text.LeftLine)}, c.T(text.MarkLeft),
 		onConfirm)
@@ -68,9 +69,10 @@ func (a *Screen) advanceAfterMark(units []*meeting.Unit) {
 // to be still in progress.
 const rollCallWindow = 5 * time.Minute
 
-// undoableMark returns the latest event if it marked only u, as present or as
-// having left, on this machine and within rollCallWindow. Otherwise it returns
-// nil.
+// undoableMark returns the latest event if it is an attendance mark that can be
+// undone for the member u, and otherwise nil. The event must have marked only
+// u, as present or as having left. It must have been recorded on this machine
+// within rollCallWindow.
 func undoableMark(c *ui.Context, u *meeting.Unit) *meeting.Step {
 	last, err := c.Meeting.LastAction()
 	if err != nil || c.Now.Sub(last.Event.At) > rollCallWindow {

@@ -47,9 +47,9 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 		}).WithDraft(ui.MembersDraftKey, c.Draft(ui.MembersDraftKey)).WithAlternative("ctrl+o", ui.ImportRoster{})
 }
 
-// importSummary reports how many members plan added and changed, and which
-// lines were left out. It only counts those lines if the room can see this
-// screen.
+// importSummary returns a message that says how many members an import added
+// and changed, and which lines it left out. If the audience can see this
+// screen, it gives only the number of those lines.
 func importSummary(c *ui.Context, plan roster.Plan, left []roster.Left) string {
 	summary := c.T(text.RosterImported, plan.Count(roster.New), plan.Count(roster.Changed))
 	switch {
@@ -64,8 +64,8 @@ func importSummary(c *ui.Context, plan roster.Plan, left []roster.Left) string {
 
 // parseTypedRoster parses typed or pasted lines as a member list. If they have
 // a header row, it reads them as a table. Otherwise each line is one member.
-// persons is true if the members are persons. The error names the first invalid
-// line.
+// The persons flag says that the members are people, not organisations. The
+// error names the first invalid line.
 func parseTypedRoster(lines []string, persons bool) (roster.Roster, error) {
 	var sheet roster.Sheet
 	for i, line := range lines {
@@ -112,8 +112,8 @@ func parseTypedRoster(lines []string, persons bool) (roster.Roster, error) {
 	return r, nil // the lines hold only list numbers so far
 }
 
-// lineError returns an error that quotes the start of line and describes its
-// problem p.
+// lineError returns an error that quotes the start of an invalid line and
+// describes its problem p.
 func lineError(line string, p roster.Problem) error {
 	const maxWidth = 40 // enough to recognise the line
 	normalised := name.Normalize(cellSeparator().ReplaceAllString(line, " | "))
@@ -137,7 +137,7 @@ func capitalisedError(message lang.Text) error {
 	return lang.Errorf(nil, message)
 }
 
-// cellSeparator matches the typed bar or pasted tab between the cells of a
+// cellSeparator matches the "|" or tab between the cells of a typed or pasted
 // line.
 var cellSeparator = lazy.Regexp(`[|\t]`)
 
@@ -212,9 +212,9 @@ var (
 )
 
 // parseRepresentative extracts a member's representative and telephone number
-// from cells. Text cells after the person's name give the office. Any other
-// cell without letters is returned as the telephone number, so that validation
-// rejects the line.
+// from the cells of a line. Text after the person's name is their job title.
+// Any other cell without letters is taken as the telephone number even if it is
+// malformed, so that validation rejects the line.
 func parseRepresentative(cells []string) (person meeting.Person, phone string) {
 	for _, cell := range cells {
 		number, isPhone := roster.Telephone(cell)

@@ -34,9 +34,9 @@ func InterestAction(c *ui.Context) ui.Action {
 	})
 }
 
-// memberPicker returns a dialog that asks for a member and then opens that
-// member's form. A member for which disabledReason returns an error cannot be
-// chosen.
+// memberPicker returns a dialog that asks the user to choose a member and then
+// opens a form for that member. A member cannot be chosen if disabledReason
+// returns an error for them.
 func memberPicker(
 	c *ui.Context, title lang.Text, form func(*meeting.Unit) dialog.Dialog, disabledReason func(*meeting.Unit) error,
 ) dialog.Dialog {
@@ -97,8 +97,8 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 }
 
 // removeMemberAction returns the action that removes u from the member list.
-// During the meeting it records a resignation instead, and its palette version
-// first asks who resigns.
+// During the meeting, the action records a resignation instead. If it is then
+// run from the command palette, it first asks which member resigns.
 func removeMemberAction(c *ui.Context, u *meeting.Unit) ui.Action {
 	keys := []string{"delete"}
 	if c.Meeting.Phase() != meeting.Running {
@@ -141,9 +141,10 @@ func joinQuestions(c *ui.Context) []ui.Question[meeting.MembershipChanged] {
 	}
 }
 
-// disambiguateName returns a name for the person n that differs from those of
-// members with the same name. renamed lists the namesakes who need a qualifier
-// too. It returns an error if n cannot be told apart from them.
+// disambiguateName returns a unique name for the person n, adding a qualifier
+// if another member has the same name. It also returns those other members who
+// need a qualifier too, with their new names. It returns an error if n cannot
+// be told apart from them.
 func disambiguateName(
 	c *ui.Context, n meeting.RosterUnit,
 ) (uniqueName string, renamed []meeting.RosterUnit, err error) {
@@ -171,8 +172,8 @@ func disambiguateName(
 	return names[len(namesakes)], renamed, nil
 }
 
-// recordWithRenames returns a request that records b together with the new
-// names of the members in renamed, so that one undo reverses both.
+// recordWithRenames returns a request that records the event payload b and
+// renames the given members in one step, so that one undo reverses both.
 func recordWithRenames(c *ui.Context, b meeting.Body, renamed []meeting.RosterUnit) (request.Request, error) {
 	record, err := c.CheckedRecord(b)
 	if err != nil || renamed == nil {

@@ -78,7 +78,8 @@ var statusSymbols = map[meeting.Status]widget.Span{
 }
 
 // memberRow returns the table row of u, the member at index i. The row is
-// dimmed if u counts as present. If late is true, it gives the time of arrival.
+// dimmed if u counts as present. If the late flag is set, the row shows the
+// time of arrival.
 func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	times, symbol := "", statusSymbols[u.Status]
 	switch {
@@ -100,8 +101,9 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	return widget.Row{Cells: cells, SecondLine: attendeeLabel(c, u), Dim: counted}
 }
 
-// attendeeLabel returns the substitute or representative who attends for u. It
-// returns "" if u is a person without a substitute, whom the row already names.
+// attendeeLabel returns the name of the substitute or representative who
+// attends for the member u. It returns "" if u is a person without a
+// substitute, because the member's own name is already shown.
 func attendeeLabel(c *ui.Context, u *meeting.Unit) string {
 	switch {
 	case !u.Substitute.IsZero():
@@ -151,8 +153,9 @@ func (a *Screen) guestPage(c *ui.Context, p widget.Page) widget.Page {
 	return p
 }
 
-// officerPage returns p with the list of officers, below the organisation's
-// head and deputies for the meeting's year.
+// officerPage returns p with the list of the meeting's officers, such as the
+// chair and secretary. Above the list, it names the organisation's head and
+// deputies for that year.
 func (a *Screen) officerPage(c *ui.Context, p widget.Page) widget.Page {
 	for _, h := range c.Meeting.Headships() {
 		if h.Year == c.Meeting.Info.Year {

@@ -39,7 +39,8 @@ const (
 
 var tabNames = []lang.Text{text.UnitsSection, text.GuestsSection, text.OfficersSection}
 
-// Refresh keeps each tab's cursor on its row.
+// Refresh keeps each tab's cursor on the same row after the meeting has
+// changed.
 func (a *Screen) Refresh(c *ui.Context) {
 	a.members.Sync(len(c.Meeting.Units), func(i int) meeting.ID { return c.Meeting.Units[i].ID })
 	a.guests.SyncGrowing(c, len(c.Meeting.Guests), func(i int) meeting.ID { return c.Meeting.Guests[i].ID })
@@ -108,8 +109,8 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	)
 }
 
-// findMemberPicker returns a dialog that moves the cursor to a member, found by
-// its own or its attendee's name.
+// findMemberPicker returns a search dialog that moves the cursor to a member.
+// The user can type the name of the member or of the person who attends for it.
 func (a *Screen) findMemberPicker(c *ui.Context) *dialog.Pick {
 	options := make([]dialog.Option, len(c.Meeting.Units))
 	for i, u := range c.Meeting.Units {
@@ -223,8 +224,9 @@ func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	return dialog.NewForm(c.T(title), append(fields, ui.Fields(joining)...), c.Explain, submit)
 }
 
-// organisationMemberFields returns the fields for a member that is an
-// organisation. parse converts their values to its name and representative.
+// organisationMemberFields returns the form fields for a member that is an
+// organisation. It also returns a function that converts their values to the
+// member's name and representative.
 func organisationMemberFields(
 	c *ui.Context, n meeting.NewUnit,
 ) (fields []dialog.Field, parse func([]string) (string, meeting.Person)) {
@@ -235,9 +237,9 @@ func organisationMemberFields(
 	}
 }
 
-// personMemberFields returns the fields for a member who is a person. parse
-// converts their values to the member's name and a Person with only the
-// honorific and office.
+// personMemberFields returns the form fields for a member who is a person. It
+// also returns a function that converts their values to the member's name and a
+// Person, which has only the honorific and office set.
 func personMemberFields(
 	c *ui.Context, n meeting.NewUnit,
 ) (fields []dialog.Field, parse func([]string) (string, meeting.Person)) {

@@ -14,8 +14,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// directiveActions returns the actions of the directives tab. The tab lists all
-// assigned work, including commitments and work left by earlier meetings.
+// directiveActions returns the key bindings of the tab for directives (assigned
+// work). The tab also lists commitments and work left over from earlier
+// meetings.
 func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	moves := append(d.directives.MoveActions(c, len(c.Meeting.Directives)),
 		ui.FindRowAction(c, &d.directives, c.Meeting.Directives, func(x *meeting.Directive) string { return x.Text }))
@@ -54,8 +55,9 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	}, moves...)
 }
 
-// formatDirectiveSource returns who gave x, whether it is a commitment, and the
-// earlier meeting, if any, from which it was carried over.
+// formatDirectiveSource describes the origin of the assigned work x. It says
+// who assigned the work, whether it is a commitment, and from which earlier
+// meeting, if any, it was carried over.
 func formatDirectiveSource(c *ui.Context, x *meeting.Directive) string {
 	var parts []string
 	if x.By != "" {
@@ -70,8 +72,9 @@ func formatDirectiveSource(c *ui.Context, x *meeting.Directive) string {
 	return strings.Join(parts, "; ")
 }
 
-// NewDirectiveForm returns a form that adds a directive, a commitment, or an
-// action carried over from an earlier meeting.
+// NewDirectiveForm returns a form that adds a piece of assigned work. That can
+// be an instruction, a commitment, or work carried over from an earlier
+// meeting.
 func NewDirectiveForm(c *ui.Context) dialog.Dialog {
 	n, origin := meeting.NewDirective{ID: c.NewID(), By: lastDirectiveSpeaker(c.Meeting)}, ""
 	if last := len(c.Meeting.Directives) - 1; last >= 0 {
@@ -108,9 +111,11 @@ func NewDirectiveForm(c *ui.Context) dialog.Dialog {
 	}).WithDraft(ui.DirectiveDraftKey, c.Draft(ui.DirectiveDraftKey))
 }
 
-// lastDirectiveSpeaker returns who spoke last during an agenda item for
-// directives, or "" if nobody has. It also returns "" at a congress outside
-// such an item, because the congress itself then assigns the work.
+// lastDirectiveSpeaker returns the likely author of a new directive (assigned
+// work): the last person to speak under an agenda item for giving directives.
+// It returns "" if nobody has spoken there. At a congress it also returns ""
+// unless such an item is running, because the congress itself then assigns the
+// work.
 func lastDirectiveSpeaker(m *meeting.Meeting) string {
 	if it := m.RunningItem(); m.Info.Form.Congress() && (it == nil || it.Part != meeting.Directing) {
 		return ""
@@ -129,13 +134,13 @@ func lastDirectiveSpeaker(m *meeting.Meeting) string {
 	return by
 }
 
-// carryOverPayload returns the event payload that carries n over from the
-// earlier meeting named origin.
+// carryOverPayload returns the event payload that adds n as unfinished work
+// from an earlier meeting. The origin parameter names that meeting.
 func carryOverPayload(n meeting.NewDirective, origin string) meeting.FollowUpsCarried {
 	return meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: n, Origin: origin}}}
 }
 
-// editDirectiveForm returns a form that edits x.
+// editDirectiveForm returns a form that edits the directive (assigned work) x.
 func editDirectiveForm(c *ui.Context, x *meeting.Directive) dialog.Dialog {
 	return c.NewForm(c.T(text.DirectiveEdit), directiveFields(c, x.NewDirective, x.With),
 		func(v []string) (meeting.Body, error) {
@@ -158,8 +163,8 @@ func directiveFields(c *ui.Context, n meeting.NewDirective, helpers string) []di
 	}
 }
 
-// dueDateField returns the field for a due date, initially due (YYYY-MM-DD).
-// Its hint shows how the typed text is understood.
+// dueDateField returns a form field for a due date. The initial value is given
+// as YYYY-MM-DD. The field's hint shows how the typed text is understood.
 func dueDateField(c *ui.Context, due string) dialog.Field {
 	return dialog.Field{
 		Label:     text.DirectiveDue,
@@ -169,8 +174,9 @@ func dueDateField(c *ui.Context, due string) dialog.Field {
 	}
 }
 
-// parseDirective returns n updated with the values v of directiveFields. The
-// helpers are not part of n, so the caller must read them.
+// parseDirective returns n updated with v, the values typed into the fields
+// from [directiveFields]. It ignores the field for those who help with the
+// work, which n has no place for, so the caller must read that one.
 func parseDirective(c *ui.Context, n meeting.NewDirective, v []string) (meeting.NewDirective, error) {
 	due, err := text.ParseDueDate(c.Locale, v[3], c.Now)
 	if err == nil {
@@ -179,8 +185,8 @@ func parseDirective(c *ui.Context, n meeting.NewDirective, v []string) (meeting.
 	return n, err
 }
 
-// directivePage returns p with the list of directives. It flags open ones that
-// have no owner or no due date.
+// directivePage returns p with the list of directives (assigned work). It flags
+// unfinished ones that have no owner or no due date.
 func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 	if len(c.Meeting.Directives) == 0 {
 		return c.EmptyPage(p, text.DirectivesNone)
@@ -221,8 +227,9 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 	return p
 }
 
-// DirectivesScreen shows only the directives tab of a [Screen], for a helper on
-// another device.
+// DirectivesScreen is the part of [Screen] that lists and edits directives
+// (assigned work). It is for a person who helps the secretary from another
+// device.
 type DirectivesScreen struct{ *Screen }
 
 // Actions returns the actions that add and edit directives.

@@ -11,9 +11,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// newEntryForm is like [ui.Context.NewForm] for a decision or an action that will
-// be the entry key of the minutes. Once the meeting has closed, no item is
-// running, so the form also asks the secretary under which item to print it.
+// newEntryForm is like [ui.Context.NewForm], for a form that adds a decision or
+// an action to the minutes. Once the meeting has closed, no agenda item is
+// running, so the form also asks the secretary under which item to print the
+// new entry. The key identifies that entry in the minutes.
 func newEntryForm(
 	c *ui.Context, title string, key meeting.EntryKey, fields []dialog.Field, body func([]string) (meeting.Body, error),
 ) *dialog.Form {
@@ -37,8 +38,8 @@ func newEntryForm(
 	})
 }
 
-// moveEntry returns a request that moves the entry key of the minutes to the end
-// of an agenda item.
+// moveEntry returns a request that moves an entry of the minutes, identified by
+// its key, to the end of an agenda item.
 func moveEntry(key meeting.EntryKey, item meeting.ID) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		if edit, changed := paper.MoveEntry(paper.Entries(c.Meeting), key, meeting.ItemSection(item)); changed {

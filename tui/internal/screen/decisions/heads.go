@@ -9,8 +9,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// appendHeadFields appends to fields those for the head and the first deputy,
-// labelled with the organisation's own terms for them.
+// appendHeadFields appends the form fields for the organisation's head and
+// first deputy. Their labels use the organisation's own titles for those posts.
 func appendHeadFields(
 	c *ui.Context, fields []dialog.Field, head meeting.Person, deputies []meeting.Person,
 ) []dialog.Field {
@@ -37,8 +37,8 @@ func parseHeads(v []string, head meeting.Person, deputies []meeting.Person) (mee
 	return people.ParsePerson(head, v), others
 }
 
-// splitFirst returns the first of persons and the rest. It returns zero values
-// if persons is empty.
+// splitFirst returns the first person in a list and the remaining ones. It
+// returns zero values if the list is empty.
 func splitFirst(persons []meeting.Person) (meeting.Person, []meeting.Person) {
 	if len(persons) == 0 {
 		return meeting.Person{}, nil

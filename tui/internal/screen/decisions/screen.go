@@ -15,8 +15,8 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Screen is the decisions screen. Its tabs show the resolutions, the signatures
-// of the pledge, and the directives.
+// Screen is the decisions screen. Its tabs show the resolutions, the members
+// who have signed the meeting's pledge, and the directives (assigned work).
 type Screen struct {
 	tabs                          ui.Tabs
 	decisions, pledge, directives ui.Cursor
@@ -59,7 +59,8 @@ func (d *Screen) FollowAgenda(m *meeting.Meeting) {
 	}
 }
 
-// Refresh keeps each tab's cursor on its row.
+// Refresh keeps each tab's cursor on the same row after the meeting has
+// changed.
 func (d *Screen) Refresh(c *ui.Context) {
 	d.decisions.SyncGrowing(c, len(c.Meeting.Decisions), func(i int) meeting.ID { return c.Meeting.Decisions[i].ID })
 	d.pledge.Clamp(len(c.Meeting.Units))

@@ -20,8 +20,8 @@ func (d describer) formatDirective(x meeting.NewDirective) string {
 		d.formatLabelled(text.DirectiveDue, text.FormatISODate(d.Locale, x.Due)))
 }
 
-// formatNote returns note on one line, or "" if others than the secretary may
-// read the description. An empty note is described as cleared.
+// formatNote returns a note on one line, or says that it was cleared if it is
+// empty. It returns "" if anyone but the secretary may read the result.
 func (d describer) formatNote(note string) string {
 	switch {
 	case note == "":
@@ -32,8 +32,8 @@ func (d describer) formatNote(note string) string {
 	return strings.ReplaceAll(note, "\n", " ")
 }
 
-// formatPosition describes a position in a list: before the entry with the
-// given name, or last if before is empty.
+// formatPosition describes a position in a list as being before the named
+// entry. If the name is empty, it describes the position as last.
 func (d describer) formatPosition(before string) string {
 	if before == "" {
 		return d.T(text.DetailLast)
@@ -50,8 +50,9 @@ func (d describer) formatTimeLimit(seconds int) string {
 	return d.T(text.Minutes, (seconds+59)/60)
 }
 
-// formatMarks describes the marks on a ballot paper of the vote id. It returns
-// "" if they must stay hidden or do not match the vote's candidates.
+// formatMarks describes the marks on one ballot paper of the vote with the
+// given ID. It returns "" if the marks must stay hidden or do not match the
+// vote's candidates.
 func (d describer) formatMarks(before *meeting.Meeting, id meeting.ID, marks tally.Marks, spoiled string) string {
 	r := before.Pile(before.Round(id))
 	if r == nil || d.hidesVotes(id) || len(marks) != len(r.Candidates) {
@@ -60,8 +61,9 @@ func (d describer) formatMarks(before *meeting.Meeting, id meeting.ID, marks tal
 	return vote.DescribePaper(&ui.Context{Frame: d.Frame}, r, &meeting.Paper{Marks: marks, Spoiled: spoiled})
 }
 
-// formatTotals formats the votes that b entered for each candidate. It returns
-// "" if they must stay hidden or do not match the vote's candidates.
+// formatTotals formats each candidate's number of votes in the event payload b.
+// It returns "" if the numbers must stay hidden or do not match the vote's
+// candidates.
 func (d describer) formatTotals(before *meeting.Meeting, b meeting.TotalsEntered) string {
 	r := before.Round(b.Round)
 	if r == nil || d.hidesVotes(b.Round) || len(b.Totals.Names) != len(r.Candidates) {
@@ -86,8 +88,8 @@ func (d describer) formatTotals(before *meeting.Meeting, b meeting.TotalsEntered
 	return strings.Join(parts, "; ")
 }
 
-// candidateName returns the name of the candidate id in the vote round, or ""
-// if there is none.
+// candidateName returns the name of a candidate, given the IDs of the vote and
+// the candidate. It returns "" if there is no such candidate.
 func candidateName(m *meeting.Meeting, round, id meeting.ID) string {
 	return findOrZero(ui.OrZero(m.Round(round)).Candidates, func(c meeting.Candidate) bool { return c.ID == id }).Name
 }
@@ -121,8 +123,9 @@ func (d describer) roundOpenedDetails(b meeting.RoundOpened, before func() *meet
 	}}
 }
 
-// formatAnnouncedHeads formats the year and the deputies in h, and the number,
-// date and signer of the decision that appoints them.
+// formatAnnouncedHeads formats an announcement of the organisation's leaders.
+// It gives the year and the deputy heads, then the number, date and signer of
+// the document that appoints them.
 func (d describer) formatAnnouncedHeads(before *meeting.Meeting, h meeting.Heads) string {
 	return ui.JoinParts(strconv.Itoa(h.Year), d.formatDeputies(before, h.Deputies),
 		d.formatLabelled(text.LetterNumber, h.Number),
@@ -130,8 +133,8 @@ func (d describer) formatAnnouncedHeads(before *meeting.Meeting, h meeting.Heads
 		d.formatLabelled(text.LetterSigner, h.Signer))
 }
 
-// formatDeputies lists people under the organisation's own term for a deputy
-// head. It returns "" if there are none.
+// formatDeputies lists the given people, labelled with the organisation's own
+// title for a deputy head. It returns "" if the list is empty.
 func (d describer) formatDeputies(before *meeting.Meeting, people []meeting.Person) string {
 	if len(people) == 0 {
 		return ""
@@ -180,7 +183,7 @@ func (d describer) formatRosterChanges(before *meeting.Meeting, b meeting.Roster
 }
 
 // formatPhoneChange formats a change of phone number. It returns "" if there is
-// no new number, or if others than the secretary may read the description.
+// no new number, or if anyone but the secretary may read the result.
 func (d describer) formatPhoneChange(from, to string) string {
 	if !d.private || to == "" {
 		return ""
@@ -194,8 +197,8 @@ func (d describer) formatCriterion(x meeting.Criterion) string {
 	return d.T(text.DetailOf, x.Name, ui.JoinParts(d.T(text.CriterionKinds[x.Kind]), text.FormatPoints(d.Lang, x.Max)))
 }
 
-// formatScoreChange formats the score s with its member, criterion and stage,
-// and with the score that it replaced, if any.
+// formatScoreChange formats the score s with its member, its criterion and its
+// stage of scoring. It includes the previous score, if there was one.
 func (d describer) formatScoreChange(before *meeting.Meeting, s meeting.Score) string {
 	var old, entered string
 	if p, ok := before.Score(s.Unit, s.Criterion, s.Stage); ok {

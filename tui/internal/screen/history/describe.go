@@ -61,8 +61,8 @@ func describeAllEvents(c *ui.Context) []describedEvent {
 	return rows
 }
 
-// DescribeEvent returns a short description of the event with the given
-// sequence number, followed by its time.
+// DescribeEvent returns a short description of an event, followed by its time.
+// The event is identified by its sequence number.
 func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) (description string) {
 	f.Locale = m.Info.Locale // the meeting's time format may differ from the start screen's
 	m.Replay(func(before *meeting.Meeting, s meeting.Step) {
@@ -74,8 +74,9 @@ func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) (description s
 	return description
 }
 
-// describeUndo returns the summary of the step s, which is in force, for the
-// undo action. before returns the state of the meeting without s.
+// describeUndo returns a summary of the event s for the label of the undo
+// action. s must not have been undone. The before function returns the meeting
+// as it would be without s.
 func describeUndo(c *ui.Context, s *meeting.Step, before func() *meeting.Meeting) string {
 	d := describer{Frame: c.Frame, m: c.Meeting, before: before, applied: true, current: c.Meeting, brief: true}
 	details := d.detailsOf(*s)
@@ -90,7 +91,8 @@ func describeUndo(c *ui.Context, s *meeting.Step, before func() *meeting.Meeting
 	return summary
 }
 
-// describeRedo returns the summary of the undone step s, for the redo action.
+// describeRedo returns a summary of the undone event s for the label of the
+// redo action.
 func describeRedo(c *ui.Context, s *meeting.Step) string {
 	d := describer{
 		Frame:   c.Frame,
@@ -124,9 +126,9 @@ func (d describer) formatSummary(b meeting.Body, details eventDetails) string {
 	return summary
 }
 
-// hidesVotes reports whether the marks and totals of the vote id must be left
-// out, because others than the secretary may read the text or the vote's totals
-// are still hidden.
+// hidesVotes reports whether descriptions must omit the marks and totals of the
+// vote with the given ID. They must if anyone but the secretary may read them,
+// or if the vote's totals are still hidden.
 func (d describer) hidesVotes(id meeting.ID) bool {
 	if !d.private {
 		return true

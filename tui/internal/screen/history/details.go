@@ -27,10 +27,10 @@ type eventDetails struct {
 	extra       func() string // formats the rest, such as old and new values; may be nil
 }
 
-// detailsOf returns the details of the event s. An event type needs a case here
-// only if it has more to show than [describer.defaultSubject] and a reason.
-// Names are looked up in d.m, but whatever the event changed or removed is
-// looked up in d.before.
+// detailsOf returns the parts of the description of the event s, such as its
+// subject. An event type needs a case here only if it has more to show than
+// [describer.defaultSubject] and a reason. Names are looked up in d.m. The
+// names of things that the event changed or removed are looked up in d.before.
 //
 // The extra text is computed on demand, because the label of the undo key is
 // rebuilt after every event and needs only the summary.

@@ -107,8 +107,9 @@ func (h *Dialog) applyFilter(f widget.Frame) {
 	}
 }
 
-// matchesSearch reports whether words occur in the event's description, time or
-// sequence number. words must be normalised by [name.Search].
+// matchesSearch reports whether the search words occur in the event's
+// description, time or sequence number. The words must have been normalised by
+// [name.Search].
 func (r *eventRow) matchesSearch(f widget.Frame, words string) bool {
 	if r.searchText == "" {
 		r.searchText = name.Search(r.full + " " + f.FormatDateTime(r.Event.Occurred) + " " +
@@ -117,9 +118,9 @@ func (r *eventRow) matchesSearch(f widget.Frame, words string) bool {
 	return name.RankSearched(r.searchText, words) >= 0
 }
 
-// parseHashPrefix returns query as lower-case hexadecimal digits without
-// spaces. It returns "" if query is not hexadecimal, or is too short to be told
-// from a word.
+// parseHashPrefix interprets a search query as the start of an event's hash. It
+// returns lower-case hexadecimal digits without spaces. It returns "" if the
+// query is not hexadecimal, or is so short that it could be a word.
 func parseHashPrefix(query string) string {
 	const minDigits = 4
 	prefix := strings.ToLower(strings.ReplaceAll(query, " ", ""))
@@ -171,8 +172,9 @@ func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	return false, nil
 }
 
-// open returns a request that shows the event r in full. For an edit of the
-// minutes, it offers to restore the text instead, if that has changed since.
+// open returns a request that shows the event r in full. If r edited the
+// minutes and the text has changed since, the request offers to restore that
+// text instead.
 func (h *Dialog) open(f widget.Frame, r eventRow) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		if versions := restorableVersions(c, r.Step); len(versions) > 0 {
@@ -253,8 +255,9 @@ func (h *Dialog) drawSelectedDetails(f widget.Frame) []string {
 		widget.StyleLines(f.Theme.Dim, widget.Wrap(strings.Join(facts, " · "), f.W))...)
 }
 
-// timeAndAuthorParts returns two phrases: when e occurred, with the time of
-// recording if that differs, and who entered it.
+// timeAndAuthorParts returns two phrases about the event e. The first says when
+// it occurred and, if that differs, when it was recorded. The second says who
+// entered it.
 func timeAndAuthorParts(f widget.Frame, e meeting.Event) []string {
 	occurred, recorded := f.FormatDateTime(e.Occurred), f.FormatDateTime(e.At)
 	at := f.T(text.HistoryWhen, occurred)

@@ -12,15 +12,16 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// isEdit reports whether b edits the minutes. Such an event is outside the undo
-// stack, so it is neither in force nor undone.
+// isEdit reports whether b edits the text of the minutes. Undo and redo do not
+// apply to such an event.
 func isEdit(b meeting.Body) bool {
 	_, ok := b.(meeting.MinutesEdited)
 	return ok
 }
 
-// editDetails returns the details of an edit of the minutes: what it did and
-// where and, for the secretary only, the lines that it changed.
+// editDetails describes an edit of the minutes. It says what was done, such as
+// deleting or rewording, and to which entry. It includes the changed lines only
+// if the secretary is the sole reader.
 func (d describer) editDetails(b meeting.MinutesEdited) eventDetails {
 	var effects, places []string
 	add := func(list *[]string, s string) {
@@ -45,7 +46,8 @@ func (d describer) editDetails(b meeting.MinutesEdited) eventDetails {
 	}
 }
 
-// editEffect returns the words for what e did to its entry.
+// editEffect returns a label for what the edit e did to an entry of the
+// minutes, such as deleting, omitting or rewording it.
 func editEffect(e meeting.EntryEdit) lang.Text {
 	switch hasWords := len(e.Lines) > 0; {
 	case e.Key.IsText() && !hasWords:
@@ -60,9 +62,9 @@ func editEffect(e meeting.EntryEdit) lang.Text {
 	return text.EditReverted
 }
 
-// formatChangedLines returns the lines that e added to its entry or, if there are
-// none, those that it removed. It returns "" if others than the secretary may read
-// the description.
+// formatChangedLines returns the lines that the edit e added to the minutes. If
+// it added none, it returns the lines that it removed. It returns "" if anyone
+// but the secretary may read the result.
 func (d describer) formatChangedLines(e meeting.EntryEdit) string {
 	if !d.private {
 		return ""
@@ -74,7 +76,7 @@ func (d describer) formatChangedLines(e meeting.EntryEdit) string {
 	return d.formatLabelled(text.EditRemoved, linesNotIn(earlier.Lines, e.Lines))
 }
 
-// linesNotIn joins the lines that others does not have.
+// linesNotIn joins the lines of the first list that are not in the second.
 func linesNotIn(lines, others []string) string {
 	known := make(map[string]bool, len(others))
 	for _, line := range others {
@@ -83,9 +85,11 @@ func linesNotIn(lines, others []string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return known[line] }), " ")
 }
 
-// entryPlace returns a name by which to find the entry key in the minutes: that
-// of the thing which it reports, or else that of its section. orders are those of
-// the event that edited it.
+// entryPlace returns a name that tells the user where an entry is in the
+// minutes. For a vote, speech, decision or action, that is its subject, speaker
+// or text. For any other entry, it is the name of the section. The orders
+// parameter comes from the event that edited the entry, and helps to find the
+// section.
 func (d describer) entryPlace(key meeting.EntryKey, orders []meeting.SectionOrder) string {
 	first, rest, _ := strings.Cut(string(key), "/")
 	switch id := meeting.ID(rest); key {
@@ -117,8 +121,9 @@ func (d describer) sectionName(section meeting.SectionID) string {
 	return d.T(text.EditedSections[section])
 }
 
-// outlineDetails returns the details of a change to the outline: the items whose
-// level or label it changed, and whether it switched the numbering.
+// outlineDetails describes a change to the structure of the agenda. It lists
+// the items whose level or label changed, and says whether automatic numbering
+// was switched on or off.
 func (d describer) outlineDetails(b meeting.OutlineSet) eventDetails {
 	before := d.before()
 	changed := slices.DeleteFunc(slices.Clone(b.Items), func(o meeting.OutlineItem) bool {

@@ -14,7 +14,7 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// findOrZero returns the first element of list that satisfies match, or the
+// findOrZero returns the first element for which match returns true, or the
 // zero value if there is none.
 func findOrZero[T any](list []T, match func(T) bool) (found T) {
 	if at := slices.IndexFunc(list, match); at >= 0 {
@@ -85,8 +85,8 @@ func (d describer) defaultSubject(b meeting.Body) string {
 	return ""
 }
 
-// roundName returns the subject of the vote id. For an election, it adds the
-// number of any round after the first.
+// roundName returns the subject of the vote with the given ID. For an election,
+// it adds the number of any round after the first.
 func (d describer) roundName(id meeting.ID) string {
 	r := ui.OrZero(d.m.Round(id))
 	if r.Title == "" {
@@ -95,8 +95,8 @@ func (d describer) roundName(id meeting.ID) string {
 	return d.withRoundNumber(r.Subject, r.Number)
 }
 
-// ballotPaperName returns the name of the ballot paper of the vote id. The name
-// of a combined ballot paper covers all its votes.
+// ballotPaperName returns the name of the ballot paper for the vote with the
+// given ID. If several votes share the ballot paper, the name covers them all.
 func (d describer) ballotPaperName(id meeting.ID) string {
 	if r := d.m.Round(id); r != nil && r.Sheet != "" {
 		return d.m.Pile(r).Subject
@@ -104,7 +104,8 @@ func (d describer) ballotPaperName(id meeting.ID) string {
 	return d.roundName(id)
 }
 
-// decisionText returns the wording of the decision id, or "" if there is none.
+// decisionText returns the wording of the decision with the given ID, or "" if
+// there is none.
 func (d describer) decisionText(id meeting.ID) string {
 	if x := d.m.Decision(id); x != nil {
 		return paper.DecisionText(d.m, x)
@@ -112,9 +113,9 @@ func (d describer) decisionText(id meeting.ID) string {
 	return ""
 }
 
-// openedRoundName returns the name of the vote that an event opens, whether or
-// not d.m includes it yet: question for a motion, and otherwise the election
-// with its round number.
+// openedRoundName returns the name of a newly opened vote. For a motion, that
+// is its question. For an election, it is the election's name and the round
+// number. It works whether or not d.m includes the vote yet.
 func (d describer) openedRoundName(question string, title, round meeting.ID) string {
 	number := 1
 	for _, r := range d.m.Rounds {
@@ -134,9 +135,10 @@ func (d describer) withRoundNumber(title string, number int) string {
 	return title + ", " + d.T(text.RoundNumber, number)
 }
 
-// enteredPaperNumber returns the number of the ballot paper that s entered in
-// the first count of round, or in the second if recount is true. If d.m already
-// includes s, it counts back over the ballot papers entered later.
+// enteredPaperNumber returns the number of the ballot paper that the event s
+// entered. The recount flag selects the vote's second count instead of the
+// first. If d.m already includes s, the ballot papers entered after s are not
+// counted.
 func (d describer) enteredPaperNumber(s meeting.Step, round meeting.ID, recount bool) int {
 	r := ui.OrZero(d.m.Round(round))
 	n := len(r.Papers)
@@ -176,12 +178,12 @@ func scoredMemberIDs(scores []meeting.Score) []meeting.ID {
 	return ids
 }
 
-// maxBriefNames is the number of names that a list has in a summary.
+// maxBriefNames is the largest number of names that an event's summary lists.
 const maxBriefNames = 3
 
-// formatNameList joins the names of the elements of list. If there are more
-// than [maxBriefNames], it adds their number with the format withCount and, if
-// d.brief is set, omits the later names.
+// formatNameList joins the names of a list's elements with commas. If there are
+// more than [maxBriefNames], it adds the total, using the format withCount. If
+// d.brief is set, it lists only the first [maxBriefNames].
 func formatNameList[T any](d describer, withCount lang.Text, list []T, nameOf func(T) string) string {
 	var names []string
 	for _, x := range list {
@@ -198,7 +200,8 @@ func formatNameList[T any](d describer, withCount lang.Text, list []T, nameOf fu
 	return joined
 }
 
-// formatMemberNames lists the names of the members ids with [formatNameList].
+// formatMemberNames lists the names of the members with the given IDs, using
+// [formatNameList].
 func (d describer) formatMemberNames(ids []meeting.ID) string {
 	return formatNameList(d, text.DetailMembers, ids, func(id meeting.ID) string { return people.MemberName(d.m, id) })
 }

@@ -11,9 +11,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// restorableVersions returns the wordings that the edit s leads back to, except
-// for those that the minutes have now or can no longer be given. It returns nil
-// for any other event.
+// restorableVersions returns the texts that the user can restore from s, an
+// edit of the minutes. It omits a text that the minutes already contain or that
+// can no longer be restored. It returns nil if s is any other type of event.
 func restorableVersions(c *ui.Context, s meeting.Step) (versions []meeting.Version) {
 	edit, _ := s.Body.(meeting.MinutesEdited)
 	for _, e := range edit.Entries {
@@ -25,9 +25,9 @@ func restorableVersions(c *ui.Context, s meeting.Step) (versions []meeting.Versi
 	return versions
 }
 
-// lastWords returns the last version of an entry, up to the event seq, that has
-// words. A deletion therefore leads to the deleted text. If there is no such
-// version, it returns the one without edits.
+// lastWords returns the latest non-empty version of an entry of the minutes, as
+// of the event with the sequence number seq. For a deletion, that is the
+// deleted text. If there is no such version, it returns the unedited one.
 func lastWords(m *meeting.Meeting, key meeting.EntryKey, seq uint64) meeting.Version {
 	for _, v := range slices.Backward(m.Versions(key)) {
 		if v.Event.Seq <= seq && len(v.Lines) > 0 {
@@ -38,7 +38,9 @@ func lastWords(m *meeting.Meeting, key meeting.EntryKey, seq uint64) meeting.Ver
 	return meeting.Version{EntryEdit: meeting.EntryEdit{Key: key}}
 }
 
-// versionLines returns the words of v. Without edits, an item's note has its own.
+// versionLines returns the text of v, a version of an entry of the minutes. If
+// v has no text and the entry is an agenda item's note, it returns the unedited
+// note.
 func versionLines(m *meeting.Meeting, v meeting.Version) []string {
 	if len(v.Lines) == 0 {
 		return m.NoteLines(v.Key)
@@ -46,9 +48,9 @@ func versionLines(m *meeting.Meeting, v meeting.Version) []string {
 	return v.Lines
 }
 
-// restoreDialog returns a dialog that shows a version and offers to restore it. If
-// there are several versions, it first asks which. then is handled once the
-// version is restored.
+// restoreDialog returns a dialog that shows an earlier text of the minutes and
+// offers to restore it. If there are several versions, it first asks which. The
+// given request is handled once the text is restored.
 func restoreDialog(c *ui.Context, versions []meeting.Version, then request.Request) dialog.Dialog {
 	words := func(v meeting.Version) string { return c.PrivateNote(strings.Join(versionLines(c.Meeting, v), "\n")) }
 	confirm := func(v meeting.Version) dialog.Dialog {

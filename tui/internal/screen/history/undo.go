@@ -12,9 +12,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// Undo builds the undo action for this machine. It caches the action's name,
-// validity and outcome for each state of the record, because computing them for
-// a large meeting is too slow for every key press.
+// Undo builds the action that undoes this machine's latest change. It caches
+// the action's name, validity and result until the meeting changes, because
+// computing them on every key press is too slow for a large meeting.
 type Undo struct {
 	head        meeting.Hash     // the state of the record that the cache is for
 	body        meeting.Body     // the event payload that performs the undo
@@ -23,12 +23,12 @@ type Undo struct {
 	name        lang.Text
 }
 
-// signedUndoWindow is how long marking the minutes as signed can be undone, in
-// case it was a slip of the finger.
+// signedUndoWindow is how long the user has to undo marking the minutes as
+// signed, in case the key was pressed by accident.
 const signedUndoWindow = 5 * time.Minute
 
-// meetingWithout returns the state that m would have without action. The result
-// is cached.
+// meetingWithout returns the state that m would have if the given event were
+// undone. The result is cached.
 func (u *Undo) meetingWithout(m *meeting.Meeting, action *meeting.Step) *meeting.Meeting {
 	if u.undoneState == nil {
 		u.undoneState = m.Without(action)
@@ -36,8 +36,9 @@ func (u *Undo) meetingWithout(m *meeting.Meeting, action *meeting.Step) *meeting
 	return u.undoneState
 }
 
-// bilingualActionName returns the name of an action in both languages. It calls
-// describe once for each, and inserts the result into format.
+// bilingualActionName returns the name of an action in Vietnamese and English.
+// It calls the describe function once per language and inserts the result into
+// the format string.
 func bilingualActionName(c *ui.Context, format lang.Text, describe func(*ui.Context) string) lang.Text {
 	in := func(l lang.Lang) string {
 		translated := *c
@@ -47,9 +48,11 @@ func bilingualActionName(c *ui.Context, format lang.Text, describe func(*ui.Cont
 	return lang.Text{in(lang.Vietnamese), in(lang.English)}
 }
 
-// Action returns the action for Ctrl+Z, whose name describes what it will undo.
-// If shown is true, voting is the current screen, and its unrecorded input is
-// undone first. Otherwise the action undoes this machine's latest change.
+// Action returns the action for Ctrl+Z, which undoes this machine's latest
+// change. The action's name describes that change.
+//
+// The shown flag says that the voting screen is the current one. In that case,
+// any unrecorded input on that screen is undone first.
 func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action {
 	act := ui.Action{Keys: []string{"ctrl+z"}, Name: text.UndoName}
 	if shown {
@@ -92,8 +95,9 @@ func (u *Undo) Action(c *ui.Context, voting *vote.Screen, shown bool) ui.Action 
 	return voting.RequireCountInView(c, act, step, shown)
 }
 
-// undoRequest returns a request that undoes step by recording body, and then
-// reports summary as undone. It asks first if step marked the minutes as signed.
+// undoRequest returns a request that undoes an event by recording the given
+// payload. It then tells the user what was undone, using the summary. It asks
+// for confirmation first if the event marked the minutes as signed.
 func undoRequest(c *ui.Context, step *meeting.Step, body meeting.Body, summary string) request.Request {
 	message := c.T(text.Undone, summary)
 	then := request.Batch{ui.Notify{Text: message}}
@@ -119,7 +123,8 @@ func undoRequest(c *ui.Context, step *meeting.Step, body meeting.Body, summary s
 }
 
 // RedoAction returns the action for Ctrl+Y, which redoes the change that this
-// machine undid last. shown reports whether voting is the current screen.
+// machine undid last. The shown flag says that the voting screen is the current
+// one.
 func RedoAction(c *ui.Context, voting *vote.Screen, shown bool) ui.Action {
 	act := ui.Action{Keys: []string{"ctrl+y"}, Name: text.RedoName}
 	step, err := c.Meeting.NextActionAt(c.Machine)

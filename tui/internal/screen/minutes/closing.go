@@ -51,7 +51,7 @@ func CloseAction(c *ui.Context) ui.Action {
 // bulletList holds the lines of a list in a confirmation dialog.
 type bulletList []string
 
-// addIf appends item with a bullet if cond is true.
+// addIf appends a bulleted line to l if cond is true.
 func (l *bulletList) addIf(cond bool, item string) {
 	if cond {
 		*l = append(*l, "- "+item)
@@ -111,9 +111,9 @@ type Omission struct {
 	Fix request.Request
 }
 
-// MissingNumber returns an omission if a closed Vietnamese meeting's minutes
-// have no document number. The office often assigns it after signing. English
-// minutes usually have none.
+// MissingNumber returns an [Omission] if a Vietnamese meeting has closed and
+// its minutes have no document number. Organisations often assign the number
+// after signing. English minutes usually have no number.
 func MissingNumber(c *ui.Context) []Omission {
 	if c.Meeting.Phase() != meeting.Ended || c.Meeting.Info.Number != "" || c.Locale.Lang() != lang.Vietnamese {
 		return nil
@@ -121,8 +121,8 @@ func MissingNumber(c *ui.Context) []Omission {
 	return []Omission{{c.T(text.MissingNumber), ui.BuildDialog(func() dialog.Dialog { return setup.NumberForm(c) })}}
 }
 
-// Omissions returns the missing details that can be added until the minutes are
-// signed.
+// Omissions returns the details that the minutes still lack. They can be added
+// until the minutes are signed.
 func Omissions(c *ui.Context) []Omission {
 	var omissions []Omission
 	addIf := func(missing bool, fix func() dialog.Dialog, description lang.Text, args ...any) {
@@ -163,9 +163,9 @@ func Omissions(c *ui.Context) []Omission {
 	return omissions
 }
 
-// screenForLack maps the content that a document lacks to the screen where it
-// is entered. The text of the pledge is not listed, because it is entered in a
-// form.
+// screenForLack maps the reason why a document is empty, such as having no
+// decisions, to the screen where the missing content is entered. The text of
+// the pledge is not listed, because it is entered in a form.
 var screenForLack = map[paper.Lack]ui.GoTo{
 	paper.NoPile:      {Screen: ui.VoteScreen},
 	paper.NoBallot:    {Screen: ui.VoteScreen},

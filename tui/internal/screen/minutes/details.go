@@ -10,8 +10,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// DetailActions returns the palette actions for details that few minutes need:
-// a change of chair, attachments, and whether absent members are named.
+// DetailActions returns the command palette actions for details that few
+// minutes need: a change of chair, attachments, and whether absent members are
+// named.
 func DetailActions(c *ui.Context) []ui.Action {
 	changed := c.Meeting.Info
 	changed.Attached += "."
@@ -35,8 +36,8 @@ func changeChairForm(c *ui.Context) dialog.Dialog {
 	})
 }
 
-// DetailQuestions returns the questions about whether absent members are named
-// and about the list of attachments.
+// DetailQuestions returns the form questions about whether the minutes name
+// absent members, and about the minutes' list of attachments.
 func DetailQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
 	label := func(unnamed bool) string { return f.T(text.AbsentStyles[unnamed]) }
 	return []ui.Question[meeting.Info]{

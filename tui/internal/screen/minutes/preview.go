@@ -169,7 +169,7 @@ func joinRuns(rs []paper.Run) string {
 	return b.String()
 }
 
-// wrapStyled wraps indent+s to the width of f and applies style to each line.
+// wrapStyled indents s, wraps it to the width of f and styles each line.
 func wrapStyled(f widget.Frame, style func(string) string, s, indent string) []string {
 	var out []string
 	for _, l := range widget.Wrap(indent+s, f.W) {

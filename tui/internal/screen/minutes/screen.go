@@ -76,9 +76,9 @@ func (d *previewCache) linesFor(f widget.Frame) []string {
 	return d.lines
 }
 
-// switchDocument selects the next document if by is 1, or the previous one if
-// by is -1. It skips types that are empty or not offered, and wraps around to
-// the minutes.
+// switchDocument selects the next document for an argument of 1, or the
+// previous one for -1. It skips document types that are empty or irrelevant to
+// the meeting, and wraps around to the minutes.
 func (s *Screen) switchDocument(c *ui.Context, by int) {
 	s.updateCache(c)
 	s.scroll, s.kind = 0, s.cache.kind
@@ -102,9 +102,10 @@ func (s *Screen) switchDocument(c *ui.Context, by int) {
 	}
 }
 
-// OffersDocument reports whether documents of type k are relevant to m. English
-// meetings and meetings of persons rarely have awards, a pledge or scores, so
-// those documents are offered only if they have content.
+// OffersDocument reports whether documents of type k are relevant to m. Awards,
+// a pledge and scores are rare if the meeting is held in English or its members
+// are individuals. Such a meeting gets those documents only if they have
+// content.
 func OffersDocument(m *meeting.Meeting, k paper.Kind) bool {
 	rare := []paper.Lack{paper.NoProposed, paper.NoPledge, paper.NoRegister}
 	switch {

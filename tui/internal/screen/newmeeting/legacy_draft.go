@@ -17,9 +17,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// LegacyDraftKey is the setting in which versions with a step-by-step wizard
-// saved an unfinished new meeting. This file can be deleted once none of them
-// is in use.
+// LegacyDraftKey is the key of the setting in which older versions of the
+// program saved the answers to their new-meeting wizard. This source file can
+// be deleted once none of those versions is in use.
 const LegacyDraftKey = "new-meeting"
 
 // wizardAnswers holds the text typed into the old wizard, indexed by step and
@@ -38,8 +38,9 @@ const (
 	stepCount
 )
 
-// FromLegacyDraft returns the plan for the unfinished meeting in saved, the
-// value of [LegacyDraftKey]. It reports whether saved contains one.
+// FromLegacyDraft returns the plan for a meeting that the user began to create
+// in the wizard of an older version. It reads the value of the setting
+// [LegacyDraftKey], and reports whether that contains such a meeting.
 func FromLegacyDraft(c *ui.Context, saved []byte, own []meeting.Template) (plan Plan, ok bool) {
 	var draft struct {
 		Typed wizardAnswers `json:"typed"`
@@ -136,8 +137,8 @@ func (e wizardAnswers) applyTo(c *ui.Context, s meeting.Setup) meeting.Setup {
 	return s
 }
 
-// applyDetails stores the answers of one step in s.Info. labels names the
-// step's fields in order, and an empty label skips a field.
+// applyDetails stores the answers from one step of the old wizard in s.Info.
+// The labels name the step's fields in order, and an empty label skips a field.
 func (e wizardAnswers) applyDetails(c *ui.Context, s *meeting.Setup, step int, labels ...lang.Text) {
 	for _, q := range setup.DetailQuestions(widget.Frame{}, s.Info, c.Now) {
 		field := slices.Index(labels, q.Label)

@@ -40,7 +40,7 @@ func (Start) IsRequest() {}
 
 // FromTemplate returns the plan for a meeting of the given type. A yearly
 // meeting starts today at 14:00 unless that has passed. Any other starts within
-// five minutes. known supplies the default city.
+// five minutes. The default city comes from the existing meetings.
 func FromTemplate(template meeting.Template, known []meeting.Summary, now time.Time, id func() meeting.ID) Plan {
 	plan := Plan{Organisation: template.Body}
 	for _, topic := range meeting.Topics() {
@@ -63,8 +63,9 @@ func FromTemplate(template meeting.Template, known []meeting.Summary, now time.T
 	return plan
 }
 
-// lastVietnameseCity returns the city in the date line of the latest Vietnamese
-// meeting in known that has one, or "".
+// lastVietnameseCity returns the city that the latest Vietnamese meeting prints
+// beside the date on its documents. It skips meetings without a city, and
+// returns "" if none has one.
 func lastVietnameseCity(known []meeting.Summary) string {
 	var last meeting.Summary
 	for _, s := range known {
@@ -76,9 +77,11 @@ func lastVietnameseCity(known []meeting.Summary) string {
 }
 
 // Form returns the dialog that asks for the organisation, time and place of the
-// planned meeting. It passes the request that creates the meeting to done, and
-// returns done's result. For a meeting that follows another, it asks for fewer
-// details.
+// planned meeting. It asks for fewer details if the meeting is based on an
+// earlier one.
+//
+// When the user submits the form, the done callback receives the request that
+// creates the meeting. The callback returns the request to carry out.
 func Form(f widget.Frame, plan Plan, now time.Time, done func(ui.CreateMeeting) request.Request) dialog.Dialog {
 	i := plan.Setup(plan.Organisation, cmp.Or(plan.Year, now.Year())).Info
 	f.Locale, f.Form = i.Locale, i.Form

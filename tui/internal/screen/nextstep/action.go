@@ -26,9 +26,10 @@ import (
 // keyboards whose function keys need a modifier.
 var Keys = []string{"f4", "ctrl+b"}
 
-// Action returns the action that performs due, as far as it can without the
-// user's input. Its name describes the step. While winners are being read out,
-// it reveals the next one instead. screen is the number of the current screen.
+// Action returns the action for F4. It performs the suggested next step as far
+// as it can without the user's input, and is named after that step. While the
+// chair is reading out winners, it reveals the next winner instead. The screen
+// parameter is the number of the current screen.
 func Action(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen) ui.Action {
 	if reveal := revealWinnerAction(c); reveal != nil {
 		return ui.Action{Keys: Keys, Name: capitalise(reveal.Name), Do: reveal.Do}
@@ -61,7 +62,8 @@ func capitalise(t lang.Text) lang.Text {
 	return t
 }
 
-// A handler runs a step when its key is pressed. It becomes [ui.Action.Do].
+// A handler performs a suggested next step when the user presses F4. It is used
+// as [ui.Action.Do].
 type handler = func() request.Request
 
 // requestHandler returns a handler that returns r.
@@ -69,18 +71,18 @@ func requestHandler(r request.Request) handler {
 	return func() request.Request { return r }
 }
 
-// dialogHandler returns a handler that opens the dialog returned by build.
+// dialogHandler returns a handler that builds a dialog and opens it.
 func dialogHandler(build func() dialog.Dialog) handler { return requestHandler(ui.BuildDialog(build)) }
 
-// recordHandler returns a handler that records body. The requests in then are
-// handled after the event is saved.
+// recordHandler returns a handler that records an event payload. Any further
+// requests are handled after the event is saved.
 func recordHandler(body meeting.Body, then ...request.Request) handler {
 	return requestHandler(ui.Record{Body: body, Then: request.Batch(then)})
 }
 
-// stepForDue returns the label and the handler of the step that performs due.
-// If the step belongs to a screen, the handler also switches to that screen.
-// screen is the number of the current one.
+// stepForDue returns the label and the handler for a suggested next step. If
+// the step belongs to a screen, the handler also switches to that screen. The
+// screen parameter is the number of the current one.
 func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen) (lang.Text, handler) {
 	appoint := func(r meeting.Role) handler {
 		return dialogHandler(func() dialog.Dialog { return attendance.NewOfficerForm(c, r) })
@@ -233,9 +235,10 @@ func noQuorumStep(c *ui.Context) (lang.Text, handler) {
 	})
 }
 
-// putMotionStep returns the step that puts a motion to the vote: an earlier one
-// again, a submitted one, or the agenda item's own. If there is none of these,
-// the step asks for the wording.
+// putMotionStep returns the label and handler that put a motion to the vote.
+// The motion is the first that exists of: one whose vote must be repeated, one
+// submitted in advance, and one that the agenda item proposes. If there is
+// none, the handler asks for the wording.
 func putMotionStep(c *ui.Context, due meeting.Due) (lang.Text, handler) {
 	if due.Round != nil {
 		return c.Literal(text.DueAgain, text.OneLine(due.Round.Subject)), func() request.Request {
@@ -254,7 +257,8 @@ func putMotionStep(c *ui.Context, due meeting.Due) (lang.Text, handler) {
 	return c.Literal(text.DueMotion, question), func() request.Request { return vote.PutItemMotion(c, due.Item) }
 }
 
-// nominateStep returns the step that nominates candidates for t.
+// nominateStep returns the label and handler that nominate candidates for the
+// election or award t.
 func nominateStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
 	label := text.DueNominate
 	if len(t.Nominees) > 0 {
@@ -265,15 +269,16 @@ func nominateStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
 	return c.Literal(label, t.Name), requestHandler(request.Batch{show, pick})
 }
 
-// closeNominationsStep returns the step that closes the nominations for t.
+// closeNominationsStep returns the label and handler that close the nominations
+// for the election or award t.
 func closeNominationsStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
 	show := ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}
 	return c.Literal(text.DueList, t.Name, len(c.Meeting.Candidates(t))),
 		recordHandler(meeting.NominationsClosed{Title: t.ID}, show, ui.FollowNominations{})
 }
 
-// openVoteStep returns the step that opens the vote on t. A secret ballot
-// starts with a form.
+// openVoteStep returns the label and handler that open the vote on the election
+// or award t. For a secret vote, the handler first opens a form.
 func openVoteStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
 	label := text.DueVote
 	if slices.ContainsFunc(c.Meeting.Rounds, func(r *meeting.Round) bool { return r.Title == t.ID }) {
@@ -316,8 +321,8 @@ func markAbsentStep(c *ui.Context) (lang.Text, handler) {
 	return confirmBulkStep(c, text.DueAbsent, text.Statuses[meeting.Absent], members, mark)
 }
 
-// reviewTopicHandler returns the handler that opens the screen and form where
-// the user enters or reviews one topic of a new meeting.
+// reviewTopicHandler returns a handler that opens the screen and form where the
+// user enters or reviews one part of a new meeting's setup.
 func reviewTopicHandler(c *ui.Context, topic meeting.Topic) handler {
 	screen := ui.GoTo{Screen: ui.AgendaScreen}
 	form := func() dialog.Dialog { return agenda.Form(c) }
@@ -337,10 +342,10 @@ func reviewTopicHandler(c *ui.Context, topic meeting.Topic) handler {
 	return requestHandler(request.Batch{screen, ui.BuildDialog(form)})
 }
 
-// confirmBulkStep returns a step that lists members and asks for confirmation
-// before it records an event about them all. It asks because the step is
-// overdue and may have been omitted on purpose. label is formatted with the
-// number of members.
+// confirmBulkStep returns a label and a handler that record one event about
+// several members. The handler first lists the members and asks for
+// confirmation, because the step is overdue and may have been omitted on
+// purpose. The label is formatted with the number of members.
 func confirmBulkStep(
 	c *ui.Context, label, confirmLabel lang.Text, members []*meeting.Unit, record ui.Record,
 ) (lang.Text, handler) {

@@ -13,10 +13,12 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// GuestToIntroduce returns the index of the first guest, in protocol order, who
-// is not among introduced. It returns -1 if there is none, if the running item
-// is not the one for introductions, or if due, the meeting's next step, cannot
-// wait.
+// GuestToIntroduce returns the index in m.Guests of the first guest who has not
+// been introduced yet, or -1 if there is none. Guests are in order of
+// precedence.
+//
+// It also returns -1 unless the agenda item for introductions is running, and
+// while attendance must be taken, someone is speaking or a vote is open.
 func GuestToIntroduce(m *meeting.Meeting, due meeting.Due, introduced []meeting.ID) int {
 	running := m.RunningItem()
 	if running == nil || running.Part != meeting.Opening || running != introductionItem(m) {
@@ -28,8 +30,9 @@ func GuestToIntroduce(m *meeting.Meeting, due meeting.Due, introduced []meeting.
 	return slices.IndexFunc(m.Guests, func(g meeting.Guest) bool { return !slices.Contains(introduced, g.ID) })
 }
 
-// introductionItem returns the opening item whose name mentions guests, or else
-// the first opening item. It returns nil if there is no opening item.
+// introductionItem returns the agenda item during which guests are introduced.
+// That is the first item of type Opening whose name mentions guests, or else
+// the first of that type. It returns nil if there is no such item.
 func introductionItem(m *meeting.Meeting) (first *meeting.Item) {
 	for _, it := range m.Items {
 		if it.Part != meeting.Opening || it.Skipped {
@@ -46,9 +49,9 @@ func introductionItem(m *meeting.Meeting) (first *meeting.Item) {
 	return first
 }
 
-// IntroductionPicker returns a list of the guests, with the cursor at index
-// next. Choosing a guest shows them in the room view and calls shown. It records
-// nothing.
+// IntroductionPicker returns a dialog for choosing the guest to introduce, with
+// the cursor at the given index. Choosing a guest displays their name to the
+// audience and passes their ID to the callback. It records no event.
 func IntroductionPicker(c *ui.Context, next int, shown func(guest meeting.ID)) dialog.Dialog {
 	var options []dialog.Option
 	for _, g := range c.Meeting.Guests {

@@ -12,9 +12,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// bulkNominationActions returns the actions that nominate several candidates
-// for t at once: the top scorers, or everyone in the register of awards. It
-// returns nil if the meeting does not use scores.
+// bulkNominationActions returns the actions that nominate several candidates at
+// once for the election or award t. They nominate the top scorers, or everyone
+// who registered for the award. It returns nil if the meeting does not use
+// scores.
 func (n *Screen) bulkNominationActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if !c.Meeting.About(meeting.Scores) {
 		return nil
@@ -84,8 +85,9 @@ func formatScoreAndRank(c *ui.Context, scored map[meeting.ID]meeting.Ranked, uni
 }
 
 // nomineePickerDetail returns the text beside a member in the [NomineePicker].
-// That is the first that applies of: why the member was struck off the register
-// for t, the other offices it has won, and its score.
+// If the member's registration for the award t was struck off, the text gives
+// the reason. Otherwise it names the other offices that the member has won or,
+// if there are none, gives the member's score.
 func nomineePickerDetail(
 	c *ui.Context, t *meeting.Title, scored map[meeting.ID]meeting.Ranked, unit meeting.ID,
 ) string {

@@ -10,9 +10,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// CombinedPaperActions returns the palette action that chooses which elections
-// share a combined ballot paper. It returns nil if fewer than two could, or the
-// meeting has closed.
+// CombinedPaperActions returns the command palette action that chooses which
+// elections share a combined ballot paper. It returns nil if fewer than two
+// could, or the meeting has closed.
 func CombinedPaperActions(c *ui.Context) []ui.Action {
 	titles := slices.DeleteFunc(slices.Clone(c.Meeting.Titles), func(t *meeting.Title) bool {
 		return !c.Meeting.MayShare(t)

@@ -49,8 +49,8 @@ func DeclineAction(c *ui.Context, keys []string, name lang.Text, t *meeting.Titl
 	})
 }
 
-// OfficeHolderWarning returns a warning about those candidates who have already
-// been elected to an office other than t, or "" if there are none.
+// OfficeHolderWarning returns a warning that names the candidates who have
+// already won an election other than t. It returns "" if there are none.
 func OfficeHolderWarning(c *ui.Context, t *meeting.Title, candidates ...meeting.Candidate) string {
 	var warnings []string
 	for _, x := range candidates {

@@ -11,9 +11,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// ProfilesForLanguage returns the voting rule profiles to offer a meeting held
-// in l. For English it replaces the built-in Vietnamese profiles with the usual
-// majorities. A user's own profile overrides a majority of the same name.
+// ProfilesForLanguage returns the predefined voting rules to offer in a meeting
+// held in the language l. For English, it replaces the built-in Vietnamese
+// rules with common ones such as a simple majority. A rule that the user saved
+// replaces a common one of the same name.
 func ProfilesForLanguage(l lang.Lang, profiles []meeting.Profile) []meeting.Profile {
 	if l == lang.Vietnamese {
 		return profiles
@@ -22,8 +23,8 @@ func ProfilesForLanguage(l lang.Lang, profiles []meeting.Profile) []meeting.Prof
 	return append(excludeProfilesByName(meeting.Majorities(), own), own...)
 }
 
-// excludeProfilesByName returns a copy of profiles without those that have the
-// same name as one of others.
+// excludeProfilesByName returns a copy of the first list without the profiles
+// whose names appear in the second.
 func excludeProfilesByName(profiles, others []meeting.Profile) []meeting.Profile {
 	return slices.DeleteFunc(slices.Clone(profiles), func(p meeting.Profile) bool {
 		return slices.ContainsFunc(others, func(o meeting.Profile) bool { return name.Equal(o.Name, p.Name) })
@@ -54,8 +55,9 @@ func describeProfile(f widget.Frame, p meeting.Profile) string {
 	return description
 }
 
-// formatThreshold formats the share of the votes that p requires. It returns ""
-// if the most votes win, because the profile's name already says so.
+// formatThreshold formats the share of the votes that the voting rule p
+// requires. It returns "" if the candidate with the most votes simply wins,
+// because the rule's name already says so.
 func formatThreshold(f widget.Frame, p meeting.Profile) string {
 	switch {
 	case p.Rule.Threshold.Num == 0:

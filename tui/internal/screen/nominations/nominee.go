@@ -51,9 +51,9 @@ func (n *Screen) editAction(c *ui.Context, t *meeting.Title) ui.Action {
 	})
 }
 
-// editNomineeForm returns a form that corrects who proposed nom and, if nom is
-// no longer eligible, the reason. While nominations are open, it can also
-// change who was nominated.
+// editNomineeForm returns a form that corrects a nomination. It edits the
+// proposer and, if the nominee is no longer eligible, the reason. While
+// nominations are open, it can also change who was nominated.
 func editNomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dialog.Dialog {
 	oldName := c.Meeting.NomineeName(nom)
 	fields := []dialog.Field{

@@ -15,15 +15,15 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// WithQuota returns r with a new number of seats. The number of marks allowed
-// on a ballot paper changes too if the two were equal.
+// WithQuota returns the voting rule r with a new number of seats. If r allowed
+// exactly one mark per seat on a ballot paper, the result does too.
 func WithQuota(r meeting.Rule, quota int) meeting.Rule {
 	r.Rule = r.WithQuota(quota)
 	return r
 }
 
-// describeTitleChanges returns a line for each field of the election form whose
-// value differs between before and after.
+// describeTitleChanges compares two versions of an election or award. It
+// returns a line for each field of the election form that changed.
 func describeTitleChanges(c *ui.Context, before, after meeting.NewTitle) []string {
 	var out []string
 	for _, f := range ui.ChangedFields(ui.Fields(TitleQuestions(c, before)), ui.Fields(TitleQuestions(c, after))) {
@@ -172,8 +172,8 @@ func markingQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 		func(n *meeting.NewTitle, strike bool) { n.Rule.Strike = strike })
 }
 
-// singleQuestionAction returns a palette action that edits one setting of the
-// voting rule of t, in a form with only that question.
+// singleQuestionAction returns a command palette action that edits one setting
+// of the voting rule of t, in a form with only that question.
 func singleQuestionAction(
 	c *ui.Context, t *meeting.Title, name lang.Text, question func(*ui.Context, meeting.Rule) TitleQuestion,
 ) ui.Action {
@@ -189,8 +189,8 @@ func singleQuestionAction(
 	})
 }
 
-// formatCeiling formats the share of an award's ceiling, or returns "" if it
-// has no ceiling.
+// formatCeiling formats an award's recommended limit on winners, which is a
+// share of the candidates or members. It returns "" if there is no limit.
 func formatCeiling(c meeting.Ceiling) string {
 	if c == (meeting.Ceiling{}) {
 		return ""
@@ -198,8 +198,8 @@ func formatCeiling(c meeting.Ceiling) string {
 	return c.Share.String()
 }
 
-// tieBreakQuestion returns the question about how a tie is settled: in one
-// particular way, or in any.
+// tieBreakQuestion returns the form question about how a tie is settled. The
+// user can require one method, such as drawing lots, or allow any.
 func tieBreakQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 	r := n.Rule
 	const anyWay = meeting.Way("")
@@ -226,9 +226,9 @@ func tieBreakQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		})
 }
 
-// candidateSourceQuestion returns the question about which election, if any,
-// supplies its winners as the candidates for n. Only elections listed before n
-// are offered.
+// candidateSourceQuestion returns the form question about whether the
+// candidates for n are the winners of another election, and of which. Only
+// elections listed before n are offered.
 func candidateSourceQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 	sources := []meeting.ID{""}
 	for _, t := range c.Meeting.Titles {
@@ -247,7 +247,8 @@ func candidateSourceQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		func(n *meeting.NewTitle, id meeting.ID) { n.From = id })
 }
 
-// ParseFraction parses a fraction or a whole percentage and stores it in into.
+// ParseFraction parses a fraction or a whole percentage, such as "2/3" or
+// "75%", and stores the result through the pointer.
 func ParseFraction(s string, into *tally.Fraction) error {
 	if percent, ok := strings.CutSuffix(s, "%"); ok {
 		s = strings.TrimSpace(percent) + "/100"
@@ -260,8 +261,8 @@ func ParseFraction(s string, into *tally.Fraction) error {
 	return nil
 }
 
-// parseIntInto parses a whole number and stores it in into. It stores 0 if it
-// returns an error.
+// parseIntInto parses a whole number and stores it through the pointer. On
+// error, it stores 0.
 func parseIntInto(s string, into *int) error {
 	n, err := ui.ParseInt(s)
 	*into = n

@@ -52,8 +52,8 @@ func (n *Screen) SelectedTitle(m *meeting.Meeting) *meeting.Title {
 	return m.Titles[n.tabs.Index]
 }
 
-// SelectTitle selects the tab of the election or award id, or the first tab if
-// m has no such ID.
+// SelectTitle selects the tab of the election or award with the given ID, or
+// the first tab if m has no such ID.
 func (n *Screen) SelectTitle(m *meeting.Meeting, id meeting.ID) {
 	n.tabs.Index = max(0, slices.IndexFunc(m.Titles, func(t *meeting.Title) bool { return t.ID == id }))
 }
@@ -174,9 +174,10 @@ func (n *Screen) saveProfileAction(c *ui.Context, t *meeting.Title) ui.Action {
 	})
 }
 
-// eligibilityActions returns the actions that change whether nom stands for t.
-// An eligible nominee can withdraw or be barred, and any other can be restored.
-// The winner of an office can only decline it.
+// eligibilityActions returns the actions that change whether a nominee is a
+// candidate in the election t. An eligible nominee can withdraw or be barred,
+// and an ineligible one can be restored. A nominee who has won the office can
+// only decline it.
 func (n *Screen) eligibilityActions(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) []ui.Action {
 	ruling := func(keys []string, name lang.Text, st meeting.Standing) ui.Action {
 		probe := meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: st, Reason: nom.Reason + "?"}
@@ -236,9 +237,9 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 	}).WarnIfNotMember().StartAtEnabled()
 }
 
-// proposerForm returns a form that asks who proposes nom for t, and records the
-// nomination. label is the nominee's name. The form warns if the nominee has
-// already won another office.
+// proposerForm returns a form that asks who proposes a nominee for the election
+// or award t, and records the nomination. The label is the nominee's name. The
+// form warns if the nominee has already won another office.
 func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label string) dialog.Dialog {
 	warning := OfficeHolderWarning(c, t, meeting.Candidate{Name: label, Unit: nom.Unit})
 	fields := []dialog.Field{
@@ -252,7 +253,7 @@ func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label
 }
 
 // nominateAnother returns the request that asks for a further nominee for the
-// election or award id.
+// election or award with the given ID.
 func nominateAnother(id meeting.ID) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		t := c.Meeting.Title(id)

@@ -57,9 +57,9 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	})
 }
 
-// insertProfileQuestion inserts a choice of voting rule profiles after the
-// questions about the name and seats of n. It hides all later questions unless
-// the user chooses to edit the rule's details instead of picking a profile.
+// insertProfileQuestion adds a choice of predefined voting rules to the form
+// for the election n, after the questions about its name and seats. It hides
+// all later questions unless the user chooses to edit the rule in detail.
 func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []TitleQuestion {
 	const ruleIndex = 2 // the position of the inserted question
 	withoutSeats := n.Rule.Rule

@@ -12,9 +12,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// PersonFields returns the fields for the honorific, name and office of p.
-// offset is the number of fields before them in the form. Entering a known name
-// fills in that person's office.
+// PersonFields returns the form fields for the honorific, name and office of p.
+// Entering a known name fills in that person's office. The offset is the number
+// of fields that precede these in the form.
 func PersonFields(c *ui.Context, offset int, p meeting.Person) []dialog.Field {
 	nameField := dialog.Field{Label: text.PersonName, Value: p.Name, KnownNames: knownPersonNames(c), IsName: true}
 	nameField.ExtractName = func(typed string) string {
@@ -40,10 +40,10 @@ func PersonFields(c *ui.Context, offset int, p meeting.Person) []dialog.Field {
 	}
 }
 
-// resolvePerson returns the details of the person whose name was typed over
-// that of previous. It prefers a member to an officer or guest of the same
-// name. If the name is unchanged or unknown, it returns previous, because an
-// unknown name is taken as a correction.
+// resolvePerson returns the known person whose name the user typed into a name
+// field. It prefers a member to an officer or guest of the same name. If the
+// name is unchanged or unknown, it returns the person whom the field held
+// before, because an unknown name is taken as a spelling correction.
 func resolvePerson(c *ui.Context, previous meeting.Person, typedName string) meeting.Person {
 	if name.Equal(typedName, previous.Name) {
 		return previous
@@ -59,10 +59,10 @@ func resolvePerson(c *ui.Context, previous meeting.Person, typedName string) mee
 	return previous
 }
 
-// ParsePerson returns the person described by the values v of [PersonFields].
-// previous is the person whom the form started with. A new name that is typed
-// in full, such as "ông Nguyễn Văn An, Vụ trưởng", is split into
-// honorific, name and office.
+// ParsePerson returns the person described by v, the values typed into
+// [PersonFields]. The first argument is the person whom the form started with.
+// If a new name includes an honorific and office, as in "ông Nguyễn Văn An, Vụ
+// trưởng", it is split into those three parts.
 func ParsePerson(previous meeting.Person, v []string) meeting.Person {
 	p, parsed := meeting.Person{Honorific: v[0], Name: v[1], Office: v[2]}, roster.Person(v[1])
 	if p.Name == previous.Name || parsed.Honorific == "" || parsed.Name == "" {
@@ -91,7 +91,8 @@ func KnownNames(c *ui.Context) []string {
 	return uniqueNames(out)
 }
 
-// NameField returns fd set up to complete the name of a member or person.
+// NameField returns the form field fd with auto-completion for the names of
+// members and other known persons.
 func NameField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd.KnownNames, fd.IsName = KnownNames(c), true
 	fd.MemberCount, fd.MembersArePersons = len(c.Meeting.Units), c.Meeting.Info.Form.Persons
@@ -99,7 +100,7 @@ func NameField(c *ui.Context, fd dialog.Field) dialog.Field {
 }
 
 // KnownNameField is like [NameField], but asks for confirmation of an unknown
-// name if the meeting has members. Use it for names that the room will see,
+// name if the meeting has members. Use it for names that the audience will see,
 // where an unknown name is usually a typing error.
 func KnownNameField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd = NameField(c, fd)
@@ -109,8 +110,8 @@ func KnownNameField(c *ui.Context, fd dialog.Field) dialog.Field {
 	return fd
 }
 
-// PresentMemberField is like [KnownNameField]. If the members are persons, it
-// also asks for confirmation of one who is not present.
+// PresentMemberField is like [KnownNameField]. If the members are individuals,
+// the field also asks for confirmation when the named member is not present.
 func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd = KnownNameField(c, fd)
 	if !c.Form.Persons {
@@ -127,9 +128,10 @@ func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
 	return fd
 }
 
-// OfficerField returns fd set up for a person who has a role at the meeting but
-// need not be a member. Part of a name selects the known person who has it. If
-// any member's attendee is named, an unknown name needs confirmation.
+// OfficerField configures the form field fd for the name of an officer, such as
+// the chair, who need not be a member. Typing part of a known name selects that
+// person. An unknown name needs confirmation if the member list names at least
+// one person who attends.
 func OfficerField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd.MemberCount, fd.MembersArePersons = len(fd.KnownNames), true
 	if slices.ContainsFunc(c.Meeting.Units, func(u *meeting.Unit) bool { return u.Attendee().Name != "" }) {

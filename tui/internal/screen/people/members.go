@@ -26,9 +26,10 @@ func ImportAction(c *ui.Context) ui.Action {
 	return a
 }
 
-// NamesakeDetail returns the [PhoneLabel] of a person whose name carries a
-// qualifier, to help the secretary tell namesakes apart. It returns "" for
-// other members. Use it as a [dialog.Option.PrivateDetail].
+// NamesakeDetail returns the [PhoneLabel] of the member u, to help the
+// secretary tell apart people with the same name. It returns "" unless u is a
+// person whose name ends in a qualifier, such as "(North Ward)". Use it as a
+// [dialog.Option.PrivateDetail].
 func NamesakeDetail(c *ui.Context, u *meeting.Unit) string {
 	if !c.Form.Persons || u.Name == name.Bare(u.Name) {
 		return ""
@@ -37,7 +38,7 @@ func NamesakeDetail(c *ui.Context, u *meeting.Unit) string {
 }
 
 // PhoneLabel returns the labelled telephone number of u. It returns "" if there
-// is none or the room can see this screen.
+// is none or the audience can see this screen.
 func PhoneLabel(c *ui.Context, u *meeting.Unit) string {
 	if u.Phone == "" || c.VisibleToRoom {
 		return ""
@@ -45,8 +46,9 @@ func PhoneLabel(c *ui.Context, u *meeting.Unit) string {
 	return c.T(text.PhoneOf, u.Phone)
 }
 
-// AbsentOfficer returns the chair or secretary role held by u if u is a person
-// who is marked absent or excused, and otherwise nil.
+// AbsentOfficer returns the officer entry of the member u if u is the chair or
+// secretary and is marked absent or excused. Otherwise, or if u is an
+// organisation, it returns nil.
 func AbsentOfficer(m *meeting.Meeting, u *meeting.Unit) *meeting.Officer {
 	away := u.Status == meeting.Excused || u.Status == meeting.Absent
 	if !m.Info.Form.Persons || !away {
@@ -64,8 +66,8 @@ func AbsentOfficer(m *meeting.Meeting, u *meeting.Unit) *meeting.Officer {
 // officer.
 const ReplaceOfficerKey = "Ctrl+K"
 
-// MemberByName returns the member that has the given name or whose attendee has
-// it, or nil if there is none.
+// MemberByName finds a member by its own name or by the name of the person who
+// attends for it. It returns nil if there is none.
 func MemberByName(m *meeting.Meeting, wanted string) *meeting.Unit {
 	for _, u := range m.Units {
 		attendee := u.Attendee()
@@ -77,8 +79,8 @@ func MemberByName(m *meeting.Meeting, wanted string) *meeting.Unit {
 	return nil
 }
 
-// MemberName returns the name of the member id, or the ID itself if m has no
-// such member.
+// MemberName returns the name of the member with the given ID, or the ID itself
+// if m has no such member.
 func MemberName(m *meeting.Meeting, id meeting.ID) string {
 	return cmp.Or(ui.OrZero(m.Unit(id)).Name, string(id))
 }
@@ -93,7 +95,7 @@ func UnmarkedMembers(c *ui.Context) (units []*meeting.Unit) {
 	return units
 }
 
-// MemberIDs returns the IDs of units.
+// MemberIDs returns the IDs of the given members.
 func MemberIDs(units []*meeting.Unit) (out []meeting.ID) {
 	for _, u := range units {
 		out = append(out, u.ID)

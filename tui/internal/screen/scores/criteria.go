@@ -41,9 +41,9 @@ func (s *Screen) criteriaActions(c *ui.Context) []ui.Action {
 	return slices.Concat([]ui.Action{add, edit, remove.OnRow(c.Meeting.Criteria[index].Name)}, reorder, moves)
 }
 
-// moveCriterion returns a copy of criteria in which the element at index
-// precedes the criterion with the ID before, or comes last if there is no such
-// ID.
+// moveCriterion returns a copy of the criteria with the one at the given index
+// moved. Its new place is just before the criterion with the given ID, or last
+// if there is no such ID.
 func moveCriterion(criteria []meeting.Criterion, index int, before meeting.ID) []meeting.Criterion {
 	moved := criteria[index]
 	out := slices.Delete(slices.Clone(criteria), index, index+1)
@@ -56,9 +56,9 @@ func moveCriterion(criteria []meeting.Criterion, index int, before meeting.ID) [
 
 var criterionKinds = []meeting.CriterionKind{meeting.Basic, meeting.Bonus, meeting.Penalty}
 
-// criterionForm returns a form that edits the criterion with the index at. If
-// at equals the number of criteria, the form appends one criterion per line
-// instead. A line may end with its own maximum score.
+// criterionForm returns a form that edits the scoring criterion at the given
+// index. If the index equals the number of criteria, the form adds new ones
+// instead, one per line. A line may end with its maximum score.
 func criterionForm(c *ui.Context, at int) dialog.Dialog {
 	title, old := text.CriterionAdd, meeting.Criterion{ID: c.NewID()}
 	adding := at == len(c.Meeting.Criteria)
@@ -107,8 +107,9 @@ var maxSuffixPattern = lazy.Regexp(`^(.*?)[\s:|–-]*(?:` +
 	`\(\s*(?:tối đa|max)?\s*([\d.,]+)\s*(?:điểm|đ)?\s*\)|` +
 	`[:|]\s*(?:tối đa|max)?\s*([\d.,]+)\s*(?:điểm|đ)?)$`)
 
-// parseCriterionLine splits line into a criterion's name and maximum score. It
-// returns the whole line and defaultMax if line does not end with a maximum.
+// parseCriterionLine splits a typed line into a criterion's name and maximum
+// score. If the line does not end with a maximum, it returns the whole line and
+// defaultMax.
 func parseCriterionLine(line string, defaultMax meeting.Points) (string, meeting.Points) {
 	match := maxSuffixPattern().FindStringSubmatch(line)
 	if match == nil || match[1] == "" {
@@ -154,7 +155,8 @@ func formatMaxPoints(c *ui.Context, x meeting.Criterion) string {
 	return c.T(text.NoMax)
 }
 
-// criterionIndex returns the index of the criterion id in m, or -1.
+// criterionIndex returns the index of the criterion with the given ID in m, or
+// -1 if there is none.
 func criterionIndex(m *meeting.Meeting, id meeting.ID) int {
 	return slices.IndexFunc(m.Criteria, func(x meeting.Criterion) bool { return x.ID == id })
 }

@@ -14,7 +14,7 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// allRegistrations returns the entries of the register of awards, grouped by
+// allRegistrations returns every registration for an award in m, grouped by
 // award. It includes those that were struck off.
 func allRegistrations(m *meeting.Meeting) []*meeting.Registration {
 	var out []*meeting.Registration
@@ -65,8 +65,8 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 	return slices.Concat(actions, []ui.Action{ruling, remove.OnRow(c.Meeting.RegisteredName(r))}, moves)
 }
 
-// selectedAward returns the award of the selected entry. If entries is empty,
-// it returns the meeting's first award, or nil if there is none.
+// selectedAward returns the award of the selected registration. If there are no
+// registrations, it returns the meeting's first award, or nil if there is none.
 func (s *Screen) selectedAward(c *ui.Context, entries []*meeting.Registration) *meeting.Title {
 	if len(entries) > 0 {
 		return c.Meeting.Title(entries[s.register.Index].Title)
@@ -119,9 +119,9 @@ func registerAllMembersAction(c *ui.Context, t *meeting.Title) ui.Action {
 	return a
 }
 
-// registrationForm returns a form that registers named persons or collectives
-// for an award, initially t. If no names are entered, it registers the member
-// itself.
+// registrationForm returns a form that registers people or teams of a member
+// organisation for an award. The award t is preselected. If no names are
+// entered, the form registers the member itself.
 func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	awards := slices.Clone(c.Meeting.Titles) // a copy, because another machine may reorder them
 	titles := ui.Labels(awards, func(t *meeting.Title) string { return t.Name })
@@ -153,9 +153,9 @@ func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	})
 }
 
-// formatRegisterSummary returns a line with the numbers of entries that were
-// registered, were struck off and remain. It adds the reasons for striking off
-// unless the room can see this screen.
+// formatRegisterSummary returns a line that counts the registrations for an
+// award: how many were made, were struck off and remain. It adds the reasons
+// for striking off unless the audience can see this screen.
 func formatRegisterSummary(c *ui.Context, f meeting.Funnel) string {
 	summary := c.T(text.FunnelLine, f.Registered, f.Struck, f.Remaining)
 	var reasons []string

@@ -35,7 +35,8 @@ const (
 
 var tabNames = []lang.Text{text.RankingSection, text.CriteriaSection, text.RegisterSection}
 
-// Refresh keeps each tab's cursor on its row.
+// Refresh keeps each tab's cursor on the same row after the meeting has
+// changed.
 func (s *Screen) Refresh(c *ui.Context) {
 	s.ranking.Clamp(len(c.Meeting.Units))
 	s.criteria.SyncGrowing(c, len(c.Meeting.Criteria), func(i int) meeting.ID { return c.Meeting.Criteria[i].ID })
@@ -92,8 +93,8 @@ func (s *Screen) rankingActions(c *ui.Context) []ui.Action {
 	}, s.ranking.MoveActions(c, len(c.Meeting.Units))...)
 }
 
-// membersByRank returns the members of m in the order of ranking, followed by
-// those that have no rank. It returns nil if ranking is empty.
+// membersByRank returns the members of m in order of rank, followed by those
+// that have no rank. It returns nil if nobody is ranked.
 func membersByRank(m *meeting.Meeting, ranking []meeting.Ranked) []*meeting.Unit {
 	if len(ranking) == 0 {
 		return nil
@@ -129,10 +130,12 @@ func checkCanEnterScores(c *ui.Context) error {
 	return c.Meeting.Check(meeting.ScoresEntered{Scores: []meeting.Score{probe}}, c.Now)
 }
 
-// scoresDraftKey returns the key of the draft of the score grid for stage.
+// scoresDraftKey returns the key under which unfinished input in the score grid
+// is autosaved. Each stage of scoring has its own key.
 func scoresDraftKey(stage meeting.Stage) string { return "scores/" + string(stage) }
 
-// DraftKeys returns the keys of the drafts of the score grids.
+// DraftKeys returns the keys under which unfinished input in the score grids is
+// autosaved.
 func DraftKeys() []string {
 	return []string{scoresDraftKey(meeting.SelfScored), scoresDraftKey(meeting.CrossChecked)}
 }
@@ -204,8 +207,8 @@ func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog
 	return dialog.NewGrid(c.T(name), sheet, scoresDraftKey(stage), c.Draft(scoresDraftKey(stage)))
 }
 
-// storedScoresTable returns the rows, columns and initial cells of the score
-// grid for stage.
+// storedScoresTable returns the rows, columns and initial cells of the grid in
+// which the scores of the given stage are entered.
 func storedScoresTable(c *ui.Context, stage meeting.Stage) dialog.GridSpec {
 	m := c.Meeting
 	sheet := dialog.GridSpec{SumHeading: text.ColTotal, Explain: c.Explain}
@@ -303,8 +306,9 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 	return p
 }
 
-// formatPointsByCriterion lists the points of u for each scored criterion. A
-// cross-checked score takes precedence over the member's own.
+// formatPointsByCriterion lists the points of the member u for each scored
+// criterion. It prefers a score from the cross-check to the score that the
+// member gave itself.
 func formatPointsByCriterion(c *ui.Context, u *meeting.Unit) string {
 	var parts []string
 	for _, x := range c.Meeting.Criteria {

@@ -121,9 +121,9 @@ func languageQuestion(f widget.Frame, l meeting.Locale) ui.Question[meeting.Info
 		})
 }
 
-// ParseZone parses a time zone name or a UTC offset. If s is the offset that
-// local has, it returns the location of local, which also knows about summer
-// time.
+// ParseZone parses a time zone name or a UTC offset. If s is the offset of the
+// given local time, it returns that time's location instead of a fixed offset,
+// so that summer time still applies.
 func ParseZone(s string, local time.Time) (*time.Location, error) {
 	if zone := text.FindZone(s); zone != nil {
 		return zone, nil
@@ -218,9 +218,9 @@ func questionIndex(questions []ui.Question[meeting.Info], label lang.Text) int {
 // persons rather than organisations.
 var personLabels = map[lang.Text]lang.Text{text.NewEmulationGroup: text.NewOrganisation, text.NewYear: text.YearOf}
 
-// adaptToMeeting hides the questions that do not apply to the meeting's type or
-// phase, and adjusts their labels to its members. It modifies and returns
-// questions.
+// adaptToMeeting hides the form questions that do not apply to the meeting's
+// type or phase. It also adjusts their labels to whether the members are
+// persons or organisations. It modifies the slice and returns it.
 func adaptToMeeting(c *ui.Context, questions []ui.Question[meeting.Info]) []ui.Question[meeting.Info] {
 	hasAwards, closed := c.Meeting.Awards(), c.Meeting.Phase() == meeting.Ended
 	hasNotice := closed && c.Meeting.Info.Form.Concludes() // the notice of conclusions
@@ -288,8 +288,8 @@ func NumberForm(c *ui.Context) dialog.Dialog {
 	return SingleDetailForm(c, field, func(i *meeting.Info) *string { return &i.Number })
 }
 
-// SingleDetailForm returns a form with one field, which edits the string that
-// detail points to.
+// SingleDetailForm returns a form that edits one text detail of the meeting,
+// such as its place. The detail function returns a pointer to that string.
 func SingleDetailForm(c *ui.Context, field dialog.Field, detail func(*meeting.Info) *string) dialog.Dialog {
 	info := c.Meeting.Info
 	field.Value = *detail(&info)
@@ -299,8 +299,9 @@ func SingleDetailForm(c *ui.Context, field dialog.Field, detail func(*meeting.In
 	})
 }
 
-// AmendAction returns the action that corrects minutes: those of the previous
-// meeting while their agenda item is running, and otherwise this meeting's.
+// AmendAction returns the action that corrects minutes. While the agenda item
+// that approves the previous meeting's minutes is running, it corrects those
+// minutes. At any other time, it corrects the minutes of this meeting.
 func AmendAction(c *ui.Context) ui.Action {
 	disabledReason := c.CheckFunc(meeting.Amended{Amendment: meeting.Amendment{Text: "?", Reason: "?", By: "?"}})
 	return ui.Action{
@@ -317,9 +318,10 @@ func AmendAction(c *ui.Context) ui.Action {
 	}
 }
 
-// previousMinutesCorrectionForm returns a form that notes corrections to the
-// previous meeting's minutes under the agenda item it. It supplies the opening
-// words of the note and rejects a note that adds nothing to them.
+// previousMinutesCorrectionForm returns a form for corrections to the previous
+// meeting's minutes. They are saved as the note of the given agenda item. The
+// form supplies the opening words of the note and rejects a note that adds
+// nothing to them.
 func previousMinutesCorrectionForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	prefix := text.MinutesCorrected(c.Locale, it.Name)
 	return c.NewNoteForm(it.Name, it.ID, dialog.Field{Value: cmp.Or(it.Note, prefix)},

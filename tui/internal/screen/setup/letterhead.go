@@ -77,8 +77,9 @@ func amendLetterheadForm(c *ui.Context) dialog.Dialog {
 // amendmentFields are the fields for the reason and the author of an amendment.
 var amendmentFields = []dialog.Field{{Label: text.Reason, Private: true}, {Label: text.AmendBy}}
 
-// checkAmendmentFields returns a [dialog.FieldError] if reason or by is empty.
-// offset is the index in the form of the first of the amendmentFields.
+// checkAmendmentFields returns a [dialog.FieldError] if the reason or the
+// author of an amendment is empty. The offset is the number of fields that
+// precede amendmentFields in the form.
 func checkAmendmentFields(offset int, reason, by string) error {
 	switch {
 	case reason == "":

@@ -11,9 +11,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// PendingSummary returns [FormatPending] for the preparation that remains,
-// apart from the place. It returns "" if none remains, the meeting has begun,
-// or the room can see this screen.
+// PendingSummary returns a short line that lists what must still be prepared
+// before the meeting, apart from choosing its place. It returns "" if nothing
+// remains, the meeting has begun, or the audience can see this screen.
 func PendingSummary(c *ui.Context) string {
 	dues := slices.DeleteFunc(c.Meeting.Dues(c.PendingTopics...), func(due meeting.Due) bool {
 		// The form that created the meeting has already asked for the place.
@@ -25,7 +25,8 @@ func PendingSummary(c *ui.Context) string {
 	return FormatPending(c.Frame, dues)
 }
 
-// FormatPending returns a short line that lists the preparation steps in dues.
+// FormatPending returns a short line that lists the given steps in preparing a
+// meeting.
 func FormatPending(f widget.Frame, dues []meeting.Due) string {
 	var steps []string
 	for _, due := range dues {

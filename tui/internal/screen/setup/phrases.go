@@ -13,8 +13,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// PhraseStore reads and opens the file of the organisation's own wording for
-// documents. tui.Backend implements it.
+// PhraseStore gives access to the file in which an organisation customises the
+// wording of its documents. tui.Backend implements it.
 type PhraseStore interface {
 	// Phrases reads the file and returns its wording and path. created is true
 	// if the file did not exist and has been written with the standard wording.
@@ -23,9 +23,9 @@ type PhraseStore interface {
 	Open(path string) error
 }
 
-// PhrasesAction returns the action that imports the organisation's own wording
-// into the meeting. If its file does not exist, the action creates it with the
-// standard wording for the user to edit.
+// PhrasesAction returns the action that imports the file in which an
+// organisation customises the wording of its documents. If the file does not
+// exist, the action creates it with the standard wording for the user to edit.
 func PhrasesAction(c *ui.Context, store PhraseStore) ui.Action {
 	read := func() tea.Msg {
 		own, path, created, err := store.Phrases()
@@ -49,9 +49,9 @@ func PhrasesAction(c *ui.Context, store PhraseStore) ui.Action {
 	return ui.Action{Name: text.PhrasesName, Do: func() request.Request { return request.Background(read) }}
 }
 
-// importPhrases returns the request that makes the meeting's documents use the
-// wording own. Once the minutes are signed, that is an amendment, so the
-// request opens a form for its reason and author.
+// importPhrases returns the request that applies the organisation's custom
+// wording to the meeting's documents. Once the minutes are signed, that is an
+// amendment, so the request opens a form for its reason and author.
 func importPhrases(c *ui.Context, own phrase.Set) request.Request {
 	if c.Meeting.Signing.IsZero() {
 		return ui.Record{

@@ -10,9 +10,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// AddLateSpeech returns the action that records a speech that was made under an
-// agenda item but not recorded at the time. If item is empty, the action asks for
-// it first. The action has no key.
+// AddLateSpeech returns the action that records a speech that nobody recorded
+// when it was made. If the ID of the agenda item is empty, the action first
+// asks for the item. The action has no key.
 func AddLateSpeech(c *ui.Context, item meeting.ID) ui.Action {
 	probe := meeting.SpeechAdded{NewSpeech: probeSpeech, Item: item}
 	if item == "" && len(c.Meeting.Items) > 0 {
@@ -41,8 +41,8 @@ func itemPicker(c *ui.Context) dialog.Dialog {
 		StartAt(max(0, slices.Index(m.Items, m.RunningItem())))
 }
 
-// lateSpeakerPicker returns a dialog that asks who made a forgotten speech under
-// item, and then for its topic.
+// lateSpeakerPicker returns a dialog that adds a speech that nobody recorded
+// during the given agenda item. It asks for the speaker and then the topic.
 func lateSpeakerPicker(c *ui.Context, item meeting.ID) dialog.Dialog {
 	return speakerPicker(c, c.T(text.LateSpeechWho), func(chosen meeting.NewSpeech) dialog.Dialog {
 		fields := []dialog.Field{

@@ -65,9 +65,10 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 	return slices.Concat(actions, reorder, []ui.Action{otherAdd}, moves)
 }
 
-// addActions returns the two actions that add a speech: to the queue, and
-// afterwards. The first has the key "+". It adds to the queue until the meeting
-// has closed.
+// addActions returns two actions: one adds a speaker to the queue, and the
+// other records a speech that has already been made. The first result has the
+// "+" key. It is the queue action until the meeting closes, and then the two
+// swap.
 func addActions(c *ui.Context) (usual, other ui.Action) {
 	queue, late := queueAction(c), AddLateSpeech(c, "")
 	if c.Meeting.Finishing() {
@@ -138,9 +139,9 @@ func Picker(c *ui.Context) *dialog.Pick {
 	})
 }
 
-// speakerPicker returns a dialog that opens form for the speaker whom the user
-// chooses. It offers the members, or their substitutes, and the guests, and
-// accepts any typed name.
+// speakerPicker returns a dialog that asks for a speaker and then opens a form
+// for their speech. It offers the members, or their substitutes, and the
+// guests. It also accepts any typed name.
 func speakerPicker(c *ui.Context, title string, form func(meeting.NewSpeech) dialog.Dialog) *dialog.Pick {
 	const defaultSeconds = 300 // five minutes, the usual limit of a speech
 	var opts []dialog.Option
@@ -175,8 +176,8 @@ func speakerPicker(c *ui.Context, title string, form func(meeting.NewSpeech) dia
 	}).WarnIfNotMember()
 }
 
-// GuestPicker returns a dialog that gives the floor to one of guests during the
-// item it. Guests have no time limit.
+// GuestPicker returns a dialog for choosing a guest to speak during the given
+// agenda item. Guests have no time limit.
 func GuestPicker(c *ui.Context, it *meeting.Item, guests []meeting.Guest) dialog.Dialog {
 	var opts []dialog.Option
 	for _, g := range guests {
@@ -189,9 +190,9 @@ func GuestPicker(c *ui.Context, it *meeting.Item, guests []meeting.Guest) dialog
 	return dialog.NewPick(c.T(text.GuestWho), opts, nil)
 }
 
-// speechForm returns a form for the speaker, topic and time limit of n. It
-// changes the existing speech if editing is true, and otherwise adds n to the
-// queue.
+// speechForm returns a form for the speaker, topic and time limit of the speech
+// n. If the editing flag is set, the form changes the existing speech.
+// Otherwise it adds n to the queue.
 func speechForm(c *ui.Context, n meeting.NewSpeech, editing bool) dialog.Dialog {
 	title := text.SpeechAdd
 	if editing {
@@ -219,9 +220,10 @@ func speechForm(c *ui.Context, n meeting.NewSpeech, editing bool) dialog.Dialog 
 	})
 }
 
-// memberForSpeaker returns the member that a speech belongs to after its
-// speaker is changed. That is the member whose name or attendee matches
-// speaker, or "" for a guest. An unknown name keeps the previous member.
+// memberForSpeaker returns the ID of the member that a speech belongs to after
+// the speaker's name is edited. The new name may be that of a member or of the
+// person who attends for it. The result is "" for a guest. For an unknown name,
+// the speech keeps its previous member.
 func memberForSpeaker(c *ui.Context, previous meeting.NewSpeech, speaker string) meeting.ID {
 	if speaker == previous.Speaker {
 		return previous.Unit
@@ -259,8 +261,8 @@ func NoteForm(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
 	})
 }
 
-// mergeNotes merges two concurrent edits of the note original. It returns
-// theirs, followed by the lines that only mine adds.
+// mergeNotes merges two concurrent edits of a note. It returns the other user's
+// text, followed by the lines that only this user added to the original.
 func mergeNotes(original, theirs, mine string) string {
 	if added, extends := strings.CutPrefix(mine, original); extends && strings.IndexAny(added, " \n") == 0 {
 		mine = strings.TrimSpace(added)
@@ -317,7 +319,8 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 
 // speechTimerPassage returns the current speaker's name beside a large timer.
 // The timer shows the time left, or the time elapsed if there is no limit. It
-// stops at zero, and overtime appears only if the room cannot see this screen.
+// stops at zero, and overtime appears only if the audience cannot see this
+// screen.
 func speechTimerPassage(c *ui.Context, sp *meeting.Speech) widget.Passage {
 	p := widget.NewPassage(widget.Strong.Span(sp.Speaker), widget.Faint.Span(sp.Topic))
 	if isTimerHidden(c, sp) {
@@ -345,8 +348,9 @@ func speechTimerPassage(c *ui.Context, sp *meeting.Speech) widget.Passage {
 	return p
 }
 
-// ElapsedText formats how long the speech sp has lasted. If the room can see
-// this screen, the time stops at the limit, and the result is "" for a guest.
+// ElapsedText formats how long the speech sp has lasted. If the audience can
+// see this screen, the result never exceeds the time limit, and is "" for a
+// guest's speech.
 func ElapsedText(c *ui.Context, sp *meeting.Speech) string {
 	elapsed := sp.Elapsed(c.Now)
 	switch limit := sp.Limit(); {
@@ -359,7 +363,7 @@ func ElapsedText(c *ui.Context, sp *meeting.Speech) string {
 }
 
 // isTimerHidden reports whether the time of sp must be hidden, because the
-// speaker is a guest and the room can see this screen.
+// speaker is a guest and the audience can see this screen.
 func isTimerHidden(c *ui.Context, sp *meeting.Speech) bool {
 	return c.VisibleToRoom && c.Meeting.GuestCalled(sp.Speaker) != nil
 }

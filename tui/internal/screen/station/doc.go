@@ -1,5 +1,5 @@
-// Package station restricts a screen to what a helper on another device may do.
-// See [Screen].
+// Package station restricts a screen for a person who helps the secretary from
+// another device. See [Screen].
 //
 // It may import [thuky/tui/internal/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].

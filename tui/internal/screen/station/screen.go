@@ -8,8 +8,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// Screen wraps a screen for a helper on another device. It offers only the
-// actions that the helper's station may perform.
+// Screen wraps another screen for a person who helps the secretary from another
+// device. It offers only the actions that are allowed on that device.
 type Screen struct {
 	ui.Screen
 	AllowedKeys []string // if nil, every key is allowed
@@ -23,7 +23,8 @@ func (s Screen) Actions(c *ui.Context) []ui.Action {
 	})
 }
 
-// allowsKeyOf reports whether a is a navigation action or has an allowed key.
+// allowsKeyOf reports whether the given action is for navigation or has one of
+// s.AllowedKeys.
 func (s Screen) allowsKeyOf(a ui.Action) bool {
 	if a.HideFromHelp || s.AllowedKeys == nil {
 		return true

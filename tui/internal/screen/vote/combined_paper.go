@@ -11,8 +11,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// combinedPaperField returns a field that offers to vote on titles with one
-// combined ballot paper, which is the default, or on t alone.
+// combinedPaperField returns a form field with two choices. The default puts
+// all the given elections on one combined ballot paper. The other opens a vote
+// on the election t alone.
 func combinedPaperField(c *ui.Context, t *meeting.Title, titles []*meeting.Title) dialog.Field {
 	var names []string
 	for _, o := range titles {
@@ -28,7 +29,7 @@ func combinedPaperField(c *ui.Context, t *meeting.Title, titles []*meeting.Title
 }
 
 // combinedPaperOpenedEvent returns the event payload that opens a vote on each
-// of titles, all on one ballot paper.
+// of the given elections, all on one ballot paper.
 func combinedPaperOpenedEvent(c *ui.Context, titles []*meeting.Title) meeting.RoundOpened {
 	body := meeting.RoundOpened{ID: c.NewID(), Title: titles[0].ID}
 	for _, t := range titles[1:] {
@@ -50,9 +51,10 @@ func rulePassageForRow(c *ui.Context, r *meeting.Round, row int) widget.Passage 
 	return rulePassage(c, r)
 }
 
-// describeInvalidPart names an election for which the combined ballot paper p
-// is invalid, and gives the reason. It prefers a wrongly marked part to one that
-// is still blank. It returns "" if every part is valid.
+// describeInvalidPart explains why p, a ballot paper that covers several
+// elections, is invalid for one of them. It names that election, preferring one
+// that is wrongly marked to one that is still blank. It returns "" if p is
+// valid for all of them.
 func describeInvalidPart(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 	description := ""
 	for part, marks := range r.Split(p.Marks) {

@@ -9,8 +9,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// consensusActions returns the actions that record whether the room agrees to
-// r. Once that is recorded, Enter declares the result.
+// consensusActions returns the actions that record whether those present agree
+// to r, a decision by consensus. Once that is recorded, Enter declares the
+// result.
 func (v *Screen) consensusActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	yes := c.RecordAction([]string{"enter", "+"}, text.AskYes, meeting.ConsensusAsked{Round: r.ID, Agreed: true})
 	no := c.RecordAction([]string{"-"}, text.AskNo, meeting.ConsensusAsked{Round: r.ID, Agreed: false})
@@ -21,8 +22,8 @@ func (v *Screen) consensusActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	return []ui.Action{v.declareAction(c, r), yes, no, v.showResultAction(r), v.voidAction(c, r)}
 }
 
-// consensusPage returns the page for a decision by consensus: the chair's
-// question and the room's answer.
+// consensusPage returns the page for a decision by consensus. It shows the
+// chair's question and whether those present agreed.
 func consensusPage(c *ui.Context, r *meeting.Round) widget.Page {
 	question := widget.Passage{Title: c.T(text.ChairAsks), ReadAloud: roomview.ConsentQuestion(c.Frame, c.Meeting, r)}
 	answer := widget.NewPassage(consensusAnswer(c, r))
@@ -35,7 +36,8 @@ func consensusPage(c *ui.Context, r *meeting.Round) widget.Page {
 	}
 }
 
-// consensusAnswer returns the room's answer to r, or how to record it.
+// consensusAnswer returns a text that says whether those present agreed to r.
+// If no answer is recorded yet, the text says how to record one.
 func consensusAnswer(c *ui.Context, r *meeting.Round) widget.Span {
 	switch {
 	case r.Consensus == nil:

@@ -13,9 +13,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// showOfHandsForm returns the form for the hands counted for and against each
-// candidate or the motion of r. For a motion, + or - records the chair's
-// judgement of the majority without a count.
+// showOfHandsForm returns the form for the result of the show of hands r. It
+// asks for the hands for and against the motion, or each candidate. For a
+// motion, typing + or - records that the chair saw a majority for or against
+// without counting.
 func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	r = c.Meeting.Asked(r)
 	fields := candidateVoteFields(c, r, visibleTotals(r))
@@ -51,8 +52,9 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	return form
 }
 
-// recordHandCounts returns a request that records votes as the totals of r. If
-// uncounted votes against could change an outcome, it asks for those first.
+// recordHandCounts returns a request that records the given hand counts as the
+// totals of the vote r. If the votes against were not counted and could change
+// an outcome, it asks for them first.
 func recordHandCounts(c *ui.Context, r *meeting.Round, votes []tally.Votes) (request.Request, error) {
 	for i := range votes {
 		if !r.Certain(i, votes[i]) {
@@ -103,9 +105,9 @@ func votesAgainstForm(c *ui.Context, r *meeting.Round, votes []tally.Votes, i in
 	}).Required()
 }
 
-// handCountFeedback returns a message that says how the input s for candidate i
-// will treat the voters whom it does not count. It is shown while the user
-// types, and is empty if s is invalid or counts everyone.
+// handCountFeedback explains how s, the hand count typed for candidate i,
+// accounts for the remaining voters, for example as abstaining. The message
+// appears while the user types. It is empty if s is invalid or counts everyone.
 func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string {
 	v, err := parseHandCount(r, i, s)
 	typed := splitVoteNumbers(s)

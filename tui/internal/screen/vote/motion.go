@@ -75,8 +75,9 @@ func MotionAction(c *ui.Context) ui.Action {
 	return action
 }
 
-// motionQuestions returns the questions of a full motion form: the text, the
-// given questions about its movers, the voting rule and the type of motion.
+// motionQuestions returns the questions of the full form for a motion. They ask
+// for its text, its voting rule and its type. The caller supplies the questions
+// about the mover and seconder, which follow the text.
 func motionQuestions(
 	c *ui.Context, x motionInput, hint string, movers []ui.Question[motionInput],
 ) []ui.Question[motionInput] {
@@ -119,8 +120,8 @@ func putMotionAskingMover(c *ui.Context, x motionInput) request.Request {
 	return openMotionVote(x.openedEvent())
 }
 
-// DueMotionText returns the text of the motion that due asks to put to the
-// vote.
+// DueMotionText returns the text of the motion that a suggested next step would
+// put to the vote.
 func DueMotionText(c *ui.Context, due meeting.Due) string {
 	switch {
 	case due.Round != nil:
@@ -140,8 +141,8 @@ func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 	return openMotionVote(x.openedEvent())
 }
 
-// putMotionForm returns a form that completes x with the answers to questions
-// and opens the vote on it.
+// putMotionForm returns a form that asks the given questions about the motion x
+// and then opens the vote on it.
 func putMotionForm(c *ui.Context, title lang.Text, questions []ui.Question[motionInput], x motionInput) dialog.Dialog {
 	return c.NewForm(c.T(title), ui.Fields(questions), func(v []string) (meeting.Body, error) {
 		answered, err := ui.ParseAnswers(questions, v, x)
@@ -149,10 +150,10 @@ func putMotionForm(c *ui.Context, title lang.Text, questions []ui.Question[motio
 	}, ui.GoTo{Screen: ui.VoteScreen, Round: x.ID, EnterHands: true})
 }
 
-// parseMotionText stores the typed motion s in x. The mover and seconder may
-// follow the text, separated by "|", for meetings whose form does not ask for
-// them. If either is not a name known to the meeting, or s has several lines,
-// all of s is the text.
+// parseMotionText stores the typed motion s in x. s may have the form "text |
+// mover | seconder", for meetings whose form does not ask for those names. If
+// either name is unknown to the meeting, or s has several lines, all of s is
+// taken as the text.
 func parseMotionText(c *ui.Context, x *motionInput, s string) error {
 	const maxParts = 3
 	fields := append(ui.ColumnSeparator().Split(s, maxParts), "", "")
@@ -189,8 +190,8 @@ func moverQuestionsIfUsed(c *ui.Context, current meeting.Motion) []ui.Question[m
 	return questions
 }
 
-// moverQuestions returns the questions for a motion's mover and seconder,
-// filled in from current.
+// moverQuestions returns the form questions for a motion's mover and seconder,
+// filled in from the given motion.
 func moverQuestions(c *ui.Context, current meeting.Motion) []ui.Question[motionInput] {
 	questions := []ui.Question[motionInput]{
 		ui.TextQuestion(text.MovedBy, current.Mover, "", func(x *motionInput) *string { return &x.Mover }),
@@ -274,9 +275,8 @@ func votingRuleLabel(c *ui.Context, p meeting.Profile) string {
 	return label
 }
 
-// amendAction returns the action that moves an amendment to the motion r. The
-// user edits the motion into its amended form, and the difference is put to the
-// vote.
+// amendAction returns the action that proposes an amendment to the motion r.
+// The user edits the motion's text, and the change is put to the vote.
 func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
 	x := defaultMotion(c)
 	x.rule.Method, x.Amends, x.Reads = r.Method, r.ID, "?"
@@ -350,7 +350,7 @@ func abandonMotionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 }
 
 // castingVoteActions returns the actions that record the chair's casting vote
-// on the tied motion r, or nil if the chair has none to give.
+// on the tied motion r. It returns nil if the chair has no casting vote on r.
 func castingVoteActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r.State != meeting.Open || !r.Casting() {
 		return nil
@@ -388,8 +388,9 @@ var officerKeywords = []struct {
 }
 
 // officerNamesSuffix returns a Vietnamese phrase that lists the officers whom a
-// motion elects, as in " gồm ông An, bà Bình", or "" if none are known. words
-// is the motion as normalised by [name.Search].
+// motion elects, such as " gồm ông An, bà Bình" (comprising Mr An, Ms Bình). It
+// returns "" if none are known. The motion's text must have been normalised by
+// [name.Search].
 func officerNamesSuffix(c *ui.Context, words string) string {
 	var names []string
 	for _, e := range officerKeywords {

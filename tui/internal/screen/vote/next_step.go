@@ -11,8 +11,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// CountingStep returns the label and the function of the next step in an open
-// vote. currentScreen is the number of the screen that is shown.
+// CountingStep returns a label for the suggested next step in an open vote,
+// such as counting or declaring the result, and a function that performs it.
+// currentScreen is the number of the screen that is shown.
 func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) (lang.Text, func() request.Request) {
 	duty, pile := due.Duty, c.Meeting.Pile(due.Round)
 	if duty == meeting.DeclareResult && v.CheckNoPartialPaper(c, due.Round) != nil {
@@ -47,9 +48,9 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 }
 
 // ContinueRound returns a request that shows the vote r. If r is already shown,
-// the request does what Enter does, unless that would enter a vote that the
-// user must first read or hear: then it explains how to enter it. currentScreen
-// is the number of the screen that is shown.
+// the request acts like the Enter key instead. But if the next step is to enter
+// a ballot paper or a member's answer, it only explains how to do that.
+// currentScreen is the number of the screen that is shown.
 func (v *Screen) ContinueRound(currentScreen int, r *meeting.Round) request.Request {
 	show := ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}
 	if currentScreen != ui.VoteScreen || !v.isShowing(r) {

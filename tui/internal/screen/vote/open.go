@@ -13,9 +13,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// OpenRoundForm returns a form that opens a vote on t. As needed, it asks how
-// much of a secret count the room sees, why a further round is held, and how
-// many absent members vote in writing. askWritten forces the last question.
+// OpenRoundForm returns a form that opens a vote on the election or award t. As
+// needed, it asks how much of a secret count the audience sees, why a further
+// round is held, and how many absent members vote in writing. If askWritten is
+// true, it always asks the last question.
 func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, askWritten bool) dialog.Dialog {
 	next, _ := c.Meeting.NextRound(t) // callers disable their action if this fails
 	q := c.Meeting.Voting()
@@ -88,9 +89,9 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 	})
 }
 
-// countVisibilityField returns the settings that rule allows for how much of a
-// count the room sees, and a field that offers them in the same order. The
-// field defaults to the user's last choice.
+// countVisibilityField returns a form field for how much of a count the
+// audience sees. It also returns the field's choices, in order, which are those
+// that the voting rule allows. The field defaults to the user's last choice.
 func countVisibilityField(c *ui.Context, rule meeting.Rule) ([]roomview.CountVisibility, dialog.Field) {
 	allowed := []roomview.CountVisibility{roomview.EveryPaper, roomview.PaperCountOnly, roomview.NothingUntilDeclared}
 	if rule.Sealed {
@@ -109,8 +110,9 @@ func countVisibilityField(c *ui.Context, rule meeting.Rule) ([]roomview.CountVis
 	return allowed, field
 }
 
-// OpenRound returns a request that opens a vote on t. If there are more
-// candidates than seats, the voting rule may be changed first.
+// OpenRound returns a request that opens a vote on the election or award t. If
+// there are more candidates than seats, the request may first adapt the voting
+// rule with [meeting.Rule.Contested].
 func OpenRound(
 	c *ui.Context, t *meeting.Title, body meeting.RoundOpened, visibility roomview.CountVisibility,
 ) request.Request {
@@ -130,9 +132,9 @@ func OpenRound(
 	return opened
 }
 
-// withContestedRule returns a request that adapts the rule of t with
-// [meeting.Rule.Contested] and then runs opened. It returns opened unchanged if
-// the rule needs no change or t has already had a round.
+// withContestedRule wraps a request that opens a vote on t, so that it first
+// adapts the voting rule with [meeting.Rule.Contested]. It returns the request
+// unchanged if the rule needs no change or t has already had a round.
 func withContestedRule(c *ui.Context, t *meeting.Title, opened request.Request) request.Request {
 	changed := t.NewTitle
 	changed.Rule = t.Rule.Contested()

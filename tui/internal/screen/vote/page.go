@@ -70,8 +70,8 @@ func (v *Screen) listPage(c *ui.Context) widget.Page {
 	}
 }
 
-// describeListItem returns the name and state that the list of votes shows for
-// item, and the details that appear while it is selected.
+// describeListItem returns the name and state of one row in the list of votes,
+// and the details that appear while the row is selected.
 func describeListItem(c *ui.Context, item listItem) (name string, state widget.Span, detail []widget.Passage) {
 	r := item.round
 	if r == nil {
@@ -154,9 +154,9 @@ func rulePassage(c *ui.Context, r *meeting.Round) widget.Passage {
 	return widget.NewPassage(widget.Faint.Span(description + countview.VotersLine(c.Frame, r) + "."))
 }
 
-// voteInputPage returns the page on which the votes of r are typed. It has an
-// input box for each candidate or, for a motion, boxes for votes in favour,
-// votes against and abstentions. typed is the input so far.
+// voteInputPage returns the page on which the totals of the vote r are typed,
+// showing the input so far. It has an input box for each candidate or, for a
+// motion, boxes for votes in favour, votes against and abstentions.
 func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.InlineState) widget.Page {
 	p := widget.Page{
 		Intro:   []widget.Passage{subjectPassage(c, r)},

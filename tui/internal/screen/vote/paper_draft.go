@@ -29,7 +29,8 @@ func currentDraftKey(r *meeting.Round) string {
 	return firstCountDraftKey(r)
 }
 
-// DraftKeys returns the keys of the drafts of partly marked ballot papers of r.
+// DraftKeys returns the keys under which a partly entered ballot paper of the
+// vote r is autosaved. There is one for each of the two counts.
 func DraftKeys(r *meeting.Round) []string { return []string{firstCountDraftKey(r), recountDraftKey(r)} }
 
 // nextPaper returns the next ballot paper in the running count of r, with any
@@ -54,9 +55,10 @@ func nextPaper(c *ui.Context, r *meeting.Round) meeting.Paper {
 	return p
 }
 
-// saveMarks returns a request that autosaves the marks of p as a draft. Changes
-// to an earlier ballot paper are only held in memory until the correction is
-// recorded, so for those it returns nil.
+// saveMarks returns a request that autosaves the marks on the ballot paper p as
+// a draft. It returns nil if p is a recorded ballot paper that the user is
+// correcting, because those changes stay in memory until the correction is
+// recorded.
 func (v *Screen) saveMarks(c *ui.Context, r *meeting.Round, p meeting.Paper) request.Request {
 	if v.entry.earlier != nil {
 		v.entry.earlier = &p
@@ -66,26 +68,30 @@ func (v *Screen) saveMarks(c *ui.Context, r *meeting.Round, p meeting.Paper) req
 	return ui.SaveDraft{Key: currentDraftKey(r), Value: draftStamp(c, r) + " " + string(marks)}
 }
 
-// draftStamp returns the stamp, "author@sequence", that ties a draft to the
-// current ballot paper. It names this device or machine and the last event in
-// which it entered a ballot paper of r. The number of the ballot paper would
-// not do, because it changes when other tellers enter theirs.
+// draftStamp returns a string that identifies the ballot paper being entered
+// for the vote r, so that an outdated draft can be detected. The format is
+// "author@sequence". The author is this device or machine, and the sequence
+// number is that of its last event that entered a ballot paper of r.
+//
+// The ballot paper's own number is unsuitable, because it changes when other
+// tellers enter ballot papers.
 func draftStamp(c *ui.Context, r *meeting.Round) string {
 	author := cmp.Or(c.Station, "/"+c.Machine)
 	return author + "@" + lastPaperEventBy(c, r, author)
 }
 
-// isDraftStampCurrent reports whether a draft with the given [draftStamp] is of
-// a ballot paper that has not been recorded yet. The stamp may be another
-// machine's, so that this one can continue its work.
+// isDraftStampCurrent reports whether the draft with the given [draftStamp]
+// belongs to a ballot paper that has not been recorded yet. It accepts another
+// machine's stamp, so that this machine can finish that ballot paper.
 func isDraftStampCurrent(c *ui.Context, r *meeting.Round, stamp string) bool {
 	author, last, found := strings.Cut(stamp, "@")
 	return found && lastPaperEventBy(c, r, author) == last
 }
 
-// lastPaperEventBy returns the sequence number of the last event in which
-// author entered a ballot paper of r, or "" if there is none. Corrections do
-// not count. author is a device, or "/" followed by the name of a machine.
+// lastPaperEventBy returns the sequence number of the last event in which the
+// given author entered a ballot paper of r, or "" if there is none. Corrections
+// do not count. The author is a device ID, or "/" followed by the name of a
+// machine.
 func lastPaperEventBy(c *ui.Context, r *meeting.Round, author string) string {
 	round := c.Meeting.Round(r.ID)
 	for _, s := range slices.Backward(c.Meeting.InForce()) {

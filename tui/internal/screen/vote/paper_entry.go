@@ -35,10 +35,10 @@ type paperEntry struct {
 	overwritten tally.Mark // that candidate's previous mark, restored if a digit follows
 }
 
-// refreshPaper updates the entry after the meeting has changed. It leaves an
-// earlier ballot paper that is no longer available, and reloads one that
-// another machine has corrected. On a new ballot paper, it selects the first
-// candidate.
+// refreshPaper updates the ballot paper on screen after the meeting has
+// changed. If the user is reviewing a recorded ballot paper, it reloads that
+// paper if another machine has corrected it, and closes it if it is no longer
+// available. On a new ballot paper, it selects the first candidate.
 func (v *Screen) refreshPaper(c *ui.Context, r *meeting.Round) {
 	if earlier := v.entry.earlier; earlier != nil && (r.Recounting() || earlier.Number > len(r.Papers)) {
 		v.entry.earlier = nil
@@ -61,8 +61,8 @@ func (v *Screen) currentPaper(c *ui.Context, r *meeting.Round) meeting.Paper {
 	return nextPaper(c, r)
 }
 
-// firstCountActions returns the actions for the first count of r. back is the
-// action that leaves the count.
+// firstCountActions returns the actions for entering ballot papers in the first
+// count of r. The caller supplies the action that leaves the count.
 func (v *Screen) firstCountActions(c *ui.Context, r *meeting.Round, back ui.Action) []ui.Action {
 	p := v.currentPaper(c, r)
 	if v.entry.earlier != nil {
@@ -75,8 +75,9 @@ func (v *Screen) firstCountActions(c *ui.Context, r *meeting.Round, back ui.Acti
 		v.beginRecountAction(c, r), v.papersIssuedAction(c, r), v.voidAction(c, r), back)
 }
 
-// markingActions returns the actions that mark the ballot paper p, which are
-// the same in both counts and on every device. enter is the action for Enter.
+// markingActions returns the actions that enter the marks on the ballot paper
+// p. They are the same in the first and second count and on every device. The
+// caller supplies the action for the Enter key.
 func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper, enter ui.Action) []ui.Action {
 	markSelected := func(name lang.Text, m tally.Mark, keys ...string) ui.Action {
 		return ui.Action{
@@ -150,9 +151,11 @@ func (v *Screen) toggleMark(c *ui.Context, r *meeting.Round, p meeting.Paper, i 
 	return ui.OpenDialog{Dialog: picker}
 }
 
-// commonNonVoteMark returns the mark shared by all candidates who got no vote
-// in favour, ignoring the one at index except. It returns tally.None and false
-// if there are none, if their marks differ, or if any has both boxes ticked.
+// commonNonVoteMark looks at the candidates on a ballot paper who got no vote
+// in favour, and returns their mark if they all have the same one. It ignores
+// the candidate at the given index. It returns tally.None and false if there
+// are no such candidates, if their marks differ, or if any has both boxes
+// ticked.
 func commonNonVoteMark(marks tally.Marks, except int) (common tally.Mark, ok bool) {
 	for i, mark := range marks {
 		switch {
@@ -195,9 +198,9 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 	return a
 }
 
-// markRestAction returns the action that gives the mark rest to every unmarked
-// candidate on p. If there are boxes for and against, voters commonly mark all
-// those whom they did not choose as against.
+// markRestAction returns the action that gives the same mark to every unmarked
+// candidate on the ballot paper p. This saves typing, because voters often tick
+// "against" for everyone whom they did not choose.
 func (v *Screen) markRestAction(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, name lang.Text, rest tally.Mark,
 ) ui.Action {
@@ -215,8 +218,8 @@ func (v *Screen) markRestAction(
 	return a
 }
 
-// showResultAction returns the action that switches from the entry of r to its
-// result.
+// showResultAction returns the action that leaves the count of the vote r and
+// shows its result.
 func (v *Screen) showResultAction(r *meeting.Round) ui.Action {
 	return ui.Action{
 		Keys: []string{"ctrl+r"}, Name: text.ResultShow, DisabledReason: func() error { return v.checkCounted(r) },
@@ -253,8 +256,8 @@ func (v *Screen) spoilAction(c *ui.Context, r *meeting.Round, p meeting.Paper) u
 	})
 }
 
-// spoilReasonPicker returns a dialog that asks why a ballot paper is invalid,
-// and passes the chosen or typed reason to set.
+// spoilReasonPicker returns a dialog that asks why a ballot paper is invalid.
+// It passes the chosen or typed reason to the callback.
 func spoilReasonPicker(c *ui.Context, set func(reason string) request.Request) dialog.Dialog {
 	var opts []dialog.Option
 	for _, w := range text.SpoilReasons {
@@ -268,8 +271,9 @@ func spoilReasonPicker(c *ui.Context, set func(reason string) request.Request) d
 	}).PrivateText()
 }
 
-// browsePapersAction returns the action that moves by offset ballot papers in
-// the first count of r. Moving past the last recorded one resumes the count.
+// browsePapersAction returns the action that steps through the recorded ballot
+// papers in the first count of r. A negative offset moves backwards. Moving
+// past the last one resumes the count.
 func (v *Screen) browsePapersAction(r *meeting.Round, key string, name lang.Text, offset int) ui.Action {
 	n := len(r.Papers)
 	target := n + 1 + offset
@@ -289,8 +293,8 @@ func (v *Screen) browsePapersAction(r *meeting.Round, key string, name lang.Text
 	return a
 }
 
-// openEarlierPaper makes a copy of the recorded ballot paper with the given
-// number the current one, so that it can be reviewed or corrected.
+// openEarlierPaper shows the recorded ballot paper with the given number, so
+// that the user can review or correct it. The user edits a copy.
 func (v *Screen) openEarlierPaper(r *meeting.Round, number int) {
 	v.entry.original = r.Papers[number-1]
 	p := v.entry.original
@@ -321,8 +325,9 @@ func (v *Screen) papersIssuedAction(c *ui.Context, r *meeting.Round) ui.Action {
 	}).AsStep(meeting.Due{Duty: meeting.IssuePapers, Round: r})
 }
 
-// allPapersEntered reports whether the first count of r has every ballot paper
-// that was issued, and the current ballot paper p is a new, unmarked one.
+// allPapersEntered reports whether every ballot paper issued for the vote r has
+// been entered in the first count. It also requires that p, the ballot paper on
+// screen, is new and unmarked.
 func allPapersEntered(r *meeting.Round, p meeting.Paper) bool {
 	return isUnmarked(p) && !r.Recounting() && p.Number > len(r.Papers) && len(r.Papers) >= *r.Issued
 }

@@ -37,10 +37,10 @@ func (v *Screen) submitPaperAction(c *ui.Context, r *meeting.Round, p meeting.Pa
 	return v.recordPaperAction(c, r, record, p)
 }
 
-// recordPaperAction returns the action that submits record, the request for the
-// new ballot paper p. It asks first if p is unmarked or exceeds the number
-// issued, so that an accidental second Enter cannot add a vote. When the first
-// count is complete, the action shows the result instead.
+// recordPaperAction returns the action that saves the new ballot paper p with
+// the given request. It asks for confirmation if p is unmarked or exceeds the
+// number issued, so that an accidental second Enter cannot add a vote. When the
+// first count is complete, the action shows the result instead.
 func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Record, p meeting.Paper) ui.Action {
 	issued := *r.Issued
 	a := ui.Action{
@@ -85,9 +85,9 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 	return a
 }
 
-// unmarkedPaperQuestion returns the lines that ask whether p really has no
-// marks. If voters strike out names, it adds whether p is valid, because too
-// many names may remain.
+// unmarkedPaperQuestion returns the lines that ask whether the ballot paper p
+// really has no marks. If voters vote by striking out names, the lines also say
+// whether p is valid, because it may leave too many names.
 func unmarkedPaperQuestion(c *ui.Context, r *meeting.Round, p meeting.Paper) []string {
 	if !r.Rule.Strike {
 		return []string{c.T(text.AskBlank, p.Number)}
@@ -115,8 +115,8 @@ func (v *Screen) correctPaperAction(c *ui.Context, r *meeting.Round, p meeting.P
 	})
 }
 
-// leaveEarlierPaper discards any changes to an earlier ballot paper and returns
-// to the next one in the count. Its request is always nil.
+// leaveEarlierPaper stops reviewing a recorded ballot paper, discards any
+// changes to it, and resumes the count. It always returns nil.
 func (v *Screen) leaveEarlierPaper() request.Request {
 	v.entry = paperEntry{}
 	return nil

@@ -10,10 +10,13 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// declareResultRequest returns a request that records the declaration body. If
-// an election has several winners, or one winner and a tie, the room view
-// reveals them one by one as they are read out. It is set to the first winner
-// before the event is recorded, so that the rest do not appear for a moment.
+// declareResultRequest returns a request that declares the result of the vote
+// r.
+//
+// If an election has several winners, or one winner and a tie, the audience
+// sees them one by one as the chair reads them out. The request limits the room
+// view to the first winner before it records the event, so that the others do
+// not appear for a moment.
 func declareResultRequest(r *meeting.Round, body meeting.RoundDeclared) request.Request {
 	record := ui.Record{Body: body}
 	winners := len(body.Verdict.Elected)
@@ -25,8 +28,8 @@ func declareResultRequest(r *meeting.Round, body meeting.RoundDeclared) request.
 }
 
 // ReadOutActions returns the actions that reveal the declared result of r to
-// the room: each winner as the chair reads them out, then all winners, or the
-// table of figures.
+// the audience. They show each winner as the chair reads out the name, then all
+// winners together, or the table of figures.
 func ReadOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	winners, revealed := len(roomview.DeclaredWinners(r)), WinnersShown(c, r)
 	if winners == 0 {
@@ -69,8 +72,8 @@ func revealStepLabel(r *meeting.Round, revealed int) lang.Text {
 	return text.ReadAll
 }
 
-// WinnersShown returns how many winners of r have been revealed to the room, or
-// 0 if the room view is not on r.
+// WinnersShown returns how many winners of the vote r the audience has been
+// shown, or 0 if the room view is showing something else.
 func WinnersShown(c *ui.Context, r *meeting.Round) int {
 	if c.RoomChoice.Scene.ID != r.ID {
 		return 0

@@ -54,8 +54,9 @@ func (v *Screen) beginRecountAction(c *ui.Context, r *meeting.Round) ui.Action {
 	})
 }
 
-// recountActions returns the actions for the second count of r. Unlike the
-// first count, it offers no way to earlier ballot papers or to the result.
+// recountActions returns the actions for the second count of r. Unlike in the
+// first count, the user cannot go back to earlier ballot papers or see the
+// result.
 func (v *Screen) recountActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	p := v.currentPaper(c, r)
 	end := c.RecordAction([]string{"ctrl+k"}, text.RecountEnd, meeting.RecountEnded{Round: r.ID})
@@ -95,8 +96,9 @@ func (v *Screen) differenceActions(c *ui.Context, r *meeting.Round) []ui.Action 
 	return append([]ui.Action{settle, v.voidAction(c, r)}, moves...)
 }
 
-// differencePicker returns a dialog that asks which count read the ballot paper
-// of d correctly, and then for a reason.
+// differencePicker returns a dialog for a ballot paper that the first and
+// second count read differently. It asks which count was right, and then for a
+// reason.
 func (v *Screen) differencePicker(c *ui.Context, r *meeting.Round, d meeting.Difference) dialog.Dialog {
 	option := func(word lang.Text, reading string, p *meeting.Paper) dialog.Option {
 		b := meeting.DifferenceSettled{Round: r.ID, Paper: d.Number, Absent: p == nil}
@@ -122,9 +124,10 @@ func (v *Screen) differencePicker(c *ui.Context, r *meeting.Round, d meeting.Dif
 	return dialog.NewPick(c.T(text.DifferSettle, d.Number), options, nil).Private()
 }
 
-// formatBothReadings formats the marks that each count read on the ballot paper
-// of d as candidate numbers, such as "1 2 5" and "1 2 6". It omits the
-// candidates who got no vote if both counts gave them all the same mark.
+// formatBothReadings formats the two readings of a ballot paper on which the
+// first and second count disagree. Each lists candidate numbers, such as "1 2
+// 5" and "1 2 6". Candidates without a vote in favour are omitted if they all
+// have the same mark in both counts.
 func formatBothReadings(c *ui.Context, r *meeting.Round, d meeting.Difference) (first, second string) {
 	brief := false
 	if d.First != nil && d.Second != nil {
@@ -151,8 +154,8 @@ func formatBothReadings(c *ui.Context, r *meeting.Round, d meeting.Difference) (
 	return format(d.First), format(d.Second)
 }
 
-// formatMarkedNumbers returns sign followed by the numbers of the candidates
-// who have the mark m, or "" if none has.
+// formatMarkedNumbers lists the numbers of the candidates who have the mark m,
+// after the given prefix. It returns "" if no candidate has that mark.
 func formatMarkedNumbers(sign string, marks tally.Marks, m tally.Mark) string {
 	var numbers []string
 	for i, mark := range marks {

@@ -17,8 +17,8 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// resultActions returns the actions for the result page of r. back is the
-// action that leaves the page.
+// resultActions returns the actions for the result page of the vote r. The
+// caller supplies the action that leaves the page.
 func (v *Screen) resultActions(c *ui.Context, r *meeting.Round, back ui.Action) []ui.Action {
 	if r.State != meeting.Open {
 		return slices.Concat(ReadOutActions(c, r), v.settleSeatsActions(c, r), []ui.Action{v.voidAction(c, r), back},
@@ -36,8 +36,8 @@ func (v *Screen) resultActions(c *ui.Context, r *meeting.Round, back ui.Action) 
 }
 
 // declareAction returns the action that declares the result of r after a
-// confirmation. If the count does not balance, it first asks for the chair's
-// reason.
+// confirmation. If the figures of the count do not add up, it first asks for
+// the chair's reason for declaring it anyway.
 func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 	body, err := c.Meeting.Declare(r, "")
 	if partialErr := v.CheckNoPartialPaper(c, r); partialErr != nil {
@@ -59,8 +59,8 @@ func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 	}).AsStep(step)
 }
 
-// declareUnbalancedForm returns a form that asks for the chair's reason for
-// declaring a count that does not balance, and then for confirmation.
+// declareUnbalancedForm returns a form for declaring a result whose figures do
+// not add up. It asks for the chair's reason, and then for confirmation.
 func declareUnbalancedForm(c *ui.Context, r *meeting.Round, body meeting.RoundDeclared) dialog.Dialog {
 	hint := c.T(text.UnbalancedHint, text.FormatImbalances(c.Lang, body.Verdict.Problems))
 	fields := []dialog.Field{{Label: text.ChairReason, Private: true, Hint: hint}}
@@ -102,9 +102,10 @@ func confirmDeclarationDialog(c *ui.Context, r *meeting.Round, body meeting.Roun
 		WithPreamble(drawSummary).WithPublicLines(publicDeclarationLines(c, r, body.Verdict)...)
 }
 
-// publicDeclarationLines returns the warnings before declaring the result v of
-// r, in a form that does not tell the audience who has won. For a motion, it
-// repeats the votes, because the question may cover them on the slide.
+// publicDeclarationLines returns the text that confirms declaring the result v
+// of r when the audience can see the screen. It gives any warnings without
+// revealing who has won. For a motion, it also repeats the votes, because the
+// dialog may cover them on screen.
 func publicDeclarationLines(c *ui.Context, r *meeting.Round, v tally.Verdict) []string {
 	warnings := declareWarnings(c, r, v, meeting.Names(r.Candidates))
 	if r.Title != "" || r.Uncounted() || roomview.TotalsHidden(r) {
@@ -114,8 +115,8 @@ func publicDeclarationLines(c *ui.Context, r *meeting.Round, v tally.Verdict) []
 }
 
 // declareWarnings returns the warnings that the user should read before
-// declaring the result v of r, such as missing ballot papers. winners are the
-// candidates to check for other offices.
+// declaring the result v of r, such as missing ballot papers. It also warns if
+// any of the given winners already holds another office.
 func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict, winners []string) []string {
 	lines := withOfficeHolderWarning(c, r, winners)
 	if w := tooManyWinnersWarning(c, r); w != "" {
@@ -134,8 +135,9 @@ func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict, winners [
 	return append(lines, c.T(text.DeclareWarning))
 }
 
-// possibleWinners returns the names of the candidates whom v elects. While the
-// totals of r are hidden, it returns all candidates, so as to reveal nothing.
+// possibleWinners returns the names of the candidates who are elected according
+// to the result v. While the totals of r are hidden, it returns all candidates,
+// so as to reveal nothing.
 func possibleWinners(r *meeting.Round, v tally.Verdict) []string {
 	if roomview.TotalsHidden(r) {
 		return meeting.Names(r.Candidates)
@@ -143,9 +145,10 @@ func possibleWinners(r *meeting.Round, v tally.Verdict) []string {
 	return v.Elected
 }
 
-// resultFigureLines returns the votes needed in r and the votes of the leading
-// candidates. It aims for maxLines lines, but allows the candidates at least
-// two. It returns nil for a vote without a count.
+// resultFigureLines formats the number of votes needed to win r and the votes
+// of the leading candidates. It returns at most maxLines lines, unless that
+// would leave fewer than two for the candidates. It returns nil if the votes
+// were not counted.
 func resultFigureLines(c *ui.Context, r *meeting.Round, v tally.Verdict, maxLines int) []string {
 	if r.Uncounted() {
 		return nil
@@ -206,8 +209,8 @@ func (v *Screen) totalsEntryActions(c *ui.Context, r *meeting.Round) []ui.Action
 }
 
 // withOfficeHolderWarning prepends a warning to the lines of a confirmation if
-// any of names, who are about to be declared elected in r, already holds an
-// office.
+// any of the named candidates already holds an office. The candidates are those
+// about to be declared elected in r.
 func withOfficeHolderWarning(c *ui.Context, r *meeting.Round, names []string, lines ...string) []string {
 	elected := slices.DeleteFunc(slices.Clone(r.Candidates), func(x meeting.Candidate) bool {
 		return !slices.Contains(names, x.Name)

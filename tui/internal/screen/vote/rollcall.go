@@ -28,9 +28,9 @@ type rollCallCursor struct {
 	alphabetical    bool         // call members in alphabetical order
 }
 
-// resetForRound returns a cursor for the vote round with no member selected. It
-// keeps the candidate and the calling order if round is the same vote or is
-// empty, so that an interrupted roll call can resume.
+// resetForRound returns a roll call cursor for the vote with the given ID, with
+// no member selected. If the ID is unchanged or empty, it keeps the candidate
+// and the calling order, so that an interrupted roll call can resume.
 func (ro *rollCallCursor) resetForRound(round meeting.ID) rollCallCursor {
 	if round != "" && round != ro.roundID {
 		return rollCallCursor{roundID: round}
@@ -159,9 +159,9 @@ func (v *Screen) rollCallActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	return append(actions, moves...)
 }
 
-// recordAnswerAction returns the action that records mark as the answer of the
-// member who is selected in members, and selects the next one. For a recused
-// member, the action for a vote in favour skips them with a message instead.
+// recordAnswerAction returns the action that records the selected member's
+// answer in a roll call and selects the next member. If the member is recused,
+// the action for a vote in favour skips them with a message instead.
 func (v *Screen) recordAnswerAction(
 	c *ui.Context, r *meeting.Round, members []*meeting.Unit, keys []string, label lang.Text, mark tally.Mark,
 ) ui.Action {
@@ -216,8 +216,8 @@ func (v *Screen) rollCallPage(c *ui.Context, r *meeting.Round) widget.Page {
 	return p
 }
 
-// rollCallAnswerLabel returns a styled label with the answer of member u on
-// candidate, or with the reason why there is none.
+// rollCallAnswerLabel returns a styled label that says how the member u voted
+// on the given candidate, or why u has not voted.
 func (v *Screen) rollCallAnswerLabel(
 	c *ui.Context, r *meeting.Round, u *meeting.Unit, candidate meeting.Candidate,
 ) string {

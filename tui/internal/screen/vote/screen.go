@@ -17,8 +17,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// Screen is the voting screen. It shows the list of votes, the entry of one
-// vote's ballot papers or totals, or its result.
+// Screen is the voting screen. It shows the list of votes, the page on which
+// one vote's ballot papers or totals are entered, or that vote's result.
 type Screen struct {
 	LocalRound meeting.ID // see [ui.Context.LocalRound]
 
@@ -36,7 +36,8 @@ type Screen struct {
 	rollCall      rollCallCursor
 }
 
-// ShowRound opens the vote id, or the list of votes if id is empty.
+// ShowRound shows the vote with the given ID, or the list of votes if the ID is
+// empty.
 func (v *Screen) ShowRound(id meeting.ID) {
 	if id == "" && v.roundID != "" {
 		v.previousID = v.roundID
@@ -68,8 +69,8 @@ func (v *Screen) RestorePosition(position string) {
 }
 
 // switchCursor returns the cursor to use when the screen switches to the vote
-// id, or to the list of votes if id is empty. The list's cursor is saved on
-// leaving it and restored on return. A list within a vote starts at the top.
+// with the given ID. An empty ID means the list of votes, whose cursor is saved
+// on leaving and restored on return. A list within a vote starts at the top.
 func (v *Screen) switchCursor(id meeting.ID) ui.Cursor {
 	if id == "" {
 		return v.savedListCursor
@@ -130,8 +131,9 @@ func RemoteCountSummary(c *ui.Context, r *meeting.Round) string {
 	return ""
 }
 
-// WaitsForDevice reports whether due is being done on another device or must
-// wait for one.
+// WaitsForDevice reports whether a suggested next step depends on a teller at
+// another device. That is so if the teller is counting the ballot papers, or
+// has yet to count them again before the result is declared.
 func WaitsForDevice(c *ui.Context, due meeting.Due) bool {
 	r := due.Round
 	switch due.Duty {
@@ -145,8 +147,8 @@ func WaitsForDevice(c *ui.Context, due meeting.Due) bool {
 }
 
 // shownRound returns the vote that is shown, or nil if the list is shown or the
-// vote's opening has been undone. During entry, the result covers every vote on
-// the same ballot paper (see [meeting.Meeting.Pile]).
+// vote's opening has been undone. While ballot papers are being entered, votes
+// that share a ballot paper are returned as one (see [meeting.Meeting.Pile]).
 func (v *Screen) shownRound(c *ui.Context) *meeting.Round {
 	r := c.Meeting.Round(v.roundID)
 	if r != nil && r.State == meeting.Open && !v.showingResult {
@@ -256,9 +258,10 @@ func (v *Screen) findVotePicker(c *ui.Context) *dialog.Pick {
 	return dialog.NewPick(c.T(text.FindRow), options, nil)
 }
 
-// startEntryAction returns the action that lets a digit start the count of r:
-// it goes to the entry of ballot papers or totals and types the digit there. In
-// a show of hands, so do *, + and -, which give a result without a full count.
+// startEntryAction returns the action that lets the user start counting the
+// vote r by typing a digit. It opens the page for ballot papers or totals and
+// passes the digit on. In a show of hands, the keys *, + and - also work; they
+// give a result without a full count.
 func (v *Screen) startEntryAction(r *meeting.Round) ui.Action {
 	keys := digitKeys
 	if r.Method == meeting.ShowOfHands {
@@ -316,9 +319,9 @@ func (v *Screen) viewActions(c *ui.Context, r *meeting.Round) []ui.Action {
 }
 
 // backAction returns the action for Esc on the vote r. From the result of an
-// open vote, it returns to the entry. From a vote that has ended, it returns to
-// the main motion of an amendment, or else to a count that was interrupted. In
-// all other cases it returns to the list.
+// open vote, it returns to the count. From an amendment that has ended, it
+// returns to the main motion. From any other vote that has ended, it returns to
+// an interrupted count, if there is one. Otherwise it returns to the list.
 func (v *Screen) backAction(c *ui.Context, r *meeting.Round) ui.Action {
 	back := ui.Action{Keys: []string{"esc"}, Name: text.BackToVotes, Do: func() request.Request {
 		if v.showingResult && r.State == meeting.Open {

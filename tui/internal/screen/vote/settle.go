@@ -17,9 +17,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// settleSeatsActions returns the action that deals with the seats that the
-// declared round r left open. It returns nil if there are none, or if r is not
-// the latest round of its election.
+// settleSeatsActions returns the action that decides how to fill the seats that
+// are still vacant after the declared round r. It returns nil if there are
+// none, or if r is not the latest round of its election.
 func (v *Screen) settleSeatsActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	t := c.Meeting.Title(r.Title)
 	if t == nil || r.State != meeting.Declared || !r.Unsettled() || c.Meeting.LastRound(t) != r {
@@ -30,9 +30,9 @@ func (v *Screen) settleSeatsActions(c *ui.Context, r *meeting.Round) []ui.Action
 	}).AsStep(meeting.Due{Duty: meeting.SettleSeats, Title: t})}
 }
 
-// settlementPicker returns a dialog that offers the ways to deal with the seats
-// that the round r of t left open: a further round, or a settlement such as
-// drawing lots.
+// settlementPicker returns a dialog that asks how to fill the seats that are
+// still vacant after round r of the election t. The choices include a further
+// round and drawing lots.
 func (v *Screen) settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.Dialog {
 	nextRound := meeting.RoundOpened{ID: c.NewID(), Title: t.ID}
 	label := text.RoundAgain
@@ -70,9 +70,10 @@ func (v *Screen) settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Ro
 	return dialog.NewPick(c.T(text.SettleName)+": "+text.OneLine(r.Subject), options, nil).StartAtEnabled()
 }
 
-// trialSettlement returns a placeholder event payload for checking whether r
-// can be settled in the way w. It gives the open seats to the first of the tied
-// candidates or, if scores decide, to the best.
+// trialSettlement returns a placeholder event payload for checking whether the
+// method w, such as drawing lots, may fill the vacant seats of r. The payload
+// gives the seats to the first of the tied candidates or, if scores decide, to
+// those with the best scores.
 func (v *Screen) trialSettlement(c *ui.Context, r *meeting.Round, w meeting.Way) meeting.RoundSettled {
 	chosen := tiedCandidateIDs(r)
 	if w == meeting.HigherScore {
@@ -92,8 +93,8 @@ func (v *Screen) trialSettlement(c *ui.Context, r *meeting.Round, w meeting.Way)
 	}
 }
 
-// seatsToFill returns how many candidates must be chosen to settle r in the way
-// w.
+// seatsToFill returns how many candidates the user must choose when the vacant
+// seats of r are filled by the method w, such as drawing lots.
 func seatsToFill(r *meeting.Round, w meeting.Way) int {
 	if w == meeting.Council || w == meeting.LeaveOpen {
 		return 0
@@ -113,9 +114,10 @@ func tiedCandidateIDs(r *meeting.Round) []meeting.ID {
 	return out
 }
 
-// settlementForm returns a form that settles r in the way w. It asks who gets
-// the open seats, why, and who witnessed any drawing of lots, and then asks for
-// confirmation. It suggests winners only if scores decide.
+// settlementForm returns a form that fills the vacant seats of r by the method
+// w, such as drawing lots. It asks who gets the seats, why, and who witnessed
+// any drawing of lots, and then asks for confirmation. It suggests winners only
+// if scores decide.
 func (v *Screen) settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialog {
 	b := meeting.RoundSettled{ID: c.NewID(), Round: r.ID, Way: w}
 	ids := tiedCandidateIDs(r)

@@ -13,8 +13,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Strip implements [ui.StripScreen]. The pages of a vote would show its winners
-// before the slide does, and the marks of a sealed count.
+// Strip implements [ui.StripScreen]. It returns a short summary of the voting
+// screen that the audience may see. The normal pages are unsuitable, because
+// they would reveal the winners early and show the marks of a count that must
+// stay hidden.
 func (v *Screen) Strip(c *ui.Context) widget.Strip {
 	r := v.shownRound(c)
 	if r == nil {
@@ -54,8 +56,10 @@ func (v *Screen) Strip(c *ui.Context) widget.Strip {
 	return s
 }
 
-// endedVoteLine returns the progress of reading out the winners of r, or else
-// its outcome without any name.
+// endedVoteLine returns a status line for the finished vote r. While the chair
+// reads out the winners, it says how many have been announced. Otherwise it
+// gives the outcome without naming anyone. It returns "" if r has no declared
+// result.
 func endedVoteLine(c *ui.Context, r *meeting.Round) string {
 	shown, winners := WinnersShown(c, r), len(roomview.DeclaredWinners(r))
 	switch {
@@ -67,9 +71,9 @@ func endedVoteLine(c *ui.Context, r *meeting.Round) string {
 	return text.Capitalise(outcomeSummary(c, r))
 }
 
-// addUndeclaredResult adds to s whether the result of the open vote r is ready
-// to be declared. It says nothing about the outcome, except that the chair must
-// give a casting vote.
+// addUndeclaredResult adds a status line to s that says whether the result of
+// the open vote r is ready to be declared. It does not reveal the outcome,
+// unless the chair must give a casting vote.
 func addUndeclaredResult(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	verdict, err := r.Count()
 	state := c.T(text.NotDeclared)
@@ -88,7 +92,8 @@ func addUndeclaredResult(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	s.Line = c.RenderTone(widget.Plain, state)
 }
 
-// addPaper adds the ballot paper that is being entered to s.
+// addPaper adds the ballot paper that is being entered to s, the status area
+// below the audience's display.
 func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	p := v.currentPaper(c, r)
 	if remoteTellerName(c, r) != "" || allPapersEntered(r, p) || allPapersRecounted(r, p) {
@@ -128,13 +133,16 @@ func isProgressHidden(c *ui.Context, r *meeting.Round) bool {
 	return r.Sealed && c.CountVisibility == roomview.NothingUntilDeclared
 }
 
-// selectedCandidate returns the styled name of the candidate whom Space marks.
+// selectedCandidate returns the styled name of the candidate under the cursor,
+// whom the Space key would mark.
 func (v *Screen) selectedCandidate(c *ui.Context, r *meeting.Round) string {
 	return c.RenderTone(widget.Faint, "▸ "+r.Candidates[v.entry.Index].Name)
 }
 
-// formatMarks formats the marks on the ballot paper p as the numbers that the
-// tellers read out, such as "1 2 5". Other marks follow, each after its sign.
+// formatMarks formats the ballot paper p as the candidate numbers that the
+// tellers read out, such as "1 2 5". Votes against follow after "–", and
+// candidates with both boxes ticked after "✱". If voters strike out names, it
+// lists only the candidates who are struck out.
 func formatMarks(r *meeting.Round, p meeting.Paper) string {
 	if r.Rule.Strike {
 		return formatMarkedNumbers("", p.Marks, tally.Disagree)

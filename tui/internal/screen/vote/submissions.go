@@ -45,9 +45,9 @@ func SubmissionActions(c *ui.Context, item *meeting.Item) []ui.Action {
 	}
 }
 
-// submissionDialog returns the form that submits the new motion x for item. If
-// motions are already waiting, it returns a picker that also offers to edit
-// them.
+// submissionDialog returns the form that submits the motion x in advance for an
+// agenda item. If the item already has motions waiting, it returns a list that
+// also offers to edit them.
 func submissionDialog(c *ui.Context, item *meeting.Item, x motionInput) dialog.Dialog {
 	x.Question = ""
 	waiting := c.Meeting.Waiting(item)
@@ -69,13 +69,14 @@ func submissionDialog(c *ui.Context, item *meeting.Item, x motionInput) dialog.D
 	})
 }
 
-// motionFromEvent returns the form input for the motion that b opens. b.Rule
-// must not be nil.
+// motionFromEvent converts the event payload b, which opens a vote on a motion,
+// to the values of the motion form. b.Rule must not be nil.
 func motionFromEvent(b meeting.RoundOpened) motionInput {
 	return motionInput{RoundOpened: b, rule: *b.Rule}
 }
 
-// submittedEvent returns the event payload that submits x in advance for item.
+// submittedEvent returns the event payload that submits the motion x in advance
+// for the given agenda item.
 func (x motionInput) submittedEvent(item *meeting.Item) meeting.MotionSubmitted {
 	b := x.openedEvent()
 	return meeting.MotionSubmitted{
@@ -84,7 +85,7 @@ func (x motionInput) submittedEvent(item *meeting.Item) meeting.MotionSubmitted 
 }
 
 // submitMotionForm returns a form, filled in from x, that submits a motion in
-// advance for item.
+// advance for the given agenda item.
 func submitMotionForm(c *ui.Context, item *meeting.Item, x motionInput) dialog.Dialog {
 	hint := c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample))
 	questions := motionQuestions(c, x, hint, moverQuestions(c, x.Motion))
@@ -101,9 +102,9 @@ func openMotionVote(b meeting.RoundOpened) request.Request {
 	return ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID, EnterHands: true}}
 }
 
-// PutSubmission returns a request that puts next, a motion submitted for item,
-// to the vote. Before the first of several, it asks whether to vote on them
-// together.
+// PutSubmission returns a request that opens the vote on a motion that was
+// submitted in advance for an agenda item. Before the first of several such
+// motions, it asks whether to vote on them together.
 func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) request.Request {
 	putAlone := putMotionAskingMover(c, motionFromEvent(meeting.Put(c.NewID(), next)))
 	combinable := c.Meeting.Combinable(item)
@@ -160,8 +161,8 @@ func divideMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	})}
 }
 
-// SubmissionsPassage returns a passage that lists the motions submitted for
-// item that have not yet been put to the vote.
+// SubmissionsPassage returns a block of text that lists an agenda item's
+// submitted motions that have not yet been put to the vote.
 func SubmissionsPassage(c *ui.Context, item *meeting.Item) widget.Passage {
 	p := widget.Passage{Title: c.T(text.MotionsWaiting)}
 	for _, s := range c.Meeting.Waiting(item) {

@@ -40,9 +40,9 @@ func (s *TellerScreen) Refresh(c *ui.Context) {
 	s.Screen.Refresh(c)
 }
 
-// needsOtherCount reports whether the teller should move on from the vote r,
-// which may be nil. A teller of the first count stays on a fully entered vote
-// until its second count begins.
+// needsOtherCount reports whether the teller has finished with the vote r and
+// should move on to another. r may be nil. A teller of the first count stays on
+// a fully entered vote until its second count begins.
 func (s *TellerScreen) needsOtherCount(r *meeting.Round) bool {
 	if r == nil || r.State != meeting.Open {
 		return true
@@ -50,8 +50,9 @@ func (s *TellerScreen) needsOtherCount(r *meeting.Round) bool {
 	return !s.hasPapersToEnter(r) && (s.SecondCount || r.Second != nil)
 }
 
-// findOtherCount returns the first open vote with issued ballot papers that
-// satisfies match and is not already shown, or nil if there is none.
+// findOtherCount returns another vote for the teller to count, or nil if there
+// is none. That is the first open vote whose ballot papers have been issued and
+// for which match returns true.
 func (s *TellerScreen) findOtherCount(m *meeting.Meeting, match func(*meeting.Round) bool) *meeting.Round {
 	for _, r := range m.Piles() {
 		if r.Method == meeting.SecretPapers && r.Issued != nil && !s.Screen.isShowing(r) && match(r) {

@@ -75,10 +75,10 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		})
 }
 
-// completeStrikeVotes completes v for a vote in which every valid ballot paper
-// either leaves a name or strikes it out. If only one number was typed, the
-// remaining ballot papers count against. It returns an error if any are left
-// unaccounted for.
+// completeStrikeVotes completes one candidate's totals in a vote where voters
+// strike out names, so that nobody can abstain. If only the votes in favour
+// were typed, the remaining valid ballot papers count against. It returns an
+// error if any valid ballot papers are left over.
 func completeStrikeVotes(v tally.Votes, numbersTyped int) (tally.Votes, error) {
 	if numbersTyped == 1 {
 		v.Disagree, v.None, v.Computed = v.None, 0, tally.Disagree
@@ -101,7 +101,7 @@ func visibleTotals(r *meeting.Round) tally.Totals {
 }
 
 // candidateVoteFields returns a form field for the votes of each candidate of
-// r, filled in from old.
+// r, filled in from the previous totals.
 func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []dialog.Field {
 	fields := make([]dialog.Field, len(r.Candidates))
 	for i, cand := range r.Candidates {
@@ -173,11 +173,12 @@ func splitVoteNumbers(s string) []string {
 	return strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(" -/,;", c) })
 }
 
-// parseVotes parses "9", "9 3" or "9 3 1" as the votes for, the votes against
-// and the abstentions among valid votes. Omitted votes against are zero, and
-// omitted abstentions are the remainder. A "*" in place of the votes for or
-// against is an uncounted majority, which is computed from the other numbers
-// and marked as computed.
+// parseVotes parses typed totals such as "9 3 1": the votes for, the votes
+// against and the abstentions. Omitted votes against are zero. Omitted
+// abstentions are the rest of the valid votes.
+//
+// A "*" in place of the votes for or against stands for a majority that was not
+// counted. That number is derived from the others and marked as computed.
 func parseVotes(s string, valid, recused int) (tally.Votes, error) {
 	fields := splitVoteNumbers(s)
 	if len(fields) == 0 || len(fields) > 3 {

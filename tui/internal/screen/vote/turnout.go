@@ -12,10 +12,12 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// DescribeTurnoutChange describes the effect of the latest event b on an absent
-// chair or secretary and on the majorities of open votes, as in "Vụ Hạnh
-// về: cần 3 trên 4". It returns "" if b did not change attendance.
-// alreadyNamed reports whether the user has been told who came or left.
+// DescribeTurnoutChange returns a message about the effects of a change in
+// attendance. It says if the chair or secretary is now absent, and how many
+// votes each open vote now needs. b is the payload of the latest event. The
+// result is "" if b did not change attendance.
+//
+// alreadyNamed says that the user has been told who came or left.
 func DescribeTurnoutChange(f widget.Frame, m *meeting.Meeting, b meeting.Body, alreadyNamed bool) string {
 	switch undone := b.(type) {
 	case meeting.UndoneAlone:
@@ -51,9 +53,9 @@ func DescribeTurnoutChange(f widget.Frame, m *meeting.Meeting, b meeting.Body, a
 	return strings.Join(parts, " · ")
 }
 
-// describeTurnoutInOpenVotes describes the effect of the attendance change
-// marked on each open vote, or returns "" if there are none. Unless
-// alreadyNamed is true, it starts with who came or left.
+// describeTurnoutInOpenVotes describes how a change in attendance affects each
+// open vote. It returns "" if no vote is open. Unless alreadyNamed is true, the
+// text starts with who came or left.
 func describeTurnoutInOpenVotes(
 	f widget.Frame, m *meeting.Meeting, marked meeting.UnitsMarked, alreadyNamed bool,
 ) string {
@@ -126,8 +128,9 @@ func votesNeeded(r *meeting.Round) int {
 // written in messages.
 const latePaperKey = "Ctrl+N"
 
-// LatePaperActions returns the action that hands a ballot paper to the first
-// member who arrived after those of rounds were issued, or nil if nobody did.
+// LatePaperActions returns the action that records giving a ballot paper to a
+// member who arrived after the ballot papers were handed out. It picks the
+// first such member in the given votes, and returns nil if there is none.
 func LatePaperActions(c *ui.Context, rounds ...*meeting.Round) []ui.Action {
 	for _, r := range rounds {
 		if late := c.Meeting.Unserved(r); len(late) > 0 {
@@ -141,8 +144,9 @@ func LatePaperActions(c *ui.Context, rounds ...*meeting.Round) []ui.Action {
 	return nil
 }
 
-// withLatePaperAction inserts [LatePaperActions] into actions. Until counting
-// begins, they go near the front, so that the help line shows them.
+// withLatePaperAction adds the action that gives a ballot paper to a late
+// arrival (see [LatePaperActions]). Until counting begins, it goes near the
+// front of the list, so that the help line shows it.
 func withLatePaperAction(c *ui.Context, r *meeting.Round, actions []ui.Action) []ui.Action {
 	const leadingActions = 3 // these keep their usual positions
 	at := len(actions)
@@ -152,9 +156,10 @@ func withLatePaperAction(c *ui.Context, r *meeting.Round, actions []ui.Action) [
 	return slices.Insert(actions, at, LatePaperActions(c, r)...)
 }
 
-// departedVotersNote returns a note that names the voters who have left, if
-// fewer ballot papers of r were returned than issued, and otherwise "". It is
-// only a hint: the program cannot know whose ballot papers are missing.
+// departedVotersNote returns a note that names the voters who have left the
+// meeting, as a possible reason for missing ballot papers. It returns "" unless
+// fewer ballot papers of r were returned than issued. The program cannot know
+// whose ballot papers are missing.
 func departedVotersNote(c *ui.Context, r *meeting.Round, returned int) string {
 	if r.Issued == nil || returned >= *r.Issued || len(r.Left) == 0 {
 		return ""

@@ -7,9 +7,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// LocalUndoAction returns what Ctrl+Z does on this screen before it undoes an
-// event: leave an earlier ballot paper, clear the marks on the current one, or
-// hide the last winner announced. It reports whether any of these applies.
+// LocalUndoAction returns the action for Ctrl+Z if this screen has something
+// unrecorded to undo, and reports whether it has. The action stops reviewing an
+// earlier ballot paper, clears the marks on the current one, or hides the last
+// winner announced.
 func (v *Screen) LocalUndoAction(c *ui.Context) (ui.Action, bool) {
 	r := v.shownRound(c)
 	switch {
@@ -44,10 +45,11 @@ func RoundOfPaperEvent(c *ui.Context, b meeting.Body) *meeting.Round {
 	return nil
 }
 
-// RequireCountInView returns act, which undoes or redoes step, unless step
-// changed a ballot paper of a count that is not in view. In that case the
-// returned action goes to that count instead. shown reports whether this is the
-// current screen.
+// RequireCountInView prevents the user from undoing or redoing a ballot paper
+// that they cannot see. If the given event changed a ballot paper whose count
+// is not on screen, it returns an action that shows that count. Otherwise it
+// returns the given undo or redo action unchanged. The shown flag says that the
+// voting screen is the current one.
 func (v *Screen) RequireCountInView(c *ui.Context, act ui.Action, step *meeting.Step, shown bool) ui.Action {
 	r := RoundOfPaperEvent(c, step.Body)
 	if r == nil {

@@ -10,8 +10,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// Part is the type of business that an agenda item deals with. The UI uses it
-// to offer the matching screen.
+// Part is the type of business that an agenda item deals with, such as a report
+// or an election. The UI uses it to offer the matching screen.
 type Part string
 
 // The types of agenda item, in the usual order of a year-end conference.
@@ -33,9 +33,9 @@ const (
 	Other      Part = "other"
 )
 
-// partInfo describes a Part, which is a type of agenda item. The chair's script
-// for the part is stored separately, as the phrase whose key is "chair."
-// followed by the Part.
+// partInfo describes a Part, which is a type of agenda item. It does not hold
+// the words with which the chair introduces such an item. Package phrase has
+// those, under the key "chair." followed by the Part.
 type partInfo struct {
 	part     Part
 	name     lang.Text // the label in pickers
@@ -52,12 +52,14 @@ type partInfo struct {
 	relevantTo func(*Meeting) bool
 }
 
-// keywords maps a rank to phrases that identify this type of item by its name.
-// The phrases are in the form that name.Search returns, and a leading "^"
-// anchors one to the start of the name. If the keywords of several types match,
-// the lowest rank wins: "thông qua bảng điểm" (approve the scores) is Scores,
-// and "Giới thiệu Trưởng Cụm" (introduce the head) is Opening whatever else it
-// contains.
+// keywords holds phrases by which a type of agenda item is recognised from an
+// item's name, grouped by rank. The phrases are in the form that name.Search
+// returns, and a leading "^" anchors a phrase to the start of the name.
+//
+// If the keywords of several types match, the lowest rank wins. For example,
+// "thông qua bảng điểm" (approve the scores) has the type Scores, and "Giới
+// thiệu Trưởng Cụm" (introduce the head) has the type Opening, whatever else
+// the name contains.
 type keywords map[int][]string
 
 // partTable describes every Part, in the order in which pickers list them.
@@ -169,18 +171,18 @@ func (p Part) info() partInfo {
 	return findFunc(partTable, func(row partInfo) bool { return row.part == p })
 }
 
-// Name returns the part's label for pickers.
+// Name returns the label of this type of agenda item, for a list of choices.
 func (p Part) Name() lang.Text { return p.info().name }
 
 // Rare reports whether few organisations have agenda items of type p. A rare
 // type is offered only if [Meeting.About] returns true for it.
 func (p Part) Rare() bool { return p.info().relevantTo != nil }
 
-// About reports whether business of type p is relevant to the meeting. Any type
-// may be relevant to a conference of organisations. If the members are
-// individuals, types such as scores, the pledge and rotating heads are relevant
-// only if the agenda or record includes them, so that the user is not prompted
-// for them needlessly.
+// About reports whether agenda items of type p are relevant to the meeting.
+// Every type is relevant if the members are organisations. If the members are
+// individuals, some types, such as scoring the members, are relevant only if
+// the agenda or the meeting record already includes them. This spares the user
+// needless prompts.
 func (m *Meeting) About(p Part) bool {
 	if usual := p.info().relevantTo; usual != nil {
 		return usual(m) || m.hasItemOfType(p)
@@ -204,10 +206,11 @@ func PartOf(item string) Part {
 	return found
 }
 
-// eventKindForItemTypes returns the event type for a payload that contains the
-// given agenda items. An existing event version never accepts new values, so
-// each Part that is newer than the first record format is appended to kind,
-// which forms a new version: "item-inserted/1/lunch".
+// eventKindForItemTypes returns the name under which an event that contains the
+// given agenda items is stored. It extends the basic name with each item type
+// that is newer than the first record format, as in "item-inserted/1/lunch".
+// The longer name acts as a new version of the event, because an existing
+// version must never accept new values.
 func eventKindForItemTypes(kind string, items ...NewItem) string {
 	var added []string
 	for _, it := range items {
@@ -219,9 +222,9 @@ func eventKindForItemTypes(kind string, items ...NewItem) string {
 	return kind + strings.Join(slices.Compact(added), "")
 }
 
-// ListedKind returns the event type kind as [Kinds] lists it. It removes any
-// suffixes that name newer types of agenda item, so "item-inserted/1/lunch"
-// becomes "item-inserted/1".
+// ListedKind returns the name of an event type in the form that [Kinds] lists.
+// It removes any suffixes that name newer types of agenda item, so
+// "item-inserted/1/lunch" becomes "item-inserted/1".
 func ListedKind(kind string) string {
 	if at := strings.LastIndex(kind, "/"); at >= 0 && Part(kind[at+1:]).info().addedLater {
 		return ListedKind(kind[:at])
@@ -229,9 +232,9 @@ func ListedKind(kind string) string {
 	return kind
 }
 
-// currentItemID returns the item under which new events are minuted: the
-// running item or, between items, the one that ran last. It returns "" if no
-// item has begun.
+// currentItemID returns the agenda item under which the minutes report whatever
+// happens now. This is the item in progress or, between items, the item that
+// ran last. It returns "" if no item has begun.
 func (m *Meeting) currentItemID() ID {
 	var last *Item
 	for _, it := range m.Items {
@@ -275,14 +278,14 @@ func (m *Meeting) ItemAbout(p Part) ID {
 	return slices.MinFunc(begun, func(a, b *Item) int { return a.Spans[0].From.Compare(b.Spans[0].From) }).ID
 }
 
-// Belongs returns the agenda item under which the minutes should report a fact.
-// recorded is the item during which the fact was entered, and about lists the
-// types of item that suit the fact, the best first.
+// Belongs returns the agenda item under which the minutes should report a fact,
+// such as a vote. The first argument is the item during which the fact was
+// entered. The others are the types of item that suit the fact, the best first.
 //
-// If recorded has one of those types, Belongs returns it. Otherwise Belongs
-// takes the best type that is on the agenda and returns its item, or recorded
-// if no item of that type has begun. That item may begin later, so the result
-// is computed on demand rather than stored.
+// If the given item has a suitable type, Belongs returns it. Otherwise Belongs
+// takes the best type that is on the agenda, and returns the first item of that
+// type to have begun. If there is none, it returns the given item. A suitable
+// item may begin later, so the result is computed on demand rather than stored.
 func (m *Meeting) Belongs(recorded ID, about ...Part) ID {
 	if it := m.Item(recorded); it != nil && slices.Contains(about, it.Part) {
 		return recorded

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Status is a member's attendance status.
+// Status is a member's attendance status, such as present or absent.
 type Status string
 
 // The attendance statuses.
@@ -85,9 +85,9 @@ func (u *Unit) firstMarkedAt() time.Time {
 	return u.Moves[0].At
 }
 
-// nextActivityAfter returns the first time after the given one at which an item
-// began or ended, a speech began or a vote opened. It returns zero if there is
-// none.
+// nextActivityAfter returns the earliest time, later than the given time, at
+// which an agenda item began or ended, a speech began or a vote opened. It
+// returns zero if there is none.
 func (m *Meeting) nextActivityAfter(after time.Time) time.Time {
 	var times []time.Time
 	for _, it := range m.Items {
@@ -255,9 +255,9 @@ func sameStatusChanges(a, b []Move) bool {
 	return slices.EqualFunc(a, b, func(a, b Move) bool { return a.Status == b.Status && a.At.Equal(b.At) })
 }
 
-// Quorum reports whether enough members are present, with the numbers behind
-// that result. The usual requirement is two thirds (Thông tư 35/2015; Hà Nội's
-// guidance of 2021).
+// Quorum holds the number of members present, the number needed to take
+// decisions, and whether that number is reached. The usual requirement is two
+// thirds of the members (circular Thông tư 35/2015; Hà Nội's guidance of 2021).
 type Quorum struct {
 	Members, Present, Needed int // numbers of members
 	Met                      bool
@@ -266,8 +266,8 @@ type Quorum struct {
 // MetBy reports whether the given number of members would form a quorum.
 func (q Quorum) MetBy(present int) bool { return present >= q.Needed && q.Members > 0 }
 
-// Quorum returns the current quorum. It excludes members who have declared an
-// interest in the current business.
+// Quorum returns the current quorum. It excludes members who have declared a
+// conflict of interest in the business under discussion.
 func (m *Meeting) Quorum() Quorum { return m.quorumWithout(m.Interested()) }
 
 // Voting returns the quorum for a vote that is opened now. It excludes members

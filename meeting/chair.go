@@ -6,9 +6,10 @@ import (
 	"thuky/meeting/name"
 )
 
-// ChairTaken records that another person presides from now on, as a deputy does
-// while the chair stands for election. The officers do not change, and still
-// sign the minutes. To correct an officer's name, use [OfficerChanged].
+// ChairTaken records that another person chairs the meeting from now on, such
+// as a deputy while the chair stands for election. The list of officers does
+// not change, so the original officers still sign the minutes. To correct an
+// officer's name, use [OfficerChanged].
 type ChairTaken struct {
 	Who string `json:"who"`
 }

@@ -8,12 +8,13 @@ import (
 )
 
 // conventions holds the points of procedure that differ between countries and
-// meeting types. It is derived from the stored Locale and Form, and is never
-// stored itself.
+// meeting types, such as whether guests are expected. It is derived from the
+// meeting's Locale and Form, and is never stored itself.
 //
-// Rules read these fields, and never the language or the meeting's terms. Some
-// rules also run during replay, so a change to the derivation of an existing
-// field can make old records unreadable.
+// The rules of this package consult these fields, and never test the language
+// or the meeting type directly. Some rules also run when a saved meeting is
+// loaded, so changing how an existing field is derived can make old meeting
+// records unreadable.
 type conventions struct {
 	// The type of meeting.
 	membersArePersons bool // members are individuals, without representatives
@@ -55,16 +56,18 @@ type conventions struct {
 	winnerNeedsHalf    bool // with namedMajorities, having the most votes is not enough
 }
 
-// These values of Form.Called identify a meeting type. Records store no other
-// indication of it.
+// These values of Form.Called, the word by which a meeting refers to itself,
+// identify a meeting type. A meeting record stores no other indication of its
+// type.
 const (
 	staffMeetingName  = "cuộc họp"          // a routine working meeting
 	congressName      = "đại hội"           // the highest meeting of an association
 	unionCongressName = "đại hội công đoàn" // texts shorten it to congressName
 )
 
-// conventionsOf derives the conventions of a meeting from its language and
-// settings. It is the only place where they determine procedure.
+// conventionsOf returns the points of procedure that follow from a meeting's
+// language and settings. No other function decides procedure from the language
+// or the settings.
 func conventionsOf(language Language, form Form) conventions {
 	vietnamese := language.Lang() == lang.Vietnamese
 	persons := form.Persons
@@ -116,16 +119,19 @@ func conventionsOf(language Language, form Form) conventions {
 	}
 }
 
-// conventions returns the conventions of the meeting that i describes.
+// conventions returns the points of procedure that follow from the meeting's
+// language and settings.
 func (i Info) conventions() conventions { return conventionsOf(i.Locale.Language, i.Form) }
 
-// meetingTypeConventions returns the conventions of a meeting with the settings
-// f. Use it only for the fields that describe the type of meeting, which do not
-// depend on the language.
+// meetingTypeConventions returns the points of procedure for a meeting with the
+// settings f, assuming that it is held in Vietnamese. Read only those fields of
+// the result that describe the type of meeting, because they do not depend on
+// the language.
 func (f Form) meetingTypeConventions() conventions { return conventionsOf(Vietnam, f) }
 
-// languageConventions returns the conventions of a default meeting in l, for
-// callers that know neither its country nor its settings.
+// languageConventions returns the points of procedure for a meeting in the
+// language l with default settings. It is for callers that know neither the
+// meeting's country nor its settings.
 func languageConventions(l lang.Lang) conventions {
 	if l == lang.Vietnamese {
 		return conventionsOf(Vietnam, Form{})

@@ -2,8 +2,8 @@ package meeting
 
 import "thuky/meeting/lang"
 
-// CopyState describes how the copy of a meeting on a USB stick relates to the
-// record on this computer.
+// CopyState describes how the copy of a meeting on a USB stick compares with
+// the meeting record on this computer.
 type CopyState int
 
 // The states of a copy.
@@ -21,8 +21,8 @@ const (
 	CopyApart
 )
 
-// NeedsAnswer reports whether the secretary must decide what to do before
-// anything more is recorded.
+// NeedsAnswer reports whether the secretary must decide what to do about the
+// copy of the meeting on a USB stick before anything more is recorded.
 func (s CopyState) NeedsAnswer() bool { return s >= CopyUnchecked }
 
 // CopyStatus is the result of comparing a meeting record with its copy on a USB stick.
@@ -35,13 +35,14 @@ type CopyStatus struct {
 	There  int      // the number of later events on the stick
 }
 
-// CopyError reports that an event was not recorded, because the state of the
-// copy needs an answer.
+// CopyError reports that an event was not recorded, because the secretary must
+// first decide what to do about the copy of the meeting on a USB stick.
 type CopyError struct{ Status CopyStatus }
 
 func (e *CopyError) Error() string { return e.Sentence()[lang.English] }
 
-// Sentence returns the error as it is shown to an assistant at another device.
+// Sentence returns the message for an assistant of the secretary, whose entry
+// on another device was not recorded.
 func (*CopyError) Sentence() lang.Text {
 	return lang.Text{
 		"Chưa ghi, vì có thể máy khác đã họp tiếp từ USB: nhờ thư ký trả lời câu hỏi trên máy chính, rồi ghi lại.",

@@ -24,8 +24,8 @@ var kindsByDevice = map[string][]string{
 	NotesSeat:    {"speech-noted", "directive-given", "directive-changed"},
 }
 
-// MayEnter returns ErrSeat if the device named by seat may not enter events of
-// b's type.
+// MayEnter returns ErrSeat if a device may not enter events of the same type as
+// b. The seat argument names the device, as in Event.Seat.
 func MayEnter(seat string, b Body) error {
 	seat, _, _ = strings.Cut(seat, "/")
 	kinds, restricted := kindsByDevice[seat]

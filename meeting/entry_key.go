@@ -17,32 +17,40 @@ const (
 	itemPrefix = "item/"
 )
 
-// TextKey returns the key of a typed text. id must be new.
+// TextKey returns the key that identifies a text typed into the minutes. The ID
+// must not have been used before.
 func TextKey(id ID) EntryKey { return EntryKey(textPrefix + id) }
 
-// NoteKey returns the key of the note that [ItemNoted] gave to an item.
+// NoteKey returns the key that identifies an agenda item's note in the minutes.
+// See [ItemNoted].
 func NoteKey(item ID) EntryKey { return EntryKey(notePrefix + item) }
 
-// HeadingKey returns the key of the heading of a section.
+// HeadingKey returns the key that identifies the heading of a section of the
+// minutes.
 func HeadingKey(section SectionID) EntryKey { return EntryKey("heading/" + section) }
 
-// VoteKey returns the key of a vote, which includes the amendments to a motion.
+// VoteKey returns the key that identifies the passage about a vote in the
+// minutes. For a motion, that passage also covers its amendments.
 func VoteKey(round ID) EntryKey { return EntryKey("vote/" + round) }
 
-// SpeechKey returns the key of a speech and its note.
+// SpeechKey returns the key that identifies a speech and its summary in the
+// minutes.
 func SpeechKey(speech ID) EntryKey { return EntryKey("speech/" + speech) }
 
-// DecisionKey returns the key of the entry that reports a decision made without
-// a vote.
+// DecisionKey returns the key that identifies, in the minutes, a decision made
+// without a vote.
 func DecisionKey(decision ID) EntryKey { return EntryKey("decision/" + decision) }
 
-// ActionKey returns the key of an action.
+// ActionKey returns the key that identifies, in the minutes, an action (work
+// assigned to someone).
 func ActionKey(action ID) EntryKey { return EntryKey("action/" + action) }
 
-// IsText reports whether k identifies typed text, which includes an item's note.
+// IsText reports whether k identifies text that the secretary typed, such as an
+// agenda item's note, rather than a generated passage of the minutes.
 func (k EntryKey) IsText() bool { return strings.HasPrefix(string(k), textPrefix) || k.NoteOf() != "" }
 
-// NoteOf returns the item whose note k identifies, or "" for any other key.
+// NoteOf returns the ID of an agenda item if k is the key of that item's note.
+// It returns "" for any other key.
 func (k EntryKey) NoteOf() ID { return idAfterPrefix(string(k), notePrefix) }
 
 func (k EntryKey) check() error {
@@ -64,10 +72,12 @@ const (
 	AnnexSection       SectionID = "annexes"     // each typed text is an annex, whose title is its first line
 )
 
-// ItemSection returns the section of an agenda item.
+// ItemSection returns the ID of the section of the minutes that covers an
+// agenda item.
 func ItemSection(item ID) SectionID { return SectionID(itemPrefix + item) }
 
-// Item returns the agenda item of the section, or "" if it has none.
+// Item returns the ID of the agenda item that this section of the minutes
+// covers, or "" if it covers none.
 func (s SectionID) Item() ID { return idAfterPrefix(string(s), itemPrefix) }
 
 func (s SectionID) check() error {

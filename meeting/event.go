@@ -82,17 +82,18 @@ type Event struct {
 	Hash Hash            // the hash of all other fields
 }
 
-// EnteredBy splits e.Seat into the device and the machine name. The machine
-// name is empty if the record is on a single machine.
+// EnteredBy returns where the event was entered: the role of the device, such
+// as "secretary", and the name of the machine. Both are stored in e.Seat. The
+// name is empty if only one machine uses the meeting record.
 func (e Event) EnteredBy() (seat, machine string) {
 	seat, machine, _ = strings.Cut(e.Seat, "/")
 	return seat, machine
 }
 
-// enteredOnMachine reports whether e was entered on the named machine. An empty
-// name matches every machine except the named devices of assistants. An event
-// without a machine name dates from before the record was shared, and matches
-// every machine.
+// enteredOnMachine reports whether the event was entered on the named machine.
+// An empty name matches every machine except a named device of one of the
+// secretary's assistants. An event without a machine name matches every
+// machine, because it dates from before the meeting record was shared.
 func (e Event) enteredOnMachine(machine string) bool {
 	seat, at := e.EnteredBy()
 	if _, isAssistant := kindsByDevice[seat]; isAssistant && at != "" {
@@ -101,8 +102,9 @@ func (e Event) enteredOnMachine(machine string) bool {
 	return machine == "" || at == "" || at == machine
 }
 
-// Seal returns e with its sequence number, previous hash and own hash set so
-// that it follows prev. Pass the zero Event to seal the first event.
+// Seal returns e with its sequence number, previous hash and own hash set, so
+// that it follows the given event in the hash chain. For the first event of a
+// meeting record, pass the zero Event.
 func (e Event) Seal(prev Event) Event {
 	e.Seq, e.Prev = prev.Seq+1, prev.Hash
 	e.At, e.Occurred = e.At.UTC().Truncate(time.Millisecond), e.Occurred.UTC().Truncate(time.Millisecond)
@@ -183,8 +185,8 @@ func tooLargeError(n int) error {
 }
 
 // DecodeEvent parses one encoded event. It returns an error that wraps
-// ErrEventForm unless encoding the event again yields exactly line. It does not
-// check the hash chain; use [Event.Follows] for that.
+// ErrEventForm unless encoding the event again reproduces the input exactly. It
+// does not check the hash chain; use [Event.Follows] for that.
 func DecodeEvent(line []byte) (Event, error) {
 	if len(line) > MaxEventSize {
 		return Event{}, tooLargeError(len(line))
@@ -260,20 +262,23 @@ type Body interface {
 	apply(m *Meeting, e Event)
 }
 
-// replayChecker is a Body whose event stores the outcome of a decision. Its
-// rules are checked once, by Decide. Replay calls only checkReplay and then
-// copies the outcome, so the rules can change without a new event version.
+// replayChecker is an event payload that stores its own outcome, such as the
+// result of a vote. The full rules are checked only once, when the event is
+// created. When a saved meeting is loaded, only checkReplay is called and the
+// stored outcome is used. The rules can therefore change without a new version
+// of the event.
 //
-// Any other Body must pass check on every replay, so making its check stricter
-// requires a new version.
+// Any other payload must pass its check method on every load, so making that
+// method stricter requires a new version of the event.
 type replayChecker interface {
 	// checkReplay returns an error if apply could not succeed, because the
 	// payload refers to a missing entity or has a number out of range.
 	checkReplay(m *Meeting) error
 }
 
-// fieldDeriver is a Body with stored fields that callers leave empty, because
-// the rules derive them from the meeting.
+// fieldDeriver is an event payload with fields that callers leave empty. This
+// package computes them from the state of the meeting before the event is
+// stored.
 type fieldDeriver interface {
 	// withDerivedFields returns the payload with those fields filled in. If
 	// they cannot be derived it returns the payload unchanged, and check
@@ -281,8 +286,8 @@ type fieldDeriver interface {
 	withDerivedFields(m *Meeting) Body
 }
 
-// withDerivedFields returns b as it will be stored, with any fields that the
-// rules derive filled in.
+// withDerivedFields returns the event payload b as it will be stored. It fills
+// in any fields that are computed from the state of the meeting.
 func (m *Meeting) withDerivedFields(b Body) Body {
 	if c, ok := b.(fieldDeriver); ok {
 		return c.withDerivedFields(m)
@@ -294,9 +299,10 @@ func (m *Meeting) withDerivedFields(b Body) Body {
 // payload.
 var decoders = map[string]func([]byte) (Body, error){}
 
-// registerEvent registers a decoder for B under the Kind of its zero value and
-// under each of laterKinds. It returns a value only so that it can be called in
-// a variable declaration.
+// registerEvent registers a decoder for the payload type B. It uses the name
+// that Kind returns for the zero value of B, and also the given names of later
+// versions. It returns a value only so that it can be called in a variable
+// declaration.
 func registerEvent[B Body](laterKinds ...string) struct{} {
 	var zero B
 	decode := func(raw []byte) (Body, error) {
@@ -317,8 +323,8 @@ func registerEvent[B Body](laterKinds ...string) struct{} {
 	return struct{}{}
 }
 
-// versionedKind returns kind with the suffix "/2" if second is true, and "/1"
-// otherwise.
+// versionedKind appends a version to the name of an event type: "/2" if the
+// flag is true, and "/1" otherwise.
 func versionedKind(kind string, second bool) string {
 	if second {
 		return kind + "/2"
@@ -375,8 +381,8 @@ func DecodeBody(e Event) (Body, error) {
 	return b, nil
 }
 
-// checkText returns an error if a string in raw is not normalised or is too
-// long. raw must be the output of encoding/json.
+// checkText returns an error if a string in the JSON data is not normalised or
+// is too long. The data must be the output of encoding/json.
 func checkText(raw []byte) error {
 	for i := 0; i < len(raw); i++ {
 		if raw[i] != '"' {
@@ -439,8 +445,9 @@ func idInField(b Body, field string) ID {
 	return ID(reflect.ValueOf(b).FieldByIndex(at).String())
 }
 
-// referToSameEntities reports whether a and b have the same type and refer to the same
-// entities. It returns false if they refer to none.
+// referToSameEntities reports whether two event payloads have the same type and
+// the same values in their ID fields, such as two changes to one member. It
+// returns false if they contain no IDs.
 func referToSameEntities(a, b Body) bool {
 	if reflect.TypeOf(a) != reflect.TypeOf(b) {
 		return false
@@ -456,10 +463,10 @@ func referToSameEntities(a, b Body) bool {
 	return hasID
 }
 
-// SetsAnew reports whether the payload b overwrites a value that the earlier
-// payload set wrote. If so, the user who entered b should have seen that value
-// first. Events that only append, such as a ballot paper added to a count,
-// overwrite nothing.
+// SetsAnew reports whether the first event payload overwrites a value that the
+// second, earlier payload wrote. If so, the user should have seen that value
+// before overwriting it. An event that only appends, such as a ballot paper
+// added to a count, overwrites nothing.
 func SetsAnew(b, set Body) bool {
 	switch b := b.(type) {
 	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed, OutlineSet: // these have no ID
@@ -476,7 +483,8 @@ func SetsAnew(b, set Body) bool {
 	return referToSameEntities(b, set)
 }
 
-// RoundOf returns the vote that b opens or changes, or nil if there is none.
+// RoundOf returns the vote that the event b opens or changes, or nil if there
+// is none.
 func (m *Meeting) RoundOf(b Body) *Round {
 	if r := m.Round(idInField(b, "Round")); r != nil {
 		return r
@@ -484,9 +492,10 @@ func (m *Meeting) RoundOf(b Body) *Round {
 	return m.Round(idInField(b, "ID"))
 }
 
-// DecisionOf returns the decision that b created, or nil if there is none.
+// DecisionOf returns the decision that the event b created, or nil if there is
+// none.
 func (m *Meeting) DecisionOf(b Body) *Decision { return m.Decision(idInField(b, "ID")) }
 
-// TitleOf returns the election or award that b refers to, such as by changing
-// its candidates, or nil if there is none.
+// TitleOf returns the election or award that the event b refers to, or nil if
+// there is none.
 func (m *Meeting) TitleOf(b Body) *Title { return m.Title(idInField(b, "Title")) }

@@ -8,10 +8,11 @@ import (
 	"thuky/meeting/tally"
 )
 
-// RoundOpenedFirst is version 1 of [RoundOpened], kept so that old results
-// remain as declared. It stores no reason for a further round. If members may
-// not vote on themselves, it still counts an absent nominee in the total from
-// which their own majority is calculated.
+// RoundOpenedFirst is version 1 of [RoundOpened], the event that opens a vote.
+// It is kept so that old results remain as declared, and differs in two ways.
+// It stores no reason for holding a further round. Also, under a rule that bars
+// members from voting on themselves, an absent nominee still counts in the
+// total from which their own majority is calculated.
 type RoundOpenedFirst struct {
 	ID       ID     `json:"id"`
 	Title    ID     `json:"title,omitempty"`
@@ -65,10 +66,10 @@ func (b RoundOpenedSecond) apply(m *Meeting, e Event) {
 	m.Round(b.ID).Follows = false
 }
 
-// legacyRuleAndCandidates returns the rule and candidates for a RoundOpened
-// that names only its election, as all did before version 5. It reproduces the
-// logic of that time and must never change. New votes use NextRound and
-// ruleForSeats.
+// legacyRuleAndCandidates returns the voting rule and candidates for an old
+// RoundOpened event. Before version 5, that event stored only the election's
+// ID. The function reproduces the logic of those versions and must never
+// change. New votes use NextRound and ruleForSeats.
 func (m *Meeting) legacyRuleAndCandidates(t *Title) (*Rule, []Candidate) {
 	rule, candidates := t.Rule, m.Candidates(t)
 	if last := m.LastRound(t); last != nil {
@@ -87,8 +88,10 @@ func (m *Meeting) legacyRuleAndCandidates(t *Title) (*Rule, []Candidate) {
 	return &rule, candidates
 }
 
-// HeadsAnnouncedFirst is version 1 of [HeadsAnnounced]. It numbers the
-// announcement among the meeting's decisions, as documents of that time did.
+// HeadsAnnouncedFirst is version 1 of [HeadsAnnounced], the event that
+// announces next year's leaders. Unlike version 2, it numbers the announcement
+// as one of the meeting's decisions, to match the documents that were printed
+// then.
 type HeadsAnnouncedFirst struct {
 	Heads
 }

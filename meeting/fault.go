@@ -292,7 +292,8 @@ func (r *Refusal) Error() string {
 // Unwrap returns r.Why.
 func (r *Refusal) Unwrap() error { return r.Why }
 
-// refuse returns a Refusal with the given reason and details.
+// refuse returns the error for an event that the rules reject, as a *Refusal
+// with the given reason and details.
 func refuse(reason error, details ...any) error { return &Refusal{Why: reason, Details: details} }
 
 // errUnsupported wraps ErrUnknown for a value that only a newer version of the
@@ -304,9 +305,10 @@ func checkOneOf[Word ~string](w Word, known ...Word) error {
 	return refuseIf(!slices.Contains(known, w), errUnsupported, w)
 }
 
-// asVersionError returns ErrUnknownKind if err means that e has an unknown
-// field, value or voting rule, and err otherwise. The hash of e is valid, so
-// the event was written by a newer version rather than altered.
+// asVersionError converts an error about an unknown field, value or voting rule
+// in the event e to ErrUnknownKind. It returns other errors unchanged. The
+// event's hash is valid, so such an event was not altered: a newer version of
+// the program wrote it.
 func asVersionError(e Event, err error) error {
 	if errors.Is(err, ErrBody) || errors.Is(err, errUnsupported) || errors.Is(err, tally.ErrRule) {
 		return refuse(ErrUnknownKind, e.Kind)
@@ -323,8 +325,8 @@ func asRefusal(err error) error {
 	return &Refusal{Why: err}
 }
 
-// firstError returns the first non-nil error, or nil. Checks list their
-// conditions in the order in which the user should hear of them.
+// firstError returns the first non-nil error, or nil. Callers should pass first
+// the error that the user most needs to see.
 func firstError(errs ...error) error {
 	for _, err := range errs {
 		if err != nil {

@@ -12,9 +12,10 @@ type NewDirective struct {
 	Due   string `json:"due"`   // a YYYY-MM-DD date, free text ("Quý I năm 2021"), or empty
 }
 
-// Directive is an action and its status. It may be an instruction given at the
-// meeting, a commitment in the pledge, the work that carries out a decision, or
-// any of these carried over from an earlier meeting.
+// Directive is an action (work assigned to someone) and its status. It may be
+// an instruction given at the meeting, a commitment in the members' joint
+// pledge, or the work that carries out a decision. Any of these may have been
+// carried over from an earlier meeting.
 type Directive struct {
 	NewDirective
 	Item   ID // the agenda item during which it was assigned; see Own
@@ -27,14 +28,15 @@ type Directive struct {
 	With     string // the owner's assistant
 }
 
-// DirectiveGiven records a new action. Version 1 of the event has no With.
+// DirectiveGiven records a new action: work that is assigned to someone.
+// Version 1 of the event lacks the With field.
 type DirectiveGiven struct {
 	NewDirective
 	With string `json:"with,omitempty"`
 }
 
-// DirectiveChanged changes an action's text, owner, assistant or due date.
-// Version 1 of the event has no With.
+// DirectiveChanged changes the text, owner, assistant or due date of an action
+// (assigned work). Version 1 of the event lacks the With field.
 type DirectiveChanged struct {
 	NewDirective
 	With string `json:"with,omitempty"`
@@ -195,7 +197,7 @@ func (m *Meeting) updateActionForDecision(d *Decision) {
 	}
 }
 
-// CarriedFollowUp is an action or pledge commitment from an earlier meeting,
+// CarriedFollowUp is work that was assigned or pledged at an earlier meeting,
 // with its status.
 type CarriedFollowUp struct {
 	NewDirective
@@ -204,14 +206,14 @@ type CarriedFollowUp struct {
 	Pledge bool   `json:"pledge,omitempty"` // it is a commitment in the pledge
 }
 
-// FollowUpsCarried carries actions over from earlier meetings. They are undone
-// together.
+// FollowUpsCarried copies actions (assigned work) from earlier meetings to this
+// meeting. It is one event, so one undo removes them all.
 type FollowUpsCarried struct {
 	FollowUps []CarriedFollowUp `json:"follow_ups"`
 }
 
-// PledgeGiven records a commitment in the pledge as an action with an owner and
-// a due date.
+// PledgeGiven records one commitment from the members' joint pledge, so that it
+// is tracked like other assigned work, with an owner and a due date.
 type PledgeGiven struct {
 	NewDirective
 }
@@ -260,8 +262,8 @@ func (b FollowUpsCarried) check(m *Meeting, _ time.Time) error {
 	return m.checkNewIDs(added)
 }
 
-// apply leaves Item empty, because the actions were not assigned during this
-// meeting.
+// apply adds the actions to the meeting. It links them to no agenda item,
+// because they were assigned at earlier meetings.
 func (b FollowUpsCarried) apply(m *Meeting, _ Event) {
 	for _, f := range b.FollowUps {
 		m.Directives = append(m.Directives,
@@ -280,13 +282,15 @@ func (b PledgeGiven) apply(m *Meeting, _ Event) {
 	m.Directives = append(m.Directives, &Directive{NewDirective: b.NewDirective, Pledge: true})
 }
 
-// PledgeSigned records that members signed the pledge (giao ước thi đua).
+// PledgeSigned records that members signed the pledge (giao ước thi đua), the
+// document in which they make their joint commitments.
 type PledgeSigned struct {
 	Units []ID   `json:"units"`
 	By    string `json:"by"` // who signed; empty means each member's attendee
 }
 
-// PledgeStruck removes a signature that was recorded by mistake.
+// PledgeStruck removes a member's signature from the members' joint pledge,
+// because it was recorded by mistake.
 type PledgeStruck struct {
 	Unit   ID     `json:"unit"`
 	Reason string `json:"reason"`

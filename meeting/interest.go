@@ -3,10 +3,12 @@ package meeting
 import "time"
 
 // InterestDeclared records that a member has a conflict of interest in an
-// agenda item and takes no part in it. For that item they count neither as a
-// member nor as present. A second event for the same member and item corrects
-// the declaration or, if Over is true, ends it because the item has moved on to
-// other business.
+// agenda item and takes no part in it. During that item they are left out of
+// both the number of members and the number present.
+//
+// A second event for the same member and item corrects the declaration. If its
+// Over field is true, it ends the declaration instead, because the item has
+// moved on to other business.
 type InterestDeclared struct {
 	Unit   ID     `json:"unit"`
 	Item   ID     `json:"item"`
@@ -49,8 +51,10 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 	return firstError(refuseIf(u.Status != Present, ErrUnitAway, u.Name), refuseIf(!m.Ahead(it), ErrItemDone))
 }
 
-// checkReplay also rejects a declaration before the meeting begins, because its
-// member or item could still be removed then.
+// checkReplay returns an error if a stored declaration of a conflict of
+// interest cannot be applied. That includes a declaration made before the
+// meeting begins, because its member or agenda item could still be removed
+// then.
 func (b InterestDeclared) checkReplay(m *Meeting) error {
 	return firstError(
 		refuseIf(m.Phase() == Planned, ErrNotHeld),
@@ -93,22 +97,22 @@ func (r *Round) withdrawBallotPaper(m *Meeting, unit ID) {
 	}
 }
 
-// Ahead reports whether a vote can still be held under the item, because it is
-// the current item or has not begun.
+// Ahead reports whether a vote can still be held under the agenda item. That is
+// so if it is the current item or has not begun.
 func (m *Meeting) Ahead(it *Item) bool {
 	return it.ID == m.currentItemID() || it.State() == ItemPending
 }
 
-// Interest returns the interest that a member has declared in an item, or nil
-// if there is none or it has ended.
+// Interest returns the conflict of interest that a member has declared in an
+// agenda item, or nil if there is none or it has ended.
 func (m *Meeting) Interest(item, unit ID) *Interest {
 	return findFunc(m.Interests, func(i *Interest) bool { return i.Item == item && i.Unit == unit && i.Until.IsZero() })
 }
 
-// Interested returns the members who are excluded from the current business by
-// a declared interest. An interest ends with its item. However, a vote that
-// opens before the next item is minuted under the same item, so it still
-// excludes them.
+// Interested returns the members who are excluded from the current business
+// because they declared a conflict of interest. The exclusion ends with the
+// agenda item, with one exception. A vote that opens before the next item
+// begins still belongs to the finished item, and so still excludes them.
 func (m *Meeting) Interested() []ID {
 	idle := func() bool { return m.RunningItem() == nil && len(m.OpenRounds()) == 0 }
 	if len(m.Interests) == 0 || idle() {

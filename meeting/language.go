@@ -11,17 +11,19 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Say formats t in language l, using the meeting's own terms. The program's
-// texts refer to a conference (Hội nghị) of units in Vietnamese, and to a
-// meeting of members in English; Say replaces these words in t and in any
-// lang.Text arguments. It never changes user input, which is passed as a string
-// or as a text that is the same in every language.
+// Say formats a message in the language l, using the meeting's own terms. The
+// program's messages are written with default terms: "meeting" and "member" in
+// English, "Hội nghị" (conference) and "đơn vị" (unit) in Vietnamese. Say
+// replaces these words in the message and in any lang.Text arguments. It never
+// changes user input, which is passed as a string or as a text that is the same
+// in every language.
 func (f Form) Say(l lang.Lang, t lang.Text, args ...any) string {
 	return f.replaceTerms(l, t).In(l, f.Worded(l, args)...)
 }
 
-// Worded returns values with the meeting's own terms substituted in each
-// lang.Text, as [Form.Say] does. It does not modify values.
+// Worded returns a list of formatting arguments in which each lang.Text uses
+// the meeting's own terms for words such as "member", as in [Form.Say]. It does
+// not modify the given slice.
 func (f Form) Worded(l lang.Lang, values []any) []any {
 	if f.meetingTypeConventions().defaultTerms {
 		return values
@@ -35,8 +37,9 @@ func (f Form) Worded(l lang.Lang, values []any) []any {
 	return values
 }
 
-// replaceTerms returns t with the meeting's own terms substituted in its text
-// for language l. It preserves an initial capital.
+// replaceTerms returns t with default words such as "member" replaced by the
+// meeting's own terms. It changes only the translation for the language l, and
+// preserves an initial capital.
 func (f Form) replaceTerms(l lang.Lang, t lang.Text) lang.Text {
 	if f.meetingTypeConventions().defaultTerms || t == lang.Same(t[l]) {
 		return t
@@ -49,8 +52,9 @@ func (f Form) replaceTerms(l lang.Lang, t lang.Text) lang.Text {
 	return t
 }
 
-// mapUnquoted applies change to the parts of text outside curly quotes. Quoted
-// parts are user input, or something that the user must type.
+// mapUnquoted applies a function to the parts of a text that are outside curly
+// quotes. Quoted parts stay unchanged, because they are user input or something
+// that the user must type.
 func mapUnquoted(text string, change func(string) string) string {
 	before, rest, opened := strings.Cut(text, "“")
 	quoted, after, closed := strings.Cut(rest, "”")
@@ -64,7 +68,8 @@ func mapUnquoted(text string, change func(string) string) string {
 // a screen formats hundreds of texts.
 var termReplacers sync.Map
 
-// termReplacer returns the cached replacer of the form's terms in language l.
+// termReplacer returns a cached replacer that turns default words such as
+// "member" into the meeting's own terms in the language l.
 func (f Form) termReplacer(l lang.Lang) *strings.Replacer {
 	key := struct {
 		Form
@@ -121,8 +126,9 @@ func (f Form) termReplacementPairs(l lang.Lang) []string {
 // motions to the vote.
 func (f Form) Concludes() bool { return f.meetingTypeConventions().staffMeeting }
 
-// staffMeetingTerms holds the Vietnamese replacement pairs for a staff meeting,
-// which "begins" and "ends" whereas others are formally opened and closed.
+// staffMeetingTerms holds pairs of a default Vietnamese term and its
+// replacement for a staff meeting. Such a meeting "begins" and "ends", whereas
+// others are formally opened and closed.
 var staffMeetingTerms = []string{
 	"khai mạc, bắt đầu", "bắt đầu cuộc họp,",
 	"khai mạc", "bắt đầu", "Khai mạc", "Bắt đầu",
@@ -134,7 +140,8 @@ var staffMeetingTerms = []string{
 // trade union.
 func (f Form) Congress() bool { return f.meetingTypeConventions().congress }
 
-// congressTerms holds the Vietnamese replacement pairs for a congress.
+// congressTerms holds pairs of a default Vietnamese term and its replacement
+// for the congress of an association or a trade union.
 var congressTerms = []string{
 	"Tổ trưởng kiểm phiếu", "Trưởng Ban kiểm phiếu",
 	"Tổ kiểm phiếu", "Ban kiểm phiếu",
@@ -158,16 +165,17 @@ var congressTerms = []string{
 	"Hội nghị", "Đại hội",
 }
 
-// protectedPlaceholders maps placeholders in document sentences to themselves,
-// so that the terms inside their names are not replaced.
+// protectedPlaceholders holds replacement pairs that map placeholders such as
+// "{meeting}" to themselves. This keeps a placeholder intact when a word such
+// as "meeting" is replaced by the organisation's own term.
 var protectedPlaceholders = [...][]string{
 	lang.Vietnamese: {"{đơn vị}", "{đơn vị}", "{hội nghị}", "{hội nghị}", "{danh hiệu}", "{danh hiệu}", "{số danh hiệu}", "{số danh hiệu}"},
 	lang.English:    {"{members}", "{members}", "{membership}", "{membership}", "{meeting}", "{meeting}"},
 }
 
-// personTerms holds the replacement pairs, by language, for a meeting whose
-// members are persons. Such members have no representatives, and candidates are
-// people rather than organisations.
+// personTerms holds, for each language, pairs of a default term and its
+// replacement for a meeting whose members are individuals. Such members have no
+// representatives, and candidates are people rather than organisations.
 var personTerms = [...][]string{
 	lang.Vietnamese: {
 		"chính đơn vị mình", "chính mình",

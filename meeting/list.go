@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// identified is an entity of the meeting that has an ID.
+// identified is anything in a meeting that has an ID, such as a member or a
+// vote.
 type identified interface{ id() ID }
 
 func (u *Unit) id() ID         { return u.ID }
@@ -53,8 +54,9 @@ func requireByID[T identified](list []T, id ID) (found T, err error) {
 	return found, refuse(ErrUnknown, id)
 }
 
-// insertionIndex returns the index of the element with ID before, or len(list)
-// if before is empty. It returns ErrUnknown if there is no such element.
+// insertionIndex returns the index at which to insert an element in front of
+// the element with the given ID. For an empty ID it returns len(list). It
+// returns ErrUnknown if no element has the ID.
 func insertionIndex[T identified](list []T, before ID) (int, error) {
 	if before == "" {
 		return len(list), nil
@@ -63,15 +65,16 @@ func insertionIndex[T identified](list []T, before ID) (int, error) {
 	return i, refuseIf(i < 0, ErrUnknown, before)
 }
 
-// insertBefore inserts x in front of the element with ID before, or at the end
-// if before is empty.
+// insertBefore inserts x in front of the element with the given ID, or at the
+// end if the ID is empty.
 func insertBefore[T identified](list []T, x T, before ID) []T {
 	i, _ := insertionIndex(list, before) // the event's check has validated before
 	return slices.Insert(list, i, x)
 }
 
-// checkMove returns an error if id or before is not in the list, or if moving
-// id in front of before would change nothing.
+// checkMove checks that the element with the first ID can be moved in front of
+// the element with the second ID. It returns an error if either is not in the
+// list, or if the move would change nothing.
 func checkMove[T identified](list []T, id, before ID) error {
 	from, fromErr := insertionIndex(list, id)
 	to, toErr := insertionIndex(list, before)
@@ -79,8 +82,8 @@ func checkMove[T identified](list []T, id, before ID) error {
 	return firstError(refuseIf(id == "", ErrUnknown, id), fromErr, toErr, refuseIf(unmoved, ErrNoChange))
 }
 
-// moveBefore moves the element with the given ID in front of the element with
-// ID before, or to the end if before is empty.
+// moveBefore moves the element with the first ID in front of the element with
+// the second ID. If the second ID is empty, the element moves to the end.
 func moveBefore[T identified](list []T, id, before ID) []T {
 	x := findByID(list, id)
 	return insertBefore(removeByID(list, id), x, before)
@@ -168,7 +171,8 @@ func (m *Meeting) checkNewIDs(ids []ID) error {
 	return nil
 }
 
-// nonMemberIDs returns the IDs of all entities in the meeting except members.
+// nonMemberIDs returns the IDs of everything in the meeting except members,
+// such as its agenda items and votes.
 func (m *Meeting) nonMemberIDs() iter.Seq[ID] {
 	return func(yield func(ID) bool) {
 		more := yieldIDs(yield, m.Guests)

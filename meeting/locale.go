@@ -10,8 +10,8 @@ import (
 )
 
 // Locale is the language and UTC offset that a meeting uses in its documents
-// and room view. The zero Locale, found in records that store none, means
-// Vietnamese in Vietnam's time zone.
+// and on the display for the audience. The zero Locale means Vietnamese in
+// Vietnam's time zone. A meeting record that stores no locale has this value.
 type Locale struct {
 	Language Language `json:"language"` // one of Languages
 	Offset   int      `json:"offset"`   // in minutes east of UTC
@@ -51,9 +51,10 @@ func LocaleAt(language Language, t time.Time) Locale {
 	return l
 }
 
-// LocaleOn returns the locale that the meeting should have if it is moved to t.
-// If the planned start has the offset of t's time zone, the result follows any
-// change to or from summer time in between. Otherwise the locale is unchanged.
+// LocaleOn returns the locale that the meeting should have if it is rescheduled
+// to the time t. If the meeting was planned in the time zone of t, the result
+// has the UTC offset of t, which may differ because of summer time. Otherwise
+// the locale is unchanged.
 func (i Info) LocaleOn(t time.Time) Locale {
 	language := cmp.Or(i.Locale.Language, Vietnam)
 	if i.Locale != LocaleAt(language, i.Start.In(t.Location())) {
@@ -62,9 +63,10 @@ func (i Info) LocaleOn(t time.Time) Locale {
 	return LocaleAt(language, t)
 }
 
-// InferZone returns the time zone that t was probably meant in. A record stores
-// only a UTC offset. If local has the same offset at t, the result is local,
-// which also knows about summer time. Otherwise it is the location of t.
+// InferZone guesses the time zone of t, for which a meeting record stores only
+// a UTC offset. It returns the given local zone if that has the same offset at
+// t, because a full zone also knows about summer time. Otherwise it returns
+// t.Location().
 func InferZone(t time.Time, local *time.Location) *time.Location {
 	_, offset := t.Zone()
 	if _, localOffset := t.In(local).Zone(); localOffset == offset {
@@ -73,8 +75,9 @@ func InferZone(t time.Time, local *time.Location) *time.Location {
 	return t.Location()
 }
 
-// StartIn returns the start, in UTC, and the locale of a meeting that begins in
-// zone at the date, hour and minute that wall shows.
+// StartIn returns the start time, in UTC, and the locale of a meeting in the
+// given time zone. It reads the date, hour and minute of the first argument as
+// a wall-clock time in that zone.
 func StartIn(wall time.Time, language Language, zone *time.Location) (time.Time, Locale) {
 	t := time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), 0, 0, zone)
 	return t.UTC(), LocaleAt(cmp.Or(language, Vietnam), t)

@@ -8,9 +8,9 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// Matter classifies a motion as substantive business or as one of several
-// procedural matters. Only business counts as a resolution that is reported to
-// others.
+// Matter is the category of a motion: either substantive business or a point of
+// procedure, such as approving the minutes. Only substantive business counts as
+// a resolution that is reported to others.
 type Matter string
 
 // The matters that a motion can concern.
@@ -33,10 +33,10 @@ var partsByMatter = map[Matter][]Part{
 	ChoosingTellers: {Tellers}, LastMinutes: {LastTime, Closing}, OwnMinutes: {Closing, LastTime},
 }
 
-// MatterOf guesses the Matter of a motion or decision from its text. The guess
-// is the default in forms, and applies to votes recorded without a Matter. A
-// text that merely mentions tellers, or the minutes of a committee, is
-// Business.
+// MatterOf guesses the category of a motion or decision from its text. The
+// guess is the default in dialogs, and is used for votes that were recorded
+// without a category. A text that merely mentions tellers, or the minutes of a
+// committee, gets the category Business.
 func MatterOf(text string) Matter {
 	mentions := func(word string) bool { return strings.Contains(text, word) }
 	switch {
@@ -55,8 +55,8 @@ func MatterOf(text string) Matter {
 	return OwnMinutes
 }
 
-// procedureWords lists words of which every motion about tellers or minutes
-// contains at least one.
+// procedureWords lists keywords for motions that appoint tellers or approve
+// minutes. Every such motion contains at least one of them.
 var procedureWords = []string{"kiểm phiếu", "bầu cử", "biên bản", "teller", "scrutineer", "minutes"}
 
 // These patterns match procedural motions in Vietnamese and English.
@@ -75,8 +75,9 @@ var (
 		`(?:that )?the (?:agenda|scores) be\b)`)
 )
 
-// motionCategory returns the recorded Matter of the vote, or a guess from its
-// text if none was recorded. An election or award is always Business.
+// motionCategory returns the category of the motion, such as approval of the
+// minutes. If none was recorded, it guesses from the motion's text. An election
+// or award always has the category Business.
 func (r *Round) motionCategory() Matter {
 	switch {
 	case r.Title != "":
@@ -87,9 +88,9 @@ func (r *Round) motionCategory() Matter {
 	return r.About
 }
 
-// decisionCategory returns the Matter of the vote that made the decision d. A
-// decision without a vote can be reworded, so its Matter is guessed from its
-// current text.
+// decisionCategory returns the category of the vote that made the decision d,
+// such as approval of the minutes. A decision without a vote can be reworded,
+// so its category is guessed from its current text.
 func (m *Meeting) decisionCategory(d *Decision) Matter {
 	if r := m.Round(d.Round); r != nil {
 		return r.motionCategory()
@@ -97,14 +98,15 @@ func (m *Meeting) decisionCategory(d *Decision) Matter {
 	return MatterOf(d.Text)
 }
 
-// VotedUnder returns the item under which r is minuted. For a procedural motion
-// this may differ from the item during which it was put.
+// VotedUnder returns the agenda item under which the minutes report the vote r.
+// For a procedural motion, this may not be the item during which the vote was
+// held.
 func (m *Meeting) VotedUnder(r *Round) ID {
 	return m.Belongs(r.Item, partsByMatter[r.motionCategory()]...)
 }
 
-// DecidedUnder returns the item under which a decision, or the announcement of
-// next year's heads, is minuted.
+// DecidedUnder returns the agenda item under which the minutes report d, which
+// is a decision or the announcement of next year's leaders.
 func (m *Meeting) DecidedUnder(d *Decision) ID {
 	if r := m.Round(d.Round); r != nil {
 		return m.VotedUnder(r)
@@ -115,8 +117,9 @@ func (m *Meeting) DecidedUnder(d *Decision) ID {
 	return m.Belongs(d.Item, partsByMatter[m.decisionCategory(d)]...)
 }
 
-// Procedure returns the type of agenda item that d belongs to if it appoints
-// tellers or approves minutes, and "" otherwise.
+// Procedure returns the type of agenda item under which the minutes report a
+// decision that appoints tellers or approves minutes. It returns "" for any
+// other decision.
 func (m *Meeting) Procedure(d *Decision) Part { return cmp.Or(partsByMatter[m.decisionCategory(d)]...) }
 
 // Procedural reports whether d only concerns the running of the meeting: its

@@ -114,8 +114,8 @@ func (u *Unit) wasMemberAt(at time.Time) bool {
 	return (u.Joined == nil || !u.Joined.At.After(at)) && (u.Resigned == nil || u.Resigned.At.After(at))
 }
 
-// LeavingOut returns a shallow copy of m whose Units omits the members for
-// which omit returns true. The copy must not be modified.
+// LeavingOut returns a shallow copy of the meeting without the members for
+// which the given function returns true. The copy must not be modified.
 func (m *Meeting) LeavingOut(omit func(*Unit) bool) *Meeting {
 	reduced := *m
 	reduced.Units = slices.DeleteFunc(slices.Clone(m.Units), omit)

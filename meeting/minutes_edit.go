@@ -7,8 +7,10 @@ import (
 	"time"
 )
 
-// EntryWording is what the secretary wrote for one entry of the minutes. The zero
-// EntryWording deletes a text, and restores a generated entry or an item's note.
+// EntryWording is the text that the secretary wrote for one entry of the
+// minutes. Setting the zero EntryWording deletes an entry that the secretary
+// typed. For a generated entry or an agenda item's note, it restores the
+// original text.
 type EntryWording struct {
 	Lines []string `json:"lines,omitempty"` // in the grammar of package markup
 	Omit  bool     `json:"omit,omitempty"`  // the entry is not printed
@@ -24,21 +26,21 @@ func (w EntryWording) Equal(other EntryWording) bool {
 	return sameFlags && slices.Equal(w.Lines, other.Lines) && slices.Equal(w.Was, other.Was)
 }
 
-// An EntryEdit replaces the wording of one entry.
+// An EntryEdit replaces the wording of one entry of the minutes.
 type EntryEdit struct {
 	Key EntryKey `json:"key"`
 	EntryWording
 }
 
-// A SectionOrder puts entries into a section, in the given order.
+// A SectionOrder lists the entries of one section of the minutes, in order.
 type SectionOrder struct {
 	Section SectionID  `json:"section"`
 	Keys    []EntryKey `json:"keys"`
 }
 
-// Keeping returns o with the keys of earlier that o lacks added to it. Each
-// added key follows the key that preceded it in earlier, or comes first if none
-// did.
+// Keeping returns o with any missing entries added from an earlier order of the
+// same section of the minutes. Each added entry follows the entry that preceded
+// it in the earlier order, or comes first if none did.
 func (o SectionOrder) Keeping(earlier []EntryKey) SectionOrder {
 	named := make(map[EntryKey]bool, len(o.Keys))
 	for _, key := range o.Keys {
@@ -60,16 +62,16 @@ func (o SectionOrder) Keeping(earlier []EntryKey) SectionOrder {
 }
 
 // MinutesEdited changes the wording and order of the minutes, but none of their
-// facts. Package paper builds it from what the secretary sees.
+// facts. Package paper builds it from the minutes as the secretary sees them.
 //
-// An entry belongs to the section whose order named it last. An entry that a new
-// order leaves out keeps its place, so that a vote returns there if it is undone
-// and redone. A text must be named by an order when it is first written.
+// An entry belongs to the section whose [SectionOrder] listed it most recently.
+// If a new SectionOrder leaves an entry out, the entry keeps its position, so
+// that a vote returns there if it is undone and redone. A newly typed text must
+// be listed in a SectionOrder.
 //
 // The event is outside the undo stack, because it is recorded automatically as
-// she types. It is not a user action: [Undone] passes over it, and it neither
-// prevents a redo nor is lost by one. [Meeting.Versions] leads back to earlier
-// wording.
+// the secretary types. An undo passes over it, and it neither prevents a redo
+// nor is lost by one. To return to earlier wording, use [Meeting.Versions].
 type MinutesEdited struct {
 	Entries []EntryEdit    `json:"entries,omitempty"`
 	Orders  []SectionOrder `json:"orders,omitempty"`
@@ -88,9 +90,9 @@ type minutesEdits struct {
 // Kind returns the name and version of the event in the record.
 func (MinutesEdited) Kind() string { return "minutes-edited/1" }
 
-// check validates b, but does not require its entries and agenda items to
-// exist. They may have been undone while the secretary typed, and her text must
-// not be refused for that.
+// check validates an edit of the minutes, but does not require its entries and
+// agenda items to exist. They may have been undone while the secretary typed,
+// and the typed text must not be rejected for that.
 func (b MinutesEdited) check(m *Meeting, _ time.Time) error {
 	placed, err := b.keysInSectionOrders()
 	if err != nil {
@@ -176,7 +178,8 @@ func (edits *minutesEdits) storeSectionOrders(orders []SectionOrder) {
 	}
 }
 
-// sharesEntryWith reports whether b and other reword the same entry.
+// sharesEntryWith reports whether two edits change the wording of the same
+// entry of the minutes.
 func (b MinutesEdited) sharesEntryWith(other MinutesEdited) bool {
 	return slices.ContainsFunc(b.Entries, func(e EntryEdit) bool { return other.indexOf(e.Key) >= 0 })
 }
@@ -186,16 +189,18 @@ func (b MinutesEdited) indexOf(key EntryKey) int {
 	return slices.IndexFunc(b.Entries, func(e EntryEdit) bool { return e.Key == key })
 }
 
-// Wording returns what the secretary wrote for an entry, or the zero EntryWording if
-// there is nothing. The caller must not modify its slices.
+// Wording returns what the secretary wrote for an entry of the minutes, or the
+// zero EntryWording if there is nothing. The caller must not modify its slices.
 func (m *Meeting) Wording(key EntryKey) EntryWording { return m.history.edits.wordings[key] }
 
-// WordedKeys returns, sorted, the keys of all entries that have an [EntryWording].
+// WordedKeys returns the sorted keys of all entries of the minutes that the
+// secretary has typed or changed.
 func (m *Meeting) WordedKeys() []EntryKey { return slices.Sorted(maps.Keys(m.history.edits.wordings)) }
 
-// SectionOf returns the section in which the secretary put an entry, or "" if
-// she did not. If its item no longer exists, a text belongs to [OtherSection]
-// and any other entry counts as not placed.
+// SectionOf returns the section of the minutes in which the secretary placed an
+// entry, or "" if the entry was never placed. If the section's agenda item no
+// longer exists, it returns [OtherSection] for typed text and "" for any other
+// entry.
 func (m *Meeting) SectionOf(key EntryKey) SectionID {
 	section := m.history.edits.sections[key]
 	switch {
@@ -211,9 +216,9 @@ func (m *Meeting) isSectionOfRemovedItem(s SectionID) bool {
 	return s.Item() != "" && m.Item(s.Item()) == nil
 }
 
-// Order returns the keys of the entries that the secretary put in a section. It
-// includes entries that were since deleted or undone. The caller must not modify
-// the slice.
+// Order returns the keys of the entries that the secretary placed in a section
+// of the minutes. It includes entries that have since been deleted or undone.
+// The caller must not modify the slice.
 func (m *Meeting) Order(section SectionID) []EntryKey {
 	orders := m.history.edits.orders
 	if m.isSectionOfRemovedItem(section) {
@@ -235,14 +240,14 @@ func (m *Meeting) IsOrdered(section SectionID) bool {
 	return ordered
 }
 
-// A Version is the wording that one event gave to an entry.
+// A Version is the wording that an entry of the minutes had after one edit.
 type Version struct {
 	Event Event
 	EntryEdit
 }
 
-// Versions returns every wording that an entry has had, oldest first. The last
-// is the current one.
+// Versions returns every wording that an entry of the minutes has had, oldest
+// first. The last is the current wording.
 func (m *Meeting) Versions(key EntryKey) (versions []Version) {
 	for _, s := range m.history.trail {
 		b, _ := s.Body.(MinutesEdited)
@@ -253,6 +258,6 @@ func (m *Meeting) Versions(key EntryKey) (versions []Version) {
 	return versions
 }
 
-// Restore returns the payload that gives the entry this wording again. A deleted
-// text returns to the place that it had.
+// Restore returns the event payload that restores an entry of the minutes to
+// this version. A deleted text returns to its former position.
 func (v Version) Restore() MinutesEdited { return MinutesEdited{Entries: []EntryEdit{v.EntryEdit}} }

@@ -38,7 +38,8 @@ func (m *Meeting) NoteLines(key EntryKey) []string {
 	return strings.Split(it.Note, "\n")
 }
 
-// Texts returns the typed texts of a section in order, except for omitted ones.
+// Texts returns, in order, the texts that the secretary typed in a section of
+// the minutes. It skips those that are marked as omitted.
 func (m *Meeting) Texts(section SectionID) (texts []Text) {
 	keys := m.Order(section)
 	if note := NoteKey(section.Item()); section.Item() != "" && m.SectionOf(note) == "" {
@@ -52,8 +53,9 @@ func (m *Meeting) Texts(section SectionID) (texts []Text) {
 	return texts
 }
 
-// ItemText returns all the typed text under an item, with line breaks between
-// its lines. Unlike Item.Note, it reflects [MinutesEdited].
+// ItemText returns all the text that the secretary typed under an agenda item,
+// with line breaks between its lines. Unlike Item.Note, it includes later edits
+// of the minutes.
 func (m *Meeting) ItemText(it *Item) string {
 	var lines []string
 	for _, text := range m.Texts(ItemSection(it.ID)) {
@@ -65,8 +67,8 @@ func (m *Meeting) ItemText(it *Item) string {
 // HasText reports whether there is typed text under an item.
 func (m *Meeting) HasText(it *Item) bool { return len(m.Texts(ItemSection(it.ID))) > 0 }
 
-// IsLeftOut reports whether the secretary omitted the heading of an item. That
-// is how she removes an item once the meeting has begun.
+// IsLeftOut reports whether the secretary omitted an agenda item's heading from
+// the minutes. That is the way to remove an item once the meeting has begun.
 func (m *Meeting) IsLeftOut(it *Item) bool { return m.Wording(HeadingKey(ItemSection(it.ID))).Omit }
 
 // hasMinutesContent reports whether the secretary typed, moved or added

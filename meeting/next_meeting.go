@@ -12,28 +12,31 @@ import (
 	"thuky/meeting/name"
 )
 
-// After returns the payloads that set up the meeting following last, to be
-// recorded in order in an empty record. Form.Every determines its date.
+// After returns the event payloads that set up the next meeting from the given
+// meeting. They must be recorded in order in an empty meeting record. The
+// meeting's frequency, Form.Every, determines the new date.
 //
-// The new meeting inherits the members, guests, chairs, secretaries, outline,
-// elections, awards, texts and criteria, with the years in them advanced if the
-// date's year changes. It also inherits the phrases unchanged, the newly chosen
-// heads and the outstanding actions. Attendance, scores, registrations,
-// nominations, votes and notes are not carried over. Every entity gets a new ID
-// from id, which must never repeat a value.
+// The new meeting inherits the members, guests, chairs, secretaries, agenda,
+// elections, awards, texts and scoring criteria. Years mentioned in them are
+// advanced if the new date is in another year. It also inherits the custom
+// sentences for documents unchanged, the newly chosen leaders and the
+// unfinished actions. Attendance, scores, registrations, nominations, votes and
+// notes are not carried over. Everything gets a new ID from the given function,
+// which must never repeat a value.
 //
-// After returns ErrNotHeld if last has not begun. Any other error comes from
-// validating a payload, such as ErrRange after the year 9999.
+// After returns ErrNotHeld if the given meeting has not begun. Any other error
+// comes from validating a payload, such as ErrRange after the year 9999.
 //
-// After keeps the UTC offset of the last meeting. Use [AfterIn] to follow
+// After keeps the UTC offset of the given meeting. Use [AfterIn] to follow
 // summer time.
 func After(last *Meeting, id func() ID) ([]Body, error) {
 	return AfterIn(last, last.Info.Locale.Zone(), id)
 }
 
-// AfterIn is [After] on a machine whose time zone is local. If the last meeting
-// was held in that zone, the next one starts at the same time of day there, even
-// if the clocks change in between.
+// AfterIn returns the event payloads that set up the next meeting, as [After]
+// does, but also takes this machine's time zone. If the last meeting was held
+// in that zone, the next one starts at the same time of day there, even if the
+// clocks change in between.
 func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) {
 	if last.Phase() == Planned {
 		return nil, refuse(ErrNotHeld)
@@ -167,8 +170,8 @@ func (b nextMeetingBuilder) nextOfficers() []Officer {
 	return slices.DeleteFunc(out, func(o Officer) bool { return b.hasResigned(o.Person) })
 }
 
-// hasResigned reports whether p is a member who resigned. It matches the name
-// that the member had either before or after the last meeting.
+// hasResigned reports whether p is a member who resigned. It recognises a
+// renamed member by the name from before or after the last meeting.
 func (b nextMeetingBuilder) hasResigned(p Person) bool {
 	original := b.prepared.memberByPersonName(p.Name)
 	return slices.ContainsFunc(b.resignedMembers, func(u *Unit) bool {
@@ -176,9 +179,10 @@ func (b nextMeetingBuilder) hasResigned(p Person) bool {
 	})
 }
 
-// nextChair returns the person who will head the organisation. If a member
-// organisation was elected, this is its representative. If members are persons
-// and no head is recorded, it is the member who holds that office.
+// nextChair returns the person who will head the organisation at the next
+// meeting. If a member organisation was elected as head, this is its
+// representative. If the members are individuals and no head is recorded, it is
+// the member who holds the office of head.
 func (b nextMeetingBuilder) nextChair() Person {
 	head := b.nextHeads().Head
 	for _, u := range b.last.Units {
@@ -204,8 +208,8 @@ func (b nextMeetingBuilder) isOutgoingHead(p Person) bool {
 	return strings.Contains(strings.ReplaceAll(name.Search(p.Office), deputy, ""), head)
 }
 
-// sameAs reports whether p and other appear to be the same person. It compares
-// their names, or their offices if neither has a name.
+// sameAs reports whether two values appear to describe the same person. It
+// compares their names, or their offices if neither has a name.
 func (p Person) sameAs(other Person) bool {
 	if p.Name == "" && other.Name == "" {
 		return name.Equal(p.Office, other.Office)
@@ -213,9 +217,10 @@ func (p Person) sameAs(other Person) bool {
 	return name.Equal(p.Name, other.Name)
 }
 
-// nextHeads returns the heads who were announced or elected. If there are none
-// and the year is unchanged, it returns the current heads. It omits anyone who
-// resigned.
+// nextHeads returns the organisation's head and deputies for the next meeting:
+// those who were announced or elected at the last meeting. If there are none
+// and the year is unchanged, it returns the current head and deputies. It omits
+// anyone who resigned.
 func (b nextMeetingBuilder) nextHeads() (heads ClusterHeads) {
 	next, now := b.last.NextHeads(), b.last.ClusterHeads
 	switch {
@@ -233,13 +238,15 @@ func (b nextMeetingBuilder) nextHeads() (heads ClusterHeads) {
 	return heads
 }
 
-// nextAgenda returns the agenda of the next meeting, based on the last one as
-// it was planned. renewed maps the IDs of the recurring items to their new IDs.
+// nextAgenda returns the agenda of the next meeting, based on the planned
+// agenda of the last meeting. The second result maps the old IDs of recurring
+// items to their new IDs.
 //
-// It has an item for reviewing actions only if hasFollowUps is true. If that
-// item has to be added, it goes after the report in a yearly conference of
-// organisations, and before the reports otherwise. Postponed motions and
-// deferred items follow it. Election items are dropped if every seat is filled.
+// The agenda has an item for reviewing earlier actions only if hasFollowUps is
+// true. If that item has to be added, it goes after the report in a yearly
+// conference of organisations, and before the reports otherwise. Postponed
+// motions and deferred items follow it. Election items are dropped if every
+// seat is filled.
 func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (out []NewItem, renewed map[ID]ID) {
 	renewed = map[ID]ID{}
 	conventions, elected := b.last.Info.conventions(), b.allSeatsFilled()
@@ -278,9 +285,9 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (out []NewItem, renewe
 	return slices.Insert(out, at, append(b.postponedMotionItems(), b.deferredItems()...)...), renewed
 }
 
-// outlineEvents returns the event that gives the recurring items of agenda their
-// levels and labels, or nil if they have none. A sub-item rises by a level if
-// its parent does not recur.
+// outlineEvents returns the event that gives recurring agenda items the same
+// nesting and labels as at the last meeting, or nil if the agenda is a plain
+// numbered list. A sub-item rises by a level if its parent does not recur.
 func (b nextMeetingBuilder) outlineEvents(agenda []NewItem, renewed map[ID]ID) []Body {
 	outline := OutlineSet{Unnumbered: b.prepared.Unnumbered}
 	for _, n := range agenda {
@@ -316,10 +323,11 @@ func (it *Item) isCarriedOver() bool {
 	return slices.ContainsFunc(carriedOver[:], func(suffix string) bool { return strings.HasSuffix(it.Name, suffix) })
 }
 
-// Deferred returns the one-off items that were skipped or not reached: those
-// added during the meeting, and those carried over to it. [After] puts them on
-// the next agenda, as it does with every recurring item. An item that is written
-// up in the minutes counts as reached, even if it never began.
+// Deferred returns the one-off agenda items that were skipped or not reached. A
+// one-off item was added during this meeting or carried over from an earlier
+// meeting. [After] puts these items on the next agenda, along with the
+// recurring items. An item that has text in the minutes counts as reached, even
+// if it never began.
 func (m *Meeting) Deferred() []*Item {
 	return filter(m.Items, func(it *Item) bool {
 		oneOff := it.Inserted || it.isCarriedOver()
@@ -328,7 +336,8 @@ func (m *Meeting) Deferred() []*Item {
 	})
 }
 
-// deferredItems returns a new item for each deferred item of the last meeting.
+// deferredItems returns items for the next agenda, one for each one-off item
+// that the last meeting skipped or did not reach.
 func (b nextMeetingBuilder) deferredItems() []NewItem {
 	var items []NewItem
 	for _, it := range b.last.Deferred() {
@@ -345,9 +354,9 @@ func (b nextMeetingBuilder) deferredItemName(it *Item) string {
 	return it.Name + b.format(carriedOver)
 }
 
-// eventsForUnreachedNotesAndMotions returns events that copy to the next
-// meeting the notes and motions of agenda items that never began. Each goes
-// under the item of the same name in agenda.
+// eventsForUnreachedNotesAndMotions returns events that copy the notes and
+// motions of agenda items that never began to the next meeting. Each goes under
+// the item of the same name on the new agenda.
 func (b nextMeetingBuilder) eventsForUnreachedNotesAndMotions(agenda []NewItem) []Body {
 	var bodies []Body
 	used := map[ID]bool{}
@@ -373,9 +382,9 @@ func (b nextMeetingBuilder) eventsForUnreachedNotesAndMotions(agenda []NewItem) 
 	return bodies
 }
 
-// postponedMotionItems returns an item for each motion that the last meeting
-// postponed, and for each earlier postponed motion that it did not put to the
-// vote.
+// postponedMotionItems returns an item for the next agenda for each motion that
+// the last meeting postponed. It includes motions that were postponed earlier
+// and have still not been put to the vote.
 func (b nextMeetingBuilder) postponedMotionItems() []NewItem {
 	const minutes = 10
 	var out []NewItem
@@ -404,8 +413,9 @@ func (b nextMeetingBuilder) minutesApprovalItemName() string {
 	return b.format(lang.Text{"Thông qua biên bản ngày %s", "Minutes of %s"}, b.last.Info.Locale.Date(b.last.Began()))
 }
 
-// nextElections returns the elections and awards that still need a vote. They
-// keep their rules, ceilings, offices and sources of candidates.
+// nextElections returns the elections and awards to vote on at the next
+// meeting. Each keeps its voting rule, its limit on winners, its office and its
+// source of candidates.
 func (b nextMeetingBuilder) nextElections() []NewTitle {
 	names := namesWithYearsAdvanced(b, b.last.Titles, func(t *Title) string { return t.Name })
 	var out []NewTitle
@@ -423,8 +433,9 @@ func (b nextMeetingBuilder) nextElections() []NewTitle {
 	return out
 }
 
-// namesWithYearsAdvanced returns the names of the elements of list for the next
-// meeting. Years in them are advanced, provided that the names stay distinct.
+// namesWithYearsAdvanced returns the name that each element of a list will have
+// at the next meeting. If that meeting is in a later year, years in the names
+// are advanced, provided that the names stay distinct.
 func namesWithYearsAdvanced[T any](b nextMeetingBuilder, list []T, nameOf func(T) string) []string {
 	names := make([]string, len(list))
 	for i, x := range list {
@@ -460,9 +471,10 @@ func (b nextMeetingBuilder) lastMeetingName() string {
 	return b.format(lang.Text{"%s năm %s", "%s %s"}, title, year)
 }
 
-// actionsToCarryOver returns the actions to carry over: all open ones and, for a
-// yearly meeting, the completed ones that it assigned itself. Completed actions
-// that it inherited are omitted, because it has already reported them.
+// actionsToCarryOver returns the actions (assigned work) that the next meeting
+// should review. These are all unfinished actions and, if meetings are yearly,
+// the finished actions that the last meeting assigned. Finished actions from
+// earlier meetings are omitted, because the last meeting already reported them.
 func (b nextMeetingBuilder) actionsToCarryOver() []CarriedFollowUp {
 	origin, yearly := b.lastMeetingName(), b.last.Info.Form.Every == Yearly
 	var out []CarriedFollowUp
@@ -481,8 +493,9 @@ func (b nextMeetingBuilder) actionsToCarryOver() []CarriedFollowUp {
 	return out
 }
 
-// ownerWithAssistant returns one text that names the owner and the assistant of
-// d, because a carried-over action has no field for the assistant.
+// ownerWithAssistant returns one text that names both the person responsible
+// for the action d and their assistant. An action that is carried over to the
+// next meeting has no field for the assistant.
 func (b nextMeetingBuilder) ownerWithAssistant(d *Directive) string {
 	const separators = "; ,"
 	owner, assistant := strings.TrimLeft(d.Owner, separators), strings.TrimRight(d.With, separators)
@@ -509,9 +522,9 @@ func (o electedOffice) isHeldBy(u *Unit) bool {
 	})
 }
 
-// electedOffices returns the offices that the last meeting filled, or nil
-// unless its members are persons. It omits collective offices such as a
-// committee, but includes that of deputy.
+// electedOffices returns the offices that the last meeting filled by election,
+// or nil if its members are not individuals. It omits offices with several
+// holders, such as a committee, but includes the office of deputy.
 func (b nextMeetingBuilder) electedOffices() []electedOffice {
 	if !b.last.Info.conventions().membersArePersons {
 		return nil
@@ -526,9 +539,9 @@ func (b nextMeetingBuilder) electedOffices() []electedOffice {
 	return out
 }
 
-// nextRepresentative returns the Representative of u for the next meeting. A
-// person gains the office to which they were elected, and loses an office that
-// someone else won.
+// nextRepresentative returns the Representative field of the member u for the
+// next meeting. A member who is an individual gains the office to which they
+// were elected, and loses an office that someone else won.
 func (b nextMeetingBuilder) nextRepresentative(u *Unit, offices []electedOffice) Person {
 	p := u.Representative
 	for _, o := range offices {
@@ -543,9 +556,9 @@ func (b nextMeetingBuilder) nextRepresentative(u *Unit, offices []electedOffice)
 	return p
 }
 
-// officerSuccessor returns the person who replaces the officer p at the next
-// meeting. This is whoever was elected to p's office, or else p, with any
-// change of office.
+// officerSuccessor returns the person who takes the role of the officer p at
+// the next meeting. This is whoever was elected to p's office. If nobody was,
+// it is the same person, with their office brought up to date.
 func (b nextMeetingBuilder) officerSuccessor(p Person, offices []electedOffice) Person {
 	for _, o := range offices {
 		if !name.Equal(o.name, p.Office) {
@@ -573,9 +586,10 @@ func (b nextMeetingBuilder) nextAttendee(u *Unit, offices []electedOffice) Perso
 	return next.Sent()
 }
 
-// ruleForRemainingSeats returns the rule for t at the next meeting, and reports whether
-// anything remains to be voted on. A yearly meeting fills every seat again.
-// More frequent meetings fill only vacant seats.
+// ruleForRemainingSeats returns the voting rule for the election t at the next
+// meeting, and reports whether any seats remain to be voted on. A yearly
+// meeting fills every seat again. More frequent meetings fill only vacant
+// seats.
 func (b nextMeetingBuilder) ruleForRemainingSeats(t *Title) (rule Rule, ok bool) {
 	rule = t.Rule.Contested()
 	rule.Ties = slices.Clone(rule.Ties)

@@ -20,11 +20,11 @@ var (
 	datePrefixPattern = lazy.Regexp(`(?i)(?:^|\D)\d{1,2}/\d{1,2}/$|(?:tháng|quý)\s+[0-9ivx]{1,3}/$`)
 )
 
-// advanceYears adds one to each year in s that is within one of year. It leaves
-// years in the reference number of a law or decision ("91/2020/NĐ-CP") and in a
-// period ("2020 - 2025"), unless the period spans two consecutive years ("năm
-// học 2020 - 2021", "season 2020/21"). It cannot recognise a law that is cited
-// by its year alone.
+// advanceYears adds one to each year mentioned in s that differs from the given
+// year by at most one. It does not change the reference number of a law or
+// decision ("91/2020/NĐ-CP") or a long period ("2020 - 2025"). It does advance
+// a period of two consecutive years ("năm học 2020 - 2021", "season 2020/21").
+// It cannot recognise a law that is cited by its year alone.
 func advanceYears(s string, year int) string {
 	var out strings.Builder
 	done := 0
@@ -59,8 +59,9 @@ func advanceYears(s string, year int) string {
 	return out.String() + s[done:]
 }
 
-// yearsBetween returns the number of years from first to last, which may have
-// only two digits. It returns 0 if last is really a month, as in "2020-12-18".
+// yearsBetween returns the difference between the two years of a range such as
+// "2020-2025" or "2020/21". It returns 0 if the second number is really a
+// month, as in "2020-12-18".
 func yearsBetween(first, last string) int {
 	a, _ := strconv.Atoi(first)
 	b, _ := strconv.Atoi(last)
@@ -70,9 +71,9 @@ func yearsBetween(first, last string) int {
 	return max(b-a%100, 0)
 }
 
-// shouldAdvanceYear reports whether a year or pair of years, with the given text
-// before and after it, should advance with each meeting. It returns false for a
-// year inside a word or a reference number.
+// shouldAdvanceYear reports whether a year in a text should be advanced for the
+// next meeting, given the text on each side of it. It returns false for a year
+// inside a word or a reference number, such as "91/2020/NĐ-CP".
 func shouldAdvanceYear(before, after string) bool {
 	last, _ := utf8.DecodeLastRuneInString(before)
 	next, _ := utf8.DecodeRuneInString(after)
@@ -81,8 +82,9 @@ func shouldAdvanceYear(before, after string) bool {
 	return !inWord && !inReference
 }
 
-// advanceYearsInNames applies advanceYears to each name. It returns names
-// unchanged if two of the results would be equal.
+// advanceYearsInNames applies advanceYears to each name, so that "Award 2020"
+// becomes "Award 2021". It changes nothing if two of the resulting names would
+// be equal.
 func advanceYearsInNames(names []string, year int) []string {
 	moved, seen := make([]string, len(names)), map[string]bool{}
 	for i, s := range names {
@@ -96,9 +98,9 @@ func advanceYearsInNames(names []string, year int) []string {
 	return moved
 }
 
-// advanceMonth replaces the month of last with the month of next in text, as in
-// "Họp giao ban tháng 12" or "Board meeting, December". It leaves the month in
-// a full Vietnamese date unchanged.
+// advanceMonth replaces the month of the last meeting with that of the next
+// meeting in a text such as "Họp giao ban tháng 12" or "Board meeting,
+// December". It leaves the month in a full Vietnamese date unchanged.
 func advanceMonth(text string, last, next time.Time) string {
 	return monthPattern().ReplaceAllStringFunc(text, func(match string) string {
 		part := monthPattern().FindStringSubmatch(match)

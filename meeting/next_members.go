@@ -2,13 +2,14 @@ package meeting
 
 import "encoding/json"
 
-// maxMemberBytes is the most JSON that members take up in one event. It leaves
-// room under MaxEventSize for the rest of the set-up.
+// maxMemberBytes is the maximum size, in bytes of JSON, of the list of members
+// in one event. It is below MaxEventSize to leave room for the rest of a new
+// meeting's set-up.
 const maxMemberBytes = MaxEventSize - 512<<10
 
-// setupEvents returns the payloads that create the next meeting from setup and
-// give its members their telephone numbers. Members who do not fit in the first
-// event are added by the events after it.
+// setupEvents returns the event payloads that create the next meeting and give
+// its members their telephone numbers. Members who do not fit in the first
+// event are added by later events.
 func (b nextMeetingBuilder) setupEvents(setup Setup) []Body {
 	members := setup.Units
 	setup.Units = members[:countMembersFittingInEvent(members)]

@@ -40,9 +40,9 @@ var (
 	englishWords = Words{Head: "Chair", Deputy: "Vice-Chair", Host: "Chair", Members: "Members"}
 )
 
-// WordsOf returns the terms for the organisation named body. If the name
-// mentions several types of organisation, such as "Cụm" (cluster) and "Khối"
-// (bloc), the first one decides.
+// WordsOf returns the terms that an organisation uses for its leaders, members
+// and documents, judging by its name. If the name mentions several types of
+// organisation, such as "Cụm" (cluster) and "Khối" (bloc), the first decides.
 func WordsOf(body string, l lang.Lang) Words {
 	if l != lang.Vietnamese {
 		return englishWords
@@ -64,25 +64,27 @@ func (w Words) fillPlaceholders(l lang.Lang, text string, year int) string {
 		TheMembers, w.Members)
 }
 
-// withHeadAndDeputyTerms returns w with other terms for the head and deputy. An empty
-// argument leaves that term unchanged.
+// withHeadAndDeputyTerms returns w with the given terms for the organisation's
+// head and deputy. An empty argument leaves that term unchanged.
 func (w Words) withHeadAndDeputyTerms(head, deputy string) Words {
 	w.Host = strings.ReplaceAll(w.Host, w.Head, cmp.Or(head, w.Head))
 	w.Head, w.Deputy = cmp.Or(head, w.Head), cmp.Or(deputy, w.Deputy)
 	return w
 }
 
-// organisationTerms returns the terms for the organisation's type, overridden by
-// those that the meeting sets itself.
+// organisationTerms returns the terms that the organisation uses for its
+// leaders, members and documents. Terms set for this meeting override the
+// defaults for the type of organisation.
 func (i Info) organisationTerms() Words {
 	w := WordsOf(i.Cluster, i.Locale.Lang()).withHeadAndDeputyTerms(i.Head, i.Deputy)
 	w.Members = cmp.Or(i.Form.membersLabel(i.Locale.Lang()), w.Members)
 	return w
 }
 
-// ChangeInfo returns the event that replaces the meeting's details with i. If
-// the organisation is renamed, any terms and symbol that still have their
-// default values follow the new name, and so do standard agenda items.
+// ChangeInfo returns the event that replaces the meeting's general details.
+// Renaming the organisation can change its default term for its head, and other
+// defaults. Fields that still have the old defaults are then updated, and so
+// are standard agenda items that use those terms.
 func (m *Meeting) ChangeInfo(i Info) InfoChanged {
 	b := InfoChanged{Info: i.withUpdatedDefaults(m.Info)}
 	reworded := m.Info.agendaRewriter(b.Info)
@@ -96,8 +98,9 @@ func (m *Meeting) ChangeInfo(i Info) InfoChanged {
 	return b
 }
 
-// Reword updates the standard agenda items and election names in s from the
-// terms of old to those of s.Info.
+// Reword updates the standard agenda items and election names in s after a
+// change in the organisation's terms, such as the title of its head. The
+// argument holds the meeting's details before the change.
 func (s *Setup) Reword(old Info) {
 	reworded := old.agendaRewriter(s.Info)
 	for i := range s.Items {
@@ -108,9 +111,11 @@ func (s *Setup) Reword(old Info) {
 	}
 }
 
-// withUpdatedDefaults returns i with its terms, symbol and city updated after a
-// change from previous. A field is updated only if it still has the default
-// that previous implied.
+// withUpdatedDefaults returns i with the defaults updated that depend on other
+// details, such as the organisation's name. These are the titles of the head
+// and deputy, the symbol in reference numbers and the city. The argument holds
+// the details before the change. A field is updated only if it still has its
+// old default.
 func (i Info) withUpdatedDefaults(previous Info) Info {
 	before, after := WordsOf(previous.Cluster, previous.Locale.Lang()), WordsOf(i.Cluster, i.Locale.Lang())
 	for _, field := range []struct {
@@ -129,9 +134,9 @@ func (i Info) withUpdatedDefaults(previous Info) Info {
 	return i
 }
 
-// withTermsForOrganisationType returns i with any terms for a cluster (Cụm)
-// replaced by those for the organisation's actual type. Early versions gave
-// every meeting the terms for a cluster.
+// withTermsForOrganisationType returns i with its terms, such as the title of
+// the head, corrected for the type of organisation. Early versions of the
+// program gave every meeting the terms for a cluster of organisations (Cụm).
 func (i Info) withTermsForOrganisationType() Info {
 	if WordsOf(i.Cluster, i.Locale.Lang()).Kind == "" {
 		return i
@@ -147,8 +152,10 @@ var standardAgendaTexts = map[lang.Lang][]string{
 	lang.English:    {"{head}", "{deputy}", "Reports of the {head}, the Secretary and the Treasurer"},
 }
 
-// agendaRewriter returns a function that converts a standard agenda text from
-// the terms of i to those of next. It leaves other texts unchanged.
+// agendaRewriter returns a function that rewrites a standard agenda text after
+// a change in the organisation's terms, such as the title of its head. The
+// receiver has the old terms and the argument the new. The function leaves
+// other texts unchanged.
 func (i Info) agendaRewriter(next Info) func(text string) string {
 	l, replacements := i.Locale.Lang(), map[string]string{}
 	for _, s := range slices.Backward(standardAgendaTexts[l]) { // backwards, so that the first of two equal texts wins

@@ -57,7 +57,8 @@ func (b OutlineSet) check(m *Meeting, _ time.Time) error {
 		refuseIf(m.hasSameOutline(b), ErrNoChange))
 }
 
-// hasSameOutline reports whether the agenda already has the outline b.
+// hasSameOutline reports whether the agenda items already have the order,
+// levels and labels that b would set.
 func (m *Meeting) hasSameOutline(b OutlineSet) bool {
 	return b.Unnumbered == m.Unnumbered && slices.Equal(b.Items, m.Outline().Items)
 }
@@ -78,8 +79,9 @@ func (b OutlineSet) apply(m *Meeting, _ Event) {
 	m.numberItems()
 }
 
-// Outline returns the payload that describes the current outline. The caller may
-// change it, for example to set Unnumbered, and record it.
+// Outline returns an event payload with the current order, levels and labels of
+// the agenda items. The caller may change it, for example to set Unnumbered,
+// and record it.
 func (m *Meeting) Outline() OutlineSet {
 	b := OutlineSet{Items: make([]OutlineItem, len(m.Items)), Unnumbered: m.Unnumbered}
 	for i, it := range m.Items {
@@ -111,8 +113,8 @@ func (m *Meeting) Branch(it *Item) []*Item {
 	return m.Items[from:to:to]
 }
 
-// SubItems returns the items directly below parent, or those on level 1 if
-// parent is nil.
+// SubItems returns the agenda items directly below the given item. For nil it
+// returns the top-level items.
 func (m *Meeting) SubItems(parent *Item) []*Item {
 	if parent == nil {
 		return filter(m.Items, func(it *Item) bool { return it.Level == 1 })
@@ -136,26 +138,27 @@ func (m *Meeting) Parent(it *Item) *Item {
 func (m *Meeting) BranchBegan(it *Item) time.Time { return earliestStartTime(m.Branch(it)) }
 
 // OnlyGroups reports whether an agenda item is merely a heading for its
-// sub-items, and so need not begin. It is false if motions were submitted for
-// the item, or if the item's type has business, such as an election, and no
-// sub-item has that type.
+// sub-items, so that the meeting need not spend time on the item itself. It is
+// false if motions were submitted for the item. It is also false if the item's
+// type involves business, such as an election, and no sub-item has that type.
 func (m *Meeting) OnlyGroups(it *Item) bool {
 	below := m.Branch(it)[1:]
 	delegated := slices.ContainsFunc(below, func(sub *Item) bool { return sub.Part == it.Part })
 	return len(below) > 0 && len(it.Submissions) == 0 && (delegated || !it.Part.info().hasSteps)
 }
 
-// shiftLevels moves items by the given number of levels, but no deeper than
-// MaxItemLevel.
+// shiftLevels changes the nesting of agenda items by the given number of
+// levels, but no deeper than MaxItemLevel.
 func shiftLevels(items []*Item, by int) {
 	for _, it := range items {
 		it.Level = min(it.Level+by, MaxItemLevel)
 	}
 }
 
-// levelForInsertionBefore returns the outline level for an item that is
-// inserted in front of the item before, or at the end if before is empty. On
-// that level, the new item does not become the parent of existing items.
+// levelForInsertionBefore returns the level of nesting for a new agenda item
+// that is inserted in front of the item with the given ID. An empty ID means
+// the end of the agenda. The level is chosen so that existing items do not
+// become sub-items of the new item.
 func (m *Meeting) levelForInsertionBefore(before ID) int {
 	if before == "" {
 		return 1
@@ -210,9 +213,9 @@ func (m *Meeting) assignOutlineNumbers() {
 	}
 }
 
-// numberSubItems numbers the items below parent, or all items if parent is nil.
-// An item continues the count of the previous one. If that number is taken, it
-// gets a letter instead, as in "4a".
+// numberSubItems numbers the agenda items below the given item, or all items
+// for nil. Each item gets the number after that of the previous item. If that
+// number is taken, it gets the previous number plus a letter, as in "4a".
 func (m *Meeting) numberSubItems(parent *Item) {
 	prefix := ""
 	if parent != nil && parent.ShownNumber() != "" {
@@ -246,8 +249,9 @@ func (m *Meeting) numberSubItems(parent *Item) {
 	}
 }
 
-// lastNumberComponent returns the last component of an item's number, such as 2
-// for "3.2a". It returns fallback if that is not in digits, as in "IV".
+// lastNumberComponent returns the last component of an agenda item's number,
+// such as 2 for "3.2a". It returns the fallback value if that component is not
+// in digits, as in "IV".
 func lastNumberComponent(number string, fallback int) int {
 	count, err := strconv.Atoi(strings.TrimRight(number[strings.LastIndex(number, ".")+1:], letters))
 	if err != nil {

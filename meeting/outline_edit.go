@@ -10,8 +10,8 @@ import (
 // validate: Check reports why a change is impossible. Their items must be those
 // of m.
 
-// IndentItem returns the payload that makes an item, with its sub-items, a
-// sub-item of the one above it.
+// IndentItem returns the event payload that nests an agenda item under the item
+// above it. Its own sub-items move with it.
 func (m *Meeting) IndentItem(it *Item) OutlineSet { return m.outlineWithLevelShifted(it, +1) }
 
 // OutdentItem returns the payload that raises an item and its sub-items by one
@@ -59,8 +59,9 @@ func (m *Meeting) MoveItemDown(it *Item) ItemMoved {
 	}
 }
 
-// InsertItemAfter returns the payloads that add n after an item and its
-// sub-items, on the same level. They are undone together.
+// InsertItemAfter returns the event payloads that add a new agenda item after
+// an existing item and its sub-items, on the same level. One undo reverses all
+// the payloads.
 func (m *Meeting) InsertItemAfter(it *Item, n NewItem) []Body {
 	inserted := ItemInserted{NewItem: n, Planned: m.hasNotBegun()}
 	_, end := m.itemAndSubItemsRange(it.ID)
@@ -75,9 +76,10 @@ func (m *Meeting) InsertItemAfter(it *Item, n NewItem) []Body {
 	return []Body{inserted, outline}
 }
 
-// PlanAgenda returns the payloads that replace the agenda before the meeting.
-// lines gives the level and label of each of items. The payloads are undone
-// together, and there are none if nothing would change.
+// PlanAgenda returns the event payloads that replace the agenda before the
+// meeting. The two slices correspond: lines[i] gives the level and label of
+// items[i]. One undo reverses all the payloads. There are none if nothing would
+// change.
 func (m *Meeting) PlanAgenda(items []NewItem, lines []AgendaLine) (bodies []Body) {
 	planned, after := AgendaPlanned{items}, &Meeting{Items: m.Items, Unnumbered: m.Unnumbered}
 	if !planned.matchesCurrentAgenda(m) {

@@ -14,7 +14,8 @@ type AgendaLine struct {
 	Name  string // the rest of the line
 }
 
-// AgendaLine returns the item as a line of an agenda.
+// AgendaLine returns the item's level, label and name, as they appear in a
+// typed agenda.
 func (it *Item) AgendaLine() AgendaLine { return AgendaLine{it.Level, it.Label, it.Name} }
 
 // String returns the line in the form that [ParseAgenda] reads. A sub-item
@@ -31,12 +32,13 @@ func (l AgendaLine) String() string {
 	return l.Name
 }
 
-// ParseAgenda returns the items in the lines of a typed or pasted agenda, and
-// skips blank lines. Their levels always form a valid outline.
+// ParseAgenda returns the items of a typed or pasted agenda, and skips blank
+// lines. Their levels always form a valid outline.
 //
-// Levels follow the list rule of package markup: a new style of marker opens a
-// deeper level, and an open style returns to its level. A line without a marker
-// is on level 1, unless it is indented.
+// The style of a line's marker, such as "1." or "a)", sets its level, as in
+// package markup. A new style starts a deeper level, and a style that is
+// already in use returns to its level. A line without a marker is on level 1,
+// unless it is indented.
 func ParseAgenda(lines []string) []AgendaLine {
 	var (
 		items   []AgendaLine
@@ -62,9 +64,9 @@ func ParseAgenda(lines []string) []AgendaLine {
 	return items
 }
 
-// markersAsListLines returns a list item in the grammar of package markup for
-// each line of an agenda, given the lines' markers and indentation. It supplies
-// a marker for a line that has none.
+// markersAsListLines turns the bullets or numbers and the indentation of an
+// agenda's lines into list items that package markup can parse, one for each
+// line. It supplies a marker for a line that has none.
 func markersAsListLines(markers []markup.Marker, indents []string) []string {
 	list, topLevel := make([]string, len(markers)), topLevelMarker(markers, indents)
 	for i, marker := range markers {
@@ -80,9 +82,10 @@ func markersAsListLines(markers []markup.Marker, indents []string) []string {
 	return strings.Split(markup.Paste(strings.Join(list, "\n")), "\n")
 }
 
-// topLevelMarker returns a marker that puts a plain line on level 1. If the
-// agenda starts with plain lines, a list such as "1." or "I." continues them, but
-// a list such as "a)", "1.1" or "-" is below them.
+// topLevelMarker returns the list marker to assume for agenda lines that have
+// none, so that they are on level 1. If the agenda starts with such lines,
+// later lines marked "1." or "I." are on the same level. Later lines marked
+// "a)", "1.1" or "-" are nested below them.
 func topLevelMarker(markers []markup.Marker, indents []string) markup.Marker {
 	for i, marker := range markers {
 		if marker == "" {

@@ -48,10 +48,10 @@ type Guest struct {
 	Person Person `json:"person"`
 }
 
-// GuestCalled returns the guest that the text speaker refers to, or nil if
-// there is none. The text may match the guest list exactly, have a different
-// office after the name, or have an office before the full name, as in "Thứ
-// trưởng Phan Chí Hiếu".
+// GuestCalled returns the guest whom a speaker's name refers to, or nil if
+// there is none. The name may match the guest list exactly or be followed by a
+// different office. It may also have an office before the full name, as in "Thứ
+// trưởng Phan Chí Hiếu" (Deputy Minister Phan Chí Hiếu).
 func (m *Meeting) GuestCalled(speaker string) *Guest {
 	folded := name.Fold(speaker)
 	for i, g := range m.Guests {
@@ -70,9 +70,9 @@ func (m *Meeting) GuestCalled(speaker string) *Guest {
 	return nil
 }
 
-// GuestsFor returns the guests who may speak during an item. Guests whom the
-// item names come first, then the others in protocol order. It returns nil if
-// no guest is expected to speak.
+// GuestsFor returns the guests who may speak during an agenda item. Guests whom
+// the item mentions come first, then the others in order of precedence. It
+// returns nil if no guest is expected to speak.
 func (m *Meeting) GuestsFor(it *Item) []Guest {
 	mentions := func(text, part string) bool {
 		return part != "" && strings.Contains(" "+name.Search(text)+" ", " "+name.Search(part)+" ")
@@ -95,14 +95,16 @@ func (m *Meeting) GuestsFor(it *Item) []Guest {
 	return append(named, others...)
 }
 
-// GuestAdded adds a guest in front of the guest Before in protocol order, or at
-// the end if Before is empty.
+// GuestAdded adds a guest to the guest list, which is in order of precedence.
+// The Before field names the guest who will follow the new guest. If it is
+// empty, the new guest goes at the end.
 type GuestAdded struct {
 	Guest
 	Before ID `json:"before"`
 }
 
-// GuestMoved changes a guest's place in protocol order.
+// GuestMoved changes a guest's position in the guest list, which is in order of
+// precedence.
 type GuestMoved struct {
 	Guest  ID `json:"guest"`
 	Before ID `json:"before"`
@@ -169,7 +171,7 @@ func (b GuestChanged) check(m *Meeting, _ time.Time) error {
 
 func (b GuestChanged) apply(m *Meeting, _ Event) { *pointerByID(m.Guests, b.ID) = b.Guest }
 
-// Role is the function of an officer of the meeting.
+// Role is the job of an officer of the meeting, such as chair or secretary.
 type Role string
 
 // The roles of officers. A Chair (chủ trì) need not be the organisation's head,
@@ -192,9 +194,9 @@ type Officer struct {
 	Person Person `json:"person"`
 }
 
-// With returns the officers who have the given roles, grouped in the order of
-// roles. An officer who is a member gets their name from the member list, where
-// it may have been corrected since.
+// With returns the officers who have the given roles, grouped by role in the
+// order of the arguments. An officer who is a member gets their name from the
+// member list, where it may have been corrected since their appointment.
 func (m *Meeting) With(roles ...Role) []Officer {
 	var out []Officer
 	for _, r := range roles {

@@ -15,10 +15,10 @@ var placePattern = lazy.Regexp(`(?:^|[^\pL])((?i:hợp tác )?)` +
 	`((?i:tỉnh(?: ủy)?|thành ủy|thành phố|tp\.?|thị xã|thị trấn|quận|huyện|phường|xã|đặc khu))` +
 	`\s+(\d+|\p{Lu}\p{Ll}+(?:\s+\p{Lu}\p{Ll}+)*)`)
 
-// PlaceIn extracts the place name for date lines (địa danh) from an
-// organisation's name: "Sở Nội vụ tỉnh Hòa Bình" gives "Hòa Bình". A place
-// named by a number or after a person keeps its prefix, as in "Thành phố Hồ Chí
-// Minh". PlaceIn returns "" if it finds no place.
+// PlaceIn finds a place in an organisation's name, to print beside the date on
+// documents (địa danh). For example, "Sở Nội vụ tỉnh Hòa Bình" gives "Hòa
+// Bình". A place named by a number or after a person keeps its prefix, as in
+// "Thành phố Hồ Chí Minh". PlaceIn returns "" if it finds no place.
 func PlaceIn(body string) string {
 	for _, found := range placePattern().FindAllStringSubmatch(name.Normalize(body), -1) {
 		cooperative, kind, called := found[1], found[2], found[3]
@@ -35,8 +35,9 @@ func PlaceIn(body string) string {
 	return ""
 }
 
-// Town guesses the place name for date lines from the venue, the organisation
-// or its parent. It returns "" if none of them names a place.
+// Town guesses the place to print beside the date on documents. It looks in the
+// venue and in the names of the organisation and its parent organisation. It
+// returns "" if none of them names a place.
 func (i Info) Town() string {
 	venue := name.Normalize(i.Place[strings.LastIndex(i.Place, ",")+1:])
 	if !townPattern().MatchString(venue) || buildingPattern().MatchString(venue) {

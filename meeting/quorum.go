@@ -24,7 +24,8 @@ type QuorumRule struct {
 // QuorumRule returns the organisation's quorum rule.
 func (i Info) QuorumRule() QuorumRule { return QuorumRule{i.Quorum, i.Form.Over, i.Form.Least} }
 
-// tallyRule returns the rule's share as a voting rule over all members.
+// tallyRule expresses the share of members needed for a quorum as a tally.Rule,
+// so that package tally can compute the number needed.
 func (r QuorumRule) tallyRule() tally.Rule {
 	rule := tally.Default(tally.Members)
 	rule.Threshold, rule.Strict = r.Share, r.Over
@@ -105,8 +106,9 @@ var (
 )
 
 // newWordReplacer returns a replacer that turns words and phrases into tokens.
-// synonyms maps each token to its phrases, separated by "|". Every word in the
-// input must have its own space on each side.
+// The argument maps each token to its synonyms, separated by "|". The
+// replacer's input must have a space on each side of every word, and so two
+// spaces between words.
 func newWordReplacer(synonyms map[string]string) *strings.Replacer {
 	var pairs []string
 	for token, words := range synonyms {
@@ -133,8 +135,8 @@ func (m *Meeting) QuorumRuleAt(at time.Time) QuorumRule {
 	return m.Info.QuorumRule()
 }
 
-// QuorumAt returns the quorum at the given time. If item is not empty, it
-// excludes members who then had an interest in that item.
+// QuorumAt returns the quorum at the given time. If an agenda item is given, it
+// excludes members who then had a declared conflict of interest in that item.
 func (m *Meeting) QuorumAt(at time.Time, item ID) Quorum {
 	members, present := 0, 0
 	for _, u := range m.Units {

@@ -9,9 +9,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// NewRegistration holds a registration for an award (đăng ký thi đua). The
-// registrant is a member, or a named person or group. In the latter case Unit
-// is the member to which they belong, if known.
+// NewRegistration holds a registration to compete for an award (đăng ký thi
+// đua). The registrant is a member, or a named person or group. For a person or
+// group, Unit is the member organisation to which they belong, if known.
 type NewRegistration struct {
 	ID    ID     `json:"id"`
 	Title ID     `json:"title"`
@@ -34,7 +34,8 @@ type Registered struct {
 
 func (b Registered) joinsPrevious() bool { return b.With }
 
-// RegistrationRuled strikes a registration off with a reason, or restores it.
+// RegistrationRuled disqualifies a registration for an award, with a reason, or
+// restores it.
 type RegistrationRuled struct {
 	Registration ID     `json:"registration"`
 	Struck       bool   `json:"struck"`
@@ -62,17 +63,18 @@ func (m *Meeting) Registrations(title ID) []*Registration {
 	return filter(m.Register, func(r *Registration) bool { return r.Title == title })
 }
 
-// StruckFrom returns the member's own registration for an award if it was
-// struck off, and nil otherwise.
+// StruckFrom returns a member's own registration for an award if that
+// registration was disqualified, and nil otherwise.
 func (m *Meeting) StruckFrom(title, unit ID) *Registration {
 	return findFunc(m.Register, func(r *Registration) bool {
 		return r.Struck && r.Title == title && r.Unit == unit && r.Name == ""
 	})
 }
 
-// RegisteredName returns the name to print for a registration. A person or
-// group is followed by the member to which they belong, because names such as
-// "Phòng Tổ chức" may occur in several members.
+// RegisteredName returns the name to print for a registration for an award. The
+// name of a person or group is followed by that of their member organisation,
+// because several organisations may each have a "Phòng Tổ chức" (personnel
+// department).
 func (m *Meeting) RegisteredName(r *Registration) string {
 	if u := m.Unit(r.Unit); u != nil && r.Name != "" {
 		return r.Name + ", " + u.Name
@@ -80,8 +82,8 @@ func (m *Meeting) RegisteredName(r *Registration) string {
 	return m.registrantNameWithoutMember(r.NewRegistration)
 }
 
-// registrantNameWithoutMember returns the registrant's name, without the member to which
-// they belong.
+// registrantNameWithoutMember returns the name of whoever registered for an
+// award, without the member organisation to which they belong.
 func (m *Meeting) registrantNameWithoutMember(n NewRegistration) string {
 	if u := m.Unit(n.Unit); u != nil && n.Name == "" {
 		return u.Name
@@ -163,15 +165,15 @@ func (b RegistrationRemoved) apply(m *Meeting, _ Event) {
 	m.Register = removeByID(m.Register, b.Registration)
 }
 
-// Funnel summarises a register: how many registered, how many were struck off
-// and why, and how many remain.
+// Funnel summarises the registrations for awards: how many there were, how many
+// were disqualified and why, and how many remain.
 type Funnel struct {
 	Registered, Struck, Remaining int
 	Reasons                       []StruckFor // the most frequent first
 }
 
-// StruckFor groups the registrations that were struck off for one reason.
-// Reason is spelt as it was first entered.
+// StruckFor groups the registrations for awards that were disqualified for the
+// same reason. Reason is spelt as it was first entered.
 type StruckFor struct {
 	Reason string
 	Struck []*Registration
@@ -184,8 +186,9 @@ func (m *Meeting) Funnel(title ID) Funnel { return summariseRegistrations(m.Regi
 // registered for two awards counts twice.
 func (m *Meeting) WholeFunnel() Funnel { return summariseRegistrations(m.Register) }
 
-// summariseRegistrations summarises lines. It groups reasons that are equal under name.Fold,
-// ignoring trailing punctuation.
+// summariseRegistrations counts the given registrations for awards, and groups
+// the disqualified ones by reason. It compares reasons with name.Fold, ignoring
+// trailing punctuation.
 func summariseRegistrations(lines []*Registration) Funnel {
 	f, at := Funnel{Registered: len(lines)}, map[string]int{}
 	for _, r := range lines {

@@ -11,7 +11,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// CriterionKind determines how a criterion's points count towards the total.
+// CriterionKind determines how the points for a scoring criterion count towards
+// the total: as basic points, a bonus or a penalty.
 type CriterionKind string
 
 // The types of criterion. Penalty points are entered as positive numbers and
@@ -33,14 +34,14 @@ type Criterion struct {
 // Stage identifies who gave a score: the member itself or a reviewer.
 type Stage string
 
-// The stages of scoring.
+// The values of Stage, which say who gave a score.
 const (
 	SelfScored   Stage = "self"    // by the member itself (tự chấm)
 	CrossChecked Stage = "crossed" // by a reviewer or another member (thẩm định, chấm chéo)
 )
 
-// Score is a member's points for one criterion and stage. Points is nil if no
-// score is given.
+// Score holds the points that a member got for one criterion, either from
+// itself or from a reviewer, as Stage says. Points is nil if no score is given.
 type Score struct {
 	Unit      ID      `json:"unit"`
 	Criterion ID      `json:"criterion"`
@@ -54,7 +55,8 @@ type scoreKey struct {
 	stage     Stage
 }
 
-// CriteriaSet replaces the whole ordered list of criteria.
+// CriteriaSet replaces the whole ordered list of criteria by which members are
+// scored.
 type CriteriaSet struct {
 	Criteria []Criterion `json:"criteria"`
 	With     bool        `json:"with,omitempty"` // undone together with the previous event
@@ -244,8 +246,9 @@ func ParsePoints(s string) (Points, error) {
 	return Points(n), nil
 }
 
-// removeGroupSeparators removes the thousands separator sign from s. It returns
-// false if sign does not divide s into groups of three.
+// removeGroupSeparators removes the given thousands separator from s. It
+// returns false if the separator does not divide the digits into groups of
+// three.
 func removeGroupSeparators(s, sign string) (string, bool) {
 	if sign == "" || !strings.Contains(s, sign) {
 		return s, true
@@ -263,8 +266,9 @@ func removeGroupSeparators(s, sign string) (string, bool) {
 // isDigits reports whether s consists of one or more ASCII digits.
 func isDigits(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
 
-// Score returns a member's points for a criterion and stage, and reports
-// whether there is such a score.
+// Score returns a member's points for a criterion, and reports whether there is
+// such a score. The stage selects the member's own score or the reviewers'
+// score.
 func (m *Meeting) Score(unit, criterion ID, stage Stage) (Points, bool) {
 	u := m.Unit(unit)
 	if u == nil {
@@ -273,16 +277,18 @@ func (m *Meeting) Score(unit, criterion ID, stage Stage) (Points, bool) {
 	return u.Score(criterion, stage)
 }
 
-// Score returns the member's points for a criterion and stage, and reports
-// whether there is such a score.
+// Score returns the member's points for a criterion, and reports whether there
+// is such a score. The stage selects the member's own score or the reviewers'
+// score.
 func (u *Unit) Score(criterion ID, stage Stage) (Points, bool) {
 	p, ok := u.scores[scoreKey{criterion, stage}]
 	return p, ok
 }
 
-// Subtotal returns the sum of a member's scores for the criteria of one type.
-// For each criterion it uses the first of stages that has a score. Penalties
-// are summed as positive numbers. It returns false if there are no such scores.
+// Subtotal returns the sum of a member's scores for the criteria of one type,
+// such as bonuses. The stages say whose scores to use, the member's own or the
+// reviewers', in order of preference. Penalties are summed as positive numbers.
+// It returns false if there are no such scores.
 func (m *Meeting) Subtotal(unit ID, kind CriterionKind, stages ...Stage) (Points, bool) {
 	u := m.Unit(unit)
 	if u == nil || len(u.scores) == 0 {
@@ -292,7 +298,8 @@ func (m *Meeting) Subtotal(unit ID, kind CriterionKind, stages ...Stage) (Points
 }
 
 // scoreLookup returns a function that looks up the member's score for a
-// criterion, using the first of stages that has one.
+// criterion. The stages say whose score to use, the member's own or the
+// reviewers', in order of preference.
 func (u *Unit) scoreLookup(stages []Stage) func(criterion ID) (Points, bool) {
 	return func(criterion ID) (Points, bool) {
 		for _, s := range stages {
@@ -304,8 +311,9 @@ func (u *Unit) scoreLookup(stages []Stage) func(criterion ID) (Points, bool) {
 	}
 }
 
-// sumByKind returns the sum of points over the criteria of one type, and
-// reports whether any of them has a score.
+// sumByKind adds up the scores for the criteria of one type, such as bonuses,
+// and reports whether any of them has a score. The given function looks up each
+// score.
 func (m *Meeting) sumByKind(kind CriterionKind, points func(criterion ID) (Points, bool)) (sum Points, given bool) {
 	for _, c := range m.Criteria {
 		if c.Kind != kind {
@@ -318,8 +326,9 @@ func (m *Meeting) sumByKind(kind CriterionKind, points func(criterion ID) (Point
 	return sum, given
 }
 
-// Sum returns the total of points over all criteria, adding bonuses and
-// subtracting penalties. It returns false if no criterion has a score.
+// Sum returns the total score over all criteria, adding bonuses and subtracting
+// penalties. The given function looks up each score. Sum returns false if no
+// criterion has a score.
 func (m *Meeting) Sum(points func(criterion ID) (Points, bool)) (Points, bool) {
 	basic, given := m.sumByKind(Basic, points)
 	bonus, more := m.sumByKind(Bonus, points)
@@ -328,9 +337,9 @@ func (m *Meeting) Sum(points func(criterion ID) (Points, bool)) (Points, bool) {
 }
 
 // Total returns a member's total score, adding bonuses and subtracting
-// penalties. For each criterion it uses the cross-checked score if there is
-// one, and the member's own otherwise. It returns false if the member has no
-// scores.
+// penalties. For each criterion it uses the reviewers' score if there is one,
+// and otherwise the score that the member gave itself. It returns false if the
+// member has no scores.
 func (m *Meeting) Total(unit ID) (Points, bool) {
 	return m.totalScore(m.Unit(unit), CrossChecked, SelfScored)
 }

@@ -10,10 +10,11 @@ import (
 	"thuky/meeting/name"
 )
 
-// FindingKind is the type of entity in a search result.
+// FindingKind says what a search result is, such as a member, a decision or a
+// speech.
 type FindingKind string
 
-// The types of entity that a search can find.
+// The types of search result.
 const (
 	FoundUnit         FindingKind = "unit"
 	FoundProposal     FindingKind = "proposal" // a nominee for an election or award
@@ -27,8 +28,8 @@ const (
 	FoundText         FindingKind = "text" // a line that the secretary typed in the minutes
 )
 
-// The outcomes of findings other than nominations. The outcome of a member is
-// their Status, and that of an officer is their Role.
+// The statuses of search results other than nominations. A member's result has
+// their attendance Status instead, and an officer's result has their Role.
 const (
 	Done        Outcome = "done" // an action that is done
 	ToDo        Outcome = "to-do"
@@ -43,8 +44,9 @@ const (
 	DidNot      Outcome = "did-not-speak"
 )
 
-// Finding is a searchable entity of a meeting, with its recorded text and
-// outcome.
+// Finding is one result of searching a meeting, such as a member, a decision or
+// a speech. It holds the text to display and a status, such as "elected" or
+// "done".
 type Finding struct {
 	Kind       FindingKind
 	Name       string // the name of a member, person, nominee or speaker, or the text of a decision or action
@@ -57,13 +59,14 @@ type Finding struct {
 	searchText string   // all searchable text, in the form that name.Search returns
 }
 
-// Rank scores how well the finding matches query, as name.RankSearched does.
-// query must be in the form that name.Search returns.
+// Rank returns how well this search result matches a query, on the scale of
+// name.Rank: lower is better, and -1 means no match. The query must be in the
+// form that name.Search returns.
 func (f Finding) Rank(query string) int { return name.RankSearched(f.searchText, query) }
 
-// Find returns the findings that match query, the best first. Every word of the
-// query must occur in the finding or be the meeting's year. Diacritics are
-// ignored.
+// Find searches the meeting and returns the results, the best match first.
+// Every word of the query must occur in a result or be the meeting's year.
+// Diacritics are ignored.
 func (m *Meeting) Find(query string) []Finding {
 	query = name.Search(query)
 	out := slices.DeleteFunc(m.Findings(), func(f Finding) bool { return f.Rank(query) < 0 })
@@ -71,8 +74,9 @@ func (m *Meeting) Find(query string) []Finding {
 	return out
 }
 
-// Findings returns everything searchable in the meeting, grouped by type and in
-// record order within each group.
+// Findings returns everything in the meeting that a search can find, such as
+// its members, decisions and speeches. The results are grouped by type, and
+// each group is in the order recorded.
 func (m *Meeting) Findings() []Finding {
 	fs := &findingList{year: m.Info.Year}
 	for _, u := range m.Units {
@@ -129,8 +133,9 @@ func (m *Meeting) Findings() []Finding {
 	return fs.all
 }
 
-// addMinutesFindings adds the agenda items to fs, followed by each line of the
-// notes, the typed texts and the secretary's own wording.
+// addMinutesFindings adds search results for the agenda items, and then for
+// each line that the secretary wrote in the minutes: notes, typed texts and
+// reworded passages.
 func (m *Meeting) addMinutesFindings(fs *findingList) {
 	for _, it := range m.Items {
 		fs.add(Finding{Kind: FoundItem, ID: it.ID, Name: it.Name})
@@ -156,15 +161,16 @@ func (m *Meeting) addMinutesFindings(fs *findingList) {
 	}
 }
 
-// A findingList collects the searchable entities of a meeting. Its year is the
-// year that the meeting reviews.
+// A findingList collects everything in a meeting that a search can find, such
+// as its members and decisions. The year field is the year that the meeting
+// reviews.
 type findingList struct {
 	year int
 	all  []Finding
 }
 
-// add appends f. It can also be found by the words in also, which are not
-// displayed.
+// add appends a search result to the list. The remaining arguments are extra
+// words by which it can be found. They are not displayed.
 func (fs *findingList) add(f Finding, also ...string) {
 	words := append([]string{f.Name, f.About}, also...)
 	words = append(words, strconv.Itoa(fs.year))
@@ -177,8 +183,9 @@ func (fs *findingList) add(f Finding, also ...string) {
 	fs.all = append(fs.all, f)
 }
 
-// decisionFinding returns the Finding for d. It holds the decision's text or,
-// for a result, the subject and winners of the vote.
+// decisionFinding returns the search result for a decision. It holds the
+// decision's text or, if the decision was made by a vote, the subject and
+// winners of that vote.
 func (m *Meeting) decisionFinding(d *Decision) Finding {
 	f := Finding{Kind: FoundDecision, ID: d.ID, Name: d.Text, Outcome: outcomeIf(d.Struck != "", StruckOut, InForce)}
 	if r := m.Round(d.Round); r != nil {
@@ -197,8 +204,9 @@ func (m *Meeting) decisionFinding(d *Decision) Finding {
 	return f
 }
 
-// addPeopleFindings adds every named attendee and representative to fs, and
-// every guest and officer, even those known only by their office.
+// addPeopleFindings adds a search result for every named attendee and
+// representative. It also adds one for every guest and officer, even those
+// known only by their office.
 func (m *Meeting) addPeopleFindings(fs *findingList) {
 	for _, u := range m.Units {
 		if p := u.Attendee(); p.Name != "" && p.Name != u.Name { // a member who is a person is already listed
@@ -216,7 +224,8 @@ func (m *Meeting) addPeopleFindings(fs *findingList) {
 	}
 }
 
-// outcomeIf returns yes if cond is true, and no otherwise.
+// outcomeIf returns the first outcome if the condition is true, and the second
+// otherwise.
 func outcomeIf(cond bool, yes, no Outcome) Outcome {
 	if cond {
 		return yes

@@ -121,9 +121,10 @@ type SpeechWithdrawn struct {
 	Speech ID `json:"speech"`
 }
 
-// SpeechNoted replaces a speech's summary for the minutes. If Markup is set, the
-// note uses the grammar of package markup and is printed as typed. Otherwise, as
-// in version 1 of the event, it is plain text.
+// SpeechNoted replaces a speech's summary for the minutes. If Markup is set,
+// the summary may contain lists and other formatting (see package markup), and
+// is printed as typed. Otherwise it is plain text, as in version 1 of the
+// event.
 type SpeechNoted struct {
 	Speech ID     `json:"speech"`
 	Note   string `json:"note"`

@@ -21,7 +21,8 @@ type Summary struct {
 	Form    Form      `json:"-"`
 }
 
-// Summarize returns the Summary of m, which is stored under id.
+// Summarize returns the details of m that appear in a list of meetings. The ID
+// is the one under which the meeting is stored.
 func Summarize(id string, m *Meeting) Summary {
 	i := m.Info
 	return Summary{
@@ -34,8 +35,9 @@ func Summarize(id string, m *Meeting) Summary {
 // Opening the meeting reports the cause.
 const Unreadable Phase = "unreadable"
 
-// Summaries returns a Summary for each ID, using events to load its record. A
-// record that cannot be loaded or replayed gets the state Unreadable.
+// Summaries returns a Summary of each meeting with one of the given IDs. It
+// calls the given function to load each meeting's events. A meeting whose
+// events cannot be loaded or applied gets the state Unreadable.
 func Summaries(ids []string, events func(id string) ([]Event, error)) []Summary {
 	summaries := make([]Summary, len(ids))
 	for i, id := range ids {
@@ -55,10 +57,10 @@ func Summaries(ids []string, events func(id string) ([]Event, error)) []Summary 
 // Deprecated: use SameYear.
 func Twin(info Info, list []Summary) *Summary { return SameYear(info, list) }
 
-// SameYear returns the first meeting in list that a new meeting with the given
-// details might duplicate, or nil if there is none. It matches the
-// organisation, frequency and year, and also the start time if meetings are
-// more frequent than yearly.
+// SameYear returns the first listed meeting that a new meeting with the given
+// details might duplicate, or nil if there is none. The organisation, frequency
+// and year must be the same. If meetings are more frequent than yearly, the
+// start time must be the same too.
 func SameYear(info Info, list []Summary) *Summary {
 	for i, s := range list {
 		same := s.Year == info.Year && (s.Form.Every == Yearly || s.Start.Equal(info.Start))

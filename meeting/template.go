@@ -64,11 +64,12 @@ type Ballot struct {
 	Shared bool    // shares a combined ballot paper with others marked Shared
 }
 
-// Topic is a group of questions in the set-up of a new meeting.
+// Topic is a group of questions that the user answers to set up a new meeting,
+// such as those about its members or agenda.
 type Topic string
 
-// The set-up topics. A topic that is not asked keeps the values of the meeting
-// type.
+// The groups of questions in the set-up of a new meeting. If a group is
+// skipped, the meeting type supplies the answers.
 const (
 	AskMembers Topic = "members"
 	AskPeople  Topic = "people" // chair, secretary, tellers, guests
@@ -80,7 +81,8 @@ const (
 // Topics returns the set-up topics in the order in which they are asked.
 func Topics() []Topic { return []Topic{AskMembers, AskPeople, AskAgenda, AskBallots, AskPapers} }
 
-// Asked reports whether the set-up of this meeting type asks about topic.
+// Asked reports whether the user is asked about the given topic when setting up
+// a meeting of this type.
 func (t Template) Asked(topic Topic) bool { return len(t.Asks) == 0 || slices.Contains(t.Asks, topic) }
 
 // These organisation names are used until the user enters one: defaultCluster
@@ -91,7 +93,8 @@ const (
 	defaultAgency  = "Cơ quan"
 )
 
-// For returns a copy of t for the organisation named body.
+// For returns a copy of the meeting type for the organisation with the given
+// name.
 func (t Template) For(body string) Template {
 	t.Body = body
 	return t
@@ -110,8 +113,9 @@ func (t Template) organisationName() string {
 	return defaultCluster
 }
 
-// organisationTerms returns the terms for the organisation's type, overridden by
-// those that the template sets.
+// organisationTerms returns the terms that the organisation uses for its
+// leaders, members and documents. Terms set in the template override the
+// defaults for the type of organisation.
 func (t Template) organisationTerms() Words {
 	own := WordsOf(t.organisationName(), t.Language.Lang()).withHeadAndDeputyTerms(t.Head, t.Deputy)
 	own.Members = cmp.Or(t.Members, t.Form.membersLabel(t.Language.Lang()), own.Members)
@@ -119,16 +123,17 @@ func (t Template) organisationTerms() Words {
 	return own
 }
 
-// TemplatesIn returns the meeting types to offer in language l, the default
-// first. These are the types in own that use l or, if there are none, the
-// standard types. The time zone of now selects British or American English; see
-// [LanguageIn].
+// TemplatesIn returns the meeting types to offer in the language l, the default
+// first. It returns the organisation's own types in that language or, if there
+// are none, the standard types. The time zone of the given time selects British
+// or American English; see [LanguageIn].
 func TemplatesIn(l lang.Lang, own []Template, now time.Time) []Template {
 	return TemplatesOf(LanguageIn(l, now), own)
 }
 
-// TemplatesOf is like [TemplatesIn], but takes a Language that already
-// specifies the country.
+// TemplatesOf returns the meeting types to offer in a language, the default
+// first. Unlike [TemplatesIn], it takes a Language, which already specifies the
+// country.
 func TemplatesOf(l Language, own []Template) []Template {
 	kinds := slices.DeleteFunc(slices.Clone(own), func(t Template) bool { return t.Language.Lang() != l.Lang() })
 	if len(kinds) == 0 {
@@ -148,13 +153,14 @@ func AllTemplates(l lang.Lang, own []Template, now time.Time) []Template {
 	return all
 }
 
-// TemplateOf returns the meeting type with the given key, or the first one if
-// there is no match. all must not be empty.
+// TemplateOf returns the meeting type with the given key, or the first in the
+// list if there is no match. The list must not be empty.
 func TemplateOf(key string, all []Template) Template {
 	return all[max(0, slices.IndexFunc(all, func(t Template) bool { return t.Key == key }))]
 }
 
-// In returns the template's label for a screen in the language "vi" or "en".
+// In returns the name of the meeting type for display in the given language,
+// "vi" or "en".
 func (t Template) In(lang string) string {
 	if lang == "en" && t.English != "" {
 		return t.English
@@ -166,7 +172,7 @@ func (t Template) In(lang string) string {
 func (t Template) TitleIn(year int) string { return t.fillPlaceholders(t.Title, year) }
 
 // Agenda returns the agenda of a meeting of this type for the given year. Each
-// item's ID consists of prefix and a number.
+// item's ID is the given prefix followed by a number.
 func (t Template) Agenda(prefix string, year int) []NewItem {
 	items := make([]NewItem, len(t.Items))
 	for i, it := range t.Items {
@@ -181,10 +187,10 @@ func (t Template) fillPlaceholders(text string, year int) string {
 	return t.organisationTerms().fillPlaceholders(t.Language.Lang(), text, year)
 }
 
-// Setup returns a new meeting of this type that reviews year and starts at
-// 14:00 on day. Defaults fill in whatever the template leaves empty. The caller
-// must add members and officers, and name the organisation unless it used
-// [Template.For].
+// Setup returns the initial content of a new meeting of this type. The meeting
+// reviews the given year, and starts at 14:00 on the given day. Defaults fill
+// in whatever the template leaves empty. The caller must add members and
+// officers, and name the organisation unless it used [Template.For].
 func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 	start, words, ballots := t.defaultStart(day), t.organisationTerms(), t.Ballots
 	conventions := conventionsOf(t.Language, t.Form)
@@ -222,8 +228,8 @@ func (t Template) localise(info *Info, start time.Time) {
 	}
 }
 
-// defaultBallot returns the award or election for a meeting type that has a
-// Balloting item but does not say what is voted on.
+// defaultBallot returns the default award or election for a meeting type whose
+// agenda has an item for voting, but does not say what is voted on.
 func defaultBallot(c conventions) Ballot {
 	if c.awardByDefault {
 		return Ballot{Name: "Cờ thi đua", Places: 1}
@@ -231,8 +237,8 @@ func defaultBallot(c conventions) Ballot {
 	return Ballot{Name: "{head}", Places: 1, Office: HeadOffice}
 }
 
-// defaultStart returns 14:00 on day, in the time zone of day. Meetings in
-// Vietnamese use Vietnam's time zone instead.
+// defaultStart returns 14:00 on the given day, in the same time zone. Meetings
+// in Vietnamese use Vietnam's time zone instead.
 func (t Template) defaultStart(day time.Time) time.Time {
 	if t.Language.Lang() == lang.Vietnamese {
 		day = day.In(Zone)
@@ -281,8 +287,9 @@ func readStandardFile(name string) []byte {
 
 // Templates returns the standard Vietnamese meeting types, the default first.
 // Item names are in Vietnamese because they appear in the minutes, and use the
-// organisation's own terms for its heads. Agendas follow the customary order of
-// emulation clusters, and can be changed before and during the meeting.
+// organisation's own terms for its leaders. The agendas follow the custom of
+// emulation clusters, which are groups of organisations that compete for
+// awards. They can be changed before and during the meeting.
 func Templates() []Template { return standardTemplates(Vietnam) }
 
 // EnglishTemplates returns the standard British meeting types, the default
@@ -349,12 +356,14 @@ func mustDecodeTOML(text []byte, into any) {
 	}
 }
 
-// StandardAgenda returns the default agenda of a year-end conference that
-// reviews year. Each item's ID consists of prefix and a number.
+// StandardAgenda returns the default agenda of a conference that reviews the
+// given year at its end. Each item's ID is the given prefix followed by a
+// number.
 func StandardAgenda(prefix string, year int) []NewItem { return Templates()[0].Agenda(prefix, year) }
 
-// LanguageIn returns the regional variant of l for the time zone of now.
-// English is American from Hawaii to the US east coast, and British elsewhere.
+// LanguageIn returns the regional variant of a language for the time zone of
+// the given time. English is American from Hawaii to the US east coast, and
+// British elsewhere.
 func LanguageIn(l lang.Lang, now time.Time) Language {
 	const eastern, hawaii = -4 * 3600, -10 * 3600 // UTC offsets in seconds
 	switch _, offset := now.Zone(); {

@@ -28,9 +28,10 @@ type NewTitle struct {
 	Shared bool `json:"shared,omitempty"` // shares a combined ballot paper with others marked Shared
 }
 
-// eventVersion returns the version of TitleAdded and TitleChanged that can
-// store n. Version 2 adds rules based on marked ballot papers, 3 adds For,
-// Shared and Rule.Nobody, and 4 adds voting by striking out names.
+// eventVersion returns the lowest version of the TitleAdded and TitleChanged
+// events that can store this election or award. Version 2 adds majorities of
+// the ballot papers that have a mark. Version 3 adds the fields For, Shared and
+// Rule.Nobody. Version 4 adds voting by striking out names.
 func (n NewTitle) eventVersion() int {
 	switch {
 	case n.Rule.Strike:
@@ -52,8 +53,9 @@ type Title struct {
 	Course   []ListChange // the history of the list of nominees
 }
 
-// ListChange is an entry in the history of a list of nominees. Body is a
-// Nominated, NomineeRuled, NominationsClosed or NominationsReopened.
+// ListChange is one change in the history of a list of nominees. Body is the
+// event that made it: [Nominated], [NomineeRuled], [NominationsClosed] or
+// [NominationsReopened].
 type ListChange struct {
 	Body Body
 	At   time.Time
@@ -77,14 +79,16 @@ func (t *Title) OnPaper() string {
 // none.
 func (m *Meeting) Title(id ID) *Title { return findByID(m.Titles, id) }
 
-// checkNotVotedOn returns ErrListFrozen if t has a round that has not been
-// voided. Neither t nor its list may change then.
+// checkNotVotedOn returns ErrListFrozen if a vote has been opened on the
+// election or award t and has not been cancelled. Neither t nor its nominees
+// may change then.
 func (m *Meeting) checkNotVotedOn(t *Title) error {
 	return refuseIf(m.LastRound(t) != nil, ErrListFrozen, t.Name)
 }
 
-// checkNomineesNotFrozen returns ErrListFrozen if t has a round that has not
-// been voided, unless its nominations were reopened for a new election.
+// checkNomineesNotFrozen returns ErrListFrozen if the nominees for t can no
+// longer change, because a vote on them was opened and not cancelled. It
+// returns nil if nominations have since been reopened for a new election.
 func (m *Meeting) checkNomineesNotFrozen(t *Title) error {
 	return refuseIf(t.Closed && m.LastRound(t) != nil, ErrListFrozen, t.Name)
 }
@@ -156,8 +160,9 @@ func (b TitleChanged) check(m *Meeting, _ time.Time) error {
 	)
 }
 
-// equal reports whether n and other are the same. It treats nil and empty
-// Rule.Ties as equal, since both allow every way of settling a tie.
+// equal reports whether two elections or awards have the same details. It
+// treats nil and empty Rule.Ties as equal, since both allow every way of
+// settling a tie.
 func (n NewTitle) equal(other NewTitle) bool {
 	ties := slices.Equal(n.Rule.Ties, other.Rule.Ties)
 	n.Rule.Ties, other.Rule.Ties = nil, nil
@@ -197,9 +202,9 @@ func (b TitleRemoved) check(m *Meeting, _ time.Time) error {
 
 func (b TitleRemoved) apply(m *Meeting, _ Event) { m.Titles = removeByID(m.Titles, b.Title) }
 
-// checkOfficeAndWinnerLimit validates the office that n fills, who may receive
-// it, and its Ceiling on the share of winners. An election of the head must
-// have exactly one seat.
+// checkOfficeAndWinnerLimit validates three details of an election or award:
+// the office that it fills, who may receive it, and the limit on the share of
+// winners. An election of the organisation's head must have exactly one seat.
 func (n NewTitle) checkOfficeAndWinnerLimit() error {
 	ceiling := n.Ceiling.Share
 	return firstError(
@@ -222,8 +227,8 @@ const (
 	DeputyOffice Office = "deputy" // a deputy (Phó Trưởng Cụm) or any other post, such as treasurer
 )
 
-// These prefixes distinguish the Vietnamese names of offices from those of
-// awards. The first list covers heads and deputies, and the second other
+// These prefixes identify a Vietnamese name as that of an office rather than an
+// award. The first list covers heads and deputies, and the second covers other
 // offices.
 var (
 	headOfficePrefixes = []string{
@@ -249,9 +254,9 @@ func isNameOfOffice(title string) bool {
 		strings.HasPrefix(strings.ToLower(title), "bầu ")
 }
 
-// OfficeOf guesses the Office of an election or award from its name and number
-// of seats. In a meeting that is not held in Vietnamese, it never returns
-// Award.
+// OfficeOf guesses, from a name and a number of seats, which type of position
+// an election fills, or whether it is an award. It never returns Award for a
+// meeting that is not held in Vietnamese.
 func (i Info) OfficeOf(title string, places int) Office {
 	head := strings.ToLower(i.Head)
 	switch {
@@ -300,8 +305,9 @@ func (n NewTitle) Recipients() Recipients {
 	return cmp.Or(n.For, RecipientsOf(cmp.Or(n.Official, n.Name)))
 }
 
-// WithRecipients returns n with For set explicitly, so that renaming the award
-// does not change who may receive it.
+// WithRecipients returns the award with its For field, which says who may
+// receive it, set explicitly. Otherwise the recipients are guessed from the
+// award's name, and could change if it is renamed.
 func (n NewTitle) WithRecipients() NewTitle {
 	if n.Office == Award {
 		n.For = n.Recipients()
@@ -309,19 +315,19 @@ func (n NewTitle) WithRecipients() NewTitle {
 	return n
 }
 
-// Ceiling is the share of candidates or members that the number of winners
-// should not exceed. Exceeding it causes only a warning, because the legal
-// limit (20% for one Government award) applies to a whole ministry, not to one
-// meeting.
+// Ceiling limits the number of winners of an award to a share of the candidates
+// or members. Exceeding it causes only a warning, because the legal limit (20%
+// for one Government award) applies to a whole ministry, not to one meeting.
 type Ceiling struct {
 	Share  tally.Fraction `json:"share"`
 	Source string         `json:"source"`
 }
 
-// AboveCeiling reports whether t has more winners than its ceiling allows,
-// counting pending winners that are not yet declared. It also returns that
-// number and the base of the share: the winners of the vote from which t takes
-// its candidates, or else all members.
+// AboveCeiling reports whether the award t has more winners than its [Ceiling]
+// allows. The integer argument is the number of further winners who are not yet
+// declared. It also returns the number of winners and the total to which the
+// limit applies. That total is the number of members or, if the candidates are
+// the winners of another vote, the number of those winners.
 func (m *Meeting) AboveCeiling(t *Title, pending int) (winners, base int, above bool) {
 	if t.Ceiling == (Ceiling{}) {
 		return 0, 0, false

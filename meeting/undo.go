@@ -7,9 +7,9 @@ import (
 	"time"
 )
 
-// joiner is a Body that can be joined to the previous event. Joined events form
-// one user action, and are undone and redone together. For example, importing a
-// file's members, criteria and scores is one user action.
+// joiner is an event payload that can be joined to the previous event. Joined
+// events form one user action, and are undone and redone together. For example,
+// importing a file's members, criteria and scores is one user action.
 type joiner interface{ joinsPrevious() bool }
 
 func (s Step) joinsPrevious() bool {
@@ -40,18 +40,18 @@ var (
 	_ = registerEvent[Retimed]()
 )
 
-// LastAction returns the first step of the user action that Ctrl+Z would undo,
-// or an error if nothing can be undone. The step's event is as recorded,
-// without any later correction of its time.
+// LastAction returns the first event of the user action that Ctrl+Z would undo,
+// or an error if nothing can be undone. The event is as recorded, without any
+// later correction of its time.
 func (m *Meeting) LastAction() (*Step, error) {
 	return m.lastActionMatching(anyEvent, ErrNothingToUndo)
 }
 
-// LastActionAt is like [Meeting.LastAction], but considers only events that
-// were entered on the named machine or have no machine name. An empty name
-// matches every machine except the devices of assistants. Use
-// [Meeting.TakeBack] to find out whether later events from other machines
-// depend on the result.
+// LastActionAt returns the first event of the user action that Ctrl+Z would
+// undo on the named machine. It considers only events that were entered there
+// or have no machine name. An empty name matches every machine except the
+// devices of the secretary's assistants. Use [Meeting.TakeBack] to find out
+// whether later events from other machines depend on the action.
 func (m *Meeting) LastActionAt(machine string) (*Step, error) {
 	none := ErrNothingToUndo
 	if machine != "" && len(m.history.done) > 1 {
@@ -63,8 +63,9 @@ func (m *Meeting) LastActionAt(machine string) (*Step, error) {
 // anyEvent is a filter that accepts every event.
 func anyEvent(Event) bool { return true }
 
-// lastActionMatching returns the first step of the last user action that match
-// accepts. If there is none, it returns a Refusal with the reason errNone.
+// lastActionMatching returns the first event of the last user action that the
+// filter accepts. If there is none, it returns a Refusal with the given error
+// as its reason.
 func (m *Meeting) lastActionMatching(match func(Event) bool, errNone error) (*Step, error) {
 	from := m.lastActionStart(match)
 	if from < 1 {
@@ -77,9 +78,9 @@ func (m *Meeting) lastActionMatching(match func(Event) bool, errNone error) (*St
 	return &last, nil
 }
 
-// checkUndoable returns an error if the step at index from in history.done is
-// final. A declared result, the close of the meeting and the signing of the
-// minutes each make every earlier step final.
+// checkUndoable returns an error if the event with the given index in
+// history.done can no longer be undone. Declaring a result, closing the meeting
+// and signing the minutes each make all earlier events final.
 func (m *Meeting) checkUndoable(from int) error {
 	for after, s := range slices.Backward(m.history.done[from:]) {
 		switch s.Body.(type) {
@@ -101,9 +102,9 @@ func (m *Meeting) checkUndoable(from int) error {
 	return nil
 }
 
-// lastActionStart returns the index in history.done of the last user action
-// that match accepts. It returns a value below 1 if there is none, since the
-// set-up at index 0 is never undone.
+// lastActionStart returns the index in history.done at which the last user
+// action that the filter accepts begins. It returns a value below 1 if there is
+// none. Index 0 holds the meeting's set-up, which is never undone.
 func (m *Meeting) lastActionStart(match func(Event) bool) int {
 	i := len(m.history.done) - 1
 	for i > 0 && (!m.startsUserAction(i) || !match(m.history.done[i].Event)) {
@@ -116,8 +117,9 @@ func (m *Meeting) lastActionStart(match func(Event) bool) int {
 // of a user action.
 func (m *Meeting) startsUserAction(i int) bool { return i <= 1 || !m.history.done[i].joinsPrevious() }
 
-// userActionRange returns the range in history.done of the user action whose first
-// event is seq. It returns 0, 0 if there is no such action or it is the set-up.
+// userActionRange returns the range in history.done of the user action that
+// begins with the event numbered seq. It returns 0, 0 if there is no such
+// action, or if that event is the meeting's set-up.
 func (m *Meeting) userActionRange(seq uint64) (from, to int) {
 	done := m.history.done
 	from, found := slices.BinarySearchFunc(done, seq, func(s Step, seq uint64) int {
@@ -132,20 +134,21 @@ func (m *Meeting) userActionRange(seq uint64) (from, to int) {
 	return from, to
 }
 
-// Together returns the steps of the user action that begins with s. They are
-// undone together.
+// Together returns all the events of the user action that begins with the event
+// s. One undo reverses them all.
 func (m *Meeting) Together(s *Step) []Step {
 	from, to := m.userActionRange(s.Event.Seq)
 	return m.history.done[from:to]
 }
 
-// NextAction returns the first step of the user action that Ctrl+Y would redo,
+// NextAction returns the first event of the user action that Ctrl+Y would redo,
 // or ErrNothingToRedo.
 func (m *Meeting) NextAction() (*Step, error) { return m.nextActionMatching(anyEvent) }
 
-// NextActionAt is like [Meeting.NextAction], but fails unless the action was
-// entered on the named machine. An empty name matches every machine except the
-// devices of assistants.
+// NextActionAt returns the first event of the user action that Ctrl+Y would
+// redo. It returns an error unless the action was entered on the named machine.
+// An empty name matches every machine except the devices of the secretary's
+// assistants.
 func (m *Meeting) NextActionAt(machine string) (*Step, error) {
 	return m.nextActionMatching(func(e Event) bool { return e.enteredOnMachine(machine) })
 }
@@ -239,9 +242,9 @@ func (b Retimed) checkReplay(m *Meeting) error {
 	return simulate(append(slices.Clip(m.history.done), Step{Body: b}), i, checkStepReplay)
 }
 
-// targetIndex returns the index in history.done of the event to correct. It
-// rejects the set-up, whose time is irrelevant, and other Retimed events, which
-// have no time of their own.
+// targetIndex returns the index in history.done of the event whose time b
+// corrects. It returns an error for the meeting's set-up, whose time is
+// irrelevant, and for another time correction, which has no time of its own.
 func (b Retimed) targetIndex(m *Meeting) (int, error) {
 	i := slices.IndexFunc(m.history.done, func(s Step) bool { return s.Event.Seq == b.Seq })
 	if i <= 0 {
@@ -257,8 +260,9 @@ func (b Retimed) apply(m *Meeting, e Event) { m.rebuild(append(m.history.done, S
 // happened.
 type correctedTimes map[uint64]time.Time
 
-// collectCorrectedTimes returns the times set by the Retimed events in done. If
-// an event was corrected twice, the later correction wins.
+// collectCorrectedTimes returns the corrected times that the Retimed events in
+// the list give to other events. If an event was corrected twice, the later
+// correction wins.
 func collectCorrectedTimes(done []Step) correctedTimes {
 	var t correctedTimes
 	for _, s := range done {
@@ -280,9 +284,9 @@ func (t correctedTimes) applyTo(e Event) Event {
 	return e
 }
 
-// rebuild recomputes the state of m from done, which must be valid in that
-// order, and keeps the rest of the history. Starting from scratch ensures that
-// undone steps leave nothing behind.
+// rebuild recomputes the state of the meeting from the given events, which must
+// be valid in that order. It keeps the rest of the history. Starting from
+// scratch ensures that undone events leave nothing behind.
 func (m *Meeting) rebuild(done []Step) {
 	again := &Meeting{}
 	t := collectCorrectedTimes(done)
@@ -296,12 +300,13 @@ func (m *Meeting) rebuild(done []Step) {
 	*m = *again
 }
 
-// checkSequence returns an error if the current rules reject done, a copy of
-// the meeting's steps in which some have another time, are reordered or are
-// omitted. The number known says how many steps at the start are unchanged;
-// those are not checked. A step that the current rules reject even in its
-// original place was recorded under earlier rules, so it only has to pass
-// checkReplay.
+// checkSequence returns an error if the current rules reject a modified copy of
+// the meeting's events, in which some have another time, are reordered or are
+// omitted. The integer argument is the number of unchanged events at the start,
+// which are not checked.
+//
+// If the current rules reject an event even in its original position, it was
+// recorded under earlier rules. It then only has to pass checkReplay.
 func (m *Meeting) checkSequence(done []Step, known int) error {
 	if simulate(done, known, checkStepRules) == nil {
 		return nil
@@ -319,16 +324,18 @@ func (m *Meeting) checkSequence(done []Step, known int) error {
 	})
 }
 
-// checkStepRules returns an error if the current rules do not allow s next in
-// m.
+// checkStepRules returns an error if the current rules do not allow s as the
+// next event of the meeting.
 func checkStepRules(m *Meeting, s Step) error { return m.Check(s.Body, s.Event.Occurred) }
 
-// checkStepReplay returns an error if s cannot be replayed next in m.
+// checkStepReplay returns an error if the stored event s cannot be applied as
+// the next event of the meeting.
 func checkStepReplay(m *Meeting, s Step) error { return m.checkReplay(s.Body, s.Event.Occurred) }
 
-// simulate applies done to an empty meeting, with corrected times. It calls
-// check before each step, and returns the first error. The number known says
-// how many steps at the start are assumed to be valid and are not checked.
+// simulate applies the given events to an empty meeting, with their corrected
+// times. It calls the check function before each event, and returns the first
+// error. The integer argument is the number of events at the start that are
+// assumed to be valid and are not checked.
 func simulate(done []Step, known int, check func(m *Meeting, s Step) error) error {
 	m := &Meeting{}
 	t := collectCorrectedTimes(done)
@@ -353,9 +360,9 @@ func simulate(done []Step, known int, check func(m *Meeting, s Step) error) erro
 // Deprecated: use Replay.
 func (m *Meeting) Retell(visit func(before *Meeting, s Step)) { m.Replay(visit) }
 
-// Replay replays the record from the start, and calls visit with each step and
-// the state before it. visit must not modify or retain that state, which is
-// reused for the next step.
+// Replay applies the meeting's events again from the start, and calls the given
+// function with each event and the state before it. The function must not
+// modify or retain that state, which is reused for the next event.
 func (m *Meeting) Replay(visit func(before *Meeting, s Step)) {
 	before := &Meeting{}
 	for _, s := range m.history.trail {
@@ -372,9 +379,9 @@ func (m *Meeting) WithoutLast() *Meeting {
 	return before
 }
 
-// Prepared returns the state just before the first item began, so that
-// documents sent out in advance can be reproduced. It returns m itself if no
-// item has begun, and never changes m.
+// Prepared returns the state of the meeting just before its first agenda item
+// began, so that documents sent out in advance can be reproduced. It returns m
+// itself if no item has begun, and never changes m.
 func (m *Meeting) Prepared() *Meeting {
 	begun := slices.IndexFunc(m.history.done, func(s Step) bool { _, ok := s.Body.(ItemBegun); return ok })
 	if begun < 0 {
@@ -385,12 +392,12 @@ func (m *Meeting) Prepared() *Meeting {
 	return before
 }
 
-// InForce returns the steps that have not been undone, as recorded, oldest
-// first. It omits [MinutesEdited], which is outside the undo stack. The caller
-// must not modify the slice.
+// InForce returns the events that have not been undone, as recorded, oldest
+// first. It omits edits of the minutes ([MinutesEdited]), which are outside the
+// undo stack. The caller must not modify the slice.
 func (m *Meeting) InForce() []Step { return m.history.done }
 
-// Actions returns a copy of the steps that have not been undone, oldest first,
+// Actions returns a copy of the events that have not been undone, oldest first,
 // with any corrected times applied.
 func (m *Meeting) Actions() []Step {
 	acts := slices.Clone(m.history.done)
@@ -410,9 +417,9 @@ type UndoneAlone struct {
 
 var _ = registerEvent[UndoneAlone]()
 
-// TakeBack returns the payload that undoes the user action beginning with s. It
-// returns an error if a later event depends on that action or has overwritten
-// all of its effects.
+// TakeBack returns the payload that undoes the user action that begins with the
+// event s. It returns an error if a later event depends on that action or has
+// overwritten all of its effects.
 func (m *Meeting) TakeBack(s *Step) (Body, error) {
 	if _, to := m.userActionRange(s.Event.Seq); to == len(m.history.done) {
 		return Undone{s.Event.Seq}, nil
@@ -424,16 +431,16 @@ func (m *Meeting) TakeBack(s *Step) (Body, error) {
 	return b, refuseIf(m.sameState(m.Without(s)), ErrFollowed)
 }
 
-// Without returns the state that undoing the user action beginning with s would
-// produce. It does not change m.
+// Without returns the state that the meeting would have if the user action that
+// begins with the event s were undone. It does not change m.
 func (m *Meeting) Without(s *Step) *Meeting {
 	left := &Meeting{history: m.history}
 	left.rebuild(m.stepsWithout(s.Event.Seq))
 	return left
 }
 
-// stepsWithout returns the steps in force, except for the user action whose
-// first event is seq.
+// stepsWithout returns the events that have not been undone, except for the
+// user action that begins with the event numbered seq.
 func (m *Meeting) stepsWithout(seq uint64) []Step {
 	from, to := m.userActionRange(seq)
 	return append(slices.Clip(m.history.done[:from]), m.history.done[to:]...)
@@ -449,10 +456,10 @@ func (m *Meeting) sameState(other *Meeting) bool {
 // Kind returns the name and version of the event in the record.
 func (UndoneAlone) Kind() string { return "undone/2" }
 
-// check requires that the action could equally have come last: the later steps
-// must be valid without it, and it must be valid after them. This prevents, for
-// example, removing a candidate from a list that has since closed, or a member
-// from a meeting that has since begun.
+// check returns an error unless the user action to undo could equally have come
+// last. The later events must be valid without it, and it must be valid after
+// them. For example, a nomination cannot be undone after nominations have
+// closed, nor the addition of a member after the meeting has begun.
 func (b UndoneAlone) check(m *Meeting, _ time.Time) error {
 	from, to := m.userActionRange(b.Seq)
 	if from == 0 {
@@ -476,8 +483,8 @@ func (b UndoneAlone) check(m *Meeting, _ time.Time) error {
 	return refuseIf(m.checkSequence(slices.Concat(m.history.done[:from], after, action), from) != nil, ErrFollowed)
 }
 
-// checkReplay only requires that the later steps can be replayed without the
-// action.
+// checkReplay returns an error if the later events cannot be applied without
+// the undone user action. It makes no other checks.
 func (b UndoneAlone) checkReplay(m *Meeting) error {
 	from, _ := m.userActionRange(b.Seq)
 	if from == 0 {
@@ -486,9 +493,10 @@ func (b UndoneAlone) checkReplay(m *Meeting) error {
 	return simulate(m.stepsWithout(b.Seq), from, checkStepReplay)
 }
 
-// dependsOn reports whether s depends on an earlier step in a way that no check
-// detects: it overwrites the same entity, corrects that step's time, or refers
-// to a ballot paper by its position in the count.
+// dependsOn reports whether the event s depends on an earlier event in a way
+// that validation does not detect. That is so if s overwrites the same data,
+// corrects the earlier event's time, or refers to a ballot paper by its
+// position in the count.
 func (s Step) dependsOn(earlier Step) bool {
 	switch b := s.Body.(type) {
 	case Retimed:

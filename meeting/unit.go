@@ -38,7 +38,7 @@ type Unit struct {
 }
 
 // Attendee returns the person who attends for the member: the substitute if
-// there is one, and otherwise the result of [Unit.Sent].
+// there is one, and otherwise the regular representative (see [Unit.Sent]).
 func (u *Unit) Attendee() Person {
 	if !u.Substitute.IsZero() {
 		return u.Substitute
@@ -59,8 +59,8 @@ func (u *Unit) Sent() Person {
 	return p
 }
 
-// Label returns the member's name for display in a list. A person's office is
-// appended.
+// Label returns the member's name for display in a list. If the member is an
+// individual, their office follows the name.
 func (u *Unit) Label() string {
 	if !u.isPerson {
 		return u.Name
@@ -197,9 +197,9 @@ func (u *Unit) Names() []string {
 	return append(names, u.pastNames...)
 }
 
-// Renamed returns text with the member's earlier names replaced by the current
-// one. It returns text unchanged if the member is not a person, or if text
-// already has the current name.
+// Renamed replaces the member's earlier names in a text with the current name.
+// It returns the text unchanged if the member is not an individual, or if the
+// text already has the current name.
 func (u *Unit) Renamed(text string) string {
 	if !u.isPerson || strings.Contains(text, u.Name) {
 		return text
@@ -262,10 +262,10 @@ func (b UnitRemoved) apply(m *Meeting, _ Event) {
 	delete(m.membersByID, b.Unit)
 }
 
-// memberOf returns the member to which p belongs, or nil if there is none. p
-// may be the member's representative or substitute, have an office that names
-// the member ("Vụ trưởng Vụ Pháp luật quốc tế"), or be an elected member
-// itself.
+// memberOf returns the member to which a person belongs, or nil if there is
+// none. The person may be the member's representative or substitute, or have an
+// office that names the member, such as "Director of the Legal Department". The
+// argument may also name the member itself, if that member was elected.
 func (m *Meeting) memberOf(p Person) *Unit {
 	for _, u := range m.Units {
 		if !p.IsZero() && (p.sameAs(u.Sent()) || p.sameAs(u.Attendee())) {
@@ -308,12 +308,12 @@ func (b RosterTaken) joinsPrevious() bool { return b.With }
 
 var _ = registerEvent[RosterTaken]("roster-taken/2")
 
-// Kind returns the name and version of the event in the record. Version 2 is
-// joined to the previous event.
+// Kind returns the name and version of the event in the record. An event of
+// version 2 is undone together with the previous event.
 func (b RosterTaken) Kind() string { return versionedKind("roster-taken", b.With) }
 
-// check requires names to be unique after the import, so two members may swap
-// names.
+// check validates an imported member list. Names need to be unique only after
+// the whole import, so two members may swap names.
 func (b RosterTaken) check(m *Meeting, _ time.Time) error {
 	if len(b.Units) == 0 {
 		return refuse(ErrEmpty)

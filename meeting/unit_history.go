@@ -6,8 +6,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// UnitYear holds everything that one meeting records about one member. Those
-// from several meetings form the member's history.
+// UnitYear holds everything that one meeting records about one member. The
+// values from several meetings make up the member's history.
 type UnitYear struct {
 	Unit        *Unit // includes attendance, attendee and signing of the pledge
 	Late        bool
@@ -26,8 +26,9 @@ type Candidacy struct {
 	Ending
 }
 
-// UnitNames returns unit followed by every other name that the member has in
-// meetings, through renaming or through a recorded former name.
+// UnitNames returns the given name of a member, followed by every other name
+// that the member has in the given meetings. Other names come from renaming or
+// from a recorded former name.
 func UnitNames(unit string, meetings []*Meeting) []string {
 	names, known := []string{unit}, map[string]bool{name.Fold(unit): true}
 	for grown := true; grown; {

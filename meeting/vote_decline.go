@@ -18,7 +18,8 @@ const (
 	StaysOpen   Succession = "open"
 )
 
-// Successions returns every Succession.
+// Successions returns every way of dealing with a seat that its winner
+// declines.
 func Successions() []Succession { return []Succession{NextInVotes, NewBallot, StaysOpen} }
 
 // Decline records that a winner did not take their seat.
@@ -94,10 +95,10 @@ func (b SeatDeclined) apply(m *Meeting, e Event) {
 	m.refreshNomineesFromWinners()
 }
 
-// RunnerUp returns the candidate without a seat who passed the threshold in r
-// and has more votes than every other such candidate. It returns the zero
-// Candidate if there is none or there is a tie; ballot paper order never
-// decides.
+// RunnerUp returns the candidate who is next in line for a seat after the vote
+// r. This is the unelected candidate with the most votes, among those who
+// reached the required majority. It returns the zero Candidate if there is none
+// or there is a tie; the order on the ballot paper never decides.
 func (m *Meeting) RunnerUp(r *Round) (next Candidate) {
 	t, most := m.Title(r.Title), 0
 	if t == nil {
@@ -138,9 +139,9 @@ func (m *Meeting) remainingCandidates(t *Title) []Candidate {
 	})
 }
 
-// Holds returns the other offices to which this meeting has elected c, a
-// candidate for t. It omits the election from which t takes its candidates, and
-// returns nil if t is an award.
+// Holds returns the other offices to which this meeting has already elected c,
+// a candidate in the election t. If the candidates for t are the winners of
+// another election, that election is omitted. It returns nil if t is an award.
 func (m *Meeting) Holds(t *Title, c Candidate) []*Title {
 	isCandidate := func(winner Candidate) bool {
 		if winner.Unit != "" && c.Unit != "" {

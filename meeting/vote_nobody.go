@@ -29,8 +29,9 @@ func (n Nobody) Name() lang.Text {
 	return lang.Text{"Không chọn ai", "None of these"}
 }
 
-// Ballot returns the lines of the ballot paper for t: candidates, followed by
-// the "none of these" option if the rule has one. That option has the ID of t.
+// Ballot returns the lines of the ballot paper for the election t: the given
+// candidates, followed by the "none of these" option if the voting rule has
+// one. That option uses the election's ID.
 func (m *Meeting) Ballot(t *Title, candidates []Candidate) []Candidate {
 	if t.Rule.Nobody == "" || len(candidates) == 0 {
 		return candidates
@@ -44,13 +45,15 @@ func (r *Round) Standing() []Candidate {
 	return filter(r.Candidates, func(c Candidate) bool { return c.ID != r.Title })
 }
 
-// IsNobody reports whether name is the vote's "none of these" option.
+// IsNobody reports whether the given name is the vote's "none of these" option
+// rather than a candidate.
 func (r *Round) IsNobody(name string) bool {
 	return r.Nobody != "" && name == r.Candidates[len(r.Candidates)-1].Name
 }
 
-// Rejects reports whether, in verdict v, the "none of these" option left seats
-// unfilled because no unelected candidate has more votes.
+// Rejects reports whether the voters rejected the remaining candidates in the
+// result v. That is so if seats are unfilled and no unelected candidate has
+// more votes than the "none of these" option.
 func (r *Round) Rejects(v tally.Verdict) bool {
 	if r.Nobody == "" || v.Open == 0 {
 		return false

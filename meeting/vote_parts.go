@@ -26,10 +26,11 @@ type MotionSubmitted struct {
 	Submission
 }
 
-// MotionDivided ends a vote before any count, so that its parts can be voted on
-// separately. The caller sets Round, By (who asked for the division) and, for
-// motions that were put together, Out (the one to separate). Clauses is derived
-// from the motion's text and stored in the event.
+// MotionDivided ends a vote on a motion before any count, so that the motion's
+// parts can be voted on separately. The caller sets the Round field, and the By
+// field to whoever asked for the division. If several motions were combined in
+// one vote, the caller also sets the Out field to the motion to separate. The
+// Clauses field is derived from the motion's text and stored in the event.
 type MotionDivided struct {
 	Round   ID           `json:"round"`
 	By      string       `json:"by"`
@@ -42,9 +43,10 @@ var (
 	_ = registerEvent[MotionDivided]()
 )
 
-// Waiting returns the item's submitted motions that have not been put, or were
-// put only in a joint vote that was divided or voided. It omits a motion whose
-// own vote was voided, because that is put again from its Round.
+// Waiting returns the motions submitted for an agenda item that still await a
+// vote. These include motions whose combined vote with other motions was
+// divided or cancelled. A motion whose own vote was cancelled is omitted,
+// because it is put again from the cancelled [Round].
 func (m *Meeting) Waiting(it *Item) []*Submission {
 	return filter(it.Submissions, func(s *Submission) bool {
 		among := func(r *Round) bool {
@@ -54,18 +56,19 @@ func (m *Meeting) Waiting(it *Item) []*Submission {
 	})
 }
 
-// wasPutSinceItemBegan reports whether a motion in the given words was put
-// since the item began. The same words, such as "that the report be received",
-// are a different motion under each item.
+// wasPutSinceItemBegan reports whether a motion with the given wording has been
+// put to the vote since the agenda item began. Earlier votes do not count,
+// because the same wording, such as "that the report be received", is a
+// different motion under each item.
 func (m *Meeting) wasPutSinceItemBegan(it *Item, words string) bool {
 	return len(it.Spans) > 0 && slices.ContainsFunc(m.Rounds, func(r *Round) bool {
 		return r.Title == "" && (r.Item == it.ID || r.Opened.After(it.Spans[0].From)) && name.Equal(r.AsMoved, words)
 	})
 }
 
-// Combinable returns the item's waiting motions that one vote can decide: all
-// those with the same rule as the first. It omits motions that a member asked
-// to have voted on separately.
+// Combinable returns the motions that await a vote under an agenda item and can
+// be decided together, because they have the same voting rule as the first. It
+// omits motions that a member asked to have voted on separately.
 func (m *Meeting) Combinable(it *Item) []*Submission {
 	eligible := filter(m.Waiting(it), func(s *Submission) bool {
 		return !slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.Division.Out == s.ID })
@@ -79,8 +82,8 @@ func (r Rule) sameProcedure(other Rule) bool {
 	return r.Method == other.Method && r.Rule == other.Rule && slices.Equal(r.Ties, other.Ties)
 }
 
-// Put returns the payload that opens one vote on the given waiting motions.
-// There must be at least one.
+// Put returns the event payload that opens a single vote on the given submitted
+// motions. There must be at least one motion.
 func Put(id ID, motions ...*Submission) RoundOpened {
 	b := RoundOpened{ID: id, Question: motions[0].Question, Rule: new(motions[0].Rule), Motion: motions[0].Motion}
 	if len(motions) == 1 {
@@ -229,9 +232,10 @@ func (b MotionDivided) apply(m *Meeting, e Event) {
 	}
 }
 
-// Lines splits the vote's text for display. It returns the introduction and
-// clauses of a motion, or the list of motions that were put together. parts is
-// empty for a motion without clauses, an amendment and an election.
+// Lines splits the text of a motion for display. It returns the introduction
+// and the clauses or, if several motions share the vote, the list of those
+// motions. The list is empty for a motion without clauses, an amendment and an
+// election.
 func (r *Round) Lines() (lead string, parts []string) {
 	for _, s := range r.Together {
 		parts = append(parts, "- "+s.Question)
@@ -248,9 +252,10 @@ var numberings = []string{
 	"i ii iii iv v vi vii viii ix x",
 }
 
-// Clauses splits text into an introduction and its clauses, which are labelled
-// "1." "2.", "(a)" "(b)" or with bullets. Each clause keeps its label. If there
-// are fewer than two, Clauses returns text and nil.
+// Clauses splits the text of a motion into an introduction and its clauses,
+// which are labelled "1." "2.", "(a)" "(b)" or with bullets. Each clause keeps
+// its label. If there are fewer than two clauses, it returns the whole text and
+// nil.
 func Clauses(text string) (lead string, clauses []string) {
 	words := strings.Fields(text)
 	at := bulletIndexes(words)
@@ -282,8 +287,8 @@ func Clauses(text string) (lead string, clauses []string) {
 	return strings.Join(words[:at[0]], " "), clauses
 }
 
-// precedesCrossReference reports whether a number after word refers to another
-// text, as in "rule 1.", rather than labelling a clause.
+// precedesCrossReference reports whether a number after the given word refers
+// to another text, as in "rule 1.", rather than labelling a clause of a motion.
 func precedesCrossReference(word string) bool {
 	return slices.Contains(strings.Fields("rule article clause section item paragraph điều khoản mục điểm số"),
 		strings.ToLower(word))
@@ -302,9 +307,10 @@ func bulletIndexes(words []string) (at []int) {
 	return at
 }
 
-// clauseAsMotion returns clause as a separate motion: the introduction lead,
-// then the clause without its trailing conjunction and punctuation. The
-// clause's label is dropped unless lead ends in a colon.
+// clauseAsMotion turns one clause of a motion into a motion of its own. It
+// joins the motion's introduction and the clause, without the clause's trailing
+// conjunction and punctuation. The clause's label, such as "(a)", is dropped
+// unless the introduction ends in a colon.
 func clauseAsMotion(lead, clause string) string {
 	if !strings.HasSuffix(lead, ":") {
 		_, clause, _ = strings.Cut(clause, " ")

@@ -26,23 +26,24 @@ type entryOrigin struct {
 	machine string
 }
 
-// recordEnteringMachine records the machine on which the event e entered a
-// ballot paper. earlier is the number of papers entered before it.
+// recordEnteringMachine notes the machine on which a ballot paper was entered
+// by the event e, and whether the count has used more than one machine. The
+// integer argument is the number of papers entered before it.
 func (o *entryOrigin) recordEnteringMachine(e Event, earlier int) {
 	_, machine := e.EnteredBy()
 	o.Apart = o.Apart || (earlier > 0 && machine != o.machine)
 	o.machine = machine
 }
 
-// Difference is a ballot paper on which the two counts disagree. First or
-// Second is nil if that count lacks the paper.
+// Difference is a ballot paper on which the first count and the recount
+// disagree. The First or Second field is nil if that count lacks the paper.
 type Difference struct {
 	Number        int
 	First, Second *Paper
 }
 
-// Differences compares the two counts paper by paper. It returns nil until the
-// second count has ended.
+// Differences returns the ballot papers on which the first count and the
+// recount disagree. It returns nil until the recount has ended.
 func (r *Round) Differences() []Difference {
 	if r.Second == nil || !r.Second.Ended {
 		return nil
@@ -82,8 +83,9 @@ type Correction struct {
 	Reason        string
 }
 
-// Agreement records how a difference between the two counts was resolved. A nil
-// Reading means that there is no such ballot paper.
+// Agreement records how the tellers resolved a ballot paper on which the first
+// count and the recount disagreed. A nil Reading means that there is no such
+// paper.
 type Agreement struct {
 	Paper                int
 	First, Second, Final *Reading
@@ -160,8 +162,8 @@ func (b RecountBegun) apply(m *Meeting, _ Event) {
 	m.Round(b.Round).Second = &SecondCount{Teller: b.Teller, Loose: b.Loose}
 }
 
-// requireRecounting returns the active vote with the given ID, and an error
-// unless its second count is in progress.
+// requireRecounting returns the open vote with the given ID. It returns an
+// error unless the vote's ballot papers are being counted for a second time.
 func (m *Meeting) requireRecounting(id ID) (*Round, error) {
 	r, err := m.requireActiveRound(id)
 	if err != nil {
@@ -222,9 +224,10 @@ func (b RecountEnded) apply(m *Meeting, _ Event) {
 	}
 }
 
-// reorderRecountToMatch reorders and renumbers the second count to match the first, for
-// counts whose order is unknown. Each paper is paired with an identical one if
-// possible, and the rest fill the remaining positions.
+// reorderRecountToMatch reorders and renumbers the ballot papers of a recount
+// to match the first count. It is for papers that may have been counted in a
+// different order. Each paper is paired with an identical paper if possible,
+// and the rest fill the remaining positions.
 func reorderRecountToMatch(first, second []Paper) []Paper {
 	type content struct{ marks, spoiled string }
 	contentOf := func(p Paper) content {
@@ -334,8 +337,9 @@ func paperContentAt(papers []Paper, at int) *Reading {
 	return &Reading{papers[at].Marks, papers[at].Spoiled}
 }
 
-// applyAgreedPaperContent sets a ballot paper in one count to the agreed content, appending
-// it if it is missing. The previous content is kept in Mends.
+// applyAgreedPaperContent corrects one ballot paper in a list to the marks that
+// the tellers agreed on after a recount. It appends the paper if it is missing.
+// The previous marks are kept in the paper's Mends field.
 func applyAgreedPaperContent(papers []Paper, b DifferenceSettled) []Paper {
 	if b.Paper > len(papers) {
 		return append(papers, Paper{Number: b.Paper, Marks: b.Marks, Spoiled: b.Spoiled})

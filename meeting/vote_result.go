@@ -67,14 +67,15 @@ func Names(candidates []Candidate) []string {
 	return names
 }
 
-// Vacant returns the number of seats that the votes of the declared round r did
-// not fill, including seats for which nobody stood.
+// Vacant returns the number of seats that were not filled by the declared
+// result of this round, including seats for which there was no candidate.
 func (r *Round) Vacant() int { return r.Verdict.Unfilled(r.Rule.Quota) }
 
-// Unsettled reports whether the declared round r left seats open for which
-// there were candidates, and has no Settlement.
+// Unsettled reports whether the declared result left seats unfilled although
+// there were candidates, as in a tie, and no decision on those seats has been
+// recorded.
 func (r *Round) Unsettled() bool { return r.Verdict.Open > 0 && r.Settlement == nil }
 
-// vacantSeats returns the number of seats of t that remain unfilled after all
-// its rounds and settlements.
+// vacantSeats returns the number of seats in the election t that remain
+// unfilled after all its rounds and tie-breaks.
 func (m *Meeting) vacantSeats(t *Title) int { return max(0, t.Rule.Quota-len(m.Wins(t))) }

@@ -59,7 +59,8 @@ func (r *Round) Vote(unit ID) *UnitVote {
 	return nil
 }
 
-// addVote appends the first answer of a member to Votes and returns it.
+// addVote stores a member's first answer in a roll-call vote, and returns the
+// stored entry.
 func (r *Round) addVote(v UnitVote) *UnitVote {
 	if r.voteIndex == nil {
 		r.voteIndex = map[ID]int{}
@@ -69,17 +70,17 @@ func (r *Round) addVote(v UnitVote) *UnitVote {
 	return &r.Votes[len(r.Votes)-1]
 }
 
-// updateVotersAfterAnswer updates the voters after unit has answered in the
-// roll call r. An answer from an existing voter changes nothing, so the member
-// list is not scanned again for it.
+// updateVotersAfterAnswer updates the list of voters after a member has
+// answered in the roll-call vote r. If the member was already a voter, nothing
+// changes, so the member list is not scanned again.
 func (m *Meeting) updateVotersAfterAnswer(r *Round, unit ID) {
 	if !r.voterSet[unit] || len(m.OpenRounds()) > 1 {
 		m.updateVoters()
 	}
 }
 
-// Answered reports whether a member has answered on the candidate at the given
-// index.
+// Answered reports whether, in a roll-call vote, a member has voted on the
+// candidate at the given index.
 func (r *Round) Answered(unit ID, candidate int) bool {
 	v := r.Vote(unit)
 	return v != nil && v.Asked[candidate]
@@ -95,32 +96,34 @@ func (r *Round) Unanswered() int {
 	return n
 }
 
-// UnansweredOn returns the number of answers missing for the candidate at the
-// given index. It excludes members who may not vote on that candidate.
+// UnansweredOn returns the number of voters in a roll call who have not yet
+// voted on the candidate at the given index. It excludes members who may not
+// vote on that candidate.
 func (r *Round) UnansweredOn(candidate int) int {
 	return countFunc(r.Called(candidate), func(u ID) bool { return !r.Answered(u, candidate) })
 }
 
-// Called returns the voters who count for the candidate at the given index. It
-// omits those who are recused or missed that candidate.
+// Called returns the members whose votes count, in a roll call, for the
+// candidate at the given index. It omits those who may not vote on that
+// candidate or were not present to do so.
 func (r *Round) Called(candidate int) []ID {
 	return slices.DeleteFunc(slices.Clone(r.Electorate), func(u ID) bool {
 		return r.Recused(u, r.Candidates[candidate]) || r.Missed(u, candidate)
 	})
 }
 
-// Missed reports whether a voter was not present for the candidate at the given
-// index: they left, or arrived after the roll call began, and have not answered
-// on that candidate.
+// Missed reports whether a voter in a roll call missed the vote on the
+// candidate at the given index. That is so if they have not voted on that
+// candidate, and either left or arrived after the roll call began.
 func (r *Round) Missed(unit ID, candidate int) bool {
 	arrivedLate := r.Follows && slices.Contains(r.absentAtOpening, unit)
 	away := arrivedLate || slices.Contains(r.Left, unit)
 	return away && !r.Answered(unit, candidate) && !r.Recused(unit, r.Candidates[candidate])
 }
 
-// MayAnswer reports whether a member may answer on the candidate at the given
-// index. They must be present, however late they arrived, or be correcting an
-// earlier answer.
+// MayAnswer reports whether, in a roll call, a member may vote on the candidate
+// at the given index. They must be present, however late they arrived, or be
+// correcting an earlier answer.
 func (m *Meeting) MayAnswer(r *Round, unit ID, candidate int) bool {
 	if !r.Follows {
 		return slices.Contains(r.Electorate, unit)
@@ -129,12 +132,13 @@ func (m *Meeting) MayAnswer(r *Round, unit ID, candidate int) bool {
 	return takesPart || r.Answered(unit, candidate)
 }
 
-// Recused reports whether the rule bars a member from voting on c, because c is
-// that member.
+// Recused reports whether a member is barred from voting on the candidate c,
+// because the member is that candidate and the rule forbids voting on oneself.
 func (r *Round) Recused(unit ID, c Candidate) bool { return r.Recuse && c.Unit != "" && c.Unit == unit }
 
-// Recusals returns the number of voters who may not vote on c. It is 1 if the
-// rule requires recusal and c is a voter in the room, and 0 otherwise.
+// Recusals returns the number of voters who may not vote on the candidate c. It
+// is 1 if the rule forbids voting on oneself and the candidate is a voter in
+// the room, and 0 otherwise.
 func (r *Round) Recusals(c Candidate) int {
 	if r.Recuse && c.Unit != "" && slices.Contains(r.Electorate, c.Unit) {
 		return 1
@@ -142,10 +146,11 @@ func (r *Round) Recusals(c Candidate) int {
 	return 0
 }
 
-// withAbsentNominees returns the totals t with Away set for each nominated
-// member who may not vote on themselves and is not in the room. Such a member
-// is still left out of the total for their own majority, so that present and
-// absent nominees need the same number of votes.
+// withAbsentNominees returns the totals with the Away field set for each
+// candidate who is an absent member, if the rule forbids voting on oneself.
+// Like a candidate who is present, they are then left out of the total for
+// their own majority. Present and absent candidates thus need the same number
+// of votes.
 func (r *Round) withAbsentNominees(t tally.Totals) tally.Totals {
 	t.Names = slices.Clone(t.Names)
 	for i, c := range r.Candidates {
@@ -156,8 +161,8 @@ func (r *Round) withAbsentNominees(t tally.Totals) tally.Totals {
 	return t
 }
 
-// absentNomineeCount returns 1 if c is a recused member who is not in the room,
-// and 0 otherwise.
+// absentNomineeCount returns 1 if the candidate is a member who is not in the
+// room and the rule forbids voting on oneself. It returns 0 otherwise.
 func (r *Round) absentNomineeCount(c Candidate) int {
 	recused := r.Recuse && r.Alike && c.Unit != ""
 	if recused && r.Recusals(c) == 0 && r.countsAsMember(c.Unit) {
@@ -238,8 +243,8 @@ func (b VoteCast) check(m *Meeting, _ time.Time) error {
 	return refuseIf(old != nil && slices.Equal(old.Marks, b.Marks), ErrNoChange)
 }
 
-// requireRollCallVoter returns the active roll call and the member with the
-// given IDs, and an error unless that member may answer in it.
+// requireRollCallVoter returns the open roll-call vote and the member with the
+// given IDs. It returns an error unless that member may vote in it now.
 func (m *Meeting) requireRollCallVoter(round, unit ID) (*Round, *Unit, error) {
 	r, err := m.requireActiveRound(round)
 	if err != nil {

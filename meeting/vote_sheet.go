@@ -15,15 +15,17 @@ import (
 // that issues, enters or corrects papers covers them all, so the record never
 // holds part of a paper.
 
-// MayShare reports whether t can share a combined ballot paper. It must not
-// have been voted on or take its candidates from another vote, and must use
-// ballot papers that have boxes and are entered one by one.
+// MayShare reports whether the election t can be on the same ballot paper as
+// other elections. It must not have been voted on, and its candidates must not
+// be the winners of another vote. Its ballot papers must have boxes to mark,
+// and be entered one by one rather than as totals.
 func (m *Meeting) MayShare(t *Title) bool {
 	return t.Rule.Method == SecretPapers && !t.Rule.Strike && t.From == "" && m.LastRound(t) == nil
 }
 
-// usesCombinedPaper reports whether t is marked for a combined ballot paper and
-// is eligible for one.
+// usesCombinedPaper reports whether the election t will share a ballot paper
+// with other elections. The user must have chosen that, and [Meeting.MayShare]
+// must allow it.
 func (m *Meeting) usesCombinedPaper(t *Title) bool { return t.Shared && m.MayShare(t) }
 
 // SheetOf returns the elections that will be on the same combined ballot paper
@@ -36,9 +38,10 @@ func (m *Meeting) SheetOf(t *Title) []*Title {
 	return titles
 }
 
-// waitsForCombinedPaper reports whether the vote on t must wait, because it
-// opens with an earlier election on the same paper, or because nominations for
-// one on that paper are still open.
+// waitsForCombinedPaper reports whether the vote on t cannot open by itself
+// yet, because it shares a ballot paper with other elections. Either it will
+// open together with an earlier election on that paper, or one of those
+// elections is still taking nominations.
 func (m *Meeting) waitsForCombinedPaper(t *Title) bool {
 	if sheet := m.SheetOf(t); len(sheet) > 0 && sheet[0] != t {
 		return true
@@ -48,8 +51,8 @@ func (m *Meeting) waitsForCombinedPaper(t *Title) bool {
 	})
 }
 
-// splitByElection returns a separate RoundOpened for each election on the
-// ballot paper.
+// splitByElection splits an event that opens several elections on one ballot
+// paper into a separate event for each election.
 func (b RoundOpened) splitByElection() []RoundOpened {
 	parts := append([]RoundOpened{b}, b.With...)
 	for i := range parts {
@@ -58,8 +61,8 @@ func (b RoundOpened) splitByElection() []RoundOpened {
 	return parts
 }
 
-// mapOtherElections returns a copy of b with change applied to each element of
-// b.With.
+// mapOtherElections returns a copy of b in which the given function has been
+// applied to each further election on the same ballot paper (b.With).
 func (b RoundOpened) mapOtherElections(change func(RoundOpened) RoundOpened) RoundOpened {
 	b.With = slices.Clone(b.With)
 	for i, part := range b.With {
@@ -101,10 +104,11 @@ func (m *Meeting) OnSheet(r *Round) []*Round {
 	return filter(m.Rounds, func(x *Round) bool { return x.Sheet == r.Sheet })
 }
 
-// Pile returns r as the tellers handle it. For a combined ballot paper this is
-// a read-only Round with the candidates and marks of all its votes. It has the
-// ID of the first vote that is still open, and elects nobody itself. For any
-// other vote, and for nil, Pile returns r.
+// Pile returns one Round that represents the whole ballot paper on which the
+// vote r appears. If several elections share the paper, this is a read-only
+// Round with the candidates and marks of them all. It has the ID of the first
+// of their votes that is still open, and elects nobody itself. For any other
+// vote, and for nil, Pile returns r.
 func (m *Meeting) Pile(r *Round) *Round {
 	if r == nil || r.Sheet == "" {
 		return r
@@ -129,8 +133,9 @@ func (m *Meeting) Pile(r *Round) *Round {
 	return &pile
 }
 
-// Lines returns candidates as they appear on a combined ballot paper. Each name
-// is prefixed with title, because one person may stand in several elections.
+// Lines returns the candidates as they appear on a ballot paper that several
+// elections share. Each name is prefixed with the name of the election, because
+// one person may stand in several.
 func Lines(title string, candidates []Candidate) []Candidate {
 	lines := slices.Clone(candidates)
 	for i := range lines {
@@ -139,8 +144,8 @@ func Lines(title string, candidates []Candidate) []Candidate {
 	return lines
 }
 
-// Piles returns the open votes, with those on a combined ballot paper merged
-// into one [Meeting.Pile].
+// Piles returns the open votes. Votes that share a ballot paper are merged into
+// one Round; see [Meeting.Pile].
 func (m *Meeting) Piles() (piles []*Round) {
 	for _, r := range m.OpenRounds() {
 		if pile := m.Pile(r); pile.ID == r.ID {
@@ -150,8 +155,8 @@ func (m *Meeting) Piles() (piles []*Round) {
 	return piles
 }
 
-// Parts returns the votes that make up a combined [Meeting.Pile]. For any other
-// vote it returns r alone.
+// Parts returns the separate votes if r represents a ballot paper that several
+// elections share (see [Meeting.Pile]). For any other vote it returns r alone.
 func (r *Round) Parts() []*Round {
 	if r.parts == nil {
 		return []*Round{r}
@@ -159,8 +164,8 @@ func (r *Round) Parts() []*Round {
 	return r.parts
 }
 
-// Split yields each of [Round.Parts] with its portion of the marks of a whole
-// ballot paper.
+// Split divides the marks of a ballot paper among the elections that share it.
+// It yields each election's vote with its portion of the marks.
 func (r *Round) Split(marks tally.Marks) iter.Seq2[*Round, tally.Marks] {
 	return splitMarksByVote(r.Parts(), marks)
 }
@@ -203,8 +208,9 @@ func (r *Round) countCombinedPaper() (v tally.Verdict, err error) {
 }
 
 // requireEditableBallotCount returns the open vote with the given ID, merged
-// with any others on its ballot paper as by [Meeting.Pile]. It returns an error
-// if one of those others has ended, because the number of papers is then fixed.
+// with any other votes on the same ballot paper (see [Meeting.Pile]). It
+// returns an error if one of the other votes has ended, because the number of
+// papers can then no longer change.
 func (m *Meeting) requireEditableBallotCount(id ID) (*Round, error) {
 	r, err := m.requireOpenRound(id)
 	if err != nil {
@@ -216,8 +222,9 @@ func (m *Meeting) requireEditableBallotCount(id ID) (*Round, error) {
 	return m.Pile(r), nil
 }
 
-// changesPaper reports whether the correction changes the portion of the ballot
-// paper that belongs to part. marks is the corrected portion.
+// changesPaper reports whether a correction to a ballot paper changes it for
+// one of the votes that share the paper. The arguments are that vote and its
+// corrected marks.
 func (b PaperMended) changesPaper(part *Round, marks tally.Marks) bool {
 	p := part.Papers[b.Paper-1]
 	return p.Spoiled != b.Spoiled || !slices.Equal(p.Marks, marks)

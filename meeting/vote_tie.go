@@ -8,12 +8,13 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Way is a method of dealing with seats that a round left open, usually after a
-// tie. The election's rule lists the permitted ways. The minutes record the
-// choice and its reason.
+// Way is a method of dealing with seats that a round of voting left unfilled,
+// usually after a tie. An example is a run-off. The election's rule lists the
+// permitted methods, and the minutes record the choice and its reason.
 type Way string
 
-// The ways of dealing with open seats. A run-off is held as a separate round.
+// The ways of dealing with unfilled seats. A run-off is held as a separate
+// round of voting.
 const (
 	RunOff      Way = "run-off" // vote again on the tied candidates (bỏ phiếu lại)
 	HigherScore Way = "score"   // the higher score wins (điểm cao hơn)
@@ -32,15 +33,18 @@ const (
 
 var ways = []Way{RunOff, HigherScore, Lot, ChairWay, Council, LeaveOpen}
 
-// Ways returns the ways that a rule may list.
+// Ways returns the methods of settling a tie or an unfilled seat that a voting
+// rule may list.
 func Ways() []Way { return slices.Clone(ways) }
 
-// AllWays returns every Way, including those that a rule cannot list.
+// AllWays returns every method of settling a tie or an unfilled seat, including
+// those that a voting rule cannot list.
 func AllWays() []Way { return append(Ways(), HeadsWay, ChairVote) }
 
-// WaysFor returns the ways that make sense in this meeting for a vote on the
-// given type of office. For example, it omits HigherScore if the meeting has no
-// scores, Council if there is no higher body, and HeadsWay if the head is being
+// WaysFor returns the methods of settling a tie that make sense in this meeting
+// for the given type of office. For example, it omits HigherScore if the
+// meeting has no scores. It omits Council if there is no higher organisation to
+// refer to, and HeadsWay (the leaders decide) if the head is being
 // elected.
 func (m *Meeting) WaysFor(elects Office) []Way {
 	c := m.Info.conventions()
@@ -55,7 +59,8 @@ func (m *Meeting) WaysFor(elects Office) []Way {
 	return slices.DeleteFunc(AllWays(), func(w Way) bool { return irrelevant[w] })
 }
 
-// Settlement records how the seats that a round left open were dealt with.
+// Settlement records how the meeting dealt with the seats that a round of
+// voting left unfilled, for example after a tie.
 type Settlement struct {
 	Way       Way
 	Names     []string // those who got the seats, in the order given
@@ -64,8 +69,8 @@ type Settlement struct {
 	At        time.Time
 }
 
-// RoundSettled deals with the seats that an election's last round left open,
-// without holding a further round.
+// RoundSettled records how the meeting dealt with the seats that an election
+// left unfilled, for example after a tie, without holding a further round.
 type RoundSettled struct {
 	ID        ID     `json:"id"` // for the decision it creates, if each round has its own (old records)
 	Round     ID     `json:"round"`
@@ -77,13 +82,14 @@ type RoundSettled struct {
 
 var _ = registerEvent[RoundSettled]("round-settled/2")
 
-// Offers reports whether the vote's rule permits settling open seats by w.
+// Offers reports whether the voting rule permits the given method of settling a
+// tie or an unfilled seat.
 func (r *Round) Offers(w Way) bool {
 	return len(r.Ties) == 0 || slices.Contains(r.Ties, w) || w == LeaveOpen
 }
 
 // Kind returns the name and version of the event in the record. Version 2 adds
-// HeadsWay and ChairVote.
+// two ways of settling a tie, HeadsWay and ChairVote.
 func (b RoundSettled) Kind() string {
 	return versionedKind("round-settled", b.Way == HeadsWay || b.Way == ChairVote)
 }
@@ -121,8 +127,9 @@ func (b RoundSettled) check(m *Meeting, at time.Time) error {
 	)
 }
 
-// checkChosenTieWinners returns an error unless b chooses one distinct tied candidate for
-// each seat that it fills.
+// checkChosenTieWinners validates the winners that b chooses to settle a tie.
+// It returns an error unless there is a different tied candidate for each seat
+// to fill.
 func (r *Round) checkChosenTieWinners(b RoundSettled) error {
 	seats := r.Verdict.Open
 	if b.Way == Council || b.Way == LeaveOpen {
@@ -143,9 +150,10 @@ func (r *Round) checkChosenTieWinners(b RoundSettled) error {
 	return nil
 }
 
-// checkTieWinnersHaveHigherScores returns an error if b settles a tie by HigherScore, but a chosen
-// candidate does not have more points than every other tied one. If a tied
-// candidate has no score, it accepts the choice and relies on the stated
+// checkTieWinnersHaveHigherScores validates a tie that b settles in favour of
+// the candidates with higher scores. It returns an error if a chosen candidate
+// does not have more points than every tied candidate who was not chosen. If a
+// tied candidate has no score, it accepts the choice and relies on the stated
 // reason.
 func (m *Meeting) checkTieWinnersHaveHigherScores(r *Round, b RoundSettled) error {
 	if b.Way != HigherScore {

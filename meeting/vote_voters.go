@@ -35,8 +35,9 @@ func (m *Meeting) updateVoters() {
 	}
 }
 
-// votersWhoAttended returns the set of the current voters who really were
-// present to get a ballot paper, and have not been marked absent since.
+// votersWhoAttended reports, for each current voter, whether they are marked as
+// present or as having left. A voter who has since been marked absent was
+// listed by mistake, and cannot have got a ballot paper.
 func (r *Round) votersWhoAttended(m *Meeting) map[ID]bool {
 	voters := map[ID]bool{}
 	for _, id := range r.Electorate {
@@ -54,9 +55,9 @@ func (r *Round) isVoterListFixed() bool {
 	return r.Method != RollCallVote && r.Counted()
 }
 
-// setVotersFromAttendance makes the members who are present the voters. In a
-// roll call it takes only those who were present at the opening, and anyone who
-// has answered.
+// setVotersFromAttendance sets the voters to the members who are present. In a
+// roll call, the voters are instead those who were present when the vote
+// opened, and anyone who has answered.
 func (r *Round) setVotersFromAttendance(m *Meeting) {
 	voters, joined := map[ID]bool{}, r.nonMembers
 	r.Interested, r.nonMembers = m.membersWithDeclaredInterest(r.Item), nil
@@ -78,9 +79,9 @@ func (r *Round) setVotersFromAttendance(m *Meeting) {
 	r.setVoters(m, voters)
 }
 
-// setVoters makes the given members the voters, and updates the vote's figures.
-// It caps the written votes at the number of members who have been absent
-// throughout.
+// setVoters sets the voters to the given members, and updates the vote's
+// numbers of members and voters. It caps the number of written votes at the
+// number of members who have been absent throughout.
 func (r *Round) setVoters(m *Meeting, voters map[ID]bool) {
 	r.Electorate, r.Members = nil, 0
 	for _, u := range m.Units {
@@ -98,8 +99,8 @@ func (r *Round) setVoters(m *Meeting, voters map[ID]bool) {
 	r.updateDepartedVoters(m)
 }
 
-// countsAsMember reports whether a member counts towards r.Members, whether or
-// not they vote.
+// countsAsMember reports whether a member is included in the vote's total
+// number of members, whether or not they vote.
 func (r *Round) countsAsMember(id ID) bool {
 	return !slices.Contains(r.Interested, id) && !slices.Contains(r.nonMembers, id)
 }
@@ -133,7 +134,7 @@ func (r *Round) updateDepartedVoters(m *Meeting) {
 
 // Asked returns the open vote r with the voters that it would have if it were
 // counted now. The result differs from r if members have arrived or left since
-// hands were counted or consensus was asked for. It does not change r.
+// the show of hands or the call for consensus. It does not change r.
 func (m *Meeting) Asked(r *Round) *Round {
 	if !r.Follows || r.Method.Secret() {
 		return r

@@ -10,8 +10,8 @@ type Error struct {
 	Cause error // underlying error, or nil
 }
 
-// Errorf returns an Error of the given kind whose message is text formatted
-// with args.
+// Errorf returns an Error of the given kind. It formats the message in every
+// language with the given arguments.
 func Errorf(kind error, text Text, args ...any) *Error {
 	return &Error{Kind: kind, Text: text.With(args...)}
 }

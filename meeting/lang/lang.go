@@ -52,14 +52,15 @@ type Speaker interface {
 // T formats t with args in the language l. See [Text.In].
 func (l Lang) T(t Text, args ...any) string { return t.In(l, args...) }
 
-// Speaks returns l. It implements [Speaker].
+// Speaks returns the language itself, so that a Lang can be used as a
+// [Speaker].
 func (l Lang) Speaks() Lang { return l }
 
 // Text is a message in every language, indexed by [Lang], as in Text{"biên
 // bản", "minutes"}. It may contain fmt verbs.
 type Text [len(codes)]string
 
-// Same returns a Text that is s in every language.
+// Same returns a Text that has the same string in every language.
 func Same(s string) Text {
 	var t Text
 	for l := range t {

@@ -7,14 +7,15 @@ import (
 	"unicode/utf8"
 )
 
-// Format returns lines that [Parse] reads as blocks with the same text. That text
-// must be on one line, without spaces at its ends. Text that looks like markup
-// is escaped.
+// Format converts blocks to lines of markup, and is the reverse of [Parse]. The
+// text of each block must be on one line, without spaces at its ends. Text that
+// looks like markup is escaped.
 //
 // The Level of a list item is relative to the items before it, and may be 0 if
-// it is unknown. An empty Marker stands for any bullet. A nested item with the
-// same style of marker as its parent gets another bullet or other punctuation,
-// such as "1)" below "1.", because only the style shows the level.
+// it is unknown. An empty Marker stands for any bullet. In the markup, only the
+// style of a marker shows its level. A nested item with the same style as its
+// parent therefore gets another bullet or other punctuation, such as "1)" below
+// "1.".
 func Format(blocks []Block) []string {
 	var (
 		lines []string
@@ -41,9 +42,9 @@ func Format(blocks []Block) []string {
 	return lines
 }
 
-// escapeIfNotParagraph returns line, which is spans with their markup, if
-// [Parse] reads it as a paragraph with the same text. Otherwise it returns the
-// escaped text of spans.
+// escapeIfNotParagraph makes sure that a line of markup is read as a paragraph
+// with the text of the given spans. It returns the line unchanged if [Parse]
+// reads it so. Otherwise it returns the plain text of the spans, escaped.
 func escapeIfNotParagraph(line string, spans []Span) string {
 	blocks := Parse([]string{line})
 	if len(blocks) == 1 && blocks[0].Kind == Paragraph && Text(blocks[0].Spans) == Text(spans) {
@@ -74,8 +75,9 @@ type markerChooser struct {
 	levels []int // for each open list, the Level of its latest item
 }
 
-// markerForNextItem adds item to the list and returns the marker to write for
-// it. after holds the blocks that follow item.
+// markerForNextItem adds an item to the list and returns the bullet or number
+// to write in front of it. The second argument holds the blocks that follow the
+// item.
 func (w *markerChooser) markerForNextItem(item Block, after []Block) Marker {
 	var following []string // only the next marker matters: see openLists.styleOf
 	if len(after) > 0 {
@@ -93,9 +95,10 @@ func (w *markerChooser) markerForNextItem(item Block, after []Block) Marker {
 	return marker
 }
 
-// distinctMarker returns an equivalent of marker in a style that none of parents
-// has, or marker if there is none. A number changes its style only at the start of
-// a series.
+// distinctMarker returns a list marker in a style that no enclosing list uses,
+// such as "1)" for "1." inside a list numbered "1.". It returns the marker
+// unchanged if no such style is free. A number changes its style only at the
+// start of a series.
 func (w *markerChooser) distinctMarker(marker Marker, parents openLists) Marker {
 	choices := bullets
 	if marker != "" && !marker.IsBullet() {
@@ -112,9 +115,10 @@ func (w *markerChooser) distinctMarker(marker Marker, parents openLists) Marker 
 	return marker
 }
 
-// FormatInline returns a line that [ParseInline] reads as spans with the same
-// text. It leaves out any emphasis that the grammar cannot express, as on a part
-// of a word. It ignores Link, because a web address is its own link.
+// FormatInline converts spans of styled text to a line of markup, and is the
+// reverse of [ParseInline]. It leaves out any emphasis that the markup cannot
+// express, such as on part of a word. It ignores Span.Link, because a web
+// address becomes a link without any markup.
 func FormatInline(spans []Span) string {
 	var (
 		text = []rune(Text(spans))
@@ -184,7 +188,7 @@ func trimToWordBoundaries(text []rune, from, to int) (int, int) {
 	return from, to
 }
 
-// escapeInline returns a line that ParseInline reads as exactly text.
+// escapeInline escapes a text so that ParseInline reads it literally.
 func escapeInline(text string) string {
 	if len(findEmphasisAsterisks(text)) > 0 {
 		return `\` + text

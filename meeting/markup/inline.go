@@ -53,8 +53,9 @@ type asteriskRun struct {
 	paired     bool
 }
 
-// findEmphasisAsterisks returns, in order, the runs of asterisks in line that
-// open or close emphasis. A run closes the open run of the same length.
+// findEmphasisAsterisks returns, in order, the groups of asterisks in a line
+// that start or end bold or italic text. An opening group is closed by a later
+// group of the same length.
 func findEmphasisAsterisks(line string) []asteriskRun {
 	const longest = 3
 	var (

@@ -13,12 +13,12 @@ import (
 // MaxLevel is the deepest level of a list.
 const MaxLevel = 4
 
-// A Marker labels an item of a list. It is a bullet (- + * • –), a dotted number
-// such as 8.1, or up to three digits, a letter or a Roman numeral that is in
-// brackets or followed by one of . ) /.
+// A Marker is the bullet or number in front of a list item. It is a bullet (- +
+// * • –), a dotted number such as 8.1, or a label in a form such as "1.", "a)",
+// "(iv)" or "2/". A label is a letter, a Roman numeral or up to three digits.
 //
-// The style of a marker sets its level: a new style opens a deeper level, and
-// the style of an open level returns to that level.
+// The style of a marker sets its level of nesting. A new style starts a deeper
+// level, and a style that is already in use returns to its level.
 type Marker string
 
 // bullets are the bullet markers in the order in which deeper levels use them.
@@ -51,13 +51,15 @@ func (m Marker) withLabel(label string) Marker {
 	return Marker(strings.Replace(string(m), m.label(), label, 1))
 }
 
-// An openList is a level of a list that later items can return to.
+// An openList is one level of a nested list that has not ended, so that later
+// items can still continue it.
 type openList struct {
 	style Marker // the first marker of such a list: "1.", "(a)", "I)", "-"
 	last  Marker // the marker of the list's latest item
 }
 
-// openLists holds the open levels, outermost first.
+// openLists holds the levels of a nested list that have not ended, outermost
+// first.
 type openLists []openList
 
 // indexOfStyle returns the index of the open list whose markers have the given
@@ -66,8 +68,8 @@ func (open openLists) indexOfStyle(style Marker) int {
 	return slices.IndexFunc(open, func(l openList) bool { return l.style == style })
 }
 
-// addItem adds an item with the given marker to the open lists, and returns its
-// level. following holds the lines after the item.
+// addItem adds an item with the given marker to the nested list, and returns
+// the item's level. The second argument holds the lines after the item.
 func (open *openLists) addItem(marker Marker, following []string) int {
 	style := open.styleOf(marker, following)
 	depth := open.indexOfStyle(style)
@@ -78,9 +80,10 @@ func (open *openLists) addItem(marker Marker, following []string) int {
 	return depth + 1
 }
 
-// styleOf returns the style of marker, which is the first marker of its series,
-// such as "a)" for "c)". A lone i, v or x is a letter if a lettered list of
-// that style is open, unless it starts or continues a series of Roman numerals.
+// styleOf returns the style of a list marker, which is the first marker of its
+// series: "a)" for "c)". A lone i, v or x is ambiguous. It counts as a letter
+// if a lettered list of that style is in progress, unless it starts or
+// continues a series of Roman numerals.
 func (open openLists) styleOf(marker Marker, following []string) Marker {
 	label := marker.label()
 	first, _ := utf8.DecodeRuneInString(label)
@@ -140,8 +143,8 @@ func (l openList) nextMarker() Marker {
 	return l.last.withLabel(strings.ToUpper(series[at+1]))
 }
 
-// openListsAfter returns the levels of a list that an item after lines could
-// continue.
+// openListsAfter returns the levels of the nested list that is still in
+// progress at the end of the given lines.
 func openListsAfter(lines []string) (open openLists) {
 	for _, block := range Parse(lines) {
 		switch block.Kind {
@@ -154,9 +157,10 @@ func openListsAfter(lines []string) (open openLists) {
 	return open
 }
 
-// Indent returns line one list level deeper, given the lines before it. A
-// paragraph becomes a list item. Indent returns line unchanged if it cannot go
-// deeper, which is at most one level below the previous item.
+// Indent returns a line with its list marker changed to nest it one level
+// deeper. The first argument holds the preceding lines. A paragraph becomes a
+// list item. An item can be at most one level below the previous item; if it
+// cannot go deeper, Indent returns it unchanged.
 func Indent(before []string, line string) string {
 	open := openListsAfter(before)
 	marker, text := CutMarker(line)
@@ -174,8 +178,9 @@ func Indent(before []string, line string) string {
 	return string(bullets[unused]) + " " + text
 }
 
-// Outdent returns line one list level higher, given the lines before it. An item
-// on the first level becomes a paragraph.
+// Outdent returns a line with its list marker changed to move it one level out.
+// The first argument holds the preceding lines. An item on the first level
+// becomes a paragraph.
 func Outdent(before []string, line string) string {
 	open := openListsAfter(before)
 	marker, text := CutMarker(line)

@@ -101,8 +101,8 @@ func PlainLines(lines []string) (plain []string) {
 	return plain
 }
 
-// Escape returns a line that parses as a paragraph with exactly the text of
-// line. It adds a backslash only if line contains markup.
+// Escape returns a line in a form that [Parse] reads literally, as a paragraph.
+// It adds a backslash only if the line contains markup.
 func Escape(line string) string {
 	blocks := Parse([]string{line})
 	if line == "" || (len(blocks) == 1 && blocks[0].Kind == Paragraph && Text(blocks[0].Spans) == line) {

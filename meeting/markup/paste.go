@@ -8,10 +8,11 @@ import (
 	"unicode/utf8"
 )
 
-// Paste converts text from a word processor, a spreadsheet or a text file to the
-// grammar. Lines with tabs become table rows, and indented bullets get the
-// marker of their level. Line breaks must be "\n". Spaces and line breaks at the
-// ends are kept, because a paste may be the middle of a sentence.
+// Paste converts text from a word processor, a spreadsheet or a text file to
+// the markup of this package. Lines with tabs become table rows, and indented
+// bullets get the marker of their level. Line breaks must be "\n". Spaces and
+// line breaks at the ends are kept, because the text may be pasted into the
+// middle of a sentence.
 func Paste(text string) string {
 	if rows := parseQuotedRows(text); rows != nil {
 		return strings.Join(FormatTable(rows, HasHeader(rows)), "\n") + text[len(strings.TrimRight(text, "\n")):]
@@ -32,9 +33,9 @@ func Paste(text string) string {
 	return strings.Join(converted, "\n")
 }
 
-// parseQuotedRows returns the cells of text if it is a range copied from a
-// spreadsheet in which a cell has a line break, and is therefore quoted. It
-// returns nil for any other text.
+// parseQuotedRows parses cells that were copied from a spreadsheet, if one of
+// them is in quotes because it contains a line break. It returns nil for any
+// other text.
 func parseQuotedRows(text string) [][]string {
 	if !strings.Contains(text, "\t") || !strings.Contains(text, `"`) {
 		return nil
@@ -49,9 +50,10 @@ func parseQuotedRows(text string) [][]string {
 	return rows
 }
 
-// parseTabbedRows returns the cells of the table rows at the start of lines, or nil
-// if the first line is not one. A tab that indents text or follows a list marker
-// makes a row only within a table.
+// parseTabbedRows parses the tab-separated table rows with which the lines
+// begin, and returns their cells. It returns nil if the first line is not such
+// a row. A tab that only indents text or follows a list marker does not start a
+// table, but can continue one.
 func parseTabbedRows(lines []string) (rows [][]string) {
 	for i, line := range lines {
 		cells := strings.Split(line, "\t")
@@ -70,8 +72,9 @@ func parseTabbedRows(lines []string) (rows [][]string) {
 // them. Most are code points of its symbol fonts.
 var wordBullets = map[string]int{"·": 0, "\uf0b7": 0, "o": 1, "◦": 1, "§": 2, "▪": 2, "\uf0a7": 2}
 
-// CutPastedMarker is [CutMarker] for a line from another program, in which a tab
-// may follow the marker, and the marker may be one of Word's bullets.
+// CutPastedMarker splits a pasted list item into its bullet or number and its
+// text. Unlike [CutMarker], it accepts a tab after the marker, and the bullets
+// that Microsoft Word uses.
 func CutPastedMarker(line string) (marker Marker, text string) {
 	end := strings.IndexFunc(line, unicode.IsSpace)
 	if end < 0 {
@@ -90,8 +93,8 @@ func CutPastedMarker(line string) (marker Marker, text string) {
 	return "", line
 }
 
-// bulletLevels holds the indentation and the marker of each open level of
-// bullets in a paste.
+// bulletLevels holds the indentation and the bullet of each current level of a
+// nested list in pasted text.
 type bulletLevels []bulletLevel
 
 type bulletLevel struct {
@@ -99,8 +102,8 @@ type bulletLevel struct {
 	typed, marker Marker
 }
 
-// convertLine converts a pasted line that is not a table row to the grammar. A
-// bullet gets a marker that no level above it uses.
+// convertLine converts a pasted line that is not a table row to the markup of
+// this package. A list item gets a bullet that no enclosing level uses.
 func (levels *bulletLevels) convertLine(line string) string {
 	unindented := strings.TrimLeftFunc(line, unicode.IsSpace)
 	typed, text := CutPastedMarker(unindented)

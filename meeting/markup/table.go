@@ -63,8 +63,8 @@ func splitRow(line string) []string {
 	return cells
 }
 
-// isNumericColumn reports whether a column has a number, and nothing else but empty
-// cells and dashes.
+// isNumericColumn reports whether a column contains at least one number, and
+// otherwise only empty cells and dashes.
 func isNumericColumn(rows [][]string, column int) bool {
 	found := false
 	for _, row := range rows {
@@ -96,8 +96,8 @@ func FormatTable(rows [][]string, header bool) []string {
 	return lines
 }
 
-// HasHeader reports whether the first of rows looks like a header: it has no
-// number, and stands above a numeric column.
+// HasHeader reports whether the first row of a table looks like a header. It
+// must contain no number, and at least one column below it must be numeric.
 func HasHeader(rows [][]string) bool {
 	aboveNumbers := false
 	for column, cell := range rows[0] {

@@ -20,9 +20,10 @@ var escapePattern = lazy.Regexp("(?:\x1b\\[|\u009b)[0-?]*[ -/]*[@-~]" +
 // lineBreaks converts every type of line ending to "\n".
 var lineBreaks = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u0085", "\n", "\u2028", "\n", "\u2029", "\n")
 
-// Clean returns s normalised as by [Normalize] and repaired as by
-// [RepairVietnamese]. Use it only for Vietnamese text and for comparisons: it
-// misspells names such as Guðrún. Clean(Clean(s)) = Clean(s).
+// Clean returns s as one safe line of text (see [Normalize]), with wrongly
+// encoded Vietnamese letters repaired (see [RepairVietnamese]). Use it only for
+// Vietnamese text and for comparisons, because it misspells names such as
+// Guðrún. Clean is idempotent.
 func Clean(s string) string {
 	if isSimpleText(s) && !hasExtraSpaces(s) {
 		return s
@@ -102,8 +103,8 @@ func CleanText(s string) string { return mapLines(s, Clean) }
 // to each line of s. It keeps line breaks as "\n", except at the ends.
 func NormalizeText(s string) string { return mapLines(s, Normalize) }
 
-// Recordable reports whether an event may contain s, which is the case if
-// [NormalizeText] leaves it unchanged.
+// Recordable reports whether s may be stored in a meeting record. That is the
+// case if [NormalizeText] leaves it unchanged.
 func Recordable(s string) bool {
 	if isSimpleText(s) && !hasExtraSpaces(s) {
 		return true
@@ -111,7 +112,7 @@ func Recordable(s string) bool {
 	return s == mapLines(s, Normalize)
 }
 
-// mapLines applies transform to each line of s, joins the results with "\n"
+// mapLines applies a function to each line of s, joins the results with "\n"
 // and removes leading and trailing empty lines.
 func mapLines(s string, transform func(string) string) string {
 	lines := strings.Split(lineBreaks.Replace(s), "\n")

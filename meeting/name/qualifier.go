@@ -2,9 +2,9 @@ package name
 
 import "strings"
 
-// Apart returns name followed by a qualifier in parentheses that distinguishes
-// it from a namesake, as in "Ann Lee (North Ward)". It replaces ", " in the
-// qualifier with a dash, because commas separate the names in a list.
+// Apart appends a qualifier in parentheses to a name, to distinguish people
+// with the same name: "Ann Lee (North Ward)". It replaces ", " in the qualifier
+// with a dash, because commas separate the names in a list.
 func Apart(name, qualifier string) string {
 	return name + " (" + strings.ReplaceAll(qualifier, ", ", " – ") + ")"
 }
@@ -18,8 +18,9 @@ func Bare(name string) string {
 	return name
 }
 
-// Tells reports whether name already ends with the given qualifier, as added by
-// [Apart], so that the caller need not repeat it.
+// Tells reports whether a name already ends with the given qualifier in
+// parentheses, as in "Ann Lee (North Ward)", so that the caller need not repeat
+// it. See [Apart].
 func Tells(name, qualifier string) bool {
 	return strings.HasSuffix(name, ")") && name == Apart(Bare(name), qualifier)
 }

@@ -6,10 +6,10 @@ import (
 	"unicode"
 )
 
-// Marked returns a function that reports whether a known name agrees with the
-// diacritics typed in text. Each word of text that has diacritics must be a
-// prefix of a word of the name; words without diacritics are not checked. So
-// "hoa" accepts both Hoa and Hòa, but "hòa" accepts only Hòa.
+// Marked returns a function that reports whether a name has the diacritics that
+// the user typed. Each typed word that has diacritics must be a prefix of a
+// word of the name; words without diacritics are not checked. So "hoa" accepts
+// both Hoa and Hòa, but "hòa" accepts only Hòa.
 func Marked(text string) func(known string) bool {
 	accented := slices.DeleteFunc(foldedWords(text), func(w string) bool { return Search(w) == w })
 	return func(known string) bool {

@@ -108,8 +108,8 @@ func Match(text, query string) bool { return Rank(text, query) >= 0 }
 // equal rank keep their order.
 func Rank(text, query string) int { return RankSearched(Search(text), Search(query)) }
 
-// Scattered is the worst rank of a match: each word of the query occurs
-// somewhere in the text.
+// Scattered is the weakest match that [Rank] reports: each word of the query
+// occurs somewhere in the text.
 const Scattered = 4
 
 // RankSearched returns how well text matches query, on the scale of [Rank].

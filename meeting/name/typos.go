@@ -28,11 +28,11 @@ func Slips(text, query string) int {
 	return slices.Min(row)
 }
 
-// Slipped reports whether text is the name known, or one word of it, apart from
-// typing errors. Each word may have one letter that is wrong, missing, extra or
-// swapped with the next, and there may be at most one error per four letters.
-// Both arguments must already be converted by [Search], so diacritics are
-// ignored.
+// Slipped reports whether typed text matches a known name, or one word of it,
+// apart from typing errors. Each word may have one letter that is wrong,
+// missing, extra or swapped with the next, and there may be at most one error
+// per four letters. Both arguments must already be converted by [Search], so
+// diacritics are ignored.
 func Slipped(known, text string) bool {
 	words, typed := strings.Fields(known), strings.Fields(text)
 	if len(typed) == 1 {

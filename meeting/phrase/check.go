@@ -43,9 +43,9 @@ func (e *Error) Error() string {
 // Unwrap returns e.Kind.
 func (e *Error) Unwrap() error { return e.Kind }
 
-// Check validates text as a custom wording of the phrase key. The text may use
-// only that phrase's placeholders, and must use all the required ones. Any
-// error is an *Error.
+// Check validates an organisation's own wording for the standard sentence with
+// the given key. The text may use only that sentence's placeholders, and must
+// use all the required ones. Any error is an *Error.
 func Check(key, text string) error {
 	p, known := phrasesByKey()[key]
 	if !known {
@@ -62,8 +62,8 @@ func Check(key, text string) error {
 }
 
 // CheckText validates a text that may use only the allowed placeholders. The
-// text need not be a phrase; key only identifies it in the error. Any error is
-// an *Error.
+// text need not replace a standard sentence; the key only identifies it in the
+// error. Any error is an *Error.
 func CheckText(key, text string, allowed []string) error {
 	newError := func(kind error, placeholder string) error {
 		return &Error{Kind: kind, Key: key, What: placeholder, Has: allowed}
@@ -87,8 +87,8 @@ func CheckText(key, text string, allowed []string) error {
 	return nil
 }
 
-// containsPlaceholder reports whether names contains placeholder, by its name
-// in either language.
+// containsPlaceholder reports whether a list of placeholder names includes the
+// given placeholder, under its English or its Vietnamese name.
 func containsPlaceholder(names []string, placeholder string) bool {
 	return slices.ContainsFunc(names, func(s string) bool { return samePlaceholder(s, placeholder) })
 }

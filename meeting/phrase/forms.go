@@ -2,8 +2,9 @@ package phrase
 
 import "thuky/meeting/lang"
 
-// formPhrases are the phrases of the documents other than the minutes, such as
-// the tellers' report, the proposal and the ballot paper.
+// formPhrases are the standard sentences of documents other than the minutes,
+// such as the report of the vote count, the letter that proposes awards and the
+// ballot paper.
 var formPhrases = []Phrase{
 	{Key: "count.units", Text: lang.Text{"Số đơn vị", "Members"}},
 	{

@@ -29,9 +29,10 @@ type Phrase struct {
 	Free []string  // placeholders that a custom text may omit
 }
 
-// missingPlaceholder returns a required placeholder that text omits, or "" if
-// it uses all those of the standard text in its language. A text with non-ASCII
-// letters is taken as Vietnamese. Any other text may match either language.
+// missingPlaceholder returns a required placeholder that a custom wording of p
+// omits, or "" if it omits none. The standard text in the same language
+// determines which placeholders are required. A wording with non-ASCII letters
+// is taken as Vietnamese. Any other wording may match either language.
 func (p Phrase) missingPlaceholder(text string) string {
 	given := placeholderNames(text)
 	firstMissing := func(l lang.Lang) string {
@@ -69,16 +70,17 @@ var phrasesByKey = sync.OnceValue(func() map[string]Phrase {
 	return all
 })
 
-// Text returns the standard text of the phrase key, or an empty Text if there
-// is no such phrase.
+// Text returns the standard text of the phrase with the given key, or an empty
+// Text if there is no such phrase.
 func Text(key string) lang.Text { return phrasesByKey()[key].Text }
 
 // Set maps the keys of phrases to an organisation's custom texts. Phrases that
 // it lacks keep their standard text.
 type Set map[string]string
 
-// Say returns the phrase key, filled in as by Fill. It uses the custom text in
-// s if there is one, or else the standard text in l.
+// Say returns the phrase with the given key, with its placeholders replaced as
+// by [Fill]. It uses the custom text in s if there is one, or else the standard
+// text in the language l.
 func (s Set) Say(l lang.Lang, key string, pairs ...any) string {
 	text, isCustom := s[key]
 	if !isCustom {
@@ -87,12 +89,13 @@ func (s Set) Say(l lang.Lang, key string, pairs ...any) string {
 	return Fill(l, text, pairs...)
 }
 
-// Fill returns text on one line, with its placeholders replaced. pairs
-// alternates placeholder names and values. A name matches in either language,
-// with or without diacritics. A lang.Text value is written in l.
+// Fill returns a text on one line, with its placeholders replaced. The
+// remaining arguments are alternating placeholder names and values. A name
+// matches in either language, with or without diacritics. A lang.Text value is
+// written in the language l.
 //
-// A sentence whose placeholders are all empty is omitted, such as "Lý do: {lý
-// do}." if there is no reason.
+// A sentence whose placeholders are all empty is omitted, such as "Reason:
+// {reason}." if there is no reason.
 func Fill(l lang.Lang, text string, pairs ...any) string {
 	var pieces []any
 	for _, sentence := range strings.SplitAfter(text, ". ") {

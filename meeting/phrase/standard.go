@@ -6,13 +6,14 @@ import (
 	"thuky/meeting/lang"
 )
 
-// standardPhrases are the default texts, with the same placeholders in each
-// language. The forms follow NĐ 30/2020/NĐ-CP, and the sentences follow the
-// custom of emulation clusters. Package paper cites the source of each
-// document.
+// standardPhrases are the default sentences of documents, with the same
+// placeholders in each language. The layouts follow the Vietnamese decree NĐ
+// 30/2020/NĐ-CP. The wording follows the custom of emulation clusters, which
+// are groups of organisations that compete for awards. Package paper cites the
+// source of each document.
 //
-// Never remove a key or a placeholder: stored records have custom texts that
-// were validated against them.
+// Never remove a key or a placeholder: stored meeting records have custom texts
+// that were validated against them.
 var standardPhrases = slices.Concat(minutesPhrases, formPhrases, cuePhrases)
 
 // minutesPhrases are the names and signature labels of all documents, and the

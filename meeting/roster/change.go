@@ -8,8 +8,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// Change is a value that differs between the meeting (From) and the roster
-// (To).
+// Change is a detail of a member that an import would change. From is its value
+// in the meeting, and To its value in the imported list.
 type Change struct {
 	Field  Field // Representative, Honorific, Office, Phone or Score
 	Column int   // index into Roster.Columns, if Field is Score
@@ -34,8 +34,8 @@ func mergeRepresentative(current, listed meeting.Person) meeting.Person {
 	return listed
 }
 
-// memberChanges returns the differences in representative and telephone number
-// between current and updated.
+// memberChanges returns the changes that an import would make to a member's
+// representative and telephone number.
 func memberChanges(current *meeting.Unit, updated meeting.RosterUnit) []Change {
 	return slices.DeleteFunc([]Change{
 		{Field: Representative, From: current.Representative.Name, To: updated.Representative.Name},

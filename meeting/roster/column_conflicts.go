@@ -47,13 +47,14 @@ func (c *Column) skip(reason Aside) { c.Field, c.skipReason = Ignored, reason }
 // is skipped.
 func (c Column) hasScoreHeading() bool { return c.Criterion != "" }
 
-// isCriterionScore reports whether c is the basic score for one named
-// criterion.
+// isCriterionScore reports whether the column holds the scores for one named
+// criterion, as opposed to a total, a bonus or a penalty.
 func (c Column) isCriterionScore() bool {
 	return c.Field == Score && c.Kind == meeting.Basic && c.Criterion != TotalCriterion
 }
 
-// isOverallScore reports whether c is a basic score that names no criterion.
+// isOverallScore reports whether the column holds an overall score, as opposed
+// to a bonus, a penalty or the score for one criterion.
 func (c Column) isOverallScore() bool {
 	return c.Field == Score && c.Kind == meeting.Basic && c.Criterion == TotalCriterion
 }
@@ -114,10 +115,10 @@ func isCountedTwice(columns []Column, i int) bool {
 }
 
 // isSupersededBy reports whether the score column c, whose heading has a year,
-// should be skipped in favour of column o. That is so if o has scores for a
-// later year, or if o is undated and both are overall scores that are not
-// self-assessed: "Điểm thẩm định" (reviewed score) replaces "Điểm năm 2025"
-// (score for 2025).
+// should be skipped in favour of the column o. That is so if o has scores for a
+// later year. It is also so if o has no year, and both hold overall scores that
+// members did not give themselves. For example, "Điểm thẩm định" (reviewed
+// score) replaces "Điểm năm 2025" (score for 2025).
 func (c Column) isSupersededBy(o Column) bool {
 	// The year may be part of a criterion's name, as in "Chỉ thị năm 2016".
 	sameSubject := !c.isCriterionScore() || o.Criterion == c.Criterion
@@ -135,9 +136,10 @@ func (c Column) latestYear() string {
 	return slices.Max(append([]string{""}, yearPattern().FindAllString(c.Title, -1)...))
 }
 
-// resolveTotals decides which columns are scores to import and which are totals
-// to check them against. A total is imported as the score if the table has no
-// components for it, or only self-assessed ones.
+// resolveTotals decides which columns are scores to import, and which are
+// totals to check those scores against. A total is itself imported as the score
+// if the table has no individual scores for it, or only those that members gave
+// themselves.
 func resolveTotals(columns []Column) {
 	has := func(match func(Column) bool) bool { return slices.ContainsFunc(columns, match) }
 	isTotal := func(c Column) bool { return c.Field == Sum || c.Field == finalScore }
@@ -181,10 +183,11 @@ func resolveTotals(columns []Column) {
 	}
 }
 
-// resolveMemberColumns keeps only the first column for each single-valued
-// field, although a name may span several columns. If there is no member
-// column, a column of personal names or groups becomes it, unless an
-// unrecognised column comes first.
+// resolveMemberColumns decides which columns supply each detail of a member. If
+// several columns hold the same detail, only the first is kept, although a name
+// may span several columns. If no heading identifies the members' names, it
+// uses a column of personal names or groups, unless an unrecognised column
+// comes first.
 func resolveMemberColumns(columns []Column) {
 	if !slices.ContainsFunc(columns, func(c Column) bool { return c.Field == Unit }) {
 		found := false

@@ -27,7 +27,8 @@ var (
 	ErrManyCells = fmt.Errorf("%w: too many cells to import", ErrInput)
 )
 
-// checkSize returns ErrManyCells if lines exceed MaxImportedCells.
+// checkSize returns ErrManyCells if the lines have more than MaxImportedCells
+// filled cells to import.
 func (r *Roster) checkSize(lines []Line) error {
 	cells := 0
 	for _, l := range lines {
@@ -68,8 +69,8 @@ func noSheetError(name string, sheets []Sheet) error {
 	}, name, strings.Join(known, ", "))
 }
 
-// noHeaderError returns an ErrNoHeader error that quotes the first line of
-// sheets and names the requested worksheet, if any.
+// noHeaderError returns an ErrNoHeader error that quotes the first line of the
+// file and names the requested worksheet, if any.
 func noHeaderError(requested string, sheets []Sheet) error {
 	where, first := lang.Text{}, ""
 	if requested != "" {

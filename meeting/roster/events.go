@@ -46,14 +46,16 @@ func (p Plan) scores() []meeting.Score {
 	return scores
 }
 
-// HasChanges reports whether Bodies would return anything, without building it.
+// HasChanges reports whether the import would change the meeting. It does not
+// build the events, as [Plan.Bodies] does.
 func (p Plan) HasChanges() bool {
 	changes := func(e Entry) bool { return e.State == New || e.changesMemberDetails() || len(e.scores) > 0 }
 	return p.criteria != nil || len(p.registrations) > 0 || slices.ContainsFunc(p.Entries, changes)
 }
 
-// Bodies returns the event payloads that apply the plan. They must be recorded
-// in order, as one action. The result is empty if nothing would change.
+// Bodies returns the event payloads that carry out the import. They must be
+// recorded in order, as one undoable action. The result is empty if nothing
+// would change.
 func (p Plan) Bodies() []meeting.Body {
 	var units []meeting.RosterUnit
 	for _, e := range p.Entries {

@@ -2,9 +2,9 @@ package roster
 
 import "thuky/meeting/lang"
 
-// Place describes the location of a cell for the user: as a reference such as
-// B3 if sheet is named, and by row and column otherwise. line and column start
-// at 1; column 0 means the whole line.
+// Place describes the location of a cell for the user. If a worksheet name is
+// given, it uses a reference such as B3; otherwise it gives the row and column.
+// Lines and columns are numbered from 1, and column 0 means the whole line.
 func Place(sheet string, line, column int) lang.Text {
 	where := describeCell(sheet != "", line, column)
 	if sheet != "" {

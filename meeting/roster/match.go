@@ -7,10 +7,10 @@ import (
 	"thuky/meeting/name"
 )
 
-// indexMembersByName maps folded names to the members of a meeting. A member is
-// also indexed by its former name, provided that no other member has or had
-// that name and no row uses the member's current name. It returns nil if there
-// are no members.
+// indexMembersByName returns a meeting's members, keyed by name.Fold of their
+// names. A member is also listed under its former name, provided that no other
+// member has or had that name and no imported row uses the member's current
+// name. It returns nil if there are no members.
 func indexMembersByName(units []*meeting.Unit, rows []Row) map[string]*meeting.Unit {
 	if len(units) == 0 { // avoids indexing thousands of rows for a new meeting
 		return nil
@@ -36,8 +36,8 @@ func indexMembersByName(units []*meeting.Unit, rows []Row) map[string]*meeting.U
 	return byName
 }
 
-// isOrderDifferent reports whether entries list the existing members in a
-// different order from units.
+// isOrderDifferent reports whether the imported list has the existing members
+// in a different order from the meeting.
 func isOrderDifferent(units []*meeting.Unit, byName map[string]*meeting.Unit, entries []Entry) bool {
 	position := map[*meeting.Unit]int{}
 	for i, u := range units {

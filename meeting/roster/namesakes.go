@@ -34,8 +34,9 @@ func TellApart(members []meeting.RosterUnit) []string {
 	return names
 }
 
-// disambiguateNamesakes assigns distinct names to rows for different people with the
-// same name, and removes their SameUnit problems.
+// disambiguateNamesakes gives distinct names to rows that describe different
+// people with the same name. Those rows are then no longer reported as
+// duplicates.
 func disambiguateNamesakes(rows []Row) {
 	const maxNamesakes = 50 // with more, this is not a list of people
 	byName := map[string][]*Row{}
@@ -62,9 +63,10 @@ func disambiguateNamesakes(rows []Row) {
 	}
 }
 
-// matchNamesakes updates byName for rows whose name differs from a member's
-// only in its qualifier. It matches them by telephone number, or else by
-// office.
+// matchNamesakes matches imported rows to existing members whose names differ
+// only in a qualifier, such as "Ann Lee" and "Ann Lee (North Ward)". It
+// identifies the member by telephone number, or else by office, and adds the
+// match to the map.
 func matchNamesakes(byName map[string]*meeting.Unit, units []*meeting.Unit, rows []Row) {
 	// Each index lists positions in units, in order.
 	type key struct{ bareName, detail string }

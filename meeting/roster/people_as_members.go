@@ -9,9 +9,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// Persons rereads the roster for an organisation whose members are people. The
-// column of personal names becomes the member column, and a column of
-// organisations or groups becomes the workplace.
+// Persons interprets the imported list again for an organisation whose members
+// are individuals. The column of personal names then supplies the members'
+// names, and a column of organisations or groups supplies their workplaces.
 func (r Roster) Persons() Roster {
 	isName := func(c Column) bool { return c.Field == Representative && c.isPersonName }
 	isGroup := func(c Column) bool { return c.isGroup && c.Field == Ignored } // "Khoa" (faculty), "Tổ" (team)
@@ -44,28 +44,30 @@ func (r Roster) RowsOfPersons() Roster {
 	return r
 }
 
-// OfPersons reports whether the member column contains personal names rather
-// than names of organisations.
+// OfPersons reports whether the imported list names individuals as its members,
+// rather than organisations.
 func (r Roster) OfPersons() bool {
 	return slices.ContainsFunc(r.Columns, func(c Column) bool { return c.Field == Unit && c.isPersonName })
 }
 
-// Sends reports whether a heading explicitly refers to representatives, which
-// implies that the members are organisations.
+// Sends reports whether the members in the imported list send representatives,
+// because a column heading says so. This implies that the members are
+// organisations.
 func (r Roster) Sends() bool {
 	return slices.ContainsFunc(r.Columns, func(c Column) bool { return c.Field == Representative && !c.isPersonName })
 }
 
-// Fit adjusts the setup of a new meeting to the roster. It clears Form.Persons
-// if the members send representatives.
+// Fit adjusts the set-up of a new meeting to an imported member list. If the
+// list has a column of representatives, the members must be organisations, so
+// Fit clears Form.Persons.
 func (r Roster) Fit(s meeting.Setup) meeting.Setup {
 	s.Info.Form.Persons = s.Info.Form.Persons && !r.Sends()
 	return s
 }
 
-// Person returns r reinterpreted for a member who is a person. Unit becomes the
-// bare name, and Representative contains only the member's honorific and
-// office.
+// Person returns the row reinterpreted for a member who is an individual. The
+// Unit field then holds only their name, and the Representative field only
+// their honorific and office.
 func (r Row) Person() Row {
 	who := Person(r.Unit)
 	// Use the whole cell as the name if it is not capitalised, or if it has the

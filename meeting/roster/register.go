@@ -15,8 +15,9 @@ const maxAwardProblems = 50
 // A registration identifies a member that is entered for an award.
 type registration struct{ title, unit meeting.ID }
 
-// memberAwardRegistrations returns the awards for which each member of m is
-// itself entered. It leaves out entries that name someone else.
+// memberAwardRegistrations returns the set of registrations in which a member
+// competes for an award itself. It omits registrations of a person or group
+// that belongs to a member.
 func memberAwardRegistrations(m *meeting.Meeting) map[registration]bool {
 	set := map[registration]bool{}
 	for _, r := range m.Register {
@@ -27,9 +28,10 @@ func memberAwardRegistrations(m *meeting.Meeting) map[registration]bool {
 	return set
 }
 
-// planRegistrations adds to e.Awards the awards named in the row for which the
-// member is not yet registered. An unknown award, or one for which the member
-// is not eligible, is reported as a Problem that does not refuse the row.
+// planRegistrations adds to e.Awards each award that the imported row names,
+// unless the member is already registered for it. An unknown award, or one for
+// which the member is not eligible, is reported as a Problem. The rest of the
+// row is still imported.
 func (e *Entry) planRegistrations(m *meeting.Meeting, r Roster, registered map[registration]bool) {
 	ineligible := meeting.Individuals
 	if r.membersArePeople {
@@ -60,9 +62,9 @@ func (e *Entry) planRegistrations(m *meeting.Meeting, r Roster, registered map[r
 	}
 }
 
-// parseAwardCell returns the awards of m that cell names, and the parts of cell
-// that match no award. An award name may contain a comma, so the cell is split
-// only if it does not match as a whole.
+// parseAwardCell returns the meeting's awards that are named in a spreadsheet
+// cell, and the parts of the cell that match no award. An award name may
+// contain a comma, so the cell is split only if it does not match as a whole.
 func parseAwardCell(m *meeting.Meeting, cell string) (titles []*meeting.Title, unknown []string) {
 	if whole := matchAwardNames(m, cell); whole != nil {
 		return whole, nil
@@ -78,9 +80,9 @@ func parseAwardCell(m *meeting.Meeting, cell string) (titles []*meeting.Title, u
 	return titles, unknown
 }
 
-// matchAwardNames returns the awards whose full names, in sequence, make up
-// text. It returns nil if any word is left over, so "Cờ thi đua của Bộ" does
-// not match the award "Cờ thi đua".
+// matchAwardNames reads a text as a sequence of full award names, and returns
+// those awards. It returns nil if any word is left over, so "Gold Medal of
+// Honour" does not match the award "Gold Medal".
 func matchAwardNames(m *meeting.Meeting, text string) (titles []*meeting.Title) {
 	for rest := name.Search(text) + " "; strings.TrimSpace(rest) != ""; {
 		var longest *meeting.Title

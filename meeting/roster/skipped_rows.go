@@ -115,10 +115,10 @@ func (r *Roster) buildOutline(lines []Line) outline {
 	return o
 }
 
-// startsNewTable reports whether the repeated header lines[at] starts another
-// table rather than a new page. That is so if the row numbers restart at 1 or,
-// in an unnumbered list, if there is a gap after lines[last], the last complete
-// member row.
+// startsNewTable reports whether the repeated header at lines[at] starts
+// another table rather than a new page of the same table. That is so if the row
+// numbers restart at 1. In an unnumbered list, it is so if the header does not
+// directly follow lines[last], the last complete row of a member.
 func (r *Roster) startsNewTable(lines []Line, at, last int) bool {
 	if isColumnNumbering(lines[at]) || at+1 == len(lines) {
 		return false
@@ -134,8 +134,9 @@ func (r *Roster) startsNewTable(lines []Line, at, last int) bool {
 	return lines[at].Number > lines[last].Number+1
 }
 
-// isCertainlyMemberRow reports whether a line has data that a signature never has:
-// a telephone number, a row number or, in an unnumbered list, scores.
+// isCertainlyMemberRow reports whether a line must describe a member, and
+// cannot be part of the signatures below the list. It must have a telephone
+// number, a row number or, in an unnumbered list, scores.
 func (r *Roster) isCertainlyMemberRow(l Line, row Row) bool {
 	hasContent := row.Unit != "" || !row.hasOnlyName()
 	numberedEntry := hasContent && r.hasRowNumber(l)
@@ -168,8 +169,9 @@ func (r Row) hasOnlyName() bool {
 		!slices.ContainsFunc(r.Problems, func(p Problem) bool { return p.Kind != NoUnit })
 }
 
-// skipReason returns why l, which is line i of o, is not a member's row. It
-// returns "" if it is one.
+// skipReason returns the reason why a line of the table does not describe a
+// member, or "" if it does describe one. i is the line's index in the outline
+// o.
 func (r *Roster) skipReason(l Line, i int, o outline) LeftKind {
 	row, unit, first := o.rows[i], l.cell(r.columnOf(Unit)), name.Fold(r.leadingText(l))
 	bare, nobody, nameless := row.hasOnlyName(), row.Representative.IsZero(), unit == ""
@@ -257,8 +259,8 @@ func (r *Roster) hasRowNumber(l Line) bool {
 	return rowNumberPattern().MatchString(l.cell(r.columnOf(Number)))
 }
 
-// leadingText returns the member cell of l or, if that is empty, its first
-// non-empty cell.
+// leadingText returns the line's cell in the column of members' names or, if
+// that is empty, its first non-empty cell.
 func (r *Roster) leadingText(l Line) string {
 	return cmp.Or(l.cell(r.columnOf(Unit)), cmp.Or(l.Cells...))
 }

@@ -55,11 +55,13 @@ func newVoteSetup(title string, r Rule, h Heads, names []string) (voteSetup, err
 	return b, nil
 }
 
-// New starts the count of a secret ballot on names.
+// New starts the count of a secret ballot. The names are the candidates or
+// motions on the ballot paper.
 //
 // It returns a *RuleError if r fails [Rule.Check] or h fails [Heads.Check]. It
-// returns an error that wraps ErrNames if names is empty, contains an empty
-// name, or contains two names that are equal after folding (a *SameNameError).
+// returns an error that wraps ErrNames if there are no names, a name is empty,
+// or two names are equal apart from differences such as case (a
+// *SameNameError).
 func New(title string, r Rule, h Heads, names []string) (*Count, error) {
 	b, err := newVoteSetup(title, r, h, names)
 	if err != nil {

@@ -39,8 +39,8 @@ func (e *RuleError) Error() string { return fmt.Sprintf("%q %s", e.Field, e.Why)
 // Unwrap returns ErrRule.
 func (e *RuleError) Unwrap() error { return ErrRule }
 
-// SameNameError reports two names on a ballot paper that are equal after
-// folding. It wraps ErrNames.
+// SameNameError reports two names on a ballot paper that are equal apart from
+// differences such as case. It wraps ErrNames.
 type SameNameError struct {
 	First, Second int    // zero-based indexes of the two names
 	A, B          string // the two names as written

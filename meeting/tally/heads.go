@@ -26,8 +26,9 @@ func (h Heads) countForBase(base Base) *int {
 	return nil
 }
 
-// Check returns a *RuleError if a head count is negative, or if the one that
-// r.Base refers to is unknown.
+// Check returns a *RuleError if a number in h is negative. It also returns one
+// if h lacks the number from which the rule r calculates its majority, such as
+// the number present.
 func (h Heads) Check(r Rule) error {
 	for _, base := range [...]Base{Members, Present, Voters, Issued} {
 		switch n := h.countForBase(base); {
@@ -40,9 +41,11 @@ func (h Heads) Check(r Rule) error {
 	return nil
 }
 
-// inconsistencies checks members ≥ voters ≥ issued ≥ returned for every pair of
-// known numbers, and also voters ≥ present. If Voters is unknown, Present
-// replaces it. Each violation is returned in the form "returned>issued".
+// inconsistencies returns the numbers of people and ballot papers that
+// contradict each other, each in a form such as "returned>issued". The known
+// numbers must satisfy members ≥ voters ≥ papers issued ≥ papers returned, and
+// voters ≥ present. If the number of voters is unknown, the number present
+// replaces it.
 func (h Heads) inconsistencies(returned int) []string {
 	type link struct {
 		name Base

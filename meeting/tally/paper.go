@@ -2,7 +2,7 @@ package tally
 
 import "fmt"
 
-// Mark is a voter's choice for one name on a ballot paper.
+// Mark is a voter's choice for one candidate or motion on a ballot paper.
 type Mark uint8
 
 // The possible marks.
@@ -96,10 +96,11 @@ const (
 	ReasonAllStruck  = "all-struck"  // there are several names and all are struck out
 )
 
-// Judge returns the first reason why p is invalid under r, or "" if it is
-// valid, and reports whether p is blank. A paper with both boxes marked for a
-// name is not blank, even if that counts as no mark for the name. Judge does
-// not check that p has the right number of marks.
+// Judge returns the first reason why the ballot paper p is invalid under the
+// rule, or "" if it is valid. It also reports whether the paper is blank. A
+// paper with both "for" and "against" marked for a candidate is not blank, even
+// if the rule ignores those marks. Judge does not check that p has the right
+// number of marks.
 func (r Rule) Judge(p Paper) (reason string, blank bool) {
 	var marked [BothBoxes + 1]int
 	for _, m := range p.Marks {

@@ -7,7 +7,8 @@ import (
 )
 
 // Share is a percentage formatted for display, such as "69,23". It is empty,
-// and null in JSON, if there is no base. It is never used to decide a vote.
+// and null in JSON, if there is no total to divide by. It is never used to
+// decide a vote.
 type Share string
 
 // MarshalJSON encodes s as a JSON string, or as null if s is empty.
@@ -18,11 +19,11 @@ func (s Share) MarshalJSON() ([]byte, error) {
 	return json.Marshal(string(s))
 }
 
-// Percent formats part·100/base for display. It rounds half up to two decimals,
-// uses a decimal comma and omits the decimals of a whole number. It never
-// rounds to "0" or "100". It reports false if base is not positive or part is
-// negative. part may exceed base, as happens if the ballot papers do not
-// balance.
+// Percent formats the percentage 100*part/base for display. It rounds half up
+// to two decimals, uses a decimal comma and omits the decimals of a whole
+// number. It never rounds to "0" or "100". It reports false if base <= 0 or
+// part < 0. The result may exceed 100, as happens if the numbers of ballot
+// papers are inconsistent.
 func Percent(part, base int) (string, bool) {
 	if base <= 0 || part < 0 {
 		return "", false

@@ -6,11 +6,12 @@ import (
 	"slices"
 )
 
-// Base selects the denominator to which a threshold applies.
+// Base selects the total from which a majority is calculated, such as all
+// members or the valid ballot papers.
 type Base string
 
-// The available bases. The first four are the head counts in Heads; the others
-// come from the count itself.
+// The totals from which a majority can be calculated. The first four are known
+// before the count (see Heads); the others come from the count itself.
 const (
 	Members  Base = "members"  // all members of the organisation
 	Present  Base = "present"  // members present
@@ -22,7 +23,7 @@ const (
 	Cast     Base = "cast"     // votes for and against the name
 )
 
-// Bases returns all valid bases.
+// Bases returns every total from which a majority can be calculated.
 func Bases() []Base { return []Base{Members, Present, Voters, Issued, Returned, Valid, Marked, Cast} }
 
 // Blank specifies how a ballot paper without any mark is treated.
@@ -34,10 +35,11 @@ const (
 	BlankInvalid Blank = "invalid" // the paper is invalid
 )
 
-// Both specifies the effect of marking both boxes for one name.
+// Both specifies what happens if a voter marks both "for" and "against" for one
+// candidate or motion.
 type Both string
 
-// The effects of marking both boxes.
+// The effects of marking both "for" and "against" on a ballot paper.
 const (
 	BothPaper Both = "paper" // the whole ballot paper is invalid
 	BothName  Both = "name"  // the name counts as unmarked
@@ -59,15 +61,17 @@ type Rule struct {
 	Strike bool `json:"strike,omitempty"`
 }
 
-// Default returns the default rule for base: more than 1/2 is needed, seats and
-// marks are unlimited, blank papers are valid, and marking both boxes makes a
-// paper invalid.
+// Default returns the default voting rule, which requires more than half of the
+// given total, such as the members present. Seats and marks are unlimited, and
+// blank ballot papers are valid. Marking both "for" and "against" makes a paper
+// invalid.
 func Default(base Base) Rule {
 	return Rule{Base: base, Threshold: Fraction{1, 2}, Strict: true, Blank: BlankValid, Both: BothPaper}
 }
 
-// WithQuota returns a copy of r with Quota set to seats. If Marks was equal to
-// Quota, it is set to seats too.
+// WithQuota returns a copy of the rule with the given number of seats as its
+// Quota. If voters could mark as many names as there were seats, that limit
+// (Marks) changes too.
 func (r Rule) WithQuota(seats int) Rule {
 	if r.Marks == r.Quota {
 		r.Marks = seats
@@ -102,9 +106,10 @@ func (r Rule) Check() error {
 	return nil
 }
 
-// Needed returns the smallest number of votes in favour, at least 1, that
-// satisfies the threshold for the given base. It is exact for every int. If r
-// fails Check, the result may be the unreachable math.MaxInt.
+// Needed returns the number of votes in favour needed to pass, out of the given
+// total. The result is at least 1, and is exact for every int. If the rule is
+// invalid (see [Rule.Check]), the result may be math.MaxInt, which no vote can
+// reach.
 func (r Rule) Needed(base int) int {
 	num, den := uint64(max(r.Threshold.Num, 0)), uint64(max(r.Threshold.Den, 0))
 	hi, lo := bits.Mul64(num, uint64(max(base, 0)))

@@ -15,7 +15,7 @@ type serialLog struct {
 	count int
 }
 
-// add appends serial to the log.
+// add stores the serial number of one ballot paper.
 func (s *serialLog) add(serial string) {
 	s.data = append(binary.AppendUvarint(s.data, uint64(len(serial))), serial...)
 	s.count++

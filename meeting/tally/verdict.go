@@ -34,7 +34,7 @@ type Verdict struct {
 	Status         Status         `json:"status"`
 }
 
-// NameResult is the result of a vote for one name.
+// NameResult is the result of a vote for one candidate or motion.
 type NameResult struct {
 	Name     string `json:"name"`
 	Agree    int    `json:"agree"`
@@ -54,13 +54,14 @@ type NameResult struct {
 	Uncounted int `json:"uncounted,omitempty"`
 }
 
-// Unfilled returns how many of the given number of seats nobody was elected to.
-// Unlike Open, it includes seats for which there was no candidate.
+// Unfilled returns how many of the given seats remain empty after the vote.
+// Unlike the Open field, it includes seats for which there was no candidate.
 func (v Verdict) Unfilled(seats int) int { return max(0, seats-len(v.Elected)) }
 
-// OverLast returns v recomputed for a ballot paper whose last line is an option
-// such as "none of these". That option cannot win a seat, and a candidate
-// passes only with more votes than it received. quota is the number of seats.
+// OverLast recomputes the result for a ballot paper whose last line is an
+// option such as "none of these". That option cannot win a seat, and a
+// candidate needs more votes than the option to pass. The argument is the
+// number of seats.
 func (v Verdict) OverLast(quota int) Verdict {
 	results := slices.Clone(v.Names)
 	last := len(results) - 1
@@ -73,9 +74,9 @@ func (v Verdict) OverLast(quota int) Verdict {
 	return v
 }
 
-// computeVerdict returns the verdict for t, which must be consistent. problems lists
-// the problems found in the ballot papers; decide adds those of the head
-// counts.
+// computeVerdict returns the result of a vote from its totals, which must add
+// up. The caller passes any problems found in the ballot papers. computeVerdict
+// adds any contradictions between the numbers of voters and papers.
 func (b voteSetup) computeVerdict(t Totals, problems []string) Verdict {
 	v := Verdict{
 		Title: b.title, Issued: b.heads.clone().Issued, Returned: t.Returned, Valid: t.Valid, Invalid: t.Invalid,
@@ -94,8 +95,8 @@ func (b voteSetup) computeVerdict(t Totals, problems []string) Verdict {
 	return v
 }
 
-// nameResult computes the base and the votes needed for one name, and whether
-// it passes.
+// nameResult returns the result for one candidate or motion: the total from
+// which its majority is calculated, the votes needed, and whether it passes.
 func (b voteSetup) nameResult(name string, t Totals, votes Votes) NameResult {
 	base := 0
 	switch b.rule.Base {
@@ -129,9 +130,10 @@ func (b voteSetup) nameResult(name string, t Totals, votes Votes) NameResult {
 	return n
 }
 
-// fillSeats fills up to quota seats from the names that pass, and sets v.Elected,
-// v.Tied, v.Open and v.Status. It ranks names by votes in favour, never by
-// percentage, and never uses ballot order to break a tie.
+// fillSeats fills up to the given number of seats with candidates who have
+// enough votes, and sets v.Elected, v.Tied, v.Open and v.Status. It ranks
+// candidates by votes in favour, never by percentage. Their order on the ballot
+// paper never breaks a tie.
 func (v *Verdict) fillSeats(quota int) {
 	var passing []*NameResult
 	for i := range v.Names {

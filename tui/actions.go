@@ -59,6 +59,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		}
 		out = append(out, show)
 	}
+	out = append(out, a.resumeEditingActions()...)
 	out = append(out, a.roomActions(c)...)
 	for _, act := range a.opts.Devices.Actions(c) {
 		out = append(out, a.disableInRehearsal(act))

@@ -7,7 +7,6 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/ledger"
 )
 
 // positionDraftKey is the key of the draft that stores where the user is: the
@@ -21,11 +20,15 @@ var viewDraftKeys = []string{
 }
 
 // autosave saves the first draft that has changed, so that the next start can
-// restore it. Text in a dialog comes before display state. It is called again
+// restore it. Typed text comes before display state. It is called again
 // after each save, until nothing is left to save.
 func (a *App) autosave() tea.Cmd {
 	if a.saving != nil || a.ledger.M == nil {
 		return nil
+	}
+	cmd := a.autosaveMinutes()
+	if a.saving != nil {
+		return cmd
 	}
 	if key := a.dialogs.TakeCancelledDraftKey(); a.ledger.Drafts[key] != "" {
 		return a.autosaveDraft(key, "")
@@ -54,7 +57,7 @@ func (a *App) autosave() tea.Cmd {
 // Losing such a draft is tolerable, so a value that has already failed to save
 // is not tried again.
 func (a *App) autosaveDraft(key, value string) tea.Cmd {
-	if a.failedDraft == (ledger.Draft{Key: key, Value: value}) {
+	if failed, ok := a.failedDrafts[key]; ok && failed == value {
 		return nil
 	}
 	return a.startSave(pendingSave{Write: a.ledger.PrepareDraft(key, value), automatic: true})

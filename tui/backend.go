@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
 	"thuky/meeting/roster"
 )
@@ -54,6 +55,11 @@ type Backend interface {
 	Roster(path, encoding, sheet string) (roster.Roster, error)
 	// RosterFiles lists files that may contain a list of members.
 	RosterFiles() []string
+	// ReadText converts a .txt, .md or .docx file to lines for the minutes. dropped
+	// is a sentence about the content that the lines lack, or is empty.
+	ReadText(path string) (lines []string, dropped lang.Text, err error)
+	// TextFiles lists files that ReadText may accept.
+	TextFiles() []string
 	// Encodings lists the encodings that Roster accepts, starting with automatic
 	// detection.
 	Encodings() []string

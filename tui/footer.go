@@ -111,6 +111,8 @@ func (a *App) statusText() (theme.Style, string) {
 		return a.Theme.Bad, "! " + a.status.text
 	case a.status.text != "":
 		return a.Theme.Text, a.status.text
+	case a.opts.Now().Before(a.notice.until):
+		return a.Theme.Warn, a.notice.text
 	}
 	if progress := a.exporter.Progress(a.consoleFrame()); progress != "" {
 		return a.Theme.Warn, progress
@@ -135,6 +137,9 @@ func (a *App) undoHintIn(c *ui.Context, width int) string {
 func (a *App) undoHint(c *ui.Context) string {
 	if a.dialogs.Top() != nil || !a.inMeeting() {
 		return ""
+	}
+	if a.isEditingMinutes() && a.minutes.UndoesTyping(c) {
+		return keyName("ctrl+z") + " " + a.t(text.UndoTyping)
 	}
 	if act := a.undo.Action(c, a.vote, a.screenIndex == ui.VoteScreen); act.Err() == nil {
 		return keyName(act.Keys[0]) + " " + name.Normalize(a.t(act.Name)) // collapse line breaks

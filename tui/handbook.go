@@ -19,6 +19,8 @@ var (
 	handbookVietnamese string
 	//go:embed docs/handbook.md
 	handbookEnglish string
+	//go:embed docs/minutes.md
+	minutesPage string
 	//go:embed docs/keys.md
 	keysPage string
 	//go:embed docs/projector.md
@@ -38,7 +40,8 @@ func handbookChapters(l lang.Lang) []string {
 	if l == lang.Vietnamese {
 		return strings.Split(handbookVietnamese, "\n## ")
 	}
-	return append(strings.Split(handbookEnglish, "\n## "), keysPage, projectorPage, backupsPage, troubleshootingPage)
+	return append(strings.Split(handbookEnglish, "\n## "),
+		minutesPage, keysPage, projectorPage, backupsPage, troubleshootingPage)
 }
 
 // handbookPages returns a dialog page for each chapter of the handbook in language

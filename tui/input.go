@@ -12,8 +12,9 @@ import (
 // progress. The room view keys are never queued.
 func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 	key, pressed := msg.(tea.KeyPressMsg)
+	takesLines := a.dialogs.Top() != nil || a.isEditingMinutes()
 	switch {
-	case pressed && a.keyboard.filterRepeat(key.String(), a.dialogs.Top() != nil, a.clock.now()):
+	case pressed && a.keyboard.filterRepeat(key.String(), takesLines, a.clock.now()):
 		return nil
 	case a.handleRoomKey(msg):
 		return a.autosave()
@@ -38,9 +39,13 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	if pressed && a.keyboard.filterDialogOpener(key.String(), a.dialogs.Top(), a.clock.now()) {
 		return nil
 	}
-	switch {
-	case pressed && key.String() == "ctrl+v":
+	if pressed && key.String() == "ctrl+v" {
 		return a.pasteClipboard()
+	}
+	if cmd, used := a.sendToEditor(msg); used {
+		return cmd
+	}
+	switch {
 	case a.turnTextPage(key.String()):
 		return nil
 	case a.dialogs.Top() != nil:
@@ -48,7 +53,8 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	case !pressed:
 		return a.pasteOnScreen(msg)
 	}
-	return tea.Batch(a.dispatchKey(key.String()), a.refreshMeetingList())
+	dispatch := func() tea.Cmd { return a.dispatchKey(key.String()) }
+	return tea.Batch(a.afterSavingMinutes(dispatch), a.refreshMeetingList())
 }
 
 // recoverInputPanic recovers from a panic while a key is handled, so that only

@@ -123,7 +123,7 @@ func (a *App) fitHints(hints []keyHint, width int) []keyHint {
 		}
 	}
 	shown, complete := packHints(distinct, width)
-	if !complete {
+	if !complete || a.isEditingMinutes() { // the editor has no leading keys
 		for i, h := range distinct {
 			if short, ok := text.ShortLabels[h.name]; ok {
 				distinct[i].label = a.t(short)

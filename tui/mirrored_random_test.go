@@ -38,7 +38,7 @@ var (
 	// privateValuePattern matches the values in an event's JSON that the
 	// audience must not read. Only an amendment has a text next to a reason.
 	privateValuePattern = regexp.MustCompile(
-		`"(note|reason|phone|nature|spoiled)":"([^"]*)"|"(text)":"([^"]*)","reason"`)
+		`"(note|reason|phone|nature|spoiled)":"([^"]*)"|"(text)":"([^"]*)","reason"|"(lines)":\[([^\]]*)\]`)
 	// privateLabels are the labels of the fields that are always private. They
 	// catch a missing Field.Private even if the form refuses a marker.
 	privateLabels = []lang.Text{
@@ -46,7 +46,7 @@ var (
 		text.NewUnits, text.AgendaLabel, text.RegisterNames,
 	}
 	// newIDPattern matches the IDs that story.Backend generates.
-	newIDPattern = regexp.MustCompile(`"n\d+`)
+	newIDPattern = regexp.MustCompile(`["/]n\d+`)
 )
 
 // newTwinSession opens bodies twice, with a random console and size.
@@ -114,7 +114,7 @@ func (w *twinSession) checkRecord() {
 	w.assert(record == want, "the record is\n%s\nbut without a projector\n%s", record, want)
 	w.savedPrivately = map[string]int{}
 	for _, match := range privateValuePattern.FindAllStringSubmatch(record, -1) {
-		key, value := match[1]+match[3], match[2]+match[4]
+		key, value := match[1]+match[3]+match[5], match[2]+match[4]+match[6]
 		for _, marker := range markerPattern.FindAllString(value, -1) {
 			w.assert(!w.seen[marker], "the audience has read the %s %q", key, marker)
 			w.savedPrivately[key]++
@@ -169,6 +169,9 @@ func (w *twinSession) answerDialog() {
 		switch d := w.mirrored.App.TopDialog().(type) {
 		case *dialog.Form:
 			w.fillForm(d)
+		case dialog.TextDialog:
+			w.enterMarker()
+			w.press("esc")
 		case *dialog.Pick:
 			w.press("down", "enter")
 		case *dialog.Confirm:
@@ -277,7 +280,7 @@ func TestMirroredMode_KeepsItsPromises(t *testing.T) {
 		}
 	}
 	t.Logf("markers in private fields: %v", private)
-	for _, key := range []string{"note", "reason", "phone", "text"} {
+	for _, key := range []string{"note", "reason", "phone", "text", "lines"} {
 		if private[key] == 0 {
 			t.Errorf("no marker was saved as a %s", key)
 		}

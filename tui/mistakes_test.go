@@ -88,9 +88,9 @@ func TestNextStep_SavesMirroredNoteWithoutShowingIt(t *testing.T) {
 	s.Find("mot man hinh")
 	s.Press("space", "bí mật", "f4")
 	s.WantNot("bí mật")
-	s.Assert(s.M().Items[0].Note == "bí mật", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.ItemText(0) == "bí mật", "the note is %q", s.ItemText(0))
 
-	for _, keys := range [][]string{{"space", "f4"}, {"7", "f4"}, {"f3", "f4"}} {
+	for _, keys := range [][]string{{"esc", "space", "f4"}, {"esc", "7", "f4"}, {"f3", "f4"}} {
 		s.Press(keys...)
 		s.WantNot("bí mật", "Bí mật")
 	}
@@ -147,7 +147,7 @@ func TestRetime_CrossesMidnight(t *testing.T) {
 func TestNextStep_SavesNoteUnderRoomViewWithoutShowingIt(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f9", "space", "bí mật", "f4")
 	s.WantNot("bí mật")
-	s.Assert(s.M().Items[0].Note == "bí mật", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.ItemText(0) == "bí mật", "the note is %q", s.ItemText(0))
 }
 
 func TestAgendaForm_PastedCellDoesNotReplaceAgenda(t *testing.T) {

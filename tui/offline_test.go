@@ -43,7 +43,7 @@ func TestLocalCopy_SavesTypedNoteOnEnter(t *testing.T) {
 	a.WaitMinutes(1)
 	a.Press("ctrl+s", "enter")
 	a.Assert(!a.M().Head().At.After(first), "the saved event is not that of the first attempt")
-	a.Assert(a.M().Items[0].Note == "Hội nghị vỗ tay", "the note is %q", a.M().Items[0].Note)
+	a.Assert(a.ItemText(0) == "Hội nghị vỗ tay", "the note is %q", a.ItemText(0))
 	a.WantNot("Ctrl+S", "quá nửa")
 	a.Press("down")
 	a.WantText(text.StatusAlone)

@@ -65,10 +65,11 @@ func (a *App) openMeeting(req home.OpenMeeting) tea.Cmd {
 	a.status = statusMessage{text: a.t(text.MeetingReading)}
 	return func() tea.Msg {
 		loaded := loadMeeting(backend, req.ID)
-		return request.Call(func() {
+		return request.Run(func() tea.Cmd {
 			if number == a.openRequests { // nothing else was opened meanwhile
 				a.finishOpening(loaded, req)
 			}
+			return a.autosaveMinutes()
 		})
 	}
 }
@@ -108,6 +109,7 @@ func (a *App) resumeMeeting(loaded loadedMeeting) {
 		a.vote.RestorePosition(position)
 	}
 	a.restoreIntros()
+	a.minutes.recovery = a.minutes.Recover(a.screenContext())
 }
 
 // enterMeeting makes m the open meeting and creates its screens.
@@ -119,9 +121,10 @@ func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]stri
 	a.agenda, a.vote = &agenda.Screen{}, &vote.Screen{}
 	a.decisions, a.nominations = &decisions.Screen{}, &nominations.Screen{}
 	speakers := &speakers.Screen{}
+	a.minutes = minutesState{Editor: a.newMinutesEditor()}
 	a.screens = []ui.Screen{
-		a.agenda, &attendance.Screen{}, speakers, a.nominations, a.vote, a.decisions, &minutes.Screen{},
-		&scores.Screen{},
+		a.minutes.Wrap(a.agenda, ui.AgendaScreen), &attendance.Screen{}, speakers, a.nominations, a.vote, a.decisions,
+		a.minutes.Wrap(&minutes.Screen{}, ui.MinutesScreen), &scores.Screen{},
 	}
 	a.screenIndex = 0
 	a.dialogs.Clear()

@@ -68,6 +68,10 @@ type Options struct {
 	Warnings []error
 	// Clipboard returns the text in the clipboard. It may be nil.
 	Clipboard func() (string, error)
+	// WriteClipboard puts text in the clipboard. It may be nil.
+	WriteClipboard func(string) error
+	// ExternalEditor lets the user open a text of the minutes in $EDITOR.
+	ExternalEditor bool
 	// After sends a message after a delay, as [tea.Tick] does. If it is nil, as
 	// in most tests, no timers run.
 	After func(time.Duration, func(time.Time) tea.Msg) tea.Cmd

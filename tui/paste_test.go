@@ -24,9 +24,9 @@ func TestPaste_KeepsSpacesAndLineBreaksAtItsEnds(t *testing.T) {
 	s.Press("enter")
 	s.Paste("First paragraph.\n")
 	s.Paste("Second paragraph.\n")
-	s.Press("f4")
+	s.Press("esc")
 	want := "The annual report was read by Cleo Marsh\nFirst paragraph.\nSecond paragraph."
-	s.Assert(s.M().Items[0].Note == want, "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.ItemText(0) == want, "the note is %q", s.ItemText(0))
 
 	s.Press("ctrl+e", "Annual")
 	s.Paste(" general\t")
@@ -34,14 +34,21 @@ func TestPaste_KeepsSpacesAndLineBreaksAtItsEnds(t *testing.T) {
 	s.Assert(s.M().Items[0].Name == "Annual general business", "the item is %q", s.M().Items[0].Name)
 }
 
-func TestPaste_ReplacesProposedNote(t *testing.T) {
-	s := inCommittee(t, meeting.ItemChanged{NewItem: meeting.NewItem{
+// atApproval opens a committee whose first item approves the previous minutes, so
+// that Space opens a form with the usual sentence.
+func atApproval(t *testing.T) *story.Story {
+	t.Helper()
+	return inCommittee(t, meeting.ItemChanged{NewItem: meeting.NewItem{
 		ID: story.ItemID(1), Name: "Minutes of the last meeting", Part: meeting.LastTime,
-	}}).Press("space")
+	}})
+}
+
+func TestPaste_ReplacesProposedNote(t *testing.T) {
+	s := atApproval(t).Press("space")
 	s.Want("were approved")
 	s.Paste("The minutes were not approved.\nItem 3 is to be corrected.")
 	s.Press("f4")
-	note := s.M().Items[0].Note
+	note := s.ItemText(0)
 	s.Assert(note == "The minutes were not approved.\nItem 3 is to be corrected.", "the note is %q", note)
 }
 
@@ -57,7 +64,7 @@ func TestPaste_RejectionMustBeDismissed(t *testing.T) {
 		"into a picker":         {[]string{"f2"}, strings.Repeat("a", 20_001), "the limit is 20000"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := inCommittee(t).Press(test.keys...)
+			s := atApproval(t).Press(test.keys...)
 			before := s.App.TopDialog()
 			s.WantNoEvents(func() {
 				s.Paste(test.paste)
@@ -72,7 +79,7 @@ func TestPaste_RejectionMustBeDismissed(t *testing.T) {
 }
 
 func TestPaste_LimitCountsExistingText(t *testing.T) {
-	s := inCommittee(t).Press("space")
+	s := atApproval(t).Press("space")
 	s.Paste(strings.Repeat("x", meeting.MaxText))
 	s.WantNot("Nothing was pasted")
 	s.Paste("y")
@@ -80,7 +87,7 @@ func TestPaste_LimitCountsExistingText(t *testing.T) {
 }
 
 func TestPaste_OutsideAFieldIsReported(t *testing.T) {
-	s := inCommittee(t)
+	s := inCommittee(t).Press("2")
 	s.WantNoEvents(func() { s.Paste("A note") })
 	s.Want("Nothing was pasted")
 }
@@ -89,13 +96,13 @@ func TestInput_RepairsLookAlikeLettersOnlyInVietnamese(t *testing.T) {
 	s := inCommittee(t).Press("space", "Guðrún and ")
 	s.Paste("Xiǎomíng")
 	s.Press("f4")
-	s.Assert(s.M().Items[0].Note == "Guðrún and Xiǎomíng", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.ItemText(0) == "Guðrún and Xiǎomíng", "the note is %q", s.ItemText(0))
 
 	s = story.Open(t, story.Begun(5, 5)).Press("space", "Ðà Nẵng, ")
 	s.Paste("trƣờng nǎm")
 	s.Want("Đà Nẵng, trường năm")
 	s.Press("f4")
-	s.Assert(s.M().Items[0].Note == "Đà Nẵng, trường năm", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.ItemText(0) == "Đà Nẵng, trường năm", "the note is %q", s.ItemText(0))
 }
 
 func TestNewMeeting_KeepsEnglishSpelling(t *testing.T) {
@@ -112,7 +119,7 @@ func TestWindowsConsole_LongBurstIsOnePaste(t *testing.T) {
 	s.Press("ctrl+z") // a typed paragraph would lose only its last word
 	s.WantNot("word")
 	s.Press("ctrl+y", "ctrl+s")
-	s.Assert(s.M().Items[0].Note == strings.TrimSpace(paragraph), "the note has %d bytes", len(s.M().Items[0].Note))
+	s.Assert(s.ItemText(0) == strings.TrimSpace(paragraph), "the note has %d bytes", len(s.ItemText(0)))
 }
 
 // BenchmarkConsolePaste measures a paragraph that arrives as key presses, with a

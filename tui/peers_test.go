@@ -248,7 +248,7 @@ func TestLateSave_KeepsTextTypedSince(t *testing.T) {
 	a.backend.outage = nil
 	a.Want("đã có trong hồ sơ", "Hội nghị vỗ tay rất lâu")
 	a.Press("ctrl+s")
-	a.Assert(a.M().Items[0].Note == "Hội nghị vỗ tay rất lâu", "the note is %q", a.M().Items[0].Note)
+	a.Assert(a.ItemText(0) == "Hội nghị vỗ tay rất lâu", "the note is %q", a.ItemText(0))
 }
 
 // The next note is saved before the machine learns that the first one arrived.
@@ -260,9 +260,8 @@ func TestLateSave_DoesNotSwallowNextSave(t *testing.T) {
 	a.Press("ctrl+s", "esc", "esc", "esc")
 	a.backend.outage = nil
 	a.Press("down", "space", "Báo cáo đã gửi trước", "ctrl+s")
-	items := a.M().Items
-	a.Assert(items[0].Note == "Hội nghị vỗ tay" && items[1].Note == "Báo cáo đã gửi trước", "the notes are %q and %q",
-		items[0].Note, items[1].Note)
+	first, second := a.ItemText(0), a.ItemText(1)
+	a.Assert(first == "Hội nghị vỗ tay" && second == "Báo cáo đã gửi trước", "the notes are %q and %q", first, second)
 }
 
 func TestPeers_ReportOutageUntilItEnds(t *testing.T) {
@@ -307,11 +306,11 @@ func TestPeers_WarnBeforeOverwriting(t *testing.T) {
 	machines := startMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
-		m.Press("space")
+		m.Press("ctrl+e")
 		m.Type("Điều của " + m.backend.name)
 	}
 	a.Press("ctrl+s")
-	b.Want("ghi diễn biến")
+	b.Want("sửa mục")
 	b.WantNoEvents(func() { b.Press("ctrl+s") })
 	b.Want("đã sửa chỗ này", "Điều của b")
 	b.Press("ctrl+s")

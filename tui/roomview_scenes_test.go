@@ -45,7 +45,7 @@ func TestBreak_EndsWithNextPublicEvent(t *testing.T) {
 	s.Press("ctrl+s")
 	s.WantText(text.RoomWouldSee, text.SceneBreak[lang.Vietnamese])
 	s.Press("1", "space")
-	s.Fill("Ghi trong giờ nghỉ") // a note is not public
+	s.Press("Ghi trong giờ nghỉ", "esc") // a note is not public
 	s.WantText(text.RoomWouldSee, text.SceneBreak[lang.Vietnamese])
 	s.Press("down", "enter")
 	s.WantText(text.RoomWouldSee, text.SceneItem[lang.Vietnamese])

@@ -20,14 +20,15 @@ const (
 )
 
 // Run shows the interface on this terminal until the user quits or the terminal
-// closes. It sets opts.After and opts.Clipboard, and opts.Now defaults to
+// closes. It sets the options for timers, the clipboard and $EDITOR. opts.Now defaults to
 // [time.Now]. It returns an error from [New], a [*terminal.Crash], or an error
 // if the terminal cannot be used.
 func Run(backend Backend, opts Options) (ExitAction, error) {
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
-	opts.After, opts.Clipboard = tea.Tick, clipboard.ReadAll
+	opts.After, opts.ExternalEditor = tea.Tick, true
+	opts.Clipboard, opts.WriteClipboard = clipboard.ReadAll, clipboard.WriteAll
 	app, err := New(backend, opts)
 	if err != nil {
 		return Quit, err

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
 	"thuky/meeting/roster"
 )
@@ -60,6 +61,7 @@ func (stationBackend) Phrases() (own phrase.Set, path string, made bool, err err
 func (stationBackend) Agendas() ([]meeting.Template, error) { return nil, nil }
 func (stationBackend) Rules() ([]meeting.Profile, error)    { return nil, nil }
 func (stationBackend) RosterFiles() []string                { return nil }
+func (stationBackend) TextFiles() []string                  { return nil }
 func (stationBackend) Encodings() []string                  { return nil }
 func (stationBackend) TakeOver(string) (string, error)      { return "", errNotAllowedAtStation }
 func (stationBackend) HandoverFiles() []string              { return nil }
@@ -76,6 +78,10 @@ func (stationBackend) Export(*meeting.Meeting, []string, []string, func(done, al
 
 func (stationBackend) Roster(string, string, string) (roster.Roster, error) {
 	return roster.Roster{}, errNotAllowedAtStation
+}
+
+func (stationBackend) ReadText(string) ([]string, lang.Text, error) {
+	return nil, lang.Text{}, errNotAllowedAtStation
 }
 
 func (stationBackend) HandOver(string, func(done, all int)) (string, error) {

@@ -60,11 +60,11 @@ func TestStrip_CtrlRShowsCurrentLineUntilPressedAgain(t *testing.T) {
 	s.Press("ctrl+r").WantNot("dòng đầu", revealed)
 	s.Press("f9").Want("dòng đầu", "chưa xong hẳn")
 	s.Press("f9", "f4")
-	s.Assert(s.M().Items[0].Note == "dòng đầu\nchưa xong hẳn", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.ItemText(0) == "dòng đầu\nchưa xong hẳn", "the note is %q", s.ItemText(0))
 }
 
 func TestStrip_HidesNextPrivateTextAgain(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("space", "riêng tư", "ctrl+r", "f4")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("space", "riêng tư", "ctrl+r", "esc")
 	s.Press("space").WantStrip("2 chữ, đang ẩn")
 	s.WantNot("riêng tư")
 }
@@ -128,7 +128,7 @@ func TestStrip_HidesPastedList(t *testing.T) {
 func TestStrip_ShowsRefusals(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5))
 	s.Press("ctrl+k").WantText(text.NoSuchKey, "Ctrl+K")
-	s.Press("space", "a", "esc").WantText(text.FormLeave)
+	s.Press("down", "-", "a", "esc").WantText(text.FormLeave)
 	s.Paste(strings.Repeat("x", meeting.MaxText+1))
 	s.WantStrip(text.Capitalise(text.PasteRejected[lang.Vietnamese]), "Enter")
 	s.WantError(text.ErrPasteSize, meeting.MaxText+2, meeting.MaxText)
@@ -143,7 +143,7 @@ func TestStrip_ShowsFailedSaveAndKeepsNote(t *testing.T) {
 	s.Backend.Fail()
 	s.Press("enter").WantStrip(text.SaveFailed[lang.Vietnamese], "2 chữ, đang ẩn")
 	s.Press("f4").WantNot(text.SaveFailed[lang.Vietnamese], "riêng tư")
-	s.Assert(s.M().Items[0].Note == "riêng tư", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.ItemText(0) == "riêng tư", "the note is %q", s.ItemText(0))
 }
 
 func TestStrip_AsksAboutUSBDrive(t *testing.T) {

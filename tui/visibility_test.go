@@ -40,7 +40,7 @@ func TestFailedSave_ReopensFormWithText(t *testing.T) {
 	s.Press("esc")
 	s.Want("Cả buổi chiều ghi được chừng này.")
 	s.Press("ctrl+s")
-	s.Assert(s.M().Items[0].Note == "Cả buổi chiều ghi được chừng này.", "the note is %q", s.M().Items[0].Note)
+	s.Assert(s.ItemText(0) == "Cả buổi chiều ghi được chừng này.", "the note is %q", s.ItemText(0))
 }
 
 func TestStartScreen_ShowsDemoLabelInFull(t *testing.T) {

@@ -89,8 +89,8 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 			s.press("f4", "enter")
 		}
 	}
-	h.press("space")
-	h.fillForm(openingNote)
+	h.typeText(openingNote)
+	h.press("esc")
 	h.setClock(14, 10)
 	h.pressF4(1)
 	h.voteOnMotion("11")

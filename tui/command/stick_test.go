@@ -145,17 +145,17 @@ func TestStick_RefusesKeyPressedBeforeFirstCheck(t *testing.T) {
 func TestStick_WarnsBeforeOpenFormReplacesImportedText(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, stick := startOnStick(t, story.Begun(5, 5))
-		l.Press("1", "space", "typed here")
-		carryOnFrom(t, stick, func(other *stickLaptop) { other.Press("1", "space", "typed there", "ctrl+s") })
+		l.Press("1", "ctrl+e", "typed here")
+		carryOnFrom(t, stick, func(other *stickLaptop) { other.Press("1", "ctrl+e", "typed there", "ctrl+s") })
 		l.FireTimers()
 		l.WantText(text.StickAheadBadge)
 		l.Press("ctrl+s", "enter")
 		l.Want("typed here")
 		l.Press("ctrl+s")
 		l.Want(story.Truncate(text.StickOverwrites[lang.Vietnamese], 30))
-		l.Assert(l.savedMeeting(story.MeetingID).RunningItem().Note == "typed there", "the other note was replaced")
+		l.Assert(l.savedMeeting(story.MeetingID).RunningItem().Name == "typed there", "the other name was replaced")
 		l.Press("ctrl+s")
-		l.Assert(l.savedMeeting(story.MeetingID).RunningItem().Note == "typed here", "the note was not saved")
+		l.Assert(l.savedMeeting(story.MeetingID).RunningItem().Name == "typed here", "the name was not saved")
 	})
 }
 

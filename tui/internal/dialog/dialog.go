@@ -48,7 +48,7 @@ func (k Key) keyPressMsg() tea.KeyPressMsg {
 // TakesText reports whether text can be typed or pasted into d, which may be nil.
 func TakesText(d Dialog) bool {
 	switch d.(type) {
-	case *Grid, *Form, *Pick:
+	case *Grid, *Form, *Pick, TextDialog:
 		return true
 	}
 	return false
@@ -62,11 +62,11 @@ func TakesName(d Dialog) bool {
 }
 
 // TakesRows reports whether d currently accepts spreadsheet rows as a paste.
-// That is true of a grid, and of a form whose focused field can have several
-// lines.
+// That is true of a grid, a [TextDialog], and a form whose focused field can have
+// several lines.
 func TakesRows(d Dialog) bool {
 	switch d := d.(type) {
-	case *Grid:
+	case *Grid, TextDialog:
 		return true
 	case *Form:
 		return d.fields[d.focus].Lines > 1 || d.fields[d.focus].Markup

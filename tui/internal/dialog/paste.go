@@ -75,6 +75,8 @@ func checkPaste(d Dialog, content string) error {
 	switch d := d.(type) {
 	case *Form:
 		return d.checkPaste(content)
+	case TextDialog:
+		return checkSize(d.Text()+content, meeting.MaxText)
 	case *Grid:
 		return checkSize(content, maxListChars)
 	}

@@ -138,6 +138,9 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 			Result: ui.WithContext(func(c *ui.Context) request.Request { return x.attachSignedMinutes(c) }),
 		})
 	}
+	for _, w := range minutes.Warnings(c) {
+		options = append(options, dialog.Option{Label: c.T(text.WarningCheck, w.Description), Result: w.Show})
+	}
 	for _, l := range omissions {
 		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Description), Result: l.Fix})
 	}

@@ -62,7 +62,7 @@ func TestHangUp_LosesNothing(t *testing.T) {
 	x.press("2\x01")
 	x.awaitText("13 trên 13")
 	x.press("1 ")
-	x.awaitText(text.NoteHint[lang.Vietnamese][:20])
+	x.awaitText(text.ShortLabels[text.EntryMenu][lang.Vietnamese])
 	x.press("Đại biểu đến đủ")
 	x.awaitText("Đại biểu đến đủ")
 	x.hangUp()
@@ -82,7 +82,7 @@ func TestHangUp_LosesNothing(t *testing.T) {
 	}
 	x = startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)
 	x.awaitText("Ổn định tổ chức")
-	x.press("1 ")
+	x.awaitText("khôi phục")
 	x.awaitText("Đại biểu đến đủ")
 }
 

@@ -41,6 +41,9 @@ type Call func()
 // it has closed, because the key was meant for the screen or dialog beneath.
 type ForwardKey struct{ Key tea.KeyPressMsg }
 
+// Copy is a request to put Text in the clipboard.
+type Copy struct{ Text string }
+
 // Try returns a request that runs the given function in the background and
 // shows any error in the status line.
 func Try(do func() error) Background {
@@ -69,3 +72,6 @@ func (Call) IsRequest() {}
 
 // IsRequest implements [Request].
 func (ForwardKey) IsRequest() {}
+
+// IsRequest implements [Request].
+func (Copy) IsRequest() {}

@@ -49,8 +49,8 @@ func TestClosing_DetailsCanBeAddedUntilSigned(t *testing.T) {
 	s.Assert(!s.M().Signing.IsZero() && len(s.M().Amendments) == 0,
 		"want signed minutes with no corrections, got %+v", s.M().Amendments)
 	s.WantNoEvents(func() { s.Press("1", "space") })
-	s.WantError(meeting.ErrAdjourned)
-	s.Press("ctrl+z") // undo the signing
+	s.WantError(text.ErrMinutesSigned)
+	s.Press("esc", "ctrl+z") // undo the signing
 	s.WantText(text.UnsignTitle)
 	s.Press("enter")
 	s.Assert(s.M().Finishing(), "the minutes are still signed")

@@ -10,12 +10,12 @@ import (
 )
 
 func TestHistory_DescribesAndFiltersEvents(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("2", "ctrl+e", "esc", "1", "space")
-	s.Fill("Điểm danh xong")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("2", "ctrl+e", "esc", "1", "ctrl+e")
+	s.Fill(story.Keep, "Tổ trưởng")
 	s.Press("ctrl+z", "f3")
 	n := s.Backend.EventCount()
 	s.WantText(text.HistoryCount, n, n)
-	s.Want("hoàn tác: ghi diễn biến: Bỏ phiếu", "đã hoàn tác", "ghi phiếu 1: Cờ thi đua Ngành · ✓ Văn",
+	s.Want("hoàn tác: sửa mục: Bỏ phiếu", "đã hoàn tác", "ghi phiếu 1: Cờ thi đua Ngành · ✓ Văn",
 		"đề cử: Văn phòng Bộ")
 	s.Type("ghi phieu co") // filter by text, without diacritics
 	s.WantText(text.HistoryCount, 1, n)
@@ -29,7 +29,7 @@ func TestHistory_DescribesAndFiltersEvents(t *testing.T) {
 }
 
 func TestUndo_HelpAndPaletteNameTheEvent(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 3)).Press("f1", "pgdown")
+	s := story.Open(t, story.Begun(5, 3)).Press("f1", "pgdown", "pgdown")
 	s.Want("Hoàn tác: điểm danh, có mặt: Văn phòng Bộ")
 	s.Press("esc", "ctrl+z", "f2", "lam lai")
 	s.Want("Làm lại: điểm danh, có mặt: Văn phòng Bộ")

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -44,11 +43,7 @@ func TestAgenda_NoteDraftSurvivesRestart(t *testing.T) {
 	s.Press("space")
 	s.Want("Trưởng Cụm báo cáo kết quả")
 	s.Press(", nêu ba hạn chế", "ctrl+s")
-	s.Assert(s.M().Items[0].Note == "Trưởng Cụm báo cáo kết quả, nêu ba hạn chế", "the note is %q", s.M().Items[0].Note)
-	s.Restart()
-	s.Press("space")
-	s.Press("esc") // there are no unsaved changes
-	s.WantNot(text.FormLeave[lang.Vietnamese])
+	s.Assert(s.ItemText(0) == "Trưởng Cụm báo cáo kết quả, nêu ba hạn chế", "the note is %q", s.ItemText(0))
 }
 
 // A digit that is typed before its form is open goes into that form. It does
@@ -112,8 +107,8 @@ func TestHeldKey_ActsOnce(t *testing.T) {
 	hold("enter")
 	s.Assert(s.M().Item(running).State() == meeting.ItemDone && s.M().RunningItem() == nil,
 		"the agenda is at %+v", s.M().RunningItem())
-	s.Press("space", "Phiếu số 2 bị rách.")
-	hold("esc") // must not discard the typed note
+	s.Press("+", "Phiếu số 2 bị rách.")
+	hold("esc") // must not discard the typed text
 	s.WantText(text.FormLeave)
 }
 
@@ -146,8 +141,8 @@ func TestPaperEntry_UndoReturnsToCountFirst(t *testing.T) {
 func TestPaperEntry_ResumesAfterOtherCommands(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("5", "enter", "2")
 	s.Find("ghi dien bien")
-	s.Fill("Tổ kiểm phiếu làm việc")
-	s.Assert(s.M().Items[3].Note != "", "there is no note")
+	s.Press("Tổ kiểm phiếu làm việc", "esc")
+	s.Assert(s.ItemText(3) != "", "there is no note")
 	s.WantText(text.PaperNext, 2)
 	s.Press("f5", "Thông qua chương trình")
 	s.Press("tab", "right", "right", "ctrl+s", "enter", "enter", "enter") // everybody agrees

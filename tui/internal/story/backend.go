@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
 	"thuky/meeting/roster"
 )
@@ -43,6 +44,7 @@ type Backend struct {
 	Handovers map[string][]meeting.Event // records in handover files, by meeting ID
 	Diverged  *meeting.ApartError        // if set, TakeOver fails with it because the records have diverged
 
+	Reports map[string]string        // the text of each report, by path
 	Rosters map[string]roster.Roster // member lists, by path + encoding + worksheet
 
 	lastID int // number of the last ID that NewID returned
@@ -366,6 +368,19 @@ func (b *Backend) Roster(path, encoding, sheet string) (roster.Roster, error) {
 func (b *Backend) RosterFiles() []string {
 	return slices.Sorted(maps.Keys(b.Rosters))
 }
+
+// ReadText returns the lines of a report in Reports, or [ErrDisk] if there is no
+// such report.
+func (b *Backend) ReadText(path string) (lines []string, dropped lang.Text, err error) {
+	content, ok := b.Reports[path]
+	if !ok {
+		return nil, dropped, ErrDisk
+	}
+	return strings.Split(content, "\n"), dropped, nil
+}
+
+// TextFiles returns the sorted keys of Reports.
+func (b *Backend) TextFiles() []string { return slices.Sorted(maps.Keys(b.Reports)) }
 
 // Encodings returns a fixed list of text encodings.
 func (b *Backend) Encodings() []string { return []string{"auto", "utf-8", "tcvn3"} }

@@ -197,6 +197,13 @@ func (s *Story) Find(query string) {
 // M returns the meeting [MeetingID], rebuilt from its saved events.
 func (s *Story) M() *meeting.Meeting { s.T.Helper(); return s.Backend.Replay(s.T, MeetingID) }
 
+// ItemText returns the text under the agenda item at index, as it is recorded.
+func (s *Story) ItemText(index int) string {
+	s.T.Helper()
+	m := s.M()
+	return m.ItemText(m.Items[index])
+}
+
 // WantText fails the test unless the screen shows the Vietnamese form of w,
 // formatted with args.
 func (s *Story) WantText(w lang.Text, args ...any) {

@@ -16,7 +16,7 @@ var (
 		"Hội nghị dự kiến vào %s, %s. Khai mạc ngay bây giờ?", "The meeting is set for %s, %s. Open it now?",
 	}
 	ItemFinish    = lang.Text{"kết thúc mục", "finish item"}
-	ItemNote      = lang.Text{"ghi diễn biến", "add a note"}
+	ItemNote      = lang.Text{"ghi diễn biến", "write minutes"}
 	ItemInsert    = lang.Text{"chèn mục", "insert item"}
 	ItemSkip      = lang.Text{"bỏ qua mục", "skip item"}
 	ItemRemove    = lang.Text{"xóa mục", "remove item"}

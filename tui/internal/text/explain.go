@@ -64,6 +64,18 @@ var (
 	ErrNotOne         = errors.New("no meeting is under the cursor")
 )
 
+// Errors of the minutes editor.
+var (
+	ErrEntryRecorded    = errors.New("the entry is generated from the record")
+	ErrHeadingFixed     = errors.New("a heading cannot be moved")
+	ErrNoSelection      = errors.New("no text is selected")
+	ErrNothingToJoin    = errors.New("no lines to join")
+	ErrNotReplaced      = errors.New("the text is in an open vote")
+	ErrMinutesSigned    = errors.New("the minutes are signed")
+	ErrNoExternalEditor = errors.New("no external editor here")
+	ErrExternalEditor   = errors.New("the external editor failed")
+)
+
 // errorSentences maps errors to the sentences that the user sees. It covers
 // input errors, errors of package tally, and meeting errors whose remedy names
 // a key or screen. For other meeting errors, see meeting.Wording. The format
@@ -85,6 +97,37 @@ var errorSentences = map[error]lang.Text{
 	ErrPasteChoice: {
 		"Ô này chỉ để chọn, bằng phím ← và →. Muốn dán, hãy nhấn Tab để sang ô nhập chữ.",
 		"This field is a choice: change it with ← and →. To paste, press Tab to go to a text field.",
+	},
+	ErrEntryRecorded: {
+		"Câu này lấy từ hồ sơ. Muốn viết lại hoặc bỏ đi, hãy nhấn Ctrl+E.",
+		"This entry comes from the record. To reword it or leave it out, press Ctrl+E.",
+	},
+	ErrHeadingFixed: {
+		"Không chuyển được tiêu đề. Muốn chuyển cả mục, hãy nhấn Esc rồi Ctrl+↑ hoặc Ctrl+↓ ở màn hình 1.",
+		"A heading cannot be moved. To move its item, press Esc, then Ctrl+↑ or Ctrl+↓ on screen 1.",
+	},
+	ErrNoSelection: {
+		"Chưa chọn chữ nào. Hãy giữ Shift và nhấn phím mũi tên. Muốn thoát, hãy nhấn Ctrl+Q.",
+		"No text is selected. Hold Shift and press an arrow key. To quit, press Ctrl+Q.",
+	},
+	ErrNothingToJoin: {
+		"Hãy dán hoặc chọn vài dòng của cùng một đoạn trước.", "First paste or select several lines of one text.",
+	},
+	ErrNotReplaced: {
+		"Chưa thay: chỗ này thuộc một lần biểu quyết chưa có kết quả.",
+		"Not replaced: this text belongs to a vote that is still open.",
+	},
+	ErrMinutesSigned: {
+		"Biên bản đã ký nên không sửa được. Muốn đính chính, hãy nhấn F6.",
+		"The minutes are signed and cannot be edited. To record a correction, press F6.",
+	},
+	ErrNoExternalEditor: {
+		"Không mở được trình soạn thảo ngoài khi máy chiếu đang chiếu màn hình này.",
+		"Another editor cannot be used while the projector mirrors this screen.",
+	},
+	ErrExternalEditor: {
+		"Trình soạn thảo ngoài gặp lỗi (%v); biên bản không đổi. Hãy kiểm tra biến môi trường EDITOR.",
+		"Your text editor failed (%v), and the minutes are unchanged. Check the EDITOR environment variable.",
 	},
 	ErrPasteScreen: {
 		"Chưa dán: hãy mở ô ghi chú hoặc biểu mẫu trước.",

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
@@ -51,6 +52,8 @@ type Context struct {
 	NewID func() meeting.ID
 	// Draft returns the autosaved input under key, or "" if there is none.
 	Draft func(key string) string
+	// Entries returns the entries of the minutes. The caller must not modify them.
+	Entries func() []paper.Section
 	// Profiles returns the voting rules on offer, the user's own first.
 	Profiles func() []meeting.Profile
 }

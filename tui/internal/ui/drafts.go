@@ -16,19 +16,26 @@ const MembersDraftKey = "members"
 // new directive (assigned work) is autosaved.
 const DirectiveDraftKey = "directive"
 
-// noteDraftKey returns the key under which an unfinished note is autosaved,
+// MinutesDraftKey is the key of the draft of the minutes editor.
+const MinutesDraftKey = "minutes"
+
+// RefusedTextDraftKey is the key of the draft that holds text that was typed for
+// minutes that had already been signed on another machine.
+const RefusedTextDraftKey = "minutes/refused"
+
+// NoteDraftKey returns the key under which an unfinished note is autosaved,
 // given the ID of its agenda item or speech.
-func noteDraftKey(id meeting.ID) string { return "note/" + string(id) }
+func NoteDraftKey(id meeting.ID) string { return "note/" + string(id) }
 
 // DraftKeys returns the keys of all drafts that forms may have saved for m,
 // except those of scores and ballot papers.
 func DraftKeys(m *meeting.Meeting) []string {
-	keys := []string{DirectiveDraftKey, MembersDraftKey, AgendaDraftKey}
+	keys := []string{DirectiveDraftKey, MembersDraftKey, AgendaDraftKey, MinutesDraftKey, RefusedTextDraftKey}
 	for _, it := range m.Items {
-		keys = append(keys, noteDraftKey(it.ID))
+		keys = append(keys, NoteDraftKey(it.ID))
 	}
 	for _, s := range m.Speeches {
-		keys = append(keys, noteDraftKey(s.ID))
+		keys = append(keys, NoteDraftKey(s.ID))
 	}
 	return keys
 }

@@ -1,12 +1,9 @@
 package ui
 
 import (
-	"strings"
-
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
-	"thuky/tui/internal/text"
 )
 
 // NewForm returns a form that records an event when it is submitted. The body
@@ -44,24 +41,4 @@ func (c *Context) CheckedRecord(b meeting.Body, then ...request.Request) (reques
 		r.Then = then[0]
 	}
 	return r, nil
-}
-
-// NewNoteForm returns a form that edits a note for the minutes, given the ID of
-// its agenda item or speech. The field's value is the initial text. The input
-// is autosaved as a draft, so it survives a restart.
-func (c *Context) NewNoteForm(
-	title string, id meeting.ID, field dialog.Field, body func(string) (meeting.Body, error),
-) *dialog.Form {
-	value := field.Value
-	field.Label, field.Lines, field.Hint = text.Note, 8, c.T(text.NoteHint)
-	field.Private = true
-	form := c.NewForm(title, []dialog.Field{field}, func(v []string) (meeting.Body, error) { return body(v[0]) })
-	draft := c.Draft(noteDraftKey(id))
-	shared := c.Machine != "" || c.Helpers[meeting.NotesSeat] != ""
-	if shared && draft != "" && !strings.Contains(draft, value) {
-		// Another machine has edited the note since the draft was saved.
-		// Keep both texts.
-		draft = value + "\n" + draft
-	}
-	return form.WithDraft(noteDraftKey(id), draft)
 }

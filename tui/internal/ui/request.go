@@ -73,6 +73,17 @@ type Report struct {
 // Notify is a request to show Text in the status line until the next key.
 type Notify struct{ Text string }
 
+// Warn is a request to show Text in the status line for some seconds, even if keys
+// are pressed meanwhile.
+type Warn struct{ Text string }
+
+// EditMinutes is a request to start the minutes editor, with the cursor at the end
+// of Entry or, if there is no such entry, of Section.
+type EditMinutes struct {
+	Section meeting.SectionID
+	Entry   meeting.EntryKey
+}
+
 // ClearNotification is a request to clear the status line if it still shows
 // Text.
 type ClearNotification struct{ Text string }
@@ -229,3 +240,9 @@ func (DocumentsExported) IsRequest() {}
 
 // IsRequest implements [request.Request].
 func (HandOver) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Warn) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (EditMinutes) IsRequest() {}

@@ -26,12 +26,11 @@ const (
 // Draw lays out p in at most f.H lines. It also returns the number of pages
 // that its text is split into; see Page.TextPage.
 func (p Page) Draw(f Frame) (lines []string, pageCount int) {
-	hasSidePanel := p.RowName != "" || p.Detail != nil || p.RoomPreview.Draw != nil
-	if f.W < twoColumnWidth || !hasSidePanel {
-		f.W = min(f.W, twoColumnWidth)
+	if !p.hasSidePanel(f.W) {
+		f.W = p.BodyWidth(f.W)
 		return p.drawMainColumn(f, p.drawDetailBelow(f), p.DetailHeight)
 	}
-	left := f.WithSize(max(p.MinListWidth, min(f.W*55/100, f.W-minPreviewWidth-11)), f.H)
+	left := f.WithSize(p.BodyWidth(f.W), f.H)
 	right := f.WithSize(f.W-left.W-2, f.H)
 	lines, pageCount = p.drawMainColumn(left, nil, 0)
 	panel, panelPageCount := p.drawSidePanel(right)
@@ -41,6 +40,20 @@ func (p Page) Draw(f Frame) (lines []string, pageCount int) {
 		lines[y] = Fit(lines[y], left.W) + separator + panel[y]
 	}
 	return lines[:f.H], max(pageCount, panelPageCount)
+}
+
+// hasSidePanel reports whether p has two columns if it is width cells wide.
+func (p Page) hasSidePanel(width int) bool {
+	return width >= twoColumnWidth && (p.RowName != "" || p.Detail != nil || p.RoomPreview.Draw != nil)
+}
+
+// BodyWidth returns the width of the list, or of DrawBody, if p is width cells
+// wide.
+func (p Page) BodyWidth(width int) int {
+	if !p.hasSidePanel(width) {
+		return min(width, twoColumnWidth)
+	}
+	return max(p.MinListWidth, min(width*55/100, width-minPreviewWidth-11))
 }
 
 // drawDetailBelow draws the detail for the single-column layout, in which it

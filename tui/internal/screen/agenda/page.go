@@ -154,8 +154,24 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 		widget.NewPassage(widget.Plain.Span(ui.JoinParts(remarks...))),
 		cue,
 		vote.SubmissionsPassage(c, it),
-		c.NotePassage(it.Note),
+		textPassage(c, it),
 	}
+}
+
+// textPassage returns the end of the text that was typed under an item.
+func textPassage(c *ui.Context, it *meeting.Item) widget.Passage {
+	const maxLines, maxCells = 4, 150
+	var lines []string
+	for _, t := range c.Meeting.Texts(meeting.ItemSection(it.ID)) {
+		lines = append(lines, t.Lines...)
+	}
+	if len(lines) > maxLines {
+		lines = append([]string{"…"}, lines[len(lines)-maxLines+1:]...)
+	}
+	for i, line := range lines {
+		lines[i] = widget.Truncate(line, maxCells)
+	}
+	return c.NotePassage(strings.Join(lines, "\n"))
 }
 
 // nextItemStart returns when the next pending item is expected to begin: at the

@@ -1,7 +1,6 @@
 package agenda
 
 import (
-	"cmp"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
@@ -70,8 +69,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	canEdit := c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."})
 	actions := []ui.Action{
 		beginOrFinishAction(c, it),
-		ui.DialogAction([]string{"space", "ctrl+n"}, text.ItemNote, canEdit,
-			func() dialog.Dialog { return NoteForm(c, it) }).AsStep(meeting.Due{Duty: meeting.NoteItem, Item: it}),
+		a.writeAction(c, it),
 		insertAction(c, it),
 		ui.DialogAction([]string{"-"}, text.ItemSkip, c.CheckFunc(meeting.ItemSkipped{Item: it.ID}),
 			func() dialog.Dialog { return a.skipItemForm(c, it) }).OnRow(it.Name),
@@ -139,23 +137,35 @@ func WithTodaysOffset(c *ui.Context, opening ui.Record) ui.Record {
 	return ui.Record{Body: meeting.InfoChanged{Info: info}, Then: opening}
 }
 
-// NoteForm returns a form that edits an agenda item's note for the minutes. For
-// the item that approves the previous minutes, it suggests the usual wording.
-func NoteForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
-	defaultNote := ""
-	if it.Part == meeting.LastTime {
-		defaultNote = text.MinutesApproved(c.Locale, it.Name)
+// writeAction returns the action that starts the minutes editor in the item it. If
+// that item approves the previous minutes and has no text yet, the action proposes
+// the usual sentence instead.
+func (a *Screen) writeAction(c *ui.Context, it *meeting.Item) ui.Action {
+	write := func() request.Request {
+		if it.Part == meeting.LastTime && !c.Meeting.HasText(it) {
+			return ui.OpenDialog{Dialog: ApprovalForm(c, it)}
+		}
+		return a.EditTarget(c)
 	}
-	return NoteFormWithDefault(c, it, defaultNote)
+	return ui.Action{
+		Keys: []string{"space", "ctrl+n"}, Name: text.ItemNote, Step: meeting.Due{Duty: meeting.NoteItem, Item: it},
+		DisabledReason: c.CheckMinutesEditable, TakesText: true, Do: write,
+	}
 }
 
-// NoteFormWithDefault returns a form that edits an agenda item's note for the
-// minutes. If there is no note yet, the form suggests defaultNote.
-func NoteFormWithDefault(c *ui.Context, it *meeting.Item, defaultNote string) dialog.Dialog {
-	field := dialog.Field{Value: cmp.Or(it.Note, defaultNote), ValueIsDefault: it.Note == ""}
-	return c.NewNoteForm(it.Name, it.ID, field, func(s string) (meeting.Body, error) {
-		return meeting.ItemNoted{Item: it.ID, Note: s}, nil
-	})
+// ApprovalForm returns a form that proposes the usual sentence for the item it,
+// which approves the previous minutes.
+func ApprovalForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
+	return c.NewSentenceForm(it, dialog.Field{Value: text.MinutesApproved(c.Locale, it.Name), ValueIsDefault: true},
+		nil)
+}
+
+// EditTarget returns the end of the selected item, where typed text goes.
+func (a *Screen) EditTarget(c *ui.Context) ui.EditMinutes {
+	if len(c.Meeting.Items) == 0 {
+		return ui.EditMinutes{Section: meeting.OtherSection}
+	}
+	return ui.EditMinutes{Section: meeting.ItemSection(itemID(c, a.cursor.Index))}
 }
 
 // skipItemForm returns a form that asks for a reason and skips the item. The

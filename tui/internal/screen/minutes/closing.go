@@ -42,6 +42,7 @@ func CloseAction(c *ui.Context) ui.Action {
 		if !c.Meeting.Finishing() {
 			addSection(text.Missing, unfinishedBusiness(c))
 		}
+		addSection(text.WarningsHeading, warningList(c))
 		addSection(omissionsHeading, omissionList(c))
 		done := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.MinutesScreen}}
 		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, text.Capitalise(c.T(name))+"?", lines, c.T(name), done)}
@@ -139,10 +140,8 @@ func Omissions(c *ui.Context) []Omission {
 			decided := slices.ContainsFunc(c.Meeting.Decisions, func(d *meeting.Decision) bool {
 				return paper.ToldUnder(c.Meeting, d) == it.ID
 			})
-			approvalForm := func() dialog.Dialog {
-				return agenda.NoteFormWithDefault(c, it, text.MinutesApproved(c.Locale, it.Name))
-			}
-			addIf(it.Note == "" && !decided, approvalForm, text.MissingApproval, it.Name)
+			approvalForm := func() dialog.Dialog { return agenda.ApprovalForm(c, it) }
+			addIf(!c.Meeting.HasText(it) && !decided, approvalForm, text.MissingApproval, it.Name)
 		}
 	}
 	pledgeForm := func() dialog.Dialog { return setup.PledgeForm(c) }

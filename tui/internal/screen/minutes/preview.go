@@ -1,6 +1,7 @@
 package minutes
 
 import (
+	"cmp"
 	"strings"
 
 	"thuky/meeting/lang"
@@ -10,12 +11,12 @@ import (
 )
 
 // renderDocument returns the lines of d, centred in f and at most 100 columns
-// wide so that they are easy to read.
-func renderDocument(f widget.Frame, d paper.Document) []string {
+// wide so that they are easy to read. For each block of the body, blockEnds has
+// the index of the line after it.
+func renderDocument(f widget.Frame, d paper.Document) (out []string, blockEnds []int) {
 	w := min(f.W, 100)
 	margin := strings.Repeat(" ", (f.W-w)/2)
 	inner := f.WithSize(w, f.H)
-	var out []string
 	add := func(lines ...string) {
 		for _, l := range lines {
 			out = append(out, margin+l)
@@ -35,11 +36,19 @@ func renderDocument(f widget.Frame, d paper.Document) []string {
 	add("")
 	for _, b := range d.Body {
 		add(renderBlock(inner, b)...)
+		blockEnds = append(blockEnds, len(out))
 	}
 	add("")
 	add(renderSignatures(inner, d.Signatures)...)
 	add(renderRecipients(f, d)...)
-	return out
+	for _, annex := range d.Annexes {
+		add(renderBlock(inner, paper.Break{})...)
+		add(widget.Center(widget.StyleLines(f.Theme.Title, widget.Wrap(annex.Title, w-4)), w)...)
+		for _, b := range annex.Body {
+			add(renderBlock(inner, b)...)
+		}
+	}
+	return out, blockEnds
 }
 
 // renderLetterhead returns the letterhead of d, w columns wide.
@@ -124,9 +133,13 @@ func renderBlock(f widget.Frame, b paper.Block) []string {
 		if b.Center {
 			return widget.Center(widget.StyleLines(f.Theme.Text, widget.Wrap(joinRuns(b.Runs), f.W)), f.W)
 		}
+		if b.Quote {
+			return renderHanging(f, "      │ ", "      │ ", joinRuns(b.Runs))
+		}
 		return wrapStyled(f, f.Theme.Text.Render, joinRuns(b.Runs), "    ")
 	case paper.Item:
-		return wrapStyled(f, f.Theme.Text.Render, "- "+joinRuns(b.Runs), "      ")
+		marker := strings.Repeat("  ", 2+max(1, b.Level)) + cmp.Or(b.Marker, "-") + " "
+		return renderHanging(f, marker, strings.Repeat(" ", widget.Width(marker)), joinRuns(b.Runs))
 	case paper.Table:
 		return renderTable(f, b)
 	case paper.Sheet:
@@ -176,6 +189,16 @@ func wrapStyled(f widget.Frame, style func(string) string, s, indent string) []s
 		out = append(out, style(l))
 	}
 	return out
+}
+
+// renderHanging wraps s to the width of f. Its first line follows first, and the
+// others follow later, which must be equally wide.
+func renderHanging(f widget.Frame, first, later, s string) []string {
+	lines := widget.Wrap(s, max(1, f.W-widget.Width(first)))
+	for i, line := range lines {
+		lines[i], first = f.Theme.Text.Render(first+line), later
+	}
+	return lines
 }
 
 // columnWidths divides the width of f among columns in proportion to their
@@ -243,8 +266,10 @@ func renderTable(f widget.Frame, t paper.Table) []string {
 		return ruleStyle.Render(strings.Join(parts, "─"+cross+"─"))
 	}
 	out = append(out, rule("┬"))
-	addRow(headers, head, 1)
-	out = append(out, rule("┼"))
+	if !t.NoHeader {
+		addRow(headers, head, 1)
+		out = append(out, rule("┼"))
+	}
 	for _, r := range t.Rows {
 		addRow(r, text, max(1, int(t.Tall)))
 	}

@@ -38,7 +38,7 @@ func TestRenderDocument_UsesDocumentLanguage(t *testing.T) {
 		d.Lang = l
 		for _, uiLang := range []lang.Lang{lang.Vietnamese, lang.English} {
 			frame := widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: uiLang}
-			lines := renderDocument(frame, d)
+			lines, _ := renderDocument(frame, d)
 			for i, line := range lines {
 				lines[i] = strings.TrimSpace(ansi.Strip(line))
 			}

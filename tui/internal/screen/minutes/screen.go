@@ -32,6 +32,7 @@ type previewCache struct {
 	kind, doc     int              // the type and index of the document that is shown
 	docs          []paper.Document // all documents of that type
 	lines         []string         // docs[doc] as rendered; nil if out of date
+	blockEnds     []int            // for each block of the body, the index of the line after it
 	visibleLines  int              // how many lines fit on the screen
 }
 
@@ -71,7 +72,8 @@ func (d *previewCache) linesFor(f widget.Frame) []string {
 	d.visibleLines = f.H - 1
 	f.H = 0 // a change of height needs no new rendering
 	if d.lines == nil || d.frame != f {
-		d.frame, d.lines = f, renderDocument(f.WithSize(f.W-2, 0), d.docs[d.doc])
+		d.frame = f
+		d.lines, d.blockEnds = renderDocument(f.WithSize(f.W-2, 0), d.docs[d.doc])
 	}
 	return d.lines
 }
@@ -138,6 +140,10 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 			Keys: []string{"enter"}, Name: text.ExportName, Step: meeting.Due{Duty: meeting.PrintMinutes},
 			Do: func() request.Request { return ui.ExportDocuments{} },
 		},
+		{
+			Keys: []string{"ctrl+n"}, Name: text.MinutesEdit, DisabledReason: c.CheckMinutesEditable, TakesText: true,
+			Do: func() request.Request { return s.EditTarget(c) },
+		},
 		switchAction("right", text.DocumentNext, 1),
 		switchAction("left", text.DocumentPrevious, -1),
 		scrollAction("up", text.Up, -1),
@@ -148,6 +154,31 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		scrollAction("home", text.First, -1<<20),
 		scrollAction("end", text.Last, 1<<20),
 	}
+}
+
+// EditTarget returns the first visible entry of the minutes. Unless the user has
+// scrolled through them, it returns the running item instead, if there is one.
+func (s *Screen) EditTarget(c *ui.Context) ui.EditMinutes {
+	scrolled := s.kind == 0 && s.scroll > 0 && !c.VisibleToRoom // the room view hides the scrolling
+	if it := c.Meeting.RunningItem(); it != nil && !scrolled {
+		return ui.EditMinutes{Section: meeting.ItemSection(it.ID)}
+	}
+	hiddenBlocks := 0
+	if scrolled {
+		hiddenBlocks, _ = slices.BinarySearch(s.cache.blockEnds, s.firstVisibleLine()+1)
+	}
+	for _, section := range c.Entries() {
+		for _, e := range section.Entries {
+			isTitle := section.ID == meeting.HeadSection && e.Kind == paper.HeadingEntry // not part of the body
+			if !isTitle {
+				hiddenBlocks -= len(e.Printed)
+			}
+			if hiddenBlocks < 0 {
+				return ui.EditMinutes{Section: section.ID, Entry: e.Key}
+			}
+		}
+	}
+	return ui.EditMinutes{Section: meeting.EndSection}
 }
 
 // firstVisibleLine returns the scroll position, limited to the start of the
@@ -190,6 +221,10 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 	}
 	omissions := widget.Passage{Title: c.T(text.StillMissing), WideOnly: true}
 	var descriptions []string
+	if n := len(Warnings(c)); n > 0 {
+		descriptions = append(descriptions, c.T(text.WarningCount, n))
+		omissions.Lines = append(omissions.Lines, widget.Warning.Span("! "+descriptions[0]))
+	}
 	for _, x := range Omissions(c) {
 		descriptions = append(descriptions, x.Description)
 		omissions.Lines = append(omissions.Lines, widget.Warning.Span("! "+x.Description))

@@ -127,7 +127,7 @@ func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen)
 	case meeting.MarkAttendance:
 		return attendanceStep(c, screen)
 	case meeting.NoteItem:
-		return text.DueNote, dialogHandler(func() dialog.Dialog { return agenda.NoteForm(c, due.Item) })
+		return text.DueNote, dialogHandler(func() dialog.Dialog { return agenda.ApprovalForm(c, due.Item) })
 	case meeting.MeetQuorum:
 		return noQuorumStep(c)
 	case meeting.DeclareElected:
@@ -138,7 +138,7 @@ func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen)
 		return putMotionStep(c, due)
 	case meeting.NoteSpeech:
 		return c.Literal(text.DueSpeechNote, due.Speech.Speaker),
-			dialogHandler(func() dialog.Dialog { return speakers.NoteForm(c, due.Speech) })
+			dialogHandler(func() dialog.Dialog { return speakers.NoteDialog(c, due.Speech) })
 	case meeting.EndSpeech:
 		return c.Literal(text.DueSpeechEnd, due.Speech.Speaker),
 			recordHandler(meeting.SpeechEnded{Speech: due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})

@@ -324,13 +324,12 @@ func AmendAction(c *ui.Context) ui.Action {
 // nothing to them.
 func previousMinutesCorrectionForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	prefix := text.MinutesCorrected(c.Locale, it.Name)
-	return c.NewNoteForm(it.Name, it.ID, dialog.Field{Value: cmp.Or(it.Note, prefix)},
-		func(s string) (meeting.Body, error) {
-			if strings.TrimSpace(s) == strings.TrimSpace(prefix) {
-				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
-			}
-			return meeting.ItemNoted{Item: it.ID, Note: s}, nil
-		})
+	return c.NewSentenceForm(it, dialog.Field{Value: cmp.Or(c.FirstText(it), prefix)}, func(s string) error {
+		if strings.TrimSpace(s) == strings.TrimSpace(prefix) {
+			return &meeting.Refusal{Why: meeting.ErrEmpty}
+		}
+		return nil
+	})
 }
 
 // amendmentForm returns a form that records an amendment to this meeting's

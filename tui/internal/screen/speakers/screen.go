@@ -54,7 +54,9 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		s.beginOrEndAction(c, sp),
 		s.pauseOrResumeAction(c, sp),
 		add,
-		ui.DialogAction([]string{"ctrl+n"}, text.SpeechNote, canEdit, func() dialog.Dialog { return NoteForm(c, sp) }).
+		ui.DialogAction([]string{"ctrl+n"}, text.SpeechNote, canEdit, func() dialog.Dialog {
+			return NoteDialog(c, sp)
+		}).
 			AsStep(meeting.Due{Duty: meeting.NoteSpeech, Speech: sp}),
 		c.RecordAction([]string{"-"}, text.SpeechWithdraw, meeting.SpeechWithdrawn{Speech: sp.ID}).OnRow(sp.Speaker),
 		ui.DialogAction([]string{"ctrl+e"}, text.SpeechEdit, canEdit,
@@ -237,39 +239,6 @@ func memberForSpeaker(c *ui.Context, previous meeting.NewSpeech, speaker string)
 		}
 	}
 	return previous.Unit
-}
-
-// NoteForm returns a form that edits the note of the speech sp. If someone else
-// edits the note meanwhile, both texts are kept.
-func NoteForm(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
-	id, original, typed := sp.ID, sp.Note, ""
-	payload := func(m *meeting.Meeting) meeting.Body {
-		b := meeting.SpeechNoted{Speech: id, Note: typed}
-		at := slices.IndexFunc(m.Speeches, func(x *meeting.Speech) bool { return x.ID == id && x.Note != original })
-		if at >= 0 {
-			b.Note = mergeNotes(original, m.Speeches[at].Note, typed)
-		}
-		return b
-	}
-	return c.NewNoteForm(sp.Speaker, id, dialog.Field{Value: original}, func(s string) (meeting.Body, error) {
-		typed = s
-		return payload(c.Meeting), nil
-	}).ConfirmWith(func(submitted request.Request) request.Request {
-		r, _ := submitted.(ui.Record)
-		r.Rebuild = func(m *meeting.Meeting) (meeting.Body, error) { return payload(m), nil }
-		return r
-	})
-}
-
-// mergeNotes merges two concurrent edits of a note. It returns the other user's
-// text, followed by the lines that only this user added to the original.
-func mergeNotes(original, theirs, mine string) string {
-	if added, extends := strings.CutPrefix(mine, original); extends && strings.IndexAny(added, " \n") == 0 {
-		mine = strings.TrimSpace(added)
-	}
-	known := strings.Split(original+"\n"+theirs, "\n")
-	own := slices.DeleteFunc(strings.Split(mine, "\n"), func(line string) bool { return slices.Contains(known, line) })
-	return strings.TrimSpace(theirs + "\n" + strings.Join(own, "\n"))
 }
 
 // Page returns the queue and the current speaker's time.

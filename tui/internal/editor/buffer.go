@@ -1,0 +1,192 @@
+package editor
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+)
+
+// A Buffer is a document that is being edited, with its cursor, selection and
+// undo history. It always has a row, and every section ends with a row of typed
+// text, which may be blank.
+type Buffer struct {
+	rows      []row
+	cursor    position
+	anchor    position // the other end of the selection
+	selecting bool     // anchor is valid
+	goalX     int      // the column that Up and Down aim for; noGoal if unset
+	pasteRows int      // how many rows the last change pasted; they end at the cursor
+
+	top           screenLine // the first visible line
+	width, height int        // the size at the last call of Scroll
+
+	read    []paper.Section // the minutes as last loaded
+	readSeq uint64          // the last event that read reflects
+	history history
+
+	revision      Revision // counts changes to rows
+	savedRevision Revision
+
+	keyPrefix meeting.ID // makes the keys of new texts unique
+	keyCount  int
+}
+
+// A Revision identifies a state of a Buffer's text.
+type Revision int
+
+// A row is one line of an entry, before it is wrapped. The rows of an entry are
+// adjacent, and share one *entry.
+type row struct {
+	*entry
+	text string
+}
+
+// An entry describes the entry of the minutes that rows belong to. It is never
+// modified, so that undo can share it.
+type entry struct {
+	key     meeting.EntryKey
+	section meeting.SectionID
+	origin  origin
+	omit    bool
+	read    *paper.Entry // nil for a text that was not recorded when it was loaded
+}
+
+// An origin says whose words an entry has.
+type origin int
+
+const (
+	typed     origin = iota // the secretary's text, which can be split and joined
+	generated               // the record's words, which are read-only
+	reworded                // her words in place of the record's, which stay one entry
+)
+
+// A position is a place between two characters: a row and a byte offset in it.
+type position struct{ row, col int }
+
+func (p position) compare(q position) int {
+	return cmp.Or(cmp.Compare(p.row, q.row), cmp.Compare(p.col, q.col))
+}
+
+// New returns a Buffer with one blank line. id must never have been used.
+func New(id meeting.ID) *Buffer {
+	b := &Buffer{keyPrefix: id, goalX: noGoal, width: defaultWidth, height: 1}
+	b.rows = []row{{entry: b.newText("")}}
+	return b
+}
+
+// newText returns a new entry for typed text in section.
+func (b *Buffer) newText(section meeting.SectionID) *entry {
+	b.keyCount++
+	return &entry{key: meeting.TextKey(b.keyPrefix + meeting.ID("-"+strconv.Itoa(b.keyCount))), section: section}
+}
+
+// isHeading reports whether e is the heading of its section.
+func (e *entry) isHeading() bool { return e.read != nil && e.read.Kind == paper.HeadingEntry }
+
+// isBlankText reports whether r is an empty line of typed text.
+func (r row) isBlankText() bool { return r.origin == typed && r.text == "" }
+
+// joins reports whether the rows r and next can become one line.
+func (r row) joins(next row) bool {
+	bothTyped := r.origin == typed && next.origin == typed && r.section == next.section
+	return bothTyped || (r.entry == next.entry && r.origin != generated)
+}
+
+// rowsOf returns a row of e for each of lines.
+func rowsOf(e *entry, lines []string) []row {
+	rows := make([]row, len(lines))
+	for i, line := range lines {
+		rows[i] = row{e, line}
+	}
+	return rows
+}
+
+// linesOf returns the text of each of rows.
+func linesOf(rows []row) []string {
+	lines := make([]string, len(rows))
+	for i, r := range rows {
+		lines[i] = r.text
+	}
+	return lines
+}
+
+// current returns the row that has the cursor.
+func (b *Buffer) current() row { return b.rows[b.cursor.row] }
+
+// runAround returns the range of the adjacent rows around the row at index that
+// all satisfy belongs.
+func (b *Buffer) runAround(index int, belongs func(row) bool) (from, to int) {
+	from, to = index, index+1
+	for from > 0 && belongs(b.rows[from-1]) {
+		from--
+	}
+	for to < len(b.rows) && belongs(b.rows[to]) {
+		to++
+	}
+	return from, to
+}
+
+// entryRange returns the range of the entry that has the row at index.
+func (b *Buffer) entryRange(index int) (from, to int) {
+	e := b.rows[index].entry
+	return b.runAround(index, func(r row) bool { return r.entry == e })
+}
+
+// sectionRange returns the range of the section that has the row at index.
+func (b *Buffer) sectionRange(index int) (from, to int) {
+	section := b.rows[index].section
+	return b.runAround(index, func(r row) bool { return r.section == section })
+}
+
+// findEntry returns the index of the first row of an entry, or -1.
+func (b *Buffer) findEntry(key meeting.EntryKey) int {
+	return slices.IndexFunc(b.rows, func(r row) bool { return r.key == key })
+}
+
+// findSection returns the index of the first row of a section, or -1.
+func (b *Buffer) findSection(section meeting.SectionID) int {
+	return slices.IndexFunc(b.rows, func(r row) bool { return r.section == section })
+}
+
+// relabel moves the row at index, and the later rows of its entry, to e.
+func (b *Buffer) relabel(index int, e *entry) {
+	_, to := b.entryRange(index)
+	for i := index; i < to; i++ {
+		b.rows[i].entry = e
+	}
+}
+
+// endOf returns the position at the end of the row at index.
+func (b *Buffer) endOf(index int) position { return position{index, len(b.rows[index].text)} }
+
+// placeCursor moves the cursor to p and ends any selection.
+func (b *Buffer) placeCursor(p position) {
+	b.cursor, b.selecting, b.goalX, b.pasteRows = p, false, noGoal, 0
+}
+
+// selection returns the ends of the selection in order. They are equal if
+// nothing is selected.
+func (b *Buffer) selection() (from, to position) {
+	switch {
+	case !b.selecting:
+		return b.cursor, b.cursor
+	case b.anchor.compare(b.cursor) < 0:
+		return b.anchor, b.cursor
+	}
+	return b.cursor, b.anchor
+}
+
+// HasSelection reports whether any text is selected.
+func (b *Buffer) HasSelection() bool { return b.selecting && b.anchor != b.cursor }
+
+// Revision returns the current revision of the text.
+func (b *Buffer) Revision() Revision { return b.revision }
+
+// IsModified reports whether the text has been changed since it was last saved.
+func (b *Buffer) IsModified() bool { return b.revision != b.savedRevision }
+
+// MarkSaved notes that the record has everything up to revision r.
+func (b *Buffer) MarkSaved(r Revision) { b.savedRevision = max(b.savedRevision, r) }

@@ -1,0 +1,286 @@
+package editor
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+	"unicode/utf8"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
+	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget"
+)
+
+func testFrame(w, h int) widget.Frame {
+	return widget.Frame{W: w, H: h, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang.English}
+}
+
+// A session is a Buffer with the meeting that it edits.
+type session struct {
+	*Buffer
+	t   testing.TB
+	m   *meeting.Meeting
+	f   widget.Frame
+	ids int
+}
+
+var testTime = time.Date(2031, time.March, 4, 19, 0, 0, 0, meeting.Zone)
+
+// newSession returns a session on a meeting with three items. The first has a note
+// and two decisions.
+func newSession(t testing.TB) *session {
+	s := &session{Buffer: New("b"), t: t, m: &meeting.Meeting{}, f: testFrame(40, 12)}
+	setup := meeting.Setup{
+		Info: meeting.Info{
+			Title: "Họp tổ", Cluster: "Tổ Mây", Year: 2031, Start: testTime, Head: "Tổ trưởng", Deputy: "Tổ phó",
+		},
+		Units: []meeting.NewUnit{{ID: "u1", Name: "Nhóm Gió"}},
+	}
+	setup.Info.Quorum.Num, setup.Info.Quorum.Den = 1, 2
+	for _, id := range []meeting.ID{"one", "two", "three"} {
+		setup.Items = append(setup.Items, meeting.NewItem{ID: id, Name: "Mục " + string(id), Part: meeting.Other})
+	}
+	s.record(meeting.Created{Setup: setup}, meeting.ItemBegun{Item: "one"},
+		meeting.UnitsMarked{Units: []meeting.ID{"u1"}, Status: meeting.Present},
+		meeting.ItemNoted{Item: "one", Note: "Ghi chú cũ"},
+		meeting.DecisionMade{ID: "d1", Text: "Mua đèn"}, meeting.DecisionMade{ID: "d2", Text: "Bán quạt"})
+	s.Load(paper.Entries(s.m), s.m.Head().Seq)
+	return s
+}
+
+func (s *session) record(bodies ...meeting.Body) {
+	s.t.Helper()
+	for _, b := range bodies {
+		step, err := s.m.NextStep(b, testTime, testTime, meeting.SecretarySeat)
+		if err == nil {
+			err = s.m.Take(step)
+		}
+		if err != nil {
+			s.t.Fatalf("%T: %v", b, err)
+		}
+	}
+}
+
+// save records the change, and loads the result.
+func (s *session) save() {
+	s.t.Helper()
+	s.ids++
+	edit, _ := s.Change().Payload(s.m, meeting.ID(fmt.Sprint("c", s.ids)))
+	if err := s.m.Check(edit, testTime); !errors.Is(err, meeting.ErrNoChange) {
+		s.record(edit)
+	}
+	s.MarkSaved(s.Revision())
+	s.Load(paper.Entries(s.m), s.m.Head().Seq)
+}
+
+// press presses each named key, and types any other argument.
+func (s *session) press(keys ...string) {
+	for _, key := range keys {
+		_, named := teatest.NamedKeys[key]
+		msg := tea.KeyPressMsg{Text: key}
+		if named || strings.HasPrefix(key, "ctrl+") || strings.HasPrefix(key, "shift+") {
+			msg = teatest.Key(key)
+		}
+		s.Update(s.f, msg)
+		s.Scroll(s.f)
+	}
+}
+
+// ownWords returns every line with the secretary's words, after its section.
+func (s *session) ownWords() (lines []string) {
+	for _, r := range s.rows {
+		if line := name.Normalize(r.text); r.origin == typed && line != "" {
+			lines = append(lines, string(r.section)+": "+line)
+		}
+	}
+	return lines
+}
+
+// checkStructure fails the test unless the rows, the cursor and the drawing are
+// well formed.
+func (s *session) checkStructure() {
+	s.t.Helper()
+	seen := map[meeting.EntryKey]bool{}
+	for i, r := range s.rows {
+		if starts := i == 0 || s.rows[i-1].entry != r.entry; starts && seen[r.key] {
+			s.t.Fatalf("row %d repeats the key %s", i, r.key)
+		}
+		seen[r.key] = true
+		if s.endsSection(i) && r.origin != typed {
+			s.t.Fatalf("%s does not end with typed text", r.section)
+		}
+	}
+	if !utf8.ValidString(s.current().text[:s.cursor.col]) {
+		s.t.Fatalf("the cursor is inside a character of %q", s.current().text)
+	}
+	lines := s.Draw(s.f, true)
+	if cursor := widget.TakeCursor(lines); cursor == nil || cursor.X >= s.f.W {
+		s.t.Fatalf("the cursor is at %v in\n%s", cursor, strings.Join(lines, "\n"))
+	}
+	if err := teatest.CheckFrame(lines, s.f.W, len(lines)); err != nil || len(lines) > s.f.H {
+		s.t.Fatalf("%v in\n%s", err, strings.Join(lines, "\n"))
+	}
+}
+
+// checkDraft fails the test unless the draft restores the same words.
+func (s *session) checkDraft() {
+	s.t.Helper()
+	encoded := s.Change().Encode()
+	if encoded == "" {
+		return
+	}
+	change, err := DecodeChange(s.m, encoded)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	resumed := &session{Buffer: New("r")}
+	resumed.Resume(change)
+	if got, want := resumed.ownWords(), s.ownWords(); !slices.Equal(got, want) {
+		s.t.Fatalf("the draft restores\n%q, want\n%q", got, want)
+	}
+}
+
+var randomKeys = strings.Fields(`a ệ 漢 | * - space space enter enter backspace backspace delete tab shift+tab
+	up up down down left right home end pgup pgdown ctrl+left ctrl+right ctrl+home ctrl+end ctrl+w ctrl+u ctrl+a ctrl+x
+	shift+up shift+down shift+left shift+end shift+pgdown ctrl+up ctrl+up ctrl+down ctrl+down`)
+
+// randomCommand runs a command that has no key of its own.
+func (s *session) randomCommand(random *rand.Rand) {
+	entry := s.CursorEntry()
+	commands := []func(){
+		s.Undo, s.Undo, s.Redo, s.Reword, s.Reword, s.JoinLines, s.StartParagraph,
+		func() {
+			s.Paste("- một\n+ hai ba bốn năm sáu bảy tám chín mười mười một\n| x | y |\n| 1 | 22 |")
+		},
+		func() { s.InsertLines([]string{"# Báo cáo", "1. Thu"}) },
+		func() { s.AddAnnex([]string{"Phụ lục", "nội dung"}) },
+		func() { s.MoveEntryTo(s.read[random.IntN(len(s.read)-1)].ID) },
+		func() { s.Find("m", 1); s.Replace("m", "n") },
+		func() { s.ReplaceAll("đèn", "nến") },
+	}
+	if entry.Recorded != nil {
+		commands = append(commands, s.UseRecord, func() { s.SetOmitted(!entry.Omitted) })
+	}
+	commands[random.IntN(len(commands))]()
+	s.Scroll(s.f)
+}
+
+func TestBuffer_RandomEditsSurviveDraftAndRecord(t *testing.T) {
+	t.Parallel()
+	seeds := uint64(30)
+	if *seeded.Long {
+		seeds = 1500
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
+			random, s := rand.New(rand.NewPCG(seed, 2)), newSession(t)
+			s.GoToSection(meeting.ItemSection("one"))
+			for range 200 {
+				switch n := random.IntN(20); {
+				case n == 0:
+					s.checkDraft()
+					want := s.ownWords()
+					s.save()
+					if got := s.ownWords(); !slices.Equal(got, want) {
+						t.Fatalf("the record has\n%q, want\n%q", got, want)
+					}
+				case n < 4:
+					s.randomCommand(random)
+				default:
+					s.press(randomKeys[random.IntN(len(randomKeys))])
+				}
+				s.checkStructure()
+			}
+		})
+	}
+}
+
+func TestBuffer_Keys(t *testing.T) {
+	t.Parallel()
+	for _, test := range []struct {
+		name string
+		keys []string
+		want string
+	}{
+		{"combining mark", []string{"e", "\u0302", "\u0323", "left", "h"}, "hệ"},
+		{"delete at the end of a line", []string{"ab", "enter", "c", "up", "delete"}, "a\nc"},
+		{"delete a word", []string{"one two ", "ctrl+w"}, "one "},
+		{"join lines", []string{"a", "enter", "b", "home", "backspace"}, "ab"},
+		{"typing replaces the selection", []string{"ab", "enter", "cd", "shift+up", "shift+left", "x"}, "ax"},
+		{"column after a short line", []string{"abcd", "enter", "enter", "efg", "up", "up", "x"}, "abcxd\n\nefg"},
+		{"next cell", []string{"| a", "tab", "b", "shift+tab", "x", "tab", "y"}, "| ax | by"},
+		{"list levels", []string{"1. a", "enter", "b", "tab", "enter", "c", "tab", "tab"}, "1. a\n2. b\n- c"},
+		{"paragraph skips a table", []string{"| a", "enter", "| b", "enter", "c", "ctrl+up"}, "c\n| a\n| b"},
+	} {
+		s := &session{Buffer: New("b"), t: t, f: testFrame(40, 12)}
+		s.press(test.keys...)
+		if got := strings.Join(linesOf(s.rows), "\n"); got != test.want {
+			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
+		}
+	}
+}
+
+func TestDraw_IndentsListsAndAlignsTables(t *testing.T) {
+	t.Parallel()
+	b := New("b")
+	b.Paste("1. First point, which is too long for one line\na) Second\n| Lamp | 31.20 |\n| Kettle | 9 |")
+	want := []string{
+		"   1. First point, which is too",
+		"      long for one line",
+		"     a) Second",
+		"   | Lamp   | 31.20 |",
+		"   | Kettle | 9     |",
+	}
+	got := b.Draw(testFrame(34, 10), false)
+	for i := range got {
+		got[i] = strings.TrimRight(ansi.Strip(got[i]), " ")
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}
+
+func TestChange_DraftOmitsUnchangedLines(t *testing.T) {
+	t.Parallel()
+	s := newSession(t)
+	s.GoToSection(meeting.ItemSection("two"))
+	s.Paste(strings.Repeat("a long line that is already recorded\n", 500) + "end")
+	s.save()
+	s.press("pgup", "x")
+	if encoded := s.Change().Encode(); len(encoded) > 300 {
+		t.Errorf("the draft of one key has %d bytes", len(encoded))
+	}
+	s.checkDraft()
+}
+
+func FuzzDecodeChange(f *testing.F) {
+	s := newSession(f)
+	s.GoToSection(meeting.ItemSection("one"))
+	s.press("new", "ctrl+up")
+	f.Add(s.Change().Encode())
+	f.Add(`{"seq":4,"sections":[{"id":"item/one","entries":[{"key":"note/one","front":9,"back":-1}]}]}`)
+	f.Fuzz(func(t *testing.T, encoded string) {
+		change, err := DecodeChange(s.m, encoded)
+		if err != nil {
+			return
+		}
+		b := New("r")
+		b.Resume(change)
+		b.Change().Payload(s.m, "id")
+		if lines := b.Draw(testFrame(40, 12), true); widget.TakeCursor(lines) == nil {
+			t.Error("the cursor is not visible")
+		}
+	})
+}

@@ -1,0 +1,208 @@
+package editor
+
+import (
+	"encoding/json"
+	"errors"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+)
+
+// A Change is the difference between a Buffer and the minutes that it loaded.
+// It does not refer to the Buffer, so another goroutine may use it.
+type Change struct {
+	read []paper.Section
+	seq  uint64               // the last event that read reflects
+	want []paper.SectionState // only the sections that differ from read
+}
+
+// Change returns what has been changed since the last call of Load.
+func (b *Buffer) Change() Change {
+	read := make(map[meeting.SectionID][]paper.Entry, len(b.read))
+	for _, s := range b.read {
+		read[s.ID] = s.Entries
+	}
+	change := Change{read: b.read, seq: b.readSeq}
+	for from := 0; from < len(b.rows); {
+		_, to := b.sectionRange(from)
+		state := b.sectionState(from, to)
+		if !slices.EqualFunc(state.Entries, read[state.ID], hasState) {
+			change.want = append(change.want, state)
+		}
+		from = to
+	}
+	return change
+}
+
+func hasState(want paper.EntryState, e paper.Entry) bool {
+	return want.Key == e.Key && want.Omit == e.Omit && slices.Equal(want.Lines, e.Lines)
+}
+
+// sectionState returns the state of the section in the given range of rows. It
+// leaves out texts that are one blank line.
+func (b *Buffer) sectionState(from, to int) paper.SectionState {
+	state := paper.SectionState{ID: b.rows[from].section}
+	for from < to {
+		_, end := b.entryRange(from)
+		first := b.rows[from]
+		e := paper.EntryState{Key: first.key, Omit: first.omit}
+		if first.origin != generated {
+			e.Lines = linesOf(b.rows[from:end])
+		}
+		if end-from > 1 || !first.isBlankText() {
+			state.Entries = append(state.Entries, e)
+		}
+		from = end
+	}
+	return state
+}
+
+// Payload returns the event payload that applies c to m. If another machine has
+// changed one of the same entries, this version becomes a new text below it and
+// is listed in conflicts. id must never have been used. attempts lists the earlier
+// payloads for the same text, whose saves seemed to fail but may have succeeded.
+//
+// If m already has all of c, it rejects the payload with meeting.ErrNoChange.
+func (c Change) Payload(
+	m *meeting.Meeting, id meeting.ID, attempts ...meeting.MinutesEdited,
+) (_ meeting.MinutesEdited, conflicts []paper.Conflict) {
+	edit, changed := paper.Edit(c.read, c.want)
+	if !changed || m.Head().Seq == c.seq {
+		return edit, nil
+	}
+	count := 0
+	return paper.MergeEdit(m, edit, c.lastOwnSeq(m, attempts), func() meeting.ID {
+		count++
+		return id + meeting.ID("-"+strconv.Itoa(count))
+	})
+}
+
+// lastOwnSeq returns the last event of m up to which the minutes were changed only
+// by attempts. Those events are no conflict, because c continues them.
+func (c Change) lastOwnSeq(m *meeting.Meeting, attempts []meeting.MinutesEdited) uint64 {
+	seq := c.seq
+	for _, s := range m.Trail()[min(c.seq, m.Head().Seq):] {
+		edit, isEdit := s.Body.(meeting.MinutesEdited)
+		if !isEdit {
+			continue
+		}
+		if !slices.ContainsFunc(attempts, func(a meeting.MinutesEdited) bool { return reflect.DeepEqual(a, edit) }) {
+			break
+		}
+		seq = s.Event.Seq
+	}
+	return seq
+}
+
+// A draft is the stored form of a Change. It has only the lines that differ from
+// the record, so that saving it after every key stays cheap in a long text.
+type draft struct {
+	Seq      uint64         `json:"seq"`
+	Sections []draftSection `json:"sections"`
+}
+
+type draftSection struct {
+	ID      meeting.SectionID `json:"id"`
+	Entries []draftEntry      `json:"entries"`
+}
+
+// A draftEntry has the first Front lines of the recorded entry, then Lines, and
+// then its last Back lines.
+type draftEntry struct {
+	Key   meeting.EntryKey `json:"key"`
+	Omit  bool             `json:"omit,omitempty"`
+	Front int              `json:"front,omitempty"`
+	Lines []string         `json:"lines,omitempty"`
+	Back  int              `json:"back,omitempty"`
+}
+
+func (c Change) draft() draft {
+	d, read := draft{Seq: c.seq}, entriesByKey(c.read)
+	for _, s := range c.want {
+		section := draftSection{ID: s.ID}
+		for _, e := range s.Entries {
+			section.Entries = append(section.Entries, newDraftEntry(e, recordedLines(read[e.Key])))
+		}
+		d.Sections = append(d.Sections, section)
+	}
+	return d
+}
+
+// recordedLines returns the secretary's lines for e, or nil if e is nil.
+func recordedLines(e *paper.Entry) []string {
+	if e == nil {
+		return nil
+	}
+	return e.Lines
+}
+
+func newDraftEntry(e paper.EntryState, recorded []string) draftEntry {
+	shared, front, back := min(len(e.Lines), len(recorded)), 0, 0
+	for front < shared && e.Lines[front] == recorded[front] {
+		front++
+	}
+	for front+back < shared && e.Lines[len(e.Lines)-1-back] == recorded[len(recorded)-1-back] {
+		back++
+	}
+	return draftEntry{Key: e.Key, Omit: e.Omit, Front: front, Lines: e.Lines[front : len(e.Lines)-back], Back: back}
+}
+
+// Encode returns c as the value of a draft, or "" if nothing has changed.
+func (c Change) Encode() string {
+	if len(c.want) == 0 {
+		return ""
+	}
+	encoded, _ := json.Marshal(c.draft()) // strings and numbers cannot fail
+	return string(encoded)
+}
+
+// Words returns the lines that c adds or alters, with line breaks between them.
+func (c Change) Words() string {
+	var lines []string
+	for _, s := range c.draft().Sections {
+		for _, e := range s.Entries {
+			lines = append(lines, e.Lines...)
+		}
+	}
+	return strings.TrimSpace(strings.Join(lines, "\n"))
+}
+
+// ErrDraft is the error for a draft that does not belong to the meeting record.
+var ErrDraft = errors.New("editor: the draft does not match the meeting record")
+
+// DecodeChange returns the Change that [Change.Encode] encoded while m, or an
+// earlier state of it, was being edited.
+func DecodeChange(m *meeting.Meeting, encoded string) (Change, error) {
+	var d draft
+	if err := json.Unmarshal([]byte(encoded), &d); err != nil || d.Seq == 0 || d.Seq > m.Head().Seq {
+		return Change{}, ErrDraft
+	}
+	c := Change{read: paper.Entries(m.AsOf(d.Seq)), seq: d.Seq}
+	read := entriesByKey(c.read)
+	for _, s := range d.Sections {
+		state := paper.SectionState{ID: s.ID}
+		for _, e := range s.Entries {
+			recorded := recordedLines(read[e.Key])
+			if min(e.Front, e.Back) < 0 || e.Back > len(recorded)-e.Front {
+				return Change{}, ErrDraft
+			}
+			lines := slices.Concat(recorded[:e.Front], e.Lines, recorded[len(recorded)-e.Back:])
+			state.Entries = append(state.Entries, paper.EntryState{Key: e.Key, Lines: lines, Omit: e.Omit})
+		}
+		c.want = append(c.want, state)
+	}
+	return c, nil
+}
+
+// Resume replaces the text with the minutes as c leaves them. The Buffer is then
+// modified.
+func (b *Buffer) Resume(c Change) {
+	b.read, b.readSeq = c.read, c.seq
+	b.rows, b.top = b.buildRows(c.want), screenLine{}
+	b.placeCursor(position{})
+	b.revision++
+}

@@ -1,0 +1,16 @@
+// Package editor edits the text of the minutes.
+//
+// A [Buffer] holds the minutes as rows, one for each line of each entry. The
+// secretary's text can be edited freely. An entry that is generated from the
+// record is read-only until she rewords it, and no key deletes it. A Buffer
+// records nothing itself: [Buffer.Change] describes what she has changed, as an
+// event payload or as a draft. [NoteDialog] uses a Buffer for a single text,
+// such as the note of a speech.
+//
+// A key wraps and draws only the visible rows, so its cost hardly depends on the
+// length of the minutes. The text area of Bubbles wraps all its text for every
+// key, and cannot mix read-only lines with editable ones.
+//
+// The package may import meeting and its subpackages, and the UI packages
+// dialog, request, text, theme and widget.
+package editor

@@ -1,0 +1,229 @@
+package editor
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget"
+)
+
+const (
+	scrollMargin   = 2 // lines that stay visible below the cursor
+	maxRecordLines = 6 // lines of the generated text below an entry that is being reworded
+)
+
+// A view draws a Buffer in a frame.
+type view struct {
+	*layout
+	f widget.Frame
+}
+
+// Scroll adapts the Buffer to the size of f, and scrolls as little as needed to
+// show the cursor. Call it after every change.
+func (b *Buffer) Scroll(f widget.Frame) {
+	b.width, b.height = f.W, f.H
+	b.top = view{b.newLayout(f.W), f}.firstVisibleLine()
+}
+
+// Draw returns at most f.H lines around the cursor. If showCursor is true, one of
+// them contains [widget.CursorMark].
+func (b *Buffer) Draw(f widget.Frame, showCursor bool) (lines []string) {
+	v := view{b.newLayout(f.W), f}
+	top := v.firstVisibleLine()
+	for at := top; len(lines) < f.H; {
+		above, below := v.surroundings(at)
+		if at == top && len(above) > 0 && above[0] == "" {
+			above = above[1:]
+		}
+		lines = append(append(append(lines, above...), v.drawLine(at, showCursor)), below...)
+		next := v.step(at, 1)
+		if next == at {
+			break
+		}
+		at = next
+	}
+	return lines[:min(len(lines), f.H)]
+}
+
+// firstVisibleLine returns the line nearest to Buffer.top from which the cursor is
+// visible.
+func (v view) firstVisibleLine() screenLine {
+	top := v.step(screenLine{min(v.top.row, len(v.rows)-1), v.top.line}, 0)
+	at, _ := v.locate(v.cursor)
+	above, below := v.surroundings(at)
+	free := v.f.H - 1 - len(above) - max(len(below), scrollMargin)
+	for top.isAbove(at) {
+		previous := v.step(at, -1)
+		above, below = v.surroundings(previous)
+		free -= len(above) + 1 + len(below)
+		if free < 0 {
+			break
+		}
+		at = previous
+	}
+	return at
+}
+
+// surroundings returns the lines that are drawn above and below a wrapped line,
+// but are not part of the text.
+func (v view) surroundings(at screenLine) (above, below []string) {
+	r := v.rows[at.row]
+	startsEntry := at.line == 0 && (at.row == 0 || v.rows[at.row-1].entry != r.entry)
+	if startsEntry {
+		above = v.linesAboveEntry(at.row)
+	}
+	endsRow := at.line == len(v.linesAt(at.row))-1
+	if endsRow && (at.row+1 == len(v.rows) || v.rows[at.row+1].entry != r.entry) {
+		below = v.remarksBelow(r.entry)
+	}
+	return above, below
+}
+
+// linesAboveEntry returns the space and the label that separate the entry at
+// index from the previous section or annex.
+func (v view) linesAboveEntry(index int) (lines []string) {
+	r := v.rows[index]
+	startsSection := index == 0 || v.rows[index-1].section != r.section
+	if r.section == "" || (!startsSection && r.section != meeting.AnnexSection) {
+		return nil
+	}
+	if index > 0 && !v.rows[index-1].isBlankText() {
+		lines = append(lines, "")
+	}
+	if !r.isHeading() {
+		label := widget.Truncate(v.sectionLabel(r.section), v.textWidth)
+		lines = append(lines, strings.Repeat(" ", gutterWidth)+v.f.Theme.Dim.Render(label))
+	}
+	return lines
+}
+
+// sectionLabel returns the name of a section that has no heading.
+func (v view) sectionLabel(id meeting.SectionID) string {
+	for _, s := range v.read {
+		if s.ID == id && s.Item != nil {
+			return s.Item.Heading()
+		}
+	}
+	return "[" + v.f.T(text.SectionNames[id]) + "]"
+}
+
+// remarksBelow returns the warning about e. While the secretary rewords e, it
+// also returns the generated text, so that she can compare the figures.
+func (v view) remarksBelow(e *entry) (lines []string) {
+	if e.read == nil {
+		return nil
+	}
+	if warning := e.warning(); warning != paper.NoWarning {
+		lines = widget.StyleLines(v.f.Theme.Warn, widget.Wrap(v.f.T(text.EntryWarnings[warning]), v.textWidth))
+	}
+	comparing := e.origin == reworded && (e == v.current().entry || lines != nil)
+	if comparing && len(e.read.GeneratedLines) > 0 {
+		record := strings.Join(markup.PlainLines(e.read.GeneratedLines), " ")
+		wrapped := widget.FirstLines(v.f.T(text.EntryRecordSays, record), v.textWidth, min(maxRecordLines, 1+v.f.H/4))
+		lines = append(lines, widget.StyleLines(v.f.Theme.Dim, wrapped)...)
+	}
+	for i, line := range lines {
+		lines[i] = v.f.Theme.Rule.Render("│") + strings.Repeat(" ", gutterWidth-1) + line
+	}
+	return lines
+}
+
+// warning returns the warning about e when it was loaded, unless the secretary
+// has returned to the record's words since.
+func (e *entry) warning() paper.Warning {
+	if e.read == nil || (e.origin == generated && !e.omit) {
+		return paper.NoWarning
+	}
+	return e.read.Warning
+}
+
+// drawLine draws one wrapped line after its gutter.
+func (v view) drawLine(at screenLine, showCursor bool) string {
+	line, style := v.linesAt(at.row)[at.line], v.rowStyle(at.row)
+	start, end := v.selectedRange(at.row)
+	cursorLine, _ := v.locate(v.cursor)
+	cursorDue := showCursor && cursorLine == at
+
+	var out, run strings.Builder
+	out.WriteString(v.gutter(at) + strings.Repeat(" ", line.indent))
+	runSelected := false
+	flush := func() {
+		switch {
+		case run.Len() == 0:
+		case runSelected:
+			out.WriteString(v.f.Theme.Text.Reverse(true).Render(run.String()))
+		default:
+			out.WriteString(style.Render(run.String()))
+		}
+		run.Reset()
+	}
+	for _, c := range line.cells {
+		if selected := c.offset >= start && c.offset < end; selected != runSelected {
+			flush()
+			runSelected = selected
+		}
+		if cursorDue && c.offset >= v.cursor.col {
+			flush()
+			out.WriteString(widget.CursorMark)
+			cursorDue = false
+		}
+		run.WriteString(c.text)
+	}
+	flush()
+	return out.String()
+}
+
+// rowStyle returns the style of the row at index. Anything that the minutes do
+// not print is dimmed.
+func (v view) rowStyle(index int) theme.Style {
+	r := v.rows[index]
+	startsEntry := index == 0 || v.rows[index-1].entry != r.entry
+	switch {
+	case r.omit || (r.origin == generated && r.read.Printed == nil && !r.read.Omit):
+		return v.f.Theme.Dim
+	case startsEntry && (r.isHeading() || r.section == meeting.AnnexSection):
+		return v.f.Theme.Title
+	case strings.HasPrefix(r.text, "# "):
+		return v.f.Theme.Strong
+	}
+	return v.f.Theme.Text
+}
+
+// gutter returns the margin of a wrapped line. A recorded entry has a bar, which
+// is followed by "!" for a warning, "-" if it is left out, or "*" if it is
+// reworded.
+func (v view) gutter(at screenLine) string {
+	r, mark, style := v.rows[at.row], " ", v.f.Theme.Key
+	switch {
+	case r.warning() != paper.NoWarning:
+		mark, style = "!", v.f.Theme.Warn
+	case r.omit:
+		mark = "-"
+	case r.origin == reworded:
+		mark = "*"
+	case r.origin == typed || r.isHeading():
+		return strings.Repeat(" ", gutterWidth)
+	}
+	bar := v.f.Theme.Rule
+	if r.entry == v.current().entry {
+		bar = v.f.Theme.Key
+	}
+	return bar.Render("│") + style.Render(mark) + " "
+}
+
+// StripInput returns the cursor's entry as the private input of the control
+// strip. A generated entry appears as an empty input, because typing starts a
+// paragraph below it.
+func (b *Buffer) StripInput(label string) *widget.StripInput {
+	in := &widget.StripInput{Label: label, Private: true}
+	if r := b.current(); r.origin != generated {
+		from, to := b.entryRange(b.cursor.row)
+		in.Text = strings.Join(linesOf(b.rows[from:to]), "\n")
+		in.Row, in.Col = b.cursor.row-from, len([]rune(r.text[:b.cursor.col]))
+	}
+	return in
+}

@@ -1,0 +1,294 @@
+package editor
+
+import (
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"thuky/meeting/markup"
+	"thuky/tui/internal/text"
+)
+
+// Type inserts s, which has no line break, as if it was typed.
+func (b *Buffer) Type(s string) {
+	b.change(typing, func() { b.insert(s) })
+	if strings.HasSuffix(s, " ") {
+		b.history.endGroup() // undo takes back one word at a time
+	}
+}
+
+// Paste inserts s, which may have several lines. A pasted table gets lines of
+// its own.
+func (b *Buffer) Paste(s string) {
+	b.change(separate, func() {
+		b.deleteSelection()
+		b.leaveGenerated()
+		lines, line := strings.Split(s, "\n"), b.current().text
+		if markup.IsTableRow(lines[0]) && b.cursor.col > 0 {
+			s = "\n" + s
+		}
+		if markup.IsTableRow(lines[len(lines)-1]) && b.cursor.col < len(line) {
+			s += "\n"
+		}
+		first := b.cursor.row
+		b.insert(s)
+		b.pasteRows = b.cursor.row - first + 1
+	})
+}
+
+// insert replaces the selection with s. On a generated entry, it first starts a
+// paragraph below it.
+func (b *Buffer) insert(s string) {
+	b.deleteSelection()
+	b.leaveGenerated()
+	r, at := b.current(), b.cursor.row
+	// Input methods send combining marks separately from their letters.
+	lines := strings.Split(norm.NFC.String(r.text[:b.cursor.col]+s), "\n")
+	last := len(lines) - 1
+	cursor := position{at + last, len(lines[last])}
+	lines[last] += r.text[b.cursor.col:]
+	b.rows = slices.Replace(b.rows, at, at+1, rowsOf(r.entry, lines)...)
+	b.placeCursor(cursor)
+}
+
+// leaveGenerated starts a paragraph below the cursor's entry if that is read-only.
+func (b *Buffer) leaveGenerated() {
+	if b.current().origin == generated {
+		b.openLineBelowEntry()
+	}
+}
+
+// openLineBelowEntry moves the cursor to a blank line of text below its entry,
+// which must not be typed text. It adds the line if necessary.
+func (b *Buffer) openLineBelowEntry() {
+	_, below := b.entryRange(b.cursor.row)
+	if next := b.rows[below]; !next.isBlankText() { // the section has a later row
+		e := next.entry
+		if e.origin != typed {
+			e = b.newText(e.section)
+		}
+		b.rows = slices.Insert(b.rows, below, row{entry: e})
+	}
+	b.placeCursor(position{row: below})
+}
+
+// breakLine splits the line at the cursor. On a generated entry, or at the end
+// of a reworded one, it starts a paragraph below the entry.
+func (b *Buffer) breakLine() {
+	b.change(typing, func() {
+		b.deleteSelection()
+		_, end := b.entryRange(b.cursor.row)
+		origin, atEnd := b.current().origin, b.cursor == b.endOf(end-1)
+		if origin == generated || (origin == reworded && atEnd) {
+			b.openLineBelowEntry()
+			return
+		}
+		b.insert("\n")
+	})
+	b.history.endGroup()
+}
+
+// deleteTo deletes the selection if there is one, and otherwise the text between
+// the cursor and target. It returns an error on a generated entry.
+func (b *Buffer) deleteTo(target position) error {
+	switch r := b.current(); {
+	case b.HasSelection():
+		b.change(separate, b.deleteSelection)
+	case r.origin == generated:
+		return text.ErrEntryRecorded
+	case target == b.cursor:
+	case target.row == b.cursor.row || r.joins(b.rows[target.row]):
+		b.change(typing, func() {
+			b.anchor, b.selecting = target, true
+			b.deleteSelection()
+		})
+	case r.isBlankText() && !b.endsSection(b.cursor.row):
+		b.change(typing, func() {
+			b.rows = slices.Delete(b.rows, b.cursor.row, b.cursor.row+1)
+			b.placeCursor(position{row: b.cursor.row})
+		})
+	}
+	return nil
+}
+
+// endsSection reports whether the row at index is the last of its section.
+func (b *Buffer) endsSection(index int) bool {
+	return index+1 == len(b.rows) || b.rows[index+1].section != b.rows[index].section
+}
+
+// deleteSelection deletes the selected text, except in generated entries. It
+// joins the lines that become adjacent.
+func (b *Buffer) deleteSelection() {
+	from, to := b.selection()
+	if from == to {
+		return
+	}
+	var kept []row
+	for i := from.row; i <= to.row; i++ {
+		r := b.rows[i]
+		if r.origin != generated {
+			start, end := b.selectedRange(i)
+			r.text = r.text[:start] + r.text[end:]
+		}
+		if last := len(kept) - 1; last >= 0 && kept[last].joins(r) {
+			kept[last].text += r.text
+		} else {
+			kept = append(kept, r)
+		}
+	}
+	b.relabel(to.row, kept[len(kept)-1].entry)
+	b.rows = slices.Replace(b.rows, from.row, to.row+1, kept...)
+	b.placeCursor(from)
+}
+
+// selectedRange returns the selected bytes of the row at index. The range is
+// empty if none are selected.
+func (b *Buffer) selectedRange(index int) (start, end int) {
+	from, to := b.selection()
+	if index < from.row || index > to.row {
+		return 0, 0
+	}
+	end = len(b.rows[index].text)
+	if index == from.row {
+		start = from.col
+	}
+	if index == to.row {
+		end = to.col
+	}
+	return start, end
+}
+
+// SelectedText returns the selected text, with line breaks between its lines.
+func (b *Buffer) SelectedText() string {
+	from, to := b.selection()
+	var lines []string
+	for i := from.row; i <= to.row; i++ {
+		start, end := b.selectedRange(i)
+		lines = append(lines, b.rows[i].text[start:end])
+	}
+	return strings.Join(lines, "\n")
+}
+
+// tab moves one cell to the right (by is 1) or left (by is -1) in a table row.
+// In any other line it makes the list level deeper or higher.
+func (b *Buffer) tab(by int) error {
+	switch r := b.current(); {
+	case r.origin == generated:
+		return text.ErrEntryRecorded
+	case markup.IsTableRow(r.text) && by > 0:
+		b.nextCell()
+	case markup.IsTableRow(r.text):
+		b.previousCell()
+	case by > 0:
+		b.changeLevel(markup.Indent)
+	default:
+		b.changeLevel(markup.Outdent)
+	}
+	return nil
+}
+
+// changeLevel replaces the marker of the cursor's line with the result of shift,
+// which is [markup.Indent] or [markup.Outdent].
+func (b *Buffer) changeLevel(shift func(before []string, line string) string) {
+	from, _ := b.entryRange(b.cursor.row)
+	old := b.current().text
+	line := shift(linesOf(b.rows[from:b.cursor.row]), old)
+	if line == old {
+		return
+	}
+	b.change(separate, func() {
+		_, words := markup.CutMarker(line)
+		afterCursor := min(len(old)-b.cursor.col, len(words))
+		b.rows[b.cursor.row].text = line
+		b.placeCursor(position{b.cursor.row, len(line) - afterCursor})
+	})
+}
+
+// barOffsets returns the offsets of the bars that separate the cells of line.
+func barOffsets(line string) (offsets []int) {
+	for i := range len(line) {
+		if line[i] == '|' && (i == 0 || line[i-1] != '\\') {
+			offsets = append(offsets, i)
+		}
+	}
+	return offsets
+}
+
+// cellEnd returns the offset after the words of the cell that follows the bar at
+// the given offset of line.
+func cellEnd(line string, bar int) int {
+	end := len(line)
+	if at := slices.IndexFunc(barOffsets(line), func(offset int) bool { return offset > bar }); at >= 0 {
+		end = barOffsets(line)[at]
+	}
+	return max(len(strings.TrimRight(line[:end], " ")), min(bar+len("| "), end))
+}
+
+// nextCell moves the cursor to the next cell of its table row, and adds the cell
+// if there is none.
+func (b *Buffer) nextCell() {
+	line := b.current().text
+	for _, bar := range barOffsets(line) {
+		if bar >= b.cursor.col && bar < len(line)-1 {
+			b.placeCursor(position{b.cursor.row, cellEnd(line, bar)})
+			return
+		}
+	}
+	b.placeCursor(b.endOf(b.cursor.row))
+	switch {
+	case strings.HasSuffix(line, "|"):
+		b.Type(" ")
+	case strings.HasSuffix(line, " "):
+		b.Type("| ")
+	default:
+		b.Type(" | ")
+	}
+}
+
+// previousCell moves the cursor to the previous cell of its table row, if any.
+func (b *Buffer) previousCell() {
+	line := b.current().text
+	if bars := barOffsets(line[:b.cursor.col]); len(bars) > 1 {
+		b.placeCursor(position{b.cursor.row, cellEnd(line, bars[len(bars)-2])})
+	}
+}
+
+// joinRange returns the rows that JoinLines would join. The range is empty if
+// they are not several lines of one editable entry.
+func (b *Buffer) joinRange() (from, to int) {
+	from, to = b.cursor.row-b.pasteRows+1, b.cursor.row+1
+	if b.HasSelection() {
+		first, last := b.selection()
+		from, to = first.row, last.row+1
+	}
+	if to-from < 2 || b.rows[from].entry != b.rows[to-1].entry || b.rows[from].origin == generated {
+		return 0, 0
+	}
+	return from, to
+}
+
+// CanJoinLines reports whether several lines are selected or have just been
+// pasted.
+func (b *Buffer) CanJoinLines() bool {
+	from, to := b.joinRange()
+	return from < to
+}
+
+// JoinLines undoes the hard line wrapping of the selection, or else of the last
+// paste.
+func (b *Buffer) JoinLines() {
+	from, to := b.joinRange()
+	if joined := markup.Join(linesOf(b.rows[from:to])); len(joined) > 0 {
+		b.replaceRows(from, to, rowsOf(b.rows[from].entry, joined))
+	}
+}
+
+// replaceRows replaces a range of rows as one step of undo, and puts the cursor
+// at the end of the new ones. rows must not be empty.
+func (b *Buffer) replaceRows(from, to int, rows []row) {
+	b.change(separate, func() {
+		b.rows = slices.Replace(b.rows, from, to, rows...)
+		b.placeCursor(b.endOf(from + len(rows) - 1))
+	})
+}

@@ -1,0 +1,118 @@
+package editor
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+)
+
+// A CursorEntry describes the entry that has the cursor.
+type CursorEntry struct {
+	Key     meeting.EntryKey
+	Section meeting.SectionID
+	// Recorded is the entry as the record has it. It is nil for typed text.
+	Recorded *paper.Entry
+	Reworded bool // the secretary's words replace the generated ones
+	Omitted  bool
+}
+
+// CursorEntry returns the entry that has the cursor.
+func (b *Buffer) CursorEntry() CursorEntry {
+	e := b.current().entry
+	described := CursorEntry{Key: e.key, Section: e.section, Reworded: e.origin == reworded, Omitted: e.omit}
+	if e.origin != typed {
+		described.Recorded = e.read
+	}
+	return described
+}
+
+// IsReadOnly reports whether the entry has the record's words.
+func (e CursorEntry) IsReadOnly() bool { return e.Recorded != nil && !e.Reworded }
+
+// EntryLines returns the lines of the entry that has the cursor.
+func (b *Buffer) EntryLines() []string {
+	from, to := b.entryRange(b.cursor.row)
+	return linesOf(b.rows[from:to])
+}
+
+// SetEntryLines replaces the lines of the entry that has the cursor, unless it is
+// read-only. lines must not be empty.
+func (b *Buffer) SetEntryLines(lines []string) {
+	if e := b.current().entry; e.origin != generated {
+		b.replaceEntry(rowsOf(e, lines))
+	}
+}
+
+// replaceEntry replaces the rows of the entry that has the cursor.
+func (b *Buffer) replaceEntry(rows []row) {
+	from, to := b.entryRange(b.cursor.row)
+	b.replaceRows(from, to, rows)
+}
+
+// canReword reports whether e is generated and not an open vote.
+func (e *entry) canReword() bool { return e.origin == generated && !e.read.Locked }
+
+// rewordedRows returns editable rows with the generated text of e.
+func rewordedRows(e *entry) []row {
+	own := *e
+	own.origin = reworded
+	return rowsOf(&own, e.read.GeneratedLines)
+}
+
+// Reword makes the generated entry that has the cursor editable. It does nothing
+// on any other entry.
+func (b *Buffer) Reword() {
+	if e := b.current().entry; e.canReword() {
+		b.replaceEntry(rewordedRows(e))
+	}
+}
+
+// SetOmitted leaves the recorded entry that has the cursor out of the minutes, or
+// prints it again.
+func (b *Buffer) SetOmitted(omit bool) {
+	e := *b.current().entry
+	e.omit = omit
+	b.replaceEntry(rowsOf(&e, b.EntryLines()))
+}
+
+// UseRecord discards the secretary's words for the recorded entry that has the
+// cursor, and prints the generated ones.
+func (b *Buffer) UseRecord() {
+	e := b.current().entry
+	rows := entryRows(e.section, paper.EntryState{Key: e.key}, e.read)
+	if len(rows) == 0 { // the record no longer has the entry
+		rows = []row{{entry: e}}
+	}
+	b.replaceEntry(rows)
+}
+
+// InsertLines adds lines as paragraphs of their own after the cursor's line.
+// lines must not be empty.
+func (b *Buffer) InsertLines(lines []string) {
+	b.change(separate, func() {
+		b.placeCursor(b.cursor)
+		if b.current().origin != typed {
+			b.openLineBelowEntry()
+		}
+		from, to := b.cursor.row+1, b.cursor.row+1
+		if b.current().isBlankText() {
+			from--
+		}
+		b.rows = slices.Replace(b.rows, from, to, rowsOf(b.current().entry, lines)...)
+		b.placeCursor(b.endOf(from + len(lines) - 1))
+	})
+}
+
+// AddAnnex adds an annex after the others. The first of lines, which must not be
+// empty, is its title.
+func (b *Buffer) AddAnnex(lines []string) {
+	start, end := b.sectionRange(b.findSection(meeting.AnnexSection))
+	from := end
+	if end-start == 1 && b.rows[start].isBlankText() {
+		from = start
+	}
+	b.replaceRows(from, end, rowsOf(b.newText(meeting.AnnexSection), lines))
+	b.placeCursor(b.endOf(from))
+	b.top = screenLine{row: from}
+}

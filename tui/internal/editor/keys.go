@@ -1,0 +1,145 @@
+package editor
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// MaxPaste is the length, in characters, of the longest paste into the minutes.
+const MaxPaste = 500_000
+
+// motions maps keys to the way they move the cursor. With Shift they select.
+var motions = map[string]motion{
+	"left": (*Buffer).charLeft, "right": (*Buffer).charRight,
+	"ctrl+left": (*Buffer).wordLeft, "ctrl+right": (*Buffer).wordRight,
+	"alt+left": (*Buffer).wordLeft, "alt+right": (*Buffer).wordRight,
+	"home": (*Buffer).lineStart, "end": (*Buffer).lineEnd,
+	"ctrl+home": (*Buffer).documentStart, "ctrl+end": (*Buffer).documentEnd,
+}
+
+// deletions maps keys to the position up to which they delete.
+var deletions = map[string]motion{
+	"backspace": (*Buffer).charLeft, "shift+backspace": (*Buffer).charLeft, "ctrl+h": (*Buffer).charLeft,
+	"ctrl+w": (*Buffer).wordLeft, "ctrl+backspace": (*Buffer).wordLeft, "alt+backspace": (*Buffer).wordLeft,
+	"delete": (*Buffer).charRight, "ctrl+delete": (*Buffer).wordRight,
+	"ctrl+u": (*Buffer).paragraphStart,
+}
+
+// Update handles a paste, or a key that types, deletes, selects, copies or moves.
+// It reports whether it used msg. The request, which may be nil, copies text or
+// reports why the key did nothing. Undo and redo are left to the caller.
+func (b *Buffer) Update(f widget.Frame, msg tea.Msg) (_ request.Request, used bool) {
+	switch msg := msg.(type) {
+	case tea.PasteMsg:
+		return b.handlePaste(f, msg.Content), true
+	case tea.KeyPressMsg:
+		if isPrintable(msg.Text) {
+			b.handleText(f, msg.Text)
+			return nil, true
+		}
+		return b.handleKey(msg.String())
+	}
+	return nil, false
+}
+
+func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
+	if n := utf8.RuneCountInString(content); n > MaxPaste {
+		return dialog.PasteRejected{Reason: &meeting.Refusal{Why: text.ErrPasteSize, Details: []any{n, MaxPaste}}}
+	}
+	if clean := repairLetters(f, dialog.PasteAsMarkup(content)); clean != "" {
+		b.Paste(clean)
+	}
+	return nil
+}
+
+// handleText types the text of a key, without any invisible characters.
+func (b *Buffer) handleText(f widget.Frame, typed string) {
+	if clean := repairLetters(f, dialog.TypedText(typed)); clean != "" {
+		b.Type(clean)
+	}
+}
+
+// repairLetters repairs the look-alike letters in s if the meeting is held in
+// Vietnamese. The user therefore sees the repair before it is recorded.
+func repairLetters(f widget.Frame, s string) string {
+	if f.Locale.Lang() == lang.Vietnamese {
+		return name.RepairVietnamese(s)
+	}
+	return s
+}
+
+func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
+	if target, ok := deletions[key]; ok {
+		return errorRequest(b.deleteTo(target(b))), true
+	}
+	if b.handleMotion(key) {
+		return nil, true
+	}
+	var err error
+	switch key {
+	case "enter", "shift+enter", "ctrl+j":
+		b.breakLine()
+	case "tab":
+		err = b.tab(1)
+	case "shift+tab":
+		err = b.tab(-1)
+	case "ctrl+up":
+		err = b.Move(-1)
+	case "ctrl+down":
+		err = b.Move(1)
+	case "ctrl+a":
+		b.selectEntry()
+	case "ctrl+c", "ctrl+x":
+		return b.copySelection(key == "ctrl+x"), true
+	default:
+		return nil, false
+	}
+	return errorRequest(err), true
+}
+
+// handleMotion moves the cursor if key does so, and reports whether it does.
+func (b *Buffer) handleMotion(key string) bool {
+	plain := strings.Replace(key, "shift+", "", 1)
+	extend := plain != key
+	page := max(1, b.height-scrollMargin)
+	if lines, ok := map[string]int{"up": -1, "down": 1, "pgup": -page, "pgdown": page}[plain]; ok {
+		b.moveVertically(lines, extend)
+		return true
+	}
+	m, ok := motions[plain]
+	if ok {
+		b.moveCursor(m, extend)
+	}
+	return ok
+}
+
+// copySelection returns a request that copies the selection. If cut is true, it
+// also deletes the selection.
+func (b *Buffer) copySelection(cut bool) request.Request {
+	if !b.HasSelection() {
+		return request.Error{Err: text.ErrNoSelection}
+	}
+	copied := request.Copy{Text: b.SelectedText()}
+	if cut {
+		b.change(separate, b.deleteSelection)
+	}
+	return copied
+}
+
+// errorRequest returns a request that shows err, or nil if err is nil.
+func errorRequest(err error) request.Request {
+	if err == nil {
+		return nil
+	}
+	return request.Error{Err: err}
+}

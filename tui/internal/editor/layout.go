@@ -1,0 +1,252 @@
+package editor
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting/markup"
+	"thuky/tui/internal/widget"
+)
+
+const (
+	defaultWidth = 78 // until the first call of Scroll
+	gutterWidth  = 3  // cells for the mark of a recorded entry
+	levelIndent  = 2  // cells by which each list level is indented
+	// contextRows limits how far a row's list or table is read, so that a very
+	// long one does not slow down typing.
+	contextRows = 100
+)
+
+// A cell is one character on the screen, which may consist of several runes.
+type cell struct {
+	offset int // in the row's text; -1 for padding, where the cursor cannot be
+	text   string
+	width  int
+}
+
+func firstCell(s string) cell {
+	if s[0] < 0x80 && (len(s) == 1 || s[1] < 0x80) {
+		return cell{text: s[:1], width: 1}
+	}
+	cluster, width := ansi.FirstGraphemeCluster(s, ansi.GraphemeWidth)
+	return cell{text: cluster, width: width}
+}
+
+// splitCells returns the characters of s.
+func splitCells(s string) []cell {
+	cells := make([]cell, 0, len(s)+1)
+	for offset := 0; offset < len(s); {
+		c := firstCell(s[offset:])
+		c.offset = offset
+		cells, offset = append(cells, c), offset+len(c.text)
+	}
+	return cells
+}
+
+// A wrappedLine is the part of a row that fits on one line of the screen.
+type wrappedLine struct {
+	indent int
+	cells  []cell
+}
+
+// A screenLine identifies a wrapped line: a row, and an index into its lines.
+type screenLine struct{ row, line int }
+
+func (s screenLine) isAbove(t screenLine) bool {
+	return s.row < t.row || (s.row == t.row && s.line < t.line)
+}
+
+// A layout wraps the rows of a Buffer on demand. It is valid until they change.
+type layout struct {
+	*Buffer
+	textWidth int
+	wrapped   map[int][]wrappedLine
+	levels    map[int]int   // the list level of each row that is a list item
+	columns   map[int][]int // the widths of the columns for each table row
+}
+
+func (b *Buffer) newLayout(width int) *layout {
+	const minTextWidth = 16
+	return &layout{
+		Buffer: b, textWidth: max(minTextWidth, width-gutterWidth),
+		wrapped: map[int][]wrappedLine{}, levels: map[int]int{}, columns: map[int][]int{},
+	}
+}
+
+// linesAt returns the wrapped lines of the row at index. The last line ends with
+// a space for the cursor.
+func (l *layout) linesAt(index int) []wrappedLine {
+	if lines, done := l.wrapped[index]; done {
+		return lines
+	}
+	r := l.rows[index]
+	cells, indent, hang := append(splitCells(r.text), cell{len(r.text), " ", 1}), 0, 0
+	switch marker, _ := markup.CutMarker(r.text); {
+	case r.isHeading():
+	case marker != "":
+		indent, hang = levelIndent*(l.listLevel(index)-1), widget.Width(string(marker))+1
+	case strings.HasPrefix(r.text, "> "):
+		hang = len("> ")
+	case markup.IsTableRow(r.text):
+		cells, hang = alignCells(cells, r.text, l.columnWidths(index)), len("| ")
+	}
+	l.wrapped[index] = wrap(cells, l.textWidth, indent, min(indent+hang, l.textWidth/2))
+	return l.wrapped[index]
+}
+
+// wrap breaks cells into lines of width cells, after a space if possible. The
+// first line is indented by indent, and the others by laterIndent. Only a space
+// may take the last column.
+func wrap(cells []cell, width, indent, laterIndent int) (lines []wrappedLine) {
+	for len(cells) > 0 {
+		x, end, afterSpace := indent, 0, 0
+		for ; end < len(cells); end++ {
+			c := cells[end]
+			isSpace := c.text == " "
+			x += c.width
+			if end > 0 && (x > width || (x == width && !isSpace)) {
+				break
+			}
+			if isSpace {
+				afterSpace = end + 1
+			}
+		}
+		if afterSpace > 0 {
+			end = afterSpace
+		}
+		lines, cells, indent = append(lines, wrappedLine{indent, cells[:end]}), cells[end:], laterIndent
+	}
+	return lines
+}
+
+// contextRange returns the rows around index that are in the same entry and
+// satisfy belongs, up to contextRows on each side.
+func (l *layout) contextRange(index int, belongs func(line string) bool) (from, to int) {
+	fits := func(i int) bool {
+		near := i >= max(0, index-contextRows) && i < min(len(l.rows), index+contextRows)
+		return near && l.rows[i].entry == l.rows[index].entry && belongs(l.rows[i].text)
+	}
+	for from = index; fits(from - 1); {
+		from--
+	}
+	for to = index + 1; fits(to); {
+		to++
+	}
+	return from, to
+}
+
+// listLevel returns the level of the list item in the row at index.
+func (l *layout) listLevel(index int) int {
+	if level, known := l.levels[index]; known {
+		return level
+	}
+	from, to := l.contextRange(index, func(line string) bool {
+		marker, _ := markup.CutMarker(line)
+		return marker != "" || line == "" || markup.IsTableRow(line) || strings.HasPrefix(line, "> ")
+	})
+	markers := make([]string, to-from) // the level depends on nothing else
+	for i := range markers {
+		if marker, _ := markup.CutMarker(l.rows[from+i].text); marker != "" {
+			markers[i] = string(marker) + " item"
+		}
+	}
+	for _, block := range markup.Parse(markers) {
+		l.levels[from+block.Line] = block.Level
+	}
+	return l.levels[index]
+}
+
+// columnWidths returns the widths, each with its left bar, of the columns of the
+// table that has the row at index. It returns nil if the table is too wide.
+func (l *layout) columnWidths(index int) []int {
+	if widths, known := l.columns[index]; known {
+		return widths
+	}
+	from, to := l.contextRange(index, markup.IsTableRow)
+	var widths []int
+	for _, r := range l.rows[from:to] {
+		bars := append(barOffsets(r.text), len(r.text))
+		widths = append(widths, make([]int, max(0, len(bars)-1-len(widths)))...)
+		for column := range len(bars) - 1 {
+			widths[column] = max(widths[column], widget.Width(r.text[bars[column]:bars[column+1]]))
+		}
+	}
+	total := 0
+	for _, width := range widths {
+		total += width
+	}
+	if total >= l.textWidth {
+		widths = nil
+	}
+	for i := from; i < to; i++ {
+		l.columns[i] = widths
+	}
+	return widths
+}
+
+// alignCells pads the cells of the table row line, so that its columns have the
+// given widths. It returns cells unchanged if widths is nil.
+func alignCells(cells []cell, line string, widths []int) (aligned []cell) {
+	if widths == nil {
+		return cells
+	}
+	bars, used := barOffsets(line), 0
+	for _, c := range cells {
+		if column := slices.Index(bars, c.offset); column >= 0 {
+			if column > 0 && used < widths[column-1] {
+				padding := widths[column-1] - used
+				aligned = append(aligned, cell{-1, strings.Repeat(" ", padding), padding})
+			}
+			used = 0
+		}
+		aligned, used = append(aligned, c), used+c.width
+	}
+	return aligned
+}
+
+// locate returns the wrapped line of p, and its column there.
+func (l *layout) locate(p position) (_ screenLine, x int) {
+	lines := l.linesAt(p.row)
+	for i, line := range lines {
+		x = line.indent
+		for _, c := range line.cells {
+			if c.offset >= p.col {
+				return screenLine{p.row, i}, x
+			}
+			x += c.width
+		}
+	}
+	return screenLine{p.row, len(lines) - 1}, x
+}
+
+// positionAt returns the position on the wrapped line at that is nearest to the
+// column x, without passing it.
+func (l *layout) positionAt(at screenLine, x int) position {
+	line := l.linesAt(at.row)[at.line]
+	p, left := position{at.row, max(0, line.cells[0].offset)}, line.indent
+	for _, c := range line.cells {
+		if left <= x && c.offset >= 0 {
+			p.col = c.offset
+		}
+		left += c.width
+	}
+	return p
+}
+
+// step returns the wrapped line that is the given number of lines below at, or
+// above it if that is negative. It stops at the ends of the text.
+func (l *layout) step(at screenLine, lines int) screenLine {
+	at.line += lines
+	for at.line < 0 && at.row > 0 {
+		at.row--
+		at.line += len(l.linesAt(at.row))
+	}
+	for at.line >= len(l.linesAt(at.row)) && at.row < len(l.rows)-1 {
+		at.line -= len(l.linesAt(at.row))
+		at.row++
+	}
+	at.line = min(max(0, at.line), len(l.linesAt(at.row))-1)
+	return at
+}

@@ -1,0 +1,154 @@
+package editor
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/tui/internal/text"
+)
+
+// Move moves the cursor's paragraph, or its whole entry if that is not typed
+// text, past the next one below (by is 1) or above (by is -1). At the edge of a
+// section it moves to the adjacent section.
+func (b *Buffer) Move(by int) error {
+	from, to := b.unitRange(b.cursor.row)
+	first, last := b.bodyRange(from)
+	section := b.rows[from].section
+	switch {
+	case b.rows[from].isHeading():
+		return text.ErrHeadingFixed
+	case by < 0 && from > first:
+		target, _ := b.neighbourRange(from-1, from)
+		b.moveRows(from, to, target, section)
+	case by > 0 && to < last:
+		_, target := b.neighbourRange(to, from)
+		b.moveRows(from, to, target, section)
+	default:
+		return b.moveToAdjacentSection(from, to, by)
+	}
+	return nil
+}
+
+// moveToAdjacentSection moves a range of rows to the end of the previous section
+// or the start of the next. Nothing moves to or from the annexes that way,
+// because each of their texts is a document with a title.
+func (b *Buffer) moveToAdjacentSection(from, to, by int) error {
+	start, end := b.sectionRange(from)
+	neighbour := end
+	if by < 0 {
+		neighbour = start - 1
+	}
+	if neighbour < 0 || neighbour == len(b.rows) {
+		return text.ErrEdge
+	}
+	section := b.rows[neighbour].section
+	if section == meeting.AnnexSection || b.rows[from].section == meeting.AnnexSection {
+		return text.ErrEdge
+	}
+	target, last := b.bodyRange(neighbour)
+	if by < 0 {
+		target = last
+	}
+	b.moveRows(from, to, target, section)
+	return nil
+}
+
+// MoveEntryTo moves the entry that has the cursor to the end of a section. It
+// does nothing for a heading, or if there is no such section.
+func (b *Buffer) MoveEntryTo(section meeting.SectionID) {
+	from, to := b.entryRange(b.cursor.row)
+	if start := b.findSection(section); start >= 0 && !b.rows[from].isHeading() {
+		_, target := b.bodyRange(start)
+		b.moveRows(from, to, target, section)
+	}
+}
+
+// unitRange returns the rows that move together with the row at index.
+func (b *Buffer) unitRange(index int) (from, to int) {
+	if b.rows[index].origin == typed {
+		return index, index + 1
+	}
+	return b.entryRange(index)
+}
+
+// neighbourRange returns the rows around index that the row at moving passes in
+// one step. Only a table row moves into a table.
+func (b *Buffer) neighbourRange(index, moving int) (from, to int) {
+	isTypedTableRow := func(r row) bool { return r.origin == typed && markup.IsTableRow(r.text) }
+	if r := b.rows[index]; isTypedTableRow(r) && !isTypedTableRow(b.rows[moving]) {
+		return b.runAround(index, func(other row) bool { return other.entry == r.entry && isTypedTableRow(other) })
+	}
+	return b.unitRange(index)
+}
+
+// bodyRange returns the range of the section that has the row at index, without
+// its heading and its last row if that is blank.
+func (b *Buffer) bodyRange(index int) (from, to int) {
+	from, to = b.sectionRange(index)
+	if b.rows[from].isHeading() {
+		_, from = b.entryRange(from)
+	}
+	if b.rows[to-1].isBlankText() {
+		to--
+	}
+	return from, to
+}
+
+// moveRows moves a range of rows of one entry into section, in front of the row
+// at target. The cursor, which is in the range, follows them.
+func (b *Buffer) moveRows(from, to, target int, section meeting.SectionID) {
+	b.change(separate, func() {
+		moved, cursor := slices.Clone(b.rows[from:to]), b.cursor
+		length := len(b.rows)
+		b.removeRows(from, to)
+		if target > from {
+			target = max(from, target-(length-len(b.rows)))
+		}
+		b.insertRows(target, section, moved)
+		b.placeCursor(position{target + cursor.row - from, cursor.col})
+	})
+}
+
+// removeRows removes a range of rows of one entry. It leaves a blank row if the
+// section would not end with typed text, and merges two texts that meet.
+func (b *Buffer) removeRows(from, to int) {
+	section, wasLast := b.rows[from].section, b.endsSection(to-1)
+	textAbove := b.isTextOf(from-1, section)
+	b.rows = slices.Delete(b.rows, from, to)
+	switch {
+	case wasLast && !textAbove:
+		b.rows = slices.Insert(b.rows, from, row{entry: b.newText(section)})
+	case textAbove && b.isTextOf(from, section) && section != meeting.AnnexSection:
+		b.relabel(from, b.rows[from-1].entry)
+	}
+}
+
+// insertRows puts the rows of one entry into section, in front of the row at
+// index. Typed text joins the text beside it. Any other entry splits a text that
+// it lands in.
+func (b *Buffer) insertRows(index int, section meeting.SectionID, rows []row) {
+	e := new(*rows[0].entry)
+	e.section = section
+	lines, textAbove := linesOf(rows), b.isTextOf(index-1, section)
+	atEnd := index == len(b.rows) || b.rows[index].section != section
+	switch {
+	case e.origin == typed && textAbove:
+		e = b.rows[index-1].entry
+	case e.origin == typed && b.isTextOf(index, section):
+		e = b.rows[index].entry
+	case e.origin == typed:
+		e = b.newText(section)
+	case atEnd:
+		b.rows = slices.Insert(b.rows, index, row{entry: b.newText(section)})
+	case textAbove && b.rows[index-1].entry == b.rows[index].entry:
+		b.relabel(index, b.newText(section))
+	}
+	b.rows = slices.Insert(b.rows, index, rowsOf(e, lines)...)
+}
+
+// isTextOf reports whether there is a row at index, and it is typed text of
+// section.
+func (b *Buffer) isTextOf(index int, section meeting.SectionID) bool {
+	return index >= 0 && index < len(b.rows) && b.rows[index].origin == typed && b.rows[index].section == section
+}

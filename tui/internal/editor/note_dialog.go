@@ -1,0 +1,131 @@
+package editor
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// A Note is a single text for a [NoteDialog] to edit.
+type Note struct {
+	Title    string
+	Recorded string // the text in the record
+	DraftKey string
+	Draft    string // replaces Recorded as the initial text, unless it is empty
+	// Submit returns the request that records the edited text, or the reason why
+	// it cannot be recorded.
+	Submit func(edited string) (request.Request, error)
+}
+
+// NoteDialog edits a [Note] with the keys and the grammar of the minutes. Leaving
+// the dialog records the text.
+type NoteDialog struct {
+	note    Note
+	buffer  *Buffer
+	refusal error // why the last key could not record the text
+}
+
+var _ interface {
+	dialog.TextDialog
+	dialog.StripDialog
+	dialog.Drafter
+} = (*NoteDialog)(nil)
+
+// NewNoteDialog returns a dialog that edits n, with the cursor at the end.
+func NewNoteDialog(n Note) *NoteDialog {
+	initial, b := n.Recorded, New("note")
+	if n.Draft != "" {
+		initial = n.Draft
+	}
+	b.rows = rowsOf(b.rows[0].entry, strings.Split(initial, "\n"))
+	b.placeCursor(b.documentEnd())
+	return &NoteDialog{note: n, buffer: b}
+}
+
+// Text returns the text as it is being typed.
+func (d *NoteDialog) Text() string { return strings.Join(linesOf(d.buffer.rows), "\n") }
+
+// Draft implements [dialog.Drafter]. The text is empty while it equals the record.
+func (d *NoteDialog) Draft() (key, text string) {
+	text = name.NormalizeText(d.Text())
+	if text == d.note.Recorded {
+		text = ""
+	}
+	return d.note.DraftKey, text
+}
+
+// Update implements [dialog.Dialog]. Esc and Ctrl+S record the text. If that is
+// refused, a second Esc discards it.
+func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result request.Request) {
+	key, _ := msg.(tea.KeyPressMsg)
+	wasRefused := d.refusal != nil
+	d.refusal = nil
+	d.buffer.Scroll(d.textFrame(f))
+	switch key.String() {
+	case "esc", "ctrl+s":
+		edited := name.NormalizeText(d.Text())
+		if edited == d.note.Recorded || (wasRefused && key.String() == "esc") {
+			return true, nil
+		}
+		result, d.refusal = d.note.Submit(edited)
+		return d.refusal == nil, result
+	case "ctrl+z":
+		d.buffer.Undo()
+	case "ctrl+y":
+		d.buffer.Redo()
+	default:
+		result, _ = d.buffer.Update(f, msg)
+	}
+	d.buffer.Scroll(d.textFrame(f))
+	return false, result
+}
+
+// textFrame returns the area for the text in a dialog that may fill f.
+func (d *NoteDialog) textFrame(f widget.Frame) widget.Frame {
+	const maxWidth, maxHeight = 96, 24
+	return f.WithSize(min(f.W-2, maxWidth)-4, min(f.H, maxHeight)-2)
+}
+
+// refusalText returns the message about the last refusal, or "" if there is none.
+func (d *NoteDialog) refusalText(f widget.Frame) string {
+	if d.refusal == nil {
+		return ""
+	}
+	return "! " + f.T(text.NoteRefused, text.Explain(f, d.refusal))
+}
+
+// View implements [dialog.Dialog].
+func (d *NoteDialog) View(f widget.Frame) (string, *tea.Cursor) {
+	inner := d.textFrame(f)
+	message := widget.StyleLines(f.Theme.Bad, widget.FirstLines(d.refusalText(f), inner.W, 1+inner.H/2))
+	height := max(1, inner.H-len(message))
+	lines := append(d.buffer.Draw(inner.WithSize(inner.W, height), true), make([]string, height)...)[:height]
+	box := strings.Split(widget.Box(f.WithSize(inner.W+4, inner.H+2), d.note.Title, append(lines, message...)), "\n")
+	cursor := widget.TakeCursor(box)
+	return strings.Join(box, "\n"), cursor
+}
+
+// Keys implements [dialog.Dialog].
+func (d *NoteDialog) Keys() (next dialog.Key, all []dialog.Key) {
+	next = dialog.Key{Name: "ctrl+s", Description: text.FormSave}
+	return next, []dialog.Key{
+		next,
+		{Name: "esc", Description: text.FormSave},
+		{Name: "tab", Description: text.EditorLevel},
+		{Name: "ctrl+z", Description: text.UndoTyping},
+	}
+}
+
+// Strip implements [dialog.StripDialog].
+func (d *NoteDialog) Strip(f widget.Frame) widget.Strip {
+	return widget.Strip{
+		Title: d.note.Title, Input: d.buffer.StripInput(f.T(text.Note)),
+		Message: []widget.Span{widget.Bad.Span(d.refusalText(f))},
+	}
+}

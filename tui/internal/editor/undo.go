@@ -1,0 +1,104 @@
+package editor
+
+import "slices"
+
+// The limits of the undo history. Older steps are forgotten.
+const (
+	maxUndoSteps = 1000
+	maxUndoRows  = 1 << 20 // in all steps together, which is about 25 MB
+)
+
+// history holds the states to which undo and redo return.
+type history struct {
+	undo, redo []snapshot
+	inGroup    bool     // more typing at groupEnd belongs to the last step
+	groupEnd   position // where the cursor was after the last typing
+}
+
+// A snapshot is the state of a Buffer before or after a step of typing.
+type snapshot struct {
+	rows   []row
+	cursor position
+	seq    uint64 // the last event before that step
+}
+
+// A grouping says whether a change shares a step of undo with the previous one.
+type grouping int
+
+const (
+	typing   grouping = iota // joins the typing that ended at the cursor
+	separate                 // is a step of its own
+)
+
+func (h *history) endGroup() { h.inGroup = false }
+
+// change calls edit, which modifies the rows, so that it can be undone.
+func (b *Buffer) change(g grouping, edit func()) {
+	h := &b.history
+	typesOn := g == typing && h.inGroup && h.groupEnd == b.cursor
+	sameStep := typesOn && !b.HasSelection() && h.undo[len(h.undo)-1].seq == b.readSeq
+	if !sameStep {
+		h.undo = append(h.undo, snapshot{slices.Clone(b.rows), b.cursor, b.readSeq})
+		if limit := min(maxUndoSteps, 1+maxUndoRows/len(b.rows)); len(h.undo) > limit {
+			h.undo = slices.Delete(h.undo, 0, len(h.undo)-limit)
+		}
+	}
+	h.redo = nil
+	b.revision++
+	edit()
+	h.inGroup, h.groupEnd = g == typing, b.cursor
+}
+
+// NextUndo reports whether there is typing to undo, and returns the number of the
+// last event before that typing.
+func (b *Buffer) NextUndo() (seq uint64, ok bool) { return topSeq(b.history.undo) }
+
+// NextRedo is like [Buffer.NextUndo] for typing that can be redone.
+func (b *Buffer) NextRedo() (seq uint64, ok bool) { return topSeq(b.history.redo) }
+
+func topSeq(stack []snapshot) (seq uint64, ok bool) {
+	if len(stack) == 0 {
+		return 0, false
+	}
+	return stack[len(stack)-1].seq, true
+}
+
+// Undo reverses the last step of typing, if there is one.
+func (b *Buffer) Undo() { b.restore(&b.history.undo, &b.history.redo) }
+
+// Redo repeats the last step that Undo reversed, if there is one.
+func (b *Buffer) Redo() { b.restore(&b.history.redo, &b.history.undo) }
+
+// restore returns to the last state of the stack from, and pushes the current
+// state onto the stack to.
+func (b *Buffer) restore(from, to *[]snapshot) {
+	if len(*from) == 0 {
+		return
+	}
+	s := (*from)[len(*from)-1]
+	*from, *to = (*from)[:len(*from)-1], append(*to, snapshot{b.rows, b.cursor, s.seq})
+	b.rows = s.rows
+	b.placeCursor(s.cursor)
+	b.history.endGroup()
+	b.revision++
+}
+
+// ForgetUndo empties the undo history. Call it if anything else has changed the
+// text of the minutes, because undo would reverse that change too.
+func (b *Buffer) ForgetUndo() { b.history = history{} }
+
+// IsOutdated reports whether undo or redo has returned to rows whose generated
+// entries differ from those of the record. Saving and loading corrects that.
+func (b *Buffer) IsOutdated() bool {
+	missing := entriesByKey(b.read)
+	for _, r := range b.rows {
+		delete(missing, r.key)
+	}
+	for key, e := range missing {
+		if !key.IsText() && len(e.GeneratedLines) > 0 {
+			return true
+		}
+	}
+	read := entriesByKey(b.read)
+	return slices.ContainsFunc(b.rows, func(r row) bool { return r.origin == generated && read[r.key] == nil })
+}

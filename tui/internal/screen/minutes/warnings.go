@@ -1,0 +1,44 @@
+package minutes
+
+import (
+	"thuky/meeting/paper"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// A Warning is an entry in which the minutes may disagree with the record.
+type Warning struct {
+	// Description names the item and the problem, but does not quote the entry.
+	Description string
+	// Show opens the editor at the entry.
+	Show ui.EditMinutes
+}
+
+// Warnings returns the warnings about the secretary's own words and omissions, in
+// the order of the minutes.
+func Warnings(c *ui.Context) (warnings []Warning) {
+	if len(c.Meeting.WordedKeys()) == 0 { // avoid building the minutes
+		return nil
+	}
+	for _, s := range c.Entries() {
+		section := c.T(text.SectionNames[s.ID])
+		if s.Item != nil {
+			section = s.Item.Heading()
+		}
+		for _, e := range paper.Warnings([]paper.Section{s}) {
+			warnings = append(warnings, Warning{
+				Description: c.T(text.WarningSummaries[e.Warning], section),
+				Show:        ui.EditMinutes{Section: s.ID, Entry: e.Key},
+			})
+		}
+	}
+	return warnings
+}
+
+// warningList lists the [Warnings] for a confirmation dialog.
+func warningList(c *ui.Context) (l bulletList) {
+	for _, w := range Warnings(c) {
+		l.addIf(true, w.Description)
+	}
+	return l
+}

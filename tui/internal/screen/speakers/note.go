@@ -1,0 +1,52 @@
+package speakers
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/ui"
+)
+
+// NotePayload returns the payload that gives a speech a note that prints as typed.
+func NotePayload(speech meeting.ID, note string) meeting.SpeechNoted {
+	return meeting.SpeechNoted{Speech: speech, Note: note, Markup: note != ""}
+}
+
+// NoteDialog returns a dialog that edits the note of the speech sp. If someone else
+// edits the note meanwhile, both texts are kept.
+func NoteDialog(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
+	id, original := sp.ID, sp.Note
+	submit := func(typed string) (request.Request, error) {
+		payload := func(m *meeting.Meeting) (meeting.Body, error) {
+			at := slices.IndexFunc(m.Speeches, func(x *meeting.Speech) bool { return x.ID == id && x.Note != original })
+			if at < 0 {
+				return NotePayload(id, typed), nil
+			}
+			return NotePayload(id, mergeNotes(original, m.Speeches[at].Note, typed)), nil
+		}
+		body, _ := payload(c.Meeting)
+		if _, err := c.CheckedRecord(body); err != nil {
+			return nil, err
+		}
+		return ui.Record{Body: body, Rebuild: payload}, nil
+	}
+	return editor.NewNoteDialog(editor.Note{
+		Title: sp.Speaker, Recorded: original, Submit: submit,
+		DraftKey: ui.NoteDraftKey(id), Draft: c.NoteDraft(id, original),
+	})
+}
+
+// mergeNotes merges two concurrent edits of the note original. It returns
+// theirs, followed by the lines that only mine adds.
+func mergeNotes(original, theirs, mine string) string {
+	if added, extends := strings.CutPrefix(mine, original); extends && strings.IndexAny(added, " \n") == 0 {
+		mine = strings.TrimSpace(added)
+	}
+	known := strings.Split(original+"\n"+theirs, "\n")
+	own := slices.DeleteFunc(strings.Split(mine, "\n"), func(line string) bool { return slices.Contains(known, line) })
+	return strings.TrimSpace(theirs + "\n" + strings.Join(own, "\n"))
+}

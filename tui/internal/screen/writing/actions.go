@@ -1,0 +1,165 @@
+package writing
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// input handles a key or a paste that only changes the buffer, and reports whether
+// it used msg. The application records the text before it handles any other key.
+func (e *Editor) input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
+	e.load(c)
+	if e.find != nil {
+		return e.findInput(c, msg)
+	}
+	if result, used := e.buffer.Update(c.Frame, msg); used {
+		return result, true
+	}
+	key, _ := msg.(tea.KeyPressMsg)
+	if act, found := ui.FindAction(e.bufferActions(c), key.String()); found {
+		return act.Do(), true
+	}
+	return nil, false
+}
+
+// actions returns the actions of edit mode.
+func (e *Editor) actions(c *ui.Context) []ui.Action {
+	if e.find != nil {
+		return e.find.actions()
+	}
+	stop := ui.Action{Keys: []string{"esc", "ctrl+s"}, Name: text.EditorStop, Do: func() request.Request {
+		e.editing = false
+		return e.Save(c, nil) // there is unsaved text only if a save has failed
+	}}
+	addAction := ui.DialogAction([]string{"ctrl+d"}, text.ActionAdd, nil,
+		func() dialog.Dialog { return decisions.NewDirectiveForm(c) })
+	join := ui.Action{Name: text.EditorJoin, Do: call(e.buffer.JoinLines)}
+	if !e.buffer.CanJoinLines() {
+		join.DisabledReason = ui.FixedReason(text.ErrNothingToJoin)
+	}
+	return slices.Concat([]ui.Action{
+		stop, vote.MotionAction(c), e.entryMenuAction(c), addAction,
+		{Keys: []string{"ctrl+o"}, Name: text.IncludeFile, Do: func() request.Request { return e.chooseFile(c) }},
+	}, e.bufferActions(c), []ui.Action{
+		e.moveAction("ctrl+up", text.EditorMoveUp, -1), e.moveAction("ctrl+down", text.EditorMoveDown, 1),
+		{Name: text.AnnexAdd, Do: call(func() { e.buffer.AddAnnex([]string{""}) })},
+		join, e.externalEditorAction(c), speakers.AddLateSpeech(c, e.buffer.CursorEntry().Section.Item()),
+		keyHelp(text.EditorLevel, "tab", "shift+tab"), keyHelp(text.EditorSelect, "shift+←→↑↓"),
+		keyHelp(text.EditorClipboard, "ctrl+c", "ctrl+x", "ctrl+v"), keyHelp(text.EditorDeleteWord, "ctrl+w"),
+	})
+}
+
+// call returns an [ui.Action.Do] function that calls do and requests nothing.
+func call(do func()) func() request.Request {
+	return func() request.Request {
+		do()
+		return nil
+	}
+}
+
+// keyHelp returns an action that only describes, in the help, keys that are
+// handled elsewhere.
+func keyHelp(name lang.Text, keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Name: name, HideFromHelp: true, Do: call(func() {})}
+}
+
+func (e *Editor) moveAction(key string, name lang.Text, by int) ui.Action {
+	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
+		return request.Error{Err: e.buffer.Move(by)}
+	}}
+}
+
+// bufferActions returns the actions that need no save first. Undo and redo are
+// among them only if they concern typing; otherwise they have their global meaning.
+func (e *Editor) bufferActions(c *ui.Context) []ui.Action {
+	actions := []ui.Action{
+		{Keys: []string{"ctrl+f"}, Name: text.EditorFind, Do: e.openFindBar},
+		keyHelp(text.ItemNote, "ctrl+n"),
+	}
+	if e.UndoesTyping(c) {
+		actions = append(actions, e.historyAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo))
+	}
+	if e.redoesTyping(c) {
+		actions = append(actions, e.historyAction(c, "ctrl+y", text.RedoTyping, e.buffer.Redo))
+	}
+	return actions
+}
+
+// UndoesTyping reports whether the last typing is newer than the last recorded
+// action that can be undone.
+func (e *Editor) UndoesTyping(c *ui.Context) bool {
+	typedAfter, ok := e.buffer.NextUndo()
+	if !ok {
+		return false
+	}
+	action, err := c.Meeting.LastActionAt(c.Machine)
+	return err != nil || typedAfter >= action.Event.Seq
+}
+
+// redoesTyping reports whether the typing that was undone last is older than the
+// recorded action that was undone last.
+func (e *Editor) redoesTyping(c *ui.Context) bool {
+	typedAfter, ok := e.buffer.NextRedo()
+	if !ok {
+		return false
+	}
+	action, err := c.Meeting.NextActionAt(c.Machine)
+	return err != nil || typedAfter < action.Event.Seq
+}
+
+// historyAction returns the action that undoes or redoes typing by calling step.
+func (e *Editor) historyAction(c *ui.Context, key string, name lang.Text, step func()) ui.Action {
+	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
+		step()
+		if e.buffer.IsOutdated() {
+			return e.Save(c, nil)
+		}
+		return nil
+	}}
+}
+
+// externalEditorAction returns the action that opens the cursor's entry in the
+// user's own text editor.
+func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
+	act := ui.Action{Name: text.EditorExternal}
+	switch {
+	case e.external == nil || c.VisibleToRoom:
+		act.DisabledReason = ui.FixedReason(text.ErrNoExternalEditor)
+	case e.buffer.CursorEntry().IsReadOnly():
+		act.DisabledReason = ui.FixedReason(text.ErrEntryRecorded)
+	}
+	act.Do = func() request.Request {
+		entry, original := e.buffer.CursorEntry(), strings.Join(e.buffer.EntryLines(), "\n")
+		return e.external(original+"\n", func(edited string, err error) request.Request {
+			if err != nil {
+				return request.Error{Err: &meeting.Refusal{Why: text.ErrExternalEditor, Details: []any{err}}}
+			}
+			lines := strings.Split(strings.Trim(dialog.PasteAsMarkup(edited), "\n"), "\n")
+			// Another machine may have changed the entry meanwhile.
+			if e.buffer.CursorEntry().Key == entry.Key && strings.Join(e.buffer.EntryLines(), "\n") == original {
+				e.buffer.SetEntryLines(lines)
+			} else {
+				e.buffer.InsertLines(lines)
+			}
+			return e.saveLater(nil)
+		})
+	}
+	return act
+}
+
+// saveLater returns a request that calls Save when it is handled.
+func (e *Editor) saveLater(then request.Request) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request { return e.Save(c, then) })
+}

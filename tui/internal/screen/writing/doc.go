@@ -1,0 +1,14 @@
+// Package writing puts the minutes editor on the agenda and minutes screens.
+//
+// The meeting has one [Editor], which [Editor.Wrap] adds to both screens. Until
+// the secretary starts typing, a wrapped screen is in browse mode and works as
+// usual. In edit mode it shows the minutes as text, until she presses Esc.
+//
+// Her text reaches the disk in two ways. The application saves [Editor.Draft]
+// after every key, and records [Editor.Save] before anything else happens, or
+// when [Editor.SaveIsDue]. [Editor.Recover] records the drafts that it finds when
+// a meeting is opened.
+//
+// It may import [thuky/tui/internal/ui], [thuky/tui/internal/editor] and the
+// screen packages listed before it in [thuky/tui/internal/screen].
+package writing

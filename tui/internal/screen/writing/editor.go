@@ -1,0 +1,148 @@
+package writing
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/ui"
+)
+
+// Files finds and reads the reports that can be included in the minutes. It is
+// a subset of tui.Backend, which documents the methods.
+type Files interface {
+	TextFiles() []string
+	ReadText(path string) (lines []string, dropped lang.Text, err error)
+}
+
+// An ExternalEditor returns a request that edits text in another program, and
+// then handles the request that done returns.
+type ExternalEditor func(text string, done func(edited string, err error) request.Request) request.Request
+
+// Editor is the state of editing the minutes of the open meeting.
+type Editor struct {
+	files    Files
+	external ExternalEditor // nil if there is none
+
+	buffer  *editor.Buffer // nil until the secretary first edits
+	editing bool
+	find    *findBar // nil unless it is open
+
+	loaded loadedState
+	ownSeq uint64 // the last event that Save recorded
+
+	modifiedAt time.Time               // when the text became modified, or a save last began
+	typedIn    meeting.EntryKey        // the entry of the last change
+	seen       editor.Revision         // the revision that typedIn and draft are for
+	attempted  editor.Revision         // the last revision that Save tried to record
+	attempts   []meeting.MinutesEdited // the payloads of the saves since the last success
+	draft      string
+}
+
+// loadedState describes the state of the meeting that the buffer shows.
+type loadedState struct {
+	seq      uint64
+	sections []paper.Section
+	running  *meeting.Item // a copy of the running item; nil if there was none
+	expired  bool          // the buffer must be loaded again even without a new event
+}
+
+// New returns an Editor in browse mode. external may be nil.
+func New(files Files, external ExternalEditor) *Editor {
+	return &Editor{files: files, external: external}
+}
+
+// IsEditing reports whether the wrapped screens are in edit mode.
+func (e *Editor) IsEditing() bool { return e.editing }
+
+// Open starts edit mode at the place that to names. The minutes must be editable.
+func (e *Editor) Open(c *ui.Context, to ui.EditMinutes) {
+	if e.buffer == nil {
+		e.buffer = editor.New(c.NewID())
+	}
+	e.load(c)
+	e.editing, e.find = true, nil
+	e.buffer.GoToSection(to.Section)
+	e.buffer.GoToEntry(to.Entry)
+}
+
+// Refresh follows changes in the meeting and scrolls to the cursor. Call it after
+// every update while a wrapped screen is shown.
+func (e *Editor) Refresh(c *ui.Context) {
+	if e.editing && c.CheckMinutesEditable() != nil {
+		e.editing = false
+	}
+	if !e.editing {
+		return
+	}
+	e.load(c)
+	e.buffer.Scroll(e.textFrame(c.WithSize(e.emptyPage(c).BodyWidth(c.W), c.H-1)))
+}
+
+// load brings the buffer up to date with the meeting, unless it has unsaved text.
+func (e *Editor) load(c *ui.Context) {
+	before, seq := e.loaded, c.Meeting.Head().Seq
+	if e.buffer.IsModified() || (seq == before.seq && !before.expired) {
+		return
+	}
+	e.loaded = loadedState{seq: seq, sections: c.Entries()}
+	if it := c.Meeting.RunningItem(); it != nil {
+		e.loaded.running = new(*it)
+	}
+	e.buffer.Load(e.loaded.sections, seq)
+	steps := c.Meeting.Trail()[min(before.seq, seq):]
+	if slices.ContainsFunc(steps, e.isForeignEdit) {
+		e.buffer.ForgetUndo()
+	}
+	isOwnAction := func(s meeting.Step) bool {
+		_, isEdit := s.Body.(meeting.MinutesEdited)
+		_, machine := s.Event.EnteredBy()
+		return !isEdit && machine == c.Machine
+	}
+	if e.editing && slices.ContainsFunc(steps, isOwnAction) {
+		e.followAction(before)
+	}
+}
+
+// isForeignEdit reports whether s changed the text of the minutes and did not
+// come from the buffer.
+func (e *Editor) isForeignEdit(s meeting.Step) bool {
+	switch s.Body.(type) {
+	case meeting.MinutesEdited, meeting.ItemNoted:
+		return s.Event.Seq != e.ownSeq
+	}
+	return false
+}
+
+// followAction moves the cursor after the secretary has recorded something: to the
+// end of an item that has begun, or else below the last new entry of an item.
+func (e *Editor) followAction(before loadedState) {
+	if it := e.loaded.running; it != nil && it.ID != ui.OrZero(before.running).ID {
+		e.buffer.GoToSection(meeting.ItemSection(it.ID))
+		return
+	}
+	known := map[meeting.EntryKey]bool{}
+	for _, s := range before.sections {
+		for _, entry := range s.Entries {
+			known[entry.Key] = true
+		}
+	}
+	for _, s := range slices.Backward(e.loaded.sections) {
+		hasBusiness := s.Item != nil || s.ID == meeting.OtherSection
+		for _, entry := range slices.Backward(s.Entries) {
+			if hasBusiness && entry.Kind == paper.RecordedEntry && !known[entry.Key] {
+				e.buffer.GoBelowEntry(entry.Key)
+				return
+			}
+		}
+	}
+}
+
+// cursorItem returns the agenda item that has the cursor, or nil.
+func (e *Editor) cursorItem(m *meeting.Meeting) *meeting.Item {
+	return m.Item(e.buffer.CursorEntry().Section.Item())
+}

@@ -1,0 +1,87 @@
+package writing
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// entryMenuAction returns the action that offers what can be done with the entry
+// that has the cursor.
+func (e *Editor) entryMenuAction(c *ui.Context) ui.Action {
+	return ui.DialogAction([]string{"ctrl+e"}, text.EntryMenu, nil, func() dialog.Dialog {
+		entry := e.buffer.CursorEntry()
+		options := append(e.wordingOptions(c, entry), e.placeOptions(c, entry)...)
+		return dialog.NewPick(c.T(text.EntryMenuTitle), options, nil).StartAtEnabled()
+	})
+}
+
+// changeOption returns an option that calls change and records the result.
+func (e *Editor) changeOption(label string, change func()) dialog.Option {
+	return dialog.Option{Label: label, Result: request.Batch{request.Call(change), e.saveLater(nil)}}
+}
+
+// wordingOptions returns the options that decide which words an entry prints.
+func (e *Editor) wordingOptions(c *ui.Context, entry editor.CursorEntry) (options []dialog.Option) {
+	addIf := func(offered bool, label lang.Text, change func()) {
+		if offered {
+			options = append(options, e.changeOption(c.T(label), change))
+		}
+	}
+	_, read := paper.FindEntry(c.Entries(), entry.Key)
+	if read != nil && read.Warning != paper.NoWarning && read.Warning != paper.VoteOmitted {
+		options = append(options,
+			dialog.Option{Label: c.T(text.EntryKeepMine), Result: ui.Record{Body: paper.KeepMine(*read)}})
+	}
+	if entry.Recorded == nil {
+		return options
+	}
+	if entry.Recorded.Locked {
+		return append(options, dialog.Option{Label: c.T(text.EntryReword), DisabledReason: c.T(text.EntryLocked)})
+	}
+	isGenerated := entry.Recorded.Kind != paper.TextEntry
+	addIf(entry.Omitted, text.EntryPrint, func() { e.buffer.SetOmitted(false) })
+	addIf(entry.IsReadOnly() && !entry.Omitted, text.EntryReword, e.buffer.Reword)
+	addIf(entry.Reworded && isGenerated, text.EntryUseRecord, e.buffer.UseRecord)
+	addIf(!entry.Omitted, text.EntryOmit, func() { e.buffer.SetOmitted(true) })
+	for _, s := range c.Meeting.Speeches {
+		if meeting.SpeechKey(s.ID) == entry.Key {
+			note := ui.BuildDialog(func() dialog.Dialog { return speakers.NoteDialog(c, s) })
+			options = append(options, dialog.Option{Label: c.T(text.EntrySpeechNote), Result: note})
+		}
+	}
+	return options
+}
+
+// placeOptions returns the option that moves an entry to another section, unless
+// the entry is a heading.
+func (e *Editor) placeOptions(c *ui.Context, entry editor.CursorEntry) []dialog.Option {
+	if entry.Recorded != nil && entry.Recorded.Kind == paper.HeadingEntry {
+		return nil
+	}
+	picker := ui.BuildDialog(func() dialog.Dialog { return e.sectionPicker(c, entry.Section) })
+	return []dialog.Option{{Label: c.T(text.EntryMove), Result: picker}}
+}
+
+// sectionPicker returns a dialog that moves the cursor's entry from its section
+// to another one.
+func (e *Editor) sectionPicker(c *ui.Context, from meeting.SectionID) dialog.Dialog {
+	var options []dialog.Option
+	for _, s := range c.Entries() {
+		if s.ID == from || s.ID == meeting.AnnexSection {
+			continue
+		}
+		label := c.T(text.SectionNames[s.ID])
+		if s.Item != nil {
+			label = s.Item.Heading()
+		}
+		options = append(options, e.changeOption(label, func() { e.buffer.MoveEntryTo(s.ID) }))
+	}
+	return dialog.NewPick(c.T(text.EntryMove), options, nil)
+}

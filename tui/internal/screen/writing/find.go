@@ -1,0 +1,133 @@
+package writing
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// findBarHeight is the number of lines of the find bar, with its divider.
+const findBarHeight = 3
+
+// findBar holds the fields with which the secretary finds and replaces text.
+type findBar struct {
+	query, replacement *dialog.SearchInput
+	replacing          bool // the second field has the focus
+	index, count       int  // the selected occurrence, and how many there are
+}
+
+func (e *Editor) openFindBar() request.Request {
+	e.find = &findBar{query: dialog.NewSearchInput(), replacement: dialog.NewSearchInput()}
+	return nil
+}
+
+// findInput handles a key or a paste in the find bar, and reports whether it used
+// msg. Function keys and Ctrl+Q close the bar and keep their global meaning.
+func (e *Editor) findInput(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
+	bar := e.find
+	key, _ := msg.(tea.KeyPressMsg)
+	switch name := key.String(); {
+	case name == "f1":
+		return nil, false
+	case name == "ctrl+q", key.Code >= tea.KeyF2 && key.Code <= tea.KeyF12:
+		e.find = nil
+		return nil, false
+	case name == "esc":
+		e.find = nil
+	case name == "tab", name == "shift+tab", name == "ctrl+r" && !bar.replacing:
+		bar.replacing = !bar.replacing
+	case name == "ctrl+r", name == "enter" && bar.replacing:
+		return e.replaceOne(), true
+	case name == "ctrl+a" && bar.replacing:
+		return e.replaceAll(c), true
+	case name == "ctrl+z" && e.UndoesTyping(c):
+		e.find = nil
+		return e.input(c, msg)
+	case name == "enter", name == "down", name == "ctrl+f":
+		e.findNext(1)
+	case name == "up":
+		e.findNext(-1)
+	case bar.replacing:
+		bar.replacement.Update(msg)
+	default:
+		bar.query.Update(msg)
+		e.findNext(0)
+	}
+	return nil, true
+}
+
+// findNext selects an occurrence of the query. by is as for editor.Buffer.Find.
+func (e *Editor) findNext(by int) {
+	e.find.index, e.find.count = e.buffer.Find(e.find.query.Value(), by)
+}
+
+// replaceOne replaces the selected occurrence, and selects the next.
+func (e *Editor) replaceOne() request.Request {
+	if e.find.count > 0 && !e.buffer.Replace(e.find.query.Value(), e.find.replacement.Value()) {
+		e.findNext(1)
+		return request.Error{Err: text.ErrNotReplaced}
+	}
+	e.findNext(0)
+	return nil
+}
+
+// replaceAll replaces every occurrence, closes the bar and reports the result.
+func (e *Editor) replaceAll(c *ui.Context) request.Request {
+	count, reworded := e.buffer.ReplaceAll(e.find.query.Value(), e.find.replacement.Value())
+	e.find = nil
+	message := c.T(text.Replaced, count)
+	if reworded > 0 {
+		message += " " + c.T(text.ReplacedRecorded, reworded)
+	}
+	return e.Save(c, ui.Notify{Text: message})
+}
+
+// actions describes the keys of the bar for the footer and the help.
+func (bar *findBar) actions() []ui.Action {
+	hint := func(key string, name lang.Text) ui.Action {
+		return ui.Action{Keys: []string{key}, Name: name, Do: call(func() {})}
+	}
+	if bar.replacing {
+		return []ui.Action{
+			hint("enter", text.ReplaceOne), hint("ctrl+a", text.ReplaceAll), hint("down", text.FindNext),
+			hint("esc", text.KeyClose),
+		}
+	}
+	return []ui.Action{
+		hint("enter", text.FindNext), hint("up", text.FindPrevious), hint("ctrl+r", text.ReplaceOne),
+		hint("esc", text.KeyClose),
+	}
+}
+
+// draw returns the lines of the bar.
+func (bar *findBar) draw(f widget.Frame) []string {
+	result := ""
+	switch {
+	case bar.count > 0:
+		result = f.T(text.FindPosition, bar.index+1, bar.count)
+	case bar.query.Value() != "":
+		result = f.T(text.FindNothing)
+	}
+	labelWidth := max(widget.Width(f.T(text.FindLabel)), widget.Width(f.T(text.ReplaceLabel))) + len(" ")
+	field := func(label lang.Text, in *dialog.SearchInput, focused bool) string {
+		line, cursor := in.View(f.WithSize(f.W-labelWidth-len("   "), 1))
+		style := f.Theme.Dim
+		if focused && cursor != nil {
+			style = f.Theme.Key
+			line = ansi.Truncate(line, cursor.X, "") + widget.CursorMark + ansi.TruncateLeft(line, cursor.X, "")
+		}
+		return strings.Repeat(" ", len("   ")) + style.Render(widget.Fit(f.T(label), labelWidth)) + line
+	}
+	return []string{
+		widget.DividerRight(f, result),
+		field(text.FindLabel, bar.query, !bar.replacing), field(text.ReplaceLabel, bar.replacement, bar.replacing),
+	}
+}

@@ -1,0 +1,82 @@
+package writing
+
+import (
+	"path/filepath"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// A report is the content of a file that is being included in the minutes.
+type report struct {
+	fileName string
+	lines    []string
+	dropped  lang.Text // a sentence about what the lines lack; may be empty
+}
+
+// chooseFile returns a request that lists the reports that can be included, and
+// asks for one.
+func (e *Editor) chooseFile(c *ui.Context) request.Request {
+	id, files := c.MeetingID, e.files
+	return request.Background(func() tea.Msg {
+		paths := files.TextFiles()
+		return ui.Reply{MeetingID: id, Do: func(c *ui.Context) request.Request {
+			read := func(path string) request.Request { return e.readReport(id, path) }
+			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.IncludePick, text.IncludePickNone, paths, read)}
+		}}
+	})
+}
+
+// readReport returns a request that reads the file at path and asks where to put
+// it. If the file cannot be read, it says why and changes nothing.
+func (e *Editor) readReport(meetingID, path string) request.Request {
+	files := e.files
+	return request.Background(func() tea.Msg {
+		lines, dropped, err := files.ReadText(path)
+		r := report{name.Normalize(filepath.Base(strings.Trim(path, `'" `))), lines, dropped}
+		return ui.Reply{MeetingID: meetingID, Do: func(c *ui.Context) request.Request {
+			if err != nil {
+				return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.IncludeFailed), c.Explain(err))}
+			}
+			return ui.OpenDialog{Dialog: e.placePicker(c, r)}
+		}}
+	})
+}
+
+// placePicker returns a dialog that includes r at the cursor or as an annex.
+func (e *Editor) placePicker(c *ui.Context, r report) dialog.Dialog {
+	words := len(strings.Fields(strings.Join(markup.PlainLines(r.lines), " ")))
+	summary := strings.TrimSpace(c.T(text.Included, r.fileName, words) + " " + r.dropped[c.Lang])
+	option := func(label, note lang.Text, include func()) dialog.Option {
+		return dialog.Option{
+			Label: c.T(label), Note: c.T(note),
+			Result: request.Batch{request.Call(include), e.saveLater(ui.Notify{Text: summary})},
+		}
+	}
+	return dialog.NewPick(r.fileName, []dialog.Option{
+		option(text.IncludeHere, text.IncludeHereNote, func() { e.buffer.InsertLines(r.lines) }),
+		option(text.IncludeAnnex, text.IncludeAnnexNote, func() { e.buffer.AddAnnex(r.annexLines()) }),
+	}, nil)
+}
+
+// annexLines returns the lines of r as an annex, whose first line is its title.
+// That is the report's own first line if it is a heading or a short paragraph, and
+// otherwise the name of the file.
+func (r report) annexLines() []string {
+	const maxTitleWords = 25
+	if blocks := markup.Parse(r.lines[:1]); len(blocks) > 0 {
+		title, kind := markup.Text(blocks[0].Spans), blocks[0].Kind
+		if kind == markup.Heading || (kind == markup.Paragraph && len(strings.Fields(title)) <= maxTitleWords) {
+			return append([]string{title}, r.lines[1:]...)
+		}
+	}
+	return append([]string{strings.TrimSuffix(r.fileName, filepath.Ext(r.fileName))}, r.lines...)
+}

@@ -1,0 +1,70 @@
+package writing
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// textWidth is the width of the text beside the outline in a wide window.
+const textWidth = 78
+
+// emptyPage returns the layout of edit mode, without its content.
+func (e *Editor) emptyPage(c *ui.Context) widget.Page {
+	return widget.Page{MinListWidth: textWidth, BodyHeight: c.H, Detail: []widget.Passage{}}
+}
+
+// textFrame returns the part of body that shows the text.
+func (e *Editor) textFrame(body widget.Frame) widget.Frame {
+	if e.find != nil {
+		return body.WithSize(body.W, body.H-findBarHeight)
+	}
+	return body
+}
+
+// page returns the page of edit mode. A wide window also shows the outline and
+// the chair's script.
+func (e *Editor) page(c *ui.Context) widget.Page {
+	p := e.emptyPage(c)
+	p.DrawBody = func(body widget.Frame) []string {
+		f := e.textFrame(body)
+		lines := e.buffer.Draw(f, e.find == nil)
+		if e.find == nil {
+			return lines
+		}
+		return append(append(lines, make([]string, f.H-len(lines))...), e.find.draw(body)...)
+	}
+	p.Detail = append(p.Detail, e.outline(c, c.W-p.BodyWidth(c.W)))
+	if it := c.Meeting.RunningItem(); it != nil && it == e.cursorItem(c.Meeting) {
+		script := c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Item: it}))
+		script.WideOnly = true
+		p.Detail = append(p.Detail, script)
+	}
+	return p
+}
+
+// outline returns the agenda items around the one that has the cursor, for a side
+// panel of the given width.
+func (e *Editor) outline(c *ui.Context, width int) widget.Passage {
+	const panelMargin = 4
+	items, current, shown := c.Meeting.Items, e.cursorItem(c.Meeting), max(3, c.H/3)
+	first := min(max(0, slices.Index(items, current)-shown/2), max(0, len(items)-shown))
+	p := widget.Passage{Title: c.T(text.AgendaName), WideOnly: true}
+	for _, it := range items[first:min(len(items), first+shown)] {
+		tone, mark := widget.Faint, "  "
+		if it == current {
+			tone = widget.Strong
+		}
+		if it.State() == meeting.ItemRunning {
+			mark = "▶ "
+		}
+		line := strings.Repeat("  ", it.Level-1) + mark + it.Heading()
+		p.Lines = append(p.Lines, tone.Span(widget.Truncate(line, width-panelMargin)))
+	}
+	return p
+}

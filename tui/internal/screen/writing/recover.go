@@ -1,0 +1,105 @@
+package writing
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// Recover returns a request that records the text that was being typed when the
+// program last stopped, and reports it. Call it when a meeting is opened, before
+// any draft is saved. The request is nil if there is nothing to recover.
+func (e *Editor) Recover(c *ui.Context) request.Request {
+	var refused request.Request
+	if words := c.Draft(ui.RefusedTextDraftKey); words != "" {
+		refused = showRefusedText(c, words)
+	}
+	notes := recoverNotes(noteOwners(c))
+	encoded := c.Draft(ui.MinutesDraftKey)
+	if encoded == "" {
+		return joinRequests(refused, notes)
+	}
+	change, err := editor.DecodeChange(c.Meeting, encoded)
+	if err != nil {
+		message := dialog.NewMessage(c.T(text.Attention), c.T(text.DraftUnreadable, c.PrivateNote(encoded)))
+		return joinRequests(ui.OpenDialog{Dialog: message}, notes)
+	}
+	e.buffer = editor.New(c.NewID())
+	e.buffer.Resume(change)
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		return e.Save(c, request.Batch{reportRecovery(c, change.Words()), notes})
+	})
+}
+
+// joinRequests returns a request for both a and b, or nil if both are nil.
+func joinRequests(a, b request.Request) request.Request {
+	if a == nil {
+		return b
+	}
+	return request.Batch{a, b}
+}
+
+// reportRecovery returns a request that tells the secretary that words were
+// recovered. It quotes their end, unless the room can see the screen.
+func reportRecovery(c *ui.Context, words string) request.Request {
+	const quotedWords = 8
+	fields := strings.Fields(words)
+	if c.VisibleToRoom || len(fields) == 0 {
+		return ui.Warn{Text: c.T(text.Recovered)}
+	}
+	end := strings.Join(fields[max(0, len(fields)-quotedWords):], " ")
+	if len(fields) > quotedWords {
+		end = "… " + end
+	}
+	return ui.Warn{Text: c.T(text.RecoveredEnding, end)}
+}
+
+// noteOwners returns the agenda items and speeches that have a draft of a note.
+func noteOwners(c *ui.Context) (ids []meeting.ID) {
+	for _, it := range c.Meeting.Items {
+		ids = append(ids, it.ID)
+	}
+	for _, s := range c.Meeting.Speeches {
+		ids = append(ids, s.ID)
+	}
+	return slices.DeleteFunc(ids, func(id meeting.ID) bool { return c.Draft(ui.NoteDraftKey(id)) == "" })
+}
+
+// recoverNotes returns a request that records the drafts of the notes of owners
+// one after another, or nil if there are no owners.
+func recoverNotes(owners []meeting.ID) request.Request {
+	if len(owners) == 0 {
+		return nil
+	}
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		id, next := owners[0], recoverNotes(owners[1:])
+		body := noteFromDraft(c, id)
+		if body == nil || c.CheckFunc(body)() != nil { // the note's own dialog still offers the draft
+			return next
+		}
+		report := reportRecovery(c, c.Draft(ui.NoteDraftKey(id)))
+		return ui.Record{Body: body, DraftKey: ui.NoteDraftKey(id), Then: request.Batch{report, next}}
+	})
+}
+
+// noteFromDraft returns the payload that records the draft of the note of the item
+// or speech id. It returns nil if there is no such item or speech.
+func noteFromDraft(c *ui.Context, id meeting.ID) meeting.Body {
+	if it := c.Meeting.Item(id); it != nil {
+		return c.FirstTextEdit(it, name.NormalizeText(c.NoteDraft(id, c.FirstText(it))))
+	}
+	for _, s := range c.Meeting.Speeches {
+		if s.ID == id {
+			return speakers.NotePayload(id, name.NormalizeText(c.NoteDraft(id, s.Note)))
+		}
+	}
+	return nil
+}

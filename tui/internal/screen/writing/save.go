@@ -1,0 +1,136 @@
+package writing
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// saveInterval is the longest that typed text stays only a draft. Other machines,
+// backups and exports see only what is recorded.
+const saveInterval = time.Minute
+
+// HasUnsavedText reports whether the minutes have changes that are not recorded.
+func (e *Editor) HasUnsavedText() bool { return e.buffer != nil && e.buffer.IsModified() }
+
+// noteChange updates what depends on the text, if that has changed.
+func (e *Editor) noteChange(now time.Time) {
+	if e.buffer.Revision() == e.seen {
+		return
+	}
+	if e.modifiedAt.IsZero() {
+		e.modifiedAt = now
+	}
+	e.seen, e.typedIn, e.draft = e.buffer.Revision(), e.buffer.CursorEntry().Key, e.buffer.Change().Encode()
+}
+
+// Draft returns the value to save under [ui.MinutesDraftKey]. It is empty if
+// everything is recorded.
+func (e *Editor) Draft(now time.Time) string {
+	if !e.HasUnsavedText() {
+		return ""
+	}
+	e.noteChange(now)
+	return e.draft
+}
+
+// SaveIsDue reports whether unsaved text should be recorded now: because it is a
+// minute old, or because the cursor has left it. focused is false if the editor
+// does not receive keys. A save that failed is repeated only after a minute.
+func (e *Editor) SaveIsDue(now time.Time, focused bool) bool {
+	if !e.HasUnsavedText() {
+		return false
+	}
+	e.noteChange(now)
+	left := !focused || e.buffer.CursorEntry().Key != e.typedIn
+	return (left && e.attempted != e.seen) || now.Sub(e.modifiedAt).Abs() >= saveInterval
+}
+
+// Save returns a request that records any unsaved text, and then handles then,
+// which may be nil.
+func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
+	if !e.HasUnsavedText() {
+		return then
+	}
+	change, revision, id := e.buffer.Change(), e.buffer.Revision(), c.NewID()
+	e.attempted, e.modifiedAt = revision, c.Now
+	earlier := e.attempts
+	edit, conflicts := change.Payload(c.Meeting, id, earlier...)
+	err := c.Meeting.Check(edit, c.Now)
+	if len(edit.Entries)+len(edit.Orders) == 0 || errors.Is(err, meeting.ErrNoChange) {
+		e.markSaved(c, revision)
+		return request.Batch{reportConflicts(c, conflicts), then}
+	}
+	if err != nil {
+		e.markSaved(c, revision)
+		return keepRefusedText(c, change.Words())
+	}
+	e.attempts = append(slices.Clip(earlier), edit)
+	saved := func(c *ui.Context) request.Request {
+		if len(conflicts) == 0 {
+			e.ownSeq = c.Meeting.Head().Seq
+		}
+		e.markSaved(c, revision)
+		return request.Batch{then, reportConflicts(c, conflicts)}
+	}
+	rebuild := func(m *meeting.Meeting) (meeting.Body, error) {
+		edit, conflicts = change.Payload(m, id, earlier...)
+		return edit, nil
+	}
+	return ui.Record{Body: edit, DraftKey: ui.MinutesDraftKey, Rebuild: rebuild, Then: ui.WithContext(saved)}
+}
+
+// markSaved notes that the record has everything up to revision, and shows the
+// minutes as they now are.
+func (e *Editor) markSaved(c *ui.Context, revision editor.Revision) {
+	e.buffer.MarkSaved(revision)
+	e.modifiedAt, e.loaded.expired = time.Time{}, true
+	if !e.buffer.IsModified() {
+		e.attempts = nil
+	}
+	e.load(c)
+}
+
+// reportConflicts returns a request that tells the secretary that another machine
+// edited the same entries, or nil if there are no conflicts.
+func reportConflicts(c *ui.Context, conflicts []paper.Conflict) request.Request {
+	if len(conflicts) == 0 {
+		return nil
+	}
+	message := text.EditConflictDeleted
+	for _, conflict := range conflicts {
+		if conflict.Copy != "" {
+			message = text.EditConflictCopied
+		}
+	}
+	// A dialog would swallow the words that she is typing.
+	return ui.Warn{Text: c.T(message)}
+}
+
+// keepRefusedText returns a request that saves and shows words that the meeting no
+// longer accepts, because its minutes were signed on another machine.
+func keepRefusedText(c *ui.Context, words string) request.Request {
+	words = strings.TrimSpace(c.Draft(ui.RefusedTextDraftKey) + "\n" + words)
+	if words == "" {
+		return request.Error{Err: text.ErrMinutesSigned}
+	}
+	return request.Batch{showRefusedText(c, words), ui.SaveDraft{Key: ui.RefusedTextDraftKey, Value: words}}
+}
+
+// showRefusedText returns a request that shows words and offers to discard them.
+func showRefusedText(c *ui.Context, words string) request.Request {
+	lines := []string{c.T(text.RefusedTextAdvice), "", c.PrivateNote(words)}
+	discard := ui.SaveDraft{Key: ui.RefusedTextDraftKey}
+	return ui.OpenDialog{
+		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RefusedTextTitle), lines, c.T(text.RefusedTextDiscard), discard),
+	}
+}

@@ -1,0 +1,143 @@
+package writing
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// A BrowseScreen is a screen from which the minutes can be edited.
+type BrowseScreen interface {
+	ui.Screen
+	// EditTarget returns the part of the minutes that the screen shows or selects.
+	EditTarget(*ui.Context) ui.EditMinutes
+}
+
+// Screen is a [BrowseScreen] with an edit mode.
+type Screen struct {
+	browse   BrowseScreen
+	number   int // such as ui.AgendaScreen
+	editor   *Editor
+	followed meeting.ID // the item that had the editor's cursor at the last Refresh
+}
+
+var _ interface {
+	ui.Screen
+	ui.StripScreen
+	ui.Tabbed
+	ui.Seeker
+} = (*Screen)(nil)
+
+// Wrap adds edit mode to browse, which is the screen with the given number.
+func (e *Editor) Wrap(browse BrowseScreen, number int) *Screen {
+	return &Screen{browse: browse, number: number, editor: e}
+}
+
+// Refresh implements [ui.Screen]. In edit mode, the selection of browse mode
+// follows the item that has the cursor.
+func (s *Screen) Refresh(c *ui.Context) {
+	item := meeting.ID("")
+	if s.editor.editing {
+		item = s.editor.buffer.CursorEntry().Section.Item()
+	}
+	if item != "" && item != s.followed {
+		s.Seek(c.Meeting, meeting.Finding{Kind: meeting.FoundItem, ID: item})
+	}
+	s.followed = item
+	s.browse.Refresh(c)
+}
+
+// Seek implements [ui.Seeker].
+func (s *Screen) Seek(m *meeting.Meeting, f meeting.Finding) { ui.Seek(s.browse, m, f) }
+
+// Actions implements [ui.Screen].
+func (s *Screen) Actions(c *ui.Context) []ui.Action {
+	if s.editor.editing {
+		return s.editor.actions(c)
+	}
+	return s.AllActions(c)
+}
+
+// AllActions implements [ui.Tabbed]. It returns the actions of browse mode, so that
+// the command palette also offers them in edit mode.
+func (s *Screen) AllActions(c *ui.Context) []ui.Action {
+	disabledReason := c.CheckMinutesEditable
+	typeLetter := ui.Action{
+		Keys: []string{ui.AnyLetter}, Name: text.EditorType, DisabledReason: disabledReason,
+		HideFromHelp: true, TakesText: true,
+		DoKey: func(key string) request.Request {
+			return s.startWith(c, tea.KeyPressMsg{Text: ui.TypedLetter(key)})
+		},
+	}
+	find := ui.Action{
+		Keys: []string{"ctrl+f"}, Name: text.EditorFind, DisabledReason: disabledReason, TakesText: true,
+		Do: func() request.Request {
+			s.editor.Open(c, ui.EditMinutes{Entry: meeting.HeadingKey(meeting.HeadSection)}) // search from the top
+			return s.editor.openFindBar()
+		},
+	}
+	include := ui.Action{Name: text.IncludeFile, DisabledReason: disabledReason, Do: func() request.Request {
+		s.editor.Open(c, s.browse.EditTarget(c))
+		return s.editor.chooseFile(c)
+	}}
+	return append(s.browse.Actions(c), typeLetter, find, include)
+}
+
+// SelectTab implements [ui.Tabbed]. It does nothing, because there are no tabs.
+func (*Screen) SelectTab(int) {}
+
+// startWith starts edit mode in a new paragraph, and enters a letter or a paste.
+func (s *Screen) startWith(c *ui.Context, msg tea.Msg) request.Request {
+	s.editor.Open(c, s.browse.EditTarget(c))
+	s.editor.buffer.StartParagraph()
+	result, _ := s.editor.buffer.Update(c.Frame, msg)
+	return result
+}
+
+// Input handles a key or a paste before the screen's actions do, and reports
+// whether it used msg. In browse mode it uses only a paste.
+func (s *Screen) Input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
+	if s.editor.editing {
+		return s.editor.input(c, msg)
+	}
+	paste, isPaste := msg.(tea.PasteMsg)
+	if !isPaste || strings.TrimSpace(paste.Content) == "" {
+		return nil, false
+	}
+	if err := c.CheckMinutesEditable(); err != nil {
+		return request.Error{Err: err}, true
+	}
+	return s.startWith(c, msg), true
+}
+
+// Page implements [ui.Screen].
+func (s *Screen) Page(c *ui.Context) widget.Page {
+	if s.editor.editing {
+		return s.editor.page(c)
+	}
+	return s.browse.Page(c)
+}
+
+// Strip implements [ui.StripScreen]. The text of the minutes is private.
+func (s *Screen) Strip(c *ui.Context) widget.Strip {
+	title := c.T(ui.ScreenNames[s.number])
+	switch e := s.editor; {
+	case !e.editing:
+		return s.browse.Page(c).Strip(c.Frame, title)
+	case e.find != nil:
+		return widget.DocumentStrip(c.Frame, c.T(text.EditorFind))
+	default:
+		if it := e.cursorItem(c.Meeting); it != nil {
+			title = it.Heading()
+		}
+		return widget.Strip{
+			Title: title, Input: e.buffer.StripInput(c.T(text.MinutesName)), Keys: []string{"esc", "f5"},
+		}
+	}
+}

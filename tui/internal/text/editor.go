@@ -1,0 +1,154 @@
+package text
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+)
+
+// Commands of the minutes editor.
+var (
+	MinutesEdit      = lang.Text{"sửa biên bản", "edit the minutes"}
+	EditorType       = lang.Text{"gõ thẳng vào biên bản", "type straight into the minutes"}
+	EditorStop       = lang.Text{"thôi soạn", "stop editing"}
+	EditorResume     = lang.Text{"quay lại soạn biên bản", "return to the minutes editor"}
+	EditorFind       = lang.Text{"tìm và thay", "find and replace"}
+	EditorLevel      = lang.Text{"đổi cấp gạch đầu dòng, sang ô bảng", "list level, table cell"}
+	EditorSelect     = lang.Text{"chọn chữ", "select text"}
+	EditorClipboard  = lang.Text{"sao chép, cắt, dán", "copy, cut, paste"}
+	EditorDeleteWord = lang.Text{"xóa một từ", "delete a word"}
+	EditorMoveUp     = lang.Text{"chuyển đoạn lên", "move paragraph up"}
+	EditorMoveDown   = lang.Text{"chuyển đoạn xuống", "move paragraph down"}
+	EditorJoin       = lang.Text{"nối các dòng bị ngắt", "join lines"}
+	EditorExternal   = lang.Text{"sửa bằng trình soạn thảo ngoài ($EDITOR)", "open in your text editor ($EDITOR)"}
+	ActionAdd        = lang.Text{"giao việc ở mục này", "add an action here"}
+	AnnexAdd         = lang.Text{"thêm phụ lục", "add an annex"}
+	UndoTyping       = lang.Text{"hoàn tác phần vừa gõ", "undo typing"}
+	RedoTyping       = lang.Text{"làm lại phần vừa gõ", "redo typing"}
+)
+
+// SectionNames names the sections of the minutes that are not agenda items.
+var SectionNames = map[meeting.SectionID]lang.Text{
+	meeting.HeadSection:        {"Phần đầu", "Opening details"},
+	meeting.OtherSection:       {"Nội dung ngoài chương trình", "Outside the agenda"},
+	meeting.ConclusionsSection: {"Kết luận", "Conclusions"},
+	meeting.DecisionsSection:   {"Các nội dung đã quyết định", "Decisions"},
+	meeting.EndSection:         {"Phần cuối", "Closing details"},
+	meeting.AnnexSection:       {"Phụ lục: dòng đầu là tiêu đề", "Annex: the first line is its title"},
+}
+
+// Texts of the menu for an entry of the minutes.
+var (
+	EntryMenu       = lang.Text{"sửa lời, bỏ, chuyển", "reword, omit, move"}
+	EntryMenuTitle  = lang.Text{"Đoạn này", "This entry"}
+	EntryReword     = lang.Text{"Viết lại bằng lời của tôi", "Use my own words"}
+	EntryKeepMine   = lang.Text{"Giữ lời của tôi", "Keep my words"}
+	EntryUseRecord  = lang.Text{"Dùng lại câu theo hồ sơ", "Use the record's words"}
+	EntryOmit       = lang.Text{"Bỏ khỏi biên bản", "Leave out of the minutes"}
+	EntryPrint      = lang.Text{"Đưa lại vào biên bản", "Put back in the minutes"}
+	EntryMove       = lang.Text{"Chuyển sang mục khác", "Move to another item"}
+	EntrySpeechNote = lang.Text{"Sửa nội dung phát biểu", "Edit the note of the speech"}
+	EntryLocked     = lang.Text{
+		"Chỉ viết lại được sau khi công bố kết quả biểu quyết.", "You can reword a vote once its result is declared.",
+	}
+	EntryRecordSays = lang.Text{"Theo hồ sơ: %s", "The record says: %s"}
+)
+
+// EntryWarnings explains each warning below its entry in the editor.
+var EntryWarnings = map[paper.Warning]lang.Text{
+	paper.RecordChanged: {
+		"Hồ sơ đã thay đổi sau khi bạn viết lại đoạn này. Hãy đối chiếu rồi nhấn Ctrl+E.",
+		"The record has changed since you reworded this. Compare them, then press Ctrl+E.",
+	},
+	paper.FiguresDiffer: {
+		"Đoạn này có con số không có trong hồ sơ. Hãy sửa lại, hoặc nhấn Ctrl+E để giữ.",
+		"A figure here is not in the record. Correct it, or press Ctrl+E to keep it.",
+	},
+	paper.RecordGone: {
+		"Hồ sơ không còn nội dung này nên đoạn này không được in. Nhấn Ctrl+E để giữ hoặc bỏ.",
+		"This is no longer in the record, so it is not printed. Press Ctrl+E to keep or discard it.",
+	},
+	paper.VoteOmitted: {"Lần biểu quyết này đã bị bỏ khỏi biên bản.", "This vote is left out of the minutes."},
+}
+
+// WarningSummaries describes each warning in the lists of F7 and F8. The argument
+// is the name of the section.
+var WarningSummaries = map[paper.Warning]lang.Text{
+	paper.RecordChanged: {"%s: hồ sơ đã đổi sau khi viết lại", "%s: the record changed after you reworded it"},
+	paper.FiguresDiffer: {"%s: có con số khác với hồ sơ", "%s: a figure differs from the record"},
+	paper.RecordGone:    {"%s: đoạn viết lại không còn trong hồ sơ", "%s: a reworded entry is no longer in the record"},
+	paper.VoteOmitted:   {"%s: một lần biểu quyết bị bỏ khỏi biên bản", "%s: a vote is left out"},
+}
+
+// Texts about the warnings before the minutes are exported or signed.
+var (
+	WarningsHeading = lang.Text{"Biên bản có thể khác với hồ sơ:", "The minutes may disagree with the record:"}
+	WarningCheck    = lang.Text{"Kiểm tra lại %s", "Check %s"}
+	WarningCount    = lang.Text{"số chỗ cần kiểm tra lại: %d (F7)", "entries to check: %d (F7)"}
+)
+
+// Texts of the find bar.
+var (
+	FindLabel        = lang.Text{"Tìm:", "Find:"}
+	ReplaceLabel     = lang.Text{"Thay bằng:", "Replace with:"}
+	FindNext         = lang.Text{"tìm tiếp", "next"}
+	FindPrevious     = lang.Text{"tìm ngược", "previous"}
+	FindPosition     = lang.Text{"%d / %d", "%d of %d"}
+	FindNothing      = lang.Text{"không tìm thấy", "not found"}
+	ReplaceOne       = lang.Text{"thay", "replace"}
+	ReplaceAll       = lang.Text{"thay tất cả", "replace all"}
+	Replaced         = lang.Text{"Số chỗ đã thay: %d.", "Replacements made: %d."}
+	ReplacedRecorded = lang.Text{
+		"Số đoạn theo hồ sơ nay dùng lời của bạn (dấu *): %d.", "Recorded entries now in your words (marked *): %d.",
+	}
+)
+
+// Texts for including a file in the minutes.
+var (
+	IncludeFile     = lang.Text{"chèn tệp báo cáo", "include a file"}
+	IncludePick     = lang.Text{"Chọn tệp .docx, .md hoặc .txt", "Choose a .docx, .md or .txt file"}
+	IncludePickNone = lang.Text{
+		"Gõ hoặc dán đường dẫn tệp .docx, .md hoặc .txt", "Type or paste the path of a .docx, .md or .txt file",
+	}
+	IncludeFailed    = lang.Text{"Không chèn được tệp", "The file was not included"}
+	IncludeHere      = lang.Text{"Chèn vào vị trí con trỏ", "Insert at the cursor"}
+	IncludeHereNote  = lang.Text{"Nội dung tệp thành một phần của mục này.", "The text becomes part of this item."}
+	IncludeAnnex     = lang.Text{"Đưa vào phụ lục", "Add as an annex"}
+	IncludeAnnexNote = lang.Text{
+		"Phụ lục bắt đầu ở trang mới, sau phần chữ ký.", "An annex starts a new page after the signatures.",
+	}
+	Included = lang.Text{"Đã chèn %s (số từ: %d).", "Included %s (words: %d)."}
+)
+
+// Messages about saving and recovering typed text.
+var (
+	Recovered = lang.Text{
+		"Phần đang gõ dở lần trước đã được khôi phục vào biên bản.",
+		"Unsaved text was recovered and is in the minutes.",
+	}
+	RecoveredEnding = lang.Text{
+		"Phần đang gõ dở lần trước đã được khôi phục vào biên bản: “%s”",
+		"Unsaved text was recovered and is in the minutes: “%s”",
+	}
+	DraftUnreadable = lang.Text{
+		"Phần đang gõ dở lần trước không khớp với hồ sơ nên không khôi phục được. Hãy chép lại nếu cần: %s",
+		"Unsaved text does not match this record, so it was not recovered. Copy anything that you need: %s",
+	}
+	EditConflictCopied = lang.Text{
+		"Máy khác vừa sửa cùng đoạn này. Bản của bạn nằm ngay dưới bản của họ; hãy xóa phần trùng.",
+		"Another computer edited the same text. Your version is below theirs. Delete what you do not need.",
+	}
+	EditConflictDeleted = lang.Text{
+		"Máy khác vừa sửa đoạn mà bạn xóa, nên đoạn đó được giữ lại.",
+		"Another computer edited the text that you removed, so it was kept.",
+	}
+	RefusedTextTitle  = lang.Text{"Phần này không có trong biên bản", "This text is not in the minutes"}
+	RefusedTextAdvice = lang.Text{
+		"Biên bản đã được ký trước khi phần này được ghi. Muốn bổ sung, hãy đính chính bằng F6. Nhấn Esc để giữ lại.",
+		"The minutes were signed before it was recorded. To add it, make a correction with F6. Press Esc to keep it.",
+	}
+	RefusedTextDiscard = lang.Text{"bỏ phần này", "discard the text"}
+	NoteRefused        = lang.Text{
+		"%s Nhấn Esc lần nữa nếu muốn bỏ phần vừa sửa.", "%s To discard your changes, press Esc again.",
+	}
+)

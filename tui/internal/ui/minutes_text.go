@@ -1,0 +1,82 @@
+package ui
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+)
+
+// CheckMinutesEditable returns the reason why the text of the minutes cannot be
+// edited, or nil if it can.
+func (c *Context) CheckMinutesEditable() error {
+	if !c.Meeting.Signing.IsZero() {
+		return text.ErrMinutesSigned
+	}
+	return nil
+}
+
+// NoteDraft returns the draft of the note about the item or speech id, or "" if
+// there is none. If another machine may have changed the note to recorded since
+// the draft was saved, the result has both texts.
+func (c *Context) NoteDraft(id meeting.ID, recorded string) string {
+	draft := c.Draft(NoteDraftKey(id))
+	shared := c.Machine != "" || c.Helpers[meeting.NotesSeat] != ""
+	if shared && draft != "" && !strings.Contains(draft, recorded) {
+		return recorded + "\n" + draft
+	}
+	return draft
+}
+
+// itemState returns the entries under an item, and the index of the first typed
+// text among them, or -1 if there is none.
+func (c *Context) itemState(it *meeting.Item) (state paper.SectionState, firstText int) {
+	sections, id := c.Entries(), meeting.ItemSection(it.ID)
+	state.ID = id
+	if at := slices.IndexFunc(sections, func(s paper.Section) bool { return s.ID == id }); at >= 0 {
+		state = sections[at].State()
+	}
+	return state, slices.IndexFunc(state.Entries, func(e paper.EntryState) bool { return e.Key.IsText() && !e.Omit })
+}
+
+// FirstText returns the first typed text under an item, or "" if there is none.
+func (c *Context) FirstText(it *meeting.Item) string {
+	state, at := c.itemState(it)
+	if at < 0 {
+		return ""
+	}
+	return strings.Join(state.Entries[at].Lines, "\n")
+}
+
+// FirstTextEdit returns the payload that replaces the first typed text under an
+// item. If there is none, it adds the text at the end of the item.
+func (c *Context) FirstTextEdit(it *meeting.Item, content string) meeting.MinutesEdited {
+	state, at := c.itemState(it)
+	if at < 0 {
+		at = len(state.Entries)
+		state.Entries = append(state.Entries, paper.EntryState{Key: meeting.TextKey(c.NewID())})
+	}
+	state.Entries[at].Lines = strings.Split(content, "\n")
+	edit, _ := paper.Edit(c.Entries(), []paper.SectionState{state}) // Check reports an empty edit
+	return edit
+}
+
+// NewSentenceForm returns a form in which the secretary confirms or completes a
+// sentence that the program proposes for the minutes of an item. field supplies
+// the initial text, which replaces the item's first text. check, which may be nil,
+// validates the result. The input is autosaved as a draft.
+func (c *Context) NewSentenceForm(it *meeting.Item, field dialog.Field, check func(string) error) *dialog.Form {
+	field.Label, field.Lines, field.Hint, field.Private = text.Note, 8, c.T(text.NoteHint), true
+	form := c.NewForm(it.Name, []dialog.Field{field}, func(v []string) (meeting.Body, error) {
+		if check != nil {
+			if err := check(v[0]); err != nil {
+				return nil, err
+			}
+		}
+		return c.FirstTextEdit(it, v[0]), nil
+	})
+	return form.WithDraft(NoteDraftKey(it.ID), c.NoteDraft(it.ID, c.FirstText(it)))
+}

@@ -1,0 +1,200 @@
+package tui
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/writing"
+	"thuky/tui/internal/terminal"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// minutesState connects the minutes editor to the rest of the App.
+type minutesState struct {
+	*writing.Editor
+	home      int             // the screen on which the editor was last shown
+	detour    detour          // why another screen is shown while the editor is in edit mode
+	hadDialog bool            // a dialog was open at the last call of endDetour
+	opener    *int            // the screen to return to after edit mode; nil to stay
+	recovery  request.Request // records the drafts that were found on opening; nil once handled
+
+	entries     []paper.Section // the cached result of App.minutesEntries
+	entriesHead meeting.Hash    // the last event that entries reflects
+}
+
+// A detour is a visit to another screen that the user did not ask for by name.
+type detour int
+
+const (
+	noDetour      detour = iota
+	stepDetour           // a step, such as a motion, continues on another screen
+	commandDetour        // a command of another screen was chosen in the palette
+)
+
+// newMinutesEditor returns the editor for a meeting that is being opened.
+func (a *App) newMinutesEditor() *writing.Editor {
+	if !a.opts.ExternalEditor {
+		return writing.New(a.backend, nil)
+	}
+	return writing.New(a.backend, func(content string, done func(string, error) request.Request) request.Request {
+		return request.Background(terminal.EditExternally(content, func(edited string, err error) tea.Msg {
+			return ui.WithContext(func(*ui.Context) request.Request { return done(edited, err) })
+		}))
+	})
+}
+
+// minutesEntries returns the entries of the open meeting's minutes. It builds them
+// at most once for each event.
+func (a *App) minutesEntries() []paper.Section {
+	if head := a.ledger.M.Head().Hash; a.minutes.entries == nil || a.minutes.entriesHead != head {
+		a.minutes.entries, a.minutes.entriesHead = paper.Entries(a.ledger.M), head
+	}
+	return a.minutes.entries
+}
+
+// editorScreen returns the current screen if it has the minutes editor, and
+// otherwise nil.
+func (a *App) editorScreen() *writing.Screen {
+	if !a.inMeeting() {
+		return nil
+	}
+	screen, _ := a.screens[a.screenIndex].(*writing.Screen)
+	return screen
+}
+
+// isEditingMinutes reports whether keys go to the text of the minutes.
+func (a *App) isEditingMinutes() bool {
+	return a.editorScreen() != nil && a.minutes.IsEditing() && a.dialogs.Top() == nil
+}
+
+// editMinutes starts edit mode at the given place. If the current screen has no
+// editor, it shows the minutes screen until edit mode ends.
+func (a *App) editMinutes(to ui.EditMinutes) {
+	c := a.screenContext()
+	if err := c.CheckMinutesEditable(); err != nil {
+		a.showError(err)
+		return
+	}
+	if a.editorScreen() == nil {
+		a.minutes.opener = new(a.screenIndex)
+		a.switchScreen(ui.MinutesScreen, "")
+	}
+	a.minutes.Open(c, to)
+}
+
+// sendToEditor passes a key or a paste to the minutes editor, and reports whether
+// it was used. A key that is held down never gets further, so that undoing typing
+// stops short of the recorded actions.
+func (a *App) sendToEditor(msg tea.Msg) (_ tea.Cmd, used bool) {
+	screen := a.editorScreen()
+	if screen == nil || a.dialogs.Top() != nil || a.isPlanningAgenda() {
+		return nil, false
+	}
+	result, used := screen.Input(a.screenContext(), msg)
+	return a.handle(result), used || (a.minutes.IsEditing() && a.keyboard.held)
+}
+
+// afterSavingMinutes records any unsaved text of the minutes, and then calls do.
+// If the last save failed, it calls do at once, so that the user can still export
+// or quit.
+func (a *App) afterSavingMinutes(do func() tea.Cmd) tea.Cmd {
+	if !a.hasUnsavedMinutes() || a.saveFailure != "" {
+		return do()
+	}
+	return a.handle(a.minutes.Save(a.screenContext(), request.Run(do)))
+}
+
+func (a *App) hasUnsavedMinutes() bool { return a.inMeeting() && a.minutes.HasUnsavedText() }
+
+// autosaveMinutes starts whatever the minutes editor needs next: recovering its
+// drafts, saving its draft, or recording its text. It returns nil if that is
+// nothing, or if another save is in progress.
+func (a *App) autosaveMinutes() (cmd tea.Cmd) {
+	if !a.inMeeting() || a.saving != nil {
+		return nil
+	}
+	if recovery := a.minutes.recovery; recovery != nil {
+		a.minutes.recovery = nil
+		cmd = a.handle(recovery)
+	}
+	now := a.clock.now()
+	// Saving the draft first loses nothing if recording the text fails.
+	if draft := a.minutes.Draft(now); a.saving == nil && draft != a.ledger.Drafts[ui.MinutesDraftKey] {
+		cmd = tea.Batch(cmd, a.autosaveDraft(ui.MinutesDraftKey, draft))
+	}
+	if a.saving == nil && a.minutes.SaveIsDue(now, a.isEditingMinutes()) {
+		cmd = tea.Batch(cmd, a.handle(a.minutes.Save(a.screenContext(), nil)))
+	}
+	return cmd
+}
+
+// switchForStep calls switchScreen, which shows the screen of a step or a command.
+// If that takes the user out of the editor, it notes the reason for endDetour.
+func (a *App) switchForStep(reason detour, switchScreen func()) {
+	onDetour := a.minutes.detour != noDetour || (a.editorScreen() != nil && a.minutes.IsEditing())
+	switchScreen()
+	if onDetour && a.editorScreen() == nil {
+		a.minutes.detour = reason
+	}
+}
+
+// refreshMinutesEditor keeps the editor up to date while its screen is shown.
+func (a *App) refreshMinutesEditor(c *ui.Context) {
+	if a.editorScreen() != nil {
+		a.minutes.home, a.minutes.detour = a.screenIndex, noDetour
+		a.minutes.Refresh(c)
+	}
+}
+
+// returnFromEditor goes back to the screen from which the editor was opened, once
+// edit mode has ended.
+func (a *App) returnFromEditor() {
+	opener := a.minutes.opener
+	if opener == nil || a.minutes.IsEditing() {
+		return
+	}
+	a.minutes.opener = nil
+	if a.editorScreen() != nil {
+		a.screenIndex = *opener
+	}
+}
+
+// endDetour returns to the editor if the step that left it is over: a command's
+// dialog has closed, or a motion has been decided. It also returns if the user has
+// cancelled the form for a show of hands, so that she can minute the discussion.
+func (a *App) endDetour() {
+	if !a.inMeeting() || a.minutes.detour == noDetour || a.saving != nil {
+		return
+	}
+	hadDialog := a.minutes.hadDialog
+	a.minutes.hadDialog = a.dialogs.Top() != nil
+	if a.minutes.hadDialog {
+		return
+	}
+	over := a.minutes.detour == commandDetour
+	if a.screenIndex == ui.VoteScreen {
+		r := a.ledger.M.Round(a.vote.CurrentRound())
+		isMotion := r != nil && r.Title == ""
+		uncounted := isMotion && r.Method == meeting.ShowOfHands && r.Totals == nil && r.Consensus == nil
+		countPutOff := uncounted && hadDialog
+		over = countPutOff || (isMotion && r.State != meeting.Open)
+	}
+	if over {
+		a.switchScreen(a.minutes.home, "")
+	}
+}
+
+// resumeEditingActions returns the action that goes back to the editor from another
+// screen, or nil unless the editor is in edit mode.
+func (a *App) resumeEditingActions() []ui.Action {
+	if !a.minutes.IsEditing() || a.editorScreen() != nil {
+		return nil
+	}
+	return []ui.Action{appAction(text.EditorResume, func() tea.Cmd {
+		a.switchScreen(a.minutes.home, "")
+		return nil
+	}, "esc")}
+}

@@ -1,0 +1,364 @@
+package tui_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// reportItem is the section of the item that is running in atReport.
+var reportItem = meeting.ItemSection(story.ItemID(2))
+
+// atReport returns the events of a conference of five whose second item, the
+// report, is running.
+func atReport() []meeting.Body {
+	return append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(2)})
+}
+
+// wantEntries fails the test unless the recorded minutes have these entries after
+// the heading and the times of section. Typed text is given by its lines, and any other entry by
+// the type in its key, such as "[vote]".
+func wantEntries(s *story.Story, section meeting.SectionID, want ...string) {
+	s.T.Helper()
+	var got []string
+	for _, in := range paper.Entries(s.M()) {
+		for _, e := range in.Entries {
+			kind, _, _ := strings.Cut(string(e.Key), "/")
+			switch {
+			case in.ID != section || e.Kind == paper.HeadingEntry || kind == "times":
+			case e.Kind == paper.TextEntry:
+				got = append(got, e.Lines...)
+			default:
+				got = append(got, "["+kind+"]")
+			}
+		}
+	}
+	s.Assert(slices.Equal(got, want), "%s has\n%q, want\n%q", section, got, want)
+}
+
+// carryMotion moves a motion with F5, and declares it carried by 4 votes to 1.
+func carryMotion(s *story.Story, question string) {
+	s.T.Helper()
+	s.Press("f5", question, "ctrl+s")
+	s.Press("4 1", "f4", "enter")
+}
+
+// chooseInEntryMenu chooses an option for the entry that has the cursor.
+func chooseInEntryMenu(s *story.Story, option lang.Text) {
+	s.T.Helper()
+	s.Press("ctrl+e", option[lang.Vietnamese], "enter")
+}
+
+func TestEditor_LetterStartsTyping(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Type("Đã thu 120% kế hoạch?\n- 3 việc xong\n+ còn 1")
+	s.Want("Đã thu 120% kế hoạch?", "  + còn 1")
+	s.Assert(s.View().Cursor != nil, "the cursor is hidden")
+	s.Press("esc")
+	wantEntries(s, reportItem, "Đã thu 120% kế hoạch?", "- 3 việc xong", "+ còn 1")
+
+	s.Type("Đoạn mới")
+	s.Press("ctrl+s", "space", " nữa", "esc", "2")
+	wantEntries(s, reportItem, "Đã thu 120% kế hoạch?", "- 3 việc xong", "+ còn 1", "Đoạn mới nữa")
+	s.Want("5 / 5")
+}
+
+func TestEditor_TextAndDecisionsAlternate(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Type("Trước")
+	carryMotion(s, "Thông qua báo cáo")
+	s.Type("Giữa")
+	s.Press("ctrl+d", "Gửi báo cáo lên Bộ", "ctrl+s")
+	s.Type("Sau")
+	s.Find(text.DirectiveAdd[lang.Vietnamese])
+	s.Press("esc", " cùng", "esc")
+	wantEntries(s, reportItem, "Trước", "[vote]", "Giữa", "[action]", "Sau cùng")
+}
+
+func TestEditor_MotionIsDiscussedBeforeItIsCounted(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Press("space", "f5", "Thông qua báo cáo", "ctrl+s", "esc")
+	s.Type("Có 2 ý kiến")
+	s.Press("f4", "4", " 1", "f4", "enter")
+	s.Type(" góp ý")
+	s.Press("esc")
+	wantEntries(s, reportItem, "[vote]", "Có 2 ý kiến góp ý")
+	s.Assert(s.M().Rounds[0].State != meeting.Open, "the vote is still open")
+}
+
+func TestEditor_FollowsNextItem(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5))
+	s.Press("Mục một", "f4", "Mục hai", "f4")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "the discussion has not begun")
+	s.Press("esc", "Mục ba", "esc") // Esc returns from the speakers
+	wantEntries(s, reportItem, "Mục hai")
+	wantEntries(s, meeting.ItemSection(story.ItemID(3)), "Mục ba")
+}
+
+func TestEditor_RecoversTextAfterKill(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Press("Đã ghi", "esc", "Đang gõ dở")
+	wantEntries(s, reportItem, "Đã ghi")
+	s.Restart()
+	s.Want("khôi phục", "Đang gõ dở")
+	wantEntries(s, reportItem, "Đã ghi", "Đang gõ dở")
+	s.WantNoEvents(func() { s.Restart() })
+	s.WantNot("khôi phục")
+}
+
+// Earlier versions kept the draft of an item's note under its own key.
+func TestEditor_RecoversDraftsOfNotes(t *testing.T) {
+	t.Parallel()
+	speech := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Khách mời"}}
+	s := story.Open(t, append(atReport(), meeting.ItemNoted{Item: story.ItemID(2), Note: "Cũ"}, speech))
+	s.Press("3", "ctrl+n", "Lời phát biểu")
+	s.Backend.Drafts[story.MeetingID+"/"+ui.NoteDraftKey(story.ItemID(2))] = []byte("Cũ và mới")
+	s.Restart()
+	wantEntries(s, reportItem, "Cũ và mới")
+	s.Assert(s.M().Speeches[0].Note == "Lời phát biểu", "the speech's note is %q", s.M().Speeches[0].Note)
+	s.Want("khôi phục")
+}
+
+func TestEditor_RecordsEveryMinuteWithoutDisturbing(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Restart(s.ManualTimers)
+	s.Type("Một ")
+	s.Wait(59)
+	s.WantNoEvents(s.FireTimers)
+	s.Wait(1)
+	s.FireTimers()
+	wantEntries(s, reportItem, "Một")
+	s.Press("hai", "enter", "enter")
+	s.Wait(60)
+	s.FireTimers()
+	s.Press("ba", "esc")
+	wantEntries(s, reportItem, "Một hai", "", "ba")
+}
+
+func TestEditor_KeepsTextAfterFailedSave(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Type("Không được mất")
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
+	s.Press("esc")
+	s.WantText(text.SaveFailed)
+	s.Backend.Fail()
+	s.Press("enter")
+	s.Want("Không được mất")
+	s.Press("f4") // any other event records the text first
+	wantEntries(s, reportItem, "Không được mất")
+}
+
+func TestEditor_UndoTakesNewestOfTypingAndAction(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Type("Một hai")
+	s.Press("ctrl+d", "Gửi báo cáo", "ctrl+s", "Ba")
+	s.WantText(text.UndoTyping)
+	s.Press("ctrl+z")
+	s.WantNot(text.UndoTyping[lang.Vietnamese], "Ba ")
+	s.Press("ctrl+z")
+	wantEntries(s, reportItem, "Một hai")
+	s.Press("ctrl+z", "f1", "esc")
+	wantEntries(s, reportItem, "Một")
+	s.Press("ctrl+y", "ctrl+y", "ctrl+y", "esc")
+	wantEntries(s, reportItem, "Một hai", "[action]", "Ba")
+}
+
+func TestEditor_MovesEntries(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Type("Một\nHai")
+	carryMotion(s, "Thông qua báo cáo")
+	s.Press("up", "ctrl+up", "f1", "esc")
+	wantEntries(s, reportItem, "Một", "[vote]", "Hai")
+	s.Press("ctrl+down", "ctrl+down", "f1", "esc")
+	wantEntries(s, reportItem, "Một", "Hai")
+	wantEntries(s, meeting.ItemSection(story.ItemID(3)), "[vote]")
+	chooseInEntryMenu(s, text.EntryMove)
+	s.Press("be mac", "enter")
+	wantEntries(s, meeting.ItemSection(story.ItemID(5)), "[vote]")
+}
+
+func TestEditor_NeverDeletesRecordedEntry(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Type("Trước")
+	carryMotion(s, "Thông qua báo cáo")
+	s.Press("Sau", "home", "backspace", "up", "backspace")
+	s.WantError(text.ErrEntryRecorded)
+	s.Press("ctrl+end", "ctrl+home")
+	for range 3 {
+		s.Press("shift+pgdown")
+	}
+	s.Press("delete", "esc")
+	wantEntries(s, reportItem, "[vote]")
+}
+
+func TestEditor_WarnsAboutOwnWords(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Press("space")
+	carryMotion(s, "Thông qua báo cáo")
+	s.Press("up")
+	chooseInEntryMenu(s, text.EntryReword)
+	s.Want("Theo hồ sơ:")
+	s.Press("ctrl+a", "Thông qua với 37 phiếu", "esc")
+	summary := text.WarningSummaries[paper.FiguresDiffer].In(lang.Vietnamese, "2. Báo cáo tổng kết")
+	s.Press("f8").Want(summary)
+	s.Press("esc", "f7", "kiem tra", "enter")
+	s.Want(story.Truncate(text.EntryWarnings[paper.FiguresDiffer][lang.Vietnamese], 30))
+	chooseInEntryMenu(s, text.EntryKeepMine)
+	s.Assert(len(paper.Warnings(paper.Entries(s.M()))) == 0, "the warning stays")
+	s.Press("esc")
+	s.WantMinutes("Thông qua với 37 phiếu")
+	s.Assert(s.M().Rounds[0].Verdict.Names[0].Agree == 4, "the record has changed")
+
+	s.Press("ctrl+f", "37 phiếu", "esc")
+	chooseInEntryMenu(s, text.EntryUseRecord)
+	chooseInEntryMenu(s, text.EntryOmit)
+	s.Press("esc")
+	s.Assert(!strings.Contains(s.MinutesText(), "biểu quyết giơ tay"), "the vote is still printed")
+	s.Press("f8").Want("bị bỏ khỏi biên bản")
+}
+
+func TestEditor_RewordsTitleAndAttendance(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Press("7", "ctrl+n", "ctrl+home")
+	chooseInEntryMenu(s, text.EntryReword)
+	s.Press("ctrl+a", "TRÍCH BIÊN BẢN", "ctrl+f", "Có mặt", "esc")
+	chooseInEntryMenu(s, text.EntryReword)
+	s.Press("ctrl+a", "Đủ các đơn vị", "esc")
+	s.WantMinutes("TRÍCH BIÊN BẢN", "Đủ các đơn vị")
+}
+
+func TestEditor_FindsAndReplaces(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Type("Quỷ lớp, quỷ đội\nquỷ chung")
+	carryMotion(s, "Lập quỷ mới")
+	s.Press("esc", "7", "ctrl+f", "quỷ").Want("1 / 5") // the list of decisions repeats the motion
+	s.Press("ctrl+r", "Quỹ", "enter").Want("Quỹ lớp, quỷ đội", "1 / 4")
+	s.Press("ctrl+u", "quỹ", "ctrl+a")
+	s.WantText(text.Replaced, 4)
+	wantEntries(s, reportItem, "Quỹ lớp, quỹ đội", "quỹ chung", "[vote]")
+	s.Press("esc")
+	s.WantMinutes("quỹ mới")
+}
+
+func TestEditor_PastesTablesAndLists(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Type("Số liệu:")
+	s.Paste("Khoản\tTiền\r\nĐèn\t-120\r\n")
+	s.Type("| Quạt\t30\n")
+	s.Paste("Một câu bị\nngắt dòng")
+	s.Find(text.EditorJoin[lang.Vietnamese])
+	s.Press("enter", "Ý một", "tab", "enter", "Ý nhỏ", "tab", "tab")
+	s.Want("| Đèn   | -120 |")
+	s.Press("esc")
+	wantEntries(s, reportItem, "Số liệu:", "| Khoản | Tiền |", "|---|", "| Đèn | -120 |", "| Quạt | 30",
+		"Một câu bị ngắt dòng", "- Ý một", "+ Ý nhỏ")
+}
+
+func TestEditor_RejectsOversizedPaste(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport()).Press("Một")
+	s.Paste(strings.Repeat("x", editor.MaxPaste+1))
+	s.WantError(text.ErrPasteSize, editor.MaxPaste+1, editor.MaxPaste)
+	s.Press("esc", "esc")
+	wantEntries(s, reportItem, "Một")
+}
+
+func TestEditor_CutsAndPastes(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Press("Một hai", "ctrl+c")
+	s.WantError(text.ErrNoSelection)
+	s.Press("shift+left", "shift+left", "shift+left", "ctrl+x", "home", "ctrl+v", "space", "esc")
+	wantEntries(s, reportItem, "hai Một")
+}
+
+func TestEditor_IncludesReports(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Backend.Reports = map[string]string{"quy.md": "# Báo cáo quỹ\n- Thu 5\n- Chi 3"}
+	s.Press("Báo cáo:", "ctrl+o", "enter", "enter")
+	wantEntries(s, reportItem, "Báo cáo:", "# Báo cáo quỹ", "- Thu 5", "- Chi 3")
+	s.Press("ctrl+o", "enter", "down", "enter")
+	wantEntries(s, meeting.AnnexSection, "Báo cáo quỹ", "- Thu 5", "- Chi 3")
+	s.WantNoEvents(func() { s.Press("ctrl+o", "khong-co.docx", "enter") })
+	s.WantText(text.IncludeFailed)
+}
+
+func TestEditor_WorksUntilSigning(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(atReport(), meeting.Closed{Draft: true}))
+	s.Press("1", "home", "down", "Bổ sung", "f8", "enter")
+	wantEntries(s, reportItem, "Bổ sung")
+	s.Assert(!s.M().Signing.IsZero(), "the minutes are not signed")
+	s.WantRefused("a", text.ErrMinutesSigned)
+}
+
+func TestEditor_HidesTextOnMirroredScreen(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, atReport())
+	s.Type("Bí mật")
+	s.Assert(!strings.Contains(ansi.Strip(s.View().Content), "mật"), "the room can read the text")
+	s.Press("ctrl+r")
+	s.WantStrip("Bí mật")
+}
+
+func TestEditor_TwoMachinesLoseNothing(t *testing.T) {
+	t.Parallel()
+	for _, paused := range []bool{false, true} { // the other edit arrives before or during the save
+		machines := startMachines(t, atReport(), "a", "b")
+		a, b := machines[0], machines[1]
+		a.Press("Chung", "esc")
+		b.Want("Chung")
+		b.backend.paused = paused
+		a.Press("space", " của A")
+		b.Press("space", " của B")
+		a.Press("esc")
+		b.Press("esc")
+		wantEntries(b.Story, reportItem, "Chung của A", "Chung của B")
+		b.Want(story.Truncate(text.EditConflictCopied[lang.Vietnamese], 30))
+	}
+}
+
+func TestEditor_KeepsTextTypedWhileAnotherMachineSigns(t *testing.T) {
+	t.Parallel()
+	machines := startMachines(t, append(atReport(), meeting.Closed{Draft: true}), "a", "b")
+	a, b := machines[0], machines[1]
+	b.Press("1", "Ghi muộn")
+	a.Press("f8", "enter")
+	b.Press("f1")
+	b.Want(text.RefusedTextTitle[lang.Vietnamese], "Ghi muộn")
+	kept := b.Backend.Drafts[story.MeetingID+"/"+ui.RefusedTextDraftKey+"@b"]
+	b.Assert(string(kept) == "Ghi muộn", "the draft is %q", kept)
+}
+
+func TestEditor_ExternalEditorIsNotOfferedWithoutOption(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport(), func(o *tui.Options) { o.ExternalEditor = false })
+	s.Press("Một", "f2", "$EDITOR")
+	s.WantError(text.ErrNoExternalEditor)
+}

@@ -30,6 +30,7 @@ type conventions struct {
 	reportBeforeActions bool // a yearly meeting hears its report before reviewing actions
 
 	// Officers.
+	unitContinuesPosition  bool // a unit follows a position without a comma: "Vụ trưởng Vụ Pháp chế"
 	needsTellers           bool // a secret vote cannot open without tellers
 	tellersMayNotStand     bool // a teller who is a candidate should be replaced
 	electsCredentialsPanel bool // a panel examines the delegates' credentials
@@ -93,6 +94,7 @@ func conventionsOf(language Language, form Form) conventions {
 		expectsPledge:       vietnamese && !persons,
 		reportBeforeActions: defaultTerms && form.Every == Yearly,
 
+		unitContinuesPosition:  vietnamese,
 		needsTellers:           !persons, // a few people in a room can do without
 		tellersMayNotStand:     congress,
 		electsCredentialsPanel: tradeUnion,

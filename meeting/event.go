@@ -469,7 +469,8 @@ func referToSameEntities(a, b Body) bool {
 // added to a count, overwrites nothing.
 func SetsAnew(b, set Body) bool {
 	switch b := b.(type) {
-	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed, OutlineSet: // these have no ID
+	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed, OutlineSet, // these have no ID
+		HouseStyleSet:
 		return reflect.TypeOf(b) == reflect.TypeOf(set)
 	case MinutesEdited:
 		other, _ := set.(MinutesEdited)

@@ -19,10 +19,10 @@ import (
 // The new meeting inherits the members, guests, chairs, secretaries, agenda,
 // elections, awards, texts and scoring criteria. Years mentioned in them are
 // advanced if the new date is in another year. It also inherits the custom
-// sentences for documents unchanged, the newly chosen leaders and the
-// unfinished actions. Attendance, scores, registrations, nominations, votes and
-// notes are not carried over. Everything gets a new ID from the given function,
-// which must never repeat a value.
+// sentences and the house style of documents unchanged, the newly chosen leaders
+// and the unfinished actions. Attendance, scores, registrations, nominations,
+// votes and notes are not carried over. Everything gets a new ID from the given
+// function, which must never repeat a value.
 //
 // After returns ErrNotHeld if the given meeting has not begun. Any other error
 // comes from validating a payload, such as ErrRange after the year 9999.
@@ -61,6 +61,9 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	}
 	if len(last.Phrases) > 0 {
 		bodies = append(bodies, PhrasesSet{maps.Clone(last.Phrases)})
+	}
+	if !last.HouseStyle.Equal(HouseStyle{}) {
+		bodies = append(bodies, HouseStyleSet{last.HouseStyle})
 	}
 	bodies = append(bodies, builder.eventsForUnreachedNotesAndMotions(setup.Items)...)
 	if len(followUps) > 0 {

@@ -66,6 +66,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	}
 	out = append(out, setup.DetailsAction(c), attendance.InterestAction(c))
 	out = append(out, minutes.DetailActions(c)...)
+	out = append(out, setup.HouseStyleActions(c)...)
 	if a.opts.Demo {
 		out = append(out, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.LeaveDemo{} }})
 	}

@@ -238,8 +238,8 @@ func (w *twinSession) randomStep() {
 		w.step("fail", func(s *story.Story) { s.Backend.Fail(story.Failure{Err: story.ErrDisk}) })
 		w.press("f4")
 		w.step("recover", func(s *story.Story) { s.Backend.Fail() })
-	case n < 6 && w.mirrored.App.TopDialog() == nil:
-		w.press("ctrl+r")
+	case n < 6 && w.mirrored.App.TopDialog() == nil && w.mirrored.View().Cursor == nil:
+		w.press("ctrl+r") // in private text, the key has a meaning only in mirrored mode
 	default:
 		w.press(keys[w.rand.IntN(len(keys))])
 	}

@@ -86,7 +86,7 @@ func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
 		"the meeting is %+v", m.Info)
 	s.Assert(len(m.Units) == 3 && m.Units[0].Phone == "024 1080" && m.Units[1].Representative.Office == "Phó Vụ trưởng",
 		"the members are %+v", m.Units)
-	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Chánh Văn phòng" &&
+	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Chánh Văn phòng Bộ" &&
 		m.With(meeting.Secretary)[0].Person.Name == "Lê Thị Bình" && len(m.Guests) == 1,
 		"got %+v", m.Officers)
 	s.Assert(len(m.InForce()) == 5, "the record has %d events, want 5", len(m.InForce()))

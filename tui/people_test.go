@@ -60,7 +60,7 @@ func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
 	s.Press("enter", "f8", "enter", "7")
 	s.WantMinutes("Có mặt 04 trên 05 thành viên:", "Ông Trần Văn An, Giám đốc",
 		"Ông Vũ Văn Em, Chuyên viên (dự thay bà Đỗ Thị Dung)", "Vắng có lý do: Ông Lê Văn Bình, Trưởng phòng Kế hoạch.",
-		"Bà Nguyễn Thị Hạnh phát biểu.", "Cuộc họp kết thúc vào")
+		"Bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức, phát biểu.", "Cuộc họp kết thúc vào")
 	savePicture(s, "minutes")
 }
 

@@ -28,7 +28,7 @@ func arrangeSignatureCells[P any](d paper.Document, signatureCell func(paper.Sig
 	if recipientsBesideSignature(d) {
 		return [][]P{{recipients, signatureCell(d.Signatures[0])}}
 	}
-	return mapSlice(signatureRows(d.Signatures), func(row []paper.Signature) []P {
+	return mapSlice(paper.SignatureRows(d.Signatures), func(row []paper.Signature) []P {
 		cells := mapSlice(row, signatureCell)
 		switch {
 		case len(cells) > 1:
@@ -40,18 +40,10 @@ func arrangeSignatureCells[P any](d paper.Document, signatureCell func(paper.Sig
 	})
 }
 
-// signatureRows divides signatures as evenly as possible into rows of at most
-// three. Longer rows come first.
-func signatureRows(signatures []paper.Signature) [][]paper.Signature {
-	const maxPerRow = 3
-	rows := make([][]paper.Signature, 0, (len(signatures)+maxPerRow-1)/maxPerRow)
-	for remaining := cap(rows); remaining > 0; remaining-- {
-		n := (len(signatures) + remaining - 1) / remaining
-		rows = append(rows, signatures[:n])
-		signatures = signatures[n:]
-	}
-	return rows
-}
+// signatureRowsKeptTogether is the number of rows of signatures that share a page
+// with the end of the text. Further rows, as when all members sign, may start a
+// new page.
+const signatureRowsKeptTogether = 3
 
 // formatRecipients returns one line per recipient. In Vietnamese documents,
 // each line starts with a dash and ends with a semicolon, or with a full stop

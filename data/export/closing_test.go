@@ -28,7 +28,7 @@ func TestSignatureRows_AtMostThreePerRow(t *testing.T) {
 	t.Parallel()
 	for n, want := range map[int]string{0: "", 1: "1", 2: "2", 3: "3", 4: "2 2", 5: "3 2", 7: "3 2 2", 9: "3 3 3"} {
 		var got []string
-		for _, row := range signatureRows(make([]paper.Signature, n)) {
+		for _, row := range paper.SignatureRows(make([]paper.Signature, n)) {
 			got = append(got, string(rune('0'+len(row))))
 		}
 		if strings.Join(got, " ") != want {

@@ -4,6 +4,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"thuky/meeting/paper"
 )
 
 // checkRange checks that got is between low and high, inclusive. Most of the
@@ -116,7 +118,7 @@ func TestDOCX_RulesFollowDecree30(t *testing.T) {
 		x := pageLayoutOf(d)
 		left, right := x.letterheadWidths()
 		// The nation's name must not wrap.
-		nationWidth := timesBold.width(nationName, sizeNation) + widthSlack
+		nationWidth := timesBold.width(paper.StateName, sizeNation) + widthSlack
 		checkRange(t, "width of the nation's name", nationWidth, 0, mmToPoints(right))
 		// The rules appear under the agency, the motto and the subject, in that
 		// order.
@@ -137,7 +139,7 @@ func TestDOCX_RulesFollowDecree30(t *testing.T) {
 		if len(lengths) != 3 {
 			t.Fatalf("%s has %d rules", d.File, len(lengths))
 		}
-		m := timesBold.width(nationalMotto, sizeMotto)
+		m := timesBold.width(paper.StateMotto, sizeMotto)
 		checkRange(t, "rule of the agency", lengths[0]/agency, 1./3, 1./2)
 		checkRange(t, "rule of the motto", lengths[1]/m, .99, 1.01)
 		checkRange(t, "rule of the subject", lengths[2]/subject, 1./3, 1./2)

@@ -10,7 +10,7 @@ func (x *docxWriter) writeSignaturesAndRecipients() {
 	emptyCell := func() { x.writePlainParagraph(paragraphProps{style: styleHint, keepNext: true}, "") }
 	rows := arrangeSignatureCells(x.doc, signatureCell, x.writeRecipients, emptyCell)
 	for i, cells := range rows {
-		x.writeSignatureRow(cells, i < len(rows)-1)
+		x.writeSignatureRow(cells, i < len(rows)-1, i+1 < signatureRowsKeptTogether)
 	}
 	if len(rows) == 0 {
 		x.writeRecipients()
@@ -19,8 +19,8 @@ func (x *docxWriter) writeSignaturesAndRecipients() {
 
 // writeSignatureRow writes cells side by side in a borderless table that stays
 // on one page. If moreRows is false, it adds a row for any recipients that go
-// below the signatures.
-func (x *docxWriter) writeSignatureRow(cells []func(), moreRows bool) {
+// below the signatures. Otherwise keepNext keeps the next row on the same page.
+func (x *docxWriter) writeSignatureRow(cells []func(), moreRows, keepNext bool) {
 	columns := make([]paper.Column, len(cells))
 	widths := columnWidths(columns, mmToTwips(x.page.textWidth()))
 	x.openTable(styleFrame, widths)
@@ -32,7 +32,7 @@ func (x *docxWriter) writeSignatureRow(cells []func(), moreRows bool) {
 	}
 	x.closeRow()
 	if moreRows {
-		x.closeTable(true)
+		x.closeTable(keepNext)
 		return
 	}
 	if recipientsBelowSignatures(x.doc) {
@@ -44,7 +44,7 @@ func (x *docxWriter) writeSignatureRow(cells []func(), moreRows bool) {
 // writeSignature writes a signature block. The block stays on one page, with
 // the recipients if they follow it.
 func (x *docxWriter) writeSignature(s paper.Signature) {
-	lines := signatureLines(s)
+	lines := x.page.typography.signatureLines(s)
 	for i, l := range lines {
 		keepNext := i < len(lines)-1 || recipientsBelowSignatures(x.doc)
 		x.writePlainParagraph(paragraphProps{style: l.style, keepNext: keepNext}, l.text)

@@ -91,6 +91,9 @@ func (x *docxWriter) writeStyle(s style, custom string) {
 	if s.size > 0 {
 		x.writeRawf(`<w:sz w:val="%d"/><w:szCs w:val="%[1]d"/>`, halfPoints(s.size))
 	}
+	if s.underlined {
+		x.writeRaw(`<w:u w:val="single"/>`)
+	}
 	x.writeRaw("</w:rPr></w:style>\n")
 }
 

@@ -83,6 +83,7 @@ const minFontSize = 10
 
 var (
 	compactVietnamese = compactTypography(vietnamese)
+	compactParty      = compactTypography(party)
 	compactBritish    = compactTypography(british)
 	compactAmerican   = compactTypography(american)
 )

@@ -145,6 +145,7 @@ var styleClasses = map[string]string{
 	styleSuperior: "superior", styleAgency: "agency", styleNation: "nation", styleMotto: "motto", styleNumber: "number",
 	stylePlaceDate: "place", styleSubject: "subject", styleNotice: "notice",
 	styleOffice: "office", styleHint: "hint", styleSigner: "signer", styleRecipientsHeading: "to",
+	styleMark: "mark", stylePlainOffice: "plain-office",
 }
 
 // writeLines writes the lines that have text. The style sheet draws the rules.

@@ -5,7 +5,9 @@ import "thuky/meeting/paper"
 // writeSignaturesAndRecipients writes the signatures and the recipients, in the same order as
 // the other formats.
 func (h htmlWriter) writeSignaturesAndRecipients(d paper.Document) {
-	signatureCell := func(s paper.Signature) func() { return func() { h.writeDiv("signature", signatureLines(s)) } }
+	signatureCell := func(s paper.Signature) func() {
+		return func() { h.writeDiv("signature", h.typography.signatureLines(s)) }
+	}
 	recipients := func() { h.writeDiv("receivers", recipientLines(d)) }
 	for _, cells := range arrangeSignatureCells(d, signatureCell, recipients, func() { h.writeRaw("<div></div>\n") }) {
 		h.writeRaw("<footer class=\"signatures\">\n")

@@ -77,6 +77,8 @@ type Data struct {
 	Register     []RegistrationData    `json:"register"`      // award registrations, in order of entry
 	Phrases      phrase.Set            `json:"phrases"`       // custom wording for documents, by key
 
+	HouseStyle meeting.HouseStyle `json:"house_style,omitzero"` // the form of the documents, if chosen
+
 	QuorumChanges []QuorumChangeData `json:"quorum_changes,omitempty"`
 
 	Entries []EntryData `json:"entries"` // the minutes, in printed order

@@ -52,23 +52,37 @@ func letterheadRows(d paper.Document) [][]textColumn {
 		return [][]textColumn{{{p.textWidth(), lines}}}
 	}
 	left, right := p.letterheadWidths()
-	if agency != nil {
-		agency = append(agency, p.horizontalRuleBelow(agency, left, ruleFraction))
-	}
-	mottoLines := evenlyWrappedLine(styleMotto, nationalMotto)
-	mottoLines = append(mottoLines, p.horizontalRuleBelow(mottoLines, right, 1))
-	rows := [][]textColumn{
-		{
-			{left, append(superior, agency...)},
-			{right, append(evenlyWrappedLine(styleNation, nationName), mottoLines...)},
-		},
-	}
+	issuer := slices.Concat(superior, agency, p.markBelowAgency(agency, left))
+	rows := [][]textColumn{{{left, issuer}, {right, p.mastheadLines(right)}}}
 	if h.Number != "" || h.PlaceDate != "" {
 		number := styledLine{style: styleNumber, text: h.Number}
 		date := styledLine{style: stylePlaceDate, text: h.PlaceDate}
 		rows = append(rows, []textColumn{{left, []styledLine{number}}, {right, []styledLine{date}}})
 	}
 	return rows
+}
+
+// markBelowAgency returns the rule or asterisk below the lines of the issuing
+// agency, in a column of width millimetres. It returns nil if agency is empty.
+func (p pageLayout) markBelowAgency(agency []styledLine, width float64) []styledLine {
+	switch {
+	case agency == nil:
+		return nil
+	case p.typography.isParty:
+		return []styledLine{{style: styleMark, text: partyAgencyMark}}
+	}
+	return []styledLine{p.horizontalRuleBelow(agency, width, ruleFraction)}
+}
+
+// mastheadLines returns the name of the State and its motto, or the name of the
+// Party, above a rule in a column of width millimetres.
+func (p pageLayout) mastheadLines(width float64) []styledLine {
+	lines := slices.Concat(evenlyWrappedLine(styleNation, paper.StateName),
+		evenlyWrappedLine(styleMotto, paper.StateMotto))
+	if p.typography.isParty {
+		lines = evenlyWrappedLine(styleNation, paper.PartyName)
+	}
+	return append(lines, p.horizontalRuleBelow(lines[len(lines)-1:], width, 1))
 }
 
 // titleLines returns the lines of the title, subject and notice of d.
@@ -82,10 +96,13 @@ func titleLines(d paper.Document) []styledLine {
 	// nothing to underline.
 	const spaceBelow = 12
 	rule := p.horizontalRuleBelow(subject, p.textWidth(), ruleFraction)
-	if rule.length > 0 && p.typography.followsDecree30 {
+	switch {
+	case rule.length > 0 && p.typography.isParty:
+		lines = append(lines, styledLine{style: styleMark, text: partySubjectMark}, styledLine{style: styleAfterTable})
+	case rule.length > 0 && p.typography.followsDecree30:
 		rule.spaceAfter = spaceBelow
 		lines = append(lines, rule)
-	} else if d.Heading != "" {
+	case d.Heading != "":
 		lines = append(lines, styledLine{style: styleAfterTable, spaceAfter: spaceBelow})
 	}
 	if d.Notice != "" {
@@ -126,12 +143,16 @@ func (t *typography) measureEvenlyWrapped(l styledLine, maxWidth float64) (wides
 // signatureLines returns the lines of a signature block: the signer's office, a
 // hint on how to sign, and last the name. The name's line is present even if it
 // is blank, because its style reserves the space for the signature.
-func signatureLines(s paper.Signature) []styledLine {
+func (t *typography) signatureLines(s paper.Signature) []styledLine {
 	var lines []styledLine
 	if s.Authority != "" {
 		lines = append(lines, styledLine{style: styleOffice, text: s.Authority})
 	}
-	lines = append(lines, styledLine{style: styleOffice, text: s.Office})
+	office := styledLine{style: styleOffice, text: s.Office}
+	if t.isParty {
+		office.style = stylePlainOffice
+	}
+	lines = append(lines, office)
 	if s.Hint != "" {
 		lines = append(lines, styledLine{style: styleHint, text: s.Hint})
 	}

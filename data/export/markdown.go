@@ -172,9 +172,9 @@ func (m markdownWriter) writeSignaturesAndRecipients(d paper.Document) {
 	if recipientsBesideSignature(d) {
 		m.writeRecipients(d)
 	}
-	for _, row := range signatureRows(d.Signatures) {
+	for _, row := range paper.SignatureRows(d.Signatures) {
 		m.writeTableRow(mapSlice(row, func(s paper.Signature) string {
-			lines := signatureLines(s)
+			lines := typographyOf(d).signatureLines(s)
 			return m.formatLines(lines[:len(lines)-1]...)
 		})...)
 		m.writeDelimiterRow(slices.Repeat([]paper.Align{paper.Center}, len(row)))

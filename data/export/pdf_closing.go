@@ -10,7 +10,8 @@ func (p *pdfRenderer) addSignaturesAndRecipients() {
 		return nil
 	})
 	for i, cells := range rows {
-		p.addSignatureRow(cells, i < len(rows)-1 || below)
+		isLast := i == len(rows)-1
+		p.addSignatureRow(cells, (isLast && below) || (!isLast && i+1 < signatureRowsKeptTogether))
 	}
 	if below {
 		p.flow.add(keepTogether(p.recipientsCell(mmToPoints(p.page.left), mmToPoints(p.page.textWidth())))...)
@@ -43,7 +44,7 @@ func (p *pdfRenderer) addSignatureRow(cells []pdfCellFunc, keepNext bool) {
 // has a line to sign on if the name's style has a border.
 func (p *pdfRenderer) signatureCell(s paper.Signature) pdfCellFunc {
 	return func(left, width float64) pdfCell {
-		lines := signatureLines(s)
+		lines := p.page.typography.signatureLines(s)
 		name := len(lines) - 1
 		cell, nameBoxes := p.layOutColumn(lines[:name], left, width), p.layOutColumn(lines[name:], left, width)
 		if nameStyle := p.page.typography.style(styleSigner); nameStyle.border != "" {

@@ -112,7 +112,7 @@ func TestPDF_RulesFollowDecree30(t *testing.T) {
 		checkRange(t, "rule of the agency",
 			rules[0].length/timesBold.narrowestWidthForSameLineCount(d.Letterhead.Agency, sizeAgency, mmToPoints(left)),
 			1./3, 1./2)
-		checkRange(t, "rule of the motto", rules[1].length/bold.width(nationalMotto, sizeMotto), .99, 1.01)
+		checkRange(t, "rule of the motto", rules[1].length/bold.width(paper.StateMotto, sizeMotto), .99, 1.01)
 		checkRange(t, "rule of the subject", rules[2].length/subject, 1./3, 1./2)
 	}
 }

@@ -71,7 +71,18 @@ func (p *pdfRenderer) layOutColumn(lines []styledLine, left, maxWidth float64) (
 			}
 			paragraph := p.styledParagraph(l.style, paper.Run{Text: l.text}).inColumn(left+(maxWidth-width)/2, width)
 			cell = append(cell, p.lineBoxes(paragraph)...)
+			if p.page.typography.style(l.style).underlined {
+				cell = append(cell, p.underlineBox(l, left))
+			}
 		}
 	}
 	return cell
+}
+
+// underlineBox returns a box without height that underlines l, a short line that
+// starts at left and ends just above the box.
+func (p *pdfRenderer) underlineBox(l styledLine, left float64) pdfBox {
+	s := p.page.typography.style(l.style)
+	width := s.fontMetrics().width(l.text, float64(s.size))
+	return pdfBox{keepNext: true, draw: func(top float64) { p.canvas.drawHorizontalRule(left, top-1, width, width) }}
 }

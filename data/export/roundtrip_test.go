@@ -199,7 +199,7 @@ func TestDOCX_PrintedPageFollowsDecree30(t *testing.T) {
 			if w.Text == "Độc" { // the motto ends seven words later
 				printedWidth := first[i+7].XMax - w.XMin
 				checkRange(t, "the motto's measured width against the printed one",
-					timesBold.width(nationalMotto, sizeMotto)/printedWidth, .99, 1.01)
+					timesBold.width(paper.StateMotto, sizeMotto)/printedWidth, .99, 1.01)
 			}
 			if w.Text == "CỘNG" && first[i+7].YMin != w.YMin {
 				t.Error("the nation's name wraps")

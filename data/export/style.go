@@ -39,6 +39,8 @@ const (
 	styleAfterTable        = "AfterTable"
 	styleEnd               = "TextEnd"
 	styleOffice            = "Office"
+	stylePlainOffice       = "PlainOffice"
+	styleMark              = "Mark"
 	styleHint              = "SignatureHint"
 	styleSigner            = "Signer"
 	styleRecipientsHeading = "SentTo"
@@ -62,6 +64,7 @@ type style struct {
 	next          string // style of the next paragraph typed; empty means this style
 	size          int
 	bold, italic  bool
+	underlined    bool
 	align         string // value of w:jc; empty means left
 	before, after int
 	lineHeight    int    // exact line height; 0 means single spacing

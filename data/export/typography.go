@@ -16,6 +16,7 @@ type typography struct {
 	headerFooterStyle  string  // style of the page number: styleHeader or styleFooter
 	headerFooterOffset float64 // distance from the page edge, in millimetres
 	followsDecree30    bool    // use the layout that Vietnamese law prescribes (NĐ 30/2020/NĐ-CP)
+	isParty            bool    // use the Party's variant of that layout
 	bullet             string  // prefix of a list item
 	evenBullet         string  // replaces bullet on even levels of a list with hanging markers
 	decimalSeparator   string
@@ -33,11 +34,13 @@ type typography struct {
 	extraStyles   []style // styles that are written only if a document uses them
 }
 
-// typographyOf returns the typography for the language, paper size and Compact
-// setting of d.
+// typographyOf returns the typography for the language, masthead, paper size
+// and Compact setting of d.
 func typographyOf(d paper.Document) *typography {
 	normal, compact := &british, &compactBritish
 	switch {
+	case d.Lang == lang.Vietnamese && d.Party:
+		normal, compact = &party, &compactParty
 	case d.Lang == lang.Vietnamese:
 		normal, compact = &vietnamese, &compactVietnamese
 	case d.Letter:

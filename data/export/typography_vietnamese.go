@@ -47,12 +47,6 @@ const signatureHeight = 64
 // rule under the motto is as long as the motto.
 const ruleFraction = 0.4
 
-// The name of the state and its motto, as NĐ 30/2020/NĐ-CP prescribes them.
-const (
-	nationName    = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
-	nationalMotto = "Độc lập - Tự do - Hạnh phúc"
-)
-
 // vietnamese is the layout that Decree 30 (NĐ 30/2020/NĐ-CP, Phụ lục I)
 // prescribes. The issuing agency appears to the left of the nation's name. Both
 // are underlined by a rule, as is the subject. A single signature goes on the

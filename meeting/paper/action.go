@@ -38,10 +38,11 @@ func FollowUps(m *meeting.Meeting) []Document {
 	w.writeBlocks(t.withoutEmptyColumns())
 	d := w.newDocument(w.localise(lang.Text{"theo-doi-y-kien-chi-dao", "action-list"}), w.phrase("names.follow-ups"))
 	d.Subject = w.subjectLines()
-	d.Signatures = []Signature{w.secretarySignature(), w.headSignature()}
-	if name.Equal(d.Signatures[0].Name, d.Signatures[1].Name) && d.Signatures[0].Name != "" { // nobody signs twice
-		d.Signatures = d.Signatures[1:]
+	usual := []Signature{w.secretarySignature(), w.headSignature()}
+	if name.Equal(usual[0].Name, usual[1].Name) && usual[0].Name != "" { // nobody signs twice
+		usual = usual[1:]
 	}
+	d.Signatures = w.signatures("follow-ups", usual...)
 	d.Landscape = true
 	return []Document{d}
 }
@@ -202,7 +203,7 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i int, common b
 	switch by := asClause(d.By); {
 	case i > 0:
 	case by != "":
-		w.writePhrase("minutes.directed-by", "người", lowerHonorific(by))
+		w.writePhrase("minutes.directed-by", "người", lowerHonorific(w.mention(by)))
 	default:
 		w.writePhrase("minutes.directed")
 	}

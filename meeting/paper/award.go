@@ -32,7 +32,7 @@ func Proposal(m *meeting.Meeting) []Document {
 	d.Letterhead.Number = w.referenceLine(m.Info.ProposalNumber, proposalReferenceSuffix(w.m.Info))
 	d.Letterhead.PlaceDate = w.placeDateLine(w.proposalDate())
 	d.Subject = []string{keepNamesTogether(m, w.proposalSubject(titles))}
-	d.Signatures = []Signature{signer}
+	d.Signatures = w.signatures("proposal", signer)
 	d.Receivers = w.proposalRecipients()
 	return []Document{d}
 }
@@ -210,7 +210,7 @@ func AwardList(m *meeting.Meeting) []Document {
 		w.phrase("names.list"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Subject = []string{w.formatYear(m.Info.Year)}
-	d.Signatures = []Signature{signer}
+	d.Signatures = w.signatures("proposal", signer)
 	d.Landscape = true
 	return []Document{d}
 }

@@ -34,7 +34,7 @@ func Conclusions(m *meeting.Meeting) []Document {
 	}
 	d := w.newDocument(w.localise(lang.Text{"thong-bao-ket-luan", "resolutions"}), w.phrase("names.conclusions"))
 	d.Draft = m.Phase() != meeting.Ended
-	d.Signatures = []Signature{w.headSignature()}
+	d.Signatures = w.signatures("conclusions", w.headSignature())
 	if w.isVietnamese() {
 		w.applyVietnameseNoticeLayout(&d)
 	} else {
@@ -53,7 +53,7 @@ func (w *writer) applyVietnameseNoticeLayout(d *Document) {
 	info, day := w.m.Info, startTime(w.m)
 	var chairs []string
 	for _, o := range w.m.With(meeting.Chair) {
-		chairs = append(chairs, nameWithComradeHonorific(o.Person))
+		chairs = append(chairs, w.nameInNotice(w.person(o.Person)))
 	}
 	meetingName, chairNames := meetingNameInSentence(info.Title), textOrBlankField(joinSemicolons(chairs))
 	opening := upperFirst(w.formatDate(day)) + "," + w.placeClause() + " " +
@@ -106,7 +106,7 @@ func (w *writer) attendeesForConclusionsNotice() (attendees []string) {
 		if came := u.Status == meeting.Present || u.Status == meeting.Left; came && !w.settings.Persons {
 			attendees = append(attendees, u.Name)
 		} else if came && !isChair {
-			attendees = append(attendees, nameWithComradeHonorific(u.Attendee()))
+			attendees = append(attendees, w.nameInNotice(w.attendee(u)))
 		}
 	}
 	switch {
@@ -120,7 +120,7 @@ func (w *writer) attendeesForConclusionsNotice() (attendees []string) {
 	}
 	var guests []string
 	for _, g := range w.m.Guests {
-		guests = append(guests, nameWithComradeHonorific(g.Person))
+		guests = append(guests, w.nameInNotice(w.guest(g)))
 	}
 	if w.meetingType.isStaffMeeting { // guests at a staff meeting are not superiors, so they come last
 		return append(attendees, guests...)
@@ -326,7 +326,7 @@ func (w *writer) expandInformalNames(noted string) string {
 		matches := func(p meeting.Person) bool { return s != "" && strings.HasSuffix(" "+name.Fold(p.Name), suffix) }
 		switch p, ok := w.findUniquePerson(matches); {
 		case ok:
-			text, last = text+"; "+upperFirst(nameWithComradeHonorific(p)), p
+			text, last = text+"; "+upperFirst(w.nameInNotice(w.person(p))), p
 		case last.IsZero(): // an organisation's name may contain commas
 			text += ", " + s
 		case !name.Equal(s, last.Office):
@@ -336,9 +336,11 @@ func (w *writer) expandInformalNames(noted string) string {
 	return upperFirst(strings.TrimLeft(text, ";, "))
 }
 
-// nameWithComradeHonorific returns p's name and office with the honorific "đồng chí",
-// which official notices use.
-func nameWithComradeHonorific(p meeting.Person) string {
-	p.Honorific = "đồng chí"
+// nameInNotice returns p's name and office for an official notice. The honorific
+// is "đồng chí", unless the organisation has chosen a form of address.
+func (w *writer) nameInNotice(p meeting.Person) string {
+	if w.m.HouseStyle.Address == meeting.AsEntered {
+		p.Honorific = "đồng chí"
+	}
 	return p.String()
 }

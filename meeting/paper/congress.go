@@ -81,7 +81,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	d.Letterhead.Number = w.referenceLine("", "NQ-ĐH")
 	d.Letterhead.PlaceDate = w.placeDateLine(w.formatDate(startTime(m)))
 	d.Letterhead.Agency = cmp.Or(w.congressLetterheadName(), d.Letterhead.Agency)
-	d.Subject, d.Signatures, d.Receivers = w.subjectLines(), w.chairSignatures(), w.recipientLines()
+	d.Subject, d.Signatures, d.Receivers = w.subjectLines(), w.signatures("resolution", w.chairSignatures()...), w.recipientLines()
 	d.Draft = m.Phase() != meeting.Ended || lost
 	return []Document{d}
 }
@@ -238,7 +238,7 @@ func Delegates(m *meeting.Meeting) []Document {
 	w.writeBlocks(t.withoutEmptyColumns())
 	d := w.newDocument("danh-sach-dai-bieu",
 		normaliseUpper(w.localise(lang.Text{"Danh sách đơn vị có mặt", "Members present"})))
-	d.Subject, d.Signatures, d.Draft = w.subjectLines(), []Signature{w.secretarySignature()}, m.Phase() != meeting.Ended
+	d.Subject, d.Signatures, d.Draft = w.subjectLines(), w.signatures("delegates", w.secretarySignature()), m.Phase() != meeting.Ended
 	return []Document{d}
 }
 

@@ -66,7 +66,8 @@ func TestCongress_Golden(t *testing.T) {
 
 func TestCongress_HasPresidium(t *testing.T) {
 	h := newCongress(t, "đại hội").countHands(9, 36, "m4", 6, 0, 0)
-	h.wantMinutes("Đoàn Chủ tịch: Ông Trần Văn An; Bà Nguyễn Thị Hạnh.", "Đoàn Thư ký: ", "được bổ sung làm đại biểu",
+	h.wantMinutes("Đoàn Chủ tịch: Ông Trần Văn An, Quản đốc; Bà Nguyễn Thị Hạnh, Kế toán.", "Đoàn Thư ký: ",
+		"được bổ sung làm đại biểu",
 		"Các đồng chí trúng cử Ban Chấp hành nhiệm kỳ 2024 - 2029: ", "làm ủy viên Ban Chấp hành").
 		wantNotInMinutes("cá nhân", "giữ nhiệm vụ", "làm thành viên")
 	if s := Minutes(h.m).Signatures; len(s) != 2 || s[1].Office != "TM. ĐOÀN CHỦ TỊCH" {

@@ -72,9 +72,9 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 // has a blank for its reference number.
 func (w *writer) newTellersDocument(file, headingKey, subject string) Document {
 	d := w.newDocument(file, w.phrase(headingKey))
-	d.Letterhead.Number = w.referenceLine("", w.m.Info.Symbol)
+	d.Letterhead.Number, d.Letterhead.PlaceDate = w.referenceLine("", w.m.Info.Symbol), w.minutesPlaceDateLine()
 	d.Subject = append([]string{keepNamesTogether(w.m, subject)}, w.briefSubjectLines()...)
-	d.Signatures = w.tellersSignatures()
+	d.Signatures = w.signatures("count", w.tellersSignatures()...)
 	return d
 }
 

@@ -53,7 +53,7 @@ func (w *writer) buildBallotLog(r *meeting.Round, file string) Document {
 	w.writeFingerprint()
 	d := w.newDocument(file, w.phrase("names.log"))
 	d.Subject = append([]string{keepNamesTogether(w.m, upperFirst(w.voteName(r)))}, w.briefSubjectLines()...)
-	d.Signatures = w.tellersSignatures()
+	d.Signatures = w.signatures("count", w.tellersSignatures()...)
 	return d
 }
 

@@ -104,9 +104,9 @@ func (w *writer) appointmentText(d *meeting.Decision) string {
 	if w.isVietnamese() && asClause(h.Number+date+h.Signer) == "" {
 		return w.appointmentTextWithoutCitation(h)
 	}
-	heads := []string{w.appointeeClause(h.Head, info.Head)}
+	heads := []string{w.appointeeClause(w.person(h.Head), info.Head)}
 	for _, p := range h.Deputies {
-		heads = append(heads, w.appointeeClause(p, info.Deputy))
+		heads = append(heads, w.appointeeClause(w.person(p), info.Deputy))
 	}
 	text := w.phrase("minutes.heads",
 		"số", textOrBlankField(h.Number), "ngày", textOrBlankField(date), "cơ quan", textOrBlankField(h.Signer),
@@ -129,11 +129,11 @@ func (w *writer) appointmentText(d *meeting.Decision) string {
 // appointmentTextWithoutCitation announces the next heads in Vietnamese, without citing
 // an appointing decision.
 func (w *writer) appointmentTextWithoutCitation(h *meeting.Heads) string {
-	text := fmt.Sprintf("Công bố %s năm %d: %s", w.m.Info.Head, h.Year, lowerHonorific(h.Head.String()))
+	text := fmt.Sprintf("Công bố %s năm %d: %s", w.m.Info.Head, h.Year, lowerHonorific(w.person(h.Head).String()))
 	if len(h.Deputies) > 0 {
 		deputies := make([]string, len(h.Deputies))
 		for i, p := range h.Deputies {
-			deputies[i] = lowerHonorific(p.String())
+			deputies[i] = lowerHonorific(w.person(p).String())
 		}
 		text += fmt.Sprintf("; %s năm %d: %s", w.m.Info.Deputy, h.Year, joinSemicolons(deputies))
 	}

@@ -18,7 +18,7 @@ type Document struct {
 	Subject    []string    // centred lines below the heading
 	Notice     string      // optional remark below the subject, such as that the figures are examples
 	Body       []Block     // in reading order
-	Signatures []Signature // from left to right, three to a row
+	Signatures []Signature // from left to right; see SignatureRows
 	Receivers  []string    // recipients ("Nơi nhận"), one per line, without dashes; may be empty
 	Annexes    []Annex     // each starts a new page, after the signatures and recipients
 	Landscape  bool        // for wide tables
@@ -26,6 +26,7 @@ type Document struct {
 	Unpaged    bool        // omit page numbers, which would identify secret ballot papers
 	Lang       lang.Lang   // language of all the text
 	Letter     bool        // use US Letter instead of A4
+	Party      bool        // use the Party's masthead and layout instead of the State's
 
 	// The caller sets these options before printing.
 	Logo    []byte // PNG image above the letterhead, or nil
@@ -45,8 +46,16 @@ type Letterhead struct {
 	Superior  string // parent organisation (cơ quan chủ quản), in capitals
 	Agency    string // issuing organisation (cơ quan ban hành), in capitals
 	Number    string // "Số: 05/BB-CTĐ1", or "Số: ……/BB-CTĐ1" to be filled in by hand; "No. 5"
-	PlaceDate string // "Hà Nội, ngày 18 tháng 12 năm 2020"; empty for minutes
+	PlaceDate string // "Hà Nội, ngày 18 tháng 12 năm 2020"; may be empty
 }
+
+// The text at the top right of a Vietnamese document. The State's masthead has
+// its name and motto, and the Party's has only its name.
+const (
+	StateName  = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
+	StateMotto = "Độc lập - Tự do - Hạnh phúc"
+	PartyName  = "ĐẢNG CỘNG SẢN VIỆT NAM"
+)
 
 // DraftMark is printed at the top of a document that is not ready to be signed.
 var DraftMark = lang.Text{"DỰ THẢO", "DRAFT"}
@@ -153,6 +162,7 @@ type Signature struct {
 	Hint      string // instruction to the signer: "(Ký, ghi rõ họ tên)", "(Signature and date)"
 	Post      string // optional line above the name: the signer's post outside this organisation
 	Name      string // printed below the signature; empty if it is to be written by hand
+	StartsRow bool   // begins a new row of signatures
 }
 
 func (Heading) block()   {}

@@ -30,7 +30,7 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	w.writeCentred(extractSeparator)
 	if w.isVietnamese() {
 		w.writeBlocks(Paragraph{Runs: []Run{{Text: normaliseUpper(issuerName(m.Info)), Bold: true}}, Center: true})
-		w.writeCentred("Số: " + w.referenceNumber("", referenceSuffix("TrS", m.Info)))
+		w.writeCentred(w.referenceLine("", referenceSuffix("TrS", m.Info)))
 	}
 	w.writeBlocks(Paragraph{Runs: []Run{{Text: w.phrase("names.extract"), Bold: true}}, Center: true})
 	if w.isVietnamese() {
@@ -43,6 +43,7 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	d := w.newDocument(w.localise(lang.Text{"trich-bien-ban", "extract"})+"-"+strconv.Itoa(decision.Number),
 		w.phrase("names.minutes"))
 	d.Letterhead.Number = w.referenceLine(m.Info.Number, m.Info.Symbol)
+	d.Letterhead.PlaceDate = w.minutesPlaceDateLine()
 	d.Subject = w.subjectLines()
 	if !w.isVietnamese() {
 		d.Heading, d.Subject = w.englishHeading(d.Heading)
@@ -51,9 +52,9 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
 		d.setTitleFromBlocks(blocksWithFirstLineAsHeading(title, 1))
 	}
 	d.Draft = m.Signing.IsZero() // only signed minutes can be certified
-	d.Signatures = []Signature{w.secretarySignature()}
+	d.Signatures = w.signatures("extract", w.secretarySignature())
 	if w.isVietnamese() {
-		d.Signatures = []Signature{w.headSignature()}
+		d.Signatures = w.signatures("extract", w.headSignature())
 	}
 	return d
 }

@@ -28,6 +28,7 @@ func (w *writer) newDocument(file, heading string) Document {
 		Body:    w.body,
 		Lang:    w.Lang(),
 		Letter:  w.American(),
+		Party:   w.isParty,
 	}
 }
 
@@ -40,6 +41,16 @@ func (w *writer) placeDateLine(date string) string {
 	return date
 }
 
+// minutesPlaceDateLine returns the line with the place and date for the minutes
+// and the tellers' report. The State's form has none (NĐ 30/2020/NĐ-CP, Phụ lục
+// III, Mẫu 1.9), so the result is "" unless the organisation wants the line.
+func (w *writer) minutesPlaceDateLine() string {
+	if !w.isParty && !w.m.HouseStyle.DatedMinutes {
+		return ""
+	}
+	return w.placeDateLine(w.formatDate(cmp.Or(w.m.Adjourned, startTime(w.m))))
+}
+
 // referenceLine returns the letterhead line with a document's reference number.
 // If number is empty, a Vietnamese line has a blank to fill in, and an English
 // one is omitted.
@@ -47,11 +58,14 @@ func (s style) referenceLine(number, symbol string) string {
 	if !s.isVietnamese() && name.Normalize(number) == "" {
 		return ""
 	}
+	if s.isParty {
+		return "Số " + s.referenceNumber(number, symbol)
+	}
 	return s.localise(lang.Text{"Số: %s", "No. %s"}, s.referenceNumber(number, symbol))
 }
 
 // referenceNumber joins a document's number and its suffix of letters, symbol,
-// as in "05/BB-CTĐ1". An empty number becomes a blank. A number that already
+// as in "05/BB-CTĐ1" or the Party's "05-BB/CB". An empty number becomes a blank. A number that already
 // includes a suffix is returned unchanged.
 func (s style) referenceNumber(number, symbol string) string {
 	number = textOrBlankField(number)
@@ -59,7 +73,21 @@ func (s style) referenceNumber(number, symbol string) string {
 	if strings.Contains(number, "/") || !needsSymbol {
 		return number
 	}
+	if s.isParty {
+		documentType, issuer := splitSymbol(symbol)
+		return s.padDocumentNumber(number) + "-" + textOrBlankField(documentType) + "/" + textOrBlankField(issuer)
+	}
 	return s.padDocumentNumber(number) + "/" + textOrBlankField(symbol)
+}
+
+// splitSymbol splits the letters of a reference number, such as "BB-CTĐ1" or
+// "BB/CB", into those for the document's type and those for its issuer.
+func splitSymbol(symbol string) (documentType, issuer string) {
+	symbol = name.Normalize(symbol)
+	if at := strings.IndexAny(symbol, "-/"); at >= 0 {
+		return symbol[:at], symbol[at+1:]
+	}
+	return symbol, ""
 }
 
 // padDocumentNumber adds a leading zero to a document's number if it is from 1
@@ -91,7 +119,7 @@ func startTime(m *meeting.Meeting) time.Time {
 // the abbreviation of the document's type and that of the organisation: if the
 // minutes have "BB-CTĐ1", the abbreviation "TTr" gives "TTr-CTĐ1".
 func referenceSuffix(abbreviation string, info meeting.Info) string {
-	_, office, _ := strings.Cut(name.Normalize(info.Symbol), "-")
+	_, office := splitSymbol(info.Symbol)
 	return abbreviation + "-" + textOrBlankField(office)
 }
 

@@ -26,7 +26,8 @@ func (w *writer) buildMinutes() Document {
 	d.setTitleFromBlocks(title.Printed)
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.referenceLine(m.Info.Number, m.Info.Symbol)
-	d.Signatures = w.minutesSignatures()
+	d.Letterhead.PlaceDate = w.minutesPlaceDateLine()
+	d.Signatures = w.signatures("minutes", w.minutesSignatures()...)
 	d.Receivers = w.recipientLines()
 	d.Annexes = annexesOf(annexes)
 	return d
@@ -179,15 +180,19 @@ func (w *writer) writePanelMembers(label string, names []string) {
 
 // officerNames returns the names and offices of the officers who have role.
 func (w *writer) officerNames(role meeting.Role) []string {
-	lacksHonorific := func(o meeting.Officer) bool { return o.Person.Honorific == "" && o.Person.Name != "" }
+	lacksHonorific := func(o meeting.Officer) bool { return o.Person.Name != "" && w.person(o.Person).Honorific == "" }
 	omitHonorifics := w.settings.Persons && w.isVietnamese() &&
 		slices.ContainsFunc(w.m.With(meeting.Chair, meeting.Secretary), lacksHonorific)
 	var names []string
 	for _, o := range w.m.With(role) {
-		if omitHonorifics { // either all officers have an honorific or none does
-			o.Person.Honorific = ""
+		p := w.person(o.Person)
+		if !w.isVietnamese() && w.m.Identify(o.Person).Unit == "" { // the list of those present gives the office
+			p.Office = o.Person.Office
 		}
-		names = append(names, upperFirst(o.Person.String()))
+		if omitHonorifics { // either all officers have an honorific or none does
+			p.Honorific = ""
+		}
+		names = append(names, upperFirst(p.String()))
 	}
 	return names
 }
@@ -271,7 +276,7 @@ func (w *writer) writeCallToOrder() {
 	}
 	presiding := ""
 	if chairs := w.m.With(meeting.Chair); len(chairs) > 0 {
-		chair := chairs[0].Person.Called()
+		chair := w.person(chairs[0].Person).Called()
 		if chairs[0].Person.Name == "" || officeAsNamePattern().MatchString(chair) {
 			chair = withDefiniteArticle(chair)
 		}

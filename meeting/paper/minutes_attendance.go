@@ -31,7 +31,7 @@ const maxAttendanceRows = 20
 func (w *writer) writeGuests() {
 	var names []string
 	for _, g := range w.m.Guests {
-		names = append(names, w.chooseByLanguage(upperFirst(g.Person.String()), g.Person.String()))
+		names = append(names, w.chooseByLanguage(upperFirst(w.guest(g).String()), w.guest(g).String()))
 	}
 	if len(names) > 0 {
 		w.writeNameList(w.phrase("minutes.guests"), names)
@@ -121,7 +121,7 @@ func (w *writer) attendeeName(u *meeting.Unit) string {
 	if u.Status == meeting.Excused || u.Status == meeting.Absent {
 		return ""
 	}
-	return upperFirst(u.Attendee().String())
+	return upperFirst(w.withoutUnit(u.Attendee()).String())
 }
 
 // attendanceRemarks returns notes on anything unusual about u's attendance:
@@ -131,7 +131,7 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 	moves, remarks := arrivalsAndDepartures(u), w.membershipRemark(u.Joined)
 	if len(moves) > 0 && !u.Substitute.IsZero() {
 		s := w.localise(lang.Text{"được ủy quyền", "substitute"})
-		sent := lowerHonorific(u.Sent().Called())
+		sent := lowerHonorific(w.withoutUnit(u.Sent()).Called())
 		switch {
 		case w.settings.Persons:
 			s = w.chooseByLanguage("dự thay "+sent, s)
@@ -316,15 +316,15 @@ func (w *writer) attendanceListLine(u *meeting.Unit) string {
 	away := u.Status != meeting.Present && u.Status != meeting.Left
 	if w.isVietnamese() && w.settings.Persons {
 		if away {
-			return w.nameWithRemarks(u, upperFirst(u.Sent().String()), w.attendanceRemarks(u))
+			return w.nameWithRemarks(u, upperFirst(w.withoutUnit(u.Sent()).String()), w.attendanceRemarks(u))
 		}
-		return w.nameWithRemarks(u, upperFirst(u.Attendee().String()), w.attendanceRemarks(u))
+		return w.nameWithRemarks(u, upperFirst(w.attendee(u).String()), w.attendanceRemarks(u))
 	}
 	if away {
-		return w.nameWithRemarks(u, u.Name, w.attendanceRemarks(u))
+		return w.nameWithRemarks(u, w.memberName(u), w.attendanceRemarks(u))
 	}
 	var remarks []string
-	attendee := u.Attendee()
+	attendee := w.withoutUnit(u.Attendee())
 	attendee.Office = officeWithoutMemberName(attendee, u.Name)
 	if name.Tells(u.Name, attendee.Office) {
 		attendee.Office = ""
@@ -335,7 +335,7 @@ func (w *writer) attendanceListLine(u *meeting.Unit) string {
 	if !attendee.IsZero() {
 		remarks = append(remarks, attendee.String())
 	}
-	return w.nameWithRemarks(u, u.Name, append(remarks, w.attendanceRemarks(u)...))
+	return w.nameWithRemarks(u, w.memberName(u), append(remarks, w.attendanceRemarks(u)...))
 }
 
 // nameWithRemarks appends remarks in brackets to label, which names the member

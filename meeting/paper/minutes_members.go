@@ -95,8 +95,8 @@ func (w *writer) membershipRemark(c *meeting.Membership) []string {
 
 // memberName returns the name of u for the start of a sentence.
 func (w *writer) memberName(u *meeting.Unit) string {
-	if w.settings.Persons && w.isVietnamese() {
-		return upperFirst(u.Sent().Called())
+	if w.settings.Persons {
+		return upperFirst(w.withoutUnit(u.Sent()).Called())
 	}
 	return u.Name
 }

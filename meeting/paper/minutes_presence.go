@@ -19,7 +19,7 @@ func (w *writer) writeChairsByItem() {
 	}
 	var first, parts []string
 	for _, o := range w.m.With(meeting.Chair) {
-		first = append(first, o.Person.Called())
+		first = append(first, w.person(o.Person).Called())
 	}
 	turns := append([]meeting.Handover{{Who: textOrBlankField(w.joinNames(first))}}, w.m.Handovers...)
 	for i, turn := range turns {
@@ -40,7 +40,7 @@ func (w *writer) writeChairsByItem() {
 		}
 		ranges := collapseRanges(items)
 		parts = append(parts,
-			w.localise(format, upperFirst(turn.Who),
+			w.localise(format, upperFirst(w.briefMention(turn.Who)),
 				w.chooseByLanguage(strings.Join(ranges, ", "), w.joinNames(ranges))))
 	}
 	w.writeLabelled(w.localise(lang.Text{"Điều hành", "In the chair"}),
@@ -62,7 +62,8 @@ func (w *writer) minutesEntriesForChairHandovers(item meeting.ID) (entries []Ent
 		if h.Item != item {
 			continue
 		}
-		text := w.localise(lang.Text{"%s điều hành từ %s.", "%s took the chair at %s."}, upperFirst(h.Who),
+		text := w.localise(lang.Text{"%s điều hành từ %s.", "%s took the chair at %s."},
+			upperFirst(w.briefMention(h.Who)),
 			w.formatTime(h.At))
 		at := h.At
 		if len(nominated) > 0 && !slices.ContainsFunc(nominated, h.At.After) {

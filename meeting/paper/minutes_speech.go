@@ -90,21 +90,8 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 // For a Vietnamese conference of organisations it adds the duration, if that is
 // at least a minute; a timer that ran for seconds did not time the speech.
 func (w *writer) speechIntroduction(s *meeting.Speech) string {
-	lead := upperFirst(asClause(s.Speaker))
-	u := w.m.Unit(s.Unit)
-	if u != nil {
-		lead = u.Renamed(lead)
-	}
-	switch {
-	case u == nil || name.Fold(lead) != name.Fold(u.Name):
-	case w.settings.Persons:
-		lead = upperFirst(u.Attendee().Called())
-	default:
-		lead += attendeeInBrackets(u)
-	}
-	if u != nil && !w.settings.Persons && !strings.Contains(name.Fold(lead), name.Fold(u.Name)) {
-		lead += " (" + u.Name + ")"
-	} else if strings.Contains(lead, ", ") { // the speaker's office follows the name, and needs a closing comma
+	lead := w.speakerName(s)
+	if strings.Contains(lead, ", ") && !strings.HasSuffix(lead, ")") { // the speaker's office needs a closing comma
 		lead += ","
 	}
 	topic, speechType := asClause(s.Topic), ""
@@ -124,14 +111,4 @@ func (w *writer) speechIntroduction(s *meeting.Speech) string {
 		lead += w.localise(lang.Text{" về %s", " on %s"}, w.lowerFirstUnlessName(topic))
 	}
 	return lead
-}
-
-// attendeeInBrackets returns " (name)" for the person who attends for u. It
-// returns "" if that name is unknown or only repeats the member's.
-func attendeeInBrackets(u *meeting.Unit) string {
-	attendee := u.Attendee()
-	if asClause(attendee.Name) == "" || strings.Contains(name.Fold(attendee.Name), name.Fold(u.Name)) {
-		return ""
-	}
-	return " (" + lowerHonorific(asClause(attendee.Called())) + ")"
 }

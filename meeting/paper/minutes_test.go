@@ -211,7 +211,7 @@ func TestMinutes_Speeches(t *testing.T) {
 		at(8, 20, meeting.SpeechBegun{Speech: "s2"}).
 		at(8, 21, meeting.SpeechEnded{Speech: "s2"}, meeting.SpeechNoted{Speech: "s2", Note: "Một.\nHai."}).
 		at(8, 22, meeting.SpeechBegun{Speech: "s3"}, meeting.SpeechWithdrawn{Speech: "s4"})
-	h.wantMinutes("- Bà Lê A (Sở A) phát biểu trong 05 phút về thi đua: Đồng ý.",
+	h.wantMinutes("- Bà Lê A, Sở A, phát biểu trong 05 phút về thi đua: Đồng ý.",
 		"- Đồng chí Đỗ M, Phó Chủ tịch, phát biểu chỉ đạo trong 02 phút:", "Một.", "Hai.",
 		"- Đại diện Sở B đang phát biểu.").
 		wantNotInMinutes("quá giờ", "Lê C phát biểu")
@@ -223,10 +223,10 @@ func TestMinutes_Speeches(t *testing.T) {
 		at(8, 10, speech("s1", "a", "Sở A", "thi đua"), speech("s2", "e", "Sở E", "")).
 		at(8, 11, meeting.SpeechBegun{Speech: "s1"}).
 		at(8, 16, meeting.SpeechEnded{Speech: "s1"}, meeting.SpeechBegun{Speech: "s2"}).
-		wantMinutes("- Sở A (bà Lê A) phát biểu trong 05 phút về thi đua.", "- Sở E đang phát biểu.").
+		wantMinutes("- Bà Lê A, Sở A, phát biểu trong 05 phút về thi đua.", "- Sở E đang phát biểu.").
 		// These are stray key presses, not a speech.
 		at(8, 16, meeting.SpeechEnded{Speech: "s2"}, meeting.SpeechNoted{Speech: "s2", Note: "."}).
-		wantMinutes("\nSở A (bà Lê A) phát biểu").wantNotInMinutes("Sở E phát biểu").
+		wantMinutes("\nBà Lê A, Sở A, phát biểu").wantNotInMinutes("Sở E phát biểu").
 		at(8, 17, meeting.SpeechNoted{Speech: "s2", Note: "nhất trí"}).wantMinutes("- Sở E phát biểu: nhất trí.\n")
 }
 
@@ -309,7 +309,7 @@ func TestMinutes_HeadsAnnouncedTwice(t *testing.T) {
 		meeting.DecisionMade{ID: "free", Text: "nghỉ sớm"}).
 		at(8, 11, meeting.DecisionStruck{Decision: "free", Reason: "ghi nhầm"}).
 		wantMinutes("## 1. Điểm danh",
-			"Công bố Quyết định số 12/QĐ ngày 01 tháng 12 năm 2024 của …… cử bà Lê B làm Trưởng Cụm năm 2025.",
+			"Công bố Quyết định số 12/QĐ ngày 01 tháng 12 năm 2024 của …… cử bà Lê B, Sở B, làm Trưởng Cụm năm 2025.",
 			"# Các quyết định của Hội nghị:\n1. Nghỉ sớm. (Không còn hiệu lực. Lý do: ghi nhầm.)").
 		wantNotInMinutes("cử bà Lê A")
 }
@@ -322,10 +322,10 @@ func TestMinutes_AnnouncementIsNotADecision(t *testing.T) {
 	h := newTestMeeting(t).callRoll().at(8, 10, meeting.HeadsAnnounced{Heads: heads}).
 		wantNotInMinutes("Các quyết định của Hội nghị")
 	h.at(8, 11, meeting.DecisionMade{ID: "free", Text: "nghỉ sớm"}).
-		wantMinutes("Công bố Trưởng Cụm năm 2025: Lê B.", "# Các quyết định của Hội nghị:\n1. Nghỉ sớm.")
+		wantMinutes("Công bố Trưởng Cụm năm 2025: bà Lê B, Sở B.", "# Các quyết định của Hội nghị:\n1. Nghỉ sớm.")
 	newTestMeeting(t).callRoll().at(8, 10, meeting.HeadsAnnouncedFirst{Heads: heads},
 		meeting.DecisionMade{ID: "free", Text: "nghỉ sớm"}).
-		wantMinutes("# Các quyết định của Hội nghị:", "1. Công bố Trưởng Cụm năm 2025: Lê B.", "2. Nghỉ sớm.")
+		wantMinutes("# Các quyết định của Hội nghị:", "1. Công bố Trưởng Cụm năm 2025: bà Lê B, Sở B.", "2. Nghỉ sớm.")
 	heads.ID = "h2"
 	newTestMeeting(t).callRoll().at(8, 10,
 		meeting.HeadsAnnouncedFirst{Heads: meeting.Heads{ID: "h1", Year: 2025, Head: meeting.Person{Name: "Lê A"}}},
@@ -409,11 +409,12 @@ func TestMinutes_MovesEarlyBusinessToItsItem(t *testing.T) {
 	h := newTestMeeting(t, agenda).callRoll().at(8, 10, meeting.ItemBegun{Item: "talk"},
 		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h1", Year: 2025, Head: meeting.Person{Name: "Lê B"}}},
 		give("v1", "đổi mới"))
-	h.wantMinutes("2. Thảo luận", "Công bố Trưởng Cụm năm 2025: Lê B.", "Đổi mới.")
+	h.wantMinutes("2. Thảo luận", "Công bố Trưởng Cụm năm 2025: bà Lê B, Sở B.", "Đổi mới.")
 	h.at(8, 20, meeting.ItemBegun{Item: "heads"}).at(8, 30, meeting.ItemBegun{Item: "direct"}).
 		at(8, 40, meeting.ItemBegun{Item: "more"}).
 		at(8, 50, meeting.ItemBegun{Item: "rest"}, give("v2", "nhân điển hình")).
-		wantMinutes("5. Công bố Quyết định", "Công bố Trưởng Cụm năm 2025: Lê B.", "6. Phát biểu chỉ đạo", "Đổi mới;",
+		wantMinutes("5. Công bố Quyết định", "Công bố Trưởng Cụm năm 2025: bà Lê B, Sở B.", "6. Phát biểu chỉ đạo",
+			"Đổi mới;",
 			"Nhân điển hình.",
 			"4. Việc khác")
 }

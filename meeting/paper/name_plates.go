@@ -28,17 +28,17 @@ func NamePlates(m *meeting.Meeting) []Document {
 		seated[key], seated[name.Fold(member)] = true, true
 	}
 	for _, g := range m.Guests {
-		addPlate(g.Person, "")
+		addPlate(w.guest(g), "")
 	}
 	for _, u := range m.Units {
 		member := u.Name
 		if m.Info.Form.Persons || name.Equal(member, u.Attendee().Name) { // show the person's office instead
 			member = ""
 		}
-		addPlate(u.Attendee(), member)
+		addPlate(w.withoutUnit(u.Attendee()), member)
 	}
 	for _, o := range m.Officers {
-		addPlate(o.Person, "")
+		addPlate(w.person(o.Person), "")
 	}
 	if len(w.body) == 0 {
 		return nil

@@ -26,7 +26,7 @@ func News(m *meeting.Meeting) []Document {
 	if len(m.Guests) > 0 {
 		var guests []string
 		for _, g := range m.Guests {
-			guests = append(guests, lowerHonorific(g.Person.String()))
+			guests = append(guests, lowerHonorific(w.guest(g).String()))
 		}
 		w.writeParagraph(w.localise(lang.Text{"Tới dự Hội nghị có %s.", "Also present: %s."}, w.joinNames(guests)))
 	}
@@ -57,5 +57,5 @@ func (w *writer) newsWinnersSentence(r *meeting.Round, names []string) string {
 	}
 	result := lowerFirst(w.electedOrProposedPhrase(r, len(names)))
 	return w.styleForDecisions().localise(lang.Text{"Hội nghị %s: %s.", "The meeting %s: %s."}, result,
-		w.joinNames(names))
+		w.joinNames(w.mentionEach(names)))
 }

@@ -71,6 +71,54 @@ func Kinds() []Kind {
 	}
 }
 
+// AppliesTo reports whether m has or plans the business that documents of type
+// k report. Such a document may still have no content.
+func (k Kind) AppliesTo(m *meeting.Meeting) bool {
+	hasItem := func(part meeting.Part) bool {
+		return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Part == part && !it.Skipped })
+	}
+	plans := func(match func(*meeting.Title) bool) bool {
+		return m.Phase() != meeting.Ended && slices.ContainsFunc(m.Titles, match)
+	}
+	planned := true
+	switch k.Lack {
+	case NoCongress:
+		planned = m.Info.Form.Congress()
+	case NoPile:
+		planned = plans(func(t *meeting.Title) bool { return t.Rule.Method == meeting.SecretPapers })
+	case NoBallot, NoTitle:
+		planned = plans(func(t *meeting.Title) bool { return t.Rule.Method.Secret() })
+	case NoProposed:
+		planned = plans(func(t *meeting.Title) bool { return t.Office == meeting.Award })
+	case NoPledge:
+		planned = hasItem(meeting.Pledging)
+	case NoDirective:
+		planned = m.Phase() != meeting.Ended && hasItem(meeting.Directing)
+	case NoScores:
+		planned = hasItem(meeting.Scores)
+	case NoRegister:
+		planned = false
+	}
+	return planned || len(k.Build(m)) > 0
+}
+
+// SignerChoices returns the choices of who signs documents of type k, the
+// default first. It returns nil if they are not signed, or if they follow
+// another type, as the list of proposed awards follows the proposal.
+func (k Kind) SignerChoices() []meeting.Signers {
+	switch k.Name {
+	case "count":
+		return []meeting.Signers{meeting.UsualSigners, meeting.HeadTellerSigns, meeting.HeadTellerAndChairSign}
+	case "minutes", "resolution", "delegates", "proposal", "pledge", "follow-ups", "signin", "register", "scores",
+		"invitation", "conclusions", "extract":
+		return []meeting.Signers{
+			meeting.UsualSigners, meeting.ChairSigns, meeting.SecretarySigns, meeting.HeadSigns,
+			meeting.SecretaryAndChairSign, meeting.AllMembersSign,
+		}
+	}
+	return nil
+}
+
 // ByHand reports whether the document type named kind is a form to fill in by
 // hand during the meeting. A blank form is useless once the meeting has closed.
 func ByHand(kind string) bool {

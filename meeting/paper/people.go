@@ -150,7 +150,10 @@ func (w *writer) officeHolderName(office string) string {
 // either.
 func (w *writer) candidateWithOffice(c meeting.Candidate) meeting.Person {
 	if u := w.m.Unit(c.Unit); u != nil && w.settings.Persons {
-		return u.Sent()
+		return w.withoutUnit(u.Sent())
+	}
+	if listed, ok := w.m.ParticipantCalled(c.Name); ok && c.Unit == "" {
+		return w.m.Addressed(listed)
 	}
 	p := meeting.Person{Name: c.Name}
 	for _, r := range w.m.Register {

@@ -316,7 +316,7 @@ func TestMinutes_CorrectedNameAppearsEverywhere(t *testing.T) {
 		}
 	}
 	h.wantMinutes("Chủ trì (chủ tọa): Ông Trần Văn Ân", "Thư ký (người ghi biên bản): Bà Hồ Thị Giàng",
-		"Tổ kiểm phiếu: Bà Nguyễn Thị Hằng", "Bà Nguyễn Thị Hằng phát biểu").
+		"Tổ kiểm phiếu: Bà Nguyễn Thị Hằng", "Bà Nguyễn Thị Hằng, Trưởng phòng Tổ chức, phát biểu").
 		wantNotInMinutes("Trần Văn An", "Hạnh", "Giang")
 	if s := Minutes(h.m).Signatures; s[0].Name != "Hồ Thị Giàng" || s[1].Name != "Trần Văn Ân" {
 		t.Errorf("the minutes are signed by %+v", s)

@@ -28,6 +28,13 @@ var councilPhrases = phrase.Set{
 	"votes.total":                "Kết quả chung: Hội đồng thống nhất {kết quả}: {tên}.",
 }
 
+// partyPhrases replaces the standard Vietnamese phrases that differ in the
+// Party's documents.
+var partyPhrases = phrase.Set{
+	"signatures.secretary": "NGƯỜI GHI BIÊN BẢN",
+	"signatures.chair":     "CHỦ TRÌ HỘI NGHỊ",
+}
+
 // timedElectoratePhrases are the English phrases for the members present, with
 // the time of the vote included.
 var timedElectoratePhrases = phrase.Set{
@@ -55,6 +62,9 @@ func (w *writer) standardTemplate(key string) string {
 	}
 	if council, ok := councilPhrases[key]; ok && w.meetingType.isCouncil {
 		text[lang.Vietnamese] = council
+	}
+	if party, ok := partyPhrases[key]; ok && w.isParty && !w.meetingType.isCongress {
+		text[lang.Vietnamese] = party
 	}
 	if strings.HasPrefix(key, "votes.") || key == "minutes.list-closed" || key == "minutes.decisions" {
 		return w.styleForDecisions().localise(text)

@@ -21,7 +21,7 @@ func Pledge(m *meeting.Meeting) []Document {
 	d := w.newDocument(w.localise(lang.Text{"ban-giao-uoc-thi-dua", "pledge"}), w.phrase("names.pledge"))
 	d.Letterhead.PlaceDate = w.placeDateLine(w.formatDate(startTime(m)))
 	d.Subject = w.subjectLinesForYear(m.Info.Year + 1)
-	d.Signatures = append(w.witnessSignature(), w.chairSignatures()...)
+	d.Signatures = w.signatures("pledge", append(w.witnessSignature(), w.chairSignatures()...)...)
 	return []Document{d}
 }
 
@@ -37,7 +37,7 @@ func (w *writer) writeMemberSignatureBoxes() {
 		t := Table{Caption: caption, Rows: [][]string{make([]string, across)}, Tall: height}
 		for _, u := range members[:across] {
 			t.Columns = append(t.Columns,
-				Column{Title: w.nameWithRemarks(u, u.Name, pledgeSignerRemark(u)), Width: 1, Align: Center})
+				Column{Title: w.nameWithRemarks(u, u.Name, w.pledgeSignerRemark(u)), Width: 1, Align: Center})
 		}
 		w.writeBlocks(t)
 		members, caption = members[across:], ""
@@ -56,7 +56,7 @@ func (w *writer) witnessSignature() []Signature {
 // pledgeSignerRemark returns a slice with the name of the person who signed, or
 // will sign, the pledge for u. It returns nil if u is absent, or is a person
 // whose name already heads the box.
-func pledgeSignerRemark(u *meeting.Unit) []string {
+func (w *writer) pledgeSignerRemark(u *meeting.Unit) []string {
 	attendee := u.Attendee()
 	absent := u.Status == meeting.Excused || u.Status == meeting.Absent
 	switch {
@@ -65,7 +65,7 @@ func pledgeSignerRemark(u *meeting.Unit) []string {
 	case !u.Signed && absent, attendee.Name == "", name.Equal(attendee.Name, u.Name):
 		return nil
 	default:
-		return []string{attendee.Called()}
+		return []string{w.withoutUnit(attendee).Called()}
 	}
 }
 

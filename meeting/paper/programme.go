@@ -110,11 +110,11 @@ func Invitation(m *meeting.Meeting) []Document {
 	if w.isVietnamese() {
 		d.Letterhead.Number = w.referenceLine("", referenceSuffix("GM", m.Info))
 		d.Letterhead.PlaceDate = w.placeDateLine(w.blankDate())
-		d.Signatures = []Signature{w.headSignature()}
+		d.Signatures = w.signatures("invitation", w.headSignature())
 		d.Receivers, d.Subject = w.recipientLines(), w.subjectLines()[:1] // the first line already names the host
 	} else {
 		d.Heading, d.Subject = w.englishNoticeHeading(d.Heading)
-		d.Signatures = []Signature{w.secretarySignature()}
+		d.Signatures = w.signatures("invitation", w.secretarySignature())
 	}
 	return []Document{d}
 }

@@ -25,7 +25,7 @@ func (w *writer) newSignature(office, signer string) Signature {
 		s.Name = ""
 	}
 	if w.isVietnamese() {
-		s.Office = normaliseUpper(office)
+		s.Office = w.withMastheadAbbreviation(normaliseUpper(office))
 	} else {
 		s.Hint = "(Signature and date)"
 	}
@@ -38,21 +38,18 @@ func (w *writer) newSignature(office, signer string) Signature {
 	return s
 }
 
-// minutesSignatures returns the signature blocks of the minutes. Vietnamese
+// minutesSignatures returns the usual signature blocks of the minutes. Vietnamese
 // minutes follow the official form (Mẫu 1.9), with the secretary on the left
 // and the chair on the right. British minutes are signed by the chair and the
 // secretary, and American ones by the secretary alone.
 func (w *writer) minutesSignatures() []Signature {
-	secretary := w.secretarySignature()
 	switch {
 	case w.American():
-		return []Signature{secretary}
-	case w.isVietnamese():
-		return append([]Signature{secretary}, w.chairSignatures()...)
-	case w.settings.Persons: // the chair alone signs, once the next meeting approves them
+		return []Signature{w.secretarySignature()}
+	case w.settings.Persons && !w.isVietnamese(): // the chair alone signs, once the next meeting approves them
 		return w.chairSignatures()
 	}
-	return append(w.chairSignatures(), secretary)
+	return w.secretaryAndChairSignatures()
 }
 
 // secretarySignature returns the signature block of the first secretary. If
@@ -123,7 +120,7 @@ func (w *writer) headSignature() Signature {
 		signer = w.officeHolderName(office)
 	}
 	s := w.newSignature(prefix+office, signer)
-	s.Authority = above
+	s.Authority = w.withMastheadAbbreviation(above)
 	return s
 }
 
@@ -163,6 +160,19 @@ func (w *writer) headName() string {
 // head, and as authorised by the head.
 var authorityAbbreviations = []string{"TM.", "KT.", "TL.", "TUQ."}
 
+// partyAbbreviations holds the Party's spelling of the authorityAbbreviations.
+var partyAbbreviations = map[string]string{"TM.": "T/M", "KT.": "K/T", "TL.": "T/L"}
+
+// withMastheadAbbreviation returns a line of a signature block, with its leading
+// abbreviation spelled as the organisation's masthead requires.
+func (s style) withMastheadAbbreviation(line string) string {
+	first, rest, _ := strings.Cut(line, " ")
+	if spelled, ok := partyAbbreviations[first]; ok && s.isParty {
+		return spelled + " " + rest
+	}
+	return line
+}
+
 // parseSigningAuthority interprets info.Authority, which says on whose behalf a
 // person signs, for a signature block.
 //
@@ -174,7 +184,7 @@ var authorityAbbreviations = []string{"TM.", "KT.", "TL.", "TUQ."}
 func parseSigningAuthority(info meeting.Info) (above, prefix, usualOffice string) {
 	typed := normaliseUpper(info.Authority)
 	abbreviation, principal, _ := strings.Cut(typed, " ")
-	abbreviation = strings.TrimSuffix(abbreviation, ".") + "."
+	abbreviation = strings.TrimSuffix(strings.ReplaceAll(abbreviation, "/", ""), ".") + "."
 	forHead := principal == "" || name.Equal(principal, info.Head)
 	switch {
 	case typed == "":

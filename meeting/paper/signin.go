@@ -30,7 +30,7 @@ func SignIn(m *meeting.Meeting) []Document {
 	w.writeBlocks(w.memberSignInTable(), w.guestSignInTable())
 	d := w.newDocument(w.localise(lang.Text{"danh-sach-diem-danh", "attendance-sheet"}), w.phrase("names.signin"))
 	d.Subject = w.subjectLines()
-	d.Signatures = []Signature{w.secretarySignature()}
+	d.Signatures = w.signatures("signin", w.secretarySignature())
 	return []Document{d}
 }
 
@@ -67,7 +67,8 @@ func (w *writer) personSignInTable() Table {
 		p := u.Attendee()
 		office := []string{name.Normalize(p.Office)}
 		if !u.Substitute.IsZero() {
-			office = append(office, w.localise(lang.Text{"dự thay %s", "for %s"}, lowerHonorific(u.Sent().Called())))
+			office = append(office,
+				w.localise(lang.Text{"dự thay %s", "for %s"}, lowerHonorific(w.withoutUnit(u.Sent()).Called())))
 		}
 		t.Rows = append(t.Rows, []string{
 			strconv.Itoa(i + 1), name.Normalize(p.Name),

@@ -17,10 +17,13 @@ type style struct {
 	meeting.Locale
 	settings    meeting.Form
 	meetingType meetingType
+	isParty     bool // documents have the Party's masthead
 }
 
 func newStyle(m *meeting.Meeting) style {
-	return style{Locale: m.Info.Locale, settings: m.Info.Form, meetingType: meetingTypeOf(m.Info)}
+	s := style{Locale: m.Info.Locale, settings: m.Info.Form, meetingType: meetingTypeOf(m.Info)}
+	s.isParty = s.isVietnamese() && m.HouseStyle.Masthead == meeting.PartyMasthead
+	return s
 }
 
 // localise formats t with args in the meeting's language, spelling and terms.

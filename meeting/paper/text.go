@@ -134,7 +134,7 @@ func lowerHonorific(person string) string {
 	return person
 }
 
-var honorificPattern = lazy.Regexp(`^(?:Ông|Bà|Đồng chí) `)
+var honorificPattern = lazy.Regexp(`^(?:Ông|Bà|Thầy|Cô|Đồng chí) `)
 
 // textOrBlankField returns s as one line, or blankField if s is empty.
 func textOrBlankField(s string) string {

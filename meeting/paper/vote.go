@@ -454,10 +454,10 @@ func (w *writer) writeNextYearsHeads(r *meeting.Round) {
 	}
 	deputies := make([]string, len(h.Deputies))
 	for i, p := range h.Deputies {
-		deputies[i] = upperFirst(p.String())
+		deputies[i] = upperFirst(w.person(p).String())
 	}
 	w.writeParagraphf("%s năm %d: %s. %s năm %d: %s.",
-		w.m.Info.Head, h.Year, upperFirst(h.Head.String()), w.m.Info.Deputy, h.Year, joinSemicolons(deputies))
+		w.m.Info.Head, h.Year, upperFirst(w.person(h.Head).String()), w.m.Info.Deputy, h.Year, joinSemicolons(deputies))
 }
 
 // officeOrAwardName returns the name of the office or award that r decides, as
@@ -570,7 +570,7 @@ func (w *writer) votePurposePrefix(r *meeting.Round) string {
 // winnersSentence returns the sentence that names the winners of the vote r,
 // such as "Member A was elected."
 func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
-	result, winners := w.electedOrProposedPhrase(r, len(names)), w.joinNames(names)
+	result, winners := w.electedOrProposedPhrase(r, len(names)), w.joinNames(w.mentionEach(names))
 	if w.isVietnamese() {
 		return upperFirst(result) + ": " + winners + "."
 	}

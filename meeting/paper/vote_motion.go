@@ -47,7 +47,7 @@ func (w *writer) writeAmendments(amendments []*meeting.Round) {
 		case !w.usesNarrativeMotions():
 			w.writeEnglishMotionVote(a, "AMENDMENT: "+w.motionAsSentence(a.Subject)+" "+w.moverSentence(a), "")
 		case a.State != meeting.Dropped:
-			w.writeEnglishMotionVote(a, americanMoverSentence(a, lowerFirst(asSentence(a.Subject))),
+			w.writeEnglishMotionVote(a, w.americanMoverSentence(a, lowerFirst(asSentence(a.Subject))),
 				"The amendment was")
 		}
 	}
@@ -126,7 +126,7 @@ func castingVoteMark(agreed bool) tally.Mark {
 // moverSentence names the mover and seconder of r. It returns "" if neither is
 // known, or if they were named with the motion that r was divided from.
 func (w *writer) moverSentence(r *meeting.Round) string {
-	mover, seconder := asClause(r.Mover), asClause(r.Seconder)
+	mover, seconder := w.briefMention(asClause(r.Mover)), w.briefMention(asClause(r.Seconder))
 	switch {
 	case mover == "" && seconder == "", w.isClauseOfDividedMotion(r):
 		return ""
@@ -151,10 +151,10 @@ func (w *writer) moverClause(r *meeting.Round) string {
 		moved[lang.English], seconded[lang.English] = "moved by %s", "seconded by %s"
 	}
 	var clauses []string
-	if mover := asClause(r.Mover); mover != "" {
+	if mover := w.briefMention(asClause(r.Mover)); mover != "" {
 		clauses = append(clauses, w.localise(moved, mover))
 	}
-	if seconder := asClause(r.Seconder); seconder != "" {
+	if seconder := w.briefMention(asClause(r.Seconder)); seconder != "" {
 		clauses = append(clauses, w.localise(seconded, seconder))
 	}
 	return strings.Join(clauses, w.chooseByLanguage("; ", ", "))
@@ -359,13 +359,13 @@ func (w *writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Rou
 	if r.State == meeting.Dropped {
 		return
 	}
-	opening, outcomeLead := americanMoverSentence(r, "“"+w.motionAsSentence(r.AsMoved)+"”"), "The motion was"
+	opening, outcomeLead := w.americanMoverSentence(r, "“"+w.motionAsSentence(r.AsMoved)+"”"), "The motion was"
 	if w.isClauseOfDividedMotion(r) {
 		opening, outcomeLead = "The question was put on “"+w.motionAsSentence(r.AsMoved)+"”", "The clause was"
 	}
 	if w.resumesPostponedMotion(r) {
 		motion := "The postponed motion"
-		if mover := asClause(r.Mover); mover != "" {
+		if mover := w.briefMention(asClause(r.Mover)); mover != "" {
 			motion += " of " + mover
 		}
 		opening, outcomeLead = motion+" was taken up.", motion+" was taken up and"
@@ -388,8 +388,8 @@ func (w *writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Rou
 
 // americanMoverSentence returns a sentence stating that motion was moved,
 // naming the mover and seconder of r if they are known.
-func americanMoverSentence(r *meeting.Round, motion string) string {
-	switch mover, seconder := asClause(r.Mover), asClause(r.Seconder); {
+func (w *writer) americanMoverSentence(r *meeting.Round, motion string) string {
+	switch mover, seconder := w.briefMention(asClause(r.Mover)), w.briefMention(asClause(r.Seconder)); {
 	case mover != "" && seconder != "":
 		return mover + ", seconded by " + seconder + ", moved " + motion
 	case mover != "":

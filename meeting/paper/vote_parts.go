@@ -100,7 +100,7 @@ func (w *writer) multipartMotionIntroduction(r *meeting.Round, resolved bool) st
 	case w.usesNarrativeMotions() && together:
 		return "The following were taken up as a consent agenda:"
 	case w.usesNarrativeMotions():
-		return americanMoverSentence(r, "the following:")
+		return w.americanMoverSentence(r, "the following:")
 	case together:
 		return w.localise(lang.Text{
 			"Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", word + ", in one vote:",

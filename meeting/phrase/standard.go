@@ -42,6 +42,7 @@ var minutesPhrases = []Phrase{
 	{Key: "signatures.head-teller", Text: lang.Text{"TỔ TRƯỞNG", "Head teller"}},
 	{Key: "signatures.teller", Text: lang.Text{"THÀNH VIÊN", "Teller"}},
 	{Key: "signatures.tellers", Text: lang.Text{"TỔ KIỂM PHIẾU", "Tellers"}},
+	{Key: "signatures.member", Text: lang.Text{"THÀNH VIÊN", "Member"}},
 	{Key: "signatures.witness", Text: lang.Text{"LÃNH ĐẠO CHỨNG KIẾN", "Witness"}},
 	{Key: "signatures.units", Text: lang.Text{"ĐẠI DIỆN CÁC ĐƠN VỊ KÝ GIAO ƯỚC", "Signed for the members"}},
 	{Key: "signatures.hint", Text: lang.Text{"(Ký, ghi rõ họ tên)", "(Signature, name and date)"}},

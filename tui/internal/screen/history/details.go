@@ -71,6 +71,11 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 			it := findOrZero(before().Actions(), func(s meeting.Step) bool { return s.Event.Seq == b.Seq })
 			return d.formatOldAndNew(d.FormatTime(it.Event.Occurred), d.FormatTime(b.Occurred))
 		}}
+	case meeting.HouseStyleSet:
+		return eventDetails{extra: func() string {
+			return d.formatFormChanges(
+				setup.HouseStyleFields(d.Frame, before().HouseStyle), setup.HouseStyleFields(d.Frame, b.HouseStyle))
+		}}
 	case meeting.PhrasesSet:
 		return eventDetails{
 			subject: d.T(text.DetailPhrases, len(b.Phrases)),

@@ -39,7 +39,12 @@ func renderDocument(f widget.Frame, d paper.Document) (out []string, blockEnds [
 		blockEnds = append(blockEnds, len(out))
 	}
 	add("")
-	add(renderSignatures(inner, d.Signatures)...)
+	for i, row := range paper.SignatureRows(d.Signatures) {
+		if i > 0 {
+			add("")
+		}
+		add(renderSignatures(inner, row)...)
+	}
 	add(renderRecipients(f, d)...)
 	for _, annex := range d.Annexes {
 		add(renderBlock(inner, paper.Break{})...)
@@ -55,7 +60,7 @@ func renderDocument(f widget.Frame, d paper.Document) (out []string, blockEnds [
 func renderLetterhead(f widget.Frame, d paper.Document, w int) []string {
 	h := d.Letterhead
 	if d.Lang == lang.Vietnamese {
-		return renderVietnameseLetterhead(f, h, w)
+		return renderVietnameseLetterhead(f, h, d.Party, w)
 	}
 	var out []string
 	add := func(style theme.Style, s string) {
@@ -75,17 +80,20 @@ func renderLetterhead(f widget.Frame, d paper.Document, w int) []string {
 
 // renderVietnameseLetterhead returns a two-column letterhead, with the
 // organisation on the left and the name and motto of the state on the right,
-// followed by the place and date.
-func renderVietnameseLetterhead(f widget.Frame, h paper.Letterhead, w int) []string {
+// followed by the place and date. If isParty is set, the Party's name replaces
+// those of the state.
+func renderVietnameseLetterhead(f widget.Frame, h paper.Letterhead, isParty bool, w int) []string {
 	var out []string
 	if h.Agency != "" {
 		half := w / 2
 		left := widget.Wrap(h.Superior, half-2)
 		left = append(left, widget.StyleLines(f.Theme.Strong, widget.Wrap(h.Agency, half-2))...)
+		right := append(widget.Wrap(paper.StateName, w-half), paper.StateMotto)
+		if isParty {
+			left, right = append(left, "*"), widget.Wrap(paper.PartyName, w-half)
+		}
 		left = widget.Center(append(left, h.Number), half)
-
-		right := widget.StyleLines(f.Theme.Strong, widget.Wrap("CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", w-half))
-		right = widget.Center(append(right, f.Theme.Strong.Render("Độc lập - Tự do - Hạnh phúc")), w-half)
+		right = widget.Center(widget.StyleLines(f.Theme.Strong, right), w-half)
 
 		height := max(len(left), len(right))
 		columns := widget.JoinHorizontal(widget.FitBlock(left, half, height), widget.FitBlock(right, w-half, height))
@@ -276,12 +284,8 @@ func renderTable(f widget.Frame, t paper.Table) []string {
 	return append(out, rule("┴"))
 }
 
-// renderSignatures returns the signature blocks side by side, or nil if there
-// are none.
+// renderSignatures returns the signature blocks side by side.
 func renderSignatures(f widget.Frame, sigs []paper.Signature) []string {
-	if len(sigs) == 0 {
-		return nil
-	}
 	w := f.W / len(sigs)
 	authorityLines := 0 // 1 if anyone signs on behalf of another, else 0
 	for _, s := range sigs {

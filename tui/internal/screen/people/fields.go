@@ -158,7 +158,7 @@ func knownPersonNames(c *ui.Context) []string {
 }
 
 // KnownPersons returns the guests, the officers and the members' attendees, in
-// that order.
+// that order. An attendee's office includes the member's name.
 func KnownPersons(c *ui.Context) []meeting.Person {
 	var out []meeting.Person
 	for _, g := range c.Meeting.Guests {
@@ -168,7 +168,7 @@ func KnownPersons(c *ui.Context) []meeting.Person {
 		out = append(out, o.Person)
 	}
 	for _, u := range c.Meeting.Units {
-		out = append(out, u.Attendee())
+		out = append(out, c.Meeting.WithUnit(u.Participant()))
 	}
 	return out
 }

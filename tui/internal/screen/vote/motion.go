@@ -388,7 +388,7 @@ var officerKeywords = []struct {
 }
 
 // officerNamesSuffix returns a Vietnamese phrase that lists the officers whom a
-// motion elects, such as " gồm ông An, bà Bình" (comprising Mr An, Ms Bình). It
+// motion elects, such as " gồm ông An; bà Bình" (comprising Mr An; Ms Bình). It
 // returns "" if none are known. The motion's text must have been normalised by
 // [name.Search].
 func officerNamesSuffix(c *ui.Context, words string) string {
@@ -398,11 +398,11 @@ func officerNamesSuffix(c *ui.Context, words string) string {
 			continue
 		}
 		for _, o := range c.Meeting.With(e.roles...) {
-			names = append(names, o.Person.Called())
+			names = append(names, c.Meeting.Addressed(c.Meeting.Identify(o.Person)).String())
 		}
 	}
 	if len(names) == 0 {
 		return ""
 	}
-	return " gồm " + strings.Join(names, ", ")
+	return " gồm " + strings.Join(names, "; ")
 }

@@ -1,0 +1,118 @@
+package meeting
+
+import (
+	"maps"
+	"slices"
+	"time"
+)
+
+// HouseStyle holds an organisation's choices about the form of its documents.
+// The next meeting inherits them. The zero value is the usual form for the
+// meeting's language.
+type HouseStyle struct {
+	Address      FormOfAddress `json:"address,omitempty"`
+	Masthead     Masthead      `json:"masthead,omitempty"`
+	DatedMinutes bool          `json:"dated_minutes,omitempty"` // minutes have a line with the place and date
+
+	// Signers says who signs each type of document. The keys are the names of
+	// the types, such as "minutes". A missing type has its usual signers.
+	Signers map[string]Signers `json:"signers,omitempty"`
+
+	// LegalBasis lists the laws and regulations that the award proposal (Tờ
+	// trình) cites. Documents cite no others.
+	LegalBasis []string `json:"legal_basis,omitempty"`
+	// Decider is the office to which the proposal's addressee submits it for a
+	// decision, such as "Bộ trưởng". It may be empty.
+	Decider string `json:"decider,omitempty"`
+}
+
+// Masthead is the form of the top of a Vietnamese document. It also determines
+// the form of the reference number and of the signatures.
+type Masthead string
+
+// The mastheads of Vietnamese documents.
+const (
+	StateMasthead Masthead = ""      // NĐ 30/2020/NĐ-CP, Phụ lục I
+	PartyMasthead Masthead = "party" // Hướng dẫn 05-HD/VPTW
+)
+
+// Mastheads returns every Masthead, the default first.
+func Mastheads() []Masthead { return []Masthead{StateMasthead, PartyMasthead} }
+
+// Signers identifies the people who sign a document.
+type Signers string
+
+// The choices of who signs a document.
+const (
+	UsualSigners           Signers = "" // depends on the document and the language
+	ChairSigns             Signers = "chair"
+	SecretarySigns         Signers = "secretary"
+	HeadSigns              Signers = "head" // or the signer that the Letterhead names
+	SecretaryAndChairSign  Signers = "secretary-chair"
+	HeadTellerSigns        Signers = "head-teller"
+	HeadTellerAndChairSign Signers = "head-teller-chair"
+	AllMembersSign         Signers = "members" // the secretary, the chair and every member who attended
+)
+
+// SignerChoices returns every value of Signers, the default first.
+func SignerChoices() []Signers {
+	return []Signers{
+		UsualSigners, ChairSigns, SecretarySigns, HeadSigns, SecretaryAndChairSign, HeadTellerSigns,
+		HeadTellerAndChairSign, AllMembersSign,
+	}
+}
+
+// WithSigners returns a copy of s in which who signs the type of document with
+// the given name.
+func (s HouseStyle) WithSigners(document string, who Signers) HouseStyle {
+	signers := map[string]Signers{}
+	maps.Copy(signers, s.Signers)
+	signers[document] = who
+	maps.DeleteFunc(signers, func(_ string, who Signers) bool { return who == UsualSigners })
+	s.Signers = signers
+	return s
+}
+
+// Equal reports whether s and other make the same choices.
+func (s HouseStyle) Equal(other HouseStyle) bool {
+	sameProposal := s.Decider == other.Decider && slices.Equal(s.LegalBasis, other.LegalBasis)
+	return s.givesSameMinutes(other) && sameProposal && maps.Equal(s.Signers, other.Signers)
+}
+
+// givesSameMinutes reports whether s and other differ only in choices that do
+// not affect the minutes.
+func (s HouseStyle) givesSameMinutes(other HouseStyle) bool {
+	sameTop := s.Masthead == other.Masthead && s.DatedMinutes == other.DatedMinutes
+	return sameTop && s.Address == other.Address && s.Signers["minutes"] == other.Signers["minutes"]
+}
+
+func (s HouseStyle) check() error {
+	for _, document := range slices.Sorted(maps.Keys(s.Signers)) {
+		err := firstError(checkNotBlank(document), checkOneOf(s.Signers[document], SignerChoices()[1:]...))
+		if err != nil {
+			return err
+		}
+	}
+	return firstError(
+		checkOneOf(s.Address, FormsOfAddress()...),
+		checkOneOf(s.Masthead, Mastheads()...),
+		checkNotBlank(s.LegalBasis...),
+	)
+}
+
+// HouseStyleSet replaces the organisation's HouseStyle. Once the minutes are
+// signed, it may change only the choices for other documents.
+type HouseStyleSet struct {
+	HouseStyle
+}
+
+var _ = registerEvent[HouseStyleSet]()
+
+// Kind returns the name and version of the event in the record.
+func (HouseStyleSet) Kind() string { return "house-style-set/1" }
+
+func (b HouseStyleSet) check(m *Meeting, _ time.Time) error {
+	return firstError(b.HouseStyle.check(), refuseIf(b.Equal(m.HouseStyle), ErrNoChange))
+}
+
+func (b HouseStyleSet) apply(m *Meeting, _ Event) { m.HouseStyle = b.HouseStyle }

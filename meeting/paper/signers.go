@@ -1,0 +1,79 @@
+package paper
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+)
+
+// signatures returns the signature blocks of the type of document named kind:
+// those that the organisation chose for it, or else usual.
+func (w *writer) signatures(kind string, usual ...Signature) []Signature {
+	switch w.m.HouseStyle.Signers[kind] {
+	case meeting.ChairSigns:
+		return w.chairSignatures()
+	case meeting.SecretarySigns:
+		return []Signature{w.secretarySignature()}
+	case meeting.HeadSigns:
+		return []Signature{w.headSignature()}
+	case meeting.SecretaryAndChairSign:
+		return w.secretaryAndChairSignatures()
+	case meeting.HeadTellerSigns:
+		return w.tellersSignatures()[:1]
+	case meeting.HeadTellerAndChairSign:
+		return append(w.tellersSignatures()[:1], w.chairSignatures()...)
+	case meeting.AllMembersSign:
+		return append(w.secretaryAndChairSignatures(), w.memberSignatures()...)
+	}
+	return usual
+}
+
+// secretaryAndChairSignatures returns the signature blocks of the secretary and
+// the chairs. The secretary is on the left in Vietnamese (Mẫu 1.9), and on the
+// right in English.
+func (w *writer) secretaryAndChairSignatures() []Signature {
+	if w.isVietnamese() {
+		return append([]Signature{w.secretarySignature()}, w.chairSignatures()...)
+	}
+	return append(w.chairSignatures(), w.secretarySignature())
+}
+
+// memberSignatures returns a signature block for each member who attended and
+// does not already sign as the secretary or a chair. The first starts a row.
+func (w *writer) memberSignatures() (signatures []Signature) {
+	officers := w.secretaryAndChairSignatures()
+	for _, u := range w.m.Units {
+		signer := u.Attendee().Name
+		at := slices.IndexFunc(officers, func(s Signature) bool { return signer != "" && name.Equal(s.Name, signer) })
+		switch {
+		case u.Status != meeting.Present && u.Status != meeting.Left:
+		case at >= 0:
+			officers = slices.Delete(officers, at, at+1) // a namesake still signs
+		case w.settings.Persons:
+			signatures = append(signatures, w.newSignature(w.phrase("signatures.member"), signer))
+		default:
+			signatures = append(signatures, w.newSignature(u.Name, signer))
+		}
+	}
+	if len(signatures) > 0 {
+		signatures[0].StartsRow = true
+	}
+	return signatures
+}
+
+// SignatureRows divides signatures into rows of at most three. The signatures
+// from one StartsRow to the next are spread evenly, with longer rows first.
+func SignatureRows(signatures []Signature) (rows [][]Signature) {
+	const maxPerRow = 3
+	for len(signatures) > 0 {
+		group := 1 + slices.IndexFunc(signatures[1:], func(s Signature) bool { return s.StartsRow })
+		if group == 0 {
+			group = len(signatures)
+		}
+		remaining := (group + maxPerRow - 1) / maxPerRow
+		n := (group + remaining - 1) / remaining
+		rows, signatures = append(rows, signatures[:n]), signatures[n:]
+	}
+	return rows
+}

@@ -1,0 +1,185 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// Participant is a person with all that the meeting's lists say about them:
+// honorific, name, position and unit. Use [Meeting.Addressed] to name one.
+type Participant struct {
+	Person
+	Unit  string // the member organisation that they attend for; may be empty
+	Guest bool   // they are not of the organisation that meets
+}
+
+// Participant returns the person who attends for the member.
+func (u *Unit) Participant() Participant { return u.participant(u.Attendee()) }
+
+// participant returns p, who is the member's representative or substitute, with
+// the member as their unit.
+func (u *Unit) participant(p Person) Participant {
+	if u.isPerson || strings.EqualFold(p.Name, u.Name) {
+		return Participant{Person: p}
+	}
+	return Participant{Person: p, Unit: u.Name}
+}
+
+// Identify returns p with the details that it lacks, if exactly one person in
+// the meeting's lists has its name. A person with another position than the
+// listed one may be a namesake, and is returned unchanged.
+func (m *Meeting) Identify(p Person) Participant {
+	listed, ok := m.findParticipant(func(x Person) bool {
+		return strings.EqualFold(x.Name, p.Name) && (p.Office == "" || strings.EqualFold(x.Office, p.Office))
+	})
+	if !ok {
+		return Participant{Person: p}
+	}
+	listed.Honorific = cmp.Or(p.Honorific, listed.Honorific)
+	return listed
+}
+
+// ParticipantCalled returns the person that text names, and reports whether the
+// meeting's lists have exactly one. text is a name, with or without the listed
+// honorific and position.
+func (m *Meeting) ParticipantCalled(text string) (Participant, bool) {
+	return m.findParticipant(func(p Person) bool {
+		if !strings.Contains(text, p.Name) {
+			return false
+		}
+		return text == p.Name || strings.EqualFold(text, p.Called()) || strings.EqualFold(text, p.String())
+	})
+}
+
+// findParticipant returns the named person who satisfies match, and reports
+// whether there is exactly one. It looks among the guests and officers only if
+// no member's representative or substitute matches.
+func (m *Meeting) findParticipant(match func(Person) bool) (Participant, bool) {
+	var found []Participant
+	add := func(p Participant) {
+		if p.Name != "" && match(p.Person) && !slices.Contains(found, p) {
+			found = append(found, p)
+		}
+	}
+	for _, u := range m.Units {
+		add(u.participant(u.Sent()))
+		add(u.participant(u.Substitute))
+	}
+	if len(found) == 0 {
+		for _, g := range m.Guests {
+			add(Participant{Person: g.Person, Guest: true})
+		}
+	}
+	if len(found) == 0 {
+		for _, o := range m.Officers {
+			add(Participant{Person: o.Person})
+		}
+	}
+	return cmp.Or(found...), len(found) == 1
+}
+
+// Addressed returns p as the meeting's documents name them: in the
+// organisation's form of address, and with their unit after their position. The
+// result's String method gives the full form, and Called the short one.
+func (m *Meeting) Addressed(p Participant) Person {
+	person := m.WithUnit(p)
+	address := m.HouseStyle.Address
+	isOutsider := address == Teachers && p.Guest
+	if address == AsEntered || p.Name == "" || isOutsider || m.isMemberOrganisation(p.Name) {
+		return person
+	}
+	if typed := typedHonorificPattern().FindString(person.Name); typed != "" && person.Honorific == "" {
+		person.Honorific, person.Name = strings.TrimSpace(typed), person.Name[len(typed):]
+	}
+	person.Honorific = address.honorific(person.Honorific)
+	return person
+}
+
+// typedHonorificPattern matches an honorific that was typed as part of a name.
+var typedHonorificPattern = lazy.Regexp(`^(?i:ông|bà|thầy|cô|đồng chí|đ/c) `)
+
+// isMemberOrganisation reports whether s is the name of a member that is not a
+// person. Such a member can be elected to an office, but takes no honorific.
+func (m *Meeting) isMemberOrganisation(s string) bool {
+	return !m.Info.conventions().membersArePersons && m.nameCounts[name.Recorded(s)] > 0
+}
+
+// WithUnit returns p with their unit joined to their position. It adds nothing
+// if the position already names an organisation, or if p has no name.
+func (m *Meeting) WithUnit(p Participant) Person {
+	position, others, hasOthers := strings.Cut(p.Office, ", ")
+	switch {
+	case p.Unit == "" || p.Name == "" || strings.Contains(name.Fold(p.Office), name.Fold(p.Unit)):
+	case p.Office == "":
+		p.Office = p.Unit
+	case !m.Info.conventions().unitContinuesPosition:
+		p.Office += ", " + p.Unit
+	case hasOthers:
+		p.Office = joinPositionAndUnit(position, p.Unit) + ", " + others
+	default:
+		p.Office = joinPositionAndUnit(position, p.Unit)
+	}
+	return p.Person
+}
+
+// joinPositionAndUnit joins a Vietnamese position and the name of a unit. Words
+// that end one and begin the other appear once: "Chánh Thanh tra" and "Thanh
+// tra Bộ" give "Chánh Thanh tra Bộ". A position that already names the unit in
+// other words, such as "Vụ trưởng Vụ PLQT", is returned unchanged.
+func joinPositionAndUnit(position, unit string) string {
+	before, after := strings.Fields(position), strings.Fields(unit)
+	for shared := min(len(before), len(after)); shared > 0; shared-- {
+		if slices.EqualFunc(before[len(before)-shared:], after[:shared], strings.EqualFold) {
+			return strings.Join(append(before, after[shared:]...), " ")
+		}
+	}
+	for i := 1; i < len(before) && len(after) > 0; i++ {
+		initial, _ := utf8.DecodeRuneInString(before[i])
+		if before[i-1] == after[0] && unicode.IsUpper(initial) {
+			return position
+		}
+	}
+	return position + " " + unit
+}
+
+// FormOfAddress is the way in which an organisation's documents address people.
+type FormOfAddress string
+
+// The forms of address. Civil and Teachers depend on a person's gender, so they
+// leave an honorific unchanged unless it shows the gender.
+const (
+	AsEntered   FormOfAddress = ""         // each person has the honorific that was entered
+	Civil       FormOfAddress = "civil"    // ông, bà
+	Comrades    FormOfAddress = "comrades" // đồng chí
+	Teachers    FormOfAddress = "teachers" // thầy, cô; guests keep their honorifics
+	NoHonorific FormOfAddress = "none"
+)
+
+// FormsOfAddress returns every FormOfAddress, the default first.
+func FormsOfAddress() []FormOfAddress {
+	return []FormOfAddress{AsEntered, Civil, Comrades, Teachers, NoHonorific}
+}
+
+// genderedHonorifics maps an entered honorific to its equivalent in each form of
+// address that depends on gender.
+var genderedHonorifics = map[FormOfAddress]map[string]string{
+	Civil:    {"thầy": "ông", "anh": "ông", "cô": "bà", "chị": "bà"},
+	Teachers: {"ông": "thầy", "anh": "thầy", "bà": "cô", "chị": "cô"},
+}
+
+// honorific returns the honorific that replaces entered, which may be empty.
+func (a FormOfAddress) honorific(entered string) string {
+	switch a {
+	case Comrades:
+		return "đồng chí"
+	case NoHonorific:
+		return ""
+	}
+	return cmp.Or(genderedHonorifics[a][strings.ToLower(entered)], entered)
+}

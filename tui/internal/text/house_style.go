@@ -1,0 +1,65 @@
+package text
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Texts about the organisation's choices for the form of its documents.
+var (
+	HouseStyleName = lang.Text{"thể thức văn bản, cách xưng hô", "house style of the documents"}
+	SignersName    = lang.Text{"ai ký từng văn bản", "who signs each document"}
+	HouseStyleKept = lang.Text{"Lần họp sau dùng lại các lựa chọn này.", "The next meeting keeps these choices."}
+
+	FormOfAddress = lang.Text{"Cách xưng hô", "Form of address"}
+	GenderedHint  = lang.Text{
+		"Theo ông/bà, thầy/cô đã ghi cho từng người; ai chưa ghi thì giữ nguyên.",
+		"Converts the honorifics that show a gender. Others stay as entered.",
+	}
+	Masthead      = lang.Text{"Thể thức", "Masthead"}
+	PlaceDateLine = lang.Text{"Dòng địa danh, ngày", "Place and date line"}
+	PlaceDateHint = lang.Text{"Ở phần đầu của biên bản.", "At the top of the minutes."}
+	TownHint      = lang.Text{"Như Hà Nội; in trước ngày của văn bản.", "Printed before the date of a document."}
+
+	LegalBasis     = lang.Text{"Căn cứ của Tờ trình", "Legal basis of the proposal"}
+	LegalBasisHint = lang.Text{
+		"Mỗi dòng một luật, nghị định, quy chế. Để trống: không dẫn văn bản nào.",
+		"One law or regulation on each line. Left empty, none is cited.",
+	}
+	Decider     = lang.Text{"Để trình lên", "For a decision by"}
+	DeciderHint = lang.Text{
+		"Như Bộ trưởng, nếu nơi kính gửi chỉ xem xét rồi trình tiếp.",
+		"Such as the Minister, if the addressee only advises.",
+	}
+)
+
+// FormsOfAddress holds the name of each form of address.
+var FormsOfAddress = map[meeting.FormOfAddress]lang.Text{
+	meeting.AsEntered:   {"như đã nhập", "as entered"},
+	meeting.Civil:       lang.Same("ông, bà"),
+	meeting.Comrades:    lang.Same("đồng chí"),
+	meeting.Teachers:    lang.Same("thầy, cô"),
+	meeting.NoHonorific: {"chỉ họ tên", "names only"},
+}
+
+// Mastheads holds the name of each masthead.
+var Mastheads = map[meeting.Masthead]lang.Text{
+	meeting.StateMasthead: {"Nhà nước", "State"},
+	meeting.PartyMasthead: {"Đảng", "Party"},
+}
+
+// PlaceDateChoices holds the names for minutes with and without a line for the
+// place and date.
+var PlaceDateChoices = map[bool]lang.Text{false: {"không in", "left out"}, true: {"có in", "printed"}}
+
+// SignerChoices holds the name of each choice of who signs a document.
+var SignerChoices = map[meeting.Signers]lang.Text{
+	meeting.UsualSigners:           {"theo thông lệ", "as usual"},
+	meeting.ChairSigns:             {"chủ trì", "the chair"},
+	meeting.SecretarySigns:         {"thư ký", "the secretary"},
+	meeting.HeadSigns:              {"người đứng đầu", "the head or named signer"},
+	meeting.SecretaryAndChairSign:  {"thư ký và chủ trì", "secretary and chair"},
+	meeting.HeadTellerSigns:        {"Tổ trưởng kiểm phiếu", "the head teller"},
+	meeting.HeadTellerAndChairSign: {"Tổ trưởng kiểm phiếu và chủ trì", "head teller and chair"},
+	meeting.AllMembersSign:         {"tất cả đơn vị dự họp", "all members who attended"},
+}

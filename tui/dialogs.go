@@ -1,13 +1,10 @@
 package tui
 
 import (
-	"slices"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
-	"thuky/tui/internal/screen/nextstep"
 )
 
 // sendToDialog passes a key press or paste to the top dialog and handles the
@@ -20,7 +17,7 @@ func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	_, isForm := top.(*dialog.Form)
-	viaNextKey := isForm && a.inMeeting() && slices.Contains(nextstep.Keys, key.String())
+	viaNextKey := isForm && a.inMeeting() && isNextStepKey(key.String())
 	return a.dialogs.Dispatch(a.dialogFrame(), msg, func(answer request.Request, left bool) tea.Cmd {
 		return a.handle(a.chainNextStep(top, answer, left, viaNextKey))
 	})

@@ -32,7 +32,7 @@ func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	defer a.recoverInputPanic(msg, a.dialogs.Clone())
 	key, pressed := msg.(tea.KeyPressMsg)
-	if a.handleStripKey(key.String()) {
+	if a.keyboard.filterHastyStep(key.String(), a.dialogs.Top(), a.clock.now()) || a.handleStripKey(key.String()) {
 		return nil
 	}
 	a.status, a.intro.visible = statusMessage{}, false

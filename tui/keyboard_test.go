@@ -15,7 +15,7 @@ func countAccepted(key string, inDialog bool, pauses ...time.Duration) (accepted
 	now := time.Date(2026, time.March, 3, 8, 0, 0, 0, time.UTC)
 	for _, pause := range pauses {
 		now = now.Add(pause)
-		if !k.filterRepeat(key, inDialog, now) {
+		if !k.filterRepeat(key, inDialog, now) && !k.filterHastyStep(key, nil, now) {
 			accepted++
 		}
 	}

@@ -159,6 +159,46 @@ func TestQuickEnter_KeepsNextNameOutOfForm(t *testing.T) {
 	}
 }
 
+func TestQuickNextStep_KeepsNextNameOutOfForm(t *testing.T) {
+	for _, pause := range []time.Duration{0, 60 * time.Millisecond, 240 * time.Millisecond, 600 * time.Millisecond} {
+		s := story.Open(t, openNominations(1)).Press("4", "f4")
+		for _, u := range s.M().Units[1:4] {
+			s.Type(u.Name)
+			for range 3 { // the third press is one too many, and must not close the picker
+				s.Advance(pause)
+				s.Program.Press("f4")
+			}
+		}
+		s.Assert(isPicking(s) && len(nomineeIDs(s)) == 4, "after %v, the nominees are %v", pause, nomineeIDs(s))
+	}
+}
+
+func TestQuickNextStep_WaitsForSlowSave(t *testing.T) {
+	s := story.Open(t, openNominations(1)).Press("4", "f4")
+	units := s.M().Units
+	s.HoldCommands()
+	for _, u := range units[1:4] {
+		s.Type(u.Name)
+		for range 2 {
+			s.Advance(200 * time.Millisecond)
+			s.Program.Press("f4")
+		}
+	}
+	s.ReleaseCommands()
+	s.Assert(isPicking(s) && len(nomineeIDs(s)) == 4, "the nominees are %v", nomineeIDs(s))
+}
+
+func TestHeldNextStep_StopsAtReopenedPicker(t *testing.T) {
+	s := story.Open(t, openNominations(1)).Press("4", "f4")
+	s.Press(s.M().Units[1].Name, "f4")
+	s.Advance(500 * time.Millisecond)
+	for range 90 {
+		s.Program.Press("f4")
+		s.Advance(33 * time.Millisecond)
+	}
+	s.Assert(isPicking(s) && len(nomineeIDs(s)) == 2, "the nominees are %v", nomineeIDs(s))
+}
+
 // A third Enter would otherwise choose the first member in the reopened picker.
 func TestExtraEnter_ChoosesNobodyUnseen(t *testing.T) {
 	for _, pause := range []time.Duration{120 * time.Millisecond, time.Second} {

@@ -72,8 +72,13 @@ func (t *Terminal) HandleTerminalMsg(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		}
 		return nil, false
 	case tea.WindowSizeMsg:
+		if t.W == msg.Width && t.H == msg.Height {
+			return Repaint, true
+		}
+		// Bubble Tea misses a resize while it starts, and may then deliver sizes
+		// out of order. So ask again until the answer stays the same.
 		t.W, t.H = msg.Width, msg.Height
-		return Repaint, true
+		return tea.Batch(Repaint, tea.RequestWindowSize), true
 	case tea.BackgroundColorMsg:
 		t.DarkBackground = msg.IsDark()
 		t.rebuildTheme()

@@ -52,8 +52,9 @@ type viewer struct {
 	events *bufio.Scanner
 }
 
-// openViewer opens the page's event stream from the given local address.
-func (h *testServer) openViewer(from string) *viewer {
+// openViewer opens the page's event stream in the given browser. If the server
+// refuses, the browser can use the same connection again.
+func (h *testServer) openViewer(browser *http.Client) *viewer {
 	h.t.Helper()
 	ctx, cancel := context.WithTimeout(h.t.Context(), testTimeout)
 	h.t.Cleanup(cancel)
@@ -61,9 +62,12 @@ func (h *testServer) openViewer(from string) *viewer {
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	response, err := httpClientFrom(from).Do(r)
+	response, err := browser.Do(r)
 	if err != nil {
 		h.t.Fatal(err)
+	}
+	if response.StatusCode != http.StatusOK {
+		_, _ = io.Copy(io.Discard, response.Body)
 	}
 	h.t.Cleanup(func() { _ = response.Body.Close() })
 	return &viewer{t: h.t, status: response.StatusCode, body: response.Body, events: bufio.NewScanner(response.Body)}
@@ -203,17 +207,21 @@ func TestWebPage_LimitsViewers(t *testing.T) {
 	var viewers []*viewer
 	for range maxViewers {
 		dial(t, localHost, page)
-		viewers = append(viewers, h.openViewer(localHost))
+		viewers = append(viewers, h.openViewer(httpClientFrom(localHost)))
 	}
-	if more := h.openViewer(otherHost); more.status != http.StatusServiceUnavailable {
-		t.Errorf("one more is answered with %d", more.status)
+	// A new connection for each attempt would exhaust the few that are left.
+	latecomer := httpClientFrom(otherHost)
+	for range 20 {
+		if more := h.openViewer(latecomer); more.status != http.StatusServiceUnavailable {
+			t.Fatalf("one more is answered with %d", more.status)
+		}
 	}
 	h.feed <- roomview.FeedItem{View: json.RawMessage(`{"lang":"vi"}`)}
 	for _, v := range viewers {
 		v.waitForText(text.RoomDisconnected[lang.Vietnamese])
 	}
 	_ = viewers[0].body.Close()
-	for end := time.Now().Add(testTimeout); h.openViewer(otherHost).status != http.StatusOK; {
+	for end := time.Now().Add(testTimeout); h.openViewer(latecomer).status != http.StatusOK; {
 		if time.Now().After(end) {
 			t.Fatal("a viewer's slot was not freed after it left")
 		}

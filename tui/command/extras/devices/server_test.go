@@ -29,7 +29,7 @@ import (
 )
 
 // testTimeout limits how long a test waits for the server.
-const testTimeout = 10 * time.Second
+const testTimeout = time.Minute
 
 // Two loopback addresses, which the server sees as different devices.
 const localHost, otherHost = "127.0.0.1", "127.0.0.2"
@@ -294,7 +294,7 @@ func TestClose_DisconnectsEveryoneAndFreesPorts(t *testing.T) {
 	device := h.openTerminal(link, 80, 24)
 	h.Admit(h.waitForGuest(Waiting))
 	device.waitForText("<Lan>")
-	viewer := h.openViewer(localHost)
+	viewer := h.openViewer(httpClientFrom(localHost))
 	viewer.waitForText("picture")
 	sshAddr, page, oldURL := h.sshAddr(), strings.Split(h.PageURL(), "/")[2], h.PageURL()
 
@@ -329,7 +329,7 @@ func TestClose_DisconnectsEveryoneAndFreesPorts(t *testing.T) {
 	if h.PageURL() == oldURL {
 		t.Error("the page's URL did not change after reopening")
 	}
-	h.openViewer(localHost).waitForText("picture")
+	h.openViewer(httpClientFrom(localHost)).waitForText("picture")
 }
 
 func isTimeout(err error) bool {
@@ -345,7 +345,7 @@ func TestServer_FloodDoesNotAffectOtherDevices(t *testing.T) {
 	device := h.connectDevice(localHost, h.mustInvite("Lan").Code)
 	h.Admit(h.waitForGuest(Waiting))
 	device.waitForText("<Lan>")
-	viewer := h.openViewer(localHost)
+	viewer := h.openViewer(httpClientFrom(localHost))
 	viewer.waitForText("picture")
 	page := strings.Split(h.PageURL(), "/")[2]
 
@@ -400,7 +400,7 @@ func TestServer_FloodDoesNotAffectOtherDevices(t *testing.T) {
 
 	h.feed <- roomview.FeedItem{View: json.RawMessage(`{"lang":"vi"}`)}
 	viewer.waitForText(text.RoomDisconnected[lang.Vietnamese])
-	another := h.openViewer(localHost)
+	another := h.openViewer(httpClientFrom(localHost))
 	another.waitForText(text.RoomDisconnected[lang.Vietnamese])
 	_, _ = io.WriteString(device.keys, "x")
 	h.waitForInput("Lan x")

@@ -90,11 +90,13 @@ func (a *App) heading(c *ui.Context) (heading, state string) {
 // text gives the code for reconnecting instead. It is "" if there is no
 // projector and the secretary has not chosen a slide.
 func (a *App) audienceLabel() (label string, least int) {
+	choice := a.privacy.Choice
+	chosen := choice.ForceSlide || (choice.Scene.Kind != "" && !choice.Implied)
 	switch {
 	case a.opts.Station != nil:
 		label = a.t(text.StationReturn, a.opts.Station.ReconnectCode)
 		return a.Theme.Text.Render(label), widget.Width(label)
-	case a.hasProjector(), a.privacy.Choice.Scene.Kind != "", a.privacy.Choice.ForceSlide:
+	case a.hasProjector(), chosen:
 		label = a.roomViewLabel()
 		return a.Theme.Dim.Render(label), min(widget.Width(label), minRoomWidth)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/countview"
+	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
@@ -118,6 +119,11 @@ func (a *App) updateRoomView() {
 	if a.privacy.Choice.WinnersRead > 0 && !showsResult {
 		a.showScene(ui.ShowScene{}) // leaving a result ends the reading of its winners
 	}
+	if a.screenIndex == ui.NominationsScreen && dialog.TakesName(a.dialogs.Top()) {
+		if t := a.nominations.SelectedTitle(a.ledger.M); t != nil {
+			a.privacy.Choice = a.privacy.Choice.WhileNominating(a.ledger.M, t.ID)
+		}
+	}
 	a.privacy.Follow(a.ledger.M, a.clock.now())
 	a.expireReveal()
 	a.pageTimer.Update(a.ledger.M, a.privacy.Choice, a.clock.now())
@@ -174,7 +180,7 @@ func (a *App) roomViewLabel() string {
 	}
 	shown := choice.VisibleScene(a.ledger.M)
 	name := sceneName(a.consoleFrame(), a.ledger.M, shown)
-	pinned := choice.Scene.Kind != "" && choice.Scene == shown && choice.WinnersRead == 0
+	pinned := choice.Scene.Kind != "" && choice.Scene == shown && choice.WinnersRead == 0 && !choice.Implied
 	switch {
 	case a.privacy.SingleScreen && pinned:
 		return a.t(text.RoomSeesThis) + " · ■ F9 " + name

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
@@ -62,4 +63,18 @@ func TestRoomViewLabel_UnpinsReplacedMessage(t *testing.T) {
 	s.Press("1", "enter", "enter") // the first item ends, the next begins
 	s.WantText(text.RoomWouldSee, text.SceneItem[lang.Vietnamese])
 	s.WantNot("■")
+}
+
+func TestRoomView_ShowsListBeingNominatedFor(t *testing.T) {
+	bodies := story.WithSetup(openNominations(2), func(setup *meeting.Setup) { setup.Titles[1].From = "" })
+	first, second := "Đề nghị tặng Cờ thi đua Ngành", "Đề nghị tặng Cờ thi đua Chính phủ"
+	for _, opener := range [][]string{{"f4"}, {"+"}, {"x"}} {
+		s := story.OpenMirrored(t, bodies).Press("4", "f4", "f4", "f4")
+		s.Assert(s.M().Titles[0].Closed, "the first list is still open")
+		s.WantRoomOnTop("nominees", first) // the chair may still be reading it
+		s.WantNoEvents(func() { s.Press(opener...).WantRoomOnTop("nominees", second) })
+		s.Press("esc", "1", "down", "enter").WantRoomOnTop("item")
+	}
+	// Without a projector, the header does not report that list as her choice.
+	story.Open(t, bodies).Press("4", "f4", "f4", "f4", "+", "esc").WantNot("F9")
 }

@@ -51,6 +51,9 @@ type Choice struct {
 	ChosenAfter uint64 `json:"after,omitempty"`
 	Replaced    Scene  `json:"over,omitzero"`    // the automatic scene when Scene was pinned
 	ForceSlide  bool   `json:"hidden,omitempty"` // show the title slide instead of everything else
+	// Implied is true if Scene follows from the secretary's work and was not
+	// chosen by name. Such a scene is temporary.
+	Implied bool `json:"implied,omitempty"`
 }
 
 // PinScene returns a Choice that shows the given scene instead of following the
@@ -58,6 +61,21 @@ type Choice struct {
 // can supersede the scene.
 func PinScene(m *meeting.Meeting, scene Scene) Choice {
 	return Choice{Scene: scene, ChosenAfter: m.Head().Seq, Replaced: AutoScene(m)}
+}
+
+// WhileNominating returns the Choice that applies while the secretary enters a
+// nominee for the election or award with the given ID. If the audience sees the
+// candidates of another one, the result shows the right list instead. A list that
+// the secretary has pinned stays.
+func (c Choice) WhileNominating(m *meeting.Meeting, title meeting.ID) Choice {
+	visible := c.VisibleScene(m)
+	pinned := visible == c.Scene && !c.Implied
+	if visible.Kind != Candidates || visible.ID == title || pinned {
+		return c
+	}
+	next := PinScene(m, Scene{Candidates, title})
+	next.Implied = true
+	return next
 }
 
 // VisibleScene returns the scene that the audience sees. That is the scene
@@ -82,9 +100,10 @@ func (c Choice) VisibleScene(m *meeting.Meeting) Scene {
 
 // isTemporary reports whether the scene that the secretary chose ends as soon
 // as there is something new to show. That applies to a message, a break, a
-// guest, a result table and winners being read out.
+// guest, a result table, winners being read out and an implied scene.
 func (c Choice) isTemporary() bool {
-	return slices.Contains([]SceneKind{Message, Break, Guest, ResultTable}, c.Scene.Kind) || c.WinnersRead > 0
+	brief := slices.Contains([]SceneKind{Message, Break, Guest, ResultTable}, c.Scene.Kind)
+	return brief || c.WinnersRead > 0 || c.Implied
 }
 
 // TakesOverScreen reports whether the scene is a speaker's clock, a count or a

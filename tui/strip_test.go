@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/charmbracelet/x/ansi"
 	"github.com/charmbracelet/x/exp/golden"
 
 	"thuky/meeting"
@@ -237,4 +238,59 @@ func TestStrip_HoldsRunOff(t *testing.T) {
 	s.Press("enter", "f4", "f4", "f4").WantStrip("phiếu 1/5")
 	s.EnterPapers("1", "1", "2", "1", "2")
 	s.Press("f4", "enter").WantRoomOnTop("winners", winner2, winner1)
+}
+
+func TestStrip_HidesSumsOfSealedTotals(t *testing.T) {
+	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed, r.Method = true, meeting.SecretTotals }),
+		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
+	for _, mistake := range []struct {
+		votes  []string
+		sum    string
+		blamed string // the label of the field that gets the focus
+	}{
+		{[]string{"1", "40 7", "1"}, "47", story.MemberNames[1]},
+		{[]string{"1", "1", "40 7 1"}, "48", story.MemberNames[2]},
+		{[]string{"5", "5", "3"}, "13", ""},
+	} {
+		s := story.OpenMirrored(t, bodies).Press("5", "enter", "enter")
+		for !strings.Contains(s.Strip(), story.MemberNames[0]+" ›") {
+			s.Assert(s.Presses < 10, "the form has no field for the first candidate")
+			s.Press("tab")
+		}
+		s.WantNoEvents(func() {
+			s.Press(mistake.votes[0], "tab", mistake.votes[1], "tab", mistake.votes[2], "ctrl+s")
+		})
+		s.Want("! ")
+		s.WantStrip(mistake.blamed + " ›")
+		s.WantNot(mistake.sum)
+		s.Press("f9").Want(mistake.sum)
+	}
+}
+
+func TestStrip_QuestionCoversNoCandidate(t *testing.T) {
+	for _, n := range []int{9, 13} {
+		// Missing ballot papers lengthen the question.
+		s := story.OpenMirrored(t, story.Counting(13, 13, n, "aa"+strings.Repeat("-", n-2)))
+		s.Press("5", "enter", "ctrl+r", "enter").WantStrip(text.DeclareQuestion[lang.Vietnamese])
+		for _, name := range story.MemberNames[:n] {
+			s.Assert(strings.Contains(ansi.Strip(s.View().Content), story.Truncate(name, 24)), "%s is covered", name)
+		}
+	}
+}
+
+func TestStrip_OffersInvalidPaperBesideLongAward(t *testing.T) {
+	bodies := story.WithSetup(story.Counting(5, 5, 3, "aa-"), func(setup *meeting.Setup) {
+		setup.Titles[0].Name = "Bằng khen của Bộ trưởng cho tập thể có thành tích xuất sắc trong phong trào thi đua"
+	})
+	s := story.OpenMirrored(t, bodies).Press("5", "enter")
+	for _, key := range []string{"1", "ctrl+l", "2"} {
+		s.Press(key).WantStrip("Enter", "Ctrl+X", "F4")
+	}
+}
+
+// The question was opened before F9, so it quotes the text.
+func TestStrip_HidesTextToBeRestored(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("space", "riêng tư", "esc", "space", " nữa", "esc")
+	s.Press("f3", "down", "enter").Want(text.RestoreTitle[lang.Vietnamese], "riêng tư")
+	s.Press("f9").WantNot("riêng tư")
 }

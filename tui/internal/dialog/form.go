@@ -109,6 +109,7 @@ type Form struct {
 
 	confirm         func(result request.Request) request.Request // see ConfirmWith
 	alternatives    map[string]request.Request                   // see WithAlternative
+	privateNumbers  bool                                         // see PrivateNumbers
 	required        bool                                         // see Required
 	inline          func(InlineState) widget.Page                // see Inline
 	acceptUnchanged bool                                         // see AcceptUnchanged
@@ -544,6 +545,13 @@ func (fm *Form) Keys() (next Key, all []Key) {
 		next = Key{"esc", fm.skipLabel}
 	}
 	return next, all
+}
+
+// PrivateNumbers hides the numbers in the form's errors from the audience. Use it
+// if they are computed from private fields. It returns fm.
+func (fm *Form) PrivateNumbers() *Form {
+	fm.privateNumbers = true
+	return fm
 }
 
 // Required marks the form as mandatory, so that the next-step key, F4, cannot

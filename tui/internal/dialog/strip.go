@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/meeting/lazy"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -70,6 +71,9 @@ func (fm *Form) Strip(f widget.Frame) widget.Strip {
 		if fm.hasPrivateField() {
 			message = withoutQuotations(message)
 		}
+		if fm.privateNumbers {
+			message = numberPattern().ReplaceAllString(message, "…")
+		}
 		s.Message = append(s.Message, widget.Bad.Span("! "+message))
 	}
 	if fm.cancelPending {
@@ -124,6 +128,8 @@ func (fm *Form) addChoice(f widget.Frame, s *widget.Strip) {
 func (fm *Form) hasPrivateField() bool {
 	return slices.ContainsFunc(fm.fields, func(fd Field) bool { return fd.Private && !fd.Hidden })
 }
+
+var numberPattern = lazy.Regexp(`-?\d+`)
 
 // withoutQuotations returns message with an ellipsis in place of everything
 // between quotation marks, which is where errors repeat what the user typed.

@@ -70,6 +70,10 @@ func (p Picture) String() string {
 	return withPlainSpaces(strings.Join(nonBlank(append(append(lines, p.Details...), p.Clock)...), "\n"))
 }
 
+// ListsNames reports whether p has rows or several names. Such a picture misleads
+// if part of it is covered.
+func (p Picture) ListsNames() bool { return len(p.Rows) > 0 || len(p.Names) > 1 }
+
 // isList reports whether Rows is the main content of p.
 func (p Picture) isList() bool { return len(p.Names) == 0 && p.Sentence == "" }
 

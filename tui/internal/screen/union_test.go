@@ -220,7 +220,8 @@ func TestStrikeOutBallot_TotalsNeedOneNumberPerName(t *testing.T) {
 	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s", "f4")
 	s.WantNot("Phiếu trắng")
 	s.Press("6", "tab", "4 1", "tab", "2", "ctrl+s").Want("cộng lại là 5, phải bằng 6")
-	s.Press("shift+tab", "ctrl+u", "1", "shift+tab", "ctrl+u", "1", "ctrl+s").Want("ít hơn số phiếu hợp lệ")
+	s.Want("▸ Vũ Thị Bình")
+	s.Press("ctrl+u", "1", "shift+tab", "ctrl+u", "1", "ctrl+s").Want("ít hơn số phiếu hợp lệ")
 	s.Press("ctrl+u", "6", "tab", "ctrl+u", "4 2", "ctrl+s", "f4", "enter", "enter")
 	wantUnionDocuments(s, paper.Counts(s.M())[:1], "Lê Văn An 6 0 (*) ", "Vũ Thị Bình 4 2 6", "Đỗ Văn Cường 2 4 (*) ",
 		"không đếm riêng")

@@ -56,7 +56,8 @@ func restoreDialog(c *ui.Context, versions []meeting.Version, then request.Reque
 	confirm := func(v meeting.Version) dialog.Dialog {
 		restore := ui.Record{Body: v.Restore(), Then: request.Batch{then, ui.Notify{Text: c.T(text.Restored)}}}
 		lines := []string{c.T(text.RestoreEffect), "", words(v)}
-		return dialog.NewConfirm(c.Clock, c.T(text.RestoreTitle), lines, c.T(text.RestoreYes), restore)
+		return dialog.NewConfirm(c.Clock, c.T(text.RestoreTitle), lines, c.T(text.RestoreYes), restore).
+			WithPublicLines(c.T(text.RestoreEffect))
 	}
 	if len(versions) == 1 {
 		return confirm(versions[0])
@@ -67,5 +68,5 @@ func restoreDialog(c *ui.Context, versions []meeting.Version, then request.Reque
 			Label: text.OneLine(words(v)), Result: ui.BuildDialog(func() dialog.Dialog { return confirm(v) }),
 		}
 	}
-	return dialog.NewPick(c.T(text.RestoreWhich), options, nil)
+	return dialog.NewPick(c.T(text.RestoreWhich), options, nil).Private()
 }

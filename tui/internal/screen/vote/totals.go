@@ -42,7 +42,7 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		},
 	}
 	headerFields := len(fields)
-	return c.NewForm(c.T(text.TotalsEnter)+": "+text.OneLine(r.Subject),
+	form := c.NewForm(c.T(text.TotalsEnter)+": "+text.OneLine(r.Subject),
 		append(fields, candidateVoteFields(c, r, old)...),
 		func(val []string) (meeting.Body, error) {
 			t := tally.Totals{}
@@ -67,12 +67,16 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 					votes, err = completeStrikeVotes(votes, len(splitVoteNumbers(s)))
 				}
 				if err != nil {
-					return nil, err
+					return nil, &dialog.FieldError{Field: headerFields + i, Err: err}
 				}
 				t.Names = append(t.Names, votes)
 			}
 			return meeting.TotalsEntered{Round: r.ID, Totals: t}, nil
 		})
+	if roomview.TotalsHidden(r) {
+		form.PrivateNumbers()
+	}
+	return form
 }
 
 // completeStrikeVotes completes one candidate's totals in a vote where voters

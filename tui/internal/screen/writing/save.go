@@ -131,6 +131,7 @@ func showRefusedText(c *ui.Context, words string) request.Request {
 	lines := []string{c.T(text.RefusedTextAdvice), "", c.PrivateNote(words)}
 	discard := ui.SaveDraft{Key: ui.RefusedTextDraftKey}
 	return ui.OpenDialog{
-		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RefusedTextTitle), lines, c.T(text.RefusedTextDiscard), discard),
+		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RefusedTextTitle), lines, c.T(text.RefusedTextDiscard), discard).
+			WithPublicLines(c.T(text.RefusedTextAdvice)),
 	}
 }

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -112,7 +113,10 @@ func (a *App) statusText() (theme.Style, string) {
 	case a.status.text != "":
 		return a.Theme.Text, a.status.text
 	case a.opts.Now().Before(a.notice.until):
-		return a.Theme.Warn, a.notice.text
+		if a.isVisibleToRoom() {
+			return a.Theme.Warn, a.notice.Text
+		}
+		return a.Theme.Warn, cmp.Or(a.notice.PrivateText, a.notice.Text)
 	}
 	if progress := a.exporter.Progress(a.consoleFrame()); progress != "" {
 		return a.Theme.Warn, progress

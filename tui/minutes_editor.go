@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/writing"
 	"thuky/tui/internal/terminal"
@@ -15,11 +16,12 @@ import (
 // minutesState connects the minutes editor to the rest of the App.
 type minutesState struct {
 	*writing.Editor
-	home      int             // the screen on which the editor was last shown
-	detour    detour          // why another screen is shown while the editor is in edit mode
-	hadDialog bool            // a dialog was open at the last call of endDetour
-	opener    *int            // the screen to return to after edit mode; nil to stay
-	recovery  request.Request // records the drafts that were found on opening; nil once handled
+	home            int             // the screen on which the editor was last shown
+	detour          detour          // why another screen is shown while the editor is in edit mode
+	hadDialog       bool            // a dialog was open at the last call of endDetour
+	refusedRevision editor.Revision // the text that a key last tried to record
+	opener          *int            // the screen to return to after edit mode; nil to stay
+	recovery        request.Request // records the drafts that were found on opening; nil once handled
 
 	entries     []paper.Section // the cached result of App.minutesEntries
 	entriesHead meeting.Hash    // the last event that entries reflects
@@ -97,16 +99,29 @@ func (a *App) sendToEditor(msg tea.Msg) (_ tea.Cmd, used bool) {
 	return a.handle(result), used || (a.minutes.IsEditing() && a.keyboard.held)
 }
 
-// afterSavingMinutes records any unsaved text of the minutes, and then calls do.
-// If the last save failed, it calls do at once, so that the user can still export
-// or quit.
+// afterSavingMinutes records any unsaved text of the minutes, and then calls the
+// given function. If that text has already failed to save, it warns instead of
+// trying again, so that the user can still export or quit.
 func (a *App) afterSavingMinutes(do func() tea.Cmd) tea.Cmd {
-	if !a.hasUnsavedMinutes() || a.saveFailure != "" {
+	switch {
+	case !a.hasUnsavedMinutes():
+		return do()
+	case a.minutes.refusedRevision == a.minutes.Revision():
+		a.handle(ui.Warn{Text: a.t(text.TextNotRecorded)})
 		return do()
 	}
-	return a.handle(a.minutes.Save(a.screenContext(), request.Run(do)))
+	a.minutes.refusedRevision = a.minutes.Revision() // it no longer counts once the save succeeds
+	return a.requireSavedMinutes(do)()
 }
 
+// requireSavedMinutes wraps a function that must not run while the minutes have
+// unsaved text. The result records that text first, and stops if it cannot.
+func (a *App) requireSavedMinutes(do func() tea.Cmd) func() tea.Cmd {
+	return func() tea.Cmd { return a.handle(a.minutes.Save(a.screenContext(), request.Run(do))) }
+}
+
+// hasUnsavedMinutes reports whether a meeting is open, and its minutes have text
+// that is not recorded.
 func (a *App) hasUnsavedMinutes() bool { return a.inMeeting() && a.minutes.HasUnsavedText() }
 
 // autosaveMinutes starts whatever the minutes editor needs next: recovering its
@@ -126,16 +141,16 @@ func (a *App) autosaveMinutes() (cmd tea.Cmd) {
 		cmd = tea.Batch(cmd, a.autosaveDraft(ui.MinutesDraftKey, draft))
 	}
 	if a.saving == nil && a.minutes.SaveIsDue(now, a.isEditingMinutes()) {
-		cmd = tea.Batch(cmd, a.handle(a.minutes.Save(a.screenContext(), nil)))
+		cmd = tea.Batch(cmd, a.handle(a.minutes.Autosave(a.screenContext())))
 	}
 	return cmd
 }
 
-// switchForStep calls switchScreen, which shows the screen of a step or a command.
-// If that takes the user out of the editor, it notes the reason for endDetour.
-func (a *App) switchForStep(reason detour, switchScreen func()) {
+// switchForStep calls a function that shows the screen of a step or a command. If
+// that takes the user out of the editor, it notes the reason for endDetour.
+func (a *App) switchForStep(reason detour, show func()) {
 	onDetour := a.minutes.detour != noDetour || (a.editorScreen() != nil && a.minutes.IsEditing())
-	switchScreen()
+	show()
 	if onDetour && a.editorScreen() == nil {
 		a.minutes.detour = reason
 	}

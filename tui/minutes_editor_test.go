@@ -105,9 +105,9 @@ func TestEditor_FollowsNextItem(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Press("Mục một", "f4", "Mục hai", "f4")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "the discussion has not begun")
-	s.Press("esc", "Mục ba", "esc") // Esc returns from the speakers
+	s.Press("Mục ba", "f4", "esc", "esc", " nữa", "esc") // Esc leaves the picker, and then the speakers
 	wantEntries(s, reportItem, "Mục hai")
-	wantEntries(s, meeting.ItemSection(story.ItemID(3)), "Mục ba")
+	wantEntries(s, meeting.ItemSection(story.ItemID(3)), "Mục ba nữa")
 }
 
 func TestEditor_RecoversTextAfterKill(t *testing.T) {
@@ -268,7 +268,7 @@ func TestEditor_PastesTablesAndLists(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, atReport())
 	s.Type("Số liệu:")
-	s.Paste("Khoản\tTiền\r\nĐèn\t-120\r\n")
+	s.Paste("Khoản\tTiền\r\rĐèn\t-120\r\r")
 	s.Type("| Quạt\t30\n")
 	s.Paste("Một câu bị\nngắt dòng")
 	s.Find(text.EditorJoin[lang.Vietnamese])
@@ -361,4 +361,100 @@ func TestEditor_ExternalEditorIsNotOfferedWithoutOption(t *testing.T) {
 	s := story.Open(t, atReport(), func(o *tui.Options) { o.ExternalEditor = false })
 	s.Press("Một", "f2", "$EDITOR")
 	s.WantError(text.ErrNoExternalEditor)
+}
+
+func TestEditor_ConsolePasteRunsNoCommands(t *testing.T) {
+	for _, paste := range []string{"- Thu 5\r- Chi 3", "1. Thu 5\r2. Chi 3", "\r“Trích”\rHết"} {
+		s := onWindowsConsole(t, atReport())
+		s.WantNoEvents(func() { sendBurst(s, paste) })
+		s.Press("esc")
+		wantEntries(s, reportItem, strings.Split(strings.TrimSpace(paste), "\r")...)
+	}
+}
+
+func TestEditor_FailedAutosaveDoesNotInterruptTyping(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Restart(s.ManualTimers)
+	s.Type("Một ")
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
+	s.Wait(60)
+	s.HoldCommands()
+	s.FireTimers()
+	s.Type("hai ")
+	s.ReleaseCommands()
+	s.WantText(text.SaveFailed)
+	s.Type("ba")
+	s.Backend.Fail()
+	s.Press("esc")
+	wantEntries(s, reportItem, "Một hai ba")
+}
+
+func TestEditor_UnsavedTextAllowsQuittingButNotLeaving(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk}, story.Failure{Err: story.ErrDisk})
+	s.Press("Không được mất", "f7", "enter", "ctrl+q")
+	s.WantText(text.QuitQuestion)
+	s.Want(story.Truncate(text.TextNotRecorded[lang.Vietnamese], 30))
+	s.Press("esc")
+	s.Backend.Fail()
+	s.Find(text.HomeName[lang.Vietnamese])
+	wantEntries(s, reportItem, "Không được mất")
+}
+
+func TestEditor_CursorStaysInOwnVersionAfterConflict(t *testing.T) {
+	t.Parallel()
+	machines := startMachines(t, atReport(), "a", "b")
+	a, b := machines[0], machines[1]
+	a.Press("Chung", "esc")
+	b.Want("Chung")
+	b.Press("space", " của B")
+	a.Press("space", " của A", "esc")
+	b.Wait(60)
+	b.Press(" gõ tiếp", "esc")
+	wantEntries(b.Story, reportItem, "Chung của A", "Chung của B gõ tiếp")
+}
+
+func TestEditor_AddsActionUnderItemWithCursor(t *testing.T) {
+	t.Parallel()
+	for _, events := range [][]meeting.Body{atReport(), append(atReport(), meeting.Closed{Draft: true})} {
+		s := story.Open(t, events)
+		s.Press("1", "end", "up", "Trước", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Sau", "esc")
+		wantEntries(s, meeting.ItemSection(story.ItemID(4)), "Trước", "[action]", "Sau")
+	}
+}
+
+func TestEditor_KeepsDraftOfAnotherRecord(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Press("Một", "esc", "Chưa ghi")
+	s.Backend.Records[story.MeetingID] = s.Backend.Records[story.MeetingID][:len(atReport())]
+	for range 2 {
+		s.Restart()
+		s.Want(text.RefusedTextTitle[lang.Vietnamese], "Chưa ghi")
+	}
+	s.Press("enter")
+	s.Restart()
+	s.WantNot("Chưa ghi")
+}
+
+func TestEditor_RoomDoesNotSeeRecoveredText(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport()).Press("Bí mật")
+	s.Restart()
+	s.Resize(160, 33)
+	s.Press("f9").Want("khôi phục")
+	s.WantNot("Bí mật")
+}
+
+func TestEditor_AddsAnnexesInOrder(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport()).Press("space")
+	for _, title := range []string{"Một", "Hai"} {
+		s.Find(text.AnnexAdd[lang.Vietnamese])
+		s.Press("f1", "esc", title)
+	}
+	s.Press("esc")
+	wantEntries(s, meeting.AnnexSection, "Một", "Hai")
 }

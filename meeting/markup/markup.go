@@ -72,8 +72,9 @@ func Parse(lines []string) []Block {
 		case marker != "":
 			block.Kind, block.Spans, block.Marker = ListItem, ParseInline(item), string(marker)
 			block.Level = open.addItem(marker, lines[i+1:])
-		case strings.HasPrefix(line, "# "):
-			block.Kind, block.Spans, open = Heading, ParseInline(line[len("# "):]), nil
+		case IsHeading(line):
+			_, heading, _ := strings.Cut(line, " ")
+			block.Kind, block.Spans, open = Heading, ParseInline(heading), nil
 		case len(line) > 1 && line[0] == '\\':
 			block.Spans, open = []Span{{Text: line[1:]}}, nil
 		default:
@@ -82,6 +83,13 @@ func Parse(lines []string) []Block {
 		blocks = append(blocks, block)
 	}
 	return blocks
+}
+
+// IsHeading reports whether line is a sub-heading. There is only one level, but
+// "## " and "### " are accepted too, because people know them from Markdown.
+func IsHeading(line string) bool {
+	mark, _, found := strings.Cut(line, " ")
+	return found && (mark == "#" || mark == "##" || mark == "###")
 }
 
 // PlainLines returns the words of a text without markers and styles: one line

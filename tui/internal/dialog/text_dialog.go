@@ -1,6 +1,10 @@
 package dialog
 
-import "thuky/meeting/markup"
+import (
+	"strings"
+
+	"thuky/meeting/markup"
+)
 
 // A TextDialog is a [Dialog] of another package that edits several lines of text.
 type TextDialog interface {
@@ -11,7 +15,13 @@ type TextDialog interface {
 
 // PasteAsMarkup converts a paste to the grammar of the minutes, and makes it safe
 // to store and draw. It keeps a space or the line breaks at each end.
-func PasteAsMarkup(content string) string { return pasteForText(markup.Paste(cleanPaste(content))) }
+func PasteAsMarkup(content string) string {
+	// tmux sends each "\r\n" as "\r\r", which would split a table at every row.
+	if strings.Contains(content, "\t") && strings.Count(content, "\r") == 2*strings.Count(content, "\r\r") {
+		content = strings.ReplaceAll(content, "\r\r", "\r")
+	}
+	return pasteForText(markup.Paste(cleanPaste(content)))
+}
 
 // TypedText returns the text of a key without invisible characters.
 func TypedText(s string) string { return pasteForLine(s) }

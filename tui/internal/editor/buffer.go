@@ -146,9 +146,23 @@ func (b *Buffer) findEntry(key meeting.EntryKey) int {
 	return slices.IndexFunc(b.rows, func(r row) bool { return r.key == key })
 }
 
+// SectionOf returns the section that has an entry, or "" if there is no such entry.
+func (b *Buffer) SectionOf(key meeting.EntryKey) meeting.SectionID {
+	if at := b.findEntry(key); at >= 0 {
+		return b.rows[at].section
+	}
+	return ""
+}
+
 // findSection returns the index of the first row of a section, or -1.
 func (b *Buffer) findSection(section meeting.SectionID) int {
 	return slices.IndexFunc(b.rows, func(r row) bool { return r.section == section })
+}
+
+// isInSection reports whether there is a row at the given index, and it belongs to
+// the section.
+func (b *Buffer) isInSection(index int, section meeting.SectionID) bool {
+	return index >= 0 && index < len(b.rows) && b.rows[index].section == section
 }
 
 // relabel moves the row at index, and the later rows of its entry, to e.
@@ -178,6 +192,9 @@ func (b *Buffer) selection() (from, to position) {
 	}
 	return b.cursor, b.anchor
 }
+
+// Deselect ends the selection without moving the cursor.
+func (b *Buffer) Deselect() { b.selecting = false }
 
 // HasSelection reports whether any text is selected.
 func (b *Buffer) HasSelection() bool { return b.selecting && b.anchor != b.cursor }

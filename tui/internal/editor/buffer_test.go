@@ -220,6 +220,7 @@ func TestBuffer_Keys(t *testing.T) {
 		{"join lines", []string{"a", "enter", "b", "home", "backspace"}, "ab"},
 		{"typing replaces the selection", []string{"ab", "enter", "cd", "shift+up", "shift+left", "x"}, "ax"},
 		{"column after a short line", []string{"abcd", "enter", "enter", "efg", "up", "up", "x"}, "abcxd\n\nefg"},
+		{"bold", []string{"- a b", "shift+home", "ctrl+b", "!"}, "- **a b**!"},
 		{"next cell", []string{"| a", "tab", "b", "shift+tab", "x", "tab", "y"}, "| ax | by"},
 		{"list levels", []string{"1. a", "enter", "b", "tab", "enter", "c", "tab", "tab"}, "1. a\n2. b\n- c"},
 		{"paragraph skips a table", []string{"| a", "enter", "| b", "enter", "c", "ctrl+up"}, "c\n| a\n| b"},

@@ -161,9 +161,21 @@ func (c Change) Encode() string {
 }
 
 // Words returns the lines that c adds or alters, with line breaks between them.
-func (c Change) Words() string {
+func (c Change) Words() string { return c.draft().words() }
+
+// DraftWords returns the new lines in a draft that [DecodeChange] rejects. If the
+// draft is malformed, it returns all of it.
+func DraftWords(encoded string) string {
+	var d draft
+	if err := json.Unmarshal([]byte(encoded), &d); err != nil {
+		return encoded
+	}
+	return d.words()
+}
+
+func (d draft) words() string {
 	var lines []string
-	for _, s := range c.draft().Sections {
+	for _, s := range d.Sections {
 		for _, e := range s.Entries {
 			lines = append(lines, e.Lines...)
 		}
@@ -196,6 +208,17 @@ func DecodeChange(m *meeting.Meeting, encoded string) (Change, error) {
 		c.want = append(c.want, state)
 	}
 	return c, nil
+}
+
+// FollowCopies keeps the cursor in the secretary's own version of an entry that
+// another machine also changed. Call it between saving and loading.
+func (b *Buffer) FollowCopies(conflicts []paper.Conflict) {
+	from, _ := b.entryRange(b.cursor.row)
+	for _, c := range conflicts {
+		if current := b.current(); c.Key == current.key && c.Copy != "" {
+			b.relabel(from, &entry{key: c.Copy, section: current.section})
+		}
+	}
 }
 
 // Resume replaces the text with the minutes as c leaves them. The Buffer is then

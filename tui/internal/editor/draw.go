@@ -174,6 +174,9 @@ func (v view) drawLine(at screenLine, showCursor bool) string {
 		run.WriteString(c.text)
 	}
 	flush()
+	if showCursor && cursorLine == at && v.current().isBlankText() {
+		out.WriteString(v.f.Theme.Dim.Render(widget.Truncate(v.f.T(text.GrammarHint), v.textWidth-1)))
+	}
 	return out.String()
 }
 
@@ -187,7 +190,7 @@ func (v view) rowStyle(index int) theme.Style {
 		return v.f.Theme.Dim
 	case startsEntry && (r.isHeading() || r.section == meeting.AnnexSection):
 		return v.f.Theme.Title
-	case strings.HasPrefix(r.text, "# "):
+	case markup.IsHeading(r.text):
 		return v.f.Theme.Strong
 	}
 	return v.f.Theme.Text

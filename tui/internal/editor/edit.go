@@ -254,6 +254,27 @@ func (b *Buffer) previousCell() {
 	}
 }
 
+// embolden puts the marks for bold around the selected words of each editable line.
+func (b *Buffer) embolden() {
+	b.change(separate, func() {
+		from, to := b.selection()
+		for i := from.row; i <= to.row; i++ {
+			start, end := b.selectedRange(i)
+			r := &b.rows[i]
+			_, item := markup.CutMarker(r.text)
+			start = min(max(start, len(r.text)-len(item)), end)
+			words := strings.TrimSpace(r.text[start:end])
+			if words != "" && r.origin != generated {
+				r.text = r.text[:start] + strings.Replace(r.text[start:], words, "**"+words+"**", 1)
+				if i == to.row {
+					to.col += len("****")
+				}
+			}
+		}
+		b.placeCursor(to)
+	})
+}
+
 // joinRange returns the rows that JoinLines would join. The range is empty if
 // they are not several lines of one editable entry.
 func (b *Buffer) joinRange() (from, to int) {

@@ -102,11 +102,17 @@ func (b *Buffer) carryOver(above, old []row) (at int, intact bool) {
 	words := name.NormalizeText(strings.Join(linesOf(old), "\n"))
 	at = b.findEntry(old[0].key)
 	if at < 0 {
-		at = b.rowAfter(above, old[0].section)
-		if old[0].origin != typed || words != "" || b.rows[at].section != old[0].section {
-			return at, false
+		if b.findSection(old[0].section) < 0 {
+			return 0, false
 		}
-		return b.insertBlankText(at, old), true
+		at = b.rowAfter(above, old[0].section)
+		if old[0].origin == typed && words == "" {
+			return b.insertBlankText(at, old), true
+		}
+		if !b.isInSection(at, old[0].section) {
+			at--
+		}
+		return at, false
 	}
 	_, end := b.entryRange(at)
 	e, stored := *b.rows[at].entry, linesOf(b.rows[at:end])
@@ -121,37 +127,33 @@ func (b *Buffer) carryOver(above, old []row) (at int, intact bool) {
 	return at, true
 }
 
-// rowAfter returns the index of the row of section that follows the last of the
-// rows in above that still exists. It returns 0 if the section does not exist.
+// rowAfter returns the index after the last entry of above that the section still
+// has, or else the start of the section. The section must exist.
 func (b *Buffer) rowAfter(above []row, section meeting.SectionID) int {
-	start := b.findSection(section)
-	if start < 0 {
-		return 0
-	}
-	_, end := b.sectionRange(start)
 	for _, r := range slices.Backward(above) {
 		if r.section != section {
 			break
 		}
-		if at := b.findEntry(r.key); at >= start && at < end {
+		if at := b.findEntry(r.key); b.isInSection(at, section) {
 			_, after := b.entryRange(at)
-			return min(after, end-1)
+			return after
 		}
 	}
-	return start
+	return b.findSection(section)
 }
 
-// insertBlankText puts the rows of a text without words at index, in place of a
-// blank row if there is one. It returns the index of their first row.
+// insertBlankText puts the rows of a text without words at the given index, but
+// never above a heading. They replace a blank row that is already there. It returns
+// the index of their first row.
 func (b *Buffer) insertBlankText(index int, blank []row) int {
-	from, to := b.entryRange(index)
-	switch {
-	case to-from == 1 && b.rows[index].isBlankText():
-	case from == index && !b.rows[index].isHeading():
-		to = from
-	default:
-		from = to
+	section := blank[0].section
+	if b.isInSection(index, section) && b.rows[index].isHeading() {
+		_, index = b.entryRange(index)
 	}
-	b.rows = slices.Replace(b.rows, from, to, blank...)
-	return from
+	end := index
+	if b.isInSection(index, section) && b.rows[index].isBlankText() {
+		end++ // a recorded text never starts with a blank line
+	}
+	b.rows = slices.Replace(b.rows, index, end, blank...)
+	return index
 }

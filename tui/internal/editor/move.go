@@ -131,7 +131,7 @@ func (b *Buffer) insertRows(index int, section meeting.SectionID, rows []row) {
 	e := new(*rows[0].entry)
 	e.section = section
 	lines, textAbove := linesOf(rows), b.isTextOf(index-1, section)
-	atEnd := index == len(b.rows) || b.rows[index].section != section
+	atEnd := !b.isInSection(index, section)
 	switch {
 	case e.origin == typed && textAbove:
 		e = b.rows[index-1].entry
@@ -150,5 +150,5 @@ func (b *Buffer) insertRows(index int, section meeting.SectionID, rows []row) {
 // isTextOf reports whether there is a row at index, and it is typed text of
 // section.
 func (b *Buffer) isTextOf(index int, section meeting.SectionID) bool {
-	return index >= 0 && index < len(b.rows) && b.rows[index].origin == typed && b.rows[index].section == section
+	return b.isInSection(index, section) && b.rows[index].origin == typed
 }

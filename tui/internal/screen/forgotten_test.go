@@ -25,12 +25,14 @@ func wantPrintedUnder(s *story.Story, key meeting.EntryKey, item int) {
 
 func TestForgottenSpeech_UnderEarlierItemDuringMeeting(t *testing.T) {
 	s := story.OpenIn(t, lang.English, atThirdItem(story.Committee(5))).Press("3", "ctrl+o")
-	s.Press("up", "enter", "priya", "enter", "The hedge", "enter")
+	s.Press("up", "enter", "priya", "enter", "The hedge", "enter", "It needs cutting.", "esc")
 	speech := s.M().Speeches[0]
 	s.Assert(speech.Unit == story.MemberID(2) && speech.Topic == "The hedge", "the speech is %+v", speech)
+	s.Assert(speech.Note == "It needs cutting.", "the note is %q", speech.Note)
 	wantPrintedUnder(s, meeting.SpeechKey(speech.ID), 2)
 	s.Want("Under item: 2. Báo cáo tổng kết")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "the running item has changed")
+	s.Resize(100, 24)
 	s.Press("f3")
 	s.Want("speech added: Priya Nair · Under item: Báo cáo tổng kết · Topic: The hedge")
 }
@@ -40,9 +42,9 @@ func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
 	for name, bodies := range meetings {
 		t.Run(name, func(t *testing.T) {
 			s := story.OpenIn(t, lang.English, append(atThirdItem(bodies), meeting.Closed{Draft: true}))
-			s.Press("3", "+", "bao cao", "enter", "enter", "ctrl+s")
+			s.Press("3", "+", "bao cao", "enter", "enter", "ctrl+s", "esc")
 			s.Press("7").Find("forgotten speech")
-			s.Press("enter", "down", "enter", "ctrl+s")
+			s.Press("enter", "down", "enter", "ctrl+s", "esc")
 			s.Press("6", "+", "To mend the gate", "tab", "right", "right", "ctrl+s")
 			s.Press("7").Find("add resolution")
 			s.Press("To paint it", "ctrl+s")

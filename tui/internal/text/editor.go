@@ -27,6 +27,21 @@ var (
 	RedoTyping       = lang.Text{"làm lại phần vừa gõ", "redo typing"}
 )
 
+// Texts that explain how to format the minutes.
+var (
+	GrammarList     = lang.Text{"đầu dòng, rồi dấu cách: một ý", "first on a line, then a space: a list item"}
+	GrammarHeading  = lang.Text{"đầu dòng, rồi dấu cách: đề mục, đoạn trích", "likewise: a sub-heading, a quotation"}
+	GrammarEmphasis = lang.Text{"chữ đậm, chữ nghiêng", "bold, italics"}
+	GrammarTable    = lang.Text{"đầu dòng: một hàng của bảng", "first on a line: a table row"}
+	GrammarHint     = lang.Text{
+		"Gõ ở đây   - ý   # đề mục   **đậm**   | bảng", "Type here   - list   # heading   **bold**   | table",
+	}
+	NextStepNotBold = lang.Text{
+		"Ctrl+B là bước tiếp theo; Ctrl+Z để hoàn tác. Muốn in đậm, hãy chọn chữ trước hoặc gõ **chữ**.",
+		"Ctrl+B takes the next step, and Ctrl+Z undoes it. For bold, select the words first, or type **words**.",
+	}
+)
+
 // SectionNames names the sections of the minutes that are not agenda items.
 var SectionNames = map[meeting.SectionID]lang.Text{
 	meeting.HeadSection:        {"Phần đầu", "Opening details"},
@@ -130,9 +145,9 @@ var (
 		"Phần đang gõ dở lần trước đã được khôi phục vào biên bản: “%s”",
 		"Unsaved text was recovered and is in the minutes: “%s”",
 	}
-	DraftUnreadable = lang.Text{
-		"Phần đang gõ dở lần trước không khớp với hồ sơ nên không khôi phục được. Hãy chép lại nếu cần: %s",
-		"Unsaved text does not match this record, so it was not recovered. Copy anything that you need: %s",
+	TextNotRecorded = lang.Text{
+		"Phần gõ sau cùng chưa ghi được nên chưa có trong văn bản xuất ra. Máy sẽ thử lại mỗi phút.",
+		"Your latest text could not be recorded, so documents lack it. thuky tries again every minute.",
 	}
 	EditConflictCopied = lang.Text{
 		"Máy khác vừa sửa cùng đoạn này. Bản của bạn nằm ngay dưới bản của họ; hãy xóa phần trùng.",
@@ -142,10 +157,14 @@ var (
 		"Máy khác vừa sửa đoạn mà bạn xóa, nên đoạn đó được giữ lại.",
 		"Another computer edited the text that you removed, so it was kept.",
 	}
-	RefusedTextTitle  = lang.Text{"Phần này không có trong biên bản", "This text is not in the minutes"}
+	RefusedTextTitle = lang.Text{"Phần này không có trong biên bản", "This text is not in the minutes"}
+	RefusedTextKept  = lang.Text{
+		"Máy giữ phần này và hiện lại mỗi khi mở hội nghị, trừ khi phòng họp thấy màn hình.",
+		"thuky keeps the text, and shows it whenever you open the meeting out of sight of the room.",
+	}
 	RefusedTextAdvice = lang.Text{
-		"Biên bản đã được ký trước khi phần này được ghi. Muốn bổ sung, hãy đính chính bằng F6. Nhấn Esc để giữ lại.",
-		"The minutes were signed before it was recorded. To add it, make a correction with F6. Press Esc to keep it.",
+		"Phần này đã gõ nhưng không ghi được. Hãy chép lại nếu cần, hoặc nhấn Esc để giữ.",
+		"You typed this, but it could not be recorded. Copy what you need, or press Esc to keep it.",
 	}
 	RefusedTextDiscard = lang.Text{"bỏ phần này", "discard the text"}
 	NoteRefused        = lang.Text{

@@ -72,6 +72,7 @@ var (
 	ErrNothingToJoin    = errors.New("no lines to join")
 	ErrNotReplaced      = errors.New("the text is in an open vote")
 	ErrMinutesSigned    = errors.New("the minutes are signed")
+	ErrDraftMismatch    = errors.New("the draft belongs to another record")
 	ErrNoExternalEditor = errors.New("no external editor here")
 	ErrExternalEditor   = errors.New("the external editor failed")
 )
@@ -120,6 +121,10 @@ var errorSentences = map[error]lang.Text{
 	ErrMinutesSigned: {
 		"Biên bản đã ký nên không sửa được. Muốn đính chính, hãy nhấn F6.",
 		"The minutes are signed and cannot be edited. To record a correction, press F6.",
+	},
+	ErrDraftMismatch: {
+		"Phần đang gõ dở lần trước không khớp với hồ sơ này.",
+		"The unsaved text from last time does not match this record.",
 	},
 	ErrNoExternalEditor: {
 		"Không mở được trình soạn thảo ngoài khi máy chiếu đang chiếu màn hình này.",

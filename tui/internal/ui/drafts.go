@@ -19,8 +19,8 @@ const DirectiveDraftKey = "directive"
 // MinutesDraftKey is the key of the draft of the minutes editor.
 const MinutesDraftKey = "minutes"
 
-// RefusedTextDraftKey is the key of the draft that holds text that was typed for
-// minutes that had already been signed on another machine.
+// RefusedTextDraftKey is the key of the draft that holds text that was typed but
+// cannot be recorded, for example because another machine has signed the minutes.
 const RefusedTextDraftKey = "minutes/refused"
 
 // NoteDraftKey returns the key under which an unfinished note is autosaved,

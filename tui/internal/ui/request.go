@@ -9,10 +9,13 @@ import (
 
 // Record is a request to validate an event, save it and apply it.
 type Record struct {
-	Body     meeting.Body
-	Then     request.Request // handled after the event is saved; may be nil
-	Station  string          // the device that enters it; empty for the secretary
-	DraftKey string          // a draft to delete in the same write; may be empty
+	Body    meeting.Body
+	Then    request.Request // handled after the event is saved; may be nil
+	Station string          // the device that enters it; empty for the secretary
+	// Automatic marks an event that the user did not ask for at this moment. If it
+	// cannot be saved, the status line says so, and no dialog interrupts her.
+	Automatic bool
+	DraftKey  string // a draft to delete in the same write; may be empty
 
 	// Rebuild returns the payload to record if another machine has changed the
 	// meeting first. If Rebuild is nil, Body is used again.
@@ -75,7 +78,10 @@ type Notify struct{ Text string }
 
 // Warn is a request to show Text in the status line for some seconds, even if keys
 // are pressed meanwhile.
-type Warn struct{ Text string }
+type Warn struct {
+	Text        string
+	PrivateText string // replaces Text while the audience cannot see the screen; may be empty
+}
 
 // EditMinutes is a request to start the minutes editor, with the cursor at the end
 // of Entry or, if there is no such entry, of Section.
@@ -90,13 +96,14 @@ type ClearNotification struct{ Text string }
 
 // GoTo is a request to switch to a screen. Only Screen is required.
 type GoTo struct {
-	Screen     int        // a screen number, such as AgendaScreen
-	Tab        int        // counted from 1; 0 keeps the screen's selected tab
-	Round      meeting.ID // the vote to show on the voting screen
-	Title      meeting.ID // the election to show on the nominations screen
-	EnterHands bool       // open the form for Round if it is a show of hands
-	PressKey   string     // a key to press on the screen
-	TypeDigit  string     // a digit to type into the dialog that PressKey opens
+	Screen        int        // a screen number, such as AgendaScreen
+	Tab           int        // counted from 1; 0 keeps the screen's selected tab
+	Round         meeting.ID // the vote to show on the voting screen
+	Title         meeting.ID // the election to show on the nominations screen
+	UnlessEditing bool       // stay if the user is writing in the minutes editor
+	EnterHands    bool       // open the form for Round if it is a show of hands
+	PressKey      string     // a key to press on the screen
+	TypeDigit     string     // a digit to type into the dialog that PressKey opens
 }
 
 // ShowScene is a request to show Scene in the room view, the display for the

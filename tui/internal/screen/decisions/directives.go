@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -75,7 +76,12 @@ func formatDirectiveSource(c *ui.Context, x *meeting.Directive) string {
 // NewDirectiveForm returns a form that adds a piece of assigned work. That can
 // be an instruction, a commitment, or work carried over from an earlier
 // meeting.
-func NewDirectiveForm(c *ui.Context) dialog.Dialog {
+func NewDirectiveForm(c *ui.Context) dialog.Dialog { return NewPlacedDirectiveForm(c, nil) }
+
+// NewPlacedDirectiveForm is like [NewDirectiveForm] for a caller that decides where
+// the minutes print the work. Unless that function is nil, its request is handled
+// once the work is recorded, and the form does not ask for an agenda item.
+func NewPlacedDirectiveForm(c *ui.Context, place func(meeting.EntryKey) request.Request) dialog.Dialog {
 	n, origin := meeting.NewDirective{ID: c.NewID(), By: lastDirectiveSpeaker(c.Meeting)}, ""
 	if last := len(c.Meeting.Directives) - 1; last >= 0 {
 		origin = c.Meeting.Directives[last].Origin
@@ -96,7 +102,7 @@ func NewDirectiveForm(c *ui.Context) dialog.Dialog {
 	fields[helpersIndex].ShowIf = func(v []string) bool { return v[typeIndex] == given }
 	fields[originIndex].ShowIf = func(v []string) bool { return v[typeIndex] == carried }
 	key := meeting.ActionKey(n.ID)
-	return newEntryForm(c, c.T(text.DirectiveAdd), key, fields, func(v []string) (meeting.Body, error) {
+	payload := func(v []string) (meeting.Body, error) {
 		n, err := parseDirective(c, n, v)
 		switch v[typeIndex] {
 		case pledged:
@@ -108,7 +114,12 @@ func NewDirectiveForm(c *ui.Context) dialog.Dialog {
 			return carryOverPayload(n, v[originIndex]), err
 		}
 		return meeting.DirectiveGiven{NewDirective: n, With: v[helpersIndex]}, err
-	}).WithDraft(ui.DirectiveDraftKey, c.Draft(ui.DirectiveDraftKey))
+	}
+	title, draft := c.T(text.DirectiveAdd), c.Draft(ui.DirectiveDraftKey)
+	if place != nil {
+		return c.NewForm(title, fields, payload, place(key)).WithDraft(ui.DirectiveDraftKey, draft)
+	}
+	return newEntryForm(c, title, key, fields, payload).WithDraft(ui.DirectiveDraftKey, draft)
 }
 
 // lastDirectiveSpeaker returns the likely author of a new directive (assigned

@@ -3,6 +3,7 @@ package minutes
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -142,7 +143,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		},
 		{
 			Keys: []string{"ctrl+n"}, Name: text.MinutesEdit, DisabledReason: c.CheckMinutesEditable, TakesText: true,
-			Do: func() request.Request { return s.EditTarget(c) },
+			Do: func() request.Request { return s.firstVisibleEntry(c) },
 		},
 		switchAction("right", text.DocumentNext, 1),
 		switchAction("left", text.DocumentPrevious, -1),
@@ -156,15 +157,32 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 	}
 }
 
-// EditTarget returns the first visible entry of the minutes. Unless the user has
-// scrolled through them, it returns the running item instead, if there is one.
+// EditTarget returns where a letter or a paste goes: after the first visible entry
+// if the user has scrolled, and otherwise to the item that began last.
 func (s *Screen) EditTarget(c *ui.Context) ui.EditMinutes {
-	scrolled := s.kind == 0 && s.scroll > 0 && !c.VisibleToRoom // the room view hides the scrolling
-	if it := c.Meeting.RunningItem(); it != nil && !scrolled {
-		return ui.EditMinutes{Section: meeting.ItemSection(it.ID)}
+	if s.isScrolled(c) {
+		return s.firstVisibleEntry(c)
 	}
+	target, latest := ui.EditMinutes{Section: meeting.OtherSection}, time.Time{}
+	for _, it := range c.Meeting.Items {
+		if n := len(it.Spans); n > 0 && !it.Spans[n-1].From.Before(latest) {
+			target.Section, latest = meeting.ItemSection(it.ID), it.Spans[n-1].From
+		}
+	}
+	return target
+}
+
+// isScrolled reports whether the user has scrolled through the minutes, and could
+// see that.
+func (s *Screen) isScrolled(c *ui.Context) bool {
+	return s.kind == 0 && s.scroll > 0 && !c.VisibleToRoom
+}
+
+// firstVisibleEntry returns the entry of the minutes at the top of the screen. If
+// another document is shown, it returns the first entry.
+func (s *Screen) firstVisibleEntry(c *ui.Context) ui.EditMinutes {
 	hiddenBlocks := 0
-	if scrolled {
+	if s.isScrolled(c) {
 		hiddenBlocks, _ = slices.BinarySearch(s.cache.blockEnds, s.firstVisibleLine()+1)
 	}
 	for _, section := range c.Entries() {

@@ -192,9 +192,11 @@ func beginItemStep(c *ui.Context, item *meeting.Item) (lang.Text, handler) {
 	if number := text.ItemNumber(c.Meeting, item); number != "" {
 		label = c.Literal(text.DueItem, number, item.Name)
 	}
+	show := screenForPart[item.Part]
+	show.UnlessEditing = true
 	begin := agenda.WithTodaysOffset(c, ui.Record{
 		Body: meeting.ItemBegun{Item: item.ID},
-		Then: request.Batch{ui.FollowAgenda{}, screenForPart[item.Part]},
+		Then: request.Batch{ui.FollowAgenda{}, show},
 	})
 	start := c.Meeting.Info.Start
 	if c.Meeting.Phase() != meeting.Planned || start.Sub(c.Now) <= earlyOpeningMargin {

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -42,7 +43,8 @@ func itemPicker(c *ui.Context) dialog.Dialog {
 }
 
 // lateSpeakerPicker returns a dialog that adds a speech that nobody recorded
-// during the given agenda item. It asks for the speaker and then the topic.
+// during the given agenda item. It asks for the speaker, the topic, and what was
+// said.
 func lateSpeakerPicker(c *ui.Context, item meeting.ID) dialog.Dialog {
 	return speakerPicker(c, c.T(text.LateSpeechWho), func(chosen meeting.NewSpeech) dialog.Dialog {
 		fields := []dialog.Field{
@@ -51,6 +53,17 @@ func lateSpeakerPicker(c *ui.Context, item meeting.ID) dialog.Dialog {
 		return c.NewForm(c.T(text.LateSpeechAdd), fields, func(v []string) (meeting.Body, error) {
 			n := meeting.NewSpeech{ID: chosen.ID, Unit: memberForSpeaker(c, chosen, v[0]), Speaker: v[0], Topic: v[1]}
 			return meeting.SpeechAdded{NewSpeech: n, Item: item}, nil
-		})
+		}, askForNote(chosen.ID))
+	})
+}
+
+// askForNote returns a request that opens the note of a speech.
+func askForNote(speech meeting.ID) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		at := slices.IndexFunc(c.Meeting.Speeches, func(s *meeting.Speech) bool { return s.ID == speech })
+		if at < 0 {
+			return nil
+		}
+		return ui.OpenDialog{Dialog: NoteDialog(c, c.Meeting.Speeches[at])}
 	})
 }

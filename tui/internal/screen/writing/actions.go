@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/decisions"
@@ -28,6 +29,9 @@ func (e *Editor) input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool
 		return result, true
 	}
 	key, _ := msg.(tea.KeyPressMsg)
+	if key.String() == "ctrl+b" { // users of Word expect bold
+		return ui.Warn{Text: c.T(text.NextStepNotBold)}, false
+	}
 	if act, found := ui.FindAction(e.bufferActions(c), key.String()); found {
 		return act.Do(), true
 	}
@@ -43,14 +47,12 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 		e.editing = false
 		return e.Save(c, nil) // there is unsaved text only if a save has failed
 	}}
-	addAction := ui.DialogAction([]string{"ctrl+d"}, text.ActionAdd, nil,
-		func() dialog.Dialog { return decisions.NewDirectiveForm(c) })
 	join := ui.Action{Name: text.EditorJoin, Do: call(e.buffer.JoinLines)}
 	if !e.buffer.CanJoinLines() {
 		join.DisabledReason = ui.FixedReason(text.ErrNothingToJoin)
 	}
 	return slices.Concat([]ui.Action{
-		stop, vote.MotionAction(c), e.entryMenuAction(c), addAction,
+		stop, vote.MotionAction(c), e.entryMenuAction(c), e.assignWorkAction(c),
 		{Keys: []string{"ctrl+o"}, Name: text.IncludeFile, Do: func() request.Request { return e.chooseFile(c) }},
 	}, e.bufferActions(c), []ui.Action{
 		e.moveAction("ctrl+up", text.EditorMoveUp, -1), e.moveAction("ctrl+down", text.EditorMoveDown, 1),
@@ -58,7 +60,43 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 		join, e.externalEditorAction(c), speakers.AddLateSpeech(c, e.buffer.CursorEntry().Section.Item()),
 		keyHelp(text.EditorLevel, "tab", "shift+tab"), keyHelp(text.EditorSelect, "shift+←→↑↓"),
 		keyHelp(text.EditorClipboard, "ctrl+c", "ctrl+x", "ctrl+v"), keyHelp(text.EditorDeleteWord, "ctrl+w"),
+		keyHelp(text.GrammarList, "-", "1.", "a)"), keyHelp(text.GrammarHeading, "#", ">"),
+		keyHelp(text.GrammarEmphasis, "**…**", "*…*"), keyHelp(text.GrammarTable, "|"),
 	})
+}
+
+// assignWorkAction returns the command that adds an action (assigned work) to the
+// section that has the cursor, whichever agenda item is running.
+func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
+	section := e.buffer.CursorEntry().Section
+	place := func(key meeting.EntryKey) request.Request {
+		return ui.WithContext(func(c *ui.Context) request.Request { return e.placeEntry(c, key, section) })
+	}
+	return ui.DialogAction([]string{"ctrl+d"}, text.ActionAdd, nil,
+		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, place) })
+}
+
+// placeEntry returns a request that puts a new entry at the end of a section, and
+// the cursor below it. It does so even if the entry is there already, because some
+// minutes would later gather it among their conclusions.
+func (e *Editor) placeEntry(c *ui.Context, key meeting.EntryKey, section meeting.SectionID) request.Request {
+	at := slices.IndexFunc(c.Entries(), func(s paper.Section) bool { return s.ID == section })
+	if at < 0 || section == meeting.AnnexSection {
+		return nil
+	}
+	order := meeting.SectionOrder{Section: section}
+	for _, entry := range c.Entries()[at].Entries {
+		if entry.Kind != paper.HeadingEntry && entry.Key != key {
+			order.Keys = append(order.Keys, entry.Key)
+		}
+	}
+	order.Keys = append(order.Keys, key)
+	follow := func(c *ui.Context) request.Request {
+		e.load(c)
+		e.buffer.GoBelowEntry(key)
+		return nil
+	}
+	return ui.Record{Body: meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}, Then: ui.WithContext(follow)}
 }
 
 // call returns an [ui.Action.Do] function that calls do and requests nothing.
@@ -86,7 +124,7 @@ func (e *Editor) moveAction(key string, name lang.Text, by int) ui.Action {
 func (e *Editor) bufferActions(c *ui.Context) []ui.Action {
 	actions := []ui.Action{
 		{Keys: []string{"ctrl+f"}, Name: text.EditorFind, Do: e.openFindBar},
-		keyHelp(text.ItemNote, "ctrl+n"),
+		{Keys: []string{"ctrl+n"}, Name: text.ItemNote, HideFromHelp: true, Do: call(func() {})}, // already editing
 	}
 	if e.UndoesTyping(c) {
 		actions = append(actions, e.historyAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo))

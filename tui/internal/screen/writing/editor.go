@@ -93,11 +93,11 @@ func (e *Editor) load(c *ui.Context) {
 	if it := c.Meeting.RunningItem(); it != nil {
 		e.loaded.running = new(*it)
 	}
-	e.buffer.Load(e.loaded.sections, seq)
 	steps := c.Meeting.Trail()[min(before.seq, seq):]
 	if slices.ContainsFunc(steps, e.isForeignEdit) {
 		e.buffer.ForgetUndo()
 	}
+	e.buffer.Load(e.loaded.sections, seq)
 	isOwnAction := func(s meeting.Step) bool {
 		_, isEdit := s.Body.(meeting.MinutesEdited)
 		_, machine := s.Event.EnteredBy()
@@ -108,12 +108,19 @@ func (e *Editor) load(c *ui.Context) {
 	}
 }
 
-// isForeignEdit reports whether s changed the text of the minutes and did not
-// come from the buffer.
+// isForeignEdit reports whether an event changed the words of the minutes, or moved
+// a text to another section, and did not come from the buffer.
 func (e *Editor) isForeignEdit(s meeting.Step) bool {
-	switch s.Body.(type) {
-	case meeting.MinutesEdited, meeting.ItemNoted:
-		return s.Event.Seq != e.ownSeq
+	switch b := s.Body.(type) {
+	case meeting.MinutesEdited:
+		movesText := slices.ContainsFunc(b.Orders, func(o meeting.SectionOrder) bool {
+			return slices.ContainsFunc(o.Keys, func(key meeting.EntryKey) bool {
+				return key.IsText() && e.buffer.SectionOf(key) != o.Section
+			})
+		})
+		return s.Event.Seq != e.ownSeq && (len(b.Entries) > 0 || movesText)
+	case meeting.ItemNoted:
+		return true
 	}
 	return false
 }

@@ -2,6 +2,7 @@ package writing
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
@@ -29,6 +30,13 @@ func (e *Editor) openFindBar() request.Request {
 	return nil
 }
 
+// closeFindBar leaves the cursor after the occurrence that was found. It ends the
+// selection, so that the next letter does not replace a word by surprise.
+func (e *Editor) closeFindBar() {
+	e.find = nil
+	e.buffer.Deselect()
+}
+
 // findInput handles a key or a paste in the find bar, and reports whether it used
 // msg. Function keys and Ctrl+Q close the bar and keep their global meaning.
 func (e *Editor) findInput(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
@@ -38,10 +46,10 @@ func (e *Editor) findInput(c *ui.Context, msg tea.Msg) (_ request.Request, used 
 	case name == "f1":
 		return nil, false
 	case name == "ctrl+q", key.Code >= tea.KeyF2 && key.Code <= tea.KeyF12:
-		e.find = nil
+		e.closeFindBar()
 		return nil, false
 	case name == "esc":
-		e.find = nil
+		e.closeFindBar()
 	case name == "tab", name == "shift+tab", name == "ctrl+r" && !bar.replacing:
 		bar.replacing = !bar.replacing
 	case name == "ctrl+r", name == "enter" && bar.replacing:
@@ -107,15 +115,32 @@ func (bar *findBar) actions() []ui.Action {
 	}
 }
 
-// draw returns the lines of the bar.
-func (bar *findBar) draw(f widget.Frame) []string {
-	result := ""
+// result says which occurrence is selected. It returns "" for an empty query.
+func (bar *findBar) result(f widget.Frame) string {
 	switch {
 	case bar.count > 0:
-		result = f.T(text.FindPosition, bar.index+1, bar.count)
+		return f.T(text.FindPosition, bar.index+1, bar.count)
 	case bar.query.Value() != "":
-		result = f.T(text.FindNothing)
+		return f.T(text.FindNothing)
 	}
+	return ""
+}
+
+// strip returns the bar as the control strip of the room view. Its input is
+// private, so Ctrl+R reveals it there instead of starting to replace.
+func (bar *findBar) strip(f widget.Frame) widget.Strip {
+	label, typed := text.FindLabel, bar.query.Value()
+	if bar.replacing {
+		label, typed = text.ReplaceLabel, bar.replacement.Value()
+	}
+	input := &widget.StripInput{Label: f.T(label), Text: typed, Col: utf8.RuneCountInString(typed), Private: true}
+	return widget.Strip{
+		Title: f.T(text.EditorFind), Position: bar.result(f), Input: input, Keys: []string{"enter", "esc"},
+	}
+}
+
+// draw returns the lines of the bar.
+func (bar *findBar) draw(f widget.Frame) []string {
 	labelWidth := max(widget.Width(f.T(text.FindLabel)), widget.Width(f.T(text.ReplaceLabel))) + len(" ")
 	field := func(label lang.Text, in *dialog.SearchInput, focused bool) string {
 		line, cursor := in.View(f.WithSize(f.W-labelWidth-len("   "), 1))
@@ -127,7 +152,7 @@ func (bar *findBar) draw(f widget.Frame) []string {
 		return strings.Repeat(" ", len("   ")) + style.Render(widget.Fit(f.T(label), labelWidth)) + line
 	}
 	return []string{
-		widget.DividerRight(f, result),
+		widget.DividerRight(f, bar.result(f)),
 		field(text.FindLabel, bar.query, !bar.replacing), field(text.ReplaceLabel, bar.replacement, bar.replacing),
 	}
 }

@@ -6,7 +6,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/speakers"
@@ -16,50 +15,34 @@ import (
 
 // Recover returns a request that records the text that was being typed when the
 // program last stopped, and reports it. Call it when a meeting is opened, before
-// any draft is saved. The request is nil if there is nothing to recover.
+// any draft is saved.
 func (e *Editor) Recover(c *ui.Context) request.Request {
-	var refused request.Request
-	if words := c.Draft(ui.RefusedTextDraftKey); words != "" {
-		refused = showRefusedText(c, words)
-	}
-	notes := recoverNotes(noteOwners(c))
-	encoded := c.Draft(ui.MinutesDraftKey)
+	notes, encoded := recoverNotes(noteOwners(c)), c.Draft(ui.MinutesDraftKey)
 	if encoded == "" {
-		return joinRequests(refused, notes)
+		return request.Batch{offerToDiscardRefusedText(c), notes}
 	}
 	change, err := editor.DecodeChange(c.Meeting, encoded)
 	if err != nil {
-		message := dialog.NewMessage(c.T(text.Attention), c.T(text.DraftUnreadable, c.PrivateNote(encoded)))
-		return joinRequests(ui.OpenDialog{Dialog: message}, notes)
+		return keepRefusedText(c, editor.DraftWords(encoded), text.ErrDraftMismatch)
 	}
 	e.buffer = editor.New(c.NewID())
 	e.buffer.Resume(change)
-	return ui.WithContext(func(c *ui.Context) request.Request {
-		return e.Save(c, request.Batch{reportRecovery(c, change.Words()), notes})
-	})
+	return e.saveLater(request.Batch{reportRecovery(c, change.Words()), offerToDiscardRefusedText(c), notes})
 }
 
-// joinRequests returns a request for both a and b, or nil if both are nil.
-func joinRequests(a, b request.Request) request.Request {
-	if a == nil {
-		return b
-	}
-	return request.Batch{a, b}
-}
-
-// reportRecovery returns a request that tells the secretary that words were
-// recovered. It quotes their end, unless the room can see the screen.
-func reportRecovery(c *ui.Context, words string) request.Request {
+// reportRecovery returns a request that tells the secretary that text was
+// recovered, and quotes its end.
+func reportRecovery(c *ui.Context, recovered string) request.Request {
 	const quotedWords = 8
-	fields := strings.Fields(words)
-	if c.VisibleToRoom || len(fields) == 0 {
+	words := strings.Fields(recovered)
+	if len(words) == 0 {
 		return ui.Warn{Text: c.T(text.Recovered)}
 	}
-	end := strings.Join(fields[max(0, len(fields)-quotedWords):], " ")
-	if len(fields) > quotedWords {
+	end := strings.Join(words[max(0, len(words)-quotedWords):], " ")
+	if len(words) > quotedWords {
 		end = "… " + end
 	}
-	return ui.Warn{Text: c.T(text.RecoveredEnding, end)}
+	return ui.Warn{Text: c.T(text.Recovered), PrivateText: c.T(text.RecoveredEnding, end)}
 }
 
 // noteOwners returns the agenda items and speeches that have a draft of a note.

@@ -1,14 +1,13 @@
 package writing
 
 import (
+	"cmp"
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
@@ -21,6 +20,9 @@ const saveInterval = time.Minute
 
 // HasUnsavedText reports whether the minutes have changes that are not recorded.
 func (e *Editor) HasUnsavedText() bool { return e.buffer != nil && e.buffer.IsModified() }
+
+// Revision identifies the current state of the unsaved text, which must exist.
+func (e *Editor) Revision() editor.Revision { return e.buffer.Revision() }
 
 // noteChange updates what depends on the text, if that has changed.
 func (e *Editor) noteChange(now time.Time) {
@@ -72,13 +74,14 @@ func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
 	}
 	if err != nil {
 		e.markSaved(c, revision)
-		return keepRefusedText(c, change.Words())
+		return keepRefusedText(c, change.Words(), cmp.Or(c.CheckMinutesEditable(), err))
 	}
 	e.attempts = append(slices.Clip(earlier), edit)
 	saved := func(c *ui.Context) request.Request {
 		if len(conflicts) == 0 {
 			e.ownSeq = c.Meeting.Head().Seq
 		}
+		e.buffer.FollowCopies(conflicts)
 		e.markSaved(c, revision)
 		return request.Batch{then, reportConflicts(c, conflicts)}
 	}
@@ -87,6 +90,16 @@ func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
 		return edit, nil
 	}
 	return ui.Record{Body: edit, DraftKey: ui.MinutesDraftKey, Rebuild: rebuild, Then: ui.WithContext(saved)}
+}
+
+// Autosave is like [Editor.Save] for a moment at which the secretary may be typing.
+func (e *Editor) Autosave(c *ui.Context) request.Request {
+	save := e.Save(c, nil)
+	if record, ok := save.(ui.Record); ok {
+		record.Automatic = true
+		return record
+	}
+	return save
 }
 
 // markSaved notes that the record has everything up to revision, and shows the
@@ -114,24 +127,4 @@ func reportConflicts(c *ui.Context, conflicts []paper.Conflict) request.Request 
 	}
 	// A dialog would swallow the words that she is typing.
 	return ui.Warn{Text: c.T(message)}
-}
-
-// keepRefusedText returns a request that saves and shows words that the meeting no
-// longer accepts, because its minutes were signed on another machine.
-func keepRefusedText(c *ui.Context, words string) request.Request {
-	words = strings.TrimSpace(c.Draft(ui.RefusedTextDraftKey) + "\n" + words)
-	if words == "" {
-		return request.Error{Err: text.ErrMinutesSigned}
-	}
-	return request.Batch{showRefusedText(c, words), ui.SaveDraft{Key: ui.RefusedTextDraftKey, Value: words}}
-}
-
-// showRefusedText returns a request that shows words and offers to discard them.
-func showRefusedText(c *ui.Context, words string) request.Request {
-	lines := []string{c.T(text.RefusedTextAdvice), "", c.PrivateNote(words)}
-	discard := ui.SaveDraft{Key: ui.RefusedTextDraftKey}
-	return ui.OpenDialog{
-		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RefusedTextTitle), lines, c.T(text.RefusedTextDiscard), discard).
-			WithPublicLines(c.T(text.RefusedTextAdvice)),
-	}
 }

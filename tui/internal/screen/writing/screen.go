@@ -131,7 +131,7 @@ func (s *Screen) Strip(c *ui.Context) widget.Strip {
 	case !e.editing:
 		return s.browse.Page(c).Strip(c.Frame, title)
 	case e.find != nil:
-		return widget.DocumentStrip(c.Frame, c.T(text.EditorFind))
+		return e.find.strip(c.Frame)
 	default:
 		if it := e.cursorItem(c.Meeting); it != nil {
 			title = it.Heading()

@@ -1,0 +1,43 @@
+package writing
+
+import (
+	"strings"
+
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// keepRefusedText returns a request that shows text that cannot be recorded, with
+// the reason. That happens if another machine has signed the minutes meanwhile.
+// The text is kept as a draft until the secretary discards it.
+func keepRefusedText(c *ui.Context, words string, reason error) request.Request {
+	if words == "" {
+		return request.Error{Err: reason}
+	}
+	// She may be typing, so this dialog has no key that discards anything.
+	content := c.Explain(reason) + " " + c.T(text.RefusedTextKept) + "\n\n" + words
+	message := dialog.NewReader(c.T(text.RefusedTextTitle), func(f widget.Frame) []string {
+		return widget.StyleLines(f.Theme.Text, widget.Wrap(content, f.W))
+	})
+	kept := strings.TrimSpace(c.Draft(ui.RefusedTextDraftKey) + "\n" + words)
+	return request.Batch{ui.OpenDialog{Dialog: message}, ui.SaveDraft{Key: ui.RefusedTextDraftKey, Value: kept}}
+}
+
+// offerToDiscardRefusedText returns a request that shows the text that
+// keepRefusedText has kept, and asks whether to discard it. It returns nil if
+// there is none, or if the audience can see the screen.
+func offerToDiscardRefusedText(c *ui.Context) request.Request {
+	words := c.Draft(ui.RefusedTextDraftKey)
+	if words == "" || c.VisibleToRoom {
+		return nil
+	}
+	lines := []string{c.T(text.RefusedTextAdvice), "", words}
+	discard := ui.SaveDraft{Key: ui.RefusedTextDraftKey}
+	return ui.OpenDialog{
+		Dialog: dialog.NewConfirm(c.Clock, c.T(text.RefusedTextTitle), lines, c.T(text.RefusedTextDiscard), discard).
+			WithPublicLines(c.T(text.RefusedTextAdvice)),
+	}
+}

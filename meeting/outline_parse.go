@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -37,8 +38,9 @@ func (l AgendaLine) String() string {
 //
 // The style of a line's marker, such as "1." or "a)", sets its level, as in
 // package markup. A new style starts a deeper level, and a style that is
-// already in use returns to its level. A line without a marker is on level 1,
-// unless it is indented.
+// already in use returns to its level, unless it is indented and starts again
+// from 1 or a. A line without a marker is on level 1, unless it is indented. In
+// a line such as "- 1. Chair", the bullet sets the level and the label is kept.
 func ParseAgenda(lines []string) []AgendaLine {
 	var (
 		items   []AgendaLine
@@ -54,14 +56,39 @@ func ParseAgenda(lines []string) []AgendaLine {
 		item := AgendaLine{Name: name}
 		if !marker.IsBullet() {
 			item.Label = string(marker)
+		} else if label, rest := markup.CutPastedMarker(name); !label.IsBullet() {
+			item.Label, item.Name = string(label), rest
 		}
 		items, markers = append(items, item), append(markers, marker)
 		indents = append(indents, line[:strings.Index(line, text)])
 	}
 	for i, block := range markup.Parse(markersAsListLines(markers, indents)) {
-		items[i].Level = min(block.Level, MaxItemLevel)
+		items[i].Level = block.Level
+	}
+	nestRestartedLists(items, indents)
+	previous := 0
+	for i := range items {
+		items[i].Level = min(items[i].Level, previous+1, MaxItemLevel)
+		previous = items[i].Level
 	}
 	return items
+}
+
+// nestRestartedLists puts each indented list that starts from 1 or a below the
+// line before it, even if both have the same style of label. Indentation alone
+// is not enough, because it may only align the labels on the right.
+func nestRestartedLists(items []AgendaLine, indents []string) {
+	firstLabels := []string{"1", "a", "A", "i", "I"}
+	for i := 1; i < len(items); i++ {
+		restarts := slices.Contains(firstLabels, trimLabelPunctuation(items[i].Label))
+		shift := items[i-1].Level + 1 - items[i].Level
+		if !restarts || shift <= 0 || len(indents[i]) <= len(indents[i-1]) {
+			continue
+		}
+		for j := i; j < len(items) && len(indents[j]) > len(indents[i-1]); j++ {
+			items[j].Level += shift
+		}
+	}
 }
 
 // markersAsListLines turns the bullets or numbers and the indentation of an

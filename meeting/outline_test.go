@@ -37,18 +37,22 @@ func (r *harness) wantOutline(want string) {
 
 func TestParseAgenda_LevelsAndLabels(t *testing.T) {
 	for pasted, want := range map[string]string{
-		"A|B||C":                        "1. A|2. B|3. C",
-		"0. A|1. B|3. C":                "0. A|1. B|3. C",
-		"3. A|3.1 B|3.1.1 C|3.2 D|4. E": "3. A|>3.1 B|>>3.1.1 C|>3.2 D|4. E",
-		"I. A|1. B|a) C|- D|II. E":      "I. A|>1. B|>>a) C|>>1.2 D|II. E",
-		"4.\tA|A.\tB|·\tC|5.\tD":        "4. A|>A. B|>>A.1 C|5. D",
-		"- A|  - B|    - C|- D":         "1. A|>1.1 B|>>1.1.1 C|2. D",
-		"A|\tB|\t\tC|\tD|E":             "1. A|>1.1 B|>>1.1.1 C|>1.2 D|2. E",
-		"  A|  B":                       "1. A|2. B",
-		"A|a) B|b) C|D":                 "1. A|>a) B|>b) C|2. D",
-		"A|B|1. C|- D|2. E|F":           "A|B|1. C|>1.1 D|2. E|3. F",
-		"1. A|h) B|i) C|2. D":           "1. A|>h) B|>i) C|2. D",
-		"0. A|B|2. C|D|3. E":            "0. A|1. B|2. C|2a. D|3. E",
+		"A|B||C":                           "1. A|2. B|3. C",
+		"0. A|1. B|3. C":                   "0. A|1. B|3. C",
+		"3. A|3.1 B|3.1.1 C|3.2 D|4. E":    "3. A|>3.1 B|>>3.1.1 C|>3.2 D|4. E",
+		"I. A|1. B|a) C|- D|II. E":         "I. A|>1. B|>>a) C|>>1.2 D|II. E",
+		"4.\tA|A.\tB|·\tC|5.\tD":           "4. A|>A. B|>>A.1 C|5. D",
+		"- A|  - B|    - C|- D":            "1. A|>1.1 B|>>1.1.1 C|2. D",
+		"A|\tB|\t\tC|\tD|E":                "1. A|>1.1 B|>>1.1.1 C|>1.2 D|2. E",
+		"  A|  B":                          "1. A|2. B",
+		"A|a) B|b) C|D":                    "1. A|>a) B|>b) C|2. D",
+		"A|B|1. C|- D|2. E|F":              "A|B|1. C|>1.1 D|2. E|3. F",
+		"1. A|h) B|i) C|2. D":              "1. A|>h) B|>i) C|2. D",
+		"0. A|B|2. C|D|3. E":               "0. A|1. B|2. C|2a. D|3. E",
+		"2. A|  1. B|    a) C|  2. D|3. E": "2. A|>1. B|>>a) C|>2. D|3. E",
+		"1. A|\t1. B|\t\t1. C|\t2. D":      "1. A|>1. B|>>1. C|>2. D",
+		"2. A|- 1. B|+ 1. C|3. D":          "2. A|>1. B|>>1. C|3. D",
+		"VIII. A|  IX. B|   X. C":          "VIII. A|IX. B|X. C",
 	} {
 		t.Run(pasted, func(t *testing.T) {
 			newOutlineHarness(t, pasted).wantOutline(want)

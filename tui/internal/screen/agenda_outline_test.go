@@ -48,11 +48,12 @@ func TestOutline_PasteKeepsLevelsAndLabels(t *testing.T) {
 	for pasted, want := range map[string]string{
 		pastedOutline: "1. Welcome; 2. Reports; >a. Chair; >b. Treasurer; 3. Planning; >3.1 Barn; >3.2 Oak; 4. Close",
 
-		"I. Call to Order\nII. Roll Call\n":            "I. Call to Order; II. Roll Call",
-		"0.\tWelcome\tChair\n1.\tReports\n":            "0. Welcome; 1. Reports",
-		"- Welcome\n- Reports\n  - Chair\n    - Hall":  "1. Welcome; 2. Reports; >2.1 Chair; >>2.1.1 Hall",
-		"Welcome\nReports\n\tChair\nClose":             "1. Welcome; 2. Reports; >2.1 Chair; 3. Close",
-		"5\tA. Welcome\tChair\n15\t1) Hedges\tClerk\n": "A. Welcome; >1) Hedges",
+		"I. Call to Order\nII. Roll Call\n":             "I. Call to Order; II. Roll Call",
+		"0.\tWelcome\tChair\n1.\tReports\n":             "0. Welcome; 1. Reports",
+		"- Welcome\n- Reports\n  - Chair\n    - Hall":   "1. Welcome; 2. Reports; >2.1 Chair; >>2.1.1 Hall",
+		"Welcome\nReports\n\tChair\nClose":              "1. Welcome; 2. Reports; >2.1 Chair; 3. Close",
+		"5\tA. Welcome\tChair\n15\t1) Hedges\tClerk\n":  "A. Welcome; >1) Hedges",
+		"2. Reports\n  1. Chair\n    a) Hall\n3. Close": "2. Reports; >1. Chair; >>a) Hall; 3. Close",
 	} {
 		wantOutline(plannedCommittee(t, pasted), want)
 	}

@@ -77,7 +77,11 @@ func formatPastedLines(pasted []string) []string {
 		}
 	}
 	outline := outlineOf(lines)
+	asWritten := meeting.ParseAgenda(ui.Labels(outline, meeting.AgendaLine.String))
 	for i, item := range outline {
+		if item.Label != "" && asWritten[i].Level < item.Level { // the label does not show the level
+			item = meeting.AgendaLine{Level: item.Level, Name: item.String()}
+		}
 		lines[i].entry = item.String()
 		if hasSubItems := i+1 < len(outline) && outline[i+1].Level > item.Level; hasSubItems && !lines[i].timed {
 			lines[i].minutes = 0

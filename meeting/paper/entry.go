@@ -119,6 +119,7 @@ func (w *writer) buildSections() []Section {
 		w.setPrintedBlocks(&sections[i])
 	}
 	w.hideEmptyHeadings(sections)
+	removeEarlyEndMark(sections)
 	return slices.DeleteFunc(sections, w.isUnusedSection)
 }
 

@@ -168,7 +168,7 @@ func TestEntries_PrintTextAsTyped(t *testing.T) {
 		Item{Runs: []Run{{Text: "A"}}, Marker: "1.", Level: 1},
 		Item{Runs: []Run{{Text: "B"}}, Marker: "a)", Level: 2},
 		Table{
-			Columns:  []Column{{Width: 6}, {Width: 9, Align: Right}},
+			Columns:  []Column{{Width: 7}, {Width: 9, Align: Right}},
 			Rows:     [][]string{{"Lamp", "-£31.20"}},
 			NoHeader: true,
 		},
@@ -313,6 +313,14 @@ func TestWarnings_FiguresAndChanges(t *testing.T) {
 		t.Errorf("the warnings are %v", got)
 	}
 	h.now(meeting.Closed{}).wantWarning(vote, NoWarning)
+}
+
+func TestWarnings_AcceptTwentyFourHourClock(t *testing.T) {
+	const end = "end/time"
+	clubAtAccounts(t).at(21, 12, meeting.Closed{Draft: true}).wantMinutes("9.12 pm").
+		reword(end, "Closed at 21:12.").wantWarning(end, NoWarning).
+		reword(end, "Closed at 21.12.").wantWarning(end, NoWarning).
+		reword(end, "Closed at 20:12.").wantWarning(end, FiguresDiffer)
 }
 
 func TestWarnings_EntryIsGone(t *testing.T) {

@@ -99,7 +99,7 @@ func (e *Entry) wordsWithoutMarkup(lines []string) string {
 	if e.Kind != HeadingEntry { // the number of a heading is not a list marker
 		lines = markup.PlainLines(lines)
 	}
-	return strings.Join(lines, " ")
+	return strings.ReplaceAll(strings.Join(lines, " "), endMark, ".") // the mark depends on what follows e
 }
 
 // figurePattern matches a number with its separators: "7", "1,500.20", "7.30".
@@ -121,8 +121,25 @@ func (e *Entry) hasNumberNotInRecord() bool {
 			known[digitsOf(part)] = true // the secretary may write 7.30 as 7:30
 		}
 	}
+	for _, figure := range timesIn24Hours(record) {
+		known[digitsOf(figure)] = true
+	}
 	hers := figurePattern().FindAllString(strings.Join(markup.PlainLines(e.Lines), " "), -1)
 	return slices.ContainsFunc(hers, func(figure string) bool { return !known[digitsOf(figure)] })
+}
+
+// afternoonPattern matches the hour and minutes of "7.12 pm" or "7:12 p.m.".
+var afternoonPattern = lazy.Regexp(`\b(\d\d?)[.:](\d\d) (?:pm\b|p\.m\.)`)
+
+// timesIn24Hours returns the figures in which the secretary may write the
+// afternoon times in text. For "7.12 pm", they are "19" and "19.12".
+func timesIn24Hours(text string) (figures []string) {
+	for _, match := range afternoonPattern().FindAllStringSubmatch(text, -1) {
+		hour, _ := strconv.Atoi(match[1]) // the pattern matches only digits
+		hours := strconv.Itoa(hour%12 + 12)
+		figures = append(figures, hours, hours+"."+match[2])
+	}
+	return figures
 }
 
 // voteFigures returns the numbers that were counted in the vote r, as text. r

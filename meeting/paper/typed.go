@@ -46,7 +46,8 @@ func runsFromSpans(spans []markup.Span) []Run {
 // tableFromMarkup converts a typed table to a document's Table. Each column is
 // as wide as its longest cell, within limits.
 func tableFromMarkup(t *markup.Table) Table {
-	const narrowest, widest, padding = 3, 40, 2
+	// The narrowest column fits a bold title of three capitals, such as "STT".
+	const narrowest, widest, padding = 5, 40, 2
 	table := Table{Columns: make([]Column, len(t.Numeric)), Rows: t.Rows, NoHeader: t.Header == nil}
 	for i := range table.Columns {
 		column := &table.Columns[i]

@@ -1,0 +1,48 @@
+package paper
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+)
+
+// endMark replaces the last full stop of a Vietnamese document.
+const endMark = "./."
+
+// removeEarlyEndMark gives the generated closing sentence an ordinary full stop
+// if the secretary has put anything but an annex after it. It does not add the
+// mark to her own words.
+func removeEarlyEndMark(sections []Section) {
+	var closing *Entry
+	for _, s := range sections {
+		for i := range s.Entries {
+			switch e := &s.Entries[i]; {
+			case e.Key == "end/time":
+				closing = e
+			case closing != nil && len(e.Printed) > 0 && s.ID != meeting.AnnexSection:
+				closing.Generated = withoutEndMark(closing.Generated)
+				if !closing.isReworded() {
+					closing.Printed = withoutEndMark(closing.Printed)
+				}
+				return
+			}
+		}
+	}
+}
+
+// withoutEndMark returns a copy of blocks whose paragraphs have a full stop in
+// place of [endMark].
+func withoutEndMark(blocks []Block) []Block {
+	blocks = slices.Clone(blocks)
+	for i, b := range blocks {
+		if p, ok := b.(Paragraph); ok {
+			p.Runs = slices.Clone(p.Runs)
+			for j := range p.Runs {
+				p.Runs[j].Text = strings.ReplaceAll(p.Runs[j].Text, endMark, ".")
+			}
+			blocks[i] = p
+		}
+	}
+	return blocks
+}

@@ -301,12 +301,12 @@ func TestEntries_OtherDocumentsFollowWording(t *testing.T) {
 }
 
 func TestWarnings_FiguresAndChanges(t *testing.T) {
-	const vote = "vote/r1"
-	h := clubAtAccounts(t).vote("r1", "That £1,500 be spent", 4, 1).
+	const vote = "vote/spend"
+	h := clubAtAccounts(t).vote("spend", "That £1,500 be spent", 4, 1).
 		reword(vote, "9. Spending £1500 was agreed by 04 votes to 1 of 5, or 80%.").wantWarning(vote, NoWarning).
 		reword(vote, "Agreed by 8 votes to 1.").wantWarning(vote, FiguresDiffer).wantMinutes("Agreed by 8")
 	h.now(KeepMine(h.entry(vote))).wantWarning(vote, NoWarning).
-		now(meeting.RoundVoided{Round: "r1", Reason: "Miscounted"}).wantWarning(vote, RecordChanged).
+		now(meeting.RoundVoided{Round: "spend", Reason: "Miscounted"}).wantWarning(vote, RecordChanged).
 		reword(vote, "Agreed.").wantWarning(vote, RecordChanged).wantMinutes("\nAgreed.\n")
 	h.now(UseRecord(h.entry(vote))).wantMinutes("Miscounted").omit(vote).wantNotInMinutes("spent")
 	if got := Warnings(Entries(h.m)); len(got) != 1 || got[0].Warning != VoteOmitted {

@@ -1,0 +1,223 @@
+package command
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/text"
+)
+
+// The club's posts, in the order of screens 4 and 5.
+const (
+	captain = iota
+	viceCaptain
+	clubSecretary
+	treasurer
+	committee
+	clubPosts // their number
+)
+
+// A club's annual meeting has an item 0, linked reports, a late arrival, and posts
+// that are filled unopposed once their other nominees have taken other posts.
+func TestMinutes_ClubAGM(t *testing.T) {
+	t.Parallel()
+	s := newMinuteTaker(t, lang.English, time.Date(2031, time.February, 11, 18, 0, 0, 0, time.UTC))
+	prepareClubAGM(s)
+
+	s.waitUntil(18, 36)
+	s.keys("1", "home", "enter", "enter") // no projector
+	s.write("Odo Brambleworth took the chair and opened the meeting at 18:36.", "# Attendance")
+	s.keys("f4")
+	s.pressTimes(7, "space")
+	s.keys("f4", "enter", "esc") // Tobias stays unmarked
+	s.goToEntry(attendanceEntry)
+	s.write("", "**Called for:** 11 February 2031 at 18:30", "# Agenda")
+	s.keys("enter")
+	s.paste("0. Opening", "1. Last year's minutes", "2. Officers' reports and accounts",
+		"3. Election of the committee for 2031", "4. Other business", "5. Close")
+	s.moveEntry(attendanceEntry, "0. Opening")
+	s.write("", "**Apologies:** none", "**Visitors:** none")
+
+	s.waitUntil(18, 40)
+	s.nextItem("Last year's minutes",
+		"- The minutes of the 2030 meeting (https://example.org/kites/agm-2030) had been sent to members.")
+	s.carryByConsent("That they be confirmed", "Caspar", "Wren")
+	s.nextItem("Captain", "Report for 2030: https://example.org/kites/captain-2030.pdf")
+	s.waitUntil(18, 52)
+	s.keys("esc", "2", "end", "space", "1", "space")
+	s.nextItem("Secretary", "Report for 2030: https://example.org/kites/secretary-2030.pdf")
+	s.nextItem("Treasurer", "Accounts for 2030: https://example.org/kites/accounts-2030.pdf and slides: "+
+		"https://example.org/kites/accounts-2030-slides.pdf")
+
+	s.waitUntil(19, 0)
+	electClubCommittee(s)
+	s.nextItem("Other business", "Nothing was raised.")
+	s.nextItem("Close")
+	s.waitUntil(19, 12)
+	s.keys("f8", "enter")
+	s.makeListItem(meeting.VoteKey(s.savedMeeting().Rounds[0].ID))
+	listClubElections(s)
+	s.moveEntry(endTimeEntry, "5. Close")
+	s.reword("Odo Brambleworth closed the meeting at 19:12.")
+	s.checkMinutes("minutes.md", clubFacts)
+
+	m := s.savedMeeting()
+	var winners []string
+	for _, post := range m.Titles {
+		winners = append(winners, strings.Join(meeting.Names(m.Winners(post)), " and "))
+	}
+	s.assert(slices.Equal(winners, []string{
+		"Isolde Fennwhistle", "Tobias Larkspindle", "Caspar Quillby", "Marigold Tuttlebee",
+		"Odo Brambleworth and Wren Pebblecombe",
+	}), "the record has the winners %q", winners)
+	r := m.Rounds[0]
+	s.assert(r.Method == meeting.Consensus && r.Verdict.Names[0].Passes, "the motion is %+v", r)
+}
+
+// prepareClubAGM creates the meeting, with its agenda, posts and nominations.
+func prepareClubAGM(s *minuteTaker) {
+	s.t.Helper()
+	s.pickFromList("+", "annual")
+	s.fillForm("Lantern Quay Kite Club", "Annual General Meeting 2031", "2031", "18:30 11/02/2031",
+		"The Sail Loft, 3 Bobbin Walk, Lantern Quay")
+	s.enterPeople("Caspar", "Odo Brambleworth", "Isolde Fennwhistle", "Caspar Quillby", "Marigold Tuttlebee",
+		"Barnaby Oakenspoon", "Wren Pebblecombe", "Juniper Mossgrove", "Tobias Larkspindle")
+	s.paste("0. Opening", "1. Last year's minutes",
+		"2. Officers' reports and accounts", "   1. Captain", "   2. Secretary", "   3. Treasurer",
+		"3. Election of the committee for 2031",
+		"   Nominations made by the closing date", "   Late nominations", "   Results",
+		"4. Other business", "5. Close")
+	s.keys("ctrl+s", "f2", "numbering off", "enter", "enter", "4")
+	for _, post := range []struct{ name, seats, nominees string }{
+		{"Captain", "1", "Isolde"},
+		{"Vice-Captain", "1", "Isolde Tobias Caspar"},
+		{"Secretary", "1", "Caspar"},
+		{"Treasurer", "1", "Marigold Caspar"},
+		{"Committee members", "2", "Isolde Tobias Marigold Odo Wren"},
+	} {
+		if post.name != "Secretary" && post.name != "Treasurer" { // the meeting type has these two
+			s.keys("ctrl+e")
+			s.fillForm(post.name, post.seats)
+		}
+		s.keys("+")
+		for nominee := range strings.FieldsSeq(post.nominees) {
+			s.keys(nominee, "enter", "enter")
+		}
+		s.keys("esc", "right")
+	}
+}
+
+// electClubCommittee takes the item of the elections. It starts and ends in the
+// editor, with the first post selected on screen 4.
+func electClubCommittee(s *minuteTaker) {
+	s.t.Helper()
+	s.nextItem("Election of the committee")
+	s.keys("esc", "down", "enter", "down", "enter", "None.", "esc", "down", "enter")
+
+	selected := captain
+	// fill withdraws the nominees in the given rows, and elects the rest.
+	fill := func(post int, withdrawn ...int) {
+		s.keys("4")
+		s.pressTimes((post-selected+clubPosts)%clubPosts, "right")
+		selected = post
+		for _, row := range withdrawn {
+			s.keys("home")
+			s.pressTimes(row, "down")
+			s.keys("-", "took another post", "enter")
+		}
+		s.keys("space", "5", "home") // close the list
+		s.pressTimes(post, "down")
+		s.keys("space")
+	}
+	fill(captain)
+	fill(clubSecretary)
+	fill(viceCaptain, 0, 2)
+	fill(treasurer, 1)
+	fill(committee, 0, 1, 2)
+	s.keys("1", "space")
+}
+
+// listClubElections makes one list of the nominations, and one of the results in
+// order of rank, although the posts were filled in another order.
+func listClubElections(s *minuteTaker) {
+	s.t.Helper()
+	m := s.savedMeeting()
+	voteOn := func(post int) meeting.EntryKey { return meeting.VoteKey(m.LastRound(m.Titles[post]).ID) }
+	results, _ := paper.FindEntry(paper.Entries(m), voteOn(captain))
+	position := func(post int) int {
+		return slices.IndexFunc(results.Entries, func(e paper.Entry) bool { return e.Key == voteOn(post) })
+	}
+	s.goToEntry(voteOn(clubSecretary))
+	s.pressTimes(position(viceCaptain)-position(clubSecretary), "ctrl+down")
+	for _, e := range results.Entries {
+		if strings.HasPrefix(string(e.Key), "nominations/") { // her results mention the withdrawals
+			s.goToEntry(e.Key)
+			s.chooseForEntry(text.EntryOmit)
+		}
+	}
+	for post, result := range clubResults {
+		s.makeListItem(meeting.EntryKey("nominations/" + m.Titles[post].ID))
+		s.goToEntry(voteOn(post))
+		s.reword(result)
+	}
+}
+
+// clubResults holds the secretary's words for the result of each election.
+var clubResults = []string{
+	"- **Captain:** Isolde Fennwhistle, unopposed.",
+	"- **Vice-Captain:** Tobias Larkspindle, unopposed once Isolde Fennwhistle and Caspar Quillby had taken " +
+		"other posts.",
+	"- **Secretary:** Caspar Quillby, unopposed.",
+	"- **Treasurer:** Marigold Tuttlebee, unopposed once Caspar Quillby had taken another post.",
+	"- **Committee members:** Odo Brambleworth and Wren Pebblecombe, unopposed once the other three nominees had " +
+		"taken other posts.",
+}
+
+var clubFacts = `
+…LANTERN QUAY KITE CLUB…Annual General Meeting 2031…The Sail Loft, 3 Bobbin Walk, Lantern Quay…
+**Called for:** 11 February 2031 at 18:30
+…# Agenda
+0. Opening
+1. Last year's minutes
+2. Officers' reports and accounts
+3. Election of the committee for 2031
+4. Other business
+5. Close
+# 0. Opening
+Odo Brambleworth took the chair and opened the meeting at 18:36.
+## Attendance
+…Odo Brambleworth…Isolde Fennwhistle…Caspar Quillby…Marigold Tuttlebee…Barnaby Oakenspoon…
+…Wren Pebblecombe…Juniper Mossgrove…Tobias Larkspindle…6.52 pm…
+**Apologies:** none
+**Visitors:** none
+# 1. Last year's minutes
+- The minutes of the 2030 meeting (<https://example.org/kites/agm-2030>) had been sent to members.
+- …they be confirmed…Caspar Quillby…Wren Pebblecombe…
+# 2. Officers' reports and accounts
+## 1. Captain
+Report for 2030: <https://example.org/kites/captain-2030.pdf>
+## 2. Secretary
+Report for 2030: <https://example.org/kites/secretary-2030.pdf>
+## 3. Treasurer
+Accounts for 2030: <https://example.org/kites/accounts-2030.pdf>…<https://example.org/kites/accounts-2030-slides.pdf>
+# 3. Election of the committee for 2031
+## Nominations made by the closing date
+- …Captain…Isolde Fennwhistle…
+- …Vice-Captain…Isolde Fennwhistle…Tobias Larkspindle…Caspar Quillby…
+- …Secretary…Caspar Quillby…
+- …Treasurer…Marigold Tuttlebee…Caspar Quillby…
+- …Committee members…Isolde Fennwhistle…Tobias Larkspindle…Marigold Tuttlebee…Odo Brambleworth…Wren Pebblecombe…
+## Late nominations
+None.
+## Results
+` + strings.Join(clubResults, "\n") + `
+# 4. Other business
+Nothing was raised.
+# 5. Close
+Odo Brambleworth closed the meeting at 19:12.
+`

@@ -32,11 +32,15 @@ func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	defer a.recoverInputPanic(msg, a.dialogs.Clone())
 	key, pressed := msg.(tea.KeyPressMsg)
-	if a.keyboard.filterHastyStep(key.String(), a.dialogs.Top(), a.clock.now()) || a.handleStripKey(key.String()) {
+	top, now := a.dialogs.Top(), a.clock.now()
+	if a.keyboard.filterUnreadWarning(key.String(), top, now) {
+		return nil
+	}
+	if a.keyboard.filterHastyStep(key.String(), top, now) || a.handleStripKey(key.String()) {
 		return nil
 	}
 	a.status, a.intro.visible = statusMessage{}, false
-	if pressed && a.keyboard.filterDialogOpener(key.String(), a.dialogs.Top(), a.clock.now()) {
+	if pressed && a.keyboard.filterDialogOpener(key.String(), top, now) {
 		return nil
 	}
 	if pressed && key.String() == "ctrl+v" {

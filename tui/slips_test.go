@@ -214,6 +214,7 @@ func TestExtraEnter_ChoosesNobodyUnseen(t *testing.T) {
 
 func TestHeldEnter_DoesNotSaveFormItOpened(t *testing.T) {
 	s := story.Open(t, openNominations(1)).Press("4", "Zed Quill", "enter") // warns of a stranger
+	s.Advance(time.Second)
 	s.WantNoEvents(func() {
 		s.Advance(500 * time.Millisecond)
 		for range 30 {

@@ -37,12 +37,15 @@ type Pick struct {
 	keywordKeys     func() []string              // returns name.Search of each label with its keywords
 	freeText        func(string) request.Request // may be nil; see NewPick
 	filter          *lineInput
-	shown           []int // indexes of the matching options, in display order
-	cursor          int   // an index into shown
+	shown           []int       // indexes of the matching options, in display order
+	ranks           map[int]int // how well each option in shown matches; lower is better
+	cursor          int         // an index into shown
 	errText         string
 	noMatchRemark   string // see WithNoMatchRemark
 	warnIfNotMember bool   // see WarnIfNotMember
 	warnedAbout     string // the filter text that the user was last warned about
+	unread          bool   // see MarkUnread
+	dropped         string // the refused name that the filter text has replaced
 	private         bool   // see Private
 	privateText     bool   // see PrivateText
 	reopened        bool   // see Reopened
@@ -65,7 +68,8 @@ func NewPick(title string, options []Option, freeText func(string) request.Reque
 }
 
 // WarnIfNotMember declares that the options are members, so that the dialog
-// warns once before it accepts any other name. It returns p.
+// warns once before it accepts any other name, or text that matches several
+// members equally well. It returns p.
 func (p *Pick) WarnIfNotMember() *Pick {
 	p.warnIfNotMember = p.optionCount > 0
 	return p
@@ -88,7 +92,7 @@ func (p *Pick) WithNoMatchRemark(remark string) *Pick {
 
 // Reopened marks the picker as one that opened again automatically, so that the
 // user can enter another name. Enter then chooses nothing until the user types
-// or moves the cursor. It returns p.
+// or moves the cursor, and Ctrl+Z undoes the last entry. It returns p.
 func (p *Pick) Reopened() *Pick {
 	p.reopened = true
 	return p
@@ -112,6 +116,7 @@ func (p *Pick) StartAt(index int) *Pick {
 func (p *Pick) applyFilter() {
 	defer p.sortMatches()
 	p.shown, p.cursor, p.options = p.shown[:0], 0, p.options[:p.optionCount]
+	p.ranks = map[int]int{}
 	typed := p.filter.value()
 	if p.freeText != nil && strings.ContainsAny(typed, `/\`) { // A path must not match the listed file names.
 		return
@@ -136,7 +141,7 @@ func (p *Pick) applyFilter() {
 			r = name.Scattered - 1
 		}
 		if r >= 0 && r <= worst {
-			byRank[r] = append(byRank[r], i)
+			byRank[r], p.ranks[i] = append(byRank[r], i), r
 		}
 	}
 	p.shown = append(p.shown, slices.Concat(byRank[:]...)...)
@@ -218,11 +223,17 @@ func (p *Pick) PrivateText() *Pick {
 func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
-		p.filter.update(msg)
-		p.applyFilter()
+		p.editFilter(msg)
 		return false, nil
 	}
-	p.errText = ""
+	if key.String() == "ctrl+z" && p.reopened && p.filter.value() == "" {
+		return true, request.ForwardKey{Key: key}
+	}
+	if p.unread && key.Text != "" {
+		p.dropped, p.warnedAbout = p.filter.value(), ""
+		p.filter.setValue("")
+	}
+	p.errText, p.unread = "", false
 	if p.filterStrayKey(f, key.String()) {
 		return false, nil
 	}
@@ -245,12 +256,35 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 			return false, nil
 		}
 		return p.chooseSelected()
+	case "f4", "ctrl+b": // These arrive only if they cannot choose; see Keys.
+		p.warnedAbout, p.errText = p.filter.value(), p.warning(f)
 	default:
-		p.filter.update(msg)
-		p.applyFilter()
+		p.editFilter(msg)
 	}
 	return false, nil
 }
+
+// editFilter passes a key press or paste to the filter. The selection stays
+// where it is unless the filter text changes.
+func (p *Pick) editFilter(msg tea.Msg) {
+	before := p.filter.value()
+	p.filter.update(msg)
+	if p.filter.value() != before {
+		p.moved, p.warnedAbout = p.moved && p.filter.value() == "", ""
+		p.applyFilter()
+	}
+}
+
+// DoubtsName reports whether p is a list of members that has just answered a
+// typed name with a warning or a refusal.
+func (p *Pick) DoubtsName() bool {
+	return p.warnIfNotMember && p.errText != "" && p.filter.value() != ""
+}
+
+// MarkUnread notes that the user has pressed on without reading the warning
+// about the typed name. Text that is typed next is then taken for another name,
+// and replaces that one. Backspace still corrects it.
+func (p *Pick) MarkUnread() { p.unread = true }
 
 // filterStrayKey reports whether to ignore a key in a picker that reopened
 // automatically and has not been used since. Enter is ignored as one press too
@@ -270,20 +304,40 @@ func (p *Pick) filterStrayKey(f widget.Frame, key string) bool {
 }
 
 // warning returns the warning to show before Enter accepts a doubtful choice: a
-// probable misspelling, a name that is not a member's, or an option that is
-// marked to be listed last. It returns "" for any other choice.
+// probable misspelling, a name that is not a member's or could be several
+// members', or an option that is marked to be listed last. It returns "" for any
+// other choice.
 func (p *Pick) warning(f widget.Frame) string {
 	switch typed := p.filter.value(); {
 	case len(p.options) > p.optionCount && p.cursor == 0:
 		return f.T(text.PickNearly, p.options[p.shown[1]].Label)
 	case p.warnIfNotMember && len(p.shown) == 0 && typed != "":
 		return f.T(text.PickStranger)
+	case p.warnIfNotMember && p.isAmbiguous():
+		return f.T(text.PickAmbiguous)
 	case typed != "" && len(p.shown) > 0 && p.cursor == 0:
 		if o := p.options[p.shown[0]]; o.Demoted && o.DisabledReason == "" && !o.isNamedBy(name.Search(typed)) {
 			return f.T(text.PickAfter, o.Label)
 		}
 	}
 	return ""
+}
+
+// isAmbiguous reports whether the first match is selected only because it is
+// listed first: another option that can be chosen matches the filter as well.
+func (p *Pick) isAmbiguous() bool {
+	typed := p.filter.value()
+	if typed == "" || p.moved || len(p.shown) < 2 {
+		return false
+	}
+	first, matchesDiacritics := p.shown[0], name.Marked(typed)
+	if o := p.options[first]; o.DisabledReason != "" || name.Search(o.Label) == name.Search(typed) {
+		return false
+	}
+	return slices.ContainsFunc(p.shown[1:], func(i int) bool {
+		o := p.options[i]
+		return p.ranks[i] == p.ranks[first] && o.DisabledReason == "" && matchesDiacritics(o.searchText())
+	})
 }
 
 func (p *Pick) moveCursor(by int) {
@@ -373,6 +427,8 @@ func (p *Pick) remark(f widget.Frame) widget.Span {
 		return widget.Bad.Span("! " + p.errText)
 	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].DisabledReason != "":
 		return widget.Warning.Span("· " + p.options[p.shown[p.cursor]].DisabledReason)
+	case p.dropped != "":
+		return widget.Warning.Span("! " + f.T(text.PickDropped, p.dropped))
 	case len(p.shown) > 0:
 		return widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
 	case p.noMatchRemark != "":

@@ -62,6 +62,12 @@ func (fm *Form) Strip(f widget.Frame) widget.Strip {
 	if in := fm.inputs[fm.focus]; in != nil {
 		s.Input = stripInput(f.T(field.Label), in)
 		s.Input.Selected, s.Input.Private = fm.typingReplacesValue(), field.Private
+		if field.Private && field.ValueIsDefault && s.Input.Text == field.Value {
+			s.Input.Private = false // the program's own proposal, which the user must read to accept it
+			if s.LineWidth(f) < 0 {
+				s.Message = append(s.Message, widget.Strong.Span(field.Value))
+			}
+		}
 		fm.addInputRemark(f, &s)
 	} else {
 		fm.addChoice(f, &s)

@@ -263,16 +263,18 @@ func (x *Exporter) reportResult(c *ui.Context, copies map[string]int, paths []st
 		details := text.ExplainAll(f, err)
 		summary, _, _ := strings.Cut(details, "\n")
 		if len(paths) > 0 { // Some files were written despite the error.
-			details += "\n\n" + f.T(text.Exported) + ": " + filepath.Dir(paths[0])
+			details += "\n\n" + f.T(text.Exported) + ": " + folderLabel(c, paths[0])
 		}
 		return ui.Report{Line: summary, IsError: true, Dialog: dialog.NewMessage(f.T(text.Failed), details)}
 	}
 	if len(paths) == 0 {
 		return ui.Report{Line: f.T(text.ExportedNone), IsError: true}
 	}
-	folder := filepath.Dir(paths[0])
+	folder := folderLabel(c, paths[0])
 	show := func(path string) request.Request { return request.Try(func() error { return x.files.Open(path) }) }
-	options := []dialog.Option{{Label: text.Capitalise(f.T(text.OpenFolder)), Note: folder, Result: show(folder)}}
+	options := []dialog.Option{
+		{Label: text.Capitalise(f.T(text.OpenFolder)), Note: folder, Result: show(filepath.Dir(paths[0]))},
+	}
 	for _, p := range paths {
 		o := dialog.Option{Label: filepath.Base(p), Result: show(p)}
 		if n := copies[strings.TrimSuffix(o.Label, filepath.Ext(p))]; n > 1 {
@@ -288,6 +290,15 @@ func (x *Exporter) reportResult(c *ui.Context, copies map[string]int, paths []st
 		return ui.Report{Line: warning, IsError: true, Dialog: confirm}
 	}
 	return ui.Report{Line: f.T(text.Exported) + ": " + folder, Dialog: files}
+}
+
+// folderLabel returns the path of the folder that contains file. If the audience
+// can see the screen, it returns only the folder's name.
+func folderLabel(c *ui.Context, file string) string {
+	if c.VisibleToRoom {
+		return filepath.Base(filepath.Dir(file))
+	}
+	return filepath.Dir(file)
 }
 
 // isWarning reports whether err is a warning about files that were all written.

@@ -72,21 +72,19 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	v, err := r.Count()
 	waiting := err != nil || !r.Counted()
 	switch {
-	case waiting && r.Method.Secret(): // the voters have the names on their ballot papers
-		p := Picture{State: "ballot", Heading: heading, Sentence: n.T(text.RoomVoting)}
-		if r.Title != "" {
-			p.Details = n.candidatesPicture(heading, r.Standing(), r.Rule.Quota).Details
-		}
-		return p
+	case waiting && r.Method.Secret() && r.Title == "":
+		return Picture{State: "ballot", Heading: heading, Sentence: n.T(text.RoomVoting)}
+	case waiting && r.Method.Secret():
+		return n.ballotPicture(r)
 	case TotalsHidden(r):
 		return n.sealedCountPicture(r)
 	case r.Method == meeting.Consensus && r.Title == "":
 		return Picture{State: "question", Sentence: ConsentQuestion(n.Frame, n.M, r)}
 	case r.Title == "" && (waiting || r.Uncounted()):
 		// The chair's estimate of the hands is shown only once it is declared.
-		return Picture{State: "motion", Sentence: heading, Details: []string{n.T(text.RoomHands)}}
+		return n.motionPicture(heading, n.T(text.RoomHands))
 	case r.Title == "":
-		return Picture{State: "motion", Sentence: heading, Details: n.provisionalMotionLines(r, v)}
+		return n.motionPicture(heading, n.provisionalMotionLines(r, v)...)
 	case waiting, r.Uncounted():
 		p := n.candidatesPicture(heading, r.Candidates, r.Rule.Quota)
 		p.Details = append(n.candidatesPicture(heading, r.Standing(), r.Rule.Quota).Details, n.T(text.RoomHands))
@@ -99,6 +97,34 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	if len(r.Parts()) == 1 { // the parts of a combined ballot paper have thresholds of their own
 		p.Details[0] = n.appendThreshold(p.Details[0], DisplayVerdict(r, v, false))
 	}
+	return p
+}
+
+// motionPicture returns the slide for a motion that is being voted on. Its
+// heading says so, because the motion alone reads like a decision.
+func (n pictureBuilder) motionPicture(motion string, details ...string) Picture {
+	return Picture{State: "motion", Heading: n.T(text.RoomMotion), Sentence: motion, Details: details}
+}
+
+// ballotPicture returns the slide that invites the members to vote in the secret
+// election r. It numbers the candidates as on the ballot paper, because a run-off
+// numbers them afresh.
+func (n pictureBuilder) ballotPicture(r *meeting.Round) Picture {
+	p := Picture{State: "ballot", Heading: n.voteHeading(r)}
+	parts, invitation := r.Parts(), []string{n.T(text.RoomVoting)}
+	for _, part := range parts {
+		for _, x := range part.Candidates {
+			row := Row{Mark: strconv.Itoa(len(p.Rows) + 1), Name: x.Name}
+			if len(parts) > 1 {
+				row.Name = part.Subject + ": " + x.Name
+			}
+			p.Rows = append(p.Rows, row)
+		}
+	}
+	if len(parts) == 1 {
+		invitation = append(invitation, n.candidatesPicture(p.Heading, r.Standing(), r.Rule.Quota).Details...)
+	}
+	p.Details = invitation
 	return p
 }
 
@@ -258,6 +284,9 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 		if len(p.Names) > len(winners) {
 			p.Heading = n.titleHeading(title, r.Subject)
 		}
+	}
+	if title != nil && title.Office != meeting.Award {
+		p.Heading = n.T(text.RoomElected, p.Heading)
 	}
 	return p
 }

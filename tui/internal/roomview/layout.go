@@ -48,8 +48,8 @@ func (l *layout) arrangeBlocks() []block {
 
 // captions returns the picture's secondary text in order of importance: the
 // first detail line, the heading, then the rest. The heading comes first if the
-// picture shows a list, winners or a newly chosen leader, because the names
-// could mislead without it.
+// picture shows a list, winners, a newly chosen leader or an open motion, which
+// could all mislead without it.
 func (l *layout) captions() (captions []caption) {
 	add := func(above bool, s string, tone Tone) {
 		if s != "" {
@@ -67,7 +67,7 @@ func (l *layout) captions() (captions []caption) {
 	}
 	add(false, lines[0], tone)
 	add(true, l.Heading, Faint)
-	if l.isList() || l.State == "winners" || l.State == "heads" {
+	if l.isList() || slices.Contains([]string{"winners", "heads", "motion"}, l.State) {
 		slices.Reverse(captions)
 	}
 	for _, s := range lines[1:] {

@@ -68,6 +68,16 @@ func TestHistory_HidesEditsFromRoom(t *testing.T) {
 	s.WantNot("boiler", "plumber")
 }
 
+func TestHistory_TellsHiddenVersionsApart(t *testing.T) {
+	note := meeting.EntryEdit{Key: meeting.NoteKey(story.ItemID(1))}
+	note.Omit, note.Was = true, []string{"An old note."}
+	both := meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: meeting.TextKey("t1")}, note}}
+	s := story.OpenMirrored(t, append(story.Committee(5),
+		meeting.ItemNoted{Item: story.ItemID(1), Note: "An old note."}, typedText(story.ItemID(1), "New."), both))
+	s.Press("f3", "enter", "f9").Want("1 chữ, đang ẩn", "2 · Ổn định tổ chức, điểm danh · 3 chữ, đang ẩn")
+	s.WantNot("An old note", "New.")
+}
+
 func TestHistory_DescribesOutline(t *testing.T) {
 	s := plannedCommittee(t, "Welcome\nReports").Press("down", "ctrl+right")
 	s.Press("f2", "numbering off", "enter", "enter")

@@ -25,8 +25,13 @@ var (
 		"Không ai trong danh sách có tên ấy. Enter lần nữa giữ như đã gõ.",
 		"Nobody in the list is called so. Enter again keeps what you typed.",
 	}
-	PickAfter = lang.Text{"Enter lần nữa để làm: %s", "Enter again does it: %s"}
-	PickFree  = lang.Text{
+	PickAmbiguous = lang.Text{
+		"Có nhiều tên khớp. ↓ để chọn tên khác; Enter lần nữa lấy tên đầu.",
+		"Several names match. ↓ chooses another; Enter again takes the first.",
+	}
+	PickDropped = lang.Text{"Chưa ghi “%s”.", "“%s” was not recorded."}
+	PickAfter   = lang.Text{"Enter lần nữa để làm: %s", "Enter again does it: %s"}
+	PickFree    = lang.Text{
 		"Không có trong danh sách. Nhấn Enter để dùng nội dung vừa gõ.",
 		"Not in the list. Press Enter to use what you typed.",
 	}

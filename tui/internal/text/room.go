@@ -38,6 +38,8 @@ var (
 	RoomValid       = lang.Text{"%d phiếu hợp lệ trên %d", "%d valid paper(s) of %d"}
 	RoomNeeded      = lang.Text{"cần %d", "%d needed"}
 	RoomHands       = lang.Text{"Mời biểu quyết", "Please vote"}
+	RoomMotion      = lang.Text{"Đang biểu quyết", "Now voting on"}
+	RoomElected     = lang.Text{"Trúng cử: %s", "Elected: %s"}
 	RoomCarried     = lang.Text{"Đã thông qua", "Carried"}
 	RoomLost        = lang.Text{"Không thông qua", "Not carried"}
 	RoomNext        = lang.Text{"Tiếp theo, biểu quyết: %s", "Next, the motion as it now reads: %s"}

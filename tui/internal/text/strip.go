@@ -25,6 +25,11 @@ var (
 		"Hãy xem lại lá phiếu này. Nếu đã nhập đúng, nhấn Enter.",
 		"Check this ballot paper again. If it is entered correctly, press Enter.",
 	}
+	SealedInvalid = lang.Text{"Nhập như vậy thì phiếu không hợp lệ.", "As entered, this ballot paper is invalid."}
+	SealedRetype  = lang.Text{
+		"Nếu gõ nhầm, nhấn Esc rồi Ctrl+Z để nhập lại phiếu.",
+		"If you mistyped it, press Esc and then Ctrl+Z to start again.",
+	}
 	StripMarkPaper = lang.Text{
 		"Gõ số của các tên trên lá phiếu, rồi Enter.", "Type the numbers from the ballot paper, then press Enter.",
 	}

@@ -19,8 +19,11 @@ import (
 // work). The tab also lists commitments and work left over from earlier
 // meetings.
 func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
-	moves := append(d.directives.MoveActions(c, len(c.Meeting.Directives)),
-		ui.FindRowAction(c, &d.directives, c.Meeting.Directives, func(x *meeting.Directive) string { return x.Text }))
+	find := ui.LetterAction(text.FindRow, func() *dialog.Pick {
+		label := func(x *meeting.Directive) string { return x.Text }
+		return ui.RowPicker(c, &d.directives, c.Meeting.Directives, label).Private()
+	})
+	moves := append(d.directives.MoveActions(c, len(c.Meeting.Directives)), find)
 	canAdd := func() error {
 		probe := meeting.NewDirective{ID: "probe", Text: "?"}
 		if c.Meeting.Check(carryOverPayload(probe, "?"), c.Now) == nil {
@@ -164,7 +167,10 @@ func editDirectiveForm(c *ui.Context, x *meeting.Directive) dialog.Dialog {
 // due date and author, in that order.
 func directiveFields(c *ui.Context, n meeting.NewDirective, helpers string) []dialog.Field {
 	return []dialog.Field{
-		{Label: text.DirectiveText, Value: n.Text, Lines: 4, Markup: true, Hint: c.T(text.DirectiveTextHint)},
+		{
+			Label: text.DirectiveText, Value: n.Text, Lines: 4, Markup: true, Private: true,
+			Hint: c.T(text.DirectiveTextHint),
+		},
 		people.OwnersField(c,
 			dialog.Field{Label: text.DirectiveOwner, Value: n.Owner, Hint: c.T(text.DirectiveOwnerHint)}),
 		people.OwnersField(c,
@@ -236,6 +242,23 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 	p.List = widget.NewTable(columns, rows, d.directives.Index)
 	p.Detail, p.DetailHeight = []widget.Passage{{ReadAloud: text.WithoutMarkup(x.Text), Lines: lines}}, 4
 	return p
+}
+
+// Strip implements [ui.StripScreen]. The text of a directive (assigned work) is
+// the secretary's paraphrase, so the strip hides it like a note. It also omits
+// the warnings about missing owners and dates.
+func (d *Screen) Strip(c *ui.Context) widget.Strip {
+	p := d.Page(c)
+	if d.tabs.Index == directivesTab && len(c.Meeting.Directives) > 0 {
+		fullRow := p.List.Row
+		p.Summary.Outcome = widget.Span{}
+		p.List.Row = func(i int) widget.Row {
+			x, markAndNumber := c.Meeting.Directives[i], fullRow(i).Cells[:2:2]
+			hidden := c.T(text.StripHidden, len(strings.Fields(x.Text)))
+			return widget.Row{Cells: append(markAndNumber, hidden, x.Owner, text.FormatISODate(c.Locale, x.Due))}
+		}
+	}
+	return p.Strip(c.Frame, c.T(ui.ScreenNames[ui.DecisionsScreen]))
 }
 
 // DirectivesScreen is the part of [Screen] that lists and edits directives

@@ -21,6 +21,7 @@ type describer struct {
 	applied bool                    // m includes the event, and perhaps later ones
 	current *meeting.Meeting        // the latest state
 	private bool                    // only the secretary reads the text
+	inStrip bool                    // the audience may read the text in the control strip
 	brief   bool                    // shorten lists to their first names
 }
 
@@ -78,7 +79,10 @@ func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) (description s
 // action. s must not have been undone. The before function returns the meeting
 // as it would be without s.
 func describeUndo(c *ui.Context, s *meeting.Step, before func() *meeting.Meeting) string {
-	d := describer{Frame: c.Frame, m: c.Meeting, before: before, applied: true, current: c.Meeting, brief: true}
+	d := describer{
+		Frame: c.Frame, m: c.Meeting, before: before, applied: true, current: c.Meeting, brief: true,
+		inStrip: c.VisibleToRoom,
+	}
 	details := d.detailsOf(*s)
 	summary := d.formatSummary(s.Body, details)
 	trail := c.Meeting.Trail()
@@ -100,6 +104,7 @@ func describeRedo(c *ui.Context, s *meeting.Step) string {
 		before:  func() *meeting.Meeting { return c.Meeting },
 		current: c.Meeting,
 		brief:   true,
+		inStrip: c.VisibleToRoom,
 	}
 	return d.summarise(*s)
 }
@@ -120,10 +125,21 @@ func (d describer) formatSummary(b meeting.Body, details eventDetails) string {
 			return summary // during a count, the number identifies the ballot paper
 		}
 	}
-	if details.subject != "" {
+	if details.subject != "" && (!d.inStrip || !quotesAction(b)) {
 		return d.T(text.About, summary, text.OneLine(details.subject))
 	}
 	return summary
+}
+
+// quotesAction reports whether the subject of the event payload b is the text of
+// an action, which is private like a note.
+func quotesAction(b meeting.Body) bool {
+	switch b.(type) {
+	case meeting.DirectiveGiven, meeting.DirectiveChanged, meeting.DirectiveDone, meeting.DirectiveStruck,
+		meeting.PledgeGiven, meeting.FollowUpsCarried:
+		return true
+	}
+	return false
 }
 
 // hidesVotes reports whether descriptions must omit the marks and totals of the

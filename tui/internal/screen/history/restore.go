@@ -2,6 +2,7 @@ package history
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"thuky/meeting"
@@ -65,8 +66,20 @@ func restoreDialog(c *ui.Context, versions []meeting.Version, then request.Reque
 	options := make([]dialog.Option, len(versions))
 	for i, v := range versions {
 		options[i] = dialog.Option{
-			Label: text.OneLine(words(v)), Result: ui.BuildDialog(func() dialog.Dialog { return confirm(v) }),
+			Label: versionLabel(c, i+1, v), Result: ui.BuildDialog(func() dialog.Dialog { return confirm(v) }),
 		}
 	}
 	return dialog.NewPick(c.T(text.RestoreWhich), options, nil).Private()
+}
+
+// versionLabel returns the text of v on one line, for a list of versions. If the
+// audience can see the screen, it returns the version's number in that list, its
+// place in the minutes and its length instead.
+func versionLabel(c *ui.Context, number int, v meeting.Version) string {
+	words := strings.Join(versionLines(c.Meeting, v), "\n")
+	if !c.VisibleToRoom {
+		return text.OneLine(words)
+	}
+	place := describer{Frame: c.Frame, m: c.Meeting, current: c.Meeting}.entryPlace(v.Key, nil)
+	return ui.JoinParts(strconv.Itoa(number), place, c.T(text.StripHidden, len(strings.Fields(words))))
 }

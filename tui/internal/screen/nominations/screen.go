@@ -307,12 +307,28 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	return p
 }
 
+// Strip implements [ui.StripScreen]. It lists Enter before the other keys,
+// because its effect on a nominee is hard to guess. It omits the row's position,
+// which is not the candidate's number once somebody has withdrawn.
+func (n *Screen) Strip(c *ui.Context) widget.Strip {
+	p := n.Page(c)
+	s := p.Strip(c.Frame, c.T(ui.ScreenNames[ui.NominationsScreen]))
+	if p.List.Len > 0 {
+		s.Position, s.Keys = "", []string{"enter", "+", "-", "delete", "space", "f2"}
+	}
+	return s
+}
+
 // nomineeTable returns the table of the nominees for t, with their status and
-// any scores.
+// any scores. Only candidates have numbers, which are those of the slide.
 func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 	scored, statusWidth := scores.RankingByMember(c.Meeting), 0
 	var rows []widget.Row
-	for i, x := range t.Nominees {
+	numbers := map[meeting.ID]string{}
+	for i, x := range c.Meeting.Candidates(t) {
+		numbers[x.ID] = strconv.Itoa(i + 1)
+	}
+	for _, x := range t.Nominees {
 		status, score := c.RenderTone(widget.Good, "✓ "+c.T(text.Standings[x.Standing])), ""
 		if x.Standing != meeting.Eligible {
 			status = "✗ " + c.T(text.Standings[x.Standing])
@@ -324,7 +340,7 @@ func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 		}
 		statusWidth = max(statusWidth, widget.Width(status))
 		rows = append(rows, widget.Row{
-			Cells: []string{strconv.Itoa(i + 1), c.Meeting.NomineeName(x), status, score},
+			Cells: []string{numbers[x.ID], c.Meeting.NomineeName(x), status, score},
 			Dim:   x.Standing != meeting.Eligible,
 		})
 	}

@@ -39,8 +39,10 @@ func (v *Screen) submitPaperAction(c *ui.Context, r *meeting.Round, p meeting.Pa
 
 // recordPaperAction returns the action that saves the new ballot paper p with
 // the given request. It asks for confirmation if p is unmarked or exceeds the
-// number issued, so that an accidental second Enter cannot add a vote. When the
-// first count is complete, the action shows the result instead.
+// number issued, so that an accidental second Enter cannot add a vote. It also
+// asks if the marks of a sealed count make p invalid, because the user may not
+// be able to see them. When the first count is complete, the action shows the
+// result instead.
 func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Record, p meeting.Paper) ui.Action {
 	issued := *r.Issued
 	a := ui.Action{
@@ -64,7 +66,9 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 			// question and apply to this ballot paper.
 			return ui.BuildDialog(func() dialog.Dialog {
 				confirm := question(unmarkedPaperQuestion(c, r, p)...).ForwardOtherKeys()
-				if r.Sealed {
+				if isInvalidUnseen(c, r, p) {
+					confirm.WithPublicLines(c.T(text.SealedInvalid))
+				} else if r.Sealed {
 					confirm.WithPublicLines(c.T(text.StripCheckPaper))
 				}
 				return confirm
@@ -80,9 +84,26 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 			}
 			return record.Body, nil
 		}
+		if isInvalidUnseen(c, r, p) {
+			lines := []string{c.T(text.SealedInvalid), c.T(text.SealedRetype)}
+			return ui.OpenDialog{
+				Dialog: dialog.NewConfirm(c.Clock, c.T(text.PaperSeal)+"?", lines, c.T(text.PaperSeal), guarded),
+			}
+		}
 		return guarded
 	}
 	return a
+}
+
+// isInvalidUnseen reports whether the marks on p make it, or a part of it,
+// invalid in a sealed count, whose marks the control strip hides. It returns
+// false on a teller's device, which always shows the marks.
+func isInvalidUnseen(c *ui.Context, r *meeting.Round, p meeting.Paper) bool {
+	if !r.Sealed || p.Spoiled != "" || c.Station != "" {
+		return false
+	}
+	p = r.Whole(p)
+	return r.Invalid(p) != "" || describeInvalidPart(c, r, p) != ""
 }
 
 // unmarkedPaperQuestion returns the lines that ask whether the ballot paper p
@@ -103,8 +124,11 @@ func (v *Screen) correctPaperAction(c *ui.Context, r *meeting.Round, p meeting.P
 	probe.Reason = "?" // the form asks for the real reason
 	name := lang.Same("%s %d").With(text.PaperCorrect, body.Paper)
 	return ui.DialogAction([]string{"enter"}, name, c.CheckFunc(probe), func() dialog.Dialog {
-		return c.NewForm(c.T(name),
-			[]dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(text.PaperCorrectHint)}},
+		hint := text.PaperCorrectHint
+		if isInvalidUnseen(c, r, p) {
+			hint = text.SealedInvalid
+		}
+		return c.NewForm(c.T(name), []dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(hint)}},
 			func(val []string) (meeting.Body, error) {
 				body.Reason = val[0]
 				if !ui.LooksLikeReason(body.Reason) {

@@ -1,0 +1,153 @@
+package tui_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// typeBlind types a name and presses key twice, with the given pause before each
+// press.
+func typeBlind(s *story.Story, name, key string, pause time.Duration) {
+	s.Type(name)
+	for range 2 {
+		s.Advance(pause)
+		s.Program.Press(key)
+	}
+}
+
+func TestNominate_DoublePressConfirmsNoDoubtfulName(t *testing.T) {
+	for typed, warning := range map[string]lang.Text{
+		"xyz":         text.PickStranger,
+		"thanh ta bo": text.PickNearly.With("Thanh tra Bộ"),
+		"quoc te":     text.PickAmbiguous,
+	} {
+		for _, key := range []string{"enter", "f4"} {
+			for _, pause := range []time.Duration{0, 80 * time.Millisecond, 800 * time.Millisecond} {
+				s := story.OpenMirrored(t, story.Begun(13, 13)).Press("4", "+")
+				s.WantNoEvents(func() { typeBlind(s, typed, key, pause) })
+				s.WantText(warning)
+				s.Type("cong")
+				s.WantText(text.PickDropped, typed)
+				typeBlind(s, " nghe", key, pause)
+				s.Assert(slices.Equal(nomineeIDs(s), []meeting.ID{story.MemberID(5)}),
+					"%q, %s after %v: the nominees are %v", typed, key, pause, nomineeIDs(s))
+			}
+		}
+	}
+}
+
+func TestNominate_AcceptsAmbiguousNameOnceRead(t *testing.T) {
+	for key, want := range map[string]meeting.ID{"enter": story.MemberID(3), "down": story.MemberID(10)} {
+		s := story.OpenMirrored(t, story.Begun(13, 13)).Press("4", "quoc te", "enter", key, "enter", "enter")
+		s.Assert(slices.Equal(nomineeIDs(s), []meeting.ID{want}), "%s: the nominees are %v", key, nomineeIDs(s))
+	}
+}
+
+func TestNominate_UndoesFromReopenedPicker(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "thanh tra", "enter", "enter", "ctrl+z")
+	s.Assert(len(nomineeIDs(s)) == 0, "the nomination was not undone")
+	s.Press("cong nghe", "enter", "enter").WantRoomOnTop("nominees", "1 Cục Công nghệ thông tin")
+}
+
+func TestNextStep_SecondPressKeepsPickerSelection(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 4)).Press("2")
+	s.WantNoEvents(func() { s.Press("f4", "f4").WantStrip("[" + text.MarkRestLater[lang.Vietnamese]) })
+	s.WantNoEvents(func() { s.Press("enter") })
+
+	s = story.OpenMirrored(t, story.Introducing()).Press("f4", "enter", "f4", "f4")
+	s.WantStrip("2/2")
+}
+
+func TestSealedCount_AsksBeforeSavingInvalidPaper(t *testing.T) {
+	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed, r.Marks = true, 1 }),
+		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
+	s, other := story.OpenMirrored(t, bodies), story.OpenMirrored(t, bodies)
+	s.WantNoEvents(func() { s.Press("5", "enter", "123", "enter") })
+	s.WantText(text.SealedInvalid)
+	other.Press("5", "enter", "23", "enter")
+	s.Assert(s.Screen() == other.Screen(), "other marks look different:\n%s", other.Screen())
+
+	s.Press("esc", "ctrl+z", "2", "enter", "12", "enter", "enter")
+	r := s.M().Round("r1")
+	s.Assert(len(r.Papers) == 2 && r.Invalid(r.Papers[0]) == "" && r.Invalid(r.Papers[1]) != "",
+		"the ballot papers are %v", r.Papers)
+}
+
+func TestStrip_HidesActionAndItsWarning(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("6", "left", "+")
+	for _, key := range []string{
+		"Sửa mái kho", "f4", "ctrl+z", "ctrl+y", "space", "ctrl+z", "x", "esc", "-", "ctrl+z",
+	} {
+		s.Press(key).WantNot("mái kho", "chưa rõ ai")
+	}
+	s.Press("down").WantStrip("3 chữ, đang ẩn")
+	s.Press("f9").Want("Sửa mái kho", "chưa rõ ai")
+}
+
+func TestSlide_NumbersCandidatesOfRunOff(t *testing.T) {
+	s := story.OpenMirrored(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa"))
+	s.Press("5", "enter", "f4", "enter", "f4", "f4", "enter", "f4", "f4", "f4")
+	s.WantRoomOnTop("ballot", "1 "+story.MemberNames[1], "2 "+story.MemberNames[2], text.RoomVoting[lang.Vietnamese])
+}
+
+func TestSlide_SaysThatMotionIsOpen(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "ctrl+s")
+	s.WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua chương trình")
+	s.Press("5", "enter", "enter", "enter").WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua chương trình")
+}
+
+func TestSlide_SaysThatOfficerIsElected(t *testing.T) {
+	bodies := story.WithSetup(story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "aa-"), func(s *meeting.Setup) {
+		s.Titles[0].Name, s.Titles[0].Office = "Phó Trưởng Cụm", meeting.DeputyOffice
+	})
+	s := story.OpenMirrored(t, bodies).Press("5", "enter", "f4", "enter")
+	s.WantRoomOnTop("winner", "Trúng cử: Phó Trưởng Cụm")
+}
+
+func TestSlide_StaysClearOfHint(t *testing.T) {
+	s := story.OpenMirrored(t, story.Counting(13, 13, 9)).Press("5", "enter", "f4")
+	s.WantText(text.PaperMark, 1)
+	s.Assert(strings.Contains(strings.Join(s.App.Slide(), "\n"), "Chọn"), "the slide's last row is covered")
+}
+
+func TestStrip_NumbersNomineeLikeSlide(t *testing.T) {
+	s := story.OpenMirrored(t, openNominations(3)).Press("4", "home", "-", "enter", "end")
+	s.WantRoomOnTop("nominees", "2 "+story.MemberNames[2])
+	s.WantStrip("2  "+story.MemberNames[2], "Enter loại")
+	s.WantNot("3/3")
+	s.Press("ctrl+l").WantStrip("Enter not eligible")
+}
+
+func TestStrip_ShowsProposedSentenceUntilChanged(t *testing.T) {
+	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[0].Part = meeting.LastTime })
+	s := story.OpenMirrored(t, bodies).Press("f4")
+	s.Want(text.MinutesApproved(s.M().Info.Locale, s.M().Items[0].Name))
+	s.Press("right", " riêng tư").WantStrip("đang ẩn")
+	s.WantNot("riêng tư")
+}
+
+func TestStrip_OmitsExportPath(t *testing.T) {
+	s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.Closed{})).Press("f7", "enter")
+	s.WantStrip(text.Exported[lang.Vietnamese])
+	above := strings.Split(s.Screen(), "\n")[s.App.H-widget.StripHeight-1]
+	s.Assert(strings.TrimSpace(above) != "" && !strings.ContainsAny(above, `/\`), "the folder is shown as %q", above)
+}
+
+func TestScreenIntros_FitOneRow(t *testing.T) {
+	for _, intro := range ui.ScreenIntros {
+		for _, line := range intro {
+			if widget.Width(line) > 78 {
+				t.Errorf("%q needs two rows at 80 columns", line)
+			}
+		}
+	}
+}

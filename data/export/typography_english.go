@@ -26,7 +26,7 @@ var british = typography{
 	css: `article h1 { margin: 14pt 0 3pt; font-size: 16pt; text-wrap: balance; }
 article .level1 { margin: 14pt 0 4pt; font-size: 13pt; }
 article .level2 { margin: 10pt 0 3pt; }
-article .level3 { margin: 6pt 0 3pt; font-weight: normal; }
+article .level3 { margin: 6pt 0 3pt; }
 article li { margin-bottom: 4pt; padding-left: 10.2pt; text-indent: -10.2pt; }
 article .subject { font-weight: normal; }
 article .ruled { margin-bottom: 18pt; }
@@ -73,6 +73,7 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 			id:       "Heading3",
 			name:     "heading 3",
 			next:     styleBody,
+			bold:     true,
 			italic:   true,
 			before:   6,
 			after:    3,
@@ -125,7 +126,7 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 	},
 	extraStyles: []style{
 		{
-			id: "Heading4", name: "heading 4", next: styleBody, size: 11, bold: true, italic: true,
+			id: "Heading4", name: "heading 4", next: styleBody, italic: true,
 			before: 6, after: 3, keepNext: true, outline: 4,
 		},
 		{

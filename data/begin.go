@@ -106,7 +106,7 @@ func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meet
 	if r != nil {
 		setup = r.Fit(setup)
 	}
-	return []meeting.Body{meeting.Created{Setup: setup}}, nil
+	return meeting.Create(setup, meeting.ConciseMinutes), nil
 }
 
 // nextMeetingPayloads returns the event payloads that create a new meeting

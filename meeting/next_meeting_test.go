@@ -193,7 +193,7 @@ func TestAfter_MinimalMeetingAndErrors(t *testing.T) {
 	}
 	r.do(ItemBegun{"i1"})
 	bodies, err := After(r.m, sequentialIDs())
-	if err != nil || len(bodies) != 1 {
+	if err != nil || len(bodies) != 2 { // the set-up and the style of minutes
 		t.Fatalf("%d bodies, %v", len(bodies), err)
 	}
 	m := setUpNextMeeting(t, r.m).m

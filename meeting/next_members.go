@@ -1,6 +1,9 @@
 package meeting
 
-import "encoding/json"
+import (
+	"cmp"
+	"encoding/json"
+)
 
 // maxMemberBytes is the maximum size, in bytes of JSON, of the list of members
 // in one event. It is below MaxEventSize to leave room for the rest of a new
@@ -9,7 +12,8 @@ const maxMemberBytes = MaxEventSize - 512<<10
 
 // setupEvents returns the event payloads that create the next meeting and give
 // its members their telephone numbers. Members who do not fit in the first
-// event are added by later events.
+// event are added by later events. The minutes are concise, unless the secretary
+// chose the full record last time.
 func (b nextMeetingBuilder) setupEvents(setup Setup) []Body {
 	members := setup.Units
 	setup.Units = members[:countMembersFittingInEvent(members)]
@@ -19,10 +23,10 @@ func (b nextMeetingBuilder) setupEvents(setup Setup) []Body {
 			rest = append(rest, RosterUnit{ID: n.ID, Name: n.Name, Representative: n.Representative, Phone: phone})
 		}
 	}
-	bodies := []Body{Created{setup}}
-	for len(rest) > 0 {
+	bodies := Create(setup, cmp.Or(b.last.minutesStyle, ConciseMinutes))
+	for joined := false; len(rest) > 0; joined = true {
 		n := countMembersFittingInEvent(rest)
-		bodies = append(bodies, RosterTaken{Units: rest[:n], With: len(bodies) > 1})
+		bodies = append(bodies, RosterTaken{Units: rest[:n], With: joined})
 		rest = rest[n:]
 	}
 	return bodies

@@ -83,6 +83,9 @@ func (m *Meeting) lastActionMatching(match func(Event) bool, errNone error) (*St
 // and signing the minutes each make all earlier events final.
 func (m *Meeting) checkUndoable(from int) error {
 	for after, s := range slices.Backward(m.history.done[from:]) {
+		if b, ok := s.Body.(MinutesStyleSet); ok && b.Initial {
+			return refuse(ErrNothingToUndo)
+		}
 		switch s.Body.(type) {
 		case Closed:
 			return refuse(ErrAdjourned)

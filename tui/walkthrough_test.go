@@ -152,7 +152,7 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 		Member F, Member G and Secretary.
 		Apologies: Member H and Member J.
 		… RESOLVED: That the accounts for 2025 be approved. Proposed Member A, seconded Member B. Carried nem. con.
-		… Secret ballot for 5 places at
+		… Secret ballot for 5 places.
 		… Votes: Member A 8, Member B 7, Member C 7, Member D 6, Member E 5, Member F 4, Member G 3.
 		Member A, Member B, Member C, Member D and Member E were elected.
 		… The meeting closed at 2.`)
@@ -178,12 +178,10 @@ func TestWalkthrough_BoardAmendsMotion(t *testing.T) {
 	s.Press("2", "end", "enter", "down", "down", "enter", "f8", "enter") // Director D never came
 	t.Logf("in all: %d keys, %d letters typed", s.Presses, s.Letters)
 	checkMinutes(s, `The meeting was called to order at 2:30 p.m., the President presiding.
-		Present (6 of 7 members): President, Secretary, Director A, Director B, Director C and Director E
-		(joined at 2:31 p.m.).
+		Present (6 of 7 members): President, Secretary, Director A, Director B, Director C and Director E.
 		Absent: Director D. … A quorum was present
 		… Director A moved “That the Association buy two laptops for up to $2,000.”
 		Director B moved to replace “two” with “three” and “$2,000” with “$3,000.” The amendment was adopted, 3-2.
-		… 5 of 7 members.
 		Director E had not yet arrived.
 		The motion as amended, “That the Association buy three laptops for up to $3,000,” was adopted, 5-1.
 		… The meeting was adjourned at 2:`)

@@ -97,7 +97,7 @@ func TestOfficeMeeting_RejectsUnknownNames(t *testing.T) {
 		"minutes", "resolution", "delegates",
 		"log", "count", "ballot", "proposal", "list", "pledge", "follow-ups", "signin", "register", "scores",
 		"programme", "runsheet", "tally", "blank-count",
-		"draft", "invitation", "name-plates", "conclusions", "extract", "news", "reading",
+		"draft", "invitation", "name-plates", "conclusions", "extract", "news", "full-record", "reading",
 	}) {
 		t.Errorf("%q", got)
 	}

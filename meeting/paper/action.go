@@ -95,6 +95,9 @@ func actionStatus(d *meeting.Directive) lang.Text {
 	return lang.Text{"chưa hoàn thành", "open"}
 }
 
+// earlierActionsKey identifies the review of the actions of earlier meetings.
+const earlierActionsKey = "actions/earlier"
+
 // writeEarlierActions writes the actions of earlier meetings with their owners
 // and status, grouped by meeting. It writes nothing unless item is the agenda
 // item that reviews those actions.
@@ -113,21 +116,22 @@ func (w *writer) writeEarlierActions(item meeting.ID) {
 		}
 		byOrigin[d.Origin] = append(byOrigin[d.Origin], d)
 	}
-	for _, origin := range origins {
+	for i, origin := range origins {
 		var lines []string
 		done := 0
 		for _, d := range byOrigin[origin] {
 			if d.Done {
 				done++
 			}
-			lines = append(lines, name.Normalize(w.actionWithOwnerAndDeadline(d))+": "+w.localise(actionStatus(d)))
+			lines = append(lines, name.Normalize(w.actionSentence(d))+": "+w.localise(actionStatus(d)))
 		}
 		from := asClause(name.Normalize(origin))
 		w.writePhrase("minutes.followed-up",
 			"số", w.formatCount(len(lines)),
 			"hội nghị", w.chooseByLanguage(meetingNameInSentence(from), withDefiniteArticle(from)),
 			"số xong", w.formatCount(done), "số chưa xong", w.formatCount(len(lines)-done))
-		w.writeList(lines)
+		title := w.localise(lang.Text{"việc đã giao tại %s", "actions from %s"}, from)
+		w.writeListOrAnnex(earlierActionsKey, strconv.Itoa(i), title, lines)
 	}
 }
 
@@ -143,7 +147,7 @@ func (w *writer) writePledgeCommitments(item meeting.ID) {
 	var lines []string
 	for _, d := range w.m.Directives {
 		if d.Pledge && d.Origin == "" {
-			lines = append(lines, w.actionWithOwnerAndDeadline(d))
+			lines = append(lines, w.actionSentence(d))
 		}
 	}
 	if len(lines) > 0 {
@@ -182,7 +186,7 @@ func (w *writer) actionsByAssigner(include func(*meeting.Directive) bool) [][]*m
 func (w *writer) writeActionGroup(group []*meeting.Directive) {
 	common := w.shareOwnerAndDeadline(group)
 	for i := range group {
-		w.writeActionListItem(group, i, common)
+		w.writeActionListItem(group, i, len(group), common)
 	}
 }
 
@@ -190,31 +194,35 @@ func (w *writer) writeActionGroup(group []*meeting.Directive) {
 // the same owner and deadline.
 func (w *writer) shareOwnerAndDeadline(actions []*meeting.Directive) bool {
 	differs := func(d *meeting.Directive) bool {
-		return w.ownerAndDeadlineClause(d) != w.ownerAndDeadlineClause(actions[0])
+		return w.doerPhrase(d) != w.doerPhrase(actions[0]) || d.Due != actions[0].Due
 	}
-	return len(actions) > 1 && w.ownerAndDeadlineClause(actions[0]) != "" && !slices.ContainsFunc(actions, differs)
+	return len(actions) > 1 && w.doerPhrase(actions[0]) != "" && !slices.ContainsFunc(actions, differs)
 }
 
-// writeActionListItem writes the action group[i] as a list item, after the
-// list's introduction if i is 0. If common is set, all the actions have the
-// same owner and deadline, which are written once after the last action.
-func (w *writer) writeActionListItem(group []*meeting.Directive, i int, common bool) {
+// writeActionListItem writes the action group[i] as an item of a list of the given
+// length, after the list's introduction if i is 0. If common is set, all the
+// actions have the same owner and deadline, which are written once after the last
+// action. Concise Vietnamese minutes letter the points that one person made.
+func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, common bool) {
 	d, isLast := group[i], i == len(group)-1
-	switch by := asClause(d.By); {
+	by, marker := asClause(d.By), ""
+	switch {
 	case i > 0:
 	case by != "":
 		w.writePhrase("minutes.directed-by", "người", lowerHonorific(w.mention(by)))
 	default:
 		w.writePhrase("minutes.directed")
 	}
-	if !common {
-		w.writeListItem(w.actionWithOwnerAndDeadline(d), isLast)
-		return
+	if w.concise && w.isVietnamese() && !listLetterPattern().MatchString(d.Text) {
+		marker = letterMarker(i, length)
 	}
-	w.writeListItem(name.NormalizeText(d.Text), isLast)
-	if isLast {
-		w.writeParagraph(w.localise(lang.Text{"%s", "Responsible for all of these: %s"},
-			asSentence(upperFirst(w.ownerAndDeadlineClause(d)))))
+	text := w.actionSentence(d)
+	if common {
+		text = name.NormalizeText(d.Text)
+	}
+	w.writeMarkedListItem(marker, text, isLast || marker != "")
+	if common && isLast {
+		w.writeParagraph(w.assignmentSentence(d, lang.Text{"các nội dung trên", "these actions"}))
 	}
 }
 
@@ -225,36 +233,4 @@ func (w *writer) minutesEntryForAction(d *meeting.Directive, at time.Time) Entry
 	return w.newEntry(meeting.ActionKey(d.ID), entrySource{at: at, action: d}, func() {
 		w.writeActionGroup([]*meeting.Directive{d})
 	})
-}
-
-// actionWithOwnerAndDeadline returns the text of the action d, with its owner
-// and deadline in brackets after the first line.
-func (s style) actionWithOwnerAndDeadline(d *meeting.Directive) string {
-	text, list, more := strings.Cut(name.NormalizeText(d.Text), "\n")
-	text = asClause(text)
-	if t := s.ownerAndDeadlineClause(d); t != "" {
-		text += " (" + t + ")"
-	}
-	if more {
-		text += "\n" + list
-	}
-	return text
-}
-
-// ownerAndDeadlineClause returns a clause stating who must do the action d and
-// by when: "thực hiện: các đơn vị; thời hạn: ngày 31 tháng 01 năm 2021".
-func (s style) ownerAndDeadlineClause(d *meeting.Directive) string {
-	var parts []string
-	if owner := asClause(d.Owner); owner != "" {
-		parts = append(parts, s.localise(lang.Text{"thực hiện: %s", "%s"}, owner))
-	}
-	if with := asClause(d.With); with != "" {
-		parts = append(parts, s.localise(lang.Text{"phối hợp: %s", "with %s"}, with))
-	}
-	if due, err := time.ParseInLocation(time.DateOnly, d.Due, s.Zone()); err == nil {
-		parts = append(parts, s.localise(lang.Text{"thời hạn: %s", "by %s"}, s.formatDate(due)))
-	} else if words := asClause(d.Due); words != "" {
-		parts = append(parts, s.localise(lang.Text{"thời hạn: %s", "%s"}, words))
-	}
-	return strings.Join(parts, s.localise(lang.Text{"; ", ", "}))
 }

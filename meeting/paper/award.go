@@ -147,7 +147,8 @@ func (w *writer) writeProposalBody(titles []*meeting.Title) {
 		}
 		award := upperFirst(w.awardName(t.OnPaper()))
 		w.writeParagraphf("%d. %s", i+1,
-			w.phrase("proposal.title", "danh hiệu", award, "số", w.formatCount(len(names)), "loại", w.nomineeNoun(t)))
+			w.phrase("proposal.title", "danh hiệu", award, "số", w.formatCount(len(names)),
+				"loại", w.winnersNoun(w.m.LastRound(t), meeting.Names(w.m.Winners(t)))))
 		w.writeList(names)
 	}
 	w.writeSeatsReferredToCouncil()
@@ -235,7 +236,11 @@ func (w *writer) awardTable(titles []*meeting.Title) Table {
 	var nouns []lang.Text
 	for _, title := range titles {
 		for _, x := range w.m.Wins(title) {
-			nouns = append(nouns, w.chooseCandidateNoun(title, min(1, len(x.Unit)), 1))
+			winnerType := w.chooseCandidateNoun(title, min(1, len(x.Unit)), 1)
+			if w.isKnownPerson(x.Unit, x.Name) {
+				winnerType = individualsNoun
+			}
+			nouns = append(nouns, winnerType)
 			t.Rows = append(t.Rows, []string{
 				strconv.Itoa(len(t.Rows) + 1), x.Name, w.candidateWithOffice(x.Candidate).Office, title.OnPaper(),
 				w.formatWinnerVotes(x), formatPercent(w.Lang(), x.Result), w.formatPoints(w.m.Total(x.Unit)),

@@ -50,7 +50,7 @@ func Resolution(m *meeting.Meeting) []Document {
 			names = append(names, w.candidateWithOffice(c).String())
 		}
 		if len(names) > 0 {
-			w.writeParagraphf("%s%s:", nextNumber(), upperFirst(w.electedOrProposedPhrase(m.LastRound(t), len(names))))
+			w.writeParagraphf("%s%s:", nextNumber(), upperFirst(w.electedOrProposedPhrase(m.LastRound(t), names)))
 			w.writeList(names)
 			if left := t.Rule.Quota - len(names); left > 0 {
 				w.writePhrase("votes.seats-left", "số chỗ", w.formatSeats(m.LastRound(t), left))
@@ -59,7 +59,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	}
 	for _, d := range m.Directives {
 		if w.isAssignedByCongress(d) && !afterAdoption(d.At) {
-			text := w.actionWithOwnerAndDeadline(d)
+			text := w.actionSentence(d)
 			if isMultiline(text) {
 				text = replacePastedBullets(text)
 			} else {
@@ -208,15 +208,16 @@ var (
 )
 
 // Delegates returns the list of delegates that is attached to the minutes of a
-// congress, with remarks on those who attended only part of it. It returns nil
-// for other meetings, and if nobody came.
+// congress, and to the concise minutes of a Vietnamese conference of
+// organisations. It has remarks on those who attended only part of the meeting.
+// It returns nil for other meetings, and if nobody came.
 func Delegates(m *meeting.Meeting) []Document {
-	w := newWriter(m)
-	if !w.meetingType.isCongress || m.Came() == 0 {
+	if !newMinutesWriter(m, m.MinutesStyle()).hasDelegateList() {
 		return nil
 	}
+	w := newWriter(m)
 	t := Table{Columns: []Column{
-		{Title: w.localise(numberColumn), Width: 3, Align: Center},
+		{Title: w.localise(numberColumn), Width: 4, Align: Center},
 		{Title: "Đơn vị", Width: 11},
 		{Title: w.localise(nameColumn), Width: 11},
 		{Title: w.localise(officeColumn), Width: 12},
@@ -236,8 +237,11 @@ func Delegates(m *meeting.Meeting) []Document {
 	w.writeCentredItalic("(Kèm theo Biên bản số " + w.referenceNumber(m.Info.Number, m.Info.Symbol) + " " +
 		w.formatDate(startTime(m)) + ")")
 	w.writeBlocks(t.withoutEmptyColumns())
-	d := w.newDocument("danh-sach-dai-bieu",
-		normaliseUpper(w.localise(lang.Text{"Danh sách đơn vị có mặt", "Members present"})))
+	heading := "Danh sách đại biểu"
+	if w.meetingType.isCongress {
+		heading = w.localise(lang.Text{"Danh sách đơn vị có mặt", "Members present"})
+	}
+	d := w.newDocument("danh-sach-dai-bieu", normaliseUpper(heading))
 	d.Subject, d.Signatures, d.Draft = w.subjectLines(), w.signatures("delegates", w.secretarySignature()), m.Phase() != meeting.Ended
 	return []Document{d}
 }

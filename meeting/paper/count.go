@@ -154,6 +154,12 @@ func (w *writer) writeTellersIfUnnamed(item meeting.ID, entries []Entry) {
 	if item == "" || w.m.ItemAbout(meeting.Tellers) != item || namedAtTop {
 		return
 	}
+	w.writeTellersUnlessNamedIn(item, entries)
+}
+
+// writeTellersUnlessNamedIn writes the tellers' names, unless the entries and typed
+// text of an agenda item name them all.
+func (w *writer) writeTellersUnlessNamedIn(item meeting.ID, entries []Entry) {
 	var prose strings.Builder
 	for _, e := range entries {
 		for _, b := range e.Generated {

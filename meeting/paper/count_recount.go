@@ -9,12 +9,15 @@ import (
 )
 
 // writeCorrectionsAndRecount writes which ballot papers of r were corrected,
-// except in the minutes, and the outcome of any second count.
+// except in the minutes, and the outcome of any second count. Concise minutes
+// mention that count only if a difference remains.
 func (w *writer) writeCorrectionsAndRecount(r *meeting.Round) {
 	if len(r.Corrected) > 0 && !w.isMinutes {
 		w.writeCorrectionSummary(r.Corrected)
 	}
-	w.writeRecount(r)
+	if !w.concise || (r.Second != nil && len(r.Differences()) > 0) {
+		w.writeRecount(r)
+	}
 }
 
 // writeCorrectionSummary lists each corrected ballot paper once, with the

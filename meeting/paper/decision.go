@@ -142,9 +142,13 @@ func (w *writer) appointmentTextWithoutCitation(h *meeting.Heads) string {
 
 // writeDecisionWithoutVote writes a decision that was made without a vote, under
 // its agenda item. Vietnamese minutes show a void decision only in their list
-// of decisions.
+// of decisions, and concise minutes omit it.
 func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
-	if d.Struck == "" || !w.isVietnamese() {
+	switch h := w.m.Heads; {
+	case d.Struck != "" && (w.isVietnamese() || w.concise):
+	case d.Heads && w.concise && w.isVietnamese() && asClause(h.Number+h.Date+h.Signer) == "":
+		w.writeAnnouncedHeads(h)
+	default:
 		w.writeDecision("", d)
 	}
 }
@@ -186,9 +190,11 @@ func (w *writer) writeNumberedDecisionText(number, text string, asTyped bool) {
 		w.writeMarkup(number, text)
 		return
 	}
-	text, list, _ := strings.Cut(text, "\n")
-	w.writeParagraphf("%s%s", number, text)
-	w.writeNote(list)
+	first, list, _ := strings.Cut(text, "\n")
+	w.writeWithInlineStyles(first+list, func() {
+		w.writeParagraphf("%s%s", number, first)
+		w.writeNote(list)
+	})
 }
 
 // writeUnnumberedDecisionText writes the text of a decision that is not in a
@@ -197,7 +203,7 @@ func (w *writer) writeUnnumberedDecisionText(text string, asTyped bool) {
 	if asTyped {
 		w.writeMarkup("", text)
 	} else {
-		w.writeNote(text)
+		w.writeWithInlineStyles(text, func() { w.writeNote(text) })
 	}
 }
 
@@ -211,29 +217,36 @@ func (w *writer) decisionActionSentence(d *meeting.Decision) string {
 	if t == nil {
 		return ""
 	}
-	return " " + w.localise(lang.Text{"%s", "Action: %s"}, asSentence(upperFirst(w.ownerAndDeadlineClause(t))))
+	assignment := w.assignmentSentence(t, lang.Text{"nội dung này", "this decision"})
+	if assignment == "" {
+		return ""
+	}
+	return w.chooseByLanguage(" ", " Action: ") + assignment
 }
 
 // decisionListEntryKey returns the key of the entry for d in the numbered list
 // of decisions that Vietnamese minutes have.
 func decisionListEntryKey(d *meeting.Decision) meeting.EntryKey {
-	return meeting.EntryKey("listed/" + d.ID)
+	return meeting.EntryKey(decisionListPrefix + d.ID)
 }
+
+const decisionListPrefix = "listed/"
 
 // minutesEntriesForDecisionList returns the entries that form the numbered list
 // of the meeting's decisions, which excludes announcements. A void decision
 // keeps its number and shows the reason. Short minutes report the whole vote
-// here, instead of under its agenda item.
+// here, instead of under its agenda item. Other concise minutes list only the
+// decisions of substance.
 func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 	for _, d := range w.m.Decisions {
 		r, number := w.m.Round(d.Round), w.decisionNumberPrefix(d)
 		write := func() { w.writeDecision(number, d) }
 		switch {
-		case w.onlyApprovesMinutes(d):
+		case w.onlyApprovesMinutes(d), r != nil && w.isReportedAtEnd(r):
 			continue
 		case w.listsDecisionsAtEnd() && r != nil && d.Struck == "":
 			write = func() { w.writeNumberedVote(number, r, d) }
-		case d.Number == 0:
+		case w.numberInMinutes(d) == 0:
 			continue
 		}
 		entries = append(entries, w.newEntry(decisionListEntryKey(d), entrySource{round: r}, write))
@@ -257,10 +270,18 @@ func (w *writer) writeNumberedVote(number string, r *meeting.Round, d *meeting.D
 // returns "" if d has none, and in English minutes, which number only their
 // items.
 func (w *writer) decisionNumberPrefix(d *meeting.Decision) string {
-	if d.Number > 0 && w.isVietnamese() {
-		return strconv.Itoa(d.Number) + ". "
+	if number := w.numberInMinutes(d); number > 0 && w.isVietnamese() {
+		return strconv.Itoa(number) + ". "
 	}
 	return ""
+}
+
+// writeActionsOfUnlistedVote writes who carries out the decision of the vote r, if
+// the list of decisions omits it.
+func (w *writer) writeActionsOfUnlistedVote(r *meeting.Round) {
+	if d := w.m.Decision(r.ID); d != nil && w.listsOnlySubstance() && !w.isOfSubstance(d) {
+		w.writeActionsAssignedByVote(r)
+	}
 }
 
 // writeActionsAssignedByVote writes who carries out the decisions that the vote r made.

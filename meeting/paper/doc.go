@@ -10,6 +10,9 @@
 // generated from the record, which she can reword, omit and move. An editor reads
 // them with [Entries], and turns her changes into an event with [Edit].
 //
+// The minutes are either concise or the full record. One writer produces both, with
+// the same entry keys, so the secretary's text and order apply to both.
+//
 // The package decides nothing: it asks the meeting who won, which seats are
 // vacant and which agenda item an event belongs to. Package data/export renders
 // a Document as DOCX, PDF or another format.

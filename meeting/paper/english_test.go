@@ -273,7 +273,7 @@ func TestMinutes_ActionFollowsCarriedMotion(t *testing.T) {
 			ID: "task", Decision: "rent", Owner: "Treasurer", With: "Secretary", Due: "2026-04-03",
 		})
 	text := strings.Join(bodyLines(Minutes(h.m)), "\n")
-	if !strings.Contains(text, "\nAction: Treasurer, with Secretary, by 3 April 2026.\n") {
+	if !strings.Contains(text, "\nAction: Treasurer, with Secretary, to carry out this decision by 3 April 2026.\n") {
 		t.Error(text)
 	}
 }

@@ -61,6 +61,9 @@ type Entry struct {
 	wording meeting.EntryWording // the secretary's wording, as the record stores it
 	note    []string             // the lines of the agenda item's note, if this entry is that note
 	hidden  bool                 // not printed, although the secretary did not omit it
+
+	linesInOtherStyle []string // GeneratedLines in the other style of minutes; set only if e is reworded
+	onlyInOtherStyle  bool     // Generated comes from the other style, because this one omits the entry
 	entrySource
 }
 
@@ -71,6 +74,7 @@ type entrySource struct {
 	at        time.Time          // when it happened; sorts the entries of an agenda item
 	round     *meeting.Round     // the vote that the entry reports, if any
 	action    *meeting.Directive // the action that the entry reports, if any
+	annexOf   meeting.EntryKey   // for a generated annex, the entry that refers to it
 }
 
 // A placement determines where a generated entry goes if the secretary arranged
@@ -96,7 +100,7 @@ const (
 //
 // Call Entries once for each event, and use [Edit] for each change.
 func Entries(m *meeting.Meeting) []Section {
-	sections := newWriter(m).buildSections()
+	sections := newMinutesWriter(m, m.MinutesStyle()).buildSections()
 	for _, s := range sections {
 		for i := range s.Entries {
 			e := &s.Entries[i]
@@ -112,8 +116,13 @@ func Entries(m *meeting.Meeting) []Section {
 // buildSections returns the sections of the minutes, without the parts of an
 // Entry that only an editor needs.
 func (w *writer) buildSections() []Section {
-	w.isMinutes = true
-	sections := w.applyOrderAndWording(w.generateSections())
+	return w.arrangeSections(w.withRewordingOfOtherStyle(w.generateSections()))
+}
+
+// arrangeSections applies the secretary's order and wording to the generated
+// sections, and decides what each entry prints.
+func (w *writer) arrangeSections(generated []Section) []Section {
+	sections := w.applyOrderAndWording(generated)
 	w.hideUnreachedItems(sections)
 	for i := range sections {
 		w.setPrintedBlocks(&sections[i])

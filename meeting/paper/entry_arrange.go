@@ -86,6 +86,10 @@ func (w *writer) entryWithWording(key meeting.EntryKey, e Entry) (_ Entry, exist
 		if !e.Locked && e.placement != placeAsSummary {
 			e.Lines, e.Omit = e.wording.Lines, e.wording.Omit
 		}
+		if w.forDisputes && e.round != nil {
+			e.Omit = false
+		}
+		e.hidden = e.annexOf != "" && w.m.Wording(e.annexOf).Omit
 		return e, generated || e.isReworded()
 	}
 	text, exists := w.m.Text(key)

@@ -24,6 +24,8 @@ func (w *writer) setPrintedBlocks(s *Section) {
 			e.Printed = e.Generated
 		case e.Kind == TextEntry && s.ID == meeting.AnnexSection:
 			e.Printed = blocksWithFirstLineAsHeading(e.Lines, level)
+		case w.forDisputes && e.isReworded() && e.Generated != nil:
+			e.Printed = withHeadingLevel(w.recordedThenReworded(e), level+1)
 		case len(e.Lines) > 0 && !e.isUneditedNote():
 			e.Printed = withHeadingLevel(blocksFromMarkup(e.Lines), level+1)
 		case e.action == nil:
@@ -101,8 +103,8 @@ func (w *writer) setActionListBlocks(list []*Entry) {
 	}
 	common := w.shareOwnerAndDeadline(actions) && !slices.ContainsFunc(list, (*Entry).isReworded)
 	for i, e := range list {
-		e.Printed = w.captureBlocks(func() { w.writeActionListItem(actions, i, common) })
-		e.Generated = w.captureBlocks(func() { w.writeActionListItem(actions[:i+1], i, false) })
+		e.Printed = w.captureBlocks(func() { w.writeActionListItem(actions, i, len(list), common) })
+		e.Generated = w.captureBlocks(func() { w.writeActionListItem(actions[:i+1], i, len(list), false) })
 	}
 }
 
@@ -126,14 +128,29 @@ func (w *writer) hideEmptyHeadings(sections []Section) {
 		}
 	}
 	other, conclusions := index(meeting.OtherSection), index(meeting.ConclusionsSection)
-	decisions, end := index(meeting.DecisionsSection), index(meeting.EndSection)
-	gathered := w.listsDecisionsAtEnd() // the conclusions then include all sections up to the end
+	decisions := index(meeting.DecisionsSection)
+	gathered := w.listsDecisionsAtEnd() // the conclusions then include the decisions
 
 	hideUnless(sections[other].needsHeading(), meeting.HeadingKey(meeting.OtherSection))
 	hideUnless(sections[decisions].needsHeading() && !gathered, meeting.HeadingKey(meeting.DecisionsSection))
-	concludes := gathered && slices.ContainsFunc(sections[conclusions:end], Section.needsHeading)
-	hideUnless(concludes || sections[conclusions].needsHeading(), meeting.HeadingKey(meeting.ConclusionsSection))
-	hideUnless(!w.usesShortMinutes() || len(printedBlocks(sections[1:conclusions]...)) > 0, proceedingsHeadingKey)
+	concludes := (gathered && sections[decisions].needsHeading()) || sections[conclusions].needsHeading()
+	hasItemHeading := endsWithConcludingItem(sections[:conclusions]) && !sections[conclusions].Entries[0].isReworded()
+	hideUnless(concludes && !hasItemHeading, meeting.HeadingKey(meeting.ConclusionsSection))
+	hideUnless(!w.usesShortMinutes() || slices.ContainsFunc(sections, func(s Section) bool {
+		return (s.Item != nil || s.ID == meeting.OtherSection) && len(printedBlocks(s)) > 0
+	}), proceedingsHeadingKey)
+}
+
+// endsWithConcludingItem reports whether the last of sections that prints anything
+// is the item in which the chair concludes. Its heading then serves for the
+// conclusions too.
+func endsWithConcludingItem(sections []Section) bool {
+	for _, s := range slices.Backward(sections) {
+		if len(printedBlocks(s)) > 0 {
+			return s.Item != nil && s.Item.Part == meeting.Directing && len(s.Item.Spans) > 0
+		}
+	}
+	return false
 }
 
 // printedBlocks returns the Printed blocks of all entries of sections.
@@ -146,13 +163,13 @@ func printedBlocks(sections ...Section) (blocks []Block) {
 	return blocks
 }
 
-// annexesOf returns the annexes that the section s prints. Each text starts one,
-// and a recorded entry continues the one before it.
+// annexesOf returns the annexes that the section s prints. Each text and each
+// generated annex starts one. Any other entry continues the one before it.
 func annexesOf(s Section) (annexes []Annex) {
 	for _, e := range s.Entries {
 		switch {
 		case len(e.Printed) == 0:
-		case e.Kind == TextEntry:
+		case e.Kind == TextEntry, e.annexOf != "" && startsWithHeading(e.Printed):
 			title, _ := e.Printed[0].(Heading)
 			annexes = append(annexes, Annex{Title: title.Text, Body: slices.Clip(e.Printed[1:])})
 		case len(annexes) == 0:
@@ -163,6 +180,11 @@ func annexesOf(s Section) (annexes []Annex) {
 		}
 	}
 	return annexes
+}
+
+func startsWithHeading(blocks []Block) bool {
+	_, ok := blocks[0].(Heading)
+	return ok
 }
 
 // setTitleFromBlocks sets the Heading and Subject of d from the text of blocks.

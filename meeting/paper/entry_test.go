@@ -140,8 +140,9 @@ func TestEntries_TextAndDecisionsAlternate(t *testing.T) {
 	clubAtAccounts(t).write(accountsSection, "first").assign("v1", "Pay the rent", "Member L").
 		vote("r1", "That the accounts be received", 4, 1).assign("v2", "Tell the bank", "Member A").
 		write(accountsSection, "second").now(meeting.DecisionMade{ID: "d1", Text: "Noted"}).
-		wantMinutes("## 4. Accounts\nfirst\n", "- Pay the rent (Member L).\nRESOLVED", "- Tell the bank (Member A).\n"+
-			"second\nNoted.").
+		wantMinutes("## 4. Accounts\nfirst\n", "- Member L to pay the rent.\nRESOLVED",
+			"- Member A to tell the bank.\n"+
+				"second\nNoted.").
 		undo().write(accountsSection, "third").redo().wantMinutes("second\nthird\nNoted.").
 		write(accountsSection, "fourth").undo().write(accountsSection, "fifth").redo().
 		wantMinutes("third\nNoted.\nfourth\nfifth")
@@ -211,12 +212,12 @@ func TestEntries_SiblingsPrintInOrderBegun(t *testing.T) {
 func TestEntries_ActionsFormOneList(t *testing.T) {
 	h := clubAtAccounts(t).assign("v1", "Pay", "Member L").assign("v2", "Post", "Member L").
 		assign("v3", "File\n- letters\n+ old ones", "Member L").
-		wantMinutes(":\n- Pay;\n- Post;\n- File:\n  - letters\n    + old ones\nResponsible for all of these: Member L.")
-	if got := h.entry("action/v2").GeneratedLines; !slices.Equal(got, []string{"- Post (Member L)."}) {
+		wantMinutes(":\n- Pay;\n- Post;\n- File:\n  - letters\n    + old ones\nMember L to carry out these actions.")
+	if got := h.entry("action/v2").GeneratedLines; !slices.Equal(got, []string{"- Member L to post."}) {
 		t.Errorf("rewording starts from %q", got)
 	}
 	h.omit("action/v1").reword("action/v3", "- Member L files the letters").wantWarning("action/v3", NoWarning).
-		wantMinutes(":\n- Post (Member L);\n- Member L files the letters\nThe meeting").wantNotInMinutes("Pay")
+		wantMinutes(":\n- Member L to post;\n- Member L files the letters\nThe meeting").wantNotInMinutes("Pay")
 }
 
 func TestEntries_MotionOfSeveralLines(t *testing.T) {
@@ -281,7 +282,7 @@ func wordsIn(lines []string) []string {
 func TestEntries_ShortMinutesKeepTextWhenFormChanges(t *testing.T) {
 	h := newStaffMeeting(t).write(meeting.ItemSection("concluding"), "**Ghi nhận** cố gắng").
 		write(meeting.ConclusionsSection, "Sau thảo luận").
-		wantMinutes("# Kết luận, giao nhiệm vụ:\nSau thảo luận\nGhi nhận cố gắng\n1. Giữ lịch")
+		wantMinutes("## 4. Kết luận, giao nhiệm vụ\nGhi nhận cố gắng\nSau thảo luận\n1. Giữ lịch")
 	wantInOrder(t, Conclusions(h.m)[0], "Ghi nhận cố gắng\n1. Giữ lịch")
 	h.now(meeting.TitleAdded{NewTitle: meeting.NewTitle{ID: "flag", Name: "Cờ thi đua", Rule: meeting.MotionRule()}}).
 		wantMinutes("## 4. Kết luận, giao nhiệm vụ", "Ghi nhận cố gắng", "Sau thảo luận", "# Các kết luận")

@@ -31,6 +31,9 @@ const (
 	// VoteOmitted means that the secretary left a vote out of the minutes. Only
 	// [UseRecord] ends this warning.
 	VoteOmitted
+	// StyleChanged means that the secretary reworded an entry in the other style
+	// of minutes, whose text or numbering differs. Her words are still printed.
+	StyleChanged
 )
 
 // Warnings returns the entries of sections that have a warning, in order.
@@ -84,6 +87,8 @@ func (e *Entry) findWarning() Warning {
 		}
 	case e.isOrphanedRewording():
 		return RecordGone
+	case e.isWordedForOtherStyle():
+		return StyleChanged
 	case e.wordsWithoutMarkup(was) != e.wordsWithoutMarkup(e.GeneratedLines):
 		return RecordChanged
 	case !e.wording.Confirmed && e.hasNumberNotInRecord():
@@ -96,7 +101,8 @@ func (e *Entry) findWarning() Warning {
 // for comparison with another version. It ignores markup, so a speech does not
 // count as changed when it becomes a list item.
 func (e *Entry) wordsWithoutMarkup(lines []string) string {
-	if e.Kind != HeadingEntry { // the number of a heading is not a list marker
+	// The number of a heading or of a decision is not a mere list marker.
+	if e.Kind != HeadingEntry && !strings.HasPrefix(string(e.Key), decisionListPrefix) {
 		lines = markup.PlainLines(lines)
 	}
 	return strings.ReplaceAll(strings.Join(lines, " "), endMark, ".") // the mark depends on what follows e

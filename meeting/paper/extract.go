@@ -23,7 +23,7 @@ func Extracts(m *meeting.Meeting) []Document {
 }
 
 func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
-	w := newWriter(m)
+	w := newMinutesWriter(m, m.MinutesStyle()) // the decision has its number in the minutes
 	w.writeParagraph("…")
 	w.writeDecisionAsWordedInMinutes(decision)
 	w.writeParagraph("…")

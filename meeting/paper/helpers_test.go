@@ -130,6 +130,7 @@ func (h *testMeeting) at(hour, min int, bodies ...meeting.Body) *testMeeting {
 		}
 		if _, created := b.(meeting.Created); created {
 			h.t.Cleanup(h.checkAllLayouts)
+			h.t.Cleanup(h.checkConciseMinutes)
 		}
 		if h.afterEvent != nil {
 			h.afterEvent(h)

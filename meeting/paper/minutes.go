@@ -14,8 +14,11 @@ import (
 // 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.9). They are a draft until the meeting
 // closes. Form fields with no value get a blank to fill in by hand, and
 // sections other than agenda items are omitted if they have no content. See
-// [Entries] for the secretary's own text and wording.
-func Minutes(m *meeting.Meeting) Document { return newWriter(m).buildMinutes() }
+// [Entries] for the secretary's own text and wording, and
+// [meeting.Meeting.MinutesStyle] for how much detail they have.
+func Minutes(m *meeting.Meeting) Document {
+	return newMinutesWriter(m, m.MinutesStyle()).buildMinutes()
+}
 
 func (w *writer) buildMinutes() Document {
 	m, sections := w.m, w.buildSections()
@@ -36,26 +39,29 @@ func (w *writer) buildMinutes() Document {
 // generateSections returns all sections of the minutes in printed order, with
 // the entries that the record gives them. An entry may have no blocks.
 //
-// Short minutes end with the conclusions: the chair's concluding remarks, then
-// the decisions and actions, whenever they were recorded, and then the closing
-// item.
+// The agenda items always keep their order. Short minutes gather the decisions
+// and actions after them, but before any items that close the meeting.
 func (w *writer) generateSections() []Section {
-	sections := []Section{{ID: meeting.HeadSection, Entries: w.minutesEntriesBeforeAgenda()}}
-	merged := map[meeting.Part][]Section{}
-	for _, s := range w.agendaItemSections() {
-		if w.isConclusionsItem(s.Item) {
-			merged[s.Item.Part] = append(merged[s.Item.Part], s)
-		} else {
-			sections = append(sections, s)
-		}
+	head := Section{ID: meeting.HeadSection, Entries: w.minutesEntriesBeforeAgenda()}
+	items := w.agendaItemSections()
+	closing := len(items)
+	for w.listsDecisionsAtEnd() && closing > 0 && items[closing-1].Item.Part == meeting.Closing {
+		closing--
 	}
 	title := w.localise(lang.Text{"Kết luận, giao nhiệm vụ:", "Conclusions"})
 	conclusions := headingEntry(meeting.ConclusionsSection, Heading{Level: 1, Text: title})
-	sections = append(sections, w.otherBusinessSection(),
-		Section{ID: meeting.ConclusionsSection, Entries: []Entry{conclusions}})
-	return slices.Concat(sections, merged[meeting.Directing], []Section{w.decisionsSection()}, merged[meeting.Closing],
-		[]Section{{ID: meeting.EndSection, Entries: w.minutesEntriesAfterAgenda()}, {ID: meeting.AnnexSection}})
+	sections := slices.Concat([]Section{head}, items[:closing],
+		[]Section{w.otherBusinessSection(), {ID: meeting.ConclusionsSection, Entries: []Entry{conclusions}}},
+		[]Section{w.decisionsSection()}, items[closing:],
+		[]Section{{ID: meeting.EndSection, Entries: w.minutesEntriesAfterAgenda()}})
+	return append(sections, Section{ID: meeting.AnnexSection, Entries: w.annexes})
 }
+
+// Keys of entries that other entries refer to.
+const (
+	attendanceKey = "head/attendance"
+	tellersKey    = "tellers/names"
+)
 
 // proceedingsHeadingKey identifies the heading above the agenda items of
 // Vietnamese minutes.
@@ -83,7 +89,13 @@ func (w *writer) minutesEntriesBeforeAgenda() []Entry {
 // decisionsSection returns the list of decisions in Vietnamese minutes. In short
 // minutes, the actions follow.
 func (w *writer) decisionsSection() Section {
-	heading := w.captureBlocks(func() { w.writeSectionHeading("minutes.decisions") })
+	heading := w.captureBlocks(func() {
+		w.writeSectionHeading("minutes.decisions")
+		if w.listsOnlySubstance() && w.isVietnamese() && slices.ContainsFunc(w.m.Decisions, w.isOfSubstance) {
+			w.writeParagraph(w.styleForDecisions().
+				localise(lang.Text{"Hội nghị đã quyết định:", "The meeting decided:"}))
+		}
+	})
 	entries := []Entry{headingEntry(meeting.DecisionsSection, heading...)}
 	gathered := w.listsDecisionsAtEnd()
 	repeated := w.isVietnamese() && !w.usesShortMinutes() && !w.forReading // listeners have heard each under its item
@@ -104,7 +116,13 @@ func (w *writer) minutesEntriesAfterAgenda() []Entry {
 	closing := w.newFixedPlaceEntry("end/time", w.writeClosingTime)
 	attachments := w.newFixedPlaceEntry("end/attachments", w.writeAttachments)
 	if w.isVietnamese() {
-		return append(w.minutesEntriesForCorrections(), attachments, closing)
+		var approvals []Entry
+		for _, r := range w.m.Rounds {
+			if w.isReportedAtEnd(r) {
+				approvals = append(approvals, w.minutesEntryForVote(r, placeFixed))
+			}
+		}
+		return slices.Concat(approvals, w.minutesEntriesForCorrections(), []Entry{attachments, closing})
 	}
 	return append([]Entry{closing, attachments}, w.minutesEntriesForCorrections()...)
 }
@@ -128,19 +146,35 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 	officers := func(key string, role meeting.Role) func() {
 		return func() { w.writeField(key, asSentence(textOrBlankField(joinSemicolons(w.officerNames(role))))) }
 	}
-	return []Entry{
+	quorum := w.newFixedPlaceEntry("head/quorum", func() {
+		switch {
+		case w.concise:
+			w.writeConciseQuorum()
+		case !w.usesShortMinutes():
+			w.writeQuorum()
+		}
+	})
+	attendance := []Entry{
+		w.newFixedPlaceEntry("head/opening", func() {
+			if w.numbersParts() {
+				w.writeHeading(1, "I. THỜI GIAN, ĐỊA ĐIỂM, THÀNH PHẦN")
+			}
+		}),
 		w.newFixedPlaceEntry("head/time", w.writeOpeningTime),
 		w.newFixedPlaceEntry("head/place", func() {
 			w.writeField("minutes.place", asSentence(textOrBlankField(w.m.Info.Place)))
 		}),
-		w.newFixedPlaceEntry("head/participants", func() { w.writeSectionHeading("minutes.attendance") }),
-		w.newFixedPlaceEntry("head/guests", w.writeGuests),
-		w.newFixedPlaceEntry("head/attendance", w.writeVietnameseAttendance),
-		w.newFixedPlaceEntry("head/quorum", func() {
-			if !w.usesShortMinutes() {
-				w.writeQuorum()
+		w.newFixedPlaceEntry("head/participants", func() {
+			if w.numbersParts() {
+				w.writeField("minutes.attendance", "")
+			} else {
+				w.writeSectionHeading("minutes.attendance")
 			}
 		}),
+		w.newFixedPlaceEntry("head/guests", w.writeGuests),
+		w.newFixedPlaceEntry(attendanceKey, w.writeVietnameseAttendance),
+	}
+	panels := []Entry{
 		w.newFixedPlaceEntry("head/chairs", officers("minutes.chairs", meeting.Chair)),
 		w.newFixedPlaceEntry("head/handovers", w.writeChairsByItem),
 		w.newFixedPlaceEntry("head/secretaries", officers("minutes.secretaries", meeting.Secretary)),
@@ -148,10 +182,16 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 			w.writePanelMembers("Ban thẩm tra tư cách đại biểu", w.officerNames(meeting.Credentials))
 		}),
 		w.newFixedPlaceEntry("head/tellers", func() {
-			w.writePanelMembers(w.phrase("minutes.tellers"), w.tellerNames())
+			if !w.namesTellersInBusiness() {
+				w.writePanelMembers(w.phrase("minutes.tellers"), w.tellerNames())
+			}
 		}),
 		w.newFixedPlaceEntry(proceedingsHeadingKey, func() { w.writeSectionHeading("minutes.course") }),
 	}
+	if w.concise { // the quorum opens the business
+		return slices.Concat(attendance, panels, []Entry{quorum})
+	}
+	return slices.Concat(attendance, []Entry{quorum}, panels)
 }
 
 // isListedInConclusions reports whether the vote r appears among the
@@ -202,6 +242,9 @@ func (w *writer) writeClosingTime() {
 	ended := w.chooseByLanguage(w.blankDateTime(), w.blankTime())
 	if t := w.m.Adjourned; !t.IsZero() {
 		ended = w.chooseByLanguage(w.formatDateTime(t), w.formatTime(t))
+		if w.concise && w.isVietnamese() && w.formatTime(t) == w.formatClock(t) {
+			ended = w.formatClock(t) + " cùng ngày"
+		}
 	}
 	w.writePhrase("minutes.ended", "thời gian", ended)
 }
@@ -215,6 +258,9 @@ func (w *writer) englishHeading(documentName string) (heading string, subject []
 	place := name.Normalize(w.m.Info.Place)
 	if place != "" && !placePrepositionPattern().MatchString(place) {
 		place = "at " + place
+	}
+	if strings.Contains(place, ", ") {
+		place += ","
 	}
 	start := startTime(w.m)
 	when := "on " + start.In(w.Zone()).Format("Monday ") + w.formatDate(start) + " at " + w.formatClock(start)
@@ -241,7 +287,7 @@ var placePrepositionPattern = lazy.Regexp(`^((?i:at|in|on|by|via) |online\b|Onli
 // they are short sentences and not fields of a form.
 func (w *writer) englishOpeningEntries() []Entry {
 	writeQuorum := w.writeQuorum
-	if w.settings.Persons {
+	if w.settings.Persons || w.concise {
 		writeQuorum = w.writeBriefQuorum
 	}
 	return []Entry{
@@ -251,7 +297,7 @@ func (w *writer) englishOpeningEntries() []Entry {
 		w.newFixedPlaceEntry("head/secretaries", func() {
 			w.writeOfficersInRole("minutes.secretaries", meeting.Secretary)
 		}),
-		w.newFixedPlaceEntry("head/attendance", w.writeMembers),
+		w.newFixedPlaceEntry(attendanceKey, w.writeMembers),
 		w.newFixedPlaceEntry("head/guests", w.writeGuests),
 		w.newFixedPlaceEntry("head/tellers", w.writeEnglishTellers),
 		w.newFixedPlaceEntry("head/quorum", writeQuorum),
@@ -297,7 +343,7 @@ func (w *writer) writeNameList(label string, names []string) {
 	joined := asSentence(textOrBlankField(w.joinNames(names)))
 	inlineAllowed := len(names) <= maxVietnameseInline || !w.isVietnamese() || w.usesShortMinutes()
 	fitsInline := inlineAllowed && len(joined) <= maxInlineListBytes
-	if fitsInline || len(names) > maxNameLines {
+	if fitsInline || len(names) > maxNameLines || w.concise {
 		w.writeLabelled(label, joined)
 		return
 	}
@@ -321,24 +367,30 @@ func joinLines(s string) string {
 	return joinSemicolons(lines)
 }
 
-// writeAttachments lists the documents attached to the minutes: a congress's
+// writeAttachments lists the documents attached to the minutes: the
 // delegate list, the tellers' reports, and any that the secretary named.
 func (w *writer) writeAttachments() {
 	var attachments []string
-	if w.meetingType.isCongress && w.m.Came() > 0 {
+	if w.hasDelegateList() {
 		attachments = append(attachments, "Danh sách đại biểu")
 	}
 	isEndedBallot := func(r *meeting.Round) bool { return r.Method.Secret() && r.State != meeting.Open }
+	var reports []string
 	for _, titles := range groupByBallotPaper(w.m) {
 		if slices.ContainsFunc(w.m.RoundsOn(titles[0]), isEndedBallot) {
-			attachments = append(attachments,
+			reports = append(reports,
 				w.localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.purposeOfVotes(titles)))
 		}
 	}
+	if w.concise {
+		reports = w.conciseAttachments(len(reports))
+	}
+	attachments = append(attachments, reports...)
 	if typed := joinLines(w.m.Info.Attached); asClause(typed) != "" {
 		attachments = append(attachments, typed)
 	}
 	if len(attachments) > 0 && !w.forReading {
-		w.writeLabelled(w.localise(lang.Text{"Tài liệu kèm theo", "Attached"}), asSentence(joinSemicolons(attachments)))
+		w.writeLabelled(w.localise(lang.Text{"Tài liệu kèm theo", "Attached"}),
+			asSentence(upperFirst(joinSemicolons(attachments))))
 	}
 }

@@ -16,7 +16,7 @@ import (
 // writeVietnameseAttendance writes the members in Vietnamese minutes, as a table
 // or as running text.
 func (w *writer) writeVietnameseAttendance() {
-	if w.settings.Persons || w.forReading || len(w.m.Units) > maxAttendanceRows {
+	if w.settings.Persons || w.forReading || w.concise || len(w.m.Units) > maxAttendanceRows {
 		w.writeMembers()
 		return
 	}
@@ -143,6 +143,9 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 		}
 		remarks = append(remarks, s)
 	}
+	if w.concise { // a vote mentions an arrival or departure that mattered
+		moves = nil
+	}
 	rollCall, previous := w.rollCallTime(), meeting.Unmarked
 	for _, mv := range moves {
 		switch {
@@ -219,13 +222,8 @@ func (w *writer) writeMembersByStatus() {
 	present := namesByStatus[meeting.Present]
 	if w.forReading {
 		w.writeParagraph(w.presentCountSentence())
-	} else if w.meetingType.isCongress && w.m.Came() > 0 {
-		w.writeLabelled(w.membersPresentLabel(), "có danh sách kèm theo.")
-	} else if w.settings.Persons && len(present) > maxListedAttendees {
-		w.writeLabelled(w.membersPresentLabel(),
-			w.localise(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
 	} else {
-		w.writeNameList(w.membersPresentLabel(), present)
+		w.writeMembersPresent(present)
 	}
 	excused := lang.Text{"Vắng có lý do", "Apologies"}
 	if w.American() {
@@ -266,8 +264,11 @@ func (w *writer) membersPresentLabel() string {
 		if w.m.Counted(meeting.Unmarked) == len(w.m.Units) { // nobody is marked, so leave a blank
 			came = blankField
 		}
-		return w.localise(lang.Text{"Có mặt %s trên %s đơn vị", "Present, %s of %s member(s)"}, came,
-			w.formatCount(len(w.m.Units)))
+		format := lang.Text{"Có mặt %s trên %s đơn vị", "Present, %s of %s member(s)"}
+		if w.concise {
+			format[lang.Vietnamese] = "Có mặt %s/%s đơn vị"
+		}
+		return w.localise(format, came, w.formatCount(len(w.m.Units)))
 	}
 	return w.phrase("minutes.members") + " (" + w.englishAttendanceFigures() + ")"
 }
@@ -320,6 +321,9 @@ func (w *writer) attendanceListLine(u *meeting.Unit) string {
 		}
 		return w.nameWithRemarks(u, upperFirst(w.attendee(u).String()), w.attendanceRemarks(u))
 	}
+	if w.hasDelegateList() && w.concise {
+		return u.Name
+	}
 	if away {
 		return w.nameWithRemarks(u, w.memberName(u), w.attendanceRemarks(u))
 	}
@@ -371,6 +375,9 @@ func (w *writer) writeOfficersInRole(key string, role meeting.Role) {
 	// Minutes for reading aloud have no attendance list, only a count.
 	inAttendanceList := len(officers) > 0 && len(unlisted) == 0 && !w.forReading
 	alreadyNamed := inCallToOrder || inAttendanceList
+	if w.concise && len(officers) == 0 {
+		return
+	}
 	if !w.settings.Persons || !alreadyNamed {
 		w.writeNameList(label, w.officerNames(role))
 	}
@@ -399,7 +406,7 @@ func (w *writer) writeQuorum() {
 }
 
 // writeBriefQuorum writes whether the meeting had a quorum, in English minutes
-// of a meeting whose members are individuals. It omits this if the attendance
+// that are concise or whose members are individuals. It omits this if the attendance
 // line of British minutes or a roll-call item already says so. It always writes
 // when the quorum was later lost or reached.
 func (w *writer) writeBriefQuorum() {
@@ -411,7 +418,7 @@ func (w *writer) writeBriefQuorum() {
 	case w.m.ItemAbout(meeting.RollCall) != "":
 	case !w.quorumAtRollCall().Met:
 		text = "There was no quorum."
-	case w.American():
+	case w.American() || !w.settings.Persons:
 		text = "A quorum was present."
 	}
 	w.writeParagraphf("%s%s", text, w.quorumChangeSentences(false))
@@ -424,11 +431,17 @@ func (w *writer) writeRollCallResult(item meeting.ID) {
 	if !isRollCall || w.usesShortMinutes() || w.m.Item(item).Spans[0].To.IsZero() {
 		return
 	}
+	w.writeParagraph(w.rollCallSentence())
+}
+
+// rollCallSentence returns the sentence that says whether there was a quorum at
+// the roll call.
+func (w *writer) rollCallSentence() string {
 	key, q := "minutes.not-enough", w.quorumAtRollCall()
 	if q.Met {
 		key = "minutes.enough"
 	}
-	w.writePhrase(key, "số", w.formatCount(q.Present), "tổng số", w.formatCount(q.Members))
+	return w.phrase(key, "số", w.formatCount(q.Present), "tổng số", w.formatCount(q.Members))
 }
 
 // headCount is the number of members present from a given time.

@@ -25,12 +25,13 @@ func (w *writer) minutesEntriesInTimeOrder(item meeting.ID) []Entry {
 	it, outcomes := w.m.Item(item), w.minutesEntriesForOutcomes(item)
 	entries := slices.Concat(w.minutesEntriesForNote(it, outcomes), w.minutesEntriesForSpeeches(item), outcomes)
 	slices.SortStableFunc(entries, func(a, b Entry) int { return a.at.Compare(b.at) })
+	entries = w.withTellersBeforeFirstElection(item, entries)
 	if it != nil {
 		entries = slices.Concat(entries, w.minutesEntriesForUnfilledOffices(item, placeAtEnd),
 			w.minutesEntriesForUnvotedMotions(it, placeAtEnd))
 	}
 	return append(entries, withoutEmptyEntries([]Entry{
-		w.newEntry("tellers/names", entrySource{}, func() { w.writeTellersIfUnnamed(item, entries) }),
+		w.newEntry(tellersKey, entrySource{}, func() { w.writeTellersIfUnnamed(item, entries) }),
 		w.newEntry("pledge/commitments", entrySource{}, func() { w.writePledgeCommitments(item) }),
 		w.newEntry("pledge/signers", entrySource{}, func() { w.writePledgeSigners(item) }),
 	})...)
@@ -107,7 +108,7 @@ func (w *writer) minutesEntriesForOutcomes(item meeting.ID) []Entry {
 func (w *writer) minutesEntriesWithoutTime(item meeting.ID) []Entry {
 	entries := []Entry{
 		w.newEntry("roll-call/result", entrySource{}, func() { w.writeRollCallResult(item) }),
-		w.newEntry("actions/earlier", entrySource{}, func() { w.writeEarlierActions(item) }),
+		w.newEntry(earlierActionsKey, entrySource{}, func() { w.writeEarlierActions(item) }),
 	}
 	if !w.forReading {
 		entries = append(entries, w.newEntry("scores/ranking", entrySource{}, func() { w.writeScoreRanking(item) }))
@@ -120,12 +121,17 @@ func (w *writer) minutesEntriesWithoutTime(item meeting.ID) []Entry {
 // An amendment is part of the entry of its motion.
 func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
 	for _, r := range w.m.Rounds {
-		if r.Amends == "" && w.m.VotedUnder(r) == item && !w.isListedInConclusions(r) {
-			entries = append(entries,
-				w.newEntry(meeting.VoteKey(r.ID), entrySource{at: r.Opened, round: r}, func() { w.writeVote(r) }))
+		if r.Amends == "" && w.m.VotedUnder(r) == item && !w.isListedInConclusions(r) && !w.isReportedAtEnd(r) {
+			entries = append(append(entries, w.minutesEntriesForRule(r)...), w.minutesEntryForVote(r, placeAtEnd))
 		}
 	}
 	return entries
+}
+
+func (w *writer) minutesEntryForVote(r *meeting.Round, place placement) Entry {
+	return w.newEntry(meeting.VoteKey(r.ID), entrySource{placement: place, at: r.Opened, round: r}, func() {
+		w.writeVote(r)
+	})
 }
 
 // minutesEntriesForActions returns an entry for each action that was assigned
@@ -154,11 +160,11 @@ func (w *writer) minutesEntriesForActions(item meeting.ID) (entries []Entry) {
 }
 
 // itemForAction returns the agenda item under which the action d appears.
-// Vietnamese minutes gather actions under the senior guest's address. An action
-// agreed by an English meeting or a congress stays in the item where it was
-// recorded.
+// That is the item where it was recorded. Only the Vietnamese minutes of a record
+// without a style, which may be signed already, gather actions under the senior
+// guest's address, unless a congress agreed them.
 func (w *writer) itemForAction(d *meeting.Directive) meeting.ID {
-	if w.isVietnamese() && !w.isAssignedByCongress(d) {
+	if w.isVietnamese() && !w.m.HasMinutesStyle() && !w.isAssignedByCongress(d) {
 		return w.m.Belongs(d.Item, meeting.Directing)
 	}
 	return d.Item

@@ -22,12 +22,10 @@ func (w *writer) agendaItemSections() (sections []Section) {
 			title = it.Name
 		}
 		s.Entries = []Entry{headingEntry(s.ID, Heading{Level: w.headingLevel(s), Text: w.normaliseProse(title)})}
-		if !w.isConclusionsItem(it) {
-			parent := w.m.Parent(it)
-			s.Entries = append(s.Entries, w.minutesEntriesForItemTiming(it, highestTaken[parent])...)
-			if !w.m.BranchBegan(it).IsZero() {
-				highestTaken[parent] = max(highestTaken[parent], agendaNumber(it))
-			}
+		parent := w.m.Parent(it)
+		s.Entries = append(s.Entries, w.minutesEntriesForItemTiming(it, highestTaken[parent])...)
+		if !w.m.BranchBegan(it).IsZero() {
+			highestTaken[parent] = max(highestTaken[parent], agendaNumber(it))
 		}
 		s.Entries = append(s.Entries, w.minutesEntriesForItem(it)...)
 		sections = append(sections, s)
@@ -66,7 +64,8 @@ func (w *writer) minutesEntriesForItemTiming(it *meeting.Item, highestTaken int)
 	if parent := w.m.Parent(it); it.Skipped && (parent == nil || !parent.Skipped) {
 		add(meeting.EntryKey("skipped/"+it.ID), func() { w.writeParagraph(w.skippedItemSentence(it)) })
 	}
-	if len(it.Spans) > 0 && w.isVietnamese() && !w.usesShortMinutes() && !w.forReading {
+	hasTimes := w.isVietnamese() && !w.usesShortMinutes() && !w.forReading && !w.concise
+	if len(it.Spans) > 0 && hasTimes {
 		add(itemTimesEntryKey(it), func() { w.writeItalic(w.itemTimesSentence(it)) })
 	}
 	if !w.m.BranchBegan(it).IsZero() {
@@ -146,7 +145,7 @@ func (w *writer) hideItemEntries(s Section, printed bool) {
 	it, heading := s.Item, &s.Entries[0]
 	noteIsPrepared := w.m.BranchBegan(it).IsZero() && !s.hasSecretaryEdits()
 	endedEmpty := it.State() == meeting.ItemDone && !s.needsHeading()
-	heading.hidden = !printed || (w.isConclusionsItem(it) && !heading.isReworded())
+	heading.hidden = !printed
 	for i := range s.entriesAfterHeading() {
 		switch e := &s.entriesAfterHeading()[i]; {
 		case e.Key == itemTimesEntryKey(it) && endedEmpty && !e.Omit:
@@ -171,7 +170,7 @@ func (w *writer) omitsItemNumbers() bool {
 	isOmitted := func(it *meeting.Item) bool {
 		unwritten := len(w.m.Order(meeting.ItemSection(it.ID))) == 0
 		notRead := w.forReading && len(it.Spans) > 0 && w.hasNothingRecorded(it)
-		return w.isConclusionsItem(it) || (unwritten && (notRead || w.m.IsWaiting(it)))
+		return unwritten && (notRead || w.m.IsWaiting(it))
 	}
 	first := slices.IndexFunc(w.m.Items, isOmitted)
 	hasGap := first >= 0 && slices.ContainsFunc(w.m.Items[first:], func(it *meeting.Item) bool {
@@ -215,13 +214,6 @@ func (w *writer) writeAgendaOrderChange(it *meeting.Item, highestTaken int) {
 func agendaNumber(it *meeting.Item) int {
 	n, _ := strconv.Atoi(it.Number)
 	return n
-}
-
-// isConclusionsItem reports whether short minutes merge the item into their
-// conclusions.
-func (w *writer) isConclusionsItem(it *meeting.Item) bool {
-	concludes := len(it.Spans) > 0 && (it.Part == meeting.Directing || it.Part == meeting.Closing)
-	return concludes && w.listsDecisionsAtEnd()
 }
 
 // wasDoneUnderAnotherItem reports whether business of the type part was

@@ -46,7 +46,7 @@ func TestMinutes_KeepsEnglishActionInPlace(t *testing.T) {
 		at(19, 35, meeting.DirectiveGiven{
 			NewDirective: meeting.NewDirective{ID: "d2", By: "Member B", Text: "Tell the bank", Owner: "Member L"},
 		})
-	h.wantMinutes("Any other business", "Book the hall (Member A)", "### Election of Chair", "Tell the bank")
+	h.wantMinutes("Any other business", "Member A to book the hall", "### Election of Chair", "tell the bank")
 }
 
 func TestMinutes_EnglishKeepsEmptyReportsAndUnfilledOffices(t *testing.T) {

@@ -14,10 +14,13 @@ import (
 // who had resigned without attending.
 func (w *writer) withMembersAtRollCall() *writer {
 	rollCall, joinedLater := w.rollCallTime(), w.joinedAfterRollCall()
-	return newWriter(w.m.LeavingOut(func(u *meeting.Unit) bool {
+	atRollCall := *w
+	atRollCall.body = nil
+	atRollCall.m = w.m.LeavingOut(func(u *meeting.Unit) bool {
 		resignedUnseen := u.Resigned != nil && !u.Resigned.At.After(rollCall) && u.Arrived().IsZero()
 		return joinedLater(u) || resignedUnseen
-	}))
+	})
+	return &atRollCall
 }
 
 // writeAttendanceCount writes how many of the members at the roll call
@@ -47,9 +50,9 @@ func (w *writer) quorumAtRollCall() meeting.Quorum {
 // after it.
 func (w *writer) writeMembers() {
 	atRollCall, joinedLater := w.withMembersAtRollCall(), w.joinedAfterRollCall()
-	atRollCall.forReading = w.forReading
 	atRollCall.writeMembersByStatus()
 	w.writeBlocks(atRollCall.body...)
+	w.annexes = atRollCall.annexes
 	var joined []string
 	for _, u := range w.m.Units {
 		if joinedLater(u) {

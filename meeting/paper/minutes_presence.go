@@ -97,10 +97,13 @@ func totalMembers(r *meeting.Round) int { return r.Members + len(r.Interested) }
 
 // presentAtVoteSentence returns the English sentence that says when the vote r
 // was taken and how many members were present. It returns "" in minutes for
-// reading aloud.
+// reading aloud. Concise minutes mention only an attendance that matters.
 func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 	if w.forReading {
 		return ""
+	}
+	if w.concise {
+		return w.attendanceAtVoteSentences(r)
 	}
 	at := w.formatTime(voteTime(r))
 	key, facts := w.attendanceAtVotePhrase(r)
@@ -117,7 +120,7 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 // names the template. It returns "" if the organisation's custom text does not
 // start with the label that the time belongs in.
 func (w *writer) attendanceTemplateWithVoteTime(key string) string {
-	custom := w.m.Phrases[key]
+	custom := w.customTemplate(key)
 	if custom == "" {
 		standard := phrase.Text(key)
 		standard[lang.English] = timedElectoratePhrases[key]

@@ -14,7 +14,7 @@ func Reading(m *meeting.Meeting) []Document {
 	if m.Began().IsZero() {
 		return nil
 	}
-	w := newWriter(m)
+	w := newMinutesWriter(m, m.MinutesStyle())
 	w.forReading = true
 	d := w.buildMinutes()
 	d.File += w.localise(lang.Text{"-ban-doc", "-to-read"})

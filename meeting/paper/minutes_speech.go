@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -13,7 +14,7 @@ import (
 // during an agenda item. Minutes for reading aloud keep a single speech, but
 // replace several with their number.
 func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
-	speeches := w.speechesIn(item)
+	speeches := slices.DeleteFunc(w.speechesIn(item), w.isToldByActions)
 	if w.forReading && len(speeches) > 1 {
 		return []Entry{w.speechCountEntry(speeches)}
 	}
@@ -24,6 +25,15 @@ func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 			}))
 	}
 	return entries
+}
+
+// isToldByActions reports whether concise minutes omit the speech s, because it has
+// no topic or note, and the actions under its item already name the speaker.
+func (w *writer) isToldByActions(s *meeting.Speech) bool {
+	return w.concise && asClause(s.Topic+s.Note) == "" && !w.listsDecisionsAtEnd() &&
+		slices.ContainsFunc(w.m.Directives, func(d *meeting.Directive) bool {
+			return d.Own() && d.Item == s.Item && name.Equal(d.By, s.Speaker)
+		})
 }
 
 // speechTime returns the time by which s is sorted.
@@ -87,7 +97,7 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 }
 
 // speechIntroduction returns the clause that says who spoke and on which topic.
-// For a Vietnamese conference of organisations it adds the duration, if that is
+// The full record of a Vietnamese conference adds the duration, if that is
 // at least a minute; a timer that ran for seconds did not time the speech.
 func (w *writer) speechIntroduction(s *meeting.Speech) string {
 	lead := w.speakerName(s)
@@ -103,11 +113,12 @@ func (w *writer) speechIntroduction(s *meeting.Speech) string {
 	} else {
 		lead += w.localise(lang.Text{" phát biểu", " spoke"}) + speechType
 		took := s.Elapsed(time.Time{}) // the speech is over, so no current time is needed
-		if took >= time.Minute && w.isVietnamese() && !w.settings.Persons {
+		if took >= time.Minute && w.isVietnamese() && !w.settings.Persons && !w.concise {
 			lead += " trong " + w.formatDuration(took)
 		}
 	}
-	if topic != "" {
+	noteRepeatsTopic := w.concise && strings.Contains(name.Fold(s.Note), name.Fold(topic))
+	if topic != "" && !noteRepeatsTopic {
 		lead += w.localise(lang.Text{" về %s", " on %s"}, w.lowerFirstUnlessName(topic))
 	}
 	return lead

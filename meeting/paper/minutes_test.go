@@ -170,7 +170,7 @@ func TestMinutes_ListPastedFromWord(t *testing.T) {
 		meeting.DecisionMade{ID: "free", Text: list},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v", Text: list, Owner: "Vụ An"}},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "w", Text: "a) gửi báo cáo,"}}).
-		wantMinutes(want, asTyped, "- Các ý kiến (thực hiện: Vụ An):\n  • Thống nhất với báo cáo\n    1. Giao",
+		wantMinutes(want, asTyped, "- Vụ An: Các ý kiến:\n  • Thống nhất với báo cáo\n    1. Giao",
 			"- a) gửi báo cáo.",
 			"1. "+strings.Replace(asTyped, "1. Giao", "1.1. Giao", 1)).wantNotInMinutes("\n.", "\uf0a7")
 }
@@ -259,8 +259,9 @@ func TestMinutes_Actions(t *testing.T) {
 		give("3", "Trưởng Cụm", "gửi báo cáo", "các đơn vị", ""),
 		give("4", "Trưởng Cụm", "gửi biểu mẫu", "các đơn vị", "")).
 		wantMinutes("Ý kiến chỉ đạo của đồng chí Đỗ M:",
-			"- Kiện toàn Hội đồng (thực hiện: Sở A; thời hạn: ngày 31 tháng 01 năm 2025);", "- Mở lớp.",
-			"Ý kiến chỉ đạo của Trưởng Cụm:", "- Gửi báo cáo;", "- Gửi biểu mẫu.", "Thực hiện: các đơn vị.")
+			"- Sở A kiện toàn Hội đồng, chậm nhất ngày 31 tháng 01 năm 2025;", "- Mở lớp.",
+			"Ý kiến chỉ đạo của Trưởng Cụm:", "- Gửi báo cáo;", "- Gửi biểu mẫu.",
+			"Giao các đơn vị thực hiện các nội dung trên.")
 }
 
 // TestMinutes_OmitsEarlierActionsAndCommitments checks that neither is listed

@@ -55,7 +55,7 @@ func (w *writer) newsWinnersSentence(r *meeting.Round, names []string) string {
 	if !w.isVietnamese() {
 		return w.votePurposePrefix(r) + w.winnersSentence(r, names)
 	}
-	result := lowerFirst(w.electedOrProposedPhrase(r, len(names)))
+	result := lowerFirst(w.electedOrProposedPhrase(r, names))
 	return w.styleForDecisions().localise(lang.Text{"Hội nghị %s: %s.", "The meeting %s: %s."}, result,
 		w.joinNames(w.mentionEach(names)))
 }

@@ -72,6 +72,12 @@ func (w *writer) firstRound(t *meeting.Title) *meeting.Round {
 // any withdrawals or disqualifications. Changes during later items appear under
 // those items.
 func (w *writer) writeNominees(t *meeting.Title) {
+	subject := w.chooseByLanguage(t.OnPaper(), trimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
+	subject = w.typedAwardNameForPhrase("minutes.nominated", subject)
+	if w.concise {
+		w.writeFinalNominees(t, subject)
+		return
+	}
 	list, closed := replayNominations(t, t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)])
 	removedEarlier := map[meeting.ID]bool{} // an earlier item reports the removal
 	for i, c := range t.Course {
@@ -83,8 +89,6 @@ func (w *writer) writeNominees(t *meeting.Title) {
 	if len(list) == 0 {
 		return
 	}
-	subject := w.chooseByLanguage(t.OnPaper(), trimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
-	subject = w.typedAwardNameForPhrase("minutes.nominated", subject)
 	lead := w.phrase("minutes.nominated",
 		"danh hiệu", subject, "số", w.formatCount(len(list)), "loại", w.nomineeNoun(t))
 	var lines []string
@@ -204,7 +208,8 @@ var (
 	mixedNoun       = lang.Text{"tập thể, cá nhân", "candidate(s)"}
 )
 
-// nomineeNoun returns the noun for the nominees for t.
+// nomineeNoun returns the noun for the nominees for t. A nominee who is known to
+// be a person is never counted as a collective, whatever the award is for.
 func (s style) nomineeNoun(t *meeting.Title) lang.Text {
 	members := 0
 	for _, n := range t.Nominees {
@@ -212,7 +217,28 @@ func (s style) nomineeNoun(t *meeting.Title) lang.Text {
 			members++
 		}
 	}
-	return s.chooseCandidateNoun(t, members, len(t.Nominees))
+	noun := s.chooseCandidateNoun(t, members, len(t.Nominees))
+	if noun != collectivesNoun && noun != mixedNoun {
+		return noun
+	}
+	isPerson := func(n *meeting.Nominee) bool { return s.isKnownPerson(n.Unit, n.Name) }
+	switch others := slices.DeleteFunc(slices.Clone(t.Nominees), isPerson); len(others) {
+	case len(t.Nominees):
+		return noun
+	case 0:
+		return individualsNoun
+	}
+	return mixedNoun
+}
+
+// isKnownPerson reports whether a candidate is certainly a person: a member of a
+// meeting of persons, or a name that was typed with a form of address. member is
+// empty for a typed name.
+func (s style) isKnownPerson(member meeting.ID, typedName string) bool {
+	if member != "" {
+		return s.settings.Persons
+	}
+	return formOfAddressPattern().MatchString(typedName)
 }
 
 // chooseCandidateNoun returns the noun, such as "collectives" or "individuals",
@@ -227,7 +253,7 @@ func (s style) chooseCandidateNoun(t *meeting.Title, members, total int) lang.Te
 		return individualsNoun
 	case members == total && !s.settings.Persons:
 		return membersNoun
-	case recipients == meeting.Collectives:
+	case recipients == meeting.Collectives && (members == 0 || !s.settings.Persons):
 		return collectivesNoun
 	case s.settings.Persons && (t.Office != meeting.Award || members == total), members == 0 && !s.settings.Persons:
 		return individualsNoun
@@ -316,7 +342,7 @@ func countEligible(list []*meeting.Nominee) int {
 // reflects.
 func (w *writer) minutesEntriesForNomineeChanges(item meeting.ID) (entries []Entry) {
 	for _, t := range w.m.Titles {
-		if t.From != "" {
+		if t.From != "" || w.concise {
 			continue
 		}
 		for i := range t.Course {

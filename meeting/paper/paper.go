@@ -67,6 +67,7 @@ func Kinds() []Kind {
 		{Name: "conclusions", Build: Conclusions, Lack: NoDecision, Asked: true},
 		{Name: "extract", Build: Extracts, Lack: NoDecision, Asked: true},
 		{Name: "news", Build: News, Lack: NotHeld, Asked: true},
+		{Name: "full-record", Build: FullRecord, Lack: NotHeld, Asked: true},
 		{Name: "reading", Build: Reading, Lack: NotHeld, Asked: true},
 	}
 }

@@ -80,9 +80,9 @@ func TestMinutes_StaffMeetingConclusions(t *testing.T) {
 	h.at(8, 35, meeting.RoundOpened{ID: "r1", Question: "Họp vào sáng thứ Hai", Rule: &rule}).
 		countHands(8, 36, "r1", 4, 1, 0)
 	h.at(8, 45, meeting.ItemFinished{Item: "concluding"}, meeting.Closed{})
-	h.wantMinutes("# Kết luận, giao nhiệm vụ:", "1. Giữ lịch",
+	h.wantMinutes("## 4. Kết luận, giao nhiệm vụ", "1. Giữ lịch",
 		"2. Lúc 08 giờ 35, cuộc họp biểu quyết giơ tay: “Họp vào sáng thứ Hai”.", "Cuộc họp thông qua.", "Nhiệm vụ:").
-		wantNotInMinutes("điều kiện", "được tiến hành khi", "uyết định", "## 4.", "Thông qua: Họp")
+		wantNotInMinutes("điều kiện", "được tiến hành khi", "uyết định", "giao nhiệm vụ:", "Thông qua: Họp")
 }
 
 // TestHeadSignature_ChairSignsUnderOwnOffice also checks that the chair and the
@@ -292,9 +292,10 @@ func TestMinutes_ConclusionsAppearOnce(t *testing.T) {
 	h.at(8, 41, meeting.DecisionMade{ID: "d2", Text: "Gửi thông báo kết luận trong tuần"},
 		meeting.ItemNoted{Item: "closing", Note: "Thư ký đọc lại kết luận, các thành viên nhất trí"})
 	h.at(8, 45, meeting.ItemFinished{Item: "closing"}, meeting.Closed{})
-	h.wantMinutes("## 3. Báo cáo", "# Kết luận, giao nhiệm vụ:\nGiám đốc ghi nhận", "1. Giữ lịch", "2. Gửi thông báo",
-		"Nhiệm vụ:", "Thư ký đọc lại kết luận", "Cuộc họp kết thúc").
-		wantNotInMinutes("## 4", "Thông qua kết luận, kết thúc", "chưa tiến hành")
+	h.wantMinutes("## 3. Báo cáo", "## 4. Kết luận, giao nhiệm vụ\nGiám đốc ghi nhận", "1. Giữ lịch",
+		"2. Gửi thông báo", "Nhiệm vụ:", "## 4a. Thông qua kết luận, kết thúc", "Thư ký đọc lại kết luận",
+		"Cuộc họp kết thúc").
+		wantNotInMinutes("chưa tiến hành")
 	text := strings.Join(bodyLines(Minutes(h.m)), "\n")
 	if strings.Count(text, "Kết luận, giao nhiệm vụ") != 1 || strings.Count(text, "Giữ lịch") != 1 {
 		t.Errorf("want the heading and the decision once each:\n%s", text)

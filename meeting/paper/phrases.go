@@ -35,6 +35,25 @@ var partyPhrases = phrase.Set{
 	"signatures.chair":     "CHỦ TRÌ HỘI NGHỊ",
 }
 
+// concisePhrases replaces, for each language, the standard phrases that are
+// shorter in concise minutes.
+var concisePhrases = map[lang.Lang]phrase.Set{
+	lang.Vietnamese: {
+		"minutes.chairs":      "Chủ trì",
+		"minutes.secretaries": "Thư ký",
+		"minutes.course":      "Nội dung",
+		"minutes.decisions":   "Kết luận",
+		"minutes.enough":      "Hội nghị có đủ số đơn vị để tiến hành.",
+		"minutes.scored":      "Kết quả chấm điểm của {số} đơn vị được ghi trong bảng điểm kèm theo.",
+		"minutes.nominated":   "Danh sách giới thiệu để {mục đích} gồm {số} {loại}:",
+		"minutes.signed":      "Đại diện {số}/{tổng số} đơn vị đã ký giao ước thi đua năm {năm}.",
+	},
+	lang.English: {
+		"minutes.enough": "A quorum was present.",
+		"minutes.scored": "The table of scores is attached.",
+	},
+}
+
 // timedElectoratePhrases are the English phrases for the members present, with
 // the time of the vote included.
 var timedElectoratePhrases = phrase.Set{
@@ -46,11 +65,27 @@ var timedElectoratePhrases = phrase.Set{
 // from pairs of names and values. The organisation's custom wording takes
 // precedence over the standard text.
 func (w *writer) phrase(key string, pairs ...any) string {
-	template := w.m.Phrases[key]
+	template := w.customTemplate(key)
 	if template == "" {
 		template = w.standardTemplate(key)
 	}
 	return w.fillTemplate(template, pairs...)
+}
+
+// customTemplate returns the organisation's own text for the phrase key, or "" if
+// it has none. It notes that the document uses that text.
+func (w *writer) customTemplate(key string) string {
+	template := w.m.Phrases[key]
+	if template != "" && w.usedPhrases != nil {
+		w.usedPhrases[key] = true
+	}
+	return template
+}
+
+// hasCustomPhrase reports whether the organisation has its own text for any of
+// the phrases with the given keys.
+func (w *writer) hasCustomPhrase(keys ...string) bool {
+	return slices.ContainsFunc(keys, func(key string) bool { return w.m.Phrases[key] != "" })
 }
 
 // standardTemplate returns the standard text of the phrase key for the meeting's
@@ -65,6 +100,9 @@ func (w *writer) standardTemplate(key string) string {
 	}
 	if party, ok := partyPhrases[key]; ok && w.isParty && !w.meetingType.isCongress {
 		text[lang.Vietnamese] = party
+	}
+	if shorter, ok := concisePhrases[w.Lang()][key]; ok && w.concise {
+		text[w.Lang()] = shorter
 	}
 	if strings.HasPrefix(key, "votes.") || key == "minutes.list-closed" || key == "minutes.decisions" {
 		return w.styleForDecisions().localise(text)

@@ -142,13 +142,13 @@ func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 		at(8, 30, meeting.PledgeSigned{Units: []meeting.ID{"a"}}, meeting.Closed{}).
 		wantMinutes("## 2. Việc năm trước",
 			"Việc thực hiện 02 ý kiến chỉ đạo, nội dung giao ước của Hội nghị tổng kết năm 2023: đã thực hiện 02, chưa hoàn thành 0.",
-			"- Đổi mới nội dung (thực hiện: các đơn vị; thời hạn: ngày 31 tháng 3 năm 2024): đã thực hiện;",
-			"- Xây 02 nhà tình nghĩa (thực hiện: Sở A; thời hạn: Quý II năm 2024): đã thực hiện.",
+			"- Các đơn vị đổi mới nội dung, chậm nhất ngày 31 tháng 3 năm 2024: đã thực hiện;",
+			"- Sở A xây 02 nhà tình nghĩa (thời hạn: Quý II năm 2024): đã thực hiện.",
 			"Việc thực hiện 01 ý kiến chỉ đạo, nội dung giao ước của Hội nghị tổng kết năm 2022: đã thực hiện 0, chưa hoàn thành 01.",
 			"- Mở lớp: chưa hoàn thành.",
 			"Ý kiến chỉ đạo:", "- Giữ kỷ luật.",
 			"## 4. Việc khác", "Nội dung giao ước thi đua năm 2025:",
-			"- Tiết kiệm 10% (thực hiện: các đơn vị; thời hạn: ngày 05 tháng 11 năm 2025).", "Đại diện 01 trên 05")
+			"- Các đơn vị tiết kiệm 10%, chậm nhất ngày 05 tháng 11 năm 2025.", "Đại diện 01 trên 05")
 	wantInOrder(t, onlyDocument(t, FollowUps(h.m)), "3 | Giữ kỷ luật |  |  |  | Chưa hoàn thành")
 }
 

@@ -48,9 +48,12 @@ func Register(m *meeting.Meeting) []Document {
 }
 
 // writeRegistrations writes the registration totals for t, and lists those
-// found ineligible by reason.
+// found ineligible by reason unless the minutes are concise.
 func (w *writer) writeRegistrations(t *meeting.Title) {
 	w.writeRegistrationTotals(t)
+	if w.concise {
+		return
+	}
 	var lines []string
 	for _, r := range w.m.Funnel(t.ID).Reasons {
 		var names []string

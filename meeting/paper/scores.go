@@ -118,7 +118,9 @@ func (w *writer) writeScoreRanking(item meeting.ID) {
 			w.localise(lang.Text{"Hạng %s: %s, %s điểm", "Rank %s: %s, %s"}, w.formatRank(r), r.Unit.Name,
 				w.formatPoints(r.Total, true)))
 	}
-	w.writeList(lines)
+	if !w.concise || w.hasCustomPhrase("minutes.scored") { // the custom phrase introduces the list
+		w.writeList(lines)
+	}
 	for _, u := range w.m.Units {
 		if _, ok := w.m.Total(u.ID); !ok {
 			missing = append(missing, u.Name)

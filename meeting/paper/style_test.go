@@ -237,7 +237,7 @@ func TestStyle_DescribesInvalidPapersAndDiscrepancies(t *testing.T) {
 			t.Errorf("describeInvalidReason(%q) = %q, want %q", reason, got, want)
 		}
 	}
-	got := style{}.describeInvalidPapers(map[string]int{"phiếu rách": 1, tally.ReasonBlank: 2})
+	got := (&writer{}).describeInvalidPapers(map[string]int{"phiếu rách": 1, tally.ReasonBlank: 2})
 	if want := "không đánh dấu: 02; phiếu rách: 01"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}

@@ -106,6 +106,40 @@ func (w *blockWriter) writeMarkup(lead, text string) {
 	w.writeBlocks(blocks...)
 }
 
+// writeWithInlineStyles calls write, which quotes the typed text, and turns the
+// asterisks in its output into bold and italics. Text of several lines is left
+// alone, because write parses it.
+func (w *blockWriter) writeWithInlineStyles(typed string, write func()) {
+	start := len(w.body)
+	write()
+	if isMultiline(typed) || !strings.Contains(typed, "*") {
+		return
+	}
+	for i, b := range w.body[start:] {
+		switch b := b.(type) {
+		case Paragraph:
+			b.Runs = withInlineStyles(b.Runs)
+			w.body[start+i] = b
+		case Item:
+			b.Runs = withInlineStyles(b.Runs)
+			w.body[start+i] = b
+		}
+	}
+}
+
+// withInlineStyles returns runs with each run that marks bold or italics split
+// into its styles.
+func withInlineStyles(runs []Run) (styled []Run) {
+	for _, run := range runs {
+		parsed := runsFromSpans(markup.ParseInline(run.Text))
+		if !slices.ContainsFunc(parsed, func(r Run) bool { return r.Bold || r.Italic }) {
+			parsed = []Run{run}
+		}
+		styled = append(styled, parsed...)
+	}
+	return styled
+}
+
 // writeMarkupUnderListItem parses text with package markup and writes its
 // blocks, with its lists nested below the list item that was written last.
 func (w *blockWriter) writeMarkupUnderListItem(text string) {

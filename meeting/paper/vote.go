@@ -15,6 +15,16 @@ import (
 
 // writeVote writes the vote r in the minutes, from its rule to its result.
 func (w *writer) writeVote(r *meeting.Round) {
+	typed := r.Subject + r.AsMoved
+	for _, amendment := range w.m.AmendmentsTo(r) {
+		typed += amendment.Subject
+	}
+	w.writeWithInlineStyles(typed, func() { w.writeVoteAsPlainText(r) })
+}
+
+// writeVoteAsPlainText is like writeVote, but leaves the asterisks in a motion of
+// one line.
+func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 	if w.forReading && r.State == meeting.Declared && (r.Title != "" || w.isVietnamese()) {
 		w.writeBriefResult(r)
 		return
@@ -25,12 +35,16 @@ func (w *writer) writeVote(r *meeting.Round) {
 		if !w.writeMultipartMotion(r) {
 			w.writeVietnameseMotion(r)
 		}
+		w.writeActionsOfUnlistedVote(r)
 		return
 	case r.Title == "":
 		if !w.writeMultipartMotion(r) {
 			w.writeEnglishMotion(r)
 		}
 		w.writeActionsAssignedByVote(r)
+		return
+	case w.concise:
+		w.writeConciseElection(r)
 		return
 	case !w.isVietnamese():
 		w.writeEnglishElection(r)
@@ -147,13 +161,17 @@ func (w *writer) ruleSentence(r *meeting.Round) string {
 		}
 		s += w.localise(lang.Text{". Khi %s: %s", ". If %s: %s"}, tiedAdjective(r.Method), joinSemicolons(ways))
 	}
-	if t := w.m.Title(r.Title); t != nil {
-		source := asClause(t.Rule.Source)
-		if source != "" && !meeting.Outlived(t.Rule.Source, r.Opened.In(w.Zone())) {
-			s += w.localise(lang.Text{". Căn cứ: %s", ". Source: %s"}, source)
-		}
+	return w.phrase("votes.rule", "thể lệ", s+w.ruleSourceClause(r))
+}
+
+// ruleSourceClause returns the words that cite the source of the rule of r, after a
+// full stop. It returns "" if there is no source in force.
+func (w *writer) ruleSourceClause(r *meeting.Round) string {
+	t := w.m.Title(r.Title)
+	if t == nil || asClause(t.Rule.Source) == "" || meeting.Outlived(t.Rule.Source, r.Opened.In(w.Zone())) {
+		return ""
 	}
-	return w.phrase("votes.rule", "thể lệ", s)
+	return w.localise(lang.Text{". Căn cứ: %s", ". Source: %s"}, asClause(t.Rule.Source))
 }
 
 // verbForWinningVote returns the word for winning the vote r: carried, elected or
@@ -177,6 +195,9 @@ func (w *writer) verbForWinningVote(r *meeting.Round) lang.Text {
 func (w *writer) attendanceAtVoteSentences(r *meeting.Round) string {
 	if w.hasDescribedCombinedPaper(r) {
 		return ""
+	}
+	if w.concise {
+		return w.notableAttendanceSentences(r)
 	}
 	key, facts := w.attendanceAtVotePhrase(r)
 	return w.phrase(key, facts...) + w.missedVoteSentences(r) + w.recusedMembersSentence(r)
@@ -236,6 +257,9 @@ func (w *writer) handsCountedBeforeCancellationSentence(r *meeting.Round) string
 // or after its result was declared.
 func (w *writer) voidedVoteSentence(r *meeting.Round) string {
 	when := w.localise(lang.Text{" (lúc %s)", " at %s"}, w.formatTime(r.Voided))
+	if w.concise {
+		when = ""
+	}
 	return w.sentenceWithReason(w.cancellationClause(r)+when, r.VoidReason)
 }
 
@@ -277,12 +301,8 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 	}
 	switch {
 	case r.Method != meeting.Consensus:
-		method := upperFirst(w.localise(methodName(r.Method)))
-		if previous, _ := w.previousRounds(r); previous == nil && r.Rule.Quota > 0 {
-			method += " for " + w.formatSeats(r, r.Rule.Quota)
-		}
-		w.writeParagraphf("%s at %s. %s %s", method, w.formatTime(voteTime(r)), w.attendanceAtVoteSentences(r),
-			w.ballotPaperCounts(r))
+		w.writeParagraphf("%s at %s. %s %s", w.englishMethodAndSeats(r), w.formatTime(voteTime(r)),
+			w.attendanceAtVoteSentences(r), w.ballotPaperCounts(r))
 		w.writeDiscrepancies(r)
 		w.writeRollCallTable(r)
 		w.writeParagraphf("Votes: %s.", w.englishVoteRanking(r))
@@ -300,6 +320,24 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 	w.writeOverallResult(r)
 }
 
+// englishMethodAndSeats returns words such as "Secret ballot for 3 places". A
+// further round has no seats, because its introduction gives them.
+func (w *writer) englishMethodAndSeats(r *meeting.Round) string {
+	method := upperFirst(w.localise(methodName(r.Method)))
+	if previous, _ := w.previousRounds(r); previous == nil && r.Rule.Quota > 0 {
+		method += " for " + w.formatSeats(r, r.Rule.Quota)
+	}
+	return method
+}
+
+// winnersByConsentSentence names the winners of r, which had no count. The result
+// may start in lower case.
+func (w *writer) winnersByConsentSentence(r *meeting.Round) string {
+	elected := r.Verdict.Elected
+	return w.phrase("votes.concluded-unanimous",
+		"kết quả", w.electedOrProposedPhrase(r, elected), "tên", w.joinNames(elected))
+}
+
 // writeEnglishWinners writes who was elected or chosen in r.
 func (w *writer) writeEnglishWinners(r *meeting.Round) {
 	v := r.Verdict
@@ -309,8 +347,7 @@ func (w *writer) writeEnglishWinners(r *meeting.Round) {
 	case len(v.Elected) == 0:
 		w.writeParagraphf("%s%s", upperFirst(w.noWinnerSentence(r)), w.unfilledSeatsSentence(r))
 	case r.Method == meeting.Consensus:
-		unopposed := w.phrase("votes.concluded-unanimous",
-			"kết quả", w.electedOrProposedPhrase(r, len(v.Elected)), "tên", w.joinNames(v.Elected))
+		unopposed := w.winnersByConsentSentence(r)
 		w.writeParagraphf("%s%s %s", upperFirst(unopposed), w.unfilledSeatsSentence(r), w.presentAtVoteSentence(r))
 	default:
 		w.writeParagraphf("%s%s", w.winnersSentence(r, v.Elected), w.unfilledSeatsSentence(r))
@@ -321,9 +358,9 @@ func (w *writer) writeEnglishWinners(r *meeting.Round) {
 // 8, Member B 7". If that would be unclear, it uses the form "Member A: 8 for,
 // 1 against; …" or "Branch 1: 8; …".
 func (w *writer) englishVoteRanking(r *meeting.Round) string {
-	results := slices.Clone(r.Verdict.Names)
-	slices.SortStableFunc(results, func(a, b tally.NameResult) int { return b.Agree - a.Agree })
-	showAgainst := r.Rule.Threshold.Num > 0 && slices.ContainsFunc(results, func(n tally.NameResult) bool {
+	results := rankedResults(r)
+	againstMatters := r.Rule.Threshold.Num > 0 && (!w.concise || r.Rule.Base == tally.Cast)
+	showAgainst := againstMatters && slices.ContainsFunc(results, func(n tally.NameResult) bool {
 		return n.Disagree > 0
 	})
 	afterName, sep := " ", ", "
@@ -428,8 +465,9 @@ func (w *writer) writeOverallResult(r *meeting.Round) {
 		alreadyNamed = s.Names
 	}
 	changed := len(winners) > 1 && len(r.Declined) > 0 && (w.isVietnamese() || len(w.m.DeclaredOn(t)) > 1)
-	if len(winners) > len(alreadyNamed) || changed {
-		w.writePhrase("votes.total", "kết quả", w.electedOrProposedPhrase(r, len(winners)), "tên", w.joinNames(winners))
+	inConclusions := w.concise && w.isVietnamese() && !w.forReading && !w.hasCustomPhrase("votes.total")
+	if (len(winners) > len(alreadyNamed) && !inConclusions) || changed {
+		w.writePhrase("votes.total", "kết quả", w.electedOrProposedPhrase(r, winners), "tên", w.joinNames(winners))
 	}
 	w.writeNextYearsHeads(r)
 }
@@ -524,14 +562,15 @@ func (w *writer) formatVotePurpose(isElection bool, title string) string {
 	return w.phrase("votes.purpose", "danh hiệu", w.awardNameForPhrase("votes.purpose", title))
 }
 
-// electedOrProposedPhrase returns the words that say what the n winners of r
+// electedOrProposedPhrase returns the words that say what the named winners of r
 // have won, without their names, such as "was elected".
-func (w *writer) electedOrProposedPhrase(r *meeting.Round, n int) string {
+func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) string {
+	n, noun := len(winners), w.winnersNoun(r, winners)
 	award := w.awardNameForPhrase("votes.result", w.officeOrAwardName(r))
-	text := w.phrase("votes.result", "danh hiệu", award, "số", w.formatCount(n), "loại", w.candidateNounForVote(r))
+	text := w.phrase("votes.result", "danh hiệu", award, "số", w.formatCount(n), "loại", noun)
 	if w.isElection(r) {
 		text = w.phrase("votes.result-office",
-			"số", w.formatCount(n), "loại", w.candidateNounForVote(r),
+			"số", w.formatCount(n), "loại", noun,
 			"chức vụ", w.electedRoleName(w.officeOrAwardName(r)))
 	}
 	switch {
@@ -570,7 +609,7 @@ func (w *writer) votePurposePrefix(r *meeting.Round) string {
 // winnersSentence returns the sentence that names the winners of the vote r,
 // such as "Member A was elected."
 func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
-	result, winners := w.electedOrProposedPhrase(r, len(names)), w.joinNames(w.mentionEach(names))
+	result, winners := w.electedOrProposedPhrase(r, names), w.joinNames(w.mentionEach(names))
 	if w.isVietnamese() {
 		return upperFirst(result) + ": " + winners + "."
 	}
@@ -598,6 +637,25 @@ func (w *writer) formatSeats(r *meeting.Round, n int) string {
 	return w.localise(lang.Text{"%s chỉ tiêu", "%s place(s)"}, w.formatCount(n))
 }
 
+// winnersNoun returns the noun for the named winners of r. It may be more exact
+// than the noun for all candidates. A name may have its votes after it.
+func (w *writer) winnersNoun(r *meeting.Round, winners []string) lang.Text {
+	noun := w.candidateNounForVote(r)
+	if noun != mixedNoun {
+		return noun
+	}
+	won := *w.m.Title(r.Title)
+	won.Nominees = slices.DeleteFunc(slices.Clone(won.Nominees), func(n *meeting.Nominee) bool {
+		nominee := w.m.NomineeName(n)
+		isNominee := func(s string) bool { return s == nominee || strings.HasPrefix(s, nominee+" (") }
+		return !slices.ContainsFunc(winners, isNominee)
+	})
+	if len(won.Nominees) != len(winners) || len(winners) == 0 {
+		return noun
+	}
+	return w.nomineeNoun(&won)
+}
+
 // candidateNounForVote returns the noun for the candidates in r.
 func (w *writer) candidateNounForVote(r *meeting.Round) lang.Text {
 	if t := w.m.Title(r.Title); t != nil {
@@ -609,8 +667,12 @@ func (w *writer) candidateNounForVote(r *meeting.Round) lang.Text {
 // writeConsensusQuestion writes the question that the chair asked about the
 // candidates in r, and the meeting's answer. No votes were counted.
 func (w *writer) writeConsensusQuestion(r *meeting.Round) {
-	w.writeParagraph(w.localise(lang.Text{"Chủ trì hỏi: %s %s", "The Chair asked: “%s” %s"}, Question(w.m, r),
-		w.consensusAnswer(r)))
+	w.writeParagraph(w.consensusQuestionSentence(r))
+}
+
+func (w *writer) consensusQuestionSentence(r *meeting.Round) string {
+	return w.localise(lang.Text{"Chủ trì hỏi: %s %s", "The Chair asked: “%s” %s"}, Question(w.m, r),
+		w.consensusAnswer(r))
 }
 
 // Question returns the question that the chair asks when r is decided by
@@ -621,7 +683,7 @@ func Question(m *meeting.Meeting, r *meeting.Round) string {
 	}
 	w := newWriter(m)
 	return w.phrase("votes.question",
-		"kết quả", w.electedOrProposedPhrase(r, len(r.Candidates)), "tên", w.joinNames(w.candidateNames(r)))
+		"kết quả", w.electedOrProposedPhrase(r, w.candidateNames(r)), "tên", w.joinNames(w.candidateNames(r)))
 }
 
 // consensusAnswer returns the sentence that says whether the meeting agreed to

@@ -18,11 +18,10 @@ import (
 func (w *writer) writeVietnameseMotion(r *meeting.Round) {
 	amendments := w.m.AmendmentsTo(r)
 	if len(amendments) == 0 && !isMotionSetAside(r) {
-		w.writeVietnameseMotionVote(r, w.questionSentence(r, asClause(r.Subject))+" "+w.moverSentence(r))
+		w.writeVoteOnMotionText(r, w.moverSentence(r))
 		return
 	}
-	opening := w.localise(lang.Text{"Nội dung đưa ra Hội nghị: “%s”.", "Put to the meeting: “%s”."},
-		asClause(r.AsMoved))
+	opening := w.localise(motionPutFormat, asClause(r.AsMoved))
 	if w.resumesPostponedMotion(r) {
 		opening = w.localise(lang.Text{"Hội nghị xem xét tiếp nội dung đã hoãn.", "The postponed motion was taken up."})
 	}
@@ -32,13 +31,27 @@ func (w *writer) writeVietnameseMotion(r *meeting.Round) {
 		w.writeParagraph(w.motionSetAsideSentence(r))
 		return
 	}
-	w.writeVietnameseMotionVote(r, w.questionSentence(r, asClause(r.Subject)))
+	w.writeVoteOnMotionText(r, "")
+}
+
+var motionPutFormat = lang.Text{"Nội dung đưa ra Hội nghị: “%s”.", "Put to the meeting: “%s”."}
+
+// writeVoteOnMotionText writes the vote on the final text of the Vietnamese motion
+// r. movers names who moved it, and may be empty.
+func (w *writer) writeVoteOnMotionText(r *meeting.Round, movers string) {
+	if w.concise {
+		w.writeConciseMotionVote(r, "", movers)
+	} else {
+		w.writeVietnameseMotionVote(r, w.questionSentence(r, asClause(r.Subject))+" "+movers)
+	}
 }
 
 // writeAmendments writes each amendment to a motion, with its outcome.
 func (w *writer) writeAmendments(amendments []*meeting.Round) {
 	for _, a := range amendments {
 		switch {
+		case w.isVietnamese() && w.concise:
+			w.writeConciseMotionVote(a, "đề nghị sửa đổi ("+lowerFirst(asClause(a.Subject))+")", w.moverSentence(a))
 		case w.isVietnamese():
 			opening := w.styleForDecisions().localise(lang.Text{
 				"Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s.", "At %s, %s on an amendment: %s.",
@@ -279,6 +292,8 @@ var (
 		`|bầu|cử|giao (?:cho|ông|bà|đồng chí)|đề nghị|công nhận|bổ nhiệm|miễn nhiệm|kết nạp)[ :]`)
 	// approvalVerbPattern matches a leading verb that only expresses approval.
 	approvalVerbPattern = lazy.Regexp(`^(?i:` + approvalVerbs + `)`)
+	// agreementVerbPattern matches a leading verb that already says that all agreed.
+	agreementVerbPattern = lazy.Regexp(`^(?:nhất trí|thống nhất|đồng ý|tán thành) `)
 )
 
 const approvalVerbs = `thông qua|nhất trí|thống nhất|đồng ý|tán thành|chấp thuận|phê duyệt`
@@ -413,7 +428,7 @@ func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead st
 	}
 	w.writeParagraphf("%s %s %s", motion, w.englishOutcomeWithVotes(r, outcomeLead), w.presentAtVoteSentence(r))
 	w.writeDiscrepancies(r)
-	w.writeEnglishRollCall(r)
+	w.writeAnswersByName(r)
 	if r.State == meeting.Void {
 		w.writeParagraph(w.voidedVoteSentence(r))
 	}
@@ -484,9 +499,9 @@ func (w *writer) formatForAndAgainst(n tally.NameResult, inWords bool) string {
 	return fmt.Sprintf("%d for, %d against", n.Agree, n.Disagree)
 }
 
-// writeEnglishRollCall lists the members by their answer, if the motion r was
+// writeAnswersByName lists the members by their answer, if the motion r was
 // decided by roll call.
-func (w *writer) writeEnglishRollCall(r *meeting.Round) {
+func (w *writer) writeAnswersByName(r *meeting.Round) {
 	if r.Method != meeting.RollCallVote {
 		return
 	}

@@ -75,6 +75,8 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 	switch {
 	case isMotionSetAside(r):
 		w.writeParagraphf("%s %s", movers, w.motionSetAsideSentence(r))
+	case w.isVietnamese() && w.concise:
+		w.writeConciseMotionVote(r, "nội dung trên", movers)
 	case w.isVietnamese():
 		format := lang.Text{"Lúc %s, Hội nghị %s về nội dung trên.", "At %s, %s."}
 		voteSentence := w.styleForDecisions().localise(format, w.formatTime(w.putToVoteAt(r)), methodName(r.Method))
@@ -179,8 +181,10 @@ func (w *writer) minutesEntriesForUnvotedMotions(it *meeting.Item, place placeme
 	}
 	for _, s := range w.m.Waiting(it) {
 		entries = append(entries, w.newEntry(meeting.EntryKey("unvoted/"+s.ID), entrySource{placement: place}, func() {
-			w.writeParagraph(w.localise(lang.Text{"Chưa đưa ra biểu quyết: “%s”.", "Not put to the vote: “%s”."},
-				asClause(s.Question)))
+			w.writeWithInlineStyles(s.Question, func() {
+				w.writeParagraph(w.localise(lang.Text{"Chưa đưa ra biểu quyết: “%s”.", "Not put to the vote: “%s”."},
+					asClause(s.Question)))
+			})
 		}))
 	}
 	return entries
@@ -197,10 +201,14 @@ func (w *writer) writeSubmittedMotions() {
 				w.writeLabelled(label, "")
 				w.writeMarkup("", replacePastedBullets(s.Question))
 			case len(text.parts) == 0:
-				w.writeLabelled(label, upperFirst(asSentence(text.lead)))
+				w.writeWithInlineStyles(s.Question, func() {
+					w.writeLabelled(label, upperFirst(asSentence(text.lead)))
+				})
 			default:
-				w.writeLabelled(label, upperFirst(text.lead))
-				w.writeNote(strings.Join(text.parts, "\n"))
+				w.writeWithInlineStyles(s.Question, func() {
+					w.writeLabelled(label, upperFirst(text.lead))
+					w.writeNote(strings.Join(text.parts, "\n"))
+				})
 			}
 			w.writeParagraph(w.moverSentence(&meeting.Round{Motion: s.Motion}))
 		}

@@ -208,23 +208,28 @@ func (w *writer) writeDeclaredResult(r *meeting.Round) {
 		w.writeParagraph(w.voidedVoteSentence(r))
 		return
 	}
-	v := r.Verdict
-	s := upperFirst(w.noWinnerSentence(r))
-	elected := w.electedOrProposedPhrase(r, len(v.Elected))
+	w.writeLabelled(w.localise(declaredResultLabel, w.formatTime(r.Ended)),
+		w.declaredWinnersSentence(r)+w.unfilledSeatsSentence(r))
+}
+
+// declaredWinnersSentence names the winners of r with their votes, or says that
+// there are none.
+func (w *writer) declaredWinnersSentence(r *meeting.Round) string {
+	key, winners := "votes.concluded-order", len(r.Verdict.Elected)
 	switch {
-	case len(v.Elected) == 0:
+	case winners == 0:
+		return upperFirst(w.noWinnerSentence(r))
 	case r.Method == meeting.Consensus:
-		s = w.phrase("votes.concluded-unanimous", "kết quả", elected, "tên", w.joinNames(v.Elected))
+		return w.winnersByConsentSentence(r)
 	case w.congressWinnersSentence(r) != "":
-		s = w.congressWinnersSentence(r)
-	case len(v.Elected) == 1:
-		s = w.phrase("votes.concluded", "kết quả", elected, "tên", w.joinNames(w.winnersWithVotes(r)))
+		return w.congressWinnersSentence(r)
+	case winners == 1:
+		key = "votes.concluded"
 	case !r.Method.Secret():
-		s = w.phrase("votes.concluded-order-open", "kết quả", elected, "tên", w.joinNames(w.winnersWithVotes(r)))
-	default:
-		s = w.phrase("votes.concluded-order", "kết quả", elected, "tên", w.joinNames(w.winnersWithVotes(r)))
+		key = "votes.concluded-order-open"
 	}
-	w.writeLabelled(w.localise(declaredResultLabel, w.formatTime(r.Ended)), s+w.unfilledSeatsSentence(r))
+	return w.phrase(key, "kết quả", w.electedOrProposedPhrase(r, r.Verdict.Elected), "tên",
+		w.joinNames(w.winnersWithVotes(r)))
 }
 
 // declaredResultLabel labels the result of a count, with the time of its
@@ -347,7 +352,7 @@ func (w *writer) tieSettlementSentence(r *meeting.Round, s meeting.Settlement) s
 	if w.isElection(r) {
 		purpose = w.officeOrAwardName(r)
 	}
-	seats, chosen := w.formatSeats(r, r.Vacant()), w.electedOrProposedPhrase(r, len(s.Names))
+	seats, chosen := w.formatSeats(r, r.Vacant()), w.electedOrProposedPhrase(r, s.Names)
 	reason := reasonClause(s.Reason)
 	noun, tied, names := w.candidateNounForVote(r), w.localise(tiedAdjective(r.Method)), w.joinNames(s.Names)
 	text := ""
@@ -406,6 +411,12 @@ func (w *writer) ballotPaperCounts(r *meeting.Round) string {
 	if w.hasDescribedCombinedPaper(r) {
 		return w.localise(partPaperCountsFormat, valid, invalid)
 	}
+	allValid := v.Invalid+v.Blank == 0 && v.Issued != nil && *v.Issued == v.Returned
+	if w.concise && allValid && !w.hasCustomPhrase("votes.papers") {
+		return w.localise(lang.Text{
+			"Số phiếu phát ra và thu về: %s, đều hợp lệ.", "All %s paper(s) issued were returned and valid.",
+		}, valid)
+	}
 	if v.Issued == nil {
 		return w.phrase("votes.papers-returned",
 			"thu về", w.formatCount(v.Returned), "hợp lệ", valid, "không hợp lệ", invalid)
@@ -460,14 +471,14 @@ func (s style) describeInvalidReason(reason string) string {
 }
 
 // describeInvalidPapers lists the reasons for invalid ballot papers, each with
-// its count. In English, a single reason has no count.
-func (s style) describeInvalidPapers(reasons map[string]int) string {
+// its count. In English and in concise minutes, a single reason has no count.
+func (w *writer) describeInvalidPapers(reasons map[string]int) string {
 	var parts []string
 	for _, r := range slices.Sorted(maps.Keys(reasons)) {
-		if len(reasons) == 1 && !s.isVietnamese() {
-			return asClause(s.describeInvalidReason(r))
+		if len(reasons) == 1 && (!w.isVietnamese() || w.concise) {
+			return asClause(w.describeInvalidReason(r))
 		}
-		parts = append(parts, asClause(s.describeInvalidReason(r))+": "+s.formatCount(reasons[r]))
+		parts = append(parts, asClause(w.describeInvalidReason(r))+": "+w.formatCount(reasons[r]))
 	}
 	return joinSemicolons(parts)
 }

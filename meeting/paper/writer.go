@@ -124,18 +124,22 @@ func (w *blockWriter) writeList(lines []string) {
 // writeListItem writes s as a list item that ends with a semicolon, or with a
 // full stop if isLast is set. If s has several lines, those after the first are
 // nested below it, as typed.
-func (w *blockWriter) writeListItem(s string, isLast bool) {
+func (w *blockWriter) writeListItem(s string, isLast bool) { w.writeMarkedListItem("", s, isLast) }
+
+// writeMarkedListItem is like writeListItem, but labels the item with marker
+// unless that is empty.
+func (w *blockWriter) writeMarkedListItem(marker, s string, isLast bool) {
 	s, more, _ := strings.Cut(s, "\n")
 	s = asClause(upperFirst(w.normaliseProse(s)))
 	switch {
 	case more != "":
-		w.writeBlocks(Item{Runs: runsFromSpans(markup.ParseInline(s + ":"))})
+		w.writeBlocks(Item{Runs: runsFromSpans(markup.ParseInline(s + ":")), Marker: marker})
 		w.writeMarkupUnderListItem(replacePastedBullets(more))
 		return
 	case !isLast && !endsWithAddressPattern().MatchString(s):
 		s += ";"
 	}
-	w.writeBlocks(Dash(asSentence(s)))
+	w.writeBlocks(Item{Runs: []Run{{Text: asSentence(s)}}, Marker: marker})
 }
 
 // bulletPattern matches the marker at the start of a list line. A dash or a
@@ -164,11 +168,16 @@ func (w *blockWriter) writeNote(s string) {
 type writer struct {
 	blockWriter
 	m               *meeting.Meeting
-	describedSheets []meeting.ID // combined ballot papers that this document has already described
+	describedSheets []meeting.ID       // combined ballot papers that this document has already described
+	annexes         []Entry            // the annexes that the generated entries so far refer to
+	decisionNumbers map[meeting.ID]int // cache for numberInMinutes
+	usedPhrases     map[string]bool    // if not nil, collects the keys of the custom phrases that are used
 
-	isMinutes  bool // the document is the minutes, which omit the tellers' entry mistakes
-	forReading bool // the minutes are shortened for reading aloud
-	isNews     bool // the document is a news item, which reports resolutions in prose
+	isMinutes   bool // the document is the minutes, which omit the tellers' entry mistakes
+	forReading  bool // the minutes are shortened for reading aloud
+	concise     bool // the minutes give outcomes, not steps
+	forDisputes bool // the minutes print the record's words beside the secretary's; see FullRecord
+	isNews      bool // the document is a news item, which reports resolutions in prose
 }
 
 func newWriter(m *meeting.Meeting) *writer {
@@ -182,16 +191,19 @@ func (w *writer) writePhrase(key string, pairs ...any) { w.writeParagraph(w.phra
 // section. English minutes have no sections, so there it has the level of an
 // agenda item.
 func (w *writer) writeSectionHeading(key string) {
-	if w.isVietnamese() {
+	switch {
+	case w.numbersParts():
+		w.writeHeading(1, strings.ToUpper(w.numberedLabel(key)))
+	case w.isVietnamese():
 		w.writeHeading(1, w.phrase(key)+":")
-	} else {
+	default:
 		w.writeHeading(2, w.phrase(key))
 	}
 }
 
 // writeField writes s after a bold label, which is the phrase with the given
 // key.
-func (w *writer) writeField(key, s string) { w.writeLabelled(w.phrase(key), s) }
+func (w *writer) writeField(key, s string) { w.writeLabelled(w.numberedLabel(key), s) }
 
 // writeSection calls write and inserts heading above its output. If write adds
 // nothing, the heading is omitted.

@@ -119,6 +119,9 @@ func (d demoOptions) importDemo(keeper data.Keeper, record demo.Record) error {
 	if d.finished {
 		events, err = record.Finished()
 	}
+	if err == nil {
+		events, err = demo.WithConciseMinutes(events)
+	}
 	if err != nil {
 		return err
 	}

@@ -71,7 +71,7 @@ func TestDemo_FiveMinuteGuideLeadsToMinutes(t *testing.T) {
 
 func TestDemo_IsOfferedWhileAnotherMeetingRuns(t *testing.T) {
 	t.Parallel()
-	s := &secretary{t: t, clock: &atomic.Int64{}}
+	s := &secretary{t: t, meetingID: demo.ID, clock: &atomic.Int64{}}
 	s.openDatabase(filepath.Join(t.TempDir(), "own.db"))
 	keeper := backup.Keep(s.store)
 	events, err := demo.Finished()
@@ -90,7 +90,7 @@ func TestDemo_IsOfferedWhileAnotherMeetingRuns(t *testing.T) {
 // that it offers first.
 func startDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record) {
 	t.Helper()
-	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
+	s := &secretary{t: t, meetingID: demo.ID, clock: &atomic.Int64{}, exportDir: t.TempDir()}
 	s.openDatabase(filepath.Join(t.TempDir(), "demo.db"))
 	keeper := backup.Keep(s.store)
 	opts, err := demoOptions{kind: kind}.prepareDemos(keeper, tui.Options{Demo: true, Lang: l, Now: s.now}, l)

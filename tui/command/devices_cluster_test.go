@@ -31,7 +31,7 @@ func TestDevices_CountOnCluster(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir(), store: keeper.File()}
+	s := &secretary{t: t, meetingID: demo.ID, clock: &atomic.Int64{}, exportDir: t.TempDir(), store: keeper.File()}
 	s.setClock(14, 0)
 	server := s.startSharingWith(keeper, keeper)
 	s.openElection("1")

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -94,6 +95,10 @@ func (p *program) exportMeeting(
 	if warning, ok := errors.AsType[*export.GlyphError](err); ok {
 		fmt.Fprintln(p.errOut, p.translate(warning.Sentence()))
 		err = nil
+	}
+	hasMinutes := len(documents) == 0 || slices.Contains(documents, "minutes")
+	if unused := paper.UnusedPhrases(m); hasMinutes && len(unused) > 0 {
+		fmt.Fprintln(p.errOut, p.translate(text.PhrasesUnused, strings.Join(unused, ", ")))
 	}
 	closed := m.Phase() == meeting.Ended
 	switch {

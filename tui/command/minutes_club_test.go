@@ -28,6 +28,8 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	t.Parallel()
 	s := newMinuteTaker(t, lang.English, time.Date(2031, time.February, 11, 18, 0, 0, 0, time.UTC))
 	prepareClubAGM(s)
+	// This club minutes times of arrival and every nomination, as the full record does.
+	s.keys("f2", "concise", "enter", "right", "ctrl+s")
 
 	s.waitUntil(18, 36)
 	s.keys("1", "home", "enter", "enter") // no projector

@@ -26,6 +26,7 @@ import (
 type secretary struct {
 	t           *testing.T
 	store       *data.Store
+	meetingID   string        // empty for the start screen
 	clock       *atomic.Int64 // Unix seconds
 	term        *teatest.Program
 	app         *tui.App
@@ -38,7 +39,7 @@ type secretary struct {
 // of the meeting.
 func newSecretary(t *testing.T, hour, minute int) *secretary {
 	t.Helper()
-	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
+	s := &secretary{t: t, meetingID: demo.ID, clock: &atomic.Int64{}, exportDir: t.TempDir()}
 	s.setClock(hour, minute)
 	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
 	events, err := demo.Planned()
@@ -76,7 +77,7 @@ func (s *secretary) openDatabase(path string) {
 func (s *secretary) startUI() {
 	s.t.Helper()
 	app, err := tui.New(data.Backend{Keeper: backup.Keep(s.store), Out: s.exportDir},
-		tui.Options{MeetingID: demo.ID, Now: s.now})
+		tui.Options{MeetingID: s.meetingID, Now: s.now})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -91,13 +92,15 @@ func (s *secretary) crashAndRestart() *secretary {
 	if err := os.WriteFile(copyPath, readFile(s.t, s.store.Path()), 0o600); err != nil {
 		s.t.Fatal(err)
 	}
-	restarted := &secretary{t: s.t, clock: s.clock, exportDir: s.exportDir, mirrored: s.mirrored}
+	restarted := &secretary{
+		t: s.t, meetingID: s.meetingID, clock: s.clock, exportDir: s.exportDir, mirrored: s.mirrored,
+	}
 	restarted.openDatabase(copyPath)
 	restarted.startUI()
 	return restarted
 }
 
-func (s *secretary) now() time.Time { return time.Unix(s.clock.Load(), 0) }
+func (s *secretary) now() time.Time { return time.Unix(s.clock.Load(), 0).In(meeting.Zone) }
 
 // setClock sets the time of day. It fails the test if that would turn the clock
 // back.
@@ -248,7 +251,7 @@ func (s *secretary) declareResult(show string) {
 // savedMeeting returns the meeting as replayed from the database.
 func (s *secretary) savedMeeting() *meeting.Meeting {
 	s.t.Helper()
-	m, err := data.Fold(s.store, demo.ID)
+	m, err := data.Fold(s.store, s.meetingID)
 	if err != nil {
 		s.t.Fatal(err)
 	}

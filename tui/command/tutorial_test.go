@@ -9,6 +9,7 @@ import (
 
 	"thuky/data"
 	"thuky/data/backup"
+	"thuky/data/demo"
 	"thuky/data/fixture"
 	"thuky/meeting/lang"
 	"thuky/tui"
@@ -17,7 +18,7 @@ import (
 
 func TestTutorial_LeadsToQuotedMinutes(t *testing.T) {
 	t.Parallel()
-	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
+	s := &secretary{t: t, meetingID: demo.ID, clock: &atomic.Int64{}, exportDir: t.TempDir()}
 	s.setClock(14, 0)
 	s.openDatabase(filepath.Join(t.TempDir(), "practice.db"))
 	backend := data.Backend{Keeper: backup.Keep(s.store), Out: s.exportDir, Lang: lang.English}
@@ -37,7 +38,10 @@ func TestTutorial_LeadsToQuotedMinutes(t *testing.T) {
 	}
 	minutes := docxText(t, files[0])
 	quoted := regexp.MustCompile(`(?m)^> (.*)`).FindStringSubmatch(page)[1]
-	for _, want := range []string{quoted, "The library", "a balance of £840", "Cleo Marsh, next meeting"} {
+	for _, want := range []string{
+		quoted, "The library", "a balance of £840",
+		"Cleo Marsh to carry out this decision by next meeting",
+	} {
 		if !strings.Contains(minutes, want) {
 			t.Errorf("the minutes lack %q:\n%s", want, minutes)
 		}

@@ -30,7 +30,8 @@ var (
 		},
 	}
 	signingSet = documentSet{
-		text.SetSign, []string{"minutes", "resolution", "delegates", "count", "log", "pledge", "proposal", "list"},
+		text.SetSign,
+		[]string{"minutes", "resolution", "delegates", "scores", "count", "log", "pledge", "proposal", "list"},
 	}
 	sendingSet = documentSet{
 		text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups", "extract", "news"},
@@ -59,6 +60,10 @@ func (s documentSet) nonEmptyDocuments(m *meeting.Meeting, available []string) [
 		switch name {
 		case "minutes":
 			return slices.Contains(s.documents, "draft") && m.Signing.IsZero()
+		case "scores":
+			if slices.Contains(s.documents, "minutes") {
+				return !paper.AttachesScores(m)
+			}
 		case "draft":
 			return m.Phase() == meeting.Planned || !m.Signing.IsZero()
 		}
@@ -137,6 +142,9 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 			Detail: c.Meeting.SignedCopy.File,
 			Result: ui.WithContext(func(c *ui.Context) request.Request { return x.attachSignedMinutes(c) }),
 		})
+	}
+	for _, unused := range minutes.UnusedPhrases(c) {
+		options = append(options, dialog.Option{Label: unused.Description, Result: unused.Fix})
 	}
 	for _, w := range minutes.Warnings(c) {
 		options = append(options, dialog.Option{Label: c.T(text.WarningCheck, w.Description), Result: w.Show})

@@ -53,7 +53,8 @@ func (l *List) StartNextMeeting(id string, newID func() meeting.ID) tea.Cmd {
 			summary := strings.TrimSpace(carriedOver + " " + text.DeferredItems(c, last.Deferred()))
 			return ui.OpenDialog{Dialog: l.NewMeetingForm(c, newmeeting.Plan{
 				Setup:         func(string, int) meeting.Setup { return created.Setup },
-				ExtraEvents:   bodies[1:],
+				MinutesStyle:  bodies[1].(meeting.MinutesStyleSet).Style,
+				ExtraEvents:   bodies[2:],
 				PreviousStart: last.Info.Start,
 				Then:          ui.Notify{Text: summary},
 			})}

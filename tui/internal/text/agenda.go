@@ -34,7 +34,7 @@ var (
 	ItemNameLabel  = lang.Text{"Tên mục", "Item"}
 	Who            = lang.Text{"Phụ trách", "Led by"}
 	PlannedMinutes = lang.Text{"Số phút", "Minutes"}
-	ItemPart       = lang.Text{"Loại mục", "Kind"}
+	ItemPart       = lang.Text{"Loại mục", "Type"}
 	ItemPartHint   = lang.Text{"Phần việc của mục này; dùng ←→ để chọn.", "What the item is about; choose with ←→."}
 	Minutes        = lang.Text{"%d phút", "%d min"}
 	ChairSays      = lang.Text{"Chủ trì nói", "The chair says"}
@@ -89,20 +89,21 @@ func lastMinutesSentence(l meeting.Locale, item, vietnamese, british, american s
 
 // agendaEventNames names the event types of the agenda.
 var agendaEventNames = map[string]lang.Text{
-	"item-begun":       {"bắt đầu mục", "item begun"},
-	"item-finished":    {"kết thúc mục", "item finished"},
-	"item-skipped":     {"bỏ qua mục", "item skipped"},
-	"item-moved":       {"đổi thứ tự mục", "item moved"},
-	"item-removed":     {"xóa mục", "item removed"},
-	"agenda-planned":   {"soạn nghị trình", "agenda set"},
-	"item-inserted":    {"chèn mục", "item inserted"},
-	"item-changed":     {"sửa mục", "item edited"},
-	"item-noted":       {"ghi diễn biến", "note written"},
-	"outline-set":      {"sửa cấp, ký hiệu các mục", "outline changed"},
-	"minutes-edited":   {"sửa biên bản", "minutes edited"},
-	"adjourned":        {"bế mạc", "meeting closed"},
-	"signed-copy-kept": {"giữ bản đã ký", "signed minutes kept"},
-	"minutes-signed":   {"biên bản đã ký", "minutes signed"},
+	"item-begun":        {"bắt đầu mục", "item begun"},
+	"item-finished":     {"kết thúc mục", "item finished"},
+	"item-skipped":      {"bỏ qua mục", "item skipped"},
+	"item-moved":        {"đổi thứ tự mục", "item moved"},
+	"item-removed":      {"xóa mục", "item removed"},
+	"agenda-planned":    {"soạn nghị trình", "agenda set"},
+	"item-inserted":     {"chèn mục", "item inserted"},
+	"item-changed":      {"sửa mục", "item edited"},
+	"item-noted":        {"ghi diễn biến", "note written"},
+	"outline-set":       {"sửa cấp, ký hiệu các mục", "outline changed"},
+	"minutes-style-set": {"chọn dạng biên bản", "style of minutes chosen"},
+	"minutes-edited":    {"sửa biên bản", "minutes edited"},
+	"adjourned":         {"bế mạc", "meeting closed"},
+	"signed-copy-kept":  {"giữ bản đã ký", "signed minutes kept"},
+	"minutes-signed":    {"biên bản đã ký", "minutes signed"},
 }
 
 // Texts of the confirmation before an agenda item that has text or motions is

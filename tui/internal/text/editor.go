@@ -83,6 +83,10 @@ var EntryWarnings = map[paper.Warning]lang.Text{
 		"Hồ sơ không còn nội dung này nên đoạn này không được in. Nhấn Ctrl+E để giữ hoặc bỏ.",
 		"This is no longer in the record, so it is not printed. Press Ctrl+E to keep or discard it.",
 	},
+	paper.StyleChanged: {
+		"Bạn viết lại đoạn này cho dạng biên bản kia. Hãy đối chiếu rồi nhấn Ctrl+E.",
+		"You reworded this for the other style of minutes. Compare them, then press Ctrl+E.",
+	},
 	paper.VoteOmitted: {"Lần biểu quyết này đã bị bỏ khỏi biên bản.", "This vote is left out of the minutes."},
 }
 
@@ -92,6 +96,7 @@ var WarningSummaries = map[paper.Warning]lang.Text{
 	paper.RecordChanged: {"%s: hồ sơ đã đổi sau khi viết lại", "%s: the record changed after you reworded it"},
 	paper.FiguresDiffer: {"%s: có con số khác với hồ sơ", "%s: a figure differs from the record"},
 	paper.RecordGone:    {"%s: đoạn viết lại không còn trong hồ sơ", "%s: a reworded entry is no longer in the record"},
+	paper.StyleChanged:  {"%s: đoạn viết lại cho dạng biên bản kia", "%s: reworded for the other style of minutes"},
 	paper.VoteOmitted:   {"%s: một lần biểu quyết bị bỏ khỏi biên bản", "%s: a vote is left out"},
 }
 

@@ -46,6 +46,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	ProjectorUseNone:   {"một màn hình, không có máy chiếu", "one screen, no projector"},
 	ProjectorUseSecond: {"máy chiếu, mở rộng", "projector, extend, room view"},
 	ProjectorUseMirror: {"nhân đôi", "duplicate"},
+	MinutesStyleName:   {"ngắn gọn, chi tiết", "short, brief, detailed, style"},
 	PhrasesName:        {"mẫu", "template, phrases"},
 	SecondBackupName:   {"usb, thẻ nhớ", "usb, stick"},
 	MarkOther:          {"có phép, xin nghỉ", "excused, missing, proxy"},

@@ -47,7 +47,6 @@ func itemForm(c *ui.Context, title lang.Text, x itemInput, bodies func(itemInput
 		if err != nil {
 			return nil, err
 		}
-		answered.Part = inferItemPart(answered.NewItem)
 		return checkedRecords(c, bodies(answered), "")
 	})
 }

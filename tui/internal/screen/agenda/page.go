@@ -122,8 +122,8 @@ func (a *Screen) progressSummary(c *ui.Context) widget.Summary {
 	}
 }
 
-// itemDetail returns the detail area for an agenda item: its presenter and
-// times, the chair's script, its motions and its note.
+// itemDetail returns the detail area for an agenda item: its presenter, times
+// and type, the chair's script, its motions and its note.
 func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	var facts, remarks []string
 	if it.Who != "" {
@@ -136,6 +136,7 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 			facts = append(facts, c.FormatTime(s.From)+" – "+c.FormatTime(s.To))
 		}
 	}
+	facts = append(facts, c.T(text.ItemPart)+": "+c.T(it.Part.Name()))
 	if it.Skipped {
 		remarks = append(remarks, c.T(text.SkippedBecause, it.Reason))
 	}

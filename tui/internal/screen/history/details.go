@@ -120,6 +120,8 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		}
 	case meeting.MinutesEdited:
 		return d.editDetails(b)
+	case meeting.MinutesStyleSet:
+		return eventDetails{subject: d.T(text.MinutesStyles[b.Style])}
 	case meeting.OutlineSet:
 		return d.outlineDetails(b)
 	case meeting.AgendaPlanned:

@@ -11,13 +11,14 @@ import (
 )
 
 // DetailActions returns the command palette actions for details that few
-// minutes need: a change of chair, attachments, and whether absent members are
+// minutes need: their style, a change of chair, attachments, and whether absent members are
 // named.
 func DetailActions(c *ui.Context) []ui.Action {
 	changed := c.Meeting.Info
 	changed.Attached += "."
 	canEdit := c.CheckFunc(meeting.InfoChanged{Info: changed})
 	return []ui.Action{
+		styleAction(c),
 		ui.DialogAction(nil, text.ChairHand, c.CheckFunc(meeting.ChairTaken{Who: c.Meeting.Presiding() + "?"}),
 			func() dialog.Dialog { return changeChairForm(c) }),
 		ui.DialogAction(nil, text.AttachedName, canEdit, func() dialog.Dialog {

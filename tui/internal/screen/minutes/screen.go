@@ -113,7 +113,7 @@ func OffersDocument(m *meeting.Meeting, k paper.Kind) bool {
 	rare := []paper.Lack{paper.NoProposed, paper.NoPledge, paper.NoRegister}
 	switch {
 	case k.Lack == paper.NoCongress:
-		return m.Info.Form.Congress()
+		return k.AppliesTo(m)
 	case m.Info.Locale.Lang() == lang.Vietnamese && !m.Info.Form.Persons:
 		return true
 	case k.Name == "scores":

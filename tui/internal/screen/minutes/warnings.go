@@ -35,10 +35,13 @@ func Warnings(c *ui.Context) (warnings []Warning) {
 	return warnings
 }
 
-// warningList lists the [Warnings] for a confirmation dialog.
+// warningList lists the [Warnings] and [UnusedPhrases] for a confirmation dialog.
 func warningList(c *ui.Context) (l bulletList) {
 	for _, w := range Warnings(c) {
 		l.addIf(true, w.Description)
+	}
+	for _, unused := range UnusedPhrases(c) {
+		l.addIf(true, unused.Description)
 	}
 	return l
 }

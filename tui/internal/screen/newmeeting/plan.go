@@ -21,11 +21,12 @@ type Plan struct {
 	// Setup returns the proposed meeting for an organisation and a year.
 	Setup func(organisation string, year int) meeting.Setup
 
-	ExtraEvents   []meeting.Body  // recorded after the meeting is created
-	Organisation  string          // empty if the user has yet to enter it
-	Year          int             // the year that the meeting is about; 0 for the current one
-	PendingTopics []meeting.Topic // the parts to review after creation
-	Then          request.Request // handled after creation; may be nil
+	MinutesStyle  meeting.MinutesStyle // empty for concise minutes
+	ExtraEvents   []meeting.Body       // recorded after the meeting is created
+	Organisation  string               // empty if the user has yet to enter it
+	Year          int                  // the year that the meeting is about; 0 for the current one
+	PendingTopics []meeting.Topic      // the parts to review after creation
+	Then          request.Request      // handled after creation; may be nil
 
 	// PreviousStart is when the preceding meeting began, or zero if there is
 	// none. A meeting that follows another takes its organisation and year.
@@ -113,7 +114,7 @@ func Form(f widget.Frame, plan Plan, now time.Time, done func(ui.CreateMeeting) 
 				// Only a yearly meeting can review another year.
 				info.Year = info.Start.In(info.Locale.Zone()).Year()
 			}
-			bodies := append([]meeting.Body{meeting.Created{Setup: s}}, plan.ExtraEvents...)
+			bodies := append(meeting.Create(s, cmp.Or(plan.MinutesStyle, meeting.ConciseMinutes)), plan.ExtraEvents...)
 			if _, err := meeting.Begin(bodies, now, meeting.SecretarySeat); err != nil {
 				return nil, err
 			}

@@ -1,0 +1,117 @@
+package paper
+
+import (
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// actionSentence returns the action d as who does what by when: "Treasurer to
+// send the accounts by 3 April 2026". It has no final full stop. If the text of d
+// has several lines, the others follow unchanged.
+func (s style) actionSentence(d *meeting.Directive) string {
+	task, rest, hasRest := strings.Cut(name.NormalizeText(d.Text), "\n")
+	task, doer := asClause(task), s.doerPhrase(d)
+	owner := name.Fold(asClause(d.Owner))
+	namesDoer := d.With == "" && strings.HasPrefix(strings.TrimPrefix(name.Fold(task), "giao ")+" ", owner+" ")
+	switch {
+	case doer == "" || namesDoer:
+	case s.isVietnamese() && vietnameseTaskPattern().MatchString(task):
+		task = withCommaAfterOffice(doer) + " " + lowerFirst(task)
+	case !s.isVietnamese() && englishTaskPattern().MatchString(task):
+		task = withCommaAfterOffice(doer) + " to " + strings.TrimPrefix(lowerFirst(task), "to ")
+	default: // the text may be a noun or a whole sentence, so it cannot continue this one
+		task = doer + ": " + task
+	}
+	task += s.deadlineClause(d)
+	if hasRest {
+		task += "\n" + rest
+	}
+	return task
+}
+
+// These patterns match a task that starts with a common verb.
+var (
+	vietnameseTaskPattern = lazy.Regexp(`^(?i:ban hành|bàn giao|báo cáo|biên soạn|bố trí|bổ sung|cập nhật|chỉ đạo|` +
+		`chuẩn bị|chủ trì|chú trọng|công bố|cung cấp|cử|dự thảo|duy trì|đánh giá|đăng ký|đẩy mạnh|đề xuất|điều chỉnh|` +
+		`đôn đốc|đổi mới|giải quyết|giám sát|gửi|hoàn tất|hoàn thành|hoàn thiện|hỗ trợ|hướng dẫn|khảo sát|khắc phục|` +
+		`khẩn trương|kiểm kê|kiểm tra|kiện toàn|làm|lập|lấy|liên hệ|mời|mua|nâng cao|nghiên cứu|nộp|phát động|` +
+		`phát hiện|phân công|phối hợp|quán triệt|rà soát|sắp xếp|soạn|sửa|tăng cường|tập trung|tham mưu|thẩm định|` +
+		`theo dõi|thông báo|thực hiện|tiếp thu|tiếp tục|tổ chức|tổng hợp|triển khai|trình|tuyên truyền|xây|mở|tiết kiệm|` +
+		`xem xét|xử lý)(?: |$)`)
+	englishTaskPattern = lazy.Regexp(`^(?i:to|advertise|agree|apply|approach|arrange|ask|book|bring|buy|call|chase|` +
+		`check|circulate|collect|compile|complete|confirm|consult|contact|convene|create|discuss|distribute|draft|draw|` +
+		`email|ensure|file|finalise|finalize|find|finish|fix|follow|forward|get|give|hire|hold|identify|inform|inspect|` +
+		`investigate|invite|issue|keep|liaise|look|make|meet|mend|notify|obtain|open|order|organise|organize|paint|pay|` +
+		`post|prepare|present|print|produce|propose|provide|publish|put|raise|remind|renew|repair|replace|reply|report|` +
+		`request|review|revise|schedule|seek|send|set|share|sign|speak|submit|take|tell|thank|update|visit|write)` +
+		`(?:$| (?:[^o]|o[^f]|of\S))`) // "Review of fees" is a noun
+)
+
+// doerPhrase names who carries out the action d, and who assists. It returns ""
+// if d names nobody.
+func (s style) doerPhrase(d *meeting.Directive) string {
+	owner, with := asClause(name.Normalize(d.Owner)), asClause(name.Normalize(d.With))
+	switch {
+	case with == "":
+		return owner
+	case owner == "":
+		return s.localise(lang.Text{"%s phối hợp", "%s (assisting)"}, with)
+	}
+	return s.localise(lang.Text{"%s chủ trì, phối hợp với %s", "%s, with %s"},
+		s.chooseByLanguage(withCommaAfterOffice(owner), owner), s.lowerCommonStart(with))
+}
+
+// lowerCommonStart lowers a leading honorific or word such as "Các" (all the), so
+// that who can stand inside a sentence.
+func (s style) lowerCommonStart(who string) string {
+	if s.isVietnamese() && strings.HasPrefix(who, "Các ") {
+		return lowerFirst(who)
+	}
+	return lowerHonorific(who)
+}
+
+// deadlineClause returns the words that end a sentence with the deadline of the
+// action d. It returns "" if d has none.
+func (s style) deadlineClause(d *meeting.Directive) string {
+	if due, err := time.ParseInLocation(time.DateOnly, d.Due, s.Zone()); err == nil {
+		return s.localise(lang.Text{", chậm nhất %s", " by %s"}, s.formatDate(due))
+	}
+	switch words := asClause(name.Normalize(d.Due)); {
+	case words == "":
+		return ""
+	case deadlinePrepositionPattern().MatchString(words):
+		return s.chooseByLanguage(", ", " ") + lowerFirst(words)
+	case !s.isVietnamese() && deadlineEventPattern().MatchString(words):
+		return " by " + lowerFirst(words)
+	default:
+		return s.localise(lang.Text{" (thời hạn: %s)", " (due: %s)"}, words)
+	}
+}
+
+var (
+	// deadlinePrepositionPattern matches a deadline that can end a sentence as it is.
+	deadlinePrepositionPattern = lazy.Regexp(
+		`^(?i:trước|trong|chậm nhất|hằng|hàng|by|before|within|at|in|on|until|every|each|as soon) `)
+	// deadlineEventPattern matches an English deadline that can follow "by".
+	deadlineEventPattern = lazy.Regexp(`^(?i:the|next|end of) `)
+)
+
+// assignmentSentence returns a sentence stating who carries out object, such as
+// "these actions", and by when. The owner and deadline are those of d. It returns
+// "" if d has neither.
+func (s style) assignmentSentence(d *meeting.Directive, object lang.Text) string {
+	doer, deadline := s.doerPhrase(d), s.deadlineClause(d)
+	switch {
+	case doer != "":
+		return upperFirst(s.localise(lang.Text{"Giao %s thực hiện %s%s.", "%s to carry out %s%s."},
+			withCommaAfterOffice(s.lowerCommonStart(doer)), object, deadline))
+	case deadline != "":
+		return s.localise(lang.Text{"Thực hiện %s%s.", "The meeting asked for %s to be done%s."}, object, deadline)
+	}
+	return ""
+}

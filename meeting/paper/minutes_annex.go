@@ -1,0 +1,35 @@
+package paper
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// maxRowsInBody is the length of the longest list or table that concise minutes
+// print among the business. A longer one goes into an annex.
+const maxRowsInBody = 20
+
+// isTooLongForBody reports whether a list of the given length belongs in an annex.
+func (w *writer) isTooLongForBody(rows int) bool { return w.concise && rows > maxRowsInBody }
+
+// addAnnex adds an annex with the blocks that write produces, and returns the
+// words that refer to it. parent is the entry that has those words. The annex is
+// left out if that entry is. part tells the annexes of one entry apart.
+func (w *writer) addAnnex(parent meeting.EntryKey, part, title string, write func()) (reference string) {
+	key := "annex/" + parent + "/" + meeting.EntryKey(part)
+	w.annexes = append(w.annexes, w.newEntry(key, entrySource{placement: placeFixed, annexOf: parent}, func() {
+		w.writeHeading(1, w.localise(lang.Text{"Phụ lục: %s", "Annex: %s"}, upperFirst(title)))
+		write()
+	}))
+	return w.localise(lang.Text{"xem Phụ lục kèm theo", "see the annex"})
+}
+
+// writeListOrAnnex writes lines as a list. If they are too many, it puts them in
+// an annex of the entry parent, and writes a reference to that.
+func (w *writer) writeListOrAnnex(parent meeting.EntryKey, part, title string, lines []string) {
+	if !w.isTooLongForBody(len(lines)) {
+		w.writeList(lines)
+		return
+	}
+	w.writeParagraphf("(%s.)", upperFirst(w.addAnnex(parent, part, title, func() { w.writeList(lines) })))
+}

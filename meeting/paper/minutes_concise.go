@@ -1,0 +1,240 @@
+package paper
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// This file has the passages that only concise minutes have, apart from votes.
+
+// numbersParts reports whether the minutes have the parts I to III of a clerk's
+// Vietnamese minutes. They do not if the secretary labels the items herself,
+// because her labels may be Roman numerals too.
+func (w *writer) numbersParts() bool {
+	hasOwnLabel := func(it *meeting.Item) bool { return it.Level == 1 && it.Label != "" }
+	return w.concise && w.isVietnamese() && !w.usesShortMinutes() && !slices.ContainsFunc(w.m.Items, hasOwnLabel)
+}
+
+// partNumbers maps the phrase that names a part or a field of the minutes to its
+// number. See numbersParts.
+var partNumbers = map[string]string{
+	"minutes.course": "II. ", "minutes.decisions": "III. ",
+
+	"minutes.begun": "1. ", "minutes.place": "2. ", "minutes.attendance": "3. ", "minutes.chairs": "4. ",
+	"minutes.secretaries": "5. ",
+}
+
+// numberedLabel returns the phrase key, after its number if the minutes number
+// their parts.
+func (w *writer) numberedLabel(key string) string {
+	if w.numbersParts() {
+		return partNumbers[key] + w.phrase(key)
+	}
+	return w.phrase(key)
+}
+
+// letterMarkers are the letters that label the points of a Vietnamese document.
+var letterMarkers = []rune("abcdđeghiklmnopqrstuvxy")
+
+// letterMarker returns the label, such as "đ)", of the point with the given index
+// in a list. It returns "" for a list of one point, or of more than there are
+// letters.
+func letterMarker(index, length int) string {
+	if length < 2 || length > len(letterMarkers) {
+		return ""
+	}
+	return string(letterMarkers[index]) + ")"
+}
+
+// hasDelegateList reports whether the minutes leave the names of those who
+// attended to the separate document that [Delegates] returns.
+func (w *writer) hasDelegateList() bool {
+	conciseConference := w.concise && w.isVietnamese() && !w.settings.Persons
+	return (w.meetingType.isCongress || conciseConference) && w.m.Came() > 0
+}
+
+// writeMembersPresent writes names, the members who attended, or refers to the
+// list that has them.
+func (w *writer) writeMembersPresent(names []string) {
+	label, isLong := w.membersPresentLabel(), w.isTooLongForBody(len(names))
+	switch {
+	case w.hasDelegateList() && (w.meetingType.isCongress || isLong):
+		w.writeLabelled(label, "có danh sách kèm theo.")
+	case w.hasDelegateList():
+		w.writeLabelled(label+" (có danh sách kèm theo)", asSentence(w.joinNames(names)))
+	case w.settings.Persons && len(names) > maxListedAttendees:
+		w.writeLabelled(label, w.localise(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
+	case isLong:
+		title := w.localise(lang.Text{"danh sách đơn vị có mặt", "members present"})
+		w.writeLabelled(label, w.addAnnex(attendanceKey, "names", title, func() { w.writeList(names) })+".")
+	default:
+		w.writeNameList(label, names)
+	}
+}
+
+// writeConciseQuorum writes whether a Vietnamese meeting had a quorum, unless a
+// roll-call item says so. It always writes when the quorum was later lost or
+// reached.
+func (w *writer) writeConciseQuorum() {
+	if w.m.Phase() == meeting.Planned || w.usesShortMinutes() {
+		return
+	}
+	text := ""
+	if w.m.ItemAbout(meeting.RollCall) == "" {
+		text = w.rollCallSentence()
+	}
+	w.writeParagraph(text + w.quorumChangeSentences(false))
+}
+
+// firstElection returns the first vote on candidates that was counted, or nil if
+// there is none.
+func (w *writer) firstElection() *meeting.Round {
+	for _, r := range w.m.Rounds {
+		if r.Title != "" && r.Method != meeting.Consensus {
+			return r
+		}
+	}
+	return nil
+}
+
+// namesTellersInBusiness reports whether Vietnamese minutes name the tellers
+// where they began their work, instead of at the top.
+func (w *writer) namesTellersInBusiness() bool {
+	hasPlace := w.m.ItemAbout(meeting.Tellers) != "" || w.firstElection() != nil
+	return w.concise && w.isVietnamese() && !w.forReading && hasPlace
+}
+
+// withTellersBeforeFirstElection returns the entries of an agenda item with one
+// that names the tellers, if the item has the first election and no other item
+// appoints them.
+func (w *writer) withTellersBeforeFirstElection(item meeting.ID, entries []Entry) []Entry {
+	if !w.namesTellersInBusiness() || w.m.ItemAbout(meeting.Tellers) != "" {
+		return entries
+	}
+	first := w.firstElection()
+	at := slices.IndexFunc(entries, func(e Entry) bool {
+		return e.Key == ruleEntryKey(first) || e.Key == meeting.VoteKey(first.ID)
+	})
+	if at < 0 {
+		return entries
+	}
+	tellers := w.newEntry(tellersKey, entrySource{}, func() { w.writeTellersUnlessNamedIn(item, entries) })
+	return slices.Insert(entries, at, withoutEmptyEntries([]Entry{tellers})...)
+}
+
+// writeFinalNominees writes the candidates for t in one sentence, without those
+// who withdrew or were ruled out.
+func (w *writer) writeFinalNominees(t *meeting.Title, subject string) {
+	var names []string
+	for _, n := range t.Nominees {
+		if n.Standing == meeting.Eligible {
+			names = append(names, w.nomineeListLine(n, w.chooseByLanguage("", w.nominatorClause(t, n))))
+		}
+	}
+	if len(names) == 0 {
+		return
+	}
+	lead := w.phrase("minutes.nominated", "danh hiệu", subject, "mục đích", w.electionOrAwardPurpose(t),
+		"số", w.formatCount(len(names)), "loại", w.nomineeNoun(t))
+	list := w.joinNames(names)
+	if w.isTooLongForBody(len(names)) {
+		title := w.localise(lang.Text{"danh sách giới thiệu, %s", "nominations, %s"}, subject)
+		list = w.addAnnex(nominationsEntryKey(t), "names", title, func() { w.writeList(names) })
+	}
+	w.writeParagraphf("%s %s", lead, asSentence(list))
+}
+
+// isOfSubstance reports whether d belongs among the conclusions of concise
+// minutes. It must be in force, decide something, and concern more than the
+// running of the meeting.
+func (w *writer) isOfSubstance(d *meeting.Decision) bool {
+	if d.Number == 0 || d.Struck != "" || w.isProcedural(d) {
+		return false
+	}
+	switch r := w.m.Round(d.Round); {
+	case r == nil:
+		return true
+	case r.Title == "":
+		return hasPassed(r)
+	default:
+		return len(w.m.Winners(w.m.Title(r.Title))) > 0 || r.Settlement != nil
+	}
+}
+
+// listsOnlySubstance reports whether the list of decisions has only those of
+// substance. Short minutes need all, because the list is their only report.
+func (w *writer) listsOnlySubstance() bool { return w.concise && !w.listsDecisionsAtEnd() }
+
+// numberInMinutes returns the number of d in the list of decisions, or 0 if it is
+// not listed.
+func (w *writer) numberInMinutes(d *meeting.Decision) int {
+	if !w.listsOnlySubstance() {
+		return d.Number
+	}
+	if w.decisionNumbers == nil {
+		w.decisionNumbers = map[meeting.ID]int{}
+		for _, x := range w.m.Decisions {
+			if w.isOfSubstance(x) {
+				w.decisionNumbers[x.ID] = len(w.decisionNumbers) + 1
+			}
+		}
+	}
+	return w.decisionNumbers[d.ID]
+}
+
+// isReportedAtEnd reports whether the vote r approves the minutes themselves and
+// has no agenda item for that. It then follows the conclusions that it covers.
+func (w *writer) isReportedAtEnd(r *meeting.Round) bool {
+	it := w.m.Item(w.m.VotedUnder(r))
+	hasOwnItem := it != nil && it.Part == meeting.Closing
+	approvesMinutes := r.About == meeting.OwnMinutes && r.Amends == ""
+	return w.concise && w.isVietnamese() && approvesMinutes && !hasOwnItem
+}
+
+// writeAnnouncedHeads writes next year's heads in Vietnamese, with a line for
+// each.
+func (w *writer) writeAnnouncedHeads(h *meeting.Heads) {
+	posts, lines := w.m.Info.Head, []string{w.appointeeClause(w.person(h.Head), w.m.Info.Head)}
+	for _, p := range h.Deputies {
+		posts, lines = w.m.Info.Head+", "+w.m.Info.Deputy, append(lines,
+			w.appointeeClause(w.person(p), w.m.Info.Deputy))
+	}
+	w.writeParagraph(w.localise(lang.Text{"Hội nghị nghe công bố %s năm %d:", "Announced as %s for %d:"}, posts,
+		h.Year))
+	w.writeList(lines)
+}
+
+// conciseAttachments returns the names of the documents to which concise minutes
+// leave the details. reports is the number of tellers' reports.
+func (w *writer) conciseAttachments(reports int) (names []string) {
+	if hasScoresToReport(w.m) {
+		names = append(names, w.localise(lang.Text{"bảng điểm", "the table of scores"}))
+	}
+	switch {
+	case reports == 1:
+		names = append(names, w.localise(lang.Text{"biên bản kiểm phiếu", "the tellers' report"}))
+	case reports > 1:
+		names = append(names, w.localise(lang.Text{"các biên bản kiểm phiếu", "the tellers' reports"}))
+	}
+	if w.m.Signed() > 0 && strings.TrimSpace(w.m.Info.Pledge) != "" {
+		year := strconv.Itoa(w.m.Info.Year + 1)
+		names = append(names, w.localise(lang.Text{"bản giao ước thi đua năm %s", "the pledge for %s"}, year))
+	}
+	return names
+}
+
+// hasScoresToReport reports whether m has scores, and an agenda item has taken
+// them up.
+func hasScoresToReport(m *meeting.Meeting) bool {
+	return m.ItemAbout(meeting.Scores) != "" && len(m.Ranking()) > 0
+}
+
+// AttachesScores reports whether the minutes of m refer to the table of scores as
+// an attachment, so that it must be printed with them.
+func AttachesScores(m *meeting.Meeting) bool {
+	return m.MinutesStyle() == meeting.ConciseMinutes && hasScoresToReport(m)
+}

@@ -1,0 +1,116 @@
+package paper
+
+import (
+	"maps"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// One writer produces both styles of minutes, and a fact has the same entry key
+// in both. This file holds what connects the two styles.
+
+// newMinutesWriter returns a writer for the minutes of m in the given style.
+func newMinutesWriter(m *meeting.Meeting, style meeting.MinutesStyle) *writer {
+	w := newWriter(m)
+	w.isMinutes, w.concise = true, style == meeting.ConciseMinutes
+	return w
+}
+
+// FullRecord returns the minutes with every step, time and figure, whichever
+// style the meeting uses. It is for settling disputes, so it has every vote, and
+// the secretary's rewording follows the recorded passage instead of replacing
+// it. It returns nil before the meeting begins.
+func FullRecord(m *meeting.Meeting) []Document {
+	if m.Began().IsZero() {
+		return nil
+	}
+	w := newMinutesWriter(m, meeting.FullRecord)
+	w.forDisputes = true
+	d := w.buildMinutes()
+	d.File += w.localise(lang.Text{"-day-du", "-full-record"})
+	d.Subject = append(d.Subject, w.localise(lang.Text{"(Bản ghi đầy đủ diễn biến)", "(full record)"}))
+	return []Document{d}
+}
+
+// recordedThenReworded returns the generated text of e, followed by the
+// secretary's words for it.
+func (w *writer) recordedThenReworded(e *Entry) []Block {
+	label := w.captureBlocks(func() {
+		w.writeItalic(w.localise(lang.Text{
+			"Trong biên bản, đoạn này được ghi là:", "The minutes word this as follows:",
+		}))
+	})
+	return slices.Concat(e.Generated, label, blocksFromMarkup(e.Lines))
+}
+
+// UnusedPhrases returns the sorted keys of the organisation's own phrases that
+// the full record of m prints but its concise minutes do not. It returns nil if
+// the minutes of m are the full record.
+func UnusedPhrases(m *meeting.Meeting) []string {
+	if len(m.Phrases) == 0 || m.MinutesStyle() != meeting.ConciseMinutes {
+		return nil
+	}
+	usedBy := func(style meeting.MinutesStyle) map[string]bool {
+		w := newMinutesWriter(m, style)
+		w.usedPhrases = map[string]bool{}
+		w.generateSections()
+		return w.usedPhrases
+	}
+	unused, concise := usedBy(meeting.FullRecord), usedBy(meeting.ConciseMinutes)
+	maps.DeleteFunc(unused, func(key string, _ bool) bool { return concise[key] })
+	return slices.Sorted(maps.Keys(unused))
+}
+
+// withRewordingOfOtherStyle prepares the generated sections for words that the
+// secretary wrote in the other style of minutes. A reworded entry that only the
+// other style has is added, so that her words are still printed.
+func (w *writer) withRewordingOfOtherStyle(sections []Section) []Section {
+	isReworded := func(key meeting.EntryKey) bool { return !key.IsText() && len(w.m.Wording(key).Lines) > 0 }
+	if !slices.ContainsFunc(w.m.WordedKeys(), isReworded) || (!w.forDisputes && !w.m.HasSwitchedStyle()) {
+		return sections
+	}
+	other := newMinutesWriter(w.m, meeting.FullRecord)
+	other.concise, other.forReading = !w.concise, w.forReading
+	for _, s := range other.arrangeSections(other.generateSections()) {
+		home := slices.IndexFunc(sections, func(x Section) bool { return x.ID == s.ID })
+		next := 0 // the index in the home section after the last entry that both styles have
+		for _, theirs := range s.Entries {
+			in, e := FindEntry(sections, theirs.Key)
+			if theirs.isReworded() && theirs.Generated != nil && theirs.Key != notReachedKey {
+				if e == nil {
+					in = &sections[home]
+					in.Entries = slices.Insert(in.Entries, next, Entry{EntryState: EntryState{Key: theirs.Key}})
+					e = &in.Entries[next]
+				}
+				e.adoptOtherStyle(theirs)
+			}
+			if e != nil && in.ID == s.ID {
+				next = 1 + slices.IndexFunc(in.Entries, func(x Entry) bool { return x.Key == theirs.Key })
+			}
+		}
+	}
+	return sections
+}
+
+// adoptOtherStyle stores in e the text of theirs, the same entry in the other
+// style of minutes. If e has no text of its own, it takes that one.
+func (e *Entry) adoptOtherStyle(theirs Entry) {
+	e.linesInOtherStyle = theirs.generatedLines()
+	if e.Generated == nil {
+		e.Generated, e.entrySource, e.onlyInOtherStyle = theirs.Generated, theirs.entrySource, true
+	}
+}
+
+// isWordedForOtherStyle reports whether the secretary reworded e in the other
+// style of minutes, and has not yet chosen to keep her words in this one.
+func (e *Entry) isWordedForOtherStyle() bool {
+	if e.linesInOtherStyle == nil || !slices.Equal(e.wording.Was, e.linesInOtherStyle) {
+		return false
+	}
+	if e.onlyInOtherStyle {
+		return !e.wording.Confirmed
+	}
+	return !slices.Equal(e.wording.Was, e.GeneratedLines)
+}

@@ -1,0 +1,171 @@
+package paper
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// This file has the sentences with which concise minutes report a motion, and
+// the attendance at any vote.
+
+// writeConciseMotionVote writes the vote on the Vietnamese motion r, usually in
+// one sentence. object names what was put, such as "nội dung trên" (the above).
+// If it is empty, the sentence uses the motion's own words. movers follows it.
+func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string) {
+	subject := bulletPattern().ReplaceAllString(asClause(r.Subject), "")
+	quoted := cmp.Or(object, "nội dung “"+subject+"”")
+	if s := w.noResultSentence(r); s != "" {
+		w.writeParagraphf("Về %s: %s %s", quoted, s, movers)
+		return
+	}
+	outcome := "thông qua " + quoted
+	if !hasPassed(r) {
+		outcome = "không " + outcome
+	}
+	isOneClause := !strings.ContainsAny(subject, "?!") && !strings.Contains(subject, ". ")
+	if object == "" && isOneClause && decisionVerbPattern().MatchString(subject) {
+		outcome = lowerFirst(vietnameseMotionDecision(hasPassed(r), subject))
+	}
+	sentence := w.conciseMotionSentence(r, outcome)
+	if w.hasCustomPhrase(motionPhraseKeys...) {
+		opening := "Về " + quoted + ":"
+		if object == "" && w.hasCustomPhrase("votes.motion", "votes.asked") {
+			opening = w.questionSentence(r, subject)
+		}
+		sentence = opening + " " + w.outcomeInPhrases(r)
+	}
+	w.writeParagraphf("%s %s %s %s %s", sentence, w.ballotPaperCounts(r), w.explainUnusualResult(r), movers,
+		w.attendanceAtVoteSentences(r))
+	w.writeDiscrepancies(r)
+	w.writeCorrectionsAndRecount(r)
+	w.writeAnswersByName(r)
+	if r.State == meeting.Void {
+		w.writeParagraph(w.voidedVoteSentence(r))
+	}
+}
+
+// conciseMotionSentence returns the sentence that says how the meeting reached
+// outcome, such as "thông qua báo cáo" (approve the report), in the vote r.
+func (w *writer) conciseMotionSentence(r *meeting.Round, outcome string) string {
+	s := w.styleForDecisions()
+	switch {
+	case r.Method == meeting.Consensus && (!hasPassed(r) || agreementVerbPattern().MatchString(outcome)):
+		return s.localise(lang.Text{"Hội nghị %s.", "The meeting decided to %s."}, outcome)
+	case r.Method == meeting.Consensus:
+		return s.localise(lang.Text{"Hội nghị nhất trí %s.", "The meeting agreed to %s."}, outcome)
+	case r.Consensus != nil:
+		return s.localise(lang.Text{"Hội nghị biểu quyết giơ tay %s.", "The meeting voted by hands to %s."}, outcome)
+	}
+	method := methodName(r.Method)
+	if r.Method == meeting.ShowOfHands {
+		method = nounForVotingMethod(r.Method)
+	}
+	return s.localise(lang.Text{"Hội nghị %s %s, với %s.", "The meeting held a %s to %s, with %s."}, method, outcome,
+		w.conciseMotionFigures(r))
+}
+
+// motionPhraseKeys are the phrases in which the full record reports a motion.
+var motionPhraseKeys = []string{
+	"votes.motion", "votes.asked", "votes.passed", "votes.failed", "votes.unanimous", "votes.not-unanimous",
+}
+
+// outcomeInPhrases returns the figures and the outcome of the motion r as separate
+// sentences, so that the organisation's own phrase for the outcome applies.
+func (w *writer) outcomeInPhrases(r *meeting.Round) string {
+	switch {
+	case r.Method == meeting.Consensus:
+		return w.consensusAnswer(r)
+	case r.Consensus != nil:
+		return w.outcomeUnlessVoid(r)
+	}
+	return "Có " + w.conciseMotionFigures(r) + ". " + w.outcomeUnlessVoid(r)
+}
+
+// conciseMotionFigures returns the votes on the Vietnamese motion r, without
+// those that are zero: "10/12 đơn vị có mặt tán thành, 02 không tán thành".
+func (w *writer) conciseMotionFigures(r *meeting.Round) string {
+	n, voters := r.Verdict.Names[0], lang.Text{"đơn vị", "member(s)"}
+	switch {
+	case r.Written > 0 || len(r.Interested) > 0:
+		voters = membersVotingNoun
+	case r.Present < r.Members:
+		voters = ballotBaseNouns[tally.Present]
+	}
+	figures := []string{
+		w.formatCount(n.Agree) + "/" + w.formatCount(r.Voters()) + " " + w.localise(voters) + " tán thành",
+	}
+	if n.Disagree > 0 {
+		figures = append(figures, w.formatCount(n.Disagree)+" không tán thành")
+	}
+	if n.None > 0 {
+		figures = append(figures, w.formatCount(n.None)+" "+lowerFirst(w.localise(abstentionLabel(r.Method))))
+	}
+	return strings.Join(figures, ", ")
+}
+
+// explainUnusualResult returns what a reader needs besides the figures of the
+// Vietnamese motion r: a casting vote, a figure that was not counted, or a rule
+// other than a simple majority. It returns "" for a routine vote.
+func (w *writer) explainUnusualResult(r *meeting.Round) string {
+	if r.Uncounted() {
+		return ""
+	}
+	n := r.Verdict.Names[0]
+	text := ""
+	if n.Computed == tally.Agree || n.Disagree > 0 {
+		text = w.votesBySubtractionSentence(n.Computed)
+	}
+	isHalf := r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2}
+	isUnanimous := n.Passes && n.Agree == r.Voters()
+	switch {
+	case r.Cast != nil && r.Casting():
+		return text + " " + w.explainVietnameseMotionResult(r)
+	case n.Needed == 0, isUnanimous, isHalf && n.Passes == (2*n.Agree > r.Voters()):
+		return text
+	}
+	return text + " " + Needed(w, r.Method, r.Rule, n, w.formatCount)
+}
+
+// notableAttendanceSentences returns text about the attendance at the vote r, if
+// it bears on the result: there was no quorum, members voted in writing or had
+// an interest, or those who missed the vote could have changed it.
+func (w *writer) notableAttendanceSentences(r *meeting.Round) (text string) {
+	if !w.meetingType.isStaffMeeting && !w.m.QuorumAt(voteTime(r), r.Item).MetBy(r.Present) {
+		text = w.localise(lang.Text{
+			"Khi biểu quyết có mặt %s/%s đơn vị, chưa đủ điều kiện tiến hành.",
+			"There was no quorum: %s of %s member(s) attended the vote.",
+		}, w.formatCount(r.Present), w.formatCount(r.Members))
+	}
+	if r.Written > 0 {
+		text += w.localise(lang.Text{
+			" Có %s đơn vị vắng mặt gửi ý kiến bằng văn bản.", " %s absent member(s) voted in writing.",
+		}, w.formatCount(r.Written))
+	}
+	if missed := w.m.Came() - r.Present - len(r.Interested); couldChangeResult(r, missed) {
+		text += w.missedVoteSentences(r)
+	}
+	return strings.TrimSpace(text + w.recusedMembersSentence(r))
+}
+
+// couldChangeResult reports whether the given number of further voters could have
+// changed the result of r. It is false for a vote without a count.
+func couldChangeResult(r *meeting.Round, voters int) bool {
+	if voters <= 0 || r.Uncounted() {
+		return false
+	}
+	results := r.Verdict.Names
+	return slices.ContainsFunc(results, func(n tally.NameResult) bool {
+		if !n.Passes {
+			return n.Agree+voters >= n.Needed
+		}
+		isCaughtBy := func(other tally.NameResult) bool { return !other.Elected && other.Agree+voters >= n.Agree }
+		fallsShort := r.Rule.Base != tally.Members &&
+			int64(n.Agree)*r.Rule.Threshold.Den <= int64(n.Base+voters)*r.Rule.Threshold.Num
+		return fallsShort || (r.Title != "" && n.Elected && slices.ContainsFunc(results, isCaughtBy))
+	})
+}

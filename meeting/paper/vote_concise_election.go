@@ -1,0 +1,337 @@
+package paper
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// This file has the passages with which concise minutes report a vote on
+// candidates.
+
+// ruleEntryKey returns the key of the entry that states the rule of r and of the
+// votes that follow it under the same rule.
+func ruleEntryKey(r *meeting.Round) meeting.EntryKey { return meeting.EntryKey("rule/" + r.ID) }
+
+// minutesEntriesForRule returns a slice with the entry that states the rule of
+// the vote r. It returns nil if the previous vote on candidates had that rule.
+func (w *writer) minutesEntriesForRule(r *meeting.Round) []Entry {
+	hasNoRule := func(x *meeting.Round) bool { return x.Title == "" || x.Method == meeting.Consensus }
+	if !w.concise || w.forReading || hasNoRule(r) {
+		return nil
+	}
+	votes := slices.DeleteFunc(slices.Clone(w.m.Rounds), hasNoRule)
+	differs := func(x *meeting.Round) bool { return w.conciseRule(x, nil) != w.conciseRule(r, nil) }
+	at := slices.Index(votes, r)
+	if at > 0 && !differs(votes[at-1]) {
+		return nil
+	}
+	var results []tally.NameResult
+	for _, x := range votes[at:] {
+		if differs(x) {
+			break
+		}
+		results = append(results, x.Verdict.Names...)
+	}
+	return withoutEmptyEntries([]Entry{w.newEntry(ruleEntryKey(r), entrySource{at: r.Opened}, func() {
+		if rule := w.conciseRule(r, results); rule != "" {
+			w.writePhrase("votes.rule", "thể lệ", rule)
+		}
+	})})
+}
+
+// conciseRule describes how the vote r is won, without its number of seats.
+// It gives the votes needed and the total behind the percentages, if these are
+// the same for all results. In English, it returns "" if the most votes simply win.
+func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) string {
+	var common tally.NameResult
+	if haveSameThreshold(results) {
+		common = results[0]
+	}
+	var clauses []string
+	add := func(t lang.Text, args ...any) { clauses = append(clauses, w.localise(t, args...)) }
+	if w.isVietnamese() {
+		add(methodName(r.Method))
+	}
+	if r.Rule.Threshold.Num > 0 {
+		share := describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, majorityBaseNouns(r.Method)[r.Rule.Base],
+			w.formatCount)
+		if common.Needed > 0 {
+			share += w.localise(lang.Text{" (ít nhất %s %s)", " (at least %s %s)"}, w.formatCount(common.Needed),
+				nounAfterVoteCount(r.Method))
+		}
+		add(lang.Text{"để được chọn phải đạt %s", "a candidate needed %s"}, share)
+	}
+	if r.Rule.Quota > 0 && w.isVietnamese() {
+		clauses = append(clauses, "lấy từ cao xuống thấp cho đến đủ số lượng")
+	}
+	if r.Nobody != "" {
+		add(lang.Text{"phải nhiều phiếu hơn dòng “%s”", "a name needed more votes than “%s”"}, r.Nobody.Name())
+	}
+	if r.Recuse {
+		add(lang.Text{"đơn vị không biểu quyết về chính đơn vị mình", "no member voted on their own candidacy"})
+	}
+	if len(clauses) == 0 {
+		return ""
+	}
+	if common.Base > 0 && w.isVietnamese() {
+		add(lang.Text{"tỷ lệ tính trên %s %s", "shares are of %s %s"}, w.formatCount(common.Base),
+			majorityBaseNouns(r.Method)[r.Rule.Base])
+	}
+	return joinSemicolons(clauses) + w.ruleSourceClause(r)
+}
+
+// writeConciseElection writes a vote on candidates. A first round gets a heading,
+// and a further round follows it as a paragraph.
+func (w *writer) writeConciseElection(r *meeting.Round) {
+	previous, voided := w.previousRounds(r)
+	opening := ""
+	if previous != nil || voided != nil {
+		opening = w.furtherRoundSentence(r, previous)
+	}
+	if first := w.firstRound(w.m.Title(r.Title)); first == r || first.Item != r.Item {
+		w.writeElectionHeading(r)
+	}
+	if s := w.noResultSentence(r); s != "" {
+		w.writeParagraphf("%s %s", opening, s)
+		return
+	}
+	if opening == "" && !w.isVietnamese() && r.Method != meeting.Consensus {
+		opening = w.englishMethodAndSeats(r) + "."
+	}
+	opening += " " + w.ballotPaperCounts(r) + " " + w.attendanceAtVoteSentences(r)
+	const maxNamesInSentence = 4
+	names := len(r.Verdict.Names)
+	isShort := names == 1 || (previous != nil && names <= maxNamesInSentence)
+	switch {
+	case r.Method == meeting.Consensus:
+		w.writeParagraphf("%s %s", opening, w.conciseOutcome(r, false))
+	case w.isTooLongForBody(names):
+		title := w.localise(lang.Text{"kết quả %s", "%s"}, w.voteName(r))
+		reference := w.addAnnex(meeting.VoteKey(r.ID), "result", title, func() { w.writeRankedTable(r) })
+		w.writeParagraphf("%s %s", opening, w.localise(lang.Text{
+			"Hội nghị chọn được %s %s (%s).", "The meeting chose %s %s (%s).",
+		}, w.formatCount(len(r.Verdict.Elected)), w.winnersNoun(r, r.Verdict.Elected), reference))
+		w.writeParagraph(w.conciseOutcome(r, true))
+	case !w.isVietnamese() && (w.settings.Persons || isShort):
+		w.writeParagraphf("%s Votes: %s.", opening, w.englishVoteRanking(r))
+		w.writeParagraph(w.conciseOutcome(r, false))
+	case isShort:
+		w.writeParagraphf("%s %s %s", opening, w.votesPerCandidateSentence(r), w.conciseOutcome(r, false))
+	default:
+		w.writeParagraph(opening)
+		w.writeRankedTable(r)
+		w.writeParagraph(w.conciseOutcome(r, true))
+	}
+	w.writeDiscrepancies(r)
+	w.writeCorrectionsAndRecount(r)
+	if r.Method == meeting.RollCallVote {
+		title := w.localise(lang.Text{"ý kiến của từng đơn vị, %s", "answers, %s"}, w.voteName(r))
+		reference := w.addAnnex(meeting.VoteKey(r.ID), "answers", title, func() { w.writeRollCallTable(r) })
+		w.writeParagraph(w.localise(lang.Text{"Ý kiến của từng đơn vị: %s.", "For each member's answer, %s."},
+			reference))
+	}
+	if s := r.Settlement; s != nil {
+		w.writeParagraph(w.tieSettlementSentence(r, *s))
+	}
+	w.writeOverallResult(r)
+}
+
+// writeElectionHeading writes the heading of the election or award that r decides.
+// In Vietnamese it adds how many are chosen from how many candidates.
+func (w *writer) writeElectionHeading(r *meeting.Round) {
+	title := upperFirst(w.votePurpose(r))
+	if !w.isVietnamese() {
+		if it := w.m.Item(r.Item); it == nil || !name.Equal(it.Name, title) { // do not repeat the item's heading
+			w.writeHeading(3, title)
+		}
+		return
+	}
+	if !w.isElection(r) && !w.hasCustomPhrase("votes.purpose") {
+		title = upperFirst(w.officeOrAwardName(r))
+	}
+	origin := "được giới thiệu"
+	if source := w.m.Title(w.m.Title(r.Title).From); source != nil {
+		origin = "đã được chọn để " + w.electionOrAwardPurpose(source)
+		if letter := w.electionLetter(source.ID, r.Item); letter != "" {
+			origin = "đã được chọn tại điểm " + strings.TrimSuffix(letter, ")")
+		}
+	}
+	if standing := len(r.Standing()); r.Rule.Quota > 0 && r.Rule.Quota < standing {
+		title += " (chọn " + w.formatCount(r.Rule.Quota) + " trong " + w.formatCount(standing) + " " +
+			w.localise(w.candidateNounForVote(r)) + " " + origin + ")"
+	}
+	w.writeHeading(3, w.electionLetter(r.Title, r.Item)+" "+title)
+}
+
+// electionLetter returns the label, such as "b)", of an election or award among
+// those that were voted on under an agenda item. It returns "" if it is the only
+// one, or was not voted on there.
+func (w *writer) electionLetter(title, item meeting.ID) string {
+	var titles []meeting.ID
+	for _, r := range w.m.Rounds {
+		if r.Title != "" && r.Item == item && !slices.Contains(titles, r.Title) {
+			titles = append(titles, r.Title)
+		}
+	}
+	if at := slices.Index(titles, title); at >= 0 {
+		return letterMarker(at, len(titles))
+	}
+	return ""
+}
+
+// furtherRoundSentence says that r is a further round, and why. previous is the
+// round that it continues, or nil if it only replaces a void round.
+func (w *writer) furtherRoundSentence(r, previous *meeting.Round) string {
+	s, method := w.styleForDecisions(), nounForVotingMethod(r.Method)
+	format := lang.Text{"Hội nghị %[1]s lần %[2]d cho %[3]s.", "A further %[1]s (round %[2]d) was held for %[3]s."}
+	if previous != nil && previous.Verdict.Status == tally.Tied {
+		format[lang.Vietnamese] = "Do có " + w.formatCount(len(previous.Verdict.Tied)) + " " +
+			w.candidateNounForVote(r)[lang.Vietnamese] + " " + w.localise(tiedAdjective(previous.Method)) +
+			", Hội nghị %[1]s lần %[2]d cho %[3]s còn lại."
+	}
+	text := s.localise(format, method, r.Number, w.formatSeats(r, r.Rule.Quota))
+	if r.Rule.Quota == 0 {
+		text = s.localise(lang.Text{"Hội nghị %s lần %d.", "A further %s (round %d) was held."}, method, r.Number)
+	}
+	if reason := reasonClause(r.Again); reason != "" && !defaultRunOffReasonPattern().MatchString(reason) {
+		text += " " + w.phrase("votes.again-why", "lý do", reason)
+	}
+	return text
+}
+
+// nextRound returns the round of the same election or award that followed r, or
+// nil if there is none.
+func (w *writer) nextRound(r *meeting.Round) *meeting.Round {
+	for _, x := range w.m.Rounds {
+		if x.Title == r.Title && x.Number > r.Number {
+			return x
+		}
+	}
+	return nil
+}
+
+// conciseOutcome returns text stating who won r and which seats stayed open. If
+// hasTable is set, a table names the winners, so they are repeated only for an
+// organisation that has its own phrase for them.
+func (w *writer) conciseOutcome(r *meeting.Round, hasTable bool) string {
+	v, unfilled := r.Verdict, w.unfilledSeatsSentence(r)
+	isRunOffNext := v.Status == tally.Tied && w.nextRound(r) != nil && w.isVietnamese()
+	if isRunOffNext { // the next round starts with the tie
+		unfilled = ""
+	}
+	switch {
+	case r.State == meeting.Void:
+		return w.voidedVoteSentence(r)
+	case len(v.Elected) == 0 && r.Method == meeting.Consensus:
+		return w.consensusQuestionSentence(r) + " " + upperFirst(w.noWinnerSentence(r)) + unfilled
+	case len(v.Elected) == 0 && (isRunOffNext || r.Settlement != nil):
+		return unfilled
+	case len(v.Elected) == 0:
+		return upperFirst(w.noWinnerSentence(r)) + unfilled
+	case r.Method == meeting.Consensus:
+		return upperFirst(w.winnersByConsentSentence(r)) + unfilled
+	case !w.isVietnamese() && !hasTable:
+		return w.winnersSentence(r, v.Elected) + unfilled
+	case w.hasCustomPhrase("votes.concluded", "votes.concluded-order", "votes.concluded-order-open"):
+		return w.declaredWinnersSentence(r) + unfilled
+	case hasTable:
+		return unfilled
+	}
+	return "Kết quả: " + w.joinNames(v.Elected) + " " + w.winnerLabel(r) + "." + unfilled
+}
+
+// winnerLabel returns the Vietnamese words for having won r. An award is only
+// proposed, because another organisation grants it.
+func (w *writer) winnerLabel(r *meeting.Round) string {
+	if w.isElection(r) {
+		return w.localise(w.verbForWinningVote(r))
+	}
+	return "được đề nghị"
+}
+
+// rankedResults returns the results of r by descending votes. Equal results stay
+// in ballot order.
+func rankedResults(r *meeting.Round) []tally.NameResult {
+	results := slices.Clone(r.Verdict.Names)
+	slices.SortStableFunc(results, func(a, b tally.NameResult) int { return b.Agree - a.Agree })
+	return results
+}
+
+// votesPerCandidateSentence returns a Vietnamese sentence with the votes of each
+// candidate in r.
+func (w *writer) votesPerCandidateSentence(r *meeting.Round) string {
+	var clauses []string
+	for _, n := range rankedResults(r) {
+		clause := n.Name + " được " + w.formatCount(n.Agree) + " " + w.localise(nounAfterVoteCount(r.Method))
+		if n.Percent != "" {
+			clause += " (" + formatPercent(w.Lang(), n) + ")"
+		}
+		clauses = append(clauses, clause)
+	}
+	return upperFirst(joinSemicolons(clauses)) + "."
+}
+
+// writeRankedTable writes the result of r as a table, by descending votes. It has
+// the votes against only if the rule counts them.
+func (w *writer) writeRankedTable(r *meeting.Round) {
+	votes := lang.Text{upperFirst(w.localise(nounForNumberOfVotes(r.Method))), "Votes"}
+	t := Table{Columns: []Column{
+		{Title: w.localise(numberColumn), Width: 3, Align: Center},
+		{Title: w.namesColumnTitle(w.candidateNounForVote(r)), Width: 15},
+		{Title: w.localise(votes), Width: 5, Align: Center},
+		{Title: w.localise(againstColumn), Width: 5, Align: Center},
+		{Title: w.localise(lang.Text{"Tính trên", "Out of"}), Width: 4, Align: Center},
+		{Title: w.localise(shareColumn), Width: 4, Align: Center},
+		{Title: w.localise(resultColumn), Width: 7, Align: Center},
+	}}
+	if noun := w.candidateNounForVote(r); noun == individualsNoun || noun == comradesNoun {
+		t.Columns[1].Title = w.localise(nameColumn)
+	}
+	results := rankedResults(r)
+	showAgainst := r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 &&
+		slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Disagree > 0 })
+	showBase := !haveSameThreshold(results)
+	for i, n := range results {
+		agree, against, base := w.formatCount(n.Agree), "", ""
+		if n.Computed == tally.Agree {
+			agree += " (*)"
+		}
+		if showAgainst {
+			against = w.formatCount(n.Disagree)
+		}
+		if showBase {
+			base = w.formatCount(n.Base)
+		}
+		t.Rows = append(t.Rows, []string{
+			strconv.Itoa(i + 1), n.Name, agree, against, base, formatPercent(w.Lang(), n), w.conciseResultLabel(r, n),
+		})
+	}
+	w.writeBlocks(t.withoutEmptyColumns())
+	if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Computed == tally.Agree }) {
+		w.writeParagraphf("(*) %s", w.votesBySubtractionSentence(tally.Agree))
+	}
+}
+
+// conciseResultLabel returns the result of the candidate n for the table of r.
+// A void vote has no results.
+func (w *writer) conciseResultLabel(r *meeting.Round, n tally.NameResult) string {
+	isTied, next := slices.Contains(r.Verdict.Tied, n.Name), w.nextRound(r)
+	switch {
+	case r.State == meeting.Void:
+		return ""
+	case !w.isVietnamese() || r.IsNobody(n.Name):
+	case n.Elected:
+		return upperFirst(w.winnerLabel(r))
+	case isTied && next != nil:
+		return upperFirst(w.localise(nounForVotingMethod(next.Method))) + " " + w.roundLabel(next.Number)
+	case n.Passes && !isTied:
+		return "Không " + w.winnerLabel(r)
+	}
+	return w.candidateResultLabel(r, n)
+}

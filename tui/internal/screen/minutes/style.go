@@ -1,0 +1,65 @@
+package minutes
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// styleAction returns the action that chooses between concise minutes and the
+// full record.
+func styleAction(c *ui.Context) ui.Action {
+	other := meeting.MinutesStyleSet{Style: meeting.FullRecord}
+	if c.Meeting.MinutesStyle() == other.Style {
+		other.Style = meeting.ConciseMinutes
+	}
+	return ui.DialogAction(nil, text.MinutesStyleName, c.CheckFunc(other), func() dialog.Dialog { return styleForm(c) })
+}
+
+func styleForm(c *ui.Context) dialog.Dialog {
+	questions := []ui.Question[meeting.MinutesStyleSet]{
+		ui.ChoiceQuestion(text.MinutesStyleLabel, c.T(text.MinutesStyleHint), meeting.MinutesStyles(),
+			c.Meeting.MinutesStyle(), ui.LabelFunc(c, text.MinutesStyles),
+			func(b *meeting.MinutesStyleSet, s meeting.MinutesStyle) { b.Style = s }),
+	}
+	return c.NewForm(text.Capitalise(c.T(text.MinutesStyleName)), ui.Fields(questions),
+		func(v []string) (meeting.Body, error) {
+			return ui.ParseAnswers(questions, v, meeting.MinutesStyleSet{})
+		},
+		ui.WithContext(reportStyle))
+}
+
+// reportStyle returns the request that confirms the style of the minutes. It opens
+// a message if the secretary's rewording or phrases need her attention.
+func reportStyle(c *ui.Context) request.Request {
+	chosen := c.T(text.MinutesStyleChosen, c.T(text.MinutesStyles[c.Meeting.MinutesStyle()]))
+	var notes []string
+	if n := len(Warnings(c)); n > 0 {
+		notes = append(notes, c.T(text.MinutesStyleCheck, n))
+	}
+	if unused := paper.UnusedPhrases(c.Meeting); len(unused) > 0 {
+		notes = append(notes, c.T(text.PhrasesUnused, strings.Join(unused, ", ")))
+	}
+	if notes == nil {
+		return ui.Notify{Text: chosen}
+	}
+	return ui.OpenDialog{Dialog: dialog.NewMessage(strings.TrimSuffix(chosen, "."), strings.Join(notes, "\n\n"))}
+}
+
+// UnusedPhrases returns an [Omission] if concise minutes that are not yet signed
+// leave out phrases of the organisation's own. Its fix offers the full record.
+func UnusedPhrases(c *ui.Context) []Omission {
+	unused := paper.UnusedPhrases(c.Meeting)
+	if len(unused) == 0 || !c.Meeting.Signing.IsZero() {
+		return nil
+	}
+	return []Omission{{
+		Description: c.T(text.PhrasesUnusedShort, strings.Join(unused, ", ")),
+		Fix:         ui.BuildDialog(func() dialog.Dialog { return styleForm(c) }),
+	}}
+}

@@ -30,10 +30,9 @@ Sleep 900ms
 Ctrl+B
 Sleep 900ms
 Wait+Screen /Begin item 4/
-Space
-Sleep 400ms
 Type "The accounts were received."
-Ctrl+B
+Sleep 400ms
+Escape
 Sleep 900ms
 Ctrl+B
 Sleep 900ms

@@ -94,9 +94,9 @@ func TestEditor_MotionIsDiscussedBeforeItIsCounted(t *testing.T) {
 	s.Press("space", "f5", "Thông qua báo cáo", "ctrl+s", "esc")
 	s.Type("Có 2 ý kiến")
 	s.Press("f4", "4", " 1", "f4", "enter")
-	s.Type(" góp ý")
-	s.Press("esc")
-	wantEntries(s, reportItem, "[vote]", "Có 2 ý kiến góp ý")
+	s.Press("Sau đó", "esc")
+	wantEntries(s, reportItem, "[motion]", "Có 2 ý kiến", "[vote]", "Sau đó")
+	s.WantMinutes("Nội dung đưa ra thảo luận: Thông qua báo cáo Có 2 ý kiến")
 	s.Assert(s.M().Rounds[0].State != meeting.Open, "the vote is still open")
 }
 

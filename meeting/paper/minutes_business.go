@@ -122,6 +122,7 @@ func (w *writer) minutesEntriesWithoutTime(item meeting.ID) []Entry {
 func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
 	for _, r := range w.m.Rounds {
 		if r.Amends == "" && w.m.VotedUnder(r) == item && !w.isListedInConclusions(r) && !w.isReportedAtEnd(r) {
+			entries = append(entries, w.minutesEntriesForDebatedMotion(r)...)
 			entries = append(append(entries, w.minutesEntriesForRule(r)...), w.minutesEntryForVote(r, placeAtEnd))
 		}
 	}

@@ -95,7 +95,7 @@ func (d describer) entryPlace(key meeting.EntryKey, orders []meeting.SectionOrde
 	switch id := meeting.ID(rest); key {
 	case meeting.HeadingKey(meeting.SectionID(rest)):
 		return d.sectionName(meeting.SectionID(rest))
-	case meeting.VoteKey(id):
+	case meeting.VoteKey(id), meeting.MotionKey(id):
 		return text.OneLine(d.roundName(id))
 	case meeting.SpeechKey(id):
 		return speechByID(d.m, id).Speaker

@@ -149,6 +149,25 @@ func (e *Editor) followAction(before loadedState) {
 	}
 }
 
+// PlaceResult returns a request for the moment after a vote is declared. If the
+// secretary has minuted a debate below the motion, it moves the result below the
+// debate. It then handles the given request, which may be nil.
+func (e *Editor) PlaceResult(round meeting.ID, then request.Request) request.Request {
+	follow := func(c *ui.Context) request.Request {
+		if e.editing {
+			e.load(c)
+			e.buffer.GoBelowEntry(meeting.VoteKey(round))
+		}
+		return then
+	}
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		if edit, split := paper.SplitAroundDebate(c.Meeting, round); split {
+			return ui.Record{Body: edit, Then: ui.WithContext(follow)}
+		}
+		return then
+	})
+}
+
 // cursorItem returns the agenda item that has the cursor, or nil.
 func (e *Editor) cursorItem(m *meeting.Meeting) *meeting.Item {
 	return m.Item(e.buffer.CursorEntry().Section.Item())

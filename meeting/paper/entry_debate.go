@@ -1,0 +1,44 @@
+package paper
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// SplitAroundDebate returns the payload that puts the result of a motion after its
+// debate, which is the text that the secretary typed below the motion before the
+// vote. A new entry with only the motion's wording takes the vote's place. It
+// reports false if no text follows the motion in its section.
+func SplitAroundDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
+	r, vote := m.Round(round), meeting.VoteKey(round)
+	section := m.SectionOf(vote)
+	if r == nil || r.Title != "" || section == "" || m.SectionOf(meeting.MotionKey(round)) != "" {
+		return meeting.MinutesEdited{}, false
+	}
+	keys := slices.Clone(m.Order(section))
+	at, debateEnd := slices.Index(keys, vote), 0
+	for i := at + 1; i < len(keys); i++ {
+		if _, exists := m.Text(keys[i]); exists {
+			debateEnd = i + 1
+		}
+	}
+	if debateEnd == 0 {
+		return meeting.MinutesEdited{}, false
+	}
+	keys[at] = meeting.MotionKey(round)
+	order := meeting.SectionOrder{Section: section, Keys: slices.Insert(keys, debateEnd, vote)}
+	return meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}, true
+}
+
+// minutesEntriesForDebatedMotion returns a slice with the entry that states a motion
+// above its debate, if [SplitAroundDebate] has made one.
+func (w *writer) minutesEntriesForDebatedMotion(r *meeting.Round) []Entry {
+	key := meeting.MotionKey(r.ID)
+	if w.m.SectionOf(key) == "" {
+		return nil
+	}
+	lead := w.localise(lang.Text{"Nội dung đưa ra thảo luận:", "Motion:"})
+	return []Entry{w.newEntry(key, entrySource{at: r.Opened}, func() { w.writeMarkup(lead, r.AsMoved) })}
+}

@@ -188,11 +188,12 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 	type point struct {
 		text    string
 		asTyped bool
+		isPlain bool // has no markup
 	}
 	var conclusions []point
 	var actions []meeting.Directive
 	for i, d := range decisions {
-		conclusions = append(conclusions, point{DecisionText(w.m, d), w.isTypedOnSeveralLines(d)})
+		conclusions = append(conclusions, point{DecisionText(w.m, d), w.isTypedOnSeveralLines(d), !w.hasTypedWording(d)})
 		if t := w.m.Task(d.ID); t != nil {
 			actions = append(actions, *t)
 			actions[len(actions)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(i+1)
@@ -202,7 +203,7 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 		switch {
 		case !d.Own():
 		case d.Owner+d.With+d.Due+w.assignerRemark(*d) == "":
-			conclusions = append(conclusions, point{w.typedDecisionText(d.Text), isMultiline(d.Text)})
+			conclusions = append(conclusions, point{w.typedDecisionText(d.Text), isMultiline(d.Text), false})
 		default:
 			actions = append(actions, *d)
 		}
@@ -211,7 +212,12 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 		w.writeChairsRemarks()
 	}
 	for i, p := range conclusions {
-		w.writeNumberedDecisionText(strconv.Itoa(i+1)+". ", p.text, p.asTyped)
+		number := strconv.Itoa(i+1) + ". "
+		if p.isPlain {
+			w.writeParagraph(number + p.text)
+		} else {
+			w.writeNumberedDecisionText(number, p.text, p.asTyped)
+		}
 	}
 	heading := "Nhiệm vụ cụ thể:"
 	if assigner := w.commonAssignerRemark(actions); assigner != "" { // name them once instead of in every row

@@ -162,12 +162,21 @@ func (w *writer) writeDecision(number string, d *meeting.Decision) {
 		w.writeNumberedDecisionText(number, text, true)
 		w.writeParagraph(void)
 		w.writeParagraph(action)
+	case !w.hasTypedWording(d):
+		w.writeParagraph(number + text + void + action)
 	case isMultiline(text):
 		w.writeNumberedDecisionText(number, text+void, false)
 		w.writeParagraph(action)
 	default:
 		w.writeNumberedDecisionText(number, text+void+action, false)
 	}
+}
+
+// hasTypedWording reports whether the secretary worded d, as a motion or as free
+// text. Other decisions consist of names, in which an asterisk is not markup.
+func (w *writer) hasTypedWording(d *meeting.Decision) bool {
+	r := w.m.Round(d.Round)
+	return !d.Heads && (r == nil || r.Title == "")
 }
 
 // isTypedOnSeveralLines reports whether the secretary typed the text of d on

@@ -40,7 +40,11 @@ func News(m *meeting.Meeting) []Document {
 		r := m.Round(d.Round)
 		carriedMotion := r != nil && r.Title == "" && r.Carried()
 		if d.Struck == "" && !w.isProcedural(d) && (r == nil || carriedMotion) {
-			w.writeUnnumberedDecisionText(w.decisionText(d), w.isTypedOnSeveralLines(d))
+			if w.hasTypedWording(d) {
+				w.writeUnnumberedDecisionText(w.decisionText(d), w.isTypedOnSeveralLines(d))
+			} else {
+				w.writeParagraph(w.decisionText(d))
+			}
 		}
 	}
 	d := w.newDocument(w.localise(lang.Text{"tin-ngan", "news"}), name.Normalize(m.Info.Title))

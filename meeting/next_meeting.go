@@ -14,7 +14,8 @@ import (
 
 // After returns the event payloads that set up the next meeting from the given
 // meeting. They must be recorded in order in an empty meeting record. The
-// meeting's frequency, Form.Every, determines the new date.
+// new date is the meeting's NextDate, or else follows from its frequency,
+// Form.Every.
 //
 // The new meeting inherits the members, guests, chairs, secretaries, agenda,
 // elections, awards, texts and scoring criteria. Years mentioned in them are
@@ -89,13 +90,20 @@ type nextMeetingBuilder struct {
 // last one.
 func (b nextMeetingBuilder) startTime() time.Time {
 	i := b.last.Info
-	return i.Form.Every.After(i.Start.In(i.Locale.Zone()))
+	last := i.Start.In(i.Locale.Zone())
+	if agreed, ok := b.last.NextDate.Start(last); ok && agreed.After(last) {
+		return agreed
+	}
+	return i.Form.Every.After(last)
 }
 
 // yearsLater returns the difference between the calendar years in which the two
 // meetings start.
 func (b nextMeetingBuilder) yearsLater() int {
 	i := b.last.Info
+	if i.Form.Every == Yearly { // it reviews the following year, whichever date was agreed
+		return 1
+	}
 	return b.startTime().Year() - i.Start.In(i.Locale.Zone()).Year()
 }
 

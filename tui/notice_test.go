@@ -71,7 +71,15 @@ func TestProposal_AsksForAddresseeBeforePrinting(t *testing.T) {
 	s := story.Open(t, append(counted, declared, meeting.OfficerAdded{Officer: secretary}, meeting.Closed{Draft: true}))
 	s.WantText(text.DueAddressee)
 	s.Press("f4", "Hội đồng tỉnh", "ctrl+s")
+	s.Press("f7")
+	s.WantText(text.MissingSigner)
+	s.Press("căn cứ", "enter")
+	s.Fill(story.Keep, "Chủ tịch tỉnh", "Quy chế của Cụm", story.Keep, story.Keep, "Hồ Văn Tư")
 	s.WantText(text.DueMinutes)
 	content := fmt.Sprint(paper.Proposal(s.M()))
-	s.Assert(strings.Contains(content, "Kính gửi: Hội đồng tỉnh"), "%s", content)
+	for _, want := range []string{
+		"Kính gửi: Hội đồng tỉnh", "Căn cứ Quy chế của Cụm.", "trình Chủ tịch tỉnh:", "Hồ Văn Tư",
+	} {
+		s.Assert(strings.Contains(content, want), "%q is missing from %s", want, content)
+	}
 }

@@ -79,6 +79,8 @@ type Data struct {
 
 	HouseStyle meeting.HouseStyle `json:"house_style,omitzero"` // the form of the documents, if chosen
 
+	NextDate meeting.NextDate `json:"next_date,omitzero"` // when the next meeting is, if agreed
+
 	QuorumChanges []QuorumChangeData `json:"quorum_changes,omitempty"`
 
 	Entries []EntryData `json:"entries"` // the minutes, in printed order

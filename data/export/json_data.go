@@ -28,6 +28,7 @@ func DataOf(m *meeting.Meeting) Data {
 		Units:      mapSlice(m.Units, func(u *meeting.Unit) UnitData { return toUnitData(m, u) }),
 		Guests:     nonNilCopy(m.Guests),
 		Officers:   nonNilCopy(m.Officers),
+		NextDate:   m.NextDate,
 		Handovers:  m.Handovers,
 		HouseStyle: m.HouseStyle,
 		Items:      mapSlice(m.Items, func(it *meeting.Item) ItemData { return toItemData(m, it) }),

@@ -111,56 +111,6 @@ func proposalReferenceSuffix(info meeting.Info) string {
 	return referenceSuffix("TTr", info)
 }
 
-// writeProposalBody writes the text of the proposal: the law that an awards
-// council cites, the meeting, the winners of each award, and the seats referred
-// to a higher council.
-func (w *writer) writeProposalBody(titles []*meeting.Title) {
-	const law = "Căn cứ Luật Thi đua, khen thưởng số 06/2022/QH15"
-	info := w.m.Info
-	customCitesLaw := strings.Contains(w.m.Phrases["proposal.grounds"], "Luật")
-	switch day := startTime(w.m).In(w.Zone()).Format(time.DateOnly); {
-	case !w.meetingType.isAwardsCouncil || customCitesLaw:
-	case day >= "2026-10-01":
-		w.writeParagraph(law + ", được sửa đổi, bổ sung bởi Luật số 06/2026/QH16.")
-	case day >= "2024-01-01":
-		w.writeParagraph(law + ".")
-	}
-	key := "proposal.held-planned"
-	atRollCall := w.withMembersAtRollCall().m
-	came := atRollCall.Came()
-	if came > 0 {
-		key = "proposal.held"
-	}
-	meetingName := w.chooseByLanguage(meetingNameInSentence(info.Title), asClause(info.Title))
-	if w.meetingType.isCouncil {
-		meetingName = "phiên họp xét tặng " + w.joinAwardNames(titles, false) + " năm " + strconv.Itoa(info.Year)
-	}
-	w.writePhrase(key,
-		"ngày", upperFirst(w.formatDate(startTime(w.m))), "cụm", asClause(info.Cluster), "hội nghị", meetingName,
-		"số", w.formatCount(came), "tổng số", w.formatCount(len(atRollCall.Units)))
-	w.writePhrase("proposal.grounds",
-		"số biên bản", w.referenceNumber(info.Number, info.Symbol), "cụm", asClause(info.Cluster))
-	for i, t := range titles {
-		var names []string
-		for _, c := range w.m.Winners(t) {
-			names = append(names, w.candidateWithOffice(c).String())
-		}
-		award := upperFirst(w.awardName(t.OnPaper()))
-		w.writeParagraphf("%d. %s", i+1,
-			w.phrase("proposal.title", "danh hiệu", award, "số", w.formatCount(len(names)),
-				"loại", w.winnersNoun(w.m.LastRound(t), meeting.Names(w.m.Winners(t)))))
-		w.writeList(names)
-	}
-	w.writeSeatsReferredToCouncil()
-	w.writePhrase("proposal.attached")
-	submitter := info.Cluster
-	if w.meetingType.isCouncil {
-		submitter = issuerName(info)
-	}
-	w.writePhrase("proposal.asks",
-		"cụm", asClause(submitter), "cấp trên", cmp.Or(asClause(name.Normalize(info.Addressee)), blankField+blankField))
-}
-
 // writeSeatsReferredToCouncil writes the award seats that the meeting could not
 // fill and referred to the awards council.
 func (w *writer) writeSeatsReferredToCouncil() {

@@ -25,11 +25,11 @@ func TestAwardList_ShowsHowTiesWereSettled(t *testing.T) {
 		h := meetingWithTie(t).at(9, 40, c.body)
 		wantInOrder(t, onlyDocument(t, AwardList(h.m)), "1 | Sở A | Cờ thi đua | 5 | 100%",
 			"2 | Sở C | Cờ thi đua | 3 | 60% | "+c.note, "Tỷ lệ tính trên 05 đơn vị thành viên.")
-		wantInOrder(t, onlyDocument(t, Proposal(h.m)), "1. Cờ thi đua cho 02 đơn vị:", "- Sở A;", "- Sở C.",
-			"(Có Danh sách")
+		wantInOrder(t, onlyDocument(t, Proposal(h.m)), "1. Tặng Cờ thi đua cho 02 đơn vị:", "- Sở A;", "- Sở C.",
+			"Hồ sơ kèm theo gồm: Danh sách")
 	}
 	h := meetingWithTie(t).at(9, 40, settle(meeting.Council))
-	wantInOrder(t, onlyDocument(t, Proposal(h.m)), "1. Cờ thi đua cho 01 đơn vị:", "- Sở A.",
+	wantInOrder(t, onlyDocument(t, Proposal(h.m)), "1. Tặng Cờ thi đua cho 01 đơn vị:", "- Sở A.",
 		"Chuyển Hội đồng Thi đua - Khen thưởng xem xét 01 chỉ tiêu đề nghị tặng Cờ thi đua, giữa những đơn vị bằng phiếu: Sở B; Sở C. Lý do: theo quy chế.")
 	h = meetingWithTie(t).enterBallots(10, "again", "10", "10", "10", "01", "01").declare(10, 30, "again", "")
 	wantInOrder(t, onlyDocument(t, AwardList(h.m)), "2 | Sở B | Cờ thi đua | 3 | 60% | Kết quả lần 2")

@@ -91,7 +91,7 @@ func TestProposal_CouncilNamesWinnersOffice(t *testing.T) {
 		meeting.NominationsClosed{Title: "flag"}).
 		enterBallots(9, "r", "1", "1").declare(9, 30, "r", "").
 		wantMinutes("Hội đồng thống nhất đề nghị tặng danh hiệu Chiến sĩ thi đua cơ sở cho 01 cá nhân")
-	wantInDocument(t, Proposal(h.m)[0], "phiên họp xét tặng danh hiệu Chiến sĩ", "1. Danh hiệu Chiến sĩ",
+	wantInDocument(t, Proposal(h.m)[0], "phiên họp xét tặng danh hiệu Chiến sĩ", "1. Tặng danh hiệu Chiến sĩ",
 		"- Bà Đỗ Thị Dung, Chánh Văn phòng.",
 		"GIÁM ĐỐC /  / Trần Văn An", "\nSỞ NGOẠI VỤ\n", "\nSở Ngoại vụ kính trình")
 	s := Minutes(h.m).Signatures[1]

@@ -1,9 +1,7 @@
 package paper
 
 import (
-	"strings"
 	"testing"
-	"time"
 
 	"thuky/meeting"
 )
@@ -43,20 +41,6 @@ func TestAwardList_CouncilGroupsRowsButKeepsFlatData(t *testing.T) {
 	// The record does not say whether this award's winner is a collective.
 	wantInDocument(t, AwardList(councilWithTwoAwards(t, "Giấy khen").m)[0], "A. | CÁ NHÂN: 01",
 		"B. | TẬP THỂ, CÁ NHÂN: 01")
-}
-
-func TestProposal_CitesLawInForce(t *testing.T) {
-	for day, want := range map[string]int{"2023-12-31": 0, "2026-09-30": 1, "2026-10-01": 2} {
-		m := &meeting.Meeting{
-			Info: meeting.Info{Cluster: "Hội đồng Thi đua - Khen thưởng", Form: meeting.Form{Persons: true}},
-		}
-		m.Info.Start, _ = time.Parse(time.DateOnly, day)
-		w := newWriter(m)
-		w.writeProposalBody(nil)
-		if strings.Count(dumpDocument(Document{Body: w.body}), "Luật") != want {
-			t.Errorf("%s: %v", day, w.body)
-		}
-	}
 }
 
 func TestProposal_SubordinateHeadDoesNotSign(t *testing.T) {

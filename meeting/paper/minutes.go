@@ -114,6 +114,7 @@ func (w *writer) decisionsSection() Section {
 // closing time, the list of attachments and the formal corrections.
 func (w *writer) minutesEntriesAfterAgenda() []Entry {
 	closing := w.newFixedPlaceEntry("end/time", w.writeClosingTime)
+	nextDate := w.newFixedPlaceEntry("end/next-date", w.writeNextDate)
 	attachments := w.newFixedPlaceEntry("end/attachments", w.writeAttachments)
 	if w.isVietnamese() {
 		var approvals []Entry
@@ -122,9 +123,9 @@ func (w *writer) minutesEntriesAfterAgenda() []Entry {
 				approvals = append(approvals, w.minutesEntryForVote(r, placeFixed))
 			}
 		}
-		return slices.Concat(approvals, w.minutesEntriesForCorrections(), []Entry{attachments, closing})
+		return slices.Concat(approvals, w.minutesEntriesForCorrections(), []Entry{nextDate, attachments, closing})
 	}
-	return append([]Entry{closing, attachments}, w.minutesEntriesForCorrections()...)
+	return append([]Entry{nextDate, closing, attachments}, w.minutesEntriesForCorrections()...)
 }
 
 // Draft returns a copy of the minutes for review, marked as a draft and with

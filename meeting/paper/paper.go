@@ -103,6 +103,21 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 	return planned || len(k.Build(m)) > 0
 }
 
+// IsNeededBy reports whether m calls for documents of type k: they apply to it,
+// and are not extras that few meetings use. Forms for counting by hand are
+// needed only if the tellers hand in totals.
+func (k Kind) IsNeededBy(m *meeting.Meeting) bool {
+	switch k.Name {
+	case "log", "name-plates", "extract", "news", "reading":
+		return false
+	case "tally", "blank-count":
+		return slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool {
+			return t.Rule.Method == meeting.SecretTotals
+		})
+	}
+	return k.AppliesTo(m)
+}
+
 // SignerChoices returns the choices of who signs documents of type k, the
 // default first. It returns nil if they are not signed, or if they follow
 // another type, as the list of proposed awards follows the proposal.

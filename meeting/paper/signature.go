@@ -152,7 +152,19 @@ func (w *writer) headName() string {
 			return o.Person.Name
 		}
 	}
+	if p, ok := w.findUniquePerson(w.isHeadByOffice); ok && !w.settings.Persons {
+		return p.Name
+	}
 	return ""
+}
+
+// isHeadByOffice reports whether one of p's offices begins with the
+// organisation's term for its head, as in "Vụ trưởng, Trưởng Cụm năm 2020".
+func (w *writer) isHeadByOffice(p meeting.Person) bool {
+	return slices.ContainsFunc(strings.Split(p.Office, ","), func(office string) bool {
+		rest, isHead := strings.CutPrefix(name.Fold(office)+" ", name.Fold(w.m.Info.Head)+" ")
+		return isHead && (rest == "" || strings.HasPrefix(rest, "năm ") || strings.HasPrefix(rest, "thi đua "))
+	})
 }
 
 // authorityAbbreviations are the ways to sign for others (NĐ 30/2020/NĐ-CP, Phụ

@@ -39,13 +39,28 @@ var formPhrases = []Phrase{
 	},
 	{
 		Key:  "proposal.grounds",
-		Text: lang.Text{"Căn cứ kết quả bình xét, suy tôn tại Hội nghị (Biên bản số {số biên bản}), {cụm} đề nghị tặng:", "On the votes taken there, {body} proposes:"},
-		Free: []string{"cụm"},
+		Text: lang.Text{"Căn cứ kết quả bình xét, suy tôn tại Hội nghị (Biên bản số {số biên bản}), {cụm} kính đề nghị {cấp trên} xem xét:", "On the votes taken there, {body} proposes:"},
+		Free: []string{"cụm", "cấp trên"},
 	},
-	{Key: "proposal.title", Text: lang.Text{"{danh hiệu} cho {số} {loại}:", "{title}:"}, Free: []string{"số", "loại"}},
+	{
+		Key:  "proposal.grounds-onward",
+		Text: lang.Text{"Căn cứ kết quả bình xét, suy tôn tại Hội nghị (Biên bản số {số biên bản}), {cụm} kính đề nghị {cấp trên} xem xét, trình {người}:", "On the votes taken there, {body} proposes, for a decision by {person}:"},
+		Free: []string{"cụm", "cấp trên"},
+	},
+	{
+		Key:  "proposal.title",
+		Text: lang.Text{"Tặng {danh hiệu} cho {số} {loại}:", "{title}:"},
+		Free: []string{"số", "loại"},
+	},
+	{
+		Key:  "proposal.title-higher",
+		Text: lang.Text{"Trình {cấp trên} tặng {danh hiệu} cho {số} {loại}:", "{title}, to be submitted to {superior}:"},
+		Free: []string{"số", "loại"},
+	},
 	{
 		Key:  "proposal.attached",
-		Text: lang.Text{"(Có Danh sách đề nghị khen thưởng kèm theo.)", "The list of proposed awards is attached."},
+		Text: lang.Text{"Hồ sơ kèm theo gồm: {danh sách}.", "Attached are {list}."},
+		Free: []string{"danh sách"},
 	},
 	{
 		Key:  "proposal.asks",

@@ -134,6 +134,10 @@ var minutesPhrases = []Phrase{
 		Key:  "minutes.amended",
 		Text: lang.Text{"Lúc {giờ}, {người} đính chính: {nội dung}. Lý do: {lý do}.", "Corrected at {time}, at the request of {person}: {text}. Reason: {reason}."},
 	},
+	{
+		Key:  "minutes.next-meeting",
+		Text: lang.Text{"Lần họp tiếp theo: {thời gian}.", "The next meeting will be held on {moment}."},
+	},
 	{Key: "minutes.ended", Text: lang.Text{"Hội nghị kết thúc vào {thời gian}./.", "The meeting closed at {moment}."}},
 
 	{Key: "votes.motion", Text: lang.Text{"Lúc {giờ}, Hội nghị {cách biểu quyết}: “{nội dung}”.", "MOTION: {text}"}},

@@ -100,6 +100,9 @@ func (p *program) exportMeeting(
 	if unused := paper.UnusedPhrases(m); hasMinutes && len(unused) > 0 {
 		fmt.Fprintln(p.errOut, p.translate(text.PhrasesUnused, strings.Join(unused, ", ")))
 	}
+	if len(documents) == 0 && len(paths) > 0 {
+		lacking = slices.DeleteFunc(lacking, func(k paper.Kind) bool { return !k.AppliesTo(m) })
+	}
 	closed := m.Phase() == meeting.Ended
 	switch {
 	case err != nil:

@@ -2,6 +2,7 @@ package dialog
 
 import (
 	"time"
+	"unicode"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -24,6 +25,7 @@ type Confirm struct {
 	publicLines    []string // see WithPublicLines
 	yesLabel       string
 	onYes          request.Request
+	onDigit        func(tea.Msg) request.Request // see OnDigit
 	graceStart     time.Time
 	now            func() time.Time
 	pageIndex      int  // the page shown if the text is long
@@ -60,6 +62,9 @@ func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 		}
 		c.strayKey, c.graceStart = false, c.now()
 	default:
+		if c.onDigit != nil && len(key.Text) == 1 && unicode.IsDigit(key.Code) {
+			return true, c.onDigit(key)
+		}
 		if c.forwardKeys {
 			return true, request.ForwardKey{Key: key}
 		}
@@ -75,6 +80,11 @@ func (c *Confirm) ForwardOtherKeys() *Confirm {
 	c.forwardKeys = true
 	return c
 }
+
+// OnDigit makes a digit close the dialog with the result of handle, which receives
+// the key press. The user can then start an optional answer, such as a date, at
+// once.
+func (c *Confirm) OnDigit(handle func(key tea.Msg) request.Request) { c.onDigit = handle }
 
 // DelayAnswer lengthens the time for which the dialog ignores Enter after it
 // opens, and returns c. Use it for a dialog that may open while the user is

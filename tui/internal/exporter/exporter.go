@@ -100,13 +100,13 @@ func (x *Exporter) availableDocuments(m *meeting.Meeting) []string {
 // after.
 //
 // The default is the given documents as DOCX and PDF. It omits documents that
-// are written only on request. Once the meeting has closed, it also omits those
-// that are filled in by hand.
+// are written only on request, or that the meeting does not call for. Once the
+// meeting has closed, it also omits those that are printed beforehand.
 func (x *Exporter) previousSelection(m *meeting.Meeting, documents []string) selection {
 	last := selection{nil, []string{"docx", "pdf"}}
 	for _, k := range paper.Kinds() {
-		obsolete := m.Phase() == meeting.Ended && paper.ByHand(k.Name)
-		if slices.Contains(documents, k.Name) && !k.Asked && !obsolete {
+		obsolete := m.Phase() == meeting.Ended && slices.Contains(preparationSet.documents, k.Name)
+		if slices.Contains(documents, k.Name) && !k.Asked && !obsolete && k.IsNeededBy(m) {
 			last.Documents = append(last.Documents, k.Name)
 		}
 	}

@@ -30,7 +30,7 @@ func TestExport_DocumentSets(t *testing.T) {
 	s.Press("esc", "1", "enter", "f8", "enter", "f7")
 	s.Want("▸ Để ký")
 	s.Press("down", "enter")
-	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "draft news docx pdf", "requested %v", s.Backend.ExportArgs)
+	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "draft docx pdf", "requested %v", s.Backend.ExportArgs)
 	s.Press("esc", "f7", "thư ký", "enter")
 	s.Fill(story.Keep, "Bà", "Lê Thị Minh", "Chuyên viên")
 	s.Assert(len(s.M().With(meeting.Secretary)) == 1, "the officers are %v", s.M().Officers)

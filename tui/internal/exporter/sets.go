@@ -25,16 +25,15 @@ var (
 	preparationSet = documentSet{
 		text.SetBefore,
 		[]string{
-			"invitation", "programme", "signin", "name-plates", "register", "scores", "ballot", "tally", "blank-count",
-			"runsheet",
+			"invitation", "programme", "signin", "register", "scores", "ballot", "tally", "blank-count", "runsheet",
 		},
 	}
 	signingSet = documentSet{
 		text.SetSign,
-		[]string{"minutes", "resolution", "delegates", "scores", "count", "log", "pledge", "proposal", "list"},
+		[]string{"minutes", "resolution", "delegates", "scores", "count", "pledge", "proposal", "list"},
 	}
 	sendingSet = documentSet{
-		text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups", "extract", "news"},
+		text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups"},
 	}
 	conclusionsSet = documentSet{text.DocumentNames["conclusions"], []string{"conclusions"}}
 )
@@ -49,9 +48,9 @@ func documentSetsInMenuOrder(m *meeting.Meeting) []documentSet {
 	return []documentSet{signingSet, sendingSet, preparationSet}
 }
 
-// nonEmptyDocuments returns the documents of s that are available and have
-// content. If s has both the draft and the final minutes, the result has the
-// draft until the minutes are signed.
+// nonEmptyDocuments returns the documents of s that are available, have content
+// and are needed by the meeting. If s has both the draft and the final minutes,
+// the result has the draft until the minutes are signed.
 func (s documentSet) nonEmptyDocuments(m *meeting.Meeting, available []string) []string {
 	return slices.DeleteFunc(slices.Clone(s.documents), func(name string) bool {
 		if !slices.Contains(available, name) {
@@ -68,7 +67,7 @@ func (s documentSet) nonEmptyDocuments(m *meeting.Meeting, available []string) [
 			return m.Phase() == meeting.Planned || !m.Signing.IsZero()
 		}
 		at := slices.IndexFunc(paper.Kinds(), func(k paper.Kind) bool { return k.Name == name })
-		return len(paper.Kinds()[at].Build(m)) == 0
+		return !paper.Kinds()[at].IsNeededBy(m) || len(paper.Kinds()[at].Build(m)) == 0
 	})
 }
 
@@ -149,7 +148,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	for _, w := range minutes.Warnings(c) {
 		options = append(options, dialog.Option{Label: c.T(text.WarningCheck, w.Description), Result: w.Show})
 	}
-	for _, l := range omissions {
+	for _, l := range append(omissions, minutes.ProposalOmissions(c)...) {
 		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Description), Result: l.Fix})
 	}
 	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capitalise(c.T(text.ExportName)), options, nil).StartAtEnabled()}

@@ -281,6 +281,7 @@ var meetingEventNames = map[string]lang.Text{
 	"undone":          {"hoàn tác", "undone"},
 	"redone":          {"làm lại", "redone"},
 	"retimed":         {"sửa giờ", "time corrected"},
+	"next-date-set":   NextDateName,
 	"house-style-set": {"thể thức văn bản", "house style"},
 	"phrases-set":     {"câu chữ của văn bản", "wording of the papers"},
 	"phrases-amended": {"đính chính câu chữ của văn bản", "wording of the papers corrected"},

@@ -150,11 +150,13 @@ func acceptFreeText(s string, parseErr error) (string, error) {
 	return s, nil
 }
 
+// recentDays is how many days in the past a date without a year may be.
+const recentDays = 6 * 7
+
 // ParseDate parses a date such as "31/3/2021" or "31/3" and returns it as
 // YYYY-MM-DD. Without a year, it picks the next such date, or the previous one
 // if that was within the last six weeks. It returns "" for empty input.
 func ParseDate(locale meeting.Locale, s string, now time.Time) (string, error) {
-	const recent = 6 * 7 // days
 	if s == "" {
 		return "", nil
 	}
@@ -165,7 +167,7 @@ func ParseDate(locale meeting.Locale, s string, now time.Time) (string, error) {
 	case t.Year() != 0:
 		return t.Format(time.DateOnly), nil
 	}
-	from := now.In(locale.Zone()).AddDate(0, 0, -recent)
+	from := now.In(locale.Zone()).AddDate(0, 0, -recentDays)
 	for year := from.Year(); ; year++ { // 29 February occurs within eight years
 		day := time.Date(year, t.Month(), t.Day(), 0, 0, 0, 0, locale.Zone())
 		if day.Day() == t.Day() && day.After(from) {

@@ -21,6 +21,13 @@ var (
 	PlaceDateHint = lang.Text{"Ở phần đầu của biên bản.", "At the top of the minutes."}
 	TownHint      = lang.Text{"Như Hà Nội; in trước ngày của văn bản.", "Printed before the date of a document."}
 
+	ProposalDetailsName = lang.Text{
+		"Tờ trình: căn cứ, kính gửi ai, ai đứng tên", "proposal: addressee, legal basis, signer",
+	}
+	MissingAddressee  = lang.Text{"Tờ trình chưa ghi kính gửi ai", "the proposal has no addressee"}
+	MissingLegalBasis = lang.Text{"Tờ trình chưa có căn cứ", "the proposal cites no legal basis"}
+	MissingSigner     = lang.Text{"Tờ trình chưa có tên người ký", "the proposal names no signer"}
+
 	LegalBasis     = lang.Text{"Căn cứ của Tờ trình", "Legal basis of the proposal"}
 	LegalBasisHint = lang.Text{
 		"Mỗi dòng một luật, nghị định, quy chế. Để trống: không dẫn văn bản nào.",

@@ -40,12 +40,17 @@ func CloseAction(c *ui.Context) ui.Action {
 			}
 		}
 		if !c.Meeting.Finishing() {
+			lines = append(lines, nextDateLine(c))
 			addSection(text.Missing, unfinishedBusiness(c))
 		}
 		addSection(text.WarningsHeading, warningList(c))
 		addSection(omissionsHeading, omissionList(c))
 		done := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.MinutesScreen}}
-		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, text.Capitalise(c.T(name))+"?", lines, c.T(name), done)}
+		confirm := dialog.NewConfirm(c.Clock, text.Capitalise(c.T(name))+"?", lines, c.T(name), done)
+		if !c.Meeting.Finishing() {
+			confirm.OnDigit(startTypingNextDate)
+		}
+		return ui.OpenDialog{Dialog: confirm}
 	}}
 }
 
@@ -194,4 +199,25 @@ func FixRequest(c *ui.Context, lack paper.Lack) request.Request {
 		return goTo
 	}
 	return nil
+}
+
+// ProposalOmissions returns what the award proposal (Tờ trình) of a Vietnamese
+// meeting lacks before it can be sent. Once the minutes are signed, only its
+// legal basis can be added without a formal correction.
+func ProposalOmissions(c *ui.Context) (omissions []Omission) {
+	proposals := paper.Proposal(c.Meeting)
+	if len(proposals) == 0 || c.Locale.Lang() != lang.Vietnamese {
+		return nil
+	}
+	addIf := func(missing bool, description lang.Text) {
+		if missing {
+			form := ui.BuildDialog(func() dialog.Dialog { return setup.ProposalForm(c) })
+			omissions = append(omissions, Omission{c.T(description), form})
+		}
+	}
+	unsigned := c.Meeting.Signing.IsZero()
+	addIf(unsigned && c.Meeting.Info.Addressee == "", text.MissingAddressee)
+	addIf(len(c.Meeting.HouseStyle.LegalBasis) == 0, text.MissingLegalBasis)
+	addIf(unsigned && proposals[0].Signatures[0].Name == "", text.MissingSigner)
+	return omissions
 }

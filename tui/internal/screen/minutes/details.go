@@ -11,8 +11,8 @@ import (
 )
 
 // DetailActions returns the command palette actions for details that few
-// minutes need: their style, a change of chair, attachments, and whether absent members are
-// named.
+// minutes need: their style, a change of chair, attachments, whether absent
+// members are named, and the date of the next meeting.
 func DetailActions(c *ui.Context) []ui.Action {
 	changed := c.Meeting.Info
 	changed.Attached += "."
@@ -26,6 +26,7 @@ func DetailActions(c *ui.Context) []ui.Action {
 				func(i *meeting.Info) *string { return &i.Attached })
 		}),
 		ui.DialogAction(nil, text.AbsentName, canEdit, func() dialog.Dialog { return absenteeNamingForm(c) }),
+		nextDateAction(c),
 	}
 }
 

@@ -102,7 +102,7 @@ func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen)
 		}
 		return text.DueTellers, appoint(meeting.HeadTeller)
 	case meeting.NameAddressee:
-		return text.DueAddressee, dialogHandler(func() dialog.Dialog { return setup.AddresseeForm(c) })
+		return text.DueAddressee, dialogHandler(func() dialog.Dialog { return setup.ProposalForm(c) })
 	case meeting.NameCredentials:
 		return text.DueCredentials, appoint(meeting.Credentials)
 	case meeting.ReplaceTeller:

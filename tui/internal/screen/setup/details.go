@@ -275,13 +275,6 @@ func PlaceForm(c *ui.Context) dialog.Dialog {
 	return SingleDetailForm(c, dialog.Field{Label: text.NewPlace}, func(i *meeting.Info) *string { return &i.Place })
 }
 
-// AddresseeForm returns a form that edits the addressee of the meeting's
-// documents.
-func AddresseeForm(c *ui.Context) dialog.Dialog {
-	field := dialog.Field{Label: text.Addressee, Hint: c.T(text.AddresseeHint)}
-	return SingleDetailForm(c, field, func(i *meeting.Info) *string { return &i.Addressee })
-}
-
 // NumberForm returns a form that edits the document number of the minutes.
 func NumberForm(c *ui.Context) dialog.Dialog {
 	field := dialog.Field{Label: text.MinutesNumber, Hint: c.T(text.MinutesNumberHint)}

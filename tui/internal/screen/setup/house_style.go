@@ -25,16 +25,21 @@ type documentSettings struct {
 // A documentQuestion edits one of the documentSettings.
 type documentQuestion = ui.Question[documentSettings]
 
-// HouseStyleActions returns the actions that edit the form of the documents and
-// who signs them.
+// HouseStyleActions returns the actions that edit the form of the documents, who
+// signs them, and the details of any award proposal.
 func HouseStyleActions(c *ui.Context) []ui.Action {
 	changed := c.Meeting.HouseStyle
 	changed.DatedMinutes = !changed.DatedMinutes
-	return []ui.Action{
+	actions := []ui.Action{
 		ui.DialogAction(nil, text.HouseStyleName, c.CheckFunc(meeting.HouseStyleSet{HouseStyle: changed}),
 			func() dialog.Dialog { return houseStyleForm(c) }),
 		ui.DialogAction(nil, text.SignersName, nil, func() dialog.Dialog { return signersForm(c) }),
 	}
+	if c.Meeting.Awards() {
+		actions = append(actions,
+			ui.DialogAction(nil, text.ProposalDetailsName, nil, func() dialog.Dialog { return ProposalForm(c) }))
+	}
+	return actions
 }
 
 // HouseStyleFields returns a field for each choice in s, so that two styles can

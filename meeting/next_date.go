@@ -1,0 +1,46 @@
+package meeting
+
+import "time"
+
+// NextDate is when the organisation has agreed to meet next, in the meeting's
+// time zone. The zero value means that no date was set.
+type NextDate struct {
+	Date string `json:"date,omitempty"` // YYYY-MM-DD
+	Time string `json:"time,omitempty"` // HH:MM; empty if only the day was set
+}
+
+// NextDateTimeLayout is the layout of NextDate.Time.
+const NextDateTimeLayout = "15:04"
+
+// Start returns the moment that d names, and reports whether it names one. If d
+// has no time of day, Start uses that of usual. The result is in the location of
+// usual.
+func (d NextDate) Start(usual time.Time) (time.Time, bool) {
+	clock := d.Time
+	if clock == "" {
+		clock = usual.Format(NextDateTimeLayout)
+	}
+	t, err := time.ParseInLocation(time.DateOnly+" "+NextDateTimeLayout, d.Date+" "+clock, usual.Location())
+	return t, err == nil
+}
+
+// NextDateSet records the date of the next meeting. The minutes report it, and
+// [After] starts from it. An event without a date clears it.
+type NextDateSet struct {
+	NextDate
+}
+
+var _ = registerEvent[NextDateSet]()
+
+// Kind returns the name and version of the event in the record.
+func (NextDateSet) Kind() string { return "next-date-set/1" }
+
+func (b NextDateSet) check(m *Meeting, _ time.Time) error {
+	_, valid := b.Start(time.Time{})
+	return firstError(
+		refuseIf(!valid && b.NextDate != NextDate{}, ErrRange, b.Date+" "+b.Time),
+		refuseIf(b.NextDate == m.NextDate, ErrNoChange),
+	)
+}
+
+func (b NextDateSet) apply(m *Meeting, _ Event) { m.NextDate = b.NextDate }

@@ -1,0 +1,30 @@
+package paper
+
+import "time"
+
+// writeNextDate writes when the next meeting will be held, if the meeting set a
+// date. It gives a time of day only if one was set.
+func (w *writer) writeNextDate() {
+	next := w.m.NextDate
+	start, ok := next.Start(time.Time{}.In(w.Zone()))
+	if !ok {
+		return
+	}
+	when := w.formatDate(start)
+	switch {
+	case w.American():
+		when = start.Format("Monday, ") + when
+	case !w.isVietnamese():
+		when = start.Format("Monday ") + when
+	}
+	switch {
+	case next.Time == "":
+	case w.isVietnamese():
+		when = w.formatDateTime(start)
+	case w.American():
+		when += ", at " + w.formatClock(start)
+	default:
+		when += " at " + w.formatClock(start)
+	}
+	w.writePhrase("minutes.next-meeting", "thời gian", when)
+}

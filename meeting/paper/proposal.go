@@ -1,0 +1,172 @@
+package paper
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// writeProposalBody writes the text of the award proposal: its legal basis, the
+// meeting, the request for each award, any seats referred to a higher council,
+// and the attachments.
+func (w *writer) writeProposalBody(titles []*meeting.Title) {
+	w.writeLegalBasis()
+	w.writeMeetingBehindProposal(titles)
+	w.writeProposalRequest()
+	for i, t := range titles {
+		var names []string
+		for _, c := range w.m.Winners(t) {
+			names = append(names, w.candidateWithOffice(c).String())
+		}
+		w.writeParagraphf("%d. %s", i+1, upperFirst(w.awardRequest(t)))
+		w.writeList(names)
+	}
+	w.writeSeatsReferredToCouncil()
+	w.writePhrase("proposal.attached", "danh sách", w.joinNames(w.proposalAttachments()))
+	w.writePhrase("proposal.asks", "cụm", w.proposalSubmitter(), "cấp trên", w.proposalAddressee())
+}
+
+// writeLegalBasis cites the laws and regulations in the organisation's house
+// style. It writes nothing if there are none.
+func (w *writer) writeLegalBasis() {
+	var laws []string
+	for _, law := range w.m.HouseStyle.LegalBasis {
+		laws = append(laws, asClause(legalBasisPrefixPattern().ReplaceAllString(law, "")))
+	}
+	switch {
+	case len(laws) == 0:
+	case w.isVietnamese():
+		for i, law := range laws {
+			end := ";"
+			if i == len(laws)-1 {
+				end = "."
+			}
+			w.writeParagraph("Căn cứ " + law + end)
+		}
+	default:
+		w.writeParagraphf("This proposal is made under %s.", w.joinNames(laws))
+	}
+}
+
+// legalBasisPrefixPattern matches a bullet and the words "pursuant to", which the
+// user may have copied with the name of a law.
+var legalBasisPrefixPattern = lazy.Regexp(`^(?:[-•] )?(?i:căn cứ:? )?`)
+
+// writeMeetingBehindProposal writes when the meeting was held and how many members
+// attended.
+func (w *writer) writeMeetingBehindProposal(titles []*meeting.Title) {
+	info, atRollCall := w.m.Info, w.withMembersAtRollCall().m
+	key := "proposal.held-planned"
+	if atRollCall.Came() > 0 {
+		key = "proposal.held"
+	}
+	meetingName := w.chooseByLanguage(meetingNameInSentence(info.Title), asClause(info.Title))
+	if w.meetingType.isCouncil {
+		meetingName = "phiên họp xét tặng " + w.joinAwardNames(titles, false) + " năm " + strconv.Itoa(info.Year)
+	}
+	w.writePhrase(key,
+		"ngày", upperFirst(w.formatDate(startTime(w.m))), "cụm", asClause(info.Cluster), "hội nghị", meetingName,
+		"số", w.formatCount(atRollCall.Came()), "tổng số", w.formatCount(len(atRollCall.Units)))
+}
+
+// writeProposalRequest writes the sentence that introduces the awards. An awards
+// council only advises, so it is asked to pass them on to whoever decides.
+func (w *writer) writeProposalRequest() {
+	decider := asClause(w.m.HouseStyle.Decider)
+	if decider == "" && awardsCouncilPattern().MatchString(w.proposalAddressee()) {
+		decider = "cấp có thẩm quyền"
+	}
+	key, submitter := "proposal.grounds", w.proposalSubmitter()
+	switch {
+	case w.m.Phrases[key] != "":
+		submitter = asClause(w.m.Info.Cluster)
+	case decider != "":
+		key = "proposal.grounds-onward"
+	}
+	w.writePhrase(key, "số biên bản", w.referenceNumber(w.m.Info.Number, w.m.Info.Symbol), "cụm", submitter,
+		"cấp trên", w.proposalAddressee(), "người", decider)
+}
+
+// awardRequest returns the line that asks for the award t. It asks to submit an
+// award of the State to whoever grants it, and to grant any other.
+func (w *writer) awardRequest(t *meeting.Title) string {
+	grantor, award := w.higherGrantor(t), w.awardName(t.OnPaper())
+	winners := meeting.Names(w.m.Winners(t))
+	count, noun := w.formatCount(len(winners)), w.winnersNoun(w.m.LastRound(t), winners)
+	introHasVerb := strings.HasSuffix(asClause(w.m.Phrases["proposal.grounds"]), " tặng")
+	switch {
+	case introHasVerb && w.m.Phrases["proposal.title"] == "": // the organisation's own introduction ends "to award:"
+		return w.fillTemplate("{danh hiệu} cho {số} {loại}:", "danh hiệu", award, "số", count, "loại", noun)
+	case grantor != "" && !introHasVerb:
+		return w.phrase("proposal.title-higher", "cấp trên", grantor, "danh hiệu", award, "số", count, "loại", noun)
+	}
+	return w.phrase("proposal.title", "danh hiệu", award, "số", count, "loại", noun)
+}
+
+// The names of the awards that no ministry or province can grant (Luật Thi đua,
+// khen thưởng).
+var (
+	primeMinistersAwardPattern = lazy.Regexp(`(?i)(?:cờ|bằng khen)(?: thi đua)?(?: của)? (?:chính phủ|thủ tướng)|` +
+		`chiến s[ĩỹ] thi đua toàn quốc|government emulation flag`)
+	presidentsAwardPattern = lazy.Regexp(`(?i)huân chương|anh hùng lao động`)
+)
+
+// higherGrantor returns to whom the proposal's recipient must submit the award t.
+// It returns "" if the recipient can grant it. The President's awards go through
+// the Prime Minister.
+func (w *writer) higherGrantor(t *meeting.Title) string {
+	primeMinister := w.chooseByLanguage("Thủ tướng Chính phủ", "the Prime Minister")
+	goesToPrimeMinister := strings.Contains(w.m.Info.Addressee+" "+w.m.HouseStyle.Decider, primeMinister)
+	isPresidents := w.isVietnamese() && presidentsAwardPattern().MatchString(t.OnPaper())
+	switch {
+	case isPresidents && goesToPrimeMinister:
+		return "Chủ tịch nước"
+	case isPresidents:
+		return primeMinister + " đề nghị Chủ tịch nước"
+	case primeMinistersAwardPattern().MatchString(t.OnPaper()) && !goesToPrimeMinister:
+		return primeMinister
+	}
+	return ""
+}
+
+// proposalAttachments returns the names of the meeting's documents that go with
+// the award proposal.
+func (w *writer) proposalAttachments() []string {
+	attachments := []string{
+		w.localise(lang.Text{"Danh sách đề nghị khen thưởng", "the list of proposed awards"}),
+		w.localise(lang.Text{"Biên bản Hội nghị", "the minutes"}),
+	}
+	switch reports := len(Counts(w.m)); {
+	case reports == 1:
+		attachments = append(attachments, w.localise(lang.Text{"Biên bản kiểm phiếu", "the tellers' report"}))
+	case reports > 1:
+		attachments = append(attachments,
+			w.localise(lang.Text{"%s Biên bản kiểm phiếu", "%s tellers' reports"}, w.formatCount(reports)))
+	}
+	if name.Normalize(w.m.Info.Pledge) != "" {
+		attachments = append(attachments,
+			w.localise(lang.Text{"Bản giao ước thi đua năm %d", "the pledge for %d"}, w.m.Info.Year+1))
+	}
+	return attachments
+}
+
+// proposalSubmitter returns the name of the organisation that submits the award
+// proposal. This is the name in the letterhead for a council, and if it is a
+// shorter form of the name of the organisation that meets.
+func (w *writer) proposalSubmitter() string {
+	issuer := issuerName(w.m.Info)
+	if w.meetingType.isCouncil || strings.HasPrefix(w.m.Info.Cluster, issuer) {
+		return asClause(issuer)
+	}
+	return asClause(w.m.Info.Cluster)
+}
+
+// proposalAddressee returns the addressee of the award proposal, or a blank.
+func (w *writer) proposalAddressee() string {
+	return cmp.Or(asClause(name.Normalize(w.m.Info.Addressee)), blankField+blankField)
+}

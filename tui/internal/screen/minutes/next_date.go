@@ -1,0 +1,81 @@
+package minutes
+
+import (
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// nextDateAction returns the action that sets or clears the date of the next
+// meeting.
+func nextDateAction(c *ui.Context) ui.Action {
+	probe := meeting.NextDateSet{NextDate: meeting.NextDate{Date: "9999-12-31"}}
+	return ui.DialogAction(nil, text.NextDateName, c.CheckFunc(probe), func() dialog.Dialog { return nextDateForm(c) })
+}
+
+// nextDateForm returns a form for the date of the next meeting. If a request is
+// passed in then, it is handled after the date is saved.
+func nextDateForm(c *ui.Context, then ...request.Request) dialog.Dialog {
+	current := c.Meeting.NextDate
+	field := dialog.Field{
+		Label: text.NextDateLabel, Value: text.FormatISODate(c.Locale, current.Date),
+		Hint: c.T(text.NextDateHint, text.FormatDate(c.Locale, usualNextStart(c))),
+		Interpret: func(s string) string {
+			next, _ := text.ParseNextDate(c.Locale, s, c.Meeting.Info.Start) // zero if s is not a date
+			return describeNextDate(c, next)
+		},
+	}
+	if start, ok := current.Start(c.Now.In(c.Locale.Zone())); ok && current.Time != "" {
+		field.Value = text.FormatDateTime(c.Locale, start)
+	}
+	return c.NewForm(text.Capitalise(c.T(text.NextDateName)), []dialog.Field{field},
+		func(v []string) (meeting.Body, error) {
+			next, err := text.ParseNextDate(c.Locale, v[0], c.Meeting.Info.Start)
+			return meeting.NextDateSet{NextDate: next}, err
+		}, then...)
+}
+
+// startTypingNextDate returns a request that opens the form for the date of the
+// next meeting, with key typed into it. Once the date is saved, the user is asked
+// again whether to close the meeting.
+func startTypingNextDate(key tea.Msg) request.Request {
+	askAgain := ui.WithContext(func(c *ui.Context) request.Request { return CloseAction(c).Do() })
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		form := nextDateForm(c, askAgain)
+		form.Update(c.Frame, key)
+		return ui.OpenDialog{Dialog: form}
+	})
+}
+
+// describeNextDate returns next in words, with its weekday, or "" if it is zero.
+func describeNextDate(c *ui.Context, next meeting.NextDate) string {
+	start, ok := next.Start(time.Time{}.In(c.Locale.Zone()))
+	switch {
+	case !ok:
+		return ""
+	case next.Time == "":
+		return text.FormatDateWithWeekday(c.Lang, c.Locale, start)
+	}
+	return text.FormatDateWithWeekday(c.Lang, c.Locale, start) + ", " + text.FormatTime(c.Locale, start)
+}
+
+// nextDateLine returns the line of the closing dialog that asks for the date of
+// the next meeting, or shows the date that is set.
+func nextDateLine(c *ui.Context) string {
+	if when := describeNextDate(c, c.Meeting.NextDate); when != "" {
+		return c.T(text.NextDateIs, when)
+	}
+	return c.T(text.NextDateAsk, text.FormatDate(c.Locale, usualNextStart(c)))
+}
+
+// usualNextStart returns when the next meeting would start after the usual
+// interval.
+func usualNextStart(c *ui.Context) time.Time {
+	return c.Form.Every.After(c.Meeting.Info.Start.In(c.Locale.Zone()))
+}

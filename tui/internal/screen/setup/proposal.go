@@ -1,0 +1,41 @@
+package setup
+
+import (
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// ProposalForm returns a form for all that the award proposal (Tờ trình) needs
+// before it is sent. Once the minutes are signed, it leaves out the details that
+// only a formal correction can change.
+func ProposalForm(c *ui.Context) dialog.Dialog {
+	info, signed := c.Meeting.Info, !c.Meeting.Signing.IsZero()
+	letterhead := LetterheadQuestions(c.Frame, info)
+	detail := func(label lang.Text, hidden bool) documentQuestion {
+		q := letterhead[questionIndex(letterhead, label)]
+		q.Hidden = hidden
+		return documentQuestion{Field: q.Field, Parse: func(value string, s *documentSettings) error {
+			return q.Parse(value, &s.Info)
+		}}
+	}
+	signer := detail(text.Signer, signed)
+	for _, p := range people.KnownPersons(c) {
+		if p.Name != "" {
+			signer.KnownNames = append(signer.KnownNames, p.Name)
+		}
+	}
+	questions := slices.Concat(
+		[]documentQuestion{detail(text.Addressee, signed)},
+		basisQuestions(c.Frame, c.Meeting.HouseStyle),
+		[]documentQuestion{
+			detail(text.SignsBy, signed), detail(text.Signatory, signed), signer,
+			detail(text.ProposalNo, signed && info.ProposalNumber != ""),
+			detail(text.ProposalDate, signed && info.ProposalDate != ""),
+		})
+	return documentSettingsForm(c, text.ProposalDetailsName, questions)
+}

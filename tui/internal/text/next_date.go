@@ -1,0 +1,42 @@
+package text
+
+import (
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Texts about the date of the next meeting.
+var (
+	NextDateName  = lang.Text{"ngày họp lần sau", "date to meet again"}
+	NextDateLabel = lang.Text{"Ngày, giờ", "Date and time"}
+	NextDateHint  = lang.Text{"Như %s; có thể thêm giờ.", "Such as %s. The time is optional."}
+	NextDateAsk   = lang.Text{
+		"Lần sau họp ngày nào? Nếu đã định, gõ ngày ấy, như %s.",
+		"When will you meet again? If agreed, type the date, such as %s.",
+	}
+	NextDateIs = lang.Text{"Lần họp sau: %s.", "You meet again on %s."}
+)
+
+// ParseNextDate parses the date of the meeting after the one that starts at
+// start, with an optional time of day. A date without a year is the first such
+// date after start. It returns the zero NextDate for empty input, and an error
+// for a date that is not after the day of start.
+func ParseNextDate(locale meeting.Locale, s string, start time.Time) (meeting.NextDate, error) {
+	near := start.AddDate(0, 0, recentDays) // ParseDate looks back by this many days
+	day, err := ParseDate(locale, s, near)
+	next := meeting.NextDate{Date: day}
+	if _, isTimeAlone := parseTimeOfDay(s); err != nil && !isTimeAlone {
+		if t, timeErr := ParseDateTimeNear(locale, s, near); timeErr == nil {
+			next, err = meeting.NextDate{Date: t.Format(time.DateOnly), Time: t.Format(meeting.NextDateTimeLayout)}, nil
+		}
+	}
+	switch {
+	case err != nil:
+		return meeting.NextDate{}, err
+	case s != "" && next.Date <= start.In(locale.Zone()).Format(time.DateOnly):
+		return meeting.NextDate{}, &meeting.Refusal{Why: ErrNextDateTooEarly, Details: []any{s}}
+	}
+	return next, nil
+}

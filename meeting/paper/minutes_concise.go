@@ -13,10 +13,11 @@ import (
 
 // numbersParts reports whether the minutes have the parts I to III of a clerk's
 // Vietnamese minutes. They do not if the secretary labels the items herself,
-// because her labels may be Roman numerals too.
+// because her labels may be Roman numerals too, or if she wants no numbers.
 func (w *writer) numbersParts() bool {
 	hasOwnLabel := func(it *meeting.Item) bool { return it.Level == 1 && it.Label != "" }
-	return w.concise && w.isVietnamese() && !w.usesShortMinutes() && !slices.ContainsFunc(w.m.Items, hasOwnLabel)
+	numbersItems := !w.m.Unnumbered && !slices.ContainsFunc(w.m.Items, hasOwnLabel)
+	return w.concise && w.isVietnamese() && !w.usesShortMinutes() && numbersItems
 }
 
 // partNumbers maps the phrase that names a part or a field of the minutes to its
@@ -71,6 +72,9 @@ func (w *writer) writeMembersPresent(names []string) {
 	case isLong:
 		title := w.localise(lang.Text{"danh sách đơn vị có mặt", "members present"})
 		w.writeLabelled(label, w.addAnnex(attendanceKey, "names", title, func() { w.writeList(names) })+".")
+	case w.concise && w.meetingType.isAwardsCouncil && w.m.Came() > 0:
+		w.writeLabelled(label, "")
+		w.writeNumberedList(names)
 	default:
 		w.writeNameList(label, names)
 	}
@@ -160,6 +164,8 @@ func (w *writer) isOfSubstance(d *meeting.Decision) bool {
 		return true
 	case r.Title == "":
 		return hasPassed(r)
+	case w.awardsInOneTable(r) != nil && w.m.Task(d.ID) == nil: // the table is the council's conclusion
+		return false
 	default:
 		return len(w.m.Winners(w.m.Title(r.Title))) > 0 || r.Settlement != nil
 	}

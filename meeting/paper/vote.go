@@ -29,6 +29,12 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 		w.writeBriefResult(r)
 		return
 	}
+	if parts := w.awardsInOneTable(r); parts != nil {
+		if r == parts[0] {
+			w.writeAwardsInOneTable(parts)
+		}
+		return
+	}
 	w.writeCombinedPaperNote(r)
 	switch {
 	case r.Title == "" && w.isVietnamese():

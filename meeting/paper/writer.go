@@ -121,6 +121,17 @@ func (w *blockWriter) writeList(lines []string) {
 	}
 }
 
+// writeNumberedList is like writeList, but numbers the items from 1.
+func (w *blockWriter) writeNumberedList(lines []string) {
+	for i, b := range w.captureBlocks(func() { w.writeList(lines) }) {
+		if item, ok := b.(Item); ok {
+			item.Marker = fmt.Sprintf("%d.", i+1)
+			b = item
+		}
+		w.writeBlocks(b)
+	}
+}
+
 // writeListItem writes s as a list item that ends with a semicolon, or with a
 // full stop if isLast is set. If s has several lines, those after the first are
 // nested below it, as typed.

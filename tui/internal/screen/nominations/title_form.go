@@ -53,8 +53,23 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			}
 			return meeting.TitleAdded{NewTitle: answer.WithRecipients()}, nil
 		}
-		return meeting.TitleChanged{NewTitle: answer}, nil
+		return meeting.TitleChanged{NewTitle: withRecipientsAfterRenaming(n, answer)}, nil
 	})
+}
+
+// withRecipientsAfterRenaming returns the edited award with the recipients that
+// its new name implies, if they are still those that its old name implied. A name
+// that implies none changes nothing.
+func withRecipientsAfterRenaming(old, edited meeting.NewTitle) meeting.NewTitle {
+	derive := func(t meeting.NewTitle) meeting.NewTitle {
+		t.For = ""
+		return t.WithRecipients()
+	}
+	wasImplied, renamed := edited.For == old.For && old.For == derive(old).For, derive(edited)
+	if wasImplied && (renamed.For == meeting.Individuals || renamed.For == meeting.Collectives) {
+		return renamed
+	}
+	return edited
 }
 
 // insertProfileQuestion adds a choice of predefined voting rules to the form

@@ -1,0 +1,77 @@
+package paper
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/tally"
+)
+
+// A council decides many awards on one combined ballot paper. Its concise
+// minutes report them in one table, with the award beside each name.
+
+// awardsInOneTable returns the votes on the combined ballot paper of r, if the
+// minutes report them in one table. It returns nil unless all are declared votes
+// on awards under one rule, with nothing to explain such as a tie.
+func (w *writer) awardsInOneTable(r *meeting.Round) []*meeting.Round {
+	usesTable := w.concise && w.meetingType.isCouncil && !w.forReading
+	if !usesTable || r.Sheet == "" {
+		return nil
+	}
+	parts := w.m.OnSheet(r)
+	needsOwnPassage := func(x *meeting.Round) bool {
+		v, first := x.Verdict, parts[0].Verdict
+		isRoutine := x.State == meeting.Declared && v.Status == tally.Decided && v.Balanced && x.Second == nil
+		samePapers := v.Valid == first.Valid && v.Invalid == first.Invalid
+		sameRule := w.conciseRule(x, nil) == w.conciseRule(parts[0], nil)
+		isSingleAwardVote := !w.isElection(x) && len(w.m.RoundsOn(w.m.Title(x.Title))) == 1
+		return !isRoutine || !samePapers || !sameRule || !isSingleAwardVote
+	}
+	if slices.ContainsFunc(parts, needsOwnPassage) {
+		return nil
+	}
+	return parts
+}
+
+// writeAwardsInOneTable writes the votes that awardsInOneTable returned. If every
+// candidate won with the same votes, one sentence gives these, and the table has
+// only the names and awards.
+func (w *writer) writeAwardsInOneTable(parts []*meeting.Round) {
+	t := Table{Columns: []Column{
+		{Title: w.localise(numberColumn), Width: 3, Align: Center},
+		{Title: w.namesColumnTitle(mixedNoun), Width: 14},
+		{Title: "Danh hiệu, hình thức khen thưởng", Width: 11},
+		{Title: "Số phiếu", Width: 4, Align: Center},
+		{Title: w.localise(shareColumn), Width: 4, Align: Center},
+		{Title: w.localise(resultColumn), Width: 6, Align: Center},
+	}}
+	first, allAlike := parts[0].Verdict.Names[0], true
+	for _, r := range parts {
+		for _, n := range rankedResults(r) {
+			allAlike = allAlike && n.Elected && n.Agree == first.Agree && n.Base == first.Base
+			t.Rows = append(t.Rows, []string{
+				strconv.Itoa(len(t.Rows) + 1), upperFirst(w.mention(n.Name)), w.m.Title(r.Title).OnPaper(),
+				w.formatCount(n.Agree) + "/" + w.formatCount(n.Base), formatPercent(w.Lang(), n),
+				w.conciseResultLabel(r, n),
+			})
+		}
+	}
+	outcome := "Kết quả như sau:"
+	if allAlike {
+		const namesAndAwards = 3
+		outcome = w.fillTemplate(
+			"Cả {số} trường hợp đều được {số phiếu} phiếu đồng ý ({tỷ lệ}). "+
+				"Hội đồng đề nghị khen thưởng theo danh sách sau:",
+			"số", w.formatCount(len(t.Rows)), "số phiếu", t.Rows[0][namesAndAwards], "tỷ lệ",
+			formatPercent(w.Lang(), first))
+		t.Columns = t.Columns[:namesAndAwards]
+		for i := range t.Rows {
+			t.Rows[i] = t.Rows[i][:namesAndAwards]
+		}
+	}
+	wholePaper := *parts[0]
+	wholePaper.Verdict.Blank = 0 // it counts the papers without a mark for this award only
+	w.writeParagraphf("%s %s %s", w.ballotPaperCounts(&wholePaper), w.attendanceAtVoteSentences(parts[0]), outcome)
+	w.writeBlocks(t)
+}

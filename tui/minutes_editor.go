@@ -27,7 +27,8 @@ type minutesState struct {
 	entriesHead meeting.Hash    // the last event that entries reflects
 }
 
-// A detour is a visit to another screen that the user did not ask for by name.
+// A detour is the reason why the program took the user from the minutes editor
+// to another screen, such as to hold a vote on a motion.
 type detour int
 
 const (
@@ -87,9 +88,9 @@ func (a *App) editMinutes(to ui.EditMinutes) {
 	a.minutes.Open(c, to)
 }
 
-// sendToEditor passes a key or a paste to the minutes editor, and reports whether
-// it was used. A key that is held down never gets further, so that undoing typing
-// stops short of the recorded actions.
+// sendToEditor passes a key or a paste to the minutes editor, and reports
+// whether it was used. Repeats of a held key always count as used. Holding the
+// undo key therefore undoes only typing, and never events of the meeting.
 func (a *App) sendToEditor(msg tea.Msg) (_ tea.Cmd, used bool) {
 	screen := a.editorScreen()
 	if screen == nil || a.dialogs.Top() != nil || a.isPlanningAgenda() {
@@ -146,8 +147,9 @@ func (a *App) autosaveMinutes() (cmd tea.Cmd) {
 	return cmd
 }
 
-// switchForStep calls a function that shows the screen of a step or a command. If
-// that takes the user out of the editor, it notes the reason for endDetour.
+// switchForStep calls a function that switches to the screen for a step of the
+// meeting or for a command. If that takes the user out of the minutes editor,
+// it stores the reason, so that endDetour can return there.
 func (a *App) switchForStep(reason detour, show func()) {
 	onDetour := a.minutes.detour != noDetour || (a.editorScreen() != nil && a.minutes.IsEditing())
 	show()
@@ -177,9 +179,10 @@ func (a *App) returnFromEditor() {
 	}
 }
 
-// endDetour returns to the editor if the step that left it is over: a command's
-// dialog has closed, or a motion has been decided. It also returns if the user has
-// cancelled the form for a show of hands, so that she can minute the discussion.
+// endDetour returns to the minutes editor once the reason for leaving it has
+// passed: a command's dialog has closed, or a motion has been decided. It also
+// returns there if the user has cancelled the form for a show of hands, so that
+// she can write up the discussion.
 func (a *App) endDetour() {
 	if !a.inMeeting() || a.minutes.detour == noDetour || a.saving != nil {
 		return

@@ -37,9 +37,9 @@ func (p pageLayout) ballotLayout(s paper.Sheet, column, row int) pageLayout {
 	return p
 }
 
-// cutPositions returns the parts+1 boundaries that divide length millimetres
-// into equal parts. The first and last are moved in to the edges of the
-// printable area.
+// cutPositions returns the positions, in millimetres, that divide a length into
+// the given number of equal parts. It includes both ends, which it moves
+// inwards to the edges of the printable area.
 func cutPositions(length float64, parts int) []float64 {
 	positions := make([]float64, parts+1)
 	for i := range positions {
@@ -49,8 +49,8 @@ func cutPositions(length float64, parts int) []float64 {
 	return positions
 }
 
-// withOneBallotPerSheet returns body with each paper.Sheet, a page of identical
-// ballot papers, replaced by the blocks of one ballot paper.
+// withOneBallotPerSheet returns a document's body with each page of identical
+// ballot papers (a paper.Sheet) replaced by the blocks of one ballot paper.
 func withOneBallotPerSheet(body []paper.Block) []paper.Block {
 	var blocks []paper.Block
 	for _, b := range body {

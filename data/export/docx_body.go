@@ -6,8 +6,8 @@ import (
 	"thuky/meeting/paper"
 )
 
-// writeDocument writes the main part, which has everything except the headers
-// and footers.
+// writeDocument writes the main XML file of the DOCX archive, which has
+// everything except the headers and footers.
 func (x *docxWriter) writeDocument() {
 	x.writeRaw(`<w:document ` + wordNamespace + ` xmlns:r="` + officeRelations + `"><w:body>` + "\n")
 	if showsDraftMark(x.doc) {
@@ -39,9 +39,10 @@ func (x *docxWriter) writeBodyAndSignatures() {
 	x.writeSignaturesAndRecipients()
 }
 
-// canHoldSignaturesInLastRow reports whether an extra row of the table t can
-// hold the blocks rest, the signatures and the recipients. That row cannot
-// split across pages, so rest must be short.
+// canHoldSignaturesInLastRow reports whether the end of the document fits in an
+// extra row of the table t. The end consists of the given blocks, the
+// signatures and the recipients. That row cannot split across pages, so the
+// blocks must be short.
 func (x *docxWriter) canHoldSignaturesInLastRow(t paper.Table, rest []paper.Block) bool {
 	isTall := func(b paper.Block) bool {
 		return x.page.isTallText(plainText(runsOf(b)), x.page.typography.bodySize, mmToTwips(x.page.textWidth()))

@@ -17,9 +17,10 @@ func (x *docxWriter) writeSignaturesAndRecipients() {
 	}
 }
 
-// writeSignatureRow writes cells side by side in a borderless table that stays
-// on one page. If moreRows is false, it adds a row for any recipients that go
-// below the signatures. Otherwise keepNext keeps the next row on the same page.
+// writeSignatureRow writes signature blocks side by side in a borderless table
+// that stays on one page. If it is the last row of signatures (moreRows is
+// false), any recipients that go below them are added to the table. Otherwise,
+// keepNext says whether the next row must be on the same page.
 func (x *docxWriter) writeSignatureRow(cells []func(), moreRows, keepNext bool) {
 	columns := make([]paper.Column, len(cells))
 	widths := columnWidths(columns, mmToTwips(x.page.textWidth()))

@@ -169,7 +169,8 @@ const (
 	tallRow                  // continues on the next page
 )
 
-// openRow starts a row that is at least height twips high.
+// openRow starts a table row with the given minimum height, in twips
+// (twentieths of a point).
 func (m wordMLWriter) openRow(kind rowKind, height int) {
 	m.writeRaw(`<w:tr><w:trPr>`)
 	if kind != tallRow {
@@ -186,9 +187,9 @@ func (m wordMLWriter) openRow(kind rowKind, height int) {
 
 func (m wordMLWriter) closeRow() { m.writeRaw("</w:tr>\n") }
 
-// openCell starts a cell that is width twips wide. If verticalAlign is not
-// empty, it overrides the table's alignment. The caller must write at least one
-// paragraph in the cell.
+// openCell starts a table cell of the given width, in twips. If verticalAlign
+// is not empty, it overrides the table's alignment. The caller must write at
+// least one paragraph in the cell.
 func (m wordMLWriter) openCell(width int, verticalAlign string) {
 	m.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/>`, width)
 	if verticalAlign != "" {
@@ -199,9 +200,9 @@ func (m wordMLWriter) openCell(width int, verticalAlign string) {
 
 func (m wordMLWriter) closeCell() { m.writeRaw("</w:tc>\n") }
 
-// writeHorizontalRule writes a horizontal rule as a short empty paragraph with a bottom
-// border. The rule is length points long, and centred in a column of maxWidth
-// points.
+// writeHorizontalRule writes a horizontal rule as a short empty paragraph with
+// a bottom border. The rule is centred in its column. Its length and the
+// column's width are in points.
 func (m wordMLWriter) writeHorizontalRule(length, maxWidth float64, after int) {
 	side := int((maxWidth - min(length, maxWidth)) / 2 * twipsPerPoint)
 	m.writeParagraph(paragraphProps{style: styleRule, keepNext: true, after: after, left: side, right: side})

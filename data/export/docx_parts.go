@@ -34,8 +34,8 @@ func (x *docxWriter) writeContentTypes() {
 	x.writeRaw(`</Types>`)
 }
 
-// A relationship links the package or its main part to another part, or to a web
-// address.
+// A relationship is a reference in a DOCX archive. It leads from the archive or
+// its main file to another file in the archive, or to a web address.
 type relationship struct{ id, kind, target string }
 
 func (x *docxWriter) writeRelationships(relationships []relationship) {
@@ -75,7 +75,7 @@ func (x *docxWriter) writeDocumentRelationships() {
 	x.writeRelationships(relationships)
 }
 
-// linkIDs returns a relationship ID for each of links.
+// linkIDs maps each web address to the ID by which the DOCX file refers to it.
 func linkIDs(links []string) map[string]string {
 	ids := map[string]string{}
 	for i, link := range links {
@@ -115,8 +115,8 @@ func (x *docxWriter) writeSettings() {
 	x.writeRawf(`<w:listSeparator w:val="%s"/></w:settings>`, x.page.typography.listSeparator)
 }
 
-// pageNumberPartName returns Word's name for the part with the page number:
-// "header" or "footer".
+// pageNumberPartName returns "header" or "footer", depending on which of them
+// has the page number.
 func (x *docxWriter) pageNumberPartName() string {
 	return strings.ToLower(x.page.typography.headerFooterStyle)
 }

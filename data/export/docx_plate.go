@@ -26,7 +26,8 @@ func (x *docxWriter) writeNamePlate(b paper.Plate) {
 	x.closeFinalTable()
 }
 
-// writeNamePlateText writes t at its own font size, centred in length points.
+// writeNamePlateText writes one paragraph of a name plate, centred along a side
+// of the given length in points.
 func (x *docxWriter) writeNamePlateText(t plateText, length float64) {
 	x.writeRawf(`<w:p><w:pPr><w:pStyle w:val="%s"/><w:spacing w:before="%d" w:after="%[2]d"/>`, styleCentred,
 		t.gap*twipsPerPoint)

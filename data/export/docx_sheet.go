@@ -31,8 +31,8 @@ func (x *docxWriter) writeBallotSheet(s paper.Sheet) {
 	x.closeFinalTable()
 }
 
-// openBallotCell starts the cell for one ballot paper. Each side whose argument
-// is true will be cut, and gets a dashed border and a margin.
+// openBallotCell starts the table cell for one ballot paper. The four flags say
+// which sides will be cut. Those sides get a dashed border and a margin.
 func (x *docxWriter) openBallotCell(width int, left, above, right, below bool) {
 	sides := []struct {
 		name string

@@ -3,9 +3,12 @@ package export
 import "thuky/meeting/paper"
 
 // writeTable writes a full-width table with borders, and repeats its header row
-// on every page. If withClosing is true, it puts the blocks rest, the
-// signatures and the recipients in an extra last row, because LibreOffice can
-// keep a row with the next row but not with text after the table.
+// on every page.
+//
+// If withClosing is true, an extra last row holds the end of the document: the
+// given blocks, the signatures and the recipients. The reason is that
+// LibreOffice can keep a row with the next row, but not with text after the
+// table.
 func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.Block) {
 	if t.Caption != "" {
 		x.writePlainParagraph(paragraphProps{style: styleCaption}, t.Caption)
@@ -50,9 +53,9 @@ func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.B
 	}
 }
 
-// writeSpanningRow adds a row with one cell that spans the table, and calls
-// write for its content. The cell has no side margins, and no border except
-// that of the row above.
+// writeSpanningRow adds a row with one cell that spans the table, and calls the
+// given function to write its content. The cell has no side margins, and no
+// border except that of the row above.
 func (x *docxWriter) writeSpanningRow(widths []int, write func()) {
 	x.openRow(wholeRow, 0)
 	x.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/>`, mmToTwips(x.page.textWidth()))
@@ -85,9 +88,9 @@ func rowHeight(lines float64, size int) int {
 	return int(min(height, maxHeight) * twipsPerPoint)
 }
 
-// columnWidths divides total among columns in proportion to their widths. It
-// rounds the boundaries between columns, not the widths, so that the results
-// add up to exactly total.
+// columnWidths divides a total width among columns in proportion to their
+// relative widths. It rounds the boundaries between columns, not the widths, so
+// that the results add up to the total exactly.
 func columnWidths(columns []paper.Column, total int) []int {
 	const maxWeight = 1 << 16 // ample for any real ratio, and prevents overflow
 	width := func(c paper.Column) int { return min(max(c.Width, 1), maxWeight) }
@@ -106,8 +109,9 @@ func columnWidths(columns []paper.Column, total int) []int {
 	return widths
 }
 
-// cellAlignment returns the w:jc value for a cell of column c. It returns "" if
-// the cell is left-aligned or s has its own alignment.
+// cellAlignment returns Word's alignment value (w:jc) for a cell of column c.
+// It returns "" if the cell is left-aligned or its paragraph style has its own
+// alignment.
 func (s style) cellAlignment(c paper.Column) string {
 	if s.align != "" {
 		return ""

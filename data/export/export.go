@@ -176,7 +176,8 @@ func (o Office) writeDocument(to *exportFolder, d paper.Document, want []string)
 	return nil
 }
 
-// pdfFiles returns the PDF of d, which uses the fonts of o.
+// pdfFiles returns a slice with the PDF file to export for d. The PDF can use
+// the fonts in the folders that o lists.
 func pdfFiles(d paper.Document, o Office) []outputFile {
 	if o.fonts == nil {
 		o.fonts = newFontSet(o.FontDirs...)
@@ -184,14 +185,14 @@ func pdfFiles(d paper.Document, o Office) []outputFile {
 	return singleFileFormat("pdf", o.fonts.writePDF)(d, o)
 }
 
-// isSelected reports whether names includes name. An empty list selects every
-// name.
+// isSelected reports whether a name is in the list of selected names. An empty
+// list selects every name.
 func isSelected(names []string, name string) bool {
 	return len(names) == 0 || slices.Contains(names, name)
 }
 
-// checkKnownNames returns an [*UnknownError] for the first of names that is not
-// in valid.
+// checkKnownNames returns an [*UnknownError] for the first name that is not in
+// the list of valid names.
 func checkKnownNames(what string, names, valid []string) error {
 	for _, n := range names {
 		if !slices.Contains(valid, n) {

@@ -90,9 +90,9 @@ func (e *FileError) InTheWay() bool {
 	}
 }
 
-// Write creates the file name in dir with the output of render, and returns its
-// path. It first sanitises name with [FileName]. It creates dir with mode 0700
-// if necessary, and the file with mode 0600.
+// Write creates a file in dir, fills it by calling the given function, and
+// returns its path. It first sanitises the name with [FileName]. It creates dir
+// with mode 0700 if necessary, and the file with mode 0600.
 //
 // Write fills a temporary file, syncs it and renames it. A failure therefore
 // leaves any old file intact, and no partial file behind. If the old file
@@ -103,8 +103,8 @@ func Write(dir, name string, render func(io.Writer) error) (path string, err err
 	return writeFile(dir, name, render, disk.Rename)
 }
 
-// writeFile is like Write, but it calls rename to move the finished file into
-// place.
+// writeFile is like Write, but it uses the given function to move the finished
+// file into place.
 func writeFile(dir, name string, render func(io.Writer) error, rename func(from, to string) error) (string, error) {
 	safeName, err := FileName(name)
 	if err != nil {
@@ -140,9 +140,9 @@ func writeFileWithExactName(
 	return placed, nil
 }
 
-// renameWithFallbackNames renames from to path. If an existing file there
-// cannot be replaced, it tries the suffixes -2 to -9. It returns the path that
-// it used.
+// renameWithFallbackNames moves a file to the given path. If an existing file
+// there cannot be replaced, it tries the suffixes -2 to -9. It returns the path
+// that it used.
 func renameWithFallbackNames(from, path string, rename func(from, to string) error) (string, error) {
 	const maxSuffix = 9
 	ext := filepath.Ext(path)

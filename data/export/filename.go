@@ -135,8 +135,8 @@ func truncateUTF8(s string, n int) string {
 	return s[:n]
 }
 
-// isWindowsDeviceName reports whether Windows treats base as a device,
-// regardless of any extension.
+// isWindowsDeviceName reports whether Windows reserves a file name for a
+// device, as it does CON and NUL with any extension.
 func isWindowsDeviceName(base string) bool {
 	device, _, _ := strings.Cut(strings.ToLower(base), ".")
 	device = strings.TrimRight(device, " ")

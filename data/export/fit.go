@@ -33,9 +33,8 @@ func fitToOnePage(d paper.Document) paper.Document {
 	return d
 }
 
-// withShorterRows returns b with less space for handwriting in its rows, if it
-// is a table. A two-line row shrinks to 7 or 8 mm, about one line of a ruled
-// pad.
+// withShorterRows reduces the space for handwriting in the rows of b, if b is a
+// table. A two-line row shrinks to 7 or 8 mm, about one line of a ruled pad.
 func withShorterRows(b paper.Block) paper.Block {
 	if t, ok := b.(paper.Table); ok {
 		t.Tall *= 0.7
@@ -65,7 +64,8 @@ func compactTypography(t typography) typography {
 	return t
 }
 
-// compactStyle returns s as it appears in a compact typography.
+// compactStyle returns the smaller version of the paragraph style s, which is
+// used to fit a document on one page.
 func compactStyle(s style) style {
 	switch s.id {
 	case styleTableText, styleWideTableText, styleWideTableHead:

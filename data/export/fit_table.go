@@ -85,7 +85,8 @@ func selectColumns(t paper.Table, chosen []int) paper.Table {
 // at a font size of one point.
 type columnExtent struct{ word, cell float64 }
 
-// measureColumns returns the extent of each column of t.
+// measureColumns returns the widths of the longest word and the longest cell in
+// each column of t.
 func measureColumns(t paper.Table) []columnExtent {
 	extents := slices.Repeat([]columnExtent{{1, 1}}, len(t.Columns))
 	measure := func(row []string, font fontMetrics) {

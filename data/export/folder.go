@@ -53,8 +53,9 @@ func openExportFolder(dir string, l lang.Lang) *exportFolder {
 // editedSuffix is added to the name of an edited file to preserve it.
 var editedSuffix = lang.Text{"-da-sua", "-edited"}
 
-// writeFile creates the file name with the output of render. If an edited file
-// has that name, it is first renamed to "name-edited.ext".
+// writeFile creates a file in the export folder, and fills it by calling the
+// given function. If the user has edited an existing file of that name, that
+// file is first renamed to "name-edited.ext".
 func (f *exportFolder) writeFile(name string, render func(io.Writer) error) error {
 	sum := sha256.New()
 	path, err := writeFile(f.dir, name, func(w io.Writer) error { return render(io.MultiWriter(w, sum)) },
@@ -79,9 +80,9 @@ func (f *exportFolder) writeFile(name string, render func(io.Writer) error) erro
 	return nil
 }
 
-// renameIfEdited renames the file at path if the user has edited it, and
+// renameIfEdited renames an exported file if the user has edited it, and
 // returns its new path. It returns "" if the file does not exist, is unchanged
-// since its export, or has the same content as the file at replacement.
+// since its export, or is identical to the file that will replace it.
 func (f *exportFolder) renameIfEdited(path, replacement string) (renamed string, err error) {
 	currentSum, err := fileChecksum(path)
 	if errors.Is(err, fs.ErrNotExist) {

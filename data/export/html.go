@@ -148,7 +148,8 @@ var styleClasses = map[string]string{
 	styleMark: "mark", stylePlainOffice: "plain-office",
 }
 
-// writeLines writes the lines that have text. The style sheet draws the rules.
+// writeLines writes those of the given lines that have text. It skips
+// horizontal rules, which the style sheet draws.
 func (h htmlWriter) writeLines(lines []styledLine) {
 	for i, l := range lines {
 		class := styleClasses[l.style]

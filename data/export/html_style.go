@@ -30,8 +30,9 @@ func documentCSS(d paper.Document) string {
 	return printPageCSS(d, p) + article + base + extraCSS(d) + ballotSheetCSS(d) + namePlateCSS(d)
 }
 
-// extraCSS returns the rules for the extra styles, or "" if d does not need
-// them. See needsExtraStyles.
+// extraCSS returns the CSS rules for annexes, quotations and other features
+// that only some documents have. It returns "" if d has none. See
+// needsExtraStyles.
 func extraCSS(d paper.Document) string {
 	if !needsExtraStyles(d) {
 		return ""

@@ -86,9 +86,9 @@ type Data struct {
 	Entries []EntryData `json:"entries"` // the minutes, in printed order
 }
 
-// EntryData describes an entry of the minutes. It has only what the secretary
-// wrote. The facts behind a generated entry are in the other fields of [Data],
-// and her wording never changes them.
+// EntryData describes an entry (one passage) of the minutes. It has only what
+// the secretary wrote. The facts behind a generated entry are in the other
+// fields of [Data], and her wording never changes them.
 type EntryData struct {
 	Key     meeting.EntryKey  `json:"key"`
 	Section meeting.SectionID `json:"section"` // head, item/ID, other, conclusions, decisions, end, annexes
@@ -131,7 +131,8 @@ type MembershipData struct {
 	Reason string          `json:"reason"`
 }
 
-// InterestData describes an interest that a member declared in an agenda item.
+// InterestData describes a conflict of interest that a member declared in an
+// agenda item.
 type InterestData struct {
 	At     time.Time  `json:"at"`
 	Item   meeting.ID `json:"item"`

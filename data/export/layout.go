@@ -10,9 +10,10 @@ import (
 // This file lays out the text around a document's body, once for all formats.
 // The renderers receive styled lines, and columns of such lines.
 
-// A styledLine is a paragraph of plain text outside a document's body. A line
-// in styleRule is a horizontal rule, and a line in styleAfterTable is a
-// vertical gap. Those two have no text, so text-only renderers skip them.
+// A styledLine is a paragraph of plain text outside a document's body, such as
+// a line of the letterhead. Two styles have no text, so text-only renderers
+// skip them: styleRule is a horizontal rule, and styleAfterTable is a vertical
+// gap.
 type styledLine struct {
 	style, text string
 	balanced    bool    // centred, and wrapped into lines of similar length
@@ -62,8 +63,9 @@ func letterheadRows(d paper.Document) [][]textColumn {
 	return rows
 }
 
-// markBelowAgency returns the rule or asterisk below the lines of the issuing
-// agency, in a column of width millimetres. It returns nil if agency is empty.
+// markBelowAgency returns the horizontal rule or asterisk that a letterhead has
+// below the name of the issuing agency. The column's width is in millimetres.
+// It returns nil if the agency has no lines.
 func (p pageLayout) markBelowAgency(agency []styledLine, width float64) []styledLine {
 	switch {
 	case agency == nil:
@@ -74,8 +76,9 @@ func (p pageLayout) markBelowAgency(agency []styledLine, width float64) []styled
 	return []styledLine{p.horizontalRuleBelow(agency, width, ruleFraction)}
 }
 
-// mastheadLines returns the name of the State and its motto, or the name of the
-// Party, above a rule in a column of width millimetres.
+// mastheadLines returns the top right of a Vietnamese letterhead: the name of
+// the State and its motto, or the name of the Communist Party, above a
+// horizontal rule. The column's width is in millimetres.
 func (p pageLayout) mastheadLines(width float64) []styledLine {
 	lines := slices.Concat(evenlyWrappedLine(styleNation, paper.StateName),
 		evenlyWrappedLine(styleMotto, paper.StateMotto))
@@ -111,9 +114,9 @@ func titleLines(d paper.Document) []styledLine {
 	return lines
 }
 
-// horizontalRuleBelow returns a horizontal line to draw below lines. Its length
-// is the given fraction of the widest of them, when they are wrapped in a
-// column of width millimetres.
+// horizontalRuleBelow returns a horizontal rule to draw below some lines of
+// text. Its length is the given fraction of the widest line after wrapping. The
+// column's width is in millimetres.
 func (p pageLayout) horizontalRuleBelow(lines []styledLine, width, fraction float64) styledLine {
 	rule := styledLine{style: styleRule}
 	for _, l := range lines {

@@ -8,10 +8,10 @@ import (
 	"thuky/meeting/paper"
 )
 
-// safeLinkURL returns the URL that r links to, with non-ASCII characters and
-// those that could end a URL in any export format percent-encoded. It returns
-// "" unless the URL is a valid http or https one, so that a document cannot
-// open files or run scripts.
+// safeLinkURL returns the URL that r links to. It percent-encodes non-ASCII
+// characters, and any character that could end a URL in one of the export
+// formats. It returns "" unless the URL is a valid http or https one, so that a
+// document cannot open files or run scripts.
 func safeLinkURL(r paper.Run) string {
 	if r.Link == "" || r.Text == "" {
 		return ""

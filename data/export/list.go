@@ -14,8 +14,8 @@ const (
 	markerGap = 5.0  // least space between a hanging number and its text
 )
 
-// An itemLayout places the marker and the text of a list item. Lengths are in
-// points.
+// An itemLayout holds the marker (bullet or number) of a list item and its
+// indents. Lengths are in points.
 type itemLayout struct {
 	marker    string  // includes the space before the text, unless tabbed is set
 	tabbed    bool    // the text starts at the indent left, whatever the width of the marker
@@ -74,7 +74,8 @@ func (t *typography) matchesListStyleIndents(l itemLayout) bool {
 	return l.left == plain.left && l.firstLine == plain.firstLine
 }
 
-// markerWithSpace returns the marker followed by a space.
+// markerWithSpace returns the list item's bullet or number, followed by a
+// space.
 func (l itemLayout) markerWithSpace() string {
 	if l.tabbed {
 		return l.marker + " "

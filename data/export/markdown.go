@@ -203,9 +203,10 @@ func (m markdownWriter) writeParagraph(s string) {
 	}
 }
 
-// writeNumberedParagraph writes p and returns its list number, or 0 if it has
-// none. previous is the number of the paragraph before it. Markdown renumbers
-// lists, so a number that is out of sequence stays escaped.
+// writeNumberedParagraph writes a paragraph that may start with a list number,
+// and returns that number, or 0 if it has none. The second argument is the
+// number of the preceding paragraph. Markdown renumbers lists, so a number that
+// is out of sequence stays escaped.
 func (m markdownWriter) writeNumberedParagraph(p paper.Paragraph, previous int) int {
 	s := withHardBreaks(runsToMarkdown(p.Runs), "")
 	number := 0
@@ -248,8 +249,8 @@ func (m markdownWriter) writeDelimiterRow(aligns []paper.Align) {
 	m.writeRaw("\n")
 }
 
-// joinNonEmptyLines joins upper and lower with '\n', or returns the other if
-// one is empty.
+// joinNonEmptyLines joins two lines with '\n'. If one is empty, it returns the
+// other.
 func joinNonEmptyLines(upper, lower string) string {
 	if upper == "" || lower == "" {
 		return upper + lower

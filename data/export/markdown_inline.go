@@ -22,8 +22,8 @@ func escapeMarkdown(s string) string { return markdownEscape.Replace(cleanText(s
 
 func boldMarkdown(s string) string { return runsToMarkdown([]paper.Run{{Text: s, Bold: true}}) }
 
-// withHardBreaks joins the lines of s with Markdown hard breaks, and prefixes
-// all but the first with indent. It trims and escapes each line so that it
+// withHardBreaks joins the lines of s with Markdown hard breaks, and adds the
+// given indent to all but the first. It trims and escapes each line so that it
 // cannot start a list, a rule or a code block.
 func withHardBreaks(s, indent string) string {
 	lines := strings.Split(s, "\n")
@@ -90,8 +90,8 @@ func runsToMarkdown(runs []paper.Run) string {
 // addressEscape escapes the characters that would change a link's address.
 var addressEscape = strings.NewReplacer("(", `\(`, ")", `\)`, "&", "&amp;")
 
-// linkMarkdown returns text as a link to address, or as plain text if address is
-// empty.
+// linkMarkdown returns a Markdown link with the given text and address, or only
+// the text if the address is empty.
 func linkMarkdown(text, address string) string {
 	switch {
 	case address == "":

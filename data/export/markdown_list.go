@@ -9,9 +9,9 @@ import (
 	"thuky/meeting/paper"
 )
 
-// countBlocksInList returns the number of blocks in the list that starts with the item
-// blocks[0]. The list includes any tables and quotations that are followed by a
-// nested item, which would otherwise lose its parent.
+// countBlocksInList returns the number of blocks in the list that starts at
+// blocks[0]. A table or quotation counts as part of the list if a nested item
+// follows it. Otherwise that item would lose its parent.
 func countBlocksInList(blocks []paper.Block) (n int) {
 	for i, b := range blocks {
 		_, isTable := b.(paper.Table)
@@ -77,7 +77,7 @@ func consecutiveNumberRange(nodes []listNode) (first, last int, ok bool) {
 // renumbers lists and has no letters, so unless the numbers are consecutive,
 // each number becomes the first word of a bulleted item.
 //
-// previous is the list number of the paragraph before the list, from which
+// The second argument is the list number of the preceding paragraph, from which
 // Markdown would continue, or 0. writeList returns the number from which
 // Markdown would continue after this list.
 func (m markdownWriter) writeList(blocks []paper.Block, previous int) int {
@@ -102,7 +102,8 @@ func (m markdownWriter) writeList(blocks []paper.Block, previous int) int {
 	return last
 }
 
-// writeBlocksUnderListItem writes the blocks below a list item, each line after indent.
+// writeBlocksUnderListItem writes the blocks that are nested below a list item,
+// with the given indent before each line.
 func (m markdownWriter) writeBlocksUnderListItem(blocks []paper.Block, indent string) {
 	if len(blocks) == 0 {
 		return

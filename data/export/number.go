@@ -18,7 +18,8 @@ type printedNumber struct {
 // treated as text.
 const maxDigits = 15
 
-// parseNumber parses s with the decimal and thousands separators of t.
+// parseNumber parses s with the decimal and thousands separators of the
+// document's country.
 func (t *typography) parseNumber(s string) (f printedNumber, ok bool) {
 	if t.decimalSeparator == "." {
 		s = swapSeparators.Replace(s)

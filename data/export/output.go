@@ -22,8 +22,9 @@ func prefixError(format string, err *error) {
 	}
 }
 
-// singleFileFormat returns a function for the formats table that renders a
-// Document as one file with the given extension.
+// singleFileFormat adapts a function that renders a Document, such as [HTML],
+// for use in the table of export formats. The format produces one file with the
+// given extension.
 func singleFileFormat(
 	extension string, render func(io.Writer, paper.Document) error,
 ) func(paper.Document, Office) []outputFile {

@@ -20,9 +20,9 @@ func keepWithNextFlags(d paper.Document) []bool {
 	return keepWithNextFlagsForBlocks(d.Body, len(d.Signatures) > 0)
 }
 
-// keepWithNextFlagsForBlocks reports, for each of blocks, whether it must be on
-// the same page as the next. signed is true if signatures follow the blocks.
-// See keepWithNextFlags for the rules.
+// keepWithNextFlagsForBlocks reports, for each block, whether it must be on the
+// same page as the next. The flag is true if signatures follow the blocks. See
+// keepWithNextFlags for the rules.
 func keepWithNextFlagsForBlocks(blocks []paper.Block, signed bool) []bool {
 	keep := make([]bool, len(blocks))
 	for i, b := range blocks {
@@ -57,8 +57,8 @@ func isSmallBlankTable(b paper.Block) bool {
 	return ok && len(t.Rows) <= smallTableRows && !slices.ContainsFunc(t.Rows, filled)
 }
 
-// introducesBlock reports whether runs end with a colon that introduces next,
-// such as a list, a table or a quotation.
+// introducesBlock reports whether a text ends with a colon that introduces the
+// next block, such as a list, a table or a quotation.
 func introducesBlock(runs []paper.Run, next paper.Block) bool {
 	return strings.HasSuffix(strings.TrimSpace(plainText(runs)), ":") && isContentBlock(next)
 }
@@ -80,8 +80,9 @@ func isHandwritingLine(runs []paper.Run) bool {
 	return s != "" && strings.Trim(s, "…") == ""
 }
 
-// isFirstBlockOfSection reports whether the block between previous and next is the
-// first in its section, and is followed by more content or by a subheading.
+// isFirstBlockOfSection reports whether a block is the first in its section,
+// and is followed by more content or by a subheading. The arguments are the
+// blocks before and after it.
 func isFirstBlockOfSection(previous, next paper.Block) bool {
 	heading, ok := previous.(paper.Heading)
 	nextHeading, isHeading := next.(paper.Heading)
@@ -134,9 +135,9 @@ func estimateTableHeight(t paper.Table, p pageLayout) float64 {
 	return sum
 }
 
-// isTallText reports whether s may take most of a page, in a column that
-// is width twips wide. Word cuts off a row that is taller than the page unless
-// the row may split.
+// isTallText reports whether s may fill most of a page when it is wrapped in a
+// table column of the given width, in twips. Word cuts off a row that is taller
+// than the page unless the row may split.
 func (p pageLayout) isTallText(s string, size, width int) bool {
 	maxLines := mmToPoints(p.height-p.top-p.bottom) * 3 / 4 / (pdfLineHeight * float64(size))
 	room := max(float64(width)/twipsPerPoint-2*cellPaddingX, 1)
@@ -148,8 +149,8 @@ func (p pageLayout) isTallText(s string, size, width int) bool {
 	return max(float64(lines), timesBold.width(s, float64(size))/room) > maxLines
 }
 
-// isTallRow reports whether any of cells may take most of a page, so that Word
-// must be allowed to split the row.
+// isTallRow reports whether any cell of a table row may fill most of a page, so
+// that Word must be allowed to split the row.
 func (p pageLayout) isTallRow(cells []string, size int, widths []int) bool {
 	for i, s := range cells {
 		if p.isTallText(s, size, widths[i]) {

@@ -27,8 +27,8 @@ import (
 // writes nothing. Any other error comes from w.
 func PDF(w io.Writer, d paper.Document) error { return newFontSet().writePDF(w, d) }
 
-// writePDF writes d to w as [PDF] does, but takes characters that the main font
-// lacks from fonts.
+// writePDF writes d to w as [PDF] does. It uses this set's fallback fonts for
+// characters that the main font lacks.
 func (fonts *fontSet) writePDF(w io.Writer, d paper.Document) (err error) {
 	defer prefixError("pdf", &err)
 	if err := checkDocument(d); err != nil {

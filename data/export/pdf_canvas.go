@@ -67,8 +67,8 @@ func (s *pdfCanvas) drawLine(l pdfLine, x, y, maxWidth, size float64, align pape
 	s.drawLinks(l.words, x, baseline, 0, size)
 }
 
-// drawLinks underlines the linked text in words and makes it clickable. extra is
-// the width that justification adds to each gap.
+// drawLinks underlines the words that are links and makes them clickable. The
+// argument extra is the width that justification adds to each gap.
 func (s *pdfCanvas) drawLinks(words []pdfWord, x, baseline, extra, size float64) {
 	link, start, end := "", x, x
 	flush := func() {
@@ -103,9 +103,9 @@ func (s *pdfCanvas) drawJustified(l pdfLine, x, baseline, maxWidth, size float64
 	}
 }
 
-// drawWords draws words at their natural widths, with one text operation per
-// change of face. It includes the spaces, so that the words stay separate when
-// they are copied.
+// drawWords draws words at their natural widths, with one PDF text operation
+// for each stretch in the same font. It includes the spaces, so that the words
+// stay separate when they are copied.
 func (s *pdfCanvas) drawWords(words []pdfWord, x, baseline, size float64) {
 	var (
 		face  *pdfFace

@@ -40,8 +40,9 @@ func (p *pdfRenderer) addSignatureRow(cells []pdfCellFunc, keepNext bool) {
 	}
 }
 
-// signatureCell returns the layout function for a signature block. The block
-// has a line to sign on if the name's style has a border.
+// signatureCell returns a function that lays out a signature block in a column.
+// The block has a line to sign on if the paragraph style for the signer's name
+// has a border.
 func (p *pdfRenderer) signatureCell(s paper.Signature) pdfCellFunc {
 	return func(left, width float64) pdfCell {
 		lines := p.page.typography.signatureLines(s)

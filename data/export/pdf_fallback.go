@@ -18,8 +18,8 @@ import (
 // Placeholder is printed in a PDF for each character that no font can print.
 const Placeholder = "[?]"
 
-// A span is a piece of text that a PDF prints in one way: in the main font,
-// Liberation Serif, or as one glyph from the fallback fonts.
+// A span is a piece of text that a PDF prints with a single font. It is either
+// text in the main font, Liberation Serif, or one glyph from a fallback font.
 type span struct {
 	text    string
 	glyph   *clusterGlyph // nil for the main font
@@ -73,15 +73,16 @@ func (fonts *fontSet) splitByFont(s string) []span {
 	return spans
 }
 
-// A fallbackRun is a range of adjacent clusters that are shaped together.
+// A fallbackRun is a range of text that the main font cannot print, and that is
+// converted to glyphs in one go with a single fallback font.
 type fallbackRun struct {
 	font       *fallbackFont // nil if the run is empty
 	script     language.Script
 	start, end int
 }
 
-// appendFallbackGlyphs appends to spans the glyphs that print text in the
-// fallback font of run. It appends placeholders if the font fails.
+// appendFallbackGlyphs converts text to glyphs of the run's fallback font, and
+// appends a span for each. It appends placeholders instead if the font fails.
 func (fonts *fontSet) appendFallbackGlyphs(spans []span, text string, run fallbackRun) []span {
 	if run.font == nil {
 		return spans
@@ -96,8 +97,9 @@ func (fonts *fontSet) appendFallbackGlyphs(spans []span, text string, run fallba
 	return spans
 }
 
-// appendPlaceholders appends the characters of s to spans, with a Placeholder
-// for each that the main font lacks. The original text has s at offset.
+// appendPlaceholders appends spans that print s in the main font, with a
+// Placeholder for each character that the font lacks. offset is the position of
+// s in the original text.
 func appendPlaceholders(spans []span, s string, offset int) []span {
 	for i, r := range s {
 		if text, ok := textForMainFont(string(r), lookalikeRune); ok {
@@ -125,9 +127,10 @@ func eachGraphemeCluster(s string, yield func(cluster string, offset int)) {
 	}
 }
 
-// textForMainFont returns cluster as the main font can print it: unchanged, or
-// composed and with its characters mapped by replace. It reports false if the
-// main font can print neither.
+// textForMainFont converts a grapheme cluster (a character with its marks) to a
+// form that the PDF's main font can print. It tries the cluster unchanged, and
+// then composed and with each character mapped by the given function. It
+// reports false if the font can print neither.
 func textForMainFont(cluster string, replace func(rune) rune) (string, bool) {
 	if inMainFont(cluster) {
 		return cluster, true
@@ -196,8 +199,9 @@ func isRightToLeft(r rune) bool {
 // at most 512 bytes of UTF-16, and no real cluster comes near that.
 const maxClusterBytes = 256
 
-// mayUseFallback reports whether a fallback font could print cluster correctly.
-// A private-use or unassigned character means something different in each font.
+// mayUseFallback reports whether it is safe to print a character and its marks
+// with a fallback font. It returns false for a private-use or unassigned
+// character, which means something different in each font.
 func mayUseFallback(cluster string) bool {
 	return len(cluster) <= maxClusterBytes && !strings.ContainsFunc(cluster, func(r rune) bool {
 		fontSpecific := !unicode.IsGraphic(r) && !harfbuzz.IsDefaultIgnorable(r)
@@ -205,7 +209,8 @@ func mayUseFallback(cluster string) bool {
 	})
 }
 
-// scriptOf returns the script of cluster, or language.Common if it has none.
+// scriptOf returns the writing system, such as Latin or Thai, of a character
+// and its marks. It returns language.Common if there is none.
 func scriptOf(cluster string) language.Script {
 	for _, r := range cluster {
 		if script := language.LookupScript(r); script.Strong() {
@@ -215,9 +220,9 @@ func scriptOf(cluster string) language.Script {
 	return language.Common
 }
 
-// needsShaping reports whether text in script can be printed correctly only
+// needsShaping reports whether a writing system can be printed correctly only
 // with a font's own rules for joining, reordering and stacking letters. It is
-// true for any script that it does not know.
+// true for any writing system that it does not know.
 func needsShaping(script language.Script) bool {
 	return !slices.Contains([]language.Script{
 		language.Common, language.Latin, language.Greek, language.Cyrillic, language.Armenian, language.Georgian,

@@ -51,8 +51,8 @@ func (f *pdfFlow) bottom() float64 { return mmToPoints(f.canvas.page.height - f.
 // textHeight returns the height between the margins, in points.
 func (f *pdfFlow) textHeight() float64 { return f.bottom() - mmToPoints(f.canvas.page.top) }
 
-// add places boxes. It holds back a box marked keepNext until its group is
-// complete.
+// add places boxes on the page. A box that is marked keepNext waits until the
+// boxes that must share its page have been added too.
 func (f *pdfFlow) add(boxes ...pdfBox) {
 	for _, b := range boxes {
 		if b.pageBreak {
@@ -96,9 +96,9 @@ func (f *pdfFlow) flush() {
 	}
 }
 
-// countBoxesThatFit returns how many boxes of group fit on one page, at least one,
-// and their total height. It never ends on a table header, which must stay with
-// the first row.
+// countBoxesThatFit returns how many of the given boxes fit on one page, at
+// least one, and their total height. It never ends on a table header, which
+// must stay with the first row.
 func (f *pdfFlow) countBoxesThatFit(group []pdfBox) (n int, height float64) {
 	height, before := group[0].minHeightOnFirstPage(), 0.0
 	maxHeight := f.textHeight()

@@ -24,9 +24,9 @@ const (
 // noGlyph is the width recorded for a character that a face lacks.
 const noGlyph = -1
 
-// A pdfFace is one face of Liberation Serif, with the width of each of its
-// characters. The font has all Vietnamese letters, and the same widths as Times
-// New Roman.
+// A pdfFace is one variant of the font Liberation Serif, such as bold or
+// italic, with the width of each of its characters. The font has all Vietnamese
+// letters, and the same widths as Times New Roman.
 type pdfFace struct {
 	name   string // PostScript name
 	ttf    []byte

@@ -60,9 +60,10 @@ var preferredFonts = []string{
 // A loaded font takes several times its file's size in memory.
 const maxFontBytes = 96 << 20
 
-// A fontSet holds the fallback fonts: DejaVu Sans, which is built in, and then
-// the fonts in dirs. It reads a font only when the fonts before it lack a
-// character. It is not safe for concurrent use.
+// A fontSet holds the fallback fonts for characters that a PDF's main font
+// lacks. They are DejaVu Sans, which is built in, and then the fonts in a list
+// of folders. It reads a font only when the fonts before it lack a character.
+// It is not safe for concurrent use.
 type fontSet struct {
 	dirs        []string // folders that have not been searched for fonts yet
 	fonts       []*fallbackFont
@@ -97,7 +98,8 @@ var builtInFallback = sync.OnceValue(func() *font.Font {
 	return face.Font
 })
 
-// cachedFontFor returns the first font that can print cluster, or nil if there is none.
+// cachedFontFor returns the first fallback font that can print a character with
+// its marks, or nil if there is none.
 func (fonts *fontSet) cachedFontFor(cluster string) *fallbackFont {
 	found, known := fonts.byCluster[cluster]
 	if !known && mayUseFallback(cluster) {
@@ -120,8 +122,8 @@ func (fonts *fontSet) searchFontFor(cluster string) *fallbackFont {
 	return nil
 }
 
-// loadIfCovers reports whether the font f has every visible character of
-// cluster, and loads f if it does.
+// loadIfCovers reports whether the font f has every visible character of the
+// given text, and loads f if it does.
 func (fonts *fontSet) loadIfCovers(f *fallbackFont, cluster string) (ok bool) {
 	defer f.disableOnPanic()
 	if f.cmap == nil && !f.unusable {
@@ -186,9 +188,9 @@ func (fonts *fontSet) loadFont(f *fallbackFont) bool {
 	})
 }
 
-// withRegularFace calls use with the first upright face of normal weight in a
-// font file, and returns its result. It returns false if the file cannot be
-// read or has no such face that can be embedded.
+// withRegularFace opens a font file, calls the given function with its first
+// upright face of normal weight, and returns that function's result. It returns
+// false if the file cannot be read or has no such face that can be embedded.
 func withRegularFace(path string, use func(face *opentype.Loader, fileSize int64) bool) bool {
 	file, err := regular.Open(path)
 	if err != nil {
@@ -213,8 +215,9 @@ func withRegularFace(path string, use func(face *opentype.Loader, fileSize int64
 	return false
 }
 
-// isEmbeddableFont reports whether face has outlines, and its licence flags (fsType
-// in the OS/2 table) allow a document to hold some of them.
+// isEmbeddableFont reports whether a font can be embedded in a PDF. It must
+// have outlines, and its licence flags (fsType in the OS/2 table) must allow a
+// document to include some of them.
 func isEmbeddableFont(face *opentype.Loader) bool {
 	const usageMask, restricted, noSubsetting, bitmapsOnly = 0x000e, 0x0002, 0x0100, 0x0200
 	has := func(table string) bool { return face.HasTable(opentype.MustNewTag(table)) }

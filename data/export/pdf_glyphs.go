@@ -101,7 +101,8 @@ func charWithCodePoint(r rune) string {
 	return fmt.Sprintf("“%c” (%U)", r, r)
 }
 
-// joinWithLimit joins up to limit items with commas, and counts the rest.
+// joinWithLimit joins items with commas. If there are more than the limit, it
+// says how many more there are instead of listing them.
 func joinWithLimit(items []string, limit int) lang.Text {
 	if len(items) <= limit {
 		return lang.Same(strings.Join(items, ", "))
@@ -138,7 +139,8 @@ func CheckGlyphs(d paper.Document) error {
 	return nil
 }
 
-// missingGlyphs returns the characters of d that get a placeholder with these fonts.
+// missingGlyphs returns the characters of d that neither the main font nor
+// these fallback fonts can print.
 func (fonts *fontSet) missingGlyphs(d paper.Document) []MissingGlyph {
 	c := missingGlyphFinder{fonts: fonts, file: d.File, index: map[rune]int{}}
 	c.findInDocument(d)
@@ -238,9 +240,9 @@ func (c *missingGlyphFinder) findInRuns(place Place, runs []paper.Run) {
 	}
 }
 
-// findInSubstring adds to c.missing each character of s[start:end] that no font
-// can print, or increases its count if it is already listed. A new character is
-// recorded with place and with the text around it in s.
+// findInSubstring records each character of s[start:end] that no font can
+// print. For a character's first occurrence, it stores the given place and the
+// surrounding text. Later occurrences only increase its count.
 func (c *missingGlyphFinder) findInSubstring(place Place, s string, start, end int) {
 	if inMainFont(s[start:end]) {
 		return

@@ -79,8 +79,9 @@ func (p *pdfRenderer) layOutColumn(lines []styledLine, left, maxWidth float64) (
 	return cell
 }
 
-// underlineBox returns a box without height that underlines l, a short line that
-// starts at left and ends just above the box.
+// underlineBox returns a box of zero height that draws an underline for the
+// short line of text l, which is just above it. The last argument is the
+// position of the text's left edge.
 func (p *pdfRenderer) underlineBox(l styledLine, left float64) pdfBox {
 	s := p.page.typography.style(l.style)
 	width := s.fontMetrics().width(l.text, float64(s.size))

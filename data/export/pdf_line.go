@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/paper"
 )
 
-// A pdfPiece is a part of a word that is set in one face.
+// A pdfPiece is a part of a word that is printed in a single font and style.
 type pdfPiece struct {
 	face      *pdfFace
 	text      string
@@ -18,8 +18,8 @@ type pdfPiece struct {
 	link      string        // the address that the piece leads to, or ""
 }
 
-// A pdfWord is text without a break opportunity, and the spaces after it. The
-// face may change within a word.
+// A pdfWord is a stretch of text within which a line cannot break, and the
+// spaces after it. The font may change within a word.
 type pdfWord struct {
 	pieces   []pdfPiece
 	width    float64 // in points, without the spaces
@@ -196,8 +196,8 @@ func breakLines(words []pdfWord, maxWidth, indent, size float64) []pdfLine {
 	return lines
 }
 
-// split divides w after as many characters as fit in maxWidth, and at least
-// one. The tail reuses and modifies the pieces of w.
+// split divides the word w after as many characters as fit in maxWidth, and at
+// least one. The second result reuses and modifies the pieces of w.
 func (w pdfWord) split(maxWidth, size float64) (head, tail pdfWord) {
 	tail = pdfWord{spaces: w.spaces, gap: w.gap, endsLine: w.endsLine}
 	for i, p := range w.pieces {

@@ -13,9 +13,10 @@ import (
 // glyphUnits is the number of units in the em square of a clusterGlyph.
 const glyphUnits = 1000
 
-// A clusterGlyph is the picture of a few characters that cannot be separated,
-// such as a Thai consonant with its vowel and tone mark. It combines one or
-// more glyphs of a fallback font. Lengths are in glyphUnits, and y points up.
+// A clusterGlyph is the drawn shape of a few characters that cannot be
+// separated, such as a Thai consonant with its vowel and tone mark. It combines
+// one or more glyphs of a fallback font. Lengths are in glyphUnits, and y
+// points up.
 type clusterGlyph struct {
 	text  string
 	width int
@@ -49,15 +50,16 @@ func (g *clusterGlyph) outline() []font.Segment {
 	return segments
 }
 
-// A glyphKey identifies a clusterGlyph. Shaping can give the same text
-// different glyphs in different words.
+// A glyphKey is the map key for a clusterGlyph. The text alone is not enough,
+// because a font may draw the same characters differently in different words.
 type glyphKey struct {
 	font         *fallbackFont
 	text, layout string
 }
 
-// shapeText returns the glyphs that print text, which is in one script, in the
-// loaded font f. It returns nil if f cannot print all of text correctly.
+// shapeText converts text to glyphs of the font f, which must be loaded. The
+// text must be in a single writing system. It returns nil if f cannot print all
+// of it correctly.
 func (fonts *fontSet) shapeText(f *fallbackFont, text string, script language.Script) []*clusterGlyph {
 	defer f.disableOnPanic()
 	if needsShaping(script) && !hasShapingRules(f.shaper.Face().Font, script) {
@@ -94,9 +96,9 @@ func (fonts *fontSet) shapeText(f *fallbackFont, text string, script language.Sc
 	return glyphs
 }
 
-// combineGlyphs joins the shaped glyphs of text into one. It returns nil if a
-// glyph is missing or nothing would be visible, as with a font of colour
-// pictures.
+// combineGlyphs joins the glyphs of a character and its marks into one
+// clusterGlyph. It returns nil if a glyph is missing or nothing would be
+// visible, as with a font of colour pictures.
 func (fonts *fontSet) combineGlyphs(
 	f *fallbackFont, text string, parts []harfbuzz.GlyphInfo, positions []harfbuzz.GlyphPosition,
 ) *clusterGlyph {
@@ -130,8 +132,9 @@ var otherScriptTags = map[language.Script]string{
 	language.Telugu: "tel2", language.Myanmar: "mym2", language.Lao: "lao ", language.Vai: "vai ",
 }
 
-// hasShapingRules reports whether f has rules for script. Some fonts have the
-// letters of many scripts but cannot arrange them.
+// hasShapingRules reports whether the font f has rules for joining and
+// positioning the letters of a writing system. Some fonts have the letters of
+// many writing systems but cannot arrange them.
 func hasShapingRules(f *font.Font, script language.Script) bool {
 	for _, name := range []string{strings.ToLower(script.String()), otherScriptTags[script]} {
 		if name == "" {

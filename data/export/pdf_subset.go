@@ -22,8 +22,9 @@ var fpdfFontName = lazy.Regexp(`/utf8of-[a-z-]+`)
 // which requires lower case.
 func (f *pdfFace) fpdfFamily() string { return "of-" + strings.ToLower(f.name) }
 
-// subsetName returns the name for a subset of f. It derives the six letters
-// from textHash, the hash of all the text drawn in that face.
+// subsetName returns the name under which a PDF embeds a subset of the font f.
+// Such a name starts with six letters, which it derives from textHash, the hash
+// of all the text drawn in that font.
 func subsetName(f *pdfFace, textHash uint64) string {
 	const letters = 26
 	var tag [6]byte
@@ -33,8 +34,8 @@ func subsetName(f *pdfFace, textHash uint64) string {
 	return string(tag[:]) + "+" + f.name
 }
 
-// withSubsetNames returns file, a PDF from fpdf, with the fonts in used renamed
-// as subsets. It leaves other names unchanged.
+// withSubsetNames renames the given fonts in a PDF that fpdf produced, so that
+// their names mark them as subsets. It leaves other names unchanged.
 func withSubsetNames(file []byte, used map[*pdfFace]hash.Hash64) []byte {
 	names := map[string][]byte{}
 	for f, textHash := range used {

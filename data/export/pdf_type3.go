@@ -26,7 +26,8 @@ import (
 // are not shown, because readers treat some of them as spaces or letters.
 const type3FirstCode, type3Codes = 128, 128
 
-// A styledGlyph is a fallback glyph in the style of a face of the main font.
+// A styledGlyph is a glyph from a fallback font, with flags that say whether to
+// draw it bold or italic to match the surrounding text.
 type styledGlyph struct {
 	*clusterGlyph
 	bold, italic bool
@@ -38,7 +39,8 @@ type type3Fonts struct {
 	index  map[styledGlyph]int
 }
 
-// drawFallbackGlyph prints a fallback glyph in the style of face.
+// drawFallbackGlyph draws a glyph from a fallback font. It makes the glyph bold
+// or italic if the given face of the main font is.
 func (s *pdfCanvas) drawFallbackGlyph(glyph *clusterGlyph, face *pdfFace, x, baseline, size float64) {
 	both := face == fontFaceForRun(paper.Run{Bold: true, Italic: true})
 	styled := styledGlyph{
@@ -54,7 +56,8 @@ func (s *pdfCanvas) drawFallbackGlyph(glyph *clusterGlyph, face *pdfFace, x, bas
 		n/type3Codes, size, x, pageHeight-baseline, type3FirstCode+n%type3Codes))
 }
 
-// add returns the number of glyph, which it adds if it is new.
+// add adds a glyph to the collection unless it is already there, and returns
+// its index.
 func (t *type3Fonts) add(glyph styledGlyph) int {
 	n, known := t.index[glyph]
 	if !known {
@@ -69,8 +72,8 @@ func (t *type3Fonts) add(glyph styledGlyph) int {
 
 var errPDFStructure = errors.New("unexpected file structure from fpdf")
 
-// embedInPDF returns file, a PDF from fpdf, with the fonts added. It returns file
-// unchanged if no fallback glyph was used.
+// embedInPDF adds the collected fallback glyphs, as fonts, to a PDF that fpdf
+// produced. It returns the PDF unchanged if no fallback glyph was used.
 //
 // It appends the fonts and a new copy of object 2, the resource dictionary of
 // all pages, as an incremental update (ISO 32000-1, 7.5.6).
@@ -183,7 +186,8 @@ const (
 	italicSlant = 0.2
 )
 
-// transformPoint returns the position of a point of the outline in the style of g.
+// transformPoint converts a point of the glyph's outline to the position at
+// which it is drawn, which is slanted if g is italic.
 func (g styledGlyph) transformPoint(p font.SegmentPoint) (x, y int) {
 	if g.italic {
 		p.X += italicSlant * p.Y
@@ -191,7 +195,8 @@ func (g styledGlyph) transformPoint(p font.SegmentPoint) (x, y int) {
 	return int(math.Round(float64(p.X))), int(math.Round(float64(p.Y)))
 }
 
-// glyphBounds is a rectangle around glyphs and their origin.
+// glyphBounds is the bounding box of one or more glyphs. It always includes the
+// point (0, 0).
 type glyphBounds struct{ left, bottom, right, top int }
 
 func (b glyphBounds) union(c glyphBounds) glyphBounds {

@@ -57,8 +57,8 @@ func (s paperSize) namePlateArea() (length, height float64) {
 	return mmToPoints(s.height - 2*paper.SheetEdge), mmToPoints(s.width/2 - 2*paper.SheetEdge)
 }
 
-// wrapNamePlateText wraps r at the given font size, and reports whether its
-// longest word fits in length points.
+// wrapNamePlateText wraps text for a name plate at the given font size. It
+// reports whether the longest word fits in the given length, in points.
 func wrapNamePlateText(r paper.Run, size int, length float64) (t plateText, fits bool) {
 	metrics, fontSize, maxWidth := timesRegular, float64(size), length-2*columnPadding
 	if r.Bold {

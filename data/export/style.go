@@ -105,7 +105,7 @@ func (s style) alignment() paper.Align {
 	return map[string]paper.Align{"center": paper.Center, "right": paper.Right}[s.align]
 }
 
-// applyTo returns r with the bold and italic settings of s added.
+// applyTo returns the run of text r, made bold or italic if the style s is.
 func (s style) applyTo(r paper.Run) paper.Run {
 	r.Bold, r.Italic = r.Bold || s.bold, r.Italic || s.italic
 	return r

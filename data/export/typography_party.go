@@ -23,7 +23,8 @@ const (
 // of the recipients is underlined.
 var party = partyTypography(vietnamese)
 
-// partyTypography returns t with the Party's styles.
+// partyTypography returns t with the paragraph styles that documents of the
+// Communist Party of Vietnam use.
 func partyTypography(t typography) typography {
 	t.isParty = true
 	t.customStyles = slices.Concat(mapSlice(t.customStyles, partyStyle), []style{
@@ -44,7 +45,8 @@ article p.to { font-weight: normal; font-style: normal; text-decoration: underli
 	return t
 }
 
-// partyStyle returns s as it appears in the Party's documents.
+// partyStyle returns the paragraph style s as documents of the Communist Party
+// of Vietnam use it.
 func partyStyle(s style) style {
 	switch s.id {
 	case styleNation:

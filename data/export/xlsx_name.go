@@ -12,10 +12,10 @@ import (
 	"thuky/meeting/paper"
 )
 
-// worksheetTitle returns the title for the worksheet of t, which is one of the
-// given number of tables in d. It prefers the table's caption or name, then its
-// section heading, then the document's name. It skips the section heading if t
-// is the only table of a named document.
+// worksheetTitle returns the title of the worksheet for the table t. It prefers
+// the table's caption or name, then its section heading, then the name of the
+// document d. The last argument is the number of tables in d. The section
+// heading is skipped if t is the only table of a named document.
 func worksheetTitle(d paper.Document, t dataTable, tables int) string {
 	documentName := trimHeadingNumber(cmp.Or(d.Name, d.Heading))
 	if documentName == strings.ToUpper(documentName) {

@@ -98,9 +98,9 @@ func actionStatus(d *meeting.Directive) lang.Text {
 // earlierActionsKey identifies the review of the actions of earlier meetings.
 const earlierActionsKey = "actions/earlier"
 
-// writeEarlierActions writes the actions of earlier meetings with their owners
-// and status, grouped by meeting. It writes nothing unless item is the agenda
-// item that reviews those actions.
+// writeEarlierActions writes the actions (assigned tasks) of earlier meetings
+// with their owners and status, grouped by meeting. It writes nothing unless
+// the given agenda item is the one that reviews those actions.
 func (w *writer) writeEarlierActions(item meeting.ID) {
 	if item == "" || w.m.ItemAbout(meeting.FollowUp) != item {
 		return
@@ -136,9 +136,9 @@ func (w *writer) writeEarlierActions(item meeting.ID) {
 }
 
 // writePledgeCommitments lists the commitments that members make in this
-// meeting's pledge (giao ước), if item is the agenda item for signing it. They
-// appear nowhere until that item begins, unless members sign the pledge without
-// such an item.
+// meeting's pledge (giao ước), if the given agenda item is the one for signing
+// it. They appear nowhere until that item begins, unless members sign the
+// pledge without such an item.
 func (w *writer) writePledgeCommitments(item meeting.ID) {
 	noPledgeYet := item == "" && w.m.Signed() == 0
 	if w.m.ItemAbout(meeting.Pledging) != item || noPledgeYet {
@@ -156,16 +156,17 @@ func (w *writer) writePledgeCommitments(item meeting.ID) {
 	}
 }
 
-// writeActions writes the actions that were assigned at this meeting and
-// satisfy include.
+// writeActions writes the actions (tasks) that were assigned at this meeting
+// and that the given filter accepts.
 func (w *writer) writeActions(include func(*meeting.Directive) bool) {
 	for _, group := range w.actionsByAssigner(include) {
 		w.writeActionGroup(group)
 	}
 }
 
-// actionsByAssigner returns the actions that were assigned at this meeting and
-// satisfy include. Consecutive actions from the same person form a group.
+// actionsByAssigner returns the actions (tasks) that were assigned at this
+// meeting and that the given filter accepts. Consecutive actions from the same
+// person form a group.
 func (w *writer) actionsByAssigner(include func(*meeting.Directive) bool) [][]*meeting.Directive {
 	var groups [][]*meeting.Directive
 	for _, d := range w.m.Directives {
@@ -199,10 +200,13 @@ func (w *writer) shareOwnerAndDeadline(actions []*meeting.Directive) bool {
 	return len(actions) > 1 && w.doerPhrase(actions[0]) != "" && !slices.ContainsFunc(actions, differs)
 }
 
-// writeActionListItem writes the action group[i] as an item of a list of the given
-// length, after the list's introduction if i is 0. If common is set, all the
-// actions have the same owner and deadline, which are written once after the last
-// action. Concise Vietnamese minutes letter the points that one person made.
+// writeActionListItem writes one action (assigned task), group[i], as an item
+// of a list of the given length. The list's introduction precedes the first
+// item.
+//
+// common is true if all the actions have the same owner and deadline, which are
+// then written once after the last action. Concise Vietnamese minutes label the
+// points that one person made with letters.
 func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, common bool) {
 	d, isLast := group[i], i == len(group)-1
 	by, marker := asClause(d.By), ""
@@ -226,9 +230,10 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, 
 	}
 }
 
-// minutesEntryForAction returns the entry of the minutes for the action d,
-// which is sorted by the given time. Adjacent actions form one list, so
-// setActionBlocks replaces the entry's blocks once the order is known.
+// minutesEntryForAction returns the entry of the minutes for the action
+// (assigned task) d. The given time decides the entry's position. Adjacent
+// actions form one list, so setActionBlocks replaces the entry's blocks once
+// the order is known.
 func (w *writer) minutesEntryForAction(d *meeting.Directive, at time.Time) Entry {
 	return w.newEntry(meeting.ActionKey(d.ID), entrySource{at: at, action: d}, func() {
 		w.writeActionGroup([]*meeting.Directive{d})

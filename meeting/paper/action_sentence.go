@@ -10,9 +10,10 @@ import (
 	"thuky/meeting/name"
 )
 
-// actionSentence returns the action d as who does what by when: "Treasurer to
-// send the accounts by 3 April 2026". It has no final full stop. If the text of d
-// has several lines, the others follow unchanged.
+// actionSentence returns a sentence that says who must do the action d and by
+// when: "Treasurer to send the accounts by 3 April 2026". It has no final full
+// stop. If the text of d has several lines, those after the first follow
+// unchanged.
 func (s style) actionSentence(d *meeting.Directive) string {
 	task, rest, hasRest := strings.Cut(name.NormalizeText(d.Text), "\n")
 	task, doer := asClause(task), s.doerPhrase(d)
@@ -66,8 +67,9 @@ func (s style) doerPhrase(d *meeting.Directive) string {
 		s.chooseByLanguage(withCommaAfterOffice(owner), owner), s.lowerCommonStart(with))
 }
 
-// lowerCommonStart lowers a leading honorific or word such as "Các" (all the), so
-// that who can stand inside a sentence.
+// lowerCommonStart prepares the name of a person or group for use inside a
+// sentence. It converts a leading honorific, or a common word such as "Các"
+// (all the), to lower case.
 func (s style) lowerCommonStart(who string) string {
 	if s.isVietnamese() && strings.HasPrefix(who, "Các ") {
 		return lowerFirst(who)
@@ -101,9 +103,9 @@ var (
 	deadlineEventPattern = lazy.Regexp(`^(?i:the|next|end of) `)
 )
 
-// assignmentSentence returns a sentence stating who carries out object, such as
-// "these actions", and by when. The owner and deadline are those of d. It returns
-// "" if d has neither.
+// assignmentSentence returns a sentence that states the owner and deadline of
+// the action d, or "" if d has neither. object is the sentence's grammatical
+// object, such as "these actions".
 func (s style) assignmentSentence(d *meeting.Directive, object lang.Text) string {
 	doer, deadline := s.doerPhrase(d), s.deadlineClause(d)
 	switch {

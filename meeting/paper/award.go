@@ -37,10 +37,10 @@ func Proposal(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// newProposalWriter returns a writer for the award proposal or its list of
-// winners, and the signature block for both. If the meeting is a council, which
-// only advises, its parent organisation submits the proposal, unless the user
-// named a signer.
+// newProposalWriter returns a writer and a signature block for the award
+// proposal or its attached list of winners. A council only advises, so the
+// proposal of a council is submitted by its parent organisation, unless the
+// user named a signer.
 func newProposalWriter(m *meeting.Meeting) (*writer, Signature) {
 	w, submitter, parent := newWriter(m), *m, awardsCouncilPattern().ReplaceAllString(issuerName(m.Info), "$1")
 	hasParent := parent != "" && !strings.HasPrefix(name.Fold(parent), "hội đồng")
@@ -205,9 +205,9 @@ func (w *writer) awardTable(titles []*meeting.Title) Table {
 }
 
 // groupAwardRowsByWinnerType returns a copy of the table of award winners in
-// the form that a council uses. The rows are grouped under the headings for
-// collectives and individuals, and there is an empty column for the winners'
-// merits. winnerTypes[i] is the group of table.Rows[i].
+// the layout that an awards council uses. The rows are grouped under two
+// headings, for collectives and for individuals, and an empty column is added
+// for the winners' merits. winnerTypes[i] is the group of table.Rows[i].
 func (w *writer) groupAwardRowsByWinnerType(table Table, winnerTypes []lang.Text) Table {
 	merits, at, letter := Column{Title: "Tóm tắt thành tích", Width: 16}, len(table.Columns)-1, 'A'
 	t := Table{Columns: slices.Insert(slices.Clone(table.Columns), at, merits), Data: new(table.withoutEmptyColumns())}
@@ -282,8 +282,8 @@ func awardsWithWinners(m *meeting.Meeting) []*meeting.Title {
 	})
 }
 
-// formatWinnerVotes returns the votes for a winner, or a word for general
-// consent.
+// formatWinnerVotes formats the number of votes that a winner received. If the
+// winner was chosen by general consent, it says so instead.
 func (s style) formatWinnerVotes(x meeting.Win) string {
 	if x.Round.Method == meeting.Consensus {
 		return s.localise(lang.Text{"Nhất trí", "Unopposed"})

@@ -42,8 +42,8 @@ func ballotPapersOf(m *meeting.Meeting) []ballotPaper {
 	return mergeCombinedPapers(out)
 }
 
-// ballotPapersOfPastRounds returns the ballot papers of the secret rounds on
-// the election or award t that are not void.
+// ballotPapersOfPastRounds returns a ballot paper for each secret round of
+// voting on the election or award t. It skips rounds that were declared void.
 func ballotPapersOfPastRounds(m *meeting.Meeting, t *meeting.Title) []ballotPaper {
 	var out []ballotPaper
 	for _, r := range m.RoundsOn(t) {
@@ -54,9 +54,9 @@ func ballotPapersOfPastRounds(m *meeting.Meeting, t *meeting.Title) []ballotPape
 	return out
 }
 
-// currentBallotPaper returns the ballot paper for the open round on t, or else
-// for the next round, or else for the last. It also reports whether that vote
-// is secret.
+// currentBallotPaper returns the ballot paper for the election or award t, and
+// reports whether the vote is secret. The paper is for the open round of
+// voting, or else the next round, or else the last one.
 func currentBallotPaper(m *meeting.Meeting, t *meeting.Title) (s ballotPaper, secret bool) {
 	last := m.LastRound(t)
 	next, err := m.NextRound(t)
@@ -102,7 +102,7 @@ func (s ballotPaper) roundSuffix() string {
 	return ""
 }
 
-// fileName returns an unused file name that starts with prefix and identifies
+// fileName returns an unused file name that has the given prefix and identifies
 // the vote.
 func (s ballotPaper) fileName(used fileNamer, prefix lang.Text) string {
 	subject := s.newWriter().fileNameSubject(s.electionsAndAwards())
@@ -138,14 +138,14 @@ func (s ballotPaper) namesColumnTitle() string {
 // formatSeatCount formats the number of seats to fill.
 func (s ballotPaper) formatSeatCount() string { return s.newWriter().formatSeatCount(s.rule) }
 
-// isDraft reports whether the printed names may still change. A ballot paper
-// without names is never a draft.
+// isDraft reports whether the list of candidates on the ballot paper may still
+// change. A ballot paper without candidates is never a draft.
 func (s ballotPaper) isDraft() bool { return !s.final && !s.hasNoCandidates() }
 
 func (s ballotPaper) hasNoCandidates() bool { return len(s.names) == 0 }
 
-// candidateRows returns a numbered table row for each candidate line, followed
-// by emptyCells empty cells.
+// candidateRows returns a numbered table row for each candidate, or blank rows
+// if there are none yet. Each row ends with the given number of empty cells.
 func (s ballotPaper) candidateRows(emptyCells int) [][]string {
 	return numberedRows(s.candidateLines(), s.lineOffset, emptyCells)
 }
@@ -160,8 +160,8 @@ func (s ballotPaper) candidateLines() []string {
 	return meeting.Names(s.names)
 }
 
-// numberedRows returns a row for each name: its number, counting from offset+1,
-// the name, and emptyCells empty cells.
+// numberedRows returns a table row for each name. A row has its number, the
+// name, and the given number of empty cells. The first number is offset+1.
 func numberedRows(names []string, offset, emptyCells int) [][]string {
 	out := make([][]string, len(names))
 	for i, n := range names {
@@ -263,9 +263,9 @@ func (s ballotPaper) hasOneBoxPerName() bool {
 }
 
 // usesOneBoxPerName reports whether ballot papers under the rule r have no box
-// for voting against. That applies in English if the most votes win or a
-// majority of the ballot papers is needed, because a mark against then counts
-// the same as no mark.
+// for voting against a candidate. English ballot papers omit that box if a mark
+// in it would count the same as no mark. That is so if the most votes win, or
+// if a majority of the ballot papers is needed.
 func usesOneBoxPerName(l lang.Speaker, r tally.Rule) bool {
 	againstHasNoEffect := r.Threshold.Num == 0 || r.Base == tally.Valid || r.Base == tally.Marked
 	return l.Speaks() == lang.English && !r.Strike && againstHasNoEffect
@@ -342,7 +342,8 @@ func (s ballotPaper) markingInstructions() string {
 	return text
 }
 
-// joinAlternatives joins conditions of which any one is enough.
+// joinAlternatives joins conditions into a phrase that means "any one of
+// these".
 func (s ballotPaper) joinAlternatives(conditions []string) string {
 	if s.newWriter().isVietnamese() {
 		return joinSemicolons(conditions)

@@ -46,8 +46,8 @@ func (w *writer) hasDescribedCombinedPaper(r *meeting.Round) bool {
 	return slices.Contains(w.describedSheets, r.Sheet)
 }
 
-// groupByBallotPaper groups the elections and awards by the combined ballot
-// paper that they last shared. Most groups have one element.
+// groupByBallotPaper groups the elections and awards that were last voted on
+// with the same combined ballot paper. Most groups have one element.
 func groupByBallotPaper(m *meeting.Meeting) (groups [][]*meeting.Title) {
 	groupIndex := map[meeting.ID]int{}
 	for _, t := range m.Titles {
@@ -89,8 +89,8 @@ func (w *writer) fileNameSubject(titles []*meeting.Title) string {
 	return w.purposeOfVotes(titles)
 }
 
-// mergeCombinedPapers replaces the ballot papers of votes that share a combined
-// ballot paper with that single one.
+// mergeCombinedPapers merges the ballot papers of votes that are printed
+// together into one combined ballot paper. It returns the others unchanged.
 func mergeCombinedPapers(papers []ballotPaper) (out []ballotPaper) {
 	for _, s := range papers {
 		s = s.combinedPaper()
@@ -129,7 +129,8 @@ func (s ballotPaper) combinedPaper() ballotPaper {
 	return s
 }
 
-// partsOrSelf returns the parts of a combined ballot paper, or else just s.
+// partsOrSelf returns one ballotPaper for each vote on a combined ballot paper.
+// For an ordinary ballot paper, it returns a slice with only that paper.
 func (s ballotPaper) partsOrSelf() []ballotPaper {
 	if s.parts == nil {
 		return []ballotPaper{s}
@@ -169,9 +170,9 @@ func (s ballotPaper) combinedInstructions() string {
 	return strings.TrimSpace(strings.Join(sentences, " "))
 }
 
-// writeEachVote calls write for each vote on the ballot paper. If the paper
-// combines several votes, it first writes blanks for the totals, and gives each
-// vote a heading.
+// writeEachVote calls the given function for each vote on the ballot paper. If
+// the paper combines several votes, it first writes blanks for the totals, and
+// gives each vote a heading.
 func (s ballotPaper) writeEachVote(w *writer, write func(ballotPaper, *writer)) {
 	if s.parts == nil {
 		write(s, w)

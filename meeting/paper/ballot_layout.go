@@ -57,7 +57,8 @@ func (s ballotPaper) choosePageGrid() pageGrid {
 // page, one line (7 mm) is used.
 const handwrittenNameHeight = 1.25
 
-// withTallestRows returns g with the greatest row height that fits.
+// withTallestRows returns the page layout g with the greatest row height at
+// which the ballot paper still fits.
 func (s ballotPaper) withTallestRows(g pageGrid) pageGrid {
 	const maxHeight, step = 3.0, 0.125 // in lines; taller rows are no easier to mark
 	width, height := s.printableSize(g)
@@ -124,8 +125,8 @@ func (s ballotPaper) heightEstimator(g pageGrid, width int) func(rowHeight float
 	}
 }
 
-// wrappedLineCount returns the number of lines that text takes when it is
-// wrapped at width letters.
+// wrappedLineCount returns the number of lines that text needs when it is
+// wrapped. width is the number of letters per line.
 func wrappedLineCount(text string, width int) int {
 	lines, remaining := 1, width
 	for word := range strings.FieldsSeq(text) {

@@ -46,9 +46,10 @@ func Conclusions(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// applyVietnameseNoticeLayout adds the opening, closing, subject and letterhead
-// of a Vietnamese notice of conclusions to d. It attributes the conclusions to
-// the chair at a staff meeting, and to the meeting otherwise.
+// applyVietnameseNoticeLayout turns d into a Vietnamese notice of a meeting's
+// conclusions, by adding the letterhead, subject, opening and closing. The
+// notice attributes the conclusions to the chair if the meeting is a staff
+// meeting, and to the meeting itself otherwise.
 func (w *writer) applyVietnameseNoticeLayout(d *Document) {
 	info, day := w.m.Info, startTime(w.m)
 	var chairs []string
@@ -137,8 +138,8 @@ func (w *writer) placeClause() string {
 	return ""
 }
 
-// heldItemsOfType returns the agenda items of type part that were held and are
-// not left out of the minutes.
+// heldItemsOfType returns the agenda items of the given type that were held and
+// are not left out of the minutes.
 func (w *writer) heldItemsOfType(part meeting.Part) []*meeting.Item {
 	return slices.DeleteFunc(slices.Clone(w.m.Items), func(it *meeting.Item) bool {
 		return it.Part != part || w.m.BranchBegan(it).IsZero() || w.m.IsLeftOut(it)
@@ -171,9 +172,9 @@ func (w *writer) afterHearingReportsClause(reports string) string {
 	return ""
 }
 
-// appendWhoConcluded returns the opening words lead, followed by the subject of
-// the verb "concluded". The subject is the chair's office if there is one chair
-// and they have an office, or else a generic term.
+// appendWhoConcluded appends the subject of the verb "concluded" to the opening
+// words of a sentence. The subject is the chair's job title if there is one
+// chair and they have a title, or else a generic term.
 func (w *writer) appendWhoConcluded(lead string) string {
 	if chairs := w.m.With(meeting.Chair); len(chairs) == 1 && asClause(chairs[0].Person.Office) != "" {
 		return lead + upperFirst(asClause(chairs[0].Person.Office))
@@ -181,9 +182,10 @@ func (w *writer) appendWhoConcluded(lead string) string {
 	return upperFirst(lead + "chủ trì cuộc họp")
 }
 
-// writeConclusionsAndActions writes the two parts of a Vietnamese notice. An
+// writeConclusionsAndActions writes the two parts of a Vietnamese notice of
+// conclusions: what was concluded, and which tasks were assigned. An
 // instruction from the chair that has no owner or deadline counts as a
-// conclusion and not as an action.
+// conclusion.
 func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 	type point struct {
 		text    string
@@ -229,8 +231,9 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 	w.writeSection(heading, func() { w.writeActionTable(actions) })
 }
 
-// writeChairsRemarks writes the typed text under the items in which the chair
-// concludes, and under their sub-items.
+// writeChairsRemarks writes the chair's concluding remarks. They are the text
+// that the secretary typed under the agenda items for those remarks, and under
+// their sub-items.
 func (w *writer) writeChairsRemarks() {
 	for _, it := range w.m.Items {
 		concluding := it
@@ -321,9 +324,9 @@ func (w *writer) assignerRemark(d meeting.Directive) string {
 	return withCommaAfterOffice(by) + " giao"
 }
 
-// expandInformalNames replaces each informal name in noted, such as "chị Hạnh,
-// Văn phòng", with the full name and office, if exactly one person at the
-// meeting matches it.
+// expandInformalNames replaces each informal name in a text, such as "chị Hạnh,
+// Văn phòng", with the person's full name and office. It replaces a name only
+// if exactly one person at the meeting matches it.
 func (w *writer) expandInformalNames(noted string) string {
 	var text string
 	var last meeting.Person

@@ -86,8 +86,8 @@ func Resolution(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// isProcedural reports whether d concerns only how the meeting ran. At a
-// congress, that includes electing its own panels.
+// isProcedural reports whether the decision d concerns only how the meeting
+// ran. At a congress, that includes electing the panels that run the congress.
 func (w *writer) isProcedural(d *meeting.Decision) bool {
 	subject := d.Text
 	if r := w.m.Round(d.Round); r != nil {
@@ -169,9 +169,9 @@ var (
 	termOfOfficePattern   = lazy.Regexp(`(?i)nhiệm kỳ \(?(\d{4}) ?[-–] ?(\d{4})`)
 )
 
-// withTermOfOffice returns office followed by the term of office, such as 2025
-// - 2030, that the congress's title names. It ignores a term that ends this
-// year, which is the one under review.
+// withTermOfOffice appends a term, such as 2025 - 2030, to the name of an
+// office. It takes the term from the congress's title. It ignores a term that
+// ends this year, which is the one under review.
 func (w *writer) withTermOfOffice(office string) string {
 	terms := termOfOfficePattern().FindAllStringSubmatch(name.Normalize(w.m.Info.Title), -1)
 	isFutureTerm := len(terms) == 1 && terms[0][2] > strconv.Itoa(startTime(w.m).In(w.Zone()).Year())
@@ -263,9 +263,9 @@ func (w *writer) congressWinnersSentence(r *meeting.Round) string {
 		w.joinNames(w.winnersWithVotes(r)) + "."
 }
 
-// lateMembersSentence names the members in r who joined after the roll call, to
-// explain the higher total. The result starts with a space, or is empty if
-// there are none.
+// lateMembersSentence names the members who joined after the roll call and are
+// counted in the vote r. That explains why the vote's total is higher. The
+// result starts with a space, or is empty if there are none.
 func (w *writer) lateMembersSentence(r *meeting.Round) string {
 	var names []string
 	joinedLater := w.joinedAfterRollCall()

@@ -87,8 +87,9 @@ func (s style) formatSeatCount(r tally.Rule) string {
 	return s.localise(lang.Text{"không hạn chế", "no limit"})
 }
 
-// writeRoundInTellersReport writes the round r in the tellers' report. several is true
-// if the election or award had more than one round.
+// writeRoundInTellersReport writes one round of voting in the report of the
+// tellers, who count the votes. The flag is true if the election or award had
+// more than one round.
 func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 	if several {
 		w.writeHeading(1, w.localise(lang.Text{"Lần %d:", "Round %d"}, r.Number))
@@ -146,9 +147,9 @@ func (w *writer) tellersSignatures() []Signature {
 	return out
 }
 
-// writeTellersIfUnnamed writes the tellers' names if item is the agenda item
-// that appoints them. It writes nothing if the item's entries and typed text
-// already name them all.
+// writeTellersIfUnnamed writes the names of the tellers (vote counters) under
+// the agenda item that appoints them. It writes nothing for any other item, or
+// if the item's entries and typed text already name them all.
 func (w *writer) writeTellersIfUnnamed(item meeting.ID, entries []Entry) {
 	namedAtTop := w.forReading && w.isVietnamese()
 	if item == "" || w.m.ItemAbout(meeting.Tellers) != item || namedAtTop {

@@ -232,8 +232,9 @@ func (s ballotPaper) tallyTable() Table {
 	return t
 }
 
-// tallyBoxes returns one box per ballot paper, in groups of five. If the boxes
-// would fill the page it returns "", and the tellers make strokes instead.
+// tallyBoxes returns a string of tick boxes for counting votes by hand: one per
+// ballot paper, in groups of five. If the boxes would fill the page it returns
+// "", and the tellers make strokes instead.
 func tallyBoxes(papers int) string {
 	const box, maxBoxes = "□", 100
 	if papers > maxBoxes {

@@ -62,8 +62,8 @@ var logMarkSigns = map[tally.Mark]lang.Text{
 	tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"), tally.BothBoxes: {"ĐK", "FA"},
 }
 
-// writeBallotPaperTable writes a table of every ballot paper in r, with a key to
-// its signs.
+// writeBallotPaperTable writes a table of the marks on every ballot paper of
+// the vote r, with a legend for its symbols.
 func (w *writer) writeBallotPaperTable(r *meeting.Round) {
 	signs := lang.Text{
 		"Đ là đồng ý; K là không đồng ý; ĐK là đánh dấu cả hai ô; – là không đánh dấu",

@@ -8,9 +8,10 @@ import (
 	"thuky/meeting/tally"
 )
 
-// writeCorrectionsAndRecount writes which ballot papers of r were corrected,
-// except in the minutes, and the outcome of any second count. Concise minutes
-// mention that count only if a difference remains.
+// writeCorrectionsAndRecount writes which ballot papers of the vote r were
+// corrected, and the outcome of any second count. The minutes omit the
+// corrections. Concise minutes mention the second count only if it still
+// differs from the first.
 func (w *writer) writeCorrectionsAndRecount(r *meeting.Round) {
 	if len(r.Corrected) > 0 && !w.isMinutes {
 		w.writeCorrectionSummary(r.Corrected)
@@ -71,8 +72,8 @@ func (w *writer) writeRecount(r *meeting.Round) {
 // the reason.
 var paperChangeFormat = lang.Text{"Phiếu số %d: %s (lý do: %s)", "Paper %d: %s (reason: %s)"}
 
-// describeRecountAgreement returns text stating how each count read a ballot
-// paper, and the reading that the tellers agreed on.
+// describeRecountAgreement describes a ballot paper that two counts read
+// differently. It gives both readings and the one that the tellers agreed on.
 func (s style) describeRecountAgreement(a meeting.Agreement, names []string) string {
 	switch {
 	case a.First == nil || a.Second == nil:
@@ -130,7 +131,8 @@ func (s style) describePaperRejection(reason string) string {
 	return s.localise(lang.Text{"không loại", "accepted"})
 }
 
-// describePaperMarks lists the candidates on one ballot paper by their mark.
+// describePaperMarks lists the candidates on one ballot paper, grouped by how
+// the voter marked them.
 func (s style) describePaperMarks(a meeting.Reading, names []string) string {
 	var parts []string
 	for _, mark := range []tally.Mark{tally.Agree, tally.Disagree, tally.BothBoxes, tally.None} {

@@ -19,8 +19,8 @@ func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
 	return newWriter(m).decisionText(d)
 }
 
-// decisionText is like [DecisionText], but words d to suit the document that w
-// is building.
+// decisionText is like [DecisionText], but adapts the wording to the document
+// that is being built.
 func (w *writer) decisionText(d *meeting.Decision) string {
 	m := w.m
 	switch {
@@ -48,8 +48,9 @@ func (w *writer) decisionText(d *meeting.Decision) string {
 	return w.votePurposePrefix(r) + w.winnersSentence(r, v.Elected) + w.unfilledSeatsSentence(r)
 }
 
-// overallResultText sums up all rounds on t: every winner, whether in the first
-// round, a later one or a tie-break, and the seats that remain open.
+// overallResultText summarises all rounds of voting on the election or award t.
+// It names every winner, whether of the first round, a later one or a
+// tie-break, and says how many seats remain open.
 func (w *writer) overallResultText(t *meeting.Title) string {
 	declared := w.m.DeclaredOn(t)
 	last := declared[len(declared)-1]
@@ -153,8 +154,8 @@ func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
 	}
 }
 
-// writeDecision writes d after its number, with the reason if it is void and
-// any action that it assigns.
+// writeDecision writes the decision d after its number. It adds the reason if
+// the decision is void, and any task that the decision assigns.
 func (w *writer) writeDecision(number string, d *meeting.Decision) {
 	text, void, action := DecisionText(w.m, d), w.voidDecisionNote(d), w.decisionActionSentence(d)
 	switch {
@@ -187,10 +188,12 @@ func (w *writer) isTypedOnSeveralLines(d *meeting.Decision) bool {
 	return isMultiline(d.Text) || (r != nil && isMultiline(r.Subject) && isMultiline(w.decisionText(d)))
 }
 
-// writeNumberedDecisionText writes the text of a decision after its number. If
-// asTyped is set, text is parsed by package markup. In Vietnamese, numbered
-// clauses get number as a prefix, as in "7.1.", so that they are not mistaken
-// for the next decisions. In English, "RESOLVED" already marks each decision.
+// writeNumberedDecisionText writes a decision's number and text. If asTyped is
+// set, the text is parsed by package markup.
+//
+// In Vietnamese, numbered clauses are prefixed with the decision's number, as
+// in "7.1.", so that they are not mistaken for the next decisions. In English,
+// "RESOLVED" already marks each decision.
 func (w *writer) writeNumberedDecisionText(number, text string, asTyped bool) {
 	if w.isVietnamese() && isMultiline(text) {
 		text = numberedClausePattern().ReplaceAllString(text, strings.TrimSpace(number)+"$1")
@@ -233,8 +236,8 @@ func (w *writer) decisionActionSentence(d *meeting.Decision) string {
 	return w.chooseByLanguage(" ", " Action: ") + assignment
 }
 
-// decisionListEntryKey returns the key of the entry for d in the numbered list
-// of decisions that Vietnamese minutes have.
+// decisionListEntryKey returns the key that identifies the decision d in the
+// numbered list of decisions of Vietnamese minutes.
 func decisionListEntryKey(d *meeting.Decision) meeting.EntryKey {
 	return meeting.EntryKey(decisionListPrefix + d.ID)
 }
@@ -243,9 +246,11 @@ const decisionListPrefix = "listed/"
 
 // minutesEntriesForDecisionList returns the entries that form the numbered list
 // of the meeting's decisions, which excludes announcements. A void decision
-// keeps its number and shows the reason. Short minutes report the whole vote
-// here, instead of under its agenda item. Other concise minutes list only the
-// decisions of substance.
+// keeps its number and shows the reason.
+//
+// Short minutes (see usesShortMinutes) report each vote in full in this list,
+// instead of under its agenda item. In other concise minutes, the list has only
+// substantive decisions.
 func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 	for _, d := range w.m.Decisions {
 		r, number := w.m.Round(d.Round), w.decisionNumberPrefix(d)
@@ -263,8 +268,8 @@ func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 	return entries
 }
 
-// writeNumberedVote writes the vote r after number, and any action that its
-// decision d assigns.
+// writeNumberedVote writes the vote r as a numbered item in the list of
+// decisions. It adds any task that the resulting decision d assigns.
 func (w *writer) writeNumberedVote(number string, r *meeting.Round, d *meeting.Decision) {
 	blocks := w.captureBlocks(func() { w.writeVote(r) })
 	if startsWithParagraph(blocks) {
@@ -285,8 +290,8 @@ func (w *writer) decisionNumberPrefix(d *meeting.Decision) string {
 	return ""
 }
 
-// writeActionsOfUnlistedVote writes who carries out the decision of the vote r, if
-// the list of decisions omits it.
+// writeActionsOfUnlistedVote writes who carries out the decision that the vote
+// r made. It does so only if that decision is not in the list of decisions.
 func (w *writer) writeActionsOfUnlistedVote(r *meeting.Round) {
 	if d := w.m.Decision(r.ID); d != nil && w.listsOnlySubstance() && !w.isOfSubstance(d) {
 		w.writeActionsAssignedByVote(r)
@@ -302,9 +307,9 @@ func (w *writer) writeActionsAssignedByVote(r *meeting.Round) {
 	}
 }
 
-// onlyApprovesMinutes reports whether d merely approves the minutes of this
-// meeting or the last. Such a decision appears under its item, but not in the
-// list of decisions.
+// onlyApprovesMinutes reports whether the decision d merely approves the
+// minutes of this meeting or the previous one. Such a decision appears under
+// its agenda item, but not in the list of decisions.
 func (w *writer) onlyApprovesMinutes(d *meeting.Decision) bool {
 	part := w.m.Procedure(d)
 	return (part == meeting.Closing || part == meeting.LastTime) && d.Struck == "" && w.m.Task(d.ID) == nil
@@ -331,8 +336,8 @@ func (w *writer) voidDecisionNote(d *meeting.Decision) string {
 	return w.localise(lang.Text{" (Không còn hiệu lực. Lý do: %s.)", " (Void: %s.)"}, reasonClause(d.Struck))
 }
 
-// appointeeClause returns a clause stating that p takes post, such as "ông
-// Nguyễn Văn A làm Trưởng Cụm" (Mr Nguyễn Văn A as head).
+// appointeeClause returns a clause stating that p is appointed to the given
+// post, such as "ông Nguyễn Văn A làm Trưởng Cụm" (Mr Nguyễn Văn A as head).
 func (s style) appointeeClause(p meeting.Person, post string) string {
 	person := lowerHonorific(p.String())
 	if p.Name != "" && p.Office != "" {

@@ -180,8 +180,8 @@ func Text(s string) Paragraph { return Paragraph{Runs: []Run{{Text: s}}} }
 func Dash(s string) Item { return Item{Runs: []Run{{Text: s}}} }
 
 // withoutEmptyColumns returns t without the columns whose cells are all empty.
-// It keeps the columns whose titles are in byHand, which are filled in by hand.
-// A table without rows is returned unchanged.
+// byHand lists the titles of columns to keep anyway, because they are filled in
+// by hand. A table without rows is returned unchanged.
 func (t Table) withoutEmptyColumns(byHand ...string) Table {
 	if len(t.Rows) == 0 {
 		return t
@@ -200,7 +200,7 @@ func (t Table) withoutEmptyColumns(byHand ...string) Table {
 	return t
 }
 
-// filterByMask returns the elements of values whose entry in keep is true.
+// filterByMask returns each values[i] for which keep[i] is true.
 func filterByMask[T any](values []T, keep []bool) []T {
 	var out []T
 	for i, x := range values {

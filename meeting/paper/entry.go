@@ -30,7 +30,8 @@ const (
 	HeadingEntry
 )
 
-// EntryState is the part of an [Entry] that the secretary controls.
+// EntryState holds the fields of an [Entry] that the secretary can edit, such
+// as her own wording and whether the entry is left out of the minutes.
 type EntryState struct {
 	Key meeting.EntryKey
 	// Lines is the secretary's text, in the grammar of package markup. For an
@@ -67,8 +68,8 @@ type Entry struct {
 	entrySource
 }
 
-// An entrySource holds the facts behind a generated entry, and its place in the
-// minutes.
+// An entrySource holds the facts from which an entry of the minutes was
+// generated, and the entry's position in the minutes.
 type entrySource struct {
 	placement placement
 	at        time.Time          // when it happened; sorts the entries of an agenda item
@@ -77,8 +78,9 @@ type entrySource struct {
 	annexOf   meeting.EntryKey   // for a generated annex, the entry that refers to it
 }
 
-// A placement determines where a generated entry goes if the secretary arranged
-// its section before the entry existed, and how the entry depends on the
+// A placement says how a generated entry is positioned in its section of the
+// minutes. It decides where the entry goes if the secretary arranged the
+// section before the entry existed. It also says how the entry depends on the
 // section's heading.
 type placement int
 
@@ -113,8 +115,8 @@ func Entries(m *meeting.Meeting) []Section {
 	return sections
 }
 
-// buildSections returns the sections of the minutes, without the parts of an
-// Entry that only an editor needs.
+// buildSections returns the sections of the minutes, ready to print. It does
+// not fill in the fields of each Entry that only the editor needs.
 func (w *writer) buildSections() []Section {
 	return w.arrangeSections(w.withRewordingOfOtherStyle(w.generateSections()))
 }
@@ -132,8 +134,9 @@ func (w *writer) arrangeSections(generated []Section) []Section {
 	return slices.DeleteFunc(sections, w.isUnusedSection)
 }
 
-// isUnusedSection reports whether s is empty and is not a section that this
-// meeting's type of minutes has.
+// isUnusedSection reports whether the section s can be dropped from the
+// minutes: it is empty, and the minutes of this type of meeting do not normally
+// have it.
 func (w *writer) isUnusedSection(s Section) bool {
 	unusedConclusions := s.ID == meeting.ConclusionsSection && !w.listsDecisionsAtEnd()
 	unusedDecisions := s.ID == meeting.DecisionsSection && !w.isVietnamese()
@@ -148,7 +151,7 @@ func (s Section) entriesAfterHeading() []Entry {
 	return s.Entries
 }
 
-// keysAfterHeading returns the keys of the entries of s, without that of its
+// keysAfterHeading returns the keys of all entries of the section s except its
 // heading.
 func (s Section) keysAfterHeading() []meeting.EntryKey {
 	keys := make([]meeting.EntryKey, len(s.entriesAfterHeading()))
@@ -171,7 +174,8 @@ func FindEntry(sections []Section, key meeting.EntryKey) (*Section, *Entry) {
 	return nil, nil
 }
 
-// generatedLines returns e.Generated in the grammar of package markup.
+// generatedLines returns the generated text of e as lines in the plain-text
+// format of package markup.
 func (e *Entry) generatedLines() []string {
 	blocks := e.Generated
 	if e.Kind == HeadingEntry && len(blocks) > 0 {
@@ -189,8 +193,9 @@ func (e *Entry) isReworded() bool { return e.Kind != TextEntry && len(e.Lines) >
 // secretary has not edited in the minutes.
 func (e *Entry) isUneditedNote() bool { return e.Kind == TextEntry && len(e.wording.Lines) == 0 }
 
-// isOrphanedRewording reports whether e rewords a fact that the record no
-// longer has, and the secretary has not chosen to keep the words regardless.
+// isOrphanedRewording reports whether the secretary reworded e, but the fact
+// that it reported has since been removed from the meeting record. It is false
+// once she has chosen to keep her words anyway.
 func (e *Entry) isOrphanedRewording() bool {
 	kept := e.isReworded() && e.wording.Confirmed && len(e.wording.Was) == 0
 	return e.Kind != TextEntry && e.Generated == nil && !kept

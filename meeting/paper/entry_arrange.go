@@ -6,14 +6,15 @@ import (
 	"thuky/meeting"
 )
 
-// newEntry returns a generated entry with the blocks that write produces.
+// newEntry returns an entry of the minutes whose text is the output of the
+// given function.
 func (w *writer) newEntry(key meeting.EntryKey, from entrySource, write func()) Entry {
 	return Entry{EntryState: EntryState{Key: key}, Generated: w.captureBlocks(write), entrySource: from}
 }
 
-// newFixedPlaceEntry returns a generated entry with the blocks that write
-// produces. The entry has a fixed place in its section, and is not sorted by
-// time.
+// newFixedPlaceEntry returns an entry of the minutes whose text is the output
+// of the given function. The entry has a fixed place in its section, and is not
+// sorted by time.
 func (w *writer) newFixedPlaceEntry(key meeting.EntryKey, write func()) Entry {
 	return w.newEntry(key, entrySource{placement: placeFixed}, write)
 }
@@ -23,10 +24,10 @@ func headingEntry(section meeting.SectionID, blocks ...Block) Entry {
 	return Entry{EntryState: EntryState{Key: meeting.HeadingKey(section)}, Kind: HeadingEntry, Generated: blocks}
 }
 
-// applyOrderAndWording returns the generated sections of the minutes in the
-// secretary's order, with her text and wording. Her words for entries that no
-// longer exist stay where she put the entry, or else go to the section for
-// other business.
+// applyOrderAndWording applies the secretary's edits to the generated sections
+// of the minutes: her order, her added text and her rewording. If she reworded
+// an entry that no longer exists, her words stay where she put the entry, or
+// else go to the section for other business.
 func (w *writer) applyOrderAndWording(generated []Section) []Section {
 	byKey := map[meeting.EntryKey]Entry{}
 	for _, s := range generated {
@@ -52,9 +53,10 @@ func (w *writer) applyOrderAndWording(generated []Section) []Section {
 	return sections
 }
 
-// entryKeysInPrintedOrder returns the keys of the generated section s in printed order: its
-// heading, the entries that the secretary put there, and the generated entries
-// that she has put nowhere.
+// entryKeysInPrintedOrder returns the keys of the entries of the section s, in
+// printed order. The heading comes first, then the entries that the secretary
+// placed in s or that have a fixed place, and then the generated entries that
+// she has not placed.
 func (w *writer) entryKeysInPrintedOrder(s Section, byKey map[meeting.EntryKey]Entry) []meeting.EntryKey {
 	isHeading := func(key meeting.EntryKey) bool { return byKey[key].Kind == HeadingEntry }
 	order := meeting.SectionOrder{Keys: slices.DeleteFunc(slices.Clone(w.m.Order(s.ID)), isHeading)}
@@ -75,9 +77,10 @@ func (w *writer) entryKeysInPrintedOrder(s Section, byKey map[meeting.EntryKey]E
 	return keys
 }
 
-// entryWithWording returns the entry for key, with the secretary's wording
-// applied. e is the generated entry, or the zero Entry if there is none. The
-// result is false if there is neither wording nor a generated entry.
+// entryWithWording returns the entry of the minutes with the given key, with
+// the secretary's wording applied. e is the generated entry, or the zero Entry
+// if there is none. It reports false if there is neither wording nor a
+// generated entry.
 func (w *writer) entryWithWording(key meeting.EntryKey, e Entry) (_ Entry, exists bool) {
 	generated := e.Key != ""
 	e.Key, e.wording = key, w.m.Wording(key)

@@ -7,10 +7,11 @@ import (
 	"thuky/meeting/lang"
 )
 
-// SplitAroundDebate returns the payload that puts the result of a motion after its
-// debate, which is the text that the secretary typed below the motion before the
-// vote. A new entry with only the motion's wording takes the vote's place. It
-// reports false if no text follows the motion in its section.
+// SplitAroundDebate returns the event payload that moves a motion's result
+// below its debate in the minutes. The debate is the text that the secretary
+// typed below the motion before the vote. A new entry with only the motion's
+// wording stays above the debate. It reports false if no text follows the
+// motion in its section.
 func SplitAroundDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
 	r, vote := m.Round(round), meeting.VoteKey(round)
 	section := m.SectionOf(vote)

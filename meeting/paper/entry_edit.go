@@ -6,8 +6,8 @@ import (
 	"thuky/meeting"
 )
 
-// SectionState is the part of a [Section] that the secretary controls: its
-// entries in order.
+// SectionState is the editable state of a [Section] of the minutes: its
+// entries, in order.
 type SectionState struct {
 	ID      meeting.SectionID
 	Entries []EntryState
@@ -57,8 +57,9 @@ func Edit(read []Section, want []SectionState) (_ meeting.MinutesEdited, changed
 	return d.edit, len(d.edit.Entries)+len(d.edit.Orders) > 0
 }
 
-// MoveEntry returns the payload that moves an entry of read to the end of a
-// section. It reports false if the entry is there already or cannot be moved.
+// MoveEntry returns the event payload that moves an entry of the minutes to the
+// end of a section. The first argument is a result of [Entries]. It reports
+// false if the entry is there already or cannot be moved.
 func MoveEntry(read []Section, key meeting.EntryKey, to meeting.SectionID) (_ meeting.MinutesEdited, changed bool) {
 	_, e := FindEntry(read, key)
 	if e == nil {
@@ -79,16 +80,16 @@ func sectionByID(sections []Section, id meeting.SectionID) Section {
 	return Section{ID: id}
 }
 
-// An editBuilder collects the changes that [Edit] finds between the minutes
-// that an editor read and the state that it wants.
+// An editBuilder collects the differences that [Edit] finds between the minutes
+// before and after the secretary edited them.
 type editBuilder struct {
 	read   map[meeting.EntryKey]*Entry
 	wanted map[meeting.EntryKey]meeting.SectionID
 	edit   meeting.MinutesEdited
 }
 
-// addSectionChanges adds to the edit the changes that turn the section read
-// into want.
+// addSectionChanges compares a section of the minutes before and after editing,
+// and adds the differences to the edit that is being built.
 func (d *editBuilder) addSectionChanges(read Section, want SectionState) {
 	order, mustPlace := meeting.SectionOrder{Section: want.ID}, false
 	for _, state := range want.Entries {
@@ -118,8 +119,8 @@ func (d *editBuilder) addSectionChanges(read Section, want SectionState) {
 	}
 }
 
-// hasWordsAfterEdit reports whether the typed text e would contain any words if
-// it had the given wording.
+// hasWordsAfterEdit reports whether e, an entry that the secretary typed, would
+// contain any words if it had the given wording.
 func (e *Entry) hasWordsAfterEdit(wording meeting.EntryWording) bool {
 	unchanged := wording.Equal(e.wording)
 	return len(wording.Lines) > 0 || (unchanged && len(e.Lines) > 0)
@@ -135,8 +136,9 @@ func placeholderEntry(key meeting.EntryKey) *Entry {
 	return &Entry{EntryState: EntryState{Key: key}, Locked: true}
 }
 
-// addWordingChange adds to the edit the change that gives e the state want, if
-// one is needed. It returns the wording that e then has.
+// addWordingChange compares the entry e with its wanted state, and adds any
+// difference in wording to the edit that is being built. It returns the entry's
+// wording after the edit.
 func (d *editBuilder) addWordingChange(e *Entry, want EntryState) meeting.EntryWording {
 	wording := e.wordingForState(want)
 	if !wording.Equal(e.wording) {
@@ -145,8 +147,8 @@ func (d *editBuilder) addWordingChange(e *Entry, want EntryState) meeting.EntryW
 	return wording
 }
 
-// wordingForState returns the wording to store so that e has the lines and
-// omission of want.
+// wordingForState returns the wording to store in the meeting record so that
+// the entry e has the given state: its lines, and whether it is left out.
 func (e *Entry) wordingForState(want EntryState) meeting.EntryWording {
 	lines := want.Lines
 	if !slices.Equal(lines, e.Lines) {

@@ -10,9 +10,9 @@ import (
 // endMark replaces the last full stop of a Vietnamese document.
 const endMark = "./."
 
-// removeEarlyEndMark gives the generated closing sentence an ordinary full stop
-// if the secretary has put anything but an annex after it. It does not add the
-// mark to her own words.
+// removeEarlyEndMark replaces "./.", which ends a Vietnamese document, with a
+// full stop if the secretary has put anything but an annex after the generated
+// closing sentence. It does not add the mark to her own words.
 func removeEarlyEndMark(sections []Section) {
 	var closing *Entry
 	for _, s := range sections {

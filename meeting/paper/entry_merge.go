@@ -6,8 +6,8 @@ import (
 	"thuky/meeting"
 )
 
-// A Conflict is an entry that two machines changed at the same time. The other
-// machine's version stays in the entry.
+// A Conflict identifies an entry of the minutes that was edited on two devices
+// at the same time. The entry keeps the other device's version.
 type Conflict struct {
 	Key meeting.EntryKey
 	// Copy is the new text below the entry that has this machine's version. It is
@@ -15,11 +15,13 @@ type Conflict struct {
 	Copy meeting.EntryKey
 }
 
-// MergeEdit returns b adapted to m, for a record that other machines share. b was
-// built from the minutes as they were after the event known. No words are lost:
-// if the other machine changed the same entry, this version becomes a new text
-// below it, with an ID from newID. An entry that it moved to another section
-// stays there.
+// MergeEdit adapts the edit b of the minutes to changes that other devices have
+// made to m in the meantime. known is the number of the last event that b was
+// based on.
+//
+// No words are lost. If another device changed the same entry, the version in b
+// becomes a new text below it, with an ID from newID. An entry that another
+// device moved to a different section stays there.
 //
 // If m already has all of b, Check rejects the result with meeting.ErrNoChange.
 func MergeEdit(
@@ -46,8 +48,10 @@ func MergeEdit(
 	return merged, conflicts
 }
 
-// withoutKeysMovedByOthers returns a copy of orders without the keys that merely stay in
-// the section that they had in base, but are now in another.
+// withoutKeysMovedByOthers returns a copy of the section orders without the
+// entries that another device has moved to a different section, unless this
+// edit moves them too. base is the minutes before both edits, and now is the
+// current minutes.
 func withoutKeysMovedByOthers(orders []meeting.SectionOrder, base, now []Section) []meeting.SectionOrder {
 	orders = slices.Clone(orders)
 	for i, o := range orders {
@@ -60,8 +64,9 @@ func withoutKeysMovedByOthers(orders []meeting.SectionOrder, base, now []Section
 	return orders
 }
 
-// insertConflictCopy returns orders with the key c.Copy inserted below c.Key.
-// c.Key must be in now, the current sections of the minutes.
+// insertConflictCopy returns the section orders with this device's version of a
+// conflicting entry (c.Copy) inserted below the entry itself (c.Key). The
+// current sections of the minutes must contain that entry.
 func insertConflictCopy(orders []meeting.SectionOrder, now []Section, c Conflict) []meeting.SectionOrder {
 	naming := func(key meeting.EntryKey) int {
 		return slices.IndexFunc(orders, func(o meeting.SectionOrder) bool { return slices.Contains(o.Keys, key) })

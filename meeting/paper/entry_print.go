@@ -60,9 +60,8 @@ func withHeadingLevel(blocks []Block, level int) []Block {
 	return blocks
 }
 
-// blocksWithFirstLineAsHeading returns the first of lines as a heading,
-// followed by the blocks of the others. A label such as "1." stays part of the
-// heading.
+// blocksWithFirstLineAsHeading converts lines to blocks, and makes the first
+// line a heading. A label such as "1." stays part of the heading.
 func blocksWithFirstLineAsHeading(lines []string, level int) []Block {
 	title := markup.Text(markup.ParseInline(lines[0]))
 	if first := markup.Parse(lines[:1]); len(first) == 1 && first[0].Marker == "" && first[0].Table == nil {
@@ -93,9 +92,10 @@ func (w *writer) setActionBlocks(entries []Entry) {
 	w.setActionListBlocks(list)
 }
 
-// setActionListBlocks sets the blocks of entries that form one list of actions.
-// If all have the same owner and deadline, these are printed once, unless an
-// action is reworded. The Generated text of each entry always names its own.
+// setActionListBlocks sets the printed text of entries that form one list of
+// actions (assigned tasks). If all have the same owner and deadline, these are
+// printed once, unless the secretary reworded an action. The Generated text of
+// each entry always names its owner and deadline.
 func (w *writer) setActionListBlocks(list []*Entry) {
 	actions := make([]*meeting.Directive, len(list))
 	for i, e := range list {
@@ -141,9 +141,9 @@ func (w *writer) hideEmptyHeadings(sections []Section) {
 	}), proceedingsHeadingKey)
 }
 
-// endsWithConcludingItem reports whether the last of sections that prints anything
-// is the item in which the chair concludes. Its heading then serves for the
-// conclusions too.
+// endsWithConcludingItem reports whether the last printed section is the agenda
+// item for the chair's concluding remarks. The list of conclusions then shares
+// that item's heading.
 func endsWithConcludingItem(sections []Section) bool {
 	for _, s := range slices.Backward(sections) {
 		if len(printedBlocks(s)) > 0 {
@@ -163,8 +163,9 @@ func printedBlocks(sections ...Section) (blocks []Block) {
 	return blocks
 }
 
-// annexesOf returns the annexes that the section s prints. Each text and each
-// generated annex starts one. Any other entry continues the one before it.
+// annexesOf groups the entries of the section s into annexes. Each typed text
+// and each generated annex starts a new annex. Any other entry continues the
+// previous one.
 func annexesOf(s Section) (annexes []Annex) {
 	for _, e := range s.Entries {
 		switch {

@@ -48,15 +48,17 @@ func Warnings(sections []Section) (warned []Entry) {
 	return warned
 }
 
-// KeepMine returns the payload that ends the warning of e and prints the
-// secretary's words. She is warned again if the record changes once more.
+// KeepMine returns the event payload that dismisses the warning on the entry e
+// and keeps the secretary's wording. She is warned again if the recorded facts
+// behind the entry change once more.
 func KeepMine(e Entry) meeting.MinutesEdited {
 	return newWordingEdit(e.Key,
 		meeting.EntryWording{Lines: e.Lines, Omit: e.Omit, Was: e.originalLines(), Confirmed: true})
 }
 
-// UseRecord returns the payload that discards the secretary's words for e, and
-// prints the generated text again. For typed text, it deletes the entry.
+// UseRecord returns the event payload that discards the secretary's wording of
+// the entry e, so that the generated text is printed again. If e is text that
+// she added herself, the payload deletes it.
 func UseRecord(e Entry) meeting.MinutesEdited { return newWordingEdit(e.Key, meeting.EntryWording{}) }
 
 func newWordingEdit(key meeting.EntryKey, wording meeting.EntryWording) meeting.MinutesEdited {
@@ -97,8 +99,8 @@ func (e *Entry) findWarning() Warning {
 	return NoWarning
 }
 
-// wordsWithoutMarkup returns the words of lines, a version of the text of e,
-// for comparison with another version. It ignores markup, so a speech does not
+// wordsWithoutMarkup returns only the words of the given lines, so that two
+// versions of an entry can be compared. It ignores markup, so a speech does not
 // count as changed when it becomes a list item.
 func (e *Entry) wordsWithoutMarkup(lines []string) string {
 	// The number of a heading or of a decision is not a mere list marker.
@@ -113,11 +115,12 @@ var figurePattern = lazy.Regexp(`\d+(?:[.,]\d+)*`)
 
 var separatorRemover = strings.NewReplacer(".", "", ",", "")
 
-// digitsOf returns figure without separators and leading zeros.
+// digitsOf returns a written number without its separators and leading zeros.
 func digitsOf(figure string) string { return strings.TrimLeft(separatorRemover.Replace(figure), "0") }
 
-// hasNumberNotInRecord reports whether the secretary's wording of e has a
-// number that the record does not. The markers of her own lists do not count.
+// hasNumberNotInRecord reports whether the secretary's wording of the entry e
+// contains a number that the meeting record does not have for it. The numbers
+// of her list items are ignored.
 func (e *Entry) hasNumberNotInRecord() bool {
 	known := map[string]bool{}
 	record := strings.Join(slices.Concat(e.GeneratedLines, voteFigures(e.round)), " ")
@@ -137,8 +140,9 @@ func (e *Entry) hasNumberNotInRecord() bool {
 // afternoonPattern matches the hour and minutes of "7.12 pm" or "7:12 p.m.".
 var afternoonPattern = lazy.Regexp(`\b(\d\d?)[.:](\d\d) (?:pm\b|p\.m\.)`)
 
-// timesIn24Hours returns the figures in which the secretary may write the
-// afternoon times in text. For "7.12 pm", they are "19" and "19.12".
+// timesIn24Hours converts the afternoon times in a text to the 24-hour forms
+// that the secretary might write instead. For "7.12 pm", it returns "19" and
+// "19.12".
 func timesIn24Hours(text string) (figures []string) {
 	for _, match := range afternoonPattern().FindAllStringSubmatch(text, -1) {
 		hour, _ := strconv.Atoi(match[1]) // the pattern matches only digits

@@ -8,10 +8,10 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Extracts returns a certified extract of the minutes for each decision in
-// force that is not procedural (Bản trích sao, NĐ 30/2020/NĐ-CP, Điều 25 and
-// Phụ lục I). It has the heading of the minutes, the decision, and the
-// certification below a line.
+// Extracts returns certified extracts of the minutes, one for each decision
+// that is in force and not procedural (Bản trích sao, NĐ 30/2020/NĐ-CP, Điều 25
+// and Phụ lục I). An extract has the heading of the minutes, the decision, and
+// the certification below a line.
 func Extracts(m *meeting.Meeting) []Document {
 	var out []Document
 	for _, d := range m.Decisions {

@@ -64,9 +64,10 @@ func (s style) referenceLine(number, symbol string) string {
 	return s.localise(lang.Text{"Số: %s", "No. %s"}, s.referenceNumber(number, symbol))
 }
 
-// referenceNumber joins a document's number and its suffix of letters, symbol,
-// as in "05/BB-CTĐ1" or the Party's "05-BB/CB". An empty number becomes a blank. A number that already
-// includes a suffix is returned unchanged.
+// referenceNumber joins a document's number and its suffix of letters, as in
+// "05/BB-CTĐ1" or, for the Communist Party, "05-BB/CB". An empty number becomes
+// a blank to fill in. A number that already includes a suffix is returned
+// unchanged.
 func (s style) referenceNumber(number, symbol string) string {
 	number = textOrBlankField(number)
 	needsSymbol := s.isVietnamese() || name.Normalize(symbol) != ""
@@ -150,8 +151,9 @@ func (w *writer) subjectLinesForYear(year int) []string {
 	return w.subjectWithOrganisation(w.formatYear(year))
 }
 
-// subjectWithOrganisation returns subject and the organisation's name as two
-// lines. An English document omits the name if its letterhead has it.
+// subjectWithOrganisation returns a document's subject and the organisation's
+// name as two lines. An English document omits the name if its letterhead has
+// it.
 func (w *writer) subjectWithOrganisation(subject string) []string {
 	lines := []string{name.Normalize(subject)}
 	if w.isVietnamese() || !name.Equal(issuerName(w.m.Info), w.m.Info.Cluster) {
@@ -209,9 +211,9 @@ func keepNamesTogether(m *meeting.Meeting, s string) string {
 }
 
 // letterheadName returns an organisation's name in capitals, for a letterhead.
-// Vietnamese words contain spaces, so a long name may break only where a
-// capital or a linking word starts a new part of it: "SỞ TÀI CHÍNH / TỈNH AN
-// BÌNH".
+// It also limits where a long name can wrap, because a Vietnamese word can
+// contain spaces. A line may break only before a capitalised or linking word
+// that starts a new part of the name: "SỞ TÀI CHÍNH / TỈNH AN BÌNH".
 func (s style) letterheadName(organisation string) string {
 	organisation = name.Normalize(organisation)
 	if !s.isVietnamese() || utf8.RuneCountInString(organisation) <= letterheadWidth {

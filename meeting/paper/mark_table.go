@@ -33,8 +33,9 @@ const (
 	maxNamedColumns = 5
 )
 
-// writeVoteMarkTables writes grid, split into several tables if it has many
-// candidates. If the columns are numbered, a key comes first.
+// writeVoteMarkTables writes a table of how each ballot paper or member voted
+// on each candidate. It splits the table if there are many candidates. If the
+// columns are headed by numbers instead of names, a legend comes first.
 func (w *writer) writeVoteMarkTables(grid markGrid) {
 	if len(grid.names) > maxNamedColumns {
 		var key []string

@@ -37,7 +37,8 @@ func (w *writer) buildMinutes() Document {
 }
 
 // generateSections returns all sections of the minutes in printed order, with
-// the entries that the record gives them. An entry may have no blocks.
+// the entries that are generated from the meeting record. An entry may have no
+// text.
 //
 // The agenda items always keep their order. Short minutes gather the decisions
 // and actions after them, but before any items that close the meeting.
@@ -219,7 +220,8 @@ func (w *writer) writePanelMembers(label string, names []string) {
 	}
 }
 
-// officerNames returns the names and offices of the officers who have role.
+// officerNames returns the names and job titles of the meeting's officers in
+// the given role, such as chair or secretary.
 func (w *writer) officerNames(role meeting.Role) []string {
 	lacksHonorific := func(o meeting.Officer) bool { return o.Person.Name != "" && w.person(o.Person).Honorific == "" }
 	omitHonorifics := w.settings.Persons && w.isVietnamese() &&

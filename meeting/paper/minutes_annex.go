@@ -12,9 +12,12 @@ const maxRowsInBody = 20
 // isTooLongForBody reports whether a list of the given length belongs in an annex.
 func (w *writer) isTooLongForBody(rows int) bool { return w.concise && rows > maxRowsInBody }
 
-// addAnnex adds an annex with the blocks that write produces, and returns the
-// words that refer to it. parent is the entry that has those words. The annex is
-// left out if that entry is. part tells the annexes of one entry apart.
+// addAnnex adds an annex to the minutes, with the output of the given function
+// as its content. It returns a reference such as "see the annex".
+//
+// parent identifies the entry that will contain the reference. If that entry is
+// left out, so is the annex. The next argument distinguishes several annexes of
+// one entry.
 func (w *writer) addAnnex(parent meeting.EntryKey, part, title string, write func()) (reference string) {
 	key := "annex/" + parent + "/" + meeting.EntryKey(part)
 	w.annexes = append(w.annexes, w.newEntry(key, entrySource{placement: placeFixed, annexOf: parent}, func() {
@@ -24,8 +27,9 @@ func (w *writer) addAnnex(parent meeting.EntryKey, part, title string, write fun
 	return w.localise(lang.Text{"xem Phụ lục kèm theo", "see the annex"})
 }
 
-// writeListOrAnnex writes lines as a list. If they are too many, it puts them in
-// an annex of the entry parent, and writes a reference to that.
+// writeListOrAnnex writes lines as a list. If there are too many, it puts them
+// in an annex and writes a reference to it instead. The other arguments are as
+// for addAnnex.
 func (w *writer) writeListOrAnnex(parent meeting.EntryKey, part, title string, lines []string) {
 	if !w.isTooLongForBody(len(lines)) {
 		w.writeList(lines)

@@ -13,8 +13,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// writeVietnameseAttendance writes the members in Vietnamese minutes, as a table
-// or as running text.
+// writeVietnameseAttendance writes the members' attendance in Vietnamese
+// minutes, as a table or as running text.
 func (w *writer) writeVietnameseAttendance() {
 	if w.settings.Persons || w.forReading || w.concise || len(w.m.Units) > maxAttendanceRows {
 		w.writeMembers()
@@ -342,9 +342,9 @@ func (w *writer) attendanceListLine(u *meeting.Unit) string {
 	return w.nameWithRemarks(u, w.memberName(u), append(remarks, w.attendanceRemarks(u)...))
 }
 
-// nameWithRemarks appends remarks in brackets to label, which names the member
-// u. If the name already ends with a bracket that tells namesakes apart, the
-// remarks join that bracket.
+// nameWithRemarks appends remarks in brackets to the displayed name of the
+// member u. If the name already ends with brackets that distinguish two members
+// of the same name, the remarks go inside those brackets.
 func (w *writer) nameWithRemarks(u *meeting.Unit, label string, remarks []string) string {
 	if len(remarks) == 0 {
 		return label
@@ -358,10 +358,11 @@ func (w *writer) nameWithRemarks(u *meeting.Unit, label string, remarks []string
 
 var namesakeNumberPattern = lazy.Regexp(` \(\d\d?\)$`)
 
-// writeOfficersInRole writes the officers who have role, labelled by the phrase
-// with the given key. If the members are people, it omits the line when the
-// attendance list already shows them all in that office, or when the first
-// sentence of American minutes names the chair.
+// writeOfficersInRole writes a line with the meeting's officers in the given
+// role, such as the chairs. key identifies the phrase that labels the line.
+//
+// If the members are people, it omits a line that would repeat the attendance
+// list, or the first sentence of American minutes, which names the chair.
 func (w *writer) writeOfficersInRole(key string, role meeting.Role) {
 	label, officers := w.phrase(key), w.m.With(role)
 	unlisted := slices.DeleteFunc(slices.Clone(officers), func(o meeting.Officer) bool {
@@ -405,10 +406,10 @@ func (w *writer) writeQuorum() {
 	w.writeParagraph(s)
 }
 
-// writeBriefQuorum writes whether the meeting had a quorum, in English minutes
-// that are concise or whose members are individuals. It omits this if the attendance
-// line of British minutes or a roll-call item already says so. It always writes
-// when the quorum was later lost or reached.
+// writeBriefQuorum writes whether the meeting had a quorum. It is for English
+// minutes that are concise or whose members are individuals. It omits the
+// statement if the attendance line of British minutes or a roll-call item
+// already has it. A later loss or gain of the quorum is always reported.
 func (w *writer) writeBriefQuorum() {
 	if w.m.Phase() == meeting.Planned {
 		return
@@ -424,8 +425,8 @@ func (w *writer) writeBriefQuorum() {
 	w.writeParagraphf("%s%s", text, w.quorumChangeSentences(false))
 }
 
-// writeRollCallResult writes the result of the roll call, if item is the
-// roll-call item and has ended.
+// writeRollCallResult writes the result of the roll call, if the given agenda
+// item is the roll call and has ended.
 func (w *writer) writeRollCallResult(item meeting.ID) {
 	isRollCall := item != "" && w.m.ItemAbout(meeting.RollCall) == item
 	if !isRollCall || w.usesShortMinutes() || w.m.Item(item).Spans[0].To.IsZero() {

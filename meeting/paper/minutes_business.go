@@ -37,16 +37,16 @@ func (w *writer) minutesEntriesInTimeOrder(item meeting.ID) []Entry {
 	})...)
 }
 
-// withoutEmptyEntries returns the entries that have generated text, modifying
-// the slice. Without it, an entry whose key does not include an item's ID would
-// occur under every agenda item.
+// withoutEmptyEntries removes, in place, the entries that have no generated
+// text. Otherwise an entry whose key does not include an item's ID would be
+// repeated under every agenda item.
 func withoutEmptyEntries(entries []Entry) []Entry {
 	return slices.DeleteFunc(entries, func(e Entry) bool { return e.Generated == nil })
 }
 
 // minutesEntriesForNote returns a slice with the entry for an agenda item's
-// note, if it has one. The note is sorted before outcomes, the item's votes and
-// decisions, although it is often typed after them.
+// note, if it has one. outcomes holds the entries for the item's votes and
+// decisions. The note is sorted before them, although it is often typed later.
 func (w *writer) minutesEntriesForNote(it *meeting.Item, outcomes []Entry) []Entry {
 	if it == nil || asClause(it.Note) == "" {
 		return nil
@@ -160,9 +160,12 @@ func (w *writer) minutesEntriesForActions(item meeting.ID) (entries []Entry) {
 	return entries
 }
 
-// itemForAction returns the agenda item under which the action d appears.
-// That is the item where it was recorded. Only the Vietnamese minutes of a record
-// without a style, which may be signed already, gather actions under the senior
+// itemForAction returns the agenda item under which the action (assigned task)
+// d appears in the minutes. That is normally the item during which it was
+// recorded.
+//
+// Vietnamese meetings that store no minutes style keep an older layout, because
+// their minutes may be signed already. It gathers the actions under the senior
 // guest's address, unless a congress agreed them.
 func (w *writer) itemForAction(d *meeting.Directive) meeting.ID {
 	if w.isVietnamese() && !w.m.HasMinutesStyle() && !w.isAssignedByCongress(d) {

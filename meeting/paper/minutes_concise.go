@@ -11,9 +11,10 @@ import (
 
 // This file has the passages that only concise minutes have, apart from votes.
 
-// numbersParts reports whether the minutes have the parts I to III of a clerk's
-// Vietnamese minutes. They do not if the secretary labels the items herself,
-// because her labels may be Roman numerals too, or if she wants no numbers.
+// numbersParts reports whether the minutes are divided into parts numbered I to
+// III, as is usual in Vietnamese. They are not if the secretary wants no
+// numbers, or labels the agenda items herself, because her labels may be Roman
+// numerals too.
 func (w *writer) numbersParts() bool {
 	hasOwnLabel := func(it *meeting.Item) bool { return it.Level == 1 && it.Label != "" }
 	numbersItems := !w.m.Unnumbered && !slices.ContainsFunc(w.m.Items, hasOwnLabel)
@@ -29,8 +30,8 @@ var partNumbers = map[string]string{
 	"minutes.secretaries": "5. ",
 }
 
-// numberedLabel returns the phrase key, after its number if the minutes number
-// their parts.
+// numberedLabel returns the heading phrase with the given key. It prefixes a
+// Roman numeral if the minutes are divided into numbered parts.
 func (w *writer) numberedLabel(key string) string {
 	if w.numbersParts() {
 		return partNumbers[key] + w.phrase(key)
@@ -41,9 +42,9 @@ func (w *writer) numberedLabel(key string) string {
 // letterMarkers are the letters that label the points of a Vietnamese document.
 var letterMarkers = []rune("abcdđeghiklmnopqrstuvxy")
 
-// letterMarker returns the label, such as "đ)", of the point with the given index
-// in a list. It returns "" for a list of one point, or of more than there are
-// letters.
+// letterMarker returns the letter, such as "đ)", that labels the item with the
+// given index in a Vietnamese list. It returns "" if the list has only one
+// item, or more items than the alphabet has letters.
 func letterMarker(index, length int) string {
 	if length < 2 || length > len(letterMarkers) {
 		return ""
@@ -51,15 +52,15 @@ func letterMarker(index, length int) string {
 	return string(letterMarkers[index]) + ")"
 }
 
-// hasDelegateList reports whether the minutes leave the names of those who
-// attended to the separate document that [Delegates] returns.
+// hasDelegateList reports whether the attendees are listed in a separate
+// document that is attached to the minutes. See [Delegates].
 func (w *writer) hasDelegateList() bool {
 	conciseConference := w.concise && w.isVietnamese() && !w.settings.Persons
 	return (w.meetingType.isCongress || conciseConference) && w.m.Came() > 0
 }
 
-// writeMembersPresent writes names, the members who attended, or refers to the
-// list that has them.
+// writeMembersPresent writes the names of the members who attended, or refers
+// the reader to an attached list of them.
 func (w *writer) writeMembersPresent(names []string) {
 	label, isLong := w.membersPresentLabel(), w.isTooLongForBody(len(names))
 	switch {
@@ -81,8 +82,8 @@ func (w *writer) writeMembersPresent(names []string) {
 }
 
 // writeConciseQuorum writes whether a Vietnamese meeting had a quorum, unless a
-// roll-call item says so. It always writes when the quorum was later lost or
-// reached.
+// roll-call item says so. A later loss or gain of the quorum is always
+// reported.
 func (w *writer) writeConciseQuorum() {
 	if w.m.Phase() == meeting.Planned || w.usesShortMinutes() {
 		return
@@ -106,15 +107,16 @@ func (w *writer) firstElection() *meeting.Round {
 }
 
 // namesTellersInBusiness reports whether Vietnamese minutes name the tellers
-// where they began their work, instead of at the top.
+// (vote counters) under the agenda item in which they began their work, instead
+// of at the top.
 func (w *writer) namesTellersInBusiness() bool {
 	hasPlace := w.m.ItemAbout(meeting.Tellers) != "" || w.firstElection() != nil
 	return w.concise && w.isVietnamese() && !w.forReading && hasPlace
 }
 
-// withTellersBeforeFirstElection returns the entries of an agenda item with one
-// that names the tellers, if the item has the first election and no other item
-// appoints them.
+// withTellersBeforeFirstElection adds an entry that names the tellers (vote
+// counters) to the entries of an agenda item. It does so only if this item has
+// the meeting's first election, and no other item appoints the tellers.
 func (w *writer) withTellersBeforeFirstElection(item meeting.ID, entries []Entry) []Entry {
 	if !w.namesTellersInBusiness() || w.m.ItemAbout(meeting.Tellers) != "" {
 		return entries
@@ -130,8 +132,8 @@ func (w *writer) withTellersBeforeFirstElection(item meeting.ID, entries []Entry
 	return slices.Insert(entries, at, withoutEmptyEntries([]Entry{tellers})...)
 }
 
-// writeFinalNominees writes the candidates for t in one sentence, without those
-// who withdrew or were ruled out.
+// writeFinalNominees writes the candidates for the election or award t in one
+// sentence, without those who withdrew or were ruled out.
 func (w *writer) writeFinalNominees(t *meeting.Title, subject string) {
 	var names []string
 	for _, n := range t.Nominees {
@@ -152,9 +154,9 @@ func (w *writer) writeFinalNominees(t *meeting.Title, subject string) {
 	w.writeParagraphf("%s %s", lead, asSentence(list))
 }
 
-// isOfSubstance reports whether d belongs among the conclusions of concise
-// minutes. It must be in force, decide something, and concern more than the
-// running of the meeting.
+// isOfSubstance reports whether the decision d is important enough to be listed
+// among the conclusions of concise minutes. It must be in force, decide
+// something, and concern more than the running of the meeting.
 func (w *writer) isOfSubstance(d *meeting.Decision) bool {
 	if d.Number == 0 || d.Struck != "" || w.isProcedural(d) {
 		return false
@@ -171,8 +173,9 @@ func (w *writer) isOfSubstance(d *meeting.Decision) bool {
 	}
 }
 
-// listsOnlySubstance reports whether the list of decisions has only those of
-// substance. Short minutes need all, because the list is their only report.
+// listsOnlySubstance reports whether the list of decisions in the minutes
+// leaves out minor ones, such as procedural or void decisions. It is false for
+// short minutes, which report decisions nowhere else.
 func (w *writer) listsOnlySubstance() bool { return w.concise && !w.listsDecisionsAtEnd() }
 
 // numberInMinutes returns the number of d in the list of decisions, or 0 if it is
@@ -192,8 +195,9 @@ func (w *writer) numberInMinutes(d *meeting.Decision) int {
 	return w.decisionNumbers[d.ID]
 }
 
-// isReportedAtEnd reports whether the vote r approves the minutes themselves and
-// has no agenda item for that. It then follows the conclusions that it covers.
+// isReportedAtEnd reports whether the vote r is printed at the end of the
+// minutes, after the conclusions. That applies to a vote that approves the
+// minutes themselves and has no agenda item of its own.
 func (w *writer) isReportedAtEnd(r *meeting.Round) bool {
 	it := w.m.Item(w.m.VotedUnder(r))
 	hasOwnItem := it != nil && it.Part == meeting.Closing
@@ -201,8 +205,8 @@ func (w *writer) isReportedAtEnd(r *meeting.Round) bool {
 	return w.concise && w.isVietnamese() && approvesMinutes && !hasOwnItem
 }
 
-// writeAnnouncedHeads writes next year's heads in Vietnamese, with a line for
-// each.
+// writeAnnouncedHeads writes who will lead the organisation next year, in
+// Vietnamese, with a line for each head or deputy.
 func (w *writer) writeAnnouncedHeads(h *meeting.Heads) {
 	posts, lines := w.m.Info.Head, []string{w.appointeeClause(w.person(h.Head), w.m.Info.Head)}
 	for _, p := range h.Deputies {
@@ -214,8 +218,9 @@ func (w *writer) writeAnnouncedHeads(h *meeting.Heads) {
 	w.writeList(lines)
 }
 
-// conciseAttachments returns the names of the documents to which concise minutes
-// leave the details. reports is the number of tellers' reports.
+// conciseAttachments returns the names of the documents that are attached to
+// concise minutes and have the details that those omit. The argument is the
+// number of tellers' reports.
 func (w *writer) conciseAttachments(reports int) (names []string) {
 	if hasScoresToReport(w.m) {
 		names = append(names, w.localise(lang.Text{"bảng điểm", "the table of scores"}))
@@ -233,8 +238,8 @@ func (w *writer) conciseAttachments(reports int) (names []string) {
 	return names
 }
 
-// hasScoresToReport reports whether m has scores, and an agenda item has taken
-// them up.
+// hasScoresToReport reports whether m has scores for its members, and has dealt
+// with them under an agenda item.
 func hasScoresToReport(m *meeting.Meeting) bool {
 	return m.ItemAbout(meeting.Scores) != "" && len(m.Ranking()) > 0
 }

@@ -40,9 +40,9 @@ func (w *writer) writeCorrection(a meeting.Amendment) {
 		"lý do", reasonClause(a.Reason))
 }
 
-// AmendmentText describes the correction a to the minutes. It lists the
-// letterhead fields and phrases that a changed or, if there are none, returns
-// its text.
+// AmendmentText describes a formal correction to the minutes. It lists the
+// letterhead fields and phrases that the correction changed. If there are none,
+// it returns the correction's own text.
 func AmendmentText(m *meeting.Meeting, a meeting.Amendment) string {
 	s := newStyle(m)
 	var parts []string

@@ -33,9 +33,10 @@ func (w *writer) agendaItemSections() (sections []Section) {
 	return sections
 }
 
-// itemsInOrderBegun returns the agenda items below parent, or all items if it
-// is nil. Each precedes its sub-items, and siblings are sorted by when they
-// began. An item that never began stays after its predecessor on the agenda.
+// itemsInOrderBegun returns the agenda items below the given parent, or all
+// items if the parent is nil. Each precedes its sub-items, and siblings are
+// sorted by when they began. An item that never began stays after its
+// predecessor on the agenda.
 func itemsInOrderBegun(m *meeting.Meeting, parent *meeting.Item) (items []*meeting.Item) {
 	siblings, begun := m.SubItems(parent), map[*meeting.Item]time.Time{}
 	var last time.Time
@@ -139,8 +140,8 @@ func (s Section) hasSecretaryEdits() bool {
 	})
 }
 
-// hideItemEntries hides the entries of the item's section s that are not to be
-// printed.
+// hideItemEntries marks the entries of an agenda item's section that the
+// minutes must not print. The flag says whether the item itself is printed.
 func (w *writer) hideItemEntries(s Section, printed bool) {
 	it, heading := s.Item, &s.Entries[0]
 	noteIsPrepared := w.m.BranchBegan(it).IsZero() && !s.hasSecretaryEdits()
@@ -158,10 +159,12 @@ func (w *writer) hideItemEntries(s Section, printed bool) {
 	}
 }
 
-// omitsItemNumbers reports whether Vietnamese minutes leave the items of a plain
-// agenda unnumbered, because a gap in the numbers would suggest a missing
-// section. The full minutes of a conference of organisations keep their numbers.
-// So do minutes with items taken out of order, which refer to them by number.
+// omitsItemNumbers reports whether Vietnamese minutes print the agenda items
+// without numbers. They do so for a plain agenda, because a gap in the numbers
+// would suggest a missing section.
+//
+// The full minutes of a conference of organisations keep their numbers. So do
+// minutes with items taken out of order, which refer to them by number.
 func (w *writer) omitsItemNumbers() bool {
 	fullConferenceMinutes := !w.settings.Persons && !w.forReading
 	if !w.isVietnamese() || fullConferenceMinutes || w.m.HasOutline() {
@@ -216,7 +219,7 @@ func agendaNumber(it *meeting.Item) int {
 	return n
 }
 
-// wasDoneUnderAnotherItem reports whether business of the type part was
+// wasDoneUnderAnotherItem reports whether business of the given type was
 // recorded, although the agenda item for it never began. Listing that item as
 // not reached would contradict the minutes.
 func (w *writer) wasDoneUnderAnotherItem(part meeting.Part) bool {

@@ -9,9 +9,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// withMembersAtRollCall returns a new writer whose meeting has only the members
-// at the time of the roll call. It leaves out those who joined later, and those
-// who had resigned without attending.
+// withMembersAtRollCall returns a new writer for a copy of the meeting that has
+// only those who were members at the roll call. It leaves out those who joined
+// later, and those who had resigned without attending.
 func (w *writer) withMembersAtRollCall() *writer {
 	rollCall, joinedLater := w.rollCallTime(), w.joinedAfterRollCall()
 	atRollCall := *w
@@ -87,8 +87,8 @@ var membershipTexts = map[meeting.Passage]struct{ remark, sentence lang.Text }{
 	},
 }
 
-// membershipRemark returns a slice with the remark on the membership change c,
-// or nil if c is nil.
+// membershipRemark returns a one-element slice with a remark on a member's
+// joining or resignation, or nil if c is nil.
 func (w *writer) membershipRemark(c *meeting.Membership) []string {
 	if c == nil {
 		return nil

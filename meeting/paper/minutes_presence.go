@@ -115,10 +115,10 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 		w.missedVoteSentences(r) + w.recusedMembersSentence(r)
 }
 
-// attendanceTemplateWithVoteTime returns the English template for the members
-// present at a vote, with an added placeholder for the time of the vote. key
-// names the template. It returns "" if the organisation's custom text does not
-// start with the label that the time belongs in.
+// attendanceTemplateWithVoteTime returns the English template that says how
+// many members were present at a vote, with a placeholder added for the time of
+// the vote. key identifies the template. It returns "" if the organisation's
+// custom template lacks the opening label into which the time is inserted.
 func (w *writer) attendanceTemplateWithVoteTime(key string) string {
 	custom := w.customTemplate(key)
 	if custom == "" {
@@ -186,14 +186,14 @@ func isPresentAt(moves []meeting.Move, at time.Time) (present bool) {
 }
 
 // isPresentJustBefore reports whether a member with the given arrivals and
-// departures was present just before the time at. It ignores a change at
+// departures was present just before the given time. It ignores a change at
 // exactly that time, which may have been entered after the vote.
 func isPresentJustBefore(moves []meeting.Move, at time.Time) bool {
 	return isPresentAt(moves, at.Add(-time.Nanosecond))
 }
 
-// formatWithNamesOrCount fills format with the members' names, or with their number
-// if there are many. It returns "" if names is empty.
+// formatWithNamesOrCount inserts the members' names into a format string, or
+// their number if there are many. It returns "" if there are no names.
 func (w *writer) formatWithNamesOrCount(names []string, format lang.Text) string {
 	switch {
 	case len(names) == 0:

@@ -55,8 +55,8 @@ func (w *writer) writeBriefResult(r *meeting.Round) {
 	}
 }
 
-// speechCountEntry returns an entry that counts several speeches, for reading
-// aloud. It takes the place of the first.
+// speechCountEntry returns an entry that says only how many speeches were made,
+// for minutes that are read aloud. It has the position of the first speech.
 func (w *writer) speechCountEntry(speeches []*meeting.Speech) Entry {
 	text := w.localise(lang.Text{"Có %s ý kiến phát biểu.", "There were %s contributions."},
 		w.formatCount(len(speeches)))

@@ -27,8 +27,9 @@ func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 	return entries
 }
 
-// isToldByActions reports whether concise minutes omit the speech s, because it has
-// no topic or note, and the actions under its item already name the speaker.
+// isToldByActions reports whether concise minutes omit the speech s as
+// redundant. They do if it has no topic or note, and its speaker is already
+// named as having assigned a task under the same agenda item.
 func (w *writer) isToldByActions(s *meeting.Speech) bool {
 	return w.concise && asClause(s.Topic+s.Note) == "" && !w.listsDecisionsAtEnd() &&
 		slices.ContainsFunc(w.m.Directives, func(d *meeting.Directive) bool {
@@ -36,7 +37,8 @@ func (w *writer) isToldByActions(s *meeting.Speech) bool {
 		})
 }
 
-// speechTime returns the time by which s is sorted.
+// speechTime returns the time that decides the position of the speech s in the
+// minutes.
 func speechTime(s *meeting.Speech) time.Time {
 	if len(s.Spans) == 0 {
 		return s.Added
@@ -44,7 +46,7 @@ func speechTime(s *meeting.Speech) time.Time {
 	return s.Spans[0].From
 }
 
-// speechesIn returns the speeches that were made during item.
+// speechesIn returns the speeches that were made during an agenda item.
 func (w *writer) speechesIn(item meeting.ID) []*meeting.Speech {
 	var out []*meeting.Speech
 	for _, s := range w.m.Speeches {

@@ -45,9 +45,9 @@ func (w *writer) recordedThenReworded(e *Entry) []Block {
 	return slices.Concat(e.Generated, label, blocksFromMarkup(e.Lines))
 }
 
-// UnusedPhrases returns the sorted keys of the organisation's own phrases that
-// the full record of m prints but its concise minutes do not. It returns nil if
-// the minutes of m are the full record.
+// UnusedPhrases returns the sorted keys of the organisation's custom phrases
+// that have no effect on the concise minutes of m, although [FullRecord] prints
+// them. It returns nil if m does not use concise minutes.
 func UnusedPhrases(m *meeting.Meeting) []string {
 	if len(m.Phrases) == 0 || m.MinutesStyle() != meeting.ConciseMinutes {
 		return nil
@@ -63,9 +63,10 @@ func UnusedPhrases(m *meeting.Meeting) []string {
 	return slices.Sorted(maps.Keys(unused))
 }
 
-// withRewordingOfOtherStyle prepares the generated sections for words that the
-// secretary wrote in the other style of minutes. A reworded entry that only the
-// other style has is added, so that her words are still printed.
+// withRewordingOfOtherStyle keeps the secretary's rewording when the minutes
+// switch between the concise and the full style. If she reworded an entry that
+// only the other style has, it adds that entry to the sections, so that her
+// words are still printed.
 func (w *writer) withRewordingOfOtherStyle(sections []Section) []Section {
 	isReworded := func(key meeting.EntryKey) bool { return !key.IsText() && len(w.m.Wording(key).Lines) > 0 }
 	if !slices.ContainsFunc(w.m.WordedKeys(), isReworded) || (!w.forDisputes && !w.m.HasSwitchedStyle()) {
@@ -94,8 +95,9 @@ func (w *writer) withRewordingOfOtherStyle(sections []Section) []Section {
 	return sections
 }
 
-// adoptOtherStyle stores in e the text of theirs, the same entry in the other
-// style of minutes. If e has no text of its own, it takes that one.
+// adoptOtherStyle stores in the entry e the text that the same entry has in the
+// other style of minutes (concise or full). If e has no generated text in the
+// current style, it uses that text instead.
 func (e *Entry) adoptOtherStyle(theirs Entry) {
 	e.linesInOtherStyle = theirs.generatedLines()
 	if e.Generated == nil {
@@ -103,8 +105,9 @@ func (e *Entry) adoptOtherStyle(theirs Entry) {
 	}
 }
 
-// isWordedForOtherStyle reports whether the secretary reworded e in the other
-// style of minutes, and has not yet chosen to keep her words in this one.
+// isWordedForOtherStyle reports whether the secretary reworded the entry e
+// before the minutes switched between the concise and the full style. It is
+// false once she has chosen to keep her words in the current style.
 func (e *Entry) isWordedForOtherStyle() bool {
 	if e.linesInOtherStyle == nil || !slices.Equal(e.wording.Was, e.linesInOtherStyle) {
 		return false

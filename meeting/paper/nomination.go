@@ -9,10 +9,11 @@ import (
 	"thuky/meeting/name"
 )
 
-// itemForNominations returns the agenda item under which the nominations for t
-// appear. That is the nominations item or, if the list closed before it began,
-// the item that was running then. It returns "" if no nominations item has
-// begun.
+// itemForNominations returns the agenda item under which the minutes list the
+// nominees for the election or award t. That is normally the item for
+// nominations. If nominations closed before that item began, it is the item
+// that was running when they closed. It returns "" if no item for nominations
+// has begun.
 func (w *writer) itemForNominations(t *meeting.Title) meeting.ID {
 	item := w.m.ItemAbout(meeting.Nomination)
 	if item != "" && t.ClosedIn != "" {
@@ -49,8 +50,8 @@ func nominationsEntryKey(t *meeting.Title) meeting.EntryKey {
 	return meeting.EntryKey("nominations/" + t.ID)
 }
 
-// writeListWithIntroduction writes the introduction lead, followed by lines as
-// a list. A short English list shares one paragraph with lead.
+// writeListWithIntroduction writes an introduction, followed by a list of the
+// given lines. A short English list shares one paragraph with its introduction.
 func (w *writer) writeListWithIntroduction(lead string, lines []string) {
 	if s := w.joinNames(lines); !w.isVietnamese() && len(s) <= maxInlineListBytes {
 		w.writeParagraphf("%s %s", lead, asSentence(s))
@@ -124,8 +125,8 @@ func (w *writer) writeUnfilledOffices(item meeting.ID) {
 	}
 }
 
-// nominatorClause returns a clause stating who nominated n, or returns "" if
-// that is not known.
+// nominatorClause returns a clause stating who nominated the nominee n, or ""
+// if that is not known.
 func (w *writer) nominatorClause(t *meeting.Title, n *meeting.Nominee) string {
 	switch nominator := asClause(n.By); {
 	case nominator == "":
@@ -145,8 +146,9 @@ func (w *writer) nominatorClause(t *meeting.Title, n *meeting.Nominee) string {
 // "tự ứng cử", "self-nominated".
 var selfNominationPattern = lazy.Regexp(`^(?i:tự |self\b)`)
 
-// writeCandidatesFromWinners explains that the candidates for t are the winners
-// of another vote, and lists those who do not stand.
+// writeCandidatesFromWinners explains that the candidates for the election or
+// award t are the winners of another vote. It lists any of those winners who
+// are not candidates.
 func (w *writer) writeCandidatesFromWinners(t *meeting.Title, method meeting.Method) {
 	source := w.m.Title(t.From)
 	if source == nil {
@@ -164,9 +166,11 @@ func (w *writer) writeCandidatesFromWinners(t *meeting.Title, method meeting.Met
 	w.writeList(lines)
 }
 
-// nomineeListLine returns the line for n in a list of nominees. It has the
-// name, the clause nominator that says who nominated them and, if n is no
-// longer a candidate, the reason.
+// nomineeListLine formats one line of a list of nominees. The line has the
+// nominee's name, who nominated them and, if they are no longer a candidate,
+// the reason.
+//
+// The second argument is a finished phrase from nominatorClause, or empty.
 func (w *writer) nomineeListLine(n *meeting.Nominee, nominator string) string {
 	s, status := w.m.NomineeName(n), w.nomineeStatus(n)
 	if !w.isVietnamese() && nominator != "" && status != "" {
@@ -208,8 +212,9 @@ var (
 	mixedNoun       = lang.Text{"tập thể, cá nhân", "candidate(s)"}
 )
 
-// nomineeNoun returns the noun for the nominees for t. A nominee who is known to
-// be a person is never counted as a collective, whatever the award is for.
+// nomineeNoun returns the noun, such as "individuals" or "collectives", for the
+// nominees for the election or award t. A nominee who is known to be a person
+// is never counted as a collective, whatever the award is for.
 func (s style) nomineeNoun(t *meeting.Title) lang.Text {
 	members := 0
 	for _, n := range t.Nominees {
@@ -231,9 +236,10 @@ func (s style) nomineeNoun(t *meeting.Title) lang.Text {
 	return mixedNoun
 }
 
-// isKnownPerson reports whether a candidate is certainly a person: a member of a
-// meeting of persons, or a name that was typed with a form of address. member is
-// empty for a typed name.
+// isKnownPerson reports whether a candidate is certainly a person and not an
+// organisation. That is so for a member of a meeting whose members are people,
+// and for a name that was typed with an honorific. The ID is empty for a typed
+// name.
 func (s style) isKnownPerson(member meeting.ID, typedName string) bool {
 	if member != "" {
 		return s.settings.Persons
@@ -242,9 +248,10 @@ func (s style) isKnownPerson(member meeting.ID, typedName string) bool {
 }
 
 // chooseCandidateNoun returns the noun, such as "collectives" or "individuals",
-// for the candidates for t. There are total candidates, and members is how many
-// of them are members of the meeting. If the members are individuals, a
-// non-member may still be an organisation, unless t is an election.
+// for the candidates for the election or award t. The two numbers say how many
+// candidates are members of the meeting, and how many there are in all. If the
+// members are individuals, a non-member may still be an organisation, unless t
+// is an election.
 func (s style) chooseCandidateNoun(t *meeting.Title, members, total int) lang.Text {
 	switch recipients := t.Recipients(); {
 	case s.meetingType.isCongress && s.settings.Persons && t.Office != meeting.Award:
@@ -301,8 +308,10 @@ func (w *writer) isNomineeChangeReportedSeparately(t *meeting.Title, index int) 
 	return ruled && w.itemForNominations(t) == "" && outsideVoteItem
 }
 
-// replayNominations returns the nominees for t after changes, with any later
-// corrections to their details, and reports whether the list was then closed.
+// replayNominations applies the given changes, such as nominations and
+// withdrawals, to an empty list of nominees for t. It returns the list, with
+// any later corrections to the nominees' details, and reports whether
+// nominations were then closed.
 func replayNominations(t *meeting.Title, changes []meeting.ListChange) (list []*meeting.Nominee, closed bool) {
 	find := func(list []*meeting.Nominee, id meeting.ID) *meeting.Nominee {
 		return list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == id })]
@@ -325,7 +334,7 @@ func replayNominations(t *meeting.Title, changes []meeting.ListChange) (list []*
 	return list, closed
 }
 
-// countEligible returns the number of nominees in list who stand for election.
+// countEligible returns how many of the nominees are still candidates.
 func countEligible(list []*meeting.Nominee) int {
 	n := 0
 	for _, x := range list {

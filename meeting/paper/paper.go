@@ -18,7 +18,8 @@ type Kind struct {
 	handedOut bool // printed for everyone invited; see Copies
 }
 
-// Lack is the reason why a meeting has no document of some type.
+// Lack is the reason why a type of document, such as the minutes or ballot
+// papers, cannot be produced for a meeting.
 type Lack int
 
 // The reasons why a meeting has no document of some type.
@@ -72,8 +73,9 @@ func Kinds() []Kind {
 	}
 }
 
-// AppliesTo reports whether m has or plans the business that documents of type
-// k report. Such a document may still have no content.
+// AppliesTo reports whether documents of type k are relevant to m, which means
+// that m has or plans the business that they report. Such a document may still
+// have no content.
 func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 	hasItem := func(part meeting.Part) bool {
 		return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Part == part && !it.Skipped })
@@ -103,9 +105,10 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 	return planned || len(k.Build(m)) > 0
 }
 
-// IsNeededBy reports whether m calls for documents of type k: they apply to it,
-// and are not extras that few meetings use. Forms for counting by hand are
-// needed only if the tellers hand in totals.
+// IsNeededBy reports whether the meeting m needs documents of type k. They must
+// apply to the meeting, and not be extras that few meetings use. Forms for
+// counting by hand are needed only if the tellers report totals instead of
+// entering each ballot paper.
 func (k Kind) IsNeededBy(m *meeting.Meeting) bool {
 	switch k.Name {
 	case "log", "name-plates", "extract", "news", "reading":
@@ -118,9 +121,10 @@ func (k Kind) IsNeededBy(m *meeting.Meeting) bool {
 	return k.AppliesTo(m)
 }
 
-// SignerChoices returns the choices of who signs documents of type k, the
-// default first. It returns nil if they are not signed, or if they follow
-// another type, as the list of proposed awards follows the proposal.
+// SignerChoices returns the options for who signs documents of type k, with the
+// default first. It returns nil if they are not signed, or if they always have
+// the signers of another document. For example, the list of proposed awards has
+// those of the award proposal.
 func (k Kind) SignerChoices() []meeting.Signers {
 	switch k.Name {
 	case "count":
@@ -135,13 +139,13 @@ func (k Kind) SignerChoices() []meeting.Signers {
 	return nil
 }
 
-// ByHand reports whether the document type named kind is a form to fill in by
+// ByHand reports whether the named type of document is a form to fill in by
 // hand during the meeting. A blank form is useless once the meeting has closed.
 func ByHand(kind string) bool {
 	return slices.ContainsFunc(Kinds(), func(k Kind) bool { return k.Name == kind && k.byHand })
 }
 
-// Copies returns how many copies of the document type named kind to print: one
+// Copies returns how many copies to print of the named type of document: one
 // for each member and guest if it is a handout, and otherwise one. A file of
 // ballot papers already contains as many as are needed.
 func Copies(m *meeting.Meeting, kind string) int {

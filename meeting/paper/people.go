@@ -53,8 +53,8 @@ func (w *writer) styleForDecisions() style {
 	return s
 }
 
-// findUniquePerson returns the first member, officer or guest who satisfies
-// match, and reports whether that person is the only one.
+// findUniquePerson returns the first member, officer or guest whom the given
+// function accepts, and reports whether that person is the only one.
 func (w *writer) findUniquePerson(match func(meeting.Person) bool) (meeting.Person, bool) {
 	var people []meeting.Person
 	for _, u := range w.m.Units {
@@ -82,9 +82,9 @@ func (w *writer) findUniquePerson(match func(meeting.Person) bool) (meeting.Pers
 	return cmp.Or(found...), len(found) == 1
 }
 
-// officeWithoutOrganisation returns office as it appears in a signature. It
-// omits the organisation, which the letterhead already names: "GIÁM ĐỐC", not
-// "GIÁM ĐỐC SỞ".
+// officeWithoutOrganisation returns a job title as it appears in a signature.
+// It omits the organisation, which the letterhead already names: "GIÁM ĐỐC"
+// (director), not "GIÁM ĐỐC SỞ" (director of the department).
 func officeWithoutOrganisation(office string, info meeting.Info) string {
 	office = name.Normalize(office)
 	for at, organisation := 0, name.Fold(issuerName(info))+" "; at < len(office); at++ {
@@ -105,9 +105,9 @@ func officeWithoutOrganisation(office string, info meeting.Info) string {
 var standaloneOfficePattern = lazy.Regexp(
 	`(?i:giám đốc|chủ tịch|(?:bộ|thứ|cục|vụ|viện|hiệu) trưởng|chánh văn phòng|chánh thanh tra)$`)
 
-// inferHeadOffice infers the office of the organisation's head from the offices
-// of the chairs and members. It is for organisations that set no term for their
-// head, and returns "" if no office fits.
+// inferHeadOffice guesses the job title of the organisation's head from the
+// titles of the chairs and members. It is for organisations that have not
+// configured that title. It returns "" if no title fits.
 func (w *writer) inferHeadOffice() string {
 	var offices []string
 	for _, o := range w.m.With(meeting.Chair) {
@@ -125,9 +125,10 @@ func (w *writer) inferHeadOffice() string {
 	return ""
 }
 
-// officeHolderName returns the name of the person who holds office, possibly
-// among others, as in "Giám đốc Sở, Chủ tịch Hội đồng". A chair takes
-// precedence. Otherwise the result is "" unless exactly one person holds it.
+// officeHolderName returns the name of the person who holds the given office.
+// They may hold other offices too, as in "Giám đốc Sở, Chủ tịch Hội đồng". A
+// chair of the meeting takes precedence. Otherwise the result is "" unless
+// exactly one person holds the office.
 func (w *writer) officeHolderName(office string) string {
 	holds := func(p meeting.Person) bool {
 		return slices.ContainsFunc(strings.Split(p.Office, ","), func(s string) bool {
@@ -145,9 +146,9 @@ func (w *writer) officeHolderName(office string) string {
 	return ""
 }
 
-// candidateWithOffice returns the candidate c as a Person. The office is the
-// member's own, or the organisation under which c registered, if the record has
-// either.
+// candidateWithOffice returns the candidate c as a Person. The office comes
+// from the meeting's lists of people. If c is not listed there, it is the
+// organisation under which c registered for the award, if that is known.
 func (w *writer) candidateWithOffice(c meeting.Candidate) meeting.Person {
 	if u := w.m.Unit(c.Unit); u != nil && w.settings.Persons {
 		return w.withoutUnit(u.Sent())

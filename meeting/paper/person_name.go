@@ -11,27 +11,32 @@ import (
 // return a meeting.Person, whose String method gives the honorific, name,
 // position and unit, and whose Called method gives the honorific and name.
 
-// person returns p, completed from the meeting's lists and in the
-// organisation's form of address.
+// person returns p as documents name them. It fills in missing details from the
+// meeting's lists of people, and applies the organisation's preferred
+// honorific.
 func (w *writer) person(p meeting.Person) meeting.Person { return w.m.Addressed(w.m.Identify(p)) }
 
-// guest is like person, for the guest g.
+// guest returns the guest g as documents name them, with the organisation's
+// preferred honorific.
 func (w *writer) guest(g meeting.Guest) meeting.Person {
 	return w.m.Addressed(meeting.Participant{Person: g.Person, Guest: true})
 }
 
-// attendee is like person, for whoever attends for the member u.
+// attendee returns the person who attends for the member u, with the
+// organisation's preferred honorific.
 func (w *writer) attendee(u *meeting.Unit) meeting.Person { return w.m.Addressed(u.Participant()) }
 
-// withoutUnit returns p in the organisation's form of address, for a place where
-// the document has already named their unit.
+// withoutUnit returns p with the organisation's preferred honorific, but
+// without the member organisation that p represents. Use it where the document
+// has already named that organisation.
 func (w *writer) withoutUnit(p meeting.Person) meeting.Person {
 	return w.m.Addressed(meeting.Participant{Person: p})
 }
 
-// mention returns the person that the user named by typed, for use inside a
-// sentence. Vietnamese gives the full form, and English the short one. It
-// returns typed unchanged unless that names exactly one listed person.
+// mention converts a name that the user typed to the form in which a sentence
+// refers to that person. Vietnamese uses the full form, and English the short
+// one. The name is returned unchanged unless it matches exactly one person
+// listed for the meeting.
 func (w *writer) mention(typed string) string {
 	p, ok := w.m.ParticipantCalled(typed)
 	if !ok {
@@ -44,8 +49,9 @@ func (w *writer) mention(typed string) string {
 	return person.Called()
 }
 
-// briefMention is like mention, but gives the short form in every language
-// unless the user typed a position.
+// briefMention converts a name that the user typed to the short form in which a
+// sentence refers to that person, in any language. If the user also typed a
+// position, it is the same as [writer.mention].
 func (w *writer) briefMention(typed string) string {
 	if p, ok := w.m.ParticipantCalled(typed); ok && !strings.Contains(typed, ",") {
 		return lowerHonorific(w.m.Addressed(p).Called())
@@ -53,7 +59,7 @@ func (w *writer) briefMention(typed string) string {
 	return w.mention(typed)
 }
 
-// mentionEach returns the result of mention for each of names.
+// mentionEach applies [writer.mention] to each name that the user typed.
 func (w *writer) mentionEach(names []string) []string {
 	out := make([]string, len(names))
 	for i, s := range names {

@@ -72,8 +72,9 @@ func (w *writer) phrase(key string, pairs ...any) string {
 	return w.fillTemplate(template, pairs...)
 }
 
-// customTemplate returns the organisation's own text for the phrase key, or "" if
-// it has none. It notes that the document uses that text.
+// customTemplate returns the organisation's custom text for the phrase with the
+// given key, or "" if it has none. It also records that the document uses that
+// text.
 func (w *writer) customTemplate(key string) string {
 	template := w.m.Phrases[key]
 	if template != "" && w.usedPhrases != nil {
@@ -88,8 +89,8 @@ func (w *writer) hasCustomPhrase(keys ...string) bool {
 	return slices.ContainsFunc(keys, func(key string) bool { return w.m.Phrases[key] != "" })
 }
 
-// standardTemplate returns the standard text of the phrase key for the meeting's
-// dialect and type, with its placeholders unfilled.
+// standardTemplate returns the built-in text of the phrase with the given key,
+// for the meeting's dialect and type. Its placeholders are not filled in.
 func (w *writer) standardTemplate(key string) string {
 	text := phrase.Text(key)
 	if american, ok := americanPhrases[key]; ok && w.American() {
@@ -120,9 +121,9 @@ func (s style) fillTemplate(template string, pairs ...any) string {
 // placeholder. Its group is the placeholder's name.
 var awardNounPattern = lazy.Regexp(`[Dd]anh hiệu \{([^}]*)\}`)
 
-// phraseHasAwardNoun reports whether the organisation's custom text for the
-// phrase key has the noun "danh hiệu" (honorary title) just before the name of
-// the award.
+// phraseHasAwardNoun reports whether the organisation's custom text for a
+// phrase has the noun "danh hiệu" (honorary title) just before the name of the
+// award.
 func (w *writer) phraseHasAwardNoun(key string) bool {
 	isAwardName := func(match []string) bool {
 		placeholder := name.Search(match[1])
@@ -132,8 +133,8 @@ func (w *writer) phraseHasAwardNoun(key string) bool {
 }
 
 // typedAwardNameForPhrase returns the name of an award, as the user typed it,
-// for insertion into the phrase key. It drops a leading "danh hiệu" (honorary
-// title) if the phrase has that noun itself.
+// for insertion into the phrase with the given key. It drops a leading "danh
+// hiệu" (honorary title) if the phrase has that noun itself.
 func (w *writer) typedAwardNameForPhrase(key, award string) string {
 	if w.phraseHasAwardNoun(key) {
 		return strings.TrimPrefix(award, "danh hiệu ")
@@ -142,8 +143,8 @@ func (w *writer) typedAwardNameForPhrase(key, award string) string {
 }
 
 // awardNameForPhrase returns the name of an award for insertion into the phrase
-// key. An honorary title gets the noun "danh hiệu" before it, unless the phrase
-// has that noun itself.
+// with the given key. An honorary title gets the noun "danh hiệu" before it,
+// unless the phrase has that noun itself.
 func (w *writer) awardNameForPhrase(key, award string) string {
 	if w.phraseHasAwardNoun(key) {
 		return w.typedAwardNameForPhrase(key, award)

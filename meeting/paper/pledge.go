@@ -69,8 +69,9 @@ func (w *writer) pledgeSignerRemark(u *meeting.Unit) []string {
 	}
 }
 
-// writePledgeSigners writes which members have and have not signed the pledge,
-// if item is the pledge item.
+// writePledgeSigners writes which members have and have not signed the pledge
+// for the coming year. It writes nothing unless the given agenda item is the
+// one for signing it.
 func (w *writer) writePledgeSigners(item meeting.ID) {
 	if w.m.Signed() == 0 || w.m.ItemAbout(meeting.Pledging) != item {
 		return

@@ -92,8 +92,9 @@ func (w *writer) writeProposalRequest() {
 		"cấp trên", w.proposalAddressee(), "người", decider)
 }
 
-// awardRequest returns the line that asks for the award t. It asks to submit an
-// award of the State to whoever grants it, and to grant any other.
+// awardRequest returns the line of the award proposal that requests the award
+// t. For an award of the State, it asks the recipient to pass the request to a
+// higher authority. For any other award, it asks the recipient to grant it.
 func (w *writer) awardRequest(t *meeting.Title) string {
 	grantor, award := w.higherGrantor(t), w.awardName(t.OnPaper())
 	winners := meeting.Names(w.m.Winners(t))
@@ -116,9 +117,10 @@ var (
 	presidentsAwardPattern = lazy.Regexp(`(?i)huân chương|anh hùng lao động`)
 )
 
-// higherGrantor returns to whom the proposal's recipient must submit the award t.
-// It returns "" if the recipient can grant it. The President's awards go through
-// the Prime Minister.
+// higherGrantor returns the authority to which the recipient of the award
+// proposal must forward the request for the award t. It returns "" if the
+// recipient can grant the award. The President's awards go through the Prime
+// Minister.
 func (w *writer) higherGrantor(t *meeting.Title) string {
 	primeMinister := w.chooseByLanguage("Thủ tướng Chính phủ", "the Prime Minister")
 	goesToPrimeMinister := strings.Contains(w.m.Info.Addressee+" "+w.m.HouseStyle.Decider, primeMinister)
@@ -156,8 +158,8 @@ func (w *writer) proposalAttachments() []string {
 }
 
 // proposalSubmitter returns the name of the organisation that submits the award
-// proposal. This is the name in the letterhead for a council, and if it is a
-// shorter form of the name of the organisation that meets.
+// proposal. It uses the name in the letterhead if the meeting is a council, or
+// if that name is a shorter form of the name of the organisation that meets.
 func (w *writer) proposalSubmitter() string {
 	issuer := issuerName(w.m.Info)
 	if w.meetingType.isCouncil || strings.HasPrefix(w.m.Info.Cluster, issuer) {

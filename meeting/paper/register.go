@@ -47,8 +47,8 @@ func Register(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// writeRegistrations writes the registration totals for t, and lists those
-// found ineligible by reason unless the minutes are concise.
+// writeRegistrations writes how many registered for the award t. Unless the
+// minutes are concise, it also lists those found ineligible, grouped by reason.
 func (w *writer) writeRegistrations(t *meeting.Title) {
 	w.writeRegistrationTotals(t)
 	if w.concise {
@@ -65,7 +65,8 @@ func (w *writer) writeRegistrations(t *meeting.Title) {
 	w.writeList(lines)
 }
 
-// registrantNoun returns the noun for those who made the registrations.
+// registrantNoun returns the noun for those who registered for an award. It is
+// "members", unless a registration has a name of its own.
 func registrantNoun(registrations []*meeting.Registration) lang.Text {
 	if slices.ContainsFunc(registrations, func(r *meeting.Registration) bool { return r.Name != "" }) {
 		return mixedNoun

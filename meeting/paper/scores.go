@@ -104,8 +104,8 @@ func (w *writer) formatMaxPoints() string {
 	return w.formatPoints(sum, sum > 0)
 }
 
-// writeScoreRanking writes the total scores in descending order, if item is the
-// one that approves them.
+// writeScoreRanking writes the members' total scores in descending order, if
+// the given agenda item is the one that approves them.
 func (w *writer) writeScoreRanking(item meeting.ID) {
 	ranking := w.m.Ranking()
 	if item == "" || w.m.ItemAbout(meeting.Scores) != item || len(ranking) == 0 {
@@ -163,7 +163,8 @@ func (w *writer) writeScoringNote() {
 
 func (w *writer) hasScoresIn(stage meeting.Stage) bool { return len(w.criteriaScoredIn(stage)) > 0 }
 
-// criteriaScoredIn returns the criteria that have at least one score in stage.
+// criteriaScoredIn returns the criteria that have at least one score in the
+// given stage of scoring, such as self-assessment.
 func (w *writer) criteriaScoredIn(stage meeting.Stage) []meeting.Criterion {
 	return slices.DeleteFunc(slices.Clone(w.m.Criteria), func(c meeting.Criterion) bool {
 		return !slices.ContainsFunc(w.m.Units, func(u *meeting.Unit) bool {
@@ -173,9 +174,10 @@ func (w *writer) criteriaScoredIn(stage meeting.Stage) []meeting.Criterion {
 	})
 }
 
-// writeScoresByCriterion writes every score of stage, with a column for each
-// criterion that has any. Many criteria are split over several tables and
-// headed by numbers.
+// writeScoresByCriterion writes a table of the scores from one stage of
+// scoring, such as self-assessment. It has a column for each criterion that was
+// scored. If there are many, they are split over several tables and headed by
+// numbers.
 func (w *writer) writeScoresByCriterion(stage meeting.Stage, caption string) {
 	criteria := w.criteriaScoredIn(stage)
 	numbered := len(criteria) > maxNamedColumns

@@ -10,15 +10,15 @@ import (
 	"thuky/meeting/name"
 )
 
-// officerSignature returns the signature block for o, headed by the phrase with
-// the key officeKey.
+// officerSignature returns the signature block for an officer of the meeting.
+// officeKey identifies the phrase that heads the block.
 func (w *writer) officerSignature(officeKey string, o meeting.Officer) Signature {
 	return w.newSignature(w.phrase(officeKey), o.Person.Name)
 }
 
-// newSignature returns the signature block for signer, who holds office. It has
-// a hint if the name must be written by hand. An English block always has one,
-// because the signer adds the date.
+// newSignature returns a signature block with the given office and name. It
+// includes a hint on how to sign if the name must be written by hand. An
+// English block always has a hint, because the signer adds the date.
 func (w *writer) newSignature(office, signer string) Signature {
 	s := Signature{Office: name.Normalize(office), Name: name.Normalize(signer)}
 	if name.Equal(s.Name, s.Office) { // the signer is known only by the office
@@ -175,8 +175,10 @@ var authorityAbbreviations = []string{"TM.", "KT.", "TL.", "TUQ."}
 // partyAbbreviations holds the Party's spelling of the authorityAbbreviations.
 var partyAbbreviations = map[string]string{"TM.": "T/M", "KT.": "K/T", "TL.": "T/L"}
 
-// withMastheadAbbreviation returns a line of a signature block, with its leading
-// abbreviation spelled as the organisation's masthead requires.
+// withMastheadAbbreviation respells the abbreviation that starts a line of a
+// signature block, such as "TM." (on behalf of). The spelling depends on
+// whether the organisation uses the State's letterhead or the Communist
+// Party's.
 func (s style) withMastheadAbbreviation(line string) string {
 	first, rest, _ := strings.Cut(line, " ")
 	if spelled, ok := partyAbbreviations[first]; ok && s.isParty {

@@ -7,8 +7,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// signatures returns the signature blocks of the type of document named kind:
-// those that the organisation chose for it, or else usual.
+// signatures returns the signature blocks that the organisation chose for the
+// named type of document. If it chose none, it returns the given default
+// blocks.
 func (w *writer) signatures(kind string, usual ...Signature) []Signature {
 	switch w.m.HouseStyle.Signers[kind] {
 	case meeting.ChairSigns:
@@ -62,8 +63,9 @@ func (w *writer) memberSignatures() (signatures []Signature) {
 	return signatures
 }
 
-// SignatureRows divides signatures into rows of at most three. The signatures
-// from one StartsRow to the next are spread evenly, with longer rows first.
+// SignatureRows divides signatures into rows of at most three. A signature with
+// StartsRow set begins a new group. Each group is spread evenly over its rows,
+// with longer rows first.
 func SignatureRows(signatures []Signature) (rows [][]Signature) {
 	const maxPerRow = 3
 	for len(signatures) > 0 {

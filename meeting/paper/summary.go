@@ -11,9 +11,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// Proposed is a candidate whom a meeting proposes for an award, with the
-// deciding votes. It is one row of the table that Summary makes from many
-// meetings.
+// Proposed describes a candidate whom a meeting proposes for an award, and the
+// votes that they received. It is one row of the table that [Summary] makes
+// from many meetings.
 type Proposed struct {
 	Meeting string `json:"meeting"` // ID of the meeting
 	Year    int    `json:"year"`

@@ -171,8 +171,9 @@ func (s style) awardName(title string) string {
 	return title
 }
 
-// withCommaAfterOffice appends a comma to "name, office", so that the sentence can
-// continue. It returns a name without an office unchanged.
+// withCommaAfterOffice appends a comma to a name that is followed by a job
+// title, as in "Ann Lee, Treasurer,", so that the sentence can continue. It
+// returns a name without a title unchanged.
 func withCommaAfterOffice(person string) string {
 	if strings.Contains(person, ",") {
 		return person + ","

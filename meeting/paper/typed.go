@@ -92,9 +92,10 @@ func replacePastedBullets(text string) string {
 	return strings.Join(lines, "\n")
 }
 
-// writeMarkup parses text with package markup and writes its blocks. lead,
-// which may be empty, is put at the start of the first paragraph. If text
-// starts with another kind of block, lead gets its own paragraph.
+// writeMarkup parses text with package markup and writes its blocks. The first
+// argument holds opening words, which may be empty. They start the first
+// paragraph, or get their own paragraph if the text starts with another kind of
+// block.
 func (w *blockWriter) writeMarkup(lead, text string) {
 	blocks := blocksFromMarkup(splitLines(text))
 	lead = w.normaliseProse(lead)
@@ -106,9 +107,10 @@ func (w *blockWriter) writeMarkup(lead, text string) {
 	w.writeBlocks(blocks...)
 }
 
-// writeWithInlineStyles calls write, which quotes the typed text, and turns the
-// asterisks in its output into bold and italics. Text of several lines is left
-// alone, because write parses it.
+// writeWithInlineStyles calls a function that writes a passage containing text
+// that the user typed. It then converts the asterisks in that passage to bold
+// and italics. It converts nothing if the typed text has several lines, because
+// the function parses such text itself.
 func (w *blockWriter) writeWithInlineStyles(typed string, write func()) {
 	start := len(w.body)
 	write()
@@ -127,8 +129,8 @@ func (w *blockWriter) writeWithInlineStyles(typed string, write func()) {
 	}
 }
 
-// withInlineStyles returns runs with each run that marks bold or italics split
-// into its styles.
+// withInlineStyles converts the asterisks that mark bold or italics in the runs
+// to real styles. It splits a run where the style changes.
 func withInlineStyles(runs []Run) (styled []Run) {
 	for _, run := range runs {
 		parsed := runsFromSpans(markup.ParseInline(run.Text))
@@ -213,9 +215,9 @@ func paragraphToMarkup(p Paragraph) string {
 	return markup.Escape(plain)
 }
 
-// markerForListLevel returns the marker that puts item on its list level when
-// the line is parsed by package markup. A typed dash is not kept, because it
-// would return to the level of the generated list around it.
+// markerForListLevel returns the bullet or number that keeps a list item at its
+// nesting level when package markup parses the line. A typed dash is not kept,
+// because it would return to the level of the generated list around it.
 func markerForListLevel(item Item) string {
 	switch {
 	case item.Marker == "":
@@ -256,10 +258,10 @@ func tableToMarkup(t Table) []string {
 	return markup.FormatTable(append([][]string{header}, t.Rows...), true)
 }
 
-// normaliseLinesForStorage returns lines as an event must have them:
-// normalised, within meeting.MaxText, and without empty lines at the ends. It
-// does not normalise a line again if it is in stored, which saves work on a
-// long text.
+// normaliseLinesForStorage prepares lines of the minutes for storing in an
+// event. It normalises them, keeps each within meeting.MaxText, and removes
+// empty lines at both ends. The second argument has the lines that are already
+// stored. Those are not normalised again, which saves work on a long text.
 func normaliseLinesForStorage(lines, stored []string) []string {
 	out := make([]string, 0, len(lines))
 	for i, typed := range lines {

@@ -22,8 +22,9 @@ func (w *writer) writeVote(r *meeting.Round) {
 	w.writeWithInlineStyles(typed, func() { w.writeVoteAsPlainText(r) })
 }
 
-// writeVoteAsPlainText is like writeVote, but leaves the asterisks in a motion of
-// one line.
+// writeVoteAsPlainText writes the vote r in the minutes, as writeVote does. If
+// the motion has one line, it does not convert its asterisks to bold or
+// italics.
 func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 	if w.forReading && r.State == meeting.Declared && (r.Title != "" || w.isVietnamese()) {
 		w.writeBriefResult(r)
@@ -121,9 +122,9 @@ func (s style) roundLabel(round int) string {
 	return s.localise(lang.Text{"lần %d", "round %d"}, round)
 }
 
-// voteOpeningAndRuleSentences returns text stating when r opened and how it is
-// decided. If the rule is that of the previous round, it refers to that round
-// instead.
+// voteOpeningAndRuleSentences returns text stating when the vote r opened and
+// which rule decides it. If the previous round had the same rule, the text
+// refers to that round instead of repeating the rule.
 func (w *writer) voteOpeningAndRuleSentences(r *meeting.Round) string {
 	opened := w.phrase("votes.opened", "giờ", w.formatTime(r.Opened))
 	rule := w.ruleSentence(r)
@@ -135,7 +136,8 @@ func (w *writer) voteOpeningAndRuleSentences(r *meeting.Round) string {
 	return opened + " " + rule
 }
 
-// ruleSentence describes the rule of r, as fixed when the vote opened.
+// ruleSentence describes the rule that decides the vote r, as it was when the
+// vote opened.
 func (w *writer) ruleSentence(r *meeting.Round) string {
 	var s string
 	switch {
@@ -170,8 +172,9 @@ func (w *writer) ruleSentence(r *meeting.Round) string {
 	return w.phrase("votes.rule", "thể lệ", s+w.ruleSourceClause(r))
 }
 
-// ruleSourceClause returns the words that cite the source of the rule of r, after a
-// full stop. It returns "" if there is no source in force.
+// ruleSourceClause cites the regulation behind the rule of the vote r, in the
+// form ". Source: …". It returns "" if no regulation is given, or if it was no
+// longer in force.
 func (w *writer) ruleSourceClause(r *meeting.Round) string {
 	t := w.m.Title(r.Title)
 	if t == nil || asClause(t.Rule.Source) == "" || meeting.Outlived(t.Rule.Source, r.Opened.In(w.Zone())) {
@@ -326,8 +329,9 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 	w.writeOverallResult(r)
 }
 
-// englishMethodAndSeats returns words such as "Secret ballot for 3 places". A
-// further round has no seats, because its introduction gives them.
+// englishMethodAndSeats describes the vote r in words such as "Secret ballot
+// for 3 places". It omits the number of places for a second or later round,
+// whose introduction already gives it.
 func (w *writer) englishMethodAndSeats(r *meeting.Round) string {
 	method := upperFirst(w.localise(methodName(r.Method)))
 	if previous, _ := w.previousRounds(r); previous == nil && r.Rule.Quota > 0 {
@@ -336,8 +340,8 @@ func (w *writer) englishMethodAndSeats(r *meeting.Round) string {
 	return method
 }
 
-// winnersByConsentSentence names the winners of r, which had no count. The result
-// may start in lower case.
+// winnersByConsentSentence names the winners of the vote r, who were chosen by
+// general consent without a count. The result may start in lower case.
 func (w *writer) winnersByConsentSentence(r *meeting.Round) string {
 	elected := r.Verdict.Elected
 	return w.phrase("votes.concluded-unanimous",
@@ -425,9 +429,10 @@ func (w *writer) writeRepeatVoteReason(r *meeting.Round) {
 	}
 }
 
-// previousRounds returns the round of the same election or award that r
-// continues, and the last round after that one that was already void when r
-// opened. Either may be nil.
+// previousRounds returns two earlier rounds of the same election or award as
+// the vote r. The first is the round that r continues. The second is the last
+// round between those two that was already void when r opened. Either may be
+// nil.
 func (w *writer) previousRounds(r *meeting.Round) (previous, voided *meeting.Round) {
 	for _, x := range w.m.Rounds {
 		switch {
@@ -443,8 +448,8 @@ func (w *writer) previousRounds(r *meeting.Round) (previous, voided *meeting.Rou
 	return previous, voided
 }
 
-// candidateNames returns the names in r in ballot order. A motion has a single
-// generic label instead.
+// candidateNames returns the names of the candidates in the vote r, in ballot
+// order. For a motion, it returns a single generic label.
 func (s style) candidateNames(r *meeting.Round) []string {
 	if r.Title == "" {
 		return []string{s.localise(lang.Text{"Ý kiến", "The motion"})}
@@ -452,13 +457,13 @@ func (s style) candidateNames(r *meeting.Round) []string {
 	return meeting.Names(r.Candidates)
 }
 
-// writeOverallResult writes who declined a seat after r. If r is the last
-// round, it also writes the winners of all rounds together, and next year's
-// heads.
+// writeOverallResult writes which winners of the vote r declined their seats.
+// If r is the last round, it also writes the winners of all rounds together,
+// and next year's heads.
 //
-// It does not say whether the winners exceed a recommended share. Such a share
-// applies to the whole ministry, so it is only shown on screen and never blocks
-// a result.
+// It does not say whether there are more winners than a recommended quota. Such
+// a quota applies to the whole ministry, so it is only shown on screen and
+// never blocks a result.
 func (w *writer) writeOverallResult(r *meeting.Round) {
 	w.writeParagraph(w.declinedSeatsText(r))
 	t := w.m.Title(r.Title)
@@ -519,9 +524,10 @@ func (w *writer) officialElectionOrAwardName(r *meeting.Round) string {
 	return r.Subject
 }
 
-// officeWithTermOrAwardName returns name in the form that fits in a sentence.
-// If isElection is set, it removes a leading "Election of" or similar, and adds
-// the term of office. It returns the name of an award unchanged.
+// officeWithTermOrAwardName returns the name of an election or award in the
+// form that fits in a sentence. For an election, it removes a leading "Election
+// of" or similar, and adds the term of office. The name of an award is
+// unchanged.
 func (w *writer) officeWithTermOrAwardName(isElection bool, name string) string {
 	if isElection {
 		return w.withTermOfOffice(trimElectionVerb(isElection, name))
@@ -529,8 +535,9 @@ func (w *writer) officeWithTermOrAwardName(isElection bool, name string) string 
 	return name
 }
 
-// trimElectionVerb removes a leading "Election of" or similar from name if
-// isElection is set, because the surrounding sentence supplies the verb.
+// trimElectionVerb removes a leading "Election of" or similar from the name of
+// an election, because the surrounding sentence supplies the verb. It does
+// nothing unless isElection is set.
 func trimElectionVerb(isElection bool, name string) string {
 	if isElection {
 		for _, verb := range []string{"Bầu ", "bầu ", "Election of ", "election of ", "Elect "} {
@@ -643,8 +650,9 @@ func (w *writer) formatSeats(r *meeting.Round, n int) string {
 	return w.localise(lang.Text{"%s chỉ tiêu", "%s place(s)"}, w.formatCount(n))
 }
 
-// winnersNoun returns the noun for the named winners of r. It may be more exact
-// than the noun for all candidates. A name may have its votes after it.
+// winnersNoun returns the noun, such as "individuals" or "collectives", for the
+// given winners of the vote r. It may be more specific than the noun for all
+// candidates. Each winner's name may be followed by their votes in brackets.
 func (w *writer) winnersNoun(r *meeting.Round, winners []string) lang.Text {
 	noun := w.candidateNounForVote(r)
 	if noun != mixedNoun {

@@ -9,11 +9,12 @@ import (
 	"thuky/meeting/name"
 )
 
-// textEdit is one change that an amendment makes: it replaces removed with
-// inserted, after the unchanged phrase anchor. Any of them may be empty.
+// textEdit is one change that an amendment makes to a motion. It holds the
+// words removed, the words inserted, and the unchanged phrase before them. Any
+// of them may be empty.
 type textEdit struct{ anchor, removed, inserted string }
 
-// Difference describes the amendment that turns the text before into after,
+// Difference describes how an amendment changes the text of a motion, in words
 // such as: to replace “two” with “three” and “2” with “3”. If little of the
 // text survives, it quotes the whole new text. It returns "" if nothing
 // changes.
@@ -88,8 +89,9 @@ var (
 		`^(?i:cho|của|và|hoặc|với|tại|ở|vào|trong|trước|sau|đến|về|để|do|theo|gồm|là|thành|tặng|không|được)$`)
 )
 
-// diffPhrases returns the edits that turn before into after, and the number of
-// phrases that stay. It keeps their longest common subsequence.
+// diffPhrases compares two sequences of phrases by their longest common
+// subsequence. It returns the edits that turn the first into the second, and
+// the number of unchanged phrases.
 func diffPhrases(before, after []string) (edits []textEdit, kept int) {
 	// longest[i][j] is the length of that subsequence for before[i:] and
 	// after[j:].

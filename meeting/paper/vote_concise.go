@@ -13,9 +13,12 @@ import (
 // This file has the sentences with which concise minutes report a motion, and
 // the attendance at any vote.
 
-// writeConciseMotionVote writes the vote on the Vietnamese motion r, usually in
-// one sentence. object names what was put, such as "nội dung trên" (the above).
-// If it is empty, the sentence uses the motion's own words. movers follows it.
+// writeConciseMotionVote writes the vote on the motion r in concise Vietnamese
+// minutes, usually as one sentence.
+//
+// The second argument refers to the motion, as in "nội dung trên" (the above).
+// If it is empty, the motion's own words are used. The third is a sentence that
+// names who moved the motion, and is written after the result.
 func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string) {
 	subject := bulletPattern().ReplaceAllString(asClause(r.Subject), "")
 	quoted := cmp.Or(object, "nội dung “"+subject+"”")
@@ -49,8 +52,9 @@ func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string)
 	}
 }
 
-// conciseMotionSentence returns the sentence that says how the meeting reached
-// outcome, such as "thông qua báo cáo" (approve the report), in the vote r.
+// conciseMotionSentence returns a Vietnamese sentence that says how the meeting
+// voted on the motion r and what it decided. The decision is passed as a
+// phrase, such as "thông qua báo cáo" (approve the report).
 func (w *writer) conciseMotionSentence(r *meeting.Round, outcome string) string {
 	s := w.styleForDecisions()
 	switch {
@@ -74,8 +78,9 @@ var motionPhraseKeys = []string{
 	"votes.motion", "votes.asked", "votes.passed", "votes.failed", "votes.unanimous", "votes.not-unanimous",
 }
 
-// outcomeInPhrases returns the figures and the outcome of the motion r as separate
-// sentences, so that the organisation's own phrase for the outcome applies.
+// outcomeInPhrases returns the vote counts and the outcome of the motion r as
+// two sentences. The outcome has its own sentence so that the organisation's
+// custom wording for it can be used.
 func (w *writer) outcomeInPhrases(r *meeting.Round) string {
 	switch {
 	case r.Method == meeting.Consensus:
@@ -108,9 +113,10 @@ func (w *writer) conciseMotionFigures(r *meeting.Round) string {
 	return strings.Join(figures, ", ")
 }
 
-// explainUnusualResult returns what a reader needs besides the figures of the
-// Vietnamese motion r: a casting vote, a figure that was not counted, or a rule
-// other than a simple majority. It returns "" for a routine vote.
+// explainUnusualResult returns a Vietnamese explanation of the result of the
+// motion r, if the vote counts alone are not enough. It mentions a casting
+// vote, a figure that was not counted, or a rule other than a simple majority.
+// It returns "" for a routine vote.
 func (w *writer) explainUnusualResult(r *meeting.Round) string {
 	if r.Uncounted() {
 		return ""

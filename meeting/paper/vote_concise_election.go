@@ -14,8 +14,9 @@ import (
 // This file has the passages with which concise minutes report a vote on
 // candidates.
 
-// ruleEntryKey returns the key of the entry that states the rule of r and of the
-// votes that follow it under the same rule.
+// ruleEntryKey returns the key of the entry of the minutes that states the
+// voting rule of r. That entry also covers the following votes that have the
+// same rule.
 func ruleEntryKey(r *meeting.Round) meeting.EntryKey { return meeting.EntryKey("rule/" + r.ID) }
 
 // minutesEntriesForRule returns a slice with the entry that states the rule of
@@ -45,9 +46,10 @@ func (w *writer) minutesEntriesForRule(r *meeting.Round) []Entry {
 	})})
 }
 
-// conciseRule describes how the vote r is won, without its number of seats.
-// It gives the votes needed and the total behind the percentages, if these are
-// the same for all results. In English, it returns "" if the most votes simply win.
+// conciseRule describes what a candidate needs to win the vote r, without
+// mentioning the number of seats. It gives the votes needed and the total that
+// percentages are calculated from, if these are the same for all candidates. In
+// English, it returns "" if the most votes simply win.
 func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) string {
 	var common tally.NameResult
 	if haveSameThreshold(results) {
@@ -216,9 +218,10 @@ func (w *writer) nextRound(r *meeting.Round) *meeting.Round {
 	return nil
 }
 
-// conciseOutcome returns text stating who won r and which seats stayed open. If
-// hasTable is set, a table names the winners, so they are repeated only for an
-// organisation that has its own phrase for them.
+// conciseOutcome returns text stating who won the vote r and which seats stayed
+// open. hasTable is true if a table already names the winners. The text then
+// repeats them only if the organisation has custom wording for announcing
+// winners.
 func (w *writer) conciseOutcome(r *meeting.Round, hasTable bool) string {
 	v, unfilled := r.Verdict, w.unfilledSeatsSentence(r)
 	isRunOffNext := v.Status == tally.Tied && w.nextRound(r) != nil && w.isVietnamese()
@@ -318,8 +321,8 @@ func (w *writer) writeRankedTable(r *meeting.Round) {
 	}
 }
 
-// conciseResultLabel returns the result of the candidate n for the table of r.
-// A void vote has no results.
+// conciseResultLabel returns the words that say whether the candidate n won,
+// for the result table of the vote r. No result is given if the vote is void.
 func (w *writer) conciseResultLabel(r *meeting.Round, n tally.NameResult) string {
 	isTied, next := slices.Contains(r.Verdict.Tied, n.Name), w.nextRound(r)
 	switch {

@@ -11,9 +11,10 @@ import (
 // A council decides many awards on one combined ballot paper. Its concise
 // minutes report them in one table, with the award beside each name.
 
-// awardsInOneTable returns the votes on the combined ballot paper of r, if the
-// minutes report them in one table. It returns nil unless all are declared votes
-// on awards under one rule, with nothing to explain such as a tie.
+// awardsInOneTable returns the votes that share a combined ballot paper with
+// the vote r, if the minutes report them in one table. They must all be
+// declared votes on awards under the same rule, and need no explanation, as a
+// tie would. Otherwise it returns nil.
 func (w *writer) awardsInOneTable(r *meeting.Round) []*meeting.Round {
 	usesTable := w.concise && w.meetingType.isCouncil && !w.forReading
 	if !usesTable || r.Sheet == "" {
@@ -34,9 +35,9 @@ func (w *writer) awardsInOneTable(r *meeting.Round) []*meeting.Round {
 	return parts
 }
 
-// writeAwardsInOneTable writes the votes that awardsInOneTable returned. If every
-// candidate won with the same votes, one sentence gives these, and the table has
-// only the names and awards.
+// writeAwardsInOneTable writes the results of several votes on awards as one
+// table. If every candidate won with the same number of votes, one sentence
+// gives that number, and the table has only the names and awards.
 func (w *writer) writeAwardsInOneTable(parts []*meeting.Round) {
 	t := Table{Columns: []Column{
 		{Title: w.localise(numberColumn), Width: 3, Align: Center},

@@ -36,8 +36,9 @@ func (w *writer) writeVietnameseMotion(r *meeting.Round) {
 
 var motionPutFormat = lang.Text{"Nội dung đưa ra Hội nghị: “%s”.", "Put to the meeting: “%s”."}
 
-// writeVoteOnMotionText writes the vote on the final text of the Vietnamese motion
-// r. movers names who moved it, and may be empty.
+// writeVoteOnMotionText writes the vote on the final text of the motion r, in
+// Vietnamese. The second argument is a sentence that names who moved the
+// motion, or empty.
 func (w *writer) writeVoteOnMotionText(r *meeting.Round, movers string) {
 	if w.concise {
 		w.writeConciseMotionVote(r, "", movers)
@@ -73,8 +74,9 @@ func (w *writer) resumesPostponedMotion(r *meeting.Round) bool {
 	return it != nil && name.Equal(it.Motion(), r.AsMoved)
 }
 
-// writeVietnameseMotionVote writes one paragraph with opening and the vote on
-// the motion r. For a roll call, each member's answer follows.
+// writeVietnameseMotionVote writes the vote on the motion r as one paragraph,
+// which starts with the given opening words. For a roll call, each member's
+// answer follows.
 func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s %s", opening, w.attendanceAtVoteSentences(r), s)
@@ -136,8 +138,9 @@ func castingVoteMark(agreed bool) tally.Mark {
 	return tally.Disagree
 }
 
-// moverSentence names the mover and seconder of r. It returns "" if neither is
-// known, or if they were named with the motion that r was divided from.
+// moverSentence names the mover and seconder of the motion r. It returns "" if
+// neither is known. It also returns "" if r is a clause of a divided motion,
+// and they were already named for the whole motion.
 func (w *writer) moverSentence(r *meeting.Round) string {
 	mover, seconder := w.briefMention(asClause(r.Mover)), w.briefMention(asClause(r.Seconder))
 	switch {
@@ -152,8 +155,9 @@ func (w *writer) moverSentence(r *meeting.Round) string {
 		seconder)
 }
 
-// moverClause is like moverSentence, but returns a clause to put in brackets
-// after one of several motions that are taken together.
+// moverClause names the mover and seconder of the motion r in a clause, not a
+// sentence. The clause goes in brackets after the motion when several motions
+// are voted on together.
 func (w *writer) moverClause(r *meeting.Round) string {
 	if w.isClauseOfDividedMotion(r) {
 		return ""
@@ -211,8 +215,8 @@ func (w *writer) motionSetAsideSentence(r *meeting.Round) string {
 	return w.localise(statement) + "."
 }
 
-// questionSentence returns the sentence of the minutes that introduces the vote
-// r on question. It removes a leading bullet from question.
+// questionSentence returns the sentence of the minutes that says when and how a
+// question was put to the vote. It removes a leading bullet from the question.
 func (w *writer) questionSentence(r *meeting.Round, question string) string {
 	question = bulletPattern().ReplaceAllString(question, "")
 	at := w.formatTime(w.putToVoteAt(r))
@@ -269,8 +273,9 @@ func (w *writer) motionDecisionText(r *meeting.Round) string {
 }
 
 // vietnameseMotionDecision returns a Vietnamese clause stating that the motion
-// subject was carried or lost. A motion that starts with a verb of decision,
-// such as "Bầu" (elect) or "Thông qua" (approve), needs no second verb.
+// with the given text was carried or lost. A motion that starts with a verb of
+// decision, such as "Bầu" (elect) or "Thông qua" (approve), needs no second
+// verb.
 func vietnameseMotionDecision(passed bool, subject string) string {
 	subject = bulletPattern().ReplaceAllString(name.Normalize(subject), "")
 	switch verb := decisionVerbPattern().FindString(subject); {
@@ -401,8 +406,8 @@ func (w *writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Rou
 	}
 }
 
-// americanMoverSentence returns a sentence stating that motion was moved,
-// naming the mover and seconder of r if they are known.
+// americanMoverSentence returns a sentence stating that the given motion was
+// moved. It names the mover and seconder from the vote r, if they are known.
 func (w *writer) americanMoverSentence(r *meeting.Round, motion string) string {
 	switch mover, seconder := w.briefMention(asClause(r.Mover)), w.briefMention(asClause(r.Seconder)); {
 	case mover != "" && seconder != "":
@@ -415,9 +420,9 @@ func (w *writer) americanMoverSentence(r *meeting.Round, motion string) string {
 	return "It was moved " + motion
 }
 
-// writeEnglishMotionVote writes motion, followed by the vote r on it. American
-// minutes pass the start of the outcome sentence, such as "The motion was", as
-// outcomeLead. Others pass "".
+// writeEnglishMotionVote writes the text of a motion, followed by the result of
+// the vote r on it. outcomeLead starts the result sentence in American minutes,
+// as in "The motion was", and is otherwise empty.
 func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead string) {
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s", motion, s)

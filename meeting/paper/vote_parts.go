@@ -9,15 +9,17 @@ import (
 	"thuky/meeting/lazy"
 )
 
-// motionText is the text of a motion, split for printing.
+// motionText is the text of a motion, split into its opening words and the
+// clauses that are printed on separate lines.
 type motionText struct {
 	lead    string   // opening words, printed in the paragraph that introduces the motion
 	parts   []string // its clauses or further lines
 	asTyped bool     // it was typed on several lines, in the grammar of package markup
 }
 
-// splitMotion splits text into its lines or, if it has one, its clauses. The
-// first of several lines is the lead if it introduces a list or a table.
+// splitMotion splits the text of a motion into lines, or into clauses if it is
+// a single line. If the first of several lines introduces a list or a table, it
+// becomes the motion's opening words.
 func splitMotion(text string) motionText {
 	if !isMultiline(text) {
 		lead, clauses := meeting.Clauses(text)
@@ -30,8 +32,9 @@ func splitMotion(text string) motionText {
 	return motionText{"", lines, true}
 }
 
-// motionTextOf returns the text of the vote r. It has no parts for an election,
-// an amendment, and a motion that is one sentence.
+// motionTextOf returns the text that the vote r decides, split into clauses for
+// printing. An election, an amendment and a motion of one sentence are not
+// split.
 func motionTextOf(r *meeting.Round) motionText {
 	if r.Title == "" && r.Amends == "" && len(r.Together) == 0 {
 		return splitMotion(r.Subject)
@@ -111,8 +114,9 @@ func (w *writer) multipartMotionIntroduction(r *meeting.Round, resolved bool) st
 	return w.localise(lang.Text{"Nội dung đưa ra Hội nghị:", word + ":"})
 }
 
-// writeMotionParts writes opening and the lead of text as one paragraph, followed
-// by its parts.
+// writeMotionParts writes a motion that has several clauses. The first
+// paragraph has the given introduction, followed by the motion's own opening
+// words. Each clause then gets its own line.
 func (w *writer) writeMotionParts(opening string, text motionText) {
 	if text.asTyped {
 		w.writeMarkup(opening, text.lead)
@@ -122,10 +126,10 @@ func (w *writer) writeMotionParts(opening string, text motionText) {
 	w.writeUnnumberedDecisionText(strings.Join(text.parts, "\n"), text.asTyped)
 }
 
-// multipartDecisionText returns a carried motion that has several parts as a
-// decision, with a line for each part. It also handles Vietnamese motions that
-// were lost in one vote, because in a single sentence all but the first would
-// read as carried. It returns "" for any other motion.
+// multipartDecisionText formats a carried motion of several clauses as a
+// decision, with a line for each clause. It does the same for several
+// Vietnamese motions that were lost in one vote, because in a single sentence
+// all but the first would read as carried. It returns "" for any other motion.
 func (w *writer) multipartDecisionText(r *meeting.Round) string {
 	text := motionTextOf(r)
 	lead, parts := text.lead, text.parts

@@ -300,9 +300,9 @@ func (w *writer) tieSentence(r *meeting.Round, names []string) string {
 		"số chỗ", w.formatSeats(r, r.Vacant()), "tên", w.joinNames(names))
 }
 
-// tiedBelowThreshold returns the leading unelected candidates if they have
-// equal votes and outnumber the open seats. That counts as a tie, although none
-// of them has enough votes. Otherwise it returns nil.
+// tiedBelowThreshold returns the candidates who tied without getting enough
+// votes to win. They are the unelected candidates with the most votes, if they
+// outnumber the open seats. It returns nil if there is no such tie.
 func tiedBelowThreshold(v tally.Verdict) []string {
 	topVotes := 1
 	var names []string
@@ -321,7 +321,8 @@ func tiedBelowThreshold(v tally.Verdict) []string {
 	return names
 }
 
-// Tie reports whether v left seats open between candidates with equal votes.
+// Tie reports whether the result v left seats unfilled because candidates had
+// equal votes.
 func Tie(v tally.Verdict) bool {
 	if v.Status == tally.Short {
 		return len(tiedBelowThreshold(v)) > 0
@@ -493,10 +494,10 @@ var discrepancyNouns = map[string]lang.Text{
 	string(tally.Returned): {"số phiếu thu về", "papers returned"},
 }
 
-// describeDiscrepancy puts a problem of a tally.Verdict into words:
-// "returned>issued" becomes "more papers returned than papers issued". An open
-// vote has votes counted instead of papers returned. An unknown problem is
-// returned unchanged.
+// describeDiscrepancy puts an inconsistency in a vote count into words. For
+// example, "returned>issued" from a tally.Verdict becomes "more papers returned
+// than papers issued". For a vote that is not secret, it refers to votes
+// counted instead of papers returned. An unknown code is returned unchanged.
 func (s style) describeDiscrepancy(problem string, open bool) string {
 	more, than, _ := strings.Cut(problem, ">")
 	a, b := discrepancyNouns[more], discrepancyNouns[than]

@@ -37,8 +37,9 @@ var openVoteBaseNouns = map[tally.Base]lang.Text{
 	tally.Cast:     {"ý kiến đồng ý và không đồng ý", "vote(s) cast"},
 }
 
-// Figures formats the numbers in a sentence. Documents pad them ("04"). Use
-// strconv.Itoa where the sentence appears beside unpadded numbers.
+// Figures is a function that formats a number for use in a sentence. Documents
+// add a leading zero ("04"). Use strconv.Itoa if the sentence appears beside
+// unpadded numbers.
 type Figures func(n int) string
 
 // RuleWords describes the rule r for a vote by method m, as one sentence
@@ -65,8 +66,8 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) s
 	return s
 }
 
-// describeRequiredShare describes the fraction f of the total named base that a
-// candidate needs, such as "more than half of the members".
+// describeRequiredShare describes the share of a total that a candidate needs,
+// such as "more than half of the members". base is the name of that total.
 func describeRequiredShare(l lang.Speaker, f tally.Fraction, strict bool, base lang.Text, format Figures) string {
 	switch {
 	case f.Num == 0:
@@ -247,8 +248,8 @@ func nounForVotingMethod(m meeting.Method) lang.Text {
 	return lang.Text{"biểu quyết", "vote"}
 }
 
-// nounAfterVoteCount returns the word that follows a number of votes in favour under
-// method m.
+// nounAfterVoteCount returns the word, such as "votes", that follows a number
+// of votes in favour under the voting method m.
 func nounAfterVoteCount(m meeting.Method) lang.Text {
 	if m.Secret() {
 		return lang.Text{"phiếu", "vote(s)"}
@@ -256,8 +257,8 @@ func nounAfterVoteCount(m meeting.Method) lang.Text {
 	return lang.Text{"ý kiến đồng ý", "vote(s)"}
 }
 
-// nounForNumberOfVotes returns the name of the number by which candidates are ranked
-// under method m.
+// nounForNumberOfVotes returns the term for a candidate's number of votes under
+// the voting method m.
 func nounForNumberOfVotes(m meeting.Method) lang.Text {
 	if m.Secret() {
 		return lang.Text{"số phiếu", "votes"}
@@ -274,8 +275,8 @@ func tiedAdjective(m meeting.Method) lang.Text {
 	return lang.Text{"bằng nhau", "tied"}
 }
 
-// majorityBaseNouns returns the names of the totals that a majority can be
-// calculated from under method m.
+// majorityBaseNouns returns the names of the totals, such as the members
+// present, from which a majority can be calculated under the voting method m.
 func majorityBaseNouns(m meeting.Method) map[tally.Base]lang.Text {
 	if m.Secret() {
 		return ballotBaseNouns

@@ -35,8 +35,8 @@ func (w *blockWriter) normaliseProse(s string) string {
 }
 
 // normaliseLine returns s as one line, with its punctuation unchanged. In
-// Vietnamese it repairs look-alike letters, which old records and custom
-// phrases may have.
+// Vietnamese it replaces letters that only look Vietnamese with the correct
+// ones. Old records and custom phrases may contain such letters.
 func (w *blockWriter) normaliseLine(s string) string {
 	if w.isVietnamese() {
 		return name.Clean(s)
@@ -56,8 +56,8 @@ var americanQuoteReplacer = strings.NewReplacer("?”.", "?”", "!”.", "!”"
 
 func (w *blockWriter) writeBlocks(b ...Block) { w.body = append(w.body, b...) }
 
-// captureBlocks returns the blocks that write produces, instead of adding them
-// to the body. It returns nil if there are none.
+// captureBlocks calls the given function and returns the blocks that it writes,
+// instead of adding them to the document. It returns nil if there are none.
 func (w *blockWriter) captureBlocks(write func()) []Block {
 	body := w.body
 	w.body = nil
@@ -137,8 +137,8 @@ func (w *blockWriter) writeNumberedList(lines []string) {
 // nested below it, as typed.
 func (w *blockWriter) writeListItem(s string, isLast bool) { w.writeMarkedListItem("", s, isLast) }
 
-// writeMarkedListItem is like writeListItem, but labels the item with marker
-// unless that is empty.
+// writeMarkedListItem is like writeListItem, but labels the item with the given
+// marker, such as "a)", unless that is empty.
 func (w *blockWriter) writeMarkedListItem(marker, s string, isLast bool) {
 	s, more, _ := strings.Cut(s, "\n")
 	s = asClause(upperFirst(w.normaliseProse(s)))
@@ -216,8 +216,8 @@ func (w *writer) writeSectionHeading(key string) {
 // key.
 func (w *writer) writeField(key, s string) { w.writeLabelled(w.numberedLabel(key), s) }
 
-// writeSection calls write and inserts heading above its output. If write adds
-// nothing, the heading is omitted.
+// writeSection calls the given function and inserts a heading above its output.
+// If the function writes nothing, the heading is omitted.
 func (w *writer) writeSection(heading string, write func()) {
 	start := len(w.body)
 	write()
@@ -256,8 +256,8 @@ var (
 	responsibleColumn = lang.Text{"Thực hiện", "Who"}
 )
 
-// namesColumnTitle returns the title of a column of names. In Vietnamese it is
-// noun, the word for those who are listed.
+// namesColumnTitle returns the title of a table column of names. A Vietnamese
+// title is the given noun, which describes those who are listed.
 func (s style) namesColumnTitle(noun lang.Text) string {
 	return upperFirst(s.localise(lang.Text{noun[lang.Vietnamese], "Name"}))
 }

@@ -37,15 +37,16 @@ type Buffer struct {
 // A Revision identifies a state of a Buffer's text.
 type Revision int
 
-// A row is one line of an entry, before it is wrapped. The rows of an entry are
-// adjacent, and share one *entry.
+// A row is one line of text in the editor, before it is wrapped. The rows of
+// one entry (passage) of the minutes are adjacent, and share one *entry.
 type row struct {
 	*entry
 	text string
 }
 
-// An entry describes the entry of the minutes that rows belong to. It is never
-// modified, so that undo can share it.
+// An entry describes one passage of the minutes, such as a vote or a typed
+// text. All rows of that passage point to it. It is never modified, so that the
+// undo history can share it.
 type entry struct {
 	key     meeting.EntryKey
 	section meeting.SectionID
@@ -54,7 +55,8 @@ type entry struct {
 	read    *paper.Entry // nil for a text that was not recorded when it was loaded
 }
 
-// An origin says whose words an entry has.
+// An origin says where the text of an entry of the minutes came from: it was
+// typed, generated from the meeting record, or generated and then reworded.
 type origin int
 
 const (
@@ -70,7 +72,8 @@ func (p position) compare(q position) int {
 	return cmp.Or(cmp.Compare(p.row, q.row), cmp.Compare(p.col, q.col))
 }
 
-// New returns a Buffer with one blank line. id must never have been used.
+// New returns a Buffer with one blank line. The ID must never have been used,
+// because it is the prefix for the keys of the entries that will be typed.
 func New(id meeting.ID) *Buffer {
 	b := &Buffer{keyPrefix: id, goalX: noGoal, width: defaultWidth, height: 1}
 	b.rows = []row{{entry: b.newText("")}}
@@ -89,13 +92,14 @@ func (e *entry) isHeading() bool { return e.read != nil && e.read.Kind == paper.
 // isBlankText reports whether r is an empty line of typed text.
 func (r row) isBlankText() bool { return r.origin == typed && r.text == "" }
 
-// joins reports whether the rows r and next can become one line.
+// joins reports whether the row r can be merged with the following row into one
+// line.
 func (r row) joins(next row) bool {
 	bothTyped := r.origin == typed && next.origin == typed && r.section == next.section
 	return bothTyped || (r.entry == next.entry && r.origin != generated)
 }
 
-// rowsOf returns a row of e for each of lines.
+// rowsOf returns one row for each line, all belonging to the entry e.
 func rowsOf(e *entry, lines []string) []row {
 	rows := make([]row, len(lines))
 	for i, line := range lines {
@@ -104,7 +108,7 @@ func rowsOf(e *entry, lines []string) []row {
 	return rows
 }
 
-// linesOf returns the text of each of rows.
+// linesOf returns the text of each row.
 func linesOf(rows []row) []string {
 	lines := make([]string, len(rows))
 	for i, r := range rows {
@@ -116,8 +120,9 @@ func linesOf(rows []row) []string {
 // current returns the row that has the cursor.
 func (b *Buffer) current() row { return b.rows[b.cursor.row] }
 
-// runAround returns the range of the adjacent rows around the row at index that
-// all satisfy belongs.
+// runAround returns the range of consecutive rows that includes the row at
+// index and extends in both directions as far as the given function accepts
+// them.
 func (b *Buffer) runAround(index int, belongs func(row) bool) (from, to int) {
 	from, to = index, index+1
 	for from > 0 && belongs(b.rows[from-1]) {
@@ -129,13 +134,15 @@ func (b *Buffer) runAround(index int, belongs func(row) bool) (from, to int) {
 	return from, to
 }
 
-// entryRange returns the range of the entry that has the row at index.
+// entryRange returns the range of rows of the entry that contains the row at
+// index.
 func (b *Buffer) entryRange(index int) (from, to int) {
 	e := b.rows[index].entry
 	return b.runAround(index, func(r row) bool { return r.entry == e })
 }
 
-// sectionRange returns the range of the section that has the row at index.
+// sectionRange returns the range of rows of the section that contains the row
+// at index.
 func (b *Buffer) sectionRange(index int) (from, to int) {
 	section := b.rows[index].section
 	return b.runAround(index, func(r row) bool { return r.section == section })
@@ -165,7 +172,8 @@ func (b *Buffer) isInSection(index int, section meeting.SectionID) bool {
 	return index >= 0 && index < len(b.rows) && b.rows[index].section == section
 }
 
-// relabel moves the row at index, and the later rows of its entry, to e.
+// relabel makes the row at index, and the following rows of the same entry,
+// belong to the entry e instead.
 func (b *Buffer) relabel(index int, e *entry) {
 	_, to := b.entryRange(index)
 	for i := index; i < to; i++ {
@@ -199,11 +207,11 @@ func (b *Buffer) Deselect() { b.selecting = false }
 // HasSelection reports whether any text is selected.
 func (b *Buffer) HasSelection() bool { return b.selecting && b.anchor != b.cursor }
 
-// Revision returns the current revision of the text.
+// Revision returns a number that identifies the current state of the text.
 func (b *Buffer) Revision() Revision { return b.revision }
 
 // IsModified reports whether the text has been changed since it was last saved.
 func (b *Buffer) IsModified() bool { return b.revision != b.savedRevision }
 
-// MarkSaved notes that the record has everything up to revision r.
+// MarkSaved records that all changes up to revision r have been saved.
 func (b *Buffer) MarkSaved(r Revision) { b.savedRevision = max(b.savedRevision, r) }

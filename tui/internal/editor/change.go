@@ -12,8 +12,8 @@ import (
 	"thuky/meeting/paper"
 )
 
-// A Change is the difference between a Buffer and the minutes that it loaded.
-// It does not refer to the Buffer, so another goroutine may use it.
+// A Change holds the edits that were made in a Buffer since it loaded the
+// minutes. It does not refer to the Buffer, so another goroutine may use it.
 type Change struct {
 	read []paper.Section
 	seq  uint64               // the last event that read reflects
@@ -42,8 +42,8 @@ func hasState(want paper.EntryState, e paper.Entry) bool {
 	return want.Key == e.Key && want.Omit == e.Omit && slices.Equal(want.Lines, e.Lines)
 }
 
-// sectionState returns the state of the section in the given range of rows. It
-// leaves out texts that are one blank line.
+// sectionState converts the rows of one section of the minutes to its entries
+// and their text. It leaves out typed entries that are only a blank line.
 func (b *Buffer) sectionState(from, to int) paper.SectionState {
 	state := paper.SectionState{ID: b.rows[from].section}
 	for from < to {
@@ -61,10 +61,12 @@ func (b *Buffer) sectionState(from, to int) paper.SectionState {
 	return state
 }
 
-// Payload returns the event payload that applies c to m. If another machine has
-// changed one of the same entries, this version becomes a new text below it and
-// is listed in conflicts. id must never have been used. attempts lists the earlier
-// payloads for the same text, whose saves seemed to fail but may have succeeded.
+// Payload returns the event payload that applies the edits in c to the meeting
+// m. If another device has changed one of the same entries, this version
+// becomes a new text below it and is returned as a conflict.
+//
+// The ID must never have been used. The attempts are earlier payloads for the
+// same text, whose saves seemed to fail but may have succeeded.
 //
 // If m already has all of c, it rejects the payload with meeting.ErrNoChange.
 func (c Change) Payload(
@@ -81,8 +83,10 @@ func (c Change) Payload(
 	})
 }
 
-// lastOwnSeq returns the last event of m up to which the minutes were changed only
-// by attempts. Those events are no conflict, because c continues them.
+// lastOwnSeq returns the number of the last event of m that is one of the given
+// earlier attempts to save c. It stops at the first edit of the minutes from
+// anywhere else, and defaults to the event that c is based on. Those attempts
+// are not conflicts, because c continues them.
 func (c Change) lastOwnSeq(m *meeting.Meeting, attempts []meeting.MinutesEdited) uint64 {
 	seq := c.seq
 	for _, s := range m.Trail()[min(c.seq, m.Head().Seq):] {
@@ -98,8 +102,9 @@ func (c Change) lastOwnSeq(m *meeting.Meeting, attempts []meeting.MinutesEdited)
 	return seq
 }
 
-// A draft is the stored form of a Change. It has only the lines that differ from
-// the record, so that saving it after every key stays cheap in a long text.
+// A draft is the form in which a Change is autosaved. It has only the lines
+// that differ from the recorded minutes, so that saving it after every key
+// stays cheap in a long text.
 type draft struct {
 	Seq      uint64         `json:"seq"`
 	Sections []draftSection `json:"sections"`
@@ -110,8 +115,9 @@ type draftSection struct {
 	Entries []draftEntry      `json:"entries"`
 }
 
-// A draftEntry has the first Front lines of the recorded entry, then Lines, and
-// then its last Back lines.
+// A draftEntry stores the edits to one entry of the minutes. Front and Back
+// count the unchanged lines at the start and the end of the entry. Lines
+// replaces everything between them.
 type draftEntry struct {
 	Key   meeting.EntryKey `json:"key"`
 	Omit  bool             `json:"omit,omitempty"`
@@ -132,7 +138,8 @@ func (c Change) draft() draft {
 	return d
 }
 
-// recordedLines returns the secretary's lines for e, or nil if e is nil.
+// recordedLines returns the lines that the secretary typed for the entry e, as
+// last saved. It returns nil if e is nil.
 func recordedLines(e *paper.Entry) []string {
 	if e == nil {
 		return nil
@@ -151,7 +158,8 @@ func newDraftEntry(e paper.EntryState, recorded []string) draftEntry {
 	return draftEntry{Key: e.Key, Omit: e.Omit, Front: front, Lines: e.Lines[front : len(e.Lines)-back], Back: back}
 }
 
-// Encode returns c as the value of a draft, or "" if nothing has changed.
+// Encode returns c as a string for autosaving, or "" if nothing has changed.
+// [DecodeChange] reverses it.
 func (c Change) Encode() string {
 	if len(c.want) == 0 {
 		return ""
@@ -163,8 +171,8 @@ func (c Change) Encode() string {
 // Words returns the lines that c adds or alters, with line breaks between them.
 func (c Change) Words() string { return c.draft().words() }
 
-// DraftWords returns the new lines in a draft that [DecodeChange] rejects. If the
-// draft is malformed, it returns all of it.
+// DraftWords salvages the newly typed lines from an autosaved draft that
+// [DecodeChange] rejects. If the draft is malformed, it returns all of it.
 func DraftWords(encoded string) string {
 	var d draft
 	if err := json.Unmarshal([]byte(encoded), &d); err != nil {
@@ -186,8 +194,8 @@ func (d draft) words() string {
 // ErrDraft is the error for a draft that does not belong to the meeting record.
 var ErrDraft = errors.New("editor: the draft does not match the meeting record")
 
-// DecodeChange returns the Change that [Change.Encode] encoded while m, or an
-// earlier state of it, was being edited.
+// DecodeChange parses a result of [Change.Encode]. The Change must have been
+// made to the minutes of m, in their current state or an earlier one.
 func DecodeChange(m *meeting.Meeting, encoded string) (Change, error) {
 	var d draft
 	if err := json.Unmarshal([]byte(encoded), &d); err != nil || d.Seq == 0 || d.Seq > m.Head().Seq {
@@ -210,8 +218,9 @@ func DecodeChange(m *meeting.Meeting, encoded string) (Change, error) {
 	return c, nil
 }
 
-// FollowCopies keeps the cursor in the secretary's own version of an entry that
-// another machine also changed. Call it between saving and loading.
+// FollowCopies keeps the cursor in the secretary's own text after a conflict
+// with another device has moved that text to a new entry. Call it after saving
+// and before [Buffer.Load].
 func (b *Buffer) FollowCopies(conflicts []paper.Conflict) {
 	from, _ := b.entryRange(b.cursor.row)
 	for _, c := range conflicts {
@@ -221,8 +230,8 @@ func (b *Buffer) FollowCopies(conflicts []paper.Conflict) {
 	}
 }
 
-// Resume replaces the text with the minutes as c leaves them. The Buffer is then
-// modified.
+// Resume restores unsaved edits: it replaces the text with the minutes after
+// applying c. The Buffer then counts as modified.
 func (b *Buffer) Resume(c Change) {
 	b.read, b.readSeq = c.read, c.seq
 	b.rows, b.top = b.buildRows(c.want), screenLine{}

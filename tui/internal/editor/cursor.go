@@ -14,7 +14,8 @@ const noGoal = -1
 // A motion returns the position to which a key moves the cursor.
 type motion func(*Buffer) position
 
-// moveCursor applies m. If extend is true, the selection follows the cursor.
+// moveCursor moves the cursor to the position that m returns. If the flag is
+// true, it extends the selection to that position.
 func (b *Buffer) moveCursor(m motion, extend bool) {
 	anchor := b.cursor
 	if b.selecting {
@@ -129,8 +130,9 @@ func (b *Buffer) GoToEntry(key meeting.EntryKey) {
 	}
 }
 
-// GoBelowEntry moves the cursor to a blank line below a generated entry. The
-// line is not a change, because the record does not store it.
+// GoBelowEntry moves the cursor to a blank line below a generated entry of the
+// minutes. Adding that line does not count as an edit, because blank lines are
+// not saved.
 func (b *Buffer) GoBelowEntry(key meeting.EntryKey) {
 	if start := b.findEntry(key); start >= 0 && b.rows[start].origin != typed {
 		b.placeCursor(position{row: start})

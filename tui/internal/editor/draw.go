@@ -49,7 +49,8 @@ func (b *Buffer) Draw(f widget.Frame, showCursor bool) (lines []string) {
 	return lines[:min(len(lines), f.H)]
 }
 
-// firstVisibleLine returns the line nearest to Buffer.top from which the cursor is
+// firstVisibleLine returns the line to show at the top of the window. It
+// scrolls as little as possible from the current position to keep the cursor
 // visible.
 func (v view) firstVisibleLine() screenLine {
 	top := v.step(screenLine{min(v.top.row, len(v.rows)-1), v.top.line}, 0)
@@ -68,8 +69,8 @@ func (v view) firstVisibleLine() screenLine {
 	return at
 }
 
-// surroundings returns the lines that are drawn above and below a wrapped line,
-// but are not part of the text.
+// surroundings returns the labels, spacing and warnings that are drawn above
+// and below a wrapped line. They are not part of the editable text.
 func (v view) surroundings(at screenLine) (above, below []string) {
 	r := v.rows[at.row]
 	startsEntry := at.line == 0 && (at.row == 0 || v.rows[at.row-1].entry != r.entry)
@@ -111,8 +112,9 @@ func (v view) sectionLabel(id meeting.SectionID) string {
 	return "[" + v.f.T(text.SectionNames[id]) + "]"
 }
 
-// remarksBelow returns the warning about e. While the secretary rewords e, it
-// also returns the generated text, so that she can compare the figures.
+// remarksBelow returns the lines to draw below the entry e of the minutes. They
+// have any warning about it. While the secretary rewords e, they also have the
+// generated text, so that she can compare the figures.
 func (v view) remarksBelow(e *entry) (lines []string) {
 	if e.read == nil {
 		return nil
@@ -132,8 +134,8 @@ func (v view) remarksBelow(e *entry) (lines []string) {
 	return lines
 }
 
-// warning returns the warning about e when it was loaded, unless the secretary
-// has returned to the record's words since.
+// warning returns the warning that the entry e had when it was loaded. It
+// returns none if the secretary has since restored the generated text.
 func (e *entry) warning() paper.Warning {
 	if e.read == nil || (e.origin == generated && !e.omit) {
 		return paper.NoWarning
@@ -196,9 +198,9 @@ func (v view) rowStyle(index int) theme.Style {
 	return v.f.Theme.Text
 }
 
-// gutter returns the margin of a wrapped line. A recorded entry has a bar, which
-// is followed by "!" for a warning, "-" if it is left out, or "*" if it is
-// reworded.
+// gutter returns the left margin of a wrapped line. An entry that was generated
+// from the meeting record has a vertical bar there. The bar is followed by "!"
+// for a warning, "-" if the entry is left out, or "*" if it is reworded.
 func (v view) gutter(at screenLine) string {
 	r, mark, style := v.rows[at.row], " ", v.f.Theme.Key
 	switch {
@@ -218,9 +220,10 @@ func (v view) gutter(at screenLine) string {
 	return bar.Render("│") + style.Render(mark) + " "
 }
 
-// StripInput returns the cursor's entry as the private input of the control
-// strip. A generated entry appears as an empty input, because typing starts a
-// paragraph below it.
+// StripInput returns the entry under the cursor as an input field for the
+// control strip, the secretary's bar on a screen that the audience also sees.
+// The field is marked private. A generated entry appears as an empty field,
+// because typing starts a paragraph below it.
 func (b *Buffer) StripInput(label string) *widget.StripInput {
 	in := &widget.StripInput{Label: label, Private: true}
 	if r := b.current(); r.origin != generated {

@@ -37,8 +37,8 @@ func (b *Buffer) Paste(s string) {
 	})
 }
 
-// insert replaces the selection with s. On a generated entry, it first starts a
-// paragraph below it.
+// insert replaces the selection with s. If the cursor is on a generated entry,
+// which is read-only, it first starts a paragraph below that entry.
 func (b *Buffer) insert(s string) {
 	b.deleteSelection()
 	b.leaveGenerated()
@@ -59,8 +59,9 @@ func (b *Buffer) leaveGenerated() {
 	}
 }
 
-// openLineBelowEntry moves the cursor to a blank line of text below its entry,
-// which must not be typed text. It adds the line if necessary.
+// openLineBelowEntry moves the cursor to a blank line below the entry that it
+// is in, and adds the line if necessary. That entry must be generated or
+// reworded, not typed.
 func (b *Buffer) openLineBelowEntry() {
 	_, below := b.entryRange(b.cursor.row)
 	if next := b.rows[below]; !next.isBlankText() { // the section has a later row
@@ -89,8 +90,9 @@ func (b *Buffer) breakLine() {
 	b.history.endGroup()
 }
 
-// deleteTo deletes the selection if there is one, and otherwise the text between
-// the cursor and target. It returns an error on a generated entry.
+// deleteTo deletes the selection if there is one, and otherwise the text
+// between the cursor and the given position. It returns an error if the cursor
+// is on a generated entry, which is read-only.
 func (b *Buffer) deleteTo(target position) error {
 	switch r := b.current(); {
 	case b.HasSelection():
@@ -170,8 +172,9 @@ func (b *Buffer) SelectedText() string {
 	return strings.Join(lines, "\n")
 }
 
-// tab moves one cell to the right (by is 1) or left (by is -1) in a table row.
-// In any other line it makes the list level deeper or higher.
+// tab handles Tab (1) and Shift+Tab (-1). In a table row, it moves the cursor
+// to the next or previous cell. In any other line, it indents or outdents the
+// list item.
 func (b *Buffer) tab(by int) error {
 	switch r := b.current(); {
 	case r.origin == generated:
@@ -188,8 +191,8 @@ func (b *Buffer) tab(by int) error {
 	return nil
 }
 
-// changeLevel replaces the marker of the cursor's line with the result of shift,
-// which is [markup.Indent] or [markup.Outdent].
+// changeLevel changes the list level of the cursor's line by replacing its
+// bullet or number. The argument is [markup.Indent] or [markup.Outdent].
 func (b *Buffer) changeLevel(shift func(before []string, line string) string) {
 	from, _ := b.entryRange(b.cursor.row)
 	old := b.current().text
@@ -205,7 +208,8 @@ func (b *Buffer) changeLevel(shift func(before []string, line string) string) {
 	})
 }
 
-// barOffsets returns the offsets of the bars that separate the cells of line.
+// barOffsets returns the byte offsets of the "|" characters that separate the
+// cells of a table row.
 func barOffsets(line string) (offsets []int) {
 	for i := range len(line) {
 		if line[i] == '|' && (i == 0 || line[i-1] != '\\') {
@@ -215,8 +219,8 @@ func barOffsets(line string) (offsets []int) {
 	return offsets
 }
 
-// cellEnd returns the offset after the words of the cell that follows the bar at
-// the given offset of line.
+// cellEnd returns the byte offset at which the text of a table cell ends. The
+// cell is identified by the offset of the "|" before it.
 func cellEnd(line string, bar int) int {
 	end := len(line)
 	if at := slices.IndexFunc(barOffsets(line), func(offset int) bool { return offset > bar }); at >= 0 {
@@ -254,7 +258,8 @@ func (b *Buffer) previousCell() {
 	}
 }
 
-// embolden puts the marks for bold around the selected words of each editable line.
+// embolden makes the selected words bold by putting asterisks around them. It
+// skips read-only lines.
 func (b *Buffer) embolden() {
 	b.change(separate, func() {
 		from, to := b.selection()
@@ -296,8 +301,8 @@ func (b *Buffer) CanJoinLines() bool {
 	return from < to
 }
 
-// JoinLines undoes the hard line wrapping of the selection, or else of the last
-// paste.
+// JoinLines joins lines that were broken in mid-paragraph, as in text copied
+// from a PDF. It works on the selection, or else on the last paste.
 func (b *Buffer) JoinLines() {
 	from, to := b.joinRange()
 	if joined := markup.Join(linesOf(b.rows[from:to])); len(joined) > 0 {

@@ -27,7 +27,8 @@ func (b *Buffer) CursorEntry() CursorEntry {
 	return described
 }
 
-// IsReadOnly reports whether the entry has the record's words.
+// IsReadOnly reports whether the entry was generated from the meeting record
+// and has not been reworded. Such text cannot be edited directly.
 func (e CursorEntry) IsReadOnly() bool { return e.Recorded != nil && !e.Reworded }
 
 // EntryLines returns the lines of the entry that has the cursor.
@@ -50,7 +51,9 @@ func (b *Buffer) replaceEntry(rows []row) {
 	b.replaceRows(from, to, rows)
 }
 
-// canReword reports whether e is generated and not an open vote.
+// canReword reports whether the secretary may start rewriting the entry e in
+// her own words. It must be generated text, and not report a vote that is still
+// open.
 func (e *entry) canReword() bool { return e.origin == generated && !e.read.Locked }
 
 // rewordedRows returns editable rows with the generated text of e.
@@ -68,16 +71,16 @@ func (b *Buffer) Reword() {
 	}
 }
 
-// SetOmitted leaves the recorded entry that has the cursor out of the minutes, or
-// prints it again.
+// SetOmitted sets whether the entry under the cursor is left out of the printed
+// minutes. It applies to entries that come from the meeting record.
 func (b *Buffer) SetOmitted(omit bool) {
 	e := *b.current().entry
 	e.omit = omit
 	b.replaceEntry(rowsOf(&e, b.EntryLines()))
 }
 
-// UseRecord discards the secretary's words for the recorded entry that has the
-// cursor, and prints the generated ones.
+// UseRecord discards the secretary's rewording of the entry under the cursor,
+// and restores the text that is generated from the meeting record.
 func (b *Buffer) UseRecord() {
 	e := b.current().entry
 	rows := entryRows(e.section, paper.EntryState{Key: e.key}, e.read)
@@ -104,8 +107,8 @@ func (b *Buffer) InsertLines(lines []string) {
 	})
 }
 
-// AddAnnex adds an annex after the others. The first of lines, which must not be
-// empty, is its title.
+// AddAnnex adds an annex to the minutes, after any others. There must be at
+// least one line, and the first is the title.
 func (b *Buffer) AddAnnex(lines []string) {
 	start, end := b.sectionRange(b.findSection(meeting.AnnexSection))
 	from := end

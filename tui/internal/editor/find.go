@@ -27,10 +27,11 @@ func (b *Buffer) matches(query string) (found []match) {
 	return found
 }
 
-// Find selects an occurrence of query, ignoring case: the first from the start of
-// the selection if by is 0, the next if by is 1, and the previous if by is -1.
-// The search wraps around. Find returns the index of that occurrence and their
-// number, which is 0 if there are none.
+// Find selects an occurrence of the query, ignoring case. It returns the index
+// of that occurrence and the number of occurrences, which may be 0.
+//
+// The second argument is 1 for the next occurrence, -1 for the previous one,
+// and 0 for the first from the start of the selection. The search wraps around.
 func (b *Buffer) Find(query string, by int) (index, count int) {
 	found := b.matches(query)
 	start, _ := b.selection()
@@ -48,9 +49,10 @@ func (b *Buffer) Find(query string, by int) (index, count int) {
 	return index, len(found)
 }
 
-// Replace replaces the occurrence of query that Find has selected, and puts the
-// cursor after it. It rewords a generated entry to do so. It reports false if
-// nothing was replaced, which is the case in an open vote.
+// Replace replaces the occurrence that Find has selected, and puts the cursor
+// after it. If the occurrence is in a generated entry, that entry becomes
+// reworded. It reports false if nothing was replaced, as in the entry of a vote
+// that is still open.
 func (b *Buffer) Replace(query, replacement string) bool {
 	from, to := b.selection()
 	r := b.current()
@@ -76,8 +78,9 @@ func (b *Buffer) Replace(query, replacement string) bool {
 	return replaced
 }
 
-// ReplaceAll replaces every occurrence of query, except in open votes. It returns
-// their number, and how many generated entries it had to reword.
+// ReplaceAll replaces every occurrence of the query, except in the entries of
+// votes that are still open. It returns the number of replacements, and the
+// number of generated entries that became reworded.
 func (b *Buffer) ReplaceAll(query, replacement string) (count, rewordedEntries int) {
 	if len(b.matches(query)) == 0 {
 		return 0, 0
@@ -98,8 +101,9 @@ func (b *Buffer) ReplaceAll(query, replacement string) (count, rewordedEntries i
 	return count, rewordedEntries
 }
 
-// makeEditable rewords the entry that has the row at index if it is generated and
-// not an open vote. It reports whether it did.
+// makeEditable turns the generated entry that contains the row at index into
+// editable text, and reports whether it did. The entry of a vote that is still
+// open stays read-only.
 func (b *Buffer) makeEditable(index int) bool {
 	e := b.rows[index].entry
 	if !e.canReword() {

@@ -69,8 +69,9 @@ func (b *Buffer) handleText(f widget.Frame, typed string) {
 	}
 }
 
-// repairLetters repairs the look-alike letters in s if the meeting is held in
-// Vietnamese. The user therefore sees the repair before it is recorded.
+// repairLetters replaces letters in s that only look Vietnamese with the
+// correct ones, if the meeting is held in Vietnamese. Doing so during typing
+// lets the user see the correction before it is saved.
 func repairLetters(f widget.Frame, s string) string {
 	if f.Locale.Lang() == lang.Vietnamese {
 		return name.RepairVietnamese(s)
@@ -112,7 +113,8 @@ func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
 	return errorRequest(err), true
 }
 
-// handleMotion moves the cursor if key does so, and reports whether it does.
+// handleMotion moves the cursor if the key is a movement key, such as an arrow,
+// and reports whether it is.
 func (b *Buffer) handleMotion(key string) bool {
 	plain := strings.Replace(key, "shift+", "", 1)
 	extend := plain != key

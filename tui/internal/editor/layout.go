@@ -58,7 +58,8 @@ func (s screenLine) isAbove(t screenLine) bool {
 	return s.row < t.row || (s.row == t.row && s.line < t.line)
 }
 
-// A layout wraps the rows of a Buffer on demand. It is valid until they change.
+// A layout wraps the rows of a Buffer to the width of the screen, on demand. It
+// is valid until the rows change.
 type layout struct {
 	*Buffer
 	textWidth int
@@ -96,9 +97,9 @@ func (l *layout) linesAt(index int) []wrappedLine {
 	return l.wrapped[index]
 }
 
-// wrap breaks cells into lines of width cells, after a space if possible. The
-// first line is indented by indent, and the others by laterIndent. Only a space
-// may take the last column.
+// wrap breaks a row's characters into lines of the given width, after a space
+// if possible. The first line and the later lines have separate indents. Only a
+// space may take the last column.
 func wrap(cells []cell, width, indent, laterIndent int) (lines []wrappedLine) {
 	for len(cells) > 0 {
 		x, end, afterSpace := indent, 0, 0
@@ -121,8 +122,9 @@ func wrap(cells []cell, width, indent, laterIndent int) (lines []wrappedLine) {
 	return lines
 }
 
-// contextRange returns the rows around index that are in the same entry and
-// satisfy belongs, up to contextRows on each side.
+// contextRange returns the range of consecutive rows around the row at index
+// that are in the same entry and that the given function accepts. It looks at
+// no more than contextRows rows on each side.
 func (l *layout) contextRange(index int, belongs func(line string) bool) (from, to int) {
 	fits := func(i int) bool {
 		near := i >= max(0, index-contextRows) && i < min(len(l.rows), index+contextRows)
@@ -158,8 +160,9 @@ func (l *layout) listLevel(index int) int {
 	return l.levels[index]
 }
 
-// columnWidths returns the widths, each with its left bar, of the columns of the
-// table that has the row at index. It returns nil if the table is too wide.
+// columnWidths returns the column widths of the table that contains the row at
+// index. Each width includes the "|" on its left. It returns nil if the table
+// is too wide.
 func (l *layout) columnWidths(index int) []int {
 	if widths, known := l.columns[index]; known {
 		return widths
@@ -186,8 +189,9 @@ func (l *layout) columnWidths(index int) []int {
 	return widths
 }
 
-// alignCells pads the cells of the table row line, so that its columns have the
-// given widths. It returns cells unchanged if widths is nil.
+// alignCells pads the characters of a table row with spaces, so that its
+// columns have the given widths. It returns them unchanged if the widths are
+// nil.
 func alignCells(cells []cell, line string, widths []int) (aligned []cell) {
 	if widths == nil {
 		return cells
@@ -221,8 +225,9 @@ func (l *layout) locate(p position) (_ screenLine, x int) {
 	return screenLine{p.row, len(lines) - 1}, x
 }
 
-// positionAt returns the position on the wrapped line at that is nearest to the
-// column x, without passing it.
+// positionAt returns the position in the text that is shown in screen column x
+// of a wrapped line. If no character starts there, it returns the nearest
+// position to the left.
 func (l *layout) positionAt(at screenLine, x int) position {
 	line := l.linesAt(at.row)[at.line]
 	p, left := position{at.row, max(0, line.cells[0].offset)}, line.indent
@@ -235,8 +240,8 @@ func (l *layout) positionAt(at screenLine, x int) position {
 	return p
 }
 
-// step returns the wrapped line that is the given number of lines below at, or
-// above it if that is negative. It stops at the ends of the text.
+// step returns the wrapped line that is a number of lines below the given one,
+// or above it if the number is negative. It stops at the ends of the text.
 func (l *layout) step(at screenLine, lines int) screenLine {
 	at.line += lines
 	for at.line < 0 && at.row > 0 {

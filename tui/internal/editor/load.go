@@ -10,9 +10,12 @@ import (
 	"thuky/meeting/paper"
 )
 
-// Load replaces the text with sections, the minutes after the event seq. Call it
-// only while the Buffer is not modified. The cursor stays in its entry, which
-// also keeps the spaces and blank lines that the record does not store.
+// Load replaces the text with the given sections of the minutes. seq is the
+// number of the last event that they include. Call it only while the Buffer has
+// no unsaved changes.
+//
+// The cursor stays in its entry. That entry keeps any extra spaces and blank
+// lines, although they are not saved.
 func (b *Buffer) Load(sections []paper.Section, seq uint64) {
 	from, to := b.entryRange(b.cursor.row)
 	old, cursor, anchor := b.rows, b.cursor, b.anchor
@@ -31,8 +34,8 @@ func (b *Buffer) Load(sections []paper.Section, seq uint64) {
 	b.placeCursor(b.endOf(min(cursor.row+shift, end-1)))
 }
 
-// buildRows returns the rows of the minutes as read, except that the sections
-// in changed have that state instead.
+// buildRows returns the editor's rows for the minutes that were last loaded.
+// Any sections that are passed in replace their loaded versions.
 func (b *Buffer) buildRows(changed []paper.SectionState) (rows []row) {
 	read := entriesByKey(b.read)
 	for _, section := range b.read {
@@ -62,8 +65,9 @@ func entriesByKey(sections []paper.Section) map[meeting.EntryKey]*paper.Entry {
 	return entries
 }
 
-// entryRows returns the rows of an entry in the given state. read is nil if the
-// record does not have the entry.
+// entryRows returns the editor's rows for an entry of the minutes in the given
+// state. The last argument is the entry as it was loaded, or nil if it has not
+// been saved yet.
 func entryRows(section meeting.SectionID, state paper.EntryState, read *paper.Entry) []row {
 	e := &entry{key: state.Key, section: section, omit: state.Omit, read: read}
 	switch {
@@ -83,8 +87,9 @@ func entryRows(section meeting.SectionID, state paper.EntryState, read *paper.En
 	return rows
 }
 
-// withoutEmphasis returns a generated line without the asterisks and the
-// backslash that only an editable line needs.
+// withoutEmphasis removes markup from a line of generated text: the asterisks
+// for bold and italics, and an escaping backslash. Only editable lines need
+// them.
 func withoutEmphasis(line string) string {
 	if literal, escaped := strings.CutPrefix(line, `\`); escaped {
 		return literal
@@ -95,9 +100,12 @@ func withoutEmphasis(line string) string {
 	return markup.Text(markup.ParseInline(line))
 }
 
-// carryOver finds the place in the new rows for the old rows of the cursor's
-// entry, which followed the rows in above. If the record has the same words, it
-// puts the old rows there and reports that they are intact.
+// carryOver finds the cursor's entry again after the minutes are reloaded, and
+// returns its row index. The arguments are the rows that preceded the entry and
+// the entry's own rows, both from before the reload.
+//
+// If the entry's words are unchanged, it restores the old rows, with their
+// spacing, and reports true.
 func (b *Buffer) carryOver(above, old []row) (at int, intact bool) {
 	words := name.NormalizeText(strings.Join(linesOf(old), "\n"))
 	at = b.findEntry(old[0].key)
@@ -127,8 +135,9 @@ func (b *Buffer) carryOver(above, old []row) (at int, intact bool) {
 	return at, true
 }
 
-// rowAfter returns the index after the last entry of above that the section still
-// has, or else the start of the section. The section must exist.
+// rowAfter returns the row index in a section that follows the given rows from
+// before a reload. That is just after the last of their entries that the
+// section still has, or else the start of the section. The section must exist.
 func (b *Buffer) rowAfter(above []row, section meeting.SectionID) int {
 	for _, r := range slices.Backward(above) {
 		if r.section != section {
@@ -142,9 +151,9 @@ func (b *Buffer) rowAfter(above []row, section meeting.SectionID) int {
 	return b.findSection(section)
 }
 
-// insertBlankText puts the rows of a text without words at the given index, but
-// never above a heading. They replace a blank row that is already there. It returns
-// the index of their first row.
+// insertBlankText inserts blank rows at the given index, but never above a
+// heading. They replace a blank row that is already there. It returns the index
+// of the first inserted row.
 func (b *Buffer) insertBlankText(index int, blank []row) int {
 	section := blank[0].section
 	if b.isInSection(index, section) && b.rows[index].isHeading() {

@@ -8,8 +8,8 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// Move moves the cursor's paragraph, or its whole entry if that is not typed
-// text, past the next one below (by is 1) or above (by is -1). At the edge of a
+// Move moves the cursor's paragraph one step down (1) or up (-1), past its
+// neighbour. A generated or reworded entry moves as a whole. At the edge of a
 // section it moves to the adjacent section.
 func (b *Buffer) Move(by int) error {
 	from, to := b.unitRange(b.cursor.row)
@@ -30,9 +30,9 @@ func (b *Buffer) Move(by int) error {
 	return nil
 }
 
-// moveToAdjacentSection moves a range of rows to the end of the previous section
-// or the start of the next. Nothing moves to or from the annexes that way,
-// because each of their texts is a document with a title.
+// moveToAdjacentSection moves a range of rows to the end of the previous
+// section or the start of the next. It never moves rows into or out of the
+// annexes, because each text there is a separate document with a title.
 func (b *Buffer) moveToAdjacentSection(from, to, by int) error {
 	start, end := b.sectionRange(from)
 	neighbour := end
@@ -72,8 +72,9 @@ func (b *Buffer) unitRange(index int) (from, to int) {
 	return b.entryRange(index)
 }
 
-// neighbourRange returns the rows around index that the row at moving passes in
-// one step. Only a table row moves into a table.
+// neighbourRange returns the range of rows that a moving row jumps over in one
+// step. The first argument is the index of its neighbour, and the second is its
+// own. A whole table is jumped over, unless the moving row is a table row too.
 func (b *Buffer) neighbourRange(index, moving int) (from, to int) {
 	isTypedTableRow := func(r row) bool { return r.origin == typed && markup.IsTableRow(r.text) }
 	if r := b.rows[index]; isTypedTableRow(r) && !isTypedTableRow(b.rows[moving]) {
@@ -82,8 +83,8 @@ func (b *Buffer) neighbourRange(index, moving int) (from, to int) {
 	return b.unitRange(index)
 }
 
-// bodyRange returns the range of the section that has the row at index, without
-// its heading and its last row if that is blank.
+// bodyRange returns the range of rows of the section that contains the row at
+// index. It excludes the heading, and the last row if that is blank.
 func (b *Buffer) bodyRange(index int) (from, to int) {
 	from, to = b.sectionRange(index)
 	if b.rows[from].isHeading() {
@@ -95,8 +96,8 @@ func (b *Buffer) bodyRange(index int) (from, to int) {
 	return from, to
 }
 
-// moveRows moves a range of rows of one entry into section, in front of the row
-// at target. The cursor, which is in the range, follows them.
+// moveRows moves a range of rows of one entry to the given section, in front of
+// the target row. The cursor must be in the range, and moves with it.
 func (b *Buffer) moveRows(from, to, target int, section meeting.SectionID) {
 	b.change(separate, func() {
 		moved, cursor := slices.Clone(b.rows[from:to]), b.cursor
@@ -110,8 +111,9 @@ func (b *Buffer) moveRows(from, to, target int, section meeting.SectionID) {
 	})
 }
 
-// removeRows removes a range of rows of one entry. It leaves a blank row if the
-// section would not end with typed text, and merges two texts that meet.
+// removeRows removes a range of rows of one entry. If the section would no
+// longer end with typed text, it leaves a blank row there. If two typed entries
+// become adjacent, it merges them.
 func (b *Buffer) removeRows(from, to int) {
 	section, wasLast := b.rows[from].section, b.endsSection(to-1)
 	textAbove := b.isTextOf(from-1, section)
@@ -124,9 +126,9 @@ func (b *Buffer) removeRows(from, to int) {
 	}
 }
 
-// insertRows puts the rows of one entry into section, in front of the row at
-// index. Typed text joins the text beside it. Any other entry splits a text that
-// it lands in.
+// insertRows inserts the rows of one entry into a section, in front of the row
+// at index. Typed text merges with any typed text beside it. Any other entry
+// that is inserted within typed text splits that text in two.
 func (b *Buffer) insertRows(index int, section meeting.SectionID, rows []row) {
 	e := new(*rows[0].entry)
 	e.section = section
@@ -147,8 +149,8 @@ func (b *Buffer) insertRows(index int, section meeting.SectionID, rows []row) {
 	b.rows = slices.Insert(b.rows, index, rowsOf(e, lines)...)
 }
 
-// isTextOf reports whether there is a row at index, and it is typed text of
-// section.
+// isTextOf reports whether the row at index exists, is typed text, and belongs
+// to the given section.
 func (b *Buffer) isTextOf(index int, section meeting.SectionID) bool {
 	return b.isInSection(index, section) && b.rows[index].origin == typed
 }

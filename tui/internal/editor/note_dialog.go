@@ -12,7 +12,8 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// A Note is a single text for a [NoteDialog] to edit.
+// A Note describes a text for a [NoteDialog] to edit, such as the secretary's
+// note on a speech.
 type Note struct {
 	Title    string
 	Recorded string // the text in the record
@@ -23,8 +24,8 @@ type Note struct {
 	Submit func(edited string) (request.Request, error)
 }
 
-// NoteDialog edits a [Note] with the keys and the grammar of the minutes. Leaving
-// the dialog records the text.
+// NoteDialog edits a [Note] with the same keys and markup as the minutes
+// editor. Leaving the dialog saves the text in the meeting record.
 type NoteDialog struct {
 	note    Note
 	buffer  *Buffer
@@ -51,7 +52,8 @@ func NewNoteDialog(n Note) *NoteDialog {
 // Text returns the text as it is being typed.
 func (d *NoteDialog) Text() string { return strings.Join(linesOf(d.buffer.rows), "\n") }
 
-// Draft implements [dialog.Drafter]. The text is empty while it equals the record.
+// Draft implements [dialog.Drafter]. It returns the text to autosave, which is
+// empty if the note has no unsaved changes.
 func (d *NoteDialog) Draft() (key, text string) {
 	text = name.NormalizeText(d.Text())
 	if text == d.note.Recorded {
@@ -60,8 +62,8 @@ func (d *NoteDialog) Draft() (key, text string) {
 	return d.note.DraftKey, text
 }
 
-// Update implements [dialog.Dialog]. Esc and Ctrl+S record the text. If that is
-// refused, a second Esc discards it.
+// Update implements [dialog.Dialog]. Esc and Ctrl+S save the text in the
+// meeting record. If the text is rejected, a second Esc discards it.
 func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result request.Request) {
 	key, _ := msg.(tea.KeyPressMsg)
 	wasRefused := d.refusal != nil
@@ -92,7 +94,8 @@ func (d *NoteDialog) textFrame(f widget.Frame) widget.Frame {
 	return f.WithSize(min(f.W-2, maxWidth)-4, min(f.H, maxHeight)-2)
 }
 
-// refusalText returns the message about the last refusal, or "" if there is none.
+// refusalText returns the message that says why the last attempt to save the
+// note was rejected, or "" if it was not.
 func (d *NoteDialog) refusalText(f widget.Frame) string {
 	if d.refusal == nil {
 		return ""
@@ -122,7 +125,8 @@ func (d *NoteDialog) Keys() (next dialog.Key, all []dialog.Key) {
 	}
 }
 
-// Strip implements [dialog.StripDialog].
+// Strip implements [dialog.StripDialog]. It returns the compact form of the
+// dialog, for use while the audience sees the screen.
 func (d *NoteDialog) Strip(f widget.Frame) widget.Strip {
 	return widget.Strip{
 		Title: d.note.Title, Input: d.buffer.StripInput(f.T(text.Note)),

@@ -22,7 +22,8 @@ type snapshot struct {
 	seq    uint64 // the last event before that step
 }
 
-// A grouping says whether a change shares a step of undo with the previous one.
+// A grouping says whether an edit is undone together with the previous edit, or
+// in a step of its own.
 type grouping int
 
 const (
@@ -32,7 +33,8 @@ const (
 
 func (h *history) endGroup() { h.inGroup = false }
 
-// change calls edit, which modifies the rows, so that it can be undone.
+// change calls a function that modifies the rows, and records their previous
+// state so that the modification can be undone.
 func (b *Buffer) change(g grouping, edit func()) {
 	h := &b.history
 	typesOn := g == typing && h.inGroup && h.groupEnd == b.cursor
@@ -49,8 +51,9 @@ func (b *Buffer) change(g grouping, edit func()) {
 	h.inGroup, h.groupEnd = g == typing, b.cursor
 }
 
-// NextUndo reports whether there is typing to undo, and returns the number of the
-// last event before that typing.
+// NextUndo reports whether there is typing to undo. It also returns the
+// sequence number of the last meeting event that was recorded before that
+// typing.
 func (b *Buffer) NextUndo() (seq uint64, ok bool) { return topSeq(b.history.undo) }
 
 // NextRedo is like [Buffer.NextUndo] for typing that can be redone.
@@ -69,8 +72,8 @@ func (b *Buffer) Undo() { b.restore(&b.history.undo, &b.history.redo) }
 // Redo repeats the last step that Undo reversed, if there is one.
 func (b *Buffer) Redo() { b.restore(&b.history.redo, &b.history.undo) }
 
-// restore returns to the last state of the stack from, and pushes the current
-// state onto the stack to.
+// restore pops a snapshot from the first stack and makes it the Buffer's state.
+// It pushes the state that it replaces onto the second stack.
 func (b *Buffer) restore(from, to *[]snapshot) {
 	if len(*from) == 0 {
 		return
@@ -87,8 +90,9 @@ func (b *Buffer) restore(from, to *[]snapshot) {
 // text of the minutes, because undo would reverse that change too.
 func (b *Buffer) ForgetUndo() { b.history = history{} }
 
-// IsOutdated reports whether undo or redo has returned to rows whose generated
-// entries differ from those of the record. Saving and loading corrects that.
+// IsOutdated reports whether undo or redo has brought back generated text that
+// no longer matches the meeting record. Saving and loading the Buffer corrects
+// that.
 func (b *Buffer) IsOutdated() bool {
 	missing := entriesByKey(b.read)
 	for _, r := range b.rows {

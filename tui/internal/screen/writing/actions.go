@@ -18,8 +18,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// input handles a key or a paste that only changes the buffer, and reports whether
-// it used msg. The application records the text before it handles any other key.
+// input handles a key or a paste that only changes the text in the editor, and
+// reports whether it used msg. The application saves the text before it handles
+// any other key.
 func (e *Editor) input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
 	e.load(c)
 	if e.find != nil {
@@ -38,7 +39,8 @@ func (e *Editor) input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool
 	return nil, false
 }
 
-// actions returns the actions of edit mode.
+// actions returns the commands that are available while the minutes are being
+// edited.
 func (e *Editor) actions(c *ui.Context) []ui.Action {
 	if e.find != nil {
 		return e.find.actions()
@@ -65,8 +67,9 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 	})
 }
 
-// assignWorkAction returns the command that adds an action (assigned work) to the
-// section that has the cursor, whichever agenda item is running.
+// assignWorkAction returns the command that assigns a task under the section of
+// the minutes that has the cursor. It does not matter which agenda item is
+// running.
 func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 	section := e.buffer.CursorEntry().Section
 	place := func(key meeting.EntryKey) request.Request {
@@ -76,9 +79,10 @@ func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, place) })
 }
 
-// placeEntry returns a request that puts a new entry at the end of a section, and
-// the cursor below it. It does so even if the entry is there already, because some
-// minutes would later gather it among their conclusions.
+// placeEntry returns a request that moves a new entry of the minutes to the end
+// of a section, and the cursor below it. It records that position even if the
+// entry is there already. Otherwise some styles of minutes would later move the
+// entry to their conclusions.
 func (e *Editor) placeEntry(c *ui.Context, key meeting.EntryKey, section meeting.SectionID) request.Request {
 	at := slices.IndexFunc(c.Entries(), func(s paper.Section) bool { return s.ID == section })
 	if at < 0 || section == meeting.AnnexSection {
@@ -99,7 +103,7 @@ func (e *Editor) placeEntry(c *ui.Context, key meeting.EntryKey, section meeting
 	return ui.Record{Body: meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}, Then: ui.WithContext(follow)}
 }
 
-// call returns an [ui.Action.Do] function that calls do and requests nothing.
+// call adapts a function without a result for use as [ui.Action.Do].
 func call(do func()) func() request.Request {
 	return func() request.Request {
 		do()
@@ -119,8 +123,9 @@ func (e *Editor) moveAction(key string, name lang.Text, by int) ui.Action {
 	}}
 }
 
-// bufferActions returns the actions that need no save first. Undo and redo are
-// among them only if they concern typing; otherwise they have their global meaning.
+// bufferActions returns the editor's commands that can run without saving the
+// text first. It includes undo and redo only if they would apply to typing.
+// Otherwise those keys undo and redo events of the meeting.
 func (e *Editor) bufferActions(c *ui.Context) []ui.Action {
 	actions := []ui.Action{
 		{Keys: []string{"ctrl+f"}, Name: text.EditorFind, Do: e.openFindBar},
@@ -135,8 +140,8 @@ func (e *Editor) bufferActions(c *ui.Context) []ui.Action {
 	return actions
 }
 
-// UndoesTyping reports whether the last typing is newer than the last recorded
-// action that can be undone.
+// UndoesTyping reports whether the undo key would undo typing, as opposed to an
+// event of the meeting. It does if the typing is the more recent of the two.
 func (e *Editor) UndoesTyping(c *ui.Context) bool {
 	typedAfter, ok := e.buffer.NextUndo()
 	if !ok {
@@ -146,8 +151,9 @@ func (e *Editor) UndoesTyping(c *ui.Context) bool {
 	return err != nil || typedAfter >= action.Event.Seq
 }
 
-// redoesTyping reports whether the typing that was undone last is older than the
-// recorded action that was undone last.
+// redoesTyping reports whether the redo key would redo typing, as opposed to an
+// event of the meeting. If both were undone, the one that originally happened
+// first is redone first.
 func (e *Editor) redoesTyping(c *ui.Context) bool {
 	typedAfter, ok := e.buffer.NextRedo()
 	if !ok {
@@ -157,7 +163,8 @@ func (e *Editor) redoesTyping(c *ui.Context) bool {
 	return err != nil || typedAfter < action.Event.Seq
 }
 
-// historyAction returns the action that undoes or redoes typing by calling step.
+// historyAction returns the command that undoes or redoes typing, by calling
+// the given function.
 func (e *Editor) historyAction(c *ui.Context, key string, name lang.Text, step func()) ui.Action {
 	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
 		step()
@@ -197,7 +204,8 @@ func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
 	return act
 }
 
-// saveLater returns a request that calls Save when it is handled.
+// saveLater returns a request that saves the text of the minutes and then runs
+// the given request. It saves the text as it is when the request is handled.
 func (e *Editor) saveLater(then request.Request) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request { return e.Save(c, then) })
 }

@@ -12,15 +12,16 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// Files finds and reads the reports that can be included in the minutes. It is
-// a subset of tui.Backend, which documents the methods.
+// Files finds and reads the documents on disk that can be inserted into the
+// minutes. It is a subset of tui.Backend, which documents the methods.
 type Files interface {
 	TextFiles() []string
 	ReadText(path string) (lines []string, dropped lang.Text, err error)
 }
 
-// An ExternalEditor returns a request that edits text in another program, and
-// then handles the request that done returns.
+// An ExternalEditor returns a request that lets the user edit text in another
+// program. Afterwards the callback receives the edited text, and the request
+// that it returns is handled.
 type ExternalEditor func(text string, done func(edited string, err error) request.Request) request.Request
 
 // Editor is the state of editing the minutes of the open meeting.
@@ -43,7 +44,8 @@ type Editor struct {
 	draft      string
 }
 
-// loadedState describes the state of the meeting that the buffer shows.
+// loadedState describes the meeting as it was when the editor last loaded its
+// minutes.
 type loadedState struct {
 	seq      uint64
 	sections []paper.Section
@@ -51,15 +53,18 @@ type loadedState struct {
 	expired  bool          // the buffer must be loaded again even without a new event
 }
 
-// New returns an Editor in browse mode. external may be nil.
+// New returns an Editor that is not yet in edit mode. The ExternalEditor may be
+// nil.
 func New(files Files, external ExternalEditor) *Editor {
 	return &Editor{files: files, external: external}
 }
 
-// IsEditing reports whether the wrapped screens are in edit mode.
+// IsEditing reports whether the user is editing the minutes, as opposed to
+// browsing them.
 func (e *Editor) IsEditing() bool { return e.editing }
 
-// Open starts edit mode at the place that to names. The minutes must be editable.
+// Open starts editing the minutes, with the cursor at the given place. The
+// minutes must be editable.
 func (e *Editor) Open(c *ui.Context, to ui.EditMinutes) {
 	if e.buffer == nil {
 		e.buffer = editor.New(c.NewID())
@@ -70,8 +75,8 @@ func (e *Editor) Open(c *ui.Context, to ui.EditMinutes) {
 	e.buffer.GoToEntry(to.Entry)
 }
 
-// Refresh follows changes in the meeting and scrolls to the cursor. Call it after
-// every update while a wrapped screen is shown.
+// Refresh updates the editor after changes to the meeting, and scrolls to the
+// cursor. Call it after every update while a [Screen] is shown.
 func (e *Editor) Refresh(c *ui.Context) {
 	if e.editing && c.CheckMinutesEditable() != nil {
 		e.editing = false
@@ -108,8 +113,8 @@ func (e *Editor) load(c *ui.Context) {
 	}
 }
 
-// isForeignEdit reports whether an event changed the words of the minutes, or moved
-// a text to another section, and did not come from the buffer.
+// isForeignEdit reports whether an event that did not come from this editor
+// changed the words of the minutes, or moved a text to another section.
 func (e *Editor) isForeignEdit(s meeting.Step) bool {
 	switch b := s.Body.(type) {
 	case meeting.MinutesEdited:
@@ -125,8 +130,9 @@ func (e *Editor) isForeignEdit(s meeting.Step) bool {
 	return false
 }
 
-// followAction moves the cursor after the secretary has recorded something: to the
-// end of an item that has begun, or else below the last new entry of an item.
+// followAction moves the cursor to where the secretary is likely to type after
+// she has recorded an event. That is the end of an agenda item that has just
+// begun, or else below the last new entry of an item.
 func (e *Editor) followAction(before loadedState) {
 	if it := e.loaded.running; it != nil && it.ID != ui.OrZero(before.running).ID {
 		e.buffer.GoToSection(meeting.ItemSection(it.ID))

@@ -12,8 +12,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// entryMenuAction returns the action that offers what can be done with the entry
-// that has the cursor.
+// entryMenuAction returns the command that opens a menu for the entry of the
+// minutes under the cursor.
 func (e *Editor) entryMenuAction(c *ui.Context) ui.Action {
 	return ui.DialogAction([]string{"ctrl+e"}, text.EntryMenu, nil, func() dialog.Dialog {
 		entry := e.buffer.CursorEntry()
@@ -22,12 +22,14 @@ func (e *Editor) entryMenuAction(c *ui.Context) ui.Action {
 	})
 }
 
-// changeOption returns an option that calls change and records the result.
+// changeOption returns a menu option that calls the given function to edit the
+// minutes, and then saves them.
 func (e *Editor) changeOption(label string, change func()) dialog.Option {
 	return dialog.Option{Label: label, Result: request.Batch{request.Call(change), e.saveLater(nil)}}
 }
 
-// wordingOptions returns the options that decide which words an entry prints.
+// wordingOptions returns the menu options that change what the minutes print
+// for an entry, such as rewording it or leaving it out.
 func (e *Editor) wordingOptions(c *ui.Context, entry editor.CursorEntry) (options []dialog.Option) {
 	addIf := func(offered bool, label lang.Text, change func()) {
 		if offered {

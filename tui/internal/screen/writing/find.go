@@ -72,7 +72,8 @@ func (e *Editor) findInput(c *ui.Context, msg tea.Msg) (_ request.Request, used 
 	return nil, true
 }
 
-// findNext selects an occurrence of the query. by is as for editor.Buffer.Find.
+// findNext selects an occurrence of the search text: the next (1), the previous
+// (-1), or the first from the start of the selection (0).
 func (e *Editor) findNext(by int) {
 	e.find.index, e.find.count = e.buffer.Find(e.find.query.Value(), by)
 }
@@ -98,7 +99,7 @@ func (e *Editor) replaceAll(c *ui.Context) request.Request {
 	return e.Save(c, ui.Notify{Text: message})
 }
 
-// actions describes the keys of the bar for the footer and the help.
+// actions returns the keys of the find bar, for the footer and the help.
 func (bar *findBar) actions() []ui.Action {
 	hint := func(key string, name lang.Text) ui.Action {
 		return ui.Action{Keys: []string{key}, Name: name, Do: call(func() {})}
@@ -115,7 +116,8 @@ func (bar *findBar) actions() []ui.Action {
 	}
 }
 
-// result says which occurrence is selected. It returns "" for an empty query.
+// result returns the find bar's status text, which says which occurrence is
+// selected. It returns "" if the search text is empty.
 func (bar *findBar) result(f widget.Frame) string {
 	switch {
 	case bar.count > 0:
@@ -126,8 +128,9 @@ func (bar *findBar) result(f widget.Frame) string {
 	return ""
 }
 
-// strip returns the bar as the control strip of the room view. Its input is
-// private, so Ctrl+R reveals it there instead of starting to replace.
+// strip returns the compact form of the find bar, for use while the audience
+// sees the screen. The search text is then hidden, so Ctrl+R reveals it instead
+// of starting to replace.
 func (bar *findBar) strip(f widget.Frame) widget.Strip {
 	label, typed := text.FindLabel, bar.query.Value()
 	if bar.replacing {

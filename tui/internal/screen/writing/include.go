@@ -22,8 +22,8 @@ type report struct {
 	dropped  lang.Text // a sentence about what the lines lack; may be empty
 }
 
-// chooseFile returns a request that lists the reports that can be included, and
-// asks for one.
+// chooseFile returns a request that lists the files that can be inserted into
+// the minutes, and asks the user to choose one.
 func (e *Editor) chooseFile(c *ui.Context) request.Request {
 	id, files := c.MeetingID, e.files
 	return request.Background(func() tea.Msg {
@@ -51,7 +51,8 @@ func (e *Editor) readReport(meetingID, path string) request.Request {
 	})
 }
 
-// placePicker returns a dialog that includes r at the cursor or as an annex.
+// placePicker returns a dialog that asks whether to insert the report r into
+// the minutes at the cursor or as an annex.
 func (e *Editor) placePicker(c *ui.Context, r report) dialog.Dialog {
 	words := len(strings.Fields(strings.Join(markup.PlainLines(r.lines), " ")))
 	summary := strings.TrimSpace(c.T(text.Included, r.fileName, words) + " " + r.dropped[c.Lang])

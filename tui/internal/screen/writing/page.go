@@ -27,8 +27,8 @@ func (e *Editor) textFrame(body widget.Frame) widget.Frame {
 	return body
 }
 
-// page returns the page of edit mode. A wide window also shows the outline and
-// the chair's script.
+// page returns the layout and content of the minutes editor. A wide window also
+// shows the agenda and the words that the chair is to say.
 func (e *Editor) page(c *ui.Context) widget.Page {
 	p := e.emptyPage(c)
 	p.DrawBody = func(body widget.Frame) []string {

@@ -45,7 +45,8 @@ func reportRecovery(c *ui.Context, recovered string) request.Request {
 	return ui.Warn{Text: c.T(text.Recovered), PrivateText: c.T(text.RecoveredEnding, end)}
 }
 
-// noteOwners returns the agenda items and speeches that have a draft of a note.
+// noteOwners returns the IDs of the agenda items and speeches whose notes have
+// an autosaved draft.
 func noteOwners(c *ui.Context) (ids []meeting.ID) {
 	for _, it := range c.Meeting.Items {
 		ids = append(ids, it.ID)
@@ -56,8 +57,9 @@ func noteOwners(c *ui.Context) (ids []meeting.ID) {
 	return slices.DeleteFunc(ids, func(id meeting.ID) bool { return c.Draft(ui.NoteDraftKey(id)) == "" })
 }
 
-// recoverNotes returns a request that records the drafts of the notes of owners
-// one after another, or nil if there are no owners.
+// recoverNotes returns a request that saves the autosaved drafts of notes in
+// the meeting record, one after another. The IDs are those of the notes' agenda
+// items or speeches. It returns nil if there are none.
 func recoverNotes(owners []meeting.ID) request.Request {
 	if len(owners) == 0 {
 		return nil
@@ -73,8 +75,9 @@ func recoverNotes(owners []meeting.ID) request.Request {
 	})
 }
 
-// noteFromDraft returns the payload that records the draft of the note of the item
-// or speech id. It returns nil if there is no such item or speech.
+// noteFromDraft returns the event payload that stores an autosaved draft as the
+// note of the agenda item or speech with the given ID. It returns nil if there
+// is no such item or speech.
 func noteFromDraft(c *ui.Context, id meeting.ID) meeting.Body {
 	if it := c.Meeting.Item(id); it != nil {
 		return c.FirstTextEdit(it, name.NormalizeText(c.NoteDraft(id, c.FirstText(it))))

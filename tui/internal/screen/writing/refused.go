@@ -10,9 +10,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// keepRefusedText returns a request that shows text that cannot be recorded, with
-// the reason. That happens if another machine has signed the minutes meanwhile.
-// The text is kept as a draft until the secretary discards it.
+// keepRefusedText returns a request that displays text that could not be added
+// to the minutes, with the reason. That happens if the minutes were signed on
+// another device in the meantime. The text is kept as a draft until the
+// secretary discards it.
 func keepRefusedText(c *ui.Context, words string, reason error) request.Request {
 	if words == "" {
 		return request.Error{Err: reason}

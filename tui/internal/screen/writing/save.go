@@ -21,10 +21,12 @@ const saveInterval = time.Minute
 // HasUnsavedText reports whether the minutes have changes that are not recorded.
 func (e *Editor) HasUnsavedText() bool { return e.buffer != nil && e.buffer.IsModified() }
 
-// Revision identifies the current state of the unsaved text, which must exist.
+// Revision returns a number that changes whenever the text of the minutes is
+// edited. Call it only if there is unsaved text.
 func (e *Editor) Revision() editor.Revision { return e.buffer.Revision() }
 
-// noteChange updates what depends on the text, if that has changed.
+// noteChange updates the draft for autosaving, and notes when and where the
+// user typed. It does nothing if the text has not changed since the last call.
 func (e *Editor) noteChange(now time.Time) {
 	if e.buffer.Revision() == e.seen {
 		return
@@ -35,8 +37,8 @@ func (e *Editor) noteChange(now time.Time) {
 	e.seen, e.typedIn, e.draft = e.buffer.Revision(), e.buffer.CursorEntry().Key, e.buffer.Change().Encode()
 }
 
-// Draft returns the value to save under [ui.MinutesDraftKey]. It is empty if
-// everything is recorded.
+// Draft returns the unsaved edits to the minutes, encoded for autosaving under
+// [ui.MinutesDraftKey]. It returns "" if there are none.
 func (e *Editor) Draft(now time.Time) string {
 	if !e.HasUnsavedText() {
 		return ""
@@ -57,8 +59,8 @@ func (e *Editor) SaveIsDue(now time.Time, focused bool) bool {
 	return (left && e.attempted != e.seen) || now.Sub(e.modifiedAt).Abs() >= saveInterval
 }
 
-// Save returns a request that records any unsaved text, and then handles then,
-// which may be nil.
+// Save returns a request that stores any unsaved text in the meeting record.
+// The given request, which may be nil, is handled afterwards.
 func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
 	if !e.HasUnsavedText() {
 		return then
@@ -92,7 +94,9 @@ func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
 	return ui.Record{Body: edit, DraftKey: ui.MinutesDraftKey, Rebuild: rebuild, Then: ui.WithContext(saved)}
 }
 
-// Autosave is like [Editor.Save] for a moment at which the secretary may be typing.
+// Autosave returns a request that stores any unsaved text in the meeting
+// record. Unlike [Editor.Save], it is safe to use while the secretary is
+// typing.
 func (e *Editor) Autosave(c *ui.Context) request.Request {
 	save := e.Save(c, nil)
 	if record, ok := save.(ui.Record); ok {
@@ -102,8 +106,8 @@ func (e *Editor) Autosave(c *ui.Context) request.Request {
 	return save
 }
 
-// markSaved notes that the record has everything up to revision, and shows the
-// minutes as they now are.
+// markSaved notes that all edits up to the given revision have been saved, and
+// reloads the minutes.
 func (e *Editor) markSaved(c *ui.Context, revision editor.Revision) {
 	e.buffer.MarkSaved(revision)
 	e.modifiedAt, e.loaded.expired = time.Time{}, true

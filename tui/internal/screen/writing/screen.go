@@ -12,14 +12,16 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// A BrowseScreen is a screen from which the minutes can be edited.
+// A BrowseScreen is a screen that shows part of the meeting, such as the
+// agenda, and from which the user can start editing the minutes.
 type BrowseScreen interface {
 	ui.Screen
 	// EditTarget returns the part of the minutes that the screen shows or selects.
 	EditTarget(*ui.Context) ui.EditMinutes
 }
 
-// Screen is a [BrowseScreen] with an edit mode.
+// Screen wraps a [BrowseScreen], and shows the minutes editor in its place
+// while the user is editing.
 type Screen struct {
 	browse   BrowseScreen
 	number   int // such as ui.AgendaScreen
@@ -34,13 +36,14 @@ var _ interface {
 	ui.Seeker
 } = (*Screen)(nil)
 
-// Wrap adds edit mode to browse, which is the screen with the given number.
+// Wrap returns a Screen that adds the minutes editor to the given screen. The
+// second argument is that screen's number.
 func (e *Editor) Wrap(browse BrowseScreen, number int) *Screen {
 	return &Screen{browse: browse, number: number, editor: e}
 }
 
-// Refresh implements [ui.Screen]. In edit mode, the selection of browse mode
-// follows the item that has the cursor.
+// Refresh implements [ui.Screen]. While the user is editing, it makes the
+// wrapped screen select the agenda item that has the cursor.
 func (s *Screen) Refresh(c *ui.Context) {
 	item := meeting.ID("")
 	if s.editor.editing {
@@ -64,8 +67,9 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 	return s.AllActions(c)
 }
 
-// AllActions implements [ui.Tabbed]. It returns the actions of browse mode, so that
-// the command palette also offers them in edit mode.
+// AllActions implements [ui.Tabbed]. It returns the commands of the wrapped
+// screen, so that the command palette also offers them while the user is
+// editing.
 func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 	disabledReason := c.CheckMinutesEditable
 	typeLetter := ui.Action{
@@ -92,7 +96,8 @@ func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 // SelectTab implements [ui.Tabbed]. It does nothing, because there are no tabs.
 func (*Screen) SelectTab(int) {}
 
-// startWith starts edit mode in a new paragraph, and enters a letter or a paste.
+// startWith opens the minutes editor in a new paragraph, and inserts the letter
+// or the pasted text from msg.
 func (s *Screen) startWith(c *ui.Context, msg tea.Msg) request.Request {
 	s.editor.Open(c, s.browse.EditTarget(c))
 	s.editor.buffer.StartParagraph()
@@ -100,8 +105,9 @@ func (s *Screen) startWith(c *ui.Context, msg tea.Msg) request.Request {
 	return result
 }
 
-// Input handles a key or a paste before the screen's actions do, and reports
-// whether it used msg. In browse mode it uses only a paste.
+// Input handles a key or a paste before the screen's commands see it, and
+// reports whether it used msg. If the user is not editing, it uses only a
+// paste.
 func (s *Screen) Input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
 	if s.editor.editing {
 		return s.editor.input(c, msg)
@@ -124,7 +130,8 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 	return s.browse.Page(c)
 }
 
-// Strip implements [ui.StripScreen]. The text of the minutes is private.
+// Strip implements [ui.StripScreen]. It returns the compact controls that are
+// shown while the audience sees the screen. They hide the text of the minutes.
 func (s *Screen) Strip(c *ui.Context) widget.Strip {
 	title := c.T(ui.ScreenNames[s.number])
 	switch e := s.editor; {

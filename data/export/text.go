@@ -22,7 +22,8 @@ func Text(d paper.Document) string {
 	for _, b := range d.Body {
 		t.addBlock(b)
 	}
-	for _, cell := range slices.Concat(arrangeSignatureCells(d, t.typography.signatureLines, recipientLines(d), nil)...) {
+	signatures := arrangeSignatureCells(d, t.typography.signatureLines, recipientLines(d), nil)
+	for _, cell := range slices.Concat(signatures...) {
 		t.addStyledLines(cell)
 	}
 	if recipientsBelowSignatures(d) {

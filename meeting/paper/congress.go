@@ -81,7 +81,8 @@ func Resolution(m *meeting.Meeting) []Document {
 	d.Letterhead.Number = w.referenceLine("", "NQ-ĐH")
 	d.Letterhead.PlaceDate = w.placeDateLine(w.formatDate(startTime(m)))
 	d.Letterhead.Agency = cmp.Or(w.congressLetterheadName(), d.Letterhead.Agency)
-	d.Subject, d.Signatures, d.Receivers = w.subjectLines(), w.signatures("resolution", w.chairSignatures()...), w.recipientLines()
+	d.Subject, d.Receivers = w.subjectLines(), w.recipientLines()
+	d.Signatures = w.signatures("resolution", w.chairSignatures()...)
 	d.Draft = m.Phase() != meeting.Ended || lost
 	return []Document{d}
 }
@@ -242,7 +243,8 @@ func Delegates(m *meeting.Meeting) []Document {
 		heading = w.localise(lang.Text{"Danh sách đơn vị có mặt", "Members present"})
 	}
 	d := w.newDocument("danh-sach-dai-bieu", normaliseUpper(heading))
-	d.Subject, d.Signatures, d.Draft = w.subjectLines(), w.signatures("delegates", w.secretarySignature()), m.Phase() != meeting.Ended
+	d.Subject, d.Draft = w.subjectLines(), m.Phase() != meeting.Ended
+	d.Signatures = w.signatures("delegates", w.secretarySignature())
 	return []Document{d}
 }
 

@@ -110,8 +110,8 @@ func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meet
 }
 
 // nextMeetingPayloads returns the event payloads that create a new meeting
-// based on an earlier one. The first argument identifies the earlier meeting,
-// as a query for [Find].
+// based on an earlier one. The parameter "after" is a query for [Find] that
+// identifies the earlier meeting.
 func (be Backend) nextMeetingPayloads(after string, local *time.Location) ([]meeting.Body, error) {
 	id, err := Find(be.Source(), after)
 	if err != nil {
@@ -132,9 +132,9 @@ func (be Backend) findMeetingInSameYear(info meeting.Info) (*meeting.Summary, er
 }
 
 // selectMeetingByQuery makes an existing meeting the target of the member
-// import b. The string argument identifies the meeting, as a query for [Find].
-// It fails if that meeting has begun, since its members can then no longer be
-// imported from the command line.
+// import b. The parameter "into" is a query for [Find] that identifies the
+// meeting. The method fails if that meeting has begun, since its members can
+// then no longer be imported from the command line.
 func (be Backend) selectMeetingByQuery(b *Beginning, into string) error {
 	id, err := Find(be.Source(), into)
 	if err != nil {

@@ -320,8 +320,8 @@ func (m *Mirror) compareWithCopies(id string, w watchState) meeting.CopyStatus {
 }
 
 // dismissCopy stops Check from reporting another computer's copy of the meeting
-// id, once the user has dealt with it. The last argument identifies the copy by
-// its replayed meeting.
+// id, once the user has dealt with it. The parameter "other" identifies the
+// copy: it is the meeting that was replayed from it.
 func (m *Mirror) dismissCopy(id string, other *meeting.Meeting) {
 	m.updateWatchState(id, func(w *watchState) {
 		maps.DeleteFunc(w.pending, func(_ string, c foreignCopy) bool { return c.meeting == other })

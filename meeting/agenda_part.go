@@ -279,8 +279,9 @@ func (m *Meeting) ItemAbout(p Part) ID {
 }
 
 // Belongs returns the agenda item under which the minutes should report a fact,
-// such as a vote. The first argument is the item during which the fact was
-// entered. The others are the types of item that suit the fact, the best first.
+// such as a vote. The parameter "recorded" is the item during which the fact
+// was entered. The parameter "about" lists the types of item that suit the
+// fact, the best first.
 //
 // If the given item has a suitable type, Belongs returns it. Otherwise Belongs
 // takes the best type that is on the agenda, and returns the first item of that

@@ -26,8 +26,9 @@ type HouseStyle struct {
 	Decider string `json:"decider,omitempty"`
 }
 
-// Masthead is the form of the top of a Vietnamese document. It also determines
-// the form of the reference number and of the signatures.
+// Masthead selects the heading at the top of a Vietnamese document: the State's
+// or the Communist Party's. It also determines the form of the reference number
+// and of the signatures.
 type Masthead string
 
 // The mastheads of Vietnamese documents.
@@ -62,8 +63,8 @@ func SignerChoices() []Signers {
 	}
 }
 
-// WithSigners returns a copy of s in which who signs the type of document with
-// the given name.
+// WithSigners returns a copy of s with a new choice of signers for one type of
+// document, such as "minutes".
 func (s HouseStyle) WithSigners(document string, who Signers) HouseStyle {
 	signers := map[string]Signers{}
 	maps.Copy(signers, s.Signers)
@@ -73,14 +74,14 @@ func (s HouseStyle) WithSigners(document string, who Signers) HouseStyle {
 	return s
 }
 
-// Equal reports whether s and other make the same choices.
+// Equal reports whether two house styles make the same choices.
 func (s HouseStyle) Equal(other HouseStyle) bool {
 	sameProposal := s.Decider == other.Decider && slices.Equal(s.LegalBasis, other.LegalBasis)
 	return s.givesSameMinutes(other) && sameProposal && maps.Equal(s.Signers, other.Signers)
 }
 
-// givesSameMinutes reports whether s and other differ only in choices that do
-// not affect the minutes.
+// givesSameMinutes reports whether two house styles agree in all the choices
+// that affect the minutes.
 func (s HouseStyle) givesSameMinutes(other HouseStyle) bool {
 	sameTop := s.Masthead == other.Masthead && s.DatedMinutes == other.DatedMinutes
 	return sameTop && s.Address == other.Address && s.Signers["minutes"] == other.Signers["minutes"]

@@ -76,8 +76,8 @@ func InferZone(t time.Time, local *time.Location) *time.Location {
 }
 
 // StartIn returns the start time, in UTC, and the locale of a meeting in the
-// given time zone. It reads the date, hour and minute of the first argument as
-// a wall-clock time in that zone.
+// given time zone. It reads the date, hour and minute of the given time as a
+// wall-clock time in that zone.
 func StartIn(wall time.Time, language Language, zone *time.Location) (time.Time, Locale) {
 	t := time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), 0, 0, zone)
 	return t.UTC(), LocaleAt(cmp.Or(language, Vietnam), t)

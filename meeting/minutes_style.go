@@ -15,11 +15,12 @@ const (
 	FullRecord     MinutesStyle = "full"    // every step, with its time and arithmetic
 )
 
-// MinutesStyles returns every MinutesStyle, starting with that of a new meeting.
+// MinutesStyles returns every MinutesStyle, starting with the default for a new
+// meeting.
 func MinutesStyles() []MinutesStyle { return []MinutesStyle{ConciseMinutes, FullRecord} }
 
-// MinutesStyleSet chooses the style of the minutes. It changes no fact, and none
-// of the secretary's text.
+// MinutesStyleSet is the event that chooses how detailed the minutes are. It
+// changes no recorded fact, and none of the secretary's text.
 type MinutesStyleSet struct {
 	Style   MinutesStyle `json:"style"`
 	Initial bool         `json:"initial,omitempty"` // part of the set-up, so it cannot be undone
@@ -44,8 +45,9 @@ func (b MinutesStyleSet) apply(m *Meeting, _ Event) { m.minutesStyle = b.Style }
 // names none.
 func (m *Meeting) MinutesStyle() MinutesStyle { return cmp.Or(m.minutesStyle, FullRecord) }
 
-// HasMinutesStyle reports whether the record names a style of minutes. A record
-// from before there were styles does not.
+// HasMinutesStyle reports whether the meeting record says how detailed the
+// minutes are (see [MinutesStyle]). Records from older versions of the program
+// do not.
 func (m *Meeting) HasMinutesStyle() bool { return m.minutesStyle != "" }
 
 // HasSwitchedStyle reports whether the secretary ever changed the style of the
@@ -57,8 +59,9 @@ func (m *Meeting) HasSwitchedStyle() bool {
 	})
 }
 
-// Create returns the payloads that create a meeting from setup, with minutes in the
-// given style. A meeting that starts with [Created] alone has the full record.
+// Create returns the event payloads that create a meeting with the given setup
+// and style of minutes. A meeting that is created by a [Created] event alone
+// uses the style [FullRecord].
 func Create(setup Setup, style MinutesStyle) []Body {
 	return []Body{Created{setup}, MinutesStyleSet{Style: style, Initial: true}}
 }

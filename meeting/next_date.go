@@ -12,9 +12,9 @@ type NextDate struct {
 // NextDateTimeLayout is the layout of NextDate.Time.
 const NextDateTimeLayout = "15:04"
 
-// Start returns the moment that d names, and reports whether it names one. If d
-// has no time of day, Start uses that of usual. The result is in the location of
-// usual.
+// Start returns the date and time of the next meeting, and reports whether d
+// has a valid date. The parameter "usual" supplies the time zone, and also the
+// time of day if d has none.
 func (d NextDate) Start(usual time.Time) (time.Time, bool) {
 	clock := d.Time
 	if clock == "" {

@@ -100,7 +100,7 @@ func (m *Meeting) ChangeInfo(i Info) InfoChanged {
 
 // Reword updates the standard agenda items and election names in s after a
 // change in the organisation's terms, such as the title of its head. The
-// argument holds the meeting's details before the change.
+// parameter "old" holds the meeting's details before the change.
 func (s *Setup) Reword(old Info) {
 	reworded := old.agendaRewriter(s.Info)
 	for i := range s.Items {
@@ -113,9 +113,9 @@ func (s *Setup) Reword(old Info) {
 
 // withUpdatedDefaults returns i with the defaults updated that depend on other
 // details, such as the organisation's name. These are the titles of the head
-// and deputy, the symbol in reference numbers and the city. The argument holds
-// the details before the change. A field is updated only if it still has its
-// old default.
+// and deputy, the symbol in reference numbers and the city. The parameter
+// "previous" holds the details before the change. A field is updated only if it
+// still has its old default.
 func (i Info) withUpdatedDefaults(previous Info) Info {
 	before, after := WordsOf(previous.Cluster, previous.Locale.Lang()), WordsOf(i.Cluster, i.Locale.Lang())
 	for _, field := range []struct {
@@ -154,8 +154,8 @@ var standardAgendaTexts = map[lang.Lang][]string{
 
 // agendaRewriter returns a function that rewrites a standard agenda text after
 // a change in the organisation's terms, such as the title of its head. The
-// receiver has the old terms and the argument the new. The function leaves
-// other texts unchanged.
+// receiver has the old terms, and the parameter "next" has the new ones. The
+// function leaves other texts unchanged.
 func (i Info) agendaRewriter(next Info) func(text string) string {
 	l, replacements := i.Locale.Lang(), map[string]string{}
 	for _, s := range slices.Backward(standardAgendaTexts[l]) { // backwards, so that the first of two equal texts wins

@@ -74,9 +74,10 @@ func ParseAgenda(lines []string) []AgendaLine {
 	return items
 }
 
-// nestRestartedLists puts each indented list that starts from 1 or a below the
-// line before it, even if both have the same style of label. Indentation alone
-// is not enough, because it may only align the labels on the right.
+// nestRestartedLists makes an indented list a sub-list of the preceding agenda
+// line if its labels start again, as with "1." or "a)". It does so even if both
+// have the same style of label. Indentation alone is not enough, because it may
+// only align the labels on the right.
 func nestRestartedLists(items []AgendaLine, indents []string) {
 	firstLabels := []string{"1", "a", "A", "i", "I"}
 	for i := 1; i < len(items); i++ {

@@ -11,8 +11,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// Participant is a person with all that the meeting's lists say about them:
-// honorific, name, position and unit. Use [Meeting.Addressed] to name one.
+// Participant is a person at a meeting, with their honorific, name and job
+// title, and the member organisation that they represent. [Meeting.Addressed]
+// returns the form in which documents name them.
 type Participant struct {
 	Person
 	Unit  string // the member organisation that they attend for; may be empty
@@ -22,8 +23,9 @@ type Participant struct {
 // Participant returns the person who attends for the member.
 func (u *Unit) Participant() Participant { return u.participant(u.Attendee()) }
 
-// participant returns p, who is the member's representative or substitute, with
-// the member as their unit.
+// participant returns p as a Participant who attends for the member u. Its Unit
+// field is the member's name, or is empty if the member is a person or has the
+// same name as p.
 func (u *Unit) participant(p Person) Participant {
 	if u.isPerson || strings.EqualFold(p.Name, u.Name) {
 		return Participant{Person: p}
@@ -31,9 +33,10 @@ func (u *Unit) participant(p Person) Participant {
 	return Participant{Person: p, Unit: u.Name}
 }
 
-// Identify returns p with the details that it lacks, if exactly one person in
-// the meeting's lists has its name. A person with another position than the
-// listed one may be a namesake, and is returned unchanged.
+// Identify looks p up by name among the meeting's attendees, guests and
+// officers, and fills in missing details such as the job title. It returns p
+// unchanged unless exactly one person matches. If p has a job title, that must
+// match too, because p may be a namesake.
 func (m *Meeting) Identify(p Person) Participant {
 	listed, ok := m.findParticipant(func(x Person) bool {
 		return strings.EqualFold(x.Name, p.Name) && (p.Office == "" || strings.EqualFold(x.Office, p.Office))
@@ -45,9 +48,9 @@ func (m *Meeting) Identify(p Person) Participant {
 	return listed
 }
 
-// ParticipantCalled returns the person that text names, and reports whether the
-// meeting's lists have exactly one. text is a name, with or without the listed
-// honorific and position.
+// ParticipantCalled returns the attendee, guest or officer with the given name,
+// and reports whether exactly one matches. The name may include the person's
+// honorific, or both their honorific and job title.
 func (m *Meeting) ParticipantCalled(text string) (Participant, bool) {
 	return m.findParticipant(func(p Person) bool {
 		if !strings.Contains(text, p.Name) {
@@ -57,9 +60,10 @@ func (m *Meeting) ParticipantCalled(text string) (Participant, bool) {
 	})
 }
 
-// findParticipant returns the named person who satisfies match, and reports
-// whether there is exactly one. It looks among the guests and officers only if
-// no member's representative or substitute matches.
+// findParticipant returns the first person whom the given function accepts, and
+// reports whether there is exactly one. It ignores people without a name. It
+// searches the members' representatives and substitutes, then the guests, then
+// the officers, and stops at the first group with a match.
 func (m *Meeting) findParticipant(match func(Person) bool) (Participant, bool) {
 	var found []Participant
 	add := func(p Participant) {
@@ -84,9 +88,10 @@ func (m *Meeting) findParticipant(match func(Person) bool) (Participant, bool) {
 	return cmp.Or(found...), len(found) == 1
 }
 
-// Addressed returns p as the meeting's documents name them: in the
-// organisation's form of address, and with their unit after their position. The
-// result's String method gives the full form, and Called the short one.
+// Addressed returns p as the meeting's documents name them: with the
+// organisation's preferred honorific, and with the member organisation that
+// they represent after their job title. The result's String method gives the
+// full form, and Called the short one.
 func (m *Meeting) Addressed(p Participant) Person {
 	person := m.WithUnit(p)
 	address := m.HouseStyle.Address
@@ -110,8 +115,9 @@ func (m *Meeting) isMemberOrganisation(s string) bool {
 	return !m.Info.conventions().membersArePersons && m.nameCounts[name.Recorded(s)] > 0
 }
 
-// WithUnit returns p with their unit joined to their position. It adds nothing
-// if the position already names an organisation, or if p has no name.
+// WithUnit returns p with the name of the member organisation that they
+// represent added to their job title. It adds nothing if the job title already
+// names that organisation, or if p has no name.
 func (m *Meeting) WithUnit(p Participant) Person {
 	position, others, hasOthers := strings.Cut(p.Office, ", ")
 	switch {
@@ -128,10 +134,11 @@ func (m *Meeting) WithUnit(p Participant) Person {
 	return p.Person
 }
 
-// joinPositionAndUnit joins a Vietnamese position and the name of a unit. Words
-// that end one and begin the other appear once: "Chánh Thanh tra" and "Thanh
-// tra Bộ" give "Chánh Thanh tra Bộ". A position that already names the unit in
-// other words, such as "Vụ trưởng Vụ PLQT", is returned unchanged.
+// joinPositionAndUnit joins a Vietnamese job title and the name of an
+// organisation. Words that end one and begin the other appear once: "Chánh
+// Thanh tra" and "Thanh tra Bộ" give "Chánh Thanh tra Bộ". A job title that
+// already names the organisation in other words, such as "Vụ trưởng Vụ PLQT",
+// is returned unchanged.
 func joinPositionAndUnit(position, unit string) string {
 	before, after := strings.Fields(position), strings.Fields(unit)
 	for shared := min(len(before), len(after)); shared > 0; shared-- {
@@ -173,7 +180,8 @@ var genderedHonorifics = map[FormOfAddress]map[string]string{
 	Teachers: {"ông": "thầy", "anh": "thầy", "bà": "cô", "chị": "cô"},
 }
 
-// honorific returns the honorific that replaces entered, which may be empty.
+// honorific converts an honorific that the user entered to its equivalent in
+// the form of address a. Either honorific may be empty.
 func (a FormOfAddress) honorific(entered string) string {
 	switch a {
 	case Comrades:

@@ -195,8 +195,8 @@ type Officer struct {
 }
 
 // With returns the officers who have the given roles, grouped by role in the
-// order of the arguments. An officer who is a member gets their name from the
-// member list, where it may have been corrected since their appointment.
+// given order. An officer who is a member gets their name from the member list,
+// where it may have been corrected since their appointment.
 func (m *Meeting) With(roles ...Role) []Officer {
 	var out []Officer
 	for _, r := range roles {

@@ -106,7 +106,7 @@ var (
 )
 
 // newWordReplacer returns a replacer that turns words and phrases into tokens.
-// The argument maps each token to its synonyms, separated by "|". The
+// The given map lists the synonyms of each token, separated by "|". The
 // replacer's input must have a space on each side of every word, and so two
 // spaces between words.
 func newWordReplacer(synonyms map[string]string) *strings.Replacer {

@@ -169,8 +169,8 @@ type findingList struct {
 	all  []Finding
 }
 
-// add appends a search result to the list. The remaining arguments are extra
-// words by which it can be found. They are not displayed.
+// add appends a search result to the list. The parameter "also" lists extra
+// words by which the result can be found. They are not displayed.
 func (fs *findingList) add(f Finding, also ...string) {
 	words := append([]string{f.Name, f.About}, also...)
 	words = append(words, strconv.Itoa(fs.year))

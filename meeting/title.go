@@ -324,10 +324,10 @@ type Ceiling struct {
 }
 
 // AboveCeiling reports whether the award t has more winners than its [Ceiling]
-// allows. The integer argument is the number of further winners who are not yet
-// declared. It also returns the number of winners and the total to which the
-// limit applies. That total is the number of members or, if the candidates are
-// the winners of another vote, the number of those winners.
+// allows. The parameter "pending" is the number of further winners who are not
+// yet declared. AboveCeiling also returns the number of winners and the total
+// to which the limit applies. That total is the number of members or, if the
+// candidates are the winners of another vote, the number of those winners.
 func (m *Meeting) AboveCeiling(t *Title, pending int) (winners, base int, above bool) {
 	if t.Ceiling == (Ceiling{}) {
 		return 0, 0, false

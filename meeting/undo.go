@@ -305,8 +305,8 @@ func (m *Meeting) rebuild(done []Step) {
 
 // checkSequence returns an error if the current rules reject a modified copy of
 // the meeting's events, in which some have another time, are reordered or are
-// omitted. The integer argument is the number of unchanged events at the start,
-// which are not checked.
+// omitted. The parameter "known" is the number of unchanged events at the
+// start, which are not checked.
 //
 // If the current rules reject an event even in its original position, it was
 // recorded under earlier rules. It then only has to pass checkReplay.
@@ -337,7 +337,7 @@ func checkStepReplay(m *Meeting, s Step) error { return m.checkReplay(s.Body, s.
 
 // simulate applies the given events to an empty meeting, with their corrected
 // times. It calls the check function before each event, and returns the first
-// error. The integer argument is the number of events at the start that are
+// error. The parameter "known" is the number of events at the start that are
 // assumed to be valid and are not checked.
 func simulate(done []Step, known int, check func(m *Meeting, s Step) error) error {
 	m := &Meeting{}

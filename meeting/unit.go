@@ -264,8 +264,8 @@ func (b UnitRemoved) apply(m *Meeting, _ Event) {
 
 // memberOf returns the member to which a person belongs, or nil if there is
 // none. The person may be the member's representative or substitute, or have an
-// office that names the member, such as "Director of the Legal Department". The
-// argument may also name the member itself, if that member was elected.
+// office that names the member, such as "Director of the Legal Department". p
+// may also name the member itself, if that member was elected.
 func (m *Meeting) memberOf(p Person) *Unit {
 	for _, u := range m.Units {
 		if !p.IsZero() && (p.sameAs(u.Sent()) || p.sameAs(u.Attendee())) {

@@ -28,7 +28,7 @@ type entryOrigin struct {
 
 // recordEnteringMachine notes the machine on which a ballot paper was entered
 // by the event e, and whether the count has used more than one machine. The
-// integer argument is the number of papers entered before it.
+// parameter "earlier" is the number of ballot papers entered before this one.
 func (o *entryOrigin) recordEnteringMachine(e Event, earlier int) {
 	_, machine := e.EnteredBy()
 	o.Apart = o.Apart || (earlier > 0 && machine != o.machine)

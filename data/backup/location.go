@@ -238,7 +238,7 @@ func hasBackups(series backupSeries) bool {
 }
 
 // findMovedLocation searches the given drives for the second backup location,
-// and returns its new path or "". The last argument is its previous path. It
+// and returns its new path or "". The parameter "last" is its previous path. It
 // recognises the location by id. If id is empty, it accepts a location only if
 // no other one holds backups of s.
 func findMovedLocation(s *store.Store, last, id string, drives []string) string {

@@ -43,9 +43,10 @@ func (r Record) Finished() ([]meeting.Event, error) {
 	return events, nil
 }
 
-// WithConciseMinutes returns the record of a demo as the program creates a meeting
-// today, with concise minutes. The stored demos are older, and a stored record is
-// never rewritten. events must start with the meeting's creation.
+// WithConciseMinutes returns a copy of a demo meeting's events, with an added
+// event that selects concise minutes, as a new meeting has. The stored demos
+// lack that event, and a stored record is never rewritten. The given events
+// must start with the meeting's creation.
 func WithConciseMinutes(events []meeting.Event) ([]meeting.Event, error) {
 	created := events[0]
 	style, err := meeting.Continue(events[:1],

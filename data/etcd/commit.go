@@ -85,8 +85,9 @@ func (s *clusterStore) tryAppend(
 }
 
 // commitBatches appends events to a meeting record, using one transaction for
-// each batch. The head and next arguments are the old and new ends of the
-// record. Readers see nothing until the last transaction stores the new end.
+// each batch. The parameter "head" is the old end of the record, and the
+// parameter "next" is the new end. Readers see nothing until the last
+// transaction stores the new end.
 //
 // It returns the etcd revision of that transaction. It returns 0 if the record
 // has changed or another machine is appending to it, and the caller must then

@@ -52,7 +52,7 @@ func (k *Keeper) Events(id string) ([]meeting.Event, error) {
 }
 
 // restoreToCluster uploads a whole meeting record to the cluster, and queues a
-// message that tells the user so. The last argument is the number of events
+// message that tells the user so. The parameter "lost" is the number of events
 // that the cluster lacked.
 func (k *Keeper) restoreToCluster(id string, events []meeting.Event, lost int) error {
 	if err := k.clusterStore.Import(id, events); err != nil {

@@ -62,8 +62,8 @@ type clusterStore struct {
 // openCluster connects to the cluster at url, such as
 // "etcd://host1:2379,host2:2379", and makes a test request. It returns
 // fault.ErrUnreachable if no server answers, and fault.ErrCredentials if this
-// machine may not read. The second argument is this machine's unique name, a
-// plain word.
+// machine may not read. The parameter "machine" is this machine's unique name,
+// a plain word.
 func openCluster(url, machine string) (*clusterStore, error) {
 	servers, err := parseAddress(url)
 	if err != nil {

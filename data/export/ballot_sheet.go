@@ -23,8 +23,9 @@ func hasBlock[B paper.Block](d paper.Document) bool {
 	return slices.ContainsFunc(d.Body, func(b paper.Block) bool { _, ok := b.(B); return ok })
 }
 
-// showsDraftMark reports whether the renderer prints the draft mark on the
-// pages of d. Ballot papers that are cut apart carry their own mark.
+// showsDraftMark reports whether the renderer prints "DRAFT" on the pages of d.
+// It is false for name plates, and for pages of ballot papers, on which each
+// ballot paper carries its own mark.
 func showsDraftMark(d paper.Document) bool { return d.Draft && !isBallotSheetOrNamePlate(d) }
 
 // ballotLayout returns the layout for the ballot paper in the given column and

@@ -20,8 +20,11 @@ type dataTable struct {
 }
 
 // dataTables returns the tables of d that have content, in reading order.
-// Secret ballot papers are identical, so their table is returned once. In other
-// documents, identical tables describe different things and are all returned.
+//
+// If d.Unpaged is set, identical tables are returned only once. That flag marks
+// a document without page numbers, such as a set of ballot papers, which
+// repeats the same table for every voter. In other documents, identical tables
+// describe different things and are all returned.
 func dataTables(d paper.Document) []dataTable {
 	var tables []dataTable
 	taken, heading, label := map[string]bool{}, "", typographyOf(d).tableLabel

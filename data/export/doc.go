@@ -11,8 +11,12 @@
 // Every rendering of a whole document has the same words in the same order as
 // [Text]. Vietnamese documents follow Decree 30 (NĐ 30/2020/NĐ-CP, Phụ lục I),
 // which prescribes the layout of official documents, as far as the format
-// allows. Package paper decides the wording. A renderer sees only the Document,
-// never the meeting or the document's type.
+// allows.
+//
+// Package paper decides each document's wording and file name. This package
+// adds the file extension, and the table's name if a document has several CSV
+// files. A renderer sees only the Document, never the meeting or the document's
+// type.
 //
 // Each format has an entry in the formats table, and source files that start
 // with its name. The typography files define each country's page and styles.

@@ -27,8 +27,9 @@ type textColumn struct {
 	lines []styledLine
 }
 
-// evenlyWrappedLine returns a slice with one centred paragraph that wraps into
-// lines of similar length, or nil if text is empty.
+// evenlyWrappedLine returns a slice with one paragraph of the given text and
+// style, marked to wrap into lines of similar length. It returns nil if the
+// text is empty.
 func evenlyWrappedLine(style, text string) []styledLine {
 	if text == "" {
 		return nil

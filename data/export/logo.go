@@ -44,7 +44,8 @@ func (p *pdfRenderer) addLogo() {
 	}})
 }
 
-// logoID identifies the relationship from a DOCX's main part to its logo.
+// logoID is the ID by which the main XML file in a DOCX archive refers to the
+// logo image.
 const logoID = "rId5"
 
 func (x *docxWriter) writeLogo() {

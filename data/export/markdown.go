@@ -204,9 +204,9 @@ func (m markdownWriter) writeParagraph(s string) {
 }
 
 // writeNumberedParagraph writes a paragraph that may start with a list number,
-// and returns that number, or 0 if it has none. The second argument is the
-// number of the preceding paragraph. Markdown renumbers lists, so a number that
-// is out of sequence stays escaped.
+// and returns that number, or 0 if it has none. The parameter "previous" is the
+// number of the preceding paragraph, or 0. Markdown renumbers lists, so a
+// number that is out of sequence stays escaped.
 func (m markdownWriter) writeNumberedParagraph(p paper.Paragraph, previous int) int {
 	s := withHardBreaks(runsToMarkdown(p.Runs), "")
 	number := 0

@@ -149,10 +149,10 @@ func emphasisTags(r paper.Run) (open, closing string) {
 }
 
 // canUseAsterisks reports whether asterisks would be parsed as emphasis at the
-// boundary between a run and its neighbour. inner and outer are the characters
-// on each side of the boundary. Asterisks fail next to other asterisks, and
-// between a letter outside and punctuation inside (CommonMark 0.31, left- and
-// right-flanking delimiter runs).
+// boundary between a run and its neighbour. The parameter "inner" is the run's
+// character at that boundary, and outer is the neighbour's. Asterisks fail next
+// to other asterisks, and between a letter outside and punctuation inside
+// (CommonMark 0.31, left- and right-flanking delimiter runs).
 func canUseAsterisks(neighbour paper.Run, outer, inner rune) bool {
 	if unicode.IsSpace(outer) {
 		return true

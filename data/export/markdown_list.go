@@ -53,7 +53,8 @@ func groupByTopLevelItem(blocks []paper.Block) (nodes []listNode) {
 	return nodes
 }
 
-// markdownNumber matches the markers that Markdown shows unchanged.
+// markdownNumber matches a list number, such as "12.", that Markdown can show
+// unchanged.
 var markdownNumber = lazy.Regexp(`^(?:0|[1-9]\d{0,8})\.$`)
 
 // consecutiveNumberRange returns the first and last numbers of a list's items.
@@ -77,8 +78,8 @@ func consecutiveNumberRange(nodes []listNode) (first, last int, ok bool) {
 // renumbers lists and has no letters, so unless the numbers are consecutive,
 // each number becomes the first word of a bulleted item.
 //
-// The second argument is the list number of the preceding paragraph, from which
-// Markdown would continue, or 0. writeList returns the number from which
+// The parameter "previous" is the list number of the preceding paragraph, from
+// which Markdown would continue, or 0. writeList returns the number from which
 // Markdown would continue after this list.
 func (m markdownWriter) writeList(blocks []paper.Block, previous int) int {
 	nodes := groupByTopLevelItem(blocks)

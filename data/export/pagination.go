@@ -21,8 +21,8 @@ func keepWithNextFlags(d paper.Document) []bool {
 }
 
 // keepWithNextFlagsForBlocks reports, for each block, whether it must be on the
-// same page as the next. The flag is true if signatures follow the blocks. See
-// keepWithNextFlags for the rules.
+// same page as the next. The signed flag is true if signatures follow the
+// blocks. See keepWithNextFlags for the rules.
 func keepWithNextFlagsForBlocks(blocks []paper.Block, signed bool) []bool {
 	keep := make([]bool, len(blocks))
 	for i, b := range blocks {
@@ -81,8 +81,8 @@ func isHandwritingLine(runs []paper.Run) bool {
 }
 
 // isFirstBlockOfSection reports whether a block is the first in its section,
-// and is followed by more content or by a subheading. The arguments are the
-// blocks before and after it.
+// and is followed by more content or by a subheading. It is given only that
+// block's two neighbours.
 func isFirstBlockOfSection(previous, next paper.Block) bool {
 	heading, ok := previous.(paper.Heading)
 	nextHeading, isHeading := next.(paper.Heading)

@@ -68,7 +68,7 @@ func (s *pdfCanvas) drawLine(l pdfLine, x, y, maxWidth, size float64, align pape
 }
 
 // drawLinks underlines the words that are links and makes them clickable. The
-// argument extra is the width that justification adds to each gap.
+// parameter "extra" is the width that justification adds to each gap.
 func (s *pdfCanvas) drawLinks(words []pdfWord, x, baseline, extra, size float64) {
 	link, start, end := "", x, x
 	flush := func() {

@@ -80,7 +80,7 @@ func (p *pdfRenderer) layOutColumn(lines []styledLine, left, maxWidth float64) (
 }
 
 // underlineBox returns a box of zero height that draws an underline for the
-// short line of text l, which is just above it. The last argument is the
+// short line of text l, which is just above it. The parameter "left" is the
 // position of the text's left edge.
 func (p *pdfRenderer) underlineBox(l styledLine, left float64) pdfBox {
 	s := p.page.typography.style(l.style)

@@ -33,7 +33,7 @@ func (p *pdfRenderer) addBallotSheet(s paper.Sheet) {
 }
 
 // drawCutLines draws the dashed cutting lines between the ballot papers of a
-// row. If the flag is true, it also draws one along the top of the row.
+// row. If the flag "above" is true, it also draws one along the top of the row.
 func (p *pdfRenderer) drawCutLines(columns []float64, above bool, top, height float64) {
 	left, right := mmToPoints(columns[0]), mmToPoints(columns[len(columns)-1])
 	p.canvas.SetLineWidth(0.75)

@@ -14,7 +14,7 @@ import (
 
 // worksheetTitle returns the title of the worksheet for the table t. It prefers
 // the table's caption or name, then its section heading, then the name of the
-// document d. The last argument is the number of tables in d. The section
+// document d. The parameter "tables" is the number of tables in d. The section
 // heading is skipped if t is the only table of a named document.
 func worksheetTitle(d paper.Document, t dataTable, tables int) string {
 	documentName := trimHeadingNumber(cmp.Or(d.Name, d.Heading))

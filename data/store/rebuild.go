@@ -62,8 +62,8 @@ func (s *Store) Saved() []archive.Archive {
 }
 
 // Lacks finds which of a meeting's latest events are missing from the database.
-// The argument holds those latest events. Lacks returns the meeting's stored
-// events, and the given events that come after them. It returns
+// The parameter "tail" holds those latest events. Lacks returns the meeting's
+// stored events, and the given events that come after them. It returns
 // fault.ErrConflict if the two do not form one hash chain.
 func (s *Store) Lacks(tail archive.Archive) (recorded, rest []meeting.Event, err error) {
 	recorded, err = s.Events(tail.ID)
@@ -158,8 +158,8 @@ func (s *Store) Backup(w io.Writer) error {
 
 // lostDatabaseError returns a fault.ErrNoDatabase for a missing or empty
 // database file. Its message names the newest backup that has meetings. If
-// there is no such backup, the result is nil. The argument says whether a new,
-// empty database was created in place of the lost one.
+// there is no such backup, the result is nil. The recreated flag says whether a
+// new, empty database was created in place of the lost one.
 func (s *Store) lostDatabaseError(recreated bool) error {
 	backup, err := s.newestBackup(func(b *Store) error {
 		if ids, err := b.IDs(); err != nil || len(ids) == 0 {

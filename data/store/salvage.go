@@ -235,8 +235,8 @@ func guessNewestTree(entriesByPage map[uint64][]indexEntry, ends map[string]inde
 }
 
 // assembleRecords joins recovered events into meeting records by following
-// their hash links. The last two arguments come from findLogEndsAndOwners, and
-// give each meeting's last event and each event's meeting.
+// their hash links. The ends map gives each meeting's last event, and the
+// owners map gives each event's meeting. Both come from findLogEndsAndOwners.
 func assembleRecords(
 	events map[meeting.Hash]meeting.Event, ends map[string]indexEntry, owners map[meeting.Hash]string,
 ) []archive.Archive {

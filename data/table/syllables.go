@@ -136,8 +136,8 @@ var (
 	}
 )
 
-// setOf returns a set that contains each space-separated word of the first
-// argument, and each further argument as it is.
+// setOf returns a set that contains each space-separated word of the given
+// line. Any further strings are added whole.
 func setOf(line string, more ...string) map[string]bool {
 	set := map[string]bool{}
 	for _, word := range append(strings.Fields(line), more...) {

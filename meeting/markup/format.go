@@ -76,8 +76,8 @@ type markerChooser struct {
 }
 
 // markerForNextItem adds an item to the list and returns the bullet or number
-// to write in front of it. The second argument holds the blocks that follow the
-// item.
+// to write in front of it. The parameter "after" holds the blocks that follow
+// the item.
 func (w *markerChooser) markerForNextItem(item Block, after []Block) Marker {
 	var following []string // only the next marker matters: see openLists.styleOf
 	if len(after) > 0 {

@@ -69,7 +69,7 @@ func (open openLists) indexOfStyle(style Marker) int {
 }
 
 // addItem adds an item with the given marker to the nested list, and returns
-// the item's level. The second argument holds the lines after the item.
+// the item's level. The parameter "following" holds the lines after the item.
 func (open *openLists) addItem(marker Marker, following []string) int {
 	style := open.styleOf(marker, following)
 	depth := open.indexOfStyle(style)
@@ -158,8 +158,8 @@ func openListsAfter(lines []string) (open openLists) {
 }
 
 // Indent returns a line with its list marker changed to nest it one level
-// deeper. The first argument holds the preceding lines. A paragraph becomes a
-// list item. An item can be at most one level below the previous item; if it
+// deeper. The parameter "before" holds the preceding lines. A paragraph becomes
+// a list item. An item can be at most one level below the previous item; if it
 // cannot go deeper, Indent returns it unchanged.
 func Indent(before []string, line string) string {
 	open := openListsAfter(before)
@@ -179,7 +179,7 @@ func Indent(before []string, line string) string {
 }
 
 // Outdent returns a line with its list marker changed to move it one level out.
-// The first argument holds the preceding lines. An item on the first level
+// The parameter "before" holds the preceding lines. An item on the first level
 // becomes a paragraph.
 func Outdent(before []string, line string) string {
 	open := openListsAfter(before)

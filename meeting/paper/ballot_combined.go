@@ -102,9 +102,10 @@ func mergeCombinedPapers(papers []ballotPaper) (out []ballotPaper) {
 	return out
 }
 
-// combinedPaper returns the combined ballot paper that s is part of, or s
-// itself if there is none. The lines are numbered continuously, in the order in
-// which they are entered.
+// combinedPaper returns the ballot paper on which the vote s is printed
+// together with other votes. It returns s if the vote has a ballot paper of its
+// own. The candidates of all the votes are numbered continuously, in the order
+// in which they are entered.
 func (s ballotPaper) combinedPaper() ballotPaper {
 	var parts []ballotPaper
 	if s.round != nil {

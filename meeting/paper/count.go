@@ -88,8 +88,8 @@ func (s style) formatSeatCount(r tally.Rule) string {
 }
 
 // writeRoundInTellersReport writes one round of voting in the report of the
-// tellers, who count the votes. The flag is true if the election or award had
-// more than one round.
+// tellers, who count the votes. The flag "several" is true if the election or
+// award had more than one round.
 func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 	if several {
 		w.writeHeading(1, w.localise(lang.Text{"Lần %d:", "Round %d"}, r.Number))

@@ -13,9 +13,12 @@
 // The minutes are either concise or the full record. One writer produces both, with
 // the same entry keys, so the secretary's text and order apply to both.
 //
-// The package decides nothing: it asks the meeting who won, which seats are
-// vacant and which agenda item an event belongs to. Package data/export renders
-// a Document as DOCX, PDF or another format.
+// This package decides each document's wording and its file name,
+// Document.File. Package data/export renders a Document as DOCX, PDF or another
+// format, and adds the file extension.
+//
+// The package decides no facts: it asks the meeting who won, which seats are
+// vacant and which agenda item an event belongs to.
 //
 // Inside the package, a writer builds one document. Its methods that start with
 // "write" append to the body, and the others return text. Sentences that an

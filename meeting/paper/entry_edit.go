@@ -23,9 +23,12 @@ func (s Section) State() SectionState {
 	return state
 }
 
-// Edit returns the smallest payload that turns read, a result of [Entries], into
-// want. It reports false if nothing would change. want needs only the sections
-// that changed, and no key may occur in it twice. In want:
+// Edit returns the smallest event payload that records the secretary's changes
+// to the minutes. It reports false if nothing would change.
+//
+// The parameter "read" is the minutes before the changes, as [Entries] returned
+// them. The parameter "want" is their new state. It needs only the sections
+// that changed, and no entry's key may occur in it twice. In the new state:
 //
 //   - A new key from [meeting.TextKey] adds a text.
 //   - A text that has no words, or is missing from its section, is deleted.
@@ -33,12 +36,13 @@ func (s Section) State() SectionState {
 //   - Lines reword a generated entry. No lines, or its GeneratedLines, restore it.
 //   - A generated entry that is missing stays where it is, and so does a heading.
 //
-// Edit normalises the lines, and splits one that exceeds meeting.MaxText. It does
-// not build the minutes, so it is fast enough to call for every key.
+// Edit normalises the lines, and splits one that exceeds meeting.MaxText. It
+// does not build the minutes, so it is fast enough to call on every key press.
 //
-// The payload stays valid if other events were recorded since read. A new vote
-// follows the text, and one that changed gets a warning if she reworded it. Use
-// [MergeEdit] if another machine may have edited the minutes.
+// The payload stays valid if other events were recorded after the minutes were
+// read. A new vote is then placed after the secretary's text. A vote that
+// changed gets a warning if she reworded it. Use [MergeEdit] if another machine
+// may have edited the minutes.
 func Edit(read []Section, want []SectionState) (_ meeting.MinutesEdited, changed bool) {
 	d := editBuilder{read: map[meeting.EntryKey]*Entry{}, wanted: map[meeting.EntryKey]meeting.SectionID{}}
 	for _, s := range read {
@@ -58,8 +62,8 @@ func Edit(read []Section, want []SectionState) (_ meeting.MinutesEdited, changed
 }
 
 // MoveEntry returns the event payload that moves an entry of the minutes to the
-// end of a section. The first argument is a result of [Entries]. It reports
-// false if the entry is there already or cannot be moved.
+// end of a section. The parameter "read" is a result of [Entries]. MoveEntry
+// reports false if the entry is there already or cannot be moved.
 func MoveEntry(read []Section, key meeting.EntryKey, to meeting.SectionID) (_ meeting.MinutesEdited, changed bool) {
 	_, e := FindEntry(read, key)
 	if e == nil {
@@ -71,8 +75,8 @@ func MoveEntry(read []Section, key meeting.EntryKey, to meeting.SectionID) (_ me
 	return Edit(read, []SectionState{state})
 }
 
-// sectionByID returns the section with the given ID, or an empty one if sections
-// lacks it.
+// sectionByID returns the section with the given ID, or an empty section with
+// that ID if there is none.
 func sectionByID(sections []Section, id meeting.SectionID) Section {
 	if at := slices.IndexFunc(sections, func(s Section) bool { return s.ID == id }); at >= 0 {
 		return sections[at]

@@ -16,8 +16,8 @@ type Conflict struct {
 }
 
 // MergeEdit adapts the edit b of the minutes to changes that other devices have
-// made to m in the meantime. known is the number of the last event that b was
-// based on.
+// made to m in the meantime. The parameter "known" is the number of the last
+// event that b was based on.
 //
 // No words are lost. If another device changed the same entry, the version in b
 // becomes a new text below it, with an ID from newID. An entry that another

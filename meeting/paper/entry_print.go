@@ -34,9 +34,9 @@ func (w *writer) setPrintedBlocks(s *Section) {
 	}
 }
 
-// headingLevel returns the level of the heading of s. Headings within its entries
-// are one level deeper. Vietnamese minutes have parts on level 1, but English
-// ones start with the agenda items on level 2.
+// headingLevel returns the level of the heading of s, a section of the minutes.
+// Headings within its entries are one level deeper. Vietnamese minutes have
+// parts on level 1, but English ones start with the agenda items on level 2.
 func (w *writer) headingLevel(s Section) int {
 	switch {
 	case s.Item != nil:

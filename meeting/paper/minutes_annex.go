@@ -6,7 +6,7 @@ import (
 )
 
 // maxRowsInBody is the length of the longest list or table that concise minutes
-// print among the business. A longer one goes into an annex.
+// print in their main text. A longer one goes into an annex.
 const maxRowsInBody = 20
 
 // isTooLongForBody reports whether a list of the given length belongs in an annex.
@@ -15,9 +15,9 @@ func (w *writer) isTooLongForBody(rows int) bool { return w.concise && rows > ma
 // addAnnex adds an annex to the minutes, with the output of the given function
 // as its content. It returns a reference such as "see the annex".
 //
-// parent identifies the entry that will contain the reference. If that entry is
-// left out, so is the annex. The next argument distinguishes several annexes of
-// one entry.
+// The parameter "parent" identifies the entry of the minutes that will contain
+// the reference. If that entry is left out, so is the annex. The parameter
+// "part" distinguishes several annexes of one entry.
 func (w *writer) addAnnex(parent meeting.EntryKey, part, title string, write func()) (reference string) {
 	key := "annex/" + parent + "/" + meeting.EntryKey(part)
 	w.annexes = append(w.annexes, w.newEntry(key, entrySource{placement: placeFixed, annexOf: parent}, func() {
@@ -28,8 +28,8 @@ func (w *writer) addAnnex(parent meeting.EntryKey, part, title string, write fun
 }
 
 // writeListOrAnnex writes lines as a list. If there are too many, it puts them
-// in an annex and writes a reference to it instead. The other arguments are as
-// for addAnnex.
+// in an annex and writes a reference to it instead. See addAnnex for the
+// parameters parent, part and title.
 func (w *writer) writeListOrAnnex(parent meeting.EntryKey, part, title string, lines []string) {
 	if !w.isTooLongForBody(len(lines)) {
 		w.writeList(lines)

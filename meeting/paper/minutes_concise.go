@@ -12,8 +12,9 @@ import (
 // This file has the passages that only concise minutes have, apart from votes.
 
 // numbersParts reports whether the minutes are divided into parts numbered I to
-// III, as is usual in Vietnamese. They are not if the secretary wants no
-// numbers, or labels the agenda items herself, because her labels may be Roman
+// III. That is usual for concise Vietnamese minutes, other than short ones (see
+// usesShortMinutes). It is false if the secretary wants no numbers. It is also
+// false if she labels the agenda items herself, because her labels may be Roman
 // numerals too.
 func (w *writer) numbersParts() bool {
 	hasOwnLabel := func(it *meeting.Item) bool { return it.Level == 1 && it.Label != "" }
@@ -21,8 +22,8 @@ func (w *writer) numbersParts() bool {
 	return w.concise && w.isVietnamese() && !w.usesShortMinutes() && numbersItems
 }
 
-// partNumbers maps the phrase that names a part or a field of the minutes to its
-// number. See numbersParts.
+// partNumbers maps the key of each heading or label in Vietnamese minutes to
+// the number that precedes it, such as "II. " or "1. ". See numbersParts.
 var partNumbers = map[string]string{
 	"minutes.course": "II. ", "minutes.decisions": "III. ",
 
@@ -30,8 +31,9 @@ var partNumbers = map[string]string{
 	"minutes.secretaries": "5. ",
 }
 
-// numberedLabel returns the heading phrase with the given key. It prefixes a
-// Roman numeral if the minutes are divided into numbered parts.
+// numberedLabel returns the heading phrase with the given key. It prefixes the
+// phrase's number from partNumbers, if any, when the minutes are divided into
+// numbered parts.
 func (w *writer) numberedLabel(key string) string {
 	if w.numbersParts() {
 		return partNumbers[key] + w.phrase(key)
@@ -219,8 +221,9 @@ func (w *writer) writeAnnouncedHeads(h *meeting.Heads) {
 }
 
 // conciseAttachments returns the names of the documents that are attached to
-// concise minutes and have the details that those omit. The argument is the
-// number of tellers' reports.
+// concise minutes, such as the table of scores. They hold details that the
+// minutes omit. The parameter "reports" is the number of reports from the
+// tellers (vote counters).
 func (w *writer) conciseAttachments(reports int) (names []string) {
 	if hasScoresToReport(w.m) {
 		names = append(names, w.localise(lang.Text{"bảng điểm", "the table of scores"}))

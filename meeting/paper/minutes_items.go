@@ -34,8 +34,8 @@ func (w *writer) agendaItemSections() (sections []Section) {
 }
 
 // itemsInOrderBegun returns the agenda items below the given parent, or all
-// items if the parent is nil. Each precedes its sub-items, and siblings are
-// sorted by when they began. An item that never began stays after its
+// items if the parent is nil. Each item precedes its sub-items, and siblings
+// are sorted by when they began. An item that never began stays after its
 // predecessor on the agenda.
 func itemsInOrderBegun(m *meeting.Meeting, parent *meeting.Item) (items []*meeting.Item) {
 	siblings, begun := m.SubItems(parent), map[*meeting.Item]time.Time{}
@@ -141,7 +141,8 @@ func (s Section) hasSecretaryEdits() bool {
 }
 
 // hideItemEntries marks the entries of an agenda item's section that the
-// minutes must not print. The flag says whether the item itself is printed.
+// minutes must not print. The printed flag says whether the item itself is
+// printed.
 func (w *writer) hideItemEntries(s Section, printed bool) {
 	it, heading := s.Item, &s.Entries[0]
 	noteIsPrepared := w.m.BranchBegan(it).IsZero() && !s.hasSecretaryEdits()

@@ -34,8 +34,8 @@ func FullRecord(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// recordedThenReworded returns the generated text of e, followed by the
-// secretary's words for it.
+// recordedThenReworded returns both versions of the entry e of the minutes: the
+// generated text, and then the secretary's rewording under a label.
 func (w *writer) recordedThenReworded(e *Entry) []Block {
 	label := w.captureBlocks(func() {
 		w.writeItalic(w.localise(lang.Text{

@@ -170,7 +170,8 @@ func (w *writer) writeCandidatesFromWinners(t *meeting.Title, method meeting.Met
 // nominee's name, who nominated them and, if they are no longer a candidate,
 // the reason.
 //
-// The second argument is a finished phrase from nominatorClause, or empty.
+// The parameter "nominator" is a finished phrase from nominatorClause, or
+// empty.
 func (w *writer) nomineeListLine(n *meeting.Nominee, nominator string) string {
 	s, status := w.m.NomineeName(n), w.nomineeStatus(n)
 	if !w.isVietnamese() && nominator != "" && status != "" {

@@ -66,7 +66,8 @@ func (w *writer) writeRegistrations(t *meeting.Title) {
 }
 
 // registrantNoun returns the noun for those who registered for an award. It is
-// "members", unless a registration has a name of its own.
+// "members", unless a registration names someone in particular. The noun then
+// covers both organisations and individuals.
 func registrantNoun(registrations []*meeting.Registration) lang.Text {
 	if slices.ContainsFunc(registrations, func(r *meeting.Registration) bool { return r.Name != "" }) {
 		return mixedNoun

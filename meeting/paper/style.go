@@ -62,7 +62,8 @@ var americanBallotTerms = strings.NewReplacer("{papers}", "{papers}", "wording o
 // placeholder.
 var britishClubBallotTerms = strings.NewReplacer("{invalid}", "{invalid}", "invalid", "spoilt", "Invalid", "Spoilt")
 
-// chooseByLanguage returns the argument for the meeting's language, unchanged. Unlike
+// chooseByLanguage returns the Vietnamese or the English text, whichever
+// matches the meeting's language. It leaves that text unchanged. Unlike
 // localise, it is safe for text that the user typed.
 func (s style) chooseByLanguage(vietnamese, english string) string {
 	if s.isVietnamese() {

@@ -32,7 +32,7 @@ type Proposed struct {
 }
 
 // fullRemark returns p.Remark, preceded by warnings if the row is from a demo
-// or an open meeting.
+// or from a meeting that has not closed.
 func (p Proposed) fullRemark(l lang.Lang) string {
 	var remarks []string
 	if p.Demo {

@@ -92,10 +92,10 @@ func replacePastedBullets(text string) string {
 	return strings.Join(lines, "\n")
 }
 
-// writeMarkup parses text with package markup and writes its blocks. The first
-// argument holds opening words, which may be empty. They start the first
-// paragraph, or get their own paragraph if the text starts with another kind of
-// block.
+// writeMarkup parses text with package markup and writes its blocks. The
+// parameter "lead" holds opening words, which may be empty. They start the
+// first paragraph, or get their own paragraph if the text starts with another
+// kind of block.
 func (w *blockWriter) writeMarkup(lead, text string) {
 	blocks := blocksFromMarkup(splitLines(text))
 	lead = w.normaliseProse(lead)
@@ -260,8 +260,9 @@ func tableToMarkup(t Table) []string {
 
 // normaliseLinesForStorage prepares lines of the minutes for storing in an
 // event. It normalises them, keeps each within meeting.MaxText, and removes
-// empty lines at both ends. The second argument has the lines that are already
-// stored. Those are not normalised again, which saves work on a long text.
+// empty lines at both ends. The parameter "stored" holds the lines that were
+// saved earlier. Those are not normalised again, which saves work on a long
+// text.
 func normaliseLinesForStorage(lines, stored []string) []string {
 	out := make([]string, 0, len(lines))
 	for i, typed := range lines {

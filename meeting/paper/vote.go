@@ -396,9 +396,9 @@ func (w *writer) englishVoteRanking(r *meeting.Round) string {
 // number, because it contains a comma or ends with a digit.
 var ambiguousNamePattern = lazy.Regexp(`,|\d$`)
 
-// writeRepeatVoteReason explains why r is a further round: for which seats,
-// among which candidates, and which void round it replaces. It writes nothing
-// for a first round.
+// writeRepeatVoteReason explains why the vote r was held after an earlier
+// round. It gives the seats, the candidates, and any void round that r
+// replaces. It writes nothing for a first round.
 func (w *writer) writeRepeatVoteReason(r *meeting.Round) {
 	previous, voided := w.previousRounds(r)
 	if previous != nil {

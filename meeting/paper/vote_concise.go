@@ -16,9 +16,12 @@ import (
 // writeConciseMotionVote writes the vote on the motion r in concise Vietnamese
 // minutes, usually as one sentence.
 //
-// The second argument refers to the motion, as in "nội dung trên" (the above).
-// If it is empty, the motion's own words are used. The third is a sentence that
-// names who moved the motion, and is written after the result.
+// The parameter "object" is a phrase to write in place of the motion's text,
+// such as "nội dung trên" (the above). If it is empty, the motion's own words
+// are used.
+//
+// The parameter "movers" is a sentence that names who proposed the motion, or
+// is empty. It is written after the result.
 func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string) {
 	subject := bulletPattern().ReplaceAllString(asClause(r.Subject), "")
 	quoted := cmp.Or(object, "nội dung “"+subject+"”")
@@ -73,14 +76,16 @@ func (w *writer) conciseMotionSentence(r *meeting.Round, outcome string) string 
 		w.conciseMotionFigures(r))
 }
 
-// motionPhraseKeys are the phrases in which the full record reports a motion.
+// motionPhraseKeys lists the keys of the customisable sentences with which full
+// minutes report a motion and its outcome.
 var motionPhraseKeys = []string{
 	"votes.motion", "votes.asked", "votes.passed", "votes.failed", "votes.unanimous", "votes.not-unanimous",
 }
 
-// outcomeInPhrases returns the vote counts and the outcome of the motion r as
-// two sentences. The outcome has its own sentence so that the organisation's
-// custom wording for it can be used.
+// outcomeInPhrases returns a Vietnamese sentence with the vote counts of the
+// motion r, if votes were counted, and another with its outcome. The outcome
+// has its own sentence so that the organisation's custom wording for it can be
+// used.
 func (w *writer) outcomeInPhrases(r *meeting.Round) string {
 	switch {
 	case r.Method == meeting.Consensus:
@@ -91,8 +96,10 @@ func (w *writer) outcomeInPhrases(r *meeting.Round) string {
 	return "Có " + w.conciseMotionFigures(r) + ". " + w.outcomeUnlessVoid(r)
 }
 
-// conciseMotionFigures returns the votes on the Vietnamese motion r, without
-// those that are zero: "10/12 đơn vị có mặt tán thành, 02 không tán thành".
+// conciseMotionFigures returns the vote counts of the motion r in Vietnamese,
+// as in "10/12 đơn vị có mặt tán thành, 02 không tán thành" (10 of 12 present
+// for, 2 against). It omits the votes against and the abstentions if there are
+// none.
 func (w *writer) conciseMotionFigures(r *meeting.Round) string {
 	n, voters := r.Verdict.Names[0], lang.Text{"đơn vị", "member(s)"}
 	switch {

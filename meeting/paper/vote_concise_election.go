@@ -88,8 +88,9 @@ func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) strin
 	return joinSemicolons(clauses) + w.ruleSourceClause(r)
 }
 
-// writeConciseElection writes a vote on candidates. A first round gets a heading,
-// and a further round follows it as a paragraph.
+// writeConciseElection writes the vote r on candidates in concise minutes. The
+// first round gets a heading. A further round gets one only if it was held
+// under another agenda item.
 func (w *writer) writeConciseElection(r *meeting.Round) {
 	previous, voided := w.previousRounds(r)
 	opening := ""
@@ -187,8 +188,10 @@ func (w *writer) electionLetter(title, item meeting.ID) string {
 	return ""
 }
 
-// furtherRoundSentence says that r is a further round, and why. previous is the
-// round that it continues, or nil if it only replaces a void round.
+// furtherRoundSentence returns a sentence stating that the vote r is a further
+// round of voting, followed by the reason if one is known. The parameter
+// "previous" is the round that r continues, or nil if r only replaces a void
+// round.
 func (w *writer) furtherRoundSentence(r, previous *meeting.Round) string {
 	s, method := w.styleForDecisions(), nounForVotingMethod(r.Method)
 	format := lang.Text{"Hội nghị %[1]s lần %[2]d cho %[3]s.", "A further %[1]s (round %[2]d) was held for %[3]s."}
@@ -280,8 +283,9 @@ func (w *writer) votesPerCandidateSentence(r *meeting.Round) string {
 	return upperFirst(joinSemicolons(clauses)) + "."
 }
 
-// writeRankedTable writes the result of r as a table, by descending votes. It has
-// the votes against only if the rule counts them.
+// writeRankedTable writes the result of the vote r as a table of candidates,
+// with the most votes first. It shows the votes against only if there are some
+// and the voting rule counts them.
 func (w *writer) writeRankedTable(r *meeting.Round) {
 	votes := lang.Text{upperFirst(w.localise(nounForNumberOfVotes(r.Method))), "Votes"}
 	t := Table{Columns: []Column{

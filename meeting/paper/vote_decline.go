@@ -29,8 +29,9 @@ func Declines(l lang.Speaker, r *meeting.Round) (sentences []string) {
 	return sentences
 }
 
-// declinedSeatsText returns sentences that say who declined a seat in rounds,
-// and what became of each seat. It returns "" if nobody declined.
+// declinedSeatsText returns sentences that say who declined a seat that they
+// won in the given votes, and what became of each seat. It returns "" if nobody
+// declined.
 func (w *writer) declinedSeatsText(rounds ...*meeting.Round) string {
 	var sentences []string
 	for _, r := range rounds {

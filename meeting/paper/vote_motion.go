@@ -37,8 +37,8 @@ func (w *writer) writeVietnameseMotion(r *meeting.Round) {
 var motionPutFormat = lang.Text{"Nội dung đưa ra Hội nghị: “%s”.", "Put to the meeting: “%s”."}
 
 // writeVoteOnMotionText writes the vote on the final text of the motion r, in
-// Vietnamese. The second argument is a sentence that names who moved the
-// motion, or empty.
+// Vietnamese. The parameter "movers" is a sentence that names who proposed the
+// motion, or is empty.
 func (w *writer) writeVoteOnMotionText(r *meeting.Round, movers string) {
 	if w.concise {
 		w.writeConciseMotionVote(r, "", movers)

@@ -396,7 +396,8 @@ var tieBreakLabels = map[meeting.Way]lang.Text{
 }
 
 // ballotPaperCounts returns the sentences with the numbers of ballot papers
-// issued, returned, valid and invalid in r. It returns "" for an open vote.
+// issued, returned, valid and invalid in r. It returns "" if the vote is not
+// secret.
 func (w *writer) ballotPaperCounts(r *meeting.Round) string {
 	if !r.Method.Secret() {
 		return ""

@@ -90,7 +90,7 @@ func (s Set) Say(l lang.Lang, key string, pairs ...any) string {
 }
 
 // Fill returns a text on one line, with its placeholders replaced. The
-// remaining arguments are alternating placeholder names and values. A name
+// parameter "pairs" holds alternating placeholder names and values. A name
 // matches in either language, with or without diacritics. A lang.Text value is
 // written in the language l.
 //

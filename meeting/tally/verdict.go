@@ -60,8 +60,8 @@ func (v Verdict) Unfilled(seats int) int { return max(0, seats-len(v.Elected)) }
 
 // OverLast recomputes the result for a ballot paper whose last line is an
 // option such as "none of these". That option cannot win a seat, and a
-// candidate needs more votes than the option to pass. The argument is the
-// number of seats.
+// candidate needs more votes than the option to pass. The parameter "quota" is
+// the number of seats.
 func (v Verdict) OverLast(quota int) Verdict {
 	results := slices.Clone(v.Names)
 	last := len(results) - 1

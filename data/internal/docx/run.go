@@ -6,8 +6,8 @@ import (
 )
 
 // readInline reads the text runs in the current element, including those in
-// tracked insertions, content controls and other wrappers. The argument is the
-// address of the enclosing hyperlink, or "".
+// tracked insertions, content controls and other wrappers. The parameter "link"
+// is the address of the enclosing hyperlink, or "".
 func (p *paragraphReader) readInline(link string) {
 	p.walk(func(e *element) bool {
 		switch e.name {

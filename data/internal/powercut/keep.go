@@ -3,7 +3,7 @@ package powercut
 import "math/rand/v2"
 
 // KeepSubset returns a KeepFunc under which unsynced change i survives a power
-// cut completely if bit i of the argument is set. The other changes are lost.
+// cut completely if bit i of the given mask is set. The other changes are lost.
 func KeepSubset(bits uint64) KeepFunc {
 	return func(change, _ int) int {
 		if change < 64 && bits>>change&1 == 1 {

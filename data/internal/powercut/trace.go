@@ -27,8 +27,8 @@ const maxLineSize = 64 << 20
 var errNoStrace = errors.New("strace cannot be run here")
 
 // StraceCommand returns a command line that runs a program under strace. The
-// first argument is the path to which strace writes its output. It returns an
-// error if strace cannot run on this machine.
+// parameter "trace" is the path to which strace writes its output.
+// StraceCommand returns an error if strace cannot run on this machine.
 func StraceCommand(trace, program string, args ...string) ([]string, error) {
 	strace, err := exec.LookPath("strace")
 	if err == nil {

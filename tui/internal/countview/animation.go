@@ -21,7 +21,7 @@ type Transition struct {
 }
 
 // barLength returns the length at which to draw bar i at this moment, in
-// thousandths of a vote. The second argument is the total that the bar is
+// thousandths of a vote. The parameter "votes" is the total that the bar is
 // growing towards.
 func (t Transition) barLength(i, votes int) int {
 	if i >= len(t.from) {

@@ -192,7 +192,7 @@ func (b *Buffer) tab(by int) error {
 }
 
 // changeLevel changes the list level of the cursor's line by replacing its
-// bullet or number. The argument is [markup.Indent] or [markup.Outdent].
+// bullet or number. The given function is [markup.Indent] or [markup.Outdent].
 func (b *Buffer) changeLevel(shift func(before []string, line string) string) {
 	from, _ := b.entryRange(b.cursor.row)
 	old := b.current().text

@@ -30,8 +30,8 @@ func (b *Buffer) matches(query string) (found []match) {
 // Find selects an occurrence of the query, ignoring case. It returns the index
 // of that occurrence and the number of occurrences, which may be 0.
 //
-// The second argument is 1 for the next occurrence, -1 for the previous one,
-// and 0 for the first from the start of the selection. The search wraps around.
+// The parameter "by" is 1 for the next occurrence, -1 for the previous one, and
+// 0 for the first from the start of the selection. The search wraps around.
 func (b *Buffer) Find(query string, by int) (index, count int) {
 	found := b.matches(query)
 	start, _ := b.selection()

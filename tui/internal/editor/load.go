@@ -66,8 +66,8 @@ func entriesByKey(sections []paper.Section) map[meeting.EntryKey]*paper.Entry {
 }
 
 // entryRows returns the editor's rows for an entry of the minutes in the given
-// state. The last argument is the entry as it was loaded, or nil if it has not
-// been saved yet.
+// state. The parameter "read" is the entry as it was loaded, or nil if it has
+// not been saved yet.
 func entryRows(section meeting.SectionID, state paper.EntryState, read *paper.Entry) []row {
 	e := &entry{key: state.Key, section: section, omit: state.Omit, read: read}
 	switch {
@@ -101,8 +101,9 @@ func withoutEmphasis(line string) string {
 }
 
 // carryOver finds the cursor's entry again after the minutes are reloaded, and
-// returns its row index. The arguments are the rows that preceded the entry and
-// the entry's own rows, both from before the reload.
+// returns its row index. The parameter "above" holds the rows that preceded the
+// entry, and the parameter "old" holds the entry's own rows. Both are from
+// before the reload.
 //
 // If the entry's words are unchanged, it restores the old rows, with their
 // spacing, and reports true.

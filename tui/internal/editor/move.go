@@ -73,8 +73,9 @@ func (b *Buffer) unitRange(index int) (from, to int) {
 }
 
 // neighbourRange returns the range of rows that a moving row jumps over in one
-// step. The first argument is the index of its neighbour, and the second is its
-// own. A whole table is jumped over, unless the moving row is a table row too.
+// step. The parameter "moving" is that row's index, and the parameter "index"
+// is its neighbour's. A whole table is jumped over, unless the moving row is a
+// table row too.
 func (b *Buffer) neighbourRange(index, moving int) (from, to int) {
 	isTypedTableRow := func(r row) bool { return r.origin == typed && markup.IsTableRow(r.text) }
 	if r := b.rows[index]; isTypedTableRow(r) && !isTypedTableRow(b.rows[moving]) {

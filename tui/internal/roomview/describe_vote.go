@@ -129,9 +129,9 @@ func (n pictureBuilder) ballotPicture(r *meeting.Round) Picture {
 }
 
 // countRows returns a row for each candidate in the open vote r, numbered as on
-// the ballot paper. The last argument is the number of candidates that precede
-// these on the paper. If the paper combines several votes, each row also names
-// its election.
+// the ballot paper. The parameter "before" is the number of candidates that
+// precede these on the paper. If the paper combines several votes, each row
+// also names its election.
 func countRows(r *meeting.Round, combined bool, before int) []Row {
 	v, err := r.Count()
 	if err != nil {
@@ -254,9 +254,9 @@ func candidateRows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) 
 }
 
 // resultPicture returns the slide with the declared result of r. While the
-// winners are announced one at a time, the last argument is the number of the
-// winner to show, counting from 1. Otherwise the slide shows an unsettled tie,
-// or all the winners.
+// winners are announced one at a time, the parameter "read" is the number of
+// the winner to show, counting from 1. Otherwise the slide shows an unsettled
+// tie, or all the winners.
 func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 	winners, title := DeclaredWinners(r), n.M.Title(r.Title)
 	p := Picture{State: "winners", Tone: Honour, Heading: n.voteHeading(r), Names: winners}

@@ -32,8 +32,8 @@ type FeedItem struct {
 }
 
 // A Feed waits for and returns the next update from the main program. While
-// that program does not respond, the room view keeps its picture. If the
-// argument is true, the feed starts again with the whole meeting record. It
+// that program does not respond, the room view keeps its picture. If the flag
+// "again" is true, the feed starts again with the whole meeting record. It
 // returns an error when there will be no more updates.
 type Feed func(again bool) (FeedItem, error)
 

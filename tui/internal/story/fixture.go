@@ -112,8 +112,8 @@ func WithSetup(bodies []meeting.Body, change func(*meeting.Setup)) []meeting.Bod
 }
 
 // Begun returns the events of a [Conference] of n members whose first agenda
-// item is running. The second argument is how many members, counting from the
-// first, are marked as present.
+// item is running. The parameter "present" is how many members, counting from
+// the first, are marked as present.
 func Begun(n, present int) []meeting.Body {
 	var attendees []meeting.ID
 	for i := range present {
@@ -124,8 +124,8 @@ func Begun(n, present int) []meeting.Body {
 }
 
 // Nominated returns the events of [Begun], continued to the agenda item for
-// voting, with nominations closed. The last argument is how many members,
-// counting from the first, are candidates for [MinistryAward].
+// voting, with nominations closed. The parameter "nominees" is how many
+// members, counting from the first, are candidates for [MinistryAward].
 func Nominated(n, present, nominees int) []meeting.Body {
 	out := append(Begun(n, present), meeting.ItemBegun{Item: ItemID(4)})
 	for i := range nominees {

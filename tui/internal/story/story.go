@@ -367,8 +367,8 @@ func (s *Story) SetRosterFile(path string, r roster.Roster) {
 // Long is the -long flag, which enables the slow versions of tests.
 var Long = seeded.Long
 
-// Repeats returns how many times to repeat a random test. It returns its second
-// argument if the -long flag is set, and otherwise its first.
+// Repeats returns how many times to repeat a random test. It returns the long
+// count if the -long flag is set, and otherwise the short count.
 func Repeats(short, long uint64) uint64 {
 	if *Long {
 		return long

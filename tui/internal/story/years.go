@@ -110,8 +110,8 @@ func closedMeeting(year, present int, business ...meeting.Body) []meeting.Body {
 }
 
 // firstCriterionScores returns an event that records verified scores for the
-// criterion "c1". The first argument is the score of member 1, the second of
-// member 2, and so on.
+// criterion "c1". The scores are for member 1, member 2 and so on, in that
+// order.
 func firstCriterionScores(points ...meeting.Points) meeting.ScoresEntered {
 	var out meeting.ScoresEntered
 	for i := range points {
@@ -123,7 +123,7 @@ func firstCriterionScores(points ...meeting.Points) meeting.ScoresEntered {
 }
 
 // handTotals returns the totals of a show of hands in the vote "r1". The
-// variadic arguments are the votes in favour of each candidate. All other
+// parameter "votes" holds the votes in favour of each candidate. All other
 // voters count as against.
 func handTotals(voters int, votes ...int) meeting.TotalsEntered {
 	t := tally.Totals{Returned: voters, Valid: voters}

@@ -43,9 +43,10 @@ type Program struct {
 	arrived chan tea.Msg // results of the outside commands
 }
 
-// Start starts a model in a window of the given size. The optional arguments
-// name the functions whose commands wait for something external, such as
-// another device. Those commands run concurrently with the test; see Await.
+// Start starts a model in a window of the given size. The optional parameter
+// "outside" names the functions whose commands wait for something external,
+// such as another device. Those commands run concurrently with the test; see
+// Await.
 func Start(t testing.TB, model tea.Model, width, height int, outside ...string) *Program {
 	t.Helper()
 	p := &Program{t: t, model: model, outside: outside, arrived: make(chan tea.Msg, 100)}

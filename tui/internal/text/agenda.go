@@ -72,9 +72,9 @@ func MinutesCorrected(l meeting.Locale, item string) string {
 }
 
 // lastMinutesSentence returns a sentence about the previous meeting's minutes,
-// such as "The minutes of 5 November were approved." The last three arguments
-// are the sentence's ending in each language. The date, if any, comes from the
-// agenda item's name.
+// such as "The minutes of 5 November were approved." The parameters vietnamese,
+// british and american are the sentence's ending in each language. The date, if
+// any, comes from the agenda item's name.
 func lastMinutesSentence(l meeting.Locale, item, vietnamese, british, american string) string {
 	prefix, subject, ending := "biên bản", "Biên bản", vietnamese
 	switch l.Language {

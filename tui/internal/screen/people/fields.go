@@ -60,9 +60,9 @@ func resolvePerson(c *ui.Context, previous meeting.Person, typedName string) mee
 }
 
 // ParsePerson returns the person described by v, the values typed into
-// [PersonFields]. The first argument is the person whom the form started with.
-// If a new name includes an honorific and office, as in "ông Nguyễn Văn An, Vụ
-// trưởng", it is split into those three parts.
+// [PersonFields]. The parameter "previous" is the person whom the form started
+// with. If a new name includes an honorific and office, as in "ông Nguyễn Văn
+// An, Vụ trưởng", it is split into those three parts.
 func ParsePerson(previous meeting.Person, v []string) meeting.Person {
 	p, parsed := meeting.Person{Honorific: v[0], Name: v[1], Office: v[2]}, roster.Person(v[1])
 	if p.Name == previous.Name || parsed.Honorific == "" || parsed.Name == "" {

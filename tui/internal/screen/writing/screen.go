@@ -37,7 +37,7 @@ var _ interface {
 } = (*Screen)(nil)
 
 // Wrap returns a Screen that adds the minutes editor to the given screen. The
-// second argument is that screen's number.
+// given number is that screen's number.
 func (e *Editor) Wrap(browse BrowseScreen, number int) *Screen {
 	return &Screen{browse: browse, number: number, editor: e}
 }

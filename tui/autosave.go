@@ -19,9 +19,10 @@ var viewDraftKeys = []string{
 	roomChoiceDraftKey, introsDraftKey, pendingTopicsDraftKey, HostDraftKey, GuestsDraftKey, positionDraftKey,
 }
 
-// autosave saves the first draft that has changed, so that the next start can
-// restore it. Typed text comes before display state. It is called again
-// after each save, until nothing is left to save.
+// autosave saves one draft that has changed, so that it can be restored when
+// the program next starts. Drafts of typed text take priority over drafts of
+// the display state, such as the current screen. It is called again after each
+// save, until nothing is left to save.
 func (a *App) autosave() tea.Cmd {
 	if a.saving != nil || a.ledger.M == nil {
 		return nil

@@ -147,9 +147,9 @@ func (a *App) autosaveMinutes() (cmd tea.Cmd) {
 	return cmd
 }
 
-// switchForStep calls a function that switches to the screen for a step of the
-// meeting or for a command. If that takes the user out of the minutes editor,
-// it stores the reason, so that endDetour can return there.
+// switchForStep calls the given function, which switches to another screen, for
+// example to hold a vote. If that takes the user out of the minutes editor, it
+// stores the reason, so that endDetour can return to the editor later.
 func (a *App) switchForStep(reason detour, show func()) {
 	onDetour := a.minutes.detour != noDetour || (a.editorScreen() != nil && a.minutes.IsEditing())
 	show()
@@ -179,10 +179,10 @@ func (a *App) returnFromEditor() {
 	}
 }
 
-// endDetour returns to the minutes editor once the reason for leaving it has
-// passed: a command's dialog has closed, or a motion has been decided. It also
-// returns there if the user has cancelled the form for a show of hands, so that
-// she can write up the discussion.
+// endDetour switches back to the minutes editor once the reason for leaving it
+// has passed: a command's dialog has closed, or a motion has been decided. It
+// also switches back if the user cancels the form for counting a show of hands,
+// so that she can write up the discussion.
 func (a *App) endDetour() {
 	if !a.inMeeting() || a.minutes.detour == noDetour || a.saving != nil {
 		return
@@ -205,8 +205,9 @@ func (a *App) endDetour() {
 	}
 }
 
-// resumeEditingActions returns the action that goes back to the editor from another
-// screen, or nil unless the editor is in edit mode.
+// resumeEditingActions returns the action that goes back to the minutes editor
+// from another screen. It returns nil unless the user left the editor in the
+// middle of editing.
 func (a *App) resumeEditingActions() []ui.Action {
 	if !a.minutes.IsEditing() || a.editorScreen() != nil {
 		return nil

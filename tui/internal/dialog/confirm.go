@@ -81,9 +81,9 @@ func (c *Confirm) ForwardOtherKeys() *Confirm {
 	return c
 }
 
-// OnDigit makes a digit close the dialog with the result of handle, which receives
-// the key press. The user can then start an optional answer, such as a date, at
-// once.
+// OnDigit sets a function to call when the user presses a digit. The dialog
+// then closes and returns that function's request. This lets the user start
+// typing an optional answer, such as a date, straight away.
 func (c *Confirm) OnDigit(handle func(key tea.Msg) request.Request) { c.onDigit = handle }
 
 // DelayAnswer lengthens the time for which the dialog ignores Enter after it

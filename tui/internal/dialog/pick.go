@@ -275,15 +275,16 @@ func (p *Pick) editFilter(msg tea.Msg) {
 	}
 }
 
-// DoubtsName reports whether p is a list of members that has just answered a
-// typed name with a warning or a refusal.
+// DoubtsName reports whether p is a picker of members that is showing a warning
+// or an error about the name that the user typed.
 func (p *Pick) DoubtsName() bool {
 	return p.warnIfNotMember && p.errText != "" && p.filter.value() != ""
 }
 
-// MarkUnread notes that the user has pressed on without reading the warning
-// about the typed name. Text that is typed next is then taken for another name,
-// and replaces that one. Backspace still corrects it.
+// MarkUnread records that the user pressed a key too quickly to have read the
+// warning about the typed name. The next text that is typed then replaces that
+// name, because it is probably the next person's. Backspace still corrects the
+// name.
 func (p *Pick) MarkUnread() { p.unread = true }
 
 // filterStrayKey reports whether to ignore a key in a picker that reopened
@@ -323,8 +324,9 @@ func (p *Pick) warning(f widget.Frame) string {
 	return ""
 }
 
-// isAmbiguous reports whether the first match is selected only because it is
-// listed first: another option that can be chosen matches the filter as well.
+// isAmbiguous reports whether the typed filter matches another available option
+// just as well as the first one. It returns false if the user has moved the
+// cursor, or has typed the first option's whole label.
 func (p *Pick) isAmbiguous() bool {
 	typed := p.filter.value()
 	if typed == "" || p.moved || len(p.shown) < 2 {

@@ -6,15 +6,17 @@ import (
 	"thuky/meeting/markup"
 )
 
-// A TextDialog is a [Dialog] of another package that edits several lines of text.
+// A TextDialog is a [Dialog] that edits several lines of text. Other packages
+// implement it.
 type TextDialog interface {
 	Dialog
 	// Text returns the text as it is being typed.
 	Text() string
 }
 
-// PasteAsMarkup converts a paste to the grammar of the minutes, and makes it safe
-// to store and draw. It keeps a space or the line breaks at each end.
+// PasteAsMarkup converts pasted text to the Markdown-like markup of the
+// minutes, and makes it safe to store and draw. It keeps a space or the line
+// breaks at each end.
 func PasteAsMarkup(content string) string {
 	// tmux sends each "\r\n" as "\r\r", which would split a table at every row.
 	if strings.Contains(content, "\t") && strings.Count(content, "\r") == 2*strings.Count(content, "\r\r") {
@@ -23,5 +25,6 @@ func PasteAsMarkup(content string) string {
 	return pasteForText(markup.Paste(cleanPaste(content)))
 }
 
-// TypedText returns the text of a key without invisible characters.
+// TypedText returns s, the text that a key press produced, without any
+// invisible characters.
 func TypedText(s string) string { return pasteForLine(s) }

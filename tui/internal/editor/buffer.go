@@ -10,8 +10,8 @@ import (
 )
 
 // A Buffer is a document that is being edited, with its cursor, selection and
-// undo history. It always has a row, and every section ends with a row of typed
-// text, which may be blank.
+// undo history. It is never empty: every section ends with an editable line,
+// which may be blank.
 type Buffer struct {
 	rows      []row
 	cursor    position
@@ -44,9 +44,9 @@ type row struct {
 	text string
 }
 
-// An entry describes one passage of the minutes, such as a vote or a typed
-// text. All rows of that passage point to it. It is never modified, so that the
-// undo history can share it.
+// An entry describes one passage of the minutes, such as the result of a vote
+// or a paragraph by the secretary. All rows of that passage point to it. It is
+// never modified, so that the undo history can share it.
 type entry struct {
 	key     meeting.EntryKey
 	section meeting.SectionID
@@ -72,15 +72,16 @@ func (p position) compare(q position) int {
 	return cmp.Or(cmp.Compare(p.row, q.row), cmp.Compare(p.col, q.col))
 }
 
-// New returns a Buffer with one blank line. The ID must never have been used,
-// because it is the prefix for the keys of the entries that will be typed.
+// New returns a Buffer with one blank line. The ID must be unique, because the
+// Buffer uses it as a prefix to identify the passages that the user adds.
 func New(id meeting.ID) *Buffer {
 	b := &Buffer{keyPrefix: id, goalX: noGoal, width: defaultWidth, height: 1}
 	b.rows = []row{{entry: b.newText("")}}
 	return b
 }
 
-// newText returns a new entry for typed text in section.
+// newText returns a new entry (a passage of the minutes) in the given section,
+// for text that the secretary types.
 func (b *Buffer) newText(section meeting.SectionID) *entry {
 	b.keyCount++
 	return &entry{key: meeting.TextKey(b.keyPrefix + meeting.ID("-"+strconv.Itoa(b.keyCount))), section: section}
@@ -93,7 +94,7 @@ func (e *entry) isHeading() bool { return e.read != nil && e.read.Kind == paper.
 func (r row) isBlankText() bool { return r.origin == typed && r.text == "" }
 
 // joins reports whether the row r can be merged with the following row into one
-// line.
+// line. Rows that are read-only or in different sections cannot.
 func (r row) joins(next row) bool {
 	bothTyped := r.origin == typed && next.origin == typed && r.section == next.section
 	return bothTyped || (r.entry == next.entry && r.origin != generated)
@@ -120,9 +121,8 @@ func linesOf(rows []row) []string {
 // current returns the row that has the cursor.
 func (b *Buffer) current() row { return b.rows[b.cursor.row] }
 
-// runAround returns the range of consecutive rows that includes the row at
-// index and extends in both directions as far as the given function accepts
-// them.
+// runAround returns the range of consecutive rows around the row at index. The
+// range grows in both directions until the given function rejects a row.
 func (b *Buffer) runAround(index int, belongs func(row) bool) (from, to int) {
 	from, to = index, index+1
 	for from > 0 && belongs(b.rows[from-1]) {
@@ -148,12 +148,14 @@ func (b *Buffer) sectionRange(index int) (from, to int) {
 	return b.runAround(index, func(r row) bool { return r.section == section })
 }
 
-// findEntry returns the index of the first row of an entry, or -1.
+// findEntry returns the index of the first row of the minutes entry with the
+// given key, or -1 if there is no such entry.
 func (b *Buffer) findEntry(key meeting.EntryKey) int {
 	return slices.IndexFunc(b.rows, func(r row) bool { return r.key == key })
 }
 
-// SectionOf returns the section that has an entry, or "" if there is no such entry.
+// SectionOf returns the section of the minutes that contains the entry with the
+// given key, or "" if there is no such entry.
 func (b *Buffer) SectionOf(key meeting.EntryKey) meeting.SectionID {
 	if at := b.findEntry(key); at >= 0 {
 		return b.rows[at].section
@@ -172,8 +174,8 @@ func (b *Buffer) isInSection(index int, section meeting.SectionID) bool {
 	return index >= 0 && index < len(b.rows) && b.rows[index].section == section
 }
 
-// relabel makes the row at index, and the following rows of the same entry,
-// belong to the entry e instead.
+// relabel assigns the row at index to the entry e. It does the same for the
+// later rows of the entry to which that row belonged.
 func (b *Buffer) relabel(index int, e *entry) {
 	_, to := b.entryRange(index)
 	for i := index; i < to; i++ {

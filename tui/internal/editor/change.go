@@ -42,8 +42,10 @@ func hasState(want paper.EntryState, e paper.Entry) bool {
 	return want.Key == e.Key && want.Omit == e.Omit && slices.Equal(want.Lines, e.Lines)
 }
 
-// sectionState converts the rows of one section of the minutes to its entries
-// and their text. It leaves out typed entries that are only a blank line.
+// sectionState returns the current content of one section of the minutes, given
+// the range of its rows. It groups the rows into entries (passages), and skips
+// any passage that is only a blank line. Text that the program generated is
+// identified by its key, and is not copied.
 func (b *Buffer) sectionState(from, to int) paper.SectionState {
 	state := paper.SectionState{ID: b.rows[from].section}
 	for from < to {
@@ -62,13 +64,14 @@ func (b *Buffer) sectionState(from, to int) paper.SectionState {
 }
 
 // Payload returns the event payload that applies the edits in c to the meeting
-// m. If another device has changed one of the same entries, this version
-// becomes a new text below it and is returned as a conflict.
+// m. If another device has edited the same passage of the minutes, both
+// versions are kept: the one from c goes below, and is reported as a conflict.
 //
-// The ID must never have been used. The attempts are earlier payloads for the
-// same text, whose saves seemed to fail but may have succeeded.
+// The ID must be unique. The optional payloads are earlier attempts to save the
+// same text, which seemed to fail but may have succeeded.
 //
-// If m already has all of c, it rejects the payload with meeting.ErrNoChange.
+// If m already has all the edits, recording the payload fails with
+// meeting.ErrNoChange.
 func (c Change) Payload(
 	m *meeting.Meeting, id meeting.ID, attempts ...meeting.MinutesEdited,
 ) (_ meeting.MinutesEdited, conflicts []paper.Conflict) {
@@ -83,10 +86,11 @@ func (c Change) Payload(
 	})
 }
 
-// lastOwnSeq returns the number of the last event of m that is one of the given
-// earlier attempts to save c. It stops at the first edit of the minutes from
-// anywhere else, and defaults to the event that c is based on. Those attempts
-// are not conflicts, because c continues them.
+// lastOwnSeq returns the number of the event after which edits to the minutes
+// of m can conflict with c. That is normally the event that c is based on. If
+// earlier attempts to save c were recorded after all, it is the last of those,
+// because c continues them. Attempts that follow anyone else's edit do not
+// count.
 func (c Change) lastOwnSeq(m *meeting.Meeting, attempts []meeting.MinutesEdited) uint64 {
 	seq := c.seq
 	for _, s := range m.Trail()[min(c.seq, m.Head().Seq):] {
@@ -138,8 +142,8 @@ func (c Change) draft() draft {
 	return d
 }
 
-// recordedLines returns the lines that the secretary typed for the entry e, as
-// last saved. It returns nil if e is nil.
+// recordedLines returns the last saved text that the secretary wrote for the
+// minutes entry e. It returns nil if e is nil.
 func recordedLines(e *paper.Entry) []string {
 	if e == nil {
 		return nil
@@ -218,9 +222,9 @@ func DecodeChange(m *meeting.Meeting, encoded string) (Change, error) {
 	return c, nil
 }
 
-// FollowCopies keeps the cursor in the secretary's own text after a conflict
-// with another device has moved that text to a new entry. Call it after saving
-// and before [Buffer.Load].
+// FollowCopies keeps the cursor in the secretary's own text after an edit
+// conflict with another device. Such a conflict moves her text to a new entry
+// of the minutes. Call it after saving and before [Buffer.Load].
 func (b *Buffer) FollowCopies(conflicts []paper.Conflict) {
 	from, _ := b.entryRange(b.cursor.row)
 	for _, c := range conflicts {

@@ -8,7 +8,8 @@ import (
 	"thuky/meeting"
 )
 
-// noGoal is the value of Buffer.goalX after any movement but Up and Down.
+// noGoal is the value of Buffer.goalX when the Up and Down keys have no
+// remembered column to aim for. Any other cursor movement sets it.
 const noGoal = -1
 
 // A motion returns the position to which a key moves the cursor.
@@ -70,8 +71,8 @@ func (b *Buffer) wordRight() position {
 	return position{b.cursor.row, len(line) - len(strings.TrimLeft(rest, " "))}
 }
 
-// previousRowEnd returns the end of the previous row, or the cursor if there is
-// none.
+// previousRowEnd returns the position at the end of the row above the cursor.
+// On the first row, it returns the cursor's own position.
 func (b *Buffer) previousRowEnd() position {
 	if b.cursor.row == 0 {
 		return b.cursor
@@ -79,7 +80,8 @@ func (b *Buffer) previousRowEnd() position {
 	return b.endOf(b.cursor.row - 1)
 }
 
-// nextRowStart returns the start of the next row, or the cursor if there is none.
+// nextRowStart returns the position at the start of the row below the cursor.
+// On the last row, it returns the cursor's own position.
 func (b *Buffer) nextRowStart() position {
 	if b.cursor.row == len(b.rows)-1 {
 		return b.cursor
@@ -87,10 +89,12 @@ func (b *Buffer) nextRowStart() position {
 	return position{row: b.cursor.row + 1}
 }
 
-// lineStart returns the start of the cursor's wrapped line.
+// lineStart returns the position at the start of the screen line that the
+// cursor is on, after word wrapping.
 func (b *Buffer) lineStart() position { return b.onCursorLine(0) }
 
-// lineEnd returns the end of the cursor's wrapped line.
+// lineEnd returns the position at the end of the screen line that the cursor is
+// on, after word wrapping.
 func (b *Buffer) lineEnd() position { return b.onCursorLine(b.width) }
 
 func (b *Buffer) onCursorLine(x int) position {
@@ -130,9 +134,9 @@ func (b *Buffer) GoToEntry(key meeting.EntryKey) {
 	}
 }
 
-// GoBelowEntry moves the cursor to a blank line below a generated entry of the
-// minutes. Adding that line does not count as an edit, because blank lines are
-// not saved.
+// GoBelowEntry moves the cursor to a blank line below an entry that the program
+// wrote in the minutes, such as the result of a vote. It adds the line if
+// necessary. That does not count as an edit, because blank lines are not saved.
 func (b *Buffer) GoBelowEntry(key meeting.EntryKey) {
 	if start := b.findEntry(key); start >= 0 && b.rows[start].origin != typed {
 		b.placeCursor(position{row: start})
@@ -140,8 +144,8 @@ func (b *Buffer) GoBelowEntry(key meeting.EntryKey) {
 	}
 }
 
-// StartParagraph moves the cursor to a new paragraph after its line, unless that
-// line is blank.
+// StartParagraph starts a new paragraph below the cursor's line, and moves the
+// cursor there. It does nothing if the cursor is already on a blank line.
 func (b *Buffer) StartParagraph() {
 	if !b.current().isBlankText() {
 		b.placeCursor(b.endOf(b.cursor.row))

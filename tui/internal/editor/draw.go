@@ -16,7 +16,7 @@ const (
 	maxRecordLines = 6 // lines of the generated text below an entry that is being reworded
 )
 
-// A view draws a Buffer in a frame.
+// A view draws the text of a Buffer in an area of the screen.
 type view struct {
 	*layout
 	f widget.Frame
@@ -84,8 +84,8 @@ func (v view) surroundings(at screenLine) (above, below []string) {
 	return above, below
 }
 
-// linesAboveEntry returns the space and the label that separate the entry at
-// index from the previous section or annex.
+// linesAboveEntry returns the blank line and the label to draw above the row at
+// index, if that row starts a section or an annex. A heading gets no label.
 func (v view) linesAboveEntry(index int) (lines []string) {
 	r := v.rows[index]
 	startsSection := index == 0 || v.rows[index-1].section != r.section
@@ -113,8 +113,8 @@ func (v view) sectionLabel(id meeting.SectionID) string {
 }
 
 // remarksBelow returns the lines to draw below the entry e of the minutes. They
-// have any warning about it. While the secretary rewords e, they also have the
-// generated text, so that she can compare the figures.
+// show any warning about the entry. If the secretary has reworded it, they may
+// also quote the original generated text, so that she can compare the figures.
 func (v view) remarksBelow(e *entry) (lines []string) {
 	if e.read == nil {
 		return nil
@@ -134,8 +134,9 @@ func (v view) remarksBelow(e *entry) (lines []string) {
 	return lines
 }
 
-// warning returns the warning that the entry e had when it was loaded. It
-// returns none if the secretary has since restored the generated text.
+// warning returns the warning that the minutes entry e had when it was loaded,
+// for example that its wording is out of date. It returns paper.NoWarning if
+// the secretary has since restored the generated text.
 func (e *entry) warning() paper.Warning {
 	if e.read == nil || (e.origin == generated && !e.omit) {
 		return paper.NoWarning
@@ -143,7 +144,8 @@ func (e *entry) warning() paper.Warning {
 	return e.read.Warning
 }
 
-// drawLine draws one wrapped line after its gutter.
+// drawLine returns one screen line of the text, with its left margin and with
+// any selection highlighted.
 func (v view) drawLine(at screenLine, showCursor bool) string {
 	line, style := v.linesAt(at.row)[at.line], v.rowStyle(at.row)
 	start, end := v.selectedRange(at.row)
@@ -220,10 +222,10 @@ func (v view) gutter(at screenLine) string {
 	return bar.Render("│") + style.Render(mark) + " "
 }
 
-// StripInput returns the entry under the cursor as an input field for the
+// StripInput returns the passage under the cursor as an input field for the
 // control strip, the secretary's bar on a screen that the audience also sees.
-// The field is marked private. A generated entry appears as an empty field,
-// because typing starts a paragraph below it.
+// The field is marked private. It is empty if the passage is read-only, because
+// typing would start a new paragraph.
 func (b *Buffer) StripInput(label string) *widget.StripInput {
 	in := &widget.StripInput{Label: label, Private: true}
 	if r := b.current(); r.origin != generated {

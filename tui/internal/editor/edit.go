@@ -52,16 +52,18 @@ func (b *Buffer) insert(s string) {
 	b.placeCursor(cursor)
 }
 
-// leaveGenerated starts a paragraph below the cursor's entry if that is read-only.
+// leaveGenerated moves the cursor out of read-only text that the program
+// generated, to a blank line below. It does nothing if the cursor is in
+// editable text.
 func (b *Buffer) leaveGenerated() {
 	if b.current().origin == generated {
 		b.openLineBelowEntry()
 	}
 }
 
-// openLineBelowEntry moves the cursor to a blank line below the entry that it
-// is in, and adds the line if necessary. That entry must be generated or
-// reworded, not typed.
+// openLineBelowEntry moves the cursor to a blank line below the current passage
+// of the minutes, and adds the line if necessary. The passage must be one that
+// the program generated, although the secretary may have reworded it.
 func (b *Buffer) openLineBelowEntry() {
 	_, below := b.entryRange(b.cursor.row)
 	if next := b.rows[below]; !next.isBlankText() { // the section has a later row
@@ -74,8 +76,10 @@ func (b *Buffer) openLineBelowEntry() {
 	b.placeCursor(position{row: below})
 }
 
-// breakLine splits the line at the cursor. On a generated entry, or at the end
-// of a reworded one, it starts a paragraph below the entry.
+// breakLine splits the line at the cursor, as the Enter key does. If the
+// program generated the passage there, it starts a paragraph below that passage
+// instead. If the secretary has reworded the passage, that applies only at its
+// end.
 func (b *Buffer) breakLine() {
 	b.change(typing, func() {
 		b.deleteSelection()
@@ -90,9 +94,9 @@ func (b *Buffer) breakLine() {
 	b.history.endGroup()
 }
 
-// deleteTo deletes the selection if there is one, and otherwise the text
-// between the cursor and the given position. It returns an error if the cursor
-// is on a generated entry, which is read-only.
+// deleteTo deletes the selection if there is one. Otherwise it deletes the text
+// between the cursor and the given position, or returns an error if the cursor
+// is in read-only text.
 func (b *Buffer) deleteTo(target position) error {
 	switch r := b.current(); {
 	case b.HasSelection():
@@ -119,8 +123,8 @@ func (b *Buffer) endsSection(index int) bool {
 	return index+1 == len(b.rows) || b.rows[index+1].section != b.rows[index].section
 }
 
-// deleteSelection deletes the selected text, except in generated entries. It
-// joins the lines that become adjacent.
+// deleteSelection deletes the selected text, apart from any that is read-only.
+// It joins the lines that become adjacent.
 func (b *Buffer) deleteSelection() {
 	from, to := b.selection()
 	if from == to {
@@ -172,9 +176,10 @@ func (b *Buffer) SelectedText() string {
 	return strings.Join(lines, "\n")
 }
 
-// tab handles Tab (1) and Shift+Tab (-1). In a table row, it moves the cursor
-// to the next or previous cell. In any other line, it indents or outdents the
-// list item.
+// tab handles the Tab key if its argument is 1, and Shift+Tab if it is -1. In a
+// table row, it moves the cursor to the next or previous cell. In any other
+// line, it indents or outdents the list item. It returns an error on read-only
+// text.
 func (b *Buffer) tab(by int) error {
 	switch r := b.current(); {
 	case r.origin == generated:
@@ -280,8 +285,9 @@ func (b *Buffer) embolden() {
 	})
 }
 
-// joinRange returns the rows that JoinLines would join. The range is empty if
-// they are not several lines of one editable entry.
+// joinRange returns the range of rows that JoinLines would join: the selected
+// rows, or else those just pasted. The range is empty unless there are at least
+// two rows, all in the same editable passage.
 func (b *Buffer) joinRange() (from, to int) {
 	from, to = b.cursor.row-b.pasteRows+1, b.cursor.row+1
 	if b.HasSelection() {
@@ -294,8 +300,8 @@ func (b *Buffer) joinRange() (from, to int) {
 	return from, to
 }
 
-// CanJoinLines reports whether several lines are selected or have just been
-// pasted.
+// CanJoinLines reports whether [Buffer.JoinLines] has lines to work on. Several
+// lines of one editable passage must be selected, or have just been pasted.
 func (b *Buffer) CanJoinLines() bool {
 	from, to := b.joinRange()
 	return from < to
@@ -310,8 +316,8 @@ func (b *Buffer) JoinLines() {
 	}
 }
 
-// replaceRows replaces a range of rows as one step of undo, and puts the cursor
-// at the end of the new ones. rows must not be empty.
+// replaceRows replaces a range of rows, and puts the cursor at the end of the
+// new ones. There must be at least one new row. A single undo reverses it.
 func (b *Buffer) replaceRows(from, to int, rows []row) {
 	b.change(separate, func() {
 		b.rows = slices.Replace(b.rows, from, to, rows...)

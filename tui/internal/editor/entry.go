@@ -7,7 +7,8 @@ import (
 	"thuky/meeting/paper"
 )
 
-// A CursorEntry describes the entry that has the cursor.
+// A CursorEntry describes the entry (passage) of the minutes that the cursor is
+// in.
 type CursorEntry struct {
 	Key     meeting.EntryKey
 	Section meeting.SectionID
@@ -37,8 +38,8 @@ func (b *Buffer) EntryLines() []string {
 	return linesOf(b.rows[from:to])
 }
 
-// SetEntryLines replaces the lines of the entry that has the cursor, unless it is
-// read-only. lines must not be empty.
+// SetEntryLines replaces the text of the minutes entry under the cursor, unless
+// that entry is read-only. There must be at least one new line.
 func (b *Buffer) SetEntryLines(lines []string) {
 	if e := b.current().entry; e.origin != generated {
 		b.replaceEntry(rowsOf(e, lines))
@@ -51,20 +52,22 @@ func (b *Buffer) replaceEntry(rows []row) {
 	b.replaceRows(from, to, rows)
 }
 
-// canReword reports whether the secretary may start rewriting the entry e in
-// her own words. It must be generated text, and not report a vote that is still
-// open.
+// canReword reports whether the secretary may start rewriting the minutes entry
+// e in her own words. She may if the program generated it, unless it reports a
+// vote that is still open.
 func (e *entry) canReword() bool { return e.origin == generated && !e.read.Locked }
 
-// rewordedRows returns editable rows with the generated text of e.
+// rewordedRows returns an editable copy of the text that the program generated
+// for the minutes entry e, with one row for each line.
 func rewordedRows(e *entry) []row {
 	own := *e
 	own.origin = reworded
 	return rowsOf(&own, e.read.GeneratedLines)
 }
 
-// Reword makes the generated entry that has the cursor editable. It does nothing
-// on any other entry.
+// Reword lets the user edit the entry under the cursor, if it is read-only text
+// that the program generated. It does nothing on any other entry, or on the
+// entry of a vote that is still open.
 func (b *Buffer) Reword() {
 	if e := b.current().entry; e.canReword() {
 		b.replaceEntry(rewordedRows(e))
@@ -90,8 +93,8 @@ func (b *Buffer) UseRecord() {
 	b.replaceEntry(rows)
 }
 
-// InsertLines adds lines as paragraphs of their own after the cursor's line.
-// lines must not be empty.
+// InsertLines inserts the given lines below the cursor's line, each as a
+// paragraph. There must be at least one line.
 func (b *Buffer) InsertLines(lines []string) {
 	b.change(separate, func() {
 		b.placeCursor(b.cursor)

@@ -8,7 +8,8 @@ import (
 // A match is an occurrence of a query within one row.
 type match struct{ from, to position }
 
-// queryPattern returns a pattern that matches query in any case.
+// queryPattern returns a regular expression that matches the query literally,
+// ignoring case.
 func queryPattern(query string) *regexp.Regexp {
 	return regexp.MustCompile("(?i)" + regexp.QuoteMeta(query))
 }
@@ -50,9 +51,9 @@ func (b *Buffer) Find(query string, by int) (index, count int) {
 }
 
 // Replace replaces the occurrence that Find has selected, and puts the cursor
-// after it. If the occurrence is in a generated entry, that entry becomes
-// reworded. It reports false if nothing was replaced, as in the entry of a vote
-// that is still open.
+// after it. If the occurrence is in text that the program generated, that
+// passage then counts as reworded by the secretary. It reports false if nothing
+// was replaced, as in the passage about a vote that is still open.
 func (b *Buffer) Replace(query, replacement string) bool {
 	from, to := b.selection()
 	r := b.current()
@@ -78,9 +79,10 @@ func (b *Buffer) Replace(query, replacement string) bool {
 	return replaced
 }
 
-// ReplaceAll replaces every occurrence of the query, except in the entries of
-// votes that are still open. It returns the number of replacements, and the
-// number of generated entries that became reworded.
+// ReplaceAll replaces every occurrence of the query, except in passages about
+// votes that are still open. It returns the number of replacements. It also
+// returns how many passages that the program generated now count as reworded by
+// the secretary.
 func (b *Buffer) ReplaceAll(query, replacement string) (count, rewordedEntries int) {
 	if len(b.matches(query)) == 0 {
 		return 0, 0

@@ -27,7 +27,8 @@ var motions = map[string]motion{
 	"ctrl+home": (*Buffer).documentStart, "ctrl+end": (*Buffer).documentEnd,
 }
 
-// deletions maps keys to the position up to which they delete.
+// deletions maps each deleting key, such as Backspace, to a cursor movement.
+// The key deletes the text that this movement would pass over.
 var deletions = map[string]motion{
 	"backspace": (*Buffer).charLeft, "shift+backspace": (*Buffer).charLeft, "ctrl+h": (*Buffer).charLeft,
 	"ctrl+w": (*Buffer).wordLeft, "ctrl+backspace": (*Buffer).wordLeft, "alt+backspace": (*Buffer).wordLeft,
@@ -35,9 +36,10 @@ var deletions = map[string]motion{
 	"ctrl+u": (*Buffer).paragraphStart,
 }
 
-// Update handles a paste, or a key that types, deletes, selects, copies or moves.
-// It reports whether it used msg. The request, which may be nil, copies text or
-// reports why the key did nothing. Undo and redo are left to the caller.
+// Update handles a paste or an editing key, and reports whether it used msg.
+// Editing keys type, delete, select or copy text, or move the cursor. The
+// request, which may be nil, copies text or reports why the key did nothing.
+// Undo and redo are left to the caller.
 func (b *Buffer) Update(f widget.Frame, msg tea.Msg) (_ request.Request, used bool) {
 	switch msg := msg.(type) {
 	case tea.PasteMsg:

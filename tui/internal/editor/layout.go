@@ -51,7 +51,8 @@ type wrappedLine struct {
 	cells  []cell
 }
 
-// A screenLine identifies a wrapped line: a row, and an index into its lines.
+// A screenLine identifies one line on the screen after word wrapping. It holds
+// the index of a row of text, and the index of the line within that row.
 type screenLine struct{ row, line int }
 
 func (s screenLine) isAbove(t screenLine) bool {
@@ -76,8 +77,8 @@ func (b *Buffer) newLayout(width int) *layout {
 	}
 }
 
-// linesAt returns the wrapped lines of the row at index. The last line ends with
-// a space for the cursor.
+// linesAt wraps the row at index to the width of the screen, and returns the
+// resulting lines. The last line ends with an extra space for the cursor.
 func (l *layout) linesAt(index int) []wrappedLine {
 	if lines, done := l.wrapped[index]; done {
 		return lines
@@ -122,9 +123,9 @@ func wrap(cells []cell, width, indent, laterIndent int) (lines []wrappedLine) {
 	return lines
 }
 
-// contextRange returns the range of consecutive rows around the row at index
-// that are in the same entry and that the given function accepts. It looks at
-// no more than contextRows rows on each side.
+// contextRange returns the range of consecutive rows around the row at index.
+// The range ends where the entry of the minutes ends, or where the given
+// function rejects a row. It includes at most contextRows rows on each side.
 func (l *layout) contextRange(index int, belongs func(line string) bool) (from, to int) {
 	fits := func(i int) bool {
 		near := i >= max(0, index-contextRows) && i < min(len(l.rows), index+contextRows)
@@ -210,7 +211,8 @@ func alignCells(cells []cell, line string, widths []int) (aligned []cell) {
 	return aligned
 }
 
-// locate returns the wrapped line of p, and its column there.
+// locate returns the screen line and the column at which the text position p is
+// shown.
 func (l *layout) locate(p position) (_ screenLine, x int) {
 	lines := l.linesAt(p.row)
 	for i, line := range lines {

@@ -10,12 +10,12 @@ import (
 	"thuky/meeting/paper"
 )
 
-// Load replaces the text with the given sections of the minutes. seq is the
-// number of the last event that they include. Call it only while the Buffer has
-// no unsaved changes.
+// Load replaces the text with the given sections of the minutes. The number is
+// that of the last meeting event that they reflect. Call it only while the
+// Buffer has no unsaved changes.
 //
-// The cursor stays in its entry. That entry keeps any extra spaces and blank
-// lines, although they are not saved.
+// The cursor stays in the same passage. That passage keeps any extra spaces and
+// blank lines, although they are not saved.
 func (b *Buffer) Load(sections []paper.Section, seq uint64) {
 	from, to := b.entryRange(b.cursor.row)
 	old, cursor, anchor := b.rows, b.cursor, b.anchor
@@ -105,8 +105,8 @@ func withoutEmphasis(line string) string {
 // entry, and the parameter "old" holds the entry's own rows. Both are from
 // before the reload.
 //
-// If the entry's words are unchanged, it restores the old rows, with their
-// spacing, and reports true.
+// If the entry still has the same words, carryOver restores its old rows,
+// with their spacing, and reports true.
 func (b *Buffer) carryOver(above, old []row) (at int, intact bool) {
 	words := name.NormalizeText(strings.Join(linesOf(old), "\n"))
 	at = b.findEntry(old[0].key)
@@ -136,9 +136,10 @@ func (b *Buffer) carryOver(above, old []row) (at int, intact bool) {
 	return at, true
 }
 
-// rowAfter returns the row index in a section that follows the given rows from
-// before a reload. That is just after the last of their entries that the
-// section still has, or else the start of the section. The section must exist.
+// rowAfter returns the row index at which a passage that vanished in a reload
+// would now be. It takes the rows that were above that passage, and finds the
+// nearest of their entries that is still in the section. The result is just
+// below that entry, or else the start of the section. The section must exist.
 func (b *Buffer) rowAfter(above []row, section meeting.SectionID) int {
 	for _, r := range slices.Backward(above) {
 		if r.section != section {

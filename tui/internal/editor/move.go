@@ -8,9 +8,10 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// Move moves the cursor's paragraph one step down (1) or up (-1), past its
-// neighbour. A generated or reworded entry moves as a whole. At the edge of a
-// section it moves to the adjacent section.
+// Move moves the paragraph under the cursor past its neighbour: down for 1, and
+// up for -1. A passage that the program generated moves as a whole, even if it
+// has been reworded. At the edge of a section, the paragraph moves into the
+// adjacent section.
 func (b *Buffer) Move(by int) error {
 	from, to := b.unitRange(b.cursor.row)
 	first, last := b.bodyRange(from)
@@ -64,7 +65,9 @@ func (b *Buffer) MoveEntryTo(section meeting.SectionID) {
 	}
 }
 
-// unitRange returns the rows that move together with the row at index.
+// unitRange returns the range of rows that move together when the user moves
+// the row at index up or down. A row that the secretary added moves alone. A
+// passage that the program generated moves as a whole.
 func (b *Buffer) unitRange(index int) (from, to int) {
 	if b.rows[index].origin == typed {
 		return index, index + 1
@@ -112,9 +115,9 @@ func (b *Buffer) moveRows(from, to, target int, section meeting.SectionID) {
 	})
 }
 
-// removeRows removes a range of rows of one entry. If the section would no
-// longer end with typed text, it leaves a blank row there. If two typed entries
-// become adjacent, it merges them.
+// removeRows removes a range of rows from one passage of the minutes. It leaves
+// a blank row if the section would otherwise not end with the secretary's own
+// text. If two passages of her own text become adjacent, it merges them.
 func (b *Buffer) removeRows(from, to int) {
 	section, wasLast := b.rows[from].section, b.endsSection(to-1)
 	textAbove := b.isTextOf(from-1, section)
@@ -127,9 +130,10 @@ func (b *Buffer) removeRows(from, to int) {
 	}
 }
 
-// insertRows inserts the rows of one entry into a section, in front of the row
-// at index. Typed text merges with any typed text beside it. Any other entry
-// that is inserted within typed text splits that text in two.
+// insertRows inserts the rows of one passage into a section of the minutes, in
+// front of the row at index. If the secretary wrote the passage, it merges with
+// any of her text beside it. If the program generated it, it splits any text of
+// hers that it lands in.
 func (b *Buffer) insertRows(index int, section meeting.SectionID, rows []row) {
 	e := new(*rows[0].entry)
 	e.section = section

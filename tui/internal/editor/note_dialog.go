@@ -88,7 +88,8 @@ func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result requ
 	return false, result
 }
 
-// textFrame returns the area for the text in a dialog that may fill f.
+// textFrame returns the area in which the dialog shows the note's text, given
+// the space f that is available to the whole dialog.
 func (d *NoteDialog) textFrame(f widget.Frame) widget.Frame {
 	const maxWidth, maxHeight = 96, 24
 	return f.WithSize(min(f.W-2, maxWidth)-4, min(f.H, maxHeight)-2)

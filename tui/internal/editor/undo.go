@@ -15,7 +15,8 @@ type history struct {
 	groupEnd   position // where the cursor was after the last typing
 }
 
-// A snapshot is the state of a Buffer before or after a step of typing.
+// A snapshot is a copy of a Buffer's text and cursor, to which undo or redo can
+// return.
 type snapshot struct {
 	rows   []row
 	cursor position

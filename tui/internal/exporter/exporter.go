@@ -131,7 +131,7 @@ func (x *Exporter) openDocumentChecklist(c *ui.Context) request.Request {
 	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capitalise(c.T(text.ExportName)), groups,
 		func(g []dialog.Group) request.Request {
 			sel := selection{checkedNames(documents, g[0].Checked), checkedNames(formats, g[1].Checked)}
-			return request.Batch{x.writeDocuments(c.Meeting, sel), x.saveSelection(c.Meeting, sel)}
+			return request.Batch{x.writeDocuments(c.Meeting, sel), x.rememberAsDefault(c.Meeting, sel)}
 		})}
 }
 
@@ -220,10 +220,10 @@ func (x *Exporter) writeDocuments(m *meeting.Meeting, sel selection) request.Req
 	}
 }
 
-// saveSelection makes sel the default for later exports and returns a request
-// that stores it. There is one default for before a meeting closes and one for
-// after.
-func (x *Exporter) saveSelection(m *meeting.Meeting, sel selection) request.Request {
+// rememberAsDefault makes the selected documents and formats the default for
+// later exports, and returns a request that stores them. There is one default
+// for before a meeting closes and one for after.
+func (x *Exporter) rememberAsDefault(m *meeting.Meeting, sel selection) request.Request {
 	raw, err := json.Marshal(sel)
 	if err != nil { // Slices of strings always encode.
 		return nil

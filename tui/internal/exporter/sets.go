@@ -48,9 +48,10 @@ func documentSetsInMenuOrder(m *meeting.Meeting) []documentSet {
 	return []documentSet{signingSet, sendingSet, preparationSet}
 }
 
-// nonEmptyDocuments returns the documents of s that are available, have content
-// and are needed by the meeting. If s has both the draft and the final minutes,
-// the result has the draft until the minutes are signed.
+// nonEmptyDocuments returns the names of the documents in the set s that are
+// available, have content and are needed by the meeting. If the set has both
+// draft and final minutes, it returns the draft before signing and the final
+// minutes afterwards.
 func (s documentSet) nonEmptyDocuments(m *meeting.Meeting, available []string) []string {
 	return slices.DeleteFunc(slices.Clone(s.documents), func(name string) bool {
 		if !slices.Contains(available, name) {

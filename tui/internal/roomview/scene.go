@@ -63,10 +63,11 @@ func PinScene(m *meeting.Meeting, scene Scene) Choice {
 	return Choice{Scene: scene, ChosenAfter: m.Head().Seq, Replaced: AutoScene(m)}
 }
 
-// WhileNominating returns the Choice that applies while the secretary enters a
-// nominee for the election or award with the given ID. If the audience sees the
-// candidates of another one, the result shows the right list instead. A list that
-// the secretary has pinned stays.
+// WhileNominating returns what the audience should see while the secretary
+// enters a nominee for the election or award with the given ID. If c shows the
+// candidates of a different election or award, the result switches to this
+// one's candidates. It does not switch if the secretary has pinned the current
+// list.
 func (c Choice) WhileNominating(m *meeting.Meeting, title meeting.ID) Choice {
 	visible := c.VisibleScene(m)
 	pinned := visible == c.Scene && !c.Implied
@@ -98,9 +99,10 @@ func (c Choice) VisibleScene(m *meeting.Meeting) Scene {
 	return c.Scene
 }
 
-// isTemporary reports whether the scene that the secretary chose ends as soon
-// as there is something new to show. That applies to a message, a break, a
-// guest, a result table, winners being read out and an implied scene.
+// isTemporary reports whether the chosen slide gives way as soon as there is
+// something new to show the audience. That applies to a message, a break, a
+// guest, a result table and winners being read out. It also applies to a slide
+// that the program chose on the secretary's behalf.
 func (c Choice) isTemporary() bool {
 	brief := slices.Contains([]SceneKind{Message, Break, Guest, ResultTable}, c.Scene.Kind)
 	return brief || c.WinnersRead > 0 || c.Implied

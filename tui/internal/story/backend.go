@@ -369,8 +369,8 @@ func (b *Backend) RosterFiles() []string {
 	return slices.Sorted(maps.Keys(b.Rosters))
 }
 
-// ReadText returns the lines of a report in Reports, or [ErrDisk] if there is no
-// such report.
+// ReadText simulates reading a file. It returns the lines that b.Reports holds
+// for the path, or [ErrDisk] if it has none.
 func (b *Backend) ReadText(path string) (lines []string, dropped lang.Text, err error) {
 	content, ok := b.Reports[path]
 	if !ok {
@@ -379,7 +379,7 @@ func (b *Backend) ReadText(path string) (lines []string, dropped lang.Text, err 
 	return strings.Split(content, "\n"), dropped, nil
 }
 
-// TextFiles returns the sorted keys of Reports.
+// TextFiles returns the sorted paths of the simulated files in b.Reports.
 func (b *Backend) TextFiles() []string { return slices.Sorted(maps.Keys(b.Reports)) }
 
 // Encodings returns a fixed list of text encodings.

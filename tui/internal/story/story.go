@@ -197,7 +197,8 @@ func (s *Story) Find(query string) {
 // M returns the meeting [MeetingID], rebuilt from its saved events.
 func (s *Story) M() *meeting.Meeting { s.T.Helper(); return s.Backend.Replay(s.T, MeetingID) }
 
-// ItemText returns the text under the agenda item at index, as it is recorded.
+// ItemText returns the saved text of the minutes for the agenda item at the
+// given index.
 func (s *Story) ItemText(index int) string {
 	s.T.Helper()
 	m := s.M()

@@ -11,9 +11,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 )
 
-// EditExternally returns a command that gives the terminal to the user's text
-// editor, with text in a temporary file. When the editor exits, the command sends
-// the message that done returns for the file's content.
+// EditExternally returns a command that opens the given text in the user's own
+// editor, by way of a temporary file. When the editor exits, the callback
+// receives the edited text, and the command sends the message that it returns.
 func EditExternally(text string, done func(edited string, err error) tea.Msg) tea.Cmd {
 	return func() tea.Msg {
 		path, err := writeTemporaryFile(text)

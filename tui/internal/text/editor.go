@@ -90,8 +90,9 @@ var EntryWarnings = map[paper.Warning]lang.Text{
 	paper.VoteOmitted: {"Lần biểu quyết này đã bị bỏ khỏi biên bản.", "This vote is left out of the minutes."},
 }
 
-// WarningSummaries describes each warning in the lists of F7 and F8. The
-// placeholder is for the name of the section.
+// WarningSummaries holds a one-line description of each warning about the
+// minutes, for the lists shown before they are exported or signed. Each text
+// has a placeholder for the name of the section.
 var WarningSummaries = map[paper.Warning]lang.Text{
 	paper.RecordChanged: {"%s: hồ sơ đã đổi sau khi viết lại", "%s: the record changed after you reworded it"},
 	paper.FiguresDiffer: {"%s: có con số khác với hồ sơ", "%s: a figure differs from the record"},

@@ -5,7 +5,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Texts about the organisation's choices for the form of its documents.
+// Texts about the house style, the organisation's choices for how its documents
+// look.
 var (
 	HouseStyleName = lang.Text{"thể thức văn bản, cách xưng hô", "house style of the documents"}
 	SignersName    = lang.Text{"ai ký từng văn bản", "who signs each document"}

@@ -19,10 +19,10 @@ var (
 	NextDateIs = lang.Text{"Lần họp sau: %s.", "You meet again on %s."}
 )
 
-// ParseNextDate parses the date of the meeting after the one that starts at
-// start, with an optional time of day. A date without a year is the first such
-// date after start. It returns the zero NextDate for empty input, and an error
-// for a date that is not after the day of start.
+// ParseNextDate parses s as the date of the next meeting, with an optional time
+// of day. It also takes the start time of the current meeting. The date must be
+// on a later day, or the result is an error. A date without a year means its
+// next occurrence. Empty input gives the zero NextDate.
 func ParseNextDate(locale meeting.Locale, s string, start time.Time) (meeting.NextDate, error) {
 	near := start.AddDate(0, 0, recentDays) // ParseDate looks back by this many days
 	day, err := ParseDate(locale, s, near)

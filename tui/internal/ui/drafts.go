@@ -16,11 +16,13 @@ const MembersDraftKey = "members"
 // new directive (assigned work) is autosaved.
 const DirectiveDraftKey = "directive"
 
-// MinutesDraftKey is the key of the draft of the minutes editor.
+// MinutesDraftKey is the key under which unsaved edits to the minutes are
+// autosaved.
 const MinutesDraftKey = "minutes"
 
-// RefusedTextDraftKey is the key of the draft that holds text that was typed but
-// cannot be recorded, for example because another machine has signed the minutes.
+// RefusedTextDraftKey is the key under which typed text is autosaved if it
+// cannot be added to the minutes, for example because they were signed on
+// another device.
 const RefusedTextDraftKey = "minutes/refused"
 
 // NoteDraftKey returns the key under which an unfinished note is autosaved,

@@ -19,9 +19,10 @@ func (c *Context) CheckMinutesEditable() error {
 	return nil
 }
 
-// NoteDraft returns the draft of the note about the item or speech id, or "" if
-// there is none. If another machine may have changed the note to recorded since
-// the draft was saved, the result has both texts.
+// NoteDraft returns the autosaved draft of the note on an agenda item or
+// speech, or "" if there is none. It also takes the note as it is now in the
+// meeting record. If another device may have changed that note in the meantime,
+// the result contains both texts.
 func (c *Context) NoteDraft(id meeting.ID, recorded string) string {
 	draft := c.Draft(NoteDraftKey(id))
 	shared := c.Machine != "" || c.Helpers[meeting.NotesSeat] != ""
@@ -31,8 +32,9 @@ func (c *Context) NoteDraft(id meeting.ID, recorded string) string {
 	return draft
 }
 
-// itemState returns the entries under an item, and the index of the first typed
-// text among them, or -1 if there is none.
+// itemState returns the section of the minutes for an agenda item. It also
+// returns the index of the first passage there that the secretary wrote
+// herself, or -1 if there is none.
 func (c *Context) itemState(it *meeting.Item) (state paper.SectionState, firstText int) {
 	sections, id := c.Entries(), meeting.ItemSection(it.ID)
 	state.ID = id
@@ -42,7 +44,8 @@ func (c *Context) itemState(it *meeting.Item) (state paper.SectionState, firstTe
 	return state, slices.IndexFunc(state.Entries, func(e paper.EntryState) bool { return e.Key.IsText() && !e.Omit })
 }
 
-// FirstText returns the first typed text under an item, or "" if there is none.
+// FirstText returns the first passage that the secretary wrote in the minutes
+// for an agenda item, or "" if there is none.
 func (c *Context) FirstText(it *meeting.Item) string {
 	state, at := c.itemState(it)
 	if at < 0 {
@@ -51,8 +54,9 @@ func (c *Context) FirstText(it *meeting.Item) string {
 	return strings.Join(state.Entries[at].Lines, "\n")
 }
 
-// FirstTextEdit returns the payload that replaces the first typed text under an
-// item. If there is none, it adds the text at the end of the item.
+// FirstTextEdit returns the event payload that replaces the first passage that
+// the secretary wrote in the minutes for an agenda item. If there is none, the
+// payload adds the text at the end of the item.
 func (c *Context) FirstTextEdit(it *meeting.Item, content string) meeting.MinutesEdited {
 	state, at := c.itemState(it)
 	if at < 0 {
@@ -65,9 +69,10 @@ func (c *Context) FirstTextEdit(it *meeting.Item, content string) meeting.Minute
 }
 
 // NewSentenceForm returns a form in which the secretary confirms or completes a
-// sentence that the program proposes for the minutes of an item. field supplies
-// the initial text, which replaces the item's first text. check, which may be nil,
-// validates the result. The input is autosaved as a draft.
+// sentence that the program proposes for the minutes of an agenda item. The
+// given field supplies that sentence. The result replaces the first passage
+// that she wrote for the item. The given function, which may be nil, validates
+// it. The input is autosaved as a draft.
 func (c *Context) NewSentenceForm(it *meeting.Item, field dialog.Field, check func(string) error) *dialog.Form {
 	field.Label, field.Lines, field.Hint, field.Private = text.Note, 8, c.T(text.NoteHint), true
 	form := c.NewForm(it.Name, []dialog.Field{field}, func(v []string) (meeting.Body, error) {

@@ -83,8 +83,9 @@ type Warn struct {
 	PrivateText string // replaces Text while the audience cannot see the screen; may be empty
 }
 
-// EditMinutes is a request to start the minutes editor, with the cursor at the end
-// of Entry or, if there is no such entry, of Section.
+// EditMinutes is a request to open the minutes editor. The cursor goes to the
+// end of the given entry, or to the end of the given section if that entry does
+// not exist.
 type EditMinutes struct {
 	Section meeting.SectionID
 	Entry   meeting.EntryKey

@@ -42,13 +42,14 @@ func (p Page) Draw(f Frame) (lines []string, pageCount int) {
 	return lines[:f.H], max(pageCount, panelPageCount)
 }
 
-// hasSidePanel reports whether p has two columns if it is width cells wide.
+// hasSidePanel reports whether the page p is drawn in two columns at the given
+// width.
 func (p Page) hasSidePanel(width int) bool {
 	return width >= twoColumnWidth && (p.RowName != "" || p.Detail != nil || p.RoomPreview.Draw != nil)
 }
 
-// BodyWidth returns the width of the list, or of DrawBody, if p is width cells
-// wide.
+// BodyWidth returns the width of the page's main content, given the width of
+// the whole page. The main content is its list, or whatever DrawBody draws.
 func (p Page) BodyWidth(width int) int {
 	if !p.hasSidePanel(width) {
 		return min(width, twoColumnWidth)

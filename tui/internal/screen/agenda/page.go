@@ -159,7 +159,8 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	}
 }
 
-// textPassage returns the end of the text that was typed under an item.
+// textPassage returns a preview of the last few lines that the secretary wrote
+// in the minutes for the given agenda item.
 func textPassage(c *ui.Context, it *meeting.Item) widget.Passage {
 	const maxLines, maxCells = 4, 150
 	var lines []string

@@ -9,9 +9,8 @@ import (
 
 // selectableParts returns the types of agenda item to offer for this meeting.
 // It omits rare types that the meeting does not use, but always includes the
-// item's current type.
-// It always offers scores, because an item for them is how a meeting starts to
-// use them.
+// item's current type. It always offers the type for reviewing scores, because
+// adding such an item is how a meeting starts to use scores.
 func selectableParts(c *ui.Context, current meeting.Part) []meeting.Part {
 	return slices.DeleteFunc(meeting.Parts(), func(p meeting.Part) bool {
 		return p.Rare() && p != meeting.Scores && p != current && !c.Meeting.About(p)

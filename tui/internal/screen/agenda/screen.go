@@ -137,9 +137,9 @@ func WithTodaysOffset(c *ui.Context, opening ui.Record) ui.Record {
 	return ui.Record{Body: meeting.InfoChanged{Info: info}, Then: opening}
 }
 
-// writeAction returns the action that starts the minutes editor in the item it. If
-// that item approves the previous minutes and has no text yet, the action proposes
-// the usual sentence instead.
+// writeAction returns the action that opens the minutes editor at the given
+// agenda item. If that item approves the previous meeting's minutes and has no
+// text yet, the action proposes the standard sentence of approval instead.
 func (a *Screen) writeAction(c *ui.Context, it *meeting.Item) ui.Action {
 	write := func() request.Request {
 		if it.Part == meeting.LastTime && !c.Meeting.HasText(it) {
@@ -153,14 +153,16 @@ func (a *Screen) writeAction(c *ui.Context, it *meeting.Item) ui.Action {
 	}
 }
 
-// ApprovalForm returns a form that proposes the usual sentence for the item it,
-// which approves the previous minutes.
+// ApprovalForm returns a form that proposes the standard sentence for approving
+// the previous meeting's minutes. The sentence is saved under the given agenda
+// item.
 func ApprovalForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	return c.NewSentenceForm(it, dialog.Field{Value: text.MinutesApproved(c.Locale, it.Name), ValueIsDefault: true},
 		nil)
 }
 
-// EditTarget returns the end of the selected item, where typed text goes.
+// EditTarget returns the place in the minutes where typed text goes: the end of
+// the selected agenda item.
 func (a *Screen) EditTarget(c *ui.Context) ui.EditMinutes {
 	if len(c.Meeting.Items) == 0 {
 		return ui.EditMinutes{Section: meeting.OtherSection}

@@ -81,9 +81,11 @@ func formatDirectiveSource(c *ui.Context, x *meeting.Directive) string {
 // meeting.
 func NewDirectiveForm(c *ui.Context) dialog.Dialog { return NewPlacedDirectiveForm(c, nil) }
 
-// NewPlacedDirectiveForm is like [NewDirectiveForm] for a caller that decides where
-// the minutes print the work. Unless that function is nil, its request is handled
-// once the work is recorded, and the form does not ask for an agenda item.
+// NewPlacedDirectiveForm returns a form that assigns a task, like
+// [NewDirectiveForm], but lets the caller choose where the task appears in the
+// minutes. The given function returns the request that moves it there once it
+// is saved. If the function is nil, the form may ask for an agenda item
+// instead.
 func NewPlacedDirectiveForm(c *ui.Context, place func(meeting.EntryKey) request.Request) dialog.Dialog {
 	n, origin := meeting.NewDirective{ID: c.NewID(), By: lastDirectiveSpeaker(c.Meeting)}, ""
 	if last := len(c.Meeting.Directives) - 1; last >= 0 {

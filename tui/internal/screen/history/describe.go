@@ -131,8 +131,9 @@ func (d describer) formatSummary(b meeting.Body, details eventDetails) string {
 	return summary
 }
 
-// quotesAction reports whether the subject of the event payload b is the text of
-// an action, which is private like a note.
+// quotesAction reports whether the description of the event payload b quotes a
+// task that was assigned to someone. Such text is hidden from the audience,
+// like the secretary's notes.
 func quotesAction(b meeting.Body) bool {
 	switch b.(type) {
 	case meeting.DirectiveGiven, meeting.DirectiveChanged, meeting.DirectiveDone, meeting.DirectiveStruck,

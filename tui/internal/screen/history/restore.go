@@ -72,9 +72,10 @@ func restoreDialog(c *ui.Context, versions []meeting.Version, then request.Reque
 	return dialog.NewPick(c.T(text.RestoreWhich), options, nil).Private()
 }
 
-// versionLabel returns the text of v on one line, for a list of versions. If the
-// audience can see the screen, it returns the version's number in that list, its
-// place in the minutes and its length instead.
+// versionLabel returns a one-line label for v, an earlier version of a text in
+// the minutes. The label is normally the text itself. If the audience can see
+// the screen, it gives only the version's number, its place in the minutes and
+// its length.
 func versionLabel(c *ui.Context, number int, v meeting.Version) string {
 	words := strings.Join(versionLines(c.Meeting, v), "\n")
 	if !c.VisibleToRoom {

@@ -201,9 +201,9 @@ func FixRequest(c *ui.Context, lack paper.Lack) request.Request {
 	return nil
 }
 
-// ProposalOmissions returns what the award proposal (Tờ trình) of a Vietnamese
-// meeting lacks before it can be sent. Once the minutes are signed, only its
-// legal basis can be added without a formal correction.
+// ProposalOmissions returns the details that are still missing from the award
+// proposal (Tờ trình) of a Vietnamese meeting. Once the minutes are signed,
+// only its legal basis can be added without a formal correction.
 func ProposalOmissions(c *ui.Context) (omissions []Omission) {
 	proposals := paper.Proposal(c.Meeting)
 	if len(proposals) == 0 || c.Locale.Lang() != lang.Vietnamese {

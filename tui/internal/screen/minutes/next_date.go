@@ -19,8 +19,8 @@ func nextDateAction(c *ui.Context) ui.Action {
 	return ui.DialogAction(nil, text.NextDateName, c.CheckFunc(probe), func() dialog.Dialog { return nextDateForm(c) })
 }
 
-// nextDateForm returns a form for the date of the next meeting. If a request is
-// passed in then, it is handled after the date is saved.
+// nextDateForm returns a form for the date of the next meeting. Any given
+// requests are handled after the date is saved.
 func nextDateForm(c *ui.Context, then ...request.Request) dialog.Dialog {
 	current := c.Meeting.NextDate
 	field := dialog.Field{
@@ -42,8 +42,8 @@ func nextDateForm(c *ui.Context, then ...request.Request) dialog.Dialog {
 }
 
 // startTypingNextDate returns a request that opens the form for the date of the
-// next meeting, with key typed into it. Once the date is saved, the user is asked
-// again whether to close the meeting.
+// next meeting, and passes the given key press to it. Once the date is saved,
+// the user is asked again whether to close the meeting.
 func startTypingNextDate(key tea.Msg) request.Request {
 	askAgain := ui.WithContext(func(c *ui.Context) request.Request { return CloseAction(c).Do() })
 	return ui.WithContext(func(c *ui.Context) request.Request {
@@ -53,7 +53,8 @@ func startTypingNextDate(key tea.Msg) request.Request {
 	})
 }
 
-// describeNextDate returns next in words, with its weekday, or "" if it is zero.
+// describeNextDate formats the date of the next meeting with its weekday and
+// any time of day. It returns "" if no date is set.
 func describeNextDate(c *ui.Context, next meeting.NextDate) string {
 	start, ok := next.Start(time.Time{}.In(c.Locale.Zone()))
 	switch {

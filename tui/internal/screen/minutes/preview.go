@@ -10,9 +10,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// renderDocument returns the lines of d, centred in f and at most 100 columns
-// wide so that they are easy to read. For each block of the body, blockEnds has
-// the index of the line after it.
+// renderDocument returns the document d as screen lines, centred in f and at
+// most 100 columns wide so that they are easy to read. It also returns, for
+// each paragraph or other block of the body, the index of the line that follows
+// it.
 func renderDocument(f widget.Frame, d paper.Document) (out []string, blockEnds []int) {
 	w := min(f.W, 100)
 	margin := strings.Repeat(" ", (f.W-w)/2)
@@ -199,8 +200,9 @@ func wrapStyled(f widget.Frame, style func(string) string, s, indent string) []s
 	return out
 }
 
-// renderHanging wraps s to the width of f. Its first line follows first, and the
-// others follow later, which must be equally wide.
+// renderHanging wraps s to the width of f with a hanging indent. It takes two
+// prefixes of equal width: one for the first line, such as a bullet, and one
+// for the later lines.
 func renderHanging(f widget.Frame, first, later, s string) []string {
 	lines := widget.Wrap(s, max(1, f.W-widget.Width(first)))
 	for i, line := range lines {

@@ -157,8 +157,9 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 	}
 }
 
-// EditTarget returns where a letter or a paste goes: after the first visible entry
-// if the user has scrolled, and otherwise to the item that began last.
+// EditTarget returns the place in the minutes where typed or pasted text goes.
+// If the user has scrolled, that is after the first visible entry. Otherwise it
+// is the end of the agenda item that began most recently.
 func (s *Screen) EditTarget(c *ui.Context) ui.EditMinutes {
 	if s.isScrolled(c) {
 		return s.firstVisibleEntry(c)
@@ -172,8 +173,9 @@ func (s *Screen) EditTarget(c *ui.Context) ui.EditMinutes {
 	return target
 }
 
-// isScrolled reports whether the user has scrolled through the minutes, and could
-// see that.
+// isScrolled reports whether the preview shows the minutes and is scrolled
+// down. It returns false while the audience can see the screen, because the
+// preview is then hidden.
 func (s *Screen) isScrolled(c *ui.Context) bool {
 	return s.kind == 0 && s.scroll > 0 && !c.VisibleToRoom
 }

@@ -11,8 +11,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// styleAction returns the action that chooses between concise minutes and the
-// full record.
+// styleAction returns the action that chooses the style of the minutes: concise
+// or fully detailed.
 func styleAction(c *ui.Context) ui.Action {
 	other := meeting.MinutesStyleSet{Style: meeting.FullRecord}
 	if c.Meeting.MinutesStyle() == other.Style {
@@ -34,8 +34,10 @@ func styleForm(c *ui.Context) dialog.Dialog {
 		ui.WithContext(reportStyle))
 }
 
-// reportStyle returns the request that confirms the style of the minutes. It opens
-// a message if the secretary's rewording or phrases need her attention.
+// reportStyle returns a request that tells the user which style of minutes is
+// now in use. The request opens a dialog if any reworded passages need
+// checking, or if this style leaves some of the organisation's custom phrases
+// unused.
 func reportStyle(c *ui.Context) request.Request {
 	chosen := c.T(text.MinutesStyleChosen, c.T(text.MinutesStyles[c.Meeting.MinutesStyle()]))
 	var notes []string
@@ -51,8 +53,9 @@ func reportStyle(c *ui.Context) request.Request {
 	return ui.OpenDialog{Dialog: dialog.NewMessage(strings.TrimSuffix(chosen, "."), strings.Join(notes, "\n\n"))}
 }
 
-// UnusedPhrases returns an [Omission] if concise minutes that are not yet signed
-// leave out phrases of the organisation's own. Its fix offers the full record.
+// UnusedPhrases returns an [Omission] if the organisation has custom phrases
+// that the concise style of minutes does not print. Its fix opens the form that
+// changes the style. It returns nil once the minutes are signed.
 func UnusedPhrases(c *ui.Context) []Omission {
 	unused := paper.UnusedPhrases(c.Meeting)
 	if len(unused) == 0 || !c.Meeting.Signing.IsZero() {

@@ -6,7 +6,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// A Warning is an entry in which the minutes may disagree with the record.
+// A Warning points to a passage of the minutes that may disagree with the
+// meeting record, because the secretary reworded it or left it out.
 type Warning struct {
 	// Description names the item and the problem, but does not quote the entry.
 	Description string
@@ -14,7 +15,8 @@ type Warning struct {
 	Show ui.EditMinutes
 }
 
-// Warnings returns the warnings about the secretary's own words and omissions, in
+// Warnings returns a warning for each passage that may disagree with the
+// meeting record because the secretary reworded it or left it out. They are in
 // the order of the minutes.
 func Warnings(c *ui.Context) (warnings []Warning) {
 	if len(c.Meeting.WordedKeys()) == 0 { // avoid building the minutes

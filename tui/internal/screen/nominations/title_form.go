@@ -57,9 +57,10 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	})
 }
 
-// withRecipientsAfterRenaming returns the edited award with the recipients that
-// its new name implies, if they are still those that its old name implied. A name
-// that implies none changes nothing.
+// withRecipientsAfterRenaming updates whether a renamed award is for
+// individuals or for groups, to match its new name. It returns the edited award
+// unchanged if the user chose that setting explicitly, or if the new name
+// suggests neither.
 func withRecipientsAfterRenaming(old, edited meeting.NewTitle) meeting.NewTitle {
 	derive := func(t meeting.NewTitle) meeting.NewTitle {
 		t.For = ""

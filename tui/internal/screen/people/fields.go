@@ -42,8 +42,8 @@ func PersonFields(c *ui.Context, offset int, p meeting.Person) []dialog.Field {
 
 // resolvePerson returns the known person whose name the user typed into a name
 // field. It prefers a member to an officer or guest of the same name. If the
-// name is unchanged or unknown, it returns the person whom the field held
-// before, because an unknown name is taken as a spelling correction.
+// name is unchanged, it returns the person whom the field held before. It does
+// the same for an unknown name, which is taken as a spelling correction.
 func resolvePerson(c *ui.Context, previous meeting.Person, typedName string) meeting.Person {
 	if name.Equal(typedName, previous.Name) {
 		return previous
@@ -130,8 +130,8 @@ func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
 
 // OfficerField configures the form field fd for the name of an officer, such as
 // the chair, who need not be a member. Typing part of a known name selects that
-// person. An unknown name needs confirmation if the member list names at least
-// one person who attends.
+// person. The user must confirm an unknown name, unless the member list
+// contains no personal names, as in a list of organisations only.
 func OfficerField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd.MemberCount, fd.MembersArePersons = len(fd.KnownNames), true
 	if slices.ContainsFunc(c.Meeting.Units, func(u *meeting.Unit) bool { return u.Attendee().Name != "" }) {
@@ -140,7 +140,8 @@ func OfficerField(c *ui.Context, fd dialog.Field) dialog.Field {
 	return fd
 }
 
-// OwnersField is like [NameField], but accepts several names.
+// OwnersField is like [NameField], but accepts several names, such as those of
+// the people who are responsible for a task.
 func OwnersField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd = NameField(c, fd)
 	fd.MultipleNames = true
@@ -157,8 +158,9 @@ func knownPersonNames(c *ui.Context) []string {
 	return uniqueNames(out)
 }
 
-// KnownPersons returns the guests, the officers and the members' attendees, in
-// that order. An attendee's office includes the member's name.
+// KnownPersons returns the meeting's guests, then its officers, then the person
+// who attends for each member. If the member is an organisation, its name is
+// added to that person's job title.
 func KnownPersons(c *ui.Context) []meeting.Person {
 	var out []meeting.Person
 	for _, g := range c.Meeting.Guests {

@@ -46,8 +46,8 @@ func PhoneLabel(c *ui.Context, u *meeting.Unit) string {
 	return c.T(text.PhoneOf, u.Phone)
 }
 
-// AbsentOfficer returns the officer entry of the member u if u is the chair or
-// secretary and is marked absent or excused. Otherwise, or if u is an
+// AbsentOfficer returns the member u as an officer of the meeting, if u is the
+// chair or secretary and is marked absent or excused. Otherwise, or if u is an
 // organisation, it returns nil.
 func AbsentOfficer(m *meeting.Meeting, u *meeting.Unit) *meeting.Officer {
 	away := u.Status == meeting.Excused || u.Status == meeting.Absent

@@ -16,8 +16,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// DetailQuestions returns the questions about the meeting's title, place, time,
-// language and letterhead. now is the time on the machine's clock.
+// DetailQuestions returns the form questions about the meeting's details, such
+// as its title, place, time, language and letterhead. The current time is used
+// in the hint for the time zone.
 func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Question[meeting.Info] {
 	return append([]ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NewTitleLabel, i.Title, "", func(i *meeting.Info) *string { return &i.Title }),
@@ -73,8 +74,9 @@ func startField(f widget.Frame, i meeting.Info) dialog.Field {
 	}
 }
 
-// zoneQuestion returns the question about the meeting's time zone. It must come
-// after [StartQuestion], whose time of day it reinterprets in the new zone.
+// zoneQuestion returns the form question about the meeting's time zone. It must
+// come after [StartQuestion], because it keeps the start time that was entered
+// there: 9:00 stays 9:00 in the new zone.
 func zoneQuestion(f widget.Frame, i meeting.Info, now time.Time) ui.Question[meeting.Info] {
 	return ui.Question[meeting.Info]{
 		Field: zoneField(f, text.FormatUTCOffset(i.Start.In(i.Locale.Zone())), now),
@@ -159,16 +161,17 @@ func DetailsAction(c *ui.Context) ui.Action {
 	}
 }
 
-// DocumentFields lists the labels of the details that a new meeting's documents
-// need, apart from its organisation, time and place.
+// DocumentFields lists the labels of the form fields that a new meeting needs
+// for its documents, such as the quorum and the recipients. It does not include
+// the meeting's organisation, time and place.
 var DocumentFields = []lang.Text{
 	text.NewAgency, text.NewSymbol, text.NewQuorum, text.NewHeadTerm, text.NewDeputyTerm, text.NewReceivers,
 	text.Addressee, text.SignsBy,
 }
 
-// DetailsForm returns a form that edits the details with the given labels, or
-// all details if there are none. Once the minutes are signed, it returns a form
-// that amends the letterhead instead.
+// DetailsForm returns a form that edits the meeting's details. If any labels
+// are given, it shows only the fields with those labels. Once the minutes are
+// signed, it returns a form that amends the letterhead instead.
 func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	if !c.Meeting.Signing.IsZero() {
 		return amendLetterheadForm(c)
@@ -214,8 +217,8 @@ func questionIndex(questions []ui.Question[meeting.Info], label lang.Text) int {
 	return slices.IndexFunc(questions, func(q ui.Question[meeting.Info]) bool { return q.Label == label })
 }
 
-// personLabels maps a question's label to the one used if the members are
-// persons rather than organisations.
+// personLabels holds replacement labels for form questions, keyed by the usual
+// label. They apply if the members are persons rather than organisations.
 var personLabels = map[lang.Text]lang.Text{text.NewEmulationGroup: text.NewOrganisation, text.NewYear: text.YearOf}
 
 // adaptToMeeting hides the form questions that do not apply to the meeting's
@@ -282,7 +285,8 @@ func NumberForm(c *ui.Context) dialog.Dialog {
 }
 
 // SingleDetailForm returns a form that edits one text detail of the meeting,
-// such as its place. The detail function returns a pointer to that string.
+// such as its place. The given function selects the detail by returning a
+// pointer to it.
 func SingleDetailForm(c *ui.Context, field dialog.Field, detail func(*meeting.Info) *string) dialog.Dialog {
 	info := c.Meeting.Info
 	field.Value = *detail(&info)

@@ -15,18 +15,21 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// documentSettings holds all that the forms about documents edit. Its two parts
-// are stored by different events.
+// documentSettings holds the settings that affect a meeting's documents: the
+// meeting's details and the organisation's house style. A form can edit both,
+// but each is saved by its own event.
 type documentSettings struct {
 	Info  meeting.Info
 	Style meeting.HouseStyle
 }
 
-// A documentQuestion edits one of the documentSettings.
+// A documentQuestion is a form field that edits one setting of the meeting's
+// documents, such as who signs the minutes.
 type documentQuestion = ui.Question[documentSettings]
 
-// HouseStyleActions returns the actions that edit the form of the documents, who
-// signs them, and the details of any award proposal.
+// HouseStyleActions returns the commands that edit the appearance of the
+// meeting's documents and choose who signs them. If the meeting gives awards,
+// another command edits the details of the award proposal.
 func HouseStyleActions(c *ui.Context) []ui.Action {
 	changed := c.Meeting.HouseStyle
 	changed.DatedMinutes = !changed.DatedMinutes
@@ -42,16 +45,17 @@ func HouseStyleActions(c *ui.Context) []ui.Action {
 	return actions
 }
 
-// HouseStyleFields returns a field for each choice in s, so that two styles can
-// be compared.
+// HouseStyleFields returns the settings of the house style s as labelled form
+// fields, such as the masthead and who signs each document. The meeting's
+// history uses them to describe which settings an event changed.
 func HouseStyleFields(f widget.Frame, s meeting.HouseStyle) []dialog.Field {
 	return ui.Fields(slices.Concat(
 		appearanceQuestions(f, s, meeting.FormsOfAddress()), signerQuestions(f, s, paper.Kinds()),
 		basisQuestions(f, s)))
 }
 
-// houseStyleForm returns a form for the form of address and the top of the
-// documents.
+// houseStyleForm returns a dialog that edits how the documents address people,
+// such as with Mr and Ms, and what is printed at the top of each document.
 func houseStyleForm(c *ui.Context) dialog.Dialog {
 	style, vietnamese := c.Meeting.HouseStyle, c.Locale.Lang() == lang.Vietnamese
 	addresses := slices.DeleteFunc(meeting.FormsOfAddress(), func(a meeting.FormOfAddress) bool {
@@ -69,9 +73,9 @@ func houseStyleForm(c *ui.Context) dialog.Dialog {
 	return documentSettingsForm(c, text.HouseStyleName, questions).WithSubject(c.T(text.HouseStyleKept))
 }
 
-// appearanceQuestions returns the questions about the form of address, the
-// masthead, and the line with the place and date. addresses are the forms of
-// address to offer.
+// appearanceQuestions returns the form questions about how documents look: how
+// they address people, which masthead they have, and whether the minutes have a
+// line with the place and date. Only the given forms of address are offered.
 func appearanceQuestions(f widget.Frame, s meeting.HouseStyle, addresses []meeting.FormOfAddress) []documentQuestion {
 	address := ui.ChoiceQuestion(text.FormOfAddress, "", addresses, s.Address,
 		func(a meeting.FormOfAddress) string { return f.T(text.FormsOfAddress[a]) },
@@ -93,9 +97,9 @@ func appearanceQuestions(f widget.Frame, s meeting.HouseStyle, addresses []meeti
 	}
 }
 
-// signersForm returns a form that chooses who signs each document that applies
-// to the meeting. It leaves out signed minutes, and the notice of a meeting that
-// has begun.
+// signersForm returns a form in which the user chooses who signs each of the
+// meeting's documents. It omits the minutes once they are signed, and the
+// invitation once the meeting has begun.
 func signersForm(c *ui.Context) dialog.Dialog {
 	kinds := slices.DeleteFunc(paper.Kinds(), func(k paper.Kind) bool {
 		signed := k.Name == "minutes" && !c.Meeting.Signing.IsZero()
@@ -106,8 +110,8 @@ func signersForm(c *ui.Context) dialog.Dialog {
 		WithSubject(c.T(text.HouseStyleKept))
 }
 
-// signerQuestions returns a question for each of kinds whose signers the
-// organisation can choose.
+// signerQuestions returns a form question for each of the given document types,
+// which asks who signs it. It skips types that offer no choice of signers.
 func signerQuestions(f widget.Frame, s meeting.HouseStyle, kinds []paper.Kind) (questions []documentQuestion) {
 	for _, k := range kinds {
 		if choices := k.SignerChoices(); choices != nil {
@@ -119,8 +123,8 @@ func signerQuestions(f widget.Frame, s meeting.HouseStyle, kinds []paper.Kind) (
 	return questions
 }
 
-// basisQuestions returns the questions about who decides on the award proposal,
-// and about the laws that it cites.
+// basisQuestions returns two form questions about the document that proposes
+// awards: which authority decides on it, and which laws it cites.
 func basisQuestions(f widget.Frame, s meeting.HouseStyle) []documentQuestion {
 	return []documentQuestion{
 		ui.TextQuestion(text.Decider, s.Decider, f.T(text.DeciderHint),
@@ -133,8 +137,9 @@ func basisQuestions(f widget.Frame, s meeting.HouseStyle) []documentQuestion {
 	}
 }
 
-// documentSettingsForm returns a form that asks questions, and records an event
-// for each part of the documentSettings that the answers change.
+// documentSettingsForm returns a form with the given questions about the
+// meeting's documents. Submitting it saves the meeting's details and the house
+// style, each as a separate event and only if it has changed.
 func documentSettingsForm(c *ui.Context, title lang.Text, questions []documentQuestion) *dialog.Form {
 	return dialog.NewForm(c.T(title), ui.Fields(questions), c.Explain, func(v []string) (request.Request, error) {
 		s, err := ui.ParseAnswers(questions, v, documentSettings{c.Meeting.Info, c.Meeting.HouseStyle})

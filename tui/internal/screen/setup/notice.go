@@ -29,8 +29,9 @@ func noticeQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info]
 }
 
 // NoticeForm returns a form that asks for the details of the notice of
-// conclusions and then exports it. Until the minutes are signed, it also asks
-// for details that the next meeting inherits.
+// conclusions, the document that announces what the meeting decided. It then
+// exports the notice. Until the minutes are signed, the form also asks for
+// details that later meetings reuse, such as the signer and the recipients.
 func NoticeForm(c *ui.Context) dialog.Dialog {
 	questions := noticeQuestions(c.Frame, c.Meeting.Info)
 	if c.Meeting.Signing.IsZero() {

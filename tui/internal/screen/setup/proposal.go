@@ -10,9 +10,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// ProposalForm returns a form for all that the award proposal (Tờ trình) needs
-// before it is sent. Once the minutes are signed, it leaves out the details that
-// only a formal correction can change.
+// ProposalForm returns a form for the details of the award proposal (Tờ trình),
+// such as its addressee, legal basis and signer. Once the minutes are signed,
+// the form hides the details that only a formal amendment can change.
 func ProposalForm(c *ui.Context) dialog.Dialog {
 	info, signed := c.Meeting.Info, !c.Meeting.Signing.IsZero()
 	letterhead := LetterheadQuestions(c.Frame, info)

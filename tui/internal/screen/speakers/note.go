@@ -11,7 +11,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// NotePayload returns the payload that gives a speech a note that prints as typed.
+// NotePayload returns the event payload that sets the note of a speech. The
+// minutes print the note as the secretary typed it, with its markup.
 func NotePayload(speech meeting.ID, note string) meeting.SpeechNoted {
 	return meeting.SpeechNoted{Speech: speech, Note: note, Markup: note != ""}
 }
@@ -40,8 +41,9 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
 	})
 }
 
-// mergeNotes merges two concurrent edits of the note original. It returns
-// theirs, followed by the lines that only mine adds.
+// mergeNotes merges two concurrent edits of the same original note. It returns
+// the other person's version, followed by the lines that only the local version
+// adds.
 func mergeNotes(original, theirs, mine string) string {
 	if added, extends := strings.CutPrefix(mine, original); extends && strings.IndexAny(added, " \n") == 0 {
 		mine = strings.TrimSpace(added)

@@ -95,9 +95,10 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 	return a
 }
 
-// isInvalidUnseen reports whether the marks on p make it, or a part of it,
-// invalid in a sealed count, whose marks the control strip hides. It returns
-// false on a teller's device, which always shows the marks.
+// isInvalidUnseen reports whether the ballot paper p is wholly or partly
+// invalid because of marks that the user may not see. That happens in a sealed
+// count, in which the secretary's controls hide the marks from the audience. It
+// returns false on a teller's device, which always shows the marks.
 func isInvalidUnseen(c *ui.Context, r *meeting.Round, p meeting.Paper) bool {
 	if !r.Sealed || p.Spoiled != "" || c.Station != "" {
 		return false

@@ -18,9 +18,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// input handles a key or a paste that only changes the text in the editor, and
-// reports whether it used msg. The application saves the text before it handles
-// any other key.
+// input handles a key or a paste that affects only the editor, such as typing,
+// moving the cursor or searching. It reports whether it used msg. The
+// application saves the text before it handles any other key.
 func (e *Editor) input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
 	e.load(c)
 	if e.find != nil {
@@ -67,9 +67,9 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 	})
 }
 
-// assignWorkAction returns the command that assigns a task under the section of
-// the minutes that has the cursor. It does not matter which agenda item is
-// running.
+// assignWorkAction returns the command that assigns a task to someone. The task
+// is written into the section of the minutes where the cursor is, even if
+// another agenda item is running.
 func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 	section := e.buffer.CursorEntry().Section
 	place := func(key meeting.EntryKey) request.Request {
@@ -80,9 +80,9 @@ func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 }
 
 // placeEntry returns a request that moves a new entry of the minutes to the end
-// of a section, and the cursor below it. It records that position even if the
-// entry is there already. Otherwise some styles of minutes would later move the
-// entry to their conclusions.
+// of a section, and puts the cursor below it. It saves that position even if
+// the entry is already there. Without a saved position, some styles of minutes
+// would later move the entry to their section of conclusions.
 func (e *Editor) placeEntry(c *ui.Context, key meeting.EntryKey, section meeting.SectionID) request.Request {
 	at := slices.IndexFunc(c.Entries(), func(s paper.Section) bool { return s.ID == section })
 	if at < 0 || section == meeting.AnnexSection {
@@ -111,8 +111,8 @@ func call(do func()) func() request.Request {
 	}
 }
 
-// keyHelp returns an action that only describes, in the help, keys that are
-// handled elsewhere.
+// keyHelp returns a placeholder action that does nothing. It only gives a name
+// to keys that are handled elsewhere, so that they can be listed for the user.
 func keyHelp(name lang.Text, keys ...string) ui.Action {
 	return ui.Action{Keys: keys, Name: name, HideFromHelp: true, Do: call(func() {})}
 }

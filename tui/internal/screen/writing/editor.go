@@ -24,7 +24,8 @@ type Files interface {
 // that it returns is handled.
 type ExternalEditor func(text string, done func(edited string, err error) request.Request) request.Request
 
-// Editor is the state of editing the minutes of the open meeting.
+// Editor is the editor for the minutes of the open meeting. It holds the text,
+// the find bar and the progress of saving.
 type Editor struct {
 	files    Files
 	external ExternalEditor // nil if there is none
@@ -88,7 +89,8 @@ func (e *Editor) Refresh(c *ui.Context) {
 	e.buffer.Scroll(e.textFrame(c.WithSize(e.emptyPage(c).BodyWidth(c.W), c.H-1)))
 }
 
-// load brings the buffer up to date with the meeting, unless it has unsaved text.
+// load updates the editor's text to match the meeting record. It does nothing
+// while the editor has unsaved text.
 func (e *Editor) load(c *ui.Context) {
 	before, seq := e.loaded, c.Meeting.Head().Seq
 	if e.buffer.IsModified() || (seq == before.seq && !before.expired) {
@@ -113,8 +115,9 @@ func (e *Editor) load(c *ui.Context) {
 	}
 }
 
-// isForeignEdit reports whether an event that did not come from this editor
-// changed the words of the minutes, or moved a text to another section.
+// isForeignEdit reports whether the event s changed the minutes from outside
+// this editor, for example on another device. Only changing the words or moving
+// the secretary's text to another section counts as a change.
 func (e *Editor) isForeignEdit(s meeting.Step) bool {
 	switch b := s.Body.(type) {
 	case meeting.MinutesEdited:
@@ -131,8 +134,9 @@ func (e *Editor) isForeignEdit(s meeting.Step) bool {
 }
 
 // followAction moves the cursor to where the secretary is likely to type after
-// she has recorded an event. That is the end of an agenda item that has just
-// begun, or else below the last new entry of an item.
+// she has recorded an event. If an agenda item has just begun, that is the end
+// of the item. Otherwise it is below the last passage that was just added, such
+// as a speech or a vote.
 func (e *Editor) followAction(before loadedState) {
 	if it := e.loaded.running; it != nil && it.ID != ui.OrZero(before.running).ID {
 		e.buffer.GoToSection(meeting.ItemSection(it.ID))
@@ -155,9 +159,10 @@ func (e *Editor) followAction(before loadedState) {
 	}
 }
 
-// PlaceResult returns a request for the moment after a vote is declared. If the
-// secretary has minuted a debate below the motion, it moves the result below the
-// debate. It then handles the given request, which may be nil.
+// PlaceResult returns a request to run after the result of a vote is declared.
+// If the secretary has written up a debate below the motion, the request moves
+// the result below the debate. The given request, which may be nil, runs
+// afterwards.
 func (e *Editor) PlaceResult(round meeting.ID, then request.Request) request.Request {
 	follow := func(c *ui.Context) request.Request {
 		if e.editing {
@@ -174,7 +179,8 @@ func (e *Editor) PlaceResult(round meeting.ID, then request.Request) request.Req
 	})
 }
 
-// cursorItem returns the agenda item that has the cursor, or nil.
+// cursorItem returns the agenda item whose section of the minutes contains the
+// cursor, or nil if the cursor is in another section.
 func (e *Editor) cursorItem(m *meeting.Meeting) *meeting.Item {
 	return m.Item(e.buffer.CursorEntry().Section.Item())
 }

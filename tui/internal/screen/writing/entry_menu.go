@@ -71,8 +71,8 @@ func (e *Editor) placeOptions(c *ui.Context, entry editor.CursorEntry) []dialog.
 	return []dialog.Option{{Label: c.T(text.EntryMove), Result: picker}}
 }
 
-// sectionPicker returns a dialog that moves the cursor's entry from its section
-// to another one.
+// sectionPicker returns a dialog that asks for another section of the minutes,
+// and moves the entry under the cursor there.
 func (e *Editor) sectionPicker(c *ui.Context, from meeting.SectionID) dialog.Dialog {
 	var options []dialog.Option
 	for _, s := range c.Entries() {

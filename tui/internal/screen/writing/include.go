@@ -35,8 +35,9 @@ func (e *Editor) chooseFile(c *ui.Context) request.Request {
 	})
 }
 
-// readReport returns a request that reads the file at path and asks where to put
-// it. If the file cannot be read, it says why and changes nothing.
+// readReport returns a request that reads a file in the background, and asks
+// the user where in the minutes to insert it. If the file cannot be read, the
+// request shows the reason and changes nothing.
 func (e *Editor) readReport(meetingID, path string) request.Request {
 	files := e.files
 	return request.Background(func() tea.Msg {
@@ -68,9 +69,9 @@ func (e *Editor) placePicker(c *ui.Context, r report) dialog.Dialog {
 	}, nil)
 }
 
-// annexLines returns the lines of r as an annex, whose first line is its title.
-// That is the report's own first line if it is a heading or a short paragraph, and
-// otherwise the name of the file.
+// annexLines returns the lines of the report r for an annex to the minutes,
+// starting with a title. The report's first line becomes the title if it is a
+// heading or a short paragraph. Otherwise the file name is used.
 func (r report) annexLines() []string {
 	const maxTitleWords = 25
 	if blocks := markup.Parse(r.lines[:1]); len(blocks) > 0 {

@@ -11,15 +11,17 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// textWidth is the width of the text beside the outline in a wide window.
+// textWidth is the minimum width of the editor's text, in columns, when a wide
+// window also shows the agenda beside it.
 const textWidth = 78
 
-// emptyPage returns the layout of edit mode, without its content.
+// emptyPage returns the page layout of the minutes editor, without any content.
 func (e *Editor) emptyPage(c *ui.Context) widget.Page {
 	return widget.Page{MinListWidth: textWidth, BodyHeight: c.H, Detail: []widget.Passage{}}
 }
 
-// textFrame returns the part of body that shows the text.
+// textFrame returns the area in which the editor shows its text: the given
+// area, less the find bar if that is open.
 func (e *Editor) textFrame(body widget.Frame) widget.Frame {
 	if e.find != nil {
 		return body.WithSize(body.W, body.H-findBarHeight)

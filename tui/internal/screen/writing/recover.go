@@ -13,9 +13,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// Recover returns a request that records the text that was being typed when the
-// program last stopped, and reports it. Call it when a meeting is opened, before
-// any draft is saved.
+// Recover returns a request that restores the text that was being typed when
+// the program last stopped. The request saves that text in the meeting record
+// and tells the user. Call it when a meeting is opened, before any draft is
+// saved.
 func (e *Editor) Recover(c *ui.Context) request.Request {
 	notes, encoded := recoverNotes(noteOwners(c)), c.Draft(ui.MinutesDraftKey)
 	if encoded == "" {

@@ -14,11 +14,13 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// saveInterval is the longest that typed text stays only a draft. Other machines,
-// backups and exports see only what is recorded.
+// saveInterval is how long typed text may wait before it is saved in the
+// meeting record. Until then it is only a local draft, which other devices,
+// backups and exports do not see.
 const saveInterval = time.Minute
 
-// HasUnsavedText reports whether the minutes have changes that are not recorded.
+// HasUnsavedText reports whether the minutes have edits that are not yet saved
+// in the meeting record.
 func (e *Editor) HasUnsavedText() bool { return e.buffer != nil && e.buffer.IsModified() }
 
 // Revision returns a number that changes whenever the text of the minutes is
@@ -47,9 +49,10 @@ func (e *Editor) Draft(now time.Time) string {
 	return e.draft
 }
 
-// SaveIsDue reports whether unsaved text should be recorded now: because it is a
-// minute old, or because the cursor has left it. focused is false if the editor
-// does not receive keys. A save that failed is repeated only after a minute.
+// SaveIsDue reports whether unsaved text should now be saved in the meeting
+// record. That is so once the text is a minute old, the cursor has left the
+// edited passage, or the editor has lost the keyboard focus. A failed save is
+// retried only after a minute.
 func (e *Editor) SaveIsDue(now time.Time, focused bool) bool {
 	if !e.HasUnsavedText() {
 		return false
@@ -95,8 +98,8 @@ func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
 }
 
 // Autosave returns a request that stores any unsaved text in the meeting
-// record. Unlike [Editor.Save], it is safe to use while the secretary is
-// typing.
+// record. Unlike [Editor.Save], it opens no dialog if the disk fails, so it
+// does not interrupt the secretary's typing.
 func (e *Editor) Autosave(c *ui.Context) request.Request {
 	save := e.Save(c, nil)
 	if record, ok := save.(ui.Record); ok {

@@ -37,7 +37,7 @@ var _ interface {
 } = (*Screen)(nil)
 
 // Wrap returns a Screen that adds the minutes editor to the given screen. The
-// given number is that screen's number.
+// number identifies that screen, such as ui.AgendaScreen.
 func (e *Editor) Wrap(browse BrowseScreen, number int) *Screen {
 	return &Screen{browse: browse, number: number, editor: e}
 }
@@ -96,8 +96,8 @@ func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 // SelectTab implements [ui.Tabbed]. It does nothing, because there are no tabs.
 func (*Screen) SelectTab(int) {}
 
-// startWith opens the minutes editor in a new paragraph, and inserts the letter
-// or the pasted text from msg.
+// startWith opens the minutes editor at a new paragraph, and inserts the typed
+// character or pasted text that msg carries.
 func (s *Screen) startWith(c *ui.Context, msg tea.Msg) request.Request {
 	s.editor.Open(c, s.browse.EditTarget(c))
 	s.editor.buffer.StartParagraph()

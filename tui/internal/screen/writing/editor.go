@@ -168,6 +168,7 @@ func (e *Editor) PlaceResult(round meeting.ID, then request.Request) request.Req
 		if e.editing {
 			e.load(c)
 			e.buffer.GoBelowEntry(meeting.VoteKey(round))
+			e.loaded.expired = true // loading drops the blank line that was opened below the motion
 		}
 		return then
 	}

@@ -97,8 +97,8 @@ const smallTableRows = 6
 // rowKeepWithNextFlags reports, for each row of t, whether it must be on the same page
 // as the next. A small table is not split unless it is too tall to move. Other
 // tables have at least two rows on their first and last pages. If keepLast is
-// true, the last row stays with the signatures after the table. They then take
-// two rows with them to a new page, never the whole table.
+// true, the last two rows stay on the same page as the signatures, even if that
+// splits a small table.
 func rowKeepWithNextFlags(t paper.Table, p pageLayout, keepLast bool) []bool {
 	keep := make([]bool, len(t.Rows))
 	textHeight := mmToPoints(p.height - p.top - p.bottom)

@@ -17,10 +17,8 @@ import (
 func (s style) actionSentence(d *meeting.Directive) string {
 	task, rest, hasRest := strings.Cut(name.NormalizeText(d.Text), "\n")
 	task, doer := asClause(task), s.doerPhrase(d)
-	owner := name.Fold(asClause(d.Owner))
-	namesDoer := d.With == "" && strings.HasPrefix(strings.TrimPrefix(name.Fold(task), "giao ")+" ", owner+" ")
 	switch {
-	case doer == "" || namesDoer:
+	case doer == "" || (d.With == "" && s.hasOwnerAsSubject(task, d.Owner)):
 	case s.isVietnamese() && vietnameseTaskPattern().MatchString(task):
 		task = withCommaAfterOffice(doer) + " " + lowerFirst(task)
 	case !s.isVietnamese() && englishTaskPattern().MatchString(task):
@@ -34,6 +32,17 @@ func (s style) actionSentence(d *meeting.Directive) string {
 	}
 	return task
 }
+
+// hasOwnerAsSubject reports whether a task already says that its owner does it, as
+// in "Mark to book the hall". "Mark the car park bays" only starts with that name.
+func (s style) hasOwnerAsSubject(task, owner string) bool {
+	rest, found := strings.CutPrefix(strings.TrimPrefix(name.Fold(task), "giao "), name.Fold(asClause(owner))+" ")
+	startsWithVerb := s.isVietnamese() && vietnameseTaskPattern().MatchString(rest)
+	return found && (startsWithVerb || auxiliaryVerbPattern().MatchString(rest))
+}
+
+// auxiliaryVerbPattern matches the words that join a subject to its task.
+var auxiliaryVerbPattern = lazy.Regexp(`^(?:to|will|shall|should|must|agreed|sẽ|phải|cần|có trách nhiệm) `)
 
 // These patterns match a task that starts with a common verb.
 var (

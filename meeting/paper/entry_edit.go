@@ -130,9 +130,9 @@ func (e *Entry) hasWordsAfterEdit(wording meeting.EntryWording) bool {
 	return len(wording.Lines) > 0 || (unchanged && len(e.Lines) > 0)
 }
 
-// placeholderEntry returns an entry for a key that was not in the minutes when
-// the editor read them. It is an empty text, or a generated entry that can be
-// moved but not reworded.
+// placeholderEntry returns a stand-in for an entry that was missing when the
+// editor read the minutes. The key of a text gets an empty text. Any other key
+// gets a locked entry, which can be moved but not reworded.
 func placeholderEntry(key meeting.EntryKey) *Entry {
 	if key.IsText() {
 		return &Entry{EntryState: EntryState{Key: key}, Kind: TextEntry}

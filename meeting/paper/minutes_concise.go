@@ -101,7 +101,7 @@ func (w *writer) writeConciseQuorum() {
 // there is none.
 func (w *writer) firstElection() *meeting.Round {
 	for _, r := range w.m.Rounds {
-		if r.Title != "" && r.Method != meeting.Consensus {
+		if hasVotingRule(r) {
 			return r
 		}
 	}
@@ -251,4 +251,10 @@ func hasScoresToReport(m *meeting.Meeting) bool {
 // an attachment, so that it must be printed with them.
 func AttachesScores(m *meeting.Meeting) bool {
 	return m.MinutesStyle() == meeting.ConciseMinutes && hasScoresToReport(m)
+}
+
+// AttachesDelegates reports whether the minutes of m refer to the list of delegates
+// as an attachment, so that it must be printed with them.
+func AttachesDelegates(m *meeting.Meeting) bool {
+	return newMinutesWriter(m, m.MinutesStyle()).hasDelegateList()
 }

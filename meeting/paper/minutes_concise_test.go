@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/phrase"
+	"thuky/meeting/tally"
 )
 
 func (h *testMeeting) useStyle(style meeting.MinutesStyle) *testMeeting {
@@ -198,6 +199,7 @@ func TestActionSentence_SaysWhoDoesWhatByWhen(t *testing.T) {
 		},
 		{meeting.Britain, "Review of fees", "Ann", "", "spring", "Ann: Review of fees (due: spring)"},
 		{meeting.Britain, "Ann will ring the bank", "Ann", "", "", "Ann will ring the bank"},
+		{meeting.Britain, "Grant application to be sent", "Grant", "", "", "Grant: Grant application to be sent"},
 		{meeting.Britain, "Paint the hall", "", "", "2026-04-03", "Paint the hall by 3 April 2026"},
 		{
 			meeting.Vietnam, "Trình Bộ trưởng kế hoạch", "Sở A", "Các đơn vị", "2021-03-31",
@@ -248,4 +250,21 @@ func TestMinutes_OneLineMotionHasBoldAndItalics(t *testing.T) {
 			t.Errorf("got %v", runs)
 		}
 	}
+}
+
+func TestMinutes_ConciseStatesDifferentRuleUnderItsElection(t *testing.T) {
+	m := closedClub(t).m
+	elections := slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool { return r.Title == "" })
+	chair, committee := elections[0], elections[1]
+	chair.Method, chair.Rule.Threshold = committee.Method, tally.Fraction{Num: 2, Den: 3}
+	w := newMinutesWriter(m, meeting.ConciseMinutes)
+	blocks := w.captureBlocks(func() { w.writeConciseElection(committee) })
+	if _, isHeading := blocks[0].(Heading); !isHeading || !strings.Contains(plainText(blocks[1]), "most votes") {
+		t.Errorf("the second election starts with %+v", blocks[:2])
+	}
+}
+
+func TestExtracts_QuoteLostMotionAsConciseMinutesHaveIt(t *testing.T) {
+	h := conciseConference(t).voteByHands(8, 40, "r1", "Cử Sở A dự thi", 1, 4)
+	h.wantMinutes(plainText(Extracts(h.m)[0].Body[1]))
 }

@@ -28,7 +28,7 @@ func (w *writer) writeProposalBody(titles []*meeting.Title) {
 	}
 	w.writeSeatsReferredToCouncil()
 	w.writePhrase("proposal.attached", "danh sách", w.joinNames(w.proposalAttachments()))
-	w.writePhrase("proposal.asks", "cụm", w.proposalSubmitter(), "cấp trên", w.proposalAddressee())
+	w.writePhrase(w.proposalClosingKey(), "cụm", w.proposalSubmitter(), "cấp trên", w.proposalAddressee())
 }
 
 // writeLegalBasis cites the laws and regulations in the organisation's house
@@ -77,11 +77,7 @@ func (w *writer) writeMeetingBehindProposal(titles []*meeting.Title) {
 // writeProposalRequest writes the sentence that introduces the awards. An awards
 // council only advises, so it is asked to pass them on to whoever decides.
 func (w *writer) writeProposalRequest() {
-	decider := asClause(w.m.HouseStyle.Decider)
-	if decider == "" && awardsCouncilPattern().MatchString(w.proposalAddressee()) {
-		decider = "cấp có thẩm quyền"
-	}
-	key, submitter := "proposal.grounds", w.proposalSubmitter()
+	key, submitter, decider := "proposal.grounds", w.proposalSubmitter(), w.proposalDecider()
 	switch {
 	case w.m.Phrases[key] != "":
 		submitter = asClause(w.m.Info.Cluster)
@@ -171,4 +167,24 @@ func (w *writer) proposalSubmitter() string {
 // proposalAddressee returns the addressee of the award proposal, or a blank.
 func (w *writer) proposalAddressee() string {
 	return cmp.Or(asClause(name.Normalize(w.m.Info.Addressee)), blankField+blankField)
+}
+
+// proposalDecider returns who decides on the awards, if the addressee of the
+// proposal only passes them on. Otherwise it returns "".
+func (w *writer) proposalDecider() string {
+	decider := asClause(w.m.HouseStyle.Decider)
+	if decider == "" && awardsCouncilPattern().MatchString(w.proposalAddressee()) {
+		return "cấp có thẩm quyền"
+	}
+	return decider
+}
+
+// proposalClosingKey returns the key of the phrase that ends the award proposal. An
+// addressee who does not decide is not asked to, unless the organisation has its
+// own wording.
+func (w *writer) proposalClosingKey() string {
+	if w.proposalDecider() == "" || w.hasCustomPhrase("proposal.asks") {
+		return "proposal.asks"
+	}
+	return "proposal.asks-onward"
 }

@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,35 +16,41 @@ import (
 // candidates.
 
 // ruleEntryKey returns the key of the entry of the minutes that states the
-// voting rule of r. That entry also covers the following votes that have the
-// same rule.
+// meeting's usual voting rule, given its first vote on candidates.
 func ruleEntryKey(r *meeting.Round) meeting.EntryKey { return meeting.EntryKey("rule/" + r.ID) }
 
-// minutesEntriesForRule returns a slice with the entry that states the rule of
-// the vote r. It returns nil if the previous vote on candidates had that rule.
+// hasVotingRule reports whether r is a vote on candidates in which votes are counted.
+func hasVotingRule(r *meeting.Round) bool { return r.Title != "" && r.Method != meeting.Consensus }
+
+// minutesEntriesForRule returns a slice with the entry that states the usual voting
+// rule, if r is the meeting's first vote on candidates. A later vote with another
+// rule states that itself; see writeRuleIfDifferent.
 func (w *writer) minutesEntriesForRule(r *meeting.Round) []Entry {
-	hasNoRule := func(x *meeting.Round) bool { return x.Title == "" || x.Method == meeting.Consensus }
-	if !w.concise || w.forReading || hasNoRule(r) {
-		return nil
-	}
-	votes := slices.DeleteFunc(slices.Clone(w.m.Rounds), hasNoRule)
-	differs := func(x *meeting.Round) bool { return w.conciseRule(x, nil) != w.conciseRule(r, nil) }
-	at := slices.Index(votes, r)
-	if at > 0 && !differs(votes[at-1]) {
+	if !w.concise || w.forReading || r != w.firstElection() {
 		return nil
 	}
 	var results []tally.NameResult
-	for _, x := range votes[at:] {
-		if differs(x) {
-			break
+	for _, x := range w.m.Rounds {
+		if hasVotingRule(x) && w.conciseRule(x, nil) == w.conciseRule(r, nil) {
+			results = append(results, x.Verdict.Names...)
 		}
-		results = append(results, x.Verdict.Names...)
 	}
 	return withoutEmptyEntries([]Entry{w.newEntry(ruleEntryKey(r), entrySource{at: r.Opened}, func() {
 		if rule := w.conciseRule(r, results); rule != "" {
 			w.writePhrase("votes.rule", "thể lệ", rule)
 		}
 	})})
+}
+
+// writeRuleIfDifferent writes the rule of the vote r if the reader would assume
+// another: that of its previous round, which may be nil, or else the usual one.
+func (w *writer) writeRuleIfDifferent(r, previous *meeting.Round) {
+	assumed := cmp.Or(previous, w.firstElection())
+	if w.forReading || !hasVotingRule(r) || w.conciseRule(r, nil) == w.conciseRule(assumed, nil) {
+		return
+	}
+	plurality := w.localise(lang.Text{"lấy từ cao xuống thấp", "the candidates with the most votes were chosen"})
+	w.writePhrase("votes.rule", "thể lệ", cmp.Or(w.conciseRule(r, r.Verdict.Names), plurality))
 }
 
 // conciseRule describes what a candidate needs to win the vote r, without
@@ -100,6 +107,7 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 	if first := w.firstRound(w.m.Title(r.Title)); first == r || first.Item != r.Item {
 		w.writeElectionHeading(r)
 	}
+	w.writeRuleIfDifferent(r, previous)
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s", opening, s)
 		return

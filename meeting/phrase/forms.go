@@ -68,6 +68,11 @@ var formPhrases = []Phrase{
 		Free: []string{"cụm"},
 	},
 	{
+		Key:  "proposal.asks-onward",
+		Text: lang.Text{"{cụm} kính trình {cấp trên} xem xét./.", "{body} submits this proposal to {superior} for consideration."},
+		Free: []string{"cụm"},
+	},
+	{
 		Key:  "list.attached",
 		Text: lang.Text{"(Kèm theo Tờ trình số {số tờ trình} {ngày} của {cơ quan})", "Attached to the proposal of {date}"},
 	},

@@ -1,6 +1,8 @@
 // Package phrase holds those sentences of a meeting's documents that an
 // organisation can override with its own wording, and fills in their
-// placeholders. All other document text is in package meeting/paper.
+// placeholders. Examples are the titles of documents, the sentences that introduce
+// a motion, and the notes on a ballot paper. All other document text, including
+// the sentence on how to mark a ballot paper, is in package meeting/paper.
 //
 // A [Phrase] is a template in each language, found by its key. An organisation
 // can reword phrases with a [Set], which the meeting stores in its record, so

@@ -101,6 +101,10 @@ func (p *program) exportMeeting(
 		fmt.Fprintln(p.errOut, p.translate(text.PhrasesUnused, strings.Join(unused, ", ")))
 	}
 	if len(documents) == 0 && len(paths) > 0 {
+		// The default set, on which scripts rely, has that list only for a congress.
+		if isTerminal(p.errOut) && !m.Info.Form.Congress() && paper.AttachesDelegates(m) {
+			fmt.Fprintln(p.errOut, p.translate(text.ExportDelegatesHint))
+		}
 		lacking = slices.DeleteFunc(lacking, func(k paper.Kind) bool { return !k.AppliesTo(m) })
 	}
 	closed := m.Phase() == meeting.Ended

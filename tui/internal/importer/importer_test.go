@@ -19,7 +19,7 @@ func TestChooseFile_DropsLateListAfterOpeningMeeting(t *testing.T) {
 	s := story.Open(t, story.Created(3), story.StartAtHome)
 	s.HoldCommands()
 	s.Press("down", "down", "enter")
-	s.StopHolding()
+	s.AllowNewCommands()
 	s.Press("home", "enter") // Open the existing meeting instead.
 	s.ReleaseCommands()
 	s.Want("Chưa khai mạc")
@@ -43,7 +43,7 @@ func TestImport_DropsLateFileAfterOpeningMeeting(t *testing.T) {
 	s.Press("down", "down", "enter")
 	s.HoldCommands()
 	s.Press("enter") // Import into a new meeting.
-	s.StopHolding()
+	s.AllowNewCommands()
 	s.Press("home", "enter")
 	s.ReleaseCommands()
 	s.Want("Chưa khai mạc")

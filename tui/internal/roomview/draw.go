@@ -24,9 +24,9 @@ func Draw(f widget.Frame, p Picture, shown time.Duration) []string {
 	return l.paint(append(l.render(l.arrangeBlocks()), l.renderFooter()))
 }
 
-// DrawSlide is like Draw, but omits the footer, because the control strip takes
+// DrawWithoutFooter is like Draw, but omits the footer, because the control strip takes
 // its place. It also returns the page number, or "" if p has only one page.
-func DrawSlide(f widget.Frame, p Picture, shown time.Duration) (lines []string, pageLabel string) {
+func DrawWithoutFooter(f widget.Frame, p Picture, shown time.Duration) (lines []string, pageLabel string) {
 	if f.H < 1 || f.W < 3 {
 		return make([]string, f.H), ""
 	}

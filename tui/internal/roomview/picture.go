@@ -70,8 +70,8 @@ func (p Picture) String() string {
 	return withPlainSpaces(strings.Join(nonBlank(append(append(lines, p.Details...), p.Clock)...), "\n"))
 }
 
-// ListsNames reports whether p has rows or several names. Such a picture misleads
-// if part of it is covered.
+// ListsNames reports whether p has rows or several names. If the control strip
+// hid some of them, the audience would take the rest for the whole list.
 func (p Picture) ListsNames() bool { return len(p.Rows) > 0 || len(p.Names) > 1 }
 
 // isList reports whether Rows is the main content of p.

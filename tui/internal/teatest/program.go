@@ -154,9 +154,9 @@ func (p *Program) catchUp() {
 // handled and frames drawn.
 func (p *Program) HoldCommands() { p.holding = true }
 
-// StopHolding lets new commands run again. Commands that are already held stay
+// AllowNewCommands lets new commands run again. Commands that are already held stay
 // held.
-func (p *Program) StopHolding() { p.holding = false }
+func (p *Program) AllowNewCommands() { p.holding = false }
 
 // RunNextHeld runs the oldest held command. It reports whether there was one.
 func (p *Program) RunNextHeld() bool {
@@ -175,7 +175,7 @@ func (p *Program) RunNextHeld() bool {
 
 // ReleaseCommands runs all held commands and stops holding new ones.
 func (p *Program) ReleaseCommands() {
-	p.StopHolding()
+	p.AllowNewCommands()
 	p.commands, p.held = p.held, nil
 	p.runCommands()
 }

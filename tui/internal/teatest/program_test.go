@@ -51,7 +51,7 @@ func TestProgram_HoldsCommands(t *testing.T) {
 	p.WantNot("wrote b")
 	p.RunNextHeld()
 	p.Want("wrote b")
-	p.StopHolding()
+	p.AllowNewCommands()
 	p.Press("d")
 	p.WantNot("wrote c")
 	p.ReleaseCommands()

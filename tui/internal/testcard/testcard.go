@@ -237,7 +237,7 @@ func (c *Card) themeLabel(f widget.Frame) string {
 // contrastLabel returns the theme's lowest contrast ratio as text, or a note if
 // the terminal defines the colours.
 func (c *Card) contrastLabel(f widget.Frame) string {
-	switch ratio := theme.MinContrast(c.ThemeName, c.DarkBackground, c.Depth); {
+	switch ratio := theme.LowestContrast(c.ThemeName, c.DarkBackground, c.Depth); {
 	case ratio > 0:
 		return " · " + f.T(text.CardContrast, text.FormatDecimal(f.Lang, ratio))
 	case c.Depth == theme.Colours16:

@@ -68,9 +68,9 @@ func TestCard_ReportsMedianLatency(t *testing.T) {
 func TestCard_ReportsDisplayedContrast(t *testing.T) {
 	for p, want := range map[colorprofile.Profile]string{
 		colorprofile.TrueColor: text.CardContrast.In(lang.Vietnamese,
-			text.FormatDecimal(lang.Vietnamese, theme.MinContrast(theme.Light, false, theme.TrueColour))),
+			text.FormatDecimal(lang.Vietnamese, theme.LowestContrast(theme.Light, false, theme.TrueColour))),
 		colorprofile.ANSI256: text.CardContrast.In(lang.Vietnamese,
-			text.FormatDecimal(lang.Vietnamese, theme.MinContrast(theme.Light, false, theme.Colours256))),
+			text.FormatDecimal(lang.Vietnamese, theme.LowestContrast(theme.Light, false, theme.Colours256))),
 		colorprofile.ANSI: text.CardOwnColours[lang.Vietnamese],
 	} {
 		c := New(lang.Vietnamese, theme.Auto, time.Now, io.Discard)

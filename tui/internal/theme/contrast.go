@@ -7,11 +7,11 @@ import (
 	"github.com/charmbracelet/colorprofile"
 )
 
-// MinContrast returns the lowest WCAG 2.1 contrast ratio of any text in the
+// LowestContrast returns the lowest WCAG 2.1 contrast ratio of any text in the
 // theme n, as a terminal of depth d shows it. The highest WCAG level requires
 // 7. If the theme keeps the terminal's background, a typical one is assumed.
 // The result is 0 if the terminal defines all the colours.
-func MinContrast(n Name, dark bool, d Depth) float64 {
+func LowestContrast(n Name, dark bool, d Depth) float64 {
 	if d == Colours16 || d == NoColour {
 		return 0
 	}

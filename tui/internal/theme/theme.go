@@ -1,7 +1,7 @@
 // Package theme defines the colours and text styles of the screen.
 //
 // [New] returns a [Theme], a set of styles named by meaning, for a theme [Name]
-// and a colour [Depth]. [MinContrast] measures how legible a theme is.
+// and a colour [Depth]. [LowestContrast] measures how legible a theme is.
 //
 // The package imports no other package of this module.
 package theme

@@ -23,8 +23,9 @@ func TestContrast_MeetsWCAG(t *testing.T) {
 						t.Errorf("%s, dark %v, depth %d: a %s has a contrast of only %.1f:1", n, dark, d, name, c)
 					}
 				}
-				if MinContrast(n, dark, d) < 7 {
-					t.Errorf("%s, dark %v, depth %d: the minimum contrast is %.1f", n, dark, d, MinContrast(n, dark, d))
+				if LowestContrast(n, dark, d) < 7 {
+					t.Errorf("%s, dark %v, depth %d: the minimum contrast is %.1f", n, dark, d,
+						LowestContrast(n, dark, d))
 				}
 			}
 		}

@@ -116,7 +116,8 @@ func (f Form) termReplacementPairs(l lang.Lang) []string {
 		)
 	}
 	if called := f.Called; called != "" {
-		pairs = append(pairs, ". Hội nghị", ". "+capitalise(called), "Hội nghị", called, "hội nghị", called)
+		pairs = append(pairs, ". Hội nghị", ". "+capitalise(called), "Hội nghị", called, "hội nghị", called,
+			"CHỦ TRÌ HỘI NGHỊ", "CHỦ TRÌ "+strings.ToUpper(called))
 	}
 	return pairs
 }

@@ -103,6 +103,9 @@ func (m *Meeting) Addressed(p Participant) Person {
 		person.Honorific, person.Name = strings.TrimSpace(typed), person.Name[len(typed):]
 	}
 	person.Honorific = address.honorific(person.Honorific)
+	if title := name.AcademicTitle(person.Name); title != "" && address == Comrades { // not "đồng chí TS. An"
+		person.Honorific, person.Name = strings.TrimSpace(title), person.Name[len(title):]
+	}
 	return person
 }
 

@@ -87,11 +87,18 @@ func (t Template) Asked(topic Topic) bool { return len(t.Asks) == 0 || slices.Co
 
 // These organisation names are used until the user enters one: defaultCluster
 // for a conference of organisations, and defaultAgency for other Vietnamese
-// meetings.
+// meetings. English meetings use defaultOrganisation.
 const (
-	defaultCluster = "Cụm thi đua"
-	defaultAgency  = "Cơ quan"
+	defaultCluster      = "Cụm thi đua"
+	defaultAgency       = "Cơ quan"
+	defaultOrganisation = "Organisation"
 )
+
+// LacksOrganisation reports whether the organisation's name is still the
+// placeholder "Cơ quan" or "Organisation".
+func (i Info) LacksOrganisation() bool {
+	return i.Cluster == defaultAgency || i.Cluster == defaultOrganisation
+}
 
 // For returns a copy of the meeting type for the organisation with the given
 // name.
@@ -106,7 +113,7 @@ func (t Template) organisationName() string {
 	case t.Body != "":
 		return t.Body
 	case t.Language.Lang() != lang.Vietnamese:
-		return "Organisation"
+		return defaultOrganisation
 	case !t.Form.meetingTypeConventions().defaultTerms:
 		return defaultAgency
 	}

@@ -151,10 +151,11 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 		Present (10 of 12 members; quorum 4): Chair, Treasurer, Member A, Member B, Member C, Member D, Member E,
 		Member F, Member G and Secretary.
 		Apologies: Member H and Member J.
-		… RESOLVED: That the accounts for 2025 be approved. Proposed Member A, seconded Member B. Carried nem. con.
+		… RESOLVED: That the accounts for 2025 be approved. Proposed by Member A, seconded by Member B.
+		Carried nem. con.
 		… Secret ballot for 5 places.
 		… Votes: Member A 8, Member B 7, Member C 7, Member D 6, Member E 5, Member F 4, Member G 3.
-		Member A, Member B, Member C, Member D and Member E were elected.
+		Member A, Member B, Member C, Member D and Member E were elected to the Committee.
 		… The meeting closed at 2.`)
 }
 

@@ -123,7 +123,8 @@ func (w *writer) writeEarlierActions(item meeting.ID) {
 			if d.Done {
 				done++
 			}
-			lines = append(lines, name.Normalize(w.actionSentence(d))+": "+w.localise(actionStatus(d)))
+			sentence := w.actionSentence(w.withAddressedDoers(d))
+			lines = append(lines, name.Normalize(sentence)+": "+w.localise(actionStatus(d)))
 		}
 		from := asClause(name.Normalize(origin))
 		w.writePhrase("minutes.followed-up",
@@ -147,7 +148,7 @@ func (w *writer) writePledgeCommitments(item meeting.ID) {
 	var lines []string
 	for _, d := range w.m.Directives {
 		if d.Pledge && d.Origin == "" {
-			lines = append(lines, w.actionSentence(d))
+			lines = append(lines, w.actionSentence(w.withAddressedDoers(d)))
 		}
 	}
 	if len(lines) > 0 {
@@ -220,13 +221,13 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, 
 	if w.concise && w.isVietnamese() && !listLetterPattern().MatchString(d.Text) {
 		marker = letterMarker(i, length)
 	}
-	text := w.actionSentence(d)
+	text := w.actionSentence(w.withAddressedDoers(d))
 	if common {
 		text = name.NormalizeText(d.Text)
 	}
 	w.writeMarkedListItem(marker, text, isLast || marker != "")
 	if common && isLast {
-		w.writeParagraph(w.assignmentSentence(d, lang.Text{"các nội dung trên", "these actions"}))
+		w.writeParagraph(w.assignmentSentence(w.withAddressedDoers(d), lang.Text{"các nội dung trên", "these actions"}))
 	}
 }
 

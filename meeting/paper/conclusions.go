@@ -177,7 +177,7 @@ func (w *writer) afterHearingReportsClause(reports string) string {
 // chair and they have a title, or else a generic term.
 func (w *writer) appendWhoConcluded(lead string) string {
 	if chairs := w.m.With(meeting.Chair); len(chairs) == 1 && asClause(chairs[0].Person.Office) != "" {
-		return lead + upperFirst(asClause(chairs[0].Person.Office))
+		return lead + upperFirst(officeWithoutUnit(asClause(chairs[0].Person.Office)))
 	}
 	return upperFirst(lead + "chủ trì cuộc họp")
 }
@@ -336,7 +336,7 @@ func (w *writer) expandInformalNames(noted string) string {
 		matches := func(p meeting.Person) bool { return s != "" && strings.HasSuffix(" "+name.Fold(p.Name), suffix) }
 		switch p, ok := w.findUniquePerson(matches); {
 		case ok:
-			text, last = text+"; "+upperFirst(w.nameInNotice(w.person(p))), p
+			text, last = text+"; "+w.nameInNotice(w.person(p)), p
 		case last.IsZero(): // an organisation's name may contain commas
 			text += ", " + s
 		case !name.Equal(s, last.Office):
@@ -347,9 +347,10 @@ func (w *writer) expandInformalNames(noted string) string {
 }
 
 // nameInNotice returns p's name and office for an official notice. The honorific
-// is "đồng chí", unless the organisation has chosen a form of address.
+// is "đồng chí", unless the organisation has chosen a form of address or
+// the name starts with an academic title.
 func (w *writer) nameInNotice(p meeting.Person) string {
-	if w.m.HouseStyle.Address == meeting.AsEntered {
+	if w.m.HouseStyle.Address == meeting.AsEntered && name.AcademicTitle(p.Name) == "" {
 		p.Honorific = "đồng chí"
 	}
 	return p.String()

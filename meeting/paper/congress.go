@@ -59,7 +59,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	}
 	for _, d := range m.Directives {
 		if w.isAssignedByCongress(d) && !afterAdoption(d.At) {
-			text := w.actionSentence(d)
+			text := w.actionSentence(w.withAddressedDoers(d))
 			if isMultiline(text) {
 				text = replacePastedBullets(text)
 			} else {

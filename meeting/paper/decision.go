@@ -229,7 +229,7 @@ func (w *writer) decisionActionSentence(d *meeting.Decision) string {
 	if t == nil {
 		return ""
 	}
-	assignment := w.assignmentSentence(t, lang.Text{"nội dung này", "this decision"})
+	assignment := w.assignmentSentence(w.withAddressedDoers(t), lang.Text{"nội dung này", "this decision"})
 	if assignment == "" {
 		return ""
 	}

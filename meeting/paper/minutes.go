@@ -146,7 +146,7 @@ func Draft(m *meeting.Meeting) []Document {
 // minutes: the time, place, attendance and officers.
 func (w *writer) vietnameseOpeningEntries() []Entry {
 	officers := func(key string, role meeting.Role) func() {
-		return func() { w.writeField(key, asSentence(textOrBlankField(joinSemicolons(w.officerNames(role))))) }
+		return func() { w.writeField(key, asSentence(textOrBlankField(joinPeople(w.officerNames(role))))) }
 	}
 	quorum := w.newFixedPlaceEntry("head/quorum", func() {
 		switch {
@@ -216,7 +216,7 @@ func (w *writer) writeOpeningTime() {
 // bold label. It writes nothing if there are no names.
 func (w *writer) writePanelMembers(label string, names []string) {
 	if len(names) > 0 {
-		w.writeLabelled(label, asSentence(joinSemicolons(names)))
+		w.writeLabelled(label, asSentence(joinPeople(names)))
 	}
 }
 

@@ -100,6 +100,17 @@ func officeWithoutOrganisation(office string, info meeting.Info) string {
 	return office
 }
 
+// officeWithoutUnit returns a Vietnamese job title without the unit that a list
+// of members adds after a comma: "Bí thư" for "Bí thư, Phòng Hành chính". Other
+// text after a comma stays, because it may be a second office or part of a name.
+func officeWithoutUnit(office string) string {
+	return trailingUnitPattern().ReplaceAllString(office, "")
+}
+
+// trailingUnitPattern matches a comma and the name of a unit after it.
+var trailingUnitPattern = lazy.Regexp(`, (?:Phòng|Văn phòng|Ban|Vụ|Cục|Chi cục|Sở|Khoa|Bộ môn|Tổ|Đội|Trung tâm|` +
+	`Viện|Trường|Chi bộ|Đảng bộ|Chi nhánh|Công ty) (?:[^t]|t[^r]).*`) // "Cục trưởng" is an office
+
 // standaloneOfficePattern matches an office that is complete without the
 // organisation's name after it. "Trưởng phòng" is not.
 var standaloneOfficePattern = lazy.Regexp(

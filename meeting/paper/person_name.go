@@ -90,3 +90,25 @@ func (w *writer) speakerName(s *meeting.Speech) string {
 	}
 	return upperFirst(speaker)
 }
+
+// joinPeople joins names with semicolons, and writes "đồng chí" (comrade) in
+// lower case after each. It leaves other honorifics alone, because they can also
+// start the name of a place, such as Bà Rịa.
+func joinPeople(names []string) string {
+	return strings.ReplaceAll(joinSemicolons(names), "; Đồng chí ", "; đồng chí ")
+}
+
+// withAddressedDoers returns a copy of the action d in which a listed person who
+// owns it or assists has their honorific. It returns d itself in English, or if
+// the text of d already starts with its owner.
+func (w *writer) withAddressedDoers(d *meeting.Directive) *meeting.Directive {
+	if !w.isVietnamese() || (d.With == "" && w.hasOwnerAsSubject(d.Text, d.Owner)) {
+		return d
+	}
+	addressed := *d
+	if owner := w.briefMention(d.Owner); owner != d.Owner {
+		addressed.Owner = upperFirst(owner)
+	}
+	addressed.With = w.briefMention(d.With)
+	return &addressed
+}

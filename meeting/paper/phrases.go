@@ -43,7 +43,7 @@ var concisePhrases = map[lang.Lang]phrase.Set{
 		"minutes.secretaries": "Thư ký",
 		"minutes.course":      "Nội dung",
 		"minutes.decisions":   "Kết luận",
-		"minutes.enough":      "Hội nghị có đủ số đơn vị để tiến hành.",
+		"minutes.enough":      "Hội nghị đủ điều kiện tiến hành.",
 		"minutes.scored":      "Kết quả chấm điểm của {số} đơn vị được ghi trong bảng điểm kèm theo.",
 		"minutes.nominated":   "Danh sách giới thiệu để {mục đích} gồm {số} {loại}:",
 		"minutes.signed":      "Đại diện {số}/{tổng số} đơn vị đã ký giao ước thi đua năm {năm}.",

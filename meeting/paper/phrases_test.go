@@ -50,7 +50,7 @@ func TestMinutes_CustomElectoratePhraseGetsTimeOfVote(t *testing.T) {
 func TestMinutes_NamesMoversOfMotionsTakenTogether(t *testing.T) {
 	for language, want := range map[meeting.Language][]string{
 		meeting.Vietnam: {"(người đề xuất: Ann; người tán thành: Ben)", "(người đề xuất: Ann)", "(người tán thành: Ben)"},
-		meeting.Britain: {"(proposed Ann, seconded Ben)", "(proposed Ann)", "(seconded Ben)"},
+		meeting.Britain: {"(proposed by Ann, seconded by Ben)", "(proposed by Ann)", "(seconded by Ben)"},
 		meeting.America: {"(moved by Ann, seconded by Ben)", "(moved by Ann)", "(seconded by Ben)"},
 	} {
 		h := eventfulCouncil(t, language).at(9, 40, meeting.ItemBegun{Item: "rest"})

@@ -79,6 +79,8 @@ func (w *writer) writePledgeSigners(item meeting.ID) {
 	var signed, missing []string
 	for _, u := range w.m.Signatories() {
 		switch {
+		case !u.Signed && (u.Status == meeting.Absent || u.Status == meeting.Excused):
+			missing = append(missing, w.localise(lang.Text{"%s (vắng mặt)", "%s (absent)"}, u.Name))
 		case !u.Signed:
 			missing = append(missing, u.Name)
 		case u.SignedBy == u.Attendee().Called() || u.SignedBy == "":

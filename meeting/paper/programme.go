@@ -96,7 +96,7 @@ func Invitation(m *meeting.Meeting) []Document {
 		w.writeBlankLine()
 		w.writeParagraphf("Tới dự %s.", meetingNameInSentence(m.Info.Title))
 		if !w.meetingType.isCongress { // a congress has yet to elect its chairs
-			w.writeField("minutes.chairs", asSentence(textOrBlankField(joinSemicolons(w.officerNames(meeting.Chair)))))
+			w.writeField("minutes.chairs", asSentence(textOrBlankField(joinPeople(w.officerNames(meeting.Chair)))))
 		}
 		w.writeLabelled(w.localise(timeColumn), asSentence(w.formatDateTime(m.Info.Start)))
 		w.writeField("minutes.place", asSentence(textOrBlankField(m.Info.Place)))

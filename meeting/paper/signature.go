@@ -102,7 +102,7 @@ func (w *writer) headSignature() Signature {
 		if len(chairs) == 0 || asClause(chairs[0].Person.Office) == "" {
 			return w.chairSignatures()[0]
 		}
-		info.Signatory, info.Signer = chairs[0].Person.Office, chairs[0].Person.Name
+		info.Signatory, info.Signer = officeWithoutUnit(chairs[0].Person.Office), chairs[0].Person.Name
 	}
 	deputySigns := name.Equal(officeWithoutOrganisation(info.Signatory, info), "Phó "+info.Head)
 	if w.isVietnamese() && info.Authority == "" && deputySigns {

@@ -174,7 +174,7 @@ func (s style) blankDate() string {
 func (s style) joinNames(names []string) string {
 	last := len(names) - 1
 	if s.isVietnamese() || last < 1 {
-		return joinSemicolons(names)
+		return joinPeople(names)
 	}
 	sep, and := ", ", " and "
 	for _, n := range names {

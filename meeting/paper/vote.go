@@ -622,7 +622,13 @@ func (w *writer) votePurposePrefix(r *meeting.Round) string {
 // winnersSentence returns the sentence that names the winners of the vote r,
 // such as "Member A was elected."
 func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
-	result, winners := w.electedOrProposedPhrase(r, names), w.joinNames(w.mentionEach(names))
+	return w.resultSentence(w.electedOrProposedPhrase(r, names), names)
+}
+
+// resultSentence returns a sentence that gives the named winners a result, such
+// as "was elected".
+func (w *writer) resultSentence(result string, names []string) string {
+	winners := w.joinNames(w.mentionEach(names))
 	if w.isVietnamese() {
 		return upperFirst(result) + ": " + winners + "."
 	}

@@ -161,8 +161,33 @@ func (w *writer) notableAttendanceSentences(r *meeting.Round) (text string) {
 	}
 	if missed := w.m.Came() - r.Present - len(r.Interested); couldChangeResult(r, missed) {
 		text += w.missedVoteSentences(r)
+	} else if w.isVietnamese() {
+		text += w.lateArrivalSentence(r)
 	}
 	return strings.TrimSpace(text + w.recusedMembersSentence(r))
+}
+
+// lateArrivalSentence names the members who arrived after the vote r, to explain
+// why its figures show fewer members than the attendance does. It returns ""
+// unless r is the first counted motion, so that the minutes say this once. The
+// sentence starts with a space.
+func (w *writer) lateArrivalSentence(r *meeting.Round) string {
+	first := slices.IndexFunc(w.m.Rounds, func(x *meeting.Round) bool {
+		return x.Title == "" && w.noResultSentence(x) == "" && !x.Uncounted()
+	})
+	if first < 0 || w.m.Rounds[first].ID != r.ID {
+		return ""
+	}
+	var late []string
+	for _, u := range w.m.Units {
+		moves := u.Stay()
+		arrivedLater := len(moves) > 0 && moves[0].At.After(voteTime(r))
+		if arrivedLater && u.Joined == nil && !slices.Contains(r.Electorate, u.ID) {
+			late = append(late, w.briefMention(u.Name))
+		}
+	}
+	return w.formatWithNamesOrCount(late,
+		lang.Text{" Đến sau lần biểu quyết này: %s.", " %s arrived after this vote."})
 }
 
 // couldChangeResult reports whether the given number of further voters could have

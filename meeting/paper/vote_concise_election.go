@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
 )
@@ -251,7 +252,7 @@ func (w *writer) conciseOutcome(r *meeting.Round, hasTable bool) string {
 	case r.Method == meeting.Consensus:
 		return upperFirst(w.winnersByConsentSentence(r)) + unfilled
 	case !w.isVietnamese() && !hasTable:
-		return w.winnersSentence(r, v.Elected) + unfilled
+		return w.resultSentence(w.electedOrProposedPhrase(r, v.Elected)+w.electedToClause(r), v.Elected) + unfilled
 	case w.hasCustomPhrase("votes.concluded", "votes.concluded-order", "votes.concluded-order-open"):
 		return w.declaredWinnersSentence(r) + unfilled
 	case hasTable:
@@ -259,6 +260,25 @@ func (w *writer) conciseOutcome(r *meeting.Round, hasTable bool) string {
 	}
 	return "Kết quả: " + w.joinNames(v.Elected) + " " + w.winnerLabel(r) + "." + unfilled
 }
+
+// electedToClause returns the English words that name the office after "was
+// elected", such as " as Chair" or " to the Committee". It returns "" for an
+// award, or if the organisation has its own wording for the result.
+func (w *writer) electedToClause(r *meeting.Round) string {
+	office := w.officeOrAwardName(r)
+	switch {
+	case !w.isElection(r) || w.hasCustomPhrase("votes.result-office", "votes.concluded", "votes.concluded-order"):
+		return ""
+	case englishCommitteePattern().MatchString(office):
+		return " to " + withDefiniteArticle(office)
+	}
+	return " as " + office
+}
+
+// englishCommitteePattern matches the name of a group, such as "Finance
+// Committee" or "Board of Trustees", but not "Chair of the Board".
+var englishCommitteePattern = lazy.Regexp(
+	`^(?i)(?:the )?(?:\S+ )?(?:\S*committee|board|council|panel)(?: of .+)?$`)
 
 // winnerLabel returns the Vietnamese words for having won r. An award is only
 // proposed, because another organisation grants it.

@@ -147,12 +147,12 @@ func (w *writer) moverSentence(r *meeting.Round) string {
 	case mover == "" && seconder == "", w.isClauseOfDividedMotion(r):
 		return ""
 	case seconder == "":
-		return w.localise(lang.Text{"Người đề xuất: %s.", "Proposed %s."}, mover)
+		return w.localise(lang.Text{"Người đề xuất: %s.", "Proposed by %s."}, mover)
 	case mover == "":
-		return w.localise(lang.Text{"Người tán thành: %s.", "Seconded %s."}, seconder)
+		return w.localise(lang.Text{"Người tán thành: %s.", "Seconded by %s."}, seconder)
 	}
-	return w.localise(lang.Text{"Người đề xuất: %s; người tán thành: %s.", "Proposed %s, seconded %s."}, mover,
-		seconder)
+	return w.localise(lang.Text{"Người đề xuất: %s; người tán thành: %s.", "Proposed by %s, seconded by %s."},
+		mover, seconder)
 }
 
 // moverClause names the mover and seconder of the motion r in a clause, not a
@@ -162,10 +162,10 @@ func (w *writer) moverClause(r *meeting.Round) string {
 	if w.isClauseOfDividedMotion(r) {
 		return ""
 	}
-	moved := lang.Text{"người đề xuất: %s", "proposed %s"}
-	seconded := lang.Text{"người tán thành: %s", "seconded %s"}
+	moved := lang.Text{"người đề xuất: %s", "proposed by %s"}
+	seconded := lang.Text{"người tán thành: %s", "seconded by %s"}
 	if w.usesNarrativeMotions() {
-		moved[lang.English], seconded[lang.English] = "moved by %s", "seconded by %s"
+		moved[lang.English] = "moved by %s"
 	}
 	var clauses []string
 	if mover := w.briefMention(asClause(r.Mover)); mover != "" {

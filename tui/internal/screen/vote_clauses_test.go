@@ -63,7 +63,7 @@ func TestClauses_PrintedOnSeparateLines(t *testing.T) {
 	}
 	wantParagraphs(t, paper.Minutes(s.M()),
 		append(append([]string{"RESOLVED: That the club"}, clauses...),
-			"Proposed Priya Nair. Carried, 4 for, 1 against.")...)
+			"Proposed by Priya Nair. Carried, 4 for, 1 against.")...)
 	wantParagraphs(t, paper.Conclusions(s.M())[0], append([]string{"1. RESOLVED: That the club"}, clauses...)...)
 }
 
@@ -136,15 +136,15 @@ func TestSubmittedMotions_EditedAndPutByNextStep(t *testing.T) {
 	s.Press("ctrl+o", "down", "down", "enter", "That the van be sold", "tab", "tab", "Joan Whitby", "tab", "tab",
 		"right", "right", "ctrl+s")
 	s.Press("ctrl+o", "typo", "enter", "backspace", "ctrl+s")
-	wantParagraphs(t, paper.Invitation(s.M())[0], "Motion under item 1: That nets be bought.", "Proposed Priya Nair.",
-		"Motion under item 1: That the van be sold.", "Proposed Priya Nair, seconded Joan Whitby.|")
+	wantParagraphs(t, paper.Invitation(s.M())[0], "Motion under item 1: That nets be bought.", "Proposed by Priya Nair.",
+		"Motion under item 1: That the van be sold.", "Proposed by Priya Nair, seconded by Joan Whitby.|")
 	s.Press("enter")
 	for range 2 {
 		s.Press("f4") // motions with different rules get separate votes
 		s.CountHands("5 0")
 	}
-	s.WantMinutes("RESOLVED: That nets be bought. Proposed Priya Nair. Carried",
-		"RESOLVED: That the van be sold. Proposed Priya Nair, seconded Joan Whitby.")
+	s.WantMinutes("RESOLVED: That nets be bought. Proposed by Priya Nair. Carried",
+		"RESOLVED: That the van be sold. Proposed by Priya Nair, seconded by Joan Whitby.")
 	s.Assert(s.M().Rounds[0].Rule != s.M().Rounds[1].Rule && len(s.M().Waiting(s.M().Items[0])) == 0,
 		"the rounds are %+v", s.M().Rounds)
 }
@@ -161,10 +161,10 @@ func TestJointVote_OneMotionTakenOut(t *testing.T) {
 	s.CountHands("2 3")
 	wantParagraphs(t, paper.Minutes(s.M()),
 		"“That the van be sold” was taken out for a separate vote at the request of Helen Carter.",
-		"RESOLVED, in one vote:", "That nets be bought (proposed Priya Nair).",
-		"That Ann be thanked (proposed Priya Nair).",
+		"RESOLVED, in one vote:", "That nets be bought (proposed by Priya Nair).",
+		"That Ann be thanked (proposed by Priya Nair).",
 		"Carried unanimously (5 votes). Present at")
-	wantParagraphs(t, paper.Minutes(s.M()), "MOTION: That the van be sold. Proposed Priya Nair. Lost")
+	wantParagraphs(t, paper.Minutes(s.M()), "MOTION: That the van be sold. Proposed by Priya Nair. Lost")
 }
 
 func TestJointVote_CalledConsentAgendaInAmerica(t *testing.T) {
@@ -179,7 +179,7 @@ func TestClauses_MoverNamedOnce(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5")
 	s.Paste(motionWithClauses)
 	s.Press("tab", "Priya Nair", "ctrl+s", "ctrl+d", "enter").CountHands("5 0")
-	wantParagraphs(t, paper.Minutes(s.M()), "Proposed Priya Nair. The clauses were voted on separately.",
+	wantParagraphs(t, paper.Minutes(s.M()), "Proposed by Priya Nair. The clauses were voted on separately.",
 		"RESOLVED: That the club raises the fee to 12 pounds. Carried")
 }
 

@@ -231,10 +231,10 @@ func TestMotion_MoverCorrectedAfterResult(t *testing.T) {
 	s.Press("ctrl+e")
 	s.WantRow(text.MovedBy[0], "Peter Ashdown")
 	s.Fill("Helen")
-	s.WantMinutes("RESOLVED: That the rent be raised. Proposed Helen Carter, seconded Priya Nair.")
+	s.WantMinutes("RESOLVED: That the rent be raised. Proposed by Helen Carter, seconded by Priya Nair.")
 	s.Assert(len(s.M().Amendments) == 0, "the change was recorded as a correction")
 	s.Press("ctrl+z")
-	s.WantMinutes("Proposed Peter Ashdown")
+	s.WantMinutes("Proposed by Peter Ashdown")
 	s.Press("5", "esc", "ctrl+e") // this also works from the list of votes
 	s.Fill("Ruth", "")
 	s.Press("f3")

@@ -65,14 +65,15 @@ var (
 	MissingText = lang.Text{
 		"%d đơn vị đã ký giao ước chưa có nội dung", "pledge signed for %d member(s) has no text",
 	}
-	MissingPledge     = lang.Text{"giao ước chưa có nội dung", "the pledge has no text"}
-	MissingApproval   = lang.Text{"%s: chưa ghi là đã thông qua", "%s: not recorded as approved"}
-	MissingChair      = lang.Text{"chưa có chủ trì", "no chair"}
-	MissingPresence   = lang.Text{"%s vắng mặt mà ký biên bản", "%s is absent, and would sign the minutes"}
-	MissingSecretary  = lang.Text{"chưa có thư ký", "no secretary"}
-	MissingNumber     = lang.Text{"biên bản chưa có số", "the minutes have no number"}
-	MissingPlace      = lang.Text{"chưa ghi địa điểm", "no place"}
-	MissingSignatures = lang.Text{
+	MissingPledge       = lang.Text{"giao ước chưa có nội dung", "the pledge has no text"}
+	MissingApproval     = lang.Text{"%s: chưa ghi là đã thông qua", "%s: not recorded as approved"}
+	MissingChair        = lang.Text{"chưa có chủ trì", "no chair"}
+	MissingPresence     = lang.Text{"%s vắng mặt mà ký biên bản", "%s is absent, and would sign the minutes"}
+	MissingSecretary    = lang.Text{"chưa có thư ký", "no secretary"}
+	MissingNumber       = lang.Text{"biên bản chưa có số", "the minutes have no number"}
+	MissingPlace        = lang.Text{"chưa ghi địa điểm", "no place"}
+	MissingOrganisation = lang.Text{"chưa ghi tên cơ quan, tổ chức", "no name for the organisation"}
+	MissingSignatures   = lang.Text{
 		"%d trên %d đơn vị có mặt đã ký giao ước: màn hình 6, phần Giao ước",
 		"pledge signed for %d of %d members present: screen 6, Pledge",
 	}

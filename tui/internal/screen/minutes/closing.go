@@ -164,6 +164,8 @@ func Omissions(c *ui.Context) []Omission {
 		}
 	}
 	addIf(c.Meeting.Info.Place == "", func() dialog.Dialog { return setup.PlaceForm(c) }, text.MissingPlace)
+	organisationForm := func() dialog.Dialog { return setup.OrganisationForm(c) }
+	addIf(c.Meeting.Info.LacksOrganisation(), organisationForm, text.MissingOrganisation)
 	return omissions
 }
 

@@ -278,6 +278,12 @@ func PlaceForm(c *ui.Context) dialog.Dialog {
 	return SingleDetailForm(c, dialog.Field{Label: text.NewPlace}, func(i *meeting.Info) *string { return &i.Place })
 }
 
+// OrganisationForm returns a form that edits the name of the organisation.
+func OrganisationForm(c *ui.Context) dialog.Dialog {
+	field := dialog.Field{Label: text.NewOrganisation}
+	return SingleDetailForm(c, field, func(i *meeting.Info) *string { return &i.Cluster })
+}
+
 // NumberForm returns a form that edits the document number of the minutes.
 func NumberForm(c *ui.Context) dialog.Dialog {
 	field := dialog.Field{Label: text.MinutesNumber, Hint: c.T(text.MinutesNumberHint)}

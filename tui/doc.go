@@ -9,6 +9,9 @@
 // an event, App saves the event in the background and queues further input
 // meanwhile. Nothing appears as recorded before it is on disk.
 //
+// actions.go and station.go bind the keys that work on every screen. A screen binds
+// its own in its package, and an open dialog handles every key itself.
+//
 // The package uses these terms:
 //
 //   - The console is the secretary's interface. The room view is the display for

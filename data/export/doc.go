@@ -19,7 +19,8 @@
 // type.
 //
 // Each format has an entry in the formats table, and source files that start
-// with its name. The typography files define each country's page and styles.
+// with its name. Its name on screen is in FormatNames, in tui/internal/text.
+// The typography files define each country's page and styles.
 // layout.go and closing.go arrange the text around a document's body, and list.go
 // its lists. The fit files adapt a document to its pages before it is rendered.
 //

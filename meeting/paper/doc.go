@@ -24,7 +24,8 @@
 // "write" append to the body, and the others return text. Sentences that an
 // organisation may reword come from package phrase. Calls name their
 // placeholders in Vietnamese, and these names also match their English
-// equivalents.
+// equivalents. style.go formats numbers, times and Vietnamese dates, and
+// [meeting.Locale.Date] formats English dates.
 //
 // The package does no I/O and reads no clock. Of this module, it may import only
 // meeting and the packages below it.

@@ -50,7 +50,11 @@ func (w *writer) chairScriptForItem(it *meeting.Item) string {
 	if q := w.m.Quorum(); q.Met {
 		present, total = strconv.Itoa(q.Present), strconv.Itoa(q.Members)
 	}
-	tellers, earlierItems := w.tellerNames(), w.m.Items[:max(0, slices.Index(w.m.Items, it))]
+	var tellers []string
+	if part == meeting.Tellers || w.hasCustomPhrase("chair."+string(part)) { // naming them searches all members
+		tellers = w.tellerNames()
+	}
+	earlierItems := w.m.Items[:max(0, slices.Index(w.m.Items, it))]
 	isOpening := func(x *meeting.Item) bool { return x.Part == meeting.Opening && !x.Skipped }
 	chairConcludes := len(w.m.Guests) == 0 || strings.HasPrefix(name.Search(title), "ket luan")
 	switch {

@@ -25,6 +25,8 @@ Space
 Sleep 400ms
 Ctrl+B
 Sleep 900ms
+Enter
+Sleep 900ms
 Ctrl+B
 Sleep 900ms
 Ctrl+B

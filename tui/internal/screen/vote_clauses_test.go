@@ -136,7 +136,8 @@ func TestSubmittedMotions_EditedAndPutByNextStep(t *testing.T) {
 	s.Press("ctrl+o", "down", "down", "enter", "That the van be sold", "tab", "tab", "Joan Whitby", "tab", "tab",
 		"right", "right", "ctrl+s")
 	s.Press("ctrl+o", "typo", "enter", "backspace", "ctrl+s")
-	wantParagraphs(t, paper.Invitation(s.M())[0], "Motion under item 1: That nets be bought.", "Proposed by Priya Nair.",
+	wantParagraphs(t, paper.Invitation(s.M())[0], "Motion under item 1: That nets be bought.",
+		"Proposed by Priya Nair.",
 		"Motion under item 1: That the van be sold.", "Proposed by Priya Nair, seconded by Joan Whitby.|")
 	s.Press("enter")
 	for range 2 {

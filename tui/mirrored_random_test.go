@@ -116,6 +116,10 @@ func (w *twinSession) checkRecord() {
 	for _, match := range privateValuePattern.FindAllStringSubmatch(record, -1) {
 		key, value := match[1]+match[3]+match[5], match[2]+match[4]+match[6]
 		for _, marker := range markerPattern.FindAllString(value, -1) {
+			// Rewording an entry copies its public words, such as an item's name.
+			if key == "lines" && strings.Contains(privateValuePattern.ReplaceAllString(record, ""), marker) {
+				continue
+			}
 			w.assert(!w.seen[marker], "the audience has read the %s %q", key, marker)
 			w.savedPrivately[key]++
 		}

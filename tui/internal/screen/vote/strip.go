@@ -118,6 +118,9 @@ func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 		marks, s.Line = c.T(text.StripMarking), ""
 	case r.Sealed:
 	case !isUnmarked(p):
+		if p.Spoiled != "" {
+			p.Spoiled = "…" // the reason that the tellers typed is private
+		}
 		marks, s.Line = formatMarks(r, p), widget.JoinCells(paperValidityLine(c, r, p), v.selectedCandidate(c, r))
 	case v.entry.Index > 0:
 		s.Line = v.selectedCandidate(c, r)

@@ -1,0 +1,183 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+)
+
+// nextAgenda returns the agenda of the next meeting, based on the planned
+// agenda of the last meeting. The second result maps the old IDs of recurring
+// items to their new IDs.
+//
+// The agenda has an item for reviewing earlier actions only if hasFollowUps is
+// true. If that item has to be added, it goes after the report in a yearly
+// conference of organisations, and before the reports otherwise. Postponed
+// motions and deferred items follow it. Election items are dropped if every
+// seat is filled.
+func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (out []NewItem, renewed map[ID]ID) {
+	renewed = map[ID]ID{}
+	conventions, elected := b.last.Info.conventions(), b.allSeatsFilled()
+	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withTermsForOrganisationType())
+	for _, it := range b.prepared.Items {
+		unneeded := (it.Part == FollowUp && !hasFollowUps) || (elected && it.Part.info().election)
+		oneOff := it.Motion() != "" || it.isCarriedOver()
+		if unneeded || oneOff {
+			continue
+		}
+		itemName := b.advanceDates(reworded(it.Name))
+		if it.Part == LastTime {
+			itemName = b.minutesApprovalItemName()
+		}
+		out = append(out, NewItem{b.newID(), itemName, it.Part, b.advanceDates(reworded(it.Who)), it.plannedMinutes})
+		renewed[it.ID] = out[len(out)-1].ID
+		planned = planned || it.Part == FollowUp
+		yearlyReport := it.Part == Report && conventions.reportBeforeActions
+		continuesBranch := it.Level > 1 && at > 0 && at == len(out)-1
+		if it.Part.info().preliminary || yearlyReport || continuesBranch {
+			at = len(out)
+		}
+	}
+	if hasFollowUps && !planned {
+		name := lang.Text{"Kiểm điểm nhiệm vụ đã giao", "Actions from the previous meeting"}
+		if conventions.defaultTerms {
+			name = lang.Text{
+				"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước",
+				"Actions from the previous meeting",
+			}
+		}
+		item := NewItem{b.newID(), b.format(name), FollowUp, b.format(lang.Text{"Thư ký", "Secretary"}), 10}
+		out = slices.Insert(out, at, item)
+		at++
+	}
+	return slices.Insert(out, at, append(b.postponedMotionItems(), b.deferredItems()...)...), renewed
+}
+
+// outlineEvents returns the event that gives recurring agenda items the same
+// nesting and labels as at the last meeting, or nil if the agenda is a plain
+// numbered list. A sub-item rises by a level if its parent does not recur.
+func (b nextMeetingBuilder) outlineEvents(agenda []NewItem, renewed map[ID]ID) []Body {
+	outline := OutlineSet{Unnumbered: b.prepared.Unnumbered}
+	for _, n := range agenda {
+		outline.Items = append(outline.Items, OutlineItem{Item: n.ID, Level: 1})
+	}
+	needed := outline.Unnumbered
+	for _, it := range b.prepared.Items {
+		at := slices.IndexFunc(agenda, func(n NewItem) bool { return n.ID == renewed[it.ID] })
+		if at < 0 {
+			continue
+		}
+		o := &outline.Items[at]
+		o.Label = it.Label
+		for parent := b.prepared.Parent(it); parent != nil; parent = b.prepared.Parent(parent) {
+			if renewed[parent.ID] != "" {
+				o.Level++
+			}
+		}
+		needed = needed || o.Level > 1 || o.Label != ""
+	}
+	if !needed {
+		return nil
+	}
+	return []Body{outline}
+}
+
+// carriedOver is the suffix of the name of an item that was deferred from an
+// earlier meeting. Unlike other planned items, such an item does not recur.
+var carriedOver = lang.Text{" (chuyển từ lần họp trước)", " (carried over)"}
+
+// isCarriedOver reports whether the item was deferred from an earlier meeting.
+func (it *Item) isCarriedOver() bool {
+	return slices.ContainsFunc(carriedOver[:], func(suffix string) bool { return strings.HasSuffix(it.Name, suffix) })
+}
+
+// Deferred returns the one-off agenda items that were skipped or not reached. A
+// one-off item was added during this meeting or carried over from an earlier
+// meeting. [After] puts these items on the next agenda, along with the
+// recurring items. An item that has text in the minutes counts as reached, even
+// if it never began.
+func (m *Meeting) Deferred() []*Item {
+	return filter(m.Items, func(it *Item) bool {
+		oneOff := it.Inserted || it.isCarriedOver()
+		unreached := m.IsWaiting(it) && !m.hasMinutesContent(it) && m.BranchBegan(it).IsZero()
+		return oneOff && (it.Skipped || unreached) && it.Motion() == ""
+	})
+}
+
+// deferredItems returns items for the next agenda, one for each one-off item
+// that the last meeting skipped or did not reach.
+func (b nextMeetingBuilder) deferredItems() []NewItem {
+	var items []NewItem
+	for _, it := range b.last.Deferred() {
+		items = append(items, NewItem{b.newID(), b.deferredItemName(it), it.Part, it.Who, it.Minutes})
+	}
+	return items
+}
+
+// deferredItemName returns the name that a deferred item has on the next agenda.
+func (b nextMeetingBuilder) deferredItemName(it *Item) string {
+	if it.isCarriedOver() {
+		return it.Name
+	}
+	return it.Name + b.format(carriedOver)
+}
+
+// eventsForUnreachedNotesAndMotions returns events that copy the notes and
+// motions of agenda items that never began to the next meeting. Each goes under
+// the item of the same name on the new agenda.
+func (b nextMeetingBuilder) eventsForUnreachedNotesAndMotions(agenda []NewItem) []Body {
+	var bodies []Body
+	used := map[ID]bool{}
+	for _, old := range b.last.Items {
+		at := slices.IndexFunc(agenda, func(n NewItem) bool {
+			return !used[n.ID] && (n.Name == b.deferredItemName(old) || n.Name == b.advanceDates(old.Name))
+		})
+		if at < 0 {
+			continue
+		}
+		used[agenda[at].ID] = true
+		if len(old.Spans) > 0 {
+			continue
+		}
+		if note, exists := b.last.Text(NoteKey(old.ID)); exists && note.Plain {
+			bodies = append(bodies, ItemNoted{agenda[at].ID, old.Note})
+		}
+		for _, s := range b.last.Waiting(old) {
+			again := Submission{ID: b.newID(), Question: s.Question, Rule: s.Rule, Motion: Motion{About: s.About}}
+			bodies = append(bodies, MotionSubmitted{agenda[at].ID, again})
+		}
+	}
+	return bodies
+}
+
+// postponedMotionItems returns an item for the next agenda for each motion that
+// the last meeting postponed. It includes motions that were postponed earlier
+// and have still not been put to the vote.
+func (b nextMeetingBuilder) postponedMotionItems() []NewItem {
+	const minutes = 10
+	var out []NewItem
+	for _, it := range b.last.Items {
+		if it.Motion() != "" && !wasMotionPut(b.last.Rounds, it.Motion()) {
+			out = append(out, NewItem{b.newID(), it.Name, it.Part, it.Who, minutes})
+		}
+	}
+	for i, r := range b.last.Rounds {
+		motions := r.Together
+		if len(motions) == 0 {
+			motions = []*Submission{{Question: r.Subject, Motion: r.Motion}}
+		}
+		for _, s := range motions {
+			if r.State == PutOff && r.Amends == "" && !wasMotionPut(b.last.Rounds[i+1:], s.Question) {
+				out = append(out, NewItem{b.newID(), b.format(postponedItemName, s.Question), Other, s.Mover, minutes})
+			}
+		}
+	}
+	return out
+}
+
+// minutesApprovalItemName returns the name of the item in which the next meeting
+// approves or corrects the last meeting's minutes.
+func (b nextMeetingBuilder) minutesApprovalItemName() string {
+	return b.format(lang.Text{"Thông qua biên bản ngày %s", "Minutes of %s"}, b.last.Info.Locale.Date(b.last.Began()))
+}

@@ -1,0 +1,193 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/name"
+)
+
+func (b nextMeetingBuilder) nextMembers() []NewUnit {
+	out, offices := make([]NewUnit, len(b.last.Units)), b.electedOffices()
+	for i, u := range b.last.Units {
+		out[i] = NewUnit{ID: b.newID(), Name: u.Name, Representative: b.nextRepresentative(u, offices)}
+	}
+	return out
+}
+
+func (b nextMeetingBuilder) nextGuests() []Guest {
+	out := make([]Guest, len(b.last.Guests))
+	for i, g := range b.last.Guests {
+		out[i] = Guest{b.newID(), g.Person}
+	}
+	return out
+}
+
+// nextOfficers returns the chairs and secretaries of the next meeting. The
+// organisation's new head becomes the first chair, replacing the outgoing head.
+// Tellers are omitted, because each meeting elects its own.
+func (b nextMeetingBuilder) nextOfficers() []Officer {
+	withOriginalOfficers := *b.last // a copy, so that Meeting.With uses the members' current names
+	withOriginalOfficers.Officers = b.prepared.Officers
+	chairs, offices := withOriginalOfficers.With(Chair), b.electedOffices()
+	if head := b.nextChair(); !head.IsZero() {
+		if len(chairs) == 1 { // a sole chair was the outgoing head or a stand-in
+			chairs = nil
+		}
+		chairs = slices.DeleteFunc(chairs, func(o Officer) bool {
+			return o.Person.sameAs(head) || b.isOutgoingHead(o.Person)
+		})
+		chairs = slices.Insert(chairs, 0, Officer{Role: Chair, Person: head})
+	}
+	out := append(chairs, withOriginalOfficers.With(Secretary)...)
+	for i := range out {
+		out[i].ID, out[i].Person = b.newID(), b.officerSuccessor(out[i].Person, offices)
+	}
+	return slices.DeleteFunc(out, func(o Officer) bool { return b.hasResigned(o.Person) })
+}
+
+// hasResigned reports whether p is a member who resigned. It recognises a
+// renamed member by the name from before or after the last meeting.
+func (b nextMeetingBuilder) hasResigned(p Person) bool {
+	original := b.prepared.memberByPersonName(p.Name)
+	return slices.ContainsFunc(b.resignedMembers, func(u *Unit) bool {
+		return name.Equal(u.Name, p.Name) || (original != nil && original.ID == u.ID)
+	})
+}
+
+// nextChair returns the person who will head the organisation at the next
+// meeting. If a member organisation was elected as head, this is its
+// representative. If the members are individuals and no head is recorded, it is
+// the member who holds the office of head.
+func (b nextMeetingBuilder) nextChair() Person {
+	head := b.nextHeads().Head
+	for _, u := range b.last.Units {
+		next := b.nextAttendee(u, b.electedOffices())
+		if head.IsZero() && u.isPerson && name.Equal(next.Office, b.last.Info.Head) {
+			return next
+		}
+		if name.Equal(u.Name, head.Name) && !u.Sent().IsZero() {
+			return b.nextAttendee(u, b.electedOffices())
+		}
+	}
+	return head
+}
+
+// isOutgoingHead reports whether p headed the organisation until now. Either
+// the record says so, or p's office contains the organisation's term for its
+// head.
+func (b nextMeetingBuilder) isOutgoingHead(p Person) bool {
+	if now := b.last.ClusterHeads; now != nil && !now.Head.IsZero() && p.sameAs(now.Head) {
+		return true
+	}
+	head, deputy := name.Search(b.last.Info.Head), name.Search(b.last.Info.Deputy)
+	return strings.Contains(strings.ReplaceAll(name.Search(p.Office), deputy, ""), head)
+}
+
+// sameAs reports whether two values appear to describe the same person. It
+// compares their names, or their offices if neither has a name.
+func (p Person) sameAs(other Person) bool {
+	if p.Name == "" && other.Name == "" {
+		return name.Equal(p.Office, other.Office)
+	}
+	return name.Equal(p.Name, other.Name)
+}
+
+// nextHeads returns the organisation's head and deputies for the next meeting:
+// those who were announced or elected at the last meeting. If there are none
+// and the year is unchanged, it returns the current head and deputies. It omits
+// anyone who resigned.
+func (b nextMeetingBuilder) nextHeads() (heads ClusterHeads) {
+	next, now := b.last.NextHeads(), b.last.ClusterHeads
+	switch {
+	case next != nil:
+		heads = ClusterHeads{next.Head, next.Deputies}
+	case now != nil && b.yearsLater() == 0:
+		heads = ClusterHeads{now.Head, now.Deputies}
+	}
+	if b.hasResigned(heads.Head) {
+		heads.Head = Person{}
+	}
+	heads.Deputies = slices.DeleteFunc(slices.Clone(heads.Deputies), func(p Person) bool {
+		return p.IsZero() || b.hasResigned(p)
+	})
+	return heads
+}
+
+// electedOffice is an office held by individuals, with the winners of its
+// election.
+type electedOffice struct {
+	name    string
+	holders []Candidate
+}
+
+// isHeldBy reports whether the member u was elected to the office.
+func (o electedOffice) isHeldBy(u *Unit) bool {
+	return slices.ContainsFunc(o.holders, func(c Candidate) bool {
+		return c.Unit == u.ID || (c.Unit == "" && name.Equal(c.Name, u.Name))
+	})
+}
+
+// electedOffices returns the offices that the last meeting filled by election,
+// or nil if its members are not individuals. It omits offices with several
+// holders, such as a committee, but includes the office of deputy.
+func (b nextMeetingBuilder) electedOffices() []electedOffice {
+	if !b.last.Info.conventions().membersArePersons {
+		return nil
+	}
+	var out []electedOffice
+	for _, t := range b.last.Titles {
+		own := t.Rule.Quota == 1 || name.Equal(t.Name, b.last.Info.Deputy)
+		if winners := b.last.Winners(t); t.Office != Award && own && len(winners) > 0 {
+			out = append(out, electedOffice{capitalise(strings.TrimPrefix(t.Name, "Bầu ")), winners})
+		}
+	}
+	return out
+}
+
+// nextRepresentative returns the Representative field of the member u for the
+// next meeting. A member who is an individual gains the office to which they
+// were elected, and loses an office that someone else won.
+func (b nextMeetingBuilder) nextRepresentative(u *Unit, offices []electedOffice) Person {
+	p := u.Representative
+	for _, o := range offices {
+		switch {
+		case o.isHeldBy(u):
+			p.Office = o.name
+			return p
+		case name.Equal(o.name, u.Representative.Office):
+			p.Office = ""
+		}
+	}
+	return p
+}
+
+// officerSuccessor returns the person who takes the role of the officer p at
+// the next meeting. This is whoever was elected to p's office. If nobody was,
+// it is the same person, with their office brought up to date.
+func (b nextMeetingBuilder) officerSuccessor(p Person, offices []electedOffice) Person {
+	for _, o := range offices {
+		if !name.Equal(o.name, p.Office) {
+			continue
+		}
+		for _, u := range b.last.Units {
+			if o.isHeldBy(u) {
+				return b.nextAttendee(u, offices)
+			}
+		}
+	}
+	for _, u := range b.last.Units {
+		now := b.nextAttendee(u, offices)
+		if u.isPerson && name.Equal(u.Name, p.Name) && now.Office != u.Sent().Office {
+			return now
+		}
+	}
+	return p
+}
+
+// nextAttendee returns the person who will attend the next meeting for u.
+func (b nextMeetingBuilder) nextAttendee(u *Unit, offices []electedOffice) Person {
+	next := *u
+	next.Representative = b.nextRepresentative(u, offices)
+	return next.Sent()
+}

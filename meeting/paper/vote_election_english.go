@@ -1,0 +1,116 @@
+package paper
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// writeEnglishElection writes a vote on candidates in English minutes: the
+// candidates, the ballot papers, the votes and the winners.
+func (w *writer) writeEnglishElection(r *meeting.Round) {
+	title := upperFirst(w.votePurpose(r))
+	if r.Number > 1 {
+		title += ", " + w.roundLabel(r.Number)
+	}
+	if it := w.m.Item(r.Item); it == nil || !name.Equal(it.Name, title) { // do not repeat the item's heading
+		w.writeHeading(3, title)
+	}
+	w.writeCandidatesBeforeVote(r)
+	w.writeRepeatVoteReason(r)
+	if s := w.noResultSentence(r); s != "" {
+		w.writeParagraphf("%s %s", w.attendanceAtVoteSentences(r), s)
+		return
+	}
+	switch {
+	case r.Method != meeting.Consensus:
+		w.writeParagraphf("%s at %s. %s %s", w.englishMethodAndSeats(r), w.formatTime(voteTime(r)),
+			w.attendanceAtVoteSentences(r), w.ballotPaperCounts(r))
+		w.writeDiscrepancies(r)
+		w.writeRollCallTable(r)
+		w.writeParagraphf("Votes: %s.", w.englishVoteRanking(r))
+		if r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 { // the number needed differs for each candidate
+			w.writeParagraphf("Needed: %s.",
+				describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, ballotBaseNouns[tally.Cast], w.formatCount))
+		} else {
+			w.writeVotesNeeded(r)
+		}
+	case !hasPassed(r):
+		w.writeConsensusQuestion(r)
+	}
+	w.writeEnglishWinners(r)
+	w.writeTieSettlement(r)
+	w.writeOverallResult(r)
+}
+
+// englishMethodAndSeats describes the vote r in words such as "Secret ballot
+// for 3 places". It omits the number of places for a second or later round,
+// whose introduction already gives it.
+func (w *writer) englishMethodAndSeats(r *meeting.Round) string {
+	method := upperFirst(w.localise(methodName(r.Method)))
+	if previous, _ := w.previousRounds(r); previous == nil && r.Rule.Quota > 0 {
+		method += " for " + w.formatSeats(r, r.Rule.Quota)
+	}
+	return method
+}
+
+// winnersByConsentSentence names the winners of the vote r, who were chosen by
+// general consent without a count. The result may start in lower case.
+func (w *writer) winnersByConsentSentence(r *meeting.Round) string {
+	elected := r.Verdict.Elected
+	return w.phrase("votes.concluded-unanimous",
+		"kết quả", w.electedOrProposedPhrase(r, elected), "tên", w.joinNames(elected))
+}
+
+// writeEnglishWinners writes who was elected or chosen in r.
+func (w *writer) writeEnglishWinners(r *meeting.Round) {
+	v := r.Verdict
+	switch {
+	case r.State == meeting.Void:
+		w.writeParagraph(w.voidedVoteSentence(r))
+	case len(v.Elected) == 0:
+		w.writeParagraphf("%s%s", upperFirst(w.noWinnerSentence(r)), w.unfilledSeatsSentence(r))
+	case r.Method == meeting.Consensus:
+		unopposed := w.winnersByConsentSentence(r)
+		w.writeParagraphf("%s%s %s", upperFirst(unopposed), w.unfilledSeatsSentence(r), w.presentAtVoteSentence(r))
+	default:
+		w.writeParagraphf("%s%s", w.winnersSentence(r, v.Elected), w.unfilledSeatsSentence(r))
+	}
+}
+
+// englishVoteRanking lists the candidates of r by descending votes: "Member A
+// 8, Member B 7". If that would be unclear, it uses the form "Member A: 8 for,
+// 1 against; …" or "Branch 1: 8; …".
+func (w *writer) englishVoteRanking(r *meeting.Round) string {
+	results := rankedResults(r)
+	againstMatters := r.Rule.Threshold.Num > 0 && (!w.concise || r.Rule.Base == tally.Cast)
+	showAgainst := againstMatters && slices.ContainsFunc(results, func(n tally.NameResult) bool {
+		return n.Disagree > 0
+	})
+	afterName, sep := " ", ", "
+	isAmbiguous := func(n tally.NameResult) bool { return ambiguousNamePattern().MatchString(n.Name) }
+	if showAgainst || slices.ContainsFunc(results, isAmbiguous) {
+		afterName, sep = ": ", "; "
+	}
+	lines := make([]string, len(results))
+	for i, n := range results {
+		lines[i] = fmt.Sprintf("%s%s%d", n.Name, afterName, n.Agree)
+		switch {
+		case !showAgainst:
+		case n.Uncounted > 0:
+			lines[i] += " for"
+		default:
+			lines[i] += fmt.Sprintf(" for, %d against", n.Disagree)
+		}
+	}
+	return strings.Join(lines, sep)
+}
+
+// ambiguousNamePattern matches a name that cannot be followed directly by a
+// number, because it contains a comma or ends with a digit.
+var ambiguousNamePattern = lazy.Regexp(`,|\d$`)

@@ -1,0 +1,204 @@
+package paper
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+)
+
+// voteName returns a phrase that names the vote r by its method, purpose and
+// round, such as "bỏ phiếu kín bầu Trưởng Cụm, lần 2" (secret ballot to elect
+// the head, round 2).
+func (w *writer) voteName(r *meeting.Round) string {
+	if r.Title == "" {
+		return w.localise(methodName(r.Method)) + ": " + asClause(r.Subject)
+	}
+	s := w.localise(lang.Text{"%[1]s %[2]s", "%[2]s, %[1]s"}, methodName(r.Method), w.votePurpose(r))
+	if r.Number > 1 {
+		s += ", " + w.roundLabel(r.Number)
+	}
+	return s
+}
+
+// roundLabel returns a label such as "round 2".
+func (s style) roundLabel(round int) string {
+	return s.localise(lang.Text{"lần %d", "round %d"}, round)
+}
+
+// officeOrAwardName returns the name of the office or award that r decides, as
+// it was when r opened, for use in a sentence.
+func (w *writer) officeOrAwardName(r *meeting.Round) string {
+	return w.officeWithTermOrAwardName(w.isElection(r), w.officialElectionOrAwardName(r))
+}
+
+// officialElectionOrAwardName returns the official name of r's election or award. If that
+// has been renamed since r opened, or r is a motion, it returns r.Subject.
+func (w *writer) officialElectionOrAwardName(r *meeting.Round) string {
+	if t := w.m.Title(r.Title); t != nil && t.Name == r.Subject {
+		return t.OnPaper()
+	}
+	return r.Subject
+}
+
+// officeWithTermOrAwardName returns the name of an election or award in the
+// form that fits in a sentence. For an election, it removes a leading "Election
+// of" or similar, and adds the term of office. The name of an award is
+// unchanged.
+func (w *writer) officeWithTermOrAwardName(isElection bool, name string) string {
+	if isElection {
+		return w.withTermOfOffice(trimElectionVerb(isElection, name))
+	}
+	return name
+}
+
+// trimElectionVerb removes a leading "Election of" or similar from the name of
+// an election, because the surrounding sentence supplies the verb. It does
+// nothing unless isElection is set.
+func trimElectionVerb(isElection bool, name string) string {
+	if isElection {
+		for _, verb := range []string{"Bầu ", "bầu ", "Election of ", "election of ", "Elect "} {
+			name = strings.TrimPrefix(name, verb)
+		}
+	}
+	return name
+}
+
+// electionOrAwardPurpose returns a phrase that says what a vote on t decides,
+// such as "bầu Trưởng Cụm" (to elect the head). Unlike votePurpose, it works
+// before any vote is held.
+func (w *writer) electionOrAwardPurpose(t *meeting.Title) string {
+	isElection := t.Office != meeting.Award
+	return w.formatVotePurpose(isElection, w.officeWithTermOrAwardName(isElection, t.OnPaper()))
+}
+
+// isElection reports whether r elects someone to an office, as opposed to
+// deciding an award or a motion.
+func (w *writer) isElection(r *meeting.Round) bool {
+	t := w.m.Title(r.Title)
+	return t != nil && t.Office != meeting.Award
+}
+
+// votePurpose returns a phrase that says what the vote r on candidates decides,
+// such as "bầu Trưởng Cụm năm 2021" (to elect the head for 2021).
+func (w *writer) votePurpose(r *meeting.Round) string {
+	return w.formatVotePurpose(w.isElection(r), w.officeOrAwardName(r))
+}
+
+func (w *writer) formatVotePurpose(isElection bool, title string) string {
+	if isElection {
+		return w.phrase("votes.purpose-office", "chức vụ", title)
+	}
+	return w.phrase("votes.purpose", "danh hiệu", w.awardNameForPhrase("votes.purpose", title))
+}
+
+// electedOrProposedPhrase returns the words that say what the named winners of r
+// have won, without their names, such as "was elected".
+func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) string {
+	n, noun := len(winners), w.winnersNoun(r, winners)
+	award := w.awardNameForPhrase("votes.result", w.officeOrAwardName(r))
+	text := w.phrase("votes.result", "danh hiệu", award, "số", w.formatCount(n), "loại", noun)
+	if w.isElection(r) {
+		text = w.phrase("votes.result-office",
+			"số", w.formatCount(n), "loại", noun,
+			"chức vụ", w.electedRoleName(w.officeOrAwardName(r)))
+	}
+	switch {
+	case w.isVietnamese():
+		return text
+	case n == 1:
+		return "was " + text
+	}
+	return "were " + text
+}
+
+// electedRoleName returns the Vietnamese name of the role that the winner of an
+// election to office takes. For a committee, that is "member of" the committee.
+func (s style) electedRoleName(office string) string {
+	switch {
+	case !committeePattern().MatchString(office):
+		return strings.Replace(office, "Đại biểu ", "đại biểu ", 1)
+	case s.meetingType.isCongress:
+		return "ủy viên " + office
+	}
+	return "thành viên " + office
+}
+
+var committeePattern = lazy.Regexp(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)
+
+// votePurposePrefix returns the purpose of r and a colon, to start an English
+// decision. It returns "" in Vietnamese, because the decision itself states the
+// purpose.
+func (w *writer) votePurposePrefix(r *meeting.Round) string {
+	if w.isVietnamese() {
+		return ""
+	}
+	return upperFirst(w.votePurpose(r)) + ": "
+}
+
+// winnersSentence returns the sentence that names the winners of the vote r,
+// such as "Member A was elected."
+func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
+	return w.resultSentence(w.electedOrProposedPhrase(r, names), names)
+}
+
+// resultSentence returns a sentence that gives the named winners a result, such
+// as "was elected".
+func (w *writer) resultSentence(result string, names []string) string {
+	winners := w.joinNames(w.mentionEach(names))
+	if w.isVietnamese() {
+		return upperFirst(result) + ": " + winners + "."
+	}
+	if strings.Contains(winners, ";") { // a complex list reads better at the end
+		return w.phrase("votes.concluded-order", "kết quả", result, "tên", winners)
+	}
+	return upperFirst(w.phrase("votes.concluded", "kết quả", result, "tên", winners))
+}
+
+// noWinnerSentence returns a sentence stating that r elected or chose nobody.
+// The result is not capitalised.
+func (w *writer) noWinnerSentence(r *meeting.Round) string {
+	if w.isElection(r) {
+		return w.phrase("votes.nobody-office", "chức vụ", w.officeOrAwardName(r))
+	}
+	return w.phrase("votes.nobody", "loại", w.candidateNounForVote(r), "mục đích", w.votePurpose(r))
+}
+
+// formatSeats formats n with the noun for a seat. Vietnamese has one noun for
+// an award (chỉ tiêu) and another for an office (vị trí).
+func (w *writer) formatSeats(r *meeting.Round, n int) string {
+	if w.isElection(r) {
+		return w.localise(lang.Text{"%s vị trí", "%s place(s)"}, w.formatCount(n))
+	}
+	return w.localise(lang.Text{"%s chỉ tiêu", "%s place(s)"}, w.formatCount(n))
+}
+
+// winnersNoun returns the noun, such as "individuals" or "collectives", for the
+// given winners of the vote r. It may be more specific than the noun for all
+// candidates. Each winner's name may be followed by their votes in brackets.
+func (w *writer) winnersNoun(r *meeting.Round, winners []string) lang.Text {
+	noun := w.candidateNounForVote(r)
+	if noun != mixedNoun {
+		return noun
+	}
+	won := *w.m.Title(r.Title)
+	won.Nominees = slices.DeleteFunc(slices.Clone(won.Nominees), func(n *meeting.Nominee) bool {
+		nominee := w.m.NomineeName(n)
+		isNominee := func(s string) bool { return s == nominee || strings.HasPrefix(s, nominee+" (") }
+		return !slices.ContainsFunc(winners, isNominee)
+	})
+	if len(won.Nominees) != len(winners) || len(winners) == 0 {
+		return noun
+	}
+	return w.nomineeNoun(&won)
+}
+
+// candidateNounForVote returns the noun for the candidates in r.
+func (w *writer) candidateNounForVote(r *meeting.Round) lang.Text {
+	if t := w.m.Title(r.Title); t != nil {
+		return w.nomineeNoun(t)
+	}
+	return membersNoun
+}

@@ -1,0 +1,135 @@
+package paper
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// ballotPaperCounts returns the sentences with the numbers of ballot papers
+// issued, returned, valid and invalid in r. It returns "" if the vote is not
+// secret.
+func (w *writer) ballotPaperCounts(r *meeting.Round) string {
+	if !r.Method.Secret() {
+		return ""
+	}
+	v := r.Verdict
+	valid, invalid := w.formatCount(v.Valid), w.formatCount(v.Invalid)
+	if v.Blank > 0 {
+		valid = w.phrase("votes.papers-blank", "số", valid, "số trắng", w.formatCount(v.Blank))
+	}
+	if reasons := w.describeInvalidPapers(v.InvalidReasons); reasons != "" {
+		invalid = w.phrase("votes.papers-why", "số", invalid, "lý do", reasons)
+	}
+	if w.hasDescribedCombinedPaper(r) {
+		return w.localise(partPaperCountsFormat, valid, invalid)
+	}
+	allValid := v.Invalid+v.Blank == 0 && v.Issued != nil && *v.Issued == v.Returned
+	if w.concise && allValid && !w.hasCustomPhrase("votes.papers") {
+		return w.localise(lang.Text{
+			"Số phiếu phát ra và thu về: %s, đều hợp lệ.", "All %s paper(s) issued were returned and valid.",
+		}, valid)
+	}
+	if v.Issued == nil {
+		return w.phrase("votes.papers-returned",
+			"thu về", w.formatCount(v.Returned), "hợp lệ", valid, "không hợp lệ", invalid)
+	}
+	text := w.phrase("votes.papers",
+		"phát ra", w.formatCount(*v.Issued), "thu về", w.formatCount(v.Returned), "hợp lệ", valid,
+		"không hợp lệ", invalid)
+	// Nobody knows whose ballot papers are missing, so only say who had left.
+	if *v.Issued > v.Returned && len(r.Left) > 0 {
+		left := make([]string, len(r.Left))
+		for i, id := range r.Left {
+			left[i] = w.memberNameByID(id)
+		}
+		format := lang.Text{
+			"Theo điểm danh, ra về trước khi có kết quả: %s.", "Recorded as leaving before the result: %s.",
+		}
+		text += " " + w.localise(format, w.joinNames(left))
+	}
+	return text
+}
+
+// writeDiscrepancies writes which figures of r do not add up, if any, and why
+// the result was declared anyway.
+func (w *writer) writeDiscrepancies(r *meeting.Round) {
+	v := r.Verdict
+	if v.Balanced {
+		return
+	}
+	var problems []string
+	for _, p := range v.Problems {
+		problems = append(problems, w.describeDiscrepancy(p, !r.Method.Secret()))
+	}
+	w.writePhrase("votes.unbalanced", "sai lệch", joinSemicolons(problems), "lý do", asClause(r.Reason))
+}
+
+// describeInvalidReason translates a reason why a ballot paper is invalid. A
+// reason that the tellers typed is returned unchanged.
+func (s style) describeInvalidReason(reason string) string {
+	switch reason {
+	case tally.ReasonBoth:
+		return s.localise(lang.Text{"đánh dấu cả hai ô của một tên", "both boxes of a name marked"})
+	case tally.ReasonOverMarked:
+		return s.localise(lang.Text{"đánh dấu quá số lượng", "too many names marked"})
+	case tally.ReasonBlank:
+		return s.localise(lang.Text{"không đánh dấu", "blank"})
+	case tally.ReasonOverLeft:
+		return s.localise(lang.Text{"để lại quá số lượng", "too many names left"})
+	case tally.ReasonAllStruck:
+		return s.localise(lang.Text{"gạch hết các tên", "all names struck out"})
+	}
+	return reason
+}
+
+// describeInvalidPapers lists the reasons for invalid ballot papers, each with
+// its count. In English and in concise minutes, a single reason has no count.
+func (w *writer) describeInvalidPapers(reasons map[string]int) string {
+	var parts []string
+	for _, r := range slices.Sorted(maps.Keys(reasons)) {
+		if len(reasons) == 1 && (!w.isVietnamese() || w.concise) {
+			return asClause(w.describeInvalidReason(r))
+		}
+		parts = append(parts, asClause(w.describeInvalidReason(r))+": "+w.formatCount(reasons[r]))
+	}
+	return joinSemicolons(parts)
+}
+
+// discrepancyNouns holds the display name of each figure that can disagree with
+// another in a count, such as the ballot papers issued and returned.
+var discrepancyNouns = map[string]lang.Text{
+	string(tally.Members):  {"số đơn vị thành viên", "members"},
+	string(tally.Present):  {"số đơn vị có mặt", "members present"},
+	string(tally.Voters):   {"số đơn vị tham gia bỏ phiếu", "members voting"},
+	string(tally.Issued):   {"số phiếu phát ra", "papers issued"},
+	string(tally.Returned): {"số phiếu thu về", "papers returned"},
+}
+
+// describeDiscrepancy puts an inconsistency in a vote count into words. For
+// example, "returned>issued" from a tally.Verdict becomes "more papers returned
+// than papers issued". For a vote that is not secret, it refers to votes
+// counted instead of papers returned. An unknown code is returned unchanged.
+func (s style) describeDiscrepancy(problem string, open bool) string {
+	more, than, _ := strings.Cut(problem, ">")
+	a, b := discrepancyNouns[more], discrepancyNouns[than]
+	if open && more == string(tally.Returned) {
+		a = lang.Text{"số ý kiến ghi nhận", "votes counted"}
+		if than == string(tally.Voters) {
+			b = lang.Text{"số đơn vị tham gia biểu quyết", "members voting"}
+		}
+	}
+	if a != (lang.Text{}) && b != (lang.Text{}) {
+		return s.localise(lang.Text{"%s nhiều hơn %s", "more %s than %s"}, a, b)
+	}
+	if serial, ok := strings.CutPrefix(problem, "paper "); ok {
+		if serial, ok = strings.CutSuffix(serial, " twice"); ok {
+			return s.localise(lang.Text{"phiếu số %s được nhập hai lần", "paper %s entered twice"}, serial)
+		}
+	}
+	return problem
+}

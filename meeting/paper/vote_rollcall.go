@@ -1,0 +1,104 @@
+package paper
+
+import (
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// Labels for a member's answer in a roll call. Narrow columns use signs instead
+// of words, and the bool keys say whether a sign is wanted.
+var (
+	answerLabels = map[tally.Mark]lang.Text{
+		tally.Agree: agreeColumn, tally.Disagree: againstColumn, tally.None: {"Không ý kiến", "Abstained"},
+	}
+	answerSigns = map[tally.Mark]lang.Text{
+		tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"),
+	}
+	noAnswerLabels = map[bool]lang.Text{false: {"Không trả lời", "No answer"}, true: lang.Same("0")}
+	absentLabels   = map[bool]lang.Text{false: {"Vắng", "Absent"}, true: {"V", "X"}}
+)
+
+// writeRollCallTable writes each member's answers, in the order of the member
+// list, if r was decided by roll call.
+func (w *writer) writeRollCallTable(r *meeting.Round) {
+	if r.Method != meeting.RollCallVote {
+		return
+	}
+	names, labels, recused, useSigns := w.candidateNames(r), answerLabels, recusedColumn, false
+	motion := ""
+	if r.Title == "" { // a motion has no heading, so name it here
+		motion = upperFirst(asClause(r.Subject))
+		w.writeParagraph(
+			w.localise(lang.Text{"Ý kiến của từng đơn vị về “%s” khi được gọi tên:", "The members answered on “%s”:"},
+				motion))
+	} else {
+		w.writeParagraph(w.localise(lang.Text{"Ý kiến của từng đơn vị khi được gọi tên:", "The members answered:"}))
+	}
+	if len(names) > maxNamedColumns {
+		labels, recused, useSigns = answerSigns, lang.Text{"KBQ", "R"}, true
+		w.writeItalic(w.localise(lang.Text{
+			"Ký hiệu: Đ là đồng ý; K là không đồng ý; – là không ý kiến; 0 là không trả lời, tính là không ý kiến; V là vắng khi gọi, không tính; KBQ là không biểu quyết về chính đơn vị mình.",
+			"F: for; A: against; –: abstained; 0: no answer, counted as abstaining; X: absent when called, not counted; " +
+				"R: no vote on own candidacy.",
+		}))
+	}
+	s := markGrid{name: motion, names: names, leadColumns: []Column{
+		{Title: w.localise(numberColumn), Width: 4, Align: Center}, {Title: w.localise(memberColumn), Width: 9},
+	}}
+	for i, id := range r.Electorate {
+		row := markRow{lead: []string{strconv.Itoa(i + 1), w.memberNameByID(id)}, note: w.rollCallRemark(r, id)}
+		marks := make(tally.Marks, len(r.Candidates))
+		if v := r.Vote(id); v != nil {
+			marks = v.Marks
+		}
+		for j, c := range r.Candidates {
+			switch {
+			case r.Recused(id, c):
+				row.marks = append(row.marks, w.localise(recused))
+			case r.Missed(id, j):
+				row.marks = append(row.marks, w.localise(absentLabels[useSigns]))
+			case !r.Answered(id, j):
+				row.marks = append(row.marks, w.localise(noAnswerLabels[useSigns]))
+			default:
+				row.marks = append(row.marks, w.localise(labels[marks[j]]))
+			}
+		}
+		s.rows = append(s.rows, row)
+	}
+	w.writeVoteMarkTables(s)
+}
+
+func (w *writer) memberNameByID(id meeting.ID) string {
+	if u := w.m.Unit(id); u != nil {
+		return u.Name
+	}
+	return string(id)
+}
+
+// rollCallRemark returns the remark on a member who missed part of the roll
+// call r, gave no answer, or changed an answer before the result. It returns ""
+// for other members.
+func (s style) rollCallRemark(r *meeting.Round, member meeting.ID) string {
+	missed, silent := false, false
+	for i, c := range r.Candidates {
+		missed = missed || r.Missed(member, i)
+		if !r.Answered(member, i) && !r.Missed(member, i) && !r.Recused(member, c) {
+			silent = true
+		}
+	}
+	switch {
+	case missed:
+		return s.localise(lang.Text{"Chỉ có mặt khi gọi một số tên", "Present for some of the names only"})
+	case silent:
+		return s.localise(lang.Text{"Không trả lời thì tính là không ý kiến", "No answer counts as abstaining"})
+	}
+	if v := r.Vote(member); v != nil && v.Changes > 0 {
+		return s.localise(lang.Text{
+			"Đổi ý kiến %s lần; ghi ý kiến cuối cùng", "%s change(s) of answer; the last one counts",
+		}, s.formatCount(v.Changes))
+	}
+	return ""
+}

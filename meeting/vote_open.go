@@ -1,0 +1,409 @@
+package meeting
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"time"
+
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// Next describes the next round of an election or award: its candidates and the
+// seats still to fill.
+type Next struct {
+	Candidates []Candidate
+	Seats      int // 0 if as many are elected as pass
+	RunOff     bool
+}
+
+// NextRound returns the candidates and seats for the next round of the election
+// t, or an error if no round can be held. The first round has all the
+// candidates, and a run-off has only those who tied. A round for unfilled or
+// declined seats has the candidates who are not yet elected.
+func (m *Meeting) NextRound(t *Title) (Next, error) {
+	next, err := m.planNextRound(t)
+	next.Candidates = m.Ballot(t, next.Candidates)
+	return next, err
+}
+
+// planNextRound returns the candidates and seats for the next round of t.
+// Unlike [Meeting.NextRound], it does not add the "none of these" option.
+func (m *Meeting) planNextRound(t *Title) (Next, error) {
+	if m.openRoundOn(t) != nil {
+		return Next{}, refuse(ErrRoundOpen, t.Name)
+	}
+	last := m.LastRound(t)
+	if last == nil || last.Renominates() {
+		err := firstError(m.checkQualifyingVoteDecided(t), refuseIf(!t.Closed, ErrNominationsOpen, t.Name))
+		if err != nil {
+			return Next{}, err
+		}
+		next := Next{Candidates: m.remainingCandidates(t), Seats: t.Rule.Quota}
+		if last != nil {
+			next.Seats = last.seatsForNewBallot()
+			if last.Unsettled() {
+				next.Seats += last.Vacant()
+			}
+		}
+		return next, refuseIf(len(next.Candidates) == 0, ErrNoCandidates, t.Name)
+	}
+	v := last.Verdict
+	if !last.Unsettled() {
+		return Next{}, refuse(ErrNoSeats, t.Name)
+	}
+	next := Next{Seats: last.Vacant()}
+	for _, c := range last.Standing() {
+		tied := slices.Contains(v.Tied, c.Name)
+		if tied || (v.Status != tally.Tied && !slices.Contains(v.Elected, c.Name)) {
+			next.Candidates = append(next.Candidates, c)
+		}
+	}
+	next.RunOff = v.Status == tally.Tied
+	return next, nil
+}
+
+// ruleForSeats returns the election's voting rule, adjusted for a round that
+// fills the given number of seats.
+func (t *Title) ruleForSeats(seats int) Rule {
+	r := t.Rule
+	r.Rule = r.WithQuota(seats)
+	if !r.Method.Secret() {
+		r.Marks, r.Strike = 0, false // these apply only to ballot papers
+	}
+	return r
+}
+
+// RoundOpened opens a vote on a motion, election or award. The list of voters
+// then changes as members arrive and leave, until votes are counted or ballot
+// papers are issued.
+//
+// For an election or award, the caller sets only the fields ID, Title, Written
+// and Reason. The rule and candidates are derived from the meeting and stored
+// in the event.
+type RoundOpened struct {
+	ID       ID     `json:"id"`
+	Title    ID     `json:"title,omitempty"`
+	Question string `json:"question,omitempty"` // the text of a motion
+	Rule     *Rule  `json:"rule,omitempty"`     // Quota is the number of seats to fill in this round
+	Written  int    `json:"written"`            // the number of absent members who vote in writing
+	Reason   string `json:"reason"`             // the chair's reason for a run-off or further round
+	Motion
+	Candidates []Candidate `json:"candidates,omitempty"` // in ballot paper order; empty for a motion
+
+	With     []RoundOpened `json:"with,omitempty"`     // other elections on the same ballot paper, sharing Written
+	Together []ID          `json:"together,omitempty"` // submitted motions that this one vote decides; see Put
+}
+
+// MotionRule returns the default rule for motions: a show of hands, carried by
+// more than half of those present.
+func MotionRule() Rule {
+	return Rule{Method: ShowOfHands, Rule: tally.Default(tally.Present)}
+}
+
+var _ = registerEvent[RoundOpened]("round-opened/4", "round-opened/5", "round-opened/6", "round-opened/7")
+
+// Kind returns the name and version of the event in the record. Version 4 adds
+// the details of a motion, and version 5 an election's rule and candidates.
+// Version 6 adds a motion's category, combined votes and the "none of these"
+// option. Version 7 adds voting by striking out names.
+func (b RoundOpened) Kind() string {
+	switch {
+	case b.Rule != nil && b.Rule.Strike:
+		return "round-opened/7"
+	case b.needsVersion6():
+		return "round-opened/6"
+	case b.Title != "" && b.Rule != nil:
+		return "round-opened/5"
+	case b.Motion != (Motion{}), b.Rule != nil && b.Rule.countsShareOfMarkedPapers():
+		return "round-opened/4"
+	}
+	return "round-opened/3"
+}
+
+// needsVersion6 reports whether b uses a field that was added in version 6 of
+// the event.
+func (b RoundOpened) needsVersion6() bool {
+	hasNobodyOption := b.Rule != nil && b.Rule.Nobody != ""
+	return b.About != "" || len(b.With)+len(b.Together) > 0 || hasNobodyOption
+}
+
+func (b RoundOpened) withDerivedFields(m *Meeting) Body {
+	b = b.mapOtherElections(func(part RoundOpened) RoundOpened {
+		part, _ = part.withDerivedFields(m).(RoundOpened)
+		return part
+	})
+	t := m.Title(b.Title)
+	if t == nil || b.Rule != nil {
+		return b
+	}
+	if next, err := m.NextRound(t); err == nil {
+		rule := t.ruleForSeats(next.Seats)
+		b.Rule, b.Candidates = &rule, next.Candidates
+	}
+	return b
+}
+
+// Sealed returns b changed so that the totals of a secret vote stay hidden
+// until the result is declared, even if the election's rule does not require
+// that.
+func (b RoundOpened) Sealed(m *Meeting) RoundOpened {
+	b, _ = b.withDerivedFields(m).(RoundOpened)
+	if b.Rule != nil {
+		rule := *b.Rule
+		rule.Sealed, b.Rule = rule.Method.Secret(), &rule
+	}
+	return b.mapOtherElections(func(part RoundOpened) RoundOpened { return part.Sealed(m) })
+}
+
+func (b RoundOpened) check(m *Meeting, at time.Time) error {
+	q := m.Voting()
+	absent := q.Members - q.Present
+	err := firstError(
+		m.checkRunning(at),
+		m.checkQuorum(),
+		refuseIf(b.Written < 0 || b.Written > absent, ErrRange, b.Written, absent),
+	)
+	if err != nil {
+		return err
+	}
+	if len(b.With) > 0 {
+		return b.checkCombinedPaper(m, at)
+	}
+	if b.Title == "" {
+		return b.checkMotion(m)
+	}
+	return b.checkElection(m, at)
+}
+
+func (b RoundOpened) checkMotion(m *Meeting) error {
+	if b.Rule == nil {
+		return refuse(ErrEmpty)
+	}
+	return firstError(
+		checkNotBlank(b.Question),
+		b.Rule.check(),
+		b.Motion.check(m),
+		refuseIf(b.Written > 0 && !b.Rule.allowsWrittenVotes(), ErrWrongMethod),
+		refuseIf(b.Rule.Quota != 0, ErrRange, b.Rule.Quota),
+		refuseIf(len(b.Candidates) > 0 || b.Rule.hasElectionOnlyOptions(), ErrBallot),
+		m.checkTellers(b.Rule.Method),
+	)
+}
+
+func (b RoundOpened) checkElection(m *Meeting, at time.Time) error {
+	t, err := requireByID(m.Titles, b.Title)
+	if err != nil {
+		return err
+	}
+	next, err := m.NextRound(t)
+	if err != nil {
+		return err
+	}
+	last := m.LastRound(t)
+	given := RoundOpened{ID: b.ID, Title: b.Title, Written: b.Written, Reason: b.Reason}
+	return firstError(
+		refuseIf(!reflect.DeepEqual(b, given.withDerivedFields(m)) && !reflect.DeepEqual(b, given.Sealed(m)),
+			ErrBallot),
+		m.checkTellers(t.Rule.Method),
+		checkUniqueNames(next.Candidates),
+		checkNotBefore(at, m.lastVoteTime(t)),
+		refuseIf(next.RunOff && last != nil && !last.Offers(RunOff), ErrWay, RunOff),
+		refuseIf(t.Rule.Method == Consensus && next.Seats > 0 && len(next.Candidates) > next.Seats, ErrConsensusMany,
+			len(next.Candidates), next.Seats),
+		refuseIf(b.Written > 0 && !t.Rule.allowsWrittenVotes(), ErrWrongMethod),
+	)
+}
+
+// checkTellers returns ErrNoTellers if a vote by the given method needs tellers
+// and there are none.
+func (m *Meeting) checkTellers(method Method) error {
+	needed := method.Secret() && m.Info.conventions().needsTellers
+	return refuseIf(needed && len(m.With(HeadTeller, Teller)) == 0, ErrNoTellers)
+}
+
+// checkQuorum returns ErrNoQuorum if too few members are present to vote.
+func (m *Meeting) checkQuorum() error {
+	q := m.Voting()
+	return refuseIf(!q.Met, ErrNoQuorum, q.Needed, q.Members, q.Present)
+}
+
+// checkUniqueNames returns an error if two candidates have the same name. This
+// can happen if a member is renamed after nomination, and package tally would
+// refuse to count such a vote.
+func checkUniqueNames(candidates []Candidate) error {
+	seen := map[string]bool{}
+	for _, c := range candidates {
+		folded := name.Recorded(c.Name)
+		if seen[folded] {
+			return refuse(ErrSameName, c.Name)
+		}
+		seen[folded] = true
+	}
+	return nil
+}
+
+// lastVoteTime returns the latest time at which a round of t was declared or
+// voided, or zero if none was.
+func (m *Meeting) lastVoteTime(t *Title) (end time.Time) {
+	for _, r := range m.RoundsOn(t) {
+		end = latestTime(end, r.Ended, r.Voided)
+	}
+	return end
+}
+
+// InFull returns the event with its voting rule and candidates filled in, even
+// for old versions that store neither. It needs the state of the meeting before
+// the event.
+func (b RoundOpened) InFull(before *Meeting) RoundOpened {
+	t := before.Title(b.Title)
+	switch {
+	case t == nil:
+		b.Candidates = []Candidate{{ID: b.ID, Name: b.Question}} // a motion
+	case b.Rule == nil:
+		b.Rule, b.Candidates = before.legacyRuleAndCandidates(t)
+	}
+	return b
+}
+
+func (b RoundOpened) checkReplay(m *Meeting) error {
+	if len(b.With) > 0 {
+		return b.checkCombinedPaperReplay(m)
+	}
+	if b.Title != "" && m.Title(b.Title) == nil {
+		return refuse(ErrUnknown, b.Title)
+	}
+	full := b.InFull(m)
+	if full.Rule == nil {
+		return refuse(ErrEmpty)
+	}
+	_, ruleErr := full.Rule.unsupportedField()
+	line := indexByID(full.Candidates, b.Title)
+	motion := m.Round(b.Amends)
+	return firstError(
+		m.checkNewID(b.ID),
+		ruleErr,
+		checkOneOf(cmp.Or(b.About, Business), Matters()...),
+		refuseIf(full.Rule.Nobody != "" && (line < 1 || line != len(full.Candidates)-1), ErrBallot),
+		refuseIf(len(m.submittedMotionsByID(b.Together)) != len(b.Together), ErrUnknown, b.Together),
+		refuseIf(b.Amends != "" && (motion == nil || motion.Title != ""), ErrUnknown, b.Amends),
+	)
+}
+
+func (b RoundOpened) apply(m *Meeting, e Event) {
+	if len(b.With) > 0 {
+		for _, part := range b.splitByElection() {
+			part.apply(m, e)
+			m.Round(part.ID).Sheet = b.ID
+		}
+		return
+	}
+	b = b.InFull(m)
+	r := &Round{
+		ID:               b.ID,
+		Title:            b.Title,
+		Subject:          b.Question,
+		Number:           1,
+		Item:             m.currentItemID(),
+		State:            Open,
+		Opened:           e.Occurred,
+		Method:           b.Rule.Method,
+		Rule:             b.Rule.Rule,
+		Recuse:           b.Rule.Recuse,
+		Sealed:           b.Rule.Sealed,
+		Ties:             b.Rule.Ties,
+		Candidates:       b.Candidates,
+		Again:            b.Reason,
+		Motion:           b.Motion,
+		AsMoved:          b.Question,
+		Follows:          true,
+		Alike:            true,
+		writtenAtOpening: b.Written,
+		Together:         m.submittedMotionsByID(b.Together),
+		Nobody:           b.Rule.Nobody,
+	}
+	if t := m.Title(b.Title); t != nil {
+		r.Subject = t.Name
+	}
+	r.Number += countFunc(m.Rounds, func(earlier *Round) bool { return earlier.Title == b.Title })
+	for _, u := range m.Units {
+		if u.Status != Present {
+			r.absentAtOpening = append(r.absentAtOpening, u.ID)
+		}
+	}
+	r.setVotersFromAttendance(m)
+	m.Rounds = append(m.Rounds, r)
+}
+
+// UnopposedDeclared declares all candidates for an office elected without a
+// vote, because they do not outnumber the seats. The caller sets only ID and
+// Title. The rule and candidates are derived from the meeting and stored in the
+// event.
+type UnopposedDeclared struct {
+	ID    ID `json:"id"` // the ID of the Round that records the result
+	Title ID `json:"title"`
+
+	Rule       *Rule       `json:"rule,omitempty"`
+	Candidates []Candidate `json:"candidates,omitempty"`
+}
+
+var _ = registerEvent[UnopposedDeclared]("unopposed-declared/2")
+
+// Kind returns the name and version of the event in the record. Version 2
+// stores who was elected.
+func (b UnopposedDeclared) Kind() string { return versionedKind("unopposed-declared", b.Rule != nil) }
+
+// toRoundOpened returns the event payload that opens a vote for this unopposed
+// election. The result is stored as a vote, although nobody votes.
+func (b UnopposedDeclared) toRoundOpened() RoundOpened {
+	return RoundOpened{ID: b.ID, Title: b.Title, Rule: b.Rule, Candidates: b.Candidates}
+}
+
+func (b UnopposedDeclared) withDerivedFields(m *Meeting) Body {
+	if r, ok := b.toRoundOpened().withDerivedFields(m).(RoundOpened); ok {
+		b.Rule, b.Candidates = r.Rule, r.Candidates
+	}
+	if b.Rule != nil && b.Rule.Strike { // there is no ballot paper to strike names from
+		b.Rule = new(*b.Rule)
+		b.Rule.Strike = false
+	}
+	return b
+}
+
+func (b UnopposedDeclared) check(m *Meeting, at time.Time) error {
+	t, err := requireByID(m.Titles, b.Title)
+	if err != nil {
+		return err
+	}
+	next, err := m.NextRound(t)
+	given, more := UnopposedDeclared{ID: b.ID, Title: b.Title}.withDerivedFields(m), len(next.Candidates) > next.Seats
+	return firstError(
+		m.checkRunning(at),
+		err,
+		m.checkQuorum(),
+		refuseIf(t.Office == Award || t.Rule.Nobody != "", ErrWrongMethod),
+		refuseIf(!reflect.DeepEqual(b, given), ErrBallot),
+		checkUniqueNames(next.Candidates),
+		checkNotBefore(at, m.lastVoteTime(t)),
+		refuseIf(len(next.Candidates) == 0, ErrNoCandidates, t.Name),
+		refuseIf(more, ErrConsensusMany, len(next.Candidates), next.Seats),
+	)
+}
+
+func (b UnopposedDeclared) checkReplay(m *Meeting) error {
+	strikesNames := b.Rule != nil && b.Rule.Strike
+	return firstError(
+		refuseIf(b.toRoundOpened().needsVersion6() || strikesNames, errUnsupported, b.Kind()),
+		b.toRoundOpened().checkReplay(m),
+	)
+}
+
+// apply records an unopposed election as a vote that was carried by consensus,
+// without a count.
+func (b UnopposedDeclared) apply(m *Meeting, e Event) {
+	b.toRoundOpened().apply(m, e)
+	r, agreed := m.Round(b.ID), true
+	r.Method, r.Rule.Marks, r.Recuse, r.Sealed, r.Consensus = Consensus, 0, false, false, &agreed
+	RoundDeclared{Round: r.ID, Verdict: r.consensusVerdict(), Decision: m.decisionIDFor(r)}.apply(m, e)
+}

@@ -1,0 +1,76 @@
+package dialog
+
+import (
+	"thuky/meeting/lang"
+)
+
+// A Field describes one input of a [Form].
+type Field struct {
+	Label lang.Text
+	Hint  string // shown under the field while it has the focus
+	Value string // the initial value
+	Lines int    // if above 1, the height of a text area with word wrap
+
+	// KnownNames are suggested after a few letters. Right accepts a suggestion.
+	KnownNames []string
+	// MembersArePersons is true if members are people, not organisations.
+	MembersArePersons bool
+	// MemberCount is the number of members at the start of KnownNames. If it is
+	// positive, an unambiguous match is accepted without pressing Right.
+	MemberCount int
+	// MultipleNames allows a list of names, separated by commas.
+	MultipleNames bool
+	// IsName is true if the value names a member or a person. The form then
+	// requires letters and warns about a misspelling of a known name.
+	IsName bool
+
+	// Choices, if not nil, makes the field a selection that is changed with the
+	// arrow keys. Value is the initial choice.
+	Choices []string
+	// ChoiceNotes, if not nil, has a note for each choice. The note of the
+	// current choice replaces Hint.
+	ChoiceNotes []string
+
+	// Private is true if the audience must not read the value, as for a note, a
+	// reason, a correction, a telephone number or a pasted list.
+	Private bool
+	// SkipInitialFocus marks a field that is rarely the reason for opening the
+	// form, so the focus does not start there.
+	SkipInitialFocus bool
+	// Tabular is true if each line has columns. A paste from a spreadsheet then
+	// keeps its cells apart.
+	Tabular bool
+	// Markup is true if the value is text for the minutes, in the grammar of
+	// package markup. A paste is converted to that grammar, and a field of one line
+	// becomes a text area as soon as it gets a line break.
+	Markup bool
+	// ValueIsDefault is true if Value is only a proposal. Typing then replaces
+	// all of it, even in a text area.
+	ValueIsDefault bool
+	// Hidden hides the field. It keeps its value in case it is shown again.
+	Hidden bool
+
+	// NameWarning, if set, returns a warning about a known name, or nil. Setting
+	// it also makes the form warn about a name that is not in KnownNames.
+	NameWarning func(name string) error
+	// ExtractName, if set, returns the name within a text that may also have an
+	// honorific and an office. By default the whole text is the name.
+	ExtractName func(typed string) string
+	// ShowIf, if set, decides from the values of all fields whether this field
+	// is shown. It overrides Hidden.
+	ShowIf func(values []string) bool
+	// DeriveValue, if set, computes the value from those of the other fields
+	// until the user edits this one.
+	DeriveValue func(values []string) string
+	// FormatRows, if set, converts the lines of a pasted table, with their
+	// indentation, to the format of this field. It gets no blank lines. The rows
+	// then replace Value if it is unchanged, and otherwise start on a new line. By
+	// default a paste is inserted at the cursor.
+	FormatRows func(pasted []string) []string
+	// Check validates this field against the values of all fields before the
+	// form is submitted. It runs only if the user has changed the field.
+	Check func(values []string) error
+	// Interpret, if set, describes how the value will be understood. A non-empty
+	// result replaces Hint.
+	Interpret func(value string) string
+}

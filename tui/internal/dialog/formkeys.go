@@ -1,0 +1,231 @@
+package dialog
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// enterSubmits reports whether Enter submits the form, which it does in the
+// last field unless that is a text area.
+func (fm *Form) enterSubmits() bool { return fm.onLastField() && fm.fields[fm.focus].Lines <= 1 }
+
+// onLastField reports whether no visible field follows the focused one.
+func (fm *Form) onLastField() bool {
+	return !slices.ContainsFunc(fm.fields[fm.focus+1:], func(fd Field) bool { return !fd.Hidden })
+}
+
+// enterLeavesTable reports whether Enter moves to the next field instead of
+// adding a line. It does so on an empty line of a tabular field.
+func (fm *Form) enterLeavesTable() bool {
+	return fm.fields[fm.focus].Tabular && !fm.onLastField() && fm.inputs[fm.focus].state().cursorLine() == ""
+}
+
+// Update implements [Dialog]. Cancelling a changed form takes two presses of
+// Esc.
+func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	if fm.fields[fm.focus].Markup {
+		msg = fm.prepareMarkup(msg)
+	}
+	_, _, inner := fm.layOutLabels(dialogFrame(f, formWidth, f.H))
+	if in, ok := fm.inputs[fm.focus].(*areaInput); ok {
+		in.resize(inner)
+	}
+	key, isKey := msg.(tea.KeyPressMsg)
+	fm.failure = formError{}
+	if !isKey {
+		fm.editField(msg)
+		return false, nil
+	}
+	cancelPending := fm.cancelPending
+	fm.cancelPending = false
+	multiline := fm.fields[fm.focus].Lines > 1
+	choices := fm.fields[fm.focus].Choices
+	switch k := key.String(); {
+	case fm.alternatives[k] != nil && (fm.draftKey != "" || !fm.isChanged()):
+		return true, fm.alternatives[k]
+	case k == "esc" && (cancelPending || !fm.isChanged()):
+		return true, nil
+	case k == "esc":
+		fm.cancelPending = true
+	case k == "enter" && fm.warnAboutName(fm.focus, k):
+		// Only Enter warns here. After Tab the user is already typing the next
+		// value, so the warning waits until the form is saved.
+	case fm.inline != nil && len(fm.fields) == 1 && slices.Contains([]string{"tab", "down", "shift+tab", "up"}, k):
+		fm.moveToVoteBox(k == "tab" || k == "down")
+	case k == "tab", k == "down" && fm.arrowLeavesField(1):
+		fm.moveFocus(1)
+	case k == "shift+tab", k == "up" && fm.arrowLeavesField(-1):
+		fm.moveFocus(-1)
+	case k == "ctrl+s", k == "enter" && fm.enterSubmits():
+		return fm.trySubmit()
+	case k == "enter" && (!multiline || fm.enterLeavesTable()):
+		fm.moveFocus(1)
+	case k == "enter":
+		fm.acceptAutomaticSuggestion()
+		fm.editField(msg)
+	case k == "right" && fm.suggestion() != "":
+		fm.acceptSuggestion()
+	case choices != nil && (k == "left" || k == "-"):
+		fm.cycleChoice(-1)
+	case choices != nil && (k == "right" || k == "+"):
+		fm.cycleChoice(1)
+	default:
+		fm.editField(msg)
+	}
+	return false, nil
+}
+
+// moveToVoteBox moves the cursor to the next or previous number while the votes
+// of a show of hands are typed. The three counts are one text field, but are
+// drawn as separate boxes. Moving forward from an empty first box fills it with
+// "*", which means all remaining votes.
+func (fm *Form) moveToVoteBox(forward bool) {
+	state := fm.inputs[0].state()
+	numbers := append(strings.Fields(state.value), "")
+	if numbers[0] == "" && forward {
+		numbers = []string{"*", ""}
+	}
+	box := len(strings.Fields(string([]rune(state.value)[:state.col])+"x")) - 1
+	if forward {
+		box = min(box+1, len(numbers)-1, 2)
+	} else {
+		box = max(box-1, 0)
+	}
+	col := len([]rune(strings.Join(numbers[:box+1], " ")))
+	fm.inputs[0].restore(inputState{value: strings.Join(numbers[:max(box+1, len(numbers)-1)], " "), col: col})
+	fm.selected, fm.rejected = false, false
+}
+
+// cycleChoice selects the next (1) or previous (-1) choice of the focused
+// field, wrapping around.
+func (fm *Form) cycleChoice(by int) {
+	n := len(fm.fields[fm.focus].Choices)
+	fm.chosen[fm.focus] = (fm.chosen[fm.focus] + by + n) % n
+	fm.updateVisibility()
+}
+
+// arrowLeavesField reports whether Up (-1) or Down (1) moves to another field.
+// It does unless the cursor can move that way within a text area.
+func (fm *Form) arrowLeavesField(by int) bool {
+	in := fm.inputs[fm.focus]
+	return in == nil || in.atEdge(by)
+}
+
+// editField applies a key or a paste to the focused field and records the
+// change for undo.
+func (fm *Form) editField(msg tea.Msg) {
+	in := fm.inputs[fm.focus]
+	if in == nil {
+		return
+	}
+	key, isKey := msg.(tea.KeyPressMsg)
+	if isKey && (key.String() == "ctrl+z" || key.String() == "ctrl+y") {
+		fm.undoOrRedo(in, key.String() == "ctrl+y")
+		return
+	}
+	// No value starts with a space, so a space must not erase the selection.
+	if fm.typingReplacesValue() && isKey && key.Text == " " {
+		return
+	}
+	before := in.state()
+	if p, _ := msg.(tea.PasteMsg); fm.fields[fm.focus].FormatRows != nil && hasRowsOrCells(p.Content) {
+		msg = fm.prepareRowPaste(p.Content)
+	} else if fm.selected && replacesSelection(msg) {
+		in.setValue("")
+	} else if fm.rejected && insertsText(msg) {
+		// In a text area, replace only the line that was rejected.
+		in.restore(in.state().withCursorLine(""))
+	}
+	fm.selected, fm.rejected = false, false
+	in.update(msg)
+	if in.state().value != before.value {
+		fm.histories[fm.focus].record(before, msg)
+		fm.updateDerivedValues()
+	}
+}
+
+// prepareRowPaste converts the non-empty lines of pasted text with the focused
+// field's FormatRows, and returns them as a paste message. To make way for the
+// rows, it clears the field if it is unchanged, and otherwise moves the cursor
+// to an empty line.
+func (fm *Form) prepareRowPaste(paste string) tea.PasteMsg {
+	fd, in := fm.fields[fm.focus], fm.inputs[fm.focus]
+	var rows []string
+	if state := in.state(); state.value == fd.Value {
+		in.setValue("")
+	} else if state.cursorLine() != "" {
+		in.restore(inputState{state.withCursorLine(state.cursorLine() + "\n").value, state.row + 1, 0})
+	}
+	for line := range strings.Lines(cleanPaste(paste)) {
+		if strings.TrimSpace(line) != "" {
+			rows = append(rows, strings.TrimRightFunc(line, unicode.IsSpace))
+		}
+	}
+	return tea.PasteMsg{Content: strings.Join(fd.FormatRows(rows), "\n")}
+}
+
+// typingReplacesValue reports whether the next letter replaces the value of the
+// focused field.
+func (fm *Form) typingReplacesValue() bool { return fm.selected || fm.rejected }
+
+// replacesSelection reports whether msg overwrites a selected value, as a
+// letter, a paste or a deletion does.
+func replacesSelection(msg tea.Msg) bool {
+	key, _ := msg.(tea.KeyPressMsg)
+	return insertsText(msg) || key.Code == tea.KeyBackspace || key.Code == tea.KeyDelete
+}
+
+// insertsText reports whether msg is a printable key or a non-empty paste.
+func insertsText(msg tea.Msg) bool {
+	switch msg := msg.(type) {
+	case tea.KeyPressMsg:
+		return msg.Text != ""
+	case tea.PasteMsg:
+		return msg.Content != ""
+	}
+	return false
+}
+
+// undoOrRedo undoes or redoes one change in the given input, which belongs to
+// the focused field.
+func (fm *Form) undoOrRedo(in input, redo bool) {
+	step := fm.histories[fm.focus].undoFrom
+	if redo {
+		step = fm.histories[fm.focus].redoFrom
+	}
+	if m, ok := step(in.state()); ok {
+		in.restore(m)
+	}
+}
+
+// Keys implements [Dialog]. The next-step key, F4, normally saves the form. It
+// skips the form instead if the form is optional, the user has changed nothing,
+// and the initial values cannot be saved.
+func (fm *Form) Keys() (next Key, all []Key) {
+	next, enter := Key{"ctrl+s", text.KeySave}, Key{"enter", text.KeyField}
+	switch {
+	case fm.enterSubmits():
+		enter.Description = text.KeySave
+	case fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesTable():
+		enter.Description = text.KeyLine
+	}
+	all = []Key{enter, CancelKey, next}
+	if len(fm.fields) > 1 {
+		all = append(all, Key{"tab", text.KeyField})
+	}
+	if fm.fields[fm.focus].canGrow() {
+		all = append(all, Key{lineBreakKey, text.KeyLine})
+	}
+	if fm.skipLabel != (lang.Text{}) && !fm.required && !fm.isChanged() {
+		next = Key{"esc", fm.skipLabel}
+	}
+	return next, all
+}

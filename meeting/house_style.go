@@ -14,8 +14,8 @@ type HouseStyle struct {
 	Masthead     Masthead      `json:"masthead,omitempty"`
 	DatedMinutes bool          `json:"dated_minutes,omitempty"` // minutes have a line with the place and date
 
-	// Signers says who signs each type of document. The keys are the names of
-	// the types, such as "minutes". A missing type has its usual signers.
+	// Signers maps a type of document, such as "minutes", to the people who
+	// sign it. A missing type has its usual signers.
 	Signers map[string]Signers `json:"signers,omitempty"`
 
 	// LegalBasis lists the laws and regulations that the award proposal (Tờ
@@ -43,7 +43,7 @@ func Mastheads() []Masthead { return []Masthead{StateMasthead, PartyMasthead} }
 // Signers identifies the people who sign a document.
 type Signers string
 
-// The choices of who signs a document.
+// The possible signers of a document.
 const (
 	UsualSigners           Signers = "" // depends on the document and the language
 	ChairSigns             Signers = "chair"

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// MinutesStyle says how much detail the minutes have.
+// MinutesStyle is the level of detail of the minutes.
 type MinutesStyle string
 
 // The styles of minutes.

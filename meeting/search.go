@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// FindingKind says what a search result is, such as a member, a decision or a
+// FindingKind is the type of a search result, such as a member, a decision or a
 // speech.
 type FindingKind string
 

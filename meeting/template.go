@@ -236,7 +236,7 @@ func (t Template) localise(info *Info, start time.Time) {
 }
 
 // defaultBallot returns the default award or election for a meeting type whose
-// agenda has an item for voting, but does not say what is voted on.
+// agenda has an item for voting but names no award or election.
 func defaultBallot(c conventions) Ballot {
 	if c.awardByDefault {
 		return Ballot{Name: "Cờ thi đua", Places: 1}

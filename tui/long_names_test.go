@@ -12,7 +12,7 @@ import (
 	"thuky/tui/internal/story"
 )
 
-// withLongNames gives the members names that differ only at the end.
+// withLongNames renames the members so that their names differ only at the end.
 func withLongNames(bodies []meeting.Body) []meeting.Body {
 	return withNumberedNames(bodies, "Ban Quản lý khu vực đồng bằng sông Cửu Long và các tỉnh duyên hải số %d")
 }

@@ -294,8 +294,8 @@ func (a *App) chainNextStep(top dialog.Dialog, answer request.Request, left, via
 	return answer
 }
 
-// nextStepHelp returns the first lines of the help: the next step, what the
-// chair says to begin it, and the current screen's introduction.
+// nextStepHelp returns the first lines of the help: the next step, the chair's
+// script for that step, and the current screen's introduction.
 func (a *App) nextStepHelp(f widget.Frame) (lines []string) {
 	if !a.inMeeting() || a.opts.Station != nil {
 		return nil

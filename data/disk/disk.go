@@ -107,10 +107,10 @@ func RemoveLeft(dir string, age time.Duration) {
 	}
 }
 
-// Link gives a file a second name by creating a hard link. Unlike a rename it
-// never replaces a file: it returns fs.ErrExist if the new name exists. On a
-// file system without links, it checks that the name is free and then renames
-// the file.
+// Link creates the hard link "to" for the file "from". Unlike a rename it never
+// replaces a file: it returns fs.ErrExist if the new name exists. On a file
+// system without links, it checks that the name is free and then renames the
+// file.
 func Link(from, to string) error {
 	err := os.Link(from, to)
 	if err == nil || errors.Is(err, fs.ErrExist) {

@@ -19,8 +19,8 @@ func (x *docxWriter) writeSignaturesAndRecipients() {
 
 // writeSignatureRow writes signature blocks side by side in a borderless table
 // that stays on one page. If it is the last row of signatures (moreRows is
-// false), any recipients that go below them are added to the table. Otherwise,
-// keepNext says whether the next row must be on the same page.
+// false), any recipients that go below them are added to the table. If more
+// rows follow and keepNext is true, the next row stays on the same page.
 func (x *docxWriter) writeSignatureRow(cells []func(), moreRows, keepNext bool) {
 	columns := make([]paper.Column, len(cells))
 	widths := columnWidths(columns, mmToTwips(x.page.textWidth()))

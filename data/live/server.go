@@ -98,10 +98,10 @@ func (srv *Server) handleBackup(w http.ResponseWriter, _ *http.Request) error {
 // It leaves space for the JSON that wraps the state when it is sent.
 const maxViewSize = meeting.MaxEventSize - 16
 
-// Show tells every room view (the display for the audience) of the meeting id
-// what to display. The state replaces the previous one, and is also sent to
-// displays that connect later. It is not saved. It is JSON in a format of the
-// caller's choice, limited to just under 4 MiB.
+// Show sends a slide to every room view (the display for the audience) of the
+// meeting id. The slide replaces the previous one, and is also sent to displays
+// that connect later. It is not saved. It is JSON in a format of the caller's
+// choice, limited to just under 4 MiB.
 func (srv *Server) Show(id string, view json.RawMessage) error {
 	var line bytes.Buffer
 	if err := json.Compact(&line, view); err != nil {

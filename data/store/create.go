@@ -27,8 +27,8 @@ func create(path string) error {
 	}, linkIfAbsent)
 }
 
-// linkIfAbsent gives a file a second name by creating a hard link. It does
-// nothing if that name exists.
+// linkIfAbsent creates the hard link "to" for the file "from". It does nothing
+// if a file with the new name exists.
 func linkIfAbsent(from, to string) error {
 	if err := disk.Link(from, to); !errors.Is(err, fs.ErrExist) {
 		return err

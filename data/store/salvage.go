@@ -155,7 +155,7 @@ func scanIndexEntries(r io.ReaderAt, size int64) map[uint64][]indexEntry {
 }
 
 // findLogEndsAndOwners examines a damaged database and returns two maps. The
-// first gives the newest index entry, and so the last event, of each meeting
+// first holds the newest index entry, and so the last event, of each meeting
 // that has not been deleted. The second maps the hash of each event that is
 // still reachable to its meeting's ID.
 func findLogEndsAndOwners(r io.ReaderAt, size int64) (ends map[string]indexEntry, owners map[meeting.Hash]string) {

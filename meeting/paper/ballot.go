@@ -79,8 +79,8 @@ func ballotPaperForRound(m *meeting.Meeting, r *meeting.Round) ballotPaper {
 	}
 }
 
-// votePurpose returns a phrase that says what the ballot paper decides and in
-// which round, such as "bầu Trưởng Cụm, lần 2" (to elect the head, round 2).
+// votePurpose returns the purpose and round of the ballot paper as a phrase,
+// such as "bầu Trưởng Cụm, lần 2" (to elect the head, round 2).
 func (s ballotPaper) votePurpose() string {
 	return s.newWriter().purposeOfVotes(s.electionsAndAwards()) + s.roundSuffix()
 }

@@ -65,9 +65,9 @@ func groupByBallotPaper(m *meeting.Meeting) (groups [][]*meeting.Title) {
 	return groups
 }
 
-// purposeOfVotes returns a phrase that says what a ballot paper for the given
-// elections or awards decides. If there are several, the phrase is a general
-// one, because their names are printed below it.
+// purposeOfVotes returns the purpose of a ballot paper for the given elections
+// or awards, as a phrase. If there are several, the phrase is a general one,
+// because their names are printed below it.
 func (w *writer) purposeOfVotes(titles []*meeting.Title) string {
 	switch {
 	case len(titles) == 1:

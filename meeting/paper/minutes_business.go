@@ -76,7 +76,7 @@ func (w *writer) sentenceEntry(key meeting.EntryKey, at time.Time, text string) 
 }
 
 // entryKeyWithIndex returns the entry key "list/index". It identifies a fact
-// that has no ID of its own, such as the second change of chair.
+// without an ID, such as the second change of chair.
 func entryKeyWithIndex(list meeting.EntryKey, index int) meeting.EntryKey {
 	return list + meeting.EntryKey("/"+strconv.Itoa(index))
 }

@@ -13,8 +13,8 @@ import (
 
 // This file converts between blocks and lines in the grammar of package markup.
 
-// typedHeadingLevel is the level of a typed sub-heading, until a section of the
-// minutes gives it its own.
+// typedHeadingLevel is the initial level of a typed sub-heading. The section of
+// the minutes that contains the heading may change the level.
 const typedHeadingLevel = 3
 
 // blocksFromMarkup parses lines with package markup and returns them as the

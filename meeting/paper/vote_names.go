@@ -66,9 +66,9 @@ func trimElectionVerb(isElection bool, name string) string {
 	return name
 }
 
-// electionOrAwardPurpose returns a phrase that says what a vote on t decides,
-// such as "bầu Trưởng Cụm" (to elect the head). Unlike votePurpose, it works
-// before any vote is held.
+// electionOrAwardPurpose returns the purpose of a vote on t as a phrase, such
+// as "bầu Trưởng Cụm" (to elect the head). Unlike votePurpose, it works before
+// any vote is held.
 func (w *writer) electionOrAwardPurpose(t *meeting.Title) string {
 	isElection := t.Office != meeting.Award
 	return w.formatVotePurpose(isElection, w.officeWithTermOrAwardName(isElection, t.OnPaper()))
@@ -81,8 +81,8 @@ func (w *writer) isElection(r *meeting.Round) bool {
 	return t != nil && t.Office != meeting.Award
 }
 
-// votePurpose returns a phrase that says what the vote r on candidates decides,
-// such as "bầu Trưởng Cụm năm 2021" (to elect the head for 2021).
+// votePurpose returns the purpose of the vote r on candidates as a phrase, such
+// as "bầu Trưởng Cụm năm 2021" (to elect the head for 2021).
 func (w *writer) votePurpose(r *meeting.Round) string {
 	return w.formatVotePurpose(w.isElection(r), w.officeOrAwardName(r))
 }

@@ -34,9 +34,8 @@ func TellApart(members []meeting.RosterUnit) []string {
 	return names
 }
 
-// disambiguateNamesakes gives distinct names to rows that describe different
-// people with the same name. Those rows are then no longer reported as
-// duplicates.
+// disambiguateNamesakes renames rows that describe different people with the
+// same name, so that those rows are no longer reported as duplicates.
 func disambiguateNamesakes(rows []Row) {
 	const maxNamesakes = 50 // with more, this is not a list of people
 	byName := map[string][]*Row{}

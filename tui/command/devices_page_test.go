@@ -60,7 +60,9 @@ func TestRoomPage_ShowsEveryState(t *testing.T) {
 	for i, v := range story.RoomScenarios(t) {
 		languages := []lang.Lang{lang.Vietnamese, lang.English}
 		for j, l := range story.Cases(languages[i%2:][:1], languages) {
-			window, themeName := &story.RoomRecorder{}, theme.Names()[(i+j)%4] // Auto gives Vietnamese slides their own
+			// The Auto theme covers the ceremony theme too, because it is the
+			// default for Vietnamese slides.
+			window, themeName := &story.RoomRecorder{}, theme.Names()[(i+j)%4]
 			s := v.Open(t, l, func(o *tui.Options) { o.RoomPublisher, o.Theme = window, themeName })
 			events, _ := s.Backend.Events(story.MeetingID)
 			news <- roomview.FeedItem{Reset: true}

@@ -195,7 +195,8 @@ func FuzzRead(f *testing.F) {
 		f.Add(expand(test.body), testStyles, testNumbering)
 	}
 	f.Fuzz(func(t *testing.T, body, styles, numbering string) {
-		// The body also stands in for a file that is not an archive.
+		// The bare XML is a seed too, as an example of a file that is not an
+		// archive.
 		for _, file := range [][]byte{fixture.DOCX(t, body, styles, numbering), []byte(body)} {
 			d, err := read(file)
 			known := errors.Is(err, ErrDamaged) || errors.Is(err, ErrTooLarge) || errors.Is(err, ErrNotDocument)

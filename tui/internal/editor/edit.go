@@ -14,7 +14,7 @@ import (
 func (b *Buffer) Type(s string) {
 	b.change(typing, func() { b.insert(s) })
 	if strings.HasSuffix(s, " ") {
-		b.history.endGroup() // undo takes back one word at a time
+		b.history.endGroup() // undo reverses one word at a time
 	}
 }
 

@@ -39,9 +39,9 @@ func memberHistoryDialog(f widget.Frame, s *searchDialog, member string) dialog.
 	})
 }
 
-// memberFactLines returns labelled lines with what m records about one member,
-// such as their attendance. If the member's name at that meeting differs from
-// currentName, the lines include it.
+// memberFactLines returns labelled lines with the facts that m records about
+// one member, such as their attendance. If the member's name at that meeting
+// differs from currentName, the lines include it.
 func memberFactLines(f widget.Frame, m *meeting.Meeting, y *meeting.UnitYear, currentName string) []string {
 	const labelWidth = 12
 	f = f.ForMeeting(m)

@@ -178,7 +178,7 @@ func (v *preview) moveCursor(key string) {
 }
 
 // nextUnresolvedColumn returns the index of the next column that cannot be
-// imported until the user says what it contains. The search starts at the given
+// imported until the user chooses its meaning. The search starts at the given
 // index. It returns -1 if there is no such column.
 func (v *preview) nextUnresolvedColumn(from int) int {
 	columns := v.plan.Roster.Columns
@@ -208,8 +208,8 @@ func (v *preview) moveToNextProblem() {
 	}
 }
 
-// meaningKeys lists the keys with which the user says what a column contains.
-// There is one for each element of [roster.Meanings], in the same order.
+// meaningKeys lists the keys that choose the meaning of a column. There is one
+// key for each element of [roster.Meanings], in the same order.
 const meaningKeys = "1234567890d"
 
 // setColumnMeaning sets what the column under the cursor contains, such as
@@ -318,8 +318,7 @@ const (
 )
 
 // View implements [dialog.Dialog]. It draws the worksheet with a label above
-// each column. Below that, it says what the import will do with the selected
-// row.
+// each column, and then the effect of importing the selected row.
 func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	const numberWidth = 5
 	f = f.WithSize(f.W-2, f.H)

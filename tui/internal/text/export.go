@@ -210,8 +210,8 @@ var FormatNames = map[string]lang.Text{
 	"json": {"Dữ liệu (.json)", "Data (.json)"},
 }
 
-// ExportDelegatesHint says how to export an attachment that "thuky export" leaves out
-// by default.
+// ExportDelegatesHint is the hint that explains how to export the list of
+// delegates, which "thuky export" leaves out by default.
 var ExportDelegatesHint = lang.Text{
 	"Biên bản có kèm danh sách đại biểu. Muốn xuất danh sách này, hãy thêm --paper delegates.",
 	"The minutes refer to a list of delegates. To export it, add --paper delegates.",

@@ -60,7 +60,7 @@ var Mastheads = map[meeting.Masthead]lang.Text{
 // place and date.
 var PlaceDateChoices = map[bool]lang.Text{false: {"không in", "left out"}, true: {"có in", "printed"}}
 
-// SignerChoices holds the name of each choice of who signs a document.
+// SignerChoices holds the label of each possible set of signers.
 var SignerChoices = map[meeting.Signers]lang.Text{
 	meeting.UsualSigners:           {"theo thông lệ", "as usual"},
 	meeting.ChairSigns:             {"chủ trì", "the chair"},

@@ -123,9 +123,9 @@ func (d describer) roundOpenedDetails(b meeting.RoundOpened, before func() *meet
 	}}
 }
 
-// formatAnnouncedHeads formats an announcement of the organisation's leaders.
-// It gives the year and the deputy heads, then the number, date and signer of
-// the document that appoints them.
+// formatAnnouncedHeads formats an announcement of the organisation's leaders:
+// the year and the deputy heads, then the number, date and signer of the
+// document that appoints them.
 func (d describer) formatAnnouncedHeads(before *meeting.Meeting, h meeting.Heads) string {
 	return ui.JoinParts(strconv.Itoa(h.Year), d.formatDeputies(before, h.Deputies),
 		d.formatLabelled(text.LetterNumber, h.Number),

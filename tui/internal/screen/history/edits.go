@@ -19,9 +19,9 @@ func isEdit(b meeting.Body) bool {
 	return ok
 }
 
-// editDetails describes an edit of the minutes. It says what was done, such as
-// deleting or rewording, and to which entry. It includes the changed lines only
-// if the secretary is the sole reader.
+// editDetails describes an edit of the minutes: the operation, such as deleting
+// or rewording, and the entry that it changed. It includes the changed lines
+// only if the secretary is the sole reader.
 func (d describer) editDetails(b meeting.MinutesEdited) eventDetails {
 	var effects, places []string
 	add := func(list *[]string, s string) {
@@ -46,7 +46,7 @@ func (d describer) editDetails(b meeting.MinutesEdited) eventDetails {
 	}
 }
 
-// editEffect returns a label for what the edit e did to an entry of the
+// editEffect returns a label for the effect of the edit e on an entry of the
 // minutes, such as deleting, omitting or rewording it.
 func editEffect(e meeting.EntryEdit) lang.Text {
 	switch hasWords := len(e.Lines) > 0; {

@@ -54,8 +54,8 @@ func HouseStyleFields(f widget.Frame, s meeting.HouseStyle) []dialog.Field {
 		basisQuestions(f, s)))
 }
 
-// houseStyleForm returns a dialog that edits how the documents address people,
-// such as with Mr and Ms, and what is printed at the top of each document.
+// houseStyleForm returns a dialog that edits the documents' letterhead and
+// their form of address, such as Mr and Ms.
 func houseStyleForm(c *ui.Context) dialog.Dialog {
 	style, vietnamese := c.Meeting.HouseStyle, c.Locale.Lang() == lang.Vietnamese
 	addresses := slices.DeleteFunc(meeting.FormsOfAddress(), func(a meeting.FormOfAddress) bool {

@@ -13,8 +13,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// PhraseStore gives access to the file in which an organisation customises the
-// wording of its documents. tui.Backend implements it.
+// PhraseStore manages the file in which an organisation customises the wording
+// of its documents. tui.Backend implements it.
 type PhraseStore interface {
 	// Phrases reads the file and returns its wording and path. created is true
 	// if the file did not exist and has been written with the standard wording.

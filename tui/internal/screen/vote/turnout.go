@@ -13,11 +13,11 @@ import (
 )
 
 // DescribeTurnoutChange returns a message about the effects of a change in
-// attendance. It says if the chair or secretary is now absent, and how many
-// votes each open vote now needs. b is the payload of the latest event. The
-// result is "" if b did not change attendance.
+// attendance. The message warns if the chair or secretary is now absent, and
+// states how many votes each open vote now needs. b is the payload of the
+// latest event. The result is "" if b did not change attendance.
 //
-// alreadyNamed says that the user has been told who came or left.
+// Set alreadyNamed if another message has named the person who came or left.
 func DescribeTurnoutChange(f widget.Frame, m *meeting.Meeting, b meeting.Body, alreadyNamed bool) string {
 	switch undone := b.(type) {
 	case meeting.UndoneAlone:

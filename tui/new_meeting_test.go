@@ -126,12 +126,24 @@ func TestNewMeeting_ConfirmsSecondInSameYear(t *testing.T) {
 	s.Assert(len(s.MeetingIDs()) == 2, "got %v", s.MeetingIDs())
 }
 
+func TestAgendaForm_AcceptsLineWithoutDuration(t *testing.T) {
+	s := story.Open(t, nil)
+	createMeeting(s, "Cụm 2")
+	s.Find("nghi trinh")
+	s.Press("ctrl+end", "enter")
+	s.Type("Việc khác")
+	s.Press("ctrl+s")
+	items := lastMeeting(s).Items
+	added := items[len(items)-1]
+	s.Assert(added.Name == "Việc khác" && added.Minutes == 10, "the last item is %+v", added)
+}
+
 func TestAgendaForm_EditsLinesAndUndoesAsOneStep(t *testing.T) {
 	s := story.Open(t, nil)
 	original := createMeeting(s, "Cụm 2").Items
 	s.Find("nghi trinh")
 	s.Press("ctrl+end", "ctrl+u") // the last line
-	s.Type("năm phút bế mạc")
+	s.Type("năm phút | bế mạc | Chủ trì")
 	s.Press("ctrl+s")
 	s.WantError(text.ErrItemLine, 13, "năm phút")
 	s.Press("ctrl+u", "5 | Bế mạc | Chủ trì", "ctrl+s")

@@ -23,11 +23,16 @@ type itemLine struct {
 	entry   string // the item's name after any indentation and label, as meeting.ParseAgenda reads it
 	who     string
 	timed   bool // the line gave the minutes
-	marked  bool // the line starts with a label or bullet
 }
 
 func (l itemLine) String() string {
 	return strings.TrimSpace(strconv.Itoa(l.minutes) + " | " + l.entry + " | " + l.who)
+}
+
+// isUnclear reports whether the line has no name, or has three columns of which
+// the first is not a number of minutes.
+func (l itemLine) isUnclear() bool {
+	return l.entry == "" || !l.timed && ui.ColumnSeparator().MatchString(l.who)
 }
 
 // lineOf converts an agenda item to its line in the agenda form.
@@ -45,7 +50,7 @@ func splitLine(line string) itemLine {
 	rest := strings.TrimLeftFunc(line, unicode.IsSpace)
 	l := itemLine{minutes: defaultMinutes, entry: line[:len(line)-len(rest)]}
 	if marker, after := markup.CutPastedMarker(rest); marker != "" {
-		l.entry, l.marked, rest = l.entry+string(marker)+" ", true, after
+		l.entry, rest = l.entry+string(marker)+" ", after
 	}
 	rest = strings.TrimLeft(rest, "| \t")
 	cells := append(ui.ColumnSeparator().Split(rest, 2), "")
@@ -105,7 +110,7 @@ func Parse(
 		if at := slices.IndexFunc(known, func(it *meeting.Item) bool { return formatItemLine(it) == s }); at >= 0 {
 			lines[i], repeated[i] = lineOf(known[at]), known[at]
 		}
-		if !lines[i].timed && !lines[i].marked {
+		if lines[i].isUnclear() {
 			return nil, nil, &meeting.Refusal{Why: text.ErrItemLine, Details: []any{i + 1, s}}
 		}
 	}

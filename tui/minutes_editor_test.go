@@ -264,6 +264,16 @@ func TestEditor_FindsAndReplaces(t *testing.T) {
 	s.WantMinutes("quỹ mới")
 }
 
+func TestEditor_ConfirmsLastReplacement(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Type("Quỷ lớp")
+	s.Press("ctrl+f", "quỷ", "tab", "Quỹ", "enter").Want("Quỹ lớp")
+	s.WantText(text.FindNoMore)
+	s.Press("tab", "x")
+	s.WantText(text.FindNothing)
+}
+
 func TestEditor_PastesTablesAndLists(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, atReport())

@@ -115,6 +115,7 @@ var (
 	FindNext         = lang.Text{"tìm tiếp", "next"}
 	FindPrevious     = lang.Text{"tìm ngược", "previous"}
 	FindPosition     = lang.Text{"%d / %d", "%d of %d"}
+	FindNoMore       = lang.Text{"đã thay, không còn chỗ nào", "replaced, no more matches"}
 	FindNothing      = lang.Text{"không tìm thấy", "not found"}
 	ReplaceOne       = lang.Text{"thay", "replace"}
 	ReplaceAll       = lang.Text{"thay tất cả", "replace all"}

@@ -23,6 +23,7 @@ type findBar struct {
 	query, replacement *dialog.SearchInput
 	replacing          bool // the second field has the focus
 	index, count       int  // the selected occurrence, and how many there are
+	replaced           bool // the last step replaced an occurrence
 }
 
 func (e *Editor) openFindBar() request.Request {
@@ -76,15 +77,20 @@ func (e *Editor) findInput(c *ui.Context, msg tea.Msg) (_ request.Request, used 
 // (-1), or the first from the start of the selection (0).
 func (e *Editor) findNext(by int) {
 	e.find.index, e.find.count = e.buffer.Find(e.find.query.Value(), by)
+	e.find.replaced = false
 }
 
 // replaceOne replaces the selected occurrence, and selects the next.
 func (e *Editor) replaceOne() request.Request {
-	if e.find.count > 0 && !e.buffer.Replace(e.find.query.Value(), e.find.replacement.Value()) {
+	if e.find.count == 0 {
+		return nil
+	}
+	if !e.buffer.Replace(e.find.query.Value(), e.find.replacement.Value()) {
 		e.findNext(1)
 		return request.Error{Err: text.ErrNotReplaced}
 	}
 	e.findNext(0)
+	e.find.replaced = true
 	return nil
 }
 
@@ -122,6 +128,8 @@ func (bar *findBar) result(f widget.Frame) string {
 	switch {
 	case bar.count > 0:
 		return f.T(text.FindPosition, bar.index+1, bar.count)
+	case bar.replaced:
+		return f.T(text.FindNoMore)
 	case bar.query.Value() != "":
 		return f.T(text.FindNothing)
 	}

@@ -119,7 +119,8 @@ var (
 	SpeechEdit     = lang.Text{"sửa đăng ký", "edit"}
 	SpeechesWait   = lang.Text{"Chưa có ai phát biểu.", "Nobody has spoken yet."}
 	SpeechesNone   = lang.Text{
-		"Ở đây sẽ là những người đăng ký phát biểu.", "Those who ask for the floor will stand here.",
+		"Chưa có ai đăng ký. Gõ tên để thêm, hoặc nhấn 1 để ghi biên bản.",
+		"No speakers yet. Type a name to add one, or press 1 to write the minutes.",
 	}
 	Speaker      = lang.Text{"Người phát biểu", "Speaker"}
 	Topic        = lang.Text{"Chủ đề", "Topic"}

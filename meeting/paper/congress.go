@@ -261,7 +261,7 @@ func (w *writer) congressWinnersSentence(r *meeting.Round) string {
 	if len(r.Verdict.Elected) > 1 {
 		lead = "Các đồng chí trúng cử "
 	}
-	return lead + strings.Replace(w.officeOrAwardName(r), "Đại biểu ", "đại biểu ", 1) + ": " +
+	return lead + officeInSentence(w.officeOrAwardName(r)) + ": " +
 		w.joinNames(w.winnersWithVotes(r)) + "."
 }
 

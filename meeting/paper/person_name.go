@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -95,7 +96,13 @@ func (w *writer) speakerName(s *meeting.Speech) string {
 // lower case after each. It leaves other honorifics alone, because they can also
 // start the name of a place, such as Bà Rịa.
 func joinPeople(names []string) string {
-	return strings.ReplaceAll(joinSemicolons(names), "; Đồng chí ", "; đồng chí ")
+	names = slices.Clone(names)
+	for i := 1; i < len(names); i++ {
+		if rest, found := strings.CutPrefix(names[i], "Đồng chí "); found {
+			names[i] = "đồng chí " + rest
+		}
+	}
+	return joinSemicolons(names)
 }
 
 // withAddressedDoers returns a copy of the action d in which a listed person who

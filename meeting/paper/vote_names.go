@@ -119,11 +119,18 @@ func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) str
 func (s style) electedRoleName(office string) string {
 	switch {
 	case !committeePattern().MatchString(office):
-		return strings.Replace(office, "Đại biểu ", "đại biểu ", 1)
+		return officeInSentence(office)
 	case s.meetingType.isCongress:
 		return "ủy viên " + office
 	}
 	return "thành viên " + office
+}
+
+// officeInSentence returns the name of a Vietnamese office as it is written
+// within a sentence. "Đại biểu" (delegate) is a common noun, so it loses its
+// capital.
+func officeInSentence(office string) string {
+	return strings.Replace(office, "Đại biểu ", "đại biểu ", 1)
 }
 
 var committeePattern = lazy.Regexp(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)

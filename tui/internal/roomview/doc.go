@@ -5,6 +5,7 @@
 // the scene into a [Picture], whose largest text is what the chair is saying at
 // that moment. The terminal ([Draw]) and the web page are drawn from the Picture
 // alone. A Picture never contains notes, drafts, sealed totals or overtime.
+// Draw chooses the size of the letters and the length of the bars of a count.
 //
 // [Privacy] decides when the room view covers the secretary's own console.
 // [Follower] and [Window] show the room view in another process.

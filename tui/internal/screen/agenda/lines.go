@@ -32,7 +32,9 @@ func (l itemLine) String() string {
 // isUnclear reports whether the line has no name, or has three columns of which
 // the first is not a number of minutes.
 func (l itemLine) isUnclear() bool {
-	return l.entry == "" || !l.timed && ui.ColumnSeparator().MatchString(l.who)
+	hasThirdColumn := ui.ColumnSeparator().MatchString(l.who)
+	badDuration := hasThirdColumn && !l.timed
+	return l.entry == "" || badDuration
 }
 
 // lineOf converts an agenda item to its line in the agenda form.

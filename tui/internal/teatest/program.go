@@ -85,6 +85,9 @@ func (p *Program) update(msg tea.Msg) {
 	case tea.QuitMsg:
 		p.ended, p.commands, p.blocked, p.held = true, nil, nil, nil
 	default:
+		if reflect.TypeOf(msg) == execMsgType {
+			msg = p.runProcess(msg)
+		}
 		var cmd tea.Cmd
 		p.model, cmd = p.model.Update(msg)
 		p.queueCommand(cmd)

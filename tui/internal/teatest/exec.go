@@ -1,0 +1,40 @@
+package teatest
+
+import (
+	"io"
+	"reflect"
+
+	tea "charm.land/bubbletea/v2"
+)
+
+// execMsgType is the unexported type of the message that [tea.ExecProcess] sends.
+var execMsgType = reflect.TypeOf(tea.ExecProcess(nil, nil)())
+
+// runProcess runs the process that msg requests, and returns the message of its
+// callback. Only Bubble Tea can read msg, so it goes to a program that has no
+// input or output.
+func (p *Program) runProcess(msg tea.Msg) tea.Msg {
+	runner := &processRunner{request: msg}
+	_, err := tea.NewProgram(runner, tea.WithContext(p.t.Context()), tea.WithInput(nil), tea.WithOutput(io.Discard),
+		tea.WithoutRenderer(), tea.WithoutSignalHandler()).Run()
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	return runner.result
+}
+
+// A processRunner is a model that sends one request, and quits at the first
+// message that is not Bubble Tea's own.
+type processRunner struct{ request, result tea.Msg }
+
+func (r *processRunner) Init() tea.Cmd { return func() tea.Msg { return r.request } }
+
+func (r *processRunner) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
+	if reflect.TypeOf(msg).PkgPath() == execMsgType.PkgPath() {
+		return r, nil
+	}
+	r.result = msg
+	return r, tea.Quit
+}
+
+func (r *processRunner) View() tea.View { return tea.View{} }

@@ -68,6 +68,7 @@ var ShortLabels = map[lang.Text]lang.Text{
 	VoteStop:           {"hủy", "call off"},
 	BackToEntry:        {"nhập phiếu", "to the count"},
 	BackToVotes:        {"về", "back"},
+	MotionCorrect:      {"sửa lỗi gõ", "correct"},
 	MoversEdit:         {"người nêu", "movers"},
 	AmendmentOpen:      {"sửa đổi", "amend it"},
 	MotionLeave:        {"rút, hoãn", "withdraw"},

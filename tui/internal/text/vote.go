@@ -572,12 +572,23 @@ var nominationEventNames = map[string]lang.Text{
 	"registration-removed": {"xóa đăng ký thi đua", "entry deleted"},
 }
 
+// Texts for correcting a typing error in a motion.
+var (
+	MotionCorrect     = lang.Text{"sửa lỗi gõ trong nội dung biểu quyết", "correct a typo in the motion"}
+	MotionCorrectHint = lang.Text{
+		"Các văn bản sẽ in theo lời đã sửa. Lời cũ vẫn còn trong nhật ký.",
+		"The documents will print the corrected words. The history keeps the original.",
+	}
+	AmendmentLabel = lang.Text{"Đề nghị sửa đổi", "Amendment"}
+)
+
 // voteEventNames names the event types of voting.
 var voteEventNames = map[string]lang.Text{
 	"round-opened":       {"mở bỏ phiếu", "voting opened"},
 	"motion-submitted":   {"ghi sẵn nội dung biểu quyết", "motion handed in"},
 	"motion-divided":     {"tách nội dung biểu quyết", "motion divided"},
 	"motion-left":        {"kết thúc nội dung, không biểu quyết", "motion ended without a vote"},
+	"motion-corrected":   {"sửa lỗi gõ trong nội dung biểu quyết", "motion corrected"},
 	"movers-corrected":   {"sửa người đề xuất, tán thành", "mover and seconder corrected"},
 	"casting-vote-given": {"chủ trì quyết định", "casting vote"},
 	"unopposed-declared": {"công bố trúng cử, không bỏ phiếu", "elected without a vote"},

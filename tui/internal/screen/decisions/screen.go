@@ -133,12 +133,10 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 		return append(actions, moves...)
 	}
 	x := c.Meeting.Decisions[d.decisions.Index]
-	canEdit := c.CheckFunc(meeting.DecisionChanged{Decision: x.ID, Text: x.Text + "."})
 	canAssign := c.CheckFunc(assignmentProbe(c, x))
 	canStrike := c.CheckFunc(meeting.DecisionStruck{Decision: x.ID, Reason: "?"})
 	actions = append(actions,
-		ui.DialogAction([]string{"ctrl+e"}, text.DecisionEdit, canEdit,
-			func() dialog.Dialog { return editDecisionForm(c, x) }),
+		editAction(c, x),
 		ui.DialogAction([]string{"enter"}, text.ActionAssign, canAssign,
 			func() dialog.Dialog { return assignDecisionForm(c, x) }),
 		ui.DialogAction([]string{"-"}, text.DecisionStrike, canStrike,

@@ -454,6 +454,14 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 			subject:   d.roundName(b.Round),
 			extra:     func() string { return d.formatLabelled(text.MotionUntil, b.Until) },
 		}
+	case meeting.MotionCorrected:
+		return eventDetails{subject: d.roundName(b.Round), extra: func() string {
+			var changes []string
+			for _, t := range b.Texts {
+				changes = append(changes, d.formatFieldChange(text.Question, t.Was, t.Now))
+			}
+			return ui.JoinParts(changes...)
+		}}
 	case meeting.MoversCorrected:
 		return eventDetails{subject: d.roundName(b.Round), extra: func() string {
 			r := ui.OrZero(before().Round(b.Round))

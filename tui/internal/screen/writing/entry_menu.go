@@ -1,12 +1,15 @@
 package writing
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -17,7 +20,7 @@ import (
 func (e *Editor) entryMenuAction(c *ui.Context) ui.Action {
 	return ui.DialogAction([]string{"ctrl+e"}, text.EntryMenu, nil, func() dialog.Dialog {
 		entry := e.buffer.CursorEntry()
-		options := append(e.wordingOptions(c, entry), e.placeOptions(c, entry)...)
+		options := slices.Concat(e.wordingOptions(c, entry), motionOptions(c, entry.Key), e.placeOptions(c, entry))
 		return dialog.NewPick(c.T(text.EntryMenuTitle), options, nil).StartAtEnabled()
 	})
 }
@@ -59,6 +62,18 @@ func (e *Editor) wordingOptions(c *ui.Context, entry editor.CursorEntry) (option
 		}
 	}
 	return options
+}
+
+// motionOptions returns the option that corrects a motion in the record, if the
+// entry with the given key reports one.
+func motionOptions(c *ui.Context, key meeting.EntryKey) []dialog.Option {
+	for _, r := range c.Meeting.Rounds {
+		if r.Title == "" && (key == meeting.VoteKey(r.ID) || key == meeting.MotionKey(r.ID)) {
+			form := ui.BuildDialog(func() dialog.Dialog { return decisions.CorrectMotionForm(c, r) })
+			return []dialog.Option{{Label: text.Capitalise(c.T(text.MotionCorrect)), Result: form}}
+		}
+	}
+	return nil
 }
 
 // placeOptions returns the option that moves an entry to another section, unless

@@ -1,0 +1,211 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"thuky/meeting/name"
+)
+
+// A MotionText is one of the texts that the documents print for a motion.
+type MotionText struct {
+	Role MotionTextRole
+	Text string
+}
+
+// A MotionTextRole says which of a motion's texts a [MotionText] is.
+type MotionTextRole int
+
+// The roles of a motion's texts.
+const (
+	MovedText     MotionTextRole = iota // a motion, or one clause of it, as it was moved
+	AmendmentText                       // the change that an amendment proposes
+	AmendedText                         // the motion as that amendment would leave it
+)
+
+// MotionTexts returns the texts that [MotionCorrected] can correct for the vote
+// r, without repeats. Most motions have one. There are more if the motion had
+// amendments, was divided or shared its vote. It returns nil for an election or
+// an amendment, whose texts belong to the motion that it amends.
+func (m *Meeting) MotionTexts(r *Round) (texts []MotionText) {
+	if r.Title != "" || r.Amends != "" {
+		return nil
+	}
+	add := func(role MotionTextRole, text string) {
+		if !slices.ContainsFunc(texts, func(t MotionText) bool { return t.Text == text }) {
+			texts = append(texts, MotionText{role, text})
+		}
+	}
+	if len(r.Together) == 0 {
+		add(MovedText, r.AsMoved)
+	}
+	for _, s := range r.Together {
+		add(MovedText, s.Question)
+	}
+	for _, amendment := range m.AmendmentsTo(r) {
+		add(AmendmentText, amendment.Subject)
+		add(AmendedText, amendment.Reads)
+	}
+	for _, clause := range r.Division.Clauses {
+		add(MovedText, clause.Question)
+	}
+	for _, whole := range m.Rounds {
+		if slices.ContainsFunc(whole.Division.Clauses, func(s Submission) bool { return s.Question == r.AsMoved }) {
+			add(MovedText, whole.AsMoved)
+		}
+	}
+	return texts
+}
+
+// MotionCorrected corrects typing errors in a motion, until the minutes are
+// signed. It changes the text wherever the meeting holds it: in the vote and its
+// result, the action that carries it out, the motion as it was submitted, and an
+// earlier or later vote on the same motion. It changes no figure or outcome.
+type MotionCorrected struct {
+	Round ID               `json:"round"`
+	Texts []TextCorrection `json:"texts"`
+}
+
+// A TextCorrection replaces one of the texts that [Meeting.MotionTexts] returns.
+type TextCorrection struct {
+	Was string `json:"was"`
+	Now string `json:"now"`
+}
+
+var _ = registerEvent[MotionCorrected]()
+
+// Kind returns the name and version of the event in the record.
+func (MotionCorrected) Kind() string { return "motion-corrected/1" }
+
+func (b MotionCorrected) check(m *Meeting, _ time.Time) error {
+	if err := b.checkReplay(m); err != nil {
+		return err
+	}
+	r := m.Round(b.Round)
+	err, texts := refuseIf(len(b.Texts) == 0, ErrNoChange), m.MotionTexts(r)
+	for _, c := range b.Texts {
+		isCurrent := slices.ContainsFunc(texts, func(t MotionText) bool { return t.Text == c.Was })
+		err = firstError(err,
+			refuseIf(!isCurrent, ErrUnknown, c.Was),
+			checkNotBlank(c.Now),
+			refuseIf(c.Now == c.Was, ErrNoChange),
+			refuseIf(!name.Equal(c.Now, c.Was) && m.isWaitingUnder(r.Item, c.Now), ErrSameName, c.Now),
+		)
+	}
+	return err
+}
+
+// isWaitingUnder reports whether a submitted motion with the given wording
+// awaits a vote under an agenda item.
+func (m *Meeting) isWaitingUnder(item ID, words string) bool {
+	it := m.Item(item)
+	return it != nil &&
+		slices.ContainsFunc(m.Waiting(it), func(s *Submission) bool { return name.Equal(s.Question, words) })
+}
+
+func (b MotionCorrected) checkReplay(m *Meeting) error {
+	r, err := requireByID(m.Rounds, b.Round)
+	if err != nil {
+		return err
+	}
+	return refuseIf(r.Title != "" || r.Amends != "", ErrWrongMethod)
+}
+
+func (b MotionCorrected) apply(m *Meeting, _ Event) {
+	r := m.Round(b.Round)
+	at := slices.Index(m.Rounds, r)
+	for i, other := range m.Rounds {
+		switch {
+		case other == r:
+			m.correctMotion(r, b.correct)
+		case other.Title == "" && other.Amends == "" && m.Rounds[min(i, at)].canBePutAgain():
+			m.correctMotion(other, b.correctCopy)
+		}
+	}
+	for _, it := range m.Items {
+		b.correctItem(m, it, r)
+	}
+}
+
+// canBePutAgain reports whether the vote r left its motion undecided, so that a
+// later vote with the same wording is on the same motion.
+func (r *Round) canBePutAgain() bool {
+	return r.State == PutOff || r.State == Void || r.State == Divided
+}
+
+// correct returns the correction of text, or text itself if b has none.
+func (b MotionCorrected) correct(text string) string {
+	if i := slices.IndexFunc(b.Texts, func(c TextCorrection) bool { return c.Was == text }); i >= 0 {
+		return b.Texts[i].Now
+	}
+	return text
+}
+
+// correctCopy is like correct, but compares texts with [name.Equal], because
+// that is how a vote is matched with a submitted or postponed motion.
+func (b MotionCorrected) correctCopy(text string) string {
+	if i := slices.IndexFunc(b.Texts, func(c TextCorrection) bool { return name.Equal(c.Was, text) }); i >= 0 {
+		return b.Texts[i].Now
+	}
+	return text
+}
+
+// correctItem corrects the agenda item's copies of the motion r, which has been
+// corrected already. Otherwise they would appear never to have been put to the
+// vote. A copy that belongs to another vote with the same wording is left alone.
+func (b MotionCorrected) correctItem(m *Meeting, it *Item, r *Round) {
+	if postponed := it.Motion(); postponed != "" && (it.ID == r.Item || !wasMotionPut(m.Rounds, postponed)) {
+		it.Name = strings.Replace(it.Name, "“"+postponed, "“"+b.correctCopy(postponed), 1)
+	}
+	beganEarlier := len(it.Spans) > 0 && r.Opened.After(it.Spans[0].From)
+	for i, s := range it.Submissions {
+		if it.ID == r.Item || (beganEarlier && !m.wasPutSinceItemBegan(it, s.Question)) {
+			it.Submissions[i] = s.corrected(b.correctCopy)
+		}
+	}
+}
+
+// corrected returns a copy of s with the given function applied to its text.
+func (s Submission) corrected(correct func(string) string) *Submission {
+	s.Question = correct(s.Question)
+	return &s
+}
+
+// correctMotion applies the given function to each text of the motion r and of
+// its amendments, and updates everything that repeats those texts.
+func (m *Meeting) correctMotion(r *Round, correct func(string) string) {
+	r.AsMoved = correct(r.AsMoved)
+	for i, s := range r.Together {
+		r.Together[i] = s.corrected(correct)
+		r.AsMoved = Put(r.ID, r.Together...).Question
+	}
+	r.Division.Clauses = slices.Clone(r.Division.Clauses) // the event still holds the original slice
+	for i, clause := range r.Division.Clauses {
+		r.Division.Clauses[i] = *clause.corrected(correct)
+	}
+	for _, amendment := range m.AmendmentsTo(r) {
+		amendment.AsMoved, amendment.Reads = correct(amendment.AsMoved), correct(amendment.Reads)
+		m.applyAmendments(amendment)
+		amendment.relabelVerdict()
+	}
+	m.applyAmendments(r)
+	r.relabelVerdict()
+	if d := m.Decision(r.ID); d != nil {
+		m.updateActionForDecision(d)
+	}
+}
+
+// relabelVerdict makes the result of the motion r, if it has one, quote the
+// motion's present text. It copies the lists, which the declaring event shares.
+func (r *Round) relabelVerdict() {
+	v := &r.Verdict
+	if len(v.Names) == 0 {
+		return
+	}
+	v.Title = r.Subject
+	v.Names, v.Elected, v.Tied = slices.Clone(v.Names), slices.Clone(v.Elected), slices.Clone(v.Tied)
+	v.Names[0].Name = r.Subject
+	copy(v.Elected, []string{r.Subject})
+	copy(v.Tied, []string{r.Subject})
+}

@@ -383,8 +383,9 @@ func (m *Meeting) WithoutLast() *Meeting {
 }
 
 // Prepared returns the state of the meeting just before its first agenda item
-// began, so that documents sent out in advance can be reproduced. It returns m
-// itself if no item has begun, and never changes m.
+// began, so that documents sent out in advance can be reproduced. The only later
+// events that it applies are corrections of typing errors in motions. It returns
+// m itself if no item has begun, and never changes m.
 func (m *Meeting) Prepared() *Meeting {
 	begun := slices.IndexFunc(m.history.done, func(s Step) bool { _, ok := s.Body.(ItemBegun); return ok })
 	if begun < 0 {
@@ -392,6 +393,11 @@ func (m *Meeting) Prepared() *Meeting {
 	}
 	before := &Meeting{history: m.history}
 	before.rebuild(slices.Clip(m.history.done[:begun]))
+	for _, s := range m.history.done[begun:] {
+		if b, ok := s.Body.(MotionCorrected); ok {
+			b.correctPrepared(before, m)
+		}
+	}
 	return before
 }
 

@@ -156,12 +156,37 @@ func (b MotionCorrected) correctCopy(text string) string {
 // vote. A copy that belongs to another vote with the same wording is left alone.
 func (b MotionCorrected) correctItem(m *Meeting, it *Item, r *Round) {
 	if postponed := it.Motion(); postponed != "" && (it.ID == r.Item || !wasMotionPut(m.Rounds, postponed)) {
-		it.Name = strings.Replace(it.Name, "“"+postponed, "“"+b.correctCopy(postponed), 1)
+		b.correctItemName(it)
 	}
 	beganEarlier := len(it.Spans) > 0 && r.Opened.After(it.Spans[0].From)
 	for i, s := range it.Submissions {
 		if it.ID == r.Item || (beganEarlier && !m.wasPutSinceItemBegan(it, s.Question)) {
 			it.Submissions[i] = s.corrected(b.correctCopy)
+		}
+	}
+}
+
+// correctItemName corrects the postponed motion that an item's name quotes.
+func (b MotionCorrected) correctItemName(it *Item) {
+	it.Name = strings.Replace(it.Name, "“"+it.Motion(), "“"+b.correctCopy(it.Motion()), 1)
+}
+
+// correctPrepared corrects the motions on the agenda of prepared, an earlier
+// state of m. It skips a motion whose words are still the same in m, because b
+// corrected a different motion.
+func (b MotionCorrected) correctPrepared(prepared, m *Meeting) {
+	for _, it := range prepared.Items {
+		current := m.Item(it.ID)
+		if current == nil {
+			continue
+		}
+		if current.Motion() != it.Motion() {
+			b.correctItemName(it)
+		}
+		for i, s := range it.Submissions {
+			if now := findByID(current.Submissions, s.ID); now != nil && now.Question != s.Question {
+				it.Submissions[i] = s.corrected(b.correctCopy)
+			}
 		}
 	}
 }

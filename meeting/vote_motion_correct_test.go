@@ -120,6 +120,29 @@ func TestMotionCorrected_KeepsAnotherMotionWithTheSameWords(t *testing.T) {
 	}
 }
 
+func TestMotionCorrected_ReachesPreparedAgenda(t *testing.T) {
+	r := newHarness(t)
+	setup := defaultSetup()
+	setup.Items[0].Name = "Nội dung đã hoãn: “" + mistypedMotion + "”"
+	r.do(Created{setup}, MotionSubmitted{"i2", Submission{ID: "s2", Question: mistypedMotion, Rule: MotionRule()}})
+	submitted := r.submitMotion("s1", mistypedMotion)
+	r.do(ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, Put("r1", submitted))
+	r.do(r.correctTypo("r1"))
+	want := func(words string) {
+		t.Helper()
+		items := r.m.Prepared().Items
+		if quoted, text := items[0].Motion(), items[0].Submissions[0].Question; quoted != words || text != words {
+			t.Errorf("the item quotes %q and holds %q, want %q", quoted, text, words)
+		}
+		if other := items[1].Submissions[0].Question; other != mistypedMotion {
+			t.Errorf("the motion under another item became %q", other)
+		}
+	}
+	want(intendedMotion)
+	r.do(Undone{r.m.Head().Seq})
+	want(mistypedMotion)
+}
+
 func TestMotionCorrected_Refusals(t *testing.T) {
 	r := newHarnessForMotions(t)
 	r.submitMotion("s1", "Lập quỹ")

@@ -43,24 +43,6 @@ func (r Record) Finished() ([]meeting.Event, error) {
 	return events, nil
 }
 
-// WithConciseMinutes returns a copy of a demo meeting's events, with an added
-// event that selects concise minutes, as a new meeting has. The stored demos
-// lack that event, and a stored record is never rewritten. The given events
-// must start with the meeting's creation.
-func WithConciseMinutes(events []meeting.Event) ([]meeting.Event, error) {
-	created := events[0]
-	style, err := meeting.Continue(events[:1],
-		[]meeting.Body{meeting.MinutesStyleSet{Style: meeting.ConciseMinutes, Initial: true}}, created.At, created.Seat)
-	if err != nil {
-		return nil, fmt.Errorf("demo: %w", err)
-	}
-	record := append([]meeting.Event{created}, style...)
-	for _, e := range events[1:] {
-		record = append(record, e.Seal(record[len(record)-1]))
-	}
-	return record, nil
-}
-
 // Finished returns the whole record of c. See [Record.Finished].
 func (c Conference) Finished() ([]meeting.Event, error) { return Record(c.ID()).Finished() }
 

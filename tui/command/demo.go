@@ -120,7 +120,7 @@ func (d demoOptions) importDemo(keeper data.Keeper, record demo.Record) error {
 		events, err = record.Finished()
 	}
 	if err == nil {
-		events, err = demo.WithConciseMinutes(events)
+		events, err = record.WithSettings(events)
 	}
 	if err != nil {
 		return err

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -30,6 +31,30 @@ func TestDemo_HasConciseMinutes(t *testing.T) {
 		checkGoldenMinutes(t, string(record), export.Text(minutes))
 		if pages := len(export.Pages(minutes)); pages > 4 {
 			t.Errorf("the minutes of %s take %d pages", record, pages)
+		}
+	}
+}
+
+func TestDemo_ProposalIsReadyToSend(t *testing.T) {
+	t.Parallel()
+	s := &secretary{t: t, meetingID: demo.ID}
+	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
+	if err := (demoOptions{finished: true}).importDemo(backup.Keep(s.store), demo.ID); err != nil {
+		t.Fatal(err)
+	}
+	m := s.savedMeeting()
+	proposal := export.Text(paper.Proposal(m)[0])
+	for _, want := range []string{"Căn cứ Luật Thi đua", "Nghị định số 91/2017", "trình Bộ trưởng:", "Nguyễn Văn Mẫu"} {
+		if !strings.Contains(proposal, want) {
+			t.Errorf("%q is missing from\n%s", want, proposal)
+		}
+	}
+	otherAddress := regexp.MustCompile(`(?i)(?:^|\PL)(?:ông|bà) `)
+	for _, k := range paper.Kinds() {
+		for _, d := range k.Build(m) {
+			if text := export.Text(d); otherAddress.MatchString(text) {
+				t.Errorf("%s does not always say “đồng chí”:\n%s", k.Name, text)
+			}
 		}
 	}
 }

@@ -113,3 +113,9 @@ func TestSignerChoices_ApplyToEveryKindThatOffersThem(t *testing.T) {
 		}
 	}
 }
+
+func TestSignatures_PartyChairIsNamedAfterTheMeeting(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) { s.Info.Form = meeting.Form{Persons: true, Called: "cuộc họp"} })
+	h.now(meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Masthead: meeting.PartyMasthead}})
+	wantInDocument(t, Minutes(h.m), "sign: NGƯỜI GHI BIÊN BẢN", "sign: CHỦ TRÌ CUỘC HỌP")
+}

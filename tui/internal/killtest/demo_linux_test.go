@@ -1,6 +1,7 @@
 package killtest
 
 import (
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -36,4 +37,21 @@ func TestDemo_OffersBothAndResumes(t *testing.T) {
 	x.awaitText("Take the attendance")
 	x.kill()
 	startOnTerminal(t, program, "--db", db, "--lang", "en", "demo").awaitText("▶ 1 · Attendance")
+}
+
+// The hint is for a person, so the test needs a terminal.
+func TestExport_SaysHowToGetListOfDelegates(t *testing.T) {
+	t.Parallel()
+	program, db := testBinary(t), filepath.Join(t.TempDir(), "thuky.db")
+	must(t, exec.Command(program, "--db", db, "--lang", "vi", "demo", "--finished").Run())
+	args := []string{"--db", db, "--lang", "en", "export", "--out", t.TempDir(), "--format", "md"}
+	const hint = "add --paper delegates"
+	x := startOnTerminal(t, program, args...)
+	x.await("the hint", func(screen string) bool {
+		return strings.Contains(strings.Join(strings.Fields(screen), ""), strings.ReplaceAll(hint, " ", ""))
+	})
+	x.kill()
+	if out, err := exec.Command(program, args...).CombinedOutput(); err != nil || strings.Contains(string(out), hint) {
+		t.Errorf("a script gets %v and\n%s", err, out)
+	}
 }

@@ -136,17 +136,17 @@ func TestRuleWords(t *testing.T) {
 		{newRule(tally.Members, 1, 2, true, 0), "đạt trên 1/2 tổng số đơn vị thành viên"},
 		{
 			newRule(tally.Members, 2, 3, false, 4),
-			"đạt từ 2/3 tổng số đơn vị thành viên trở lên; lấy không quá 04 theo thứ tự số phiếu từ cao xuống thấp",
+			"đạt từ 2/3 tổng số đơn vị thành viên trở lên; lấy không quá 04 chỉ tiêu theo thứ tự số phiếu từ cao xuống thấp",
 		},
 		{newRule(tally.Voters, 70, 100, false, 0), "đạt từ 70% tổng số đơn vị tham gia bỏ phiếu trở lên"},
 		{
 			newRule(tally.Valid, 90, 100, true, 12),
-			"đạt trên 90% tổng số phiếu hợp lệ; lấy không quá 12 theo thứ tự số phiếu từ cao xuống thấp",
+			"đạt trên 90% tổng số phiếu hợp lệ; lấy không quá 12 chỉ tiêu theo thứ tự số phiếu từ cao xuống thấp",
 		},
 		{newRule(tally.Present, 1, 1, false, 0), "đạt 100% tổng số đơn vị có mặt"},
 		{
 			newRule(tally.Cast, 0, 1, false, 1),
-			"đạt ít nhất 01, không tính theo tỷ lệ; lấy không quá 01 theo thứ tự số phiếu từ cao xuống thấp",
+			"đạt ít nhất 01, không tính theo tỷ lệ; lấy không quá 01 chỉ tiêu theo thứ tự số phiếu từ cao xuống thấp",
 		},
 	} {
 		if got := RuleWords(lang.Vietnamese, meeting.SecretPapers, c.rule, (style{}).formatCount); got != c.want {

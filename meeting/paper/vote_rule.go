@@ -60,7 +60,7 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) s
 	}
 	if r.Quota > 0 {
 		s += l.T(lang.Text{
-			"; lấy không quá %s theo thứ tự %s từ cao xuống thấp", "; %s place(s), filled in order of %s",
+			"; lấy không quá %s chỉ tiêu theo thứ tự %s từ cao xuống thấp", "; %s place(s), filled in order of %s",
 		}, format(r.Quota), nounForNumberOfVotes(m))
 	}
 	return s

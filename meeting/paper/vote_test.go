@@ -227,7 +227,7 @@ func TestMinutes_ShowOfHandsWithRecusal(t *testing.T) {
 		},
 	}}).declare(9, 30, "r", "").
 		wantMinutes("### Biểu quyết giơ tay đề nghị tặng Cờ thi đua",
-			"được chọn khi số đồng ý đạt trên 1/2 tổng số đơn vị thành viên; lấy không quá 02 theo thứ tự số tán thành từ cao xuống thấp; đơn vị không biểu quyết về chính đơn vị mình.",
+			"được chọn khi số đồng ý đạt trên 1/2 tổng số đơn vị thành viên; lấy không quá 02 chỉ tiêu theo thứ tự số tán thành từ cao xuống thấp; đơn vị không biểu quyết về chính đơn vị mình.",
 			"Cần trên 1/2 tổng số 04 đơn vị thành viên (không tính 01 đơn vị không biểu quyết về chính đơn vị mình): 03 ý kiến đồng ý.",
 			"1 | Sở A | 4 (*) | 0 | 0 | 1 | 100% | Đạt", "3 | Sở C | 1 | 3 (*) | 0 | 1 | 25% | Không đạt",
 			"(*) Số đồng ý là số còn lại, không đếm riêng.", "(*) Số không đồng ý là số còn lại").

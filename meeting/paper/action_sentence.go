@@ -23,7 +23,10 @@ func (s style) actionSentence(d *meeting.Directive) string {
 		task = withCommaAfterOffice(doer) + " " + lowerFirst(task)
 	case !s.isVietnamese() && englishTaskPattern().MatchString(task):
 		task = withCommaAfterOffice(doer) + " to " + strings.TrimPrefix(lowerFirst(task), "to ")
-	default: // the text may be a noun or a whole sentence, so it cannot continue this one
+	// Otherwise the text may be a noun or a whole sentence, so it cannot continue this one.
+	case s.isVietnamese() && d.Owner != "" && !d.Pledge && !strings.HasPrefix(name.Fold(task), "giao "):
+		task = "Giao " + s.lowerCommonStart(doer) + ": " + task
+	default:
 		task = doer + ": " + task
 	}
 	task += s.deadlineClause(d)

@@ -186,11 +186,7 @@ func (w *writer) awardTable(titles []*meeting.Title) Table {
 	var nouns []lang.Text
 	for _, title := range titles {
 		for _, x := range w.m.Wins(title) {
-			winnerType := w.chooseCandidateNoun(title, min(1, len(x.Unit)), 1)
-			if w.isKnownPerson(x.Unit, x.Name) {
-				winnerType = individualsNoun
-			}
-			nouns = append(nouns, winnerType)
+			nouns = append(nouns, w.chooseCandidateNoun(title, x.Candidate))
 			t.Rows = append(t.Rows, []string{
 				strconv.Itoa(len(t.Rows) + 1), x.Name, w.candidateWithOffice(x.Candidate).Office, title.OnPaper(),
 				w.formatWinnerVotes(x), formatPercent(w.Lang(), x.Result), w.formatPoints(w.m.Total(x.Unit)),
@@ -216,7 +212,7 @@ func (w *writer) groupAwardRowsByWinnerType(table Table, winnerTypes []lang.Text
 	for _, noun := range []lang.Text{collectivesNoun, individualsNoun, mixedNoun} {
 		var rows [][]string
 		for i, row := range table.Rows {
-			if winnerTypes[i] == noun {
+			if winnerTypes[i] == noun || (winnerTypes[i] == neutralNoun && noun == mixedNoun) {
 				rows = append(rows,
 					slices.Concat([]string{strconv.Itoa(len(rows) + 1)}, row[1:at], []string{""}, row[at:]))
 			}

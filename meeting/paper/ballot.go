@@ -115,13 +115,7 @@ func (s ballotPaper) fileName(used fileNamer, prefix lang.Text) string {
 // candidateNoun returns the noun for the candidates. If there are none yet, it
 // returns the usual noun for the election or award.
 func (s ballotPaper) candidateNoun() lang.Text {
-	members := 0
-	for _, c := range s.names {
-		if c.Unit != "" {
-			members++
-		}
-	}
-	return s.newWriter().chooseCandidateNoun(s.title, members, len(s.names))
+	return s.newWriter().chooseCandidateNoun(s.title, s.names...)
 }
 
 // namesColumnTitle returns the title of the column of candidates.
@@ -304,13 +298,14 @@ func (s ballotPaper) instructions() string {
 	}
 	if s.hasNoCandidates() {
 		return s.newWriter().phrase("ballot.guide-blank",
-			"cụm", asClause(s.m.Info.Cluster), "số lượng", s.formatSeatCount(), "loại", s.localise(s.candidateNoun()),
-			"cách đánh dấu", s.markingInstructions(), "lý do", s.joinAlternatives(s.invalidityReasons()),
-			"ghi chú", s.m.Info.Notice)
+			"cụm", asClause(organisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
+			"loại", s.localise(s.candidateNoun()), "cách đánh dấu", s.markingInstructions(),
+			"lý do", s.joinAlternatives(s.invalidityReasons()), "ghi chú", s.m.Info.Notice)
 	}
 	return s.newWriter().phrase("ballot.guide",
-		"cụm", asClause(s.m.Info.Cluster), "số lượng", s.formatSeatCount(), "cách đánh dấu", s.markingInstructions(),
-		"lý do", s.joinAlternatives(s.invalidityReasons()), "ghi chú", s.m.Info.Notice)
+		"cụm", asClause(organisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
+		"cách đánh dấu", s.markingInstructions(), "lý do", s.joinAlternatives(s.invalidityReasons()),
+		"ghi chú", s.m.Info.Notice)
 }
 
 // markingInstructions explains how to mark the ballot paper, and which marks
@@ -388,7 +383,7 @@ func (s ballotPaper) strikeOutInvalidityReasons() (reasons []string) {
 
 // singularCandidateNoun returns the noun for one candidate.
 func (s ballotPaper) singularCandidateNoun() string {
-	if noun := s.candidateNoun(); noun != mixedNoun {
+	if noun := s.candidateNoun(); noun != mixedNoun && noun != neutralNoun {
 		return s.localise(lang.Text{noun[lang.Vietnamese], "name"})
 	}
 	return s.localise(lang.Text{"tên", "name"})

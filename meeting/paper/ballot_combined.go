@@ -151,7 +151,8 @@ func (s ballotPaper) electionsAndAwards() (titles []*meeting.Title) {
 func (s ballotPaper) combinedInstructions() string {
 	w := s.newWriter()
 	sentences := []string{
-		asSentence(asClause(s.m.Info.Cluster)), w.phrase("ballot.mark", "loại", s.localise(lang.Text{"dòng", "name"})),
+		asSentence(asClause(organisationName(s.m.Info))),
+		w.phrase("ballot.mark", "loại", s.localise(lang.Text{"dòng", "name"})),
 	}
 	if s.hasOneBoxPerName() {
 		sentences[1] = "Put an X beside each name you vote for."

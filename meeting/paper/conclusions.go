@@ -83,7 +83,7 @@ func (w *writer) applyVietnameseNoticeLayout(d *Document) {
 	} else if w.meetingType.isStaffMeeting {
 		signed = w.formatDate(day)
 	}
-	closing := asClause(name.Normalize(info.Cluster)) + " thông báo để biết, thực hiện./."
+	closing := w.shortOrganisationName() + " thông báo để biết, thực hiện./."
 	d.Body = slices.Concat([]Block{Text(opening), Text(concludes)}, d.Body, []Block{Text(closing)})
 	d.Letterhead.Number = w.referenceLine(info.Conclusions.Number, referenceSuffix("TB", info))
 	d.Letterhead.PlaceDate = w.placeDateLine(signed)

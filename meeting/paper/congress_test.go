@@ -110,7 +110,7 @@ func TestResolution_ExcludesSuperiorsActions(t *testing.T) {
 		at(8, 20, meeting.ItemBegun{Item: "above"}, task("t1", "", "Chăm lo đoàn viên")).
 		at(8, 30, meeting.ItemBegun{Item: "last"}, task("t2", "", "Giao Ban Chấp hành thực hiện"),
 			task("t3", "Hồ Văn Khôi", "Đổi mới sinh hoạt"))
-	h.wantMinutes("Chăm lo đoàn viên", "Đổi mới sinh hoạt", "## 4. Nghị quyết", "Giao Ban Chấp hành thực hiện")
+	h.wantMinutes("Chăm lo đoàn viên", "## 4. Nghị quyết", "Giao Ban Chấp hành thực hiện", "Đổi mới sinh hoạt")
 	// The discussion item is still empty.
 	wantInDocument(t, Resolution(h.m)[0], "Sau khi nghe Báo cáo kiểm điểm, Đại hội")
 	got := dumpDocument(Resolution(h.at(8, 31, meeting.ItemNoted{Item: "talk", Note: "Có hai ý kiến"}).m)[0])

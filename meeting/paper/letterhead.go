@@ -18,17 +18,19 @@ import (
 // that all of the meeting's documents share. It has no reference number; see
 // referenceLine.
 func (w *writer) newDocument(file, heading string) Document {
+	issuer := issuerName(w.m.Info)
+	if issuer == blankField && !w.isVietnamese() { // only the Vietnamese form requires the line
+		issuer = ""
+	}
 	return Document{
-		File: file,
-		Letterhead: Letterhead{
-			Superior: w.letterheadName(w.m.Info.Superior), Agency: w.letterheadName(issuerName(w.m.Info)),
-		},
-		Heading: heading,
-		Notice:  w.m.Info.Notice,
-		Body:    w.body,
-		Lang:    w.Lang(),
-		Letter:  w.American(),
-		Party:   w.isParty,
+		File:       file,
+		Letterhead: Letterhead{Superior: w.letterheadName(w.m.Info.Superior), Agency: w.letterheadName(issuer)},
+		Heading:    heading,
+		Notice:     w.m.Info.Notice,
+		Body:       w.body,
+		Lang:       w.Lang(),
+		Letter:     w.American(),
+		Party:      w.isParty,
 	}
 }
 
@@ -104,7 +106,27 @@ func (s style) padDocumentNumber(number string) string {
 // issuerName returns the name of the organisation that issues the documents:
 // the agency if one is set, or else the organisation that meets.
 func issuerName(info meeting.Info) string {
-	return cmp.Or(name.Normalize(info.Agency), name.Normalize(info.Cluster))
+	return cmp.Or(name.Normalize(info.Agency), organisationName(info))
+}
+
+// organisationName returns the name of the organisation that meets, or a blank
+// to fill in if that name is still a placeholder.
+func organisationName(info meeting.Info) string {
+	if info.LacksOrganisation() {
+		return blankField
+	}
+	return name.Normalize(info.Cluster)
+}
+
+// shortOrganisationName returns the name of the organisation that meets, for use
+// in a sentence. It prefers the name in the letterhead if that is a shorter
+// form of it.
+func (w *writer) shortOrganisationName() string {
+	full := organisationName(w.m.Info)
+	if issuer := issuerName(w.m.Info); strings.HasPrefix(full, issuer) {
+		return asClause(issuer)
+	}
+	return asClause(full)
 }
 
 // startTime returns when the meeting began or, if it has not, its planned
@@ -153,10 +175,11 @@ func (w *writer) subjectLinesForYear(year int) []string {
 
 // subjectWithOrganisation returns a document's subject and the organisation's
 // name as two lines. An English document omits the name if its letterhead has
-// it.
+// it. Every document omits a placeholder name.
 func (w *writer) subjectWithOrganisation(subject string) []string {
 	lines := []string{name.Normalize(subject)}
-	if w.isVietnamese() || !name.Equal(issuerName(w.m.Info), w.m.Info.Cluster) {
+	needsName := w.isVietnamese() || !name.Equal(issuerName(w.m.Info), w.m.Info.Cluster)
+	if needsName && !w.m.Info.LacksOrganisation() {
 		lines = append(lines, name.Normalize(w.m.Info.Cluster))
 	}
 	return lines

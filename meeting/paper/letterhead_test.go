@@ -215,3 +215,37 @@ func TestKeepDashedWordsTogether(t *testing.T) {
 		}
 	}
 }
+
+func TestDocuments_OmitPlaceholderForOrganisation(t *testing.T) {
+	for placeholder, language := range map[string]meeting.Language{
+		"Cơ quan": meeting.Vietnam, "Organisation": meeting.Britain,
+	} {
+		h := newTestMeeting(t, func(s *meeting.Setup) {
+			s.Info.Cluster, s.Info.Locale.Language = placeholder, language
+		}).callRoll().nominateFour()
+		h.enterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").declare(9, 30, "r", "")
+		for _, k := range Kinds() {
+			for _, d := range k.Build(h.m) {
+				text := dumpDocument(d)
+				if strings.Contains(text, placeholder) || strings.Contains(text, strings.ToUpper(placeholder)) {
+					t.Errorf("%s prints the placeholder:\n%s", k.Name, text)
+				}
+			}
+		}
+		want := map[meeting.Language]string{meeting.Vietnam: blankField}[language]
+		if got := Minutes(h.m).Letterhead.Agency; got != want {
+			t.Errorf("the letterhead has %q, want %q", got, want)
+		}
+	}
+}
+
+func TestHeadSignature_GivesPositionWithoutUnit(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) {
+		s.Info.Form, s.Info.Head = meeting.Form{Persons: true}, meeting.WordsOf("", lang.Vietnamese).Head
+		chair := meeting.Person{Name: "Lê An", Office: "Bí thư, Phòng Hành chính"}
+		s.Officers = []meeting.Officer{{ID: "chair", Role: meeting.Chair, Person: chair}}
+	})
+	if got := newWriter(h.m).headSignature(); got.Office != "BÍ THƯ" || got.Name != "Lê An" {
+		t.Errorf("the signature is %+v", got)
+	}
+}

@@ -191,9 +191,19 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 		w.newFixedPlaceEntry(proceedingsHeadingKey, func() { w.writeSectionHeading("minutes.course") }),
 	}
 	if w.concise { // the quorum opens the business
-		return slices.Concat(attendance, panels, []Entry{quorum})
+		return slices.Concat(attendance, panels, []Entry{quorum}, w.minutesEntriesForAgendaAdoption())
 	}
 	return slices.Concat(attendance, []Entry{quorum}, panels)
+}
+
+// minutesEntriesForAgendaAdoption returns a slice with the entry for the vote
+// that adopted the agenda, if it is printed above the first agenda item.
+func (w *writer) minutesEntriesForAgendaAdoption() []Entry {
+	at := slices.IndexFunc(w.m.Rounds, w.isReportedAtStart)
+	if at < 0 || w.isListedInConclusions(w.m.Rounds[at]) {
+		return nil
+	}
+	return []Entry{w.minutesEntryForVote(w.m.Rounds[at], placeFixed)}
 }
 
 // isListedInConclusions reports whether the vote r appears among the

@@ -91,7 +91,8 @@ func (w *writer) minutesEntriesForOutcomes(item meeting.ID) []Entry {
 		w.minutesEntriesForVotes(item))
 	gathered := w.listsDecisionsAtEnd()
 	for _, d := range w.m.Decisions {
-		if d.Round == "" && w.m.DecidedUnder(d) == item && (!gathered || w.onlyApprovesMinutes(d)) {
+		isInPlace := (!gathered || w.onlyApprovesMinutes(d)) && !w.isOnlyInConclusions(d)
+		if d.Round == "" && ToldUnder(w.m, d) == item && isInPlace {
 			entries = append(entries,
 				w.newEntry(meeting.DecisionKey(d.ID), entrySource{at: d.At}, func() { w.writeDecisionWithoutVote(d) }))
 		}
@@ -121,7 +122,8 @@ func (w *writer) minutesEntriesWithoutTime(item meeting.ID) []Entry {
 // An amendment is part of the entry of its motion.
 func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
 	for _, r := range w.m.Rounds {
-		if r.Amends == "" && w.m.VotedUnder(r) == item && !w.isListedInConclusions(r) && !w.isReportedAtEnd(r) {
+		isElsewhere := w.isListedInConclusions(r) || w.isReportedAtStart(r) || w.isReportedAtEnd(r)
+		if r.Amends == "" && w.m.VotedUnder(r) == item && !isElsewhere {
 			entries = append(entries, w.minutesEntriesForDebatedMotion(r)...)
 			entries = append(append(entries, w.minutesEntriesForRule(r)...), w.minutesEntryForVote(r, placeAtEnd))
 		}
@@ -144,36 +146,24 @@ func (w *writer) minutesEntriesForActions(item meeting.ID) (entries []Entry) {
 	if item == "" {
 		ordered = w.m.IsOrdered(meeting.OtherSection)
 	}
-	for _, group := range w.actionsByAssigner(func(d *meeting.Directive) bool { return w.itemForAction(d) == item }) {
+	for _, group := range w.actionsByAssigner(func(d *meeting.Directive) bool { return d.Item == item }) {
 		for _, d := range group {
 			timed := group[0]
 			if ordered {
 				timed = d
 			}
-			at := timed.At
-			if timed.Item != item { // the action was recorded during another item
-				at = w.m.Head().At
-			}
-			entries = append(entries, w.minutesEntryForAction(d, at))
+			entries = append(entries, w.minutesEntryForAction(d, timed.At))
 		}
 	}
 	return entries
 }
 
-// itemForAction returns the agenda item under which the action (assigned task)
-// d appears in the minutes. That is normally the item during which it was
-// recorded.
-//
-// Vietnamese meetings that store no minutes style keep an older layout, because
-// their minutes may be signed already. It gathers the actions under the senior
-// guest's address, unless a congress agreed them.
-func (w *writer) itemForAction(d *meeting.Directive) meeting.ID {
-	if w.isVietnamese() && !w.m.HasMinutesStyle() && !w.isAssignedByCongress(d) {
-		return w.m.Belongs(d.Item, meeting.Directing)
-	}
-	return d.Item
-}
-
 // ToldUnder returns the agenda item under which the minutes show the decision
-// d. It may differ from the item during which d was recorded.
-func ToldUnder(m *meeting.Meeting, d *meeting.Decision) meeting.ID { return m.DecidedUnder(d) }
+// d. A decision that the secretary typed stays under the item during which she
+// typed it. Any other may belong to an item of a suitable type.
+func ToldUnder(m *meeting.Meeting, d *meeting.Decision) meeting.ID {
+	if d.Round == "" && !d.Heads {
+		return d.Item
+	}
+	return m.DecidedUnder(d)
+}

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 )
 
 // This file has the passages that only concise minutes have, apart from votes.
@@ -195,6 +196,36 @@ func (w *writer) numberInMinutes(d *meeting.Decision) int {
 		}
 	}
 	return w.decisionNumbers[d.ID]
+}
+
+// isOnlyInConclusions reports whether concise minutes print the typed decision d
+// among their conclusions and under no agenda item. They do if the meeting made
+// it after an item had finished and before another began, unless the secretary
+// has reworded its passage under that item.
+func (w *writer) isOnlyInConclusions(d *meeting.Decision) bool {
+	isListed := w.listsOnlySubstance() && w.isVietnamese() && !w.forReading && w.isOfSubstance(d)
+	duringMeeting := d.At.After(w.m.Began()) && (w.m.Adjourned.IsZero() || !d.At.After(w.m.Adjourned))
+	covers := func(s meeting.Span) bool { return !d.At.Before(s.From) && (s.To.IsZero() || !d.At.After(s.To)) }
+	duringItem := slices.ContainsFunc(w.m.Items, func(it *meeting.Item) bool {
+		return slices.ContainsFunc(it.Spans, covers)
+	})
+	return isListed && duringMeeting && !duringItem && len(w.m.Wording(meeting.DecisionKey(d.ID)).Lines) == 0
+}
+
+// isReportedAtStart reports whether the vote r is printed above the first agenda
+// item. That applies to the adoption of the agenda (chương trình) if the meeting
+// opens with a report or a discussion: the record has no earlier item to hold
+// the vote.
+func (w *writer) isReportedAtStart(r *meeting.Round) bool {
+	it := w.m.Item(r.Item)
+	adoptsAgenda := r.About == meeting.OwnAgenda && r.Amends == ""
+	if !w.concise || !w.isVietnamese() || it == nil || !adoptsAgenda {
+		return false
+	}
+	opensWithBusiness := (it.Part == meeting.Report || it.Part == meeting.Discussion) &&
+		w.m.BranchBegan(it).Equal(w.m.Began())
+	// The category also covers the table of scores.
+	return opensWithBusiness && r == w.m.Rounds[0] && strings.Contains(name.Fold(r.Subject), "chương trình")
 }
 
 // isReportedAtEnd reports whether the vote r is printed at the end of the

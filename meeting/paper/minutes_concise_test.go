@@ -168,13 +168,16 @@ func TestUnusedPhrases_NamesOnlyThoseThatConciseMinutesOmit(t *testing.T) {
 }
 
 func TestMinutes_ItemTypeKeepsHeadingAndText(t *testing.T) {
-	for _, style := range meeting.MinutesStyles() {
+	for _, style := range append(meeting.MinutesStyles(), "") { // an older record has no style
 		for _, part := range meeting.Parts() {
 			h := newTestMeeting(t, func(s *meeting.Setup) {
 				s.Info.Form, s.Titles = meeting.Form{Persons: true, Member: "thành viên", Called: "cuộc họp"}, nil
 				s.Items[1].Name, s.Items[1].Part = "Công tác chỉ đạo", part
 			})
-			h.now(meeting.MinutesStyleSet{Style: style, Initial: true}).callRoll()
+			if style != "" {
+				h.now(meeting.MinutesStyleSet{Style: style, Initial: true})
+			}
+			h.callRoll()
 			for _, id := range []meeting.ID{"talk", "vote", "rest"} {
 				h.now(meeting.ItemBegun{Item: id}).write(meeting.ItemSection(id), "Ghi ở "+string(id))
 			}
@@ -182,6 +185,33 @@ func TestMinutes_ItemTypeKeepsHeadingAndText(t *testing.T) {
 				"Ghi ở talk\n## 3. Bỏ phiếu\nGhi ở vote\n## 4. Việc khác\nGhi ở rest")
 		}
 	}
+}
+
+func TestMinutes_ItemTypeMovesNoActionOrTypedDecision(t *testing.T) {
+	for _, style := range append(meeting.MinutesStyles(), "") { // an older record has no style
+		for _, part := range meeting.Parts() {
+			h := newTestMeeting(t, func(s *meeting.Setup) { s.Items[3].Part = part })
+			if style != "" {
+				h.now(meeting.MinutesStyleSet{Style: style, Initial: true})
+			}
+			h.callRoll().at(8, 10, meeting.ItemBegun{Item: "talk"},
+				meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "task", Text: "Lập dự toán"}},
+				meeting.DecisionMade{ID: "tellers", Text: "Bầu Tổ kiểm phiếu gồm 03 người"},
+				meeting.DecisionMade{ID: "minutes", Text: "Thông qua biên bản Hội nghị"}).
+				at(8, 20, meeting.ItemBegun{Item: "rest"})
+			for _, typed := range []string{"Lập dự toán", "Bầu Tổ kiểm phiếu gồm", "Thông qua biên bản"} {
+				h.wantMinutes("## 2. Thảo luận", typed, "## 4. Việc khác")
+			}
+		}
+	}
+}
+
+func TestMinutes_ConcisePrintsDecisionBetweenItemsOnce(t *testing.T) {
+	h := newTestMeeting(t).concise().callRoll().
+		at(8, 10, meeting.ItemBegun{Item: "talk"}, meeting.DecisionMade{ID: "during", Text: "Mua máy in"}).
+		at(8, 20, meeting.ItemFinished{Item: "talk"}).at(8, 25, meeting.DecisionMade{ID: "after", Text: "Sơn cổng"})
+	h.wantMinutes("Thảo luận\nMua máy in.\n# III. KẾT LUẬN", "1. Mua máy in.\n2. Sơn cổng.")
+	h.useStyle(meeting.FullRecord).wantMinutes("Thảo luận", "Sơn cổng.", "2. Sơn cổng.")
 }
 
 func TestActionSentence_SaysWhoDoesWhatByWhen(t *testing.T) {
@@ -205,7 +235,8 @@ func TestActionSentence_SaysWhoDoesWhatByWhen(t *testing.T) {
 			meeting.Vietnam, "Trình Bộ trưởng kế hoạch", "Sở A", "Các đơn vị", "2021-03-31",
 			"Sở A chủ trì, phối hợp với các đơn vị, trình Bộ trưởng kế hoạch, chậm nhất ngày 31 tháng 3 năm 2021",
 		},
-		{meeting.Vietnam, "Kế hoạch tuyển dụng", "Sở A", "", "Quý I", "Sở A: Kế hoạch tuyển dụng (thời hạn: Quý I)"},
+		{meeting.Vietnam, "Kế hoạch năm", "Sở A", "", "Quý I", "Giao Sở A: Kế hoạch năm (thời hạn: Quý I)"},
+		{meeting.Vietnam, "Số hóa hồ sơ", "Các đơn vị", "", "", "Giao các đơn vị: Số hóa hồ sơ"},
 		{meeting.Vietnam, "Giao Sở A lập dự toán", "Sở A", "", "Trong tháng 5", "Giao Sở A lập dự toán, trong tháng 5"},
 	} {
 		d := meeting.Directive{
@@ -238,6 +269,26 @@ func TestMinutes_PersonIsNeverCountedAsCollective(t *testing.T) {
 	h.wantMinutes("01 cá nhân")
 	h.now(meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n2", Name: "Phòng Tổng hợp"}}).
 		wantMinutes("02 tập thể, cá nhân")
+}
+
+func TestDocuments_CountBareNameUnderCollectiveAwardNeutrally(t *testing.T) {
+	for typed, want := range map[string]string{
+		"Lê An": "trường hợp", "Đoàn Văn An": "trường hợp", "Trường Giang": "trường hợp", "Hoa Sen": "trường hợp",
+		"ông Lê An": "cá nhân", "Phòng Tổng hợp": "tập thể", "Trường Tiểu học Hoa Sen": "tập thể",
+	} {
+		h := conciseConference(t).now(
+			meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Name: typed}},
+			meeting.NominationsClosed{Title: "flag"})
+		ballot := dumpDocument(Ballots(h.m)[0])
+		h.enterBallots(9, "r", "1", "1", "1", "1", "1").declare(9, 30, "r", "").wantMinutes("01 " + want)
+		proposal := onlyDocument(t, Proposal(h.m))
+		wantInOrder(t, proposal, "cho 01 "+want+":")
+		for _, text := range []string{ballot, dumpDocument(proposal), dumpDocument(Minutes(h.m))} {
+			if want != "tập thể" && strings.Contains(text, "tập thể") {
+				t.Errorf("%s is called a collective in\n%s", typed, text)
+			}
+		}
+	}
 }
 
 func TestMinutes_OneLineMotionHasBoldAndItalics(t *testing.T) {

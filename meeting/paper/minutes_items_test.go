@@ -61,7 +61,7 @@ func TestMinutes_EnglishKeepsEmptyReportsAndUnfilledOffices(t *testing.T) {
 		wantMinutes("(withdrawn: Moving away).").wantNotInMinutes("candidate stood")
 }
 
-func TestMinutes_MovesProceduralDecisionsToTheirItems(t *testing.T) {
+func TestMinutes_MovesProceduralVotesToTheirItems(t *testing.T) {
 	h := newTestMeeting(t, func(s *meeting.Setup) {
 		s.Items = []meeting.NewItem{
 			{ID: "roll", Name: "Điểm danh", Part: meeting.RollCall},
@@ -82,8 +82,8 @@ func TestMinutes_MovesProceduralDecisionsToTheirItems(t *testing.T) {
 		at(8, 40, meeting.ItemBegun{Item: "end"}).at(8, 50, meeting.Closed{}).
 		wantMinutes("Biên bản lần trước", "Thư ký đọc biên bản.", "“Thông qua biên bản phiên họp trước”", "Thảo luận",
 			"ghi nhớ",
-			"Bầu Tổ kiểm phiếu", "“Bầu 01 người vào Tổ kiểm phiếu”", "Tổ kiểm phiếu: Đại diện Sở E.", "Bế mạc",
-			"Thông qua biên bản Hội nghị.", "Các quyết định")
+			"Bầu Tổ kiểm phiếu", "“Bầu 01 người vào Tổ kiểm phiếu”", "Tổ kiểm phiếu: Đại diện Sở E.",
+			"Phát biểu chỉ đạo", "Thông qua biên bản Hội nghị.", "Bế mạc", "Các quyết định")
 }
 
 // TestMinutes_ApprovedWithoutTheirItem checks that the approval item is not

@@ -170,7 +170,7 @@ func TestMinutes_ListPastedFromWord(t *testing.T) {
 		meeting.DecisionMade{ID: "free", Text: list},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v", Text: list, Owner: "Vụ An"}},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "w", Text: "a) gửi báo cáo,"}}).
-		wantMinutes(want, asTyped, "- Vụ An: Các ý kiến:\n  • Thống nhất với báo cáo\n    1. Giao",
+		wantMinutes(want, asTyped, "- Giao Vụ An: Các ý kiến:\n  • Thống nhất với báo cáo\n    1. Giao",
 			"- a) gửi báo cáo.",
 			"1. "+strings.Replace(asTyped, "1. Giao", "1.1. Giao", 1)).wantNotInMinutes("\n.", "\uf0a7")
 }
@@ -395,9 +395,9 @@ func TestMinutes_UsesCustomPhrases(t *testing.T) {
 	}
 }
 
-// TestMinutes_MovesEarlyBusinessToItsItem checks that business typed before its
-// item began moves under that item once it begins. Until then it stays where it
-// was typed.
+// TestMinutes_MovesEarlyBusinessToItsItem checks that an announcement recorded
+// before its item began moves under that item once it begins. An action stays
+// where it was typed.
 func TestMinutes_MovesEarlyBusinessToItsItem(t *testing.T) {
 	agenda := func(s *meeting.Setup) {
 		s.Items = append(s.Items, meeting.NewItem{ID: "heads", Name: "Công bố Quyết định", Part: meeting.NewHeads},
@@ -414,8 +414,6 @@ func TestMinutes_MovesEarlyBusinessToItsItem(t *testing.T) {
 	h.at(8, 20, meeting.ItemBegun{Item: "heads"}).at(8, 30, meeting.ItemBegun{Item: "direct"}).
 		at(8, 40, meeting.ItemBegun{Item: "more"}).
 		at(8, 50, meeting.ItemBegun{Item: "rest"}, give("v2", "nhân điển hình")).
-		wantMinutes("5. Công bố Quyết định", "Công bố Trưởng Cụm năm 2025: bà Lê B, Sở B.", "6. Phát biểu chỉ đạo",
-			"Đổi mới;",
-			"Nhân điển hình.",
-			"4. Việc khác")
+		wantMinutes("2. Thảo luận", "Đổi mới.", "5. Công bố Quyết định", "Công bố Trưởng Cụm năm 2025: bà Lê B, Sở B.",
+			"6. Phát biểu chỉ đạo", "4. Việc khác", "Nhân điển hình.")
 }

@@ -219,7 +219,8 @@ func TestMinutes_RegistrationTotals(t *testing.T) {
 	h.callRoll().wantNotInMinutes("đăng ký; ").nominateFour().
 		at(8, 30, meeting.ItemBegun{Item: "vote"}).enterBallots(9, "r", "1100").
 		wantMinutes("## 3. Bỏ phiếu",
-			"Cờ thi đua: có 03 tập thể đăng ký; 01 tập thể không đủ điều kiện (lý do: chưa đủ hồ sơ); còn 02 tập thể.",
+			"Cờ thi đua: có 03 trường hợp đăng ký; 01 trường hợp không đủ điều kiện (lý do: chưa đủ hồ sơ); "+
+				"còn 02 trường hợp.",
 			"- Chưa đủ hồ sơ: Lê A.", "được giới thiệu:")
 }
 

@@ -70,8 +70,9 @@ func (w *writer) writeMeetingBehindProposal(titles []*meeting.Title) {
 		meetingName = "phiên họp xét tặng " + w.joinAwardNames(titles, false) + " năm " + strconv.Itoa(info.Year)
 	}
 	w.writePhrase(key,
-		"ngày", upperFirst(w.formatDate(startTime(w.m))), "cụm", asClause(info.Cluster), "hội nghị", meetingName,
-		"số", w.formatCount(atRollCall.Came()), "tổng số", w.formatCount(len(atRollCall.Units)))
+		"ngày", upperFirst(w.formatDate(startTime(w.m))), "cụm", asClause(organisationName(info)),
+		"hội nghị", meetingName, "số", w.formatCount(atRollCall.Came()),
+		"tổng số", w.formatCount(len(atRollCall.Units)))
 }
 
 // writeProposalRequest writes the sentence that introduces the awards. An awards
@@ -80,7 +81,7 @@ func (w *writer) writeProposalRequest() {
 	key, submitter, decider := "proposal.grounds", w.proposalSubmitter(), w.proposalDecider()
 	switch {
 	case w.m.Phrases[key] != "":
-		submitter = asClause(w.m.Info.Cluster)
+		submitter = asClause(organisationName(w.m.Info))
 	case decider != "":
 		key = "proposal.grounds-onward"
 	}
@@ -154,14 +155,12 @@ func (w *writer) proposalAttachments() []string {
 }
 
 // proposalSubmitter returns the name of the organisation that submits the award
-// proposal. It uses the name in the letterhead if the meeting is a council, or
-// if that name is a shorter form of the name of the organisation that meets.
+// proposal. It uses the name in the letterhead if the meeting is a council.
 func (w *writer) proposalSubmitter() string {
-	issuer := issuerName(w.m.Info)
-	if w.meetingType.isCouncil || strings.HasPrefix(w.m.Info.Cluster, issuer) {
-		return asClause(issuer)
+	if w.meetingType.isCouncil {
+		return asClause(issuerName(w.m.Info))
 	}
-	return asClause(w.m.Info.Cluster)
+	return w.shortOrganisationName()
 }
 
 // proposalAddressee returns the addressee of the award proposal, or a blank.

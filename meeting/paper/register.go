@@ -82,13 +82,15 @@ func (w *writer) writeRegistrationTotals(t *meeting.Title) {
 	if f.Registered == 0 {
 		return
 	}
-	members := 0
+	var registrants []meeting.Candidate
 	for _, r := range w.m.Registrations(t.ID) {
-		if r.Name == "" {
-			members++
+		c := meeting.Candidate{Name: r.Name}
+		if r.Name == "" { // a named registrant only belongs to the member
+			c.Unit = r.Unit
 		}
+		registrants = append(registrants, c)
 	}
-	noun := w.chooseCandidateNoun(t, members, f.Registered)
+	noun := w.chooseCandidateNoun(t, registrants...)
 	if f.Struck == 0 {
 		award := w.typedAwardNameForPhrase("minutes.registered", t.OnPaper())
 		w.writePhrase("minutes.registered", "danh hiệu", award, "số", w.formatCount(f.Registered), "loại", noun)

@@ -187,7 +187,7 @@ func (w *writer) lateArrivalSentence(r *meeting.Round) string {
 		}
 	}
 	return w.formatWithNamesOrCount(late,
-		lang.Text{" Đến sau lần biểu quyết này: %s.", " %s arrived after this vote."})
+		lang.Text{" Tại thời điểm biểu quyết, %s chưa có mặt.", " %s arrived after this vote."})
 }
 
 // couldChangeResult reports whether the given number of further voters could have

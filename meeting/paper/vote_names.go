@@ -187,7 +187,7 @@ func (w *writer) formatSeats(r *meeting.Round, n int) string {
 // candidates. Each winner's name may be followed by their votes in brackets.
 func (w *writer) winnersNoun(r *meeting.Round, winners []string) lang.Text {
 	noun := w.candidateNounForVote(r)
-	if noun != mixedNoun {
+	if noun != mixedNoun && noun != neutralNoun {
 		return noun
 	}
 	won := *w.m.Title(r.Title)

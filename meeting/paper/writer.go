@@ -259,5 +259,8 @@ var (
 // namesColumnTitle returns the title of a table column of names. A Vietnamese
 // title is the given noun, which describes those who are listed.
 func (s style) namesColumnTitle(noun lang.Text) string {
+	if noun == neutralNoun {
+		noun = mixedNoun
+	}
 	return upperFirst(s.localise(lang.Text{noun[lang.Vietnamese], "Name"}))
 }

@@ -59,7 +59,8 @@ var clusterDirections = []string{
 }
 
 // The test holds a conference by keys, from an empty database. Its minutes must
-// read as a clerk would write them, although the secretary rewords nothing.
+// read as a clerk would write them, although the secretary rewords, moves and
+// omits nothing.
 func TestConference_ConciseMinutesNeedNoRewording(t *testing.T) {
 	t.Parallel()
 	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
@@ -73,8 +74,8 @@ func TestConference_ConciseMinutesNeedNoRewording(t *testing.T) {
 
 	m := s.savedMeeting()
 	for _, key := range m.WordedKeys() {
-		if !key.IsText() && len(m.Wording(key).Lines) > 0 {
-			t.Errorf("%s is reworded", key)
+		if wording := m.Wording(key); !key.IsText() && (len(wording.Lines) > 0 || wording.Omit) {
+			t.Errorf("%s is reworded or omitted", key)
 		}
 	}
 	s.press("f7", "enter")
@@ -156,9 +157,7 @@ func (s *secretary) holdClusterDiscussion() {
 	s.press("1", "home", "enter")
 	s.press("enter") // no projector
 	s.carryByHands("Thông qua chương trình làm việc")
-	s.press("1", "space", "up")
-	s.pickFromList("ctrl+e", "chuyen") // move the vote above the first item
-	s.press("enter", "esc", "1", "home", "space")
+	s.press("1", "home", "space")
 	s.term.Paste(clusterReport)
 	s.press("esc")
 
@@ -247,12 +246,11 @@ func (s *secretary) closeClusterConference() {
 		s.press("+")
 		s.fillForm(direction)
 	}
-	s.press("right", "+")
+	s.press("1", "end", "enter") // finish the last item, before the chair concludes
+	s.setClock(16, 30)
+	s.press("6", "right", "+")
 	s.fillForm("Giao Trưởng Cụm năm 2020 hoàn thiện hồ sơ, gửi Vụ Thi đua - Khen thưởng tổng hợp, " +
 		"trình Hội đồng Thi đua - Khen thưởng ngành Tư pháp")
-	s.press("1", "end", "space", "up")
-	s.pickFromList("ctrl+e", "bo khoi") // the conclusions have this decision
-	s.press("esc")
 	s.carryByHands("Thông qua biên bản Hội nghị")
 	s.pickFromList("f2", "tai lieu kem theo")
 	s.fillForm("bảng chấm điểm")

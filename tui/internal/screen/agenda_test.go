@@ -167,8 +167,8 @@ func TestPreviousMinutes_WarnsBeforeSigningIfNotApproved(t *testing.T) {
 	s.WantNot("chưa ghi là đã")
 }
 
-// An approval during another item counts too. The minutes report it under the
-// item for the previous minutes.
+// An approval during another item counts too, although the minutes print it
+// where it was typed.
 func TestPreviousMinutes_NoWarningIfApprovedLater(t *testing.T) {
 	s := story.Open(t,
 		append(atPreviousMinutes(), meeting.ItemBegun{Item: story.ItemID(3)},

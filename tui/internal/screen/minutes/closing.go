@@ -143,7 +143,7 @@ func Omissions(c *ui.Context) []Omission {
 		}
 		if it.Part == meeting.LastTime && len(it.Spans) > 0 {
 			decided := slices.ContainsFunc(c.Meeting.Decisions, func(d *meeting.Decision) bool {
-				return paper.ToldUnder(c.Meeting, d) == it.ID
+				return c.Meeting.DecidedUnder(d) == it.ID
 			})
 			approvalForm := func() dialog.Dialog { return agenda.ApprovalForm(c, it) }
 			addIf(!c.Meeting.HasText(it) && !decided, approvalForm, text.MissingApproval, it.Name)

@@ -1,0 +1,94 @@
+package paper
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+)
+
+// The nouns for candidates. Vietnamese distinguishes organisations from people,
+// but English does not.
+var (
+	membersNoun     = lang.Text{"đơn vị", "candidate(s)"}
+	individualsNoun = lang.Text{"cá nhân", "candidate(s)"}
+	comradesNoun    = lang.Text{"đồng chí", "candidate(s)"}
+	collectivesNoun = lang.Text{"tập thể", "candidate(s)"}
+	mixedNoun       = lang.Text{"tập thể, cá nhân", "candidate(s)"}
+	neutralNoun     = lang.Text{"trường hợp", "candidate(s)"} // the record does not say which they are
+)
+
+// nomineeNoun returns the noun, such as "individuals" or "collectives", for the
+// nominees for the election or award t.
+func (s style) nomineeNoun(t *meeting.Title) lang.Text {
+	candidates := make([]meeting.Candidate, len(t.Nominees))
+	for i, n := range t.Nominees {
+		candidates[i] = meeting.Candidate{Name: n.Name, Unit: n.Unit}
+	}
+	return s.chooseCandidateNoun(t, candidates...)
+}
+
+// chooseCandidateNoun returns the noun for the given candidates for the election
+// or award t. Whatever the award is for, a candidate is counted as a collective
+// only if the record shows that it is an organisation.
+func (s style) chooseCandidateNoun(t *meeting.Title, candidates ...meeting.Candidate) lang.Text {
+	noun := s.expectedCandidateNoun(t, candidates)
+	if noun != collectivesNoun && noun != mixedNoun {
+		return noun
+	}
+	switch others := slices.DeleteFunc(slices.Clone(candidates), s.isKnownPerson); {
+	case slices.ContainsFunc(others, func(c meeting.Candidate) bool { return !isKnownOrganisation(c) }):
+		return neutralNoun
+	case len(others) == len(candidates):
+		return noun
+	case len(others) == 0:
+		return individualsNoun
+	}
+	return mixedNoun
+}
+
+// expectedCandidateNoun returns the noun that the election or award t suggests
+// for its candidates, given which of them are members of the meeting. If the
+// members are individuals, a non-member may still be an organisation, unless t
+// is an election.
+func (s style) expectedCandidateNoun(t *meeting.Title, candidates []meeting.Candidate) lang.Text {
+	allMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit == "" })
+	noMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit != "" })
+	switch recipients := t.Recipients(); {
+	case s.meetingType.isCongress && s.settings.Persons && t.Office != meeting.Award:
+		return comradesNoun
+	case recipients == meeting.Individuals:
+		return individualsNoun
+	case allMembers && !s.settings.Persons:
+		return membersNoun
+	case recipients == meeting.Collectives && (noMembers || !s.settings.Persons):
+		return collectivesNoun
+	case s.settings.Persons && (t.Office != meeting.Award || allMembers), noMembers && !s.settings.Persons:
+		return individualsNoun
+	}
+	return mixedNoun
+}
+
+// isKnownPerson reports whether c is certainly a person and not an organisation.
+// That is so for a member of a meeting whose members are people, and for a name
+// that was typed with an honorific.
+func (s style) isKnownPerson(c meeting.Candidate) bool {
+	if c.Unit != "" {
+		return s.settings.Persons
+	}
+	return formOfAddressPattern().MatchString(c.Name)
+}
+
+// isKnownOrganisation reports whether c, which is not a known person, is a member
+// of the meeting or has a name that says what type of organisation it is.
+func isKnownOrganisation(c meeting.Candidate) bool {
+	return c.Unit != "" || organisationNamePattern().MatchString(c.Name)
+}
+
+// organisationNamePattern matches a name that starts with a type of organisation.
+// It leaves out Đoàn, which is also a family name. It accepts Trường and Khoa,
+// which are also given names, only before a further two words.
+var organisationNamePattern = lazy.Regexp(`^(?i:(?:tập thể|phòng|văn phòng|ban|vụ|cục|chi cục|tổng cục|sở|bộ môn|` +
+	`tổ|đội|trạm|trung tâm|viện|học viện|bệnh viện|chi bộ|đảng bộ|chi đoàn|công đoàn|chi nhánh|công ty|` +
+	`hợp tác xã|ủy ban|uỷ ban|ubnd) |(?:trường|khoa) \S+ \S)`)

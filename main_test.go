@@ -87,6 +87,7 @@ func TestScripts(t *testing.T) {
 			for _, name := range []string{"HOME", "USERPROFILE", "LocalAppData"} {
 				env.Setenv(name, home)
 			}
+			env.Setenv("LANG", "C") // overrides the display language of Windows
 			env.Setenv("GORACE", os.Getenv("GORACE"))
 			archives, err := filepath.Abs("data/archive/testdata")
 			if err != nil {

@@ -8,7 +8,7 @@ import (
 func init() {
 	data.Places = append(data.Places, data.Place{
 		Scheme: Scheme, Copy: localCopyPath, Meant: checkMissingScheme,
-		Usage: lang.Text{"nhiều máy cùng dùng: etcd://máy:2379,…", "for several machines: etcd://host:2379,…"},
+		Usage: lang.Text{"hoặc etcd://máy:2379,… để nhiều máy dùng chung", "or etcd://host:2379,… for a shared one"},
 		Keep: func(address string) (data.Keeper, error) {
 			d, err := OpenKeeper(address)
 			if err != nil { // avoid returning a nil pointer in an interface

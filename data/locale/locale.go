@@ -4,6 +4,8 @@
 package locale
 
 import (
+	"cmp"
+	"os"
 	"slices"
 
 	"thuky/meeting/lang"
@@ -13,6 +15,18 @@ import (
 // Lang returns Vietnamese if any language, region, keyboard or time zone
 // setting of the system refers to Vietnam, and English otherwise.
 func Lang() lang.Lang { return languageFromSettings(systemSettings()) }
+
+// NamesEnglish reports whether the locale for messages is explicitly English.
+// Unlike [Lang], it does not take a missing locale, or the C locale, to mean
+// English.
+func NamesEnglish() bool {
+	name := cmp.Or(os.Getenv("LC_ALL"), os.Getenv("LC_MESSAGES"), os.Getenv("LANG"), displayLanguage())
+	return englishPattern().MatchString(name)
+}
+
+// englishPattern matches the name of an English locale, such as en_GB.UTF-8 or
+// en-US.
+var englishPattern = lazy.Regexp(`^en($|[-_.@])`)
 
 // vietnamPattern matches the language vi, the region or keyboard VN, or a place
 // in Vietnam, as any system writes them. It does not match en_VI, which is

@@ -40,3 +40,23 @@ func TestLanguageFromSettings_DetectsVietnam(t *testing.T) {
 		}
 	}
 }
+
+func TestNamesEnglish_UsesFirstVariableThatIsSet(t *testing.T) {
+	for _, c := range []struct {
+		all, messages, lang string
+		want                bool
+	}{
+		{"", "", "en_US.UTF-8", true},
+		{"", "en", "vi_VN.UTF-8", true},
+		{"C", "en_GB", "en_GB", false},
+		{"", "", "C.UTF-8", false},
+		{"", "", "enm_GB", false},
+	} {
+		t.Setenv("LC_ALL", c.all)
+		t.Setenv("LC_MESSAGES", c.messages)
+		t.Setenv("LANG", c.lang)
+		if got := NamesEnglish(); got != c.want {
+			t.Errorf("%+v: got %v", c, got)
+		}
+	}
+}

@@ -27,3 +27,6 @@ func systemSettings() []string {
 	wg.Wait()
 	return values
 }
+
+// displayLanguage returns "", because the environment names the locale here.
+func displayLanguage() string { return "" }

@@ -27,3 +27,6 @@ func systemSettings() []string {
 	keyboard, _ := os.ReadFile("/etc/default/keyboard")
 	return append(settings, zone, keyboardLayoutLine().FindString(string(keyboard)))
 }
+
+// displayLanguage returns "", because the environment names the locale here.
+func displayLanguage() string { return "" }

@@ -1,6 +1,7 @@
 package locale
 
 import (
+	"cmp"
 	"unsafe"
 
 	"golang.org/x/sys/windows"
@@ -20,6 +21,13 @@ var (
 func systemSettings() []string {
 	languages, _ := windows.GetUserPreferredUILanguages(windows.MUI_LANGUAGE_NAME)
 	return append(languages, callStringProc(procLocaleName), callStringProc(procGeoName), keyboardLanguage())
+}
+
+// displayLanguage returns the first display language, such as en-GB, or "" if it
+// is unavailable.
+func displayLanguage() string {
+	languages, _ := windows.GetUserPreferredUILanguages(windows.MUI_LANGUAGE_NAME)
+	return cmp.Or(languages...)
 }
 
 // callStringProc calls a Windows function that writes a name into a buffer, and

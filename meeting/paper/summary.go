@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -29,6 +30,8 @@ type Proposed struct {
 
 	Running bool `json:"running,omitempty"` // the meeting is still open, so its results may change
 	Demo    bool `json:"demo,omitempty"`    // the figures are only examples
+
+	Start time.Time `json:"-"` // when the meeting starts, in its own time zone
 }
 
 // fullRemark returns p.Remark, preceded by warnings if the row is from a demo
@@ -79,6 +82,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 				Code:    m.Head().Hash.Fingerprint(),
 				Running: m.Phase() != meeting.Ended,
 				Demo:    m.Info.Notice != "",
+				Start:   m.Info.Start.In(m.Info.Locale.Zone()),
 			})
 		}
 	}

@@ -46,8 +46,9 @@ func (p *program) archiveCommand() *cobra.Command {
 	}
 	p.addMeetingArgHelp(c)
 	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
-		"tệp, không ghi là mã hội nghị và .jsonl; - là đầu ra chuẩn",
-		"output file, or - for standard output (default: the meeting's ID plus .jsonl)",
+		"tệp cần ghi, hoặc - để ghi ra đầu ra chuẩn", "output file, or - for standard output",
 	}))
+	p.setValueName(c, "out", fileValue)
+	p.describeDefault(c, "out", lang.Text{"mã hội nghị và đuôi .jsonl", "the meeting's ID plus .jsonl"})
 	return c
 }

@@ -1,14 +1,10 @@
 package command
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
-	"runtime/debug"
 	"strings"
-
-	"charm.land/fang/v2"
 
 	"thuky/data/locale"
 	"thuky/data/place"
@@ -21,51 +17,46 @@ import (
 // A program holds the state that all commands share: the global flags, the
 // saved preferences and the output streams.
 type program struct {
-	lang        lang.Lang
-	langGuessed bool // lang comes from the system, not from the user
-	theme       theme.Name
-	prefs       place.Preferences
-	db          string // the value of --db; empty for the default database
-	noMotion    bool   // turn animations off
-	out         *output
-	errOut      io.Writer
+	lang          lang.Lang // the language of messages
+	langGuessed   bool      // lang comes from the system, not from the user
+	scripted      bool      // a script may read the output, and no language was requested; see dataLang
+	theme         theme.Name
+	prefs         place.Preferences
+	db            string // the value of --db; empty for the default database
+	noMotion      bool   // turn animations off
+	out           *output
+	errOut        io.Writer
+	errIsTerminal bool // errOut is a terminal
 }
 
 // Run runs the command line args, which excludes the program name, and returns
-// the exit status. It prints an error as one sentence on errOut.
+// the exit status. It prints an error as one line on errOut.
 func Run(args []string, out, errOut io.Writer) int {
-	p := &program{prefs: place.ReadPreferences(), out: &output{w: out}, errOut: errOut}
-	p.lang, p.langGuessed = chooseLanguage(args, isTerminal(out), p.prefs.Lang, locale.Lang)
+	p := &program{prefs: place.ReadPreferences(), out: newOutput(out), errOut: errOut}
+	p.errIsTerminal = isTerminal(errOut)
+	return p.run(args)
+}
+
+// run chooses the language, runs the command line args and returns the exit
+// status.
+func (p *program) run(args []string) int {
+	p.chooseLanguage(args, locale.NamesEnglish, locale.Lang)
 	root := p.rootCommand()
 	root.SetArgs(args)
-	root.SetOut(newHelpWriter(out, p.lang))
-	root.SetErr(errOut)
-	printError := func(w io.Writer, _ fang.Styles, err error) {
-		if !errors.Is(err, errReported) {
-			fmt.Fprintln(w, p.errorMessage(err))
-		}
+	root.SetOut(p.out)
+	root.SetErr(p.errOut)
+	c, err := root.ExecuteC()
+	switch {
+	case errors.Is(err, errUsage):
+		fmt.Fprintln(p.errOut, p.errorMessage(err), p.translate(helpHint(c)))
+	case err != nil && !errors.Is(err, errReported):
+		fmt.Fprintln(p.errOut, p.errorMessage(err))
 	}
-	status := exitStatus(fang.Execute(context.Background(), root, fang.WithErrorHandler(printError),
-		fang.WithVersion(p.versionString()), fang.WithoutManpage()))
+	status := exitStatus(err)
 	if status != exitOK && startedByDoubleClick() {
 		p.waitForEnter()
 	}
 	return status
-}
-
-// version is the release version. .ci/package sets it through the linker.
-var version string
-
-// versionString returns the release version, or else the module version in the
-// build information, or else a note that the program was built from source.
-func (p *program) versionString() string {
-	if version != "" {
-		return version
-	}
-	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Version != "" && info.Main.Version != "(devel)" {
-		return strings.TrimPrefix(info.Main.Version, "v")
-	}
-	return p.translate(lang.Text{"(bản tự dựng)", "(built from source)"})
 }
 
 // translate formats text with args in the language of the command line.

@@ -17,7 +17,8 @@ var vietnameseLetter = regexp.MustCompile(`[à-ỹđĐ]`)
 // TestMain isolates the tests from the user's language setting and data folder.
 func TestMain(m *testing.M) {
 	home, err := os.MkdirTemp("", "thuky-data")
-	if err = errors.Join(err, os.Unsetenv(langEnvVar), os.Setenv("XDG_DATA_HOME", home)); err != nil {
+	err = errors.Join(err, os.Unsetenv(langEnvVar), os.Setenv("LC_ALL", "C"), os.Setenv("XDG_DATA_HOME", home))
+	if err != nil {
 		panic(err)
 	}
 	status := fixture.Run(m)

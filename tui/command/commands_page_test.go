@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"thuky/data"
 	"thuky/data/fixture"
@@ -37,57 +36,43 @@ func TestCommandsPage_MatchesHelp(t *testing.T) {
 
 // commandReference returns the English help of every command as Markdown.
 func commandReference() string {
-	root := (&program{lang: lang.English}).rootCommand()
-	root.InitDefaultHelpCmd()
+	p := &program{lang: lang.English}
+	root := p.rootCommand()
 	// Optional stores add to the help of --db. The page is the same without them.
 	database := root.Flag("db")
 	for _, place := range data.Places {
-		database.Usage = strings.TrimSuffix(database.Usage, "; "+place.Usage.In(lang.English))
+		database.Usage = strings.TrimSuffix(database.Usage, ", "+place.Usage.In(lang.English))
 	}
 
 	var page strings.Builder
 	page.WriteString("\n## Global flags\n")
-	writeFlagTable(&page, root.PersistentFlags())
+	writeFlagTable(&page, p.flagEntries(root.PersistentFlags()))
 	page.WriteString("\nThese flags work only without a command:\n")
-	writeFlagTable(&page, root.LocalNonPersistentFlags())
+	writeFlagTable(&page, p.flagEntries(root.LocalNonPersistentFlags()))
 	for _, command := range root.Commands() {
 		if !command.Hidden {
-			writeCommandSection(&page, command)
+			writeCommandSection(&page, command, p.flagEntries(command.LocalNonPersistentFlags()))
 		}
 	}
 	return page.String()
 }
 
-func writeCommandSection(page *strings.Builder, command *cobra.Command) {
+func writeCommandSection(page *strings.Builder, command *cobra.Command, flags []helpEntry) {
 	fmt.Fprintf(page, "\n## %s\n\n%s.\n\n```\nthuky %s\n```\n", command.Name(), command.Short, command.Use)
 	if command.Long != "" {
-		fmt.Fprintf(page, "\n%s\n", command.Long)
+		fmt.Fprintf(page, "\n%s\n", strings.ReplaceAll(command.Long, "\n", "\n\n"))
 	}
-	writeFlagTable(page, command.LocalNonPersistentFlags())
+	writeFlagTable(page, flags)
 	fmt.Fprintf(page, "\nExamples:\n\n```sh\n%s\n```\n", command.Example)
 }
 
 // writeFlagTable writes one row for each flag, or nothing if there are none.
-func writeFlagTable(page *strings.Builder, flags *pflag.FlagSet) {
-	if !flags.HasFlags() {
+func writeFlagTable(page *strings.Builder, flags []helpEntry) {
+	if len(flags) == 0 {
 		return
 	}
 	page.WriteString("\n| Flag | Description |\n|---|---|\n")
-	flags.VisitAll(func(f *pflag.Flag) {
-		name := "--" + f.Name
-		if f.Shorthand != "" {
-			name = "-" + f.Shorthand + ", " + name
-		}
-		if f.Value.Type() != "bool" {
-			name += " VALUE"
-		}
-		// The help lists some values without spaces, which a table cannot wrap.
-		usage := strings.NewReplacer(", ", ", ", ",", ", ").Replace(f.Usage)
-		switch f.DefValue {
-		case "", "false", "0", "[]":
-		default:
-			usage += " (default: `" + f.DefValue + "`)"
-		}
-		fmt.Fprintf(page, "| `%s` | %s |\n", name, strings.ToUpper(usage[:1])+usage[1:])
-	})
+	for _, f := range flags {
+		fmt.Fprintf(page, "| `%s` | %s |\n", f.term, strings.ToUpper(f.description[:1])+f.description[1:])
+	}
 }

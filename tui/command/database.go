@@ -47,8 +47,8 @@ func (p *program) withDatabase(path string, do func(data.Keeper) (tui.ExitAction
 //
 // If the language was only guessed from the system and the database has a
 // Vietnamese meeting, the program switches to Vietnamese. With the default
-// database it also saves that choice, because some commands print before they
-// open a database.
+// database, and outside a script, it also saves that choice, because some
+// commands print before they open a database.
 func (p *program) withUserDatabase(do func(data.Keeper) (tui.ExitAction, error)) error {
 	path, err := p.databasePath()
 	if err != nil {
@@ -57,7 +57,7 @@ func (p *program) withUserDatabase(do func(data.Keeper) (tui.ExitAction, error))
 	return p.withDatabase(path, func(keeper data.Keeper) (tui.ExitAction, error) {
 		if p.langGuessed && keeper.Vietnamese() {
 			p.lang = lang.Vietnamese
-			if p.db == "" {
+			if p.db == "" && !p.scripted {
 				p.prefs.Lang = p.lang.String()
 				_ = p.prefs.Save() // on failure, the next run infers the language again
 			}

@@ -41,6 +41,7 @@ func (p *program) demoCommand() *cobra.Command {
 		"mở ngay bản này; --again và --finished không đụng đến bản kia",
 		"open this demo, and apply --again or --finished only to it",
 	}))
+	p.setValueName(c, "kind", typeValue)
 	setFlagChoices(c, "kind", demo.Kinds(p.lang))
 	c.Flags().BoolVar(&flags.finished, "finished", false,
 		p.translate(lang.Text{"hội nghị đã kết thúc", "open the completed meeting"}))
@@ -63,7 +64,7 @@ func (p *program) openDemo(path string, choice demoOptions) error {
 	}
 	return p.withDatabase(path, func(keeper data.Keeper) (tui.ExitAction, error) {
 		if !hasTerminal() {
-			record := demo.Of(choice.kind, p.lang)
+			record := demo.Of(choice.kind, p.dataLang())
 			err := choice.importDemo(keeper, record)
 			if err == nil {
 				p.out.printLine(keeper.Path(), string(record))

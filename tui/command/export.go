@@ -41,12 +41,16 @@ func (p *program) exportCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
+				kinds, err := p.parseDocumentNames(m, documents)
+				if err != nil {
+					return err
+				}
 				logo, err := templates.OwnLogo(filepath.Dir(source.Path()))
 				if err != nil {
 					fmt.Fprintln(p.errOut, p.errorMessage(err))
 				}
 				office := export.Office{Logo: logo, FontDirs: export.SystemFontDirs()}
-				return p.exportMeeting(office, m, out, documents, formats)
+				return p.exportMeeting(office, m, out, kinds, formats)
 			})
 		},
 	}
@@ -54,23 +58,30 @@ func (p *program) exportCommand() *cobra.Command {
 	c.Flags().StringVar(&out, "out", ".", p.translate(lang.Text{
 		"thư mục để ghi vào, lập mới nếu chưa có", "output folder, which is created if necessary",
 	}))
+	p.setValueName(c, "out", lang.Text{"THƯ-MỤC", "FOLDER"})
+	p.describeDefault(c, "out", lang.Text{"thư mục hiện tại", "the current folder"})
 	c.Flags().StringSliceVar(&documents, "paper", nil, p.translate(lang.Text{
-		"văn bản cần ghi (mặc định: từ minutes đến %s). Chọn trong",
-		"documents to export (default: all from minutes to %s). Choose from",
-	}, lastDefaultDocument()))
-	setFlagChoices(c, "paper", export.Papers())
-	c.Flags().StringSliceVar(&formats, "format", nil,
-		p.translate(lang.Text{"định dạng, không ghi là tất cả", "formats (default: all)"}))
+		"các văn bản cần xuất, cách nhau bằng dấu phẩy", "documents to export, separated by commas",
+	}))
+	p.setValueName(c, "paper", lang.Text{"TÊN,…", "NAMES"})
+	p.describeDefault(c, "paper", lang.Text{"các văn bản từ đầu đến %s", "all up to %s"}.With(lastDefaultDocument()))
+	annotate(c.Flag("paper"), choicesAnnotation, documentNames(p.lang)...)
+	_ = c.RegisterFlagCompletionFunc("paper", completeFrom(p.documentCompletions)) // the flag exists
+	c.Flags().StringSliceVar(&formats, "format", nil, p.translate(lang.Text{
+		"các định dạng, cách nhau bằng dấu phẩy", "formats, separated by commas",
+	}))
+	p.setValueName(c, "format", lang.Text{"DẠNG,…", "FORMATS"})
+	p.describeDefault(c, "format", lang.Text{"tất cả", "all"})
 	setFlagChoices(c, "format", export.Formats())
 	return c
 }
 
-// lastDefaultDocument returns the name of the last document type in the list
-// that "thuky export" writes by default. Later types are written only if
+// lastDefaultDocument returns the file name of the last document type in the
+// list that "thuky export" writes by default. Later types are written only if
 // --paper asks for them.
-func lastDefaultDocument() string {
+func lastDefaultDocument() lang.Text {
 	kinds := paper.Kinds()
-	return kinds[slices.IndexFunc(kinds, func(k paper.Kind) bool { return k.Asked })-1].Name
+	return documentFileNames[kinds[slices.IndexFunc(kinds, func(k paper.Kind) bool { return k.Asked })-1].Name]
 }
 
 // exportMeeting writes the documents of m to a subfolder of the output folder
@@ -102,7 +113,7 @@ func (p *program) exportMeeting(
 	}
 	if len(documents) == 0 && len(paths) > 0 {
 		// The default set, on which scripts rely, has that list only for a congress.
-		if isTerminal(p.errOut) && !m.Info.Form.Congress() && paper.AttachesDelegates(m) {
+		if p.errIsTerminal && !m.Info.Form.Congress() && paper.AttachesDelegates(m) {
 			fmt.Fprintln(p.errOut, p.translate(text.ExportDelegatesHint))
 		}
 		lacking = slices.DeleteFunc(lacking, func(k paper.Kind) bool { return !k.AppliesTo(m) })

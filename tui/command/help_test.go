@@ -4,8 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"runtime/debug"
 	"strings"
 	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+	"github.com/spf13/pflag"
 
 	"thuky/meeting/lang"
 )
@@ -14,9 +18,9 @@ import (
 // flag appears.
 func TestHelp_UsesRequestedLanguage(t *testing.T) {
 	t.Parallel()
-	english := regexp.MustCompile(`USAGE|EXAMPLES|COMMANDS|FLAGS|\[command\]|\[--flags\]|MEETING|FILE\b`)
-	undescribed := regexp.MustCompile(`(?m)^ +(-\w )?--[a-z-]+ *(:.*|\(.*)?$`)
-	names := []string{"", "help"} // "" is the root command
+	english := regexp.MustCompile(`USAGE|EXAMPLES|COMMANDS|FLAGS|\[COMMAND\]|MEETING|FILE\b`)
+	undescribed := regexp.MustCompile(`(?m)^ +(-\w )?--[a-z-]+( \p{Lu}\S*)? *(:.*|\(.*)?$`)
+	names := []string{""} // "" is the root command
 	for _, c := range (&program{}).rootCommand().Commands() {
 		if c.Short == "" || c.Example == "" {
 			t.Errorf("%q is not described", c.Name())
@@ -42,7 +46,7 @@ func TestHelp_UsesRequestedLanguage(t *testing.T) {
 					t.Errorf("%s:\n%s", line, help)
 				}
 				first = cmp.Or(first, help)
-				if help != first && name != "" { // "thuky help" prints more than "thuky --help"
+				if help != first {
 					t.Errorf("%s prints different help:\n%s", line, help)
 				}
 			}
@@ -50,15 +54,63 @@ func TestHelp_UsesRequestedLanguage(t *testing.T) {
 	}
 }
 
-func TestHelpWriter_TranslatesHeadingsAndPlaceholders(t *testing.T) {
-	var out strings.Builder
-	for _, line := range []string{"  \x1b[1mUSAGE\x1b[m  \n", "thuky [command] [--flags]\n", "the USAGE of it\n"} {
-		if n, err := newHelpWriter(&out, lang.Vietnamese).Write([]byte(line)); n != len(line) || err != nil {
-			t.Fatal(n, err)
+func TestHelp_Fits80Columns(t *testing.T) {
+	t.Parallel()
+	lines := [][]string{{"--help"}}
+	for _, c := range (&program{}).rootCommand().Commands() {
+		lines = append(lines, []string{c.Name(), "--help"})
+	}
+	for _, code := range lang.Codes() {
+		for _, args := range lines {
+			help, _ := runThuky(t, append(args, "--lang", code)...)
+			if !strings.Contains(help, "--db ") {
+				t.Errorf("%q in %s printed no help: %q", args, code, help)
+			}
+			for line := range strings.Lines(help) {
+				if width := ansi.StringWidth(line); width > 80 {
+					t.Errorf("%q in %s has a line of %d columns: %s", args, code, width, line)
+				}
+			}
 		}
 	}
-	want := "  \x1b[1mCÁCH GỌI\x1b[m  \nthuky [lệnh...] [--chọn…]\nthe USAGE of it\n"
-	if got := out.String(); got != want {
-		t.Errorf("%q, want %q", got, want)
+}
+
+func TestHelp_ListsEveryCommandOnce(t *testing.T) {
+	t.Parallel()
+	help, _ := runThuky(t, "--lang", "en", "--help")
+	for _, c := range (&program{lang: lang.English}).rootCommand().Commands() {
+		entry := regexp.MustCompile(`(?m)^  ` + c.Name() + ` +` + regexp.QuoteMeta(c.Short) + `$`)
+		if n := len(entry.FindAllString(help, -1)); n != 1 {
+			t.Errorf("%s appears %d times:\n%s", c.Name(), n, help)
+		}
+	}
+}
+
+func TestHelp_NamesValueOfEveryFlag(t *testing.T) {
+	t.Parallel()
+	root := (&program{}).rootCommand()
+	for _, c := range append(root.Commands(), root) {
+		c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+			takesValue, isNamed := f.Value.Type() != "bool", f.Annotations[valueNameAnnotation] != nil
+			if takesValue != isNamed {
+				t.Errorf("%s: %s", c.Name(), flagSynopsis(f))
+			}
+		})
+	}
+}
+
+func TestDescribeBuild_ShowsCommit(t *testing.T) {
+	t.Parallel()
+	commit := debug.BuildSetting{Key: "vcs.revision", Value: "0123456789abcdef0123"}
+	modified := debug.BuildSetting{Key: "vcs.modified", Value: "true"}
+	for want, info := range map[string]debug.BuildInfo{
+		"1.2.0":               {Main: debug.Module{Version: "v1.2.0"}, Settings: []debug.BuildSetting{commit}},
+		"(built from source)": {Main: debug.Module{Version: "(devel)"}},
+		"(built from source, commit 0123456789ab)":       {Settings: []debug.BuildSetting{commit}},
+		"(built from source, commit 0123456789ab+dirty)": {Settings: []debug.BuildSetting{commit, modified}},
+	} {
+		if got := describeBuild(&info)[lang.English]; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -13,25 +14,49 @@ import (
 // langEnvVar is the environment variable that selects the language.
 const langEnvVar = "THUKY_LANG"
 
-// chooseLanguage returns the language of the command line. It uses the first
-// valid value among --lang, THUKY_LANG and the saved preference. If there is
-// none, it returns the system's language, and guessed is true.
+// chooseLanguage sets the language of messages. It uses the first valid value
+// among --lang, THUKY_LANG and the saved preference, or else the system's
+// language.
 //
-// Output that does not go to a terminal may be read by a program. For such
-// output, Vietnamese replaces both the saved preference and the system's
-// language. Help and completion are exempt, because only people read them.
-func chooseLanguage(
-	args []string, terminal bool, savedLang string, systemLang func() lang.Lang,
-) (l lang.Lang, guessed bool) {
-	if !terminal && !isHelpOrCompletion(args) {
-		savedLang, systemLang = lang.Vietnamese.String(), nil
-	}
-	for _, code := range []string{langFlagValue(args), os.Getenv(langEnvVar), savedLang} {
+// Scripts rely on Vietnamese unless they request a language. If nothing
+// suggests a human reader, neither a terminal nor an English locale, messages
+// are therefore Vietnamese too. For other output, see dataLang.
+func (p *program) chooseLanguage(args []string, englishLocale func() bool, systemLang func() lang.Lang) {
+	for _, code := range []string{langFlagValue(args), os.Getenv(langEnvVar)} {
 		if l, ok := lang.Parse(code); ok {
-			return l, false
+			p.lang = l
+			return
 		}
 	}
-	return systemLang(), true
+	p.scripted = !p.out.isTerminal() && !isHelpOrCompletion(args)
+	saved, hasSaved := lang.Parse(p.prefs.Lang)
+	switch {
+	case p.scripted && !p.errIsTerminal && !englishLocale():
+		p.lang = lang.Vietnamese
+	case hasSaved:
+		p.lang = saved
+	default:
+		p.lang, p.langGuessed = systemLang(), true
+	}
+}
+
+// dataLang returns the language of everything that a script may depend on: the
+// rows on standard output, and the files and meetings that a command creates.
+// If the output is piped, that is Vietnamese unless --lang or THUKY_LANG is
+// set.
+func (p *program) dataLang() lang.Lang {
+	if p.scripted {
+		return lang.Vietnamese
+	}
+	return p.lang
+}
+
+// explainDataLang tells a user at a terminal how to get English rows, if the
+// rows are in another language than the messages.
+func (p *program) explainDataLang() {
+	if p.errIsTerminal && p.dataLang() != p.lang {
+		fmt.Fprintln(p.errOut, "Piped output is in Vietnamese by default. For English, add --lang en.")
+	}
 }
 
 // isHelpOrCompletion reports whether args asks for help or for shell

@@ -1,9 +1,11 @@
 package command
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
+	"thuky/data/place"
 	"thuky/meeting/lang"
 )
 
@@ -49,13 +51,54 @@ func TestChooseLanguage_Precedence(t *testing.T) {
 	} {
 		t.Setenv(langEnvVar, c.variable)
 		for terminal, want := range map[bool]lang.Lang{true: c.onTerminal, false: c.piped} {
+			p := &program{out: &output{}, prefs: place.Preferences{Lang: c.chosen}}
+			if terminal {
+				p.out.width = 80
+			}
 			usedSystem := false
-			got, guessed := chooseLanguage(strings.Fields(c.args), terminal, c.chosen, func() lang.Lang {
+			p.chooseLanguage(strings.Fields(c.args), func() bool { return false }, func() lang.Lang {
 				usedSystem = true
 				return c.system
 			})
-			if got != want || guessed != usedSystem {
-				t.Errorf("%+v with terminal=%v: got %v, guessed=%v", c, terminal, got, guessed)
+			if p.lang != want || p.dataLang() != want || p.langGuessed != usedSystem {
+				t.Errorf("%+v with terminal=%v: got %v, guessed=%v", c, terminal, p.lang, p.langGuessed)
+			}
+		}
+
+		// With an English locale, or with standard error on a terminal, piping
+		// changes the language of rows but not of messages.
+		for _, englishLocale := range []bool{true, false} {
+			p := &program{out: &output{}, prefs: place.Preferences{Lang: c.chosen}, errIsTerminal: !englishLocale}
+			p.chooseLanguage(strings.Fields(c.args), func() bool { return englishLocale },
+				func() lang.Lang { return c.system })
+			if p.lang != c.onTerminal || p.dataLang() != c.piped {
+				t.Errorf("%+v with englishLocale=%v: messages %v, rows %v", c, englishLocale, p.lang, p.dataLang())
+			}
+		}
+	}
+}
+
+func TestPipedRows_HintNamesLangFlagOnTerminalOnly(t *testing.T) {
+	db := filepath.Join(t.TempDir(), "a.db")
+	runThuky(t, "--db", db, "demo", "--finished")
+	for _, command := range []string{"list", "verify", "summary"} {
+		released, _ := runThuky(t, "--db", db, command)
+		for _, c := range []struct {
+			flag, saved string
+			terminal    bool
+			hints       int
+		}{
+			{"--no-motion", "en", true, 1},
+			{"--no-motion", "en", false, 0},
+			{"--no-motion", "vi", true, 0},
+			{"--lang=vi", "en", true, 0},
+		} {
+			var out, errOut strings.Builder
+			p := &program{out: &output{w: &out}, errOut: &errOut, errIsTerminal: c.terminal}
+			p.prefs.Lang = c.saved
+			p.run([]string{"--db", db, command, c.flag})
+			if out.String() != released || strings.Count(errOut.String(), "--lang en.\n") != c.hints {
+				t.Errorf("%s %+v:\n%s%s", command, c, out.String(), errOut.String())
 			}
 		}
 	}

@@ -2,10 +2,12 @@ package command
 
 import (
 	"fmt"
+	"strconv"
 
 	"github.com/spf13/cobra"
 
 	"thuky/data"
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
@@ -30,16 +32,13 @@ func (p *program) listCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				if asJSON {
+				switch {
+				case asJSON:
 					return p.out.printJSON(list)
-				}
-				for _, s := range list {
-					// The frame applies the meeting's own term for its members.
-					frame := widget.Frame{Lang: p.lang, Locale: s.Locale, Form: s.Form}
-					stateText := text.States[string(s.State)]
-					stateText[lang.English] = string(s.State) // other programs parse this value
-					state, members := frame.T(stateText), frame.T(text.HomeUnits, s.Units)
-					fmt.Fprintf(p.out, "%s\t%d\t%s\t%s\t%s\n", s.ID, s.Year, state, members, name.Normalize(s.Title))
+				case p.out.isTerminal():
+					p.printMeetingTable(list)
+				default:
+					p.printMeetingRows(list)
 				}
 				return nil
 			})
@@ -47,4 +46,51 @@ func (p *program) listCommand() *cobra.Command {
 	}
 	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"dạng JSON", "print JSON"}))
 	return c
+}
+
+// printMeetingTable prints the meetings for a person at a terminal.
+func (p *program) printMeetingTable(list []meeting.Summary) {
+	if len(list) == 0 {
+		fmt.Fprintln(p.errOut, p.translate(lang.Text{
+			"Chưa có hội nghị nào. Hãy chạy “thuky new” để lập.", "No meetings yet. Run “thuky new” to create one.",
+		}))
+		return
+	}
+	var rows [][]string
+	for _, s := range list {
+		rows = append(rows, []string{
+			s.ID, p.formatDate(s.Start.In(s.Locale.Zone())), p.translate(text.States[string(s.State)]),
+			strconv.Itoa(s.Units), name.Normalize(s.Title),
+		})
+	}
+	p.printTable([]column{
+		{lang.Text{"Mã", "ID"}, leftAligned},
+		{lang.Text{"Ngày họp", "Date"}, leftAligned},
+		{lang.Text{"Tình trạng", "State"}, leftAligned},
+		{lang.Text{"Thành viên", "Members"}, rightAligned},
+		{lang.Text{"Tên hội nghị", "Title"}, wrapped},
+	}, rows)
+}
+
+// rowStates holds the states of a meeting as piped output names them. Scripts
+// read these words, so they must not follow the wording on screen.
+var rowStates = map[meeting.Phase]lang.Text{
+	"planned":    {"chưa khai mạc", "planned"},
+	"running":    {"đang họp", "running"},
+	"adjourned":  {"đã bế mạc", "adjourned"},
+	"unreadable": {"không đọc được", "unreadable"},
+}
+
+// printMeetingRows prints a tab-separated row for each meeting. Scripts read
+// these rows, so their wording must not change.
+func (p *program) printMeetingRows(list []meeting.Summary) {
+	for _, s := range list {
+		// The frame applies the meeting's own term for its members.
+		frame := widget.Frame{Lang: p.dataLang(), Locale: s.Locale, Form: s.Form}
+		state, members := frame.T(rowStates[s.State]), frame.T(lang.Text{"%d đơn vị", "%d member(s)"}, s.Units)
+		fmt.Fprintf(p.out, "%s\t%d\t%s\t%s\t%s\n", s.ID, s.Year, state, members, name.Normalize(s.Title))
+	}
+	if len(list) > 0 {
+		p.explainDataLang()
+	}
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"thuky/meeting/lang"
 )
@@ -40,23 +39,23 @@ func (p *program) manPage(root *cobra.Command) string {
 	w.writeLine(".TH THUKY 1 \"\" \"thuky %s\"\n.ad l\n.nh", p.versionString())
 	section(lang.Text{"TÊN", "NAME"})
 	w.writeLine(`%s \- %s`, root.Name(), escapeRoff(root.Short))
-	section(lang.Text{"CÁCH GỌI", "SYNOPSIS"})
+	section(lang.Text{"CÁCH DÙNG", "SYNOPSIS"})
 	w.writeLine(`\fB%s\fR %s`, root.Name(), p.translate(lang.Text{"[LỆNH] [TÙY CHỌN]", "[COMMAND] [FLAGS]"}))
 	section(lang.Text{"MÔ TẢ", "DESCRIPTION"})
-	w.writeLine("%s", escapeRoff(root.Long))
-	section(lang.Text{"TÙY CHỌN", "FLAGS"})
-	w.writeFlags(root)
+	w.writeParagraphs(root.Long)
+	section(flagsHeading)
+	w.writeList(p.flagEntries(root.LocalFlags()))
 	section(lang.Text{"CÁC LỆNH", "COMMANDS"})
 	for _, c := range root.Commands() {
 		if c.Hidden {
 			continue
 		}
 		w.writeLine(".SS %s", escapeRoff(c.Use))
-		w.writeLine("%s.\n.PP\n%s", escapeRoff(c.Short), escapeRoff(c.Long))
-		w.writeFlags(c)
+		w.writeParagraphs(c.Short + ".\n" + c.Long)
+		w.writeList(p.flagEntries(c.LocalFlags()))
 		w.writeExample(c.Example)
 	}
-	section(lang.Text{"VÍ DỤ", "EXAMPLES"})
+	section(examplesHeading)
 	w.writeExample(root.Example)
 	return w.String()
 }
@@ -68,15 +67,17 @@ func (w *manWriter) writeLine(format string, args ...any) {
 	_, _ = fmt.Fprintf(w, format+"\n", args...) // a Builder cannot fail
 }
 
-func (w *manWriter) writeFlags(c *cobra.Command) {
-	c.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		name := "--" + f.Name
-		if f.Shorthand != "" {
-			name = "-" + f.Shorthand + ", " + name
-		}
-		usage := strings.ReplaceAll(escapeRoff(f.Usage), ",", `,\:`) // allow a line break after each comma
-		w.writeLine(".TP\n\\fB%s\\fR\n%s", escapeRoff(name), usage)
-	})
+// writeParagraphs writes each line of text as a paragraph.
+func (w *manWriter) writeParagraphs(text string) {
+	for paragraph := range strings.Lines(text) {
+		w.writeLine(".PP\n%s", escapeRoff(strings.TrimSpace(paragraph)))
+	}
+}
+
+func (w *manWriter) writeList(entries []helpEntry) {
+	for _, e := range entries {
+		w.writeLine(".TP\n\\fB%s\\fR\n%s", escapeRoff(e.term), escapeRoff(e.description))
+	}
 }
 
 func (w *manWriter) writeExample(lines string) {

@@ -8,7 +8,9 @@ import (
 	"strings"
 	"unicode"
 
+	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/colorprofile"
+	"github.com/charmbracelet/x/term"
 
 	"thuky/meeting/lang"
 )
@@ -17,9 +19,27 @@ import (
 // command returns that error, so other commands need not check their writes.
 type output struct {
 	w       io.Writer
+	width   int // in columns; 0 if w is not a terminal
 	err     error
 	profile *colorprofile.Profile // detected on first use, because detection is slow
 }
+
+// newOutput returns an output that writes to w.
+func newOutput(w io.Writer) *output {
+	f, ok := w.(*os.File)
+	if !ok || !isTerminal(f) {
+		return &output{w: w}
+	}
+	lipgloss.EnableLegacyWindowsANSI(f) // for printRedLine
+	width, _, err := term.GetSize(f.Fd())
+	if err != nil || width <= 0 {
+		width = helpWidth
+	}
+	return &output{w: w, width: width}
+}
+
+// isTerminal reports whether the output goes to a terminal.
+func (o *output) isTerminal() bool { return o.width > 0 }
 
 func (o *output) Write(p []byte) (int, error) {
 	if o.err != nil {

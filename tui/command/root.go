@@ -14,8 +14,11 @@ import (
 )
 
 // init lets the program start from a double click in Windows Explorer, which
-// cobra refuses by default.
-func init() { cobra.MousetrapHelpText = "" }
+// cobra refuses by default, and keeps commands in the order of addCommands.
+func init() {
+	cobra.MousetrapHelpText = ""
+	cobra.EnableCommandSorting = false
+}
 
 // checkFlags rejects invalid flag values before a command creates any file.
 func (p *program) checkFlags(c *cobra.Command, args []string) error {
@@ -81,50 +84,69 @@ func (p *program) rootCommand() *cobra.Command {
 		PersistentPreRunE:          p.checkFlags,
 		PersistentPostRunE:         func(*cobra.Command, []string) error { return p.out.err },
 		SuggestionsMinimumDistance: 2,
+		Version:                    p.versionString(),
+		SilenceErrors:              true, // run prints them
+		SilenceUsage:               true,
 	}
 	c.SetFlagErrorFunc(translateFlagError)
 	c.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	c.Flags().BoolP("version", "v", false, p.translate(lang.Text{"phiên bản", "print the version"}))
 	c.Flags().BoolVar(&showLicenses, "licenses", false,
 		p.translate(lang.Text{"giấy phép của các thư viện đã dùng", "print the licences of the libraries"}))
-	global := c.PersistentFlags()
-	global.BoolP("help", "h", false, p.translate(lang.Text{"hướng dẫn", "show help"}))
-	database := p.translate(lang.Text{
-		"tệp cơ sở dữ liệu; không ghi thì là tệp trong thư mục dữ liệu của người dùng",
-		"database file (default: thuky.db in your data folder)",
-	})
+	p.addGlobalFlags(c)
+	p.addCommands(c)
+	c.SetHelpFunc(p.printHelp)
+	return c
+}
+
+// addGlobalFlags adds the flags that every command accepts to the root command.
+func (p *program) addGlobalFlags(root *cobra.Command) {
+	global := root.PersistentFlags()
+	global.BoolP("help", "h", false, p.translate(lang.Text{"xem hướng dẫn", "show help"}))
+
+	database := p.translate(lang.Text{"tệp cơ sở dữ liệu", "database file"})
 	for _, place := range data.Places {
-		database += "; " + p.translate(place.Usage)
+		database += ", " + p.translate(place.Usage)
 	}
 	global.StringVar(&p.db, "db", "", database)
-	global.String("lang", "", p.translate(lang.Text{ // chooseLanguage reads the value directly from args
-		"ngôn ngữ; không ghi thì theo THUKY_LANG, lần trước, hệ thống",
-		"language (default: THUKY_LANG, your last choice, or the system's)",
-	}))
-	setFlagChoices(c, "lang", lang.Codes())
-	global.StringVar((*string)(&p.theme), "theme", p.savedTheme(),
-		p.translate(lang.Text{"giao diện", "colour theme"}))
-	setFlagChoices(c, "theme", themeNames())
-	global.BoolVar(&p.noMotion, "no-motion", false,
-		p.translate(lang.Text{"không chuyển động", "disable animations"}))
+	p.setValueName(root, "db", fileValue)
+	p.describeDefault(root, "db", lang.Text{"thuky.db trong thư mục dữ liệu", "thuky.db in your data folder"})
 
-	c.SetHelpCommand(p.helpCommand(c))
-	c.AddCommand(
-		p.archiveCommand(),
-		p.backupCommand(),
-		p.checkScreenCommand(),
-		p.completionCommand(),
-		p.countCommand(),
-		p.demoCommand(),
-		p.exportCommand(),
-		p.listCommand(),
-		p.manCommand(),
-		p.newMeetingCommand(),
-		p.restoreCommand(),
-		p.roomViewCommand(),
-		p.summaryCommand(),
-		p.templateCommand(),
-		p.verifyCommand(),
-	)
-	return c
+	// chooseLanguage reads the value directly from the arguments.
+	global.String("lang", "", p.translate(lang.Text{"ngôn ngữ", "language"}))
+	p.setValueName(root, "lang", lang.Text{"MÃ", "CODE"})
+	p.describeDefault(root, "lang", lang.Text{
+		"theo THUKY_LANG, lần chọn trước hoặc hệ thống", "THUKY_LANG, your last choice, or the system's",
+	})
+	setFlagChoices(root, "lang", lang.Codes())
+
+	global.StringVar((*string)(&p.theme), "theme", p.savedTheme(), p.translate(lang.Text{"giao diện", "colour theme"}))
+	p.setValueName(root, "theme", nameValue)
+	setFlagChoices(root, "theme", themeNames())
+
+	global.BoolVar(&p.noMotion, "no-motion", false,
+		p.translate(lang.Text{"tắt hiệu ứng chuyển động", "disable animations"}))
+}
+
+// addCommands adds every subcommand to root, in groups by purpose.
+func (p *program) addCommands(root *cobra.Command) {
+	addGroup := func(title lang.Text, commands ...*cobra.Command) {
+		group := &cobra.Group{ID: title[lang.English], Title: p.translate(title)}
+		root.AddGroup(group)
+		for _, c := range commands {
+			c.GroupID = group.ID
+			root.AddCommand(c)
+		}
+	}
+	help := p.helpCommand(root)
+	root.SetHelpCommand(help)
+	addGroup(lang.Text{"CHUẨN BỊ VÀ ĐIỀU HÀNH", "MEETINGS"},
+		p.demoCommand(), p.newMeetingCommand(), p.listCommand(), p.templateCommand(),
+		p.roomViewCommand(), p.checkScreenCommand())
+	addGroup(lang.Text{"VĂN BẢN VÀ KẾT QUẢ", "DOCUMENTS AND RESULTS"},
+		p.exportCommand(), p.summaryCommand(), p.countCommand())
+	addGroup(lang.Text{"SAO LƯU VÀ LƯU TRỮ", "BACKUPS AND ARCHIVES"},
+		p.backupCommand(), p.archiveCommand(), p.restoreCommand(), p.verifyCommand())
+	addGroup(lang.Text{"LỆNH KHÁC", "OTHER COMMANDS"},
+		p.completionCommand(), p.manCommand(), p.versionCommand(), help)
 }

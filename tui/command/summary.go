@@ -1,9 +1,12 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -65,8 +68,10 @@ func (p *program) summaryCommand() *cobra.Command {
 	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
 		"tệp .xlsx hoặc .csv; không ghi thì in ra", "write the table to this .xlsx or .csv file",
 	}))
-	c.Flags().IntVar(&year, "year", 0,
-		p.translate(lang.Text{"năm tổng kết; không ghi là mọi năm", "include only this year"}))
+	p.setValueName(c, "out", fileValue)
+	c.Flags().IntVar(&year, "year", 0, p.translate(lang.Text{"chỉ tổng hợp năm này", "include only this year"}))
+	p.setValueName(c, "year", lang.Text{"NĂM", "YEAR"})
+	p.describeDefault(c, "year", lang.Text{"mọi năm", "all years"})
 	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"dạng JSON", "print JSON"}))
 	return c
 }
@@ -74,11 +79,11 @@ func (p *program) summaryCommand() *cobra.Command {
 // writeSummary writes the award proposals to an XLSX or CSV file. out is the
 // file's path. If it is empty, the proposals are printed as a table or as JSON.
 func (p *program) writeSummary(rows []paper.Proposed, out string, asJSON bool) error {
-	d := paper.Summary(p.lang, rows)
+	d := paper.Summary(p.dataLang(), rows)
 	table := d.Body[0].(paper.Table)
 	switch format := strings.ToLower(filepath.Ext(out)); {
 	case asJSON && out != "":
-		return usageError(lang.Text{"Chọn một: --json hoặc --out", "Choose one: --json or --out"})
+		return usageError(lang.Text{"--json không dùng được cùng --out.", "--json cannot be used with --out."})
 	case asJSON && out == "":
 		if rows == nil {
 			rows = []paper.Proposed{}
@@ -90,6 +95,9 @@ func (p *program) writeSummary(rows []paper.Proposed, out string, asJSON bool) e
 			"No meeting has proposed anybody for an award yet.",
 		}))
 		return nil
+	case out == "" && p.out.isTerminal():
+		p.printProposalTables(rows)
+		return nil
 	case out == "":
 		var headings []string
 		for _, c := range table.Columns {
@@ -99,6 +107,7 @@ func (p *program) writeSummary(rows []paper.Proposed, out string, asJSON bool) e
 		for _, row := range table.Rows {
 			p.out.printLine(row...)
 		}
+		p.explainDataLang()
 		return nil
 	case format == ".xlsx", format == ".csv":
 		render := func(w io.Writer) error { return export.XLSX(w, d) }
@@ -111,6 +120,64 @@ func (p *program) writeSummary(rows []paper.Proposed, out string, asJSON bool) e
 		}
 		return err
 	}
-	return usageError(lang.Text{"--out: %q không phải là tệp .xlsx hay .csv", "--out: %q is no .xlsx or .csv file"},
-		filepath.Base(out))
+	return usageError(lang.Text{
+		"Không ghi được bảng vào “%s”. Hãy chọn tệp .xlsx hoặc .csv.",
+		"Cannot write the table to “%s”. Use an .xlsx or .csv file.",
+	}, filepath.Base(out))
+}
+
+// proposalColumns are the columns of the table of one meeting's proposals.
+var proposalColumns = []column{
+	{lang.Text{"Danh hiệu", "Award"}, wrapped},
+	{lang.Text{"Được đề nghị", "Name"}, wrapped},
+	{lang.Text{"Hạng", "Rank"}, rightAligned},
+	{lang.Text{"Phiếu", "Votes"}, rightAligned},
+	{lang.Text{"Thể lệ", "Rule"}, wrapped},
+	{lang.Text{"Ghi chú", "Remarks"}, wrapped},
+}
+
+// printProposalTables prints a caption and a table for each meeting, because a
+// single table of all the columns would not fit a terminal. The proposals of a
+// meeting must be adjacent.
+func (p *program) printProposalTables(proposals []paper.Proposed) {
+	for len(proposals) > 0 {
+		first := proposals[0]
+		n := slices.IndexFunc(proposals, func(r paper.Proposed) bool { return r.Meeting != first.Meeting })
+		if n < 0 {
+			n = len(proposals)
+		}
+		var rows [][]string
+		for _, r := range proposals[:n] {
+			votes := ""
+			if r.Of > 0 {
+				votes = fmt.Sprintf("%d/%d", r.Votes, r.Of)
+			}
+			rows = append(rows, []string{r.Award, r.Name, strconv.Itoa(r.Rank), votes, r.Rule, r.Remark})
+		}
+		p.printProposalCaption(first)
+		p.printTable(proposalColumns, rows)
+		proposals = proposals[n:]
+		if len(proposals) > 0 {
+			p.out.printLine()
+		}
+	}
+}
+
+// printProposalCaption prints the organisation, date and fingerprint of the
+// meeting that made the proposal r.
+func (p *program) printProposalCaption(r paper.Proposed) {
+	facts := []string{
+		cmp.Or(p.formatDate(r.Start), strconv.Itoa(r.Year)),
+		p.translate(lang.Text{"mã hồ sơ %s", "fingerprint %s"}, r.Code),
+	}
+	if r.Demo {
+		facts = append(facts, p.translate(lang.Text{"bản minh họa", "demo"}))
+	}
+	if r.Running {
+		facts = append(facts, p.translate(lang.Text{"chưa bế mạc", "not closed yet"}))
+	}
+	for _, line := range wrapWords(r.Body, p.out.width) {
+		p.out.printLine(line)
+	}
+	p.out.printLine(strings.Join(facts, ", "))
 }

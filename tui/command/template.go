@@ -27,7 +27,7 @@ func (p *program) templateCommand() *cobra.Command {
 		Example: p.translate(lang.Text{"thuky template mau", "thuky template templates"}),
 		Args:    argsBetween(1, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			paths, err := templates.Write(args[0], p.lang)
+			paths, err := templates.Write(args[0], p.dataLang())
 			for _, path := range paths {
 				p.out.printLine(path)
 			}

@@ -14,25 +14,32 @@ import (
 var errUsage = errors.New("wrong use")
 
 // usageError returns an error that wraps errUsage. Its message is text,
-// formatted with args, followed by a pointer to --help.
-func usageError(text lang.Text, args ...any) error {
-	return lang.Errorf(errUsage, lang.Text{"%s: xem “thuky --help”.", "%s: see “thuky --help”."}, text.With(args...))
+// formatted with args. Run follows it with a pointer to the command's help.
+func usageError(text lang.Text, args ...any) error { return lang.Errorf(errUsage, text, args...) }
+
+// helpHint returns the sentence that points to the help of c.
+func helpHint(c *cobra.Command) lang.Text {
+	if c.Name() == "help" { // the user wants the list of commands
+		c = c.Root()
+	}
+	return lang.Text{"Xem “%s --help”.", "See “%s --help”."}.With(c.CommandPath())
 }
 
 // noTerminalError returns the usage error for a command that needs a terminal
 // but runs without one.
 func noTerminalError() error {
 	return usageError(lang.Text{
-		"“thuky” cần một cửa sổ dòng lệnh có bàn phím và màn hình, hãy chạy trong cửa sổ ấy hoặc gọi một lệnh con",
-		"“thuky” needs a terminal with a keyboard and a screen, run it in one or give a command",
+		"Lệnh này cần cửa sổ dòng lệnh. Hãy chạy lệnh mà không chuyển hướng đầu vào, đầu ra.",
+		"This command needs a terminal. Run it without redirecting its input or output.",
 	})
 }
 
 // unknownValueError returns the usage error for a flag or environment variable
 // whose value is not among known.
 func unknownValueError(name, value string, known []string) error {
-	return usageError(lang.Text{"%s không có giá trị “%s”, hãy chọn %s", "%s has no value “%s”, choose %s"},
-		name, value, strings.Join(known, ", "))
+	return usageError(lang.Text{
+		"Giá trị “%s” của %s không hợp lệ. Hãy chọn một trong: %s.", "Invalid value “%s” for %s. Use one of: %s.",
+	}, value, name, strings.Join(known, ", "))
 }
 
 // argsBetween returns a validator that accepts from minArgs to maxArgs
@@ -41,14 +48,14 @@ func argsBetween(minArgs, maxArgs int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		switch {
 		case len(args) < minArgs:
-			return usageError(lang.Text{
-				"Lệnh còn thiếu tham số, hãy viết “%s”", "The command lacks an argument, write “%s”",
-			}, usageLine(c))
+			missing := strings.Fields(c.Use)[1+len(args)]
+			return usageError(lang.Text{"Thiếu %s. Cách dùng: “%s”.", "Missing %s. Usage: “%s”."}, missing,
+				usageLine(c))
 		case len(args) > maxArgs && !c.HasParent():
 			return unknownCommandError(c, args[maxArgs])
 		case len(args) > maxArgs:
 			return usageError(lang.Text{
-				"Lệnh thừa tham số “%s”, hãy viết “%s”", "The command takes no argument “%s”, write “%s”",
+				"Thừa tham số “%s”. Cách dùng: “%s”.", "Unexpected argument “%s”. Usage: “%s”.",
 			}, args[maxArgs], usageLine(c))
 		}
 		return nil
@@ -64,32 +71,30 @@ func usageLine(c *cobra.Command) string { return c.Parent().CommandPath() + " " 
 func unknownCommandError(root *cobra.Command, name string) error {
 	if suggestions := root.SuggestionsFor(name); len(suggestions) > 0 {
 		return usageError(lang.Text{
-			"Không có lệnh “%s”, có phải là “%s” không", "There is no command “%s”, do you mean “%s”",
+			"Không có lệnh “%s”. Có phải là “%s” không?", "Unknown command “%s”. Did you mean “%s”?",
 		}, name, suggestions[0])
 	}
-	return usageError(lang.Text{"Không có lệnh “%s”", "There is no command “%s”"}, name)
+	return usageError(lang.Text{"Không có lệnh “%s”.", "Unknown command “%s”."}, name)
 }
 
 // translateFlagError turns an error from the flag parser into a usage error in
 // both languages.
-func translateFlagError(c *cobra.Command, err error) error {
+func translateFlagError(_ *cobra.Command, err error) error {
 	var invalid *pflag.InvalidValueError
 	var missing *pflag.ValueRequiredError
 	var unknown *pflag.NotExistError
 	switch {
 	case errors.As(err, &invalid):
-		return usageError(lang.Text{"Có tùy chọn không nhận giá trị “%s”", "A flag does not take the value “%s”"},
-			invalid.GetValue())
+		return usageError(lang.Text{"Giá trị “%s” của --%s không hợp lệ.", "Invalid value “%s” for --%s."},
+			invalid.GetValue(), invalid.GetFlag().Name)
 	case errors.As(err, &missing):
-		return usageError(lang.Text{"Sau --%s còn thiếu giá trị", "A value is missing after --%s"},
-			missing.GetFlag().Name)
+		return usageError(lang.Text{"Thiếu giá trị của --%s.", "Missing value for --%s."}, missing.GetFlag().Name)
 	case errors.As(err, &unknown):
 		dashes := "--"
 		if unknown.GetSpecifiedShortnames() != "" {
 			dashes = "-"
 		}
-		return usageError(lang.Text{"“%s” không có tùy chọn %s", "“%s” has no flag %s"}, c.CommandPath(),
-			dashes+unknown.GetSpecifiedName())
+		return usageError(lang.Text{"Không có tùy chọn %s.", "Unknown flag %s."}, dashes+unknown.GetSpecifiedName())
 	}
-	return usageError(lang.Text{"Có tùy chọn viết sai", "A flag is misspelt"})
+	return usageError(lang.Text{"Có tùy chọn viết sai cú pháp.", "Invalid flag syntax."})
 }

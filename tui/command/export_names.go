@@ -1,0 +1,105 @@
+package command
+
+import (
+	"slices"
+
+	"thuky/data/export"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/text"
+)
+
+// documentFileNames maps each type of document, as [export.Papers] names it, to
+// the name of its file, or to the start of the name if there are several files.
+var documentFileNames = map[string]lang.Text{
+	"minutes":     {"bien-ban-hoi-nghi", "minutes"},
+	"resolution":  {"nghi-quyet-dai-hoi", "resolution"},
+	"delegates":   {"danh-sach-dai-bieu", "delegates"},
+	"log":         {"nhat-ky-nhap-phieu", "ballot-record"},
+	"count":       {"bien-ban-kiem-phieu", "tellers-report"},
+	"ballot":      {"phieu-binh-xet", "ballot-paper"},
+	"proposal":    {"to-trinh-de-nghi-khen-thuong", "proposal"},
+	"list":        {"danh-sach-de-nghi-khen-thuong", "proposed-awards"},
+	"pledge":      {"ban-giao-uoc-thi-dua", "pledge"},
+	"follow-ups":  {"theo-doi-y-kien-chi-dao", "action-list"},
+	"signin":      {"danh-sach-diem-danh", "attendance-sheet"},
+	"register":    {"danh-sach-dang-ky-thi-dua", "register"},
+	"scores":      {"bang-diem", "scores"},
+	"programme":   {"chuong-trinh", "agenda"},
+	"runsheet":    {"chuong-trinh-dieu-hanh", "running-order"},
+	"tally":       {"phieu-kiem", "tally-sheet"},
+	"blank-count": {"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"},
+	"draft":       {"bien-ban-hoi-nghi-du-thao", "minutes-draft"},
+	"invitation":  {"giay-moi", "notice"},
+	"name-plates": {"bien-ten", "name-plates"},
+	"conclusions": {"thong-bao-ket-luan", "resolutions"},
+	"extract":     {"trich-bien-ban", "extract"},
+	"news":        {"tin-ngan", "news"},
+	"full-record": {"bien-ban-hoi-nghi-day-du", "minutes-full-record"},
+	"reading":     {"bien-ban-hoi-nghi-ban-doc", "minutes-to-read"},
+}
+
+// documentNames returns the file name of every type of document in l. These are
+// the values that the help of --paper lists.
+func documentNames(l lang.Lang) (names []string) {
+	for _, kind := range export.Papers() {
+		names = append(names, documentFileNames[kind][l])
+	}
+	return names
+}
+
+// documentCompletions returns the file names of documents in the language of
+// the command line, followed by the other names that [export.Papers] returns.
+func (p *program) documentCompletions() []string {
+	names := documentNames(p.lang)
+	others := slices.DeleteFunc(export.Papers(), func(kind string) bool { return slices.Contains(names, kind) })
+	return append(names, others...)
+}
+
+// parseDocumentNames converts the values of --paper to the names that
+// [export.Papers] returns. It returns a usage error for an unknown value.
+func (p *program) parseDocumentNames(m *meeting.Meeting, values []string) (kinds []string, err error) {
+	for _, value := range values {
+		kind, ok := findDocumentKind(value)
+		if !ok {
+			kind, ok = findKindOfFile(m, value)
+		}
+		if !ok {
+			return nil, unknownValueError("--paper", value, documentNames(p.lang))
+		}
+		kinds = append(kinds, kind)
+	}
+	return kinds, nil
+}
+
+// findDocumentKind looks up a type of document by its own name, its file name
+// or its name on screen, in either language. It ignores case, diacritics and
+// punctuation.
+func findDocumentKind(value string) (kind string, ok bool) {
+	slug := export.Slug(value)
+	matches := func(name string) bool { return slug != "" && export.Slug(name) == slug }
+	if i := slices.IndexFunc(export.Papers(), matches); i >= 0 {
+		return export.Papers()[i], true
+	}
+	for _, names := range []map[string]lang.Text{documentFileNames, text.DocumentNames} {
+		for _, kind := range export.Papers() {
+			translations := names[kind]
+			if slices.ContainsFunc(translations[:], matches) {
+				return kind, true
+			}
+		}
+	}
+	return "", false
+}
+
+// findKindOfFile returns the type of the document of m that has the given file
+// name. A file name may contain the meeting's own terms or the name of a vote.
+func findKindOfFile(m *meeting.Meeting, file string) (kind string, ok bool) {
+	for _, k := range paper.Kinds() {
+		if slices.ContainsFunc(k.Build(m), func(d paper.Document) bool { return d.File == file }) {
+			return k.Name, true
+		}
+	}
+	return "", false
+}

@@ -1,0 +1,63 @@
+package command
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/data/demo"
+	"thuky/data/export"
+	"thuky/data/fixture"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/text"
+)
+
+func TestFindDocumentKind_AcceptsFileAndScreenNames(t *testing.T) {
+	t.Parallel()
+	for _, kind := range export.Papers() {
+		file, screen := documentFileNames[kind], text.DocumentNames[kind]
+		for _, name := range slices.Concat(file[:], screen[:]) {
+			if got, _ := findDocumentKind(name); got != kind {
+				t.Errorf("%q selects %q, want %q", name, got, kind)
+			}
+		}
+	}
+	for _, name := range []string{"", "-", "agendas"} {
+		if kind, ok := findDocumentKind(name); ok {
+			t.Errorf("%q selects %q", name, kind)
+		}
+	}
+}
+
+func TestDocumentFileNames_MatchExportedFiles(t *testing.T) {
+	t.Parallel()
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		events, err := demo.Of("", l).Finished()
+		fixture.Must(t, err)
+		m, err := meeting.Fold(events)
+		fixture.Must(t, err)
+		for _, kind := range paper.Kinds() {
+			for _, d := range kind.Build(m) {
+				if want := documentFileNames[kind.Name][l]; !strings.HasPrefix(d.File, want) {
+					t.Errorf("the file %s is listed as %s", d.File, want)
+				}
+			}
+		}
+	}
+}
+
+func TestExport_AcceptsNameOfFile(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	db := filepath.Join(dir, "a.db")
+	runThuky(t, "--db", db, "demo", "--kind", "annual", "--finished")
+	for _, name := range []string{"agenda", "attendance-sheet", "ballot-paper-chair"} {
+		paths, status := runThuky(t, "--db", db, "export", "--out", dir, "--format", "md", "--paper", name)
+		if status != exitOK || !strings.Contains(paths, name+".md\n") {
+			t.Errorf("--paper %s: exit status %d, wrote %s", name, status, paths)
+		}
+	}
+}

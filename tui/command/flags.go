@@ -1,0 +1,93 @@
+package command
+
+import (
+	"cmp"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"thuky/meeting/lang"
+)
+
+// Keys of flag annotations.
+const (
+	choicesAnnotation   = "one of"     // the values that the flag accepts
+	valueNameAnnotation = "value name" // the placeholder for its value, such as FILE
+)
+
+// Placeholders for the values of several flags.
+var (
+	fileValue    = lang.Text{"TỆP", "FILE"}
+	meetingValue = lang.Text{"HỘI-NGHỊ", "MEETING"}
+	nameValue    = lang.Text{"TÊN", "NAME"}
+	typeValue    = lang.Text{"LOẠI", "TYPE"}
+)
+
+// setValueName sets the placeholder that follows a flag in the help.
+func (p *program) setValueName(c *cobra.Command, flag string, name lang.Text) {
+	annotate(c.Flag(flag), valueNameAnnotation, p.translate(name))
+}
+
+// describeDefault makes the help describe the default of a flag in words.
+func (p *program) describeDefault(c *cobra.Command, flag string, description lang.Text) {
+	c.Flag(flag).DefValue = p.translate(description)
+}
+
+// setFlagChoices declares the values that a flag accepts, and adds them to the
+// flag's help and to shell completion. checkFlagChoices rejects any other
+// value. The exception is a flag that takes a list, which the code that uses it
+// must validate.
+func setFlagChoices(c *cobra.Command, flag string, values []string) {
+	annotate(c.Flag(flag), choicesAnnotation, values...)
+	// Registration fails only if the flag does not exist.
+	_ = c.RegisterFlagCompletionFunc(flag, completeFrom(func() []string { return values }))
+}
+
+func annotate(f *pflag.Flag, key string, values ...string) {
+	if f.Annotations == nil {
+		f.Annotations = map[string][]string{}
+	}
+	f.Annotations[key] = values
+}
+
+// flagSynopsis returns the names of f and the placeholder for its value, such
+// as "--db FILE" or "-h, --help".
+func flagSynopsis(f *pflag.Flag) string {
+	synopsis := strings.Join(append([]string{"--" + f.Name}, f.Annotations[valueNameAnnotation]...), " ")
+	if f.Shorthand != "" {
+		return "-" + f.Shorthand + ", " + synopsis
+	}
+	return synopsis
+}
+
+// flagDescription returns the usage of f, followed by its choices and default.
+func (p *program) flagDescription(f *pflag.Flag) string {
+	description := f.Usage
+	if choices := f.Annotations[choicesAnnotation]; choices != nil {
+		description += ": " + strings.Join(choices, ", ")
+	}
+	if slices.Contains([]string{"", "false", "[]"}, f.DefValue) {
+		return description
+	}
+	return p.translate(lang.Text{"%s (mặc định: %s)", "%s (default: %s)"}, description, f.DefValue)
+}
+
+// checkFlagChoices returns a usage error if a flag has a value that
+// setFlagChoices did not declare. It also rejects an unknown language in
+// THUKY_LANG, unless --lang overrides it.
+func checkFlagChoices(c *cobra.Command, _ []string) (err error) {
+	if code := os.Getenv(langEnvVar); code != "" && !c.Flags().Changed("lang") && !slices.Contains(lang.Codes(), code) {
+		return unknownValueError(langEnvVar, code, lang.Codes())
+	}
+	c.Flags().Visit(func(f *pflag.Flag) {
+		_, isList := f.Value.(pflag.SliceValue)
+		values := f.Annotations[choicesAnnotation]
+		if values != nil && !isList && !slices.Contains(values, f.Value.String()) {
+			err = cmp.Or(err, unknownValueError("--"+f.Name, f.Value.String(), values))
+		}
+	})
+	return err
+}

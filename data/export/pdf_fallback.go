@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/unicode/bidi"
 	"golang.org/x/text/unicode/norm"
 
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
 )
 
@@ -140,11 +141,12 @@ func textForMainFont(cluster string, replace func(rune) rune) (string, bool) {
 }
 
 // inMainFont reports whether a PDF can print s without any fallback. All faces
-// have the same characters, so the regular face represents them.
+// have the same characters, so the regular face represents them. Joiners do not
+// count, because the font draws them as visible marks.
 func inMainFont(s string) bool {
 	face := fontFaceForRun(paper.Run{})
 	for _, r := range s {
-		hasGlyph := face.hasGlyph(r) && !isRightToLeft(r)
+		hasGlyph := face.hasGlyph(r) && !isRightToLeft(r) && !name.IsJoiner(r)
 		if !hasGlyph && r != '\n' && !strings.ContainsRune(tickBoxes, r) {
 			return false
 		}

@@ -63,8 +63,9 @@ func cleanSlow(s string) string {
 // Normalize returns s as one line that is safe to store, compare and draw,
 // with its spelling unchanged. The result is valid UTF-8 in NFC: an invalid
 // byte becomes U+FFFD. Escape sequences and control, format and other
-// invisible characters are removed. Each run of white space becomes one space,
-// and there is none at either end.
+// invisible characters are removed, except for a zero-width joiner or non-joiner
+// that is part of the spelling, as in Persian, Indic scripts and emoji. Each run
+// of white space becomes one space, and there is none at either end.
 func Normalize(s string) string {
 	if isSimpleText(s) && !hasExtraSpaces(s) {
 		return s
@@ -79,10 +80,14 @@ func Normalize(s string) string {
 	var b strings.Builder
 	b.Grow(len(s))
 	pendingSpace := false // written only if a visible character follows
+	var base rune         // the last character other than a mark; 0 after a space or a joiner
 	for _, r := range s {
 		switch {
 		case unicode.IsSpace(r):
-			pendingSpace = b.Len() > 0
+			pendingSpace, base = b.Len() > 0, 0
+		case IsJoiner(r) && TakesJoiner(base):
+			b.WriteRune(r)
+			base = 0
 		case isInvisible(r):
 		default:
 			if pendingSpace {
@@ -90,6 +95,9 @@ func Normalize(s string) string {
 				pendingSpace = false
 			}
 			b.WriteRune(r)
+			if !unicode.IsMark(r) {
+				base = r
+			}
 		}
 	}
 	return norm.NFC.String(b.String())

@@ -28,12 +28,24 @@ func TestClean(t *testing.T) {
 		{"a bidi override", "Thanh \u202etra\u202c", "Thanh tra"},
 		{"zero width", "Th\u200ba\u2060n\ufeffh\u00ad t\u200dra", "Thanh tra"},
 		{"zero width between letter and mark", "hoa\u200b\u0300", "hoà"},
+		{"Persian non-joiner", "می\u200c\u200cروم", "می\u200cروم"},
+		{"joiner after an Indic mark", "क्\u200dष ന്\u200d", "क्\u200dष ന്\u200d"},
+		{"joined emoji", "👩🏽\u200d💻", "👩🏽\u200d💻"},
+		{"joiner without a letter", "\u200dم \u200cم", "م م"},
 		{"fillers", "\u3164\u115fA\ufe0f", "A"},
 		{"invalid UTF-8", "Th\xffanh", "Th\ufffdanh"},
 		{"punctuation is unchanged", "A & B: “x” – y/2 …", "A & B: “x” – y/2 …"},
 	} {
 		if got := name.Clean(c.in); got != c.want {
 			t.Errorf("%s: Clean(%q) = %q, want %q", c.desc, c.in, got, c.want)
+		}
+	}
+}
+
+func TestJoiners_DoNotDistinguishNames(t *testing.T) {
+	for _, key := range []func(string) string{name.Fold, name.Recorded, name.Search} {
+		if with, without := key("علی\u200cرضا"), key("علیرضا"); with != without {
+			t.Errorf("%q differs from %q", with, without)
 		}
 	}
 }
@@ -57,7 +69,7 @@ func messyTextGenerator() *rapid.Generator[string] {
 		rapid.SampledFrom([]string{
 			"hoà", "hòa", "uỷ", "ủy", "quý", "KHOẺ", "Đoàn", "gì", "\u0300", "\u0323", " ", "  ", "\t", "\n", "-",
 			" – ", "—", "\u200b", "\u202e", "\x1b[31m", "\x1b", "\u009b", "[", "m", "\x07", "\xff", "e\u0302\u0301",
-			"İ", "ß", "\u00a0", "Ǆ", "ﬀ",
+			"İ", "ß", "م", "\u094d", "👩", "\u200c", "\u200d", "\u00a0", "Ǆ", "ﬀ",
 		}),
 		rapid.String(),
 	)
@@ -103,7 +115,7 @@ func FuzzClean(f *testing.F) {
 				t.Errorf("%q gives %q, which is not UTF-8 in NFC", s, got)
 			}
 			if i := strings.IndexFunc(got, func(r rune) bool {
-				return unicode.In(r, unicode.Cc, unicode.Cf) && r != '\n'
+				return unicode.In(r, unicode.Cc, unicode.Cf) && r != '\n' && !name.IsJoiner(r)
 			}); i >= 0 {
 				t.Errorf("%q gives %q, with a control or format character at %d", s, got, i)
 			}

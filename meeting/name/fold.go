@@ -36,7 +36,7 @@ func Fold(s string) string { return foldNormalized(Clean(s)) }
 func Recorded(s string) string { return foldNormalized(Normalize(s)) }
 
 // foldNormalized folds the case, dashes and tone placement of s, which must
-// already be normalised.
+// already be normalised. It also removes joiners.
 func foldNormalized(s string) string {
 	s = strings.Map(func(r rune) rune {
 		if isDash(r) {
@@ -45,7 +45,7 @@ func foldNormalized(s string) string {
 		return unicode.ToLower(r)
 	}, s)
 	if !isSimpleText(s) {
-		s = norm.NFC.String(s)
+		s = norm.NFC.String(withoutJoiners(s))
 	}
 	if strings.Contains(s, "-") {
 		s = strings.ReplaceAll(strings.ReplaceAll(s, " -", "-"), "- ", "-")

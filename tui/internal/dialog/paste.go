@@ -47,12 +47,24 @@ func cleanPaste(s string) string {
 
 // pasteForText normalises a paste for a field of several lines. It keeps a
 // space or the line breaks at each end, because the paste may be the middle of
-// a sentence.
+// a sentence, and a joiner at the start, because it may be the middle of a word.
 func pasteForText(s string) string {
 	rest := strings.TrimLeftFunc(s, unicode.IsSpace)
 	core := strings.TrimRightFunc(rest, unicode.IsSpace)
 	leading, trailing := s[:len(s)-len(rest)], rest[len(core):]
-	return collapseSpace(leading) + name.NormalizeText(core) + collapseSpace(trailing)
+	return collapseSpace(leading) + leadingJoiner(core) + name.NormalizeText(core) + collapseSpace(trailing)
+}
+
+// leadingJoiner returns the zero-width joiner or non-joiner that starts s, if it
+// is alone, as from a key of a Persian keyboard, or precedes a script that uses
+// joiners. Otherwise it returns "".
+func leadingJoiner(s string) string {
+	first, size := utf8.DecodeRuneInString(s)
+	next, _ := utf8.DecodeRuneInString(s[size:])
+	if name.IsJoiner(first) && (size == len(s) || name.TakesJoiner(next)) {
+		return s[:size]
+	}
+	return ""
 }
 
 // pasteForLine normalises pasted text for a one-line field. It is like

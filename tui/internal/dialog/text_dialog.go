@@ -26,5 +26,5 @@ func PasteAsMarkup(content string) string {
 }
 
 // TypedText returns s, the text that a key press produced, without any
-// invisible characters.
+// invisible characters other than joiners.
 func TypedText(s string) string { return pasteForLine(s) }

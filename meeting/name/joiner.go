@@ -1,0 +1,34 @@
+package name
+
+import (
+	"strings"
+	"unicode"
+)
+
+// IsJoiner reports whether r is the zero-width joiner or non-joiner. [Normalize]
+// keeps one after a letter or an emoji whose shape it can change.
+func IsJoiner(r rune) bool { return r == '\u200c' || r == '\u200d' }
+
+// joiningScripts are the writing systems whose spelling uses joiners.
+var joiningScripts = []*unicode.RangeTable{
+	unicode.Arabic, unicode.Syriac, unicode.Nko, unicode.Mongolian, unicode.Devanagari, unicode.Bengali,
+	unicode.Gurmukhi, unicode.Gujarati, unicode.Oriya, unicode.Tamil, unicode.Telugu, unicode.Kannada,
+	unicode.Malayalam, unicode.Sinhala, unicode.Tibetan, unicode.Myanmar, unicode.Khmer,
+}
+
+// TakesJoiner reports whether a joiner has a meaning after the character r and
+// its marks. The next character does not matter, because a word may end with a
+// joiner, as in Malayalam.
+func TakesJoiner(r rune) bool {
+	dingbat, pictograph := r >= 0x2600 && r <= 0x27bf, r >= 0x1f300 && r <= 0x1faff // emoji
+	return dingbat || pictograph || unicode.In(r, joiningScripts...)
+}
+
+// withoutJoiners removes the joiners from s. Names that differ only in these
+// invisible characters are the same name.
+func withoutJoiners(s string) string {
+	if !strings.ContainsFunc(s, IsJoiner) {
+		return s
+	}
+	return strings.Join(strings.FieldsFunc(s, IsJoiner), "")
+}

@@ -63,8 +63,15 @@ func punctuateTypedListItem(s string) string {
 }
 
 // asClause removes surrounding spaces and trailing punctuation from s, so that
-// it fits inside a sentence.
-func asClause(s string) string { return strings.TrimRight(strings.TrimSpace(s), ".;,: ") }
+// it fits inside a sentence. It keeps three dots, which mean "and so on".
+func asClause(s string) string {
+	s = strings.TrimSpace(s)
+	clause := strings.TrimRight(s, ".;,: ")
+	if dots := strings.Index(s[len(clause):], "..."); dots >= 0 && clause != "" {
+		return s[:len(clause)+dots+len("...")]
+	}
+	return clause
+}
 
 // reasonClause returns the reason s as a clause. It returns "" if s ends with a
 // colon, because the user then left a prompt unfinished.

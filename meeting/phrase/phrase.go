@@ -97,7 +97,7 @@ func (s Set) Say(l lang.Lang, key string, pairs ...any) string {
 // written in the language l.
 //
 // A sentence whose placeholders are all empty is omitted, such as "Reason:
-// {reason}." if there is no reason.
+// {reason}." if there is no reason. A value's final full stop is not doubled.
 func Fill(l lang.Lang, text string, pairs ...any) string {
 	var pieces []any
 	for _, sentence := range strings.SplitAfter(text, ". ") {
@@ -115,6 +115,9 @@ func fillSentence(l lang.Lang, sentence string, pairs []any) []any {
 		if p.name == "" {
 			var words lang.Text // as a Text, so that "(s)" marks a plural
 			words[l] = p.text
+			if len(pieces) > 0 && endsWithFullStop(pieces[len(pieces)-1]) {
+				words[l] = strings.TrimPrefix(p.text, ".")
+			}
 			pieces = append(pieces, words)
 			continue
 		}
@@ -134,6 +137,13 @@ func fillSentence(l lang.Lang, sentence string, pairs []any) []any {
 		return nil
 	}
 	return pieces
+}
+
+// endsWithFullStop reports whether the value of a placeholder ends with a full
+// stop, as "Acme Ltd." does. A row of dots is not a full stop.
+func endsWithFullStop(value any) bool {
+	s, _ := value.(string)
+	return strings.HasSuffix(s, ".") && !strings.HasSuffix(s, "..")
 }
 
 // segment is a piece of a template: either literal text or the name of a

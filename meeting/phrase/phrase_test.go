@@ -105,6 +105,13 @@ func TestFill_OmitsSentenceWithEmptyValues(t *testing.T) {
 	}
 }
 
+func TestFill_DoesNotDoubleFullStop(t *testing.T) {
+	const want = "Thanks to Acme Ltd. Next item."
+	if got := Fill(lang.English, "Thanks to {who}. Next item.", "who", "Acme Ltd."); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // TestCheck_AcceptedTextShowsEveryFact checks that any text that Check accepts
 // prints no braces and all required values.
 func TestCheck_AcceptedTextShowsEveryFact(t *testing.T) {

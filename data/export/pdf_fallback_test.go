@@ -188,13 +188,22 @@ func TestPDF_TitleKeepsCharactersAboveFFFF(t *testing.T) {
 	}
 }
 
-func TestPDF_NamePlateHoldsPlaceholders(t *testing.T) {
+func TestPDF_NamePlateHoldsOtherScripts(t *testing.T) {
 	t.Parallel()
-	p, plate := newPDFRenderer(paper.Document{}), paper.Plate{Name: "欧阳王小明先生女士"}
-	texts, height := p.page.typography.paperSize.layOutNamePlate(plate)
-	lines := p.lineBoxes(pdfParagraph{runs: texts[0].runs, size: float64(texts[0].size), maxWidth: texts[0].width})
-	if got := pdfCell(lines).height(); got > height+tolerance {
-		t.Errorf("the name is %.0f points high, want at most %.0f", got, height)
+	for _, person := range []string{"欧阳王小明先生女士", "Всеволод Шишкин-Щедрин Жемчужников"} {
+		p := newPDFRenderer(paper.Document{})
+		texts, height := p.page.typography.paperSize.layOutNamePlate(paper.Plate{Name: person})
+		lines := p.lineBoxes(pdfParagraph{runs: texts[0].runs, size: float64(texts[0].size), maxWidth: texts[0].width})
+		if got := pdfCell(lines).height(); got > height+tolerance {
+			t.Errorf("%s is %.0f points high, want at most %.0f", person, got, height)
+		}
+	}
+}
+
+func TestPDF_DrawsNoMarkForJoiner(t *testing.T) {
+	t.Parallel()
+	if got := printedText(t, newFontSet(t.TempDir()), noteDocument("A ی\u200cر")); got != "A [?][?]" {
+		t.Errorf("PDF text = %q", got)
 	}
 }
 

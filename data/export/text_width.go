@@ -34,6 +34,8 @@ func (f fontMetrics) width(s string, size float64) float64 {
 		case r == '\u031b': // horn
 			sum += f.horn
 		case r >= '\u1160' && r <= '\u11ff': // the rest of a decomposed Korean syllable
+		case unicode.IsLetter(r) && inMainFont(string(r)): // such as Greek or Cyrillic
+			sum += int(widths[r])
 		case r > '\u036f' && !inMainFont(string(r)) && lookalikeRune(r) == r:
 			sum += int(fontFaceForRun(paper.Run{Bold: f.bold}).width(Placeholder, 1000))
 		case r < '\u0300' || r > '\u036f': // not a combining mark

@@ -7,11 +7,11 @@ import "thuky/meeting/lang"
 var (
 	AgendaIntro = lang.Text{
 		"▶ là mục đang diễn ra. Câu sau vạch ▌ là lời chủ trì. F4 làm việc tiếp theo.",
-		"▶ is the running item, ▌ marks the words of the chair. F4 does what is next.",
+		"▶ is the running item. ▌ marks the words of the chair. F4 does what is next.",
 	}
 	AttendanceIntro = lang.Text{
-		"Ctrl+A ghi tất cả có mặt, Space ghi từng dòng. Gõ vài chữ của tên để tìm.",
-		"Ctrl+A marks all as present, Space one at a time. A few letters find a name.",
+		"Ctrl+A ghi tất cả có mặt. Space ghi từng dòng. Gõ vài chữ của tên để tìm.",
+		"Ctrl+A marks all as present. Space marks one. A few letters find a name.",
 	}
 	SpeakersIntro = lang.Text{
 		"Gõ tên để đăng ký. Enter mời nói; nội dung ghi tại đây sẽ vào biên bản.",

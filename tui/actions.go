@@ -32,7 +32,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	}
 	onVoteScreen := a.screenIndex == ui.VoteScreen
 	out := []ui.Action{
-		appAction(text.HelpName, a.openHelp, "f1", "?"),
+		appAction(text.HelpName, a.openHelp, helpKey, "?"),
 		a.nextStepAction(c),
 		appAction(text.PaletteName, a.openPalette, "f2", "ctrl+p"),
 		a.undo.Action(c, a.vote, onVoteScreen), history.RedoAction(c, a.vote, onVoteScreen), history.RetimeAction(c),
@@ -114,7 +114,7 @@ func (a *App) homeActions() []ui.Action {
 	switchLanguage := appAction(text.LanguageName, a.switchLanguage, "ctrl+l")
 	switchLanguage.HideFromHelp = true // the header already names it
 	return append(a.home.Actions(a.screenContext()),
-		appAction(text.HelpName, a.openHelp, "f1", "?"),
+		appAction(text.HelpName, a.openHelp, helpKey, "?"),
 		switchLanguage,
 		appAction(text.QuitName, func() tea.Cmd { return tea.Quit }, "ctrl+c", "ctrl+q"),
 	)

@@ -12,7 +12,7 @@ import (
 func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 	top := a.dialogs.Top()
 	key, _ := msg.(tea.KeyPressMsg)
-	if name, keys := dialogHelp(top); key.String() == "f1" && keys != nil {
+	if name, keys := dialogHelp(top); key.String() == helpKey && keys != nil {
 		a.openHelpFor(a.t(name), keys, nil)
 		return nil
 	}

@@ -16,19 +16,34 @@ import (
 )
 
 // footerLines returns the two rows at the bottom of the screen. The first shows
-// the suggested next step, then the latest status message or else what Ctrl+Z
-// would undo. The second lists the keys. A message that is too long for the
-// first row gets extra lines above it.
+// the suggested next step, followed by the latest status message, the screen's
+// introduction or what Ctrl+Z would undo. The second lists the keys. An error
+// that is too long for the first row gets extra lines above it. Any other long
+// message replaces the keys, because its end often matters most.
 func (a *App) footerLines(c *ui.Context) []string {
 	step, hints := a.footerOffers(c)
+	width := a.W - widget.Width(step) - footerGap
 	style, message := a.statusText()
+	fits := !strings.Contains(message, "\n") && widget.Width(message) <= width
 	var above []string
-	right := style.Render(message)
-	if message == "" || !a.fitsBeside(step, message) {
+	beside, below := a.Theme.Dim.Render(a.undoHintIn(c, width)), a.keyHintLine(c, hints)
+	switch {
+	case message == "":
+		if intro := leadingSentences(a.introText(), width); intro != "" {
+			beside = a.Theme.Dim.Render(intro)
+		}
+	case fits:
+		beside = style.Render(message)
+	case a.status.isError:
 		above = widget.StyleLines(style, widget.FirstLines(message, a.W-2, a.H/4))
-		right = a.Theme.Dim.Render(a.undoHintIn(c, a.W-widget.Width(step)-footerGap))
+	default:
+		start, rest := splitMessage(name.Normalize(message), width, a.W-2)
+		if start != "" {
+			beside = style.Render(start)
+		}
+		below = a.withHelpKeys(c, " "+style.Render(rest))
 	}
-	rows := a.withBandStyle(widget.JoinLeftRight(step, "  "+right+" ", a.W), a.keyHintLine(c, hints))
+	rows := a.withBandStyle(widget.JoinLeftRight(step, "  "+beside+" ", a.W), below)
 	return append(widget.Indent(above, 1), rows...)
 }
 
@@ -36,10 +51,34 @@ func (a *App) footerLines(c *ui.Context) []string {
 // footer's first row.
 const footerGap = 4
 
-// fitsBeside reports whether the next-step label and a status message both fit,
-// uncut, in the footer's first row.
-func (a *App) fitsBeside(step, message string) bool {
-	return !strings.Contains(message, "\n") && widget.Width(step)+widget.Width(message)+footerGap <= a.W
+// leadingSentences returns as many whole sentences from the start of s as fit in
+// the given width, or "" if the first does not fit.
+func leadingSentences(s string, width int) string {
+	for widget.Width(s) > width && s != "" {
+		s = s[:strings.LastIndex(s, ". ")+1]
+	}
+	return s
+}
+
+// splitMessage divides a one-line message between the footer's rows, which have
+// the given widths. start is "" if the second row can hold the whole message.
+// rest is truncated if both rows together cannot.
+func splitMessage(message string, firstWidth, secondWidth int) (start, rest string) {
+	if widget.Width(message) > secondWidth {
+		head := widget.Truncate(message, firstWidth)
+		start = head[:max(0, strings.LastIndex(head, " "))]
+	}
+	return start, widget.Truncate(strings.TrimSpace(message[len(start):]), secondWidth)
+}
+
+// withHelpKeys returns a footer row that has left, followed by the hints for F2
+// and F1 if they fit.
+func (a *App) withHelpKeys(c *ui.Context, left string) string {
+	keys := strings.TrimLeft(a.keyHintLine(c, nil), " ")
+	if widget.Width(left)+len(hintGap)+widget.Width(keys) > a.W {
+		return left
+	}
+	return widget.JoinLeftRight(left, keys, a.W)
 }
 
 // footerOffers returns the label of the suggested next step for the footer's
@@ -121,7 +160,7 @@ func (a *App) statusText() (theme.Style, string) {
 	if progress := a.exporter.Progress(a.consoleFrame()); progress != "" {
 		return a.Theme.Warn, progress
 	}
-	return a.Theme.Dim, a.introText()
+	return a.Theme.Dim, ""
 }
 
 // undoHintIn returns the description of what Ctrl+Z would undo, shortened to

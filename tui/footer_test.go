@@ -2,6 +2,7 @@ package tui_test
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -9,8 +10,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
 )
 
 // On every screen and dialog, F4 has a label and the only violet badge. The keys
@@ -66,6 +69,48 @@ func TestFooter_LongErrorGrowsUpwards(t *testing.T) {
 	s.Press("+")
 	reason := text.Explain(lang.English, meeting.ErrNominationsClosed)
 	s.Assert(showsText(s, reason) && s.NextStepLine() == step, "the error or the next step is cut")
+}
+
+// pageText returns the rows between the header and a footer of two rows. It
+// changes if the footer grows upwards.
+func pageText(s *story.Story) string {
+	rows := strings.Split(s.Screen(), "\n")
+	return strings.Join(rows[2:len(rows)-2], "\n")
+}
+
+func TestFooter_IntroStaysInFirstRow(t *testing.T) {
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		for _, screen := range []int{ui.AttendanceScreen, ui.SpeakersScreen, ui.NominationsScreen, ui.VoteScreen} {
+			key := strconv.Itoa(screen + 1)
+			s := story.OpenIn(t, l, story.Begun(5, 5)).Press(key)
+			page, keys := pageText(s), s.KeyHints()
+			s.Press("1")
+			delete(s.Backend.Drafts, story.MeetingID+"/introduced")
+			s.Restart(func(o *tui.Options) { o.Lang = l })
+			s.Press(key)
+			s.Assert(pageText(s) == page && s.KeyHints() == keys, "the introduction covers the page or the keys")
+			s.Resize(160, 45)
+			s.Assert(strings.Contains(s.NextStepLine(), ui.ScreenIntros[screen][l]), "the introduction is missing")
+		}
+	}
+}
+
+func TestFooter_LongMessageKeepsTwoRows(t *testing.T) {
+	for words := 1; words <= 30; words++ {
+		s := story.Open(t, story.Begun(5, 5)).Press("3")
+		page, step, keys := pageText(s), s.App.NextStepText(), s.KeyHints()
+		s.Send(ui.Notify{Text: strings.Repeat("chữ ", words) + "hết."})
+		s.Assert(pageText(s) == page, "the footer has more than two rows")
+		s.Want(step)
+		whole := strings.Count(s.Footer(), "chữ") == words && strings.Contains(s.Footer(), "hết.")
+		truncated := words > 20 && strings.Contains(s.KeyHints(), "…")
+		s.Assert(whole || truncated, "a message of %d words is cut", words)
+		s.Press("f1")
+		help := strings.TrimSuffix(s.Screen(), s.Footer())
+		s.Assert(strings.Contains(help, "hết."), "the help does not repeat the message")
+		s.Press("esc")
+		s.Assert(s.KeyHints() == keys, "the keys did not return")
+	}
 }
 
 func TestShortLabels_AreShort(t *testing.T) {

@@ -39,7 +39,10 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	if a.keyboard.filterHastyStep(key.String(), top, now) || a.handleStripKey(key.String()) {
 		return nil
 	}
-	a.status, a.intro.visible = statusMessage{}, false
+	a.intro.visible = false
+	if key.String() != helpKey || a.status.isError { // the help repeats a message that the footer may have cut
+		a.status = statusMessage{}
+	}
 	if pressed && a.keyboard.filterDialogOpener(key.String(), top, now) {
 		return nil
 	}

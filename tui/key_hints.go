@@ -60,7 +60,7 @@ func (a *App) dialogHints(d dialog.Dialog) (hints []keyHint) {
 // behind the first hint: the first key that acts on the selected row, and Esc.
 func (a *App) actionHints(actions []ui.Action, next ui.Action) (hints []keyHint) {
 	for _, act := range actions {
-		listed := !act.HideFromHelp && len(act.Keys) > 0 && act.Keys[0] != "f1" && act.Keys[0] != nextstep.Keys[0]
+		listed := !act.HideFromHelp && len(act.Keys) > 0 && act.Keys[0] != helpKey && act.Keys[0] != nextstep.Keys[0]
 		if listed && !act.Rare && !act.Repeats(next) && act.Err() == nil {
 			hints = append(hints, keyHint{key: act.Keys[0], name: act.Name, row: name.Normalize(act.Row)})
 		}
@@ -99,10 +99,10 @@ func (a *App) keyHintLine(c *ui.Context, hints []keyHint) string {
 	if top == nil && a.inMeeting() && a.opts.Station == nil {
 		last = append(last, keyHint{key: "f2", label: a.t(text.PaletteName)})
 	}
-	if i := slices.IndexFunc(hints, func(h keyHint) bool { return h.key == "f1" }); i >= 0 { // a dialog's own help
-		last, hints = append(last, keyHint{key: "f1", label: a.t(hints[i].name)}), slices.Delete(hints, i, i+1)
+	if i := slices.IndexFunc(hints, func(h keyHint) bool { return h.key == helpKey }); i >= 0 { // a dialog's own help
+		last, hints = append(last, keyHint{key: helpKey, label: a.t(hints[i].name)}), slices.Delete(hints, i, i+1)
 	} else if _, helpKeys := dialogHelp(top); top == nil || helpKeys != nil {
-		last = append(last, keyHint{key: "f1", label: a.t(text.HelpName)})
+		last = append(last, keyHint{key: helpKey, label: a.t(text.HelpName)})
 	}
 	right := render(last) + " "
 	return widget.JoinLeftRight(" "+render(a.fitHints(hints, a.W-widget.Width(right)-1-len(hintGap))), right, a.W)

@@ -10,7 +10,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 
@@ -140,14 +139,4 @@ func TestStrip_OmitsExportPath(t *testing.T) {
 	s.WantStrip(text.Exported[lang.Vietnamese])
 	above := strings.Split(s.Screen(), "\n")[s.App.H-widget.StripHeight-1]
 	s.Assert(strings.TrimSpace(above) != "" && !strings.ContainsAny(above, `/\`), "the folder is shown as %q", above)
-}
-
-func TestScreenIntros_FitOneRow(t *testing.T) {
-	for _, intro := range ui.ScreenIntros {
-		for _, line := range intro {
-			if widget.Width(line) > 78 {
-				t.Errorf("%q needs two rows at 80 columns", line)
-			}
-		}
-	}
 }

@@ -93,7 +93,7 @@ func (a *App) restrictToStation() {
 func (a *App) stationActions(c *ui.Context) []ui.Action {
 	onVoteScreen := a.screenIndex == ui.VoteScreen
 	out := []ui.Action{
-		appAction(text.HelpName, a.openHelp, "f1", "?"), a.undo.Action(c, a.vote, onVoteScreen),
+		appAction(text.HelpName, a.openHelp, helpKey, "?"), a.undo.Action(c, a.vote, onVoteScreen),
 		history.RedoAction(c, a.vote, onVoteScreen),
 	}
 	if screens := a.stationScreens(); len(screens) > 1 {

@@ -197,7 +197,7 @@ func TestPreview_WarnsAboutWrongTotalAndUnknownColumn(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("enter") }) // The first Enter only warns.
 	s.WantText(text.RosterSure)
 	s.Press("enter")
-	s.Want("Không lấy: 1 cột. Có 1 tổng không khớp.")
+	s.WantMessage("Không lấy: 1 cột. Có 1 tổng không khớp.")
 	s.Assert(len(s.M().Units) == 4, "the members are %+v", s.M().Units)
 	total, _ := s.M().Total(s.M().Units[3].ID)
 	s.Assert(total == 7100, "the total is %v", total)
@@ -355,8 +355,7 @@ func TestImport_ReportsSkippedRows(t *testing.T) {
 	s.SetRosterFile("/nhà/rộng.csv", wideRoster(1, 1))
 	s.Resize(60, 18)
 	s.Press("down", "enter", "enter", "enter", "enter", "Cụm 2", "ctrl+s")
-	s.WantText(text.RosterImported, 6, 0)
-	s.Want("Không lấy: 2 dòng có lỗi.")
+	s.WantMessage("Đã lấy 6 đơn vị mới, cập nhật 0. Không lấy: 2 dòng có lỗi.")
 	s.Press("1")
 	s.WantNot("Không lấy: 2 dòng có lỗi")
 }

@@ -125,7 +125,7 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 // replacement. If it is ignored, the dialog that closes the meeting repeats it.
 func TestOfficers_AbsentChairIsReplaced(t *testing.T) {
 	s := story.Open(t, story.StaffMeeting(t)).Press("1", "enter", "2", "home", "enter", "down", "enter")
-	s.Want("Trần Văn An vắng, mà đang được ghi là Chủ trì: Ctrl+K ở dòng ấy")
+	s.WantMessage("Trần Văn An vắng, mà đang được ghi là Chủ trì: Ctrl+K ở dòng ấy")
 	s.Press("f8")
 	s.Want("Biên bản còn thiếu, bổ sung được cả sau khi kết thúc:")
 	s.WantText(text.MissingPresence, "Trần Văn An")

@@ -414,6 +414,13 @@ func (s *Story) NextStepLine() string { return s.lastLines(2)[0] }
 // Footer returns both rows of the footer.
 func (s *Story) Footer() string { return strings.Join(s.lastLines(2), "\n") }
 
+// WantMessage fails the test unless the footer shows message, which may continue
+// from its first row to its second.
+func (s *Story) WantMessage(message string) {
+	s.T.Helper()
+	s.Assert(strings.Contains(strings.Join(strings.Fields(s.Footer()), " "), message), "the footer lacks %q", message)
+}
+
 // lastLines returns the last n lines of the screen, without colours.
 func (s *Story) lastLines(n int) []string {
 	lines := strings.Split(ansi.Strip(s.App.View().Content), "\n")

@@ -39,11 +39,11 @@ func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
 	s.Press("5", "enter", "ctrl+r", "enter", "enter")
 	checkRoom(winner1)
 	s.Press("enter")
-	checkRoom(winner2, "1 "+winner1)
+	checkRoom(winner2, "✓ "+winner1)
 	s.WantNoEvents(func() { s.Press("ctrl+z") }) // undoes the name, not the result
 	checkRoom(winner1)
 	s.Press("enter", "enter")
-	checkRoom(winner3, "1 "+winner1, "2 "+winner2)
+	checkRoom(winner3, "✓ "+winner1, "✓ "+winner2)
 	s.Press("enter")
 	s.WantNoEvents(func() { s.Press("enter") }) // once too often
 	checkRoom(winner1, winner2, winner3)

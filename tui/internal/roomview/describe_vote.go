@@ -265,8 +265,8 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 		return n.motionResultPicture(r)
 	case read > 0 && read <= len(winners):
 		p.State, p.Names = "winner", winners[read-1:read]
-		for i, name := range winners[:read-1] {
-			p.Rows = append(p.Rows, Row{Mark: strconv.Itoa(i + 1), Name: name, Tone: Faint})
+		for _, name := range winners[:read-1] { // a number would be mistaken for the one on the ballot paper
+			p.Rows = append(p.Rows, Row{Mark: "✓", Name: name, Tone: Faint})
 		}
 	case HasUnsettledTie(r) && n.M.LastRound(title) == r:
 		return n.tiePicture(r, openSeats)

@@ -87,10 +87,6 @@ func newTallyLayout(f widget.Frame, v tally.Verdict, entry *PaperEntry) tallyLay
 	if t.totalHeight()+n-1 <= free {
 		t.gap = 1
 	}
-	t.height = 2 // for a thick bar
-	if t.totalHeight()+n-1 > free {
-		t.height = 1
-	}
 	return t
 }
 
@@ -177,7 +173,7 @@ func (t tallyLayout) drawRow(i int, x tally.NameResult, length int) []string {
 	}
 	label, height := t.labels[i], t.rowHeight(i)
 	total := []string{strconv.Itoa(x.Agree)}
-	barHeight := min(t.height, 2) // the same in every row
+	barHeight := 1
 	if t.scale > 0 {
 		const maxBarHeight = 3
 		total = compactDigits(total[0], t.scale)
@@ -185,7 +181,7 @@ func (t tallyLayout) drawRow(i int, x tally.NameResult, length int) []string {
 	}
 	barTop := (height - barHeight) / 2 // first line of the bar
 	nameTop := max(0, min(barTop+(barHeight-1)/2, height-len(label)))
-	bar := drawBar(t.Frame, x, length, t.fullScale, t.barWidth, barHeight+t.gap == 1)
+	bar := drawBar(t.Frame, x, length, t.fullScale, t.barWidth, barHeight == 1)
 	out := make([]string, height)
 	for j := range out {
 		start, name, b := widget.Fit("", t.prefixWidth), widget.Fit("", t.nameWidth), widget.Fit("", t.barWidth)

@@ -366,9 +366,10 @@ func (p *Pick) chooseSelected() (bool, request.Request) {
 
 // tableRow returns the option as a row of w cells. If label and detail do not
 // both fit, the detail gets at most half of the width.
-func (o Option) tableRow(w int) widget.Row {
+func (o Option) tableRow(f widget.Frame, w int) widget.Row {
 	detail := widget.Truncate(widget.JoinCells(o.PrivateDetail, o.Detail), max(w/2, w-widget.Width(o.Label)-2))
-	return widget.Row{Cells: []string{widget.JoinLeftRight(o.Label, detail, w)}, Dim: o.DisabledReason != ""}
+	line := widget.JoinLeftRight(o.Label, f.RenderTone(widget.Faint, detail), w)
+	return widget.Row{Cells: []string{line}, Dim: o.DisabledReason != ""}
 }
 
 // Keys implements [Dialog]. The next-step key, F4, chooses an option only if
@@ -407,7 +408,7 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 		count = ""
 	}
 	input, cursor := p.filter.view(inner.WithSize(inner.W-2-widget.Width(count)-1, 1))
-	row := func(i int) widget.Row { return p.options[p.shown[i]].tableRow(inner.W - 3) }
+	row := func(i int) widget.Row { return p.options[p.shown[i]].tableRow(f, inner.W-3) }
 	list := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, Cursor: p.cursor}.Draw(inner)
 	remark := p.remark(f)
 	lines := []string{widget.JoinLeftRight(f.Theme.Key.Render("› ")+input[0], f.Theme.Dim.Render(count), inner.W), ""}

@@ -71,14 +71,14 @@ func AllActions(s Screen, c *Context) []Action {
 	return s.Actions(c)
 }
 
-// Page returns an empty page with the named tabs. A positive count appears
-// after the name of its tab.
+// Page returns an empty page with the named tabs. A positive count appears in
+// brackets after the name of its tab.
 func (s *Tabs) Page(c *Context, names []lang.Text, count ...int) widget.Page {
 	p := widget.Page{Tab: s.Index}
 	for i, name := range names {
 		tab := c.T(name)
 		if tab != "" && i < len(count) && count[i] > 0 {
-			tab += " " + strconv.Itoa(count[i])
+			tab += " (" + strconv.Itoa(count[i]) + ")"
 		}
 		p.Tabs = append(p.Tabs, tab)
 	}

@@ -233,6 +233,7 @@ func (b StayCorrected) check(m *Meeting, at time.Time) error {
 	cameBeforeJoining := u.Joined != nil && b.Came.Before(u.Joined.At)
 	leftAfterResigning := u.Resigned != nil && b.Left.After(u.Resigned.At)
 	return firstError(
+		refuseIf(m.IsWrittenUp(), ErrWrittenUp),
 		refuseIf(u.Status != Present && u.Status != Left, ErrUnitAway, u.Name),
 		refuseIf(b.Came.IsZero() || (u.Status == Left) == b.Left.IsZero(), ErrTimeOrder),
 		refuseIf(u.Status == Left && b.Left.Before(b.Came), ErrTimeOrder, b.Came),

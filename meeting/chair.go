@@ -16,7 +16,7 @@ type ChairTaken struct {
 
 // Handover records that another person took the chair.
 type Handover struct {
-	At   time.Time `json:"at"`
+	At   time.Time `json:"at,omitzero"`
 	Item ID        `json:"item"` // the item during or after which it happened
 	Who  string    `json:"who"`
 }

@@ -199,7 +199,8 @@ func (b Redone) apply(m *Meeting, _ Event) {
 	n := len(m.history.undone) - 1
 	next := m.history.undone[n]
 	m.history.undone = m.history.undone[:n]
-	if _, ok := next.Body.(Retimed); ok {
+	switch next.Body.(type) {
+	case Retimed, WrittenUp: // they change the times of earlier events
 		m.rebuild(append(m.history.done, next))
 		return
 	}
@@ -226,6 +227,7 @@ func (b Retimed) check(m *Meeting, at time.Time) error {
 	}
 	done := m.history.done
 	err = firstError(
+		refuseIf(m.IsWrittenUp(), ErrWrittenUp),
 		refuseIf(b.Occurred.IsZero() || !b.Occurred.Equal(b.Occurred.Truncate(time.Millisecond)),
 			ErrTimeOrder),
 		refuseIf(b.Occurred.After(at), ErrFuture),
@@ -263,17 +265,19 @@ func (b Retimed) apply(m *Meeting, e Event) { m.rebuild(append(m.history.done, S
 // happened.
 type correctedTimes map[uint64]time.Time
 
-// collectCorrectedTimes returns the corrected times that the Retimed events in
-// the list give to other events. If an event was corrected twice, the later
-// correction wins.
+// collectCorrectedTimes returns the corrected times that the Retimed and
+// WrittenUp events in the list give to other events. If an event was corrected
+// twice, the later correction wins.
 func collectCorrectedTimes(done []Step) correctedTimes {
-	var t correctedTimes
-	for _, s := range done {
-		if r, ok := s.Body.(Retimed); ok {
-			if t == nil {
-				t = correctedTimes{}
+	t := correctedTimes{}
+	for i, s := range done {
+		switch b := s.Body.(type) {
+		case Retimed:
+			t[b.Seq] = b.Occurred.UTC()
+		case WrittenUp:
+			for _, earlier := range done[:i] {
+				t[earlier.Event.Seq] = b.instant(earlier.Event.Seq)
 			}
-			t[r.Seq] = r.Occurred.UTC()
 		}
 	}
 	return t
@@ -504,11 +508,16 @@ func (b UndoneAlone) checkReplay(m *Meeting) error {
 
 // dependsOn reports whether the event s depends on an earlier event in a way
 // that validation does not detect. That is so if s overwrites the same data,
-// corrects the earlier event's time, or refers to a ballot paper by its
+// sets the earlier event's time, takes its own time from it, or refers to a ballot paper by its
 // position in the count.
 func (s Step) dependsOn(earlier Step) bool {
+	if _, ok := earlier.Body.(WrittenUp); ok {
+		return true
+	}
 	switch b := s.Body.(type) {
 	case Retimed:
+		return b.Seq == earlier.Event.Seq
+	case TimeGiven:
 		return b.Seq == earlier.Event.Seq
 	case PaperMended:
 		if paper, ok := earlier.Body.(PaperSealed); ok {

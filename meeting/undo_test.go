@@ -308,6 +308,7 @@ func (r *harness) replayWithout(steps []Step) *Meeting {
 		}
 		e := times.applyTo(s.Event)
 		e.At = r.now
+		m.history.last.Seq = e.Seq - 1 // keep the numbers, by which events refer to each other
 		if err := m.Apply(e.Seal(m.Head())); err != nil {
 			r.t.Fatalf("event %d, %s, is rejected: %v", s.Event.Seq, e.Kind, err)
 		}

@@ -15,6 +15,7 @@ import (
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -65,6 +66,9 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		out = append(out, a.disableInRehearsal(act))
 	}
 	out = append(out, setup.DetailsAction(c), attendance.InterestAction(c))
+	if c.Meeting.Phase() == meeting.Planned && !c.Meeting.IsWrittenUp() {
+		out = append(out, writeup.Action(c))
+	}
 	out = append(out, minutes.DetailActions(c)...)
 	out = append(out, setup.HouseStyleActions(c)...)
 	if a.opts.Demo {
@@ -144,7 +148,8 @@ func (a *App) confirmQuit() tea.Cmd {
 	}
 	if a.opts.BackupBehindSince != nil {
 		if since := a.opts.BackupBehindSince(); !since.IsZero() {
-			line = a.t(text.QuitBehind) + " " + a.t(text.StandbyBehind, a.consoleFrame().FormatTime(since))
+			line = a.t(text.QuitBehind) + " " + a.t(text.StandbyBehind,
+				a.consoleFrame().WithRealTimes().FormatTime(since))
 		}
 	}
 	if a.rehearsal != nil {

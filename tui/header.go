@@ -74,13 +74,14 @@ func (a *App) meetingHeader(c *ui.Context) []string {
 func (a *App) heading(c *ui.Context) (heading, state string) {
 	if it := c.Meeting.RunningItem(); it != nil {
 		elapsed, planned := it.Elapsed(c.Now), time.Duration(it.Minutes)*time.Minute
-		if elapsed <= planned || !c.VisibleToRoom { // hide overtime from the audience
+		overtimeHidden := elapsed > planned && c.VisibleToRoom
+		if !overtimeHidden && !c.Meeting.IsWrittenUp() {
 			state = "  " + a.Theme.Text.Render(text.FormatDuration(elapsed)+" / "+text.FormatDuration(planned))
 		}
 		return a.Theme.Title.Render("▶ " + ui.JoinParts(text.ItemNumber(c.Meeting, it), it.Name)), state
 	}
 	if c.Meeting.Phase() == meeting.Ended {
-		state = "  " + a.Theme.Text.Render(a.t(text.StatusEnded, c.FormatTime(c.Meeting.Adjourned)))
+		state = "  " + a.Theme.Text.Render(c.TimedText(text.StatusEnded, text.StatusEndedUntimed, c.Meeting.Adjourned))
 	}
 	return a.Theme.Title.Render(c.Meeting.Info.Title), state
 }
@@ -104,7 +105,8 @@ func (a *App) audienceLabel() (label string, least int) {
 }
 
 // saveStatus returns the right end of the header's first line: a badge for a
-// rehearsal or sample, the connected devices, the save status and the time.
+// rehearsal or sample, the connected devices, the save status and the time. A
+// meeting that is written up has its date in place of the time.
 func (a *App) saveStatus(c *ui.Context) string {
 	const wide = 110 // columns needed for the long badges
 	saved := a.Theme.Dim.Render(a.t(text.AllSaved))
@@ -118,7 +120,11 @@ func (a *App) saveStatus(c *ui.Context) string {
 	} else if badge != "" {
 		saved = badge + "  " + saved
 	}
-	right := saved + "  " + a.Theme.Strong.Render(c.FormatTime(c.Now)) + " "
+	clock := c.FormatTime(c.Now)
+	if c.Meeting.IsWrittenUp() {
+		clock = a.t(text.WriteUpBadge, c.FormatDate(c.Meeting.Info.Start))
+	}
+	right := saved + "  " + a.Theme.Strong.Render(clock) + " "
 	if connected := a.opts.Devices.ConnectedText(c); connected != "" {
 		right = a.Theme.Good.Render(widget.Truncate(connected, a.W/3)) + "  " + right
 	}

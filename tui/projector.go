@@ -53,7 +53,24 @@ func (a *App) setProjector(p projector) {
 
 // hasProjector reports whether an audience sees the room view: the secretary
 // has said so, or the room view has its own window.
-func (a *App) hasProjector() bool { return a.projector != noProjector || a.hasRoomWindow() }
+func (a *App) hasProjector() bool { return a.projectorInUse() != noProjector || a.hasRoomWindow() }
+
+// projectorInUse returns the projector setup of the open meeting. A meeting that
+// is written up has no audience, so it ignores a setup that was chosen in
+// another meeting.
+func (a *App) projectorInUse() projector {
+	if a.ledger.M != nil && a.ledger.M.IsWrittenUp() && !slices.Contains(a.intro.seen, projectorIntro) {
+		return noProjector
+	}
+	return a.projector
+}
+
+// followProjector turns mirrored mode on or off to match projectorInUse.
+func (a *App) followProjector() {
+	if mirrored := a.projectorInUse() == mirroredProjector; mirrored != a.privacy.SingleScreen {
+		a.privacy.SetSingleScreen(mirrored)
+	}
+}
 
 // hasRoomWindow reports whether another terminal, or the browser on the second
 // screen, shows the room view of the open meeting.
@@ -70,10 +87,10 @@ func (a *App) projectorActions() []ui.Action {
 		return appAction(name, func() tea.Cmd { return a.chooseProjector(p) })
 	}
 	actions := []ui.Action{choose(text.ProjectorUseSecond, secondScreen)}
-	if a.projector != mirroredProjector {
+	if a.projectorInUse() != mirroredProjector {
 		actions = append(actions, choose(text.ProjectorUseMirror, mirroredProjector))
 	}
-	if a.projector != noProjector {
+	if a.projectorInUse() != noProjector {
 		actions = append(actions, choose(text.ProjectorUseNone, noProjector))
 	}
 	return actions
@@ -104,7 +121,7 @@ func (a *App) chooseProjector(p projector) tea.Cmd {
 func (a *App) askAboutProjector(r ui.Record) bool {
 	_, begins := r.Body.(meeting.ItemBegun)
 	practice := a.rehearsal != nil || a.opts.Demo
-	beginsMeeting := begins && !practice && a.ledger.M.Phase() == meeting.Planned
+	beginsMeeting := begins && !practice && a.ledger.M.Phase() == meeting.Planned && !a.ledger.M.IsWrittenUp()
 	if !beginsMeeting || slices.Contains(a.intro.seen, projectorIntro) {
 		return false
 	}

@@ -53,7 +53,7 @@ func (a *App) openSecondScreen() tea.Cmd {
 // such browser.
 func (a *App) resumeSecondScreen() tea.Cmd {
 	running := a.inMeeting() && a.ledger.M.Phase() == meeting.Running
-	if !running || a.projector != secondScreen || a.opts.RoomPage == nil {
+	if !running || a.projectorInUse() != secondScreen || a.opts.RoomPage == nil {
 		return nil
 	}
 	page, backend := a.opts.RoomPage, a.backend

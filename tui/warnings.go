@@ -48,7 +48,7 @@ func (a *App) meetingWarnings(c *ui.Context) string {
 // systemWarning returns a sentence about the most urgent lasting problem with
 // the storage or the clock, and its style. The sentence is "" if there is none.
 func (a *App) systemWarning() (theme.Style, string) {
-	f := a.consoleFrame()
+	f := a.consoleFrame().WithRealTimes()
 	if a.peers.unreachable != nil && !a.isOffline() {
 		return a.Theme.Bad, "! " + a.explainError(a.peers.unreachable)
 	}
@@ -57,7 +57,7 @@ func (a *App) systemWarning() (theme.Style, string) {
 			return a.Theme.Warn, message
 		}
 	}
-	if a.opts.Station != nil && a.ledger.M.Phase() == meeting.Ended {
+	if a.opts.Station != nil && a.ledger.M.Phase() == meeting.Ended && !a.ledger.M.IsWrittenUp() {
 		return a.Theme.Warn, a.t(text.StationEnding, f.FormatTime(a.ledger.M.Adjourned.Add(NoteGracePeriod)))
 	}
 	if a.opts.BackupBehindSince != nil {

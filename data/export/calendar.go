@@ -26,8 +26,12 @@ func Calendar(w io.Writer, m *meeting.Meeting) (err error) {
 	e := c.AddEvent(m.Trail()[0].Event.Hash.String())
 	e.SetDtStampTime(m.Head().At)
 	e.SetSequence(int(m.Head().Seq))
-	e.SetStartAt(info.Start)
-	e.SetEndAt(m.PlannedEnd())
+	if start := m.When(info.Start); start.TimeKnown {
+		e.SetStartAt(info.Start)
+		e.SetEndAt(m.PlannedEnd())
+	} else {
+		e.SetAllDayStartAt(start.Time)
+	}
 	e.SetSummary(info.Title)
 	e.SetLocation(cmp.Or(info.Place, info.City))
 	var agenda []string

@@ -81,6 +81,8 @@ type Data struct {
 
 	NextDate meeting.NextDate `json:"next_date,omitzero"` // when the next meeting is, if agreed
 
+	WrittenUp *WriteUpData `json:"written_up,omitempty"` // set if the meeting was entered afterwards
+
 	QuorumChanges []QuorumChangeData `json:"quorum_changes,omitempty"`
 
 	Entries []EntryData `json:"entries"` // the minutes, in printed order
@@ -125,7 +127,7 @@ type UnitData struct {
 
 // MembershipData describes the start or end of a membership.
 type MembershipData struct {
-	At     time.Time       `json:"at"`
+	At     time.Time       `json:"at,omitzero"`
 	Item   meeting.ID      `json:"item"`
 	How    meeting.Passage `json:"how"` // co-opted, admitted, resigned
 	Reason string          `json:"reason"`
@@ -134,7 +136,7 @@ type MembershipData struct {
 // InterestData describes a conflict of interest that a member declared in an
 // agenda item.
 type InterestData struct {
-	At     time.Time  `json:"at"`
+	At     time.Time  `json:"at,omitzero"`
 	Item   meeting.ID `json:"item"`
 	Leaves bool       `json:"leaves"`
 	Nature string     `json:"nature"`
@@ -143,7 +145,7 @@ type InterestData struct {
 
 // QuorumChangeData describes a change to the quorum rule during the meeting.
 type QuorumChangeData struct {
-	At     time.Time `json:"at"`
+	At     time.Time `json:"at,omitzero"`
 	Was    string    `json:"was"`
 	Now    string    `json:"now"`
 	Reason string    `json:"reason"`
@@ -151,13 +153,13 @@ type QuorumChangeData struct {
 
 // MoveData describes a change in a member's attendance status.
 type MoveData struct {
-	At     time.Time `json:"at"`
+	At     time.Time `json:"at,omitzero"`
 	Status string    `json:"status"`
 }
 
 // SpanData is a period of time. To is null until the period ends.
 type SpanData struct {
-	From time.Time  `json:"from"`
+	From time.Time  `json:"from,omitzero"`
 	To   *time.Time `json:"to"`
 }
 
@@ -216,7 +218,7 @@ type DeclineData struct {
 	Name string             `json:"name"`
 	Then meeting.Succession `json:"then"` // next, ballot, open
 	Next string             `json:"next"` // the candidate who takes the seat instead
-	At   time.Time          `json:"at"`
+	At   time.Time          `json:"at,omitzero"`
 }
 
 // NomineeData describes a nominee and their eligibility.
@@ -237,7 +239,7 @@ type DecisionData struct {
 	Round  meeting.ID `json:"round"`
 	Text   string     `json:"text"`
 	Item   meeting.ID `json:"item"`
-	At     time.Time  `json:"at"`
+	At     time.Time  `json:"at,omitzero"`
 	Struck string     `json:"struck"` // why the decision was struck out; empty if it is in force
 }
 
@@ -308,7 +310,7 @@ type AmendmentData struct {
 	Text   string    `json:"text"`
 	Reason string    `json:"reason"`
 	By     string    `json:"by"`
-	At     time.Time `json:"at"`
+	At     time.Time `json:"at,omitzero"`
 	After  bool      `json:"after_adjournment"`
 }
 
@@ -336,7 +338,7 @@ type RoundData struct {
 	Issued     *int            `json:"issued"`  // number of ballot papers issued
 	Electorate []meeting.ID    `json:"electorate"`
 	Interested []meeting.ID    `json:"interested,omitempty"`
-	Opened     time.Time       `json:"opened"`
+	Opened     time.Time       `json:"opened,omitzero"`
 	Ended      *time.Time      `json:"ended"`
 	Voided     *time.Time      `json:"voided"`
 	Again      string          `json:"again"`      // why the vote was repeated
@@ -402,5 +404,5 @@ type SettlementData struct {
 	Names     []string    `json:"names"`
 	Reason    string      `json:"reason"`
 	Witnesses string      `json:"witnesses"`
-	At        time.Time   `json:"at"`
+	At        time.Time   `json:"at,omitzero"`
 }

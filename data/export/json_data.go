@@ -62,7 +62,7 @@ func DataOf(m *meeting.Meeting) Data {
 	}
 	maps.Copy(d.Phrases, m.Phrases)
 	d.Info.Start, d.Info.Receiver = d.Info.Start.UTC(), nonNilCopy(d.Info.Receiver)
-	return d
+	return withKnownTimes(d, m)
 }
 
 // utcOrNil returns t in UTC, or nil if t is zero.

@@ -51,7 +51,7 @@ func Conclusions(m *meeting.Meeting) []Document {
 // notice attributes the conclusions to the chair if the meeting is a staff
 // meeting, and to the meeting itself otherwise.
 func (w *writer) applyVietnameseNoticeLayout(d *Document) {
-	info, day := w.m.Info, startTime(w.m)
+	info, day := w.m.Info, meetingDay(w.m)
 	var chairs []string
 	for _, o := range w.m.With(meeting.Chair) {
 		chairs = append(chairs, w.nameInNotice(w.person(o.Person)))
@@ -75,7 +75,7 @@ func (w *writer) applyVietnameseNoticeLayout(d *Document) {
 		}
 		subject = "Kết luận của " + withCommaAfterOffice(chairNames) + " tại " + meetingName
 		concludes = w.appendWhoConcluded(w.afterHearingReportsClause(reports)) + " kết luận như sau:"
-		day = cmp.Or(w.m.Adjourned, day)
+		day = w.m.When(cmp.Or(w.m.Adjourned, startTime(w.m))).Time
 	}
 	signed := w.blankDate()
 	if given, err := time.ParseInLocation(time.DateOnly, info.Conclusions.Date, w.Zone()); err == nil {

@@ -72,14 +72,16 @@ func Resolution(m *meeting.Meeting) []Document {
 		return nil
 	}
 	if adoption != nil && !lost {
-		w.writeParagraphf("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./.",
-			w.formatTime(adoption.Opened))
+		w.writeParagraph(w.localiseAt(timedText{
+			lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./."),
+			lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua./."),
+		}, adoption.Opened))
 	} else {
 		w.writeEndOfDocumentMark()
 	}
 	d := w.newDocument("nghi-quyet-dai-hoi", "NGHỊ QUYẾT")
 	d.Letterhead.Number = w.referenceLine("", "NQ-ĐH")
-	d.Letterhead.PlaceDate = w.placeDateLine(w.formatDate(startTime(m)))
+	d.Letterhead.PlaceDate = w.placeDateLine(w.formatDate(meetingDay(m)))
 	d.Letterhead.Agency = cmp.Or(w.congressLetterheadName(), d.Letterhead.Agency)
 	d.Subject, d.Receivers = w.subjectLines(), w.recipientLines()
 	d.Signatures = w.signatures("resolution", w.chairSignatures()...)
@@ -121,7 +123,7 @@ func (w *writer) writeResolutionPreamble() {
 	attendance := w.localise(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"},
 		w.formatCount(w.m.Came()), w.formatCount(len(w.m.Units)))
 	w.writeParagraphf("%s họp %s,%s %s.",
-		withCommaAfterOffice(asClause(w.m.Info.Title)), w.formatDate(startTime(w.m)), w.placeClause(), attendance)
+		withCommaAfterOffice(asClause(w.m.Info.Title)), w.formatDate(meetingDay(w.m)), w.placeClause(), attendance)
 	var reports []string
 	for _, it := range w.heldItemsOfType(meeting.Report) {
 		if strings.HasPrefix(it.Name, "Báo cáo ") { // other names describe a step, not a report
@@ -175,7 +177,7 @@ var (
 // ends this year, which is the one under review.
 func (w *writer) withTermOfOffice(office string) string {
 	terms := termOfOfficePattern().FindAllStringSubmatch(name.Normalize(w.m.Info.Title), -1)
-	isFutureTerm := len(terms) == 1 && terms[0][2] > strconv.Itoa(startTime(w.m).In(w.Zone()).Year())
+	isFutureTerm := len(terms) == 1 && terms[0][2] > strconv.Itoa(meetingDay(w.m).In(w.Zone()).Year())
 	if !w.meetingType.isCongress || !isFutureTerm || takesNoTermPattern().MatchString(name.Search(office)) {
 		return office
 	}
@@ -236,7 +238,7 @@ func Delegates(m *meeting.Meeting) []Document {
 		}
 	}
 	w.writeCentredItalic("(Kèm theo Biên bản số " + w.referenceNumber(m.Info.Number, m.Info.Symbol) + " " +
-		w.formatDate(startTime(m)) + ")")
+		w.formatDate(meetingDay(m)) + ")")
 	w.writeBlocks(t.withoutEmptyColumns())
 	heading := "Danh sách đại biểu"
 	if w.meetingType.isCongress {

@@ -64,7 +64,7 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 	if last.Settlement != nil { // the settlement appears above with a later time
 		end += w.localise(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled places were settled"})
 	}
-	w.writePhrase("count.ended", "thời gian", end)
+	w.writeParagraph(w.phraseAbout("count.ended", ended, "thời gian", end))
 	return w.newTellersDocument(file, "names.count", upperFirst(w.purposeOfVotes(titles)))
 }
 

@@ -85,7 +85,7 @@ func (s ballotPaper) writeBlankResult(w *writer) {
 	}
 	t.Rows = s.candidateRows(len(t.Columns) - 2)
 	w.writeBlocks(t)
-	w.writeLabelled(w.localise(declaredResultLabel, w.blankTime()), s.winnersIntroduction())
+	w.writeLabelled(w.localise(declaredResultLabel.timed, w.blankTime()), s.winnersIntroduction())
 	for range s.winnerLineCount() {
 		w.writeBlankLine()
 	}

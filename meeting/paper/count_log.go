@@ -35,7 +35,7 @@ func Logs(m *meeting.Meeting) []Document {
 
 func (w *writer) buildBallotLog(r *meeting.Round, file string) Document {
 	w.writeLabelled(w.localise(lang.Text{"Thời gian bỏ phiếu", "Date of the ballot"}),
-		asSentence(w.formatDate(r.Opened)))
+		asSentence(w.formatDay(r.Opened)))
 	w.writeField("minutes.tellers", asSentence(textOrBlankField(w.joinNames(w.tellerNames()))))
 	w.writeParagraph(w.ruleSentence(r))
 	w.writeHeading(1, w.localise(lang.Text{"Các phiếu đã nhập:", "Papers as entered"}))

@@ -11,10 +11,12 @@ import (
 )
 
 // Cue returns the words with which the chair introduces the next step (lời
-// dẫn), or "" if that step has none.
+// dẫn), or "" if that step has none. A meeting that is written up has none at all.
 func Cue(m *meeting.Meeting, next meeting.Due) string {
 	w := newWriter(m)
 	switch {
+	case m.IsWrittenUp():
+		return ""
 	case next.Item != nil:
 		return w.chairScriptForItem(next.Item)
 	case next.Duty == meeting.InviteSpeaker:

@@ -35,7 +35,7 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
 	w.writeBlocks(Paragraph{Runs: []Run{{Text: w.phrase("names.extract"), Bold: true}}, Center: true})
 	if w.isVietnamese() {
 		w.writeParagraphf("Trích từ Biên bản số %s, %s.", w.referenceNumber(m.Info.Number, m.Info.Symbol),
-			w.formatDate(startTime(m)))
+			w.formatDate(meetingDay(m)))
 		w.writeCentredItalic(w.placeDateLine(w.blankDate()))
 	} else {
 		w.writeParagraph("Certified as a true extract from the minutes.")

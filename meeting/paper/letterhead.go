@@ -50,7 +50,7 @@ func (w *writer) minutesPlaceDateLine() string {
 	if !w.isParty && !w.m.HouseStyle.DatedMinutes {
 		return ""
 	}
-	return w.placeDateLine(w.formatDate(cmp.Or(w.m.Adjourned, startTime(w.m))))
+	return w.placeDateLine(w.formatDay(cmp.Or(w.m.Adjourned, startTime(w.m))))
 }
 
 // referenceLine returns the letterhead line with a document's reference number.
@@ -137,6 +137,9 @@ func startTime(m *meeting.Meeting) time.Time {
 	}
 	return m.Info.Start
 }
+
+// meetingDay returns a time on the day of the meeting.
+func meetingDay(m *meeting.Meeting) time.Time { return m.When(startTime(m)).Time }
 
 // referenceSuffix returns the letters that follow a document's number. They are
 // the abbreviation of the document's type and that of the organisation: if the

@@ -255,11 +255,11 @@ func (w *writer) writeClosingTime() {
 	ended := w.chooseByLanguage(w.blankDateTime(), w.blankTime())
 	if t := w.m.Adjourned; !t.IsZero() {
 		ended = w.chooseByLanguage(w.formatDateTime(t), w.formatTime(t))
-		if w.concise && w.isVietnamese() && w.formatTime(t) == w.formatClock(t) {
+		if w.concise && w.isVietnamese() && w.knowsTime(t) && w.formatTime(t) == w.formatClock(t) {
 			ended = w.formatClock(t) + " cùng ngày"
 		}
 	}
-	w.writePhrase("minutes.ended", "thời gian", ended)
+	w.writeParagraph(w.phraseAbout("minutes.ended", w.m.Adjourned, "thời gian", ended))
 }
 
 // englishHeading returns the heading and subject of an English document about a
@@ -276,9 +276,9 @@ func (w *writer) englishHeading(documentName string) (heading string, subject []
 		place += ","
 	}
 	start := startTime(w.m)
-	when := "on " + start.In(w.Zone()).Format("Monday ") + w.formatDate(start) + " at " + w.formatClock(start)
+	when := w.onWeekdayAtTime(start)
 	if w.American() {
-		when = "on " + w.formatDate(start)
+		when = "on " + w.formatDay(start)
 	}
 	return documentName + " of " + withDefiniteArticle(lines[0]),
 		append(lines[1:], name.Normalize("held "+place+" "+when))
@@ -341,7 +341,9 @@ func (w *writer) writeCallToOrder() {
 		}
 		presiding = ", " + chair + " presiding"
 	}
-	w.writeParagraphf("The meeting was called to order at %s%s.", w.formatTime(w.m.Began()), presiding)
+	w.writeParagraph(w.localiseAt(timedText{
+		lang.Same("The meeting was called to order at %[2]s%[1]s."), lang.Same("The meeting was called to order%s."),
+	}, w.m.Began(), presiding))
 }
 
 // officeAsNamePattern matches an office that the user typed in place of a

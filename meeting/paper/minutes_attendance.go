@@ -128,7 +128,7 @@ func (w *writer) attendeeName(u *meeting.Unit) string {
 // joining or resigning, a substitute, and late arrivals, departures and
 // returns.
 func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
-	moves, remarks := arrivalsAndDepartures(u), w.membershipRemark(u.Joined)
+	moves, remarks := arrivalsAndDepartures(w.m, u), w.membershipRemark(u.Joined)
 	if len(moves) > 0 && !u.Substitute.IsZero() {
 		s := w.localise(lang.Text{"được ủy quyền", "substitute"})
 		sent := lowerHonorific(w.withoutUnit(u.Sent()).Called())
@@ -152,26 +152,39 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 		case u.Joined != nil && mv.At.Equal(u.Joined.At), u.Resigned != nil && mv.At.Equal(u.Resigned.At):
 			// The remark on joining or resigning covers this change of status.
 		case mv.Status == meeting.Left:
-			remarks = append(remarks, w.localise(lang.Text{"ra về lúc %s", "left at %s"}, w.formatTime(mv.At)))
+			remarks = append(remarks, w.localiseAt(leftRemark, mv.At))
 		case mv.Status == meeting.Present && previous == meeting.Left:
-			remarks = append(remarks, w.localise(lang.Text{"trở lại lúc %s", "returned at %s"}, w.formatTime(mv.At)))
+			remarks = append(remarks, w.localiseAt(returnedRemark, mv.At))
 		case mv.Status == meeting.Present && mv.At.After(rollCall):
-			remarks = append(remarks, w.localise(lang.Text{"đến lúc %s", "joined at %s"}, w.formatTime(mv.At)))
+			remarks = append(remarks, w.localiseAt(lateRemark, mv.At))
 		}
 		previous = mv.Status
 	}
 	return append(remarks, w.membershipRemark(u.Resigned)...)
 }
 
+// The remarks on a member who was not present throughout.
+var (
+	leftRemark = timedText{
+		lang.Text{"ra về lúc %s", "left at %s"}, lang.Text{"ra về giữa buổi", "left before the end"},
+	}
+	returnedRemark = timedText{
+		lang.Text{"trở lại lúc %s", "returned at %s"}, lang.Text{"sau đó trở lại", "returned later"},
+	}
+	lateRemark = timedText{
+		lang.Text{"đến lúc %s", "joined at %s"}, lang.Text{"đến sau khi khai mạc", "joined after the start"},
+	}
+)
+
 // arrivalsAndDepartures returns the times at which the member u came and left,
 // for the minutes. It drops a departure that is followed by a return within a
-// minute, which is taken as a mistaken entry.
-func arrivalsAndDepartures(u *meeting.Unit) []meeting.Move {
+// minute, which is taken as a mistaken entry unless the meeting m is written up.
+func arrivalsAndDepartures(m *meeting.Meeting, u *meeting.Unit) []meeting.Move {
 	var out []meeting.Move
 	for _, mv := range u.Stay() {
 		last := len(out) - 1
 		returned := last > 0 && mv.Status == meeting.Present && out[last].Status == meeting.Left
-		if returned && mv.At.Sub(out[last].At) < time.Minute {
+		if returned && !m.IsWrittenUp() && mv.At.Sub(out[last].At) < time.Minute {
 			out = out[:last]
 			continue
 		}
@@ -468,7 +481,7 @@ func (w *writer) attendanceOverTime() []headCount {
 	var moves []move
 	for _, u := range w.m.Units {
 		wasPresent := 0
-		for i, mv := range arrivalsAndDepartures(u) {
+		for i, mv := range arrivalsAndDepartures(w.m, u) {
 			isPresent := 0
 			if mv.Status == meeting.Present {
 				isPresent = 1
@@ -493,7 +506,7 @@ func (w *writer) attendanceOverTime() []headCount {
 	}
 	slices.SortStableFunc(moves, func(a, b move) int { return a.at.Compare(b.at) })
 	for i, mv := range moves {
-		if last := counts[len(counts)-1]; len(counts) == 1 || w.formatDateTime(mv.at) != w.formatDateTime(last.at) {
+		if last := counts[len(counts)-1]; len(counts) == 1 || !w.sameMinute(mv.at, last.at) {
 			counts = append(counts, headCount{at: mv.at, present: last.present})
 		}
 		last := &counts[len(counts)-1]
@@ -503,7 +516,7 @@ func (w *writer) attendanceOverTime() []headCount {
 			last.departed = append(last.departed, mv.who)
 		}
 		last.present += mv.delta
-		if i+1 == len(moves) || w.formatDateTime(moves[i+1].at) != w.formatDateTime(mv.at) {
+		if i+1 == len(moves) || !w.sameMinute(moves[i+1].at, mv.at) {
 			last.quorumMet = w.m.QuorumAt(mv.at, "").MetBy(last.present)
 		}
 	}

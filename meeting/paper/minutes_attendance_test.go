@@ -17,7 +17,7 @@ func TestArrivalsAndDepartures_IgnoresBriefAbsence(t *testing.T) {
 			{Status: meeting.Left, At: at.Add(time.Hour)},
 			{Status: meeting.Present, At: at.Add(time.Hour + away)},
 		}}
-		if got := arrivalsAndDepartures(u); len(got) != want {
+		if got := arrivalsAndDepartures(&meeting.Meeting{}, u); len(got) != want {
 			t.Errorf("away for %v: %+v", away, got)
 		}
 	}

@@ -32,12 +32,15 @@ func (w *writer) minutesEntriesForCorrections() (entries []Entry) {
 
 func (w *writer) writeCorrection(a meeting.Amendment) {
 	when := w.formatDateTime(a.At)
+	if !w.knowsTime(a.At) { // it may have been made on any later day
+		when = w.blankDateTime()
+	}
 	if a.After {
 		when += w.localise(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})
 	}
-	w.writePhrase("minutes.amended",
+	w.writeParagraph(w.phraseAbout("minutes.amended", a.At,
 		"giờ", when, "người", asClause(a.By), "nội dung", asClause(AmendmentText(w.m, a)),
-		"lý do", reasonClause(a.Reason))
+		"lý do", reasonClause(a.Reason)))
 }
 
 // AmendmentText describes a formal correction to the minutes. It lists the

@@ -67,7 +67,9 @@ func (w *writer) minutesEntriesForItemTiming(it *meeting.Item, highestTaken int)
 	}
 	hasTimes := w.isVietnamese() && !w.usesShortMinutes() && !w.forReading && !w.concise
 	if len(it.Spans) > 0 && hasTimes {
-		add(itemTimesEntryKey(it), func() { w.writeItalic(w.itemTimesSentence(it)) })
+		if s := w.itemTimesSentence(it); s != "" {
+			add(itemTimesEntryKey(it), func() { w.writeItalic(s) })
+		}
 	}
 	if !w.m.BranchBegan(it).IsZero() {
 		add(meeting.EntryKey("order/"+it.ID), func() { w.writeAgendaOrderChange(it, highestTaken) })
@@ -248,23 +250,31 @@ func (w *writer) skippedItemSentence(it *meeting.Item) string {
 }
 
 // itemTimesSentence returns the Vietnamese sentence that says when the item ran
-// and who led it.
+// and who led it. It returns "" if neither is known.
 func (w *writer) itemTimesSentence(it *meeting.Item) string {
 	var parts []string
 	for _, s := range it.Spans {
-		parts = append(parts, w.formatTimeSpan(s))
+		if span := w.formatTimeSpan(s); span != "" {
+			parts = append(parts, span)
+		}
 	}
-	s := upperFirst(strings.Join(parts, "; tiếp tục "))
+	s := strings.Join(parts, "; tiếp tục ")
 	if who := asClause(it.Who); who != "" {
-		s += "; phụ trách: " + who
+		s = strings.TrimPrefix(s+"; phụ trách: "+who, "; ")
 	}
-	return asSentence(s)
+	return asSentence(upperFirst(s))
 }
 
+// formatTimeSpan formats the ends of s that are known, in Vietnamese. It returns
+// "" if neither is.
 func (w *writer) formatTimeSpan(s meeting.Span) string {
 	from, to := w.formatTime(s.From), w.formatTime(s.To)
-	switch {
-	case s.To.IsZero():
+	switch knowsEnd := !s.To.IsZero() && w.knowsTime(s.To); {
+	case !w.knowsTime(s.From) && !knowsEnd:
+		return ""
+	case !w.knowsTime(s.From):
+		return w.localise(lang.Same("kết thúc lúc %s"), to)
+	case !knowsEnd:
 		return w.localise(lang.Same("từ %s"), from)
 	case from == to:
 		return w.localise(lang.Same("lúc %s"), from)

@@ -72,18 +72,29 @@ func (w *writer) writeMembers() {
 
 // membershipTexts holds, for each way to join or leave, a remark for the
 // attendance list and a sentence for the agenda item.
-var membershipTexts = map[meeting.Passage]struct{ remark, sentence lang.Text }{
+var membershipTexts = map[meeting.Passage]struct{ remark, sentence timedText }{
 	meeting.CoOpted: {
-		lang.Text{"được bổ sung lúc %s", "co-opted at %s"},
-		lang.Text{"%s được bổ sung làm thành viên lúc %s", "%s was co-opted as a member at %s"},
+		timedText{lang.Text{"được bổ sung lúc %s", "co-opted at %s"}, lang.Text{"được bổ sung", "co-opted"}},
+		timedText{
+			lang.Text{"%s được bổ sung làm thành viên lúc %s", "%s was co-opted as a member at %s"},
+			lang.Text{"%s được bổ sung làm thành viên", "%s was co-opted as a member"},
+		},
 	},
 	meeting.Admitted: {
-		lang.Text{"được kết nạp lúc %s", "admitted at %s"},
-		lang.Text{"%s được kết nạp lúc %s", "%s was admitted as a member at %s"},
+		timedText{lang.Text{"được kết nạp lúc %s", "admitted at %s"}, lang.Text{"được kết nạp", "admitted"}},
+		timedText{
+			lang.Text{"%s được kết nạp lúc %s", "%s was admitted as a member at %s"},
+			lang.Text{"%s được kết nạp", "%s was admitted as a member"},
+		},
 	},
 	meeting.Resigned: {
-		lang.Text{"thôi làm thành viên lúc %s", "resigned at %s"},
-		lang.Text{"%s thôi làm thành viên từ %s", "%s resigned at %s"},
+		timedText{
+			lang.Text{"thôi làm thành viên lúc %s", "resigned at %s"}, lang.Text{"thôi làm thành viên", "resigned"},
+		},
+		timedText{
+			lang.Text{"%s thôi làm thành viên từ %s", "%s resigned at %s"},
+			lang.Text{"%s thôi làm thành viên", "%s resigned"},
+		},
 	},
 }
 
@@ -93,7 +104,7 @@ func (w *writer) membershipRemark(c *meeting.Membership) []string {
 	if c == nil {
 		return nil
 	}
-	return []string{w.localise(membershipTexts[c.How].remark, w.formatTime(c.At))}
+	return []string{w.localiseAt(membershipTexts[c.How].remark, c.At)}
 }
 
 // memberName returns the name of u for the start of a sentence.
@@ -134,18 +145,23 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
 			if c != nil && c.Item == item {
 				addEntry(meeting.EntryKey(string(c.How)+"/"+string(u.ID)), *c,
-					w.localise(membershipTexts[c.How].sentence, w.memberName(u), w.formatTime(c.At)))
+					w.localiseAt(membershipTexts[c.How].sentence, c.At, w.memberName(u)))
 			}
 		}
 	}
 	for i, c := range w.m.QuorumChanges {
 		if c.Item == item {
-			format := lang.Text{
-				"Lúc %s, điều kiện tiến hành được đổi từ “%s” thành “%s”",
-				"At %s the quorum was changed from “%s” to “%s”",
+			format := timedText{
+				lang.Text{
+					"Lúc %[3]s, điều kiện tiến hành được đổi từ “%[1]s” thành “%[2]s”",
+					"At %[3]s the quorum was changed from “%[1]s” to “%[2]s”",
+				},
+				lang.Text{
+					"Điều kiện tiến hành được đổi từ “%s” thành “%s”", "The quorum was changed from “%s” to “%s”",
+				},
 			}
 			addEntry(entryKeyWithIndex("quorum", i), meeting.Membership{At: c.At, Reason: c.Reason},
-				w.localise(format, w.formatTime(c.At), w.describeQuorumRule(c.Was), w.describeQuorumRule(c.Now)))
+				w.localiseAt(format, c.At, w.describeQuorumRule(c.Was), w.describeQuorumRule(c.Now)))
 		}
 	}
 	return entries
@@ -178,8 +194,10 @@ func (w *writer) minutesEntriesForDeclaredInterests(item meeting.ID) (entries []
 		key := entryKeyWithIndex("interest", slices.Index(w.m.Interests, i))
 		entries = append(entries, w.sentenceEntry(key, entryTime, text))
 		if !i.Until.IsZero() {
-			again := w.localise(lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
-				w.memberName(w.m.Unit(i.Unit)), w.formatTime(i.Until))
+			again := w.localiseAt(timedText{
+				lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
+				lang.Text{"%s tham gia biểu quyết trở lại.", "%s took part again."},
+			}, i.Until, w.memberName(w.m.Unit(i.Unit)))
 			entries = append(entries, w.sentenceEntry(key+"/end", i.Until, again))
 		}
 	}

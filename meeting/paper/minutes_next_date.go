@@ -20,11 +20,11 @@ func (w *writer) writeNextDate() {
 	switch {
 	case next.Time == "":
 	case w.isVietnamese():
-		when = w.formatDateTime(start)
+		when = w.withTypedTimes().formatDateTime(start)
 	case w.American():
-		when += ", at " + w.formatClock(start)
+		when += ", at " + w.withTypedTimes().formatClock(start)
 	default:
-		when += " at " + w.formatClock(start)
+		when += " at " + w.withTypedTimes().formatClock(start)
 	}
 	w.writePhrase("minutes.next-meeting", "thời gian", when)
 }

@@ -62,9 +62,10 @@ func (w *writer) minutesEntriesForChairHandovers(item meeting.ID) (entries []Ent
 		if h.Item != item {
 			continue
 		}
-		text := w.localise(lang.Text{"%s điều hành từ %s.", "%s took the chair at %s."},
-			upperFirst(w.briefMention(h.Who)),
-			w.formatTime(h.At))
+		text := w.localiseAt(timedText{
+			lang.Text{"%s điều hành từ %s.", "%s took the chair at %s."},
+			lang.Text{"%s nhận điều hành.", "%s took the chair."},
+		}, h.At, upperFirst(w.briefMention(h.Who)))
 		at := h.At
 		if len(nominated) > 0 && !slices.ContainsFunc(nominated, h.At.After) {
 			at = time.Time{}
@@ -102,7 +103,7 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 	if w.forReading {
 		return ""
 	}
-	if w.concise {
+	if w.concise || !w.knowsTime(voteTime(r)) {
 		return w.attendanceAtVoteSentences(r)
 	}
 	at := w.formatTime(voteTime(r))
@@ -213,17 +214,23 @@ func (w *writer) quorumChangeSentences(withCounts bool) (text string) {
 	counts[0].quorumMet = w.quorumAtRollCall().Met
 	for i, c := range counts[1:] {
 		if withCounts && c.present != counts[i].present {
-			text += " " + w.phrase("minutes.came-later", "giờ", w.formatTime(c.at), "số", w.formatCount(c.present))
+			text += " " + w.phraseAt("minutes.came-later", c.at, "số", w.formatCount(c.present))
 		}
 		switch {
 		case c.quorumMet == counts[i].quorumMet:
 		case c.quorumMet:
-			format := lang.Text{" Đủ điều kiện tiến hành từ %s", " A quorum was present from %s"}
-			text += w.localise(format, w.formatTime(c.at)) +
+			format := timedText{
+				lang.Text{" Đủ điều kiện tiến hành từ %s", " A quorum was present from %s"},
+				lang.Text{" Sau đó đủ điều kiện tiến hành", " A quorum was present later"},
+			}
+			text += w.localiseAt(format, c.at) +
 				w.formatWithNamesOrCount(c.arrived, lang.Text{", khi %s đến", ", when %s arrived"}) + "."
 		default:
-			format := lang.Text{" Không đủ điều kiện tiến hành từ %s", " There was no quorum from %s"}
-			text += w.localise(format, w.formatTime(c.at)) +
+			format := timedText{
+				lang.Text{" Không đủ điều kiện tiến hành từ %s", " There was no quorum from %s"},
+				lang.Text{" Sau đó không đủ điều kiện tiến hành", " The quorum was lost later"},
+			}
+			text += w.localiseAt(format, c.at) +
 				w.formatWithNamesOrCount(c.departed, lang.Text{", khi %s ra về", ", when %s left"}) + "."
 		}
 	}

@@ -50,7 +50,7 @@ func speechTime(s *meeting.Speech) time.Time {
 func (w *writer) speechesIn(item meeting.ID) []*meeting.Speech {
 	var out []*meeting.Speech
 	for _, s := range w.m.Speeches {
-		if s.Item == item && s.WasMade() && !isAccidentalSpeech(s) {
+		if s.Item == item && s.WasMade() && (w.m.IsWrittenUp() || !isAccidentalSpeech(s)) {
 			out = append(out, s)
 		}
 	}
@@ -115,7 +115,8 @@ func (w *writer) speechIntroduction(s *meeting.Speech) string {
 	} else {
 		lead += w.localise(lang.Text{" phát biểu", " spoke"}) + speechType
 		took := s.Elapsed(time.Time{}) // the speech is over, so no current time is needed
-		if took >= time.Minute && w.isVietnamese() && !w.settings.Persons && !w.concise {
+		timed := took >= time.Minute && !w.m.IsWrittenUp()
+		if timed && w.isVietnamese() && !w.settings.Persons && !w.concise {
 			lead += " trong " + w.formatDuration(took)
 		}
 	}

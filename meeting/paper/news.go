@@ -15,7 +15,7 @@ func News(m *meeting.Meeting) []Document {
 	}
 	w := newWriter(m)
 	w.isNews = true
-	day, title, organisation := w.formatDate(startTime(m)), name.Normalize(m.Info.Title), organisationName(m.Info)
+	day, title, organisation := w.formatDate(meetingDay(m)), name.Normalize(m.Info.Title), organisationName(m.Info)
 	if w.isVietnamese() {
 		w.writeParagraphf("%s,%s %s tổ chức %s.", upperFirst(day), w.placeClause(), organisation,
 			meetingNameInSentence(title))

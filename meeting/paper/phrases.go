@@ -105,6 +105,12 @@ func (w *writer) standardTemplate(key string) string {
 	if shorter, ok := concisePhrases[w.Lang()][key]; ok && w.concise {
 		text[w.Lang()] = shorter
 	}
+	return w.localisePhrase(key, text)
+}
+
+// localisePhrase returns a built-in text of the phrase with the given key in
+// the meeting's language and terms.
+func (w *writer) localisePhrase(key string, text lang.Text) string {
 	if strings.HasPrefix(key, "votes.") || key == "minutes.list-closed" || key == "minutes.decisions" {
 		return w.styleForDecisions().localise(text)
 	}

@@ -128,9 +128,8 @@ func (w *writer) englishNoticeHeading(documentName string) (heading string, subj
 	if !placePrepositionPattern().MatchString(place) {
 		place = "at " + place
 	}
-	day := info.Start.In(w.Zone()).Format("Monday ") + w.formatDate(info.Start)
 	return documentName + " of " + withDefiniteArticle(lines[0]),
-		append(lines[1:], "to be held "+place+" on "+day+" at "+w.formatClock(info.Start))
+		append(lines[1:], "to be held "+place+" "+w.onWeekdayAtTime(info.Start))
 }
 
 // laptopFailureAdvice explains how to continue if the computer fails. It is
@@ -222,9 +221,10 @@ func scheduleItems(m *meeting.Meeting) (slots []timeSlot, end time.Time) {
 	return slots, end
 }
 
-// hasItemDurations reports whether any agenda item has a planned duration.
+// hasItemDurations reports whether any agenda item has a planned duration. The
+// durations of a meeting that is written up are ignored.
 func hasItemDurations(m *meeting.Meeting) bool {
-	return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Minutes > 0 })
+	return !m.IsWrittenUp() && slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Minutes > 0 })
 }
 
 // formatTimeSlot formats planned times: "14 giờ 00 - 14 giờ 10". It adds the date
@@ -237,7 +237,7 @@ func (w *writer) formatTimeSlot(s timeSlot) string {
 		return w.formatClock(t)
 	}
 	switch {
-	case s.from.IsZero():
+	case s.from.IsZero() || !w.knowsTime(s.from):
 		return ""
 	case s.from.Equal(s.to):
 		return clock(s.from)

@@ -70,7 +70,7 @@ func (w *writer) writeMeetingBehindProposal(titles []*meeting.Title) {
 		meetingName = "phiên họp xét tặng " + w.joinAwardNames(titles, false) + " năm " + strconv.Itoa(info.Year)
 	}
 	w.writePhrase(key,
-		"ngày", upperFirst(w.formatDate(startTime(w.m))), "cụm", asClause(organisationName(info)),
+		"ngày", upperFirst(w.formatDate(meetingDay(w.m))), "cụm", asClause(organisationName(info)),
 		"hội nghị", meetingName, "số", w.formatCount(atRollCall.Came()),
 		"tổng số", w.formatCount(len(atRollCall.Units)))
 }

@@ -17,11 +17,12 @@ type style struct {
 	meeting.Locale
 	settings    meeting.Form
 	meetingType meetingType
-	isParty     bool // documents have the Party's masthead
+	isParty     bool             // documents have the Party's masthead
+	times       *meeting.Meeting // says which times are known; if nil, all are
 }
 
 func newStyle(m *meeting.Meeting) style {
-	s := style{Locale: m.Info.Locale, settings: m.Info.Form, meetingType: meetingTypeOf(m.Info)}
+	s := style{Locale: m.Info.Locale, settings: m.Info.Form, meetingType: meetingTypeOf(m.Info), times: m}
 	s.isParty = s.isVietnamese() && m.HouseStyle.Masthead == meeting.PartyMasthead
 	return s
 }
@@ -81,10 +82,13 @@ func (s style) Speaks() lang.Lang { return s.Lang() }
 func (s style) isVietnamese() bool { return s.Lang() == lang.Vietnamese }
 
 // formatClock formats the time of day of t: "14 giờ 05", "2.05 pm" or "2:05
-// p.m."
+// p.m." It returns a blank to fill in by hand if that time is unknown.
 func (s style) formatClock(t time.Time) string {
-	t = t.In(s.Zone())
+	moment := s.times.When(t)
+	t = moment.Time.In(s.Zone())
 	switch {
+	case !moment.TimeKnown:
+		return s.blankTime()
 	case s.isVietnamese():
 		return fmt.Sprintf("%02d giờ %02d", t.Hour(), t.Minute())
 	case t.Hour() == 12 && t.Minute() == 0:
@@ -115,12 +119,16 @@ func (s style) formatDate(t time.Time) string {
 	return fmt.Sprintf("ngày %02d tháng %s năm %d", t.Day(), month, t.Year())
 }
 
-// formatDateTime formats the time of day of t, followed by its date.
+// formatDateTime formats the time of day of t, followed by its date. It
+// formats only the date if the time is unknown.
 func (s style) formatDateTime(t time.Time) string {
-	if s.isVietnamese() {
-		return s.formatClock(t) + ", " + s.formatDate(t)
+	switch {
+	case !s.knowsTime(t):
+		return s.formatDay(t)
+	case s.isVietnamese():
+		return s.formatClock(t) + ", " + s.formatDay(t)
 	}
-	return s.formatClock(t) + " on " + s.formatDate(t)
+	return s.formatClock(t) + " on " + s.formatDay(t)
 }
 
 // formatCount formats n. In Vietnamese, 1 to 9 have a leading zero, as in "04

@@ -104,7 +104,7 @@ func (w *writer) writeCountAndResult(r *meeting.Round) {
 // which rule decides it. If the previous round had the same rule, the text
 // refers to that round instead of repeating the rule.
 func (w *writer) voteOpeningAndRuleSentences(r *meeting.Round) string {
-	opened := w.phrase("votes.opened", "giờ", w.formatTime(r.Opened))
+	opened := w.phraseAt("votes.opened", r.Opened)
 	rule := w.ruleSentence(r)
 	for _, x := range w.m.Rounds {
 		if x.Title == r.Title && x.Number == r.Number-1 && w.ruleSentence(x) == rule {
@@ -244,7 +244,7 @@ func (w *writer) handsCountedBeforeCancellationSentence(r *meeting.Round) string
 // or after its result was declared.
 func (w *writer) voidedVoteSentence(r *meeting.Round) string {
 	when := w.localise(lang.Text{" (lúc %s)", " at %s"}, w.formatTime(r.Voided))
-	if w.concise {
+	if w.concise || !w.knowsTime(r.Voided) {
 		when = ""
 	}
 	return w.sentenceWithReason(w.cancellationClause(r)+when, r.VoidReason)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
@@ -29,7 +30,8 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 	}
 	switch {
 	case r.Method != meeting.Consensus:
-		w.writeParagraphf("%s at %s. %s %s", w.englishMethodAndSeats(r), w.formatTime(voteTime(r)),
+		taken := timedText{lang.Same("%s at %s."), lang.Same("%s.")}
+		w.writeParagraphf("%s %s %s", w.localiseAt(taken, voteTime(r), w.englishMethodAndSeats(r)),
 			w.attendanceAtVoteSentences(r), w.ballotPaperCounts(r))
 		w.writeDiscrepancies(r)
 		w.writeRollCallTable(r)

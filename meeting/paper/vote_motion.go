@@ -54,9 +54,12 @@ func (w *writer) writeAmendments(amendments []*meeting.Round) {
 		case w.isVietnamese() && w.concise:
 			w.writeConciseMotionVote(a, "đề nghị sửa đổi ("+lowerFirst(asClause(a.Subject))+")", w.moverSentence(a))
 		case w.isVietnamese():
-			opening := w.styleForDecisions().localise(lang.Text{
-				"Lúc %s, Hội nghị %s về đề nghị sửa đổi: %s.", "At %s, %s on an amendment: %s.",
-			}, w.formatTime(a.Opened), methodName(a.Method), lowerFirst(asClause(a.Subject)))
+			opening := w.localiseAtIn(w.styleForDecisions(), timedText{
+				lang.Text{
+					"Lúc %[3]s, Hội nghị %[1]s về đề nghị sửa đổi: %[2]s.", "At %[3]s, %[1]s on an amendment: %[2]s.",
+				},
+				lang.Text{"Hội nghị %s về đề nghị sửa đổi: %s.", "%s on an amendment: %s."},
+			}, a.Opened, methodName(a.Method), lowerFirst(asClause(a.Subject)))
 			w.writeVietnameseMotionVote(a, opening+" "+w.moverSentence(a))
 		case !w.usesNarrativeMotions():
 			w.writeEnglishMotionVote(a, "AMENDMENT: "+w.motionAsSentence(a.Subject)+" "+w.moverSentence(a), "")
@@ -219,12 +222,12 @@ func (w *writer) motionSetAsideSentence(r *meeting.Round) string {
 // question was put to the vote. It removes a leading bullet from the question.
 func (w *writer) questionSentence(r *meeting.Round, question string) string {
 	question = bulletPattern().ReplaceAllString(question, "")
-	at := w.formatTime(w.putToVoteAt(r))
+	at := w.putToVoteAt(r)
 	// The Vietnamese placeholder names also match their English equivalents.
 	if r.Method == meeting.Consensus {
-		return w.phrase("votes.asked", "giờ", at, "nội dung", question)
+		return w.phraseAt("votes.asked", at, "nội dung", question)
 	}
-	return w.phrase("votes.motion", "giờ", at, "cách biểu quyết", methodName(r.Method), "nội dung", question)
+	return w.phraseAt("votes.motion", at, "cách biểu quyết", methodName(r.Method), "nội dung", question)
 }
 
 // putToVoteAt returns the time at which the motion r was put to the vote: when

@@ -81,8 +81,11 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 	case w.isVietnamese() && w.concise:
 		w.writeConciseMotionVote(r, "nội dung trên", movers)
 	case w.isVietnamese():
-		format := lang.Text{"Lúc %s, Hội nghị %s về nội dung trên.", "At %s, %s."}
-		voteSentence := w.styleForDecisions().localise(format, w.formatTime(w.putToVoteAt(r)), methodName(r.Method))
+		format := timedText{
+			lang.Text{"Lúc %[2]s, Hội nghị %[1]s về nội dung trên.", "At %[2]s, %[1]s."},
+			lang.Text{"Hội nghị %s về nội dung trên.", "%s."},
+		}
+		voteSentence := w.localiseAtIn(w.styleForDecisions(), format, w.putToVoteAt(r), methodName(r.Method))
 		w.writeVietnameseMotionVote(r, movers+" "+voteSentence)
 	case w.usesNarrativeMotions() && len(r.Together) > 0:
 		w.writeEnglishMotionVote(r, "", "The consent agenda was")

@@ -206,7 +206,7 @@ func (w *writer) writeDeclaredResult(r *meeting.Round) {
 		w.writeParagraph(w.voidedVoteSentence(r))
 		return
 	}
-	w.writeLabelled(w.localise(declaredResultLabel, w.formatTime(r.Ended)),
+	w.writeLabelled(w.localiseAt(declaredResultLabel, r.Ended),
 		w.declaredWinnersSentence(r)+w.unfilledSeatsSentence(r))
 }
 
@@ -232,7 +232,9 @@ func (w *writer) declaredWinnersSentence(r *meeting.Round) string {
 
 // declaredResultLabel labels the result of a count, with the time of its
 // declaration.
-var declaredResultLabel = lang.Text{"Kết luận (công bố lúc %s)", "Result (declared at %s)"}
+var declaredResultLabel = timedText{
+	lang.Text{"Kết luận (công bố lúc %s)", "Result (declared at %s)"}, lang.Text{"Kết luận", "Result"},
+}
 
 // winnersWithVotes returns the name of each winner of r, with the votes in
 // brackets.

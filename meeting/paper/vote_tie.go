@@ -59,9 +59,9 @@ func (w *writer) writeTieSettlement(r *meeting.Round) {
 	if s == nil {
 		return
 	}
-	label := w.phrase("votes.settling", "giờ", w.formatTime(s.At))
+	label := w.phraseAt("votes.settling", s.At)
 	if r.Verdict.Status == tally.Tied {
-		label = w.phrase("votes.settling-tie", "bằng phiếu", tiedAdjective(r.Method), "giờ", w.formatTime(s.At))
+		label = w.phraseAt("votes.settling-tie", s.At, "bằng phiếu", tiedAdjective(r.Method))
 	}
 	w.writeLabelled(label, w.tieSettlementSentence(r, *s))
 }

@@ -190,7 +190,7 @@ func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 	}
 	left := sp.Limit() - sp.Elapsed(n.Now)
 	switch {
-	case sp.Limit() == 0:
+	case sp.Limit() == 0 || n.M.IsWrittenUp():
 	case left <= 0:
 		return Picture{
 			State:   "time-up",
@@ -311,8 +311,10 @@ func (n pictureBuilder) breakPicture() Picture {
 		return Picture{State: "break", Names: []string{n.T(text.RoomBack)}}
 	}
 	return Picture{
-		State: "break", Heading: label, Names: []string{n.T(text.RoomBackAt, n.FormatTime(n.Choice.Until))},
-		Clock: n.T(text.RoomMinutesLeft, int((left+time.Minute-1)/time.Minute)),
+		State:   "break",
+		Heading: label,
+		Names:   []string{n.T(text.RoomBackAt, n.WithRealTimes().FormatTime(n.Choice.Until))},
+		Clock:   n.T(text.RoomMinutesLeft, int((left+time.Minute-1)/time.Minute)),
 	}
 }
 

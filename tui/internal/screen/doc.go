@@ -6,6 +6,7 @@
 // sub-packages above it in this list, which a test enforces:
 //
 //   - people: name fields and member look-ups
+//   - writeup: entering a past meeting, and giving its times
 //   - setup: meeting details
 //   - scores: scores, criteria and the register of awards
 //   - nominations: candidates and voting rules

@@ -281,6 +281,8 @@ var meetingEventNames = map[string]lang.Text{
 	"undone":          {"hoàn tác", "undone"},
 	"redone":          {"làm lại", "redone"},
 	"retimed":         {"sửa giờ", "time corrected"},
+	"written-up":      {"bắt đầu ghi lại sau khi họp", "writing up begun"},
+	"time-given":      {"ghi giờ", "time given"},
 	"next-date-set":   NextDateName,
 	"house-style-set": {"thể thức văn bản", "house style"},
 	"phrases-set":     {"câu chữ của văn bản", "wording of the papers"},

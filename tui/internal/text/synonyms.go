@@ -8,6 +8,8 @@ import (
 // Synonyms maps an action's name to other terms, in both languages, that find
 // it in the command palette (F2).
 var Synonyms = map[lang.Text]lang.Text{
+	WriteUpName:         {"nhập sau, nhập lại, ghi bù, hồi cứu, sổ tay", "afterwards, type up, notebook, backdate, already held"},
+	GiveTimeName:        {"sửa giờ, giờ đến, giờ khai mạc", "correct a time, arrival time, opening time"},
 	ExportName:          {"in, pdf, word, excel, lưu thành tệp, biên bản", "print, pdf, word, excel, save, minutes"},
 	MotionOpen:          {"bỏ phiếu, giơ tay, nghị quyết", "ballot, poll, show of hands, question, resolution"},
 	MotionLeave:         {"hủy biểu quyết", "call off, put off, adjourn, defer"},

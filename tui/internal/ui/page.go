@@ -36,7 +36,7 @@ func (c *Context) EmptyPage(p widget.Page, message lang.Text, args ...any) widge
 // passage is empty if the audience can see this screen, on a helper's device,
 // and once the meeting has closed.
 func (c *Context) ChairScript(words string) widget.Passage {
-	if c.VisibleToRoom || c.Station != "" || c.Meeting.Phase() == meeting.Ended {
+	if c.VisibleToRoom || c.Station != "" || c.Meeting.Phase() == meeting.Ended || c.Meeting.IsWrittenUp() {
 		return widget.Passage{}
 	}
 	return widget.Passage{Title: c.T(text.ChairSays), ReadAloud: words}

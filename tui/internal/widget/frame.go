@@ -19,11 +19,13 @@ type Frame struct {
 	Form        meeting.Form   // settings of the meeting being drawn
 	NoQuadrants bool           // the terminal lacks the quadrant block characters
 	MarkClicks  bool           // Clickable embeds click targets in its output
+
+	times *meeting.Meeting // says which times are known; if nil, all are
 }
 
-// ForMeeting returns a copy of f with the locale and settings of m.
+// ForMeeting returns a copy of f with the locale, settings and known times of m.
 func (f Frame) ForMeeting(m *meeting.Meeting) Frame {
-	f.Locale, f.Form = m.Info.Locale, m.Info.Form
+	f.Locale, f.Form, f.times = m.Info.Locale, m.Info.Form, m
 	return f
 }
 
@@ -57,14 +59,45 @@ func (f Frame) InMeetingLanguage(w lang.Text, args ...any) string {
 	return f.Form.Say(f.Locale.Lang(), w, args...)
 }
 
-// FormatTime formats the time of day of t in the meeting's time zone.
-func (f Frame) FormatTime(t time.Time) string { return text.FormatTime(f.Locale, t) }
+// WithRealTimes returns a copy of f for times that were read from a clock or
+// typed, such as when an event was entered. They are known even if the meeting
+// is written up.
+func (f Frame) WithRealTimes() Frame {
+	f.times = nil
+	return f
+}
+
+// FormatTime formats the time of day of t in the meeting's time zone. It returns
+// "" if that time is unknown; see [meeting.Meeting.When].
+func (f Frame) FormatTime(t time.Time) string {
+	moment := f.times.When(t)
+	if !moment.TimeKnown {
+		return ""
+	}
+	return text.FormatTime(f.Locale, moment.Time)
+}
+
+// TimedText formats the text timed with the time of day of t. If that time is
+// unknown, it formats untimed instead.
+func (f Frame) TimedText(timed, untimed lang.Text, t time.Time) string {
+	if at := f.FormatTime(t); at != "" {
+		return f.T(timed, at)
+	}
+	return f.T(untimed)
+}
 
 // FormatDate formats t as a numeric date in the meeting's time zone.
-func (f Frame) FormatDate(t time.Time) string { return text.FormatDate(f.Locale, t) }
+func (f Frame) FormatDate(t time.Time) string { return text.FormatDate(f.Locale, f.times.When(t).Time) }
 
-// FormatDateTime formats the time and date of t in the meeting's time zone.
-func (f Frame) FormatDateTime(t time.Time) string { return text.FormatDateTime(f.Locale, t) }
+// FormatDateTime formats the time and date of t in the meeting's time zone. It
+// formats only the date if the time is unknown.
+func (f Frame) FormatDateTime(t time.Time) string {
+	moment := f.times.When(t)
+	if !moment.TimeKnown {
+		return text.FormatDate(f.Locale, moment.Time)
+	}
+	return text.FormatDateTime(f.Locale, moment.Time)
+}
 
 // WithSize returns a copy of f that is w by h cells. A negative size becomes 0.
 func (f Frame) WithSize(w, h int) Frame {

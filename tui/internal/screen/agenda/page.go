@@ -1,6 +1,7 @@
 package agenda
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -87,10 +88,12 @@ func stateMark(m *meeting.Meeting, it *meeting.Item) string {
 
 // formatItemMinutes returns how long an item is planned to take or, unless the
 // audience can see this screen, how long it took. It returns "" for a heading
-// that has no time of its own.
+// that has no time of its own, and in a meeting that is written up.
 func formatItemMinutes(c *ui.Context, it *meeting.Item) string {
 	minutes := it.Minutes
 	switch {
+	case c.Meeting.IsWrittenUp():
+		return ""
 	case it.State() == meeting.ItemDone && !c.VisibleToRoom:
 		minutes = int(it.Elapsed(c.Now).Round(time.Minute) / time.Minute)
 	case minutes == 0 && c.Meeting.OnlyGroups(it):
@@ -102,6 +105,9 @@ func formatItemMinutes(c *ui.Context, it *meeting.Item) string {
 // progressSummary returns the summary above the agenda: which item is running
 // and when the meeting is expected to end.
 func (a *Screen) progressSummary(c *ui.Context) widget.Summary {
+	if c.Meeting.IsWrittenUp() {
+		return writeUpSummary(c)
+	}
 	planned, expected := c.FormatTime(c.Meeting.PlannedEnd()), c.FormatTime(c.Meeting.ExpectedEnd(c.Now))
 	switch it := c.Meeting.RunningItem(); {
 	case c.Meeting.Phase() == meeting.Ended:
@@ -122,6 +128,22 @@ func (a *Screen) progressSummary(c *ui.Context) widget.Summary {
 	}
 }
 
+// writeUpSummary returns the summary above the agenda of a meeting that is
+// written up, which has no schedule.
+func writeUpSummary(c *ui.Context) widget.Summary {
+	m := c.Meeting
+	summary := widget.Summary{Extra: text.FormatDateWithWeekday(c.Lang, c.Locale, m.Info.Start)}
+	switch it := m.RunningItem(); {
+	case m.Phase() == meeting.Ended:
+		summary.Text = text.Capitalise(c.TimedText(text.StatusEnded, text.StatusEndedUntimed, m.Adjourned))
+	case m.Phase() == meeting.Planned:
+		summary.Text = text.Capitalise(c.T(text.NotBegun))
+	case it != nil:
+		summary.Text = text.ItemPosition(c, text.ItemOf, m, it)
+	}
+	return summary
+}
+
 // itemDetail returns the detail area for an agenda item: its presenter, times
 // and type, the chair's script, its motions and its note.
 func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
@@ -130,11 +152,7 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 		facts = append(facts, c.T(text.Who)+": "+it.Who)
 	}
 	for _, s := range it.Spans {
-		if s.To.IsZero() {
-			facts = append(facts, c.FormatTime(s.From)+" – …")
-		} else {
-			facts = append(facts, c.FormatTime(s.From)+" – "+c.FormatTime(s.To))
-		}
+		facts = append(facts, formatSpan(c, s))
 	}
 	facts = append(facts, c.T(text.ItemPart)+": "+c.T(it.Part.Name()))
 	if it.Skipped {
@@ -157,6 +175,19 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 		vote.SubmissionsPassage(c, it),
 		textPassage(c, it),
 	}
+}
+
+// formatSpan formats the start and end of s, with an ellipsis for an end that is
+// unknown or still to come. It returns "" if neither is known.
+func formatSpan(c *ui.Context, s meeting.Span) string {
+	from, to := c.FormatTime(s.From), ""
+	if !s.To.IsZero() {
+		to = c.FormatTime(s.To)
+	}
+	if from == "" && to == "" {
+		return ""
+	}
+	return cmp.Or(from, "…") + " – " + cmp.Or(to, "…")
 }
 
 // textPassage returns a preview of the last few lines that the secretary wrote
@@ -194,7 +225,7 @@ func nextItemStart(c *ui.Context) time.Time {
 // is under five minutes or the audience can see this screen.
 func DelayText(c *ui.Context) string {
 	switch d := c.Meeting.Delay(c.Now).Round(time.Minute); {
-	case c.Meeting.Phase() != meeting.Running || c.VisibleToRoom:
+	case c.Meeting.Phase() != meeting.Running || c.VisibleToRoom || c.Meeting.IsWrittenUp():
 	case d.Abs() >= 24*time.Hour: // the date is mistyped or left from another meeting
 		return c.T(text.OtherDay, c.FormatDate(c.Meeting.Info.Start))
 	case d >= 5*time.Minute:

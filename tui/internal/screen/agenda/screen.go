@@ -9,6 +9,7 @@ import (
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -120,15 +121,28 @@ func openMeetingAction(c *ui.Context) ui.Action {
 	}
 	a := c.RecordAction([]string{"enter"}, text.MeetingOpen, meeting.ItemBegun{Item: first.ID})
 	opened := ui.Record{Body: meeting.ItemBegun{Item: first.ID}, Then: ui.FollowAgenda{}}
-	a.Do = func() request.Request { return WithTodaysOffset(c, opened) }
+	a.Do = func() request.Request { return Begin(c, opened) }
 	return a.AsStep(meeting.Due{Duty: meeting.BeginItem, Item: first})
 }
 
-// WithTodaysOffset adjusts the request that opens the meeting for a change of
+// Begin returns the request that carries out begin, which begins an agenda item.
+// If that opens a meeting whose date has passed, it first asks whether the
+// meeting is written up or held now.
+func Begin(c *ui.Context, begin ui.Record) request.Request {
+	switch {
+	case c.Meeting.IsWrittenUp():
+		return begin
+	case writeup.IsOffered(c):
+		return ui.BuildDialog(func() dialog.Dialog { return writeup.Offer(c, begin, withTodaysOffset(c, begin)) })
+	}
+	return withTodaysOffset(c, begin)
+}
+
+// withTodaysOffset adjusts the request that opens the meeting for a change of
 // UTC offset, such as the start of summer time. If today's offset differs from
 // the planned one, the returned request first records the new offset. The
 // planned time of day stays as it was typed.
-func WithTodaysOffset(c *ui.Context, opening ui.Record) ui.Record {
+func withTodaysOffset(c *ui.Context, opening ui.Record) ui.Record {
 	info, today := c.Meeting.Info, c.Meeting.Info.LocaleOn(c.Now)
 	if c.Meeting.Phase() != meeting.Planned || today == info.Locale {
 		return opening

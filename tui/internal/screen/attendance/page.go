@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -84,9 +85,9 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	times, symbol := "", statusSymbols[u.Status]
 	switch {
 	case u.Status == meeting.Left:
-		times = c.T(text.LeftAt, c.FormatTime(u.Moves[len(u.Moves)-1].At))
+		times = c.TimedText(text.LeftAt, lang.Text{}, u.Moves[len(u.Moves)-1].At)
 	case late:
-		times = c.T(text.ArrivedAt, c.FormatTime(u.Arrived()))
+		times = c.TimedText(text.ArrivedAt, text.ArrivedUntimed, u.Arrived())
 	case c.Meeting.Phase() == meeting.Planned && u.Status == meeting.Unmarked: // no warning before the meeting
 		symbol = widget.Faint.Span("·")
 	}

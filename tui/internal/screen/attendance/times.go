@@ -1,10 +1,12 @@
 package attendance
 
 import (
+	"slices"
 	"time"
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -12,6 +14,9 @@ import (
 // correctTimesForm returns a form that corrects when u arrived and, if u has
 // left, when u left.
 func (a *Screen) correctTimesForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
+	if c.Meeting.IsWrittenUp() {
+		return giveTimePicker(c, u)
+	}
 	came, left := u.Arrived(), time.Time{}
 	fields := []dialog.Field{{Label: text.CameLabel, Value: c.FormatTime(came)}}
 	if u.Status == meeting.Left {
@@ -31,5 +36,17 @@ func (a *Screen) correctTimesForm(c *ui.Context, u *meeting.Unit) dialog.Dialog 
 			*at = typed.UTC()
 		}
 		return b, nil
+	})
+}
+
+// giveTimePicker returns a dialog that lists the arrivals and departures of u in
+// a meeting that is written up, and asks for the time of one.
+func giveTimePicker(c *ui.Context, u *meeting.Unit) dialog.Dialog {
+	return writeup.TimePicker(c, func(s meeting.Step) string {
+		marked, ok := s.Body.(meeting.UnitsMarked)
+		if !ok || !slices.Contains(marked.Units, u.ID) {
+			return ""
+		}
+		return ui.JoinParts(u.Name, c.T(text.Statuses[marked.Status]))
 	})
 }

@@ -3,6 +3,7 @@ package history
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -65,14 +66,24 @@ func describeAllEvents(c *ui.Context) []describedEvent {
 // DescribeEvent returns a short description of an event, followed by its time.
 // The event is identified by its sequence number.
 func DescribeEvent(f widget.Frame, m *meeting.Meeting, event int) (description string) {
-	f.Locale = m.Info.Locale // the meeting's time format may differ from the start screen's
+	f = f.ForMeeting(m) // the meeting's time format may differ from the start screen's
 	m.Replay(func(before *meeting.Meeting, s meeting.Step) {
 		if s.Event.Seq == uint64(event) {
 			d := describer{Frame: f, m: before, before: func() *meeting.Meeting { return before }, current: m}
-			description = ui.JoinParts(text.Capitalise(d.summarise(s)), f.FormatTime(s.Event.Occurred))
+			description = ui.JoinParts(text.Capitalise(d.summarise(s)),
+				f.WithRealTimes().FormatTime(listedTime(m, s.Event)))
 		}
 	})
 	return description
+}
+
+// listedTime returns the time that a list of events shows for e: when it
+// happened or, if the meeting m is written up, when it was entered.
+func listedTime(m *meeting.Meeting, e meeting.Event) time.Time {
+	if m.IsWrittenUp() {
+		return e.At
+	}
+	return e.Occurred
 }
 
 // describeUndo returns a summary of the event s for the label of the undo

@@ -71,6 +71,8 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 			it := findOrZero(before().Actions(), func(s meeting.Step) bool { return s.Event.Seq == b.Seq })
 			return d.formatOldAndNew(d.FormatTime(it.Event.Occurred), d.FormatTime(b.Occurred))
 		}}
+	case meeting.TimeGiven:
+		return eventDetails{targetSeq: b.Seq, extra: func() string { return cmp.Or(b.Time, "–") }}
 	case meeting.NextDateSet:
 		return eventDetails{subject: cmp.Or(strings.TrimSpace(b.Time+" "+text.FormatISODate(d.Locale, b.Date)), "–")}
 	case meeting.HouseStyleSet:

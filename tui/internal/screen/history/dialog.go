@@ -236,7 +236,7 @@ func (h *Dialog) tableRow(f widget.Frame, r eventRow) widget.Row {
 		description = ui.JoinParts(f.T(r.status), description)
 	}
 	at := f.FormatTime(r.Event.Occurred)
-	if d := f.FormatDate(r.Event.Occurred); d != f.FormatDate(h.meetingDay) {
+	if d := f.FormatDate(r.Event.Occurred); at != "" && d != f.FormatDate(h.meetingDay) {
 		at = d[:len("31/12")] // the details below the list give the year
 	}
 	return widget.Row{Cells: []string{strconv.FormatUint(r.Event.Seq, 10), at, description}, Dim: r.undone}
@@ -256,12 +256,15 @@ func (h *Dialog) drawSelectedDetails(f widget.Frame) []string {
 }
 
 // timeAndAuthorParts returns two phrases about the event e. The first says when
-// it occurred and, if that differs, when it was recorded. The second says who
+// it occurred, if that is known, and when it was recorded, if that differs. The second says who
 // entered it.
 func timeAndAuthorParts(f widget.Frame, e meeting.Event) []string {
-	occurred, recorded := f.FormatDateTime(e.Occurred), f.FormatDateTime(e.At)
+	occurred, recorded := f.FormatDateTime(e.Occurred), f.WithRealTimes().FormatDateTime(e.At)
 	at := f.T(text.HistoryWhen, occurred)
-	if recorded != occurred {
+	switch {
+	case f.FormatTime(e.Occurred) == "":
+		at = f.T(text.HistoryEntered, recorded)
+	case recorded != occurred:
 		at = f.T(text.HistoryAt, occurred, recorded)
 	}
 	return []string{at, f.T(text.HistoryBy, text.EnteredBy(f, e))}

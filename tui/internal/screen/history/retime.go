@@ -6,12 +6,16 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
 
 // RetimeAction returns the action that corrects the time of a recent event.
 func RetimeAction(c *ui.Context) ui.Action {
+	if c.Meeting.IsWrittenUp() {
+		return giveTimeAction(c)
+	}
 	disabledReason := func() error {
 		switch {
 		case c.Meeting.Phase() == meeting.Ended:
@@ -29,6 +33,24 @@ func RetimeAction(c *ui.Context) ui.Action {
 			return ui.OpenDialog{Dialog: retimeEventPicker(c)}
 		},
 	}
+}
+
+// giveTimeAction returns the action that gives a time to an event of a meeting
+// that is written up. Times can be given until the minutes are signed.
+func giveTimeAction(c *ui.Context) ui.Action {
+	disabledReason := func() error {
+		switch {
+		case !c.Meeting.Signing.IsZero():
+			return meeting.ErrAdjourned
+		case len(c.Meeting.Timeable()) == 0:
+			return meeting.ErrNothingToUndo
+		}
+		return nil
+	}
+	return ui.DialogAction([]string{"ctrl+t"}, text.GiveTimeName, disabledReason, func() dialog.Dialog {
+		events := describeAllEvents(c)
+		return writeup.TimePicker(c, func(s meeting.Step) string { return events[s.Event.Seq-1].short })
+	})
 }
 
 // retimeEventPicker returns a dialog that offers the events whose time can be

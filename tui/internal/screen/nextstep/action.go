@@ -18,6 +18,7 @@ import (
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -192,9 +193,12 @@ func beginItemStep(c *ui.Context, item *meeting.Item) (lang.Text, handler) {
 	if number := text.ItemNumber(c.Meeting, item); number != "" {
 		label = c.Literal(text.DueItem, number, item.Name)
 	}
+	if writeup.IsOffered(c) {
+		label = text.WriteUpStep
+	}
 	show := screenForPart[item.Part]
 	show.UnlessEditing = true
-	begin := agenda.WithTodaysOffset(c, ui.Record{
+	begin := agenda.Begin(c, ui.Record{
 		Body: meeting.ItemBegun{Item: item.ID},
 		Then: request.Batch{ui.FollowAgenda{}, show},
 	})

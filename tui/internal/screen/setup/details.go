@@ -58,12 +58,18 @@ func StartQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 }
 
 // startField returns the field for the meeting's start time and date. Its hint
-// shows the weekday of the typed date.
+// shows the weekday of the typed date. A meeting that is written up has only a
+// date here.
 func startField(f widget.Frame, i meeting.Info) dialog.Field {
+	label, hint := text.NewStart, f.T(text.SuchAs, text.DateTimeExample(i.Locale))
+	value := text.FormatDateTime(i.Locale, i.Start)
+	if f.FormatTime(i.Start) == "" {
+		label, hint, value = text.DateOnlyLabel, f.T(text.DateOnlyHint), text.FormatDate(i.Locale, i.Start)
+	}
 	return dialog.Field{
-		Label: text.NewStart,
-		Value: text.FormatDateTime(i.Locale, i.Start),
-		Hint:  f.T(text.SuchAs, text.DateTimeExample(i.Locale)),
+		Label: label,
+		Value: value,
+		Hint:  hint,
 		Interpret: func(s string) string {
 			start, err := text.ParseDateTimeNear(i.Locale, s, i.Start)
 			if err != nil {

@@ -1,0 +1,60 @@
+package export
+
+import (
+	"reflect"
+	"time"
+
+	"thuky/meeting"
+)
+
+// WriteUpData describes a meeting that was entered after it took place. The
+// other fields of [Data] then hold only the times that the secretary gave. Any
+// other time is null if its field allows that, and is otherwise omitted.
+type WriteUpData struct {
+	Date   string `json:"date"`   // the day of the meeting, as YYYY-MM-DD
+	Signed bool   `json:"signed"` // the minutes are signed
+}
+
+// withKnownTimes returns the data d of the meeting m with only the times that
+// are known.
+func withKnownTimes(d Data, m *meeting.Meeting) Data {
+	if !m.IsWrittenUp() {
+		return d
+	}
+	replaceTimes(reflect.ValueOf(&d).Elem(), func(t time.Time) time.Time {
+		if moment := m.When(t); moment.TimeKnown {
+			return moment.Time.UTC()
+		}
+		return time.Time{}
+	})
+	d.WrittenUp = &WriteUpData{m.When(m.Info.Start).Time.Format(time.DateOnly), !m.Signing.IsZero()}
+	return d
+}
+
+// replaceTimes replaces every time in v with the result of the given function.
+// A pointer to a time that becomes zero becomes nil. Slices and pointers are
+// copied first, because v may share them with the meeting.
+func replaceTimes(v reflect.Value, replace func(time.Time) time.Time) {
+	switch kind := v.Kind(); {
+	case !v.CanSet() || v.IsZero():
+	case v.Type() == reflect.TypeFor[time.Time]():
+		v.Set(reflect.ValueOf(replace(v.Interface().(time.Time))))
+	case kind == reflect.Struct:
+		for i := range v.NumField() {
+			replaceTimes(v.Field(i), replace)
+		}
+	case kind == reflect.Slice:
+		v.Set(reflect.AppendSlice(reflect.MakeSlice(v.Type(), 0, v.Len()), v))
+		for i := range v.Len() {
+			replaceTimes(v.Index(i), replace)
+		}
+	case kind == reflect.Pointer:
+		copied := reflect.New(v.Type().Elem())
+		copied.Elem().Set(v.Elem())
+		replaceTimes(copied.Elem(), replace)
+		v.Set(copied)
+		if t, ok := copied.Interface().(*time.Time); ok && t.IsZero() {
+			v.SetZero()
+		}
+	}
+}

@@ -1,0 +1,89 @@
+package paper
+
+import (
+	"time"
+
+	"thuky/meeting/lang"
+)
+
+// A meeting that is written up afterwards has only the times that the secretary
+// gave. formatClock therefore prints a blank for any other time, and a sentence
+// that mentions a time also has a wording without it.
+
+// knowsTime reports whether the time of day of t is known.
+func (s style) knowsTime(t time.Time) bool { return s.times.When(t).TimeKnown }
+
+// withTypedTimes returns a style for times that the secretary typed, such as
+// the start of the next meeting, which are always known.
+func (s style) withTypedTimes() style {
+	s.times = nil
+	return s
+}
+
+// formatDay formats the day on which something happened at the time t.
+func (s style) formatDay(t time.Time) string { return s.formatDate(s.times.When(t).Time) }
+
+// sameMinute reports whether two things are known to have happened in the same
+// minute.
+func (s style) sameMinute(a, b time.Time) bool {
+	return a.Equal(b) || (s.knowsTime(a) && s.knowsTime(b) && s.formatDateTime(a) == s.formatDateTime(b))
+}
+
+// A timedText has one wording that says when something happened, and one for an
+// unknown time. The first takes the time as its last argument.
+type timedText struct{ timed, untimed lang.Text }
+
+// localiseAt formats the wording of text that suits the time t.
+func (w *writer) localiseAt(text timedText, t time.Time, args ...any) string {
+	return w.localiseAtIn(w.style, text, t, args...)
+}
+
+// localiseAtIn is like localiseAt, but uses the terms of the style s.
+func (w *writer) localiseAtIn(s style, text timedText, t time.Time, args ...any) string {
+	if !w.knowsTime(t) {
+		return s.localise(text.untimed, args...)
+	}
+	return s.localise(text.timed, append(args, w.formatTime(t))...)
+}
+
+// untimedPhrases replaces the standard phrases that mention a time, if that time
+// is unknown. An empty text omits the phrase.
+var untimedPhrases = map[string]lang.Text{
+	"minutes.came-later": {"Sau đó có mặt {số} đơn vị.", "Later: {number}."},
+	"minutes.ended":      {"Hội nghị kết thúc vào {thời gian}./.", "The meeting then closed."},
+	"minutes.amended": {
+		"{người} đính chính: {nội dung}. Lý do: {lý do}.",
+		"Corrected at the request of {person}: {text}. Reason: {reason}.",
+	},
+	"count.ended":        {"Việc kiểm phiếu kết thúc vào {thời gian}./.", "The count closed on {moment}."},
+	"votes.motion":       {"Hội nghị {cách biểu quyết}: “{nội dung}”.", "MOTION: {text}"},
+	"votes.asked":        {"Chủ trì hỏi ý kiến Hội nghị: “{nội dung}”.", "MOTION: {text}"},
+	"votes.opened":       {},
+	"votes.settling":     {"Giải quyết số còn lại", "Decision on unfilled places"},
+	"votes.settling-tie": {"Giải quyết trường hợp {bằng phiếu}", "Decision on the tie"},
+}
+
+// phraseAt is like phraseAbout, but also fills the placeholder for the time.
+func (w *writer) phraseAt(key string, t time.Time, pairs ...any) string {
+	return w.phraseAbout(key, t, append(pairs, "giờ", w.formatTime(t))...)
+}
+
+// phraseAbout is like phrase, for a phrase that mentions the time t. If that
+// time is unknown, it uses the standard wording without it. The organisation's
+// own wording is always kept.
+func (w *writer) phraseAbout(key string, t time.Time, pairs ...any) string {
+	if w.knowsTime(t) || w.hasCustomPhrase(key) {
+		return w.phrase(key, pairs...)
+	}
+	return upperFirst(w.fillTemplate(w.localisePhrase(key, untimedPhrases[key]), pairs...))
+}
+
+// onWeekdayAtTime returns the English words for when a meeting is held: "on
+// Tuesday 3 March 2026 at 7.30 pm". It omits a time that is unknown.
+func (w *writer) onWeekdayAtTime(t time.Time) string {
+	day := "on " + w.m.When(t).Time.Format("Monday ") + w.formatDay(t)
+	if !w.knowsTime(t) {
+		return day
+	}
+	return day + " at " + w.formatClock(t)
+}

@@ -1,0 +1,195 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+)
+
+// A Moment says when something happened, as far as that is known. Its day is
+// always known.
+type Moment struct {
+	Time      time.Time // in the meeting's time zone; the start of the day unless TimeKnown is set
+	TimeKnown bool      // the time of day is known
+}
+
+// When returns what is known about the time t, which is a time in the state of
+// m, such as [Meeting.Began] or [Round.Opened]. Every time that is shown to
+// anyone must go through When.
+//
+// In a meeting that was recorded as it happened, every time is known. In a
+// meeting that is written up, the times in the state only put the events in
+// order, and a time is known only if the secretary gave it with [TimeGiven].
+// Any other time falls on the day of the last time given before it, or else on
+// the day of the meeting. When treats a nil meeting as not written up.
+func (m *Meeting) When(t time.Time) Moment {
+	switch {
+	case m == nil:
+		return Moment{t, true}
+	case !m.IsWrittenUp() || t.IsZero():
+		return Moment{t.In(m.Info.Locale.Zone()), true}
+	}
+	day := m.Info.day()
+	moment := Moment{Time: day}
+	for _, given := range m.writeUp.given {
+		switch at := m.writeUp.instant(given.Seq); {
+		case at.Equal(t):
+			return Moment{given.on(day), true}
+		case at.Before(t) && !t.After(m.writeUp.instant(m.history.last.Seq)):
+			moment.Time = day.AddDate(0, 0, given.Day)
+		}
+	}
+	return moment
+}
+
+// IsWrittenUp reports whether the meeting is entered after it took place. See
+// [WrittenUp].
+func (m *Meeting) IsWrittenUp() bool { return m.writeUp.seq > 0 }
+
+// IsPast reports whether the day for which the meeting is planned has ended.
+func (i Info) IsPast(now time.Time) bool { return !now.Before(i.day().AddDate(0, 0, 1)) }
+
+// day returns the start of the day for which the meeting is planned, in its
+// time zone.
+func (i Info) day() time.Time {
+	start := i.Start.In(i.Locale.Zone())
+	return time.Date(start.Year(), start.Month(), start.Day(), 0, 0, 0, 0, start.Location())
+}
+
+// writeUp is the state of a meeting that is written up. It is zero for any
+// other meeting.
+type writeUp struct {
+	WrittenUp
+	seq   uint64      // the number of the WrittenUp event
+	given []TimeGiven // sorted by Seq
+}
+
+// WrittenUp records that the meeting has taken place and is entered afterwards.
+// It must come before the meeting begins.
+//
+// Event.At remains the time at which an event was entered. Event.Occurred
+// becomes From plus one millisecond for each event of the record, which says
+// only in which order things happened. Events that precede WrittenUp take such
+// a time when they are applied. See [Meeting.When].
+type WrittenUp struct {
+	From time.Time `json:"from"` // the start of the meeting's day, in UTC
+}
+
+// TimeGiven records the time at which an earlier event of a written-up meeting
+// happened. It is relative to the day of the meeting, so it stays right if the
+// date or time zone is corrected. An empty Time makes the time unknown again.
+type TimeGiven struct {
+	Seq  uint64 `json:"seq"`
+	Day  int    `json:"day,omitempty"`  // days after the day of the meeting
+	Time string `json:"time,omitempty"` // HH:MM, in the meeting's time zone
+}
+
+var (
+	_ = registerEvent[WrittenUp]()
+	_ = registerEvent[TimeGiven]()
+)
+
+// The refusals that concern writing up.
+var (
+	ErrNotWrittenUp = newUserError("the meeting is not written up", lang.Text{
+		"Hội nghị này được ghi trực tiếp nên việc nào cũng đã có giờ.",
+		"This meeting was recorded as it happened, so everything has a time already.",
+	})
+	ErrWrittenUp = newUserError("the meeting is written up", lang.Text{
+		"Hội nghị này đang được ghi lại sau khi họp.", "This meeting is already being written up.",
+	})
+	ErrBegunLive = newUserError("the meeting has begun", lang.Text{
+		"Hội nghị đã khai mạc theo giờ của máy. Muốn ghi lại sau khi họp, hãy hoàn tác đến trước lúc khai mạc.",
+		"The meeting was opened by the clock. To write it up instead, undo back to before it was opened.",
+	})
+	ErrNotYetHeld = newUserError("the meeting is still to come", lang.Text{
+		"Chưa đến ngày họp. Nếu đã họp rồi, hãy sửa ngày họp trước.",
+		"The meeting is still to come. If it has taken place, correct its date first.",
+	})
+)
+
+// NewWrittenUp returns the payload that starts writing up the meeting with the
+// given details.
+func NewWrittenUp(info Info) WrittenUp { return WrittenUp{info.day().UTC()} }
+
+// Kind returns the name and version of the event in the record.
+func (WrittenUp) Kind() string { return "written-up/1" }
+
+func (b WrittenUp) check(m *Meeting, at time.Time) error {
+	return firstError(
+		refuseIf(m.IsWrittenUp(), ErrWrittenUp),
+		refuseIf(m.Phase() != Planned, ErrBegunLive),
+		refuseIf(m.Info.day().After(at), ErrNotYetHeld),
+		refuseIf(!b.From.Equal(m.Info.day()), ErrRange, b.From.Format(time.DateOnly)),
+	)
+}
+
+func (b WrittenUp) apply(m *Meeting, e Event) { m.writeUp = writeUp{WrittenUp: b, seq: e.Seq} }
+
+// instant returns the time that stands for the event with the given number.
+func (b WrittenUp) instant(seq uint64) time.Time {
+	return b.From.UTC().Add(time.Duration(seq) * time.Millisecond)
+}
+
+// maxGivenDay is the latest TimeGiven.Day. It leaves room for a correction that
+// is made long after the meeting.
+const maxGivenDay = 9999
+
+// givenTimeLayout is the layout of TimeGiven.Time.
+const givenTimeLayout = "15:04"
+
+// NewTimeGiven returns the payload that gives the time t, to the minute, to the
+// event with the given number.
+func NewTimeGiven(info Info, seq uint64, t time.Time) TimeGiven {
+	day := Info{Start: t, Locale: info.Locale}.day()
+	return TimeGiven{seq, int(day.Sub(info.day()) / (24 * time.Hour)), t.In(day.Location()).Format(givenTimeLayout)}
+}
+
+// Kind returns the name and version of the event in the record.
+func (TimeGiven) Kind() string { return "time-given/1" }
+
+// check requires the given times to be in the order of their events.
+func (b TimeGiven) check(m *Meeting, _ time.Time) error {
+	clock, err := time.Parse(givenTimeLayout, b.Time)
+	clears := b == TimeGiven{Seq: b.Seq}
+	valid := clears || (err == nil && clock.Format(givenTimeLayout) == b.Time)
+	given, day := m.writeUp.with(b), m.Info.day()
+	inOrder := slices.IsSortedFunc(given, func(x, y TimeGiven) int { return x.on(day).Compare(y.on(day)) })
+	return firstError(
+		refuseIf(!m.IsWrittenUp(), ErrNotWrittenUp),
+		refuseIf(b.Seq <= m.writeUp.seq || b.Seq > m.history.last.Seq, ErrUnknown, b.Seq),
+		refuseIf(!valid || b.Day > maxGivenDay, ErrRange, b.Time),
+		refuseIf(b.Day < 0 || !inOrder, ErrTimeOrder),
+		refuseIf(slices.Equal(given, m.writeUp.given), ErrNoChange),
+	)
+}
+
+func (b TimeGiven) apply(m *Meeting, _ Event) { m.writeUp.given = m.writeUp.with(b) }
+
+// on returns the time that b gives, for a meeting whose day starts at day.
+func (b TimeGiven) on(day time.Time) time.Time {
+	clock, _ := time.Parse(givenTimeLayout, b.Time) // check has validated it
+	return time.Date(day.Year(), day.Month(), day.Day()+b.Day, clock.Hour(), clock.Minute(), 0, 0, day.Location())
+}
+
+// with returns the times that are given once b is applied. It does not change w.
+func (w writeUp) with(b TimeGiven) []TimeGiven {
+	given := filter(w.given, func(other TimeGiven) bool { return other.Seq != b.Seq })
+	if b.Time != "" {
+		given = append(given, b)
+	}
+	slices.SortFunc(given, func(x, y TimeGiven) int { return cmp.Compare(x.Seq, y.Seq) })
+	return given
+}
+
+// Timeable returns the events of a written-up meeting to which a time can be
+// given, oldest first. They are the events in force since [WrittenUp], apart
+// from those that give a time.
+func (m *Meeting) Timeable() []Step {
+	return filter(m.history.done, func(s Step) bool {
+		_, givesTime := s.Body.(TimeGiven)
+		return m.IsWrittenUp() && s.Event.Seq > m.writeUp.seq && !givesTime
+	})
+}

@@ -1,0 +1,67 @@
+package writeup
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// TimePicker returns a dialog that lists events, newest first, and asks for the
+// time of the chosen one. The function returns the label of an event, or "" to
+// leave it out.
+func TimePicker(c *ui.Context, label func(meeting.Step) string) dialog.Dialog {
+	var options []dialog.Option
+	for _, s := range slices.Backward(c.Meeting.Timeable()) {
+		if title := label(s); title != "" {
+			form := ui.BuildDialog(func() dialog.Dialog { return timeForm(c, s.Event, title) })
+			options = append(options, dialog.Option{Label: title, Detail: c.FormatTime(s.Event.Occurred), Result: form})
+		}
+	}
+	return dialog.NewPick(text.Capitalise(c.T(text.GiveTimeName)), options, nil).Private()
+}
+
+// askTimeOfLastEvent returns a request that asks for the time of the event that
+// is the latest when the request is handled.
+func askTimeOfLastEvent(c *ui.Context, title string) request.Request {
+	return ui.BuildDialog(func() dialog.Dialog { return timeForm(c, c.Meeting.Head(), title) })
+}
+
+// timeForm returns a form for the time at which the event e happened. An empty
+// answer means that the time is unknown.
+func timeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
+	current := c.FormatTime(e.Occurred)
+	fields := []dialog.Field{{Label: text.GiveTimeLabel, Value: current, Hint: c.T(text.GiveTimeHint)}}
+	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
+		switch v[0] {
+		case current:
+			return request.Call(func() {}), nil // a nil request would mean that she cancelled
+		case "":
+			return c.CheckedRecord(meeting.TimeGiven{Seq: e.Seq})
+		}
+		at, err := text.ParseCorrectedTime(c.Locale, v[0], referenceTime(c.Meeting, e.Seq))
+		if err != nil {
+			return nil, err
+		}
+		if at.After(c.Clock()) {
+			return nil, meeting.ErrFuture
+		}
+		return c.CheckedRecord(meeting.NewTimeGiven(c.Meeting.Info, e.Seq, at))
+	})
+}
+
+// referenceTime returns the time from which a time typed for the event with the
+// given number takes its date. It is the last time given before that event, so
+// that a meeting can run past midnight, or else noon on the meeting's day.
+func referenceTime(m *meeting.Meeting, seq uint64) time.Time {
+	for _, s := range slices.Backward(m.Timeable()) {
+		if moment := m.When(s.Event.Occurred); moment.TimeKnown && s.Event.Seq < seq {
+			return moment.Time
+		}
+	}
+	return m.When(m.Info.Start).Time.Add(12 * time.Hour)
+}

@@ -1,0 +1,63 @@
+// Package writeup lets the secretary enter a meeting after it has taken place,
+// and give the times that she knows.
+package writeup
+
+import (
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// Action returns the command that starts writing up the meeting. The command
+// does not open the meeting.
+func Action(c *ui.Context) ui.Action {
+	start := meeting.NewWrittenUp(c.Meeting.Info)
+	return ui.Action{Name: text.WriteUpName, DisabledReason: c.CheckFunc(start), Do: func() request.Request {
+		return ui.Record{Body: start, Then: ui.Notify{Text: c.T(text.WriteUpStarted)}}
+	}}
+}
+
+// IsOffered reports whether opening the meeting asks if it is to be written up.
+// That is so once the day for which it was planned has ended.
+func IsOffered(c *ui.Context) bool {
+	m := c.Meeting
+	return m.Phase() == meeting.Planned && !m.IsWrittenUp() && m.Info.IsPast(c.Now)
+}
+
+// Offer returns a dialog that asks whether a meeting with a past date is to be
+// written up or held now. It opens the meeting with the first request if it is
+// written up, and with the second otherwise.
+func Offer(c *ui.Context, afterwards, now ui.Record) dialog.Dialog {
+	day := text.FormatDateWithWeekday(c.Lang, c.Locale, c.Meeting.Info.Start)
+	writeUp := ui.Record{Body: meeting.NewWrittenUp(c.Meeting.Info), Then: afterwards}
+	return dialog.NewPick(c.T(text.WriteUpAsk, day), []dialog.Option{
+		{Label: c.T(text.WriteUpYes), Note: c.T(text.WriteUpYesNote), Result: writeUp},
+		{Label: c.T(text.WriteUpNo), Note: c.T(text.WriteUpNoNote), Result: now},
+	}, nil)
+}
+
+// AfterEvent returns the request that follows the event b, which is about to be
+// recorded, or nil if there is none. Secretaries usually note when a meeting
+// opened and closed, so a form asks for those times. After an arrival or a
+// departure, a message says how to give its time.
+func AfterEvent(c *ui.Context, b meeting.Body) request.Request {
+	m := c.Meeting
+	if !m.IsWrittenUp() {
+		return nil
+	}
+	switch b := b.(type) {
+	case meeting.ItemBegun:
+		if m.Phase() == meeting.Planned {
+			return askTimeOfLastEvent(c, c.T(text.WriteUpOpened))
+		}
+	case meeting.Closed:
+		return askTimeOfLastEvent(c, c.T(text.WriteUpClosed))
+	case meeting.UnitsMarked:
+		if !m.RollCalled().IsZero() && (b.Status == meeting.Present || b.Status == meeting.Left) {
+			return ui.Notify{Text: c.T(text.WriteUpTimeTip)}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,43 @@
+package text
+
+import "thuky/meeting/lang"
+
+// The offer to write up a meeting that has already taken place.
+var (
+	WriteUpName    = lang.Text{"ghi lại hội nghị đã họp xong", "write up a past meeting"}
+	WriteUpStep    = lang.Text{"Ghi lại hội nghị đã họp, hoặc họp bây giờ", "Write up the meeting, or hold it now"}
+	WriteUpAsk     = lang.Text{"Ngày họp đã qua: %s", "The meeting's date has passed: %s"}
+	WriteUpYes     = lang.Text{"Đã họp xong: ghi lại", "It has taken place: write it up"}
+	WriteUpYesNote = lang.Text{
+		"Biên bản ghi ngày họp đó và chỉ những giờ bạn nhập.",
+		"The minutes keep that date, and only the times that you give.",
+	}
+	WriteUpNo      = lang.Text{"Họp bây giờ", "Hold it now"}
+	WriteUpNoNote  = lang.Text{"Biên bản ghi ngày hôm nay và giờ của máy.", "The minutes take today's date and times."}
+	WriteUpStarted = lang.Text{
+		"Hãy nhập các việc theo thứ tự đã diễn ra. Ctrl+T để ghi giờ.",
+		"Enter things in the order in which they happened. To give a time, press Ctrl+T.",
+	}
+	WriteUpBadge = lang.Text{"ghi lại · %s", "write-up · %s"}
+)
+
+// The times that the secretary gives while she writes up a meeting.
+var (
+	WriteUpOpened  = lang.Text{"Hội nghị khai mạc lúc mấy giờ?", "When did the meeting open?"}
+	WriteUpClosed  = lang.Text{"Hội nghị kết thúc lúc mấy giờ?", "When did the meeting close?"}
+	WriteUpTimeTip = lang.Text{"Nếu biết giờ, hãy nhấn Ctrl+T.", "If you know the time, press Ctrl+T."}
+	GiveTimeName   = lang.Text{"ghi giờ", "give a time"}
+	GiveTimeLabel  = lang.Text{"Giờ", "Time"}
+	GiveTimeHint   = lang.Text{"Để trống nếu không biết giờ.", "Leave it empty if you do not know."}
+	DateOnlyLabel  = lang.Text{"Ngày họp", "Date"}
+	DateOnlyHint   = lang.Text{
+		"Chỉ ghi ngày. Giờ khai mạc ghi bằng Ctrl+T.", "The date only. To give the opening time, use Ctrl+T.",
+	}
+)
+
+// Wordings for things whose time is unknown.
+var (
+	StatusEndedUntimed = lang.Text{"đã bế mạc", "closed"}
+	ArrivedUntimed     = lang.Text{"đến muộn", "late"}
+	HistoryEntered     = lang.Text{"nhập lúc %s", "entered at %s"}
+)

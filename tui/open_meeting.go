@@ -21,6 +21,7 @@ import (
 	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -169,7 +170,8 @@ func (a *App) createMeeting(req ui.CreateMeeting) tea.Cmd {
 	a.enterMeeting(strconv.Itoa(info.Year)+"-"+string(a.backend.NewID()), &meeting.Meeting{}, nil)
 	a.nextStep.pendingTopics = req.PendingTopics
 	a.nextStep.skip(string(meeting.NamePlace)) // the form has just asked for the venue
-	cmd := a.recordEvents(ui.RecordAll{Bodies: req.Bodies, Then: req.Then})
+	then := request.Batch{req.Then, ui.WithContext(writeup.OfferAfterCreation)}
+	cmd := a.recordEvents(ui.RecordAll{Bodies: req.Bodies, Then: then})
 	if cmd == nil {
 		a.ledger.M = nil
 	}

@@ -13,7 +13,8 @@ var (
 		"The minutes keep that date, and only the times that you give.",
 	}
 	WriteUpNo      = lang.Text{"Họp bây giờ", "Hold it now"}
-	WriteUpNoNote  = lang.Text{"Biên bản ghi ngày hôm nay và giờ của máy.", "The minutes take today's date and times."}
+	WriteUpNotYet  = lang.Text{"Chưa họp", "It is still to be held"}
+	WriteUpNoNote  = lang.Text{"Biên bản ghi ngày giờ theo đồng hồ của máy.", "The minutes take the date and times from the clock."}
 	WriteUpStarted = lang.Text{
 		"Hãy nhập các việc theo thứ tự đã diễn ra. Ctrl+T để ghi giờ.",
 		"Enter things in the order in which they happened. To give a time, press Ctrl+T.",

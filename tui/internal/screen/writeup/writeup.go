@@ -4,6 +4,7 @@ package writeup
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
@@ -13,10 +14,16 @@ import (
 // Action returns the command that starts writing up the meeting. The command
 // does not open the meeting.
 func Action(c *ui.Context) ui.Action {
-	start := meeting.NewWrittenUp(c.Meeting.Info)
-	return ui.Action{Name: text.WriteUpName, DisabledReason: c.CheckFunc(start), Do: func() request.Request {
-		return ui.Record{Body: start, Then: ui.Notify{Text: c.T(text.WriteUpStarted)}}
-	}}
+	start := startRequest(c, ui.Notify{Text: c.T(text.WriteUpStarted)})
+	return ui.Action{
+		Name: text.WriteUpName, DisabledReason: c.CheckFunc(start.Body), Do: func() request.Request { return start },
+	}
+}
+
+// startRequest returns a request that starts writing up the meeting, and then
+// carries out the given request.
+func startRequest(c *ui.Context, then request.Request) ui.Record {
+	return ui.Record{Body: meeting.NewWrittenUp(c.Meeting.Info), Then: then}
 }
 
 // IsOffered reports whether opening the meeting asks if it is to be written up.
@@ -30,11 +37,27 @@ func IsOffered(c *ui.Context) bool {
 // written up or held now. It opens the meeting with the first request if it is
 // written up, and with the second otherwise.
 func Offer(c *ui.Context, afterwards, now ui.Record) dialog.Dialog {
+	return offerPicker(c, afterwards, text.WriteUpNo, now)
+}
+
+// OfferAfterCreation returns a request that asks whether a meeting that has just
+// been created is to be written up. It returns nil unless its date has passed.
+func OfferAfterCreation(c *ui.Context) request.Request {
+	if !IsOffered(c) {
+		return nil
+	}
+	started, nothing := ui.Notify{Text: c.T(text.WriteUpStarted)}, request.Call(func() {})
+	return ui.OpenDialog{Dialog: offerPicker(c, started, text.WriteUpNotYet, nothing)}
+}
+
+// offerPicker returns a dialog whose first option starts writing up the meeting
+// and then carries out accepted. Its second option has the given label, and
+// carries out declined.
+func offerPicker(c *ui.Context, accepted request.Request, label lang.Text, declined request.Request) dialog.Dialog {
 	day := text.FormatDateWithWeekday(c.Lang, c.Locale, c.Meeting.Info.Start)
-	writeUp := ui.Record{Body: meeting.NewWrittenUp(c.Meeting.Info), Then: afterwards}
 	return dialog.NewPick(c.T(text.WriteUpAsk, day), []dialog.Option{
-		{Label: c.T(text.WriteUpYes), Note: c.T(text.WriteUpYesNote), Result: writeUp},
-		{Label: c.T(text.WriteUpNo), Note: c.T(text.WriteUpNoNote), Result: now},
+		{Label: c.T(text.WriteUpYes), Note: c.T(text.WriteUpYesNote), Result: startRequest(c, accepted)},
+		{Label: c.T(label), Note: c.T(text.WriteUpNoNote), Result: declined},
 	}, nil)
 }
 

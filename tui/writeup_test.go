@@ -116,3 +116,13 @@ func TestWriteUp_ScreensShowOnlyGivenTimes(t *testing.T) {
 		}
 	}
 }
+
+func TestWriteUp_CountsDueDateFromMeeting(t *testing.T) {
+	t.Parallel()
+	start := meeting.NewWrittenUp(story.Conference(5).Info)
+	s := openYearsLater(t, slices.Insert(story.Begun(5, 5), 1, meeting.Body(start)))
+	s.Press("1", "space", "ctrl+d")
+	s.Fill("Gửi báo cáo", "Thanh tra Bộ", story.Keep, "15/1")
+	actions := s.M().Directives
+	s.Assert(len(actions) == 1 && actions[0].Due == "2021-01-15", "the actions are %+v", actions)
+}

@@ -58,6 +58,15 @@ type Context struct {
 	Profiles func() []meeting.Profile
 }
 
+// MeetingTime returns the time from which a date that is said at the meeting,
+// such as "Friday", is counted. That is now, unless the meeting is written up.
+func (c *Context) MeetingTime() time.Time {
+	if c.Meeting.IsWrittenUp() {
+		return c.Meeting.When(c.Meeting.Info.Start).Time
+	}
+	return c.Now
+}
+
 // RefusalText returns the message that explains why the meeting rejects b, or
 // "" if b is allowed.
 func (c *Context) RefusalText(b meeting.Body) string {

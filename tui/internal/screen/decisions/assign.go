@@ -33,7 +33,7 @@ func assignDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
 			dialog.Field{Label: text.ActionHelpers, Value: t.With, Hint: c.T(text.ActionHelpersHint)}),
 		dueDateField(c, t.Due),
 	}, func(v []string) (meeting.Body, error) {
-		due, err := text.ParseDueDate(c.Locale, v[2], c.Now)
+		due, err := text.ParseDueDate(c.Locale, v[2], c.MeetingTime())
 		return meeting.TaskGiven{ID: t.ID, Decision: d.ID, Owner: v[0], With: v[1], Due: due}, err
 	}).WithSubject(text.OneLine(paper.DecisionText(c.Meeting, d)))
 }

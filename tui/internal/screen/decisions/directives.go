@@ -189,7 +189,7 @@ func dueDateField(c *ui.Context, due string) dialog.Field {
 		Label:     text.DirectiveDue,
 		Value:     text.FormatISODate(c.Locale, due),
 		Hint:      c.T(text.DirectiveDueHint, text.DateExample(c.Locale)),
-		Interpret: func(s string) string { return text.DescribeDueDate(c.Lang, c.Locale, s, c.Now) },
+		Interpret: func(s string) string { return text.DescribeDueDate(c.Lang, c.Locale, s, c.MeetingTime()) },
 	}
 }
 
@@ -197,7 +197,7 @@ func dueDateField(c *ui.Context, due string) dialog.Field {
 // from [directiveFields]. It ignores the field for those who help with the
 // work, which n has no place for, so the caller must read that one.
 func parseDirective(c *ui.Context, n meeting.NewDirective, v []string) (meeting.NewDirective, error) {
-	due, err := text.ParseDueDate(c.Locale, v[3], c.Now)
+	due, err := text.ParseDueDate(c.Locale, v[3], c.MeetingTime())
 	if err == nil {
 		n.Text, n.Owner, n.Due, n.By = v[0], v[1], due, v[4]
 	}

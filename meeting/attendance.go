@@ -262,6 +262,12 @@ func sameStatusChanges(a, b []Move) bool {
 type Quorum struct {
 	Members, Present, Needed int // numbers of members
 	Met                      bool
+
+	// The other fields are set only if there is a HeadCount.
+	Group     string // the group that the numbers count; empty for all members
+	Unknown   UnknownFigures
+	Stated    bool // Met is the chair's finding, and Needed is 0
+	Undecided bool // nobody gave the numbers or a finding; Met is false, and Needed is 0
 }
 
 // MetBy reports whether the given number of members would form a quorum.
@@ -281,6 +287,5 @@ func (m *Meeting) Voting() Quorum {
 // quorumWithout returns the current quorum without the given members, who have
 // declared a conflict of interest.
 func (m *Meeting) quorumWithout(interested []ID) Quorum {
-	here := countFunc(interested, func(id ID) bool { return m.Unit(id).Status == Present })
-	return m.Info.QuorumRule().Of(m.Members()-len(interested), m.Present()-here)
+	return m.quorumUnder(m.Info.QuorumRule(), m.lastHeadCount(), currentStanding, interested)
 }

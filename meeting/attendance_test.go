@@ -33,7 +33,7 @@ func TestQuorum_NumberNeeded(t *testing.T) {
 		if short := all[:c.needed-1]; len(short) > 0 {
 			r.do(UnitsMarked{short, Present})
 		}
-		if q := r.m.Quorum(); q != (Quorum{c.members, c.needed - 1, c.needed, false}) {
+		if q := r.m.Quorum(); q != (Quorum{Members: c.members, Present: c.needed - 1, Needed: c.needed, Met: false}) {
 			t.Errorf("%d/%d of %d: %+v, want %d needed", c.num, c.den, c.members, q, c.needed)
 		}
 		r.do(UnitsMarked{all[c.needed-1 : c.needed], Present})

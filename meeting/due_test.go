@@ -76,6 +76,8 @@ func (d generator) eventForDue(due Due) Body {
 		return ItemBegun{due.Item.ID}
 	case MarkAttendance:
 		return UnitsMarked{m.unmarkedMembers(), Present}
+	case CountHeads:
+		return AttendanceCounted{HeadCount{Present: 8}}
 	case EndSpeech:
 		return SpeechEnded{due.Speech.ID}
 	case NoteSpeech:

@@ -54,6 +54,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	agenda, renewed := builder.nextAgenda(len(followUps) > 0)
 	setup.Items, setup.Titles = agenda, builder.nextElections()
 	bodies := append(builder.setupEvents(setup), builder.outlineEvents(agenda, renewed)...)
+	bodies = append(bodies, builder.attendanceEvents(setup)...)
 	if heads := builder.nextHeads(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})
 	}

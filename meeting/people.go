@@ -81,7 +81,7 @@ func (m *Meeting) GuestsFor(it *Item) []Guest {
 		return slices.ContainsFunc(words, func(w string) bool { return mentions(it.Who, w) })
 	}
 	var named, others []Guest
-	for _, g := range m.Guests {
+	for _, g := range m.GuestsAttending() {
 		if inChargeIs(g.Person.Name, g.Person.Office) || mentions(it.Name, g.Person.Name) {
 			named = append(named, g)
 		} else {

@@ -138,20 +138,12 @@ func (m *Meeting) QuorumRuleAt(at time.Time) QuorumRule {
 // QuorumAt returns the quorum at the given time. If an agenda item is given, it
 // excludes members who then had a declared conflict of interest in that item.
 func (m *Meeting) QuorumAt(at time.Time, item ID) Quorum {
-	members, present := 0, 0
-	for _, u := range m.Units {
-		excludes := func(i *Interest) bool {
-			active := !i.At.After(at) && (i.Until.IsZero() || i.Until.After(at))
-			return i.Item == item && i.Unit == u.ID && active
-		}
-		if !u.wasMemberAt(at) || slices.ContainsFunc(m.Interests, excludes) {
-			continue
-		}
-		members++
-		stay := filter(u.Stay(), func(mv Move) bool { return !mv.At.After(at) })
-		if len(stay) > 0 && stay[len(stay)-1].Status == Present {
-			present++
+	var interested []ID
+	for _, i := range m.Interests {
+		active := !i.At.After(at) && (i.Until.IsZero() || i.Until.After(at))
+		if i.Item == item && active {
+			interested = append(interested, i.Unit)
 		}
 	}
-	return m.QuorumRuleAt(at).Of(members, present)
+	return m.quorumUnder(m.QuorumRuleAt(at), m.headCountAt(at), standingAt(at), interested)
 }

@@ -332,7 +332,7 @@ func (m *Meeting) AboveCeiling(t *Title, pending int) (winners, base int, above 
 	if t.Ceiling == (Ceiling{}) {
 		return 0, 0, false
 	}
-	base = m.Members()
+	base = m.Turnout().Members
 	if source := m.Title(t.From); source != nil {
 		base = len(m.Winners(source))
 	}

@@ -111,7 +111,8 @@ func (m *Meeting) requireMember(id ID) (*Unit, error) {
 	return nil, refuse(ErrUnknown, id)
 }
 
-// UnitAdded adds a member before the meeting begins.
+// UnitAdded adds a member before the meeting begins, or later if the list is
+// partial (see [Meeting.HasPartialList]).
 type UnitAdded struct {
 	NewUnit
 }
@@ -136,7 +137,8 @@ var (
 func (UnitAdded) Kind() string { return "unit-added/1" }
 
 func (b UnitAdded) check(m *Meeting, _ time.Time) error {
-	return firstError(refuseIf(m.Phase() != Planned, ErrUnitsFixed), m.checkNewID(b.ID), m.checkMemberName(b.NewUnit))
+	fixed := m.Phase() != Planned && !m.HasPartialList()
+	return firstError(refuseIf(fixed, ErrUnitsFixed), m.checkNewID(b.ID), m.checkMemberName(b.NewUnit))
 }
 
 // checkMemberName returns an error if the name of n is blank or belongs to another
@@ -344,7 +346,7 @@ func (b RosterTaken) check(m *Meeting, _ time.Time) error {
 		}
 	}
 	return firstError(
-		refuseIf(len(added) > 0 && m.Phase() != Planned, ErrUnitsFixed),
+		refuseIf(len(added) > 0 && m.Phase() != Planned && !m.HasPartialList(), ErrUnitsFixed),
 		m.checkNewIDs(added),
 		refuseIf(len(added) == 0 && !changes, ErrNoChange),
 	)

@@ -158,7 +158,7 @@ func (b RoundOpened) Sealed(m *Meeting) RoundOpened {
 }
 
 func (b RoundOpened) check(m *Meeting, at time.Time) error {
-	q := m.Voting()
+	q := m.VotingTurnout()
 	absent := q.Members - q.Present
 	err := firstError(
 		m.checkRunning(at),
@@ -185,6 +185,7 @@ func (b RoundOpened) checkMotion(m *Meeting) error {
 		checkNotBlank(b.Question),
 		b.Rule.check(),
 		b.Motion.check(m),
+		m.checkFiguresKnown(b.Rule),
 		refuseIf(b.Written > 0 && !b.Rule.allowsWrittenVotes(), ErrWrongMethod),
 		refuseIf(b.Rule.Quota != 0, ErrRange, b.Rule.Quota),
 		refuseIf(len(b.Candidates) > 0 || b.Rule.hasElectionOnlyOptions(), ErrBallot),
@@ -207,6 +208,7 @@ func (b RoundOpened) checkElection(m *Meeting, at time.Time) error {
 		refuseIf(!reflect.DeepEqual(b, given.withDerivedFields(m)) && !reflect.DeepEqual(b, given.Sealed(m)),
 			ErrBallot),
 		m.checkTellers(t.Rule.Method),
+		m.checkFiguresKnown(&t.Rule),
 		checkUniqueNames(next.Candidates),
 		checkNotBefore(at, m.lastVoteTime(t)),
 		refuseIf(next.RunOff && last != nil && !last.Offers(RunOff), ErrWay, RunOff),
@@ -225,8 +227,7 @@ func (m *Meeting) checkTellers(method Method) error {
 
 // checkQuorum returns ErrNoQuorum if too few members are present to vote.
 func (m *Meeting) checkQuorum() error {
-	q := m.Voting()
-	return refuseIf(!q.Met, ErrNoQuorum, q.Needed, q.Members, q.Present)
+	return m.Voting().Err()
 }
 
 // checkUniqueNames returns an error if two candidates have the same name. This

@@ -128,7 +128,7 @@ func (m *Meeting) MayAnswer(r *Round, unit ID, candidate int) bool {
 	if !r.Follows {
 		return slices.Contains(r.Electorate, unit)
 	}
-	takesPart := m.Unit(unit).Status == Present && !slices.Contains(r.Interested, unit)
+	takesPart := m.Unit(unit).Status == Present && !slices.Contains(r.Interested, unit) && m.HasVote(m.Unit(unit))
 	return takesPart || r.Answered(unit, candidate)
 }
 
@@ -258,6 +258,7 @@ func (m *Meeting) requireRollCallVoter(round, unit ID) (*Round, *Unit, error) {
 	return r, u, firstError(
 		refuseIf(r.Method != RollCallVote, ErrWrongMethod),
 		refuseIf(slices.Contains(r.Interested, unit), ErrInterested, u.Name),
+		refuseIf(!m.HasVote(u), ErrNoVote, u.Name),
 		refuseIf(!called, ErrUnitAway, u.Name),
 	)
 }

@@ -17,8 +17,8 @@ import (
 //     when the papers were issued, and latecomers who were handed one. A voter
 //     who is later marked absent is treated as never having been there.
 //
-// Members who have an interest in the item or have resigned are not voters, and
-// do not count towards the number of members either.
+// Members who have no vote, have an interest in the item or have resigned are not
+// voters, and do not count towards the number of members either.
 
 // updateVoters updates the voters of every open vote from the attendance.
 func (m *Meeting) updateVoters() {
@@ -63,7 +63,7 @@ func (r *Round) setVotersFromAttendance(m *Meeting) {
 	r.Interested, r.nonMembers = m.membersWithDeclaredInterest(r.Item), nil
 	for _, u := range m.Units {
 		joinedDuringRollCall := r.Method == RollCallVote && slices.Contains(joined, u.ID)
-		if u.Resigned != nil || joinedDuringRollCall {
+		if u.Resigned != nil || joinedDuringRollCall || !m.HasVote(u) {
 			r.nonMembers = append(r.nonMembers, u.ID)
 		}
 		voters[u.ID] = u.Status == Present && r.countsAsMember(u.ID)
@@ -76,6 +76,7 @@ func (r *Round) setVotersFromAttendance(m *Meeting) {
 	for _, v := range r.Votes {
 		voters[v.Unit] = true
 	}
+	r.addUnlistedMembers(m)
 	r.setVoters(m, voters)
 }
 
@@ -83,7 +84,7 @@ func (r *Round) setVotersFromAttendance(m *Meeting) {
 // numbers of members and voters. It caps the number of written votes at the
 // number of members who have been absent throughout.
 func (r *Round) setVoters(m *Meeting, voters map[ID]bool) {
-	r.Electorate, r.Members = nil, 0
+	r.Electorate, r.Members = nil, r.unlisted
 	for _, u := range m.Units {
 		if voters[u.ID] || r.countsAsMember(u.ID) {
 			r.Members++
@@ -95,7 +96,8 @@ func (r *Round) setVoters(m *Meeting, voters map[ID]bool) {
 	if r.Method == RollCallVote {
 		r.voterSet = r.electorateSet()
 	}
-	r.Present, r.Written = len(r.Electorate), min(r.writtenAtOpening, len(r.possibleAbsenteeVoters()))
+	r.Present = len(r.Electorate) + r.unnamedVoters
+	r.Written = min(r.writtenAtOpening, len(r.possibleAbsenteeVoters())+r.unlisted-r.unnamedVoters)
 	r.updateDepartedVoters(m)
 }
 
@@ -151,13 +153,13 @@ func (m *Meeting) Unserved(r *Round) []*Unit {
 		return nil
 	}
 	// In the usual case, avoid filtering thousands of members on each key
-	// press.
-	if m.Present() == r.Present-len(r.Left) {
+	// press. If some voters have no name, anyone may have a ballot paper.
+	if m.Present() == len(r.Electorate)-len(r.Left) || r.unnamedVoters > 0 || r.Unknown.Present {
 		return nil
 	}
 	holders := r.ballotPaperHolders()
 	return slices.DeleteFunc(slices.Clone(m.Units), func(u *Unit) bool {
-		return u.Status != Present || holders[u.ID] || slices.Contains(r.Interested, u.ID)
+		return u.Status != Present || holders[u.ID] || slices.Contains(r.Interested, u.ID) || !m.HasVote(u)
 	})
 }
 
@@ -199,6 +201,7 @@ func (b PaperHanded) check(m *Meeting, _ time.Time) error {
 		refuseIf(!r.Method.Secret() || !r.Follows, ErrWrongMethod),
 		refuseIf(r.Issued == nil, ErrIssuedFirst),
 		refuseIf(u.Status != Present, ErrUnitAway, u.Name),
+		refuseIf(!m.HasVote(u), ErrNoVote, u.Name),
 		refuseIf(slices.Contains(r.Interested, b.Unit), ErrInterested, u.Name),
 		refuseIf(r.ballotPaperHolders()[b.Unit], ErrHasPaper, u.Name),
 	)

@@ -65,7 +65,8 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	for _, act := range a.opts.Devices.Actions(c) {
 		out = append(out, a.disableInRehearsal(act))
 	}
-	out = append(out, setup.DetailsAction(c), attendance.InterestAction(c))
+	out = append(out, setup.DetailsAction(c))
+	out = append(out, attendance.PaletteActions(c)...)
 	if c.Meeting.Phase() == meeting.Planned && !c.Meeting.IsWrittenUp() {
 		out = append(out, writeup.Action(c))
 	}

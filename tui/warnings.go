@@ -18,8 +18,11 @@ func (a *App) meetingWarnings(c *ui.Context) string {
 	var warnings []string
 	counted := c.Meeting.Phase() == meeting.Running && !c.Meeting.RollCalled().IsZero()
 	if counted && !c.Form.Concludes() && a.screenIndex != ui.AttendanceScreen {
-		if q := c.Meeting.Quorum(); !q.Met {
+		switch q := c.Meeting.Quorum(); {
+		case q.Lacking() && q.IsPlain():
 			warnings = append(warnings, a.t(text.StatusQuorum, q.Present, q.Members))
+		case q.Lacking():
+			warnings = append(warnings, a.t(text.QuorumLacking))
 		}
 	}
 	if a.isOffline() {

@@ -83,6 +83,10 @@ type Data struct {
 
 	WrittenUp *WriteUpData `json:"written_up,omitempty"` // set if the meeting was entered afterwards
 
+	Participation []meeting.PersonParticipation `json:"participation,omitempty"` // of those for whom it is unusual
+	Groups        []meeting.Group               `json:"groups,omitempty"`
+	HeadCounts    []HeadCountData               `json:"head_counts,omitempty"` // oldest first
+
 	QuorumChanges []QuorumChangeData `json:"quorum_changes,omitempty"`
 
 	Entries []EntryData `json:"entries"` // the minutes, in printed order
@@ -105,6 +109,11 @@ type QuorumData struct {
 	Present int  `json:"present"`
 	Needed  int  `json:"needed"`
 	Met     bool `json:"met"`
+
+	Group     string                 `json:"group,omitempty"`     // the group that the numbers count
+	Unknown   meeting.UnknownFigures `json:"unknown,omitzero"`    // the numbers that are 0 because nobody gave them
+	Stated    bool                   `json:"stated,omitempty"`    // Met is the chair's finding
+	Undecided bool                   `json:"undecided,omitempty"` // Met is false because nothing is known
 }
 
 // UnitData describes a member and their attendance.
@@ -346,6 +355,8 @@ type RoundData struct {
 	VoidReason string          `json:"void_reason"`
 	Count      *CountData      `json:"count"`      // null until the result is declared
 	Settlement *SettlementData `json:"settlement"` // how unfilled seats were settled
+
+	Unknown meeting.UnknownFigures `json:"unknown,omitzero"` // the numbers that are 0 because nobody gave them
 }
 
 // MotionData holds the details of a motion other than its current text.

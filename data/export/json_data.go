@@ -14,7 +14,7 @@ import (
 
 // DataOf returns the JSON representation of m.
 func DataOf(m *meeting.Meeting) Data {
-	q, head := m.Quorum(), m.Head()
+	head := m.Head()
 	d := Data{
 		Schema:     Schema,
 		State:      m.Phase(),
@@ -24,7 +24,7 @@ func DataOf(m *meeting.Meeting) Data {
 		Adjourned:  utcOrNil(m.Adjourned),
 		Signed:     utcOrNil(m.Signing),
 		Info:       m.Info,
-		Quorum:     QuorumData{q.Members, q.Present, q.Needed, q.Met},
+		Quorum:     toQuorumData(m.Quorum()),
 		Units:      mapSlice(m.Units, func(u *meeting.Unit) UnitData { return toUnitData(m, u) }),
 		Guests:     nonNilCopy(m.Guests),
 		Officers:   nonNilCopy(m.Officers),
@@ -60,6 +60,7 @@ func DataOf(m *meeting.Meeting) Data {
 		oldRule, newRule := c.Was.Words()[lang.English], c.Now.Words()[lang.English]
 		d.QuorumChanges = append(d.QuorumChanges, QuorumChangeData{c.At.UTC(), oldRule, newRule, c.Reason})
 	}
+	d.addParticipation(m)
 	maps.Copy(d.Phrases, m.Phrases)
 	d.Info.Start, d.Info.Receiver = d.Info.Start.UTC(), nonNilCopy(d.Info.Receiver)
 	return withKnownTimes(d, m)
@@ -223,8 +224,9 @@ func toRoundData(r *meeting.Round) RoundData {
 		Candidates: mapSlice(r.Candidates, func(c meeting.Candidate) CandidateData {
 			return CandidateData{c.ID, c.Name, c.Unit}
 		}),
-		Members:    r.Members,
-		Present:    r.Present,
+		Members:    zeroIf(r.Unknown.Members, r.Members),
+		Present:    zeroIf(r.Unknown.Present, r.Present),
+		Unknown:    r.Unknown,
 		Written:    r.Written,
 		Issued:     r.Issued,
 		Electorate: nonNilCopy(r.Electorate),

@@ -200,7 +200,7 @@ func Ballots(m *meeting.Meeting) []Document {
 func (s ballotPaper) printedPages() []Block {
 	g := s.choosePageGrid()
 	perSheet := g.across * g.down
-	sheets := (len(s.m.Units)+perSheet-1)/perSheet + 1
+	sheets := (s.m.Turnout().Members+perSheet-1)/perSheet + 1
 	content := s.contentBlocks(g)
 	var body []Block
 	for n := range sheets {

@@ -111,16 +111,13 @@ func (w *writer) attendeesForConclusionsNotice() (attendees []string) {
 		}
 	}
 	switch {
-	case len(attendees) > maxNamed:
-		attendees = []string{
-			w.localise(lang.Text{"%s trên %s đơn vị", "%s of %s member(s)"}, w.formatCount(w.m.Came()),
-				w.formatCount(len(w.m.Units))),
-		}
+	case len(attendees) > maxNamed || w.m.HeadCount().ReplacesRoll():
+		attendees = []string{w.describeTurnout(w.attended())}
 	case len(attendees) > 0 && !w.settings.Persons:
 		attendees[0] = w.localise(lang.Same("đại diện các đơn vị: %s"), attendees[0])
 	}
 	var guests []string
-	for _, g := range w.m.Guests {
+	for _, g := range w.m.GuestsAttending() {
 		guests = append(guests, w.nameInNotice(w.guest(g)))
 	}
 	if w.meetingType.isStaffMeeting { // guests at a staff meeting are not superiors, so they come last

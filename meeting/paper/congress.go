@@ -120,8 +120,7 @@ func (w *blockWriter) writeEndOfDocumentMark() {
 // writeResolutionPreamble writes when the congress met, how many attended, and
 // which reports it heard.
 func (w *writer) writeResolutionPreamble() {
-	attendance := w.localise(lang.Text{"có mặt %s trên %s đơn vị", "%s of %s member(s) attended"},
-		w.formatCount(w.m.Came()), w.formatCount(len(w.m.Units)))
+	attendance := lowerFirst(asClause(w.turnoutSentence(w.attended())))
 	w.writeParagraphf("%s họp %s,%s %s.",
 		withCommaAfterOffice(asClause(w.m.Info.Title)), w.formatDate(meetingDay(w.m)), w.placeClause(), attendance)
 	var reports []string

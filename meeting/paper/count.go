@@ -102,6 +102,9 @@ func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 		attendance = w.phrase("count.called-written",
 			"triệu tập", members, "có mặt", present, "vắng mặt", away, "gửi văn bản", w.formatCount(r.Written))
 	}
+	if r.Unknown.Any() {
+		attendance = w.turnoutSentence(meeting.Turnout{Present: r.Present, Members: r.Members, Unknown: r.Unknown})
+	}
 	if !w.hasDescribedCombinedPaper(r) {
 		w.writeField("count.units",
 			attendance+w.lateMembersSentence(r)+w.missedVoteSentences(r)+w.recusedMembersSentence(r))

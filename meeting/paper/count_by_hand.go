@@ -132,7 +132,7 @@ func (s ballotPaper) memberCount() int {
 	if s.round != nil {
 		return s.round.Members
 	}
-	return s.m.Quorum().Members
+	return s.m.Turnout().Members
 }
 
 // votesNeededSentence returns a sentence stating how many votes a candidate
@@ -141,7 +141,7 @@ func (s ballotPaper) memberCount() int {
 func (s ballotPaper) votesNeededSentence() string {
 	w, members := s.newWriter(), s.memberCount()
 	switch {
-	case s.rule.Threshold.Num == 0 || s.rule.Base == tally.Members:
+	case s.rule.Threshold.Num == 0 || s.rule.Base == tally.Members && !s.m.Turnout().Unknown.Members:
 		return Needed(w, meeting.SecretPapers, s.rule, tally.NameResult{Base: members, Needed: s.rule.Needed(members)},
 			s.formatCount)
 	default:
@@ -171,7 +171,7 @@ func TallySheets(m *meeting.Meeting) []Document {
 		case s.hasOneBoxPerName():
 			instructions = oneBoxTallyInstructions
 		}
-		if tallyBoxes(len(m.Units)) == "" {
+		if tallyBoxes(m.Turnout().Members) == "" {
 			stroke = lang.Text{"ghi một vạch", "make one stroke"}
 		}
 		w.writeItalic(w.localise(instructions, stroke))
@@ -211,7 +211,7 @@ var twoBoxTallyInstructions = lang.Text{
 // tallyTable returns the table of a tally sheet, with boxes and a total for
 // each candidate and mark.
 func (s ballotPaper) tallyTable() Table {
-	boxes := tallyBoxes(len(s.m.Units))
+	boxes := tallyBoxes(s.m.Turnout().Members)
 	t := Table{Tall: signatureRowHeight, Columns: []Column{
 		{Title: s.localise(numberColumn), Width: 6, Align: Center},
 		{Title: s.namesColumnTitle(), Width: 15},

@@ -49,7 +49,7 @@ func (w *writer) chairScriptForItem(it *meeting.Item) string {
 		motion = w.phrase("chair.motion", "nội dung", lowerFirst(asks))
 	}
 	present, total := "", ""
-	if q := w.m.Quorum(); q.Met {
+	if q := w.m.Quorum(); q.Met && q.IsPlain() {
 		present, total = strconv.Itoa(q.Present), strconv.Itoa(q.Members)
 	}
 	var tellers []string
@@ -58,7 +58,7 @@ func (w *writer) chairScriptForItem(it *meeting.Item) string {
 	}
 	earlierItems := w.m.Items[:max(0, slices.Index(w.m.Items, it))]
 	isOpening := func(x *meeting.Item) bool { return x.Part == meeting.Opening && !x.Skipped }
-	chairConcludes := len(w.m.Guests) == 0 || strings.HasPrefix(name.Search(title), "ket luan")
+	chairConcludes := len(w.m.GuestsAttending()) == 0 || strings.HasPrefix(name.Search(title), "ket luan")
 	switch {
 	case motion != "" && (part == meeting.Opening || part == meeting.Other):
 		return motion
@@ -69,7 +69,7 @@ func (w *writer) chairScriptForItem(it *meeting.Item) string {
 	case part == meeting.Directing && chairConcludes:
 		part = meeting.Other
 	case part == meeting.Directing: // the first guest in protocol order speaks
-		presenter = name.Normalize(w.guest(w.m.Guests[0]).Called())
+		presenter = name.Normalize(w.guest(w.m.GuestsAttending()[0]).Called())
 	}
 	text := w.phrase("chair."+string(cmp.Or(part, meeting.Other)),
 		"nội dung", title, "người", presenter, "có mặt", present, "tổng số", total, "cụm", w.m.Info.Cluster,

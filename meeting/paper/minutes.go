@@ -150,6 +150,8 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 	}
 	quorum := w.newFixedPlaceEntry("head/quorum", func() {
 		switch {
+		case w.usesHeadCount():
+			w.writeCountedQuorum()
 		case w.concise:
 			w.writeConciseQuorum()
 		case !w.usesShortMinutes():
@@ -300,7 +302,10 @@ var placePrepositionPattern = lazy.Regexp(`^((?i:at|in|on|by|via) |online\b|Onli
 // they are short sentences and not fields of a form.
 func (w *writer) englishOpeningEntries() []Entry {
 	writeQuorum := w.writeQuorum
-	if w.settings.Persons || w.concise {
+	switch {
+	case w.usesHeadCount():
+		writeQuorum = w.writeCountedQuorum
+	case w.settings.Persons || w.concise:
 		writeQuorum = w.writeBriefQuorum
 	}
 	return []Entry{

@@ -16,27 +16,19 @@ import (
 // writeVietnameseAttendance writes the members' attendance in Vietnamese
 // minutes, as a table or as running text.
 func (w *writer) writeVietnameseAttendance() {
-	if w.settings.Persons || w.forReading || w.concise || len(w.m.Units) > maxAttendanceRows {
+	isLong := len(w.m.Units) > maxAttendanceRows
+	if w.settings.Persons || w.forReading || w.concise || isLong || w.hasUnlistedMembers() {
 		w.writeMembers()
 		return
 	}
 	w.writeField("minutes.members", w.withMembersAtRollCall().attendanceTotals())
 	w.writeBlocks(w.attendanceTable())
+	w.writeMembersWithoutVote()
 }
 
 // maxAttendanceRows is the largest number of members that are shown in a table.
 // More are listed as running text.
 const maxAttendanceRows = 20
-
-func (w *writer) writeGuests() {
-	var names []string
-	for _, g := range w.m.Guests {
-		names = append(names, w.chooseByLanguage(upperFirst(w.guest(g).String()), w.guest(g).String()))
-	}
-	if len(names) > 0 {
-		w.writeNameList(w.phrase("minutes.guests"), names)
-	}
-}
 
 // hidesNamesOfMembersWithStatus reports whether members with status s are counted but not named.
 // An organisation can choose this for its absentees.
@@ -94,7 +86,7 @@ func (w *writer) attendanceTable() Table {
 		if u.Status == meeting.Unmarked && !byHand {
 			status = "Chưa điểm danh"
 		}
-		if !w.hidesNamesOfMembersWithStatus(u.Status) {
+		if !w.hidesNamesOfMembersWithStatus(u.Status) && w.m.HasVote(u) {
 			t.Rows = append(t.Rows, []string{
 				strconv.Itoa(len(t.Rows) + 1), u.Name, w.attendeeName(u), status,
 				upperFirst(strings.Join(w.attendanceRemarks(u), "; ")),
@@ -128,7 +120,7 @@ func (w *writer) attendeeName(u *meeting.Unit) string {
 // joining or resigning, a substitute, and late arrivals, departures and
 // returns.
 func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
-	moves, remarks := arrivalsAndDepartures(w.m, u), w.membershipRemark(u.Joined)
+	moves, remarks := arrivalsAndDepartures(w.m, u), append(w.participationRemarks(u), w.membershipRemark(u.Joined)...)
 	if len(moves) > 0 && !u.Substitute.IsZero() {
 		s := w.localise(lang.Text{"được ủy quyền", "substitute"})
 		sent := lowerHonorific(w.withoutUnit(u.Sent()).Called())
@@ -143,7 +135,9 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 		}
 		remarks = append(remarks, s)
 	}
-	if w.concise { // a vote mentions an arrival or departure that mattered
+	// English minutes of a meeting of people customarily give these times. In
+	// other concise minutes, a vote mentions an arrival or departure that mattered.
+	if w.concise && (w.isVietnamese() || !w.settings.Persons) {
 		moves = nil
 	}
 	rollCall, previous := w.rollCallTime(), meeting.Unmarked
@@ -229,36 +223,28 @@ func (w *writer) writeMembersByStatus() {
 		}
 		namesByStatus[status] = append(namesByStatus[status], w.attendanceListLine(u))
 	}
-	if len(namesByStatus[meeting.Present]) == 0 && w.m.Counted(meeting.Unmarked) == 0 {
+	counted := w.hasUnlistedMembers()
+	if len(namesByStatus[meeting.Present]) == 0 && w.m.Counted(meeting.Unmarked) == 0 && !counted {
 		namesByStatus[meeting.Present] = []string{w.localise(lang.Text{"không có ai", "none"})}
 	}
 	present := namesByStatus[meeting.Present]
-	if w.forReading {
+	switch {
+	case counted:
+		w.writeCountedMembers(present)
+	case w.forReading:
 		w.writeParagraph(w.presentCountSentence())
-	} else {
+	default:
 		w.writeMembersPresent(present)
 	}
-	excused := lang.Text{"Vắng có lý do", "Apologies"}
-	if w.American() {
-		excused[lang.English] = "Excused"
-	}
-	absences := []struct {
-		status meeting.Status
-		label  lang.Text
-	}{
-		{meeting.Excused, excused},
-		{meeting.Absent, lang.Text{"Vắng không lý do", "Absent"}},
-		{meeting.Unmarked, notMarkedLabel},
-	}
-	for _, away := range absences {
-		switch names := namesByStatus[away.status]; {
-		case len(names) == 0, away.status == meeting.Unmarked && len(names) == len(w.m.Units):
-		case w.hidesNamesOfMembersWithStatus(away.status), w.forReading && len(names) > maxNameLines,
-			away.status == meeting.Unmarked && len(names) > maxListedAttendees:
-			w.writeLabelled(w.localise(away.label),
+	for _, status := range []meeting.Status{meeting.Excused, meeting.Absent, meeting.Unmarked} {
+		switch names := namesByStatus[status]; {
+		case len(names) == 0, status == meeting.Unmarked && (counted || len(names) == len(w.m.Units)):
+		case w.hidesNamesOfMembersWithStatus(status), w.forReading && len(names) > maxNameLines,
+			status == meeting.Unmarked && len(names) > maxListedAttendees:
+			w.writeLabelled(w.absenceLabel(status),
 				w.localise(lang.Text{"%s đơn vị.", "%s member(s)."}, w.formatCount(len(names))))
 		default:
-			w.writeNameList(w.localise(away.label), names)
+			w.writeNameList(w.absenceLabel(status), names)
 		}
 	}
 }
@@ -298,7 +284,7 @@ func (w *writer) presentCountSentence() string {
 // englishAttendanceFigures returns the attendance totals. For a British meeting
 // of people, it adds the quorum.
 func (w *writer) englishAttendanceFigures() string {
-	if w.settings.Persons && !w.American() {
+	if w.settings.Persons && !w.American() && !w.usesHeadCount() {
 		return fmt.Sprintf("%s; quorum %d", w.attendanceTotals(), w.quorumAtRollCall().Needed)
 	}
 	return w.attendanceTotals()
@@ -335,7 +321,7 @@ func (w *writer) attendanceListLine(u *meeting.Unit) string {
 		return w.nameWithRemarks(u, upperFirst(w.attendee(u).String()), w.attendanceRemarks(u))
 	}
 	if w.hasDelegateList() && w.concise {
-		return u.Name
+		return w.nameWithRemarks(u, u.Name, w.participationRemarks(u))
 	}
 	if away {
 		return w.nameWithRemarks(u, w.memberName(u), w.attendanceRemarks(u))
@@ -451,6 +437,9 @@ func (w *writer) writeRollCallResult(item meeting.ID) {
 // rollCallSentence returns the sentence that says whether there was a quorum at
 // the roll call.
 func (w *writer) rollCallSentence() string {
+	if w.usesHeadCount() {
+		return w.countedQuorumSentences()
+	}
 	key, q := "minutes.not-enough", w.quorumAtRollCall()
 	if q.Met {
 		key = "minutes.enough"
@@ -479,7 +468,7 @@ func (w *writer) attendanceOverTime() []headCount {
 	}
 	counts := []headCount{{at: w.rollCallTime()}}
 	var moves []move
-	for _, u := range w.m.Units {
+	for _, u := range w.m.WithVotersOnly().Units {
 		wasPresent := 0
 		for i, mv := range arrivalsAndDepartures(w.m, u) {
 			isPresent := 0

@@ -59,7 +59,7 @@ func letterMarker(index, length int) string {
 // document that is attached to the minutes. See [Delegates].
 func (w *writer) hasDelegateList() bool {
 	conciseConference := w.concise && w.isVietnamese() && !w.settings.Persons
-	return (w.meetingType.isCongress || conciseConference) && w.m.Came() > 0
+	return (w.meetingType.isCongress || conciseConference) && w.m.Came() > 0 && !w.hasUnlistedMembers()
 }
 
 // writeMembersPresent writes the names of the members who attended, or refers

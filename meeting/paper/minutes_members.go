@@ -3,6 +3,7 @@ package paper
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -10,7 +11,7 @@ import (
 )
 
 // withMembersAtRollCall returns a new writer for a copy of the meeting that has
-// only those who were members at the roll call. It leaves out those who joined
+// only the voting members at the roll call. It leaves out those who joined
 // later, and those who had resigned without attending.
 func (w *writer) withMembersAtRollCall() *writer {
 	rollCall, joinedLater := w.rollCallTime(), w.joinedAfterRollCall()
@@ -18,7 +19,7 @@ func (w *writer) withMembersAtRollCall() *writer {
 	atRollCall.body = nil
 	atRollCall.m = w.m.LeavingOut(func(u *meeting.Unit) bool {
 		resignedUnseen := u.Resigned != nil && !u.Resigned.At.After(rollCall) && u.Arrived().IsZero()
-		return joinedLater(u) || resignedUnseen
+		return joinedLater(u) || resignedUnseen || !w.m.HasVote(u)
 	})
 	return &atRollCall
 }
@@ -26,10 +27,7 @@ func (w *writer) withMembersAtRollCall() *writer {
 // writeAttendanceCount writes how many of the members at the roll call
 // attended.
 func (w *writer) writeAttendanceCount() {
-	m := w.withMembersAtRollCall().m
-	w.writeParagraph(
-		w.localise(lang.Text{"Có mặt %s trên %s đơn vị.", "%s of %s member(s) attended."}, w.formatCount(m.Came()),
-			w.formatCount(len(m.Units))))
+	w.writeParagraph(w.turnoutSentence(w.withMembersAtRollCall().attended()))
 }
 
 // joinedAfterRollCall returns a function that reports whether a member joined
@@ -42,6 +40,13 @@ func (w *writer) joinedAfterRollCall() func(*meeting.Unit) bool {
 // quorumAtRollCall returns the state of the quorum at the roll call, ignoring
 // later changes.
 func (w *writer) quorumAtRollCall() meeting.Quorum {
+	if w.usesHeadCount() {
+		at := w.rollCallTime()
+		if counts := w.m.HeadCounts; len(counts) > 1 && !at.Before(counts[1].At) {
+			at = counts[1].At.Add(-time.Nanosecond)
+		}
+		return w.m.QuorumAt(at, "")
+	}
 	return w.m.QuorumRuleAt(w.rollCallTime()).
 		Of(len(w.withMembersAtRollCall().m.Units), w.attendanceOverTime()[0].present)
 }
@@ -55,7 +60,7 @@ func (w *writer) writeMembers() {
 	w.annexes = atRollCall.annexes
 	var joined []string
 	for _, u := range w.m.Units {
-		if joinedLater(u) {
+		if joinedLater(u) && w.m.HasVote(u) {
 			joined = append(joined, w.attendanceListLine(u))
 		}
 	}
@@ -65,9 +70,11 @@ func (w *writer) writeMembers() {
 			format := lang.Text{
 				"Tính cả số bổ sung, có mặt %s trên %s đơn vị.", "With them, %s of %s member(s) attended.",
 			}
-			w.writeParagraph(w.localise(format, w.formatCount(w.m.Came()), w.formatCount(len(w.m.Units))))
+			t := w.attended()
+			w.writeParagraph(w.localise(format, w.formatCount(t.Present), w.formatCount(t.Members)))
 		}
 	}
+	w.writeMembersWithoutVote()
 }
 
 // membershipTexts holds, for each way to join or leave, a remark for the
@@ -133,7 +140,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 	addEntry := func(key meeting.EntryKey, c meeting.Membership, change string) {
 		text, q := w.sentenceWithReason(change, c.Reason), w.m.QuorumAt(c.At, "")
 		// A quorum that is a fixed number does not depend on the membership.
-		if !w.meetingType.isStaffMeeting && w.m.QuorumRuleAt(c.At).Share.Num > 0 {
+		if !w.meetingType.isStaffMeeting && q.IsPlain() && w.m.QuorumRuleAt(c.At).Share.Num > 0 {
 			format := lang.Text{
 				" Từ đó có %s đơn vị, cần có mặt %s để tiến hành.", " With %s member(s), the quorum was then %s.",
 			}
@@ -234,6 +241,9 @@ func (w *writer) declaredInterestSentence(i *meeting.Interest, hasVoted bool) st
 // remainingQuorumSentence returns a sentence stating whether a quorum remained
 // without the members who declared an interest.
 func (w *writer) remainingQuorumSentence(q meeting.Quorum) string {
+	if !q.IsPlain() {
+		return w.quorumSentences(q)
+	}
 	format := lang.Text{
 		"Có mặt %s trên %s đơn vị còn lại, đủ điều kiện tiến hành.", "A quorum remained: %s of the other %s member(s).",
 	}
@@ -256,6 +266,9 @@ func (w *writer) recusedMembersSentence(r *meeting.Round) string {
 	}
 	if names == nil {
 		return ""
+	}
+	if w.isVietnamese() && r.Unknown.Members {
+		return " Không tính " + strings.Join(names, ", ") + " do có lợi ích liên quan."
 	}
 	if !w.isVietnamese() { // the agenda item already gives the details
 		return " Not counted: " + w.joinNames(names) + " (interest declared)."

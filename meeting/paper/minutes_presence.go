@@ -109,7 +109,7 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 	at := w.formatTime(voteTime(r))
 	key, facts := w.attendanceAtVotePhrase(r)
 	template := w.attendanceTemplateWithVoteTime(key)
-	if template == "" || w.hasDescribedCombinedPaper(r) {
+	if template == "" || w.hasDescribedCombinedPaper(r) || r.Unknown.Any() {
 		return "Vote at " + at + ". " + w.attendanceAtVoteSentences(r)
 	}
 	return w.fillTemplate(template, append(facts, "giờ", at)...) +
@@ -156,7 +156,8 @@ func (w *writer) missedVoteSentences(r *meeting.Round) string {
 		joinedLater := u.Joined != nil && u.Joined.At.After(r.Opened)
 		presentAtVote := isPresentAt(moves, voteTime(r))
 		switch {
-		case accountedFor[u.ID] || len(moves) == 0 || joinedLater:
+		case accountedFor[u.ID] || len(moves) == 0 || joinedLater || !w.m.HasVote(u):
+		case r.Unknown.Present || r.Present > len(r.Electorate): // u may have voted without being named
 		case u.Resigned != nil && !u.Resigned.At.After(voteTime(r)):
 		case r.Method == meeting.RollCallVote && presentAtVote && !isPresentJustBefore(moves, r.Opened):
 			uncalled = append(uncalled, u.Name)

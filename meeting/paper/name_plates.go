@@ -27,7 +27,7 @@ func NamePlates(m *meeting.Meeting) []Document {
 		}
 		seated[key], seated[name.Fold(member)] = true, true
 	}
-	for _, g := range m.Guests {
+	for _, g := range m.GuestsAttending() {
 		addPlate(w.guest(g), "")
 	}
 	for _, u := range m.Units {

@@ -23,9 +23,9 @@ func News(m *meeting.Meeting) []Document {
 		w.writeParagraphf("%s held %s on %s.", organisation, withDefiniteArticle(title), day)
 	}
 	w.writeAttendanceCount()
-	if len(m.Guests) > 0 {
+	if len(m.GuestsAttending()) > 0 {
 		var guests []string
-		for _, g := range m.Guests {
+		for _, g := range m.GuestsAttending() {
 			guests = append(guests, lowerHonorific(w.guest(g).String()))
 		}
 		w.writeParagraph(w.localise(lang.Text{"Tới dự Hội nghị có %s.", "Also present: %s."}, w.joinNames(guests)))

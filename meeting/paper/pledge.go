@@ -47,10 +47,10 @@ func (w *writer) writeMemberSignatureBoxes() {
 // witnessSignature returns the signature block of the first guest in protocol
 // order, or nil if there are no guests.
 func (w *writer) witnessSignature() []Signature {
-	if len(w.m.Guests) == 0 {
+	if len(w.m.GuestsAttending()) == 0 {
 		return nil
 	}
-	return []Signature{w.officerSignature("signatures.witness", meeting.Officer{Person: w.m.Guests[0].Person})}
+	return []Signature{w.officerSignature("signatures.witness", meeting.Officer{Person: w.m.GuestsAttending()[0].Person})}
 }
 
 // pledgeSignerRemark returns a slice with the name of the person who signed, or

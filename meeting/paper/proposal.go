@@ -60,9 +60,9 @@ var legalBasisPrefixPattern = lazy.Regexp(`^(?:[-•] )?(?i:căn cứ:? )?`)
 // writeMeetingBehindProposal writes when the meeting was held and how many members
 // attended.
 func (w *writer) writeMeetingBehindProposal(titles []*meeting.Title) {
-	info, atRollCall := w.m.Info, w.withMembersAtRollCall().m
+	info, t := w.m.Info, w.withMembersAtRollCall().attended()
 	key := "proposal.held-planned"
-	if atRollCall.Came() > 0 {
+	if t.Present > 0 && !t.Unknown.Any() {
 		key = "proposal.held"
 	}
 	meetingName := w.chooseByLanguage(meetingNameInSentence(info.Title), asClause(info.Title))
@@ -71,8 +71,8 @@ func (w *writer) writeMeetingBehindProposal(titles []*meeting.Title) {
 	}
 	w.writePhrase(key,
 		"ngày", upperFirst(w.formatDate(meetingDay(w.m))), "cụm", asClause(organisationName(info)),
-		"hội nghị", meetingName, "số", w.formatCount(atRollCall.Came()),
-		"tổng số", w.formatCount(len(atRollCall.Units)))
+		"hội nghị", meetingName, "số", w.formatCount(t.Present),
+		"tổng số", w.formatCount(t.Members))
 }
 
 // writeProposalRequest writes the sentence that introduces the awards. An awards

@@ -186,6 +186,9 @@ func (w *writer) attendanceAtVoteSentences(r *meeting.Round) string {
 	if w.concise {
 		return w.notableAttendanceSentences(r)
 	}
+	if r.Unknown.Any() {
+		return w.partialTurnoutSentence(r) + w.recusedMembersSentence(r)
+	}
 	key, facts := w.attendanceAtVotePhrase(r)
 	return w.phrase(key, facts...) + w.missedVoteSentences(r) + w.recusedMembersSentence(r)
 }

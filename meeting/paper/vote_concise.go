@@ -105,11 +105,14 @@ func (w *writer) conciseMotionFigures(r *meeting.Round) string {
 	switch {
 	case r.Written > 0 || len(r.Interested) > 0:
 		voters = membersVotingNoun
-	case r.Present < r.Members:
+	case r.Present < r.Members || r.Unknown.Members:
 		voters = ballotBaseNouns[tally.Present]
 	}
 	figures := []string{
 		w.formatCount(n.Agree) + "/" + w.formatCount(r.Voters()) + " " + w.localise(voters) + " tán thành",
+	}
+	if r.Unknown.Present {
+		figures[0] = w.formatCount(n.Agree) + " tán thành"
 	}
 	if n.Disagree > 0 {
 		figures = append(figures, w.formatCount(n.Disagree)+" không tán thành")
@@ -134,7 +137,7 @@ func (w *writer) explainUnusualResult(r *meeting.Round) string {
 		text = w.votesBySubtractionSentence(n.Computed)
 	}
 	isHalf := r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2}
-	isUnanimous := n.Passes && n.Agree == r.Voters()
+	isUnanimous := n.Passes && n.Agree == r.Voters() && !r.Unknown.Present
 	switch {
 	case r.Cast != nil && r.Casting():
 		return text + " " + w.explainVietnameseMotionResult(r)
@@ -148,7 +151,7 @@ func (w *writer) explainUnusualResult(r *meeting.Round) string {
 // it bears on the result: there was no quorum, members voted in writing or had
 // an interest, or those who missed the vote could have changed it.
 func (w *writer) notableAttendanceSentences(r *meeting.Round) (text string) {
-	if !w.meetingType.isStaffMeeting && !w.m.QuorumAt(voteTime(r), r.Item).MetBy(r.Present) {
+	if !w.meetingType.isStaffMeeting && w.lackedQuorumAt(r) {
 		text = w.localise(lang.Text{
 			"Khi biểu quyết có mặt %s/%s đơn vị, chưa đủ điều kiện tiến hành.",
 			"There was no quorum: %s of %s member(s) attended the vote.",
@@ -159,7 +162,7 @@ func (w *writer) notableAttendanceSentences(r *meeting.Round) (text string) {
 			" Có %s đơn vị vắng mặt gửi ý kiến bằng văn bản.", " %s absent member(s) voted in writing.",
 		}, w.formatCount(r.Written))
 	}
-	if missed := w.m.Came() - r.Present - len(r.Interested); couldChangeResult(r, missed) {
+	if missed := w.m.WithVotersOnly().Came() - r.Present - len(r.Interested); couldChangeResult(r, missed) {
 		text += w.missedVoteSentences(r)
 	} else if w.isVietnamese() {
 		text += w.lateArrivalSentence(r)
@@ -182,7 +185,7 @@ func (w *writer) lateArrivalSentence(r *meeting.Round) string {
 	for _, u := range w.m.Units {
 		moves := u.Stay()
 		arrivedLater := len(moves) > 0 && moves[0].At.After(voteTime(r))
-		if arrivedLater && u.Joined == nil && !slices.Contains(r.Electorate, u.ID) {
+		if arrivedLater && u.Joined == nil && w.m.HasVote(u) && !slices.Contains(r.Electorate, u.ID) {
 			late = append(late, w.briefMention(u.Name))
 		}
 	}

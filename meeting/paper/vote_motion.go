@@ -129,6 +129,9 @@ func (w *writer) votesNotInFavourClause(r *meeting.Round, n tally.NameResult) st
 	if n.Uncounted > 0 {
 		return "không đếm: " + w.formatCount(n.Uncounted)
 	}
+	if r.CountsOnlyHands() && n.None == 0 {
+		return "không đồng ý: " + w.formatCount(n.Disagree)
+	}
 	return "không đồng ý: " + w.formatCount(n.Disagree) + "; " + lowerFirst(w.localise(abstentionLabel(r.Method))) +
 		": " +
 		w.formatCount(n.None)
@@ -468,6 +471,7 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 		return outcome + "."
 	case r.Consensus != nil:
 		return outcome + " on a show of hands."
+	case r.Unknown.Present && !casting: // others may have abstained, so give only the figures
 	case n.Passes && n.Disagree+n.None+n.Recused+n.Uncounted == 0 && n.Computed == tally.None:
 		return w.localise(lang.Same("%s unanimously (%d vote(s))."), outcome, n.Agree)
 	case n.Passes && n.Disagree+n.Uncounted == 0 && r.Rule.Base == tally.Cast && outcomeLead == "":

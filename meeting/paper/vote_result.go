@@ -119,7 +119,8 @@ func (w *writer) resultColumns(r *meeting.Round) []resultColumnSpec {
 	if !r.Method.Secret() || !usesOneBoxPerName(w, r.Rule) {
 		columns = append(columns,
 			markSpec(againstColumn, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }))
-		if !r.Rule.Strike || slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.None > 0 }) {
+		alwaysCounted := !r.Rule.Strike && !r.CountsOnlyHands()
+		if alwaysCounted || slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.None > 0 }) {
 			columns = append(columns,
 				numberSpec(abstentionLabel(r.Method), func(n tally.NameResult) int { return n.None }))
 		}

@@ -183,6 +183,7 @@ type writer struct {
 	annexes         []Entry            // the annexes that the generated entries so far refer to
 	decisionNumbers map[meeting.ID]int // cache for numberInMinutes
 	usedPhrases     map[string]bool    // if not nil, collects the keys of the custom phrases that are used
+	sharedChannel   meeting.Channel    // the way in which everyone attended, if it is the same
 
 	isMinutes   bool // the document is the minutes, which omit the tellers' entry mistakes
 	forReading  bool // the minutes are shortened for reading aloud
@@ -192,7 +193,7 @@ type writer struct {
 }
 
 func newWriter(m *meeting.Meeting) *writer {
-	return &writer{blockWriter: blockWriter{style: newStyle(m)}, m: m}
+	return &writer{blockWriter: blockWriter{style: newStyle(m)}, m: m, sharedChannel: sharedChannel(m)}
 }
 
 // writePhrase writes the phrase with the given key as a paragraph.

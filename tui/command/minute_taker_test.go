@@ -26,6 +26,7 @@ import (
 // Keys of entries that the minutes of every meeting have.
 const (
 	attendanceEntry meeting.EntryKey = "head/attendance"
+	guestsEntry     meeting.EntryKey = "head/guests"
 	endTimeEntry    meeting.EntryKey = "end/time"
 )
 
@@ -124,6 +125,14 @@ func (s *minuteTaker) enterPeople(secretary string, members ...string) {
 	s.keys("f4")
 	s.paste(members...)
 	s.keys("f4", chair, "f4", secretary, "f4")
+}
+
+// listGroups enters the groups that the attendance always lists.
+func (s *minuteTaker) listGroups(groups ...string) {
+	s.t.Helper()
+	s.pickFromList("f2", text.GroupsName[s.lang])
+	s.paste(groups...)
+	s.keys("ctrl+s")
 }
 
 // nextItem begins the item with the given name by F4, and types lines under it.

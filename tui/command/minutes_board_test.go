@@ -21,14 +21,17 @@ func TestMinutes_FoundationBoard(t *testing.T) {
 	s.waitUntil(15, 9)
 	s.keys("1", "home", "enter", "enter") // no projector
 	s.write("The meeting was due at 15:00 UTC. The Chair, Philippa Starlingale, found a quorum and opened it at " +
-		"15:09. It was held by telephone, with a text channel in reserve.")
+		"15:09. A text channel was kept in reserve.")
 	s.keys("f4")
 	s.pressTimes(4, "space")
 	s.keys("f4", "absent", "enter")
+	s.pickFromList("f2", "telephone")
+	s.keys("enter", "right", "ctrl+s") // every member
+	s.listGroups("Guests")
 	s.nextItem("Attendance")
 	s.keys("esc")
 	s.moveEntry(attendanceEntry, "2. Attendance")
-	s.write("", "**Guests:** none")
+	s.moveEntry(guestsEntry, "2. Attendance")
 	s.nextItem("12 February 2031", "The draft is not ready.")
 	s.nextItem("12 March 2031", "The draft is not ready.")
 	s.nextItem("Chair", "All three seed stores came through the winter without loss.",
@@ -120,11 +123,12 @@ const boardFacts = `
 …THE PAPER MOON SEED FOUNDATION…Board of Directors…16 April 2031…
 # 1. Opening
 The meeting was due at 15:00 UTC. The Chair, Philippa Starlingale, found a quorum and opened it at 15:09.…
-… It was held by telephone, with a text channel in reserve.
+… A text channel was kept in reserve.
 # 2. Attendance
 …Present…Philippa Starlingale…Ambrose Nettlefold…Cordelia Puffinby…Ignatius Vetchling…
 …Absent…Lysander Gourdwell…Ottoline Clovermead…Rufus Tansywick…
-**Guests:** none
+All took part by telephone.
+**Guests:** none.
 # 3. Earlier minutes
 ## A. 12 February 2031
 The draft is not ready.

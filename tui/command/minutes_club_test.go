@@ -28,7 +28,7 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	t.Parallel()
 	s := newMinuteTaker(t, lang.English, time.Date(2031, time.February, 11, 18, 0, 0, 0, time.UTC))
 	prepareClubAGM(s)
-	// This club minutes times of arrival and every nomination, as the full record does.
+	// This club minutes every nomination, as the full record does.
 	s.keys("f2", "concise", "enter", "right", "ctrl+s")
 
 	s.waitUntil(18, 36)
@@ -43,7 +43,8 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	s.paste("0. Opening", "1. Last year's minutes", "2. Officers' reports and accounts",
 		"3. Election of the committee for 2031", "4. Other business", "5. Close")
 	s.moveEntry(attendanceEntry, "0. Opening")
-	s.write("", "**Apologies:** none", "**Visitors:** none")
+	s.listGroups("Apologies", "Visitors")
+	s.moveEntry(guestsEntry, "0. Opening")
 
 	s.waitUntil(18, 40)
 	s.nextItem("Last year's minutes",
@@ -195,8 +196,8 @@ Odo Brambleworth took the chair and opened the meeting at 18:36.
 ## Attendance
 …Odo Brambleworth…Isolde Fennwhistle…Caspar Quillby…Marigold Tuttlebee…Barnaby Oakenspoon…
 …Wren Pebblecombe…Juniper Mossgrove…Tobias Larkspindle…6.52 pm…
-**Apologies:** none
-**Visitors:** none
+**Apologies:** none.
+**Visitors:** none.
 # 1. Last year's minutes
 - The minutes of the 2030 meeting (<https://example.org/kites/agm-2030>) had been sent to members.
 - …they be confirmed…Caspar Quillby…Wren Pebblecombe…

@@ -79,6 +79,9 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 // For a vote recorded in an older format, they are the members who were present
 // when the vote opened.
 func VotersLine(f widget.Frame, r *meeting.Round) string {
+	if r.Unknown.Any() {
+		return f.T(text.DescribeTurnout(meeting.Turnout{Members: r.Members, Present: r.Present, Unknown: r.Unknown}))
+	}
 	format, voting := text.VotersLine, r.Present
 	switch {
 	case !r.Follows:

@@ -130,6 +130,9 @@ func otherVotesText(f widget.Frame, r *meeting.Round, n tally.NameResult) string
 	if r.Rule.Strike && n.None == 0 {
 		return f.T(text.StrikeAgainst, n.Disagree) + f.T(text.ComputedVotes[n.Computed])
 	}
+	if r.CountsOnlyHands() && n.None == 0 {
+		return f.T(text.HandsAgainstOnly, n.Disagree)
+	}
 	format := text.DisagreeNone
 	if r.Method.Secret() {
 		format = text.DisagreeUnmarked

@@ -140,6 +140,9 @@ func (n pictureBuilder) titleSlidePicture() Picture {
 // call has ended.
 func (n pictureBuilder) rollCallPicture() Picture {
 	q, it := n.M.Quorum(), n.M.RunningItem()
+	if !q.IsPlain() || n.M.HeadCount().ReplacesRoll() || n.M.HasPartialList() {
+		return n.headCountPicture(q)
+	}
 	calling := n.M.Counted(meeting.Unmarked) > 0 && (it == nil || it.Part == meeting.RollCall)
 	p := Picture{State: "roll", Heading: n.T(text.RoomRoll), Names: []string{n.T(text.RoomHere, q.Present, q.Members)}}
 	switch {
@@ -157,11 +160,21 @@ func (n pictureBuilder) rollCallPicture() Picture {
 	}
 	var names []string
 	for _, u := range n.M.Units {
-		if u.Status != meeting.Present && u.Resigned == nil {
+		if u.Status != meeting.Present && u.Resigned == nil && n.M.HasVote(u) {
 			names = append(names, withNoBreakSpaces(u.Name))
 		}
 	}
 	p.Details = append(p.Details, n.T(text.RoomMissing, strings.Join(names, ", ")))
+	return p
+}
+
+// headCountPicture returns the slide for the attendance of a meeting with a head
+// count. It shows no figure that is unknown.
+func (n pictureBuilder) headCountPicture(q meeting.Quorum) Picture {
+	p := Picture{State: "roll", Heading: n.T(text.RoomRoll), Names: []string{n.T(text.DescribeTurnout(n.M.Turnout()))}}
+	if q.Met && !n.Form.Concludes() {
+		p.Tone, p.Details = Good, []string{n.T(text.RoomQuorum)}
+	}
 	return p
 }
 

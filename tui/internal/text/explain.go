@@ -61,6 +61,7 @@ var (
 	ErrNoTitles         = errors.New("no titles yet")
 	ErrUnit             = errors.New("no unit of the meeting")
 	ErrNoVotes          = errors.New("no votes were typed")
+	ErrHandsOnly        = errors.New("the hands against are missing")
 	ErrNoMeetings       = errors.New("there is no meeting yet")
 	ErrNotOne           = errors.New("no meeting is under the cursor")
 )
@@ -223,6 +224,7 @@ var errorSentences = map[error]lang.Text{
 		"“%v” is no member: choose one of the list, or leave it empty.",
 	},
 	ErrNoVotes:        {"Hãy gõ số đồng ý trước, như 12, rồi ↓ và số không đồng ý.", "First type how many are in favour, such as 12, then ↓ and those against."},
+	ErrHandsOnly:      {"Chưa biết số có mặt. Hãy gõ cả số tán thành và số không tán thành, như “12 3”.", "The number present is unknown. Type the hands both for and against, such as “12 3”."},
 	ErrNoMeetings:     {"Chưa có hội nghị nào.", "There is no meeting yet."},
 	ErrNotOne:         {"Chọn một hội nghị trong danh sách trước.", "Choose a meeting of the list first."},
 	ErrByHand:         {"Chuột không ghi việc này: hãy nhấn phím.", "No click records this: press the key."},

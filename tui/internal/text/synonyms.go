@@ -22,6 +22,16 @@ var Synonyms = map[lang.Text]lang.Text{
 		"túc số, đủ số, địa điểm, ngày giờ, ngôn ngữ, múi giờ, sửa tên, phần đầu, nơi nhận, người ký",
 		"quorum, place, date, time zone, language, name, data, organisation, club, letterhead, signatures",
 	},
+	ParticipationName: {
+		"điện thoại, trực tuyến, từ xa, đảng viên dự bị, không có quyền biểu quyết, nhóm",
+		"telephone, phone, video, online, remote, associate, non-voting, without a vote, committee",
+	},
+	OtherPersonAdd: {"nhân viên, xin vắng, cáo lỗi", "staff, clerk, visitor, observer, apology, apologies, non-member"},
+	GroupsName:     {"nhân dân, công chúng, dự thính, nhóm trống", "members of the public, press, visitors, empty, none"},
+	HeadCountName: {
+		"danh sách ký tên, số có mặt, tổng số, không có danh sách, túc số của nhóm",
+		"number present, total membership, no roll, attendance book, quorum of a group",
+	},
 	ItemNote:    {"ghi chép, ghi chú, gõ biên bản", "add a note, notes, type, text"},
 	MinutesEdit: {"viết lại, sửa lời, soạn thảo", "reword, wording, typo, editor"},
 	IncludeFile: {"word, docx, phụ lục", "report, word, docx, annex"},

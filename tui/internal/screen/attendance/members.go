@@ -18,6 +18,12 @@ import (
 // can change now.
 var joinProbe = meeting.MembershipChanged{Unit: "probe", How: meeting.CoOpted, Name: "?", Status: meeting.Present}
 
+// addsByJoining reports whether a person who is added to the list now joins the
+// organisation, instead of being a member whom the list did not name yet.
+func addsByJoining(m *meeting.Meeting) bool {
+	return m.Phase() == meeting.Running && !m.HasPartialList()
+}
+
 // InterestAction returns the action that records a member's conflict of
 // interest. It is available on every screen, so that an open vote stays in
 // view.

@@ -27,6 +27,10 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 
 // memberPage returns p with the list of members and the state of the quorum.
 func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
+	if len(c.Meeting.Units) == 0 && len(c.Meeting.HeadCounts) > 0 {
+		p.Summary = quorumSummary(c)
+		return c.EmptyPage(p, text.HeadCountEmpty)
+	}
 	if len(c.Meeting.Units) == 0 {
 		return c.EmptyPage(p, text.UnitsNone)
 	}
@@ -55,6 +59,9 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 // quorum.
 func quorumSummary(c *ui.Context) widget.Summary {
 	q := c.Meeting.Quorum()
+	if !q.IsPlain() {
+		return headCountSummary(c, q)
+	}
 	summary := widget.Summary{Text: c.T(text.QuorumLine, q.Present, q.Members)}
 	if c.Form.Concludes() { // a staff meeting has no quorum
 		return summary
@@ -98,7 +105,8 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	case counted && slices.Contains(c.Meeting.Interested(), u.ID):
 		label, symbol, counted = text.InterestStatus, widget.Plain.Span("–"), false
 	}
-	cells := []string{strconv.Itoa(i + 1), u.Label(), times, c.RenderTone(symbol.Tone, symbol.Text+" "+c.T(label))}
+	who := ui.JoinParts(u.Label(), participationLabel(c, u.ID))
+	cells := []string{strconv.Itoa(i + 1), who, times, c.RenderTone(symbol.Tone, symbol.Text+" "+c.T(label))}
 	return widget.Row{Cells: cells, SecondLine: attendeeLabel(c, u), Dim: counted}
 }
 
@@ -132,7 +140,7 @@ func unmarkedMembersPassage(c *ui.Context) widget.Passage {
 // passage is empty outside the roll call and if there is no quorum to announce.
 func quorumScript(c *ui.Context) widget.Passage {
 	q, it := c.Meeting.Quorum(), c.Meeting.RunningItem()
-	if it == nil || it.Part != meeting.RollCall || !q.Met || c.Form.Concludes() {
+	if it == nil || it.Part != meeting.RollCall || !q.Met || !q.IsPlain() || c.Form.Concludes() {
 		return widget.Passage{}
 	}
 	script := c.ChairScript(c.InMeetingLanguage(text.CueQuorum, q.Present, q.Members))
@@ -142,12 +150,14 @@ func quorumScript(c *ui.Context) widget.Passage {
 
 // guestPage returns p with the list of guests.
 func (a *Screen) guestPage(c *ui.Context, p widget.Page) widget.Page {
+	p.Intro = groupsPassage(c)
 	if len(c.Meeting.Guests) == 0 {
 		return c.EmptyPage(p, text.GuestsNone)
 	}
 	var rows []widget.Row
 	for i, g := range c.Meeting.Guests {
-		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), g.Person.String()}})
+		who := ui.JoinParts(g.Person.String(), participationLabel(c, g.ID))
+		rows = append(rows, widget.Row{Cells: []string{strconv.Itoa(i + 1), who}})
 	}
 	p.List = widget.NewTable([]widget.Column{ui.NumberColumn(len(rows)), {}}, rows, a.guests.Index)
 	p.RowName = rows[a.guests.Index].Cells[1]

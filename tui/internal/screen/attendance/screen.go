@@ -73,14 +73,14 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	moves := a.members.MoveActions(c, len(c.Meeting.Units))
 	canAdd := c.CheckFunc(meeting.UnitAdded{NewUnit: meeting.NewUnit{ID: "probe", Name: "?"}})
 	add := ui.DialogAction([]string{"+"}, text.UnitAdd, canAdd, func() dialog.Dialog { return a.memberForm(c, nil) })
-	if c.Meeting.Phase() == meeting.Running {
+	if addsByJoining(c.Meeting) {
 		add.DisabledReason = c.CheckFunc(joinProbe)
 	}
 	importFile := people.ImportAction(c)
 	typeList := ui.DialogAction(nil, text.MembersList, canAdd, func() dialog.Dialog { return MemberListForm(c) })
 	find := ui.LetterAction(text.FindName, func() *dialog.Pick { return a.findMemberPicker(c) })
 	if len(c.Meeting.Units) == 0 {
-		return append([]ui.Action{add, importFile, typeList, find}, moves...)
+		return slices.Concat(headCountActions(c), []ui.Action{add, importFile, typeList, find}, moves)
 	}
 	find.HideFromHelp = false // it is the quickest way through a roll call
 
@@ -128,7 +128,8 @@ func (a *Screen) findMemberPicker(c *ui.Context) *dialog.Pick {
 }
 
 // statusPicker returns a dialog that sets the attendance status of u, corrects
-// its arrival and departure times, or changes its substitute.
+// its arrival and departure times, or changes its substitute or its way of
+// taking part.
 func (a *Screen) statusPicker(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	var opts []dialog.Option
 	for _, s := range []meeting.Status{
@@ -155,6 +156,10 @@ func (a *Screen) statusPicker(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 			Label: c.T(text.SubstituteGone), Result: ui.Record{Body: meeting.SubstituteNamed{Unit: u.ID}},
 		})
 	}
+	opts = append(opts, dialog.Option{
+		Label: text.Capitalise(c.T(text.ParticipationName)), Keywords: c.T(text.Synonyms[text.ParticipationName]),
+		Result: ui.OpenDialog{Dialog: participationForm(c, u.ID, u.Name)},
+	})
 	return dialog.NewPick(u.Name, opts, nil).StartAtEnabled()
 }
 
@@ -182,7 +187,7 @@ func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	phoneIndex := len(fields)
 	fields = append(fields, dialog.Field{Label: text.Phone, Value: phone, Private: true})
 	var joining []ui.Question[meeting.MembershipChanged]
-	if u == nil && c.Meeting.Phase() == meeting.Running {
+	if u == nil && addsByJoining(c.Meeting) {
 		joining = joinQuestions(c)
 	} else if !c.Form.Persons {
 		fields = append(fields, dialog.Field{Label: text.Formerly, Value: n.Formerly, Hint: c.T(text.FormerlyTip)})

@@ -106,8 +106,10 @@ func (d describer) roundOpenedDetails(b meeting.RoundOpened, before func() *meet
 		if b.Title != "" {
 			names = d.formatCandidateNames(b.Candidates)
 		}
-		q := before().Quorum()
-		voters := &meeting.Round{Members: q.Members, Present: q.Present, Written: b.Written, Method: b.Rule.Method}
+		q := before().VotingTurnout()
+		voters := &meeting.Round{
+			Unknown: q.Unknown, Members: q.Members, Present: q.Present, Written: b.Written, Method: b.Rule.Method,
+		}
 		rule := text.FormatRule(d, *b.Rule)
 		for _, part := range b.With {
 			part = part.InFull(before())

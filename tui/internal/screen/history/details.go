@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/countview"
+	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/people"
@@ -73,6 +74,12 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		}}
 	case meeting.TimeGiven:
 		return eventDetails{targetSeq: b.Seq, extra: func() string { return cmp.Or(b.Time, "–") }}
+	case meeting.AttendanceCounted:
+		return eventDetails{extra: func() string { return d.formatHeadCountChanges(b) }}
+	case meeting.ParticipationSet:
+		return d.participationDetails(b)
+	case meeting.GroupsSet:
+		return eventDetails{subject: cmp.Or(ui.JoinParts(attendance.FormatGroups(b.Groups)...), "–")}
 	case meeting.NextDateSet:
 		return eventDetails{subject: cmp.Or(strings.TrimSpace(b.Time+" "+text.FormatISODate(d.Locale, b.Date)), "–")}
 	case meeting.HouseStyleSet:

@@ -93,7 +93,7 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 	}
 	l.addIf(pending > 0, c.T(text.MissingItems, pending))
 	unmarked := c.Meeting.Counted(meeting.Unmarked)
-	l.addIf(unmarked > 0, c.T(text.MissingMarks, unmarked))
+	l.addIf(unmarked > 0 && !c.Meeting.HeadCount().ReplacesRoll(), c.T(text.MissingMarks, unmarked))
 	return l
 }
 

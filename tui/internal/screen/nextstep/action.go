@@ -127,6 +127,8 @@ func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen)
 		return beginItemStep(c, due.Item)
 	case meeting.MarkAttendance:
 		return attendanceStep(c, screen)
+	case meeting.CountHeads:
+		return text.DueHeadCount, dialogHandler(func() dialog.Dialog { return attendance.HeadCountForm(c) })
 	case meeting.NoteItem:
 		return text.DueNote, dialogHandler(func() dialog.Dialog { return agenda.ApprovalForm(c, due.Item) })
 	case meeting.MeetQuorum:
@@ -230,10 +232,14 @@ func attendanceStep(c *ui.Context, screen int) (lang.Text, handler) {
 // noQuorumStep returns the step for a meeting without a quorum. It offers to
 // take attendance again or to close the meeting.
 func noQuorumStep(c *ui.Context) (lang.Text, handler) {
-	q := c.Meeting.Quorum()
-	title := text.Explain(c, &meeting.Refusal{Why: meeting.ErrNoQuorum, Details: []any{q.Needed, q.Members, q.Present}})
+	title := text.Explain(c, c.Meeting.Quorum().Err())
 	return text.DueQuorum, dialogHandler(func() dialog.Dialog {
-		rollCall := ui.ShowScene{Scene: roomview.Scene{Kind: roomview.RollCall}, Then: screenForPart[meeting.RollCall]}
+		var rollCall request.Request = ui.ShowScene{
+			Scene: roomview.Scene{Kind: roomview.RollCall}, Then: screenForPart[meeting.RollCall],
+		}
+		if h := c.Meeting.HeadCount(); h.ReplacesRoll() || h.Finding != meeting.NoFinding {
+			rollCall = ui.BuildDialog(func() dialog.Dialog { return attendance.HeadCountForm(c) })
+		}
 		return dialog.NewPick(title, []dialog.Option{
 			{Label: c.T(text.CountAgain), Result: rollCall},
 			{Label: text.Capitalise(c.T(text.CloseMeetingName)), Result: minutes.CloseAction(c).Do()},

@@ -27,7 +27,9 @@ func GuestToIntroduce(m *meeting.Meeting, due meeting.Due, introduced []meeting.
 	if due.Duty == meeting.MarkAttendance || m.Speaking() != nil || len(m.OpenRounds()) > 0 {
 		return -1
 	}
-	return slices.IndexFunc(m.Guests, func(g meeting.Guest) bool { return !slices.Contains(introduced, g.ID) })
+	return slices.IndexFunc(m.Guests, func(g meeting.Guest) bool {
+		return !slices.Contains(introduced, g.ID) && m.Participation(g.ID).Channel != meeting.ByApology
+	})
 }
 
 // introductionItem returns the agenda item during which guests are introduced.

@@ -25,6 +25,9 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		if r.Title == "" {
 			fields[i].Hint = c.T(text.HandsHint)
 		}
+		if r.CountsOnlyHands() {
+			fields[i].Hint = c.T(text.HandsOnlyHint)
+		}
 	}
 	submit := func(val []string) (request.Request, error) {
 		if sign := val[0]; r.Title == "" && (sign == "+" || sign == "-") {
@@ -61,8 +64,12 @@ func recordHandCounts(c *ui.Context, r *meeting.Round, votes []tally.Votes) (req
 			return ui.OpenDialog{Dialog: votesAgainstForm(c, r, votes, i)}, nil
 		}
 	}
+	voters := r.Voters()
+	if r.CountsOnlyHands() {
+		voters = mostHands(votes)
+	}
 	return c.CheckedRecord(meeting.TotalsEntered{
-		Round: r.ID, Totals: tally.Totals{Returned: r.Voters(), Valid: r.Voters(), Names: votes},
+		Round: r.ID, Totals: tally.Totals{Returned: voters, Valid: voters, Names: votes},
 	})
 }
 
@@ -112,7 +119,7 @@ func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 	v, err := parseHandCount(r, i, s)
 	typed := splitVoteNumbers(s)
 	switch {
-	case err != nil:
+	case err != nil, r.CountsOnlyHands():
 	case v.Computed == tally.Agree:
 		return c.T(text.HeardAgree, v.Agree)
 	case v.Computed == tally.Disagree:
@@ -131,6 +138,9 @@ func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 // that a single number leaves the other voters uncounted instead of abstaining.
 // It returns an error if the figures do not add up to the number of voters.
 func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
+	if r.CountsOnlyHands() {
+		return parseHandsOnly(r, i, s)
+	}
 	v, err := parseVotes(s, r.Voters(), r.Recusals(r.Candidates[i]))
 	if err != nil {
 		return v, err

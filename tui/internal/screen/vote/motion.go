@@ -53,6 +53,9 @@ func defaultMotion(c *ui.Context) motionInput {
 		i := slices.IndexFunc(rules, func(p meeting.Profile) bool { return p.Rule.Base == tally.Members })
 		x.rule = rules[max(0, i)].Rule
 	}
+	if c.Meeting.Turnout().Unknown.Includes(x.rule.Base) {
+		x.rule.Base = tally.Cast
+	}
 	return x
 }
 

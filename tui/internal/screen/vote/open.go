@@ -19,13 +19,16 @@ import (
 // true, it always asks the last question.
 func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, askWritten bool) dialog.Dialog {
 	next, _ := c.Meeting.NextRound(t) // callers disable their action if this fails
-	q := c.Meeting.Voting()
+	q := c.Meeting.VotingTurnout()
 	last := c.Meeting.LastRound(t)
 	// A further round needs a reason, unless it follows new nominations.
 	further := last != nil && !last.Renominates()
 	hint := c.T(text.RoundOpenHint, q.Members, q.Present, candidateCount(t, next), next.Seats)
 	if next.Seats == 0 {
 		hint = c.T(text.RoundOpenAll, q.Members, q.Present, candidateCount(t, next))
+	}
+	if q.Unknown.Any() {
+		hint = c.T(text.DescribeTurnout(q))
 	}
 	combined, rule := c.Meeting.SheetOf(t), t.Rule
 	for _, title := range combined {
@@ -60,7 +63,9 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 	title := c.T(text.ForMethod(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
 	if combined != nil {
 		title = c.T(text.RoundOpen)
-		fields[2].Hint = c.T(text.CombinedPaperVoters, q.Members, q.Present)
+		if !q.Unknown.Any() {
+			fields[2].Hint = c.T(text.CombinedPaperVoters, q.Members, q.Present)
+		}
 		fields = append(fields, combinedPaperField(c, t, combined))
 	}
 	return dialog.NewForm(title, fields, c.Explain, func(val []string) (_ request.Request, err error) {

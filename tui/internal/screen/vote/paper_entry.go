@@ -318,6 +318,12 @@ func (v *Screen) papersIssuedAction(c *ui.Context, r *meeting.Round) ui.Action {
 		fields := []dialog.Field{
 			{Label: text.IssuedLabel, Value: strconv.Itoa(n), Hint: c.T(text.IssuedHint, r.Voters())},
 		}
+		if r.Unknown.Present { // there is no number to propose
+			fields[0].Hint = ""
+			if r.Issued == nil {
+				fields[0].Value = ""
+			}
+		}
 		return c.NewForm(c.T(text.IssueEdit), fields, func(val []string) (meeting.Body, error) {
 			n, err := ui.ParseInt(val[0])
 			return meeting.PapersIssued{Round: r.ID, Issued: n}, err

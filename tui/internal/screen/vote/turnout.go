@@ -94,7 +94,10 @@ func describeTurnoutInOpenVotes(
 // that u has arrived or left. It adds a note if u is present but cannot vote,
 // or is absent but still counts.
 func describeTurnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round, u *meeting.Unit) string {
-	present := u.Status == meeting.Present && !slices.Contains(r.Interested, u.ID)
+	if r.Unknown.Present {
+		return f.T(text.PresentOnSheet)
+	}
+	present := u.Status == meeting.Present && !slices.Contains(r.Interested, u.ID) && m.HasVote(u)
 	isVoter := slices.Contains(r.Electorate, u.ID)
 	summary := f.T(text.TurnoutVoting, r.Voters())
 	if n := votesNeeded(r); n > 0 {

@@ -1,0 +1,396 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// QuorumFinding is the chair's statement on whether there is a quorum.
+type QuorumFinding string
+
+// The findings on a quorum. Without one, the quorum rule decides.
+const (
+	NoFinding     QuorumFinding = ""
+	FoundQuorum   QuorumFinding = "quorum"
+	FoundNoQuorum QuorumFinding = "no-quorum"
+)
+
+// HeadCount holds what is known about the attendance beyond the member list,
+// which may then be partial or empty. Its numbers are of members with a vote,
+// and include those on the list. A number is 0 if nobody gave it.
+type HeadCount struct {
+	Members int  `json:"members,omitempty"`
+	Present int  `json:"present,omitempty"`
+	Sheet   bool `json:"sheet,omitempty"` // those present are as on a sign-in sheet
+
+	// Group names the members whom the quorum counts, such as the committee. It
+	// is empty if the quorum counts all members.
+	Group        string `json:"group,omitempty"`
+	GroupSize    int    `json:"group_size,omitempty"`
+	GroupPresent int    `json:"group_present,omitempty"`
+
+	Finding QuorumFinding `json:"finding,omitempty"` // overrides the quorum rule
+}
+
+// ReplacesRoll reports whether the attendance is a number or a sign-in sheet,
+// instead of a mark for each member.
+func (h HeadCount) ReplacesRoll() bool { return h.Present > 0 || h.Sheet }
+
+// Unknown returns the figures that cannot be known under h.
+func (h HeadCount) Unknown() UnknownFigures {
+	return UnknownFigures{Members: h.ReplacesRoll() && h.Members == 0, Present: h.Sheet && h.Present == 0}
+}
+
+// UnknownFigures says which numbers of members nobody gave. Such a number is
+// only a lower bound, and must not be shown or used as the base of a majority.
+type UnknownFigures struct {
+	Members bool `json:"members,omitempty"`
+	Present bool `json:"present,omitempty"`
+}
+
+// Any reports whether either figure is unknown.
+func (u UnknownFigures) Any() bool { return u.Members || u.Present }
+
+// Includes reports whether the base of a majority is unknown.
+func (u UnknownFigures) Includes(base tally.Base) bool {
+	if base == tally.Members {
+		return u.Members
+	}
+	return u.Present && (base == tally.Present || base == tally.Voters)
+}
+
+// TimedHeadCount is a head count and the time from which it applies.
+type TimedHeadCount struct {
+	At time.Time
+	HeadCount
+}
+
+// HeadCount returns the latest head count, or the zero value if there is none.
+func (m *Meeting) HeadCount() HeadCount { return m.lastHeadCount().HeadCount }
+
+func (m *Meeting) lastHeadCount() TimedHeadCount {
+	if len(m.HeadCounts) == 0 {
+		return TimedHeadCount{}
+	}
+	return m.HeadCounts[len(m.HeadCounts)-1]
+}
+
+// headCountAt returns the head count that applied at the given time. The first
+// count also applies to any earlier time.
+func (m *Meeting) headCountAt(at time.Time) (count TimedHeadCount) {
+	for i, c := range m.HeadCounts {
+		if i == 0 || !c.At.After(at) {
+			count = c
+		}
+	}
+	return count
+}
+
+// Turnout holds the numbers of members with a vote, whether or not the member
+// list names them.
+type Turnout struct {
+	Members, Present int
+	Unknown          UnknownFigures
+}
+
+// Turnout returns the current numbers of members with a vote.
+func (m *Meeting) Turnout() Turnout { return m.turnout(m.lastHeadCount(), currentStanding) }
+
+// VotingTurnout returns the numbers of members who could take part in a vote
+// that is opened now. It excludes those whom [Meeting.Voting] excludes, but
+// counts all other members even if the quorum counts only a group.
+func (m *Meeting) VotingTurnout() Turnout {
+	h := m.lastHeadCount()
+	h.Group = ""
+	q := m.quorumUnder(m.Info.QuorumRule(), h, currentStanding, m.membersWithDeclaredInterest(m.currentItemID()))
+	return Turnout{q.Members, q.Present, q.Unknown}
+}
+
+// TurnoutAt returns the numbers of members with a vote at the given time.
+func (m *Meeting) TurnoutAt(at time.Time) Turnout {
+	return m.turnout(m.headCountAt(at), standingAt(at))
+}
+
+// A standingFunc reports whether u is a member, and is present, at some moment.
+type standingFunc func(u *Unit) (isMember, isPresent bool)
+
+func currentStanding(u *Unit) (isMember, isPresent bool) {
+	return u.Resigned == nil, u.Status == Present
+}
+
+// standingAt returns the standingFunc for the given time.
+func standingAt(at time.Time) standingFunc {
+	return func(u *Unit) (isMember, isPresent bool) {
+		for _, mv := range u.Stay() {
+			if !mv.At.After(at) {
+				isPresent = mv.Status == Present
+			}
+		}
+		return u.wasMemberAt(at), isPresent
+	}
+}
+
+// countListed returns how many of the listed members with a vote match a
+// filter, and how many of those are present.
+func (m *Meeting) countListed(standing standingFunc, match func(*Unit) bool) (members, present int) {
+	for _, u := range m.Units {
+		isMember, isPresent := standing(u)
+		if !isMember || !m.HasVote(u) || !match(u) {
+			continue
+		}
+		members++
+		if isPresent {
+			present++
+		}
+	}
+	return members, present
+}
+
+func anyMember(*Unit) bool { return true }
+
+// turnout combines the member list with the head count h. A member who joined,
+// resigned or left after the count changes its numbers. A member who is named
+// or marked present after it is taken to be one of those counted.
+func (m *Meeting) turnout(h TimedHeadCount, standing standingFunc) Turnout {
+	members, present := m.countListed(standing, anyMember)
+	if h.Members > 0 {
+		listedThen, _ := m.countListed(standingAt(h.At), anyMember)
+		members += max(0, h.Members-listedThen)
+	}
+	if h.Present > 0 {
+		left := countFunc(m.Units, func(u *Unit) bool {
+			_, wasPresent := standingAt(h.At)(u)
+			_, isPresent := standing(u)
+			return wasPresent && !isPresent && m.HasVote(u)
+		})
+		present = max(present, h.Present-left)
+	}
+	return Turnout{max(members, present), present, h.Unknown()}
+}
+
+// quorumUnder returns the quorum under a rule and the head count h, without the
+// given members, who have declared a conflict of interest.
+func (m *Meeting) quorumUnder(rule QuorumRule, h TimedHeadCount, standing standingFunc, interested []ID) Quorum {
+	counts := anyMember
+	var t Turnout
+	if h.Group == "" {
+		t = m.turnout(h, standing)
+	} else {
+		counts = func(u *Unit) bool {
+			group := m.participation[u.ID].Group
+			return group != "" && name.Recorded(group) == name.Recorded(h.Group)
+		}
+		members, present := m.countListed(standing, counts)
+		t = Turnout{Members: max(members, h.GroupSize, h.GroupPresent), Present: max(present, h.GroupPresent)}
+		t.Unknown.Members = h.GroupSize == 0 && members < max(1, h.GroupPresent)
+		t.Unknown.Present = h.GroupPresent == 0 && members == 0
+	}
+	barred, barredHere := 0, 0
+	if len(interested) > 0 {
+		barred, barredHere = m.countListed(standing, func(u *Unit) bool {
+			return slices.Contains(interested, u.ID) && counts(u)
+		})
+	}
+	q := rule.Of(t.Members-barred, t.Present-barredHere)
+	q.Group, q.Unknown, q.Stated = h.Group, t.Unknown, h.Finding != NoFinding
+	switch {
+	case q.Stated:
+		q.Met, q.Needed = h.Finding == FoundQuorum, 0
+	case t.Unknown.Present, t.Unknown.Members && rule.Share.Num > 0:
+		q.Met, q.Needed, q.Undecided = false, 0, true
+	}
+	return q
+}
+
+// Lacking reports whether the quorum is known not to be met. No vote can be
+// opened then.
+func (q Quorum) Lacking() bool { return !q.Met && !q.Undecided }
+
+// IsPlain reports whether the quorum is the usual one: the rule applied to
+// known numbers of all members.
+func (q Quorum) IsPlain() bool { return q.Group == "" && !q.Stated && !q.Unknown.Any() }
+
+// Err returns the refusal of a vote for lack of a quorum, or nil if the quorum
+// is not lacking.
+func (q Quorum) Err() error {
+	switch {
+	case !q.Lacking():
+		return nil
+	case q.IsPlain():
+		return refuse(ErrNoQuorum, q.Needed, q.Members, q.Present)
+	case q.Stated:
+		return refuse(ErrFoundNoQuorum)
+	}
+	return refuse(ErrTooFewCounted, q.Needed, q.Present)
+}
+
+// AttendanceCounted records a head count, which applies until the next. The
+// zero value returns the meeting to its member list.
+type AttendanceCounted struct {
+	HeadCount
+}
+
+var _ = registerEvent[AttendanceCounted]()
+
+// Kind returns the name and version of the event in the record.
+func (AttendanceCounted) Kind() string { return "attendance-counted/1" }
+
+func (b AttendanceCounted) check(m *Meeting, at time.Time) error {
+	listed, marked := m.countListed(currentStanding, anyMember)
+	was, now := m.HeadCount().Unknown(), b.Unknown()
+	forgets := now.Members && !was.Members || now.Present && !was.Present
+	exceeds := func(part, whole int) error { return refuseIf(whole > 0 && part > whole, ErrCountTooLow, whole, part) }
+	return firstError(
+		b.checkReplay(m),
+		refuseIf(b.HeadCount == m.HeadCount(), ErrNoChange),
+		checkNotBefore(at, m.lastHeadCount().At),
+		exceeds(max(listed, b.Present), b.Members),
+		exceeds(marked, b.Present),
+		exceeds(b.GroupPresent, b.GroupSize),
+		refuseIf(b.Group == "" && b.GroupSize+b.GroupPresent > 0, ErrEmpty),
+		refuseIf(forgets && len(m.OpenRounds()) > 0, ErrVoteUnderWay),
+	)
+}
+
+func (b AttendanceCounted) checkReplay(*Meeting) error {
+	return firstError(
+		checkOneOf(b.Finding, NoFinding, FoundQuorum, FoundNoQuorum),
+		checkPeopleCount(b.Members, b.Present, b.GroupSize, b.GroupPresent),
+	)
+}
+
+// apply adds the count. It replaces the previous count if the meeting has not
+// begun, or if that count gave no attendance and no vote was held under it.
+func (b AttendanceCounted) apply(m *Meeting, e Event) {
+	foundLate := b.Finding == FoundNoQuorum && m.Came() > 0 && !m.RollCalled().IsZero()
+	last := m.HeadCount()
+	wasPreparation := !last.ReplacesRoll() && last.GroupPresent == 0 && last.Finding == NoFinding
+	switch isLater := len(m.Rounds) > 0 || foundLate; {
+	case m.Phase() == Planned, wasPreparation && !isLater:
+		m.HeadCounts = nil
+	case len(m.HeadCounts) == 0: // the member list applied until now
+		m.HeadCounts = []TimedHeadCount{{At: m.Began()}}
+	}
+	m.HeadCounts = append(m.HeadCounts, TimedHeadCount{e.Occurred, b.HeadCount})
+	m.updateVoters()
+}
+
+// checkPeopleCount returns ErrRange if a number of people is negative or
+// absurdly large.
+func checkPeopleCount(numbers ...int) error {
+	const most = 1_000_000
+	for _, n := range numbers {
+		if n < 0 || n > most {
+			return refuse(ErrRange, n)
+		}
+	}
+	return nil
+}
+
+// HasPartialList reports whether there are members whom the list does not name.
+// They may be added during the meeting without joining the organisation.
+func (m *Meeting) HasPartialList() bool {
+	listed, _ := m.countListed(currentStanding, anyMember)
+	return m.HeadCount().Unknown().Members || m.Turnout().Members > listed
+}
+
+// needsHeadCount reports whether a running meeting has neither a member list
+// nor a count of those present.
+func (m *Meeting) needsHeadCount() bool {
+	h := m.HeadCount()
+	return m.Phase() == Running && len(m.Units) == 0 && !h.ReplacesRoll()
+}
+
+// addUnlistedMembers sets the numbers of members and voters in r whom the member
+// list does not name. A roll call can ask only those who have a name.
+func (r *Round) addUnlistedMembers(m *Meeting) {
+	t := m.Turnout()
+	listed, marked := m.countListed(currentStanding, anyMember)
+	r.unlisted, r.unnamedVoters, r.Unknown = t.Members-listed, t.Present-marked, t.Unknown
+	if r.Method == RollCallVote && r.unnamedVoters > 0 {
+		r.unnamedVoters, r.Unknown.Present = 0, true
+	}
+}
+
+// checkFiguresKnown returns an error if a vote under the given rule needs a
+// number or names that the attendance does not give.
+func (m *Meeting) checkFiguresKnown(rule *Rule) error {
+	if rule == nil || rule.Method == Consensus || len(m.HeadCounts) == 0 {
+		return nil
+	}
+	trial := Round{Method: rule.Method}
+	trial.addUnlistedMembers(m)
+	_, marked := m.countListed(currentStanding, anyMember)
+	return firstError(
+		refuseIf(rule.Method == RollCallVote && marked == 0, ErrNoNamesToCall),
+		refuseIf(trial.Unknown.Includes(rule.Base), ErrBaseUnknown),
+	)
+}
+
+// CountsOnlyHands reports whether r is a show of hands among an unknown number
+// of members. Those who raised no hand are then in none of its figures.
+func (r *Round) CountsOnlyHands() bool { return r.Method == ShowOfHands && r.Unknown.Present }
+
+// countHandsOnly returns the result of a show of hands among an unknown number
+// of members. It gives no percentage if the most votes win, because that would
+// be a share of the unknown number.
+func (r *Round) countHandsOnly(t tally.Totals) (tally.Verdict, error) {
+	for i, n := range t.Names {
+		t.Names[i].Gone = max(0, t.Valid-n.Agree-n.Disagree-n.None-n.Recused)
+	}
+	v, err := tally.OfTotals(r.Subject, r.Rule, r.voterCounts(), Names(r.Candidates), t)
+	if r.Rule.Threshold.Num == 0 {
+		for i := range v.Names {
+			v.Names[i].Percent = ""
+		}
+	}
+	return v, err
+}
+
+// knownCounts returns h without the numbers that are unknown in r.
+func (r *Round) knownCounts(h tally.Heads) tally.Heads {
+	if r.Unknown.Members {
+		h.Members = nil
+	}
+	if r.Unknown.Present && r.Method != RollCallVote {
+		h.Present, h.Voters = nil, nil
+	}
+	return h
+}
+
+// These errors reject an event that does not fit the way in which people take
+// part or are counted.
+var (
+	ErrNoVote = newUserError("has no vote",
+		lang.Text{"%v không có quyền biểu quyết.", "%v has no vote."})
+	ErrAlreadyVoted = newUserError("has taken part in a vote", lang.Text{
+		"%v đã tham gia biểu quyết. Hãy hủy kết quả đó trước.",
+		"%v has already taken part in a vote. Void that result first.",
+	})
+	ErrVoteUnderWay = newUserError("a vote is open", lang.Text{
+		"Đang có cuộc biểu quyết. Hãy kết thúc hoặc hủy nó trước.", "A vote is open. Finish or cancel it first.",
+	})
+	ErrCountTooLow = newUserError("a total is less than its part", lang.Text{
+		"Số %v nhỏ hơn %v người đã có tên hoặc đã đếm. Hãy kiểm tra lại.",
+		"%v is fewer than the %v already named or counted. Check the numbers.",
+	})
+	ErrFoundNoQuorum = newUserError("found to have no quorum", lang.Text{
+		"Đã ghi là chưa đủ điều kiện tiến hành. Nếu nay đã đủ, hãy đếm lại số có mặt.",
+		"You recorded that there is no quorum. If there is one now, change the head count.",
+	})
+	ErrTooFewCounted = newUserError("too few counted for a quorum", lang.Text{
+		"Chưa đủ điều kiện tiến hành: cần %v, có mặt %v.", "No quorum: %v needed, %v present.",
+	})
+	ErrNoNamesToCall = newUserError("a roll call needs names", lang.Text{
+		"Gọi tên thì cần có tên. Hãy thêm và điểm danh người biểu quyết, hoặc chọn cách khác.",
+		"A roll call needs names. Add the voters and mark them present, or choose another method.",
+	})
+	ErrBaseUnknown = newUserError("the base of the majority is unknown", lang.Text{
+		"Chưa biết tổng số để tính tỷ lệ này. Hãy nhập số đếm ở màn hình điểm danh, hoặc tính theo số phiếu.",
+		"This majority needs a total that you have not given. Add it to the head count, or use the votes cast.",
+	})
+)

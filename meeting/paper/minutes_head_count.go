@@ -1,0 +1,153 @@
+package paper
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// This file words the attendance of a meeting whose member list is partial or
+// empty. See meeting.HeadCount.
+
+// usesHeadCount reports whether the attendance or the quorum rests on a head
+// count.
+func (w *writer) usesHeadCount() bool {
+	return len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{}
+}
+
+// hasUnlistedMembers reports whether a head count gives members whom the list
+// does not name.
+func (w *writer) hasUnlistedMembers() bool {
+	return w.m.HeadCount().ReplacesRoll() || w.m.HeadCount().Members > 0
+}
+
+// attended returns the number of members with a vote who attended at any time,
+// and the size of the membership.
+func (w *writer) attended() meeting.Turnout {
+	voters := w.m.WithVotersOnly()
+	if !w.hasUnlistedMembers() {
+		return meeting.Turnout{Members: len(voters.Units), Present: voters.Came()}
+	}
+	t := w.m.Turnout()
+	t.Present = max(t.Present, voters.Came())
+	return t
+}
+
+// describeTurnout returns a phrase such as "35 of 48 members", without any
+// figure that is unknown.
+func (w *writer) describeTurnout(t meeting.Turnout) string {
+	switch {
+	case t.Unknown.Present:
+		return w.localise(lang.Text{"theo danh sách ký tên", "as on the sign-in sheet"})
+	case t.Unknown.Members:
+		return w.localise(lang.Text{"%s đơn vị", "%s member(s)"}, w.formatCount(t.Present))
+	}
+	return w.localise(lang.Text{"%s trên %s đơn vị", "%s of %s member(s)"},
+		w.formatCount(t.Present), w.formatCount(t.Members))
+}
+
+// turnoutSentence returns a sentence that says how many members attended,
+// without any figure that is unknown.
+func (w *writer) turnoutSentence(t meeting.Turnout) string {
+	if t.Unknown.Present {
+		return w.localise(lang.Text{"Số có mặt theo danh sách ký tên.", "Attendance was as on the sign-in sheet."})
+	}
+	return w.localise(lang.Text{"Có mặt %s.", "%s attended."}, w.describeTurnout(t))
+}
+
+// writeCountedMembers writes how many members were present, and the names of
+// those whom the list has.
+func (w *writer) writeCountedMembers(names []string) {
+	label, t, h := w.localise(lang.Text{"Có mặt", "Present"}), w.attended(), w.m.HeadCount()
+	figures := w.describeTurnout(t)
+	if h.Sheet && !t.Unknown.Present {
+		figures = w.localise(lang.Text{"%s, theo danh sách ký tên", "%s, as on the sign-in sheet"}, figures)
+	}
+	switch {
+	case t.Present == 0 && !h.Sheet:
+		w.writeLabelled(label, blankField)
+	case len(names) == 0 || w.forReading:
+		w.writeLabelled(label, asSentence(figures))
+	case t.Unknown.Present || len(names) < t.Present:
+		w.writeLabelled(label, w.localise(lang.Text{"%s, trong đó có %s", "%s, including %s"},
+			figures, asSentence(w.joinNames(names))))
+	default:
+		w.writeNameList(label+" ("+figures+")", names)
+	}
+}
+
+// countedQuorumSentences says whether there was a quorum at the first head
+// count, and reports each later count that differs. It says nothing of a quorum
+// that nobody counted or stated.
+func (w *writer) countedQuorumSentences() string {
+	if w.m.Phase() == meeting.Planned {
+		return ""
+	}
+	first := w.quorumAtRollCall()
+	sentences := []string{w.quorumSentences(first)}
+	if len(w.m.HeadCounts) == 1 && first.IsPlain() && !w.m.HeadCount().ReplacesRoll() {
+		return sentences[0] + w.quorumChangeSentences(false)
+	}
+	previous, turnout := first, w.m.TurnoutAt(w.m.HeadCounts[0].At)
+	for _, c := range w.m.HeadCounts[1:] {
+		q, t, changes := w.m.QuorumAt(c.At, ""), w.m.TurnoutAt(c.At), ""
+		if t != turnout {
+			changes = w.turnoutSentence(t)
+		}
+		if q.Met != previous.Met || q.Undecided != previous.Undecided {
+			changes += " " + w.quorumSentences(q)
+		}
+		if changes = strings.TrimSpace(changes); changes != "" {
+			sentences = append(sentences,
+				w.localise(lang.Text{"Đếm lại lúc %s. %s", "Counted again at %s. %s"}, w.formatTime(c.At), changes))
+		}
+		previous, turnout = q, t
+	}
+	return strings.TrimSpace(strings.Join(sentences, " "))
+}
+
+// quorumSentences gives the attendance of the group that q counts, if any, and
+// says whether q is met.
+func (w *writer) quorumSentences(q meeting.Quorum) string {
+	figures, present := "", w.formatCount(q.Present)
+	switch {
+	case q.Group == "" || q.Unknown.Present:
+	case q.Unknown.Members:
+		figures = w.localise(lang.Text{"%s: có mặt %s người. ", "%s: %s attended. "}, upperFirst(q.Group), present)
+	default:
+		figures = w.localise(lang.Text{"%s: có mặt %s trên %s người. ", "%s: %s of %s attended. "},
+			upperFirst(q.Group), present, w.formatCount(q.Members))
+	}
+	switch {
+	case q.Undecided || w.meetingType.isStaffMeeting && !q.Stated:
+		return strings.TrimSpace(figures)
+	case q.Met:
+		return figures + w.localise(lang.Text{"Hội nghị đủ điều kiện tiến hành.", "A quorum was present."})
+	}
+	return figures + w.localise(lang.Text{"Hội nghị chưa đủ điều kiện tiến hành.", "There was no quorum."})
+}
+
+// writeCountedQuorum writes the quorum of a meeting with a head count, unless a
+// roll-call item reports it.
+func (w *writer) writeCountedQuorum() {
+	if w.m.ItemAbout(meeting.RollCall) == "" || w.usesShortMinutes() {
+		w.writeParagraph(w.countedQuorumSentences())
+	}
+}
+
+// partialTurnoutSentence returns the sentence on the attendance at the vote r,
+// of which a figure is unknown. It returns "" if the number present is unknown.
+func (w *writer) partialTurnoutSentence(r *meeting.Round) string {
+	if r.Unknown.Present {
+		return ""
+	}
+	return w.localise(lang.Text{"Có mặt khi biểu quyết: %s đơn vị.", "Present: %s member(s)."},
+		w.formatCount(r.Present))
+}
+
+// lackedQuorumAt reports whether there was no quorum when the vote r was taken.
+func (w *writer) lackedQuorumAt(r *meeting.Round) bool {
+	q := w.m.QuorumAt(voteTime(r), r.Item)
+	return q.IsPlain() && !r.Unknown.Any() && !q.MetBy(r.Present)
+}

@@ -1,0 +1,208 @@
+package paper
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+)
+
+// channelRemarks holds the remark after the name of someone who is not in the
+// room.
+var channelRemarks = map[meeting.Channel]lang.Text{
+	meeting.ByTelephone: {"dự qua điện thoại", "by telephone"},
+	meeting.ByVideo:     {"dự trực tuyến", "by video"},
+}
+
+// sharedChannelSentences holds the sentence that replaces those remarks if
+// everyone attends in the same way.
+var sharedChannelSentences = map[meeting.Channel]lang.Text{
+	meeting.ByTelephone: {"Tất cả dự họp qua điện thoại.", "All took part by telephone."},
+	meeting.ByVideo:     {"Tất cả dự họp trực tuyến.", "All took part by video."},
+}
+
+func hasAttended(u *meeting.Unit) bool {
+	return u.Status == meeting.Present || u.Status == meeting.Left
+}
+
+// sharedChannel returns the way in which everyone attended, or InRoom if they
+// differ or some are not named.
+func sharedChannel(m *meeting.Meeting) meeting.Channel {
+	isInRoom := func(u *meeting.Unit) bool { return hasAttended(u) && m.Participation(u.ID).Channel == meeting.InRoom }
+	if slices.ContainsFunc(m.Units, isInRoom) { // the usual case, which must be quick
+		return meeting.InRoom
+	}
+	var channels []meeting.Channel
+	for _, u := range m.Units {
+		if hasAttended(u) {
+			channels = append(channels, m.Participation(u.ID).Channel)
+		}
+	}
+	for _, g := range m.GuestsAttending() {
+		channels = append(channels, m.Participation(g.ID).Channel)
+	}
+	hasUnnamed := slices.ContainsFunc(m.Groups, func(g meeting.Group) bool { return g.Unnamed > 0 })
+	channels = slices.Compact(channels)
+	if len(channels) != 1 || hasUnnamed || m.HeadCount().ReplacesRoll() {
+		return meeting.InRoom
+	}
+	return channels[0]
+}
+
+// channelRemark returns a one-element slice that says how the person with the
+// given ID attended. It returns nil if they were in the room, or if one sentence
+// says it of everyone.
+func (w *writer) channelRemark(id meeting.ID) []string {
+	channel := w.m.Participation(id).Channel
+	remark, ok := channelRemarks[channel]
+	if !ok || channel == w.sharedChannel {
+		return nil
+	}
+	return []string{w.localise(remark)}
+}
+
+// participationRemarks returns the group of the member u, if u has a vote, and
+// the way in which u attended.
+func (w *writer) participationRemarks(u *meeting.Unit) (remarks []string) {
+	if p := w.m.Participation(u.ID); p.Group != "" && !p.NoVote {
+		remarks = append(remarks, p.Group)
+	}
+	if hasAttended(u) {
+		remarks = append(remarks, w.channelRemark(u.ID)...)
+	}
+	return remarks
+}
+
+// absenceLabel returns the label of the list of those with status s, which is
+// Excused, Absent or Unmarked.
+func (w *writer) absenceLabel(s meeting.Status) string {
+	switch {
+	case s == meeting.Unmarked:
+		return w.localise(notMarkedLabel)
+	case s == meeting.Absent:
+		return w.localise(lang.Text{"Vắng không lý do", "Absent"})
+	case w.American():
+		return "Excused"
+	}
+	return w.localise(lang.Text{"Vắng có lý do", "Apologies"})
+}
+
+// nameLists holds labelled lists of names, in order of first use.
+type nameLists struct {
+	labels []string
+	names  map[string][]string // by folded label
+}
+
+// add appends names, if any, to the list with the given label.
+func (l *nameLists) add(label string, names ...string) {
+	if l.names == nil {
+		l.names = map[string][]string{}
+	}
+	key := name.Recorded(label)
+	if _, known := l.names[key]; !known {
+		l.labels = append(l.labels, label)
+	}
+	l.names[key] = append(l.names[key], names...)
+}
+
+func (l *nameLists) under(label string) []string { return l.names[name.Recorded(label)] }
+
+// writeMembersWithoutVote lists the members who have no vote, by group.
+func (w *writer) writeMembersWithoutVote() {
+	var lists nameLists
+	for _, u := range w.m.Units {
+		if w.m.HasVote(u) || !hasAttended(u) && (u.Status == meeting.Unmarked || w.settings.AbsentUnnamed) {
+			continue
+		}
+		label := w.localise(lang.Text{"Đơn vị không biểu quyết", "Members without a vote"})
+		if group := w.m.Participation(u.ID).Group; group != "" {
+			label = w.localise(lang.Text{"%s (không biểu quyết)", "%s (without a vote)"}, upperFirst(group))
+		}
+		line := w.attendanceListLine(u)
+		if !hasAttended(u) {
+			line += " (" + lowerFirst(w.absenceLabel(u.Status)) + ")"
+		}
+		lists.add(label, line)
+	}
+	for _, label := range lists.labels {
+		w.writeNameList(label, lists.under(label))
+	}
+	if sentence, ok := sharedChannelSentences[w.sharedChannel]; ok {
+		w.writeParagraph(w.localise(sentence))
+	}
+}
+
+// writeGuests lists those who are not members, by group, and then those of them
+// who sent apologies. A group in Meeting.Groups appears even if it is empty.
+func (w *writer) writeGuests() {
+	var lists nameLists
+	var apologies []string
+	unnamed := map[string]int{}
+	for _, g := range w.m.Groups {
+		lists.add(g.Name)
+		unnamed[g.Name] = g.Unnamed
+	}
+	for _, g := range w.m.Guests {
+		p, line := w.m.Participation(g.ID), w.guest(g).String()
+		line = w.chooseByLanguage(upperFirst(line), line)
+		if p.Channel == meeting.ByApology {
+			apologies = append(apologies, line)
+			continue
+		}
+		for _, remark := range w.channelRemark(g.ID) {
+			line += " (" + remark + ")"
+		}
+		lists.add(cmp.Or(p.Group, w.labelForGuests()), line)
+	}
+	for _, label := range lists.labels {
+		w.writeGroup(label, lists.under(label), unnamed[label])
+	}
+	if len(apologies) > 0 {
+		w.writeNameList(w.localise(lang.Text{"Khách mời báo vắng", "Apologies from others"}), apologies)
+	}
+}
+
+// labelForGuests returns the label of the guests who belong to no group. If the
+// secretary listed a group for guests, it is hers, so that the minutes do not
+// say that there were none.
+func (w *writer) labelForGuests() string {
+	for _, g := range w.m.Groups {
+		if slices.Contains([]string{"guests", "visitors", "khach", "khach moi"}, name.Search(g.Name)) {
+			return g.Name
+		}
+	}
+	return w.phrase("minutes.guests")
+}
+
+// writeGroup writes the names in a group and the number of others in it.
+func (w *writer) writeGroup(label string, names []string, unnamed int) {
+	switch {
+	case unnamed > 0 && len(names) > 0:
+		names = append(names, w.localise(lang.Text{"%s người khác", "%s other(s)"}, w.formatCount(unnamed)))
+	case unnamed > 0:
+		names = []string{w.localise(lang.Text{"%s người", "%s"}, w.formatCount(unnamed))}
+	case len(names) > 0:
+	case w.isUsedForAbsentees(label), w.m.Phase() == meeting.Planned:
+		return
+	default:
+		names = []string{w.localise(lang.Text{"không có", "none"})}
+	}
+	w.writeNameList(upperFirst(label), names)
+}
+
+// isUsedForAbsentees reports whether label, such as "Apologies", describes
+// someone who is listed as absent.
+func (w *writer) isUsedForAbsentees(label string) bool {
+	excused := w.m.Counted(meeting.Excused) + len(w.m.Guests) - len(w.m.GuestsAttending())
+	folded := name.Search(label)
+	switch {
+	case strings.HasPrefix(folded, "apologies"), folded == "excused", folded == "vang co ly do":
+		return excused > 0
+	case folded == "absent", folded == "vang khong ly do":
+		return w.m.Counted(meeting.Absent) > 0
+	}
+	return (folded == "vang" || folded == "vang mat") && excused+w.m.Counted(meeting.Absent) > 0
+}

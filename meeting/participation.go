@@ -1,0 +1,192 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting/name"
+)
+
+// Channel is the way in which a person attends a meeting.
+type Channel string
+
+// The ways of attending. The zero value is attendance in the room.
+const (
+	InRoom      Channel = ""
+	ByTelephone Channel = "telephone"
+	ByVideo     Channel = "video"
+
+	// ByApology is for a guest who sent apologies instead of attending. A
+	// member who does so has the status Excused.
+	ByApology Channel = "apology"
+)
+
+// Participation says how a member or guest takes part. With the zero value, a
+// member votes and a guest belongs to no group, and both are in the room.
+type Participation struct {
+	Channel Channel `json:"channel,omitempty"`
+	Group   string  `json:"group,omitempty"`   // such as "Staff" or "Committee"
+	NoVote  bool    `json:"no_vote,omitempty"` // for a member only, such as an associate (đảng viên dự bị)
+}
+
+// Participation returns how the member or guest with the given ID takes part.
+func (m *Meeting) Participation(id ID) Participation { return m.participation[id] }
+
+// HasVote reports whether the member u has a vote. A member without one never
+// counts towards the quorum, a majority or the ballot papers.
+func (m *Meeting) HasVote(u *Unit) bool { return !m.participation[u.ID].NoVote }
+
+// WithVotersOnly returns a shallow copy of the meeting without the members who
+// have no vote. The copy must not be modified.
+func (m *Meeting) WithVotersOnly() *Meeting {
+	return m.LeavingOut(func(u *Unit) bool { return !m.HasVote(u) })
+}
+
+// GuestsAttending returns the guests who did not send apologies, in order of
+// precedence.
+func (m *Meeting) GuestsAttending() []Guest {
+	return filter(m.Guests, func(g Guest) bool { return m.participation[g.ID].Channel != ByApology })
+}
+
+// PersonParticipation says how the member or guest with the given ID takes
+// part.
+type PersonParticipation struct {
+	ID ID `json:"id"`
+	Participation
+}
+
+// ParticipationSet records how some members or guests take part. It replaces
+// what was recorded about them before.
+type ParticipationSet struct {
+	People []PersonParticipation `json:"people"`
+	With   bool                  `json:"with,omitempty"` // undone with the previous event, which added the person
+}
+
+var _ = registerEvent[ParticipationSet]()
+
+// Kind returns the name and version of the event in the record.
+func (ParticipationSet) Kind() string { return "participation-set/1" }
+
+func (b ParticipationSet) joinsPrevious() bool { return b.With }
+
+func (b ParticipationSet) check(m *Meeting, _ time.Time) error {
+	if err := firstError(refuseIf(len(b.People) == 0, ErrEmpty), b.checkReplay(m)); err != nil {
+		return err
+	}
+	changes := false
+	for _, p := range b.People {
+		old := m.participation[p.ID]
+		if old.NoVote != p.NoVote {
+			if err := m.checkVoteMayChange(m.Unit(p.ID)); err != nil {
+				return err
+			}
+		}
+		changes = changes || old != p.Participation
+	}
+	return refuseIf(!changes, ErrNoChange)
+}
+
+// checkVoteMayChange returns an error if the member u can no longer be given a
+// vote or deprived of it, because a vote is open or u has taken part in one.
+func (m *Meeting) checkVoteMayChange(u *Unit) error {
+	tookPart := func(r *Round) bool { return r.State == Declared && slices.Contains(r.Electorate, u.ID) }
+	return firstError(
+		refuseIf(len(m.OpenRounds()) > 0, ErrVoteUnderWay),
+		refuseIf(slices.ContainsFunc(m.Rounds, tookPart), ErrAlreadyVoted, u.Name),
+	)
+}
+
+func (b ParticipationSet) checkReplay(m *Meeting) error {
+	for _, p := range b.People {
+		isMember := m.Unit(p.ID) != nil
+		err := firstError(
+			checkOneOf(p.Channel, InRoom, ByTelephone, ByVideo, ByApology),
+			refuseIf(!isMember && indexByID(m.Guests, p.ID) < 0, ErrUnknown, p.ID),
+			refuseIf(isMember && p.Channel == ByApology, ErrRange, p.Channel),
+			refuseIf(!isMember && p.NoVote, ErrRange, p.ID),
+		)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (b ParticipationSet) apply(m *Meeting, _ Event) {
+	if m.participation == nil {
+		m.participation = map[ID]Participation{}
+	}
+	for _, p := range b.People {
+		m.participation[p.ID] = p.Participation
+	}
+}
+
+// Group is a heading in the attendance, such as "Staff" or "Members of the
+// public". The minutes print it even if it is empty.
+type Group struct {
+	Name    string `json:"name"`
+	Unnamed int    `json:"unnamed,omitempty"` // the number who attended without being named
+}
+
+// GroupsSet replaces the groups that the attendance always lists.
+type GroupsSet struct {
+	Groups []Group `json:"groups,omitempty"`
+}
+
+var _ = registerEvent[GroupsSet]()
+
+// Kind returns the name and version of the event in the record.
+func (GroupsSet) Kind() string { return "groups-set/1" }
+
+func (b GroupsSet) check(m *Meeting, _ time.Time) error {
+	seen := map[string]bool{}
+	for _, g := range b.Groups {
+		folded := name.Recorded(g.Name)
+		err := firstError(
+			checkNotBlank(g.Name), checkPeopleCount(g.Unnamed), refuseIf(seen[folded], ErrSameName, g.Name))
+		if err != nil {
+			return err
+		}
+		seen[folded] = true
+	}
+	return refuseIf(slices.Equal(b.Groups, m.Groups), ErrNoChange)
+}
+
+func (b GroupsSet) apply(m *Meeting, _ Event) { m.Groups = b.Groups }
+
+// attendanceEvents returns the event payloads that give the next meeting, with
+// the given set-up, the lasting facts about attendance: who has no vote, the
+// groups, and the size of the membership. It carries over nothing that was
+// counted on the day.
+func (b nextMeetingBuilder) attendanceEvents(setup Setup) (bodies []Body) {
+	var people []PersonParticipation
+	carry := func(from, to ID) {
+		p := b.last.participation[from]
+		p.Channel = InRoom
+		if p != (Participation{}) {
+			people = append(people, PersonParticipation{to, p})
+		}
+	}
+	for i, u := range setup.Units {
+		carry(b.last.Units[i].ID, u.ID)
+	}
+	for i, g := range setup.Guests {
+		carry(b.last.Guests[i].ID, g.ID)
+	}
+	if len(people) > 0 {
+		bodies = append(bodies, ParticipationSet{People: people})
+	}
+	var groups []Group
+	for _, g := range b.last.Groups {
+		groups = append(groups, Group{Name: g.Name})
+	}
+	if len(groups) > 0 {
+		bodies = append(bodies, GroupsSet{groups})
+	}
+	last := b.last.HeadCount()
+	kept := HeadCount{Members: last.Members, Group: last.Group, GroupSize: last.GroupSize}
+	if kept != (HeadCount{}) {
+		bodies = append(bodies, AttendanceCounted{kept})
+	}
+	return bodies
+}

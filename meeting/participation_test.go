@@ -1,0 +1,128 @@
+package meeting
+
+import (
+	"errors"
+	"testing"
+
+	"thuky/meeting/tally"
+)
+
+func setParticipation(id ID, p Participation) Body {
+	return ParticipationSet{People: []PersonParticipation{{id, p}}}
+}
+
+func wantRefusal(r *harness, t *testing.T, b Body, want error) {
+	t.Helper()
+	if err := r.m.Check(b, r.now); !errors.Is(err, want) {
+		t.Errorf("%+v: got %v, want %v", b, err, want)
+	}
+}
+
+// newHarnessWithoutList returns a running meeting that names no member.
+func newHarnessWithoutList(t *testing.T, h HeadCount) *harness {
+	t.Helper()
+	setup := defaultSetup()
+	setup.Units = nil
+	r := newHarness(t)
+	r.do(Created{setup}, ItemBegun{"i1"}, AttendanceCounted{h})
+	return r
+}
+
+func TestParticipation_MemberWithoutVoteNeverCounts(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, setParticipation("u5", Participation{NoVote: true}), ItemBegun{"i1"},
+		UnitsMarked{[]ID{"u1", "u2", "u5"}, Present})
+	wantRefusal(r, t, openMotion("r1", ShowOfHands), ErrNoQuorum)
+
+	r.do(UnitsMarked{[]ID{"u3"}, Present}, openMotion("r1", RollCallVote))
+	if v := r.m.Round("r1"); v.Members != 4 || v.Present != 3 || r.m.MayAnswer(v, "u5", 0) {
+		t.Errorf("the vote counts %d of %d members: %v", v.Present, v.Members, v.Electorate)
+	}
+	wantRefusal(r, t, VoteCast{"r1", "u5", tally.Marks{tally.Agree}}, ErrNoVote)
+	wantRefusal(r, t, setParticipation("u5", Participation{}), ErrVoteUnderWay)
+
+	r.do(VoteCast{"r1", "u1", tally.Marks{tally.Agree}})
+	r.declare("r1")
+	wantRefusal(r, t, setParticipation("u1", Participation{NoVote: true}), ErrAlreadyVoted)
+
+	r.do(Nominated{"flag", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"flag"},
+		RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{"r2", 3})
+	wantRefusal(r, t, PaperHanded{"r2", "u5"}, ErrNoVote)
+	if waiting := r.m.Unserved(r.m.Round("r2")); len(waiting) > 0 {
+		t.Errorf("%s waits for a ballot paper", waiting[0].Name)
+	}
+}
+
+func TestQuorum_FollowsHeadCount(t *testing.T) {
+	type outcome struct {
+		members, present, needed int
+		met, lacking             bool
+	}
+	for h, want := range map[HeadCount]outcome{
+		{Members: 48, Present: 32}: {48, 32, 32, true, false},
+		{Members: 48, Present: 31}: {48, 31, 32, false, true},
+		{Present: 31}:              {31, 31, 0, false, false},
+		{Sheet: true}:              {},
+
+		{Sheet: true, Finding: FoundQuorum}:                              {met: true},
+		{Members: 48, Present: 40, Finding: FoundNoQuorum}:               {48, 40, 0, false, true},
+		{Sheet: true, Group: "Committee", GroupSize: 5, GroupPresent: 4}: {5, 4, 4, true, false},
+	} {
+		q := newHarnessWithoutList(t, h).m.Quorum()
+		if got := (outcome{q.Members, q.Present, q.Needed, q.Met, q.Lacking()}); got != want {
+			t.Errorf("%+v: got %+v, want %+v", h, got, want)
+		}
+	}
+}
+
+func TestQuorum_CountsNamedGroup(t *testing.T) {
+	r, committee := newHarness(t), Participation{Group: "Committee"}
+	r.do(Created{defaultSetup()}, setParticipation("u1", committee), setParticipation("u2", committee),
+		AttendanceCounted{HeadCount{Group: "committee"}}, ItemBegun{"i1"},
+		UnitsMarked{[]ID{"u1", "u3", "u4", "u5"}, Present})
+	wantRefusal(r, t, openMotion("r1", ShowOfHands), ErrTooFewCounted)
+	r.do(UnitsMarked{[]ID{"u2"}, Present}, openMotion("r1", ShowOfHands))
+	if v := r.m.Round("r1"); v.Present != 5 {
+		t.Errorf("%d members vote, want all 5", v.Present)
+	}
+}
+
+func TestHeadCount_IncludesThoseNamedLater(t *testing.T) {
+	r := newHarnessWithoutList(t, HeadCount{Members: 48, Present: 40})
+	r.do(UnitAdded{NewUnit{ID: "u1", Name: "Ann"}}, UnitsMarked{[]ID{"u1"}, Present}, openMotion("r1", ShowOfHands))
+	if v := r.m.Round("r1"); v.Members != 48 || v.Present != 40 {
+		t.Errorf("the vote counts %d of %d members", v.Present, v.Members)
+	}
+	wantRefusal(r, t, AttendanceCounted{HeadCount{Members: 30, Present: 40}}, ErrCountTooLow)
+	wantRefusal(r, t, AttendanceCounted{HeadCount{Sheet: true}}, ErrVoteUnderWay)
+}
+
+func TestSignInSheet_RefusesOnlyWhatNeedsNumberOrNames(t *testing.T) {
+	r := newHarnessWithoutList(t, HeadCount{Sheet: true})
+	ofVotesCast := func(method Method) Body {
+		return RoundOpened{ID: "r1", Question: "?", Rule: &Rule{Method: method, Rule: tally.Default(tally.Cast)}}
+	}
+	wantRefusal(r, t, openMotion("r1", ShowOfHands), ErrBaseUnknown)
+	wantRefusal(r, t, ofVotesCast(RollCallVote), ErrNoNamesToCall)
+	wantRefusal(r, t, openMotion("r1", Consensus), nil)
+
+	r.do(UnitAdded{NewUnit{ID: "u1", Name: "Ann"}}, UnitsMarked{[]ID{"u1"}, Present}, ofVotesCast(RollCallVote),
+		VoteCast{"r1", "u1", tally.Marks{tally.Agree}})
+	if v := r.declare("r1"); !v.Balanced || !v.Names[0].Passes || !r.m.Round("r1").Unknown.Present {
+		t.Errorf("the roll call gives %+v", v)
+	}
+}
+
+func TestAttendanceEvents_KeepOnlyLastingFacts(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, setParticipation("u2", Participation{ByVideo, "Associates", true}),
+		GroupsSet{[]Group{{"Public", 12}}}, ItemBegun{"i1"},
+		AttendanceCounted{HeadCount{Members: 48, Present: 40, Finding: FoundQuorum}}, Closed{})
+	next := newHarness(t)
+	next.do(Created{defaultSetup()})
+	next.do(nextMeetingBuilder{last: r.m}.attendanceEvents(defaultSetup())...)
+	p, groups, count := next.m.Participation("u2"), next.m.Groups, next.m.HeadCount()
+	if p != (Participation{InRoom, "Associates", true}) || groups[0].Unnamed != 0 || count != (HeadCount{Members: 48}) {
+		t.Errorf("the next meeting has %+v, %+v and %+v", p, groups, count)
+	}
+}

@@ -1,0 +1,106 @@
+package attendance
+
+import (
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// HeadCountForm returns a form for the attendance of a meeting whose member list
+// is partial or empty, and for what its quorum counts.
+func HeadCountForm(c *ui.Context) dialog.Dialog {
+	questions := HeadCountQuestions(c.Frame, c.Meeting.HeadCount(), c.Meeting.Info.QuorumRule())
+	return c.NewForm(text.Capitalise(c.T(text.HeadCountName)), ui.Fields(questions),
+		func(v []string) (meeting.Body, error) {
+			h, err := ui.ParseAnswers(questions, v, meeting.HeadCount{})
+			if h.Group == "" {
+				h.GroupPresent, h.GroupSize = 0, 0
+			}
+			return meeting.AttendanceCounted{HeadCount: h}, err
+		})
+}
+
+// HeadCountQuestions returns the questions of [HeadCountForm], with h as the
+// answers so far.
+func HeadCountQuestions(f widget.Frame, h meeting.HeadCount, rule meeting.QuorumRule) []ui.Question[meeting.HeadCount] {
+	const groupIndex = 3 // the position in the result
+	type count = meeting.HeadCount
+	inGroup := func(label lang.Text, field func(*count) *int) ui.Question[count] {
+		q := optionalNumberQuestion(label, f.T(text.CountGroupNumberHint), h, field)
+		q.ShowIf = func(v []string) bool { return v[groupIndex] != "" }
+		return q
+	}
+	findings := []meeting.QuorumFinding{meeting.NoFinding, meeting.FoundQuorum, meeting.FoundNoQuorum}
+	sheetLabels := map[bool]lang.Text{false: text.CountSheetNo, true: text.CountSheetYes}
+	return []ui.Question[count]{
+		optionalNumberQuestion(text.CountPresentLabel, f.T(text.CountPresentHint), h,
+			func(h *count) *int { return &h.Present }),
+		ui.ChoiceQuestion(text.CountSheetLabel, "", ui.BoolChoices, h.Sheet,
+			func(sheet bool) string { return f.T(sheetLabels[sheet]) }, func(h *count, sheet bool) { h.Sheet = sheet }),
+		optionalNumberQuestion(text.CountMembersLabel, f.T(text.CountMembersHint), h,
+			func(h *count) *int { return &h.Members }),
+		ui.TextQuestion(text.CountGroupLabel, h.Group, f.T(text.CountGroupHint),
+			func(h *count) *string { return &h.Group }),
+		inGroup(text.CountGroupPresentLabel, func(h *count) *int { return &h.GroupPresent }),
+		inGroup(text.CountGroupSizeLabel, func(h *count) *int { return &h.GroupSize }),
+		ui.ChoiceQuestion(text.FindingLabel, f.T(text.FindingHint, rule.Words()), findings, h.Finding,
+			func(x meeting.QuorumFinding) string { return f.T(text.QuorumFindings[x]) },
+			func(h *count, x meeting.QuorumFinding) { h.Finding = x }),
+	}
+}
+
+// optionalNumberQuestion returns a question for a number in h. An empty answer
+// stands for 0, which means that the number is not known.
+func optionalNumberQuestion(
+	label lang.Text, hint string, h meeting.HeadCount, field func(*meeting.HeadCount) *int,
+) ui.Question[meeting.HeadCount] {
+	value := ""
+	if n := *field(&h); n > 0 {
+		value = strconv.Itoa(n)
+	}
+	return ui.ParsedQuestion(label, value, hint, func(h *meeting.HeadCount, s string) (err error) {
+		if s != "" {
+			*field(h), err = ui.ParseInt(s)
+		}
+		return err
+	})
+}
+
+// headCountActions returns the action that changes the head count with Enter,
+// if there is a count and no member is listed.
+func headCountActions(c *ui.Context) []ui.Action {
+	if len(c.Meeting.HeadCounts) == 0 {
+		return nil
+	}
+	return []ui.Action{
+		ui.DialogAction([]string{"enter"}, text.HeadCountName, nil, func() dialog.Dialog { return HeadCountForm(c) }),
+	}
+}
+
+// headCountSummary returns the attendance and the quorum q, if q is stated,
+// counts a group or lacks a figure.
+func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
+	summary := widget.Summary{Text: c.T(text.DescribeTurnout(c.Meeting.Turnout()))}
+	switch {
+	case q.Group == "" || q.Unknown.Present:
+	case q.Unknown.Members:
+		summary.Extra = c.T(text.GroupCounted, q.Group, q.Present)
+	default:
+		summary.Extra = c.T(text.GroupOfTotal, q.Group, q.Present, q.Members)
+	}
+	switch {
+	case c.Form.Concludes():
+	case q.Met:
+		summary.Outcome = widget.Good.Span(c.T(text.QuorumMet))
+	case q.Undecided:
+		summary.Outcome = widget.Faint.Span(c.T(text.QuorumUndecided))
+	default:
+		summary.Outcome = widget.Warning.Span(c.T(text.QuorumLacking))
+	}
+	return summary
+}

@@ -1,0 +1,191 @@
+package attendance
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// PaletteActions returns the actions on attendance that F2 offers on every
+// screen. They have no keys, because most meetings do not need them.
+func PaletteActions(c *ui.Context) []ui.Action {
+	isOpen := c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
+	return []ui.Action{
+		InterestAction(c),
+		ui.DialogAction(nil, text.ParticipationName, isOpen, func() dialog.Dialog { return participantPicker(c) }),
+		ui.DialogAction(nil, text.OtherPersonAdd, isOpen, func() dialog.Dialog { return otherPersonForm(c) }),
+		ui.DialogAction(nil, text.GroupsName, isOpen, func() dialog.Dialog { return groupsForm(c) }),
+		ui.DialogAction(nil, text.HeadCountName, isOpen, func() dialog.Dialog { return HeadCountForm(c) }),
+	}
+}
+
+// participantPicker returns a dialog that asks whose way of taking part to
+// change: that of all members, one member or one guest.
+func participantPicker(c *ui.Context) dialog.Dialog {
+	options := []dialog.Option{{
+		Label: c.T(text.EveryMember), Result: ui.BuildDialog(func() dialog.Dialog { return everyMemberForm(c) }),
+	}}
+	if len(c.Meeting.Units) == 0 {
+		options[0].DisabledReason = c.T(text.UnitsNone)
+	}
+	add := func(id meeting.ID, label string) {
+		options = append(options, dialog.Option{
+			Label: label, Detail: participationLabel(c, id),
+			Result: ui.BuildDialog(func() dialog.Dialog { return participationForm(c, id, label) }),
+		})
+	}
+	for _, u := range c.Meeting.Units {
+		add(u.ID, u.Label())
+	}
+	for _, g := range c.Meeting.Guests {
+		add(g.ID, g.Person.String())
+	}
+	return dialog.NewPick(text.Capitalise(c.T(text.ParticipationName)), options, nil).StartAtEnabled()
+}
+
+// participationQuestions returns the questions on how a member or a guest takes
+// part, with p as the answers so far.
+func participationQuestions(
+	c *ui.Context, p meeting.Participation, isMember bool,
+) []ui.Question[meeting.Participation] {
+	channels, hint := []meeting.Channel{meeting.InRoom, meeting.ByTelephone, meeting.ByVideo}, text.MemberGroupHint
+	if !isMember {
+		channels, hint = append(channels, meeting.ByApology), text.GuestGroupHint
+	}
+	hasVote := ui.ChoiceQuestion(text.HasVoteLabel, "", ui.BoolChoices, p.NoVote,
+		ui.BoolLabelFunc(c, text.WithVote, text.WithoutVote), func(p *meeting.Participation, no bool) { p.NoVote = no })
+	hasVote.Hidden = !isMember
+	return []ui.Question[meeting.Participation]{
+		ui.ChoiceQuestion(text.ChannelLabel, "", channels, p.Channel, ui.LabelFunc(c, text.Channels),
+			func(p *meeting.Participation, channel meeting.Channel) { p.Channel = channel }),
+		hasVote,
+		ui.TextQuestion(text.GroupLabel, p.Group, c.T(hint), func(p *meeting.Participation) *string { return &p.Group }),
+	}
+}
+
+// participationForm returns a form that changes how the member or guest with
+// the given ID takes part.
+func participationForm(c *ui.Context, id meeting.ID, title string) dialog.Dialog {
+	questions := participationQuestions(c, c.Meeting.Participation(id), c.Meeting.Unit(id) != nil)
+	return c.NewForm(title, ui.Fields(questions), func(v []string) (meeting.Body, error) {
+		p, err := ui.ParseAnswers(questions, v, meeting.Participation{})
+		return meeting.ParticipationSet{People: []meeting.PersonParticipation{{ID: id, Participation: p}}}, err
+	})
+}
+
+// everyMemberForm returns a form that sets the way in which all members attend.
+func everyMemberForm(c *ui.Context) dialog.Dialog {
+	questions := participationQuestions(c, c.Meeting.Participation(c.Meeting.Units[0].ID), true)[:1]
+	return c.NewForm(c.T(text.EveryMember), ui.Fields(questions), func(v []string) (meeting.Body, error) {
+		var b meeting.ParticipationSet
+		for _, u := range c.Meeting.Units {
+			p, _ := ui.ParseAnswers(questions, v, c.Meeting.Participation(u.ID)) // choices always parse
+			b.People = append(b.People, meeting.PersonParticipation{ID: u.ID, Participation: p})
+		}
+		return b, nil
+	})
+}
+
+// otherPersonForm returns a form that adds someone who is not a member, with
+// their group and their way of attending or their apology.
+func otherPersonForm(c *ui.Context) dialog.Dialog {
+	id, fields := c.NewID(), people.PersonFields(c, 0, meeting.Person{})
+	questions := participationQuestions(c, meeting.Participation{}, false)
+	submit := func(v []string) (request.Request, error) {
+		added := meeting.GuestAdded{Guest: meeting.Guest{ID: id, Person: people.ParsePerson(meeting.Person{}, v)}}
+		p, _ := ui.ParseAnswers(questions, v[len(fields):], meeting.Participation{}) // every answer is valid
+		record, err := c.CheckedRecord(added)
+		if err != nil || p == (meeting.Participation{}) {
+			return record, err
+		}
+		set := meeting.ParticipationSet{People: []meeting.PersonParticipation{{ID: id, Participation: p}}, With: true}
+		return ui.RecordAll{Bodies: []meeting.Body{added, set}}, nil
+	}
+	title := text.Capitalise(c.T(text.OtherPersonAdd))
+	return dialog.NewForm(title, slices.Concat(fields, ui.Fields(questions)), c.Explain, submit)
+}
+
+// participationLabel describes how the member or guest with the given ID takes
+// part. It returns "" if nothing is unusual.
+func participationLabel(c *ui.Context, id meeting.ID) string {
+	return DescribeParticipation(c.Frame, c.Meeting.Participation(id))
+}
+
+// DescribeParticipation lists what is unusual about p, or returns "" if nothing
+// is.
+func DescribeParticipation(f widget.Frame, p meeting.Participation) string {
+	noVote, channel := "", ""
+	if p.NoVote {
+		noVote = f.T(text.WithoutVote)
+	}
+	if p.Channel != meeting.InRoom {
+		channel = f.T(text.Channels[p.Channel])
+	}
+	return ui.JoinParts(noVote, channel, p.Group)
+}
+
+// groupsForm returns a form that edits the groups that the minutes always list.
+func groupsForm(c *ui.Context) dialog.Dialog {
+	fields := []dialog.Field{{
+		Label: text.GroupsLabel, Value: strings.Join(FormatGroups(c.Meeting.Groups), "\n"), Lines: 5,
+		Hint: c.T(text.GroupsHint),
+	}}
+	return c.NewForm(text.Capitalise(c.T(text.GroupsName)), fields, func(v []string) (meeting.Body, error) {
+		return parseGroups(v[0])
+	})
+}
+
+// FormatGroups returns a line for each group, such as "Public: 12".
+func FormatGroups(groups []meeting.Group) []string {
+	return ui.Labels(groups, func(g meeting.Group) string {
+		if g.Unnamed == 0 {
+			return g.Name
+		}
+		return g.Name + ": " + strconv.Itoa(g.Unnamed)
+	})
+}
+
+// parseGroups parses lines in the form that FormatGroups returns. It skips
+// blank lines.
+func parseGroups(s string) (b meeting.GroupsSet, err error) {
+	for line := range strings.Lines(s) {
+		label, number, _ := strings.Cut(line, ":")
+		g := meeting.Group{Name: name.Normalize(label)}
+		if number = name.Normalize(number); !nobodyPattern().MatchString(number) {
+			if g.Unnamed, err = ui.ParseInt(number); err != nil {
+				return b, err
+			}
+		}
+		if g != (meeting.Group{}) {
+			b.Groups = append(b.Groups, g)
+		}
+	}
+	return b, nil
+}
+
+// nobodyPattern matches the ways of saying that a group is empty.
+var nobodyPattern = lazy.Regexp(`^(?i:none|không|không có)?$`)
+
+// groupsPassage lists the groups that the minutes always print.
+func groupsPassage(c *ui.Context) []widget.Passage {
+	if len(c.Meeting.Groups) == 0 {
+		return nil
+	}
+	groups := ui.Labels(c.Meeting.Groups, func(g meeting.Group) string {
+		if g.Unnamed == 0 {
+			return g.Name
+		}
+		return c.T(text.GroupUnnamed, g.Name, g.Unnamed)
+	})
+	return []widget.Passage{widget.NewPassage(widget.Plain.Span(c.T(text.GroupsLabel) + ": " + ui.JoinParts(groups...)))}
+}

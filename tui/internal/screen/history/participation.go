@@ -1,0 +1,40 @@
+package history
+
+import (
+	"cmp"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// formatHeadCountChanges lists what b changed in the head count.
+func (d describer) formatHeadCountChanges(b meeting.AttendanceCounted) string {
+	fields := func(h meeting.HeadCount) []dialog.Field {
+		return ui.Fields(attendance.HeadCountQuestions(d.Frame, h, d.m.Info.QuorumRule()))
+	}
+	return d.formatFormChanges(fields(d.before().HeadCount()), fields(b.HeadCount))
+}
+
+// participationDetails names the people in b and says how each takes part.
+func (d describer) participationDetails(b meeting.ParticipationSet) eventDetails {
+	nameOf := func(p meeting.PersonParticipation) string {
+		guest := findOrZero(d.m.Guests, func(g meeting.Guest) bool { return g.ID == p.ID })
+		return cmp.Or(ui.OrZero(d.m.Unit(p.ID)).Name, guest.Person.Called())
+	}
+	details := eventDetails{extra: func() string {
+		return ui.JoinNames(b.People, func(p meeting.PersonParticipation) string {
+			how := cmp.Or(attendance.DescribeParticipation(d.Frame, p.Participation), d.T(text.Channels[meeting.InRoom]))
+			if len(b.People) == 1 {
+				return how
+			}
+			return nameOf(p) + ": " + how
+		})
+	}}
+	if len(b.People) == 1 {
+		details.subject = nameOf(b.People[0])
+	}
+	return details
+}

@@ -1,0 +1,109 @@
+package text
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Texts about the ways of taking part.
+var (
+	ParticipationName = lang.Text{"cách tham dự của từng người", "how someone takes part"}
+	EveryMember       = lang.Text{"Tất cả đơn vị", "Every member"}
+	ChannelLabel      = lang.Text{"Tham dự", "Attends"}
+	HasVoteLabel      = lang.Text{"Biểu quyết", "Vote"}
+	WithVote          = lang.Text{"có quyền biểu quyết", "has a vote"}
+	WithoutVote       = lang.Text{"không biểu quyết", "no vote"}
+	GroupLabel        = lang.Text{"Nhóm", "Group"}
+	MemberGroupHint   = lang.Text{
+		"Không bắt buộc, như “Ban chấp hành” hoặc “Đảng viên dự bị”.", "Optional, such as “Committee” or “Associates”.",
+	}
+	GuestGroupHint = lang.Text{"Không bắt buộc, như “Nhân viên”.", "Optional, such as “Staff”."}
+	OtherPersonAdd = lang.Text{"người dự khác hoặc khách báo vắng", "someone else who attends or apologises"}
+
+	GroupsName  = lang.Text{"các nhóm người dự", "groups and the public"}
+	GroupsLabel = lang.Text{"Các nhóm", "Groups"}
+	GroupsHint  = lang.Text{
+		"Mỗi dòng một nhóm, như “Khách mời” hoặc “Nhân dân: 12”. Nhóm không có ai vẫn được in.",
+		"One per line, such as “Visitors” or “Public: 12”. An empty group is printed too.",
+	}
+	GroupUnnamed = lang.Text{"%s: %d người không ghi tên", "%s: %d not named"}
+)
+
+// Channels names the ways of attending.
+var Channels = map[meeting.Channel]lang.Text{
+	meeting.InRoom:      {"tại phòng họp", "in the room"},
+	meeting.ByTelephone: {"qua điện thoại", "by telephone"},
+	meeting.ByVideo:     {"trực tuyến", "by video"},
+	meeting.ByApology:   {"báo vắng", "sent apologies"},
+}
+
+// Texts about a meeting without a full member list.
+var (
+	HeadCountName = lang.Text{"đếm số người dự", "head count or sign-in sheet"}
+	DueHeadCount  = lang.Text{"Ghi số người dự", "Record how many are present"}
+	NoMemberList  = lang.Text{
+		"Không có danh sách. Khi bắt đầu họp, F4 sẽ hỏi số người dự.",
+		"No list. Once you begin, F4 asks how many are present.",
+	}
+	CountPresentLabel = lang.Text{"Số có mặt", "Number present"}
+	CountPresentHint  = lang.Text{
+		"Chỉ tính người có quyền biểu quyết. Không đếm thì để trống.",
+		"Count only those with a vote. Leave it empty if nobody counted.",
+	}
+	CountSheetLabel   = lang.Text{"Danh sách ký tên", "Sign-in sheet"}
+	CountSheetNo      = lang.Text{"không có", "none"}
+	CountSheetYes     = lang.Text{"biên bản dẫn chiếu", "the minutes refer to it"}
+	CountMembersLabel = lang.Text{"Tổng số đơn vị", "Total members"}
+	CountMembersHint  = lang.Text{
+		"Không bắt buộc. Tính cả những người có tên trong danh sách.", "Optional. Include those whom you list by name.",
+	}
+	CountGroupLabel = lang.Text{"Túc số tính theo", "Quorum counts"}
+	CountGroupHint  = lang.Text{
+		"Một nhóm, như “Ban chấp hành”. Tính tất cả thì để trống.",
+		"A group, such as “Committee”. Leave it empty to count everyone.",
+	}
+	CountGroupPresentLabel = lang.Text{"Nhóm có mặt", "Present from it"}
+	CountGroupSizeLabel    = lang.Text{"Tổng số của nhóm", "Its size"}
+	CountGroupNumberHint   = lang.Text{
+		"Để trống nếu danh sách đã ghi ai thuộc nhóm này.", "Leave it empty if your list says who is in this group.",
+	}
+	FindingLabel = lang.Text{"Túc số", "Quorum"}
+	FindingHint  = lang.Text{
+		"Quy định: %s. Thiếu số liệu thì biên bản chỉ ghi điều bạn chọn.",
+		"The rule is %s. Without the numbers, the minutes say only what you choose.",
+	}
+
+	PresentOnSheet  = lang.Text{"Có mặt theo danh sách ký tên", "Present as on the sign-in sheet"}
+	PresentCounted  = lang.Text{"Có mặt: %d", "Present: %d"}
+	PresentOfTotal  = lang.Text{"Có mặt: %d/%d", "Present: %d of %d"}
+	GroupCounted    = lang.Text{"%s: có mặt %d", "%s: %d present"}
+	GroupOfTotal    = lang.Text{"%s: có mặt %d/%d", "%s: %d of %d present"}
+	QuorumLacking   = lang.Text{"Chưa đủ điều kiện", "No quorum"}
+	QuorumUndecided = lang.Text{"Chưa ghi túc số", "Quorum not stated"}
+	HeadCountEmpty  = lang.Text{
+		"Nhấn Enter để sửa số đếm, hoặc + để ghi tên một người.", "Press Enter to change the count, or + to name someone.",
+	}
+	HandsAgainstOnly = lang.Text{"Không đồng ý %d.", "%d against."}
+	HandsOnlyHint = lang.Text{
+		"Gõ số tán thành và số không tán thành, như “12 3”.", "Type the hands for and against, such as “12 3”.",
+	}
+)
+
+// QuorumFindings names the answers to whether there is a quorum.
+var QuorumFindings = map[meeting.QuorumFinding]lang.Text{
+	meeting.NoFinding:     {"tính theo quy định", "by the rule"},
+	meeting.FoundQuorum:   {"đủ điều kiện", "there is a quorum"},
+	meeting.FoundNoQuorum: {"chưa đủ điều kiện", "there is no quorum"},
+}
+
+// DescribeTurnout says how many members are present, without any figure that is
+// unknown.
+func DescribeTurnout(t meeting.Turnout) lang.Text {
+	switch {
+	case t.Unknown.Present:
+		return PresentOnSheet
+	case t.Unknown.Members:
+		return PresentCounted.With(t.Present)
+	}
+	return PresentOfTotal.With(t.Present, t.Members)
+}

@@ -1,7 +1,6 @@
 package meeting
 
 import (
-	"errors"
 	"testing"
 
 	"thuky/meeting/tally"
@@ -9,13 +8,6 @@ import (
 
 func setParticipation(id ID, p Participation) Body {
 	return ParticipationSet{People: []PersonParticipation{{id, p}}}
-}
-
-func wantRefusal(r *harness, t *testing.T, b Body, want error) {
-	t.Helper()
-	if err := r.m.Check(b, r.now); !errors.Is(err, want) {
-		t.Errorf("%+v: got %v, want %v", b, err, want)
-	}
 }
 
 // newHarnessWithoutList returns a running meeting that names no member.
@@ -32,22 +24,22 @@ func TestParticipation_MemberWithoutVoteNeverCounts(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, setParticipation("u5", Participation{NoVote: true}), ItemBegun{"i1"},
 		UnitsMarked{[]ID{"u1", "u2", "u5"}, Present})
-	wantRefusal(r, t, openMotion("r1", ShowOfHands), ErrNoQuorum)
+	r.wantRefusal(openMotion("r1", ShowOfHands), ErrNoQuorum)
 
 	r.do(UnitsMarked{[]ID{"u3"}, Present}, openMotion("r1", RollCallVote))
 	if v := r.m.Round("r1"); v.Members != 4 || v.Present != 3 || r.m.MayAnswer(v, "u5", 0) {
 		t.Errorf("the vote counts %d of %d members: %v", v.Present, v.Members, v.Electorate)
 	}
-	wantRefusal(r, t, VoteCast{"r1", "u5", tally.Marks{tally.Agree}}, ErrNoVote)
-	wantRefusal(r, t, setParticipation("u5", Participation{}), ErrVoteUnderWay)
+	r.wantRefusal(VoteCast{"r1", "u5", tally.Marks{tally.Agree}}, ErrNoVote)
+	r.wantRefusal(setParticipation("u5", Participation{}), ErrVoteUnderWay)
 
 	r.do(VoteCast{"r1", "u1", tally.Marks{tally.Agree}})
 	r.declare("r1")
-	wantRefusal(r, t, setParticipation("u1", Participation{NoVote: true}), ErrAlreadyVoted)
+	r.wantRefusal(setParticipation("u1", Participation{NoVote: true}), ErrAlreadyVoted)
 
 	r.do(Nominated{"flag", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"flag"},
 		RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{"r2", 3})
-	wantRefusal(r, t, PaperHanded{"r2", "u5"}, ErrNoVote)
+	r.wantRefusal(PaperHanded{"r2", "u5"}, ErrNoVote)
 	if waiting := r.m.Unserved(r.m.Round("r2")); len(waiting) > 0 {
 		t.Errorf("%s waits for a ballot paper", waiting[0].Name)
 	}
@@ -80,7 +72,7 @@ func TestQuorum_CountsNamedGroup(t *testing.T) {
 	r.do(Created{defaultSetup()}, setParticipation("u1", committee), setParticipation("u2", committee),
 		AttendanceCounted{HeadCount{Group: "committee"}}, ItemBegun{"i1"},
 		UnitsMarked{[]ID{"u1", "u3", "u4", "u5"}, Present})
-	wantRefusal(r, t, openMotion("r1", ShowOfHands), ErrTooFewCounted)
+	r.wantRefusal(openMotion("r1", ShowOfHands), ErrTooFewCounted)
 	r.do(UnitsMarked{[]ID{"u2"}, Present}, openMotion("r1", ShowOfHands))
 	if v := r.m.Round("r1"); v.Present != 5 {
 		t.Errorf("%d members vote, want all 5", v.Present)
@@ -93,8 +85,8 @@ func TestHeadCount_IncludesThoseNamedLater(t *testing.T) {
 	if v := r.m.Round("r1"); v.Members != 48 || v.Present != 40 {
 		t.Errorf("the vote counts %d of %d members", v.Present, v.Members)
 	}
-	wantRefusal(r, t, AttendanceCounted{HeadCount{Members: 30, Present: 40}}, ErrCountTooLow)
-	wantRefusal(r, t, AttendanceCounted{HeadCount{Sheet: true}}, ErrVoteUnderWay)
+	r.wantRefusal(AttendanceCounted{HeadCount{Members: 30, Present: 40}}, ErrCountTooLow)
+	r.wantRefusal(AttendanceCounted{HeadCount{Sheet: true}}, ErrVoteUnderWay)
 }
 
 func TestSignInSheet_RefusesOnlyWhatNeedsNumberOrNames(t *testing.T) {
@@ -102,9 +94,10 @@ func TestSignInSheet_RefusesOnlyWhatNeedsNumberOrNames(t *testing.T) {
 	ofVotesCast := func(method Method) Body {
 		return RoundOpened{ID: "r1", Question: "?", Rule: &Rule{Method: method, Rule: tally.Default(tally.Cast)}}
 	}
-	wantRefusal(r, t, openMotion("r1", ShowOfHands), ErrBaseUnknown)
-	wantRefusal(r, t, ofVotesCast(RollCallVote), ErrNoNamesToCall)
-	wantRefusal(r, t, openMotion("r1", Consensus), nil)
+	r.wantRefusal(openMotion("r1", ShowOfHands), ErrBaseUnknown)
+	r.wantRefusal(ofVotesCast(RollCallVote), ErrNoNamesToCall)
+	r.do(openMotion("r0", Consensus), ConsensusAsked{Round: "r0", Agreed: true})
+	r.declare("r0")
 
 	r.do(UnitAdded{NewUnit{ID: "u1", Name: "Ann"}}, UnitsMarked{[]ID{"u1"}, Present}, ofVotesCast(RollCallVote),
 		VoteCast{"r1", "u1", tally.Marks{tally.Agree}})

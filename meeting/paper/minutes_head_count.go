@@ -77,6 +77,11 @@ func (w *writer) writeCountedMembers(names []string) {
 	}
 }
 
+var countedAgain = timedText{
+	lang.Text{"Lúc %s, số có mặt được đếm lại.", "A new count was taken at %s."},
+	lang.Text{"Sau đó, số có mặt được đếm lại.", "A new count was taken later."},
+}
+
 // countedQuorumSentences says whether there was a quorum at the first head
 // count, and reports each later count that differs. It says nothing of a quorum
 // that nobody counted or stated.
@@ -99,8 +104,7 @@ func (w *writer) countedQuorumSentences() string {
 			changes += " " + w.quorumSentences(q)
 		}
 		if changes = strings.TrimSpace(changes); changes != "" {
-			sentences = append(sentences,
-				w.localise(lang.Text{"Đếm lại lúc %s. %s", "Counted again at %s. %s"}, w.formatTime(c.At), changes))
+			sentences = append(sentences, w.localiseAt(countedAgain, c.At), changes)
 		}
 		previous, turnout = q, t
 	}

@@ -84,7 +84,7 @@ var (
 		"Nhấn Enter để sửa số đếm, hoặc + để ghi tên một người.", "Press Enter to change the count, or + to name someone.",
 	}
 	HandsAgainstOnly = lang.Text{"Không đồng ý %d.", "%d against."}
-	HandsOnlyHint = lang.Text{
+	HandsOnlyHint    = lang.Text{
 		"Gõ số tán thành và số không tán thành, như “12 3”.", "Type the hands for and against, such as “12 3”.",
 	}
 )

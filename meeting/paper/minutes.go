@@ -177,6 +177,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 		}),
 		w.newFixedPlaceEntry("head/guests", w.writeGuests),
 		w.newFixedPlaceEntry(attendanceKey, w.writeVietnameseAttendance),
+		w.newFixedPlaceEntry("head/groups", w.writeGroups),
 	}
 	panels := []Entry{
 		w.newFixedPlaceEntry("head/chairs", officers("minutes.chairs", meeting.Chair)),
@@ -317,6 +318,7 @@ func (w *writer) englishOpeningEntries() []Entry {
 		}),
 		w.newFixedPlaceEntry(attendanceKey, w.writeMembers),
 		w.newFixedPlaceEntry("head/guests", w.writeGuests),
+		w.newFixedPlaceEntry("head/groups", w.writeGroups),
 		w.newFixedPlaceEntry("head/tellers", w.writeEnglishTellers),
 		w.newFixedPlaceEntry("head/quorum", writeQuorum),
 	}

@@ -135,30 +135,51 @@ func (w *writer) writeMembersWithoutVote() {
 	}
 }
 
-// writeGuests lists those who are not members, by group, and then those of them
-// who sent apologies. A group in Meeting.Groups appears even if it is empty.
-func (w *writer) writeGuests() {
-	var lists nameLists
-	var apologies []string
-	unnamed := map[string]int{}
+// guestLists returns the guests who attended, by group. It has a list for each
+// of Meeting.Groups, even if that is empty.
+func (w *writer) guestLists() (lists nameLists) {
 	for _, g := range w.m.Groups {
 		lists.add(g.Name)
-		unnamed[g.Name] = g.Unnamed
 	}
-	for _, g := range w.m.Guests {
-		p, line := w.m.Participation(g.ID), w.guest(g).String()
-		line = w.chooseByLanguage(upperFirst(line), line)
-		if p.Channel == meeting.ByApology {
-			apologies = append(apologies, line)
-			continue
-		}
+	for _, g := range w.m.GuestsAttending() {
+		line := w.guestListLine(g)
 		for _, remark := range w.channelRemark(g.ID) {
 			line += " (" + remark + ")"
 		}
-		lists.add(cmp.Or(p.Group, w.labelForGuests()), line)
+		lists.add(cmp.Or(w.m.Participation(g.ID).Group, w.labelForGuests()), line)
 	}
+	return lists
+}
+
+func (w *writer) guestListLine(g meeting.Guest) string {
+	line := w.guest(g).String()
+	return w.chooseByLanguage(upperFirst(line), line)
+}
+
+// writeGuests lists the guests who belong to no other group.
+func (w *writer) writeGuests() {
+	lists := w.guestLists()
 	for _, label := range lists.labels {
-		w.writeGroup(label, lists.under(label), unnamed[label])
+		if name.Equal(label, w.labelForGuests()) {
+			w.writeGroup(label, lists.under(label))
+		}
+	}
+}
+
+// writeGroups lists the other groups, such as the staff and the public, and then
+// the guests who sent apologies.
+func (w *writer) writeGroups() {
+	lists := w.guestLists()
+	for _, label := range lists.labels {
+		if !name.Equal(label, w.labelForGuests()) {
+			w.writeGroup(label, lists.under(label))
+		}
+	}
+	var apologies []string
+	for _, g := range w.m.Guests {
+		if w.m.Participation(g.ID).Channel == meeting.ByApology {
+			apologies = append(apologies, w.guestListLine(g))
+		}
 	}
 	if len(apologies) > 0 {
 		w.writeNameList(w.localise(lang.Text{"Khách mời báo vắng", "Apologies from others"}), apologies)
@@ -178,7 +199,13 @@ func (w *writer) labelForGuests() string {
 }
 
 // writeGroup writes the names in a group and the number of others in it.
-func (w *writer) writeGroup(label string, names []string, unnamed int) {
+func (w *writer) writeGroup(label string, names []string) {
+	unnamed := 0
+	for _, g := range w.m.Groups {
+		if g.Name == label {
+			unnamed = g.Unnamed
+		}
+	}
 	switch {
 	case unnamed > 0 && len(names) > 0:
 		names = append(names, w.localise(lang.Text{"%s người khác", "%s other(s)"}, w.formatCount(unnamed)))

@@ -44,6 +44,7 @@ func TestMinutes_ClubAGM(t *testing.T) {
 		"3. Election of the committee for 2031", "4. Other business", "5. Close")
 	s.moveEntry(attendanceEntry, "0. Opening")
 	s.listGroups("Apologies", "Visitors")
+	s.moveEntry("head/groups", "0. Opening")
 	s.moveEntry(guestsEntry, "0. Opening")
 
 	s.waitUntil(18, 40)

@@ -49,15 +49,16 @@ func TestDocuments_MatchRandomWaysOfTakingPart(t *testing.T) {
 					continue
 				case way == 1:
 					w.Press("enter", "điện thoại", "enter", "right", "ctrl+s")
-					want = append(want, name+"\tĐại diện\tCó mặt\tDự qua điện thoại")
+					want = append(want, name+"\tĐại diện "+name+"\tCó mặt\tDự qua điện thoại")
 				}
 				voters++
 			}
 			public := 10 + w.random.IntN(50)
 			w.Find("nhân dân")
 			w.Fill("Nhân dân: " + strconv.Itoa(public))
-			w.Find("xin vắng")
+			w.Find("khách báo vắng")
 			w.Press("Lê Văn Mẫu", "tab", "tab", "left", "ctrl+s")
+			w.Assert(len(w.M().Guests) == 3, "the apology was not recorded")
 			w.Press("f5", "Mua máy tính", "ctrl+s")
 			w.CountHands("* 0")
 

@@ -26,8 +26,8 @@ var Synonyms = map[lang.Text]lang.Text{
 		"điện thoại, trực tuyến, từ xa, đảng viên dự bị, không có quyền biểu quyết, nhóm",
 		"telephone, phone, video, online, remote, associate, non-voting, without a vote, committee",
 	},
-	OtherPersonAdd: {"nhân viên, xin vắng, cáo lỗi", "staff, clerk, visitor, observer, apology, apologies, non-member"},
-	GroupsName:     {"nhân dân, công chúng, dự thính, nhóm trống", "members of the public, press, visitors, empty, none"},
+	OtherPersonAdd: {"nhân viên, dự thính, cáo lỗi", "staff, clerk, visitor, observer, apology, apologies, non-member"},
+	GroupsName:     {"nhân dân, công chúng, báo chí, nhóm trống", "members of the public, press, visitors, empty, none"},
 	HeadCountName: {
 		"danh sách ký tên, số có mặt, tổng số, không có danh sách, túc số của nhóm",
 		"number present, total membership, no roll, attendance book, quorum of a group",

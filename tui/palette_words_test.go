@@ -25,3 +25,21 @@ func TestPalette_FindsLetterheadBeforeSigning(t *testing.T) {
 		})
 	}
 }
+
+func TestPalette_FindsWaysOfTakingPart(t *testing.T) {
+	for typed, want := range map[lang.Text]lang.Text{
+		{"điện thoại", "telephone"}:           text.EveryMember,
+		{"dự bị", "associate"}:                text.EveryMember,
+		{"khách báo vắng", "non-member"}:      text.ChannelLabel,
+		{"nhân viên", "staff"}:                text.ChannelLabel,
+		{"nhân dân", "public"}:                text.GroupsLabel,
+		{"đếm số người", "head count"}:        text.CountPresentLabel,
+		{"danh sách ký tên", "sign-in sheet"}: text.CountPresentLabel,
+	} {
+		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+			s := story.OpenIn(t, l, story.Begun(5, 5))
+			s.Find(typed[l])
+			s.Want(want[l])
+		}
+	}
+}

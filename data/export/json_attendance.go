@@ -8,7 +8,7 @@ import (
 
 // HeadCountData describes a head count and the time from which it applies.
 type HeadCountData struct {
-	At time.Time `json:"at"`
+	At time.Time `json:"at,omitzero"`
 	meeting.HeadCount
 }
 

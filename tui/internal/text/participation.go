@@ -18,7 +18,7 @@ var (
 		"Không bắt buộc, như “Ban chấp hành” hoặc “Đảng viên dự bị”.", "Optional, such as “Committee” or “Associates”.",
 	}
 	GuestGroupHint = lang.Text{"Không bắt buộc, như “Nhân viên”.", "Optional, such as “Staff”."}
-	OtherPersonAdd = lang.Text{"người dự khác hoặc khách báo vắng", "someone else who attends or apologises"}
+	OtherPersonAdd = lang.Text{"người dự khác hoặc khách báo vắng", "staff, or a non-member's apology"}
 
 	GroupsName  = lang.Text{"các nhóm người dự", "groups and the public"}
 	GroupsLabel = lang.Text{"Các nhóm", "Groups"}
@@ -42,8 +42,8 @@ var (
 	HeadCountName = lang.Text{"đếm số người dự", "head count or sign-in sheet"}
 	DueHeadCount  = lang.Text{"Ghi số người dự", "Record how many are present"}
 	NoMemberList  = lang.Text{
-		"Không có danh sách. Khi bắt đầu họp, F4 sẽ hỏi số người dự.",
-		"No list. Once you begin, F4 asks how many are present.",
+		"Không có danh sách thì để trống: lúc họp chỉ cần đếm số người dự.",
+		"If you have no list, leave it empty: a head count will do.",
 	}
 	CountPresentLabel = lang.Text{"Số có mặt", "Number present"}
 	CountPresentHint  = lang.Text{

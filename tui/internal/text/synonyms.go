@@ -26,11 +26,11 @@ var Synonyms = map[lang.Text]lang.Text{
 		"điện thoại, trực tuyến, từ xa, đảng viên dự bị, không có quyền biểu quyết, nhóm",
 		"telephone, phone, video, online, remote, associate, non-voting, without a vote, committee",
 	},
-	OtherPersonAdd: {"nhân viên, dự thính, cáo lỗi", "staff, clerk, visitor, observer, apology, apologies, non-member"},
+	OtherPersonAdd: {"nhân viên, dự thính, cáo lỗi", "clerk, visitor, observer, apologies"},
 	GroupsName:     {"nhân dân, công chúng, báo chí, nhóm trống", "members of the public, press, visitors, empty, none"},
 	HeadCountName: {
 		"danh sách ký tên, số có mặt, tổng số, không có danh sách, túc số của nhóm",
-		"number present, total membership, no roll, attendance book, quorum of a group",
+		"number present, total membership, no roll, quorum of a group",
 	},
 	ItemNote:    {"ghi chép, ghi chú, gõ biên bản", "add a note, notes, type, text"},
 	MinutesEdit: {"viết lại, sửa lời, soạn thảo", "reword, wording, typo, editor"},

@@ -26,11 +26,11 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 		hint = text.MembersTip
 	}
 	fields := []dialog.Field{{Label: text.NewUnits, Lines: 12, Tabular: true, Private: true, Hint: c.T(hint)}}
+	if len(c.Meeting.Units) == 0 && c.Form.Persons {
+		fields[0].Hint += " " + c.T(text.NoMemberList)
+	}
 	return dialog.NewForm(text.Capitalise(c.T(text.MembersList)), fields, c.Explain,
 		func(v []string) (request.Request, error) {
-			if v[0] == "" && len(c.Meeting.Units) == 0 {
-				return ui.Notify{Text: c.T(text.NoMemberList)}, nil
-			}
 			r, err := parseTypedRoster(strings.Split(v[0], "\n"), c.Form.Persons)
 			if err != nil {
 				return nil, err

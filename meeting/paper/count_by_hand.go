@@ -132,7 +132,7 @@ func (s ballotPaper) memberCount() int {
 	if s.round != nil {
 		return s.round.Members
 	}
-	return s.m.VotingTurnout().Members
+	return s.m.Turnout().Members - len(s.m.Interested())
 }
 
 // votesNeededSentence returns a sentence stating how many votes a candidate

@@ -50,7 +50,9 @@ func (w *writer) witnessSignature() []Signature {
 	if len(w.m.GuestsAttending()) == 0 {
 		return nil
 	}
-	return []Signature{w.officerSignature("signatures.witness", meeting.Officer{Person: w.m.GuestsAttending()[0].Person})}
+	return []Signature{
+		w.officerSignature("signatures.witness", meeting.Officer{Person: w.m.GuestsAttending()[0].Person}),
+	}
 }
 
 // pledgeSignerRemark returns a slice with the name of the person who signed, or

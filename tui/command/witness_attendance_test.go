@@ -115,7 +115,9 @@ func TestDocuments_MatchRandomHeadCounts(t *testing.T) {
 // With only a sign-in sheet, no number of ballot papers is proposed.
 func TestDocuments_SecretBallotWithSignInSheet(t *testing.T) {
 	w := &witness{Story: story.Open(t, append(
-		story.WithSetup(story.Created(0), func(s *meeting.Setup) { s.Titles[0].Rule = meeting.UsualRule(lang.English) }),
+		story.WithSetup(story.Created(0), func(s *meeting.Setup) {
+			s.Titles[0].Rule = meeting.UsualRule(lang.English)
+		}),
 		meeting.ItemBegun{Item: story.ItemID(1)}, meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Sheet: true}},
 		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "Tổ Một"}},
 		meeting.NominationsClosed{Title: story.MinistryAward}))}

@@ -81,7 +81,8 @@ var (
 	QuorumLacking   = lang.Text{"Chưa đủ điều kiện", "No quorum"}
 	QuorumUndecided = lang.Text{"Chưa ghi túc số", "Quorum not stated"}
 	HeadCountEmpty  = lang.Text{
-		"Nhấn Enter để sửa số đếm, hoặc + để ghi tên một người.", "Press Enter to change the count, or + to name someone.",
+		"Nhấn Enter để sửa số đếm, hoặc + để ghi tên một người.",
+		"Press Enter to change the count, or + to name someone.",
 	}
 	HandsAgainstOnly = lang.Text{"Không đồng ý %d.", "%d against."}
 	HandsOnlyHint    = lang.Text{

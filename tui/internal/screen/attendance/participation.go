@@ -69,7 +69,9 @@ func participationQuestions(
 		ui.ChoiceQuestion(text.ChannelLabel, "", channels, p.Channel, ui.LabelFunc(c, text.Channels),
 			func(p *meeting.Participation, channel meeting.Channel) { p.Channel = channel }),
 		hasVote,
-		ui.TextQuestion(text.GroupLabel, p.Group, c.T(hint), func(p *meeting.Participation) *string { return &p.Group }),
+		ui.TextQuestion(text.GroupLabel, p.Group, c.T(hint), func(p *meeting.Participation) *string {
+			return &p.Group
+		}),
 	}
 }
 
@@ -187,5 +189,7 @@ func groupsPassage(c *ui.Context) []widget.Passage {
 		}
 		return c.T(text.GroupUnnamed, g.Name, g.Unnamed)
 	})
-	return []widget.Passage{widget.NewPassage(widget.Plain.Span(c.T(text.GroupsLabel) + ": " + ui.JoinParts(groups...)))}
+	return []widget.Passage{
+		widget.NewPassage(widget.Plain.Span(c.T(text.GroupsLabel) + ": " + ui.JoinParts(groups...))),
+	}
 }

@@ -26,7 +26,8 @@ func (d describer) participationDetails(b meeting.ParticipationSet) eventDetails
 	}
 	details := eventDetails{extra: func() string {
 		return ui.JoinNames(b.People, func(p meeting.PersonParticipation) string {
-			how := cmp.Or(attendance.DescribeParticipation(d.Frame, p.Participation), d.T(text.Channels[meeting.InRoom]))
+			how := cmp.Or(attendance.DescribeParticipation(d.Frame, p.Participation),
+				d.T(text.Channels[meeting.InRoom]))
 			if len(b.People) == 1 {
 				return how
 			}

@@ -242,7 +242,8 @@ func (AttendanceCounted) Kind() string { return "attendance-counted/1" }
 func (b AttendanceCounted) check(m *Meeting, at time.Time) error {
 	listed, marked := m.countListed(currentStanding, anyMember)
 	was, now := m.HeadCount().Unknown(), b.Unknown()
-	forgets := now.Members && !was.Members || now.Present && !was.Present
+	forgetsMembers, forgetsPresent := now.Members && !was.Members, now.Present && !was.Present
+	forgets := forgetsMembers || forgetsPresent
 	exceeds := func(part, whole int) error { return refuseIf(whole > 0 && part > whole, ErrCountTooLow, whole, part) }
 	return firstError(
 		b.checkReplay(m),

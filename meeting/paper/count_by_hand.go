@@ -140,8 +140,9 @@ func (s ballotPaper) memberCount() int {
 // share of all members. Otherwise it has blanks.
 func (s ballotPaper) votesNeededSentence() string {
 	w, members := s.newWriter(), s.memberCount()
+	baseIsKnown := s.rule.Base == tally.Members && !s.m.Turnout().Unknown.Members
 	switch {
-	case s.rule.Threshold.Num == 0 || s.rule.Base == tally.Members && !s.m.Turnout().Unknown.Members:
+	case s.rule.Threshold.Num == 0 || baseIsKnown:
 		return Needed(w, meeting.SecretPapers, s.rule, tally.NameResult{Base: members, Needed: s.rule.Needed(members)},
 			s.formatCount)
 	default:

@@ -16,8 +16,8 @@ import (
 // writeVietnameseAttendance writes the members' attendance in Vietnamese
 // minutes, as a table or as running text.
 func (w *writer) writeVietnameseAttendance() {
-	isLong := len(w.m.Units) > maxAttendanceRows
-	if w.settings.Persons || w.forReading || w.concise || isLong || w.hasUnlistedMembers() {
+	suitsTable := len(w.m.Units) <= maxAttendanceRows && !w.hasUnlistedMembers()
+	if w.settings.Persons || w.forReading || w.concise || !suitsTable {
 		w.writeMembers()
 		return
 	}

@@ -103,7 +103,8 @@ func (w *writer) countedQuorumSentences() string {
 		if q.Met != previous.Met || q.Undecided != previous.Undecided {
 			changes += " " + w.quorumSentences(q)
 		}
-		if changes = strings.TrimSpace(changes); changes != "" {
+		changes = strings.TrimSpace(changes)
+		if changes != "" {
 			sentences = append(sentences, w.localiseAt(countedAgain, c.At), changes)
 		}
 		previous, turnout = q, t
@@ -124,7 +125,7 @@ func (w *writer) quorumSentences(q meeting.Quorum) string {
 			upperFirst(q.Group), present, w.formatCount(q.Members))
 	}
 	switch {
-	case q.Undecided || w.meetingType.isStaffMeeting && !q.Stated:
+	case q.Undecided, w.meetingType.isStaffMeeting && !q.Stated:
 		return strings.TrimSpace(figures)
 	case q.Met:
 		return figures + w.localise(lang.Text{"Hội nghị đủ điều kiện tiến hành.", "A quorum was present."})

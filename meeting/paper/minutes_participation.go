@@ -114,7 +114,7 @@ func (l *nameLists) under(label string) []string { return l.names[name.Recorded(
 func (w *writer) writeMembersWithoutVote() {
 	var lists nameLists
 	for _, u := range w.m.Units {
-		if w.m.HasVote(u) || !hasAttended(u) && (u.Status == meeting.Unmarked || w.settings.AbsentUnnamed) {
+		if w.m.HasVote(u) || u.Status == meeting.Unmarked || w.hidesNamesOfMembersWithStatus(u.Status) {
 			continue
 		}
 		label := w.localise(lang.Text{"Đơn vị không biểu quyết", "Members without a vote"})

@@ -140,7 +140,8 @@ func unmarkedMembersPassage(c *ui.Context) widget.Passage {
 // passage is empty outside the roll call and if there is no quorum to announce.
 func quorumScript(c *ui.Context) widget.Passage {
 	q, it := c.Meeting.Quorum(), c.Meeting.RunningItem()
-	if it == nil || it.Part != meeting.RollCall || !q.Met || !q.IsPlain() || c.Form.Concludes() {
+	inRollCall := it != nil && it.Part == meeting.RollCall
+	if !inRollCall || !q.Met || !q.IsPlain() || c.Form.Concludes() {
 		return widget.Passage{}
 	}
 	script := c.ChairScript(c.InMeetingLanguage(text.CueQuorum, q.Present, q.Members))

@@ -163,7 +163,8 @@ func parseGroups(s string) (b meeting.GroupsSet, err error) {
 	for line := range strings.Lines(s) {
 		label, number, _ := strings.Cut(line, ":")
 		g := meeting.Group{Name: name.Normalize(label)}
-		if number = name.Normalize(number); !nobodyPattern().MatchString(number) {
+		number = name.Normalize(number)
+		if !nobodyPattern().MatchString(number) {
 			if g.Unnamed, err = ui.ParseInt(number); err != nil {
 				return b, err
 			}

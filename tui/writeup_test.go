@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -125,4 +126,21 @@ func TestWriteUp_CountsDueDateFromMeeting(t *testing.T) {
 	s.Fill("Gửi báo cáo", "Thanh tra Bộ", story.Keep, "15/1")
 	actions := s.M().Directives
 	s.Assert(len(actions) == 1 && actions[0].Due == "2021-01-15", "the actions are %+v", actions)
+}
+
+func TestWriteUp_IsOfferedForNewMeetingWithPastDate(t *testing.T) {
+	t.Parallel()
+	for _, accepts := range []bool{true, false} {
+		s := story.Open(t, nil, func(o *tui.Options) { o.NewMeeting = true }) // as "thuky new" starts
+		s.Type("giao ban")
+		s.Press("enter")
+		s.Fill("Sở Thử Nghiệm", story.Keep, story.Keep, "12/08/2020")
+		s.WantText(text.WriteUpYes)
+		if !accepts {
+			s.Press("down")
+		}
+		s.Press("enter")
+		m := s.Backend.Replay(t, s.MeetingIDs()[0])
+		s.Assert(m.IsWrittenUp() == accepts && m.Phase() == meeting.Planned, "written up: %t", m.IsWrittenUp())
+	}
 }

@@ -49,7 +49,7 @@ func (w *writer) localiseAtIn(s style, text timedText, t time.Time, args ...any)
 // untimedPhrases replaces the standard phrases that mention a time, if that time
 // is unknown. An empty text omits the phrase.
 var untimedPhrases = map[string]lang.Text{
-	"minutes.came-later": {"Sau đó có mặt {số} đơn vị.", "Later: {number}."},
+	"minutes.came-later": {"Sau đó có mặt {số} đơn vị.", "Present later: {number}."},
 	"minutes.ended":      {"Hội nghị kết thúc vào {thời gian}./.", "The meeting then closed."},
 	"minutes.amended": {
 		"{người} đính chính: {nội dung}. Lý do: {lý do}.",

@@ -33,8 +33,8 @@ type witness struct {
 	lotWinners []string   // the winners of a tie that was settled by lot
 }
 
-// A member is the witness's note of one member's attendance. came and left are
-// times, and absent is the status of an absent member. Each may be empty.
+// A member is the witness's note of one member's attendance. came and left say
+// when, and absent is the status of an absent member. Each may be empty.
 type member struct{ name, came, left, absent string }
 
 // A motion is the witness's note of one motion.
@@ -62,6 +62,9 @@ func TestDocuments_MatchRandomMeetings(t *testing.T) {
 				random: rand.New(rand.NewPCG(uint64(seed), 0)),
 				useF4:  seed%2 == 1,
 			}
+			if seed%4 == 2 {
+				w.writeUpLater()
+			}
 			w.takeAttendance()
 			w.voteOnMotion()
 			w.admitLatecomer()
@@ -71,6 +74,7 @@ func TestDocuments_MatchRandomMeetings(t *testing.T) {
 			w.recordDeparture()
 			w.voteOnMotion()
 			w.Press("f8", "enter")
+			w.skipTimeQuestion()
 			w.checkDocuments()
 		})
 	}
@@ -94,8 +98,33 @@ func (w *witness) performStep(label string, keys ...string) {
 	w.T.Fatalf("F4 never offers %q\n%s", label, w.Screen())
 }
 
-// clockText returns the current time as the minutes write it.
-func (w *witness) clockText() string { return w.Now().Format("15 giờ 04") }
+// writeUpLater makes the meeting one that is entered three days after it was
+// held.
+func (w *witness) writeUpLater() {
+	w.WaitMinutes(3 * 24 * 60)
+	w.Press("f2", "ghi lai hoi nghi", "enter")
+	w.Assert(w.M().IsWrittenUp(), "the meeting is not written up")
+}
+
+// skipTimeQuestion leaves the time unknown when a write-up asks for it.
+func (w *witness) skipTimeQuestion() {
+	if w.M().IsWrittenUp() {
+		w.Press("enter")
+	}
+}
+
+// noteTime returns the words with which the minutes should say when the last
+// event happened. In a write-up, it either gives the time or returns untimed.
+func (w *witness) noteTime(untimed string) string {
+	if w.M().IsWrittenUp() {
+		if w.random.IntN(2) == 0 {
+			return untimed
+		}
+		w.Press("ctrl+t", "enter")
+		w.Fill(w.Now().Format("15:04"))
+	}
+	return w.Now().Format("lúc 15 giờ 04")
+}
 
 // formatCount formats n as Vietnamese documents do: with at least two digits,
 // except for zero.
@@ -152,6 +181,7 @@ func (w *witness) takeAttendance() {
 		w.Press("space")
 	}
 	w.Press("1", "home", "enter")
+	w.skipTimeQuestion()
 }
 
 // admitLatecomer may mark one random absent member as present.
@@ -161,7 +191,7 @@ func (w *witness) admitLatecomer() {
 		if m.absent != "" && w.random.IntN(2) == 0 {
 			w.selectAttendanceRow(i)
 			w.Press("space")
-			m.absent, m.came = "", w.clockText()
+			m.absent, m.came = "", w.noteTime("sau khi khai mạc")
 			return
 		}
 	}
@@ -176,7 +206,7 @@ func (w *witness) recordDeparture() {
 	if m := w.members[i]; m.absent == "" && keepsQuorum {
 		w.selectAttendanceRow(i)
 		w.Press("space", "enter")
-		m.left = w.clockText()
+		m.left = w.noteTime("giữa buổi")
 	}
 }
 
@@ -343,11 +373,11 @@ func (w *witness) checkDocuments() {
 		case x.absent != "":
 			want = x.absent
 		case x.came != "" && x.left != "":
-			remark = "Đến lúc " + x.came + "; ra về lúc " + x.left
+			remark = "Đến " + x.came + "; ra về " + x.left
 		case x.came != "":
-			remark = "Đến lúc " + x.came
+			remark = "Đến " + x.came
 		case x.left != "":
-			remark = "Ra về lúc " + x.left
+			remark = "Ra về " + x.left
 		}
 		attendance = append(attendance, x.name+"|"+want+"|"+remark)
 	}

@@ -145,7 +145,7 @@ var vietnameseLetter = regexp.MustCompile(`[à-ỹđĐ]`)
 
 // wantFailure implements "fails STATUS PROGRAM ARGS...". The program must exit
 // with STATUS, where "any" means any status but 0. Its only output must be one
-// sentence on standard error, in the requested language.
+// line on standard error, in the requested language.
 func wantFailure(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 2 {
 		ts.Fatalf("usage: fails STATUS PROGRAM ARGS...")

@@ -32,8 +32,10 @@ func checkSignedCopy(m *meeting.Meeting, folder string) error {
 		return nil
 	}
 	return lang.Errorf(err, lang.Text{
-		"%s không còn là bản biên bản đã ký mà hồ sơ ghi mã: tìm lại bản gốc, rồi F7, “Giữ bản đã ký”.",
-		"%s is not the copy of the signed minutes any more whose hash the record has: find the original, then F7, “Keep the signed minutes”.",
+		"Tệp %s khác với bản biên bản đã ký được ghi nhận trong hồ sơ. " +
+			"Hãy tìm bản gốc, nhấn F7 rồi chọn “Giữ bản đã ký”.",
+		"%s differs from the signed minutes that were recorded. " +
+			"Find the original, press F7 and choose “Keep the signed minutes”.",
 	}, scan.File)
 }
 
@@ -44,8 +46,8 @@ func (be Backend) KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCop
 	path = table.Pasted(path)
 	if !slices.Contains(scanExtensions, strings.ToLower(filepath.Ext(path))) {
 		return meeting.SignedCopyKept{}, lang.Errorf(nil, lang.Text{
-			"%s không phải tệp quét hay ảnh: chọn tệp PDF, JPG hoặc PNG.",
-			"%s is no scan or photograph: choose a PDF, JPG or PNG file.",
+			"%s không phải là bản quét hay ảnh chụp. Hãy chọn tệp PDF, JPG hoặc PNG.",
+			"%s is not a scan or a photograph. Choose a PDF, JPG or PNG file.",
 		}, filepath.Base(path))
 	}
 	f, err := regular.Open(path)

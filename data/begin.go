@@ -83,8 +83,8 @@ func (b Beginning) Title() string { return b.m.Info.Title }
 func (b Beginning) Refused() error {
 	if n := len(b.Plan.Entries); n > 0 && b.Plan.Count(units.Refused) == n {
 		return lang.Errorf(units.ErrInput, lang.Text{
-			"Không có dòng nào lấy được: sửa các dòng có lỗi ở trên rồi đọc lại.",
-			"No row can be taken: mend those shown above, and read the file again.",
+			"Không lấy được dòng nào. Hãy sửa các lỗi nêu trên rồi lấy lại từ tệp.",
+			"No rows can be imported. Correct the errors above, then import the file again.",
 		})
 	}
 	return nil
@@ -185,8 +185,10 @@ func (be Backend) selectMeetingByMembers(b *Beginning, r units.Roster) error {
 	}
 	if len(matches) > 1 {
 		return lang.Errorf(units.ErrInput, lang.Text{
-			"Danh sách này là của nhiều hội nghị đang chuẩn bị: %s. Thêm --into và mã của một hội nghị, hoặc --into %s để lập hội nghị khác.",
-			"This list is that of several meetings being prepared: %s. Add --into and the id of one, or --into %s to make another.",
+			"Danh sách này khớp với nhiều hội nghị đang chuẩn bị: %s. " +
+				"Hãy thêm --into kèm mã của một hội nghị, hoặc --into %s để lập hội nghị mới.",
+			"This list matches several planned meetings: %s. " +
+				"Add --into with one of these IDs, or --into %s to create another meeting.",
 		}, strings.Join(matches, ", "), AnotherMeeting)
 	}
 	return nil

@@ -20,15 +20,17 @@ func ReportFault(database string, now time.Time, version string, cause error, st
 		now.Format(time.RFC3339), cause, stack)
 	path := filepath.Join(filepath.Dir(database), "thuky-loi-"+now.Format("20060102-150405")+".txt")
 	advice := lang.Text{
-		", sau cuộc họp gửi tệp %s cho người phụ trách phần mềm",
-		", and after the meeting send the file %s to whoever looks after the software",
+		" Sau cuộc họp, hãy gửi tệp %s cho người phụ trách phần mềm.",
+		" After the meeting, send the file %s to whoever supports this software.",
 	}.With(path)
 	if err := os.WriteFile(path, b.Bytes(), 0o600); err != nil {
 		advice = lang.Text{} // report the crash without mentioning a file
 	}
 	reportErr := lang.Errorf(nil, lang.Text{
-		"Chương trình gặp lỗi và đã đóng; mọi việc đã hiện đều được lưu: mở lại “thuky” để họp tiếp%s.",
-		"The program had a fault and closed; all that was shown is saved: start “thuky” again and go on%s.",
+		"Chương trình gặp lỗi và đã đóng. Mọi nội dung đã hiện trên màn hình đều đã được lưu. " +
+			"Hãy mở lại “thuky” để họp tiếp.%s",
+		"Thuky closed because of an error. Everything that it had shown is saved. " +
+			"Start “thuky” again to continue.%s",
 	}, advice)
 	reportErr.Cause = cause
 	return reportErr

@@ -27,7 +27,7 @@ func TestReportFault_WritesReportNextToDatabase(t *testing.T) {
 		t.Errorf("the report has mode %v", info.Mode())
 	}
 	messages, _ := lang.Sentence(reportErr)
-	for l, want := range (lang.Text{"mọi việc đã hiện đều được lưu", "all that was shown is saved"}) {
+	for l, want := range (lang.Text{"đều đã được lưu", "Everything that it had shown is saved"}) {
 		complete := strings.Contains(messages[l], want) && strings.Contains(messages[l], report)
 		if !errors.Is(reportErr, cause) || !complete {
 			t.Error(messages[l])

@@ -20,7 +20,7 @@ func TestOpen_ReportsMissingDrive(t *testing.T) {
 	_, err := Open(drive + `missing\a.db`)
 	checkError(t, err, fault.ErrNoDrive)
 	messages, ok := lang.Sentence(err)
-	want := "There is no drive " + drive + ": connect it, or name another place."
+	want := "The drive " + drive + " is not available. Connect it or choose another location."
 	if !ok || !strings.EqualFold(messages[lang.English], want) {
 		t.Errorf("%q, want %q", messages, want)
 	}

@@ -23,13 +23,13 @@ func noUniqueMatchError(query string, matches []meeting.Summary) error {
 			ids = append(ids, s.ID)
 		}
 		return lang.Errorf(fault.ErrSeveral, lang.Text{
-			"%q khớp với nhiều hội nghị, hãy nêu rõ một: %s.",
-			"%q fits several meetings, name one of them: %s.",
+			"Có nhiều hội nghị khớp với %q. Hãy chọn một trong các mã: %s.",
+			"Several meetings match %q. Use one of these IDs: %s.",
 		}, query, strings.Join(ids, ", "))
 	case query != "":
 		return lang.Errorf(fault.ErrNoMeeting, lang.Text{
-			"Không có hội nghị nào khớp với %q: xem “thuky list”.",
-			"No meeting fits %q: see “thuky list”.",
+			"Không có hội nghị nào khớp với %q. Hãy chạy “thuky list” để xem danh sách.",
+			"No meeting matches %q. Run “thuky list” to see the meetings.",
 		}, query)
 	}
 	return fault.NoMeetings()

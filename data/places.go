@@ -48,8 +48,8 @@ func placeForAddress(path string) (*Place, error) {
 	}
 	if scheme, _, _ := strings.Cut(path, "://"); scheme == "etcd" && scheme != path {
 		return nil, lang.Errorf(fault.ErrAddress, lang.Text{
-			"Bản chương trình này không mở được %s: hãy dùng bản có phần etcd.",
-			"This build of the program cannot open %s: use one with etcd.",
+			"Bản thuky này không mở được %s. Hãy dùng bản có hỗ trợ etcd.",
+			"This build of thuky cannot open %s. Use a build that supports etcd.",
 		}, scheme+"://…")
 	}
 	return nil, nil

@@ -55,7 +55,7 @@ func TestRestore_ImportsSalvageUpToFirstGap(t *testing.T) {
 		t.Fatalf("%q, %v", id, err)
 	}
 	messages, _ := lang.Sentence(err)
-	phrases := lang.Text{"Đã đưa vào " + db + " 4 bản ghi đầu", "the 90 events after them stay readable in " + path}
+	phrases := lang.Text{"Đã đưa vào " + db + " 4 bản ghi đầu", "read 90 later events in " + path}
 	for l, want := range phrases {
 		if !strings.Contains(messages[l], want) {
 			t.Error(messages[l])
@@ -70,7 +70,7 @@ func TestRestore_ImportsSalvageUpToFirstGap(t *testing.T) {
 	_, err = Restore(db, path)
 	checkError(t, err, fault.ErrNoBeginning)
 	messages, _ = lang.Sentence(err)
-	if !fault.Misused(err) || !strings.Contains(messages[lang.English], "lacks its first event") {
+	if !fault.Misused(err) || !strings.Contains(messages[lang.English], "lacks the first event") {
 		t.Error(err)
 	}
 	if _, err := OpenReadOnly(db); !errors.Is(err, fault.ErrNoDatabase) {
@@ -113,8 +113,8 @@ func TestRestore_WarnsAboutRuleBreach(t *testing.T) {
 	}
 	messages, _ := lang.Sentence(err)
 	phrases := lang.Text{
-		"có 1 việc mà quy tắc hiện nay không cho phép, từ bản ghi số 97",
-		"1 event that today's rules would not allow, from event 97",
+		"có 1 bản ghi trái với quy tắc hiện hành, bắt đầu từ bản ghi số 97",
+		"current rules would reject 1 event, starting with event 97",
 	}
 	for l, want := range phrases {
 		if !strings.Contains(messages[l], want) {

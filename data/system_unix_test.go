@@ -111,11 +111,11 @@ func TestExport_AdvisesAnotherLocationForReadOnlyFolder(t *testing.T) {
 	must(t, os.Mkdir(dir, 0o555))
 	messages := strings.Split(runUnprivileged(t, "outputs", dir), "\n")
 	for i, want := range []string{
-		"No permission to read or write " + filepath.Join(dir, "m.jsonl") +
-			": check its permissions, or name another place.",
-		"No permission to read or write " + filepath.Join(dir, "b.db") +
-			": check its permissions, or name another place.",
-		"No permission to write " + dir,
+		"You do not have permission to read or write " + filepath.Join(dir, "m.jsonl") +
+			". Check its permissions or choose another location.",
+		"You do not have permission to read or write " + filepath.Join(dir, "b.db") +
+			". Check its permissions or choose another location.",
+		"You do not have permission to write " + dir,
 	} {
 		if len(messages) != 3 || !strings.HasPrefix(messages[i], want) {
 			t.Errorf("%q, want %q", messages, want)

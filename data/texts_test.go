@@ -89,7 +89,7 @@ func textLiterals(n ast.Node) (texts []*ast.CompositeLit) {
 		if pair, ok := e.(*ast.KeyValueExpr); ok {
 			e = pair.Value
 		}
-		if text, ok := e.(*ast.CompositeLit); ok && text.Type == nil {
+		if text, ok := e.(*ast.CompositeLit); ok && text.Type == nil && len(text.Elts) > 0 {
 			texts = append(texts, text)
 		}
 	}

@@ -36,7 +36,7 @@ func TestOpen_NamesBackupOfLostDatabase(t *testing.T) {
 			must(t, lose(path))
 
 			_, _, err = live.OpenSource(path)
-			namesBackup := strings.Contains(fmt.Sprint(err), "there is the backup "+last)
+			namesBackup := strings.Contains(fmt.Sprint(err), "copy the backup "+last)
 			if !errors.Is(err, fault.ErrNoDatabase) || !namesBackup || !fault.Misused(err) {
 				t.Errorf("reading: %v", err)
 			}
@@ -46,7 +46,7 @@ func TestOpen_NamesBackupOfLostDatabase(t *testing.T) {
 				t.Fatalf("writing: %v", warnings)
 			}
 			messages, _ := lang.Sentence(warnings[0])
-			if !strings.Contains(messages[lang.Vietnamese], "đã lập tệp mới") {
+			if !strings.Contains(messages[lang.Vietnamese], "đã tạo tệp mới") {
 				t.Error(messages)
 			}
 			must(t, Backend{Keeper: backup.NewKeeper(s)}.Backup("opening")) // an empty database is not backed up

@@ -74,7 +74,7 @@ func TestPastedMembers_ReportInvalidLine(t *testing.T) {
 			"Dòng 3, cột 2 (“2 | | 024 1081”): thiếu tên đơn vị",
 		},
 		{[]string{"Tổng cộng"}, "Dòng 1: “Tổng cộng” (dòng tổng), bỏ qua."},
-		{[]string{"STT\tĐơn vị\tĐiện thoại", "\tTổng cộng\t"}, "không dòng nào được nhận là đơn vị"},
+		{[]string{"STT\tĐơn vị\tĐiện thoại", "\tTổng cộng\t"}, "không tìm thấy đơn vị nào"},
 	} {
 		s := story.Open(t, nil)
 		m := createMeeting(s, "Cụm 2", c.lines...)

@@ -46,8 +46,10 @@ func (v Verified) Printed(printed Fingerprint) error {
 		}
 		if found := event.Hash.Fingerprint(); found != printed.Code {
 			return lang.Errorf(fault.ErrOtherRecord, lang.Text{
-				"Hồ sơ %s ở bản ghi số %d có mã %s, không phải %s: không phải hồ sơ mà giấy ấy in từ đó.",
-				"The record of %s has at event %d the code %s, not %s: it is not the record that the paper was printed from.",
+				"Mã không khớp: hồ sơ %s tại bản ghi số %d có mã %s, không phải %s. " +
+					"Hãy kiểm tra mã đã nhập, hoặc tìm đúng hồ sơ đã dùng để in văn bản.",
+				"The fingerprint does not match: meeting %s at event %d has %s, not %s. " +
+					"Check what you typed, or find the record that the document was printed from.",
 			}, v.ID, printed.Events, found, printed.Code)
 		}
 		return nil
@@ -56,7 +58,9 @@ func (v Verified) Printed(printed Fingerprint) error {
 		return v.partialErr
 	}
 	return lang.Errorf(fault.ErrOtherRecord, lang.Text{
-		"Hồ sơ %s không có bản ghi số %d, chỉ có %d bản ghi: không phải hồ sơ mà giấy ấy in từ đó, hoặc đã mất phần cuối.",
-		"The record of %s has no event %d, only %d event(s): it is not the record that the paper was printed from, or has lost its end.",
+		"Hồ sơ %s không có bản ghi số %d, chỉ có %d bản ghi. " +
+			"Hồ sơ bị thiếu phần cuối, hoặc văn bản được in từ hồ sơ khác.",
+		"Meeting %s has no event %d, only %d event(s). " +
+			"Its record is incomplete, or the document was printed from another record.",
 	}, v.ID, printed.Events, v.Events)
 }

@@ -51,7 +51,7 @@ func TestParseFingerprint_QuotesInvalidInput(t *testing.T) {
 	} {
 		_, err := ParseFingerprint(text)
 		known, ok := errors.AsType[*fault.Error](err)
-		if !ok || known.Path != "" || !strings.HasPrefix(known.Sentence()[lang.English], want+" is not a code") {
+		if !ok || known.Path != "" || !strings.HasPrefix(known.Sentence()[lang.English], want+" is not a valid fingerprint") {
 			t.Errorf("%q: %v", text, err)
 		}
 	}
@@ -76,7 +76,7 @@ func TestPrinted_MatchesDocumentWithRecord(t *testing.T) {
 		t.Errorf("%q: %v, %v", sentence, printed, err)
 	}
 	for printed, want := range map[Fingerprint]string{
-		{57, events[57].Hash.Fingerprint()}: "has at event 57 the code " +
+		{57, events[57].Hash.Fingerprint()}: "at event 57 has " +
 			events[56].Hash.Fingerprint() + ", not " + events[57].Hash.Fingerprint(),
 		{97, events[95].Hash.Fingerprint()}:                 "has no event 97, only 96 events",
 		{uint64(len(events)), events[0].Hash.Fingerprint()}: "not " + events[0].Hash.Fingerprint(),

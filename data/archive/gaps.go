@@ -85,11 +85,11 @@ func (g *Gaps) Numbers(maxSpans int) string {
 // maxSpansInMessage is the number of missing ranges that a message lists.
 const maxSpansInMessage = 12
 
-// Words returns a phrase that describes the gaps, such as "events 5, 9-12
-// missing".
+// Words returns a phrase that describes the gaps, such as "missing events: 5,
+// 9-12".
 func (g *Gaps) Words() lang.Text {
-	missing := lang.Text{"thiếu bản ghi %s", "events %s missing"}.With(g.Numbers(maxSpansInMessage))
-	unknownEnd := lang.Text{"không rõ sau đó còn bản ghi nào không", "whether more followed is not known"}
+	missing := lang.Text{"thiếu bản ghi %s", "missing events: %s"}.With(g.Numbers(maxSpansInMessage))
+	unknownEnd := lang.Text{"có thể thiếu phần cuối", "the end may be missing"}
 	switch {
 	case g.Known != 0:
 		return missing
@@ -103,8 +103,8 @@ func (g *Gaps) Words() lang.Text {
 // from path has missing events.
 func (a Archive) partialError(path string) error {
 	return lang.Errorf(fault.ErrPartial, lang.Text{
-		"%s là phần cứu được của hồ sơ %s: có %d bản ghi đúng như đã ghi, %s; không phải cả hồ sơ.",
-		"%s is salvaged of the record of %s: it holds %d event(s) as they were written, %s; it is not the whole record.",
+		"Tệp %s là hồ sơ %s được khôi phục nhưng không đầy đủ. Tệp có %d bản ghi còn nguyên vẹn (%s).",
+		"%s is an incomplete recovered record of meeting %s. It has %d intact event(s) (%s).",
 	}, fault.OneLine(path), a.ID, len(a.Events), a.Gaps.Words())
 }
 

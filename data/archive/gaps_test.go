@@ -42,8 +42,8 @@ func TestSalvage_ReportsMissingEvents(t *testing.T) {
 	}
 	messages, _ := lang.Sentence(err)
 	phrases := lang.Text{
-		"có %d bản ghi đúng như đã ghi, thiếu bản ghi 5, 9-11; ",
-		"it holds %d events as they were written, events 5, 9-11 missing; ",
+		"có %d bản ghi còn nguyên vẹn (thiếu bản ghi 5, 9-11).",
+		"It has %d intact events (missing events: 5, 9-11).",
 	}
 	for l, want := range phrases.With(len(events) - 4) {
 		if !strings.Contains(messages[l], want) {
@@ -62,7 +62,7 @@ func TestSalvage_ReportsMissingEvents(t *testing.T) {
 		t.Errorf("a line is gone: %v", err)
 	}
 	phrase := (&Gaps{Missing: []Span{{3, 3}}}).Words()[lang.English]
-	if phrase != "events 3 missing, whether more followed is not known" {
+	if phrase != "missing events: 3, the end may be missing" {
 		t.Error(phrase)
 	}
 }
@@ -77,7 +77,7 @@ func TestPrinted_IsUndecidedInGap(t *testing.T) {
 	}
 	for _, seq := range []uint64{5, 9, 10, 11, 97, 1000} {
 		err := v.Printed(Fingerprint{seq, events[0].Hash.Fingerprint()})
-		wantPrefix := path + " is salvaged of the record of m: it holds 92 events"
+		wantPrefix := path + " is an incomplete recovered record of meeting m. It has 92 intact events"
 		if !Partial(err) || fault.DoesNotHold(err) || !strings.HasPrefix(err.Error(), wantPrefix) {
 			t.Errorf("%d: %v", seq, err)
 		}

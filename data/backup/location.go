@@ -162,8 +162,8 @@ func replaceLocation(db Database, previous, folder, id string) error {
 	defer locationMu.Unlock()
 	if current, _ := db.Setting(SecondPlace); string(current) != previous && string(current) != folder {
 		return lang.Errorf(fault.ErrAway, lang.Text{
-			"Nơi sao lưu thứ hai đã đổi trong lúc thử %s: muốn dùng thư mục ấy thì chọn lại.",
-			"The second backup location changed while %s was being tested: choose that folder again to use it.",
+			"Nơi sao lưu thứ hai đã thay đổi trong lúc kiểm tra %s. Để dùng thư mục đó, hãy chọn lại.",
+			"The second backup location changed while %s was being tested. To use that folder, choose it again.",
 		}, fault.OneLine(folder))
 	}
 	known := readLocation(db)

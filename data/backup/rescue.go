@@ -46,44 +46,49 @@ func (e *RescueError) Sentence() lang.Text {
 	if faultErr, ok := errors.AsType[*fault.Error](e.Err); ok {
 		where = faultErr.Where()
 	}
-	backup := lang.Text{"không có bản sao lưu tự động nào còn dùng được", "no automatic backup holds"}
+	backup := lang.Text{"Không còn bản sao lưu tự động nào dùng được.", "There is no usable automatic backup."}
 	if e.Backup != "" {
 		backup = lang.Text{
-			"giữ lại tệp hỏng dưới tên khác rồi chép vào chỗ ấy bản sao lưu tốt gần nhất %s",
-			"keep the damaged file under another name and copy the newest good backup %s to its place",
+			"Hãy đổi tên tệp hỏng, rồi chép bản sao lưu tốt gần nhất %s vào thay.",
+			"Rename the damaged file, then copy the newest good backup %s to its place.",
 		}.With(fault.OneLine(e.Backup))
 	}
-	return lang.Text{"%s bị hỏng: %s; %s.", "%s is damaged: %s; %s."}.With(where, backup, e.describeArchives())
+	return lang.Text{"%s bị hỏng. %s %s", "%s is damaged. %s %s"}.With(where, backup, e.describeArchives())
 }
 
-// describeArchives returns the part of the message that lists the archives and
-// says how to restore them.
+// describeArchives returns the sentences that list the archives and say how
+// to restore them.
 func (e *RescueError) describeArchives() lang.Text {
 	if len(e.Archives) == 0 {
-		return lang.Text{"không ghi riêng được gì từ tệp ấy", "nothing of it could be written elsewhere"}
+		return lang.Text{"Không khôi phục được gì từ tệp hỏng.", "Nothing could be recovered from the damaged file."}
 	}
 	advice := lang.Text{
-		"đưa vào tệp mới bằng “thuky --db MỚI.db restore”", "bring it into a new file with “thuky --db NEW.db restore”",
+		"Để đưa vào cơ sở dữ liệu mới, hãy chạy “thuky --db MỚI.db restore TỆP”.",
+		"To import them into a new database, run “thuky --db NEW.db restore FILE”.",
 	}
 	var named []lang.Text
 	for i, a := range e.Archives {
 		if i == maxArchivesInMessage {
-			named = append(named, lang.Text{"%d tệp khác cùng chỗ", "%d more beside them"}.With(len(e.Archives)-i))
+			named = append(named, lang.Text{
+				"%d tệp khác trong cùng thư mục", "%d more in the same folder",
+			}.With(len(e.Archives)-i))
 			break
 		}
-		completeness := lang.Text{"đủ", "all of them"}
+		completeness := lang.Text{"đầy đủ", "complete"}
 		if a.Gaps != nil {
 			completeness = a.Gaps.Words()
 			advice = lang.Text{
-				"“thuky --db MỚI.db restore” đưa vào tệp mới đến chỗ thiếu đầu tiên",
-				"“thuky --db NEW.db restore” takes it into a new file up to the first gap",
+				"Để đưa vào cơ sở dữ liệu mới đến chỗ thiếu đầu tiên, hãy chạy “thuky --db MỚI.db restore TỆP”.",
+				"To import them into a new database up to the first gap, run “thuky --db NEW.db restore FILE”.",
 			}
 		}
 		entry := lang.Text{"%s (%d bản ghi, %s)", "%s (%d event(s), %s)"}
 		named = append(named, entry.With(fault.OneLine(a.Path), a.Events, completeness))
 	}
 	list := lang.Join(named, ", ")
-	return lang.Text{"phần đọc được đã ghi vào %s, %s", "what could be read was written to %s, %s"}.With(list, advice)
+	return lang.Text{
+		"Các bản ghi còn đọc được đã lưu vào %s. %s", "The readable events were saved to %s. %s",
+	}.With(list, advice)
 }
 
 // Rescue turns an error about a damaged database into a *RescueError, and

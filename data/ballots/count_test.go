@@ -107,8 +107,8 @@ func TestCount_SkipsTotalsBlankRowsAndNotes(t *testing.T) {
 		want := lang.Text{}
 		if total != "" {
 			want = lang.Text{
-				"a.csv, dòng 6: “%s” là dòng tổng, không phải phiếu, nên không đếm.",
-				"a.csv, line 6: “%s” is a total and no ballot paper, and was not counted.",
+				"a.csv, dòng 6: “%s” là dòng tổng, không phải phiếu nên không được đếm.",
+				"a.csv, line 6: “%s” is a total, not a ballot paper, so it was not counted.",
 			}.With(total)
 		}
 		if err != nil {

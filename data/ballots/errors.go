@@ -13,9 +13,11 @@ var ErrInput = table.ErrInput
 // or about the whole file if field is "".
 func ruleError(path, field string, problem lang.Text) error {
 	if field == "" {
-		return lang.Errorf(ErrInput, lang.Text{"Thể lệ %s %s.", "The rule %s %s."}, path, problem)
+		return lang.Errorf(ErrInput, lang.Text{"Tệp thể lệ %s %s.", "The rule file %s %s."}, path, problem)
 	}
-	return lang.Errorf(ErrInput, lang.Text{"Thể lệ %s: mục %q %s.", "The rule %s: %q %s."}, path, field, problem)
+	return lang.Errorf(ErrInput, lang.Text{
+		"Trong tệp thể lệ %s, mục %q %s.", "In the rule file %s, %q %s.",
+	}, path, field, problem)
 }
 
 // cellError returns an ErrInput error about a cell of the ballot file at path.

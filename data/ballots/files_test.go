@@ -158,8 +158,8 @@ func TestCountFiles_SpreadsheetExports(t *testing.T) {
 
 	// This file is from a program that caches an empty number for each formula.
 	_, err := ballots.CountFiles("testdata/lists/cong-thuc.xlsx", rule)
-	const want = "cong-thuc.xlsx, trang “Sheet1”, ô C2: công thức chưa có kết quả: " +
-		"mở bằng Excel, lưu lại, hoặc thay bằng giá trị."
+	const want = "cong-thuc.xlsx, trang “Sheet1”, ô C2: công thức chưa có kết quả. " +
+		"Hãy mở bằng Excel rồi lưu lại, hoặc thay công thức bằng giá trị."
 	if message, _ := lang.Sentence(err); !strings.HasSuffix(message[lang.Vietnamese], want) {
 		t.Errorf("%v", err)
 	}
@@ -171,9 +171,9 @@ func TestCountFiles_MissingFileOrFolder(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ papers, rule, vi, en string }{
-		{"none.csv", "rule.json", "Không có tệp none.csv: ", "There is no file none.csv: "},
-		{"none.csv", "none.json", "Không có tệp none.json: ", "There is no file none.json: "},
-		{"folder", "rule.json", "folder là một thư mục: ", "folder is a folder: "},
+		{"none.csv", "rule.json", "Không có tệp none.csv. ", "The file none.csv does not exist. "},
+		{"none.csv", "none.json", "Không có tệp none.json. ", "The file none.json does not exist. "},
+		{"folder", "rule.json", "folder là một thư mục. ", "folder is a folder. "},
 	} {
 		_, err := ballots.CountFiles(c.papers, c.rule)
 		message, _ := lang.Sentence(err)
@@ -198,8 +198,8 @@ func TestCountFiles_SystemErrorIsNotErrInput(t *testing.T) {
 	}
 	defer func() { _ = os.Stdin.Close() }()
 	for path, want := range map[string]lang.Text{
-		ballots.StandardInput: {"Không đọc được đầu vào chuẩn (", "Standard input cannot be read ("},
-		papers:                {"Không có quyền đọc " + papers + ": kiểm tra quyền truy cập của tệp.", "No permission to read " + papers + ": check the permissions of the file."},
+		ballots.StandardInput: {"Không đọc được đầu vào chuẩn (", "Cannot read standard input ("},
+		papers:                {"Không có quyền đọc " + papers + ". Hãy kiểm tra quyền truy cập của tệp.", "You do not have permission to read " + papers + ". Check the file's permissions."},
 	} {
 		if path == papers && (runtime.GOOS == "windows" || os.Geteuid() == 0) { // the file is readable anyway
 			continue

@@ -93,7 +93,9 @@ var vietnameseRuleErrors = map[string]string{
 type setter func(value any) (problem lang.Text)
 
 // exampleRule is a hint that shows a valid rule.
-var exampleRule = lang.Text{`viết như {"base": "valid", "quota": 1}`, `write it like {"base": "valid", "quota": 1}`}
+var exampleRule = lang.Text{
+	`ví dụ một thể lệ đúng: {"base": "valid", "quota": 1}`, `a valid rule is {"base": "valid", "quota": 1}`,
+}
 
 // decodeFields passes each field of the JSON object in data to its setter. It
 // returns the first problem and its field, which is "" if the problem concerns
@@ -102,9 +104,14 @@ var exampleRule = lang.Text{`viết như {"base": "valid", "quota": 1}`, `write 
 func decodeFields(data []byte, fields map[string]setter) (field string, problem lang.Text) {
 	switch {
 	case len(data) > maxRuleBytes:
-		return "", lang.Text{"dài hơn 1 MiB", "is longer than 1 MiB"}
+		return "", lang.Text{
+			"lớn hơn 1 MiB. Hãy kiểm tra xem có đúng tệp không",
+			"is larger than 1 MiB. Check that it is the right file",
+		}
 	case !utf8.Valid(data):
-		return "", lang.Text{"không phải là UTF-8: lưu lại tệp theo UTF-8", "is not UTF-8: save the file as UTF-8"}
+		return "", lang.Text{
+			"không dùng bảng mã UTF-8. Hãy lưu lại tệp theo UTF-8", "is not UTF-8. Save the file as UTF-8",
+		}
 	}
 	data = bytes.TrimPrefix(data, []byte(byteOrderMark))
 	dec := json.NewDecoder(bytes.NewReader(data))
@@ -112,12 +119,12 @@ func decodeFields(data []byte, fields map[string]setter) (field string, problem 
 	notJSON := func() lang.Text {
 		rest := bytes.TrimLeft(data[dec.InputOffset():], " \t\r\n")
 		return lang.Text{
-			"không đọc được ở dòng %d: kiểm tra dấu phẩy, dấu hai chấm và ngoặc kép ở đó; %s",
-			"cannot be read on line %d: look at the commas, colons and quotes there; %s",
+			"sai cú pháp ở dòng %d. Hãy kiểm tra dấu phẩy, dấu hai chấm và dấu ngoặc kép; %s",
+			"has a syntax error on line %d. Check the commas, colons and quotes; %s",
 		}.With(1+bytes.Count(data[:len(data)-len(rest)], []byte("\n")), exampleRule)
 	}
 	if t, err := dec.Token(); err != nil || t != json.Delim('{') {
-		return "", lang.Text{"phải bắt đầu bằng dấu {: %s", "must begin with {: %s"}.With(exampleRule)
+		return "", lang.Text{"phải bắt đầu bằng dấu {; %s", "must begin with {; %s"}.With(exampleRule)
 	}
 	given := map[string]bool{}
 	for dec.More() {
@@ -130,11 +137,10 @@ func decodeFields(data []byte, fields map[string]setter) (field string, problem 
 		switch {
 		case set == nil:
 			return field, lang.Text{
-				"không có trong thể lệ: các mục là %s",
-				"is not a field of a rule: they are %s",
+				"không hợp lệ. Các mục hợp lệ là %s", "is not a known field. The fields are %s",
 			}.With(strings.Join(slices.Sorted(maps.Keys(fields)), ", "))
 		case given[field]:
-			return field, lang.Text{"ghi hai lần: bỏ bớt một", "is given twice: leave one out"}
+			return field, lang.Text{"được ghi hai lần. Hãy xóa bớt một", "appears twice. Remove one"}
 		}
 		given[field] = true
 		value, err := dec.Token()
@@ -150,8 +156,8 @@ func decodeFields(data []byte, fields map[string]setter) (field string, problem 
 	}
 	if rest := bytes.TrimLeft(data[dec.InputOffset():], " \t\r\n"); len(rest) > 0 {
 		return "", lang.Text{
-			"còn chữ ở dòng %d sau dấu } đóng: xóa phần ấy",
-			"goes on on line %d behind the closing }: delete that",
+			"có nội dung thừa ở dòng %d, sau dấu } cuối cùng. Hãy xóa phần đó",
+			"has extra text on line %d, after the closing }. Delete that text",
 		}.With(1 + bytes.Count(data[:len(data)-len(rest)], []byte("\n")))
 	}
 	return "", noProblem
@@ -194,7 +200,7 @@ func intSetter(set func(int)) setter {
 		case err != nil:
 			return lang.Text{
 				"phải là số nguyên, không có dấu chấm hay số mũ",
-				"must be a whole number, written without point or exponent",
+				"must be a whole number, without a decimal point or an exponent",
 			}
 		}
 		set(n)
@@ -209,7 +215,7 @@ func fractionSetter(to *tally.Fraction) setter {
 		if err != nil {
 			return lang.Text{
 				`phải là phân số như "1/2", lớn hơn 0 và không quá 1, hoặc "0/1", chứ không phải %q`,
-				`must be a fraction like "1/2", above 0 and at most 1, or "0/1", and not %q`,
+				`must be "0/1" or a fraction above 0 and at most 1, such as "1/2", not %q`,
 			}.With(s)
 		}
 		*to = f

@@ -91,9 +91,9 @@ func TestReadRule_ErrorsNameTheField(t *testing.T) {
 		{`{"base":"valid","both":""}`, "both"},
 	} {
 		_, _, _, err := ballots.ReadRule("rule.json", strings.NewReader(c.in))
-		where := "The rule rule.json "
+		where := "The rule file rule.json "
 		if c.field != "" {
-			where = fmt.Sprintf("The rule rule.json: %q ", c.field)
+			where = fmt.Sprintf("In the rule file rule.json, %q ", c.field)
 		}
 		if !errors.Is(err, ballots.ErrInput) || !strings.HasPrefix(err.Error(), where) {
 			t.Errorf("%s: %v, want an error about %q", c.in, err, c.field)
@@ -163,15 +163,15 @@ func FuzzRule(f *testing.F) {
 
 func TestReadRule_SyntaxErrorsNameTheLine(t *testing.T) {
 	for src, want := range map[string]string{
-		"{\n\"base\": \"valid\",\n}":          "không đọc được ở dòng 3: kiểm tra dấu phẩy, dấu hai chấm và ngoặc kép ở đó; viết như {\"base\": \"valid\", \"quota\": 1}.",
+		"{\n\"base\": \"valid\",\n}":          "sai cú pháp ở dòng 3. Hãy kiểm tra dấu phẩy, dấu hai chấm và dấu ngoặc kép; ví dụ",
 		"{\n\"base\": “valid”}":               "dòng 2",
 		"{\"base\": \"valid\"\n\"quota\": 1}": "dòng 2",
-		"base = valid":                        "phải bắt đầu bằng dấu {: viết như {",
-		"{\"base\": \"valid\"}\n\n{}":         "còn chữ ở dòng 3 sau dấu } đóng: xóa phần ấy.",
+		"base = valid":                        "phải bắt đầu bằng dấu {; ví dụ một thể lệ đúng: {",
+		"{\"base\": \"valid\"}\n\n{}":         "nội dung thừa ở dòng 3, sau dấu } cuối cùng. Hãy xóa phần đó.",
 	} {
 		_, _, _, err := ballots.ReadRule("a.json", strings.NewReader(src))
 		message, _ := lang.Sentence(err)
-		if !strings.HasPrefix(message[lang.Vietnamese], "Thể lệ a.json") ||
+		if !strings.Contains(message[lang.Vietnamese], "thể lệ a.json") ||
 			!strings.Contains(message[lang.Vietnamese], want) {
 			t.Errorf("%q: %q", src, message)
 		}

@@ -42,8 +42,8 @@ func checkMissingScheme(path string) error {
 		return nil
 	}
 	return lang.Errorf(fault.ErrAddress, lang.Text{
-		"Không có tệp %s: có phải là --db %s, tức cụm máy chủ?",
-		"There is no file %s: do you mean --db %s, the cluster?",
+		"Không tìm thấy tệp %s. Nếu đây là địa chỉ cụm máy chủ, hãy dùng --db %s.",
+		"Cannot find the file %s. If you meant a cluster, use --db %s.",
 	}, path, Scheme+servers)
 }
 
@@ -54,16 +54,19 @@ func parseAddress(address string) ([]string, error) {
 	hosts, _ := strings.CutPrefix(address, Scheme)
 	if strings.Contains(hosts, "@") {
 		return nil, addressError(lang.Text{
-			"Địa chỉ cụm máy chủ sau --db không được có tên và mật khẩu, vì ai xem được danh sách chương trình đều thấy: ghi vào etcd.toml hoặc ETCDCTL_USER.",
-			"The address after --db must have no name and password, since whoever lists the programs sees them: write them into etcd.toml or ETCDCTL_USER.",
+			"Địa chỉ sau --db không được chứa tên đăng nhập và mật khẩu, " +
+				"vì người dùng khác trên máy có thể thấy. Hãy ghi vào etcd.toml hoặc ETCDCTL_USER.",
+			"The address in --db must not contain a user name or password, " +
+				"because other users of this computer could see them. Put them in etcd.toml or ETCDCTL_USER.",
 		})
 	}
 	servers := strings.Split(strings.TrimSuffix(hosts, "/"), ",")
 	for i, server := range servers {
 		if u, err := url.Parse("//" + server); err != nil || u.Hostname() == "" || u.Path != "" || u.RawQuery != "" {
 			return nil, addressError(lang.Text{
-				"Địa chỉ cụm máy chủ sau --db không đúng: viết như etcd://may1:2379,may2:2379,may3:2379.",
-				"The address after --db is not one of a cluster: write it as etcd://host1:2379,host2:2379,host3:2379.",
+				"Địa chỉ cụm máy chủ sau --db không hợp lệ. " +
+					"Hãy viết theo mẫu etcd://may1:2379,may2:2379,may3:2379.",
+				"The cluster address in --db is invalid. Use the form etcd://host1:2379,host2:2379,host3:2379.",
 			})
 		} else if u.Port() == "" {
 			servers[i] = net.JoinHostPort(u.Hostname(), "2379")
@@ -104,8 +107,10 @@ func readAuthConfig() (*authConfig, error) {
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		configErr := lang.Errorf(fault.ErrAddress, lang.Text{
-			"Không đọc được %s, dòng %d: tệp có các dòng user, password, cacert, cert, key, tls, như user = \"thuky\".",
-			"%s cannot be read, line %d: it has lines for user, password, cacert, cert, key and tls, such as user = \"thuky\".",
+			"Tệp %s có lỗi ở dòng %d. Mỗi dòng ghi một trong các mục user, password, cacert, cert, key, tls, " +
+				`ví dụ user = "thuky".`,
+			"%s has an error on line %d. Each line must set user, password, cacert, cert, key or tls, " +
+				`as in user = "thuky".`,
 		}, fault.OneLine(path), tomlErrorLine(err))
 		configErr.Cause = err
 		return nil, configErr
@@ -152,8 +157,10 @@ func (c *authConfig) tlsConfig() (*tls.Config, error) {
 	config, err := files.ClientConfig()
 	if err != nil {
 		certErr := lang.Errorf(fault.ErrAddress, lang.Text{
-			"Không dùng được chứng thư để nối tới cụm máy chủ: kiểm tra cacert, cert và key trong etcd.toml hoặc ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY.",
-			"The certificates for the cluster cannot be used: check cacert, cert and key in etcd.toml, or ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.",
+			"Không dùng được chứng thư số để kết nối với cụm máy chủ. " +
+				"Hãy kiểm tra cacert, cert và key trong etcd.toml, hoặc ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY.",
+			"Cannot use the certificates for the cluster. " +
+				"Check cacert, cert and key in etcd.toml, or ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.",
 		})
 		certErr.Cause = err
 		return nil, certErr

@@ -77,8 +77,12 @@ func openKeeperAt(url, path string) (*Keeper, error) {
 	if k.clusterStore, err = openCluster(url, machineName(file.Identity())); err != nil {
 		if ids, _ := file.IDs(); errors.Is(err, fault.ErrUnreachable) && len(ids) > 0 {
 			err = lang.Errorf(err, lang.Text{
-				"Cụm %s không có quá nửa số máy chủ trả lời: cần họp ngay thì thuky --db \"%s\" mở bản ở máy này; lần sau mở bằng địa chỉ cụm, cụm sẽ nhận những gì đã ghi.",
-				"No majority of the servers of %s answers: meanwhile thuky --db \"%s\" opens this machine's copy, and the next start with the cluster's address brings it what was recorded.",
+				"Không kết nối được với quá nửa số máy chủ của cụm %s. " +
+					`Nếu cần họp ngay, hãy chạy thuky --db "%s" để dùng bản trên máy này. ` +
+					"Nội dung ghi thêm sẽ được gửi lên cụm ở lần kết nối sau.",
+				"Cannot reach a majority of the servers of %s. " +
+					`To work on this computer's copy, run thuky --db "%s". ` +
+					"Your changes are sent to the cluster the next time you connect to it.",
 			}, fault.OneLine(url), fault.OneLine(path))
 		}
 		return nil, errors.Join(err, file.Close())

@@ -59,8 +59,9 @@ func (k *Keeper) restoreToCluster(id string, events []meeting.Event, lost int) e
 		return err
 	}
 	k.notices = append(k.notices, lang.Errorf(fault.ErrPartial, lang.Text{
-		"Cụm máy chủ thiếu %d bản ghi cuối của hội nghị %s mà máy này có; đã đưa lại đủ.",
-		"The cluster lacked the last %d event(s) of the meeting %s; this machine had them, and has given them back.",
+		"Cụm máy chủ bị thiếu %d bản ghi cuối của hội nghị %s. Chương trình đã bổ sung đủ từ bản trên máy này.",
+		"The cluster was missing the last %d event(s) of meeting %s. " +
+			"The record has been restored from this computer's copy.",
 	}, lost, id))
 	return nil
 }
@@ -78,8 +79,10 @@ func (k *Keeper) replaceLocalRecord(id string, events []meeting.Event, sameMeeti
 	}
 	if sameMeeting {
 		k.notices = append(k.notices, lang.Errorf(fault.ErrConflict, lang.Text{
-			"Hội nghị %s đã được ghi tiếp ở hai nơi. Đang dùng bản trên cụm máy chủ; thuky --db \"%s\" mở bản của máy này để xem những gì còn thiếu.",
-			"The meeting %s was gone on with in two places. The cluster's record is used; thuky --db \"%s\" opens that of this machine, to see what is missing.",
+			"Hội nghị %s đã được ghi tiếp ở hai nơi. Chương trình đang dùng bản trên cụm máy chủ. " +
+				`Để đối chiếu với bản trên máy này, hãy chạy thuky --db "%s".`,
+			"Meeting %s was continued in two places. The cluster's record is in use. " +
+				`To compare it with this computer's copy, run thuky --db "%s".`,
 		}, id, fault.OneLine(backupPath)))
 	}
 	return k.local.Put(id, events, true) == nil

@@ -41,8 +41,8 @@ func (e *UnknownError) Error() string { return e.Sentence()[lang.English] }
 
 // Sentence returns the error message for the user, in each language.
 func (e *UnknownError) Sentence() lang.Text {
-	what := map[string]lang.Text{"paper": {"văn bản", "paper"}, "format": {"định dạng", "format"}}[e.What]
-	return lang.Text{"Không có %s %q: chọn trong %s.", "There is no %s %q: choose from %s."}.With(what, e.Name,
+	what := map[string]lang.Text{"paper": {"văn bản", "document"}, "format": {"định dạng", "format"}}[e.What]
+	return lang.Text{"Không có %s %q. Hãy chọn một trong: %s.", "Unknown %s %q. Use one of: %s."}.With(what, e.Name,
 		strings.Join(e.Known, ", "))
 }
 

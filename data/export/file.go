@@ -32,43 +32,44 @@ func (e *FileError) Unwrap() error { return e.Err }
 // Sentence returns the error message for the user, in each language.
 func (e *FileError) Sentence() lang.Text {
 	message := lang.Text{
-		"Chưa ghi được %s: kiểm tra đĩa hoặc chọn thư mục khác rồi làm lại.",
-		"%s was not written: check the disk or choose another folder, and do it again.",
+		"Chưa ghi được %s. Hãy kiểm tra đĩa hoặc chọn thư mục khác rồi thử lại.",
+		"Cannot write %s. Check the disk or choose another folder, then try again.",
 	}
 	switch {
 	case errors.Is(e.Err, ErrName):
 		message = lang.Text{
-			"Không có tên để ghi tệp trong %s: chọn tên khác.", "There is no name for a file in %s: choose another.",
+			"Tên tệp cần ghi trong %s không hợp lệ. Hãy chọn tên khác.",
+			"The name of a file in %s is invalid. Choose another name.",
 		}
 	case e.InTheWay():
 		message = lang.Text{
-			"Không lập được thư mục %s vì có một tệp trên đường dẫn ấy: chọn thư mục khác.",
-			"The folder %s cannot be made since a file stands on its path: choose another folder.",
+			"Không tạo được thư mục %s vì trên đường dẫn đã có tệp trùng tên. Hãy chọn thư mục khác.",
+			"Cannot create the folder %s because part of its path is a file. Choose another folder.",
 		}
 	case errors.Is(e.Err, fs.ErrPermission) && e.Step == "replace":
 		message = lang.Text{
-			"Không thay được %s: đóng tệp ấy trong chương trình khác rồi làm lại.",
-			"%s cannot be replaced: close it in the other program and do it again.",
+			"Không ghi đè được %s. Hãy đóng tệp đó trong chương trình khác rồi thử lại.",
+			"Cannot replace %s. Close it in any other program, then try again.",
 		}
 	case errors.Is(e.Err, fs.ErrPermission):
 		message = lang.Text{
-			"Không có quyền ghi %s: kiểm tra quyền truy cập hoặc chọn thư mục khác.",
-			"No permission to write %s: check its permissions, or choose another folder.",
+			"Không có quyền ghi %s. Hãy kiểm tra quyền truy cập hoặc chọn thư mục khác.",
+			"You do not have permission to write %s. Check its permissions or choose another folder.",
 		}
 	case errors.Is(fault.Saving(e.Path, e.Err), fault.ErrReadOnly):
 		message = lang.Text{
-			"Không ghi được %s vì nơi ấy chỉ đọc được: chọn thư mục khác.",
-			"%s lies where nothing can be written: choose another folder.",
+			"Không ghi được %s vì thư mục chỉ cho phép đọc. Hãy chọn thư mục khác.",
+			"Cannot write %s because the location is read-only. Choose another folder.",
 		}
 	case errors.Is(fault.Saving(e.Path, e.Err), fault.ErrFull):
 		message = lang.Text{
-			"Đĩa đã đầy, chưa ghi được %s: giải phóng chỗ trống hoặc chọn thư mục khác rồi làm lại.",
-			"The disk is full and %s was not written: make room or choose another folder, and do it again.",
+			"Đĩa đã đầy, chưa ghi được %s. Hãy giải phóng dung lượng hoặc chọn thư mục khác rồi thử lại.",
+			"The disk is full, so %s was not written. Free some space or choose another folder, then try again.",
 		}
 	case e.Step == "render":
 		message = lang.Text{
-			"Không trình bày được %s: xuất riêng các văn bản khác.",
-			"%s cannot be laid out: export the other papers without it.",
+			"Không dàn trang được %s. Hãy xuất riêng các văn bản còn lại.",
+			"Cannot lay out %s. Export the other documents without it.",
 		}
 	}
 	return message.With(e.Path)

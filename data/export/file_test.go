@@ -246,41 +246,41 @@ func TestFileError_Sentence(t *testing.T) {
 		vi, en string
 	}{
 		{
-			blocked, "Không lập được thư mục " + below + " vì có một tệp",
-			"The folder " + below + " cannot be made since a file",
+			blocked, "Không tạo được thư mục " + below + " vì trên đường dẫn đã có tệp",
+			"Cannot create the folder " + below + " because part of its path is a file",
 		},
-		{&FileError{"make folder", "/p", os.ErrPermission}, "Không có quyền ghi /p: ", "No permission to write /p: "},
+		{&FileError{"make folder", "/p", os.ErrPermission}, "Không có quyền ghi /p. ", "You do not have permission to write /p. "},
 		{
-			&FileError{"create", "/p/a.md", os.ErrPermission}, "Không có quyền ghi /p/a.md: ",
-			"No permission to write /p/a.md: ",
-		},
-		{
-			&FileError{"replace", "/p/a.md", os.ErrPermission}, "Không thay được /p/a.md: đóng tệp",
-			"/p/a.md cannot be replaced: close it",
+			&FileError{"create", "/p/a.md", os.ErrPermission}, "Không có quyền ghi /p/a.md. ",
+			"You do not have permission to write /p/a.md. ",
 		},
 		{
-			&FileError{"write", "/p/a.md", &os.PathError{Err: fixture.DiskFull}}, "Đĩa đã đầy, chưa ghi được /p/a.md: ",
-			"The disk is full and /p/a.md was not written: ",
+			&FileError{"replace", "/p/a.md", os.ErrPermission}, "Không ghi đè được /p/a.md. Hãy đóng tệp",
+			"Cannot replace /p/a.md. Close it",
 		},
 		{
-			&FileError{"render", "/p/a.md", errors.Join(fixture.DiskFull)}, "Đĩa đã đầy, chưa ghi được /p/a.md: ",
-			"The disk is full and /p/a.md was not written: ",
+			&FileError{"write", "/p/a.md", &os.PathError{Err: fixture.DiskFull}}, "Đĩa đã đầy, chưa ghi được /p/a.md. ",
+			"The disk is full, so /p/a.md was not written. ",
+		},
+		{
+			&FileError{"render", "/p/a.md", errors.Join(fixture.DiskFull)}, "Đĩa đã đầy, chưa ghi được /p/a.md. ",
+			"The disk is full, so /p/a.md was not written. ",
 		},
 		{
 			&FileError{"write", "/p/a.md", errors.New("the stick was pulled out")},
-			"Chưa ghi được /p/a.md: kiểm tra đĩa hoặc chọn thư mục khác",
-			"/p/a.md was not written: check the disk or choose another folder",
+			"Chưa ghi được /p/a.md. Hãy kiểm tra đĩa hoặc chọn thư mục khác",
+			"Cannot write /p/a.md. Check the disk or choose another folder",
 		},
 		{
-			&FileError{"create", "/p/a.md", fixture.WriteProtected}, "Không ghi được /p/a.md vì nơi ấy chỉ đọc",
-			"/p/a.md lies where nothing can be written: ",
+			&FileError{"create", "/p/a.md", fixture.WriteProtected}, "Không ghi được /p/a.md vì thư mục chỉ cho phép đọc",
+			"Cannot write /p/a.md because the location is read-only. ",
 		},
 		{
-			&FileError{"name", "/p", ErrName}, "Không có tên để ghi tệp trong /p: ",
-			"There is no name for a file in /p: ",
+			&FileError{"name", "/p", ErrName}, "Tên tệp cần ghi trong /p không hợp lệ. ",
+			"The name of a file in /p is invalid. ",
 		},
-		{&FileError{"render", "/p/a.md", ErrBlock}, "Không trình bày được /p/a.md: ", "/p/a.md cannot be laid out: "},
-		{&FileError{"write", "/p/a.md", errors.New("?")}, "Chưa ghi được /p/a.md: ", "/p/a.md was not written: "},
+		{&FileError{"render", "/p/a.md", ErrBlock}, "Không dàn trang được /p/a.md. ", "Cannot lay out /p/a.md. "},
+		{&FileError{"write", "/p/a.md", errors.New("?")}, "Chưa ghi được /p/a.md. ", "Cannot write /p/a.md. "},
 	} {
 		text := c.err.Sentence()
 		vi, en := text[lang.Vietnamese], text[lang.English]

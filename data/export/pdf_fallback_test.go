@@ -306,12 +306,13 @@ func TestGlyphError_NamesCharactersAndDOCX(t *testing.T) {
 		t.Errorf("Missing[1] = %+v", got)
 	}
 	want := lang.Text{
-		"PDF in [?] thay cho các ký tự không in được: “本” (U+672C), U+E000. Xem bien-ban-hoi-nghi.pdf, " +
-			"chỗ đầu tiên ở bảng (đoạn 6), cột “Đơn vị”, dòng 3: “Vụ 本”. " +
-			"Để có đủ chữ, hãy dùng bien-ban-hoi-nghi.docx (xuất định dạng Word nếu chưa có).",
-		"The PDF shows [?] for characters that it cannot print: “本” (U+672C), U+E000. See bien-ban-hoi-nghi.pdf, " +
-			"first in the table (paragraph 6), column “Đơn vị”, row 3: “Vụ 本”. " +
-			"For the full text, use bien-ban-hoi-nghi.docx (export the Word format if you have not yet).",
+		"PDF không in được một số ký tự. Hãy dùng bản Word: bien-ban-hoi-nghi.docx (xuất thêm nếu chưa có). " +
+			"Trong bien-ban-hoi-nghi.pdf, dấu [?] thay cho “本” (U+672C), U+E000. " +
+			"Chỗ đầu tiên ở bảng (đoạn 6), cột “Đơn vị”, dòng 3: “Vụ 本”.",
+		"The PDF cannot print some characters. Use the Word version instead: bien-ban-hoi-nghi.docx " +
+			"(export it if necessary). " +
+			"In bien-ban-hoi-nghi.pdf, [?] replaces “本” (U+672C), U+E000. " +
+			"The first is in the table (paragraph 6), column “Đơn vị”, row 3: “Vụ 本”.",
 	}
 	if got := warning.Sentence(); got != want {
 		t.Errorf("Sentence = %q, want %q", got, want)

@@ -67,9 +67,8 @@ func (e *GlyphError) Chars() []rune {
 	return chars
 }
 
-// Sentence returns the warning for the user. It names the missing characters,
-// the affected files and the first occurrence, and suggests using the DOCX
-// files.
+// Sentence returns the warning for the user. It first suggests using the DOCX
+// files, and then names the missing characters and their first occurrence.
 func (e *GlyphError) Sentence() lang.Text {
 	if len(e.Missing) == 0 {
 		return lang.Text{}
@@ -82,10 +81,10 @@ func (e *GlyphError) Sentence() lang.Text {
 		}
 	}
 	return lang.Text{
-		"PDF in %s thay cho các ký tự không in được: %s. Xem %s, chỗ đầu tiên %s. " +
-			"Để có đủ chữ, hãy dùng %s (xuất định dạng Word nếu chưa có).",
-		"The PDF shows %s for characters that it cannot print: %s. See %s, first %s. " +
-			"For the full text, use %s (export the Word format if you have not yet).",
+		"PDF không in được một số ký tự. Hãy dùng bản Word: %[5]s (xuất thêm nếu chưa có). " +
+			"Trong %[3]s, dấu %[1]s thay cho %[2]s. Chỗ đầu tiên %[4]s.",
+		"The PDF cannot print some characters. Use the Word version instead: %[5]s (export it if necessary). " +
+			"In %[3]s, %[1]s replaces %[2]s. The first is %[4]s.",
 	}.With(
 		Placeholder, joinWithLimit(mapSlice(e.Chars(), charWithCodePoint), maxChars),
 		joinWithLimit(pdfs, maxFiles), e.Missing[0].Place.describe(), joinWithLimit(docxs, maxFiles),
@@ -119,7 +118,7 @@ func (p Place) describe() lang.Text {
 		PartBody:       lang.Text{"ở đoạn %d", "in paragraph %d"}.With(p.Block),
 		PartTable:      inTable.With(p.Block, p.Column),
 		PartSignatures: {"ở phần ký", "in the signatures"},
-		PartReceivers:  {"ở nơi nhận", "in the list of copies"},
+		PartReceivers:  {"ở nơi nhận", "in the list of recipients"},
 	}[p.Part]
 	if p.Part == PartTable && p.Row > 0 {
 		where = lang.Text{"%s, dòng %d", "%s, row %d"}.With(where, p.Row)

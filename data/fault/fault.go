@@ -166,7 +166,7 @@ func Broken(path, id string, seq uint64, cause error) error {
 // meetings at all.
 func NoMeetings() error {
 	return lang.Errorf(ErrNoMeeting, lang.Text{
-		"Chưa có hội nghị nào trong cơ sở dữ liệu: lập bằng “thuky” hoặc chọn tệp khác bằng --db.",
-		"There is no meeting in this database: make one with “thuky”, or name another database with --db.",
+		"Cơ sở dữ liệu chưa có hội nghị nào. Hãy chạy “thuky” để lập, hoặc chọn tệp khác bằng --db.",
+		"This database has no meetings. Run “thuky” to create one, or choose another database with --db.",
 	})
 }

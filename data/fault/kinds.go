@@ -16,61 +16,61 @@ import (
 var (
 	// ErrNoDatabase means that a required database does not exist.
 	ErrNoDatabase = newUsageSentinel("there is no database", lang.Text{
-		"Không có cơ sở dữ liệu tại %s: lập bằng “thuky”, hoặc kiểm tra đường dẫn sau --db.",
-		"There is no database at %s: make it with “thuky”, or check the path after --db.",
+		"Không có cơ sở dữ liệu tại %s. Hãy chạy “thuky” để tạo, hoặc kiểm tra đường dẫn sau --db.",
+		"There is no database at %s. Run “thuky” to create one, or check the path in --db.",
 	})
 	// ErrInUse means that another process has the database open.
 	ErrInUse = newSentinel("the database is in use by another program", lang.Text{
-		"Cơ sở dữ liệu %s đang được một chương trình khác mở: đóng chương trình đó hoặc chọn tệp khác bằng --db.",
-		"The database %s is open in another program: close that one, or name another file with --db.",
+		"Cơ sở dữ liệu %s đang được một chương trình khác mở. " +
+			"Hãy đóng chương trình đó hoặc chọn tệp khác bằng --db.",
+		"The database %s is open in another program. Close that program, or choose another file with --db.",
 	}, messageForOutputFile(lang.Text{
-		"%s đang được một chương trình khác mở: đóng chương trình đó hoặc chọn tên tệp khác.",
-		"%s is open in another program: close that one, or choose another name.",
+		"%s đang được một chương trình khác mở. Hãy đóng chương trình đó hoặc chọn tên tệp khác.",
+		"%s is open in another program. Close that program, or choose another file name.",
 	}))
 	// ErrNotDatabase means that a path is not a thuky database. The file,
 	// folder or device is left unchanged.
 	ErrNotDatabase = newUsageSentinel("not a database of this program", lang.Text{
-		"%s không phải là cơ sở dữ liệu của chương trình này, tệp được giữ nguyên: chọn tệp khác bằng --db.",
-		"%s is not a database of this program and was left as it is: name another file with --db.",
+		"%s không phải là cơ sở dữ liệu của thuky nên được giữ nguyên. Hãy chọn tệp khác bằng --db.",
+		"%s is not a thuky database and was left unchanged. Choose another file with --db.",
 	})
 	// ErrNewerSchema means that a newer version of thuky wrote the database. It
 	// is left unchanged.
 	ErrNewerSchema = newUsageSentinel("the database was written by a newer version of this program", lang.Text{
-		"%s do một phiên bản mới hơn tạo ra, tệp được giữ nguyên: hãy dùng phiên bản mới.",
-		"%s was written by a newer version of this program and was left as it is: use the newer version.",
+		"%s do phiên bản thuky mới hơn tạo ra nên được giữ nguyên. Hãy cập nhật thuky.",
+		"%s was written by a newer version of thuky and was left unchanged. Update thuky to open it.",
 	})
 	// ErrReadOnly means that a write failed because the file or medium is
 	// read-only.
 	ErrReadOnly = newSentinel("the database can only be read", lang.Text{
-		"%s chỉ đọc được, không ghi được: bỏ thuộc tính chỉ đọc hoặc chép sang nơi khác rồi dùng --db.",
-		"%s can only be read: make it writable, or copy it elsewhere and name the copy with --db.",
+		"%s chỉ cho phép đọc. Hãy bỏ thuộc tính chỉ đọc, hoặc chép sang nơi khác rồi mở bằng --db.",
+		"%s is read-only. Make it writable, or copy it elsewhere and open the copy with --db.",
 	}, messageForOutputFile(lang.Text{
-		"Không ghi được %s vì nơi ấy chỉ đọc được: chọn nơi khác.",
-		"%s lies where nothing can be written: choose another place.",
+		"Không ghi được %s vì thư mục chỉ cho phép đọc. Hãy chọn nơi khác.",
+		"Cannot write %s because the location is read-only. Choose another location.",
 	}))
 	// ErrNoPermission means that the user may not read or create the file.
 	ErrNoPermission = newSentinel("no permission for the database", lang.Text{
-		"Không có quyền đọc hoặc ghi %s: kiểm tra quyền truy cập hoặc chọn nơi khác.",
-		"No permission to read or write %s: check its permissions, or name another place.",
+		"Không có quyền đọc hoặc ghi %s. Hãy kiểm tra quyền truy cập hoặc chọn nơi khác.",
+		"You do not have permission to read or write %s. Check its permissions or choose another location.",
 	})
 	// ErrNotRunning means that no running program is serving the database.
 	ErrNotRunning = newSentinel("no running program serves the database", lang.Text{
-		"Không có chương trình nào đang mở %s: mở bằng “thuky” rồi làm lại.",
-		"No running program has %s open: start “thuky” and do it again.",
+		"Không có cửa sổ thuky nào đang mở %s. Hãy chạy “thuky” rồi thử lại.",
+		"Thuky is not running with %s open. Start “thuky”, then try again.",
 	})
 	// ErrNoSockets means that the system lacks Unix sockets, as Windows 10 does
 	// before version 1803.
 	ErrNoSockets = newSentinel("the system has no Unix sockets", lang.Text{
-		"Cửa sổ phòng họp không theo được chương trình đang mở %s vì Windows này quá cũ (cần Windows 10 bản 1803 trở lên): " +
-			"chiếu cửa sổ chính, F9 ở đó đổi sang màn hình phòng họp.",
-		"The hall's window cannot follow the program that has %s open, since this Windows is too old (it takes " +
-			"Windows 10 version 1803 or later): project that program's own window, where F9 changes to the room view.",
+		"Không mở được màn hình phòng họp trong cửa sổ riêng cho %s vì cần Windows 10 bản 1803 trở lên. " +
+			"Hãy chiếu cửa sổ chính và nhấn F9 để chuyển sang màn hình phòng họp.",
+		"A separate room view for %s needs Windows 10 version 1803 or later. " +
+			"Project the main window instead, and press F9 for the room view.",
 	})
 	// ErrClosed means that the store was used after Close, or after a failed
 	// Reopen.
 	ErrClosed = newSentinel("the database is closed", lang.Text{
-		"Cơ sở dữ liệu %s đã đóng: mở lại chương trình.",
-		"The database %s is closed: start the program again.",
+		"Cơ sở dữ liệu %s đã đóng. Hãy mở lại chương trình.", "The database %s is closed. Restart thuky.",
 	})
 )
 
@@ -79,20 +79,25 @@ var (
 	// ErrUnreachable means that no majority of the servers responds. A change
 	// that was being saved may still have been saved.
 	ErrUnreachable = newSentinel("the cluster is out of reach", lang.Text{
-		"Cụm %s không có quá nửa số máy chủ trả lời: kiểm tra các máy chủ, mạng, và chứng thư nếu cụm cần, rồi làm lại.",
-		"No majority of the servers of %s answers: check them, the network, and the certificates if they ask for any, and do it again.",
+		"Không kết nối được với quá nửa số máy chủ của cụm %s. " +
+			"Hãy kiểm tra máy chủ, mạng và chứng thư số (nếu có) rồi thử lại.",
+		"Cannot reach a majority of the servers of %s. " +
+			"Check the servers, the network and any certificates, then try again.",
 	})
 	// ErrCredentials means that the cluster rejected this computer's
 	// credentials, or denied it the access that it needs.
 	ErrCredentials = newSentinel("the cluster refuses this machine", lang.Text{
-		"Cụm máy chủ %s không cho máy này vào: kiểm tra tên, mật khẩu và chứng thư trong etcd.toml hoặc các biến ETCDCTL_….",
-		"The cluster %s does not let this machine in: check name, password and certificates in etcd.toml, or the variables ETCDCTL_….",
+		"Cụm máy chủ %s từ chối máy này. " +
+			"Hãy kiểm tra tên đăng nhập, mật khẩu và chứng thư số trong etcd.toml hoặc các biến ETCDCTL_….",
+		"The cluster %s denied access to this computer. " +
+			"Check the user name, password and certificates in etcd.toml or the ETCDCTL_… variables.",
 	})
 	// ErrQuota means that the cluster has reached its storage quota.
 	ErrQuota = newSentinel("the cluster is full", lang.Text{
-		"Cụm máy chủ %s đã hết chỗ, chưa ghi được: người quản trị cần thu gọn và tăng hạn mức của etcd; những gì đã ghi vẫn còn.",
-		"The cluster %s is full and nothing was written: " +
-			"its administrator has to compact it or raise the quota; what was recorded is kept.",
+		"Cụm máy chủ %s đã đầy nên chưa lưu được thay đổi này; nội dung đã ghi trước đó vẫn còn. " +
+			"Hãy đề nghị người quản trị thu gọn etcd hoặc tăng hạn mức.",
+		"The cluster %s is full, so this change was not saved; earlier changes are safe. " +
+			"Ask its administrator to compact it or raise its quota.",
 	})
 	// ErrAddress means that an address, configuration file or certificate
 	// cannot be used to reach a cluster.
@@ -101,9 +106,10 @@ var (
 	// has taken over the unfinished input, such as a half-entered ballot paper,
 	// from which the change was made.
 	ErrDraftTaken = newSentinel("another machine has gone on with the draft", lang.Text{
-		"Phần đang dở này một máy khác của %s đã làm tiếp, nên không ghi từ đây nữa: xem sổ rồi mới nhập tiếp.",
-		"Another machine on %s has gone on with what was half done here, so it was not recorded from here: " +
-			"look at the record before you go on.",
+		"Một máy khác trong cụm %s đã nhập tiếp phần này nên nội dung ở máy này không được ghi. " +
+			"Hãy xem lại hồ sơ trước khi nhập tiếp.",
+		"Another computer on %s has continued this entry, so your version was not recorded. " +
+			"Check the meeting record before you continue.",
 	})
 )
 
@@ -112,21 +118,24 @@ var (
 var (
 	// ErrFull means that the disk is full, or the user's disk quota is used up.
 	ErrFull = newSentinel("the disk is full", lang.Text{
-		"Đĩa đã đầy, chưa ghi được vào %s: giải phóng chỗ trống rồi làm lại; những việc đã hiện vẫn được giữ.",
-		"The disk is full and nothing was written to %s: make room and do it again; what was shown before is kept.",
+		"Đĩa đã đầy, chưa ghi được vào %s; nội dung đã ghi trước đó vẫn còn. " +
+			"Hãy giải phóng dung lượng rồi thử lại.",
+		"The disk is full, so nothing was written to %s; earlier changes are safe. " +
+			"Free some space, then try again.",
 	}, messageForOutputFile(lang.Text{
-		"Đĩa đã đầy, chưa ghi được vào %s: giải phóng chỗ trống hoặc chọn nơi khác rồi làm lại.",
-		"The disk is full and nothing was written to %s: make room or choose another place, and do it again.",
+		"Đĩa đã đầy, chưa ghi được vào %s. Hãy giải phóng dung lượng hoặc chọn nơi khác rồi thử lại.",
+		"The disk is full, so nothing was written to %s. " +
+			"Free some space or choose another location, then try again.",
 	}))
 	// ErrNotSaved means that a change could not be written for any other
 	// reason. After a failed save, the store returns it from every call until
 	// it is reopened.
 	ErrNotSaved = newSentinel("the change could not be saved", lang.Text{
-		"Chưa ghi được vào %s: kiểm tra đĩa rồi làm lại; những việc đã hiện vẫn được giữ.",
-		"Nothing was written to %s: check the disk and do it again; what was shown before is kept.",
+		"Chưa ghi được vào %s; nội dung đã ghi trước đó vẫn còn. Hãy kiểm tra đĩa rồi thử lại.",
+		"Nothing was written to %s; earlier changes are safe. Check the disk, then try again.",
 	}, messageForOutputFile(lang.Text{
-		"Chưa ghi được vào %s: kiểm tra đĩa hoặc chọn nơi khác rồi làm lại.",
-		"Nothing was written to %s: check the disk or choose another place, and do it again.",
+		"Chưa ghi được vào %s. Hãy kiểm tra đĩa hoặc chọn nơi khác rồi thử lại.",
+		"Nothing was written to %s. Check the disk or choose another location, then try again.",
 	}))
 )
 
@@ -134,75 +143,77 @@ var (
 var (
 	// ErrNoFile means that a required file does not exist.
 	ErrNoFile = newUsageSentinel("there is no such file", lang.Text{
-		"Không có tệp %s: kiểm tra tên tệp và thư mục.",
-		"There is no file %s: check its name and folder.",
+		"Không có tệp %s. Hãy kiểm tra tên tệp và thư mục.", "The file %s does not exist. Check its name and folder.",
 	})
 	// ErrNotFile means that a path is a folder, pipe or device instead of a
 	// regular file.
 	ErrNotFile = newUsageSentinel("not a plain file", lang.Text{
-		"%s không phải là tệp mà là thư mục, đường ống hoặc thiết bị: chọn một tệp.",
-		"%s is no file but a folder, a pipe or a device: name a file.",
+		"%s là thư mục hoặc thiết bị, không phải tệp thông thường. Hãy chọn một tệp.",
+		"%s is a folder, pipe or device, not a file. Choose a file.",
 	})
 	// ErrLongName means that a path exceeds the system's length limit.
 	ErrLongName = newUsageSentinel("the name is too long", lang.Text{
-		"Tên %s dài quá mức hệ thống cho phép: chọn tên ngắn hơn.",
-		"The name %s is longer than the system allows: choose a shorter one.",
+		"Tên %s dài quá mức hệ thống cho phép. Hãy chọn tên ngắn hơn.",
+		"The name %s is too long for this system. Choose a shorter one.",
 	})
 	// ErrNoFolder means that a file cannot be written because its folder does
 	// not exist.
 	ErrNoFolder = newUsageSentinel("there is no such folder", lang.Text{
-		"Không có thư mục %s: lập thư mục ấy hoặc chọn nơi khác.",
-		"There is no folder %s: make it, or name another place.",
+		"Không có thư mục %s. Hãy tạo thư mục đó hoặc chọn nơi khác.",
+		"The folder %s does not exist. Create it or choose another location.",
 	})
 	// ErrNoDrive means that a path is on a drive or network computer that is
 	// not available.
 	ErrNoDrive = newUsageSentinel("there is no such drive", lang.Text{
-		"Không có ổ đĩa %s: cắm hoặc kết nối lại ổ ấy, hoặc chọn nơi khác.",
-		"There is no drive %s: connect it, or name another place.",
+		"Không có ổ đĩa %s. Hãy cắm hoặc kết nối lại ổ đó, hoặc chọn nơi khác.",
+		"The drive %s is not available. Connect it or choose another location.",
 	})
 	// ErrFirstPlace means that the proposed second backup location already
 	// holds the database or its primary backups.
 	ErrFirstPlace = newUsageSentinel("the first place is no second one", lang.Text{
-		"%s đã giữ cơ sở dữ liệu hoặc bản sao lưu thứ nhất, không phải là nơi thứ hai: chọn nơi khác, như một USB.",
-		"%s holds the database or its first backups and is no second place: choose another, such as a stick.",
+		"%s đang chứa cơ sở dữ liệu hoặc các bản sao lưu chính nên không dùng làm nơi sao lưu thứ hai được. " +
+			"Hãy chọn nơi khác, ví dụ USB.",
+		"%s already contains the database or its main backups. Choose another location, such as a USB stick.",
 	})
 	// ErrOccupied means that an output path already holds a file or folder that
 	// must not be replaced. It is left unchanged, and the error's Cause
 	// describes it.
 	ErrOccupied = newUsageSentinel("something else stands there", lang.Text{
-		"%s đã có và không phải là bản cũ của cùng hồ sơ này, được giữ nguyên: chọn tên tệp khác.",
-		"%s exists, is no older copy of the same record, and was left as it is: choose another name.",
+		"%s đã có sẵn và không phải là bản cũ của hồ sơ này nên được giữ nguyên. Hãy chọn tên tệp khác.",
+		"%s already exists and is not an older copy of this record, so it was left unchanged. " +
+			"Choose another name.",
 	})
 	// ErrMoved means that the database file was removed, renamed or replaced
 	// while it was open.
 	ErrMoved = newSentinel("the file of the database is not in its place any more", lang.Text{
-		"%s đã bị xóa, đổi tên hoặc thay bằng tệp khác trong khi chương trình đang chạy, không ghi thêm được: " +
-			"đưa tệp ấy về chỗ cũ, hoặc thoát rồi lấy bản sao lưu lúc thoát trong thư mục backups bên cạnh.",
-		"%s was removed, renamed or replaced while the program was running, and nothing more can be written: " +
-			"put it back, or quit and take the backup made on quitting from the folder backups beside it.",
+		"%s đã bị xóa, đổi tên hoặc thay thế trong lúc chương trình đang chạy nên không ghi thêm được. " +
+			"Hãy đưa tệp về chỗ cũ, hoặc thoát chương trình rồi dùng bản sao lưu mới nhất trong thư " +
+			"mục backups bên cạnh.",
+		"%s was removed, renamed or replaced while thuky was running, so nothing more can be saved. " +
+			"Put it back, or quit and use the newest backup in the backups folder next to it.",
 	})
 	// ErrAway means that the second backup location is unavailable, for example
 	// because a USB drive was removed.
 	ErrAway = newSentinel("the second place for backups is not there", lang.Text{
-		"Không thấy nơi sao lưu thứ hai %s: cắm lại USB, hoặc chọn lại nơi ấy.",
-		"The second place for backups %s is not there: put the stick back, or choose a place again.",
+		"Không tìm thấy nơi sao lưu thứ hai %s. Hãy cắm lại USB hoặc chọn lại nơi sao lưu.",
+		"The second backup location %s is not available. Reconnect the USB stick, or choose a location again.",
 	})
 	// ErrTaken means that new files were not written because their names are in
 	// use. The existing files are left unchanged.
 	ErrTaken = newUsageSentinel("the name is in use", lang.Text{
-		"Đã có %s, không ghi đè lên: đổi tên hoặc chuyển đi, hoặc chọn thư mục khác.",
-		"Nothing is written over what is there: rename or move %s, or choose another folder.",
+		"Đã có %s nên chương trình không ghi đè. Hãy đổi tên, chuyển đi nơi khác hoặc chọn thư mục khác.",
+		"Existing files are not overwritten. Rename or move %s, or choose another folder.",
 	})
 	// ErrNoViewer means that the system has no file manager to show a folder.
 	ErrNoViewer = newSentinel("no program shows folders", lang.Text{
-		"Không mở được thư mục %s: mở bằng trình quản lý tệp.",
-		"The folder %s could not be shown: open it with the file manager.",
+		"Không mở được thư mục %s. Hãy mở bằng trình quản lý tệp.",
+		"Cannot open the folder %s. Open it in your file manager.",
 	})
 	// ErrNoPlace means that the system does not define a folder for the user's
 	// data.
 	ErrNoPlace = newUsageSentinel("there is no folder for data", lang.Text{
-		"Không rõ thư mục dữ liệu của người dùng: chỉ rõ tệp bằng --db.",
-		"The folder for the user's data is unknown: name a file with --db.",
+		"Không xác định được thư mục dữ liệu của người dùng. Hãy chọn tệp cơ sở dữ liệu bằng --db.",
+		"Cannot find your data folder. Choose a database file with --db.",
 	})
 )
 
@@ -212,19 +223,20 @@ var (
 	// If the damage is in an event, the enclosing [*Error] names the meeting
 	// and the first invalid event.
 	ErrDamaged = newSentinel("the record is damaged", lang.Text{
-		"%s bị hỏng: dùng bản sao lưu gần nhất trong thư mục backups bên cạnh; " +
-			"“thuky verify” cho biết bản nào tốt và ghi riêng phần còn đọc được.",
-		"%s is damaged: use the newest backup in the folder backups beside it; " +
-			"“thuky verify” tells which one holds, and writes what can be read into a file of its own.",
+		"%s bị hỏng. Hãy chạy “thuky verify” để tìm bản sao lưu tốt gần nhất trong thư mục " +
+			"backups và khôi phục phần còn đọc được.",
+		"%s is damaged. Run “thuky verify” to find the newest good copy in the backups folder " +
+			"and recover what is still readable.",
 	}, messageForArchive(lang.Text{
-		"Tệp lưu trữ %s bị hỏng ở dòng %l: lấy một bản khác của tệp, hoặc ghi lại từ cơ sở dữ liệu bằng “thuky archive”.",
-		"The archive %s is damaged in line %l: take another copy of it, or write it again from the database with “thuky archive”.",
+		"Tệp lưu trữ %s bị hỏng ở dòng %l. " +
+			"Hãy dùng bản khác, hoặc tạo lại từ cơ sở dữ liệu bằng “thuky archive”.",
+		"The archive %s is damaged at line %l. Use another copy, or create it again with “thuky archive”.",
 	}))
 	// ErrNoMeeting means that no meeting in the database matches an ID or a
 	// search word.
 	ErrNoMeeting = newUsageSentinel("no such meeting", lang.Text{
-		"Không có hội nghị này trong %s: xem “thuky list”.",
-		"There is no such meeting in %s: see “thuky list”.",
+		"Không có hội nghị này trong %s. Hãy chạy “thuky list” để xem danh sách.",
+		"There is no such meeting in %s. Run “thuky list” to see the meetings.",
 	})
 	// ErrSeveral means that more than one meeting matches a search word.
 	ErrSeveral = errors.New("several such meetings")
@@ -240,58 +252,62 @@ var (
 	// ErrConflict means that new events do not continue the stored record of
 	// their meeting.
 	ErrConflict = newUsageSentinel("the events do not continue the record", lang.Text{
-		"Trong %s đã có một bản khác của hội nghị %m, không ghi gì: đưa vào tệp khác bằng --db.",
-		"%s holds another record of the meeting %m and nothing was written: name another file with --db.",
+		"Trong %s đã có một bản khác của hội nghị %m nên chương trình không ghi gì. " +
+			"Hãy chọn cơ sở dữ liệu khác bằng --db.",
+		"%s has a different record of meeting %m, so nothing was written. Choose another database with --db.",
 	})
 	// ErrNotArchive means that a file does not start like an archive.
 	ErrNotArchive = newUsageSentinel("not an archive that this program can read", lang.Text{
-		"%s không phải là tệp lưu trữ mà chương trình này đọc được: chọn tệp do “thuky archive” ghi.",
-		"%s is not an archive that this program can read: name a file that “thuky archive” wrote.",
+		"%s không phải là tệp lưu trữ của thuky. Hãy chọn tệp do “thuky archive” tạo ra.",
+		"%s is not a thuky archive. Choose a file that “thuky archive” created.",
 	})
 	// ErrNewerArchive means that a newer version of thuky wrote the archive.
 	ErrNewerArchive = newUsageSentinel("the archive was written by a newer version of this program", lang.Text{
-		"%s do một phiên bản mới hơn ghi: hãy cập nhật thuky rồi làm lại.",
-		"%s was written by a newer version: update thuky and do it again.",
+		"%s do phiên bản thuky mới hơn tạo ra. Hãy cập nhật thuky rồi thử lại.",
+		"%s was written by a newer version of thuky. Update thuky, then try again.",
 	})
 	// ErrNoBeginning means that a meeting record recovered from a damaged
 	// database lacks its first event, so the later events cannot be replayed.
 	ErrNoBeginning = newUsageSentinel("the salvaged record lacks its first event", lang.Text{
-		"%s là phần cứu được của hồ sơ %m và thiếu bản ghi đầu tiên nên không đưa vào được gì: " +
-			"lấy bản sao lưu; các bản ghi cứu được vẫn đọc được trong tệp ấy.",
-		"%s is salvaged of the record of %m and lacks its first event, so that nothing of it can be taken in: " +
-			"take a backup; what was salvaged stays readable in the file.",
+		"Tệp khôi phục %s thiếu bản ghi đầu tiên của hồ sơ %m nên không đưa vào được, nhưng vẫn mở đọc được. " +
+			"Hãy dùng một bản sao lưu.",
+		"The recovered file %s lacks the first event of meeting %m, so it can be read but not imported. " +
+			"Use a backup instead.",
 	})
 	// ErrNotFingerprint means that the input does not look like a fingerprint,
 	// the code printed on a document to identify its meeting record.
 	ErrNotFingerprint = newUsageSentinel("not a fingerprint as it is printed", lang.Text{
-		"“%t” không phải là mã in trên giấy: viết số bản ghi rồi mười sáu chữ số, như “57 1a2b 3c4d 5e6f 7a8b”.",
-		"“%t” is not a code as it is printed: write how many events, then sixteen digits, as “57 1a2b 3c4d 5e6f 7a8b”.",
+		"“%t” không phải là mã hồ sơ hợp lệ. " +
+			"Hãy nhập số bản ghi rồi 16 ký tự của mã, ví dụ “57 1a2b 3c4d 5e6f 7a8b”.",
+		"“%t” is not a valid fingerprint. " +
+			"Enter the number of events and then the 16 characters, as in “57 1a2b 3c4d 5e6f 7a8b”.",
 	})
 	// ErrItself means that a backup would overwrite its own database.
 	ErrItself = newUsageSentinel("a backup cannot replace its own database", lang.Text{
-		"Không thể sao lưu đè lên chính %s: chọn tên tệp khác.",
-		"A backup cannot replace its own database %s: choose another name.",
+		"Không thể sao lưu đè lên chính cơ sở dữ liệu %s. Hãy chọn tên tệp khác.",
+		"A backup cannot replace the database %s itself. Choose another name.",
 	})
 	// ErrOlderCopy means that the database already has every event of an
 	// imported record, and later ones too.
 	ErrOlderCopy = newUsageSentinel("the database holds all of the record, and more", lang.Text{
-		"Trong %s đã có hội nghị %m cùng những việc ghi sau tệp này, không ghi gì: muốn xem bản cũ thì đưa vào tệp khác bằng --db.",
-		"%s holds the meeting %m already, and more than this file, so nothing was written: " +
-			"to see the older copy name another file with --db.",
+		"Trong %s đã có bản mới hơn của hội nghị %m nên chương trình không ghi gì. " +
+			"Để xem bản cũ, hãy đưa vào cơ sở dữ liệu khác bằng --db.",
+		"%s already has a newer record of meeting %m, so nothing was written. " +
+			"To see the older copy, import it into another database with --db.",
 	})
 	// ErrBadID means that a meeting ID is malformed. See ValidID.
 	ErrBadID = newUsageSentinel("not an id of a meeting", lang.Text{
-		"Mã hội nghị không hợp lệ trong %s: chỉ dùng chữ thường không dấu, chữ số và dấu gạch nối.",
-		"Not a meeting's id in %s: use small letters, digits and hyphens.",
+		"Mã hội nghị trong %s không hợp lệ. Mã chỉ được gồm chữ thường không dấu, chữ số và dấu gạch nối.",
+		"The meeting ID in %s is invalid. Use only lower-case letters, digits and hyphens.",
 	})
 	// ErrTooLarge means that the input is larger than anything that thuky
 	// writes.
 	ErrTooLarge = newSentinel("too large", lang.Text{
-		"%s quá lớn để đọc: kiểm tra xem có đúng tệp không.",
-		"%s is too large to read: check that it is the right file.",
+		"%s quá lớn, không đọc được. Hãy kiểm tra xem có đúng tệp không.",
+		"%s is too large to read. Check that it is the right file.",
 	}, messageForArchive(lang.Text{
-		"Tệp lưu trữ %s quá lớn từ dòng %l: kiểm tra xem có đúng tệp không.",
-		"The archive %s is too large from line %l on: check that it is the right file.",
+		"Tệp lưu trữ %s vượt giới hạn dung lượng ở dòng %l. Hãy kiểm tra xem có đúng tệp không.",
+		"The archive %s exceeds the size limit at line %l. Check that it is the right file.",
 	}))
 )
 
@@ -300,48 +316,49 @@ var (
 var (
 	// ErrReportFormat means that a file is of a type that cannot be included.
 	ErrReportFormat = newUsageSentinel("not a .docx, .md or .txt file", lang.Text{
-		"%s không phải là tệp .docx, .md hay .txt: mở bằng Word rồi lưu thành .docx.",
-		"%s is not a .docx, .md or .txt file: open it in Word and save it as .docx.",
+		"%s không phải là tệp .docx, .md hay .txt. Hãy mở bằng Word rồi lưu thành .docx.",
+		"%s is not a .docx, .md or .txt file. Open it in Word and save it as .docx.",
 	})
 	// ErrReportPDF means that a report is a PDF.
 	ErrReportPDF = newUsageSentinel("the report is a PDF", lang.Text{
-		"%s là tệp PDF, không chèn được: xin tệp Word, hoặc chép phần chữ rồi dán vào.",
-		"%s is a PDF, which cannot be included: ask for the Word file, or copy the text and paste it.",
+		"%s là tệp PDF, không chèn được. Hãy xin tệp Word, hoặc chép phần chữ rồi dán vào.",
+		"%s is a PDF, which cannot be included. Ask for the Word file, or copy the text and paste it.",
 	})
 	// ErrReportLocked means that a report is encrypted.
 	ErrReportLocked = newUsageSentinel("the report has a password", lang.Text{
-		"%s có mật khẩu: mở bằng Word, bỏ mật khẩu rồi lưu lại.",
-		"%s has a password: open it in Word, remove the password and save it.",
+		"%s có mật khẩu. Hãy mở bằng Word, bỏ mật khẩu rồi lưu lại.",
+		"%s is protected by a password. Open it in Word, remove the password and save it.",
 	})
 	// ErrReportDamaged means that a report cannot be read or parsed.
 	ErrReportDamaged = newUsageSentinel("the report is damaged", lang.Text{
-		"%s bị hỏng hoặc không đọc được: mở bằng Word rồi lưu lại, hoặc xin bản khác.",
-		"%s is damaged or cannot be read: open it in Word and save it again, or ask for another copy.",
+		"%s bị hỏng hoặc không đọc được. Hãy mở bằng Word rồi lưu lại, hoặc xin bản khác.",
+		"%s is damaged or cannot be read. Open it in Word and save it again, or ask for another copy.",
 	})
 	// ErrReportEncoding means that the encoding of a text file is unclear.
 	ErrReportEncoding = newUsageSentinel("the encoding of the report is unknown", lang.Text{
-		"Không nhận ra bảng mã của %s: mở tệp rồi lưu lại theo UTF-8.",
-		"The encoding of %s is not recognised: open the file and save it as UTF-8.",
+		"Không nhận ra bảng mã của %s. Hãy mở tệp rồi lưu lại theo UTF-8.",
+		"The encoding of %s is not recognised. Open the file and save it as UTF-8.",
 	})
 	// ErrReportEmpty means that a report has no text.
 	ErrReportEmpty = newUsageSentinel("the report has no text", lang.Text{
-		"%s không có chữ nào để chèn, còn hình ảnh thì không chèn được: chọn tệp khác.",
-		"%s has no text to include, and pictures cannot be included: choose another file.",
+		"%s không có chữ để chèn, còn hình ảnh thì không chèn được. Hãy chọn tệp khác.",
+		"%s has no text to include, and pictures cannot be included. Choose another file.",
 	})
 	// ErrReportLarge means that a report's file is too large.
 	ErrReportLarge = newUsageSentinel("the report's file is too large", lang.Text{
-		"%s quá lớn (tối đa 64 MiB với tệp Word, 4 MiB với tệp chữ): bỏ bớt hình ảnh hoặc chia thành nhiều tệp.",
-		"%s is too large (the limit is 64 MiB for Word and 4 MiB for text): remove its pictures or split it.",
+		"%s quá lớn (tối đa 64 MiB với tệp Word, 4 MiB với tệp chữ). " +
+			"Hãy bỏ bớt hình ảnh hoặc chia thành nhiều tệp.",
+		"%s is too large (the limit is 64 MiB for Word and 4 MiB for text). Remove its pictures or split it.",
 	})
 	// ErrReportUnpacked means that a report's structure is too large to parse.
 	ErrReportUnpacked = newUsageSentinel("the report unpacks to too much", lang.Text{
-		"%s quá phức tạp hoặc giải nén ra hơn 32 MiB: chép phần cần dùng sang tệp mới.",
-		"%s is too complex, or unpacks to more than 32 MiB: copy the part that you need to a new file.",
+		"%s quá phức tạp hoặc giải nén ra hơn 32 MiB. Hãy chép phần cần dùng sang tệp mới.",
+		"%s is too complex, or unpacks to more than 32 MiB. Copy the part that you need to a new file.",
 	})
 	// ErrReportLong means that a report has too much text.
 	ErrReportLong = newUsageSentinel("the report is too long", lang.Text{
-		"%s dài hơn 50.000 từ hoặc 500.000 ký tự: chia thành nhiều tệp.",
-		"%s has more than 50,000 words or 500,000 characters: split it into several files.",
+		"%s dài hơn 50.000 từ hoặc 500.000 ký tự. Hãy chia thành nhiều tệp.",
+		"%s has more than 50,000 words or 500,000 characters. Split it into several files.",
 	})
 )
 
@@ -351,28 +368,28 @@ var (
 	// ErrMetaLost warns that one of the database's two meta pages is
 	// unreadable. If it was the newer page, the last change is lost.
 	ErrMetaLost = newSentinel("one of the two head pages of the database is unreadable", lang.Text{
-		"Một trong hai trang đầu của %s không đọc được, có thể mất việc ghi cuối cùng: nên sao lưu ngay.",
-		"One of the two head pages of %s is unreadable and the last change may be lost: make a backup now.",
+		"Một phần của %s không đọc được nên thay đổi cuối cùng có thể đã mất. Hãy sao lưu ngay.",
+		"Part of %s is unreadable, so the last change may be lost. Make a backup now.",
 	})
 	// ErrEventRestored warns that damage to one of bbolt's meta pages lost an
 	// event, which was then found elsewhere in the file and restored.
 	ErrEventRestored = newSentinel("an event lost with a head page was put back", lang.Text{
-		"Đã khôi phục một việc ghi bị mất trong %s: nên sao lưu ngay.",
-		"An event that was lost in %s was put back: make a backup now.",
+		"Đã khôi phục một bản ghi bị mất trong %s. Hãy sao lưu ngay.",
+		"A lost event in %s has been recovered. Make a backup now.",
 	})
 	// ErrUnclosed warns that an archive has the first version of the format.
 	// That version cannot show whether the record is complete, or that it
 	// belongs to the meeting's ID.
 	ErrUnclosed = newSentinel("an archive of the first form cannot tell whether it is whole", lang.Text{
-		"%s do một phiên bản cũ ghi, không kiểm tra được có đủ đến bản ghi cuối và đúng tên hội nghị hay không: " +
-			"còn cơ sở dữ liệu thì ghi lại bằng “thuky archive”.",
-		"%s was written by an older version, so that its end and the meeting's id cannot be checked: " +
-			"if the database is still there write it again with “thuky archive”.",
+		"%s do phiên bản cũ tạo ra nên không kiểm tra được mã hội nghị và tệp có đầy đủ hay không. " +
+			"Nếu còn cơ sở dữ liệu, hãy tạo lại tệp bằng “thuky archive”.",
+		"%s was written by an older version, so its completeness and meeting ID cannot be checked. " +
+			"If you still have the database, create the file again with “thuky archive”.",
 	})
 	// ErrDraftLost warns that a saved draft or setting is damaged and cannot be
 	// used.
 	ErrDraftLost = newSentinel("a draft or a setting is damaged", lang.Text{
-		"Một bản nháp trong %s bị hỏng và không dùng được: nhập lại.",
-		"A draft in %s is damaged and cannot be used: enter it again.",
+		"Một bản nháp trong %s bị hỏng và không dùng được. Hãy nhập lại.",
+		"A draft in %s is damaged and cannot be used. Enter it again.",
 	})
 )

@@ -14,8 +14,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Every sentinel has a message in both languages. Each is one sentence on one
-// line, in the right language, and names the location.
+// Every sentinel has a message in both languages. Each is a problem and a remedy
+// on one line, in the right language, and names the location.
 func TestSentence_CoversEverySentinel(t *testing.T) {
 	vietnamese := regexp.MustCompile(`[à-ỹđĐ]`)
 	for _, kind := range sentinels {
@@ -37,8 +37,8 @@ func TestSentence_CoversEverySentinel(t *testing.T) {
 					t.Errorf("%v in %s does not name the path: %q", kind, in, message)
 				}
 				rest := strings.ReplaceAll(strings.TrimSuffix(message, "."), e.Path, "")
-				if strings.Contains(rest, ". ") {
-					t.Errorf("%v in %s is more than one sentence: %q", kind, in, message)
+				if strings.Count(rest, ". ") != 1 {
+					t.Errorf("%v in %s is not two sentences: %q", kind, in, message)
 				}
 			}
 		}
@@ -60,33 +60,33 @@ func TestClassify_SystemErrorsGetMessages(t *testing.T) {
 		vi, en string
 	}{
 		{
-			Saving("/x/t.db", full), "Đĩa đã đầy, chưa ghi được vào /x/t.db: giải phóng chỗ trống rồi làm lại",
-			"The disk is full and nothing was written to /x/t.db: make room",
+			Saving("/x/t.db", full), "Đĩa đã đầy, chưa ghi được vào /x/t.db; nội dung đã ghi",
+			"The disk is full, so nothing was written to /x/t.db; earlier changes are safe. Free",
 		},
 		{
 			Writing("/x/m.jsonl", full), "Đĩa đã đầy, chưa ghi được vào /x/m.jsonl",
-			"The disk is full and nothing was written to /x/m.jsonl",
+			"The disk is full, so nothing was written to /x/m.jsonl",
 		},
 		{Opening("/x/t.db", full), "Đĩa đã đầy", "The disk is full"},
 		{
 			Writing("/x/m.jsonl", denied), "Không có quyền đọc hoặc ghi /x/m.jsonl",
-			"No permission to read or write /x/m.jsonl",
+			"You do not have permission to read or write /x/m.jsonl",
 		},
 		{
 			Reading("/x/m.jsonl", denied, ErrNotArchive), "Không có quyền đọc hoặc ghi /x/m.jsonl",
-			"No permission to read or write /x/m.jsonl",
+			"You do not have permission to read or write /x/m.jsonl",
 		},
-		{Opening("/x/t.db", denied), "Không có quyền", "No permission"},
+		{Opening("/x/t.db", denied), "Không có quyền", "You do not have permission"},
 		{
 			Reading("/x/m.jsonl", fs.ErrNotExist, ErrNotArchive), "Không có tệp /x/m.jsonl",
-			"There is no file /x/m.jsonl",
+			"The file /x/m.jsonl does not exist",
 		},
 		{
 			Opening("/x/y/t.db", fixture.FileOnTheWay), "Không có thư mục " + filepath.Dir("/x/y/t.db"),
-			"There is no folder",
+			"The folder " + filepath.Dir("/x/y/t.db") + " does not exist",
 		},
 		{
-			Writing("/x/m.jsonl", errors.New("the stick was pulled out")), "Chưa ghi được vào /x/m.jsonl: kiểm tra đĩa",
+			Writing("/x/m.jsonl", errors.New("the stick was pulled out")), "Chưa ghi được vào /x/m.jsonl. Hãy kiểm tra đĩa",
 			"Nothing was written to /x/m.jsonl",
 		},
 	} {
@@ -117,17 +117,17 @@ func TestWriting_AdvisesAnotherLocation(t *testing.T) {
 // The message for an invalid record names the event and the type of problem.
 func TestVerifyError_NamesEventAndCause(t *testing.T) {
 	for cause, vi := range map[error]string{
-		meeting.ErrVerdict:      "kết quả công bố không đúng với số phiếu",
+		meeting.ErrVerdict:      "kết quả công bố không khớp với số phiếu",
 		meeting.ErrChain:        "các bản ghi không nối tiếp nhau",
-		meeting.ErrUnknownKind:  "do phiên bản mới hơn ghi",
-		errors.New("a refusal"): "việc ghi ở đó không thể có",
+		meeting.ErrUnknownKind:  "bản ghi do phiên bản mới hơn tạo ra",
+		errors.New("a refusal"): "nội dung bản ghi không hợp lệ",
 	} {
 		e := &VerifyError{Path: "m.jsonl", Line: 8, ID: "m", Seq: 7, Err: cause}
-		want := "Hồ sơ m trong m.jsonl không còn đúng từ bản ghi số 7, dòng 8 (" + vi + "): "
+		want := "Hồ sơ m trong m.jsonl không hợp lệ từ bản ghi số 7, dòng 8: " + vi + ". "
 		if message := e.Sentence()[lang.Vietnamese]; !strings.HasPrefix(message, want) {
 			t.Errorf("%v: %q", cause, message)
 		}
-		want = "The record of m in m.jsonl does not hold from event 7, line 8 on ("
+		want = "The record of m in m.jsonl is invalid from event 7, line 8: "
 		if message := e.Sentence()[lang.English]; !strings.HasPrefix(message, want) {
 			t.Errorf("%v: %q", cause, message)
 		}

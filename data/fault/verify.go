@@ -24,18 +24,18 @@ func (e *VerifyError) Unwrap() error { return e.Err }
 
 // Sentence returns the error message for the user, in each language.
 func (e *VerifyError) Sentence() lang.Text {
-	reason := lang.Text{"việc ghi ở đó không thể có", "what it says cannot have been"}
-	advice := lang.Text{"đối chiếu với bản sao lưu", "compare it with a backup"}
+	reason := lang.Text{"nội dung bản ghi không hợp lệ", "the event is impossible at that point"}
+	advice := lang.Text{"Hãy đối chiếu với bản sao lưu.", "Compare it with a backup."}
 	switch {
 	case errors.Is(e.Err, meeting.ErrVerdict):
 		reason = lang.Text{
-			"kết quả công bố không đúng với số phiếu", "the declared result is not what the ballot papers give",
+			"kết quả công bố không khớp với số phiếu", "the declared result does not match the ballot papers",
 		}
 	case errors.Is(e.Err, meeting.ErrChain), errors.Is(e.Err, meeting.ErrEventForm):
-		reason = lang.Text{"các bản ghi không nối tiếp nhau", "the events do not follow one another"}
+		reason = lang.Text{"các bản ghi không nối tiếp nhau", "the chain of events is broken"}
 	case errors.Is(e.Err, meeting.ErrUnknownKind):
-		reason = lang.Text{"do phiên bản mới hơn ghi", "a newer version wrote it"}
-		advice = lang.Text{"dùng phiên bản mới", "use the newer version"}
+		reason = lang.Text{"bản ghi do phiên bản mới hơn tạo ra", "a newer version of thuky wrote it"}
+		advice = lang.Text{"Hãy cập nhật thuky.", "Update thuky."}
 	}
 	record, at := lang.Same(e.ID), lang.Same("%d").With(e.Seq)
 	if e.Path != "" {
@@ -45,8 +45,7 @@ func (e *VerifyError) Sentence() lang.Text {
 		at = lang.Text{"%d, dòng %d", "%d, line %d"}.With(e.Seq, e.Line)
 	}
 	return lang.Text{
-		"Hồ sơ %s không còn đúng từ bản ghi số %s (%s): %s.",
-		"The record of %s does not hold from event %s on (%s): %s.",
+		"Hồ sơ %s không hợp lệ từ bản ghi số %s: %s. %s", "The record of %s is invalid from event %s: %s. %s",
 	}.With(record, at, reason, advice)
 }
 

@@ -59,8 +59,9 @@ func (p Preferences) Save() error {
 		return nil
 	}
 	saveErr := lang.Errorf(nil, lang.Text{
-		"Lần mở sau sẽ không nhớ ngôn ngữ và giao diện vừa chọn vì chưa ghi được %s: kiểm tra quyền ghi thư mục ấy và chỗ trống trên đĩa.",
-		"The language and the theme are not kept for the next start, since %s was not written: check the permissions of its folder, and the room on the disk.",
+		"Chưa lưu được ngôn ngữ và giao diện vừa chọn vào %s. Hãy kiểm tra quyền ghi thư mục và dung lượng đĩa.",
+		"Cannot save your language and theme to %s. " +
+			"Check the folder's permissions and the free space on the disk.",
 	}, fault.OneLine(path))
 	saveErr.Cause = err
 	return saveErr

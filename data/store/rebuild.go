@@ -171,13 +171,15 @@ func (s *Store) lostDatabaseError(recreated bool) error {
 		return nil
 	}
 	message := lang.Text{
-		"Tệp %s không còn hoặc rỗng, nhưng có bản sao lưu %s: chép bản ấy vào chỗ tệp dữ liệu khi chương trình đã đóng.",
-		"The file %s is missing or empty, but there is the backup %s: copy it to the place of the database while the program is closed.",
+		"Tệp %s bị mất hoặc rỗng. Để khôi phục, hãy đóng chương trình rồi chép bản sao lưu %s vào thay.",
+		"The database %s is missing or empty. To restore it, close thuky and copy the backup %s to its place.",
 	}
 	if recreated {
 		message = lang.Text{
-			"Tệp %s không còn hoặc rỗng nên đã lập tệp mới, chưa có hội nghị nào. Có bản sao lưu %s: muốn lấy lại thì đóng chương trình rồi chép bản ấy vào chỗ tệp dữ liệu.",
-			"The file %s was missing or empty, so that a new one was made, without meetings. There is the backup %s: to have it back close the program and copy it to the place of the database.",
+			"Tệp %s bị mất hoặc rỗng nên chương trình đã tạo tệp mới, chưa có hội nghị nào. " +
+				"Để khôi phục, hãy đóng chương trình rồi chép bản sao lưu %s vào thay.",
+			"The database %s was missing or empty, so a new one was created. " +
+				"To restore your meetings, close thuky and copy the backup %s to its place.",
 		}
 	}
 	return lang.Errorf(fault.ErrNoDatabase, message, fault.OneLine(s.path), fault.OneLine(backup))

@@ -204,9 +204,9 @@ func TestRead_MissingPathOrWorksheet(t *testing.T) {
 	dir := t.TempDir()
 	for path, want := range map[string]lang.Text{
 		filepath.Join(dir, "không có.xlsx"): {
-			"Không có tệp FILE: kiểm tra tên tệp và thư mục.", "There is no file FILE: check its name and folder.",
+			"Không có tệp FILE. Hãy kiểm tra tên tệp và thư mục.", "The file FILE does not exist. Check its name and folder.",
 		},
-		dir: {"FILE là một thư mục: ghi rõ tên tệp trong đó.", "FILE is a folder: name a file in it."},
+		dir: {"FILE là một thư mục. Hãy chọn một tệp trong đó.", "FILE is a folder. Choose a file in it."},
 	} {
 		for l, want := range want {
 			if got := describeRoster(t, path, "", lang.Lang(l)); got != want {
@@ -220,7 +220,7 @@ func TestRead_MissingPathOrWorksheet(t *testing.T) {
 		t.Error(err)
 	}
 	_, err = roster.Find(sheets, "Bảng 2")
-	const want = "Không có trang nào tên “Bảng 2”: chọn một trong các trang Danh sách."
+	const want = "Không có trang nào tên “Bảng 2”. Hãy chọn một trong các trang Danh sách."
 	if message, ok := lang.Sentence(err); !ok || message[lang.Vietnamese] != want {
 		t.Error(err)
 	}

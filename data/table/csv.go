@@ -60,8 +60,10 @@ func newCSVReader(file *bufio.Reader, chosen Encoding) (*csvReader, error) {
 	if len(lost) == 2 {
 		at := lost[0]
 		return nil, cellError(ErrLostLetters, "", 1+bytes.Count(head[:at[0]+1], []byte("\n")), 0, lang.Text{
-			"chữ có dấu đã mất khi lưu thành “%s”: mở tệp gốc bằng Excel, lưu thành .xlsx hoặc “CSV UTF-8”",
-			"letters were lost when it was saved, as in “%s”: open the original in Excel and save it as .xlsx or “CSV UTF-8”",
+			"chữ có dấu đã bị mất khi lưu tệp, ví dụ “%s”. " +
+				"Hãy mở tệp gốc bằng Excel rồi lưu thành .xlsx hoặc “CSV UTF-8”",
+			"letters were lost when the file was saved, as in “%s”. " +
+				"Open the original in Excel and save it as .xlsx or “CSV UTF-8”",
 		}.With(strings.Trim(string(head[at[0]:at[1]]), separators+"\r\n \"")))
 	}
 	if directive := sepDirectivePattern().FindSubmatch(head); directive != nil {
@@ -176,8 +178,10 @@ func (r *csvReader) readQuotedCell(text string, line, column int) (cell, rest st
 		between, rest, more := strings.Cut(after, r.comma)
 		if strings.TrimSpace(between) != "" {
 			return "", "", false, cellError(ErrInput, "", line, column, lang.Text{
-				"có chữ sau dấu ngoặc kép đóng ô: đặt cả ô trong ngoặc kép và viết mỗi dấu bên trong hai lần",
-				"text stands behind the quote that closes the cell: quote the whole cell and double each quote within",
+				"có chữ sau dấu ngoặc kép đóng ô. " +
+					"Hãy đặt cả ô trong ngoặc kép và viết mỗi dấu bên trong hai lần",
+				"there is text after the cell's closing quote. " +
+					"Quote the whole cell and double each quote inside it",
 			})
 		}
 		return b.String(), rest, more, nil
@@ -186,8 +190,8 @@ func (r *csvReader) readQuotedCell(text string, line, column int) (cell, rest st
 
 func unclosedQuoteError(line, column int) error {
 	return cellError(ErrInput, "", line, column, lang.Text{
-		"dấu ngoặc kép mở ở đây mà không đóng: thêm dấu đóng hoặc xóa dấu mở",
-		"a quote opens here and never closes: close it, or take it out",
+		"dấu ngoặc kép mở ở đây mà không đóng. Hãy thêm dấu đóng hoặc xóa dấu mở",
+		"a quote opens here and never closes. Close it or remove it",
 	})
 }
 
@@ -197,13 +201,13 @@ func (r *csvReader) readLine() (string, error) {
 	switch {
 	case errors.Is(err, bufio.ErrBufferFull):
 		return "", cellError(ErrInput, "", r.line+1, 0, lang.Text{
-			"dòng này dài hơn 1 MiB: kiểm tra xem có đúng tệp CSV không",
-			"this row is longer than 1 MiB: check that it is a CSV file",
+			"dòng này dài hơn 1 MiB. Hãy kiểm tra xem có đúng tệp CSV không",
+			"this row is longer than 1 MiB. Check that it is a CSV file",
 		})
 	case errors.Is(err, encoding.ErrInvalidUTF8):
 		return "", cellError(ErrBytes, "", r.line+1+strings.Count(string(text), "\n"), 0, lang.Text{
-			"có byte không phải của UTF-8: bỏ --encoding utf-8, hoặc lưu lại tệp thành UTF-8",
-			"bytes that are not UTF-8: leave --encoding utf-8 out, or save the file as UTF-8",
+			"có ký tự không thuộc bảng mã UTF-8. Hãy bỏ --encoding utf-8, hoặc lưu lại tệp theo UTF-8",
+			"the text is not UTF-8. Omit --encoding utf-8, or save the file as UTF-8",
 		})
 	case err != nil && (!errors.Is(err, io.EOF) || len(text) == 0):
 		return "", err

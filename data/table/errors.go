@@ -47,34 +47,89 @@ var (
 // errorTexts contains the message for each sentinel error. The message follows
 // the file name.
 var errorTexts = map[error]lang.Text{
-	ErrEmpty:           {"là tệp rỗng: chọn tệp có danh sách đơn vị", "is empty: name a file with the list of members"},
-	ErrFolder:          {"là một thư mục: ghi rõ tên tệp trong đó", "is a folder: name a file in it"},
-	ErrLarge:           {"lớn hơn 16 MiB: kiểm tra xem có đúng tệp không, hoặc chép riêng danh sách ra tệp mới", "is larger than 16 MiB: check that it is the right file, or copy the list alone to a new one"},
-	ErrBomb:            {"giải nén ra quá lớn cho một danh sách (trên 32 MiB): chép riêng danh sách ra tệp mới", "unpacks to more than any list (over 32 MiB): copy the list alone to a new file"},
-	ErrDocument:        {"là văn bản Word, không phải bảng tính: chép bảng ấy sang Excel rồi lưu thành .xlsx", "is a Word document, not a spreadsheet: copy its table to Excel and save it as .xlsx"},
-	ErrSlides:          {"là tệp trình chiếu, không phải bảng tính: chép bảng ấy sang Excel rồi lưu thành .xlsx", "is a presentation, not a spreadsheet: copy its table to Excel and save it as .xlsx"},
-	ErrOpenDocument:    {"là tệp OpenDocument: mở ra và lưu thành .xlsx hoặc .csv", "is an OpenDocument file: open it and save it as .xlsx or .csv"},
-	ErrBinaryBook:      {"là bảng tính nhị phân .xlsb: mở bằng Excel và lưu thành .xlsx", "is a binary workbook (.xlsb): open it in Excel and save it as .xlsx"},
-	ErrOldBook:         {"là tệp Excel 97–2003 (.xls): mở bằng Excel và lưu thành .xlsx", "is a file of Excel 97–2003 (.xls): open it in Excel and save it as .xlsx"},
-	ErrLocked:          {"có mật khẩu: mở bằng Excel, bỏ mật khẩu rồi lưu lại", "has a password: open it in Excel, take the password off and save it"},
-	ErrArchive:         {"là tệp nén, không phải bảng tính: giải nén rồi chọn tệp bên trong", "is an archive, not a spreadsheet: unpack it and name a file in it"},
-	ErrPage:            {"là trang web hoặc tệp XML mang tên khác: mở bằng Excel và lưu thành .xlsx", "is a web page or XML under another name: open it in Excel and save it as .xlsx"},
-	ErrPDF:             {"là tệp PDF: dùng tệp Excel hoặc CSV của danh sách ấy", "is a PDF: use the Excel or CSV file of that list"},
-	ErrPicture:         {"là ảnh, không phải bảng tính: dùng tệp Excel hoặc CSV của danh sách ấy", "is a picture, not a spreadsheet: use the Excel or CSV file of that list"},
-	ErrNotUTF16:        {"không phải là UTF-16: để chương trình tự nhận bảng mã, hoặc chọn bảng mã khác", "is not UTF-16: let the encoding be found out, or choose another"},
-	ErrDamaged:         {"là bảng tính bị hỏng: mở bằng Excel cho sửa rồi lưu lại, hoặc lấy bản khác", "is a damaged workbook: let Excel repair and save it, or take another copy"},
-	ErrNotText:         {"không phải tệp CSV hay XLSX: mở danh sách bằng Excel và lưu thành .xlsx", "is neither CSV nor XLSX: open the list in Excel and save it as .xlsx"},
-	regular.ErrNotFile: {"không phải là tệp mà là đường ống hoặc thiết bị: chọn một tệp", "is no file but a pipe or a device: name a file"},
-	ErrUndetected:      {"dùng bảng mã không nhận ra được: thêm --encoding tcvn3, vni, windows-1258 hoặc windows-1252, hoặc lưu lại thành UTF-8", "is in an encoding that cannot be told: add --encoding tcvn3, vni, windows-1258 or windows-1252, or save it as UTF-8"},
-	errNotUnicode:      {"không phải là UTF-8: lưu lại tệp theo dạng CSV UTF-8", "is not UTF-8: save the file as CSV UTF-8"},
+	ErrEmpty: {
+		"là tệp rỗng. Hãy chọn tệp có danh sách đơn vị", "is empty. Choose a file that contains the member list",
+	},
+	ErrFolder: {"là một thư mục. Hãy chọn một tệp trong đó", "is a folder. Choose a file in it"},
+	ErrLarge: {
+		"lớn hơn 16 MiB. Hãy kiểm tra xem có đúng tệp không, hoặc chép riêng danh sách ra tệp mới",
+		"is larger than 16 MiB. Check that it is the right file, or copy just the list to a new file",
+	},
+	ErrBomb: {
+		"có dung lượng sau khi giải nén trên 32 MiB. Hãy chép riêng danh sách ra tệp mới",
+		"unpacks to more than 32 MiB. Copy just the list to a new file",
+	},
+	ErrDocument: {
+		"là văn bản Word, không phải bảng tính. Hãy chép bảng đó sang Excel rồi lưu thành .xlsx",
+		"is a Word document, not a spreadsheet. Copy its table to Excel and save it as .xlsx",
+	},
+	ErrSlides: {
+		"là tệp trình chiếu, không phải bảng tính. Hãy chép bảng đó sang Excel rồi lưu thành .xlsx",
+		"is a presentation, not a spreadsheet. Copy its table to Excel and save it as .xlsx",
+	},
+	ErrOpenDocument: {
+		"là tệp OpenDocument. Hãy mở tệp rồi lưu thành .xlsx hoặc .csv",
+		"is an OpenDocument file. Open it and save it as .xlsx or .csv",
+	},
+	ErrBinaryBook: {
+		"là bảng tính nhị phân .xlsb. Hãy mở bằng Excel và lưu thành .xlsx",
+		"is a binary workbook (.xlsb). Open it in Excel and save it as .xlsx",
+	},
+	ErrOldBook: {
+		"là tệp Excel 97–2003 (.xls). Hãy mở bằng Excel và lưu thành .xlsx",
+		"is an Excel 97–2003 file (.xls). Open it in Excel and save it as .xlsx",
+	},
+	ErrLocked: {
+		"có mật khẩu. Hãy mở bằng Excel, bỏ mật khẩu rồi lưu lại",
+		"is protected by a password. Open it in Excel, remove the password and save it",
+	},
+	ErrArchive: {
+		"là tệp nén, không phải bảng tính. Hãy giải nén rồi chọn tệp bên trong",
+		"is a compressed file, not a spreadsheet. Extract it and choose a file inside",
+	},
+	ErrPage: {
+		"thực chất là trang web hoặc tệp XML. Hãy mở bằng Excel và lưu thành .xlsx",
+		"is actually a web page or an XML file. Open it in Excel and save it as .xlsx",
+	},
+	ErrPDF: {
+		"là tệp PDF. Hãy dùng tệp Excel hoặc CSV của danh sách đó", "is a PDF. Use an Excel or CSV version of the list",
+	},
+	ErrPicture: {
+		"là ảnh, không phải bảng tính. Hãy dùng tệp Excel hoặc CSV của danh sách đó",
+		"is a picture, not a spreadsheet. Use an Excel or CSV version of the list",
+	},
+	ErrNotUTF16: {
+		"không dùng bảng mã UTF-16. Hãy để chương trình tự nhận bảng mã, hoặc chọn bảng mã khác",
+		"is not UTF-16. Let thuky detect the encoding, or choose another one",
+	},
+	ErrDamaged: {
+		"là bảng tính bị hỏng. Hãy mở bằng Excel để sửa lỗi rồi lưu lại, hoặc dùng bản khác",
+		"is a damaged workbook. Repair it in Excel and save it, or use another copy",
+	},
+	ErrNotText: {
+		"không phải tệp CSV hay XLSX. Hãy mở danh sách bằng Excel và lưu thành .xlsx",
+		"is not a CSV or XLSX file. Open the list in Excel and save it as .xlsx",
+	},
+	regular.ErrNotFile: {
+		"là thiết bị hoặc luồng dữ liệu, không phải tệp thông thường. Hãy chọn một tệp",
+		"is a pipe or a device, not a file. Choose a file",
+	},
+	ErrUndetected: {
+		"dùng bảng mã không nhận ra được. " +
+			"Hãy thêm --encoding tcvn3, vni, windows-1258 hoặc windows-1252, hoặc lưu lại thành UTF-8",
+		"has an unknown encoding. Add --encoding tcvn3, vni, windows-1258 or windows-1252, or save it as UTF-8",
+	},
+	errNotUnicode: {
+		"không dùng bảng mã UTF-8. Hãy lưu lại tệp theo dạng CSV UTF-8", "is not UTF-8. Save the file as CSV UTF-8",
+	},
 
 	ErrManyCells: {
-		"có hơn 8.000.000 ô, kể cả ô trống nằm trước ô có nội dung: chép riêng danh sách ra tệp mới",
-		"has more than 8,000,000 cells, counting gaps within rows: copy the list alone to a new file",
+		"có hơn 8.000.000 ô, kể cả ô trống nằm trước ô có nội dung. Hãy chép riêng danh sách ra tệp mới",
+		"has more than 8,000,000 cells, including empty cells within rows. Copy just the list to a new file",
 	},
 	ErrManySheets: {
-		"có hơn 2.000 trang: chép riêng danh sách ra tệp mới",
-		"has more than 2,000 worksheets: copy the list alone to a new file",
+		"có hơn 2.000 trang. Hãy chép riêng danh sách ra tệp mới",
+		"has more than 2,000 worksheets. Copy just the list to a new file",
 	},
 }
 
@@ -112,21 +167,21 @@ func Unread(path string, err error) error {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return wrap(ErrInput, lang.Text{
-			"Không có tệp %s: kiểm tra tên tệp và thư mục.",
-			"There is no file %s: check its name and folder.",
+			"Không có tệp %s. Hãy kiểm tra tên tệp và thư mục.",
+			"The file %s does not exist. Check its name and folder.",
 		}, file)
 	case errors.Is(err, fs.ErrPermission):
 		return wrap(nil, lang.Text{
-			"Không có quyền đọc %s: kiểm tra quyền truy cập của tệp.",
-			"No permission to read %s: check the permissions of the file.",
+			"Không có quyền đọc %s. Hãy kiểm tra quyền truy cập của tệp.",
+			"You do not have permission to read %s. Check the file's permissions.",
 		}, file)
 	}
 	if path == StandardInput {
-		file[lang.Vietnamese] = "đầu vào chuẩn"
+		file = lang.Text{"đầu vào chuẩn", "standard input"}
 	}
 	return wrap(nil, lang.Text{
-		"Không đọc được %s (%v): chép tệp sang nơi khác rồi thử lại.",
-		"%s cannot be read (%v): copy the file elsewhere and try again.",
+		"Không đọc được %s (%v). Hãy chép tệp sang nơi khác rồi thử lại.",
+		"Cannot read %s (%v). Copy the file elsewhere, then try again.",
 	}, file, strings.Join(strings.Fields(err.Error()), " "))
 }
 

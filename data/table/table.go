@@ -140,20 +140,20 @@ func checkLineLimits(sheet string, before int, line roster.Line) error {
 	switch {
 	case before == roster.MaxLines:
 		return cellError(ErrManyLines, sheet, line.Number, 0, lang.Text{
-			"từ đây trở đi quá 20.000 dòng có nội dung: chia danh sách ra nhiều tệp",
-			"from here on there are more than 20,000 rows that hold something: split the list into several files",
+			"danh sách vượt quá 20.000 dòng có nội dung. Hãy chia danh sách ra nhiều tệp",
+			"the list has more than 20,000 rows. Split it into several files",
 		})
 	case len(line.Cells) > roster.MaxColumns:
 		return cellError(ErrManyColumns, sheet, line.Number, roster.MaxColumns+1, lang.Text{
-			"nhiều cột hơn một danh sách (200): chép riêng danh sách ra tệp mới",
-			"more columns than a list has (200): copy the list alone to a new file",
+			"danh sách có hơn 200 cột. Hãy chép riêng danh sách ra tệp mới",
+			"the list has more than 200 columns. Copy just the list to a new file",
 		})
 	}
 	for i, cell := range line.Cells {
 		if len(cell) > roster.MaxCell && utf8.RuneCountInString(cell) > roster.MaxCell {
 			return cellError(ErrInput, sheet, line.Number, i+1, lang.Text{
-				"ô này dài hơn 32.767 chữ: kiểm tra dấu ngoặc kép trước đó, hoặc rút ngắn",
-				"this cell has more than 32,767 characters: look for a stray quote before it, or shorten it",
+				"ô này dài hơn 32.767 ký tự. Hãy kiểm tra dấu ngoặc kép phía trước, hoặc rút ngắn nội dung",
+				"this cell has more than 32,767 characters. Look for a stray quote before it, or shorten it",
 			})
 		}
 	}
@@ -220,22 +220,23 @@ func activeSheetLines(sheets []roster.Sheet) ([]roster.Line, error) {
 func checkNoHiddenData(s roster.Sheet, line roster.Line) error {
 	if line.Hidden {
 		return cellError(ErrInput, s.Name, line.Number, 0, lang.Text{
-			"dòng này bị ẩn: cho hiện mọi dòng, hoặc xóa dòng này, rồi lưu lại",
-			"this row is hidden: show all rows, or delete it, and save the file",
+			"dòng này bị ẩn. Hãy cho hiện mọi dòng, hoặc xóa dòng này, rồi lưu lại",
+			"this row is hidden. Unhide or delete it, then save the file",
 		})
 	}
 	for _, column := range s.HiddenColumns {
 		if column < len(line.Cells) && line.Cells[column] != "" {
 			return cellError(ErrInput, s.Name, line.Number, column+1, lang.Text{
-				"cột này bị ẩn: cho hiện mọi cột, hoặc xóa cột này, rồi lưu lại",
-				"this column is hidden: show all columns, or delete it, and save the file",
+				"cột này bị ẩn. Hãy cho hiện mọi cột, hoặc xóa cột này, rồi lưu lại",
+				"this column is hidden. Unhide or delete it, then save the file",
 			})
 		}
 	}
 	if len(line.Uncomputed) > 0 {
 		return cellError(ErrInput, s.Name, line.Number, line.Uncomputed[0]+1, lang.Text{
-			"công thức chưa có kết quả: mở bằng Excel, lưu lại, hoặc thay bằng giá trị",
-			"the formula has no value yet: open the file in Excel and save it, or put the value in its place",
+			"công thức chưa có kết quả. Hãy mở bằng Excel rồi lưu lại, hoặc thay công thức bằng giá trị",
+			"the formula has no value yet. Open the file in Excel and save it, " +
+				"or replace the formula with its value",
 		})
 	}
 	return nil

@@ -59,8 +59,7 @@ func TestRead_FilledEnglishTemplate(t *testing.T) {
 		must(t, err)
 		must(t, os.WriteFile(path, raw, 0o600))
 		got := describeRoster(t, path, "", lang.English)
-		if !strings.HasPrefix(got, "Below the names of the columns (") ||
-			!strings.Contains(got, "stand only the examples") {
+		if !strings.HasPrefix(got, "There are only the template's examples below the headings (") {
 			t.Error(got)
 		}
 	}

@@ -254,7 +254,7 @@ func TestParse_DetectsSeparator(t *testing.T) {
 // Question marks in questions and URLs are not lost letters.
 func TestParse_ReportsLostLetters(t *testing.T) {
 	_, err := data.Parse([]byte("Don vi,Diem\nThanh tra,97\nS? N?i v?,95\nPh?ng T? ph\xe1p,95\n"), data.Auto)
-	const want = "Tệp, dòng 3: chữ có dấu đã mất khi lưu thành “N?i”: "
+	const want = "Tệp, dòng 3: chữ có dấu đã bị mất khi lưu tệp, ví dụ “N?i”. "
 	message, _ := lang.Sentence(err)
 	if !errors.Is(err, data.ErrLostLetters) || !strings.HasPrefix(message[lang.Vietnamese], want) {
 		t.Error(err)

@@ -56,8 +56,8 @@ func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
 	meetingType.Title = t.readTextWithPlaceholders("title", meeting.Placeholders())
 	if !keyPattern().MatchString(meetingType.Key) {
 		t.reportKeyError("key", ErrForm, lang.Text{
-			"chỉ gồm chữ thường không dấu, chữ số và dấu gạch nối, không quá 64 chữ",
-			"consists of small letters without accents, digits and hyphens, at most 64",
+			"chỉ được gồm chữ thường không dấu, chữ số và dấu gạch nối, tối đa 64 ký tự",
+			"must have at most 64 characters, using only a to z, digits and hyphens",
 		})
 	}
 	meetingType.Body = t.readText("body")
@@ -81,7 +81,7 @@ func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
 	}
 	if meetingType.Form.Over && meetingType.Quorum.Num == meetingType.Quorum.Den {
 		t.reportKeyError("quorum", ErrRange, lang.Text{
-			"không thể đòi nhiều hơn tất cả: bỏ dấu >", "cannot be more than all members: leave out the >",
+			"không thể lớn hơn tổng số thành viên. Hãy bỏ dấu >", "cannot be more than all members. Remove the >",
 		})
 	}
 	meetingType.Asks = readChoices(t, "asks", meeting.Topics())
@@ -151,14 +151,20 @@ func readElection(t tomlTable, rules []meeting.Profile) meeting.Ballot {
 	t.readBool("shared", &b.Shared)
 	if b.Office == meeting.HeadOffice && b.Places != 1 {
 		t.reportKeyError("places", ErrRange,
-			lang.Text{"phải là 1, vì chỉ có một người đứng đầu", "must be 1, since there is one head"})
+			lang.Text{
+				"phải là 1, vì chỉ có một người đứng đầu",
+				"must be 1, because only one person can head the organisation",
+			})
 	}
 	if ruleName := t.readText("rule"); ruleName != "" {
 		rule, known := meeting.ProfileNamed(ruleName, rules)
 		b.Rule = rule
 		if !known {
 			t.reportKeyError("rule", ErrChoice,
-				lang.Text{"không có thể lệ tên “%s”: ghi đúng tên trong %s", "names no rule: “%s” is not in %s"},
+				lang.Text{
+					"ghi thể lệ “%s” không có trong %s. Hãy sửa lại tên thể lệ",
+					"refers to the rule “%s”, which is not in %s. Correct the name",
+				},
 				ruleName, RulesFile)
 		}
 	}

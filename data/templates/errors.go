@@ -40,9 +40,11 @@ func inputError(path string, line int, cause error) error {
 
 var (
 	errTooLong = lang.Errorf(nil, lang.Text{
-		"tệp dài quá 128 KiB: kiểm tra xem có đúng tệp không.",
-		"the file is longer than 128 KiB: check that it is the right one.",
+		"tệp lớn hơn 128 KiB. Hãy kiểm tra xem có đúng tệp không.",
+		"the file is larger than 128 KiB. Check that it is the right file.",
 	})
 	errNotUTF8 = lang.Errorf(nil,
-		lang.Text{"không phải là UTF-8: lưu lại tệp theo UTF-8.", "not UTF-8: save the file as UTF-8."})
+		lang.Text{
+			"tệp không dùng bảng mã UTF-8. Hãy lưu lại tệp theo UTF-8.", "the file is not UTF-8. Save it as UTF-8.",
+		})
 )

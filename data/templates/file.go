@@ -50,8 +50,10 @@ func parseTOML(path string, src io.Reader, exampleLine, exampleHeading string) (
 		}
 		row, _ := syntaxErr.Position()
 		return nil, nil, inputError(path, row, lang.Errorf(nil, lang.Text{
-			"không đọc được; mỗi mục viết trên một dòng như %s, dưới dòng %s, chữ trong ngoặc kép thẳng (%s).",
-			"cannot be read; each entry is a line such as %s, under the line %s, text in straight quotes (%s).",
+			"sai cú pháp: %[3]s. Mỗi mục viết trên một dòng như %[1]s, dưới dòng %[2]s, " +
+				"phần chữ đặt trong dấu ngoặc kép thẳng.",
+			"syntax error: %[3]s. Write each entry on a line such as %[1]s, below the line %[2]s, " +
+				"with text in straight quotes.",
 		}, exampleLine, exampleHeading, syntaxHint(syntaxErr)))
 	}
 	return &tomlFile{path: path, lines: keyLines(text)}, values, nil
@@ -66,37 +68,37 @@ var syntaxHints = []struct {
 	{
 		"already",
 		lang.Text{
-			"mục hoặc bảng này đã có ở trên: bỏ bớt một", "this key or table stands above already: leave one out",
+			"mục hoặc bảng này đã có ở trên. Hãy xóa bớt một",
+			"this key or table is already defined above. Remove one of them",
 		},
 	},
 	{
 		"expected '='",
 		lang.Text{
 			"sau tên mục phải là dấu =, và tên mục chỉ gồm chữ không dấu, chữ số, gạch nối",
-			"= must follow the key, which consists of letters without accents, digits and hyphens",
+			"a key must be followed by = and contain only letters without accents, digits and hyphens",
 		},
 	},
 	{
 		"start of value",
 		lang.Text{
 			"sau dấu = phải là chữ trong ngoặc kép, số, true hay false",
-			"text in quotes, a number, true or false must follow =",
+			"the value after = must be text in quotes, a number, true or false",
 		},
 	},
-	{"new lines", lang.Text{"thiếu dấu ngoặc kép đóng ở cuối dòng", "the quote that closes the text is missing"}},
+	{"new lines", lang.Text{"thiếu dấu ngoặc kép đóng ở cuối dòng", "the closing quote is missing"}},
 	{"escape", lang.Text{`dấu \ trong ngoặc kép phải viết hai lần`, `a \ between quotes must be doubled`}},
 	{
 		"incomplete",
-		lang.Text{"danh sách mở bằng [ chưa đóng: thêm dấu ]", "the list that [ opens is not closed: add ]"},
+		lang.Text{"danh sách mở bằng [ chưa đóng. Hãy thêm dấu ]", "the list is not closed. Add ]"},
 	},
 	{
 		"expected ','",
 		lang.Text{
-			"thiếu dấu phẩy giữa hai mục, hoặc dấu đóng } hay ]",
-			"a comma between two entries is missing, or the closing } or ]",
+			"thiếu dấu phẩy giữa hai mục, hoặc thiếu dấu đóng } hay ]", "a comma or a closing } or ] is missing",
 		},
 	},
-	{"expected ']", lang.Text{"dòng tên bảng thiếu dấu ]", "the heading lacks a ]"}},
+	{"expected ']", lang.Text{"dòng tên bảng thiếu dấu ]", "the table heading has no closing ]"}},
 }
 
 // syntaxHint returns an explanation of a TOML syntax error and how to fix it.
@@ -107,8 +109,8 @@ func syntaxHint(err *toml.DecodeError) lang.Text {
 		}
 	}
 	return lang.Text{
-		"dòng này sai dạng: so với tệp mẫu của “thuky template”",
-		"this line is out of form: compare it with the file that “thuky template” writes",
+		"không đọc được dòng này. Hãy so với tệp mẫu do “thuky template” tạo ra",
+		"this line cannot be read. Compare it with the file that “thuky template” creates",
 	}
 }
 

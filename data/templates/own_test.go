@@ -71,7 +71,7 @@ func TestOwnAgendasAndRules_ReadFolderOrFallBack(t *testing.T) {
 	both, err := OwnAgendas(folder)
 	message, _ := lang.Sentence(err)
 	want := inFolder(AgendaFile) +
-		": tệp này có hiệu lực, còn agenda.toml.txt bên cạnh thì không: giữ tệp đúng, xóa tệp kia."
+		": chương trình dùng tệp này và bỏ qua agenda.toml.txt bên cạnh. Hãy giữ tệp đúng và xóa tệp còn lại."
 	if len(both) != 1 || both[0].Name != "Cũ" || !errors.Is(err, ErrInput) || message[lang.Vietnamese] != want {
 		t.Errorf("%+v, %v", both, err)
 	}
@@ -86,7 +86,7 @@ func TestOwnAgendasAndRules_ReadFolderOrFallBack(t *testing.T) {
 	for _, name := range []string{AgendaFile, RulesFile} {
 		writeFile(name, "\n[nothing]\n")
 	}
-	checkDefaults(ErrUnknownKey, "dòng 2: mục “nothing” không có ở đây")
+	checkDefaults(ErrUnknownKey, "dòng 2: mục “nothing” không hợp lệ ở đây")
 	for _, name := range []string{AgendaFile, RulesFile} {
 		fixture.Must(t, errors.Join(os.Remove(inFolder(name)), os.Mkdir(inFolder(name), 0o700)))
 	}

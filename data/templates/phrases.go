@@ -65,7 +65,7 @@ func StandardPhrases(l lang.Lang) []byte {
 			return phrase.CheckText(p.Key, placeholder, p.Free) != nil
 		})
 		if len(optional) > 0 {
-			b.WriteString(lang.Text{"# Bỏ được: %s\n", "# May be left out: %s\n"}.In(l, strings.Join(optional, ", ")))
+			b.WriteString(lang.Text{"# Không bắt buộc: %s\n", "# Optional: %s\n"}.In(l, strings.Join(optional, ", ")))
 		}
 		fmt.Fprintf(&b, "%s = %q\n", key, p.Text[l])
 	}

@@ -25,7 +25,7 @@ func TestStandardPhrases_MatchDefaults(t *testing.T) {
 			}
 		}
 	}
-	if !strings.Contains(string(StandardPhrases(lang.English)), "# May be left out: {body}\nguide = ") {
+	if !strings.Contains(string(StandardPhrases(lang.English)), "# Optional: {body}\nguide = ") {
 		t.Error("the English file does not list the optional placeholders")
 	}
 }
@@ -46,7 +46,7 @@ func TestPhrases_ParsesAndReportsErrors(t *testing.T) {
 		{"an open quote", "[minutes]\nended = \"Bế mạc\n", 2, ErrInput, "dòng 2: "},
 		{"a number", "[minutes]\nended = 3\n", 2, ErrInput, "dòng 2: "},
 		{"no table", "ended = 'x'\n", 1, ErrInput, "dòng 1: "},
-		{"too long", "#" + strings.Repeat("x", maxFileBytes), 0, errTooLong, "a.toml: tệp dài quá 128 KiB"},
+		{"too long", "#" + strings.Repeat("x", maxFileBytes), 0, errTooLong, "a.toml: tệp lớn hơn 128 KiB"},
 		{"by a dotted key", "minutes.place = 'x'\nminutes.end = 'x'", 2, phrase.ErrUnknown, "dòng 2: Không có câu nào tên “minutes.end”"},
 		{"a text that looks like a line", "[minutes]\nplace = \"\"\"\nended = 3\"\"\"\nended = 'x'", 4, phrase.ErrMissing, "dòng 4: Câu “minutes.ended” thiếu"},
 		{"twice", "[votes]\npassed = 'x'\npassed = 'y'\n", 3, ErrInput, ""},

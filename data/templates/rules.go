@@ -39,8 +39,10 @@ func readRule(t tomlTable) meeting.Profile {
 	t.requireKeys("name", "method", "base")
 	if t.hasKey("threshold") != t.hasKey("strict") {
 		t.reportKeyError("threshold", ErrMissing, lang.Text{
-			"và “strict” đi cùng nhau: strict = true là phải nhiều hơn threshold, strict = false là ít nhất bằng",
-			"and “strict” go together: strict = true is more than the threshold, strict = false at least it",
+			"phải đi kèm “strict”. Hãy ghi strict = true nếu phải vượt tỷ lệ này, " +
+				"strict = false nếu chỉ cần đạt",
+			"must be set together with “strict”. " +
+				"Use strict = true for more than the threshold, or strict = false for at least the threshold",
 		})
 	}
 	p := meeting.Profile{
@@ -70,8 +72,8 @@ func readRule(t tomlTable) meeting.Profile {
 	p.Ceiling.Source = t.readText("ceiling-source")
 	if p.Ceiling.Source != "" && !t.hasKey("ceiling") {
 		t.reportKeyError("ceiling", ErrMissing, lang.Text{
-			"chưa có, mà “ceiling-source” nói về mục ấy: viết thêm, hoặc bỏ “ceiling-source”",
-			"is missing, and “ceiling-source” is about it: add it, or leave “ceiling-source” out",
+			"còn thiếu, trong khi đã có “ceiling-source”. Hãy thêm mục này hoặc bỏ “ceiling-source”",
+			"is missing, but “ceiling-source” needs it. Add it or remove “ceiling-source”",
 		})
 	}
 	readChoice(t, "outdated", meeting.Outdatings(), &p.Outdated)
@@ -88,9 +90,22 @@ func readRule(t tomlTable) meeting.Profile {
 // ruleConflicts has the message for each key whose value is valid alone, but
 // conflicts with the rest of the rule.
 var ruleConflicts = map[string]lang.Text{
-	"recuse": {"chỉ dùng được khi biểu quyết hands hay roll-call: đặt recuse = false", "is for votes by hands or roll-call only: set recuse = false"},
-	"nobody": {"không dùng được khi method là consensus: bỏ mục này", "is not for consensus: leave it out"},
-	"strike": {"không dùng được cùng với “nobody”: bỏ một trong hai mục", "does not go with “nobody”: leave one of them out"},
-	"sealed": {"chỉ dùng được khi bỏ phiếu kín: đặt sealed = false", "is for secret ballots only: set sealed = false"},
-	"base":   {"không thể là issued, vì cách biểu quyết này không phát phiếu: chọn members, present hay voters", "cannot be issued, since this method gives out no ballot papers: choose members, present or voters"},
+	"recuse": {
+		"chỉ dùng được khi method là hands hoặc roll-call. Hãy đặt recuse = false",
+		"applies only to the methods hands and roll-call. Set recuse = false",
+	},
+	"nobody": {
+		"không dùng được khi method là consensus. Hãy bỏ mục này", "does not apply to the method consensus. Remove it",
+	},
+	"strike": {
+		"không dùng được cùng với “nobody”. Hãy bỏ một trong hai mục",
+		"cannot be used with “nobody”. Remove one of them",
+	},
+	"sealed": {
+		"chỉ dùng được khi bỏ phiếu kín. Hãy đặt sealed = false", "applies only to secret ballots. Set sealed = false",
+	},
+	"base": {
+		"không thể là issued, vì cách biểu quyết này không phát phiếu. Hãy chọn members, present hay voters",
+		"cannot be issued, because this method has no ballot papers. Use members, present or voters",
+	},
 }

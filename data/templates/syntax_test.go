@@ -20,13 +20,13 @@ func TestAgendas_TranslatesSyntaxErrors(t *testing.T) {
 		"items = [\n":            "danh sách mở bằng [ chưa đóng",
 		`key = "C:\work"`:        `dấu \ trong ngoặc kép phải viết hai lần`,
 		"[meeting":               "dòng tên bảng thiếu dấu ]",
-		"key = 01":               "dòng này sai dạng",
+		"key = 01":               "không đọc được dòng này",
 	} {
 		_, err := Agendas("a.toml", strings.NewReader("[[meeting]]\n"+src+"\n"))
 		message, _ := lang.Sentence(err)
 		hasLine := regexp.MustCompile(`^a\.toml, dòng [234]: `).MatchString(message[lang.Vietnamese])
 		quotesParser := strings.Contains(strings.Join(message[:], ""), "toml:")
-		if !hasLine || !strings.Contains(message[lang.Vietnamese], "("+want) || quotesParser {
+		if !hasLine || !strings.Contains(message[lang.Vietnamese], "sai cú pháp: "+want) || quotesParser {
 			t.Errorf("%q: %q", src, message)
 		}
 	}

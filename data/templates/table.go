@@ -63,7 +63,9 @@ func (t tomlTable) rejectUnknownKeys(keys ...string) {
 	first := slices.MinFunc(unknown, func(a, b string) int {
 		return 2*(t.lineOf(a)-t.lineOf(b)) + strings.Compare(a, b)
 	})
-	t.reportKeyError(first, ErrUnknownKey, lang.Text{"không có ở đây; có: %s", "is not a key here; there are: %s"},
+	t.reportKeyError(first, ErrUnknownKey, lang.Text{
+		"không hợp lệ ở đây. Các mục hợp lệ là %s", "is not a valid key here. Use one of: %s",
+	},
 		strings.Join(keys, ", "))
 }
 
@@ -73,11 +75,11 @@ func (t tomlTable) requireKeys(keys ...string) {
 	for _, key := range keys {
 		if !t.hasKey(key) {
 			t.reportKeyError(key, ErrMissing,
-				lang.Text{"chưa có: viết thêm dòng %s = …", "is missing: add a line %s = …"}, key)
+				lang.Text{"còn thiếu. Hãy thêm dòng %s = …", "is missing. Add the line %s = …"}, key)
 		}
 		if s, ok := t.values[key].(string); ok && name.Normalize(s) == "" {
 			t.reportKeyError(key, ErrMissing, lang.Text{
-				"để trống: điền vào giữa hai dấu ngoặc kép", "is empty: fill it in between the quotes",
+				"đang để trống. Hãy điền vào giữa hai dấu ngoặc kép", "is empty. Enter a value between the quotes",
 			})
 		}
 	}
@@ -107,7 +109,9 @@ func (t tomlTable) readText(key string) string {
 	s = name.Normalize(s)
 	if utf8.RuneCountInString(s) > phrase.Longest {
 		t.reportKeyError(key, ErrRange,
-			lang.Text{"dài quá %d chữ: viết ngắn lại", "has more than %d letters: make it shorter"}, phrase.Longest)
+			lang.Text{
+				"dài quá %d ký tự. Hãy viết ngắn lại", "is longer than %d characters. Shorten it",
+			}, phrase.Longest)
 		return ""
 	}
 	return s
@@ -157,7 +161,7 @@ func (t tomlTable) readFraction(key string, dst *tally.Fraction) {
 	if err != nil {
 		t.reportKeyError(key, ErrForm, lang.Text{
 			`phải là phân số lớn hơn 0 và không quá 1, như "2/3" hay "80/100", chứ không phải “%s”`,
-			`must be a fraction above 0 and at most 1, such as "2/3" or "80/100", and not “%s”`,
+			`must be a fraction above 0 and at most 1, such as "2/3" or "80/100", not “%s”`,
 		}, name.Normalize(s))
 		return
 	}
@@ -177,14 +181,16 @@ func readChoice[T ~string](t tomlTable, key string, allowed []T, dst *T) {
 // readChoices returns the array of strings at key. Each must be one of the
 // allowed values.
 func readChoices[T ~string](t tomlTable, key string, allowed []T) (out []T) {
-	wanted := lang.Text{`danh sách các từ, như ["%s"]; có: %s`, `a list of words, such as ["%s"]; there are: %s`}
+	wanted := lang.Text{`danh sách như ["%s"], gồm các từ trong số: %s`, `a list such as ["%s"], with words from: %s`}
 	list, _ := typedValue[[]any](t, key, wanted, allowed[0], joinWithCommas(allowed))
 	for i, v := range list {
 		line := cmp.Or(t.file.lines[indexPath(keyPath(t.path, key), i)], t.lineOf(key))
 		s, ok := v.(string)
 		if !ok {
 			t.reportKeyErrorAt(line, key, ErrForm,
-				lang.Text{"chỉ gồm các từ trong ngoặc kép: %s", "holds only words in quotes: %s"},
+				lang.Text{
+					"chỉ được gồm các từ sau, trong ngoặc kép: %s", "must contain only these words, in quotes: %s",
+				},
 				joinWithCommas(allowed))
 			return nil
 		}
@@ -202,7 +208,9 @@ func (t tomlTable) checkChoice(line int, key, word, allowed string) bool {
 	if slices.Contains(strings.Split(allowed, ", "), word) {
 		return true
 	}
-	t.reportKeyErrorAt(line, key, ErrChoice, lang.Text{"không thể là “%s”; có: %s", "cannot be “%s”; there are: %s"},
+	t.reportKeyErrorAt(line, key, ErrChoice, lang.Text{
+		"không thể là “%s”. Hãy chọn một trong: %s", "cannot be “%s”. Use one of: %s",
+	},
 		name.Normalize(word), allowed)
 	return false
 }
@@ -223,14 +231,14 @@ func (t tomlTable) readTables(key, heading string) (out []tomlTable) {
 	list, ok := typedValue[[]any](t, key, wanted, heading)
 	if len(list) == 0 && (ok || !t.hasKey(key)) {
 		t.reportKeyError(key, ErrMissing, lang.Text{
-			"chưa có: viết ít nhất một bảng dưới dòng %s", "is missing: write at least one table under a line %s",
+			"còn thiếu. Hãy thêm ít nhất một bảng dưới dòng %s", "is missing. Add at least one table under a line %s",
 		}, heading)
 	}
 	for i, v := range list {
 		values, ok := v.(map[string]any)
 		if !ok {
 			t.reportKeyError(key, ErrForm, lang.Text{
-				"chỉ gồm các bảng, mỗi bảng dưới một dòng %s", "holds only tables, each under a line %s",
+				"chỉ được gồm các bảng, mỗi bảng dưới một dòng %s", "must contain only tables, each under a line %s",
 			}, heading)
 			return nil
 		}
@@ -267,11 +275,11 @@ func parseTableArray[T any](
 func (t tomlTable) requireUnique(key, value string, seenLines map[string]int) {
 	noun := lang.Text{"tên", "name"}
 	if key == "key" {
-		noun = lang.Text{"từ", "word"}
+		noun = lang.Text{"mã", "key"}
 	}
 	if line := seenLines[name.Fold(value)]; line > 0 {
 		t.reportKeyError(key, ErrTwice, lang.Text{
-			"“%s” đã có ở dòng %d: đặt %s khác", "“%s” stands on line %d already: choose another %s",
+			"có giá trị “%s” đã dùng ở dòng %d. Hãy đặt %s khác", "repeats “%s” from line %d. Choose another %s",
 		}, value, line, noun)
 	}
 	seenLines[name.Fold(value)] = t.lineOf(key)

@@ -41,5 +41,5 @@ func (d Dropped) Sentence() lang.Text {
 	if len(parts) == 0 {
 		return lang.Text{}
 	}
-	return lang.Text{"Không giữ được: %s.", "Left out: %s."}.With(lang.Join(parts, ", "))
+	return lang.Text{"Đã lược bỏ: %s.", "Left out: %s."}.With(lang.Join(parts, ", "))
 }

@@ -118,7 +118,7 @@ func TestRead_Markdown(t *testing.T) {
 func TestRead_CountsDroppedContent(t *testing.T) {
 	markdown := "---\ntitle: x\n---\nA[^1] ![b](b.png) <img src=c> ~~d~~ <!-- e -->\n\n[^1]: Note"
 	want := lang.Text{
-		"Không giữ được: 2 hình ảnh, 1 chú thích, 1 nhận xét, 1 đầu trang hoặc chân trang, 1 chỗ đã xóa hoặc gạch bỏ.",
+		"Đã lược bỏ: 2 hình ảnh, 1 chú thích, 1 nhận xét, 1 đầu trang hoặc chân trang, 1 chỗ đã xóa hoặc gạch bỏ.",
 		"Left out: 2 pictures, 1 footnote, 1 comment, 1 header or footer text, 1 deleted or struck-out passage.",
 	}
 	if got := checkLines(t, "report.md", []byte(markdown), "A").Sentence(); got != want {

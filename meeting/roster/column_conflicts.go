@@ -24,11 +24,18 @@ const (
 )
 
 var asideTexts = map[Aside]lang.Text{
-	Unknown:  {"chưa biết cột này là gì", "it is not known what this is"},
-	Untitled: {"cột chưa có tên: ghi tên cột", "the column has no heading: write one"},
-	Twice:    {"cột khác, hoặc hội nghị, đã có điều này", "another column, or the meeting, has this already"},
-	Earlier:  {"điểm của năm khác", "points of another year"},
-	Unlike:   {"hội nghị tính tiêu chí này cộng hay trừ khác với tên cột: sửa loại tiêu chí, hoặc tên cột", "the meeting adds or takes off this criterion otherwise than the heading says: mend the criterion, or the heading"},
+	Unknown:  {"chưa rõ nội dung của cột", "the heading is not recognised"},
+	Untitled: {"cột chưa có tên: hãy ghi tên cột", "the column has no heading: add one"},
+	Twice: {
+		"thông tin này đã có ở cột khác hoặc trong hội nghị",
+		"another column or the meeting already has this information",
+	},
+	Earlier: {"điểm của năm khác", "scores for another year"},
+	Unlike: {
+		"tên cột và hội nghị không thống nhất đây là điểm cộng hay điểm trừ: hãy sửa loại tiêu chí hoặc tên cột",
+		"the heading and the meeting disagree on whether these points are added or deducted: " +
+			"correct the criterion or the heading",
+	},
 }
 
 // Words returns the reason as a message for the user.

@@ -91,11 +91,11 @@ func TestNewPlan_RefusesScoreAboveMaximum(t *testing.T) {
 		t.Fatalf("%s %+v", got, p.Bodies())
 	}
 	got := p.Entries[0].Problems[0].Words()[lang.Vietnamese]
-	if got != "dòng 2, cột 2: 45 điểm vượt mức tối đa 40: sửa điểm, hoặc sửa mức tối đa" {
+	if got != "dòng 2, cột 2: 45 điểm vượt mức tối đa 40: hãy sửa điểm hoặc mức tối đa" {
 		t.Error(got)
 	}
 	got = p.Entries[1].Problems[0].Words()[lang.Vietnamese]
-	if got != "dòng 3, cột 3: 9 điểm vượt mức tối đa 5: sửa điểm, hoặc sửa mức tối đa" {
+	if got != "dòng 3, cột 3: 9 điểm vượt mức tối đa 5: hãy sửa điểm hoặc mức tối đa" {
 		t.Error(got)
 	}
 }

@@ -59,13 +59,11 @@ func noSheetError(name string, sheets []Sheet) error {
 	}
 	if len(known) == 0 {
 		return lang.Errorf(ErrInput, lang.Text{
-			"Tệp này không có trang nào tên “%s”: bỏ --sheet.",
-			"This file has no sheet “%s”: leave --sheet out.",
+			"Tệp này không có trang nào tên “%s”. Hãy bỏ --sheet.", "This file has no worksheet “%s”. Omit --sheet.",
 		}, name)
 	}
 	return lang.Errorf(ErrInput, lang.Text{
-		"Không có trang nào tên “%s”: chọn một trong các trang %s.",
-		"There is no sheet “%s”: choose one of %s.",
+		"Không có trang nào tên “%s”. Hãy chọn một trong các trang %s.", "There is no worksheet “%s”. Use one of: %s.",
 	}, name, strings.Join(known, ", "))
 }
 
@@ -74,7 +72,7 @@ func noSheetError(name string, sheets []Sheet) error {
 func noHeaderError(requested string, sheets []Sheet) error {
 	where, first := lang.Text{}, ""
 	if requested != "" {
-		where = lang.Text{" ở trang “%s”", " in the sheet “%s”"}.With(requested)
+		where = lang.Text{" ở trang “%s”", " in the worksheet “%s”"}.With(requested)
 	}
 	for _, s := range sheets {
 		if len(s.Lines) > 0 && first == "" {
@@ -82,8 +80,10 @@ func noHeaderError(requested string, sheets []Sheet) error {
 		}
 	}
 	return lang.Errorf(ErrNoHeader, lang.Text{
-		"Chưa biết cột nào là tên đơn vị%s (dòng đầu: “%s”): ghi “Đơn vị” trên cột ấy, như trong tệp mẫu của “thuky template”.",
-		"No column is known as the members'%s (the first row: “%s”): write “Member” above it, as in the file that “thuky template” writes.",
+		"Không tìm thấy cột tên đơn vị%s (dòng đầu: “%s”). " +
+			"Hãy đặt tên cột đó là “Đơn vị”, như trong tệp mẫu của “thuky template”.",
+		"Cannot find the column of members' names%s (first row: “%s”). " +
+			"Give it the heading “Member”, as in the file that “thuky template” creates.",
 	}, where, truncate(first))
 }
 
@@ -92,17 +92,21 @@ func noHeaderError(requested string, sheets []Sheet) error {
 func (r *Roster) noRowsError() error {
 	header, left := Place(r.Sheet, r.Header, 0), lang.Text{}
 	if len(r.Left) > 0 {
-		left = lang.Text{", đã bỏ qua %s", "; left out: %s"}.With(describeSkippedLines(r.Left))
+		left = lang.Text{" (đã bỏ qua %s)", " (skipped: %s)"}.With(describeSkippedLines(r.Left))
 		if !slices.ContainsFunc(r.Left, func(l Left) bool { return l.Why != Example }) {
 			return lang.Errorf(ErrNoRows, lang.Text{
-				"Dưới dòng tên cột (%s) chỉ có các dòng ví dụ của tệp mẫu: thay bằng các đơn vị của mình.",
-				"Below the names of the columns (%s) stand only the examples of the template: put your own members in their place.",
+				"Dưới dòng tên cột (%s) chỉ có các dòng ví dụ của tệp mẫu. " +
+					"Hãy thay bằng danh sách đơn vị thực tế.",
+				"There are only the template's examples below the headings (%s). " +
+					"Replace them with your own members.",
 			}, header)
 		}
 	}
 	return lang.Errorf(ErrNoRows, lang.Text{
-		"Dưới dòng tên cột (%s) không dòng nào được nhận là đơn vị%s: ghi mỗi đơn vị một dòng, có số thứ tự, người đại diện, điện thoại hoặc điểm.",
-		"Below the names of the columns (%s) no row was taken for a member's%s. Write one for each, with a number, representative, telephone or score.",
+		"Dưới dòng tên cột (%s) không tìm thấy đơn vị nào%s. " +
+			"Hãy ghi mỗi đơn vị một dòng, có số thứ tự, người đại diện, điện thoại hoặc điểm.",
+		"Below the headings (%s), no members were found%s. " +
+			"Put each member on its own row, with a number, representative, phone number or score.",
 	}, header, left)
 }
 

@@ -8,7 +8,7 @@ import "thuky/meeting/lang"
 func Place(sheet string, line, column int) lang.Text {
 	where := describeCell(sheet != "", line, column)
 	if sheet != "" {
-		where = lang.Text{"trang “%s”, %s", "sheet “%s”, %s"}.With(sheet, where)
+		where = lang.Text{"trang “%s”, %s", "worksheet “%s”, %s"}.With(sheet, where)
 	}
 	return where
 }

@@ -129,7 +129,7 @@ func TestNewPlan_ExistingCriteriaTakePrecedence(t *testing.T) {
 		t.Fatalf("%s %+v", got, p.Entries[0].Problems)
 	}
 	got := p.Entries[0].Problems[0].Words()[lang.English]
-	if got != "row 2, column 2: 55 points are above the maximum 50: mend the score, or the maximum" {
+	if got != "row 2, column 2: the score 55 is above the maximum of 50: correct the score or the maximum" {
 		t.Error(got)
 	}
 	h.mustRecord(p.Bodies()...)

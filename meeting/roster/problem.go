@@ -50,25 +50,77 @@ func (p Problem) Refuses() bool { return !p.Cell }
 // problemTexts contains the message for each Kind. %[1]s stands for
 // Problem.Text and %[2]s for Problem.Other.
 var problemTexts = map[Kind]lang.Text{
-	NoUnit:        {"thiếu tên đơn vị: ghi tên đơn vị, hoặc xóa dòng này", "the member's name is missing: write it, or delete the row"},
-	MoreCells:     {"có %[1]s ô mà chỉ có %[2]s tên cột: số có dấu phẩy thì đặt trong ngoặc kép, như \"97,5\"; cột thừa thì ghi tên", "%[1]s cells, and only %[2]s headings: put a number with a comma in quotes, such as \"97,5\"; name a further column"},
-	SameUnit:      {"“%[1]s” đã có ở dòng %[2]s: xóa một dòng, hoặc ghi tên cho khác nhau", "“%[1]s” stands in row %[2]s already: delete one of them, or tell the names apart"},
-	TooLong:       {"dài quá %[2]s chữ: viết gọn lại", "longer than %[2]s letters: shorten it"},
-	BadPhone:      {"“%[1]s” không phải là số điện thoại: sửa lại, hoặc để trống", "“%[1]s” is no telephone number: mend it, or leave it blank"},
-	SeveralPeople: {"“%[1]s” là nhiều người: ghi một người đại diện", "“%[1]s” are several people: name one representative"},
-	BadPoints:     {"“%[1]s” không phải là điểm: viết số không âm, nhiều nhất hai chữ số lẻ, như 97,5", "“%[1]s” is no score: write a number from 0 on with two decimals at the most, such as 97.5"},
-	OverMaximum:   {"%[1]s điểm vượt mức tối đa %[2]s: sửa điểm, hoặc sửa mức tối đa", "%[1]s points are above the maximum %[2]s: mend the score, or the maximum"},
-	Uncomputed:    {"công thức chưa có kết quả: mở bằng Excel, lưu lại, hoặc thay bằng giá trị", "the formula has no value yet: open the file in Excel and save it, or put the value in its place"},
-	ErrorValue:    {"công thức báo lỗi %[1]s: sửa công thức, hoặc thay bằng giá trị", "the formula fails with %[1]s: mend it, or put the value in its place"},
-	Formula:       {"“%[1]s” là công thức, không phải giá trị: thay bằng giá trị, hoặc xóa dấu ở đầu ô", "“%[1]s” is a formula, not a value: put the value in its place, or take out the sign before it"},
-	Unreadable:    {"“%[1]s” có chữ bị mất: gõ lại, hoặc chọn đúng bảng mã bằng --encoding", "“%[1]s” has lost a letter: type it again, or choose the right encoding with --encoding"},
-	UnitsFixed:    {"hội nghị đã khai mạc, không thêm đơn vị được nữa: sửa tên cho khớp với đơn vị đã có", "the meeting has begun and takes no further member: write the name of one that it has"},
-	Adjourned:     {"hội nghị đã bế mạc, không sửa danh sách được nữa: ghi thành bổ sung, hoặc chọn hội nghị khác", "the meeting is over and its list stays: record a correction, or choose another meeting"},
-	OnlySum:       {"chỉ có tổng %[1]s, không có điểm ở các cột: đơn vị chưa có điểm, ghi điểm từng cột", "there is only the total %[1]s, and no points in its columns: no score is taken, fill them in"},
-	OtherSum:      {"tổng trong danh sách là %[1]s, cộng các cột được %[2]s: lấy %[2]s", "the total in the list is %[1]s, its columns add up to %[2]s: %[2]s is taken"},
-	NoAward:       {"hội nghị chưa có danh hiệu “%[1]s”: thêm ở màn hình 4, hoặc sửa tên cho khớp, rồi đọc lại", "the meeting has no award “%[1]s”: add it on screen 4, or mend its name, and read the list again"},
-	OthersAward:   {"“%[1]s” không dành cho chính đơn vị này: ghi tên người, tập thể đăng ký ở phần Đăng ký", "“%[1]s” is not for this member itself: enter who registered by name in the register"},
-	OtherTotal:    {"dòng tổng ghi %[1]s, các dòng trên cộng được %[2]s", "the total says %[1]s, the rows above come to %[2]s"},
+	NoUnit: {
+		"thiếu tên đơn vị: hãy ghi tên hoặc xóa dòng này", "the member's name is missing: enter it or delete the row",
+	},
+	MoreCells: {
+		`có %[1]s ô nhưng chỉ có %[2]s tên cột: hãy đặt số có dấu phẩy trong ngoặc kép, như "97,5", ` +
+			"hoặc ghi tên cho cột thừa",
+		`%[1]s cells but only %[2]s headings: quote any number with a comma, such as "97,5", or add a heading`,
+	},
+	SameUnit: {
+		"“%[1]s” đã có ở dòng %[2]s: hãy xóa một dòng hoặc sửa để phân biệt hai tên",
+		"“%[1]s” is already in row %[2]s: delete one row or make the names distinct",
+	},
+	TooLong: {"dài quá %[2]s ký tự: hãy viết gọn lại", "longer than %[2]s characters: shorten it"},
+	BadPhone: {
+		"“%[1]s” không phải là số điện thoại: hãy sửa lại hoặc để trống",
+		"“%[1]s” is not a phone number: correct it or leave it blank",
+	},
+	SeveralPeople: {
+		"“%[1]s” gồm nhiều người: hãy ghi một người đại diện", "“%[1]s” names several people: enter one representative",
+	},
+	BadPoints: {
+		"“%[1]s” không phải là điểm: hãy ghi số không âm, tối đa hai chữ số thập phân, như 97,5",
+		"“%[1]s” is not a score: enter 0 or more, with up to two decimal places, such as 97.5",
+	},
+	OverMaximum: {
+		"%[1]s điểm vượt mức tối đa %[2]s: hãy sửa điểm hoặc mức tối đa",
+		"the score %[1]s is above the maximum of %[2]s: correct the score or the maximum",
+	},
+	Uncomputed: {
+		"công thức chưa có kết quả: hãy mở bằng Excel rồi lưu lại, hoặc thay bằng giá trị",
+		"the formula has no value yet: open the file in Excel and save it, or enter the value",
+	},
+	ErrorValue: {
+		"công thức báo lỗi %[1]s: hãy sửa công thức, hoặc thay bằng giá trị",
+		"the formula gives the error %[1]s: correct it or enter the value",
+	},
+	Formula: {
+		"“%[1]s” là công thức, không phải giá trị: hãy thay bằng giá trị, hoặc xóa dấu ở đầu ô",
+		"“%[1]s” is a formula, not a value: enter the value or remove the leading sign",
+	},
+	Unreadable: {
+		"“%[1]s” có chữ bị mất: hãy gõ lại, hoặc chọn đúng bảng mã bằng --encoding",
+		"“%[1]s” has a missing letter: retype it or choose the right encoding with --encoding",
+	},
+	UnitsFixed: {
+		"hội nghị đã khai mạc, không thêm đơn vị được nữa: hãy sửa tên cho khớp với đơn vị đã có",
+		"members cannot be added after the meeting has opened: use the name of an existing member",
+	},
+	Adjourned: {
+		"hội nghị đã bế mạc, không sửa danh sách được nữa: hãy ghi thành bổ sung, hoặc chọn hội nghị khác",
+		"the list cannot change after the meeting has closed: record a correction or choose another meeting",
+	},
+	OnlySum: {
+		"chỉ có tổng %[1]s, không có điểm từng cột nên chưa lấy điểm: hãy ghi điểm từng cột",
+		"there is only a total of %[1]s, so no score is imported: fill in the score columns",
+	},
+	OtherSum: {
+		"tổng trong danh sách là %[1]s, nhưng cộng các cột được %[2]s: chương trình lấy %[2]s",
+		"the total is %[1]s, but the columns add up to %[2]s: using %[2]s",
+	},
+	NoAward: {
+		"hội nghị chưa có danh hiệu “%[1]s”: hãy thêm ở màn hình 4 hoặc sửa tên cho khớp, rồi lấy lại danh sách",
+		"the meeting has no award “%[1]s”: add it on screen 4 or correct its name, then import the list again",
+	},
+	OthersAward: {
+		"“%[1]s” không dành cho chính đơn vị này: hãy ghi tên cá nhân, tập thể ở phần Đăng ký",
+		"this member cannot enter for “%[1]s” itself: add the entrants by name in the register",
+	},
+	OtherTotal: {
+		"dòng tổng ghi %[1]s, các dòng trên cộng được %[2]s", "the total is %[1]s, but the rows above add up to %[2]s",
+	},
 }
 
 // Words returns the full message for the user: the location, the problem and
@@ -108,12 +160,12 @@ var fieldTexts = map[Field]lang.Text{
 	Representative: {"người đại diện", "representative"},
 	Honorific:      {"danh xưng", "honorific"},
 	Office:         {"chức vụ", "office"},
-	Phone:          {"điện thoại", "telephone"},
+	Phone:          {"điện thoại", "phone"},
 	Score:          {"điểm", "score"},
 	Sum:            {"tổng", "total"},
 	Number:         {"số thứ tự", "number"},
 	Entered:        {"đăng ký", "entered for"},
-	Ignored:        {"không lấy", "not taken"},
+	Ignored:        {"không lấy", "not imported"},
 }
 
 // Words returns the name of the field for the user.

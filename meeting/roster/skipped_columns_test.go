@@ -44,7 +44,7 @@ func TestNewPlan_ReportsSkippedColumns(t *testing.T) {
 
 func TestNewPlan_SkipsTotalIfMeetingHasCriteria(t *testing.T) {
 	p := newScoringMeeting(t).planImport(splitRows("Đơn vị;Tổng điểm\nVụ A;50\nVụ B;40")...)
-	const want = "Not taken: columns: 1. Look at them, or mend the file and read it again."
+	const want = "Not imported: 1 column. Review the list, or correct the file and import it again."
 	skipped := len(p.LeftOut) == 1 && p.LeftOut[0].Why == roster.Twice
 	reported := p.Left() != nil && p.Left().Error() == want
 	if !skipped || !reported || len(p.Bodies()) != 0 {

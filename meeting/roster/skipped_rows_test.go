@@ -107,7 +107,7 @@ func TestNewPlan_BadPhoneSkipsOnlyCell(t *testing.T) {
 	if got := stateSymbols(p); got != "+=+" || p.Left() != nil {
 		t.Fatalf("%s %+v", got, p.Left())
 	}
-	const want = "dòng 2, cột 3: “hỏi văn thư” không phải là số điện thoại: sửa lại, hoặc để trống"
+	const want = "dòng 2, cột 3: “hỏi văn thư” không phải là số điện thoại: hãy sửa lại hoặc để trống"
 	if got := p.Entries[0].Problems; len(got) != 1 || got[0].Refuses() || got[0].Words()[lang.Vietnamese] != want {
 		t.Errorf("%+v", got)
 	}
@@ -306,13 +306,13 @@ func TestFind_ReportsMismatchedTotalRow(t *testing.T) {
 	const scored = "STT;Đơn vị;Số người;Điểm\n1;Vụ A;5;90\n2;Vụ B;7;80,5\n"
 	const subtotals = scored + ";Cộng khối I;;170,5\n3;Vụ C;;70\n;Cộng khối II;;70\n"
 	for list, want := range map[string]string{
-		scored + ";Tổng cộng;;300":      "row 4, column 4: the total says 300, the rows above come to 170.5",
+		scored + ";Tổng cộng;;300":      "row 4, column 4: the total is 300, but the rows above add up to 170.5",
 		scored + ";Tổng cộng;12;170,5":  "",
 		scored + ";Trung bình;;85,25":   "",
 		subtotals + ";Tổng cộng;;240,5": "",
-		subtotals + ";Tổng cộng;;250":   "row 7, column 4: the total says 250",
+		subtotals + ";Tổng cộng;;250":   "row 7, column 4: the total is 250",
 		"Đơn vị;Điểm\nVụ A;33,3333\nVụ B;33,3333\nVụ C;33,3333\nTổng;100":   "",
-		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;5": "row 4, column 2: the total says 5",
+		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;5": "row 4, column 2: the total is 5",
 		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;2": "",
 	} {
 		p, got := newTestMeeting(t).planImport(splitRows(list)...), ""
@@ -331,7 +331,7 @@ func TestFind_ReportsMismatchedTotalRow(t *testing.T) {
 // as skipped.
 func TestPlanLeft_MismatchedTotalIsNotSkipped(t *testing.T) {
 	p := newTestMeeting(t).planImport(splitRows("Đơn vị;Điểm tự chấm;Điểm thưởng;Tổng điểm\nVụ A;91;1;99")...)
-	if left := p.Left(); left == nil || !strings.HasPrefix(left.Error(), "Totals that do not add up: 1. Look") {
+	if left := p.Left(); left == nil || !strings.HasPrefix(left.Error(), "Found 1 incorrect total. Review") {
 		t.Error(left)
 	}
 }

@@ -16,10 +16,11 @@ func (p *program) archiveCommand() *cobra.Command {
 	var out string
 	c := &cobra.Command{
 		Use:   p.translate(lang.Text{"archive [HỘI-NGHỊ]", "archive [MEETING]"}),
-		Short: p.translate(lang.Text{"Ghi một hội nghị thành tệp lưu trữ", "Save a meeting as an archive"}),
+		Short: p.translate(lang.Text{"Lưu một hội nghị thành tệp lưu trữ", "Save a meeting as an archive"}),
 		Long: p.translate(lang.Text{
-			"Ghi cả hồ sơ của một hội nghị thành một tệp mang đi được. Chỉ ghi đè lên bản cũ của chính hồ sơ ấy.",
-			"Writes the meeting's record to one file. An existing file is replaced only if it is an older copy of that record.",
+			"Ghi toàn bộ hồ sơ của hội nghị vào một tệp. Chỉ ghi đè khi tệp đã có là bản cũ của chính hồ sơ đó.",
+			"Writes the meeting's record to one file. " +
+				"An existing file is replaced only if it is an older copy of that record.",
 		}),
 		Example: p.translate(lang.Text{
 			"thuky archive\nthuky archive 2020 --out luu-tru.jsonl",

@@ -12,11 +12,13 @@ func (p *program) backupCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: p.translate(lang.Text{"backup TỆP", "backup FILE"}),
 		Short: p.translate(lang.Text{
-			"Sao lưu cả cơ sở dữ liệu, kể cả khi đang họp", "Back up the database, even during a meeting",
+			"Sao lưu cơ sở dữ liệu, kể cả khi đang họp", "Back up the database, even during a meeting",
 		}),
 		Long: p.translate(lang.Text{
-			"Ghi cả cơ sở dữ liệu thành một tệp. Chỉ ghi đè lên bản sao lưu cũ của chính cơ sở dữ liệu ấy.",
-			"Writes the whole database to one file. An existing file is replaced only if it is an older backup of it.",
+			"Ghi toàn bộ cơ sở dữ liệu vào một tệp. " +
+				"Chỉ ghi đè khi tệp đã có là bản sao lưu cũ của chính cơ sở dữ liệu đó.",
+			"Writes the whole database to one file. " +
+				"An existing file is replaced only if it is an older backup of it.",
 		}),
 		Example: p.translate(lang.Text{"thuky backup sao-luu.db", "thuky backup backup.db"}),
 		Args:    argsBetween(1, 1),

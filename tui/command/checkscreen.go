@@ -12,9 +12,10 @@ import (
 func (p *program) checkScreenCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "check-screen",
-		Short: p.translate(lang.Text{"Bảng thử màn hình, máy chiếu", "Show a test card for the projector"}),
+		Short: p.translate(lang.Text{"Hiện bảng thử máy chiếu", "Show a test card for the projector"}),
 		Long: p.translate(lang.Text{
-			"Hiện chữ Việt, thanh, chữ số, màu của từng giao diện, kích thước cửa sổ và độ trễ: xem từ cuối phòng trước khi họp.",
+			"Hiện chữ tiếng Việt, biểu đồ, chữ số, màu của từng giao diện, kích thước cửa sổ và độ trễ. " +
+				"Hãy đứng ở cuối phòng xem thử trước khi họp.",
 			"Shows Vietnamese letters, bars, figures, each theme's colours, and the window's size and latency. " +
 				"Check it from the back of the room before the meeting.",
 		}),

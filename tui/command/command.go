@@ -72,8 +72,10 @@ func (p *program) errorMessage(err error) string {
 	explained := message != err.Error() || (p.lang == lang.English && isSentence)
 	if !explained {
 		message = p.translate(lang.Text{
-			"Có lỗi ngoài dự kiến (%s): làm lại, nếu vẫn lỗi thì giữ nguyên tệp và báo lại dòng này.",
-			"Something unforeseen went wrong (%s): do it again, and if it stays so keep the file and report this line.",
+			"Có lỗi ngoài dự kiến (%s). Hãy thử lại. " +
+				"Nếu vẫn lỗi, hãy giữ nguyên các tệp và gửi thông báo này cho người phụ trách phần mềm.",
+			"An unexpected error occurred (%s). Try again. " +
+				"If it happens again, keep your files and report this message.",
 		}, message)
 	}
 	return name.Normalize(message)

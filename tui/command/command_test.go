@@ -38,7 +38,7 @@ func runThuky(t *testing.T, args ...string) (string, int) {
 	return out.String(), status
 }
 
-// A command that opens a damaged database prints one sentence in the requested
+// A command that opens a damaged database prints one line in the requested
 // language. It names the newest valid backup and the file with the salvaged
 // events.
 func TestRun_DamagedDatabaseNamesBackupAndRescueFile(t *testing.T) {
@@ -62,7 +62,7 @@ func TestRun_DamagedDatabaseNamesBackupAndRescueFile(t *testing.T) {
 		{
 			[]string{"demo"},
 			exitFailed,
-			"giữ lại tệp hỏng dưới tên khác rồi chép vào chỗ ấy bản sao lưu tốt gần nhất " + backup,
+			"Hãy đổi tên tệp hỏng, rồi chép bản sao lưu tốt gần nhất " + backup,
 		},
 		{[]string{"verify"}, exitCheckFailed, "demo-2020-cuu-duoc.jsonl ("},
 		{[]string{"verify", "--lang", "en"}, exitCheckFailed, "copy the newest good backup " + backup},
@@ -87,7 +87,7 @@ func TestRun_DamagedDatabaseNamesBackupAndRescueFile(t *testing.T) {
 func TestErrorMessage_WrapsUnexpectedError(t *testing.T) {
 	t.Parallel()
 	for l, want := range []string{
-		"Có lỗi ngoài dự kiến (connection reset): ", "Something unforeseen went wrong (connection reset): ",
+		"Có lỗi ngoài dự kiến (connection reset). ", "An unexpected error occurred (connection reset). ",
 	} {
 		p := &program{lang: lang.Lang(l)}
 		got := p.errorMessage(errors.New("connection reset"))

@@ -15,12 +15,10 @@ func (p *program) completionCommand() *cobra.Command {
 	var noDescriptions bool
 	shells := []string{"bash", "fish", "powershell", "zsh"}
 	c := &cobra.Command{
-		Use: "completion SHELL",
-		Short: p.translate(lang.Text{
-			"Để phím Tab điền nốt lệnh, hội nghị, văn bản", "Generate shell completions",
-		}),
+		Use:   "completion SHELL",
+		Short: p.translate(lang.Text{"Tạo tập lệnh gợi ý bằng phím Tab", "Generate shell completions"}),
 		Long: p.translate(lang.Text{
-			"In tập lệnh để shell điền nốt lệnh, tùy chọn, hội nghị, văn bản, định dạng khi nhấn Tab.\n" +
+			"In tập lệnh giúp phím Tab gợi ý lệnh, tùy chọn, hội nghị, văn bản và định dạng.\n" +
 				"SHELL là bash (cần gói bash-completion), zsh, fish hoặc powershell.",
 			"Prints a script that lets Tab complete commands, flags, meetings, documents and formats.\n" +
 				"SHELL is bash (which needs the bash-completion package), zsh, fish or powershell.",
@@ -54,7 +52,7 @@ func (p *program) completionCommand() *cobra.Command {
 		},
 	}
 	c.Flags().BoolVar(&noDescriptions, "no-descriptions", false,
-		p.translate(lang.Text{"không kèm giải thích", "omit descriptions"}))
+		p.translate(lang.Text{"không kèm phần mô tả", "omit descriptions"}))
 	return c
 }
 
@@ -63,8 +61,10 @@ func (p *program) completionCommand() *cobra.Command {
 // in place of a meeting.
 func (p *program) addMeetingArgHelp(c *cobra.Command) {
 	c.Long += "\n" + p.translate(lang.Text{
-		"HỘI-NGHỊ là phần đầu của mã, năm, hoặc một chữ trong tên; chỉ có một hội nghị thì không cần ghi.",
-		"MEETING is the start of an ID, a year, or a word from the title. You can omit it if there is only one meeting.",
+		"HỘI-NGHỊ là phần đầu của mã, năm hoặc một từ trong tên hội nghị. " +
+			"Nếu chỉ có một hội nghị thì không cần ghi.",
+		"MEETING is the start of an ID, a year, or a word from the title. " +
+			"You can omit it if there is only one meeting.",
 	})
 	c.ValidArgsFunction = func(c *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		if len(args) > 0 {

@@ -25,26 +25,28 @@ func (p *program) demoCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "demo",
 		Short: p.translate(lang.Text{
-			"Một hội nghị để xem thử, trong cơ sở dữ liệu riêng", "Try a sample meeting in a separate database",
+			"Dùng thử với hội nghị mẫu, trong cơ sở dữ liệu riêng", "Try a sample meeting in a separate database",
 		}),
 		Long: p.translate(lang.Text{
-			"Cho chọn hội nghị năm 2020 của một cụm thi đua, hoặc đại hội thường niên của một câu lạc bộ (tiếng Anh);\n" +
-				"cuộc nào đang dở thì tiếp tục. Không có terminal thì chỉ lập cơ sở dữ liệu, in đường dẫn và mã hội nghị.",
-			"Offers a club's annual meeting and a Vietnamese conference from 2020, or resumes the demo in progress.\n" +
-				"Without a terminal, it creates the database and prints its path and the meeting's ID. The default is then the conference.",
+			"Cho chọn hội nghị năm 2020 của một cụm thi đua hoặc đại hội thường niên của một " +
+				"câu lạc bộ (tiếng Anh). Bản nào đang dùng dở thì được mở tiếp.\n" +
+				"Nếu không chạy trong cửa sổ dòng lệnh, lệnh chỉ tạo cơ sở dữ liệu rồi in đường dẫn và mã hội nghị.",
+			"Offers a club's annual meeting and a Vietnamese conference from 2020, " +
+				"or resumes the demo in progress.\n" +
+				"Without a terminal, it creates the database and prints its path and the meeting's ID. " +
+				"The default is then the conference.",
 		}),
 		Example: "thuky demo\nthuky demo --kind annual\nthuky --db demo.db demo --finished",
 		Args:    argsBetween(0, 0),
 		RunE:    func(*cobra.Command, []string) error { return p.openDemo(p.db, flags) },
 	}
 	c.Flags().StringVar(&flags.kind, "kind", "", p.translate(lang.Text{
-		"mở ngay bản này; --again và --finished không đụng đến bản kia",
-		"open this demo, and apply --again or --finished only to it",
+		"mở bản minh họa này; --again và --finished chỉ áp dụng cho bản đó", "demo to open, restart or finish",
 	}))
 	p.setValueName(c, "kind", typeValue)
 	setFlagChoices(c, "kind", demo.Kinds(p.lang))
 	c.Flags().BoolVar(&flags.finished, "finished", false,
-		p.translate(lang.Text{"hội nghị đã kết thúc", "open the completed meeting"}))
+		p.translate(lang.Text{"mở hội nghị đã bế mạc", "open the completed meeting"}))
 	c.Flags().BoolVar(&flags.again, "again", false,
 		p.translate(lang.Text{"làm lại từ đầu", "restart the demo"}))
 	return c

@@ -24,7 +24,7 @@ func TestDBFlag_SuggestsMissingEtcdScheme(t *testing.T) {
 		{"may1:2379,[::1]:2379", "demo", "may1:2379,[::1]:2379"},
 		{"https://may1:2379,https://may2:2379", "list", "may1:2379,may2:2379"},
 	} {
-		want := "There is no file " + c.db + ": do you mean --db etcd://" + c.meant + ", the cluster?\n"
+		want := "Cannot find the file " + c.db + ". If you meant a cluster, use --db etcd://" + c.meant + ".\n"
 		if stderr, suggested := suggestsCluster(c.db, strings.Fields(c.command)...); !suggested || stderr != want {
 			t.Errorf("%s %s: %s", c.db, c.command, stderr)
 		}

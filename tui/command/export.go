@@ -25,14 +25,20 @@ func (p *program) exportCommand() *cobra.Command {
 	var documents, formats []string
 	c := &cobra.Command{
 		Use:   p.translate(lang.Text{"export [HỘI-NGHỊ]", "export [MEETING]"}),
-		Short: p.translate(lang.Text{"Ghi biên bản và các văn bản", "Export the minutes and other documents"}),
+		Short: p.translate(lang.Text{"Xuất biên bản và các văn bản khác", "Export the minutes and other documents"}),
 		Long: p.translate(lang.Text{
-			"Ghi các văn bản của một hội nghị, bằng ngôn ngữ của hội nghị ấy, vào một thư mục mang tên hội nghị ấy, và in tên các tệp đã ghi.",
-			"Writes the documents, in the meeting's language, to a folder named after the meeting, and prints their paths.",
+			"Xuất các văn bản bằng ngôn ngữ của hội nghị vào thư mục mang tên hội nghị, " +
+				"rồi in đường dẫn các tệp.",
+			"Writes the documents, in the meeting's language, to a folder named after the meeting, " +
+				"and prints their paths.",
 		}),
 		Example: p.translate(lang.Text{
-			"thuky export\nthuky export 2020 --out bien-ban --paper minutes --format docx",
-			"thuky export\nthuky export 2020 --out papers --paper minutes --format docx",
+			"thuky export\n" +
+				"thuky export --paper chuong-trinh,giay-moi --format pdf\n" +
+				"thuky export 2020 --out van-ban --format docx",
+			"thuky export\n" +
+				"thuky export --paper agenda,notice --format pdf\n" +
+				"thuky export 2020 --out documents --format docx",
 		}),
 		Args: argsBetween(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -56,7 +62,7 @@ func (p *program) exportCommand() *cobra.Command {
 	}
 	p.addMeetingArgHelp(c)
 	c.Flags().StringVar(&out, "out", ".", p.translate(lang.Text{
-		"thư mục để ghi vào, lập mới nếu chưa có", "output folder, which is created if necessary",
+		"thư mục lưu văn bản, được tạo nếu chưa có", "output folder, created if necessary",
 	}))
 	p.setValueName(c, "out", lang.Text{"THƯ-MỤC", "FOLDER"})
 	p.describeDefault(c, "out", lang.Text{"thư mục hiện tại", "the current folder"})

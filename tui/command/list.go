@@ -19,10 +19,12 @@ func (p *program) listCommand() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{
 		Use:   "list",
-		Short: p.translate(lang.Text{"Các hội nghị trong cơ sở dữ liệu", "List meetings"}),
+		Short: p.translate(lang.Text{"Liệt kê các hội nghị", "List meetings"}),
 		Long: p.translate(lang.Text{
-			"Mỗi hội nghị một dòng: mã, năm, tình trạng, số đơn vị, tên.",
-			"Prints each meeting's ID, year, state, number of members and title.",
+			"In mã, ngày họp, tình trạng, số thành viên và tên của từng hội nghị. " +
+				"Khi chuyển hướng đầu ra, các cột cách nhau bằng dấu tab và ngày họp được thay bằng năm.",
+			"Prints each meeting's ID, date, state, number of members and title. " +
+				"Piped output is tab-separated, and has the year instead of the date.",
 		}),
 		Example: "thuky list\nthuky list --json",
 		Args:    argsBetween(0, 0),
@@ -44,7 +46,7 @@ func (p *program) listCommand() *cobra.Command {
 			})
 		},
 	}
-	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"dạng JSON", "print JSON"}))
+	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"in ra dạng JSON", "print JSON"}))
 	return c
 }
 

@@ -14,14 +14,14 @@ import (
 func (p *program) manCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "man",
-		Short: p.translate(lang.Text{"Trang hướng dẫn cho lệnh man", "Print the manual page"}),
+		Short: p.translate(lang.Text{"In trang hướng dẫn cho lệnh man", "Print the manual page"}),
 		Long: p.translate(lang.Text{
-			"In trang hướng dẫn đủ mọi lệnh và tùy chọn: đọc bằng man, hoặc ghi vào nơi man tìm.",
+			"Trang này mô tả mọi lệnh và tùy chọn. Có thể đọc ngay bằng man hoặc cài vào thư mục của man.",
 			"The page describes every command and flag. Pipe it to man, or install it on your man path.",
 		}),
 		Example: p.translate(lang.Text{
 			"thuky man | man -l -\nthuky man > ~/.local/share/man/man1/thuky.1",
-			"thuky --lang en man | man -l -\nthuky --lang en man > ~/.local/share/man/man1/thuky.1",
+			"thuky man | man -l -\nthuky man > ~/.local/share/man/man1/thuky.1",
 		}),
 		Args: argsBetween(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {

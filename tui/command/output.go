@@ -48,8 +48,8 @@ func (o *output) Write(p []byte) (int, error) {
 	n, err := o.w.Write(p)
 	if err != nil {
 		e := lang.Errorf(nil, lang.Text{
-			"Chưa ghi hết được ra đầu ra chuẩn (%v): kiểm tra nơi nhận.",
-			"The answer could not be written to standard output (%v): look at where it is redirected to.",
+			"Không ghi được ra đầu ra chuẩn (%v). Hãy kiểm tra tệp hoặc chương trình nhận kết quả.",
+			"Cannot write to standard output (%v). Check the file or program that it is redirected to.",
 		}, err)
 		e.Cause, o.err = err, e
 	}

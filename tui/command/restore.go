@@ -15,14 +15,20 @@ import (
 // restoreCommand returns the command that imports an archive into the database.
 func (p *program) restoreCommand() *cobra.Command {
 	return &cobra.Command{
-		Use:   p.translate(lang.Text{"restore TỆP", "restore FILE"}),
-		Short: p.translate(lang.Text{"Đưa tệp lưu trữ vào cơ sở dữ liệu", "Import a meeting from an archive"}),
+		Use: p.translate(lang.Text{"restore TỆP", "restore FILE"}),
+		Short: p.translate(lang.Text{
+			"Đưa hội nghị từ tệp lưu trữ vào cơ sở dữ liệu", "Import a meeting from an archive",
+		}),
 		Long: p.translate(lang.Text{
-			"Kiểm tra tệp lưu trữ rồi đưa cả hồ sơ vào cơ sở dữ liệu; hồ sơ đã có thì chỉ thêm phần còn thiếu.\n" +
-				"Không ghi gì, mã kết thúc 2: khi tệp hỏng, khi đã có bản khác, hoặc khi hồ sơ đã có dài hơn tệp.\n" +
-				"Tệp là phần cứu được từ cơ sở dữ liệu hỏng: đưa vào đến chỗ thiếu đầu tiên, mã kết thúc 5.",
-			"Verifies the archive and imports it. If the meeting already exists, the missing events are appended.\n" +
-				"Exits with status 2, changing nothing, if the file is damaged or the database has a different or longer record.\n" +
+			"Kiểm tra tệp lưu trữ rồi đưa vào cơ sở dữ liệu. " +
+				"Nếu hội nghị đã có, lệnh chỉ thêm các bản ghi còn thiếu.\n" +
+				"Mã kết thúc là 2 và không ghi gì nếu tệp bị hỏng, " +
+				"hoặc cơ sở dữ liệu đã có hồ sơ khác hay dài hơn.\n" +
+				"Nếu tệp khôi phục không đầy đủ, lệnh đưa vào đến chỗ thiếu đầu tiên và mã kết thúc là 5.",
+			"Verifies the archive and imports it. " +
+				"If the meeting already exists, the missing events are appended.\n" +
+				"Exits with status 2, changing nothing, if the file is damaged or the database has " +
+				"a different or longer record.\n" +
 				"If a recovered file has gaps, imports the events before the first gap and exits with status 5.",
 		}),
 		Example: p.translate(lang.Text{

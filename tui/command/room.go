@@ -21,15 +21,15 @@ import (
 // terminal.
 func (p *program) roomViewCommand() *cobra.Command {
 	c := &cobra.Command{
-		Use: p.translate(lang.Text{"room [HỘI-NGHỊ]", "room [MEETING]"}),
-		Short: p.translate(lang.Text{
-			"Cửa sổ cho phòng họp, theo chương trình đang chạy", "Open the room view for a projector",
-		}),
+		Use:   p.translate(lang.Text{"room [HỘI-NGHỊ]", "room [MEETING]"}),
+		Short: p.translate(lang.Text{"Mở màn hình phòng họp để chiếu", "Open the room view for a projector"}),
 		Long: p.translate(lang.Text{
-			"Chạy trong một cửa sổ dòng lệnh thứ hai, kéo sang máy chiếu: hiện những gì phòng họp cần thấy của hội nghị đang mở,\n" +
-				"và chờ khi chương trình chưa chạy. Ctrl+Q đóng cửa sổ, phím khác vẽ lại cả cửa sổ.",
-			"Run this in a second terminal and move the window to the projector. It follows the open meeting,\n" +
-				"and waits if thuky is not running. Ctrl+Q closes it, and any other key redraws it.",
+			"Chạy lệnh này trong cửa sổ dòng lệnh thứ hai rồi kéo cửa sổ sang máy chiếu. " +
+				"Màn hình hiện theo hội nghị đang mở, và chờ nếu thuky chưa chạy. " +
+				"Nhấn Ctrl+Q để đóng, nhấn phím khác để vẽ lại.",
+			"Run this in a second terminal and move the window to the projector. " +
+				"It follows the open meeting, and waits if thuky is not running. " +
+				"Ctrl+Q closes it, and any other key redraws it.",
 		}),
 		Example: "thuky room\nthuky --db 2020.db room",
 		Args:    argsBetween(0, 1),

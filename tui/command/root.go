@@ -37,19 +37,21 @@ func (p *program) rootCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use: "thuky",
 		Short: p.translate(lang.Text{
-			"Thư ký hội nghị: điều hành, biểu quyết, biên bản", "Run a meeting, count its votes and write its minutes",
+			"Điều hành hội nghị, kiểm phiếu và lập biên bản", "Run a meeting, count its votes and write its minutes",
 		}),
 		Long: p.translate(lang.Text{
-			"thuky điều hành một hội nghị từ terminal: chương trình, điểm danh, đề cử, bỏ phiếu, quyết định, biên bản.\n" +
-				"Không có lệnh con: mở hội nghị đang diễn ra, hoặc danh sách hội nghị.\n" +
-				"Ghi ra tệp hay cho chương trình khác (không kể hướng dẫn) thì bằng tiếng Việt, trừ khi --lang hoặc THUKY_LANG chọn khác.\n" +
-				"Mã kết thúc: 0 xong; 1 hỏng; 2 dùng sai hoặc dữ liệu vào sai; 3 kiểm tra không đúng, hoặc danh sách còn dòng không lấy; " +
-				"4 cơ sở dữ liệu đang được mở; 5 tệp là phần cứu được, còn thiếu.",
-			"thuky runs a formal meeting from a terminal: agenda, roll call, nominations, ballots, decisions, minutes.\n" +
-				"Without a command it opens the meeting in progress, or the list of meetings.\n" +
-				"Documents use their meeting's language. For English in piped output, use --lang en or set THUKY_LANG=en.\n" +
-				"Exit status: 0 done; 1 failed; 2 invalid usage or input; 3 a check failed, or an import skipped data; " +
-				"4 the database is in use; 5 a recovered file is incomplete.",
+			"Nếu không kèm lệnh, thuky mở hội nghị đang diễn ra hoặc danh sách hội nghị.\n" +
+				"Văn bản dùng ngôn ngữ của hội nghị. " +
+				"Dữ liệu chuyển sang tệp hoặc chương trình khác dùng tiếng Việt, " +
+				"trừ khi có --lang en hoặc THUKY_LANG=en.\n" +
+				"Mã kết thúc: 0 thành công; 1 thất bại; 2 sai cách dùng hoặc dữ liệu vào; " +
+				"3 kiểm tra không đạt hoặc có dữ liệu bị bỏ qua; 4 cơ sở dữ liệu đang được mở; " +
+				"5 tệp khôi phục không đầy đủ.",
+			"Without a command, thuky opens the meeting in progress, or the list of meetings.\n" +
+				"Documents use their meeting's language. " +
+				"Piped data is in Vietnamese unless you use --lang en or set THUKY_LANG=en.\n" +
+				"Exit status: 0 success; 1 failure; 2 invalid usage or input; 3 a check failed, " +
+				"or an import skipped data; 4 the database is in use; 5 a recovered file is incomplete.",
 		}),
 		Example: "thuky demo\nthuky --db 2020.db\nthuky --db 2020.db export --format docx",
 		Args: func(c *cobra.Command, args []string) error {
@@ -73,8 +75,10 @@ func (p *program) rootCommand() *cobra.Command {
 			switch inUse := errors.Is(err, fault.ErrInUse); {
 			case inUse && len(args) == 1:
 				return lang.Errorf(err, lang.Text{
-					"Thuky đang mở: ở đó, chọn “Nhận bàn giao” ở danh sách hội nghị, hoặc đóng lại rồi mở tệp này.",
-					"Thuky is open: choose “Take over a meeting” in its list of meetings, or close it and open this file again.",
+					"Thuky đang mở. Hãy chọn “Nhận bàn giao” trong danh sách hội nghị, " +
+						"hoặc đóng thuky rồi mở lại tệp này.",
+					"Thuky is already open. Choose “Take over a meeting” in its list of meetings, " +
+						"or close it and open this file again.",
 				})
 			case inUse && startedByDoubleClick():
 				return p.runRoomView(c, nil)
@@ -90,9 +94,9 @@ func (p *program) rootCommand() *cobra.Command {
 	}
 	c.SetFlagErrorFunc(translateFlagError)
 	c.SetVersionTemplate("{{.Name}} {{.Version}}\n")
-	c.Flags().BoolP("version", "v", false, p.translate(lang.Text{"phiên bản", "print the version"}))
+	c.Flags().BoolP("version", "v", false, p.translate(lang.Text{"xem phiên bản", "print the version"}))
 	c.Flags().BoolVar(&showLicenses, "licenses", false,
-		p.translate(lang.Text{"giấy phép của các thư viện đã dùng", "print the licences of the libraries"}))
+		p.translate(lang.Text{"xem giấy phép của các thư viện", "print the licences of the libraries"}))
 	p.addGlobalFlags(c)
 	p.addCommands(c)
 	c.SetHelpFunc(p.printHelp)

@@ -29,10 +29,13 @@ func (p *program) summaryCommand() *cobra.Command {
 			"Tổng hợp đề nghị khen thưởng của mọi hội nghị", "List those proposed for awards across meetings",
 		}),
 		Long: p.translate(lang.Text{
-			"Một bảng: ai được đề nghị danh hiệu nào, bao nhiêu phiếu, theo thể lệ nào, thứ mấy. Lấy từ mọi hội nghị trong cơ sở dữ liệu,\n" +
-				"hoặc từ các tệp lưu trữ và tệp bàn giao trong một thư mục. Mỗi hồ sơ được kiểm tra trước; hồ sơ không đúng được nêu tên và bỏ ra, mã kết thúc 3.",
-			"Prints each name with its award, votes, voting rule and rank. The table covers all meetings in the database,\n" +
-				"or the archives and .thuky files in FOLDER. A record that fails verification is reported and omitted, and the exit status is 3.",
+			"In tên, danh hiệu, số phiếu, thể lệ và thứ hạng của từng trường hợp được đề nghị. " +
+				"Số liệu lấy từ mọi hội nghị trong cơ sở dữ liệu, " +
+				"hoặc từ các tệp lưu trữ và tệp bàn giao trong THƯ-MỤC.\n" +
+				"Hồ sơ không hợp lệ được báo và không đưa vào bảng; khi đó mã kết thúc là 3.",
+			"Prints each name with its award, votes, voting rule and rank. " +
+				"It covers all meetings in the database, or the archives and .thuky files in FOLDER.\n" +
+				"A record that fails verification is reported and omitted, and the exit status is 3.",
 		}),
 		Example: "thuky summary --year 2026\nthuky summary D:\\2026 --out 2026.xlsx",
 		Args:    argsBetween(0, 1),
@@ -57,8 +60,7 @@ func (p *program) summaryCommand() *cobra.Command {
 			}
 			if err == nil && skipped > 0 {
 				message := lang.Text{
-					"%d hồ sơ không đúng, không có trong bảng.",
-					"%d record(s) do not hold, and are not in the table.",
+					"Có %d hồ sơ không hợp lệ nên không được đưa vào bảng.", "The table omits %d invalid record(s).",
 				}
 				err = fmt.Errorf("%w: %w", errCheckFailed, lang.Errorf(nil, message, skipped))
 			}
@@ -66,13 +68,13 @@ func (p *program) summaryCommand() *cobra.Command {
 		},
 	}
 	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
-		"tệp .xlsx hoặc .csv; không ghi thì in ra", "write the table to this .xlsx or .csv file",
+		"ghi bảng vào tệp .xlsx hoặc .csv này", "write the table to this .xlsx or .csv file",
 	}))
 	p.setValueName(c, "out", fileValue)
 	c.Flags().IntVar(&year, "year", 0, p.translate(lang.Text{"chỉ tổng hợp năm này", "include only this year"}))
 	p.setValueName(c, "year", lang.Text{"NĂM", "YEAR"})
 	p.describeDefault(c, "year", lang.Text{"mọi năm", "all years"})
-	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"dạng JSON", "print JSON"}))
+	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"in ra dạng JSON", "print JSON"}))
 	return c
 }
 
@@ -91,8 +93,7 @@ func (p *program) writeSummary(rows []paper.Proposed, out string, asJSON bool) e
 		return p.out.printJSON(rows)
 	case out == "" && len(rows) == 0:
 		fmt.Fprintln(p.errOut, p.translate(lang.Text{
-			"Chưa hội nghị nào có kết quả đề nghị khen thưởng.",
-			"No meeting has proposed anybody for an award yet.",
+			"Chưa hội nghị nào có kết quả đề nghị khen thưởng.", "No meeting has proposed anyone for an award yet.",
 		}))
 		return nil
 	case out == "" && p.out.isTerminal():

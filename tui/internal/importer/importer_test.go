@@ -191,9 +191,9 @@ func TestPreview_WarnsAboutWrongTotalAndUnknownColumn(t *testing.T) {
 	s.Press("2", "ctrl+o", "enter")
 	s.WantText(text.RosterLeftOut, "Điểm nóng")
 	s.WantText(text.RosterCount, 3, 3)
-	s.Want("chưa biết cột này")
+	s.Want("chưa rõ nội dung")
 	s.Press("n")
-	s.Want("+ Vụ C", "ô F4: tổng trong danh sách là 141, cộng các cột được 71")
+	s.Want("+ Vụ C", "ô F4: tổng trong danh sách là 141, nhưng cộng các cột được 71")
 	s.WantNoEvents(func() { s.Press("enter") }) // The first Enter only warns.
 	s.WantText(text.RosterSure)
 	s.Press("enter")

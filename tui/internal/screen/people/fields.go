@@ -100,21 +100,25 @@ func NameField(c *ui.Context, fd dialog.Field) dialog.Field {
 }
 
 // KnownNameField is like [NameField], but asks for confirmation of an unknown
-// name if the meeting has members. Use it for names that the audience will see,
+// name if all members are listed. Use it for names that the audience will see,
 // where an unknown name is usually a typing error.
 func KnownNameField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd = NameField(c, fd)
-	if len(c.Meeting.Units) > 0 {
+	if listsEveryMember(c.Meeting) {
 		fd.NameWarning = func(string) error { return nil }
 	}
 	return fd
 }
 
+// listsEveryMember reports whether m has a full member list. If not, an unknown
+// name is no sign of a mistake.
+func listsEveryMember(m *meeting.Meeting) bool { return len(m.Units) > 0 && !m.HasPartialList() }
+
 // PresentMemberField is like [KnownNameField]. If the members are individuals,
 // the field also asks for confirmation when the named member is not present.
 func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd = KnownNameField(c, fd)
-	if !c.Form.Persons {
+	if !c.Form.Persons || !listsEveryMember(c.Meeting) {
 		return fd
 	}
 	m := c.Meeting
@@ -134,7 +138,8 @@ func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
 // contains no personal names, as in a list of organisations only.
 func OfficerField(c *ui.Context, fd dialog.Field) dialog.Field {
 	fd.MemberCount, fd.MembersArePersons = len(fd.KnownNames), true
-	if slices.ContainsFunc(c.Meeting.Units, func(u *meeting.Unit) bool { return u.Attendee().Name != "" }) {
+	hasName := func(u *meeting.Unit) bool { return u.Attendee().Name != "" }
+	if slices.ContainsFunc(c.Meeting.Units, hasName) && listsEveryMember(c.Meeting) {
 		fd.NameWarning = func(string) error { return nil }
 	}
 	return fd

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"thuky/meeting/ballot"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
 )
@@ -69,8 +70,9 @@ func (m *Meeting) planNextRound(t *Title) (Next, error) {
 func (t *Title) ruleForSeats(seats int) Rule {
 	r := t.Rule
 	r.Rule = r.WithQuota(seats)
-	if !r.Method.Secret() {
-		r.Marks, r.Strike = 0, false // these apply only to ballot papers
+	if !r.Method.Secret() { // the type of paper and the limit on its marks do not apply
+		r.Rule = ballot.Plain().Apply(r.Rule)
+		r.Marks = 0
 	}
 	return r
 }
@@ -365,9 +367,9 @@ func (b UnopposedDeclared) withDerivedFields(m *Meeting) Body {
 	if r, ok := b.toRoundOpened().withDerivedFields(m).(RoundOpened); ok {
 		b.Rule, b.Candidates = r.Rule, r.Candidates
 	}
-	if b.Rule != nil && b.Rule.Strike { // there is no ballot paper to strike names from
+	if b.Rule != nil { // there is no ballot paper
 		b.Rule = new(*b.Rule)
-		b.Rule.Strike = false
+		b.Rule.Rule = ballot.Plain().Apply(b.Rule.Rule)
 	}
 	return b
 }
@@ -393,9 +395,9 @@ func (b UnopposedDeclared) check(m *Meeting, at time.Time) error {
 }
 
 func (b UnopposedDeclared) checkReplay(m *Meeting) error {
-	strikesNames := b.Rule != nil && b.Rule.Strike
+	hasBallotType := b.Rule != nil && !ballot.IsPlain(b.Rule.Rule)
 	return firstError(
-		refuseIf(b.toRoundOpened().needsVersion6() || strikesNames, errUnsupported, b.Kind()),
+		refuseIf(b.toRoundOpened().needsVersion6() || hasBallotType, errUnsupported, b.Kind()),
 		b.toRoundOpened().checkReplay(m),
 	)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"thuky/meeting/ballot"
 	"thuky/meeting/name"
 )
 
@@ -156,7 +157,7 @@ func (s Submission) checkSupported() error {
 	return firstError(
 		errorOf(s.Rule.unsupportedField()),
 		checkOneOf(s.Rule.Nobody, ""),
-		refuseIf(s.Rule.Strike, ErrBallot),
+		refuseIf(!ballot.IsPlain(s.Rule.Rule), ErrBallot),
 		checkOneOf(cmp.Or(s.About, Business), Matters()...),
 	)
 }

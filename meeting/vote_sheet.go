@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
 )
 
@@ -20,7 +21,7 @@ import (
 // be the winners of another vote. Its ballot papers must have boxes to mark,
 // and be entered one by one rather than as totals.
 func (m *Meeting) MayShare(t *Title) bool {
-	return t.Rule.Method == SecretPapers && !t.Rule.Strike && t.From == "" && m.LastRound(t) == nil
+	return t.Rule.Method == SecretPapers && ballot.IsPlain(t.Rule.Rule) && t.From == "" && m.LastRound(t) == nil
 }
 
 // usesCombinedPaper reports whether the election t will share a ballot paper
@@ -86,7 +87,7 @@ func (b RoundOpened) checkCombinedPaper(m *Meeting, at time.Time) error {
 func (b RoundOpened) checkCombinedPaperReplay(m *Meeting) error {
 	var rounds, titles []ID
 	for _, part := range b.splitByElection() {
-		needsOwnPaper := part.Title == "" || (part.Rule != nil && part.Rule.Strike)
+		needsOwnPaper := part.Title == "" || (part.Rule != nil && !ballot.IsPlain(part.Rule.Rule))
 		repeated := slices.Contains(titles, part.Title)
 		if err := firstError(part.checkReplay(m), refuseIf(needsOwnPaper || repeated, ErrBallot)); err != nil {
 			return err

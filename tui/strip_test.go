@@ -192,7 +192,7 @@ func TestStrip_PagesLongQuestionOverSlide(t *testing.T) {
 
 func TestStrip_ShowsMarksOfOpenCount(t *testing.T) {
 	s := story.OpenMirrored(t, story.Counting(5, 5, 3)).Press("5", "enter", "1", "3")
-	s.WantStrip("phiếu 1/5", text.PaperValidOf.In(lang.Vietnamese, 2, 2))
+	s.WantStrip("phiếu 1/5", "hợp lệ, đã chọn 2 trên tối đa 2")
 	wantCursorAfter(s, "› 1 3")
 	s.Press("2").WantStrip("1 2 3", "✗")
 	s.Press("2", "enter").WantStrip("phiếu 2/5", "1 3 ✓", "Ctrl+X")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/tally"
@@ -219,17 +220,11 @@ func (s ballotPaper) printedPages() []Block {
 // contentBlocks returns the content of one ballot paper: a space for the stamp
 // beside the heading and instructions, and the candidates below.
 func (s ballotPaper) contentBlocks(g pageGrid) []Block {
-	boxes := []string{s.localise(agreeColumn), s.localise(againstColumn)}
-	switch {
-	case s.rule.Strike:
-		boxes = nil
-	case s.hasOneBoxPerName():
-		boxes = []string{"Vote"}
-	}
+	boxes := s.form().Boxes
 	marks := Table{Rows: s.candidateRows(len(boxes)), Tall: g.rowHeight}
 	marks.Columns = []Column{{Title: s.localise(numberColumn), Align: Center}, {Title: s.namesColumnTitle()}}
 	for _, box := range boxes {
-		marks.Columns = append(marks.Columns, Column{Title: box, Align: Center})
+		marks.Columns = append(marks.Columns, Column{Title: s.localise(box), Align: Center})
 	}
 	widths := s.columnWidths(g)
 	for i := range marks.Columns {
@@ -248,21 +243,20 @@ func (s ballotPaper) contentBlocks(g pageGrid) []Block {
 	}, marks)
 }
 
-// hasOneBoxPerName reports whether every vote on the ballot paper has a single
-// box beside each name.
-func (s ballotPaper) hasOneBoxPerName() bool {
-	return !slices.ContainsFunc(s.partsOrSelf(), func(part ballotPaper) bool {
-		return !usesOneBoxPerName(s.newWriter(), part.rule)
-	})
-}
-
-// usesOneBoxPerName reports whether ballot papers under the rule r have no box
-// for voting against a candidate. English ballot papers omit that box if a mark
-// in it would count the same as no mark. That is so if the most votes win, or
-// if a majority of the ballot papers is needed.
-func usesOneBoxPerName(l lang.Speaker, r tally.Rule) bool {
-	againstHasNoEffect := r.Threshold.Num == 0 || r.Base == tally.Valid || r.Base == tally.Marked
-	return l.Speaks() == lang.English && !r.Strike && againstHasNoEffect
+// form returns the content that the type of ballot paper prescribes. A combined
+// ballot paper takes the form of the vote that needs the most boxes.
+func (s ballotPaper) form() ballot.Form {
+	var forms []ballot.Form
+	w := s.newWriter()
+	for _, part := range s.partsOrSelf() {
+		forms = append(forms, ballot.Of(part.rule).Form(ballot.Printing{
+			Wording: ballot.Wording{Speaker: w, Number: w.formatCount},
+			Phrase:  w.phrase,
+			Noun:    part.singularCandidateNoun(),
+			Lines:   len(part.candidateLines()),
+		}))
+	}
+	return slices.MaxFunc(forms, func(a, b ballot.Form) int { return len(a.Boxes) - len(b.Boxes) })
 }
 
 func (s ballotPaper) isElection() bool { return s.title.Office != meeting.Award }
@@ -296,45 +290,17 @@ func (s ballotPaper) instructions() string {
 	if s.parts != nil {
 		return s.combinedInstructions()
 	}
+	form := s.form()
+	invalid := s.joinAlternatives(append([]string{s.newWriter().phrase("ballot.foreign")}, form.Invalid...))
 	if s.hasNoCandidates() {
 		return s.newWriter().phrase("ballot.guide-blank",
 			"cụm", asClause(organisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
-			"loại", s.localise(s.candidateNoun()), "cách đánh dấu", s.markingInstructions(),
-			"lý do", s.joinAlternatives(s.invalidityReasons()), "ghi chú", s.m.Info.Notice)
+			"loại", s.localise(s.candidateNoun()), "cách đánh dấu", form.Instruction, "lý do", invalid,
+			"ghi chú", s.m.Info.Notice)
 	}
 	return s.newWriter().phrase("ballot.guide",
 		"cụm", asClause(organisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
-		"cách đánh dấu", s.markingInstructions(), "lý do", s.joinAlternatives(s.invalidityReasons()),
-		"ghi chú", s.m.Info.Notice)
-}
-
-// markingInstructions explains how to mark the ballot paper, and which marks
-// are ignored.
-func (s ballotPaper) markingInstructions() string {
-	switch {
-	case s.rule.Strike:
-		return s.localise(lang.Text{
-			"Không chọn ai thì gạch ngang cả họ và tên người đó.", "Strike out each name you do not vote for.",
-		})
-	case s.hasOneBoxPerName() && s.rule.Marks == 1:
-		return "Put an X beside the name you vote for."
-	case s.hasOneBoxPerName() && s.rule.Marks > 0:
-		return fmt.Sprintf("Vote for up to %d names: put an X beside each.", s.rule.Marks)
-	case s.hasOneBoxPerName():
-		return "Put an X beside each name you vote for."
-	}
-	text := s.newWriter().phrase("ballot.mark", "loại", s.singularCandidateNoun())
-	if s.rule.Marks > 0 {
-		text = s.newWriter().phrase("ballot.mark-limit",
-			"loại", s.singularCandidateNoun(), "số", s.formatCount(s.rule.Marks))
-	}
-	if s.rule.Both == tally.BothName {
-		format := lang.Text{
-			" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked counts as unmarked.",
-		}
-		text += s.localise(format, upperFirst(s.localise(lang.Text{s.singularCandidateNoun(), "a name"})))
-	}
-	return text
+		"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
 }
 
 // joinAlternatives joins conditions into a phrase that means "any one of
@@ -344,41 +310,6 @@ func (s ballotPaper) joinAlternatives(conditions []string) string {
 		return joinSemicolons(conditions)
 	}
 	return strings.Join(conditions, ", or ")
-}
-
-// invalidityReasons returns the conditions that make the ballot paper invalid.
-func (s ballotPaper) invalidityReasons() []string {
-	reasons := []string{s.newWriter().phrase("ballot.foreign")}
-	if s.rule.Strike {
-		return append(reasons, s.strikeOutInvalidityReasons()...)
-	}
-	if s.rule.Marks > 0 {
-		format := lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}
-		reasons = append(reasons, s.localise(format, s.formatCount(s.rule.Marks), s.singularCandidateNoun()))
-	}
-	if s.rule.Both == tally.BothPaper && !s.hasOneBoxPerName() {
-		format := lang.Text{"đánh dấu cả hai ô của một %s", "both boxes beside a %s are marked"}
-		reasons = append(reasons, s.localise(format, s.singularCandidateNoun()))
-	}
-	if s.rule.Blank == tally.BlankInvalid {
-		reasons = append(reasons, s.localise(lang.Text{"không đánh dấu ô nào", "no box is marked"}))
-	}
-	return reasons
-}
-
-// strikeOutInvalidityReasons returns the conditions that invalidate a ballot
-// paper on which voters strike out names. The tellers judge whether it has any
-// other marks.
-func (s ballotPaper) strikeOutInvalidityReasons() (reasons []string) {
-	if s.rule.Marks > 0 && s.rule.Marks < len(s.candidateLines()) {
-		reasons = append(reasons,
-			s.localise(lang.Text{"để lại quá %s tên", "it leaves more than %s name(s)"}, s.formatCount(s.rule.Marks)))
-	}
-	if len(s.candidateLines()) > 1 {
-		reasons = append(reasons, s.localise(lang.Text{"gạch hết các tên", "all names are struck out"}))
-	}
-	return append(reasons, s.localise(lang.Text{"ghi thêm tên hoặc ký hiệu riêng", "a name or a sign is added"}),
-		s.localise(lang.Text{"rách hoặc gạch không rõ", "it is torn or unclear"}))
 }
 
 // singularCandidateNoun returns the noun for one candidate.

@@ -154,7 +154,7 @@ func (s ballotPaper) combinedInstructions() string {
 		asSentence(asClause(organisationName(s.m.Info))),
 		w.phrase("ballot.mark", "loại", s.localise(lang.Text{"dòng", "name"})),
 	}
-	if s.hasOneBoxPerName() {
+	if len(s.form().Boxes) == 1 {
 		sentences[1] = "Put an X beside each name you vote for."
 	}
 	for _, part := range s.parts {

@@ -2,6 +2,7 @@ package paper
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -19,21 +20,23 @@ const (
 	stampLines                    = 4    // height of the space for the stamp, in lines
 )
 
-// columnWidths returns the relative widths of the number, name and two box
-// columns.
-func (s ballotPaper) columnWidths(g pageGrid) [4]int {
+// columnWidths returns the relative widths of the number and name columns and of
+// the boxes. It allows for at least two boxes.
+func (s ballotPaper) columnWidths(g pageGrid) []int {
 	english := s.m.Info.Locale.Lang() == lang.English // its box titles are shorter
-	switch {
-	case s.rule.Strike:
-		return [...]int{7, 40, 0, 0}
+	switch boxes := len(s.form().Boxes); {
+	case boxes == 0:
+		return []int{7, 40, 0, 0}
+	case boxes > 2:
+		return append([]int{7, 21}, slices.Repeat([]int{12}, boxes)...)
 	case g.across > 1 && english:
-		return [...]int{6, 21, 10, 10}
+		return []int{6, 21, 10, 10}
 	case g.across > 1:
-		return [...]int{7, 17, 10, 13} // keeps "Đồng ý" on one line
+		return []int{7, 17, 10, 13} // keeps "Đồng ý" on one line
 	case english:
-		return [...]int{4, 27, 8, 8}
+		return []int{4, 27, 8, 8}
 	}
-	return [...]int{4, 28, 6, 9}
+	return []int{4, 28, 6, 9}
 }
 
 // choosePageGrid returns the layout with the most ballot papers per page that fits:
@@ -45,6 +48,9 @@ func (s ballotPaper) choosePageGrid() pageGrid {
 		minHeight = handwrittenNameHeight
 	}
 	for _, g := range []pageGrid{{2, 2, minHeight}, {1, 2, minHeight}, {1, 2, 1}} {
+		if g.across > 1 && len(s.form().Boxes) > 2 { // half a page is too narrow for their titles
+			continue
+		}
 		if width, height := s.printableSize(g); s.heightEstimator(g, width)(g.rowHeight) <= height {
 			return s.withTallestRows(g)
 		}
@@ -110,8 +116,15 @@ func (s ballotPaper) heightEstimator(g pageGrid, width int) func(rowHeight float
 		lines(s.heading(), instructionsWidth, headerWidth, wide)))
 	h += row(max(stampLines, lines(s.instructions(), instructionsWidth, headerWidth, letter))) + below
 	columns := s.columnWidths(g)
-	totalWidth := columns[0] + columns[1] + columns[2] + columns[3]
-	h += row(lines(s.localise(againstColumn), columns[3], totalWidth, wide)) + below
+	totalWidth := 0
+	for _, share := range columns {
+		totalWidth += share
+	}
+	titleLines := lines(s.localise(againstColumn), columns[3], totalWidth, wide) // the usual longest title
+	for i, box := range s.form().Boxes {
+		titleLines = max(titleLines, lines(s.localise(box), columns[2+i], totalWidth, wide))
+	}
+	h += row(titleLines) + below
 	var names []int
 	for _, name := range s.candidateLines() {
 		names = append(names, lines(name, columns[1], totalWidth, letter)*line)

@@ -1,10 +1,10 @@
 package paper
 
 import (
-	"slices"
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -40,7 +40,7 @@ func (s ballotPaper) writeBlankPaperCounts(w *writer, reasonBlank string) {
 		return
 	}
 	valid := blankField
-	if !s.rule.Strike {
+	if ballot.Of(s.rule).Totals().Blank {
 		valid = w.localise(lang.Text{"%s (trong đó không đánh dấu: %s)", "%s (blank: %s)"}, blankField, blankField)
 	}
 	w.writeParagraph(w.localise(blankPaperCountsFormat, blankField, blankField, valid, blankField, reasonBlank))
@@ -71,18 +71,13 @@ func (s ballotPaper) writeBlankResult(w *writer) {
 	t := Table{Tall: handwrittenFigureHeight, Columns: []Column{
 		{Title: w.localise(numberColumn), Width: 4, Align: Center},
 		{Title: w.localise(candidateColumn), Width: 15},
-		{Title: w.localise(agreeColumn), Width: 5, Align: Center},
-		{Title: w.localise(againstColumn), Width: 5, Align: Center},
-		{Title: w.localise(noMarkColumn), Width: 5, Align: Center},
-		{Title: w.localise(shareColumn), Width: 5, Align: Center},
-		{Title: w.localise(resultColumn), Width: 6, Align: Center},
 	}}
-	switch {
-	case s.rule.Strike:
-		t.Columns = slices.Delete(t.Columns, 4, 5) // drop the "no mark" column
-	case s.hasOneBoxPerName():
-		t.Columns = slices.Delete(t.Columns, 3, 5) // drop the "against" and "no mark" columns
+	for _, title := range ballot.Of(s.rule).Result(w.plainFigures(), tally.Verdict{}).Columns {
+		t.Columns = append(t.Columns, Column{Title: w.localise(title), Width: 5, Align: Center})
 	}
+	t.Columns = append(t.Columns,
+		Column{Title: w.localise(shareColumn), Width: 5, Align: Center},
+		Column{Title: w.localise(resultColumn), Width: 6, Align: Center})
 	t.Rows = s.candidateRows(len(t.Columns) - 2)
 	w.writeBlocks(t)
 	w.writeLabelled(w.localise(declaredResultLabel.timed, w.blankTime()), s.winnersIntroduction())
@@ -165,48 +160,17 @@ func TallySheets(m *meeting.Meeting) []Document {
 			part.writeBlankPaperCounts(w, blankField+blankField)
 			w.writeBlocks(part.tallyTable())
 		})
-		instructions, stroke := twoBoxTallyInstructions, lang.Text{"gạch một ô vuông", "strike one square"}
-		switch {
-		case s.rule.Strike:
-			instructions = strikeOutTallyInstructions
-		case s.hasOneBoxPerName():
-			instructions = oneBoxTallyInstructions
-		}
+		stroke := lang.Text{"gạch một ô vuông", "strike one square"}
 		if tallyBoxes(m.Turnout().Members) == "" {
 			stroke = lang.Text{"ghi một vạch", "make one stroke"}
 		}
-		w.writeItalic(w.localise(instructions, stroke))
+		w.writeItalic(w.localise(s.form().TallyInstruction, stroke))
 		d := w.newTellersDocument(s.fileName(used, lang.Text{"phieu-kiem", "tally-sheet"}), "names.tally",
 			upperFirst(s.votePurpose()))
 		d.Letterhead.Number = ""
 		out = append(out, d)
 	}
 	return out
-}
-
-// strikeOutTallyInstructions explains the tally sheet for a vote in which names
-// are struck out.
-var strikeOutTallyInstructions = lang.Text{
-	"Trên mỗi phiếu hợp lệ, tên còn để lại là Đồng ý, tên bị gạch là Không đồng ý: %s ở cột ấy, từ trái sang phải. " +
-		"Hai số của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
-	"On each valid paper a name that is left is For, one that is struck out Against: %s in that column, from left to " +
-		"right. The two sums of each name must add up to the valid papers.",
-}
-
-// oneBoxTallyInstructions explains the tally sheet for a ballot paper with one
-// box per name.
-var oneBoxTallyInstructions = lang.Text{
-	"Mỗi phiếu hợp lệ đánh dấu X cho tên nào thì %s ở hàng ấy, từ trái sang phải; cộng khi đã đọc hết phiếu.",
-	"For each valid paper %s beside each name with an X, from left to right, and add up when all papers have been read.",
-}
-
-// twoBoxTallyInstructions explains the tally sheet for a ballot paper with
-// boxes for and against each name.
-var twoBoxTallyInstructions = lang.Text{
-	"Mỗi phiếu hợp lệ được đánh dấu ô nào thì %s ở cột ấy, từ trái sang phải; cộng khi đã đọc hết " +
-		"phiếu. Đồng ý, không đồng ý và không đánh dấu của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
-	"For each valid paper %s in the column of the box marked, from left to right, and add up when all papers " +
-		"have been read. For, against and no mark of each name must add up to the valid papers.",
 }
 
 // tallyTable returns the table of a tally sheet, with boxes and a total for
@@ -216,13 +180,10 @@ func (s ballotPaper) tallyTable() Table {
 	t := Table{Tall: signatureRowHeight, Columns: []Column{
 		{Title: s.localise(numberColumn), Width: 6, Align: Center},
 		{Title: s.namesColumnTitle(), Width: 15},
-		{Title: s.localise(agreeColumn), Width: 19},
-		{Title: s.localise(totalColumn), Width: 7},
-		{Title: s.localise(againstColumn), Width: 19},
-		{Title: s.localise(totalColumn), Width: 7},
 	}}
-	if s.hasOneBoxPerName() {
-		t.Columns = t.Columns[:4]
+	for _, title := range s.form().Tallied {
+		t.Columns = append(t.Columns,
+			Column{Title: s.localise(title), Width: 19}, Column{Title: s.localise(totalColumn), Width: 7})
 	}
 	for _, row := range s.candidateRows(len(t.Columns) - 2) {
 		for i := 2; i < len(row); i += 2 {

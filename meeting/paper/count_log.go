@@ -2,8 +2,10 @@ package paper
 
 import (
 	"strconv"
+	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -57,27 +59,9 @@ func (w *writer) buildBallotLog(r *meeting.Round, file string) Document {
 	return d
 }
 
-// logMarkSigns are the abbreviations for marks in a ballot log.
-var logMarkSigns = map[tally.Mark]lang.Text{
-	tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"), tally.BothBoxes: {"ĐK", "FA"},
-}
-
 // writeBallotPaperTable writes a table of the marks on every ballot paper of
 // the vote r, with a legend for its symbols.
 func (w *writer) writeBallotPaperTable(r *meeting.Round) {
-	signs := lang.Text{
-		"Đ là đồng ý; K là không đồng ý; ĐK là đánh dấu cả hai ô; – là không đánh dấu",
-		"F: for; A: against; FA: both boxes marked; –: no mark",
-	}
-	switch {
-	case r.Rule.Strike:
-		signs = lang.Text{
-			"Đ là đồng ý (tên để lại); K là không đồng ý (tên bị gạch); – là không kiểm",
-			"F: for (left); A: against (struck out); –: not read",
-		}
-	case usesOneBoxPerName(w, r.Rule):
-		signs[lang.English] = "F: for; –: no mark"
-	}
 	legend := lang.Text{
 		"Ký hiệu: %s. Số phiếu là thứ tự trong xấp phiếu; nhật ký không ghi giờ nhập phiếu.",
 		"%s. Papers are numbered by their place in the pile, and no time is recorded with them.",
@@ -88,15 +72,16 @@ func (w *writer) writeBallotPaperTable(r *meeting.Round) {
 			"%s. Papers were entered at several machines and are numbered as they came in, and no time is recorded with them.",
 		}
 	}
-	w.writeItalic(w.localise(legend, signs))
+	w.writeItalic(w.localise(legend, r.BallotType().Legend(w.Lang())))
 	s := markGrid{
 		leadColumns: []Column{{Title: w.localise(lang.Text{"Phiếu số", "Paper"}), Width: 3, Align: Center}},
 		names:       w.candidateNames(r),
 	}
+	choices := r.Choices()
 	for i, p := range r.Papers {
 		row := markRow{lead: []string{strconv.Itoa(i + 1)}}
 		for _, mark := range p.Marks {
-			row.marks = append(row.marks, w.localise(logMarkSigns[mark]))
+			row.marks = append(row.marks, w.localise(ballot.FindChoice(choices, mark).Abbreviation))
 		}
 		if reason := asClause(w.describeInvalidReason(r.Invalid(p))); reason != "" {
 			row.note = w.localise(lang.Text{"Không hợp lệ: %s", "Invalid: %s"}, reason)
@@ -110,7 +95,7 @@ func (w *writer) writeBallotPaperTable(r *meeting.Round) {
 func (w *writer) writePaperCorrections(r *meeting.Round) {
 	var lines []string
 	for _, c := range r.Corrected {
-		change := w.describePaperCorrection(c, w.candidateNames(r))
+		change := w.describePaperCorrection(c, w.candidateNames(r), r.Choices())
 		lines = append(lines, w.localise(paperChangeFormat, c.Paper, change, asClause(c.Reason)))
 	}
 	w.writeList(lines)
@@ -128,27 +113,10 @@ func (w *writer) writeBallotLogResult(r *meeting.Round) {
 	}
 	w.writeParagraph(w.ballotPaperCounts(r))
 	w.writeDiscrepancies(r)
-	sameThreshold := haveSameThreshold(r.Verdict.Names) // if so, state the threshold only once
-	if sameThreshold {
-		w.writeVotesNeeded(r)
-	}
-	for i, n := range r.Verdict.Names {
-		explanation := Got(w, r.Rule, n, w.formatCount)
-		if !sameThreshold {
-			explanation = Arithmetic(w, r.Method, r.Rule, n, w.formatCount)
-		}
-		if r.IsNobody(n.Name) { // the "none of these" line neither passes nor fails
-			explanation = w.localise(lang.Text{"Được %s.", "Received %s."}, w.formatCount(n.Agree))
-		}
-		if usesOneBoxPerName(w, r.Rule) || r.Rule.Strike {
-			w.writeBlocks(Dash(w.candidateNames(r)[i] + ": " + lowerFirst(explanation)))
-			continue
-		}
-		format := lang.Text{
-			"%s. Đồng ý: %s; không đồng ý: %s; không đánh dấu: %s. %s", "%s: for %s, against %s, no mark %s. %s",
-		}
-		agree, disagree, none := w.formatCount(n.Agree), w.formatCount(n.Disagree), w.formatCount(n.None)
-		w.writeBlocks(Dash(w.localise(format, w.candidateNames(r)[i], agree, disagree, none, explanation)))
+	if w.hasDetailedResult(r) {
+		w.writeResultTable(r)
+	} else {
+		w.writeArithmeticPerCandidate(r)
 	}
 	switch {
 	case r.State == meeting.Void:
@@ -162,6 +130,45 @@ func (w *writer) writeBallotLogResult(r *meeting.Round) {
 	}
 	w.writeUnfilledSeatsOutcome(r)
 	w.writeParagraph(w.declinedSeatsText(r))
+}
+
+// writeArithmeticPerCandidate writes a line for each candidate in r that
+// explains their result. It lists their figures too if there are more than two,
+// because the votes received then do not imply the others.
+func (w *writer) writeArithmeticPerCandidate(r *meeting.Round) {
+	sameThreshold := haveSameThreshold(r.Verdict.Names) // if so, state the threshold only once
+	if sameThreshold {
+		w.writeVotesNeeded(r)
+	}
+	result, names := r.Figures(ballot.Wording{Speaker: w, Number: w.formatCount}, r.Verdict), w.candidateNames(r)
+	for i, n := range r.Verdict.Names {
+		explanation := Got(w, r.Rule, n, w.formatCount)
+		if !sameThreshold {
+			explanation = Arithmetic(w, r.Method, r.Rule, n, w.formatCount)
+		}
+		if r.IsNobody(n.Name) { // the "none of these" line neither passes nor fails
+			explanation = w.localise(lang.Text{"Được %s.", "Received %s."}, w.formatCount(n.Agree))
+		}
+		if len(result.Columns) <= 2 {
+			w.writeBlocks(Dash(names[i] + ": " + lowerFirst(explanation)))
+			continue
+		}
+		figures := w.listFigures(result.Columns, result.Rows[i].Figures)
+		w.writeBlocks(Dash(w.localise(lang.Text{"%s. %s. %s", "%s: %s. %s"}, names[i], figures, explanation)))
+	}
+}
+
+// listFigures lists figures after the titles of their columns: "Đồng ý: 09;
+// không đồng ý: 03" or "for 9, against 3".
+func (w *writer) listFigures(titles []lang.Text, figures []string) string {
+	parts := make([]string, len(titles))
+	for i, title := range titles {
+		parts[i] = w.localise(lang.Text{"%s: %s", "%s %s"}, lowerFirst(w.localise(title)), figures[i])
+	}
+	if w.isVietnamese() {
+		return upperFirst(joinSemicolons(parts))
+	}
+	return strings.Join(parts, ", ")
 }
 
 // writeUnfilledSeatsOutcome writes what became of the seats that the vote r did

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -62,7 +63,7 @@ func (w *writer) writeRecount(r *meeting.Round) {
 	}
 	var lines []string
 	for _, a := range r.Agreed {
-		agreement := w.describeRecountAgreement(a, w.candidateNames(r))
+		agreement := w.describeRecountAgreement(a, w.candidateNames(r), r.Choices())
 		lines = append(lines, w.localise(paperChangeFormat, a.Paper, agreement, asClause(a.Reason)))
 	}
 	w.writeList(lines)
@@ -74,7 +75,7 @@ var paperChangeFormat = lang.Text{"Phiếu số %d: %s (lý do: %s)", "Paper %d:
 
 // describeRecountAgreement describes a ballot paper that two counts read
 // differently. It gives both readings and the one that the tellers agreed on.
-func (s style) describeRecountAgreement(a meeting.Agreement, names []string) string {
+func (s style) describeRecountAgreement(a meeting.Agreement, names []string, choices []ballot.Choice) string {
 	switch {
 	case a.First == nil || a.Second == nil:
 		only := s.localise(lang.Text{"chỉ có ở lần thứ nhất", "only in the first count"})
@@ -87,7 +88,7 @@ func (s style) describeRecountAgreement(a meeting.Agreement, names []string) str
 			}, only)
 		}
 		return s.localise(lang.Text{"%s; thống nhất là có phiếu này, %s", "%s; agreed that there is such a paper, %s"},
-			only, s.describePaperMarks(*a.Final, names))
+			only, s.describePaperMarks(*a.Final, names, choices))
 	case a.Final == nil: // impossible: both counts have this ballot paper
 		return ""
 	}
@@ -99,7 +100,8 @@ func (s style) describeRecountAgreement(a meeting.Agreement, names []string) str
 				"%s: lần thứ nhất %s, lần thứ hai %s, thống nhất là %s",
 				"%s: first count “%s”, second count “%s”, agreed “%s”",
 			}
-			parts = append(parts, s.localise(format, n, markNames[x], markNames[y], markNames[z]))
+			parts = append(parts,
+				s.localise(format, n, markName(choices, x), markName(choices, y), markName(choices, z)))
 		}
 	}
 	if x, y, z := a.First.Spoiled, a.Second.Spoiled, a.Final.Spoiled; x != y || y != z {
@@ -113,12 +115,9 @@ func (s style) describeRecountAgreement(a meeting.Agreement, names []string) str
 	return joinSemicolons(parts)
 }
 
-// markNames names each way in which a ballot paper can mark a candidate.
-var markNames = map[tally.Mark]lang.Text{
-	tally.Agree:     {"đồng ý", "for"},
-	tally.Disagree:  {"không đồng ý", "against"},
-	tally.None:      {"không đánh dấu", "no mark"},
-	tally.BothBoxes: {"đánh dấu cả hai ô", "both boxes"},
+// markName returns the name of the mark m among the given choices.
+func markName(choices []ballot.Choice, m tally.Mark) lang.Text {
+	return ballot.FindChoice(choices, m).Name
 }
 
 // describePaperRejection returns text stating that the tellers rejected a
@@ -133,17 +132,17 @@ func (s style) describePaperRejection(reason string) string {
 
 // describePaperMarks lists the candidates on one ballot paper, grouped by how
 // the voter marked them.
-func (s style) describePaperMarks(a meeting.Reading, names []string) string {
+func (s style) describePaperMarks(a meeting.Reading, names []string, choices []ballot.Choice) string {
 	var parts []string
-	for _, mark := range []tally.Mark{tally.Agree, tally.Disagree, tally.BothBoxes, tally.None} {
+	for _, choice := range choices {
 		var marked []string
 		for i, n := range names {
-			if a.Marks[i] == mark {
+			if a.Marks[i] == choice.Mark {
 				marked = append(marked, n)
 			}
 		}
 		if len(marked) > 0 {
-			parts = append(parts, s.localise(markNames[mark])+": "+strings.Join(marked, ", "))
+			parts = append(parts, s.localise(choice.Name)+": "+strings.Join(marked, ", "))
 		}
 	}
 	if a.Spoiled != "" {
@@ -154,12 +153,12 @@ func (s style) describePaperMarks(a meeting.Reading, names []string) string {
 
 // describePaperCorrection describes the changes that the correction c made to a
 // ballot paper.
-func (s style) describePaperCorrection(c meeting.Correction, names []string) string {
+func (s style) describePaperCorrection(c meeting.Correction, names []string, choices []ballot.Choice) string {
 	var parts []string
 	for i, n := range names {
 		if x, y := c.Before.Marks[i], c.After.Marks[i]; x != y {
 			format := lang.Text{"%s: trước ghi %s, sửa thành %s", "%s: from “%s” to “%s”"}
-			parts = append(parts, s.localise(format, n, markNames[x], markNames[y]))
+			parts = append(parts, s.localise(format, n, markName(choices, x), markName(choices, y)))
 		}
 	}
 	if x, y := c.Before.Spoiled, c.After.Spoiled; x != y {

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/tally"
 )
 
 // wantInOrder checks that the body of d contains each string in want, in order.
@@ -84,7 +86,7 @@ func TestDescribeRecountAgreement(t *testing.T) {
 	read := func(marks, spoiled string) *meeting.Reading {
 		return &meeting.Reading{Marks: mustParseMarks(t, marks), Spoiled: spoiled}
 	}
-	candidates := []string{"Sở A", "Sở B"}
+	candidates, choices := []string{"Sở A", "Sở B"}, ballot.Of(tally.Rule{}).Choices(2)
 	for _, c := range []struct {
 		a    meeting.Agreement
 		want string
@@ -103,12 +105,12 @@ func TestDescribeRecountAgreement(t *testing.T) {
 			"chỉ có ở lần thứ hai; thống nhất là có phiếu này, đồng ý: Sở A; không đánh dấu: Sở B; không hợp lệ (bẩn)",
 		},
 	} {
-		if got := (style{}).describeRecountAgreement(c.a, candidates); got != c.want {
+		if got := (style{}).describeRecountAgreement(c.a, candidates, choices); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)
 		}
 	}
 	got := style{}.describePaperCorrection(meeting.Correction{Before: *read("10", ""), After: *read("11", "rách")},
-		candidates)
+		candidates, choices)
 	want := "Sở B: trước ghi không đồng ý, sửa thành đồng ý; trước ghi không loại, sửa thành không hợp lệ (rách)"
 	if got != want {
 		t.Errorf("%q, want %q", got, want)

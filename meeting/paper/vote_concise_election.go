@@ -130,10 +130,10 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 			"Hội nghị chọn được %s %s (%s).", "The meeting chose %s %s (%s).",
 		}, w.formatCount(len(r.Verdict.Elected)), w.winnersNoun(r, r.Verdict.Elected), reference))
 		w.writeParagraph(w.conciseOutcome(r, true))
-	case !w.isVietnamese() && (w.settings.Persons || isShort):
+	case !w.isVietnamese() && (w.settings.Persons || isShort) && !w.hasDetailedResult(r):
 		w.writeParagraphf("%s Votes: %s.", opening, w.englishVoteRanking(r))
 		w.writeParagraph(w.conciseOutcome(r, false))
-	case isShort:
+	case isShort && !w.hasDetailedResult(r):
 		w.writeParagraphf("%s %s %s", opening, w.votesPerCandidateSentence(r), w.conciseOutcome(r, false))
 	default:
 		w.writeParagraph(opening)
@@ -313,8 +313,12 @@ func (w *writer) votesPerCandidateSentence(r *meeting.Round) string {
 
 // writeRankedTable writes the result of the vote r as a table of candidates,
 // with the most votes first. It shows the votes against only if there are some
-// and the voting rule counts them.
+// and the voting rule counts them. A detailed result gets its full table instead.
 func (w *writer) writeRankedTable(r *meeting.Round) {
+	if w.hasDetailedResult(r) {
+		w.writeResultTable(r)
+		return
+	}
 	votes := lang.Text{upperFirst(w.localise(nounForNumberOfVotes(r.Method))), "Votes"}
 	t := Table{Columns: []Column{
 		{Title: w.localise(numberColumn), Width: 3, Align: Center},

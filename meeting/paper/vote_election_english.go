@@ -35,13 +35,7 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 			w.attendanceAtVoteSentences(r), w.ballotPaperCounts(r))
 		w.writeDiscrepancies(r)
 		w.writeRollCallTable(r)
-		w.writeParagraphf("Votes: %s.", w.englishVoteRanking(r))
-		if r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 { // the number needed differs for each candidate
-			w.writeParagraphf("Needed: %s.",
-				describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, ballotBaseNouns[tally.Cast], w.formatCount))
-		} else {
-			w.writeVotesNeeded(r)
-		}
+		w.writeEnglishVotes(r)
 	case !hasPassed(r):
 		w.writeConsensusQuestion(r)
 	}
@@ -82,6 +76,22 @@ func (w *writer) writeEnglishWinners(r *meeting.Round) {
 		w.writeParagraphf("%s%s %s", upperFirst(unopposed), w.unfilledSeatsSentence(r), w.presentAtVoteSentence(r))
 	default:
 		w.writeParagraphf("%s%s", w.winnersSentence(r, v.Elected), w.unfilledSeatsSentence(r))
+	}
+}
+
+// writeEnglishVotes writes the votes for each candidate in r, and the number
+// needed.
+func (w *writer) writeEnglishVotes(r *meeting.Round) {
+	if w.hasDetailedResult(r) {
+		w.writeResultTable(r)
+		return
+	}
+	w.writeParagraphf("Votes: %s.", w.englishVoteRanking(r))
+	if r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 { // the number needed differs for each candidate
+		w.writeParagraphf("Needed: %s.",
+			describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, ballotBaseNouns[tally.Cast], w.formatCount))
+	} else {
+		w.writeVotesNeeded(r)
 	}
 }
 

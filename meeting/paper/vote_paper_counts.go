@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -72,17 +73,8 @@ func (w *writer) writeDiscrepancies(r *meeting.Round) {
 // describeInvalidReason translates a reason why a ballot paper is invalid. A
 // reason that the tellers typed is returned unchanged.
 func (s style) describeInvalidReason(reason string) string {
-	switch reason {
-	case tally.ReasonBoth:
-		return s.localise(lang.Text{"đánh dấu cả hai ô của một tên", "both boxes of a name marked"})
-	case tally.ReasonOverMarked:
-		return s.localise(lang.Text{"đánh dấu quá số lượng", "too many names marked"})
-	case tally.ReasonBlank:
-		return s.localise(lang.Text{"không đánh dấu", "blank"})
-	case tally.ReasonOverLeft:
-		return s.localise(lang.Text{"để lại quá số lượng", "too many names left"})
-	case tally.ReasonAllStruck:
-		return s.localise(lang.Text{"gạch hết các tên", "all names struck out"})
+	if description, known := ballot.DescribeReason(reason); known {
+		return s.localise(description.Full)
 	}
 	return reason
 }

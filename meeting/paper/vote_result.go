@@ -1,43 +1,55 @@
 package paper
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
 
-// resultColumnSpec defines one column of a result table and the text of its
-// cells.
+// resultColumnSpec defines one column of a result table. Its function returns
+// the text for the candidate at the given index.
 type resultColumnSpec struct {
 	column Column
-	text   func(tally.NameResult) string
+	text   func(candidate int) string
+}
+
+// plainFigures returns the wording for a table, whose numbers have no leading
+// zero.
+func (w *writer) plainFigures() ballot.Wording {
+	return ballot.Wording{Speaker: w, Number: strconv.Itoa}
+}
+
+// hasDetailedResult reports whether the result of r needs its full table even
+// where other results are given as votes per candidate.
+func (w *writer) hasDetailedResult(r *meeting.Round) bool {
+	return r.Figures(w.plainFigures(), r.Verdict).Detailed
 }
 
 // writeResultTable writes the number of votes needed in r, and a table with a
 // row for each candidate in ballot order.
 func (w *writer) writeResultTable(r *meeting.Round) {
-	results := r.Verdict.Names
 	w.writeVotesNeeded(r)
-	columns := w.resultColumns(r)
+	result := r.Figures(w.plainFigures(), r.Verdict)
+	columns := w.resultColumns(r, result)
 	t := Table{Columns: []Column{{Title: w.localise(numberColumn), Width: 3, Align: Center}}}
 	for _, c := range columns {
 		t.Columns = append(t.Columns, c.column)
 	}
-	for i, n := range results {
+	for i := range result.Rows {
 		row := []string{strconv.Itoa(i + 1)}
 		for _, c := range columns {
-			row = append(row, c.text(n))
+			row = append(row, c.text(i))
 		}
 		t.Rows = append(t.Rows, row)
 	}
 	w.writeBlocks(t)
-	for _, mark := range []tally.Mark{tally.Agree, tally.Disagree} {
-		if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Computed == mark }) {
-			w.writeParagraphf("(*) %s", w.votesBySubtractionSentence(mark))
-		}
+	for _, note := range result.Notes {
+		w.writeParagraph(note)
 	}
 }
 
@@ -84,69 +96,42 @@ func haveSameThreshold(results []tally.NameResult) bool {
 	return len(results) > 0 && !slices.ContainsFunc(results, differs)
 }
 
-// resultColumns returns the columns that the result table of r needs.
-func (w *writer) resultColumns(r *meeting.Round) []resultColumnSpec {
+// resultColumns returns the columns of the result table of r: the names, the
+// figures in result, and whatever else is needed to check the outcome.
+func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultColumnSpec {
 	results := r.Verdict.Names
-	numberSpec := func(title lang.Text, f func(tally.NameResult) int) resultColumnSpec {
-		return resultColumnSpec{
-			Column{Title: w.localise(title), Width: 4, Align: Center},
-			func(n tally.NameResult) string {
-				if n.Uncounted > 0 && f(n) == 0 { // the number is unknown
-					return "–"
-				}
-				return strconv.Itoa(f(n))
-			},
-		}
-	}
-	markSpec := func(title lang.Text, mark tally.Mark, f func(tally.NameResult) int) resultColumnSpec {
-		c := numberSpec(title, f)
-		known := c.text
-		c.text = func(n tally.NameResult) string {
-			switch {
-			case n.Computed == mark:
-				return known(n) + " (*)"
-			case mark == tally.Agree: // the votes in favour are always known
-				return strconv.Itoa(f(n))
-			}
-			return known(n)
-		}
-		return c
-	}
 	columns := []resultColumnSpec{
-		{Column{Title: w.localise(candidateColumn), Width: 11}, func(n tally.NameResult) string { return n.Name }},
-		markSpec(agreeColumn, tally.Agree, func(n tally.NameResult) int { return n.Agree }),
+		{Column{Title: w.localise(candidateColumn), Width: 11}, func(i int) string { return results[i].Name }},
 	}
-	if !r.Method.Secret() || !usesOneBoxPerName(w, r.Rule) {
-		columns = append(columns,
-			markSpec(againstColumn, tally.Disagree, func(n tally.NameResult) int { return n.Disagree }))
-		alwaysCounted := !r.Rule.Strike && !r.CountsOnlyHands()
-		if alwaysCounted || slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.None > 0 }) {
-			columns = append(columns,
-				numberSpec(abstentionLabel(r.Method), func(n tally.NameResult) int { return n.None }))
-		}
+	add := func(title lang.Text, width int, text func(int) string) {
+		columns = append(columns, resultColumnSpec{Column{Title: w.localise(title), Width: width, Align: Center}, text})
+	}
+	addNumber := func(title lang.Text, f func(tally.NameResult) int) {
+		add(title, 4, func(i int) string {
+			if results[i].Uncounted > 0 && f(results[i]) == 0 { // the number is unknown
+				return "–"
+			}
+			return strconv.Itoa(f(results[i]))
+		})
+	}
+	for column, title := range result.Columns {
+		add(title, 4, func(i int) string { return result.Rows[i].Figures[column] })
 	}
 	if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Uncounted > 0 }) {
-		columns = append(columns,
-			numberSpec(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted }))
+		addNumber(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted })
 	}
 	if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Recused > 0 }) {
-		columns = append(columns, numberSpec(recusedColumn, func(n tally.NameResult) int { return n.Recused }))
+		addNumber(recusedColumn, func(n tally.NameResult) int { return n.Recused })
 	}
 	if !haveSameThreshold(results) {
-		columns = append(columns,
-			numberSpec(lang.Text{"Tính trên", "Out of"}, func(n tally.NameResult) int { return n.Base }),
-			numberSpec(lang.Text{"Số cần", "Needed"}, func(n tally.NameResult) int { return n.Needed }))
+		addNumber(lang.Text{"Tính trên", "Out of"}, func(n tally.NameResult) int { return n.Base })
+		addNumber(lang.Text{"Số cần", "Needed"}, func(n tally.NameResult) int { return n.Needed })
 	}
-	return append(columns,
-		resultColumnSpec{
-			Column{Title: w.localise(shareColumn), Width: 4, Align: Center},
-			func(n tally.NameResult) string { return formatPercent(w.Lang(), n) },
-		},
-		resultColumnSpec{
-			Column{Title: w.localise(resultColumn), Width: 6, Align: Center},
-			func(n tally.NameResult) string { return w.candidateResultLabel(r, n) },
-		},
-	)
+	add(shareColumn, 4, func(i int) string { return formatPercent(w.Lang(), results[i]) })
+	add(resultColumn, 6, func(i int) string {
+		return cmp.Or(result.Rows[i].Outcome, w.candidateResultLabel(r, results[i]))
+	})
+	return columns
 }
 
 // abstentionLabel returns the label for those who voted neither for nor against. A
@@ -187,17 +172,7 @@ func (w *writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) stri
 // given mark were not counted, but calculated by subtracting the others from
 // the total. It returns "" unless mark is Agree or Disagree.
 func (s style) votesBySubtractionSentence(mark tally.Mark) string {
-	label := agreeColumn
-	switch mark {
-	case tally.Agree:
-	case tally.Disagree:
-		label = againstColumn
-	default:
-		return ""
-	}
-	return s.localise(lang.Text{
-		"Số %s là số còn lại, không đếm riêng.", "The votes %s were not counted but taken as the remainder.",
-	}, lowerFirst(s.localise(label)))
+	return ballot.RemainderSentence(s, mark)
 }
 
 // writeDeclaredResult writes the winners of r by descending votes, and which

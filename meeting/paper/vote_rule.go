@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -83,38 +84,7 @@ func describeRequiredShare(l lang.Speaker, f tally.Fraction, strict bool, base l
 // MarkWords describes how a ballot paper is marked under the rule r and when it
 // is invalid, as one sentence without a full stop.
 func MarkWords(l lang.Speaker, r tally.Rule, format Figures) string {
-	var parts []string
-	add := func(t lang.Text, args ...any) { parts = append(parts, l.T(t, args...)) }
-	if r.Strike {
-		add(lang.Text{"tên không bị gạch tính là đồng ý", "a name that is not struck out counts as a vote for it"})
-		if r.Marks > 0 {
-			add(lang.Text{"mỗi phiếu để lại không quá %s tên", "at most %s name(s) left on a paper"}, format(r.Marks))
-		}
-		return joinSemicolons(parts)
-	}
-	if r.Marks > 0 {
-		add(lang.Text{"mỗi phiếu đồng ý không quá %s tên", "at most %s name(s) marked on a paper"}, format(r.Marks))
-	}
-	switch {
-	case usesOneBoxPerName(l, r):
-	case r.Both == tally.BothPaper:
-		add(lang.Text{
-			"phiếu đánh dấu cả hai ô của một tên là không hợp lệ",
-			"a paper with both boxes of a name marked is invalid",
-		})
-	default:
-		add(lang.Text{
-			"tên bị đánh dấu cả hai ô coi như không đánh dấu", "both boxes of a name marked count as no mark",
-		})
-	}
-	if r.Blank == tally.BlankInvalid {
-		add(lang.Text{"phiếu không đánh dấu là không hợp lệ", "a blank paper is invalid"})
-	} else {
-		add(lang.Text{
-			"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý", "a blank paper is valid but not a vote in favour",
-		})
-	}
-	return joinSemicolons(parts)
+	return joinSemicolons(ballot.Of(r).Rules(ballot.Wording{Speaker: l, Number: format}))
 }
 
 // Arithmetic explains why the candidate n passes or fails, so that anyone can

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
@@ -12,18 +13,32 @@ import (
 // A PaperEntry is the state of a ballot paper that is being entered: a mark for
 // each candidate, and the cursor.
 type PaperEntry struct {
-	Marks  tally.Marks
-	Cursor int  // index of the candidate under the cursor
-	Typing bool // the candidate's number is being typed and may get more digits
+	Marks   tally.Marks
+	Choices []ballot.Choice // the marks that the type of ballot paper allows
+	Cursor  int             // index of the candidate under the cursor
+	Typing  bool            // the candidate's number is being typed and may get more digits
 }
 
 // Widths in cells of the parts before a candidate's name.
 const (
-	cursorWidth    = 2 // "▸ "
-	numberWidth    = 4 // "12. "
-	markBoxWidth   = 4 // "[✓] "
-	RowPrefixWidth = cursorWidth + numberWidth + markBoxWidth
+	cursorWidth   = 2 // "▸ "
+	numberWidth   = 4 // "12. "
+	bracketsWidth = 3 // "[] "
 )
+
+// PrefixWidth returns the width in cells of what RowPrefix draws.
+func (e *PaperEntry) PrefixWidth() int {
+	return cursorWidth + numberWidth + bracketsWidth + e.symbolWidth()
+}
+
+// symbolWidth returns the width in cells of the widest mark.
+func (e *PaperEntry) symbolWidth() int {
+	width := 1
+	for _, choice := range e.Choices {
+		width = max(width, widget.Width(choice.Symbol))
+	}
+	return width
+}
 
 // RowPrefix draws the cursor, number and mark box that precede candidate i. It
 // also returns the style for the name: the selection style on the cursor row,
@@ -44,13 +59,16 @@ func (e *PaperEntry) RowPrefix(f widget.Frame, i int, nameStyle theme.Style) (st
 
 // markSymbol returns the symbol and style for the mark box of candidate i.
 func (e *PaperEntry) markSymbol(f widget.Frame, i int) (string, theme.Style) {
-	switch e.Marks[i] {
-	case tally.Agree:
-		return "✓", f.Theme.Good
-	case tally.Disagree:
-		return "–", f.Theme.Bad
-	case tally.BothBoxes:
-		return "✱", f.Theme.Warn
+	choice := ballot.FindChoice(e.Choices, e.Marks[i])
+	symbol := widget.FitRight(choice.Symbol, e.symbolWidth())
+	switch choice.Tone {
+	case ballot.Favourable:
+		return symbol, f.Theme.Good
+	case ballot.Unfavourable:
+		return symbol, f.Theme.Bad
+	case ballot.Doubtful:
+		return symbol, f.Theme.Warn
+	default:
+		return symbol, f.Theme.Text
 	}
-	return " ", f.Theme.Text
 }

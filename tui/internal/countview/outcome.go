@@ -137,7 +137,7 @@ func TopResultLines(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []
 		}
 		line := widget.Fit(outcomeSymbol(r, v, x).Text, 2) + prefix + text.FormatVotes(f.Lang, x)
 		if r.Title == "" && !r.Method.Secret() { // the votes against are declared too
-			line += ". " + strings.TrimSuffix(otherVotesText(f, r, x), ".")
+			line += ". " + strings.TrimSuffix(otherVotesText(f, r, v, x), ".")
 		}
 		out = append(out, line)
 	}

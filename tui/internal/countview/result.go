@@ -1,6 +1,7 @@
 package countview
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -78,8 +79,35 @@ func ResultTable(
 	columns := []widget.Column{
 		{Width: 1}, {}, votes, {WidthDivisor: 5, Bar: true, Optional: true}, {Width: 7, AlignRight: true},
 	}
+	if figures := roomview.NewFigures(f, r, v); figures.Detailed {
+		columns, rows = withFigures(f, figures, names, final, rows)
+	}
 	arithmetic = strings.TrimSuffix(names[cursor].Name, ".") + ": " + arithmeticText(f, r, v, names[cursor], final)
 	return widget.NewTable(columns, rows, cursor), arithmetic
+}
+
+// withFigures returns the table of a detailed result. Each of the given rows
+// keeps its symbol and name, which are followed by all the figures of that name.
+// The outcome is shown only if final is true.
+func withFigures(
+	f widget.Frame, figures roomview.Figures, names []tally.NameResult, final bool, rows []widget.Row,
+) ([]widget.Column, []widget.Row) {
+	columns := []widget.Column{{Width: 1}, {}}
+	for _, title := range figures.Columns {
+		columns = append(columns, widget.Column{Header: f.T(title), Width: widget.Width(f.T(title)), AlignRight: true})
+	}
+	columns = append(columns, widget.Column{Width: 1})
+	for i, x := range names {
+		row := figures.Row(x)
+		if !final {
+			row.Outcome = ""
+		}
+		rows[i] = widget.Row{Cells: slices.Concat(rows[i].Cells[:2], row.Figures, []string{row.Outcome})}
+		for j := 2; j < len(columns); j++ {
+			columns[j].Width = max(columns[j].Width, widget.Width(rows[i].Cells[j]))
+		}
+	}
+	return columns, rows
 }
 
 func abstentionLabel(r *meeting.Round) lang.Text {
@@ -114,30 +142,23 @@ func arithmeticText(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.N
 	if final && inUnsettledTie(r, v, x.Name) {
 		sentences = append(sentences, f.T(text.ForMethod(r.Method, text.TiedName)))
 	}
-	sentences = append(sentences, otherVotesText(f, r, x))
+	sentences = append(sentences, otherVotesText(f, r, v, x))
 	if x.Recused+x.Away > 0 {
 		sentences = append(sentences, text.Capitalise(f.T(text.RollRecused))+": "+strconv.Itoa(x.Recused+x.Away)+".")
 	}
 	return strings.Join(sentences, " ")
 }
 
-// otherVotesText describes the votes that were not in favour of n, as far as
-// they are known, and notes which votes were not counted.
-func otherVotesText(f widget.Frame, r *meeting.Round, n tally.NameResult) string {
+// otherVotesText describes the votes that were not in favour of n, a name in the
+// result v, as far as they are known. It notes which votes were not counted.
+func otherVotesText(f widget.Frame, r *meeting.Round, v tally.Verdict, n tally.NameResult) string {
 	if n.Uncounted > 0 {
 		return f.T(text.OthersUncounted, n.Uncounted)
-	}
-	if r.Rule.Strike && n.None == 0 {
-		return f.T(text.StrikeAgainst, n.Disagree) + f.T(text.ComputedVotes[n.Computed])
 	}
 	if r.CountsOnlyHands() && n.None == 0 {
 		return f.T(text.HandsAgainstOnly, n.Disagree)
 	}
-	format := text.DisagreeNone
-	if r.Method.Secret() {
-		format = text.DisagreeUnmarked
-	}
-	return f.T(format, n.Disagree, n.None) + f.T(text.ComputedVotes[n.Computed])
+	return roomview.NewFigures(f, r, v).Row(n).Remark
 }
 
 // DrawVoteInputs draws one row for each label, with an input box of w cells

@@ -60,7 +60,7 @@ func newTallyLayout(f widget.Frame, v tally.Verdict, entry *PaperEntry) tallyLay
 		names = append(names, x.Name)
 	}
 	if entry != nil {
-		t.prefixWidth = RowPrefixWidth
+		t.prefixWidth = entry.PrefixWidth()
 	}
 	maxTotal := t.fullScale
 	if v.Issued != nil { // a base that counts ballot papers grows as they are entered

@@ -96,6 +96,7 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	}
 	if len(r.Parts()) == 1 { // the parts of a combined ballot paper have thresholds of their own
 		p.Details[0] = n.appendThreshold(p.Details[0], DisplayVerdict(r, v, false))
+		p = n.withFigures(p, r, v, v.Names)
 	}
 	return p
 }
@@ -274,6 +275,8 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 		p.Details = paper.Declines(n.Frame, r)
 	case len(winners) == 0, HasUnsettledTie(r): // a tie here was decided by a later round
 		return n.resultTablePicture(r)
+	case r.Settlement == nil && NewFigures(n.Frame, r, r.Verdict).Detailed:
+		return n.resultTablePicture(r)
 	case r.Settlement != nil:
 		p.Details = []string{n.settlementLine(r)}
 	case openSeats > 0:
@@ -360,5 +363,5 @@ func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	if !r.Uncounted() {
 		p.Details = append(p.Details, n.appendThreshold(papers, v))
 	}
-	return p
+	return n.withFigures(p, r, v, SortByVotes(v))
 }

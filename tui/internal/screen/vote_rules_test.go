@@ -145,7 +145,7 @@ func TestHands_AsteriskCountsRestAsInFavour(t *testing.T) {
 	got := s.M().Rounds[0].Totals.Names[0]
 	s.Assert(got == tally.Votes{Agree: 3, Disagree: 1, None: 1, Computed: tally.Agree}, "the votes are %+v", got)
 	s.Declare()
-	s.WantText(text.ComputedVotes[tally.Agree])
+	s.Want("Còn lại đồng ý.")
 	s.WantMinutes("Số đồng ý là số còn lại, không đếm riêng.")
 }
 

@@ -82,7 +82,7 @@ func TestHands_MotionWithCustomMajority(t *testing.T) {
 	s.WantText(text.CueHands)
 	s.Press("enter")
 	s.Fill("3 2") // more votes than members present
-	s.WantError(text.ErrVotesMany, 5, 4)
+	s.Want("Tổng cộng 5, nhiều hơn 4.")
 	s.Press("ctrl+u")
 	s.Fill("3 1")
 	r := s.M().Rounds[0]

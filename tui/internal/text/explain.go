@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -26,9 +27,6 @@ var (
 	ErrLetters          = errors.New("a name without letters")
 	ErrStands           = errors.New("a name on the ballot")
 	ErrFraction         = errors.New("not a fraction")
-	ErrVotes            = errors.New("not numbers of votes")
-	ErrVotesMany        = errors.New("more votes than voters")
-	ErrVotesStruck      = errors.New("a name is left or struck out on each valid paper")
 	ErrDay              = errors.New("not a date")
 	ErrNoDay            = errors.New("no day of the calendar")
 	ErrHour             = errors.New("not a time of day")
@@ -165,18 +163,9 @@ var errorSentences = map[error]lang.Text{
 	ErrNumber:   {"“%v” không phải là số nguyên.", "“%v” is not a whole number."},
 	ErrQuorum:   {"“%v”: hãy ghi như 2/3, > 1/2, 5 hay 1/5, ít nhất 10.", "“%v” is no quorum such as 1/2, > 1/2, 5 or 1/5, at least 10."},
 	ErrFraction: {"“%v” không phải là phân số như 1/2.", "“%v” is not a fraction such as 1/2."},
-	ErrVotes: {
-		"“%v” không rõ: viết số đồng ý rồi số không đồng ý, như 9 3.",
-		"“%v” is unclear: write the votes in favour, then those against, as in 9 3.",
-	},
 	ErrHands: {
 		"Cộng lại là %v, nhưng có %v đơn vị biểu quyết: đếm lại, hoặc bỏ số thứ ba.",
 		"That is %v in all, but %v are voting: count again, or leave out the third number.",
-	},
-	ErrVotesMany: {"Tổng cộng %v, nhiều hơn %v.", "That is %v in all, more than %v."},
-	ErrVotesStruck: {
-		"Để lại và bị gạch cộng lại là %v, phải bằng %v phiếu hợp lệ.",
-		"Left and struck out make %v, and there are %v valid papers.",
 	},
 	ErrDay:   {"“%v” không phải là ngày như %v.", "“%v” is not a date such as %v."},
 	ErrNoDay: {"Không có ngày “%v”.", "There is no such day as “%v”."},
@@ -333,20 +322,11 @@ func refusalDetails(l lang.Lang, err error, n int) []any {
 	return args
 }
 
-// InvalidPaperReason translates a reason from package tally for which a ballot
+// InvalidPaperReason translates a reason from package ballot for which a ballot
 // paper is invalid. A reason typed by the tellers is returned unchanged.
 func InvalidPaperReason(l lang.Lang, reason string) string {
-	switch reason {
-	case tally.ReasonBoth:
-		return lang.Text{"đánh cả hai ô", "both boxes marked"}.In(l)
-	case tally.ReasonOverMarked:
-		return lang.Text{"chọn quá số lượng", "too many marks"}.In(l)
-	case tally.ReasonBlank:
-		return lang.Text{"phiếu trắng", "blank"}.In(l)
-	case tally.ReasonOverLeft:
-		return lang.Text{"để lại quá số lượng", "too many names left"}.In(l)
-	case tally.ReasonAllStruck:
-		return lang.Text{"gạch hết các tên", "all names struck out"}.In(l)
+	if description, known := ballot.DescribeReason(reason); known {
+		return description.Short.In(l)
 	}
 	return reason
 }

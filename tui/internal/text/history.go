@@ -45,12 +45,7 @@ var (
 	DetailNew      = lang.Text{"Mới", "New"}
 	DetailCleared  = lang.Text{"(xóa ghi chép)", "(note cleared)"}
 	DetailOf       = lang.Text{"%s (%s)", "%s (%s)"}
-	DetailVotes    = lang.Text{
-		"%s: %d đồng ý, %d không đồng ý, %d không ý kiến", "%s: %d in favour, %d against, %d abstained",
-	}
-	DetailMotionVotes = lang.Text{
-		"%d đồng ý, %d không đồng ý, %d không ý kiến", "%d in favour, %d against, %d abstained",
-	}
+
 	DetailMotionAgree = lang.Text{
 		"%d đồng ý, không đếm %d", "%d in favour, %d not counted",
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
@@ -18,8 +19,8 @@ func FormatRule(l lang.Speaker, r meeting.Rule) string {
 	if r.Nobody != "" {
 		s += "; " + l.T(NobodyStands, r.Nobody.Name())
 	}
-	if r.Strike && r.Method.Secret() {
-		s += "; " + l.T(StrikePaper)
+	if r.Method.Secret() && !ballot.IsPlain(r.Rule) {
+		s += "; " + l.T(ballot.DefinitionOf(r.Rule).Note)
 	}
 	if r.Source != "" {
 		s += " (" + r.Source + ")"

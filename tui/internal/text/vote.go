@@ -2,6 +2,7 @@ package text
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -170,10 +171,7 @@ var (
 	RoundReadyAll = lang.Text{"sẵn sàng: %d ứng viên, không hạn chế", "ready: %d candidate(s), no limit"}
 	RoundReady    = lang.Text{"sẵn sàng: %d ứng viên, lấy %d", "ready: %d candidate(s), %d seat(s)"}
 	BackToEntry   = lang.Text{"về nhập phiếu", "back to the count"}
-	AskBlank      = lang.Text{
-		"Phiếu số %d không đánh dấu tên nào. Ghi là phiếu trắng?", "Ballot paper %d bears no mark. Enter it as blank?",
-	}
-	AskExtra = lang.Text{
+	AskExtra      = lang.Text{
 		"Đã đủ %v phiếu phát ra. Vẫn ghi phiếu số %v?",
 		"All %v ballot papers issued have been entered. Enter paper %v all the same?",
 	}
@@ -263,10 +261,8 @@ var (
 	PaperCorrect     = lang.Text{"sửa phiếu", "fix paper"}
 	PaperCorrectHint = lang.Text{"Bản ghi cũ của phiếu vẫn được lưu.", "What stood there before is kept."}
 	MarkAgree        = lang.Text{"đồng ý", "in favour"}
-	MarkDisagree     = lang.Text{"không đồng ý", "against"}
-	MarkBoth         = lang.Text{"đánh cả hai ô", "both boxes"}
+	MarkDisagree     = ballot.AgainstLabel
 	MarkNone         = lang.Text{"không đánh dấu", "no mark"}
-	MarkRestAgainst  = lang.Text{"các tên còn lại không đồng ý", "all other names against"}
 	PaperSpoil       = lang.Text{"phiếu không hợp lệ", "invalid paper"}
 	PaperUnspoil     = lang.Text{"phiếu hợp lệ trở lại", "valid after all"}
 	PaperUnmark      = lang.Text{"dấu phiếu %d", "marks on paper %d"}
@@ -281,16 +277,7 @@ var (
 	RecountAll     = lang.Text{
 		"Đã kiểm lại đủ %d phiếu: Enter so hai lần kiểm", "All %d papers are in again: Enter compares the counts",
 	}
-	CountHere    = lang.Text{"nhập phiếu ở máy này", "enter the papers here"}
-	PaperNumbers = lang.Text{
-		"Phiếu số %d: gõ số của từng tên được đồng ý, cách nhau bằng phím Space, rồi Enter.",
-		"Ballot paper %d: type the number of each name marked, with Space between them, then Enter.",
-	}
-	PaperMark = lang.Text{
-		"Phiếu số %d: gõ số của các tên được đồng ý, rồi Enter.",
-		"Ballot paper %d: type the numbers of the names marked, then Enter.",
-	}
-	PaperHow   = lang.Text{"gõ số các tên được đồng ý, rồi Enter", "type the numbers marked, then Enter"}
+	CountHere  = lang.Text{"nhập phiếu ở máy này", "enter the papers here"}
 	PaperAnew  = lang.Text{"Đánh dấu lại phiếu này từ đầu.", "Mark this paper anew."}
 	PaperNext  = lang.Text{"Đang nhập phiếu số %d", "Ballot paper %d"}
 	PaperAgain = lang.Text{"Xem lại phiếu số %d", "Ballot paper %d again"}
@@ -298,8 +285,6 @@ var (
 		"phát ra %d · thu về %d · hợp lệ %d · không hợp lệ %d", "issued %d · returned %d · valid %d · invalid %d",
 	}
 	PaperInvalid       = lang.Text{"không hợp lệ: %s", "invalid: %s"}
-	PaperValidOf       = lang.Text{"hợp lệ, đã chọn %d trên tối đa %d", "valid, %d marked of at most %d"}
-	PaperValid         = lang.Text{"hợp lệ, đã chọn %d", "valid, %d marked"}
 	ResultShow         = lang.Text{"xem kết quả", "show result"}
 	TotalsEnter        = lang.Text{"nhập số liệu", "type the votes"}
 	ReturnedLabel      = lang.Text{"Số phiếu thu về", "Papers returned"}
@@ -314,11 +299,7 @@ var (
 		"Trong số phiếu hợp lệ, không đánh dấu tên nào.", "Among the valid ones, without any mark.",
 	}
 	VotesLabel = lang.Text{"Kết quả", "Votes"}
-	VotesHint  = lang.Text{
-		"Đồng ý, không đồng ý, không ý kiến: 9 3 hoặc 9 3 1. Chỉ đếm thiểu số: * 2 (máy tính phần còn lại).",
-		"In favour, against, abstained: 9 3 or 9 3 1. Only the minority counted: * 2 (the rest is worked out).",
-	}
-	HandsHint = lang.Text{
+	HandsHint  = lang.Text{
 		"Đồng ý, không đồng ý, không ý kiến: 9 3 hoặc 9 3 1. Chỉ đếm thiểu số: * 2. Không đếm: + thông qua, - không. Esc: sửa đổi, rút, hoãn.",
 		"In favour, against, abstained: 9 3 or 9 3 1. Only the minority counted: * 2. Nobody counted: + carried, - lost. Esc: amended, withdrawn, postponed.",
 	}
@@ -386,8 +367,6 @@ var (
 	HasVotes         = lang.Text{"Được %d", "%d vote(s)"}
 	TiedName         = lang.Text{"Bằng phiếu.", "Tied."}
 	TiedBadge        = lang.Text{"Bằng phiếu", "Tied"}
-	DisagreeUnmarked = lang.Text{"Không đồng ý %d, không đánh dấu %d.", "%d against, %d not marked."}
-	DisagreeNone     = lang.Text{"Không đồng ý %d, không ý kiến %d.", "%d against, %d abstained."}
 	OthersUncounted  = lang.Text{"Không đếm %d.", "%d not counted."}
 	Provisional      = lang.Text{"Tạm tính, đã kiểm %d/%d phiếu", "Provisional: %d/%d papers counted"}
 )
@@ -428,13 +407,6 @@ var RoundStates = map[meeting.RoundState]lang.Text{
 	meeting.Dropped:  {"đã rút", "withdrawn"},
 	meeting.PutOff:   {"đã hoãn", "put off"},
 	meeting.Divided:  {"đã tách ra", "divided"},
-}
-
-// ComputedVotes holds the note for a side whose votes were not counted but
-// computed as the remainder.
-var ComputedVotes = map[tally.Mark]lang.Text{
-	tally.Agree:    {" Còn lại đồng ý.", " The rest in favour."},
-	tally.Disagree: {" Còn lại không đồng ý.", " The rest against."},
 }
 
 // MotionEnds names the ways in which a motion ends without a vote.

@@ -77,11 +77,11 @@ func (d describer) formatTotals(before *meeting.Meeting, b meeting.TotalsEntered
 		case isMotion && v.Uncounted > 0:
 			line = d.T(text.DetailMotionAgree, v.Agree, v.Uncounted)
 		case isMotion:
-			line = d.T(text.DetailMotionVotes, v.Agree, v.Disagree, v.None)
+			line = r.BallotType().Totals().Describe(d, v)
 		case v.Uncounted > 0:
 			line = d.T(text.DetailAgree, r.Candidates[i].Name, v.Agree, v.Uncounted)
 		default:
-			line = d.T(text.DetailVotes, r.Candidates[i].Name, v.Agree, v.Disagree, v.None)
+			line = r.Candidates[i].Name + ": " + r.BallotType().Totals().Describe(d, v)
 		}
 		parts = append(parts, line)
 	}

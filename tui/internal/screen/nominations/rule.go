@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
@@ -49,11 +50,11 @@ func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 		}
 		return f
 	}
-	// Questions about boxes do not apply if voters strike out names instead.
+	// Questions about boxes apply only to the plain type of ballot paper.
 	ifBoxes := func(f TitleQuestion) TitleQuestion {
 		secret := ifSecret(f).ShowIf
 		f.ShowIf = func(values []string) bool {
-			return secret(values) && values[markingIndex] == c.T(text.MarkingBoxes)
+			return secret(values) && values[markingIndex] == c.T(ballot.Plain().Name)
 		}
 		return f
 	}
@@ -164,12 +165,12 @@ func methodQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 		func(n *meeting.NewTitle, m meeting.Method) { n.Rule.Method = m })
 }
 
-// markingQuestion returns the question about whether voters tick boxes or
-// strike out names.
+// markingQuestion returns the question about the type of ballot paper, such as
+// whether voters tick boxes or strike out names.
 func markingQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
-	return ui.ChoiceQuestion(text.MarkingLabel, "", ui.BoolChoices, r.Strike,
-		ui.BoolLabelFunc(c, text.MarkingBoxes, text.MarkingStrike),
-		func(n *meeting.NewTitle, strike bool) { n.Rule.Strike = strike })
+	return ui.ChoiceQuestion(text.MarkingLabel, "", ballot.Definitions(), ballot.DefinitionOf(r.Rule),
+		func(d *ballot.Definition) string { return c.T(d.Name) },
+		func(n *meeting.NewTitle, d *ballot.Definition) { n.Rule.Rule = d.Apply(n.Rule.Rule) })
 }
 
 // singleQuestionAction returns a command palette action that edits one setting

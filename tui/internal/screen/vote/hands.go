@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
@@ -105,7 +106,7 @@ func votesAgainstForm(c *ui.Context, r *meeting.Round, votes []tally.Votes, i in
 			Remarks:      append([]widget.Span{widget.Strong.Span(question)}, typed.Remarks...),
 		}
 		for _, v := range votes {
-			updated.Values = append(updated.Values, formatVotes(v))
+			updated.Values = append(updated.Values, ballot.FormatVotes(v))
 		}
 		updated.Values[i] = agree + typed.Values[0]
 		return voteInputPage(c, r, updated)
@@ -117,7 +118,7 @@ func votesAgainstForm(c *ui.Context, r *meeting.Round, votes []tally.Votes, i in
 // appears while the user types. It is empty if s is invalid or counts everyone.
 func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string {
 	v, err := parseHandCount(r, i, s)
-	typed := splitVoteNumbers(s)
+	typed := ballot.SplitNumbers(s)
 	switch {
 	case err != nil, r.CountsOnlyHands():
 	case v.Computed == tally.Agree:
@@ -134,18 +135,18 @@ func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 	return ""
 }
 
-// parseHandCount parses the hands for candidate i as [parseVotes] does, except
+// parseHandCount parses the hands for candidate i as [ballot.ParseVotes] does, except
 // that a single number leaves the other voters uncounted instead of abstaining.
 // It returns an error if the figures do not add up to the number of voters.
 func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
 	if r.CountsOnlyHands() {
 		return parseHandsOnly(r, i, s)
 	}
-	v, err := parseVotes(s, r.Voters(), r.Recusals(r.Candidates[i]))
+	v, err := ballot.ParseVotes(s, r.Voters(), r.Recusals(r.Candidates[i]))
 	if err != nil {
 		return v, err
 	}
-	if len(splitVoteNumbers(s)) == 1 {
+	if len(ballot.SplitNumbers(s)) == 1 {
 		v.None, v.Uncounted = 0, v.None
 	}
 	// Check here, because the meeting's own error would mention ballot papers.

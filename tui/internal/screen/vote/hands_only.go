@@ -2,6 +2,7 @@ package vote
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -11,7 +12,7 @@ import (
 // when the number present is unknown. No figure can be derived from the others,
 // so the hands against are required unless the most votes win.
 func parseHandsOnly(r *meeting.Round, i int, s string) (v tally.Votes, err error) {
-	fields, required := splitVoteNumbers(s), 2
+	fields, required := ballot.SplitNumbers(s), 2
 	if r.Rule.Threshold.Num == 0 && r.Title != "" {
 		required = 1
 	}

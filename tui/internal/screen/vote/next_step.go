@@ -1,6 +1,7 @@
 package vote
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting"
@@ -92,14 +93,11 @@ func (v *Screen) entryHint(c *ui.Context, r *meeting.Round) string {
 		case !isUnmarked(p), allPapersEntered(r, p), allPapersRecounted(r, p):
 		case c.VisibleToRoom && isProgressHidden(c, r):
 			return c.T(text.StripMarkPaper)
-		case r.Rule.Strike && len(p.Marks) > len(digitKeys):
-			return c.T(text.StrikeNumbers, p.Number)
-		case r.Rule.Strike:
-			return c.T(text.StrikeMark, p.Number)
 		case len(p.Marks) > len(digitKeys):
-			return c.T(text.PaperNumbers, p.Number)
+			entry := r.BallotType().Entry()
+			return c.T(cmp.Or(entry.PromptMany, entry.Prompt), p.Number)
 		default:
-			return c.T(text.PaperMark, p.Number)
+			return c.T(r.BallotType().Entry().Prompt, p.Number)
 		}
 	}
 	return ""

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/countview"
@@ -38,7 +39,7 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 	}
 	typed := dialog.InlineState{Values: make([]string, len(r.Candidates)), Focus: -1}
 	for i, votes := range visibleTotals(r).Names {
-		typed.Values[i] = formatVotes(votes)
+		typed.Values[i] = ballot.FormatVotes(votes)
 	}
 	return voteInputPage(c, r, typed)
 }
@@ -176,12 +177,12 @@ func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.InlineState) wi
 	case r.Title == "":
 		labels = []string{text.Capitalise(c.T(text.MarkAgree)), c.T(text.HandsAgainst), c.T(text.HandsNeither)}
 		boxWidth = 6
-		boxes = append(splitVoteNumbers(typed.Values[0]), "", "", "")
+		boxes = append(ballot.SplitNumbers(typed.Values[0]), "", "", "")
 		if typed.Values[0] == "-" { // a lone "-" means defeated, but was dropped as a separator
 			boxes[0] = "-"
 		}
 		boxes[2] = strings.TrimSpace(strings.Join(boxes[2:], " ")) // keep any surplus numbers visible
-		focus = min(len(splitVoteNumbers(typed.BeforeCursor+"0"))-1, len(labels)-1)
+		focus = min(len(ballot.SplitNumbers(typed.BeforeCursor+"0"))-1, len(labels)-1)
 		if typed.Focus < 0 {
 			focus = -1
 		}

@@ -19,7 +19,9 @@ import (
 func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 	p := v.currentPaper(c, r)
 	verdict, err := r.Count()
-	entry := &countview.PaperEntry{Marks: p.Marks, Cursor: v.entry.Index, Typing: v.entry.typedNumber > 0}
+	entry := &countview.PaperEntry{
+		Marks: p.Marks, Choices: r.Choices(), Cursor: v.entry.Index, Typing: v.entry.typedNumber > 0,
+	}
 	if !isUnmarked(p) {
 		entry.Marks = r.Whole(p).Marks
 	}
@@ -63,7 +65,8 @@ func (v *Screen) paperPageHeader(
 		entered = len(r.Second.Papers)
 	}
 	progress := widget.BigDigits(strconv.Itoa(entered)+"/"+strconv.Itoa(*r.Issued), 1)
-	heading := v.paperHeading(c, r, p)
+	heading, entry := v.paperHeading(c, r, p), r.BallotType().Entry()
+	isFirst := p.Number == 1 && entered == 0
 	left := []string{c.Theme.Strong.Render(heading), paperValidityLine(c, r, p), countStatusLine(c, r, verdict)}
 	switch {
 	case remoteTellerName(c, r) != "":
@@ -74,12 +77,8 @@ func (v *Screen) paperPageHeader(
 		}
 	case allPapersEntered(r, p) || allPapersRecounted(r, p):
 		left[1] = ""
-	case isUnmarked(p) && r.Rule.Strike:
-		// Repeat this hint on every ballot paper: typing the names that were
-		// not struck out would reverse the vote.
-		left[1] = c.Theme.Warn.Render(c.T(text.StrikeHow))
-	case isUnmarked(p) && p.Number == 1 && entered == 0:
-		left[1] = c.Theme.Warn.Render(c.T(text.PaperHow))
+	case isUnmarked(p) && (isFirst || entry.Remind):
+		left[1] = c.Theme.Warn.Render(c.T(entry.Hint))
 	}
 	var lines []string
 	for i, digits := range progress {
@@ -133,26 +132,13 @@ func countStatusLine(c *ui.Context, r *meeting.Round, verdict tally.Verdict) str
 // marked, with its number of votes or the reason why it is invalid.
 func paperValidityLine(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 	p = r.Whole(p)
-	marked := 0
-	for _, m := range p.Marks {
-		if m == tally.Agree {
-			marked++
-		}
-	}
 	if reason := r.Invalid(p); reason != "" {
 		return c.Theme.Bad.Render("✗ " + c.T(text.PaperInvalid, text.InvalidPaperReason(c.Lang, reason)))
 	}
 	if spoiled := describeInvalidPart(c, r, p); spoiled != "" {
 		return c.Theme.Bad.Render("✗ " + spoiled)
 	}
-	valid := c.T(text.PaperValid, marked)
-	switch {
-	case r.Rule.Strike:
-		valid = c.T(text.StrikeValid, len(p.Marks)-marked, marked)
-	case r.Rule.Marks > 0:
-		valid = c.T(text.PaperValidOf, marked, r.Rule.Marks)
-	}
-	return c.Theme.Good.Render("✓ ") + c.Theme.Text.Render(valid)
+	return c.Theme.Good.Render("✓ ") + c.Theme.Text.Render(r.BallotType().Summary(c, p.ForCounting()))
 }
 
 // drawPaperWithoutTally draws the candidates of r with their marks on the
@@ -162,9 +148,10 @@ func drawPaperWithoutTally(f widget.Frame, r *meeting.Round, entry *countview.Pa
 	for _, cand := range r.Candidates {
 		names = append(names, cand.Name)
 	}
-	for i, name := range widget.TruncateDistinct(names, f.W-countview.RowPrefixWidth) {
+	nameWidth := f.W - entry.PrefixWidth()
+	for i, name := range widget.TruncateDistinct(names, nameWidth) {
 		head, style := entry.RowPrefix(f, i, f.Theme.Text)
-		lines = append(lines, head+style.Render(widget.Fit(name, f.W-countview.RowPrefixWidth)))
+		lines = append(lines, head+style.Render(widget.Fit(name, nameWidth)))
 	}
 	from := max(0, min(entry.Cursor-f.H/2, len(lines)-f.H))
 	return lines[from:min(len(lines), from+f.H)]

@@ -108,13 +108,14 @@ func isInvalidUnseen(c *ui.Context, r *meeting.Round, p meeting.Paper) bool {
 }
 
 // unmarkedPaperQuestion returns the lines that ask whether the ballot paper p
-// really has no marks. If voters vote by striking out names, the lines also say
-// whether p is valid, because it may leave too many names.
+// really has no marks. If that implies votes, the lines also say whether p is
+// valid, because they may be too many.
 func unmarkedPaperQuestion(c *ui.Context, r *meeting.Round, p meeting.Paper) []string {
-	if !r.Rule.Strike {
-		return []string{c.T(text.AskBlank, p.Number)}
+	lines := []string{c.T(r.BallotType().Entry().AskUnmarked, p.Number)}
+	if !isUnmarked(r.Whole(p)) {
+		lines = append(lines, paperValidityLine(c, r, p))
 	}
-	return []string{c.T(text.StrikeAsk, p.Number), paperValidityLine(c, r, p)}
+	return lines
 }
 
 // correctPaperAction returns the action that asks for a reason, records p as

@@ -1,12 +1,12 @@
 package vote
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
@@ -125,48 +125,15 @@ func (v *Screen) differencePicker(c *ui.Context, r *meeting.Round, d meeting.Dif
 }
 
 // formatBothReadings formats the two readings of a ballot paper on which the
-// first and second count disagree. Each lists candidate numbers, such as "1 2
-// 5" and "1 2 6". Candidates without a vote in favour are omitted if they all
-// have the same mark in both counts.
+// first and second count disagree, such as "1 2 5" and "1 2 6".
 func formatBothReadings(c *ui.Context, r *meeting.Round, d meeting.Difference) (first, second string) {
-	brief := false
-	if d.First != nil && d.Second != nil {
-		firstMark, firstUniform := commonNonVoteMark(d.First.Marks, -1)
-		secondMark, secondUniform := commonNonVoteMark(d.Second.Marks, -1)
-		brief = firstUniform && secondUniform && firstMark == secondMark
-	}
-	format := func(p *meeting.Paper) string {
+	format := func(p, other *meeting.Paper) string {
 		if p == nil {
 			return c.T(text.DifferNone)
 		}
-		if r.Rule.Strike { // list the names struck out, as the tellers typed them
-			struck := formatMarkedNumbers(c.T(text.StrikeSign), p.Marks, tally.Disagree)
-			return ui.JoinParts(cmp.Or(struck, c.T(text.StrikeNone)), p.Spoiled)
-		}
-		parts := []string{formatMarkedNumbers("", p.Marks, tally.Agree)}
-		if !brief {
-			parts = append(parts,
-				formatMarkedNumbers("– ", p.Marks, tally.Disagree),
-				formatMarkedNumbers("✱ ", p.Marks, tally.BothBoxes))
-		}
-		return ui.JoinParts(cmp.Or(ui.JoinParts(parts...), c.T(text.DifferBlank)), p.Spoiled)
+		return ui.JoinParts(r.BallotType().Contrast(c, p.ForCounting(), ui.OrZero(other).ForCounting()), p.Spoiled)
 	}
-	return format(d.First), format(d.Second)
-}
-
-// formatMarkedNumbers lists the numbers of the candidates who have the mark m,
-// after the given prefix. It returns "" if no candidate has that mark.
-func formatMarkedNumbers(sign string, marks tally.Marks, m tally.Mark) string {
-	var numbers []string
-	for i, mark := range marks {
-		if mark == m {
-			numbers = append(numbers, strconv.Itoa(i+1))
-		}
-	}
-	if numbers == nil {
-		return ""
-	}
-	return sign + strings.Join(numbers, " ")
+	return format(d.First, d.Second), format(d.Second, d.First)
 }
 
 // DescribePaper describes the marks on the ballot paper p of r. p is nil if a
@@ -176,14 +143,10 @@ func DescribePaper(c *ui.Context, r *meeting.Round, p *meeting.Paper) string {
 		return c.T(text.DifferNone)
 	}
 	var names []string
+	choices := r.Choices()
 	for i, m := range p.Marks {
-		switch m {
-		case tally.Agree:
-			names = append(names, "✓ "+r.Candidates[i].Name)
-		case tally.Disagree:
-			names = append(names, "– "+r.Candidates[i].Name)
-		case tally.BothBoxes:
-			names = append(names, "✱ "+r.Candidates[i].Name)
+		if m != tally.None {
+			names = append(names, ballot.FindChoice(choices, m).Symbol+" "+r.Candidates[i].Name)
 		}
 	}
 	if p.Spoiled != "" {

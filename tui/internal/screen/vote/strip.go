@@ -5,7 +5,6 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting"
-	"thuky/meeting/tally"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
@@ -108,11 +107,8 @@ func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 			s.Title = v.paperHeading(c, r, p)
 		}
 	}
-	label, how, marks := text.MarkAgree, text.PaperHow, ""
-	if r.Rule.Strike {
-		label, how = text.StrikeName, text.StrikeHow
-	}
-	s.Line = c.RenderTone(widget.Faint, c.T(how))
+	entry, marks := r.BallotType().Entry(), ""
+	s.Line = c.RenderTone(widget.Faint, c.T(entry.Hint))
 	switch {
 	case r.Sealed && !isUnmarked(p):
 		marks, s.Line = c.T(text.StripMarking), ""
@@ -127,7 +123,9 @@ func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	case p.Number > 1 && !r.Recounting():
 		s.Line = c.RenderTone(widget.Faint, previousPaperLine(c, r, r.Papers[p.Number-2]))
 	}
-	s.Input = &widget.StripInput{Label: text.Capitalise(c.T(label)), Text: marks, Col: utf8.RuneCountInString(marks)}
+	s.Input = &widget.StripInput{
+		Label: text.Capitalise(c.T(entry.Label)), Text: marks, Col: utf8.RuneCountInString(marks),
+	}
 }
 
 // isProgressHidden reports whether the audience must not even see how many
@@ -142,16 +140,10 @@ func (v *Screen) selectedCandidate(c *ui.Context, r *meeting.Round) string {
 	return c.RenderTone(widget.Faint, "▸ "+r.Candidates[v.entry.Index].Name)
 }
 
-// formatMarks formats the ballot paper p as the candidate numbers that the
-// tellers read out, such as "1 2 5". Votes against follow after "–", and
-// candidates with both boxes ticked after "✱". If voters strike out names, it
-// lists only the candidates who are struck out.
+// formatMarks formats the ballot paper p as the tellers read it out, such as
+// "1 2 5".
 func formatMarks(r *meeting.Round, p meeting.Paper) string {
-	if r.Rule.Strike {
-		return formatMarkedNumbers("", p.Marks, tally.Disagree)
-	}
-	return ui.JoinParts(formatMarkedNumbers("", p.Marks, tally.Agree),
-		formatMarkedNumbers("– ", p.Marks, tally.Disagree), formatMarkedNumbers("✱ ", p.Marks, tally.BothBoxes))
+	return r.BallotType().Format(p.ForCounting())
 }
 
 // previousPaperLine returns the marks on the recorded ballot paper p and a sign

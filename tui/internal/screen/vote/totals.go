@@ -16,10 +16,9 @@ import (
 )
 
 // totalsForm returns the form for the tellers' totals of the secret vote r: the
-// numbers of ballot papers, and the votes for and against each candidate. The
-// remaining valid ballot papers count as having no mark for that candidate.
+// numbers of ballot papers, and the votes for each candidate.
 func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
-	old := visibleTotals(r)
+	old, entry := visibleTotals(r), r.BallotType().Totals()
 	if old.Names == nil {
 		old.Returned = *r.Issued
 	}
@@ -37,7 +36,7 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			Label:   text.BlankPapers,
 			Value:   strconv.Itoa(old.Blank),
 			Hint:    c.T(text.BlankPapersHint),
-			Hidden:  r.Rule.Strike,
+			Hidden:  !entry.Blank,
 			Private: roomview.TotalsHidden(r),
 		},
 	}
@@ -62,10 +61,7 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 				return nil, err
 			}
 			for i, s := range val[headerFields:] {
-				votes, err := parseVotes(s, t.Valid, r.Recusals(r.Candidates[i]))
-				if err == nil && r.Rule.Strike {
-					votes, err = completeStrikeVotes(votes, len(splitVoteNumbers(s)))
-				}
+				votes, err := entry.Parse(s, t.Valid)
 				if err != nil {
 					return nil, &dialog.FieldError{Field: headerFields + i, Err: err}
 				}
@@ -77,22 +73,6 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		form.PrivateNumbers()
 	}
 	return form
-}
-
-// completeStrikeVotes completes one candidate's totals in a vote where voters
-// strike out names, so that nobody can abstain. If only the votes in favour
-// were typed, the remaining valid ballot papers count against. It returns an
-// error if any valid ballot papers are left over.
-func completeStrikeVotes(v tally.Votes, numbersTyped int) (tally.Votes, error) {
-	if numbersTyped == 1 {
-		v.Disagree, v.None, v.Computed = v.None, 0, tally.Disagree
-	}
-	if v.None > 0 {
-		return v, &meeting.Refusal{
-			Why: text.ErrVotesStruck, Details: []any{v.Agree + v.Disagree, v.Agree + v.Disagree + v.None},
-		}
-	}
-	return v, nil
 }
 
 // visibleTotals returns the totals entered for r, or the zero value if there
@@ -107,19 +87,17 @@ func visibleTotals(r *meeting.Round) tally.Totals {
 // candidateVoteFields returns a form field for the votes of each candidate of
 // r, filled in from the previous totals.
 func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []dialog.Field {
+	entry := r.BallotType().Totals()
 	fields := make([]dialog.Field, len(r.Candidates))
 	for i, cand := range r.Candidates {
 		fields[i] = dialog.Field{
-			Label: lang.Same(cand.Name), Hint: c.T(text.VotesHint), Private: roomview.TotalsHidden(r),
-		}
-		if r.Rule.Strike {
-			fields[i].Hint = c.T(text.StrikeVotes)
+			Label: lang.Same(cand.Name), Hint: c.T(entry.Hint), Private: roomview.TotalsHidden(r),
 		}
 		if r.Title == "" {
 			fields[i].Label = text.VotesLabel
 		}
 		if old.Names != nil {
-			fields[i].Value = formatVotes(old.Names[i])
+			fields[i].Value = entry.Format(old.Names[i])
 		}
 	}
 	return fields
@@ -155,65 +133,4 @@ func parseInvalidReasons(s string) (map[string]int, error) {
 		out[strings.TrimSpace(part[:at])] += n
 	}
 	return out, nil
-}
-
-// formatVotes formats v as the user types it, such as "9 3 1" or "* 2 0".
-func formatVotes(v tally.Votes) string {
-	agree, disagree := strconv.Itoa(v.Agree), strconv.Itoa(v.Disagree)
-	switch {
-	case v.Uncounted > 0:
-		return agree
-	case v.Computed == tally.Agree:
-		agree = "*"
-	case v.Computed == tally.Disagree:
-		disagree = "*"
-	}
-	return agree + " " + disagree + " " + strconv.Itoa(v.None)
-}
-
-// splitVoteNumbers splits typed votes at spaces, hyphens, slashes, commas and
-// semicolons.
-func splitVoteNumbers(s string) []string {
-	return strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(" -/,;", c) })
-}
-
-// parseVotes parses typed totals such as "9 3 1": the votes for, the votes
-// against and the abstentions. Omitted votes against are zero. Omitted
-// abstentions are the rest of the valid votes.
-//
-// A "*" in place of the votes for or against stands for a majority that was not
-// counted. That number is derived from the others and marked as computed.
-func parseVotes(s string, valid, recused int) (tally.Votes, error) {
-	fields := splitVoteNumbers(s)
-	if len(fields) == 0 || len(fields) > 3 {
-		return tally.Votes{}, &meeting.Refusal{Why: text.ErrVotes, Details: []any{s}}
-	}
-	majority := tally.None
-	var nums [3]int
-	for i, f := range fields {
-		if f == "*" && i < 2 && majority == tally.None {
-			majority = []tally.Mark{tally.Agree, tally.Disagree}[i]
-			continue
-		}
-		n, err := ui.ParseInt(f)
-		if err != nil {
-			return tally.Votes{}, err
-		}
-		nums[i] = n
-	}
-	v := tally.Votes{Agree: nums[0], Disagree: nums[1], None: nums[2], Recused: recused}
-	if majority != tally.None {
-		full, err := tally.FillMajority(valid, v, majority)
-		if err != nil {
-			return v, &meeting.Refusal{Why: text.ErrVotesMany, Details: []any{v.Agree + v.Disagree + v.None, valid}}
-		}
-		return full, nil
-	}
-	if len(fields) < 3 {
-		v.None = valid - v.Agree - v.Disagree - v.Recused
-	}
-	if v.None < 0 {
-		return v, &meeting.Refusal{Why: text.ErrVotesMany, Details: []any{v.Agree + v.Disagree, valid - v.Recused}}
-	}
-	return v, nil
 }

@@ -1,0 +1,274 @@
+package ballot
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// boxes is the ballot paper with a box for and a box against each line.
+type boxes struct{ forAgainst }
+
+var boxesDefinition = Definition{
+	Name:         lang.Text{"đánh dấu vào ô", "boxes"},
+	AllowsNobody: true,
+	Reasons: map[string]Reason{
+		tally.ReasonBoth: {
+			lang.Text{"đánh cả hai ô", "both boxes marked"},
+			lang.Text{"đánh dấu cả hai ô của một tên", "both boxes of a name marked"},
+		},
+		tally.ReasonOverMarked: {
+			lang.Text{"chọn quá số lượng", "too many marks"},
+			lang.Text{"đánh dấu quá số lượng", "too many names marked"},
+		},
+		tally.ReasonBlank: {lang.Text{"phiếu trắng", "blank"}, lang.Text{"không đánh dấu", "blank"}},
+	},
+	Matches: func(tally.Rule) bool { return true },
+	Set:     func(*tally.Rule, bool) {},
+	New:     func(r tally.Rule) Type { return boxes{forAgainst{r}} },
+}
+
+// hasOneBox reports whether the paper has no box for voting against a line.
+// English ballot papers omit that box if a mark in it would count the same as no
+// mark. That is so if the most votes win, or if a majority of the ballot papers
+// is needed.
+func (t boxes) hasOneBox(l lang.Lang) bool {
+	againstHasNoEffect := t.rule.Threshold.Num == 0 || t.rule.Base == tally.Valid || t.rule.Base == tally.Marked
+	return l == lang.English && againstHasNoEffect
+}
+
+func (t boxes) Form(p Printing) Form {
+	if t.hasOneBox(p.Speaks()) {
+		return Form{
+			Boxes:       []lang.Text{{"Bầu", "Vote"}},
+			Instruction: t.oneBoxInstruction(),
+			Invalid:     t.invalidIf(p),
+			Tallied:     []lang.Text{forTitle},
+			TallyInstruction: lang.Text{
+				"Mỗi phiếu hợp lệ đánh dấu X cho tên nào thì %s ở hàng ấy, từ trái sang phải; cộng khi đã đọc hết phiếu.",
+				"For each valid paper %s beside each name with an X, from left to right, and add up when all papers " +
+					"have been read.",
+			},
+		}
+	}
+	return Form{
+		Boxes:       []lang.Text{forTitle, againstTitle},
+		Instruction: t.twoBoxInstruction(p),
+		Invalid:     t.invalidIf(p),
+		Tallied:     []lang.Text{forTitle, againstTitle},
+		TallyInstruction: lang.Text{
+			"Mỗi phiếu hợp lệ được đánh dấu ô nào thì %s ở cột ấy, từ trái sang phải; cộng khi đã đọc hết " +
+				"phiếu. Đồng ý, không đồng ý và không đánh dấu của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
+			"For each valid paper %s in the column of the box marked, from left to right, and add up when all papers " +
+				"have been read. For, against and no mark of each name must add up to the valid papers.",
+		},
+	}
+}
+
+// oneBoxInstruction explains how to mark a paper with one box per line, which
+// exists only in English.
+func (t boxes) oneBoxInstruction() string {
+	switch t.rule.Marks {
+	case 0:
+		return "Put an X beside each name you vote for."
+	case 1:
+		return "Put an X beside the name you vote for."
+	}
+	return fmt.Sprintf("Vote for up to %d names: put an X beside each.", t.rule.Marks)
+}
+
+// twoBoxInstruction explains how to mark a paper with two boxes per line, and
+// which marks are ignored.
+func (t boxes) twoBoxInstruction(p Printing) string {
+	text := p.Phrase("ballot.mark", "loại", p.Noun)
+	if t.rule.Marks > 0 {
+		text = p.Phrase("ballot.mark-limit", "loại", p.Noun, "số", p.Number(t.rule.Marks))
+	}
+	if t.rule.Both == tally.BothName {
+		format := lang.Text{
+			" %s bị đánh dấu cả hai ô coi như không đánh dấu.", " %s with both boxes marked counts as unmarked.",
+		}
+		text += p.T(format, capitalise(p.T(lang.Text{p.Noun, "a name"})))
+	}
+	return text
+}
+
+// invalidIf returns the conditions that make the paper invalid.
+func (t boxes) invalidIf(p Printing) (clauses []string) {
+	if t.rule.Marks > 0 {
+		format := lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}
+		clauses = append(clauses, p.T(format, p.Number(t.rule.Marks), p.Noun))
+	}
+	if t.rule.Both == tally.BothPaper && !t.hasOneBox(p.Speaks()) {
+		format := lang.Text{"đánh dấu cả hai ô của một %s", "both boxes beside a %s are marked"}
+		clauses = append(clauses, p.T(format, p.Noun))
+	}
+	if t.rule.Blank == tally.BlankInvalid {
+		clauses = append(clauses, p.T(lang.Text{"không đánh dấu ô nào", "no box is marked"}))
+	}
+	return clauses
+}
+
+func (t boxes) Rules(w Wording) (clauses []string) {
+	add := func(text lang.Text, args ...any) { clauses = append(clauses, w.T(text, args...)) }
+	if t.rule.Marks > 0 {
+		add(lang.Text{"mỗi phiếu đồng ý không quá %s tên", "at most %s name(s) marked on a paper"},
+			w.Number(t.rule.Marks))
+	}
+	switch {
+	case t.hasOneBox(w.Speaks()):
+	case t.rule.Both == tally.BothPaper:
+		add(lang.Text{
+			"phiếu đánh dấu cả hai ô của một tên là không hợp lệ",
+			"a paper with both boxes of a name marked is invalid",
+		})
+	default:
+		add(lang.Text{
+			"tên bị đánh dấu cả hai ô coi như không đánh dấu", "both boxes of a name marked count as no mark",
+		})
+	}
+	if t.rule.Blank == tally.BlankInvalid {
+		add(lang.Text{"phiếu không đánh dấu là không hợp lệ", "a blank paper is invalid"})
+	} else {
+		add(lang.Text{
+			"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý", "a blank paper is valid but not a vote in favour",
+		})
+	}
+	return clauses
+}
+
+func (t boxes) Legend(l lang.Lang) lang.Text {
+	if t.hasOneBox(l) {
+		return lang.Text{"Đ là đồng ý; – là không đánh dấu", "F: for; –: no mark"}
+	}
+	return lang.Text{
+		"Đ là đồng ý; K là không đồng ý; ĐK là đánh dấu cả hai ô; – là không đánh dấu",
+		"F: for; A: against; FA: both boxes marked; –: no mark",
+	}
+}
+
+// AgainstLabel labels the key that marks a vote against.
+var AgainstLabel = lang.Text{"không đồng ý", "against"}
+
+var inFavourLabel = lang.Text{"đồng ý", "in favour"}
+
+func (boxes) Entry() Entry {
+	return Entry{
+		Keys: []Key{
+			{Keys: []string{"space", "+"}, Name: inFavourLabel, Edit: toggleVote},
+			{Keys: []string{"-"}, Name: AgainstLabel, Edit: Toggle(tally.Disagree)},
+			{
+				Keys: []string{"*"}, Name: lang.Text{"đánh cả hai ô", "both boxes"}, Edit: Toggle(tally.BothBoxes),
+				Rare: true,
+			},
+		},
+		ByNumber: toggleVote,
+		// Voters often tick "against" for everyone whom they did not choose.
+		Rest:     tally.Disagree,
+		RestName: lang.Text{"các tên còn lại không đồng ý", "all other names against"},
+		Label:    inFavourLabel,
+		Hint:     lang.Text{"gõ số các tên được đồng ý, rồi Enter", "type the numbers marked, then Enter"},
+		Prompt: lang.Text{
+			"Phiếu số %d: gõ số của các tên được đồng ý, rồi Enter.",
+			"Ballot paper %d: type the numbers of the names marked, then Enter.",
+		},
+		PromptMany: lang.Text{
+			"Phiếu số %d: gõ số của từng tên được đồng ý, cách nhau bằng phím Space, rồi Enter.",
+			"Ballot paper %d: type the number of each name marked, with Space between them, then Enter.",
+		},
+		AskUnmarked: lang.Text{
+			"Phiếu số %d không đánh dấu tên nào. Ghi là phiếu trắng?",
+			"Ballot paper %d bears no mark. Enter it as blank?",
+		},
+	}
+}
+
+// toggleVote is the [Edit] that gives a line a vote in favour, or removes it. A
+// removed vote is replaced by the mark of the other lines that got no vote.
+func toggleVote(marks tally.Marks, line int) []Alternative {
+	if marks[line] != tally.Agree {
+		marks[line] = tally.Agree
+		return nil
+	}
+	common, known := commonNonVoteMark(marks)
+	marks[line] = common
+	if known {
+		return nil
+	}
+	return []Alternative{{tally.Disagree, AgainstLabel}, {tally.None, lang.Text{"không đánh dấu", "no mark"}}}
+}
+
+// commonNonVoteMark returns the mark of the lines that got no vote in favour, if
+// they all have the same one. It returns tally.None and false if there are no
+// such lines, if their marks differ, or if any has both boxes ticked.
+func commonNonVoteMark(marks tally.Marks) (common tally.Mark, ok bool) {
+	for _, mark := range marks {
+		switch {
+		case mark == tally.Agree:
+		case mark == tally.BothBoxes, ok && mark != common:
+			return tally.None, false
+		default:
+			common, ok = mark, true
+		}
+	}
+	return common, ok
+}
+
+func (boxes) Complete(p tally.Paper) tally.Marks { return slices.Clone(p.Marks) }
+
+// Format lists the lines with a vote in favour. Votes against follow after "–",
+// and lines with both boxes ticked after "✱".
+func (boxes) Format(p tally.Paper) string {
+	groups := []string{
+		lineNumbers("", p.Marks, tally.Agree),
+		lineNumbers("– ", p.Marks, tally.Disagree),
+		lineNumbers("✱ ", p.Marks, tally.BothBoxes),
+	}
+	return strings.Join(slices.DeleteFunc(groups, func(s string) bool { return s == "" }), " · ")
+}
+
+func (t boxes) Summary(l lang.Speaker, p tally.Paper) string {
+	marked := countMarks(p.Marks, tally.Agree)
+	if t.rule.Marks > 0 {
+		format := lang.Text{"hợp lệ, đã chọn %d trên tối đa %d", "valid, %d marked of at most %d"}
+		return l.T(format, marked, t.rule.Marks)
+	}
+	return l.T(lang.Text{"hợp lệ, đã chọn %d", "valid, %d marked"}, marked)
+}
+
+// Contrast omits the lines without a vote in favour if they all have the same
+// mark in both readings.
+func (t boxes) Contrast(l lang.Speaker, p, other tally.Paper) string {
+	marks := t.Format(p)
+	rest, uniform := commonNonVoteMark(p.Marks)
+	otherRest, otherUniform := commonNonVoteMark(other.Marks)
+	if uniform && otherUniform && rest == otherRest {
+		marks = lineNumbers("", p.Marks, tally.Agree)
+	}
+	return cmp.Or(marks, l.T(lang.Text{"không đánh dấu tên nào", "no name marked"}))
+}
+
+func (boxes) Totals() TotalsEntry {
+	return TotalsEntry{
+		Hint: lang.Text{
+			"Đồng ý, không đồng ý, không ý kiến: 9 3 hoặc 9 3 1. Chỉ đếm thiểu số: * 2 (máy tính phần còn lại).",
+			"In favour, against, abstained: 9 3 or 9 3 1. Only the minority counted: * 2 (the rest is worked out).",
+		},
+		Blank:    true,
+		Parse:    func(typed string, valid int) (tally.Votes, error) { return ParseVotes(typed, valid, 0) },
+		Format:   FormatVotes,
+		Describe: DescribeVotes,
+	}
+}
+
+func (t boxes) Result(w Wording, v tally.Verdict) Result {
+	remark := func(n tally.NameResult) string { return againstAndUnmarkedRemark(w, n) }
+	if t.hasOneBox(w.Speaks()) {
+		return sidesResult(w, v, remark, forTitle)
+	}
+	return sidesResult(w, v, remark, forTitle, againstTitle, noMarkTitle)
+}

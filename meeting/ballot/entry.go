@@ -1,0 +1,120 @@
+package ballot
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// Choice describes one mark that a line of a ballot paper can have.
+type Choice struct {
+	Mark         tally.Mark
+	Name         lang.Text // in sentences: "both boxes"
+	Abbreviation lang.Text // in the ballot log; see [Type.Legend]
+	Symbol       string    // in the line's box on screen; empty for tally.None
+	Tone         Tone
+}
+
+// Tone says whether a choice is good for a candidate. Screens show it by
+// colour.
+type Tone int
+
+// The tones of a choice.
+const (
+	Neutral Tone = iota
+	Favourable
+	Unfavourable
+	Doubtful
+)
+
+// FindChoice returns the choice for the mark m. If there is none, it returns a
+// choice that shows a question mark.
+func FindChoice(choices []Choice, m tally.Mark) Choice {
+	if i := slices.IndexFunc(choices, func(c Choice) bool { return c.Mark == m }); i >= 0 {
+		return choices[i]
+	}
+	return Choice{Mark: m, Name: lang.Same("?"), Abbreviation: lang.Same("?"), Symbol: "?", Tone: Doubtful}
+}
+
+// Entry describes how the marks of a ballot paper are typed. A type can offer
+// keys that mark the selected line, the numbers of the lines, or both.
+type Entry struct {
+	Keys []Key // they mark the selected line
+	// ByNumber marks the line whose number was typed. It is nil if digits are
+	// among the Keys.
+	ByNumber Edit
+	// Rest is the mark that one key gives to all unmarked lines, and RestName
+	// labels that key. There is no such key if Rest is tally.None.
+	Rest     tally.Mark
+	RestName lang.Text
+
+	Label  lang.Text // names what is typed: "strike out"
+	Hint   lang.Text // says briefly what to type
+	Remind bool      // Hint appears on every paper, not only on the first
+
+	// These sentences take the number of the paper.
+	Prompt      lang.Text // says what to type
+	PromptMany  lang.Text // optional; replaces Prompt if a line's number can have two digits
+	AskUnmarked lang.Text // asks whether to enter a paper without marks
+}
+
+// Key is a command that marks the selected line.
+type Key struct {
+	Keys    []string // such as "space" or "1"
+	Name    lang.Text
+	Edit    Edit
+	Advance bool // the next line is selected afterwards
+	Rare    bool // it is listed after the commands that all types have
+}
+
+// Edit changes marks in place, in response to a key for the given line. If the
+// line's new mark is only a guess, Edit returns the marks that it could have.
+// The user chooses among them when correcting a recorded paper.
+type Edit func(marks tally.Marks, line int) (alternatives []Alternative)
+
+// Alternative is a mark that the user is offered for a line.
+type Alternative struct {
+	Mark tally.Mark
+	Name lang.Text
+}
+
+// Toggle returns an Edit that gives a line the mark m, or removes m if the line
+// has it already.
+func Toggle(m tally.Mark) Edit {
+	return func(marks tally.Marks, line int) []Alternative {
+		if marks[line] == m {
+			marks[line] = tally.None
+		} else {
+			marks[line] = m
+		}
+		return nil
+	}
+}
+
+// lineNumbers lists the numbers of the lines that have the mark m, after the
+// given prefix. It returns "" if there are none.
+func lineNumbers(prefix string, marks tally.Marks, m tally.Mark) string {
+	var numbers []string
+	for i, mark := range marks {
+		if mark == m {
+			numbers = append(numbers, strconv.Itoa(i+1))
+		}
+	}
+	if numbers == nil {
+		return ""
+	}
+	return prefix + strings.Join(numbers, " ")
+}
+
+// countMarks returns the number of lines that have the mark m.
+func countMarks(marks tally.Marks, m tally.Mark) (n int) {
+	for _, mark := range marks {
+		if mark == m {
+			n++
+		}
+	}
+	return n
+}

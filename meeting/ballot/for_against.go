@@ -1,0 +1,49 @@
+package ballot
+
+import (
+	"iter"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// forAgainst implements the methods of [Type] that are the same for all papers
+// on which a line gets a vote for or against. Package tally counts such papers.
+type forAgainst struct{ rule tally.Rule }
+
+var forAgainstChoices = []Choice{
+	{tally.Agree, lang.Text{"đồng ý", "for"}, lang.Text{"Đ", "F"}, "✓", Favourable},
+	{tally.Disagree, lang.Text{"không đồng ý", "against"}, lang.Text{"K", "A"}, "–", Unfavourable},
+	{tally.BothBoxes, lang.Text{"đánh dấu cả hai ô", "both boxes"}, lang.Text{"ĐK", "FA"}, "✱", Doubtful},
+	{tally.None, lang.Text{"không đánh dấu", "no mark"}, lang.Same("–"), "", Neutral},
+}
+
+func (forAgainst) Choices(int) []Choice { return forAgainstChoices }
+
+func (t forAgainst) Judge(p tally.Paper) string {
+	reason, _ := t.rule.Judge(p)
+	return reason
+}
+
+func (t forAgainst) Count(v Vote, papers iter.Seq[tally.Paper]) (tally.Verdict, error) {
+	count, err := tally.New(v.Subject, t.rule, v.Heads, v.Names)
+	if err != nil {
+		return tally.Verdict{}, err
+	}
+	for p := range papers {
+		if _, err := count.Add(p); err != nil {
+			return tally.Verdict{}, err
+		}
+	}
+	return count.Verdict(), nil
+}
+
+func (t forAgainst) CountTotals(v Vote, totals tally.Totals) (tally.Verdict, error) {
+	return tally.OfTotals(v.Subject, t.rule, v.Heads, v.Names, totals)
+}
+
+// againstAndUnmarkedRemark returns a sentence with the numbers of valid papers
+// that are against n or do not mark it.
+func againstAndUnmarkedRemark(l lang.Speaker, n tally.NameResult) string {
+	return l.T(lang.Text{"Không đồng ý %d, không đánh dấu %d.", "%d against, %d not marked."}, n.Disagree, n.None)
+}

@@ -1,0 +1,45 @@
+package ballot
+
+import (
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting/lang"
+)
+
+// Wording formats text in the language and terms of a screen or document.
+type Wording struct {
+	lang.Speaker
+	Number func(n int) string // formats a count; documents may add a leading zero
+}
+
+// Printing holds what a type needs to word a printed ballot paper.
+type Printing struct {
+	Wording
+	// Phrase returns the standard sentence with the given key, which an
+	// organisation may have reworded. The pairs are placeholders and their values.
+	Phrase func(key string, pairs ...any) string
+	Noun   string // the word for one line, such as "name"
+	Lines  int
+}
+
+// Form is the content of a printed ballot paper, and of the sheet on which
+// tellers count such papers by hand.
+type Form struct {
+	Boxes       []lang.Text // the titles of the boxes beside each line; may be empty
+	Instruction string      // tells the voter how to mark the paper
+	Invalid     []string    // clauses that complete "The paper is invalid if"
+
+	// Tallied has the title of each column in which tellers make strokes.
+	Tallied []lang.Text
+	// TallyInstruction explains the tally sheet. It takes the words for making
+	// one stroke.
+	TallyInstruction lang.Text
+}
+
+// capitalise returns s, which must not be empty, with its first letter in upper
+// case.
+func capitalise(s string) string {
+	first, size := utf8.DecodeRuneInString(s)
+	return string(unicode.ToUpper(first)) + s[size:]
+}

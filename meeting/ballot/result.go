@@ -1,0 +1,100 @@
+package ballot
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// Result is the table of figures for a counted vote, independent of any format.
+// Screens and documents add the names, shares and votes needed.
+type Result struct {
+	Columns []lang.Text // the titles of the figures
+	Rows    []Row       // in ballot paper order
+	Notes   []string    // footnotes to the table
+
+	// Detailed means that a single number of votes does not tell a line's
+	// result. Slides and concise minutes then show every column too.
+	Detailed bool
+}
+
+// Row is the result for one line of a ballot paper.
+type Row struct {
+	Figures []string // one for each column
+	Remark  string   // a sentence about the figures other than the line's votes
+	Outcome string   // replaces "elected" or "too few votes" in a table, unless empty
+}
+
+// Titles of the columns for votes for and against.
+var (
+	forTitle     = lang.Text{"Đồng ý", "For"}
+	againstTitle = lang.Text{"Không đồng ý", "Against"}
+	noMarkTitle  = lang.Text{"Không đánh dấu", "No mark"}
+)
+
+// OpenResult returns the figures of a vote without ballot papers, such as a show
+// of hands: for, against and abstaining. Unless the number of voters is known,
+// it has a column for abstentions only if some were counted.
+func OpenResult(w Wording, v tally.Verdict, votersKnown bool) Result {
+	remark := func(n tally.NameResult) string {
+		return w.T(lang.Text{"Không đồng ý %d, không ý kiến %d.", "%d against, %d abstained."}, n.Disagree, n.None)
+	}
+	if !votersKnown && !hasThirdFigure(v) {
+		return sidesResult(w, v, remark, forTitle, againstTitle)
+	}
+	return sidesResult(w, v, remark, forTitle, againstTitle, lang.Text{"Không ý kiến", "Abstained"})
+}
+
+// hasThirdFigure reports whether anybody voted neither for nor against a line
+// of v.
+func hasThirdFigure(v tally.Verdict) bool {
+	return slices.ContainsFunc(v.Names, func(n tally.NameResult) bool { return n.None > 0 })
+}
+
+// sidesResult returns a table of the votes for, the votes against and the rest.
+// It has only as many of these columns as there are titles.
+func sidesResult(w Wording, v tally.Verdict, remark func(tally.NameResult) string, titles ...lang.Text) Result {
+	result := Result{Columns: titles}
+	for _, n := range v.Names {
+		figures := []string{w.Number(n.Agree), w.Number(n.Disagree), w.Number(n.None)}
+		if n.Uncounted > 0 {
+			figures[1], figures[2] = "–", "–"
+		}
+		if side := slices.Index(sides, n.Computed); side >= 0 {
+			figures[side] += " (*)"
+		}
+		row := Row{Figures: figures[:len(titles)], Remark: remark(n) + w.T(remainderRemarks[n.Computed])}
+		result.Rows = append(result.Rows, row)
+	}
+	for _, side := range sides {
+		if slices.ContainsFunc(v.Names, func(n tally.NameResult) bool { return n.Computed == side }) {
+			result.Notes = append(result.Notes, "(*) "+RemainderSentence(w, side))
+		}
+	}
+	return result
+}
+
+// sides lists the marks whose votes can be calculated instead of counted, in the
+// order in which their figures are given.
+var sides = []tally.Mark{tally.Agree, tally.Disagree}
+
+// remainderRemarks holds the remark on a side whose votes were calculated.
+var remainderRemarks = map[tally.Mark]lang.Text{
+	tally.Agree:    {" Còn lại đồng ý.", " The rest in favour."},
+	tally.Disagree: {" Còn lại không đồng ý.", " The rest against."},
+}
+
+// RemainderSentence returns a sentence stating that the votes of the given side
+// were not counted, but calculated by subtracting the others from the total. It
+// returns "" unless side is tally.Agree or tally.Disagree.
+func RemainderSentence(l lang.Speaker, side tally.Mark) string {
+	i := slices.Index(sides, side)
+	if i < 0 {
+		return ""
+	}
+	return l.T(lang.Text{
+		"Số %s là số còn lại, không đếm riêng.", "The votes %s were not counted but taken as the remainder.",
+	}, strings.ToLower(l.T([]lang.Text{forTitle, againstTitle}[i])))
+}

@@ -1,0 +1,176 @@
+package ballot
+
+import (
+	"cmp"
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// strike is the ballot paper without boxes (phiếu gạch tên). Leaving a name is a
+// vote for it, and striking it out is a vote against.
+type strike struct{ forAgainst }
+
+var _ = Register(Definition{
+	Name: lang.Text{"gạch tên người không chọn", "by striking names out"},
+	Note: lang.Text{"phiếu gạch tên", "names are struck out"},
+	Reasons: map[string]Reason{
+		tally.ReasonOverLeft:  {overLeftReason, overLeftReason},
+		tally.ReasonAllStruck: {allStruckReason, allStruckReason},
+	},
+	Matches: func(r tally.Rule) bool { return r.Strike },
+	Set:     func(r *tally.Rule, on bool) { r.Strike = on },
+	New:     func(r tally.Rule) Type { return strike{forAgainst{r}} },
+})
+
+var (
+	overLeftReason  = lang.Text{"để lại quá số lượng", "too many names left"}
+	allStruckReason = lang.Text{"gạch hết các tên", "all names struck out"}
+)
+
+func (t strike) Form(p Printing) Form {
+	return Form{
+		Instruction: p.T(lang.Text{
+			"Không chọn ai thì gạch ngang cả họ và tên người đó.", "Strike out each name you do not vote for.",
+		}),
+		Invalid: t.invalidIf(p),
+		Tallied: []lang.Text{forTitle, againstTitle},
+		TallyInstruction: lang.Text{
+			"Trên mỗi phiếu hợp lệ, tên còn để lại là Đồng ý, tên bị gạch là Không đồng ý: %s ở cột ấy, " +
+				"từ trái sang phải. Hai số của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
+			"On each valid paper a name that is left is For, one that is struck out Against: %s in that column, " +
+				"from left to right. The two sums of each name must add up to the valid papers.",
+		},
+	}
+}
+
+// invalidIf returns the conditions that make the paper invalid. The tellers
+// judge whether it has marks other than strokes.
+func (t strike) invalidIf(p Printing) (clauses []string) {
+	if t.rule.Marks > 0 && t.rule.Marks < p.Lines {
+		clauses = append(clauses,
+			p.T(lang.Text{"để lại quá %s tên", "it leaves more than %s name(s)"}, p.Number(t.rule.Marks)))
+	}
+	if p.Lines > 1 {
+		clauses = append(clauses, p.T(lang.Text{"gạch hết các tên", "all names are struck out"}))
+	}
+	return append(clauses, p.T(lang.Text{"ghi thêm tên hoặc ký hiệu riêng", "a name or a sign is added"}),
+		p.T(lang.Text{"rách hoặc gạch không rõ", "it is torn or unclear"}))
+}
+
+func (t strike) Rules(w Wording) []string {
+	clauses := []string{
+		w.T(lang.Text{"tên không bị gạch tính là đồng ý", "a name that is not struck out counts as a vote for it"}),
+	}
+	if t.rule.Marks > 0 {
+		format := lang.Text{"mỗi phiếu để lại không quá %s tên", "at most %s name(s) left on a paper"}
+		clauses = append(clauses, w.T(format, w.Number(t.rule.Marks)))
+	}
+	return clauses
+}
+
+func (strike) Legend(lang.Lang) lang.Text {
+	return lang.Text{
+		"Đ là đồng ý (tên để lại); K là không đồng ý (tên bị gạch); – là không kiểm",
+		"F: for (left); A: against (struck out); –: not read",
+	}
+}
+
+func (strike) Entry() Entry {
+	label := lang.Text{"gạch tên", "strike out"}
+	return Entry{
+		Keys:     []Key{{Keys: []string{"space", "-"}, Name: label, Edit: Toggle(tally.Disagree)}},
+		ByNumber: Toggle(tally.Disagree), // tellers read out the names that were struck out
+		Rest:     tally.Agree,
+		RestName: lang.Text{"không gạch tên nào nữa", "all other names stand"},
+		Label:    label,
+		Hint:     lang.Text{"gõ số các tên BỊ GẠCH, rồi Enter", "type the numbers STRUCK OUT, then Enter"},
+		Remind:   true, // typing the names that were left would reverse the vote
+		Prompt: lang.Text{
+			"Phiếu số %d: gõ số của các tên BỊ GẠCH, rồi Enter.",
+			"Ballot paper %d: type the numbers STRUCK OUT, then Enter.",
+		},
+		PromptMany: lang.Text{
+			"Phiếu số %d: gõ số của từng tên BỊ GẠCH, cách nhau bằng phím Space, rồi Enter.",
+			"Ballot paper %d: type the number of each name STRUCK OUT, with Space between them, then Enter.",
+		},
+		AskUnmarked: lang.Text{
+			"Phiếu số %d không gạch tên nào. Ghi là để lại tất cả?",
+			"Ballot paper %d has no name struck out. Enter it so?",
+		},
+	}
+}
+
+// Complete makes every name that is not struck out a vote in favour, unless the
+// tellers rejected the paper.
+func (strike) Complete(p tally.Paper) tally.Marks {
+	left := tally.Agree
+	if p.Invalid != "" {
+		left = tally.None
+	}
+	marks := slices.Clone(p.Marks)
+	for i, m := range marks {
+		if m != tally.Disagree {
+			marks[i] = left
+		}
+	}
+	return marks
+}
+
+func (strike) Format(p tally.Paper) string { return lineNumbers("", p.Marks, tally.Disagree) }
+
+func (strike) Summary(l lang.Speaker, p tally.Paper) string {
+	left := countMarks(p.Marks, tally.Agree)
+	return l.T(lang.Text{"hợp lệ, gạch %d, để lại %d", "valid, %d struck out, %d left"}, len(p.Marks)-left, left)
+}
+
+func (strike) Contrast(l lang.Speaker, p, _ tally.Paper) string {
+	struck := lineNumbers(l.T(lang.Text{"gạch ", "struck out: "}), p.Marks, tally.Disagree)
+	return cmp.Or(struck, l.T(lang.Text{"không gạch tên nào", "no name struck out"}))
+}
+
+func (strike) Totals() TotalsEntry {
+	return TotalsEntry{
+		Hint: lang.Text{
+			"Số phiếu hợp lệ không gạch tên này.", "The valid papers on which this name is not struck out.",
+		},
+		Parse:    parseStrikeVotes,
+		Format:   FormatVotes,
+		Describe: DescribeVotes,
+	}
+}
+
+// parseStrikeVotes parses one name's totals as [ParseVotes] does, except that
+// nobody can abstain. If only the votes in favour were typed, the remaining
+// valid papers count against.
+func parseStrikeVotes(typed string, valid int) (tally.Votes, error) {
+	v, err := ParseVotes(typed, valid, 0)
+	if err != nil {
+		return v, err
+	}
+	if len(SplitNumbers(typed)) == 1 {
+		v.Disagree, v.None, v.Computed = v.None, 0, tally.Disagree
+	}
+	if v.None > 0 {
+		return v, lang.Errorf(tally.ErrTotals, lang.Text{
+			"Để lại và bị gạch cộng lại là %v, phải bằng %v phiếu hợp lệ.",
+			"Left and struck out make %v, and there are %v valid papers.",
+		}, v.Agree+v.Disagree, v.Agree+v.Disagree+v.None)
+	}
+	return v, nil
+}
+
+// Result has a column for unmarked names only if the totals contain some.
+func (strike) Result(w Wording, v tally.Verdict) Result {
+	remark := func(n tally.NameResult) string {
+		if n.None > 0 {
+			return againstAndUnmarkedRemark(w, n)
+		}
+		return w.T(lang.Text{"Bị gạch trên %d phiếu hợp lệ.", "Struck out on %d valid paper(s)."}, n.Disagree)
+	}
+	if hasThirdFigure(v) {
+		return sidesResult(w, v, remark, forTitle, againstTitle, noMarkTitle)
+	}
+	return sidesResult(w, v, remark, forTitle, againstTitle)
+}

@@ -1,0 +1,153 @@
+package vote
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// markingActions returns the actions that enter the marks on the ballot paper
+// p, as its type prescribes. They are the same in the first and second count and
+// on every device. The caller supplies the action for the Enter key.
+func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper, enter ui.Action) []ui.Action {
+	entry := r.BallotType().Entry()
+	common, rare := []ui.Action{enter}, []ui.Action{v.spoilAction(c, r, p)}
+	for _, key := range entry.Keys {
+		if key.Rare {
+			rare = append(rare, v.markSelectedAction(c, r, p, key))
+		} else {
+			common = append(common, v.markSelectedAction(c, r, p, key))
+		}
+	}
+	if entry.Rest != tally.None {
+		rare = append(rare, v.markRestAction(c, r, p, entry))
+	}
+	actions := slices.Concat(common, rare, v.entry.MoveActions(c, len(r.Candidates))[:2])
+	if v.entry.typedNumber > 0 {
+		actions = withSpaceAsSeparator(actions)
+	}
+	for i, a := range actions {
+		actions[i].Do = func() request.Request { v.entry.typedNumber = 0; return a.Do() }
+	}
+	if entry.ByNumber != nil {
+		actions = append(actions, v.markByNumberAction(c, r, p, entry))
+	}
+	return actions
+}
+
+// withSpaceAsSeparator returns the actions with Space bound to an action that
+// does nothing, so that the key only ends the number that is being typed.
+func withSpaceAsSeparator(actions []ui.Action) []ui.Action {
+	i := slices.IndexFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "space") })
+	if i < 0 {
+		i, actions = len(actions), append(actions, ui.Action{Keys: []string{"space"}, HideFromHelp: true})
+	}
+	actions[i].Do = func() request.Request { return nil }
+	return actions
+}
+
+// markSelectedAction returns the action for a key that marks the selected
+// candidate on the ballot paper p.
+func (v *Screen) markSelectedAction(c *ui.Context, r *meeting.Round, p meeting.Paper, key ballot.Key) ui.Action {
+	return ui.Action{Keys: key.Keys, Name: key.Name, Do: func() request.Request {
+		next := v.entry.Index
+		if key.Advance {
+			next = min(next+1, len(p.Marks)-1)
+		}
+		return v.editLine(c, r, p, lineEdit{key.Edit, v.entry.Index, next})
+	}}
+}
+
+// lineEdit is a change to one line of a ballot paper.
+type lineEdit struct {
+	apply ballot.Edit
+	line  int // the index of the line
+	next  int // the index of the line that is selected afterwards
+}
+
+// editLine applies the edit to the ballot paper p. It asks for confirmation
+// before the first mark on a ballot paper beyond the number issued. If the new
+// mark is unclear it asks for it, but only on an earlier ballot paper: a new one
+// is still being marked.
+func (v *Screen) editLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit lineEdit) request.Request {
+	isExtra := allPapersEntered(r, p) && !v.entry.extraConfirmed
+	p.Marks = slices.Clone(p.Marks)
+	alternatives := edit.apply(p.Marks, edit.line)
+	save := func() request.Request {
+		v.entry.Index = edit.next
+		return v.saveMarks(c, r, p)
+	}
+	if isExtra {
+		confirmed := ui.WithContext(func(*ui.Context) request.Request {
+			v.entry.extraConfirmed = true
+			return save()
+		})
+		label, lines := c.T(text.PaperSeal), []string{c.T(text.AskExtra, *r.Issued, p.Number)}
+		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, label+"?", lines, label, confirmed)}
+	}
+	if len(alternatives) == 0 || v.entry.earlier == nil {
+		return save()
+	}
+	var options []dialog.Option
+	for _, a := range alternatives {
+		options = append(options, dialog.Option{
+			Label:  text.Capitalise(c.T(a.Name)),
+			Result: ui.WithContext(func(*ui.Context) request.Request { p.Marks[edit.line] = a.Mark; return save() }),
+		})
+	}
+	picker := dialog.NewPick(r.Candidates[edit.line].Name, options, nil)
+	if r.Sealed { // the question shows how the paper marked this candidate
+		picker.Private()
+	}
+	return ui.OpenDialog{Dialog: picker}
+}
+
+// markByNumberAction returns the action that marks a candidate by their number
+// on the ballot paper. With up to ten candidates, each has one digit key. With
+// more, successive digits form one number for as long as it names a candidate.
+func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
+	n := len(r.Candidates)
+	mark := func(line int) request.Request { return v.editLine(c, r, p, lineEdit{entry.ByNumber, line, line}) }
+	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true}
+	a.DoKey = func(key string) request.Request { return mark(slices.Index(digitKeys, key)) }
+	if n <= len(digitKeys) {
+		return a
+	}
+	a.DoKey = func(key string) request.Request {
+		number := (slices.Index(digitKeys, key) + 1) % len(digitKeys)
+		if prefix := v.entry.typedNumber; prefix > 0 && 10*prefix+number <= n {
+			p.Marks = v.entry.beforeNumber
+			number += 10 * prefix
+		}
+		v.entry.typedNumber = number
+		if number == 0 {
+			return nil
+		}
+		v.entry.beforeNumber = p.Marks
+		return mark(number - 1)
+	}
+	return a
+}
+
+// markRestAction returns the action that gives the same mark to every unmarked
+// candidate on the ballot paper p.
+func (v *Screen) markRestAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
+	a := ui.Action{Keys: []string{"ctrl+a"}, Name: entry.RestName, Do: func() request.Request {
+		for i, m := range p.Marks {
+			if m == tally.None {
+				p.Marks[i] = entry.Rest
+			}
+		}
+		return v.saveMarks(c, r, p)
+	}}
+	if !slices.Contains(p.Marks, tally.None) {
+		a.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrNoChange})
+	}
+	return a
+}

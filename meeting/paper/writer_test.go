@@ -5,7 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -107,7 +107,7 @@ func TestPhrases_AllUsedWithEveryPlaceholder(t *testing.T) {
 				return true
 			}
 			f, ok := call.Fun.(*ast.SelectorExpr)
-			if !ok || !slices.Contains([]string{"phrase", "writePhrase", "Say"}, f.Sel.Name) {
+			if !ok || !slices.Contains([]string{"phrase", "Phrase", "writePhrase", "Say"}, f.Sel.Name) {
 				return true
 			}
 			keys := []string{stringLiteral(call.Args[0])}
@@ -138,17 +138,17 @@ func TestPhrases_AllUsedWithEveryPlaceholder(t *testing.T) {
 	}
 }
 
+// parseSourceFiles parses the files that word documents: those of this package
+// and of the types of ballot paper.
 func parseSourceFiles(t *testing.T) (files []*ast.File) {
 	t.Helper()
-	list, err := os.ReadDir(".")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, f := range list {
-		if !strings.HasSuffix(f.Name(), ".go") || strings.HasSuffix(f.Name(), "_test.go") {
+	own, _ := filepath.Glob("*.go") // the patterns are valid
+	ballotTypes, _ := filepath.Glob("../ballot/*.go")
+	for _, path := range append(own, ballotTypes...) {
+		if strings.HasSuffix(path, "_test.go") {
 			continue
 		}
-		file, err := parser.ParseFile(token.NewFileSet(), f.Name(), nil, 0)
+		file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -219,8 +219,9 @@ func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]lin
 	}
 	marks, names := columnWidth(func(r Row) string { return r.Mark }), columnWidth(func(r Row) string { return r.Name })
 	values := columnWidth(func(r Row) string {
-		if r.Bar.Total > 0 { // reserve the full width, so that nothing moves when a total gains a digit
-			return strings.Repeat("0", len(strconv.Itoa(r.Bar.Total)))
+		digits := len(strconv.Itoa(r.Bar.Total))
+		if r.Bar.Total > 0 && len(r.Value) <= digits { // so that nothing moves when a total gains a digit
+			return strings.Repeat("0", digits)
 		}
 		return r.Value
 	})

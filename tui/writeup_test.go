@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 	"time"
+	_ "time/tzdata" // Windows has no zone database
 
 	"thuky/meeting"
 	"thuky/tui"
@@ -116,6 +117,23 @@ func TestWriteUp_ScreensShowOnlyGivenTimes(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestWriteUp_ShowsEntryTimeAfterClocksChange(t *testing.T) {
+	t.Parallel()
+	london, err := time.LoadLocation("Europe/London")
+	if err != nil {
+		t.Fatal(err)
+	}
+	august := story.WithSetup(story.Created(5), func(s *meeting.Setup) {
+		s.Info.Start, s.Info.Locale = meeting.StartIn(s.Info.Start.AddDate(0, -4, 0), meeting.Britain, london)
+	})
+	s := story.Open(t, august)
+	s.Restart(func(o *tui.Options) { o.Now = func() time.Time { return s.Now().In(london) } })
+	s.Press("enter", "enter")
+	s.Fill("19:00")
+	s.Press("f3", "down")
+	s.Want("19:00 18/08/2020", "07:00 18/12/2020")
 }
 
 func TestWriteUp_CountsDueDateFromMeeting(t *testing.T) {

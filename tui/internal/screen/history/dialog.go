@@ -33,9 +33,10 @@ type Dialog struct {
 // An eventRow is an event in the history dialog.
 type eventRow struct {
 	describedEvent
-	status     lang.Text // says that the event was undone, or is next to be undone
-	undone     bool
-	searchText string // the normalised text to search, cached on first use
+	status      lang.Text // says that the event was undone, or is next to be undone
+	undone      bool
+	entryLocale meeting.Locale // for the time at which the event was entered
+	searchText  string         // the normalised text to search, cached on first use
 }
 
 // OpenAction returns the action that opens the history. It is available on
@@ -64,7 +65,7 @@ func newDialog(c *ui.Context) dialog.Dialog {
 		}
 	}
 	for _, event := range slices.Backward(describeAllEvents(c)) {
-		r := eventRow{describedEvent: event}
+		r := eventRow{describedEvent: event, entryLocale: entryLocale(c, event.Event)}
 		switch {
 		case nextToUndo[event.Event.Seq]:
 			r.status = text.HistoryNext
@@ -75,6 +76,16 @@ func newDialog(c *ui.Context) dialog.Dialog {
 	}
 	h.applyFilter(c.Frame)
 	return h
+}
+
+// entryLocale returns the locale in which to show when e was entered. A meeting
+// may be written up after the clocks have changed, so there it has this
+// machine's UTC offset at that time.
+func entryLocale(c *ui.Context, e meeting.Event) meeting.Locale {
+	if !c.Meeting.IsWrittenUp() {
+		return c.Locale
+	}
+	return c.Meeting.Info.LocaleOn(e.At.In(c.Now.Location()))
 }
 
 // isUndoOrRedo reports whether b undoes or redoes another event. Such an event
@@ -250,16 +261,17 @@ func (h *Dialog) drawSelectedDetails(f widget.Frame) []string {
 	}
 	r := h.rows[h.matches[h.selected]]
 	words := widget.FirstLines(r.full, f.W, max(2, f.H/6))
-	facts := append(timeAndAuthorParts(f, r.Event), f.T(text.EventFingerprint, r.Event.Hash.Fingerprint()))
+	facts := append(timeAndAuthorParts(f, r), f.T(text.EventFingerprint, r.Event.Hash.Fingerprint()))
 	return append(append([]string{""}, widget.StyleLines(f.Theme.Text, words)...),
 		widget.StyleLines(f.Theme.Dim, widget.Wrap(strings.Join(facts, " · "), f.W))...)
 }
 
-// timeAndAuthorParts returns two phrases about the event e. The first says when
+// timeAndAuthorParts returns two phrases about the event r. The first says when
 // it occurred, if that is known, and when it was recorded, if that differs. The second says who
 // entered it.
-func timeAndAuthorParts(f widget.Frame, e meeting.Event) []string {
-	occurred, recorded := f.FormatDateTime(e.Occurred), f.WithRealTimes().FormatDateTime(e.At)
+func timeAndAuthorParts(f widget.Frame, r eventRow) []string {
+	e := r.Event
+	occurred, recorded := f.FormatDateTime(e.Occurred), text.FormatDateTime(r.entryLocale, e.At)
 	at := f.T(text.HistoryWhen, occurred)
 	switch {
 	case f.FormatTime(e.Occurred) == "":
@@ -278,7 +290,7 @@ func fullEventDialog(f widget.Frame, r eventRow) dialog.Dialog {
 		return slices.Concat(
 			widget.StyleLines(f.Theme.Text, paragraph(r.full)),
 			[]string{""},
-			widget.StyleLines(f.Theme.Dim, paragraph(strings.Join(timeAndAuthorParts(f, r.Event), " · "))),
+			widget.StyleLines(f.Theme.Dim, paragraph(strings.Join(timeAndAuthorParts(f, r), " · "))),
 			widget.StyleLines(f.Theme.Dim, paragraph(f.T(text.EventFingerprint, r.Event.Hash.String()))),
 		)
 	})

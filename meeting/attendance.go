@@ -268,6 +268,9 @@ type Quorum struct {
 	Unknown   UnknownFigures
 	Stated    bool // Met is the chair's finding, and Needed is 0
 	Undecided bool // nobody gave the numbers or a finding; Met is false, and Needed is 0
+
+	Basis       QuorumBasis // with VotesCast, Undecided is set unless Stated is
+	Represented People      // absent members who count besides those present
 }
 
 // MetBy reports whether the given number of members would form a quorum.
@@ -287,5 +290,6 @@ func (m *Meeting) Voting() Quorum {
 // quorumWithout returns the current quorum without the given members, who have
 // declared a conflict of interest.
 func (m *Meeting) quorumWithout(interested []ID) Quorum {
-	return m.quorumUnder(m.Info.QuorumRule(), m.lastHeadCount(), currentStanding, interested)
+	q := m.quorumUnder(m.Info.QuorumRule(), m.lastHeadCount(), currentStanding, interested)
+	return m.onQuorumBasis(q, endOfTime, m.currentItemID())
 }

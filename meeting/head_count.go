@@ -212,7 +212,9 @@ func (q Quorum) Lacking() bool { return !q.Met && !q.Undecided }
 
 // IsPlain reports whether the quorum is the usual one: the rule applied to
 // known numbers of all members.
-func (q Quorum) IsPlain() bool { return q.Group == "" && !q.Stated && !q.Unknown.Any() }
+func (q Quorum) IsPlain() bool {
+	return q.Group == "" && q.Basis == InPerson && !q.Stated && !q.Unknown.Any()
+}
 
 // Err returns the refusal of a vote for lack of a quorum, or nil if the quorum
 // is not lacking.
@@ -224,6 +226,8 @@ func (q Quorum) Err() error {
 		return refuse(ErrNoQuorum, q.Needed, q.Members, q.Present)
 	case q.Stated:
 		return refuse(ErrFoundNoQuorum)
+	case q.Represented > 0:
+		return refuse(ErrTooFewRepresented, q.Needed, q.Present, q.Represented)
 	}
 	return refuse(ErrTooFewCounted, q.Needed, q.Present)
 }

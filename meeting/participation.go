@@ -156,8 +156,8 @@ func (b GroupsSet) apply(m *Meeting, _ Event) { m.Groups = b.Groups }
 
 // attendanceEvents returns the event payloads that give the next meeting, with
 // the given set-up, the lasting facts about attendance: who has no vote, the
-// groups, and the size of the membership. It carries over nothing that was
-// counted on the day.
+// groups, the size of the membership and the basis of the quorum. It carries
+// over nothing that was counted on the day.
 func (b nextMeetingBuilder) attendanceEvents(setup Setup) (bodies []Body) {
 	var people []PersonParticipation
 	carry := func(from, to ID) {
@@ -187,6 +187,9 @@ func (b nextMeetingBuilder) attendanceEvents(setup Setup) (bodies []Body) {
 	kept := HeadCount{Members: last.Members, Group: last.Group, GroupSize: last.GroupSize}
 	if kept != (HeadCount{}) {
 		bodies = append(bodies, AttendanceCounted{kept})
+	}
+	if basis := b.last.QuorumBasis; basis != InPerson {
+		bodies = append(bodies, QuorumBasisSet{basis})
 	}
 	return bodies
 }

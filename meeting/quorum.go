@@ -145,5 +145,6 @@ func (m *Meeting) QuorumAt(at time.Time, item ID) Quorum {
 			interested = append(interested, i.Unit)
 		}
 	}
-	return m.quorumUnder(m.QuorumRuleAt(at), m.headCountAt(at), standingAt(at), interested)
+	q := m.quorumUnder(m.QuorumRuleAt(at), m.headCountAt(at), standingAt(at), interested)
+	return m.onQuorumBasis(q, at, item)
 }

@@ -255,7 +255,10 @@ func (b UnitRemoved) check(m *Meeting, _ time.Time) error {
 			return refuse(ErrStillNeeded, m.Title(r.Title).Name)
 		}
 	}
-	return refuseIf(m.Phase() != Planned, ErrUnitsFixed)
+	return firstError(
+		refuseIf(m.Phase() != Planned, ErrUnitsFixed),
+		refuseIf(m.isPartyToHolding(b.Unit), ErrHasHolding, m.Unit(b.Unit).Name),
+	)
 }
 
 func (b UnitRemoved) apply(m *Meeting, _ Event) {

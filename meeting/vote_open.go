@@ -89,7 +89,7 @@ type RoundOpened struct {
 	Title    ID     `json:"title,omitempty"`
 	Question string `json:"question,omitempty"` // the text of a motion
 	Rule     *Rule  `json:"rule,omitempty"`     // Quota is the number of seats to fill in this round
-	Written  int    `json:"written"`            // the number of absent members who vote in writing
+	Written  int    `json:"written"`            // absent members who vote in writing; new records use a Holding
 	Reason   string `json:"reason"`             // the chair's reason for a run-off or further round
 	Motion
 	Candidates []Candidate `json:"candidates,omitempty"` // in ballot paper order; empty for a motion
@@ -188,6 +188,7 @@ func (b RoundOpened) checkMotion(m *Meeting) error {
 		b.Rule.check(),
 		b.Motion.check(m),
 		m.checkFiguresKnown(b.Rule),
+		m.checkHoldingsCanCount(b.Rule),
 		refuseIf(b.Written > 0 && !b.Rule.allowsWrittenVotes(), ErrWrongMethod),
 		refuseIf(b.Rule.Quota != 0, ErrRange, b.Rule.Quota),
 		refuseIf(len(b.Candidates) > 0 || b.Rule.hasElectionOnlyOptions(), ErrBallot),
@@ -211,6 +212,7 @@ func (b RoundOpened) checkElection(m *Meeting, at time.Time) error {
 			ErrBallot),
 		m.checkTellers(t.Rule.Method),
 		m.checkFiguresKnown(&t.Rule),
+		m.checkHoldingsCanCount(&t.Rule),
 		checkUniqueNames(next.Candidates),
 		checkNotBefore(at, m.lastVoteTime(t)),
 		refuseIf(next.RunOff && last != nil && !last.Offers(RunOff), ErrWay, RunOff),
@@ -408,5 +410,6 @@ func (b UnopposedDeclared) apply(m *Meeting, e Event) {
 	b.toRoundOpened().apply(m, e)
 	r, agreed := m.Round(b.ID), true
 	r.Method, r.Rule.Marks, r.Recuse, r.Sealed, r.Consensus = Consensus, 0, false, false, &agreed
+	r.updateHoldings(m)
 	RoundDeclared{Round: r.ID, Verdict: r.consensusVerdict(), Decision: m.decisionIDFor(r)}.apply(m, e)
 }

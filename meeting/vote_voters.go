@@ -17,6 +17,8 @@ import (
 //     when the papers were issued, and latecomers who were handed one. A voter
 //     who is later marked absent is treated as never having been there.
 //
+// The holdings that count in a vote are fixed at the same time as its voters.
+//
 // Members who have no vote, have an interest in the item or have resigned are not
 // voters, and do not count towards the number of members either.
 
@@ -77,12 +79,13 @@ func (r *Round) setVotersFromAttendance(m *Meeting) {
 		voters[v.Unit] = true
 	}
 	r.addUnlistedMembers(m)
+	r.Holdings = nil
 	r.setVoters(m, voters)
+	r.updateHoldings(m)
 }
 
 // setVoters sets the voters to the given members, and updates the vote's
-// numbers of members and voters. It caps the number of written votes at the
-// number of members who have been absent throughout.
+// numbers of members and voters.
 func (r *Round) setVoters(m *Meeting, voters map[ID]bool) {
 	r.Electorate, r.Members = nil, r.unlisted
 	for _, u := range m.Units {
@@ -97,7 +100,7 @@ func (r *Round) setVoters(m *Meeting, voters map[ID]bool) {
 		r.voterSet = r.electorateSet()
 	}
 	r.Present = len(r.Electorate) + r.unnamedVoters
-	r.Written = min(r.writtenAtOpening, len(r.possibleAbsenteeVoters())+r.unlisted-r.unnamedVoters)
+	r.countAbsentVoters()
 	r.updateDepartedVoters(m)
 }
 
@@ -164,11 +167,14 @@ func (m *Meeting) Unserved(r *Round) []*Unit {
 }
 
 // ballotPaperHolders returns the set of members known to have a ballot paper:
-// the voters in the room, and the absent members if all of them voted in
-// writing.
+// the voters in the room, the named principals of holdings, and the absent
+// members if all of them vote by post or proxy.
 func (r *Round) ballotPaperHolders() map[ID]bool {
 	holders := r.electorateSet()
-	if away := r.possibleAbsenteeVoters(); len(away) == r.Written {
+	for _, h := range r.Holdings {
+		holders[h.Principal.Unit] = true
+	}
+	if away := r.possibleAbsenteeVoters(); len(away) == r.Written+r.Proxies {
 		for _, id := range away {
 			holders[id] = true
 		}

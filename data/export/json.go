@@ -87,6 +87,8 @@ type Data struct {
 	Groups        []meeting.Group               `json:"groups,omitempty"`
 	HeadCounts    []HeadCountData               `json:"head_counts,omitempty"` // oldest first
 
+	Holdings []HoldingData `json:"holdings,omitempty"` // votes by post or proxy
+
 	QuorumChanges []QuorumChangeData `json:"quorum_changes,omitempty"`
 
 	Entries []EntryData `json:"entries"` // the minutes, in printed order
@@ -114,6 +116,9 @@ type QuorumData struct {
 	Unknown   meeting.UnknownFigures `json:"unknown,omitzero"`    // the numbers that are 0 because nobody gave them
 	Stated    bool                   `json:"stated,omitempty"`    // Met is the chair's finding
 	Undecided bool                   `json:"undecided,omitempty"` // Met is false because nothing is known
+
+	Basis       meeting.QuorumBasis `json:"basis,omitempty"`       // empty if only those present count
+	Represented meeting.People      `json:"represented,omitempty"` // absent members who also count
 }
 
 // UnitData describes a member and their attendance.
@@ -343,8 +348,9 @@ type RoundData struct {
 	Declined   []DeclineData   `json:"declined,omitempty"`
 	Members    int             `json:"members"` // counted when the vote opens, as are Present and Written
 	Present    int             `json:"present"`
-	Written    int             `json:"written"` // absent members who vote in writing
-	Issued     *int            `json:"issued"`  // number of ballot papers issued
+	Written    int             `json:"written"`           // absent members who vote in writing
+	Proxies    int             `json:"proxies,omitempty"` // absent members who vote by proxy
+	Issued     *int            `json:"issued"`            // number of ballot papers issued
 	Electorate []meeting.ID    `json:"electorate"`
 	Interested []meeting.ID    `json:"interested,omitempty"`
 	Opened     time.Time       `json:"opened,omitzero"`

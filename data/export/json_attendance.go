@@ -12,8 +12,22 @@ type HeadCountData struct {
 	meeting.HeadCount
 }
 
-// addParticipation adds the ways of taking part, the groups and the head counts
-// of m to d.
+// HoldingData describes a proxy, or votes that came by post. It omits the
+// instructions, which would reveal a vote.
+type HoldingData struct {
+	ID        meeting.ID           `json:"id"`
+	Route     meeting.Route        `json:"route"`
+	Principal meeting.Party        `json:"principal,omitzero"`
+	People    meeting.People       `json:"people"`
+	Votes     meeting.Votes        `json:"votes"`
+	Holder    meeting.Party        `json:"holder,omitzero"`
+	Item      meeting.ID           `json:"item,omitempty"`
+	Round     meeting.ID           `json:"round,omitempty"`
+	State     meeting.HoldingState `json:"state"`
+}
+
+// addParticipation adds the ways of taking part, the groups, the head counts and
+// the holdings of m to d.
 func (d *Data) addParticipation(m *meeting.Meeting) {
 	add := func(id meeting.ID) {
 		if p := m.Participation(id); p != (meeting.Participation{}) {
@@ -26,6 +40,12 @@ func (d *Data) addParticipation(m *meeting.Meeting) {
 	for _, g := range m.Guests {
 		add(g.ID)
 	}
+	for _, h := range m.Holdings {
+		d.Holdings = append(d.Holdings, HoldingData{
+			ID: h.ID, Route: h.Route, Principal: h.Principal, People: h.People, Votes: h.Votes, Holder: h.Holder,
+			Item: h.Item, Round: h.Round, State: m.StateOf(h),
+		})
+	}
 	d.Groups = m.Groups
 	for _, c := range m.HeadCounts {
 		d.HeadCounts = append(d.HeadCounts, HeadCountData{c.At.UTC(), c.HeadCount})
@@ -36,6 +56,7 @@ func toQuorumData(q meeting.Quorum) QuorumData {
 	return QuorumData{
 		Members: zeroIf(q.Unknown.Members, q.Members), Present: zeroIf(q.Unknown.Present, q.Present),
 		Needed: q.Needed, Met: q.Met, Group: q.Group, Unknown: q.Unknown, Stated: q.Stated, Undecided: q.Undecided,
+		Basis: q.Basis, Represented: q.Represented,
 	}
 }
 

@@ -228,6 +228,7 @@ func toRoundData(r *meeting.Round) RoundData {
 		Present:    zeroIf(r.Unknown.Present, r.Present),
 		Unknown:    r.Unknown,
 		Written:    r.Written,
+		Proxies:    r.Proxies,
 		Issued:     r.Issued,
 		Electorate: nonNilCopy(r.Electorate),
 		Interested: r.Interested,

@@ -107,7 +107,8 @@ func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 	}
 	if !w.hasDescribedCombinedPaper(r) {
 		w.writeField("count.units",
-			attendance+w.lateMembersSentence(r)+w.missedVoteSentences(r)+w.recusedMembersSentence(r))
+			attendance+w.absentVotersSentences(r)+w.lateMembersSentence(r)+
+				w.missedVoteSentences(r)+w.recusedMembersSentence(r))
 	}
 	w.writeField("count.quota", w.formatSeatCount(r.Rule)+".")
 	w.writeField("count.list", w.joinNames(w.candidateNames(r))+".")

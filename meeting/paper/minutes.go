@@ -178,6 +178,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 		w.newFixedPlaceEntry("head/guests", w.writeGuests),
 		w.newFixedPlaceEntry(attendanceKey, w.writeVietnameseAttendance),
 		w.newFixedPlaceEntry("head/groups", w.writeGroups),
+		w.newFixedPlaceEntry("head/proxies", w.writeProxies),
 	}
 	panels := []Entry{
 		w.newFixedPlaceEntry("head/chairs", officers("minutes.chairs", meeting.Chair)),
@@ -319,6 +320,7 @@ func (w *writer) englishOpeningEntries() []Entry {
 		w.newFixedPlaceEntry(attendanceKey, w.writeMembers),
 		w.newFixedPlaceEntry("head/guests", w.writeGuests),
 		w.newFixedPlaceEntry("head/groups", w.writeGroups),
+		w.newFixedPlaceEntry("head/proxies", w.writeProxies),
 		w.newFixedPlaceEntry("head/tellers", w.writeEnglishTellers),
 		w.newFixedPlaceEntry("head/quorum", writeQuorum),
 	}

@@ -506,7 +506,8 @@ func (w *writer) attendanceOverTime() []headCount {
 		}
 		last.present += mv.delta
 		if i+1 == len(moves) || !w.sameMinute(moves[i+1].at, mv.at) {
-			last.quorumMet = w.m.QuorumAt(mv.at, "").MetBy(last.present)
+			q := w.m.QuorumAt(mv.at, "")
+			last.quorumMet = q.MetBy(last.present + int(q.Represented))
 		}
 	}
 	return counts

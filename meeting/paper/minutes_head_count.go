@@ -11,9 +11,10 @@ import (
 // empty. See meeting.HeadCount.
 
 // usesHeadCount reports whether the attendance or the quorum rests on a head
-// count.
+// count, or the quorum counts more than those present.
 func (w *writer) usesHeadCount() bool {
-	return len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{}
+	return len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{} ||
+		w.m.QuorumBasis != meeting.InPerson
 }
 
 // hasUnlistedMembers reports whether a head count gives members whom the list
@@ -91,8 +92,12 @@ func (w *writer) countedQuorumSentences() string {
 	}
 	first := w.quorumAtRollCall()
 	sentences := []string{w.quorumSentences(first)}
-	if len(w.m.HeadCounts) == 1 && first.IsPlain() && !w.m.HeadCount().ReplacesRoll() {
+	followsRoll := first.Group == "" && !first.Stated && !first.Undecided && !w.m.HeadCount().ReplacesRoll()
+	switch {
+	case len(w.m.HeadCounts) <= 1 && followsRoll:
 		return sentences[0] + w.quorumChangeSentences(false)
+	case len(w.m.HeadCounts) == 0:
+		return sentences[0]
 	}
 	previous, turnout := first, w.m.TurnoutAt(w.m.HeadCounts[0].At)
 	for _, c := range w.m.HeadCounts[1:] {
@@ -124,6 +129,7 @@ func (w *writer) quorumSentences(q meeting.Quorum) string {
 		figures = w.localise(lang.Text{"%s: có mặt %s trên %s người. ", "%s: %s of %s attended. "},
 			upperFirst(q.Group), present, w.formatCount(q.Members))
 	}
+	figures += w.representedSentence(q)
 	switch {
 	case q.Undecided, w.meetingType.isStaffMeeting && !q.Stated:
 		return strings.TrimSpace(figures)

@@ -113,7 +113,7 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 		return "Vote at " + at + ". " + w.attendanceAtVoteSentences(r)
 	}
 	return w.fillTemplate(template, append(facts, "giờ", at)...) +
-		w.missedVoteSentences(r) + w.recusedMembersSentence(r)
+		w.absentVotersSentences(r) + w.missedVoteSentences(r) + w.recusedMembersSentence(r)
 }
 
 // attendanceTemplateWithVoteTime returns the English template that says how

@@ -187,10 +187,10 @@ func (w *writer) attendanceAtVoteSentences(r *meeting.Round) string {
 		return w.notableAttendanceSentences(r)
 	}
 	if r.Unknown.Any() {
-		return w.partialTurnoutSentence(r) + w.recusedMembersSentence(r)
+		return w.partialTurnoutSentence(r) + w.absentVotersSentences(r) + w.recusedMembersSentence(r)
 	}
 	key, facts := w.attendanceAtVotePhrase(r)
-	return w.phrase(key, facts...) + w.missedVoteSentences(r) + w.recusedMembersSentence(r)
+	return w.phrase(key, facts...) + w.absentVotersSentences(r) + w.missedVoteSentences(r) + w.recusedMembersSentence(r)
 }
 
 // attendanceAtVotePhrase returns the key of the phrase that counts the members
@@ -201,7 +201,7 @@ func (w *writer) attendanceAtVotePhrase(r *meeting.Round) (key string, facts []a
 		"cách biểu quyết", w.localise(nounForVotingMethod(r.Method)),
 		"có mặt", w.formatCount(r.Present),
 	}
-	if r.Written == 0 {
+	if r.Written == 0 || r.Proxies > 0 { // see absentVotersSentences
 		return "votes.electorate", facts
 	}
 	submitted := w.localise(lang.Text{"ý kiến", "votes"})

@@ -103,7 +103,7 @@ func (w *writer) outcomeInPhrases(r *meeting.Round) string {
 func (w *writer) conciseMotionFigures(r *meeting.Round) string {
 	n, voters := r.Verdict.Names[0], lang.Text{"đơn vị", "member(s)"}
 	switch {
-	case r.Written > 0 || len(r.Interested) > 0:
+	case r.Voters() > r.Present || len(r.Interested) > 0:
 		voters = membersVotingNoun
 	case r.Present < r.Members || r.Unknown.Members:
 		voters = ballotBaseNouns[tally.Present]
@@ -144,7 +144,7 @@ func (w *writer) explainUnusualResult(r *meeting.Round) string {
 	case n.Needed == 0, isUnanimous, isHalf && n.Passes == (2*n.Agree > r.Voters()):
 		return text
 	}
-	return text + " " + Needed(w, r.Method, r.Rule, n, w.formatCount)
+	return text + " " + w.neededAndReachedSentences(r, n)
 }
 
 // notableAttendanceSentences returns text about the attendance at the vote r, if
@@ -157,11 +157,15 @@ func (w *writer) notableAttendanceSentences(r *meeting.Round) (text string) {
 			"There was no quorum: %s of %s member(s) attended the vote.",
 		}, w.formatCount(r.Present), w.formatCount(r.Members))
 	}
-	if r.Written > 0 {
+	switch {
+	case len(r.Holdings) > 0:
+		text += w.waysOfVotingSentence(r)
+	case r.Written > 0:
 		text += w.localise(lang.Text{
 			" Có %s đơn vị vắng mặt gửi ý kiến bằng văn bản.", " %s absent member(s) voted in writing.",
 		}, w.formatCount(r.Written))
 	}
+	text += w.castQuorumSentence(r)
 	if missed := w.m.WithVotersOnly().Came() - r.Present - len(r.Interested); couldChangeResult(r, missed) {
 		text += w.missedVoteSentences(r)
 	} else if w.isVietnamese() {

@@ -492,7 +492,7 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 	text += ". " + w.votesBySubtractionSentence(n.Computed)
 	simpleMajority := r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2} && n.Passes == (n.Agree > n.Disagree)
 	if !casting && !simpleMajority && n.Needed > 0 {
-		text += " " + Needed(w, r.Method, r.Rule, n, w.formatCount)
+		text += " " + w.neededAndReachedSentences(r, n)
 	}
 	return text
 }

@@ -130,6 +130,16 @@ func Needed(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, 
 	return l.T(lang.Text{"Cần %s.", "Needed: %s."}, votesNeededClause(l, m, r, n, format))
 }
 
+// neededAndReachedSentences states how many votes the motion r needed. For a
+// special majority, it adds the share that n reached.
+func (w *writer) neededAndReachedSentences(r *meeting.Round, n tally.NameResult) string {
+	needed, share := Needed(w, r.Method, r.Rule, n, w.formatCount), r.Rule.Threshold
+	if n.Percent == "" || share.Num == 0 || 2*share.Num == share.Den {
+		return needed
+	}
+	return needed + w.localise(lang.Text{" Đạt %s.", " Reached: %s."}, formatPercent(w.Speaks(), n))
+}
+
 // votesNeededClause returns a clause stating how many votes the candidate n
 // needs, and which share of which total that is. Unlike [Needed], it has no
 // label or full stop.

@@ -80,21 +80,31 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 // when the vote opened.
 func VotersLine(f widget.Frame, r *meeting.Round) string {
 	if r.Unknown.Any() {
-		return f.T(text.DescribeTurnout(meeting.Turnout{Members: r.Members, Present: r.Present, Unknown: r.Unknown}))
+		return f.T(text.DescribeTurnout(meeting.Turnout{Members: r.Members, Present: r.Present, Unknown: r.Unknown})) +
+			absentVotersClauses(f, r)
 	}
 	format, voting := text.VotersLine, r.Present
 	switch {
 	case !r.Follows:
 		format = text.FrozenLine
 	case r.Method.Secret() && r.Issued != nil:
-		format, voting = text.ServedLine, max(0, *r.Issued-r.Written)
+		format, voting = text.ServedLine, max(0, *r.Issued-r.Written-r.Proxies)
 	}
-	s := f.T(format, r.Members+len(r.Interested), voting)
+	s := f.T(format, r.Members+len(r.Interested), voting) + absentVotersClauses(f, r)
+	if n := len(r.Interested); n > 0 {
+		s += f.T(text.InterestsOff, n)
+	}
+	return s
+}
+
+// absentVotersClauses counts those who vote in r by post and by proxy. Each
+// clause starts with a comma.
+func absentVotersClauses(f widget.Frame, r *meeting.Round) (s string) {
 	if r.Written > 0 {
 		s += f.T(text.ForMethod(r.Method, text.FrozenWritten), r.Written)
 	}
-	if n := len(r.Interested); n > 0 {
-		s += f.T(text.InterestsOff, n)
+	if r.Proxies > 0 {
+		s += f.T(text.VotersByProxy, r.Proxies)
 	}
 	return s
 }

@@ -83,7 +83,7 @@ func headCountActions(c *ui.Context) []ui.Action {
 }
 
 // headCountSummary returns the attendance and the quorum q, if q is stated,
-// counts a group or lacks a figure.
+// counts a group or lacks a figure, or if there are votes by post or proxy.
 func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	summary := widget.Summary{Text: c.T(text.DescribeTurnout(c.Meeting.Turnout()))}
 	switch {
@@ -93,8 +93,11 @@ func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	default:
 		summary.Extra = c.T(text.GroupOfTotal, q.Group, q.Present, q.Members)
 	}
+	summary.Extra = ui.JoinParts(summary.Extra, absentVotersLabel(c))
 	switch {
 	case c.Form.Concludes():
+	case q.Undecided && q.Basis == meeting.VotesCast:
+		summary.Outcome = widget.Faint.Span(c.T(text.QuorumByVotes))
 	case q.Met:
 		summary.Outcome = widget.Good.Span(c.T(text.QuorumMet))
 	case q.Undecided:

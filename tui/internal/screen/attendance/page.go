@@ -59,7 +59,7 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 // quorum.
 func quorumSummary(c *ui.Context) widget.Summary {
 	q := c.Meeting.Quorum()
-	if !q.IsPlain() {
+	if !q.IsPlain() || len(c.Meeting.Holdings) > 0 {
 		return headCountSummary(c, q)
 	}
 	summary := widget.Summary{Text: c.T(text.QuorumLine, q.Present, q.Members)}
@@ -105,7 +105,7 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	case counted && slices.Contains(c.Meeting.Interested(), u.ID):
 		label, symbol, counted = text.InterestStatus, widget.Plain.Span("–"), false
 	}
-	who := ui.JoinParts(u.Label(), participationLabel(c, u.ID))
+	who := ui.JoinParts(u.Label(), participationLabel(c, u.ID), routeLabel(c, u))
 	cells := []string{strconv.Itoa(i + 1), who, times, c.RenderTone(symbol.Tone, symbol.Text+" "+c.T(label))}
 	return widget.Row{Cells: cells, SecondLine: attendeeLabel(c, u), Dim: counted}
 }

@@ -78,6 +78,12 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		return eventDetails{extra: func() string { return d.formatHeadCountChanges(b) }}
 	case meeting.ParticipationSet:
 		return d.participationDetails(b)
+	case meeting.HoldingGiven:
+		return eventDetails{subject: attendance.DescribeHolding(d.Frame, d.m, b.Holding)}
+	case meeting.HoldingWithdrawn:
+		return eventDetails{extra: func() string { return d.describeEarlierHolding(b.Holding) }}
+	case meeting.QuorumBasisSet:
+		return eventDetails{subject: d.T(text.QuorumBases[b.Basis])}
 	case meeting.GroupsSet:
 		return eventDetails{subject: cmp.Or(ui.JoinParts(attendance.FormatGroups(b.Groups)...), "–")}
 	case meeting.NextDateSet:

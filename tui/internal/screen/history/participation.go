@@ -18,6 +18,13 @@ func (d describer) formatHeadCountChanges(b meeting.AttendanceCounted) string {
 	return d.formatFormChanges(fields(d.before().HeadCount()), fields(b.HeadCount))
 }
 
+// describeEarlierHolding describes a holding as it was before the event.
+func (d describer) describeEarlierHolding(id meeting.ID) string {
+	m := d.before()
+	h := findOrZero(m.Holdings, func(h *meeting.TimedHolding) bool { return h.ID == id })
+	return attendance.DescribeHolding(d.Frame, m, ui.OrZero(h).Holding)
+}
+
 // participationDetails names the people in b and says how each takes part.
 func (d describer) participationDetails(b meeting.ParticipationSet) eventDetails {
 	nameOf := func(p meeting.PersonParticipation) string {

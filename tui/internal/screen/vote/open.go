@@ -16,7 +16,7 @@ import (
 // OpenRoundForm returns a form that opens a vote on the election or award t. As
 // needed, it asks how much of a secret count the audience sees, why a further
 // round is held, and how many absent members vote in writing. If askWritten is
-// true, it always asks the last question.
+// true, it asks the last question unless holdings are in force.
 func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, askWritten bool) dialog.Dialog {
 	next, _ := c.Meeting.NextRound(t) // callers disable their action if this fails
 	q := c.Meeting.VotingTurnout()
@@ -38,6 +38,8 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 			askWritten = true
 		}
 	}
+	// Holdings that are already in force count without being asked for again.
+	askWritten = askWritten && c.Meeting.Principals(meeting.ByPost)+c.Meeting.Principals(meeting.ByProxy) == 0
 	visibilities, visibilityField := countVisibilityField(c, rule)
 	visibilityField.SkipInitialFocus = askWritten
 	reason := text.ReasonSeatsOpen
@@ -122,19 +124,34 @@ func OpenRound(
 	c *ui.Context, t *meeting.Title, body meeting.RoundOpened, visibility roomview.CountVisibility,
 ) request.Request {
 	opened := request.Request(ui.WithContext(func(c *ui.Context) request.Request {
-		record := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.VoteScreen, Round: body.ID}}
 		if !t.Rule.Method.Secret() {
-			return record
+			return recordOpening(c, body)
 		}
+		opening := body
 		if visibility != roomview.EveryPaper {
-			record.Body = body.Sealed(c.Meeting)
+			opening = body.Sealed(c.Meeting)
 		}
-		return request.Batch{ui.SetCountVisibility{Visibility: visibility}, record}
+		return request.Batch{ui.SetCountVisibility{Visibility: visibility}, recordOpening(c, opening)}
 	}))
 	for _, part := range append([]meeting.RoundOpened{body}, body.With...) {
 		opened = withContestedRule(c, c.Meeting.Title(part.Title), opened)
 	}
 	return opened
+}
+
+// recordOpening returns a request that opens a vote and shows it. It records the
+// written votes in body as a holding for that vote alone.
+func recordOpening(c *ui.Context, body meeting.RoundOpened) request.Request {
+	show := ui.GoTo{Screen: ui.VoteScreen, Round: body.ID}
+	if body.Written == 0 {
+		return ui.Record{Body: body, Then: show}
+	}
+	byPost := meeting.HoldingGiven{With: true, Holding: meeting.Holding{
+		ID: c.NewID(), Route: meeting.ByPost, Round: body.ID,
+		People: meeting.People(body.Written), Votes: meeting.Votes(body.Written),
+	}}
+	body.Written = 0
+	return ui.RecordAll{Bodies: []meeting.Body{body, byPost}, Then: show}
 }
 
 // withContestedRule wraps a request that opens a vote on t, so that it first

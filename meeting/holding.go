@@ -1,0 +1,397 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+)
+
+// People is a number of members, whatever their votes.
+type People int
+
+// Votes is a number of votes, whoever owns them.
+type Votes int64
+
+// Route is the way in which the votes of an absent member reach the meeting.
+type Route string
+
+// The routes of a holding.
+const (
+	ByProxy Route = "proxy" // someone at the meeting casts the votes
+	ByPost  Route = "post"  // the member sent the votes in writing
+)
+
+// Holding says who casts the votes of members who do not attend, or that those
+// votes came by post. Such a member is called a principal, and is never counted
+// as present. A member who has no holding casts their own votes.
+type Holding struct {
+	ID    ID    `json:"id"`
+	Route Route `json:"route"`
+
+	// Principal is zero if the principals were only counted.
+	Principal Party  `json:"principal,omitzero"`
+	People    People `json:"people"` // the number of principals; 1 if Principal is set
+	Votes     Votes  `json:"votes"`  // the votes of all the principals together
+
+	// Holder casts the votes of a proxy. It is zero if nobody gave the name.
+	Holder       Party  `json:"holder,omitzero"`
+	Instructions string `json:"instructions,omitempty"` // as the principal worded them; no document prints them
+
+	// Item or Round limits the holding to the votes under one agenda item, or to
+	// one vote. If both are empty, it applies to the whole meeting.
+	Item  ID `json:"item,omitempty"`
+	Round ID `json:"round,omitempty"`
+}
+
+func (h Holding) id() ID { return h.ID }
+
+// Party is the principal or the holder of a holding. At most one of its fields
+// is set.
+type Party struct {
+	Unit ID     `json:"unit,omitempty"` // a member on the list
+	Name string `json:"name,omitempty"` // anyone else
+}
+
+// PartyName returns the name of p, or "" if p is zero.
+func (m *Meeting) PartyName(p Party) string {
+	if u := m.Unit(p.Unit); u != nil {
+		return u.Name
+	}
+	return p.Name
+}
+
+// listedMember returns the member whom p stands for, or nil if the list has
+// none. The member may have been added to a partial list after p was named.
+func (m *Meeting) listedMember(p Party) *Unit {
+	if p.Name == "" || m.nameCounts[name.Recorded(p.Name)] == 0 {
+		return m.Unit(p.Unit)
+	}
+	return findFunc(m.Units, func(u *Unit) bool { return name.Equal(u.Name, p.Name) })
+}
+
+// TimedHolding is a holding and the period for which it was given.
+type TimedHolding struct {
+	Holding
+	Given     time.Time
+	Withdrawn time.Time // zero unless it was withdrawn after a vote had used it
+
+	fromStart bool // it was entered before any vote ended, and so applies to the roll call too
+}
+
+// HoldingState says whether the votes of a holding can be cast.
+type HoldingState string
+
+// The states of a holding.
+const (
+	HoldingInForce HoldingState = "in-force"
+	HolderAbsent   HoldingState = "holder-absent" // it is in force again when the holder is present
+	HoldingLapsed  HoldingState = "lapsed"        // the principal has arrived, or no longer has a vote
+	HoldingRevoked HoldingState = "withdrawn"
+)
+
+// endOfTime is later than any event. The state at that time is the current one.
+var endOfTime = time.Date(9999, time.January, 1, 0, 0, 0, 0, time.UTC)
+
+// StateOf returns the current state of h.
+func (m *Meeting) StateOf(h *TimedHolding) HoldingState { return m.holdingStateAt(h, endOfTime) }
+
+func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
+	if !h.Withdrawn.IsZero() && !h.Withdrawn.After(at) {
+		return HoldingRevoked
+	}
+	if u := m.listedMember(h.Principal); u != nil {
+		isMember, isPresent := standingAt(at)(u)
+		cameSince := slices.ContainsFunc(u.Stay(), func(mv Move) bool {
+			return mv.Status == Present && mv.At.After(h.Given) && !mv.At.After(at)
+		})
+		if isPresent || cameSince || !isMember || !m.HasVote(u) {
+			return HoldingLapsed
+		}
+	}
+	if u := m.listedMember(h.Holder); u != nil {
+		_, isPresent := standingAt(at)(u)
+		inHeadCount := u.Status == Unmarked && m.headCountAt(at).ReplacesRoll()
+		if !isPresent && !inHeadCount {
+			return HolderAbsent
+		}
+	}
+	return HoldingInForce
+}
+
+// holdingsInForce returns the holdings that match a filter and were in force at
+// the given time. They stand for no more principals than the members whom t
+// counts as absent, because an unnamed principal may have arrived.
+func (m *Meeting) holdingsInForce(at time.Time, t Turnout, match func(Holding) bool) []Holding {
+	var held []Holding
+	seen := map[Party]bool{} // correcting the attendance can revive a holding that a later one replaced
+	for _, h := range slices.Backward(m.Holdings) {
+		applies := (h.fromStart || !h.Given.After(at)) && match(h.Holding)
+		if applies && !seen[h.Principal] && m.holdingStateAt(h, at) == HoldingInForce {
+			held, seen[h.Principal] = append(held, h.Holding), h.Principal != Party{}
+		}
+	}
+	slices.Reverse(held)
+	if t.Unknown.Members {
+		return held
+	}
+	excess := countPrincipals(held, ByPost, ByProxy) - People(t.Members-t.Present)
+	for _, named := range []bool{false, true} {
+		for i := len(held) - 1; i >= 0 && excess > 0; i-- {
+			if h := &held[i]; (h.Principal != Party{}) == named {
+				cut := min(excess, h.People)
+				h.People, h.Votes, excess = h.People-cut, h.Votes-Votes(cut), excess-cut
+			}
+		}
+	}
+	return slices.DeleteFunc(held, func(h Holding) bool { return h.People == 0 })
+}
+
+// countPrincipals returns the number of members whose votes come by one of the
+// given routes.
+func countPrincipals(holdings []Holding, routes ...Route) (n People) {
+	for _, h := range holdings {
+		if slices.Contains(routes, h.Route) {
+			n += h.People
+		}
+	}
+	return n
+}
+
+// Principals returns the number of absent members who would vote by the given
+// route in a vote that is opened now.
+func (m *Meeting) Principals(route Route) People {
+	return countPrincipals(m.holdingsUnder(m.currentItemID(), endOfTime, m.VotingTurnout()), route)
+}
+
+// holdingsUnder returns the holdings in force for every vote under an agenda
+// item.
+func (m *Meeting) holdingsUnder(item ID, at time.Time, t Turnout) []Holding {
+	return m.holdingsInForce(at, t, func(h Holding) bool { return h.Round == "" && cmp.Or(h.Item, item) == item })
+}
+
+// updateHoldings sets the holdings that count in r, whose voters in the room
+// must be up to date. A vote by post was sent before any amendment was moved,
+// and so does not count on one.
+func (r *Round) updateHoldings(m *Meeting) {
+	r.Holdings = nil
+	if len(m.Holdings) > 0 && (Rule{Method: r.Method, Recuse: r.Recuse}).allowsWrittenVotes() {
+		t := Turnout{r.Members, r.Present + r.writtenAtOpening, r.Unknown}
+		r.Holdings = m.holdingsInForce(endOfTime, t, func(h Holding) bool {
+			if h.Round != "" {
+				return h.Round == r.ID || h.Round == r.Sheet
+			}
+			return cmp.Or(h.Item, r.Item) == r.Item && (h.Route != ByPost || r.Amends == "")
+		})
+	}
+	r.countAbsentVoters()
+}
+
+// countAbsentVoters sets the numbers of members who vote in r by post and by
+// proxy. It caps the number of written votes that was given at the opening at
+// the number of members who have been absent throughout.
+func (r *Round) countAbsentVoters() {
+	r.Written = min(r.writtenAtOpening, len(r.possibleAbsenteeVoters())+r.unlisted-r.unnamedVoters)
+	r.Written += int(countPrincipals(r.Holdings, ByPost))
+	r.Proxies = int(countPrincipals(r.Holdings, ByProxy))
+	r.Members = max(r.Members, r.Voters()) // an unknown total is a lower bound
+	r.widenBase()
+}
+
+// checkHoldingsCanCount returns an error if a vote under the given rule would
+// count the votes in the room but leave out holdings that are in force.
+func (m *Meeting) checkHoldingsCanCount(rule *Rule) error {
+	if rule == nil || rule.Method == Consensus || rule.allowsWrittenVotes() || len(m.Holdings) == 0 {
+		return nil
+	}
+	return refuseIf(m.Principals(ByPost)+m.Principals(ByProxy) > 0, ErrHoldingsLeftOut)
+}
+
+// isPartyToHolding reports whether a member is the principal or the holder of a
+// holding.
+func (m *Meeting) isPartyToHolding(unit ID) bool {
+	return slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool {
+		return h.Principal.Unit == unit || h.Holder.Unit == unit
+	})
+}
+
+// HoldingGiven records a proxy, or votes that came by post.
+type HoldingGiven struct {
+	Holding
+	With bool `json:"with,omitempty"` // undone with the previous event, which opened the vote
+}
+
+// HoldingWithdrawn ends a holding. Votes that were already counted keep it.
+type HoldingWithdrawn struct {
+	Holding ID `json:"holding"`
+}
+
+var (
+	_ = registerEvent[HoldingGiven]()
+	_ = registerEvent[HoldingWithdrawn]()
+)
+
+// Kind returns the name and version of the event in the record.
+func (HoldingGiven) Kind() string { return "holding-given/1" }
+
+func (b HoldingGiven) joinsPrevious() bool { return b.With }
+
+func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
+	if err := b.checkReplay(m); err != nil {
+		return err
+	}
+	if r := m.Round(b.Round); r != nil {
+		rule := Rule{Method: r.Method, Recuse: r.Recuse}
+		err := firstError(
+			refuseIf(!rule.allowsWrittenVotes(), ErrWrongMethod),
+			refuseIf(r.State != Open || r.isVoterListFixed(), ErrVotedOn, r.Subject))
+		if err != nil {
+			return err
+		}
+	}
+	rivals := filter(m.Holdings, func(h *TimedHolding) bool {
+		state := m.StateOf(h)
+		return state != HoldingRevoked && state != HoldingLapsed && m.overlap(h.Holding, b.Holding)
+	})
+	return firstError(
+		refuseIf(b.Votes != Votes(b.People), ErrRange, b.Votes), // every member has one vote
+		b.checkPrincipal(m, rivals),
+		b.checkEnoughAbsent(m, rivals),
+	)
+}
+
+// overlap reports whether two holdings could count in the same vote.
+func (m *Meeting) overlap(a, b Holding) bool {
+	if a.Round != "" && b.Round != "" {
+		return a.Round == b.Round
+	}
+	itemOf := func(h Holding) (item ID, isOver bool) {
+		if r := m.Round(h.Round); r != nil {
+			return r.Item, r.State != Open
+		}
+		return h.Item, false
+	}
+	x, aIsOver := itemOf(a)
+	y, bIsOver := itemOf(b)
+	return !aIsOver && !bIsOver && cmp.Or(x, y) == cmp.Or(y, x)
+}
+
+// checkPrincipal returns an error if a named principal has no vote to give,
+// given the other holdings that could count in the same vote.
+func (b HoldingGiven) checkPrincipal(m *Meeting, rivals []*TimedHolding) error {
+	who := m.PartyName(b.Principal)
+	if who == "" {
+		return nil
+	}
+	isPrincipal := func(p Party) bool { return name.Equal(m.PartyName(p), who) }
+	givenTwice := slices.ContainsFunc(rivals, func(h *TimedHolding) bool { return isPrincipal(h.Principal) })
+	err := firstError(refuseIf(givenTwice, ErrVoteGivenTwice, who), refuseIf(isPrincipal(b.Holder), ErrOwnProxy, who))
+	u := m.listedMember(b.Principal)
+	if u == nil {
+		return firstError(err, refuseIf(len(m.Units) > 0 && !m.HasPartialList(), ErrPrincipalUnknown, who))
+	}
+	return firstError(err,
+		refuseIf(u.Resigned != nil, ErrResigned, who),
+		refuseIf(!m.HasVote(u), ErrNoVote, who),
+		refuseIf(u.Status == Present, ErrPrincipalPresent, who),
+	)
+}
+
+// checkEnoughAbsent returns an error if b and the other holdings that could
+// count in the same vote stand for more members than are absent.
+func (b HoldingGiven) checkEnoughAbsent(m *Meeting, rivals []*TimedHolding) error {
+	t := m.Turnout()
+	if t.Unknown.Members || t.Members == 0 {
+		return nil
+	}
+	free, byItem := People(t.Members-t.Present), map[ID]People{}
+	var most People // holdings for different items do not add up
+	for _, h := range rivals {
+		if h.Item == "" {
+			free -= h.People
+			continue
+		}
+		byItem[h.Item] += h.People
+		most = max(most, byItem[h.Item])
+	}
+	return refuseIf(b.People > free-most, ErrTooManyHoldings, max(0, free-most))
+}
+
+func (b HoldingGiven) checkReplay(m *Meeting) error {
+	for _, p := range []Party{b.Principal, b.Holder} {
+		if p.Unit != "" && (p.Name != "" || m.Unit(p.Unit) == nil) {
+			return refuse(ErrUnknown, p.Unit)
+		}
+	}
+	return firstError(
+		m.checkNewID(b.ID),
+		refuseIf(findByID(m.Holdings, b.ID) != nil, ErrTaken, b.ID),
+		checkOneOf(b.Route, ByProxy, ByPost),
+		checkPeopleCount(int(b.People)),
+		refuseIf(b.People < 1 || (b.People > 1 && b.Principal != Party{}), ErrRange, b.People),
+		refuseIf(b.Votes < 1, ErrRange, b.Votes),
+		refuseIf(b.Route == ByPost && b.Holder != Party{}, ErrRange, b.Route),
+		refuseIf(b.Item != "" && (b.Round != "" || m.Item(b.Item) == nil), ErrUnknown, b.Item),
+		refuseIf(b.Round != "" && m.Round(b.Round) == nil, ErrUnknown, b.Round),
+	)
+}
+
+func (b HoldingGiven) apply(m *Meeting, e Event) {
+	fromStart := len(m.OpenRounds()) == len(m.Rounds)
+	m.Holdings = append(m.Holdings, &TimedHolding{Holding: b.Holding, Given: e.Occurred, fromStart: fromStart})
+	m.updateVoters()
+}
+
+// Kind returns the name and version of the event in the record.
+func (HoldingWithdrawn) Kind() string { return "holding-withdrawn/1" }
+
+func (b HoldingWithdrawn) check(m *Meeting, _ time.Time) error {
+	h, err := requireByID(m.Holdings, b.Holding)
+	if err != nil {
+		return err
+	}
+	return refuseIf(!h.Withdrawn.IsZero(), ErrNoChange)
+}
+
+// apply ends the holding. It removes the holding altogether if no vote has used
+// it, so that a mistaken entry leaves no trace in the minutes.
+func (b HoldingWithdrawn) apply(m *Meeting, e Event) {
+	findByID(m.Holdings, b.Holding).Withdrawn = e.Occurred
+	m.updateVoters()
+	if !slices.ContainsFunc(m.Rounds, func(r *Round) bool { return indexByID(r.Holdings, b.Holding) >= 0 }) {
+		m.Holdings = removeByID(m.Holdings, b.Holding)
+	}
+}
+
+// These errors reject an event that does not fit the votes by post or proxy.
+var (
+	ErrVoteGivenTwice = newUserError("the vote has already been given", lang.Text{
+		"%v đã ủy quyền hoặc gửi phiếu rồi. Muốn thay thì hãy rút lần trước.",
+		"%v already votes by post or proxy. To change that, withdraw the earlier entry.",
+	})
+	ErrHasHolding = newUserError("the member is party to a holding", lang.Text{
+		"%v có phiếu ủy quyền hoặc phiếu gửi về. Hãy rút phiếu đó trước.",
+		"%v has a proxy or a vote by post. Withdraw it first.",
+	})
+	ErrOwnProxy = newUserError("the principal is the holder", lang.Text{
+		"%v không thể ủy quyền cho chính mình. Hãy ghi tên người khác.",
+		"%v cannot hold their own proxy. Name someone else.",
+	})
+	ErrPrincipalPresent = newUserError("the principal is present", lang.Text{
+		"%v đang có mặt nên tự biểu quyết. Nếu không đúng, hãy sửa điểm danh.",
+		"%v is present and votes in person. If that is wrong, correct the attendance.",
+	})
+	ErrPrincipalUnknown = newUserError("the principal is not a member", lang.Text{
+		"%v không có trong danh sách. Hãy kiểm tra lại tên.", "%v is not on the list. Check the name.",
+	})
+	ErrTooManyHoldings = newUserError("more holdings than absent members", lang.Text{
+		"Số vắng mặt chưa ủy quyền hoặc gửi phiếu chỉ còn %v. Hãy kiểm tra con số này và tổng số.",
+		"The number absent without a postal vote or proxy is only %v. Check this number and the total membership.",
+	})
+	ErrHoldingsLeftOut = newUserError("the method cannot count holdings", lang.Text{
+		"Cách này không tính được phiếu ủy quyền và phiếu gửi về. Hãy chọn giơ tay hoặc bỏ phiếu kín.",
+		"This way of voting cannot count votes by post or proxy. Choose a show of hands or a ballot.",
+	})
+)

@@ -1,0 +1,112 @@
+package paper
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// This file words the votes by post or proxy. See meeting.Holding.
+
+// writeProxies lists the proxies whose principal or holder is named. It omits a
+// proxy that is not in force and was never used.
+func (w *writer) writeProxies() {
+	var lines []string
+	for _, h := range w.m.Holdings {
+		wasUsed := func(r *meeting.Round) bool {
+			return slices.ContainsFunc(r.Holdings, func(used meeting.Holding) bool { return used.ID == h.ID })
+		}
+		line := w.describeProxy(h.Holding)
+		if h.Route != meeting.ByProxy || line == "" {
+			continue
+		}
+		if w.m.StateOf(h) == meeting.HoldingInForce || slices.ContainsFunc(w.m.Rounds, wasUsed) {
+			lines = append(lines, line)
+		}
+	}
+	if len(lines) > 0 {
+		w.writeLabelled(w.localise(lang.Text{"Ủy quyền biểu quyết", "Proxies"}), asSentence(joinSemicolons(lines)))
+	}
+}
+
+// describeProxy says who votes for whom, or returns "" if h names nobody.
+func (w *writer) describeProxy(h meeting.Holding) string {
+	principal, holder := w.m.PartyName(h.Principal), w.m.PartyName(h.Holder)
+	switch {
+	case holder == "" && principal == "":
+		return ""
+	case holder == "":
+		return w.localise(lang.Text{"%s đã ủy quyền", "%s gave a proxy"}, principal)
+	case principal == "":
+		principal = w.localise(lang.Text{"%s đơn vị", "%s member(s)"}, w.formatCount(int(h.People)))
+	}
+	return w.localise(lang.Text{"%s biểu quyết thay %s", "%s for %s"}, holder, principal)
+}
+
+// waysOfVotingSentence says how many members took part in the vote r in person,
+// by post and by proxy. The sentence starts with a space.
+func (w *writer) waysOfVotingSentence(r *meeting.Round) string {
+	var ways []string
+	add := func(n int, way lang.Text) {
+		if n > 0 {
+			ways = append(ways, w.localise(way, w.formatCount(n)))
+		}
+	}
+	if !r.Unknown.Present {
+		add(r.Present, lang.Text{"%s trực tiếp", "%s in person"})
+	}
+	post := lang.Text{"%s gửi văn bản", "%s by post"}
+	if w.American() {
+		post[lang.English] = "%s by mail"
+	}
+	add(r.Written, post)
+	add(r.Proxies, lang.Text{"%s qua ủy quyền", "%s by proxy"})
+	format := lang.Text{" Tham gia biểu quyết: %s.", " Taking part: %s."}
+	if r.Unknown.Present {
+		format = lang.Text{" Ngoài số có mặt, tham gia biểu quyết: %s.", " Taking part besides those present: %s."}
+	}
+	return w.localise(format, strings.Join(ways, ", "))
+}
+
+// castQuorumSentence compares the votes cast in r with the quorum, if that
+// counts them. The result starts with a space, or is empty.
+func (w *writer) castQuorumSentence(r *meeting.Round) string {
+	q, ok := w.m.CastQuorumOf(r, r.Verdict)
+	if !ok {
+		return ""
+	}
+	format := lang.Text{" Số phiếu đã biểu quyết: %s; túc số: %s.", " Votes cast: %s; needed for a quorum: %s."}
+	if q.AtLeast {
+		format = lang.Text{
+			" Số phiếu đã biểu quyết: ít nhất %s; túc số: %s.", " Votes cast: at least %s; needed for a quorum: %s.",
+		}
+	}
+	return w.localise(format, w.formatCount(int(q.Cast)), w.formatCount(int(q.Needed)))
+}
+
+// absentVotersSentences returns what the full record adds to its count of the
+// members at the vote r. Each sentence starts with a space.
+func (w *writer) absentVotersSentences(r *meeting.Round) string {
+	if r.Proxies > 0 || (r.Written > 0 && r.Unknown.Any()) {
+		return w.waysOfVotingSentence(r) + w.castQuorumSentence(r)
+	}
+	return w.castQuorumSentence(r)
+}
+
+// representedSentence says how many absent members count towards q. The result
+// ends with a space, or is empty.
+func (w *writer) representedSentence(q meeting.Quorum) string {
+	if q.Represented == 0 {
+		return ""
+	}
+	format := lang.Text{"Tính thêm %s đơn vị vắng mặt đã ủy quyền. ", "Proxies counted for %s absent member(s). "}
+	if q.Basis == meeting.WithPost {
+		format = lang.Text{
+			"Tính thêm %s đơn vị vắng mặt đã ủy quyền hoặc gửi phiếu. ",
+			"Votes by post or proxy counted for %s absent member(s). ",
+		}
+	}
+	return w.localise(format, w.formatCount(int(q.Represented)))
+}

@@ -1,0 +1,151 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// QuorumBasis says who counts towards the quorum.
+type QuorumBasis string
+
+// The bases of a quorum.
+const (
+	InPerson    QuorumBasis = ""           // the members present
+	WithProxies QuorumBasis = "proxy"      // those present, and the principals of proxies
+	WithPost    QuorumBasis = "proxy-post" // also those who vote by post
+
+	// VotesCast gives each counted vote its own quorum. The meeting has none.
+	VotesCast QuorumBasis = "votes-cast"
+)
+
+// QuorumBases returns every basis of a quorum, the default first.
+func QuorumBases() []QuorumBasis { return []QuorumBasis{InPerson, WithProxies, WithPost, VotesCast} }
+
+// onQuorumBasis returns q, a quorum of those present at the given time and under
+// the given agenda item, adjusted to the meeting's basis.
+func (m *Meeting) onQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
+	q.Basis = m.QuorumBasis
+	switch {
+	case q.Basis == InPerson, q.Stated:
+		return q
+	case q.Basis == VotesCast:
+		q.Met, q.Needed, q.Undecided = false, 0, true
+		return q
+	}
+	held := m.holdingsUnder(item, at, m.TurnoutAt(at))
+	if q.Group != "" {
+		held = filter(held, func(h Holding) bool {
+			u := m.listedMember(h.Principal)
+			return u != nil && name.Equal(m.participation[u.ID].Group, q.Group)
+		})
+	}
+	q.Represented = countPrincipals(held, ByProxy)
+	if q.Basis == WithPost {
+		q.Represented += countPrincipals(held, ByPost)
+	}
+	q.Met = !q.Undecided && q.MetBy(q.Present+int(q.Represented))
+	return q
+}
+
+// CastQuorum is the quorum of one vote, on the basis of the votes cast.
+type CastQuorum struct {
+	Cast    Votes
+	AtLeast bool // Cast is a lower bound, because not every hand was counted
+	Needed  Votes
+}
+
+// CastQuorumOf returns the quorum of the vote r, whose result is v. The votes
+// cast are the ballot papers returned, or the votes for and against. It reports
+// false if the quorum has another basis, the chair stated it, or a figure is
+// unknown.
+func (m *Meeting) CastQuorumOf(r *Round, v tally.Verdict) (q CastQuorum, ok bool) {
+	if m.QuorumBasis != VotesCast || r.Uncounted() || len(v.Names) == 0 {
+		return q, false
+	}
+	rule := m.QuorumRuleAt(r.Opened)
+	lacksTotal := r.Unknown.Members && rule.Share.Num > 0
+	if lacksTotal || m.headCountAt(r.Opened).Finding != NoFinding {
+		return q, false
+	}
+	q.Needed = Votes(rule.Of(r.Members, 0).Needed)
+	if r.Method.Secret() {
+		q.Cast = Votes(v.Returned)
+		return q, true
+	}
+	var inFavour Votes
+	for _, n := range v.Names {
+		inFavour += Votes(n.Agree)
+		q.Cast, q.AtLeast = max(q.Cast, Votes(n.Agree+n.Disagree)), q.AtLeast || n.Uncounted > 0
+	}
+	if seats := Votes(r.Rule.Quota); seats > 0 { // a voter supports no more candidates than there are seats
+		q.Cast = max(q.Cast, min((inFavour+seats-1)/seats, Votes(v.Valid)))
+	}
+	q.AtLeast = q.AtLeast || len(v.Names) > 1
+	return q, true
+}
+
+// checkEnoughVotesCast returns an error if the result v of the vote r lacks a
+// quorum of votes cast.
+func (m *Meeting) checkEnoughVotesCast(r *Round, v tally.Verdict) error {
+	q, ok := m.CastQuorumOf(r, v)
+	return refuseIf(ok && q.Cast < q.Needed, ErrTooFewVotes, q.Needed, q.Cast)
+}
+
+// widenBase turns a majority of those present into a majority of all voters
+// while holdings count in r. Otherwise a few votes in the room could carry a
+// motion that most voters opposed.
+func (r *Round) widenBase() {
+	switch {
+	case len(r.Holdings) > 0 && r.Rule.Base == tally.Present:
+		r.Rule.Base, r.baseWidened = tally.Voters, true
+	case len(r.Holdings) == 0 && r.baseWidened:
+		r.Rule.Base, r.baseWidened = tally.Present, false
+	}
+}
+
+// QuorumBasisSet records who counts towards the quorum, for the whole meeting.
+type QuorumBasisSet struct {
+	Basis QuorumBasis `json:"basis"`
+}
+
+var _ = registerEvent[QuorumBasisSet]()
+
+// Kind returns the name and version of the event in the record.
+func (QuorumBasisSet) Kind() string { return "quorum-basis-set/1" }
+
+func (b QuorumBasisSet) check(m *Meeting, _ time.Time) error {
+	// A change must not take the quorum away from a result that stands.
+	narrows := b.Basis == VotesCast || slices.Index(QuorumBases(), b.Basis) < slices.Index(QuorumBases(), m.QuorumBasis)
+	hasResult := slices.ContainsFunc(m.Rounds, func(r *Round) bool {
+		return r.State == Declared && (b.Basis != VotesCast || !r.Uncounted())
+	})
+	return firstError(
+		b.checkReplay(m),
+		refuseIf(b.Basis == m.QuorumBasis, ErrNoChange),
+		refuseIf(narrows && hasResult, ErrBasisInUse),
+	)
+}
+
+func (b QuorumBasisSet) checkReplay(*Meeting) error { return checkOneOf(b.Basis, QuorumBases()...) }
+
+func (b QuorumBasisSet) apply(m *Meeting, _ Event) { m.QuorumBasis = b.Basis }
+
+// These errors concern a quorum that counts more than the members present.
+var (
+	ErrTooFewVotes = newUserError("too few votes cast for a quorum", lang.Text{
+		"Chưa đủ túc số: cần %v phiếu, mới có %v. Hãy nhập đủ số phiếu, hoặc hủy lần biểu quyết này.",
+		"No quorum: %v votes needed, %v cast. Enter every vote, or cancel this vote.",
+	})
+	ErrTooFewRepresented = newUserError("too few present or represented for a quorum", lang.Text{
+		"Chưa đủ điều kiện tiến hành: cần %v, có mặt %v, tính thêm %v vắng mặt.",
+		"No quorum: %v needed, %v present and %v represented.",
+	})
+	ErrBasisInUse = newUserError("a result rests on the basis of the quorum", lang.Text{
+		"Đã có kết quả theo cách tính túc số hiện tại. Hãy hủy kết quả đó trước.",
+		"A result rests on the present way of counting the quorum. Void that result first.",
+	})
+)

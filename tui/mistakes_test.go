@@ -24,11 +24,11 @@ func preparedAgenda(t *testing.T) *story.Story {
 		meeting.MotionSubmitted{Item: "b", Submission: motion}))
 }
 
-func TestAgendaForm_RewordedItemKeepsNoteAndMotion(t *testing.T) {
+func TestPastedAgenda_RewordedItemKeepsNoteAndMotion(t *testing.T) {
 	for _, reworded := range []string{"General business 2027", "Genral business", "Business"} {
 		s := preparedAgenda(t)
-		s.Find("agenda")
-		s.Press("ctrl+u", "5 | Welcome", "enter", "10 | "+reworded, "f4")
+		s.Paste("5 | Profit | loss |\n5 | Welcome\n10 | " + reworded)
+		s.Press("f4")
 		items := s.M().Items
 		s.Assert(len(items) == 3 && items[0].Name == "Profit | loss", "the first item is %q", items[0].Name)
 		it := items[2]
@@ -36,14 +36,14 @@ func TestAgendaForm_RewordedItemKeepsNoteAndMotion(t *testing.T) {
 	}
 }
 
-func TestAgendaForm_AsksBeforeDroppingNoteAndMotion(t *testing.T) {
+func TestPastedAgenda_AsksBeforeDroppingNoteAndMotion(t *testing.T) {
 	s := preparedAgenda(t)
-	s.Find("agenda")
 	s.WantNoEvents(func() {
-		s.Press("ctrl+u", "10 | Private business", "f4")
+		s.Paste("5 | Profit | loss |\n10 | Private business")
+		s.Press("f4")
 		s.Want("“General business” will be removed with its note.", "That the fee be")
 		s.Press("esc")
-		s.Want("10 | Private business")
+		s.WantRow("Private business", "10 min")
 	})
 	s.Press("f4", "enter")
 	it := s.M().Items[1]
@@ -150,9 +150,8 @@ func TestNextStep_SavesNoteUnderRoomViewWithoutShowingIt(t *testing.T) {
 	s.Assert(s.ItemText(0) == "bí mật", "the note is %q", s.ItemText(0))
 }
 
-func TestAgendaForm_PastedCellDoesNotReplaceAgenda(t *testing.T) {
-	s := preparedAgenda(t)
-	s.Find("agenda")
+func TestItemForm_PastedCellDoesNotReplaceAgenda(t *testing.T) {
+	s := preparedAgenda(t).Press("down", "ctrl+e", "tab")
 	s.Paste("Cleo Marsh\n")
 	s.Press("f4")
 	items := s.M().Items
@@ -162,5 +161,6 @@ func TestAgendaForm_PastedCellDoesNotReplaceAgenda(t *testing.T) {
 func TestWindowsConsole_AgendaIsPastedOnTheScreen(t *testing.T) {
 	s := onWindowsConsole(t, story.Created(5))
 	sendBurst(s, "Welcome and apologies\rAny other business\r")
-	s.Want("10 | Welcome and apologies", "10 | Any other business")
+	s.WantRow("Welcome and apologies", "10 phút")
+	s.WantRow("Any other business", "10 phút")
 }

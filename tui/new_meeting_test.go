@@ -63,13 +63,11 @@ func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
 	s.Press("Nguyễn Văn An", "f4", "Lê Thị Bình", "enter", "enter", "f4", "f4")
 	s.Want("▸ " + text.PersonName[lang.Vietnamese])
 	s.Press("Phan Chí Hiếu", "f4")
-	s.Want("10 | Ổn định tổ chức")
-	s.Press("esc")
+	s.WantRow("Ổn định tổ chức", "10 phút")
 	s.Restart()
 	s.Press("enter")
-	s.Want("Chưa ghi: giao ước, nghị trình, danh hiệu, văn bản")
-	s.Press("f4", "f4") // accept the suggestion
-	s.Want("10 | Ổn định tổ chức")
+	s.Want("Chưa ghi: giao ước · Cần xem lại: danh hiệu, văn bản")
+	s.Press("f4", "esc") // leave the pledge for later again
 	s.Press("f4")
 	s.WantTab("Cờ thi đua")
 	s.Want("F4  " + text.DueSetUp[meeting.AskPapers][lang.Vietnamese])
@@ -126,42 +124,35 @@ func TestNewMeeting_ConfirmsSecondInSameYear(t *testing.T) {
 	s.Assert(len(s.MeetingIDs()) == 2, "got %v", s.MeetingIDs())
 }
 
-func TestAgendaForm_AcceptsLineWithoutDuration(t *testing.T) {
+func TestPastedAgenda_AcceptsLineWithoutDuration(t *testing.T) {
 	s := story.Open(t, nil)
 	createMeeting(s, "Cụm 2")
-	s.Find("nghi trinh")
-	s.Press("ctrl+end", "enter")
-	s.Type("Việc khác")
-	s.Press("ctrl+s")
-	items := lastMeeting(s).Items
-	added := items[len(items)-1]
-	s.Assert(added.Name == "Việc khác" && added.Minutes == 10, "the last item is %+v", added)
+	s.Paste("Việc khác")
+	s.Press("enter")
+	added := lastMeeting(s).Items[0]
+	s.Assert(added.Name == "Việc khác" && added.Minutes == 10, "the item is %+v", added)
 }
 
-func TestAgendaForm_EditsLinesAndUndoesAsOneStep(t *testing.T) {
+func TestPastedAgenda_ReadsBarsAndUndoesAsOneStep(t *testing.T) {
 	s := story.Open(t, nil)
 	original := createMeeting(s, "Cụm 2").Items
-	s.Find("nghi trinh")
-	s.Press("ctrl+end", "ctrl+u") // the last line
-	s.Type("năm phút | bế mạc | Chủ trì")
+	s.Paste("10 | " + original[0].Name + "\n5 | Bế mạc | Chủ trì")
 	s.Press("ctrl+s")
-	s.WantError(text.ErrItemLine, 13, "năm phút")
-	s.Press("ctrl+u", "5 | Bế mạc | Chủ trì", "ctrl+s")
 	items := lastMeeting(s).Items
 	end := items[len(items)-1]
-	s.Assert(len(items) == 13 && end.Name == "Bế mạc" && end.Part == meeting.Closing && end.Who == "Chủ trì",
+	s.Assert(len(items) == 2 && end.Name == "Bế mạc" && end.Part == meeting.Closing && end.Who == "Chủ trì",
 		"the last item is %+v", end)
 	s.Assert(items[0].ID == original[0].ID && items[0].Part == meeting.RollCall, "the first item is %+v", items[0])
 	s.Press("ctrl+z")
 	s.Assert(lastMeeting(s).Items[12].Name == original[12].Name, "the last item is %+v", lastMeeting(s).Items[12])
 }
 
-// Officers are suggested by the members' job titles, and found by part of a
-// name.
+// Officers are suggested if the members' job titles leave some doubt, and are
+// found by part of a name.
 func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
 	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
-	createMeeting(s, "Riverside Chess Club", "Ann Lee, Treasurer", "Ms Ruth Pemberton, Hon. Secretary",
-		"Tom Fletcher, Chair", "Joan Whitby", "John Whitby")
+	createMeeting(s, "Riverside Chess Club", "Tom Fletcher, Convener", "Ms Ruth Pemberton, Club Secretary",
+		"Ann Lee, Treasurer", "Joan Whitby", "John Whitby")
 	s.Press("f4")
 	s.WantRow("▸ Name", "Tom Fletcher")
 	s.Press("f4")
@@ -169,9 +160,9 @@ func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
 	s.Press("ctrl+s", "2", "left", "+", "whitby", "ctrl+s") // two members have this surname
 	s.Want("“whitby” is part of 2 names")
 	m := lastMeeting(s)
-	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Chair", "the chair is %+v", m.With(meeting.Chair))
+	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Convener", "the chair is %+v", m.With(meeting.Chair))
 	s.Assert(m.With(meeting.Secretary)[0].Person == meeting.Person{
-		Honorific: "Ms", Name: "Ruth Pemberton", Office: "Hon. Secretary",
+		Honorific: "Ms", Name: "Ruth Pemberton", Office: "Club Secretary",
 	},
 		"the secretary is %+v", m.With(meeting.Secretary))
 }
@@ -281,27 +272,23 @@ func TestMembersForm_CtrlOImportsFile(t *testing.T) {
 	s.WantText(text.RosterPick)
 }
 
-// The agenda may be pasted on its screen or in its form. A second paste starts
-// a new line.
+// A second paste adds to the first.
 func TestPastedAgenda_ReplacesSuggestion(t *testing.T) {
-	for _, inForm := range []bool{false, true} {
-		s := story.Open(t, nil)
-		createMeeting(s, "Cụm 2")
-		if inForm {
-			s.Find("nghi trinh")
-		}
-		s.WantNoEvents(func() { s.Paste("1. Khai mạc\r\n\r\n2.\tBáo cáo\r\n") })
-		s.Paste("5\tBế mạc\tChủ trì")
-		s.Want("10 | 1. Khai mạc", "10 | 2. Báo cáo")
-		s.Press("ctrl+s")
-		items := lastMeeting(s).Items
-		s.Assert(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì",
-			"%+v", items)
-		s.Assert(inForm || !strings.Contains(s.Screen(), "nghị trình,"), "the agenda is still pending")
-	}
-	s := story.Open(t, story.Begun(3, 3))
+	s := story.Open(t, nil)
+	createMeeting(s, "Cụm 2")
+	s.WantNoEvents(func() { s.Paste("1. Khai mạc\r\n\r\n2.\tBáo cáo\r\n") })
+	s.Paste("5\tBế mạc\tChủ trì")
+	s.WantRow("1. Khai mạc", "10 phút")
+	s.WantRow("Bế mạc", "Chủ trì", "5 phút")
+	s.Press("ctrl+s")
+	items := lastMeeting(s).Items
+	s.Assert(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì",
+		"%+v", items)
+	s.WantNot("nghị trình,")
+
+	s = story.Open(t, story.Begun(3, 3))
 	s.Paste("1. Khai mạc\n2. Báo cáo")
-	s.WantNot("10 | 1. Khai mạc")
+	s.WantNot(text.AgendaPasteTitle[lang.Vietnamese])
 }
 
 // Ctrl+S marks the topic as reviewed, as F4 does, and records nothing.

@@ -26,7 +26,8 @@ func TestClosing_AsksForDateOfNextMeeting(t *testing.T) {
 	s.Assert(err == nil, "no next meeting: %v", err)
 	next := bodies[0].(meeting.Created).Info
 	start := text.FormatDateTime(next.Locale, next.Start)
-	s.Assert(start == "08:30 10/12/2021" && next.Year == 2021, "the meeting for %d starts at %s", next.Year, start)
+	s.Assert(start == "08:30 ngày 10/12/2021" && next.Year == 2021,
+		"the meeting for %d starts at %s", next.Year, start)
 }
 
 func TestClosing_StrayDigitDoesNotClose(t *testing.T) {

@@ -31,7 +31,7 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 	s.WantText(text.AfterPick)
 	s.Press("enter")
 	s.WantText(text.AfterName)
-	s.Want("năm 2021", "14:00 17/12/2021")
+	s.Want("năm 2021", "14:00 ngày 17/12/2021")
 	s.Press("ctrl+s")
 	s.WantText(text.AfterMade, 13, 6, 2, 1)
 	t.Logf("from last year alone: %d keys, %d letters", s.Presses, s.Letters)
@@ -108,8 +108,9 @@ func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
 }
 
 func TestNextMeeting_NeedsClosedMeeting(t *testing.T) {
-	s := story.Open(t, story.Created(5), story.StartAtHome).Press("down", "down", "down", "enter")
-	s.WantText(text.AfterNone)
+	s := story.Open(t, story.Created(5), story.StartAtHome)
+	s.WantText(text.HomeFile)
+	s.WantNot(story.Truncate(text.HomeAfter[lang.Vietnamese], 24))
 }
 
 // The user opens the help while last year's meeting is still loading.
@@ -148,7 +149,7 @@ func TestImportRoster_CreatesMeetingAfterPreview(t *testing.T) {
 	s.Assert(total == 9800, "the total is %v", total)
 	s.Assert(m.Info.Start.In(meeting.Zone).Hour() == 14, "it begins at %v", m.Info.Start)
 	s.Find("thong tin")
-	s.Want("14:00 18/12/2020")
+	s.Want("14:00 ngày 18/12/2020")
 	s.Press("esc", "2", "ctrl+a", "1", "enter", "enter") // no projector
 	s.Assert(s.Backend.Replay(t, s.MeetingIDs()[0]).Phase() == meeting.Running, "the meeting did not begin")
 }

@@ -306,5 +306,5 @@ func (a *App) nextStepHelp(f widget.Frame) (lines []string) {
 	if cue := paper.Cue(a.ledger.M, a.nextDue(c)); cue != "" {
 		lines = append(lines, widget.Wrap("  “"+cue+"”", f.W)...)
 	}
-	return append(append(lines, widget.Wrap(a.t(ui.ScreenIntros[a.screenIndex]), f.W)...), "")
+	return append(append(lines, widget.Wrap(a.screenIntro(), f.W)...), "")
 }

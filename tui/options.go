@@ -29,6 +29,9 @@ type Options struct {
 	// MeetingType is the key of the type to suggest for a new meeting. The default is
 	// the first type.
 	MeetingType string
+	// English is the variant of English whose meeting types are listed first. If it
+	// is empty, the time zone decides.
+	English meeting.Language
 	// MeetingClock returns a meeting's own clock, or nil if it uses Now. The demo uses
 	// it to run on the day of its sample meeting. It may be nil.
 	MeetingClock func(id string, m *meeting.Meeting) func() time.Time

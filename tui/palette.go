@@ -15,7 +15,7 @@ import (
 )
 
 // openPalette opens the command palette, which lists the actions of all screens
-// by name.
+// by name. A disabled action appears only in a search, with its reason.
 func (a *App) openPalette() tea.Cmd {
 	var opts []dialog.Option
 	seen := map[string]bool{}
@@ -46,7 +46,7 @@ func (a *App) openPalette() tea.Cmd {
 				o.Detail = a.t(ui.ScreenNames[screen]) + " · " + o.Detail
 			}
 			if err := act.Err(); err != nil {
-				o.DisabledReason = text.Explain(a.opts.Lang, err)
+				o.DisabledReason, o.Unlisted = text.Explain(a.opts.Lang, err), true
 			}
 			o.Result = request.Run(func() tea.Cmd { return a.runOnScreen(screen, act) })
 			opts = append(opts, o)

@@ -73,7 +73,7 @@ func TestWriteUp_TakesTimesAcrossRestartAndUndo(t *testing.T) {
 	s.Fill("0:15")
 	s.WantMinutes("kết thúc vào 00 giờ 15, ngày 19 tháng 12 năm 2020")
 	s.Press("f3", "down")
-	s.Want("00:15 19/12/2020", "10/07/2077")
+	s.Want("00:15 ngày 19/12/2020", "10/07/2077")
 	s.Press("down")
 	s.Want("nhập lúc 07:", "10/07/2077")
 }

@@ -31,8 +31,8 @@ VIAddVersionKey LegalCopyright ""
 !insertmacro MUI_LANGUAGE Vietnamese
 !insertmacro MUI_LANGUAGE English
 
-LangString ROOM ${LANG_VIETNAMESE} "Thuky - cửa sổ cho phòng họp"
-LangString ROOM ${LANG_ENGLISH} "Thuky - the hall's window"
+LangString ROOM ${LANG_VIETNAMESE} "Thuky - màn hình phòng họp"
+LangString ROOM ${LANG_ENGLISH} "Thuky - room view"
 LangString HANDBOOK ${LANG_VIETNAMESE} "Sổ tay thư ký"
 LangString HANDBOOK ${LANG_ENGLISH} "The secretary's handbook"
 LangString HANDBOOKFILE ${LANG_VIETNAMESE} "huong-dan.html"

@@ -19,9 +19,12 @@ func Lang() lang.Lang { return languageFromSettings(systemSettings()) }
 // NamesEnglish reports whether the locale for messages is explicitly English.
 // Unlike [Lang], it does not take a missing locale, or the C locale, to mean
 // English.
-func NamesEnglish() bool {
-	name := cmp.Or(os.Getenv("LC_ALL"), os.Getenv("LC_MESSAGES"), os.Getenv("LANG"), displayLanguage())
-	return englishPattern().MatchString(name)
+func NamesEnglish() bool { return englishPattern().MatchString(Name()) }
+
+// Name returns the name of the locale for messages, such as en_GB.UTF-8 or
+// en-US. It returns "" if none is set.
+func Name() string {
+	return cmp.Or(os.Getenv("LC_ALL"), os.Getenv("LC_MESSAGES"), os.Getenv("LANG"), displayLanguage())
 }
 
 // englishPattern matches the name of an English locale, such as en_GB.UTF-8 or

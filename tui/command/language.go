@@ -5,9 +5,11 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 )
 
@@ -88,4 +90,18 @@ func langFlagValue(args []string) (code string) {
 		}
 	}
 	return code
+}
+
+// englishVariant returns the variant of English that a locale such as en_GB.UTF-8
+// asks for, or "" if the time zone should decide. Many systems are left at en_US
+// wherever they are, so that locale counts only if the zone is unset too.
+func englishVariant(localeName string, now time.Time) meeting.Language {
+	tag := strings.ReplaceAll(localeName, "_", "-")
+	switch zone, _ := now.Zone(); {
+	case strings.HasPrefix(tag, "en-GB"):
+		return meeting.Britain
+	case strings.HasPrefix(tag, "en-US") && zone == "UTC":
+		return meeting.America
+	}
+	return ""
 }

@@ -11,6 +11,7 @@ import (
 	"thuky/data/demo"
 	"thuky/data/fault"
 	"thuky/data/live"
+	"thuky/data/locale"
 	"thuky/data/place"
 	"thuky/data/standby"
 	"thuky/meeting"
@@ -44,6 +45,7 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 		opts.Peers, opts.LocalCopy, opts.Now = others, others, others.Now
 	}
 	opts.NoAnimation = p.noMotion
+	opts.English = englishVariant(locale.Name(), time.Now())
 	opts.Warnings = keeper.Warnings()
 	backend := data.Backend{Keeper: keeper, Lang: p.lang}
 	_ = backend.Aside() // copies nothing yet, but stops later backups from waiting for the USB stick

@@ -62,11 +62,6 @@ type Field struct {
 	// DeriveValue, if set, computes the value from those of the other fields
 	// until the user edits this one.
 	DeriveValue func(values []string) string
-	// FormatRows, if set, converts the lines of a pasted table, with their
-	// indentation, to the format of this field. It gets no blank lines. The rows
-	// then replace Value if it is unchanged, and otherwise start on a new line. By
-	// default a paste is inserted at the cursor.
-	FormatRows func(pasted []string) []string
 	// Check validates this field against the values of all fields before the
 	// form is submitted. It runs only if the user has changed the field.
 	Check func(values []string) error

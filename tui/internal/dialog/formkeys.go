@@ -3,7 +3,6 @@ package dialog
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -136,9 +135,7 @@ func (fm *Form) editField(msg tea.Msg) {
 		return
 	}
 	before := in.state()
-	if p, _ := msg.(tea.PasteMsg); fm.fields[fm.focus].FormatRows != nil && hasRowsOrCells(p.Content) {
-		msg = fm.prepareRowPaste(p.Content)
-	} else if fm.selected && replacesSelection(msg) {
+	if fm.selected && replacesSelection(msg) {
 		in.setValue("")
 	} else if fm.rejected && insertsText(msg) {
 		// In a text area, replace only the line that was rejected.
@@ -150,26 +147,6 @@ func (fm *Form) editField(msg tea.Msg) {
 		fm.histories[fm.focus].record(before, msg)
 		fm.updateDerivedValues()
 	}
-}
-
-// prepareRowPaste converts the non-empty lines of pasted text with the focused
-// field's FormatRows, and returns them as a paste message. To make way for the
-// rows, it clears the field if it is unchanged, and otherwise moves the cursor
-// to an empty line.
-func (fm *Form) prepareRowPaste(paste string) tea.PasteMsg {
-	fd, in := fm.fields[fm.focus], fm.inputs[fm.focus]
-	var rows []string
-	if state := in.state(); state.value == fd.Value {
-		in.setValue("")
-	} else if state.cursorLine() != "" {
-		in.restore(inputState{state.withCursorLine(state.cursorLine() + "\n").value, state.row + 1, 0})
-	}
-	for line := range strings.Lines(cleanPaste(paste)) {
-		if strings.TrimSpace(line) != "" {
-			rows = append(rows, strings.TrimRightFunc(line, unicode.IsSpace))
-		}
-	}
-	return tea.PasteMsg{Content: strings.Join(fd.FormatRows(rows), "\n")}
 }
 
 // typingReplacesValue reports whether the next letter replaces the value of the

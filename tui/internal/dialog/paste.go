@@ -160,19 +160,21 @@ func repairInput(f widget.Frame, d Dialog, msg tea.Msg) tea.Msg {
 	return msg
 }
 
-// hasRowsOrCells reports whether a paste has several lines or cells. A single
-// cell from a spreadsheet does not count, although it ends with a line break.
-func hasRowsOrCells(paste string) bool {
-	return strings.ContainsAny(strings.TrimSpace(cleanPaste(paste)), "\n\t|")
-}
-
-// PasteRows pastes text into the focused field as table rows, even if the text
-// is a single line. It returns an error, and changes nothing, if the text is
-// too large.
-func (fm *Form) PasteRows(content string) error {
-	if err := fm.checkPaste(content); err != nil {
-		return err
+// PastedRows returns the lines of pasted text that are not blank, with their
+// indentation and tabs. It returns an error if the text is too large.
+func PastedRows(content string) (rows []string, err error) {
+	if err := checkSize(content, maxListChars); err != nil {
+		return nil, err
 	}
-	fm.inputs[fm.focus].update(fm.prepareRowPaste(content))
-	return nil
+	for line := range strings.Lines(cleanPaste(content)) {
+		cells := strings.Split(strings.TrimRightFunc(line, unicode.IsSpace), "\t")
+		for i, cell := range cells {
+			indent := len(cell) - len(strings.TrimLeftFunc(cell, unicode.IsSpace))
+			cells[i] = cell[:indent] + name.Normalize(cell)
+		}
+		if row := strings.Join(cells, "\t"); strings.TrimSpace(row) != "" {
+			rows = append(rows, row)
+		}
+	}
+	return rows, nil
 }

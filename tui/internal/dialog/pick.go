@@ -23,6 +23,8 @@ type Option struct {
 	// Demoted sorts the option after the other matches and warns before choosing
 	// it, unless the filter text is its name.
 	Demoted bool
+	// Unlisted hides the option while the filter is empty.
+	Unlisted bool
 	// Result is the dialog's result if the option is chosen.
 	Result request.Request
 }
@@ -123,7 +125,9 @@ func (p *Pick) applyFilter() {
 	}
 	if typed == "" {
 		for i := range p.options {
-			p.shown = append(p.shown, i)
+			if !p.options[i].Unlisted {
+				p.shown = append(p.shown, i)
+			}
 		}
 		return
 	}

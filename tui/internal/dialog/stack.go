@@ -21,7 +21,7 @@ type Stack struct {
 // A suspendedForm is a submitted form that reopens if the user cancels the
 // question that followed it.
 type suspendedForm struct {
-	form     *Form
+	form     Dialog
 	question Dialog
 }
 
@@ -33,10 +33,12 @@ type Drafter interface{ Draft() (key, text string) }
 func (s *Stack) Open(d Dialog) { s.open = append(s.open, d) }
 
 // OpenFollowUp opens d in response to the result of another dialog. If that
-// dialog is a form, it reopens with its input if the user cancels d.
+// dialog is a form or a [TextDialog], it reopens with its input if the user
+// cancels d.
 func (s *Stack) OpenFollowUp(d Dialog) {
-	if form, ok := s.answered.(*Form); ok {
-		s.suspended = suspendedForm{form, d}
+	switch s.answered.(type) {
+	case *Form, TextDialog:
+		s.suspended = suspendedForm{s.answered, d}
 	}
 	s.Open(d)
 }

@@ -65,6 +65,7 @@ type List struct {
 	Meetings    []meeting.Summary // oldest first
 	InDemo      bool              // the meetings are those of the demo
 	TemplateKey string            // the type of the next new meeting; if empty, the user is asked
+	English     meeting.Language  // the user's variant of English; if empty, the time zone decides
 	promotedID  string            // see Promote
 	records     Records
 	now         func() time.Time
@@ -291,7 +292,8 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 // cursor.
 func (l *List) openSelected(c *ui.Context) request.Request {
 	if i := l.cursor - len(l.Meetings); i >= 0 {
-		return l.menuItems(c)[i].do()
+		items := l.menuItems(c)
+		return items[min(i, len(items)-1)].do() // the menu shrinks if another machine deletes a meeting
 	}
 	return OpenMeeting{ID: l.sorted[l.cursor].ID}
 }
@@ -317,6 +319,10 @@ func isUnfinished(s meeting.Summary) bool {
 	return s.State == meeting.Planned || s.State == meeting.Running
 }
 
+// hasBegun reports whether the meeting s is running or closed, so that the next
+// one can be based on it.
+func hasBegun(s meeting.Summary) bool { return s.State == meeting.Running || s.State == meeting.Ended }
+
 // A menuItem is an entry of the menu below the meetings.
 type menuItem struct {
 	icon string
@@ -328,14 +334,16 @@ func (l *List) menuItems(c *ui.Context) []menuItem {
 	items := []menuItem{
 		{"+", text.HomeNew, func() request.Request { return request.Background(l.chooseMeetingType()) }},
 		{"+", text.HomeFile, func() request.Request { return ui.ImportRoster{} }},
-		{"+", text.HomeAfter, func() request.Request { return l.choosePreviousMeeting(c) }},
-		{"+", text.HomeTakeOver, l.chooseHandoverFile},
 	}
-	if l.InDemo {
-		// Drop the takeover item: a real meeting must not be imported into the demo.
-		return append(items[:len(items)-1], menuItem{"‹", text.HomeOwn, func() request.Request { return LeaveDemo{} }})
+	if slices.ContainsFunc(l.Meetings, hasBegun) {
+		items = append(items,
+			menuItem{"+", text.HomeAfter, func() request.Request { return l.choosePreviousMeeting(c) }})
 	}
-	return append(items, menuItem{"›", text.HomeDemo, func() request.Request { return OpenDemo{} }})
+	if l.InDemo { // There is no takeover: a real meeting must not be imported into the demo.
+		return append(items, menuItem{"‹", text.HomeOwn, func() request.Request { return LeaveDemo{} }})
+	}
+	return append(items, menuItem{"+", text.HomeTakeOver, l.chooseHandoverFile},
+		menuItem{"›", text.HomeDemo, func() request.Request { return OpenDemo{} }})
 }
 
 // countMembers returns the number of members that the event payloads of a new

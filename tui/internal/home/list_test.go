@@ -19,7 +19,7 @@ func TestList_FirstRunOffersDemoAndNewMeeting(t *testing.T) {
 	s.Want("› " + story.Truncate(text.HomeDemo[lang.Vietnamese], 20))
 	s.WantRow("▸", text.HomeNew[lang.Vietnamese])
 	s.WantText(text.HomeFile)
-	s.WantText(text.HomeAfter)
+	s.WantNot(story.Truncate(text.HomeAfter[lang.Vietnamese], 24)) // there is no meeting to follow
 	s.Press("end", "enter")
 	s.Assert(s.Ended() && s.App.ExitAction() == tui.OpenDemo, "the program did not end to open the demo")
 }

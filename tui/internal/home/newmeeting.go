@@ -8,6 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/newmeeting"
@@ -38,22 +39,33 @@ func (l *List) LoadTypePicker() (picker func(*ui.Context) dialog.Dialog, err err
 	return picker, errors.Join(err, draftErr)
 }
 
-// meetingTypeDialog returns a list of the custom and built-in meeting types,
-// starting with those in the interface language. If l.TemplateKey names a type,
-// it returns the form for that type instead.
-func (l *List) meetingTypeDialog(c *ui.Context, custom []meeting.Template, legacyDraft []byte) dialog.Dialog {
-	templates := meeting.AllTemplates(c.Lang, custom, c.Now)
-	if at := slices.IndexFunc(templates, func(t meeting.Template) bool { return t.Key == l.TemplateKey }); at >= 0 {
-		l.TemplateKey = "" // It applies to one meeting only.
-		return l.NewMeetingForm(c, l.planFromTemplate(c, templates[at]))
+// meetingTypes returns the custom and built-in meeting types. Those in the
+// interface language come first, starting with the user's regional variant.
+func (l *List) meetingTypes(c *ui.Context, custom []meeting.Template) (templates []meeting.Template) {
+	english := cmp.Or(l.English, meeting.LanguageIn(lang.English, c.Now))
+	languages := []meeting.Language{english, meeting.Britain, meeting.America}
+	if c.Lang == lang.Vietnamese {
+		languages = slices.Insert(languages, 0, meeting.Vietnam)
 	}
-	for _, language := range meeting.Languages() { // Add the other regional variants of English.
+	for _, language := range append(languages, meeting.Languages()...) {
 		for _, t := range meeting.TemplatesOf(language, custom) {
 			isSame := func(other meeting.Template) bool { return other.Key == t.Key && other.Language == t.Language }
 			if !slices.ContainsFunc(templates, isSame) {
 				templates = append(templates, t)
 			}
 		}
+	}
+	return templates
+}
+
+// meetingTypeDialog returns a list of the meeting types, each with the language
+// of its documents. If l.TemplateKey names a type, it returns the form for that
+// type instead.
+func (l *List) meetingTypeDialog(c *ui.Context, custom []meeting.Template, legacyDraft []byte) dialog.Dialog {
+	templates := l.meetingTypes(c, custom)
+	if at := slices.IndexFunc(templates, func(t meeting.Template) bool { return t.Key == l.TemplateKey }); at >= 0 {
+		l.TemplateKey = "" // It applies to one meeting only.
+		return l.NewMeetingForm(c, l.planFromTemplate(c, templates[at]))
 	}
 	var options []dialog.Option
 	if plan, unfinished := newmeeting.FromLegacyDraft(c, legacyDraft, custom); unfinished {
@@ -64,15 +76,13 @@ func (l *List) meetingTypeDialog(c *ui.Context, custom []meeting.Template, legac
 		options = append(options, dialog.Option{Label: c.T(text.HomeGoOn), Result: newmeeting.Start{Plan: plan}})
 	}
 	for _, t := range templates {
-		option := dialog.Option{
-			Label:   t.In(c.Lang.String()),
-			Demoted: t.Language.Lang() != c.Lang,
-			Result:  newmeeting.Start{Plan: l.planFromTemplate(c, t)},
-		}
-		if t.Language != templates[0].Language {
-			option.Detail = text.Languages[cmp.Or(t.Language, meeting.Vietnam)]
-		}
-		options = append(options, option)
+		options = append(options, dialog.Option{
+			Label:    t.In(c.Lang.String()),
+			Keywords: t.Name + ", " + text.MeetingTypeKeywords[t.Key][c.Lang],
+			Detail:   text.Languages[cmp.Or(t.Language, meeting.Vietnam)],
+			Demoted:  t.Language.Lang() != c.Lang,
+			Result:   newmeeting.Start{Plan: l.planFromTemplate(c, t)},
+		})
 	}
 	return dialog.NewPick(c.T(text.MeetingTypePick), options, nil)
 }

@@ -20,7 +20,7 @@ func (l *List) choosePreviousMeeting(c *ui.Context) request.Request {
 	var options []dialog.Option
 	for i := len(l.Meetings) - 1; i >= 0; i-- {
 		s := l.Meetings[i]
-		if s.State == meeting.Running || s.State == meeting.Ended {
+		if hasBegun(s) {
 			options = append(options, dialog.Option{
 				Label:  s.Title,
 				Detail: text.YearOrDate(s),

@@ -17,6 +17,7 @@ import (
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/newmeeting"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -167,8 +168,9 @@ func (f importFile) meetingTypePicker(c *ui.Context, err error) dialog.Dialog {
 		chosen := f
 		chosen.templateKey = t.Key
 		options = append(options, dialog.Option{
-			Label:   t.In(c.Lang.String()),
-			Demoted: !t.Form.Persons,
+			Label:    t.In(c.Lang.String()),
+			Keywords: text.MeetingTypeKeywords[t.Key][c.Lang],
+			Demoted:  !t.Form.Persons,
 			Result: ui.Reply{Do: func(c *ui.Context) request.Request {
 				return ui.OpenDialog{Dialog: chosen.dialogAfterRead(c, err)}
 			}},
@@ -255,6 +257,12 @@ func (f importFile) newMeetingPlan(c *ui.Context) newmeeting.Plan {
 // importPlan returns the changes that the import would make to the open
 // meeting, or to a new one if none is open.
 func (f importFile) importPlan(c *ui.Context) roster.Plan {
+	return roster.NewPlan(f.targetMeeting(c), f.roster, func() string { return string(c.NewID()) })
+}
+
+// targetMeeting returns the open meeting or, if there is none, an outline of the
+// one that the import would create.
+func (f importFile) targetMeeting(c *ui.Context) *meeting.Meeting {
 	m := c.Meeting
 	if m == nil {
 		s := f.newMeetingPlan(c).Setup("", c.Now.Year())
@@ -263,7 +271,7 @@ func (f importFile) importPlan(c *ui.Context) roster.Plan {
 			m.Titles = append(m.Titles, &meeting.Title{NewTitle: t})
 		}
 	}
-	return roster.NewPlan(m, f.roster, func() string { return string(c.NewID()) })
+	return m
 }
 
 // importMembers returns the request that carries out the import. It plans the
@@ -280,6 +288,8 @@ func (f importFile) importMembers(c *ui.Context) request.Request {
 	if leftOut := plan.Left(); leftOut != nil {
 		summary += " " + text.Explain(c.Lang, leftOut)
 	}
+	appointments, messages := people.AppointListedOfficers(c, f.targetMeeting(c), bodies)
+	bodies, summary = append(bodies, appointments...), strings.Join(append([]string{summary}, messages...), " ")
 	switch {
 	case c.Meeting == nil:
 		newMeeting := f.newMeetingPlan(c)

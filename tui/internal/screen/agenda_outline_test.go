@@ -69,10 +69,8 @@ func TestOutline_PasteIsDrawnAndUndoneAsOne(t *testing.T) {
 	s.Assert(len(s.M().Items) == 5 && !s.M().HasOutline(), "one undo did not restore the agenda")
 }
 
-func TestOutline_LabelsCanBeTypedInAgendaForm(t *testing.T) {
-	s := plannedCommittee(t, "Welcome\nClose")
-	s.Find("the agenda")
-	s.Press("enter", "0. Prayer\n5 | IV. Planning | Clerk\n3.1 Barn", "ctrl+s")
+func TestOutline_LabelsCanBePastedBetweenBars(t *testing.T) {
+	s := plannedCommittee(t, "Welcome\nClose\n10 | 0. Prayer\n5 | IV. Planning | Clerk\n3.1 Barn")
 	labels := ""
 	for _, it := range s.M().Items {
 		labels += fmt.Sprintf("%s|%s|%d ", it.Label, it.Name, it.Minutes)
@@ -80,14 +78,16 @@ func TestOutline_LabelsCanBeTypedInAgendaForm(t *testing.T) {
 	s.Assert(labels == "|Welcome|10 |Close|10 0.|Prayer|10 IV.|Planning|5 3.1|Barn|10 ", "the items are %s", labels)
 }
 
-// The form cannot express every outline, but must not change it for that reason.
-func TestOutline_AgendaFormKeepsWhatItCannotExpress(t *testing.T) {
+// Lines of text cannot express every outline, but must not change it for that
+// reason.
+func TestOutline_PasteKeepsWhatItCannotExpress(t *testing.T) {
 	s := plannedCommittee(t, "1. Welcome\n2. Reports\n3. Close").Press("down", "ctrl+right", "down", "ctrl+e")
 	s.Fill(story.Keep, story.Keep, story.Keep, "Part B")
-	s.Find("the agenda")
+	const same = "10 | 1. Welcome |\n10 | 2. Reports |\n10 | Part B Close |"
+	s.Paste(same)
 	s.WantNoEvents(func() { s.Press("ctrl+s") })
-	s.Find("the agenda")
-	s.Press(" Chair", "ctrl+s")
+	s.Paste(same + " Chair")
+	s.Press("ctrl+s")
 	wantOutline(s, "1. Welcome; >2. Reports; Part B Close")
 	s.Assert(s.M().Items[2].Name == "Close" && s.M().Items[2].Who == "Chair", "the item is %+v", s.M().Items[2])
 }

@@ -107,7 +107,7 @@ func TestAgenda_RefusesToSkipRunningItem(t *testing.T) {
 func TestAgenda_ShowsDateIfNotToday(t *testing.T) {
 	s := story.Open(t,
 		story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(-1, 0, 0) }))
-	s.Want("14:00 18/12/2019")
+	s.Want("Thứ Tư, 18/12/2019, 14:00–")
 	s.Press("enter", "down", "enter").WantText(text.OtherDay, "18/12/2019") // it is held now, not written up
 	s.WantNot("giờ 0", "chậm")
 }

@@ -108,7 +108,7 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 
 	successor := story.Open(t, nil)
 	successor.Backend.Handovers = s.Backend.Handovers
-	successor.Press("down", "down", "down", "enter")
+	successor.Press("down", "down", "enter")
 	successor.WantText(text.TakeOverPick)
 	successor.Press("enter")
 	successor.WantText(text.TakenOverTitle)

@@ -29,7 +29,7 @@ func TestHistory_DescribesAndFiltersEvents(t *testing.T) {
 }
 
 func TestUndo_HelpAndPaletteNameTheEvent(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 3)).Press("f1", "pgdown", "pgdown")
+	s := story.Open(t, story.Begun(5, 3)).Press("f1", "pgdown")
 	s.Want("Hoàn tác: điểm danh, có mặt: Văn phòng Bộ")
 	s.Press("esc", "ctrl+z", "f2", "lam lai")
 	s.Want("Làm lại: điểm danh, có mặt: Văn phòng Bộ")
@@ -105,7 +105,7 @@ func TestHistory_ShowsDateAcrossDays(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.WaitMinutes(24 * 60)
 	s.Press("2", "space", "f3")
-	s.Want("19/12  Ctrl+Z sẽ hoàn tác · điểm danh", "lúc 14:00 19/12/2020", "14:00  lập hội nghị")
+	s.Want("19/12  Ctrl+Z sẽ hoàn tác · điểm danh", "lúc 14:00 ngày 19/12/2020", "14:00  lập hội nghị")
 	s.Type("19/12/2020")
 	s.WantText(text.HistoryCount, 1, 2)
 }

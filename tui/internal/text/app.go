@@ -187,7 +187,6 @@ var (
 		"■ ở đầu màn hình: hình được chọn riêng cho phòng; nhường chỗ khi có người phát biểu hay bỏ phiếu.",
 		"■ at the top: what the room sees was chosen by hand; a speaker or a vote replaces it.",
 	}
-	HelpNot = lang.Text{"lúc này không dùng được: %s", "not now: %s"}
 )
 
 // Texts of the list of meetings and of the form for a new meeting.

@@ -32,10 +32,27 @@ func TimeWidth(locale meeting.Locale) int {
 	return len("12:00")
 }
 
-// FormatDate formats t as a numeric date: "31/03/2021", or "03/31/2021" in an
-// American meeting.
+// FormatDate formats the date of t in a form that ParseDate accepts:
+// "31/03/2021" in a Vietnamese meeting, "31 Mar 2021" in a British one and "Mar
+// 31, 2021" in an American one.
 func FormatDate(locale meeting.Locale, t time.Time) string {
-	return t.In(locale.Zone()).Format(localDateLayout(locale, "02/01/2006"))
+	return t.In(locale.Zone()).Format(dateLayout(locale))
+}
+
+// dateLayout returns the layout of a short date in the locale.
+func dateLayout(locale meeting.Locale) string {
+	switch {
+	case locale.American():
+		return "Jan 2, 2006"
+	case locale.Lang() == lang.English:
+		return "2 Jan 2006"
+	}
+	return "02/01/2006"
+}
+
+// DateWidth returns the maximum width in cells of a result of FormatDate.
+func DateWidth(locale meeting.Locale) int {
+	return len(time.Date(2020, time.December, 18, 0, 0, 0, 0, time.UTC).Format(dateLayout(locale)))
 }
 
 // FormatISODate formats a YYYY-MM-DD date for the locale. It returns s
@@ -45,13 +62,30 @@ func FormatISODate(locale meeting.Locale, s string) string {
 	if err != nil {
 		return s
 	}
-	return t.Format(localDateLayout(locale, "02/01/2006"))
+	return t.Format(dateLayout(locale))
 }
 
-// FormatDateTime formats the time and date of t in a form that ParseDateTime
-// accepts.
+// FormatDateTime formats the date and time of t in a form that ParseDateTime
+// accepts: "19:30 ngày 12/03/2026" or "12 Mar 2026, 19:30".
 func FormatDateTime(locale meeting.Locale, t time.Time) string {
-	return FormatTime(locale, t) + " " + FormatDate(locale, t)
+	if locale.Lang() == lang.Vietnamese {
+		return FormatTime(locale, t) + " ngày " + FormatDate(locale, t)
+	}
+	return FormatDate(locale, t) + ", " + FormatTime(locale, t)
+}
+
+// FormatSchedule formats the day on which a meeting starts and its hours, in the
+// language l: "Thu 12 Mar 2026, 19:30–20:30" or "Thứ Năm, 12/03/2026,
+// 19:30–20:30".
+func FormatSchedule(l lang.Lang, locale meeting.Locale, start, end time.Time) string {
+	start = start.In(locale.Zone())
+	day := start.Format("Mon 2 Jan 2006")
+	if l == lang.Vietnamese {
+		day = weekdays[start.Weekday()].In(l) + ", " + start.Format("02/01/2006")
+	} else if locale.American() {
+		day = start.Format("Mon, Jan 2, 2006")
+	}
+	return day + ", " + FormatTime(locale, start) + "–" + FormatTime(locale, end)
 }
 
 // FormatLongDate formats t with the month in words, as documents do: "ngày 18

@@ -244,7 +244,7 @@ func TestParseDateTime_EachLocale(t *testing.T) {
 		}
 	}
 	day, err := ParseDate(boston, "4/3", want)
-	if err != nil || day != "2026-04-03" || FormatISODate(boston, day) != "04/03/2026" {
+	if err != nil || day != "2026-04-03" || FormatISODate(boston, day) != "Apr 3, 2026" {
 		t.Errorf("4/3 is %s, %v", day, err)
 	}
 	got := FormatLongDate(lang.English, london, want) +
@@ -268,6 +268,24 @@ func TestParseUTCOffset_Formats(t *testing.T) {
 		}
 		if got != want || (err == nil && want == invalid) {
 			t.Errorf("%q is read as %d, %v", s, got, err)
+		}
+	}
+}
+
+func TestFormatSchedule_EachLocale(t *testing.T) {
+	start := time.Date(2026, time.March, 12, 19, 30, 0, 0, time.UTC)
+	for _, c := range []struct {
+		speaks   lang.Lang
+		language meeting.Language
+		want     string
+	}{
+		{lang.English, meeting.Britain, "Thu 12 Mar 2026, 19:30–20:30"},
+		{lang.English, meeting.America, "Thu, Mar 12, 2026, 7:30 pm–8:30 pm"},
+		{lang.Vietnamese, meeting.Britain, "Thứ Năm, 12/03/2026, 19:30–20:30"},
+	} {
+		got := FormatSchedule(c.speaks, meeting.Locale{Language: c.language}, start, start.Add(time.Hour))
+		if got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}
 }

@@ -160,14 +160,18 @@ func EmptyDocumentReason(l lang.Speaker, k paper.Kind, closed bool) string {
 }
 
 // EmptyDocumentReasons joins the EmptyDocumentReason of several document types,
-// each after its command-line name, as in "pledge: the pledge has no text (…)".
+// each after its display name, as in "Pledge: the pledge has no text (…)".
 func EmptyDocumentReasons(l lang.Speaker, kinds []paper.Kind, closed bool) string {
 	reasons := make([]string, len(kinds))
 	for i, k := range kinds {
-		reasons[i] = k.Name + ": " + EmptyDocumentReason(l, k, closed)
+		reasons[i] = documentName(l, k.Name) + ": " + EmptyDocumentReason(l, k, closed)
 	}
 	return strings.Join(reasons, "; ")
 }
+
+// documentName returns the display name of a type of document, or kind itself if
+// it has none.
+func documentName(l lang.Speaker, kind string) string { return cmp.Or(l.T(DocumentNames[kind]), kind) }
 
 // An EmptyExportError reports that an export wrote no files.
 type EmptyExportError struct {
@@ -183,7 +187,11 @@ func (e *EmptyExportError) Sentence() lang.Text {
 	var sentence lang.Text
 	for i := range sentence {
 		l := lang.Lang(i)
-		documents := cmp.Or(strings.Join(e.Documents, ", "), lang.Text{"văn bản nào", "any paper"}.In(l))
+		names := make([]string, len(e.Documents))
+		for j, kind := range e.Documents {
+			names[j] = documentName(l, kind)
+		}
+		documents := cmp.Or(strings.Join(names, ", "), lang.Text{"văn bản nào", "any paper"}.In(l))
 		if len(e.Empty) == 0 {
 			sentence[l] = lang.Text{
 				"%s không có bảng để ghi ở định dạng đã chọn.", "There is no table in %s for the formats chosen.",

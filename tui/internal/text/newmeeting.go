@@ -36,14 +36,8 @@ var (
 		"Mỗi dòng một người: họ tên, sau dấu phẩy là chức vụ. Có thể dán thẳng các cột từ Excel. Ctrl+O: lấy từ tệp.",
 		"One person a line, the office after a comma. Columns pasted from a spreadsheet will do too. Ctrl+O takes a file.",
 	}
-	AgendaTip = lang.Text{
-		"Mỗi dòng một mục: số phút | nội dung | người phụ trách. Mục con: ghi 3.1, a) hoặc - trước nội dung.",
-		"One item a line: minutes | what | who. For a sub-item, put 3.1, a) or - before its name.",
-	}
-	AgendaList  = lang.Text{"nghị trình", "the agenda"}
 	MembersList = lang.Text{"danh sách đơn vị", "members"}
 	ListLeft    = lang.Text{"Không lấy: %s.", "Left out: %s."}
-	AgendaLabel = lang.Text{"Các mục", "Items"}
 	RuleN       = lang.Text{"Thể lệ", "Rule"}
 	RuleYear    = lang.Text{"văn bản năm %d", "a text of %d"}
 )

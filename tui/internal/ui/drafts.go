@@ -4,8 +4,8 @@ import (
 	"thuky/meeting"
 )
 
-// AgendaDraftKey is the key under which unfinished input in the agenda form is
-// autosaved.
+// AgendaDraftKey is the key under which earlier versions autosaved an agenda
+// that was being typed as lines of text.
 const AgendaDraftKey = "agenda"
 
 // MembersDraftKey is the key under which unfinished input in the member list

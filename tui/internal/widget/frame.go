@@ -86,7 +86,7 @@ func (f Frame) TimedText(timed, untimed lang.Text, t time.Time) string {
 	return f.T(untimed)
 }
 
-// FormatDate formats t as a numeric date in the meeting's time zone.
+// FormatDate formats t as a short date in the meeting's time zone.
 func (f Frame) FormatDate(t time.Time) string { return text.FormatDate(f.Locale, f.times.When(t).Time) }
 
 // FormatDateTime formats the time and date of t in the meeting's time zone. It

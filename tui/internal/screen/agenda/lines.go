@@ -16,7 +16,7 @@ import (
 // defaultMinutes is the duration of an item for which none was given.
 const defaultMinutes = 10
 
-// An itemLine is one agenda item as it is typed in the agenda form: "duration
+// An itemLine is one agenda item as a line of text: "duration
 // in minutes | name | presenter".
 type itemLine struct {
 	minutes int
@@ -37,12 +37,12 @@ func (l itemLine) isUnclear() bool {
 	return l.entry == "" || badDuration
 }
 
-// lineOf converts an agenda item to its line in the agenda form.
+// lineOf converts an agenda item to a line of text.
 func lineOf(it *meeting.Item) itemLine {
 	return itemLine{minutes: it.Minutes, entry: it.AgendaLine().String(), who: it.Who, timed: true}
 }
 
-// formatItemLine returns the line of the agenda form for an item.
+// formatItemLine returns the line of text for an item.
 func formatItemLine(it *meeting.Item) string { return lineOf(it).String() }
 
 // splitLine splits a typed or pasted agenda line into its duration, name and
@@ -73,7 +73,7 @@ func outlineOf(lines []itemLine) []meeting.AgendaLine {
 	return meeting.ParseAgenda(ui.Labels(lines, func(l itemLine) string { return l.entry }))
 }
 
-// formatPastedLines converts pasted lines to lines of the agenda form, in which
+// formatPastedLines converts pasted lines to the lines that Parse reads, in which
 // bullets replace indentation. An item without a duration gets ten minutes,
 // unless it only heads its sub-items. A line without a name is dropped.
 func formatPastedLines(pasted []string) []string {

@@ -3,7 +3,6 @@ package agenda
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -23,6 +22,9 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 		Intro:        []widget.Passage{widget.NewPassage(widget.Warning.Span(setup.PendingSummary(c)))},
 		DetailHeight: 5,
 	}
+	if c.Meeting.Phase() == meeting.Planned && !c.VisibleToRoom {
+		p.Intro = append(p.Intro, widget.NewPassage(widget.Faint.Span(c.T(text.AgendaEditKeys))))
+	}
 	if len(c.Meeting.Items) == 0 {
 		return c.EmptyPage(p, text.AgendaNone)
 	}
@@ -31,8 +33,8 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 	return p
 }
 
-// itemTable returns the agenda as a table, with the state, start and duration
-// of each item. The cursor parameter is the index of the selected row.
+// itemTable returns the agenda as a table, with the state, lead, start and
+// duration of each item. The cursor parameter is the index of the selected row.
 func itemTable(c *ui.Context, cursor int) widget.Table {
 	m := c.Meeting
 	numberColumn, next := ui.NumberColumn(0), nextItemStart(c)
@@ -46,27 +48,37 @@ func itemTable(c *ui.Context, cursor int) widget.Table {
 			start = c.FormatTime(next)
 			next = next.Add(time.Duration(it.Minutes) * time.Minute)
 		}
-		number, name, who := it.ShownNumber(), it.Name, it.Who
+		number, name := it.ShownNumber(), it.Name
 		if indent := strings.Repeat("  ", it.Level-1); indent != "" {
 			number, name = "", indent+it.Heading()
-			if who != "" {
-				who = indent + who
-			}
 		}
 		numberColumn.Width = max(numberColumn.Width, widget.Width(number))
 		mark := stateMark(m, it)
 		rows[i] = widget.Row{
-			Cells: []string{mark, number, name, start, formatItemMinutes(c, it)}, SecondLine: who,
-			Dim: m.Phase() == meeting.Ended || (mark != "" && it.State() != meeting.ItemRunning),
+			Cells: []string{mark, number, name, it.Who, start, formatItemMinutes(c, it)},
+			Dim:   m.Phase() == meeting.Ended || (mark != "" && it.State() != meeting.ItemRunning),
 		}
 	}
 	columns := []widget.Column{
 		ui.MarkerColumn, numberColumn,
 		{},
+		leadColumn(rows, 3),
 		{Width: text.TimeWidth(c.Locale), AlignRight: true},
-		{Width: 4, AlignRight: true},
+		durationColumn(rows, 5),
 	}
 	return widget.NewTable(columns, rows, cursor)
+}
+
+// leadColumn returns the column for the cells at index, which name who leads
+// each item. It gives way if the items' titles would be cramped.
+func leadColumn(rows []widget.Row, index int) widget.Column {
+	const maxWidth = 16
+	return widget.Column{Width: min(maxWidth, widget.FitColumn(rows, index).Width), Optional: true}
+}
+
+// durationColumn returns the column for the cells at index, which hold durations.
+func durationColumn(rows []widget.Row, index int) widget.Column {
+	return widget.Column{Width: widget.FitColumn(rows, index).Width, AlignRight: true}
 }
 
 // stateMark returns the symbol for the progress of an item, or "" if it is still
@@ -99,7 +111,7 @@ func formatItemMinutes(c *ui.Context, it *meeting.Item) string {
 	case minutes == 0 && c.Meeting.OnlyGroups(it):
 		return ""
 	}
-	return strconv.Itoa(minutes) + "'"
+	return c.T(text.Minutes, minutes)
 }
 
 // progressSummary returns the summary above the agenda: which item is running
@@ -117,7 +129,8 @@ func (a *Screen) progressSummary(c *ui.Context) widget.Summary {
 		}
 	case c.Meeting.Phase() == meeting.Planned:
 		return widget.Summary{
-			Text: text.Capitalise(c.T(text.NotBegun)), Extra: c.FormatDateTime(c.Meeting.Info.Start) + " – " + planned,
+			Text:  text.Capitalise(c.T(text.NotBegun)),
+			Extra: text.FormatSchedule(c.Lang, c.Locale, c.Meeting.Info.Start, c.Meeting.PlannedEnd()),
 		}
 	case it == nil:
 		return widget.Summary{Extra: text.Capitalise(c.T(text.EndPlanned, expected, planned))}

@@ -61,24 +61,31 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	if len(c.Meeting.Items) == 0 {
 		return append([]ui.Action{insertAction(c, nil)}, moves...)
 	}
-	if c.Meeting.Phase() == meeting.Planned {
-		moves = append(moves,
-			ui.Action{Name: text.AgendaList, Do: func() request.Request { return ui.OpenDialog{Dialog: Form(c)} }})
+	planned := c.Meeting.Phase() == meeting.Planned
+	if planned && c.Draft(ui.AgendaDraftKey) != "" {
+		moves = append(moves, ui.Action{Name: text.AgendaResume, Do: func() request.Request { return Review(c) }})
 	}
 	it := c.Meeting.Items[a.cursor.Index]
 	moves = append(moves, vote.SubmissionActions(c, it)...)
 	canEdit := c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."})
-	actions := []ui.Action{
-		beginOrFinishAction(c, it),
-		a.writeAction(c, it),
-		insertAction(c, it),
-		ui.DialogAction([]string{"-"}, text.ItemSkip, c.CheckFunc(meeting.ItemSkipped{Item: it.ID}),
-			func() dialog.Dialog { return a.skipItemForm(c, it) }).OnRow(it.Name),
-		removeAction(c, it),
-		ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit, canEdit,
-			func() dialog.Dialog { return editItemForm(c, it) }),
-	}
+	write := a.writeAction(c, it)
+	skip := ui.DialogAction([]string{"-"}, text.ItemSkip, c.CheckFunc(meeting.ItemSkipped{Item: it.ID}),
+		func() dialog.Dialog { return a.skipItemForm(c, it) }).OnRow(it.Name)
+	edit := ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit, canEdit,
+		func() dialog.Dialog { return editItemForm(c, it) })
+	write.Rare, skip.Rare = planned, planned // leave the footer to the keys that edit the list
+	actions := []ui.Action{beginOrFinishAction(c, it), write, insertAction(c, it), skip, removeAction(c, it), edit}
 	return slices.Concat(actions, outlineActions(c, it), moves)
+}
+
+// Review returns the request that shows the agenda, for the user to edit. If an
+// unsaved agenda is waiting, the request also offers that.
+func Review(c *ui.Context) request.Request {
+	show := ui.GoTo{Screen: ui.AgendaScreen}
+	if draft, err := PastePreview(c, c.Draft(ui.AgendaDraftKey)); err == nil {
+		return request.Batch{show, ui.OpenDialog{Dialog: draft}}
+	}
+	return show
 }
 
 // beginOrFinishAction returns the action that begins the given agenda item, or

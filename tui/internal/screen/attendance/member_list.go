@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/roster"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -45,8 +46,11 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 			if len(bodies) == 0 {
 				return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 			}
-			report := func(c *ui.Context) request.Request { return ui.Notify{Text: importSummary(c, plan, r.Left)} }
-			return ui.RecordAll{Bodies: bodies, Then: ui.WithContext(report)}, nil
+			appointments, messages := people.AppointListedOfficers(c, c.Meeting, bodies)
+			report := func(c *ui.Context) request.Request {
+				return ui.Notify{Text: strings.Join(append([]string{importSummary(c, plan, r.Left)}, messages...), " ")}
+			}
+			return ui.RecordAll{Bodies: append(bodies, appointments...), Then: ui.WithContext(report)}, nil
 		}).WithDraft(ui.MembersDraftKey, c.Draft(ui.MembersDraftKey)).WithAlternative("ctrl+o", ui.ImportRoster{})
 }
 

@@ -234,7 +234,7 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 		ui.MarkerColumn, ui.NumberColumn(len(rows)),
 		{},
 		{Header: c.T(text.DirectiveOwner), WidthDivisor: 4},
-		{Header: c.T(text.DirectiveDue), Width: 10},
+		{Header: c.T(text.DirectiveDue), Width: text.DateWidth(c.Locale)},
 	}
 	x := c.Meeting.Directives[d.directives.Index]
 	lines := []widget.Span{

@@ -337,7 +337,7 @@ func markAbsentStep(c *ui.Context) (lang.Text, handler) {
 // user enters or reviews one part of a new meeting's setup.
 func reviewTopicHandler(c *ui.Context, topic meeting.Topic) handler {
 	screen := ui.GoTo{Screen: ui.AgendaScreen}
-	form := func() dialog.Dialog { return agenda.Form(c) }
+	var form func() dialog.Dialog
 	switch topic {
 	case meeting.AskMembers:
 		screen = ui.GoTo{Screen: ui.AttendanceScreen, Tab: 1}
@@ -349,7 +349,8 @@ func reviewTopicHandler(c *ui.Context, topic meeting.Topic) handler {
 		form = func() dialog.Dialog { return setup.DetailsForm(c, setup.DocumentFields...) }
 	case meeting.AskBallots: // no single form covers all elections
 		return requestHandler(ui.GoTo{Screen: ui.NominationsScreen})
-	case meeting.AskAgenda:
+	default:
+		return func() request.Request { return agenda.Review(c) }
 	}
 	return requestHandler(request.Batch{screen, ui.BuildDialog(form)})
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -26,11 +27,23 @@ func PendingSummary(c *ui.Context) string {
 }
 
 // FormatPending returns a short line that lists the given steps in preparing a
-// meeting.
+// meeting. It separates missing details from those that the meeting type has
+// proposed, which only need reviewing.
 func FormatPending(f widget.Frame, dues []meeting.Due) string {
-	var steps []string
+	var missing, proposed []string
 	for _, due := range dues {
-		steps = append(steps, f.T(text.MissingTopics[cmp.Or(string(due.Topic), string(due.Duty))]))
+		step := f.T(text.MissingTopics[cmp.Or(string(due.Topic), string(due.Duty))])
+		if slices.Contains([]meeting.Topic{meeting.AskAgenda, meeting.AskBallots, meeting.AskPapers}, due.Topic) {
+			proposed = append(proposed, step)
+		} else {
+			missing = append(missing, step)
+		}
 	}
-	return f.T(text.NotEntered, strings.Join(steps, ", "))
+	list := func(label lang.Text, steps []string) string {
+		if len(steps) == 0 {
+			return ""
+		}
+		return f.T(label, strings.Join(steps, ", "))
+	}
+	return ui.JoinParts(list(text.NotEntered, missing), list(text.ToReview, proposed))
 }

@@ -2,7 +2,6 @@ package agenda
 
 import (
 	"slices"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
@@ -10,36 +9,6 @@ import (
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
-
-// Form returns a form that edits the agenda as one line per item, before
-// the meeting. It asks before it drops an item that has text or motions.
-func Form(c *ui.Context) *dialog.Form {
-	field := dialog.Field{
-		Label:      text.AgendaLabel,
-		Value:      strings.Join(ui.Labels(c.Meeting.Items, formatItemLine), "\n"),
-		Lines:      13,
-		Tabular:    true,
-		Private:    true,
-		Hint:       c.T(text.AgendaTip),
-		FormatRows: formatPastedLines,
-	}
-	submit := func(v []string) (request.Request, error) {
-		items, outline, err := Parse(ui.NonBlankLines(v[0]), c.Meeting.Items, c.NewID)
-		if err != nil {
-			return nil, err
-		}
-		record, err := checkedRecords(c, c.Meeting.PlanAgenda(items, outline), ui.AgendaDraftKey)
-		if err != nil {
-			return nil, err
-		}
-		dropped := slices.DeleteFunc(slices.Clone(c.Meeting.Items), func(it *meeting.Item) bool {
-			return slices.ContainsFunc(items, func(n meeting.NewItem) bool { return n.ID == it.ID })
-		})
-		return confirmItemRemoval(c, dropped, record), nil
-	}
-	return dialog.NewForm(text.Capitalise(c.T(text.AgendaList)), []dialog.Field{field}, c.Explain, submit).
-		WithDraft(ui.AgendaDraftKey, c.Draft(ui.AgendaDraftKey)).AcceptUnchanged(true)
-}
 
 // checkedRecords returns a request that records the event payloads together and
 // deletes the draft under draftKey, if any. It returns an error if there are no

@@ -1,0 +1,50 @@
+package text
+
+import "thuky/meeting/lang"
+
+// MeetingTypeKeywords maps the key of a standard meeting type to other words, in
+// both languages, that find it in the list of types.
+var MeetingTypeKeywords = map[string]lang.Text{
+	"annual": {
+		"đại hội thường niên, câu lạc bộ, cổ đông",
+		"AGM, EGM, charity, club, society, association, nonprofit, non-profit, members, shareholders, homeowners, HOA",
+	},
+	"board": {
+		"hội đồng quản trị, ban giám đốc, ban chấp hành",
+		"trustees, charity, directors, governors, school, parish, town, club, nonprofit, non-profit, company, " +
+			"executive, staff, team, PTA, PCC, HOA",
+	},
+	"year-end": {"cụm thi đua, khối thi đua, cuối năm, bình xét", "annual review, awards"},
+	"mid-year": {"cụm thi đua, khối thi đua, sáu tháng, giữa năm", "half-year review"},
+	"pledge":   {"cụm thi đua, khối thi đua, phát động, đầu năm", "commitment"},
+	"general":  {"cuộc họp khác, hội thảo", "other"},
+	"hoi-dong": {"xét khen thưởng, bình xét", "honours"},
+	"can-bo":   {"viên chức, người lao động", "employees, civil servants"},
+	"dai-hoi":  {"hiệp hội, chi hội, nhiệm kỳ", "delegates"},
+
+	"cong-doan":      {"đoàn viên, nhiệm kỳ", "delegates"},
+	"giao-ban-thang": {"hằng tháng, hàng tháng, họp cơ quan, họp phòng", "department"},
+	"giao-ban":       {"hằng tuần, hàng tuần, họp cơ quan, họp phòng", "department"},
+}
+
+// Texts for preparing the agenda.
+var (
+	AgendaEditKeys = lang.Text{
+		"Ctrl+E sửa · + thêm · Del xóa · Ctrl+↑↓ đổi chỗ · hoặc dán cả nghị trình",
+		"Ctrl+E edit · + add · Del remove · Ctrl+↑↓ move · or paste a whole agenda",
+	}
+	AgendaPasteTitle  = lang.Text{"Thay nghị trình bằng các mục này?", "Replace the agenda with these items?"}
+	AgendaPasteAccept = lang.Text{"thay nghị trình", "replace the agenda"}
+	AgendaPasteHint   = lang.Text{
+		"Dán tiếp để thêm mục. Sau khi thay, vẫn sửa được từng mục.",
+		"Paste again to add more. You can edit each item afterwards.",
+	}
+	AgendaResume = lang.Text{"mở nghị trình đang soạn dở", "resume the unsaved agenda"}
+	ToReview     = lang.Text{"Cần xem lại: %s", "To review: %s"}
+)
+
+// Messages that report the officers who were taken from a list of members.
+var (
+	ChairAppointed     = lang.Text{"Chủ trì là %s.", "%s will chair."}
+	SecretaryAppointed = lang.Text{"Thư ký là %s.", "%s will take the minutes."}
+)

@@ -16,36 +16,42 @@ var (
 	// Errors about the meeting as a whole.
 	ErrNotCreated = newUserError("nothing has been set up yet",
 		lang.Text{"Hội nghị chưa được lập.", "The meeting has not been set up."})
-	ErrCreated = newUserError("already set up", lang.Text{"Hội nghị đã được lập.", "The meeting has been set up."})
+	ErrCreated = newUserError("already set up", lang.Text{
+		"Hội nghị đã được lập.", "The meeting has already been set up.",
+	})
 	ErrNotHeld = newUserError("not held yet, so that no other can follow from it", lang.Text{
 		"Hội nghị ấy chưa họp: chỉ lập cuộc họp kế tiếp từ một hội nghị đã họp.",
-		"That meeting has not been held: the next one is begun from one that has.",
+		"That meeting has not been held yet. Choose one that has.",
 	})
 	ErrNotAdjourned = newUserError("not adjourned; until then this is changed without an amendment", lang.Text{
 		"Hội nghị chưa bế mạc: sửa trực tiếp, chưa cần đính chính.",
-		"The meeting is not closed yet: change it without a correction.",
+		"The meeting is not closed yet, so you can edit this directly.",
 	})
 	ErrTimeOrder = newUserError("the time is before something it must follow", lang.Text{
 		"Giờ này sớm hơn một việc phải có trước hoặc muộn hơn việc đến sau.",
-		"That time does not fit with what came before or after.",
+		"That time conflicts with an earlier or later event.",
 	})
 	ErrFuture = newUserError("the time has not come yet",
-		lang.Text{"Giờ này chưa đến.", "That time has not come yet."})
-	ErrNothingToUndo = newUserError("nothing to undo", lang.Text{"Chưa có việc nào.", "Nothing has been done yet."})
-	ErrNothingHere   = newUserError("nothing has been entered at this machine",
+		lang.Text{"Giờ này chưa đến.", "That time is in the future."})
+	ErrNothingToUndo = newUserError("nothing to undo", lang.Text{
+		"Chưa có việc nào để hoàn tác.", "There is nothing to undo.",
+	})
+	ErrNothingHere = newUserError("nothing has been entered at this machine",
 		lang.Text{"Máy này chưa ghi việc nào.", "Nothing has been recorded on this computer yet."})
 	ErrFollowed = newUserError("what was recorded after it needs it",
-		lang.Text{"Có việc ghi sau đó dựa vào việc này.", "What was recorded after it needs it."})
-	ErrNothingToRedo = newUserError("nothing to redo", lang.Text{"Chưa hoàn tác việc nào.", "Nothing has been undone."})
-	ErrUnknownKind   = newUserError("unknown kind of event",
+		lang.Text{"Có việc ghi sau đó dựa vào việc này.", "A later event depends on it."})
+	ErrNothingToRedo = newUserError("nothing to redo", lang.Text{
+		"Chưa hoàn tác việc nào.", "There is nothing to redo.",
+	})
+	ErrUnknownKind = newUserError("unknown kind of event",
 		lang.Text{"Bản ghi này do phiên bản mới hơn tạo ra (%v).", "This record was made by a newer version (%v)."})
 	ErrBody = newUserError("the body of an event is not in its form",
-		lang.Text{"Bản ghi không đúng dạng.", "The record is not in its form."})
+		lang.Text{"Bản ghi không đúng dạng.", "The event has an invalid format."})
 
 	// Errors about invalid input.
-	ErrUnknown = newUserError("no such thing", lang.Text{"Không tìm thấy.", "It does not exist."})
-	ErrTaken   = newUserError("identity already in use", lang.Text{"Mã này đã dùng.", "That identity is in use."})
-	ErrEmpty   = newUserError("must not be empty", lang.Text{"Chưa nhập nội dung.", "Something must be entered."})
+	ErrUnknown = newUserError("no such thing", lang.Text{"Không tìm thấy.", "Not found."})
+	ErrTaken   = newUserError("identity already in use", lang.Text{"Mã này đã dùng.", "That ID is already in use."})
+	ErrEmpty   = newUserError("must not be empty", lang.Text{"Chưa nhập nội dung.", "This cannot be empty."})
 	ErrText    = newUserError("text with control characters, not in NFC, or too long",
 		lang.Text{
 			"Nội dung quá dài hoặc có ký tự không in được.",
@@ -54,15 +60,19 @@ var (
 	ErrSameName = newUserError("the name is already there",
 		lang.Text{"Đã có trong danh sách: %v.", "Already in the list: %v."})
 	ErrRange    = newUserError("number out of range", lang.Text{"Giá trị không hợp lệ: %v.", "Out of range: %v."})
-	ErrReason   = newUserError("a reason is needed", lang.Text{"Cần ghi lý do.", "A reason is needed."})
-	ErrNoChange = newUserError("nothing would change", lang.Text{"Không có gì thay đổi.", "Nothing would change."})
-	ErrSeat     = newUserError("not for this seat to enter",
-		lang.Text{"Việc này của thư ký.", "That is for the secretary."})
+	ErrReason   = newUserError("a reason is needed", lang.Text{"Cần ghi lý do.", "Enter a reason."})
+	ErrNoChange = newUserError("nothing would change", lang.Text{
+		"Không có gì thay đổi.", "There is nothing to change.",
+	})
+	ErrSeat = newUserError("not for this seat to enter",
+		lang.Text{"Chỉ thư ký mới làm được việc này.", "Only the secretary can do that."})
 
 	// Errors about the agenda, speakers and members.
-	ErrItemRunning = newUserError("the item is running", lang.Text{"Mục này đang diễn ra.", "The item is running."})
-	ErrItemIdle    = newUserError("the item is not running",
-		lang.Text{"Mục này không đang diễn ra.", "The item is not running."})
+	ErrItemRunning = newUserError("the item is running", lang.Text{
+		"Mục này đang diễn ra.", "This item is in progress.",
+	})
+	ErrItemIdle = newUserError("the item is not running",
+		lang.Text{"Mục này chưa bắt đầu hoặc đã xong.", "This item is not in progress."})
 	ErrItemLevel = newUserError("the item cannot be on that level", lang.Text{
 		"Chương trình có tối đa ba cấp, và mục con phải nằm ngay dưới một mục cấp trên.",
 		"An agenda has up to three levels, and a sub-item needs an item above it.",
@@ -76,167 +86,177 @@ var (
 	ErrAgendaChanged = newUserError("the outline does not list every item", lang.Text{
 		"Chương trình vừa thay đổi: xem lại rồi làm lại.", "The agenda has just changed. Check it and try again.",
 	})
-	ErrItemDone = newUserError("the item is over", lang.Text{"Mục này đã xong.", "The item is over."})
+	ErrItemDone = newUserError("the item is over", lang.Text{"Mục này đã xong.", "This item has finished."})
 	ErrSpeaking = newUserError("somebody is speaking",
-		lang.Text{"%v đang phát biểu: kết thúc phát biểu trước.", "%v has the floor: end that speech first."})
+		lang.Text{"%v đang phát biểu: kết thúc phát biểu trước.", "%v is speaking. End that speech first."})
 	ErrNotSpeaking = newUserError("this speaker is not speaking",
-		lang.Text{"%v không đang phát biểu.", "%v is not speaking."})
+		lang.Text{"%v hiện không phát biểu.", "%v is not speaking."})
 	ErrSpeechDone = newUserError("this speech is over",
 		lang.Text{"%v đã phát biểu xong hoặc đã thôi.", "%v has finished or withdrawn."})
 	ErrRoundsOpen = newUserError("a round of voting is still open",
 		lang.Text{
-			"Còn cuộc bỏ phiếu đang mở: công bố hoặc hủy trước.", "A vote is still open: declare or void it first.",
+			"Còn cuộc bỏ phiếu đang mở: công bố hoặc hủy trước.", "A vote is still open. Declare or cancel it first.",
 		})
 	ErrUnitsFixed = newUserError("the units are fixed once the meeting has begun",
 		lang.Text{
 			"Đã khai mạc: trong lúc họp, ghi từng trường hợp bổ sung (+) hoặc thôi (Del) ở màn Điểm danh.",
-			"The meeting has begun: while it lasts, record each who joins (+) or resigns (Del) under Attendance.",
+			"The meeting has opened. On screen 2, press + if a member joins or Del if one resigns.",
 		})
 	ErrUnitAway    = newUserError("the unit is not present", lang.Text{"%v không có mặt.", "%v is not present."})
 	ErrStillNeeded = newUserError("something else depends on it",
 		lang.Text{"Còn nội dung khác dựa vào đây: %v.", "Something else depends on it: %v."})
 	ErrResigned = newUserError("no longer a member", lang.Text{"%v đã thôi làm thành viên.", "%v has resigned."})
-	ErrUnmarked = newUserError("not marked yet", lang.Text{"Điểm danh %v trước đã.", "First mark whether %v is here."})
+	ErrUnmarked = newUserError("not marked yet", lang.Text{
+		"Điểm danh %v trước đã.", "Mark %v as present or absent first.",
+	})
 	ErrNamesake = newUserError("nothing tells two of one name apart",
 		lang.Text{
 			"Đã có %v: nếu là người khác, ghi chức vụ, tổ hoặc điện thoại riêng.",
-			"There is a %v already: tell them apart by office, ward or telephone.",
+			"%v is already listed. For a different person, add a position, ward or phone number.",
 		})
 	ErrInterested = newUserError("has an interest", lang.Text{
-		"%v có lợi ích liên quan, không biểu quyết.", "%v has declared an interest, and has no vote.",
+		"%v có lợi ích liên quan, không biểu quyết.", "%v has declared an interest and cannot vote.",
 	})
 	ErrHasVoted = newUserError("the member's vote has been counted",
 		lang.Text{
 			"Đã đếm cả %v: hoàn tác phần đã đếm, hoặc hủy cuộc biểu quyết trước.",
-			"%v has been counted in the open vote: first undo the count, or call the vote off.",
+			"%v has already been counted. Undo the count or cancel the vote first.",
 		})
 	ErrStatusTwice = newUserError("already marked so",
-		lang.Text{"%v: đã ghi tình trạng này rồi.", "%v: that is recorded already."})
+		lang.Text{"%v: đã ghi tình trạng này rồi.", "That is already recorded for %v."})
 
 	// Errors about scores.
 	ErrPoints = newUserError("not a number of points",
-		lang.Text{"“%v” không phải là số điểm như 97,5.", "“%v” is not a number of points such as 97.5."})
+		lang.Text{"“%v” không phải là số điểm như 97,5.", "“%v” is not a score. Enter a number such as 97.5."})
 	ErrScore = newUserError("a score above its criterion's maximum, or below 0",
 		lang.Text{"Điểm của %v ở tiêu chí “%v” phải từ 0 đến %v.", "The score of %v under “%v” must be from 0 to %v."})
 	ErrScored = newUserError("there are scores under this criterion",
-		lang.Text{"Đã có điểm theo tiêu chí này: xóa điểm trước.", "There are scores under it: take them away first."})
+		lang.Text{"Đã có điểm theo tiêu chí này: xóa điểm trước.", "This criterion has scores. Delete them first."})
 
 	// Errors about nominations and votes.
 	ErrListFrozen = newUserError("frozen since voting opened",
 		lang.Text{
-			"Danh sách và thể lệ đã khóa vì đã mở bỏ phiếu.", "The list and the rule are frozen: voting has opened.",
+			"Danh sách và thể lệ đã khóa vì đã mở bỏ phiếu.",
+			"Voting has opened, so the candidates and the rule are locked.",
 		})
 	ErrDrawn = newUserError("the candidates are another title's winners",
-		lang.Text{"Ứng viên lấy từ kết quả của danh hiệu khác.", "The candidates are those elected by another ballot."})
+		lang.Text{
+			"Ứng viên lấy từ kết quả của danh hiệu khác.", "The candidates come from the result of another vote.",
+		})
 	ErrSourcePending = newUserError("the title whose winners are candidates has no result yet",
 		lang.Text{"Chờ kết quả %v.", "Waiting for the result of %v."})
-	ErrNoCandidates = newUserError("there is no candidate", lang.Text{"Chưa có ứng viên.", "There is no candidate."})
-	ErrNoSeats      = newUserError("no seat is left", lang.Text{"Đã đủ chỉ tiêu.", "No seat is left."})
+	ErrNoCandidates = newUserError("there is no candidate", lang.Text{"Chưa có ứng viên.", "There are no candidates."})
+	ErrNoSeats      = newUserError("no seat is left", lang.Text{"Đã đủ chỉ tiêu.", "All seats are filled."})
 	ErrNoQuorum     = newUserError("no quorum",
 		lang.Text{"Chưa đủ số đơn vị để họp: cần %v trên %v, có %v.", "No quorum: %v of %v needed, %v present."})
 	ErrRoundOpen = newUserError("a round of this title is open",
-		lang.Text{"Đang có cuộc bỏ phiếu mở cho danh hiệu này.", "A ballot on this is open already."})
+		lang.Text{"Đang có cuộc bỏ phiếu mở cho danh hiệu này.", "A vote on this is already open."})
 	ErrRoundClosed = newUserError("the round is not open",
-		lang.Text{"Cuộc bỏ phiếu này không còn mở.", "The ballot is not open."})
+		lang.Text{"Cuộc bỏ phiếu này không còn mở.", "This vote is not open."})
 	ErrWrongMethod = newUserError("not in this method of voting",
-		lang.Text{"Không dùng cho hình thức bỏ phiếu này.", "Not for this method of voting."})
+		lang.Text{"Không dùng cho hình thức bỏ phiếu này.", "That does not apply to this voting method."})
 	ErrNoCount = newUserError("nothing has been counted",
 		lang.Text{"Chưa có phiếu hay số liệu nào.", "Nothing has been counted."})
 	ErrIssuedFirst = newUserError("say first how many papers were issued",
-		lang.Text{"Nhập số phiếu phát ra trước.", "Say first how many ballot papers were issued."})
+		lang.Text{"Nhập số phiếu phát ra trước.", "Enter the number of ballot papers issued first."})
 	ErrSettled = newUserError("the open seats have been settled",
-		lang.Text{"Chỉ tiêu còn lại đã được xử lý.", "The open seats have been settled."})
+		lang.Text{"Chỉ tiêu còn lại đã được xử lý.", "The unfilled seats are already settled."})
 	ErrTieFirst = newUserError("a tie is still to be settled",
 		lang.Text{"Xử lý trường hợp bằng phiếu trước.", "Settle the tie first."})
 	ErrNobodyNext = newUserError("nobody is next in votes", lang.Text{
 		"Không có người liền kề: những người còn lại bằng phiếu nhau hoặc không đủ phiếu.",
-		"Nobody is next in votes: those left are level, or have too few.",
+		"There is no runner-up: the others are tied or have too few votes.",
 	})
 	ErrWay = newUserError("the rule does not know this way of settling",
-		lang.Text{"Thể lệ không có cách xử lý này.", "The rule does not know this way."})
+		lang.Text{"Thể lệ không có cách xử lý này.", "The voting rule does not allow this."})
 	ErrNoTie     = newUserError("there is no tie", lang.Text{"Không có trường hợp bằng phiếu.", "There is no tie."})
 	ErrOneBallot = newUserError("only one ballot has been held",
-		lang.Text{"Mới bỏ phiếu một lần: bỏ phiếu lại trước đã.", "Only one ballot has been held: hold another first."})
+		lang.Text{"Mới bỏ phiếu một lần: bỏ phiếu lại trước đã.", "Only one round has been held. Hold another first."})
 	ErrSeats = newUserError("not as many chosen as there are seats",
-		lang.Text{"Cần chọn %v, đã chọn %v.", "%v must be chosen, not %v."})
+		lang.Text{"Cần chọn %v, đã chọn %v.", "Choose %v. You have chosen %v."})
 	ErrChosenTwice = newUserError("chosen for two seats", lang.Text{"%v được chọn hai lần.", "%v is chosen twice."})
 	ErrScoreOrder  = newUserError("the scores do not decide so",
 		lang.Text{
-			"Điểm không quyết định như vậy: chọn %v, còn lại %v.",
-			"The scores do not decide so: %v chosen, %v left out.",
+			"Điểm số không cho phép chọn %v thay vì %v.",
+			"The scores do not support choosing %v over %v.",
 		})
 	ErrWitness = newUserError("a lot needs witnesses",
-		lang.Text{"Bốc thăm cần ghi người chứng kiến.", "A lot needs witnesses."})
+		lang.Text{"Bốc thăm cần ghi người chứng kiến.", "Enter the witnesses to the drawing of lots."})
 	ErrRecused = newUserError("a unit does not vote on itself",
-		lang.Text{"%v không biểu quyết về chính đơn vị mình.", "%v does not vote on itself."})
+		lang.Text{"%v không biểu quyết về chính đơn vị mình.", "%v cannot vote on itself."})
 	ErrConsensusMany = newUserError("more candidates than seats cannot be agreed on as a whole", lang.Text{
 		"Có %v ứng viên cho %v chỉ tiêu: không thể hỏi nhất trí chung, hãy chọn hình thức khác.",
-		"%v candidate(s) for %v seat(s) cannot be agreed on as a whole: choose another method.",
+		"General consent cannot decide between %v candidate(s) for %v seat(s). Choose another method.",
 	})
 	ErrRecount = newUserError("a second count has begun",
-		lang.Text{"Đang hoặc đã kiểm phiếu lần hai.", "A second count has begun."})
+		lang.Text{"Đang hoặc đã kiểm phiếu lần hai.", "A second count has already started."})
 	ErrNoRecount = newUserError("no second count is under way",
 		lang.Text{"Không có lần kiểm thứ hai đang diễn ra.", "No second count is under way."})
 	ErrDiffer = newUserError("the two counts differ", lang.Text{
 		"Hai lần kiểm còn lệch %v phiếu: thống nhất từng phiếu trước.",
-		"The two counts differ in %v ballot paper(s): settle each first.",
+		"The two counts differ on %v ballot paper(s): resolve each first.",
 	})
 	ErrUnbalanced = newUserError("the papers do not balance",
 		lang.Text{
 			"Số phiếu không khớp: cần kết luận của chủ trì.",
-			"The ballot papers do not balance: the chair must decide.",
+			"The ballot papers do not add up. The chair must give a ruling.",
 		})
 	ErrExtraPapers = newUserError("more papers came back than were issued", lang.Text{
 		"Thu về %v phiếu, nhiều hơn %v phiếu phát ra: đếm lại phiếu giấy, rồi sửa số phát ra hoặc phiếu nhập thừa.",
-		"%v ballot papers came back, more than the %v issued: count them again, then correct the number issued or the paper entered twice.",
+		"%v ballot papers were returned, but only %v issued. Count them again, then correct the number issued or the duplicate entry.",
 	})
-	ErrHasPaper  = newUserError("the unit has a ballot paper", lang.Text{"%v đã có phiếu.", "%v has a ballot paper."})
+	ErrHasPaper = newUserError("the unit has a ballot paper", lang.Text{
+		"%v đã có phiếu.", "%v already has a ballot paper.",
+	})
 	ErrAmendment = newUserError("an amendment is to be decided first",
-		lang.Text{"Biểu quyết đề nghị sửa đổi trước: %v.", "The amendment is voted on first: %v."})
+		lang.Text{"Biểu quyết đề nghị sửa đổi trước: %v.", "Vote on the amendment first: %v."})
 	ErrVotedOn = newUserError("the motion has been voted on, and is neither amended nor withdrawn any longer",
 		lang.Text{
 			"Đã biểu quyết, không sửa đổi, rút, hoãn nữa: %v.",
-			"Voted on, so no longer amended, withdrawn or put off: %v.",
+			"It is too late to amend, withdraw or postpone: %v.",
 		})
 	ErrUndivided = newUserError("the motion has no parts",
-		lang.Text{"Nội dung này không có các khoản để tách.", "This motion has no parts to be taken apart."})
+		lang.Text{"Nội dung này không có các khoản để tách.", "This motion has no clauses to vote on separately."})
 	ErrUncounted = newUserError("those who were not counted could change the result",
 		lang.Text{
 			"Có bao nhiêu không đồng ý? Kết quả còn tùy số ấy.", "How many were against? The result depends on it.",
 		})
 	ErrStruck = newUserError("the decision no longer holds",
-		lang.Text{"Quyết định này không còn hiệu lực.", "The resolution no longer holds."})
+		lang.Text{"Quyết định này không còn hiệu lực.", "This resolution is no longer in force."})
 	ErrSeconder = newUserError("who moves a motion cannot second it",
 		lang.Text{
-			"%v là người đề xuất: người tán thành phải là người khác.", "%v moved it: somebody else must second it.",
+			"%v là người đề xuất: người tán thành phải là người khác.",
+			"%v moved the motion, so someone else must second it.",
 		})
 	ErrOfDecision = newUserError("a task says what its decision says",
 		lang.Text{
 			"Việc này theo lời văn của quyết định: sửa ở mục Quyết định.",
-			"This says what its resolution says: edit it there.",
+			"This action uses the text of its resolution. Edit the resolution instead.",
 		})
 	ErrBallot = newUserError("not who stands, or not the rule, as the title has them now",
 		lang.Text{
-			"Danh sách hoặc thể lệ không phải của danh hiệu này.", "Who stands, or the rule, is not that of the title.",
+			"Danh sách hoặc thể lệ không phải của danh hiệu này.",
+			"The candidates or the rule do not match this election or award.",
 		})
 	ErrOwnPaper = newUserError("the title cannot share a ballot paper",
-		lang.Text{"Nội dung này phải bỏ phiếu riêng.", "This one needs a ballot paper of its own."})
+		lang.Text{"Nội dung này phải bỏ phiếu riêng.", "This vote needs its own ballot paper."})
 	ErrNobodyStruck = newUserError("a paper on which names are struck out has no line for nobody",
 		lang.Text{
 			"Phiếu gạch tên không có dòng cuối phiếu: bỏ một trong hai.",
-			"A paper on which names are struck out has no line below them.",
+			"A strike-out ballot paper cannot have an option below the names. Turn one off.",
 		})
 	ErrPartDeclared = newUserError("a result of the sheet has been declared",
 		lang.Text{
-			"Không sửa được phần phiếu của nội dung đã công bố kết quả.", "A declared result rests on these papers.",
+			"Không sửa được phần phiếu của nội dung đã công bố kết quả.",
+			"These ballot papers are part of a declared result and cannot be changed.",
 		})
 	ErrSheetOnce = newUserError("a sheet is not counted a second time",
 		lang.Text{
 			"Phiếu chung không nhập lần hai được; hãy soát lại từng phiếu đã nhập.",
-			"Papers with several votes cannot be entered a second time: look through those entered.",
+			"Combined ballot papers cannot have a second count. Review the entries instead.",
 		})
 	ErrVerdict = newUserError("the verdict is not what the papers give",
-		lang.Text{"Kết quả không khớp với số phiếu.", "The result is not what the ballot papers give."})
+		lang.Text{"Kết quả không khớp với số phiếu.", "The result does not match the ballot papers."})
 
 	// Errors that the user resolves by pressing a particular key. They have no
 	// message here, because only the screen knows the key.

@@ -223,11 +223,6 @@ var personTerms = [...][]string{
 		"edit member, representative", "edit name, office",
 		"The representative attends in person", "No substitute",
 		"on itself", "on themselves",
-		"an office or award", "a ballot",
-		"office or award", "ballot",
-		"Office or award", "Ballot",
-		"offices or awards", "ballots",
-		"Offices or awards", "Ballots",
 	},
 }
 

@@ -102,7 +102,7 @@ var (
 	})
 	ErrBegunLive = newUserError("the meeting has begun", lang.Text{
 		"Hội nghị đã khai mạc theo giờ của máy. Muốn ghi lại sau khi họp, hãy hoàn tác đến trước lúc khai mạc.",
-		"The meeting was opened by the clock. To write it up instead, undo back to before it was opened.",
+		"The meeting was opened live. To write it up instead, undo its opening.",
 	})
 	ErrNotYetHeld = newUserError("the meeting is still to come", lang.Text{
 		"Chưa đến ngày họp. Nếu đã họp rồi, hãy sửa ngày họp trước.",

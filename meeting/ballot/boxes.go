@@ -14,7 +14,7 @@ import (
 type boxes struct{ forAgainst }
 
 var boxesDefinition = Definition{
-	Name:         lang.Text{"đánh dấu vào ô", "boxes"},
+	Name:         lang.Text{"đánh dấu vào ô", "tick boxes"},
 	AllowsNobody: true,
 	Reasons: map[string]Reason{
 		tally.ReasonBoth: {
@@ -174,15 +174,15 @@ func (boxes) Entry() Entry {
 		Hint:     lang.Text{"gõ số các tên được đồng ý, rồi Enter", "type the numbers marked, then Enter"},
 		Prompt: lang.Text{
 			"Phiếu số %d: gõ số của các tên được đồng ý, rồi Enter.",
-			"Ballot paper %d: type the numbers of the names marked, then Enter.",
+			"Ballot paper %d: type the numbers marked, then press Enter.",
 		},
 		PromptMany: lang.Text{
 			"Phiếu số %d: gõ số của từng tên được đồng ý, cách nhau bằng phím Space, rồi Enter.",
-			"Ballot paper %d: type the number of each name marked, with Space between them, then Enter.",
+			"Ballot paper %d: type the numbers marked, separated by spaces, then press Enter.",
 		},
 		AskUnmarked: lang.Text{
 			"Phiếu số %d không đánh dấu tên nào. Ghi là phiếu trắng?",
-			"Ballot paper %d bears no mark. Enter it as blank?",
+			"Ballot paper %d has no marks. Record it as blank?",
 		},
 	}
 }
@@ -234,7 +234,7 @@ func (boxes) Format(p tally.Paper) string {
 func (t boxes) Summary(l lang.Speaker, p tally.Paper) string {
 	marked := countMarks(p.Marks, tally.Agree)
 	if t.rule.Marks > 0 {
-		format := lang.Text{"hợp lệ, đã chọn %d trên tối đa %d", "valid, %d marked of at most %d"}
+		format := lang.Text{"hợp lệ, đã chọn %d trên tối đa %d", "valid, %d marked (limit %d)"}
 		return l.T(format, marked, t.rule.Marks)
 	}
 	return l.T(lang.Text{"hợp lệ, đã chọn %d", "valid, %d marked"}, marked)
@@ -255,8 +255,8 @@ func (t boxes) Contrast(l lang.Speaker, p, other tally.Paper) string {
 func (boxes) Totals() TotalsEntry {
 	return TotalsEntry{
 		Hint: lang.Text{
-			"Đồng ý, không đồng ý, không ý kiến: 9 3 hoặc 9 3 1. Chỉ đếm thiểu số: * 2 (máy tính phần còn lại).",
-			"In favour, against, abstained: 9 3 or 9 3 1. Only the minority counted: * 2 (the rest is worked out).",
+			"Gõ số đồng ý, không đồng ý, không ý kiến, như 9 3 hoặc 9 3 1. Dấu * là tất cả số còn lại, như * 2.",
+			"Type the votes for, against and abstaining, such as 9 3 or 9 3 1. Use * for everyone else, as in * 2.",
 		},
 		Blank:    true,
 		Parse:    func(typed string, valid int) (tally.Votes, error) { return ParseVotes(typed, valid, 0) },

@@ -13,7 +13,7 @@ import (
 type strike struct{ forAgainst }
 
 var _ = Register(Definition{
-	Name: lang.Text{"gạch tên người không chọn", "by striking names out"},
+	Name: lang.Text{"gạch tên người không chọn", "strike out names"},
 	Note: lang.Text{"phiếu gạch tên", "names are struck out"},
 	Reasons: map[string]Reason{
 		tally.ReasonOverLeft:  {overLeftReason, overLeftReason},
@@ -83,7 +83,7 @@ func (strike) Entry() Entry {
 		Keys:     []Key{{Keys: []string{"space", "-"}, Name: label, Edit: Toggle(tally.Disagree)}},
 		ByNumber: Toggle(tally.Disagree), // tellers read out the names that were struck out
 		Rest:     tally.Agree,
-		RestName: lang.Text{"không gạch tên nào nữa", "all other names stand"},
+		RestName: lang.Text{"không gạch tên nào nữa", "keep all other names"},
 		Label:    label,
 		Hint:     lang.Text{"gõ số các tên BỊ GẠCH, rồi Enter", "type the numbers STRUCK OUT, then Enter"},
 		Remind:   true, // typing the names that were left would reverse the vote
@@ -93,11 +93,11 @@ func (strike) Entry() Entry {
 		},
 		PromptMany: lang.Text{
 			"Phiếu số %d: gõ số của từng tên BỊ GẠCH, cách nhau bằng phím Space, rồi Enter.",
-			"Ballot paper %d: type the number of each name STRUCK OUT, with Space between them, then Enter.",
+			"Ballot paper %d: type the numbers STRUCK OUT, separated by spaces, then press Enter.",
 		},
 		AskUnmarked: lang.Text{
 			"Phiếu số %d không gạch tên nào. Ghi là để lại tất cả?",
-			"Ballot paper %d has no name struck out. Enter it so?",
+			"Ballot paper %d has no name struck out. Record it anyway?",
 		},
 	}
 }
@@ -133,7 +133,7 @@ func (strike) Contrast(l lang.Speaker, p, _ tally.Paper) string {
 func (strike) Totals() TotalsEntry {
 	return TotalsEntry{
 		Hint: lang.Text{
-			"Số phiếu hợp lệ không gạch tên này.", "The valid papers on which this name is not struck out.",
+			"Số phiếu hợp lệ không gạch tên này.", "Valid ballot papers on which this name is not struck out.",
 		},
 		Parse:    parseStrikeVotes,
 		Format:   FormatVotes,
@@ -155,7 +155,7 @@ func parseStrikeVotes(typed string, valid int) (tally.Votes, error) {
 	if v.None > 0 {
 		return v, lang.Errorf(tally.ErrTotals, lang.Text{
 			"Để lại và bị gạch cộng lại là %v, phải bằng %v phiếu hợp lệ.",
-			"Left and struck out make %v, and there are %v valid papers.",
+			"Kept and struck out add up to %v, but should equal %v valid ballot paper(s).",
 		}, v.Agree+v.Disagree, v.Agree+v.Disagree+v.None)
 	}
 	return v, nil

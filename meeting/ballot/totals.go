@@ -75,10 +75,10 @@ func ParseVotes(s string, valid, recused int) (tally.Votes, error) {
 var (
 	unclearVotes = lang.Text{
 		"“%v” không rõ: viết số đồng ý rồi số không đồng ý, như 9 3.",
-		"“%v” is unclear: write the votes in favour, then those against, as in 9 3.",
+		"“%v” is not valid. Type the votes for, then against, such as 9 3.",
 	}
 	notANumber   = lang.Text{"“%v” không phải là số nguyên.", "“%v” is not a whole number."}
-	tooManyVotes = lang.Text{"Tổng cộng %v, nhiều hơn %v.", "That is %v in all, more than %v."}
+	tooManyVotes = lang.Text{"Tổng cộng %v, nhiều hơn %v.", "The total is %v, which is more than %v."}
 )
 
 // FormatVotes formats v as [ParseVotes] reads it, such as "9 3 1" or "* 2 0".

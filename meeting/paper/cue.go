@@ -59,12 +59,15 @@ func (w *writer) chairScriptForItem(it *meeting.Item) string {
 	earlierItems := w.m.Items[:max(0, slices.Index(w.m.Items, it))]
 	isOpening := func(x *meeting.Item) bool { return x.Part == meeting.Opening && !x.Skipped }
 	chairConcludes := len(w.m.GuestsAttending()) == 0 || strings.HasPrefix(name.Search(title), "ket luan")
+	chairPresents := slices.Contains([]string{"chair", "the chair", "chu tri", "chu toa"}, name.Search(presenter))
 	switch {
 	case motion != "" && (part == meeting.Opening || part == meeting.Other):
 		return motion
 	case part == meeting.Opening && slices.ContainsFunc(earlierItems, isOpening):
 		part = meeting.Other // welcome the attendees only once
 	case part == meeting.Tellers && len(tellers) == 1: // a single teller is not put to the vote
+		part = meeting.Other
+	case part == meeting.Report && chairPresents && !w.hasCustomPhrase("chair.report"): // nobody to hand over to
 		part = meeting.Other
 	case part == meeting.Directing && chairConcludes:
 		part = meeting.Other

@@ -146,10 +146,12 @@ func (s Set) Own() Set {
 var errorMessages = map[error]lang.Text{
 	ErrUnknown:     {"Không có câu nào tên “%[1]s”", "There is no phrase “%[1]s”"},
 	ErrPlaceholder: {"Câu “%[1]s” không có chỗ điền {%[2]s}", "The phrase “%[1]s” has no placeholder {%[2]s}"},
-	ErrMissing:     {"Câu “%[1]s” thiếu {%[2]s}, là số liệu mà văn bản phải có", "The phrase “%[1]s” leaves out {%[2]s}, a fact that the paper must tell"},
-	ErrBraces:      {"Câu “%[1]s” có dấu { hoặc } lẻ", "The phrase “%[1]s” has a brace without its other half"},
-	ErrBlank:       {"Câu “%[1]s” để trống", "The phrase “%[1]s” is empty"},
-	ErrTooLong:     {"Câu “%[1]s” dài quá 2.000 chữ", "The phrase “%[1]s” has more than 2,000 letters"},
+	ErrMissing: {
+		"Câu “%[1]s” thiếu {%[2]s}, là số liệu mà văn bản phải có", "The phrase “%[1]s” must include {%[2]s}",
+	},
+	ErrBraces:  {"Câu “%[1]s” có dấu { hoặc } lẻ", "The phrase “%[1]s” has an unmatched brace"},
+	ErrBlank:   {"Câu “%[1]s” để trống", "The phrase “%[1]s” is empty"},
+	ErrTooLong: {"Câu “%[1]s” dài quá 2.000 chữ", "The phrase “%[1]s” is longer than 2,000 characters"},
 }
 
 // Sentence returns the error as a message for the user, with the valid choices

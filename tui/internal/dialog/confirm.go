@@ -115,7 +115,7 @@ func (c *Confirm) Keys() (next Key, all []Key) { return yesNoKeys(c.yesLabel) }
 
 // yesNoKeys returns the keys of a dialog that only Enter can confirm.
 func yesNoKeys(yesLabel string) (next Key, all []Key) {
-	return Key{Description: text.ConfirmLed.With(yesLabel)}, []Key{{"enter", lang.Same(yesLabel)}, {"esc", text.No}}
+	return Key{Description: text.ConfirmLed}, []Key{{"enter", lang.Same(yesLabel)}, {"esc", text.No}}
 }
 
 // View implements [Dialog]. A long text is split into pages.
@@ -138,9 +138,9 @@ func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
 func (c *Confirm) reminder(f widget.Frame) string {
 	switch {
 	case c.strayKey:
-		return f.T(text.ConfirmAstray, c.yesLabel)
+		return f.T(text.ConfirmAstray)
 	case c.nextKeyPressed:
-		return f.T(text.ConfirmLed, c.yesLabel)
+		return f.T(text.ConfirmLed)
 	}
 	return ""
 }

@@ -219,7 +219,7 @@ func (c *Confirm) Strip(f widget.Frame) widget.Strip {
 	for _, line := range c.publicLines {
 		s.Message = append(s.Message, widget.Plain.Span(line))
 	}
-	prompt := widget.Plain.Span(f.T(text.ConfirmLed, c.yesLabel))
+	prompt := widget.Plain.Span(f.T(text.ConfirmKey, c.yesLabel))
 	if reminder := c.reminder(f); reminder != "" {
 		prompt = widget.Warning.Span(reminder)
 	}

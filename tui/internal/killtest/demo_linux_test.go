@@ -34,7 +34,7 @@ func TestDemo_OffersBothAndResumes(t *testing.T) {
 	x.press("\r") // the first item
 	x.awaitText("Is there a projector?")
 	x.press("no pro\r")
-	x.awaitText("Take the attendance")
+	x.awaitText("Take attendance")
 	x.kill()
 	startOnTerminal(t, program, "--db", db, "--lang", "en", "demo").awaitText("▶ 1 · Attendance")
 }

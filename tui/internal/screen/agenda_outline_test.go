@@ -141,7 +141,7 @@ func outlined(unnumbered bool) []meeting.Body {
 
 func TestOutline_SubItemsAreNamedEverywhere(t *testing.T) {
 	s := story.OpenIn(t, lang.English, outlined(false))
-	s.Want("Begin item 2.1: Thảo luận")
+	s.Want("Start item 2.1: Thảo luận")
 	s.Press("f4", "1")
 	s.Want("Item 2.1 / 3", "▶ 2.1 · Thảo luận")
 	s.Find("interest")
@@ -155,7 +155,7 @@ func TestOutline_SubItemsAreNamedEverywhere(t *testing.T) {
 
 func TestOutline_UnnumberedItemsHaveOnlyNames(t *testing.T) {
 	s := story.OpenIn(t, lang.English, outlined(true))
-	s.Want("Begin item: Thảo luận")
+	s.Want("Start item: Thảo luận")
 	s.Press("f4", "1")
 	s.Want("▶ Thảo luận")
 	s.WantNot("Item ")

@@ -160,7 +160,7 @@ func TestVote_DoubledEnterRecordsNoAnswer(t *testing.T) {
 // dialog says how to continue.
 func TestConfirmation_IgnoresEnterAfterStrayKey(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f8", "+")
-	s.WantText(text.ConfirmAstray, text.CloseMeetingName[lang.Vietnamese])
+	s.WantText(text.ConfirmAstray)
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.Press("enter")
 	s.Assert(!s.M().Adjourned.IsZero(), "the meeting has not closed")

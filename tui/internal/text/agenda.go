@@ -10,10 +10,10 @@ import (
 // Texts of the agenda screen.
 var (
 	AgendaName  = lang.Text{"Nghị trình", "Agenda"}
-	ItemBegin   = lang.Text{"bắt đầu mục", "begin item"}
+	ItemBegin   = lang.Text{"bắt đầu mục", "start item"}
 	MeetingOpen = lang.Text{"khai mạc", "open the meeting"}
 	OpenEarly   = lang.Text{
-		"Hội nghị dự kiến vào %s, %s. Khai mạc ngay bây giờ?", "The meeting is set for %s, %s. Open it now?",
+		"Hội nghị dự kiến vào %s, %s. Khai mạc ngay bây giờ?", "The meeting is scheduled for %s, %s. Open it now?",
 	}
 	ItemFinish    = lang.Text{"kết thúc mục", "finish item"}
 	ItemNote      = lang.Text{"ghi diễn biến", "write minutes"}
@@ -24,34 +24,34 @@ var (
 	MoveUp        = lang.Text{"chuyển lên", "move up"}
 	MoveDown      = lang.Text{"chuyển xuống", "move down"}
 	Note          = lang.Text{"Diễn biến", "Note"}
-	NoteSaved     = lang.Text{"có ghi chép", "a note is kept"}
+	NoteSaved     = lang.Text{"có ghi chép", "has notes"}
 	ForTheMinutes = lang.Text{"Ghi vào biên bản", "For the minutes"}
 	NoteHint      = lang.Text{
-		"Ghi vào biên bản. Enter xuống dòng, Ctrl+S ghi.",
-		"It goes into the minutes. Enter breaks the line, Ctrl+S saves.",
+		"Sẽ in trong biên bản. Enter để xuống dòng, Ctrl+S để lưu.",
+		"Appears in the minutes. Enter starts a new line, Ctrl+S saves.",
 	}
 	Reason         = lang.Text{"Lý do", "Reason"}
 	ItemNameLabel  = lang.Text{"Tên mục", "Item"}
 	Who            = lang.Text{"Phụ trách", "Led by"}
 	PlannedMinutes = lang.Text{"Số phút", "Minutes"}
 	ItemPart       = lang.Text{"Loại mục", "Type"}
-	ItemPartHint   = lang.Text{"Phần việc của mục này; dùng ←→ để chọn.", "What the item is about; choose with ←→."}
+	ItemPartHint   = lang.Text{"Nhấn ← hoặc → để chọn loại mục.", "Press ← or → to choose the type of item."}
 	Minutes        = lang.Text{"%d phút", "%d min"}
 	ChairSays      = lang.Text{"Chủ trì nói", "The chair says"}
 	ChairAsks      = lang.Text{"Chủ trì hỏi", "The chair asks"}
-	AgendaNone     = lang.Text{"Ở đây sẽ là các mục của chương trình.", "The items of the agenda will stand here."}
+	AgendaNone     = lang.Text{"Chưa có mục nào. Nhấn + để thêm.", "No agenda items yet. Press + to add one."}
 	ItemOf         = lang.Text{"Mục %s / %d", "Item %s / %d"}
 	EndPlanned     = lang.Text{"kết thúc khoảng %s, kế hoạch %s", "ends at about %s, planned %s"}
 	EndedPlanned   = lang.Text{"kế hoạch %s", "planned %s"}
 	NotBegun       = lang.Text{"chưa khai mạc", "not yet opened"}
 	Late           = lang.Text{"chậm %s", "%s late"}
 	HoursMinutes   = lang.Text{"%d giờ %02d phút", "%d h %02d min"}
-	OtherDay       = lang.Text{"ngày đã ghi: %s", "set for %s"}
+	OtherDay       = lang.Text{"dự kiến ngày %s", "scheduled for %s"}
 	ItemActions    = lang.Text{
 		"%d việc, đánh dấu việc đã xong: màn hình 6, phần Ý kiến chỉ đạo",
-		"%d actions; mark what is done: screen 6, Actions",
+		"%d action(s). To mark them as done, go to Actions on screen 6.",
 	}
-	SkippedBecause = lang.Text{"Bỏ qua: %s", "Not taken: %s"}
+	SkippedBecause = lang.Text{"Bỏ qua: %s", "Skipped: %s"}
 )
 
 // MinutesApproved returns the sentence that records the approval of the
@@ -89,7 +89,7 @@ func lastMinutesSentence(l meeting.Locale, item, vietnamese, british, american s
 
 // agendaEventNames names the event types of the agenda.
 var agendaEventNames = map[string]lang.Text{
-	"item-begun":        {"bắt đầu mục", "item begun"},
+	"item-begun":        {"bắt đầu mục", "item started"},
 	"item-finished":     {"kết thúc mục", "item finished"},
 	"item-skipped":      {"bỏ qua mục", "item skipped"},
 	"item-moved":        {"đổi thứ tự mục", "item moved"},
@@ -102,7 +102,7 @@ var agendaEventNames = map[string]lang.Text{
 	"minutes-style-set": {"chọn dạng biên bản", "style of minutes chosen"},
 	"minutes-edited":    {"sửa biên bản", "minutes edited"},
 	"adjourned":         {"bế mạc", "meeting closed"},
-	"signed-copy-kept":  {"giữ bản đã ký", "signed minutes kept"},
+	"signed-copy-kept":  {"lưu bản đã ký", "signed minutes saved"},
 	"minutes-signed":    {"biên bản đã ký", "minutes signed"},
 }
 

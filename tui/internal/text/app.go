@@ -24,10 +24,10 @@ var (
 	PaletteName      = lang.Text{"tìm lệnh", "commands"}
 	UndoName         = lang.Text{"hoàn tác", "undo"}
 	RedoName         = lang.Text{"làm lại", "redo"}
-	RetimeName       = lang.Text{"sửa giờ của việc vừa ghi", "correct the time of something recorded"}
-	AmendName        = lang.Text{"đính chính", "correction of the minutes"}
+	RetimeName       = lang.Text{"sửa giờ của việc vừa ghi", "correct the time of an event"}
+	AmendName        = lang.Text{"đính chính", "record a correction to the minutes"}
 	CloseMeetingName = lang.Text{"bế mạc Hội nghị", "close the meeting"}
-	InfoName         = lang.Text{"sửa thông tin Hội nghị", "edit the meeting's details"}
+	InfoName         = lang.Text{"sửa thông tin Hội nghị", "edit meeting details"}
 	LanguageName     = lang.Text{"ngôn ngữ: English", "language: Tiếng Việt"}
 	ThemeName        = lang.Text{"giao diện: sáng, tối, tương phản", "theme: light, dark, contrast"}
 	QuitName         = lang.Text{"thoát", "quit"}
@@ -37,155 +37,157 @@ var (
 	Rehearsal         = lang.Text{"DIỄN TẬP · không ghi vào hồ sơ", "REHEARSAL · not in the record"}
 	RehearsalShort    = lang.Text{"DIỄN TẬP", "REHEARSAL"}
 	IllustrationShort = lang.Text{"MINH HỌA", "SAMPLE DATA"}
-	Illustration      = lang.Text{"SỐ LIỆU MINH HỌA", "ILLUSTRATIVE DATA"}
+	Illustration      = lang.Text{"SỐ LIỆU MINH HỌA", "SAMPLE DATA"}
 	Saving            = lang.Text{"đang ghi…", "saving…"}
 	AllSaved          = lang.Text{"✓ đã lưu", "✓ saved"}
 	Undone            = lang.Text{"Đã hoàn tác: %s", "Undone: %s"}
 	Redone            = lang.Text{"Đã làm lại: %s", "Redone: %s"}
-	Exported          = lang.Text{"Đã xuất văn bản", "Papers exported"}
+	Exported          = lang.Text{"Đã xuất văn bản", "Documents exported"}
 	Exporting         = lang.Text{"đang xuất…", "exporting…"}
-	Attention         = lang.Text{"Chú ý", "Attention"}
-	Failed            = lang.Text{"Không thực hiện được", "That failed"}
+	Attention         = lang.Text{"Chú ý", "Warning"}
+	Failed            = lang.Text{"Không thực hiện được", "Error"}
 	SaveFailed        = lang.Text{"CHƯA GHI ĐƯỢC", "NOT SAVED"}
 	CannotNow         = lang.Text{"%s: %s", "%s: %s"}
-	NoSuchKey         = lang.Text{"Phím %s không có tác dụng ở đây. F1: trợ giúp.", "%s does nothing here. F1: help."}
-	TooSmall          = lang.Text{
+	NoSuchKey         = lang.Text{
+		"Phím %s không có tác dụng ở đây. Nhấn F1 để xem trợ giúp.", "%s does nothing here. Press F1 for help.",
+	}
+	TooSmall = lang.Text{
 		"Cửa sổ quá nhỏ (%d×%d). Cần ít nhất 60×18. Không mất dữ liệu.",
-		"The window is too small (%d×%d). At least 60×18 is needed. Nothing is lost.",
+		"The window is too small (%d×%d). Enlarge it to at least 60×18. Nothing is lost.",
 	}
 	StatusQuorum = lang.Text{"chưa đủ để họp: %d/%d", "no quorum: %d/%d"}
 	StatusRounds = lang.Text{"%d cuộc bỏ phiếu đang mở", "%d open vote(s)"}
 	StatusSpeech = lang.Text{"đang phát biểu %s", "speaking %s"}
 	StatusDraft  = lang.Text{"biên bản chưa ký", "minutes not signed"}
 	StatusEnded  = lang.Text{"đã bế mạc lúc %s", "closed at %s"}
-	QuitQuestion = lang.Text{"Thoát chương trình?", "Quit the program?"}
+	QuitQuestion = lang.Text{"Thoát chương trình?", "Quit thuky?"}
 	QuitLine     = lang.Text{
 		"Mọi việc đã được ghi. Lần sau mở lại đúng chỗ này.",
-		"Everything is saved. The program opens here again next time.",
+		"Everything is saved. You will continue from here next time.",
 	}
 	RehearseEnd = lang.Text{
-		"kết thúc diễn tập, về danh sách Hội nghị", "end the rehearsal, back to the list of meetings",
+		"kết thúc diễn tập, về danh sách Hội nghị", "end the rehearsal",
 	}
-	SecondBackupName = lang.Text{"nơi sao lưu thứ hai", "a second place for backups"}
+	SecondBackupName = lang.Text{"nơi sao lưu thứ hai", "second backup location"}
 	BackupFolder     = lang.Text{"Thư mục", "Folder"}
 	BackupHint       = lang.Text{
 		"Thư mục đã có, như trên USB: hội nghị đang họp và mọi bản sao lưu có cả ở đó. Để trống: không dùng.",
-		"A folder that exists, such as on a USB stick: the running meeting and every backup are kept there too. Empty: none.",
+		"An existing folder, such as on a USB stick. The current meeting and all backups are copied there. Leave it empty to turn this off.",
 	}
 	StandbyBehind = lang.Text{
-		"Nơi sao lưu thứ hai chưa có những gì ghi từ %s.", "The second place lacks what was recorded since %s.",
+		"Nơi sao lưu thứ hai chưa có những gì ghi từ %s.", "The second backup location has not been updated since %s.",
 	}
 	StandbySilent = lang.Text{
 		"Nơi sao lưu thứ hai không trả lời. Nếu máy khác đã họp tiếp, hãy cắm lại USB trước khi ghi tiếp.",
-		"The second place does not answer. If another computer has gone on, plug the stick in again before you record.",
+		"The second backup location is not responding. If another computer has carried on, plug the stick in again before you record.",
 	}
-	DriveTitle = lang.Text{"Ghi cả sang USB?", "On the USB stick too?"}
-	DriveLine  = lang.Text{"USB đang cắm: ghi thêm vào %s?", "A stick is plugged in. Keep the meeting in %s too?"}
+	DriveTitle = lang.Text{"Sao lưu sang USB?", "Back up to the USB stick?"}
+	DriveLine  = lang.Text{"USB đang cắm: ghi thêm vào %s?", "A USB stick is plugged in. Also save the meeting in %s?"}
 	DriveWhy   = lang.Text{
 		"Mỗi việc đã ghi có ngay ở đó: máy này hỏng thì cắm USB vào máy khác, họp tiếp.",
-		"All that is recorded goes there at once: if this computer fails, another one goes on from the stick.",
+		"Every change is copied at once. If this computer fails, you can continue on another from the stick.",
 	}
-	DriveYes    = lang.Text{"ghi sang USB", "keep it there too"}
-	PhrasesName = lang.Text{"câu chữ của văn bản", "wording of the papers"}
-	PhrasesMade = lang.Text{"Đã ghi các câu chuẩn ra tệp", "The standard words are in a file"}
+	DriveYes    = lang.Text{"ghi sang USB", "back up to the stick"}
+	PhrasesName = lang.Text{"câu chữ của văn bản", "wording of documents"}
+	PhrasesMade = lang.Text{"Đã ghi các câu chuẩn ra tệp", "Standard wording saved to a file"}
 	PhrasesHow  = lang.Text{
 		"Sửa tệp ấy, rồi chọn lại “câu chữ của văn bản” để nạp vào Hội nghị.",
-		"Edit the file, then choose “wording of the papers” again to take it into the meeting.",
+		"Edit the file, then choose “wording of documents” again to apply it.",
 	}
 	PhrasesImported = lang.Text{
-		"Đã nạp %d câu của cơ quan vào Hội nghị.", "%d text(s) of your own taken into the meeting.",
+		"Đã nạp %d câu của cơ quan vào Hội nghị.", "Imported %d phrase(s) of your own.",
 	}
 	Unbacked = lang.Text{
-		"Lần sao lưu gần nhất chưa đủ nơi: xem lại thẻ nhớ, ổ đĩa.",
-		"The last backup did not reach every place: check the stick or the disk.",
+		"Lần sao lưu gần nhất chưa ghi được vào mọi nơi. Hãy kiểm tra USB, ổ đĩa.",
+		"The last backup did not reach every location. Check the USB stick or disk.",
 	}
 	ClockBehind = lang.Text{
 		"Giờ máy %s, hồ sơ đã đến %s: hãy chỉnh giờ máy; giờ ghi nối tiếp hồ sơ",
-		"The clock says %s, the record is at %s: set the clock; the record goes on",
+		"The clock shows %s, but the record has reached %s. Set the clock.",
 	}
 	ClockCorrected = lang.Text{
 		"Đồng hồ máy này %s so với cụm máy chủ; mọi giờ trong hồ sơ là giờ của cụm.",
-		"This machine's clock is %s by the cluster's, which is that of the record.",
+		"This computer's clock is %s. The record uses the servers' time.",
 	}
 	ClockSlow   = lang.Text{"chậm %s", "%s slow"}
 	ClockFast   = lang.Text{"nhanh %s", "%s fast"}
 	OthersFirst = lang.Text{
 		"Máy khác vừa ghi trước, việc này không còn làm được: %s",
-		"Another machine was faster, and this is not possible any more: %s",
+		"Another computer made a change first, so this is no longer possible: %s",
 	}
 	OthersChanged = lang.Text{
 		"%s đã sửa chỗ này sau khi ô này mở ra: Esc để xem, hoặc ghi lần nữa để thay.",
-		"%s has changed this since the box opened: Esc to look, or save again to replace it.",
+		"%s changed this while you were editing. Press Esc to see it, or save again to replace it.",
 	}
 	KeyTurned = lang.Text{
 		"%s. Phím %s nay là: %s. Đúng ý thì nhấn lần nữa.",
-		"%s. The key %s now does this: %s. Press it again if you mean that.",
+		"%s. %s now means “%s”. Press it again to confirm.",
 	}
 	SavedAfterAll = lang.Text{
 		"Việc lúc nãy tưởng chưa ghi được nay đã có trong hồ sơ.",
-		"What seemed not to be saved is in the record after all.",
+		"The change that seemed to fail was saved after all.",
 	}
 	SavedBefore = lang.Text{
 		"Việc lúc nãy tưởng chưa ghi được nay đã có trong hồ sơ; phần sửa sau đó thì chưa.",
-		"What seemed not to be saved is in the record after all, but not what was changed since.",
+		"The change that seemed to fail was saved after all, but your later edits were not.",
 	}
 	Away = lang.Text{
-		"Không có quá nửa số máy chủ trả lời: vẫn có thể họp tiếp bằng bản ở máy này.",
-		"No majority of the servers answers: you can carry on in this machine's own copy.",
+		"Không đủ quá nửa số máy chủ phản hồi. Có thể họp tiếp bằng bản ở máy này.",
+		"Too few servers are responding. You can continue with this computer's copy.",
 	}
 	AwayInputSaved = lang.Text{
 		"Không có quá nửa số máy chủ trả lời; những gì đã nhập vẫn còn.",
-		"No majority of the servers answers; what was typed is kept.",
+		"Too few servers are responding. Your input has been kept.",
 	}
-	AloneName  = lang.Text{"làm tiếp ở máy này", "go on here"}
+	AloneName  = lang.Text{"làm tiếp ở máy này", "continue here"}
 	AloneOffer = lang.Text{
 		"Enter ghi việc này và họp tiếp trong bản ở máy này, %s. Chỉ một máy nên làm vậy.",
-		"Enter saves it and goes on in this machine's own copy, %s. Only one machine should do so.",
+		"Press Enter to save and continue with this computer's copy, %s. Do this on one computer only.",
 	}
 	KeysWait = lang.Text{
 		"Các phím gõ trước khi ô này hiện ra cũng được ghi tiếp; nhấn Esc thì phải gõ lại.",
-		"The keys typed before this box opened follow; after Esc you have to type them again.",
+		"Keys that you typed before this dialog opened will be applied too. If you press Esc, type them again.",
 	}
 	KeysDropped = lang.Text{
 		"Các phím gõ sau đó chưa được nhận: xem màn hình đang ở đâu rồi gõ lại.",
-		"The keys typed since then were not taken: see where the screen stands, and type them again.",
+		"The keys that you typed since then were ignored. Check the screen, then type them again.",
 	}
 	AloneBack = lang.Text{
 		"Khi các máy chủ chạy lại, hãy thoát rồi mở thuky như cũ ở máy này, trước khi máy khác ghi tiếp: cụm sẽ nhận những gì đã ghi ở đây.",
-		"When the servers are back, quit and start thuky as before on this machine, before another one records: they get what was recorded here.",
+		"When the servers are back, restart thuky on this computer before anyone else records. The servers will then receive what you recorded here.",
 	}
-	StatusAlone   = lang.Text{"chỉ ghi ở máy này", "saved on this machine only"}
+	StatusAlone   = lang.Text{"chỉ ghi ở máy này", "saved on this computer only"}
 	QuitBehind    = lang.Text{"Mọi việc đã ghi ở máy này.", "Everything is saved on this computer."}
-	QuitUnsaved   = lang.Text{"Việc vừa làm chưa ghi được: %s", "What was done last is not saved: %s"}
-	BackupFailed  = lang.Text{"Đã ghi, nhưng chưa sao lưu được: %s", "Saved, but no backup was made: %s"}
-	BackupTitle   = lang.Text{"Đã ghi, nhưng chưa sao lưu được", "Saved, but no backup was made"}
+	QuitUnsaved   = lang.Text{"Việc vừa làm chưa ghi được: %s", "Your last change is not saved: %s"}
+	BackupFailed  = lang.Text{"Đã ghi, nhưng chưa sao lưu được: %s", "Saved, but the backup failed: %s"}
+	BackupTitle   = lang.Text{"Đã ghi, nhưng chưa sao lưu được", "Saved, but the backup failed"}
 	QuitRehearsal = lang.Text{
 		"Đang diễn tập: những gì đã làm ở đây không được giữ. Hồ sơ thật không đổi.",
-		"This is a rehearsal: what was done here is not kept. The record is as it was.",
+		"This is a rehearsal, so your changes will be discarded. The meeting record is unchanged.",
 	}
 	PasteRejected = lang.Text{"Chưa dán", "Nothing was pasted"}
-	RetimeLabel   = lang.Text{"Giờ thực tế", "It happened at"}
+	RetimeLabel   = lang.Text{"Giờ thực tế", "Actual time"}
 	RetimeHint    = lang.Text{
 		"Giờ, hoặc giờ và ngày: %s. Đã ghi lúc %s.", "A time, with or without a date: %s. Recorded at %s.",
 	}
 	AmendText      = lang.Text{"Nội dung đính chính", "Correction"}
-	AmendBy        = lang.Text{"Người đề nghị", "Asked for by"}
+	AmendBy        = lang.Text{"Người đề nghị", "Requested by"}
 	HelpTitle      = lang.Text{"Trợ giúp", "Help"}
 	HandbookName   = lang.Text{"Sổ tay", "Handbook"}
 	HelpHere       = lang.Text{"Phím ở màn hình này", "Keys on this screen"}
 	HelpEverywhere = lang.Text{"Phím ở mọi màn hình", "Keys on every screen"}
 	HelpRehearsal  = lang.Text{
 		"Đang diễn tập: không có gì được ghi lại. Về danh sách Hội nghị (F2) để kết thúc.",
-		"This is a rehearsal: nothing is kept. Go back to the list of meetings (F2) to end it.",
+		"This is a rehearsal, so nothing is saved. To leave, press F2 and choose “End the rehearsal”.",
 	}
-	HelpData      = lang.Text{"Dữ liệu được ghi tại: %s", "Data is kept in: %s"}
+	HelpData      = lang.Text{"Dữ liệu được ghi tại: %s", "Data is saved in: %s"}
 	HelpDemoClock = lang.Text{
 		"Bản minh họa chạy theo đồng hồ của ngày hội nghị, không phải giờ hiện tại.",
-		"The demo runs on the clock of the day of its meeting, not on today's.",
+		"The demo's clock shows the day of its meeting, not today.",
 	}
 	HelpChosen = lang.Text{
-		"■ ở đầu màn hình: hình được chọn riêng cho phòng; nhường chỗ khi có người phát biểu hay bỏ phiếu.",
-		"■ at the top: what the room sees was chosen by hand; a speaker or a vote replaces it.",
+		"Dấu ■ ở đầu màn hình: bạn đã tự chọn hình chiếu. Hình sẽ đổi khi có phát biểu hoặc bỏ phiếu.",
+		"■ at the top means that you have overridden the room view. The next speaker or vote resets it.",
 	}
 )
 
@@ -194,65 +196,66 @@ var (
 	Program       = lang.Text{"THƯ KÝ", "THUKY"}
 	OtherLanguage = lang.Text{"English", "Tiếng Việt"} // names the other language in that language
 	HomeTitle     = lang.Text{"Thư ký hội nghị", "Meeting secretary"}
-	HomeMotto     = lang.Text{"từ điểm danh đến biên bản", "from the roll call to the minutes"}
-	HomeEmpty     = lang.Text{"Ở đây sẽ là các hội nghị của bạn.", "Your meetings will be listed here."}
+	HomeMotto     = lang.Text{"từ điểm danh đến biên bản", "from attendance to minutes"}
+	HomeEmpty     = lang.Text{"Chưa có hội nghị nào.", "No meetings yet."}
 	HomeWelcome   = lang.Text{
 		"Thuky điểm danh, kiểm phiếu trước cả phòng họp, và bế mạc xong là có biên bản để ký. Nhấn F4 để xem thử.",
-		"Thuky takes attendance, counts votes in front of the room, and has the minutes ready to sign when you close. Press F4 to see it.",
+		"Thuky takes attendance, counts votes in front of the room, and has the minutes ready to sign when you close. Press F4 to try it.",
 	}
 	HomeYours = lang.Text{"Hội nghị của bạn", "Your meetings"}
 	HomeOr    = lang.Text{"Hoặc", "Or"}
 	HomeToday = lang.Text{"hôm nay, %s", "today, %s"}
 	HomeIn    = lang.Text{"sau %s", "in %s"}
 	HomeDemo  = lang.Text{
-		"Xem bản minh họa: hội nghị năm 2020 của Cụm thi đua số 1", "See the demo: a club's annual meeting",
+		"Xem bản minh họa: hội nghị năm 2020 của Cụm thi đua số 1", "Try the demo: a club's annual meeting",
 	}
 	DemoBadge  = lang.Text{"XEM THỬ", "DEMO"}
 	HomeInDemo = lang.Text{
-		"Bản minh họa: hội nghị lập ở đây không vào danh sách của mình",
-		"The demo: a meeting made here is not among your own",
+		"Bản minh họa: hội nghị lập ở đây không vào danh sách của bạn",
+		"Demo: meetings created here are separate from your own",
 	}
-	HomeOwn  = lang.Text{"về các hội nghị của mình", "back to your own meetings"}
+	HomeOwn  = lang.Text{"về các hội nghị của mình", "leave the demo for your own meetings"}
 	QuitDemo = lang.Text{
-		"Mọi việc đã ghi. Muốn về các hội nghị của mình thì Esc, F2, gõ cua minh.",
-		"Everything is saved. To go back to your own meetings: Esc, F2, type own.",
+		"Mọi việc đã được ghi. Muốn về các hội nghị của mình, hãy nhấn Esc, F2 rồi gõ “cua minh”.",
+		"Everything is saved. To open your own meetings instead, press Esc, then F2, and type “own”.",
 	}
-	HomeNew           = lang.Text{"Lập hội nghị mới", "Make a new meeting"}
-	HomeGoOn          = lang.Text{"Lập tiếp hội nghị đang lập dở", "Go on with the new meeting you began"}
+	HomeNew           = lang.Text{"Lập hội nghị mới", "New meeting"}
+	HomeGoOn          = lang.Text{"Tiếp tục hội nghị đang lập dở", "Continue setting up your new meeting"}
 	HomeOpen          = lang.Text{"mở", "open"}
 	HomeAdd           = lang.Text{"lập hội nghị mới", "new meeting"}
 	HomeGoTo          = lang.Text{"Mở: %s", "Open: %s"}
 	HomeUnits         = lang.Text{"%d đơn vị", "%d member(s)"}
-	NewTitleLabel     = lang.Text{"Tên hội nghị", "Name of the meeting"}
+	NewTitleLabel     = lang.Text{"Tên hội nghị", "Title"}
 	NewEmulationGroup = lang.Text{"Tên cụm, khối", "Organisation"}
-	YearOf            = lang.Text{"Năm", "Year it is about"}
-	NewYear           = lang.Text{"Năm tổng kết", "Year it is about"}
-	NewPlace          = lang.Text{"Địa điểm", "Place"}
-	NewCity           = lang.Text{"Địa danh trên văn bản", "Town on the papers"}
+	YearOf            = lang.Text{"Năm", "Year under review"}
+	NewYear           = lang.Text{"Năm tổng kết", "Year under review"}
+	NewPlace          = lang.Text{"Địa điểm", "Venue"}
+	NewCity           = lang.Text{"Địa danh trên văn bản", "Town on documents"}
 	SuchAs            = lang.Text{"Ví dụ: %s.", "Such as %s."}
-	NewStart          = lang.Text{"Bắt đầu", "Begins"}
+	NewStart          = lang.Text{"Bắt đầu", "Starts"}
 	NewLanguage       = lang.Text{"Ngôn ngữ", "Language"}
 	NewLanguageHint   = lang.Text{
-		"Của phòng họp và văn bản; dùng ←→ để chọn.", "Of the hall and the papers; choose with ←→.",
+		"Dùng cho màn hình phòng họp và văn bản. Nhấn ← hoặc → để chọn.",
+		"For the room view and documents. Press ← or → to choose.",
 	}
 	NewClock     = lang.Text{"Múi giờ", "Time zone"}
 	NewClockNow  = lang.Text{"Ở đó đang là %s (%s).", "It is %s there now (%s)."}
 	NewClockHint = lang.Text{
 		"Gõ vài chữ của tên, như London, hoặc số giờ so với UTC, như +07:00.",
-		"A few letters of its name, such as Chicago, or how far it is from UTC, such as +01:00.",
+		"Type part of its name, such as Chicago, or a UTC offset, such as +01:00.",
 	}
 	NewUnits      = lang.Text{"Các đơn vị", "Members"}
-	NewSuperior   = lang.Text{"Cơ quan chủ quản", "Parent body"}
-	NewAgency     = lang.Text{"Cơ quan ban hành", "Issuing body"}
-	NewSymbol     = lang.Text{"Ký hiệu biên bản", "Reference of the minutes"}
+	NewSuperior   = lang.Text{"Cơ quan chủ quản", "Parent organisation"}
+	NewAgency     = lang.Text{"Cơ quan ban hành", "Issued by"}
+	NewSymbol     = lang.Text{"Ký hiệu biên bản", "Minutes reference"}
 	NewQuorum     = lang.Text{"Tỷ lệ đủ điều kiện họp", "Quorum"}
 	NewReceivers  = lang.Text{"Nơi nhận", "Copies to"}
-	NewHeadTerm   = lang.Text{"Chức danh đứng đầu", "The head is called"}
-	NewDeputyTerm = lang.Text{"Chức danh cấp phó", "The deputy is called"}
-	NewPledge     = lang.Text{"Nội dung giao ước", "Pledge to be signed"}
+	NewHeadTerm   = lang.Text{"Chức danh đứng đầu", "Leader's title"}
+	NewDeputyTerm = lang.Text{"Chức danh cấp phó", "Deputy's title"}
+	NewPledge     = lang.Text{"Nội dung giao ước", "Pledge text"}
 	States        = map[string]lang.Text{
 		"planned":    {"chưa khai mạc", "planned"},
-		"running":    {"đang họp", "running"},
+		"running":    {"đang họp", "in progress"},
 		"adjourned":  {"đã bế mạc", "closed"},
 		"unreadable": {"không đọc được", "unreadable"},
 	}
@@ -265,7 +268,7 @@ var Languages = map[meeting.Language]string{
 
 // Themes holds the display name of each theme.
 var Themes = map[theme.Name]lang.Text{
-	theme.Auto:     {"theo nền của cửa sổ", "that of the terminal"},
+	theme.Auto:     {"theo nền của cửa sổ", "match the terminal"},
 	theme.Dark:     {"tối", "dark"},
 	theme.Light:    {"sáng", "light"},
 	theme.Ceremony: {"nghi lễ (đỏ và vàng)", "ceremony (red and gold)"},
@@ -275,13 +278,13 @@ var Themes = map[theme.Name]lang.Text{
 // meetingEventNames names the event types that concern the whole meeting or its
 // record.
 var meetingEventNames = map[string]lang.Text{
-	"created":            {"lập hội nghị", "meeting set up"},
-	"info-changed":       {"sửa thông tin hội nghị", "meeting's details edited"},
+	"created":            {"lập hội nghị", "meeting created"},
+	"info-changed":       {"sửa thông tin hội nghị", "meeting details edited"},
 	"undone":             {"hoàn tác", "undone"},
 	"redone":             {"làm lại", "redone"},
 	"retimed":            {"sửa giờ", "time corrected"},
-	"written-up":         {"bắt đầu ghi lại sau khi họp", "writing up begun"},
-	"time-given":         {"ghi giờ", "time given"},
+	"written-up":         {"bắt đầu ghi lại sau khi họp", "write-up started"},
+	"time-given":         {"ghi giờ", "time entered"},
 	"attendance-counted": HeadCountName,
 	"participation-set":  ParticipationName,
 	"holding-given":      HoldingsName,
@@ -290,6 +293,6 @@ var meetingEventNames = map[string]lang.Text{
 	"groups-set":         GroupsName,
 	"next-date-set":      NextDateName,
 	"house-style-set":    {"thể thức văn bản", "house style"},
-	"phrases-set":        {"câu chữ của văn bản", "wording of the papers"},
-	"phrases-amended":    {"đính chính câu chữ của văn bản", "wording of the papers corrected"},
+	"phrases-set":        {"câu chữ của văn bản", "wording of documents"},
+	"phrases-amended":    {"đính chính câu chữ của văn bản", "wording of documents corrected"},
 }

@@ -230,7 +230,7 @@ func DescribeDueDate(l lang.Lang, locale meeting.Locale, s string, now time.Time
 	}
 	description := FormatDateWithWeekday(l, locale, t)
 	if day < now.In(locale.Zone()).Format(time.DateOnly) {
-		description += lang.Text{" (đã qua)", " (has passed)"}.In(l)
+		description += lang.Text{" (đã qua)", " (in the past)"}.In(l)
 	}
 	return description
 }
@@ -374,7 +374,7 @@ func ParseUTCOffset(s string) (int, error) {
 	if err != nil || minutesErr != nil || outOfRange {
 		return 0, lang.Errorf(nil, lang.Text{
 			"“%s” không phải là múi giờ như Việt Nam, +07:00.",
-			"“%s” is not a time zone such as New York or +01:00.",
+			"“%s” is not a time zone. Enter one such as New York or +01:00.",
 		}, s)
 	}
 	if strings.HasPrefix(offset, "-") || strings.HasPrefix(offset, "−") {

@@ -13,72 +13,72 @@ var (
 	DecisionStrike    = lang.Text{"bỏ quyết định", "strike out"}
 	DecisionText      = lang.Text{"Nội dung", "Text"}
 	DecisionsPlanned  = lang.Text{
-		"Quyết định được ghi sau khi khai mạc.", "Resolutions are recorded once the meeting has begun.",
+		"Quyết định được ghi sau khi khai mạc.", "You can record resolutions once the meeting has opened.",
 	}
 	DecisionsNone = lang.Text{
-		"Ở đây sẽ là các quyết định. Kết quả đã công bố tự thành quyết định.",
-		"The resolutions will stand here. A declared result becomes one by itself.",
+		"Chưa có quyết định nào. Kết quả đã công bố sẽ tự hiện ở đây.",
+		"No resolutions yet. Declared results appear here automatically.",
 	}
 	ActionAssign      = lang.Text{"giao việc", "assign"}
-	ActionHelpers     = lang.Text{"Phối hợp", "With"}
-	ActionHelpersHint = lang.Text{"Ai cùng làm; có thể để trống.", "Who helps; may be empty."}
-	StruckBecause     = lang.Text{"(đã bỏ: %s)", "(struck: %s)"}
+	ActionHelpers     = lang.Text{"Phối hợp", "Assisted by"}
+	ActionHelpersHint = lang.Text{"Không bắt buộc.", "Optional."}
+	StruckBecause     = lang.Text{"(đã bỏ: %s)", "(struck out: %s)"}
 	StruckAgain       = lang.Text{"(đã công bố lại)", "(announced again)"}
-	HeadsAnnounce     = lang.Text{"công bố Trưởng, Phó năm sau", "announce who leads next year"}
-	HeadsNow          = lang.Text{"Trưởng, Phó năm nay", "who leads this year"}
+	HeadsAnnounce     = lang.Text{"công bố Trưởng, Phó năm sau", "announce next year's leaders"}
+	HeadsNow          = lang.Text{"Trưởng, Phó năm nay", "this year's leaders"}
 	HeadOf            = lang.Text{"%s năm %s: %s", "%s for %s: %s"}
 	HeadsYear         = lang.Text{"Năm", "Year"}
 	TermHonorific     = lang.Text{"%s: xưng hô", "%s: Mr, Ms, Dr…"}
 	TermName          = lang.Text{"%s: họ tên", "%s: name"}
-	TermOffice        = lang.Text{"%s: chức vụ", "%s: office"}
-	LetterNumber      = lang.Text{"Số Quyết định", "Appointed by letter no."}
+	TermOffice        = lang.Text{"%s: chức vụ", "%s: position"}
+	LetterNumber      = lang.Text{"Số Quyết định", "Appointment letter no."}
 	LetterNumberHint  = lang.Text{
-		"Để trống thì biên bản chừa chỗ điền tay.", "Left empty, the minutes leave a gap to fill in by hand.",
+		"Để trống thì biên bản chừa chỗ điền tay.", "Leave it empty to fill in by hand.",
 	}
-	LetterDate     = lang.Text{"Ngày Quyết định", "Letter dated"}
+	LetterDate     = lang.Text{"Ngày Quyết định", "Letter date"}
 	LetterDateHint = lang.Text{
-		"%s; để trống thì biên bản chừa chỗ điền tay.", "%s; left empty, the minutes leave a gap.",
+		"%s; để trống thì biên bản chừa chỗ điền tay.", "Such as %s. Leave it empty to fill in by hand.",
 	}
 	LetterSigner       = lang.Text{"Người ký", "Signed by"}
-	PledgeWrite        = lang.Text{"giao ước: nhập nội dung", "pledge: enter the text"}
+	PledgeWrite        = lang.Text{"giao ước: nhập nội dung", "enter the pledge text"}
 	PledgeSign         = lang.Text{"ký giao ước", "mark the pledge as signed"}
-	PledgeUnsign       = lang.Text{"bỏ đánh dấu ký", "take the signature back"}
-	PledgeRest         = lang.Text{"còn lại đều ký", "all others signed"}
+	PledgeUnsign       = lang.Text{"bỏ đánh dấu ký", "mark the pledge as unsigned"}
+	PledgeRest         = lang.Text{"còn lại đều ký", "mark all others as signed"}
 	PledgeCount        = lang.Text{"Đã ký: %d trên %d đơn vị", "Signed: %d of %d members"}
 	PledgeNot          = lang.Text{"chưa ký", "not signed"}
 	PledgeDone         = lang.Text{"đã ký", "signed"}
 	PledgeBy           = lang.Text{"Người ký", "Signed by"}
 	DirectiveAdd       = lang.Text{"thêm ý kiến chỉ đạo, cam kết", "add action"}
 	ActionsOpen        = lang.Text{"Còn mở %d / %d việc", "%d of %d open"}
-	ActionsVague       = lang.Text{"%d việc chưa rõ ai làm, hạn nào", "%d without a name or a date"}
+	ActionsVague       = lang.Text{"%d việc chưa rõ ai làm, hạn nào", "%d with no owner or due date"}
 	DirectiveEdit      = lang.Text{"sửa", "edit"}
 	DirectiveFinish    = lang.Text{"ghi đã làm xong", "mark as done"}
 	DirectiveRemove    = lang.Text{"bỏ", "remove"}
 	DirectiveReopen    = lang.Text{"ghi chưa xong", "mark as not done"}
 	DirectiveText      = lang.Text{"Nội dung", "Action"}
-	DirectiveTextHint  = lang.Text{"Với cơ quan khác viết “Đề nghị”, không viết “Giao”.", "What is to be done."}
+	DirectiveTextHint  = lang.Text{"Với cơ quan khác viết “Đề nghị”, không viết “Giao”.", "What needs to be done."}
 	DirectiveOwner     = lang.Text{"Thực hiện", "Owner"}
-	DirectiveOwnerHint = lang.Text{"Ai phải làm.", "Who must do it."}
+	DirectiveOwnerHint = lang.Text{"Người hoặc đơn vị chịu trách nhiệm.", "The person responsible."}
 	DirectiveDue       = lang.Text{"Thời hạn", "Due"}
-	DirectiveDueHint   = lang.Text{"%s, Quý I năm 2021, hoặc để trống.", "%s, any other words, or empty."}
-	DirectiveBy        = lang.Text{"Người chỉ đạo", "Asked for by"}
-	DirectiveSort      = lang.Text{"Loại", "Kind"}
-	SortDirective      = lang.Text{"ý kiến chỉ đạo của Hội nghị này", "instruction or action of this meeting"}
-	SortPledge         = lang.Text{"nội dung giao ước, cam kết", "commitment of the pledge"}
-	SortCarried        = lang.Text{"việc Hội nghị trước để lại", "left open by an earlier meeting"}
-	DirectiveOrigin    = lang.Text{"Của Hội nghị", "From the meeting"}
+	DirectiveDueHint   = lang.Text{"%s, Quý I năm 2021, hoặc để trống.", "Optional. A date, such as %s, or any text."}
+	DirectiveBy        = lang.Text{"Người chỉ đạo", "Requested by"}
+	DirectiveSort      = lang.Text{"Loại", "Type"}
+	SortDirective      = lang.Text{"ý kiến chỉ đạo của Hội nghị này", "new action"}
+	SortPledge         = lang.Text{"nội dung giao ước, cam kết", "pledge commitment"}
+	SortCarried        = lang.Text{"việc Hội nghị trước để lại", "carried over from an earlier meeting"}
+	DirectiveOrigin    = lang.Text{"Của Hội nghị", "From meeting"}
 	DirectiveOriginTip = lang.Text{
-		"Chỉ ghi khi là việc Hội nghị trước để lại.", "Only for what an earlier meeting left open.",
+		"Chỉ ghi khi là việc Hội nghị trước để lại.", "Only for an action that is carried over.",
 	}
 	DirectivesNone = lang.Text{
-		"Ở đây sẽ là ý kiến chỉ đạo, cam kết: ai làm gì, đến bao giờ.",
-		"The actions will stand here: who does what, by when.",
+		"Chưa có ý kiến chỉ đạo, cam kết nào. Nhấn + để thêm.",
+		"No actions yet. Press + to add one.",
 	}
 	MinutesName  = lang.Text{"Biên bản", "Minutes"}
 	MinutesDraft = lang.Text{"DỰ THẢO", "DRAFT"}
 	MinutesFinal = lang.Text{"CHÍNH THỨC", "FINAL"}
 	LinesOf      = lang.Text{"dòng %d–%d trên %d", "lines %d–%d of %d"}
-	ExportName   = lang.Text{"xuất văn bản", "export papers"}
+	ExportName   = lang.Text{"xuất văn bản", "export documents"}
 )
 
 // decisionEventNames names the event types of resolutions and actions.
@@ -88,14 +88,14 @@ var decisionEventNames = map[string]lang.Text{
 	"decision-struck":    {"bỏ quyết định", "resolution struck out"},
 	"heads-announced":    {"công bố Trưởng, Phó năm sau", "next year's leaders announced"},
 	"pledge-signed":      {"ký giao ước", "pledge signed"},
-	"pledge-struck":      {"bỏ đánh dấu ký giao ước", "signature taken back"},
+	"pledge-struck":      {"bỏ đánh dấu ký giao ước", "pledge marked as unsigned"},
 	"task-given":         {"giao việc", "action assigned"},
 	"directive-given":    {"ý kiến chỉ đạo", "action"},
 	"directive-changed":  {"sửa ý kiến chỉ đạo", "action edited"},
 	"follow-ups-carried": {"việc các hội nghị trước để lại", "actions carried over"},
-	"pledge-given":       {"nội dung giao ước", "commitment of the pledge"},
+	"pledge-given":       {"nội dung giao ước", "pledge commitment"},
 	"directive-struck":   {"bỏ ý kiến chỉ đạo", "action removed"},
-	"directive-done":     {"tình trạng ý kiến chỉ đạo", "action's state"},
+	"directive-done":     {"tình trạng ý kiến chỉ đạo", "action's status changed"},
 	"amended":            {"đính chính", "correction"},
-	"letterhead-amended": {"đính chính phần đầu, phần ký của văn bản", "heads of the papers corrected"},
+	"letterhead-amended": {"đính chính phần đầu, phần ký của văn bản", "letterhead corrected"},
 }

@@ -5,113 +5,116 @@ import "thuky/meeting/lang"
 // Texts of forms, pick lists and confirmation dialogs.
 var (
 	FormSelected = lang.Text{
-		"Gõ là thay cả phần được tô; ← → để giữ lại và sửa.",
-		"Typing replaces what is marked; ← → keep it, to be edited.",
+		"Gõ để thay thế, hoặc nhấn → để sửa.",
+		"Type to replace, or press → to edit.",
 	}
 	FieldMissing = lang.Text{"%s: %s", "%s: %s"}
 	FormLeave    = lang.Text{
 		"Nội dung chưa được ghi. Nhấn Esc lần nữa để bỏ.", "Not saved. Press Esc again to discard it.",
 	}
-	PickType   = lang.Text{"gõ để tìm, không cần dấu", "type to find"}
+	PickType   = lang.Text{"gõ để tìm, không cần dấu", "type to filter"}
 	PickFirst  = lang.Text{"Hãy chọn một dòng, rồi Enter", "Choose a row, then press Enter"}
 	FindRow    = lang.Text{"tìm trong danh sách", "find in the list"}
 	AddByName  = lang.Text{"gõ tên để thêm", "type a name to add it"}
-	PickNone   = lang.Text{"Không tìm thấy.", "Nothing matches."}
+	PickNone   = lang.Text{"Không tìm thấy.", "No matches."}
 	PickCount  = lang.Text{"%d trên %d", "%d of %d"}
 	PickNearly = lang.Text{
-		"Có phải %s? ↓ để chọn; Enter lần nữa giữ như đã gõ.", "%s? ↓ chooses that; Enter again keeps what you typed.",
+		"Có phải %s? ↓ để chọn; Enter lần nữa giữ như đã gõ.",
+		"Did you mean %s? Press ↓ to choose it, or Enter to keep yours.",
 	}
 	PickStranger = lang.Text{
 		"Không ai trong danh sách có tên ấy. Enter lần nữa giữ như đã gõ.",
-		"Nobody in the list is called so. Enter again keeps what you typed.",
+		"That name is not in the list. Press Enter again to use it anyway.",
 	}
 	PickAmbiguous = lang.Text{
 		"Có nhiều tên khớp. ↓ để chọn tên khác; Enter lần nữa lấy tên đầu.",
-		"Several names match. ↓ chooses another; Enter again takes the first.",
+		"Several names match. Press ↓ to choose, or Enter for the first.",
 	}
 	PickDropped = lang.Text{"Chưa ghi “%s”.", "“%s” was not recorded."}
-	PickAfter   = lang.Text{"Enter lần nữa để làm: %s", "Enter again does it: %s"}
+	PickAfter   = lang.Text{"Nhấn Enter lần nữa để xác nhận: %s", "Press Enter again to confirm: %s"}
 	PickFree    = lang.Text{
 		"Không có trong danh sách. Nhấn Enter để dùng nội dung vừa gõ.",
 		"Not in the list. Press Enter to use what you typed.",
 	}
 	CrashInAction = lang.Text{
 		"Chương trình có lỗi ở thao tác vừa rồi (%v). Nhấn Enter để làm tiếp.",
-		"The program has a fault in what you just did (%v). Press Enter to go on.",
+		"That command failed with an internal error (%v). Press Enter to continue.",
 	}
 	CrashInView = lang.Text{
 		"Chương trình có lỗi, không vẽ được chỗ này (%v). Những gì đã ghi vẫn còn. Nhấn Esc hoặc Tab để sang chỗ khác.",
-		"The program has a fault and cannot draw this (%v). What was recorded is kept. Press Esc or Tab to go elsewhere.",
+		"This screen cannot be shown because of an internal error (%v). Your record is safe. Press Esc or Tab to leave it.",
 	}
-	OfferKey      = lang.Text{"  (phím → để nhận)", "  (press → to take it)"}
-	ConfirmLed    = lang.Text{"Muốn %s thì nhấn Enter", "To %s, press Enter"}
+	OfferKey      = lang.Text{"  (phím → để nhận)", "  (press → to accept)"}
+	ConfirmLed    = lang.Text{"Nhấn Enter để xác nhận", "Press Enter to confirm"}
+	ConfirmKey    = lang.Text{"Enter: %s", "Enter: %s"}
 	ConfirmAstray = lang.Text{
-		"Phím ấy không có tác dụng ở đây: Enter hai lần để %s", "That key does nothing here: press Enter twice to %s",
+		"Phím ấy không có tác dụng ở đây. Nhấn Enter hai lần để xác nhận.",
+		"That key does nothing here. Press Enter twice to confirm.",
 	}
-	No = lang.Text{"không", "no"}
+	No = lang.Text{"không", "cancel"}
 )
 
 // Texts of a dialog with checkboxes.
 var (
-	ChecksCorrect = lang.Text{"→ bổ sung", "→ go there"}
-	ChecksNone    = lang.Text{"Mỗi nhóm cần ít nhất một mục.", "At least one of each group is needed."}
+	ChecksCorrect = lang.Text{"→ bổ sung", "→ fix"}
+	ChecksNone    = lang.Text{"Mỗi nhóm cần ít nhất một mục.", "Tick at least one in each group."}
 )
 
 // Labels for the keys of dialogs, as shown in the footer.
 var (
 	KeySave            = lang.Text{"ghi", "save"}
-	KeySaveAndContinue = lang.Text{"giữ như vậy, làm tiếp", "keep it, and go on"}
-	KeyPass            = lang.Text{"để sau, làm tiếp", "leave it, and go on"}
-	KeyNobody          = lang.Text{"không còn ai, làm tiếp", "nobody else: go on"}
+	KeySaveAndContinue = lang.Text{"giữ như vậy, làm tiếp", "continue"}
+	KeyPass            = lang.Text{"để sau, làm tiếp", "skip"}
+	KeyNobody          = lang.Text{"không còn ai, làm tiếp", "done"}
 	KeyField           = lang.Text{"ô sau", "next field"}
 	KeyLine            = lang.Text{"xuống dòng", "new line"}
 	KeyChoose          = lang.Text{"chọn", "choose"}
 	KeyMove            = lang.Text{"đổi dòng", "move"}
 	KeyClose           = lang.Text{"đóng", "close"}
-	KeyOn              = lang.Text{"nhận", "go on"}
+	KeyOn              = lang.Text{"nhận", "continue"}
 	KeyTick            = lang.Text{"đánh dấu", "tick"}
 	KeyGroup           = lang.Text{"cả nhóm", "whole group"}
 	KeyRight           = lang.Text{"sang phải", "right"}
 	KeyPaste           = lang.Text{"dán", "paste"}
-	KeyEmpty           = lang.Text{"xóa ô", "empty"}
+	KeyEmpty           = lang.Text{"xóa ô", "clear"}
 	KeyPages           = lang.Text{"trang khác", "other pages"}
-	KeyTrouble         = lang.Text{"khi có sự cố", "trouble"}
-	KeyWhole           = lang.Text{"xem cả", "read whole"}
-	KeyKind            = lang.Text{"loại việc", "kind"}
-	KeyAccept          = lang.Text{"lấy", "take"}
+	KeyTrouble         = lang.Text{"khi có sự cố", "troubleshooting"}
+	KeyWhole           = lang.Text{"xem cả", "view"}
+	KeyKind            = lang.Text{"loại việc", "type"}
+	KeyAccept          = lang.Text{"lấy", "import"}
 	KeyMore            = lang.Text{"thêm", "more"}
-	KeyYears           = lang.Text{"các năm", "over the years"}
-	KeyImportRow       = lang.Text{"lấy dòng", "take row"}
-	KeyLeaveRow        = lang.Text{"bỏ dòng %d", "leave out row %d"}
-	KeyCheck           = lang.Text{"chỗ cần xem", "next to check"}
-	KeyHeadings        = lang.Text{"tên cột đây", "headings here"}
-	KeyWorksheet       = lang.Text{"trang khác", "sheet"}
+	KeyYears           = lang.Text{"các năm", "history by year"}
+	KeyImportRow       = lang.Text{"lấy dòng", "include row"}
+	KeyLeaveRow        = lang.Text{"bỏ dòng %d", "skip row %d"}
+	KeyCheck           = lang.Text{"chỗ cần xem", "next problem"}
+	KeyHeadings        = lang.Text{"tên cột đây", "header row"}
+	KeyWorksheet       = lang.Text{"trang khác", "worksheet"}
 	KeyEncoding        = lang.Text{"bảng mã", "encoding"}
 )
 
 // Descriptions of the keys of dialogs, as shown in the help.
 var (
 	HelpForm     = lang.Text{"Ô nhập", "Form"}
-	HelpPick     = lang.Text{"Danh sách để chọn", "List to choose from"}
+	HelpPick     = lang.Text{"Danh sách để chọn", "List"}
 	FieldOffered = lang.Text{
 		"nhận tên được gợi ý; tên đơn vị có chữ Enter phía trước thì sang ô sau là nhận, ← giữ như đã gõ",
-		"take the name offered; a member's with Enter before it is taken by going on, ← keeps what was typed",
+		"accept the suggested name; if it shows Enter, leaving the field accepts it too, and ← keeps what you typed",
 	}
-	FormEnter   = lang.Text{"ô sau; ở ô cuối là ghi", "the next field; in the last one, save"}
-	FormSave    = lang.Text{"ghi tất cả", "save all of it"}
+	FormEnter   = lang.Text{"ô sau; ở ô cuối là ghi", "next field, or save from the last field"}
+	FormSave    = lang.Text{"ghi tất cả", "save"}
 	FormEsc     = lang.Text{"bỏ", "cancel"}
-	PickFind    = lang.Text{"tìm, không cần dấu", "find"}
+	PickFind    = lang.Text{"tìm, không cần dấu", "filter"}
 	PickMove    = lang.Text{"chọn dòng", "move"}
-	PickChoose  = lang.Text{"nhận dòng đang chọn", "take the row under the cursor"}
-	FieldOn     = lang.Text{"ô sau", "the next field"}
-	FieldBack   = lang.Text{"ô trước", "the field before"}
+	PickChoose  = lang.Text{"nhận dòng đang chọn", "choose the selected row"}
+	FieldOn     = lang.Text{"ô sau", "next field"}
+	FieldBack   = lang.Text{"ô trước", "previous field"}
 	FieldChoose = lang.Text{
-		"chọn ở ô có ◂ ▸; trong chữ: chuyển con trỏ", "choose in a field with ◂ ▸; within a text, move",
+		"chọn ở ô có ◂ ▸; trong chữ: chuyển con trỏ", "change a ◂ ▸ choice, or move the cursor",
 	}
 	FieldReplaced = lang.Text{
 		"gõ chữ đầu tiên thay cả phần được tô sẵn; mũi tên giữ lại để sửa",
-		"the first letter takes the place of all that is marked; an arrow keeps it, to be edited",
+		"typing replaces the selected text; press an arrow key to edit it instead",
 	}
-	FieldClear = lang.Text{"xóa từ đầu dòng đến con trỏ", "erase the line up to the cursor"}
-	FieldUndo  = lang.Text{"hoàn tác, làm lại trong ô", "undo, redo within the field"}
+	FieldClear = lang.Text{"xóa từ đầu dòng đến con trỏ", "delete to the start of the line"}
+	FieldUndo  = lang.Text{"hoàn tác, làm lại trong ô", "undo or redo in the field"}
 )

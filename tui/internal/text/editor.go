@@ -29,8 +29,10 @@ var (
 
 // Texts that explain how to format the minutes.
 var (
-	GrammarList     = lang.Text{"đầu dòng, rồi dấu cách: một ý", "first on a line, then a space: a list item"}
-	GrammarHeading  = lang.Text{"đầu dòng, rồi dấu cách: đề mục, đoạn trích", "likewise: a sub-heading, a quotation"}
+	GrammarList    = lang.Text{"đầu dòng, rồi dấu cách: một ý", "first on a line, then a space: a list item"}
+	GrammarHeading = lang.Text{
+		"đầu dòng, rồi dấu cách: đề mục, đoạn trích", "first on a line, then a space: a heading or quotation",
+	}
 	GrammarEmphasis = lang.Text{"chữ đậm, chữ nghiêng", "bold, italics"}
 	GrammarTable    = lang.Text{"đầu dòng: một hàng của bảng", "first on a line: a table row"}
 	GrammarHint     = lang.Text{
@@ -154,7 +156,7 @@ var (
 	}
 	TextNotRecorded = lang.Text{
 		"Phần gõ sau cùng chưa ghi được nên chưa có trong văn bản xuất ra. Máy sẽ thử lại mỗi phút.",
-		"Your latest text could not be recorded, so documents lack it. thuky tries again every minute.",
+		"Your latest text could not be saved, so it is missing from documents. thuky tries again every minute.",
 	}
 	EditConflictCopied = lang.Text{
 		"Máy khác vừa sửa cùng đoạn này. Bản của bạn nằm ngay dưới bản của họ; hãy xóa phần trùng.",
@@ -167,7 +169,7 @@ var (
 	RefusedTextTitle = lang.Text{"Phần này không có trong biên bản", "This text is not in the minutes"}
 	RefusedTextKept  = lang.Text{
 		"Máy giữ phần này và hiện lại mỗi khi mở hội nghị, trừ khi phòng họp thấy màn hình.",
-		"thuky keeps the text, and shows it whenever you open the meeting out of sight of the room.",
+		"thuky keeps this text and shows it again when you open the meeting, unless your screen is projected.",
 	}
 	RefusedTextAdvice = lang.Text{
 		"Phần này đã gõ nhưng không ghi được. Hãy chép lại nếu cần, hoặc nhấn Esc để giữ.",

@@ -140,128 +140,198 @@ var errorSentences = map[error]lang.Text{
 	},
 	ErrSeveral: {
 		"“%v” có trong %v tên: gõ thêm cho rõ. Enter lần nữa thì giữ nguyên.",
-		"“%v” is part of %v names: type more of it. Enter once more keeps it as it is.",
+		"“%v” matches %v names. Type more, or press Enter again to keep it.",
 	},
 	ErrNoMember: {
 		"Chưa thấy ai tên “%v”: sửa lại cho đúng. Enter lần nữa thì giữ nguyên.",
-		"Nobody known is called “%v”: put it right. Enter once more keeps it as it is.",
+		"“%v” is not in the list. Correct it, or press Enter again to keep it.",
 	},
 	ErrLetters: {"“%v” không phải là tên.", "“%v” is not a name."},
 	ErrStands: {
 		"%v có tên trên phiếu này. Enter lần nữa thì giữ nguyên.",
-		"%v stands in this vote. Enter once more keeps the name.",
+		"%v is a candidate in this vote. Press Enter again to keep the name.",
 	},
 	ErrNotThere: {
 		"%v chưa được điểm danh có mặt (màn hình 2). Enter lần nữa thì giữ nguyên.",
-		"%v is not marked as present (screen 2). Enter once more keeps the name.",
+		"%v is not marked present on screen 2. Press Enter again to keep the name.",
 	},
-	ErrYear: {"“%v” không phải là năm: viết đủ bốn chữ số, như 2026.", "“%v” is not a year: write all four figures, such as 2026."},
+	ErrYear: {
+		"“%v” không phải là năm: viết đủ bốn chữ số, như 2026.", "“%v” is not a year. Enter four digits, such as 2026.",
+	},
 	ErrNextDateTooEarly: {
 		"“%v” phải sau ngày họp này: hãy ghi một ngày muộn hơn.",
-		"“%v” is not after this meeting: enter a later date.",
+		"“%v” is not after this meeting. Enter a later date.",
 	},
-	ErrNumber:   {"“%v” không phải là số nguyên.", "“%v” is not a whole number."},
-	ErrQuorum:   {"“%v”: hãy ghi như 2/3, > 1/2, 5 hay 1/5, ít nhất 10.", "“%v” is no quorum such as 1/2, > 1/2, 5 or 1/5, at least 10."},
+	ErrNumber: {"“%v” không phải là số nguyên.", "“%v” is not a whole number."},
+	ErrQuorum: {
+		"“%v”: hãy ghi như 2/3, > 1/2, 5 hay 1/5, ít nhất 10.",
+		"“%v” is not a quorum. Try “5”, “> 1/2” or “1/5, at least 10”.",
+	},
 	ErrFraction: {"“%v” không phải là phân số như 1/2.", "“%v” is not a fraction such as 1/2."},
 	ErrHands: {
 		"Cộng lại là %v, nhưng có %v đơn vị biểu quyết: đếm lại, hoặc bỏ số thứ ba.",
-		"That is %v in all, but %v are voting: count again, or leave out the third number.",
+		"The total is %v, with %v voting. Count again, or omit the third number.",
 	},
 	ErrDay:   {"“%v” không phải là ngày như %v.", "“%v” is not a date such as %v."},
-	ErrNoDay: {"Không có ngày “%v”.", "There is no such day as “%v”."},
+	ErrNoDay: {"Không có ngày “%v”.", "The date “%v” does not exist."},
 	ErrHour:  {"“%v” không phải là giờ như %v.", "“%v” is not a time such as %v."},
-	ErrStart: {"“%v” không phải là giờ và ngày như %v.", "“%v” is not an hour and a date such as %v."},
+	ErrStart: {"“%v” không phải là giờ và ngày như %v.", "“%v” is not a date and time such as %v."},
 	ErrProfiles: {
 		"Không đọc được các thể lệ mẫu đã lưu; vẫn họp được, lưu lại thể lệ khi cần.",
-		"The kept rule profiles cannot be read; the meeting goes on, keep them anew when needed.",
+		"Your saved rules cannot be read. You can continue, and save them again later.",
 	},
-	ErrExtraPaper: {"Đã đủ %v phiếu phát ra: phiếu số %v là thừa.", "All %v ballot papers issued have been entered: paper %v is one too many."},
+	ErrExtraPaper: {
+		"Đã đủ %v phiếu phát ra: phiếu số %v là thừa.",
+		"All %v ballot papers issued have been entered, so number %v is one too many.",
+	},
 	ErrHalfMarked: {
 		"Phiếu số %v đang nhập dở: ghi phiếu hoặc bỏ các dấu trước.",
-		"Ballot paper no. %v is half marked: enter it or take the marks off first.",
+		"Ballot paper %v is unfinished. Record it or clear its marks first.",
 	},
-	ErrNoPaper:    {"Không có phiếu nào nữa.", "There is no further ballot paper."},
-	ErrPaperUnder: {"Máy khác đã nhập phiếu sau đó: PgUp đến phiếu ấy để sửa.", "Another machine has entered papers since: PgUp goes to that paper, to mend it."},
-	ErrWritten:    {"%v đơn vị gửi phiếu, nhưng chỉ có %v đơn vị vắng.", "%v vote in writing, but only %v are absent."},
+	ErrNoPaper: {"Không có phiếu nào nữa.", "There are no more ballot papers."},
+	ErrPaperUnder: {
+		"Máy khác đã nhập phiếu sau đó: PgUp đến phiếu ấy để sửa.",
+		"Another computer has entered more ballot papers. Press PgUp to find and correct yours.",
+	},
+	ErrWritten: {
+		"%v đơn vị gửi phiếu, nhưng chỉ có %v đơn vị vắng.",
+		"There are more written votes (%v) than absent members (%v).",
+	},
 	ErrReasons: {
 		"“%v” không rõ: viết lý do rồi số phiếu, như rách 2; gạch xóa 1.",
-		"“%v” is unclear: write a reason, then how many, as in torn 2; struck out 1.",
+		"“%v” is not valid. Type each reason and its number, such as “torn 2; unclear 1”.",
 	},
-	ErrTooLong: {"Dài %v chữ; phòng họp chỉ đọc được %v.", "It has %v letters; the hall can read %v."},
-	ErrEdge:    {"Đã ở đầu hoặc cuối danh sách.", "It is at the end of the list already."},
+	ErrTooLong: {
+		"Nội dung dài %v ký tự, màn hình phòng họp chỉ hiện được %v.",
+		"This has %v characters, but the room view fits only %v.",
+	},
+	ErrEdge: {"Đã ở đầu hoặc cuối danh sách.", "It cannot move any further."},
 	ErrOutside: {
 		"Phần dán vào rộng hơn bảng: đặt con trỏ ở ô đầu rồi dán lại; chưa ô nào thay đổi.",
-		"The block is larger than the table from here: go to its first cell and paste again; nothing was changed.",
+		"The pasted cells do not fit, so nothing changed. Select the first cell and paste again.",
 	},
-	ErrNoCriteria: {"Chưa có tiêu chí: thêm ở màn hình 8, phần Tiêu chí.", "No criteria yet: add them on screen 8, Criteria."},
-	ErrNoUnits:    {"Chưa có đơn vị nào: thêm ở màn hình 2.", "There are no members yet: add them on screen 2."},
-	ErrUnscored:   {"Chưa có điểm: nhập ở màn hình 8.", "There are no scores yet: enter them on screen 8."},
-	ErrMarked:     {"%v đã có mặt. Nhầm thì Ctrl+Z; về sớm thì nhấn -.", "%v is present already. Ctrl+Z takes that back, - marks who leaves."},
-	ErrAllOn:      {"Đã đề cử hết, hoặc không còn ai.", "All of them are nominated already, or there is nobody."},
-	ErrPhone:      {"“%v” không phải là số điện thoại.", "“%v” is no telephone number."},
+	ErrNoCriteria: {
+		"Chưa có tiêu chí: thêm ở màn hình 8, phần Tiêu chí.", "No criteria yet. Add them under Criteria on screen 8.",
+	},
+	ErrNoUnits:  {"Chưa có đơn vị nào: thêm ở màn hình 2.", "No members yet. Add them on screen 2."},
+	ErrUnscored: {"Chưa có điểm: nhập ở màn hình 8.", "No scores yet. Enter them on screen 8."},
+	ErrMarked: {
+		"%v đã có mặt. Nhầm thì Ctrl+Z; về sớm thì nhấn -.",
+		"%v is already present. Press Ctrl+Z to undo, or - if they have left.",
+	},
+	ErrAllOn: {"Không còn ai để đề cử.", "There is nobody left to nominate."},
+	ErrPhone: {"“%v” không phải là số điện thoại.", "“%v” is not a phone number."},
 	ErrSubItemEdge: {
 		"Mục con chỉ đổi chỗ trong mục chứa nó. Muốn đưa ra ngoài, hãy nhấn Ctrl+← trước.",
 		"A sub-item moves only within its item. To take it out, press Ctrl+← first.",
 	},
 	ErrItemLine: {
 		"Dòng %v chưa đúng: “%v”. Viết số phút | nội dung | người phụ trách, như 10 | Báo cáo | Thư ký.",
-		"Line %v is unclear: “%v”. Write minutes | what | who, as in 10 | Report | Secretary.",
+		"Line %v is not valid: “%v”. Use duration | title | lead, such as 10 | Report | Secretary.",
 	},
-	ErrNoTitles: {"Chưa có danh hiệu nào: thêm ở màn hình 4.", "There is no office or award yet: add one on screen 4."},
+	ErrNoTitles: {"Chưa có danh hiệu nào: thêm ở màn hình 4.", "No elections or awards yet. Add one on screen 4."},
 	ErrUnit: {
 		"“%v” không phải là đơn vị của Hội nghị: chọn từ danh sách, hoặc để trống.",
-		"“%v” is no member: choose one of the list, or leave it empty.",
+		"“%v” is not a member. Choose from the list, or leave it empty.",
 	},
-	ErrNoVotes:        {"Hãy gõ số đồng ý trước, như 12, rồi ↓ và số không đồng ý.", "First type how many are in favour, such as 12, then ↓ and those against."},
-	ErrHandsOnly:      {"Chưa biết số có mặt. Hãy gõ cả số tán thành và số không tán thành, như “12 3”.", "The number present is unknown. Type the hands both for and against, such as “12 3”."},
-	ErrNoMeetings:     {"Chưa có hội nghị nào.", "There is no meeting yet."},
-	ErrNotOne:         {"Chọn một hội nghị trong danh sách trước.", "Choose a meeting of the list first."},
-	ErrByHand:         {"Chuột không ghi việc này: hãy nhấn phím.", "No click records this: press the key."},
-	ErrPapersChanged:  {"Vừa có phiếu được nhập hoặc sửa ở máy khác: xem lại rồi công bố.", "Ballot papers were entered or corrected at another device just now: look again, then declare."},
-	ErrNobodyIn:       {"Chưa mời máy khác.", "No other device has been invited."},
-	ErrTooManyDevices: {"Đủ người rồi. Cho bớt một người ra trước.", "There are no more seats: send somebody away first."},
-	ErrTooMuch:        {"Đoạn dán quá dài nên đã bỏ: dán đoạn ngắn hơn.", "That paste is too long, and was left out: paste a shorter part."},
-	ErrRehearsal:      {"Đang diễn tập: về danh sách Hội nghị trước.", "This is a rehearsal: go back to the list of meetings first."},
+	ErrNoVotes: {
+		"Hãy gõ số đồng ý trước, như 12, rồi ↓ và số không đồng ý.",
+		"Type the votes in favour first, such as 12. Then press ↓ for those against.",
+	},
+	ErrHandsOnly: {
+		"Chưa biết số có mặt. Hãy gõ cả số tán thành và số không tán thành, như “12 3”.",
+		"The number present is unknown. Type the hands both for and against, such as “12 3”.",
+	},
+	ErrNoMeetings: {"Chưa có hội nghị nào.", "There are no meetings yet."},
+	ErrNotOne:     {"Chọn một hội nghị trong danh sách trước.", "Select a meeting first."},
+	ErrByHand: {
+		"Không ghi việc này bằng chuột được. Hãy nhấn phím.",
+		"You cannot record this with the mouse. Press the key instead.",
+	},
+	ErrPapersChanged: {
+		"Vừa có phiếu được nhập hoặc sửa ở máy khác: xem lại rồi công bố.",
+		"Another device has just changed the count. Check the result again before you declare it.",
+	},
+	ErrNobodyIn: {"Chưa mời máy khác.", "No other device has been invited."},
+	ErrTooManyDevices: {
+		"Đã đủ số máy kết nối. Hãy ngắt bớt một máy trước.", "Too many devices are connected. Disconnect one first.",
+	},
+	ErrTooMuch: {
+		"Đoạn dán quá dài nên đã bỏ: dán đoạn ngắn hơn.", "That text is too long to paste. Paste a shorter part.",
+	},
+	ErrRehearsal: {"Hãy kết thúc diễn tập trước.", "End the rehearsal first."},
 
-	meeting.ErrNotRunning: {"Hội nghị chưa khai mạc (màn hình 1, Enter).", "The meeting has not begun (screen 1, Enter)."},
+	meeting.ErrNotRunning: {
+		"Hội nghị chưa khai mạc (màn hình 1, Enter).",
+		"The meeting has not opened. To open it, press Enter on screen 1.",
+	},
 	meeting.ErrAdjourned: {
 		"Hội nghị đã bế mạc: việc này chỉ còn có thể đính chính (F6).",
-		"The meeting is closed: this can only be corrected (F6).",
+		"The meeting is closed. To record a correction, press F6.",
 	},
 	meeting.ErrDeclaredFinal: {
 		"Kết quả đã công bố: chỉ có thể đính chính (F6) hoặc hủy, có lý do.",
 		"A declared result can only be corrected (F6) or voided, with a reason.",
 	},
-	meeting.ErrNoDuty:            {"Kết quả bình xét không phải là việc để giao: thêm quyết định riêng bằng +.", "An award is no action: add a resolution of its own with +."},
-	meeting.ErrPlanFixed:         {"Đã khai mạc thì không xóa mục: phím - để bỏ qua.", "Once the meeting has begun no item is removed: - skips it."},
-	meeting.ErrNominationsClosed: {"Danh sách đã chốt: mở lại trước (màn hình 4, Space).", "The list is closed: reopen it first (screen 4, Space)."},
-	meeting.ErrNominationsOpen:   {"Danh sách đề cử %v chưa chốt (màn hình 4, Space).", "The nominations for %v are still open (screen 4, Space)."},
-	meeting.ErrNoTellers:         {"Chưa có Tổ kiểm phiếu (màn hình 2, phần Điều hành).", "No tellers yet (screen 2, officers)."},
+	meeting.ErrNoDuty: {
+		"Kết quả bình xét không phải là việc để giao: thêm quyết định riêng bằng +.",
+		"An award cannot be assigned. Press + to add a separate resolution.",
+	},
+	meeting.ErrPlanFixed: {
+		"Đã khai mạc thì không xóa mục: phím - để bỏ qua.",
+		"Items cannot be removed after the meeting opens. Press - to skip one.",
+	},
+	meeting.ErrNominationsClosed: {
+		"Danh sách đã chốt: mở lại trước (màn hình 4, Space).",
+		"Nominations are closed. To reopen them, press Space on screen 4.",
+	},
+	meeting.ErrNominationsOpen: {
+		"Danh sách đề cử %v chưa chốt (màn hình 4, Space).",
+		"Nominations for %v are still open. To close them, press Space on screen 4.",
+	},
+	meeting.ErrNoTellers: {
+		"Chưa có Tổ kiểm phiếu (màn hình 2, phần Điều hành).", "No tellers yet. Add them under Officers on screen 2.",
+	},
 	tally.ErrSecretRecusal: {
 		"Phiếu kín không cho biết ai bỏ, nên không thể loại đơn vị khỏi việc bỏ phiếu cho chính mình.",
-		"A secret ballot paper cannot be traced to a member, so nobody can be kept from voting on themselves.",
+		"A secret ballot cannot prevent members from voting for themselves.",
 	},
-	tally.ErrNames:  {"Có hai tên trùng nhau.", "Two names are the same."},
-	tally.ErrRule:   {"Thể lệ chưa đúng: kiểm tra tỷ lệ, chỉ tiêu.", "The rule is not possible: check threshold and quota."},
+	tally.ErrNames: {"Có hai tên trùng nhau.", "Two names are the same."},
+	tally.ErrRule: {
+		"Thể lệ chưa đúng: kiểm tra tỷ lệ, chỉ tiêu.", "The rule is not valid. Check the threshold and seats.",
+	},
 	tally.ErrTotals: {"Số liệu không khớp.", "The totals do not add up."},
 }
 
 // sumErrorTexts describes each way in which vote totals can be inconsistent.
 var sumErrorTexts = map[tally.Sum]lang.Text{
-	tally.SumReturned: {"hợp lệ + không hợp lệ (%d) khác thu về (%d)", "valid + invalid (%d) is not returned (%d)"},
-	tally.SumReasons:  {"phiếu không hợp lệ theo lý do (%d) khác tổng số (%d)", "invalid ballot papers by reason (%d) are not all (%d)"},
+	tally.SumReturned: {
+		"hợp lệ + không hợp lệ (%d) khác thu về (%d)", "valid + invalid (%d) does not equal returned (%d)",
+	},
+	tally.SumReasons: {
+		"phiếu không hợp lệ theo lý do (%d) khác tổng số (%d)",
+		"the reasons (%d) do not equal the invalid ballot papers (%d)",
+	},
 	tally.SumName: {
 		"đồng ý + không đồng ý + không ý kiến (%d) khác số phiếu hợp lệ (%d)",
-		"in favour + against + abstained (%d) is not the valid ballot papers (%d)",
+		"in favour + against + abstained (%d) does not equal the valid ballot papers (%d)",
 	},
-	tally.SumNone:  {"phiếu trắng (%d) nhiều hơn số không ý kiến (%d)", "blank ballot papers (%d) are more than those without an opinion (%d)"},
-	tally.SumBlank: {"có phiếu trắng (%d) trong khi phiếu trắng không hợp lệ (%d)", "there are blank ballot papers (%d) though blanks are invalid (%d)"},
-	tally.SumMarks: {"tổng số đồng ý (%d) nhiều hơn số được chọn (%d)", "votes in favour (%d) are more than the ballot papers allow (%d)"},
+	tally.SumNone: {
+		"phiếu trắng (%d) nhiều hơn số không ý kiến (%d)", "blank ballot papers (%d) exceed abstentions (%d)",
+	},
+	tally.SumBlank: {
+		"có phiếu trắng (%d) trong khi phiếu trắng không hợp lệ (%d)",
+		"there are blank ballot papers (%d) though blanks are invalid (%d)",
+	},
+	tally.SumMarks: {
+		"tổng số đồng ý (%d) nhiều hơn số được chọn (%d)",
+		"votes in favour (%d) exceed what the ballot papers allow (%d)",
+	},
 	tally.SumLeft: {
 		"tổng số đồng ý (%d) ít hơn số phiếu hợp lệ (%d): phiếu gạch hết các tên là không hợp lệ",
-		"votes in favour (%d) are fewer than the valid papers (%d): one with all names struck out is invalid",
+		"votes in favour (%d) are fewer than valid ballot papers (%d); one with every name struck out is invalid",
 	},
-	tally.SumAsked: {"số đếm được (%d) nhiều hơn số người (%d)", "more were counted (%d) than asked (%d)"},
+	tally.SumAsked: {"số đếm được (%d) nhiều hơn số người (%d)", "there are more votes (%d) than voters (%d)"},
 }
 
 // Explain returns a sentence that describes err to the user, in the language of

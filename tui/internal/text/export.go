@@ -10,38 +10,38 @@ import (
 
 // Texts for exporting documents.
 var (
-	DocumentsGroup = lang.Text{"Văn bản", "Papers"}
+	DocumentsGroup = lang.Text{"Văn bản", "Documents"}
 	FormatsGroup   = lang.Text{"Định dạng", "Formats"}
 	SetBefore      = lang.Text{"In trước hội nghị", "To print before the meeting"}
 	SetSign        = lang.Text{"Để ký", "To sign"}
 	SetSend        = lang.Text{"Để gửi", "To send"}
-	SetSingle      = lang.Text{"Chọn từng văn bản, định dạng…", "Choose papers and formats…"}
-	SetCount       = lang.Text{"%d loại văn bản", "%d kind(s) of papers"}
-	SetEmpty       = lang.Text{"Chưa có văn bản nào trong bộ này.", "There is nothing yet in these papers."}
-	SetLacks       = lang.Text{"+ Bổ sung: %s", "+ To add: %s"}
-	SignedSave     = lang.Text{"Giữ bản đã ký (tệp quét, ảnh)…", "Keep the signed minutes (scan, photograph)…"}
+	SetSingle      = lang.Text{"Chọn từng văn bản, định dạng…", "Choose documents and formats…"}
+	SetCount       = lang.Text{"%d loại văn bản", "%d document(s)"}
+	SetEmpty       = lang.Text{"Chưa có văn bản nào trong bộ này.", "These documents have no content yet."}
+	SetLacks       = lang.Text{"+ Bổ sung: %s", "+ Missing: %s"}
+	SignedSave     = lang.Text{"Lưu bản đã ký (tệp quét, ảnh)…", "Save the signed minutes (scan or photo)…"}
 	SignedPick     = lang.Text{
 		"Chọn tệp quét hoặc ảnh của biên bản đã ký", "Choose the scan or photograph of the signed minutes",
 	}
 	SignedPickNone = lang.Text{"Gõ đường dẫn của tệp quét (PDF, JPG, PNG)", "Type the path of the scan (PDF, JPG, PNG)"}
 	SignedSaving   = lang.Text{"Đang chép tệp…", "Copying the file…"}
 	SignedSaved    = lang.Text{
-		"Đã giữ bản đã ký bên cạnh các văn bản: %s.", "The signed minutes are kept beside the papers: %s.",
+		"Đã lưu bản đã ký cùng các văn bản: %s.", "The signed minutes are saved with the documents: %s.",
 	}
-	Copies            = lang.Text{"in %d bản", "print %d"}
-	ExportingOf       = lang.Text{"Đang xuất văn bản: %d trên %d tệp…", "Exporting: %d of %d files…"}
-	ExportingDocument = lang.Text{"Đang ghi: %s; sau đó còn %d loại văn bản…", "Writing: %s; %d kinds of papers to go…"}
-	ExportingLast     = lang.Text{"Đang ghi: %s…", "Writing: %s…"}
+	Copies            = lang.Text{"in %d bản", "copies: %d"}
+	ExportingOf       = lang.Text{"Đang xuất văn bản: %d trên %d tệp…", "Exporting: %d of %d file(s)…"}
+	ExportingDocument = lang.Text{"Đang ghi: %s; sau đó còn %d loại văn bản…", "Exporting %s; %d document(s) to go…"}
+	ExportingLast     = lang.Text{"Đang ghi: %s…", "Exporting %s…"}
 	ExportedNone      = lang.Text{
-		"Chưa có gì để xuất trong các văn bản đã chọn.", "There is nothing yet in the papers chosen.",
+		"Chưa có gì để xuất trong các văn bản đã chọn.", "The chosen documents have no content yet.",
 	}
 	ExportLacking = lang.Text{
-		"Không ghi, vì chưa có nội dung: %s.", "Not written, since there is nothing in them: %s.",
+		"Không ghi, vì chưa có nội dung: %s.", "Skipped because there is no content: %s.",
 	}
-	DocumentEmpty      = lang.Text{"%s · chưa có", "%s · nothing yet"}
+	DocumentEmpty      = lang.Text{"%s · chưa có", "%s · empty"}
 	DocumentNamesBlank = lang.Text{"danh sách để trống", "names left blank"}
-	DocumentNext       = lang.Text{"văn bản sau", "next paper"}
-	DocumentPrevious   = lang.Text{"văn bản trước", "paper before"}
+	DocumentNext       = lang.Text{"văn bản sau", "next document"}
+	DocumentPrevious   = lang.Text{"văn bản trước", "previous document"}
 	DocumentPosition   = lang.Text{" %d/%d", " %d/%d"}
 	OpenFolder         = lang.Text{"mở thư mục", "open the folder"}
 
@@ -83,7 +83,7 @@ var DocumentNames = map[string]lang.Text{
 // to do about it.
 var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
 	paper.NoPile: {
-		lang.Text{"chưa có phiếu kín nào được nhập từng phiếu", "no secret ballot was entered paper by paper"},
+		lang.Text{"chưa có phiếu kín nào được nhập từng phiếu", "no ballot papers have been entered individually"},
 		lang.Text{"bỏ phiếu ở màn hình 5", "vote on screen 5"},
 	},
 	paper.NoBallot: {
@@ -135,9 +135,9 @@ var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
 	paper.NoCongress: {
 		lang.Text{
 			"chỉ có ở đại hội, khi đã điểm danh và có quyết định",
-			"only a Vietnamese congress has it, once it has met and decided",
+			"it needs a Vietnamese congress with attendance and resolutions",
 		},
-		lang.Text{"tiến hành theo màn hình 1", "hold it by screen 1"},
+		lang.Text{"tiến hành theo màn hình 1", "open the meeting on screen 1"},
 	},
 	paper.NoDraft: {
 		lang.Text{"chưa có, hoặc đã ký", "there are none yet, or they are signed"},
@@ -191,7 +191,7 @@ func (e *EmptyExportError) Sentence() lang.Text {
 		for j, kind := range e.Documents {
 			names[j] = documentName(l, kind)
 		}
-		documents := cmp.Or(strings.Join(names, ", "), lang.Text{"văn bản nào", "any paper"}.In(l))
+		documents := cmp.Or(strings.Join(names, ", "), lang.Text{"văn bản nào", "any document"}.In(l))
 		if len(e.Empty) == 0 {
 			sentence[l] = lang.Text{
 				"%s không có bảng để ghi ở định dạng đã chọn.", "There is no table in %s for the formats chosen.",

@@ -14,15 +14,15 @@ var (
 	HistoryOpen      = lang.Text{"nhật ký Hội nghị", "history"}
 	HistoryAll       = lang.Text{"mọi việc", "everything"}
 	HistoryCount     = lang.Text{"%d trên %d", "%d of %d"}
-	HistoryUndone    = lang.Text{"đã hoàn tác", "taken back"}
+	HistoryUndone    = lang.Text{"đã hoàn tác", "undone"}
 	HistoryWhen      = lang.Text{"lúc %s", "at %s"}
 	HistoryAt        = lang.Text{"xảy ra %s, ghi %s", "happened %s, recorded %s"}
-	HistoryNext      = lang.Text{"Ctrl+Z sẽ hoàn tác", "Ctrl+Z would undo"}
-	HistoryBy        = lang.Text{"người ghi: %s", "by the %s"}
+	HistoryNext      = lang.Text{"Ctrl+Z sẽ hoàn tác", "next to be undone"}
+	HistoryBy        = lang.Text{"người ghi: %s", "entered by: %s"}
 	RoleOnMachine    = lang.Text{"%s, máy %s", "%s, on %s"}
-	Fingerprint      = lang.Text{"%d bản ghi, mã %s", "%d event(s), code %s"}
-	EventNumber      = lang.Text{"Việc số %d", "Event no. %d"}
-	EventFingerprint = lang.Text{"mã %s", "code %s"}
+	Fingerprint      = lang.Text{"%d bản ghi, mã %s", "%d event(s), fingerprint %s"}
+	EventNumber      = lang.Text{"Bản ghi số %d", "Event %d"}
+	EventFingerprint = lang.Text{"mã %s", "fingerprint %s"}
 	UndoOf           = lang.Text{"hoàn tác: %s", "undo: %s"}
 	RedoOf           = lang.Text{"làm lại: %s", "redo: %s"}
 )
@@ -32,12 +32,12 @@ var (
 	About          = lang.Text{"%s: %s", "%s: %s"}
 	DetailPaper    = lang.Text{"%s %d", "%s %d"}
 	DetailEnds     = lang.Text{"%s (kết thúc mục %s)", "%s (ends %s)"}
-	DetailMembers  = lang.Text{"%d đơn vị (%s)", "%d members (%s)"}
-	DetailNames    = lang.Text{"%d tên (%s)", "%d names (%s)"}
+	DetailMembers  = lang.Text{"%d đơn vị (%s)", "%d member(s) (%s)"}
+	DetailNames    = lang.Text{"%d tên (%s)", "%d name(s) (%s)"}
 	DetailCriteria = lang.Text{"%d tiêu chí (%s)", "%d criteria (%s)"}
-	DetailActions  = lang.Text{"%d việc (%s)", "%d actions (%s)"}
-	DetailPhrases  = lang.Text{"%d câu", "%d text(s)"}
-	DetailSetup    = lang.Text{"%d đơn vị, %d mục, %d danh hiệu", "%d member(s), %d item(s), %d ballot(s)"}
+	DetailActions  = lang.Text{"%d việc (%s)", "%d action(s) (%s)"}
+	DetailPhrases  = lang.Text{"%d câu", "%d phrase(s)"}
+	DetailSetup    = lang.Text{"%d đơn vị, %d mục, %d danh hiệu", "%d member(s), %d item(s), %d election(s)"}
 	DetailPlain    = lang.Text{"%d đơn vị, %d mục", "%d member(s), %d item(s)"}
 	DetailBefore   = lang.Text{"trước %s", "before %s"}
 	DetailLast     = lang.Text{"ở cuối", "at the end"}
@@ -92,7 +92,7 @@ var MostHands = map[bool]lang.Text{
 // Stages names the stages of scoring: a member's own scores and the verified
 // ones.
 var Stages = map[meeting.Stage]lang.Text{
-	meeting.SelfScored:   {"tự chấm", "own"},
+	meeting.SelfScored:   {"tự chấm", "self-assessed"},
 	meeting.CrossChecked: {"thẩm định", "verified"},
 }
 
@@ -159,7 +159,7 @@ var (
 	EditReverted     = lang.Text{"in theo hồ sơ", "printed as recorded"}
 	EditMoved        = lang.Text{"đổi thứ tự", "order changed"}
 	EditRemoved      = lang.Text{"Đã xóa", "Removed"}
-	DetailItems      = lang.Text{"%d mục (%s)", "%d items (%s)"}
+	DetailItems      = lang.Text{"%d mục (%s)", "%d item(s) (%s)"}
 	DetailNumbered   = lang.Text{"bật đánh số", "numbering on"}
 	DetailUnnumbered = lang.Text{"tắt đánh số", "numbering off"}
 )

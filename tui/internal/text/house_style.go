@@ -32,7 +32,7 @@ var (
 	LegalBasis     = lang.Text{"Căn cứ của Tờ trình", "Legal basis of the proposal"}
 	LegalBasisHint = lang.Text{
 		"Mỗi dòng một luật, nghị định, quy chế. Để trống: không dẫn văn bản nào.",
-		"One law or regulation on each line. Left empty, none is cited.",
+		"Optional. One law or regulation per line.",
 	}
 	Decider     = lang.Text{"Để trình lên", "For a decision by"}
 	DeciderHint = lang.Text{

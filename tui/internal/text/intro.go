@@ -7,11 +7,11 @@ import "thuky/meeting/lang"
 var (
 	AgendaIntro = lang.Text{
 		"▶ là mục đang diễn ra. Câu sau vạch ▌ là lời chủ trì. F4 làm việc tiếp theo.",
-		"▶ is the running item. ▌ marks the words of the chair. F4 does what is next.",
+		"▶ marks the current item and ▌ the chair's script. F4 takes the next step.",
 	}
 	AttendanceIntro = lang.Text{
 		"Ctrl+A ghi tất cả có mặt. Space ghi từng dòng. Gõ vài chữ của tên để tìm.",
-		"Ctrl+A marks all as present. Space marks one. A few letters find a name.",
+		"Ctrl+A marks everyone present. Space marks one person. Type to find a name.",
 	}
 	SpeakersIntro = lang.Text{
 		"Gõ tên để đăng ký. Enter mời nói; nội dung ghi tại đây sẽ vào biên bản.",
@@ -19,11 +19,11 @@ var (
 	}
 	NominationsIntro = lang.Text{
 		"Gõ tên để đề cử. Ai xin rút thì nhấn - ở dòng ấy. Space chốt danh sách.",
-		"Type a name to nominate. Press - for a withdrawal, Space to close the list.",
+		"Type a name to nominate. Press - to withdraw one, Space to close nominations.",
 	}
 	VoteIntro = lang.Text{
 		"F4 dẫn từng bước đến kết quả. Nhập nhầm một phiếu thì nhấn Ctrl+Z.",
-		"F4 leads to the result. If you enter a ballot paper wrongly, press Ctrl+Z.",
+		"F4 takes you through each vote. To undo a ballot paper, press Ctrl+Z.",
 	}
 	DecisionsIntro = lang.Text{
 		"Quyết định và việc đã giao đều vào biên bản. + thêm, → sang phần bên cạnh.",

@@ -26,5 +26,7 @@ var (
 		"Biên bản gọn không dùng các câu này trong phrases.toml: %s. Để in chúng, hãy chọn biên bản đầy đủ.",
 		"Concise minutes do not use these of your phrases in phrases.toml: %s. To print them, choose the full record.",
 	}
-	PhrasesUnusedShort = lang.Text{"Biên bản gọn không dùng câu riêng: %s", "Own phrases not in concise minutes: %s"}
+	PhrasesUnusedShort = lang.Text{
+		"Biên bản gọn không dùng câu riêng: %s", "Your phrases unused in concise minutes: %s",
+	}
 )

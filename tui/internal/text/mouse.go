@@ -4,11 +4,11 @@ import "thuky/meeting/lang"
 
 // Texts about the mouse.
 var (
-	MouseBegin = lang.Text{"dùng chuột", "use the mouse"}
-	MouseEnd   = lang.Text{"thôi dùng chuột", "no longer use the mouse"}
+	MouseBegin = lang.Text{"dùng chuột", "turn the mouse on"}
+	MouseEnd   = lang.Text{"thôi dùng chuột", "turn the mouse off"}
 	MouseOn    = lang.Text{
 		"Chuột: bật. Nhấp vào màn hình, dòng hoặc phím ở cuối; lăn để cuộn.",
-		"The mouse is on: click a screen's name, a row or a key at the foot; the wheel scrolls.",
+		"The mouse is on. Click a screen name, a row or a key at the bottom.",
 	}
 	MouseOff    = lang.Text{"Chuột: tắt.", "The mouse is off."}
 	MouseSelect = lang.Text{

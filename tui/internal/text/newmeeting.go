@@ -10,19 +10,19 @@ import (
 
 // Texts of the steps that create a meeting.
 var (
-	MeetingTypePick   = lang.Text{"Hội nghị loại nào?", "What kind of meeting?"}
-	MeetingTypeOfList = lang.Text{"Những người trong danh sách họp gì?", "What do the people on this list meet for?"}
+	MeetingTypePick   = lang.Text{"Chọn loại hội nghị", "Choose a meeting type"}
+	MeetingTypeOfList = lang.Text{"Chọn loại hội nghị cho danh sách này", "Choose a meeting type for this list"}
 	NewOrganisation   = lang.Text{"Cơ quan, tổ chức", "Organisation"}
 	QuorumHint        = lang.Text{
-		"2/3; > 1/2 (quá nửa); 5 (người); 1/5, ít nhất 10.",
-		"1/2; > 1/2 (more than half); 5 (members); 1/5, at least 10.",
+		"Số người hoặc tỷ lệ, ví dụ “5”, “> 1/2” hoặc “1/5, ít nhất 10”.",
+		"A number or a fraction, such as “5”, “> 1/2” or “1/5, at least 10”.",
 	}
 	OrganisationTip = lang.Text{
-		"Như Sở Nội vụ, Hội Nhà báo tỉnh.", "As the papers are to name it, such as Riverside Chess Club.",
+		"Như Sở Nội vụ, Hội Nhà báo tỉnh.", "As it should appear on documents, such as Riverside Chess Club.",
 	}
 	EmulationGroupTip = lang.Text{
 		"Như Cụm thi đua số 1, Khối thi đua các sở, ngành.",
-		"As the papers are to name it, such as Riverside Chess Club.",
+		"As it should appear on documents, such as Riverside Chess Club.",
 	}
 	SuperiorTip = lang.Text{
 		"In ở dòng trên tên cơ quan, như UBND tỉnh Hòa Bình. Không có thì để trống.",
@@ -30,16 +30,16 @@ var (
 	}
 	UnitsTip = lang.Text{
 		"Mỗi dòng một đơn vị. Có thể thêm người đại diện, điện thoại sau dấu | hoặc dán thẳng các cột từ Excel. Ctrl+O: lấy từ tệp.",
-		"One member a line. Who represents it and a telephone may follow after | or as pasted columns. Ctrl+O takes a file.",
+		"One per line: name | representative | phone. You can also paste from a spreadsheet, or press Ctrl+O to import.",
 	}
 	MembersTip = lang.Text{
 		"Mỗi dòng một người: họ tên, sau dấu phẩy là chức vụ. Có thể dán thẳng các cột từ Excel. Ctrl+O: lấy từ tệp.",
-		"One person a line, the office after a comma. Columns pasted from a spreadsheet will do too. Ctrl+O takes a file.",
+		"One per line, such as “Ann Smith, Treasurer”. You can also paste from a spreadsheet, or press Ctrl+O to import.",
 	}
 	MembersList = lang.Text{"danh sách đơn vị", "members"}
 	ListLeft    = lang.Text{"Không lấy: %s.", "Left out: %s."}
 	RuleN       = lang.Text{"Thể lệ", "Rule"}
-	RuleYear    = lang.Text{"văn bản năm %d", "a text of %d"}
+	RuleYear    = lang.Text{"văn bản năm %d", "a %d regulation"}
 )
 
 // MeetingPeriod returns a phrase such as "for 2021" for a yearly meeting, and
@@ -70,110 +70,112 @@ var Outdated = map[meeting.Outdated]lang.Text{
 // Texts for creating a meeting from an earlier meeting or from a file.
 var (
 	HomeAfter = lang.Text{
-		"Lập cuộc họp kế tiếp: năm sau, tháng sau, tuần sau", "Make the next meeting: in a year, a month or a week",
+		"Lập cuộc họp kế tiếp: năm sau, tháng sau, tuần sau", "Schedule the next meeting",
 	}
-	AfterName = lang.Text{"Lập cuộc họp kế tiếp", "Make the next meeting"}
+	AfterName = lang.Text{"Lập cuộc họp kế tiếp", "Schedule the next meeting"}
 	HomeFile  = lang.Text{
-		"Lập hội nghị từ tệp danh sách đơn vị (Excel, CSV)", "Make a meeting from a list of members (Excel, CSV)",
+		"Lập hội nghị từ tệp danh sách đơn vị (Excel, CSV)", "New meeting from a list of members (Excel, CSV)",
 	}
 	AfterPick = lang.Text{"Kế tiếp cuộc họp nào?", "Which meeting does it follow?"}
 	AfterNone = lang.Text{"Chưa có cuộc họp nào đã họp để tiếp nối.", "No meeting has been held yet."}
 	AfterMade = lang.Text{
 		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d danh hiệu, %d việc cần theo dõi.",
-		"Taken from the last meeting: %d member(s), %d item(s), %d ballot(s), %d action(s).",
+		"Copied from the last meeting: %d member(s), %d item(s), %d election(s), %d action(s).",
 	}
 	AfterPlain = lang.Text{ // for a meeting without elections or awards
 		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d việc cần theo dõi.",
 		"Taken from the last meeting: %d member(s), %d item(s), %d action(s).",
 	}
-	RosterTitle = lang.Text{"Lấy từ tệp %s", "Taken from %s"}
+	RosterTitle = lang.Text{"Lấy từ tệp %s", "Import from %s"}
 	RosterPick  = lang.Text{
 		"Chọn tệp, hoặc dán đường dẫn rồi Enter", "Choose a file, or paste its path and press Enter",
 	}
-	RosterImport   = lang.Text{"lấy danh sách đơn vị, điểm từ tệp", "take members and scores from a file"}
-	RosterMembers  = lang.Text{"lấy danh sách đơn vị từ tệp", "take members from a file"}
+	RosterImport   = lang.Text{"lấy danh sách đơn vị, điểm từ tệp", "import members and scores"}
+	RosterMembers  = lang.Text{"lấy danh sách đơn vị từ tệp", "import members"}
 	RosterReading  = lang.Text{"Đang đọc %s…", "Reading %s…"}
-	RosterQuestion = lang.Text{"Lấy các dòng không có lỗi? [c/K]", "Take the rows without problems? [y/N]"}
+	RosterQuestion = lang.Text{"Lấy các dòng không có lỗi? [c/K]", "Import the rows that have no errors? [y/N]"}
 	RosterNothing  = lang.Text{
-		"Tệp không có gì mới so với hội nghị.", "The file says nothing that the meeting does not have.",
+		"Tệp không có gì mới so với hội nghị.", "The file has nothing new to import.",
 	}
-	RosterImported = lang.Text{"Đã lấy %d đơn vị mới, cập nhật %d.", "%d member(s) taken, %d updated."}
+	RosterImported = lang.Text{"Đã lấy %d đơn vị mới, cập nhật %d.", "Added %d member(s), updated %d."}
 	RosterInto     = lang.Text{
-		"Cập nhật hội nghị đang chuẩn bị: %s", "This updates the meeting that is being prepared: %s",
+		"Cập nhật hội nghị đang chuẩn bị: %s", "This updates the planned meeting: %s",
 	}
-	RosterMakes         = lang.Text{"Lập hội nghị mới: %s", "This makes a new meeting: %s"}
-	RosterCount         = lang.Text{"%d dòng: %d lấy", "%d row(s): %d taken"}
+	RosterMakes         = lang.Text{"Lập hội nghị mới: %s", "This creates a new meeting: %s"}
+	RosterCount         = lang.Text{"%d dòng: %d lấy", "%d row(s): %d to import"}
 	RosterUpdated       = lang.Text{"%d cập nhật", "%d updated"}
 	RosterSame          = lang.Text{"%d như cũ", "%d unchanged"}
-	RosterOut           = lang.Text{"%d bỏ (%s)", "%d left out (%s)"}
-	RosterInvalid       = lang.Text{"có lỗi", "with problems"}
-	RosterSource        = lang.Text{"trang “%s”", "sheet “%s”"}
-	RosterWorksheets    = lang.Text{"các trang khác có danh sách: %s", "other sheets with a list: %s"}
-	RosterUnread        = lang.Text{"trang không có cột đơn vị: %s", "sheets without a column of members: %s"}
-	RosterUnseen        = lang.Text{"trang ẩn, không lấy: %s", "hidden sheets, not taken: %s"}
-	RosterHidden        = lang.Text{"cột ẩn, không lấy: %s", "hidden columns, not taken: %s"}
-	RosterWorksheetFlag = lang.Text{"Chọn trang khác: --sheet TÊN-TRANG", "To take another sheet: --sheet NAME"}
-	RosterBare          = lang.Text{
-		"%d dòng chỉ có tên, lấy làm đơn vị: %s", "%d row(s) with a name alone, taken for members: %s",
+	RosterOut           = lang.Text{"%d bỏ (%s)", "%d skipped (%s)"}
+	RosterInvalid       = lang.Text{"có lỗi", "with errors"}
+	RosterSource        = lang.Text{"trang “%s”", "worksheet “%s”"}
+	RosterWorksheets    = lang.Text{"các trang khác có danh sách: %s", "other worksheets with a list: %s"}
+	RosterUnread        = lang.Text{"trang không có cột đơn vị: %s", "worksheets with no member column: %s"}
+	RosterUnseen        = lang.Text{"trang ẩn, không lấy: %s", "hidden worksheets, skipped: %s"}
+	RosterHidden        = lang.Text{"cột ẩn, không lấy: %s", "hidden columns, skipped: %s"}
+	RosterWorksheetFlag = lang.Text{
+		"Chọn trang khác: --sheet TÊN-TRANG", "To import another worksheet, use --sheet NAME",
 	}
-	RosterBareMark       = lang.Text{"(chỉ có tên)", "(a name alone)"}
-	RosterDoubtful       = lang.Text{"%d dòng %s, không lấy: %s", "%d row(s) not taken (%s): %s"}
+	RosterBare = lang.Text{
+		"%d dòng chỉ có tên, lấy làm đơn vị: %s", "%d row(s) with only a name, imported as members: %s",
+	}
+	RosterBareMark       = lang.Text{"(chỉ có tên)", "(name only)"}
+	RosterDoubtful       = lang.Text{"%d dòng %s, không lấy: %s", "%d row(s) skipped (%s): %s"}
 	RosterMeans          = lang.Text{"←→ cột này là:", "←→ this column is:"}
-	RosterSure           = lang.Text{"Enter lần nữa: lấy phần còn lại.", "Enter again takes the rest."}
+	RosterSure           = lang.Text{"Nhấn Enter lần nữa để lấy phần còn lại.", "Press Enter again to import the rest."}
 	RosterEncodingSample = lang.Text{"bảng mã %s, như “%s”", "encoding %s, as in “%s”"}
 	RosterComputed       = lang.Text{
 		"%d ô là công thức, lấy kết quả đã lưu trong tệp",
-		"%d cell(s) with a formula, taken as the value saved in the file",
+		"%d formula(s) imported as the value saved in the file",
 	}
 	RosterColumns = lang.Text{"cột: %s", "columns: %s"}
-	RosterIgnored = lang.Text{"không lấy cột: %s", "columns not taken: %s"}
+	RosterIgnored = lang.Text{"không lấy cột: %s", "columns skipped: %s"}
 	RosterSums    = lang.Text{"đối chiếu với cột tổng của danh sách: %s", "checked against the list's own total: %s"}
 	RosterAlike   = lang.Text{
 		"điểm lấy ở cột “%s”; dòng nào trống ở đó thì lấy ở %s",
-		"the score is that in “%s”, and where that is empty, in %s",
+		"scores come from “%s” or, if that is empty, from %s",
 	}
-	RosterMaxUnchanged = lang.Text{"“%s”: giữ mức của hội nghị, %s", "“%s”: as the meeting has it, %s"}
+	RosterMaxUnchanged = lang.Text{"“%s”: giữ mức của hội nghị, %s", "“%s”: unchanged, %s"}
 	RosterRounded      = lang.Text{
 		"%d điểm có hơn hai số lẻ, làm tròn đến hai số lẻ", "%d score(s) rounded to two decimals",
 	}
-	RosterLeftOut = lang.Text{"✗ không lấy cột “%s”", "✗ column not taken: “%s”"}
+	RosterLeftOut = lang.Text{"✗ không lấy cột “%s”", "✗ column skipped: “%s”"}
 	RosterNoUnit  = lang.Text{
-		"Chưa biết cột nào là tên đơn vị: đến cột ấy, nhấn 1.",
-		"No column is known as the members': go to it and press 1.",
+		"Hãy chọn cột ghi tên đơn vị rồi nhấn 1.",
+		"Select the column with the members' names and press 1.",
 	}
 	RosterAdds      = lang.Text{"Thêm tiêu chí mới: %s", "New criteria: %s"}
 	RosterNoMax     = lang.Text{"không có mức tối đa", "no maximum"}
-	RosterMax       = lang.Text{"tối đa %s", "at most %s"}
+	RosterMax       = lang.Text{"tối đa %s", "maximum %s"}
 	RosterNotInFile = lang.Text{"giữ nguyên, không có trong tệp: %s", "kept, not in the file: %s"}
 	RosterMoved     = lang.Text{
 		"thứ tự đơn vị trong tệp khác hội nghị: giữ thứ tự của hội nghị",
-		"the file lists the members in another order: that of the meeting stays",
+		"the file lists members in a different order; the current order is kept",
 	}
-	RosterExistingName = lang.Text{"(hội nghị ghi “%s”, giữ nguyên)", "(“%s” in the meeting, which stays)"}
+	RosterExistingName = lang.Text{"(hội nghị ghi “%s”, giữ nguyên)", "(stays “%s”)"}
 	RosterLike         = lang.Text{
 		"cùng điện thoại hoặc người đại diện với “%s”, không có trong tệp: nếu là đơn vị ấy đổi tên thì bỏ, sửa tên trước",
-		"the same telephone or representative as “%s”, which is not in the file: if that is the same member under a new name, leave, and rename it first",
+		"same phone or representative as “%s”, which is not in the file: if the member has a new name, cancel and rename it first",
 	}
-	RosterLeft  = lang.Text{"dòng %d: %s (%s), bỏ qua", "row %d: %s (%s), left out"}
+	RosterLeft  = lang.Text{"dòng %d: %s (%s), bỏ qua", "row %d: %s (%s), skipped"}
 	RosterMore  = lang.Text{"… và %d nữa", "… and %d more"}
-	RosterEmpty = lang.Text{"Không có dòng nào lấy được.", "No row can be taken."}
+	RosterEmpty = lang.Text{"Không có dòng nào lấy được.", "There are no rows to import."}
 	RosterLine  = lang.Text{"Dòng", "Row"}
 	AfterTwin   = lang.Text{
 		"%s đã có một hội nghị: %s (%s).", "This organisation already has a meeting %s: %s (%s).",
 	}
-	AfterTwinAsk     = lang.Text{"Vẫn lập thêm một hội nghị nữa? [c/K]", "Make another all the same? [y/N]"}
-	AfterTwinTitle   = lang.Text{"Đã có hội nghị ấy", "There is such a meeting"}
-	AfterTwinYes     = lang.Text{"vẫn lập thêm một hội nghị nữa", "make another all the same"}
+	AfterTwinAsk     = lang.Text{"Vẫn lập thêm một hội nghị nữa? [c/K]", "Create another anyway? [y/N]"}
+	AfterTwinTitle   = lang.Text{"Hội nghị này đã có", "This meeting already exists"}
+	AfterTwinYes     = lang.Text{"vẫn lập thêm một hội nghị nữa", "create another anyway"}
 	RosterBeyond     = lang.Text{"←→ %d cột bị khuất", "←→ %d more column(s)"}
-	RosterReads      = lang.Text{"Nay đọc là “%s”, trước là “%s”.", "It reads “%s” now, and “%s” before."}
+	RosterReads      = lang.Text{"Nay đọc là “%s”, trước là “%s”.", "The text now reads “%s” instead of “%s”."}
 	RosterReadsAlike = lang.Text{
-		"Bảng mã nào cũng đọc tệp này như vậy.", "No other encoding reads this file otherwise.",
+		"Bảng mã nào cũng đọc tệp này như vậy.", "The file reads the same in every encoding.",
 	}
 
-	RosterEncoding = lang.Text{"Chưa rõ bảng mã của %s: chọn một", "Choose the encoding of %s: it cannot be told"}
+	RosterEncoding = lang.Text{"Chưa rõ bảng mã của %s: chọn một", "Choose the encoding of %s"}
 	RosterPickNone = lang.Text{
 		"Dán đường dẫn tệp; lệnh thuky template ghi ra tệp mẫu để điền",
-		"Paste a file's path; thuky template writes one to be filled in",
+		"Paste the path of a file. For a blank list, run “thuky template”.",
 	}
 )
 

@@ -8,55 +8,55 @@ import (
 // Labels for the next step that the program suggests to the secretary.
 var (
 	NotEntered     = lang.Text{"Chưa ghi: %s", "Not yet entered: %s"}
-	DuePlace       = lang.Text{"Ghi địa điểm họp", "Say where the meeting is"}
+	DuePlace       = lang.Text{"Ghi địa điểm họp", "Enter the venue"}
 	DueChair       = lang.Text{"Ghi người chủ trì", "Name the chair"}
 	DueSecretary   = lang.Text{"Ghi thư ký", "Name the secretary"}
 	DueCredentials = lang.Text{"Ghi Ban thẩm tra tư cách đại biểu", "Name the credentials committee"}
 	DueTellers     = lang.Text{"Ghi Tổ kiểm phiếu", "Name the tellers"}
 	DueMoreTellers = lang.Text{"Ghi thêm người vào Tổ kiểm phiếu", "Name another teller"}
-	DueAddressee   = lang.Text{"Ghi Tờ trình kính gửi ai", "Say whom the proposal is for"}
+	DueAddressee   = lang.Text{"Ghi Tờ trình kính gửi ai", "Enter the proposal's addressee"}
 	DueStanding    = lang.Text{"Thay người kiểm phiếu đang là ứng viên: %s", "Replace a teller who is a candidate: %s"}
-	DueTeller      = lang.Text{"Thay người kiểm phiếu vắng mặt: %s", "Replace a teller who is away: %s"}
+	DueTeller      = lang.Text{"Thay người kiểm phiếu vắng mặt: %s", "Replace an absent teller: %s"}
 	DuePledgeText  = lang.Text{"Ghi nội dung giao ước", "Write the pledge"}
-	DuePlan        = lang.Text{"Ghi mục đầu tiên của chương trình", "Add the first item of the agenda"}
+	DuePlan        = lang.Text{"Ghi mục đầu tiên của chương trình", "Add the first agenda item"}
 	DueGuest       = lang.Text{"Giới thiệu người phát biểu: %s?", "Introduce the speaker: %s?"}
-	DueSpeaker     = lang.Text{"Ghi người xin phát biểu", "Note who asks for the floor"}
+	DueSpeaker     = lang.Text{"Ghi người xin phát biểu", "Add a speaker"}
 	DueNote        = lang.Text{
-		"Ghi biên bản lần trước được thông qua thế nào", "Note how the last minutes were approved",
+		"Ghi việc thông qua biên bản lần trước", "Record approval of the last minutes",
 	}
-	DueDirective      = lang.Text{"Ghi ý kiến chỉ đạo", "Note what the meeting is told to do"}
+	DueDirective      = lang.Text{"Ghi ý kiến chỉ đạo", "Add an action"}
 	DueMore           = lang.Text{"Đề cử thêm: %s", "Nominate another: %s"}
-	DuePrintDocuments = lang.Text{"In phiếu, danh sách ký", "Print ballots, attendance sheet"}
+	DuePrintDocuments = lang.Text{"In phiếu, danh sách ký", "Print ballot papers, attendance sheet"}
 	DueQuorum         = lang.Text{"Chưa đủ số để họp", "No quorum"}
 	DueAgain          = lang.Text{"Bỏ phiếu lại: %s", "Vote again: %s"}
-	DueAgainMark      = lang.Text{"%s (nhắc lại)", "%s (once more)"}
+	DueAgainMark      = lang.Text{"%s (nhắc lại)", "%s (reminder)"}
 	DueElected        = lang.Text{"Công bố trúng cử, không bỏ phiếu: %s", "Declare elected unopposed: %s"}
-	CountAgain        = lang.Text{"Điểm danh lại", "Count again who is here"}
-	DueItem           = lang.Text{"Bắt đầu mục %s: %s", "Begin item %s: %s"}
-	DueUnnumbered     = lang.Text{"Bắt đầu mục: %s", "Begin item: %s"}
-	DueAttendance     = lang.Text{"Điểm danh", "Take the attendance"}
-	DueAll            = lang.Text{"Cả %d đơn vị có mặt", "All %d are present"}
+	CountAgain        = lang.Text{"Điểm danh lại", "Take attendance again"}
+	DueItem           = lang.Text{"Bắt đầu mục %s: %s", "Start item %s: %s"}
+	DueUnnumbered     = lang.Text{"Bắt đầu mục: %s", "Start item: %s"}
+	DueAttendance     = lang.Text{"Điểm danh", "Take attendance"}
+	DueAll            = lang.Text{"Cả %d đơn vị có mặt", "Mark all %d present"}
 	DueMotion         = lang.Text{"Biểu quyết: %s", "Put the motion: %s"}
 	DueSpeechNote     = lang.Text{"Ghi ý kiến của %s", "Note what %s says"}
-	DueSpeechEnd      = lang.Text{"%s nói xong", "%s has finished"}
+	DueSpeechEnd      = lang.Text{"%s nói xong", "End the speech by %s"}
 	DueSpeech         = lang.Text{"Mời %s phát biểu", "Invite %s to speak"}
 	DueNominate       = lang.Text{"Đề cử %s", "Nominate for %s"}
-	DueList           = lang.Text{"Chốt danh sách %s: %d", "Close the list for %s: %d"}
+	DueList           = lang.Text{"Chốt danh sách %s: %d", "Close nominations for %s: %d candidate(s)"}
 	DueVote           = lang.Text{"Bỏ phiếu %s", "Open the vote on %s"}
-	DueSeats          = lang.Text{"Xử lý chỉ tiêu còn lại của %s", "Settle the open seats for %s"}
-	DueIssue          = lang.Text{"Phát phiếu: %s", "Give out the papers: %s"}
+	DueSeats          = lang.Text{"Xử lý chỉ tiêu còn lại của %s", "Settle the unfilled seats for %s"}
+	DueIssue          = lang.Text{"Phát phiếu: %s", "Issue ballot papers: %s"}
 	DueCount          = lang.Text{"Kiểm phiếu: %s", "Count: %s"}
 	DueVotes          = lang.Text{"Ghi biểu quyết: %s", "Enter the votes: %s"}
 	DueCompare        = lang.Text{"So hai lần kiểm: %s", "Compare the two counts: %s"}
 	DueResult         = lang.Text{"Công bố kết quả: %s", "Declare the result: %s"}
-	DueHeads          = lang.Text{"Ghi Trưởng, Phó năm sau", "Name next year's heads"}
-	DuePledge         = lang.Text{"%d đơn vị ký giao ước", "%d sign the pledge"}
-	DueUnsigned       = lang.Text{"Giao ước: %d đơn vị chưa ký", "The pledge: %d have not signed"}
-	DueAbsent         = lang.Text{"%d đơn vị chưa điểm danh", "%d are not marked as present or absent"}
+	DueHeads          = lang.Text{"Ghi Trưởng, Phó năm sau", "Name next year's leaders"}
+	DuePledge         = lang.Text{"%d đơn vị ký giao ước", "Mark the pledge as signed by %d member(s)"}
+	DueUnsigned       = lang.Text{"Giao ước: %d đơn vị chưa ký", "Pledge: %d member(s) yet to sign"}
+	DueAbsent         = lang.Text{"%d đơn vị chưa điểm danh", "%d member(s) not marked yet"}
 	DueClose          = lang.Text{"Bế mạc", "Close the meeting"}
 	DueNotice         = lang.Text{"In thông báo kết luận để ký", "Print the conclusions to sign"}
 	DueMinutes        = lang.Text{"In biên bản để ký", "Print the minutes to sign"}
-	DueSign           = lang.Text{"Biên bản đã ký", "The minutes are signed"}
+	DueSign           = lang.Text{"Biên bản đã ký", "Mark the minutes as signed"}
 	DueHandOver       = lang.Text{"Bàn giao", "Hand over"}
 )
 
@@ -67,21 +67,21 @@ var (
 	DueSetUp = map[meeting.Topic]lang.Text{
 		meeting.AskMembers: {"Ghi danh sách đơn vị", "Enter the members"},
 		meeting.AskPeople:  {"Ghi khách mời", "Enter the guests"},
-		meeting.AskAgenda:  {"Xem, sửa nghị trình", "Look over the agenda"},
-		meeting.AskBallots: {"Xem, sửa danh hiệu, thể lệ", "Look over what is voted on"},
-		meeting.AskPapers:  {"Xem, sửa phần đầu văn bản", "Look over quorum and papers"},
+		meeting.AskAgenda:  {"Xem, sửa nghị trình", "Review the agenda"},
+		meeting.AskBallots: {"Xem, sửa danh hiệu, thể lệ", "Review elections and awards"},
+		meeting.AskPapers:  {"Xem, sửa phần đầu văn bản", "Review meeting details"},
 	}
 	MissingTopics = map[string]lang.Text{
 		string(meeting.AskMembers):    {"đơn vị", "members"},
 		string(meeting.AskPeople):     {"khách mời", "guests"},
 		string(meeting.AskAgenda):     {"nghị trình", "agenda"},
-		string(meeting.AskBallots):    {"danh hiệu", "ballots"},
-		string(meeting.AskPapers):     {"văn bản", "papers"},
+		string(meeting.AskBallots):    {"danh hiệu", "elections"},
+		string(meeting.AskPapers):     {"văn bản", "details"},
 		string(meeting.NameChair):     {"chủ trì", "chair"},
 		string(meeting.NameSecretary): {"thư ký", "secretary"},
 		string(meeting.NameTellers):   {"kiểm phiếu", "tellers"},
 		string(meeting.WritePledge):   {"giao ước", "pledge"},
-		string(meeting.NamePlace):     {"địa điểm", "place"},
+		string(meeting.NamePlace):     {"địa điểm", "venue"},
 	}
 )
 

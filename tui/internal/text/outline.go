@@ -13,8 +13,8 @@ var (
 	ItemIndent    = lang.Text{"lùi thành mục con", "indent item"}
 	ItemOutdent   = lang.Text{"đưa lên cấp trên", "outdent item"}
 	SubItemAdd    = lang.Text{"thêm mục con", "add sub-item"}
-	NumberingOff  = lang.Text{"tắt đánh số tự động", "switch automatic numbering off"}
-	NumberingOn   = lang.Text{"bật đánh số tự động", "switch automatic numbering on"}
+	NumberingOff  = lang.Text{"tắt đánh số tự động", "turn automatic numbering off"}
+	NumberingOn   = lang.Text{"bật đánh số tự động", "turn automatic numbering on"}
 	LabelsRemove  = lang.Text{"xóa ký hiệu của mọi mục", "clear the labels of all items"}
 	ItemLevel     = lang.Text{"Cấp", "Level"}
 	ItemLabel     = lang.Text{"Ký hiệu", "Label"}
@@ -49,8 +49,10 @@ var (
 	LateSpeechItem = lang.Text{"Phát biểu ở mục nào?", "Under which item was the speech made?"}
 	LateSpeechWho  = lang.Text{"Ai đã phát biểu?", "Who spoke?"}
 	UnderItem      = lang.Text{"Thuộc mục", "Under item"}
-	UnderLastItem  = lang.Text{"mục họp sau cùng", "the item taken last"}
-	UnderItemHint  = lang.Text{"Nơi in trong biên bản; dùng ←→ để chọn.", "Where the minutes print it; choose with ←→."}
+	UnderLastItem  = lang.Text{"mục họp sau cùng", "the most recent item"}
+	UnderItemHint  = lang.Text{
+		"Nơi in trong biên bản; dùng ←→ để chọn.", "Where it appears in the minutes. Press ← or → to choose.",
+	}
 )
 
 // ItemNumber returns the number or label of an item as it is spoken: "3", "3.1"

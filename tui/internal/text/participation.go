@@ -62,8 +62,8 @@ var (
 		"Một nhóm, như “Ban chấp hành”. Tính tất cả thì để trống.",
 		"A group, such as “Committee”. Leave it empty to count everyone.",
 	}
-	CountGroupPresentLabel = lang.Text{"Nhóm có mặt", "Present from it"}
-	CountGroupSizeLabel    = lang.Text{"Tổng số của nhóm", "Its size"}
+	CountGroupPresentLabel = lang.Text{"Nhóm có mặt", "Present from group"}
+	CountGroupSizeLabel    = lang.Text{"Tổng số của nhóm", "Group size"}
 	CountGroupNumberHint   = lang.Text{
 		"Để trống nếu danh sách đã ghi ai thuộc nhóm này.", "Leave it empty if your list says who is in this group.",
 	}

@@ -12,10 +12,10 @@ var (
 	GuestsSection   = lang.Text{"Khách mời", "Guests"}
 	OfficersSection = lang.Text{"Điều hành", "Officers"}
 	QuorumLine      = lang.Text{"%d / %d có mặt", "%d / %d present"}
-	QuorumNeeds     = lang.Text{"cần %d (%v)", "%d needed (%v)"}
-	QuorumMet       = lang.Text{"✓ đủ để họp", "✓ quorum"}
-	QuorumMissing   = lang.Text{"! thiếu %d", "! %d short"}
-	UnitsNone       = lang.Text{"Ở đây sẽ là các đơn vị dự họp.", "The members will stand here."}
+	QuorumNeeds     = lang.Text{"cần %d (%v)", "quorum %d (%v)"}
+	QuorumMet       = lang.Text{"✓ đủ để họp", "✓ quorum met"}
+	QuorumMissing   = lang.Text{"! thiếu %d", "! %d more needed"}
+	UnitsNone       = lang.Text{"Chưa có đơn vị nào. Nhấn + để thêm.", "No members yet. Press + to add one."}
 	FindName        = lang.Text{"tìm tên", "find a name"}
 	StillMissing    = lang.Text{"Còn thiếu", "Still missing"}
 	CueQuorum       = lang.Text{
@@ -28,10 +28,10 @@ var (
 	LeftQuestion = lang.Text{"%s đã ra về?", "Has %s left?"}
 	LeftLine     = lang.Text{
 		"Đã được ghi có mặt từ trước. Nhấn Esc nếu vẫn đang dự.",
-		"Marked as present some time ago. Press Esc if they are still here.",
+		"They were marked present earlier. Press Esc if they are still here.",
 	}
 	MarkOther      = lang.Text{"vắng, người thay…", "absent, substitute…"}
-	MarkRest       = lang.Text{"còn lại có mặt", "all others present"}
+	MarkRest       = lang.Text{"còn lại có mặt", "mark all others present"}
 	UnitAdd        = lang.Text{"thêm đơn vị", "add member"}
 	UnitEdit       = lang.Text{"sửa tên, người dự", "edit member"}
 	UnitRemove     = lang.Text{"xóa đơn vị", "remove member"}
@@ -39,29 +39,30 @@ var (
 	SubstituteName = lang.Text{"Người được ủy quyền dự thay", "Substitute"}
 	SubstituteGone = lang.Text{"Người đại diện tự dự, không ủy quyền", "The representative attends in person"}
 	Authority      = lang.Text{"Giấy ủy quyền", "Authorised by"}
-	AuthorityHint  = lang.Text{"Số, ngày của giấy ủy quyền, nếu có.", "Number and date of the letter, if there is one."}
+	AuthorityHint  = lang.Text{"Số, ngày của giấy ủy quyền, nếu có.", "Optional. The number and date of the letter."}
 	ByAuthority    = lang.Text{"(ủy quyền)", "(substitute)"}
 	Honorific      = lang.Text{"Xưng hô", "Mr, Ms, Dr…"}
 	PersonName     = lang.Text{"Họ tên", "Name"}
-	Office         = lang.Text{"Chức vụ", "Office"}
-	Formerly       = lang.Text{"Trước là", "Formerly called"}
+	Office         = lang.Text{"Chức vụ", "Position"}
+	Formerly       = lang.Text{"Tên cũ", "Former name"}
 	FormerlyTip    = lang.Text{
-		"Tên cũ, nếu đã đổi: các năm trước theo tên ấy.",
-		"Its old name, if it was renamed: its earlier years go by that.",
+		"Không bắt buộc. Dùng để tra các năm trước khi đổi tên.",
+		"Optional. Links this member to earlier years under its old name.",
 	}
 	Phone       = lang.Text{"Điện thoại", "Telephone"}
 	PhoneOf     = lang.Text{"Điện thoại: %s", "Telephone: %s"}
 	ColAttendee = lang.Text{"Người dự", "Attended by"}
-	ColPerson   = lang.Text{"Họ tên, chức vụ", "Name and office"}
-	ArrivedAt   = lang.Text{"đến %s", "came %s"}
+	ColPerson   = lang.Text{"Họ tên, chức vụ", "Name and position"}
+	ArrivedAt   = lang.Text{"đến %s", "arrived %s"}
 	LeftAt      = lang.Text{"về %s", "left %s"}
-	StayEdit    = lang.Text{"sửa giờ đến, giờ về", "correct when they came or left"}
-	CameLabel   = lang.Text{"Đến lúc", "Came at"}
+	StayEdit    = lang.Text{"sửa giờ đến, giờ về", "correct arrival or leaving time"}
+	CameLabel   = lang.Text{"Đến lúc", "Arrived at"}
 	LeftLabel   = lang.Text{"Về lúc", "Left at"}
 	GuestAdd    = lang.Text{"thêm khách mời", "add guest"}
 	GuestRemove = lang.Text{"bỏ khách không dự", "remove guest"}
 	GuestsNone  = lang.Text{
-		"Ở đây sẽ là khách mời, theo thứ tự lễ tân.", "The guests will stand here, in order of precedence.",
+		"Chưa có khách mời. Nhấn + để thêm theo thứ tự lễ tân.",
+		"No guests yet. Press + to add them in order of precedence.",
 	}
 	OfficerAdd     = lang.Text{"thêm chủ trì, thư ký, Tổ kiểm phiếu", "add chair, secretary or teller"}
 	OfficerName    = lang.Text{"thêm %s", "add %s"}
@@ -69,13 +70,13 @@ var (
 	OfficerEdit    = lang.Text{"sửa tên, nhiệm vụ", "edit name or role"}
 	OfficerReplace = lang.Text{"cử người khác: %s", "name another %s"}
 	OfficerAway    = lang.Text{
-		"%s vắng, mà đang được ghi là %s: %s ở dòng ấy, màn hình 2, để cử người khác",
-		"%s is away, and down as %s: %s on that row, screen 2, names another",
+		"%s (%s) vắng mặt. Muốn cử người khác, chọn dòng ấy ở màn hình 2 rồi nhấn %s",
+		"%s (%s) is absent. To replace them, select them on screen 2 and press %s",
 	}
 	OfficerRemove = lang.Text{"bỏ khỏi danh sách", "remove"}
 	OfficersNone  = lang.Text{
-		"Ở đây sẽ là chủ trì, thư ký và Tổ kiểm phiếu.",
-		"The chair, the secretary and the tellers will stand here.",
+		"Chưa có chủ trì, thư ký, Tổ kiểm phiếu. Nhấn + để thêm.",
+		"No officers yet. Press + to add the chair, secretary or a teller.",
 	}
 	Role = lang.Text{"Nhiệm vụ", "Role"}
 )
@@ -112,8 +113,8 @@ var (
 	SpeechAdd      = lang.Text{"đăng ký phát biểu", "add speaker"}
 	SpeechBegin    = lang.Text{"mời phát biểu", "give the floor"}
 	SpeechEnd      = lang.Text{"kết thúc phát biểu", "end speech"}
-	SpeechPause    = lang.Text{"tạm dừng đồng hồ", "pause clock"}
-	SpeechResume   = lang.Text{"chạy tiếp đồng hồ", "resume clock"}
+	SpeechPause    = lang.Text{"tạm dừng đồng hồ", "pause timer"}
+	SpeechResume   = lang.Text{"chạy tiếp đồng hồ", "resume timer"}
 	SpeechNote     = lang.Text{"ghi nội dung", "note what is said"}
 	SpeechWithdraw = lang.Text{"thôi phát biểu", "withdraw"}
 	SpeechEdit     = lang.Text{"sửa đăng ký", "edit"}
@@ -125,7 +126,7 @@ var (
 	Speaker      = lang.Text{"Người phát biểu", "Speaker"}
 	Topic        = lang.Text{"Chủ đề", "Topic"}
 	LimitMinutes = lang.Text{"Thời gian (phút)", "Limit (minutes)"}
-	LimitHint    = lang.Text{"0: không giới hạn.", "0: no limit."}
+	LimitHint    = lang.Text{"Nhập 0 nếu không giới hạn.", "Enter 0 for no limit."}
 	ColLimit     = lang.Text{"Giới hạn", "Limit"}
 	ClockUp      = lang.Text{"Đang phát biểu", "Speaking"}
 	ClockLeft    = lang.Text{"Thời gian còn lại", "Time left"}
@@ -162,11 +163,11 @@ var attendanceEventNames = map[string]lang.Text{
 	"membership-changed":  {"thay đổi thành viên", "membership"},
 	"chair-taken":         {"chuyển quyền điều hành", "chair handed over"},
 	"interest-declared":   {"báo có lợi ích liên quan", "interest declared"},
-	"roster-taken":        {"lấy danh sách đơn vị", "members taken from a file"},
+	"roster-taken":        {"lấy danh sách đơn vị", "members imported"},
 	"units-marked":        {"điểm danh", "attendance"},
-	"stay-corrected":      {"sửa giờ đến, giờ về", "times of coming and leaving corrected"},
+	"stay-corrected":      {"sửa giờ đến, giờ về", "arrival or leaving time corrected"},
 	"substitute-named":    {"ủy quyền dự thay", "substitute"},
-	"cluster-heads-named": {"Trưởng, Phó năm nay", "who leads this year"},
+	"cluster-heads-named": {"Trưởng, Phó năm nay", "this year's leaders named"},
 }
 
 // speechEventNames names the event types of speeches.

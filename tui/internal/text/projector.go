@@ -19,7 +19,7 @@ var (
 	}
 	ProjectorMirrorNote = lang.Text{
 		"Phòng họp thấy chính màn hình này, nên ghi chép được che đi. F9 đổi sang màn hình làm việc và trở lại.",
-		"The room sees this very screen, so your notes are hidden. F9 switches to the working view and back.",
+		"The room sees this screen, so your notes are hidden. F9 switches to the working view and back.",
 	}
 )
 

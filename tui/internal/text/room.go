@@ -26,16 +26,16 @@ var (
 	RoomChoose      = lang.Text{"Chọn %d trên %d", "%d to be chosen from %d"}
 	RoomSeats       = lang.Text{"Có %d chỉ tiêu", "%d seat(s)"}
 	RoomPledge      = lang.Text{"Ký giao ước thi đua năm %d", "Signing the pledge for %d"}
-	RoomSigned      = lang.Text{"%d trên %d đơn vị đã ký", "%d of %d have signed"}
+	RoomSigned      = lang.Text{"%d trên %d đơn vị đã ký", "Signed by %d of %d"}
 	RoomSignedLast  = lang.Text{"Vừa ký: %s", "Just signed: %s"}
 	RoomActions     = lang.Text{"Việc đã giao kỳ trước", "Actions from earlier meetings"}
 	RoomScores      = lang.Text{"Bảng điểm", "Scores"}
 	RoomVoting      = lang.Text{"Mời các đơn vị bỏ phiếu", "Please cast your votes"}
 	RoomCounting    = lang.Text{"Đang kiểm phiếu", "Counting the votes"}
 	RoomRecounting  = lang.Text{"Đang kiểm phiếu lần hai", "Counting a second time"}
-	RoomOfPapers    = lang.Text{"%d trên %d phiếu", "%d of %d papers"}
-	RoomPapers      = lang.Text{"Đã kiểm %d trên %d phiếu", "%d of %d papers counted"}
-	RoomValid       = lang.Text{"%d phiếu hợp lệ trên %d", "%d valid paper(s) of %d"}
+	RoomOfPapers    = lang.Text{"%d trên %d phiếu", "%d of %d ballot papers"}
+	RoomPapers      = lang.Text{"Đã kiểm %d trên %d phiếu", "%d of %d ballot papers counted"}
+	RoomValid       = lang.Text{"%d phiếu hợp lệ trên %d", "%d of %d ballot papers valid"}
 	RoomNeeded      = lang.Text{"cần %d", "%d needed"}
 	RoomHands       = lang.Text{"Mời biểu quyết", "Please vote"}
 	RoomMotion      = lang.Text{"Đang biểu quyết", "Now voting on"}
@@ -48,8 +48,8 @@ var (
 	RoomAgainst     = lang.Text{"%d không đồng ý", "%d against"}
 	RoomNeither     = lang.Text{"%d không ý kiến", "%d abstained"}
 	RoomTie         = lang.Text{"Bằng phiếu, còn %d chỉ tiêu", "A tie for %d seat(s)"}
-	RoomTieAsk      = lang.Text{"Chờ ý kiến chủ trì", "The Chair will say how it is settled"}
-	RoomOpen        = lang.Text{"Còn %d chỉ tiêu", "%d seat(s) left open"}
+	RoomTieAsk      = lang.Text{"Chờ ý kiến chủ trì", "Awaiting the Chair's ruling"}
+	RoomOpen        = lang.Text{"Còn %d chỉ tiêu", "%d seat(s) unfilled"}
 	RoomPage        = lang.Text{"Trang %d/%d", "Page %d/%d"}
 	ClockDone       = lang.Text{"Hết thời gian", "Time is up"}
 )
@@ -58,13 +58,13 @@ var (
 var (
 	RoomHideKey        = lang.Text{"hiện trang tiêu đề", "title slide"}
 	RoomWouldSee       = lang.Text{"F9: %s", "F9: %s"}
-	RoomPane           = lang.Text{"F9 phòng xem", "F9 the room sees"}
+	RoomPane           = lang.Text{"F9 phòng xem", "F9 room view"}
 	RoomSees           = lang.Text{"phòng: %s", "room: %s"}
 	RoomSeesThis       = lang.Text{"phòng xem màn hình này", "the room sees this screen"}
 	RoomSendMessage    = lang.Text{"nhắn phòng một câu, thông báo", "message to the room"}
-	RoomShow           = lang.Text{"phòng xem gì", "what the room sees"}
+	RoomShow           = lang.Text{"phòng xem gì", "choose what the room sees"}
 	RoomCover          = lang.Text{"đổi sang màn hình phòng họp và trở lại", "switch to the room view and back"}
-	RoomHide           = lang.Text{"hiện ngay trang tiêu đề, và trở lại", "show the title slide at once, and back"}
+	RoomHide           = lang.Text{"bật, tắt trang tiêu đề", "toggle the title slide"}
 	SlideThemeName     = lang.Text{"màu trang chiếu", "slide colours"}
 	SlideThemeAuto     = lang.Text{"Tự chọn theo hội nghị", "Automatic"}
 	SlideThemeAutoNote = lang.Text{
@@ -72,49 +72,49 @@ var (
 		"Red and gold for a meeting in Vietnamese, unless you use the light or high-contrast theme.",
 	}
 	RoomFollow       = lang.Text{"Theo diễn biến hội nghị", "Follow the meeting"}
-	RoomText         = lang.Text{"Thông báo…", "A message…"}
-	RoomPause        = lang.Text{"Giải lao…", "A break…"}
+	RoomText         = lang.Text{"Thông báo…", "Show a message…"}
+	RoomPause        = lang.Text{"Giải lao…", "Announce a break…"}
 	RoomTextAsk      = lang.Text{"Lời nhắn", "Message"}
-	RoomTextHint     = lang.Text{"Phòng họp thấy lời này khi ghi xong.", "The room sees it once it is saved."}
+	RoomTextHint     = lang.Text{"Phòng họp thấy lời này khi ghi xong.", "The room sees the message when you save it."}
 	RoomMinutes      = lang.Text{"Số phút", "Minutes"}
-	RoomBreakText    = lang.Text{"Lời trên màn hình", "Words on the screen"}
+	RoomBreakText    = lang.Text{"Nội dung hiển thị", "Text to show"}
 	RoomBehindSlide  = lang.Text{"F12", "F12"}
-	RoomDisconnected = lang.Text{"chờ chương trình", "waiting for the program"}
+	RoomDisconnected = lang.Text{"chờ chương trình", "waiting for thuky"}
 )
 
 // Questions and advice that help the secretary to set up the audience's display
 // in advance.
 var (
-	CountVisibilityLabel = lang.Text{"Khi kiểm phiếu, phòng thấy", "Of the count, the room sees"}
+	CountVisibilityLabel = lang.Text{"Khi kiểm phiếu, phòng thấy", "During the count, show"}
 	CountVisibilityHint  = lang.Text{
 		"← → chọn. Số phiếu mà phòng không thấy thì màn hình này cũng giấu đến khi công bố.",
-		"← → choose. Totals that the room does not see are hidden here too, until declared.",
+		"Press ← or → to choose. Totals hidden from the room are also hidden here until declared.",
 	}
 	GuestIntroduce    = lang.Text{"Giới thiệu đại biểu: %s", "Introduce a guest: %s"}
 	GuestIntroduceWho = lang.Text{"Đang giới thiệu đại biểu nào?", "Which guest is being introduced?"}
-	GuestWho          = lang.Text{"Ai phát biểu?", "Who speaks?"}
+	GuestWho          = lang.Text{"Ai phát biểu?", "Who is speaking?"}
 	AwakeWindows      = lang.Text{
 		"Thuky giữ màn hình luôn sáng. Hãy cắm sạc, đừng gập máy; máy nào chiếu bằng trình duyệt thì tắt chế độ ngủ của máy đó.",
-		"Thuky keeps this screen lit. Plug in and leave the lid open; where a browser shows the room, turn that computer’s sleep off.",
+		"Thuky keeps this screen on. Plug in the charger and leave the lid open. If another computer shows the room view, turn off its sleep mode.",
 	}
 	AwakeElsewhere = lang.Text{
 		"Để máy chiếu không tối: cắm sạc, tắt chế độ ngủ và tự tắt màn hình trong cài đặt của máy.",
-		"So that the projector never goes dark: plug in, and turn off sleep and screen blanking in the system’s settings.",
+		"To keep the projector on, plug in the charger and turn off sleep and screen blanking in your system settings.",
 	}
 )
 
 // CountVisibilities describes how much of a secret count the audience sees. Its
 // keys are the values of roomview.CountVisibility.
 var CountVisibilities = map[string]lang.Text{
-	"":        {"từng phiếu", "paper by paper"},
-	"number":  {"chỉ số phiếu đã kiểm", "the number of papers only"},
-	"nothing": {"không gì cả, đến khi công bố", "nothing until it is declared"},
+	"":        {"từng phiếu", "each ballot paper"},
+	"number":  {"chỉ số phiếu đã kiểm", "progress only"},
+	"nothing": {"không gì cả, đến khi công bố", "nothing until declared"},
 }
 
 // Names of the scenes of the room view.
 var (
 	SceneSlide      = lang.Text{"trang tiêu đề", "title slide"}
-	SceneItem       = lang.Text{"mục đang diễn ra", "the running item"}
+	SceneItem       = lang.Text{"mục đang diễn ra", "the current item"}
 	SceneRoll       = lang.Text{"điểm danh", "the roll call"}
 	SceneSpeaker    = lang.Text{"người phát biểu", "the speaker"}
 	SceneGuest      = lang.Text{"đại biểu", "a guest"}
@@ -122,7 +122,7 @@ var (
 	SceneCount      = lang.Text{"kiểm phiếu", "the count"}
 	SceneHands      = lang.Text{"biểu quyết", "a vote"}
 	SceneResult     = lang.Text{"kết quả", "the result"}
-	SceneTable      = lang.Text{"bảng kết quả", "the table of the result"}
+	SceneTable      = lang.Text{"bảng kết quả", "the results table"}
 	SceneDecision   = lang.Text{"quyết định", "a resolution"}
 	SceneScores     = lang.Text{"bảng điểm", "the scores"}
 	SceneActions    = lang.Text{"việc đã giao", "the actions"}

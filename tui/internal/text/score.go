@@ -8,43 +8,43 @@ import (
 // Texts about scores and scoring criteria.
 var (
 	ScoresName      = lang.Text{"Điểm", "Scores"}
-	ScoresOf        = lang.Text{"%d / %d đơn vị có điểm", "%d of %d have scores"}
+	ScoresOf        = lang.Text{"%d / %d đơn vị có điểm", "%d of %d scored"}
 	ScoresLack      = lang.Text{"thiếu %d", "%d missing"}
 	RankingSection  = lang.Text{"Bảng điểm", "Scores"}
 	CriteriaSection = lang.Text{"Tiêu chí", "Criteria"}
 	RegisterSection = lang.Text{"Đăng ký thi đua", "Entries"}
 	ScoresCrossed   = lang.Text{"nhập điểm thẩm định", "enter verified scores"}
-	ScoresSelf      = lang.Text{"nhập điểm tự chấm", "enter their own scores"}
+	ScoresSelf      = lang.Text{"nhập điểm tự chấm", "enter self-assessed scores"}
 	ScoresNone      = lang.Text{
-		"Ở đây sẽ là điểm và thứ hạng của các đơn vị.", "The scores and ranks of the members will stand here.",
+		"Chưa có điểm.", "No scores yet.",
 	}
 	ScoresFirst = lang.Text{
 		"Chưa có tiêu chí: nhấn → rồi + để thêm, hoặc Ctrl+O lấy điểm từ tệp.",
-		"No criteria yet: press → and + to add them, or Ctrl+O for a file.",
+		"No criteria yet. Press → then + to add one, or Ctrl+O to import.",
 	}
 	ScoresUsed = lang.Text{
-		"Điểm thẩm định; nơi chưa có thì điểm tự chấm. Điểm thưởng cộng vào, điểm trừ trừ đi.",
-		"Verified scores, else their own. Bonuses are added, penalties taken off.",
+		"Lấy điểm thẩm định, nếu chưa có thì lấy điểm tự chấm. Tổng đã tính điểm thưởng, điểm trừ.",
+		"Verified scores replace self-assessed ones. Totals include bonuses and penalties.",
 	}
 	ColRank      = lang.Text{"Hạng", "Rank"}
-	ColSelf      = lang.Text{"Tự chấm", "Own"}
+	ColSelf      = lang.Text{"Tự chấm", "Self"}
 	ColTotal     = lang.Text{"Tổng", "Total"}
 	RankTied     = lang.Text{"%d=", "%d="}
 	CriteriaNone = lang.Text{
-		"Ở đây sẽ là các tiêu chí; có thể dán cả danh sách, mỗi dòng một tiêu chí.",
-		"The criteria will stand here; a whole list can be pasted, one a line.",
+		"Chưa có tiêu chí. Nhấn + để thêm, hoặc dán danh sách, mỗi dòng một tiêu chí.",
+		"No criteria yet. Press + to add one, or paste a list with one per line.",
 	}
 	CriterionAdd    = lang.Text{"thêm tiêu chí", "add criterion"}
 	CriterionEdit   = lang.Text{"sửa tiêu chí", "edit criterion"}
 	CriterionRemove = lang.Text{"xóa tiêu chí", "remove criterion"}
 	CriterionName   = lang.Text{"Tiêu chí", "Criterion"}
-	CriterionKind   = lang.Text{"Loại điểm", "Kind"}
+	CriterionKind   = lang.Text{"Loại điểm", "Type"}
 	CriterionMax    = lang.Text{"Điểm tối đa", "Maximum"}
-	CriterionMaxTip = lang.Text{"0: không giới hạn.", "0: none."}
+	CriterionMaxTip = lang.Text{"Nhập 0 nếu không giới hạn.", "Enter 0 for no limit."}
 	ColMax          = lang.Text{"Tối đa", "Max"}
 	NoMax           = lang.Text{"không giới hạn", "none"}
-	MaxSum          = lang.Text{"Tổng điểm chuẩn: %s", "Basic points in all: %s"}
-	MaxOf           = lang.Text{"%s · tối đa %s", "%s · at most %s"}
+	MaxSum          = lang.Text{"Tổng điểm chuẩn: %s", "Total basic points: %s"}
+	MaxOf           = lang.Text{"%s · tối đa %s", "%s · maximum %s"}
 )
 
 // CriterionKinds holds the display name of each type of scoring criterion. The
@@ -63,34 +63,34 @@ var (
 	RegisterRestore = lang.Text{"đủ điều kiện trở lại", "eligible again"}
 	RegisterRemove  = lang.Text{"xóa dòng nhập nhầm", "delete an entry made by mistake"}
 	RegisterUnit    = lang.Text{"Đơn vị", "Member"}
-	RegisterNames   = lang.Text{"Đăng ký cho", "Who is entered"}
+	RegisterNames   = lang.Text{"Đăng ký cho", "Entrants"}
 	RegisterHint    = lang.Text{
 		"Cá nhân, tập thể: mỗi dòng một tên, dán được cả danh sách. Để trống: chính đơn vị đăng ký.",
-		"People or groups, one a line; lists can be pasted. Empty: the member itself.",
+		"One person or group per line. Leave it empty to enter the member itself.",
 	}
 	RegisterNone = lang.Text{
-		"Ở đây sẽ là những đơn vị đã đăng ký danh hiệu.", "Those who have entered for an award will stand here.",
+		"Chưa có đăng ký nào. Nhấn + để thêm.", "No entries yet. Press + to add one.",
 	}
 	RegisterEligible = lang.Text{"✓ đủ điều kiện", "✓ eligible"}
 	RegisterStruck   = lang.Text{"✗ bị loại", "✗ ruled out"}
 	FunnelLine       = lang.Text{"%d đăng ký · %d bị loại · còn %d", "%d entered · %d ruled out · %d remain"}
 	FunnelReason     = lang.Text{"%s\u00a0(%d)", "%s\u00a0(%d)"} // keeps the number on the same line
-	FunnelWhole      = lang.Text{"cả %d danh hiệu: %s", "all %d together: %s"}
+	FunnelWhole      = lang.Text{"cả %d danh hiệu: %s", "all %d awards: %s"}
 )
 
 // Texts for using scores and the entries for awards to nominate candidates and
 // to break ties.
 var (
 	NominateTop      = lang.Text{"đề cử theo điểm", "nominate by score"}
-	NominateTopCount = lang.Text{"Số đơn vị điểm cao nhất", "How many of the best"}
+	NominateTopCount = lang.Text{"Số đơn vị điểm cao nhất", "Number to nominate"}
 	NominateTopHint  = lang.Text{
 		"Bằng điểm ở vị trí cuối thì đề cử tất cả các đơn vị bằng điểm.",
-		"Of a tie for the last place, all are nominated.",
+		"Everyone tied at the cut-off is nominated.",
 	}
 	ByScore            = lang.Text{"chủ trì căn cứ kết quả chấm điểm", "the Chair, by the scores"}
 	StruckOut          = lang.Text{"bị loại khi đăng ký: %s", "ruled out: %s"}
-	NominateRegistered = lang.Text{"đề cử theo đăng ký", "nominate those entered"}
-	NominatedSoFar     = lang.Text{"đã có %d, vừa ghi %s", "%d so far, the last: %s"}
+	NominateRegistered = lang.Text{"đề cử theo đăng ký", "nominate the entrants"}
+	NominatedSoFar     = lang.Text{"đã có %d, vừa ghi %s", "%d so far, latest: %s"}
 	NominatedMany      = lang.Text{"Đã đề cử %d.", "%d nominated."}
 	ScoreRank          = lang.Text{"%s điểm · hạng %d", "%s points · rank %d"}
 	ScoreReason        = lang.Text{"Điểm: %s.", "Scores: %s."}

@@ -9,13 +9,13 @@ import (
 var (
 	SearchName    = lang.Text{"tìm trong mọi hội nghị", "search all meetings"}
 	SearchReading = lang.Text{"đang đọc hội nghị %d trên %d…", "reading meeting %d of %d…"}
-	SearchCount   = lang.Text{"%d kết quả trong %d hội nghị", "%d found in %d meeting(s)"}
+	SearchCount   = lang.Text{"%d kết quả trong %d hội nghị", "%d result(s) in %d meeting(s)"}
 	SearchUnread  = lang.Text{"%d hội nghị không đọc được", "%d meeting(s) cannot be read"}
 	SearchItem    = lang.Text{"mục nghị trình", "agenda item"}
 	SearchText    = lang.Text{"trong biên bản", "in the minutes"}
 	SearchHint    = lang.Text{
 		"Tên đơn vị, người, danh hiệu, quyết định, ý kiến chỉ đạo, tên mục, chữ trong biên bản; thêm năm để thu hẹp: “thanh tra 2020”.",
-		"A name, an office or award, a resolution, an action, an agenda item or words of the minutes; add a year to narrow it down: “treasurer 2025”.",
+		"Search names, elections, awards, resolutions, actions, agenda items and minutes. Add a year to narrow the search, as in “treasurer 2025”.",
 	}
 )
 
@@ -29,13 +29,13 @@ var Outcomes = map[meeting.Outcome]lang.Text{
 	meeting.NotProposed:  {"không được đề nghị", "not chosen"},
 	meeting.NotElected:   {"không được bầu", "not elected"},
 	meeting.Declined:     {"không nhận nhiệm vụ", "declined"},
-	meeting.ToCouncil:    {"chuyển Hội đồng", "referred to the parent body"},
+	meeting.ToCouncil:    {"chuyển Hội đồng", "referred to the parent organisation"},
 	meeting.WithdrewName: {"xin rút", "withdrawn"},
 	meeting.NotEligible:  {"không đủ điều kiện", "not eligible"},
 	meeting.Done:         {"đã làm xong", "done"},
 	meeting.ToDo:         {"chưa làm xong", "not done"},
 	meeting.InForce:      {"quyết định", "resolution"},
-	meeting.StruckOut:    {"không còn hiệu lực", "no longer holds"},
+	meeting.StruckOut:    {"không còn hiệu lực", "no longer in force"},
 	meeting.OnRegister:   {"đã đăng ký", "entered"},
 	meeting.OffRegister:  {"đăng ký, bị loại", "ruled out"},
 	meeting.Represents:   {"đại diện", "represents"},
@@ -49,13 +49,13 @@ var Outcomes = map[meeting.Outcome]lang.Text{
 var (
 	UnitYears      = lang.Text{"%s qua các năm", "%s over the years"}
 	YearMeeting    = lang.Text{"%d · %s", "%d · %s"}
-	YearCalled     = lang.Text{"Tên khi ấy", "Called then"}
+	YearCalled     = lang.Text{"Tên khi ấy", "Name at the time"}
 	YearAttended   = lang.Text{"Tham dự", "Attended"}
 	YearBy         = lang.Text{"%s: %s", "%s: %s"}
 	YearInPlaceOf  = lang.Text{" (dự thay %s)", " (in place of %s)"}
-	YearLate       = lang.Text{"đến muộn", "came late"}
+	YearLate       = lang.Text{"đến muộn", "arrived late"}
 	YearScore      = lang.Text{"Chấm điểm", "Score"}
-	YearRank       = lang.Text{"%v điểm, thứ %d trên %d đơn vị", "%v points, no. %d of %d members"}
+	YearRank       = lang.Text{"%v điểm, thứ %d trên %d đơn vị", "%v points, ranked %d of %d"}
 	YearTied       = lang.Text{" (bằng điểm)", " (tied)"}
 	YearRegistered = lang.Text{"Đăng ký", "Entered for"}
 	YearNominated  = lang.Text{"Đề cử", "Nominated"}
@@ -73,27 +73,27 @@ var (
 	DeleteName     = lang.Text{"xóa hội nghị", "delete the meeting"}
 	DeleteState    = lang.Text{"Năm %d, %s.", "%d, %s."}
 	MeetingReading = lang.Text{"đang đọc hội nghị…", "reading the meeting…"}
-	DeleteEvents   = lang.Text{"%d việc đã ghi", "%d events"}
-	DeletePapers   = lang.Text{"%d phiếu đã nhập", "%d ballot papers"}
+	DeleteEvents   = lang.Text{"%d việc đã ghi", "%d event(s)"}
+	DeletePapers   = lang.Text{"%d phiếu đã nhập", "%d ballot paper(s)"}
 	DeleteDecided  = lang.Text{"%d quyết định", "%d resolution(s)"}
 	DeleteLoses    = lang.Text{
 		"Sẽ mất: %s. Văn bản đã xuất ra tệp thì còn, nhưng không xuất lại được nữa.",
-		"This will be lost: %s. Papers exported to files stay, but cannot be exported again.",
+		"You will lose %s. Documents already exported are kept, but cannot be exported again.",
 	}
 	DeleteBackup = lang.Text{
 		"Trước khi xóa, toàn bộ được sao lưu vào thư mục backups cạnh %s.",
-		"Before that, everything is backed up into the folder backups beside %s.",
+		"A full backup is saved first, in the “backups” folder next to %s.",
 	}
 	DeleteForGood = lang.Text{
 		"Xóa rồi thì không hoàn tác được; chỉ lấy lại được từ bản sao lưu ấy.",
-		"A deletion cannot be undone: only that backup brings the meeting back.",
+		"You cannot undo this. The meeting can only be restored from that backup.",
 	}
-	DeletePrompt  = lang.Text{"Gõ tên hội nghị, hoặc “%s”:", "Type the meeting's name, or the organisation's, “%s”:"}
-	DeleteWrong   = lang.Text{"Tên vừa gõ không khớp: chưa xóa gì.", "That is not the name: nothing was deleted."}
+	DeletePrompt  = lang.Text{"Gõ tên hội nghị, hoặc “%s”:", "To confirm, type the meeting's title or “%s”:"}
+	DeleteWrong   = lang.Text{"Tên vừa gõ không khớp: chưa xóa gì.", "The name does not match. Nothing was deleted."}
 	DeleteUnder   = lang.Text{"Đang sao lưu rồi xóa…", "Backing up, then deleting…"}
-	DeletedName   = lang.Text{"Đã xóa hội nghị", "The meeting is deleted"}
-	DeletedBackup = lang.Text{"Bản sao lưu trước khi xóa:", "The backup made before:"}
+	DeletedName   = lang.Text{"Đã xóa hội nghị", "Meeting deleted"}
+	DeletedBackup = lang.Text{"Bản sao lưu trước khi xóa:", "Backup saved before deletion:"}
 	DeletedBack   = lang.Text{
-		"Muốn lấy lại: đóng chương trình, rồi gõ hai lệnh", "To have it back: close the program, then enter",
+		"Muốn lấy lại: đóng chương trình, rồi gõ hai lệnh", "To restore it, quit thuky and run these commands:",
 	}
 )

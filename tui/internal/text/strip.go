@@ -18,8 +18,8 @@ var (
 
 // Texts of the control strip during a vote.
 var (
-	StripPaper      = lang.Text{"phiếu %d/%d", "paper %d/%d"}
-	StripLastPaper  = lang.Text{"vừa ghi phiếu %d: %s", "paper %d was: %s"}
+	StripPaper      = lang.Text{"phiếu %d/%d", "ballot paper %d/%d"}
+	StripLastPaper  = lang.Text{"vừa ghi phiếu %d: %s", "ballot paper %d: %s"}
 	StripMarking    = lang.Text{"✎ đang đánh dấu", "✎ marking"}
 	StripCheckPaper = lang.Text{
 		"Hãy xem lại lá phiếu này. Nếu đã nhập đúng, nhấn Enter.",

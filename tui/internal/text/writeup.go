@@ -12,9 +12,11 @@ var (
 		"Biên bản ghi ngày họp đó và chỉ những giờ bạn nhập.",
 		"The minutes keep that date, and only the times that you give.",
 	}
-	WriteUpNo      = lang.Text{"Họp bây giờ", "Hold it now"}
-	WriteUpNotYet  = lang.Text{"Chưa họp", "It is still to be held"}
-	WriteUpNoNote  = lang.Text{"Biên bản ghi ngày giờ theo đồng hồ của máy.", "The minutes take the date and times from the clock."}
+	WriteUpNo     = lang.Text{"Họp bây giờ", "Hold it now"}
+	WriteUpNotYet = lang.Text{"Chưa họp", "It has not taken place yet"}
+	WriteUpNoNote = lang.Text{
+		"Biên bản ghi ngày giờ theo đồng hồ của máy.", "The minutes take the date and times from the clock.",
+	}
 	WriteUpStarted = lang.Text{
 		"Hãy nhập các việc theo thứ tự đã diễn ra. Ctrl+T để ghi giờ.",
 		"Enter things in the order in which they happened. To give a time, press Ctrl+T.",
@@ -27,7 +29,7 @@ var (
 	WriteUpOpened  = lang.Text{"Hội nghị khai mạc lúc mấy giờ?", "When did the meeting open?"}
 	WriteUpClosed  = lang.Text{"Hội nghị kết thúc lúc mấy giờ?", "When did the meeting close?"}
 	WriteUpTimeTip = lang.Text{"Nếu biết giờ, hãy nhấn Ctrl+T.", "If you know the time, press Ctrl+T."}
-	GiveTimeName   = lang.Text{"ghi giờ", "give a time"}
+	GiveTimeName   = lang.Text{"ghi giờ", "enter a time"}
 	GiveTimeLabel  = lang.Text{"Giờ", "Time"}
 	GiveTimeHint   = lang.Text{"Để trống nếu không biết giờ.", "Leave it empty if you do not know."}
 	DateOnlyLabel  = lang.Text{"Ngày họp", "Date"}

@@ -1,0 +1,184 @@
+package text
+
+import (
+	"flag"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting/lang"
+)
+
+var listFile = flag.String("strings", "", "write all texts, with their names and the files that use them, to this file")
+
+// moduleRoot is the root of the module, relative to this package.
+const moduleRoot = "../../.."
+
+// A namedText is a text literal and the top-level declaration that contains it.
+type namedText struct {
+	name string
+	file string // relative to moduleRoot
+	text lang.Text
+}
+
+// screenTexts returns the texts of this package, the meeting's refusals and the
+// chair's script.
+func screenTexts(t *testing.T) (texts []namedText) {
+	t.Helper()
+	files, err := filepath.Glob("*.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, file := range files {
+		files[i] = "tui/internal/text/" + file
+	}
+	files = append(files, "meeting/fault.go", "meeting/event.go", "meeting/head_count.go", "meeting/writeup.go",
+		"meeting/agenda_part.go", "meeting/phrase/cues.go")
+	for _, file := range files {
+		if !strings.HasSuffix(file, "_test.go") {
+			texts = append(texts, namedTextsIn(t, file)...)
+		}
+	}
+	return texts
+}
+
+// namedTextsIn returns the text literals of a file in source order.
+func namedTextsIn(t *testing.T, file string) (texts []namedText) {
+	t.Helper()
+	source, err := parser.ParseFile(token.NewFileSet(), filepath.Join(moduleRoot, file), nil, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ast.Inspect(source, func(n ast.Node) bool {
+		var name string
+		switch n := n.(type) {
+		case *ast.ValueSpec:
+			name = n.Names[0].Name
+		case *ast.FuncDecl:
+			name = n.Name.Name
+		default:
+			return true
+		}
+		for _, text := range textLiteralsIn(n) {
+			texts = append(texts, namedText{name, file, text})
+		}
+		return false
+	})
+	return texts
+}
+
+// bannedTerms maps a pattern for a term that the glossary rules out to the term
+// to use instead. It omits words that also have an allowed meaning, such as
+// "take", "hold" and "title".
+var bannedTerms = map[string]string{
+	`papers?`:                        "ballot paper or document",
+	`sheets?`:                        "worksheet or combined ballot paper",
+	`halls?`:                         "room or room view",
+	`second place`:                   "second backup location",
+	`units?`:                         "member",
+	`body|bodies|clusters?`:          "organisation",
+	`tasks?|follow-ups?|directives?`: "action",
+	`kinds?`:                         "type",
+	`faults?`:                        "error",
+	`adjourned`:                      "closed",
+	`machines?`:                      "computer or device",
+	`(take|takes|taken) back`:        "undo",
+	`stands? here`:                   "appear",
+	`mend(ed)?|put it right`:         "correct",
+	`spoilt`:                         "invalid",
+	`(go|goes) on`:                   "continue",
+}
+
+// allowedPhrases matches placeholders, and phrases in which a banned term is
+// correct.
+var allowedPhrases = regexp.MustCompile(`(?i)\{\w+\}|--\w+|ballot papers?|(attendance|sign-in|tally) sheet`)
+
+// searchTerms names the lists of words that users may type. They are never
+// shown, and include old terms on purpose.
+var searchTerms = []string{"Synonyms"}
+
+func TestTexts_UseGlossaryTerms(t *testing.T) {
+	texts := slices.DeleteFunc(screenTexts(t), func(n namedText) bool { return slices.Contains(searchTerms, n.name) })
+	for term, instead := range bannedTerms {
+		pattern := regexp.MustCompile(`(?i)\b(` + term + `)\b`)
+		for _, n := range texts {
+			english := n.text[lang.English]
+			if found := pattern.FindString(allowedPhrases.ReplaceAllString(english, "")); found != "" {
+				t.Errorf("%s: %s: %q says %q; use %s", n.file, n.name, english, found, instead)
+			}
+		}
+	}
+}
+
+// With -strings, the test also writes the list for a proofreader.
+func TestTexts_AreAllUsed(t *testing.T) {
+	uses := identifierUses(t)
+	var list strings.Builder
+	list.WriteString("name\tdeclared in\tEnglish\tVietnamese\tused in\n")
+	for _, n := range screenTexts(t) {
+		files := uses[filepath.Base(filepath.Dir(n.file))+"."+n.name]
+		if len(files) < 2 { // the declaration counts as one use
+			t.Errorf("%s: %s is never used", n.file, n.name)
+		}
+		files = slices.Clone(files)
+		if i := slices.Index(files, n.file); i >= 0 {
+			files = slices.Delete(files, i, i+1)
+		}
+		fmt.Fprintf(&list, "%s\t%s\t%s\t%s\t%s\n",
+			n.name, n.file, n.text[lang.English], n.text[lang.Vietnamese], strings.Join(slices.Compact(files), " "))
+	}
+	if *listFile == "" {
+		return
+	}
+	if err := os.WriteFile(*listFile, []byte(list.String()), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// identifierUses maps each "package.Name" in the module to the files that
+// mention it, with one element per mention. It ignores tests.
+func identifierUses(t *testing.T) map[string][]string {
+	t.Helper()
+	uses := map[string][]string{}
+	err := fs.WalkDir(os.DirFS(moduleRoot), ".", func(file string, _ fs.DirEntry, err error) error {
+		if err != nil || !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") {
+			return err
+		}
+		source, err := parser.ParseFile(token.NewFileSet(), filepath.Join(moduleRoot, file), nil, 0)
+		if err != nil {
+			return err
+		}
+		for _, name := range qualifiedNames(source) {
+			uses[name] = append(uses[name], file)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return uses
+}
+
+// qualifiedNames returns each identifier in source as "package.Name". It
+// assumes that one without a qualifier belongs to the package of source.
+func qualifiedNames(source *ast.File) (names []string) {
+	for n := range ast.Preorder(source) {
+		switch n := n.(type) {
+		case *ast.SelectorExpr:
+			if qualifier, ok := n.X.(*ast.Ident); ok {
+				names = append(names, qualifier.Name+"."+n.Sel.Name)
+			}
+		case *ast.Ident:
+			names = append(names, source.Name.Name+"."+n.Name)
+		}
+	}
+	return names
+}

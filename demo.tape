@@ -29,7 +29,7 @@ Ctrl+B
 Sleep 900ms
 Ctrl+B
 Sleep 900ms
-Wait+Screen /Begin item 4/
+Wait+Screen /Start item 4/
 Type "The accounts were received."
 Sleep 400ms
 Escape

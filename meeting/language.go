@@ -223,6 +223,10 @@ var personTerms = [...][]string{
 		"edit member, representative", "edit name, office",
 		"The representative attends in person", "No substitute",
 		"on itself", "on themselves",
+		"election or award", "election",
+		"Election or award", "Election",
+		"elections or awards", "elections",
+		"elections and awards", "elections",
 	},
 }
 

@@ -23,5 +23,5 @@ func TestIntro_AppearsOncePerScreen(t *testing.T) {
 	s.WantNot("Nghị trình: ▶")
 	s.Find("một màn hình")
 	s.Press("4")
-	s.WantNot("Gõ tên để đề cử")
+	s.WantNot("Gõ tên để đề cử. Ai xin rút")
 }

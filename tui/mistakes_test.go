@@ -110,7 +110,7 @@ func TestNextStep_StaysOnUnfinishedAttendance(t *testing.T) {
 	s.Press("enter")
 	m := s.M()
 	s.Assert(m.Present() == 4 && m.Counted(meeting.Excused) == 1, "%d are present", m.Present())
-	s.Want("Begin item 2")
+	s.Want("Start item 2")
 }
 
 func TestNextMeeting_CarriesDeferredItems(t *testing.T) {

@@ -41,7 +41,7 @@ func committeeElection(candidates int) []meeting.Body {
 // confirm the winner.
 func TestNextStep_HoldsElectionUnderItsItem(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(committeeElection(2), meeting.ItemBegun{Item: story.ItemID(2)}))
-	s.Want("F4  Begin item 3: Election of Chair")
+	s.Want("F4  Start item 3: Election of Chair")
 	s.Press("f4")
 	s.Want("F4  Open the vote on Chair")
 	s.Press("f4", "f4")

@@ -33,7 +33,7 @@ func TestLocalCopy_SavesTypedNoteOnEnter(t *testing.T) {
 	d.AddMeetings(t, clock, story.Begun(5, 5)...)
 	a := startWithLocalCopy(t, d, clock)
 	a.backend.outage = errUnreachable
-	a.Want("Không có quá nửa số máy chủ trả lời")
+	a.Want("quá nửa số máy chủ")
 	a.Press("space", "Hội nghị vỗ tay", "ctrl+s")
 	a.Want("/nhà/bản-sao.db", "Khi các máy chủ chạy lại")
 	a.Press("esc") // decline, and wait for the servers

@@ -256,9 +256,9 @@ var actionFields = []string{"Due"}
 // unrecordedFields are the fields whose text does not belong in the record of
 // the open meeting.
 var unrecordedFields = []string{
-	"Message (1 of 1)", "Words on the screen (2 of 2)", // shown to the room
-	"Folder (1 of 1)", "Name of the rule (1 of 1)", // settings
-	"Name of the meeting (1 of 3)", "Place (3 of 3)", // the next meeting
+	"Message (1 of 1)", "Text to show (2 of 2)", // shown to the room
+	"Folder (1 of 1)", "Rule name (1 of 1)", // settings
+	"Title (1 of 3)", "Venue (3 of 3)", // the next meeting
 	"Tên hội nghị (1 of 4)", "Địa điểm (3 of 4)", "Địa danh trên văn bản (4 of 4)",
 }
 

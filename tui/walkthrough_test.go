@@ -26,7 +26,8 @@ func prepareMeeting(s *story.Story, typeKeys []string, organisation, place, chai
 	s.Press("enter")
 	s.Press(typeKeys...)
 	s.Press("enter", organisation)
-	for !strings.Contains(s.Screen(), "▸ Place") {
+	for !strings.Contains(s.Screen(), "▸ "+text.NewPlace[lang.English]) {
+		s.Assert(s.Presses < 30, "the form has no field for the venue")
 		s.Press("tab")
 	}
 	s.Press(place, "f4", "f4")
@@ -117,7 +118,7 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 		"Member B", "Member C", "Member D", "Member E", "Member F", "Member G", "Secretary", "Member H", "Member J")
 	s.Press("f4") // accept the suggested agenda
 	for range 4 {
-		s.Find("remove the ballot")
+		s.Find("remove the election")
 		s.Press("enter")
 	}
 	s.Press("ctrl+e", "tab", "5", "ctrl+s")

@@ -155,7 +155,7 @@ func TestList_SearchAndDeleteNeedAMeeting(t *testing.T) {
 	s.WantError(text.ErrNotOne)
 	s = story.Open(t, story.ThreeYears(), func(o *tui.Options) { o.Lang = lang.English }).
 		Press("end", "down", "down", "down", "delete")
-	s.Want("Choose a meeting of the list first")
+	s.Want("Select a meeting first")
 }
 
 func TestSearch_FindsItemsAndText(t *testing.T) {

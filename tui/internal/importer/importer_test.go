@@ -365,7 +365,7 @@ func TestImport_EnglishPlurals(t *testing.T) {
 	s := story.Open(t, nil, english)
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster(story.RosterHeader, []string{"1", "Thanh tra Bộ", "", "", "", ""}))
 	s.Press("down", "enter", "enter", "enter", "Riverside", "ctrl+s")
-	s.Want("1 member taken, 0 updated.")
+	s.Want("Added 1 member, updated 0.")
 
 	s = story.Open(t, story.Created(1), english)
 	s.SetRosterFile("/nhà/a.xlsx",

@@ -112,7 +112,7 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 	successor.WantText(text.TakeOverPick)
 	successor.Press("enter")
 	successor.WantText(text.TakenOverTitle)
-	successor.Want("kiểm tra đúng", m.Head().Hash.Fingerprint())
+	successor.Want("kiểm tra đủ", m.Head().Hash.Fingerprint())
 	successor.Press("enter", "ctrl+s")
 	ids := successor.MeetingIDs()
 	s.Assert(len(ids) == 2, "the meetings are %v", ids)
@@ -125,7 +125,7 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 // replacement. If it is ignored, the dialog that closes the meeting repeats it.
 func TestOfficers_AbsentChairIsReplaced(t *testing.T) {
 	s := story.Open(t, story.StaffMeeting(t)).Press("1", "enter", "2", "home", "enter", "down", "enter")
-	s.WantMessage("Trần Văn An vắng, mà đang được ghi là Chủ trì: Ctrl+K ở dòng ấy")
+	s.WantMessage(text.OfficerAway.In(lang.Vietnamese, "Trần Văn An", "Chủ trì", "Ctrl+K"))
 	s.Press("f8")
 	s.Want("Biên bản còn thiếu, bổ sung được cả sau khi kết thúc:")
 	s.WantText(text.MissingPresence, "Trần Văn An")

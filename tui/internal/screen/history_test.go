@@ -51,10 +51,11 @@ func TestHistory_SearchesByFingerprint(t *testing.T) {
 
 func TestHistory_ShowsEventDetails(t *testing.T) {
 	s := story.Open(t, story.Begun(13, 13)).Press("f3", "enter")
-	s.Want("Việc số 3", "có mặt: 13 đơn vị", "Văn phòng Đảng - Đoàn thể", s.M().Head().Hash.String()[:60])
+	s.Want(text.EventNumber.In(lang.Vietnamese, 3), "có mặt: 13 đơn vị", "Văn phòng Đảng - Đoàn thể",
+		s.M().Head().Hash.String()[:60])
 	s.Press("esc")
 	s.Want(text.HistoryName[lang.Vietnamese]) // back in the list
-	s.WantNot("Việc số 3")
+	s.WantNot(text.EventNumber.In(lang.Vietnamese, 3))
 	s.Resize(240, 30)
 	s.Want("Văn phòng Bộ, Vụ Tổ chức cán bộ, Vụ Hợp tác quốc tế, Thanh tra Bộ, " +
 		"Cục Công nghệ thông tin, Vụ Pháp luật hình sự")

@@ -306,7 +306,7 @@ func TestDeclare_ConfirmationRepeatsResult(t *testing.T) {
 	s := story.Open(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).
 		Press("5", "enter", "ctrl+r", "enter")
 	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)",
-		text.DeclareQuestion[lang.Vietnamese], "Muốn công bố kết quả thì nhấn Enter")
+		text.DeclareQuestion[lang.Vietnamese], text.ConfirmLed[lang.Vietnamese])
 	for _, n := range story.MemberNames[2:7] {
 		s.Want(n + ": Được 0 (0%)")
 	}

@@ -70,7 +70,7 @@ func TestTurnout_HandsIncludeLateArrival(t *testing.T) {
 	putMotion(s, meeting.ShowOfHands)
 	s.Press("esc", "esc", "ctrl+l")
 	toggleAttendance(s, 5)
-	s.Want("Cục Công nghệ thông tin came: 3 of 5 needed")
+	s.Want("Cục Công nghệ thông tin arrived: 3 of 5 needed")
 	s.Press("5", "end", "enter", "enter")
 	s.Fill("5 0")
 	s.Assert(s.M().Rounds[0].Totals.Names[0].Agree == 5, "the hands are %+v", s.M().Rounds[0].Totals)

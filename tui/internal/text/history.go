@@ -17,7 +17,7 @@ var (
 	HistoryUndone    = lang.Text{"đã hoàn tác", "undone"}
 	HistoryWhen      = lang.Text{"lúc %s", "at %s"}
 	HistoryAt        = lang.Text{"xảy ra %s, ghi %s", "happened %s, recorded %s"}
-	HistoryNext      = lang.Text{"Ctrl+Z sẽ hoàn tác", "next to be undone"}
+	HistoryNext      = lang.Text{"Ctrl+Z sẽ hoàn tác", "Ctrl+Z undoes this"}
 	HistoryBy        = lang.Text{"người ghi: %s", "entered by: %s"}
 	RoleOnMachine    = lang.Text{"%s, máy %s", "%s, on %s"}
 	Fingerprint      = lang.Text{"%d bản ghi, mã %s", "%d event(s), fingerprint %s"}

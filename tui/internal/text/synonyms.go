@@ -24,7 +24,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	LetterheadAmend:     {"sửa thông tin, số văn bản, ngày, địa điểm", "details, number, date, heads, copies, papers"},
 	InfoName: {
 		"túc số, đủ số, địa điểm, ngày giờ, ngôn ngữ, múi giờ, sửa tên, phần đầu, nơi nhận, người ký",
-		"quorum, place, date, time zone, language, name, data, organisation, club, letterhead, signatures",
+		"meeting's details, quorum, venue, place, date, time zone, language, name, data, organisation, club, letterhead, signatures",
 	},
 	ParticipationName: {
 		"điện thoại, trực tuyến, từ xa, đảng viên dự bị, không có quyền biểu quyết, nhóm",
@@ -75,7 +75,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	RosterMembers:      {"nhập, excel", "take members from a file, excel"},
 	ProfilePick:        {"quy chế", "take over a rule"},
 	ProfileSave:        {"quy chế", "keep this rule"},
-	MotionSubmit:       {"soạn trước", "hand in a motion"},
+	MotionSubmit:       {"soạn trước", "submit, table"},
 	VoteStop:           {"dừng", "cancel vote"},
 	RoundStop:          {"dừng", "call off, ballot"},
 	ReadAgain:          {"xướng tên", "read the names out"},

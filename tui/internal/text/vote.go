@@ -233,7 +233,7 @@ var (
 	MajorityOther   = lang.Text{"thể lệ khác", "another rule"}
 	AmendmentOpen   = lang.Text{"đề nghị sửa đổi", "move an amendment"}
 	AmendmentKey    = lang.Text{
-		"Muốn sửa đổi nội dung đang chờ, hãy chọn nó ở màn hình 5 rồi nhấn Ctrl+E.",
+		"Muốn sửa đổi nội dung đang chờ, chọn ở màn hình 5 rồi Ctrl+E.",
 		"To amend the open motion, select it on screen 5 and press Ctrl+E.",
 	}
 	AmendedText = lang.Text{"Nội dung sau khi sửa", "Motion as amended"}

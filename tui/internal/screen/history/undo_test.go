@@ -112,7 +112,7 @@ func TestDialog_ShowsMachineAndNextUndo(t *testing.T) {
 	view, _ := newDialog(c).View(c.Frame)
 	shown := ansi.Strip(view)
 	for _, want := range []string{
-		"by the secretary, on laptop-2", c.T(text.HistoryNext) + " · attendance, present: Văn phòng Bộ",
+		"entered by: secretary, on laptop-2", c.T(text.HistoryNext) + " · attendance, present: Văn phòng Bộ",
 	} {
 		if !strings.Contains(shown, want) {
 			t.Errorf("%q is not in\n%s", want, shown)

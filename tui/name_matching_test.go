@@ -105,10 +105,10 @@ func TestForm_NeedsEnterToAcceptWarning(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5))
 	s.Press("f5", "That the rent be raised", "tab", "Ruth", "tab", "bar")
 	s.WantNoEvents(func() { s.Press("f4", "f4") })
-	s.Want("Nobody known is called “bar”")
+	s.Want("“bar” is not in the list")
 	s.Press("up") // leaving the field does not clear the warning
 	s.WantNoEvents(func() { s.Press("f4") })
-	s.Want("Nobody known is called “bar”")
+	s.Want("“bar” is not in the list")
 	s.Press("nair", "f4")
 	r := s.M().Rounds[0]
 	s.Assert(r.Mover == "Ruth Pemberton" && r.Seconder == "Priya Nair", "moved by %q, seconded by %q", r.Mover,

@@ -78,7 +78,7 @@ func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {
 	s.Want("→ Nora Quinn")
 	s.Press("Joan Whitby, Nroa")
 	s.WantNoEvents(func() { s.Press("f4", "ctrl+s") })
-	s.Want("Nobody known is called “Nroa”", "→ Joan Whitby, Nora Quinn")
+	s.Want("“Nroa” is not in the list", "→ Joan Whitby, Nora Quinn")
 	s.Press("right", "f4")
 	last := s.M().Directives[len(s.M().Directives)-1]
 	s.Assert(last.Owner == "Joan Whitby, Nora Quinn", "it is given to %q", last.Owner)

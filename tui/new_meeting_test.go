@@ -158,7 +158,7 @@ func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
 	s.Press("f4")
 	s.WantRow("▸ Name", "Ruth Pemberton")
 	s.Press("ctrl+s", "2", "left", "+", "whitby", "ctrl+s") // two members have this surname
-	s.Want("“whitby” is part of 2 names")
+	s.Want("“whitby” matches 2 names")
 	m := lastMeeting(s)
 	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Convener", "the chair is %+v", m.With(meeting.Chair))
 	s.Assert(m.With(meeting.Secretary)[0].Person == meeting.Person{

@@ -1,6 +1,7 @@
 package tui_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -31,6 +32,7 @@ func TestPalette_FindsWordsOfFirstHandbooks(t *testing.T) {
 	twoVotes := story.WithSetup(begun, func(s *meeting.Setup) { s.Titles[1].From = "" })
 	counted := story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--")
 	declare := []string{"5", "enter", "ctrl+r", "enter", "enter"}
+	readOut := append(slices.Clip(declare), "enter", "enter", "enter")
 	elected := story.WithSetup(counted, func(s *meeting.Setup) { s.Titles[0].Office = meeting.DeputyOffice })
 	for _, c := range []struct {
 		typed   lang.Text
@@ -53,11 +55,14 @@ func TestPalette_FindsWordsOfFirstHandbooks(t *testing.T) {
 		{lang.Text{"từ chối", "declines"}, text.Decline, elected, declare},
 		{lang.Text{"không chọn ai", "none of these"}, text.NobodySet, begun, nil},
 		{lang.Text{"phieu chung", "one ballot paper"}, text.CombinedPaperChoose, twoVotes, []string{"4"}},
-		{lang.Text{"doc lai", "read"}, text.ReadAgain, counted, declare},
+		{lang.Text{"doc lai", "read"}, text.ReadAgain, threeWinners(), readOut},
 		{lang.Text{"so tong hop", "totals"}, text.MethodSet, begun, []string{"4"}},
 		{lang.Text{"cach ghi phieu", "how voters mark"}, text.MarkingSet, begun, []string{"4"}},
 		{lang.Text{"giao uoc", ""}, text.PledgeWrite, begun, nil},
-		{lang.Text{"ghi tài liệu kèm theo biên bản", "list what is attached to the minutes"}, text.AttachedName, begun, nil},
+		{
+			lang.Text{"ghi tài liệu kèm theo biên bản", "list what is attached to the minutes"}, text.AttachedName,
+			begun, nil,
+		},
 		{lang.Text{"nêu tên người vắng hay không", "name the absent, or only count them"}, text.AbsentName, begun, nil},
 		{lang.Text{"ke tiep", "next meeting"}, text.AfterName, closed, nil},
 		{lang.Text{"mot man hinh", "one screen"}, text.ProjectorUseMirror, begun, nil},
@@ -71,8 +76,10 @@ func TestPalette_FindsWordsOfFirstHandbooks(t *testing.T) {
 				continue // only the other handbook has such an instruction
 			}
 			t.Run(typed, func(t *testing.T) {
-				inDemo := func(o *tui.Options) { o.Demo = c.command == text.HomeOwn }
-				wantFound(story.OpenIn(t, lang.Lang(l), c.events, inDemo).Press(c.keys...), typed, c.command[l])
+				s := story.OpenIn(t, lang.Lang(l), c.events, func(o *tui.Options) {
+					o.Demo, o.RoomPublisher = c.command == text.HomeOwn, &story.RoomRecorder{Open: true}
+				})
+				wantFound(s.Press(c.keys...), typed, c.command[l])
 			})
 		}
 	}

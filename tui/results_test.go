@@ -80,7 +80,7 @@ func TestCount_ShowsNoThresholdForPlurality(t *testing.T) {
 	setup := bodies[0].(meeting.Created)
 	setup.Titles[0].Rule.Threshold, setup.Titles[0].Rule.Strict = tally.Fraction{Num: 0, Den: 1}, false
 	s := story.Open(t, bodies, func(o *tui.Options) { o.Lang = lang.English })
-	s.WantRoom("counting", "5 of 5 papers counted")
+	s.WantRoom("counting", "5 of 5 ballot papers counted")
 	s.Press("5", "enter")
 	s.Assert(strings.Count(s.Screen(), "✓") == 1 && !strings.Contains(s.Screen(), "needed"),
 		"the count shows a tick or a threshold")

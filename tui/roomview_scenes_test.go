@@ -18,7 +18,7 @@ func TestRoomMessage_IsLimitedAndHiddenBySlide(t *testing.T) {
 	s.Press("down", "enter")
 	s.Paste(strings.Repeat("dài ", 300))
 	s.Press("ctrl+s")
-	s.Want("phòng họp chỉ đọc được 600")
+	s.Want("chỉ hiện được 600")
 	s.Press("esc", "esc")
 	s.Find("phong xem gi")
 	s.Press("down", "enter", "Mời nghỉ", "ctrl+s", "f12")

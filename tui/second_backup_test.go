@@ -108,7 +108,7 @@ func TestTakeOver_DistinguishesDivergedRecords(t *testing.T) {
 		s.Run(divergingBackend{s.Backend}, tui.Options{
 			Now: s.Now, Theme: "dark", ImportFiles: []string{story.MeetingID + ".thuky", story.MeetingID + "-2.thuky"},
 		})
-		s.Want("Enter họp tiếp bản này, ghi sau cùng: Ghi phiếu 2")
+		s.Want("Enter để họp tiếp bản này (ghi sau cùng: Ghi phiếu 2")
 		s.WantNot("máy này có thêm")
 		s.Press(key)
 		if key == "enter" {

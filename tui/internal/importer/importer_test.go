@@ -372,7 +372,7 @@ func TestImport_EnglishPlurals(t *testing.T) {
 		story.Roster(story.RosterHeader, []string{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "", "", "97"},
 			[]string{"2", "Thanh tra Bộ", "", "", "", "96"}, []string{"3", "Cục Kế hoạch", "", "", "", "95"}))
 	s.Press("2", "ctrl+o", "enter", "enter")
-	s.Want("2 members taken, 1 updated.")
+	s.Want("Added 2 members, updated 1.")
 	s.Press("ctrl+z")
 	s.Assert(len(s.M().Units) == 1 && len(s.M().Criteria) == 0 && s.M().Units[0].Representative.Name == "",
 		"after undo the members are %+v", s.M().Units)

@@ -116,7 +116,7 @@ func submitMotions(t *testing.T, l lang.Lang, bodies []meeting.Body, mover strin
 			meeting.UnitsMarked{Status: meeting.Present, Units: []meeting.ID{"u1", "u2", "u3", "u4", "u5"}}))
 	for i, motion := range motions {
 		if i == 0 && l == lang.English {
-			s.Find("hand in")
+			s.Find(text.MotionSubmit[lang.English])
 		} else {
 			s.Press("ctrl+o")
 			if i > 0 {

@@ -92,6 +92,6 @@ var (
 	MissingMotion   = lang.Text{"%s: chưa biểu quyết: Esc, rồi F4", "%s: not voted on. Press Esc, then F4."}
 	MissingSeats    = lang.Text{
 		"%d chỉ tiêu còn lại của %s chưa xử lý: màn hình 5, Enter",
-		"%d seat(s) unfilled for %s. Settle this on screen 5.",
+		"%d seat(s) unfilled for %s. Press Enter on screen 5 to settle this.",
 	}
 )

@@ -23,7 +23,7 @@ var (
 		"Phải nhiều phiếu hơn dòng này mới được chọn.", "To win, a candidate needs more votes than this option.",
 	}
 	MethodSet = lang.Text{
-		"hình thức: từng phiếu, số tổng hợp, giơ tay", "voting method: each ballot paper, totals or hands",
+		"hình thức: từng phiếu, số tổng hợp, giơ tay", "voting method: one by one, totals or hands",
 	}
 	MarkingSet   = lang.Text{"cách ghi phiếu: đánh dấu hay gạch tên", "how voters mark: tick boxes or strike out names"}
 	MarkingLabel = lang.Text{"Cách ghi phiếu", "Marking"}

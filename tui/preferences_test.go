@@ -147,7 +147,7 @@ func TestNewMeeting_InEnglishHasNoVietnameseDefaults(t *testing.T) {
 		"the elections are %+v", m.Titles)
 	raw, err := meeting.EncodeBody(meeting.Created{Setup: meeting.Setup{Info: m.Info}})
 	s.Assert(err == nil && !vietnameseLetter.Match(raw), "%s, %v", raw, err)
-	s.Press("f7", "papers and formats")
+	s.Press("f7", "documents and formats")
 	s.Press("enter") // only the documents for this meeting type
 	s.Want("[✓] Minutes")
 	s.WantNot("Pledge", "Proposed awards", "Table of scores")

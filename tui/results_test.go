@@ -88,7 +88,7 @@ func TestCount_ShowsNoThresholdForPlurality(t *testing.T) {
 	s.Want("✓ ", "4 votes (80%)")
 	s.WantNot("eeded", "enough")
 	s.Press("enter", "enter", "space")
-	s.WantRoom("result", "5 valid papers of 5")
+	s.WantRoom("result", "5 of 5 ballot papers valid")
 }
 
 func TestResult_IsProvisionalUntilAllPapersAreCounted(t *testing.T) {

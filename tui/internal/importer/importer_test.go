@@ -387,7 +387,7 @@ func TestImport_EnglishPlurals(t *testing.T) {
 			meeting.Closed{}),
 		english, story.StartAtHome)
 	s.Press("down", "down", "down", "enter", "enter", "ctrl+s")
-	s.Want("1 member, 6 items, 2 ballots, 1 action.")
+	s.Want("1 member, 6 items, 2 elections, 1 action.")
 }
 
 func TestImport_Golden(t *testing.T) { story.CheckGoldens(t, story.ImportScenarios()) }

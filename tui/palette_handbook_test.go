@@ -60,7 +60,8 @@ func TestPalette_FindsWordsOfFirstHandbooks(t *testing.T) {
 		{lang.Text{"cach ghi phieu", "how voters mark"}, text.MarkingSet, begun, []string{"4"}},
 		{lang.Text{"giao uoc", ""}, text.PledgeWrite, begun, nil},
 		{
-			lang.Text{"ghi tài liệu kèm theo biên bản", "list what is attached to the minutes"}, text.AttachedName,
+			lang.Text{"ghi tài liệu kèm theo biên bản", "list what is attached to the minutes"},
+			text.AttachedName,
 			begun, nil,
 		},
 		{lang.Text{"nêu tên người vắng hay không", "name the absent, or only count them"}, text.AbsentName, begun, nil},

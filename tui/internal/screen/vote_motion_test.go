@@ -125,6 +125,18 @@ func TestBallot_WrittenVotesExceedAttendance(t *testing.T) {
 		"Số phiếu phát ra: 12; thu về: 12")
 }
 
+// The written votes that are given on opening a vote are stored as a holding, and
+// are undone with the opening.
+func TestBallot_WrittenVotesAreHolding(t *testing.T) {
+	s := story.OpenMirrored(t, story.Nominated(13, 9, 2)).Press("5", "enter")
+	s.Press("3", "enter")
+	m := s.M()
+	s.Assert(len(m.Holdings) == 1 && m.Rounds[0].Written == 3, "the vote is %+v", m.Rounds)
+	s.Want("9 biểu quyết, 3 gửi phiếu bằng văn bản")
+	s.Press("ctrl+z")
+	s.Assert(len(s.M().Holdings)+len(s.M().Rounds) == 0, "undo left %+v", s.M().Rounds)
+}
+
 // The winner of an office is reported as elected, not as recommended for an
 // award. Here the program infers from the name that it is an office.
 func TestElection_WinnerReportedAsElected(t *testing.T) {

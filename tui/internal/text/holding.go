@@ -7,7 +7,7 @@ import (
 
 // Texts about votes by post or proxy.
 var (
-	HoldingsName    = lang.Text{"phiếu ủy quyền, phiếu gửi về", "votes by post or proxy"}
+	HoldingsName    = lang.Text{"ủy quyền, gửi qua bưu điện", "votes by post or proxy"}
 	HoldingAdd      = lang.Text{"Thêm phiếu ủy quyền hoặc phiếu gửi về", "Add a proxy or votes by post"}
 	HoldingWithdraw = lang.Text{"rút phiếu ủy quyền hoặc phiếu gửi về", "withdraw a proxy or votes by post"}
 	HoldingPickHint = lang.Text{"Nhấn Enter để rút.", "Press Enter to withdraw it."}
@@ -31,7 +31,7 @@ var (
 	HeldBy            = lang.Text{"người nhận: %s", "held by %s"}
 	VotersByProxy     = lang.Text{", %d qua ủy quyền", ", %d by proxy"}
 
-	QuorumBasisName  = lang.Text{"tính cả người vắng hoặc số phiếu", "count proxies or the votes cast"}
+	QuorumBasisName  = lang.Text{"tính cả người vắng", "count proxies or the votes cast"}
 	QuorumBasisTitle = lang.Text{"Túc số tính theo gì?", "What counts towards the quorum?"}
 	QuorumByVotes    = lang.Text{"Túc số tính theo số phiếu", "Quorum by votes cast"}
 )

@@ -33,7 +33,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	OtherPersonAdd: {"nhân viên, dự thính, cáo lỗi", "clerk, visitor, observer, apologies"},
 	GroupsName:     {"nhân dân, công chúng, báo chí, nhóm trống", "members of the public, press, visitors, empty, none"},
 	HoldingsName: {
-		"bưu điện, văn bản, vắng mặt, biểu quyết thay, giấy ủy quyền", "postal, mail, absentee, proxies, in writing",
+		"phiếu gửi về, biểu quyết thay, giấy ủy quyền", "postal, mail, absentee, proxies, in writing",
 	},
 	QuorumBasisName: {"cách tính túc số, tính cả ủy quyền", "what counts towards the quorum, represented"},
 	HeadCountName: {

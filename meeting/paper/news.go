@@ -28,7 +28,8 @@ func News(m *meeting.Meeting) []Document {
 		for _, g := range m.GuestsAttending() {
 			guests = append(guests, lowerHonorific(w.guest(g).String()))
 		}
-		w.writeParagraph(w.localise(lang.Text{"Tới dự Hội nghị có %s.", "Also present: %s."}, w.joinNames(guests)))
+		w.writeParagraph(
+			w.localise(lang.Text{"Tới dự Hội nghị có %s", "Also present: %s"}, asSentence(w.joinNames(guests))))
 	}
 	for _, t := range m.Titles {
 		names := meeting.Names(m.Winners(t))

@@ -50,8 +50,10 @@ func prepareHomeownersMeeting(s *minuteTaker) {
 	s.fillForm("Otter's Elbow Homeowners' Association", "Special meeting on the lane fee", "2031", "18:10 10/09/2031",
 		"The Boathouse, 1 Paddlefoot Lane, Otter's Elbow")
 	s.keys("enter") // write it up
-	s.enterPeople("Milo", "Delphine Crabapple, President", "Milo Featherstitch, Secretary",
+	s.keys("f4")
+	s.paste("Delphine Crabapple, President", "Milo Featherstitch, Secretary",
 		"Augusta Pennywhistle, Treasurer", "Horace Bumblethorn", "Nell Driftwillow", "Silas Periwinkle", "Una Toadflax")
+	s.keys("f4", "Delphine", "f4") // the list names the secretary
 	s.paste("The lane fee", "Next steps")
 	s.keys("ctrl+s", "f2", "numbering off", "enter", "enter")
 	s.keys("4")

@@ -133,7 +133,7 @@ func TestWriteUp_ShowsEntryTimeAfterClocksChange(t *testing.T) {
 	s.Press("enter", "enter")
 	s.Fill("19:00")
 	s.Press("f3", "down")
-	s.Want("19:00 18/08/2020", "07:00 18/12/2020")
+	s.Want("18 Aug 2020, 19:00", "18 Dec 2020, 07:00")
 }
 
 func TestWriteUp_CountsDueDateFromMeeting(t *testing.T) {

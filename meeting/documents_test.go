@@ -1,6 +1,8 @@
 package meeting_test
 
 import (
+	"fmt"
+
 	"thuky/meeting"
 	"thuky/meeting/paper"
 )
@@ -12,5 +14,18 @@ func init() {
 		for _, k := range paper.Kinds() {
 			k.Build(m)
 		}
+	}
+	meeting.DumpPapers = func(m *meeting.Meeting) map[string]string {
+		dumps := map[string]string{"summary": fmt.Sprint(paper.ProposedBy("id", m))}
+		for _, k := range paper.Kinds() {
+			dumps[k.Name] = fmt.Sprint(k.Build(m))
+		}
+		dumps["entries"] = ""
+		for _, s := range paper.Entries(m.Public()) {
+			for _, e := range s.Entries {
+				dumps["entries"] += fmt.Sprint(e.Lines, e.GeneratedLines)
+			}
+		}
+		return dumps
 	}
 }

@@ -42,6 +42,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	if last.Phase() == Planned {
 		return nil, refuse(ErrNotHeld)
 	}
+	last = last.Public()
 	resigned := func(u *Unit) bool { return u.Resigned != nil }
 	builder := nextMeetingBuilder{last.LeavingOut(resigned), last.Prepared(), filter(last.Units, resigned), local, id}
 	followUps := builder.actionsToCarryOver()
@@ -67,6 +68,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	if !last.HouseStyle.Equal(HouseStyle{}) {
 		bodies = append(bodies, HouseStyleSet{last.HouseStyle})
 	}
+	bodies = append(bodies, builder.confidentialityEvents(agenda, renewed)...)
 	bodies = append(bodies, builder.eventsForUnreachedNotesAndMotions(setup.Items)...)
 	if len(followUps) > 0 {
 		bodies = append(bodies, FollowUpsCarried{followUps})

@@ -101,6 +101,7 @@ func (m *Meeting) Deferred() []*Item {
 	return filter(m.Items, func(it *Item) bool {
 		oneOff := it.Inserted || it.isCarriedOver()
 		unreached := m.IsWaiting(it) && !m.hasMinutesContent(it) && m.BranchBegan(it).IsZero()
+		unreached = unreached && !m.WasTakenInPrivate(it.ID)
 		return oneOff && (it.Skipped || unreached) && it.Motion() == ""
 	})
 }

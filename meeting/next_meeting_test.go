@@ -262,7 +262,7 @@ func TestAfter_WorksForAnyMeeting(t *testing.T) {
 			}
 		}
 		open := 0
-		for _, f := range last.FollowUps() {
+		for _, f := range last.Public().FollowUps() {
 			if !f.Done {
 				open++
 			}

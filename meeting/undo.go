@@ -391,6 +391,9 @@ func (m *Meeting) WithoutLast() *Meeting {
 // events that it applies are corrections of typing errors in motions. It returns
 // m itself if no item has begun, and never changes m.
 func (m *Meeting) Prepared() *Meeting {
+	if s := m.history.withheld; s != nil {
+		return s.removeFrom(s.m.Prepared())
+	}
 	begun := slices.IndexFunc(m.history.done, func(s Step) bool { _, ok := s.Body.(ItemBegun); return ok })
 	if begun < 0 {
 		return m

@@ -71,6 +71,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		out = append(out, writeup.Action(c))
 	}
 	out = append(out, minutes.DetailActions(c)...)
+	out = append(out, a.confidentialActions(c)...)
 	out = append(out, setup.HouseStyleActions(c)...)
 	if a.opts.Demo {
 		out = append(out, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.LeaveDemo{} }})

@@ -78,6 +78,9 @@ func (a *App) heading(c *ui.Context) (heading, state string) {
 		if !overtimeHidden && !c.Meeting.IsWrittenUp() {
 			state = "  " + a.Theme.Text.Render(text.FormatDuration(elapsed)+" / "+text.FormatDuration(planned))
 		}
+		if c.Meeting.InClosedSession() {
+			state = " " + a.Theme.Warn.Render(a.t(text.ConfidentialMark)) + state
+		}
 		return a.Theme.Title.Render("▶ " + ui.JoinParts(text.ItemNumber(c.Meeting, it), it.Name)), state
 	}
 	if c.Meeting.Phase() == meeting.Ended {

@@ -16,7 +16,7 @@ func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 	switch {
 	case pressed && a.keyboard.filterRepeat(key.String(), takesLines, a.clock.now()):
 		return nil
-	case a.handleRoomKey(msg):
+	case a.handleRoomKey(msg), a.handleCurtainKey(msg):
 		return a.autosave()
 	case a.isWindowTooSmall() && !a.isConsoleCovered(): // the user could not see the effect
 		return nil

@@ -53,7 +53,7 @@ func (a *App) newMinutesEditor() *writing.Editor {
 // at most once for each event.
 func (a *App) minutesEntries() []paper.Section {
 	if head := a.ledger.M.Head().Hash; a.minutes.entries == nil || a.minutes.entriesHead != head {
-		a.minutes.entries, a.minutes.entriesHead = paper.Entries(a.ledger.M), head
+		a.minutes.entries, a.minutes.entriesHead = paper.Entries(a.screenMeeting()), head
 	}
 	return a.minutes.entries
 }

@@ -126,6 +126,7 @@ func (a *App) updateRoomView() {
 	}
 	a.privacy.Follow(a.ledger.M, a.clock.now())
 	a.expireReveal()
+	a.secrecy.lifted = a.secrecy.lifted && a.privacy.SingleScreen && !a.isConsoleCovered()
 	a.pageTimer.Update(a.ledger.M, a.privacy.Choice, a.clock.now())
 	if a.opts.RoomPublisher == nil {
 		return
@@ -204,5 +205,6 @@ func (a *App) countSnapshot() countview.Snapshot {
 // restoreRoomView restores the room view's state from its draft.
 func (a *App) restoreRoomView() {
 	a.privacy.Restore(a.ledger.Drafts[roomChoiceDraftKey])
+	a.secrecy = secrecy{}
 	a.sentViewState, a.pageTimer = roomview.ViewState{}, roomview.PageTimer{}
 }

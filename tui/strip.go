@@ -37,8 +37,12 @@ type drawnStrip struct {
 }
 
 // currentStrip returns the strip of the top dialog, or else of the current
-// screen.
+// screen, without any confidential text.
 func (a *App) currentStrip(c *ui.Context) widget.Strip {
+	return a.withoutSecrets(c, a.unredactedStrip(c))
+}
+
+func (a *App) unredactedStrip(c *ui.Context) widget.Strip {
 	if top := a.dialogs.Top(); top != nil {
 		return dialog.Strip(top, c.Frame)
 	}
@@ -134,6 +138,9 @@ func (a *App) stripKeyRow(c *ui.Context, s widget.Strip) (row string, overflow w
 		style, report = a.systemWarning()
 	}
 	switch {
+	case a.status.isError && a.hidesFromRoom(c, a.status.text):
+		overflow = widget.Bad.Span("! " + a.t(text.ConfidentialHidden))
+	case a.hidesFromRoom(c, a.status.text), a.quotesSecret(report): // the key hints stay
 	case a.status.isError:
 		overflow = widget.Bad.Span("! " + a.status.text)
 	case widget.Width(a.status.text) > width:
@@ -157,12 +164,12 @@ func (a *App) stripOffers(c *ui.Context) (step string, hints []keyHint) {
 		for i, h := range hints {
 			hints[i] = keyHint{key: h.key, name: cmp.Or(text.ShortLabels[h.name], h.name)}
 		}
-		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, next.Name)
+		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.publicLabel(next.Name))
 		return step, append(hints, keyHint{key: "f2", name: text.PaletteName})
 	}
 	next, _ := top.Keys()
 	if next.Name != "" {
-		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, next.Description)
+		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.publicLabel(next.Description))
 	}
 	return step, slices.DeleteFunc(a.dialogHints(top), func(h keyHint) bool {
 		return h.key == "f12" || (h.name == next.Description && h.key != "enter")
@@ -173,6 +180,7 @@ func (a *App) stripOffers(c *ui.Context) (step string, hints []keyHint) {
 // set, it shows only the hints for those keys. It adds hints for leaving the
 // room view and for revealing private text.
 func (a *App) stripKeyHints(s widget.Strip, hints []keyHint, width int) (row string) {
+	hints = slices.DeleteFunc(hints, func(h keyHint) bool { return a.quotesSecret(a.t(h.name)) })
 	if s.Keys != nil {
 		hints = slices.DeleteFunc(hints, func(h keyHint) bool { return !slices.Contains(s.Keys, h.key) })
 		rank := func(h keyHint) int { return slices.Index(s.Keys, h.key) }

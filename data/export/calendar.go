@@ -20,6 +20,7 @@ var calendarFileName = lang.Text{"lich-hop.ics", "meeting.ics"}
 // export updates the entry instead of duplicating it.
 func Calendar(w io.Writer, m *meeting.Meeting) (err error) {
 	defer prefixError("calendar", &err)
+	m = m.Public()
 	info := m.Info
 	c := ics.NewCalendar()
 	c.SetProductId("-//thuky//thuky//EN")

@@ -140,6 +140,12 @@ func (o Office) Meeting(
 			return to.paths, lacking, err
 		}
 	}
+	asksForSecrets := slices.Contains(wantPapers, paper.ConfidentialKind) && m.HasClosedSession()
+	if asksForSecrets && slices.Contains(wantFormats, jsonFormat) {
+		if err := writeConfidentialJSONFile(to, m); err != nil {
+			return to.paths, lacking, err
+		}
+	}
 	if slices.Contains(wantPapers, "invitation") && !onlyJSON(wantFormats) {
 		render := func(w io.Writer) error { return Calendar(w, m) }
 		if err := to.writeFile(calendarFileName[to.lang], render); err != nil {

@@ -20,12 +20,15 @@ const Schema = "thuky-meeting/1"
 // error comes from w.
 //
 // The output does not reveal how anyone voted in a vote that is open or void.
-func JSON(w io.Writer, m *meeting.Meeting) (err error) {
+// It lacks the content of confidential items.
+func JSON(w io.Writer, m *meeting.Meeting) error { return encodeJSON(w, DataOf(m)) }
+
+func encodeJSON(w io.Writer, d Data) (err error) {
 	defer prefixError("json", &err)
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")
 	e.SetEscapeHTML(false)
-	return e.Encode(DataOf(m))
+	return e.Encode(d)
 }
 
 // jsonFormat is the name of the format that exports a meeting's data.
@@ -90,6 +93,8 @@ type Data struct {
 	Holdings []HoldingData `json:"holdings,omitempty"` // votes by post or proxy
 
 	QuorumChanges []QuorumChangeData `json:"quorum_changes,omitempty"`
+
+	ClosedSessions []ClosedSessionData `json:"closed_sessions,omitempty"` // in agenda order
 
 	Entries []EntryData `json:"entries"` // the minutes, in printed order
 }

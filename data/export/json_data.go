@@ -12,8 +12,11 @@ import (
 	"thuky/meeting/phrase"
 )
 
-// DataOf returns the JSON representation of m.
-func DataOf(m *meeting.Meeting) Data {
+// DataOf returns the JSON representation of m, without the content of its
+// confidential items.
+func DataOf(m *meeting.Meeting) Data { return unredactedDataOf(m.Public()) }
+
+func unredactedDataOf(m *meeting.Meeting) Data {
 	head := m.Head()
 	d := Data{
 		Schema:     Schema,
@@ -61,6 +64,7 @@ func DataOf(m *meeting.Meeting) Data {
 		d.QuorumChanges = append(d.QuorumChanges, QuorumChangeData{c.At.UTC(), oldRule, newRule, c.Reason})
 	}
 	d.addParticipation(m)
+	d.ClosedSessions = toClosedSessionsData(m)
 	maps.Copy(d.Phrases, m.Phrases)
 	d.Info.Start, d.Info.Receiver = d.Info.Start.UTC(), nonNilCopy(d.Info.Receiver)
 	return withKnownTimes(d, m)

@@ -98,6 +98,7 @@ func TestOfficeMeeting_RejectsUnknownNames(t *testing.T) {
 		"log", "count", "ballot", "proposal", "list", "pledge", "follow-ups", "signin", "register", "scores",
 		"programme", "runsheet", "tally", "blank-count",
 		"draft", "invitation", "name-plates", "conclusions", "extract", "news", "full-record", "reading",
+		"confidential",
 	}) {
 		t.Errorf("%q", got)
 	}

@@ -94,7 +94,8 @@ const (
 
 // Entries returns the whole minutes of m as sections, in printed order. [Minutes]
 // consists of their Printed blocks, so an editor that shows them agrees with the
-// export.
+// export. Entries also has the content of confidential items, unless m is a
+// public view.
 //
 // The result always has the head, every agenda item, other business, the end and
 // the annexes. It has the conclusions and decisions if the form of the minutes

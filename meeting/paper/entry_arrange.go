@@ -93,7 +93,8 @@ func (w *writer) entryWithWording(key meeting.EntryKey, e Entry) (_ Entry, exist
 			e.Omit = false
 		}
 		e.hidden = e.annexOf != "" && w.m.Wording(e.annexOf).Omit
-		return e, generated || e.isReworded()
+		mayBeConfidential := w.m.IsRedacted() && e.isOrphanedRewording()
+		return e, generated || (e.isReworded() && !mayBeConfidential)
 	}
 	text, exists := w.m.Text(key)
 	e.Kind, e.note = TextEntry, w.m.NoteLines(key)

@@ -15,9 +15,10 @@ import (
 // closes. Form fields with no value get a blank to fill in by hand, and
 // sections other than agenda items are omitted if they have no content. See
 // [Entries] for the secretary's own text and wording, and
-// [meeting.Meeting.MinutesStyle] for how much detail they have.
+// [meeting.Meeting.MinutesStyle] for how much detail they have. They lack the
+// content of confidential items; see [Confidential].
 func Minutes(m *meeting.Meeting) Document {
-	return newMinutesWriter(m, m.MinutesStyle()).buildMinutes()
+	return newMinutesWriter(m.Public(), m.MinutesStyle()).buildMinutes()
 }
 
 func (w *writer) buildMinutes() Document {

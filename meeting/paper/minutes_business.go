@@ -12,6 +12,9 @@ import (
 // under an agenda item. An item that never began can have only a note, and
 // speeches that were added afterwards.
 func (w *writer) minutesEntriesForItem(it *meeting.Item) []Entry {
+	if w.isWithheld(it) {
+		return w.minutesEntriesForClosedSession(it)
+	}
 	if len(it.Spans) > 0 {
 		return w.minutesEntriesInTimeOrder(it.ID)
 	}

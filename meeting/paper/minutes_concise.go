@@ -184,7 +184,10 @@ func (w *writer) listsOnlySubstance() bool { return w.concise && !w.listsDecisio
 // numberInMinutes returns the number of d in the list of decisions, or 0 if it is
 // not listed.
 func (w *writer) numberInMinutes(d *meeting.Decision) int {
-	if !w.listsOnlySubstance() {
+	switch {
+	case !w.listsOnlySubstance():
+		return d.Number
+	case w.m.HasClosedSession() && w.isOfSubstance(d): // two documents share the numbers
 		return d.Number
 	}
 	if w.decisionNumbers == nil {
@@ -281,7 +284,7 @@ func hasScoresToReport(m *meeting.Meeting) bool {
 // AttachesScores reports whether the minutes of m refer to the table of scores as
 // an attachment, so that it must be printed with them.
 func AttachesScores(m *meeting.Meeting) bool {
-	return m.MinutesStyle() == meeting.ConciseMinutes && hasScoresToReport(m)
+	return m.MinutesStyle() == meeting.ConciseMinutes && hasScoresToReport(m.Public())
 }
 
 // AttachesDelegates reports whether the minutes of m refer to the list of delegates

@@ -66,7 +66,7 @@ func (w *writer) minutesEntriesForItemTiming(it *meeting.Item, highestTaken int)
 		add(meeting.EntryKey("skipped/"+it.ID), func() { w.writeParagraph(w.skippedItemSentence(it)) })
 	}
 	hasTimes := w.isVietnamese() && !w.usesShortMinutes() && !w.forReading && !w.concise
-	if len(it.Spans) > 0 && hasTimes {
+	if _, confidential := w.m.ClosedSession(it.ID); len(it.Spans) > 0 && hasTimes && !confidential {
 		if s := w.itemTimesSentence(it); s != "" {
 			add(itemTimesEntryKey(it), func() { w.writeItalic(s) })
 		}

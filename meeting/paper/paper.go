@@ -24,27 +24,29 @@ type Lack int
 
 // The reasons why a meeting has no document of some type.
 const (
-	Nothing     Lack = iota // the document always exists
-	NoPile                  // no ballot papers were entered one by one
-	NoBallot                // no secret ballot has ended
-	NoTitle                 // no election or award is decided by secret ballot
-	NoProposed              // nobody is proposed for an award
-	NoPledge                // the pledge has no text
-	NoDirective             // there are no actions to follow up
-	NoUnits                 // there are no members
-	NoRegister              // nobody has registered for an award
-	NoItems                 // there is no agenda
-	NoScores                // nobody has a score
-	NoDecision              // nothing was decided
-	NotHeld                 // the meeting has not begun
-	NoDraft                 // the meeting has not begun, or its minutes are signed
-	NoCongress              // the meeting is not a congress, or it has no attendance or decisions yet
+	Nothing         Lack = iota // the document always exists
+	NoPile                      // no ballot papers were entered one by one
+	NoBallot                    // no secret ballot has ended
+	NoTitle                     // no election or award is decided by secret ballot
+	NoProposed                  // nobody is proposed for an award
+	NoPledge                    // the pledge has no text
+	NoDirective                 // there are no actions to follow up
+	NoUnits                     // there are no members
+	NoRegister                  // nobody has registered for an award
+	NoItems                     // there is no agenda
+	NoScores                    // nobody has a score
+	NoDecision                  // nothing was decided
+	NotHeld                     // the meeting has not begun
+	NoDraft                     // the meeting has not begun, or its minutes are signed
+	NoCongress                  // the meeting is not a congress, or it has no attendance or decisions yet
+	NoClosedSession             // no agenda item is confidential
 )
 
 // Kinds returns every type of document. Those that are signed at the end of the
-// meeting come first.
+// meeting come first. All but [ConfidentialKind] are built from
+// [meeting.Meeting.Public].
 func Kinds() []Kind {
-	return []Kind{
+	public := fromPublicView([]Kind{
 		{Name: "minutes", Build: func(m *meeting.Meeting) []Document { return []Document{Minutes(m)} }},
 		{Name: "resolution", Build: Resolution, Lack: NoCongress},
 		{Name: "delegates", Build: Delegates, Lack: NoCongress},
@@ -70,7 +72,8 @@ func Kinds() []Kind {
 		{Name: "news", Build: News, Lack: NotHeld, Asked: true},
 		{Name: "full-record", Build: FullRecord, Lack: NotHeld, Asked: true},
 		{Name: "reading", Build: Reading, Lack: NotHeld, Asked: true},
-	}
+	})
+	return append(public, Kind{Name: ConfidentialKind, Build: Confidential, Lack: NoClosedSession, Asked: true})
 }
 
 // AppliesTo reports whether documents of type k are relevant to m, which means
@@ -99,7 +102,7 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 		planned = m.Phase() != meeting.Ended && hasItem(meeting.Directing)
 	case NoScores:
 		planned = hasItem(meeting.Scores)
-	case NoRegister:
+	case NoRegister, NoClosedSession:
 		planned = false
 	}
 	return planned || len(k.Build(m)) > 0

@@ -53,6 +53,7 @@ func (p Proposed) fullRemark(l lang.Lang) string {
 // ProposedBy returns the candidates whom m proposes, award by award, in the
 // meeting's language. id identifies the meeting in each row.
 func ProposedBy(id string, m *meeting.Meeting) []Proposed {
+	m = m.Public()
 	w := newWriter(m)
 	var out []Proposed
 	for _, t := range awardsWithWinners(m) {

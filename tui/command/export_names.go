@@ -38,6 +38,8 @@ var documentFileNames = map[string]lang.Text{
 	"news":        {"tin-ngan", "news"},
 	"full-record": {"bien-ban-hoi-nghi-day-du", "minutes-full-record"},
 	"reading":     {"bien-ban-hoi-nghi-ban-doc", "minutes-to-read"},
+
+	paper.ConfidentialKind: {"bien-ban-hop-kin", "confidential-minutes"},
 }
 
 // documentNames returns the file name of every type of document in l. These are

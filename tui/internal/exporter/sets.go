@@ -127,6 +127,13 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	options = append(options, dialog.Option{
 		Label: c.T(text.SetSingle), Result: ui.WithContext(x.openDocumentChecklist),
 	})
+	if c.Meeting.HasClosedSession() {
+		secret := selection{[]string{paper.ConfidentialKind}, formats}
+		write := func(c *ui.Context) request.Request { return x.writeDocuments(c.Meeting, secret) }
+		options = append(options, dialog.Option{
+			Label: c.T(text.DocumentNames[paper.ConfidentialKind]), Result: ui.WithContext(write),
+		})
+	}
 	if c.Meeting.Phase() != meeting.Planned && c.Meeting.Signing.IsZero() {
 		shortMinutes := selection{[]string{"reading"}, formats}
 		write := func(c *ui.Context) request.Request { return x.writeDocuments(c.Meeting, shortMinutes) }

@@ -54,7 +54,10 @@ func (s *searchDialog) loadRemainingMeetings(records Records, remaining []meetin
 		if err != nil {
 			m = nil // The list marks it as unreadable, and opening it explains why.
 		}
-		return ui.Reply{Dialog: s, Do: func(*ui.Context) request.Request {
+		return ui.Reply{Dialog: s, Do: func(c *ui.Context) request.Request {
+			if m != nil && c.VisibleToRoom {
+				m = m.Public()
+			}
 			s.addMeeting(remaining[0].ID, m)
 			return request.Background(s.loadRemainingMeetings(records, remaining[1:]))
 		}}
@@ -96,7 +99,7 @@ func (s *searchDialog) addMeeting(id string, m *meeting.Meeting) {
 	}
 	loaded := &loadedMeeting{id, m}
 	s.meetings = append(s.meetings, loaded)
-	for _, f := range m.Findings() {
+	for _, f := range findings(m) {
 		result := searchResult{Finding: f, source: loaded}
 		words := result.description() + " " + strconv.Itoa(m.Info.Year)
 		for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
@@ -111,6 +114,19 @@ func (s *searchDialog) addMeeting(id string, m *meeting.Meeting) {
 	}
 	s.filter()
 	s.cursor = max(0, slices.Index(s.shown, selected))
+}
+
+// findings returns what a search can find in m. In a public view, typed text
+// counts only if the public minutes have its entry.
+func findings(m *meeting.Meeting) []meeting.Finding {
+	if !m.IsRedacted() {
+		return m.Findings()
+	}
+	sections := paper.Entries(m)
+	return slices.DeleteFunc(m.Findings(), func(f meeting.Finding) bool {
+		_, entry := paper.FindEntry(sections, f.Entry)
+		return f.Kind == meeting.FoundText && entry == nil
+	})
 }
 
 // filter lists the results that match the query, best first, and moves the

@@ -32,8 +32,9 @@ type pictureBuilder struct {
 }
 
 // Describe returns the Picture that the audience sees in state s, in language
-// l.
+// l. It reads only the public view of the meeting.
 func Describe(l lang.Lang, s State) Picture {
+	s.M = s.M.Public()
 	n, scene := pictureBuilder{widget.Frame{Lang: l}.ForMeeting(s.M), s}, s.Choice.VisibleScene(s.M)
 	p := n.scenePicture(scene)
 	p.Heading, p.Sentence, p.Details = preventBadBreaks(p.Heading), preventBadBreaks(p.Sentence), nonBlank(p.Details...)
@@ -62,6 +63,10 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 			State:    "item",
 			Heading:  n.itemHeading(it),
 			Sentence: it.Name,
+		}
+		if n.M.InClosedSession() {
+			p.Details = []string{text.Capitalise(n.T(text.ClosedSessionName))}
+			return p
 		}
 		if it.Who != "" { // without its label, the lead could be read as the end of the item's name
 			p.Details = []string{n.T(text.RoomLead, it.Who)}

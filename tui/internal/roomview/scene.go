@@ -86,6 +86,7 @@ func (c Choice) VisibleScene(m *meeting.Meeting) Scene {
 	if c.ForceSlide {
 		return Scene{Kind: Slide}
 	}
+	m = m.Public()
 	auto, since := autoSceneSince(m)
 	if c.Scene.Kind == "" || !sceneExists(m, c.Scene) {
 		return auto
@@ -119,7 +120,7 @@ func (s Scene) TakesOverScreen() bool {
 // after it ends. A count that continues elsewhere during other agenda items is
 // not shown.
 func AutoScene(m *meeting.Meeting) Scene {
-	s, _ := autoSceneSince(m)
+	s, _ := autoSceneSince(m.Public())
 	return s
 }
 
@@ -209,6 +210,8 @@ func itemScene(m *meeting.Meeting) Scene {
 	switch {
 	case it == nil:
 		return Scene{Kind: Slide}
+	case m.InClosedSession():
+		return Scene{Kind: Item}
 	case it.Part == meeting.Scores && len(m.Ranking()) > 0:
 		return Scene{Kind: Scores}
 	case it.Part == meeting.FollowUp && len(m.Carried()) > 0:
@@ -301,6 +304,7 @@ func FindGuest(m *meeting.Meeting, id meeting.ID) *meeting.Guest {
 // AvailableScenes returns the scenes of m that can be shown, in the order in
 // which they are offered.
 func AvailableScenes(m *meeting.Meeting) []Scene {
+	m = m.Public()
 	out := []Scene{{Kind: Slide}}
 	if m.RunningItem() != nil {
 		out = append(out, Scene{Kind: Item})

@@ -295,4 +295,6 @@ var meetingEventNames = map[string]lang.Text{
 	"house-style-set":    {"thể thức văn bản", "house style"},
 	"phrases-set":        {"câu chữ của văn bản", "wording of documents"},
 	"phrases-amended":    {"đính chính câu chữ của văn bản", "wording of documents corrected"},
+
+	"confidentiality-set": ClosedSessionName,
 }

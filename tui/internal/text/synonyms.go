@@ -36,6 +36,10 @@ var Synonyms = map[lang.Text]lang.Text{
 		"phiếu gửi về, biểu quyết thay, giấy ủy quyền", "postal, mail, absentee, proxies, in writing",
 	},
 	QuorumBasisName: {"cách tính túc số, tính cả ủy quyền", "what counts towards the quorum, represented"},
+	ConfidentialName: {
+		"bí mật, nội bộ, không công khai", "closed session, private, in camera, executive session, exempt, exclude",
+	},
+	ConfidentialEdit: {"bí mật, nội bộ", "confidential, private, in camera, executive session"},
 	HeadCountName: {
 		"danh sách ký tên, số có mặt, tổng số, không có danh sách, túc số của nhóm",
 		"number present, total membership, no roll, quorum of a group",

@@ -52,6 +52,9 @@ func itemTable(c *ui.Context, cursor int) widget.Table {
 		if indent := strings.Repeat("  ", it.Level-1); indent != "" {
 			number, name = "", indent+it.Heading()
 		}
+		if _, confidential := m.ClosedSession(it.ID); confidential {
+			name += " " + c.T(text.ConfidentialMark)
+		}
 		numberColumn.Width = max(numberColumn.Width, widget.Width(number))
 		mark := stateMark(m, it)
 		rows[i] = widget.Row{

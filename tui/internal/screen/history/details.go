@@ -84,6 +84,13 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		return eventDetails{extra: func() string { return d.describeEarlierHolding(b.Holding) }}
 	case meeting.QuorumBasisSet:
 		return eventDetails{subject: d.T(text.QuorumBases[b.Basis])}
+	case meeting.ConfidentialitySet:
+		return eventDetails{subject: ui.OrZero(d.m.Item(b.Item)).Name, extra: func() string {
+			if !b.Confidential {
+				return d.T(text.MadePublic)
+			}
+			return ui.JoinParts(b.Ground, b.Outcome)
+		}}
 	case meeting.GroupsSet:
 		return eventDetails{subject: cmp.Or(ui.JoinParts(attendance.FormatGroups(b.Groups)...), "–")}
 	case meeting.NextDateSet:

@@ -180,8 +180,8 @@ func (e *Editor) PlaceResult(round meeting.ID, then request.Request) request.Req
 	})
 }
 
-// cursorItem returns the agenda item whose section of the minutes contains the
+// CursorItem returns the agenda item whose section of the minutes contains the
 // cursor, or nil if the cursor is in another section.
-func (e *Editor) cursorItem(m *meeting.Meeting) *meeting.Item {
+func (e *Editor) CursorItem(m *meeting.Meeting) *meeting.Item {
 	return m.Item(e.buffer.CursorEntry().Section.Item())
 }

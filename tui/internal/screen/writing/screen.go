@@ -140,7 +140,7 @@ func (s *Screen) Strip(c *ui.Context) widget.Strip {
 	case e.find != nil:
 		return e.find.strip(c.Frame)
 	default:
-		if it := e.cursorItem(c.Meeting); it != nil {
+		if it := e.CursorItem(c.Meeting); it != nil {
 			title = it.Heading()
 		}
 		return widget.Strip{

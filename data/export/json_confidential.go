@@ -1,0 +1,33 @@
+package export
+
+import (
+	"io"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// ClosedSessionData describes a confidential agenda item.
+type ClosedSessionData struct {
+	Item meeting.ID `json:"item"`
+	meeting.ClosedSession
+}
+
+func toClosedSessionsData(m *meeting.Meeting) (sessions []ClosedSessionData) {
+	for _, it := range m.Items {
+		if session, confidential := m.ClosedSession(it.ID); confidential {
+			sessions = append(sessions, ClosedSessionData{it.ID, session})
+		}
+	}
+	return sessions
+}
+
+// confidentialJSONFileName is the name of the file with all of a meeting's data,
+// including that of its confidential items.
+var confidentialJSONFileName = lang.Text{"thuky-du-lieu-hop-kin.json", "thuky-data-confidential.json"}
+
+func writeConfidentialJSONFile(to *exportFolder, m *meeting.Meeting) error {
+	return to.writeFile(confidentialJSONFileName[to.lang], func(w io.Writer) error {
+		return encodeJSON(w, unredactedDataOf(m))
+	})
+}

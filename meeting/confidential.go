@@ -1,0 +1,120 @@
+package meeting
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+)
+
+// ClosedSession is what the public may know about a confidential agenda item,
+// besides its heading and times. The secretary types both fields, and either
+// may be empty.
+type ClosedSession struct {
+	Ground  string `json:"ground,omitempty"`  // why the public was excluded
+	Outcome string `json:"outcome,omitempty"` // what was reported in public afterwards
+}
+
+// ConfidentialitySet makes an agenda item confidential, with its sub-items, or
+// makes it public again. It covers all that is recorded under the item, both
+// earlier and later. See [Meeting.Public].
+type ConfidentialitySet struct {
+	Item          ID   `json:"item"`
+	Confidential  bool `json:"confidential"`
+	ClosedSession      // zero unless Confidential is set
+}
+
+var _ = registerEvent[ConfidentialitySet]()
+
+// ErrConfidential refuses to remove a confidential item whose text or sub-items
+// would then become public.
+var ErrConfidential = newUserError("the item is confidential", lang.Text{
+	"Nội dung này họp kín. Hãy xóa phần ghi chép và các mục con trước, để chúng không bị công khai.",
+	"This item is confidential. Delete its text and sub-items first, so that they do not become public.",
+})
+
+// Kind returns the name and version of the event in the record.
+func (ConfidentialitySet) Kind() string { return "confidentiality-set/1" }
+
+func (b ConfidentialitySet) check(m *Meeting, _ time.Time) error {
+	session, confidential := m.closedSessions[b.Item]
+	return firstError(
+		errorOf(requireByID(m.Items, b.Item)),
+		refuseIf(!b.Confidential && b.ClosedSession != ClosedSession{}, ErrRange, b.Item),
+		refuseIf(confidential == b.Confidential && session == b.ClosedSession, ErrNoChange),
+	)
+}
+
+func (b ConfidentialitySet) apply(m *Meeting, _ Event) {
+	sessions := map[ID]ClosedSession{}
+	maps.Copy(sessions, m.closedSessions)
+	sessions[b.Item] = b.ClosedSession
+	if !b.Confidential {
+		delete(sessions, b.Item)
+	}
+	m.closedSessions = sessions
+}
+
+// ClosedSession returns what the public may know about an agenda item, and
+// reports whether the item itself was made confidential.
+func (m *Meeting) ClosedSession(item ID) (ClosedSession, bool) {
+	session, confidential := m.closedSessions[item]
+	return session, confidential
+}
+
+// HasClosedSession reports whether any agenda item is confidential.
+func (m *Meeting) HasClosedSession() bool {
+	return len(m.closedSessions) > 0 && slices.ContainsFunc(m.Items, func(it *Item) bool {
+		_, confidential := m.closedSessions[it.ID]
+		return confidential
+	})
+}
+
+// ConfidentialItem returns the outermost confidential item that is, or is above,
+// the agenda item with the given ID. It returns nil if that item is public or
+// does not exist.
+func (m *Meeting) ConfidentialItem(id ID) (outermost *Item) {
+	if len(m.closedSessions) == 0 {
+		return nil
+	}
+	for it := m.Item(id); it != nil; it = m.Parent(it) {
+		if _, confidential := m.closedSessions[it.ID]; confidential {
+			outermost = it
+		}
+	}
+	return outermost
+}
+
+// InClosedSession reports whether whatever happens now is recorded under a
+// confidential item. That stays so after the item ends, until the next one
+// begins or the meeting closes.
+func (m *Meeting) InClosedSession() bool {
+	return len(m.closedSessions) > 0 && m.Phase() == Running && m.ConfidentialItem(m.currentItemID()) != nil
+}
+
+// checkRemovalKeepsSecrets returns ErrConfidential if removing the agenda item
+// would move confidential text or sub-items to a public part of the minutes. It
+// accepts a nil item.
+func (m *Meeting) checkRemovalKeepsSecrets(it *Item) error {
+	if it == nil || m.ConfidentialItem(it.ID) == nil {
+		return nil
+	}
+	return refuseIf(m.hasMinutesContent(it) || len(m.Branch(it)) > 1, ErrConfidential)
+}
+
+// confidentialityEvents returns the events that keep an item confidential at the
+// next meeting, if it recurs or was deferred. renewed maps the old IDs of
+// recurring items to their new IDs.
+func (b nextMeetingBuilder) confidentialityEvents(agenda []NewItem, renewed map[ID]ID) (bodies []Body) {
+	for _, n := range agenda {
+		for _, old := range b.last.Items {
+			session, confidential := b.last.ClosedSession(old.ID)
+			if confidential && (renewed[old.ID] == n.ID || n.Name == b.deferredItemName(old)) {
+				bodies = append(bodies, ConfidentialitySet{n.ID, true, ClosedSession{Ground: session.Ground}})
+				break
+			}
+		}
+	}
+	return bodies
+}

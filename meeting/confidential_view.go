@@ -1,0 +1,279 @@
+package meeting
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+)
+
+// Public returns m as the public may know it. Documents, the JSON export, the
+// room view, other devices and the next meeting are all built from this view. It
+// returns m itself if no item is confidential, or if m is such a view already.
+//
+// A confidential item keeps its heading, its times and its [ClosedSession]. All
+// of its [Secrets] are absent. The remaining decisions keep their numbers.
+//
+// The view must not be modified or given events. Its [Meeting.Trail], and the
+// states that are replayed from that, are still those of the whole record.
+func (m *Meeting) Public() *Meeting {
+	if m.IsRedacted() || !m.HasClosedSession() {
+		return m
+	}
+	return m.Secrets().removeFrom(m)
+}
+
+// IsRedacted reports whether m is a view from [Meeting.Public] that lacks the
+// content of confidential items.
+func (m *Meeting) IsRedacted() bool { return m.history.withheld != nil }
+
+// WasTakenInPrivate reports whether the agenda item is confidential and was dealt
+// with. It has then begun, or has text in the minutes or a reported outcome.
+func (m *Meeting) WasTakenInPrivate(item ID) bool {
+	if m.IsRedacted() {
+		m = m.history.withheld.m
+	}
+	session, confidential := m.ClosedSession(item)
+	it := m.Item(item)
+	if !confidential || it == nil {
+		return false
+	}
+	written := m.Phase() != Planned && slices.ContainsFunc(m.Branch(it), m.hasMinutesContent)
+	return written || session.Outcome != "" || !m.BranchBegan(it).IsZero()
+}
+
+// withheldText replaces a confidential text that cannot be left empty.
+const withheldText = "[…]"
+
+// removeFrom returns a copy of m without the secrets. m is the meeting that they
+// were found in, or an earlier state of it.
+func (s Secrets) removeFrom(m *Meeting) *Meeting {
+	v := *m
+	v.Items = s.publicItems(m)
+	v.Speeches, v.Rounds = withoutSecrets(s, m.Speeches), withoutSecrets(s, m.Rounds)
+	v.Decisions, v.Directives = withoutSecrets(s, m.Decisions), withoutSecrets(s, m.Directives)
+	v.Titles = changedCopies(withoutSecrets(s, m.Titles), s.redactNominations)
+	v.Register = filter(m.Register, func(r *Registration) bool { return !s.ids[r.Title] })
+	v.Holdings = filter(m.Holdings, func(h *TimedHolding) bool { return !s.HasItem(h.Item) && !s.ids[h.Round] })
+	if m.Heads != nil && s.ids[m.Heads.ID] {
+		v.Heads = nil
+	}
+	v.closedSessions = maps.Clone(s.m.closedSessions)
+	maps.DeleteFunc(v.closedSessions, func(id ID, _ ClosedSession) bool { return s.items[id] != id })
+	v.history.withheld, v.history.edits = &s, s.publicEdits()
+	v.history.done = filter(m.history.done, s.isPublicStep)
+	s.reassignMovedFacts(&v)
+	s.redactReasons(&v)
+	s.redactCorrections(&v)
+	return &v
+}
+
+// withoutSecrets returns the elements of list that are not confidential.
+func withoutSecrets[T identified](s Secrets, list []T) []T {
+	return filter(list, func(x T) bool { return !s.ids[x.id()] })
+}
+
+// changedCopies returns a shallow copy of each element, as modified by change.
+func changedCopies[T any](list []*T, change func(*T)) (copies []*T) {
+	for _, x := range list {
+		c := *x
+		change(&c)
+		copies = append(copies, &c)
+	}
+	return copies
+}
+
+// publicItems returns the agenda of m with each confidential item reduced to its
+// heading and times. Those include the times of its sub-items.
+func (s Secrets) publicItems(m *Meeting) (items []*Item) {
+	for _, it := range withoutSecrets(s, m.Items) {
+		if !s.HasItem(it.ID) {
+			items = append(items, it)
+			continue
+		}
+		public := &Item{
+			NewItem: NewItem{ID: it.ID, Name: it.Name, Part: it.Part}, Number: it.Number, Level: it.Level,
+			Label: it.Label, outlineNumber: it.outlineNumber, Inserted: it.Inserted, Skipped: it.Skipped,
+		}
+		for _, part := range m.Branch(it) {
+			public.Minutes += part.Minutes
+			public.plannedMinutes += part.plannedMinutes
+			public.Spans = append(public.Spans, part.Spans...)
+		}
+		public.Minutes, public.plannedMinutes = min(public.Minutes, MaxMinutes), min(public.plannedMinutes, MaxMinutes)
+		public.Spans = s.joinSpans(public.Spans)
+		items = append(items, public)
+	}
+	return items
+}
+
+// joinSpans sorts the periods of a closed session, and joins those between which
+// no public item began.
+func (s Secrets) joinSpans(spans []Span) (joined []Span) {
+	endless := func(x Span) time.Time { return cmp.Or(x.To, x.From.Add(time.Hour)) }
+	slices.SortFunc(spans, func(a, b Span) int {
+		return cmp.Or(a.From.Compare(b.From), endless(a).Compare(endless(b)))
+	})
+	for _, span := range spans {
+		if last := len(joined) - 1; last >= 0 && !s.publicItemBeganBetween(joined[last].To, span.From) {
+			joined[last].To = span.To
+		} else {
+			joined = append(joined, span)
+		}
+	}
+	return joined
+}
+
+func (s Secrets) publicItemBeganBetween(from, to time.Time) bool {
+	between := func(x Span) bool { return !x.From.Before(from) && x.From.Before(to) }
+	return slices.ContainsFunc(s.m.Items, func(it *Item) bool {
+		return !s.HasItem(it.ID) && slices.ContainsFunc(it.Spans, between)
+	})
+}
+
+// isPublicStep reports whether the event is about nothing confidential, or only
+// gives the times of a closed session.
+func (s Secrets) isPublicStep(step Step) bool {
+	switch step.Body.(type) {
+	case ItemBegun, ItemFinished:
+		return true
+	}
+	for field := range idFields(step.Body) {
+		if s.ids[idInField(step.Body, field)] {
+			return false
+		}
+	}
+	return true
+}
+
+// publicEdits returns the secretary's edits of the public part of the minutes. A
+// confidential item keeps only the first line of a reworded heading.
+func (s Secrets) publicEdits() minutesEdits {
+	all := s.m.history.edits
+	public := minutesEdits{map[EntryKey]EntryWording{}, map[SectionID][]EntryKey{}, map[EntryKey]SectionID{}}
+	for key, wording := range all.wordings {
+		if !s.HasEntry(key) {
+			public.wordings[key] = wording
+		}
+	}
+	for item := range s.items {
+		key := HeadingKey(ItemSection(item))
+		if wording := public.wordings[key]; len(wording.Lines) > 1 {
+			wording.Lines = wording.Lines[:1]
+			public.wordings[key] = wording
+		}
+	}
+	for section, keys := range all.orders {
+		if !s.HasItem(section.Item()) {
+			public.orders[section] = slices.DeleteFunc(slices.Clone(keys), s.HasEntry)
+		}
+	}
+	maps.Copy(public.sections, all.sections)
+	return public
+}
+
+// reassignMovedFacts changes the item of each fact in the view v that was recorded
+// in closed session, but that the secretary placed in a public item.
+func (s Secrets) reassignMovedFacts(v *Meeting) {
+	reassign := func(item *ID, key EntryKey) {
+		if s.HasItem(*item) {
+			*item = s.m.SectionOf(key).Item()
+		}
+	}
+	v.Speeches = changedCopies(v.Speeches, func(x *Speech) { reassign(&x.Item, SpeechKey(x.ID)) })
+	v.Directives = changedCopies(v.Directives, func(x *Directive) { reassign(&x.Item, ActionKey(x.ID)) })
+	v.Rounds = changedCopies(v.Rounds, func(x *Round) { reassign(&x.Item, VoteKey(cmp.Or(x.Amends, x.ID))) })
+	v.Decisions = changedCopies(v.Decisions, func(x *Decision) {
+		if x.Round == "" {
+			reassign(&x.Item, DecisionKey(x.ID))
+		} else {
+			reassign(&x.Item, VoteKey(x.Round))
+		}
+	})
+}
+
+// redactNominations removes from t, an election with a public vote, what was said
+// about its nominees in closed session. The names that were put to the vote stay.
+func (s Secrets) redactNominations(t *Title) {
+	t.Nominees = changedCopies(t.Nominees, func(n *Nominee) {
+		if !s.touched[n.ID] {
+			return
+		}
+		n.By, n.Reason = "", ""
+		if !slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return indexByID(r.Candidates, n.ID) >= 0 }) {
+			n.Unit, n.Name = "", withheldText
+		}
+	})
+	t.ClosedIn, t.Course = cmp.Or(s.items[t.ClosedIn], t.ClosedIn), slices.Clone(t.Course)
+	for i, change := range t.Course {
+		if s.HasItem(change.Item) { // the keys of the minutes depend on the positions
+			t.Course[i] = ListChange{NominationsClosed{t.ID}, change.At, s.items[change.Item]}
+		}
+	}
+}
+
+// redactReasons removes from the view v the reasons that were given in closed
+// session for facts that stay public, because the attendance and quorum depend on
+// them.
+func (s Secrets) redactReasons(v *Meeting) {
+	redact := func(item *ID, reason *string) {
+		if s.HasItem(*item) {
+			*item, *reason = s.items[*item], ""
+		}
+	}
+	v.Interests = changedCopies(v.Interests, func(i *Interest) { redact(&i.Item, &i.Nature) })
+	v.QuorumChanges, v.Handovers = slices.Clone(v.QuorumChanges), slices.Clone(v.Handovers)
+	for i := range v.QuorumChanges {
+		redact(&v.QuorumChanges[i].Item, &v.QuorumChanges[i].Reason)
+	}
+	for i := range v.Handovers {
+		redact(&v.Handovers[i].Item, new(string))
+	}
+	v.Units, v.membersByID = slices.Clone(v.Units), maps.Clone(v.membersByID)
+	for i, u := range v.Units {
+		if u.Joined == nil && u.Resigned == nil {
+			continue
+		}
+		public := *u
+		for _, change := range []**Membership{&public.Joined, &public.Resigned} {
+			if *change != nil {
+				*change = new(**change)
+				redact(&(*change).Item, &(*change).Reason)
+			}
+		}
+		v.Units[i], v.membersByID[u.ID] = &public, &public
+	}
+}
+
+// HasCorrection reports whether the formal correction a was made in closed
+// session.
+func (s Secrets) HasCorrection(a Amendment) bool {
+	if s.m == nil || a.After {
+		return false
+	}
+	var current ID
+	for _, step := range s.m.Actions() {
+		switch b := step.Body.(type) {
+		case ItemBegun:
+			current = b.Item
+		case Amended:
+			if b.Text == a.Text && step.Event.Occurred.Equal(a.At) {
+				return s.HasItem(current)
+			}
+		}
+	}
+	return false
+}
+
+// redactCorrections removes from the view v the words of the formal corrections
+// that were made in closed session.
+func (s Secrets) redactCorrections(v *Meeting) {
+	v.Amendments = slices.Clone(v.Amendments)
+	for i, a := range v.Amendments {
+		if s.HasCorrection(a) {
+			v.Amendments[i] = Amendment{Text: withheldText, Reason: withheldText, By: withheldText, At: a.At}
+			delete(v.history.edits.wordings, EntryKey("correction/"+strconv.Itoa(i)))
+		}
+	}
+}

@@ -1,0 +1,166 @@
+package paper
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// ConfidentialKind is the name of the only type of document that has the content
+// of confidential agenda items.
+const ConfidentialKind = "confidential"
+
+// fromPublicView makes each type of document read only [meeting.Meeting.Public].
+// It modifies kinds.
+func fromPublicView(kinds []Kind) []Kind {
+	for i, k := range kinds {
+		kinds[i].Build = func(m *meeting.Meeting) []Document { return k.Build(m.Public()) }
+	}
+	return kinds
+}
+
+// Confidential returns the minutes of the confidential agenda items, followed by
+// the ballot papers and tellers' reports for their votes. No file name says what
+// they are about. It returns nil if no item is confidential.
+func Confidential(m *meeting.Meeting) []Document {
+	if !m.HasClosedSession() || m.IsRedacted() {
+		return nil
+	}
+	secrets := m.Secrets()
+	w := newMinutesWriter(m, m.MinutesStyle())
+	documents := []Document{w.buildConfidentialMinutes(secrets)}
+	for i, d := range confidentialVotePapers(m, secrets) {
+		d.File = w.localise(lang.Text{"bieu-quyet-hop-kin-", "confidential-vote-"}) + strconv.Itoa(i+1)
+		documents = append(documents, d)
+	}
+	return documents
+}
+
+// confidentialVotePapers returns the tellers' reports on the confidential votes.
+// Until the meeting closes, the ballot papers precede them.
+func confidentialVotePapers(m *meeting.Meeting, secrets meeting.Secrets) []Document {
+	only := *m
+	only.Titles = slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool { return !secrets.Has(t.ID) })
+	only.Rounds = slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool { return !secrets.Has(r.ID) })
+	only.Decisions = slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool {
+		return !secrets.Has(d.ID)
+	})
+	if m.Phase() == meeting.Ended {
+		return Counts(&only)
+	}
+	return append(Ballots(&only), Counts(&only)...)
+}
+
+func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) Document {
+	sections := w.buildSections()
+	for i := range sections {
+		sections[i].Entries = w.confidentialEntries(sections, sections[i], secrets)
+	}
+	last := len(sections) - 1
+	w.body = nil
+	w.writeItalic(w.localise(lang.Text{
+		"Phần họp kín, lưu riêng. Không gửi kèm biên bản công khai.",
+		"Confidential. Keep this document apart from the public minutes.",
+	}))
+	w.writeBlocks(printedBlocks(sections[:last]...)...)
+	for _, a := range w.m.Amendments {
+		if secrets.HasCorrection(a) {
+			w.writeCorrection(a)
+		}
+	}
+	d := w.newDocument(w.localise(lang.Text{"bien-ban-hop-kin", "confidential-minutes"}),
+		w.localise(lang.Text{"BIÊN BẢN HỌP KÍN", "Confidential minutes"}))
+	d.Subject = w.subjectLines()
+	if !w.isVietnamese() {
+		d.Heading, d.Subject = w.englishHeading(d.Heading)
+	}
+	d.Draft = w.m.Phase() != meeting.Ended
+	d.Letterhead.PlaceDate = w.minutesPlaceDateLine()
+	d.Signatures = w.signatures("minutes", w.minutesSignatures()...)
+	d.Annexes = annexesOf(sections[last])
+	return d
+}
+
+// confidentialEntries returns the entries of the section s that the public
+// minutes lack, under the section's heading.
+func (w *writer) confidentialEntries(all []Section, s Section, secrets meeting.Secrets) []Entry {
+	if s.Item != nil && secrets.HasItem(s.Item.ID) {
+		if secrets.Has(s.Item.ID) || len(s.Entries) == 0 {
+			return s.Entries
+		}
+		session := Entry{Printed: w.captureBlocks(func() { w.writeClosedSession(s.Item) })}
+		return slices.Insert(slices.Clone(s.Entries), 1, session)
+	}
+	entries := slices.DeleteFunc(slices.Clone(s.entriesAfterHeading()), func(e Entry) bool {
+		parent, _ := FindEntry(all, e.annexOf)
+		annexed := e.annexOf != "" && parent != nil && secrets.HasItem(parent.ID.Item())
+		return e.Printed == nil || (!annexed && !secrets.HasEntry(e.Key))
+	})
+	hasHeading := len(s.entriesAfterHeading()) < len(s.Entries) && s.ID != meeting.HeadSection
+	if len(entries) == 0 || !hasHeading {
+		return entries
+	}
+	heading := s.Entries[0]
+	if s.ID == meeting.DecisionsSection && heading.Printed == nil { // short minutes list them as conclusions
+		heading.Printed = heading.Generated
+	}
+	return slices.Insert(entries, 0, heading)
+}
+
+// isWithheld reports whether the document lacks the content of the agenda item.
+func (w *writer) isWithheld(it *meeting.Item) bool {
+	_, confidential := w.m.ClosedSession(it.ID)
+	return confidential && w.m.IsRedacted()
+}
+
+// minutesEntriesForClosedSession returns a slice with the only entry that the
+// public minutes have for a confidential item.
+func (w *writer) minutesEntriesForClosedSession(it *meeting.Item) []Entry {
+	return withoutEmptyEntries([]Entry{
+		w.newEntry(meeting.EntryKey("closed/"+it.ID), entrySource{}, func() { w.writeClosedSession(it) }),
+	})
+}
+
+// writeClosedSession writes the times, ground and reported outcome of a
+// confidential item. It writes nothing if the item was not taken.
+func (w *writer) writeClosedSession(it *meeting.Item) {
+	if !w.m.WasTakenInPrivate(it.ID) {
+		return
+	}
+	spans := w.m.Public().Item(it.ID).Spans
+	if len(spans) == 0 {
+		spans = []meeting.Span{{}}
+	}
+	for _, span := range spans {
+		w.writeParagraph(w.closedSessionSentence(span))
+	}
+	session, _ := w.m.ClosedSession(it.ID)
+	if session.Ground != "" {
+		w.writeLabelled(w.localise(lang.Text{"Lý do họp kín", "Ground"}), asSentence(session.Ground))
+	}
+	if session.Outcome != "" {
+		w.writeLabelled(w.localise(lang.Text{"Kết quả được công bố", "Reported outcome"}), asSentence(session.Outcome))
+	}
+}
+
+// closedSessionSentence says that an item was taken in closed session, with the
+// ends of s that are known.
+func (w *writer) closedSessionSentence(s meeting.Span) string {
+	knowsStart, knowsEnd := !s.From.IsZero() && w.knowsTime(s.From), !s.To.IsZero() && w.knowsTime(s.To)
+	from, to := w.formatTime(s.From), w.formatTime(s.To)
+	switch {
+	case knowsStart && knowsEnd && from == to:
+		return w.localise(lang.Text{"Nội dung này được họp kín lúc %s.", "Taken in closed session at %s."}, from)
+	case knowsStart && knowsEnd:
+		return w.localise(lang.Text{
+			"Nội dung này được họp kín từ %s đến %s.", "Taken in closed session from %s to %s.",
+		}, from, to)
+	case knowsStart:
+		return w.localise(lang.Text{"Nội dung này được họp kín từ %s.", "Taken in closed session from %s."}, from)
+	case knowsEnd:
+		return w.localise(lang.Text{"Nội dung này được họp kín đến %s.", "Taken in closed session until %s."}, to)
+	}
+	return w.localise(lang.Text{"Nội dung này được họp kín.", "Taken in closed session."})
+}

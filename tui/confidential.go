@@ -1,0 +1,188 @@
+package tui
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// Slides and assistants' screens are drawn from the public view of the meeting.
+// The secretary's own screens need all of it, so this file hides them whenever
+// others can see her terminal.
+
+// secrecy holds what App needs to hide the content of confidential items.
+type secrecy struct {
+	head     meeting.Hash     // the last event from which public and openings were derived
+	public   *meeting.Meeting // the public view of the open meeting
+	openings []string         // how each confidential text starts, as searchKey returns it
+	lifted   bool             // the secretary chose to show her console although it is mirrored
+}
+
+// currentSecrecy returns a.secrecy, brought up to date with the open meeting.
+func (a *App) currentSecrecy() *secrecy {
+	const openingLength = 20 // bytes; short enough to survive the truncation of a row
+	s, m := &a.secrecy, a.ledger.M
+	if s.public == nil || s.head != m.Head().Hash {
+		s.head, s.public, s.openings = m.Head().Hash, m.Public(), nil
+		for _, secret := range m.ConfidentialTexts() {
+			if key := searchKey(secret); strings.TrimSpace(key) != "" {
+				s.openings = append(s.openings, key[:min(len(key), openingLength)])
+			}
+		}
+	}
+	return s
+}
+
+// searchKey returns the words of a styled text without case or diacritics, each
+// between spaces.
+func searchKey(s string) string { return " " + name.Search(ansi.Strip(s)) + " " }
+
+// hasClosedSession reports whether the open meeting has a confidential item.
+func (a *App) hasClosedSession() bool { return a.inMeeting() && a.ledger.M.HasClosedSession() }
+
+// screenMeeting returns the meeting that the screens work on. An assistant's
+// device gets only the public view.
+func (a *App) screenMeeting() *meeting.Meeting {
+	if a.opts.Station != nil && a.hasClosedSession() {
+		return a.currentSecrecy().public
+	}
+	return a.ledger.M
+}
+
+// quotesSecret reports whether s contains the start of a confidential text.
+func (a *App) quotesSecret(s string) bool {
+	if !a.hasClosedSession() {
+		return false
+	}
+	key := searchKey(s)
+	return slices.ContainsFunc(a.currentSecrecy().openings, func(o string) bool { return strings.Contains(key, o) })
+}
+
+// selectedItem returns the agenda item that the secretary is working on: the one
+// under the cursor of the agenda or the editor, or else the running one.
+func (a *App) selectedItem(c *ui.Context) meeting.ID {
+	switch {
+	case a.isEditingMinutes():
+		return ui.OrZero(a.minutes.CursorItem(c.Meeting)).ID
+	case a.screenIndex != ui.AgendaScreen && c.Meeting.RunningItem() != nil:
+		return c.Meeting.RunningItem().ID
+	}
+	return a.agenda.EditTarget(c).Section.Item()
+}
+
+// confidentialActions returns the commands for a closed session on the selected
+// agenda item.
+func (a *App) confidentialActions(c *ui.Context) []ui.Action {
+	return agenda.ConfidentialActions(c, a.selectedItem(c))
+}
+
+// isWorkingInPrivate reports whether whatever the secretary enters now may become
+// part of a confidential item.
+func (a *App) isWorkingInPrivate(c *ui.Context) bool {
+	return a.hasClosedSession() && (c.Meeting.InClosedSession() || c.Meeting.ConfidentialItem(a.selectedItem(c)) != nil)
+}
+
+// hidesFromRoom reports whether the control strip must not show the text s.
+func (a *App) hidesFromRoom(c *ui.Context, s string) bool {
+	return s != "" && (a.isWorkingInPrivate(c) || a.quotesSecret(s))
+}
+
+// withoutSecrets returns the strip s as the audience may read it. If any part is
+// confidential, only the label of its input and the keys remain.
+func (a *App) withoutSecrets(c *ui.Context, s widget.Strip) widget.Strip {
+	if !a.hasClosedSession() {
+		return s
+	}
+	parts := []string{s.Title, s.Line}
+	for _, span := range s.Message {
+		parts = append(parts, span.Text)
+	}
+	if s.Input != nil {
+		parts = append(parts, s.Input.Label, s.Input.Text)
+	}
+	if !a.isWorkingInPrivate(c) && !slices.ContainsFunc(parts, a.quotesSecret) {
+		return s
+	}
+	hidden := widget.Strip{Title: a.t(text.ClosedSessionName), Position: s.Position, Keys: s.Keys}
+	if s.Input == nil {
+		hidden.Line = c.RenderTone(widget.Plain, a.t(text.ConfidentialHidden))
+		return hidden
+	}
+	hidden.Input = new(*s.Input)
+	hidden.Input.Private = true
+	if a.quotesSecret(s.Input.Label) {
+		hidden.Input.Label = ""
+	}
+	if slices.ContainsFunc(s.Message, func(m widget.Span) bool { return m.Text != "" }) {
+		hidden.Message = []widget.Span{widget.Warning.Span(a.t(text.ConfidentialHidden))}
+	}
+	return hidden
+}
+
+// publicLabel returns the label of a step, or a neutral one if it is confidential.
+func (a *App) publicLabel(label lang.Text) lang.Text {
+	if a.hasClosedSession() && (a.ledger.M.InClosedSession() || a.quotesSecret(a.t(label))) {
+		return text.ConfidentialNext
+	}
+	return label
+}
+
+// curtainText returns the notice that replaces the whole console, and reports
+// whether there is one. An assistant's device gets it during a closed session. A
+// mirrored console gets it once anything is confidential, until Ctrl+R.
+func (a *App) curtainText() (notice lang.Text, drawn bool) {
+	switch {
+	case !a.hasClosedSession() || a.isConsoleCovered():
+		return notice, false
+	case a.opts.Station != nil:
+		return text.ConfidentialStation, a.ledger.M.InClosedSession()
+	}
+	hasSecrets := a.ledger.M.InClosedSession() || len(a.currentSecrecy().openings) > 0
+	return text.ConfidentialCurtain, a.privacy.SingleScreen && hasSecrets && !a.secrecy.lifted
+}
+
+// drawCurtain draws a notice in place of the console.
+func (a *App) drawCurtain(notice lang.Text) string {
+	lines := []string{"", a.Theme.Title.Render(text.Capitalise(a.t(text.ClosedSessionName))), ""}
+	for paragraph := range strings.SplitSeq(a.t(notice), "\n\n") {
+		lines = append(append(lines, widget.Wrap(paragraph, max(1, a.W-4))...), "")
+	}
+	return widget.FitBlock(widget.Indent(lines, 2), a.W, a.H)
+}
+
+// handleCurtainKey discards input while the curtain hides its effect, and reports
+// whether it did. Ctrl+R lifts the secretary's curtain until the room view
+// returns, and an assistant can still leave.
+func (a *App) handleCurtainKey(msg tea.Msg) bool {
+	if _, drawn := a.curtainText(); !drawn {
+		return false
+	}
+	key, _ := msg.(tea.KeyPressMsg)
+	if a.opts.Station != nil {
+		return key.String() != "ctrl+q"
+	}
+	a.secrecy.lifted = key.String() == revealKey
+	return true
+}
+
+// withoutSecretLines blanks the lines of an assistant's screen that quote a
+// confidential text, such as a message about another device's entry or a form that
+// was already open. It modifies lines.
+func (a *App) withoutSecretLines(lines []string) []string {
+	for i, line := range lines {
+		if a.opts.Station != nil && a.quotesSecret(line) {
+			lines[i] = ""
+		}
+	}
+	return lines
+}

@@ -1,0 +1,162 @@
+package tui_test
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"thuky/data/export"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+const secretMarker = "zqx"
+
+// closedSessionEvents returns a meeting whose fourth item is running. Everything
+// under it is marked: a sub-item, text, a speech, a decision, an action, a motion
+// and a nominee. A public decision precedes it.
+func closedSessionEvents() []meeting.Body {
+	item, key := story.ItemID(4), meeting.TextKey("t1")
+	outline := meeting.OutlineSet{}
+	for _, id := range []meeting.ID{"i1", "i2", "i3", item, "sub", "i5"} {
+		outline.Items = append(outline.Items, meeting.OutlineItem{Item: id, Level: 1})
+	}
+	outline.Items[4].Level = 2
+	return append(story.Begun(5, 5),
+		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"},
+		meeting.ItemInserted{NewItem: meeting.NewItem{ID: "sub", Name: "zqx mục", Part: meeting.Other}, Before: "i5"},
+		outline, meeting.ItemBegun{Item: item},
+		meeting.MinutesEdited{
+			Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: []string{"zqx ghi"}}}},
+			Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection(item), Keys: []meeting.EntryKey{key}}},
+		},
+		meeting.ItemBegun{Item: "sub"},
+		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "zqx Lan", Topic: "zqx ý"}},
+		meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechEnded{Speech: "s1"},
+		meeting.DecisionMade{ID: "d2", Text: "zqx khiển trách"},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", By: "zqx", Text: "zqx gửi", Owner: "zqx"}},
+		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "zqx An"}},
+		meeting.RoundOpened{ID: "r1", Question: "zqx hỏi", Rule: story.HandsRule()},
+		meeting.MotionLeft{Round: "r1", State: meeting.PutOff},
+	)
+}
+
+// afterClosedSession returns the events of closedSessionEvents with the item made
+// confidential, followed by the next item and a public decision.
+func afterClosedSession() []meeting.Body {
+	session := meeting.ClosedSession{Ground: "Công tác cán bộ", Outcome: "Đã xem xét"}
+	return append(closedSessionEvents(),
+		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true, ClosedSession: session},
+		meeting.ItemBegun{Item: story.ItemID(5)}, meeting.DecisionMade{ID: "d3", Text: "Mua ghế"})
+}
+
+func hasMarker(s string) bool { return strings.Contains(strings.ToLower(s), secretMarker) }
+
+// pressWatched presses each key, and fails if the terminal or the picture for the
+// room window and browsers then has the marker.
+func pressWatched(s *story.Story, keys string) {
+	s.T.Helper()
+	for key := range strings.FieldsSeq(keys) {
+		s.Press(key)
+		picture, _ := s.App.RoomPicture()
+		s.Assert(!hasMarker(s.View().Content+fmt.Sprint(picture)), "the marker appears after %s of %q", key, keys)
+	}
+}
+
+func TestClosedSession_SetAndLiftedByKeys(t *testing.T) {
+	s := story.OpenIn(t, lang.English, closedSessionEvents()).Press("up")
+	s.Find("closed session")
+	s.Want("The item's heading, its times")
+	s.Fill("Staffing", "Noted")
+	s.Want(text.ConfidentialMark[lang.English])
+	minutes := func() string { return fmt.Sprint(paper.Minutes(s.M())) }
+	s.Assert(!hasMarker(minutes()) && strings.Contains(minutes(), "Staffing"), "the minutes are %s", minutes())
+
+	s.Find("public again")
+	s.Press("enter")
+	s.Assert(hasMarker(minutes()), "the item is still confidential")
+	s.Press("ctrl+z")
+	s.Assert(!hasMarker(minutes()), "the item is public after the undo")
+}
+
+func TestClosedSession_MirroredScreenHidesMarker(t *testing.T) {
+	during := append(closedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	for _, events := range [][]meeting.Body{during, afterClosedSession()} {
+		s := story.OpenMirrored(t, events)
+		for _, screen := range strings.Fields("1 2 3 4 5 6 7") {
+			pressWatched(s, screen+" home down down down down end up left down f2 down esc f9 down f9")
+		}
+		pressWatched(s, "1 end up up space up down down down esc ctrl+h up up up up up up up esc f9")
+		s.Want("Ctrl+R")
+		s.Press("ctrl+r", "6", "home")
+		s.Assert(hasMarker(s.View().Content), "Ctrl+R does not show the console")
+		pressWatched(s, "f9 f9")
+	}
+	s := story.OpenMirrored(t, during)
+	pressWatched(s, "f5 zqx ctrl+s")
+	s.Assert(len(s.M().OpenRounds()) == 1, "the motion is not open")
+}
+
+func TestClosedSession_SearchHidesMarkerOnlyIfMirrored(t *testing.T) {
+	events := append(afterClosedSession(), meeting.Closed{})
+	s := story.Open(t, events, story.StartAtHome).Press("khien")
+	s.Want("Zqx khiển trách")
+	s = story.OpenMirrored(t, events, story.StartAtHome)
+	pressWatched(s, "ctrl+f khien ctrl+u mua")
+	s.Want("Mua bàn")
+}
+
+func TestClosedSession_DevicesNeverShowMarker(t *testing.T) {
+	during := append(closedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	for _, role := range []string{meeting.NotesSeat, meeting.CountSeat, meeting.TellerSeat} {
+		s := story.Open(t, during)
+		device := startStation(t, s.Backend, s.Clock, role)
+		device.Want("Đang họp kín")
+		device.WantNoEvents(func() { pressWatched(device, "tab + x ctrl+s") })
+
+		s = story.Open(t, afterClosedSession())
+		s.Assert(!hasMarker(stationViews(t, s.Backend, s.Clock, role)), "the %s sees the marker", role)
+	}
+}
+
+func TestClosedSession_ExportHasMarkerOnlyOnRequest(t *testing.T) {
+	m := story.Open(t, append(afterClosedSession(), meeting.Closed{Draft: true})).M()
+	dir := t.TempDir()
+	if _, _, err := (export.Office{}).Meeting(m, dir, export.Papers(), []string{"md", "csv", "json"}, nil); err != nil {
+		t.Fatal(err)
+	}
+	files := map[string]string{}
+	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() {
+			return err
+		}
+		content, err := os.ReadFile(path)
+		files[d.Name()] = string(content)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, content := range files {
+		want := name == "bien-ban-hop-kin.md" || name == "thuky-du-lieu-hop-kin.json"
+		if hasMarker(name) || hasMarker(content) != want {
+			t.Errorf("%s has the marker: %t", name, !want)
+		}
+	}
+	for name, want := range map[string][]string{
+		"bien-ban-hoi-nghi.md": {"họp kín", "Công tác cán bộ", "Đã xem xét", "1. Mua bàn", `3\. Mua ghế`},
+		"bien-ban-hop-kin.md":  {"zqx mục", "zqx ghi", "zqx lan", "2. zqx khiển trách", "zqx gửi", "zqx hỏi", "zqx an"},
+	} {
+		for _, part := range want {
+			if !strings.Contains(strings.ToLower(files[name]), strings.ToLower(part)) {
+				t.Errorf("%s lacks %q:\n%s", name, part, files[name])
+			}
+		}
+	}
+}

@@ -1,0 +1,51 @@
+package text
+
+import "thuky/meeting/lang"
+
+// The commands and the form for a confidential agenda item.
+var (
+	ClosedSessionName   = lang.Text{"họp kín", "closed session"}
+	ConfidentialName    = lang.Text{"họp kín nội dung này", "make this item confidential"}
+	ConfidentialEdit    = lang.Text{"họp kín: lý do, kết quả công bố", "closed session: ground, reported outcome"}
+	ConfidentialEnd     = lang.Text{"công khai lại nội dung họp kín", "make the confidential item public again"}
+	ConfidentialEndAsk  = lang.Text{"Công khai “%s”?", "Make “%s” public?"}
+	ConfidentialEndLine = lang.Text{
+		"Mọi điều ghi trong nội dung này sẽ có trong biên bản, các văn bản khác và màn hình phòng họp.",
+		"Everything under this item will appear in the minutes, the other documents and the room view.",
+	}
+	ConfidentialEndYes = lang.Text{"công khai", "make public"}
+	GroundLabel        = lang.Text{"Lý do họp kín", "Ground"}
+	GroundHint         = lang.Text{
+		"Tên nội dung, giờ họp và hai ô này vẫn công khai. Phần còn lại được giữ kín.",
+		"The item's heading, its times and these two fields are public. The rest is not.",
+	}
+	ReportedOutcomeLabel = lang.Text{"Kết quả công bố", "Reported outcome"}
+	ReportedOutcomeHint  = lang.Text{
+		"In trong biên bản công khai. Có thể ghi sau: F2, gõ “họp kín”.",
+		"Printed in the public minutes. To add it later, press F2 and type “closed”.",
+	}
+	ConfidentialSaved = lang.Text{
+		"Phần họp kín chỉ in trong “Biên bản họp kín” (F7).",
+		"Its text is printed only in “Confidential minutes” (F7).",
+	}
+	ConfidentialMark = lang.Text{"[họp kín]", "[confidential]"}
+	MadePublic       = lang.Text{"công khai", "public"}
+)
+
+// What a screen that others can see shows in place of confidential text.
+var (
+	ConfidentialHidden = lang.Text{
+		"Nội dung họp kín được ẩn. F9 để xem.", "Confidential text is hidden. To see it, press F9.",
+	}
+	ConfidentialNext    = lang.Text{"Bước tiếp theo", "Next step"}
+	ConfidentialCurtain = lang.Text{
+		"Màn hình này có thể hiện nội dung họp kín, và cả phòng đang nhìn thấy.\n\n" +
+			"Hãy tắt máy chiếu hoặc mời người ngoài ra, rồi nhấn Ctrl+R để xem. Nhấn F9 để về màn hình phòng họp.",
+		"This screen may show confidential text, and the room can see it.\n\n" +
+			"Turn off the projector or clear the room, then press Ctrl+R to show it. To return to the room view, press F9.",
+	}
+	ConfidentialStation = lang.Text{
+		"Đang họp kín. Máy này dùng lại được khi nội dung công khai tiếp theo bắt đầu.",
+		"This is a closed session. You can continue when the next public item begins.",
+	}
+)

@@ -111,11 +111,11 @@ func (Backend) Roster(path, encoding, sheet string) (units.Roster, error) {
 // automatic detection.
 func (Backend) Encodings() []string { return table.Encodings() }
 
-// RosterFiles returns the XLSX and CSV files that may be member lists, newest
-// first. It searches the user's folders, the database's folder and the working
-// directory.
+// RosterFiles returns the files that may be member lists: spreadsheets, then
+// Word documents, each newest first. It searches the user's folders, the
+// database's folder and the working directory.
 func (be Backend) RosterFiles() []string {
-	return be.findUserFiles(".xlsx", ".csv")
+	return append(be.findUserFiles(".xlsx", ".csv", ".ods"), be.findUserFiles(".docx")...)
 }
 
 // ReadText converts a .txt, .md or .docx file to lines for the minutes. The

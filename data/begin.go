@@ -78,6 +78,9 @@ func (be Backend) Begin(after, into string, r *units.Roster, now time.Time) (Beg
 // Title returns the title of the meeting.
 func (b Beginning) Title() string { return b.m.Info.Title }
 
+// Info returns the general details of the meeting.
+func (b Beginning) Info() meeting.Info { return b.m.Info }
+
 // Refused returns an error if the member list has rows but none can be
 // imported.
 func (b Beginning) Refused() error {
@@ -92,7 +95,7 @@ func (b Beginning) Refused() error {
 
 // defaultMeetingPayloads returns the event payloads that create a meeting for
 // today, of the type that be.Kind names. If the member list r is not nil, the
-// meeting is adapted to it.
+// meeting is adapted to it and to its letterhead.
 func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meeting.Body, error) {
 	own, err := be.Agendas()
 	if err != nil {
@@ -102,10 +105,13 @@ func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meet
 	if kind.Language.Lang() == lang.Vietnamese {
 		now = now.In(meeting.Zone)
 	}
-	setup := kind.Setup(now.Year(), now, be.NewID)
-	if r != nil {
-		setup = r.Fit(setup)
+	if r == nil {
+		return meeting.Create(kind.Setup(now.Year(), now, be.NewID), meeting.ConciseMinutes), nil
 	}
+	letterhead := r.Letterhead()
+	organisation, year := letterhead.Propose(kind, now.Year())
+	setup := r.Fit(kind.For(organisation).Setup(year, now, be.NewID))
+	setup.Info = letterhead.Fill(setup.Info)
 	return meeting.Create(setup, meeting.ConciseMinutes), nil
 }
 

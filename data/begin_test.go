@@ -152,13 +152,15 @@ func TestRosterFiles_SearchesUserFolders(t *testing.T) {
 	t.Chdir(t.TempDir())
 	must(t, os.MkdirAll(filepath.Join(home, "Downloads"), 0o700))
 	old, fresh := filepath.Join(home, "Downloads", "danh sách cũ.CSV"), filepath.Join(home, "Downloads", "mới.xlsx")
+	word := filepath.Join(home, "Downloads", "thư.docx")
 	for _, path := range []string{
-		old, fresh, filepath.Join(home, "Downloads", "~$mới.xlsx"), filepath.Join(home, "Downloads", "thư.docx"),
+		old, fresh, word, filepath.Join(home, "Downloads", "~$mới.xlsx"), filepath.Join(home, "Downloads", "ảnh.png"),
 	} {
 		must(t, os.WriteFile(path, []byte("Đơn vị\nA\n"), 0o600))
 	}
 	must(t, os.Chtimes(old, time.Time{}, time.Now().Add(-time.Hour)))
-	if got := (Backend{Keeper: backup.NewKeeper(newStore(t))}).RosterFiles(); !slices.Equal(got, []string{fresh, old}) {
+	got := Backend{Keeper: backup.NewKeeper(newStore(t))}.RosterFiles()
+	if !slices.Equal(got, []string{fresh, old, word}) {
 		t.Errorf("%v", got)
 	}
 	pasted := []string{

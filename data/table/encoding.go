@@ -170,17 +170,38 @@ func detectSingleByteEncoding(s string, chosen Encoding) (Encoding, error) {
 	return detected, err
 }
 
-// nonWesternPattern matches sequences that do not occur in Western names: two
-// adjacent non-ASCII characters, or a symbol next to a letter, as in "h×nh".
-var nonWesternPattern = lazy.Regexp(
-	`[^\x00-\x7f]{2}|\pL[^\pL\x00-\x7f\x{a0}–—‘’“”…]|[^\pL\x00-\x7f\x{a0}–—‘’“”…•]\pL`)
+// nonWesternPattern matches sequences that do not occur in Western names: three
+// adjacent non-ASCII characters, or a symbol next to a letter or to another
+// symbol, as in "h×nh".
+var nonWesternPattern = lazy.Regexp(`[^\x00-\x7f]{3}|[^\pL\x00-\x7f]{2}|` +
+	`\pL[^\pL\x00-\x7f\x{a0}–—‘’“”…]|[^\pL\x00-\x7f\x{a0}–—‘’“”…•]\pL`)
+
+// accentedPairPattern matches a word with two adjacent non-ASCII letters.
+var accentedPairPattern = lazy.Regexp(`\pL*[^\PL\x00-\x7f]{2}\pL*`)
+
+// isWesternSpelling reports whether text could be in a Western European
+// language. Two adjacent accented letters are typical of misread Vietnamese,
+// but "Conceição" and "Jääskeläinen" have them too. They count against a word
+// only if it is a Vietnamese syllable in some other encoding.
+func isWesternSpelling(text string) bool {
+	if nonWesternPattern().MatchString(text) {
+		return false
+	}
+	return !slices.ContainsFunc(accentedPairPattern().FindAllString(text, -1), func(word string) bool {
+		raw, _ := charmap.Windows1252.NewEncoder().String(word) // empty if the word has other letters
+		readings := []string{
+			decodeVNI(word), decodeTCVN3(word), norm.NFC.String(decodeCodePage(charmap.Windows1258, raw)),
+		}
+		return slices.ContainsFunc(readings, isVietnameseSyllable)
+	})
+}
 
 // classifySpelling guesses the language of text from its spelling. The first
 // result is true if it could be Western European. The second is true if, in
 // addition, it is clearly not Vietnamese: most of its words are ASCII and are
 // not Vietnamese syllables.
 func classifySpelling(text string) (western, foreign bool) {
-	western = !nonWesternPattern().MatchString(text)
+	western = isWesternSpelling(text)
 	nonVietnamese, syllables, nonASCII := 0, 0, 0
 	for word := range strings.FieldsFuncSeq(text, isWordSeparator) {
 		switch {
@@ -261,7 +282,7 @@ func detectLegacyFont(cells iter.Seq[string], chosen Encoding) (Encoding, error)
 	western := b.String()
 	// Plausible Western text, such as "Paid £", needs stronger evidence. One word
 	// such as "Seán" can be valid VNI by chance, but several cannot.
-	if !nonWesternPattern().MatchString(western) {
+	if isWesternSpelling(western) {
 		uniqueWords := slices.Compact(slices.Sorted(strings.FieldsFuncSeq(western, isWordSeparator)))
 		if vietnameseScore(decodeVNI(strings.Join(uniqueWords, " "))) < 2 {
 			return "", nil

@@ -27,7 +27,7 @@ var (
 	ErrManySheets   = errors.New("table: the workbook has too many worksheets")
 	ErrDocument     = errors.New("table: a document of Word")
 	ErrSlides       = errors.New("table: slides")
-	ErrOpenDocument = errors.New("table: a spreadsheet of OpenDocument")
+	ErrOpenDocument = errors.New("table: an OpenDocument file that is not a spreadsheet")
 	ErrBinaryBook   = errors.New("table: a binary workbook")
 	ErrOldBook      = errors.New("table: a workbook of Excel 97")
 	ErrLocked       = errors.New("table: a workbook with a password")
@@ -60,16 +60,16 @@ var errorTexts = map[error]lang.Text{
 		"unpacks to more than 32 MiB. Copy just the list to a new file",
 	},
 	ErrDocument: {
-		"là văn bản Word, không phải bảng tính. Hãy chép bảng đó sang Excel rồi lưu thành .xlsx",
-		"is a Word document, not a spreadsheet. Copy its table to Excel and save it as .xlsx",
+		"là văn bản Word không có bảng nào đọc được. Hãy đưa danh sách vào một bảng rồi lưu thành .docx hoặc .xlsx",
+		"is a Word document with no readable table. Put the list in a table and save it as .docx or .xlsx",
 	},
 	ErrSlides: {
 		"là tệp trình chiếu, không phải bảng tính. Hãy chép bảng đó sang Excel rồi lưu thành .xlsx",
 		"is a presentation, not a spreadsheet. Copy its table to Excel and save it as .xlsx",
 	},
 	ErrOpenDocument: {
-		"là tệp OpenDocument. Hãy mở tệp rồi lưu thành .xlsx hoặc .csv",
-		"is an OpenDocument file. Open it and save it as .xlsx or .csv",
+		"là tệp OpenDocument nhưng không phải bảng tính. Hãy mở tệp rồi lưu danh sách thành .ods, .xlsx hoặc .docx",
+		"is an OpenDocument file, but not a spreadsheet. Open it and save the list as .ods, .xlsx or .docx",
 	},
 	ErrBinaryBook: {
 		"là bảng tính nhị phân .xlsb. Hãy mở bằng Excel và lưu thành .xlsx",

@@ -69,12 +69,8 @@ func nonWorkbookZipError(files map[string]*zip.File) error {
 	switch {
 	case files["xl/workbook.bin"] != nil:
 		return ErrBinaryBook
-	case files["word/document.xml"] != nil:
-		return ErrDocument
 	case files["ppt/presentation.xml"] != nil:
 		return ErrSlides
-	case files["mimetype"] != nil && files["content.xml"] != nil:
-		return ErrOpenDocument
 	}
 	return ErrArchive
 }

@@ -1,13 +1,13 @@
-// Package table reads tables from CSV and XLSX files. It detects the file type,
-// encoding and separator, and returns the cell values and which rows and
-// columns are hidden. It does not interpret them; see meeting/roster.
+// Package table reads tables from CSV, XLSX, ODS and DOCX files. It detects the
+// file type, encoding and separator, and returns the cell values and which rows
+// and columns are hidden. It does not interpret them; see meeting/roster.
 //
 // [Read] loads a whole file, and [Rows] streams a table of any length. [Unread]
 // turns an error into a message for the user. [DecodeText] applies the same
 // detection to prose.
 //
-// Within this module it imports only data/regular and packages under meeting.
-// It must not import tui.
+// Within this module it imports only data/regular, data/internal/docx and
+// packages under meeting. It must not import tui.
 package table
 
 import (
@@ -35,9 +35,10 @@ const maxBytes = 16 << 20
 // and separator. It is also the maximum length of a CSV row.
 const sampleSize = 1 << 20
 
-// Read returns the tables in the file at path: one for a CSV file, or every
-// worksheet of an XLSX file with the hidden ones last. It detects the file type
-// from the content, not the name. Pass Auto if the encoding is unknown.
+// Read returns the tables in the file at path: one for a CSV or DOCX file, or
+// every worksheet of an XLSX or ODS file with the hidden ones last. It detects
+// the file type from the content, not the name. Pass Auto if the encoding is
+// unknown.
 //
 // An error has a message for the user (see [Unread]). If the file is of another
 // type, it wraps the matching sentinel, such as ErrPDF.
@@ -57,7 +58,7 @@ func Read(path string, encoding Encoding) (sheets []roster.Sheet, err error) {
 	return sheets, nil
 }
 
-// readSheets reads all tables of a CSV or XLSX file. It returns ErrLarge if the
+// readSheets reads all tables of a file. It returns ErrLarge if the
 // file exceeds maxBytes.
 func readSheets(in io.Reader, encoding Encoding) ([]roster.Sheet, error) {
 	limited := &io.LimitedReader{R: in, N: maxBytes + 1}
@@ -91,7 +92,7 @@ func openTable(in io.Reader, encoding Encoding) ([]roster.Sheet, *csvReader, err
 		case formatErr != nil:
 			return nil, nil, oleFileError(raw)
 		}
-		sheets, err := readWorkbook(raw, encoding)
+		sheets, err := readArchive(raw, encoding)
 		return sheets, nil, err
 	case formatErr != nil:
 		return nil, nil, formatErr
@@ -144,10 +145,7 @@ func checkLineLimits(sheet string, before int, line roster.Line) error {
 			"the list has more than 20,000 rows. Split it into several files",
 		})
 	case len(line.Cells) > roster.MaxColumns:
-		return cellError(ErrManyColumns, sheet, line.Number, roster.MaxColumns+1, lang.Text{
-			"danh sách có hơn 200 cột. Hãy chép riêng danh sách ra tệp mới",
-			"the list has more than 200 columns. Copy just the list to a new file",
-		})
+		return tooWideError(sheet, line.Number)
 	}
 	for i, cell := range line.Cells {
 		if len(cell) > roster.MaxCell && utf8.RuneCountInString(cell) > roster.MaxCell {
@@ -158,6 +156,15 @@ func checkLineLimits(sheet string, before int, line roster.Line) error {
 		}
 	}
 	return nil
+}
+
+// tooWideError returns the error for a line with more than roster.MaxColumns
+// cells.
+func tooWideError(sheet string, line int) error {
+	return cellError(ErrManyColumns, sheet, line, roster.MaxColumns+1, lang.Text{
+		"danh sách có hơn 200 cột. Hãy chép riêng danh sách ra tệp mới",
+		"the list has more than 200 columns. Copy just the list to a new file",
+	})
 }
 
 // Rows returns an iterator over the rows of a table, which may be longer than a

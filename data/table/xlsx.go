@@ -32,7 +32,7 @@ const (
 // memory to parse a tag's attributes.
 const maxTagBytes = 4 << 20
 
-// book is the state of reading one XLSX workbook.
+// book is the state of reading one workbook from a zip archive.
 type book struct {
 	files         map[string]*zip.File // by normalised part name
 	links         map[string]string    // part name by relationship ID and by relationship type
@@ -57,9 +57,9 @@ func (b *book) countTowardsLimits(cells, textBytes int) error {
 	return nil
 }
 
-// readWorkbook parses the contents of an XLSX file and returns every worksheet,
-// with the hidden ones last.
-func readWorkbook(raw []byte, encoding Encoding) (sheets []roster.Sheet, err error) {
+// readArchive parses the contents of an XLSX, ODS or DOCX file and returns every
+// worksheet, with the hidden ones last.
+func readArchive(raw []byte, encoding Encoding) (sheets []roster.Sheet, err error) {
 	z, err := zip.NewReader(bytes.NewReader(raw), int64(len(raw)))
 	if err != nil {
 		return nil, errors.Join(ErrDamaged, err)
@@ -75,24 +75,17 @@ func readWorkbook(raw []byte, encoding Encoding) (sheets []roster.Sheet, err err
 		b.files[normalizePartName(f.Name)] = f
 	}
 	defer func() { err = errors.Join(err, b.formats.close()) }()
-	if err = b.readRelationships(""); err != nil {
-		return nil, err
+	var merged [][]cellRange
+	switch {
+	case b.files["word/document.xml"] != nil:
+		sheets, merged, err = b.readDocument(raw)
+	case b.files["mimetype"] != nil:
+		sheets, merged, err = b.readOpenDocument()
+	default:
+		sheets, merged, err = b.readWorkbook()
 	}
-	main := cmp.Or(b.links["officeDocument"], "xl/workbook.xml")
-	if b.files[main] == nil || !strings.HasPrefix(main, "xl/") || path.Ext(main) != ".xml" {
-		return nil, nonWorkbookZipError(b.files)
-	}
-	parts, err := b.readWorkbookPart(main)
 	if err != nil {
 		return nil, err
-	}
-	var merged [][]cellRange
-	for _, s := range parts {
-		areas, err := b.readSheet(&s.Sheet, s.path)
-		if err != nil {
-			return nil, err
-		}
-		sheets, merged = append(sheets, s.Sheet), append(merged, areas)
 	}
 	font, err := detectLegacyFont(allCells(sheets), encoding)
 	if err != nil {
@@ -115,6 +108,30 @@ func readWorkbook(raw []byte, encoding Encoding) (sheets []roster.Sheet, err err
 		return 1
 	})
 	return sheets, nil
+}
+
+// readWorkbook returns the worksheets of an XLSX file, and the merged cells of
+// each.
+func (b *book) readWorkbook() (sheets []roster.Sheet, merged [][]cellRange, err error) {
+	if err = b.readRelationships(""); err != nil {
+		return nil, nil, err
+	}
+	main := cmp.Or(b.links["officeDocument"], "xl/workbook.xml")
+	if b.files[main] == nil || !strings.HasPrefix(main, "xl/") || path.Ext(main) != ".xml" {
+		return nil, nil, nonWorkbookZipError(b.files)
+	}
+	parts, err := b.readWorkbookPart(main)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, s := range parts {
+		areas, err := b.readSheet(&s.Sheet, s.path)
+		if err != nil {
+			return nil, nil, err
+		}
+		sheets, merged = append(sheets, s.Sheet), append(merged, areas)
+	}
+	return sheets, merged, nil
 }
 
 // allCells returns an iterator over the cells of sheets.
@@ -157,6 +174,25 @@ func normalizePartName(path string) string {
 // function for each start tag. It calls the second for each end tag, with the
 // text since the previous tag. A missing file is not an error.
 func (b *book) walkXML(part string, begin func(xml.StartElement), end func(element, text string) error) error {
+	var text []byte
+	return b.walkTokens(part, func(token xml.Token) (err error) {
+		switch t := token.(type) {
+		case xml.StartElement:
+			text = text[:0]
+			begin(t)
+		case xml.CharData:
+			text = append(text, t...)
+		case xml.EndElement:
+			err = end(t.Name.Local, string(text))
+			text = text[:0]
+		}
+		return err
+	})
+}
+
+// walkTokens calls visit for each token of the named XML file inside the
+// workbook, until it returns an error. A missing file is not an error.
+func (b *book) walkTokens(part string, visit func(xml.Token) error) error {
 	f := b.files[part]
 	if f == nil {
 		return nil
@@ -171,7 +207,6 @@ func (b *book) walkXML(part string, begin func(xml.StartElement), end func(eleme
 		}
 	}
 	in := xml.NewDecoder(bytes.NewReader(raw))
-	var text []byte
 	for depth := 0; ; {
 		token, err := in.RawToken()
 		if errors.Is(err, io.EOF) && depth == 0 {
@@ -180,19 +215,14 @@ func (b *book) walkXML(part string, begin func(xml.StartElement), end func(eleme
 		if err != nil { // includes truncated XML
 			return errors.Join(ErrDamaged, fmt.Errorf("%s: %w", part, err))
 		}
-		switch t := token.(type) {
+		switch token.(type) {
 		case xml.StartElement:
 			depth++
-			text = text[:0]
-			begin(t)
-		case xml.CharData:
-			text = append(text, t...)
 		case xml.EndElement:
 			depth--
-			if err := end(t.Name.Local, string(text)); err != nil {
-				return err
-			}
-			text = text[:0]
+		}
+		if err := visit(token); err != nil {
+			return err
 		}
 	}
 }

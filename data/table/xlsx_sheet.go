@@ -110,8 +110,7 @@ func (r *sheetReader) addCell() error {
 		return nil
 	}
 	if r.column < 0 || r.column >= roster.MaxColumns {
-		tooWide := roster.Line{Number: r.line.Number, Cells: make([]string, roster.MaxColumns+1)}
-		return checkLineLimits(r.sheet.Name, 0, tooWide)
+		return tooWideError(r.sheet.Name, r.line.Number)
 	}
 	more := max(0, r.column+1-len(r.line.Cells))
 	if err := r.countTowardsLimits(more, len(text)); err != nil {

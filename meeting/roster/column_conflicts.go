@@ -21,6 +21,8 @@ const (
 	Twice    Aside = "twice"    // another column or the meeting already includes this data
 	Earlier  Aside = "earlier"  // the scores are for an earlier year than another column's
 	Unlike   Aside = "unlike"   // the heading and the meeting disagree on bonus or penalty
+
+	Ambiguous Aside = "ambiguous" // the column may list the members, or hold part of their names
 )
 
 var asideTexts = map[Aside]lang.Text{
@@ -29,6 +31,10 @@ var asideTexts = map[Aside]lang.Text{
 	Twice: {
 		"thông tin này đã có ở cột khác hoặc trong hội nghị",
 		"another column or the meeting already has this information",
+	},
+	Ambiguous: {
+		"cột này cũng có thể là tên thành viên: hãy cho biết nội dung của cột",
+		"this column may hold the members' names too: say what it contains",
 	},
 	Earlier: {"điểm của năm khác", "scores for another year"},
 	Unlike: {
@@ -71,7 +77,7 @@ func (c Column) isBonusOrPenalty() bool { return c.Field == Score && c.Kind != m
 // resolveColumnConflicts decides which columns to import if their headings
 // overlap. It looks only at the headings, not at the rows.
 func resolveColumnConflicts(columns []Column) {
-	resolveMemberColumns(columns)
+	resolveRepeatedDetails(columns)
 	skipRedundantScores(columns)
 	resolveTotals(columns)
 }
@@ -190,34 +196,12 @@ func resolveTotals(columns []Column) {
 	}
 }
 
-// resolveMemberColumns decides which columns supply each detail of a member. If
-// several columns hold the same detail, only the first is kept, although a name
-// may span several columns. If no heading identifies the members' names, it
-// uses a column of personal names or groups, unless an unrecognised column
-// comes first.
-func resolveMemberColumns(columns []Column) {
-	if !slices.ContainsFunc(columns, func(c Column) bool { return c.Field == Unit }) {
-		found := false
-		for i, c := range columns {
-			if !c.recognised && hasLetter(c.Title) {
-				break
-			}
-			isFirstGroup := c.isGroup && !found
-			if c.isPersonName || isFirstGroup {
-				columns[i].Field, found = Unit, true
-			}
-			if c.isGroup {
-				break
-			}
-		}
-	}
-	titled := func(title string) func(Column) bool { return func(c Column) bool { return name.Equal(c.Title, title) } }
-	at := slices.IndexFunc(columns, titled("name"))
-	if at >= 0 && slices.ContainsFunc(columns, titled("surname")) {
-		columns[at].part = 1
-	}
+// resolveRepeatedDetails decides which columns supply each detail of a member.
+// If several columns hold the same detail, only the first is kept, although a
+// name may span several columns.
+func resolveRepeatedDetails(columns []Column) {
 	title := slices.IndexFunc(columns, func(c Column) bool {
-		return c.Field == Office && !c.explicit && titled("title")(c)
+		return c.Field == Office && !c.explicit && name.Equal(c.Title, "title")
 	})
 	other := func(c Column) bool { return c.Field == Office && c.part == 0 && c.At != columns[title].At }
 	if title >= 0 && slices.ContainsFunc(columns, other) {
@@ -226,7 +210,8 @@ func resolveMemberColumns(columns []Column) {
 	first := map[Field]int{}
 	for i, c := range columns {
 		at, seen := first[c.Field]
-		overrides := seen && c.explicit && !columns[at].explicit
+		fillsGap := seen && c.Inferred && columns[at].cells.filled == 0
+		overrides := seen && (c.explicit || fillsGap) && !columns[at].explicit
 		if !seen || overrides {
 			first[c.Field] = i
 		}

@@ -50,13 +50,22 @@ func (p Plan) scores() []meeting.Score {
 // build the events, as [Plan.Bodies] does.
 func (p Plan) HasChanges() bool {
 	changes := func(e Entry) bool { return e.State == New || e.changesMemberDetails() || len(e.scores) > 0 }
-	return p.criteria != nil || len(p.registrations) > 0 || slices.ContainsFunc(p.Entries, changes)
+	return p.criteria != nil || len(p.registrations)+len(p.NewAwards) > 0 || slices.ContainsFunc(p.Entries, changes)
 }
 
 // Bodies returns the event payloads that carry out the import. They must be
-// recorded in order, as one undoable action. The result is empty if nothing
-// would change.
+// recorded in order, and the result is empty if nothing would change. Each of
+// p.NewAwards is one undoable action, and the rest is another.
 func (p Plan) Bodies() []meeting.Body {
+	var bodies []meeting.Body
+	for _, award := range p.NewAwards {
+		bodies = append(bodies, meeting.TitleAdded{NewTitle: award})
+	}
+	return append(bodies, p.memberBodies()...)
+}
+
+// memberBodies returns the event payloads for members, scores and registrations.
+func (p Plan) memberBodies() []meeting.Body {
 	var units []meeting.RosterUnit
 	for _, e := range p.Entries {
 		if e.State == New || e.changesMemberDetails() {

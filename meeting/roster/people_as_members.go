@@ -13,22 +13,10 @@ import (
 // are individuals. The column of personal names then supplies the members'
 // names, and a column of organisations or groups supplies their workplaces.
 func (r Roster) Persons() Roster {
-	isName := func(c Column) bool { return c.Field == Representative && c.isPersonName }
-	isGroup := func(c Column) bool { return c.isGroup && c.Field == Ignored } // "Khoa" (faculty), "Tổ" (team)
-	peopleInGroups := r.OfPersons() && slices.ContainsFunc(r.Columns, isGroup)
-	if peopleInGroups || slices.ContainsFunc(r.Columns, isName) {
-		named := r.hints.named
-		for _, c := range r.Columns {
-			switch {
-			case isName(c): // a name may span several columns
-				named = named.With(c.Title, "unit")
-			case c.Field == Unit && !c.isPersonName, isGroup(c):
-				named = named.With(c.Title, "workplace")
-			}
-		}
-		if reread, err := r.Knowing(named); err == nil {
-			r = reread
-		}
+	hints := r.hints
+	hints.people = true
+	if reread, err := findRoster(r.sheets, cmp.Or(r.Sheet, r.requestedSheet), hints); err == nil {
+		r = reread
 	}
 	return r.RowsOfPersons()
 }
@@ -37,7 +25,14 @@ func (r Roster) Persons() Roster {
 // person, regardless of the headings. See [Row.Person].
 func (r Roster) RowsOfPersons() Roster {
 	r.Rows, r.membersArePeople = slices.Clone(r.Rows), true
+	inverted := 0
+	for _, row := range r.Rows {
+		if before, after, ok := strings.Cut(row.Unit, ","); ok && continuesName(before, after) {
+			inverted++
+		}
+	}
 	for i, row := range r.Rows {
+		row.surnameFirst = 2*inverted > len(r.Rows)
 		r.Rows[i] = row.Person()
 	}
 	disambiguateNamesakes(r.Rows)
@@ -48,6 +43,14 @@ func (r Roster) RowsOfPersons() Roster {
 // rather than organisations.
 func (r Roster) OfPersons() bool {
 	return slices.ContainsFunc(r.Columns, func(c Column) bool { return c.Field == Unit && c.isPersonName })
+}
+
+// MayBeOfPersons reports whether the members are individuals, or would be if a
+// skipped column of names were the member column.
+func (r Roster) MayBeOfPersons() bool {
+	return r.OfPersons() || slices.ContainsFunc(r.LeftOut, func(c LeftColumn) bool {
+		return c.Why == Unknown && c.cells.hasNames()
+	})
 }
 
 // Sends reports whether the members in the imported list send representatives,
@@ -71,9 +74,11 @@ func (r Roster) Fit(s meeting.Setup) meeting.Setup {
 func (r Row) Person() Row {
 	who := Person(r.Unit)
 	// Use the whole cell as the name if it is not capitalised, or if it has the
-	// form "O'Brien, Seán" and the office is in another column.
-	surnameFirst := r.Representative.Office != "" && looksLikePersonName(who.Office)
-	if who.Name == "" || surnameFirst {
+	// form "O'Brien, Seán".
+	expectsNoOffice := r.surnameFirst || r.Representative.Office != ""
+	before, after, _ := strings.Cut(r.Unit, ",")
+	endsInNames := expectsNoOffice && mayBeGivenNames(splitPhrase(after))
+	if who.Name == "" || continuesName(before, after) || endsInNames {
 		who = normalizeHonorific(meeting.Person{Name: r.Unit})
 	}
 	var offices []string

@@ -6,7 +6,11 @@ import (
 	"thuky/meeting/lazy"
 )
 
+// northAmericanPhone is the pattern of a number such as "(202) 555-0143".
+const northAmericanPhone = `^(?:1-)?(?:\(\d{3}\) ?|\d{3}-)\d{3}-\d{4}$`
+
 var (
+	northAmericanPattern    = lazy.Regexp(northAmericanPhone)
 	phoneExtensionPattern   = lazy.Regexp(`(?i)\s*\(?(máy lẻ|may le|ml|ext\.?|số lẻ|nội bộ|x)\.?\s*:?\s*\d{1,6}\)?$`)
 	phonePunctuationRemover = strings.NewReplacer(" ", "", "+", "", "(", "", ")", "", ".", "", "-", "", "–", "")
 	fullPhonePattern        = lazy.Regexp(`^\(?[0+](?:[ .()-]*\d){8,14}$`)
@@ -41,7 +45,7 @@ func Telephone(text string) (string, bool) {
 			return text, false
 		}
 	}
-	if missingZeroPattern().MatchString(numbers) {
+	if missingZeroPattern().MatchString(numbers) && !northAmericanPattern().MatchString(numbers) {
 		first := strings.IndexAny(text, "123456789")
 		return text[:first] + "0" + text[first:], true
 	}
@@ -50,4 +54,6 @@ func Telephone(text string) (string, bool) {
 
 // IsTelephone reports whether cell is recognisable as a full telephone number
 // without the help of a heading. A date has too few digits to match.
-func IsTelephone(cell string) bool { return fullPhonePattern().MatchString(cell) }
+func IsTelephone(cell string) bool {
+	return fullPhonePattern().MatchString(cell) || northAmericanPattern().MatchString(cell)
+}

@@ -111,8 +111,8 @@ var problemTexts = map[Kind]lang.Text{
 		"the total is %[1]s, but the columns add up to %[2]s: using %[2]s",
 	},
 	NoAward: {
-		"hội nghị chưa có danh hiệu “%[1]s”: hãy thêm ở màn hình 4 hoặc sửa tên cho khớp, rồi lấy lại danh sách",
-		"the meeting has no award “%[1]s”: add it on screen 4 or correct its name, then import the list again",
+		"hội nghị chưa có danh hiệu “%[1]s”: hãy thêm danh hiệu này hoặc sửa tên cho khớp",
+		"the meeting has no award “%[1]s”: add it or correct its name",
 	},
 	OthersAward: {
 		"“%[1]s” không dành cho chính đơn vị này: hãy ghi tên cá nhân, tập thể ở phần Đăng ký",

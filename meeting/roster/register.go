@@ -12,6 +12,68 @@ import (
 // row. A row of a few kilobytes could otherwise yield thousands.
 const maxAwardProblems = 50
 
+// maxNewAwards is the most awards that one import offers to add.
+const maxNewAwards = 50
+
+// AddingAwards returns a copy of r whose import also adds the awards that
+// [Plan.MissingAwards] would list, and registers the members for them.
+func (r Roster) AddingAwards() Roster {
+	r.hints.addsAwards = true
+	return r
+}
+
+// missingAwards returns the names of the awards that rows name and m lacks. It
+// leaves out ticks such as "x", and the names of elections.
+func missingAwards(m *meeting.Meeting, rows []Row) (names []string) {
+	const minLetters, maxLetters = 4, 200
+	seenCells, seenNames := map[string]bool{}, map[string]bool{}
+	for _, t := range m.Titles {
+		seenNames[name.Search(t.Name)] = true
+	}
+	for _, row := range rows {
+		for _, cell := range row.awardCells {
+			if seenCells[cell.text] || row.isRefused() {
+				continue
+			}
+			seenCells[cell.text] = true
+			_, unknown := parseAwardCell(m, cell.text)
+			for _, award := range unknown {
+				key := name.Search(award)
+				isName := len(key) >= minLetters && len(key) <= maxLetters && !strings.HasPrefix(key, "khong ")
+				if isName && !seenNames[key] {
+					names, seenNames[key] = append(names, award), true
+				}
+				if len(names) == maxNewAwards {
+					return names
+				}
+			}
+		}
+	}
+	return names
+}
+
+// planAwards sets p.MissingAwards or, if the roster adds them, p.NewAwards. It
+// returns m as it will be with the new awards. They have the meeting's usual
+// rule, and no limit on the number of winners.
+func (p *Plan) planAwards(m *meeting.Meeting, newID func() string) *meeting.Meeting {
+	if m.Phase() == meeting.Ended {
+		return m
+	}
+	names := missingAwards(m, p.Roster.Rows)
+	if !p.Roster.hints.addsAwards {
+		p.MissingAwards = names
+		return m
+	}
+	extended := *m
+	extended.Titles = slices.Clip(m.Titles)
+	for _, award := range names {
+		t := meeting.NewTitle{ID: meeting.ID(newID()), Name: award, Office: meeting.Award}
+		t = m.ElectionRule().On(t).WithRecipients()
+		p.NewAwards, extended.Titles = append(p.NewAwards, t), append(extended.Titles, &meeting.Title{NewTitle: t})
+	}
+	return &extended
+}
+
 // A registration identifies a member that is entered for an award.
 type registration struct{ title, unit meeting.ID }
 

@@ -1,6 +1,7 @@
 package roster_test
 
 import (
+	"slices"
 	"testing"
 
 	"thuky/meeting"
@@ -37,5 +38,25 @@ func TestNewPlan_RequiresFullAwardNames(t *testing.T) {
 			(p.Left() != nil) != (left != "") {
 			t.Errorf("%q: %+v", cell, e)
 		}
+	}
+}
+
+func TestNewPlan_OffersAndAddsMissingAwards(t *testing.T) {
+	h := newTestMeeting(t)
+	r := mustFind(t, splitRows("Đơn vị;Đăng ký danh hiệu\nVụ A;Cờ thi đua, Giấy khen\nVụ B;giay khen\nVụ C;x")...)
+	offered := roster.NewPlan(h.m, r, h.newID)
+	if !slices.Equal(offered.MissingAwards, []string{"Cờ thi đua", "Giấy khen"}) || len(offered.NewAwards) > 0 {
+		t.Errorf("offered %q, and added %+v", offered.MissingAwards, offered.NewAwards)
+	}
+	p := roster.NewPlan(h.m, r.AddingAwards(), h.newID)
+	if len(h.m.Titles) > 0 {
+		t.Fatal("planning changed the meeting")
+	}
+	h.mustRecord(p.Bodies()...)
+	if len(h.m.Titles) != 2 || len(h.m.Register) != 3 {
+		t.Errorf("%d awards, %d registrations", len(h.m.Titles), len(h.m.Register))
+	}
+	if again := roster.NewPlan(h.m, r.AddingAwards(), h.newID); again.HasChanges() {
+		t.Errorf("a second import records %+v", again.Bodies())
 	}
 }

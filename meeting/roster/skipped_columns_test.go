@@ -25,7 +25,7 @@ func TestNewPlan_ReportsSkippedColumns(t *testing.T) {
 		{"non-score values", "Đơn vị;Thứ;Thành lập;Liên hệ;Nhận xét;Điểm\nVụ A;1;1998;0912345679;tốt;90\nVụ B;2;2001;0912345670;5;91\nVụ C;3;2001;;khá;91\nVụ D;4;;;;\nVụ E;5;;;;\nVụ G;6;;;;", ""},
 		{"small unknown scores", "Đơn vị;Điểm;Điểm khác\nVụ A;50;1\nVụ B;40;2", "Điểm khác: unknown"},
 		{"names without a representative column", "Đơn vị;Người đi họp;Phòng\nVụ A;Nguyễn Văn A;2\nVụ B;Trần Thị B;1002", "Người đi họp: unknown"},
-		{"telephones", "Đơn vị;Gọi;Lập lúc\nVụ A;0912 345 678;01.02.2026\nVụ B;+84 24 3733 1131;03.02.2026", "Gọi: unknown"},
+		{"telephones", "Đơn vị;Gọi;Lập lúc\nVụ A;0912 345 678;01.02.2026\nVụ B;+84 24 3733 1131;03.02.2026", ""},
 		{"second telephone column", "Đơn vị;Điện thoại;Fax\nVụ A;0912 345 678;024 3733 1131", ""},
 		{"second column of names", "Đơn vị;Họ tên;Quê quán\nVụ A;Nguyễn Văn A;Hà Nội\nVụ B;Trần Thị B;Nam Định", ""},
 		{"empty column", "Đơn vị;Điểm;Điểm phúc tra\nVụ A;50;\nVụ B;40;", ""},

@@ -48,6 +48,7 @@ type importFile struct {
 	encodingNote          lang.Text          // the effect of the last change of encoding
 	templates             []meeting.Template // the custom meeting types, for a new meeting
 	templateKey           string             // the chosen meeting type; empty for the default
+	addsAwards            bool               // the import adds the awards that the meeting lacks
 }
 
 // ChooseFile returns a command that lists the files that may contain members
@@ -153,7 +154,7 @@ func (f importFile) dialogAfterRead(c *ui.Context, err error) dialog.Dialog {
 	case err != nil && !f.isFixableInPreview(err):
 		return dialog.NewMessage(c.T(text.Failed), text.Explain(c.Lang, err))
 	}
-	if f.meetingID == "" && f.templateKey == "" && f.roster.OfPersons() {
+	if f.meetingID == "" && f.templateKey == "" && f.roster.MayBeOfPersons() {
 		return f.meetingTypePicker(c, err)
 	}
 	return newPreview(c, f, f.importPlan(c))
@@ -237,13 +238,15 @@ func nextSheet(r roster.Roster) string {
 }
 
 // newMeetingPlan returns the plan for a new meeting of the chosen type, adapted
-// to the member list.
+// to the member list and its letterhead.
 func (f importFile) newMeetingPlan(c *ui.Context) newmeeting.Plan {
 	template := meeting.TemplateOf(f.templateKey, meeting.AllTemplates(c.Lang, f.templates, c.Now))
 	plan := newmeeting.FromTemplate(template, nil, c.Now, c.NewID)
-	baseSetup := plan.Setup
+	baseSetup, letterhead := plan.Setup, f.roster.Letterhead()
+	plan.Organisation, plan.Year = letterhead.Propose(template, c.Now.Year())
 	plan.Setup = func(organisation string, year int) meeting.Setup {
 		s := f.roster.Fit(baseSetup(organisation, year))
+		s.Info = letterhead.Fill(s.Info)
 		// The IDs must be the same on every call, because registrations refer to
 		// them before the meeting is created.
 		for i := range s.Titles {
@@ -257,7 +260,11 @@ func (f importFile) newMeetingPlan(c *ui.Context) newmeeting.Plan {
 // importPlan returns the changes that the import would make to the open
 // meeting, or to a new one if none is open.
 func (f importFile) importPlan(c *ui.Context) roster.Plan {
-	return roster.NewPlan(f.targetMeeting(c), f.roster, func() string { return string(c.NewID()) })
+	r := f.roster
+	if f.addsAwards {
+		r = r.AddingAwards()
+	}
+	return roster.NewPlan(f.targetMeeting(c), r, func() string { return string(c.NewID()) })
 }
 
 // targetMeeting returns the open meeting or, if there is none, an outline of the

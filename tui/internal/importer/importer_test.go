@@ -256,9 +256,9 @@ func TestPreview_AssignsAndRemembersColumnMeaning(t *testing.T) {
 		story.Roster([]string{"Nhóm", "Cán bộ đi họp", "Điểm nóng"}, []string{"Khoa Nội", "Nguyễn Văn A", "91"},
 			[]string{"Khoa Ngoại", "Trần Thị B", "92"}))
 	s.Press("2", "ctrl+o", "enter")
-	s.WantText(text.RosterNoUnit)
-	s.Press("enter") // There is nothing to import yet.
-	s.WantText(text.RosterNoUnit)
+	s.WantText(text.RosterLeftOut, "Nhóm")
+	s.Press("enter") // The first Enter only warns.
+	s.Assert(len(s.M().Units) == 1, "the members are %+v", s.M().Units)
 	s.Press("1", "2", "6") // Each digit moves on to the next unresolved column.
 	s.Assert(len(s.Backend.Settings[roster.SettingKey]) == 0, "the headings were saved before the import")
 	s.WantText(text.RosterCount, 2, 2)
@@ -271,6 +271,15 @@ func TestPreview_AssignsAndRemembersColumnMeaning(t *testing.T) {
 	s.Press("ctrl+o", "enter")
 	s.WantText(text.RosterCount, 1, 1)
 	s.Want("+ Khoa Sản · Lê C")
+}
+
+func TestPreview_AsksForMemberColumn(t *testing.T) {
+	s := story.Open(t, story.Created(1))
+	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"Nhóm", "Điểm"}, []string{"Khoa Nội", "91"}))
+	s.Press("2", "ctrl+o", "enter", "enter") // There is nothing to import yet.
+	s.WantText(text.RosterNoUnit)
+	s.Press("1")
+	s.WantText(text.RosterCount, 1, 1)
 }
 
 // wideRoster returns a list of eight members and the given number of criteria
@@ -440,7 +449,7 @@ func TestPreview_ChangingEncodingKeepsChoices(t *testing.T) {
 	western := list("Gäi", "Seán")
 	s.Backend.Rosters = map[string]roster.Roster{"/a.csv": western, "/a.csvauto": western, "/a.csvutf-8": western}
 	s.Backend.Rosters["/a.csvtcvn3"] = list("Gọi", "Sến")
-	s.Press("2", "ctrl+o", "enter", "4", "-", "ctrl+e")
+	s.Press("2", "ctrl+o", "enter", "right", "4", "-", "ctrl+e")
 	s.WantText(text.RosterReads, "Sến", "Seán")
 	s.Press("enter")
 	units := s.M().Units

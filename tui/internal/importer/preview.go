@@ -135,6 +135,12 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		if len(v.plan.Roster.Sheets) > 1 {
 			return true, v.readAndPreview(f, v.encoding, nextSheet(v.plan.Roster))
 		}
+	case "ctrl+o":
+		if v.row < len(v.lines) {
+			updated := v.importFile
+			updated.addsAwards = !v.addsAwards
+			return false, v.refresh(updated)
+		}
 	case "f1":
 		return false, ui.OpenDialog{Dialog: dialog.NewReader(v.title(f), v.summaryLines)}
 	case "n":
@@ -405,6 +411,10 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	}
 	if len(counts) > 0 {
 		add(f.Theme.Strong, strings.Join(counts, " · "))
+	}
+	const maxAwards = 3
+	if offer := text.RosterAwardOffer(f, v.plan, text.RosterAwardsKey, maxAwards); offer != "" {
+		add(f.Theme.Warn, offer)
 	}
 	at := slices.IndexFunc(v.plan.LeftOut, func(c roster.LeftColumn) bool {
 		return v.column < len(v.plan.Roster.Columns) && v.plan.Roster.Columns[v.column].At == c.At

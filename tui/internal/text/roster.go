@@ -117,7 +117,56 @@ func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 		}
 		header = append(header, l.T(RosterAdds, list(names, "; ")))
 	}
+	if len(p.NewAwards) > 0 {
+		var names []string
+		for _, t := range p.NewAwards {
+			names = append(names, t.Name)
+		}
+		header = append(header, l.T(RosterNewAwards, list(names, "; ")))
+	}
 	return header
+}
+
+// Texts about the awards and the letterhead in a member list.
+var (
+	RosterNewAwards = lang.Text{"Thêm danh hiệu mới: %s", "New awards: %s"}
+	RosterAwardsKey = lang.Text{
+		"Nhấn Ctrl+O để thêm các danh hiệu chưa có: %s.", "Press Ctrl+O to add the missing awards: %s.",
+	}
+	RosterAwardsFlag = lang.Text{
+		"Dùng --add-awards để thêm các danh hiệu chưa có: %s.", "Use --add-awards to add the missing awards: %s.",
+	}
+	RosterLetterhead = lang.Text{"Lấy từ phần đầu tệp: %s", "From the file's letterhead: %s"}
+)
+
+// RosterAwardOffer returns offer with at most maxNames of the awards that the
+// list names and the meeting lacks. It returns "" if there are none.
+func RosterAwardOffer(l lang.Speaker, p roster.Plan, offer lang.Text, maxNames int) string {
+	if len(p.MissingAwards) == 0 {
+		return ""
+	}
+	return l.T(offer, joinAtMost(l, p.MissingAwards, maxNames, "; "))
+}
+
+// RosterLetterheadLine lists the details in h that a new meeting has taken. It
+// returns "" if there are none.
+func RosterLetterheadLine(l lang.Speaker, h roster.Letterhead, info meeting.Info) string {
+	var taken []string
+	for _, pair := range [][2]string{
+		{h.Superior, info.Superior},
+		{h.Organisation, info.Cluster},
+		{h.Place, info.Place},
+		{h.City, info.City},
+		{strconv.Itoa(h.Year), strconv.Itoa(info.Year)},
+	} {
+		if pair[0] != "" && name.Equal(pair[0], pair[1]) {
+			taken = append(taken, pair[1])
+		}
+	}
+	if len(taken) == 0 {
+		return ""
+	}
+	return l.T(RosterLetterhead, strings.Join(taken, " · "))
 }
 
 // firstAccentedWord returns the first word in r with a non-ASCII letter, or ""
@@ -225,6 +274,9 @@ func RosterPreview(l lang.Speaker, p roster.Plan) iter.Seq2[string, bool] {
 	head := RosterHeader(l, p, math.MaxInt)
 	if len(p.Roster.Sheets) > 1 {
 		head = append(head, l.T(RosterWorksheetFlag))
+	}
+	if offer := RosterAwardOffer(l, p, RosterAwardsFlag, math.MaxInt); offer != "" {
+		head = append(head, offer)
 	}
 	foot := append(RosterDoubts(l, p, math.MaxInt), RosterCounts(l, p))
 	rows := slices.Concat(

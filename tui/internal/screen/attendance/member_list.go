@@ -148,17 +148,19 @@ func capitalisedError(message lang.Text) error {
 // line.
 var cellSeparator = lazy.Regexp(`[|\t]`)
 
-// hasHeaderRow reports whether r has a real header row: at least two recognised
-// columns, or a single column whose heading is exactly a word for member. This
-// avoids mistaking a member whose name begins like a heading for a header.
+// hasHeaderRow reports whether r has a real header row: at least two imported
+// columns, one of them for its heading, or a single column whose heading is
+// exactly a word for member. This avoids mistaking
+// a member whose name begins like a heading for a header.
 func hasHeaderRow(r roster.Roster) bool {
-	known := 0
+	known, headed := 0, false
 	for _, c := range r.Columns {
 		if c.Field != roster.Ignored {
 			known++
+			headed = headed || !c.Inferred
 		}
 	}
-	if known > 1 {
+	if known > 1 && headed {
 		return true
 	}
 	memberHeadings := []string{"don vi", "ten don vi", "unit", "member", "name"}

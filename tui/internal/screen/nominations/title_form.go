@@ -73,9 +73,18 @@ func withRecipientsAfterRenaming(old, edited meeting.NewTitle) meeting.NewTitle 
 	return edited
 }
 
+// followsAward reports whether n is an award that is listed after another award,
+// or is about to be.
+func followsAward(m *meeting.Meeting, n meeting.NewTitle) bool {
+	first := slices.IndexFunc(m.Titles, func(t *meeting.Title) bool { return t.Office == meeting.Award })
+	isNewOrAward := n.Name == "" || n.Office == meeting.Award
+	return isNewOrAward && first >= 0 && m.Titles[first].ID != n.ID
+}
+
 // insertProfileQuestion adds a choice of predefined voting rules to the form
 // for the election n, after the questions about its name and seats. It hides
-// all later questions unless the user chooses to edit the rule in detail.
+// all later questions unless the user chooses to edit the rule in detail, except
+// that an award always offers to take its candidates from an earlier award.
 func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []TitleQuestion {
 	const ruleIndex = 2 // the position of the inserted question
 	withoutSeats := n.Rule.Rule
@@ -98,6 +107,9 @@ func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQ
 	names, notes = append(names, details), append(notes, tip)
 	for i := range questions[ruleIndex:] {
 		q := &questions[ruleIndex+i]
+		if q.Label == text.FromLabel && followsAward(c.Meeting, n) {
+			continue
+		}
 		asked := q.ShowIf
 		q.ShowIf = func(values []string) bool {
 			if values[ruleIndex] != details {

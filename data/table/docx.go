@@ -1,0 +1,126 @@
+package table
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"thuky/data/internal/docx"
+	"thuky/meeting/roster"
+)
+
+// readDocument returns the tables of a DOCX file as one worksheet, below the
+// letterhead. Other paragraphs leave an empty row. There are no merged cells,
+// because package docx splits them as a CSV file does.
+func (b *book) readDocument(raw []byte) ([]roster.Sheet, [][]cellRange, error) {
+	document, err := docx.Read(bytes.NewReader(raw), int64(len(raw)))
+	switch {
+	case errors.Is(err, docx.ErrTooLarge):
+		return nil, nil, ErrBomb
+	case err != nil:
+		return nil, nil, errors.Join(ErrDocument, err)
+	}
+	blocks := unwrapLayoutTables(document.Blocks, len(longestTable(document.Blocks).Rows))
+	first := slices.IndexFunc(blocks, func(block docx.Block) bool {
+		_, isTable := block.(docx.Table)
+		return isTable
+	})
+	if first < 0 {
+		return nil, nil, ErrDocument
+	}
+	const maxLetterheadLines = 20
+	var rows [][]docx.Cell
+	for _, paragraph := range blocks[:min(first, maxLetterheadLines)] {
+		rows = append(rows, []docx.Cell{{paragraph}})
+	}
+	for _, block := range blocks[first:] {
+		if t, isTable := block.(docx.Table); isTable {
+			rows = append(append(rows, t.Rows...), nil)
+		}
+	}
+	lines, err := b.documentLines(rows)
+	return []roster.Sheet{{Open: true, Lines: lines}}, make([][]cellRange, 1), err
+}
+
+// longestTable returns the table with the most rows, or an empty one.
+func longestTable(blocks []docx.Block) (longest docx.Table) {
+	for _, block := range blocks {
+		if t, isTable := block.(docx.Table); isTable && len(t.Rows) > len(longest.Rows) {
+			longest = t
+		}
+	}
+	return longest
+}
+
+// unwrapLayoutTables replaces the tables that only position a letterhead or
+// signatures with their contents. Such a table has one row, or has two and lies
+// before a longer table. listRows is the length of the longest table.
+func unwrapLayoutTables(blocks []docx.Block, listRows int) (unwrapped []docx.Block) {
+	const maxLayoutColumns = 3
+	listSeen := false
+	for _, block := range blocks {
+		t, isTable := block.(docx.Table)
+		isList := isTable && len(t.Rows) == listRows
+		listSeen = listSeen || isList
+		isLetterhead := len(t.Rows) == 2 && !listSeen && len(t.Rows[0]) <= maxLayoutColumns && hasStackedLines(t)
+		if len(t.Rows) != 1 && !isLetterhead {
+			unwrapped = append(unwrapped, block)
+			continue
+		}
+		for _, cell := range slices.Concat(t.Rows...) {
+			unwrapped = append(unwrapped, cell...)
+		}
+	}
+	return unwrapped
+}
+
+// hasStackedLines reports whether a cell in the first row of t has several
+// paragraphs, as in a letterhead.
+func hasStackedLines(t docx.Table) bool {
+	return slices.ContainsFunc(t.Rows[0], func(cell docx.Cell) bool { return len(cell) > 1 })
+}
+
+// documentLines converts rows of Word cells to lines, leaving out empty ones.
+func (b *book) documentLines(rows [][]docx.Cell) (lines []roster.Line, err error) {
+	for i, row := range rows {
+		line, textBytes := roster.Line{Number: i + 1}, 0
+		for _, cell := range row {
+			text := strings.TrimSpace(string(appendCellText(nil, cell)))
+			line.Cells, textBytes = append(line.Cells, text), textBytes+len(text)
+		}
+		if textBytes == 0 {
+			continue
+		}
+		line.Cells = trimTrailingEmpty(line.Cells)
+		err = cmp.Or(checkLineLimits("", len(lines), line), b.countTowardsLimits(len(row), textBytes))
+		if err != nil {
+			return nil, err
+		}
+		lines = append(lines, line)
+	}
+	return lines, nil
+}
+
+// appendCellText appends the text of a Word cell, including nested tables and
+// the automatic numbers that often fill the first column.
+func appendCellText(text []byte, cell docx.Cell) []byte {
+	for _, block := range cell {
+		switch block := block.(type) {
+		case docx.Paragraph:
+			if !block.Bullet && block.Marker != "" {
+				text = append(text, block.Marker+" "...)
+			}
+			for _, run := range block.Runs {
+				text = append(text, ConvertFont(run.Text, run.Font)...)
+			}
+			text = append(text, ' ')
+		case docx.Table:
+			for _, nested := range slices.Concat(block.Rows...) {
+				text = appendCellText(text, nested)
+			}
+		}
+	}
+	return text
+}

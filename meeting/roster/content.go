@@ -1,0 +1,229 @@
+package roster
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// content is what a cell, or most of a column, appears to contain.
+type content int
+
+const (
+	noContent      content = iota // empty, or a placeholder
+	otherText                     // for a column, also a mixture
+	fullName                      // "Alma Reed", "Reed, Alma"
+	singleWord                    // one capitalised word, which may be part of a name
+	honorificText                 // "Mrs"
+	officeText                    // "Vice Chair"
+	phoneNumber                   // "07700 900123"
+	networkAddress                // an e-mail or web address
+	figure                        // a number, a date or a code such as "14a"
+	contentCount
+)
+
+// classifyCell returns what cell appears to contain. The second result reports
+// whether it has a common personal name, which sets "Ann Hill" apart from
+// "Castle Hill".
+func classifyCell(cell string) (c content, hasCommonName bool) {
+	const maxBytes = 200 // a longer cell is prose
+	oneWord := !strings.Contains(cell, " ")
+	switch {
+	case len(cell) > maxBytes:
+		return otherText, false
+	case isEmptyOrPlaceholder(cell):
+		return noContent, false
+	case oneWord && strings.Contains(cell, "@"), strings.Contains(cell, "://"):
+		return networkAddress, false
+	case unmistakablePhonePattern().MatchString(cell):
+		return phoneNumber, false
+	case !hasLetter(cell), oneWord && strings.ContainsAny(cell, "0123456789"):
+		return figure, false
+	}
+	return classifyWords(name.Bare(cell))
+}
+
+// classifyWords implements classifyCell for a cell that consists of words.
+func classifyWords(text string) (c content, hasCommonName bool) {
+	honorific, text := cutHonorific(text)
+	if text == "" || honorificWord.includes(strings.TrimSuffix(text, ".")) {
+		return honorificText, false
+	}
+	if before, after, ok := strings.Cut(text, ","); ok && !continuesName(before, after) {
+		text = before
+	}
+	const maxNameWords = 6
+	words := splitPhrase(text)
+	common := honorific != "" || words.hasCommonName()
+	shaped := len(words) <= maxNameWords && words.isCapitalised()
+	switch {
+	case words.startsWith(organisationStart) && !words.namesOffice():
+		return otherText, false
+	case !common && words.namesOffice():
+		return officeText, false
+	case !shaped, !common && words.namesOrganisation():
+		return otherText, false
+	case len(words) == 1 && honorific == "":
+		return singleWord, common
+	}
+	return fullName, common
+}
+
+// evidence describes the cells at the top of a column.
+type evidence struct {
+	content     content // of more than half the filled cells
+	filled      int
+	commonNames bool // at least a third of the cells have a common personal name
+	distinct    bool // few cells repeat another
+	counting    bool // the cells count up from 1, like row numbers
+}
+
+// sampleLines returns the lines whose cells serve as evidence, given all the
+// lines below a header.
+func sampleLines(lines []Line) []Line {
+	const maxSample = 40
+	sample := slices.Clone(lines[:min(len(lines), maxSample)])
+	return slices.DeleteFunc(sample, func(l Line) bool { return l.Hidden || isColumnNumbering(l) })
+}
+
+// examineColumn returns the evidence of one column of sample.
+func examineColumn(sample []Line, at int) evidence {
+	var (
+		e                evidence
+		counts           [contentCount]int
+		common, sequence int
+	)
+	seen := map[string]bool{}
+	for _, l := range sample {
+		cell := l.cell(at)
+		c, hasCommonName := classifyCell(cell)
+		if c == noContent {
+			continue
+		}
+		e.filled++
+		counts[c]++
+		seen[cell] = true
+		if hasCommonName {
+			common++
+		}
+		if n, err := strconv.Atoi(strings.Trim(cell, "().")); err == nil && n == sequence+1 {
+			sequence++
+		}
+	}
+	if e.filled == 0 {
+		return e
+	}
+	e.content = otherText
+	if c := slices.IndexFunc(counts[:], func(n int) bool { return 2*n > e.filled }); c >= 0 {
+		e.content = content(c)
+	}
+	e.commonNames = 3*common >= e.filled
+	e.distinct = 3*len(seen) > 2*e.filled
+	e.counting = sequence > 1 && 3*sequence > 2*e.filled
+	return e
+}
+
+// hasNames reports whether the cells look like the names of different people.
+func (e evidence) hasNames() bool { return e.content == fullName && (e.distinct || e.commonNames) }
+
+// hasCommonNames reports whether the cells are almost certainly people's names.
+func (e evidence) hasCommonNames() bool { return e.hasNames() && e.commonNames }
+
+// hasNameWords reports whether the cells may be names or parts of names.
+func (e evidence) hasNameWords() bool { return e.content == fullName || e.content == singleWord }
+
+// hasNoWords reports whether several cells show that the column holds numbers,
+// codes or addresses.
+func (e evidence) hasNoWords() bool {
+	return e.filled > 1 && slices.Contains([]content{phoneNumber, networkAddress, figure}, e.content)
+}
+
+// unmistakablePhonePattern matches a telephone number that needs no heading: an
+// international one, a national one with its leading zero, or a North American
+// one with its punctuation. Dates and identity numbers have other lengths.
+var unmistakablePhonePattern = lazy.Regexp(
+	`^\(?\+(?:[ .()-]*\d){8,15}$|^\(?0(?:[ .()-]*\d){9,10}$|` + northAmericanPhone)
+
+// applyContent gives a meaning to the columns whose cells say more than their
+// headings. It never overrides the user, and leaves names to chooseMemberColumn.
+func applyContent(columns []Column) {
+	has := func(f Field) bool {
+		return slices.ContainsFunc(columns, func(c Column) bool { return c.Field == f && c.cells.filled > 0 })
+	}
+	wordsSeen := false
+	for i := range columns {
+		c := &columns[i]
+		switch open := c.isUnexplained(); {
+		case c.explicit:
+		case c.cells.content == networkAddress && (open || c.Field == Phone): // "Contact"
+			c.Field, c.recognised = Ignored, true
+		case c.cells.content == phoneNumber && (open || c.Field == Number) && !has(Phone):
+			c.infer(Phone)
+		case c.cells.content == honorificText && open && !has(Honorific):
+			c.infer(Honorific)
+		case c.cells.content == honorificText && c.Field == Office && name.Equal(c.Title, "title"):
+			c.Field = Honorific
+		case c.cells.content == officeText && open && c.Title == "" && !has(Office):
+			c.infer(Office)
+		case c.cells.counting && open && !wordsSeen && !has(Number):
+			c.infer(Number)
+		}
+		if c.cells.filled > 0 && !c.cells.hasNoWords() {
+			wordsSeen = true
+		}
+	}
+}
+
+// isUnexplained reports whether nothing has given c a meaning yet.
+func (c Column) isUnexplained() bool {
+	return !c.recognised && c.Field == Ignored && c.skipReason == ""
+}
+
+// infer gives c the meaning f on the evidence of its cells.
+func (c *Column) infer(f Field) { c.Field, c.Inferred = f, true }
+
+// resemblesRows reports whether l is more like the rows below it than like a
+// header above them. The columns are those that l would have as a header.
+func resemblesRows(l Line, columns []Column) bool {
+	balance := 0
+	for _, c := range columns {
+		cell := l.cell(c.At)
+		own, hasCommonName := classifyCell(cell)
+		isTelling := !slices.Contains([]content{noContent, otherText, singleWord}, c.cells.content)
+		if c.cells.commonNames && hasCommonName { // a given name among others
+			isTelling = true
+		}
+		isHeading := c.recognised && parseHeading(cell).recognised
+		switch alike := isTelling && own == c.cells.content; {
+		case strings.HasSuffix(cell, ":"): // a label in the letterhead
+			return false
+		case alike && hasCommonName && !isHeading:
+			balance += 2
+		case alike && own != figure && !isHeading && !c.hintsAtNames():
+			balance++
+		case alike: // a year or "Member" may be either
+		case cell != "" && (isTelling || isHeading):
+			balance--
+		}
+	}
+	return balance > 0
+}
+
+// spansTable reports whether l is about as wide as the lines of sample. A title
+// or a section heading is not.
+func spansTable(l Line, sample []Line) bool {
+	width := func(l Line) int {
+		cells := slices.DeleteFunc(slices.Clone(l.Cells), func(cell string) bool { return cell == "" })
+		return len(slices.Compact(cells)) // a merged cell repeats its value
+	}
+	own, wider := width(l), 0
+	for _, row := range sample {
+		if width(row) >= 2*own {
+			wider++
+		}
+	}
+	return 2*wider < len(sample)
+}

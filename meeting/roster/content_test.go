@@ -1,0 +1,158 @@
+package roster_test
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/roster"
+)
+
+// describeList imports list into a meeting of people or of organisations. It
+// returns each member with its details, then each skipped column that the user
+// must check.
+func describeList(t *testing.T, list string, people bool) string {
+	t.Helper()
+	s := newSheet(splitRows(list)...)
+	s.File = "list"
+	r, err := roster.Find([]roster.Sheet{s}, "")
+	if err != nil {
+		return err.Error()
+	}
+	setup := r.Fit(meeting.Setup{Info: meeting.Info{Form: meeting.Form{Persons: people}}})
+	p := roster.NewPlan(&meeting.Meeting{Info: setup.Info}, r, func() string { return "x" })
+	var parts []string
+	for _, e := range p.Entries {
+		part := e.Unit
+		for _, detail := range []string{e.Representative.Name, e.Representative.Office, e.Phone} {
+			if detail != "" {
+				part += "/" + detail
+			}
+		}
+		parts = append(parts, part)
+	}
+	for _, c := range p.LeftOut {
+		parts = append(parts, c.Title+"? "+string(c.Why))
+	}
+	if p.Left() != nil && len(p.LeftOut) == 0 {
+		parts = append(parts, p.Left().Error())
+	}
+	return strings.Join(parts, " | ")
+}
+
+func checkLists(t *testing.T, people bool, cases map[string]string) {
+	t.Helper()
+	for list, want := range cases {
+		if got := describeList(t, list, people); got != want {
+			t.Errorf("%q:\n got %s\nwant %s", list, got, want)
+		}
+	}
+}
+
+const bothNames = "Alma Reed | Boris Quill"
+
+func TestNewPlan_FindsNamesUnderAnyHeading(t *testing.T) {
+	cases := map[string]string{
+		"Plot;Name\n12;Alma Reed\n14a;Boris Quill":                            bothNames,
+		"Plot;Holder\n12;Alma Reed\n14;Boris Quill":                           bothNames,
+		"Flat;Full name\n1A;Alma Reed\n1B;Boris Quill":                        bothNames,
+		"Member;Holder\n1041;Alma Reed\n1077;Boris Quill":                     bothNames,
+		"Ward;Councillor\nNorth;Alma Reed\nSouth;Boris Quill":                 "Alma Reed/North | Boris Quill/South",
+		"Seat;Councillor\nElm Hill;Alma Reed\nOld Mill;Boris Quill":           bothNames,
+		"Our people\nAs elected\nWho;Since\nAlma Reed;2019\nBoris Quill;2021": bothNames,
+		"Who;Seat\nAlma Reed;a\nVacant;b\nBoris Quill;c":                      "Alma Reed | Vacant | Boris Quill",
+		"Who;Job\nAlma Reed;Member\nBoris Quill;Member\nAnn Roy;Chair":        bothNames + " | Ann Roy",
+		"Ann Roy;Chair\nBen Day;Clerk\nSam Fox;Treasurer":                     "Ann Roy/Chair | Ben Day/Clerk | Sam Fox/Treasurer",
+		"STT;Thí Sinh;Quê\n1;Lê Văn Một;Nam Định\n2;Trần Thị Hai;Bắc Ninh":    "Lê Văn Một | Trần Thị Hai",
+	}
+	for _, heading := range []string{"Name of Students", "Trustee", "Director", "Delegate", "Board Member"} {
+		cases[heading+";Role\nAlma Reed;Chair\nBoris Quill;Clerk"] = "Alma Reed/Chair | Boris Quill/Clerk"
+	}
+	checkLists(t, true, cases)
+}
+
+func TestNewPlan_FindsNumbersAndAddressesUnderAnyHeading(t *testing.T) {
+	checkLists(t, true, map[string]string{
+		"Name;Ring\nAlma Reed;07700 900001\nBoris Quill;(202) 555-0143":      "Alma Reed/07700 900001 | Boris Quill/(202) 555-0143",
+		"Name;Number\nAlma Reed;07700 900001\nBoris Quill;07700 900002":      "Alma Reed/07700 900001 | Boris Quill/07700 900002",
+		"Name;Liên hệ\nAlma Reed;a@example.org\nBoris Quill;b@example.org":   bothNames,
+		"Name;Căn cước\nAlma Reed;001099000001\nBoris Quill;001099000002":    bothNames,
+		"Sl;Name\n1;Alma Reed\n2;Boris Quill\n;Prepared by the clerk\n;Cleo": bothNames,
+	})
+}
+
+func TestNewPlan_JoinsGivenAndFamilyNames(t *testing.T) {
+	checkLists(t, true, map[string]string{
+		"Surname;Firstname;Phone\nReed;Alma;07700 900001\nQuill;Boris;":  "Alma Reed/07700 900001 | Boris Quill",
+		"firstname;lastname\nAlma;Reed\nBoris;Quill":                     bothNames,
+		"pupil_last_name;pupil_first_name\nReed;Alma\nQuill;Boris":       bothNames,
+		"Nom;Prénom\nFox;Anne\nDay;Pierre":                               "Anne Fox | Pierre Day",
+		"First;Last;Name\nAlma;Reed;Alma Reed\nBoris;Quill;Boris Quill":  bothNames,
+		"Name;Surname\nAlma Reed;Reed\nBoris Quill;Quill":                bothNames,
+		"Họ và tên;Tên\nLê Văn;Một\nTrần Thị;Hai":                        "Lê Văn Một | Trần Thị Hai",
+		"Name;Surname\nMary Ann;Reed\nJean Paul;Quill\nBoris;Marsh-Lowe": "Mary Ann Reed | Jean Paul Quill | Boris Marsh-Lowe",
+	})
+}
+
+func TestNewPlan_KeepsSurnameFirstAsOneName(t *testing.T) {
+	checkLists(t, true, map[string]string{
+		"Name;Email\nReed, Alma;a@example.org\nFrost, Edna;e@example.org\nFrost, Ivan;i@example.org": "Reed, Alma | Frost, Edna | Frost, Ivan",
+		"Who\nReed, Alma\nde Wit, Boris\nLloyd Marsh, Cleo":                                          "Reed, Alma | de Wit, Boris | Lloyd Marsh, Cleo",
+		"Name\nAlma Reed, Chair\nQuill, Treasurer\nAl Roy, Jr.\nCleo Marsh, Catering":                "Alma Reed/Chair | Quill/Treasurer | Al Roy, Jr. | Cleo Marsh/Catering",
+	})
+}
+
+func TestNewPlan_ReportsDoubtfulMemberColumn(t *testing.T) {
+	checkLists(t, true, map[string]string{
+		"Owner;Tenant\nAlma Reed;Cleo Marsh\nBoris Quill;Edna Frost": bothNames + " | Tenant? ambiguous",
+		"Player;Parent name\nAnn Roy;Sam Roy\nBen Day;Tom Day":       "Sam Roy | Tom Day | Player? ambiguous",
+		"Surname;Known as\nReed;Alma\nQuill;Boris":                   "Reed | Quill | Known as? ambiguous",
+		"Ward;Who\nElm Hill;Reed\nOld Mill;Quill":                    "Elm Hill | Old Mill | Who? ambiguous",
+	})
+	checkLists(t, false, map[string]string{
+		"Ward;Councillor\nNorth;Alma Reed\nSouth;Boris Quill": "North | South | Councillor? unknown",
+		"Nhóm;Họ và tên\nNội;Lê Một\nNgoại;Lê Hai":            "Lê Một | Lê Hai | Nhóm? ambiguous",
+	})
+}
+
+func TestNewPlan_SkipsDerivedColumnsSilently(t *testing.T) {
+	const members = "Vụ A | Vụ B | Vụ C"
+	cases := map[string]string{}
+	for values, want := range map[[3]string]string{
+		{"-2", "+1,5", "0"}: members, // a difference
+		{"2", "1,5", ""}:    members,
+		{"2", "3", "1"}:     members, // a rank
+		{"3", "2", "1"}:     members + " | Khác? unknown",
+		{"2", "1,5", "1"}:   members + " | Khác? unknown",
+	} {
+		list := "Đơn vị;Tự chấm;Thẩm định;Khác\nVụ A;92;90;" + values[0] + "\nVụ B;80;81,5;" + values[1] +
+			"\nVụ C;95;95;" + values[2]
+		cases[list] = want
+	}
+	checkLists(t, false, cases)
+}
+
+// FuzzFind checks that any small table is either refused, or yields events that
+// a meeting accepts.
+func FuzzFind(f *testing.F) {
+	f.Add("Elm Club\nVenue: Hall\nWard;Who;Ring\nNorth;Reed, Alma;07700 900001\nSouth;Mr Ben Day;", true)
+	f.Add("Ann;Roy;1\nBen;Day;2\nSam;Fox;3", true)
+	f.Add("Đơn vị;Điểm;X;Đăng ký danh hiệu\nVụ A;9;1;Cờ đỏ\nVụ B;8;2;Cờ đỏ, Giấy khen\nVụ C;7;3;", false)
+	f.Fuzz(func(t *testing.T, list string, people bool) {
+		const maxBytes = 2000
+		r, err := roster.Find([]roster.Sheet{newSheet(splitRows(list[:min(len(list), maxBytes)])...)}, "")
+		if err != nil {
+			return
+		}
+		ids := 0
+		newID := func() string { ids++; return "x" + strconv.Itoa(ids) }
+		now := time.Date(2026, 12, 18, 7, 0, 0, 0, time.UTC)
+		setup := meeting.Templates()[0].Setup(2026, now, func() meeting.ID { return meeting.ID(newID()) })
+		setup.Info.Form.Persons = people
+		h := &testMeeting{t: t, m: &meeting.Meeting{}, now: now}
+		h.mustRecord(meeting.Created{Setup: setup})
+		h.mustRecord(roster.NewPlan(h.m, r, newID).Bodies()...)
+	})
+}

@@ -1,0 +1,111 @@
+package roster
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+)
+
+// A series holds one number for each imported row.
+type series []meeting.Points
+
+// scoreSeries returns the series that another column may be derived from: each
+// column of scores, and the members' own and final totals.
+func (r *Roster) scoreSeries(rows []Row) []series {
+	own, final := make(series, len(rows)), make(series, len(rows))
+	all, byColumn := []series{own, final}, map[int]series{}
+	for i, row := range rows {
+		own[i], _ = r.sumScores(row.Scores, meeting.SelfScored)
+		final[i], _ = r.sumScores(row.Scores, meeting.CrossChecked)
+		for _, p := range row.Scores {
+			if byColumn[p.Column] == nil {
+				byColumn[p.Column] = make(series, len(rows))
+				all = append(all, byColumn[p.Column])
+			}
+			byColumn[p.Column][i] = p.Points
+		}
+	}
+	return all
+}
+
+// columnSeries returns the numbers in a column without their signs, or nil if a
+// cell holds anything else. An empty cell counts as zero.
+func columnSeries(lines []Line, at int) series {
+	values := make(series, len(lines))
+	for i, l := range lines {
+		cell := strings.TrimLeft(l.cell(at), "+-–−")
+		if cell == "" {
+			continue
+		}
+		var err error
+		if values[i], _, err = parsePoints(cell, slices.Contains(l.Numbers, at)); err != nil {
+			return nil
+		}
+	}
+	return values
+}
+
+// isDerivedFrom reports whether s is, in every row, the rank by one of sources,
+// or the difference or sum of two of them. It requires enough rows and variety
+// to make a coincidence unlikely.
+func (s series) isDerivedFrom(sources []series) bool {
+	const minRows = 3
+	if len(s) < minRows || slices.Min(s) == slices.Max(s) {
+		return false
+	}
+	order := s.rankOrder()
+	for i, a := range sources {
+		if order != nil && s.ranks(a, order) {
+			return true
+		}
+		for _, b := range sources[:i] {
+			difference := func(row int) meeting.Points { return max(a[row]-b[row], b[row]-a[row]) }
+			if s.equals(difference) || s.equals(func(row int) meeting.Points { return a[row] + b[row] }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// equals reports whether formula yields s in every row.
+func (s series) equals(formula func(row int) meeting.Points) bool {
+	for row, value := range s {
+		if formula(row) != value {
+			return false
+		}
+	}
+	return true
+}
+
+// rankOrder returns the rows from first place to last, or nil if the numbers in
+// s are not places. Tied rows may share a place.
+func (s series) rankOrder() []int {
+	const one = meeting.Points(1_00)
+	order := make([]int, len(s))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(s[a], s[b]) })
+	for i, row := range order {
+		if s[row] < one || s[row]%one != 0 || s[row] > meeting.Points(i+1)*one {
+			return nil
+		}
+	}
+	return order
+}
+
+// ranks reports whether the places in s rank scores from highest to lowest.
+// order is the result of rankOrder.
+func (s series) ranks(scores series, order []int) bool {
+	for i, row := range order[1:] {
+		above := order[i]
+		isFalseTie := s[row] == s[above] && scores[row] != scores[above]
+		if scores[row] > scores[above] || isFalseTie {
+			return false
+		}
+	}
+	return scores[order[0]] > scores[order[len(order)-1]]
+}

@@ -1,0 +1,116 @@
+package roster
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// Letterhead is what the lines above a list say about its meeting. The texts are
+// as written, and any field may be empty.
+type Letterhead struct {
+	Organisation string
+	Superior     string // the parent organisation, named above Organisation
+	Place        string // the venue
+	City         string // the place in the date line
+	Year         int    // from the list's title, or else from the date line
+}
+
+// Letterhead interprets the lines above the header of r.
+func (r Roster) Letterhead() Letterhead {
+	var (
+		h             Letterhead
+		organisations []string
+		dated         int
+	)
+	for _, text := range letterheadTexts(r.titleLines) {
+		label, value, isLabelled := strings.Cut(text, ":")
+		label, value = name.Search(label), strings.TrimSpace(value)
+		switch dateLine := dateLinePattern().FindStringSubmatch(text); {
+		case isLabelled && slices.Contains([]string{"dia diem", "venue", "place", "location"}, label):
+			h.Place = cmp.Or(h.Place, value)
+		case isLabelled && slices.Contains([]string{"don vi", "co quan", "organisation", "organization"}, label):
+			organisations = append(organisations, strings.Trim(value, ".…"))
+		case isLabelled:
+		case dateLine != nil:
+			h.City, dated = strings.Trim(dateLine[1], ".… "), firstYear(text)
+		default:
+			organisation, title := cutListTitle(text)
+			if splitPhrase(organisation).namesOrganisation() {
+				organisations = append(organisations, organisation)
+			}
+			h.Year = cmp.Or(h.Year, firstYear(title))
+		}
+	}
+	if len(organisations) > 0 {
+		h.Organisation = organisations[0]
+	}
+	if len(organisations) > 1 && splitPhrase(organisations[1]).startsWith(organisationStart) {
+		h.Superior, h.Organisation = organisations[0], organisations[1]
+	}
+	h.Year = cmp.Or(h.Year, dated)
+	return h
+}
+
+// letterheadTexts returns the short texts in lines, in reading order. A label
+// such as "Venue:" is joined to the cell after it.
+func letterheadTexts(lines []Line) (texts []string) {
+	const maxBytes = 300
+	for _, l := range lines {
+		cells := slices.Compact(l.textCells())
+		if len(cells) == 2 && strings.HasSuffix(cells[0], ":") {
+			cells = []string{cells[0] + cells[1]}
+		}
+		if !l.Hidden && len(cells) <= 2 { // more cells are the upper part of the header
+			texts = append(texts, slices.DeleteFunc(cells, func(cell string) bool { return len(cell) > maxBytes })...)
+		}
+	}
+	return texts
+}
+
+// cutListTitle splits a line such as "Elm Rowing Club: members 2026" where the
+// title of the list begins. The title is empty if the line has none.
+func cutListTitle(text string) (before, title string) {
+	at := listTitlePattern().FindStringIndex(text)
+	if at == nil {
+		return text, ""
+	}
+	return strings.Trim(text[:at[0]], " ,-–—("), text[at[0]:]
+}
+
+// firstYear returns the first year in text that a meeting could be about, or 0.
+func firstYear(text string) int {
+	year, _ := strconv.Atoi(recentYearPattern().FindString(text)) // 0 if there is none
+	return year
+}
+
+var (
+	dateLinePattern  = lazy.Regexp(`(?i)^([^,(]{0,40}), *ngày[\d …./]+(?:tháng[\d ….]+năm[\d ….]*)?$`)
+	listTitlePattern = lazy.Regexp(`(?i)(?:^|[ (])(?:danh sách|bảng|biểu|kết quả|tổng hợp|kèm theo|phụ lục|năm|` +
+		`list|members|membership|register|roster|attendance|annual|agm|meeting|20\d\d)(?:$|[^\pL])`)
+	recentYearPattern = lazy.Regexp(`\b20\d\d\b`)
+)
+
+// Propose returns the organisation and year for a new meeting of the given type.
+// The type's own organisation takes precedence. The year is that of h only for
+// a yearly meeting, because other meetings are about the current year.
+func (h Letterhead) Propose(t meeting.Template, currentYear int) (organisation string, year int) {
+	year = currentYear
+	if t.Form.Every == meeting.Yearly {
+		year = cmp.Or(h.Year, currentYear)
+	}
+	return cmp.Or(t.Body, h.Organisation), year
+}
+
+// Fill returns info with its empty venue, city and parent organisation taken
+// from h.
+func (h Letterhead) Fill(info meeting.Info) meeting.Info {
+	info.Place, info.City = cmp.Or(info.Place, h.Place), cmp.Or(info.City, h.City)
+	info.Superior = cmp.Or(info.Superior, h.Superior)
+	return info
+}

@@ -1,0 +1,272 @@
+package roster
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/name"
+)
+
+// The positions of the parts of a personal name; see meaning.part.
+const (
+	wholeName = 0
+	firstPart = 1
+	lastPart  = 3
+)
+
+// nameHint returns the meaning of the words for a name within a heading that is
+// not recognised as a whole, such as "Student last name". It reports whether
+// there are any.
+func nameHint(title string) (meaning, bool) {
+	const maxHeadingWords, maxPhraseWords = 8, 3
+	words := strings.Fields(name.Search(stripHeading(truncate(title))))
+	words = words[:min(len(words), maxHeadingWords)]
+	exact, _ := phraseTables()
+	for n := min(len(words), maxPhraseWords); n > 0; n-- {
+		for from := range len(words) - n + 1 {
+			if m := exact[strings.Join(words[from:from+n], " ")]; m.isPersonName {
+				if n == 1 && len(words[from]) < len("fname") { // "Tên học sinh", "Last seen"
+					m.part = wholeName
+				}
+				return m, true
+			}
+		}
+	}
+	return meaning{}, false
+}
+
+// hintsAtNames reports whether the heading of c has a word for a name or for a
+// position, such as "Trustee".
+func (c Column) hintsAtNames() bool {
+	_, found := nameHint(c.Title)
+	return found || splitPhrase(truncate(c.Title)).namesOffice()
+}
+
+// makeNamePart makes c a part of a personal name, on the evidence of its cells.
+func (c *Column) makeNamePart(part int) {
+	c.infer(Representative)
+	c.isPersonName, c.part = true, part
+}
+
+// indexOfNamePart returns the index of the first filled column with the given
+// part of a personal name, or -1.
+func indexOfNamePart(columns []Column, part int) int {
+	return slices.IndexFunc(columns, func(c Column) bool {
+		return c.isPersonName && c.part == part && c.cells.filled > 0
+	})
+}
+
+// findNameParts finds given and family names under headings that are not
+// recognised. It does nothing if a column holds whole names.
+func findNameParts(columns []Column) {
+	lacks := func(part int) bool { return indexOfNamePart(columns, part) < 0 }
+	if !lacks(wholeName) {
+		return
+	}
+	for i, c := range columns {
+		if !c.isUnexplained() || !c.cells.hasNameWords() {
+			continue
+		}
+		if hint, _ := nameHint(c.Title); hint.part != wholeName && lacks(hint.part) {
+			columns[i].makeNamePart(hint.part)
+		}
+	}
+	given := slices.IndexFunc(columns, func(c Column) bool {
+		return c.isUnexplained() && c.cells.content == singleWord && c.cells.commonNames
+	})
+	if given < 0 || !lacks(firstPart) {
+		return
+	}
+	for _, i := range []int{given + 1, given - 1} {
+		if i < 0 || i == len(columns) {
+			continue
+		}
+		c := &columns[i]
+		if lacks(lastPart) && c.isUnexplained() && c.cells.content == singleWord && c.cells.distinct {
+			c.makeNamePart(lastPart)
+		}
+		if c.isPersonName && c.part == lastPart {
+			columns[given].makeNamePart(firstPart)
+		}
+	}
+}
+
+// reconcileNameColumns settles how a column headed as whole names relates to
+// the other columns of names. Beside "Surname" it may hold only given names.
+// Columns that are empty or only repeat a part of it are ignored: an online
+// form adds its own "Name" column even if one of its questions asks for a name.
+func reconcileNameColumns(columns []Column, sample []Line) {
+	whole, last := indexOfNamePart(columns, wholeName), indexOfNamePart(columns, lastPart)
+	if whole >= 0 && last >= 0 && indexOfNamePart(columns, firstPart) < 0 &&
+		!repeatsName(sample, columns[last], columns[whole]) {
+		columns[whole].part, whole = firstPart, -1
+	}
+	for i, c := range columns {
+		if !c.isPersonName || c.explicit || i == whole {
+			continue
+		}
+		isUnused := c.part == wholeName && c.cells.filled == 0 && max(whole, last) >= 0
+		isRepeat := whole >= 0 && c.Title != columns[whole].Title && repeatsName(sample, c, columns[whole])
+		if isUnused || isRepeat {
+			columns[i].Field, columns[i].isPersonName = Ignored, false
+		}
+	}
+}
+
+// repeatsName reports whether, in most lines of sample, the cell in column c
+// begins with a word of the name in the column whole.
+func repeatsName(sample []Line, c, whole Column) bool {
+	repeats := 0
+	for _, l := range sample {
+		own := splitPhrase(name.Fold(l.cell(c.At)))
+		if len(own) > 0 && slices.Contains(splitPhrase(name.Fold(l.cell(whole.At))), own[0]) {
+			repeats++
+		}
+	}
+	return 2*repeats >= c.cells.filled
+}
+
+// A claim is the strength of the evidence that a column lists the members.
+type claim int
+
+// The claims, from weakest to strongest.
+const (
+	noClaim           claim = iota
+	contradictedClaim       // the heading could denote the members, but the cells do not fit it
+	misplacedNames          // common names, under a heading that means something else
+	possibleNames           // cells shaped like names
+	hintedNames             // the same, under a heading such as "Trustee"
+	commonNames             // cells with common names
+	hintedCommonNames       // the same, under a heading such as "Trustee"
+	secondaryHeading        // a heading that denotes the members if no other does
+	primaryHeading          // the usual heading for this type of member
+	usersChoice
+)
+
+// memberClaim weighs the heading and the cells of c as evidence that it lists
+// the members. people reports whether the members are known to be individuals.
+func (c Column) memberClaim(people bool) claim {
+	isHeaded := c.Field == Unit || c.isGroup || c.isPersonName
+	mayBeNames := c.isPersonName || c.cells.hasNames()
+	switch {
+	case c.explicit && c.Field == Unit && (!people || mayBeNames):
+		return usersChoice
+	case c.explicit && c.Field == Unit: // perhaps saved from a list of organisations
+		return secondaryHeading
+	case c.explicit && !(people && c.isPersonName):
+		return noClaim
+	case isHeaded && c.cells.hasNoWords() && (people || !c.isGroup): // a class may be called "10A"
+		return contradictedClaim
+	case people && c.isPersonName, !people && c.Field == Unit:
+		return primaryHeading
+	case people && c.isMember && c.cells.hasNameWords(), !people && c.isPersonName,
+		!people && c.isGroup && (c.cells.distinct || c.cells.filled == 0):
+		return secondaryHeading
+	case isHeaded && c.cells.hasCommonNames():
+		return misplacedNames
+	case isHeaded:
+		return contradictedClaim
+	}
+	return c.claimOfCells()
+}
+
+// claimOfCells returns the claim of a column whose heading does not denote the
+// members.
+func (c Column) claimOfCells() claim {
+	if !c.cells.hasNames() || c.hasScoreHeading() {
+		return noClaim
+	}
+	hinted, common := c.Field == Representative || c.hintsAtNames(), c.cells.commonNames
+	switch meansOther := c.recognised && c.Field != Representative; {
+	case meansOther && common:
+		return misplacedNames
+	case meansOther:
+		return noClaim
+	case hinted && common:
+		return hintedCommonNames
+	case common:
+		return commonNames
+	case hinted:
+		return hintedNames
+	}
+	return possibleNames
+}
+
+// chooseMemberColumn makes the first column with the strongest claim the member
+// column, together with the other parts of its name. If the members are people,
+// columns of organisations and groups become their workplaces. Columns that
+// might list the members instead are skipped as Ambiguous.
+func chooseMemberColumn(columns []Column, people bool) {
+	at, best := -1, noClaim
+	for i, c := range columns {
+		if own := c.memberClaim(people); own > best {
+			at, best = i, own
+		}
+	}
+	if at < 0 {
+		return
+	}
+	member := &columns[at]
+	isHeaded := member.Field == Unit || member.isGroup || member.isPersonName
+	if !isHeaded {
+		member.isPersonName, member.part, member.Inferred = true, wholeName, true
+	}
+	member.Field = Unit
+	ofPeople := member.isPersonName || member.isMember || best == usersChoice
+	for i := range columns {
+		switch c := &columns[i]; {
+		case i == at:
+		case c.isRivalOf(*member, best, people):
+			c.skip(Ambiguous)
+		case c.isPersonName && member.isPersonName && (people || !c.explicit):
+			c.Field = Unit
+			if c.part == wholeName || member.part == wholeName {
+				c.skip(Twice)
+			}
+		case c.Field == Unit && c.cells.hasNoWords() && !c.explicit:
+			c.Field = Ignored
+		case people && ofPeople && (c.Field == Unit || c.isGroup):
+			c.Field, c.part = Office, 1
+		case c.Field == Unit:
+			c.skip(Twice)
+		}
+	}
+}
+
+// isRivalOf reports whether c might list the members instead of the column
+// member, which has the given claim, or might hold the rest of their names.
+func (c Column) isRivalOf(member Column, best claim, people bool) bool {
+	if !c.isUnexplained() || best == usersChoice || !c.cells.distinct || c.cells.hasNoWords() {
+		return false
+	}
+	isGuess := best < secondaryHeading
+	switch {
+	case !people && (member.isPersonName || member.isGroup) && c.At < member.At:
+		return hasLetter(c.Title) // it may list the organisations that these people represent
+	case !people && !member.isPersonName:
+		return false
+	case c.cells.hasCommonNames():
+		return isGuess || !member.cells.hasNameWords()
+	case best <= misplacedNames:
+		return c.cells.hasNameWords()
+	}
+	return isGuess && c.memberClaim(people) == best
+}
+
+// flagIncompleteNames skips as Ambiguous the unexplained words beside a member
+// column that holds only given names or only family names.
+func flagIncompleteNames(columns []Column) {
+	isMember := func(c Column) bool { return c.Field == Unit }
+	at := slices.IndexFunc(columns, isMember)
+	if at < 0 || slices.ContainsFunc(columns[at+1:], isMember) {
+		return
+	}
+	member := columns[at]
+	isSurname := member.part == lastPart && member.cells.content == singleWord
+	isPartial := member.part == firstPart || isSurname
+	for i := max(0, at-1); isPartial && i < min(at+2, len(columns)); i++ {
+		if c := &columns[i]; c.isUnexplained() && c.cells.hasNameWords() {
+			c.skip(Ambiguous)
+		}
+	}
+}

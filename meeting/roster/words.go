@@ -1,0 +1,108 @@
+package roster
+
+import (
+	_ "embed"
+	"slices"
+	"strings"
+	"sync"
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting/name"
+)
+
+// A wordClass is a label in words.txt.
+type wordClass string
+
+const (
+	givenWord         wordClass = "given"
+	familyWord        wordClass = "family"
+	particleWord      wordClass = "particle"
+	suffixWord        wordClass = "suffix"
+	honorificWord     wordClass = "honorific"
+	officeWord        wordClass = "office"
+	officeStart       wordClass = "office start"
+	organisationWord  wordClass = "organisation"
+	organisationStart wordClass = "organisation start"
+)
+
+//go:embed words.txt
+var wordList string
+
+// wordSets returns the words and phrases of each class in words.txt.
+var wordSets = sync.OnceValue(func() map[wordClass]map[string]bool {
+	sets := map[wordClass]map[string]bool{}
+	for line := range strings.Lines(wordList) {
+		label, list, _ := strings.Cut(strings.TrimSpace(line), ": ")
+		class := wordClass(label)
+		if strings.HasPrefix(label, "#") {
+			continue
+		}
+		if sets[class] == nil {
+			sets[class] = map[string]bool{}
+		}
+		for word := range strings.SplitSeq(list, ", ") {
+			sets[class][word] = true
+			if class == familyWord {
+				sets[class][name.Search(word)] = true
+			}
+		}
+	}
+	return sets
+})
+
+// A phrase is the words of a short text, as written.
+type phrase []string
+
+// splitPhrase splits text at spaces and punctuation. Hyphens and apostrophes
+// stay within a word.
+func splitPhrase(text string) phrase {
+	words := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(` ,.:;/"“”()_`, r) })
+	return slices.DeleteFunc(words, func(word string) bool { return strings.Trim(word, "-–—*") == "" })
+}
+
+// includes reports whether word belongs to the class.
+func (class wordClass) includes(word string) bool { return wordSets()[class][strings.ToLower(word)] }
+
+// has reports whether any word of p belongs to the class.
+func (p phrase) has(class wordClass) bool { return slices.ContainsFunc(p, class.includes) }
+
+// startsWith reports whether p begins with a word or phrase of the class.
+func (p phrase) startsWith(class wordClass) bool {
+	const maxWords = 3
+	for n := range min(len(p), maxWords) {
+		if class.includes(strings.Join(p[:n+1], " ")) {
+			return true
+		}
+	}
+	return false
+}
+
+// namesOffice reports whether p has a word for a position, such as "Treasurer".
+func (p phrase) namesOffice() bool { return p.has(officeWord) || p.startsWith(officeStart) }
+
+// namesOrganisation reports whether p has a word for an organisation or a place.
+func (p phrase) namesOrganisation() bool {
+	return p.has(organisationWord) || p.startsWith(organisationStart)
+}
+
+// hasCommonName reports whether p has a common given name, or begins with a
+// common Vietnamese family name.
+func (p phrase) hasCommonName() bool {
+	isVietnamese := len(p) > 1 && familyWord.includes(p[0])
+	return isVietnamese || p.has(givenWord)
+}
+
+// isCapitalised reports whether p has words and all are written like those of a
+// name. Scripts without capitals pass.
+func (p phrase) isCapitalised() bool {
+	for _, word := range p {
+		first, _ := utf8.DecodeRuneInString(word)
+		lowerCase := !strings.ContainsFunc(word, unicode.IsUpper) && unicode.IsLower(first)
+		isOrdinary := lowerCase && !particleWord.includes(word)
+		if !hasLetter(word) || isOrdinary {
+			return false
+		}
+	}
+	return len(p) > 0
+}

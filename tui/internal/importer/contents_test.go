@@ -1,0 +1,39 @@
+package importer_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestImport_ProposesLetterheadAndAddsAwards(t *testing.T) {
+	s := story.Open(t, nil)
+	s.SetRosterFile("/nhà/a.xlsx", story.Roster(
+		[]string{"Bộ Mẫu"}, []string{"Cụm thi đua số 9"}, []string{"Danh sách năm 2019"}, []string{"Địa điểm: Nhà B"},
+		[]string{"STT", "Đơn vị", "Đăng ký danh hiệu"}, []string{"1", "Vụ A", "Cúp Sen"},
+	))
+	s.Press("down", "enter", "enter")
+	s.WantText(text.RosterAwardsKey, "Cúp Sen")
+	s.Press("ctrl+o")
+	s.WantText(text.RosterNewAwards, "Cúp Sen")
+	s.Press("enter")
+	s.Want("Cụm thi đua số 9")
+	s.Press("ctrl+s")
+	m := s.Backend.Replay(t, s.MeetingIDs()[0])
+	i, award := m.Info, m.Titles[len(m.Titles)-1]
+	s.Assert(i.Cluster == "Cụm thi đua số 9" && i.Superior == "Bộ Mẫu", "the details are %+v", i)
+	s.Assert(i.Year == 2019 && i.Place == "Nhà B", "the details are %+v", i)
+	s.Assert(award.Name == "Cúp Sen" && len(m.Register) == 1, "the register is %+v", m.Register)
+}
+
+func TestAwardForm_ShowsSourceOfCandidates(t *testing.T) {
+	s := story.Open(t, story.Created(3))
+	s.Press("4", "ctrl+o")
+	s.WantText(text.FromLabel)
+	s.Press("Cúp Sen", "tab", "tab", "tab", "right", "ctrl+s")
+	titles := s.M().Titles
+	added := titles[len(titles)-1]
+	s.Assert(added.Office == meeting.Award && added.From == titles[0].ID, "the award is %+v", added.NewTitle)
+}

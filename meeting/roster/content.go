@@ -76,6 +76,7 @@ func classifyWords(text string) (c content, hasCommonName bool) {
 type evidence struct {
 	content     content // of more than half the filled cells
 	filled      int
+	common      int  // cells with a common personal name
 	commonNames bool // at least a third of the cells have a common personal name
 	distinct    bool // few cells repeat another
 	counting    bool // the cells count up from 1, like row numbers
@@ -92,9 +93,9 @@ func sampleLines(lines []Line) []Line {
 // examineColumn returns the evidence of one column of sample.
 func examineColumn(sample []Line, at int) evidence {
 	var (
-		e                evidence
-		counts           [contentCount]int
-		common, sequence int
+		e        evidence
+		counts   [contentCount]int
+		sequence int
 	)
 	seen := map[string]bool{}
 	for _, l := range sample {
@@ -107,7 +108,7 @@ func examineColumn(sample []Line, at int) evidence {
 		counts[c]++
 		seen[cell] = true
 		if hasCommonName {
-			common++
+			e.common++
 		}
 		if n, err := strconv.Atoi(strings.Trim(cell, "().")); err == nil && n == sequence+1 {
 			sequence++
@@ -120,7 +121,7 @@ func examineColumn(sample []Line, at int) evidence {
 	if c := slices.IndexFunc(counts[:], func(n int) bool { return 2*n > e.filled }); c >= 0 {
 		e.content = content(c)
 	}
-	e.commonNames = 3*common >= e.filled
+	e.commonNames = 3*e.common >= e.filled
 	e.distinct = 3*len(seen) > 2*e.filled
 	e.counting = sequence > 1 && 3*sequence > 2*e.filled
 	return e
@@ -134,6 +135,13 @@ func (e evidence) hasCommonNames() bool { return e.hasNames() && e.commonNames }
 
 // hasNameWords reports whether the cells may be names or parts of names.
 func (e evidence) hasNameWords() bool { return e.content == fullName || e.content == singleWord }
+
+// hasGivenNames reports whether the cells are single words, and enough of them
+// are common given names.
+func (e evidence) hasGivenNames() bool {
+	const enough = 3
+	return e.content == singleWord && (e.commonNames || e.common >= enough)
+}
 
 // hasNoWords reports whether several cells show that the column holds numbers,
 // codes or addresses.

@@ -104,6 +104,24 @@ func TestNewPlan_KeepsSurnameFirstAsOneName(t *testing.T) {
 	})
 }
 
+func TestNewPlan_ReadsExportedLists(t *testing.T) {
+	checkLists(t, true, map[string]string{
+		"Name\nCouncillor Alma Reed\nSenator Boris Quill":    bothNames,
+		"Name\nReed, Alma\nQuill, Boris\nMarsh, Cleo ul din": "Reed, Alma | Quill, Boris | Marsh, Cleo ul din",
+		"Name\n\"Reed, Alma\"\nBoris \"Bo\" Quill":           `Reed, Alma | Boris "Bo" Quill`,
+		"Name;Sitting\nAlma Reed;1\nBoris Quill;0":           bothNames,
+		"Ann;Roy;a@example.org\nBen;Day;b@example.org":       "Ann Roy | Ben Day",
+	})
+}
+
+func TestNewPlan_MatchesPeopleListedWithHonorifics(t *testing.T) {
+	h := newTestMeeting(t, "Alma Reed")
+	r := mustFind(t, splitRows("Name\nMs Alma Reed")...).Persons()
+	if p := roster.NewPlan(h.m, r, h.newID); p.Count(roster.New) != 0 {
+		t.Errorf("%+v", p.Entries)
+	}
+}
+
 func TestNewPlan_ReportsDoubtfulMemberColumn(t *testing.T) {
 	checkLists(t, true, map[string]string{
 		"Owner;Tenant\nAlma Reed;Cleo Marsh\nBoris Quill;Edna Frost": bothNames + " | Tenant? ambiguous",

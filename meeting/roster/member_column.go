@@ -71,9 +71,12 @@ func findNameParts(columns []Column) {
 			columns[i].makeNamePart(hint.part)
 		}
 	}
-	given := slices.IndexFunc(columns, func(c Column) bool {
-		return c.isUnexplained() && c.cells.content == singleWord && c.cells.commonNames
-	})
+	given, most := -1, 0
+	for i, c := range columns {
+		if c.isUnexplained() && c.cells.hasGivenNames() && c.cells.common > most {
+			given, most = i, c.cells.common
+		}
+	}
 	if given < 0 || !lacks(firstPart) {
 		return
 	}

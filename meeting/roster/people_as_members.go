@@ -34,6 +34,7 @@ func (r Roster) RowsOfPersons() Roster {
 	for i, row := range r.Rows {
 		row.surnameFirst = 2*inverted > len(r.Rows)
 		r.Rows[i] = row.Person()
+		r.Rows[i].key = name.Fold(r.Rows[i].Unit) // a member is recorded without an honorific or office
 	}
 	disambiguateNamesakes(r.Rows)
 	return r
@@ -72,14 +73,16 @@ func (r Roster) Fit(s meeting.Setup) meeting.Setup {
 // Unit field then holds only their name, and the Representative field only
 // their honorific and office.
 func (r Row) Person() Row {
-	who := Person(r.Unit)
+	title, text := cutTitle(unquote(r.Unit))
+	who := Person(text)
 	// Use the whole cell as the name if it is not capitalised, or if it has the
 	// form "O'Brien, Seán".
-	expectsNoOffice := r.surnameFirst || r.Representative.Office != ""
-	before, after, _ := strings.Cut(r.Unit, ",")
-	endsInNames := expectsNoOffice && mayBeGivenNames(splitPhrase(after))
-	if who.Name == "" || continuesName(before, after) || endsInNames {
-		who = normalizeHonorific(meeting.Person{Name: r.Unit})
+	before, after, _ := strings.Cut(text, ",")
+	rest := splitPhrase(after)
+	followsList := r.surnameFirst && !rest.namesOffice()
+	hasOfficeElsewhere := r.Representative.Office != "" && mayBeGivenNames(rest)
+	if who.Name == "" || continuesName(before, after) || followsList || hasOfficeElsewhere {
+		who = normalizeHonorific(meeting.Person{Name: text})
 	}
 	var offices []string
 	for _, office := range []string{who.Office, r.Representative.Name, r.Representative.Office} {
@@ -89,7 +92,8 @@ func (r Row) Person() Row {
 		}
 	}
 	r.Unit, r.Representative = who.Name, meeting.Person{
-		Honorific: cmp.Or(who.Honorific, r.Representative.Honorific), Office: strings.Join(offices, ", "),
+		Honorific: cmp.Or(who.Honorific, title, r.Representative.Honorific),
+		Office:    strings.Join(offices, ", "),
 	}
 	return r
 }

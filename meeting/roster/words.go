@@ -20,6 +20,7 @@ const (
 	particleWord      wordClass = "particle"
 	suffixWord        wordClass = "suffix"
 	honorificWord     wordClass = "honorific"
+	titleWord         wordClass = "title"
 	officeWord        wordClass = "office"
 	officeStart       wordClass = "office start"
 	organisationWord  wordClass = "organisation"

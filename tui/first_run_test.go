@@ -67,6 +67,18 @@ func TestMemberList_AppointsChairAndSecretary(t *testing.T) {
 	s.Assert(len(m.Officers) == 2 && m.With(meeting.Secretary)[0].Person == secretary, "got %+v", m.Officers)
 }
 
+func TestMemberList_AppointsHeadOnlyAtTopOfList(t *testing.T) {
+	for members, want := range map[string]int{
+		"Lê Văn An, Trưởng phòng\nHà Thị Bình, Chuyên viên":  1,
+		"Hà Thị Bình, Phó Giám đốc\nLê Văn An, Trưởng phòng": 0,
+	} {
+		s := story.Open(t, nil).Press("enter", "giao ban tuan", "enter", "Phòng A", "f4", "f4")
+		s.Paste(members)
+		s.Press("ctrl+s")
+		s.Assert(len(lastMeeting(s).With(meeting.Chair)) == want, "got %+v", lastMeeting(s).Officers)
+	}
+}
+
 func TestMemberList_AsksIfOfficeIsInDoubt(t *testing.T) {
 	s := newBoard(t, "Ann Lee, Chair\nTom Fletcher, Chair\nRuth Pemberton, Membership Secretary")
 	s.WantRow("▸ Name", "Ann Lee")
@@ -89,6 +101,9 @@ func TestAgenda_IsEditedAsList(t *testing.T) {
 	s.Press("ctrl+e")
 	s.Fill("Welcome", "Ruth", "15")
 	s.WantRow("▸", "Welcome", "Ruth", "15 min")
+	s.Resize(120, 30) // the list shares the window with the details
+	s.Press("down")
+	s.Want("Ruth", "15 min")
 }
 
 func TestAgenda_OffersDraftOfEarlierVersion(t *testing.T) {

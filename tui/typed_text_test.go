@@ -251,7 +251,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 
 // actionFields are the one-line fields that complete the sentence of an action,
 // which is read as markup.
-var actionFields = []string{"Due", "Owner", "With"}
+var actionFields = []string{"Due", "Owner", "Assisted by"}
 
 // unrecordedFields are the fields whose text does not belong in the record of
 // the open meeting.

@@ -203,9 +203,7 @@ func (e *EmptyExportError) Sentence() lang.Text {
 			}.In(l, documents)
 		} else {
 			reasons := EmptyDocumentReasons(l, e.Empty, e.MeetingClosed)
-			sentence[l] = lang.Text{
-				"Chưa có gì để ghi vào %s: %s.", "There is nothing yet in %s: %s.",
-			}.In(l, documents, reasons)
+			sentence[l] = lang.Text{"Chưa có gì để xuất. %s.", "There is nothing to export yet. %s."}.In(l, reasons)
 		}
 	}
 	return sentence

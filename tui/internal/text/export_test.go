@@ -17,7 +17,7 @@ func TestEmptyDocumentReason_CoversEveryType(t *testing.T) {
 	got := (&EmptyExportError{
 		Documents: []string{"pledge"}, Empty: []paper.Kind{{Name: "pledge", Lack: paper.NoPledge}}, MeetingClosed: true,
 	}).Error()
-	if want := "There is nothing yet in Pledge: Pledge: the pledge has no text."; got != want {
+	if want := "There is nothing to export yet. Pledge: the pledge has no text."; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }

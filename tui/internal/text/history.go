@@ -15,7 +15,7 @@ var (
 	HistoryAll       = lang.Text{"mọi việc", "everything"}
 	HistoryCount     = lang.Text{"%d trên %d", "%d of %d"}
 	HistoryUndone    = lang.Text{"đã hoàn tác", "undone"}
-	HistoryWhen      = lang.Text{"lúc %s", "at %s"}
+	HistoryWhen      = lang.Text{"lúc %s", "on %s"}
 	HistoryAt        = lang.Text{"xảy ra %s, ghi %s", "happened %s, recorded %s"}
 	HistoryNext      = lang.Text{"Ctrl+Z sẽ hoàn tác", "Ctrl+Z undoes this"}
 	HistoryBy        = lang.Text{"người ghi: %s", "entered by: %s"}

@@ -29,6 +29,9 @@ type Column struct {
 	AlignRight   bool
 	Bar          bool // the column shows each row's Bar
 	Optional     bool // hide the column if the names would be cramped
+	// SameAsSecondLine says that the rows' second lines repeat this column, and
+	// are needed only if it is hidden.
+	SameAsSecondLine bool
 }
 
 // A Row is one entry of a Table.
@@ -70,6 +73,11 @@ func (t Table) Draw(f Frame) []string {
 	}
 	height := max(1, f.H-len(lines))
 	twoLines := t.showsSecondLines(height)
+	for i, c := range t.Columns {
+		if c.SameAsSecondLine && widths[i] > 0 {
+			twoLines = false
+		}
+	}
 	if t.ExpandCursorRow && !twoLines {
 		height = max(1, height-1)
 	}

@@ -48,8 +48,8 @@ func itemTable(c *ui.Context, cursor int) widget.Table {
 			start = c.FormatTime(next)
 			next = next.Add(time.Duration(it.Minutes) * time.Minute)
 		}
-		number, name := it.ShownNumber(), it.Name
-		if indent := strings.Repeat("  ", it.Level-1); indent != "" {
+		number, name, indent := it.ShownNumber(), it.Name, strings.Repeat("  ", it.Level-1)
+		if indent != "" {
 			number, name = "", indent+it.Heading()
 		}
 		if _, confidential := m.ClosedSession(it.ID); confidential {
@@ -60,6 +60,9 @@ func itemTable(c *ui.Context, cursor int) widget.Table {
 		rows[i] = widget.Row{
 			Cells: []string{mark, number, name, it.Who, start, formatItemMinutes(c, it)},
 			Dim:   m.Phase() == meeting.Ended || (mark != "" && it.State() != meeting.ItemRunning),
+		}
+		if it.Who != "" {
+			rows[i].SecondLine = indent + it.Who
 		}
 	}
 	columns := []widget.Column{
@@ -73,10 +76,11 @@ func itemTable(c *ui.Context, cursor int) widget.Table {
 }
 
 // leadColumn returns the column for the cells at index, which name who leads
-// each item. It gives way if the items' titles would be cramped.
+// each item. It gives way to second lines if the items' titles would be cramped.
 func leadColumn(rows []widget.Row, index int) widget.Column {
 	const maxWidth = 16
-	return widget.Column{Width: min(maxWidth, widget.FitColumn(rows, index).Width), Optional: true}
+	width := min(maxWidth, widget.FitColumn(rows, index).Width)
+	return widget.Column{Width: width, Optional: true, SameAsSecondLine: true}
 }
 
 // durationColumn returns the column for the cells at index, which hold durations.

@@ -184,6 +184,13 @@ var (
 		lang.Text{"Bốc thăm cần ghi người chứng kiến.", "Enter the witnesses to the drawing of lots."})
 	ErrRecused = newUserError("a unit does not vote on itself",
 		lang.Text{"%v không biểu quyết về chính đơn vị mình.", "%v cannot vote on itself."})
+	ErrTooManyWinners = newUserError("more winners than seats", lang.Text{
+		"Đã chọn %v tên nhưng chỉ có %v chỉ tiêu. Hãy bỏ bớt.", "Too many winners: %v named, %v allowed. Untick some.",
+	})
+	ErrLostWithAssent = newUserError("a lost motion cannot have everyone's assent", lang.Text{
+		"Nội dung không được thông qua thì không ghi mức tán thành. Hãy chọn “không ghi”.",
+		"A motion that was lost cannot have that support. Choose “not stated”.",
+	})
 	ErrConsensusMany = newUserError("more candidates than seats cannot be agreed on as a whole", lang.Text{
 		"Có %v ứng viên cho %v chỉ tiêu: không thể hỏi nhất trí chung, hãy chọn hình thức khác.",
 		"General consent cannot decide between %v candidate(s) for %v seat(s). Choose another method.",

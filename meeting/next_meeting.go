@@ -53,9 +53,11 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 		Officers: builder.nextOfficers(),
 	}
 	agenda, renewed := builder.nextAgenda(len(followUps) > 0)
-	setup.Items, setup.Titles = agenda, builder.nextElections()
+	titles, verbs := builder.nextElections()
+	setup.Items, setup.Titles = agenda, titles
 	bodies := append(builder.setupEvents(setup), builder.outlineEvents(agenda, renewed)...)
 	bodies = append(bodies, builder.attendanceEvents(setup)...)
+	bodies = append(bodies, verbs...)
 	if heads := builder.nextHeads(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})
 	}
@@ -147,10 +149,9 @@ func (b nextMeetingBuilder) nextInfo() Info {
 
 // nextElections returns the elections and awards to vote on at the next
 // meeting. Each keeps its voting rule, its limit on winners, its office and its
-// source of candidates.
-func (b nextMeetingBuilder) nextElections() []NewTitle {
+// source of candidates. It also returns the event payloads that set their verbs.
+func (b nextMeetingBuilder) nextElections() (out []NewTitle, verbs []Body) {
 	names := namesWithYearsAdvanced(b, b.last.Titles, func(t *Title) string { return t.Name })
-	var out []NewTitle
 	newIDs := map[ID]ID{}
 	for i, t := range b.last.Titles {
 		rule, ok := b.ruleForRemainingSeats(t)
@@ -161,8 +162,11 @@ func (b nextMeetingBuilder) nextElections() []NewTitle {
 		n.ID, n.Name, n.Official, n.From = b.newID(), names[i], b.advanceDates(n.Official), newIDs[n.From]
 		n.Rule = rule
 		out, newIDs[t.ID] = append(out, n), n.ID
+		if t.Verb() != "" {
+			verbs = append(verbs, VerbChosen{n.ID, t.Verb()})
+		}
 	}
-	return out
+	return out, verbs
 }
 
 // namesWithYearsAdvanced returns the name that each element of a list will have

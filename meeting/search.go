@@ -55,6 +55,7 @@ type Finding struct {
 	Outcome    Outcome
 	ID         ID       // the entity's ID; for a person, the member's, guest's or officer's; empty for an elected head
 	Title      ID       // the election or award, for FoundProposal
+	Verb       string   // for FoundProposal; see Title.Verb
 	Entry      EntryKey // for FoundText, the entry of the minutes; ID is then its agenda item, if any
 	searchText string   // all searchable text, in the form that name.Search returns
 }
@@ -89,7 +90,8 @@ func (m *Meeting) Findings() []Finding {
 	for _, t := range m.Titles {
 		for _, e := range m.Endings(t) {
 			fs.add(Finding{
-				Kind: FoundProposal, ID: e.Nominee.ID, Title: t.ID, Name: e.Name, About: t.Name, Outcome: e.Outcome,
+				Kind: FoundProposal, ID: e.Nominee.ID, Title: t.ID, Verb: t.Verb(),
+				Name: e.Name, About: t.Name, Outcome: e.Outcome,
 			},
 				t.Official, e.Nominee.By)
 		}

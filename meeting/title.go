@@ -51,11 +51,13 @@ type Title struct {
 	Closed   bool         // nominations are closed
 	ClosedIn ID           // the item under which nominations are minuted; set when they first close
 	Course   []ListChange // the history of the list of nominees
+
+	verb string // see Verb
 }
 
 // ListChange is one change in the history of a list of nominees. Body is the
-// event that made it: [Nominated], [NomineeRuled], [NominationsClosed] or
-// [NominationsReopened].
+// event that made it: [Nominated], [NomineeRuled], [NominationsClosed],
+// [NominationsReopened], or [WinnersDropped] with one nominee.
 type ListChange struct {
 	Body Body
 	At   time.Time

@@ -191,10 +191,15 @@ func (r *Round) rollCallTotals() tally.Totals {
 	return t
 }
 
-// consensusVerdict returns the verdict of a vote decided without a count. All
-// its vote counts are zero.
+// consensusVerdict returns the verdict of a vote in which the meeting accepts or
+// rejects all candidates at once.
 func (r *Round) consensusVerdict() tally.Verdict {
-	yes := r.Consensus != nil && *r.Consensus
+	return r.uncountedVerdict(func(Candidate) bool { return r.Consensus != nil && *r.Consensus })
+}
+
+// uncountedVerdict returns the verdict of a vote decided without a count, given a
+// function that reports who wins. All its vote counts are zero.
+func (r *Round) uncountedVerdict(wins func(Candidate) bool) tally.Verdict {
 	v := tally.Verdict{
 		Title:          r.Subject,
 		InvalidReasons: map[string]int{},
@@ -206,13 +211,14 @@ func (r *Round) consensusVerdict() tally.Verdict {
 		Status:         tally.Decided,
 	}
 	for i, c := range r.Candidates {
+		yes := wins(c)
 		v.Names[i] = tally.NameResult{Name: c.Name, Passes: yes, Elected: yes}
 		if yes {
 			v.Elected = append(v.Elected, c.Name)
 		}
 	}
-	if !yes && r.Rule.Quota > 0 {
-		v.Open, v.Status = min(r.Rule.Quota, len(r.Candidates)), tally.Short
+	if open := min(r.Rule.Quota, len(r.Candidates)) - len(v.Elected); open > 0 {
+		v.Open, v.Status = open, tally.Short
 	}
 	return v
 }

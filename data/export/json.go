@@ -230,6 +230,8 @@ type TitleData struct {
 	Closed   bool             `json:"closed"`           // nominations are closed
 	Nominees []NomineeData    `json:"nominees"`
 	Winners  []string         `json:"winners"` // names, from results declared and settled so far
+
+	Verb string `json:"verb,omitempty"` // the secretary's verb for a recommendation
 }
 
 // DeclineData describes a seat that an elected candidate declined.
@@ -248,6 +250,9 @@ type NomineeData struct {
 	By       string           `json:"by"`       // the nominator; empty for a self-nomination
 	Standing meeting.Standing `json:"standing"` // eligible, withdrawn, ineligible
 	Reason   string           `json:"reason"`
+
+	Seconded      bool `json:"seconded,omitempty"`        // the nomination was proposed and seconded
+	TookOtherPost bool `json:"took_other_post,omitempty"` // withdrawn after winning another office
 }
 
 // DecisionData describes a decision of the meeting.
@@ -343,7 +348,7 @@ type RoundData struct {
 	Item       meeting.ID      `json:"item"`
 	Sheet      meeting.ID      `json:"sheet,omitempty"` // the first vote on its combined ballot paper
 	State      string          `json:"state"`           // open, declared, void; for a motion also withdrawn, postponed
-	Method     meeting.Method  `json:"method"`          // secret-papers, secret-totals, hands, roll-call, consensus
+	Method     meeting.Method  `json:"method"`          // see meeting.Methods; empty if Stated is set
 	Rule       tally.Rule      `json:"rule"`            // its quota is the number of seats in this round
 	Recuse     bool            `json:"recuse"`          // members do not vote on themselves
 	Sealed     bool            `json:"sealed"`          // totals stay hidden until declared
@@ -368,6 +373,11 @@ type RoundData struct {
 	Settlement *SettlementData `json:"settlement"` // how unfilled seats were settled
 
 	Unknown meeting.UnknownFigures `json:"unknown,omitzero"` // the numbers that are 0 because nobody gave them
+
+	// Stated is set for a result without figures. Method is then empty, all votes in
+	// Count are 0, and only the quota of Rule has a meaning.
+	Stated   *meeting.Statement `json:"stated,omitempty"`
+	Seconded bool               `json:"seconded,omitempty"` // the motion was proposed and seconded
 }
 
 // MotionData holds the details of a motion other than its current text.

@@ -141,9 +141,9 @@ func toSpeechData(s *meeting.Speech) SpeechData {
 func toTitleData(m *meeting.Meeting, t *meeting.Title) TitleData {
 	d := TitleData{
 		ID: t.ID, Name: t.Name, Official: t.OnPaper(), Office: cmp.Or(string(t.Office), "award"),
-		From: t.From, Rule: t.Rule, Shared: t.Shared, Closed: t.Closed,
+		From: t.From, Rule: t.Rule, Shared: t.Shared, Closed: t.Closed, Verb: t.Verb(),
 		Nominees: mapSlice(t.Nominees, func(n *meeting.Nominee) NomineeData {
-			return NomineeData{n.ID, n.Unit, m.NomineeName(n), n.By, n.Standing, n.Reason}
+			return NomineeData{n.ID, n.Unit, m.NomineeName(n), n.By, n.Standing, n.Reason, n.Seconded, n.TookOtherPost}
 		}),
 		Winners: mapSlice(m.Winners(t), func(c meeting.Candidate) string { return c.Name }),
 	}
@@ -243,6 +243,8 @@ func toRoundData(r *meeting.Round) RoundData {
 		Unbalanced: r.Reason,
 		VoidReason: r.VoidReason,
 		Nobody:     r.Nobody,
+		Stated:     r.Stated,
+		Seconded:   r.Seconded,
 		Declined: mapSlice(r.Declined, func(x meeting.Decline) DeclineData {
 			return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC()}
 		}),

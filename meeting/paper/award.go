@@ -80,6 +80,9 @@ func (w *writer) proposalSubject(titles []*meeting.Title) string {
 	if custom := asClause(name.Normalize(w.m.Info.Proposal)); custom != "" {
 		return custom
 	}
+	if subject := w.recommendationsSubject(titles); subject != "" {
+		return subject
+	}
 	awards := w.joinAwardNames(titles, w.phraseHasAwardNoun("proposal.subject"))
 	return w.phrase("proposal.subject", "danh hiệu", awards, "năm", strconv.Itoa(w.m.Info.Year))
 }
@@ -279,8 +282,12 @@ func awardsWithWinners(m *meeting.Meeting) []*meeting.Title {
 }
 
 // formatWinnerVotes formats the number of votes that a winner received. If the
-// winner was chosen by general consent, it says so instead.
+// winner was chosen by general consent, it says so instead. For a result without
+// figures, it returns the stated support, which may be empty.
 func (s style) formatWinnerVotes(x meeting.Win) string {
+	if stated := x.Round.Stated; stated != nil {
+		return upperFirst(strings.TrimLeft(StatedOutcome(s.Lang(), *stated), ", "))
+	}
 	if x.Round.Method == meeting.Consensus {
 		return s.localise(lang.Text{"Nhất trí", "Unopposed"})
 	}

@@ -193,7 +193,7 @@ func Ballots(m *meeting.Meeting) []Document {
 		d.Draft, d.Blank, d.Unpaged = s.isDraft(), s.hasNoCandidates(), true
 		out = append(out, d)
 	}
-	return out
+	return append(out, motionBallots(m, used)...)
 }
 
 // printedPages returns enough full pages of ballot papers for all members, and

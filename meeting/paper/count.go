@@ -12,7 +12,7 @@ import (
 )
 
 // Counts returns the tellers' reports (Biên bản kiểm phiếu), one for each
-// election or award that was decided by secret ballot, with all of its finished
+// motion, election or award that was decided by secret ballot, with all of its finished
 // rounds. Votes on a combined ballot paper share a report. A report is a draft
 // while a further round is open.
 func Counts(m *meeting.Meeting) []Document {
@@ -29,17 +29,29 @@ func Counts(m *meeting.Meeting) []Document {
 		}
 		w := newWriter(m)
 		d := w.buildTellersReport(titles, ended,
-			used.uniqueName(w.localise(lang.Text{"bien-ban-kiem-phieu", "tellers-report"}), w.fileNameSubject(titles)))
+			used.uniqueName(w.localise(tellersReportFile), w.fileNameSubject(titles)))
 		d.Draft = len(ended) < len(rounds)
 		out = append(out, d)
+	}
+	for _, r := range motionsCountedInSecret(m) {
+		out = append(out, newWriter(m).buildMotionTellersReport(r, used))
 	}
 	return out
 }
 
-func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.Round, file string) Document {
-	w.writeField("minutes.begun", asSentence(w.formatDateTime(rounds[0].Opened)))
+// tellersReportFile starts the file name of a tellers' report.
+var tellersReportFile = lang.Text{"bien-ban-kiem-phieu", "tellers-report"}
+
+// writeTellersReportHead writes when and where the first vote in a tellers' report
+// opened, and who counted it.
+func (w *writer) writeTellersReportHead(first *meeting.Round) {
+	w.writeField("minutes.begun", asSentence(w.formatDateTime(first.Opened)))
 	w.writeField("minutes.place", asSentence(textOrBlankField(w.m.Info.Place)))
 	w.writeField("minutes.tellers", asSentence(textOrBlankField(w.joinNames(w.tellerNames()))))
+}
+
+func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.Round, file string) Document {
+	w.writeTellersReportHead(rounds[0])
 	for _, t := range titles {
 		titleRounds := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.Title != t.ID })
 		for _, r := range titleRounds {

@@ -407,6 +407,10 @@ func (w *writer) writeAttachments() {
 				w.localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.purposeOfVotes(titles)))
 		}
 	}
+	for _, r := range motionsCountedInSecret(w.m) {
+		reports = append(reports,
+			w.localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.motionBallotPurpose(r)))
+	}
 	if w.concise {
 		reports = w.conciseAttachments(len(reports))
 	}

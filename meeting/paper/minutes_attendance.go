@@ -39,9 +39,14 @@ func (w *writer) hidesNamesOfMembersWithStatus(s meeting.Status) bool {
 // usesShortMinutes reports whether the meeting gets short minutes, which focus
 // on conclusions and actions. That applies to a Vietnamese meeting whose
 // members are individuals, if it has no elections or awards, and either is a
-// staff meeting (họp giao ban) or holds no votes.
+// staff meeting (họp giao ban) or holds no votes. If the agenda has the secretary's
+// own outline, elections and awards without figures do not count.
 func (w *writer) usesShortMinutes() bool {
-	if !w.settings.Persons || !w.isVietnamese() || len(w.m.Titles) > 0 {
+	needsLongMinutes := func(t *meeting.Title) bool {
+		last := w.m.LastRound(t)
+		return last == nil || last.Stated == nil || !w.m.HasOutline()
+	}
+	if !w.settings.Persons || !w.isVietnamese() || slices.ContainsFunc(w.m.Titles, needsLongMinutes) {
 		return false
 	}
 	return w.meetingType.isStaffMeeting || len(w.m.Rounds) == 0

@@ -140,7 +140,7 @@ func (w *writer) withTellersBeforeFirstElection(item meeting.ID, entries []Entry
 func (w *writer) writeFinalNominees(t *meeting.Title, subject string) {
 	var names []string
 	for _, n := range t.Nominees {
-		if n.Standing == meeting.Eligible {
+		if n.Standing == meeting.Eligible || n.TookOtherPost {
 			names = append(names, w.nomineeListLine(n, w.chooseByLanguage("", w.nominatorClause(t, n))))
 		}
 	}

@@ -103,7 +103,7 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 	if w.forReading {
 		return ""
 	}
-	if w.concise || !w.knowsTime(voteTime(r)) {
+	if w.concise || r.Stated != nil || !w.knowsTime(voteTime(r)) {
 		return w.attendanceAtVoteSentences(r)
 	}
 	at := w.formatTime(voteTime(r))

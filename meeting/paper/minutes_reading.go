@@ -31,18 +31,18 @@ func (w *writer) writeBriefResult(r *meeting.Round) {
 	case r.Title == "":
 		text := w.motionDecisionText(r)
 		it := w.m.Item(w.m.VotedUnder(r))
-		if it != nil && name.Equal(asClause(text), it.Name) { // the heading has just been read out
+		if it != nil && r.Stated == nil && name.Equal(asClause(text), it.Name) { // the heading has just been read out
 			text = w.styleForDecisions().localise(lang.Text{"Hội nghị thông qua.", "Carried."})
 		}
 		w.writeUnnumberedDecisionText(text, isMultiline(r.Subject) && isMultiline(text))
-		if r.Consensus == nil {
+		if !r.Uncounted() {
 			w.writeParagraphf("Đồng ý: %s; %s.", w.formatCount(v.Names[0].Agree),
 				w.votesNotInFavourClause(r, v.Names[0]))
 		}
 	case len(v.Elected) == 0:
 		w.writeParagraphf("%s%s%s", w.votePurposePrefix(r), upperFirst(w.noWinnerSentence(r)),
 			w.unfilledSeatsSentence(r))
-	case r.Method == meeting.Consensus:
+	case r.Uncounted():
 		w.writeParagraphf("%s%s%s", w.votePurposePrefix(r), w.winnersSentence(r, v.Elected), w.unfilledSeatsSentence(r))
 	default:
 		w.writeParagraphf("%s%s%s", w.votePurposePrefix(r), w.winnersSentence(r, w.winnersWithVotes(r)),

@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting"
@@ -115,7 +116,11 @@ func (w *writer) writeUnfilledOffices(item meeting.ID) {
 			continue
 		}
 		format := lang.Text{"%s (chưa bầu xong)", "%s (no election was completed)"}
-		if len(w.m.Candidates(t)) == 0 {
+		switch {
+		case len(w.m.Candidates(t)) > 0:
+		case slices.ContainsFunc(t.Nominees, func(n *meeting.Nominee) bool { return n.TookOtherPost }):
+			format = lang.Text{"%s (người được đề cử đã nhận chức danh khác)", "%s (those nominated took other posts)"}
+		default:
 			format = lang.Text{"%s (không có ứng cử viên)", "%s (nobody stood)"}
 		}
 		offices = append(offices, w.localise(format, trimElectionVerb(true, t.OnPaper())))
@@ -156,7 +161,8 @@ func (w *writer) writeCandidatesFromWinners(t *meeting.Title, method meeting.Met
 	}
 	w.writePhrase("minutes.drawn",
 		"cách biểu quyết", nounForVotingMethod(method), "loại", w.nomineeNoun(t),
-		"mục đích", w.formatVotePurpose(source.Office != meeting.Award, source.OnPaper()))
+		"mục đích", cmp.Or(w.recommendationPurpose(source),
+			w.formatVotePurpose(source.Office != meeting.Award, source.OnPaper())))
 	var lines []string
 	for _, n := range t.Nominees {
 		if w.nomineeStatus(n) != "" {
@@ -190,9 +196,11 @@ func (w *writer) nomineeListLine(n *meeting.Nominee, nominator string) string {
 // It returns "" if n is a candidate.
 func (s style) nomineeStatus(n *meeting.Nominee) string {
 	status := lang.Text{"xin rút", "withdrawn"}
-	switch n.Standing {
-	case meeting.Withdrawn:
-	case meeting.Ineligible:
+	switch {
+	case n.TookOtherPost: // nomineeRemarks reports this with the election
+		return ""
+	case n.Standing == meeting.Withdrawn:
+	case n.Standing == meeting.Ineligible:
 		status = lang.Text{"không đủ điều kiện", "not eligible"}
 	default:
 		return ""
@@ -255,11 +263,14 @@ func replayNominations(t *meeting.Title, changes []meeting.ListChange) (list []*
 		switch b := c.Body.(type) {
 		case meeting.Nominated:
 			n := *find(t.Nominees, b.ID)
-			n.Standing = meeting.Eligible
+			n.Standing, n.TookOtherPost = meeting.Eligible, false
 			list = append(list, &n)
 		case meeting.NomineeRuled:
 			n := find(list, b.Nominee)
-			n.Standing, n.Reason = b.Standing, b.Reason
+			n.Standing, n.Reason, n.TookOtherPost = b.Standing, b.Reason, false
+		case meeting.WinnersDropped:
+			n := find(list, b.Nominees[0].Nominee)
+			n.Standing, n.TookOtherPost = meeting.Withdrawn, true
 		case meeting.NominationsClosed:
 			closed = true
 		case meeting.NominationsReopened:
@@ -290,7 +301,8 @@ func (w *writer) minutesEntriesForNomineeChanges(item meeting.ID) (entries []Ent
 			continue
 		}
 		for i := range t.Course {
-			if t.Course[i].Item == item && w.isNomineeChangeReportedSeparately(t, i) {
+			_, dropped := t.Course[i].Body.(meeting.WinnersDropped) // see nomineeRemarks
+			if t.Course[i].Item == item && !dropped && w.isNomineeChangeReportedSeparately(t, i) {
 				entries = append(entries,
 					w.newEntry(entryKeyWithIndex(nominationsEntryKey(t), i), entrySource{at: t.Course[i].At},
 						func() { w.writeNominationChange(t, i) }))

@@ -67,7 +67,11 @@ func (w *writer) writeMeetingBehindProposal(titles []*meeting.Title) {
 	}
 	meetingName := w.chooseByLanguage(meetingNameInSentence(info.Title), asClause(info.Title))
 	if w.meetingType.isCouncil {
-		meetingName = "phiên họp xét tặng " + w.joinAwardNames(titles, false) + " năm " + strconv.Itoa(info.Year)
+		purpose := "xét tặng "
+		if w.recommendationsSubject(titles) != "" {
+			purpose = "xét "
+		}
+		meetingName = "phiên họp " + purpose + w.joinAwardNames(titles, false) + " năm " + strconv.Itoa(info.Year)
 	}
 	w.writePhrase(key,
 		"ngày", upperFirst(w.formatDate(meetingDay(w.m))), "cụm", asClause(organisationName(info)),
@@ -98,6 +102,10 @@ func (w *writer) awardRequest(t *meeting.Title) string {
 	count, noun := w.formatCount(len(winners)), w.winnersNoun(w.m.LastRound(t), winners)
 	introHasVerb := strings.HasSuffix(asClause(w.m.Phrases["proposal.grounds"]), " tặng")
 	switch {
+	case t.Verb() != "" && w.isVietnamese():
+		return w.vietnameseRecommendation(w.m.LastRound(t), winners) + ":"
+	case t.Verb() != "":
+		return w.localise(lang.Text{"%s: %s", "For %s, the meeting %s:"}, award, t.Verb())
 	case introHasVerb && w.m.Phrases["proposal.title"] == "": // the organisation's own introduction ends "to award:"
 		return w.fillTemplate("{danh hiệu} cho {số} {loại}:", "danh hiệu", award, "số", count, "loại", noun)
 	case grantor != "" && !introHasVerb:

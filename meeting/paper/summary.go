@@ -64,11 +64,14 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 				rank, last, round = i+1, n.Agree, x.Round
 			}
 			remark := w.howWonRemark(x)
-			if x.Round.Method == meeting.Consensus {
+			if x.Round.Uncounted() {
 				remark = w.formatWinnerVotes(x)
 			}
 			base := majorityBaseNouns(x.Round.Method)[rule.Base]
 			share := describeRequiredShare(w, rule.Threshold, rule.Strict, base, strconv.Itoa)
+			if x.Round.Stated != nil {
+				share = ""
+			}
 			out = append(out, Proposed{
 				Meeting: id,
 				Year:    m.Info.Year,

@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -47,6 +48,9 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 		}
 		w.writeActionsAssignedByVote(r)
 		return
+	case r.Stated != nil:
+		w.writeStatedElection(r)
+		return
 	case w.concise:
 		w.writeConciseElection(r)
 		return
@@ -56,6 +60,7 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 	}
 	w.writeHeading(3, upperFirst(w.voteName(r)))
 	w.writeCandidatesBeforeVote(r)
+	w.writeParagraph(w.nomineeRemarks(r))
 	w.writeRepeatVoteReason(r)
 	w.writeParagraph(w.voteOpeningAndRuleSentences(r))
 	if s := w.noResultSentence(r); s != "" {
@@ -182,6 +187,9 @@ func (w *writer) verbForWinningVote(r *meeting.Round) lang.Text {
 func (w *writer) attendanceAtVoteSentences(r *meeting.Round) string {
 	if w.hasDescribedCombinedPaper(r) {
 		return ""
+	}
+	if r.Stated != nil { // there may have been no vote to attend
+		return w.recusedMembersSentence(r)
 	}
 	if w.concise {
 		return w.notableAttendanceSentences(r)
@@ -355,7 +363,8 @@ func (w *writer) writeOverallResult(r *meeting.Round) {
 	changed := len(winners) > 1 && len(r.Declined) > 0 && (w.isVietnamese() || len(w.m.DeclaredOn(t)) > 1)
 	inConclusions := w.concise && w.isVietnamese() && !w.forReading && !w.hasCustomPhrase("votes.total")
 	if (len(winners) > len(alreadyNamed) && !inConclusions) || changed {
-		w.writePhrase("votes.total", "kết quả", w.electedOrProposedPhrase(r, winners), "tên", w.joinNames(winners))
+		w.writeParagraph(cmp.Or(w.englishRecommendation(r, winners, ""),
+			w.phrase("votes.total", "kết quả", w.electedOrProposedPhrase(r, winners), "tên", w.joinNames(winners))))
 	}
 	w.writeNextYearsHeads(r)
 }

@@ -38,7 +38,9 @@ func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string)
 		outcome = lowerFirst(vietnameseMotionDecision(hasPassed(r), subject))
 	}
 	sentence := w.conciseMotionSentence(r, outcome)
-	if w.hasCustomPhrase(motionPhraseKeys...) {
+	if r.Stated != nil {
+		sentence = w.vietnameseStatedSentence(r, object)
+	} else if w.hasCustomPhrase(motionPhraseKeys...) {
 		opening := "Về " + quoted + ":"
 		if object == "" && w.hasCustomPhrase("votes.motion", "votes.asked") {
 			opening = w.questionSentence(r, subject)

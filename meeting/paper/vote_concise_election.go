@@ -21,7 +21,9 @@ import (
 func ruleEntryKey(r *meeting.Round) meeting.EntryKey { return meeting.EntryKey("rule/" + r.ID) }
 
 // hasVotingRule reports whether r is a vote on candidates in which votes are counted.
-func hasVotingRule(r *meeting.Round) bool { return r.Title != "" && r.Method != meeting.Consensus }
+func hasVotingRule(r *meeting.Round) bool {
+	return r.Title != "" && r.Method != meeting.Consensus && r.Stated == nil
+}
 
 // minutesEntriesForRule returns a slice with the entry that states the usual voting
 // rule, if r is the meeting's first vote on candidates. A later vote with another
@@ -46,7 +48,10 @@ func (w *writer) minutesEntriesForRule(r *meeting.Round) []Entry {
 // writeRuleIfDifferent writes the rule of the vote r if the reader would assume
 // another: that of its previous round, which may be nil, or else the usual one.
 func (w *writer) writeRuleIfDifferent(r, previous *meeting.Round) {
-	assumed := cmp.Or(previous, w.firstElection())
+	assumed := w.firstElection()
+	if previous != nil && previous.Stated == nil {
+		assumed = previous
+	}
 	if w.forReading || !hasVotingRule(r) || w.conciseRule(r, nil) == w.conciseRule(assumed, nil) {
 		return
 	}
@@ -109,6 +114,7 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 		w.writeElectionHeading(r)
 	}
 	w.writeRuleIfDifferent(r, previous)
+	w.writeParagraph(w.nomineeRemarks(r))
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s", opening, s)
 		return
@@ -251,6 +257,8 @@ func (w *writer) conciseOutcome(r *meeting.Round, hasTable bool) string {
 		return upperFirst(w.noWinnerSentence(r)) + unfilled
 	case r.Method == meeting.Consensus:
 		return upperFirst(w.winnersByConsentSentence(r)) + unfilled
+	case !w.isVietnamese() && w.m.Title(r.Title).Verb() != "":
+		return w.winnersSentence(r, v.Elected) + unfilled
 	case !w.isVietnamese() && !hasTable:
 		return w.resultSentence(w.electedOrProposedPhrase(r, v.Elected)+w.electedToClause(r), v.Elected) + unfilled
 	case w.hasCustomPhrase("votes.concluded", "votes.concluded-order", "votes.concluded-order-open"):
@@ -286,7 +294,7 @@ func (w *writer) winnerLabel(r *meeting.Round) string {
 	if w.isElection(r) {
 		return w.localise(w.verbForWinningVote(r))
 	}
-	return "được đề nghị"
+	return "được " + cmp.Or(w.m.Title(r.Title).Verb(), "đề nghị")
 }
 
 // rankedResults returns the results of r by descending votes. Equal results stay

@@ -23,6 +23,7 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 		w.writeHeading(3, title)
 	}
 	w.writeCandidatesBeforeVote(r)
+	w.writeParagraph(w.nomineeRemarks(r))
 	w.writeRepeatVoteReason(r)
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s", w.attendanceAtVoteSentences(r), s)
@@ -59,6 +60,9 @@ func (w *writer) englishMethodAndSeats(r *meeting.Round) string {
 // general consent without a count. The result may start in lower case.
 func (w *writer) winnersByConsentSentence(r *meeting.Round) string {
 	elected := r.Verdict.Elected
+	if s := w.englishRecommendation(r, elected, ", without objection"); s != "" {
+		return s
+	}
 	return w.phrase("votes.concluded-unanimous",
 		"kết quả", w.electedOrProposedPhrase(r, elected), "tên", w.joinNames(elected))
 }

@@ -40,7 +40,7 @@ var motionPutFormat = lang.Text{"Nội dung đưa ra Hội nghị: “%s”.", "
 // Vietnamese. The parameter "movers" is a sentence that names who proposed the
 // motion, or is empty.
 func (w *writer) writeVoteOnMotionText(r *meeting.Round, movers string) {
-	if w.concise {
+	if w.concise || r.Stated != nil {
 		w.writeConciseMotionVote(r, "", movers)
 	} else {
 		w.writeVietnameseMotionVote(r, w.questionSentence(r, asClause(r.Subject))+" "+movers)
@@ -51,7 +51,7 @@ func (w *writer) writeVoteOnMotionText(r *meeting.Round, movers string) {
 func (w *writer) writeAmendments(amendments []*meeting.Round) {
 	for _, a := range amendments {
 		switch {
-		case w.isVietnamese() && w.concise:
+		case w.isVietnamese() && (w.concise || a.Stated != nil):
 			w.writeConciseMotionVote(a, "đề nghị sửa đổi ("+lowerFirst(asClause(a.Subject))+")", w.moverSentence(a))
 		case w.isVietnamese():
 			opening := w.localiseAtIn(w.styleForDecisions(), timedText{
@@ -150,7 +150,13 @@ func castingVoteMark(agreed bool) tally.Mark {
 func (w *writer) moverSentence(r *meeting.Round) string {
 	mover, seconder := w.briefMention(asClause(r.Mover)), w.briefMention(asClause(r.Seconder))
 	switch {
-	case mover == "" && seconder == "", w.isClauseOfDividedMotion(r):
+	case w.isClauseOfDividedMotion(r):
+		return ""
+	case r.Seconded && mover == "" && seconder == "":
+		return w.localise(lang.Text{"Nội dung này có người đề xuất và người tán thành.", "Proposed and seconded."})
+	case r.Seconded && seconder == "":
+		return w.localise(lang.Text{"Người đề xuất: %s; có người tán thành.", "Proposed by %s and seconded."}, mover)
+	case mover == "" && seconder == "":
 		return ""
 	case seconder == "":
 		return w.localise(lang.Text{"Người đề xuất: %s.", "Proposed by %s."}, mover)
@@ -274,6 +280,8 @@ func (w *writer) motionDecisionText(r *meeting.Round) string {
 		return listed
 	case !w.isVietnamese():
 		return w.englishMotionDecision(r)
+	case r.Stated != nil:
+		return asSentence(upperFirst(vietnameseStatedDecision(r, "")))
 	}
 	return asSentence(vietnameseMotionDecision(hasPassed(r), r.Subject))
 }
@@ -350,7 +358,10 @@ func isResolution(r *meeting.Round) bool {
 // englishMotionDecision returns the motion r and its outcome, without any
 // figures.
 func (w *writer) englishMotionDecision(r *meeting.Round) string {
-	if isResolution(r) {
+	switch {
+	case isStatedPlainly(r):
+		return w.englishStatedDecision(r)
+	case isResolution(r):
 		return w.motionLine(r)
 	}
 	return w.motionLine(r) + " " + w.motionOutcome(r)
@@ -360,6 +371,12 @@ func (w *writer) englishMotionDecision(r *meeting.Round) string {
 // amendments, and the outcome with the votes.
 func (w *writer) writeEnglishMotion(r *meeting.Round) {
 	amendments := w.m.AmendmentsTo(r)
+	// The narrative says that somebody moved the motion, which may not be so.
+	wasMoved := w.moverSentence(r) != ""
+	if r.Stated != nil && len(amendments) == 0 && (!wasMoved || !w.usesNarrativeMotions()) {
+		w.writeEnglishStatedMotion(r)
+		return
+	}
 	if w.usesNarrativeMotions() {
 		w.writeAmericanMotion(r, amendments)
 		return
@@ -418,6 +435,10 @@ func (w *writer) americanMoverSentence(r *meeting.Round, motion string) string {
 	switch mover, seconder := w.briefMention(asClause(r.Mover)), w.briefMention(asClause(r.Seconder)); {
 	case mover != "" && seconder != "":
 		return mover + ", seconded by " + seconder + ", moved " + motion
+	case mover != "" && r.Seconded:
+		return "It was moved by " + mover + ", and seconded, " + motion
+	case seconder == "" && r.Seconded:
+		return "It was moved and seconded " + motion
 	case mover != "":
 		return mover + " moved " + motion
 	case seconder != "":
@@ -451,6 +472,9 @@ func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead st
 // the start of the sentence in American minutes, such as "The motion was", and
 // is otherwise empty.
 func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) string {
+	if r.Stated != nil {
+		return upperFirst(strings.TrimSpace(outcomeLead+" "+StatedOutcome(lang.English, *r.Stated))) + "."
+	}
 	n := r.Verdict.Names[0]
 	var outcome string
 	switch {

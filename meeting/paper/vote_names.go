@@ -70,6 +70,9 @@ func trimElectionVerb(isElection bool, name string) string {
 // as "bầu Trưởng Cụm" (to elect the head). Unlike votePurpose, it works before
 // any vote is held.
 func (w *writer) electionOrAwardPurpose(t *meeting.Title) string {
+	if purpose := w.recommendationPurpose(t); purpose != "" {
+		return purpose
+	}
 	isElection := t.Office != meeting.Award
 	return w.formatVotePurpose(isElection, w.officeWithTermOrAwardName(isElection, t.OnPaper()))
 }
@@ -84,6 +87,9 @@ func (w *writer) isElection(r *meeting.Round) bool {
 // votePurpose returns the purpose of the vote r on candidates as a phrase, such
 // as "bầu Trưởng Cụm năm 2021" (to elect the head for 2021).
 func (w *writer) votePurpose(r *meeting.Round) string {
+	if purpose := w.recommendationPurpose(w.m.Title(r.Title)); purpose != "" {
+		return purpose
+	}
 	return w.formatVotePurpose(w.isElection(r), w.officeOrAwardName(r))
 }
 
@@ -97,6 +103,9 @@ func (w *writer) formatVotePurpose(isElection bool, title string) string {
 // electedOrProposedPhrase returns the words that say what the named winners of r
 // have won, without their names, such as "was elected".
 func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) string {
+	if text := w.vietnameseRecommendation(r, winners); text != "" {
+		return text
+	}
 	n, noun := len(winners), w.winnersNoun(r, winners)
 	award := w.awardNameForPhrase("votes.result", w.officeOrAwardName(r))
 	text := w.phrase("votes.result", "danh hiệu", award, "số", w.formatCount(n), "loại", noun)
@@ -148,6 +157,9 @@ func (w *writer) votePurposePrefix(r *meeting.Round) string {
 // winnersSentence returns the sentence that names the winners of the vote r,
 // such as "Member A was elected."
 func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
+	if s := w.englishRecommendation(r, names, ""); s != "" {
+		return s
+	}
 	return w.resultSentence(w.electedOrProposedPhrase(r, names), names)
 }
 

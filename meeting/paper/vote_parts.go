@@ -78,7 +78,7 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 	switch {
 	case isMotionSetAside(r):
 		w.writeParagraphf("%s %s", movers, w.motionSetAsideSentence(r))
-	case w.isVietnamese() && w.concise:
+	case w.isVietnamese() && (w.concise || r.Stated != nil):
 		w.writeConciseMotionVote(r, "nội dung trên", movers)
 	case w.isVietnamese():
 		format := timedText{
@@ -144,6 +144,8 @@ func (w *writer) multipartDecisionText(r *meeting.Round) string {
 	}
 	opening := w.carriedMotionLine(strings.TrimSpace(upperFirst(lead)))
 	switch {
+	case r.Stated != nil:
+		opening = strings.TrimSpace(upperFirst(StatedOutcome(w.Lang(), *r.Stated)) + ": " + upperFirst(lead))
 	case w.isVietnamese() && lead == "":
 		// The opening has the verb, so the lines do not repeat it.
 		withoutVerb := func(line string) string {

@@ -250,7 +250,7 @@ func (w *writer) unfilledSeatsSentence(r *meeting.Round) string {
 			" Còn %s chưa có người, vì không còn ai nhiều phiếu hơn dòng “%s”.",
 			" This left %s unfilled, as no remaining candidate had more votes than “%s”.",
 		}, w.formatSeats(r, unfilled), r.Nobody.Name())
-	case unfilled > 0 && (r.Method == meeting.Consensus || v.Status == tally.Decided): // no other candidates
+	case unfilled > 0 && (r.Uncounted() || v.Status == tally.Decided): // nobody is known to lack votes
 		return " " + w.phrase("votes.seats-left", "số chỗ", w.formatSeats(r, unfilled))
 	case v.Status == tally.Short && len(tiedBelowThreshold(v)) > 0:
 		return w.tieSentence(r, tiedBelowThreshold(v)) + w.chooseByLanguage(" Số đồng ý này chưa đủ theo thể lệ.", "")

@@ -148,7 +148,37 @@ func (s *minuteTaker) nextItem(name string, lines ...string) {
 // a count. The mover and seconder may be empty.
 func (s *minuteTaker) carryByConsent(question, mover, seconder string) {
 	s.t.Helper()
-	s.keys("f5", question, "tab", mover, "tab", seconder, "tab", "right", "right", "ctrl+s", "enter", "f4", "enter")
+	s.keys("f5", question, "tab", mover, "tab", seconder, "tab")
+	for i := 0; !strings.Contains(s.term.Screen(), text.Methods[meeting.Consensus][s.lang]); i++ {
+		s.assert(i < len(meeting.Methods()), "general consent is not offered")
+		s.keys("right")
+	}
+	s.keys("ctrl+s", "enter", "f4", "enter")
+}
+
+// nominate adds members to the list that screen 4 shows.
+func (s *minuteTaker) nominate(members ...string) {
+	s.t.Helper()
+	s.keys("+")
+	for _, member := range members {
+		s.keys(member, "enter", "enter")
+	}
+	s.keys("esc")
+}
+
+// chooseVerb sets the verb of the recommendation that screen 4 shows.
+func (s *minuteTaker) chooseVerb(verb string) {
+	s.t.Helper()
+	s.pickFromList("f2", text.VerbChoose[s.lang])
+	s.keys(verb, "ctrl+s")
+}
+
+// stateWinners records that everyone on the list that screen 4 shows was chosen,
+// with the given support and no figures.
+func (s *minuteTaker) stateWinners(support lang.Text) {
+	s.t.Helper()
+	s.pickFromList("f2", text.StateWinners[s.lang])
+	s.keys("enter", support[s.lang], "enter")
 }
 
 // goToEntry moves the editor's cursor to a recorded entry, by searching for the

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -50,7 +51,7 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	s.waitUntil(18, 40)
 	s.nextItem("Last year's minutes",
 		"- The minutes of the 2030 meeting (https://example.org/kites/agm-2030) had been sent to members.")
-	s.carryByConsent("That they be confirmed", "Caspar", "Wren")
+	s.keys("f5", "That they be confirmed", "tab", "Caspar", "tab", "Wren", "f5", "right", "tab", "right", "ctrl+s")
 	s.nextItem("Captain", "Report for 2030: https://example.org/kites/captain-2030.pdf")
 	s.waitUntil(18, 52)
 	s.keys("esc", "2", "end", "space", "1", "space")
@@ -65,6 +66,7 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	s.waitUntil(19, 12)
 	s.keys("f8", "enter")
 	s.makeListItem(meeting.VoteKey(s.savedMeeting().Rounds[0].ID))
+	wantInOrder(t, export.Text(paper.Minutes(s.savedMeeting())), recordedClubResults)
 	listClubElections(s)
 	s.moveEntry(endTimeEntry, "5. Close")
 	s.reword("Odo Brambleworth closed the meeting at 19:12.")
@@ -80,7 +82,8 @@ func TestMinutes_ClubAGM(t *testing.T) {
 		"Odo Brambleworth and Wren Pebblecombe",
 	}), "the record has the winners %q", winners)
 	r := m.Rounds[0]
-	s.assert(r.Method == meeting.Consensus && r.Verdict.Names[0].Passes, "the motion is %+v", r)
+	carried := meeting.Statement{Word: meeting.WordCarried, Assent: meeting.NobodyAgainst}
+	s.assert(r.Carried() && *r.Stated == carried, "the motion is %+v", r)
 }
 
 // prepareClubAGM creates the meeting, with its agenda, posts and nominations.
@@ -124,25 +127,17 @@ func electClubCommittee(s *minuteTaker) {
 	s.keys("esc", "down", "enter", "down", "enter", "None.", "esc", "down", "enter")
 
 	selected := captain
-	// fill withdraws the nominees in the given rows, and elects the rest.
-	fill := func(post int, withdrawn ...int) {
+	for _, post := range []int{captain, clubSecretary, viceCaptain, treasurer, committee} {
 		s.keys("4")
 		s.pressTimes((post-selected+clubPosts)%clubPosts, "right")
 		selected = post
-		for _, row := range withdrawn {
-			s.keys("home")
-			s.pressTimes(row, "down")
-			s.keys("-", "took another post", "enter")
-		}
 		s.keys("space", "5", "home") // close the list
 		s.pressTimes(post, "down")
 		s.keys("space")
+		if post != committee {
+			s.keys("ctrl+d") // the winner leaves the other lists
+		}
 	}
-	fill(captain)
-	fill(clubSecretary)
-	fill(viceCaptain, 0, 2)
-	fill(treasurer, 1)
-	fill(committee, 0, 1, 2)
 	s.keys("1", "space")
 }
 
@@ -159,7 +154,7 @@ func listClubElections(s *minuteTaker) {
 	s.goToEntry(voteOn(clubSecretary))
 	s.pressTimes(position(viceCaptain)-position(clubSecretary), "ctrl+down")
 	for _, e := range results.Entries {
-		if strings.HasPrefix(string(e.Key), "nominations/") { // her results mention the withdrawals
+		if strings.HasPrefix(string(e.Key), "nominations/") { // her results say who stood
 			s.goToEntry(e.Key)
 			s.chooseForEntry(text.EntryOmit)
 		}
@@ -170,6 +165,20 @@ func listClubElections(s *minuteTaker) {
 		s.reword(result)
 	}
 }
+
+// recordedClubResults is what the minutes say about the elections before the
+// secretary shortens it.
+const recordedClubResults = `
+Isolde Fennwhistle was elected unopposed.…
+Caspar Quillby was elected unopposed.…
+Vice-Captain: 1 candidate stood.
+Isolde Fennwhistle and Caspar Quillby had taken other posts and left the list.
+Tobias Larkspindle was elected unopposed.…
+Caspar Quillby had taken another post and left the list.
+Marigold Tuttlebee was elected unopposed.…
+Isolde Fennwhistle, Tobias Larkspindle and Marigold Tuttlebee had taken other posts and left the list.
+Odo Brambleworth and Wren Pebblecombe were elected unopposed.…
+`
 
 // clubResults holds the secretary's words for the result of each election.
 var clubResults = []string{
@@ -201,7 +210,7 @@ Odo Brambleworth took the chair and opened the meeting at 18:36.
 **Visitors:** none.
 # 1. Last year's minutes
 - The minutes of the 2030 meeting (<https://example.org/kites/agm-2030>) had been sent to members.
-- …they be confirmed…Caspar Quillby…Wren Pebblecombe…
+- …they be confirmed…Caspar Quillby…Wren Pebblecombe…Carried, with nobody against.
 # 2. Officers' reports and accounts
 ## 1. Captain
 Report for 2030: <https://example.org/kites/captain-2030.pdf>

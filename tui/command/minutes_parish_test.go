@@ -114,7 +114,7 @@ func (s *minuteTaker) takeItem(heading string, lines ...string) {
 // agree records that the council agreed to a motion.
 func agree(s *minuteTaker, question string) {
 	s.t.Helper()
-	s.carryByConsent(question, "", "")
+	s.keys("f5", question, "f5", "ctrl+s")
 }
 
 // electParishOfficer nominates one councillor in the election with the given
@@ -123,7 +123,9 @@ func electParishOfficer(s *minuteTaker, election int, nominee string) {
 	s.t.Helper()
 	s.keys("esc", "4", "right")
 	s.keys("+", nominee, "enter")
-	s.keys("enter", "esc", "space", "5", "home")
+	s.keys("enter", "esc")
+	s.pickFromList("f2", text.SecondedNote[lang.English])
+	s.keys("space", "5", "home")
 	s.pressTimes(election, "down")
 	s.keys("space")
 }
@@ -154,7 +156,7 @@ const parishFacts = `
 **Members of the public:** 6.
 **Apologies from others:** L. Fogglesby, District Councillor.
 # 1. Election of the Chair
-…Thistlewaite…elected unopposed.
+…Thistlewaite was proposed and seconded.…elected unopposed.
 # 2. Acceptance of office
 The Chair signed the declaration.
 # 3. Apologies
@@ -162,7 +164,7 @@ None from parish councillors.
 # 4. Interests
 None was declared.
 # 5. Election of the Vice-Chair
-…R. Dunnockby…elected unopposed.
+…R. Dunnockby was proposed and seconded.…elected unopposed.
 # 6. Minutes
 …the minutes of 10 March 2031 be approved…
 # 7. Matters arising

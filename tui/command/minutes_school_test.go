@@ -31,7 +31,11 @@ func TestMinutes_SubjectGroup(t *testing.T) {
 	s.write("- Hai nhóm môn đã dự giờ của nhau 06 tiết.")
 	decide := func(decision string) { s.keys("f2", "them ket luan", "enter", decision, "ctrl+s") }
 	s.nextItem("Thi đua")
-	decide("04/04 thành viên xếp loại Tốt.")
+	s.keys("esc", "4", "+", "Tốt", "tab", "0", "ctrl+s")
+	s.chooseVerb("xếp loại")
+	s.nominate("mai", "tung", "cuc", "truc")
+	s.stateWinners(text.NotStated)
+	s.keys("1", "space")
 	s.nextItem("Chuyên môn", "- Nộp kế hoạch dạy học trước ngày 16/01.")
 	s.nextItem("Hoạt động khác", `- Dựng gian hàng "Chợ quê xưa" trong hội xuân của trường.`)
 
@@ -75,8 +79,9 @@ func TestMinutes_SubjectGroup(t *testing.T) {
 
 	m := s.savedMeeting()
 	s.assert(len(m.Speeches) == 4, "the record has %d speeches", len(m.Speeches))
-	s.assert(len(m.Rounds) == 1 && m.Rounds[0].Verdict.Names[0].Agree == 4, "the votes are %+v", m.Rounds)
-	s.assert(len(m.Decisions) == 3, "the record has %d decisions, want the vote and two others", len(m.Decisions))
+	s.assert(len(m.Rounds) == 2 && m.Rounds[1].Verdict.Names[0].Agree == 4, "the votes are %+v", m.Rounds)
+	s.assert(m.Rounds[0].Stated != nil && len(m.Winners(m.Titles[0])) == 4, "the grade is %+v", m.Rounds[0])
+	s.assert(len(m.Decisions) == 3, "the record has %d decisions, want two results and a conclusion", len(m.Decisions))
 }
 
 // prepareSubjectGroup creates the meeting, with its teachers, agenda and house style.
@@ -127,7 +132,7 @@ const subjectGroupFacts = `
 | 4 | Hoa Văn Trúc | Địa lí 6, 7 | Giữ phòng bản đồ | 17 | Từ tuần 20 |
 - Hai nhóm môn đã dự giờ của nhau 06 tiết.
 ## 2. Thi đua
-04/04 thành viên xếp loại Tốt.
+…xếp loại Tốt đối với 04 …Hoa Thị Mai…Hoa Văn Tùng…Hoa Thị Cúc…Hoa Văn Trúc…
 # III. CÔNG VIỆC THÁNG 01
 ## 1. Chuyên môn
 - Nộp kế hoạch dạy học trước ngày 16/01.

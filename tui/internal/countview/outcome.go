@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
@@ -32,6 +33,9 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 		if r.Amends != "" {
 			carried, lost = text.AmendmentCarried, text.AmendmentLost
 		}
+		if r.Stated != nil {
+			carried = lang.Same(text.Capitalise(paper.StatedOutcome(f.Lang, *r.Stated)) + ".")
+		}
 		outcome := widget.Strong.Span("✗ " + f.T(lost))
 		if v.Names[0].Passes {
 			outcome = widget.Good.Span("✓ " + f.T(carried))
@@ -54,7 +58,11 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 				format = text.ElectedUnopposed
 			}
 		}
-		out = append(out, widget.Good.Span("✓ "+f.T(format, strings.Join(elected, "; "))))
+		sentence := f.T(format, strings.Join(elected, "; "))
+		if verb := m.Title(r.Title).Verb(); verb != "" {
+			sentence = text.Capitalise(verb) + ": " + strings.Join(elected, "; ") + "."
+		}
+		out = append(out, widget.Good.Span("✓ "+sentence))
 	case v.Status != tally.Tied && len(v.Elected) == 0:
 		out = append(out, widget.Strong.Span(f.T(text.ElectedNone)))
 	}

@@ -19,6 +19,7 @@ type Group struct {
 	Checked []bool            // whether each item is ticked
 	Notes   []string          // optional: a remark on each item, shown while the cursor is on it
 	Fixes   []request.Request // optional: for each item, the request by which Right resolves its note
+	Most    int               // if positive, the greatest number of items that may be ticked
 }
 
 // Checks is a dialog with one or more groups of checkboxes.
@@ -68,7 +69,7 @@ func (c *Checks) itemCount() int {
 }
 
 // Update implements [Dialog]. Enter submits only if every group has a ticked
-// item.
+// item, and no more than it allows.
 func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok || c.itemCount() == 0 {
@@ -103,6 +104,11 @@ func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		for _, g := range c.groups {
 			if !slices.Contains(g.Checked, true) {
 				c.errText = text.ChecksNone
+				return false, nil
+			}
+			ticked := len(slices.DeleteFunc(slices.Clone(g.Checked), func(checked bool) bool { return !checked }))
+			if g.Most > 0 && ticked > g.Most {
+				c.errText = text.ChecksTooMany.With(g.Most)
 				return false, nil
 			}
 		}

@@ -22,8 +22,12 @@ func TestChecks_TicksAndSubmits(t *testing.T) {
 				[]bool{true, false},
 				[]string{"", "chưa có đề cử"},
 				nil,
+				0,
 			},
-			{lang.Text{"Định dạng", "Formats"}, []string{"Word", "PDF", "Excel"}, []bool{true, false, false}, nil, nil},
+			{
+				Name: lang.Text{"Định dạng", "Formats"}, Items: []string{"Word", "PDF", "Excel"},
+				Checked: []bool{true, false, false},
+			},
 		}, func(g []Group) request.Request { return testAnswer{fmt.Sprint(g[0].Checked, g[1].Checked)} })
 	}
 	press := func(c *Checks, keys ...tea.KeyPressMsg) (bool, any) {

@@ -35,6 +35,7 @@ type Form struct {
 
 	confirm         func(result request.Request) request.Request // see ConfirmWith
 	alternatives    map[string]request.Request                   // see WithAlternative
+	choiceKey       choiceKey                                    // see WithChoiceKey
 	privateNumbers  bool                                         // see PrivateNumbers
 	required        bool                                         // see Required
 	inline          func(InlineState) widget.Page                // see Inline
@@ -219,6 +220,28 @@ func (fm *Form) WithAlternative(key string, alternative request.Request) *Form {
 	}
 	fm.alternatives[key] = alternative
 	return fm
+}
+
+// A choiceKey is a key that selects one choice of a form from any field.
+type choiceKey struct {
+	key           string
+	field, choice int
+	next          int // the field that then gets the focus
+}
+
+// WithChoiceKey makes a key select the given choice in one field, and move the
+// focus to the field with the index next. It returns fm.
+func (fm *Form) WithChoiceKey(key string, field int, choice string, next int) *Form {
+	fm.choiceKey = choiceKey{key, field, slices.Index(fm.fields[field].Choices, choice), next}
+	return fm
+}
+
+// pressChoiceKey carries out the key that was given to [Form.WithChoiceKey].
+func (fm *Form) pressChoiceKey() {
+	fm.acceptAutomaticSuggestion()
+	fm.chosen[fm.choiceKey.field] = fm.choiceKey.choice
+	fm.updateVisibility()
+	fm.focusField(fm.choiceKey.next)
 }
 
 // Draft implements [Drafter]. It returns the key given to [Form.WithDraft] and

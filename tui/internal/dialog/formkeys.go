@@ -48,6 +48,8 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	multiline := fm.fields[fm.focus].Lines > 1
 	choices := fm.fields[fm.focus].Choices
 	switch k := key.String(); {
+	case k != "" && k == fm.choiceKey.key:
+		fm.pressChoiceKey()
 	case fm.alternatives[k] != nil && (fm.draftKey != "" || !fm.isChanged()):
 		return true, fm.alternatives[k]
 	case k == "esc" && (cancelPending || !fm.isChanged()):

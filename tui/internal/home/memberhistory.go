@@ -118,9 +118,9 @@ func describeAttendance(f widget.Frame, y *meeting.UnitYear) string {
 // describeCandidacy returns the election or award for which a member was
 // nominated, the outcome and the votes received.
 func describeCandidacy(f widget.Frame, c meeting.Candidacy) string {
-	parts := []string{f.T(text.Outcomes[c.Outcome])}
+	parts := []string{outcomeLabel(f, c.Outcome, c.Title.Verb())}
 	switch {
-	case c.Round == nil:
+	case c.Round == nil, c.Round.Stated != nil:
 	case c.Round.Method == meeting.Consensus:
 		parts = append(parts, f.T(text.YearAgreed))
 	default:

@@ -311,5 +311,14 @@ func (r searchResult) outcome(f widget.Frame) string {
 	if role, ok := text.Roles[meeting.Role(r.Outcome)]; ok {
 		return f.T(role)
 	}
-	return f.T(text.Outcomes[r.Outcome])
+	return outcomeLabel(f, r.Outcome, r.Verb)
+}
+
+// outcomeLabel returns the label for an outcome. A winner of a recommendation that
+// has its own verb is labelled with that verb.
+func outcomeLabel(f widget.Frame, outcome meeting.Outcome, verb string) string {
+	if outcome == meeting.Proposed && verb != "" {
+		return verb
+	}
+	return f.T(text.Outcomes[outcome])
 }

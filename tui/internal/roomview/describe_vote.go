@@ -18,6 +18,9 @@ import (
 // higher authority, the heading adds that it is proposed, unless the subject
 // already says so.
 func (n pictureBuilder) titleHeading(t *meeting.Title, subject string) string {
+	if verb := t.Verb(); verb != "" {
+		return n.T(text.VerbAndSubject, text.Capitalise(verb), subject)
+	}
 	if t == nil || !n.M.OnlyProposes(t) {
 		return subject
 	}
@@ -35,7 +38,7 @@ func (n pictureBuilder) voteHeading(r *meeting.Round) string {
 	proposes := false
 	for _, part := range r.Parts() {
 		t := n.M.Title(part.Title)
-		proposes = proposes || (t != nil && n.M.OnlyProposes(t))
+		proposes = proposes || t.Verb() != "" || (t != nil && n.M.OnlyProposes(t))
 		headings = append(headings, n.titleHeading(t, VoteHeading(n.Frame, part)))
 	}
 	if !proposes {
@@ -330,6 +333,12 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 	p := Picture{State: "decided", Heading: n.voteHeading(r), Names: []string{n.T(text.RoomLost)}}
 	if x.Passes {
 		p.Tone, p.Names = Good, []string{n.T(text.RoomCarried)}
+	}
+	if s := r.Stated; s != nil {
+		p.Names = []string{text.Capitalise(n.T(s.Word.Name()))}
+		if s.Assent != "" {
+			p.Details = []string{text.Capitalise(n.T(text.Assents[s.Assent]))}
+		}
 	}
 	if !r.Uncounted() {
 		p.Details = n.motionVoteLines(x)

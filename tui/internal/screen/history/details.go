@@ -495,6 +495,14 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 			return ui.JoinParts(countview.OutcomeText(d.Frame, before(), before().Round(b.Round), b.Verdict),
 				d.formatLabelled(text.ChairReason, b.Reason))
 		}}
+	case meeting.ResultStated:
+		return d.statedResultDetails(b)
+	case meeting.SecondingNoted:
+		return d.secondingDetails(b)
+	case meeting.WinnersDropped:
+		return eventDetails{subject: ui.JoinNames(b.Nominees, d.listedNomineeName)}
+	case meeting.VerbChosen:
+		return eventDetails{qualifier: b.Verb, subject: ui.OrZero(m.Title(b.Title)).Name}
 	case meeting.SeatDeclined:
 		title := ui.OrZero(m.Title(ui.OrZero(m.Round(b.Round)).Title))
 		nominee := findOrZero(title.Nominees, func(n *meeting.Nominee) bool { return n.ID == b.Nominee })

@@ -112,7 +112,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		singleQuestionAction(c, t, text.MarkingSet, markingQuestion),
 		singleQuestionAction(c, t, text.MethodSet, methodQuestion),
 	}
-	return slices.Concat(actions, CombinedPaperActions(c), ruleActions, moves)
+	return slices.Concat(actions, n.resultActions(c, t), CombinedPaperActions(c), ruleActions, moves)
 }
 
 // removeTitleAction returns the action that removes an election or award with
@@ -330,7 +330,9 @@ func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 	}
 	for _, x := range t.Nominees {
 		status, score := c.RenderTone(widget.Good, "✓ "+c.T(text.Standings[x.Standing])), ""
-		if x.Standing != meeting.Eligible {
+		if x.TookOtherPost {
+			status = "✗ " + c.T(text.TookOtherPost)
+		} else if x.Standing != meeting.Eligible {
 			status = "✗ " + c.T(text.Standings[x.Standing])
 		} else if c.Meeting.HasDeclined(t, x.ID) {
 			status = "✗ " + c.T(text.Outcomes[meeting.Declined])
@@ -357,6 +359,9 @@ func nomineeDetail(c *ui.Context, t *meeting.Title, x *meeting.Nominee) string {
 	by, reason := "", x.Reason
 	if x.By != "" {
 		by = c.T(text.NominatedBy) + ": " + x.By
+	}
+	if x.Seconded {
+		by = ui.JoinParts(by, text.Capitalise(c.T(text.SecondedNote)))
 	}
 	if struck := c.Meeting.StruckFrom(t.ID, x.Unit); struck != nil && reason == "" {
 		reason = text.Capitalise(c.T(text.StruckOut, struck.Reason))

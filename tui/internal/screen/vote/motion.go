@@ -23,6 +23,10 @@ type motionInput struct {
 	meeting.RoundOpened
 	rule       meeting.Rule
 	customRule bool // the user chose to define a rule instead of picking one
+
+	resultOnly bool // no vote is opened; the next two fields give the result
+	statement  meeting.Statement
+	seconded   bool
 }
 
 // openedEvent returns the event payload that opens the vote on x.
@@ -61,22 +65,7 @@ func defaultMotion(c *ui.Context) motionInput {
 
 // MotionAction returns the action that puts a motion to the vote. It is
 // available on every screen.
-func MotionAction(c *ui.Context) ui.Action {
-	x := defaultMotion(c)
-	action := ui.DialogAction([]string{"f5"}, text.MotionOpen, c.CheckFunc(x.openedEvent()), func() dialog.Dialog {
-		x.Question = ""
-		if item := c.Meeting.RunningItem(); item != nil {
-			x.Question = ItemMotionText(c, item)
-		}
-		hint := c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample))
-		if slices.ContainsFunc(c.Meeting.Rounds, isAmendable) { // the user may mean to move an amendment
-			hint = c.T(text.AmendmentKey)
-		}
-		return putMotionForm(c, text.MotionOpen, motionQuestions(c, x, hint, moverQuestionsIfUsed(c, x.Motion)), x)
-	})
-	action.TakesText = true
-	return action
-}
+func MotionAction(c *ui.Context) ui.Action { return motionFormAction(c, text.MotionOpen, false) }
 
 // motionQuestions returns the questions of the full form for a motion. They ask
 // for its text, its voting rule and its type. The caller supplies the questions
@@ -140,15 +129,21 @@ func DueMotionText(c *ui.Context, due meeting.Due) string {
 func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 	x := defaultMotion(c)
 	x.Question, x.Motion = r.Subject, meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: r.About}
+	if r.Stated != nil {
+		return putAgainWithoutFigures(c, x)
+	}
 	x.rule.Method, x.rule.Rule = r.Method, r.Rule
 	return openMotionVote(x.openedEvent())
 }
 
 // putMotionForm returns a form that asks the given questions about the motion x
-// and then opens the vote on it.
-func putMotionForm(c *ui.Context, title lang.Text, questions []ui.Question[motionInput], x motionInput) dialog.Dialog {
+// and then opens the vote on it, or records its result.
+func putMotionForm(c *ui.Context, title lang.Text, questions []ui.Question[motionInput], x motionInput) *dialog.Form {
 	return c.NewForm(c.T(title), ui.Fields(questions), func(v []string) (meeting.Body, error) {
 		answered, err := ui.ParseAnswers(questions, v, x)
+		if answered.resultOnly {
+			return answered.statedEvent(), err
+		}
 		return answered.openedEvent(), err
 	}, ui.GoTo{Screen: ui.VoteScreen, Round: x.ID, EnterHands: true})
 }
@@ -216,11 +211,16 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 	selected := 0
 	for i, p := range rules {
 		indexes[i] = i
-		if slices.Equal(p.Rule.Ties, x.rule.Ties) && p.Rule.Rule == x.rule.Rule {
+		if x.hasMajorityOf(p) {
 			selected = i
 		}
 	}
-	methods := []meeting.Method{meeting.ShowOfHands, meeting.RollCallVote, meeting.Consensus}
+	if x.customRule {
+		selected = len(rules) - 1
+	}
+	methods := []meeting.Method{
+		meeting.ShowOfHands, meeting.RollCallVote, meeting.Consensus, meeting.SecretPapers, meeting.SecretTotals,
+	}
 	rule := ui.ChoiceQuestion(text.MajorityLabel, "", indexes, selected,
 		func(i int) string { return votingRuleLabel(c, rules[i]) },
 		func(x *motionInput, i int) {

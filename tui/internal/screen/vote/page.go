@@ -127,6 +127,9 @@ func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
 		ReadAloud: roomview.MultilineVoteHeading(c.Frame, r),
 		Lines:     []widget.Span{widget.Faint.Span(formatMovers(c, r.Motion))},
 	}
+	if r.Seconded {
+		p.Lines = append(p.Lines, widget.Faint.Span(text.Capitalise(c.T(text.SecondedNote))))
+	}
 	for _, divide := range divideMotionActions(c, r) {
 		p.Lines = append(p.Lines, widget.Faint.Span("Ctrl+D "+c.T(divide.Name)))
 	}
@@ -250,6 +253,8 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 // an election as tied. It returns an empty span for any other election.
 func verdictBadge(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Span {
 	switch {
+	case r.Title == "" && v.Names[0].Passes && r.Stated != nil:
+		return widget.Good.Span("✓ " + strings.ToUpper(c.T(r.Stated.Word.Name())))
 	case r.Title == "" && v.Names[0].Passes:
 		return widget.Good.Span("✓ " + strings.ToUpper(c.T(text.Carried)))
 	case r.Title == "":
@@ -265,6 +270,9 @@ func verdictBadge(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Span 
 // the number of voters, any second count, the ballot papers and the votes
 // needed.
 func resultBasisPassage(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Passage {
+	if r.Stated != nil {
+		return widget.NewPassage(widget.Faint.Span(text.Capitalise(c.T(text.StatedMethod)) + "."))
+	}
 	voters, papers := countview.VotersLine(c.Frame, r), ""
 	if r.Method.Secret() && r.Issued != nil {
 		papers = c.T(text.PileLine, *r.Issued, v.Returned, v.Valid, v.Invalid) +

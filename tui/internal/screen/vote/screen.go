@@ -237,7 +237,8 @@ func (v *Screen) refreshList(c *ui.Context) {
 // Actions returns the actions for the list or vote that is shown.
 func (v *Screen) Actions(c *ui.Context) []ui.Action {
 	r := v.shownRound(c)
-	actions := slices.Concat(v.viewActions(c, r), editMotionActions(c, r), declineSeatActions(c))
+	actions := slices.Concat(v.viewActions(c, r), resultDetailActions(c, r), editMotionActions(c, r),
+		declineSeatActions(c))
 	if r != nil && v.CapturesDigits(c) && awaitsEntry(r) && !v.IsMarkingPaper(c) {
 		actions = append(actions, v.startEntryAction(r))
 	}
@@ -365,7 +366,7 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 			Do:   func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: item.round.ID} },
 		}
 		actions := []ui.Action{show, motion, v.voidAction(c, item.round).OnRow(item.round.Subject)}
-		return slices.Concat(actions, editMotionActions(c, item.round), moves)
+		return slices.Concat(actions, resultDetailActions(c, item.round), editMotionActions(c, item.round), moves)
 	}
 	id := c.NewID()
 	body := meeting.RoundOpened{ID: id, Title: item.title.ID}
@@ -373,7 +374,8 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 	begin := ui.DialogAction([]string{"enter"}, name, c.CheckFunc(body), func() dialog.Dialog {
 		return OpenRoundForm(c, item.title, body, true)
 	}).AsStep(meeting.Due{Duty: meeting.OpenVote, Title: item.title})
-	return slices.Concat([]ui.Action{begin}, UnopposedActions(c, item.title), []ui.Action{motion}, moves)
+	return slices.Concat([]ui.Action{begin}, UnopposedActions(c, item.title),
+		[]ui.Action{motion, nominations.StateWinnersAction(c, item.title)}, moves)
 }
 
 // voidAction returns the action that cancels the vote r or voids its declared
@@ -434,6 +436,8 @@ func outcomeSummary(c *ui.Context, r *meeting.Round) string {
 		return c.T(text.ForMethod(r.Method, w), n...)
 	}
 	switch {
+	case r.Title == "" && r.Stated != nil:
+		return c.T(r.Stated.Word.Name())
 	case r.Title == "" && v.Names[0].Passes:
 		return c.T(text.Carried)
 	case r.Title == "":

@@ -1,0 +1,84 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+)
+
+// WinnersDropped takes people who have been elected to one office off the lists
+// for other offices, whether or not those lists are closed. They count as
+// withdrawn, and [NomineeRuled] can restore them.
+type WinnersDropped struct {
+	Nominees []ListedNominee `json:"nominees"`
+}
+
+// ListedNominee identifies a nominee on the list for one election.
+type ListedNominee struct {
+	Title   ID `json:"title"`
+	Nominee ID `json:"nominee"`
+}
+
+var _ = registerEvent[WinnersDropped]()
+
+// Kind returns the name and version of the event in the record.
+func (WinnersDropped) Kind() string { return "winners-dropped/1" }
+
+// DropWinnersOf returns the event payload that takes the winners of an election
+// off the lists of all elections that have not been held. It has no nominees if
+// there is nobody to drop.
+func (m *Meeting) DropWinnersOf(won *Title) WinnersDropped {
+	return m.dropOfficeHolders(func(_ *Title, held []*Title) bool { return slices.Contains(held, won) })
+}
+
+// DropWinnersFrom returns the event payload that takes the winners of all other
+// elections off one list. It has no nominees if there is nobody to drop.
+func (m *Meeting) DropWinnersFrom(list *Title) WinnersDropped {
+	return m.dropOfficeHolders(func(t *Title, _ []*Title) bool { return t == list })
+}
+
+// dropOfficeHolders returns the event payload that drops each candidate who holds
+// another office, if the filter accepts their list and the offices that they hold.
+func (m *Meeting) dropOfficeHolders(accept func(list *Title, held []*Title) bool) (b WinnersDropped) {
+	for _, t := range m.Titles {
+		if t.Office == Award || m.checkNomineesNotFrozen(t) != nil {
+			continue
+		}
+		for _, c := range m.remainingCandidates(t) {
+			if held := m.Holds(t, c); len(held) > 0 && accept(t, held) {
+				b.Nominees = append(b.Nominees, ListedNominee{t.ID, c.ID})
+			}
+		}
+	}
+	return b
+}
+
+func (b WinnersDropped) check(m *Meeting, at time.Time) error {
+	allowed := m.dropOfficeHolders(func(*Title, []*Title) bool { return true }).Nominees
+	for _, n := range b.Nominees {
+		if !slices.Contains(allowed, n) {
+			return refuse(ErrUnknown, n.Nominee)
+		}
+	}
+	return firstError(m.checkRunning(at), refuseIf(len(b.Nominees) == 0, ErrEmpty))
+}
+
+func (b WinnersDropped) checkReplay(m *Meeting) error {
+	for _, n := range b.Nominees {
+		if t := m.Title(n.Title); t == nil || indexByID(t.Nominees, n.Nominee) < 0 {
+			return refuse(ErrUnknown, n.Nominee)
+		}
+	}
+	return nil
+}
+
+func (b WinnersDropped) apply(m *Meeting, e Event) {
+	for _, dropped := range b.Nominees {
+		t := m.Title(dropped.Title)
+		n := findByID(t.Nominees, dropped.Nominee)
+		n.Standing, n.Reason, n.TookOtherPost = Withdrawn, "", true
+		m.logNomineeListChange(t, WinnersDropped{[]ListedNominee{dropped}}, e)
+		if len(m.remainingCandidates(t)) == 0 { // someone else can now be nominated
+			m.reopenNominations(t, e)
+		}
+	}
+}

@@ -1,0 +1,94 @@
+package paper
+
+import (
+	"slices"
+	"unicode/utf8"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// This file has the ballot paper and the tellers' report for a motion that is
+// decided by secret ballot.
+
+// motionBallots returns the ballot papers for the motions that have been put to a
+// secret ballot, or were submitted for one.
+func motionBallots(m *meeting.Meeting, used fileNamer) (out []Document) {
+	for _, r := range m.Rounds {
+		if r.Title == "" && r.Method.Secret() && (r.State == meeting.Open || r.State == meeting.Declared) {
+			out = append(out, newWriter(m).buildMotionBallot(r.Subject, used))
+		}
+	}
+	for _, it := range m.Items {
+		for _, s := range m.Waiting(it) {
+			if s.Rule.Method.Secret() && m.Phase() != meeting.Ended {
+				out = append(out, newWriter(m).buildMotionBallot(s.Question, used))
+			}
+		}
+	}
+	return out
+}
+
+// buildMotionBallot returns a ballot paper on a motion for every member, and one
+// spare page. A short motion has four to a page.
+func (w *writer) buildMotionBallot(motion string, used fileNamer) Document {
+	const maxShortMotion, boxLines = 300, 2
+	instructions := w.localise(lang.Text{"Đánh dấu X vào một trong hai ô.", "Put a cross in one of the two boxes."})
+	w.writeBlocks(Table{
+		Columns: []Column{
+			{Title: w.phrase("ballot.stamp"), Width: stampWidth, Align: Center},
+			{Title: w.localise(lang.Text{"PHIẾU BIỂU QUYẾT", "BALLOT PAPER"}), Width: instructionsWidth},
+		},
+		Rows: [][]string{{"", instructions}}, Tall: stampLines,
+	})
+	w.writeMarkup("", replacePastedBullets(motion))
+	w.writeBlocks(Table{
+		Columns: []Column{
+			{Title: w.localise(agreeColumn), Width: 1, Align: Center},
+			{Title: w.localise(againstColumn), Width: 1, Align: Center},
+		},
+		Rows: [][]string{make([]string, 2)}, Tall: boxLines,
+	})
+	d := w.newDocument(used.uniqueName(w.localise(lang.Text{"phieu-bieu-quyet", "ballot-paper"}), motion), "")
+	one, members := d.Body, w.m.Turnout().Members
+	if !isMultiline(motion) && utf8.RuneCountInString(motion) <= maxShortMotion {
+		const across, down = 2, 2
+		pages := (members+across*down-1)/(across*down) + 1
+		d.Body = slices.Repeat([]Block{Sheet{Across: across, Down: down, Paper: one}}, pages)
+	} else {
+		d.Body = slices.Concat(one, slices.Repeat(append([]Block{Break{}}, one...), members))
+	}
+	d.Letterhead, d.Notice, d.Unpaged = Letterhead{}, "", true
+	d.Name = w.localise(lang.Text{"PHIẾU BIỂU QUYẾT", "BALLOT PAPER"})
+	return d
+}
+
+// motionsCountedInSecret returns the motions that have a result from a secret
+// ballot, even if it was declared void.
+func motionsCountedInSecret(m *meeting.Meeting) []*meeting.Round {
+	return slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool {
+		return r.Title != "" || !r.Method.Secret() || len(r.Verdict.Names) == 0
+	})
+}
+
+// motionBallotPurpose returns the words that identify the secret ballot on the
+// motion r, such as "motion 2".
+func (w *writer) motionBallotPurpose(r *meeting.Round) string {
+	return w.localise(lang.Text{"nội dung biểu quyết số %d", "motion %d"}, r.Number)
+}
+
+// buildMotionTellersReport returns the tellers' report on the motion r.
+func (w *writer) buildMotionTellersReport(r *meeting.Round, used fileNamer) Document {
+	w.writeTellersReportHead(r)
+	w.writeMarkup(w.localise(lang.Text{"Nội dung biểu quyết:", "Motion:"}), replacePastedBullets(r.Subject))
+	if w.isVietnamese() {
+		w.writeVietnameseMotionVote(r, "")
+	} else {
+		w.writeEnglishMotionVote(r, "", "")
+		w.writeCorrectionsAndRecount(r)
+	}
+	w.writeParagraph(w.phraseAbout("count.ended", r.Ended, "thời gian", w.formatDateTime(r.Ended)))
+	purpose := w.motionBallotPurpose(r)
+	file := used.uniqueName(w.localise(tellersReportFile), purpose)
+	return w.newTellersDocument(file, "names.count", upperFirst(purpose))
+}

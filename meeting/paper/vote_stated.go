@@ -1,0 +1,195 @@
+package paper
+
+import (
+	"cmp"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+)
+
+// This file has the sentences for a result without figures. They name no method
+// and no count, and say how wide the support was only if the secretary did.
+
+// StatedOutcome returns the outcome of a motion without figures as a clause, such
+// as "carried, with nobody against". Documents, screens and the room view all use
+// it.
+func StatedOutcome(l lang.Lang, s meeting.Statement) string {
+	if l == lang.Vietnamese {
+		return vietnameseStatedVerb(s) + nobodyAgainstClause(s)
+	}
+	return s.Word.Name().In(l) + englishAssent(s)
+}
+
+// vietnameseStatedVerb returns the verb of the statement s, with "nhất trí" if it
+// was unanimous. It may be empty for an election.
+func vietnameseStatedVerb(s meeting.Statement) string {
+	verb := s.Word.Name().In(lang.Vietnamese)
+	switch {
+	case s.Assent != meeting.Unanimous:
+		return verb
+	case s.Word == "" || s.Word == meeting.WordAgreed:
+		return "nhất trí"
+	}
+	return "nhất trí " + verb
+}
+
+// nobodyAgainstClause returns the Vietnamese clause that ends a sentence if nobody
+// was against, and otherwise "".
+func nobodyAgainstClause(s meeting.Statement) string {
+	if s.Assent == meeting.NobodyAgainst {
+		return ", không có ý kiến phản đối"
+	}
+	return ""
+}
+
+// englishAssent returns the words that follow an English outcome to give its
+// assent, or "" if none was stated.
+func englishAssent(s meeting.Statement) string {
+	switch s.Assent {
+	case meeting.Unanimous:
+		return " unanimously"
+	case meeting.NobodyAgainst:
+		return ", with nobody against"
+	}
+	return ""
+}
+
+// vietnameseStatedDecision returns a clause that says what the meeting decided on
+// the motion r, such as "ghi nhận: Báo cáo quý I". If object is not empty, it
+// replaces the motion's text. A verb that starts the text is not repeated.
+func vietnameseStatedDecision(r *meeting.Round, object string) string {
+	s := *r.Stated
+	verb, subject := vietnameseStatedVerb(s), bulletPattern().ReplaceAllString(asClause(r.Subject), "")
+	rest, repeatsWord := strings.CutPrefix(lowerFirst(subject), s.Word.Name().In(lang.Vietnamese)+" ")
+	hasVerb := decisionVerbPattern().MatchString(subject)
+	switch {
+	case object != "":
+		return verb + " " + object
+	case s.Word == meeting.WordLost:
+		return lowerFirst(vietnameseMotionDecision(false, subject))
+	case repeatsWord:
+		return verb + " " + rest
+	case hasVerb && s.Word == meeting.WordAgreed && !agreementVerbPattern().MatchString(lowerFirst(subject)):
+		return verb + " " + lowerFirst(subject)
+	}
+	return verb + ": " + subject
+}
+
+// vietnameseStatedSentence returns the sentence of the minutes that reports the
+// motion r. For object, see vietnameseStatedDecision.
+func (w *writer) vietnameseStatedSentence(r *meeting.Round, object string) string {
+	sentence := asSentence(w.styleForDecisions().localise(lang.Text{"Hội nghị %s", "The meeting %s"},
+		vietnameseStatedDecision(r, object)))
+	if r.Stated.Assent == meeting.NobodyAgainst {
+		sentence += " Không có ý kiến phản đối."
+	}
+	return sentence
+}
+
+// isStatedPlainly reports whether r is a motion without figures whose English text
+// is not worded as a resolution, such as "The Treasurer's report".
+func isStatedPlainly(r *meeting.Round) bool {
+	return r.Stated != nil && !strings.HasPrefix(upperFirst(name.Normalize(r.Subject)), "That ")
+}
+
+// englishStatedDecision returns the outcome and text of the motion r, as in
+// "Received: The Treasurer's report."
+func (w *writer) englishStatedDecision(r *meeting.Round) string {
+	return upperFirst(StatedOutcome(lang.English, *r.Stated)) + ": " + w.motionAsSentence(r.Subject)
+}
+
+// writeEnglishStatedMotion writes the motion r, which has no figures and no
+// amendments.
+func (w *writer) writeEnglishStatedMotion(r *meeting.Round) {
+	if !isStatedPlainly(r) {
+		w.writeEnglishMotionVote(r, w.motionLine(r)+" "+w.moverSentence(r), "")
+		return
+	}
+	w.writeParagraphf("%s %s %s", w.englishStatedDecision(r), w.moverSentence(r), w.recusedMembersSentence(r))
+	if r.State == meeting.Void {
+		w.writeParagraph(w.voidedVoteSentence(r))
+	}
+}
+
+// writeStatedElection writes the winners of the election or award r, which has no
+// figures. Concise minutes list the candidates only if some of them lost.
+func (w *writer) writeStatedElection(r *meeting.Round) {
+	// A Vietnamese result names its own subject, so a single one needs no heading.
+	needsHeading := !w.isVietnamese() || w.electionLetter(r.Title, r.Item) != ""
+	if first := w.firstRound(w.m.Title(r.Title)); needsHeading && (first == r || first.Item != r.Item) {
+		w.writeElectionHeading(r)
+	}
+	if !w.concise || len(r.Verdict.Elected) < len(r.Candidates) {
+		w.writeCandidatesBeforeVote(r)
+	}
+	w.writeParagraphf("%s %s%s %s", w.nomineeRemarks(r), w.statedWinnersSentence(r), w.unfilledSeatsSentence(r),
+		w.recusedMembersSentence(r))
+	if r.State == meeting.Void {
+		w.writeParagraph(w.voidedVoteSentence(r))
+	}
+	w.writeTieSettlement(r)
+	w.writeOverallResult(r)
+}
+
+// statedWinnersSentence names the winners of the election or award r, which has no
+// figures.
+func (w *writer) statedWinnersSentence(r *meeting.Round) string {
+	s, winners := *r.Stated, r.Verdict.Elected
+	result := w.electedOrProposedPhrase(r, winners)
+	if w.isVietnamese() {
+		return w.styleForDecisions().localise(lang.Text{"Hội nghị %s: %s%s.", "The meeting %s: %s%s."},
+			strings.TrimSpace(vietnameseStatedVerb(s)+" "+result), w.joinNames(winners), nobodyAgainstClause(s))
+	}
+	manner := englishAssent(s)
+	if s.Word == meeting.WordAgreed {
+		manner = cmp.Or(manner, " by agreement")
+	}
+	return cmp.Or(w.englishRecommendation(r, winners, manner),
+		w.resultSentence(result+w.electedToClause(r)+manner, winners))
+}
+
+// nomineeRemarks returns sentences that name the nominees who were proposed and
+// seconded, and those who left the list because they took another post. It returns
+// "" unless r is the first round of an election or award.
+func (w *writer) nomineeRemarks(r *meeting.Round) string {
+	t := w.m.Title(r.Title)
+	if t == nil || w.firstRound(t) != r {
+		return ""
+	}
+	var seconded, dropped []string
+	for _, n := range t.Nominees {
+		if n.Seconded {
+			seconded = append(seconded, w.m.NomineeName(n))
+		}
+		if n.TookOtherPost {
+			dropped = append(dropped, w.m.NomineeName(n))
+		}
+	}
+	return strings.TrimSpace(w.sentenceAboutNames(seconded,
+		lang.Text{"Việc đề cử %s đã có người đề xuất và người tán thành.", "%s was proposed and seconded."},
+		lang.Text{"Việc đề cử %s đã có người đề xuất và người tán thành.", "%s were proposed and seconded."},
+	) + " " + w.sentenceAboutNames(dropped,
+		lang.Text{
+			"%s đã được bầu vào chức danh khác nên không còn trong danh sách.",
+			"%s had taken another post and left the list.",
+		},
+		lang.Text{
+			"%s đã được bầu vào chức danh khác nên không còn trong danh sách.",
+			"%s had taken other posts and left the list.",
+		},
+	))
+}
+
+// sentenceAboutNames formats the sentence for one name or for several. It returns
+// "" if there are no names.
+func (w *writer) sentenceAboutNames(names []string, one, several lang.Text) string {
+	switch len(names) {
+	case 0:
+		return ""
+	case 1:
+		return w.localise(one, names[0])
+	}
+	return w.localise(several, w.joinNames(names))
+}

@@ -1,0 +1,36 @@
+package meeting
+
+import "time"
+
+// VerbChosen sets the verb with which documents and slides report the winners of
+// an award or other recommendation, such as "đề nghị công nhận" or "recommends".
+// An empty verb restores the standard wording. The verb changes no result, so it
+// can be set after the vote.
+type VerbChosen struct {
+	Title ID     `json:"title"`
+	Verb  string `json:"verb"`
+}
+
+var _ = registerEvent[VerbChosen]()
+
+// Kind returns the name and version of the event in the record.
+func (VerbChosen) Kind() string { return "verb-chosen/1" }
+
+func (b VerbChosen) check(m *Meeting, _ time.Time) error {
+	t, err := requireByID(m.Titles, b.Title)
+	if err != nil {
+		return err
+	}
+	return firstError(refuseIf(t.Office != Award, ErrWrongMethod), refuseIf(t.verb == b.Verb, ErrNoChange))
+}
+
+func (b VerbChosen) apply(m *Meeting, _ Event) { m.Title(b.Title).verb = b.Verb }
+
+// Verb returns the verb that was set by [VerbChosen]. It returns "" if there is
+// none, or if t is nil or an election to an office.
+func (t *Title) Verb() string {
+	if t == nil || t.Office != Award {
+		return ""
+	}
+	return t.verb
+}

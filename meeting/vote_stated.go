@@ -1,0 +1,251 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// ResultWord is the word by which the secretary reports a result that has no
+// figures.
+type ResultWord string
+
+// The words for a result without figures. All but WordLost mean that the motion
+// passed.
+const (
+	WordAgreed   ResultWord = "agreed"
+	WordCarried  ResultWord = "carried"
+	WordApproved ResultWord = "approved"
+	WordAdopted  ResultWord = "adopted"
+	WordReceived ResultWord = "received"
+	WordNoted    ResultWord = "noted"
+	WordLost     ResultWord = "lost"
+)
+
+// ResultWords returns every word for a result without figures.
+func ResultWords() []ResultWord {
+	return []ResultWord{WordAgreed, WordCarried, WordApproved, WordAdopted, WordReceived, WordNoted, WordLost}
+}
+
+var resultWordNames = map[ResultWord]lang.Text{
+	WordAgreed:   {"thống nhất", "agreed"},
+	WordCarried:  {"thông qua", "carried"},
+	WordApproved: {"phê duyệt", "approved"},
+	WordAdopted:  {"chấp thuận", "adopted"},
+	WordReceived: {"tiếp nhận", "received"},
+	WordNoted:    {"ghi nhận", "noted"},
+	WordLost:     {"không thông qua", "lost"},
+}
+
+// Name returns the word as documents and screens print it, in lower case.
+func (w ResultWord) Name() lang.Text { return resultWordNames[w] }
+
+// Assent says how widely a result without figures was supported. It is empty if
+// the secretary did not say.
+type Assent string
+
+// The degrees of assent.
+const (
+	NobodyAgainst Assent = "nobody-against" // some may have abstained
+	Unanimous     Assent = "unanimous"
+)
+
+// Statement is all that is known about how a result without figures was reached.
+type Statement struct {
+	Word   ResultWord `json:"word,omitempty"` // for an election or award, WordAgreed or empty
+	Assent Assent     `json:"assent,omitempty"`
+}
+
+// ResultStated records a result whose method and figures nobody gave. It takes
+// one of three forms:
+//
+//   - ID, Question and Motion record a new motion with its result.
+//   - Round ends an open motion for which nothing has been counted.
+//   - ID, Title and Winners decide the next round of an election or award. Seats
+//     and Candidates are derived from the meeting and stored in the event.
+//
+// Unlike [RoundDeclared], it can be undone.
+type ResultStated struct {
+	ID       ID     `json:"id,omitempty"` // the ID of the Round that records the result
+	Round    ID     `json:"round,omitempty"`
+	Question string `json:"question,omitempty"`
+	Motion
+	Seconded bool `json:"seconded,omitempty"` // see Round.Seconded
+	Statement
+
+	Title      ID          `json:"title,omitempty"`
+	Winners    []ID        `json:"winners,omitempty"`
+	Seats      int         `json:"seats,omitempty"`
+	Candidates []Candidate `json:"candidates,omitempty"`
+}
+
+var _ = registerEvent[ResultStated]()
+
+// Kind returns the name and version of the event in the record.
+func (ResultStated) Kind() string { return "result-stated/1" }
+
+// Vote returns the ID of the [Round] that has the result.
+func (b ResultStated) Vote() ID { return cmp.Or(b.Round, b.ID) }
+
+func (b ResultStated) withDerivedFields(m *Meeting) Body {
+	if t := m.Title(b.Title); t != nil && b.Candidates == nil {
+		if next, err := m.planNextRound(t); err == nil {
+			b.Seats, b.Candidates = next.Seats, next.Candidates
+		}
+	}
+	return b
+}
+
+func (b ResultStated) check(m *Meeting, at time.Time) error {
+	if err := firstError(m.checkRunning(at), m.checkQuorum()); err != nil {
+		return err
+	}
+	var err error
+	switch {
+	case b.Round != "":
+		err = b.checkOpenMotion(m, at)
+	case b.Title != "":
+		err = b.checkElection(m, at)
+	default:
+		err = firstError(checkNotBlank(b.Question), b.Motion.check(m))
+	}
+	return firstError(err, refuseIf(b.Word == WordLost && b.Assent != "", ErrLostWithAssent), b.checkReplay(m))
+}
+
+func (b ResultStated) checkOpenMotion(m *Meeting, at time.Time) error {
+	r, err := m.requireActiveRound(b.Round)
+	if err != nil {
+		return err
+	}
+	return firstError(refuseIf(r.Counted() || r.Issued != nil, ErrVotedOn, r.Subject), checkNotBefore(at, r.Opened))
+}
+
+func (b ResultStated) checkElection(m *Meeting, at time.Time) error {
+	t, err := requireByID(m.Titles, b.Title)
+	if err != nil {
+		return err
+	}
+	next, err := m.planNextRound(t)
+	return firstError(
+		err,
+		refuseIf(b.Seats != next.Seats || !slices.Equal(b.Candidates, next.Candidates), ErrBallot),
+		refuseIf(b.Seats > 0 && len(b.Winners) > b.Seats, ErrTooManyWinners, len(b.Winners), b.Seats),
+		checkUniqueNames(next.Candidates),
+		checkNotBefore(at, m.lastVoteTime(t)),
+	)
+}
+
+func (b ResultStated) checkReplay(m *Meeting) error {
+	err := firstError(
+		checkOneOf(b.Assent, "", NobodyAgainst, Unanimous),
+		checkOneOf(cmp.Or(b.About, Business), Matters()...),
+	)
+	if err != nil {
+		return err
+	}
+	describesMotion := b.Question != "" || b.Motion != Motion{}
+	if b.Title != "" {
+		return firstError(
+			refuseIf(b.Round != "" || describesMotion || b.Seconded, ErrBallot),
+			checkOneOf(b.Word, "", WordAgreed),
+			refuseIf(len(b.Winners) == 0, ErrEmpty),
+			refuseIf(countFunc(b.Candidates, b.isWinner) != len(b.Winners), ErrUnknown, b.Winners),
+			b.toRoundOpened().checkReplay(m),
+		)
+	}
+	hasCandidates := b.Seats != 0 || len(b.Winners)+len(b.Candidates) > 0
+	if err := firstError(checkOneOf(b.Word, ResultWords()...), refuseIf(hasCandidates, ErrBallot)); err != nil {
+		return err
+	}
+	if b.Round == "" {
+		return b.toRoundOpened().checkReplay(m)
+	}
+	r, err := m.requireOpenRound(b.Round)
+	if err != nil {
+		return err
+	}
+	return firstError(refuseIf(r.Title != "", ErrWrongMethod), refuseIf(b.ID != "" || describesMotion, ErrBallot))
+}
+
+func (b ResultStated) isWinner(c Candidate) bool { return slices.Contains(b.Winners, c.ID) }
+
+// toRoundOpened returns the event payload that opens the vote in which the result
+// is stored. Of its rule, only the number of seats has a meaning.
+func (b ResultStated) toRoundOpened() RoundOpened {
+	rule := MotionRule()
+	rule.Quota = b.Seats
+	return RoundOpened{
+		ID: b.ID, Title: b.Title, Question: b.Question, Motion: b.Motion, Rule: &rule, Candidates: b.Candidates,
+	}
+}
+
+func (b ResultStated) apply(m *Meeting, e Event) {
+	if b.Round == "" {
+		b.toRoundOpened().apply(m, e)
+	}
+	r := m.Round(b.Vote())
+	r.Method, r.Ties, r.Sealed, r.Stated = "", nil, false, &b.Statement
+	r.Holdings, r.Written, r.Proxies = nil, 0, 0 // nobody said that absent members voted
+	r.Seconded = r.Seconded || b.Seconded
+	r.statedWinners = b.Winners
+	if r.Title == "" && b.Word != WordLost {
+		r.statedWinners = []ID{r.ID}
+	}
+	RoundDeclared{Round: r.ID, Verdict: r.statedVerdict(), Decision: m.decisionIDFor(r)}.apply(m, e)
+}
+
+// statedVerdict returns the verdict of a result without figures. Its winners are
+// in the order of the candidates, and all its vote counts are zero.
+func (r *Round) statedVerdict() tally.Verdict {
+	return r.uncountedVerdict(func(c Candidate) bool { return slices.Contains(r.statedWinners, c.ID) })
+}
+
+// SecondingNoted records whether a motion or a nomination was proposed and
+// seconded, without saying by whom. Either Round is set, or Title and Nominee.
+type SecondingNoted struct {
+	Round    ID   `json:"round,omitempty"`
+	Title    ID   `json:"title,omitempty"`
+	Nominee  ID   `json:"nominee,omitempty"`
+	Seconded bool `json:"seconded"`
+}
+
+var _ = registerEvent[SecondingNoted]()
+
+// Kind returns the name and version of the event in the record.
+func (SecondingNoted) Kind() string { return "seconding-noted/1" }
+
+// flag returns the field that b sets, or nil if b names no motion or nominee.
+func (b SecondingNoted) flag(m *Meeting) *bool {
+	if r := m.Round(b.Round); r != nil && r.Title == "" && b.Title+b.Nominee == "" {
+		return &r.Seconded
+	}
+	if t := m.Title(b.Title); t != nil && t.From == "" && b.Round == "" {
+		if n := findByID(t.Nominees, b.Nominee); n != nil {
+			return &n.Seconded
+		}
+	}
+	return nil
+}
+
+func (b SecondingNoted) check(m *Meeting, _ time.Time) error {
+	seconded := b.flag(m)
+	if seconded == nil {
+		return refuse(ErrUnknown, cmp.Or(b.Nominee, b.Round))
+	}
+	return refuseIf(*seconded == b.Seconded, ErrNoChange)
+}
+
+func (b SecondingNoted) apply(m *Meeting, _ Event) { *b.flag(m) = b.Seconded }
+
+// NextStated returns the candidates and seats for a result of t without figures,
+// as they will be once nominations are closed. It has no candidates if no further
+// round can be held.
+func (m *Meeting) NextStated(t *Title) Next {
+	closed := *t
+	closed.Closed = true
+	next, _ := m.planNextRound(&closed) // NextRound reports the error
+	return next
+}

@@ -1,0 +1,112 @@
+package nominations
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// resultActions returns the actions that concern the result of the election or
+// award t, or the way in which it is reported.
+func (n *Screen) resultActions(c *ui.Context, t *meeting.Title) []ui.Action {
+	actions := append(DropActions(c, text.DropWinnersHere, c.Meeting.DropWinnersFrom(t)), StateWinnersAction(c, t))
+	if t.Office == meeting.Award {
+		actions = append(actions, verbAction(c, t))
+	}
+	if len(t.Nominees) > 0 && t.From == "" {
+		x := t.Nominees[n.cursor.Index]
+		actions = append(actions,
+			SecondingAction(c, meeting.SecondingNoted{Title: t.ID, Nominee: x.ID, Seconded: !x.Seconded}))
+	}
+	return actions
+}
+
+// DropActions returns the action with the given name that records b. It returns nil
+// if b drops nobody.
+func DropActions(c *ui.Context, name lang.Text, b meeting.WinnersDropped) []ui.Action {
+	if len(b.Nominees) == 0 {
+		return nil
+	}
+	return []ui.Action{c.RecordAction([]string{"ctrl+d"}, name, b)}
+}
+
+// SecondingAction returns the palette command that records b.
+func SecondingAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
+	if b.Seconded {
+		return c.RecordAction(nil, text.SecondedNote, b)
+	}
+	return c.RecordAction(nil, text.SecondedRemove, b)
+}
+
+// verbAction returns the palette command that sets the verb of the award t.
+func verbAction(c *ui.Context, t *meeting.Title) ui.Action {
+	probe := meeting.VerbChosen{Title: t.ID, Verb: t.Verb() + "?"}
+	return ui.DialogAction(nil, text.VerbChoose, c.CheckFunc(probe), func() dialog.Dialog {
+		fields := []dialog.Field{{Label: text.VerbLabel, Value: t.Verb(), Hint: c.T(text.VerbHint)}}
+		return c.NewForm(t.Name, fields, func(v []string) (meeting.Body, error) {
+			return meeting.VerbChosen{Title: t.ID, Verb: v[0]}, nil
+		})
+	})
+}
+
+// StateWinnersAction returns the palette command that names the winners of the
+// election or award t without any figures. It closes the list of nominees if that
+// is still open.
+func StateWinnersAction(c *ui.Context, t *meeting.Title) ui.Action {
+	disabledReason := func() error {
+		if !t.Closed {
+			return ui.FirstReason(c.CheckFunc(meeting.NominationsClosed{Title: t.ID}), c.Meeting.Voting().Err)()
+		}
+		next, err := c.Meeting.NextRound(t)
+		if err != nil {
+			return err
+		}
+		probe := meeting.ResultStated{ID: "probe", Title: t.ID, Winners: []meeting.ID{next.Candidates[0].ID}}
+		return c.CheckFunc(probe)()
+	}
+	return ui.DialogAction(nil, text.StateWinners, disabledReason, func() dialog.Dialog { return winnersDialog(c, t) })
+}
+
+// winnersDialog returns a dialog in which the user ticks the winners of t. All the
+// candidates are ticked at first, unless they outnumber the seats.
+func winnersDialog(c *ui.Context, t *meeting.Title) dialog.Dialog {
+	next := c.Meeting.NextStated(t)
+	group := dialog.Group{Name: text.StatedWinners, Items: meeting.Names(next.Candidates)}
+	for _, x := range next.Candidates {
+		group.Checked = append(group.Checked, next.Seats == 0 || len(next.Candidates) <= next.Seats)
+		group.Notes = append(group.Notes, OfficeHolderWarning(c, t, x))
+	}
+	group.Most = next.Seats
+	return dialog.NewChecks(t.Name, []dialog.Group{group}, func(groups []dialog.Group) request.Request {
+		b := meeting.ResultStated{ID: c.NewID(), Title: t.ID}
+		for i, x := range next.Candidates {
+			if groups[0].Checked[i] {
+				b.Winners = append(b.Winners, x.ID)
+			}
+		}
+		return ui.OpenDialog{Dialog: supportPicker(c, t, b)}
+	})
+}
+
+// supportPicker returns a dialog that asks how the winners in b were supported, and
+// then records them.
+func supportPicker(c *ui.Context, t *meeting.Title, b meeting.ResultStated) dialog.Dialog {
+	var options []dialog.Option
+	add := func(label lang.Text, s meeting.Statement) {
+		b.Statement = s
+		record := ui.RecordAll{Bodies: []meeting.Body{b}, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID}}
+		if !t.Closed {
+			record.Bodies = []meeting.Body{meeting.NominationsClosed{Title: t.ID}, b}
+		}
+		options = append(options, dialog.Option{Label: c.T(label), Note: c.T(text.StatedHint), Result: record})
+	}
+	add(text.NotStated, meeting.Statement{})
+	add(text.ByAgreement, meeting.Statement{Word: meeting.WordAgreed})
+	for _, assent := range []meeting.Assent{meeting.NobodyAgainst, meeting.Unanimous} {
+		add(text.Assents[assent], meeting.Statement{Assent: assent})
+	}
+	return dialog.NewPick(c.T(text.StatedAssent)+": "+t.Name, options, nil)
+}

@@ -1,0 +1,155 @@
+package vote
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// statedEvent returns the event payload that records the motion x with its result,
+// which has no figures.
+func (x motionInput) statedEvent() meeting.ResultStated {
+	b := x.openedEvent()
+	return meeting.ResultStated{
+		ID: b.ID, Question: b.Question, Motion: b.Motion, Statement: x.statement, Seconded: x.seconded,
+	}
+}
+
+// StateResultAction returns the action that records a result without figures. It
+// applies to the motion that v shows, if nothing has been counted for it, and
+// otherwise to a new motion. onVoteScreen is true if v is the current screen.
+func StateResultAction(c *ui.Context, v *Screen, onVoteScreen bool) ui.Action {
+	r := c.Meeting.Round(v.CurrentOpenRound(c.Meeting))
+	if !onVoteScreen || r == nil || r.Title != "" {
+		action := motionFormAction(c, text.StateResult, true)
+		action.Keys = nil
+		return action
+	}
+	probe := meeting.ResultStated{Round: r.ID, Statement: meeting.Statement{Word: meeting.WordAgreed}}
+	return ui.DialogAction(nil, text.StateResult, c.CheckFunc(probe), func() dialog.Dialog {
+		questions := statementQuestions(c)
+		return c.NewForm(text.OneLine(r.Subject), ui.Fields(questions), func(v []string) (meeting.Body, error) {
+			x, err := ui.ParseAnswers(questions, v, motionInput{})
+			return meeting.ResultStated{Round: r.ID, Statement: x.statement, Seconded: x.seconded}, err
+		})
+	})
+}
+
+// statementQuestions returns the questions about a motion's result without figures.
+// The answers to an earlier motion are not proposed again, so that the minutes
+// never say "unanimously" by default.
+func statementQuestions(c *ui.Context) []ui.Question[motionInput] {
+	assents := []meeting.Assent{"", meeting.NobodyAgainst, meeting.Unanimous}
+	return []ui.Question[motionInput]{
+		ui.ChoiceQuestion(text.StatedWord, c.T(text.StatedHint), meeting.ResultWords(), meeting.WordAgreed,
+			func(w meeting.ResultWord) string { return c.T(w.Name()) },
+			func(x *motionInput, w meeting.ResultWord) { x.statement.Word = w }),
+		ui.ChoiceQuestion(text.StatedAssent, "", assents, "", ui.LabelFunc(c, text.Assents),
+			func(x *motionInput, a meeting.Assent) { x.statement.Assent = a }),
+		ui.ChoiceQuestion(text.SecondedLabel, "", ui.BoolChoices, false,
+			ui.BoolLabelFunc(c, text.NotStated, text.SecondedNote),
+			func(x *motionInput, seconded bool) { x.seconded = seconded }),
+	}
+}
+
+// newMotionForm returns the full form for the new motion x. Its methods include
+// "result only", which F5 selects. The form then asks for the result instead of
+// the majority.
+func newMotionForm(c *ui.Context, x motionInput, hint string) dialog.Dialog {
+	questions := motionQuestions(c, x, hint, moverQuestionsIfUsed(c, x.Motion))
+	at := slices.IndexFunc(questions, func(q ui.Question[motionInput]) bool { return q.Label == text.MethodLabel })
+	resultOnly, method := c.T(text.StatedMethod), &questions[at]
+	method.Choices, method.Hint = append(method.Choices, resultOnly), c.T(text.StatedKeyHint)
+	if x.resultOnly {
+		method.Value = resultOnly
+	}
+	parseMethod := method.Parse
+	method.Parse = func(s string, into *motionInput) error {
+		into.resultOnly = s == resultOnly
+		if into.resultOnly {
+			return nil
+		}
+		return parseMethod(s, into)
+	}
+	for i := at + 1; i < len(questions)-1; i++ { // the last question is the type of motion
+		asked := questions[i].ShowIf
+		questions[i].ShowIf = func(v []string) bool { return v[at] != resultOnly && (asked == nil || asked(v)) }
+	}
+	result := len(questions)
+	for _, q := range statementQuestions(c) {
+		q.ShowIf = func(v []string) bool { return v[at] == resultOnly }
+		questions = append(questions, q)
+	}
+	return putMotionForm(c, text.MotionOpen, questions, x).WithChoiceKey("f5", at, resultOnly, result)
+}
+
+// resultDetailActions returns the actions that add to what is known about the vote
+// r, which may be nil: that a motion was seconded, or that the winners of an
+// election leave the other lists.
+func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	switch {
+	case r == nil:
+		return nil
+	case r.Title == "":
+		return []ui.Action{nominations.SecondingAction(c, meeting.SecondingNoted{Round: r.ID, Seconded: !r.Seconded})}
+	case r.State != meeting.Declared:
+		return nil
+	}
+	return nominations.DropActions(c, text.DropWinners, c.Meeting.DropWinnersOf(c.Meeting.Title(r.Title)))
+}
+
+// motionFormAction returns an action with the given name that opens the form for a
+// new motion. The form proposes the method and majority of the last motion, unless
+// resultOnly is true.
+func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action {
+	x := defaultMotion(c)
+	action := ui.DialogAction([]string{"f5"}, name, c.CheckFunc(x.openedEvent()), func() dialog.Dialog {
+		x := x.likeLastMotion(c)
+		x.Question, x.resultOnly = "", x.resultOnly || resultOnly
+		if item := c.Meeting.RunningItem(); item != nil {
+			x.Question = ItemMotionText(c, item)
+		}
+		hint := c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample))
+		if slices.ContainsFunc(c.Meeting.Rounds, isAmendable) { // the user may mean to move an amendment
+			hint = c.T(text.AmendmentKey)
+		}
+		return newMotionForm(c, x, hint)
+	})
+	action.TakesText = true
+	return action
+}
+
+// likeLastMotion returns x with the method of the meeting's last main motion, and
+// the majority of the last one that had a majority.
+func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
+	for _, r := range c.Meeting.Rounds {
+		if r.Title != "" || r.Amends != "" {
+			continue
+		}
+		x.resultOnly = r.Stated != nil
+		if !x.resultOnly {
+			x.rule.Method, x.rule.Rule, x.rule.Ties = r.Method, r.Rule, r.Ties
+			x.customRule = !slices.ContainsFunc(meeting.MotionRules(c.Locale.Lang()), x.hasMajorityOf)
+		}
+	}
+	return x
+}
+
+// hasMajorityOf reports whether x needs the same majority as the rule p, and
+// settles a tie in the same way.
+func (x motionInput) hasMajorityOf(p meeting.Profile) bool {
+	return slices.Equal(p.Rule.Ties, x.rule.Ties) && p.Rule.Rule == x.rule.Rule
+}
+
+// putAgainWithoutFigures returns a request that asks again for the result of the
+// motion x, whose result without figures was declared void.
+func putAgainWithoutFigures(c *ui.Context, x motionInput) request.Request {
+	x.resultOnly = true
+	return ui.OpenDialog{Dialog: newMotionForm(c, x, "")}
+}

@@ -1,0 +1,52 @@
+package text
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Results without figures.
+var (
+	StateResult   = lang.Text{"ghi kết quả không có số liệu", "record a result without figures"}
+	StateWinners  = lang.Text{"ghi tên được chọn, không có số liệu", "name the winners without figures"}
+	StatedMethod  = lang.Text{"chỉ ghi kết quả, không có số liệu", "result only, without figures"}
+	StatedKeyHint = lang.Text{"Để chỉ ghi kết quả, hãy nhấn F5.", "To record only the result, press F5."}
+	StatedWord    = lang.Text{"Kết quả", "Result"}
+	StatedHint    = lang.Text{
+		"Biên bản không ghi cách biểu quyết hay số phiếu.", "The minutes will give no method and no count.",
+	}
+	StatedAssent  = lang.Text{"Mức tán thành", "Support"}
+	StatedWinners = lang.Text{"Được chọn", "Winners"}
+	ChecksTooMany = lang.Text{"Chỉ được chọn tối đa %d. Hãy bỏ bớt.", "You can tick at most %d. Untick some."}
+	NotStated     = lang.Text{"không ghi", "not stated"}
+	ByAgreement   = lang.Text{"thống nhất", "by agreement"}
+
+	SecondedLabel  = lang.Text{"Đề xuất, tán thành", "Seconding"}
+	SecondedNote   = lang.Text{"có người đề xuất và tán thành", "proposed and seconded"}
+	SecondedRemove = lang.Text{"bỏ ghi “có người đề xuất và tán thành”", "remove “proposed and seconded”"}
+)
+
+// Assents names the degrees of support for a result without figures.
+var Assents = map[meeting.Assent]lang.Text{
+	"":                    NotStated,
+	meeting.NobodyAgainst: {"không ai phản đối", "with nobody against"},
+	meeting.Unanimous:     {"nhất trí", "unanimously"},
+}
+
+// Dropping the winners of one office from the other lists.
+var (
+	DropWinners     = lang.Text{"rút khỏi các danh sách khác", "drop from the other lists"}
+	DropWinnersHere = lang.Text{"rút người đã trúng cử", "drop those already elected"}
+	TookOtherPost   = lang.Text{"đã nhận chức danh khác", "took another post"}
+)
+
+// The verb of a recommendation.
+var (
+	VerbChoose = lang.Text{"chọn động từ của đề nghị", "choose the verb of the recommendation"}
+	VerbLabel  = lang.Text{"Động từ", "Verb"}
+	VerbHint   = lang.Text{
+		"Ví dụ: đề nghị công nhận, xếp loại. Để trống: đề nghị tặng.",
+		"For example, recommends. Leave it empty for the usual wording.",
+	}
+	VerbAndSubject = lang.Text{"%s %s", "%s: %s"}
+)

@@ -183,9 +183,23 @@ func (s *secretary) holdClusterDiscussion() {
 // carryByHands puts question to a show of hands that all 13 members carry.
 func (s *secretary) carryByHands(question string) {
 	s.press("f5")
-	s.fillForm(question)
+	s.typeText(question)
+	s.press("tab")
+	s.chooseMethod(meeting.ShowOfHands, lang.Vietnamese)
+	s.press("ctrl+s")
 	s.typeText("13")
 	s.press("f4", "enter")
+}
+
+// chooseMethod selects a method of voting in the field that has the focus.
+func (s *secretary) chooseMethod(method meeting.Method, l lang.Lang) {
+	s.t.Helper()
+	for i := 0; !strings.Contains(s.term.Screen(), text.Methods[method][l]); i++ {
+		if i > len(meeting.Methods()) {
+			s.t.Fatalf("%s is not offered:\n%s", method, s.term.Screen())
+		}
+		s.press("right")
+	}
 }
 
 // holdClusterBallots records the votes on both flags. The first needs a run-off.
@@ -194,7 +208,9 @@ func (s *secretary) holdClusterBallots() {
 	s.beginItem("Bình xét")
 	s.press("f5")
 	s.typeText("Bầu Tổ kiểm phiếu")
-	s.press("tab", "left", "ctrl+s", "enter") // by general consent
+	s.press("tab")
+	s.chooseMethod(meeting.Consensus, lang.Vietnamese)
+	s.press("ctrl+s", "enter")
 	s.press("enter", "enter")
 	s.press("4", "left", "home")
 	for _, nominee := range []string{

@@ -149,10 +149,7 @@ func (s *minuteTaker) nextItem(name string, lines ...string) {
 func (s *minuteTaker) carryByConsent(question, mover, seconder string) {
 	s.t.Helper()
 	s.keys("f5", question, "tab", mover, "tab", seconder, "tab")
-	for i := 0; !strings.Contains(s.term.Screen(), text.Methods[meeting.Consensus][s.lang]); i++ {
-		s.assert(i < len(meeting.Methods()), "general consent is not offered")
-		s.keys("right")
-	}
+	s.chooseMethod(meeting.Consensus, s.lang)
 	s.keys("ctrl+s", "enter", "f4", "enter")
 }
 

@@ -122,6 +122,15 @@ func TestNewPlan_MatchesPeopleListedWithHonorifics(t *testing.T) {
 	}
 }
 
+// The position "Member" is also a heading, but does not make its row a header.
+func TestFind_DoesNotMistakeRowForHeader(t *testing.T) {
+	checkLists(t, true, map[string]string{
+		"Who;Role\nAlma Reed;Chair\nBoris Quill;Member":                "Alma Reed/Chair | Boris Quill/Member",
+		"Ann Roy;Chair\nBen Day;Clerk\nSam Fox;Member":                 "Ann Roy/Chair | Ben Day/Clerk | Sam Fox/Member",
+		"Who;Job\nAlma Reed;Member\nBoris Quill;Cook\nCleo Marsh;Cook": bothNames + " | Cleo Marsh",
+	})
+}
+
 func TestNewPlan_ReportsDoubtfulMemberColumn(t *testing.T) {
 	checkLists(t, true, map[string]string{
 		"Owner;Tenant\nAlma Reed;Cleo Marsh\nBoris Quill;Edna Frost": bothNames + " | Tenant? ambiguous",

@@ -35,11 +35,11 @@ func nameHint(title string) (meaning, bool) {
 	return meaning{}, false
 }
 
-// hintsAtNames reports whether the heading of c has a word for a name or for a
+// hintsAtNames reports whether a heading has a word for a name or for a
 // position, such as "Trustee".
-func (c Column) hintsAtNames() bool {
-	_, found := nameHint(c.Title)
-	return found || splitPhrase(truncate(c.Title)).namesOffice()
+func hintsAtNames(title string) bool {
+	_, found := nameHint(title)
+	return found || splitPhrase(truncate(title)).namesOffice()
 }
 
 // makeNamePart makes c a part of a personal name, on the evidence of its cells.
@@ -179,7 +179,7 @@ func (c Column) claimOfCells() claim {
 	if !c.cells.hasNames() || c.hasScoreHeading() {
 		return noClaim
 	}
-	hinted, common := c.Field == Representative || c.hintsAtNames(), c.cells.commonNames
+	hinted, common := c.Field == Representative || hintsAtNames(c.Title), c.cells.commonNames
 	switch meansOther := c.recognised && c.Field != Representative; {
 	case meansOther && common:
 		return misplacedNames

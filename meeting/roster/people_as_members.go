@@ -15,9 +15,13 @@ import (
 func (r Roster) Persons() Roster {
 	hints := r.hints
 	hints.people = true
-	if reread, err := findRoster(r.sheets, cmp.Or(r.Sheet, r.requestedSheet), hints); err == nil {
-		r = reread
+	// Reading a long list again is slow, and needless if no column changes.
+	if !r.OfPersons() || !slices.Equal(hints.findHeader(r.source).columns, r.Columns) {
+		if reread, err := findRoster(r.sheets, cmp.Or(r.Sheet, r.requestedSheet), hints); err == nil {
+			r = reread
+		}
 	}
+	r.hints = hints
 	return r.RowsOfPersons()
 }
 
@@ -34,7 +38,9 @@ func (r Roster) RowsOfPersons() Roster {
 	for i, row := range r.Rows {
 		row.surnameFirst = 2*inverted > len(r.Rows)
 		r.Rows[i] = row.Person()
-		r.Rows[i].key = name.Fold(r.Rows[i].Unit) // a member is recorded without an honorific or office
+		if bare := r.Rows[i].Unit; bare != row.Unit { // a member is recorded without an honorific or office
+			r.Rows[i].key = name.Fold(bare)
+		}
 	}
 	disambiguateNamesakes(r.Rows)
 	return r

@@ -1,0 +1,86 @@
+package roster
+
+import (
+	"slices"
+	"strings"
+)
+
+// A rowFinder notices where the rows of a table begin, while the lines of a
+// worksheet are tried as its header from the top. Cells alone cannot identify a
+// header, because names also lie below a title and below every other row.
+type rowFinder struct {
+	lines   []Line
+	found   bool
+	at      int      // index of the first row, if found
+	columns []Column // the evidence of the cells below it
+}
+
+// rulesOut reports whether the line that h treats as a header is a title or one
+// of the rows. best is the most likely header above it.
+func (f *rowFinder) rulesOut(h, best header) bool {
+	l := f.lines[h.at]
+	if f.found { // only headings can start another table
+		return h.memberColumn().Inferred || best.namesMemberIn(l) || resemblesRows(l, f.columns)
+	}
+	if !spansTable(l, sampleLines(f.lines[h.end:])) {
+		return h.memberColumn().Inferred
+	}
+	isRow := resemblesRows(l, h.columns)
+	if isRow || best.namesMemberIn(l) {
+		f.found, f.at, f.columns = true, h.at, h.columns
+	}
+	return isRow
+}
+
+// namesMemberIn reports whether l has a name in the column of people's names
+// under h.
+func (h header) namesMemberIn(l Line) bool {
+	member := h.memberColumn()
+	cell := l.cell(member.At)
+	own, _ := classifyCell(cell)
+	return member.isPersonName && member.cells.hasNameWords() && own == member.cells.content && !hintsAtNames(cell)
+}
+
+// resemblesRows reports whether l is more like the rows below it than like a
+// header above them. Only the positions and cells of columns matter.
+func resemblesRows(l Line, columns []Column) bool {
+	balance := 0
+	for _, c := range columns {
+		cell := l.cell(c.At)
+		own, hasCommonName := classifyCell(cell)
+		isTelling := !slices.Contains([]content{noContent, otherText, singleWord}, c.cells.content)
+		if c.cells.commonNames && hasCommonName { // a given name among others
+			isTelling = true
+		}
+		isHeading := parseHeading(cell).recognised
+		switch alike := isTelling && own == c.cells.content; {
+		case strings.HasSuffix(cell, ":"): // a label in the letterhead
+			return false
+		case alike && hasCommonName && !isHeading:
+			balance += 2
+		case alike && own != figure && !isHeading && !hintsAtNames(cell):
+			balance++
+		case alike: // a year or "Member" may be either
+		case own == officeText && !isTelling: // "Member" among positions that are not known
+		case cell != "" && (isTelling || isHeading):
+			balance--
+		}
+	}
+	return balance > 0
+}
+
+// spansTable reports whether l is about as wide as the lines of sample. A title
+// or a section heading is not.
+func spansTable(l Line, sample []Line) bool {
+	width := func(l Line) int {
+		cells := slices.DeleteFunc(slices.Clone(l.Cells), func(cell string) bool { return cell == "" })
+		return len(slices.Compact(cells)) // a merged cell repeats its value
+	}
+	own, wider := width(l), 0
+	for _, row := range sample {
+		if width(row) >= 2*own {
+			wider++
+		}
+	}
+	return 2*wider < len(sample)
+}

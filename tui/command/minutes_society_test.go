@@ -1,0 +1,165 @@
+package command
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+)
+
+// A student society has no member list. It refers to a sign-in sheet, its quorum
+// counts only the committee, and nobody counts a vote.
+func TestMinutes_StudentSocietyAGM(t *testing.T) {
+	t.Parallel()
+	s := newMinuteTaker(t, lang.English, time.Date(2031, time.October, 17, 17, 0, 0, 0, time.UTC))
+	prepareSocietyAGM(s)
+
+	s.waitUntil(17, 15)
+	s.keys("1", "home", "enter", "enter", "f4") // no projector
+	s.keys("tab", "right")                      // the sign-in sheet
+	s.goToField(text.CountGroupLabel)
+	s.keys("Committee", "tab", "4", "tab", "5", "ctrl+s")
+
+	s.nextItem("President's report")
+	s.keys("space")
+	s.write("# Fenella Riddlecombe",
+		"> We set 31 puzzles this year and, for the first time, somebody solved them all.",
+		"> The night hunt ended in the wrong building, which was my fault.")
+	carryWithoutFigures(s, "That the report be received", "")
+	s.nextItem("Treasurer's report")
+	carryWithoutFigures(s, "That the report be received", "")
+	s.nextItem("Secretary's report", "# Anselm Jigsawyer",
+		"> We have 140 members, up from 95. Two things need attention:")
+	s.keys("enter", "enter")
+	s.paste("- the cupboard is full;", "- few first-year students come back after the opening week.")
+	carryWithoutFigures(s, "That the report be received", "")
+
+	s.nextItem("Election of the committee", "# Returning officer")
+	carryWithoutFigures(s, "That Fenella Riddlecombe be returning officer", "Dorian Mazewell")
+	s.write("# Rule for proxies")
+	carryWithoutFigures(s, "That a proxy may be given by a signed note, and that nobody may hold more than two", "Tamsin Cipherly")
+	s.write("# Size of the committee")
+	carryWithoutFigures(s, "That there be three ordinary members", "Percival Knotworthy")
+
+	s.write("# Proxies declared")
+	s.pickFromList("f2", text.HoldingsName[s.lang])
+	s.goToField(text.PrincipalLabel)
+	s.keys("Clementine Anagrove", "tab", "Tamsin Cipherly", "ctrl+s")
+	s.moveEntry("head/proxies", "Election of the committee")
+	electSocietyCommittee(s)
+
+	s.keys("1", "end", "enter", "space")
+	s.write("# Minutes of the 2030 meeting")
+	carryWithoutFigures(s, "That their approval be put off until somebody can decode them", "")
+	s.waitUntil(18, 38)
+	s.keys("f8", "enter")
+	s.moveEntry("head/quorum", "Quorum")
+	s.checkMinutes("minutes.md", societyFacts)
+
+	m := s.savedMeeting()
+	s.assert(len(m.Units) == 0 && m.Turnout().Unknown == meeting.UnknownFigures{Members: true, Present: true},
+		"the record has the attendance %+v", m.Turnout())
+}
+
+// prepareSocietyAGM creates the meeting without any member, with its agenda and
+// posts.
+func prepareSocietyAGM(s *minuteTaker) {
+	s.t.Helper()
+	s.pickFromList("+", "annual")
+	s.fillForm("Marmalade University Puzzle Society", "Annual General Meeting 2031", "2031", "17:15 17/10/2031",
+		"Room 4")
+	s.keys("f4", "f4", "Fenella Riddlecombe", "f4", "Anselm Jigsawyer", "f4")
+	s.paste("Quorum", "President's report", "Treasurer's report", "Secretary's report", "Election of the committee",
+		"Other business")
+	s.keys("ctrl+s", "f2", "numbering off", "enter", "enter", "4", "right", "f2", "remove the", "enter")
+	s.keys("enter", "enter", "left", "ctrl+e")
+	s.fillForm("President", "1")
+	s.keys("left", "ctrl+e")
+	s.fillForm("Ordinary members", "3")
+	s.keys("right")
+}
+
+// carryWithoutFigures records from the editor that a motion without a mover was
+// carried. The seconder may be empty.
+func carryWithoutFigures(s *minuteTaker, question, seconder string) {
+	s.t.Helper()
+	s.keys("f5", question, "tab", "tab", seconder, "f5", "right", "ctrl+s")
+}
+
+// electSocietyCommittee takes all the nominations, and then names the winners of
+// each post and drops them from the later lists. It starts in the editor, with the
+// first post selected on screen 4.
+func electSocietyCommittee(s *minuteTaker) {
+	s.t.Helper()
+	s.keys("esc", "4")
+	for _, nominees := range []string{
+		"Dorian Mazewell, Beatrix Rebusby, Leopold Tangram",
+		"Dorian Mazewell, Leopold Tangram, Ysolde Acrostick, Beatrix Rebusby",
+		"Leopold Tangram, Ysolde Acrostick, Dorian Mazewell, Beatrix Rebusby",
+		"Leopold Tangram, Tamsin Cipherly, Percival Knotworthy, Hugo Labyrinthe, Mabel Cluewright",
+	} {
+		s.keys("+")
+		for nominee := range strings.SplitSeq(nominees, ", ") {
+			s.keys(nominee, "enter", "enter")
+		}
+		s.keys("esc", "right")
+	}
+	for post, winningRows := range [][]int{{1}, {0}, {1}, {0, 1, 4}} {
+		s.pickFromList("f2", text.StateWinners[s.lang])
+		row := 0
+		for _, winner := range winningRows {
+			s.pressTimes(winner-row, "down")
+			s.keys("space")
+			row = winner
+		}
+		s.keys("enter", "enter")
+		if post < 2 { // the later winners stand for nothing else
+			s.keys("ctrl+d")
+		}
+		s.keys("4", "right")
+	}
+}
+
+const societyFacts = `
+…MARMALADE UNIVERSITY PUZZLE SOCIETY…Annual General Meeting 2031…17 October 2031…5.15 pm…
+**Present:** as on the sign-in sheet.
+# Quorum
+Committee: 4 of 5 attended. A quorum was present.
+# President's report
+## Fenella Riddlecombe
+> We set 31 puzzles this year and, for the first time, somebody solved them all.
+> The night hunt ended in the wrong building, which was my fault.
+…That the report be received…
+# Treasurer's report
+…That the report be received…
+# Secretary's report
+## Anselm Jigsawyer
+> We have 140 members, up from 95. Two things need attention:
+- the cupboard is full;
+- few first-year students come back after the opening week.
+…That the report be received…
+# Election of the committee
+## Returning officer
+…Fenella Riddlecombe be returning officer…Dorian Mazewell…
+## Rule for proxies
+…nobody may hold more than two…Tamsin Cipherly…
+## Size of the committee
+…three ordinary members…Percival Knotworthy…
+## Proxies declared
+**Proxies:** Tamsin Cipherly for Clementine Anagrove.
+…President…Dorian Mazewell…Beatrix Rebusby…Leopold Tangram…
+…Beatrix Rebusby…elected…
+…Secretary…Dorian Mazewell…Leopold Tangram…Ysolde Acrostick…Beatrix Rebusby…
+…Dorian Mazewell…elected…
+…Treasurer…Leopold Tangram…Ysolde Acrostick…Dorian Mazewell…Beatrix Rebusby…
+…Ysolde Acrostick…elected…
+…Leopold Tangram…Tamsin Cipherly…Percival Knotworthy…Hugo Labyrinthe…Mabel Cluewright…
+…Leopold Tangram, Tamsin Cipherly and Mabel Cluewright…elected…
+# Other business
+## Minutes of the 2030 meeting
+…until somebody can decode them…
+The meeting closed at 6.38 pm.
+`

@@ -24,6 +24,10 @@ type Beginning struct {
 	SameYear *meeting.Summary // for a follow-up meeting, an existing meeting.Twin, or nil
 	recorded []meeting.Event  // the events already recorded
 	m        *meeting.Meeting // the meeting before the import
+
+	// Appointments holds those Bodies that appoint the chair and the secretary
+	// whom the member list names.
+	Appointments []meeting.Body
 }
 
 // AnotherMeeting makes [Backend.Begin] create a new meeting when it is passed
@@ -70,7 +74,9 @@ func (be Backend) Begin(after, into string, r *units.Roster, now time.Time) (Beg
 	}
 	if err == nil && r != nil {
 		b.Plan = units.NewPlan(b.m, *r, func() string { return string(be.NewID()) })
-		b.Bodies = append(b.Bodies, b.Plan.Bodies()...)
+		imported := b.Plan.Bodies()
+		b.Appointments = units.Appointments(b.m, imported, be.NewID)
+		b.Bodies = slices.Concat(b.Bodies, imported, b.Appointments)
 	}
 	return b, err
 }

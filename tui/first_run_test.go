@@ -85,6 +85,14 @@ func TestMemberList_AsksIfOfficeIsInDoubt(t *testing.T) {
 	s.Assert(len(lastMeeting(s).Officers) == 0, "got %+v", lastMeeting(s).Officers)
 }
 
+func TestAddMember_AppointsSecretary(t *testing.T) {
+	s := newBoard(t, "Tom Fletcher, Chair\nAnn Lee, Treasurer")
+	s.Press("esc", "2", "+")
+	s.Fill("", "Ruth Pemberton", "Secretary", "")
+	s.Want("Ruth Pemberton will take the minutes")
+	s.Assert(len(lastMeeting(s).With(meeting.Secretary)) == 1, "got %+v", lastMeeting(s).Officers)
+}
+
 func TestImportRoster_AppointsChairOfNewMeeting(t *testing.T) {
 	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
 	s.SetRosterFile("/members.csv", story.Roster([]string{"Name", "Office"},

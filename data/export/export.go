@@ -73,6 +73,11 @@ type Office struct {
 	// PDF fonts lack. See [SystemFontDirs].
 	FontDirs []string
 
+	// Only limits a type of document, named as in [Papers], to the documents
+	// with the given file names, without extensions. A type without an entry is
+	// exported in full.
+	Only map[string][]string
+
 	fonts *fontSet // from FontDirs, shared by the documents of one export
 }
 
@@ -121,7 +126,7 @@ func (o Office) Meeting(
 		if progress != nil {
 			progress(p.Name, i, len(wanted))
 		}
-		documents := p.Build(m)
+		documents := o.selectedDocuments(m, p)
 		if len(documents) == 0 {
 			lacking = append(lacking, p)
 		}
@@ -156,6 +161,12 @@ func (o Office) Meeting(
 		return to.paths, lacking, &glyphs
 	}
 	return to.paths, lacking, nil
+}
+
+// selectedDocuments returns m's documents of type k, apart from those that
+// o.Only leaves out.
+func (o Office) selectedDocuments(m *meeting.Meeting, k paper.Kind) []paper.Document {
+	return slices.DeleteFunc(k.Build(m), func(d paper.Document) bool { return !isSelected(o.Only[k.Name], d.File) })
 }
 
 // onlyJSON reports whether formats selects JSON and no other format.

@@ -47,7 +47,7 @@ func (p *program) exportCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				kinds, err := p.parseDocumentNames(m, documents)
+				kinds, files, err := p.parseDocumentNames(m, documents)
 				if err != nil {
 					return err
 				}
@@ -55,7 +55,7 @@ func (p *program) exportCommand() *cobra.Command {
 				if err != nil {
 					fmt.Fprintln(p.errOut, p.errorMessage(err))
 				}
-				office := export.Office{Logo: logo, FontDirs: export.SystemFontDirs()}
+				office := export.Office{Logo: logo, FontDirs: export.SystemFontDirs(), Only: files}
 				return p.exportMeeting(office, m, out, kinds, formats)
 			})
 		},

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"maps"
 	"slices"
 
 	"thuky/data/export"
@@ -60,19 +61,26 @@ func (p *program) documentCompletions() []string {
 }
 
 // parseDocumentNames converts the values of --paper to the names that
-// [export.Papers] returns. It returns a usage error for an unknown value.
-func (p *program) parseDocumentNames(m *meeting.Meeting, values []string) (kinds []string, err error) {
+// [export.Papers] returns. If the values name only some files of a type, files
+// lists those under the type's name. It returns a usage error for an unknown
+// value.
+func (p *program) parseDocumentNames(
+	m *meeting.Meeting, values []string,
+) (kinds []string, files map[string][]string, err error) {
+	files = map[string][]string{}
 	for _, value := range values {
-		kind, ok := findDocumentKind(value)
-		if !ok {
-			kind, ok = findKindOfFile(m, value)
+		if kind, ok := findDocumentKind(value); ok {
+			kinds = append(kinds, kind)
+		} else if kind, ok := findKindOfFile(m, value); ok {
+			files[kind] = append(files[kind], value)
+		} else {
+			return nil, nil, unknownValueError("--paper", value, documentNames(p.lang))
 		}
-		if !ok {
-			return nil, unknownValueError("--paper", value, documentNames(p.lang))
-		}
-		kinds = append(kinds, kind)
 	}
-	return kinds, nil
+	for _, kind := range kinds {
+		delete(files, kind) // the whole type is wanted
+	}
+	return append(kinds, slices.Sorted(maps.Keys(files))...), files, nil
 }
 
 // findDocumentKind looks up a type of document by its own name, its file name

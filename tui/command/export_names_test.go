@@ -61,3 +61,18 @@ func TestExport_AcceptsNameOfFile(t *testing.T) {
 		}
 	}
 }
+
+func TestExport_WritesOnlyNamedFileOfType(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	db := filepath.Join(dir, "a.db")
+	runThuky(t, "--db", db, "demo", "--kind", "annual", "--finished")
+	count := func(names string) int {
+		paths, _ := runThuky(t, "--db", db, "export", "--out", dir, "--format", "md", "--paper", names)
+		return strings.Count(paths, ".md\n")
+	}
+	one, all, both := count("ballot-paper-chair"), count("ballot-paper"), count("ballot-paper-chair,ballot")
+	if one != 1 || all < 2 || both != all {
+		t.Errorf("got %d files for one ballot paper, %d for the type and %d for both", one, all, both)
+	}
+}

@@ -17,7 +17,6 @@ import (
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/newmeeting"
-	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -295,7 +294,8 @@ func (f importFile) importMembers(c *ui.Context) request.Request {
 	if leftOut := plan.Left(); leftOut != nil {
 		summary += " " + text.Explain(c.Lang, leftOut)
 	}
-	appointments, messages := people.AppointListedOfficers(c, f.targetMeeting(c), bodies)
+	appointments := roster.Appointments(f.targetMeeting(c), bodies, c.NewID)
+	messages := text.Appointed(c.Lang, appointments)
 	bodies, summary = append(bodies, appointments...), strings.Join(append([]string{summary}, messages...), " ")
 	switch {
 	case c.Meeting == nil:

@@ -1,10 +1,12 @@
 package text
 
 import (
-	"strings"
+	"fmt"
+	"regexp"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 )
 
 // Texts of the agenda screen.
@@ -54,37 +56,70 @@ var (
 	SkippedBecause = lang.Text{"Bỏ qua: %s", "Skipped: %s"}
 )
 
+// lastMinutesSentences holds, for one language, the sentences that record the
+// approval of the previous minutes. In the named variants, %s says which minutes
+// they are, such as "5 November".
+type lastMinutesSentences struct {
+	approved, approvedNamed   string
+	corrected, correctedNamed string
+}
+
+// lastMinutesIn returns the sentences for minutes that are written in l.
+func lastMinutesIn(l meeting.Language) lastMinutesSentences {
+	switch l {
+	case meeting.Britain:
+		return lastMinutesSentences{
+			approved:       "The minutes were approved as a correct record.",
+			approvedNamed:  "The minutes of %s were approved as a correct record.",
+			corrected:      "The minutes were approved with this correction: ",
+			correctedNamed: "The minutes of %s were approved with this correction: ",
+		}
+	case meeting.America:
+		return lastMinutesSentences{
+			approved:       "The minutes were approved as distributed.",
+			approvedNamed:  "The minutes of %s were approved as distributed.",
+			corrected:      "The minutes were approved as corrected: ",
+			correctedNamed: "The minutes of %s were approved as corrected: ",
+		}
+	}
+	return lastMinutesSentences{
+		approved:       "Biên bản được thông qua.",
+		approvedNamed:  "Biên bản %s được thông qua.",
+		corrected:      "Biên bản được thông qua, sau khi sửa: ",
+		correctedNamed: "Biên bản %s được thông qua, sau khi sửa: ",
+	}
+}
+
+// whichMinutesPatterns capture, from the name of an agenda item, the words that
+// say which minutes it is about.
+var whichMinutesPatterns = map[lang.Lang]func() *regexp.Regexp{
+	lang.Vietnamese: lazy.Regexp(`(?i)biên bản (.+)`),
+	lang.English:    lazy.Regexp(`(?i)minutes (?:of|from) (.+)`),
+}
+
 // MinutesApproved returns the sentence that records the approval of the
 // previous minutes without corrections. The date is taken from the agenda
-// item's name, such as "Thông qua biên bản ngày 05/11/2026". American minutes
-// are approved "as distributed".
+// item's name, such as "Thông qua biên bản ngày 05/11/2026".
 func MinutesApproved(l meeting.Locale, item string) string {
-	return lastMinutesSentence(l, item, "được thông qua.", "were approved as a correct record.",
-		"were approved as distributed.")
+	s := lastMinutesIn(l.Language)
+	return lastMinutesSentence(l, item, s.approved, s.approvedNamed)
 }
 
 // MinutesCorrected returns the start of the sentence that records the approval
 // of the previous minutes with a correction. The user types the correction
 // after it.
 func MinutesCorrected(l meeting.Locale, item string) string {
-	return lastMinutesSentence(l, item, "được thông qua, sau khi sửa: ", "were approved with this correction: ",
-		"were approved as corrected: ")
+	s := lastMinutesIn(l.Language)
+	return lastMinutesSentence(l, item, s.corrected, s.correctedNamed)
 }
 
-// lastMinutesSentence returns a sentence about the previous meeting's minutes,
-// such as "The minutes of 5 November were approved." The parameters vietnamese,
-// british and american are the sentence's ending in each language. The date, if
-// any, comes from the agenda item's name.
-func lastMinutesSentence(l meeting.Locale, item, vietnamese, british, american string) string {
-	prefix, subject, ending := "biên bản", "Biên bản", vietnamese
-	switch l.Language {
-	case meeting.Britain:
-		prefix, subject, ending = "Minutes", "The minutes", british
-	case meeting.America:
-		prefix, subject, ending = "Minutes", "The minutes", american
+// lastMinutesSentence fills in the sentence named if the agenda item's name says
+// which minutes it is about. Otherwise it returns plain.
+func lastMinutesSentence(l meeting.Locale, item, plain, named string) string {
+	if match := whichMinutesPatterns[l.Lang()]().FindStringSubmatch(item); match != nil {
+		return fmt.Sprintf(named, match[1])
 	}
-	_, date, _ := strings.Cut(item, prefix)
-	return subject + date + " " + ending
+	return plain
 }
 
 // agendaEventNames names the event types of the agenda.

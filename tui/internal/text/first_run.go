@@ -1,6 +1,9 @@
 package text
 
-import "thuky/meeting/lang"
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
 
 // MeetingTypeKeywords maps the key of a standard meeting type to other words, in
 // both languages, that find it in the list of types.
@@ -43,8 +46,18 @@ var (
 	ToReview     = lang.Text{"Cần xem lại: %s", "To review: %s"}
 )
 
-// Messages that report the officers who were taken from a list of members.
-var (
-	ChairAppointed     = lang.Text{"Chủ trì là %s.", "%s will chair."}
-	SecretaryAppointed = lang.Text{"Thư ký là %s.", "%s will take the minutes."}
-)
+// appointedTexts maps a role to the message that reports who has it.
+var appointedTexts = map[meeting.Role]lang.Text{
+	meeting.Chair:     {"Chủ trì là %s.", "%s will chair."},
+	meeting.Secretary: {"Thư ký là %s.", "%s will take the minutes."},
+}
+
+// Appointed returns a sentence for each officer whom the event payloads appoint.
+func Appointed(l lang.Lang, bodies []meeting.Body) (sentences []string) {
+	for _, body := range bodies {
+		if b, ok := body.(meeting.OfficerAdded); ok {
+			sentences = append(sentences, appointedTexts[b.Officer.Role].In(l, b.Officer.Person.Name))
+		}
+	}
+	return sentences
+}

@@ -51,19 +51,19 @@ func allTexts(t *testing.T) []lang.Text {
 	t.Helper()
 	_, out := sentinelErrors(t, "../../../meeting")
 	for _, file := range parseGoFiles(t, ".") {
-		out = append(out, textLiteralsIn(file)...)
+		out = append(out, textLiteralsIn(file, stringLiteral)...)
 	}
 	return out
 }
 
-func textLiteralsIn(source ast.Node) (out []lang.Text) {
+func textLiteralsIn(source ast.Node, stringOf func(ast.Expr) (string, bool)) (out []lang.Text) {
 	ast.Inspect(source, func(n ast.Node) bool {
 		lit, ok := n.(*ast.CompositeLit)
 		if !ok || len(lit.Elts) != 2 {
 			return true
 		}
-		vi, ok1 := stringLiteral(lit.Elts[0])
-		en, ok2 := stringLiteral(lit.Elts[1])
+		vi, ok1 := stringOf(lit.Elts[0])
+		en, ok2 := stringOf(lit.Elts[1])
 		name, named := lit.Type.(*ast.SelectorExpr)
 		isText := lit.Type == nil || (named && name.Sel.Name == "Text")
 		if ok1 && ok2 && isText {

@@ -29,25 +29,40 @@ type namedText struct {
 	text lang.Text
 }
 
-// screenTexts returns the texts of this package, the meeting's refusals and the
-// chair's script.
+// textSources matches the files, relative to moduleRoot, that have texts for
+// screens, errors and help.
+var textSources = []string{
+	"tui/internal/text/*.go", "tui/command/*.go", "meeting/*.go", "meeting/ballot/*.go", "meeting/roster/*.go",
+	"meeting/phrase/cues.go", "data/*.go", "data/fault/*.go",
+}
+
+// screenTexts returns the texts in textSources.
 func screenTexts(t *testing.T) (texts []namedText) {
 	t.Helper()
-	files, err := filepath.Glob("*.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i, file := range files {
-		files[i] = "tui/internal/text/" + file
-	}
-	files = append(files, "meeting/fault.go", "meeting/event.go", "meeting/head_count.go", "meeting/writeup.go",
-		"meeting/agenda_part.go", "meeting/phrase/cues.go")
-	for _, file := range files {
-		if !strings.HasSuffix(file, "_test.go") {
-			texts = append(texts, namedTextsIn(t, file)...)
+	for _, pattern := range textSources {
+		files, err := fs.Glob(os.DirFS(moduleRoot), pattern)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, file := range files {
+			if !strings.HasSuffix(file, "_test.go") {
+				texts = append(texts, namedTextsIn(t, file)...)
+			}
 		}
 	}
 	return texts
+}
+
+// joinedLiterals returns the value of a string literal, or of several that are
+// joined with +.
+func joinedLiterals(e ast.Expr) (string, bool) {
+	sum, ok := e.(*ast.BinaryExpr)
+	if !ok {
+		return stringLiteral(e)
+	}
+	left, okLeft := joinedLiterals(sum.X)
+	right, okRight := joinedLiterals(sum.Y)
+	return left + right, okLeft && okRight
 }
 
 // namedTextsIn returns the text literals of a file in source order.
@@ -67,7 +82,7 @@ func namedTextsIn(t *testing.T, file string) (texts []namedText) {
 		default:
 			return true
 		}
-		for _, text := range textLiteralsIn(n) {
+		for _, text := range textLiteralsIn(n, joinedLiterals) {
 			texts = append(texts, namedText{name, file, text})
 		}
 		return false
@@ -121,6 +136,7 @@ func TestTexts_UseGlossaryTerms(t *testing.T) {
 // With -strings, the test also writes the list for a proofreader.
 func TestTexts_AreAllUsed(t *testing.T) {
 	uses := identifierUses(t)
+	oneLine := strings.NewReplacer("\n", " ", "\t", " ").Replace
 	var list strings.Builder
 	list.WriteString("name\tdeclared in\tEnglish\tVietnamese\tused in\n")
 	for _, n := range screenTexts(t) {
@@ -133,7 +149,8 @@ func TestTexts_AreAllUsed(t *testing.T) {
 			files = slices.Delete(files, i, i+1)
 		}
 		fmt.Fprintf(&list, "%s\t%s\t%s\t%s\t%s\n",
-			n.name, n.file, n.text[lang.English], n.text[lang.Vietnamese], strings.Join(slices.Compact(files), " "))
+			n.name, n.file, oneLine(n.text[lang.English]), oneLine(n.text[lang.Vietnamese]),
+			strings.Join(slices.Compact(files), " "))
 	}
 	if *listFile == "" {
 		return

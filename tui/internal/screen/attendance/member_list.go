@@ -13,7 +13,6 @@ import (
 	"thuky/meeting/roster"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
-	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -46,7 +45,8 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 			if len(bodies) == 0 {
 				return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 			}
-			appointments, messages := people.AppointListedOfficers(c, c.Meeting, bodies)
+			appointments := roster.Appointments(c.Meeting, bodies, c.NewID)
+			messages := text.Appointed(c.Lang, appointments)
 			report := func(c *ui.Context) request.Request {
 				return ui.Notify{Text: strings.Join(append([]string{importSummary(c, plan, r.Left)}, messages...), " ")}
 			}

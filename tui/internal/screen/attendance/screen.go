@@ -2,6 +2,7 @@ package attendance
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -224,9 +225,25 @@ func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		case u == nil:
 			b = meeting.UnitAdded{NewUnit: entered}
 		}
+		if u == nil && renamed == nil {
+			return recordNewMember(c, b)
+		}
 		return recordWithRenames(c, b, renamed)
 	}
 	return dialog.NewForm(c.T(title), append(fields, ui.Fields(joining)...), c.Explain, submit)
+}
+
+// recordNewMember returns the request that records b, which adds a member. If
+// their office is that of the chair or the secretary, it also appoints them.
+func recordNewMember(c *ui.Context, b meeting.Body) (request.Request, error) {
+	bodies := []meeting.Body{b}
+	record, err := c.CheckedRecord(b)
+	appointments := roster.Appointments(c.Meeting, bodies, c.NewID)
+	if err != nil || len(appointments) == 0 {
+		return record, err
+	}
+	report := ui.Notify{Text: strings.Join(text.Appointed(c.Lang, appointments), " ")}
+	return ui.RecordAll{Bodies: append(bodies, appointments...), Then: report}, nil
 }
 
 // organisationMemberFields returns the form fields for a member that is an

@@ -1,28 +1,23 @@
-package people
+package roster
 
 import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // appointingOffices lists, for the chair and the secretary, the offices that
-// leave no doubt about who has the role, and the message that reports it. The
-// title of the organisation's own head also appoints the chair.
+// leave no doubt about who has the role. The title of the organisation's own
+// head also appoints the chair.
 var appointingOffices = []struct {
 	role    meeting.Role
 	offices []string
-	message lang.Text
 }{
-	{meeting.Chair, []string{"Chair", "Chairman", "Chairwoman", "Chairperson", "Chủ trì"}, text.ChairAppointed},
+	{meeting.Chair, []string{"Chair", "Chairman", "Chairwoman", "Chairperson", "Chủ trì"}},
 	{
 		meeting.Secretary,
 		[]string{"Secretary", "Hon. Secretary", "Hon Secretary", "Honorary Secretary", "Thư ký", "Thư kí"},
-		text.SecretaryAppointed,
 	},
 }
 
@@ -33,18 +28,16 @@ var headOffices = []string{
 	"Trưởng phòng", "Trưởng ban", "Tổ trưởng",
 }
 
-// AppointListedOfficers returns the event payloads that appoint the chair and the
-// secretary whom a new list of members names, and a message for each. imported
-// holds the payloads that add the list to m.
+// Appointments returns the event payloads that appoint the chair and the
+// secretary from among new members. imported holds the payloads that add those
+// members to m.
 //
-// A role is filled only before the meeting, if it is vacant and exactly one
-// person in the list has that office.
-func AppointListedOfficers(
-	c *ui.Context, m *meeting.Meeting, imported []meeting.Body,
-) (appointments []meeting.Body, messages []string) {
+// A role is filled only before the meeting, if it is vacant and exactly one of
+// the new members has that office.
+func Appointments(m *meeting.Meeting, imported []meeting.Body, newID func() meeting.ID) (appointments []meeting.Body) {
 	persons := importedPersons(imported)
 	if !m.Info.Form.Persons || m.Phase() != meeting.Planned || len(persons) == 0 {
-		return nil, nil
+		return nil
 	}
 	for _, a := range appointingOffices {
 		offices := a.offices
@@ -58,23 +51,28 @@ func AppointListedOfficers(
 			return !hasOffice(p, offices)
 		})
 		if len(holders) == 1 && len(m.With(a.role)) == 0 {
-			officer := meeting.Officer{ID: c.NewID(), Role: a.role, Person: holders[0]}
+			officer := meeting.Officer{ID: newID(), Role: a.role, Person: holders[0]}
 			appointments = append(appointments, meeting.OfficerAdded{Officer: officer})
-			messages = append(messages, c.T(a.message, officer.Person.Name))
 		}
 	}
-	return appointments, messages
+	return appointments
 }
 
 // importedPersons returns the members that the event payloads add or change,
 // each as a person with an office.
 func importedPersons(imported []meeting.Body) (persons []meeting.Person) {
+	add := func(memberName string, p meeting.Person) {
+		p.Name = memberName
+		persons = append(persons, p)
+	}
 	for _, body := range imported {
-		list, _ := body.(meeting.RosterTaken)
-		for _, u := range list.Units {
-			p := u.Representative
-			p.Name = u.Name
-			persons = append(persons, p)
+		switch b := body.(type) {
+		case meeting.UnitAdded:
+			add(b.Name, b.Representative)
+		case meeting.RosterTaken:
+			for _, u := range b.Units {
+				add(u.Name, u.Representative)
+			}
 		}
 	}
 	return persons

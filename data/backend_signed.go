@@ -33,9 +33,9 @@ func checkSignedCopy(m *meeting.Meeting, folder string) error {
 	}
 	return lang.Errorf(err, lang.Text{
 		"Tệp %s khác với bản biên bản đã ký được ghi nhận trong hồ sơ. " +
-			"Hãy tìm bản gốc, nhấn F7 rồi chọn “Giữ bản đã ký”.",
+			"Hãy tìm bản gốc, nhấn F7 rồi chọn “Lưu bản đã ký”.",
 		"%s differs from the signed minutes that were recorded. " +
-			"Find the original, press F7 and choose “Keep the signed minutes”.",
+			"Find the original, press F7 and choose “Save the signed minutes”.",
 	}, scan.File)
 }
 

@@ -130,7 +130,7 @@ var partTable = []partInfo{
 		}},
 	},
 	{
-		part: NewHeads, name: lang.Text{"Trưởng, Phó năm sau", "Who leads next year"}, election: true,
+		part: NewHeads, name: lang.Text{"Trưởng, Phó năm sau", "Next year's leaders"}, election: true,
 		hasSteps: true,
 		keywords: keywords{90: {
 			"cong bo truong", "cong bo don vi truong", "cong bo quyet dinh", "bau truong",

@@ -45,8 +45,8 @@ func (e *CopyError) Error() string { return e.Sentence()[lang.English] }
 // on another device was not recorded.
 func (*CopyError) Sentence() lang.Text {
 	return lang.Text{
-		"Chưa ghi, vì có thể máy khác đã họp tiếp từ USB: nhờ thư ký trả lời câu hỏi trên máy chính, rồi ghi lại.",
-		"Not recorded, because another computer may have carried on from the USB stick: " +
-			"ask the secretary to answer the question on the main screen, then try again.",
+		"Chưa ghi, vì có thể máy khác đã họp tiếp từ USB. Hãy nhờ thư ký trả lời câu hỏi trên máy chính, rồi ghi lại.",
+		"Not recorded, because another computer may have carried on from the USB stick. " +
+			"Ask the secretary to answer the question on the main screen, then try again.",
 	}
 }

@@ -20,7 +20,7 @@ var (
 		"Hội nghị đã được lập.", "The meeting has already been set up.",
 	})
 	ErrNotHeld = newUserError("not held yet, so that no other can follow from it", lang.Text{
-		"Hội nghị ấy chưa họp: chỉ lập cuộc họp kế tiếp từ một hội nghị đã họp.",
+		"Hội nghị ấy chưa họp. Hãy chọn một hội nghị đã họp.",
 		"That meeting has not been held yet. Choose one that has.",
 	})
 	ErrNotAdjourned = newUserError("not adjourned; until then this is changed without an amendment", lang.Text{
@@ -28,7 +28,7 @@ var (
 		"The meeting is not closed yet, so you can edit this directly.",
 	})
 	ErrTimeOrder = newUserError("the time is before something it must follow", lang.Text{
-		"Giờ này sớm hơn một việc phải có trước hoặc muộn hơn việc đến sau.",
+		"Giờ này không khớp với thứ tự các việc đã ghi trước và sau đó.",
 		"That time conflicts with an earlier or later event.",
 	})
 	ErrFuture = newUserError("the time has not come yet",
@@ -99,7 +99,7 @@ var (
 		})
 	ErrUnitsFixed = newUserError("the units are fixed once the meeting has begun",
 		lang.Text{
-			"Đã khai mạc: trong lúc họp, ghi từng trường hợp bổ sung (+) hoặc thôi (Del) ở màn Điểm danh.",
+			"Đã khai mạc. Ở màn hình 2, hãy nhấn + để bổ sung hoặc Del để ghi thôi làm thành viên.",
 			"The meeting has opened. On screen 2, press + if a member joins or Del if one resigns.",
 		})
 	ErrUnitAway    = newUserError("the unit is not present", lang.Text{"%v không có mặt.", "%v is not present."})
@@ -107,7 +107,7 @@ var (
 		lang.Text{"Còn nội dung khác dựa vào đây: %v.", "Something else depends on it: %v."})
 	ErrResigned = newUserError("no longer a member", lang.Text{"%v đã thôi làm thành viên.", "%v has resigned."})
 	ErrUnmarked = newUserError("not marked yet", lang.Text{
-		"Điểm danh %v trước đã.", "Mark %v as present or absent first.",
+		"Hãy điểm danh %v trước.", "Mark %v as present or absent first.",
 	})
 	ErrNamesake = newUserError("nothing tells two of one name apart",
 		lang.Text{
@@ -171,7 +171,7 @@ var (
 		lang.Text{"Thể lệ không có cách xử lý này.", "The voting rule does not allow this."})
 	ErrNoTie     = newUserError("there is no tie", lang.Text{"Không có trường hợp bằng phiếu.", "There is no tie."})
 	ErrOneBallot = newUserError("only one ballot has been held",
-		lang.Text{"Mới bỏ phiếu một lần: bỏ phiếu lại trước đã.", "Only one round has been held. Hold another first."})
+		lang.Text{"Mới bỏ phiếu một lần. Hãy bỏ phiếu lại trước.", "Only one round has been held. Hold another first."})
 	ErrSeats = newUserError("not as many chosen as there are seats",
 		lang.Text{"Cần chọn %v, đã chọn %v.", "Choose %v. You have chosen %v."})
 	ErrChosenTwice = newUserError("chosen for two seats", lang.Text{"%v được chọn hai lần.", "%v is chosen twice."})

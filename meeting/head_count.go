@@ -377,7 +377,7 @@ var (
 		"%v has already taken part in a vote. Void that result first.",
 	})
 	ErrVoteUnderWay = newUserError("a vote is open", lang.Text{
-		"Đang có cuộc biểu quyết. Hãy kết thúc hoặc hủy nó trước.", "A vote is open. Finish or cancel it first.",
+		"Đang có cuộc biểu quyết. Hãy kết thúc hoặc hủy trước.", "A vote is open. Finish or cancel it first.",
 	})
 	ErrCountTooLow = newUserError("a total is less than its part", lang.Text{
 		"Số %v nhỏ hơn %v người đã có tên hoặc đã đếm. Hãy kiểm tra lại.",

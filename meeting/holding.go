@@ -369,7 +369,7 @@ func (b HoldingWithdrawn) apply(m *Meeting, e Event) {
 var (
 	ErrVoteGivenTwice = newUserError("the vote has already been given", lang.Text{
 		"%v đã ủy quyền hoặc gửi phiếu rồi. Muốn thay thì hãy rút lần trước.",
-		"%v already votes by post or proxy. To change that, withdraw the earlier entry.",
+		"%v is already voting by post or proxy. To change that, withdraw the earlier entry.",
 	})
 	ErrHasHolding = newUserError("the member is party to a holding", lang.Text{
 		"%v có phiếu ủy quyền hoặc phiếu gửi về. Hãy rút phiếu đó trước.",
@@ -392,6 +392,6 @@ var (
 	})
 	ErrHoldingsLeftOut = newUserError("the method cannot count holdings", lang.Text{
 		"Cách này không tính được phiếu ủy quyền và phiếu gửi về. Hãy chọn giơ tay hoặc bỏ phiếu kín.",
-		"This way of voting cannot count votes by post or proxy. Choose a show of hands or a ballot.",
+		"This method cannot count votes by post or proxy. Choose a show of hands or a secret ballot.",
 	})
 )

@@ -146,6 +146,6 @@ var (
 	})
 	ErrBasisInUse = newUserError("a result rests on the basis of the quorum", lang.Text{
 		"Đã có kết quả theo cách tính túc số hiện tại. Hãy hủy kết quả đó trước.",
-		"A result rests on the present way of counting the quorum. Void that result first.",
+		"A result depends on how the quorum is counted now. Void that result first.",
 	})
 )

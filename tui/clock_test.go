@@ -25,8 +25,8 @@ func TestClock_ContinuesFromRecordWhenSetBack(t *testing.T) {
 	took := s.M().Speeches[0].Elapsed(s.M().Head().At)
 	s.Assert(took >= 20*time.Second && took < 30*time.Second, "the speech took %s", took)
 	s.Restart() // the warning survives a restart
-	s.Want("hãy chỉnh giờ máy")
+	s.Want("Hãy chỉnh lại giờ máy")
 	s.WaitMinutes(60)
 	s.Press("up")
-	s.WantNot("hãy chỉnh giờ máy")
+	s.WantNot("Hãy chỉnh lại giờ máy")
 }

@@ -312,7 +312,7 @@ func TestPeers_WarnBeforeOverwriting(t *testing.T) {
 	a.Press("ctrl+s")
 	b.Want("sửa mục")
 	b.WantNoEvents(func() { b.Press("ctrl+s") })
-	b.Want("đã sửa chỗ này", "Điều của b")
+	b.Want("vừa sửa nội dung này", "Điều của b")
 	b.Press("ctrl+s")
 	a.Want("Điều của b")
 }
@@ -438,7 +438,7 @@ func TestPeers_InputFollowsMovedCriterion(t *testing.T) {
 	b.Press("ctrl+up")
 	a.Want("máy b")
 	a.Fill("Nhiệm vụ chính trị")
-	a.Want("đã sửa chỗ này")
+	a.Want("vừa sửa nội dung này")
 	a.Press("ctrl+s")
 	a.Assert(a.M().Criterion("c1").Name == "Nhiệm vụ chính trị", "the criteria are %+v", a.M().Criteria)
 

@@ -52,7 +52,7 @@ func TestSecondBackup_WarnsWhileBehind(t *testing.T) {
 	s.Press("down")
 	s.WantText(text.StandbyBehind, behind.In(meeting.Zone).Format("15:04"))
 	s.Press("ctrl+q")
-	s.WantRow(text.QuitBehind[lang.Vietnamese], "Nơi sao lưu thứ hai chưa có")
+	s.WantRow(text.QuitBehind[lang.Vietnamese], "Nơi sao lưu thứ hai chưa được")
 	s.Press("esc")
 	behind = time.Time{}
 	s.Press("down")

@@ -50,7 +50,7 @@ func (t boxes) Form(p Printing) Form {
 			Tallied:     []lang.Text{forTitle},
 			TallyInstruction: lang.Text{
 				"Mỗi phiếu hợp lệ đánh dấu X cho tên nào thì %s ở hàng ấy, từ trái sang phải; cộng khi đã đọc hết phiếu.",
-				"For each valid paper %s beside each name with an X, from left to right, and add up when all papers " +
+				"For each valid ballot paper, %s beside each name with an X, from left to right. Add up when all " +
 					"have been read.",
 			},
 		}
@@ -63,8 +63,8 @@ func (t boxes) Form(p Printing) Form {
 		TallyInstruction: lang.Text{
 			"Mỗi phiếu hợp lệ được đánh dấu ô nào thì %s ở cột ấy, từ trái sang phải; cộng khi đã đọc hết " +
 				"phiếu. Đồng ý, không đồng ý và không đánh dấu của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
-			"For each valid paper %s in the column of the box marked, from left to right, and add up when all papers " +
-				"have been read. For, against and no mark of each name must add up to the valid papers.",
+			"For each valid ballot paper, %s in the column of the box marked, from left to right. Add up when all " +
+				"have been read. For each name, the three totals must add up to the number of valid ballot papers.",
 		},
 	}
 }
@@ -116,7 +116,7 @@ func (t boxes) invalidIf(p Printing) (clauses []string) {
 func (t boxes) Rules(w Wording) (clauses []string) {
 	add := func(text lang.Text, args ...any) { clauses = append(clauses, w.T(text, args...)) }
 	if t.rule.Marks > 0 {
-		add(lang.Text{"mỗi phiếu đồng ý không quá %s tên", "at most %s name(s) marked on a paper"},
+		add(lang.Text{"mỗi phiếu đồng ý không quá %s tên", "at most %s name(s) marked on a ballot paper"},
 			w.Number(t.rule.Marks))
 	}
 	switch {
@@ -124,7 +124,7 @@ func (t boxes) Rules(w Wording) (clauses []string) {
 	case t.rule.Both == tally.BothPaper:
 		add(lang.Text{
 			"phiếu đánh dấu cả hai ô của một tên là không hợp lệ",
-			"a paper with both boxes of a name marked is invalid",
+			"a ballot paper with both boxes of a name marked is invalid",
 		})
 	default:
 		add(lang.Text{
@@ -132,10 +132,11 @@ func (t boxes) Rules(w Wording) (clauses []string) {
 		})
 	}
 	if t.rule.Blank == tally.BlankInvalid {
-		add(lang.Text{"phiếu không đánh dấu là không hợp lệ", "a blank paper is invalid"})
+		add(lang.Text{"phiếu không đánh dấu là không hợp lệ", "a blank ballot paper is invalid"})
 	} else {
 		add(lang.Text{
-			"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý", "a blank paper is valid but not a vote in favour",
+			"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý",
+			"a blank ballot paper is valid but not a vote in favour",
 		})
 	}
 	return clauses

@@ -39,8 +39,8 @@ func (t strike) Form(p Printing) Form {
 		TallyInstruction: lang.Text{
 			"Trên mỗi phiếu hợp lệ, tên còn để lại là Đồng ý, tên bị gạch là Không đồng ý: %s ở cột ấy, " +
 				"từ trái sang phải. Hai số của mỗi tên cộng lại phải bằng số phiếu hợp lệ.",
-			"On each valid paper a name that is left is For, one that is struck out Against: %s in that column, " +
-				"from left to right. The two sums of each name must add up to the valid papers.",
+			"A name that is left is For, and one struck out is Against. For each valid ballot paper, %s in that column, " +
+				"from left to right. For each name, the two totals must add up to the number of valid ballot papers.",
 		},
 	}
 }
@@ -64,7 +64,7 @@ func (t strike) Rules(w Wording) []string {
 		w.T(lang.Text{"tên không bị gạch tính là đồng ý", "a name that is not struck out counts as a vote for it"}),
 	}
 	if t.rule.Marks > 0 {
-		format := lang.Text{"mỗi phiếu để lại không quá %s tên", "at most %s name(s) left on a paper"}
+		format := lang.Text{"mỗi phiếu để lại không quá %s tên", "at most %s name(s) left on a ballot paper"}
 		clauses = append(clauses, w.T(format, w.Number(t.rule.Marks)))
 	}
 	return clauses
@@ -167,7 +167,7 @@ func (strike) Result(w Wording, v tally.Verdict) Result {
 		if n.None > 0 {
 			return againstAndUnmarkedRemark(w, n)
 		}
-		return w.T(lang.Text{"Bị gạch trên %d phiếu hợp lệ.", "Struck out on %d valid paper(s)."}, n.Disagree)
+		return w.T(lang.Text{"Bị gạch trên %d phiếu hợp lệ.", "Struck out on %d valid ballot paper(s)."}, n.Disagree)
 	}
 	if hasThirdFigure(v) {
 		return sidesResult(w, v, remark, forTitle, againstTitle, noMarkTitle)

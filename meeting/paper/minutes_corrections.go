@@ -72,9 +72,9 @@ func AmendmentText(m *meeting.Meeting, a meeting.Amendment) string {
 // to its display name.
 var letterheadFieldNames = map[string]lang.Text{
 	"superior":        {"cơ quan chủ quản", "parent body"},
-	"agency":          {"cơ quan ban hành", "issuing body"},
+	"agency":          {"cơ quan ban hành", "issuing organisation"},
 	"number":          {"số biên bản", "number of the minutes"},
-	"symbol":          {"ký hiệu biên bản", "reference of the minutes"},
+	"symbol":          {"ký hiệu biên bản", "minutes reference"},
 	"proposal_number": {"số Tờ trình", "number of the proposal"},
 	"proposal_date":   {"ngày của Tờ trình", "date of the proposal"},
 	"proposal":        {"trích yếu Tờ trình", "subject of the proposal"},

@@ -98,7 +98,7 @@ func TestDevices_ResultIncludesLateCorrection(t *testing.T) {
 	teller.Want("đã chọn 2")
 	s.term.Await("F4  Công bố kết quả")
 	s.press("f4", "f4")
-	s.term.Want("hỏi xem có đang sửa phiếu nào không")
+	s.term.Want("Hãy hỏi xem đã nhập xong chưa")
 	teller.typeKeys("\r")
 	teller.Want("Sửa phiếu 2")
 	teller.typeKeys("nham\x13")

@@ -62,6 +62,15 @@ func (s *secretary) startSharingWith(keeper data.Keeper, others tui.Peers) *devi
 	return server
 }
 
+func TestPalette_FindsInviteInEnglish(t *testing.T) {
+	t.Parallel()
+	s := newSecretary(t, 14, 0)
+	s.startDeviceServer(backup.Keep(s.store), nil)
+	s.press("ctrl+l")
+	s.pickFromList("f2", "invite")
+	s.term.Want("Which network are the other devices on?")
+}
+
 // A device is another computer that connects with a plain SSH client.
 type device struct {
 	*teatest.Terminal
@@ -187,7 +196,7 @@ func TestDevices_TwoTellersCountAndRecount(t *testing.T) {
 	s.term.Await("Minh đã vào")
 	second.Want("đã chọn 2")
 	second.typeKeys("\r")
-	second.Want("Đã kiểm lại đủ 3 phiếu: Enter giao cho thư ký")
+	second.Want("Đã kiểm lại đủ 3 phiếu. Nhấn Enter để gửi thư ký")
 	second.typeKeys("\r")
 	s.term.Await("F4  So hai lần kiểm", "Minh đã kiểm xong lần hai")
 	first.Want("Đã kiểm xong hai lần: chờ thư ký")

@@ -50,7 +50,7 @@ var (
 	HoursMinutes   = lang.Text{"%d giờ %02d phút", "%d h %02d min"}
 	OtherDay       = lang.Text{"dự kiến ngày %s", "scheduled for %s"}
 	ItemActions    = lang.Text{
-		"%d việc, đánh dấu việc đã xong: màn hình 6, phần Ý kiến chỉ đạo",
+		"Có %d việc. Đánh dấu việc đã xong ở màn hình 6, phần Ý kiến chỉ đạo.",
 		"%d action(s). To mark them as done, go to Actions on screen 6.",
 	}
 	SkippedBecause = lang.Text{"Bỏ qua: %s", "Skipped: %s"}

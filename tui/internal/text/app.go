@@ -71,20 +71,22 @@ var (
 	SecondBackupName = lang.Text{"nơi sao lưu thứ hai", "second backup location"}
 	BackupFolder     = lang.Text{"Thư mục", "Folder"}
 	BackupHint       = lang.Text{
-		"Thư mục đã có, như trên USB: hội nghị đang họp và mọi bản sao lưu có cả ở đó. Để trống: không dùng.",
+		"Chọn một thư mục có sẵn, ví dụ trên USB. Hội nghị đang họp và các bản sao lưu sẽ được chép vào đó. Để trống nếu không dùng.",
 		"An existing folder, such as on a USB stick. The current meeting and all backups are copied there. Leave it empty to turn this off.",
 	}
 	StandbyBehind = lang.Text{
-		"Nơi sao lưu thứ hai chưa có những gì ghi từ %s.", "The second backup location has not been updated since %s.",
+		"Nơi sao lưu thứ hai chưa được cập nhật kể từ %s.", "The second backup location has not been updated since %s.",
 	}
 	StandbySilent = lang.Text{
 		"Nơi sao lưu thứ hai không trả lời. Nếu máy khác đã họp tiếp, hãy cắm lại USB trước khi ghi tiếp.",
 		"The second backup location is not responding. If another computer has carried on, plug the stick in again before you record.",
 	}
 	DriveTitle = lang.Text{"Sao lưu sang USB?", "Back up to the USB stick?"}
-	DriveLine  = lang.Text{"USB đang cắm: ghi thêm vào %s?", "A USB stick is plugged in. Also save the meeting in %s?"}
-	DriveWhy   = lang.Text{
-		"Mỗi việc đã ghi có ngay ở đó: máy này hỏng thì cắm USB vào máy khác, họp tiếp.",
+	DriveLine  = lang.Text{
+		"Máy đang cắm USB. Lưu thêm một bản vào %s?", "A USB stick is plugged in. Also save the meeting in %s?",
+	}
+	DriveWhy = lang.Text{
+		"Mọi thay đổi được chép ngay sang USB. Nếu máy này hỏng, hãy cắm USB vào máy khác để họp tiếp.",
 		"Every change is copied at once. If this computer fails, you can continue on another from the stick.",
 	}
 	DriveYes    = lang.Text{"ghi sang USB", "back up to the stick"}
@@ -102,7 +104,7 @@ var (
 		"The last backup did not reach every location. Check the USB stick or disk.",
 	}
 	ClockBehind = lang.Text{
-		"Giờ máy %s, hồ sơ đã đến %s: hãy chỉnh giờ máy; giờ ghi nối tiếp hồ sơ",
+		"Đồng hồ máy chỉ %s, nhưng hồ sơ đã ghi đến %s. Hãy chỉnh lại giờ máy.",
 		"The clock shows %s, but the record has reached %s. Set the clock.",
 	}
 	ClockCorrected = lang.Text{
@@ -116,7 +118,7 @@ var (
 		"Another computer made a change first, so this is no longer possible: %s",
 	}
 	OthersChanged = lang.Text{
-		"%s đã sửa chỗ này sau khi ô này mở ra: Esc để xem, hoặc ghi lần nữa để thay.",
+		"%s vừa sửa nội dung này. Nhấn Esc để xem, hoặc lưu lần nữa để ghi đè.",
 		"%s changed this while you were editing. Press Esc to see it, or save again to replace it.",
 	}
 	KeyTurned = lang.Text{
@@ -136,12 +138,12 @@ var (
 		"Too few servers are responding. You can continue with this computer's copy.",
 	}
 	AwayInputSaved = lang.Text{
-		"Không có quá nửa số máy chủ trả lời; những gì đã nhập vẫn còn.",
+		"Không đủ quá nửa số máy chủ phản hồi. Nội dung đã nhập vẫn còn.",
 		"Too few servers are responding. Your input has been kept.",
 	}
 	AloneName  = lang.Text{"làm tiếp ở máy này", "continue here"}
 	AloneOffer = lang.Text{
-		"Enter ghi việc này và họp tiếp trong bản ở máy này, %s. Chỉ một máy nên làm vậy.",
+		"Nhấn Enter để lưu và họp tiếp bằng bản ở máy này, %s. Chỉ làm vậy trên một máy.",
 		"Press Enter to save and continue with this computer's copy, %s. Do this on one computer only.",
 	}
 	KeysWait = lang.Text{
@@ -149,7 +151,7 @@ var (
 		"Keys that you typed before this dialog opened will be applied too. If you press Esc, type them again.",
 	}
 	KeysDropped = lang.Text{
-		"Các phím gõ sau đó chưa được nhận: xem màn hình đang ở đâu rồi gõ lại.",
+		"Các phím gõ sau đó chưa được nhận. Hãy xem màn hình rồi gõ lại.",
 		"The keys that you typed since then were ignored. Check the screen, then type them again.",
 	}
 	AloneBack = lang.Text{
@@ -177,7 +179,7 @@ var (
 	HelpHere       = lang.Text{"Phím ở màn hình này", "Keys on this screen"}
 	HelpEverywhere = lang.Text{"Phím ở mọi màn hình", "Keys on every screen"}
 	HelpRehearsal  = lang.Text{
-		"Đang diễn tập: không có gì được ghi lại. Về danh sách Hội nghị (F2) để kết thúc.",
+		"Đang diễn tập nên không có gì được lưu. Muốn thoát, nhấn F2 rồi chọn “Kết thúc diễn tập”.",
 		"This is a rehearsal, so nothing is saved. To leave, press F2 and choose “End the rehearsal”.",
 	}
 	HelpData      = lang.Text{"Dữ liệu được ghi tại: %s", "Data is saved in: %s"}

@@ -23,8 +23,8 @@ var (
 	HandOverName  = lang.Text{"bàn giao cho thư ký sau", "hand over to the next secretary"}
 	HandedOver    = lang.Text{"Tệp bàn giao", "Handover file"}
 	HandedOverHow = lang.Text{
-		"Hãy chép tệp này cho thư ký kế nhiệm. Tệp gồm hồ sơ, văn bản đã xuất, điểm, việc chưa xong, câu chữ và thể lệ của cơ quan. Người nhận mở Thuky rồi chọn “Nhận bàn giao”.",
-		"Give this file to the next secretary. It contains the meeting, its documents, scores, open actions, and your wording and rules. They open Thuky and choose “Take over a meeting”.",
+		"Hãy chép tệp này cho thư ký kế nhiệm. Tệp gồm hồ sơ, văn bản đã xuất, điểm, việc chưa xong, câu chữ và thể lệ của cơ quan. Người nhận mở Thuky rồi chọn “Nhận bàn giao từ thư ký khác”.",
+		"Give this file to the next secretary. It contains the meeting, its documents, scores, open actions, and your wording and rules. They open Thuky and choose “Take over a meeting from another secretary”.",
 	}
 	HomeTakeOver = lang.Text{"nhận bàn giao từ thư ký khác", "take over a meeting from another secretary"}
 	TakeOverPick = lang.Text{
@@ -66,16 +66,18 @@ var (
 	MissingText = lang.Text{
 		"%d đơn vị đã ký giao ước chưa có nội dung", "%d member(s) signed a pledge that has no text",
 	}
-	MissingPledge       = lang.Text{"giao ước chưa có nội dung", "the pledge has no text"}
-	MissingApproval     = lang.Text{"%s: chưa ghi là đã thông qua", "%s: not recorded as approved"}
-	MissingChair        = lang.Text{"chưa có chủ trì", "no chair"}
-	MissingPresence     = lang.Text{"%s vắng mặt mà ký biên bản", "%s is absent but is due to sign the minutes"}
+	MissingPledge   = lang.Text{"giao ước chưa có nội dung", "the pledge has no text"}
+	MissingApproval = lang.Text{"%s: chưa ghi là đã thông qua", "%s: not recorded as approved"}
+	MissingChair    = lang.Text{"chưa có chủ trì", "no chair"}
+	MissingPresence = lang.Text{
+		"%s vắng mặt nhưng có tên ký biên bản", "%s is absent but is due to sign the minutes",
+	}
 	MissingSecretary    = lang.Text{"chưa có thư ký", "no secretary"}
 	MissingNumber       = lang.Text{"biên bản chưa có số", "the minutes have no number"}
 	MissingPlace        = lang.Text{"chưa ghi địa điểm", "no venue"}
 	MissingOrganisation = lang.Text{"chưa ghi tên cơ quan, tổ chức", "no organisation name"}
 	MissingSignatures   = lang.Text{
-		"%d trên %d đơn vị có mặt đã ký giao ước: màn hình 6, phần Giao ước",
+		"Mới có %d trên %d đơn vị có mặt ký giao ước. Xem màn hình 6, phần Giao ước.",
 		"Only %d of %d members present signed the pledge. See Pledge on screen 6.",
 	}
 	MissingItems = lang.Text{
@@ -83,15 +85,19 @@ var (
 		"%d item(s) not reached. To skip one, select it on screen 1 and press -.",
 	}
 	MissingMarks = lang.Text{
-		"%d đơn vị chưa điểm danh: màn hình 2", "%d member(s) not marked. Take attendance on screen 2.",
+		"%d đơn vị chưa điểm danh. Hãy điểm danh ở màn hình 2.",
+		"%d member(s) not marked. Take attendance on screen 2.",
 	}
 	MissingVote = lang.Text{
-		"%s đã chốt danh sách, chưa bỏ phiếu: màn hình 5", "%s: nominations closed without a vote. Vote on screen 5.",
+		"%s đã chốt danh sách, chưa bỏ phiếu. Hãy bỏ phiếu ở màn hình 5.",
+		"%s: nominations closed without a vote. Vote on screen 5.",
 	}
-	MissingDecision = lang.Text{"%s: chưa biểu quyết: màn hình 5", "%s: not voted on. Vote on screen 5."}
-	MissingMotion   = lang.Text{"%s: chưa biểu quyết: Esc, rồi F4", "%s: not voted on. Press Esc, then F4."}
-	MissingSeats    = lang.Text{
-		"%d chỉ tiêu còn lại của %s chưa xử lý: màn hình 5, Enter",
+	MissingDecision = lang.Text{
+		"%s: chưa biểu quyết. Hãy biểu quyết ở màn hình 5.", "%s: not voted on. Vote on screen 5.",
+	}
+	MissingMotion = lang.Text{"%s: chưa biểu quyết. Hãy nhấn Esc rồi F4.", "%s: not voted on. Press Esc, then F4."}
+	MissingSeats  = lang.Text{
+		"%d chỉ tiêu còn lại của %s chưa xử lý. Hãy nhấn Enter ở màn hình 5.",
 		"%d seat(s) unfilled for %s. Press Enter on screen 5 to settle this.",
 	}
 )

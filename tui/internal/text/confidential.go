@@ -6,7 +6,7 @@ import "thuky/meeting/lang"
 var (
 	ClosedSessionName   = lang.Text{"họp kín", "closed session"}
 	ConfidentialName    = lang.Text{"họp kín nội dung này", "make this item confidential"}
-	ConfidentialEdit    = lang.Text{"họp kín: lý do, kết quả công bố", "closed session: ground, reported outcome"}
+	ConfidentialEdit    = lang.Text{"họp kín: lý do, kết quả công bố", "closed session: reason, reported outcome"}
 	ConfidentialEnd     = lang.Text{"công khai lại nội dung họp kín", "make the confidential item public again"}
 	ConfidentialEndAsk  = lang.Text{"Công khai “%s”?", "Make “%s” public?"}
 	ConfidentialEndLine = lang.Text{
@@ -14,7 +14,7 @@ var (
 		"Everything under this item will appear in the minutes, the other documents and the room view.",
 	}
 	ConfidentialEndYes = lang.Text{"công khai", "make public"}
-	GroundLabel        = lang.Text{"Lý do họp kín", "Ground"}
+	GroundLabel        = lang.Text{"Lý do họp kín", "Reason"}
 	GroundHint         = lang.Text{
 		"Tên nội dung, giờ họp và hai ô này vẫn công khai. Phần còn lại được giữ kín.",
 		"The item's heading, its times and these two fields are public. The rest is not.",

@@ -373,7 +373,7 @@ func ParseUTCOffset(s string) (int, error) {
 	outOfRange := h < 0 || h > maxHours || m > 59
 	if err != nil || minutesErr != nil || outOfRange {
 		return 0, lang.Errorf(nil, lang.Text{
-			"“%s” không phải là múi giờ như Việt Nam, +07:00.",
+			"“%s” không phải là múi giờ. Hãy nhập như Việt Nam hoặc +07:00.",
 			"“%s” is not a time zone. Enter one such as New York or +01:00.",
 		}, s)
 	}

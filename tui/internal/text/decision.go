@@ -37,7 +37,7 @@ var (
 	}
 	LetterDate     = lang.Text{"Ngày Quyết định", "Letter date"}
 	LetterDateHint = lang.Text{
-		"%s; để trống thì biên bản chừa chỗ điền tay.", "Such as %s. Leave it empty to fill in by hand.",
+		"Ví dụ %s. Để trống thì biên bản chừa chỗ điền tay.", "Such as %s. Leave it empty to fill in by hand.",
 	}
 	LetterSigner       = lang.Text{"Người ký", "Signed by"}
 	PledgeWrite        = lang.Text{"giao ước: nhập nội dung", "enter the pledge text"}
@@ -60,7 +60,9 @@ var (
 	DirectiveOwner     = lang.Text{"Thực hiện", "Owner"}
 	DirectiveOwnerHint = lang.Text{"Người hoặc đơn vị chịu trách nhiệm.", "The person responsible."}
 	DirectiveDue       = lang.Text{"Thời hạn", "Due"}
-	DirectiveDueHint   = lang.Text{"%s, Quý I năm 2021, hoặc để trống.", "Optional. A date, such as %s, or any text."}
+	DirectiveDueHint   = lang.Text{
+		"Không bắt buộc. Ví dụ: %s, Quý I năm 2021.", "Optional. A date, such as %s, or any text.",
+	}
 	DirectiveBy        = lang.Text{"Người chỉ đạo", "Requested by"}
 	DirectiveSort      = lang.Text{"Loại", "Type"}
 	SortDirective      = lang.Text{"ý kiến chỉ đạo của Hội nghị này", "new action"}

@@ -22,7 +22,7 @@ var (
 	StationReturn = lang.Text{"mất kết nối thì vào lại bằng mã %s", "if disconnected, reconnect with code %s"}
 	StationLeave  = lang.Text{"ngắt kết nối", "disconnect"}
 	StationEnding = lang.Text{
-		"Hội nghị đã bế mạc. Ghi cho xong: đến %s máy này được ngắt.",
+		"Hội nghị đã bế mạc. Hãy ghi nốt, vì máy này sẽ ngắt kết nối lúc %s.",
 		"The meeting has closed. Finish your notes: this device disconnects at %s.",
 	}
 	StationNoCount = lang.Text{
@@ -42,7 +42,7 @@ var (
 		"Both counts are complete. Wait for the secretary to declare the result.",
 	}
 	StationAgain = lang.Text{
-		"Đã kiểm lại đủ %d phiếu: Enter giao cho thư ký", "Recounted %d ballot paper(s). Press Enter to submit.",
+		"Đã kiểm lại đủ %d phiếu. Nhấn Enter để gửi thư ký.", "Recounted %d ballot paper(s). Press Enter to submit.",
 	}
 	StationBegin = lang.Text{
 		"%d phiếu đã kiểm xong lần một. Nhận tập phiếu rồi bấm Enter để kiểm lần hai.",
@@ -52,8 +52,10 @@ var (
 		"Đang kiểm lần một: %d trên %d phiếu. Thiếu phiếu thì báo thư ký bắt đầu lần hai.",
 		"First count in progress: %d of %d ballot paper(s). If any are missing, ask the secretary to start the second count.",
 	}
-	StationNext   = lang.Text{"kiểm tiếp: %s", "count next: %s"}
-	StationAll    = lang.Text{"Đã nhập đủ %d phiếu: chờ thư ký", "Entered %d ballot paper(s). Wait for the secretary."}
+	StationNext = lang.Text{"kiểm tiếp: %s", "count next: %s"}
+	StationAll  = lang.Text{
+		"Đã nhập đủ %d phiếu. Hãy chờ thư ký.", "Entered %d ballot paper(s). Wait for the secretary.",
+	}
 	StationSecond = lang.Text{
 		"Người thứ hai đang kiểm lại tập phiếu này.", "The second teller is recounting these ballot papers.",
 	}
@@ -64,7 +66,7 @@ var (
 	RemoteName   = lang.Text{"mời máy khác", "invite other devices"}
 	RemoteEnd    = lang.Text{"ngắt mọi máy khác", "disconnect all devices"}
 	RemoteEnding = lang.Text{
-		"Trang cho phòng họp tắt; vào lại phải có mã mới.",
+		"Trang cho phòng họp sẽ tắt. Các máy cần mã mới để vào lại.",
 		"The browser room view will close. Devices will need a new code to reconnect.",
 	}
 	RemoteEnded   = lang.Text{"Đã ngắt mọi máy khác.", "All devices are disconnected."}
@@ -113,7 +115,7 @@ var (
 	GuestCode    = lang.Text{"Xem lại cách vào và mã", "Show the instructions and code"}
 	GuestDismiss = lang.Text{"cho ra", "disconnect"}
 
-	GuestDismissed = lang.Text{"%s phải có mã mới mới vào lại được.", "%s will need a new code to reconnect."}
+	GuestDismissed = lang.Text{"%s sẽ cần mã mới để vào lại.", "%s will need a new code to reconnect."}
 	Presences      = []lang.Text{
 		{"chưa vào", "not connected yet"},
 		{"đang chờ cho vào", "waiting to be let in"},

@@ -19,15 +19,15 @@ var (
 	PickNone   = lang.Text{"Không tìm thấy.", "No matches."}
 	PickCount  = lang.Text{"%d trên %d", "%d of %d"}
 	PickNearly = lang.Text{
-		"Có phải %s? ↓ để chọn; Enter lần nữa giữ như đã gõ.",
+		"Có phải %s? Nhấn ↓ để chọn, hoặc Enter để giữ như đã gõ.",
 		"Did you mean %s? Press ↓ to choose it, or Enter to keep yours.",
 	}
 	PickStranger = lang.Text{
-		"Không ai trong danh sách có tên ấy. Enter lần nữa giữ như đã gõ.",
+		"Tên này không có trong danh sách. Nhấn Enter lần nữa để vẫn dùng.",
 		"That name is not in the list. Press Enter again to use it anyway.",
 	}
 	PickAmbiguous = lang.Text{
-		"Có nhiều tên khớp. ↓ để chọn tên khác; Enter lần nữa lấy tên đầu.",
+		"Có nhiều tên khớp. Nhấn ↓ để chọn, hoặc Enter để lấy tên đầu.",
 		"Several names match. Press ↓ to choose, or Enter for the first.",
 	}
 	PickDropped = lang.Text{"Chưa ghi “%s”.", "“%s” was not recorded."}
@@ -41,7 +41,7 @@ var (
 		"That command failed with an internal error (%v). Press Enter to continue.",
 	}
 	CrashInView = lang.Text{
-		"Chương trình có lỗi, không vẽ được chỗ này (%v). Những gì đã ghi vẫn còn. Nhấn Esc hoặc Tab để sang chỗ khác.",
+		"Chương trình có lỗi nên không hiện được màn hình này (%v). Những gì đã ghi vẫn còn. Nhấn Esc hoặc Tab để sang chỗ khác.",
 		"This screen cannot be shown because of an internal error (%v). Your record is safe. Press Esc or Tab to leave it.",
 	}
 	OfferKey      = lang.Text{"  (phím → để nhận)", "  (press → to accept)"}
@@ -87,7 +87,7 @@ var (
 	KeyImportRow       = lang.Text{"lấy dòng", "include row"}
 	KeyLeaveRow        = lang.Text{"bỏ dòng %d", "skip row %d"}
 	KeyCheck           = lang.Text{"chỗ cần xem", "next problem"}
-	KeyHeadings        = lang.Text{"tên cột đây", "header row"}
+	KeyHeadings        = lang.Text{"dòng tên cột", "header row"}
 	KeyWorksheet       = lang.Text{"trang khác", "worksheet"}
 	KeyEncoding        = lang.Text{"bảng mã", "encoding"}
 )

@@ -139,11 +139,11 @@ var errorSentences = map[error]lang.Text{
 		"Nothing was pasted. Open a note or a form first.",
 	},
 	ErrSeveral: {
-		"“%v” có trong %v tên: gõ thêm cho rõ. Enter lần nữa thì giữ nguyên.",
+		"“%v” có trong %v tên. Hãy gõ thêm, hoặc nhấn Enter lần nữa để giữ nguyên.",
 		"“%v” matches %v names. Type more, or press Enter again to keep it.",
 	},
 	ErrNoMember: {
-		"Chưa thấy ai tên “%v”: sửa lại cho đúng. Enter lần nữa thì giữ nguyên.",
+		"Chưa thấy ai tên “%v”. Hãy sửa, hoặc nhấn Enter lần nữa để giữ nguyên.",
 		"“%v” is not in the list. Correct it, or press Enter again to keep it.",
 	},
 	ErrLetters: {"“%v” không phải là tên.", "“%v” is not a name."},
@@ -164,7 +164,7 @@ var errorSentences = map[error]lang.Text{
 	},
 	ErrNumber: {"“%v” không phải là số nguyên.", "“%v” is not a whole number."},
 	ErrQuorum: {
-		"“%v”: hãy ghi như 2/3, > 1/2, 5 hay 1/5, ít nhất 10.",
+		"“%v” không hợp lệ. Hãy ghi như “5”, “> 1/2” hoặc “1/5, ít nhất 10”.",
 		"“%v” is not a quorum. Try “5”, “> 1/2” or “1/5, at least 10”.",
 	},
 	ErrFraction: {"“%v” không phải là phân số như 1/2.", "“%v” is not a fraction such as 1/2."},
@@ -190,7 +190,7 @@ var errorSentences = map[error]lang.Text{
 	},
 	ErrNoPaper: {"Không có phiếu nào nữa.", "There are no more ballot papers."},
 	ErrPaperUnder: {
-		"Máy khác đã nhập phiếu sau đó: PgUp đến phiếu ấy để sửa.",
+		"Máy khác đã nhập thêm phiếu. Hãy nhấn PgUp để tìm và sửa phiếu của bạn.",
 		"Another computer has entered more ballot papers. Press PgUp to find and correct yours.",
 	},
 	ErrWritten: {
@@ -207,7 +207,7 @@ var errorSentences = map[error]lang.Text{
 	},
 	ErrEdge: {"Đã ở đầu hoặc cuối danh sách.", "It cannot move any further."},
 	ErrOutside: {
-		"Phần dán vào rộng hơn bảng: đặt con trỏ ở ô đầu rồi dán lại; chưa ô nào thay đổi.",
+		"Phần dán vào rộng hơn bảng nên chưa ô nào thay đổi. Hãy chọn ô đầu rồi dán lại.",
 		"The pasted cells do not fit, so nothing changed. Select the first cell and paste again.",
 	},
 	ErrNoCriteria: {
@@ -257,12 +257,13 @@ var errorSentences = map[error]lang.Text{
 		"Đã đủ số máy kết nối. Hãy ngắt bớt một máy trước.", "Too many devices are connected. Disconnect one first.",
 	},
 	ErrTooMuch: {
-		"Đoạn dán quá dài nên đã bỏ: dán đoạn ngắn hơn.", "That text is too long to paste. Paste a shorter part.",
+		"Đoạn này quá dài, không dán được. Hãy dán đoạn ngắn hơn.",
+		"That text is too long to paste. Paste a shorter part.",
 	},
 	ErrRehearsal: {"Hãy kết thúc diễn tập trước.", "End the rehearsal first."},
 
 	meeting.ErrNotRunning: {
-		"Hội nghị chưa khai mạc (màn hình 1, Enter).",
+		"Hội nghị chưa khai mạc. Hãy nhấn Enter ở màn hình 1.",
 		"The meeting has not opened. To open it, press Enter on screen 1.",
 	},
 	meeting.ErrAdjourned: {
@@ -274,23 +275,24 @@ var errorSentences = map[error]lang.Text{
 		"A declared result can only be corrected (F6) or voided, with a reason.",
 	},
 	meeting.ErrNoDuty: {
-		"Kết quả bình xét không phải là việc để giao: thêm quyết định riêng bằng +.",
+		"Không giao việc từ kết quả bình xét được. Nhấn + để thêm quyết định riêng.",
 		"An award cannot be assigned. Press + to add a separate resolution.",
 	},
 	meeting.ErrPlanFixed: {
-		"Đã khai mạc thì không xóa mục: phím - để bỏ qua.",
+		"Đã khai mạc nên không xóa mục được. Nhấn - để bỏ qua mục.",
 		"Items cannot be removed after the meeting opens. Press - to skip one.",
 	},
 	meeting.ErrNominationsClosed: {
-		"Danh sách đã chốt: mở lại trước (màn hình 4, Space).",
+		"Danh sách đã chốt. Muốn mở lại, hãy nhấn Space ở màn hình 4.",
 		"Nominations are closed. To reopen them, press Space on screen 4.",
 	},
 	meeting.ErrNominationsOpen: {
-		"Danh sách đề cử %v chưa chốt (màn hình 4, Space).",
+		"Danh sách đề cử %v chưa chốt. Nhấn Space ở màn hình 4.",
 		"Nominations for %v are still open. To close them, press Space on screen 4.",
 	},
 	meeting.ErrNoTellers: {
-		"Chưa có Tổ kiểm phiếu (màn hình 2, phần Điều hành).", "No tellers yet. Add them under Officers on screen 2.",
+		"Chưa có Tổ kiểm phiếu. Hãy thêm ở màn hình 2, phần Điều hành.",
+		"No tellers yet. Add them under Officers on screen 2.",
 	},
 	tally.ErrSecretRecusal: {
 		"Phiếu kín không cho biết ai bỏ, nên không thể loại đơn vị khỏi việc bỏ phiếu cho chính mình.",

@@ -21,7 +21,7 @@ func sentinelErrors(t *testing.T, dir string) (withoutSentence []string, sentenc
 	for _, file := range parseGoFiles(t, dir) {
 		ast.Inspect(file, func(n ast.Node) bool {
 			if value, ok := n.(*ast.ValueSpec); ok && strings.HasPrefix(value.Names[0].Name, "Err") {
-				texts := textLiteralsIn(value)
+				texts := textLiteralsIn(value, stringLiteral)
 				sentences = append(sentences, texts...)
 				if len(texts) == 0 {
 					withoutSentence = append(withoutSentence, value.Names[0].Name)

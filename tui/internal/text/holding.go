@@ -23,7 +23,7 @@ var (
 		"Optional. The proxy does not count while its holder is absent.",
 	}
 	InstructionsLabel = lang.Text{"Lời dặn", "Instructions"}
-	InstructionsHint  = lang.Text{"Không bắt buộc. Không in vào văn bản.", "Optional. No document prints them."}
+	InstructionsHint  = lang.Text{"Không bắt buộc. Không in vào văn bản.", "Optional. Not printed in any document."}
 	HoldingScopeLabel = lang.Text{"Tính cho", "Counts on"}
 	EveryVote         = lang.Text{"mọi lần biểu quyết", "every vote"}
 	HoldingOfOne      = lang.Text{"%s: %s", "%s: %s"}

@@ -84,7 +84,7 @@ var (
 	}
 	AfterPlain = lang.Text{ // for a meeting without elections or awards
 		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d việc cần theo dõi.",
-		"Taken from the last meeting: %d member(s), %d item(s), %d action(s).",
+		"Copied from the last meeting: %d member(s), %d item(s), %d action(s).",
 	}
 	RosterTitle = lang.Text{"Lấy từ tệp %s", "Import from %s"}
 	RosterPick  = lang.Text{
@@ -174,7 +174,7 @@ var (
 
 	RosterEncoding = lang.Text{"Chưa rõ bảng mã của %s: chọn một", "Choose the encoding of %s"}
 	RosterPickNone = lang.Text{
-		"Dán đường dẫn tệp; lệnh thuky template ghi ra tệp mẫu để điền",
+		"Hãy dán đường dẫn tệp. Cần tệp mẫu thì chạy “thuky template”.",
 		"Paste the path of a file. For a blank list, run “thuky template”.",
 	}
 )

@@ -17,6 +17,7 @@ var (
 	QuorumMissing   = lang.Text{"! thiếu %d", "! %d more needed"}
 	UnitsNone       = lang.Text{"Chưa có đơn vị nào. Nhấn + để thêm.", "No members yet. Press + to add one."}
 	FindName        = lang.Text{"tìm tên", "find a name"}
+	NotMarkedYet    = lang.Text{"Chưa điểm danh", "Not marked yet"}
 	StillMissing    = lang.Text{"Còn thiếu", "Still missing"}
 	CueQuorum       = lang.Text{
 		"Có mặt %d trên %d đơn vị, đủ điều kiện tiến hành Hội nghị.",

@@ -71,11 +71,13 @@ var (
 		"Hội nghị tiếng Việt dùng nền đỏ chữ vàng, trừ khi bạn dùng giao diện sáng hoặc tương phản cao.",
 		"Red and gold for a meeting in Vietnamese, unless you use the light or high-contrast theme.",
 	}
-	RoomFollow       = lang.Text{"Theo diễn biến hội nghị", "Follow the meeting"}
-	RoomText         = lang.Text{"Thông báo…", "Show a message…"}
-	RoomPause        = lang.Text{"Giải lao…", "Announce a break…"}
-	RoomTextAsk      = lang.Text{"Lời nhắn", "Message"}
-	RoomTextHint     = lang.Text{"Phòng họp thấy lời này khi ghi xong.", "The room sees the message when you save it."}
+	RoomFollow   = lang.Text{"Theo diễn biến hội nghị", "Follow the meeting"}
+	RoomText     = lang.Text{"Thông báo…", "Show a message…"}
+	RoomPause    = lang.Text{"Giải lao…", "Announce a break…"}
+	RoomTextAsk  = lang.Text{"Lời nhắn", "Message"}
+	RoomTextHint = lang.Text{
+		"Phòng họp sẽ thấy lời nhắn khi bạn lưu.", "The room sees the message when you save it.",
+	}
 	RoomMinutes      = lang.Text{"Số phút", "Minutes"}
 	RoomBreakText    = lang.Text{"Nội dung hiển thị", "Text to show"}
 	RoomBehindSlide  = lang.Text{"F12", "F12"}
@@ -87,7 +89,7 @@ var (
 var (
 	CountVisibilityLabel = lang.Text{"Khi kiểm phiếu, phòng thấy", "During the count, show"}
 	CountVisibilityHint  = lang.Text{
-		"← → chọn. Số phiếu mà phòng không thấy thì màn hình này cũng giấu đến khi công bố.",
+		"Nhấn ← hoặc → để chọn. Số phiếu ẩn với phòng họp cũng ẩn ở đây đến khi công bố.",
 		"Press ← or → to choose. Totals hidden from the room are also hidden here until declared.",
 	}
 	GuestIntroduce    = lang.Text{"Giới thiệu đại biểu: %s", "Introduce a guest: %s"}
@@ -108,7 +110,7 @@ var (
 var CountVisibilities = map[string]lang.Text{
 	"":        {"từng phiếu", "each ballot paper"},
 	"number":  {"chỉ số phiếu đã kiểm", "progress only"},
-	"nothing": {"không gì cả, đến khi công bố", "nothing until declared"},
+	"nothing": {"không hiện đến khi công bố", "nothing until declared"},
 }
 
 // Names of the scenes of the room view.

@@ -14,7 +14,7 @@ var (
 	SearchItem    = lang.Text{"mục nghị trình", "agenda item"}
 	SearchText    = lang.Text{"trong biên bản", "in the minutes"}
 	SearchHint    = lang.Text{
-		"Tên đơn vị, người, danh hiệu, quyết định, ý kiến chỉ đạo, tên mục, chữ trong biên bản; thêm năm để thu hẹp: “thanh tra 2020”.",
+		"Tìm theo tên đơn vị, người, danh hiệu, quyết định, ý kiến chỉ đạo, tên mục hoặc chữ trong biên bản. Có thể thêm năm, như “thanh tra 2020”.",
 		"Search names, elections, awards, resolutions, actions, agenda items and minutes. Add a year to narrow the search, as in “treasurer 2025”.",
 	}
 )
@@ -94,6 +94,7 @@ var (
 	DeletedName   = lang.Text{"Đã xóa hội nghị", "Meeting deleted"}
 	DeletedBackup = lang.Text{"Bản sao lưu trước khi xóa:", "Backup saved before deletion:"}
 	DeletedBack   = lang.Text{
-		"Muốn lấy lại: đóng chương trình, rồi gõ hai lệnh", "To restore it, quit thuky and run these commands:",
+		"Muốn khôi phục, hãy đóng chương trình rồi gõ hai lệnh sau:",
+		"To restore it, quit thuky and run these commands:",
 	}
 )

@@ -217,7 +217,8 @@ var (
 	MotionSubmit  = lang.Text{"ghi sẵn nội dung biểu quyết", "add a motion for later"}
 	MotionAnother = lang.Text{"Thêm một nội dung", "Another motion"}
 	MotionChange  = lang.Text{
-		"Enter để sửa. Xóa hết chữ là bỏ nội dung này.", "Press Enter to edit. To remove the motion, delete its text.",
+		"Nhấn Enter để sửa. Muốn bỏ nội dung này, hãy xóa hết chữ.",
+		"Press Enter to edit. To remove the motion, delete its text.",
 	}
 	MotionsWaiting      = lang.Text{"Sẽ biểu quyết", "To be voted on"}
 	MotionsInTurn       = lang.Text{"Biểu quyết lần lượt từng nội dung", "One motion at a time"}
@@ -252,7 +253,7 @@ var (
 	CastingFor       = lang.Text{"chủ trì đồng ý", "the Chair votes in favour"}
 	CastingAgainst   = lang.Text{"chủ trì không đồng ý", "the Chair votes against"}
 	CastingWait      = lang.Text{
-		"Hai bên bằng nhau, chủ trì quyết định. +: đồng ý; -: không đồng ý.",
+		"Hai bên bằng nhau, chủ trì quyết định. Nhấn + (đồng ý) hoặc - (không).",
 		"Tied. For the Chair's casting vote, press + (in favour) or - (against).",
 	}
 	CastingGiven     = lang.Text{"Chủ trì quyết định.", "By the Chair’s casting vote."}
@@ -273,12 +274,12 @@ var (
 	PaperOn          = lang.Text{"phiếu sau", "next ballot paper"}
 	PaperReturn      = lang.Text{"về phiếu đang nhập", "back to the current ballot paper"}
 	DeclareTeller    = lang.Text{
-		"%s nhập phiếu ở máy khác: hỏi xem có đang sửa phiếu nào không.",
+		"%s nhập phiếu ở máy khác. Hãy hỏi xem đã nhập xong chưa.",
 		"%s is counting on another device. Check that they have finished.",
 	}
 	PaperElsewhere = lang.Text{"%s nhập phiếu ở máy khác", "%s is counting on another device"}
 	RecountAll     = lang.Text{
-		"Đã kiểm lại đủ %d phiếu: Enter so hai lần kiểm", "Recounted %d ballot paper(s). Press Enter to compare.",
+		"Đã kiểm lại đủ %d phiếu. Nhấn Enter để đối chiếu.", "Recounted %d ballot paper(s). Press Enter to compare.",
 	}
 	CountHere  = lang.Text{"nhập phiếu ở máy này", "count on this computer"}
 	PaperAnew  = lang.Text{"Đánh dấu lại phiếu này từ đầu.", "Enter this ballot paper again."}
@@ -308,17 +309,18 @@ var (
 	}
 	HeardAgree     = lang.Text{"Đồng ý: %d, là tất cả còn lại.", "In favour: %d (everyone else)."}
 	HeardDisagree  = lang.Text{"Không đồng ý: %d, là tất cả còn lại.", "Against: %d (everyone else)."}
-	HeardNone      = lang.Text{"Không ý kiến: %d? Enter để nhận.", "Abstained: %d? Press Enter to confirm."}
+	HeardNone      = lang.Text{"Không ý kiến: %d? Nhấn Enter để xác nhận.", "Abstained: %d? Press Enter to confirm."}
 	HeardUncounted = lang.Text{
-		"%d đồng ý; %d còn lại không đếm, vì dù thế nào kết quả cũng vậy.",
+		"%d đồng ý; %d còn lại không cần đếm vì không làm thay đổi kết quả.",
 		"%d in favour. The other %d need not be counted: they cannot change the result.",
 	}
 	HeardAsked = lang.Text{
-		"Kết quả còn tùy %d còn lại: Enter hỏi tiếp.", "The result depends on the other %d. Press Enter to count them.",
+		"Kết quả còn tùy %d ý kiến nữa. Nhấn Enter để đếm tiếp.",
+		"The result depends on the other %d. Press Enter to count them.",
 	}
 	AgainstAsk  = lang.Text{"Bao nhiêu không đồng ý?", "How many were against?"}
 	AgainstHint = lang.Text{
-		"%d đồng ý, còn %d. Tất cả còn lại không đồng ý: *",
+		"%d đồng ý, còn %d. Nếu số còn lại đều không đồng ý, hãy gõ *",
 		"%d in favour, %d remaining. If all of them are against, type *",
 	}
 	Declare      = lang.Text{"công bố kết quả", "declare the result"}
@@ -401,7 +403,8 @@ var (
 	StateCounting = lang.Text{"đang kiểm phiếu", "counting"}
 	PapersOf      = lang.Text{"%d/%d phiếu", "%d/%d counted"}
 	PaperAll      = lang.Text{
-		"Đã nhập đủ %d phiếu: Enter xem kết quả", "Entered all %d ballot paper(s). Press Enter for the result.",
+		"Đã nhập đủ %d phiếu. Nhấn Enter để xem kết quả.",
+		"Entered all %d ballot paper(s). Press Enter for the result.",
 	}
 )
 
@@ -512,7 +515,7 @@ var (
 	RecountDone   = lang.Text{"Kiểm lần hai: %d phiếu, lệch %d", "Second count: %d ballot paper(s), %d different"}
 	RecountAgreed = lang.Text{"Kiểm lần hai: %d phiếu, đã thống nhất", "Second count: %d ballot paper(s), agreed"}
 	DifferHead    = lang.Text{
-		"Hai lần kiểm lệch nhau ở các phiếu sau. Enter: thống nhất từng phiếu.",
+		"Hai lần kiểm lệch nhau ở các phiếu sau. Nhấn Enter để thống nhất.",
 		"The counts differ on these ballot papers. Press Enter to resolve each.",
 	}
 	DifferSettle   = lang.Text{"thống nhất phiếu số %d", "resolve ballot paper %d"}
@@ -525,7 +528,8 @@ var (
 	SettleSeat     = lang.Text{"Chỉ tiêu %d", "Seat %d"}
 	SettleHint     = lang.Text{"Nhấn ← hoặc → để chọn tên.", "Press ← or → to choose a name."}
 	SettleWarning  = lang.Text{
-		"Phòng họp thấy ngay, biên bản ghi như trên.", "This appears in the room view at once, and in the minutes.",
+		"Kết quả này hiện ngay cho phòng họp và được ghi vào biên bản.",
+		"This appears in the room view at once, and in the minutes.",
 	}
 	SettleWitness  = lang.Text{"Người chứng kiến", "Witnesses"}
 	Settled        = lang.Text{"Đã xử lý: %s. %s", "Settled: %s. %s"}

@@ -27,6 +27,8 @@ type namedText struct {
 	name string
 	file string // relative to moduleRoot
 	text lang.Text
+
+	inMethod bool // the declaration is a method, whose calls are not tracked
 }
 
 // textSources matches the files, relative to moduleRoot, that have texts for
@@ -74,16 +76,17 @@ func namedTextsIn(t *testing.T, file string) (texts []namedText) {
 	}
 	ast.Inspect(source, func(n ast.Node) bool {
 		var name string
+		var inMethod bool
 		switch n := n.(type) {
 		case *ast.ValueSpec:
 			name = n.Names[0].Name
 		case *ast.FuncDecl:
-			name = n.Name.Name
+			name, inMethod = n.Name.Name, n.Recv != nil
 		default:
 			return true
 		}
 		for _, text := range textLiteralsIn(n, joinedLiterals) {
-			texts = append(texts, namedText{name, file, text})
+			texts = append(texts, namedText{name, file, text, inMethod})
 		}
 		return false
 	})
@@ -114,20 +117,40 @@ var bannedTerms = map[string]string{
 
 // allowedPhrases matches placeholders, and phrases in which a banned term is
 // correct.
-var allowedPhrases = regexp.MustCompile(`(?i)\{\w+\}|--\w+|ballot papers?|(attendance|sign-in|tally) sheet`)
+var allowedPhrases = regexp.MustCompile(
+	`(?i)\{\w+\}|--\w+|“unit”|the cluster %s|ballot papers?|(attendance|sign-in|tally) sheet`)
 
-// searchTerms names the lists of words that users may type. They are never
-// shown, and include old terms on purpose.
-var searchTerms = []string{"Synonyms"}
+// exemptTexts names the declarations that keep old terms on purpose: words that
+// users may type, stored keys, file names, and rows that scripts read.
+var exemptTexts = []string{"Synonyms", "kindsByDevice", "documentFileNames", "fingerprintRow", "rowStates"}
 
 func TestTexts_UseGlossaryTerms(t *testing.T) {
-	texts := slices.DeleteFunc(screenTexts(t), func(n namedText) bool { return slices.Contains(searchTerms, n.name) })
+	texts := slices.DeleteFunc(screenTexts(t), func(n namedText) bool { return slices.Contains(exemptTexts, n.name) })
 	for term, instead := range bannedTerms {
 		pattern := regexp.MustCompile(`(?i)\b(` + term + `)\b`)
 		for _, n := range texts {
 			english := n.text[lang.English]
 			if found := pattern.FindString(allowedPhrases.ReplaceAllString(english, "")); found != "" {
 				t.Errorf("%s: %s: %q says %q; use %s", n.file, n.name, english, found, instead)
+			}
+		}
+	}
+}
+
+// chosenLabelPattern captures the label that a text tells the user to choose.
+var chosenLabelPattern = regexp.MustCompile(`(?i)(?:choose|chọn(?: lại)?) “([^”%]+)”`)
+
+func TestTexts_QuoteLabelsThatExist(t *testing.T) {
+	texts := screenTexts(t)
+	for _, n := range texts {
+		for l, s := range n.text {
+			for _, match := range chosenLabelPattern.FindAllStringSubmatch(s, -1) {
+				startsWithLabel := func(other namedText) bool {
+					return strings.HasPrefix(strings.ToLower(other.text[l]), strings.ToLower(match[1]))
+				}
+				if !slices.ContainsFunc(texts, startsWithLabel) {
+					t.Errorf("%s: %s quotes %q, which is not a label", n.file, n.name, match[1])
+				}
 			}
 		}
 	}
@@ -141,7 +164,7 @@ func TestTexts_AreAllUsed(t *testing.T) {
 	list.WriteString("name\tdeclared in\tEnglish\tVietnamese\tused in\n")
 	for _, n := range screenTexts(t) {
 		files := uses[filepath.Base(filepath.Dir(n.file))+"."+n.name]
-		if len(files) < 2 { // the declaration counts as one use
+		if len(files) < 2 && !n.inMethod { // the declaration counts as one use
 			t.Errorf("%s: %s is never used", n.file, n.name)
 		}
 		files = slices.Clone(files)

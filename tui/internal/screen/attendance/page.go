@@ -127,7 +127,7 @@ func attendeeLabel(c *ui.Context, u *meeting.Unit) string {
 // once the roll call has started and only a few remain.
 func unmarkedMembersPassage(c *ui.Context) widget.Passage {
 	const maxListed = 6
-	p := widget.Passage{Title: c.T(text.StillMissing), WideOnly: true}
+	p := widget.Passage{Title: c.T(text.NotMarkedYet), WideOnly: true}
 	if n := c.Meeting.Counted(meeting.Unmarked); n <= maxListed && n < len(c.Meeting.Units) {
 		for _, u := range people.UnmarkedMembers(c) {
 			p.Lines = append(p.Lines, widget.Warning.Span("? "+u.Name))

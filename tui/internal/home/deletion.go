@@ -109,7 +109,7 @@ func (l *List) finishDeletion(f widget.Frame, id, title, backup string, err erro
 	l.cursor = min(l.cursor, len(l.Meetings)+1)
 	archive := id + ".jsonl"
 	lines := []string{
-		title, "", f.T(text.DeletedBackup), backup, "", f.T(text.DeletedBack) + ":",
+		title, "", f.T(text.DeletedBackup), backup, "", f.T(text.DeletedBack),
 		`thuky --db "` + backup + `" archive ` + id + " --out " + archive,
 		`thuky --db "` + l.records.Path() + `" restore ` + archive,
 	}

@@ -12,8 +12,8 @@ import (
 )
 
 // readDocument returns the tables of a DOCX file as one worksheet, below the
-// letterhead. Other paragraphs leave an empty row. There are no merged cells,
-// because package docx splits them as a CSV file does.
+// letterhead. An empty row follows each table, and later paragraphs are left out.
+// There are no merged cells, because package docx splits them as a CSV file does.
 func (b *book) readDocument(raw []byte) ([]roster.Sheet, [][]cellRange, error) {
 	document, err := docx.Read(bytes.NewReader(raw), int64(len(raw)))
 	switch {
@@ -22,7 +22,7 @@ func (b *book) readDocument(raw []byte) ([]roster.Sheet, [][]cellRange, error) {
 	case err != nil:
 		return nil, nil, errors.Join(ErrDocument, err)
 	}
-	blocks := unwrapLayoutTables(document.Blocks, len(longestTable(document.Blocks).Rows))
+	blocks := unwrapLayoutTables(document.Blocks, longestTable(document.Blocks))
 	first := slices.IndexFunc(blocks, func(block docx.Block) bool {
 		_, isTable := block.(docx.Table)
 		return isTable
@@ -56,16 +56,20 @@ func longestTable(blocks []docx.Block) (longest docx.Table) {
 
 // unwrapLayoutTables replaces the tables that only position a letterhead or
 // signatures with their contents. Such a table has one row, or has two and lies
-// before a longer table. listRows is the length of the longest table.
-func unwrapLayoutTables(blocks []docx.Block, listRows int) (unwrapped []docx.Block) {
+// before list, the longest table. A row with the columns of list and no stacked
+// lines is kept, because it may be a part of list that a page break cut off.
+func unwrapLayoutTables(blocks []docx.Block, list docx.Table) (unwrapped []docx.Block) {
 	const maxLayoutColumns = 3
 	listSeen := false
 	for _, block := range blocks {
 		t, isTable := block.(docx.Table)
-		isList := isTable && len(t.Rows) == listRows
+		isList := isTable && len(t.Rows) == len(list.Rows)
 		listSeen = listSeen || isList
 		isLetterhead := len(t.Rows) == 2 && !listSeen && len(t.Rows[0]) <= maxLayoutColumns && hasStackedLines(t)
-		if len(t.Rows) != 1 && !isLetterhead {
+		isPartOfList := len(t.Rows) == 1 && len(list.Rows) > 1 && len(t.Rows[0]) == len(list.Rows[len(list.Rows)-1]) &&
+			!hasStackedLines(t)
+		isLayout := len(t.Rows) == 1 || isLetterhead
+		if isPartOfList || !isLayout {
 			unwrapped = append(unwrapped, block)
 			continue
 		}

@@ -88,11 +88,20 @@ func TestRead_OpenDocumentSpreadsheet(t *testing.T) {
 
 func TestRead_WordTable(t *testing.T) {
 	body := wordTable("SỞ MẪU\nKHỐI 1|Độc lập") + wordParagraphs("Danh sách") +
-		wordTable("STT|Đơn vị", "1|Phòng\nMột", "2|Phòng Hai") + wordParagraphs("Hết") + wordTable("Nơi nhận|Ký tên")
+		wordTable("STT|Đơn vị", "1|Phòng\nMột", "2|Phòng Hai") + wordParagraphs("Hết") + wordTable("Nơi nhận\nLưu|Ký tên")
 	sheets, err := data.Parse(newDOCX(t, body), data.Auto)
 	must(t, err)
 	const want = "1:SỞ MẪU 2:KHỐI 1 3:Độc lập 4:Danh sách 5:STT|Đơn vị 6:1|Phòng Một 7:2|Phòng Hai"
 	if got := describeLines(sheets[0]); got != want {
+		t.Error(got)
+	}
+}
+
+func TestRead_KeepsSingleRowsOfSplitWordTable(t *testing.T) {
+	body := wordTable("STT|Đơn vị") + wordTable("1|Vụ A", "2|Vụ B") + wordParagraphs("Trang 2") + wordTable("3|Vụ C")
+	sheets, err := data.Parse(newDOCX(t, body), data.Auto)
+	must(t, err)
+	if got := describeLines(sheets[0]); got != "1:STT|Đơn vị 3:1|Vụ A 4:2|Vụ B 6:3|Vụ C" {
 		t.Error(got)
 	}
 }

@@ -88,8 +88,11 @@ func (b Beginning) Title() string { return b.m.Info.Title }
 func (b Beginning) Info() meeting.Info { return b.m.Info }
 
 // Refused returns an error if the member list has rows but none can be
-// imported.
+// imported, or if it does not say which column lists the organisations.
 func (b Beginning) Refused() error {
+	if err := b.Plan.Roster.CheckMemberColumn(); err != nil {
+		return err
+	}
 	if n := len(b.Plan.Entries); n > 0 && b.Plan.Count(units.Refused) == n {
 		return lang.Errorf(units.ErrInput, lang.Text{
 			"Không lấy được dòng nào. Hãy sửa các lỗi nêu trên rồi lấy lại từ tệp.",

@@ -63,6 +63,11 @@ func TestBegin_MatchesListToPlannedMeeting(t *testing.T) {
 	if !errors.Is(none.Refused(), units.ErrInput) {
 		t.Errorf("%v", none.Refused())
 	}
+	unnamed, err := d.Begin("", "", parseRoster(t, "Nhóm,Họ và tên\nNội,Lê Một\nNgoại,Lê Hai\n"), now)
+	must(t, err)
+	if !errors.Is(unnamed.Refused(), units.ErrNoHeader) {
+		t.Errorf("an unknown column before the representatives: %v", unnamed.Refused())
+	}
 }
 
 // In English, a list creates an English meeting in the caller's time zone.

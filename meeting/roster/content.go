@@ -143,6 +143,11 @@ func (e evidence) hasGivenNames() bool {
 	return e.content == singleWord && (e.commonNames || e.common >= enough)
 }
 
+// isTelling reports whether the cells are of a type that a heading rarely is.
+func (e evidence) isTelling() bool {
+	return !slices.Contains([]content{noContent, otherText, singleWord}, e.content)
+}
+
 // hasNoWords reports whether several cells show that the column holds numbers,
 // codes or addresses.
 func (e evidence) hasNoWords() bool {
@@ -168,6 +173,8 @@ func applyContent(columns []Column) {
 		case c.explicit:
 		case c.cells.content == networkAddress && (open || c.Field == Phone): // "Contact"
 			c.Field, c.recognised = Ignored, true
+		case c.isPersonName && c.part != wholeName && c.cells.hasNoWords(): // years under "Last"
+			c.Field, c.isPersonName = Ignored, false
 		case c.cells.content == phoneNumber && (open || c.Field == Number) && !has(Phone):
 			c.infer(Phone)
 		case c.cells.content == honorificText && open && !has(Honorific):

@@ -1,6 +1,7 @@
 package roster_test
 
 import (
+	"errors"
 	"strconv"
 	"strings"
 	"testing"
@@ -142,6 +143,65 @@ func TestNewPlan_ReportsDoubtfulMemberColumn(t *testing.T) {
 		"Ward;Councillor\nNorth;Alma Reed\nSouth;Boris Quill": "North | South | Councillor? unknown",
 		"Nhóm;Họ và tên\nNội;Lê Một\nNgoại;Lê Hai":            "Lê Một | Lê Hai | Nhóm? ambiguous",
 	})
+}
+
+func TestNewPlan_KeepsOrganisationsNamedByCodes(t *testing.T) {
+	checkLists(t, false, map[string]string{
+		"Đơn vị;Người đại diện\nA05;Lê Một\nPC06;Lê Hai": "A05/Lê Một | PC06/Lê Hai",
+		"Unit;Name\n101;Ann Roy\n102;Ben Day":            "101/Ann Roy | 102/Ben Day",
+	})
+	checkLists(t, true, map[string]string{"Unit;Name\n101;Ann Roy\n102;Ben Day": "Ann Roy/101 | Ben Day/102"})
+}
+
+func TestNewPlan_ReportsRivalsOfCommonNames(t *testing.T) {
+	checkLists(t, true, map[string]string{
+		"Owner;Tenant\nAlma Reed;Ann Roy\nBoris Quill;Ben Day":   "Ann Roy | Ben Day | Owner? ambiguous",
+		"Backer;Trustee\nAnn Roy;Alma Reed\nBen Day;Boris Quill": "Ann Roy | Ben Day | Trustee? ambiguous",
+		"Member;Sponsor\nalma reed;Ann Roy\nboris quill;Ben Day": "alma reed | boris quill | Sponsor? ambiguous",
+	})
+	checkLists(t, false, map[string]string{
+		"Người đại diện;Nơi làm\nLê Một;Vụ A\nLê Hai;Vụ B": "Lê Một | Lê Hai | Nơi làm? ambiguous",
+	})
+}
+
+func TestNewPlan_DoesNotMisreadOtherColumns(t *testing.T) {
+	checkLists(t, true, map[string]string{
+		"Name;Last\nAlma Reed;2021\nBoris Quill;2022": bothNames,
+		"Forename;Town\nAnna;Leeds\nPeter;York":       "Anna | Peter | Town? ambiguous",
+	})
+	checkLists(t, false, map[string]string{
+		"Đơn vị;MST\nVụ A;0101234567\nVụ B;0101234568": "Vụ A | Vụ B",
+		"Điểm khác;Đơn vị\n5;Vụ A\n7;Vụ B":             "Vụ A | Vụ B | Điểm khác? unknown",
+	})
+	if got := describeList(t, "Who;Town\nAnna;Leeds\nPeter;York", true); strings.Contains(got, "Anna Leeds") {
+		t.Errorf("a town became a surname: %s", got)
+	}
+}
+
+func TestNewPlan_ReportsDoubtfulFirstLine(t *testing.T) {
+	const doubt = " | Row 1 may be a heading or a member. Review the list, or correct the file and import it again."
+	checkLists(t, true, map[string]string{
+		"Kofi Ward\nAnn Roy\nBen Day":                                           "Ann Roy | Ben Day" + doubt,
+		"Plot Holder\nAnn Roy\nBen Day":                                         "Plot Holder | Ann Roy | Ben Day" + doubt,
+		"Board Members\nAnn Roy\nBen Day":                                       "Ann Roy | Ben Day",
+		"kofi ward;k@example.org\nAnn Roy;a@example.org\nBen Day;b@example.org": "kofi ward | Ann Roy | Ben Day",
+	})
+}
+
+func TestCheckMemberColumn_RefusesUnknownColumnBeforeRepresentatives(t *testing.T) {
+	for _, list := range []string{
+		"Nhóm;Họ và tên\nNội;Lê Một\nNgoại;Lê Hai",
+		"Cửa hàng;Họ và tên\nCH01;Lê Một\nCH02;Lê Hai",
+		"Cơ sở;Người đại diện\nNhà máy 1;Lê Một\nNhà máy 2;Lê Hai",
+	} {
+		r := mustFind(t, splitRows(list)...)
+		if err := r.CheckMemberColumn(); !errors.Is(err, roster.ErrNoHeader) {
+			t.Errorf("%q for organisations: %v", list, err)
+		}
+		if err := r.Persons().CheckMemberColumn(); err != nil {
+			t.Errorf("%q for people: %v", list, err)
+		}
+	}
 }
 
 func TestNewPlan_SkipsDerivedColumnsSilently(t *testing.T) {

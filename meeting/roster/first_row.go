@@ -32,6 +32,17 @@ func (f *rowFinder) rulesOut(h, best header) bool {
 	return isRow
 }
 
+// hasLineOfHeadings reports whether the line above the first row has several texts
+// and spans the table. It is then a header, even if no heading is understood.
+func (f *rowFinder) hasLineOfHeadings() bool {
+	if f.at == 0 {
+		return false
+	}
+	above := f.lines[f.at-1]
+	return countDistinctTexts(above) > 1 && !strings.HasSuffix(above.cell(0), ":") &&
+		spansTable(above, sampleLines(f.lines[f.at:]))
+}
+
 // namesMemberIn reports whether l has a name in the column of people's names
 // under h.
 func (h header) namesMemberIn(l Line) bool {
@@ -48,15 +59,14 @@ func resemblesRows(l Line, columns []Column) bool {
 	for _, c := range columns {
 		cell := l.cell(c.At)
 		own, hasCommonName := classifyCell(cell)
-		isTelling := !slices.Contains([]content{noContent, otherText, singleWord}, c.cells.content)
-		if c.cells.commonNames && hasCommonName { // a given name among others
-			isTelling = true
-		}
+		isAmongNames := c.cells.commonNames && hasCommonName
+		isTelling := c.cells.isTelling() || isAmongNames
+		isPersonal := hasCommonName || own == networkAddress || own == phoneNumber
 		isHeading := parseHeading(cell).recognised
 		switch alike := isTelling && own == c.cells.content; {
 		case strings.HasSuffix(cell, ":"): // a label in the letterhead
 			return false
-		case alike && hasCommonName && !isHeading:
+		case alike && !isHeading && isPersonal:
 			balance += 2
 		case alike && own != figure && !isHeading && !hintsAtNames(cell):
 			balance++
@@ -67,6 +77,20 @@ func resemblesRows(l Line, columns []Column) bool {
 		}
 	}
 	return balance > 0
+}
+
+// hasDoubtfulFirstLine reports whether nothing tells if l, the first line of the
+// table, is its header or a member. "Plot Holder" and "Kofi Ward" look alike.
+func (h header) hasDoubtfulFirstLine(l Line) bool {
+	member := h.memberColumn()
+	decides := func(c Column) bool { return c.At != member.At && (c.recognised || c.cells.isTelling()) }
+	if !member.Inferred || slices.ContainsFunc(h.columns, decides) {
+		return false
+	}
+	cell := l.cell(member.At)
+	_, hasCommonName := classifyCell(cell)
+	words := splitPhrase(cell)
+	return len(words) > 1 && words.isCapitalised() && !hasCommonName && !hintsAtNames(cell)
 }
 
 // spansTable reports whether l is about as wide as the lines of sample. A title

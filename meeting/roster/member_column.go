@@ -85,7 +85,8 @@ func findNameParts(columns []Column) {
 			continue
 		}
 		c := &columns[i]
-		if lacks(lastPart) && c.isUnexplained() && c.cells.content == singleWord && c.cells.distinct {
+		mayBeSurnames := c.cells.content == singleWord && c.cells.distinct && !splitPhrase(c.Title).namesOrganisation()
+		if lacks(lastPart) && c.isUnexplained() && mayBeSurnames {
 			c.makeNamePart(lastPart)
 		}
 		if c.isPersonName && c.part == lastPart {
@@ -158,11 +159,11 @@ func (c Column) memberClaim(people bool) claim {
 		return secondaryHeading
 	case c.explicit && !(people && c.isPersonName):
 		return noClaim
-	case isHeaded && c.cells.hasNoWords() && (people || !c.isGroup): // a class may be called "10A"
+	case isHeaded && c.cells.hasNoWords() && (people || c.isPersonName): // an organisation may be called "A05"
 		return contradictedClaim
 	case people && c.isPersonName, !people && c.Field == Unit:
 		return primaryHeading
-	case people && c.isMember && c.cells.hasNameWords(), !people && c.isPersonName,
+	case people && c.isMember && c.cells.filled > 0, !people && c.isPersonName,
 		!people && c.isGroup && (c.cells.distinct || c.cells.filled == 0):
 		return secondaryHeading
 	case isHeaded && c.cells.hasCommonNames():
@@ -226,7 +227,7 @@ func chooseMemberColumn(columns []Column, people bool) {
 			if c.part == wholeName || member.part == wholeName {
 				c.skip(Twice)
 			}
-		case c.Field == Unit && c.cells.hasNoWords() && !c.explicit:
+		case c.isMember && c.cells.hasNoWords() && !c.explicit: // membership numbers
 			c.Field = Ignored
 		case people && ofPeople && (c.Field == Unit || c.isGroup):
 			c.Field, c.part = Office, 1
@@ -239,21 +240,37 @@ func chooseMemberColumn(columns []Column, people bool) {
 // isRivalOf reports whether c might list the members instead of the column
 // member, which has the given claim, or might hold the rest of their names.
 func (c Column) isRivalOf(member Column, best claim, people bool) bool {
-	if !c.isUnexplained() || best == usersChoice || !c.cells.distinct || c.cells.hasNoWords() {
+	if !c.isUnexplained() || best == usersChoice || !c.cells.distinct {
 		return false
 	}
 	isGuess := best < secondaryHeading
 	switch {
 	case !people && (member.isPersonName || member.isGroup) && c.At < member.At:
 		return hasLetter(c.Title) // it may list the organisations that these people represent
-	case !people && !member.isPersonName:
+	case c.cells.hasNoWords(), !people && !member.isPersonName:
 		return false
+	case !people && isGuess:
+		return true
 	case c.cells.hasCommonNames():
 		return isGuess || !member.cells.hasNameWords()
 	case best <= misplacedNames:
 		return c.cells.hasNameWords()
+	case best == commonNames: // rarer names are still names
+		return c.cells.hasNames() && (c.At < member.At || hintsAtNames(c.Title))
 	}
 	return isGuess && c.memberClaim(people) == best
+}
+
+// CheckMemberColumn returns an error that wraps [ErrNoHeader] if the members are
+// organisations, and an unknown column before the proposed member column may
+// list them instead. Call it on [Plan.Roster] if the user cannot reassign
+// columns before the import.
+func (r Roster) CheckMemberColumn() error {
+	mayListMembers := func(c LeftColumn) bool { return c.Why == Ambiguous && c.At < r.columnOf(Unit) }
+	if r.membersArePeople || !slices.ContainsFunc(r.LeftOut, mayListMembers) {
+		return nil
+	}
+	return noHeaderError(r.Sheet, r.sheets)
 }
 
 // flagIncompleteNames skips as Ambiguous the unexplained words beside a member

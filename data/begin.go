@@ -22,6 +22,9 @@ type Beginning struct {
 	Bodies   []meeting.Body   // the event payloads to record
 	Plan     units.Plan       // the member import; zero without a member list
 	SameYear *meeting.Summary // for a follow-up meeting, an existing meeting.Twin, or nil
+
+	LeftBehind meeting.LeftBehind // the confidential business that a follow-up meeting lacks
+
 	recorded []meeting.Event  // the events already recorded
 	m        *meeting.Meeting // the meeting before the import
 
@@ -52,9 +55,7 @@ func (be Backend) Begin(after, into string, r *units.Roster, now time.Time) (Beg
 	var err error
 	switch {
 	case after != "":
-		if b.Bodies, err = be.nextMeetingPayloads(after, now.Location()); err == nil {
-			b.SameYear, err = be.findMeetingInSameYear(b.Bodies[0].(meeting.Created).Info)
-		}
+		err = be.planNextMeeting(&b, after, now.Location())
 	case r == nil, into == AnotherMeeting:
 	case into != "":
 		err = be.selectMeetingByQuery(&b, into)
@@ -124,19 +125,23 @@ func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meet
 	return meeting.Create(setup, meeting.ConciseMinutes), nil
 }
 
-// nextMeetingPayloads returns the event payloads that create a new meeting
-// based on an earlier one. The parameter "after" is a query for [Find] that
-// identifies the earlier meeting.
-func (be Backend) nextMeetingPayloads(after string, local *time.Location) ([]meeting.Body, error) {
+// planNextMeeting makes b create a new meeting based on an earlier one. The
+// parameter "after" is a query for [Find] that identifies the earlier meeting.
+func (be Backend) planNextMeeting(b *Beginning, after string, local *time.Location) error {
 	id, err := Find(be.Source(), after)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	last, err := Fold(be.Source(), id)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return meeting.AfterIn(last, local, be.NewID)
+	if b.Bodies, err = meeting.AfterIn(last, local, be.NewID); err != nil {
+		return err
+	}
+	b.LeftBehind = last.LeftBehind()
+	b.SameYear, err = be.findMeetingInSameYear(b.Bodies[0].(meeting.Created).Info)
+	return err
 }
 
 // findMeetingInSameYear returns an existing meeting with the same year and organisation

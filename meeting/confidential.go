@@ -34,6 +34,13 @@ var ErrConfidential = newUserError("the item is confidential", lang.Text{
 	"This item is confidential. Delete its text and sub-items first, so that they do not become public.",
 })
 
+// ErrUndoPublishes refuses an undo that would make confidential text public.
+var ErrUndoPublishes = newUserError("the undo would publish confidential text", lang.Text{
+	"Hoàn tác sẽ làm lộ phần họp kín đã gõ sau đó. Hãy xóa phần ấy hoặc chuyển sang mục họp kín khác trước.",
+	"This undo would publish confidential text that you typed later. " +
+		"Delete that text or move it to another confidential item first.",
+})
+
 // Kind returns the name and version of the event in the record.
 func (ConfidentialitySet) Kind() string { return "confidentiality-set/1" }
 
@@ -101,6 +108,65 @@ func (m *Meeting) checkRemovalKeepsSecrets(it *Item) error {
 		return nil
 	}
 	return refuseIf(m.hasMinutesContent(it) || len(m.Branch(it)) > 1, ErrConfidential)
+}
+
+// checkUndoKeepsSecrets returns ErrUndoPublishes if undoing the user action that
+// begins with the event numbered seq would publish text that was typed in
+// confidence after it. Typed text is outside the undo stack, so it outlives the
+// sub-item or the setting that makes it confidential.
+func (m *Meeting) checkUndoKeepsSecrets(seq uint64) error {
+	if !m.HasClosedSession() {
+		return nil
+	}
+	secrets := m.Secrets()
+	var typedLater []EntryKey
+	for _, s := range m.history.trail[min(seq, uint64(len(m.history.trail))):] {
+		edit, _ := s.Body.(MinutesEdited)
+		for _, e := range edit.Entries {
+			typedLater = append(typedLater, e.Key)
+		}
+		for _, o := range edit.Orders {
+			typedLater = append(typedLater, o.Keys...)
+		}
+	}
+	typedLater = filter(typedLater, func(key EntryKey) bool {
+		return key.IsText() && len(m.Wording(key).Lines) > 0 && secrets.HasEntry(key)
+	})
+	if len(typedLater) == 0 {
+		return nil
+	}
+	left := m.Without(&Step{Event: Event{Seq: seq}}).Secrets()
+	isPublished := func(key EntryKey) bool { return !left.HasEntry(key) }
+	return refuseIf(slices.ContainsFunc(typedLater, isPublished), ErrUndoPublishes)
+}
+
+// LeftBehind counts the unfinished business that [After] omits from the next
+// meeting because it is confidential.
+type LeftBehind struct {
+	Actions int
+	Matters int // postponed and unreached motions, deferred sub-items, and elections
+}
+
+// LeftBehind returns the confidential business of m that the next meeting lacks.
+func (m *Meeting) LeftBehind() LeftBehind {
+	if !m.HasClosedSession() {
+		return LeftBehind{}
+	}
+	all, public := m.countUnfinished(), m.Public().countUnfinished()
+	return LeftBehind{all.Actions - public.Actions, max(0, all.Matters-public.Matters)}
+}
+
+// countUnfinished counts the business of m that a next meeting would take up.
+func (m *Meeting) countUnfinished() LeftBehind {
+	b := nextMeetingBuilder{last: m, newID: func() ID { return "" }}
+	elections, _ := b.nextElections()
+	matters := len(b.postponedMotionItems()) + len(m.Deferred()) + len(elections)
+	for _, it := range m.Items {
+		if len(it.Spans) == 0 {
+			matters += len(m.Waiting(it))
+		}
+	}
+	return LeftBehind{countFunc(m.Directives, func(d *Directive) bool { return !d.Done }), matters}
 }
 
 // confidentialityEvents returns the events that keep an item confidential at the

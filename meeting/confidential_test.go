@@ -234,3 +234,68 @@ func TestPublic_SplitsEveryScenario(t *testing.T) {
 		}
 	}
 }
+
+func TestUndone_RefusesToPublishTypedText(t *testing.T) {
+	key, mark := TextKey("t1"), ConfidentialitySet{Item: "secret", Confidential: true}
+	insert := ItemInserted{NewItem: NewItem{ID: "new", Name: "Case", Part: Other}, Before: "sub"}
+	for item, last := range map[ID][]Body{"new": {mark, insert}, "secret": {mark}} {
+		r := newHarness(t)
+		r.do(Created{defaultSetup()})
+		r.addItemWithSubItem()
+		r.do(last...)
+		undo := Undone{r.m.Head().Seq}
+		r.do(MinutesEdited{
+			Entries: []EntryEdit{{key, EntryWording{Lines: []string{secretMarker}}}},
+			Orders:  []SectionOrder{{ItemSection(item), []EntryKey{key}}},
+		})
+		r.wantRefusal(undo, ErrUndoPublishes)
+		r.wantRefusal(UndoneAlone(undo), ErrUndoPublishes)
+		r.do(MinutesEdited{Entries: []EntryEdit{{Key: key}}}, undo)
+	}
+}
+
+func TestPublic_HidesWhyConfidentialWinnerWasDropped(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i2"})
+	r.electNomineeForTwoOffices()
+	r.do(ItemBegun{"i3"}, r.m.DropWinnersFrom(r.m.Title("deputy")))
+	r.do(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6"}})
+	isDropped := func(n *Nominee) bool { return n.TookOtherPost }
+	if !slices.ContainsFunc(r.m.Public().Title("deputy").Nominees, isDropped) {
+		t.Fatal("nobody was dropped")
+	}
+	r.do(ConfidentialitySet{Item: "i2", Confidential: true})
+	if slices.ContainsFunc(r.m.Public().Title("deputy").Nominees, isDropped) {
+		t.Error("the public list says who won the confidential election")
+	}
+	DumpPapers(r.m)
+	r.checkConsistent()
+}
+
+func TestLeftBehind_CountsOnlyConfidentialBusiness(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present},
+		DirectiveGiven{NewDirective: NewDirective{ID: "a1", Text: "Public"}}, ItemBegun{"i2"},
+		DirectiveGiven{NewDirective: NewDirective{ID: "a2", Text: secretMarker}},
+		openMotion("r1", ShowOfHands), MotionLeft{Round: "r1", State: PutOff},
+		ConfidentialitySet{Item: "i2", Confidential: true})
+	if got := r.m.LeftBehind(); got != (LeftBehind{Actions: 1, Matters: 1}) {
+		t.Errorf("got %+v, want one action and one motion", got)
+	}
+}
+
+func TestPublic_AllowsPublicRulingOnPrivateNominee(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
+	title := r.m.Titles[0].ID
+	withdraw := NomineeRuled{Title: title, Nominee: "n1", Standing: Withdrawn}
+	r.do(UnitsMarked{Units: idsOf(r.m.Units), Status: Present}, ItemBegun{"i2"},
+		ConfidentialitySet{Item: "i2", Confidential: true},
+		Nominated{title, NewNominee{ID: "n1", Name: secretMarker}}, Nominated{title, NewNominee{ID: "n2", Name: "An"}},
+		ItemBegun{"i3"}, withdraw, NomineeRuled{Title: title, Nominee: "n2", Standing: Withdrawn},
+		NomineeRuled{Title: title, Nominee: "n2", Standing: Eligible},
+		NominationsClosed{title}, RoundOpened{ID: "r1", Title: title})
+	if minutes := DumpPapers(r.m)["minutes"]; strings.Contains(minutes, secretMarker) {
+		t.Errorf("the minutes have the marker: %s", minutes)
+	}
+}

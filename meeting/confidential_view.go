@@ -195,22 +195,60 @@ func (s Secrets) reassignMovedFacts(v *Meeting) {
 
 // redactNominations removes from t, an election with a public vote, what was said
 // about its nominees in closed session. The names that were put to the vote stay.
+// A nominee who was dropped after winning a confidential election only withdraws.
 func (s Secrets) redactNominations(t *Title) {
+	unnamed := map[ID]bool{}
 	t.Nominees = changedCopies(t.Nominees, func(n *Nominee) {
+		n.TookOtherPost = n.TookOtherPost && !s.holdsOnlySecretPosts(t, n)
 		if !s.touched[n.ID] {
 			return
 		}
 		n.By, n.Reason = "", ""
 		if !slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return indexByID(r.Candidates, n.ID) >= 0 }) {
-			n.Unit, n.Name = "", withheldText
+			n.Unit, n.Name, unnamed[n.ID] = "", withheldText, true
 		}
 	})
 	t.ClosedIn, t.Course = cmp.Or(s.items[t.ClosedIn], t.ClosedIn), slices.Clone(t.Course)
 	for i, change := range t.Course {
-		if s.HasItem(change.Item) { // the keys of the minutes depend on the positions
-			t.Course[i] = ListChange{NominationsClosed{t.ID}, change.At, s.items[change.Item]}
+		t.Course[i] = s.publicListChange(t, change, unnamed)
+	}
+}
+
+// publicListChange returns a change to the nominees for t as the public may know
+// it. The nominees of t must be redacted already, and unnamed holds those whose
+// names are withheld.
+//
+// The keys of the minutes depend on the position of each change. A confidential
+// one therefore becomes a closing of nominations under a confidential item, which
+// the public minutes do not report.
+func (s Secrets) publicListChange(t *Title, c ListChange, unnamed map[ID]bool) ListChange {
+	var nominee ID
+	switch b := c.Body.(type) {
+	case Nominated:
+		nominee = b.ID
+		if s.HasItem(c.Item) && !unnamed[nominee] { // later changes need the nominee on the list
+			return ListChange{Nominated{t.ID, NewNominee{ID: nominee}}, c.At, s.items[c.Item]}
+		}
+	case NomineeRuled:
+		nominee = b.Nominee
+	case WinnersDropped:
+		nominee = b.Nominees[0].Nominee
+		if n := findByID(t.Nominees, nominee); n != nil && !n.TookOtherPost && s.holdsOnlySecretPosts(t, n) {
+			c.Body = NomineeRuled{Title: t.ID, Nominee: nominee, Standing: Withdrawn}
 		}
 	}
+	if !s.HasItem(c.Item) && !unnamed[nominee] {
+		return c
+	}
+	anyClosed := findFunc(s.m.Items, func(it *Item) bool { return s.HasItem(it.ID) })
+	return ListChange{NominationsClosed{t.ID}, c.At, cmp.Or(s.items[c.Item], anyClosed.ID)}
+}
+
+// holdsOnlySecretPosts reports whether no public election explains why the nominee
+// n was dropped from the list for t.
+func (s Secrets) holdsOnlySecretPosts(t *Title, n *Nominee) bool {
+	held := s.m.Holds(s.m.Title(t.ID), Candidate{Unit: n.Unit, Name: s.m.NomineeName(n)})
+	return len(withoutSecrets(s, held)) == 0
 }
 
 // redactReasons removes from the view v the reasons that were given in closed

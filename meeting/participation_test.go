@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"strings"
 	"testing"
 
 	"thuky/meeting/tally"
@@ -117,5 +118,14 @@ func TestAttendanceEvents_KeepOnlyLastingFacts(t *testing.T) {
 	p, groups, count := next.m.Participation("u2"), next.m.Groups, next.m.HeadCount()
 	if p != (Participation{InRoom, "Associates", true}) || groups[0].Unnamed != 0 || count != (HeadCount{Members: 48}) {
 		t.Errorf("the next meeting has %+v, %+v and %+v", p, groups, count)
+	}
+}
+
+func TestHeadCount_MinutesKeepThoseWhoLeft(t *testing.T) {
+	r := newHarnessWithoutList(t, HeadCount{Members: 48, Present: 41})
+	r.do(ItemBegun{"i2"}, AttendanceCounted{HeadCount{Members: 48, Present: 23}})
+	minutes := DumpPapers(r.m)["minutes"]
+	if !strings.Contains(minutes, "41 trên 48") || !strings.Contains(minutes, "23 trên 48") {
+		t.Errorf("the minutes lack a count: %s", minutes)
 	}
 }

@@ -169,6 +169,13 @@ func (m *Meeting) nextActionMatching(match func(Event) bool) (*Step, error) {
 func (Undone) Kind() string { return "undone/1" }
 
 func (b Undone) check(m *Meeting, _ time.Time) error {
+	if err := b.checkReplay(m); err != nil {
+		return err
+	}
+	return m.checkUndoKeepsSecrets(b.Seq)
+}
+
+func (b Undone) checkReplay(m *Meeting) error {
 	last, err := m.LastAction()
 	if err != nil {
 		return err
@@ -481,7 +488,7 @@ func (b UndoneAlone) check(m *Meeting, _ time.Time) error {
 	if from == 0 {
 		return refuse(ErrNothingToUndo)
 	}
-	if err := m.checkUndoable(from); err != nil {
+	if err := firstError(m.checkUndoable(from), m.checkUndoKeepsSecrets(b.Seq)); err != nil {
 		return err
 	}
 	action, after := slices.Clone(m.history.done[from:to]), m.history.done[to:]

@@ -44,6 +44,17 @@ func (m *Meeting) When(t time.Time) Moment {
 	return moment
 }
 
+// WhenCorrected returns what is known about the time of the formal correction a.
+// A correction that follows the close of a written-up meeting is no part of that
+// meeting. It is made when it is entered, unless the secretary gave it a time.
+func (m *Meeting) WhenCorrected(a Amendment) Moment {
+	moment := m.When(a.At)
+	if moment.TimeKnown || a.entered.IsZero() {
+		return moment
+	}
+	return Moment{a.entered.In(m.Info.Locale.Zone()), true}
+}
+
 // IsWrittenUp reports whether the meeting is entered after it took place. See
 // [WrittenUp].
 func (m *Meeting) IsWrittenUp() bool { return m.writeUp.seq > 0 }

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"strings"
 	"testing"
 	"time"
 )
@@ -107,4 +108,21 @@ func TestWrittenUp_Refusals(t *testing.T) {
 	r.wantRefusal(Retimed{4, clock(0, 0)}, ErrWrittenUp)
 	r.wantRefusal(UndoneAlone{3}, ErrFollowed)
 	r.wantRefusal(UndoneAlone{5}, ErrFollowed)
+}
+
+func TestWhenCorrected_DatesOnlyLaterCorrections(t *testing.T) {
+	t.Parallel()
+	r := newWriteUp(t)
+	correction := Amended{Amendment{Text: "Sửa tên", Reason: "Ghi nhầm tên", By: "An"}}
+	r.do(ItemBegun{"i1"}, correction, Closed{Draft: true}, correction)
+	r.giveTime(0, "21:00")
+	r.do(MinutesSigned{}, correction)
+	wantMoment(t, r.m.WhenCorrected(r.m.Amendments[0]), clock(0, 0), false)
+	wantMoment(t, r.m.WhenCorrected(r.m.Amendments[1]), clock(21, 0), true)
+	wantMoment(t, r.m.WhenCorrected(r.m.Amendments[2]), r.m.Head().At, true)
+	day := r.m.Head().At.In(r.m.Info.Locale.Zone()).Format("ngày 02 tháng 01 năm 2006 (sau khi")
+	if minutes := DumpPapers(r.m)["minutes"]; !strings.Contains(strings.ReplaceAll(minutes, "\u00a0", " "), day) {
+		t.Errorf("the minutes lack %q: %s", day, minutes)
+	}
+	r.checkConsistent()
 }

@@ -19,11 +19,16 @@ import (
 // Slides and assistants' screens are drawn from the public view of the meeting.
 // The secretary's own screens need all of it, so this file hides them whenever
 // others can see her terminal.
+//
+// The control strip is hidden by what it is about: the running item, the selected
+// row or the next step. Dialogs and messages may also quote other
+// rows, so their text is searched for the confidential texts as well.
 
 // secrecy holds what App needs to hide the content of confidential items.
 type secrecy struct {
-	head     meeting.Hash     // the last event from which public and openings were derived
+	head     meeting.Hash     // the last event from which the next three fields were derived
 	public   *meeting.Meeting // the public view of the open meeting
+	secrets  meeting.Secrets  // the confidential parts of the open meeting
 	openings []string         // how each confidential text starts, as searchKey returns it
 	lifted   bool             // the secretary chose to show her console although it is mirrored
 }
@@ -34,7 +39,12 @@ func (a *App) currentSecrecy() *secrecy {
 	s, m := &a.secrecy, a.ledger.M
 	if s.public == nil || s.head != m.Head().Hash {
 		s.head, s.public, s.openings = m.Head().Hash, m.Public(), nil
-		for _, secret := range m.ConfidentialTexts() {
+		s.secrets = m.Secrets()
+		texts := m.ConfidentialTexts()
+		if undone, err := m.NextAction(); err == nil { // the messages of undo and redo quote it
+			texts = append(texts, m.AsOf(undone.Event.Seq).ConfidentialTexts()...)
+		}
+		for _, secret := range texts {
 			if key := searchKey(secret); strings.TrimSpace(key) != "" {
 				s.openings = append(s.openings, key[:min(len(key), openingLength)])
 			}
@@ -86,10 +96,17 @@ func (a *App) confidentialActions(c *ui.Context) []ui.Action {
 	return agenda.ConfidentialActions(c, a.selectedItem(c))
 }
 
-// isWorkingInPrivate reports whether whatever the secretary enters now may become
-// part of a confidential item.
+// isWorkingInPrivate reports whether the running item, the selected item or the
+// selected row of the current screen is confidential.
 func (a *App) isWorkingInPrivate(c *ui.Context) bool {
-	return a.hasClosedSession() && (c.Meeting.InClosedSession() || c.Meeting.ConfidentialItem(a.selectedItem(c)) != nil)
+	if !a.hasClosedSession() {
+		return false
+	}
+	secrets := a.currentSecrecy().secrets
+	if screen, ok := a.screens[a.screenIndex].(ui.Selector); ok && secrets.Has(screen.Selection(c)) {
+		return true
+	}
+	return c.Meeting.InClosedSession() || secrets.HasItem(a.selectedItem(c))
 }
 
 // hidesFromRoom reports whether the control strip must not show the text s.
@@ -129,9 +146,28 @@ func (a *App) withoutSecrets(c *ui.Context, s widget.Strip) widget.Strip {
 	return hidden
 }
 
-// publicLabel returns the label of a step, or a neutral one if it is confidential.
-func (a *App) publicLabel(label lang.Text) lang.Text {
-	if a.hasClosedSession() && (a.ledger.M.InClosedSession() || a.quotesSecret(a.t(label))) {
+// publicStepLabel returns the label of the meeting's next step, or a neutral one
+// if that step is confidential.
+func (a *App) publicStepLabel(c *ui.Context, label lang.Text) lang.Text {
+	if !a.hasClosedSession() {
+		return label
+	}
+	due := a.nextDue(c)
+	subjects := []meeting.ID{
+		ui.OrZero(due.Item).ID, ui.OrZero(due.Title).ID, ui.OrZero(due.Round).ID, ui.OrZero(due.Speech).ID,
+		ui.OrZero(due.Motion).ID,
+	}
+	isSecret := slices.ContainsFunc(subjects, a.currentSecrecy().secrets.Has)
+	if isSecret || c.Meeting.InClosedSession() || a.quotesSecret(a.t(label)) {
+		return text.ConfidentialNext
+	}
+	return label
+}
+
+// publicDialogLabel returns the label of the key that completes a dialog, or a
+// neutral one if it is confidential.
+func (a *App) publicDialogLabel(c *ui.Context, label lang.Text) lang.Text {
+	if a.hidesFromRoom(c, a.t(label)) {
 		return text.ConfidentialNext
 	}
 	return label

@@ -160,3 +160,38 @@ func TestClosedSession_ExportHasMarkerOnlyOnRequest(t *testing.T) {
 		}
 	}
 }
+
+func TestClosedSession_StripHidesSelectedRowWithoutSecretWords(t *testing.T) {
+	events := append(story.Begun(5, 5), meeting.DecisionMade{ID: "d1", Text: "Mua bàn"},
+		meeting.ItemBegun{Item: story.ItemID(4)}, meeting.DecisionMade{ID: "d2", Text: "Mua bàn"},
+		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true}, meeting.ItemBegun{Item: story.ItemID(5)})
+	s := story.OpenMirrored(t, events).Press("6", "end")
+	s.Assert(!strings.Contains(s.Strip(), "Mua bàn"), "the strip shows the confidential decision")
+	s.Press("home")
+	s.Assert(strings.Contains(s.Strip(), "Mua bàn"), "the strip hides the public decision")
+	s.Press("m")
+	s.Assert(!strings.Contains(s.Strip(), "Mua bàn"), "the search for a row lists the decisions")
+}
+
+func TestClosedSession_ForgottenDecisionIsNeverPublic(t *testing.T) {
+	for _, events := range [][]meeting.Body{
+		afterClosedSession(), append(afterClosedSession(), meeting.Closed{Draft: true}),
+	} {
+		s := story.OpenMirrored(t, events)
+		before := s.M().Head().Seq
+		pressWatched(s, "6 home + zqxquen tab right right right right ctrl+s")
+		m := s.M()
+		s.Assert(len(m.Decisions) == 4, "the decision was not recorded")
+		for seq := before; seq <= m.Head().Seq; seq++ {
+			s.Assert(!hasMarker(fmt.Sprint(paper.Minutes(m.AsOf(seq)))), "the decision is public after event %d", seq)
+		}
+		pressWatched(s, "home ctrl+z home ctrl+y")
+	}
+}
+
+func TestClosedSession_NextMeetingReportsWhatIsLeftBehind(t *testing.T) {
+	s := story.OpenIn(t, lang.English, append(afterClosedSession(), meeting.Closed{}))
+	s.Find("next meeting")
+	s.Press("ctrl+s")
+	s.Want("Confidential business is not carried over")
+}

@@ -164,12 +164,12 @@ func (a *App) stripOffers(c *ui.Context) (step string, hints []keyHint) {
 		for i, h := range hints {
 			hints[i] = keyHint{key: h.key, name: cmp.Or(text.ShortLabels[h.name], h.name)}
 		}
-		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.publicLabel(next.Name))
+		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.publicStepLabel(c, next.Name))
 		return step, append(hints, keyHint{key: "f2", name: text.PaletteName})
 	}
 	next, _ := top.Keys()
 	if next.Name != "" {
-		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.publicLabel(next.Description))
+		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.publicDialogLabel(c, next.Description))
 	}
 	return step, slices.DeleteFunc(a.dialogHints(top), func(h keyHint) bool {
 		return h.key == "f12" || (h.name == next.Description && h.key != "enter")

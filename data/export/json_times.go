@@ -27,6 +27,11 @@ func withKnownTimes(d Data, m *meeting.Meeting) Data {
 		}
 		return time.Time{}
 	})
+	for i, a := range m.Amendments {
+		if made := m.WhenCorrected(a); made.TimeKnown {
+			d.Amendments[i].At = made.Time.UTC()
+		}
+	}
 	d.WrittenUp = &WriteUpData{m.When(m.Info.Start).Time.Format(time.DateOnly), !m.Signing.IsZero()}
 	return d
 }

@@ -73,6 +73,10 @@ func (w *writeUp) enter(t *testing.T, original *meeting.Meeting, language meetin
 			s.Body = b
 		case meeting.TimeGiven, meeting.WrittenUp, meeting.NextDateSet: // their times are typed
 			continue
+		case meeting.Amended, meeting.LetterheadAmended, meeting.PhrasesAmended:
+			if w.m.Phase() == meeting.Ended { // it is dated when it is entered
+				continue
+			}
 		case meeting.ItemBegun:
 			w.start()
 		}

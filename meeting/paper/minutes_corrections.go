@@ -31,14 +31,14 @@ func (w *writer) minutesEntriesForCorrections() (entries []Entry) {
 }
 
 func (w *writer) writeCorrection(a meeting.Amendment) {
-	when := w.formatDateTime(a.At)
-	if !w.knowsTime(a.At) { // it may have been made on any later day
-		when = w.blankDateTime()
+	made, when, phrase := w.m.WhenCorrected(a), w.blankDateTime(), w.untimedPhrase
+	if made.TimeKnown {
+		when, phrase = w.withTypedTimes().formatDateTime(made.Time), w.phrase
 	}
 	if a.After {
 		when += w.localise(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})
 	}
-	w.writeParagraph(w.phraseAbout("minutes.amended", a.At,
+	w.writeParagraph(phrase("minutes.amended",
 		"giờ", when, "người", asClause(a.By), "nội dung", asClause(AmendmentText(w.m, a)),
 		"lý do", reasonClause(a.Reason)))
 }

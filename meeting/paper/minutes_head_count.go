@@ -32,6 +32,10 @@ func (w *writer) attended() meeting.Turnout {
 	}
 	t := w.m.Turnout()
 	t.Present = max(t.Present, voters.Came())
+	for _, c := range w.m.HeadCounts { // some may have left since
+		t.Present = max(t.Present, c.Present)
+	}
+	t.Members = max(t.Members, t.Present)
 	return t
 }
 

@@ -72,7 +72,15 @@ func (w *writer) phraseAt(key string, t time.Time, pairs ...any) string {
 // time is unknown, it uses the standard wording without it. The organisation's
 // own wording is always kept.
 func (w *writer) phraseAbout(key string, t time.Time, pairs ...any) string {
-	if w.knowsTime(t) || w.hasCustomPhrase(key) {
+	if w.knowsTime(t) {
+		return w.phrase(key, pairs...)
+	}
+	return w.untimedPhrase(key, pairs...)
+}
+
+// untimedPhrase is like phrase, for a phrase whose time is unknown.
+func (w *writer) untimedPhrase(key string, pairs ...any) string {
+	if w.hasCustomPhrase(key) {
 		return w.phrase(key, pairs...)
 	}
 	return upperFirst(w.fillTemplate(w.localisePhrase(key, untimedPhrases[key]), pairs...))

@@ -50,13 +50,17 @@ func (l *List) StartNextMeeting(id string, newID func() meeting.ID) tea.Cmd {
 			}
 			created := bodies[0].(meeting.Created)
 			carriedOver := describeCarriedOver(c.Frame, bodies)
-			summary := strings.TrimSpace(carriedOver + " " + text.DeferredItems(c, last.Deferred()))
+			summary := strings.TrimSpace(carriedOver + " " + text.DeferredItems(c, last.Public().Deferred()))
+			var then request.Request = ui.Notify{Text: summary}
+			if left := text.LeftBehind(c, last.LeftBehind()); left != "" {
+				then = request.Batch{then, ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.Attention), left)}}
+			}
 			return ui.OpenDialog{Dialog: l.NewMeetingForm(c, newmeeting.Plan{
 				Setup:         func(string, int) meeting.Setup { return created.Setup },
 				MinutesStyle:  bodies[1].(meeting.MinutesStyleSet).Style,
 				ExtraEvents:   bodies[2:],
 				PreviousStart: last.Info.Start,
-				Then:          ui.Notify{Text: summary},
+				Then:          then,
 			})}
 		}}
 	}

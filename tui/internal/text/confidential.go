@@ -1,6 +1,9 @@
 package text
 
-import "thuky/meeting/lang"
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
 
 // The commands and the form for a confidential agenda item.
 var (
@@ -49,3 +52,17 @@ var (
 		"This is a closed session. You can continue when the next public item begins.",
 	}
 )
+
+// LeftBehind returns the warning about confidential business that the next
+// meeting lacks, or "" if there is none.
+func LeftBehind(speaker lang.Speaker, left meeting.LeftBehind) string {
+	if left == (meeting.LeftBehind{}) {
+		return ""
+	}
+	return speaker.T(lang.Text{
+		"Phần họp kín không được chuyển sang (việc chưa xong: %d; nội dung còn lại: %d). " +
+			"Hãy xem “Biên bản họp kín” của lần trước, rồi ghi lại những gì còn cần vào một mục họp kín.",
+		"Confidential business is not carried over (open actions: %d; other matters: %d). " +
+			"See the last “Confidential minutes”, and enter what is still needed under a confidential item.",
+	}, left.Actions, left.Matters)
+}

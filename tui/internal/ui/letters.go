@@ -72,5 +72,16 @@ func RowPicker[T any](c *Context, cu *Cursor, rows []T, label func(T) string) *d
 	for i, row := range rows {
 		options[i] = dialog.Option{Label: name.Normalize(label(row)), Result: request.Call(func() { cu.Index = i })}
 	}
-	return dialog.NewPick(c.T(text.FindRow), options, nil)
+	return FindRowPicker(c, options)
+}
+
+// FindRowPicker returns a dialog that lists the rows of a screen as options. The
+// room does not see it if the meeting has a confidential item, because any row may
+// belong to that item.
+func FindRowPicker(c *Context, options []dialog.Option) *dialog.Pick {
+	picker := dialog.NewPick(c.T(text.FindRow), options, nil)
+	if c.Meeting.HasClosedSession() {
+		return picker.Private()
+	}
+	return picker
 }

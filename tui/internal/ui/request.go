@@ -10,6 +10,7 @@ import (
 // Record is a request to validate an event, save it and apply it.
 type Record struct {
 	Body    meeting.Body
+	First   meeting.Body    // an event to save ahead of Body, in the same write; may be nil
 	Then    request.Request // handled after the event is saved; may be nil
 	Station string          // the device that enters it; empty for the secretary
 	// Automatic marks an event that the user did not ask for at this moment. If it

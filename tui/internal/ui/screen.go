@@ -91,3 +91,11 @@ type StripScreen interface {
 	// Strip returns the content of the strip, for the width of the context.
 	Strip(*Context) widget.Strip
 }
+
+// A Selector is a [Screen] whose rows may be confidential. The control strip
+// hides it while the selected row is.
+type Selector interface {
+	// Selection returns the ID of the selected speech, election, vote, decision or
+	// action, or "" if there is none.
+	Selection(*Context) meeting.ID
+}

@@ -79,14 +79,15 @@ func formatDirectiveSource(c *ui.Context, x *meeting.Directive) string {
 // NewDirectiveForm returns a form that adds a piece of assigned work. That can
 // be an instruction, a commitment, or work carried over from an earlier
 // meeting.
-func NewDirectiveForm(c *ui.Context) dialog.Dialog { return NewPlacedDirectiveForm(c, nil) }
+func NewDirectiveForm(c *ui.Context) dialog.Dialog { return NewPlacedDirectiveForm(c, "", nil) }
 
 // NewPlacedDirectiveForm returns a form that assigns a task, like
-// [NewDirectiveForm], but lets the caller choose where the task appears in the
-// minutes. The given function returns the request that moves it there once it
-// is saved. If the function is nil, the form may ask for an agenda item
-// instead.
-func NewPlacedDirectiveForm(c *ui.Context, place func(meeting.EntryKey) request.Request) dialog.Dialog {
+// [NewDirectiveForm], but places the task at the end of a section of the minutes.
+// The given function returns the request to handle once the task is saved. If the
+// section is empty, the function is not called, and the form may ask for an item.
+func NewPlacedDirectiveForm(
+	c *ui.Context, section meeting.SectionID, saved func(meeting.EntryKey) request.Request,
+) dialog.Dialog {
 	n, origin := meeting.NewDirective{ID: c.NewID(), By: lastDirectiveSpeaker(c.Meeting)}, ""
 	if last := len(c.Meeting.Directives) - 1; last >= 0 {
 		origin = c.Meeting.Directives[last].Origin
@@ -121,10 +122,16 @@ func NewPlacedDirectiveForm(c *ui.Context, place func(meeting.EntryKey) request.
 		return meeting.DirectiveGiven{NewDirective: n, With: v[helpersIndex]}, err
 	}
 	title, draft := c.T(text.DirectiveAdd), c.Draft(ui.DirectiveDraftKey)
-	if place != nil {
-		return c.NewForm(title, fields, payload, place(key)).WithDraft(ui.DirectiveDraftKey, draft)
+	if section == "" {
+		return newEntryForm(c, title, key, fields, payload).WithDraft(ui.DirectiveDraftKey, draft)
 	}
-	return newEntryForm(c, title, key, fields, payload).WithDraft(ui.DirectiveDraftKey, draft)
+	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
+		b, err := payload(v)
+		if err != nil {
+			return nil, err
+		}
+		return recordInSection(c, b, key, section, saved(key))
+	}).WithDraft(ui.DirectiveDraftKey, draft)
 }
 
 // lastDirectiveSpeaker returns the likely author of a new directive (assigned

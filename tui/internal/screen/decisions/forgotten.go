@@ -12,18 +12,24 @@ import (
 )
 
 // newEntryForm is like [ui.Context.NewForm], for a form that adds a decision or
-// an action to the minutes. Once the meeting has closed, no agenda item is
-// running, so the form also asks the secretary under which item to print the
-// new entry. The key identifies that entry in the minutes.
+// an action to the minutes. The key identifies that entry in the minutes.
+//
+// The form also asks under which item to print the entry if the meeting has
+// closed, or if the entry may belong to an earlier closed session. In that case
+// the room does not see its first field, which must hold the entry's text.
 func newEntryForm(
 	c *ui.Context, title string, key meeting.EntryKey, fields []dialog.Field, body func([]string) (meeting.Body, error),
 ) *dialog.Form {
-	if !c.Meeting.Finishing() || c.Station != "" {
+	m := c.Meeting
+	mayBeSecret := !m.InClosedSession() &&
+		slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return m.WasTakenInPrivate(it.ID) })
+	if (!m.Finishing() && !mayBeSecret) || c.Station != "" {
 		return c.NewForm(title, fields, body)
 	}
-	items := slices.Clone(c.Meeting.Items)
+	fields[0].Private = fields[0].Private || mayBeSecret
+	items := slices.Clone(m.Items)
 	choices := append([]string{c.T(text.UnderLastItem)},
-		ui.Labels(items, func(it *meeting.Item) string { return text.ItemPath(c.Meeting, it) })...)
+		ui.Labels(items, func(it *meeting.Item) string { return text.ItemPath(m, it) })...)
 	fields = append(fields,
 		dialog.Field{Label: text.UnderItem, Choices: choices, Value: choices[0], Hint: c.T(text.UnderItemHint)})
 	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
@@ -32,19 +38,33 @@ func newEntryForm(
 			return nil, err
 		}
 		if chosen := ui.ChoiceIndex(choices, v[len(v)-1]); chosen > 0 {
-			return c.CheckedRecord(b, moveEntry(key, items[chosen-1].ID))
+			return recordInSection(c, b, key, meeting.ItemSection(items[chosen-1].ID), nil)
 		}
 		return c.CheckedRecord(b)
 	})
 }
 
-// moveEntry returns a request that moves an entry of the minutes, identified by
-// its key, to the end of an agenda item.
-func moveEntry(key meeting.EntryKey, item meeting.ID) request.Request {
-	return ui.WithContext(func(c *ui.Context) request.Request {
-		if edit, changed := paper.MoveEntry(paper.Entries(c.Meeting), key, meeting.ItemSection(item)); changed {
-			return ui.Record{Body: edit}
+// recordInSection is like [ui.Context.CheckedRecord], for a payload b that adds
+// the entry with the given key. It also places that entry at the end of a section
+// of the minutes. The place is saved first, and in the same write, so that an entry
+// for a confidential item is never public.
+//
+// It saves the place even if the entry would appear there anyway. Some styles of
+// minutes would otherwise move the entry to their section of conclusions.
+func recordInSection(
+	c *ui.Context, b meeting.Body, key meeting.EntryKey, section meeting.SectionID, then request.Request,
+) (request.Request, error) {
+	checked, err := c.CheckedRecord(b, then)
+	at := slices.IndexFunc(c.Entries(), func(s paper.Section) bool { return s.ID == section })
+	if err != nil || at < 0 || section == meeting.AnnexSection {
+		return checked, err
+	}
+	order := meeting.SectionOrder{Section: section}
+	for _, entry := range c.Entries()[at].Entries {
+		if entry.Kind != paper.HeadingEntry {
+			order.Keys = append(order.Keys, entry.Key)
 		}
-		return nil
-	})
+	}
+	order.Keys = append(order.Keys, key)
+	return ui.Record{First: meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}, Body: b, Then: then}, nil
 }

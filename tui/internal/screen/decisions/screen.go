@@ -318,3 +318,14 @@ func (d *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
 		d.tabs.Index = directivesTab
 	}
 }
+
+// Selection implements [ui.Selector].
+func (d *Screen) Selection(c *ui.Context) meeting.ID {
+	switch m := c.Meeting; {
+	case d.tabs.Index == decisionsTab && d.decisions.Index < len(m.Decisions):
+		return m.Decisions[d.decisions.Index].ID
+	case d.tabs.Index == directivesTab && d.directives.Index < len(m.Directives):
+		return m.Directives[d.directives.Index].ID
+	}
+	return ""
+}

@@ -378,3 +378,6 @@ func (n *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
 		n.tabs.Index = at
 	}
 }
+
+// Selection implements [ui.Selector].
+func (n *Screen) Selection(c *ui.Context) meeting.ID { return ui.OrZero(n.SelectedTitle(c.Meeting)).ID }

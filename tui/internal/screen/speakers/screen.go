@@ -341,3 +341,11 @@ func isTimerHidden(c *ui.Context, sp *meeting.Speech) bool {
 func (s *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
 	ui.SeekID(&s.cursor, m.Speeches, func(x *meeting.Speech) meeting.ID { return x.ID }, f.ID)
 }
+
+// Selection implements [ui.Selector].
+func (s *Screen) Selection(c *ui.Context) meeting.ID {
+	if s.cursor.Index >= len(c.Meeting.Speeches) {
+		return ""
+	}
+	return speechID(c, s.cursor.Index)
+}

@@ -256,7 +256,7 @@ func (v *Screen) findVotePicker(c *ui.Context) *dialog.Pick {
 		show := request.Batch{ui.GoTo{Screen: ui.VoteScreen}, request.Call(func() { v.cursor.Index = i })}
 		options = append(options, dialog.Option{Label: name.Normalize(label), Result: show})
 	}
-	return dialog.NewPick(c.T(text.FindRow), options, nil)
+	return ui.FindRowPicker(c, options)
 }
 
 // startEntryAction returns the action that lets the user start counting the

@@ -155,3 +155,18 @@ func previousPaperLine(c *ui.Context, r *meeting.Round, p meeting.Paper) string 
 	}
 	return c.T(text.StripLastPaper, p.Number, cmp.Or(formatMarks(r, p), "–")+sign)
 }
+
+// Selection implements [ui.Selector].
+func (v *Screen) Selection(c *ui.Context) meeting.ID {
+	if r := v.shownRound(c); r != nil {
+		return r.ID
+	}
+	switch list := v.listItems(c); {
+	case v.cursor.Index >= len(list):
+		return ""
+	case list[v.cursor.Index].round != nil:
+		return list[v.cursor.Index].round.ID
+	default:
+		return list[v.cursor.Index].title.ID
+	}
+}

@@ -8,7 +8,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/decisions"
@@ -72,35 +71,15 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 // another agenda item is running.
 func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 	section := e.buffer.CursorEntry().Section
-	place := func(key meeting.EntryKey) request.Request {
-		return ui.WithContext(func(c *ui.Context) request.Request { return e.placeEntry(c, key, section) })
+	follow := func(key meeting.EntryKey) request.Request {
+		return ui.WithContext(func(c *ui.Context) request.Request {
+			e.load(c)
+			e.buffer.GoBelowEntry(key)
+			return nil
+		})
 	}
 	return ui.DialogAction([]string{"ctrl+d"}, text.ActionAdd, nil,
-		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, place) })
-}
-
-// placeEntry returns a request that moves a new entry of the minutes to the end
-// of a section, and puts the cursor below it. It saves that position even if
-// the entry is already there. Without a saved position, some styles of minutes
-// would later move the entry to their section of conclusions.
-func (e *Editor) placeEntry(c *ui.Context, key meeting.EntryKey, section meeting.SectionID) request.Request {
-	at := slices.IndexFunc(c.Entries(), func(s paper.Section) bool { return s.ID == section })
-	if at < 0 || section == meeting.AnnexSection {
-		return nil
-	}
-	order := meeting.SectionOrder{Section: section}
-	for _, entry := range c.Entries()[at].Entries {
-		if entry.Kind != paper.HeadingEntry && entry.Key != key {
-			order.Keys = append(order.Keys, entry.Key)
-		}
-	}
-	order.Keys = append(order.Keys, key)
-	follow := func(c *ui.Context) request.Request {
-		e.load(c)
-		e.buffer.GoBelowEntry(key)
-		return nil
-	}
-	return ui.Record{Body: meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}, Then: ui.WithContext(follow)}
+		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, section, follow) })
 }
 
 // call adapts a function without a result for use as [ui.Action.Do].

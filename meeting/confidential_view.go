@@ -203,7 +203,7 @@ func (s Secrets) redactNominations(t *Title) {
 		if !s.touched[n.ID] {
 			return
 		}
-		n.By, n.Reason = "", ""
+		n.By, n.Reason, n.Seconded = "", "", false
 		if !slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return indexByID(r.Candidates, n.ID) >= 0 }) {
 			n.Unit, n.Name, unnamed[n.ID] = "", withheldText, true
 		}

@@ -30,7 +30,7 @@ func FuzzBallots(f *testing.F) {
 		"paper,invalid,A,B\n1,,1,0\n1,,,\n\n 2 ,\t,+,*\n",
 		"\n\r\npaper,invalid,\"A \"\"x\"\"\",\"B\r\nb\"\r\n\"1\",\"a\nb\",\"1\",0",
 		"paper,invalid,A\n1,\"a\"b,1\n", "paper,invalid,A\n1,a\"b,1\n", "paper,invalid,A\n1,\"a",
-		"paper,invalid,A\n1,,y\n",
+		"paper,invalid,A\n1,,y\n", "Title\nTimestamp,Who?\nt,A;B\nt,\"A, C\"\nt,Abstain\n",
 		"paper,invalid,A\n1,,1,1\n", "paper,invalid,A\r", "paper,invalid,A\n\r", "paper,invalid,A\n1,\xff,1\n",
 		"paper,invalid,Uỷ,ủy\n",
 		"paper,invalid,A,,\n1,0,1,,\n,,,,\nTổng: 1,,1,,\n",

@@ -1,0 +1,143 @@
+package ballots
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/roster"
+	"thuky/meeting/tally"
+)
+
+// maxChoices limits the different answers to a question. A question with more
+// is surely answered in free text.
+const maxChoices = 200
+
+// An answer is one response to the only question of an online form.
+type answer struct {
+	line int
+	text string
+}
+
+// isChoiceQuestion reports whether the answers name candidates, as those to a
+// single-choice or checkbox question do, rather than vote for or against.
+func isChoiceQuestion(answers []answer) (named bool) {
+	for _, a := range answers {
+		switch parseMark(a.text) {
+		case invalidMark:
+			named = true
+		case tally.None:
+		default:
+			return false
+		}
+	}
+	return named
+}
+
+// countAnswers counts the answers to a form's only question. If they name
+// candidates, it starts the count again with those names, in order of appearance.
+func (r *ballotReader) countAnswers(title string, rule tally.Rule, heads tally.Heads) error {
+	if !isChoiceQuestion(r.answers) {
+		for _, a := range r.answers {
+			cells := append(make([]string, r.namesStart), a.text)
+			if err := r.addPaper(roster.Line{Number: a.line, Cells: cells}); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	names, chosen, err := r.readChoices(rule.Quota)
+	if err != nil {
+		return err
+	}
+	if r.count, err = tally.New(title, rule, heads, names); err != nil {
+		return r.errorAt(r.answers[0].line, r.namesStart, lang.Text{
+			"một tên được viết theo nhiều cách trong cột này. Hãy viết thống nhất",
+			"a name is spelt in more than one way in this column. Use one spelling",
+		})
+	}
+	marks := make(tally.Marks, len(names))
+	for i, a := range r.answers {
+		clear(marks)
+		for _, candidate := range chosen[i] {
+			marks[candidate] = tally.Agree
+		}
+		if _, err := r.count.Add(formPaper(a.line, marks)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readChoices returns the names in the answers, and for each answer the indexes
+// of the names that it chooses. "Abstain" chooses nobody.
+func (r *ballotReader) readChoices(seats int) (names []string, chosen [][]int, err error) {
+	separator, err := r.choiceSeparator(seats)
+	if err != nil {
+		return nil, nil, err
+	}
+	indexes := map[string]int{}
+	chosen = make([][]int, len(r.answers))
+	for i, a := range r.answers {
+		for choice := range strings.SplitSeq(a.text, separator) {
+			choice = name.Normalize(choice)
+			if parseMark(choice) == tally.None {
+				continue
+			}
+			key := name.Fold(choice)
+			if _, known := indexes[key]; !known {
+				indexes[key], names = len(names), append(names, choice)
+			}
+			if len(names) > maxChoices {
+				return nil, nil, r.errorAt(a.line, r.namesStart, lang.Text{
+					"câu hỏi có hơn %d câu trả lời khác nhau. Chỉ kiểm được câu hỏi có sẵn lựa chọn",
+					"the question has more than %d different answers. Only a question with fixed choices can be counted",
+				}, maxChoices)
+			}
+			chosen[i] = append(chosen[i], indexes[key])
+		}
+	}
+	if len(names) == 0 {
+		return nil, nil, r.errorAt(r.answers[0].line, r.namesStart, lang.Text{
+			"không câu trả lời nào ghi tên ứng viên. Hãy kiểm tra cột này",
+			"no answer names a candidate. Check this column",
+		})
+	}
+	return names, chosen, nil
+}
+
+// choiceSeparator returns the text between the names in an answer. Downloads use
+// a semicolon, but Google Sheets uses a comma, which may also be part of a name.
+// A comma separates names if one of them is also a whole answer. If the answers
+// only suggest so, by sharing a part, it returns an error.
+func (r *ballotReader) choiceSeparator(seats int) (string, error) {
+	const semicolon, comma = ";", ", "
+	if slices.ContainsFunc(r.answers, func(a answer) bool { return strings.Contains(a.text, semicolon) }) {
+		return semicolon, nil
+	}
+	seenIn, doubtfulLine := map[string]string{}, 0
+	for _, a := range r.answers {
+		seenIn[a.text] = a.text
+	}
+	for _, a := range r.answers {
+		for part := range strings.SplitSeq(a.text, comma) {
+			switch other, seen := seenIn[part]; {
+			case !seen:
+				seenIn[part] = a.text
+			case other == a.text:
+			case other == part:
+				return comma, nil
+			default:
+				doubtfulLine = a.line
+			}
+		}
+	}
+	if doubtfulLine > 0 && seats != 1 {
+		return "", r.errorAt(doubtfulLine, r.namesStart, lang.Text{
+			"không rõ dấu phẩy ngăn cách các tên hay là một phần của tên. Hãy ghi dấu ; sau mỗi tên",
+			"the comma may separate names or be part of one. Put a semicolon after each name",
+		})
+	}
+	return semicolon, nil
+}

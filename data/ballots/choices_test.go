@@ -1,0 +1,62 @@
+package ballots_test
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"thuky/data/ballots"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// countForTwoSeats returns each name with its votes for and against.
+func countForTwoSeats(file string) (string, error) {
+	rule := tally.Default(tally.Returned)
+	rule.Quota = 2
+	r, err := ballots.Count("a.csv", strings.NewReader(file), "", rule, tally.Heads{})
+	var names []string
+	for _, n := range r.Names {
+		names = append(names, fmt.Sprintf("%s %d:%d", n.Name, n.Agree, n.Disagree))
+	}
+	return strings.Join(names, "; "), err
+}
+
+func TestCount_FormQuestions(t *testing.T) {
+	const question = "Timestamp,Who?\n"
+	for _, c := range [][2]string{
+		{question + "t,Ann Lee\nt,Ben Roy\nt,Ann Lee\nt,Abstain\nt,\n", "Ann Lee 2:0; Ben Roy 1:0"},
+		{question + "t,Ann Lee;Ben Roy\nt,Ben Roy\nt,Ann Lee;Cara Fox;\n", "Ann Lee 2:0; Ben Roy 2:0; Cara Fox 1:0"},
+		{question + "t,\"Ann, Ben\"\nt,Ben\n", "Ann 1:0; Ben 2:0"},
+		{question + "t,\"Lee, Ann\"\nt,\"Roy, Ben\"\n", "Lee, Ann 1:0; Roy, Ben 1:0"},
+		{question + "t,For\nt,Against\nt,Abstain\nt,Tán thành\n", "Who? 2:1"},
+		{"Timestamp,C [Ann],C [Ben]\nt,For,Against\nt,Abstain,For\n", "C [Ann] 1:0; C [Ben] 1:1"},
+		{"Election 2027\n\nFirst round,,\npaper,invalid,Ann\n1,,x\n", "Ann 1:0"},
+	} {
+		if got, err := countForTwoSeats(c[0]); got != c[1] || err != nil {
+			t.Errorf("%q: %s, %v; want %s", c[0], got, err, c[1])
+		}
+	}
+}
+
+func TestCount_FormErrorsNameTheCause(t *testing.T) {
+	freeText := "Timestamp,Why?\n"
+	for i := range 300 {
+		freeText += fmt.Sprintf("t,reason %d\n", i)
+	}
+	for _, c := range [][2]string{
+		{"Timestamp,Chair,Treasurer\nt,Ann,Ben\n", "delete the other questions"},
+		{"Timestamp,Agreed?\nt,Yes\nt,Maybe\n", `line 3, column 2: "Maybe"`},
+		{"Timestamp,Who?\nt,\"Ann, Ben\"\nt,\"Ann, Cara\"\n", "Put a semicolon"},
+		{"Election\npaper,reason,Ann\n1,,x\n", "line 2, column 2"},
+		{freeText, "more than 200 different answers"},
+	} {
+		_, err := countForTwoSeats(c[0])
+		var message *lang.Error
+		if !errors.Is(err, ballots.ErrInput) || !errors.As(err, &message) ||
+			!strings.Contains(message.Text[lang.English], c[1]) {
+			t.Errorf("%.40q: %v, want %q", c[0], err, c[1])
+		}
+	}
+}

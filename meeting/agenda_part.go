@@ -79,7 +79,8 @@ var partTable = []partInfo{
 	{
 		part: LastTime, name: lang.Text{"Biên bản lần trước", "Minutes of the last meeting"}, preliminary: true,
 		keywords: keywords{40: {
-			"^minutes", "the minutes", "bien ban hoi nghi truoc", "bien ban cuoc hop truoc",
+			"^minutes", "the minutes", "approval of minutes", "approve minutes",
+			"bien ban hoi nghi truoc", "bien ban cuoc hop truoc",
 			"bien ban phien hop truoc", "bien ban ky truoc", "bien ban lan truoc", "bien ban ngay",
 		}},
 	},

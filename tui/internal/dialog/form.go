@@ -41,6 +41,7 @@ type Form struct {
 	inline          func(InlineState) widget.Page                // see Inline
 	acceptUnchanged bool                                         // see AcceptUnchanged
 	locale          *meeting.Locale                              // see InLocale
+	attachment      *Attachment                                  // see WithAttachment
 	draftKey        string                                       // see WithDraft
 }
 

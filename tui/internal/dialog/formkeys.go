@@ -30,6 +30,9 @@ func (fm *Form) enterLeavesTable() bool {
 // Update implements [Dialog]. Cancelling a changed form takes two presses of
 // Esc.
 func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	if attach := fm.attachment.requestFor(msg); attach != nil {
+		return false, attach
+	}
 	if fm.fields[fm.focus].Markup {
 		msg = fm.prepareMarkup(msg)
 	}
@@ -199,6 +202,9 @@ func (fm *Form) Keys() (next Key, all []Key) {
 	all = []Key{enter, CancelKey, next}
 	if len(fm.fields) > 1 {
 		all = append(all, Key{"tab", text.KeyField})
+	}
+	if fm.attachment != nil {
+		all = append(all, Key{attachKey, fm.attachment.Label})
 	}
 	if fm.fields[fm.focus].canGrow() {
 		all = append(all, Key{lineBreakKey, text.KeyLine})

@@ -86,6 +86,9 @@ func collapseSpace(run string) string {
 func checkPaste(d Dialog, content string) error {
 	switch d := d.(type) {
 	case *Form:
+		if d.attachment.takes(content) {
+			return nil
+		}
 		return d.checkPaste(content)
 	case TextDialog:
 		return checkSize(d.Text()+content, meeting.MaxText)
@@ -158,23 +161,4 @@ func repairInput(f widget.Frame, d Dialog, msg tea.Msg) tea.Msg {
 		return msg
 	}
 	return msg
-}
-
-// PastedRows returns the lines of pasted text that are not blank, with their
-// indentation and tabs. It returns an error if the text is too large.
-func PastedRows(content string) (rows []string, err error) {
-	if err := checkSize(content, maxListChars); err != nil {
-		return nil, err
-	}
-	for line := range strings.Lines(cleanPaste(content)) {
-		cells := strings.Split(strings.TrimRightFunc(line, unicode.IsSpace), "\t")
-		for i, cell := range cells {
-			indent := len(cell) - len(strings.TrimLeftFunc(cell, unicode.IsSpace))
-			cells[i] = cell[:indent] + name.Normalize(cell)
-		}
-		if row := strings.Join(cells, "\t"); strings.TrimSpace(row) != "" {
-			rows = append(rows, row)
-		}
-	}
-	return rows, nil
 }

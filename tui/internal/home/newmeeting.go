@@ -95,7 +95,7 @@ func (l *List) planFromTemplate(c *ui.Context, t meeting.Template) newmeeting.Pl
 // place of a new meeting. It asks for confirmation if the organisation already
 // has a meeting for the same year.
 func (l *List) NewMeetingForm(c *ui.Context, plan newmeeting.Plan) dialog.Dialog {
-	return newmeeting.Form(c.Frame, plan, c.Now, func(create ui.CreateMeeting) request.Request {
+	return newmeeting.Form(c, plan, func(create ui.CreateMeeting) request.Request {
 		duplicate := meeting.SameYear(create.Bodies[0].(meeting.Created).Info, l.Meetings)
 		if duplicate == nil {
 			return create

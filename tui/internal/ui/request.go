@@ -2,6 +2,7 @@ package ui
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
@@ -60,6 +61,14 @@ type Reply struct {
 	Dialog    dialog.Dialog // the dialog that must still be open; nil for none
 	Do        func(*Context) request.Request
 }
+
+// ReadTextFile is a request to let the user choose a .docx, .md or .txt file, and
+// to call the function with its text and a sentence about any content that was
+// lost. The function's request is handled, or its error is shown.
+type ReadTextFile func(content string, dropped lang.Text) (request.Request, error)
+
+// IsRequest implements [request.Request].
+func (ReadTextFile) IsRequest() {}
 
 // WithContext is a request to call the function with the current Context and to
 // handle its result. Unlike a [Reply], it is never dropped.

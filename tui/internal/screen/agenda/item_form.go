@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/agendatext"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
@@ -115,7 +116,7 @@ func lastInsertedAfter(m *meeting.Meeting, it *meeting.Item) *meeting.Item {
 // The new item follows the item with the given ID and its sub-items. If no item
 // has that ID, the new one comes last.
 func insertItemForm(c *ui.Context, title lang.Text, after meeting.ID, level int) dialog.Dialog {
-	n := meeting.NewItem{ID: c.NewID(), Part: meeting.Other, Minutes: defaultMinutes}
+	n := meeting.NewItem{ID: c.NewID(), Part: meeting.Other, Minutes: agendatext.DefaultMinutes}
 	return itemForm(c, title, itemInput{NewItem: n}, func(x itemInput) []meeting.Body {
 		return insertionBodies(c.Meeting, x, c.Meeting.Item(after), level)
 	})

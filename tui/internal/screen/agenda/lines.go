@@ -9,12 +9,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
+	"thuky/tui/internal/agendatext"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
-
-// defaultMinutes is the duration of an item for which none was given.
-const defaultMinutes = 10
 
 // An itemLine is one agenda item as a line of text: "duration
 // in minutes | name | presenter".
@@ -50,7 +48,7 @@ func formatItemLine(it *meeting.Item) string { return lineOf(it).String() }
 // start the line or the name.
 func splitLine(line string) itemLine {
 	rest := strings.TrimLeftFunc(line, unicode.IsSpace)
-	l := itemLine{minutes: defaultMinutes, entry: line[:len(line)-len(rest)]}
+	l := itemLine{minutes: agendatext.DefaultMinutes, entry: line[:len(line)-len(rest)]}
 	if marker, after := markup.CutPastedMarker(rest); marker != "" {
 		l.entry, rest = l.entry+string(marker)+" ", after
 	}
@@ -73,31 +71,8 @@ func outlineOf(lines []itemLine) []meeting.AgendaLine {
 	return meeting.ParseAgenda(ui.Labels(lines, func(l itemLine) string { return l.entry }))
 }
 
-// formatPastedLines converts pasted lines to the lines that Parse reads, in which
-// bullets replace indentation. An item without a duration gets ten minutes,
-// unless it only heads its sub-items. A line without a name is dropped.
-func formatPastedLines(pasted []string) []string {
-	var lines []itemLine
-	for _, s := range pasted {
-		if l := splitLine(s); l.entry != "" {
-			lines = append(lines, l)
-		}
-	}
-	outline := outlineOf(lines)
-	asWritten := meeting.ParseAgenda(ui.Labels(outline, meeting.AgendaLine.String))
-	for i, item := range outline {
-		if item.Label != "" && asWritten[i].Level < item.Level { // the label does not show the level
-			item = meeting.AgendaLine{Level: item.Level, Name: item.String()}
-		}
-		lines[i].entry = item.String()
-		if hasSubItems := i+1 < len(outline) && outline[i+1].Level > item.Level; hasSubItems && !lines[i].timed {
-			lines[i].minutes = 0
-		}
-	}
-	return ui.Labels(lines, itemLine.String)
-}
-
-// Parse parses an agenda with one item per line. It returns the items and their
+// Parse parses the draft of an agenda that an earlier version saved, with one
+// item per line. It returns the items and their
 // outline, which gives each a level and label. A line that repeats or rewords
 // an existing item keeps that item's ID, so the item keeps its text and
 // motions.
@@ -123,13 +98,21 @@ func Parse(
 		}
 		items[i] = meeting.NewItem{Name: outline[i].Name, Who: l.who, Minutes: l.minutes}
 	}
+	identifyAll(items, outline, known, newID)
+	return items, outline, nil
+}
+
+// identifyAll gives each item an ID and a type, which are those of the known
+// item that it repeats or rewords, if any. outline[i] belongs to items[i].
+func identifyAll(
+	items []meeting.NewItem, outline []meeting.AgendaLine, known []*meeting.Item, newID func() meeting.ID,
+) {
 	matches := matchItems(items, known)
 	keepUnwritableOutline(outline, matches, known)
 	for i, old := range matches {
 		items[i].Name = outline[i].Name
 		items[i].ID, items[i].Part = identify(items[i].Name, old, newID)
 	}
-	return items, outline, nil
 }
 
 // keepUnwritableOutline restores the labels and levels that are lost when

@@ -7,7 +7,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/agendatext"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
@@ -15,46 +17,50 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// pastePreview is a dialog that lists the items of a pasted agenda, and asks
-// whether they should replace the meeting's agenda.
+// pastePreview is a dialog that lists the items of a pasted or imported agenda,
+// and asks whether they should replace the meeting's agenda.
 type pastePreview struct {
-	c       *ui.Context
-	lines   []string // as Parse reads them
-	items   []meeting.NewItem
-	outline []meeting.AgendaLine
+	source  string
+	agenda  agendatext.Agenda // as read from source
+	dropped lang.Text         // a sentence about what was lost in reading a file
+	accept  AcceptFunc
 	cursor  int
 	err     error // why the agenda could not be replaced
 }
 
 var _ dialog.TextDialog = (*pastePreview)(nil)
 
+// An AcceptFunc returns the request to carry out when the user accepts an agenda.
+type AcceptFunc func(agendatext.Agenda) (request.Request, error)
+
 // PastePreview returns a dialog that offers to replace the agenda with pasted
 // text. It returns an error if the text is too large or has no items.
 func PastePreview(c *ui.Context, pasted string) (dialog.Dialog, error) {
-	p := &pastePreview{c: c}
+	p := &pastePreview{accept: replaceAgenda(c)}
 	return p, p.paste(pasted)
+}
+
+// OpenPreview returns a function that opens the preview of the agenda in a text.
+func OpenPreview(accept AcceptFunc) ui.ReadTextFile {
+	return func(content string, dropped lang.Text) (request.Request, error) {
+		p := &pastePreview{accept: accept, dropped: dropped}
+		return ui.OpenDialog{Dialog: p}, p.paste(content)
+	}
 }
 
 // paste appends the items in pasted. It changes nothing if it returns an error.
 func (p *pastePreview) paste(pasted string) error {
-	rows, err := dialog.PastedRows(pasted)
-	if err != nil {
-		return err
-	}
-	lines := slices.Concat(p.lines, formatPastedLines(rows))
-	if len(lines) == 0 {
-		return &meeting.Refusal{Why: meeting.ErrEmpty}
-	}
-	items, outline, err := Parse(lines, p.c.Meeting.Items, p.c.NewID)
+	source := p.source + pasted + "\n"
+	agenda, err := agendatext.Parse(source)
 	if err == nil {
-		p.cursor = min(len(p.lines), len(lines)-1)
-		p.lines, p.items, p.outline = lines, items, outline
+		p.cursor = min(len(p.agenda.Items), len(agenda.Items)-1)
+		p.source, p.agenda = source, agenda
 	}
 	return err
 }
 
 // Text implements [dialog.TextDialog].
-func (p *pastePreview) Text() string { return strings.Join(p.lines, "\n") }
+func (p *pastePreview) Text() string { return p.source }
 
 // Update implements [dialog.Dialog].
 func (p *pastePreview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
@@ -70,33 +76,56 @@ func (p *pastePreview) Update(f widget.Frame, msg tea.Msg) (bool, request.Reques
 			return true, nil
 		case "enter", "ctrl+s":
 			var replace request.Request
-			replace, p.err = p.replaceAgenda()
+			replace, p.err = p.accept(p.agenda)
 			return p.err == nil, replace
 		default:
 			page := max(1, f.H-6)
 			by := map[string]int{"up": -1, "down": 1, "pgup": -page, "pgdown": page}[key]
-			p.cursor = min(max(0, p.cursor+by), len(p.items)-1)
+			p.cursor = min(max(0, p.cursor+by), len(p.agenda.Items)+len(p.agenda.Skipped)-1)
 		}
 	}
 	return false, nil
 }
 
-// replaceAgenda returns the request that records the pasted items. It asks
-// before it drops an item that has text or motions.
-func (p *pastePreview) replaceAgenda() (request.Request, error) {
-	c := p.c
-	bodies := c.Meeting.PlanAgenda(p.items, p.outline)
-	if len(bodies) == 0 { // the agenda is already as pasted
-		return ui.SaveDraft{Key: ui.AgendaDraftKey}, nil
+// replaceAgenda returns a function that records an agenda in the open meeting.
+// It asks before it drops an item that has text or motions.
+func replaceAgenda(c *ui.Context) AcceptFunc {
+	return func(agenda agendatext.Agenda) (request.Request, error) {
+		bodies, dropped := Replacement(c.Meeting, agenda, c.NewID)
+		if len(bodies) == 0 { // the agenda is already as pasted
+			return ui.SaveDraft{Key: ui.AgendaDraftKey}, nil
+		}
+		record, err := checkedRecords(c, bodies, ui.AgendaDraftKey)
+		if err != nil {
+			return nil, err
+		}
+		return confirmItemRemoval(c, dropped, record), nil
 	}
-	record, err := checkedRecords(c, bodies, ui.AgendaDraftKey)
-	if err != nil {
-		return nil, err
+}
+
+// Replacement returns the event payloads that give m the agenda, and the items
+// that they remove. An item that already has text keeps it.
+func Replacement(
+	m *meeting.Meeting, agenda agendatext.Agenda, newID func() meeting.ID,
+) (bodies []meeting.Body, dropped []*meeting.Item) {
+	items, outline := make([]meeting.NewItem, len(agenda.Items)), make([]meeting.AgendaLine, len(agenda.Items))
+	for i, it := range agenda.Items {
+		joined := it.Name + " | " + it.Lead // the bar may be part of an existing name
+		if slices.ContainsFunc(m.Items, func(known *meeting.Item) bool { return known.Name == joined }) {
+			it.Name, it.Lead = joined, ""
+		}
+		items[i], outline[i] = meeting.NewItem{Name: it.Name, Who: it.Lead, Minutes: it.Minutes}, it.AgendaLine
 	}
-	dropped := slices.DeleteFunc(slices.Clone(c.Meeting.Items), func(it *meeting.Item) bool {
-		return slices.ContainsFunc(p.items, func(n meeting.NewItem) bool { return n.ID == it.ID })
+	identifyAll(items, outline, m.Items, newID)
+	bodies = m.PlanAgenda(items, outline)
+	for i, it := range agenda.Items {
+		if old := m.Item(items[i].ID); len(it.Text) > 0 && (old == nil || !m.HasText(old)) {
+			bodies = append(bodies, meeting.ItemNoted{Item: items[i].ID, Note: strings.Join(it.Text, "\n")})
+		}
+	}
+	return bodies, slices.DeleteFunc(slices.Clone(m.Items), func(it *meeting.Item) bool {
+		return slices.ContainsFunc(items, func(n meeting.NewItem) bool { return n.ID == it.ID })
 	})
-	return confirmItemRemoval(c, dropped, record), nil
 }
 
 // Keys implements [dialog.Dialog].
@@ -109,7 +138,7 @@ func (*pastePreview) Keys() (next dialog.Key, all []dialog.Key) {
 func (p *pastePreview) View(f widget.Frame) (string, *tea.Cursor) {
 	const maxWidth, borderWidth, borderHeight = 84, 4, 2
 	w := min(maxWidth, f.W-2)
-	remark := widget.Faint.Span(f.T(text.AgendaPasteHint))
+	remark := widget.Faint.Span(p.remark(f))
 	if p.err != nil {
 		remark = widget.Bad.Span("! " + text.Explain(f, p.err))
 	}
@@ -118,17 +147,32 @@ func (p *pastePreview) View(f widget.Frame) (string, *tea.Cursor) {
 	return widget.Box(f.WithSize(w, len(lines)+borderHeight), f.T(text.AgendaPasteTitle), lines), nil
 }
 
-// table returns one row for each pasted item, with its lead and duration.
+// remark returns the sentences below the items, which say what was left out.
+func (p *pastePreview) remark(f widget.Frame) string {
+	remark := p.dropped[f.Lang] + " " + f.T(text.AgendaPasteHint)
+	if n := len(p.agenda.Skipped); n > 0 {
+		remark = f.T(text.AgendaSkipped, n) + " " + remark
+	}
+	return strings.TrimSpace(remark)
+}
+
+// table returns one row for each pasted item, with its lead and duration. The
+// start of its text follows its name. Skipped lines come last.
 func (p *pastePreview) table(f widget.Frame) widget.Table {
-	rows := make([]widget.Row, len(p.items))
-	for i, item := range p.items {
-		line := p.outline[i]
-		heading := strings.Repeat("  ", line.Level-1) + name.Normalize(line.Label+" "+item.Name)
+	rows := make([]widget.Row, len(p.agenda.Items))
+	for i, item := range p.agenda.Items {
+		heading := strings.Repeat("  ", item.Level-1) + name.Normalize(item.Label+" "+item.Name)
+		if len(item.Text) > 0 {
+			heading += " ¶ " + item.Text[0]
+		}
 		duration := ""
 		if item.Minutes > 0 {
 			duration = f.T(text.Minutes, item.Minutes)
 		}
-		rows[i] = widget.Row{Cells: []string{heading, name.Normalize(item.Who), duration}}
+		rows[i] = widget.Row{Cells: []string{heading, item.Lead, duration}}
+	}
+	for _, line := range p.agenda.Skipped {
+		rows = append(rows, widget.Row{Cells: []string{f.T(text.AgendaSkippedLine, line), "", ""}})
 	}
 	return widget.NewTable([]widget.Column{{}, leadColumn(rows, 1), durationColumn(rows, 2)}, rows, p.cursor)
 }

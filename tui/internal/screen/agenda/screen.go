@@ -58,10 +58,14 @@ func itemID(c *ui.Context, i int) meeting.ID { return c.Meeting.Items[i].ID }
 // Actions returns the actions for the agenda and the selected item.
 func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	moves := a.cursor.MoveActions(c, len(c.Meeting.Items))
+	planned := c.Meeting.Phase() == meeting.Planned
+	if planned {
+		choose := func() request.Request { return OpenPreview(replaceAgenda(c)) }
+		moves = append(moves, ui.Action{Name: text.AgendaImport, Do: choose})
+	}
 	if len(c.Meeting.Items) == 0 {
 		return append([]ui.Action{insertAction(c, nil)}, moves...)
 	}
-	planned := c.Meeting.Phase() == meeting.Planned
 	if planned && c.Draft(ui.AgendaDraftKey) != "" {
 		moves = append(moves, ui.Action{Name: text.AgendaResume, Do: func() request.Request { return Review(c) }})
 	}

@@ -83,7 +83,8 @@ func lastVietnameseCity(known []meeting.Summary) string {
 //
 // When the user submits the form, the done callback receives the request that
 // creates the meeting. The callback returns the request to carry out.
-func Form(f widget.Frame, plan Plan, now time.Time, done func(ui.CreateMeeting) request.Request) dialog.Dialog {
+func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request) dialog.Dialog {
+	f, now := c.Frame, c.Now
 	i := plan.Setup(plan.Organisation, cmp.Or(plan.Year, now.Year())).Info
 	f.Locale, f.Form = i.Locale, i.Form
 	questions := plan.questions(f, i)
@@ -95,7 +96,8 @@ func Form(f widget.Frame, plan Plan, now time.Time, done func(ui.CreateMeeting) 
 		title = text.AfterName
 	}
 	explain := func(err error) string { return text.Explain(f, err) }
-	return dialog.NewForm(text.Capitalise(f.T(title)), ui.Fields(questions), explain,
+	var own ownAgenda
+	form := dialog.NewForm(text.Capitalise(f.T(title)), ui.Fields(questions), explain,
 		func(v []string) (request.Request, error) {
 			answers, err := ui.ParseAnswers(questions, v, i)
 			if err == nil && answers.Cluster == "" {
@@ -115,11 +117,16 @@ func Form(f widget.Frame, plan Plan, now time.Time, done func(ui.CreateMeeting) 
 				info.Year = info.Start.In(info.Locale.Zone()).Year()
 			}
 			bodies := append(meeting.Create(s, cmp.Or(plan.MinutesStyle, meeting.ConciseMinutes)), plan.ExtraEvents...)
-			if _, err := meeting.Begin(bodies, now, meeting.SecretarySeat); err != nil {
+			create := ui.CreateMeeting{Bodies: bodies, PendingTopics: plan.PendingTopics, Then: plan.Then}
+			if err := own.addTo(c, &create); err != nil {
 				return nil, err
 			}
-			return done(ui.CreateMeeting{Bodies: bodies, PendingTopics: plan.PendingTopics, Then: plan.Then}), nil
+			return done(create), nil
 		}).Required().InLocale(i.Locale)
+	if plan.PreviousStart.IsZero() { // otherwise items may carry motions, which screen 1 asks about
+		form.WithAttachment(own.attachment(c))
+	}
+	return form
 }
 
 // questions returns the questions about the organisation and the meeting's

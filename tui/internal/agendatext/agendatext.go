@@ -1,0 +1,111 @@
+// Package agendatext reads an agenda from pasted text, or from the lines that
+// data/textfile makes of a file.
+//
+// [Parse] works in four steps. It splits each line into a row with a label,
+// title, time and lead. It decides which rows are items, which are text under
+// an item, and which are not part of the agenda. It then nests the items, and
+// works out their durations. The package does no I/O.
+package agendatext
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"thuky/meeting"
+)
+
+// The limits of an agenda. The message for ErrTooLong states them.
+const (
+	MaxItems      = 500
+	MaxCharacters = 50_000
+)
+
+// DefaultMinutes is the duration of an item for which none was given.
+const DefaultMinutes = 10
+
+// The errors that Parse returns.
+var (
+	ErrNoItems  = errors.New("agendatext: no items")
+	ErrTooLong  = errors.New("agendatext: the agenda is too long")
+	ErrDuration = errors.New("agendatext: an item lasts more than a day")
+)
+
+// An Agenda is the result of reading a text.
+type Agenda struct {
+	Items   []Item   // their levels form a valid outline
+	Skipped []string // lines that belong to no item, such as a letterhead
+}
+
+// An Item is one item of an Agenda.
+type Item struct {
+	meeting.AgendaLine
+
+	Lead    string
+	Minutes int
+	Text    []string // the paragraphs below the item
+}
+
+// Parse reads the agenda in text.
+func Parse(text string) (Agenda, error) {
+	if utf8.RuneCountInString(text) > MaxCharacters {
+		return Agenda{}, ErrTooLong
+	}
+	rows, skipped := selectItems(readRows(text))
+	switch {
+	case len(rows) == 0:
+		return Agenda{}, ErrNoItems
+	case len(rows) > MaxItems:
+		return Agenda{}, ErrTooLong
+	}
+	items := make([]Item, len(rows))
+	for i, line := range nest(rows) {
+		items[i] = Item{AgendaLine: line, Lead: rows[i].lead, Text: rows[i].text}
+		if utf8.RuneCountInString(line.Name+items[i].Lead+strings.Join(items[i].Text, "\n")) > meeting.MaxText {
+			return Agenda{}, ErrTooLong
+		}
+	}
+	setMinutes(items, rows)
+	if slices.ContainsFunc(items, func(it Item) bool { return it.Minutes > meeting.MaxMinutes }) {
+		return Agenda{}, ErrDuration
+	}
+	return Agenda{items, skipped}, nil
+}
+
+// nest returns the level, label and name of each row. The rows that follow a
+// heading are nested below it.
+func nest(rows []row) []meeting.AgendaLine {
+	headings := outlineOf(slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !r.isHeading }))
+	var lines []meeting.AgendaLine
+	for parentLevel := 0; len(rows) > 0; {
+		end := slices.IndexFunc(rows, func(r row) bool { return r.isHeading })
+		switch end {
+		case 0:
+			parentLevel = headings[0].Level
+			lines, headings, rows = append(lines, headings[0]), headings[1:], rows[1:]
+			continue
+		case -1:
+			end = len(rows)
+		}
+		for _, line := range outlineOf(rows[:end]) {
+			line.Level = min(parentLevel+line.Level, meeting.MaxItemLevel)
+			lines = append(lines, line)
+		}
+		rows = rows[end:]
+	}
+	return lines
+}
+
+// outlineOf nests rows by their markers and indentation.
+func outlineOf(rows []row) []meeting.AgendaLine {
+	entries := make([]string, len(rows))
+	for i, r := range rows {
+		entries[i] = r.indent + strings.TrimSpace(string(r.marker)+" item")
+	}
+	lines := meeting.ParseAgenda(entries)
+	for i, r := range rows {
+		lines[i].Label, lines[i].Name = r.label, r.title
+	}
+	return lines
+}

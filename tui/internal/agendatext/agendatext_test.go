@@ -1,0 +1,108 @@
+package agendatext
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+)
+
+// wantItems checks pairs of a text and its items. An item is written as a ">"
+// for each level above it, then label|name|lead|minutes and any text.
+func wantItems(t *testing.T, pairs ...string) {
+	t.Helper()
+	for i := 0; i < len(pairs); i += 2 {
+		a, err := Parse(pairs[i])
+		var items []string
+		for _, it := range a.Items {
+			fields := append([]string{it.Label, it.Name, it.Lead, fmt.Sprint(it.Minutes)}, it.Text...)
+			items = append(items, strings.Repeat(">", it.Level-1)+strings.Join(fields, "|"))
+		}
+		if got := strings.Join(items, "; "); got != pairs[i+1] || err != nil {
+			t.Errorf("%q: %v\n got %s\nwant %s", pairs[i], err, got, pairs[i+1])
+		}
+	}
+}
+
+func TestParse_SubItems(t *testing.T) {
+	wantItems(t,
+		"1. Welcome\n2. Reports\n   a. Chair\n3. Planning\n   3.1 Barn\n   3.2 Oak tree\n4. Close\n",
+		"1.|Welcome||10; 2.|Reports||0; >a.|Chair||10; 3.|Planning||0; >3.1|Barn||10; >3.2|Oak tree||10; 4.|Close||10",
+		"I. Call to Order\nII. Roll Call\n", "I.|Call to Order||10; II.|Roll Call||10")
+}
+
+func TestParse_Tables(t *testing.T) {
+	wantItems(t,
+		"No.\tItem\tLead\tMinutes\n1\tWelcome\tAlma Reed\t5\n2\tBudget\t\t30\n",
+		"1.|Welcome|Alma Reed|5; 2.|Budget||30",
+		"1\t13h30 - 14h00\tĐón tiếp\tBan Tổ chức\n2\t14h00 - 14h10\tĐiểm danh\tThư ký\n",
+		"1.|Đón tiếp|Ban Tổ chức|30; 2.|Điểm danh|Thư ký|10",
+		"19:00\tWelcome\tAlma Reed\n19:05\tBudget\tCleo Marsh\n", "|Welcome|Alma Reed|5; |Budget|Cleo Marsh|10",
+		"| Who | Topic | Notes |\n|---|---|---|\n| Alma | Rents | See the letter |", "|Rents|Alma|10|See the letter",
+		"5\t\"Rents and\nrates\"\tAlma\n7\tClose\tBoris", "|Rents and rates|Alma|5; |Close|Boris|7")
+}
+
+func TestParse_Lengths(t *testing.T) {
+	wantItems(t,
+		"1h | Plans\n1:30 | Budget | Cleo Marsh\n7:05 pm Reports (5 min)\nApproval of minutes\n",
+		"|Plans||60; |Budget|Cleo Marsh|90; |Reports||5; |Approval of minutes||10",
+		"12:30 Lunch\n1:15 Rents\n1:20 Close - 1.5 hours", "|Lunch||45; |Rents||5; |Close||90",
+		"- 8h00 – 8h20: Khai mạc\n- Báo cáo (15 phút)", "|Khai mạc||20; |Báo cáo||15")
+}
+
+func TestParse_TextAndLetterhead(t *testing.T) {
+	const text = "Oak Club\n# Agenda\nDate: 3 May\n# Rents\nThey rose.\n# Reports\n- Chair"
+	wantItems(t, text, "|Rents||10|They rose.; |Reports||0; >|Chair||10")
+	if a, _ := Parse(text); len(a.Skipped) != 3 {
+		t.Errorf("skipped %q", a.Skipped)
+	}
+}
+
+func TestParse_SurroundingsAreNotItems(t *testing.T) {
+	wantItems(t,
+		"Agenda\n1. Rents\nPage 2\nAgenda\n2. Close\n# Access\n- By the ramp", "1.|Rents||10; 2.|Close||10",
+		"# 6. Evening\n| Time | Item | Lead |\n| 0-10 min | A | — |\n| 10-30 min | B | Al |", "|A||10; |B|Al|20",
+		"Welcome\nAgenda\nClose", "|Welcome||10; |Agenda||10; |Close||10")
+}
+
+func TestParse_TimesOnTheirOwnLines(t *testing.T) {
+	wantItems(t,
+		"# 1. Rents\n- 7:00 PM\n- Barn\n# 2. Close\n- About 7:25 PM", "1.|Rents||25; >|Barn||0; 2.|Close||10",
+		"Phòng 2\n8:00-8:30\nKhai mạc\nÔng An\n8:30-9:15\nBáo cáo", "|Khai mạc||30|Ông An; |Báo cáo||45",
+		"1. Rents (10:00 - 10:05) - 5 min", "1.|Rents||5")
+}
+
+func TestParse_Errors(t *testing.T) {
+	for text, want := range map[string]error{
+		" \n---\n":                           ErrNoItems,
+		"9999 | Rents":                       ErrDuration,
+		strings.Repeat("a\n", MaxItems+1):    ErrTooLong,
+		strings.Repeat("a", MaxCharacters+1): ErrTooLong,
+	} {
+		if _, err := Parse(text); !errors.Is(err, want) {
+			t.Errorf("%.20q: %v, want %v", text, err, want)
+		}
+	}
+}
+
+// FuzzParse checks that every agenda that is read could be recorded.
+func FuzzParse(f *testing.F) {
+	f.Add("Agenda\n# I. A (5 min)\nSome text.\n  a) 7:05 pm B\n- 1h | C | D")
+	f.Add("No.\tItem\tTime\n1\t\"A\nB\"\t13h30 - 14h00\n| 2 | C | 1:30 |")
+	f.Fuzz(func(t *testing.T, text string) {
+		a, err := Parse(text)
+		if (err == nil) == (len(a.Items) == 0) {
+			t.Fatalf("%d items, %v", len(a.Items), err)
+		}
+		level := 0
+		for _, it := range a.Items {
+			badLevel := it.Level < 1 || it.Level > min(level+1, meeting.MaxItemLevel)
+			if badLevel || it.Name == "" || it.Minutes < 0 || len(it.Label) > meeting.MaxLabel {
+				t.Fatalf("%+v after level %d", it, level)
+			}
+			level = it.Level
+		}
+	})
+}

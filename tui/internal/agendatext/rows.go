@@ -1,0 +1,223 @@
+package agendatext
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+)
+
+// A row is one line of the text, split into the parts of an item.
+type row struct {
+	timing
+
+	source             string // the line without styles
+	indent             string
+	marker             markup.Marker // sets the level; a bullet or a label
+	label, title, lead string
+	text               []string
+	isHeading          bool
+	hasColumns         bool
+	isHeader           bool // the row names the columns of a table
+}
+
+// A column is the purpose of a table's column.
+type column int
+
+const (
+	unknownColumn column = iota
+	numberColumn
+	timeColumn
+	lengthColumn
+	titleColumn
+	leadColumn
+	textColumn
+)
+
+// columnHeadings has the pattern of each column's headings, in the form that
+// name.Search returns.
+var columnHeadings = lazy.Regexp(`^(?:(no|nr|number|item no|ref|s?tt|so tt)|` +
+	`(time|times|start|start time|end|when|thoi gian|gio)|(min|mins|minutes|duration|length|thoi luong|so phut)|` +
+	`(items?|agenda|agenda items?|topics?|subject|title|business|session|activity|what|noi dung.*|chuong trinh)|` +
+	`(lead|led by|who|owner|presenters?|speakers?|responsible|by|.*phu trach|.*thuc hien|.*trinh bay|chu tri)|` +
+	`(notes?|details|description|purpose|action|ghi chu))$`)
+
+var (
+	cellSeparator = lazy.Regexp(`[|\t]`)
+	ruleLine      = lazy.Regexp(`^[-=_*|:\s]*$`)
+	bareNumber    = lazy.Regexp(`^\d{1,4}$`)
+)
+
+// readRows returns a row for each line of text that is not blank.
+func readRows(text string) (rows []row) {
+	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
+	if strings.Contains(text, "\t\"") { // a spreadsheet quotes cells that have line breaks
+		text = markup.Paste(text)
+	}
+	lines := slices.DeleteFunc(strings.Split(text, "\n"), ruleLine().MatchString)
+	numbered := isNumbered(lines)
+	var columns []column
+	for _, line := range lines {
+		rest := strings.TrimLeftFunc(line, unicode.IsSpace)
+		r := row{source: plain(strings.ReplaceAll(rest, "\t", " ")), indent: line[:len(line)-len(rest)]}
+		switch cells, header := splitCells(line), readHeader(splitCells(line)); {
+		case r.source == "":
+			continue
+		case header != nil:
+			columns, r.isHeader = header, true
+		case len(cells) > 1 && len(cells) <= len(columns):
+			r.indent = ""
+			r.readCells(cells, columns, true)
+		default:
+			r.readLine(rest, numbered)
+		}
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+// plain returns s without emphasis or escapes.
+func plain(s string) string {
+	return name.Normalize(strings.TrimPrefix(markup.Text(markup.ParseInline(s)), `\`))
+}
+
+// splitCells splits line at its tabs and bars.
+func splitCells(line string) []string {
+	if markup.IsTableRow(line) {
+		line = strings.TrimSuffix(strings.TrimSpace(line)[1:], "|")
+	}
+	cells := cellSeparator().Split(line, -1)
+	for i, cell := range cells {
+		cells[i] = plain(strings.TrimSpace(cell))
+	}
+	return cells
+}
+
+// readHeader returns the columns that cells name, or nil if they are not a header.
+func readHeader(cells []string) []column {
+	columns, known := make([]column, len(cells)), 0
+	for i, cell := range cells {
+		heading, _, _ := strings.Cut(cell, "(")
+		if match := columnHeadings().FindStringSubmatch(strings.Trim(name.Search(heading), " .:")); match != nil {
+			columns[i] = column(1 + slices.IndexFunc(match[1:], func(s string) bool { return s != "" }))
+			known++
+		} else if cell == "#" {
+			columns[i] = numberColumn
+			known++
+		} else if digits().MatchString(cell) {
+			return nil
+		}
+	}
+	if known < 2 {
+		return nil
+	}
+	return columns
+}
+
+// isNumbered reports whether the bare numbers in the first cells of lines count
+// the rows. Otherwise they are minutes.
+func isNumbered(lines []string) bool {
+	var numbers []int
+	for _, line := range lines {
+		if cells := splitCells(line); len(cells) > 1 && bareNumber().MatchString(cells[0]) {
+			numbers = append(numbers, toInt(cells[0]))
+		}
+	}
+	return len(numbers) > 1 && numbers[0] <= 1 && numbers[1] == numbers[0]+1
+}
+
+// readLine fills r from a line, without indentation, that is not under a header.
+func (r *row) readLine(line string, numbered bool) {
+	line = strings.TrimPrefix(line, `\`)
+	if markup.IsHeading(line) {
+		r.isHeading, line = true, strings.TrimLeft(line, "# ")
+		r.source = plain(line)
+	}
+	cells := splitCells(r.cutMarker(line))
+	hasTime := slices.ContainsFunc(cells[1:], wholeTime().MatchString)
+	r.readCells(cells, nil, numbered || hasTime)
+}
+
+// cutMarker moves a bullet or label from the start of s to r, and returns the rest.
+func (r *row) cutMarker(s string) string {
+	marker, rest := markup.CutPastedMarker(s)
+	if marker == "" || r.label != "" {
+		return s
+	}
+	r.marker = cmp.Or(r.marker, marker)
+	if !marker.IsBullet() {
+		r.label = string(marker)
+	}
+	return rest
+}
+
+// readCells fills r from the cells of a line. A cell's content says what it is,
+// unless its column does. A bare number at the start is the item's number if
+// numbered is true, and otherwise its minutes.
+func (r *row) readCells(cells []string, columns []column, numbered bool) {
+	r.hasColumns = len(cells) > 1
+	for i, cell := range cells {
+		kind := unknownColumn
+		if i < len(columns) {
+			kind = columns[i]
+		}
+		isNumber := r.hasColumns && bareNumber().MatchString(cell)
+		isFirst := r.title == "" && r.label == "" && kind != timeColumn && kind != lengthColumn
+		marker, _ := markup.CutMarker(cell + " ")
+		time := wholeTime().FindStringSubmatch(cell)
+		switch {
+		case cell == "", cell == "—", cell == "–":
+		case minuteRange().MatchString(cell):
+			ends := minuteRange().FindStringSubmatch(cell)
+			r.rangeStart = toInt(ends[1])
+			r.setLength(toInt(ends[2]))
+		case isFirst && isNumber && numbered:
+			r.marker, r.label = markup.Marker(cell+"."), cell+"."
+		case isFirst && r.hasColumns && string(marker) == cell:
+			r.cutMarker(cell + " ")
+		case isNumber && !r.hasLength:
+			r.setLength(toInt(cell))
+		case time != nil && kind == lengthColumn && !wholeLength().MatchString(time[1]):
+			r.setLength(clockMinutes(time[1]))
+		case time != nil && r.hasStart && kind == timeColumn && !wholeLength().MatchString(time[1]):
+			r.setLength(minutesBetween(r.start, clockMinutes(time[1])))
+		case time != nil:
+			r.read(time[1])
+		default:
+			r.readWords(cell, kind, slices.Contains(columns, leadColumn))
+		}
+	}
+}
+
+// readWords uses a cell as the title, the lead or text, whichever is the first
+// that r lacks and that the cell's column allows.
+func (r *row) readWords(cell string, kind column, hasLeadColumn bool) {
+	switch {
+	case r.title == "" && kind != leadColumn && kind != timeColumn && kind != numberColumn:
+		r.readTitle(cell)
+	case r.lead == "" && (kind == leadColumn || (kind == unknownColumn && !hasLeadColumn)):
+		r.lead = cell
+	default:
+		r.text = append(r.text, cell)
+	}
+}
+
+// readTitle sets the title of r to s, without any label or times at its ends.
+func (r *row) readTitle(s string) {
+	s = r.cutMarker(s)
+	if match := leadingTime().FindStringSubmatch(s); match != nil {
+		r.read(match[1])
+		s = r.cutMarker(s[len(match[0]):])
+	}
+	for range 2 { // a period and a duration
+		if match := trailingTime().FindStringSubmatch(s); match != nil && match[0] != s {
+			r.read(match[1] + match[2])
+			s = strings.TrimSuffix(s, match[0])
+		}
+	}
+	r.title = name.Normalize(s)
+}

@@ -1,0 +1,159 @@
+package agendatext
+
+import (
+	"math"
+	"strconv"
+	"strings"
+
+	"thuky/meeting/lazy"
+)
+
+// The patterns of times, for use without regard to case.
+const (
+	meridiem    = `\s*[ap]\.?m\b\.?`
+	clock       = `\d{1,2}(?:(?::\d\d){1,2}|\s?(?:h|g|giờ)\s?[0-5]\d['’′]?|h|\s?giờ)`
+	timeOfDay   = `(?:\d{1,2}(?:[:.]\d\d)?` + meridiem + `|` + clock + `)`
+	dash        = `\s*(?:[-–—~]|to|đến)\s*`
+	period      = `(?:từ\s+)?(?:(?:` + timeOfDay + `|\d{1,2}\.\d\d)` + dash + `(?:` + timeOfDay + `|\d{1,2}\.\d\d))`
+	minutesUnit = `\s*(?:minutes?|mins?\.?|phút|ph|m|p|['’′])`
+	length      = `(?:\d{1,2}(?:[.,]\d\d?)?\s*(?:hours?|hrs?|tiếng)|\d[.,]\d\d?\s*h|\d{1,4}` + minutesUnit +
+		`|\d\s*(?:hours?|hrs?|h|giờ)\s*\d\d?\s*(?:minutes?|mins?|m))`
+	anyTime = `(?:` + period + `|` + length + `|` + timeOfDay + `)`
+)
+
+var (
+	wholeTime    = lazy.Regexp(`(?i)^[(\[]?(?:approx\S* |about |khoảng )?(` + anyTime + `)[)\]]?:?$`)
+	wholePeriod  = lazy.Regexp(`(?i)^` + period + `$`)
+	wholeLength  = lazy.Regexp(`(?i)^` + length + `$`)
+	minuteRange  = lazy.Regexp(`(?i)^(\d{1,3})` + dash + `(\d{1,3})` + minutesUnit + `$`)
+	periodDash   = lazy.Regexp(`(?i)` + dash)
+	digits       = lazy.Regexp(`\d+`)
+	hoursPart    = lazy.Regexp(`(?i)^(\d+(?:[.,]\d+)?)\s*[htg]\D*(\d*)`)
+	leadingTime  = lazy.Regexp(`(?i)^[(\[]?(` + anyTime + `)[)\]]?(?:\s*[-–—:,]\s+|\s+)`)
+	trailingTime = lazy.Regexp(`(?i)(?:\s*[(\[]~?(` + anyTime + `)[)\]]|\s*[-–—:,]\s+(` + length + `))[.:]?$`)
+)
+
+const hour, halfDay = 60, 12 * 60 // in minutes
+
+// A timing is the time of day and duration that a row gives, in minutes.
+type timing struct {
+	rangeStart          int // the 10 of "10-30 min"; minutes then holds the 30
+	start, minutes      int
+	hasStart, hasLength bool
+	mayBeLength         bool // start was written like "1:30", which may be a duration
+}
+
+// read adds the time in s, which must match anyTime.
+func (t *timing) read(s string) {
+	const earliestStart = 6 * hour
+	switch {
+	case wholePeriod().MatchString(s):
+		ends := periodDash().Split(s, 2)
+		t.start, t.hasStart = clockMinutes(ends[0]), true
+		t.setLength(minutesBetween(t.start, clockMinutes(ends[1])))
+	case wholeLength().MatchString(s):
+		t.setLength(lengthMinutes(s))
+	case clockMinutes(s) >= earliestStart || strings.ContainsAny(s, "mM"):
+		t.start, t.hasStart = clockMinutes(s), true
+	case strings.Contains(s, ":") && !t.hasStart:
+		t.start, t.hasStart, t.mayBeLength = clockMinutes(s), true, true
+	default:
+		t.setLength(clockMinutes(s))
+	}
+}
+
+func (t *timing) setLength(minutes int) { t.minutes, t.hasLength = minutes, true }
+
+func (t *timing) isSet() bool { return t.hasStart || t.hasLength }
+
+// toInt returns the number in s, or 0 if there is none.
+func toInt(s string) int {
+	n, _ := strconv.Atoi(s)
+	return n
+}
+
+// clockMinutes returns the minutes in a time such as "13h30". It ignores "pm".
+func clockMinutes(s string) int {
+	numbers := append(digits().FindAllString(s, 2), "")
+	return toInt(numbers[0])*hour + toInt(numbers[1])
+}
+
+// lengthMinutes returns the minutes in a duration such as "5 min" or "1.5 hours".
+func lengthMinutes(s string) int {
+	match := hoursPart().FindStringSubmatch(s)
+	if match == nil {
+		return toInt(digits().FindString(s))
+	}
+	hours, _ := strconv.ParseFloat(strings.Replace(match[1], ",", ".", 1), 64) // the pattern matched a number
+	return int(math.Round(hours*hour)) + toInt(match[2])
+}
+
+// minutesBetween returns the time between two readings of a twelve-hour clock.
+func minutesBetween(from, to int) int { return ((to-from)%halfDay + halfDay) % halfDay }
+
+// longestGap is the longest time between two starts that is taken as a duration.
+const longestGap = 5 * hour
+
+// resolveShortTimes decides whether each time such as "1:30" is a time of day.
+// It is if it follows one closely, or begins a rising series of three.
+func resolveShortTimes(rows []row) {
+	var starts []*timing
+	for i := range rows {
+		if rows[i].hasStart {
+			starts = append(starts, &rows[i].timing)
+		}
+	}
+	for i, t := range starts {
+		follows := i > 0 && starts[i-1].hasStart && minutesBetween(starts[i-1].start, t.start) <= longestGap
+		rises := i == 0 && len(starts) > 2 && t.start < starts[1].start && starts[1].start < starts[2].start
+		if t.mayBeLength && !t.hasLength && !follows && !rises {
+			t.hasStart = false
+			t.setLength(t.start)
+		}
+	}
+}
+
+// resolveRanges turns each range such as "10-30 min" into a duration, if it
+// continues the previous range. Otherwise it is an estimate, and the larger
+// number counts.
+func resolveRanges(rows []row) {
+	previous := 0
+	for i, r := range rows {
+		if r.rangeStart == previous && r.minutes >= previous {
+			rows[i].minutes -= previous
+			previous = r.minutes
+		}
+	}
+}
+
+// setMinutes gives each item the duration in its row, or else the time until the
+// next start. Time is counted once: an item gets none if it only heads its
+// sub-items, or if the time of an earlier item covers it.
+func setMinutes(items []Item, rows []row) {
+	resolveShortTimes(rows)
+	resolveRanges(rows)
+	coveredUntil := 0 // index of the first item that no earlier time covers
+	for i, r := range rows {
+		end, next := i+1, i+1 // the ends of its sub-items and of the rows without a time
+		for end < len(items) && items[end].Level > items[i].Level {
+			end++
+		}
+		for next < len(rows) && !rows[next].isSet() {
+			next++
+		}
+		hasNextStart := r.hasStart && next < len(rows) && rows[next].hasStart
+		switch {
+		case r.hasStart && next < end: // its sub-items divide its time
+		case r.hasLength && hasNextStart:
+			items[i].Minutes, coveredUntil = r.minutes, next
+		case r.hasLength && r.hasColumns: // in a table, sub-items have their own durations
+			items[i].Minutes = r.minutes
+		case r.hasLength:
+			items[i].Minutes, coveredUntil = r.minutes, max(coveredUntil, end)
+		case hasNextStart && minutesBetween(r.start, rows[next].start) <= longestGap:
+			items[i].Minutes, coveredUntil = minutesBetween(r.start, rows[next].start), next
+		case end == i+1 && i >= coveredUntil:
+			items[i].Minutes = DefaultMinutes
+		}
+	}
+}

@@ -1,0 +1,50 @@
+package newmeeting
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/agendatext"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// ownAgenda holds the agenda that the user has pasted or imported into the form
+// for a new meeting. It has no items until she accepts a preview.
+type ownAgenda struct{ accepted agendatext.Agenda }
+
+// attachment returns the attachment through which a form fills o.
+func (o *ownAgenda) attachment(c *ui.Context) dialog.Attachment {
+	preview := agenda.OpenPreview(func(a agendatext.Agenda) (request.Request, error) {
+		return request.Batch{request.Call(func() { o.accepted = a }), ui.Notify{Text: c.T(text.AgendaChosen)}}, nil
+	})
+	return dialog.Attachment{Label: text.AgendaImport, Choose: preview, Paste: func(content string) request.Request {
+		open, err := preview(content, lang.Text{})
+		if err != nil {
+			return dialog.PasteRejected{Reason: err}
+		}
+		return open
+	}}
+}
+
+// addTo checks the events in create, and adds those that record the agenda, if any.
+func (o *ownAgenda) addTo(c *ui.Context, create *ui.CreateMeeting) error {
+	events, err := meeting.Begin(create.Bodies, c.Now, meeting.SecretarySeat)
+	if err != nil || len(o.accepted.Items) == 0 {
+		return err
+	}
+	m, err := meeting.Fold(events)
+	if err != nil {
+		return err
+	}
+	bodies, _ := agenda.Replacement(m, o.accepted, c.NewID)
+	create.Bodies = append(create.Bodies, bodies...)
+	create.PendingTopics = slices.DeleteFunc(slices.Clone(create.PendingTopics), func(t meeting.Topic) bool {
+		return t == meeting.AskAgenda
+	})
+	return nil
+}

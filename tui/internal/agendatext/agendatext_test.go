@@ -71,6 +71,7 @@ func TestParse_TimesOnTheirOwnLines(t *testing.T) {
 	wantItems(t,
 		"# 1. Rents\n- 7:00 PM\n- Barn\n# 2. Close\n- About 7:25 PM", "1.|Rents||25; >|Barn||0; 2.|Close||10",
 		"Phòng 2\n8:00-8:30\nKhai mạc\nÔng An\n8:30-9:15\nBáo cáo", "|Khai mạc||30|Ông An; |Báo cáo||45",
+		"8:00-8:30\nA\n2. B\n8:30-9:15\nC", "|A||30; 2.|B||0; |C||45",
 		"1. Rents (10:00 - 10:05) - 5 min", "1.|Rents||5")
 }
 

@@ -95,6 +95,7 @@ func selectItems(rows []row) (items []row, skipped []string) {
 	start := firstItem(rows, lastMarked)
 	end := endOfItems(rows, start)
 	var pending timing // from a line that has only a time
+	timesLead := false // such lines come before their items
 	inSection := false // below a heading, or a time on its own line
 	for i, r := range rows {
 		last := &row{}
@@ -103,15 +104,16 @@ func selectItems(rows []row) (items []row, skipped []string) {
 		}
 		repeatsTitle := r.isDocumentTitle() && slices.Contains(skipped, r.source)
 		isOutside := i < start || i >= end || repeatsTitle || pageNumber().MatchString(r.source)
+		lacksTime := !last.isSet() && (last.isHeading || last.label != "")
 		isText := r.isTextOf(last, i < lastMarked) || (inSection && !r.isMarked())
 		switch {
 		case r.isHeader:
 		case isOutside || (r.title == "" && !r.isOnlyTime()):
 			skipped = append(skipped, r.source)
-		case r.isOnlyTime() && !last.isSet() && (last.isHeading || last.label != ""):
+		case r.isOnlyTime() && !timesLead && lacksTime:
 			last.timing = r.timing
 		case r.isOnlyTime():
-			pending = r.timing
+			pending, timesLead = r.timing, true
 		case len(items) > 0 && !pending.isSet() && isText:
 			last.text = append(last.text, r.source)
 		default:

@@ -166,25 +166,72 @@ func (m *Meeting) Principals(route Route) People {
 	return countPrincipals(m.holdingsUnder(m.currentItemID(), endOfTime, m.VotingTurnout()), route)
 }
 
-// holdingsUnder returns the holdings in force for every vote under an agenda
-// item.
-func (m *Meeting) holdingsUnder(item ID, at time.Time, t Turnout) []Holding {
-	return m.holdingsInForce(at, t, func(h Holding) bool { return h.Round == "" && cmp.Or(h.Item, item) == item })
+// Principals returns the number of absent members whose holdings count by the
+// given route when b opens. It needs the state of the meeting before the event.
+func (b RoundOpened) Principals(before *Meeting, route Route) People {
+	if rule := b.InFull(before).Rule; rule == nil || rule.Method == Consensus {
+		return 0
+	}
+	return countPrincipals(b.holdings(before), route)
 }
 
-// updateHoldings sets the holdings that count in r, whose voters in the room
-// must be up to date. A vote by post was sent before any amendment was moved,
-// and so does not count on one.
-func (r *Round) updateHoldings(m *Meeting) {
-	r.Holdings = nil
-	if len(m.Holdings) > 0 && (Rule{Method: r.Method, Recuse: r.Recuse}).allowsWrittenVotes() {
-		t := Turnout{r.Members, r.Present + r.writtenAtOpening, r.Unknown}
+// holdings returns the holdings in force that apply to the vote that b opens.
+func (b RoundOpened) holdings(m *Meeting) []Holding {
+	r := &Round{ID: b.ID, Item: m.currentItemID(), Motion: b.Motion}
+	return filter(m.holdingsUnder(r.Item, endOfTime, m.VotingTurnout()), r.isInScopeOf)
+}
+
+// holdingsUnder returns the holdings in force for every vote under an agenda
+// item. It omits those of members who have declared an interest in the item.
+func (m *Meeting) holdingsUnder(item ID, at time.Time, t Turnout) []Holding {
+	return m.holdingsInForce(at, t, func(h Holding) bool {
+		interest := m.Interest(item, m.principalID(h))
+		return h.Round == "" && cmp.Or(h.Item, item) == item && (interest == nil || interest.At.After(at))
+	})
+}
+
+// principalID returns the ID of the principal of h, or "" if the member list does
+// not name them.
+func (m *Meeting) principalID(h Holding) ID {
+	if u := m.listedMember(h.Principal); u != nil {
+		return u.ID
+	}
+	return ""
+}
+
+// isInScopeOf reports whether h was given for the vote r. A vote by post was sent
+// before any amendment was moved, and so does not apply to one.
+func (r *Round) isInScopeOf(h Holding) bool {
+	if h.Round != "" {
+		return h.Round == r.ID || h.Round == r.Sheet
+	}
+	return cmp.Or(h.Item, r.Item) == r.Item && (h.Route != ByPost || r.Amends == "")
+}
+
+// checkCanCount returns an error unless a vote under the given rule can count h.
+func (m *Meeting) checkCanCount(rule Rule, h Holding) error {
+	return firstError(
+		refuseIf(rule.Method == Consensus, ErrWrongMethod),
+		refuseIf(rule.Recuse, ErrHoldingsWithRecusal),
+		refuseIf(rule.Method == RollCallVote && m.principalID(h) == "", ErrHoldingsLeftOut),
+	)
+}
+
+// updateHoldings sets the holdings that count in r, whose voters in the room must
+// be up to date. The holdings in answered have been used in a roll call, and count
+// even if they are no longer in force.
+func (r *Round) updateHoldings(m *Meeting, answered ...Holding) {
+	r.Holdings, r.departedPrincipals = nil, nil
+	if len(m.Holdings) > 0 {
+		t, inRoom := Turnout{r.Members, r.Present + r.writtenAtOpening, r.Unknown}, r.electorateSet()
 		r.Holdings = m.holdingsInForce(endOfTime, t, func(h Holding) bool {
-			if h.Round != "" {
-				return h.Round == r.ID || h.Round == r.Sheet
-			}
-			return cmp.Or(h.Item, r.Item) == r.Item && (h.Route != ByPost || r.Amends == "")
+			principal := m.principalID(h)
+			hasVoteToGive := !inRoom[principal] && !slices.Contains(r.Interested, principal)
+			return hasVoteToGive && r.isInScopeOf(h) && m.checkCanCount(Rule{Method: r.Method, Recuse: r.Recuse}, h) == nil
 		})
+	}
+	if r.Method == RollCallVote {
+		r.updateCalledPrincipals(m, answered)
 	}
 	r.countAbsentVoters()
 }
@@ -200,13 +247,18 @@ func (r *Round) countAbsentVoters() {
 	r.widenBase()
 }
 
-// checkHoldingsCanCount returns an error if a vote under the given rule would
-// count the votes in the room but leave out holdings that are in force.
-func (m *Meeting) checkHoldingsCanCount(rule *Rule) error {
-	if rule == nil || rule.Method == Consensus || rule.allowsWrittenVotes() || len(m.Holdings) == 0 {
+// checkHoldingsCanCount returns an error if the vote that b opens under the given
+// rule would count the votes in the room but leave out holdings that are in force.
+func (b RoundOpened) checkHoldingsCanCount(m *Meeting, rule Rule) error {
+	if rule.Method == Consensus || len(m.Holdings) == 0 {
 		return nil
 	}
-	return refuseIf(m.Principals(ByPost)+m.Principals(ByProxy) > 0, ErrHoldingsLeftOut)
+	for _, h := range b.holdings(m) {
+		if err := m.checkCanCount(rule, h); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // isPartyToHolding reports whether a member is the principal or the holder of a
@@ -242,14 +294,8 @@ func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
 	if err := b.checkReplay(m); err != nil {
 		return err
 	}
-	if r := m.Round(b.Round); r != nil {
-		rule := Rule{Method: r.Method, Recuse: r.Recuse}
-		err := firstError(
-			refuseIf(!rule.allowsWrittenVotes(), ErrWrongMethod),
-			refuseIf(r.State != Open || r.isVoterListFixed(), ErrVotedOn, r.Subject))
-		if err != nil {
-			return err
-		}
+	if r := m.Round(b.Round); r != nil && (r.State != Open || r.isVoterListFixed()) {
+		return refuse(ErrVotedOn, r.Subject)
 	}
 	rivals := filter(m.Holdings, func(h *TimedHolding) bool {
 		state := m.StateOf(h)
@@ -259,7 +305,21 @@ func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
 		refuseIf(b.Votes != Votes(b.People), ErrRange, b.Votes), // every member has one vote
 		b.checkPrincipal(m, rivals),
 		b.checkEnoughAbsent(m, rivals),
+		b.checkOpenVotesCanCount(m),
 	)
+}
+
+// checkOpenVotesCanCount returns an error if b applies to a vote that is being
+// taken, and would be left out of it.
+func (b HoldingGiven) checkOpenVotesCanCount(m *Meeting) error {
+	for _, r := range m.OpenRounds() {
+		takesVotes := !r.isVoterListFixed() && (r.Method != Consensus || r.ID == b.Round)
+		err := m.checkCanCount(Rule{Method: r.Method, Recuse: r.Recuse}, b.Holding)
+		if err != nil && takesVotes && r.isInScopeOf(b.Holding) {
+			return err
+		}
+	}
+	return nil
 }
 
 // overlap reports whether two holdings could count in the same vote.
@@ -390,8 +450,14 @@ var (
 		"Số vắng mặt chưa ủy quyền hoặc gửi phiếu chỉ còn %v. Hãy kiểm tra con số này và tổng số.",
 		"The number absent without a postal vote or proxy is only %v. Check this number and the total membership.",
 	})
-	ErrHoldingsLeftOut = newUserError("the method cannot count holdings", lang.Text{
-		"Cách này không tính được phiếu ủy quyền và phiếu gửi về. Hãy chọn giơ tay hoặc bỏ phiếu kín.",
-		"This method cannot count votes by post or proxy. Choose a show of hands or a secret ballot.",
+	ErrHoldingsLeftOut = newUserError("a roll call cannot count holdings without a listed principal", lang.Text{
+		"Gọi tên chỉ tính được phiếu ủy quyền và phiếu gửi về của người có tên trong danh sách. " +
+			"Hãy ghi các phiếu ấy theo tên, hoặc chọn giơ tay hay bỏ phiếu kín.",
+		"A roll call counts a vote by post or proxy only if the list names its owner. " +
+			"Enter those votes by name, or choose a show of hands or a secret ballot.",
+	})
+	ErrHoldingsWithRecusal = newUserError("a rule with recusal cannot count holdings", lang.Text{
+		"Thể lệ không cho tự biểu quyết về mình thì không tính được phiếu ủy quyền và phiếu gửi về. Hãy sửa thể lệ.",
+		"A rule that bars votes on oneself cannot count votes by post or proxy. Change the voting rule.",
 	})
 )

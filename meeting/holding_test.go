@@ -64,7 +64,6 @@ func TestHoldingGiven_RefusesVoteThatIsNotFree(t *testing.T) {
 func TestHolding_FollowsPrincipalAndHolder(t *testing.T) {
 	r := newHarnessWithPresent(t, "u1", "u2", "u3", "u4")
 	r.do(proxyFor("u5", "u1"))
-	r.wantRefusal(openMotion("r1", RollCallVote), ErrHoldingsLeftOut)
 	r.do(openMotion("r1", ShowOfHands))
 	wantVoters(t, r.m.Round("r1"), 4, 0, 1)
 	r.do(UnitsMarked{[]ID{"u1"}, Left})
@@ -114,4 +113,71 @@ func TestQuorum_OfVotesCastIsJudgedAtDeclaration(t *testing.T) {
 	r.do(votesByPost("h2", 1), TotalsEntered{"r1", votesForAndAgainst(3, 1)})
 	r.declare("r1")
 	wantVoters(t, r.m.Round("r1"), 1, 3, 0)
+}
+
+func TestRollCall_CountsEachHoldingOnce(t *testing.T) {
+	r := newHarnessWithPresent(t, "u1", "u2", "u3", "u4")
+	r.do(proxyFor("u5", "u1"), openMotion("r1", RollCallVote))
+	answer := func(unit ID, mark tally.Mark) AnswerGiven { return AnswerGiven{"r1", unit, "r1", mark} }
+	r.do(UnitsMarked{[]ID{"u1"}, Left})
+	r.wantRefusal(answer("u5", tally.Agree), ErrUnitAway)
+	r.do(UnitsMarked{[]ID{"u1"}, Present}, answer("u1", tally.Agree), answer("u2", tally.Agree),
+		answer("u3", tally.Disagree), answer("u4", tally.Disagree))
+	if n := r.m.Round("r1").Unanswered(); n != 1 {
+		t.Errorf("%d answers are missing, want that of the proxy", n)
+	}
+	r.do(answer("u5", tally.Agree))
+	laterProxy := proxyFor("u4", "u2") // u4 has answered in person
+	for _, change := range []Body{
+		UnitsMarked{[]ID{"u1"}, Left},
+		UnitsMarked{[]ID{"u5"}, Present},
+		UnitsMarked{[]ID{"u5"}, Absent},
+		HoldingWithdrawn{"for-u5"},
+		UnitsMarked{[]ID{"u4"}, Left},
+		laterProxy,
+	} {
+		r.do(change)
+		wantVoters(t, r.m.Round("r1"), 4, 0, 1)
+	}
+	r.declare("r1")
+	if n := r.m.Round("r1").Verdict.Names[0]; n.Agree != 3 || n.Disagree != 2 || n.Base != 5 || !n.Passes {
+		t.Errorf("the result is %+v, want 3 to 2 of 5", n)
+	}
+}
+
+func TestRollCall_RefusesHoldingsWithoutNames(t *testing.T) {
+	r := newHarnessWithPresent(t, "u1", "u2", "u3", "u4")
+	r.do(votesByPost("h1", 1))
+	r.wantRefusal(openMotion("r1", RollCallVote), ErrHoldingsLeftOut)
+	r.do(HoldingWithdrawn{"h1"}, openMotion("r1", RollCallVote))
+	r.wantRefusal(votesByPost("h2", 1), ErrHoldingsLeftOut)
+}
+
+func TestHolding_DoesNotCountForInterestedMember(t *testing.T) {
+	r := newHarnessWithPresent(t, "u1", "u2", "u3", "u4")
+	r.do(InterestDeclared{Item: "i1", Unit: "u4"}, UnitsMarked{[]ID{"u4"}, Left}, proxyFor("u4", "u1"),
+		QuorumBasisSet{WithProxies})
+	if q := r.m.Voting(); q.Represented != 0 {
+		t.Errorf("the quorum is %+v, want nobody represented", q)
+	}
+	r.do(openMotion("r1", ShowOfHands))
+	wantVoters(t, r.m.Round("r1"), 3, 0, 0)
+}
+
+func TestRound_RemembersBaseThatHoldingsWidened(t *testing.T) {
+	r := newHarnessWithPresent(t, "u1", "u2", "u3", "u4")
+	r.do(proxyFor("u5", "u1"), openMotion("r1", ShowOfHands))
+	if v := r.m.Round("r1"); v.Rule.Base != tally.Voters || v.RuleAsOpened().Base != tally.Present {
+		t.Errorf("the base is %q, and was %q", v.Rule.Base, v.RuleAsOpened().Base)
+	}
+}
+
+func TestHolding_PrincipalListedLaterGetsNoSecondBallotPaper(t *testing.T) {
+	r := newHarnessWithPresent(t, "u1", "u2", "u3", "u4", "u5")
+	byPost := votesByPost("h1", 1)
+	byPost.Principal.Name = "Sở Mới"
+	r.do(AttendanceCounted{HeadCount{Members: 7}}, byPost, Nominated{"flag", NewNominee{ID: "n1", Unit: "u1"}},
+		NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{"r1", 6},
+		UnitAdded{NewUnit{ID: "u6", Name: "Sở Mới"}}, UnitsMarked{[]ID{"u6"}, Present})
+	r.wantRefusal(PaperHanded{"r1", "u6"}, ErrHasPaper)
 }

@@ -41,7 +41,7 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 	for _, r := range m.OpenRounds() {
 		voted := r.Vote(b.Unit) != nil || (r.Method != RollCallVote && r.Counted())
 		err := firstError(
-			refuseIf(voted && r.ballotPaperHolders()[b.Unit], ErrHasVoted, u.Name),
+			refuseIf(voted && r.ballotPaperHolders(m)[b.Unit], ErrHasVoted, u.Name),
 			errorOf(m.requireEditableBallotCount(r.ID)),
 		)
 		if r.Item == b.Item && err != nil {
@@ -88,7 +88,7 @@ func (b InterestDeclared) apply(m *Meeting, e Event) {
 // paper.
 func (r *Round) withdrawBallotPaper(m *Meeting, unit ID) {
 	voters := r.electorateSet()
-	hadPaper := r.ballotPaperHolders()[unit] && *r.Issued >= r.Voters()
+	hadPaper := r.ballotPaperHolders(m)[unit] && *r.Issued >= r.Voters()
 	delete(voters, unit)
 	r.Interested = append(r.Interested, unit)
 	r.setVoters(m, voters)

@@ -107,6 +107,16 @@ func (r *Round) widenBase() {
 	}
 }
 
+// RuleAsOpened returns the rule with which r was opened. It differs from r.Rule if
+// holdings turned a majority of those present into a majority of all voters.
+func (r *Round) RuleAsOpened() tally.Rule {
+	rule := r.Rule
+	if r.baseWidened {
+		rule.Base = tally.Present
+	}
+	return rule
+}
+
 // QuorumBasisSet records who counts towards the quorum, for the whole meeting.
 type QuorumBasisSet struct {
 	Basis QuorumBasis `json:"basis"`

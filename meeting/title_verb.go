@@ -1,6 +1,10 @@
 package meeting
 
-import "time"
+import (
+	"time"
+
+	"thuky/meeting/lazy"
+)
 
 // VerbChosen sets the verb with which documents and slides report the winners of
 // an award or other recommendation, such as "đề nghị công nhận" or "recommends".
@@ -34,3 +38,14 @@ func (t *Title) Verb() string {
 	}
 	return t.verb
 }
+
+// NeedsProposal reports whether the winners of t are submitted to another body. Those
+// of an election are not, nor are those of an award whose verb asks for nothing, such
+// as "xếp loại" or "chooses".
+func (t *Title) NeedsProposal() bool {
+	return t.Office == Award && (t.verb == "" || requestVerbPattern().MatchString(t.verb))
+}
+
+// requestVerbPattern matches a verb that asks another body to decide.
+var requestVerbPattern = lazy.Regexp(
+	`(?i)đề (?:nghị|xuất|cử)|kiến nghị|giới thiệu|trình|recommend|propos|nominat|request|submit|puts? forward`)

@@ -107,29 +107,31 @@ func (r *Round) UnansweredOn(candidate int) int {
 // candidate at the given index. It omits those who may not vote on that
 // candidate or were not present to do so.
 func (r *Round) Called(candidate int) []ID {
-	return slices.DeleteFunc(slices.Clone(r.Electorate), func(u ID) bool {
+	return slices.DeleteFunc(r.RollCallVoters(), func(u ID) bool {
 		return r.Recused(u, r.Candidates[candidate]) || r.Missed(u, candidate)
 	})
 }
 
 // Missed reports whether a voter in a roll call missed the vote on the
 // candidate at the given index. That is so if they have not voted on that
-// candidate, and either left or arrived after the roll call began.
+// candidate, are not represented, and either left or arrived after the roll call
+// began.
 func (r *Round) Missed(unit ID, candidate int) bool {
 	arrivedLate := r.Follows && slices.Contains(r.absentAtOpening, unit)
-	away := arrivedLate || slices.Contains(r.Left, unit)
+	away := (arrivedLate || slices.Contains(r.Left, unit) || slices.Contains(r.departedPrincipals, unit)) &&
+		!r.isRepresented(unit)
 	return away && !r.Answered(unit, candidate) && !r.Recused(unit, r.Candidates[candidate])
 }
 
 // MayAnswer reports whether, in a roll call, a member may vote on the candidate
-// at the given index. They must be present, however late they arrived, or be
-// correcting an earlier answer.
+// at the given index. They must be present, however late they arrived, be
+// represented by a holding, or be correcting an earlier answer.
 func (m *Meeting) MayAnswer(r *Round, unit ID, candidate int) bool {
 	if !r.Follows {
 		return slices.Contains(r.Electorate, unit)
 	}
 	takesPart := m.Unit(unit).Status == Present && !slices.Contains(r.Interested, unit) && m.HasVote(m.Unit(unit))
-	return takesPart || r.Answered(unit, candidate)
+	return takesPart || r.isRepresented(unit) || r.Answered(unit, candidate)
 }
 
 // Recused reports whether a member is barred from voting on the candidate c,
@@ -176,7 +178,9 @@ func (r *Round) absentNomineeCount(c Candidate) int {
 func (r *Round) rollCallTotals() tally.Totals {
 	t := tally.Totals{Returned: r.Voters(), Valid: r.Voters(), Names: make([]tally.Votes, len(r.Candidates))}
 	for i, c := range r.Candidates {
-		n := tally.Votes{Recused: r.Recusals(c), Gone: len(r.Electorate) - len(r.Called(i)) - r.Recusals(c)}
+		n := tally.Votes{
+			Recused: r.Recusals(c), Gone: len(r.Electorate) + len(r.Holdings) - len(r.Called(i)) - r.Recusals(c),
+		}
 		for _, v := range r.Votes {
 			switch v.Marks[i] {
 			case tally.Agree:
@@ -260,7 +264,7 @@ func (m *Meeting) requireRollCallVoter(round, unit ID) (*Round, *Unit, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	called := (r.Follows && u.Status == Present) || slices.Contains(r.Electorate, unit)
+	called := (r.Follows && u.Status == Present) || slices.Contains(r.Electorate, unit) || r.RouteOf(unit) != ""
 	return r, u, firstError(
 		refuseIf(r.Method != RollCallVote, ErrWrongMethod),
 		refuseIf(slices.Contains(r.Interested, unit), ErrInterested, u.Name),

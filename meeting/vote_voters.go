@@ -17,7 +17,8 @@ import (
 //     when the papers were issued, and latecomers who were handed one. A voter
 //     who is later marked absent is treated as never having been there.
 //
-// The holdings that count in a vote are fixed at the same time as its voters.
+// The holdings that count in a vote are fixed at the same time as its voters. For
+// a roll call, see holding_rollcall.go.
 //
 // Members who have no vote, have an interest in the item or have resigned are not
 // voters, and do not count towards the number of members either.
@@ -78,10 +79,14 @@ func (r *Round) setVotersFromAttendance(m *Meeting) {
 	for _, v := range r.Votes {
 		voters[v.Unit] = true
 	}
+	answered := r.answeredHoldings()
+	for _, h := range answered {
+		delete(voters, h.Principal.Unit)
+	}
 	r.addUnlistedMembers(m)
 	r.Holdings = nil
 	r.setVoters(m, voters)
-	r.updateHoldings(m)
+	r.updateHoldings(m, answered...)
 }
 
 // setVoters sets the voters to the given members, and updates the vote's
@@ -160,7 +165,7 @@ func (m *Meeting) Unserved(r *Round) []*Unit {
 	if m.Present() == len(r.Electorate)-len(r.Left) || r.unnamedVoters > 0 || r.Unknown.Present {
 		return nil
 	}
-	holders := r.ballotPaperHolders()
+	holders := r.ballotPaperHolders(m)
 	return slices.DeleteFunc(slices.Clone(m.Units), func(u *Unit) bool {
 		return u.Status != Present || holders[u.ID] || slices.Contains(r.Interested, u.ID) || !m.HasVote(u)
 	})
@@ -169,10 +174,10 @@ func (m *Meeting) Unserved(r *Round) []*Unit {
 // ballotPaperHolders returns the set of members known to have a ballot paper:
 // the voters in the room, the named principals of holdings, and the absent
 // members if all of them vote by post or proxy.
-func (r *Round) ballotPaperHolders() map[ID]bool {
+func (r *Round) ballotPaperHolders(m *Meeting) map[ID]bool {
 	holders := r.electorateSet()
 	for _, h := range r.Holdings {
-		holders[h.Principal.Unit] = true
+		holders[m.principalID(h)] = true
 	}
 	if away := r.possibleAbsenteeVoters(); len(away) == r.Written+r.Proxies {
 		for _, id := range away {
@@ -209,7 +214,7 @@ func (b PaperHanded) check(m *Meeting, _ time.Time) error {
 		refuseIf(u.Status != Present, ErrUnitAway, u.Name),
 		refuseIf(!m.HasVote(u), ErrNoVote, u.Name),
 		refuseIf(slices.Contains(r.Interested, b.Unit), ErrInterested, u.Name),
-		refuseIf(r.ballotPaperHolders()[b.Unit], ErrHasPaper, u.Name),
+		refuseIf(r.ballotPaperHolders(m)[b.Unit], ErrHasPaper, u.Name),
 	)
 }
 

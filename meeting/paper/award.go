@@ -19,7 +19,7 @@ import (
 // details. They default to a blank, the usual subject and the organisation's
 // head.
 func Proposal(m *meeting.Meeting) []Document {
-	titles := awardsWithWinners(m)
+	titles := proposedAwards(m)
 	if len(titles) == 0 {
 		return nil
 	}
@@ -149,7 +149,7 @@ func (s style) joinAwardNames(titles []*meeting.Title, afterNoun bool) string {
 // 30/2020/NĐ-CP, Phụ lục I), it has no number of its own and cites the
 // proposal's. It returns nil if nobody is proposed.
 func AwardList(m *meeting.Meeting) []Document {
-	titles := awardsWithWinners(m)
+	titles := proposedAwards(m)
 	if len(titles) == 0 {
 		return nil
 	}
@@ -273,11 +273,11 @@ func (w *writer) writePercentageDenominators(titles []*meeting.Title) {
 	}
 }
 
-// awardsWithWinners returns the awards that have at least one winner. It
-// excludes elections, whose winners need no proposal.
-func awardsWithWinners(m *meeting.Meeting) []*meeting.Title {
+// proposedAwards returns the awards that have at least one winner. It excludes
+// elections and whatever else the meeting decides itself, which need no proposal.
+func proposedAwards(m *meeting.Meeting) []*meeting.Title {
 	return slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool {
-		return t.Office != meeting.Award || len(m.Winners(t)) == 0
+		return !t.NeedsProposal() || len(m.Winners(t)) == 0
 	})
 }
 

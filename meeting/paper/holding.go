@@ -57,17 +57,35 @@ func (w *writer) waysOfVotingSentence(r *meeting.Round) string {
 	if !r.Unknown.Present {
 		add(r.Present, lang.Text{"%s trực tiếp", "%s in person"})
 	}
-	post := lang.Text{"%s gửi văn bản", "%s by post"}
-	if w.American() {
-		post[lang.English] = "%s by mail"
-	}
-	add(r.Written, post)
-	add(r.Proxies, lang.Text{"%s qua ủy quyền", "%s by proxy"})
+	add(r.Written, w.routeFormat(meeting.ByPost))
+	add(r.Proxies, w.routeFormat(meeting.ByProxy))
 	format := lang.Text{" Tham gia biểu quyết: %s.", " Taking part: %s."}
 	if r.Unknown.Present {
 		format = lang.Text{" Ngoài số có mặt, tham gia biểu quyết: %s.", " Taking part besides those present: %s."}
 	}
 	return w.localise(format, strings.Join(ways, ", "))
+}
+
+// routeFormat returns the format that says by which route a number of members, or a
+// named one, voted.
+func (w *writer) routeFormat(route meeting.Route) lang.Text {
+	switch {
+	case route == meeting.ByProxy:
+		return lang.Text{"%s qua ủy quyền", "%s by proxy"}
+	case w.American():
+		return lang.Text{"%s gửi văn bản", "%s by mail"}
+	}
+	return lang.Text{"%s gửi văn bản", "%s by post"}
+}
+
+// calledName returns the name of a member in the roll call r. It adds the route if
+// the member voted by post or proxy.
+func (w *writer) calledName(r *meeting.Round, member meeting.ID) string {
+	route := r.RouteOf(member)
+	if route == "" {
+		return w.memberNameByID(member)
+	}
+	return w.memberNameByID(member) + " (" + strings.TrimSpace(w.localise(w.routeFormat(route), "")) + ")"
 }
 
 // castQuorumSentence compares the votes cast in r with the quorum, if that

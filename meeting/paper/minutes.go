@@ -101,7 +101,7 @@ func (w *writer) decisionsSection() Section {
 	entries := []Entry{headingEntry(meeting.DecisionsSection, heading...)}
 	gathered := w.listsDecisionsAtEnd()
 	repeated := w.isVietnamese() && !w.usesShortMinutes() && !w.forReading // listeners have heard each under its item
-	if gathered || repeated {
+	if gathered || (repeated && !w.conclusionsAddNothing()) {
 		entries = append(entries, w.minutesEntriesForDecisionList()...)
 	}
 	for _, d := range w.m.Directives {
@@ -110,6 +110,20 @@ func (w *writer) decisionsSection() Section {
 		}
 	}
 	return Section{ID: meeting.DecisionsSection, Entries: entries}
+}
+
+// conclusionsAddNothing reports whether the list of decisions in concise minutes
+// would only repeat the sentences under the agenda items. It would if every decision
+// of substance is a result without figures, and assigns no action.
+func (w *writer) conclusionsAddNothing() bool {
+	listed := slices.DeleteFunc(slices.Clone(w.m.Decisions), func(d *meeting.Decision) bool {
+		return !w.isOfSubstance(d)
+	})
+	needsSummary := func(d *meeting.Decision) bool {
+		r := w.m.Round(d.Round)
+		return r == nil || r.Stated == nil || w.m.Task(d.ID) != nil
+	}
+	return w.listsOnlySubstance() && len(listed) > 0 && !slices.ContainsFunc(listed, needsSummary)
 }
 
 // minutesEntriesAfterAgenda returns the entries at the end of the minutes: the

@@ -56,7 +56,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 	m = m.Public()
 	w := newWriter(m)
 	var out []Proposed
-	for _, t := range awardsWithWinners(m) {
+	for _, t := range proposedAwards(m) {
 		rank, last, round := 0, -1, (*meeting.Round)(nil)
 		for i, x := range m.Wins(t) {
 			n, rule := x.Result, x.Round.Rule

@@ -64,7 +64,7 @@ func (w *writer) winnersByConsentSentence(r *meeting.Round) string {
 		return s
 	}
 	return w.phrase("votes.concluded-unanimous",
-		"kết quả", w.electedOrProposedPhrase(r, elected), "tên", w.joinNames(elected))
+		"kết quả", w.electedOrProposedPhrase(r, elected), "tên", w.joinNames(w.mentionEach(elected)))
 }
 
 // writeEnglishWinners writes who was elected or chosen in r.

@@ -543,12 +543,12 @@ func (w *writer) writeAnswersByName(r *meeting.Round) {
 	}
 	noAnswer := lang.Text{"Không trả lời, tính là không có ý kiến", "No answer, counted as abstaining"}
 	namesByAnswer := map[lang.Text][]string{}
-	for _, id := range r.Electorate {
+	for _, id := range r.RollCallVoters() {
 		answer := noAnswer
 		if r.Answered(id, 0) {
 			answer = answerLabels[r.Vote(id).Marks[0]]
 		}
-		namesByAnswer[answer] = append(namesByAnswer[answer], w.memberNameByID(id))
+		namesByAnswer[answer] = append(namesByAnswer[answer], w.calledName(r, id))
 	}
 	var sentences []string
 	for _, answer := range []lang.Text{

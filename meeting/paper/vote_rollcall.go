@@ -21,8 +21,8 @@ var (
 	absentLabels   = map[bool]lang.Text{false: {"Vắng", "Absent"}, true: {"V", "X"}}
 )
 
-// writeRollCallTable writes each member's answers, in the order of the member
-// list, if r was decided by roll call.
+// writeRollCallTable writes each member's answers, if r was decided by roll call.
+// Those in the room come first, in the order of the member list.
 func (w *writer) writeRollCallTable(r *meeting.Round) {
 	if r.Method != meeting.RollCallVote {
 		return
@@ -48,8 +48,8 @@ func (w *writer) writeRollCallTable(r *meeting.Round) {
 	s := markGrid{name: motion, names: names, leadColumns: []Column{
 		{Title: w.localise(numberColumn), Width: 4, Align: Center}, {Title: w.localise(memberColumn), Width: 9},
 	}}
-	for i, id := range r.Electorate {
-		row := markRow{lead: []string{strconv.Itoa(i + 1), w.memberNameByID(id)}, note: w.rollCallRemark(r, id)}
+	for i, id := range r.RollCallVoters() {
+		row := markRow{lead: []string{strconv.Itoa(i + 1), w.calledName(r, id)}, note: w.rollCallRemark(r, id)}
 		marks := make(tally.Marks, len(r.Candidates))
 		if v := r.Vote(id); v != nil {
 			marks = v.Marks

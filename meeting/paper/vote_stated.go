@@ -161,7 +161,7 @@ func (w *writer) nomineeRemarks(r *meeting.Round) string {
 	var seconded, dropped []string
 	for _, n := range t.Nominees {
 		if n.Seconded {
-			seconded = append(seconded, w.m.NomineeName(n))
+			seconded = append(seconded, w.briefMention(w.m.NomineeName(n)))
 		}
 		if n.TookOtherPost {
 			dropped = append(dropped, w.m.NomineeName(n))

@@ -53,7 +53,7 @@ func TestMinutes_FoundationBoard(t *testing.T) {
 	s.keys("f5", "> WHEREAS Quentin Pippinstall has asked to lay down the office of convener; and", "ctrl+j",
 		"> WHEREAS the committee has put forward Sabine Medlarby in his place;", "enter",
 		"> IT IS RESOLVED that Sabine Medlarby convene the Orchards Committee from 1 May 2031 for three years.",
-		"tab", "tab", "tab", "left", "left", "ctrl+s", "4", "f4", "enter") // back to a show of hands
+		"f5", "right", "right", "right", "tab", "left", "ctrl+s") // adopted, unanimously
 	s.nextItem("Business carried over")
 	s.nextItem("Letter", "Received; it is filed as letter 31/07.")
 	s.nextItem("A committee for grains", "The Board noted that it had agreed to this on 12 March.")
@@ -73,7 +73,7 @@ func TestMinutes_FoundationBoard(t *testing.T) {
 	for _, r := range rounds[:2] {
 		s.assert(r.Method == meeting.Consensus && r.Verdict.Names[0].Passes, "the approval is %+v", r)
 	}
-	s.assert(rounds[2].Verdict.Names[0].Agree == 4, "the resolution is %+v", rounds[2])
+	s.assert(rounds[2].Carried() && rounds[2].Stated != nil, "the resolution is %+v", rounds[2])
 }
 
 // prepareFoundationBoard creates the meeting, with its directors and agenda.
@@ -154,7 +154,7 @@ Attachment B.
 > WHEREAS Quentin Pippinstall has asked to lay down the office of convener; and
 > WHEREAS the committee has put forward Sabine Medlarby in his place;
 > IT IS RESOLVED that Sabine Medlarby convene the Orchards Committee from 1 May 2031 for three years.
-…unanimously…
+Adopted unanimously.
 # 7. Business carried over
 # 8. New business
 ## A. Letter from the Moonbeam Pickle Company

@@ -45,6 +45,7 @@ func TestMinutes_EmulationCluster(t *testing.T) {
 	m := s.savedMeeting()
 	minutes, proposal := export.Text(paper.Minutes(m)), export.Text(paper.Proposal(m)[0])
 	s.assert(!inventedDetails.MatchString(minutes), "the minutes have a method or a count:\n%s", minutes)
+	s.assert(!strings.Contains(minutes, "Kết luận"), "the minutes repeat the decisions:\n%s", minutes)
 	s.assert(len(m.Decisions) == 5 && len(paper.Counts(m)) == 0, "the record has %d decisions", len(m.Decisions))
 	s.assert(strings.Contains(proposal, "công nhận Hoàn thành tốt nhiệm vụ năm 2031 đối với 07 đơn vị:"),
 		"the proposal is:\n%s", proposal)

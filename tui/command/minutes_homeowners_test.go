@@ -16,8 +16,10 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 	prepareHomeownersMeeting(s)
 
 	s.keys("1", "home", "enter", "18:10", "enter")
-	s.write("The President said that the meeting had one purpose, a vote of the owners on the yearly lane fee.",
-		"Horace Bumblethorn explained that the footbridge needs new planks.")
+	s.write("The President said that the meeting had one purpose, a vote of the owners on the yearly lane fee, "+
+		"and read out the rule: three fifths of the 48 lots must vote, and 70% of the votes cast must be in favor.",
+		"Horace Bumblethorn explained that the footbridge needs new planks and that the present fee will not "+
+			"pay for them.")
 	s.keys("esc", "2", "ctrl+a")
 	s.pickFromList("f2", "mail")
 	s.keys("shift+tab", "right", "tab", "tab", "19", "ctrl+s")
@@ -27,13 +29,17 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 	s.keys("f5", "That the lane fee be $240 a year from January 2032")
 	s.goToField(text.MajorityLabel)
 	s.keys("left", "tab", "tab", "right", "tab", "70%", "ctrl+s", "26 9", "enter", "f4", "enter")
+	s.keys("1", "space")
+	s.write("The owners in the room voted aloud. The proxy votes had come by telephone, text message and email. " +
+		"The tally sheet (https://example.org/otters-elbow/tally-2031) is open to all owners.")
 
 	s.nextItem("Next steps")
-	s.keys("1", "end", "space")
 	s.paste("- The Secretary will send the result to every owner.",
 		"- The Treasurer will send out the new bills in November.")
 	s.pickFromList("f2", text.NextDateName[s.lang])
 	s.keys("12/04/2031", "ctrl+s", "f8", "enter", "18:47", "enter")
+	s.goToEntry("end/next-date")
+	s.reword("**Next meeting:** the board meets by video on December 4, 2031.")
 	s.checkMinutes("minutes.md", homeownersFacts)
 
 	m := s.savedMeeting()
@@ -74,11 +80,13 @@ const homeownersFacts = `
 …October 9, 2031…6:10 p…
 …7 of 48 members…Delphine Crabapple…Una Toadflax…
 # The lane fee
-Horace Bumblethorn explained that the footbridge needs new planks.
+…three fifths of the 48 lots must vote…
+…the footbridge needs new planks and that the present fee will not pay for them.
 …$240 a year…adopted, 26-9. Needed: 25 votes, at least 70% of 35 votes cast. Reached: 74.29%. ` +
 	`Taking part: 7 in person, 19 by mail, 9 by proxy. Votes cast: 35; needed for a quorum: 29.
+…voted aloud…telephone, text message and email…tally-2031…
 # Next steps
 - The Secretary will send the result to every owner.
 - The Treasurer will send out the new bills in November.
-…December 4, 2031…6:47 p…
+…by video on December 4, 2031…6:47 p…
 `

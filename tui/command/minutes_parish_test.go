@@ -68,6 +68,8 @@ func TestMinutes_ParishCouncil(t *testing.T) {
 	m := s.savedMeeting()
 	minutes := export.Text(paper.Minutes(m))
 	s.assert(!regexp.MustCompile(`August|\d [ap]m|noon`).MatchString(minutes), "the minutes have a time:\n%s", minutes)
+	s.assert(!regexp.MustCompile(`(?i)nem\. con|unanim|nobody against`).MatchString(minutes),
+		"the minutes have support that nobody stated:\n%s", minutes)
 	s.assert(m.Head().At.Day() == 21, "the last event was entered at %v", m.Head().At)
 	s.assert(len(m.Decisions) == 9 && len(m.Directives) == 2,
 		"the record has %d decisions and %d actions", len(m.Decisions), len(m.Directives))
@@ -156,7 +158,8 @@ const parishFacts = `
 **Members of the public:** 6.
 **Apologies from others:** L. Fogglesby, District Councillor.
 # 1. Election of the Chair
-…Thistlewaite was proposed and seconded.…elected unopposed.
+Cllr H. Thistlewaite was proposed and seconded.
+Cllr H. Thistlewaite was elected unopposed.
 # 2. Acceptance of office
 The Chair signed the declaration.
 # 3. Apologies
@@ -164,7 +167,8 @@ None from parish councillors.
 # 4. Interests
 None was declared.
 # 5. Election of the Vice-Chair
-…R. Dunnockby was proposed and seconded.…elected unopposed.
+Cllr R. Dunnockby was proposed and seconded.
+Cllr R. Dunnockby was elected unopposed.
 # 6. Minutes
 …the minutes of 10 March 2031 be approved…
 # 7. Matters arising

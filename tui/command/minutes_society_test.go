@@ -27,7 +27,8 @@ func TestMinutes_StudentSocietyAGM(t *testing.T) {
 	s.keys("space")
 	s.write("# Fenella Riddlecombe",
 		"> We set 31 puzzles this year and, for the first time, somebody solved them all.",
-		"> The night hunt ended in the wrong building, which was my fault.")
+		"> The night hunt ended in the wrong building, which was my fault. "+
+			"I leave in December and wish my successor a better map.")
 	carryWithoutFigures(s, "That the report be received", "")
 	s.nextItem("Treasurer's report")
 	carryWithoutFigures(s, "That the report be received", "")
@@ -37,18 +38,22 @@ func TestMinutes_StudentSocietyAGM(t *testing.T) {
 	s.paste("- the cupboard is full;", "- few first-year students come back after the opening week.")
 	carryWithoutFigures(s, "That the report be received", "")
 
-	s.nextItem("Election of the committee", "# Returning officer")
+	s.nextItem("Returning officer")
 	carryWithoutFigures(s, "That Fenella Riddlecombe be returning officer", "Dorian Mazewell")
-	s.write("# Rule for proxies")
-	carryWithoutFigures(s, "That a proxy may be given by a signed note, and that nobody may hold more than two", "Tamsin Cipherly")
-	s.write("# Size of the committee")
+	s.takeItem("Rule for proxies")
+	s.keys("space")
+	carryWithoutFigures(s, "That a proxy may be given by a signed note, and that nobody may hold more than two",
+		"Tamsin Cipherly")
+	s.takeItem("Size of the committee")
+	s.keys("space")
 	carryWithoutFigures(s, "That there be three ordinary members", "Percival Knotworthy")
 
-	s.write("# Proxies declared")
+	s.takeItem("Proxies declared")
+	s.keys("space")
 	s.pickFromList("f2", text.HoldingsName[s.lang])
 	s.goToField(text.PrincipalLabel)
 	s.keys("Clementine Anagrove", "tab", "Tamsin Cipherly", "ctrl+s")
-	s.moveEntry("head/proxies", "Election of the committee")
+	s.moveEntry("head/proxies", "Proxies declared")
 	electSocietyCommittee(s)
 
 	s.keys("1", "end", "enter", "space")
@@ -60,6 +65,7 @@ func TestMinutes_StudentSocietyAGM(t *testing.T) {
 	s.checkMinutes("minutes.md", societyFacts)
 
 	m := s.savedMeeting()
+	s.assert(len(m.Holdings) == 1 && m.Holdings[0].Votes == 1, "the holdings are %+v", m.Holdings)
 	s.assert(len(m.Units) == 0 && m.Turnout().Unknown == meeting.UnknownFigures{Members: true, Present: true},
 		"the record has the attendance %+v", m.Turnout())
 }
@@ -73,7 +79,9 @@ func prepareSocietyAGM(s *minuteTaker) {
 		"Room 4")
 	s.keys("f4", "f4", "Fenella Riddlecombe", "f4", "Anselm Jigsawyer", "f4")
 	s.paste("Quorum", "President's report", "Treasurer's report", "Secretary's report", "Election of the committee",
-		"Other business")
+		"   Returning officer", "   Rule for proxies", "   Size of the committee", "   Proxies declared",
+		"   Election of President", "   Election of Secretary", "   Election of Treasurer",
+		"   Election of Ordinary members", "Other business")
 	s.keys("ctrl+s", "f2", "numbering off", "enter", "enter", "4", "right", "f2", "remove the", "enter")
 	s.keys("enter", "enter", "left", "ctrl+e")
 	s.fillForm("President", "1")
@@ -108,6 +116,8 @@ func electSocietyCommittee(s *minuteTaker) {
 		s.keys("esc", "right")
 	}
 	for post, winningRows := range [][]int{{1}, {0}, {1}, {0, 1, 4}} {
+		s.takeItem("Election of "+s.savedMeeting().Titles[post].Name, "# Candidates")
+		s.keys("esc", "4")
 		s.pickFromList("f2", text.StateWinners[s.lang])
 		row := 0
 		for _, winner := range winningRows {
@@ -131,7 +141,7 @@ Committee: 4 of 5 attended. A quorum was present.
 # President's report
 ## Fenella Riddlecombe
 > We set 31 puzzles this year and, for the first time, somebody solved them all.
-> The night hunt ended in the wrong building, which was my fault.
+> The night hunt ended in the wrong building, which was my fault. I leave in December…
 …That the report be received…
 # Treasurer's report
 …That the report be received…
@@ -150,12 +160,20 @@ Committee: 4 of 5 attended. A quorum was present.
 …three ordinary members…Percival Knotworthy…
 ## Proxies declared
 **Proxies:** Tamsin Cipherly for Clementine Anagrove.
-…President…Dorian Mazewell…Beatrix Rebusby…Leopold Tangram…
+## Election of President
+### Candidates
+…Dorian Mazewell…Beatrix Rebusby…Leopold Tangram…
 …Beatrix Rebusby…elected…
-…Secretary…Dorian Mazewell…Leopold Tangram…Ysolde Acrostick…Beatrix Rebusby…
+## Election of Secretary
+### Candidates
+…Dorian Mazewell…Leopold Tangram…Ysolde Acrostick…Beatrix Rebusby…
 …Dorian Mazewell…elected…
-…Treasurer…Leopold Tangram…Ysolde Acrostick…Dorian Mazewell…Beatrix Rebusby…
+## Election of Treasurer
+### Candidates
+…Leopold Tangram…Ysolde Acrostick…Dorian Mazewell…Beatrix Rebusby…
 …Ysolde Acrostick…elected…
+## Election of Ordinary members
+### Candidates
 …Leopold Tangram…Tamsin Cipherly…Percival Knotworthy…Hugo Labyrinthe…Mabel Cluewright…
 …Leopold Tangram, Tamsin Cipherly and Mabel Cluewright…elected…
 # Other business

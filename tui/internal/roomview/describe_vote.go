@@ -176,7 +176,7 @@ func (n pictureBuilder) progressLine(r *meeting.Round, v tally.Verdict) string {
 	case meeting.SecretPapers:
 		return n.T(text.RoomPapers, v.Returned, *r.Issued)
 	case meeting.RollCallVote:
-		voters := len(r.Electorate)
+		voters := len(r.RollCallVoters())
 		return n.T(text.RollProgress, voters-r.UnansweredOn(0), voters)
 	}
 	return ""

@@ -45,8 +45,8 @@ var (
 	VerbChoose = lang.Text{"chọn động từ của đề nghị", "choose the verb of the recommendation"}
 	VerbLabel  = lang.Text{"Động từ", "Verb"}
 	VerbHint   = lang.Text{
-		"Ví dụ: đề nghị công nhận, xếp loại. Để trống: đề nghị tặng.",
-		"For example, recommends. Leave it empty for the usual wording.",
+		"Ví dụ: đề nghị công nhận (vào Tờ trình), xếp loại (không vào). Để trống: đề nghị tặng.",
+		"For example, recommends (goes in the proposal) or chooses (does not). Leave it empty for the usual wording.",
 	}
 	VerbAndSubject = lang.Text{"%s %s", "%s: %s"}
 )

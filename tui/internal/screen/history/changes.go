@@ -108,7 +108,9 @@ func (d describer) roundOpenedDetails(b meeting.RoundOpened, before func() *meet
 		}
 		q := before().VotingTurnout()
 		voters := &meeting.Round{
-			Unknown: q.Unknown, Members: q.Members, Present: q.Present, Written: b.Written, Method: b.Rule.Method,
+			Unknown: q.Unknown, Members: q.Members, Present: q.Present, Method: b.Rule.Method,
+			Written: b.Written + int(b.Principals(before(), meeting.ByPost)),
+			Proxies: int(b.Principals(before(), meeting.ByProxy)),
 		}
 		rule := text.FormatRule(d, *b.Rule)
 		for _, part := range b.With {

@@ -134,7 +134,7 @@ func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
 		}
 		x.resultOnly = r.Stated != nil
 		if !x.resultOnly {
-			x.rule.Method, x.rule.Rule, x.rule.Ties = r.Method, r.Rule, r.Ties
+			x.rule.Method, x.rule.Rule, x.rule.Ties = r.Method, r.RuleAsOpened(), r.Ties
 			x.customRule = !slices.ContainsFunc(meeting.MotionRules(c.Locale.Lang()), x.hasMajorityOf)
 		}
 	}

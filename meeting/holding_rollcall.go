@@ -1,0 +1,54 @@
+package meeting
+
+import "slices"
+
+// A roll call asks the principals of holdings by name, like the voters in the
+// room. The holder gives the answer, or the secretary reads it from the vote that
+// came by post. A holding that has answered stays in the vote, whatever happens to
+// its principal or holder.
+
+// RollCallVoters returns the members whom the roll call r asks: the voters in the
+// room, and then those who vote by post or proxy.
+func (r *Round) RollCallVoters() []ID {
+	voters := slices.Clone(r.Electorate)
+	for _, h := range r.Holdings {
+		voters = append(voters, h.Principal.Unit)
+	}
+	return voters
+}
+
+// RouteOf returns the route by which a member on the list votes in r, or "" if they
+// have no holding in it.
+func (r *Round) RouteOf(unit ID) Route {
+	if i := slices.IndexFunc(r.Holdings, func(h Holding) bool { return h.Principal.Unit == unit }); i >= 0 {
+		return r.Holdings[i].Route
+	}
+	return ""
+}
+
+// isRepresented reports whether someone can now answer for an absent member in the
+// roll call r.
+func (r *Round) isRepresented(unit ID) bool {
+	return r.RouteOf(unit) != "" && !slices.Contains(r.departedPrincipals, unit)
+}
+
+// answeredHoldings returns the holdings that have given an answer in a roll call.
+func (r *Round) answeredHoldings() []Holding {
+	return filter(r.Holdings, func(h Holding) bool { return r.Vote(h.Principal.Unit) != nil })
+}
+
+// updateCalledPrincipals identifies the principal of each holding in the roll call
+// r by ID, and adds the answered holdings that are no longer in force.
+func (r *Round) updateCalledPrincipals(m *Meeting, answered []Holding) {
+	for i, h := range r.Holdings {
+		r.Holdings[i].Principal = Party{Unit: m.principalID(h)}
+	}
+	for _, h := range answered {
+		i := slices.IndexFunc(r.Holdings, func(x Holding) bool { return x.Principal == h.Principal })
+		if i >= 0 {
+			r.Holdings[i] = h // a later holding of the same principal did not give the answer
+			continue
+		}
+		r.Holdings, r.departedPrincipals = append(r.Holdings, h), append(r.departedPrincipals, h.Principal.Unit)
+	}
+}

@@ -1,0 +1,53 @@
+package paper
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/tally"
+)
+
+// recommendedLifeMember returns an English meeting that has chosen one member for an
+// award with the given verb, either by a show of hands or without figures.
+func recommendedLifeMember(t *testing.T, verb string, counted bool) *testMeeting {
+	t.Helper()
+	h := newTestMeeting(t, func(s *meeting.Setup) {
+		s.Info.Locale.Language, s.Info.Form = meeting.Britain, meeting.Form{Persons: true}
+		s.Units, s.Officers = parsePersonMembers("Cllr Ann Lee", "Cllr Bob Ray", "Cllr Cy Orr"), nil
+		s.Titles[0].Name, s.Titles[0].Rule = "Life membership", meeting.MotionRule()
+	}).at(8, 0, meeting.UnitsMarked{Units: []meeting.ID{"p1", "p2", "p3"}, Status: meeting.Present},
+		meeting.ItemBegun{Item: "vote"}, meeting.VerbChosen{Title: "flag", Verb: verb},
+		meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "p2"}},
+		meeting.NominationsClosed{Title: "flag"})
+	if !counted {
+		return h.at(8, 5, meeting.ResultStated{ID: "r", Title: "flag", Winners: []meeting.ID{"n"}})
+	}
+	totals := tally.Totals{Returned: 3, Valid: 3, Names: []tally.Votes{{Agree: 2, Disagree: 1}}}
+	return h.at(8, 5, meeting.RoundOpened{ID: "r", Title: "flag"}, meeting.TotalsEntered{Round: "r", Totals: totals}).
+		declare(8, 6, "r", "")
+}
+
+func TestMinutes_UseEnglishVerbOfRecommendation(t *testing.T) {
+	for _, counted := range []bool{false, true} {
+		for _, style := range []meeting.MinutesStyle{meeting.FullRecord, meeting.ConciseMinutes} {
+			h := recommendedLifeMember(t, "recommends", counted)
+			if h.m.MinutesStyle() != style {
+				h.useStyle(style)
+			}
+			minutes := strings.Join(bodyLines(Minutes(h.m)), "\n")
+			if !strings.Contains(minutes, "recommends Cllr Bob Ray for Life membership") {
+				t.Errorf("the minutes lack the verb (counted %v, style %v):\n%s", counted, style, minutes)
+			}
+		}
+	}
+}
+
+func TestProposal_HasOnlyWhatAnotherBodyDecides(t *testing.T) {
+	for verb, want := range map[string]int{"recommends": 1, "đề nghị công nhận": 1, "chooses": 0, "xếp loại": 0} {
+		m := recommendedLifeMember(t, verb, false).m
+		if len(Proposal(m)) != want || len(AwardList(m)) != want || len(ProposedBy("m", m)) != want {
+			t.Errorf("%q gives %d proposals, want %d", verb, len(Proposal(m)), want)
+		}
+	}
+}

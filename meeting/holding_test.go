@@ -181,3 +181,11 @@ func TestHolding_PrincipalListedLaterGetsNoSecondBallotPaper(t *testing.T) {
 		UnitAdded{NewUnit{ID: "u6", Name: "Sở Mới"}}, UnitsMarked{[]ID{"u6"}, Present})
 	r.wantRefusal(PaperHanded{"r1", "u6"}, ErrHasPaper)
 }
+
+func TestHolding_IsNotLeftOutOfVoteWithRecusal(t *testing.T) {
+	r := newHarnessWithPresent(t, "u1", "u2", "u3", "u4")
+	r.do(proxyFor("u5", "u1"))
+	opened := openMotion("r1", ShowOfHands)
+	opened.Rule.Recuse = true
+	r.wantRefusal(opened, ErrHoldingsWithRecusal)
+}

@@ -164,6 +164,9 @@ func listClubElections(s *minuteTaker) {
 		s.goToEntry(voteOn(post))
 		s.reword(result)
 	}
+	s.keys("ctrl+home", "ctrl+f", "Nominations for Committee members", "esc", "home")
+	s.pressTimes(len("- Nominations for Committee members"), "right")
+	s.keys(" (two places)")
 }
 
 // recordedClubResults is what the minutes say about the elections before the

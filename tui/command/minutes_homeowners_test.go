@@ -40,6 +40,8 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 	s.keys("12/04/2031", "ctrl+s", "f8", "enter", "18:47", "enter")
 	s.goToEntry("end/next-date")
 	s.reword("**Next meeting:** the board meets by video on December 4, 2031.")
+	s.keys("ctrl+home", "ctrl+f", "The President said", "esc", "home", "up") // the minutes are running text
+	s.chooseForEntry(text.EntryOmit)
 	s.checkMinutes("minutes.md", homeownersFacts)
 
 	m := s.savedMeeting()
@@ -79,13 +81,12 @@ func prepareHomeownersMeeting(s *minuteTaker) {
 const homeownersFacts = `
 …October 9, 2031…6:10 p…
 …7 of 48 members…Delphine Crabapple…Una Toadflax…
-# The lane fee
 …three fifths of the 48 lots must vote…
 …the footbridge needs new planks and that the present fee will not pay for them.
 …$240 a year…adopted, 26-9. Needed: 25 votes, at least 70% of 35 votes cast. Reached: 74.29%. ` +
 	`Taking part: 7 in person, 19 by mail, 9 by proxy. Votes cast: 35; needed for a quorum: 29.
 …voted aloud…telephone, text message and email…tally-2031…
-# Next steps
+…Next steps
 - The Secretary will send the result to every owner.
 - The Treasurer will send out the new bills in November.
 …by video on December 4, 2031…6:47 p…

@@ -38,7 +38,7 @@ func TestPhrases_ParsesAndReportsErrors(t *testing.T) {
 		says      string
 	}{
 		{"an own text", "\ufeff[votes]\r\npassed = \"Hội nghị tán thành.\"\r\n", 0, nil, ""},
-		{"an unknown placeholder", "# x\n[minutes]\nended = \"Bế mạc lúc {giờ}.\"", 3, phrase.ErrPlaceholder, "dòng 3: Câu “minutes.ended” không có chỗ điền {giờ}; có: {thời gian}."},
+		{"an unknown placeholder", "# x\n[minutes]\nended = \"Bế mạc lúc {giờ}.\"", 3, phrase.ErrPlaceholder, "dòng 3: Câu “minutes.ended” không có chỗ điền {giờ}. Có thể dùng: {thời gian}."},
 		{"a fact left out", "[minutes]\n\nended = 'Bế mạc.'", 3, phrase.ErrMissing, "dòng 3: Câu “minutes.ended” thiếu {thời gian}"},
 		{"a key there is not", "[minutes]\nend = 'Bế mạc.'", 2, phrase.ErrUnknown, "dòng 2: Không có câu nào tên “minutes.end”"},
 		{"a key of escape sequences", "[minutes]\n\"\\u001b[31mx\" = 'Bế mạc.'", 2, phrase.ErrUnknown, "dòng 2: Không có câu nào tên “minutes.x”"},

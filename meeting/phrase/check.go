@@ -165,5 +165,5 @@ func (e *Error) Sentence() lang.Text {
 	if !errors.Is(e.Kind, ErrUnknown) {
 		choices = "{" + strings.Join(e.Has, "}, {") + "}"
 	}
-	return lang.Text{"%s; có: %s.", "%s; there are: %s."}.With(message, choices)
+	return lang.Text{"%s. Có thể dùng: %s.", "%s. Use any of: %s."}.With(message, choices)
 }

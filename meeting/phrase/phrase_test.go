@@ -52,7 +52,7 @@ func TestCheck_RejectsInvalidTexts(t *testing.T) {
 		{"minutes.ended", "Hội nghị bế mạc {THOI GIAN}.", nil, ""},
 		{"minutes.end", "x", ErrUnknown, "minutes.ended"},
 		{"nothing.here", "x", ErrUnknown, "minutes, votes"},
-		{"minutes.ended", "Bế mạc lúc {giờ}.", ErrPlaceholder, "{giờ}; có: {thời gian}"},
+		{"minutes.ended", "Bế mạc lúc {giờ}.", ErrPlaceholder, "{giờ}. Có thể dùng: {thời gian}"},
 		{"minutes.ended", "Bế mạc.", ErrMissing, "thiếu {thời gian}"},
 		{"minutes.ended", "Bế mạc {thời gian.", ErrBraces, "dấu {"},
 		{"minutes.ended", "Bế mạc thời gian}.", ErrBraces, "dấu {"},

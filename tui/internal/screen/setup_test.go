@@ -56,7 +56,7 @@ func TestPhrases_CreatedThenLoadedFromFile(t *testing.T) {
 		Kind: phrase.ErrPlaceholder, Key: "minutes.ended", What: "giờ", Has: []string{"thời gian"},
 	}
 	s.Find("cau chu")
-	s.Want("Câu “minutes.ended” không có chỗ điền {giờ}; có: {thời gian}.")
+	s.Want("Câu “minutes.ended” không có chỗ điền {giờ}. Có thể dùng: {thời gian}.")
 	s.Press("esc")
 
 	s.Backend.CustomPhrases, s.Backend.PhrasesErr = phrase.Set{"minutes.place": "Nơi họp"}, nil

@@ -173,19 +173,20 @@ func Omissions(c *ui.Context) []Omission {
 // decisions, to the screen where the missing content is entered. The text of
 // the pledge is not listed, because it is entered in a form.
 var screenForLack = map[paper.Lack]ui.GoTo{
-	paper.NoPile:      {Screen: ui.VoteScreen},
-	paper.NoBallot:    {Screen: ui.VoteScreen},
-	paper.NoProposed:  {Screen: ui.VoteScreen},
-	paper.NoTitle:     {Screen: ui.NominationsScreen},
-	paper.NoDirective: {Screen: ui.DecisionsScreen, Tab: 3},
-	paper.NoDecision:  {Screen: ui.DecisionsScreen, Tab: 1},
-	paper.NoRegister:  {Screen: ui.ScoresScreen, Tab: 3},
-	paper.NoUnits:     {Screen: ui.AttendanceScreen, Tab: 1},
-	paper.NoScores:    {Screen: ui.AttendanceScreen, Tab: 1},
-	paper.NoItems:     {Screen: ui.AgendaScreen},
-	paper.NotHeld:     {Screen: ui.AgendaScreen},
-	paper.NoDraft:     {Screen: ui.AgendaScreen},
-	paper.NoCongress:  {Screen: ui.AgendaScreen},
+	paper.NoClosedSession: {Screen: ui.AgendaScreen},
+	paper.NoPile:          {Screen: ui.VoteScreen},
+	paper.NoBallot:        {Screen: ui.VoteScreen},
+	paper.NoProposed:      {Screen: ui.VoteScreen},
+	paper.NoTitle:         {Screen: ui.NominationsScreen},
+	paper.NoDirective:     {Screen: ui.DecisionsScreen, Tab: 3},
+	paper.NoDecision:      {Screen: ui.DecisionsScreen, Tab: 1},
+	paper.NoRegister:      {Screen: ui.ScoresScreen, Tab: 3},
+	paper.NoUnits:         {Screen: ui.AttendanceScreen, Tab: 1},
+	paper.NoScores:        {Screen: ui.AttendanceScreen, Tab: 1},
+	paper.NoItems:         {Screen: ui.AgendaScreen},
+	paper.NotHeld:         {Screen: ui.AgendaScreen},
+	paper.NoDraft:         {Screen: ui.AgendaScreen},
+	paper.NoCongress:      {Screen: ui.AgendaScreen},
 }
 
 // FixRequest returns a request that opens the form or screen where the content

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"errors"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -90,7 +91,11 @@ func (d generator) eventForDue(due Due) Body {
 		if !due.Title.Closed { // its candidates come from another vote
 			return NominationsClosed{due.Title.ID}
 		}
-		return RoundOpened{ID: d.r.newID(), Title: due.Title.ID}
+		open := RoundOpened{ID: d.r.newID(), Title: due.Title.ID}
+		if errors.Is(m.Check(open, d.r.now), ErrBaseUnknown) { // follow the remedy in the refusal
+			return AttendanceCounted{HeadCount{Members: 12, Present: 12}}
+		}
+		return open
 	case IssuePapers:
 		return PapersIssued{Round: due.Round.ID, Issued: due.Round.Voters()}
 	case CountVotes:

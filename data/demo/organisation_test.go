@@ -51,9 +51,10 @@ func TestDocuments_UseOrganisationTerm(t *testing.T) {
 	cum := regexp.MustCompile(`(?i)(^|[^\pL])cụm([^\pL]|$)|CTĐ`)
 	for _, k := range paper.Kinds() {
 		documents := k.Build(m)
-		// The demo has no registrations, its minutes are signed, and it is not
-		// a congress.
-		if len(documents) == 0 && !slices.Contains([]string{"register", "draft", "resolution", "delegates"}, k.Name) {
+		// The demo has no registrations or closed session, its minutes are
+		// signed, and it is not a congress.
+		lacking := []string{"register", paper.ConfidentialKind, "draft", "resolution", "delegates"}
+		if len(documents) == 0 && !slices.Contains(lacking, k.Name) {
 			t.Errorf("there is no %s", k.Name)
 		}
 		for _, d := range append(documents, k.Build(next)...) {

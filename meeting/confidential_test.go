@@ -126,7 +126,8 @@ func TestPublic_MarkerReachesNoPublicOutput(t *testing.T) {
 		}
 
 		outputs := DumpPapers(r.m)
-		if !strings.Contains(outputs["confidential"], secretMarker) || !strings.Contains(outputs["minutes"], "Staffing") {
+		hasHeading := strings.Contains(outputs["minutes"], "Staffing")
+		if !strings.Contains(outputs["confidential"], secretMarker) || !hasHeading {
 			t.Fatalf("the documents lack the closed session:\n%s\n%s", outputs["confidential"], outputs["minutes"])
 		}
 		delete(outputs, "confidential")

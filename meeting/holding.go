@@ -227,7 +227,8 @@ func (r *Round) updateHoldings(m *Meeting, answered ...Holding) {
 		r.Holdings = m.holdingsInForce(endOfTime, t, func(h Holding) bool {
 			principal := m.principalID(h)
 			hasVoteToGive := !inRoom[principal] && !slices.Contains(r.Interested, principal)
-			return hasVoteToGive && r.isInScopeOf(h) && m.checkCanCount(Rule{Method: r.Method, Recuse: r.Recuse}, h) == nil
+			countable := m.checkCanCount(Rule{Method: r.Method, Recuse: r.Recuse}, h) == nil
+			return hasVoteToGive && r.isInScopeOf(h) && countable
 		})
 	}
 	if r.Method == RollCallVote {

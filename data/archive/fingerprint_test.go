@@ -51,7 +51,8 @@ func TestParseFingerprint_QuotesInvalidInput(t *testing.T) {
 	} {
 		_, err := ParseFingerprint(text)
 		known, ok := errors.AsType[*fault.Error](err)
-		if !ok || known.Path != "" || !strings.HasPrefix(known.Sentence()[lang.English], want+" is not a valid fingerprint") {
+		want += " is not a valid fingerprint"
+		if !ok || known.Path != "" || !strings.HasPrefix(known.Sentence()[lang.English], want) {
 			t.Errorf("%q: %v", text, err)
 		}
 	}

@@ -53,7 +53,8 @@ func TestSecondLocation_IgnoresEmptyMountPoint(t *testing.T) {
 	err := backUpToBoth(d, "closing")
 	checkError(t, err, fault.ErrAway)
 	known, _ := errors.AsType[*fault.Error](err)
-	want := "The second backup location " + folder + " is not available. Reconnect the USB stick, or choose a location again."
+	want := "The second backup location " + folder +
+		" is not available. Reconnect the USB stick, or choose a location again."
 	if got := known.Sentence()[lang.English]; got != want {
 		t.Error(got)
 	}

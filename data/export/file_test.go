@@ -249,7 +249,10 @@ func TestFileError_Sentence(t *testing.T) {
 			blocked, "Không tạo được thư mục " + below + " vì trên đường dẫn đã có tệp",
 			"Cannot create the folder " + below + " because part of its path is a file",
 		},
-		{&FileError{"make folder", "/p", os.ErrPermission}, "Không có quyền ghi /p. ", "You do not have permission to write /p. "},
+		{
+			&FileError{"make folder", "/p", os.ErrPermission}, "Không có quyền ghi /p. ",
+			"You do not have permission to write /p. ",
+		},
 		{
 			&FileError{"create", "/p/a.md", os.ErrPermission}, "Không có quyền ghi /p/a.md. ",
 			"You do not have permission to write /p/a.md. ",
@@ -272,7 +275,8 @@ func TestFileError_Sentence(t *testing.T) {
 			"Cannot write /p/a.md. Check the disk or choose another folder",
 		},
 		{
-			&FileError{"create", "/p/a.md", fixture.WriteProtected}, "Không ghi được /p/a.md vì thư mục chỉ cho phép đọc",
+			&FileError{"create", "/p/a.md", fixture.WriteProtected},
+			"Không ghi được /p/a.md vì thư mục chỉ cho phép đọc",
 			"Cannot write /p/a.md because the location is read-only. ",
 		},
 		{

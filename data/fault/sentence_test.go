@@ -86,7 +86,8 @@ func TestClassify_SystemErrorsGetMessages(t *testing.T) {
 			"The folder " + filepath.Dir("/x/y/t.db") + " does not exist",
 		},
 		{
-			Writing("/x/m.jsonl", errors.New("the stick was pulled out")), "Chưa ghi được vào /x/m.jsonl. Hãy kiểm tra đĩa",
+			Writing("/x/m.jsonl", errors.New("the stick was pulled out")),
+			"Chưa ghi được vào /x/m.jsonl. Hãy kiểm tra đĩa",
 			"Nothing was written to /x/m.jsonl",
 		},
 	} {

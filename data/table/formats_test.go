@@ -58,7 +58,8 @@ func describeLines(s roster.Sheet) string {
 	return strings.Join(lines, " ")
 }
 
-const odsSample = `<table name="Old" style-name="off"><table-row><table-cell><p>x</p></table-cell></table-row></table>` +
+const odsSample = `<table name="Old" style-name="off">` +
+	`<table-row><table-cell><p>x</p></table-cell></table-row></table>` +
 	`<table name="Notes"/><table name="List">` +
 	`<table-column number-columns-repeated="3"/><table-column visibility="collapse"/>` +
 	`<table-row><table-cell number-columns-spanned="2"><p>Title</p></table-cell><covered-table-cell/></table-row>` +
@@ -88,7 +89,8 @@ func TestRead_OpenDocumentSpreadsheet(t *testing.T) {
 
 func TestRead_WordTable(t *testing.T) {
 	body := wordTable("SỞ MẪU\nKHỐI 1|Độc lập") + wordParagraphs("Danh sách") +
-		wordTable("STT|Đơn vị", "1|Phòng\nMột", "2|Phòng Hai") + wordParagraphs("Hết") + wordTable("Nơi nhận\nLưu|Ký tên")
+		wordTable("STT|Đơn vị", "1|Phòng\nMột", "2|Phòng Hai") + wordParagraphs("Hết") +
+		wordTable("Nơi nhận\nLưu|Ký tên")
 	sheets, err := data.Parse(newDOCX(t, body), data.Auto)
 	must(t, err)
 	const want = "1:SỞ MẪU 2:KHỐI 1 3:Độc lập 4:Danh sách 5:STT|Đơn vị 6:1|Phòng Một 7:2|Phòng Hai"

@@ -152,16 +152,17 @@ const (
 func (c Column) memberClaim(people bool) claim {
 	isHeaded := c.Field == Unit || c.isGroup || c.isPersonName
 	mayBeNames := c.isPersonName || c.cells.hasNames()
+	namesMembers := people && c.isPersonName
 	switch {
 	case c.explicit && c.Field == Unit && (!people || mayBeNames):
 		return usersChoice
 	case c.explicit && c.Field == Unit: // perhaps saved from a list of organisations
 		return secondaryHeading
-	case c.explicit && !(people && c.isPersonName):
+	case c.explicit && !namesMembers:
 		return noClaim
 	case isHeaded && c.cells.hasNoWords() && (people || c.isPersonName): // an organisation may be called "A05"
 		return contradictedClaim
-	case people && c.isPersonName, !people && c.Field == Unit:
+	case namesMembers, !people && c.Field == Unit:
 		return primaryHeading
 	case people && c.isMember && c.cells.filled > 0, !people && c.isPersonName,
 		!people && c.isGroup && (c.cells.distinct || c.cells.filled == 0):

@@ -61,7 +61,7 @@ var appointedTexts = map[meeting.Role]lang.Text{
 func Appointed(l lang.Lang, bodies []meeting.Body) (sentences []string) {
 	for _, body := range bodies {
 		if b, ok := body.(meeting.OfficerAdded); ok {
-			sentences = append(sentences, appointedTexts[b.Officer.Role].In(l, b.Officer.Person.Name))
+			sentences = append(sentences, appointedTexts[b.Role].In(l, b.Person.Name))
 		}
 	}
 	return sentences

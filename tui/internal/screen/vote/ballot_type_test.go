@@ -40,7 +40,7 @@ func openStation(s *story.Story, role string) *story.Story {
 	station := tui.Station{Role: role, Name: "Lan", ReconnectCode: "12345678"}
 	device := &story.Story{T: s.T, Backend: s.Backend, Clock: s.Clock}
 	device.Run(tui.NewStationBackend(s.Backend, station),
-		tui.Options{MeetingID: story.MeetingID, Station: &station, Now: s.Clock.Now, Theme: "dark"})
+		tui.Options{MeetingID: story.MeetingID, Station: &station, Now: s.Now, Theme: "dark"})
 	return device
 }
 

@@ -20,25 +20,24 @@ type answer struct {
 	text string
 }
 
-// isChoiceQuestion reports whether the answers name candidates, as those to a
-// single-choice or checkbox question do, rather than vote for or against.
-func isChoiceQuestion(answers []answer) (named bool) {
-	for _, a := range answers {
-		switch parseMark(a.text) {
-		case invalidMark:
-			named = true
-		case tally.None:
-		default:
-			return false
-		}
-	}
-	return named
-}
+// isChoice reports whether a names candidates, as an answer to a single-choice
+// or checkbox question does.
+func (a answer) isChoice() bool { return parseMark(a.text) == invalidMark }
+
+// isVote reports whether a votes for or against.
+func (a answer) isVote() bool { return !a.isChoice() && parseMark(a.text) != tally.None }
 
 // countAnswers counts the answers to a form's only question. If they name
 // candidates, it starts the count again with those names, in order of appearance.
 func (r *ballotReader) countAnswers(title string, rule tally.Rule, heads tally.Heads) error {
-	if !isChoiceQuestion(r.answers) {
+	choice, vote := slices.IndexFunc(r.answers, answer.isChoice), slices.IndexFunc(r.answers, answer.isVote)
+	if choice >= 0 && vote >= 0 {
+		return r.errorAt(r.answers[choice].line, r.namesStart, lang.Text{
+			"%q là một lựa chọn, còn %q ở dòng %d là đồng ý hoặc không đồng ý. Hãy sửa để các câu trả lời cùng một loại",
+			"%q is a choice, but %q on line %d is a vote for or against. Reword the answers so that all are of one type",
+		}, excerpt(r.answers[choice].text), r.answers[vote].text, r.answers[vote].line)
+	}
+	if choice < 0 {
 		for _, a := range r.answers {
 			cells := append(make([]string, r.namesStart), a.text)
 			if err := r.addPaper(roster.Line{Number: a.line, Cells: cells}); err != nil {
@@ -109,14 +108,15 @@ func (r *ballotReader) readChoices(seats int) (names []string, chosen [][]int, e
 
 // choiceSeparator returns the text between the names in an answer. Downloads use
 // a semicolon, but Google Sheets uses a comma, which may also be part of a name.
-// A comma separates names if one of them is also a whole answer. If the answers
-// only suggest so, by sharing a part, it returns an error.
+// A comma separates names if one of them is also a whole answer. For one seat, all
+// of them must be, because "Approve, with changes" may be offered beside "Approve".
+// If the answers only suggest a separator, it returns an error.
 func (r *ballotReader) choiceSeparator(seats int) (string, error) {
 	const semicolon, comma = ";", ", "
 	if slices.ContainsFunc(r.answers, func(a answer) bool { return strings.Contains(a.text, semicolon) }) {
 		return semicolon, nil
 	}
-	seenIn, doubtfulLine := map[string]string{}, 0
+	seenIn, doubtfulLine, separator := map[string]string{}, 0, semicolon
 	for _, a := range r.answers {
 		seenIn[a.text] = a.text
 	}
@@ -126,6 +126,10 @@ func (r *ballotReader) choiceSeparator(seats int) (string, error) {
 			case !seen:
 				seenIn[part] = a.text
 			case other == a.text:
+			case other == part && seats == 1 && !areAnswers(strings.Split(a.text, comma), seenIn):
+				return "", r.errorAt(a.line, r.namesStart, doubtfulCommaText)
+			case other == part && seats == 1:
+				separator = comma
 			case other == part:
 				return comma, nil
 			default:
@@ -134,10 +138,17 @@ func (r *ballotReader) choiceSeparator(seats int) (string, error) {
 		}
 	}
 	if doubtfulLine > 0 && seats != 1 {
-		return "", r.errorAt(doubtfulLine, r.namesStart, lang.Text{
-			"không rõ dấu phẩy ngăn cách các tên hay là một phần của tên. Hãy ghi dấu ; sau mỗi tên",
-			"the comma may separate names or be part of one. Put a semicolon after each name",
-		})
+		return "", r.errorAt(doubtfulLine, r.namesStart, doubtfulCommaText)
 	}
-	return semicolon, nil
+	return separator, nil
+}
+
+// areAnswers reports whether each part is a whole answer, which seenIn maps to itself.
+func areAnswers(parts []string, seenIn map[string]string) bool {
+	return !slices.ContainsFunc(parts, func(part string) bool { return seenIn[part] != part })
+}
+
+var doubtfulCommaText = lang.Text{
+	"không rõ dấu phẩy ngăn cách các tên hay là một phần của tên. Hãy ghi dấu ; sau mỗi tên",
+	"the comma may separate names or be part of one. Put a semicolon after each name",
 }

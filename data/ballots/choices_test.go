@@ -40,6 +40,20 @@ func TestCount_FormQuestions(t *testing.T) {
 	}
 }
 
+func TestCount_CommaInSingleChoice(t *testing.T) {
+	rule := tally.Default(tally.Returned)
+	rule.Quota = 1
+	count := func(answers string) (ballots.Result, error) {
+		return ballots.Count("a.csv", strings.NewReader("Timestamp,Q\n"+answers), "", rule, tally.Heads{})
+	}
+	if _, err := count("t,Approve\nt,\"Approve, with changes\"\n"); !errors.Is(err, ballots.ErrInput) {
+		t.Errorf("a doubtful comma: %v", err)
+	}
+	if r, err := count("t,Ann\nt,Ben\nt,\"Ann, Ben\"\n"); err != nil || len(r.Names) != 2 {
+		t.Errorf("two choices for one seat: %v, %v", r.Names, err)
+	}
+}
+
 func TestCount_FormErrorsNameTheCause(t *testing.T) {
 	freeText := "Timestamp,Why?\n"
 	for i := range 300 {
@@ -50,6 +64,10 @@ func TestCount_FormErrorsNameTheCause(t *testing.T) {
 		{"Timestamp,Agreed?\nt,Yes\nt,Maybe\n", `line 3, column 2: "Maybe"`},
 		{"Timestamp,Who?\nt,\"Ann, Ben\"\nt,\"Ann, Cara\"\n", "Put a semicolon"},
 		{"Election\npaper,reason,Ann\n1,,x\n", "line 2, column 2"},
+		{"Timestamp,Who?\nt,Ann\nt,No\n", `"No" on line 3 is a vote`},
+		{"Timestamp,Agreed?,Comments\nt,Yes,Thanks\n", "holds comments"},
+		{"1,,x\npaper,invalid,Ann\n2,,x\n", "line 1, column 1"},
+		{"2026/12/20 19:00,Ann\nTimestamp,Who?\n", "line 1, column 1"},
 		{freeText, "more than 200 different answers"},
 	} {
 		_, err := countForTwoSeats(c[0])

@@ -75,6 +75,36 @@ func TestParse_TimesOnTheirOwnLines(t *testing.T) {
 		"1. Rents (10:00 - 10:05) - 5 min", "1.|Rents||5")
 }
 
+func TestParse_KeepsNumbersThatAreNotTimes(t *testing.T) {
+	wantItems(t,
+		"1. 24 hour access\n2. 50p levy\n3. 24h gate\n4. 5 min Close",
+		"1.|24 hour access||10; 2.|50p levy||10; 3.|24h gate||10; 4.|Close||5",
+		"1. Hall\n7:30 pm is when the hall must be locked.", "1.|Hall||10|7:30 pm is when the hall must be locked.",
+		"No.\tItem\tPage\n1\tBudget\t45", "1.|Budget||10|45",
+		"1. Rents\n| Plot | Rent |\n| Small | 25 |\n2. Close",
+		"1.|Rents||10|| Plot | Rent ||| Small | 25 |; 2.|Close||10")
+}
+
+func TestParse_LongPeriods(t *testing.T) {
+	wantItems(t, "9 am - 10 PM Fair\n8:00 - 20:00 Poll\n11am - 12pm Tea\n11:30 - 1:00 Lunch",
+		"|Fair||780; |Poll||720; |Tea||60; |Lunch||90")
+}
+
+func TestParse_ItemsAreNotLetterhead(t *testing.T) {
+	wantItems(t,
+		"Welcome\nRents\nVenue: fair\nClose", "|Welcome||10; |Rents||10; |Venue: fair||10; |Close||10",
+		"# A\n# B\n# Chương trình năm 2027\n# C", "|A||10; |B||10; |Chương trình năm 2027||10; |C||10",
+		"Setting the agenda\nRents (5 min)", "|Setting the agenda||10; |Rents||5",
+		"Agenda\nWelcome\nReports\n- Chair\nClose", "|Welcome||10; |Reports||0; >|Chair||10; |Close||10")
+}
+
+func TestParse_MeetingTimeAndSignatureAreNotItems(t *testing.T) {
+	wantItems(t,
+		"Oak Club\n7:00 pm, Village Hall\nAgenda\n1. Rents\nBoris Quill, Secretary", "1.|Rents||10",
+		"1. Bế mạc\nNơi nhận:\n- Như trên;\nTM. BAN TỔ CHỨC\nNguyễn Văn An", "1.|Bế mạc||10",
+		"1. Rents\nClose", "1.|Rents||10; |Close||10")
+}
+
 func TestParse_Errors(t *testing.T) {
 	for text, want := range map[string]error{
 		" \n---\n":                           ErrNoItems,

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
@@ -22,6 +23,7 @@ type row struct {
 	text               []string
 	isHeading          bool
 	hasColumns         bool
+	isData             bool // the row belongs to a table that has no sign of being an agenda
 	isHeader           bool // the row names the columns of a table
 }
 
@@ -44,7 +46,7 @@ var columnHeadings = lazy.Regexp(`^(?:(no|nr|number|item no|ref|s?tt|so tt)|` +
 	`(time|times|start|start time|end|when|thoi gian|gio)|(min|mins|minutes|duration|length|thoi luong|so phut)|` +
 	`(items?|agenda|agenda items?|topics?|subject|title|business|session|activity|what|noi dung.*|chuong trinh)|` +
 	`(lead|led by|who|owner|presenters?|speakers?|responsible|by|.*phu trach|.*thuc hien|.*trinh bay|chu tri)|` +
-	`(notes?|details|description|purpose|action|ghi chu))$`)
+	`(notes?|details|description|purpose|action|pages?|cost|amount|ghi chu|trang))$`)
 
 var (
 	cellSeparator = lazy.Regexp(`[|\t]`)
@@ -140,6 +142,7 @@ func (r *row) readLine(line string, numbered bool) {
 	cells := splitCells(r.cutMarker(line))
 	hasTime := slices.ContainsFunc(cells[1:], wholeTime().MatchString)
 	r.readCells(cells, nil, numbered || hasTime)
+	r.isData = markup.IsTableRow(line) && !slices.ContainsFunc(cells, wholeTime().MatchString)
 }
 
 // cutMarker moves a bullet or label from the start of s to r, and returns the rest.
@@ -179,7 +182,7 @@ func (r *row) readCells(cells []string, columns []column, numbered bool) {
 			r.marker, r.label = markup.Marker(cell+"."), cell+"."
 		case isFirst && r.hasColumns && string(marker) == cell:
 			r.cutMarker(cell + " ")
-		case isNumber && !r.hasLength:
+		case isNumber && !r.hasLength && kind != textColumn:
 			r.setLength(toInt(cell))
 		case time != nil && kind == lengthColumn && !wholeLength().MatchString(time[1]):
 			r.setLength(clockMinutes(time[1]))
@@ -206,10 +209,21 @@ func (r *row) readWords(cell string, kind column, hasLeadColumn bool) {
 	}
 }
 
+// isWording reports whether a match of leadingTime in s belongs to the words
+// after it, as in "24 hour access" or a sentence that starts with a time.
+func isWording(match []string, s string) bool {
+	time, rest := match[1], s[len(match[0]):]
+	first, _ := utf8.DecodeRuneInString(rest)
+	if strings.TrimSpace(match[0]) != time || !unicode.IsLower(first) {
+		return false
+	}
+	return wholeLength().MatchString(time) || clockMinutes(time) >= 2*halfDay || isProse(rest)
+}
+
 // readTitle sets the title of r to s, without any label or times at its ends.
 func (r *row) readTitle(s string) {
 	s = r.cutMarker(s)
-	if match := leadingTime().FindStringSubmatch(s); match != nil {
+	if match := leadingTime().FindStringSubmatch(s); match != nil && !isWording(match, s) {
 		r.read(match[1])
 		s = r.cutMarker(s[len(match[0]):])
 	}

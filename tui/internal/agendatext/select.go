@@ -12,9 +12,11 @@ import (
 // These patterns match titles in the form that name.Search returns.
 var (
 	documentTitle = lazy.Regexp(`^(?:agenda|chuong trinh|nghi trinh|order of business|list of topics)\b|\bagenda\W*$`)
-	itemOnAgenda  = lazy.Regexp(`\b(?:approv|adopt|review|chang|addition|consent|amend|next|future)`)
-	pageNumber    = lazy.Regexp(`(?i)^(?:page|trang) \d+(?:(?: of |/)\d+)?$`)
-	detailLine    = lazy.Regexp(`(?i)^(?:date|time|venue|location|place|when|where|thời gian|địa điểm|thành phần)\s*:`)
+	itemOnAgenda  = lazy.Regexp(`\b(?:approv|adopt|review|chang|addition|consent|amend|next|future|` +
+		`setting|agree|confirm)`)
+	pageNumber = lazy.Regexp(`(?i)^(?:page|trang) \d+(?:(?: of |/)\d+)?$`)
+	detailLine = lazy.Regexp(`(?i)^(?:date|time|venue|location|place|when|where|thời gian|địa điểm|thành phần)\s*:`)
+	signature  = lazy.Regexp(`(?i)^(?:nơi nhận|t/?m\.? |signed\b|yours \w+,?$)|, (?:secretary|clerk|chair\w*)$`)
 )
 
 // isMarked reports whether the row looks like an item by more than its words.
@@ -30,11 +32,11 @@ func (r *row) isDocumentTitle() bool {
 // isOnlyTime reports whether the row has a time and nothing else.
 func (r *row) isOnlyTime() bool { return r.isSet() && r.title+r.lead == "" && r.text == nil }
 
-// isProse reports whether the row reads as a paragraph rather than a title.
-func (r *row) isProse() bool {
+// isProse reports whether s reads as a paragraph rather than a title.
+func isProse(s string) bool {
 	const sentence, paragraph = 5, 30 // words
-	words := len(strings.Fields(r.title))
-	return words >= paragraph || (words >= sentence && strings.HasSuffix(r.title, "."))
+	words := len(strings.Fields(s))
+	return words >= paragraph || (words >= sentence && strings.HasSuffix(s, "."))
 }
 
 func isCapitals(s string) bool {
@@ -48,20 +50,72 @@ func firstItem(rows []row, lastMarked int) (start int) {
 	if len(rows) > 1 && rows[0].isHeading && rows[1].isHeader && !slices.ContainsFunc(rows[2:], isHeader) {
 		return 2 // the caption of the only table
 	}
+	hasTime := false // a row so far has a time
 	for i, r := range rows {
 		standsOut := i == 0 || i <= lastMarked || isCapitals(r.title) // in a plain list, "Agenda" may be an item
 		isDetail := r.label == "" && detailLine().MatchString(r.title)
-		if isDetail || (standsOut && r.isDocumentTitle()) {
+		endsLetterhead := isDetail || (standsOut && r.isDocumentTitle())
+		isMeetingTime := !hasTime && !r.hasLength && precedesTitle(rows[i+1:])
+		if endsLetterhead && mayFollowLetterhead(rows[i+1:], i-start) {
 			start = i + 1
-		} else if r.label != "" || r.isSet() {
+		} else if r.label != "" || (r.isSet() && !isMeetingTime) {
 			break
 		}
+		hasTime = hasTime || r.isSet()
 	}
 	next := start + slices.IndexFunc(rows[start:], func(r row) bool { return r.isMarked() })
-	if next >= start && (start > 0 || rows[next].isOnlyTime()) {
+	if next >= start && (start > 0 || rows[next].isOnlyTime()) && !isPlainList(rows[start:], rows[next]) {
 		return next
 	}
 	return start
+}
+
+// isDefinite reports whether r has a label, a time or columns, which the lines
+// of a letterhead seldom have.
+func isDefinite(r row) bool { return r.label != "" || r.isSet() || r.hasColumns }
+
+// mayFollowLetterhead reports whether rows can be the agenda if n lines above
+// them are left out. If not, those lines are more likely the agenda's start.
+func mayFollowLetterhead(rows []row, n int) bool {
+	return n == 0 || len(rows) >= n || slices.ContainsFunc(rows, isDefinite)
+}
+
+// precedesTitle reports whether the first labelled or timed row of rows is a
+// labelled row right below the title of the document.
+func precedesTitle(rows []row) bool {
+	i := slices.IndexFunc(rows, isDefinite)
+	return i > 0 && rows[i].label != "" && rows[i-1].isDocumentTitle()
+}
+
+// isPlainList reports whether rows are mostly titles without markers, and their
+// first marked row is only a bullet below one of them.
+func isPlainList(rows []row, firstMarked row) bool {
+	titles, marked := 0, 0
+	for _, r := range rows {
+		if r.isMarked() {
+			marked++
+		} else if !isProse(r.title) {
+			titles++
+		}
+	}
+	return firstMarked.marker.IsBullet() && !isDefinite(firstMarked) && titles > marked
+}
+
+// startOfSignature returns the index of the signature below the last labelled
+// item, or len(rows) if there is none.
+func startOfSignature(rows []row) int {
+	start := len(rows)
+	for i, r := range slices.Backward(rows) {
+		switch {
+		case r.label != "":
+			return start
+		case r.isSet() || r.isHeading:
+			return len(rows)
+		case r.marker == "" && !isProse(r.title) && signature().MatchString(r.title):
+			start = i
+		}
+	}
+	return len(rows)
 }
 
 // endOfItems returns the index of the first heading that follows a numbered
@@ -93,7 +147,7 @@ func selectItems(rows []row) (items []row, skipped []string) {
 		}
 	}
 	start := firstItem(rows, lastMarked)
-	end := endOfItems(rows, start)
+	end := min(endOfItems(rows, start), startOfSignature(rows))
 	var pending timing // from a line that has only a time
 	timesLead := false // such lines come before their items
 	inSection := false // below a heading, or a time on its own line
@@ -131,11 +185,13 @@ func selectItems(rows []row) (items []row, skipped []string) {
 // is true if a marked row follows.
 func (r *row) isTextOf(item *row, amongItems bool) bool {
 	switch {
+	case r.isData && r.label == "" && item.label != "" && !item.hasColumns:
+		return true
 	case r.isHeading || r.label != "" || r.hasColumns || r.isSet():
 		return false
 	case r.marker != "":
-		return item.marker != r.marker && (len(item.text) > 0 || r.isProse()) && item.isMarked()
-	case r.isProse() && (item.isMarked() || !item.isProse()):
+		return item.marker != r.marker && (len(item.text) > 0 || isProse(r.title)) && item.isMarked()
+	case isProse(r.title) && (item.isMarked() || !isProse(item.title)):
 		return true
 	}
 	return item.label != "" && amongItems && !isCapitals(r.title) && len(r.indent) <= len(item.indent)

@@ -48,9 +48,9 @@ func (t *timing) read(s string) {
 	const earliestStart = 6 * hour
 	switch {
 	case wholePeriod().MatchString(s):
-		ends := periodDash().Split(s, 2)
+		ends := periodDash().Split(strings.ToLower(s), 2)
 		t.start, t.hasStart = clockMinutes(ends[0]), true
-		t.setLength(minutesBetween(t.start, clockMinutes(ends[1])))
+		t.setLength(periodMinutes(ends[0], ends[1]))
 	case wholeLength().MatchString(s):
 		t.setLength(lengthMinutes(s))
 	case clockMinutes(s) >= earliestStart || strings.ContainsAny(s, "mM"):
@@ -90,6 +90,19 @@ func lengthMinutes(s string) int {
 
 // minutesBetween returns the time between two readings of a twelve-hour clock.
 func minutesBetween(from, to int) int { return ((to-from)%halfDay + halfDay) % halfDay }
+
+// periodMinutes returns the time between two lower-case times of day. It may
+// be twelve hours or more, as in "8:00" to "20:00" or "9 am" to "10 pm".
+func periodMinutes(from, to string) int {
+	start, end := clockMinutes(from), clockMinutes(to)
+	switch {
+	case strings.Contains(from, "a") && strings.Contains(to, "p"):
+		return halfDay + end%halfDay - start%halfDay
+	case end > start && !strings.Contains(from, "m"):
+		return end - start
+	}
+	return minutesBetween(start, end)
+}
 
 // longestGap is the longest time between two starts that is taken as a duration.
 const longestGap = 5 * hour

@@ -127,6 +127,14 @@ func examineColumn(sample []Line, at int) evidence {
 	return e
 }
 
+// continuesNames reports whether a column of sample may hold the rest of the
+// names in the column before it. It ignores lines that have no such name, such
+// as the signatures below a short list.
+func continuesNames(sample []Line, at int) bool {
+	named := slices.DeleteFunc(slices.Clone(sample), func(l Line) bool { return l.cell(at-1) == "" })
+	return examineColumn(named, at).hasNameWords()
+}
+
 // hasNames reports whether the cells look like the names of different people.
 func (e evidence) hasNames() bool { return e.content == fullName && (e.distinct || e.commonNames) }
 

@@ -230,12 +230,16 @@ func (w *writer) groupAwardRowsByWinnerType(table Table, winnerTypes []lang.Text
 }
 
 // votesColumnTitle returns the title of the votes column, which depends on
-// whether the awards were decided by ballot, by hands or both.
+// whether the awards were decided by ballot, by hands or without figures.
 func (w *writer) votesColumnTitle(titles []*meeting.Title) string {
 	var heads []string
 	for _, t := range titles {
 		for _, x := range w.m.Wins(t) {
-			if head := w.localise(nounForNumberOfVotes(x.Round.Method)); !slices.Contains(heads, head) {
+			noun := nounForNumberOfVotes(x.Round.Method)
+			if x.Round.Stated != nil {
+				noun = lang.Text{"kết quả", "result"}
+			}
+			if head := w.localise(noun); !slices.Contains(heads, head) {
 				heads = append(heads, head)
 			}
 		}

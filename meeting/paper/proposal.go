@@ -103,7 +103,8 @@ func (w *writer) awardRequest(t *meeting.Title) string {
 	introHasVerb := strings.HasSuffix(asClause(w.m.Phrases["proposal.grounds"]), " tặng")
 	switch {
 	case t.Verb() != "" && w.isVietnamese():
-		return w.vietnameseRecommendation(w.m.LastRound(t), winners) + ":"
+		request := w.vietnameseRecommendation(w.m.LastRound(t), winners)
+		return repeatedRequestPattern().ReplaceAllString(request, "$1") + ":"
 	case t.Verb() != "":
 		return w.localise(lang.Text{"%s: %s", "For %s, the meeting %s:"}, award, t.Verb())
 	case introHasVerb && w.m.Phrases["proposal.title"] == "": // the organisation's own introduction ends "to award:"
@@ -113,6 +114,10 @@ func (w *writer) awardRequest(t *meeting.Title) string {
 	}
 	return w.phrase("proposal.title", "danh hiệu", award, "số", count, "loại", noun)
 }
+
+// repeatedRequestPattern matches "đề nghị" (requests) before a verb, and captures
+// the verb's first letter. The introduction of a proposal already has those words.
+var repeatedRequestPattern = lazy.Regexp(`^[Đđ]ề nghị (\p{Ll})`)
 
 // The names of the awards that no ministry or province can grant (Luật Thi đua,
 // khen thưởng).

@@ -82,7 +82,10 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 		w.Assert(strings.Contains(strings.ToLower(all), "đề nghị công nhận"), "the verb is missing from:\n%s", all)
 		w.Assert(!strings.Contains(all, "tặng") && !inventedDetails.MatchString(all), "too much in:\n%s", all)
 	}
+	proposal := export.Text(paper.Proposal(m)[0])
+	w.Assert(strings.Contains(proposal, "1. Công nhận "), "the proposal repeats its request:\n%s", proposal)
 	list := export.Text(paper.AwardList(m)[0])
+	w.Assert(strings.Contains(list, "Kết quả") && strings.Contains(list, "Thống nhất"), "the list is:\n%s", list)
 	w.Assert(!inventedDetails.MatchString(list), "the list has figures:\n%s", list)
 	picture, _ := w.App.RoomPicture()
 	w.Assert(strings.Contains(fmt.Sprint(picture), "Đề nghị công nhận"), "the slide is %+v", picture)

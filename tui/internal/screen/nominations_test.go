@@ -19,16 +19,16 @@ func TestNominations_AddCloseAndReopen(t *testing.T) {
 	nominees := s.M().Title(story.MinistryAward).Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].By == "Thanh tra Bộ" && nominees[1].Unit == story.MemberID(2),
 		"the nominees are %+v", nominees)
-	s.WantRow(text.ListOpen[lang.Vietnamese], "2 ứng viên")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 đề cử")
 
 	s.Press("+", "pgup", "enter") // nominate the first member again
 	s.WantError(meeting.ErrSameName, "Văn phòng Bộ")
 	s.Press("esc", "space")
 	s.Assert(s.M().Title(story.MinistryAward).Closed, "the list is open")
-	s.WantRow(text.ListClosed[lang.Vietnamese], "2 ứng viên")
+	s.WantRow(text.ListClosed[lang.Vietnamese], "2 đề cử")
 	s.WantRefused("+", meeting.ErrNominationsClosed)
 	s.Press("space")
-	s.WantRow(text.ListOpen[lang.Vietnamese], "2 ứng viên")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 đề cử")
 }
 
 func TestNominations_AcceptNonMember(t *testing.T) {
@@ -58,16 +58,16 @@ func TestNominations_WithdrawAndRuleIneligible(t *testing.T) {
 	s.Fill("có đơn thư đang giải quyết")
 	s.WantRow("Vụ Tổ chức cán bộ", "✗", text.Standings[meeting.Ineligible][lang.Vietnamese])
 	s.Want("có đơn thư đang giải quyết")
-	s.WantRow(text.ListOpen[lang.Vietnamese], "1 ứng viên")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "1 đề cử")
 	s.Press("enter") // reverse the ruling
-	s.WantRow(text.ListOpen[lang.Vietnamese], "2 ứng viên")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 đề cử")
 	s.Assert(s.M().Title(story.MinistryAward).Nominees[1].Standing == meeting.Eligible,
 		"the nominee is still ineligible")
 }
 
 func TestNominations_FrozenOnceVotingOpens(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3)).Press("4")
-	s.WantRow(text.ListFrozen[lang.Vietnamese], "3 ứng viên")
+	s.WantRow(text.ListFrozen[lang.Vietnamese], "3 đề cử")
 	for _, k := range []string{"+", "-", "space"} {
 		s.WantRefused(k, meeting.ErrListFrozen)
 	}
@@ -102,7 +102,7 @@ func TestNominations_DrawnFromWinnersOfAnotherAward(t *testing.T) {
 	s.WantRefused("space", meeting.ErrSourcePending, "Cờ thi đua Ngành")
 
 	s.Press("5", "enter", "ctrl+r", "enter", "enter", "4")
-	s.WantRow(text.ListOpen[lang.Vietnamese], "2 ứng viên")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 đề cử")
 	s.Want("Văn phòng Bộ", "Vụ Tổ chức cán bộ")
 	s.Press("space")
 	s.Assert(s.M().Title(story.GovernmentAward).Closed, "the drawn list is not closed")

@@ -200,7 +200,7 @@ func TestNoneOfThese_NotCountedAsCandidate(t *testing.T) {
 	s.Press("5")
 	s.WantText(text.RoundReady, 2, 1)
 	s.Press("f4")
-	s.Want("2 ứng viên")
+	s.Want("2 đề cử")
 	s.Press("ctrl+s")
 	s.Assert(strings.Contains(roomViewText(s, lang.Vietnamese), text.RoomChoose.In(lang.Vietnamese, 1, 2)),
 		"the room view shows %s", roomViewText(s, lang.Vietnamese))

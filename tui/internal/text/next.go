@@ -41,7 +41,7 @@ var (
 	DueSpeechEnd      = lang.Text{"%s nói xong", "End the speech by %s"}
 	DueSpeech         = lang.Text{"Mời %s phát biểu", "Invite %s to speak"}
 	DueNominate       = lang.Text{"Đề cử %s", "Nominate for %s"}
-	DueList           = lang.Text{"Chốt danh sách %s: %d ứng viên", "Close nominations for %s: %d candidate(s)"}
+	DueList           = lang.Text{"Chốt danh sách %s: %d đề cử", "Close nominations for %s: %d candidate(s)"}
 	DueVote           = lang.Text{"Bỏ phiếu %s", "Open the vote on %s"}
 	DueSeats          = lang.Text{"Xử lý chỉ tiêu còn lại của %s", "Settle the unfilled seats for %s"}
 	DueIssue          = lang.Text{"Phát phiếu: %s", "Issue ballot papers: %s"}

@@ -5,6 +5,8 @@ import "thuky/meeting/lang"
 // ShortLabels maps action names that are too long for the footer to shorter
 // ones. The help and the command palette use the full names.
 var ShortLabels = map[lang.Text]lang.Text{
+	StateResult:        StatedKey,
+	StateWinners:       StatedKey,
 	SearchName:         {"tìm", "search"},
 	DeleteName:         {"xóa", "delete"},
 	MeetingOpen:        {"khai mạc", "open meeting"},

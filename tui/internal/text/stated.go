@@ -7,15 +7,29 @@ import (
 
 // Results without figures.
 var (
-	StateResult   = lang.Text{"ghi kết quả không có số liệu", "record a result without figures"}
-	StateWinners  = lang.Text{"ghi tên được chọn, không có số liệu", "name the winners without figures"}
+	StateResult     = lang.Text{"ghi kết quả không có số liệu", "record a result without figures"}
+	StateWinners    = lang.Text{"ghi tên được chọn, không có số liệu", "name the winners without figures"}
+	StateWinnersTip = lang.Text{
+		"Không bỏ phiếu, hoặc không có số phiếu? Nhấn = để ghi tên được chọn.",
+		"No ballot, or no figures? Press = to name the winners.",
+	}
+	StatedWordingTip = lang.Text{
+		"Chỉ thống nhất, không biểu quyết? Nhấn F5 lần nữa.", "Simply agreed, with no vote? Press F5 again.",
+	}
+	StatedKey     = lang.Text{"chỉ ghi kết quả", "result only"}
+	StatedRecords = lang.Text{
+		"Enter ghi kết quả này, không kèm số phiếu. Ctrl+Z hoàn tác.",
+		"Enter records this result, with no count. Ctrl+Z undoes it.",
+	}
+	DueDecide     = lang.Text{"Ghi kết quả: %s", "Record the result: %s"}
+	DecideByVote  = lang.Text{"Nhập số phiếu: %s", "Enter the figures: %s"}
 	StatedMethod  = lang.Text{"chỉ ghi kết quả, không có số liệu", "result only, without figures"}
 	StatedKeyHint = lang.Text{"Để chỉ ghi kết quả, hãy nhấn F5.", "To record only the result, press F5."}
 	StatedWord    = lang.Text{"Kết quả", "Result"}
 	StatedHint    = lang.Text{
 		"Biên bản không ghi cách biểu quyết hay số phiếu.", "The minutes will give no method and no count.",
 	}
-	StatedAssent  = lang.Text{"Mức tán thành", "Support"}
+	StatedAssent  = lang.Text{"Ý kiến chung", "Support"}
 	StatedWinners = lang.Text{"Được chọn", "Winners"}
 	ChecksTooMany = lang.Text{"Chỉ được chọn tối đa %d. Hãy bỏ bớt.", "You can tick at most %d. Untick some."}
 	NotStated     = lang.Text{"không ghi", "not stated"}
@@ -42,8 +56,8 @@ var (
 
 // The verb of a recommendation.
 var (
-	VerbChoose = lang.Text{"chọn động từ của đề nghị", "choose the verb of the recommendation"}
-	VerbLabel  = lang.Text{"Động từ", "Verb"}
+	VerbChoose = lang.Text{"ghi lời đề nghị: tặng, công nhận", "choose the verb of the recommendation"}
+	VerbLabel  = lang.Text{"Lời đề nghị", "Verb"}
 	VerbHint   = lang.Text{
 		"Ví dụ: đề nghị công nhận (vào Tờ trình), xếp loại (không vào). Để trống: đề nghị tặng.",
 		"For example, recommends (goes in the proposal) or chooses (does not). Leave it empty for the usual wording.",

@@ -17,6 +17,7 @@ var (
 	Nominate          = lang.Text{"đề cử", "nominate"}
 	NomineeWithdraw   = lang.Text{"xin rút", "withdraw"}
 	NomineeBar        = lang.Text{"không đủ điều kiện", "not eligible"}
+	NominateAll       = lang.Text{"đề cử tất cả", "nominate all members"}
 	NomineeRestore    = lang.Text{"đủ điều kiện trở lại", "eligible again"}
 	NominationsClose  = lang.Text{"chốt danh sách", "close nominations"}
 	NominationsReopen = lang.Text{"mở lại danh sách", "reopen nominations"}
@@ -29,25 +30,25 @@ var (
 	NominationsEdit = lang.Text{"sửa đề cử, danh hiệu", "edit the nomination or the rule"}
 	ColNominee      = lang.Text{"Đơn vị, cá nhân được đề cử", "Candidate"}
 	NomineesNone    = lang.Text{
-		"Chưa có ứng viên. Gõ tên để đề cử.", "No nominations yet. Type a name to nominate someone.",
+		"Chưa có đề cử nào. Gõ tên để đề cử.", "No nominations yet. Type a name to nominate someone.",
 	}
 	NomineesWait = lang.Text{
-		"Có ứng viên sau khi công bố kết quả %s.", "The candidates depend on the result for %s.",
+		"Có danh sách sau khi công bố kết quả %s.", "The candidates depend on the result for %s.",
 	}
 	TitlesNone = lang.Text{
 		"Chưa có danh hiệu nào. Nhấn + để thêm.", "No elections or awards yet. Press + to add one.",
 	}
 	ListOpen     = lang.Text{"danh sách đang mở", "nominations open"}
-	Standing     = lang.Text{"%d ứng viên", "%d candidate(s)"}
+	Standing     = lang.Text{"%d đề cử", "%d candidate(s)"}
 	ScoreAndRank = lang.Text{"%s điểm, hạng %s", "%s points, rank %s"}
-	StandingFor  = lang.Text{"%d ứng viên, chọn %d", "%d candidate(s), %d seat(s)"}
+	StandingFor  = lang.Text{"%d đề cử, chọn %d", "%d candidate(s), %d seat(s)"}
 	ListClosed   = lang.Text{"✓ danh sách đã chốt", "✓ nominations closed"}
 	ListFrozen   = lang.Text{"■ đã khóa vì đã bỏ phiếu", "■ locked: voting has opened"}
 	CueList      = lang.Text{
-		"Còn đề cử thêm hoặc xin rút không? Nếu không, đề nghị chốt danh sách %d ứng viên.",
+		"Còn đề cử thêm hoặc xin rút không? Nếu không, đề nghị chốt danh sách %d đề cử.",
 		"Are there any more nominations or withdrawals? If not, nominations close with %d candidate(s).",
 	}
-	DrawnFrom       = lang.Text{"Ứng viên là những đơn vị đạt %s.", "The candidates are the winners of %s."}
+	DrawnFrom       = lang.Text{"Danh sách gồm những đơn vị đạt %s.", "The candidates are the winners of %s."}
 	TitleAdd        = lang.Text{"thêm danh hiệu", "add an election or award"}
 	TitleEdit       = lang.Text{"sửa danh hiệu, thể lệ", "edit the election or award and its rule"}
 	NomineeRemove   = lang.Text{"xóa đề cử", "remove nomination"}
@@ -90,10 +91,10 @@ var (
 	BothLabel    = lang.Text{"Đánh dấu cả hai ô", "Both boxes marked"}
 	BothSpoils   = lang.Text{"hỏng cả phiếu", "invalid ballot paper"}
 	BothNoMark   = lang.Text{"không tính cho tên ấy", "no mark for that name"}
-	FromLabel    = lang.Text{"Ứng viên lấy từ", "Candidates from"}
+	FromLabel    = lang.Text{"Danh sách lấy từ", "Candidates from"}
 	FromNowhere  = lang.Text{"đề cử riêng", "nominations"}
 	FromHint     = lang.Text{
-		"Chỉ những đơn vị đạt danh hiệu đó mới là ứng viên.", "The winners of that vote become the candidates.",
+		"Chỉ những đơn vị đạt danh hiệu đó mới được xét.", "The winners of that vote become the candidates.",
 	}
 	SealedLabel     = lang.Text{"Số phiếu khi đang kiểm", "Totals during the count"}
 	SealedNo        = lang.Text{"hiện trên màn hình", "shown"}
@@ -171,8 +172,8 @@ var (
 	RoundAgain    = lang.Text{"bỏ phiếu tiếp cho chỉ tiêu còn lại", "vote again for the unfilled seats"}
 	RunOffOpen    = lang.Text{"bỏ phiếu lại giữa những đơn vị bằng phiếu", "run-off between the tied candidates"}
 	RoundNotYet   = lang.Text{"chưa thể mở", "not ready"}
-	RoundReadyAll = lang.Text{"sẵn sàng: %d ứng viên, không hạn chế", "ready: %d candidate(s), no limit"}
-	RoundReady    = lang.Text{"sẵn sàng: %d ứng viên, lấy %d", "ready: %d candidate(s), %d seat(s)"}
+	RoundReadyAll = lang.Text{"sẵn sàng: %d đề cử, không hạn chế", "ready: %d candidate(s), no limit"}
+	RoundReady    = lang.Text{"sẵn sàng: %d đề cử, lấy %d", "ready: %d candidate(s), %d seat(s)"}
 	BackToEntry   = lang.Text{"về nhập phiếu", "back to the count"}
 	AskExtra      = lang.Text{
 		"Đã đủ %v phiếu phát ra. Vẫn ghi phiếu số %v?",
@@ -189,11 +190,11 @@ var (
 	VoidBecause  = lang.Text{"Đã hủy: %s", "Void: %s"}
 	WrittenLabel = lang.Text{"Số đơn vị vắng gửi phiếu", "Absent members voting in writing"}
 	RoundOpenAll = lang.Text{
-		"%d đơn vị thành viên, %d có mặt; %d ứng viên, không hạn chế số lượng.",
+		"%d đơn vị thành viên, %d có mặt; %d đề cử, không hạn chế số lượng.",
 		"%d member(s), %d present; %d candidate(s), no limit.",
 	}
 	RoundOpenHint = lang.Text{
-		"%d đơn vị thành viên, %d có mặt; %d ứng viên, chỉ tiêu %d.",
+		"%d đơn vị thành viên, %d có mặt; %d đề cử, chỉ tiêu %d.",
 		"%d member(s), %d present; %d candidate(s), %d seat(s).",
 	}
 	FrozenLine    = lang.Text{"Lúc mở: %d đơn vị thành viên, %d có mặt", "When voting opened: %d member(s), %d present"}
@@ -304,8 +305,8 @@ var (
 	}
 	VotesLabel = lang.Text{"Kết quả", "Votes"}
 	HandsHint  = lang.Text{
-		"Gõ số đồng ý, không đồng ý, không ý kiến, như 9 3 1; * là số còn lại. Không đếm thì nhấn + (thông qua) hoặc - (không). Esc để sửa đổi, rút, hoãn.",
-		"Type the votes for, against and abstaining, such as 9 3 1; * is everyone else. Not counted? Press + (carried) or - (lost). Esc to amend or withdraw.",
+		"Gõ số đồng ý, không đồng ý, không ý kiến, như 9 3 1; * là số còn lại. Giơ tay mà không đếm: + (thông qua) hoặc - (không). Không giơ tay, chỉ thống nhất: =. Esc để sửa đổi, rút, hoãn.",
+		"Type the votes for, against and abstaining, such as 9 3 1; * is everyone else. Hands not counted? Press + (carried) or - (lost). Simply agreed, with no show of hands? Press =. Esc to amend or withdraw.",
 	}
 	HeardAgree     = lang.Text{"Đồng ý: %d, là tất cả còn lại.", "In favour: %d (everyone else)."}
 	HeardDisagree  = lang.Text{"Không đồng ý: %d, là tất cả còn lại.", "Against: %d (everyone else)."}
@@ -580,7 +581,7 @@ var voteEventNames = map[string]lang.Text{
 	"result-stated":      {"kết quả không có số liệu", "result without figures"},
 	"seconding-noted":    {"đề xuất và tán thành", "seconding"},
 	"winners-dropped":    {"rút người đã trúng cử khỏi danh sách", "winners dropped from other lists"},
-	"verb-chosen":        {"động từ của đề nghị", "verb of a recommendation"},
+	"verb-chosen":        {"lời đề nghị", "verb of a recommendation"},
 	"paper-handed":       {"phát thêm phiếu", "extra ballot paper issued"},
 	"papers-issued":      {"số phiếu phát ra", "ballot papers issued"},
 	"paper-sealed":       {"ghi phiếu", "ballot paper"},

@@ -134,9 +134,12 @@ func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen)
 	case meeting.MeetQuorum:
 		return noQuorumStep(c)
 	case meeting.DeclareElected:
-		return c.Literal(text.DueElected, due.Title.Name), func() request.Request {
-			return vote.UnopposedActions(c, due.Title)[0].Do()
+		label := c.Literal(text.DueElected, due.Title.Name)
+		declare := func() request.Request { return vote.UnopposedActions(c, due.Title)[0].Do() }
+		if c.Meeting.IsWrittenUp() {
+			return writtenUpResultStep(c, due.Title, c.T(label), declare)
 		}
+		return label, declare
 	case meeting.PutMotion:
 		return putMotionStep(c, due)
 	case meeting.NoteSpeech:
@@ -163,7 +166,12 @@ func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen)
 		return closeNominationsStep(c, due.Title)
 	case meeting.OpenVote, meeting.SettleSeats:
 		if due.Round == nil {
-			return openVoteStep(c, due.Title)
+			label, open := openVoteStep(c, due.Title)
+			if c.Meeting.IsWrittenUp() {
+				method := c.T(text.Methods[due.Title.Rule.Method])
+				return writtenUpResultStep(c, due.Title, c.T(text.DecideByVote, method), open)
+			}
+			return label, open
 		}
 		return c.Literal(text.DueSeats, due.Title.Name), func() request.Request {
 			return voting.ContinueRound(screen, due.Round)
@@ -309,6 +317,23 @@ func openVoteStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
 		return label, recordHandler(meeting.NominationsClosed{Title: t.ID}, open)
 	}
 	return label, requestHandler(open)
+}
+
+// writtenUpResultStep returns the step that asks how the election or award t of a
+// past meeting was decided. The user either names the winners without figures, or
+// takes the step that a live meeting would, which has the given label and handler.
+func writtenUpResultStep(c *ui.Context, t *meeting.Title, label string, live handler) (lang.Text, handler) {
+	title := c.Literal(text.DueDecide, t.Name)
+	return title, dialogHandler(func() dialog.Dialog {
+		return dialog.NewPick(c.T(title), []dialog.Option{
+			{
+				Label:  text.Capitalise(c.T(text.StateWinners)),
+				Note:   c.T(text.StatedHint),
+				Result: nominations.StateWinnersAction(c, t).Do(),
+			},
+			{Label: label, Result: live()},
+		}, nil)
+	})
 }
 
 // signPledgeStep returns the step that records the missing signatures on the

@@ -2,6 +2,7 @@ package nominations
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"thuky/meeting"
@@ -51,6 +52,29 @@ func (n *Screen) bulkNominationActions(c *ui.Context, t *meeting.Title) []ui.Act
 		registered.DisabledReason = ui.FirstReason(canNominate, ui.FixedReason(text.ErrAllOn))
 	}
 	return []ui.Action{byScore, registered}
+}
+
+// nominateAllAction returns the action that nominates every member who is not yet
+// on the list for t. It omits members who resigned or whose registration for t was
+// struck off.
+func nominateAllAction(c *ui.Context, t *meeting.Title) ui.Action {
+	listed := map[meeting.ID]bool{}
+	for _, x := range t.Nominees {
+		listed[x.Unit] = true
+	}
+	rest := slices.DeleteFunc(slices.Clone(c.Meeting.Units), func(u *meeting.Unit) bool {
+		return listed[u.ID] || u.Resigned != nil || c.Meeting.StruckFrom(t.ID, u.ID) != nil
+	})
+	probe := meeting.NominatedAll{Title: t.ID, Nominees: []meeting.NewNominee{{ID: "probe", Name: "?"}}}
+	action := c.BulkRecordAction(len(rest), []string{"ctrl+a"}, text.NominateAll, probe)
+	action.Do = func() request.Request {
+		b := meeting.NominatedAll{Title: t.ID}
+		for _, u := range rest {
+			b.Nominees = append(b.Nominees, meeting.NewNominee{ID: c.NewID(), Unit: u.ID})
+		}
+		return ui.Record{Body: b, Then: ui.Notify{Text: c.T(text.NominatedMany, len(rest))}}
+	}
+	return action
 }
 
 // nominateTopScorersForm returns a form that asks how many of the

@@ -1,6 +1,8 @@
 package nominations
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
@@ -9,10 +11,13 @@ import (
 	"thuky/tui/internal/ui"
 )
 
+// StatedKey is the key that records a result without figures.
+const StatedKey = "="
+
 // resultActions returns the actions that concern the result of the election or
 // award t, or the way in which it is reported.
 func (n *Screen) resultActions(c *ui.Context, t *meeting.Title) []ui.Action {
-	actions := append(DropActions(c, text.DropWinnersHere, c.Meeting.DropWinnersFrom(t)), StateWinnersAction(c, t))
+	actions := DropActions(c, text.DropWinnersHere, c.Meeting.DropWinnersFrom(t))
 	if t.Office == meeting.Award {
 		actions = append(actions, verbAction(c, t))
 	}
@@ -41,18 +46,22 @@ func SecondingAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
 	return c.RecordAction(nil, text.SecondedRemove, b)
 }
 
+// verbField returns the form field for the verb of the award t, which may be nil.
+func verbField(c *ui.Context, t *meeting.Title) dialog.Field {
+	return dialog.Field{Label: text.VerbLabel, Value: t.Verb(), Hint: c.T(text.VerbHint)}
+}
+
 // verbAction returns the palette command that sets the verb of the award t.
 func verbAction(c *ui.Context, t *meeting.Title) ui.Action {
 	probe := meeting.VerbChosen{Title: t.ID, Verb: t.Verb() + "?"}
 	return ui.DialogAction(nil, text.VerbChoose, c.CheckFunc(probe), func() dialog.Dialog {
-		fields := []dialog.Field{{Label: text.VerbLabel, Value: t.Verb(), Hint: c.T(text.VerbHint)}}
-		return c.NewForm(t.Name, fields, func(v []string) (meeting.Body, error) {
+		return c.NewForm(t.Name, []dialog.Field{verbField(c, t)}, func(v []string) (meeting.Body, error) {
 			return meeting.VerbChosen{Title: t.ID, Verb: v[0]}, nil
 		})
 	})
 }
 
-// StateWinnersAction returns the palette command that names the winners of the
+// StateWinnersAction returns the action that names the winners of the
 // election or award t without any figures. It closes the list of nominees if that
 // is still open.
 func StateWinnersAction(c *ui.Context, t *meeting.Title) ui.Action {
@@ -67,7 +76,8 @@ func StateWinnersAction(c *ui.Context, t *meeting.Title) ui.Action {
 		probe := meeting.ResultStated{ID: "probe", Title: t.ID, Winners: []meeting.ID{next.Candidates[0].ID}}
 		return c.CheckFunc(probe)()
 	}
-	return ui.DialogAction(nil, text.StateWinners, disabledReason, func() dialog.Dialog { return winnersDialog(c, t) })
+	return ui.DialogAction([]string{StatedKey}, text.StateWinners, disabledReason,
+		func() dialog.Dialog { return winnersDialog(c, t) })
 }
 
 // winnersDialog returns a dialog in which the user ticks the winners of t. All the
@@ -92,7 +102,7 @@ func winnersDialog(c *ui.Context, t *meeting.Title) dialog.Dialog {
 }
 
 // supportPicker returns a dialog that asks how the winners in b were supported, and
-// then records them.
+// then records them. For Vietnamese minutes it proposes their usual word, "thống nhất".
 func supportPicker(c *ui.Context, t *meeting.Title, b meeting.ResultStated) dialog.Dialog {
 	var options []dialog.Option
 	add := func(label lang.Text, s meeting.Statement) {
@@ -101,10 +111,13 @@ func supportPicker(c *ui.Context, t *meeting.Title, b meeting.ResultStated) dial
 		if !t.Closed {
 			record.Bodies = []meeting.Body{meeting.NominationsClosed{Title: t.ID}, b}
 		}
-		options = append(options, dialog.Option{Label: c.T(label), Note: c.T(text.StatedHint), Result: record})
+		options = append(options, dialog.Option{Label: c.T(label), Note: c.T(text.StatedRecords), Result: record})
 	}
 	add(text.NotStated, meeting.Statement{})
 	add(text.ByAgreement, meeting.Statement{Word: meeting.WordAgreed})
+	if c.Locale.Lang() == lang.Vietnamese {
+		slices.Reverse(options)
+	}
 	for _, assent := range []meeting.Assent{meeting.NobodyAgainst, meeting.Unanimous} {
 		add(text.Assents[assent], meeting.Statement{Assent: assent})
 	}

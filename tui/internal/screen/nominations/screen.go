@@ -100,11 +100,13 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		remove := c.RecordAction([]string{"delete"}, text.NomineeRemove, removed).OnRow(c.Meeting.NomineeName(selected))
 		actions = slices.Concat(actions, []ui.Action{remove}, n.eligibilityActions(c, t, selected))
 	}
+	actions = append(actions, StateWinnersAction(c, t))
+	bulk := append(n.bulkNominationActions(c, t), nominateAllAction(c, t))
 	titleActions := []ui.Action{newTitle, n.editAction(c, t)}
 	if c.Meeting.Phase() == meeting.Planned { // before the meeting, defining elections comes first
-		actions = append(titleActions, append(actions, n.bulkNominationActions(c, t)...)...)
+		actions = append(titleActions, append(actions, bulk...)...)
 	} else {
-		actions = slices.Concat(actions, n.bulkNominationActions(c, t), titleActions)
+		actions = slices.Concat(actions, bulk, titleActions)
 	}
 	actions = append(actions, n.applyProfileAction(c, t), n.saveProfileAction(c, t), removeTitleAction(c, t))
 	ruleActions := []ui.Action{
@@ -290,6 +292,9 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	case c.Meeting.Phase() == meeting.Running && t.From == "":
 		cue = c.ChairScript(paper.Cue(c.Meeting,
 			meeting.Due{Item: &meeting.Item{NewItem: meeting.NewItem{Part: meeting.Nomination}}}))
+	}
+	if StateWinnersAction(c, t).Err() == nil && c.Meeting.LastRound(t) == nil {
+		rule.Lines = append(rule.Lines, widget.Faint.Span(c.T(text.StateWinnersTip)))
 	}
 	rule.WideOnly = cue.ReadAloud != "" && len(t.Nominees)+9 > c.H
 	p.Detail = []widget.Passage{cue, rule}

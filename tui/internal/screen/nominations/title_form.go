@@ -1,11 +1,13 @@
 package nominations
 
 import (
+	"errors"
 	"reflect"
 	"slices"
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -28,7 +30,7 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		n.Shared = len(c.Meeting.Titles) > 0 && !anySeparate
 	}
 	questions := insertProfileQuestion(c, n, TitleQuestions(c, n))
-	return c.NewForm(c.T(name), ui.Fields(questions), func(values []string) (meeting.Body, error) {
+	parse := func(values []string) (meeting.NewTitle, error) {
 		answer := n
 		for i, f := range questions {
 			// Parsing an unchanged answer could lose data: a rule may allow
@@ -40,7 +42,7 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 				continue
 			}
 			if err := f.Parse(values[i], &answer); err != nil {
-				return nil, err
+				return answer, err
 			}
 		}
 		if answer.Rule.Marks == n.Rule.Marks { // not edited, so let it follow the seats
@@ -51,10 +53,43 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			if answer.Office == n.Office { // not edited, so guess it from the name
 				answer.Office = c.Meeting.Info.OfficeOf(answer.Name, answer.Rule.Quota)
 			}
-			return meeting.TitleAdded{NewTitle: answer.WithRecipients()}, nil
+			return answer.WithRecipients(), nil
 		}
-		return meeting.TitleChanged{NewTitle: withRecipientsAfterRenaming(n, answer)}, nil
+		return withRecipientsAfterRenaming(n, answer), nil
+	}
+	verb := verbField(c, t)
+	verb.ShowIf = func(values []string) bool {
+		answer, _ := parse(values) // saving reports the error
+		return answer.Office == meeting.Award
+	}
+	fields := append(ui.Fields(questions), verb)
+	return dialog.NewForm(c.T(name), fields, c.Explain, func(values []string) (request.Request, error) {
+		answer, err := parse(values)
+		if err != nil {
+			return nil, err
+		}
+		return recordTitle(c, t, answer, values[len(questions)])
 	})
+}
+
+// recordTitle returns a request that changes t to n, or adds n if t is nil. If n is
+// an award, the request also sets its verb.
+func recordTitle(c *ui.Context, t *meeting.Title, n meeting.NewTitle, verb string) (request.Request, error) {
+	var body meeting.Body = meeting.TitleChanged{NewTitle: n}
+	if t == nil {
+		body = meeting.TitleAdded{NewTitle: n}
+	}
+	record, err := c.CheckedRecord(body)
+	chosen := meeting.VerbChosen{Title: n.ID, Verb: verb}
+	switch {
+	case n.Office != meeting.Award || verb == t.Verb():
+		return record, err
+	case errors.Is(err, meeting.ErrNoChange):
+		return c.CheckedRecord(chosen)
+	case err != nil:
+		return nil, err
+	}
+	return ui.RecordAll{Bodies: []meeting.Body{body, chosen}}, nil
 }
 
 // withRecipientsAfterRenaming updates whether a renamed award is for

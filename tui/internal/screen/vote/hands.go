@@ -50,6 +50,10 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		Inline(func(typed dialog.InlineState) widget.Page { return voteInputPage(c, r, typed) }).
 		Required().
 		WithAlternative("f2", ui.OpenPalette{})
+	if r.Title == "" && !r.Counted() {
+		state := stateOpenMotionAction(c, r)
+		form.WithAlternative(state.Keys[0], state.Do()).WithAlternative("f5", state.Do())
+	}
 	for _, divide := range divideMotionActions(c, r) {
 		form.WithAlternative(divide.Keys[0], divide.Do())
 	}

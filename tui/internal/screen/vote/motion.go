@@ -95,10 +95,13 @@ func matterQuestion(c *ui.Context, x motionInput) ui.Question[motionInput] {
 }
 
 // PutItemMotion returns a request that puts the motion proposed by an agenda
-// item to the vote.
+// item to the vote. In a write-up, it first asks how the motion was decided.
 func PutItemMotion(c *ui.Context, item *meeting.Item) request.Request {
 	x := defaultMotion(c)
 	x.Question = ItemMotionText(c, item)
+	if c.Meeting.IsWrittenUp() {
+		return ui.OpenDialog{Dialog: newMotionForm(c, x.likeLastMotion(c), "")}
+	}
 	return putMotionAskingMover(c, x)
 }
 

@@ -31,8 +31,17 @@ func StateResultAction(c *ui.Context, v *Screen, onVoteScreen bool) ui.Action {
 		action.Keys = nil
 		return action
 	}
+	action := stateOpenMotionAction(c, r)
+	action.Keys, action.HideFromHelp = nil, v.shownRound(c) != nil && !r.Counted() // the screen lists it
+	return action
+}
+
+// stateOpenMotionAction returns the action that ends the open motion r with a
+// result that has no method and no figures.
+func stateOpenMotionAction(c *ui.Context, r *meeting.Round) ui.Action {
 	probe := meeting.ResultStated{Round: r.ID, Statement: meeting.Statement{Word: meeting.WordAgreed}}
-	return ui.DialogAction(nil, text.StateResult, c.CheckFunc(probe), func() dialog.Dialog {
+	keys := []string{nominations.StatedKey}
+	return ui.DialogAction(keys, text.StateResult, c.CheckFunc(probe), func() dialog.Dialog {
 		questions := statementQuestions(c)
 		return c.NewForm(text.OneLine(r.Subject), ui.Fields(questions), func(v []string) (meeting.Body, error) {
 			x, err := ui.ParseAnswers(questions, v, motionInput{})
@@ -86,18 +95,23 @@ func newMotionForm(c *ui.Context, x motionInput, hint string) dialog.Dialog {
 		q.ShowIf = func(v []string) bool { return v[at] == resultOnly }
 		questions = append(questions, q)
 	}
-	return putMotionForm(c, text.MotionOpen, questions, x).WithChoiceKey("f5", at, resultOnly, result)
+	key := dialog.Key{Name: "f5", Description: text.StatedKey}
+	return putMotionForm(c, text.MotionOpen, questions, x).WithChoiceKey(key, at, resultOnly, result)
 }
 
 // resultDetailActions returns the actions that add to what is known about the vote
-// r, which may be nil: that a motion was seconded, or that the winners of an
-// election leave the other lists.
+// r, which may be nil: a motion's result without figures, that it was seconded, or
+// that the winners of an election leave the other lists.
 func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	switch {
 	case r == nil:
 		return nil
 	case r.Title == "":
-		return []ui.Action{nominations.SecondingAction(c, meeting.SecondingNoted{Round: r.ID, Seconded: !r.Seconded})}
+		seconding := nominations.SecondingAction(c, meeting.SecondingNoted{Round: r.ID, Seconded: !r.Seconded})
+		if r.State == meeting.Open && !r.Counted() {
+			return []ui.Action{stateOpenMotionAction(c, r), seconding}
+		}
+		return []ui.Action{seconding}
 	case r.State != meeting.Declared:
 		return nil
 	}
@@ -116,6 +130,9 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 			x.Question = ItemMotionText(c, item)
 		}
 		hint := c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample))
+		if !x.resultOnly {
+			hint += " " + c.T(text.StatedWordingTip)
+		}
 		if slices.ContainsFunc(c.Meeting.Rounds, isAmendable) { // the user may mean to move an amendment
 			hint = c.T(text.AmendmentKey)
 		}
@@ -126,8 +143,10 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 }
 
 // likeLastMotion returns x with the method of the meeting's last main motion, and
-// the majority of the last one that had a majority.
+// the majority of the last one that had a majority. The first motion of a write-up
+// has no method until the secretary chooses one.
 func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
+	x.resultOnly = c.Meeting.IsWrittenUp()
 	for _, r := range c.Meeting.Rounds {
 		if r.Title != "" || r.Amends != "" {
 			continue

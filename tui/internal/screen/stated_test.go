@@ -1,0 +1,62 @@
+package screen_test
+
+import (
+	"slices"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// asWriteUp returns the events of a meeting that is written up afterwards.
+func asWriteUp(bodies []meeting.Body) []meeting.Body {
+	start := meeting.NewWrittenUp(bodies[0].(meeting.Created).Info)
+	return slices.Insert(slices.Clone(bodies), 1, meeting.Body(start))
+}
+
+func TestStated_IsOfferedForOpenMotion(t *testing.T) {
+	t.Parallel()
+	for _, keys := range [][]string{{"="}, {"f5"}, {"esc", "="}} {
+		s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua máy tính")
+		s.Want("F5 " + text.StatedKey[lang.Vietnamese])
+		s.Press("ctrl+s").Press(keys...).Press("ctrl+s")
+		s.WantMinutes("Hội nghị thống nhất: Mua máy tính.")
+		s.Assert(s.M().Rounds[0].Method == "", "%v records a method", keys)
+	}
+}
+
+func TestStated_WriteUpProposesNoMethod(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, asWriteUp(story.Begun(5, 5))).Press("f5", "Mua máy tính", "ctrl+s")
+	s.WantMinutes("Hội nghị thống nhất: Mua máy tính.")
+}
+
+func TestStated_AwardWithVerbForAllMembers(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+o", "Hoàn thành tốt", "tab", "0")
+	s.Press("shift+tab", "shift+tab", "đề nghị công nhận", "ctrl+s", "ctrl+a")
+	s.WantText(text.StateWinnersTip)
+	s.WantRefused("ctrl+a", meeting.ErrNoChange)
+	s.Press("=", "enter", "enter")
+	s.WantMinutes("thống nhất đề nghị công nhận Hoàn thành tốt đối với 05 đơn vị")
+}
+
+func TestStated_NextStepOfWriteUpAsksHowAwardWasDecided(t *testing.T) {
+	t.Parallel()
+	for _, byVote := range []bool{false, true} {
+		s := story.Open(t, asWriteUp(story.Nominated(5, 5, 2)))
+		s.Press("f4")
+		s.Want("Ghi tên được chọn")
+		if byVote {
+			s.Press("down")
+		}
+		s.Press("enter", "enter")
+		if !byVote {
+			s.Press("enter")
+		}
+		rounds := s.M().Rounds
+		s.Assert(len(rounds) == 1 && (rounds[0].Stated == nil) == byVote, "the votes are %+v", rounds)
+	}
+}

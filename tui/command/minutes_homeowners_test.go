@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
 )
@@ -27,6 +28,8 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 	s.keys("enter", "tab", "9", "ctrl+s")
 
 	s.keys("f5", "That the lane fee be $240 a year from January 2032")
+	s.goToField(text.MethodLabel)
+	s.chooseMethod(meeting.ShowOfHands, s.lang)
 	s.goToField(text.MajorityLabel)
 	s.keys("left", "tab", "tab", "right", "tab", "70%", "ctrl+s", "26 9", "enter", "f4", "enter")
 	s.keys("1", "space")

@@ -225,14 +225,14 @@ func (fm *Form) WithAlternative(key string, alternative request.Request) *Form {
 
 // A choiceKey is a key that selects one choice of a form from any field.
 type choiceKey struct {
-	key           Key
+	key           string
 	field, choice int
 	next          int // the field that then gets the focus
 }
 
 // WithChoiceKey makes a key select the given choice in one field, and move the
-// focus to the field with the index next. The footer lists the key. It returns fm.
-func (fm *Form) WithChoiceKey(key Key, field int, choice string, next int) *Form {
+// focus to the field with the index next. It returns fm.
+func (fm *Form) WithChoiceKey(key string, field int, choice string, next int) *Form {
 	fm.choiceKey = choiceKey{key, field, slices.Index(fm.fields[field].Choices, choice), next}
 	return fm
 }

@@ -51,7 +51,7 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	multiline := fm.fields[fm.focus].Lines > 1
 	choices := fm.fields[fm.focus].Choices
 	switch k := key.String(); {
-	case k != "" && k == fm.choiceKey.key.Name:
+	case k != "" && k == fm.choiceKey.key:
 		fm.pressChoiceKey()
 	case fm.alternatives[k] != nil && (fm.draftKey != "" || !fm.isChanged()):
 		return true, fm.alternatives[k]
@@ -200,9 +200,6 @@ func (fm *Form) Keys() (next Key, all []Key) {
 		enter.Description = text.KeyLine
 	}
 	all = []Key{enter, CancelKey, next}
-	if k := fm.choiceKey; k.key.Name != "" && fm.chosen[k.field] != k.choice {
-		all = append(all, k.key)
-	}
 	if len(fm.fields) > 1 {
 		all = append(all, Key{"tab", text.KeyField})
 	}

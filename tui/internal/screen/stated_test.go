@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -20,7 +19,7 @@ func TestStated_IsOfferedForOpenMotion(t *testing.T) {
 	t.Parallel()
 	for _, keys := range [][]string{{"="}, {"f5"}, {"esc", "="}} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua máy tính")
-		s.Want("F5 " + text.StatedKey[lang.Vietnamese])
+		s.Want("Nhấn F5 lần nữa")
 		s.Press("ctrl+s").Press(keys...).Press("ctrl+s")
 		s.WantMinutes("Hội nghị thống nhất: Mua máy tính.")
 		s.Assert(s.M().Rounds[0].Method == "", "%v records a method", keys)
@@ -59,4 +58,22 @@ func TestStated_NextStepOfWriteUpAsksHowAwardWasDecided(t *testing.T) {
 		rounds := s.M().Rounds
 		s.Assert(len(rounds) == 1 && (rounds[0].Stated == nil) == byVote, "the votes are %+v", rounds)
 	}
+}
+
+func TestStated_TitleFormChangesOnlyVerb(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+e", "shift+tab", "xếp loại", "ctrl+s")
+	s.Assert(s.M().Titles[0].Verb() == "xếp loại", "the verb is %q", s.M().Titles[0].Verb())
+}
+
+func TestStated_NextStepOfWriteUpAsksHowItemWasDecided(t *testing.T) {
+	t.Parallel()
+	const name = "Thông qua quy chế"
+	item := meeting.NewItem{ID: "rules", Name: name, Part: meeting.PartOf(name)}
+	s := story.Open(t, append(asWriteUp(story.Begun(5, 5)),
+		meeting.ItemInserted{NewItem: item}, meeting.ItemBegun{Item: item.ID}))
+	s.Press("f4")
+	s.WantText(text.StatedMethod)
+	s.Press("ctrl+s")
+	s.Assert(len(s.M().Rounds) == 1 && s.M().Rounds[0].Stated != nil, "the votes are %+v", s.M().Rounds)
 }

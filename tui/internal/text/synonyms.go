@@ -19,7 +19,6 @@ var Synonyms = map[lang.Text]lang.Text{
 	StateResult:         {"thống nhất, nhất trí, ghi nhận, không đếm", "agreed, carried, received, noted, nem con"},
 	StateWinners:        {"thống nhất, trúng cử, không bỏ phiếu, không đếm", "elected, agreed, result, no count"},
 	VerbChoose:          {"động từ, đề nghị công nhận, xếp loại, đề nghị tặng", "recommends, grade, rating, wording"},
-	NominateAll:         {"toàn bộ, mọi đơn vị", "everyone, everybody"},
 	MotionLeave:         {"hủy biểu quyết", "withdrawn, postponed, call off, put off, adjourn, defer"},
 	RoundOpen:           {"bầu cử, phiếu kín", "open the ballot, voting, election, secret, poll"},
 	CombinedPaperChoose: {"một phiếu, gộp phiếu, nhiều danh hiệu", "sheet, several, together, combined, same paper"},

@@ -95,8 +95,7 @@ func newMotionForm(c *ui.Context, x motionInput, hint string) dialog.Dialog {
 		q.ShowIf = func(v []string) bool { return v[at] == resultOnly }
 		questions = append(questions, q)
 	}
-	key := dialog.Key{Name: "f5", Description: text.StatedKey}
-	return putMotionForm(c, text.MotionOpen, questions, x).WithChoiceKey(key, at, resultOnly, result)
+	return putMotionForm(c, text.MotionOpen, questions, x).WithChoiceKey("f5", at, resultOnly, result)
 }
 
 // resultDetailActions returns the actions that add to what is known about the vote

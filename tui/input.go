@@ -50,6 +50,7 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 		return a.pasteClipboard()
 	}
 	if cmd, used := a.sendToEditor(msg); used {
+		a.keyboard.edited = true
 		return cmd
 	}
 	switch {

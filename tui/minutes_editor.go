@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"slices"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -71,6 +73,18 @@ func (a *App) editorScreen() *writing.Screen {
 // isEditingMinutes reports whether keys go to the text of the minutes.
 func (a *App) isEditingMinutes() bool {
 	return a.editorScreen() != nil && a.minutes.IsEditing() && a.dialogs.Top() == nil
+}
+
+// isWritingDiscussion reports whether the secretary is typing the running item's
+// discussion in the editor, instead of keeping a list of speakers.
+func (a *App) isWritingDiscussion() bool {
+	m := a.ledger.M
+	it := m.RunningItem()
+	if it == nil || a.editorScreen() == nil || !a.minutes.IsEditing() {
+		return false
+	}
+	hasSpeakers := slices.ContainsFunc(m.Speeches, func(s *meeting.Speech) bool { return s.Item == it.ID })
+	return !hasSpeakers && (m.HasText(it) || a.minutes.HasUnsavedText())
 }
 
 // editMinutes starts edit mode at the given place. If the current screen has no

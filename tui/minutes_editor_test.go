@@ -105,7 +105,7 @@ func TestEditor_FollowsNextItem(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Press("Mục một", "f4", "Mục hai", "f4")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "the discussion has not begun")
-	s.Press("Mục ba", "f4", "esc", "esc", " nữa", "esc") // Esc leaves the picker, and then the speakers
+	s.Press("f4", "esc", "esc", "Mục ba nữa", "esc") // Esc leaves the picker, and then the speakers
 	wantEntries(s, reportItem, "Mục hai")
 	wantEntries(s, meeting.ItemSection(story.ItemID(3)), "Mục ba nữa")
 }
@@ -282,7 +282,7 @@ func TestEditor_PastesTablesAndLists(t *testing.T) {
 	s.Type("| Quạt\t30\n")
 	s.Paste("Một câu bị\nngắt dòng")
 	s.Find(text.EditorJoin[lang.Vietnamese])
-	s.Press("enter", "Ý một", "tab", "enter", "Ý nhỏ", "tab", "tab")
+	s.Press("enter", "Ý một", "tab", "enter", "Ý nhỏ", "tab")
 	s.Want("| Đèn   | -120 |")
 	s.Press("esc")
 	wantEntries(s, reportItem, "Số liệu:", "| Khoản | Tiền |", "|---|", "| Đèn | -120 |", "| Quạt | 30",
@@ -467,4 +467,59 @@ func TestEditor_AddsAnnexesInOrder(t *testing.T) {
 	}
 	s.Press("esc")
 	wantEntries(s, meeting.AnnexSection, "Một", "Hai")
+}
+
+func TestEditor_ContinuesRunningItemAfterKill(t *testing.T) {
+	t.Parallel()
+	for _, screen := range []string{"1", "7"} {
+		s := story.Open(t, atReport()).Press(screen, "Đang g")
+		s.Restart()
+		s.Press("ctrl+n", "õ dở", "esc")
+		wantEntries(s, reportItem, "Đang gõ dở")
+	}
+}
+
+func TestEditor_WrittenDiscussionAsksForNoSpeaker(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport()).Press("Báo cáo", "f4")
+	s.WantText(text.DueSpeaker)
+	s.Type("Thảo luận")
+	s.WantNot(text.DueSpeaker[lang.Vietnamese])
+	s.Press("f4")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(4), "the next item has not begun")
+}
+
+func TestEditor_QuickNextStepCountsAfterTyping(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Press("Một", "f4")
+	s.Type("Hai")
+	s.Program.Press("f4")
+	s.WantNoEvents(func() { s.Program.Press("f4") })
+	s.Press("Ba", "esc")
+	wantEntries(s, meeting.ItemSection(story.ItemID(3)), "Ba")
+}
+
+func TestEditor_ContinuesListWithoutRecordingBareMarker(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport())
+	s.Press("space", "1. Một", "enter", "f1", "esc")
+	wantEntries(s, reportItem, "1. Một")
+	s.Press("Hai", "enter")
+	s.Paste("Ba\n- Bốn")
+	s.Press("enter")
+	s.Restart()
+	wantEntries(s, reportItem, "1. Một", "2. Hai", "Ba", "- Bốn")
+}
+
+func TestEditor_EnterLeavesTextOfAction(t *testing.T) {
+	t.Parallel()
+	for want, keys := range map[string][]string{
+		"Gửi":       {"Gửi", "enter"},
+		"Gửi:\n- A": {"Gửi:", "enter", "- A", "tab"},
+		"A\nB\nC":   {"A", "ctrl+j", "B", "enter", "C", "tab"},
+	} {
+		s := story.Open(t, atReport()).Press("space", "ctrl+d").Press(keys...).Press("Thanh tra Bộ", "ctrl+s")
+		got := s.M().Directives[0]
+		s.Assert(got.Text == want && got.Owner == "Thanh tra Bộ", "the action is %+v", got)
+	}
 }

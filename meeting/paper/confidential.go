@@ -138,7 +138,7 @@ func (w *writer) writeClosedSession(it *meeting.Item) {
 	}
 	session, _ := w.m.ClosedSession(it.ID)
 	if session.Ground != "" {
-		w.writeLabelled(w.localise(lang.Text{"Lý do họp kín", "Ground"}), asSentence(session.Ground))
+		w.writeLabelled(w.localise(lang.Text{"Lý do họp kín", "Reason"}), asSentence(session.Ground))
 	}
 	if session.Outcome != "" {
 		w.writeLabelled(w.localise(lang.Text{"Kết quả được công bố", "Reported outcome"}), asSentence(session.Outcome))

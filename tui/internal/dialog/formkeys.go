@@ -21,10 +21,14 @@ func (fm *Form) onLastField() bool {
 	return !slices.ContainsFunc(fm.fields[fm.focus+1:], func(fd Field) bool { return !fd.Hidden })
 }
 
-// enterLeavesTable reports whether Enter moves to the next field instead of
-// adding a line. It does so on an empty line of a tabular field.
-func (fm *Form) enterLeavesTable() bool {
-	return fm.fields[fm.focus].Tabular && !fm.onLastField() && fm.inputs[fm.focus].state().cursorLine() == ""
+// enterLeavesArea reports whether Enter moves from a text area to the next field
+// instead of adding a line. It does so on an empty line of a tabular field, and
+// in a field with Markup that has only one line.
+func (fm *Form) enterLeavesArea() bool {
+	fd, state := fm.fields[fm.focus], fm.inputs[fm.focus].state()
+	endsTable := fd.Tabular && state.cursorLine() == ""
+	oneLine := fd.Markup && !strings.Contains(state.value, "\n")
+	return (endsTable || oneLine) && !fm.onLastField()
 }
 
 // Update implements [Dialog]. Cancelling a changed form takes two presses of
@@ -70,11 +74,11 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		fm.moveFocus(-1)
 	case k == "ctrl+s", k == "enter" && fm.enterSubmits():
 		return fm.trySubmit()
-	case k == "enter" && (!multiline || fm.enterLeavesTable()):
+	case k == "enter" && (!multiline || fm.enterLeavesArea()):
 		fm.moveFocus(1)
-	case k == "enter":
+	case k == "enter", k == lineBreakKey && fm.fields[fm.focus].Markup:
 		fm.acceptAutomaticSuggestion()
-		fm.editField(msg)
+		fm.editField(tea.KeyPressMsg{Code: tea.KeyEnter})
 	case k == "right" && fm.suggestion() != "":
 		fm.acceptSuggestion()
 	case choices != nil && (k == "left" || k == "-"):
@@ -196,7 +200,7 @@ func (fm *Form) Keys() (next Key, all []Key) {
 	switch {
 	case fm.enterSubmits():
 		enter.Description = text.KeySave
-	case fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesTable():
+	case fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesArea():
 		enter.Description = text.KeyLine
 	}
 	all = []Key{enter, CancelKey, next}
@@ -206,7 +210,7 @@ func (fm *Form) Keys() (next Key, all []Key) {
 	if fm.attachment != nil {
 		all = append(all, Key{attachKey, fm.attachment.Label})
 	}
-	if fm.fields[fm.focus].canGrow() {
+	if fd := fm.fields[fm.focus]; fd.canGrow() || (fd.Markup && fm.enterLeavesArea()) {
 		all = append(all, Key{lineBreakKey, text.KeyLine})
 	}
 	if fm.skipLabel != (lang.Text{}) && !fm.required && !fm.isChanged() {

@@ -33,7 +33,7 @@ func (fm *Form) prepareMarkup(msg tea.Msg) tea.Msg {
 		introducesList := atEnd && strings.HasSuffix(strings.TrimSpace(state.value), ":")
 		if key := msg.String(); key == lineBreakKey || (key == "enter" && introducesList) {
 			fm.growField()
-			return tea.KeyPressMsg{Code: tea.KeyEnter}
+			return tea.KeyPressMsg{Code: 'j', Mod: tea.ModCtrl} // lineBreakKey
 		}
 	case tea.PasteMsg:
 		content := cleanPaste(msg.Content)

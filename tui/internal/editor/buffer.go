@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 )
 
@@ -41,7 +42,9 @@ type Revision int
 // one entry (passage) of the minutes are adjacent, and share one *entry.
 type row struct {
 	*entry
-	text string
+	text    string
+	marker  markup.Marker // the list marker that the editor added to text, if any
+	offered bool          // Enter added the marker, and Tab has not been pressed since
 }
 
 // An entry describes one passage of the minutes, such as the result of a vote
@@ -104,7 +107,7 @@ func (r row) joins(next row) bool {
 func rowsOf(e *entry, lines []string) []row {
 	rows := make([]row, len(lines))
 	for i, line := range lines {
-		rows[i] = row{e, line}
+		rows[i] = row{entry: e, text: line}
 	}
 	return rows
 }

@@ -101,7 +101,7 @@ func (s *session) press(keys ...string) {
 // ownWords returns every line with the secretary's words, after its section.
 func (s *session) ownWords() (lines []string) {
 	for _, r := range s.rows {
-		if line := name.Normalize(r.text); r.origin == typed && line != "" {
+		if line := name.Normalize(r.savedText()); r.origin == typed && line != "" {
 			lines = append(lines, string(r.section)+": "+line)
 		}
 	}
@@ -222,7 +222,17 @@ func TestBuffer_Keys(t *testing.T) {
 		{"column after a short line", []string{"abcd", "enter", "enter", "efg", "up", "up", "x"}, "abcxd\n\nefg"},
 		{"bold", []string{"- a b", "shift+home", "ctrl+b", "!"}, "- **a b**!"},
 		{"next cell", []string{"| a", "tab", "b", "shift+tab", "x", "tab", "y"}, "| ax | by"},
-		{"list levels", []string{"1. a", "enter", "b", "tab", "enter", "c", "tab", "tab"}, "1. a\n2. b\n- c"},
+		{"list levels", []string{"1. a", "enter", "tab", "b", "enter", "tab", "tab", "c"}, "1. a\n2. b\n- c"},
+		{"next item", []string{"1. a", "enter", "b", "tab", "enter", "c"}, "1. a\n- b\n- c"},
+		{"next letter", []string{"1. a", "enter", "a) ", "b", "enter", "c"}, "1. a\na) b\nb) c"},
+		{"split item", []string{"- a b", "left", "left", "enter", "x"}, "- a\n- xb"},
+		{"line above an item", []string{"- a", "home", "enter"}, "\n- a"},
+		{"end of a list", []string{"- a", "enter", "enter", "b"}, "- a\nb"},
+		{"delete the marker", []string{"9. a", "enter", "backspace", "b"}, "9. a\nb"},
+		{"line without a marker", []string{"- a", "ctrl+j", "b"}, "- a\nb"},
+		{"own marker", []string{"- a", "enter", "-", " ", "b", "enter", "#", " ", "c"}, "- a\n- b\n# c"},
+		{"figure or initial", []string{"- a", "enter", "1.5 ", "m", "enter", "A. ", "B"}, "- a\n- 1.5 m\n- A. B"},
+		{"initial starts no list", []string{"A. Smith", "enter", "b"}, "A. Smith\nb"},
 		{"paragraph skips a table", []string{"| a", "enter", "| b", "enter", "c", "ctrl+up"}, "c\n| a\n| b"},
 	} {
 		s := &session{Buffer: New("b"), t: t, f: testFrame(40, 12)}

@@ -53,9 +53,9 @@ func (b *Buffer) sectionState(from, to int) paper.SectionState {
 		first := b.rows[from]
 		e := paper.EntryState{Key: first.key, Omit: first.omit}
 		if first.origin != generated {
-			e.Lines = linesOf(b.rows[from:end])
+			e.Lines = savedLinesOf(b.rows[from:end])
 		}
-		if end-from > 1 || !first.isBlankText() {
+		if end-from > 1 || first.origin != typed || first.savedText() != "" {
 			state.Entries = append(state.Entries, e)
 		}
 		from = end

@@ -12,7 +12,10 @@ import (
 
 // Type inserts s, which has no line break, as if it was typed.
 func (b *Buffer) Type(s string) {
-	b.change(typing, func() { b.insert(s) })
+	b.change(typing, func() {
+		b.insert(s)
+		b.preferTypedMarker()
+	})
 	if strings.HasSuffix(s, " ") {
 		b.history.endGroup() // undo reverses one word at a time
 	}
@@ -24,6 +27,9 @@ func (b *Buffer) Paste(s string) {
 	b.change(separate, func() {
 		b.deleteSelection()
 		b.leaveGenerated()
+		if r := b.current(); r.offered && r.isBareMarker() && (strings.Contains(s, "\n") || replacesMarker(s, r.marker)) {
+			b.clearLine()
+		}
 		lines, line := strings.Split(s, "\n"), b.current().text
 		if markup.IsTableRow(lines[0]) && b.cursor.col > 0 {
 			s = "\n" + s
@@ -49,6 +55,11 @@ func (b *Buffer) insert(s string) {
 	cursor := position{at + last, len(lines[last])}
 	lines[last] += r.text[b.cursor.col:]
 	b.rows = slices.Replace(b.rows, at, at+1, rowsOf(r.entry, lines)...)
+	start := &b.rows[at] // the row that now has the start of the old line
+	if b.cursor.col == 0 {
+		start = &b.rows[at+last]
+	}
+	start.marker, start.offered = r.marker, r.offered
 	b.placeCursor(cursor)
 }
 
@@ -76,7 +87,7 @@ func (b *Buffer) openLineBelowEntry() {
 	b.placeCursor(position{row: below})
 }
 
-// breakLine splits the line at the cursor, as the Enter key does. If the
+// breakLine splits the line at the cursor, without continuing a list. If the
 // program generated the passage there, it starts a paragraph below that passage
 // instead. If the secretary has reworded the passage, that applies only at its
 // end.
@@ -104,6 +115,8 @@ func (b *Buffer) deleteTo(target position) error {
 	case r.origin == generated:
 		return text.ErrEntryRecorded
 	case target == b.cursor:
+	case r.marker != "" && r.isBareMarker() && target.row == b.cursor.row:
+		b.change(separate, b.clearLine)
 	case target.row == b.cursor.row || r.joins(b.rows[target.row]):
 		b.change(typing, func() {
 			b.anchor, b.selecting = target, true
@@ -188,6 +201,8 @@ func (b *Buffer) tab(by int) error {
 		b.nextCell()
 	case markup.IsTableRow(r.text):
 		b.previousCell()
+	case by > 0 && r.offered && r.isBareMarker():
+		b.rows[b.cursor.row].offered = false // on a new line, Tab continues the list
 	case by > 0:
 		b.changeLevel(markup.Indent)
 	default:
@@ -206,9 +221,9 @@ func (b *Buffer) changeLevel(shift func(before []string, line string) string) {
 		return
 	}
 	b.change(separate, func() {
-		_, words := markup.CutMarker(line)
+		marker, words := markup.CutMarker(line)
 		afterCursor := min(len(old)-b.cursor.col, len(words))
-		b.rows[b.cursor.row].text = line
+		b.rows[b.cursor.row] = row{entry: b.current().entry, text: line, marker: marker}
 		b.placeCursor(position{b.cursor.row, len(line) - afterCursor})
 	})
 }

@@ -90,7 +90,9 @@ func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
 	}
 	var err error
 	switch key {
-	case "enter", "shift+enter", "ctrl+j":
+	case "enter":
+		b.enter()
+	case "shift+enter", "ctrl+j":
 		b.breakLine()
 	case "tab":
 		err = b.tab(1)

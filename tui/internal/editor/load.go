@@ -108,7 +108,7 @@ func withoutEmphasis(line string) string {
 // If the entry still has the same words, carryOver restores its old rows,
 // with their spacing, and reports true.
 func (b *Buffer) carryOver(above, old []row) (at int, intact bool) {
-	words := name.NormalizeText(strings.Join(linesOf(old), "\n"))
+	words := name.NormalizeText(strings.Join(savedLinesOf(old), "\n"))
 	at = b.findEntry(old[0].key)
 	if at < 0 {
 		if b.findSection(old[0].section) < 0 {
@@ -132,7 +132,10 @@ func (b *Buffer) carryOver(above, old []row) (at int, intact bool) {
 	case old[0].origin != e.origin || words != strings.Join(stored, "\n"):
 		return at, false
 	}
-	b.rows = slices.Replace(b.rows, at, end, rowsOf(&e, linesOf(old))...)
+	b.rows = slices.Replace(b.rows, at, end, old...)
+	for i := range old {
+		b.rows[at+i].entry = &e
+	}
 	return at, true
 }
 

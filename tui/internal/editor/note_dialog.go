@@ -50,7 +50,7 @@ func NewNoteDialog(n Note) *NoteDialog {
 }
 
 // Text returns the text as it is being typed.
-func (d *NoteDialog) Text() string { return strings.Join(linesOf(d.buffer.rows), "\n") }
+func (d *NoteDialog) Text() string { return strings.Join(savedLinesOf(d.buffer.rows), "\n") }
 
 // Draft implements [dialog.Drafter]. It returns the text to autosave, which is
 // empty if the note has no unsaved changes.

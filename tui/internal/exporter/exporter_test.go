@@ -23,7 +23,7 @@ func TestExport_DocumentSets(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.Backend.ExtraDocuments = []string{"invitation", "draft", "news"}
 	s.Press("f7")
-	s.Want("▸ In trước hội nghị", "1 loại văn bản  │", "Giấy mời", "+ Bổ sung: chưa có thư ký")
+	s.Want("▸ In trước hội nghị", "gồm 1 văn bản  │", "Giấy mời", "+ Bổ sung: chưa có thư ký")
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "invitation ballot docx pdf", "requested %v",
 		s.Backend.ExportArgs)

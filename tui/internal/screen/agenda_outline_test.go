@@ -103,6 +103,7 @@ func TestOutline_KeysIndentMoveAndInsert(t *testing.T) {
 	s.Want("moves only within its item")
 	s.Press("up", "ctrl+up", "+")
 	s.Fill("Apologies")
+	s.Press("up", "up", "up") // from the new item back to Reports
 	s.Find("sub-item")
 	s.Fill("Clerk", story.Keep, story.Keep, "c)")
 	wantOutline(s, "1. Reports; >1.1 Hall; >1.2 Chair; >c) Clerk; 2. Apologies; 3. Welcome; 4. Close")
@@ -196,4 +197,14 @@ func TestOutline_RemovalSaysWhatBecomesOfText(t *testing.T) {
 	wantOutline(s, "1. Welcome; >a) Guests")
 	s.Find("the agenda")
 	s.WantNoEvents(func() { s.Press("ctrl+s") }) // no draft of the paste is left
+}
+
+func TestAgenda_NewItemsKeepTheirOrder(t *testing.T) {
+	s := plannedCommittee(t, "1. Welcome\n2. Close").Press("home", "+")
+	s.Want("Duration")
+	s.Press("Roof", "ctrl+s", "+", "Lift", "ctrl+s", "+", "Bins", "ctrl+s")
+	for i, want := range []string{"Welcome", "Roof", "Lift", "Bins", "Close"} {
+		got := s.M().Items[i].Name
+		s.Assert(got == want, "item %d is %q, want %q", i+1, got, want)
+	}
 }

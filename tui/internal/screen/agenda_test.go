@@ -62,7 +62,7 @@ func TestAgenda_MovesAddsAndEditsItems(t *testing.T) {
 	added := s.M().Items[1]
 	s.Assert(added.Name == "Chào cờ" && added.Minutes == 3 && !added.Inserted,
 		"the item was not inserted after the cursor: %+v", added)
-	s.Press("down", "ctrl+e")
+	s.Press("ctrl+e")
 	s.Fill("Chào cờ, hát Quốc ca", story.Keep, "5")
 	s.Assert(s.M().Items[1].Name == "Chào cờ, hát Quốc ca" && s.M().Items[1].Minutes == 5, "the item was not changed")
 	s.Want("Chào cờ, hát Quốc ca")

@@ -368,3 +368,11 @@ func TestInterest_EndsWithinItem(t *testing.T) {
 		},
 	})
 }
+
+func TestQuorum_FixedNumberAppearsOnce(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5))
+	typeQuorum(s, "4")
+	s.Press("tab", "rule 12", "ctrl+s", "2").WantText(text.QuorumFixed, 4)
+	s.WantNot("4 (4)")
+}

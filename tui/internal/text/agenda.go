@@ -35,7 +35,7 @@ var (
 	Reason         = lang.Text{"Lý do", "Reason"}
 	ItemNameLabel  = lang.Text{"Tên mục", "Item"}
 	Who            = lang.Text{"Phụ trách", "Led by"}
-	PlannedMinutes = lang.Text{"Số phút", "Minutes"}
+	PlannedMinutes = lang.Text{"Số phút", "Duration (min)"}
 	ItemPart       = lang.Text{"Loại mục", "Type"}
 	ItemPartHint   = lang.Text{"Nhấn ← hoặc → để chọn loại mục.", "Press ← or → to choose the type of item."}
 	Minutes        = lang.Text{"%d phút", "%d min"}

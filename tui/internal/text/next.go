@@ -55,7 +55,7 @@ var (
 	DueAbsent         = lang.Text{"%d đơn vị chưa điểm danh", "%d member(s) not marked yet"}
 	DueClose          = lang.Text{"Bế mạc", "Close the meeting"}
 	DueNotice         = lang.Text{"In thông báo kết luận để ký", "Print the conclusions to sign"}
-	DueMinutes        = lang.Text{"In biên bản để ký", "Print the minutes to sign"}
+	DueMinutes        = lang.Text{"In biên bản để ký", "Choose documents to sign"}
 	DueSign           = lang.Text{"Biên bản đã ký", "Mark the minutes as signed"}
 	DueHandOver       = lang.Text{"Bàn giao", "Hand over"}
 )

@@ -12,6 +12,7 @@ var (
 	GuestsSection   = lang.Text{"Khách mời", "Guests"}
 	OfficersSection = lang.Text{"Điều hành", "Officers"}
 	QuorumLine      = lang.Text{"%d / %d có mặt", "%d / %d present"}
+	QuorumFixed     = lang.Text{"cần %d", "quorum %d"}
 	QuorumNeeds     = lang.Text{"cần %d (%v)", "quorum %d (%v)"}
 	QuorumMet       = lang.Text{"✓ đủ để họp", "✓ quorum met"}
 	QuorumMissing   = lang.Text{"! thiếu %d", "! %d more needed"}

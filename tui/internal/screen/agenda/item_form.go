@@ -22,8 +22,11 @@ type itemInput struct {
 
 // itemForm returns a form for the name, presenter, duration, label and type of
 // an agenda item, filled in from x. The bodies function converts the answers to
-// the event payloads that the form records.
-func itemForm(c *ui.Context, title lang.Text, x itemInput, bodies func(itemInput) []meeting.Body) dialog.Dialog {
+// the event payloads that the form records. The request, which may be nil, is
+// handled after they are saved.
+func itemForm(
+	c *ui.Context, title lang.Text, x itemInput, then request.Request, bodies func(itemInput) []meeting.Body,
+) dialog.Dialog {
 	label := ui.ParsedQuestion(text.ItemLabel, x.label, c.T(text.ItemLabelHint), func(x *itemInput, s string) error {
 		if utf8.RuneCountInString(s) > meeting.MaxLabel {
 			return &meeting.Refusal{Why: meeting.ErrItemLabel, Details: []any{meeting.MaxLabel}}
@@ -48,14 +51,14 @@ func itemForm(c *ui.Context, title lang.Text, x itemInput, bodies func(itemInput
 		if err != nil {
 			return nil, err
 		}
-		return checkedRecords(c, bodies(answered), "")
+		return checkedRecords(c, bodies(answered), "", then)
 	})
 }
 
 // editItemForm returns a form that edits an agenda item.
 func editItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	opened := itemInput{it.NewItem, it.Label}
-	return itemForm(c, text.ItemEdit, opened, func(x itemInput) (bodies []meeting.Body) {
+	return itemForm(c, text.ItemEdit, opened, nil, func(x itemInput) (bodies []meeting.Body) {
 		if x.NewItem != opened.NewItem {
 			bodies = append(bodies, meeting.ItemChanged{NewItem: x.NewItem})
 		}
@@ -71,12 +74,22 @@ func editItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 // insertAction returns the action that adds an agenda item on the same level as
 // the given one, after that item and its sub-items. The given item is nil if
 // the agenda is empty.
-func insertAction(c *ui.Context, it *meeting.Item) ui.Action {
+//
+// The new item is then selected, so that the next one follows it. While an item
+// is running the selection stays, because it decides where typed text goes.
+func (a *Screen) insertAction(c *ui.Context, it *meeting.Item) ui.Action {
 	return ui.DialogAction([]string{"+"}, text.ItemInsert, checkInsertion(c), func() dialog.Dialog {
+		id := c.NewID()
+		selectNew := ui.WithContext(func(c *ui.Context) request.Request {
+			if c.Meeting.RunningItem() == nil {
+				a.Seek(c.Meeting, meeting.Finding{Kind: meeting.FoundItem, ID: id})
+			}
+			return nil
+		})
 		if it == nil {
-			return insertItemForm(c, text.ItemInsert, "", 1)
+			return insertItemForm(c, text.ItemInsert, id, "", 1, selectNew)
 		}
-		return insertItemForm(c, text.ItemInsert, lastInsertedAfter(c.Meeting, it).ID, it.Level)
+		return insertItemForm(c, text.ItemInsert, id, lastInsertedAfter(c.Meeting, it).ID, it.Level, selectNew)
 	}).AsStep(meeting.Due{Duty: meeting.PlanItem})
 }
 
@@ -88,7 +101,7 @@ func addSubItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 		reason = ui.FixedReason(meeting.ErrItemLevel)
 	}
 	return ui.DialogAction(nil, text.SubItemAdd, reason, func() dialog.Dialog {
-		return insertItemForm(c, text.SubItemAdd, it.ID, it.Level+1)
+		return insertItemForm(c, text.SubItemAdd, c.NewID(), it.ID, it.Level+1, nil)
 	})
 }
 
@@ -112,12 +125,14 @@ func lastInsertedAfter(m *meeting.Meeting, it *meeting.Item) *meeting.Item {
 	return it
 }
 
-// insertItemForm returns a form that adds an agenda item on the given level.
-// The new item follows the item with the given ID and its sub-items. If no item
-// has that ID, the new one comes last.
-func insertItemForm(c *ui.Context, title lang.Text, after meeting.ID, level int) dialog.Dialog {
-	n := meeting.NewItem{ID: c.NewID(), Part: meeting.Other, Minutes: agendatext.DefaultMinutes}
-	return itemForm(c, title, itemInput{NewItem: n}, func(x itemInput) []meeting.Body {
+// insertItemForm returns a form that adds the agenda item id on the given level.
+// The new item follows the item after and its sub-items, or comes last if there
+// is no such item. The request, which may be nil, is handled once it is saved.
+func insertItemForm(
+	c *ui.Context, title lang.Text, id, after meeting.ID, level int, then request.Request,
+) dialog.Dialog {
+	n := meeting.NewItem{ID: id, Part: meeting.Other, Minutes: agendatext.DefaultMinutes}
+	return itemForm(c, title, itemInput{NewItem: n}, then, func(x itemInput) []meeting.Body {
 		return insertionBodies(c.Meeting, x, c.Meeting.Item(after), level)
 	})
 }

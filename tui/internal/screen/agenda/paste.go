@@ -95,7 +95,7 @@ func replaceAgenda(c *ui.Context) AcceptFunc {
 		if len(bodies) == 0 { // the agenda is already as pasted
 			return ui.SaveDraft{Key: ui.AgendaDraftKey}, nil
 		}
-		record, err := checkedRecords(c, bodies, ui.AgendaDraftKey)
+		record, err := checkedRecords(c, bodies, ui.AgendaDraftKey, nil)
 		if err != nil {
 			return nil, err
 		}

@@ -13,8 +13,11 @@ import (
 // checkedRecords returns a request that records the event payloads together and
 // deletes the draft under draftKey, if any. It returns an error if there are no
 // payloads or the meeting rejects the first. Later payloads depend on the
-// first, so they are checked only when they are saved.
-func checkedRecords(c *ui.Context, bodies []meeting.Body, draftKey string) (request.Request, error) {
+// first, so they are checked only when they are saved. The given request, which
+// may be nil, is handled afterwards.
+func checkedRecords(
+	c *ui.Context, bodies []meeting.Body, draftKey string, then request.Request,
+) (request.Request, error) {
 	if len(bodies) == 0 {
 		return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 	}
@@ -22,9 +25,9 @@ func checkedRecords(c *ui.Context, bodies []meeting.Body, draftKey string) (requ
 		return nil, err
 	}
 	if len(bodies) == 1 {
-		return ui.Record{Body: bodies[0], DraftKey: draftKey}, nil
+		return ui.Record{Body: bodies[0], DraftKey: draftKey, Then: then}, nil
 	}
-	return ui.RecordAll{Bodies: bodies, DraftKey: draftKey}, nil
+	return ui.RecordAll{Bodies: bodies, DraftKey: draftKey, Then: then}, nil
 }
 
 // confirmItemRemoval adds a confirmation to a request that removes agenda

@@ -64,7 +64,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 		moves = append(moves, ui.Action{Name: text.AgendaImport, Do: choose})
 	}
 	if len(c.Meeting.Items) == 0 {
-		return append([]ui.Action{insertAction(c, nil)}, moves...)
+		return append([]ui.Action{a.insertAction(c, nil)}, moves...)
 	}
 	if planned && c.Draft(ui.AgendaDraftKey) != "" {
 		moves = append(moves, ui.Action{Name: text.AgendaResume, Do: func() request.Request { return Review(c) }})
@@ -78,7 +78,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	edit := ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit, canEdit,
 		func() dialog.Dialog { return editItemForm(c, it) })
 	write.Rare, skip.Rare = planned, planned // leave the footer to the keys that edit the list
-	actions := []ui.Action{beginOrFinishAction(c, it), write, insertAction(c, it), skip, removeAction(c, it), edit}
+	actions := []ui.Action{beginOrFinishAction(c, it), write, a.insertAction(c, it), skip, removeAction(c, it), edit}
 	return slices.Concat(actions, outlineActions(c, it), moves)
 }
 

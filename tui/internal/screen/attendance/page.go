@@ -67,7 +67,10 @@ func quorumSummary(c *ui.Context) widget.Summary {
 		return summary
 	}
 	summary.Bar = widget.Bar{Votes: q.Present, Need: q.Needed, Total: q.Members, Good: q.Met}
-	summary.Extra = c.T(text.QuorumNeeds, q.Needed, c.Meeting.Info.QuorumRule().Words())
+	summary.Extra = c.T(text.QuorumFixed, q.Needed)
+	if rule := c.Meeting.Info.QuorumRule(); rule.Share.Num != 0 {
+		summary.Extra = c.T(text.QuorumNeeds, q.Needed, rule.Words())
+	}
 	summary.Outcome = widget.Good.Span(c.T(text.QuorumMet))
 	if !q.Met {
 		summary.Outcome = widget.Warning.Span(c.T(text.QuorumMissing, q.Needed-q.Present))

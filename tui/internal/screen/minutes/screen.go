@@ -143,7 +143,12 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		},
 		{
 			Keys: []string{"ctrl+n"}, Name: text.MinutesEdit, DisabledReason: c.CheckMinutesEditable, TakesText: true,
-			Do: func() request.Request { return s.firstVisibleEntry(c) },
+			Do: func() request.Request {
+				if c.Meeting.RunningItem() != nil {
+					return s.EditTarget(c)
+				}
+				return s.firstVisibleEntry(c)
+			},
 		},
 		switchAction("right", text.DocumentNext, 1),
 		switchAction("left", text.DocumentPrevious, -1),

@@ -1,0 +1,120 @@
+package editor
+
+import (
+	"strings"
+
+	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
+)
+
+// These list markers can also be the first word of a sentence, as in "A. Smith"
+// and "1.5 million".
+var (
+	initialPattern = lazy.Regexp(`^\p{Lu}\.$`)
+	decimalPattern = lazy.Regexp(`^\d+\.\d+$`)
+)
+
+// isBareMarker reports whether r is a list item that has no text yet. A number
+// that the secretary typed on a blank line does not count, as it may be a figure.
+func (r row) isBareMarker() bool {
+	if r.marker != "" && strings.TrimSpace(r.text) == string(r.marker) {
+		return true
+	}
+	marker, words := markup.CutMarker(r.text)
+	return r.origin == typed && marker.IsBullet() && words == ""
+}
+
+// savedText returns the text of r, or "" if that is only a list marker.
+func (r row) savedText() string {
+	if r.isBareMarker() {
+		return ""
+	}
+	return r.text
+}
+
+// savedLinesOf returns the text to save for each row.
+func savedLinesOf(rows []row) []string {
+	lines := make([]string, len(rows))
+	for i, r := range rows {
+		lines[i] = r.savedText()
+	}
+	return lines
+}
+
+// enter handles the Enter key. In a list item it starts the next item, and in an
+// empty item it ends the list. Anywhere else it breaks the line.
+func (b *Buffer) enter() {
+	if b.current().isBareMarker() && !b.HasSelection() {
+		b.change(separate, b.clearLine)
+		return
+	}
+	next := b.nextMarker()
+	b.breakLine()
+	if next == "" {
+		return
+	}
+	r := &b.rows[b.cursor.row]
+	words := strings.TrimLeft(r.text, " ")
+	r.text, r.marker, r.offered = string(next)+" "+words, next, true
+	b.placeCursor(position{b.cursor.row, len(r.text) - len(words)})
+}
+
+// nextMarker returns the marker for a list item that follows the cursor's. It
+// returns "" if the cursor is not in the text of an item, or the next marker is
+// uncertain.
+func (b *Buffer) nextMarker() markup.Marker {
+	r := b.current()
+	marker, words := markup.CutMarker(r.text)
+	inWords := words != "" && b.cursor.col > len(r.text)-len(words)
+	isItem := r.origin == typed && marker != "" && !isInitial(marker)
+	if !isItem || !inWords || b.HasSelection() {
+		return ""
+	}
+	from, _ := b.entryRange(b.cursor.row)
+	lines, line := linesOf(b.rows[from:b.cursor.row+1]), ""
+	blocks := markup.Parse(lines)
+	for range blocks[len(blocks)-1].Level {
+		line = markup.Indent(lines, line)
+	}
+	next, _ := markup.CutMarker(line)
+	if next == marker && !next.IsBullet() {
+		return ""
+	}
+	return next
+}
+
+// isInitial reports whether m could be the initial of a name.
+func isInitial(m markup.Marker) bool { return initialPattern().MatchString(string(m)) }
+
+// clearLine removes all text from the cursor's line.
+func (b *Buffer) clearLine() {
+	b.rows[b.cursor.row] = row{entry: b.current().entry}
+	b.placeCursor(position{row: b.cursor.row})
+}
+
+// preferTypedMarker removes the marker that the editor added to the cursor's
+// line if the secretary has just typed markup of her own after it.
+func (b *Buffer) preferTypedMarker() {
+	r := &b.rows[b.cursor.row]
+	own, found := strings.CutPrefix(r.text[:b.cursor.col], string(r.marker)+" ")
+	marker, words := markup.CutMarker(own)
+	justTyped := words == "" || len(own) <= len("# ")
+	if r.marker != "" && found && justTyped && replacesMarker(own, r.marker) {
+		r.text, r.marker, r.offered = own+r.text[b.cursor.col:], marker, false
+		b.placeCursor(position{b.cursor.row, len(own)})
+	}
+}
+
+// replacesMarker reports whether line starts with markup that takes the place of
+// the given list marker: another marker, a heading, a quotation or a table row.
+func replacesMarker(line string, added markup.Marker) bool {
+	marker, _ := markup.CutMarker(line)
+	switch {
+	case isInitial(marker):
+		return marker == added
+	case decimalPattern().MatchString(string(marker)):
+		return !added.IsBullet()
+	}
+	return marker != "" || strings.HasPrefix(line, "# ") || strings.HasPrefix(line, "> ") ||
+		strings.HasPrefix(line, "|")
+}

@@ -37,8 +37,7 @@ var ErrConfidential = newUserError("the item is confidential", lang.Text{
 // ErrUndoPublishes refuses an undo that would make confidential text public.
 var ErrUndoPublishes = newUserError("the undo would publish confidential text", lang.Text{
 	"Hoàn tác sẽ làm lộ phần họp kín đã gõ sau đó. Hãy xóa phần ấy hoặc chuyển sang mục họp kín khác trước.",
-	"This undo would publish confidential text that you typed later. " +
-		"Delete that text or move it to another confidential item first.",
+	"This undo would publish confidential text that you typed later. Delete that text or move it to another confidential item first.",
 })
 
 // Kind returns the name and version of the event in the record.

@@ -452,10 +452,8 @@ var (
 		"The number absent without a postal vote or proxy is only %v. Check this number and the total membership.",
 	})
 	ErrHoldingsLeftOut = newUserError("a roll call cannot count holdings without a listed principal", lang.Text{
-		"Gọi tên chỉ tính được phiếu ủy quyền và phiếu gửi về của người có tên trong danh sách. " +
-			"Hãy ghi các phiếu ấy theo tên, hoặc chọn giơ tay hay bỏ phiếu kín.",
-		"A roll call counts a vote by post or proxy only if the list names its owner. " +
-			"Enter those votes by name, or choose a show of hands or a secret ballot.",
+		"Gọi tên chỉ tính được phiếu ủy quyền và phiếu gửi về của người có tên trong danh sách. Hãy ghi các phiếu ấy theo tên, hoặc chọn giơ tay hay bỏ phiếu kín.",
+		"A roll call counts a vote by post or proxy only if the list names its owner. Enter those votes by name, or choose a show of hands or a secret ballot.",
 	})
 	ErrHoldingsWithRecusal = newUserError("a rule with recusal cannot count holdings", lang.Text{
 		"Thể lệ không cho tự biểu quyết về mình thì không tính được phiếu ủy quyền và phiếu gửi về. Hãy sửa thể lệ.",

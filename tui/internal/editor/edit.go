@@ -27,7 +27,9 @@ func (b *Buffer) Paste(s string) {
 	b.change(separate, func() {
 		b.deleteSelection()
 		b.leaveGenerated()
-		if r := b.current(); r.offered && r.isBareMarker() && (strings.Contains(s, "\n") || replacesMarker(s, r.marker)) {
+		r := b.current()
+		bringsOwnMarkers := strings.Contains(s, "\n") || replacesMarker(s, r.marker)
+		if r.offered && r.isBareMarker() && bringsOwnMarkers {
 			b.clearLine()
 		}
 		lines, line := strings.Split(s, "\n"), b.current().text

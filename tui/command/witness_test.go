@@ -116,14 +116,15 @@ func (w *witness) skipTimeQuestion() {
 // noteTime returns the words with which the minutes should say when the last
 // event happened. In a write-up, it either gives the time or returns untimed.
 func (w *witness) noteTime(untimed string) string {
+	at := w.Now() // typing the time advances the clock
 	if w.M().IsWrittenUp() {
 		if w.random.IntN(2) == 0 {
 			return untimed
 		}
 		w.Press("ctrl+t", "enter")
-		w.Fill(w.Now().Format("15:04"))
+		w.Fill(at.Format("15:04"))
 	}
-	return w.Now().Format("lúc 15 giờ 04")
+	return at.Format("lúc 15 giờ 04")
 }
 
 // formatCount formats n as Vietnamese documents do: with at least two digits,

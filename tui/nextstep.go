@@ -82,7 +82,7 @@ func (a *App) nextDue(c *ui.Context) meeting.Due {
 		case vote.WaitsForDevice(c, d),
 			d.Duty == meeting.QueueSpeaker && a.isWritingDiscussion(),
 			d.Duty == meeting.PrintPapers && !a.clock.now().Before(a.ledger.M.Info.Start.Add(-printCutoff)):
-		case skips == 1 && d.Decides():
+		case skips == 1 && a.needsReminder(d):
 			skippedDecisions = append(skippedDecisions, d)
 		case skips > 0:
 		case d.Leaves() && len(skippedDecisions) > 0:
@@ -92,6 +92,12 @@ func (a *App) nextDue(c *ui.Context) meeting.Due {
 		}
 	}
 	return dues[len(dues)-1]
+}
+
+// needsReminder reports whether d is suggested again after it was skipped once.
+// Someone who writes up a meeting already knows which elections it held.
+func (a *App) needsReminder(d meeting.Due) bool {
+	return d.Decides() && (d.Duty != meeting.Nominate || !a.ledger.M.IsWrittenUp())
 }
 
 // compareTrueFirst is a comparison function that sorts true before false.
@@ -140,7 +146,7 @@ func (a *App) suggestedAction(c *ui.Context) ui.Action {
 		return act
 	}
 	act := nextstep.Action(c, due, a.screenIndex, a.vote)
-	if a.nextStep.skips[a.stepKey(due)] == 1 && due.Decides() {
+	if a.nextStep.skips[a.stepKey(due)] == 1 && a.needsReminder(due) {
 		act.Name = c.Literal(text.DueAgainMark, act.Name)
 	}
 	do := act.Do

@@ -68,7 +68,7 @@ func TestWriteUp_TakesTimesAcrossRestartAndUndo(t *testing.T) {
 	s.Press("ctrl+z")
 	s.WantMinutes("Sau đó có mặt 05 đơn vị.")
 
-	s.Press("f8", "enter")
+	s.Press("f8", "enter", "enter")
 	s.WantText(text.WriteUpClosed)
 	s.Fill("0:15")
 	s.WantMinutes("kết thúc vào 00 giờ 15, ngày 19 tháng 12 năm 2020")

@@ -24,7 +24,7 @@ func (w *writer) agendaItemSections() (sections []Section) {
 		s.Entries = []Entry{headingEntry(s.ID, Heading{Level: w.headingLevel(s), Text: w.normaliseProse(title)})}
 		parent := w.m.Parent(it)
 		s.Entries = append(s.Entries, w.minutesEntriesForItemTiming(it, highestTaken[parent])...)
-		if !w.m.BranchBegan(it).IsZero() {
+		if !w.m.TakenAt(it).IsZero() {
 			highestTaken[parent] = max(highestTaken[parent], agendaNumber(it))
 		}
 		s.Entries = append(s.Entries, w.minutesEntriesForItem(it)...)
@@ -35,13 +35,13 @@ func (w *writer) agendaItemSections() (sections []Section) {
 
 // itemsInOrderBegun returns the agenda items below the given parent, or all
 // items if the parent is nil. Each item precedes its sub-items, and siblings
-// are sorted by when they began. An item that never began stays after its
-// predecessor on the agenda.
+// are sorted by when they began. An item that never began, or whose turn is
+// unknown, stays after its predecessor on the agenda.
 func itemsInOrderBegun(m *meeting.Meeting, parent *meeting.Item) (items []*meeting.Item) {
 	siblings, begun := m.SubItems(parent), map[*meeting.Item]time.Time{}
 	var last time.Time
 	for _, it := range siblings {
-		if began := m.BranchBegan(it); !began.IsZero() {
+		if began := m.TakenAt(it); !began.IsZero() {
 			last = began
 		}
 		begun[it] = last
@@ -71,7 +71,7 @@ func (w *writer) minutesEntriesForItemTiming(it *meeting.Item, highestTaken int)
 			add(itemTimesEntryKey(it), func() { w.writeItalic(s) })
 		}
 	}
-	if !w.m.BranchBegan(it).IsZero() {
+	if !w.m.TakenAt(it).IsZero() {
 		add(meeting.EntryKey("order/"+it.ID), func() { w.writeAgendaOrderChange(it, highestTaken) })
 	}
 	return entries
@@ -116,7 +116,8 @@ func (w *writer) hideUnreachedItems(sections []Section) {
 			notReached = append(notReached, it.Name)
 		}
 	}
-	if len(notReached) > 0 && w.m.Phase() == meeting.Ended {
+	// In a write-up, an item that was not entered may still have taken place.
+	if len(notReached) > 0 && w.m.Phase() == meeting.Ended && !w.m.IsWrittenUp() {
 		_, e := FindEntry(sections, notReachedKey)
 		e.Generated = w.captureBlocks(func() { w.writePhrase("minutes.left", "nội dung", joinSemicolons(notReached)) })
 	}
@@ -205,7 +206,7 @@ func (w *writer) writeAgendaOrderChange(it *meeting.Item, highestTaken int) {
 	var later []string
 	for _, x := range w.m.SubItems(w.m.Parent(it)) {
 		overtaken := agendaNumber(x) > highestTaken && agendaNumber(x) < agendaNumber(it)
-		if overtaken && w.m.BranchBegan(x).After(w.m.BranchBegan(it)) && !w.m.IsLeftOut(x) {
+		if overtaken && w.m.TakenAt(x).After(w.m.TakenAt(it)) && !w.m.IsLeftOut(x) {
 			later = append(later, w.m.ItemReference(x))
 		}
 	}

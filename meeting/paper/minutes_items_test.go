@@ -56,8 +56,8 @@ func TestMinutes_EnglishKeepsEmptyReportsAndUnfilledOffices(t *testing.T) {
 			meeting.NomineeRuled{Title: "committee", Nominee: "nb", Standing: meeting.Withdrawn, Reason: "Moving away"},
 			meeting.NominationsClosed{Title: "committee"}).
 		wantNotInMinutes("Not filled").at(19, 40, meeting.Closed{}).
-		wantMinutes("\n## 4. Accounts\n## 5. Elections", "Not filled: Chair (nobody stood)",
-			"(no election was completed).").
+		wantMinutes("\n## 4. Accounts\n## 5. Elections", "Not filled: Committee (no election was completed).").
+		wantNotInMinutes("nobody stood").
 		wantMinutes("(withdrawn: Moving away).").wantNotInMinutes("candidate stood")
 }
 

@@ -118,6 +118,9 @@ func (w *writer) writeMembersWithoutVote() {
 			continue
 		}
 		label := w.localise(lang.Text{"Đơn vị không biểu quyết", "Members without a vote"})
+		if hasAttended(u) {
+			label = w.localise(lang.Text{"Cùng có mặt, không biểu quyết", "Also present, without a vote"})
+		}
 		if group := w.m.Participation(u.ID).Group; group != "" {
 			label = w.localise(lang.Text{"%s (không biểu quyết)", "%s (without a vote)"}, upperFirst(group))
 		}

@@ -17,7 +17,7 @@ import (
 // has begun.
 func (w *writer) itemForNominations(t *meeting.Title) meeting.ID {
 	item := w.m.ItemAbout(meeting.Nomination)
-	if item != "" && t.ClosedIn != "" {
+	if item != "" && t.ClosedIn != "" && !w.m.TakenAt(w.m.Item(item)).IsZero() {
 		return t.ClosedIn
 	}
 	return item
@@ -105,6 +105,8 @@ func (w *writer) writeNominees(t *meeting.Title) {
 
 // writeUnfilledOffices lists the offices on which a closed meeting never voted.
 // They appear under the elections item or, if there is none, outside any item.
+// It omits an office for which nothing was entered, because that may only have
+// come with the meeting type.
 func (w *writer) writeUnfilledOffices(item meeting.ID) {
 	announced := w.m.Heads != nil // announced heads are not elected
 	if w.m.Phase() != meeting.Ended || announced || item != w.m.ItemAbout(meeting.Balloting) {
@@ -112,7 +114,8 @@ func (w *writer) writeUnfilledOffices(item meeting.ID) {
 	}
 	var offices []string
 	for _, t := range w.m.Titles {
-		if t.Office == meeting.Award || w.m.LastRound(t) != nil {
+		untouched := len(t.Course) == 0 && len(w.m.Candidates(t)) == 0
+		if t.Office == meeting.Award || w.m.LastRound(t) != nil || untouched {
 			continue
 		}
 		format := lang.Text{"%s (chưa bầu xong)", "%s (no election was completed)"}

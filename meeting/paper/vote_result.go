@@ -250,6 +250,8 @@ func (w *writer) unfilledSeatsSentence(r *meeting.Round) string {
 			" Còn %s chưa có người, vì không còn ai nhiều phiếu hơn dòng “%s”.",
 			" This left %s unfilled, as no remaining candidate had more votes than “%s”.",
 		}, w.formatSeats(r, unfilled), r.Nobody.Name())
+	case r.Uncounted() && w.m.IsWrittenUp(): // the number of seats may only be the meeting type's default
+		return ""
 	case unfilled > 0 && (r.Uncounted() || v.Status == tally.Decided): // nobody is known to lack votes
 		return " " + w.phrase("votes.seats-left", "số chỗ", w.formatSeats(r, unfilled))
 	case v.Status == tally.Short && len(tiedBelowThreshold(v)) > 0:

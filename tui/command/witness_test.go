@@ -74,6 +74,9 @@ func TestDocuments_MatchRandomMeetings(t *testing.T) {
 			w.recordDeparture()
 			w.voteOnMotion()
 			w.Press("f8", "enter")
+			if w.M().IsWrittenUp() { // the first Enter ticked no further items
+				w.Press("enter")
+			}
 			w.skipTimeQuestion()
 			w.checkDocuments()
 		})

@@ -12,14 +12,15 @@ import (
 )
 
 // A Group is a list of checkboxes in a [Checks] dialog. The user must tick at
-// least one of them.
+// least one of them, unless the group is optional.
 type Group struct {
-	Name    lang.Text
-	Items   []string          // the label of each checkbox
-	Checked []bool            // whether each item is ticked
-	Notes   []string          // optional: a remark on each item, shown while the cursor is on it
-	Fixes   []request.Request // optional: for each item, the request by which Right resolves its note
-	Most    int               // if positive, the greatest number of items that may be ticked
+	Name     lang.Text
+	Items    []string          // the label of each checkbox
+	Checked  []bool            // whether each item is ticked
+	Notes    []string          // optional: a remark on each item, shown while the cursor is on it
+	Fixes    []request.Request // optional: for each item, the request by which Right resolves its note
+	Most     int               // if positive, the greatest number of items that may be ticked
+	Optional bool              // the user may leave every item unticked
 }
 
 // Checks is a dialog with one or more groups of checkboxes.
@@ -68,8 +69,8 @@ func (c *Checks) itemCount() int {
 	return n
 }
 
-// Update implements [Dialog]. Enter submits only if every group has a ticked
-// item, and no more than it allows.
+// Update implements [Dialog]. Enter submits only if every required group has a
+// ticked item, and no group has more than it allows.
 func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok || c.itemCount() == 0 {
@@ -102,7 +103,7 @@ func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		}
 	case "enter":
 		for _, g := range c.groups {
-			if !slices.Contains(g.Checked, true) {
+			if !g.Optional && !slices.Contains(g.Checked, true) {
 				c.errText = text.ChecksNone
 				return false, nil
 			}

@@ -23,6 +23,7 @@ func TestChecks_TicksAndSubmits(t *testing.T) {
 				[]string{"", "chưa có đề cử"},
 				nil,
 				0,
+				false,
 			},
 			{
 				Name: lang.Text{"Định dạng", "Formats"}, Items: []string{"Word", "PDF", "Excel"},

@@ -229,7 +229,7 @@ var (
 	HomeUnits         = lang.Text{"%d đơn vị", "%d member(s)"}
 	NewTitleLabel     = lang.Text{"Tên hội nghị", "Title"}
 	NewEmulationGroup = lang.Text{"Tên cụm, khối", "Organisation"}
-	YearOf            = lang.Text{"Năm", "Year under review"}
+	YearOf            = lang.Text{"Năm", "Year in the title"}
 	NewYear           = lang.Text{"Năm tổng kết", "Year under review"}
 	NewPlace          = lang.Text{"Địa điểm", "Venue"}
 	NewCity           = lang.Text{"Địa danh trên văn bản", "Town on documents"}

@@ -30,7 +30,7 @@ var Synonyms = map[lang.Text]lang.Text{
 		"meeting's details, quorum, venue, place, date, time zone, language, name, data, organisation, club, letterhead, signatures",
 	},
 	ParticipationName: {
-		"điện thoại, trực tuyến, từ xa, đảng viên dự bị, không có quyền biểu quyết, nhóm",
+		"điện thoại, trực tuyến, từ xa, đảng viên dự bị, không biểu quyết, không có quyền biểu quyết, nhóm",
 		"telephone, phone, video, online, remote, associate, non-voting, without a vote, committee",
 	},
 	OtherPersonAdd: {"nhân viên, dự thính, cáo lỗi", "clerk, visitor, observer, apologies"},

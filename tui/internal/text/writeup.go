@@ -44,3 +44,20 @@ var (
 	ArrivedUntimed     = lang.Text{"đến muộn", "late"}
 	HistoryEntered     = lang.Text{"nhập lúc %s", "entered at %s"}
 )
+
+// The questions that keep a write-up from saying what nobody said.
+var (
+	WriteUpItemsAsk  = lang.Text{"Những mục nào cũng đã diễn ra?", "Which of these items also took place?"}
+	WriteUpItemsHint = lang.Text{
+		"Biên bản không nhắc đến mục không đánh dấu. Ctrl+A chọn tất cả.",
+		"The minutes leave out the items that you do not tick. Ctrl+A ticks all.",
+	}
+	WriteUpMembersTip = lang.Text{
+		"Còn người không có trong danh sách? Nhấn F2, gõ “tổng số” hoặc “ủy quyền”.",
+		"Are there more members than these? Press F2 and type “head count” or “postal”.",
+	}
+	WriteUpMembersOnly = lang.Text{
+		"Biên bản coi %d người có mặt là toàn bộ. Nếu còn người khác, hãy nhấn Esc, F2 rồi gõ “tổng số”.",
+		"The minutes count the %d present as the whole membership. To give the total, press Esc, then F2, and type “head count”.",
+	}
+)

@@ -21,8 +21,8 @@ import (
 func PaletteActions(c *ui.Context) []ui.Action {
 	isOpen := c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
 	return []ui.Action{
-		InterestAction(c),
 		ui.DialogAction(nil, text.ParticipationName, isOpen, func() dialog.Dialog { return participantPicker(c) }),
+		InterestAction(c),
 		ui.DialogAction(nil, text.OtherPersonAdd, isOpen, func() dialog.Dialog { return otherPersonForm(c) }),
 		ui.DialogAction(nil, text.GroupsName, isOpen, func() dialog.Dialog { return groupsForm(c) }),
 		ui.DialogAction(nil, text.HeadCountName, isOpen, func() dialog.Dialog { return HeadCountForm(c) }),

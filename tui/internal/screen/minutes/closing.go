@@ -13,6 +13,7 @@ import (
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -32,7 +33,7 @@ func CloseAction(c *ui.Context) ui.Action {
 		body = meeting.MinutesSigned{}
 		name, intro, omissionsHeading = text.SignName, text.SignLine, text.MissingHeading
 	}
-	return ui.Action{Keys: []string{"f8"}, Name: name, DisabledReason: c.CheckFunc(body), Do: func() request.Request {
+	ask := func(begun []meeting.Body) request.Request {
 		lines := []string{c.T(intro)}
 		addSection := func(heading lang.Text, items bulletList) {
 			if len(items) > 0 {
@@ -45,13 +46,26 @@ func CloseAction(c *ui.Context) ui.Action {
 		}
 		addSection(text.WarningsHeading, warningList(c))
 		addSection(omissionsHeading, omissionList(c))
-		done := ui.Record{Body: body, Then: ui.GoTo{Screen: ui.MinutesScreen}}
+		done := recordAfter(c, begun, body)
 		confirm := dialog.NewConfirm(c.Clock, text.Capitalise(c.T(name))+"?", lines, c.T(name), done)
 		if !c.Meeting.Finishing() {
 			confirm.OnDigit(startTypingNextDate)
 		}
 		return ui.OpenDialog{Dialog: confirm}
+	}
+	return ui.Action{Keys: []string{"f8"}, Name: name, DisabledReason: c.CheckFunc(body), Do: func() request.Request {
+		return writeup.AskRemainingItems(c, ask)
 	}}
+}
+
+// recordAfter returns the request that records the events in begun and then body,
+// in one write, and shows the minutes.
+func recordAfter(c *ui.Context, begun []meeting.Body, body meeting.Body) request.Request {
+	show := ui.GoTo{Screen: ui.MinutesScreen}
+	if len(begun) == 0 {
+		return ui.Record{Body: body, Then: show}
+	}
+	return ui.RecordAll{Bodies: append(begun, body), Then: request.Batch{show, writeup.AfterEvent(c, body)}}
 }
 
 // bulletList holds the lines of a list in a confirmation dialog.
@@ -91,7 +105,9 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 			l.addIf(true, c.T(text.MissingMotion, vote.DueMotionText(c, due)))
 		}
 	}
-	l.addIf(pending > 0, c.T(text.MissingItems, pending))
+	l.addIf(pending > 0 && !c.Meeting.IsWrittenUp(), c.T(text.MissingItems, pending))
+	came := c.Meeting.Came()
+	l.addIf(writeup.MayListOnlyAttendees(c.Meeting, came), c.T(text.WriteUpMembersOnly, came))
 	unmarked := c.Meeting.Counted(meeting.Unmarked)
 	l.addIf(unmarked > 0 && !c.Meeting.HeadCount().ReplacesRoll(), c.T(text.MissingMarks, unmarked))
 	return l

@@ -152,6 +152,9 @@ func (p Plan) questions(f widget.Frame, i meeting.Info) []ui.Question[meeting.In
 		i.Year, err = setup.ParseYear(s)
 		return err
 	})
+	if i.Form.Persons {
+		year.Label = text.YearOf
+	}
 	year.Hidden = hasPrevious || i.Form.Every != meeting.Yearly
 	if !year.Hidden {
 		title.DeriveValue = func(v []string) string {

@@ -64,7 +64,8 @@ func offerPicker(c *ui.Context, accepted request.Request, label lang.Text, decli
 // AfterEvent returns the request that follows the event b, which is about to be
 // recorded, or nil if there is none. Secretaries usually note when a meeting
 // opened and closed, so a form asks for those times. After an arrival or a
-// departure, a message says how to give its time.
+// departure, a message says how to give its time. If everyone on the list is
+// present, a message says how to give the size of the membership.
 func AfterEvent(c *ui.Context, b meeting.Body) request.Request {
 	m := c.Meeting
 	if !m.IsWrittenUp() {
@@ -78,6 +79,10 @@ func AfterEvent(c *ui.Context, b meeting.Body) request.Request {
 	case meeting.Closed:
 		return askTimeOfLastEvent(c, c.T(text.WriteUpClosed))
 	case meeting.UnitsMarked:
+		marksRest := b.Status == meeting.Present && m.Counted(meeting.Unmarked) == len(b.Units)
+		if marksRest && MayListOnlyAttendees(m, m.Came()+len(b.Units)) {
+			return ui.Notify{Text: c.T(text.WriteUpMembersTip)}
+		}
 		if !m.RollCalled().IsZero() && (b.Status == meeting.Present || b.Status == meeting.Left) {
 			return ui.Notify{Text: c.T(text.WriteUpTimeTip)}
 		}

@@ -1,0 +1,50 @@
+package writeup
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// AskRemainingItems returns a request that asks which of the agenda items that
+// were not entered took place. It passes the events that begin those items to
+// then, and carries out the result. It asks nothing unless a write-up is in
+// progress and has such items.
+func AskRemainingItems(c *ui.Context, then func(begun []meeting.Body) request.Request) request.Request {
+	m := c.Meeting
+	items := slices.DeleteFunc(slices.Clone(m.Items), func(it *meeting.Item) bool { return !m.IsWaiting(it) })
+	if !m.IsWrittenUp() || m.Phase() != meeting.Running || len(items) == 0 {
+		return then(nil)
+	}
+	group := dialog.Group{Name: text.WriteUpItemsHint, Optional: true, Checked: make([]bool, len(items))}
+	for _, it := range items {
+		group.Items = append(group.Items, it.Heading())
+	}
+	// Results that were entered under another item move to the item for voting.
+	voting := slices.IndexFunc(items, func(it *meeting.Item) bool { return it.Part == meeting.Balloting })
+	hasResult := slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool { return m.LastRound(t) != nil })
+	if voting >= 0 && hasResult && m.ItemAbout(meeting.Balloting) == "" {
+		group.Checked[voting] = true
+	}
+	submit := func(groups []dialog.Group) request.Request {
+		var begun []meeting.Body
+		for i, it := range items {
+			if groups[0].Checked[i] {
+				begun = append(begun, meeting.ItemBegun{Item: it.ID})
+			}
+		}
+		return then(begun)
+	}
+	return ui.OpenDialog{Dialog: dialog.NewChecks(c.T(text.WriteUpItemsAsk), []dialog.Group{group}, submit)}
+}
+
+// MayListOnlyAttendees reports whether a write-up may take those who came for the
+// whole membership. That is so if the members are individuals, the given number
+// of them is all who are listed, and there is no head count.
+func MayListOnlyAttendees(m *meeting.Meeting, present int) bool {
+	return m.IsWrittenUp() && m.Info.Form.Persons && len(m.HeadCounts) == 0 && present > 0 && present == len(m.Units)
+}

@@ -277,3 +277,15 @@ func TestMinutes_ActionFollowsCarriedMotion(t *testing.T) {
 		t.Error(text)
 	}
 }
+
+func TestMinutes_EnglishReopenedNominations(t *testing.T) {
+	item := meeting.NewItem{ID: "nominations", Name: "Nominations", Part: meeting.Nomination}
+	h := newClub(t).at(19, 30, meeting.ItemInserted{NewItem: item, Before: "elections", Planned: true},
+		meeting.ItemBegun{Item: item.ID},
+		meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "na", Unit: "a"}},
+		meeting.NominationsClosed{Title: "committee"},
+		meeting.NominationsReopened{Title: "committee"},
+		meeting.Nominated{Title: "committee", NewNominee: meeting.NewNominee{ID: "nb", Unit: "b"}},
+		meeting.NominationsClosed{Title: "committee"})
+	checkGolden(t, "english/minutes-reopened-nominations", Minutes(h.at(19, 30, meeting.Closed{}).m))
+}

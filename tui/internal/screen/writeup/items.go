@@ -46,5 +46,6 @@ func AskRemainingItems(c *ui.Context, then func(begun []meeting.Body) request.Re
 // whole membership. That is so if the members are individuals, the given number
 // of them is all who are listed, and there is no head count.
 func MayListOnlyAttendees(m *meeting.Meeting, present int) bool {
-	return m.IsWrittenUp() && m.Info.Form.Persons && len(m.HeadCounts) == 0 && present > 0 && present == len(m.Units)
+	everyonePresent := present > 0 && present == len(m.Units)
+	return m.IsWrittenUp() && m.Info.Form.Persons && len(m.HeadCounts) == 0 && everyonePresent
 }

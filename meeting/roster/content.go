@@ -74,12 +74,13 @@ func classifyWords(text string) (c content, hasCommonName bool) {
 
 // evidence describes the cells at the top of a column.
 type evidence struct {
-	content     content // of more than half the filled cells
-	filled      int
-	common      int  // cells with a common personal name
-	commonNames bool // at least a third of the cells have a common personal name
-	distinct    bool // few cells repeat another
-	counting    bool // the cells count up from 1, like row numbers
+	content       content // of more than half the filled cells
+	filled        int
+	common        int  // cells with a common personal name
+	commonNames   bool // at least a third of the cells have a common personal name
+	organisations bool // at least a third of the cells name an organisation
+	distinct      bool // few cells repeat another
+	counting      bool // the cells count up from 1, like row numbers
 }
 
 // sampleLines returns the lines whose cells serve as evidence, given all the
@@ -93,9 +94,10 @@ func sampleLines(lines []Line) []Line {
 // examineColumn returns the evidence of one column of sample.
 func examineColumn(sample []Line, at int) evidence {
 	var (
-		e        evidence
-		counts   [contentCount]int
-		sequence int
+		e             evidence
+		counts        [contentCount]int
+		sequence      int
+		organisations int
 	)
 	seen := map[string]bool{}
 	for _, l := range sample {
@@ -110,6 +112,9 @@ func examineColumn(sample []Line, at int) evidence {
 		if hasCommonName {
 			e.common++
 		}
+		if c == otherText && splitPhrase(truncate(cell)).namesOrganisation() {
+			organisations++
+		}
 		if n, err := strconv.Atoi(strings.Trim(cell, "().")); err == nil && n == sequence+1 {
 			sequence++
 		}
@@ -122,6 +127,7 @@ func examineColumn(sample []Line, at int) evidence {
 		e.content = content(c)
 	}
 	e.commonNames = 3*e.common >= e.filled
+	e.organisations = 3*organisations >= e.filled
 	e.distinct = 3*len(seen) > 2*e.filled
 	e.counting = sequence > 1 && 3*sequence > 2*e.filled
 	return e

@@ -145,6 +145,15 @@ func TestNewPlan_ReportsDoubtfulMemberColumn(t *testing.T) {
 	})
 }
 
+func TestNewPlan_ReportsCompaniesBeforeTheirProxies(t *testing.T) {
+	const rows = "\nAcme Ltd;Ann Roy\nOak Holdings plc;Ben Day"
+	checkLists(t, true, map[string]string{
+		"Shareholder;Proxy" + rows:                                "Ann Roy | Ben Day | Shareholder? ambiguous",
+		"Investor;Proxy name" + rows:                              "Ann Roy | Ben Day | Investor? ambiguous",
+		"Seat;Councillor\nNorth Ward;Ann Roy\nSouth Ward;Ben Day": "Ann Roy | Ben Day",
+	})
+}
+
 func TestNewPlan_KeepsOrganisationsNamedByCodes(t *testing.T) {
 	checkLists(t, false, map[string]string{
 		"Đơn vị;Người đại diện\nA05;Lê Một\nPC06;Lê Hai": "A05/Lê Một | PC06/Lê Hai",
@@ -181,8 +190,12 @@ func TestNewPlan_DoesNotMisreadOtherColumns(t *testing.T) {
 func TestNewPlan_ReportsDoubtfulFirstLine(t *testing.T) {
 	const doubt = " | Row 1 may be a heading or a member. Review the list, or correct the file and import it again."
 	checkLists(t, true, map[string]string{
-		"Kofi Ward\nAnn Roy\nBen Day":                                           "Ann Roy | Ben Day" + doubt,
-		"Plot Holder\nAnn Roy\nBen Day":                                         "Plot Holder | Ann Roy | Ben Day" + doubt,
+		"Kofi Ward\nAnn Roy\nBen Day": "Ann Roy | Ben Day" + doubt,
+		"Plot Holder\nAnn Roy\nBen Day": "Plot Holder | Ann Roy | Ben Day" +
+			doubt,
+		"Kofi\nAnn Roy\nBen Day":                                                "Ann Roy | Ben Day" + doubt,
+		"Anna\nAnn Roy\nBen Day":                                                "Ann Roy | Ben Day" + doubt,
+		"Kofi;Chair\nAnn Roy;Clerk\nBen Day;Treasurer":                          "Ann Roy | Ben Day" + doubt,
 		"Board Members\nAnn Roy\nBen Day":                                       "Ann Roy | Ben Day",
 		"kofi ward;k@example.org\nAnn Roy;a@example.org\nBen Day;b@example.org": "kofi ward | Ann Roy | Ben Day",
 	})
@@ -210,7 +223,7 @@ func TestNewPlan_SkipsDerivedColumnsSilently(t *testing.T) {
 	for values, want := range map[[3]string]string{
 		{"-2", "+1,5", "0"}: members, // a difference
 		{"2", "1,5", ""}:    members,
-		{"2", "3", "1"}:     members, // a rank
+		{"2", "3", "1"}:     members + " | Khác? unknown", // a rank, or three small scores
 		{"3", "2", "1"}:     members + " | Khác? unknown",
 		{"2", "1,5", "1"}:   members + " | Khác? unknown",
 	} {
@@ -218,6 +231,9 @@ func TestNewPlan_SkipsDerivedColumnsSilently(t *testing.T) {
 			"\nVụ C;95;95;" + values[2]
 		cases[list] = want
 	}
+	cases["Đơn vị;Điểm;Hạng chung cuộc\nVụ A;90;2\nVụ B;80;3\nVụ C;95;1"] = members
+	cases["Đơn vị;Điểm;Khác\nVụ A;90;2\nVụ B;80;3\nVụ C;95;1\nVụ D;70;4\nVụ E;50;6\nVụ G;60;5"] = members +
+		" | Vụ D | Vụ E | Vụ G"
 	checkLists(t, false, cases)
 }
 

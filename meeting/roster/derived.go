@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
 )
 
 // A series holds one number for each imported row.
@@ -49,15 +51,16 @@ func columnSeries(lines []Line, at int) series {
 
 // isDerivedFrom reports whether s is, in every row, the rank by one of sources,
 // or the difference or sum of two of them. It requires enough rows and variety
-// to make a coincidence unlikely.
-func (s series) isDerivedFrom(sources []series) bool {
-	const minRows = 3
+// to make a coincidence unlikely. A few small scores easily resemble a rank, so
+// a rank needs more variety unless heading, the column's title, announces it.
+func (s series) isDerivedFrom(sources []series, heading string) bool {
+	const minRows, minPlaces = 3, 6
 	if len(s) < minRows || slices.Min(s) == slices.Max(s) {
 		return false
 	}
-	order := s.rankOrder()
+	order, isHeadedRank := s.rankOrder(), rankHeading().MatchString(name.Search(heading))
 	for i, a := range sources {
-		if order != nil && s.ranks(a, order) {
+		if order != nil && s.ranks(a, order) && (isHeadedRank || a.countDistinct() >= minPlaces) {
 			return true
 		}
 		for _, b := range sources[:i] {
@@ -69,6 +72,12 @@ func (s series) isDerivedFrom(sources []series) bool {
 	}
 	return false
 }
+
+// rankHeading matches a word for a rank in text converted by name.Search.
+var rankHeading = lazy.Regexp(`\b(?:rank\w*|place|placing|position|pos|order|hang|xh|thu tu|vi tri|vi thu)\b`)
+
+// countDistinct returns the number of different values in s.
+func (s series) countDistinct() int { return len(slices.Compact(slices.Sorted(slices.Values(s)))) }
 
 // equals reports whether formula yields s in every row.
 func (s series) equals(formula func(row int) meeting.Points) bool {

@@ -83,13 +83,23 @@ func resemblesRows(l Line, columns []Column) bool {
 // table, is its header or a member. "Plot Holder" and "Kofi Ward" look alike.
 func (h header) hasDoubtfulFirstLine(l Line) bool {
 	member := h.memberColumn()
-	decides := func(c Column) bool { return c.At != member.At && (c.recognised || c.cells.isTelling()) }
+	isHeader := h.end > h.at
+	decides := func(c Column) bool {
+		own, _ := classifyCell(l.cell(c.At))
+		fitsRows := own == noContent || (c.cells.isTelling() && own == c.cells.content)
+		isEvidence := c.recognised || c.cells.isTelling()
+		return c.At != member.At && isEvidence && (!isHeader || !fitsRows)
+	}
 	if !member.Inferred || slices.ContainsFunc(h.columns, decides) {
 		return false
 	}
 	cell := l.cell(member.At)
 	_, hasCommonName := classifyCell(cell)
 	words := splitPhrase(cell)
+	if len(words) == 1 { // "Holder" or "Kofi"
+		isHeading := hintsAtNames(cell) || words.has(headingWord) || parseHeading(cell).recognised
+		return isHeader && member.part == wholeName && words.isCapitalised() && !isHeading
+	}
 	return len(words) > 1 && words.isCapitalised() && !hasCommonName && !hintsAtNames(cell)
 }
 

@@ -248,6 +248,8 @@ func (c Column) isRivalOf(member Column, best claim, people bool) bool {
 	switch {
 	case !people && (member.isPersonName || member.isGroup) && c.At < member.At:
 		return hasLetter(c.Title) // it may list the organisations that these people represent
+	case isGuess && c.At < member.At && c.cells.organisations && !splitPhrase(member.Title).namesOffice():
+		return true // the names may be those of their proxies
 	case c.cells.hasNoWords(), !people && !member.isPersonName:
 		return false
 	case !people && isGuess:

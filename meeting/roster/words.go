@@ -21,6 +21,7 @@ const (
 	suffixWord        wordClass = "suffix"
 	honorificWord     wordClass = "honorific"
 	titleWord         wordClass = "title"
+	headingWord       wordClass = "heading"
 	officeWord        wordClass = "office"
 	officeStart       wordClass = "office start"
 	organisationWord  wordClass = "organisation"

@@ -92,11 +92,12 @@ var errorTexts = map[error]lang.Text{
 		"is actually a web page or an XML file. Open it in Excel and save it as .xlsx",
 	},
 	ErrPDF: {
-		"là tệp PDF. Hãy dùng tệp Excel hoặc CSV của danh sách đó", "is a PDF. Use an Excel or CSV version of the list",
+		"là tệp PDF. Hãy dùng tệp Excel, ODS, Word hoặc CSV của danh sách đó",
+		"is a PDF. Use an Excel, ODS, Word or CSV version of the list",
 	},
 	ErrPicture: {
-		"là ảnh, không phải bảng tính. Hãy dùng tệp Excel hoặc CSV của danh sách đó",
-		"is a picture, not a spreadsheet. Use an Excel or CSV version of the list",
+		"là ảnh, không phải bảng tính. Hãy dùng tệp Excel, ODS, Word hoặc CSV của danh sách đó",
+		"is a picture, not a spreadsheet. Use an Excel, ODS, Word or CSV version of the list",
 	},
 	ErrNotUTF16: {
 		"không dùng bảng mã UTF-16. Hãy để chương trình tự nhận bảng mã, hoặc chọn bảng mã khác",
@@ -107,8 +108,8 @@ var errorTexts = map[error]lang.Text{
 		"is a damaged workbook. Repair it in Excel and save it, or use another copy",
 	},
 	ErrNotText: {
-		"không phải tệp CSV hay XLSX. Hãy mở danh sách bằng Excel và lưu thành .xlsx",
-		"is not a CSV or XLSX file. Open the list in Excel and save it as .xlsx",
+		"không phải tệp Excel, ODS, Word hay CSV. Hãy mở danh sách bằng Excel và lưu thành .xlsx",
+		"is not an Excel, ODS, Word or CSV file. Open the list in Excel and save it as .xlsx",
 	},
 	regular.ErrNotFile: {
 		"là thiết bị hoặc luồng dữ liệu, không phải tệp thông thường. Hãy chọn một tệp",

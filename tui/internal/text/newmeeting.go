@@ -74,7 +74,8 @@ var (
 	}
 	AfterName = lang.Text{"Lập cuộc họp kế tiếp", "Schedule the next meeting"}
 	HomeFile  = lang.Text{
-		"Lập hội nghị từ tệp danh sách đơn vị (Excel, CSV)", "New meeting from a list of members (Excel, CSV)",
+		"Lập hội nghị từ tệp danh sách đơn vị (Excel, ODS, Word, CSV)",
+		"New meeting from a list of members (Excel, ODS, Word, CSV)",
 	}
 	AfterPick = lang.Text{"Kế tiếp cuộc họp nào?", "Which meeting does it follow?"}
 	AfterNone = lang.Text{"Chưa có cuộc họp nào đã họp để tiếp nối.", "No meeting has been held yet."}

@@ -127,6 +127,13 @@ func (Backend) ReadText(path string) (lines []string, dropped lang.Text, err err
 	return text.Lines, text.Dropped.Sentence(), err
 }
 
+// ReadOutline is like ReadText, but keeps the depth of headings and the labels
+// and indentation of nested lists, which an agenda needs.
+func (Backend) ReadOutline(path string) (lines []string, dropped lang.Text, err error) {
+	text, err := textfile.Read(path)
+	return text.Outline, text.Dropped.Sentence(), err
+}
+
 // TextFiles returns the files that ReadText may accept, newest first. It searches
 // the same folders as RosterFiles.
 func (be Backend) TextFiles() []string { return be.findUserFiles(".docx", ".md", ".txt") }

@@ -58,6 +58,8 @@ type Backend interface {
 	// ReadText converts a .txt, .md or .docx file to lines for the minutes. dropped
 	// is a sentence about the content that the lines lack, or is empty.
 	ReadText(path string) (lines []string, dropped lang.Text, err error)
+	// ReadOutline is like ReadText, but keeps the levels and labels of an agenda.
+	ReadOutline(path string) (lines []string, dropped lang.Text, err error)
 	// TextFiles lists files that ReadText may accept.
 	TextFiles() []string
 	// Encodings lists the encodings that Roster accepts, starting with automatic

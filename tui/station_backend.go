@@ -84,6 +84,10 @@ func (stationBackend) ReadText(string) ([]string, lang.Text, error) {
 	return nil, lang.Text{}, errNotAllowedAtStation
 }
 
+func (stationBackend) ReadOutline(string) ([]string, lang.Text, error) {
+	return nil, lang.Text{}, errNotAllowedAtStation
+}
+
 func (stationBackend) HandOver(string, func(done, all int)) (string, error) {
 	return "", errNotAllowedAtStation
 }

@@ -17,7 +17,7 @@ func (a *App) chooseTextFile(use ui.ReadTextFile) request.Request {
 	id, below, files := a.screenContext().MeetingID, a.dialogs.Top(), a.backend
 	read := func(path string) request.Request {
 		return request.Background(func() tea.Msg {
-			lines, dropped, err := files.ReadText(path)
+			lines, dropped, err := files.ReadOutline(path)
 			return ui.Reply{MeetingID: id, Dialog: below, Do: func(c *ui.Context) request.Request {
 				var result request.Request
 				if err == nil {

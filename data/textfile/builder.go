@@ -165,5 +165,31 @@ func (b *builder) finish() (Text, error) {
 	case len(lines) == 0:
 		return Text{}, fault.ErrReportEmpty
 	}
-	return Text{lines, b.dropped}, nil
+	return Text{Lines: lines, Outline: b.outline(lines), Dropped: b.dropped}, nil
+}
+
+// outline returns a copy of lines, the formatted blocks, with the structure that
+// the minutes cannot hold restored. See [Text].
+func (b *builder) outline(lines []string) []string {
+	lines = slices.Clone(lines)
+	at := 0 // index of the block's first line
+	for _, block := range b.blocks {
+		if lines[at] == "" { // between two tables
+			at++
+		}
+		marker, text, _ := strings.Cut(lines[at], " ")
+		switch block.Kind {
+		case markup.Heading:
+			lines[at] = strings.Repeat("#", max(1, block.Level)) + " " + text
+		case markup.ListItem:
+			if block.Marker != "" && !markup.Marker(block.Marker).IsBullet() {
+				marker = block.Marker
+			}
+			lines[at] = strings.Repeat("  ", max(0, block.Level-1)) + marker + " " + text
+		case markup.TableBlock:
+			at += len(markup.Format([]markup.Block{block})) - 1
+		}
+		at++
+	}
+	return lines
 }

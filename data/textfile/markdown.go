@@ -50,7 +50,8 @@ func (c markdownConverter) addChildren(parent ast.Node) {
 func (c markdownConverter) addNode(n ast.Node) {
 	switch n := n.(type) {
 	case *ast.Heading:
-		c.addBlock(markup.Block{Kind: markup.Heading, Spans: unstyledSpans(markup.Text(c.inlineSpans(n)))})
+		title := unstyledSpans(markup.Text(c.inlineSpans(n)))
+		c.addBlock(markup.Block{Kind: markup.Heading, Level: n.Level, Spans: title})
 	case *ast.Paragraph, *ast.TextBlock:
 		c.addLines(c.inlineSpans(n))
 	case *ast.CodeBlock, *ast.FencedCodeBlock:

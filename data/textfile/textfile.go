@@ -24,6 +24,7 @@ import (
 // Text is the content of a report.
 type Text struct {
 	Lines   []string // normalised, and none longer than meeting.MaxText; empty only between two tables
+	Outline []string // Lines with the depth of headings, and with numbered items indented and labelled as written
 	Dropped Dropped
 }
 

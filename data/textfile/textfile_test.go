@@ -298,3 +298,12 @@ func FuzzConvert(f *testing.F) {
 		}
 	})
 }
+
+func TestRead_OutlineKeepsLabelsAndDepth(t *testing.T) {
+	const table = "| A | B |\n|---|---|\n| c | d |\n\n"
+	text, err := readContent(t, "a.md", []byte(table+table+"## Reports\n#### Barn\n1. Roof\n   1. Slates\n2. Door"))
+	const want = "\n## Reports\n#### Barn\n1. Roof\n  1. Slates\n2. Door"
+	if got := strings.Join(text.Outline, "\n"); err != nil || !strings.HasSuffix(got, want) {
+		t.Errorf("%v\n got %q\nwant the ending %q", err, got, want)
+	}
+}

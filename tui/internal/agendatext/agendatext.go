@@ -76,7 +76,7 @@ func Parse(text string) (Agenda, error) {
 // nest returns the level, label and name of each row. The rows that follow a
 // heading are nested below it.
 func nest(rows []row) []meeting.AgendaLine {
-	headings := outlineOf(slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !r.isHeading }))
+	headings := outlineOfHeadings(slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !r.isHeading }))
 	var lines []meeting.AgendaLine
 	for parentLevel := 0; len(rows) > 0; {
 		end := slices.IndexFunc(rows, func(r row) bool { return r.isHeading })
@@ -93,6 +93,23 @@ func nest(rows []row) []meeting.AgendaLine {
 			lines = append(lines, line)
 		}
 		rows = rows[end:]
+	}
+	return lines
+}
+
+// outlineOfHeadings nests headings by their depth as well as their labels. An
+// unlabelled first heading above all the others is a title, not their parent.
+func outlineOfHeadings(rows []row) []meeting.AgendaLine {
+	lines, previous := outlineOf(rows), 0
+	var open []int // the depths of the enclosing headings
+	for i, r := range rows {
+		open = append(slices.DeleteFunc(open, func(depth int) bool { return depth >= r.depth }), r.depth)
+		lines[i].Level = min(max(lines[i].Level, len(open)), previous+1, meeting.MaxItemLevel)
+		previous = lines[i].Level
+		isPeer := func(other row) bool { return other.depth <= r.depth }
+		if i == 0 && r.label == "" && !slices.ContainsFunc(rows[1:], isPeer) {
+			open = nil
+		}
 	}
 	return lines
 }

@@ -85,6 +85,28 @@ func TestParse_KeepsNumbersThatAreNotTimes(t *testing.T) {
 		"1.|Rents||10|| Plot | Rent ||| Small | 25 |; 2.|Close||10")
 }
 
+func TestParse_DepthOfHeadings(t *testing.T) {
+	wantItems(t,
+		"## Reports\n### Chair\n#### Barn\n## Close", "|Reports||0; >|Chair||0; >>|Barn||10; |Close||10",
+		"# Oak Club\n## Rents\n## Close", "|Oak Club||10; |Rents||10; |Close||10",
+		"1. Reports\n  1. Chair\n  2. Clerk\n2. Close", "1.|Reports||0; >1.|Chair||10; >2.|Clerk||10; 2.|Close||10")
+}
+
+func TestParse_DottedTimes(t *testing.T) {
+	wantItems(t,
+		"7.00 Welcome\n7.15 Apologies\n7.20 pm Close", "|Welcome||15; |Apologies||5; |Close||10",
+		"7:00 Welcome\n7.15 Apologies", "|Welcome||15; |Apologies||10",
+		"7. Plans\n7.15 Barn\n7.20 Oak", "7.|Plans||0; >7.15|Barn||10; >7.20|Oak||10",
+		"3.10 Barn\n3.11 Oak", "3.10|Barn||10; 3.11|Oak||10")
+}
+
+func TestParse_PenceAreNotMinutes(t *testing.T) {
+	wantItems(t,
+		"1. Subs: 50p\n2. Café (20p)\n3. Any other business",
+		"1.|Subs: 50p||10; 2.|Café (20p)||10; 3.|Any other business||10",
+		"1. Khai mạc: 5p\n2. Báo cáo (20p)", "1.|Khai mạc||5; 2.|Báo cáo||20")
+}
+
 func TestParse_LongPeriods(t *testing.T) {
 	wantItems(t, "9 am - 10 PM Fair\n8:00 - 20:00 Poll\n11am - 12pm Tea\n11:30 - 1:00 Lunch",
 		"|Fair||780; |Poll||720; |Tea||60; |Lunch||90")

@@ -2,6 +2,7 @@ package agendatext
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -22,6 +23,8 @@ type row struct {
 	label, title, lead string
 	text               []string
 	isHeading          bool
+	depth              int  // the number of "#" before a heading
+	hasPence           bool // "50p" is money, because the agenda is not in Vietnamese
 	hasColumns         bool
 	isData             bool // the row belongs to a table that has no sign of being an agenda
 	isHeader           bool // the row names the columns of a table
@@ -51,6 +54,7 @@ var columnHeadings = lazy.Regexp(`^(?:(no|nr|number|item no|ref|s?tt|so tt)|` +
 var (
 	cellSeparator = lazy.Regexp(`[|\t]`)
 	ruleLine      = lazy.Regexp(`^[-=_*|:\s]*$`)
+	headingMark   = lazy.Regexp(`^(#{1,6}) `)
 	bareNumber    = lazy.Regexp(`^\d{1,4}$`)
 )
 
@@ -61,11 +65,15 @@ func readRows(text string) (rows []row) {
 		text = markup.Paste(text)
 	}
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), ruleLine().MatchString)
-	numbered := isNumbered(lines)
+	numbered, dotted, hasPence := isNumbered(lines), hasDottedTimes(lines), !isVietnamese(text)
 	var columns []column
 	for _, line := range lines {
 		rest := strings.TrimLeftFunc(line, unicode.IsSpace)
 		r := row{source: plain(strings.ReplaceAll(rest, "\t", " ")), indent: line[:len(line)-len(rest)]}
+		r.hasPence = hasPence
+		if dotted {
+			line, rest = colonTime(line), colonTime(rest)
+		}
 		switch cells, header := splitCells(line), readHeader(splitCells(line)); {
 		case r.source == "":
 			continue
@@ -135,8 +143,8 @@ func isNumbered(lines []string) bool {
 // readLine fills r from a line, without indentation, that is not under a header.
 func (r *row) readLine(line string, numbered bool) {
 	line = strings.TrimPrefix(line, `\`)
-	if markup.IsHeading(line) {
-		r.isHeading, line = true, strings.TrimLeft(line, "# ")
+	if mark := headingMark().FindStringSubmatch(line); mark != nil {
+		r.isHeading, r.depth, line = true, len(mark[1]), strings.TrimLeft(line, "# ")
 		r.source = plain(line)
 	}
 	cells := splitCells(r.cutMarker(line))
@@ -171,7 +179,7 @@ func (r *row) readCells(cells []string, columns []column, numbered bool) {
 		isNumber := r.hasColumns && bareNumber().MatchString(cell)
 		isFirst := r.title == "" && r.label == "" && kind != timeColumn && kind != lengthColumn
 		marker, _ := markup.CutMarker(cell + " ")
-		time := wholeTime().FindStringSubmatch(cell)
+		time := r.findTime(wholeTime(), cell)
 		switch {
 		case cell == "", cell == "—", cell == "–":
 		case minuteRange().MatchString(cell):
@@ -223,15 +231,37 @@ func isWording(match []string, s string) bool {
 // readTitle sets the title of r to s, without any label or times at its ends.
 func (r *row) readTitle(s string) {
 	s = r.cutMarker(s)
-	if match := leadingTime().FindStringSubmatch(s); match != nil && !isWording(match, s) {
+	if match := r.findTime(leadingTime(), s); match != nil && !isWording(match, s) {
 		r.read(match[1])
 		s = r.cutMarker(s[len(match[0]):])
 	}
 	for range 2 { // a period and a duration
-		if match := trailingTime().FindStringSubmatch(s); match != nil && match[0] != s {
+		if match := r.findTime(trailingTime(), s); match != nil && match[0] != s {
 			r.read(match[1] + match[2])
 			s = strings.TrimSuffix(s, match[0])
 		}
 	}
 	r.title = name.Normalize(s)
+}
+
+// findTime returns the submatches in s of a pattern for times. It returns nil if
+// there is no match, or if the match is a sum of money.
+func (r *row) findTime(pattern *regexp.Regexp, s string) []string {
+	match := pattern.FindStringSubmatch(s)
+	if r.hasPence && slices.ContainsFunc(match, pence().MatchString) {
+		return nil
+	}
+	return match
+}
+
+// isVietnamese reports whether text has as many accented words as only
+// Vietnamese has.
+func isVietnamese(text string) bool {
+	words, accented := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) }), 0
+	for _, word := range words {
+		if utf8.RuneCountInString(word) < len(word) {
+			accented++
+		}
+	}
+	return 4*accented > len(words)
 }

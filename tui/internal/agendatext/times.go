@@ -2,6 +2,7 @@ package agendatext
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -22,15 +23,18 @@ const (
 )
 
 var (
-	wholeTime    = lazy.Regexp(`(?i)^[(\[]?(?:approx\S* |about |khoảng )?(` + anyTime + `)[)\]]?:?$`)
-	wholePeriod  = lazy.Regexp(`(?i)^` + period + `$`)
-	wholeLength  = lazy.Regexp(`(?i)^` + length + `$`)
-	minuteRange  = lazy.Regexp(`(?i)^(\d{1,3})` + dash + `(\d{1,3})` + minutesUnit + `$`)
-	periodDash   = lazy.Regexp(`(?i)` + dash)
-	digits       = lazy.Regexp(`\d+`)
-	hoursPart    = lazy.Regexp(`(?i)^(\d+(?:[.,]\d+)?)\s*[htg]\D*(\d*)`)
-	leadingTime  = lazy.Regexp(`(?i)^[(\[]?(` + anyTime + `)[)\]]?(?:\s*[-–—:,]\s+|\s+)`)
-	trailingTime = lazy.Regexp(`(?i)(?:\s*[(\[]~?(` + anyTime + `)[)\]]|\s*[-–—:,]\s+(` + length + `))[.:]?$`)
+	wholeTime     = lazy.Regexp(`(?i)^[(\[]?(?:approx\S* |about |khoảng )?(` + anyTime + `)[)\]]?:?$`)
+	wholePeriod   = lazy.Regexp(`(?i)^` + period + `$`)
+	wholeLength   = lazy.Regexp(`(?i)^` + length + `$`)
+	minuteRange   = lazy.Regexp(`(?i)^(\d{1,3})` + dash + `(\d{1,3})` + minutesUnit + `$`)
+	periodDash    = lazy.Regexp(`(?i)` + dash)
+	pence         = lazy.Regexp(`(?i)^\d+\s*p$`)
+	dottedTime    = lazy.Regexp(`(?i)^([\s#|*•-]*)([01]?\d|2[0-3])\.([0-5]\d)([\s*|–-]|[ap]m|$)`)
+	leadingNumber = lazy.Regexp(`^[\s#|*•-]*(\d+)(?:[.)]?\s|\.\d\.?\s)`)
+	digits        = lazy.Regexp(`\d+`)
+	hoursPart     = lazy.Regexp(`(?i)^(\d+(?:[.,]\d+)?)\s*[htg]\D*(\d*)`)
+	leadingTime   = lazy.Regexp(`(?i)^[(\[]?(` + anyTime + `)[)\]]?(?:\s*[-–—:,]\s+|\s+)`)
+	trailingTime  = lazy.Regexp(`(?i)(?:\s*[(\[]~?(` + anyTime + `)[)\]]|\s*[-–—:,]\s+(` + length + `))[.:]?$`)
 )
 
 const hour, halfDay = 60, 12 * 60 // in minutes
@@ -170,3 +174,31 @@ func setMinutes(items []Item, rows []row) {
 		}
 	}
 }
+
+// hasDottedTimes reports whether numbers such as "7.15" at the start of lines
+// are times of day. They are labels if they count, as "2.01" and "2.02" do, or
+// if they belong to an item such as "7.".
+func hasDottedTimes(lines []string) bool {
+	var times, items []int
+	hasOtherTimes := false
+	for _, line := range lines {
+		if match := dottedTime().FindStringSubmatch(line); match != nil {
+			times = append(times, toInt(match[2])*hour+toInt(match[3]))
+		} else if match := leadingNumber().FindStringSubmatch(line); match != nil {
+			items = append(items, toInt(match[1]))
+		} else if match := leadingTime().FindStringSubmatch(strings.TrimLeft(line, "#*•- \t")); match != nil {
+			hasOtherTimes = hasOtherTimes || !wholeLength().MatchString(match[1])
+		}
+	}
+	for i, t := range times {
+		counts := t%hour == 1 || (i > 0 && t == times[i-1]+1)
+		countsWholes := i == 1 && times[0] == hour && t == 2*hour // "1.00", "2.00"
+		if counts || countsWholes || slices.Contains(items, t/hour) {
+			return false
+		}
+	}
+	return len(times) > 1 || hasOtherTimes
+}
+
+// colonTime rewrites a time such as "7.15" at the start of line as "7:15".
+func colonTime(line string) string { return dottedTime().ReplaceAllString(line, "$1$2:$3$4") }

@@ -369,6 +369,11 @@ func (b *Backend) RosterFiles() []string {
 	return slices.Sorted(maps.Keys(b.Rosters))
 }
 
+// ReadOutline returns the same as ReadText.
+func (b *Backend) ReadOutline(path string) (lines []string, dropped lang.Text, err error) {
+	return b.ReadText(path)
+}
+
 // ReadText simulates reading a file. It returns the lines that b.Reports holds
 // for the path, or [ErrDisk] if it has none.
 func (b *Backend) ReadText(path string) (lines []string, dropped lang.Text, err error) {

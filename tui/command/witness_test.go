@@ -13,8 +13,10 @@ import (
 
 	"thuky/data/export"
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
 )
 
 // A witness runs a random meeting from the keyboard, and keeps its own notes of
@@ -237,7 +239,9 @@ func (w *witness) voteOnMotion() {
 		}
 	}
 	m.carried = agree*2 > voters
-	w.Press("f5", m.text+" | "+m.mover, "ctrl+s")
+	w.Press("f5", m.text+" | "+m.mover)
+	w.chooseShowOfHands()
+	w.Press("ctrl+s")
 	if w.useF4 {
 		w.Press(typed, "f4", "enter")
 	} else {
@@ -245,6 +249,22 @@ func (w *witness) voteOnMotion() {
 	}
 	w.Press("esc", "esc")
 	w.motions = append(w.motions, m)
+}
+
+// chooseShowOfHands selects that method in the motion form. A write-up starts
+// with no method.
+func (w *witness) chooseShowOfHands() {
+	pressUntil := func(key string, want lang.Text) {
+		const maxPresses = 10
+		for i := 0; !strings.Contains(w.Screen(), want[lang.Vietnamese]); i++ {
+			w.Assert(i < maxPresses, "the form never shows %q", want[lang.Vietnamese])
+			w.Press(key)
+		}
+	}
+	if w.M().IsWrittenUp() {
+		pressUntil("tab", lang.Same("▸ "+text.MethodLabel[lang.Vietnamese]))
+		pressUntil("right", text.Methods[meeting.ShowOfHands])
+	}
 }
 
 func (w *witness) nominateCandidates() {

@@ -245,10 +245,9 @@ func (c *randomTeller) takeDetour() {
 		} else {
 			c.Press("5")
 		}
-	case 5:
-		c.pushUndo()
+	case 5: // the minutes, whose text is outside the undo stack
 		c.Find("ghi dien bien")
-		c.Fill("Kiểm phiếu, lần " + strconv.Itoa(len(c.undoStack)))
+		c.Press("Kiểm phiếu.", "esc", "5")
 	}
 }
 

@@ -112,10 +112,10 @@ func (d describer) roundOpenedDetails(b meeting.RoundOpened, before func() *meet
 			Written: b.Written + int(b.Principals(before(), meeting.ByPost)),
 			Proxies: int(b.Principals(before(), meeting.ByProxy)),
 		}
-		rule := text.FormatRule(d, *b.Rule)
+		rule := d.formatAppliedRule(b.ID, *b.Rule)
 		for _, part := range b.With {
 			part = part.InFull(before())
-			rule = ui.JoinParts(rule, d.formatCandidateNames(part.Candidates), text.FormatRule(d, *part.Rule))
+			rule = ui.JoinParts(rule, d.formatCandidateNames(part.Candidates), d.formatAppliedRule(part.ID, *part.Rule))
 		}
 		return ui.JoinParts(
 			d.formatLabelled(text.AmendedText, b.Reads),
@@ -125,6 +125,15 @@ func (d describer) roundOpenedDetails(b meeting.RoundOpened, before func() *meet
 			d.formatLabelled(text.Reason, b.Reason),
 		)
 	}}
+}
+
+// formatAppliedRule formats the rule with which a vote was opened. If postal or
+// proxy votes widened its majority, it gives the majority that applies.
+func (d describer) formatAppliedRule(round meeting.ID, rule meeting.Rule) string {
+	if r := d.current.Round(round); r != nil && r.Rule.Base != r.RuleAsOpened().Base {
+		rule.Base = r.Rule.Base
+	}
+	return text.FormatRule(d, rule)
 }
 
 // formatAnnouncedHeads formats an announcement of the organisation's leaders:

@@ -74,3 +74,29 @@ func TestDescribeAllEvents_EveryEventType(t *testing.T) {
 	}
 	golden.RequireEqual(t, out.String())
 }
+
+func TestDescribeAllEvents_ShowsWidenedMajority(t *testing.T) {
+	t.Parallel()
+	files, err := filepath.Glob("../../../../meeting/testdata/every-*.jsonl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	widened := 0
+	for _, file := range files {
+		m := loadRecord(t, file)
+		frame := widget.Frame{W: 80, H: 24, Theme: theme.New(theme.Dark, true, theme.TrueColour), Lang: lang.English}
+		for _, s := range describeAllEvents(&ui.Context{Frame: frame, Meeting: m}) {
+			opened, _ := s.Body.(meeting.RoundOpened)
+			if r := m.Round(opened.ID); r == nil || r.Rule.Base == r.RuleAsOpened().Base {
+				continue
+			}
+			widened++
+			if strings.Contains(s.full, "of the members present") {
+				t.Errorf("%s: %s", file, s.full)
+			}
+		}
+	}
+	if widened == 0 {
+		t.Error("no test record has a widened majority")
+	}
+}

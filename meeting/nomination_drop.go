@@ -7,7 +7,8 @@ import (
 
 // WinnersDropped takes people who have been elected to one office off the lists
 // for other offices, whether or not those lists are closed. They count as
-// withdrawn, and [NomineeRuled] can restore them.
+// withdrawn, and [NomineeRuled] can restore them. Voiding their election restores
+// them to each list that has not been voted on.
 type WinnersDropped struct {
 	Nominees []ListedNominee `json:"nominees"`
 }
@@ -79,6 +80,29 @@ func (b WinnersDropped) apply(m *Meeting, e Event) {
 		m.logNomineeListChange(t, WinnersDropped{[]ListedNominee{dropped}}, e)
 		if len(m.remainingCandidates(t)) == 0 { // someone else can now be nominated
 			m.reopenNominations(t, e)
+		}
+	}
+}
+
+// HoldsOtherPost reports whether the nominee n for the election t holds another
+// office now. It is false once that election is voided or the seat is declined.
+func (m *Meeting) HoldsOtherPost(t *Title, n *Nominee) bool {
+	return len(m.Holds(t, Candidate{n.ID, m.NomineeName(n), n.Unit})) > 0
+}
+
+// restoreDroppedNominees reverses [WinnersDropped] for each nominee who no longer
+// holds another office. It leaves alone a list that has been voted on.
+func (m *Meeting) restoreDroppedNominees() {
+	for _, t := range m.Titles {
+		for _, n := range t.Nominees {
+			if !n.TookOtherPost || m.LastRound(t) != nil || m.HoldsOtherPost(t, n) {
+				continue
+			}
+			n.Standing, n.Reason, n.TookOtherPost = Eligible, "", false
+			t.Course = filter(t.Course, func(change ListChange) bool {
+				dropped, ok := change.Body.(WinnersDropped)
+				return !ok || dropped.Nominees[0].Nominee != n.ID
+			})
 		}
 	}
 }

@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -67,5 +68,29 @@ func TestResultStated_RefusesWhatCannotHaveHappened(t *testing.T) {
 	r.do(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6"}})
 	if winners := r.m.Winners(r.m.Title("deputy")); !slices.Equal(Names(winners), []string{r.m.Unit("u2").Name}) {
 		t.Errorf("the winners are %v", winners)
+	}
+}
+
+func TestRoundVoided_RestoresDroppedWinner(t *testing.T) {
+	for _, votedOn := range []bool{false, true} {
+		r := newHarness(t)
+		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
+		r.electNomineeForTwoOffices()
+		r.do(r.m.DropWinnersOf(r.m.Title("head")))
+		elect := ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6"}}
+		if votedOn {
+			r.do(elect, RoundVoided{Round: "r8", Reason: "Nhầm"})
+		} else {
+			r.do(RoundVoided{Round: "r8", Reason: "Nhầm"}, elect)
+		}
+		if restored := indexByID(r.m.Candidates(r.m.Title("deputy")), "n8") >= 0; restored == votedOn {
+			t.Errorf("voted on: %t, restored: %t", votedOn, restored)
+		}
+		minutes := DumpPapers(r.m)["minutes"]
+		explains := strings.Contains(minutes, "kết quả ấy nay không còn hiệu lực")
+		if strings.Contains(minutes, "chức danh khác") || explains != votedOn {
+			t.Errorf("voted on: %t, minutes: %s", votedOn, minutes)
+		}
+		r.checkConsistent()
 	}
 }

@@ -158,16 +158,23 @@ func (w *writer) nomineeRemarks(r *meeting.Round) string {
 	if t == nil || w.firstRound(t) != r {
 		return ""
 	}
-	var seconded, dropped []string
+	var seconded, dropped, droppedInVain []string
 	for _, n := range t.Nominees {
 		if n.Seconded {
 			seconded = append(seconded, w.briefMention(w.m.NomineeName(n)))
 		}
-		if n.TookOtherPost {
+		switch {
+		case n.TookOtherPost && w.m.HoldsOtherPost(t, n):
 			dropped = append(dropped, w.m.NomineeName(n))
+		case n.TookOtherPost:
+			droppedInVain = append(droppedInVain, w.m.NomineeName(n))
 		}
 	}
-	return strings.TrimSpace(w.sentenceAboutNames(seconded,
+	lapsed := lang.Text{
+		"%s được đưa ra khỏi danh sách do một kết quả bầu trước đó; kết quả ấy nay không còn hiệu lực.",
+		"%s had left the list because of an earlier election result, which no longer stands.",
+	}
+	remarks := strings.TrimSpace(w.sentenceAboutNames(seconded,
 		lang.Text{"Việc đề cử %s đã có người đề xuất và người tán thành.", "%s was proposed and seconded."},
 		lang.Text{"Việc đề cử %s đã có người đề xuất và người tán thành.", "%s were proposed and seconded."},
 	) + " " + w.sentenceAboutNames(dropped,
@@ -180,6 +187,7 @@ func (w *writer) nomineeRemarks(r *meeting.Round) string {
 			"%s had taken other posts and left the list.",
 		},
 	))
+	return strings.TrimSpace(remarks + " " + w.sentenceAboutNames(droppedInVain, lapsed, lapsed))
 }
 
 // sentenceAboutNames formats the sentence for one name or for several. It returns

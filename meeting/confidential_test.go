@@ -300,3 +300,21 @@ func TestPublic_AllowsPublicRulingOnPrivateNominee(t *testing.T) {
 		t.Errorf("the minutes have the marker: %s", minutes)
 	}
 }
+
+func TestPublic_HidesSecondingInClosedSession(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
+	title := r.m.Titles[0].ID
+	r.do(UnitsMarked{Units: idsOf(r.m.Units), Status: Present}, ItemBegun{"i1"},
+		Nominated{title, NewNominee{ID: "n1", Name: "An"}}, Nominated{title, NewNominee{ID: "n2", Name: "Bình"}},
+		SecondingNoted{Title: title, Nominee: "n1", Seconded: true},
+		ItemBegun{"i2"}, ConfidentialitySet{Item: "i2", Confidential: true},
+		SecondingNoted{Title: title, Nominee: "n2", Seconded: true},
+		ItemBegun{"i3"}, NominationsClosed{title}, RoundOpened{ID: "r1", Title: title})
+	if public := r.m.Public().Title(title).Nominees; !public[0].Seconded || public[1].Seconded {
+		t.Errorf("the public list has %+v and %+v", public[0], public[1])
+	}
+	if !r.m.Title(title).Nominees[1].Seconded {
+		t.Error("the record has lost the seconding")
+	}
+}

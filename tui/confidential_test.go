@@ -195,3 +195,50 @@ func TestClosedSession_NextMeetingReportsWhatIsLeftBehind(t *testing.T) {
 	s.Press("ctrl+s")
 	s.Want("Confidential business is not carried over")
 }
+
+func TestClosedSession_AsksBeforeMovingOut(t *testing.T) {
+	toText := func(s *story.Story) { s.Press("space", "ctrl+f", "zqx ghi", "esc") }
+	for name, move := range map[string]func(*story.Story){
+		"outdent":   func(s *story.Story) { s.Press("end", "up", "ctrl+left") },
+		"paragraph": func(s *story.Story) { toText(s); s.Press("ctrl+up") },
+		"entry":     func(s *story.Story) { toText(s); s.Press("ctrl+e", "Move to", "enter", "enter") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			for answer, published := range map[string]bool{"esc": false, "enter": true} {
+				s := story.OpenIn(t, lang.English, afterClosedSession())
+				move(s)
+				s.Want(text.MoveOutAsk[lang.English])
+				s.Press(answer, "esc")
+				s.Assert(hasMarker(fmt.Sprint(paper.Minutes(s.M()))) == published, "wrong minutes after %s", answer)
+			}
+		})
+	}
+}
+
+func TestClosedSession_CarriedOverOmitsSubItems(t *testing.T) {
+	public := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "p", Name: "Parking", Part: meeting.Other}}
+	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Part: meeting.Other}, Before: "sub"}
+	s := story.OpenIn(t, lang.English, append(afterClosedSession(), public, secret, meeting.Closed{}))
+	s.Assert(len(s.M().Deferred()) == 2, "%d items are deferred", len(s.M().Deferred()))
+	s.Find("next meeting")
+	s.Press("ctrl+s")
+	s.Resize(160, 40)
+	s.Want("Carried over: Parking.")
+	s.Assert(!hasMarker(s.View().Content), "the summary names the confidential sub-item")
+}
+
+func TestClosedSession_AsksBeforePastedAgendaPublishesSubItem(t *testing.T) {
+	agendas := map[string]bool{"1. Staff\n2. zqx\n3. Close": true, "1. Staff\n1.1 zqx\n2. Close": false}
+	for agenda, asks := range agendas {
+		items := []meeting.NewItem{
+			{ID: "a", Name: "Staff", Part: meeting.Other}, {ID: "b", Name: "zqx", Part: meeting.Other},
+		}
+		s := story.OpenIn(t, lang.English, append(story.Created(5), meeting.AgendaPlanned{Items: items},
+			meeting.OutlineSet{Items: []meeting.OutlineItem{{Item: "a", Level: 1}, {Item: "b", Level: 2}}},
+			meeting.ConfidentialitySet{Item: "a", Confidential: true})).Press("1")
+		s.Paste(agenda)
+		s.Press("enter")
+		asked := strings.Contains(s.View().Content, text.MoveOutAsk[lang.English])
+		s.Assert(asked == asks && (len(s.M().Items) == 2) == asks, "asked about %q: %t", agenda, asked)
+	}
+}

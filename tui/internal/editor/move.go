@@ -31,20 +31,38 @@ func (b *Buffer) Move(by int) error {
 	return nil
 }
 
-// moveToAdjacentSection moves a range of rows to the end of the previous
-// section or the start of the next. It never moves rows into or out of the
-// annexes, because each text there is a separate document with a title.
-func (b *Buffer) moveToAdjacentSection(from, to, by int) error {
-	start, end := b.sectionRange(from)
-	neighbour := end
+// MoveTarget returns the section that would have the cursor after [Buffer.Move].
+func (b *Buffer) MoveTarget(by int) meeting.SectionID {
+	from, to := b.unitRange(b.cursor.row)
+	first, last := b.bodyRange(from)
+	staysInside := (by < 0 && from > first) || (by > 0 && to < last)
+	if section, _, ok := b.adjacentSection(from, by); ok && !staysInside && !b.rows[from].isHeading() {
+		return section
+	}
+	return b.rows[from].section
+}
+
+// adjacentSection returns the section before or after that of the row at index,
+// and its nearest row. It reports false if there is none, or if either section is
+// the annexes.
+func (b *Buffer) adjacentSection(index, by int) (section meeting.SectionID, neighbour int, ok bool) {
+	start, neighbour := b.sectionRange(index)
 	if by < 0 {
 		neighbour = start - 1
 	}
 	if neighbour < 0 || neighbour == len(b.rows) {
-		return text.ErrEdge
+		return "", 0, false
 	}
-	section := b.rows[neighbour].section
-	if section == meeting.AnnexSection || b.rows[from].section == meeting.AnnexSection {
+	section = b.rows[neighbour].section
+	return section, neighbour, section != meeting.AnnexSection && b.rows[index].section != meeting.AnnexSection
+}
+
+// moveToAdjacentSection moves a range of rows to the end of the previous
+// section or the start of the next. It never moves rows into or out of the
+// annexes, because each text there is a separate document with a title.
+func (b *Buffer) moveToAdjacentSection(from, to, by int) error {
+	section, neighbour, ok := b.adjacentSection(from, by)
+	if !ok {
 		return text.ErrEdge
 	}
 	target, last := b.bodyRange(neighbour)

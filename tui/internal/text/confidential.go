@@ -16,6 +16,11 @@ var (
 		"Mọi điều ghi trong nội dung này sẽ có trong biên bản, các văn bản khác và màn hình phòng họp.",
 		"Everything under this item will appear in the minutes, the other documents and the room view.",
 	}
+	MoveOutAsk  = lang.Text{"Đưa ra khỏi nội dung họp kín?", "Move out of the confidential item?"}
+	MoveOutLine = lang.Text{
+		"Phần được chuyển ra sẽ có trong biên bản công khai, các văn bản khác và màn hình phòng họp.",
+		"Whatever leaves the item will appear in the public minutes, the other documents and the room view.",
+	}
 	ConfidentialEndYes = lang.Text{"công khai", "make public"}
 	GroundLabel        = lang.Text{"Lý do họp kín", "Reason"}
 	GroundHint         = lang.Text{

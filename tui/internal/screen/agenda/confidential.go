@@ -47,3 +47,21 @@ func closedSessionForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		return meeting.ConfidentialitySet{Item: it.ID, Confidential: true, ClosedSession: typed}, nil
 	}, ui.Notify{Text: c.T(text.ConfidentialSaved)})
 }
+
+// publishesSubItem reports whether an item that is confidential in m would be
+// public in the given outline.
+func publishesSubItem(m *meeting.Meeting, outline []meeting.OutlineItem) bool {
+	closedLevel := 0 // the level of the confidential item that is being passed; 0 if none
+	for _, o := range outline {
+		if closedLevel > 0 && o.Level > closedLevel {
+			continue
+		}
+		closedLevel = 0
+		if _, confidential := m.ClosedSession(o.Item); confidential {
+			closedLevel = o.Level
+		} else if m.ConfidentialItem(o.Item) != nil {
+			return true
+		}
+	}
+	return false
+}

@@ -31,11 +31,17 @@ func outlineActions(c *ui.Context, it *meeting.Item) []ui.Action {
 		}
 		return action
 	}
+	outdented := m.OutdentItem(it)
+	outdent := arrow("left", text.ItemOutdent, outdented)
+	if publishesSubItem(m, outdented.Items) {
+		outdent.RecordsAtOnce = false
+		outdent.Do = func() request.Request { return c.ConfirmPublishing(ui.Record{Body: outdented}) }
+	}
 	return append([]ui.Action{
 		move("up", text.MoveUp, m.MoveItemUp(it), siblings[0]),
 		move("down", text.MoveDown, m.MoveItemDown(it), siblings[len(siblings)-1]),
 		arrow("right", text.ItemIndent, m.IndentItem(it)),
-		arrow("left", text.ItemOutdent, m.OutdentItem(it)),
+		outdent,
 		addSubItemAction(c, it),
 	}, numberingActions(c)...)
 }

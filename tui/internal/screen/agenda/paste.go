@@ -88,7 +88,8 @@ func (p *pastePreview) Update(f widget.Frame, msg tea.Msg) (bool, request.Reques
 }
 
 // replaceAgenda returns a function that records an agenda in the open meeting.
-// It asks before it drops an item that has text or motions.
+// It asks before it drops an item that has text or motions, or publishes a
+// confidential sub-item.
 func replaceAgenda(c *ui.Context) AcceptFunc {
 	return func(agenda agendatext.Agenda) (request.Request, error) {
 		bodies, dropped := Replacement(c.Meeting, agenda, c.NewID)
@@ -99,8 +100,28 @@ func replaceAgenda(c *ui.Context) AcceptFunc {
 		if err != nil {
 			return nil, err
 		}
-		return confirmItemRemoval(c, dropped, record), nil
+		replace := confirmItemRemoval(c, dropped, record)
+		if publishesSubItem(c.Meeting, replacedOutline(bodies, agenda)) {
+			return c.ConfirmPublishing(replace), nil
+		}
+		return replace, nil
 	}
+}
+
+// replacedOutline returns the outline that results from bodies, which
+// [Replacement] returned for agenda. It returns nil if they change only text.
+func replacedOutline(bodies []meeting.Body, agenda agendatext.Agenda) (outline []meeting.OutlineItem) {
+	for _, body := range bodies {
+		switch b := body.(type) {
+		case meeting.OutlineSet:
+			return b.Items
+		case meeting.AgendaPlanned:
+			for i, it := range b.Items {
+				outline = append(outline, meeting.OutlineItem{Item: it.ID, Level: agenda.Items[i].Level})
+			}
+		}
+	}
+	return outline
 }
 
 // Replacement returns the event payloads that give m the agenda, and the items

@@ -25,10 +25,13 @@ func (e *Editor) input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool
 	if e.find != nil {
 		return e.findInput(c, msg)
 	}
+	key, _ := msg.(tea.KeyPressMsg)
+	if by := map[string]int{"ctrl+up": -1, "ctrl+down": 1}[key.String()]; by != 0 && e.movePublishes(c, by) {
+		return e.move(c, by), true
+	}
 	if result, used := e.buffer.Update(c.Frame, msg); used {
 		return result, true
 	}
-	key, _ := msg.(tea.KeyPressMsg)
 	if key.String() == "ctrl+b" { // users of Word expect bold
 		return ui.Warn{Text: c.T(text.NextStepNotBold)}, false
 	}
@@ -56,7 +59,7 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 		stop, vote.MotionAction(c), e.entryMenuAction(c), e.assignWorkAction(c),
 		{Keys: []string{"ctrl+o"}, Name: text.IncludeFile, Do: func() request.Request { return e.chooseFile(c) }},
 	}, e.bufferActions(c), []ui.Action{
-		e.moveAction("ctrl+up", text.EditorMoveUp, -1), e.moveAction("ctrl+down", text.EditorMoveDown, 1),
+		e.moveAction(c, "ctrl+up", text.EditorMoveUp, -1), e.moveAction(c, "ctrl+down", text.EditorMoveDown, 1),
 		{Name: text.AnnexAdd, Do: call(func() { e.buffer.AddAnnex([]string{""}) })},
 		join, e.externalEditorAction(c), speakers.AddLateSpeech(c, e.buffer.CursorEntry().Section.Item()),
 		keyHelp(text.EditorLevel, "tab", "shift+tab"), keyHelp(text.EditorSelect, "shift+←→↑↓"),
@@ -96,10 +99,30 @@ func keyHelp(name lang.Text, keys ...string) ui.Action {
 	return ui.Action{Keys: keys, Name: name, HideFromHelp: true, Do: call(func() {})}
 }
 
-func (e *Editor) moveAction(key string, name lang.Text, by int) ui.Action {
-	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
+func (e *Editor) moveAction(c *ui.Context, key string, name lang.Text, by int) ui.Action {
+	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request { return e.move(c, by) }}
+}
+
+// move moves the paragraph under the cursor: down for 1, and up for -1. It asks
+// first if that would publish the paragraph.
+func (e *Editor) move(c *ui.Context, by int) request.Request {
+	if !e.movePublishes(c, by) {
 		return request.Error{Err: e.buffer.Move(by)}
-	}}
+	}
+	move := ui.WithContext(func(*ui.Context) request.Request { return request.Error{Err: e.buffer.Move(by)} })
+	return c.ConfirmPublishing(request.Batch{move, e.saveLater(nil)})
+}
+
+// movePublishes reports whether moving the paragraph under the cursor would take it
+// from a confidential item to a public section.
+func (e *Editor) movePublishes(c *ui.Context, by int) bool {
+	return publishes(c.Meeting, e.buffer.CursorEntry().Section, e.buffer.MoveTarget(by))
+}
+
+// publishes reports whether the section from is confidential and the section to is
+// public.
+func publishes(m *meeting.Meeting, from, to meeting.SectionID) bool {
+	return m.ConfidentialItem(from.Item()) != nil && m.ConfidentialItem(to.Item()) == nil
 }
 
 // bufferActions returns the editor's commands that can run without saving the

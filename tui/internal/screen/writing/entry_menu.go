@@ -98,7 +98,12 @@ func (e *Editor) sectionPicker(c *ui.Context, from meeting.SectionID) dialog.Dia
 		if s.Item != nil {
 			label = s.Item.Heading()
 		}
-		options = append(options, e.changeOption(label, func() { e.buffer.MoveEntryTo(s.ID) }))
+		option := e.changeOption(label, func() { e.buffer.MoveEntryTo(s.ID) })
+		if publishes(c.Meeting, from, s.ID) {
+			move := option.Result
+			option.Result = ui.WithContext(func(c *ui.Context) request.Request { return c.ConfirmPublishing(move) })
+		}
+		options = append(options, option)
 	}
 	return dialog.NewPick(c.T(text.EntryMove), options, nil)
 }

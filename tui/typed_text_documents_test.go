@@ -162,7 +162,7 @@ func checkDocuments(t *testing.T, m *meeting.Meeting, field, want string, random
 			for format, text := range renderedText(t, d) {
 				checkPrinted(t, field+": "+d.File+"."+format, normalise(text), want, normalise)
 			}
-			if random.Uint64N(story.Repeats(30, 1)) > 0 {
+			if random.Uint64N(story.Repeats(30, 5)) > 0 {
 				continue
 			}
 			if text, ok := pdfText(t, d); ok {

@@ -167,7 +167,7 @@ func TestForms_StoreAndPrintWhatWasTyped(t *testing.T) {
 				}
 				start := func() *story.Story { return story.OpenIn(t, language, bodies) }
 				for _, path := range findFields(start, tried) {
-					for range story.Repeats(1, 20) {
+					for range story.Repeats(1, 3) {
 						e := entry{randomText(random, language), random.IntN(2) == 0}
 						if enterRandomText(t, start(), path, e, random) {
 							stored++

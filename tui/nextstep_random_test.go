@@ -10,7 +10,9 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/story"
@@ -49,6 +51,8 @@ func (p *fuzzer) followNextSteps() {
 	// In a form, try F4, then a digit and Enter, and then give up.
 	inForm := map[string]string{"f4": "1", "1": "enter", "enter": "esc"}
 	awaitsVote := func() bool { return p.showsText(text.AskWait) || p.showsText(text.RollWait) }
+	prompt := ballot.Of(tally.Default(tally.Valid)).Entry().Prompt // all that the strip shows
+	awaitsMarks := func() bool { return p.showsText(text.PaperNext) || p.showsText(prompt) }
 	chosen, lastKey, idlePresses := 0, "", 0
 	for len(p.trail) < 1000 {
 		m := p.Backend.Replay(p.T, story.MeetingID)
@@ -60,7 +64,7 @@ func (p *fuzzer) followNextSteps() {
 		switch before.(type) {
 		case nil:
 			switch {
-			case p.showsText(text.PaperNext) && lastKey != "space": // a paper is marked before it is entered
+			case awaitsMarks() && lastKey != "space": // a paper is marked before it is entered
 				key = "space"
 			case awaitsVote():
 				key = "enter"
@@ -121,6 +125,9 @@ func TestNextStep_ReachesDocumentsFromAnyState(t *testing.T) {
 				p.trail = nil
 				if p.Ended() || p.App.NextStepText() == "" {
 					p.Restart(func(o *tui.Options) { o.MeetingID = story.MeetingID })
+				}
+				if choice, covered := p.App.RoomState(); covered && choice.ForceSlide { // the slide ignores other keys
+					p.sendAndCheck(teatest.Key("f12"))
 				}
 				p.followNextSteps()
 			})

@@ -111,6 +111,9 @@ func TestWriteUp_ScreensShowOnlyGivenTimes(t *testing.T) {
 				if len(s.App.Dialogs()) == 0 {
 					s.Press(strconv.Itoa(1 + random.IntN(7)))
 				}
+				if !s.M().IsWrittenUp() { // the write-up itself was undone
+					break
+				}
 				picture, _ := s.App.RoomPicture()
 				shown := strings.Join(append(s.LinesAtSize(120, 60), picture.Clock, picture.Footer.Time), "\n")
 				s.Assert(!forbidden.MatchString(shown), "%s shows %q in\n%s", name, forbidden.FindString(shown), shown)

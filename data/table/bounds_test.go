@@ -77,7 +77,7 @@ func TestRead_BoundsTimeAndMemory(t *testing.T) {
 		{"a long cell", []byte("Đơn vị\n" + strings.Repeat("a", 16_000_000)), data.ErrInput},
 		{"quotes", []byte("Đơn vị\n\"" + strings.Repeat(`""`, 8_000_000)), data.ErrInput},
 		{"open quotes", []byte("Đơn vị\n" + strings.Repeat("\"\n", 7_999_999)), data.ErrInput},
-		{"letters of an unknown encoding", []byte(strings.Repeat("N\xcf\xf0i Fran\xe7ois\n", 1_200_000)), data.ErrUndetected},
+		{"letters of an unknown encoding", []byte(strings.Repeat("N\xcf\xf0\xf0 Fran\xe7ois\n", 1_200_000)), data.ErrUndetected},
 		{"many sheets of blanks", workbookWithSheets(t, 60, rows(200, `<c r="XFD#" t="str"><v> </v></c>`)), nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {

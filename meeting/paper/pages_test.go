@@ -37,7 +37,8 @@ func findPageFlaws(d paper.Document, pages []string) (found []string) {
 	unsigned.Signatures, unsigned.Receivers = nil, nil
 	last := pages[len(pages)-1]
 	signatureLength := len(removeSpaces(export.Text(d))) - len(removeSpaces(export.Text(unsigned)))
-	if len(removeSpaces(last)) <= signatureLength {
+	endsWithSignatures := len(d.Annexes) == 0
+	if endsWithSignatures && len(removeSpaces(last)) <= signatureLength {
 		found = append(found, "the last page has only: "+last)
 	}
 	for _, page := range pages {

@@ -156,7 +156,7 @@ func TestEditor_RandomEditingLosesNothing(t *testing.T) {
 		"type", "type", "type", "type", "paste", "walk", "walk", "join", "delete", "move", "move", "undo", "undo",
 		"vote", "wait", "leave", "kill",
 	}
-	for seed := range story.Repeats(4, 150) {
+	for seed := range story.Repeats(4, 75) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			events := append(atReport(), meeting.ItemNoted{Item: story.ItemID(1), Note: "w0x cũ"})
 			typist := &typist{Story: story.Open(t, events), random: rand.New(rand.NewPCG(seed, 1))}

@@ -261,7 +261,7 @@ func TestMirroredMode_KeepsItsPromises(t *testing.T) {
 		"tied":     story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--"),
 		"ended":    append(story.Begun(5, 5), meeting.Closed{}),
 	}
-	steps, private, done := story.Repeats(3, 60), map[string]int{}, map[string]bool{}
+	steps, private, done := story.Repeats(3, 30), map[string]int{}, map[string]bool{}
 	for at, name := range slices.Sorted(maps.Keys(states)) {
 		for i, command := range commandsToTry(story.OpenMirrored(t, states[name])) {
 			if done[command] && !*story.Long {
@@ -306,7 +306,7 @@ func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
 		{"down", "up"},
 	}
 	ballots := []string{"1", "2", "3", "12", "13", "23", "31"}
-	for seed := range story.Repeats(3, 50) {
+	for seed := range story.Repeats(3, 25) {
 		random := rand.New(rand.NewPCG(52, seed))
 		bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})

@@ -9,7 +9,6 @@ import (
 	_ "thuky/data/etcd"
 	"thuky/data/etcd/etcdtest"
 	"thuky/data/fixture"
-	"thuky/meeting/tally"
 )
 
 // startOnNewMachine starts the program with an empty data folder, as on another
@@ -100,15 +99,4 @@ func TestCluster_TwoMachinesCountWhileServersFail(t *testing.T) {
 			t.Errorf("typed   %s\ncounted %s", strings.Join(typed, " "), strings.Join(counted, " "))
 		}
 	}
-}
-
-// agreedNumbers returns the numbers of the candidates that marks votes for, in
-// the format of pile.
-func agreedNumbers(marks tally.Marks) (names string) {
-	for i, mark := range marks {
-		if mark == tally.Agree {
-			names += string(rune('1' + i))
-		}
-	}
-	return names
 }

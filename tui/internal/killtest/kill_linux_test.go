@@ -16,6 +16,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
 )
 
@@ -314,4 +315,15 @@ func (c *countFixture) verifiedRound() *meeting.Round {
 // showsRunningItem reports whether the footer of screen shows item as running.
 func showsRunningItem(screen, item string) bool {
 	return regexp.MustCompile(`▶ \d+ · ` + regexp.QuoteMeta(item)).MatchString(screen)
+}
+
+// agreedNumbers returns the numbers of the candidates that marks votes for, in
+// the format of pile.
+func agreedNumbers(marks tally.Marks) (names string) {
+	for i, mark := range marks {
+		if mark == tally.Agree {
+			names += string(rune('1' + i))
+		}
+	}
+	return names
 }

@@ -48,7 +48,7 @@ func (m *Meeting) GuestsAttending() []Guest {
 	return filter(m.Guests, func(g Guest) bool { return m.participation[g.ID].Channel != ByApology })
 }
 
-// PersonParticipation says how the member or guest with the given ID takes
+// PersonParticipation records how the member or guest with the given ID takes
 // part.
 type PersonParticipation struct {
 	ID ID `json:"id"`

@@ -18,7 +18,8 @@ const (
 	WithProxies QuorumBasis = "proxy"      // those present, and the principals of proxies
 	WithPost    QuorumBasis = "proxy-post" // also those who vote by post
 
-	// VotesCast gives each counted vote its own quorum. The meeting has none.
+	// VotesCast judges the quorum separately for each counted vote, by the
+	// number of votes cast. The meeting as a whole needs no quorum.
 	VotesCast QuorumBasis = "votes-cast"
 )
 

@@ -20,9 +20,9 @@ import (
 // The secretary's own screens need all of it, so this file hides them whenever
 // others can see her terminal.
 //
-// The control strip is hidden by what it is about: the running item, the selected
-// row or the next step. Dialogs and messages may also quote other
-// rows, so their text is searched for the confidential texts as well.
+// The control strip is hidden if its subject is confidential. The subject is the
+// running item, the selected row or the next step. Dialogs and messages may quote
+// other rows, so they are also searched for confidential text.
 
 // secrecy holds what App needs to hide the content of confidential items.
 type secrecy struct {

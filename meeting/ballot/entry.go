@@ -18,8 +18,8 @@ type Choice struct {
 	Tone         Tone
 }
 
-// Tone says whether a choice is good for a candidate. Screens show it by
-// colour.
+// Tone classifies a choice by whether it favours the candidate. Screens use it
+// to choose a colour.
 type Tone int
 
 // The tones of a choice.

@@ -161,7 +161,8 @@ func parseStrikeVotes(typed string, valid int) (tally.Votes, error) {
 	return v, nil
 }
 
-// Result has a column for unmarked names only if the totals contain some.
+// Result returns the figures of v as a table. It includes a column for unmarked
+// names only if the totals contain some.
 func (strike) Result(w Wording, v tally.Verdict) Result {
 	remark := func(n tally.NameResult) string {
 		if n.None > 0 {

@@ -211,5 +211,5 @@ func (c Column) isUnexplained() bool {
 	return !c.recognised && c.Field == Ignored && c.skipReason == ""
 }
 
-// infer gives c the meaning f on the evidence of its cells.
+// infer sets the field of c to f, and marks it as inferred from the cells.
 func (c *Column) infer(f Field) { c.Field, c.Inferred = f, true }

@@ -43,8 +43,7 @@ const (
 	textColumn
 )
 
-// columnHeadings has the pattern of each column's headings, in the form that
-// name.Search returns.
+// columnHeadings matches a column heading that name.Search has normalised.
 var columnHeadings = lazy.Regexp(`^(?:(no|nr|number|item no|ref|s?tt|so tt)|` +
 	`(time|times|start|start time|end|when|thoi gian|gio)|(min|mins|minutes|duration|length|thoi luong|so phut)|` +
 	`(items?|agenda|agenda items?|topics?|subject|title|business|session|activity|what|noi dung.*|chuong trinh)|` +
@@ -166,9 +165,9 @@ func (r *row) cutMarker(s string) string {
 	return rest
 }
 
-// readCells fills r from the cells of a line. A cell's content says what it is,
-// unless its column does. A bare number at the start is the item's number if
-// numbered is true, and otherwise its minutes.
+// readCells fills r from the cells of a line. A cell in a column without a
+// known meaning is classified by its content. A bare number at the start is the
+// item's number if numbered is true, and otherwise its duration in minutes.
 func (r *row) readCells(cells []string, columns []column, numbered bool) {
 	r.hasColumns = len(cells) > 1
 	for i, cell := range cells {

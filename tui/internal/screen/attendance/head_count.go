@@ -12,7 +12,7 @@ import (
 )
 
 // HeadCountForm returns a form for the attendance of a meeting whose member list
-// is partial or empty, and for what its quorum counts.
+// is partial or empty, and for the group that its quorum counts.
 func HeadCountForm(c *ui.Context) dialog.Dialog {
 	questions := HeadCountQuestions(c.Frame, c.Meeting.HeadCount(), c.Meeting.Info.QuorumRule())
 	return c.NewForm(text.Capitalise(c.T(text.HeadCountName)), ui.Fields(questions),

@@ -1,0 +1,71 @@
+package text
+
+import (
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+)
+
+// Texts for entering ballot papers one by one.
+var (
+	AskExtra = lang.Text{
+		"Đã đủ %v phiếu phát ra. Vẫn ghi phiếu số %v?",
+		"All %v ballot papers issued have been entered. Enter ballot paper %v anyway?",
+	}
+	IssueEdit        = lang.Text{"nhập số phiếu phát ra", "enter ballot papers issued"}
+	IssuedLabel      = lang.Text{"Số phiếu phát ra", "Ballot papers issued"}
+	IssuedHint       = lang.Text{"%d đơn vị tham gia bỏ phiếu.", "Members voting: %d."}
+	PaperSeal        = lang.Text{"ghi phiếu", "record ballot paper"}
+	PaperCorrect     = lang.Text{"sửa phiếu", "correct ballot paper"}
+	PaperCorrectHint = lang.Text{"Bản ghi cũ của phiếu vẫn được lưu.", "The original entry stays in the history."}
+	MarkAgree        = lang.Text{"đồng ý", "in favour"}
+	MarkDisagree     = ballot.AgainstLabel
+	MarkNone         = lang.Text{"không đánh dấu", "no mark"}
+	PaperSpoil       = lang.Text{"phiếu không hợp lệ", "mark as invalid"}
+	PaperUnspoil     = lang.Text{"phiếu hợp lệ trở lại", "mark as valid"}
+	PaperUnmark      = lang.Text{"dấu phiếu %d", "marks on ballot paper %d"}
+	PaperBack        = lang.Text{"phiếu trước", "previous ballot paper"}
+	PaperOn          = lang.Text{"phiếu sau", "next ballot paper"}
+	PaperReturn      = lang.Text{"về phiếu đang nhập", "back to the current ballot paper"}
+	DeclareTeller    = lang.Text{
+		"%s nhập phiếu ở máy khác. Hãy hỏi xem đã nhập xong chưa.",
+		"%s is counting on another device. Check that they have finished.",
+	}
+	PaperElsewhere = lang.Text{"%s nhập phiếu ở máy khác", "%s is counting on another device"}
+	CountHere      = lang.Text{"nhập phiếu ở máy này", "count on this computer"}
+	PaperAnew      = lang.Text{"Đánh dấu lại phiếu này từ đầu.", "Enter this ballot paper again."}
+	PaperNext      = lang.Text{"Đang nhập phiếu số %d", "Ballot paper %d"}
+	PaperAgain     = lang.Text{"Xem lại phiếu số %d", "Reviewing ballot paper %d"}
+	PileLine       = lang.Text{
+		"phát ra %d · thu về %d · hợp lệ %d · không hợp lệ %d", "issued %d · returned %d · valid %d · invalid %d",
+	}
+	PaperInvalid = lang.Text{"không hợp lệ: %s", "invalid: %s"}
+	SealedNote   = lang.Text{"Số phiếu được giấu đến khi công bố.", "Totals stay hidden until declared."}
+	PaperAll     = lang.Text{
+		"Đã nhập đủ %d phiếu. Nhấn Enter để xem kết quả.",
+		"Entered all %d ballot paper(s). Press Enter for the result.",
+	}
+)
+
+// Texts for entering the tellers' totals.
+var (
+	TotalsEnter        = lang.Text{"nhập số liệu", "enter the votes"}
+	ReturnedLabel      = lang.Text{"Số phiếu thu về", "Ballot papers returned"}
+	InvalidLabel       = lang.Text{"Số phiếu không hợp lệ", "Invalid ballot papers"}
+	InvalidReasons     = lang.Text{"Lý do không hợp lệ", "Reasons"}
+	InvalidReasonsHint = lang.Text{
+		"Như: rách 2; gạch xóa 1. Ghi vào biên bản kiểm phiếu.",
+		"Such as “torn 2; unclear 1”. Appears in the tellers' report.",
+	}
+	BlankPapers     = lang.Text{"Số phiếu trắng", "Blank ballot papers"}
+	BlankPapersHint = lang.Text{
+		"Trong số phiếu hợp lệ, không đánh dấu tên nào.", "Valid ballot papers with no marks.",
+	}
+)
+
+// SpoilReasons lists the usual reasons why tellers rule a ballot paper invalid.
+var SpoilReasons = []lang.Text{
+	{"không do Tổ kiểm phiếu phát ra", "not issued by the tellers"},
+	{"bị rách", "torn"},
+	{"gạch xóa, không rõ ý kiến", "unclear"},
+	{"ghi thêm tên ngoài danh sách", "other names written in"},
+}

@@ -44,7 +44,7 @@ type partInfo struct {
 	preliminary bool // precedes the main business; carried-over items go after it
 	election    bool // left off the next agenda if no seats remain to be filled
 	hasSteps    bool // an item of this type has business of its own, such as a vote
-	addedLater  bool // newer than the first record format; see eventKindForItemTypes
+	addedLater  bool // newer than the first record format; see feature
 
 	// relevantTo reports whether a meeting has this type of business even
 	// without an agenda item for it. It is set only for types that few
@@ -205,32 +205,6 @@ func PartOf(item string) Part {
 		}
 	}
 	return found
-}
-
-// eventKindForItemTypes returns the name under which an event that contains the
-// given agenda items is stored. It extends the basic name with each item type
-// that is newer than the first record format, as in "item-inserted/1/lunch".
-// The longer name acts as a new version of the event, because an existing
-// version must never accept new values.
-func eventKindForItemTypes(kind string, items ...NewItem) string {
-	var added []string
-	for _, it := range items {
-		if it.Part.info().addedLater {
-			added = append(added, "/"+string(it.Part))
-		}
-	}
-	slices.Sort(added)
-	return kind + strings.Join(slices.Compact(added), "")
-}
-
-// ListedKind returns the name of an event type in the form that [Kinds] lists.
-// It removes any suffixes that name newer types of agenda item, so
-// "item-inserted/1/lunch" becomes "item-inserted/1".
-func ListedKind(kind string) string {
-	if at := strings.LastIndex(kind, "/"); at >= 0 && Part(kind[at+1:]).info().addedLater {
-		return ListedKind(kind[:at])
-	}
-	return kind
 }
 
 // currentItemID returns the agenda item under which the minutes report whatever

@@ -7,13 +7,14 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/tally"
 )
 
 // People is a number of members, whatever their votes.
 type People int
 
 // Votes is a number of votes, whoever owns them.
-type Votes int64
+type Votes = tally.Weight
 
 // Route is the way in which the votes of an absent member reach the meeting.
 type Route string

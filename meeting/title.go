@@ -118,7 +118,9 @@ var (
 )
 
 // Kind returns the name and version of the event in the record.
-func (b TitleAdded) Kind() string { return "title-added/" + strconv.Itoa(b.eventVersion()) }
+func (b TitleAdded) Kind() string {
+	return kindWith("title-added/"+strconv.Itoa(b.eventVersion()), titleFeatures(b.NewTitle))
+}
 
 func (b TitleAdded) check(m *Meeting, _ time.Time) error {
 	return firstError(m.checkNewID(b.ID), m.checkElectionOrAward(b.NewTitle))
@@ -146,7 +148,9 @@ func (b TitleAdded) apply(m *Meeting, _ Event) {
 }
 
 // Kind returns the name and version of the event in the record.
-func (b TitleChanged) Kind() string { return "title-changed/" + strconv.Itoa(b.eventVersion()) }
+func (b TitleChanged) Kind() string {
+	return kindWith("title-changed/"+strconv.Itoa(b.eventVersion()), titleFeatures(b.NewTitle))
+}
 
 func (b TitleChanged) check(m *Meeting, _ time.Time) error {
 	t, err := requireByID(m.Titles, b.ID)

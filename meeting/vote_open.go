@@ -111,17 +111,22 @@ var _ = registerEvent[RoundOpened]("round-opened/4", "round-opened/5", "round-op
 // Version 6 adds a motion's category, combined votes and the "none of these"
 // option. Version 7 adds voting by striking out names.
 func (b RoundOpened) Kind() string {
+	kind := "round-opened/3"
 	switch {
 	case b.Rule != nil && b.Rule.Strike:
-		return "round-opened/7"
+		kind = "round-opened/7"
 	case b.needsVersion6():
-		return "round-opened/6"
+		kind = "round-opened/6"
 	case b.Title != "" && b.Rule != nil:
-		return "round-opened/5"
+		kind = "round-opened/5"
 	case b.Motion != (Motion{}), b.Rule != nil && b.Rule.countsShareOfMarkedPapers():
-		return "round-opened/4"
+		kind = "round-opened/4"
 	}
-	return "round-opened/3"
+	features := ruleFeatures(b.Rule)
+	for _, part := range b.With {
+		features = append(features, ruleFeatures(part.Rule)...)
+	}
+	return kindWith(kind, features)
 }
 
 // needsVersion6 reports whether b uses a field that was added in version 6 of
@@ -357,7 +362,9 @@ var _ = registerEvent[UnopposedDeclared]("unopposed-declared/2")
 
 // Kind returns the name and version of the event in the record. Version 2
 // stores who was elected.
-func (b UnopposedDeclared) Kind() string { return versionedKind("unopposed-declared", b.Rule != nil) }
+func (b UnopposedDeclared) Kind() string {
+	return kindWith(versionedKind("unopposed-declared", b.Rule != nil), ruleFeatures(b.Rule))
+}
 
 // toRoundOpened returns the event payload that opens a vote for this unopposed
 // election. The result is stored as a vote, although nobody votes.

@@ -183,7 +183,7 @@ func (m *Meeting) requireSecondCount(id ID) (*Round, error) {
 }
 
 // Kind returns the name and version of the event in the record.
-func (PaperRecounted) Kind() string { return "paper-recounted/1" }
+func (b PaperRecounted) Kind() string { return kindWith("paper-recounted/1", markFeatures(b.Marks)) }
 
 func (b PaperRecounted) check(m *Meeting, _ time.Time) error {
 	return errorOf(m.requireRecounting(b.Round))
@@ -269,7 +269,9 @@ func reorderRecountToMatch(first, second []Paper) []Paper {
 }
 
 // Kind returns the name and version of the event in the record.
-func (DifferenceSettled) Kind() string { return "difference-settled/1" }
+func (b DifferenceSettled) Kind() string {
+	return kindWith("difference-settled/1", markFeatures(b.Marks))
+}
 
 func (b DifferenceSettled) check(m *Meeting, _ time.Time) error {
 	r, err := m.requireActiveRound(b.Round)

@@ -62,6 +62,10 @@ type Vote struct {
 
 // Definition describes a type of ballot paper apart from any vote.
 type Definition struct {
+	// Paper is the name under which rules store the type. It must never change.
+	// It is empty for the two types that are older than [tally.Rule.Paper].
+	Paper tally.PaperType
+
 	Name         lang.Text // completes "Voters mark" in the form for a voting rule
 	Note         lang.Text // added to a summary of the rule; empty for the plain type
 	AllowsNobody bool      // the paper can have a "none of these" line
@@ -69,7 +73,8 @@ type Definition struct {
 	// Reasons describes each reason that [Type.Judge] can give.
 	Reasons map[string]Reason
 
-	// Matches reports whether the rule r asks for this type.
+	// Matches reports whether the rule r asks for this type. [Register] provides
+	// Matches and Set for a type that has a stored name.
 	Matches func(r tally.Rule) bool
 	// Set changes r so that Matches returns on.
 	Set func(r *tally.Rule, on bool)
@@ -90,8 +95,28 @@ var definitions = []*Definition{&boxesDefinition}
 // Register adds a type of ballot paper and returns its definition. Call it only
 // while a package is being initialised.
 func Register(d Definition) *Definition {
+	if d.Paper != "" {
+		d.Matches = func(r tally.Rule) bool { return r.Paper == d.Paper }
+		d.Set = func(r *tally.Rule, on bool) {
+			r.Paper, r.Options = "", ""
+			if on {
+				r.Paper = d.Paper
+			}
+		}
+	}
 	definitions = append(definitions, &d)
 	return &d
+}
+
+// Named returns the definition with the given stored name, or nil if there is
+// none.
+func Named(paper tally.PaperType) *Definition {
+	for _, d := range definitions {
+		if d.Paper == paper && paper != "" {
+			return d
+		}
+	}
+	return nil
 }
 
 // Definitions returns every type of ballot paper, the plain one first.

@@ -17,24 +17,17 @@
 //
 // # Storage
 //
-// A record stores a [tally.Rule], marks, totals and a [tally.Verdict]. It never
-// stores a Type, so [Definition.Matches] must recognise the rule for ever. Today
-// a record can hold four marks, and three numbers for each line. The first type
-// that needs more extends the stored form once, for all later types:
+// A record stores a [tally.Rule], marks, totals and a [tally.Verdict], but never
+// a Type. These fields let a new type be stored without new versions of events:
 //
-//   - Rule: two optional fields of tally.Rule. "paper" names the type. "options"
-//     is a JSON object that the type decodes strictly; it is held as a string, so
-//     that rules stay comparable. An event that contains such a rule appends the
-//     name to its kind, as in "round-opened/7/graded". An older program then
-//     knows that a newer one wrote it, and a type needs no version numbers.
-//   - Marks: a mark from 4 to 255 is written as its number in brackets, as in
-//     "[4].[6]*". Levels and ranks count from 4. An event that contains such a
-//     mark has version 2.
-//   - Amounts, such as cumulative votes, do not fit in a mark. They are an
-//     optional list "amounts" beside the marks, in [tally.Paper] and its events.
-//   - Totals and verdicts: an optional list "figures", with one list of integers
-//     for each line, such as its votes at each level or stage. The type gives
-//     them their meaning. Fractions of a vote are scaled to integers.
+//   - [tally.Rule.Paper] names the type, and [tally.Rule.Options] holds its
+//     settings.
+//   - [tally.Numbered] makes the marks for levels and ranks.
+//   - [tally.Totals.Figures] holds the tellers' totals for each line.
+//   - [tally.Verdict.Detail] holds the rest of the result, such as its stages.
+//
+// An event that uses them extends its kind, as in "round-opened/5/graded", so
+// that an older program knows that a newer one wrote it.
 //
 // The package does no I/O and is independent of meetings.
 package ballot

@@ -73,9 +73,6 @@ func TestPaper_CompactJSON(t *testing.T) {
 			t.Errorf("mark %q: %v", bad, err)
 		}
 	}
-	if _, err := tally.Mark(9).MarshalText(); !errors.Is(err, tally.ErrMark) {
-		t.Errorf("mark 9: %v", err)
-	}
 }
 
 func TestNew_RejectsEmptyOrDuplicateNames(t *testing.T) {

@@ -59,7 +59,19 @@ type Rule struct {
 	// Strike means that the ballot paper has no boxes. Leaving a name is a vote
 	// for it, and striking it out is a vote against.
 	Strike bool `json:"strike,omitempty"`
+
+	// Paper names the type of ballot paper, and Options holds the settings of
+	// that type. Both are empty for votes for and against; see package ballot.
+	Paper   PaperType `json:"paper,omitempty"`
+	Options Object    `json:"options,omitempty"`
+
+	// Weighted means that the majority counts votes, such as shares, instead of
+	// people or ballot papers.
+	Weighted bool `json:"weighted,omitempty"`
 }
+
+// PaperType is the stored name of a type of ballot paper, such as "graded".
+type PaperType string
 
 // Default returns the default voting rule, which requires more than half of the
 // given total, such as the members present. Seats and marks are unlimited, and
@@ -102,6 +114,10 @@ func (r Rule) Check() error {
 		return &RuleError{"blank", "must be valid or invalid"}
 	case r.Both != BothPaper && r.Both != BothName:
 		return &RuleError{"both", "must be paper or name"}
+	case r.Paper == "" && r.Options != "":
+		return &RuleError{"options", "need a type of ballot paper"}
+	case r.Paper != "" && r.Strike:
+		return &RuleError{"strike", "cannot be combined with another type of ballot paper"}
 	}
 	return nil
 }

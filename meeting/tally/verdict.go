@@ -32,6 +32,10 @@ type Verdict struct {
 	Tied           []string       `json:"tied"`     // names tied for the open seats, in ballot order
 	Open           int            `json:"open"`     // unfilled seats that had a candidate; 0 without a quota
 	Status         Status         `json:"status"`
+
+	// Detail holds the part of the result that belongs to the type of ballot
+	// paper, such as the stages of a ranked count. It is usually empty.
+	Detail Object `json:"detail,omitempty"`
 }
 
 // NameResult is the result of a vote for one candidate or motion.

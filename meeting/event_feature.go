@@ -1,0 +1,91 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/ballot"
+	"thuky/meeting/tally"
+)
+
+// feature names content that the first version of an event could not hold, such
+// as a newer type of agenda item or ballot paper. An event that uses a feature
+// appends the name to its kind, as in "item-inserted/1/lunch". The longer kind
+// acts as a new version, because an existing version must never accept new
+// values. An older program does not know it, and so reports that a newer
+// program wrote the record.
+type feature string
+
+// The features other than types of agenda item and ballot paper.
+const (
+	weightedFeature feature = "weighted" // votes are counted instead of people or ballot papers
+	numberedFeature feature = "numbered" // a mark is a level or rank
+	detailedFeature feature = "detailed" // totals or a verdict have figures of their ballot type
+)
+
+// isKnown reports whether this version of the program supports f.
+func (f feature) isKnown() bool {
+	if slices.Contains([]feature{weightedFeature, numberedFeature, detailedFeature}, f) {
+		return true
+	}
+	return Part(f).info().addedLater || ballot.Named(tally.PaperType(f)) != nil
+}
+
+// usedIf returns a list that contains f if used is true, and nil otherwise.
+func (f feature) usedIf(used bool) []feature {
+	if !used {
+		return nil
+	}
+	return []feature{f}
+}
+
+// kindWith returns kind extended by the given features, sorted and without
+// duplicates.
+func kindWith(kind string, features ...[]feature) string {
+	all := slices.Concat(features...)
+	slices.Sort(all)
+	for _, f := range slices.Compact(all) {
+		kind += "/" + string(f)
+	}
+	return kind
+}
+
+// ListedKind returns the name of an event type in the form that [Kinds] lists.
+// It removes any suffixes that name newer content, so "item-inserted/1/lunch"
+// becomes "item-inserted/1".
+func ListedKind(kind string) string {
+	if at := strings.LastIndex(kind, "/"); at >= 0 && feature(kind[at+1:]).isKnown() {
+		return ListedKind(kind[:at])
+	}
+	return kind
+}
+
+// itemFeatures returns the newer types among the given agenda items.
+func itemFeatures(items ...NewItem) (features []feature) {
+	for _, it := range items {
+		features = append(features, feature(it.Part).usedIf(it.Part.info().addedLater)...)
+	}
+	return features
+}
+
+// ruleFeatures returns the features that the voting rule r uses. The rule may
+// be nil.
+func ruleFeatures(r *Rule) []feature {
+	if r == nil {
+		return nil
+	}
+	return append(feature(r.Paper).usedIf(r.Paper != ""), weightedFeature.usedIf(r.Weighted)...)
+}
+
+// titleFeatures returns the features that the rules of the given elections use.
+func titleFeatures(titles ...NewTitle) (features []feature) {
+	for _, t := range titles {
+		features = append(features, ruleFeatures(&t.Rule)...)
+	}
+	return features
+}
+
+// markFeatures returns the features that the marks of a ballot paper use.
+func markFeatures(marks tally.Marks) []feature {
+	return numberedFeature.usedIf(slices.ContainsFunc(marks, func(m tally.Mark) bool { return m.Number() > 0 }))
+}

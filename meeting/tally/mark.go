@@ -1,0 +1,104 @@
+package tally
+
+import (
+	"bytes"
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+)
+
+// Mark is a voter's choice for one candidate or motion on a ballot paper.
+type Mark uint8
+
+// The marks of a ballot paper with boxes for and against. See also [Numbered].
+const (
+	None      Mark = iota // no box marked
+	Agree                 // for (đồng ý)
+	Disagree              // against (không đồng ý)
+	BothBoxes             // both boxes marked
+)
+
+// MaxNumber is the highest level or rank that a Mark can hold.
+const MaxNumber = math.MaxUint8 - int(BothBoxes)
+
+// Numbered returns the mark for the level or rank n, which must be from 1 to
+// MaxNumber.
+func Numbered(n int) Mark { return BothBoxes + Mark(n) }
+
+// Number returns the level or rank of a mark made by [Numbered], or 0 for any
+// other mark.
+func (m Mark) Number() int { return max(0, int(m)-int(BothBoxes)) }
+
+// markText contains the character for each Mark without a number, indexed by
+// value. These characters are stored in meeting records and must never change.
+const markText = ".10*"
+
+// String returns "." for None, "1" for Agree, "0" for Disagree and "*" for
+// BothBoxes. It returns a level or rank in brackets, such as "[2]".
+func (m Mark) String() string {
+	if n := m.Number(); n > 0 {
+		return "[" + strconv.Itoa(n) + "]"
+	}
+	return markText[m : m+1]
+}
+
+// MarshalText encodes m as by String.
+func (m Mark) MarshalText() ([]byte, error) { return Marks{m}.MarshalText() }
+
+// UnmarshalText decodes a single mark. An error wraps ErrMark.
+func (m *Mark) UnmarshalText(text []byte) error {
+	var ms Marks
+	if err := ms.UnmarshalText(text); err != nil {
+		return err
+	}
+	if len(ms) != 1 {
+		return fmt.Errorf("%w: %q", ErrMark, text)
+	}
+	*m = ms[0]
+	return nil
+}
+
+// Marks lists the marks on one ballot paper, in ballot order. Its text and JSON
+// form joins the strings of the marks, as in "11.0*" or "[2].[1]".
+type Marks []Mark
+
+// MarshalText joins the strings of the marks.
+func (ms Marks) MarshalText() ([]byte, error) {
+	text := make([]byte, 0, len(ms))
+	for _, m := range ms {
+		text = append(text, m.String()...)
+	}
+	return text, nil
+}
+
+// UnmarshalText decodes the output of MarshalText. An error wraps ErrMark.
+func (ms *Marks) UnmarshalText(text []byte) error {
+	read := make(Marks, 0, len(text))
+	for rest := text; len(rest) > 0; {
+		m, size := decodeMark(rest)
+		if size == 0 {
+			return fmt.Errorf("%w: %q", ErrMark, text)
+		}
+		read, rest = append(read, m), rest[size:]
+	}
+	*ms = read
+	return nil
+}
+
+// decodeMark returns the mark at the start of text and its length in bytes. The
+// length is 0 if text does not start with a mark.
+func decodeMark(text []byte) (m Mark, size int) {
+	if i := strings.IndexByte(markText, text[0]); i >= 0 {
+		return Mark(i), 1
+	}
+	end := bytes.IndexByte(text, ']')
+	if end < 1 {
+		return None, 0
+	}
+	n, err := strconv.Atoi(string(text[1:end]))
+	if err != nil || n < 1 || n > MaxNumber || Numbered(n).String() != string(text[:end+1]) {
+		return None, 0
+	}
+	return Numbered(n), end + 1
+}

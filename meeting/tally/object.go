@@ -1,0 +1,67 @@
+package tally
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"strings"
+)
+
+// Object is a compact JSON object whose fields belong to one type of ballot
+// paper, such as the levels of a graded ballot. It is held as a string so that
+// a [Rule] stays comparable. The empty Object has no fields.
+type Object string
+
+// errNotObject is returned for a JSON value that is not an object.
+var errNotObject = errors.New("not a JSON object")
+
+// NewObject encodes the struct v. It returns the empty Object if v encodes
+// without fields. It panics if v cannot be encoded as a JSON object, which is a
+// mistake in the definition of its type.
+func NewObject[T any](v T) Object {
+	var buf bytes.Buffer
+	enc := json.NewEncoder(&buf)
+	enc.SetEscapeHTML(false)
+	var o Object
+	if err := errors.Join(enc.Encode(v), o.UnmarshalJSON(buf.Bytes())); err != nil {
+		panic("tally: NewObject: " + err.Error())
+	}
+	return o
+}
+
+// Decode stores the fields of o in the struct that v points to. It returns an
+// error if o has a field that the struct lacks. The empty Object leaves the
+// struct unchanged.
+func (o Object) Decode(v any) error {
+	if o == "" {
+		return nil
+	}
+	dec := json.NewDecoder(strings.NewReader(string(o)))
+	dec.DisallowUnknownFields()
+	return dec.Decode(v)
+}
+
+// MarshalJSON returns o as a JSON object, not as a string.
+func (o Object) MarshalJSON() ([]byte, error) {
+	if o == "" {
+		return []byte("{}"), nil
+	}
+	return []byte(o), nil
+}
+
+// UnmarshalJSON sets o to the given JSON object, without its white space.
+func (o *Object) UnmarshalJSON(data []byte) error {
+	var compact bytes.Buffer
+	if err := json.Compact(&compact, data); err != nil {
+		return err
+	}
+	switch s := compact.String(); {
+	case s == "{}":
+		*o = ""
+	case strings.HasPrefix(s, "{"):
+		*o = Object(s)
+	default:
+		return errNotObject
+	}
+	return nil
+}

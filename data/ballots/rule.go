@@ -82,6 +82,7 @@ var vietnameseRuleErrors = map[string]string{
 	"must be members, present, voters, issued, returned, valid, marked or cast": "phải là members, present, voters, issued, returned, valid, marked hoặc cast",
 	`must be "digits/digits", above 0 and at most 1, or "0/1"`:                  `phải là phân số như "1/2", lớn hơn 0 và không quá 1, hoặc "0/1"`,
 	"cannot be met: nobody has more than all; set strict to false":              "không ai đạt được, vì không có gì nhiều hơn tất cả: đặt strict là false",
+	"must be from 1 to 1000 for cumulative voting":                              "phải từ 1 đến 1000 khi bầu dồn phiếu",
 	"must not be negative":                "không được âm",
 	"must be valid or invalid":            "phải là valid hoặc invalid",
 	"must be paper or name":               "phải là paper hoặc name",

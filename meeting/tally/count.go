@@ -16,7 +16,8 @@ type Count struct {
 	setup   voteSetup
 	serials serialLog
 	papers  Totals               // totals of papers; Names is unset
-	marks   [][BothBoxes + 1]int // marks[i][m] counts the valid papers with mark m for name i
+	votes   WeightTotals         // the votes of those papers; unused unless the rule is weighted
+	marks   [][BothBoxes + 1]int // marks[i][m] counts the valid votes with mark m for name i
 }
 
 // voteSetup contains the parameters of a vote that are fixed before counting
@@ -77,22 +78,17 @@ func New(title string, r Rule, h Heads, names []string) (*Count, error) {
 // Add counts the ballot paper p and returns the reason why it is invalid, or ""
 // if it is valid. A duplicate serial number is not an error; it is reported in
 // Verdict.Problems. If p is malformed, Add does not count it and returns an
-// error that wraps ErrPaper. Add does not retain p.Marks.
+// error that wraps ErrPaper. Add does not retain p.Marks or p.Amounts.
 func (c *Count) Add(p Paper) (reason string, err error) {
-	if p.Serial == "" {
-		return "", fmt.Errorf("%w: it has no serial", ErrPaper)
-	}
-	if len(p.Marks) != len(c.marks) {
-		return "", fmt.Errorf("%w: paper %s has %d marks for %d names", ErrPaper, p.Serial, len(p.Marks), len(c.marks))
-	}
-	for _, m := range p.Marks {
-		if m > BothBoxes {
-			return "", fmt.Errorf("%w: paper %s: %v", ErrPaper, p.Serial, m)
-		}
+	if err := c.checkPaper(p); err != nil {
+		return "", err
 	}
 	c.serials.add(p.Serial)
 	c.papers.Returned++
 	reason, blank := c.setup.rule.Judge(p)
+	if c.setup.rule.Weighted {
+		c.votes.add(p.Votes, reason, blank)
+	}
 	if reason != "" {
 		c.papers.Invalid++
 		c.papers.Reasons[reason]++
@@ -102,10 +98,47 @@ func (c *Count) Add(p Paper) (reason string, err error) {
 	if blank {
 		c.papers.Blank++
 	}
-	for i, m := range p.Marks {
-		c.marks[i][m&BothBoxes]++ // the mask avoids a bounds check; m was validated above
-	}
+	c.addChoices(p)
 	return "", nil
+}
+
+// checkPaper returns an error that wraps ErrPaper if p is malformed.
+func (c *Count) checkPaper(p Paper) error {
+	if p.Serial == "" {
+		return fmt.Errorf("%w: it has no serial", ErrPaper)
+	}
+	if err := c.checkVotes(p); err != nil {
+		return err
+	}
+	switch {
+	case c.setup.rule.Paper == Cumulative:
+		return checkAmounts(p, len(c.marks))
+	case len(p.Amounts) > 0:
+		return fmt.Errorf("%w: paper %s has amounts, but the vote is not cumulative", ErrPaper, p.Serial)
+	case len(p.Marks) != len(c.marks):
+		return fmt.Errorf("%w: paper %s has %d marks for %d names", ErrPaper, p.Serial, len(p.Marks), len(c.marks))
+	}
+	for _, m := range p.Marks {
+		if m > BothBoxes {
+			return fmt.Errorf("%w: paper %s: %v", ErrPaper, p.Serial, m)
+		}
+	}
+	return nil
+}
+
+// addChoices adds the marks or amounts of the valid ballot paper p to the totals
+// of the names.
+func (c *Count) addChoices(p Paper) {
+	if c.setup.rule.Paper == Cumulative {
+		for i, amount := range p.Amounts {
+			c.marks[i][Agree] += int(amount)
+		}
+		return
+	}
+	votes := int(c.setup.rule.votesOn(p))
+	for i, m := range p.Marks {
+		c.marks[i][m&BothBoxes] += votes // the mask avoids a bounds check; checkPaper validated m
+	}
 }
 
 // Totals returns the totals of the ballot papers added so far, in the form in
@@ -113,6 +146,9 @@ func (c *Count) Add(p Paper) (reason string, err error) {
 func (c *Count) Totals() Totals {
 	t := c.papers
 	t.Reasons = maps.Clone(t.Reasons)
+	if c.setup.rule.Weighted {
+		t.Votes = new(c.votes.clone())
+	}
 	t.Names = make([]Votes, len(c.marks))
 	for i, n := range c.marks {
 		t.Names[i] = Votes{Agree: n[Agree], Disagree: n[Disagree], None: n[None] + n[BothBoxes]}

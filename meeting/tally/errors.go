@@ -18,6 +18,9 @@ var (
 	// number of marks. An invalid (spoilt) ballot paper is not an error: it is
 	// counted.
 	ErrPaper = errors.New("tally: the paper does not fit the ballot")
+	// ErrTooManyVotes is returned for a Paper that would take the votes of a
+	// count beyond MaxWeight. It wraps ErrPaper.
+	ErrTooManyVotes = fmt.Errorf("%w: there are too many votes", ErrPaper)
 	// ErrMark is returned for text that is not a Mark.
 	ErrMark = errors.New("tally: not a mark")
 	// ErrTotals is returned for totals that are out of range or inconsistent.

@@ -1,5 +1,7 @@
 package tally
 
+import "cmp"
+
 // Heads contains the numbers of people and ballot papers that are known before
 // the votes are counted. A nil field is unknown and is not checked.
 type Heads struct {
@@ -7,6 +9,8 @@ type Heads struct {
 	Present *int `json:"present,omitempty"` // members present
 	Voters  *int `json:"voters,omitempty"`  // members present plus those voting in writing
 	Issued  *int `json:"issued,omitempty"`  // ballot papers issued
+
+	Votes HeadWeights `json:"votes,omitzero"` // their votes; used only under a weighted rule
 }
 
 // countForBase returns the number on which a majority is based, such as the number
@@ -28,14 +32,23 @@ func (h Heads) countForBase(base Base) *int {
 
 // Check returns a *RuleError if a number in h is negative. It also returns one
 // if h lacks the number from which the rule r calculates its majority, such as
-// the number present.
+// the number present. Under a weighted rule, that number must be in h.Votes.
 func (h Heads) Check(r Rule) error {
+	if !r.Weighted {
+		return h.check(r.Base, "")
+	}
+	return cmp.Or(h.check("", ""), h.Votes.asHeads().check(r.Base, VotesSuffix))
+}
+
+// check returns a *RuleError if a number in h is negative, or if the required
+// one is unknown. It appends suffix to the name of the field.
+func (h Heads) check(required Base, suffix string) error {
 	for _, base := range [...]Base{Members, Present, Voters, Issued} {
 		switch n := h.countForBase(base); {
 		case n != nil && *n < 0:
-			return &RuleError{string(base), "must not be negative"}
-		case n == nil && r.Base == base:
-			return &RuleError{string(base), "must be given, since it is the base"}
+			return &RuleError{string(base) + suffix, "must not be negative"}
+		case n == nil && required == base:
+			return &RuleError{string(base) + suffix, "must be given, since it is the base"}
 		}
 	}
 	return nil
@@ -45,8 +58,8 @@ func (h Heads) Check(r Rule) error {
 // contradict each other, each in a form such as "returned>issued". The known
 // numbers must satisfy members ≥ voters ≥ papers issued ≥ papers returned, and
 // voters ≥ present. If the number of voters is unknown, the number present
-// replaces it.
-func (h Heads) inconsistencies(returned int) []string {
+// replaces it. The suffix is appended to the name of each number.
+func (h Heads) inconsistencies(returned int, suffix string) []string {
 	type link struct {
 		name Base
 		n    *int
@@ -60,7 +73,7 @@ func (h Heads) inconsistencies(returned int) []string {
 	found := []string{}
 	exceeds := func(small, large link) {
 		if small.n != nil && large.n != nil && *small.n > *large.n {
-			found = append(found, string(small.name+">"+large.name))
+			found = append(found, string(small.name)+suffix+">"+string(large.name)+suffix)
 		}
 	}
 	for i, large := range chain {
@@ -82,5 +95,6 @@ func (h Heads) clone() Heads {
 			*p = new(**p)
 		}
 	}
+	h.Votes = h.Votes.clone()
 	return h
 }

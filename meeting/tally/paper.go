@@ -8,6 +8,15 @@ type Paper struct {
 	Serial  string `json:"serial"`            // serial number, compared as text; must not be empty
 	Invalid string `json:"invalid,omitempty"` // the tellers' reason for rejecting the paper, if any
 	Marks   Marks  `json:"marks"`             // one mark per name, in ballot order
+
+	// Votes is the number of votes that the paper carries, such as its holder's
+	// shares. It must be 0 unless the rule is weighted. Under a weighted rule it
+	// may be 0 only if the tellers rejected the paper.
+	Votes Weight `json:"votes,omitempty"`
+
+	// Amounts replaces Marks on a [Cumulative] paper. It lists the votes given to
+	// each name, and may be empty if none were given.
+	Amounts []Weight `json:"amounts,omitempty"`
 }
 
 // Reasons for which a Rule makes a ballot paper invalid. They apply only if the
@@ -26,6 +35,9 @@ const (
 // if the rule ignores those marks. Judge does not check that p has the right
 // number of marks.
 func (r Rule) Judge(p Paper) (reason string, blank bool) {
+	if r.Paper == Cumulative {
+		return r.judgeAmounts(p)
+	}
 	var marked [BothBoxes + 1]int
 	for _, m := range p.Marks {
 		marked[m&BothBoxes]++ // the mask keeps an invalid Mark in range

@@ -66,7 +66,10 @@ type Rule struct {
 	Options Object    `json:"options,omitempty"`
 
 	// Weighted means that the majority counts votes, such as shares, instead of
-	// people or ballot papers.
+	// people or ballot papers. A paper of n votes then counts as n papers. The
+	// figures of each name, in [Votes] and [NameResult], are in votes. The numbers
+	// of people and papers in [Heads], [Totals] and [Verdict] keep their meaning,
+	// and each of those types has their votes in a field named Votes.
 	Weighted bool `json:"weighted,omitempty"`
 }
 
@@ -118,6 +121,8 @@ func (r Rule) Check() error {
 		return &RuleError{"options", "need a type of ballot paper"}
 	case r.Paper != "" && r.Strike:
 		return &RuleError{"strike", "cannot be combined with another type of ballot paper"}
+	case r.Paper == Cumulative && (r.Quota < 1 || r.Quota > maxCumulativeSeats):
+		return &RuleError{"quota", "must be from 1 to 1000 for cumulative voting"}
 	}
 	return nil
 }

@@ -5,6 +5,9 @@
 //
 // A "name" is one entry on the ballot paper: a candidate or a motion.
 //
+// Each ballot paper is one vote, unless the rule is weighted; see
+// [Rule.Weighted]. See [Cumulative] for cumulative voting.
+//
 // The package does no I/O and is independent of meetings. Within this module it
 // imports only meeting/name.
 package tally

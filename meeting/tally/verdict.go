@@ -33,12 +33,20 @@ type Verdict struct {
 	Open           int            `json:"open"`     // unfilled seats that had a candidate; 0 without a quota
 	Status         Status         `json:"status"`
 
+	// Votes holds the votes of the ballot papers above. It is nil unless the rule
+	// is weighted.
+	Votes *WeightResult `json:"votes,omitempty"`
+
+	// Unused is the number of votes that valid [Cumulative] papers did not give.
+	Unused Weight `json:"unused,omitempty"`
+
 	// Detail holds the part of the result that belongs to the type of ballot
 	// paper, such as the stages of a ranked count. It is usually empty.
 	Detail Object `json:"detail,omitempty"`
 }
 
-// NameResult is the result of a vote for one candidate or motion.
+// NameResult is the result of a vote for one candidate or motion. Under a
+// weighted rule, its figures are in votes; see [NameResult.Sides].
 type NameResult struct {
 	Name     string `json:"name"`
 	Agree    int    `json:"agree"`
@@ -85,13 +93,21 @@ func (b voteSetup) computeVerdict(t Totals, problems []string) Verdict {
 	v := Verdict{
 		Title: b.title, Issued: b.heads.clone().Issued, Returned: t.Returned, Valid: t.Valid, Invalid: t.Invalid,
 		InvalidReasons: map[string]int{}, Blank: t.Blank,
-		Problems: append(b.heads.inconsistencies(t.Returned), problems...),
+		Problems: append(b.heads.inconsistencies(t.Returned, ""), problems...),
 		Names:    make([]NameResult, len(b.names)), Elected: []string{}, Tied: []string{},
 	}
 	maps.Copy(v.InvalidReasons, t.Reasons)
+	if t.Votes != nil {
+		v.Votes = &WeightResult{Issued: b.heads.Votes.clone().Issued, WeightTotals: t.Votes.clone()}
+		v.Problems = append(v.Problems, b.heads.weightProblems(t)...)
+	}
 	slices.Sort(v.Problems)
 	v.Balanced = len(v.Problems) == 0
 
+	t, b.heads = t.decidingTotals(), b.decidingHeads()
+	if b.rule.Paper == Cumulative {
+		v.Unused = Weight(t.Valid*b.rule.Quota - sumAgree(t))
+	}
 	for i, name := range b.names {
 		v.Names[i] = b.nameResult(name, t, t.Names[i])
 	}
@@ -106,6 +122,9 @@ func (b voteSetup) nameResult(name string, t Totals, votes Votes) NameResult {
 	switch b.rule.Base {
 	case Cast:
 		base = votes.Agree + votes.Disagree + votes.Uncounted // already excludes recusals
+		if b.rule.Paper == Cumulative {                       // nobody votes against, so every valid vote is cast
+			base = t.Valid - t.Blank
+		}
 	case Returned:
 		base = t.Returned - votes.Recused - votes.Gone
 	case Valid:

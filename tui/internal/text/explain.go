@@ -347,6 +347,14 @@ var sumErrorTexts = map[tally.Sum]lang.Text{
 		"votes in favour (%d) are fewer than valid ballot papers (%d); one with every name struck out is invalid",
 	},
 	tally.SumAsked: {"số đếm được (%d) nhiều hơn số người (%d)", "there are more votes (%d) than voters (%d)"},
+	tally.SumGiven: {
+		"tổng số phiếu bầu cho các ứng viên (%d) nhiều hơn số được bầu (%d)",
+		"the candidates have more votes (%d) than the valid ballot papers could give (%d)",
+	},
+	tally.SumCarried: {
+		"có phiếu biểu quyết không hợp lệ hoặc để trắng (%d) mà không có tờ phiếu nào như vậy (%d)",
+		"there are invalid or blank votes (%d) but no such ballot papers (%d)",
+	},
 }
 
 // Explain returns a sentence that describes err to the user, in the language of

@@ -121,7 +121,7 @@ func TestExplain_UsesErrorsOwnSentence(t *testing.T) {
 func TestExplain_EverySumError(t *testing.T) {
 	for _, sum := range []tally.Sum{
 		tally.SumReturned, tally.SumReasons, tally.SumName, tally.SumNone, tally.SumBlank, tally.SumMarks,
-		tally.SumLeft, tally.SumAsked,
+		tally.SumLeft, tally.SumAsked, tally.SumGiven, tally.SumCarried,
 	} {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			got := Explain(l,

@@ -1,0 +1,111 @@
+package tally
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Cumulative is the type of ballot paper for cumulative voting (bầu dồn phiếu).
+// A voter has one vote per seat for each vote that their paper carries, and
+// divides them freely among the candidates; see [Paper.Amounts]. Unused votes
+// are lost.
+//
+// In totals and verdicts, a candidate's Agree is the votes given to them, and
+// Disagree and None are 0. The base is not multiplied by the seats, so a
+// percentage can exceed 100. [Rule.Marks] limits the number of candidates to
+// whom one paper gives votes.
+const Cumulative PaperType = "cumulative"
+
+// maxCumulativeSeats is the largest number of seats in cumulative voting. It
+// keeps the product of seats and [MaxWeight] within a Weight.
+const maxCumulativeSeats = 1000
+
+// ReasonOverGiven is the reason for which a cumulative ballot paper is invalid
+// if it gives more votes than it has.
+const ReasonOverGiven = "over-given"
+
+// Entitlement returns the number of votes that the ballot paper p may give in
+// cumulative voting under the rule r.
+func (r Rule) Entitlement(p Paper) Weight {
+	return min(r.votesOn(p), MaxWeight) * Weight(r.votesPerWeight())
+}
+
+// votesPerWeight returns the number of seats in cumulative voting, and 1
+// otherwise.
+func (r Rule) votesPerWeight() int {
+	if r.Paper == Cumulative {
+		return min(max(r.Quota, 1), maxCumulativeSeats)
+	}
+	return 1
+}
+
+// Given returns the sum of p.Amounts. A sum that exceeds every possible
+// entitlement is capped, so that it cannot overflow.
+func (p Paper) Given() (sum Weight) {
+	const beyondAny = MaxWeight*maxCumulativeSeats + 1
+	for _, amount := range p.Amounts {
+		sum = min(sum+min(amount, beyondAny), beyondAny)
+	}
+	return sum
+}
+
+// judgeAmounts is [Rule.Judge] for a cumulative ballot paper.
+func (r Rule) judgeAmounts(p Paper) (reason string, blank bool) {
+	chosen := 0
+	for _, amount := range p.Amounts {
+		if amount > 0 {
+			chosen++
+		}
+	}
+	blank = chosen == 0
+	switch {
+	case p.Invalid != "":
+		return p.Invalid, blank
+	case p.Given() > r.Entitlement(p):
+		return ReasonOverGiven, blank
+	case r.Marks > 0 && chosen > r.Marks:
+		return ReasonOverMarked, blank
+	case r.Blank == BlankInvalid && blank:
+		return ReasonBlank, blank
+	}
+	return "", blank
+}
+
+// checkAmounts returns an error that wraps ErrPaper unless p is a cumulative
+// ballot paper for the given number of names.
+func checkAmounts(p Paper, names int) error {
+	switch {
+	case len(p.Amounts) != names && len(p.Amounts) > 0:
+		return fmt.Errorf("%w: paper %s has %d amounts for %d names", ErrPaper, p.Serial, len(p.Amounts), names)
+	case slices.ContainsFunc(p.Amounts, func(amount Weight) bool { return amount < 0 }):
+		return fmt.Errorf("%w: paper %s has a negative amount", ErrPaper, p.Serial)
+	case slices.ContainsFunc(p.Marks, func(m Mark) bool { return m != None }):
+		return fmt.Errorf("%w: paper %s has marks instead of amounts", ErrPaper, p.Serial)
+	}
+	return nil
+}
+
+// checkGiven checks the candidates' totals in cumulative voting. The totals t
+// must be in range, and in the unit that decides the vote.
+func (b voteSetup) checkGiven(t Totals) error {
+	for i, v := range t.Names {
+		if v != (Votes{Agree: v.Agree}) {
+			return fmt.Errorf("%w: %q can only have votes in favour", ErrTotals, b.names[i])
+		}
+	}
+	if err := checkRange(b.limit()/b.rule.Quota, t.Returned); err != nil {
+		return err
+	}
+	if given, most := sumAgree(t), (t.Valid-t.Blank)*b.rule.Quota; given > most {
+		return &SumError{Sum: SumGiven, Left: given, Right: most}
+	}
+	return nil
+}
+
+// sumAgree returns the votes in favour of all names together.
+func sumAgree(t Totals) (sum int) {
+	for _, v := range t.Names {
+		sum += v.Agree
+	}
+	return sum
+}

@@ -215,7 +215,7 @@ func TestCorrection_TextIsShownOnlyToSecretary(t *testing.T) {
 		append(story.Begun(13, 12), meeting.Amended{
 			Amendment: meeting.Amendment{Text: "Ghi nhầm lời đồng chí Thứ trưởng", Reason: "nghe nhầm", By: "Thư ký"},
 		}))
-	s.Want("Ctrl+Z hoàn tác: đính chính")
+	s.Want("Ctrl+Z hoàn tác đính chính")
 	s.WantNot("Ghi nhầm")
 	s.Press("f3")
 	s.Want("Ghi nhầm", "nghe nhầm") // the history is private

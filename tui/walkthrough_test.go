@@ -154,7 +154,7 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 		Apologies: Member H and Member J.
 		… RESOLVED: That the accounts for 2025 be approved. Proposed by Member A, seconded by Member B.
 		Carried nem. con.
-		… Secret ballot for 5 places.
+		… Secret ballot for 5 seats.
 		… Votes: Member A 8, Member B 7, Member C 7, Member D 6, Member E 5, Member F 4, Member G 3.
 		Member A, Member B, Member C, Member D and Member E were elected to the Committee.
 		… The meeting closed at 2.`)

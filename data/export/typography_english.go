@@ -97,7 +97,7 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 	},
 	customStyles: []style{
 		{id: styleDraft, name: "Draft", bold: true, after: 12, keepNext: true, border: "box"},
-		{id: styleSuperior, name: "Parent body", size: 11, align: "center", keepNext: true},
+		{id: styleSuperior, name: "Parent organisation", size: 11, align: "center", keepNext: true},
 		{id: styleAgency, name: "Body", bold: true, align: "center", after: 6, keepNext: true},
 		{id: styleNumber, name: "Number", align: "center", keepNext: true},
 		{id: stylePlaceDate, name: "Place and date", align: "center", keepNext: true},

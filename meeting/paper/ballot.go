@@ -293,12 +293,12 @@ func (s ballotPaper) instructions() string {
 	form := s.form()
 	invalid := s.joinAlternatives(append([]string{s.newWriter().phrase("ballot.foreign")}, form.Invalid...))
 	if s.hasNoCandidates() {
-		return s.newWriter().phrase("ballot.guide-blank",
+		return s.newWriter().seatPhrase(s.isElection(), "ballot.guide-blank",
 			"cụm", asClause(organisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
 			"loại", s.localise(s.candidateNoun()), "cách đánh dấu", form.Instruction, "lý do", invalid,
 			"ghi chú", s.m.Info.Notice)
 	}
-	return s.newWriter().phrase("ballot.guide",
+	return s.newWriter().seatPhrase(s.isElection(), "ballot.guide",
 		"cụm", asClause(organisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
 		"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
 }

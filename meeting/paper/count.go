@@ -74,7 +74,8 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 	}
 	end := w.formatDateTime(ended)
 	if last.Settlement != nil { // the settlement appears above with a later time
-		end += w.localise(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled places were settled"})
+		end += w.withSeatTerms(w.isElection(last),
+			w.localise(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled seats were settled"}))
 	}
 	w.writeParagraph(w.phraseAbout("count.ended", ended, "thời gian", end))
 	return w.newTellersDocument(file, "names.count", upperFirst(w.purposeOfVotes(titles)))
@@ -122,7 +123,7 @@ func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 			attendance+w.absentVotersSentences(r)+w.lateMembersSentence(r)+
 				w.missedVoteSentences(r)+w.recusedMembersSentence(r))
 	}
-	w.writeField("count.quota", w.formatSeatCount(r.Rule)+".")
+	w.writeSeatCount(w.isElection(r), w.formatSeatCount(r.Rule))
 	w.writeField("count.list", w.joinNames(w.candidateNames(r))+".")
 	if several {
 		w.writeParagraph(w.voteOpeningAndRuleSentences(r))

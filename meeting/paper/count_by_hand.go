@@ -63,9 +63,9 @@ func (s ballotPaper) writeBlankReport(w *writer) {
 // writeBlankResult writes the rule of one vote, and blanks for its figures and
 // result.
 func (s ballotPaper) writeBlankResult(w *writer) {
-	w.writeField("count.quota", s.formatSeatCount()+".")
-	w.writePhrase("votes.rule",
-		"thể lệ", RuleWords(w, meeting.SecretPapers, s.rule, w.formatCount)+"; "+MarkWords(w, s.rule, w.formatCount))
+	w.writeSeatCount(s.isElection(), s.formatSeatCount())
+	rule := w.withSeatTerms(s.isElection(), RuleWords(w, meeting.SecretPapers, s.rule, w.formatCount))
+	w.writePhrase("votes.rule", "thể lệ", rule+"; "+MarkWords(w, s.rule, w.formatCount))
 	s.writeBlankPaperCounts(w, blankField+blankField+blankField)
 	w.writeParagraph(s.votesNeededSentence())
 	t := Table{Tall: handwrittenFigureHeight, Columns: []Column{

@@ -64,7 +64,7 @@ func (w *writer) buildBallotLog(r *meeting.Round, file string) Document {
 func (w *writer) writeBallotPaperTable(r *meeting.Round) {
 	legend := lang.Text{
 		"Ký hiệu: %s. Số phiếu là thứ tự trong xấp phiếu; nhật ký không ghi giờ nhập phiếu.",
-		"%s. Papers are numbered by their place in the pile, and no time is recorded with them.",
+		"%s. Papers are numbered by their position in the pile, and no time is recorded with them.",
 	}
 	if r.Apart {
 		legend = lang.Text{
@@ -177,7 +177,7 @@ func (w *writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
 	if r.State != meeting.Declared || r.Verdict.Open == 0 {
 		return
 	}
-	label := w.localise(lang.Text{"Giải quyết số còn lại", "Unfilled places"})
+	label := w.withSeatTerms(w.isElection(r), w.localise(lang.Text{"Giải quyết số còn lại", "Unfilled seats"}))
 	if r.Verdict.Status == tally.Tied {
 		label = w.localise(lang.Text{"Giải quyết trường hợp bằng phiếu", "The tie"})
 	}

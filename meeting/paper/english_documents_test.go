@@ -85,8 +85,8 @@ func newFederation(t *testing.T, change ...func(*meeting.Setup)) *testMeeting {
 
 // typoPattern matches formatting and grammar mistakes in an English document.
 var typoPattern = regexp.MustCompile(
-	`%!|\(s\)|[{}]| [.,;:]|[.,;:][.,;:]|\.\.|\(\)|\b1 (candidates|places|votes|papers|members)\b|` +
-		`\b([02-9]|\d\d+) (candidate|place|vote|paper|member)\b`)
+	`%!|\(s\)|[{}]| [.,;:]|[.,;:][.,;:]|\.\.|\(\)|\b1 (candidates|seats|awards|votes|papers|members)\b|` +
+		`\b([02-9]|\d\d+) (candidate|seat|award|vote|paper|member)\b`)
 
 // britishWordPattern matches words that must not appear in an American
 // document.

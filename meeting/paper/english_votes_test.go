@@ -92,7 +92,12 @@ var voteScenarios = []struct {
 			})
 	}},
 	{"A tie referred to the Council", tieSettledScenario(meeting.Council)},
-	{"A tie that leaves a place vacant", tieSettledScenario(meeting.LeaveOpen)},
+	{"A tie that leaves an award unallocated", tieSettledScenario(meeting.LeaveOpen)},
+	{"An election that leaves a seat vacant", func(t *testing.T) *testMeeting {
+		return federationReadyToVote(t, func(s *meeting.Setup) { s.Titles[0].Office = meeting.DeputyOffice }).
+			enterBallots(9, "r", "1000", "1000", "1000", "1100", "1000").declare(9, 30, "r", "").
+			at(9, 40, meeting.RoundSettled{ID: "s", Round: "r", Way: meeting.LeaveOpen, Reason: "under rule 12"})
+	}},
 	{"A tie settled, and the vote void", func(t *testing.T) *testMeeting {
 		return tieSettledScenario(meeting.ChairWay, "n-c")(t).
 			at(10, 0, meeting.RoundVoided{Round: "r", Reason: "the list was wrong"})
@@ -102,7 +107,7 @@ var voteScenarios = []struct {
 			declare(9, 30, "r", "").
 			enterBallots(10, "again", "1000", "1000", "1000", "1000", "....").declare(10, 30, "again", "")
 	}},
-	{"More have enough votes than there are places", func(t *testing.T) *testMeeting {
+	{"More have enough votes than there are awards", func(t *testing.T) *testMeeting {
 		return federationReadyToVote(t, func(s *meeting.Setup) { s.Titles[0].Rule.Marks = 0 }).
 			enterBallots(9, "r", "1110", "1110", "1110", "1100", "1000").
 			declare(9, 30, "r", "")
@@ -342,7 +347,7 @@ var voteScenarios = []struct {
 				meeting.Motion{Amends: "m2", Reads: "That the office be moved in June"}).
 			countHands(9, 8, "m3", 4, 1, 0).countHands(9, 9, "m2", 1, 4, 0)
 	}},
-	{"Fewer candidates than places", func(t *testing.T) *testMeeting {
+	{"Fewer candidates than seats", func(t *testing.T) *testMeeting {
 		return federationInSession(t, func(s *meeting.Setup) { s.Titles[0].Office = meeting.DeputyOffice }).
 			at(9, 0, meeting.Nominated{Title: "flag", NewNominee: meeting.NewNominee{ID: "n", Unit: "a"}},
 				meeting.NominationsClosed{Title: "flag"}, meeting.UnopposedDeclared{ID: "r", Title: "flag"})

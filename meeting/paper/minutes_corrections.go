@@ -71,7 +71,7 @@ func AmendmentText(m *meeting.Meeting, a meeting.Amendment) string {
 // letterheadFieldNames maps the JSON key of each letterhead and signature field
 // to its display name.
 var letterheadFieldNames = map[string]lang.Text{
-	"superior":        {"cơ quan chủ quản", "parent body"},
+	"superior":        {"cơ quan chủ quản", "parent organisation"},
 	"agency":          {"cơ quan ban hành", "issuing organisation"},
 	"number":          {"số biên bản", "number of the minutes"},
 	"symbol":          {"ký hiệu biên bản", "minutes reference"},

@@ -102,7 +102,9 @@ func (w *writer) standardTemplate(key string) string {
 	if party, ok := partyPhrases[key]; ok && w.isParty && !w.meetingType.isCongress {
 		text[lang.Vietnamese] = party
 	}
-	if shorter, ok := concisePhrases[w.Lang()][key]; ok && w.concise {
+	// If the chair signs as "chủ tọa", the label keeps both of the official form's words.
+	explainsSignature := key == "minutes.chairs" && !w.isParty && !w.meetingType.isCouncil
+	if shorter, ok := concisePhrases[w.Lang()][key]; ok && w.concise && !explainsSignature {
 		text[w.Lang()] = shorter
 	}
 	return w.localisePhrase(key, text)

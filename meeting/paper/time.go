@@ -59,7 +59,7 @@ var untimedPhrases = map[string]lang.Text{
 	"votes.motion":       {"Hội nghị {cách biểu quyết}: “{nội dung}”.", "MOTION: {text}"},
 	"votes.asked":        {"Chủ trì hỏi ý kiến Hội nghị: “{nội dung}”.", "MOTION: {text}"},
 	"votes.opened":       {},
-	"votes.settling":     {"Giải quyết số còn lại", "Decision on unfilled places"},
+	"votes.settling":     {"Giải quyết số còn lại", "Decision on unfilled seats"},
 	"votes.settling-tie": {"Giải quyết trường hợp {bằng phiếu}", "Decision on the tie"},
 }
 

@@ -130,11 +130,11 @@ func (w *writer) ruleSentence(r *meeting.Round) string {
 		})
 	case r.Method.Secret():
 		s = w.localise(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.verbForWinningVote(r),
-			RuleWords(w, r.Method, r.Rule, w.formatCount))
+			w.withSeatTerms(w.isElection(r), RuleWords(w, r.Method, r.Rule, w.formatCount)))
 		s += "; " + MarkWords(w, r.Rule, w.formatCount)
 	default:
 		s = w.localise(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.verbForWinningVote(r),
-			RuleWords(w, r.Method, r.Rule, w.formatCount))
+			w.withSeatTerms(w.isElection(r), RuleWords(w, r.Method, r.Rule, w.formatCount)))
 	}
 	if r.Nobody != "" {
 		s += w.localise(lang.Text{"; phải nhiều phiếu hơn dòng “%s”", "; a name needs more votes than “%s”"},
@@ -148,7 +148,7 @@ func (w *writer) ruleSentence(r *meeting.Round) string {
 	if len(r.Ties) > 0 && r.Method != meeting.Consensus {
 		var ways []string
 		for _, way := range r.Ties {
-			ways = append(ways, w.describeTieBreak(way, r.Method))
+			ways = append(ways, w.withSeatTerms(w.isElection(r), w.describeTieBreak(way, r.Method)))
 		}
 		s += w.localise(lang.Text{". Khi %s: %s", ". If %s: %s"}, tiedAdjective(r.Method), joinSemicolons(ways))
 	}

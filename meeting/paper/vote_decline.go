@@ -12,15 +12,15 @@ import (
 // all use them.
 func Declines(l lang.Speaker, r *meeting.Round) (sentences []string) {
 	for _, d := range r.Declined {
-		outcome := l.T(lang.Text{"Vị trí này để trống.", "The place was left vacant."})
+		outcome := l.T(lang.Text{"Vị trí này để trống.", "The seat was left vacant."})
 		switch d.Then {
 		case meeting.NextInVotes:
 			format := lang.Text{
-				"%s có số phiếu cao liền kề, trúng cử thay.", "The place went to %s, who was next in votes.",
+				"%s có số phiếu cao liền kề, trúng cử thay.", "The seat went to %s, who was next in votes.",
 			}
 			outcome = l.T(format, d.Next.Name)
 		case meeting.NewBallot:
-			outcome = l.T(lang.Text{"Vị trí này được bầu lại.", "A new election was called for the place."})
+			outcome = l.T(lang.Text{"Vị trí này được bầu lại.", "A new election was called for the seat."})
 		case meeting.StaysOpen:
 		}
 		sentences = append(sentences,

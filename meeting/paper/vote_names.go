@@ -185,13 +185,13 @@ func (w *writer) noWinnerSentence(r *meeting.Round) string {
 	return w.phrase("votes.nobody", "loại", w.candidateNounForVote(r), "mục đích", w.votePurpose(r))
 }
 
-// formatSeats formats n with the noun for a seat. Vietnamese has one noun for
-// an award (chỉ tiêu) and another for an office (vị trí).
+// formatSeats formats n with the noun for what the vote r fills: a seat in an
+// election, and otherwise an award.
 func (w *writer) formatSeats(r *meeting.Round, n int) string {
 	if w.isElection(r) {
-		return w.localise(lang.Text{"%s vị trí", "%s place(s)"}, w.formatCount(n))
+		return w.localise(lang.Text{"%s vị trí", "%s seat(s)"}, w.formatCount(n))
 	}
-	return w.localise(lang.Text{"%s chỉ tiêu", "%s place(s)"}, w.formatCount(n))
+	return w.localise(lang.Text{"%s chỉ tiêu", "%s award(s)"}, w.formatCount(n))
 }
 
 // winnersNoun returns the noun, such as "individuals" or "collectives", for the

@@ -253,11 +253,11 @@ func (w *writer) unfilledSeatsSentence(r *meeting.Round) string {
 	case r.Uncounted() && w.m.IsWrittenUp(): // the number of seats may only be the meeting type's default
 		return ""
 	case unfilled > 0 && (r.Uncounted() || v.Status == tally.Decided): // nobody is known to lack votes
-		return " " + w.phrase("votes.seats-left", "số chỗ", w.formatSeats(r, unfilled))
+		return " " + w.seatPhrase(w.isElection(r), "votes.seats-left", "số chỗ", w.formatSeats(r, unfilled))
 	case v.Status == tally.Short && len(tiedBelowThreshold(v)) > 0:
 		return w.tieSentence(r, tiedBelowThreshold(v)) + w.chooseByLanguage(" Số đồng ý này chưa đủ theo thể lệ.", "")
 	case v.Status == tally.Short:
-		return " " + w.phrase("votes.seats-short",
+		return " " + w.seatPhrase(w.isElection(r), "votes.seats-short",
 			"số chỗ", w.formatSeats(r, unfilled), "loại", w.candidateNounForVote(r))
 	}
 	return ""

@@ -50,7 +50,7 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) s
 		if r.Quota == 1 {
 			return l.T(lang.Text{"nhiều đồng ý nhất", "the most votes in favour"})
 		}
-		return l.T(lang.Text{"nhiều đồng ý nhất, không quá %s tên", "the most votes in favour, for %s places"},
+		return l.T(lang.Text{"nhiều đồng ý nhất, không quá %s tên", "the most votes in favour, for %s seats"},
 			format(r.Quota))
 	}
 	s := l.T(lang.Text{"đạt %s", "%s in favour"},
@@ -61,7 +61,7 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) s
 	}
 	if r.Quota > 0 {
 		s += l.T(lang.Text{
-			"; lấy không quá %s chỉ tiêu theo thứ tự %s từ cao xuống thấp", "; %s place(s), filled in order of %s",
+			"; lấy không quá %s chỉ tiêu theo thứ tự %s từ cao xuống thấp", "; %s seat(s), filled in order of %s",
 		}, format(r.Quota), nounForNumberOfVotes(m))
 	}
 	return s
@@ -277,7 +277,9 @@ func (s style) describeTieBreak(way meeting.Way, m meeting.Method) string {
 	case meeting.ChairWay:
 		return s.localise(lang.Text{"theo kết luận của chủ tọa", "the Chair's decision"})
 	case meeting.Council:
-		return s.localise(lang.Text{"chuyển Hội đồng Thi đua - Khen thưởng xem xét", "referral to the parent body"})
+		return s.localise(lang.Text{
+			"chuyển Hội đồng Thi đua - Khen thưởng xem xét", "referral to the parent organisation",
+		})
 	}
-	return s.localise(lang.Text{"để trống", "the place stays vacant"})
+	return s.localise(lang.Text{"để trống", "the seat stays vacant"})
 }

@@ -59,7 +59,7 @@ func (w *writer) writeTieSettlement(r *meeting.Round) {
 	if s == nil {
 		return
 	}
-	label := w.phraseAt("votes.settling", s.At)
+	label := w.seatLabel(w.isElection(r), "votes.settling", w.phraseAt("votes.settling", s.At))
 	if r.Verdict.Status == tally.Tied {
 		label = w.phraseAt("votes.settling-tie", s.At, "bằng phiếu", tiedAdjective(r.Method))
 	}
@@ -102,7 +102,8 @@ func (w *writer) tieSettlementSentence(r *meeting.Round, s meeting.Settlement) s
 		text = w.phrase("votes.settled-vote",
 			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
 	default:
-		text = w.phrase("votes.settled-open", "số chỗ", seats, "mục đích", purpose, "lý do", reason)
+		text = w.seatPhrase(w.isElection(r), "votes.settled-open", "số chỗ", seats, "mục đích", purpose, "lý do",
+			reason)
 	}
 	return upperFirst(text)
 }

@@ -15,7 +15,7 @@ var formPhrases = []Phrase{
 		Key:  "count.called-written",
 		Text: lang.Text{"triệu tập {triệu tập}; có mặt {có mặt}; vắng mặt {vắng mặt}, trong đó gửi phiếu bằng văn bản {gửi văn bản}.", "{summoned} in all, {present} present, {absent} absent, {in writing} voting in writing."},
 	},
-	{Key: "count.quota", Text: lang.Text{"Số lượng được chọn", "Places"}},
+	{Key: "count.quota", Text: lang.Text{"Số lượng được chọn", "Seats"}},
 	{Key: "count.list", Text: lang.Text{"Danh sách theo thứ tự trên phiếu", "Candidates in ballot order"}},
 	{
 		Key:  "count.ended",
@@ -82,12 +82,12 @@ var formPhrases = []Phrase{
 	{Key: "ballot.stamp", Text: lang.Text{"Dấu Tổ kiểm phiếu", "Tellers' stamp"}},
 	{
 		Key:  "ballot.guide",
-		Text: lang.Text{"{cụm}. Số lượng được chọn: {số lượng}. {cách đánh dấu} Phiếu không hợp lệ: {lý do}. {ghi chú}", "{body}. Places: {seats}. {marking} A paper is invalid if {reason}. {remark}"},
+		Text: lang.Text{"{cụm}. Số lượng được chọn: {số lượng}. {cách đánh dấu} Phiếu không hợp lệ: {lý do}. {ghi chú}", "{body}. Seats: {seats}. {marking} A paper is invalid if {reason}. {remark}"},
 		Free: []string{"cụm"},
 	},
 	{
 		Key:  "ballot.guide-blank",
-		Text: lang.Text{"{cụm}. Số lượng được chọn: {số lượng}. Ghi tên các {loại} theo danh sách Hội nghị đã chốt. {cách đánh dấu} Phiếu không hợp lệ: {lý do}. {ghi chú}", "{body}. Places: {seats}. Write in the names on the closed list of candidates. {marking} A paper is invalid if {reason}. {remark}"},
+		Text: lang.Text{"{cụm}. Số lượng được chọn: {số lượng}. Ghi tên các {loại} theo danh sách Hội nghị đã chốt. {cách đánh dấu} Phiếu không hợp lệ: {lý do}. {ghi chú}", "{body}. Seats: {seats}. Write in the names on the closed list of candidates. {marking} A paper is invalid if {reason}. {remark}"},
 		Free: []string{"cụm"},
 	},
 	{

@@ -245,7 +245,7 @@ var minutesPhrases = []Phrase{
 	},
 	{
 		Key:  "votes.settling",
-		Text: lang.Text{"Giải quyết số còn lại (lúc {giờ})", "Decision on unfilled places ({time})"},
+		Text: lang.Text{"Giải quyết số còn lại (lúc {giờ})", "Decision on unfilled seats ({time})"},
 	},
 	{
 		Key:  "votes.settling-tie",
@@ -273,7 +273,7 @@ var minutesPhrases = []Phrase{
 	},
 	{
 		Key:  "votes.settled-council",
-		Text: lang.Text{"Chuyển Hội đồng Thi đua - Khen thưởng xem xét {số chỗ} {mục đích}, giữa những {loại} {bằng phiếu}: {tên}. Lý do: {lý do}.", "The choice for {places} between {names} was referred to the parent body. Reason: {reason}."},
+		Text: lang.Text{"Chuyển Hội đồng Thi đua - Khen thưởng xem xét {số chỗ} {mục đích}, giữa những {loại} {bằng phiếu}: {tên}. Lý do: {lý do}.", "The choice for {places} between {names} was referred to the parent organisation. Reason: {reason}."},
 	},
 	{
 		Key:  "votes.settled-open",

@@ -30,9 +30,9 @@ func TestHistory_DescribesAndFiltersEvents(t *testing.T) {
 
 func TestUndo_HelpAndPaletteNameTheEvent(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 3)).Press("f1", "pgdown")
-	s.Want("Hoàn tác: điểm danh, có mặt: Văn phòng Bộ")
+	s.Want("Hoàn tác điểm danh, có mặt: Văn phòng Bộ")
 	s.Press("esc", "ctrl+z", "f2", "lam lai")
-	s.Want("Làm lại: điểm danh, có mặt: Văn phòng Bộ")
+	s.Want("Làm lại điểm danh, có mặt: Văn phòng Bộ")
 }
 
 // The printed fingerprint, the full hash and a prefix of it all find the event.

@@ -96,7 +96,7 @@ func TestClosing_NeedsConfirmationAndRunningMeeting(t *testing.T) {
 // message takes the place of the hint. Ctrl+Z must then undo exactly that.
 func TestUndo_EveryScreenNamesTheEvent(t *testing.T) {
 	t.Parallel()
-	hintPattern := regexp.MustCompile(`Ctrl\+Z (?:hoàn tác: )?([^─\n]*?)…?(?: ──| +\n|  | · )`)
+	hintPattern := regexp.MustCompile(`Ctrl\+Z (?:hoàn tác )?([^─\n]*?)…?(?: ──| +\n|  | · )`)
 	// These hints, which may be truncated, concern the ballot paper being
 	// entered. Undoing its marks shows no message.
 	silentUndo := regexp.MustCompile(`^(dấu (phiếu \d+|p\S*)|về phiếu đ.*)$`)
@@ -113,10 +113,10 @@ func TestUndo_EveryScreenNamesTheEvent(t *testing.T) {
 			if !inMeeting || dialogOpen {
 				continue
 			}
-			hasMessage := strings.Contains(s.NextStepLine(), "  ! ") || strings.Contains(frame, "Đã hoàn tác: ")
+			hasMessage := strings.Contains(s.NextStepLine(), "  ! ") || strings.Contains(frame, "Đã hoàn tác ")
 			hint := hintPattern.FindStringSubmatch(frame)
 			after := ansi.Strip(strings.Join(s.Press("ctrl+z").LinesAtSize(200, 24), "\n"))
-			_, undone, didUndo := strings.Cut(after, "Đã hoàn tác: ")
+			_, undone, didUndo := strings.Cut(after, "Đã hoàn tác ")
 			switch {
 			case hint == nil && didUndo && !hasMessage:
 				t.Errorf("%s %s: an event was undone without a hint\n%s", v.Name, extraKey, frame)
@@ -132,14 +132,14 @@ func TestUndo_EveryScreenNamesTheEvent(t *testing.T) {
 func TestUndo_HintIncludesDetails(t *testing.T) {
 	s := story.Open(t, append(story.Begun(13, 12), meeting.ItemBegun{Item: story.ItemID(2)}))
 	s.Resize(160, 45)
-	s.Want("Ctrl+Z hoàn tác: bắt đầu mục: Báo cáo tổng kết (kết thúc mục Ổn định tổ chức, điểm danh)")
+	s.Want("Ctrl+Z hoàn tác bắt đầu mục: Báo cáo tổng kết (kết thúc mục Ổn định tổ chức, điểm danh)")
 	s = story.Open(t, story.Begun(13, 12))
 	s.Resize(160, 45)
-	s.Want("Ctrl+Z hoàn tác: điểm danh, có mặt: 12 đơn vị (Văn phòng Bộ, ")
+	s.Want("Ctrl+Z hoàn tác điểm danh, có mặt: 12 đơn vị (Văn phòng Bộ, ")
 	s = story.Open(t, append(story.Created(5), meeting.UnitRemoved{Unit: story.MemberID(1)}))
-	s.Want("Ctrl+Z hoàn tác: xóa đơn vị: Văn phòng Bộ")
+	s.Want("Ctrl+Z hoàn tác xóa đơn vị: Văn phòng Bộ")
 	s = story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter")
-	s.Want("Ctrl+Z hoàn tác: ghi phiếu 2")
+	s.Want("Ctrl+Z hoàn tác ghi phiếu 2")
 	s.Press("f3")
 	s.Want("Ctrl+Z sẽ hoàn tác · ghi phiếu 2")
 }

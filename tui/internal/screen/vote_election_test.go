@@ -98,11 +98,11 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 			"the room view shows %s", roomText)
 		wantMinutesIn(s, l, lang.Text{
 			"Ada Brook trúng cử nhưng xin không nhận nhiệm vụ. Dan Eyre có số phiếu cao liền kề, trúng cử thay.",
-			"were elected. Ada Brook declined to serve. The place went to Dan Eyre, who was next in votes. The meeting closed",
+			"were elected. Ada Brook declined to serve. The seat went to Dan Eyre, who was next in votes. The meeting closed",
 		}[l])
 		s.Press("ctrl+z", "4", "home", "-", "tab", "right", "right", "ctrl+s")
 		wantMinutesIn(s, l,
-			lang.Text{"không nhận nhiệm vụ. Vị trí này để trống.", "declined to serve. The place was left vacant."}[l])
+			lang.Text{"không nhận nhiệm vụ. Vị trí này để trống.", "declined to serve. The seat was left vacant."}[l])
 
 		s = openDeclineForm(t, l)
 		s.Press("tab", "right", "ctrl+s")
@@ -114,7 +114,7 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 		wantMinutesIn(s, l,
 			lang.Text{
 				"Bầu lại 01 vị trí, danh sách gồm: Dan Eyre",
-				"A new election was held for 1 place. Standing: Dan Eyre and Eve Ford. Secret",
+				"A new election was held for 1 seat. Standing: Dan Eyre and Eve Ford. Secret",
 			}[l])
 	})
 }

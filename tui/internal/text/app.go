@@ -40,8 +40,8 @@ var (
 	Illustration      = lang.Text{"SỐ LIỆU MINH HỌA", "SAMPLE DATA"}
 	Saving            = lang.Text{"đang ghi…", "saving…"}
 	AllSaved          = lang.Text{"✓ đã lưu", "✓ saved"}
-	Undone            = lang.Text{"Đã hoàn tác: %s", "Undone: %s"}
-	Redone            = lang.Text{"Đã làm lại: %s", "Redone: %s"}
+	Undone            = lang.Text{"Đã hoàn tác %s", "Undid %s"}
+	Redone            = lang.Text{"Đã làm lại %s", "Redid %s"}
 	Exported          = lang.Text{"Đã xuất văn bản", "Documents exported"}
 	Exporting         = lang.Text{"đang xuất…", "exporting…"}
 	Attention         = lang.Text{"Chú ý", "Warning"}

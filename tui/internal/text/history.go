@@ -23,8 +23,10 @@ var (
 	Fingerprint      = lang.Text{"%d bản ghi, mã %s", "%d event(s), fingerprint %s"}
 	EventNumber      = lang.Text{"Bản ghi số %d", "Event %d"}
 	EventFingerprint = lang.Text{"mã %s", "fingerprint %s"}
-	UndoOf           = lang.Text{"hoàn tác: %s", "undo: %s"}
-	RedoOf           = lang.Text{"làm lại: %s", "redo: %s"}
+	UndoOf           = lang.Text{"hoàn tác %s", "undo %s"}
+	RedoOf           = lang.Text{"làm lại %s", "redo %s"}
+	// QuotedEvent sets the name of an event apart from the verb before it.
+	QuotedEvent = lang.Text{"%s", "“%s”"}
 )
 
 // Texts that describe the details of an event.

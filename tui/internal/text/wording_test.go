@@ -101,6 +101,7 @@ var bannedTerms = map[string]string{
 	`sheets?`:                        "worksheet or combined ballot paper",
 	`halls?`:                         "room or room view",
 	`second place`:                   "second backup location",
+	`\d places?|place\(s\)`:          "seat",
 	`units?`:                         "member",
 	`body|bodies|clusters?`:          "organisation",
 	`tasks?|follow-ups?|directives?`: "action",

@@ -24,6 +24,7 @@ type describer struct {
 	private bool                    // only the secretary reads the text
 	inStrip bool                    // the audience may read the text in the control strip
 	brief   bool                    // shorten lists to their first names
+	quoted  bool                    // quote the event's name, because it follows a verb such as "undo"
 }
 
 // A describedEvent is an event with its descriptions.
@@ -86,28 +87,47 @@ func listedTime(m *meeting.Meeting, e meeting.Event) time.Time {
 	return e.Occurred
 }
 
-// describeUndo returns a summary of the event s for the label of the undo
-// action. s must not have been undone. The before function returns the meeting
+// describeUndo returns a summary of the event s that can follow the verb
+// "undo". s must not have been undone. The before function returns the meeting
 // as it would be without s.
 func describeUndo(c *ui.Context, s *meeting.Step, before func() *meeting.Meeting) string {
-	d := describer{
+	d := newActionDescriber(c, before)
+	d.quoted = true
+	return d.summariseAction(s)
+}
+
+// newActionDescriber returns a describer for a user action that is in force.
+// The before function returns the meeting as it would be without that action.
+func newActionDescriber(c *ui.Context, before func() *meeting.Meeting) describer {
+	return describer{
 		Frame: c.Frame, m: c.Meeting, before: before, applied: true, current: c.Meeting, brief: true,
 		inStrip: c.VisibleToRoom,
 	}
-	details := d.detailsOf(*s)
-	summary := d.formatSummary(s.Body, details)
-	trail := c.Meeting.Trail()
-	if details.targetSeq > 0 && details.targetSeq <= uint64(len(trail)) { // s retimes another event
-		return d.T(text.About, summary, d.summarise(trail[details.targetSeq-1]))
+}
+
+// summariseAction returns the summary of the user action that starts with the
+// event s.
+func (d describer) summariseAction(s *meeting.Step) string {
+	details, trail := d.detailsOf(*s), d.m.Trail()
+	if details.targetSeq > 0 && details.targetSeq <= uint64(len(trail)) { // s undoes, redoes or retimes an event
+		target := trail[details.targetSeq-1]
+		details.subject = text.EventName(d, target.Body)
+		if isUndoOrRedo(s.Body) {
+			details.subject = d.summarise(target)
+		} else if _, startsItem := target.Body.(meeting.ItemBegun); startsItem {
+			details.subject = d.defaultSubject(target.Body)
+		}
+		return d.formatSummary(s.Body, details)
 	}
-	for _, companion := range c.Meeting.Together(s)[1:] { // these are undone with s
-		summary += ", " + text.EventName(c, companion.Body)
+	summary := d.formatSummary(s.Body, details)
+	for _, companion := range d.m.Together(s)[1:] { // these are undone with s
+		summary += ", " + text.EventName(d, companion.Body)
 	}
 	return summary
 }
 
-// describeRedo returns a summary of the undone event s for the label of the
-// redo action.
+// describeRedo returns a summary of the undone event s that can follow the
+// verb "redo".
 func describeRedo(c *ui.Context, s *meeting.Step) string {
 	d := describer{
 		Frame:   c.Frame,
@@ -115,6 +135,7 @@ func describeRedo(c *ui.Context, s *meeting.Step) string {
 		before:  func() *meeting.Meeting { return c.Meeting },
 		current: c.Meeting,
 		brief:   true,
+		quoted:  true,
 		inStrip: c.VisibleToRoom,
 	}
 	return d.summarise(*s)
@@ -135,6 +156,9 @@ func (d describer) formatSummary(b meeting.Body, details eventDetails) string {
 		if d.brief {
 			return summary // during a count, the number identifies the ballot paper
 		}
+	}
+	if d.quoted {
+		summary = d.T(text.QuotedEvent, summary)
 	}
 	if details.subject != "" && (!d.inStrip || !quotesAction(b)) {
 		return d.T(text.About, summary, text.OneLine(details.subject))
@@ -200,5 +224,5 @@ func DescribeLatest(c *ui.Context) string {
 		i--
 	}
 	return text.Capitalise(text.EnteredBy(c.Frame, trail[i].Event)) + ": " +
-		describeUndo(c, &trail[i], c.Meeting.WithoutLast)
+		newActionDescriber(c, c.Meeting.WithoutLast).summariseAction(&trail[i])
 }

@@ -2,6 +2,7 @@ package history
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -88,16 +89,16 @@ func TestUndo_AffectsOnlyOwnMachine(t *testing.T) {
 	door.record(meeting.UnitsMarked{Units: []meeting.ID{"u3"}, Status: meeting.Present})
 	door.record(meeting.UnitsMarked{Units: []meeting.ID{"u4"}, Status: meeting.Present})
 	desk.record(meeting.ItemNoted{Item: "i1", Note: "Hai đơn vị đến muộn"})
-	wantName(door.runAction(door.undoAction), "undo: attendance, present: Thanh tra Bộ")
+	wantName(door.runAction(door.undoAction), "undo “attendance, present”: Thanh tra Bộ")
 	othersIntact := m.Unit("u3").Status == meeting.Present && m.Item("i1").Note == "Hai đơn vị đến muộn"
 	if m.Unit("u4").Status != meeting.Unmarked || !othersIntact {
 		t.Error("undo did not reverse exactly the door's last event")
 	}
 	wantDisabled(door.redoAction(door.context()), meeting.ErrNothingToRedo)
 
-	wantName(desk.runAction(desk.undoAction), "undo: note written: Điểm danh")
+	wantName(desk.runAction(desk.undoAction), "undo “note written”: Điểm danh")
 	wantDisabled(door.redoAction(door.context()), meeting.ErrNothingToRedo) // the desk undid it, not the door
-	wantName(desk.runAction(desk.redoAction), "redo: note written: Điểm danh")
+	wantName(desk.runAction(desk.redoAction), "redo “note written”: Điểm danh")
 
 	desk.record(meeting.UnitsMarked{Units: []meeting.ID{"u3"}, Status: meeting.Left})
 	wantDisabled(door.undoAction(door.context()), meeting.ErrFollowed)
@@ -123,5 +124,21 @@ func TestDialog_ShowsMachineAndNextUndo(t *testing.T) {
 	}
 	if got := text.EnteredBy(lang.Vietnamese, here.m.Trail()[0].Event); got != "thư ký" {
 		t.Errorf("author of the first event = %q, want the secretary without a machine", got)
+	}
+}
+
+func TestUndo_NamesEnteredTimeBriefly(t *testing.T) {
+	m := loadRecord(t, "../../../../meeting/testdata/every-write-up.jsonl")
+	c := (&machine{m: m}).context()
+	var got []string
+	for _, s := range m.Trail() {
+		if _, isTime := s.Body.(meeting.TimeGiven); isTime {
+			got = append(got, c.T(text.UndoOf, describeUndo(c, &s, m.WithoutLast)))
+		}
+	}
+	for _, want := range []string{"undo “time entered”: Báo cáo", "undo “time entered”: meeting closed"} {
+		if !slices.Contains(got, want) {
+			t.Errorf("%q is not among the hints %q", want, got)
+		}
 	}
 }

@@ -271,10 +271,16 @@ type Quorum struct {
 
 	Basis       QuorumBasis // with VotesCast, Undecided is set unless Stated is
 	Represented People      // absent members who count besides those present
+
+	Votes   QuorumVotes // zero unless votes are weighted
+	InVotes bool        // the share is of the votes, and Needed is only the least number of members
 }
 
-// MetBy reports whether the given number of members would form a quorum.
-func (q Quorum) MetBy(present int) bool { return present >= q.Needed && q.Members > 0 }
+// MetBy reports whether the given number of members would form a quorum. If the
+// quorum counts votes, those in q must be enough as well.
+func (q Quorum) MetBy(present int) bool {
+	return present >= q.Needed && q.Members > 0 && q.Votes.Counted() >= q.Votes.Needed
+}
 
 // Quorum returns the current quorum. It excludes members who have declared a
 // conflict of interest in the business under discussion.
@@ -290,6 +296,5 @@ func (m *Meeting) Voting() Quorum {
 // quorumWithout returns the current quorum without the given members, who have
 // declared a conflict of interest.
 func (m *Meeting) quorumWithout(interested []ID) Quorum {
-	q := m.quorumUnder(m.Info.QuorumRule(), m.lastHeadCount(), currentStanding, interested)
-	return m.onQuorumBasis(q, endOfTime, m.currentItemID())
+	return m.quorumAt(endOfTime, m.currentItemID(), interested)
 }

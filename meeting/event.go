@@ -470,7 +470,7 @@ func referToSameEntities(a, b Body) bool {
 func SetsAnew(b, set Body) bool {
 	switch b := b.(type) {
 	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed, OutlineSet, // these have no ID
-		GroupsSet, AttendanceCounted, QuorumBasisSet, HouseStyleSet, MinutesStyleSet, NextDateSet:
+		GroupsSet, AttendanceCounted, QuorumBasisSet, HouseStyleSet, MinutesStyleSet, NextDateSet, VotesWeighted:
 		return reflect.TypeOf(b) == reflect.TypeOf(set)
 	case MinutesEdited:
 		other, _ := set.(MinutesEdited)

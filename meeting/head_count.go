@@ -213,7 +213,8 @@ func (q Quorum) Lacking() bool { return !q.Met && !q.Undecided }
 // IsPlain reports whether the quorum is the usual one: the rule applied to
 // known numbers of all members.
 func (q Quorum) IsPlain() bool {
-	return q.Group == "" && q.Basis == InPerson && !q.Stated && !q.Unknown.Any()
+	countsHeads := q.Basis == InPerson && !q.InVotes
+	return countsHeads && q.Group == "" && !q.Stated && !q.Unknown.Any()
 }
 
 // Err returns the refusal of a vote for lack of a quorum, or nil if the quorum
@@ -226,6 +227,8 @@ func (q Quorum) Err() error {
 		return refuse(ErrNoQuorum, q.Needed, q.Members, q.Present)
 	case q.Stated:
 		return refuse(ErrFoundNoQuorum)
+	case q.Votes.Counted() < q.Votes.Needed:
+		return q.Votes.tooFewError()
 	case q.Represented > 0:
 		return refuse(ErrTooFewRepresented, q.Needed, q.Present, q.Represented)
 	}

@@ -35,11 +35,17 @@ type Holding struct {
 	// Principal is zero if the principals were only counted.
 	Principal Party  `json:"principal,omitzero"`
 	People    People `json:"people"` // the number of principals; 1 if Principal is set
-	Votes     Votes  `json:"votes"`  // the votes of all the principals together
+	Votes     Votes  `json:"votes"`  // the votes of all the principals together; derived if votes are weighted
+
+	// Part is the part of the principal's stake that is given, or 0 for all of it.
+	// Among the holdings of a Round or Card, only a principal's first part has People.
+	Part Stake `json:"part,omitempty"`
 
 	// Holder casts the votes of a proxy. It is zero if nobody gave the name.
 	Holder       Party  `json:"holder,omitzero"`
 	Instructions string `json:"instructions,omitempty"` // as the principal worded them; no document prints them
+
+	Instructed []Instruction `json:"instructed,omitempty"` // the instructions that are counted; see Card
 
 	// Item or Round limits the holding to the votes under one agenda item, or to
 	// one vote. If both are empty, it applies to the whole meeting.
@@ -118,6 +124,8 @@ func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
 		if !isPresent && !inHeadCount {
 			return HolderAbsent
 		}
+	} else if !m.wasHolderPresent(h.Holder.Name, at) {
+		return HolderAbsent
 	}
 	return HoldingInForce
 }
@@ -127,27 +135,29 @@ func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
 // counts as absent, because an unnamed principal may have arrived.
 func (m *Meeting) holdingsInForce(at time.Time, t Turnout, match func(Holding) bool) []Holding {
 	var held []Holding
-	seen := map[Party]bool{} // correcting the attendance can revive a holding that a later one replaced
+	given := map[Party]Votes{} // correcting the attendance can revive a holding that a later one replaced
 	for _, h := range slices.Backward(m.Holdings) {
 		applies := (h.fromStart || !h.Given.After(at)) && match(h.Holding)
-		if applies && !seen[h.Principal] && m.holdingStateAt(h, at) == HoldingInForce {
-			held, seen[h.Principal] = append(held, h.Holding), h.Principal != Party{}
+		if applies && m.fitsBeside(h.Holding, given[h.Principal]) && m.holdingStateAt(h, at) == HoldingInForce {
+			held = append(held, h.Holding)
+			given[h.Principal] += h.Votes
 		}
 	}
 	slices.Reverse(held)
+	countPrincipalsOnce(held)
 	if t.Unknown.Members {
 		return held
 	}
 	excess := countPrincipals(held, ByPost, ByProxy) - People(t.Members-t.Present)
 	for _, named := range []bool{false, true} {
 		for i := len(held) - 1; i >= 0 && excess > 0; i-- {
-			if h := &held[i]; (h.Principal != Party{}) == named {
+			if h := &held[i]; (h.Principal != Party{}) == named && h.People > 0 {
 				cut := min(excess, h.People)
-				h.People, h.Votes, excess = h.People-cut, h.Votes-Votes(cut), excess-cut
+				h.People, h.Votes, excess = h.People-cut, h.Votes/Votes(h.People)*Votes(h.People-cut), excess-cut
 			}
 		}
 	}
-	return slices.DeleteFunc(held, func(h Holding) bool { return h.People == 0 })
+	return slices.DeleteFunc(held, func(h Holding) bool { return h.Votes == 0 })
 }
 
 // countPrincipals returns the number of members whose votes come by one of the
@@ -215,6 +225,7 @@ func (m *Meeting) checkCanCount(rule Rule, h Holding) error {
 		refuseIf(rule.Method == Consensus, ErrWrongMethod),
 		refuseIf(rule.Recuse, ErrHoldingsWithRecusal),
 		refuseIf(rule.Method == RollCallVote && m.principalID(h) == "", ErrHoldingsLeftOut),
+		refuseIf(rule.Method == RollCallVote && h.Part > 0, ErrPartInRollCall),
 	)
 }
 
@@ -236,6 +247,7 @@ func (r *Round) updateHoldings(m *Meeting, answered ...Holding) {
 		r.updateCalledPrincipals(m, answered)
 	}
 	r.countAbsentVoters()
+	r.updateCards(m)
 }
 
 // countAbsentVoters sets the numbers of members who vote in r by post and by
@@ -283,17 +295,20 @@ type HoldingWithdrawn struct {
 }
 
 var (
-	_ = registerEvent[HoldingGiven]()
+	_ = registerEvent[HoldingGiven]("holding-given/2")
 	_ = registerEvent[HoldingWithdrawn]()
 )
 
-// Kind returns the name and version of the event in the record.
-func (HoldingGiven) Kind() string { return "holding-given/1" }
+// Kind returns the name and version of the event in the record. Version 2 adds
+// parts of a stake, and instructions that are counted.
+func (b HoldingGiven) Kind() string {
+	return versionedKind("holding-given", b.Part != 0 || len(b.Instructed) > 0)
+}
 
 func (b HoldingGiven) joinsPrevious() bool { return b.With }
 
 func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
-	if err := b.checkReplay(m); err != nil {
+	if err := firstError(b.checkHasVotes(m), b.checkReplay(m)); err != nil {
 		return err
 	}
 	if r := m.Round(b.Round); r != nil && (r.State != Open || r.isVoterListFixed()) {
@@ -304,7 +319,6 @@ func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
 		return state != HoldingRevoked && state != HoldingLapsed && m.overlap(h.Holding, b.Holding)
 	})
 	return firstError(
-		refuseIf(b.Votes != Votes(b.People), ErrRange, b.Votes), // every member has one vote
 		b.checkPrincipal(m, rivals),
 		b.checkEnoughAbsent(m, rivals),
 		b.checkOpenVotesCanCount(m),
@@ -329,15 +343,14 @@ func (m *Meeting) overlap(a, b Holding) bool {
 	if a.Round != "" && b.Round != "" {
 		return a.Round == b.Round
 	}
-	itemOf := func(h Holding) (item ID, isOver bool) {
+	itemOf := func(h Holding) ID {
 		if r := m.Round(h.Round); r != nil {
-			return r.Item, r.State != Open
+			return r.Item
 		}
-		return h.Item, false
+		return h.Item
 	}
-	x, aIsOver := itemOf(a)
-	y, bIsOver := itemOf(b)
-	return !aIsOver && !bIsOver && cmp.Or(x, y) == cmp.Or(y, x)
+	x, y := itemOf(a), itemOf(b)
+	return !m.isSpent(a) && !m.isSpent(b) && cmp.Or(x, y) == cmp.Or(y, x)
 }
 
 // checkPrincipal returns an error if a named principal has no vote to give,
@@ -348,8 +361,8 @@ func (b HoldingGiven) checkPrincipal(m *Meeting, rivals []*TimedHolding) error {
 		return nil
 	}
 	isPrincipal := func(p Party) bool { return name.Equal(m.PartyName(p), who) }
-	givenTwice := slices.ContainsFunc(rivals, func(h *TimedHolding) bool { return isPrincipal(h.Principal) })
-	err := firstError(refuseIf(givenTwice, ErrVoteGivenTwice, who), refuseIf(isPrincipal(b.Holder), ErrOwnProxy, who))
+	others := filter(rivals, func(h *TimedHolding) bool { return isPrincipal(h.Principal) })
+	err := firstError(b.checkVotesFree(m, others), refuseIf(isPrincipal(b.Holder), ErrOwnProxy, who))
 	u := m.listedMember(b.Principal)
 	if u == nil {
 		return firstError(err, refuseIf(len(m.Units) > 0 && !m.HasPartialList(), ErrPrincipalUnknown, who))
@@ -365,7 +378,7 @@ func (b HoldingGiven) checkPrincipal(m *Meeting, rivals []*TimedHolding) error {
 // count in the same vote stand for more members than are absent.
 func (b HoldingGiven) checkEnoughAbsent(m *Meeting, rivals []*TimedHolding) error {
 	t := m.Turnout()
-	if t.Unknown.Members || t.Members == 0 {
+	if t.Unknown.Members || t.Members == 0 || m.IsWeighted() { // weighted votes all have named principals
 		return nil
 	}
 	free, byItem := People(t.Members-t.Present), map[ID]People{}
@@ -393,7 +406,9 @@ func (b HoldingGiven) checkReplay(m *Meeting) error {
 		checkOneOf(b.Route, ByProxy, ByPost),
 		checkPeopleCount(int(b.People)),
 		refuseIf(b.People < 1 || (b.People > 1 && b.Principal != Party{}), ErrRange, b.People),
-		refuseIf(b.Votes < 1, ErrRange, b.Votes),
+		refuseIf(b.Votes < 1 || b.Votes > Votes(MaxStake), ErrRange, b.Votes),
+		refuseIf(b.Part < 0 || (b.Part > 0 && b.Principal.Unit == ""), ErrRange, b.Part),
+		m.checkInstructions(b.Holding),
 		refuseIf(b.Route == ByPost && b.Holder != Party{}, ErrRange, b.Route),
 		refuseIf(b.Item != "" && (b.Round != "" || m.Item(b.Item) == nil), ErrUnknown, b.Item),
 		refuseIf(b.Round != "" && m.Round(b.Round) == nil, ErrUnknown, b.Round),
@@ -403,6 +418,7 @@ func (b HoldingGiven) checkReplay(m *Meeting) error {
 func (b HoldingGiven) apply(m *Meeting, e Event) {
 	fromStart := len(m.OpenRounds()) == len(m.Rounds)
 	m.Holdings = append(m.Holdings, &TimedHolding{Holding: b.Holding, Given: e.Occurred, fromStart: fromStart})
+	m.numberCardOf(b.Holding)
 	m.updateVoters()
 }
 

@@ -145,6 +145,5 @@ func (m *Meeting) QuorumAt(at time.Time, item ID) Quorum {
 			interested = append(interested, i.Unit)
 		}
 	}
-	q := m.quorumUnder(m.QuorumRuleAt(at), m.headCountAt(at), standingAt(at), interested)
-	return m.onQuorumBasis(q, at, item)
+	return m.quorumAt(at, item, interested)
 }

@@ -34,7 +34,7 @@ func (m *Meeting) onQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
 	case q.Basis == InPerson, q.Stated:
 		return q
 	case q.Basis == VotesCast:
-		q.Met, q.Needed, q.Undecided = false, 0, true
+		q.Met, q.Needed, q.Votes.Needed, q.Undecided = false, 0, 0, true
 		return q
 	}
 	held := m.holdingsUnder(item, at, m.TurnoutAt(at))
@@ -44,9 +44,13 @@ func (m *Meeting) onQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
 			return u != nil && name.Equal(m.participation[u.ID].Group, q.Group)
 		})
 	}
-	q.Represented = countPrincipals(held, ByProxy)
+	routes := []Route{ByProxy}
 	if q.Basis == WithPost {
-		q.Represented += countPrincipals(held, ByPost)
+		routes = append(routes, ByPost)
+	}
+	q.Represented = countPrincipals(held, routes...)
+	if m.IsWeighted() {
+		q.Votes.Represented = countVotesHeld(held, routes...)
 	}
 	q.Met = !q.Undecided && q.MetBy(q.Present+int(q.Represented))
 	return q

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// NewUnit holds the details of a member, who has one vote. A member is usually
+// NewUnit holds the details of a member. A member is usually
 // an organisation with a representative. If members are persons (see
 // Form.Persons), Name is the person's name, and Representative holds only their
 // honorific and office.
@@ -31,6 +31,8 @@ type Unit struct {
 	Phone      string      // for the secretary only; never shown in the room view
 	Joined     *Membership // nil if they were a member before the meeting
 	Resigned   *Membership // nil if they are still a member
+	Stake      Stake       // gives the member's votes if they are weighted; see Meeting.VotesOf
+	Card       CardNumber  // the member's voting card
 	foldedName string      // Name in the form used for comparisons
 	isPerson   bool        // a copy of Form.Persons
 	pastNames  []string    // earlier names in this record
@@ -85,6 +87,8 @@ func (m *Meeting) addMember(u *Unit) {
 	}
 	m.Units, m.membersByID[u.ID] = append(m.Units, u), u
 	m.nameCounts[u.foldedName]++
+	m.lastCard++
+	u.Card = m.lastCard
 	u.isPerson = m.Info.conventions().membersArePersons
 }
 

@@ -85,13 +85,20 @@ func (r *Round) setVotersFromAttendance(m *Meeting) {
 	}
 	r.addUnlistedMembers(m)
 	r.Holdings = nil
-	r.setVoters(m, voters)
+	r.setElectorate(m, voters)
 	r.updateHoldings(m, answered...)
 }
 
-// setVoters sets the voters to the given members, and updates the vote's
-// numbers of members and voters.
+// setVoters sets the voters in the room to the given members, and keeps the
+// holdings.
 func (r *Round) setVoters(m *Meeting, voters map[ID]bool) {
+	r.setElectorate(m, voters)
+	r.updateCards(m)
+}
+
+// setElectorate sets the voters in the room to the given members, and updates the
+// vote's numbers of members and voters. It does not update the cards.
+func (r *Round) setElectorate(m *Meeting, voters map[ID]bool) {
 	r.Electorate, r.Members = nil, r.unlisted
 	for _, u := range m.Units {
 		if voters[u.ID] || r.countsAsMember(u.ID) {

@@ -42,6 +42,14 @@ func Parse(code string) (l Lang, ok bool) {
 // String returns the language code, "vi" or "en".
 func (l Lang) String() string { return codes[l] }
 
+// NumberMarks returns the mark between groups of digits and the decimal mark in l.
+func (l Lang) NumberMarks() (group, point string) {
+	if l == Vietnamese {
+		return ".", ","
+	}
+	return ",", "."
+}
+
 // Speaker formats texts in one language. [Lang] implements it; other
 // implementations may also substitute their own terminology.
 type Speaker interface {

@@ -291,6 +291,8 @@ var meetingEventNames = map[string]lang.Text{
 	"participation-set":  ParticipationName,
 	"holding-given":      HoldingsName,
 	"holding-withdrawn":  HoldingWithdraw,
+	"holder-marked":      {"điểm danh người được ủy quyền", "attendance of a proxy holder"},
+	"votes-weighted":     {"số phiếu biểu quyết", "weighted votes"},
 	"quorum-basis-set":   {"cách tính túc số", "basis of the quorum"},
 	"groups-set":         GroupsName,
 	"next-date-set":      NextDateName,

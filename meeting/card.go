@@ -1,0 +1,192 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// CardNumber identifies a voting card, from 1. Members are numbered as they are
+// added to the list, and other holders as they get their first proxy. A number is
+// never reused, so cards can be printed in advance.
+type CardNumber int
+
+// Card is a voting card (thẻ biểu quyết): all the votes that one person casts,
+// both their own and those that they hold for others. If a holding names no
+// holder, such as a vote by post, it is on the card of its principal. Cards also
+// exist if each member has one vote.
+type Card struct {
+	Number   CardNumber
+	Holder   Party     // zero if nobody is named; see [Meeting.CardName]
+	Votes    Votes     // Own, and the votes of Holdings
+	Own      Votes     // 0 if the holder is not a member, or has no vote on the item
+	Holdings []Holding // in the order entered
+
+	Instructed InstructedVotes // set only in the cards of a Round
+}
+
+// InstructedVotes holds the votes on a card whose principals said how to cast
+// them on one motion.
+type InstructedVotes struct{ For, Against, Withheld Votes }
+
+// Sum returns the number of instructed votes.
+func (v InstructedVotes) Sum() Votes { return v.For + v.Against + v.Withheld }
+
+func (v *InstructedVotes) add(mark tally.Mark, n Votes) {
+	switch mark {
+	case tally.Agree:
+		v.For += n
+	case tally.Disagree:
+		v.Against += n
+	default:
+		v.Withheld += n
+	}
+}
+
+// Free returns the votes on c that the holder may cast as they choose.
+func (c Card) Free() Votes { return c.Votes - c.Instructed.Sum() }
+
+// CardName returns the name of the holder of c, or else of its first principal.
+// It returns "" if the card names nobody.
+func (m *Meeting) CardName(c Card) string {
+	if c.Holder == (Party{}) && len(c.Holdings) > 0 {
+		return m.PartyName(c.Holdings[0].Principal)
+	}
+	return m.PartyName(c.Holder)
+}
+
+// Cards returns the cards of a vote that is opened now, by number.
+func (m *Meeting) Cards() []Card {
+	item := m.currentItemID()
+	interested := m.membersWithDeclaredInterest(item)
+	inRoom := filter(m.Units, func(u *Unit) bool {
+		return u.Status == Present && m.HasVote(u) && !slices.Contains(interested, u.ID)
+	})
+	return m.makeCards(inRoom, m.holdingsUnder(item, endOfTime, m.VotingTurnout()))
+}
+
+// makeCards returns the cards of the given members, who cast their own votes, and
+// of the given holdings, by number.
+func (m *Meeting) makeCards(inRoom []*Unit, held []Holding) []Card {
+	cards := make([]Card, 0, len(inRoom))
+	for _, u := range inRoom {
+		own := m.Weighting.votesOwned(u.Stake)
+		cards = append(cards, Card{Number: u.Card, Holder: Party{Unit: u.ID}, Votes: own, Own: own})
+	}
+	extra := map[CardNumber]int{} // the indexes of the cards that have no votes of their own
+	for _, h := range held {
+		number, holder := m.cardOf(h)
+		i, found := cardIndex(cards[:len(inRoom)], number)
+		if !found {
+			i, found = extra[number]
+		}
+		if !found {
+			i, extra[number] = len(cards), len(cards)
+			cards = append(cards, Card{Number: number, Holder: holder})
+		}
+		cards[i].Votes, cards[i].Holdings = cards[i].Votes+h.Votes, append(cards[i].Holdings, h)
+	}
+	if len(extra) > 0 {
+		slices.SortFunc(cards, func(a, b Card) int { return cmp.Compare(a.Number, b.Number) })
+	}
+	return cards
+}
+
+// cardIndex searches a list that is sorted by number for a card.
+func cardIndex(cards []Card, number CardNumber) (i int, found bool) {
+	return slices.BinarySearchFunc(cards, number, func(c Card, n CardNumber) int { return cmp.Compare(c.Number, n) })
+}
+
+// cardOf returns the number and the holder of the card that carries the votes of
+// h. The number is 0 if h needs a card of its own and has not been given one.
+func (m *Meeting) cardOf(h Holding) (CardNumber, Party) {
+	if u := m.listedMember(h.Holder); u != nil {
+		return u.Card, Party{Unit: u.ID}
+	}
+	if u := m.listedMember(h.Principal); u != nil && h.Holder.Name == "" {
+		return u.Card, Party{}
+	}
+	return m.unlistedCards[unlistedCardKey(h)], h.Holder
+}
+
+// unlistedCardKey identifies the card of a holding that is not on the card of a
+// listed member: by the name of its holder, or else by the holding itself.
+func unlistedCardKey(h Holding) string {
+	if h.Holder.Name != "" {
+		return "name " + name.Recorded(h.Holder.Name)
+	}
+	return "holding " + string(h.ID)
+}
+
+// numberCardOf gives a number to the card that carries h, unless it has one.
+func (m *Meeting) numberCardOf(h Holding) {
+	if number, _ := m.cardOf(h); number != 0 {
+		return
+	}
+	if m.unlistedCards == nil {
+		m.unlistedCards = map[string]CardNumber{}
+	}
+	m.lastCard++
+	m.unlistedCards[unlistedCardKey(h)] = m.lastCard
+}
+
+// VoteTotals holds the totals of a vote as numbers of votes. They correspond to
+// the numbers of people in a [Round], and equal them if each member has one vote.
+type VoteTotals struct {
+	Members Votes // the votes of all members, including any known total that the list lacks
+	Present Votes // the votes that their owners cast in the room
+	Voters  Votes // Present, and the votes by post or proxy
+
+	Interested Votes // the votes of members with an interest, which are in none of the other figures
+}
+
+// Card returns the card with the given number in the vote r, or nil if there is
+// none.
+func (r *Round) Card(number CardNumber) *Card {
+	if i, found := cardIndex(r.Cards, number); found {
+		return &r.Cards[i]
+	}
+	return nil
+}
+
+// VotesOf returns the votes that a listed member owned when the voters of r were
+// fixed, whoever casts them and even if the member has an interest.
+func (r *Round) VotesOf(member ID) Votes {
+	if r.votesByMember == nil {
+		return 1
+	}
+	return r.votesByMember[member]
+}
+
+// updateCards sets the cards of r and its totals in votes. The voters and the
+// holdings must be up to date. If votes are weighted, a voter who was only
+// counted has none, because nobody gave their stake.
+func (r *Round) updateCards(m *Meeting) {
+	inRoom := make([]*Unit, len(r.Electorate))
+	for i, id := range r.Electorate {
+		inRoom[i] = m.Unit(id)
+	}
+	r.Weighting, r.Cards = m.Weighting, m.makeCards(inRoom, r.Holdings)
+	r.applyInstructions(m)
+	if !m.IsWeighted() {
+		r.votesByMember = nil
+		r.InVotes = VoteTotals{Votes(r.Members), Votes(r.Present), Votes(r.Voters()), Votes(len(r.Interested))}
+		return
+	}
+	r.InVotes, r.votesByMember = VoteTotals{Members: m.unlistedVotes()}, make(map[ID]Votes, len(m.Units))
+	for _, u := range m.Units {
+		r.votesByMember[u.ID] = m.VotesOf(u)
+		if r.countsAsMember(u.ID) {
+			r.InVotes.Members += m.VotesOf(u)
+		}
+	}
+	for _, id := range r.Interested {
+		r.InVotes.Interested += r.votesByMember[id]
+	}
+	for _, c := range r.Cards {
+		r.InVotes.Present, r.InVotes.Voters = r.InVotes.Present+c.Own, r.InVotes.Voters+c.Votes
+	}
+	r.InVotes.Members = max(r.InVotes.Members, r.InVotes.Voters) // a voter may have resigned since
+}

@@ -1,0 +1,78 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+)
+
+// QuorumVotes holds the figures of a [Quorum] as numbers of votes.
+type QuorumVotes struct {
+	All         Votes // the votes of all members, including any known total that the list lacks
+	Present     Votes // the votes of the members present
+	Represented Votes // the votes of absent members that count on the quorum's basis
+	Needed      Votes // 0 unless the quorum counts votes
+
+	decimals int // the scale of these numbers; see Weighting.Decimals
+}
+
+// Counted returns the votes that count towards the quorum.
+func (v QuorumVotes) Counted() Votes { return v.Present + v.Represented }
+
+// quorumAt returns the quorum at the given time and under the given agenda item,
+// without the members who have an interest. The time may be endOfTime.
+func (m *Meeting) quorumAt(at time.Time, item ID, interested []ID) Quorum {
+	rule, standing := m.QuorumRuleAt(at), standingAt(at)
+	if at.Equal(endOfTime) {
+		standing = currentStanding
+	}
+	q := m.quorumUnder(rule, m.headCountAt(at), standing, interested)
+	if m.IsWeighted() {
+		q = m.weighQuorum(q, rule, standing, interested)
+	}
+	return m.onQuorumBasis(q, at, item)
+}
+
+// weighQuorum adds the votes of the members to q, a quorum of those present. If the
+// quorum counts votes, they decide, together with the rule's least number of
+// members.
+func (m *Meeting) weighQuorum(q Quorum, rule QuorumRule, standing standingFunc, interested []ID) Quorum {
+	q.Votes.decimals = m.Weighting.Decimals
+	if q.Group == "" {
+		q.Votes.All = m.unlistedVotes()
+	}
+	for _, u := range m.Units {
+		isMember, isPresent := standing(u)
+		inGroup := q.Group == "" || name.Equal(m.participation[u.ID].Group, q.Group)
+		if !isMember || !inGroup || slices.Contains(interested, u.ID) {
+			continue
+		}
+		votes := m.VotesOf(u)
+		q.Votes.All += votes
+		if isPresent {
+			q.Votes.Present += votes
+		}
+	}
+	if !m.Weighting.QuorumInVotes || q.Stated {
+		return q
+	}
+	q.InVotes, q.Undecided, q.Needed, q.Votes.Needed = true, false, rule.Least, rule.votesNeeded(q.Votes.All)
+	q.Met = q.MetBy(q.Present)
+	return q
+}
+
+// votesNeeded returns the votes that make the rule's share of the given total.
+func (r QuorumRule) votesNeeded(all Votes) Votes { return Votes(r.tallyRule().Needed(int(all))) }
+
+// tooFewError returns the refusal of a vote because v lacks the votes needed.
+func (v QuorumVotes) tooFewError() error {
+	w := Weighting{Decimals: v.decimals}
+	return refuse(ErrTooFewVotesPresent, w.votesText(v.Needed), w.votesText(v.Counted()))
+}
+
+// ErrTooFewVotesPresent is returned if a quorum that counts votes is not met.
+var ErrTooFewVotesPresent = newUserError("too few votes present for a quorum", lang.Text{
+	"Chưa đủ điều kiện tiến hành: cần %v phiếu, mới có %v phiếu dự họp.", "No quorum: %v votes needed, %v present.",
+})

@@ -1,0 +1,132 @@
+package meeting
+
+import (
+	"fmt"
+	"math/big"
+	"strconv"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+)
+
+// Stake is the amount that gives a member their votes, such as 68.35 m² or 30,000
+// shares. It is held in millionths, so that sums are exact, and is stored as a
+// decimal string.
+type Stake int64
+
+// The scale and the limit of a Stake.
+const (
+	stakeDecimals       = 6
+	WholeStake    Stake = 1_000_000                      // one share, square metre or per cent
+	MaxStake      Stake = 1_000_000_000_000 * WholeStake // also the limit of all stakes together
+)
+
+// String formats s with a decimal point and without grouping, as in "3950.7".
+func (s Stake) String() string { return formatDecimal(int64(s), stakeDecimals, "", ".") }
+
+// Format formats s as it is written in the language l: "3.950,7" or "3,950.7".
+func (s Stake) Format(l lang.Lang) string { return formatDecimalIn(l, int64(s), stakeDecimals) }
+
+// MarshalText encodes s as by String.
+func (s Stake) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
+
+// UnmarshalText decodes the result of String.
+func (s *Stake) UnmarshalText(text []byte) (err error) {
+	*s, err = parseStakeWith(string(text), ".")
+	return err
+}
+
+// decimals returns the number of decimal digits that s needs.
+func (s Stake) decimals() int {
+	_, fraction, _ := strings.Cut(s.String(), ".")
+	return len(fraction)
+}
+
+func formatDecimalIn(l lang.Lang, n int64, decimals int) string {
+	group, point := l.NumberMarks()
+	return formatDecimal(n, decimals, group, point)
+}
+
+// formatDecimal formats n ÷ 10^decimals with the given marks. It omits zeros at
+// the end of the fraction.
+func formatDecimal(n int64, decimals int, group, point string) string {
+	digits, negative := strings.CutPrefix(strconv.FormatInt(n, 10), "-")
+	digits = strings.Repeat("0", max(0, decimals+1-len(digits))) + digits
+	text, fraction := digits[:len(digits)-decimals], strings.TrimRight(digits[len(digits)-decimals:], "0")
+	for i := len(text) - 3; i > 0; i -= 3 {
+		text = text[:i] + group + text[i:]
+	}
+	if fraction != "" {
+		text += point + fraction
+	}
+	if negative {
+		return "-" + text
+	}
+	return text
+}
+
+// FormatShare formats part as a percentage of whole in the language l, rounded to
+// two decimals: "56,67%" or "80%". It returns "" if whole is not positive.
+func FormatShare(l lang.Lang, part, whole Votes) string {
+	if whole <= 0 {
+		return ""
+	}
+	n := new(big.Int).Mul(big.NewInt(int64(part)), big.NewInt(100*100))
+	n.Add(n, big.NewInt(int64(whole/2))).Quo(n, big.NewInt(int64(whole)))
+	return formatDecimalIn(l, n.Int64(), 2) + "%"
+}
+
+var (
+	stakeSuffixPattern = lazy.Regexp(`(?i)\s*(%|m2|m²|cp|cổ phần|phiếu|shares?|votes?)$`)
+	groupedPattern     = lazy.Regexp(`^[1-9]\d{0,2}([., ]\d{3})+$`)
+	digitsPattern      = lazy.Regexp(`^\d+$`)
+)
+
+// ParseStake parses a stake as a person or a spreadsheet writes it, such as
+// "68,35 m²", "1,000,000" or "2.5%". Either mark may be the decimal mark. If a
+// single mark precedes three digits, as in "1.250", it groups the digits of
+// shares, is the decimal mark of a percentage, and otherwise has its meaning in
+// the language l. The error is ErrStake.
+func (m Measure) ParseStake(l lang.Lang, typed string) (Stake, error) {
+	text := stakeSuffixPattern().ReplaceAllString(strings.Join(strings.Fields(typed), " "), "")
+	group, point := l.NumberMarks()
+	if last := strings.LastIndexAny(text, ".,"); last >= 0 {
+		mark := text[last : last+1]
+		mayGroup := groupedPattern().MatchString(text) && !strings.ContainsAny(strings.ReplaceAll(text, mark, ""),
+			"., ")
+		groupsAlone := m == Shares || (mark == group && m != Percentage)
+		point = mark
+		if mayGroup && (groupsAlone || strings.Count(text, mark) > 1) {
+			point = strings.Trim(".,", mark)
+		}
+	}
+	s, err := parseStakeWith(text, point)
+	if err != nil {
+		return 0, refuse(ErrStake, typed)
+	}
+	return s, nil
+}
+
+// parseStakeWith parses a number from 0 to MaxStake that has the given decimal
+// mark. The digits before that mark may be in groups of three.
+func parseStakeWith(text, point string) (Stake, error) {
+	whole, fraction, hasPoint := strings.Cut(text, point)
+	if groupedPattern().MatchString(whole) {
+		whole = strings.NewReplacer(".", "", ",", "", " ", "").Replace(whole)
+	}
+	wellFormed := digitsPattern().MatchString(whole) && (!hasPoint || digitsPattern().MatchString(fraction))
+	fraction = strings.TrimRight(fraction, "0")
+	n, err := strconv.ParseInt(whole+(fraction + strings.Repeat("0", stakeDecimals))[:stakeDecimals], 10, 64)
+	inRange := err == nil && len(fraction) <= stakeDecimals && Stake(n) <= MaxStake
+	if !wellFormed || !inRange {
+		return 0, fmt.Errorf("%w: %q", ErrStake, text)
+	}
+	return Stake(n), nil
+}
+
+// ErrStake is returned for a text that is not a number of shares, votes or the like.
+var ErrStake = newUserError("not a stake", lang.Text{
+	"Không đọc được số “%v”. Hãy gõ một số như 30.000 hoặc 68,35, tối đa sáu chữ số thập phân.",
+	"Cannot read the number “%v”. Type one such as 30,000 or 68.35, with up to six decimals.",
+})

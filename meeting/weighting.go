@@ -1,0 +1,292 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+)
+
+// Measure says what a member's [Stake] measures. Each whole unit of it gives one
+// vote.
+type Measure string
+
+// The measures by which votes can be weighted.
+const (
+	OneVoteEach Measure = ""        // votes are not weighted
+	Shares      Measure = "shares"  // cổ phần
+	FloorArea   Measure = "area"    // square metres
+	Percentage  Measure = "percent" // a share of the common property
+	StatedVotes Measure = "votes"   // such as the votes of a branch; one if no number is given
+)
+
+// Measures returns every measure, the default first.
+func Measures() []Measure { return []Measure{OneVoteEach, Shares, FloorArea, Percentage, StatedVotes} }
+
+// Rounding says what becomes of the fraction in a member's stake.
+type Rounding string
+
+// The ways of rounding a stake to votes.
+const (
+	Unrounded    Rounding = ""        // a fraction gives a fraction of a vote
+	RoundDown    Rounding = "down"    // a fraction gives no vote
+	RoundNearest Rounding = "nearest" // a half or more gives a whole vote
+)
+
+// Roundings returns every way of rounding, the default first.
+func Roundings() []Rounding { return []Rounding{Unrounded, RoundDown, RoundNearest} }
+
+// Weighting says how the members' stakes become votes. With the zero value, each
+// member has one vote.
+type Weighting struct {
+	Measure  Measure  `json:"measure,omitempty"`
+	Rounding Rounding `json:"rounding,omitempty"`
+
+	// Decimals is the scale of every number of Votes in the meeting: with 2, the
+	// value 6835 is 68.35 votes. It is derived from the stakes, and is 0 unless they
+	// have fractions that are not rounded.
+	Decimals int `json:"decimals,omitempty"`
+
+	// Total is the known sum of all stakes, or 0 if nobody gave it. Any part of it
+	// that the list lacks belongs to absent members.
+	Total Stake `json:"total,omitempty"`
+
+	QuorumInVotes bool `json:"quorum_in_votes,omitempty"` // the quorum's share is of the votes, not of the members
+}
+
+// IsWeighted reports whether members may have different numbers of votes.
+func (m *Meeting) IsWeighted() bool { return m.Weighting.Measure != OneVoteEach }
+
+// stakeSteps holds the stake that gives a Votes value of 1, by Weighting.Decimals.
+var stakeSteps = [stakeDecimals + 1]Stake{1_000_000, 100_000, 10_000, 1000, 100, 10, 1}
+
+// VotesFor returns the votes that the stake s gives.
+func (w Weighting) VotesFor(s Stake) Votes {
+	if w.Rounding == RoundNearest {
+		s += WholeStake / 2
+	}
+	if w.Decimals == 0 {
+		return Votes(s / WholeStake) // a constant divisor is much faster
+	}
+	return Votes(s / stakeSteps[w.Decimals])
+}
+
+// FormatVotes formats v as it is written in the language l: "1.028" or "1,040.4".
+func (w Weighting) FormatVotes(l lang.Lang, v Votes) string {
+	return formatDecimalIn(l, int64(v), w.Decimals)
+}
+
+// ParseVotes parses a number of votes as [Measure.ParseStake] does. It returns
+// ErrVoteFraction if the number has more decimals than any member's votes.
+func (w Weighting) ParseVotes(l lang.Lang, typed string) (Votes, error) {
+	measure := w.Measure
+	if w.Decimals == 0 {
+		measure = Shares // whole numbers, so "1.028" and "1,028" are the same
+	}
+	s, err := measure.ParseStake(l, typed)
+	if err := firstError(err, refuseIf(s.decimals() > w.Decimals, ErrVoteFraction, typed)); err != nil {
+		return 0, err
+	}
+	return Votes(s / stakeSteps[w.Decimals]), nil
+}
+
+// votesText returns v in every language, for use in a refusal.
+func (w Weighting) votesText(v Votes) (t lang.Text) {
+	for l := range t {
+		t[l] = w.FormatVotes(lang.Lang(l), v)
+	}
+	return t
+}
+
+// VotesOf returns the votes that the member u owns, whoever casts them. The
+// result is 0 if u has no vote, or needs a stake and has none.
+func (m *Meeting) VotesOf(u *Unit) Votes {
+	if !m.HasVote(u) {
+		return 0
+	}
+	return m.Weighting.votesOwned(u.Stake)
+}
+
+// votesOwned returns the votes of a member whose stake is s, or is not given if s
+// is 0.
+func (w *Weighting) votesOwned(s Stake) Votes {
+	switch {
+	case w.Measure == OneVoteEach:
+		return 1
+	case w.Measure == StatedVotes && s == 0:
+		return w.VotesFor(WholeStake)
+	}
+	return w.VotesFor(s)
+}
+
+// ListedStake returns the sum of the stakes on the member list, and the number of
+// members with a vote who need a stake and have none.
+func (m *Meeting) ListedStake() (sum Stake, missing People) {
+	for _, u := range m.Units {
+		sum += u.Stake
+		switch {
+		case u.Stake > 0 || !m.IsWeighted() || !m.HasVote(u):
+		case m.Weighting.Measure == StatedVotes:
+			sum += WholeStake
+		default:
+			missing++
+		}
+	}
+	return sum, missing
+}
+
+// unlistedVotes returns the votes in the known total that the member list lacks.
+func (m *Meeting) unlistedVotes() Votes {
+	if m.Weighting.Total == 0 {
+		return 0
+	}
+	listed, _ := m.ListedStake()
+	return m.Weighting.VotesFor(max(0, m.Weighting.Total-listed))
+}
+
+// MemberStake is the stake of one member. A zero Stake removes it.
+type MemberStake struct {
+	Unit  ID    `json:"unit"`
+	Stake Stake `json:"stake"`
+}
+
+// VotesWeighted sets how votes are weighted, and the stakes of some members. The
+// others keep theirs. Weighting.Decimals is derived and stored in the event.
+type VotesWeighted struct {
+	Weighting
+	Stakes []MemberStake `json:"stakes,omitempty"`
+	With   bool          `json:"with,omitempty"` // undone with the previous event, which added the members
+}
+
+var _ = registerEvent[VotesWeighted]()
+
+// Kind returns the name and version of the event in the record.
+func (VotesWeighted) Kind() string { return "votes-weighted/1" }
+
+func (b VotesWeighted) joinsPrevious() bool { return b.With }
+
+// stakesAfter returns the stake that each member has after b.
+func (b VotesWeighted) stakesAfter(m *Meeting) map[ID]Stake {
+	stakes := make(map[ID]Stake, len(m.Units))
+	for _, u := range m.Units {
+		stakes[u.ID] = u.Stake
+	}
+	for _, s := range b.Stakes {
+		stakes[s.Unit] = s.Stake
+	}
+	return stakes
+}
+
+func (b VotesWeighted) withDerivedFields(m *Meeting) Body {
+	b.Decimals = 0
+	if b.Measure == OneVoteEach {
+		b.Weighting = Weighting{}
+	}
+	if b.Measure == OneVoteEach || b.Rounding != Unrounded {
+		return b
+	}
+	if slices.ContainsFunc(m.Rounds, (*Round).hasCountedVotes) {
+		b.Decimals = m.Weighting.Decimals
+	}
+	for _, s := range b.stakesAfter(m) {
+		b.Decimals = max(b.Decimals, s.decimals())
+	}
+	for _, h := range m.Holdings {
+		b.Decimals = max(b.Decimals, h.Part.decimals())
+	}
+	return b
+}
+
+// hasCountedVotes reports whether figures that stand in r depend on the members'
+// numbers of votes.
+func (r *Round) hasCountedVotes() bool {
+	hasFigures := (r.Counted() && !r.Uncounted()) || r.Issued != nil
+	return r.Rule.Weighted && hasFigures && (r.State == Open || r.State == Declared)
+}
+
+func (b VotesWeighted) check(m *Meeting, _ time.Time) error {
+	if err := b.checkReplay(m); err != nil {
+		return err
+	}
+	was := m.Weighting
+	changesAll := b.Measure != was.Measure || b.Rounding != was.Rounding || b.Decimals != was.Decimals
+	changed := filter(b.Stakes, func(s MemberStake) bool { return m.Unit(s.Unit).Stake != s.Stake })
+	for _, r := range filter(m.Rounds, (*Round).hasCountedVotes) {
+		voters := r.ballotPaperHolders(m)
+		if changesAll || slices.ContainsFunc(changed, func(s MemberStake) bool { return voters[s.Unit] }) {
+			return refuse(ErrVotesInUse, r.Subject)
+		}
+	}
+	return firstError(refuseIf(b.Weighting == was && len(changed) == 0, ErrNoChange), b.checkHoldingsFit(m))
+}
+
+// checkHoldingsFit returns an error if a holding would have votes that b does not
+// give to its principal.
+func (b VotesWeighted) checkHoldingsFit(m *Meeting) error {
+	stakes, given := b.stakesAfter(m), map[ID]Stake{}
+	for _, h := range m.Holdings {
+		if state := m.StateOf(h); state == HoldingRevoked || state == HoldingLapsed || m.isSpent(h.Holding) {
+			continue
+		}
+		u := m.listedMember(h.Principal)
+		if u == nil && b.Measure != OneVoteEach {
+			return refuse(ErrPrincipalNeeded)
+		}
+		if h.Part > 0 {
+			given[u.ID] += h.Part
+			if b.Measure == OneVoteEach || given[u.ID] > stakes[u.ID] {
+				return refuse(ErrHasHolding, u.Name)
+			}
+		}
+	}
+	return nil
+}
+
+func (b VotesWeighted) checkReplay(m *Meeting) error {
+	for _, s := range b.Stakes {
+		if err := errorOf(m.requireMember(s.Unit)); err != nil {
+			return err
+		}
+	}
+	var sum Stake
+	for _, s := range b.stakesAfter(m) {
+		if s < 0 || s > MaxStake-sum {
+			return refuse(ErrStakesTooLarge)
+		}
+		sum += s
+	}
+	return firstError(
+		checkOneOf(b.Measure, Measures()...),
+		checkOneOf(b.Rounding, Roundings()...),
+		refuseIf(b.Decimals < 0 || b.Decimals > stakeDecimals, ErrRange, b.Decimals),
+		refuseIf(b.Decimals > 0 && b.Rounding != Unrounded, ErrRange, b.Decimals),
+		refuseIf(b.Total < 0 || b.Total > MaxStake, ErrStakesTooLarge),
+	)
+}
+
+func (b VotesWeighted) apply(m *Meeting, _ Event) {
+	m.Weighting = b.Weighting
+	for _, s := range b.Stakes {
+		m.Unit(s.Unit).Stake = s.Stake
+	}
+	for _, h := range m.Holdings {
+		h.Votes = m.votesHeld(h.Holding)
+	}
+	m.updateVoters()
+}
+
+// These errors reject an event that does not fit the members' numbers of votes.
+var (
+	ErrVotesInUse = newUserError("a count rests on the members' votes", lang.Text{
+		"Số phiếu này đã dùng để biểu quyết “%v”. Hãy hủy lần biểu quyết đó trước.",
+		"These votes have been counted on “%v”. Cancel or void that vote first.",
+	})
+	ErrVoteFraction = newUserError("too many decimals in a number of votes", lang.Text{
+		"Số “%v” lẻ hơn số phiếu trong danh sách. Hãy bớt chữ số thập phân.",
+		"“%v” has more decimals than the votes on the list. Use fewer.",
+	})
+	ErrStakesTooLarge = newUserError("the stakes are out of range", lang.Text{
+		"Tổng số phiếu phải từ 0 đến một nghìn tỷ. Hãy kiểm tra lại các số.",
+		"The votes must add up to between 0 and a million million. Check the numbers.",
+	})
+)

@@ -1,0 +1,193 @@
+package graded
+
+import (
+	"fmt"
+	"slices"
+
+	"thuky/meeting/tally"
+)
+
+// Vote contains the facts about a graded vote that are fixed before counting.
+type Vote struct {
+	Title string
+	Rule  tally.Rule // see [Options.Apply]
+	Heads tally.Heads
+	Names []string // in ballot order
+
+	// Groups has the group of each name, or is empty if there are no groups.
+	// The names with an empty group form a group too.
+	Groups []string
+}
+
+// options returns the options of the vote's rule, after checking them and the
+// number of groups.
+func (v Vote) options() (Options, error) {
+	if len(v.Groups) > 0 && len(v.Groups) != len(v.Names) {
+		return Options{}, fmt.Errorf("%w: %d groups for %d names", tally.ErrNames, len(v.Groups), len(v.Names))
+	}
+	return OptionsOf(v.Rule)
+}
+
+// plainRule returns the ordinary rule that treats the top level as a vote for a
+// name, and every other level as a vote against. Under that rule, package tally
+// judges the papers, balances them and finds each name's base.
+func plainRule(r tally.Rule) tally.Rule {
+	r.Paper, r.Options, r.Quota = "", "", 0
+	return r
+}
+
+// appendPlainMarks appends to plain the equivalents of the graded marks under
+// [plainRule].
+func appendPlainMarks(plain, marks tally.Marks) tally.Marks {
+	for _, m := range marks {
+		switch l := LevelOf(m); {
+		case l == Top:
+			m = tally.Agree
+		case l > Top:
+			m = tally.Disagree
+		}
+		plain = append(plain, m)
+	}
+	return plain
+}
+
+// Judge returns the first reason why the graded paper p is invalid under the rule
+// r, or "" if it is valid. The reason is p.Invalid, [tally.ReasonBoth],
+// [tally.ReasonOverMarked] or [tally.ReasonBlank].
+func Judge(r tally.Rule, p tally.Paper) (reason string) {
+	p.Marks = appendPlainMarks(nil, p.Marks)
+	reason, _ = plainRule(r).Judge(p)
+	return reason
+}
+
+// Count accumulates graded ballot papers. Like [tally.Count], it stores running
+// totals and is not safe for concurrent use.
+type Count struct {
+	vote    Vote
+	options Options
+	plain   *tally.Count
+	buffer  tally.Marks // the plain marks of the current paper
+	counts  [][]int     // counts[i][l-1] is the votes of name i for level l
+}
+
+// New starts the count of the vote v. It returns the errors of [OptionsOf] and
+// [tally.New].
+func New(v Vote) (*Count, error) {
+	options, err := v.options()
+	if err != nil {
+		return nil, err
+	}
+	plain, err := tally.New(v.Title, plainRule(v.Rule), v.Heads, v.Names)
+	if err != nil {
+		return nil, err
+	}
+	v.Groups = slices.Clone(v.Groups)
+	c := &Count{vote: v, options: options, plain: plain, counts: make([][]int, len(v.Names))}
+	for i := range c.counts {
+		c.counts[i] = make([]int, len(options.Levels))
+	}
+	return c, nil
+}
+
+// Add counts the ballot paper p and returns the reason why it is invalid, or ""
+// if it is valid. If p is malformed, Add does not count it and returns an error
+// that wraps [tally.ErrPaper]. Add does not retain p.Marks.
+func (c *Count) Add(p tally.Paper) (reason string, err error) {
+	for _, m := range p.Marks {
+		if m == tally.Agree || m == tally.Disagree || int(LevelOf(m)) > len(c.options.Levels) {
+			return "", fmt.Errorf("%w: paper %s: %v is not a level", tally.ErrPaper, p.Serial, m)
+		}
+	}
+	c.buffer = appendPlainMarks(c.buffer[:0], p.Marks)
+	plain := p
+	plain.Marks = c.buffer
+	if reason, err = c.plain.Add(plain); reason != "" || err != nil {
+		return reason, err
+	}
+	for i, m := range p.Marks {
+		if l := LevelOf(m); l != NoLevel {
+			c.counts[i][l-1]++
+		}
+	}
+	return "", nil
+}
+
+// Totals returns the totals of the papers added so far, in the form that
+// [OfTotals] accepts.
+func (c *Count) Totals() tally.Totals {
+	t := c.plain.Totals()
+	for _, counts := range c.counts {
+		t.Figures = append(t.Figures, slices.Clone(counts))
+	}
+	return t
+}
+
+// Verdict returns the result for the papers added so far.
+func (c *Count) Verdict() tally.Verdict {
+	return c.options.decide(c.vote, c.plain.Verdict(), c.counts)
+}
+
+// VotesOf returns the ordinary totals of a name, given its votes for each level
+// and the number of valid papers. None is negative if there are more votes than
+// papers.
+func VotesOf(counts []int, valid int) tally.Votes {
+	votes := tally.Votes{None: valid}
+	for i, n := range counts {
+		if i == 0 {
+			votes.Agree = n
+		} else {
+			votes.Disagree += n
+		}
+		votes.None -= n
+	}
+	return votes
+}
+
+// OfTotals returns the result for the tellers' totals t. t.Figures has the votes
+// of each name for each level, best first. The valid papers that remain gave the
+// name no level, so t.Names is ignored.
+//
+// Besides the errors of [New] and [tally.OfTotals], it returns a
+// [*tally.SumError] if a name has more votes than there are valid papers.
+func OfTotals(v Vote, t tally.Totals) (tally.Verdict, error) {
+	options, err := v.options()
+	if err != nil {
+		return tally.Verdict{}, err
+	}
+	if len(t.Figures) != len(v.Names) {
+		return tally.Verdict{}, fmt.Errorf("%w: votes for %d names, but the ballot has %d",
+			tally.ErrTotals, len(t.Figures), len(v.Names))
+	}
+	plain := t
+	plain.Names, plain.Figures = make([]tally.Votes, len(v.Names)), nil
+	for i, counts := range t.Figures {
+		if err := options.checkCounts(v.Names[i], counts, t.Valid); err != nil {
+			return tally.Verdict{}, err
+		}
+		plain.Names[i] = VotesOf(counts, t.Valid)
+	}
+	verdict, err := tally.OfTotals(v.Title, plainRule(v.Rule), v.Heads, v.Names, plain)
+	if err != nil {
+		return tally.Verdict{}, err
+	}
+	return options.decide(v, verdict, t.Figures), nil
+}
+
+// checkCounts checks that a name has one number of votes for each level, and
+// that these do not exceed the valid papers.
+func (o Options) checkCounts(name string, counts []int, valid int) error {
+	if len(counts) != len(o.Levels) {
+		return fmt.Errorf("%w: %q has %d numbers for %d levels", tally.ErrTotals, name, len(counts), len(o.Levels))
+	}
+	var total int64
+	for _, n := range counts {
+		if n < 0 || n > tally.MaxCount {
+			return fmt.Errorf("%w: %d is not a number from 0 to %d", tally.ErrTotals, n, tally.MaxCount)
+		}
+		total += int64(n)
+	}
+	if total > int64(valid) {
+		return &tally.SumError{Sum: tally.SumName, Name: name, Left: int(total), Right: valid}
+	}
+	return nil
+}

@@ -1,0 +1,191 @@
+package graded
+
+import (
+	"cmp"
+	"slices"
+
+	"thuky/meeting/tally"
+)
+
+// decide returns the verdict of a graded vote, given the votes of each name for
+// each level. The argument "verdict" is the vote's result under [plainRule].
+func (o Options) decide(v Vote, verdict tally.Verdict, counts [][]int) tally.Verdict {
+	d := Detail{Lines: make([]Line, len(counts)), Groups: groupNames(v.Groups, len(counts))}
+	for i, n := range verdict.Names {
+		d.Lines[i] = o.gradeLine(counts[i], n)
+	}
+	for i := range d.Groups {
+		g := &d.Groups[i]
+		g.Allowed = o.allowedSeats(v.Rule.Quota, *g, d.Lines)
+		o.fillSeats(g, d.Lines)
+		applyLimit(*g, d.Lines)
+	}
+	o.describeTopLevel(&verdict, d)
+	verdict.Detail = tally.NewObject(d)
+	return verdict
+}
+
+// groupNames returns the groups of the given number of names, with only their
+// Name and Lines set. The argument "groupOf" is as [Vote.Groups].
+func groupNames(groupOf []string, names int) (groups []Group) {
+	if len(groupOf) == 0 {
+		groupOf = make([]string, names)
+	}
+	for line, name := range groupOf {
+		i := slices.IndexFunc(groups, func(g Group) bool { return g.Name == name })
+		if i < 0 {
+			i, groups = len(groups), append(groups, Group{Name: name})
+		}
+		groups[i].Lines = append(groups[i].Lines, line)
+	}
+	return groups
+}
+
+// gradeLine returns the result for one name before the limit on the top level. It
+// takes the name's base and the votes needed from n.
+func (o Options) gradeLine(counts []int, n tally.NameResult) Line {
+	line := Line{Counts: counts}
+	if n.Base == 0 {
+		return line
+	}
+	line.Voted = o.votedLevel(line, n.Needed)
+	line.Level = line.Voted
+	for i, a := range o.Alerts {
+		if counts[len(counts)-1] >= (tally.Rule{Threshold: a.Threshold, Strict: a.Strict}).Needed(n.Base) {
+			line.Alert = i + 1
+		}
+	}
+	return line
+}
+
+// votedLevel returns the level that the votes give a name, or NoLevel.
+func (o Options) votedLevel(line Line, needed int) Level {
+	switch o.Method() {
+	case Cumulative:
+		for l := Top; int(l) <= len(line.Counts); l++ {
+			if line.AtLeast(l) >= needed {
+				return l
+			}
+		}
+	case Most:
+		most := slices.Max(line.Counts)
+		i := slices.Index(line.Counts, most)
+		if most >= needed && !slices.Contains(line.Counts[i+1:], most) {
+			return Level(i + 1)
+		}
+	case Sum, None:
+	}
+	return NoLevel
+}
+
+// allowedSeats returns the number of seats at the top level in the group g, or
+// nil if there is no limit.
+func (o Options) allowedSeats(quota int, g Group, lines []Line) *int {
+	if quota > 0 {
+		return &quota
+	}
+	if !o.HasCap() {
+		return nil
+	}
+	topTwo := 0
+	for _, i := range g.Lines {
+		if lines[i].Voted == Top || lines[i].Voted == Second {
+			topTwo++
+		}
+	}
+	switch o.CapOf {
+	case OfNames:
+		return new(o.capOf(len(g.Lines)))
+	case OfTopTwo:
+		return new(o.capOf(topTwo))
+	default:
+		// Each seat at the top level takes one name from the second level, of
+		// which the cap is a share.
+		seats := 0
+		for seats < topTwo && seats+1 <= o.capOf(topTwo-seats-1) {
+			seats++
+		}
+		return &seats
+	}
+}
+
+// capOf returns the cap's share of the given number of names, rounded.
+func (o Options) capOf(names int) int {
+	product := o.Cap.Num * int64(names)
+	if o.CapRound == Down {
+		return int(product / o.Cap.Den)
+	}
+	return int((2*product + o.Cap.Den) / (2 * o.Cap.Den))
+}
+
+// contends reports whether a name competes for a seat at the top level.
+func (o Options) contends(l Line) bool {
+	if o.Method() == Sum {
+		return l.Graded() > 0
+	}
+	return l.Voted == Top
+}
+
+// score returns the figure by which a name is ranked for a seat at the top level.
+func (o Options) score(l Line) int64 {
+	if o.Method() == Sum {
+		points, _ := o.Points(l)
+		return points
+	}
+	return int64(l.Counts[0])
+}
+
+// fillSeats sets g.Top, g.Tied and g.Open. Ballot order never breaks a tie.
+func (o Options) fillSeats(g *Group, lines []Line) {
+	ranked := slices.DeleteFunc(slices.Clone(g.Lines), func(i int) bool { return !o.contends(lines[i]) })
+	slices.SortStableFunc(ranked, func(a, b int) int { return cmp.Compare(o.score(lines[b]), o.score(lines[a])) })
+	if g.Allowed == nil || *g.Allowed >= len(ranked) {
+		g.Top = ranked
+		return
+	}
+	// A name needs a higher score than the first name beyond the limit.
+	cutoff := o.score(lines[ranked[*g.Allowed]])
+	isAtCutoff := func(i int) bool { return o.score(lines[i]) == cutoff }
+	g.Top = ranked[:slices.IndexFunc(ranked, isAtCutoff)]
+	g.Open = *g.Allowed - len(g.Top)
+	for _, i := range ranked {
+		if g.Open > 0 && isAtCutoff(i) {
+			g.Tied = append(g.Tied, i)
+		}
+	}
+}
+
+// applyLimit changes the level of each name in g that the votes put at the top
+// level, but that has no seat there.
+func applyLimit(g Group, lines []Line) {
+	for _, i := range g.Lines {
+		switch {
+		case slices.Contains(g.Tied, i):
+			lines[i].Level = NoLevel
+		case lines[i].Voted == Top && !slices.Contains(g.Top, i):
+			lines[i].Level = Second
+		}
+	}
+}
+
+// describeTopLevel sets the ordinary fields of v from d, as the package comment
+// specifies.
+func (o Options) describeTopLevel(v *tally.Verdict, d Detail) {
+	v.Elected, v.Tied, v.Open, v.Status = []string{}, []string{}, 0, tally.Decided
+	for i, line := range d.Lines {
+		v.Names[i].Passes, v.Names[i].Elected = o.contends(line), false
+	}
+	var tied []int
+	for _, g := range d.Groups {
+		for _, i := range g.Top {
+			v.Names[i].Elected = true
+			v.Elected = append(v.Elected, v.Names[i].Name)
+		}
+		tied = append(tied, g.Tied...)
+		v.Open += g.Open
+	}
+	slices.Sort(tied)
+	for _, i := range tied {
+		v.Tied, v.Status = append(v.Tied, v.Names[i].Name), tally.Tied
+	}
+}

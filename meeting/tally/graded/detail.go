@@ -1,0 +1,117 @@
+package graded
+
+import (
+	"fmt"
+	"math/big"
+	"slices"
+	"strings"
+
+	"thuky/meeting/tally"
+)
+
+// Detail is the part of a verdict that only graded ballots have. It is stored in
+// meeting records, so its JSON form must not change.
+type Detail struct {
+	Lines  []Line  `json:"lines"`  // in ballot order
+	Groups []Group `json:"groups"` // in order of first appearance; one without a name if there are no groups
+}
+
+// Line is the result for one name.
+type Line struct {
+	Counts []int `json:"counts"`          // votes for each level, best first
+	Voted  Level `json:"voted,omitempty"` // the level that the votes gave, before the limit on the top level
+	Level  Level `json:"level,omitempty"` // the level after that limit; NoLevel if the name is tied
+	Alert  int   `json:"alert,omitempty"` // position in Options.Alerts, from 1; 0 if no alert applies
+}
+
+// Group is the result for the top level in one group of names. Its lists contain
+// indexes into [Detail.Lines].
+type Group struct {
+	Name    string `json:"name,omitempty"`
+	Lines   []int  `json:"lines"`             // its names, in ballot order
+	Allowed *int   `json:"allowed,omitempty"` // seats at the top level; nil without a limit
+	Top     []int  `json:"top,omitempty"`     // names with a seat, by descending votes or points
+	Tied    []int  `json:"tied,omitempty"`    // names that compete for the open seats, in ballot order
+	Open    int    `json:"open,omitempty"`    // seats for which the tied names compete
+}
+
+// DetailOf returns the levels and groups in the verdict of a graded vote.
+func DetailOf(v tally.Verdict) (Detail, error) {
+	var d Detail
+	if err := v.Detail.Decode(&d); err != nil {
+		return Detail{}, err
+	}
+	if len(d.Lines) != len(v.Names) {
+		return Detail{}, fmt.Errorf("graded: the verdict has levels for %d of %d names", len(d.Lines), len(v.Names))
+	}
+	return d, nil
+}
+
+// Undecided returns the indexes of the names to which the votes gave no level. It
+// returns nil if the options o give no levels at all. The limit on the top level
+// is provisional while a name is undecided.
+func (d Detail) Undecided(o Options) (lines []int) {
+	for i, l := range d.Lines {
+		if o.GivesLevels() && l.Voted == NoLevel {
+			lines = append(lines, i)
+		}
+	}
+	return lines
+}
+
+// GroupOf returns the group of the name with the given index, or the zero Group
+// if there is no such name.
+func (d Detail) GroupOf(line int) Group {
+	for _, g := range d.Groups {
+		if slices.Contains(g.Lines, line) {
+			return g
+		}
+	}
+	return Group{}
+}
+
+// Capped reports whether the limit on the top level moved the name down.
+func (l Line) Capped() bool { return l.Voted == Top && l.Level == Second }
+
+// AtLeast returns the name's votes for the given level and all better ones.
+func (l Line) AtLeast(level Level) (votes int) {
+	for _, n := range l.Counts[:min(int(level), len(l.Counts))] {
+		votes += n
+	}
+	return votes
+}
+
+// Graded returns the number of valid papers that gave the name a level.
+func (l Line) Graded() int { return l.AtLeast(Level(len(l.Counts))) }
+
+// Points returns the total points of a name. It reports false if the levels are
+// not points.
+func (o Options) Points(l Line) (sum int64, ok bool) {
+	if !o.HasPoints() || len(l.Counts) != len(o.Levels) {
+		return 0, false
+	}
+	for i, n := range l.Counts {
+		sum += int64(n) * int64(o.Levels[i][0]-'0')
+	}
+	return sum, true
+}
+
+// Mean formats the mean points of a name over the papers that graded it, such as
+// "2,50". It rounds half up to two decimals. It reports false if the levels are
+// not points or no paper graded the name.
+func (o Options) Mean(l Line) (mean string, ok bool) {
+	sum, ok := o.Points(l)
+	if !ok || l.Graded() == 0 {
+		return "", false
+	}
+	return strings.Replace(big.NewRat(sum, int64(l.Graded())).FloatString(2), ".", ",", 1), true
+}
+
+// AlertText returns the text of the alert that applies to a name, or "" if none
+// does.
+func (o Options) AlertText(l Line) string {
+	if l.Alert < 1 || l.Alert > len(o.Alerts) {
+		return ""
+	}
+	return o.Alerts[l.Alert-1].Text
+}

@@ -1,0 +1,167 @@
+package graded
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// Paper is the value of [tally.Rule.Paper] in a graded rule.
+const Paper tally.PaperType = "graded"
+
+// Options contains the parts of a voting rule that only graded ballots have. They
+// are stored in meeting records, so their JSON form must not change.
+//
+// The rest of the [tally.Rule] keeps its meaning, except that Quota is the number
+// of seats at the top level, and Marks limits the top-level marks on one paper.
+type Options struct {
+	// Levels has 2 to 9 names, best first. It may instead have 2 to 10 single
+	// digits in descending order, which are points.
+	Levels []string `json:"levels"`
+	Decide Method   `json:"decide,omitempty"` // defaults to Cumulative
+
+	// Cap limits the top level to a share of the names that CapOf selects. It is
+	// zero if there is no cap. A rule cannot have both a cap and a quota.
+	Cap      tally.Fraction `json:"cap,omitzero"`
+	CapOf    CapBase        `json:"cap_of,omitempty"`    // defaults to OfSecond
+	CapRound Rounding       `json:"cap_round,omitempty"` // defaults to HalfUp
+
+	// Alerts are tested in order, and the last that a name meets is reported.
+	Alerts []Alert `json:"alerts,omitempty"`
+}
+
+// Method specifies how the votes for a name become its result.
+type Method string
+
+// The ways in which votes become a result.
+const (
+	Cumulative Method = "cumulative" // the best level that has the votes needed, counting those above it
+	Most       Method = "most"       // the one level with most votes, if it has the votes needed
+	Sum        Method = "sum"        // no levels; names are ranked by their points
+	None       Method = "none"       // no levels; only the figures and alerts are reported
+)
+
+// Methods returns every way in which votes can become a result, the default first.
+func Methods() []Method { return []Method{Cumulative, Most, Sum, None} }
+
+// CapBase selects the names of which a cap is a share.
+type CapBase string
+
+// The names of which a cap can be a share.
+const (
+	OfSecond CapBase = "second"  // those that end at the second level, including those that the cap moves there
+	OfTopTwo CapBase = "top-two" // those at the first two levels
+	OfNames  CapBase = "names"   // all of them
+)
+
+// CapBases returns every value of CapBase, the default first.
+func CapBases() []CapBase { return []CapBase{OfSecond, OfTopTwo, OfNames} }
+
+// Rounding specifies how a cap is rounded to a whole number of seats.
+type Rounding string
+
+// The ways to round a cap.
+const (
+	HalfUp Rounding = "half-up"
+	Down   Rounding = "down"
+)
+
+// Roundings returns every way to round a cap, the default first.
+func Roundings() []Rounding { return []Rounding{HalfUp, Down} }
+
+// Alert is a consequence of too many votes for the lowest level, such as that
+// the person may resign.
+type Alert struct {
+	Text      string         `json:"text"`
+	Threshold tally.Fraction `json:"threshold"` // a share of the name's base
+	Strict    bool           `json:"strict"`    // the threshold must be exceeded, not just reached
+}
+
+// Level is the position of a level in [Options.Levels], from 1 for the best.
+type Level int
+
+// The levels that have a meaning in every rule.
+const (
+	NoLevel Level = iota
+	Top
+	Second // receives the names that exceed the limit on the top level
+)
+
+// Mark returns the mark that gives a name the level l, or [tally.None] for NoLevel.
+func (l Level) Mark() tally.Mark {
+	if l == NoLevel {
+		return tally.None
+	}
+	return tally.Numbered(int(l))
+}
+
+// LevelOf returns the level that the mark m gives, or NoLevel if it gives none.
+func LevelOf(m tally.Mark) Level { return Level(m.Number()) }
+
+// OptionsOf returns the options of the graded rule r. It returns an
+// [*OptionError] if they cannot be decoded or fail [Options.Check].
+func OptionsOf(r tally.Rule) (Options, error) {
+	var o Options
+	if r.Paper != Paper || r.Options.Decode(&o) != nil {
+		return Options{}, &OptionError{"levels", notGradedText}
+	}
+	return o, o.Check(r)
+}
+
+// Apply returns the rule r changed to a graded rule with the options o. If they
+// fail [Options.Check], it returns r unchanged and that error.
+func (o Options) Apply(r tally.Rule) (tally.Rule, error) {
+	if err := o.Check(r); err != nil {
+		return r, err
+	}
+	r.Paper, r.Options, r.Strike = Paper, tally.NewObject(o), false
+	return r, nil
+}
+
+// Method returns o.Decide, or its default if it is empty.
+func (o Options) Method() Method { return cmp.Or(o.Decide, Cumulative) }
+
+// GivesLevels reports whether the count gives each name a level.
+func (o Options) GivesLevels() bool { return o.Method() == Cumulative || o.Method() == Most }
+
+// HasCap reports whether the top level is limited to a share of the names.
+func (o Options) HasCap() bool { return o.Cap != tally.Fraction{} }
+
+// HasPoints reports whether the levels are points, which means that each is a
+// single digit.
+func (o Options) HasPoints() bool {
+	isName := func(level string) bool { return len(level) != 1 || level < "0" || level > "9" }
+	return len(o.Levels) > 0 && !slices.ContainsFunc(o.Levels, isName)
+}
+
+// Name returns the name of the level l, or "" if there is no such level.
+func (o Options) Name(l Level) string {
+	if l < Top || int(l) > len(o.Levels) {
+		return ""
+	}
+	return o.Levels[l-1]
+}
+
+// Key returns the digit that stands for the level l in entry and in files. It is
+// the level's points if it has any, and otherwise its position.
+func (o Options) Key(l Level) string {
+	if o.HasPoints() {
+		return o.Name(l)
+	}
+	return strconv.Itoa(int(l))
+}
+
+// Find returns the level whose key or name is text, ignoring case. It returns
+// NoLevel if there is none.
+func (o Options) Find(text string) Level {
+	folded := name.Fold(text)
+	for l := Top; int(l) <= len(o.Levels); l++ {
+		if folded == o.Key(l) || folded == name.Fold(o.Name(l)) {
+			return l
+		}
+	}
+	return NoLevel
+}

@@ -1,6 +1,8 @@
 // Package ballots counts a vote from files: a table of ballot papers and a rule
 // in JSON. [CountFiles] reads both, using [ReadRule] and [Count], and [Table]
-// prints the [Result]. The counting itself is done by meeting/tally.
+// prints the [Result]. The counting itself is done by meeting/tally. The
+// rule selects the type of ballot paper, such as graded, which decides what a
+// cell may contain and how the result is presented.
 //
 // The package uses no meeting record and no database. Within this module it
 // imports only data/table, data/regular and packages under meeting.
@@ -13,27 +15,36 @@ import (
 
 	"thuky/data/regular"
 	"thuky/data/table"
-	"thuky/meeting/tally"
 )
 
 // StandardInput is the path that denotes standard input.
 const StandardInput = table.StandardInput
 
+// NeedsRule reports whether counting the ballot file at path needs a rule file.
+// It does unless the file's format includes the rule.
+func NeedsRule(path string) bool { return systemOfFile(path) == nil }
+
 // CountFiles counts the ballot papers in the file ballotPath, which may be
-// StandardInput, under the rule in the file rulePath.
+// StandardInput, under the rule in the file rulePath. If [NeedsRule] reports
+// false, rulePath may be empty.
 func CountFiles(ballotPath, rulePath string) (r Result, err error) {
-	var title string
-	var rule tally.Rule
-	var heads tally.Heads
-	err = withFile(rulePath, func(in io.Reader) (err error) {
-		title, rule, heads, err = ReadRule(rulePath, in)
-		return err
-	})
-	if err != nil {
-		return Result{}, err
+	var v *vote
+	if rulePath != "" || NeedsRule(ballotPath) {
+		v = new(vote)
+		err = withFile(rulePath, func(in io.Reader) (err error) {
+			v.title, v.rule, v.heads, err = ReadRule(rulePath, in)
+			return err
+		})
+		if err != nil {
+			return Result{}, err
+		}
 	}
 	count := func(in io.Reader) (err error) {
-		r, err = Count(ballotPath, in, title, rule, heads)
+		if s := systemOfFile(ballotPath); s != nil {
+			r, err = s.countFile(ballotPath, in, v)
+		} else {
+			r, err = Count(ballotPath, in, v.title, v.rule, v.heads)
+		}
 		return err
 	}
 	if ballotPath == StandardInput {

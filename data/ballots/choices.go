@@ -29,7 +29,7 @@ func (a answer) isVote() bool { return !a.isChoice() && parseMark(a.text) != tal
 
 // countAnswers counts the answers to a form's only question. If they name
 // candidates, it starts the count again with those names, in order of appearance.
-func (r *ballotReader) countAnswers(title string, rule tally.Rule, heads tally.Heads) error {
+func (r *ballotReader) countAnswers() error {
 	choice, vote := slices.IndexFunc(r.answers, answer.isChoice), slices.IndexFunc(r.answers, answer.isVote)
 	if choice >= 0 && vote >= 0 {
 		return r.errorAt(r.answers[choice].line, r.namesStart, lang.Text{
@@ -46,23 +46,23 @@ func (r *ballotReader) countAnswers(title string, rule tally.Rule, heads tally.H
 		}
 		return nil
 	}
-	names, chosen, err := r.readChoices(rule.Quota)
+	names, chosen, err := r.readChoices(r.vote.rule.Quota)
 	if err != nil {
 		return err
 	}
-	if r.count, err = tally.New(title, rule, heads, names); err != nil {
+	if r.count, err = startOrdinaryCount(r.vote, header{names: names, isForm: true}); err != nil {
 		return r.errorAt(r.answers[0].line, r.namesStart, lang.Text{
 			"một tên được viết theo nhiều cách trong cột này. Hãy viết thống nhất",
 			"a name is spelt in more than one way in this column. Use one spelling",
 		})
 	}
-	marks := make(tally.Marks, len(names))
+	cells := make([]string, len(names))
 	for i, a := range r.answers {
-		clear(marks)
+		clear(cells)
 		for _, candidate := range chosen[i] {
-			marks[candidate] = tally.Agree
+			cells[candidate] = tally.Agree.String()
 		}
-		if _, err := r.count.Add(formPaper(a.line, marks)); err != nil {
+		if err := r.count.add(formPaper(a.line), cells); err != nil {
 			return err
 		}
 	}

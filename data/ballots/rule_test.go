@@ -129,6 +129,7 @@ func FuzzRule(f *testing.F) {
 		`{"base":"cast","threshold":"0/1","strict":false,"blank":"invalid","both":"name","present":1,"voters":2,"issued":3}`,
 		`{"base":"valid","base":"cast"}`, `{"base":"valid"}{}`, `{"base":"v\u0061lid","quota":0}`, "\ufeff{}",
 		`{"quota":1.5,"base":[{}]}`,
+		`{"base":"valid","levels":["a","b"],"cap":"1/5","alerts":[{"text":"x","threshold":"1/2","strict":false}]}`,
 	} {
 		f.Add([]byte(s))
 	}
@@ -142,6 +143,9 @@ func FuzzRule(f *testing.F) {
 		}
 		if err := errors.Join(rule.Check(), heads.Check(rule)); err != nil {
 			t.Fatal(err)
+		}
+		if rule.Paper != "" {
+			return // other types have fields that a tally.Rule lacks
 		}
 		plain := struct {
 			Title string `json:"title"`

@@ -5,7 +5,6 @@ import (
 	"io"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/clipperhouse/displaywidth"
@@ -15,59 +14,46 @@ import (
 	"thuky/meeting/tally"
 )
 
-// headings contains the column headings of the result table.
-var headings = []lang.Text{
-	{"STT", "No."},
-	{"Tên", "Name"},
-	{"Đồng ý", "In favour"},
-	{"Không đồng ý", "Against"},
-	{"Không đánh dấu", "No mark"},
-	{"Tính trên", "Out of"},
-	{"Cần", "Needed"},
-	{"Tỷ lệ %", "Share %"},
-	{"Kết quả", "Result"},
-}
-
 // Table writes v to w as plain text in the language l: a summary of the ballot
-// papers, one row per name in ballot order, the winners and any problems. It
+// papers, one row per name in ballot order, the outcome and any problems. It
 // aligns columns by display width and uses no colour. It returns any error from
 // w.
 func Table(w io.Writer, v Result, l lang.Lang) error {
-	out := new(strings.Builder)
-	writeLine := func(text lang.Text, args ...any) { fmt.Fprintln(out, text.In(l, args...)) }
+	out := &textWriter{lang: l}
 	if title := name.Normalize(v.Title); title != "" {
 		fmt.Fprintf(out, "%s\n\n", title)
 	}
-	writeLine(summarizePapers(v.Verdict))
-
-	rows := make([][]string, 1, len(v.Names)+1)
-	for _, heading := range headings {
-		rows[0] = append(rows[0], heading[l])
-	}
-	for i, n := range v.Names {
-		rows = append(rows, []string{
-			strconv.Itoa(i + 1), name.Normalize(n.Name), strconv.Itoa(n.Agree), strconv.Itoa(n.Disagree),
-			strconv.Itoa(n.None), strconv.Itoa(n.Base), strconv.Itoa(n.Needed),
-			formatShare(n)[l], describeOutcome(v.Verdict, n)[l],
-		})
-	}
-	fmt.Fprintln(out)
-	writeAlignedRows(out, rows, func(column int) bool { return column == 1 || column == len(headings)-1 })
-
-	fmt.Fprintln(out)
-	writeLine(lang.Text{"Được chọn: %s", "Elected: %s"}, joinNames(v.Elected))
-	switch left := v.Unfilled(v.Places); {
-	case v.Status == tally.Tied:
-		tied := lang.Text{"Bằng phiếu cho %d chỗ còn lại: %s", "Tied for %d open seat(s): %s"}
-		writeLine(tied, left, joinNames(v.Tied))
-	case left > 0:
-		writeLine(lang.Text{"Còn thiếu: %d", "Seats still open: %d"}, left)
-	}
+	out.writeLine(summarizePapers(v.Verdict))
+	v.reportOrDefault().write(out)
 	for _, p := range v.Problems {
-		writeLine(lang.Text{"KHÔNG KHỚP: %s", "DOES NOT BALANCE: %s"}, describeProblem(p))
+		out.writeLine(lang.Text{"KHÔNG KHỚP: %s", "DOES NOT BALANCE: %s"}, describeProblem(p))
 	}
 	_, err := io.WriteString(w, out.String())
 	return err
+}
+
+// textWriter builds the text of a result in one language.
+type textWriter struct {
+	strings.Builder
+	lang lang.Lang
+}
+
+// writeLine formats text with args, and writes it as one line.
+func (w *textWriter) writeLine(text lang.Text, args ...any) {
+	fmt.Fprintln(w, text.In(w.lang, args...))
+}
+
+// writeTable writes a table with an empty line before and after it. The columns
+// with the given indexes are left-aligned, and the others are right-aligned.
+func (w *textWriter) writeTable(headings []lang.Text, rows [][]string, leftAligned ...int) {
+	first := make([]string, len(headings))
+	for i, heading := range headings {
+		first[i] = heading[w.lang]
+	}
+	fmt.Fprintln(w)
+	writeAlignedRows(&w.Builder, append([][]string{first}, rows...),
+		func(column int) bool { return slices.Contains(leftAligned, column) })
+	fmt.Fprintln(w)
 }
 
 // summarizePapers returns a line with the numbers of issued, returned, valid
@@ -90,26 +76,13 @@ func summarizePapers(v tally.Verdict) lang.Text {
 	return lang.Same("%s (%s)").With(summary, lang.Join(reasons, ", "))
 }
 
-// formatShare returns a candidate's percentage of the vote with each language's
-// decimal separator, or a dash if there is no percentage.
-func formatShare(n tally.NameResult) lang.Text {
-	if n.Percent == "" {
+// formatDecimal returns a number that has a decimal comma, such as a percentage,
+// with each language's separator. It returns a dash if number is empty.
+func formatDecimal(number string) lang.Text {
+	if number == "" {
 		return lang.Same("–")
 	}
-	return lang.Text{string(n.Percent), strings.Replace(string(n.Percent), ",", ".", 1)}
-}
-
-// describeOutcome returns a short label for the result of n, such as "Elected".
-func describeOutcome(v tally.Verdict, n tally.NameResult) lang.Text {
-	switch {
-	case n.Elected:
-		return lang.Text{"Được chọn", "Elected"}
-	case slices.Contains(v.Tied, n.Name):
-		return lang.Text{"Bằng phiếu", "Tied"}
-	case n.Passes:
-		return lang.Text{"Đạt, ngoài số lượng", "Enough votes, no seat left"}
-	}
-	return lang.Text{"Không đạt", "Not elected"}
+	return lang.Text{number, strings.Replace(number, ",", ".", 1)}
 }
 
 func joinNames(names []string) lang.Text {

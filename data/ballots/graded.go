@@ -1,0 +1,113 @@
+package ballots
+
+import (
+	"errors"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+	"thuky/meeting/tally/graded"
+)
+
+// gradedSystem counts ballot papers that give each name one of several levels.
+var gradedSystem = system{
+	paper: graded.Paper, names: []string{string(graded.Paper)}, key: "levels",
+	prepareRule: prepareGradedRule, start: startGradedCount,
+}
+
+// prepareGradedRule adds the fields of [graded.Options] to the rule file f.
+func prepareGradedRule(f *ruleFile) (finish func() fieldProblem) {
+	var o graded.Options
+	f.setters["levels"] = listSetter(stringSetter(func(level string) lang.Text {
+		o.Levels = append(o.Levels, level)
+		return noProblem
+	}))
+	f.setters["decide"] = textSetter(&o.Decide)
+	f.setters["cap"] = fractionSetter(&o.Cap)
+	f.setters["cap_of"] = textSetter(&o.CapOf)
+	f.setters["cap_round"] = textSetter(&o.CapRound)
+	f.setters["alerts"] = listSetter(func(v any) lang.Text {
+		a := graded.Alert{Strict: true}
+		problem := objectSetter(map[string]setter{
+			"text": textSetter(&a.Text), "threshold": fractionSetter(&a.Threshold), "strict": boolSetter(&a.Strict),
+		})(v)
+		o.Alerts = append(o.Alerts, a)
+		return problem
+	})
+	return func() fieldProblem {
+		var err error
+		f.rule, err = o.Apply(f.rule)
+		if invalid, ok := errors.AsType[*graded.OptionError](err); ok {
+			return invalidField(invalid.Field, invalid.Remedy)
+		}
+		return fieldProblem{}
+	}
+}
+
+// gradedCounter is the counter of gradedSystem.
+type gradedCounter struct {
+	count   *graded.Count
+	options graded.Options
+	seats   int
+	marks   tally.Marks           // buffer for the current paper
+	byCell  map[string]tally.Mark // the usual spellings of each mark, which need no folding
+}
+
+func startGradedCount(v vote, h header) (counter, error) {
+	options, err := graded.OptionsOf(v.rule)
+	if err != nil {
+		return nil, err
+	}
+	count, err := graded.New(graded.Vote{Title: v.title, Rule: v.rule, Heads: v.heads, Names: h.names})
+	if err != nil {
+		return nil, err
+	}
+	byCell := map[string]tally.Mark{"": tally.None, "*": tally.BothBoxes}
+	for i, levelName := range options.Levels {
+		l := graded.Level(i + 1)
+		byCell[options.Key(l)], byCell[levelName] = l.Mark(), l.Mark()
+	}
+	return &gradedCounter{
+		count: count, options: options, seats: v.rule.Quota, marks: make(tally.Marks, len(h.names)), byCell: byCell,
+	}, nil
+}
+
+func (c *gradedCounter) add(p tally.Paper, cells []string) error {
+	for i, cell := range cells {
+		mark, ok := c.byCell[cell]
+		if !ok {
+			mark = c.options.Find(cell).Mark()
+		}
+		if !ok && mark == tally.None {
+			return &badCell{i, unknownLevelText.With(excerpt(cell), c.listLevels())}
+		}
+		c.marks[i] = mark
+	}
+	p.Marks = c.marks
+	_, err := c.count.Add(p)
+	return err
+}
+
+var unknownLevelText = lang.Text{
+	"%q không phải là một mức. Hãy ghi một trong các mức %s; ghi * nếu đánh dấu nhiều ô; để trống nếu không đánh dấu",
+	"%q is not a level. Use one of %s; * for several boxes; or leave the cell empty",
+}
+
+// listLevels returns the key and name of every level, as in "1 (Good), 2 (Poor)".
+func (c *gradedCounter) listLevels() string {
+	levels := make([]string, len(c.options.Levels))
+	for i, levelName := range c.options.Levels {
+		levels[i] = c.options.Key(graded.Level(i + 1))
+		if !c.options.HasPoints() {
+			levels[i] += " (" + name.Normalize(levelName) + ")"
+		}
+	}
+	return strings.Join(levels, ", ")
+}
+
+func (c *gradedCounter) result() (Result, error) {
+	verdict := c.count.Verdict()
+	detail, err := graded.DetailOf(verdict)
+	return Result{Verdict: verdict, Places: c.seats, report: gradedReport{verdict, detail, c.options}}, err
+}

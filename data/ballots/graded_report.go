@@ -1,0 +1,213 @@
+package ballots
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+	"thuky/meeting/tally/graded"
+)
+
+// gradedReport is the report of gradedSystem. A file has no groups of names, so
+// the detail has exactly one.
+type gradedReport struct {
+	verdict tally.Verdict
+	detail  graded.Detail
+	options graded.Options
+}
+
+// gradedJSON is the machine-readable result of a graded ballot.
+type gradedJSON struct {
+	papersJSON
+	Levels  []string         `json:"levels"`
+	Names   []gradedNameJSON `json:"names"`
+	Allowed *int             `json:"allowed"`
+	Top     []string         `json:"top"`
+	Tied    []string         `json:"tied"`
+	Open    int              `json:"open"`
+	Status  tally.Status     `json:"status"`
+}
+
+// gradedNameJSON is the machine-readable result for one name on a graded ballot.
+type gradedNameJSON struct {
+	Name     string        `json:"name"`
+	Counts   []int         `json:"counts"`
+	Percents []tally.Share `json:"percents"`
+	None     int           `json:"none"`
+	Base     int           `json:"base"`
+	Needed   int           `json:"needed"`
+	Voted    *string       `json:"voted"`
+	Level    *string       `json:"level"`
+	Sum      *int64        `json:"sum"`
+	Mean     *string       `json:"mean"`
+	Alert    *string       `json:"alert"`
+}
+
+// undecided is the status of a graded ballot without a tie, in which the votes
+// gave some name no level.
+const undecided tally.Status = "undecided"
+
+func (r gradedReport) json() any {
+	v := r.verdict
+	out := gradedJSON{
+		papersJSON: newPapersJSON(v), Levels: r.options.Levels, Allowed: r.detail.Groups[0].Allowed,
+		Top: v.Elected, Tied: v.Tied, Open: v.Open, Status: v.Status,
+	}
+	if v.Status != tally.Tied && len(r.detail.Undecided(r.options)) > 0 {
+		out.Status = undecided
+	}
+	for i, line := range r.detail.Lines {
+		out.Names = append(out.Names, r.nameJSON(v.Names[i], line))
+	}
+	return out
+}
+
+func (r gradedReport) nameJSON(n tally.NameResult, line graded.Line) gradedNameJSON {
+	o := r.options
+	mean, _ := o.Mean(line)
+	out := gradedNameJSON{
+		Name: n.Name, Counts: line.Counts, None: n.None, Base: n.Base, Needed: n.Needed,
+		Voted: nilIfEmpty(o.Name(line.Voted)), Level: nilIfEmpty(o.Name(line.Level)),
+		Mean: nilIfEmpty(mean), Alert: nilIfEmpty(o.AlertText(line)),
+	}
+	for _, votes := range line.Counts {
+		percent, _ := tally.Percent(votes, n.Base)
+		out.Percents = append(out.Percents, tally.Share(percent))
+	}
+	if sum, ok := o.Points(line); ok {
+		out.Sum = &sum
+	}
+	return out
+}
+
+func nilIfEmpty(s string) *string {
+	if s == "" {
+		return nil
+	}
+	return &s
+}
+
+func (r gradedReport) write(w *textWriter) {
+	columns := r.columns()
+	headings, rows := make([]lang.Text, len(columns)), make([][]string, len(r.detail.Lines))
+	var leftAligned []int
+	for c, column := range columns {
+		headings[c] = column.heading
+		if column.isText {
+			leftAligned = append(leftAligned, c)
+		}
+		for i := range rows {
+			rows[i] = append(rows[i], column.cell(i)[w.lang])
+		}
+	}
+	w.writeTable(headings, rows, leftAligned...)
+	r.writeOutcome(w)
+}
+
+// gradedColumn is one column in the table of a graded result.
+type gradedColumn struct {
+	heading lang.Text
+	cell    func(line int) lang.Text
+	isText  bool
+}
+
+// columns returns the columns of the table, leaving out those that do not apply
+// under the rule.
+func (r gradedReport) columns() []gradedColumn {
+	o, names, lines := r.options, r.verdict.Names, r.detail.Lines
+	var columns []gradedColumn
+	addText := func(heading lang.Text, cell func(int) lang.Text) {
+		columns = append(columns, gradedColumn{heading, cell, true})
+	}
+	addFigure := func(heading lang.Text, cell func(int) lang.Text) {
+		columns = append(columns, gradedColumn{heading, cell, false})
+	}
+	number := func(n int) lang.Text { return lang.Same(strconv.Itoa(n)) }
+
+	addFigure(lang.Text{"STT", "No."}, func(i int) lang.Text { return number(i + 1) })
+	addText(lang.Text{"Tên", "Name"}, func(i int) lang.Text { return typedText(names[i].Name) })
+	for l, level := range o.Levels {
+		addFigure(typedText(level), func(i int) lang.Text { return formatVotes(lines[i].Counts[l], names[i].Base) })
+	}
+	addFigure(lang.Text{"Không ghi mức", "No level"}, func(i int) lang.Text { return number(names[i].None) })
+	addFigure(lang.Text{"Tính trên", "Out of"}, func(i int) lang.Text { return number(names[i].Base) })
+	if o.GivesLevels() {
+		addFigure(lang.Text{"Cần", "Needed"}, func(i int) lang.Text { return number(names[i].Needed) })
+	}
+	if o.HasPoints() {
+		addFigure(lang.Text{"Tổng điểm", "Sum"}, func(i int) lang.Text {
+			sum, _ := o.Points(lines[i])
+			return lang.Same(strconv.FormatInt(sum, 10))
+		})
+		addFigure(lang.Text{"Trung bình", "Mean"}, func(i int) lang.Text {
+			mean, _ := o.Mean(lines[i])
+			return formatDecimal(mean)
+		})
+	}
+	if o.GivesLevels() {
+		addText(lang.Text{"Kết quả", "Result"}, r.describeLevel)
+	}
+	if len(o.Alerts) > 0 {
+		addText(lang.Text{"Lưu ý", "Alert"}, func(i int) lang.Text { return typedText(o.AlertText(lines[i])) })
+	}
+	return columns
+}
+
+// typedText returns text from the user's files in a form that fits on one line.
+func typedText(s string) lang.Text { return lang.Same(name.Normalize(s)) }
+
+// formatVotes returns a number of votes with its share of the base, such as
+// "3 (25%)". It omits the share if either number is 0.
+func formatVotes(votes, base int) lang.Text {
+	percent, ok := tally.Percent(votes, base)
+	if !ok || votes == 0 {
+		return lang.Same(strconv.Itoa(votes))
+	}
+	return lang.Same("%d (%s%%)").With(votes, formatDecimal(percent))
+}
+
+// describeLevel returns the level of the name with the given index, or the reason
+// why it has none.
+func (r gradedReport) describeLevel(i int) lang.Text {
+	line := r.detail.Lines[i]
+	level := name.Normalize(r.options.Name(line.Level))
+	switch {
+	case slices.Contains(r.detail.Groups[0].Tied, i):
+		return lang.Text{"Bằng phiếu", "Tied"}
+	case line.Level == graded.NoLevel:
+		return lang.Text{"Chưa xếp được mức", "Undecided"}
+	case line.Capped():
+		return lang.Text{"%s (do giới hạn)", "%s (capped)"}.With(level)
+	}
+	return lang.Same(level)
+}
+
+// writeOutcome writes who has a seat at the top level, and what is left for the
+// meeting to decide.
+func (r gradedReport) writeOutcome(w *textWriter) {
+	v, allowed := r.verdict, r.detail.Groups[0].Allowed
+	top := name.Normalize(r.options.Name(graded.Top))
+	switch {
+	case r.options.Method() == graded.None:
+	case r.options.Method() == graded.Sum && allowed == nil:
+		w.writeLine(lang.Text{"Theo thứ tự điểm: %s", "In order of points: %s"}, joinNames(v.Elected))
+	case r.options.Method() == graded.Sum:
+		w.writeLine(lang.Text{"Nhiều điểm nhất: %s", "Most points: %s"}, joinNames(v.Elected))
+	case allowed == nil:
+		w.writeLine(lang.Same("%s: %s"), top, joinNames(v.Elected))
+	default:
+		w.writeLine(lang.Text{"%s (tối đa %d): %s", "%s (at most %d): %s"}, top, *allowed, joinNames(v.Elected))
+	}
+	if v.Status == tally.Tied {
+		w.writeLine(tiedText, v.Open, joinNames(v.Tied))
+	}
+	var withoutLevel []string
+	for _, i := range r.detail.Undecided(r.options) {
+		withoutLevel = append(withoutLevel, v.Names[i].Name)
+	}
+	if len(withoutLevel) > 0 {
+		w.writeLine(lang.Text{"Chưa xếp được mức: %s", "Undecided: %s"}, joinNames(withoutLevel))
+	}
+}

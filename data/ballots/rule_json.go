@@ -1,0 +1,242 @@
+package ballots
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// byteOrderMark is written at the start of UTF-8 files by some editors.
+const byteOrderMark = "\ufeff"
+
+// field is one field of a JSON object.
+type field struct {
+	name  string
+	value any // see decodeValue
+}
+
+func hasField(fields []field, name string) bool {
+	return slices.ContainsFunc(fields, func(f field) bool { return f.name == name })
+}
+
+// fieldProblem says what is wrong with a rule file. The zero value means that
+// nothing is.
+type fieldProblem struct {
+	field string    // empty if the problem concerns the whole file
+	text  lang.Text // completes a sentence whose subject is the field or the file
+}
+
+// invalidField returns the problem that the named field is invalid. The remedy
+// consists of whole sentences.
+func invalidField(name string, remedy lang.Text) fieldProblem {
+	text := lang.Text{"không hợp lệ. %s", "is not valid. %s"}.With(remedy)
+	for l := range text {
+		text[l] = strings.TrimSuffix(text[l], ".")
+	}
+	return fieldProblem{name, text}
+}
+
+// found reports whether there is a problem.
+func (p fieldProblem) found() bool { return p.text != noProblem }
+
+// parseObject returns the fields of the JSON object in data, including any that
+// are repeated.
+func parseObject(data []byte) (fields []field, p fieldProblem) {
+	if problem := checkEncoding(data); problem != noProblem {
+		return nil, fieldProblem{text: problem}
+	}
+	data = bytes.TrimPrefix(data, []byte(byteOrderMark))
+	dec := json.NewDecoder(bytes.NewReader(data))
+	unread := func() []byte { return bytes.TrimLeft(data[dec.InputOffset():], " \t\r\n") }
+	line := func() int { return 1 + bytes.Count(data[:len(data)-len(unread())], []byte("\n")) }
+	if t, err := dec.Token(); err != nil || t != json.Delim('{') {
+		return nil, fieldProblem{
+			text: lang.Text{"phải bắt đầu bằng dấu {; %s", "must begin with {; %s"}.With(exampleRule),
+		}
+	}
+	for dec.More() {
+		t, err := dec.Token()
+		name, ok := t.(string)
+		var raw json.RawMessage
+		if err != nil || !ok || dec.Decode(&raw) != nil {
+			return nil, fieldProblem{name, syntaxErrorText.With(line(), exampleRule)}
+		}
+		fields = append(fields, field{name, decodeValue(raw)})
+	}
+	if _, err := dec.Token(); err != nil {
+		return nil, fieldProblem{text: syntaxErrorText.With(line(), exampleRule)}
+	}
+	if len(unread()) > 0 {
+		return nil, fieldProblem{text: lang.Text{
+			"có nội dung thừa ở dòng %d, sau dấu } cuối cùng. Hãy xóa phần đó",
+			"has extra text on line %d, after the closing }. Delete that text",
+		}.With(line())}
+	}
+	return fields, fieldProblem{}
+}
+
+var syntaxErrorText = lang.Text{
+	"sai cú pháp ở dòng %d. Hãy kiểm tra dấu phẩy, dấu hai chấm và dấu ngoặc kép; %s",
+	"has a syntax error on line %d. Check the commas, colons and quotes; %s",
+}
+
+// checkEncoding returns a problem if data is too large for a rule file, or is not
+// UTF-8.
+func checkEncoding(data []byte) (problem lang.Text) {
+	switch {
+	case len(data) > maxRuleBytes:
+		return lang.Text{
+			"lớn hơn 1 MiB. Hãy kiểm tra xem có đúng tệp không",
+			"is larger than 1 MiB. Check that it is the right file",
+		}
+	case !utf8.Valid(data):
+		return lang.Text{"không dùng bảng mã UTF-8. Hãy lưu lại tệp theo UTF-8", "is not UTF-8. Save the file as UTF-8"}
+	}
+	return noProblem
+}
+
+// decodeValue returns the valid JSON value raw as a string, json.Number, bool or
+// nil. It returns a list or an object undecoded, as a json.RawMessage.
+func decodeValue(raw json.RawMessage) any {
+	dec := json.NewDecoder(bytes.NewReader(raw))
+	dec.UseNumber()
+	t, err := dec.Token()
+	if _, nested := t.(json.Delim); nested || err != nil {
+		return raw
+	}
+	return t
+}
+
+// setFields passes each field to its setter, and returns the first problem.
+// Unlike json.Unmarshal, it rejects repeated fields and names in the wrong case.
+func setFields(fields []field, setters map[string]setter) fieldProblem {
+	for i, f := range fields {
+		set := setters[f.name]
+		switch {
+		case set == nil:
+			return fieldProblem{f.name, lang.Text{
+				"không hợp lệ. Các mục hợp lệ là %s", "is not a known field. The fields are %s",
+			}.With(strings.Join(slices.Sorted(maps.Keys(setters)), ", "))}
+		case hasField(fields[:i], f.name):
+			return fieldProblem{f.name, lang.Text{"được ghi hai lần. Hãy xóa bớt một", "appears twice. Remove one"}}
+		}
+		if problem := set(f.value); problem != noProblem {
+			return fieldProblem{f.name, problem}
+		}
+	}
+	return fieldProblem{}
+}
+
+// A setter validates and stores the value of one JSON field of a voting rule.
+// It returns noProblem, or a message that says why the value is invalid.
+type setter func(value any) (problem lang.Text)
+
+// listSetter returns a setter that accepts a list and passes each of its items to
+// setItem.
+func listSetter(setItem setter) setter {
+	return func(v any) lang.Text {
+		raw, _ := v.(json.RawMessage)
+		var items []json.RawMessage
+		if json.Unmarshal(raw, &items) != nil {
+			return lang.Text{"phải là danh sách trong dấu [ ]", "must be a list in square brackets"}
+		}
+		for i, item := range items {
+			if problem := setItem(decodeValue(item)); problem != noProblem {
+				return lang.Text{"sai ở phần tử thứ %d: %s", "has an error in item %d: %s"}.With(i+1, problem)
+			}
+		}
+		return noProblem
+	}
+}
+
+// objectSetter returns a setter that accepts an object and passes each of its
+// fields to the setter for that name.
+func objectSetter(setters map[string]setter) setter {
+	return func(v any) lang.Text {
+		raw, _ := v.(json.RawMessage)
+		fields, p := parseObject(raw)
+		if p.found() {
+			return lang.Text{"phải nằm trong dấu { }", "must be an object in curly brackets"}
+		}
+		if p := setFields(fields, setters); p.found() {
+			return lang.Same("%q %s").With(p.field, p.text)
+		}
+		return noProblem
+	}
+}
+
+// textSetter returns a setter that stores any string in *to.
+func textSetter[T ~string](to *T) setter {
+	return stringSetter(func(s string) lang.Text {
+		*to = T(s)
+		return noProblem
+	})
+}
+
+func stringSetter(set func(string) lang.Text) setter {
+	return func(v any) lang.Text {
+		s, ok := v.(string)
+		if !ok {
+			return lang.Text{"phải là chữ trong ngoặc kép", "must be text in quotes"}
+		}
+		return set(s)
+	}
+}
+
+func boolSetter(to *bool) setter {
+	return func(v any) lang.Text {
+		b, ok := v.(bool)
+		if !ok {
+			return lang.Text{"phải là true hoặc false", "must be true or false"}
+		}
+		*to = b
+		return noProblem
+	}
+}
+
+// intSetter returns a setter that accepts a non-negative integer.
+func intSetter(set func(int)) setter {
+	return func(v any) lang.Text {
+		s, ok := v.(json.Number)
+		if !ok {
+			return lang.Text{"phải là số nguyên", "must be a whole number"}
+		}
+		n, err := strconv.Atoi(s.String())
+		switch {
+		case strings.HasPrefix(s.String(), "-"):
+			return lang.Text{"không được âm", "must not be negative"}
+		case errors.Is(err, strconv.ErrRange):
+			return lang.Text{"quá lớn", "is too large"}
+		case err != nil:
+			return lang.Text{
+				"phải là số nguyên, không có dấu chấm hay số mũ",
+				"must be a whole number, without a decimal point or an exponent",
+			}
+		}
+		set(n)
+		return noProblem
+	}
+}
+
+// fractionSetter returns a setter that parses a string such as "1/2" into *to.
+func fractionSetter(to *tally.Fraction) setter {
+	return stringSetter(func(s string) lang.Text {
+		f, err := tally.ParseFraction(s)
+		if err != nil {
+			return lang.Text{
+				`phải là phân số như "1/2", lớn hơn 0 và không quá 1, hoặc "0/1", chứ không phải %q`,
+				`must be "0/1" or a fraction above 0 and at most 1, such as "1/2", not %q`,
+			}.With(s)
+		}
+		*to = f
+		return noProblem
+	})
+}

@@ -1,0 +1,127 @@
+package ballots
+
+import (
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// A system reads and reports one type of ballot paper. To add one, define it in a
+// file of its own, as graded.go does, and list it in systems.
+type system struct {
+	paper tally.PaperType // the type in the rules that the system counts
+
+	// A rule file selects the system by one of names in its field "system", or
+	// else by having the field key. Either may be empty.
+	names []string
+	key   string
+
+	// prepareRule is called before the fields of a rule file are read. It may
+	// change the defaults in f, and add or delete setters. The function that it
+	// returns is called afterwards, to complete f.rule and report a field that
+	// is invalid.
+	prepareRule func(f *ruleFile) (finish func() fieldProblem)
+
+	// start begins to count a table of ballot papers. If two names are equal, its
+	// error is a *tally.SameNameError.
+	start func(v vote, h header) (counter, error)
+
+	// extension is the suffix, such as ".blt", of a file format that belongs to
+	// the system and needs no rule file. countFile counts such a file; v is nil
+	// unless there is a rule file. Both are empty if there is no such format.
+	extension string
+	countFile func(path string, in io.Reader, v *vote) (Result, error)
+}
+
+// systems lists every system. The first applies if a rule file selects no other.
+var systems = []*system{
+	&ordinarySystem,
+	&gradedSystem,
+}
+
+// vote contains the facts that a rule file gives.
+type vote struct {
+	title string
+	rule  tally.Rule
+	heads tally.Heads
+}
+
+// header describes the columns of a table of ballot papers.
+type header struct {
+	names  []string
+	isForm bool // the rows are responses to an online form
+}
+
+// A counter counts the rows of a table of ballot papers.
+type counter interface {
+	// add counts the paper p, whose marks are still to be read from cells. There
+	// is one cell for each name. If a cell is invalid, the error is a *badCell.
+	add(p tally.Paper, cells []string) error
+	// result returns the outcome for the papers added so far.
+	result() (Result, error)
+}
+
+// badCell is the error for a cell that a counter cannot read.
+type badCell struct {
+	name    int       // index of the cell among the names
+	problem lang.Text // what is wrong and what to do, without a final full stop
+}
+
+func (e *badCell) Error() string { return e.problem[lang.English] }
+
+// papersJSON contains the fields that the JSON result of every system has.
+type papersJSON struct {
+	Title          string         `json:"title"`
+	Issued         *int           `json:"issued"`
+	Returned       int            `json:"returned"`
+	Valid          int            `json:"valid"`
+	Invalid        int            `json:"invalid"`
+	InvalidReasons map[string]int `json:"invalid_reasons"`
+	Blank          int            `json:"blank"`
+	Balanced       bool           `json:"balanced"`
+	Problems       []string       `json:"problems"`
+}
+
+func newPapersJSON(v tally.Verdict) papersJSON {
+	return papersJSON{
+		Title: v.Title, Issued: v.Issued, Returned: v.Returned, Valid: v.Valid, Invalid: v.Invalid,
+		InvalidReasons: v.InvalidReasons, Blank: v.Blank, Balanced: v.Balanced, Problems: v.Problems,
+	}
+}
+
+// A report presents the result of a count in the terms of its system.
+type report interface {
+	// json returns the value to encode for the machine-readable result.
+	json() any
+	// write writes the figures and the outcome. [Table] writes the title and the
+	// numbers of ballot papers before them, and any problems after them.
+	write(w *textWriter)
+}
+
+// findSystem returns the first system that matches, or nil if none does.
+func findSystem(matches func(*system) bool) *system {
+	if i := slices.IndexFunc(systems, matches); i >= 0 {
+		return systems[i]
+	}
+	return nil
+}
+
+// systemOfFile returns the system whose own file format path has, or nil if there
+// is none.
+func systemOfFile(path string) *system {
+	return findSystem(func(s *system) bool {
+		return s.extension != "" && strings.EqualFold(filepath.Ext(path), s.extension)
+	})
+}
+
+// systemNames returns the values that the field "system" may have.
+func systemNames() (names []string) {
+	for _, s := range systems {
+		names = append(names, s.names...)
+	}
+	return names
+}

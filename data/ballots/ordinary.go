@@ -10,7 +10,7 @@ import (
 )
 
 // ordinarySystem counts ballot papers with a vote for or against each name.
-var ordinarySystem = system{prepareRule: prepareOrdinaryRule, start: startOrdinaryCount}
+var ordinarySystem = system{weighs: true, prepareRule: prepareOrdinaryRule, start: startOrdinaryCount}
 
 // prepareOrdinaryRule makes "marks" default to the quota.
 func prepareOrdinaryRule(f *ruleFile) (finish func() fieldProblem) {

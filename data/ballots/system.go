@@ -20,6 +20,8 @@ type system struct {
 	names []string
 	key   string
 
+	weighs bool // the counter counts the votes that a paper carries under a weighted rule
+
 	// prepareRule is called before the fields of a rule file are read. It may
 	// change the defaults in f, and add or delete setters. The function that it
 	// returns is called afterwards, to complete f.rule and report a field that
@@ -41,6 +43,7 @@ type system struct {
 var systems = []*system{
 	&ordinarySystem,
 	&gradedSystem,
+	&cumulativeSystem,
 }
 
 // vote contains the facts that a rule file gives.

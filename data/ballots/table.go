@@ -9,6 +9,7 @@ import (
 
 	"github.com/clipperhouse/displaywidth"
 
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
@@ -24,6 +25,9 @@ func Table(w io.Writer, v Result, l lang.Lang) error {
 		fmt.Fprintf(out, "%s\n\n", title)
 	}
 	out.writeLine(summarizePapers(v.Verdict))
+	if v.Votes != nil {
+		out.writeLine(summarizeVotes(*v.Votes))
+	}
 	v.reportOrDefault().write(out)
 	for _, p := range v.Problems {
 		out.writeLine(lang.Text{"KHÔNG KHỚP: %s", "DOES NOT BALANCE: %s"}, describeProblem(p))
@@ -105,6 +109,8 @@ func describeInvalidReason(reason string) lang.Text {
 		return lang.Text{"đánh dấu cả hai ô", "both boxes marked"}
 	case tally.ReasonOverMarked:
 		return lang.Text{"đánh dấu quá số lượng", "too many marks"}
+	case tally.ReasonOverGiven:
+		return lang.Text{"bầu quá tổng số phiếu", "too many votes given"}
 	case tally.ReasonBlank:
 		return lang.Text{"phiếu trắng", "blank"}
 	}
@@ -127,6 +133,9 @@ func describeProblem(p string) lang.Text {
 	if serial, ok := strings.CutSuffix(strings.TrimPrefix(p, "paper "), " twice"); ok {
 		text := lang.Text{"phiếu số %s có hơn một lần", "ballot paper no. %s is there more than once"}
 		return text.With(name.Normalize(serial))
+	}
+	if text, ok := ballot.DescribeVoteImbalance(p); ok {
+		return text
 	}
 	more, less, _ := strings.Cut(p, ">")
 	return lang.Text{"%s nhiều hơn %s", "more %s than %s"}.With(headCountTexts[more], headCountTexts[less])

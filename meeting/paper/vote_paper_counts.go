@@ -107,6 +107,9 @@ var discrepancyNouns = map[string]lang.Text{
 // than papers issued". For a vote that is not secret, it refers to votes
 // counted instead of papers returned. An unknown code is returned unchanged.
 func (s style) describeDiscrepancy(problem string, open bool) string {
+	if words, inVotes := ballot.DescribeVoteImbalance(problem); inVotes {
+		return s.localise(words)
+	}
 	more, than, _ := strings.Cut(problem, ">")
 	a, b := discrepancyNouns[more], discrepancyNouns[than]
 	if open && more == string(tally.Returned) {

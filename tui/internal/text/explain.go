@@ -437,6 +437,10 @@ func FormatImbalances(l lang.Lang, problems []string) string {
 	}
 	var out []string
 	for _, p := range problems {
+		if words, inVotes := ballot.DescribeVoteImbalance(p); inVotes {
+			out = append(out, words.In(l))
+			continue
+		}
 		excess, limit, ok := strings.Cut(p, ">")
 		if !ok {
 			out = append(out, p)

@@ -1,0 +1,89 @@
+package ballots
+
+import (
+	"strconv"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// cumulativeSystem counts ballot papers that divide their votes among the names.
+// A cell holds the number of votes given. The number of names that a paper may
+// support is unlimited unless the rule has "marks".
+var cumulativeSystem = system{
+	paper:       tally.Cumulative,
+	names:       []string{string(tally.Cumulative)},
+	weighs:      true,
+	prepareRule: func(*ruleFile) func() fieldProblem { return func() fieldProblem { return fieldProblem{} } },
+	start:       startCumulativeCount,
+}
+
+// cumulativeCounter is the counter of cumulativeSystem.
+type cumulativeCounter struct {
+	count   *tally.Count
+	amounts []tally.Weight // buffer for the current paper
+	seats   int
+}
+
+func startCumulativeCount(v vote, h header) (counter, error) {
+	count, err := tally.New(v.title, v.rule, v.heads, h.names)
+	if err != nil {
+		return nil, err
+	}
+	return &cumulativeCounter{count: count, amounts: make([]tally.Weight, len(h.names)), seats: v.rule.Quota}, nil
+}
+
+func (c *cumulativeCounter) add(p tally.Paper, cells []string) error {
+	for i, cell := range cells {
+		amount, problem := parseWeight(cell)
+		if problem != noProblem {
+			return &badCell{i, problem}
+		}
+		c.amounts[i] = amount
+	}
+	p.Amounts = c.amounts
+	_, err := c.count.Add(p)
+	return err
+}
+
+func (c *cumulativeCounter) result() (Result, error) {
+	v := c.count.Verdict()
+	return Result{Verdict: v, Places: c.seats, report: cumulativeReport{v, c.seats}}, nil
+}
+
+// cumulativeReport is the report of cumulativeSystem.
+type cumulativeReport struct {
+	verdict tally.Verdict
+	seats   int
+}
+
+// cumulativeHeadings contains the column headings of a cumulativeReport.
+var cumulativeHeadings = []lang.Text{
+	{"STT", "No."},
+	{"Tên", "Name"},
+	{"Số phiếu bầu", "Votes"},
+	{"Tính trên", "Out of"},
+	{"Cần", "Needed"},
+	{"Tỷ lệ %", "Share %"},
+	{"Kết quả", "Result"},
+}
+
+func (r cumulativeReport) json() any { return r.verdict }
+
+func (r cumulativeReport) write(w *textWriter) {
+	var rows [][]string
+	given := 0
+	for i, n := range r.verdict.Names {
+		given += n.Agree
+		rows = append(rows, []string{
+			strconv.Itoa(i + 1), name.Normalize(n.Name), strconv.Itoa(n.Agree), strconv.Itoa(n.Base),
+			strconv.Itoa(n.Needed), formatDecimal(string(n.Percent))[w.lang], describeOutcome(r.verdict, n)[w.lang],
+		})
+	}
+	w.writeLine(lang.Text{
+		"Bầu dồn phiếu cho %d chỗ: đã bầu %d, không dùng %d", "Cumulative votes for %d seat(s): given %d, unused %d",
+	}, r.seats, given, r.verdict.Unused)
+	w.writeTable(cumulativeHeadings, rows, 1, len(cumulativeHeadings)-1)
+	w.writeWinners(r.verdict, r.seats)
+}

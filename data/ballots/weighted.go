@@ -1,0 +1,114 @@
+package ballots
+
+import (
+	"errors"
+	"strconv"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/roster"
+	"thuky/meeting/tally"
+)
+
+// This file reads and reports weighted ballot papers, each of which carries its
+// own number of votes.
+
+// votesHeading is the column that precedes the names under a weighted rule.
+const votesHeading = "votes"
+
+// addWeightSetters adds the setters for the field "weighted", and for the head
+// counts in votes, such as "present_votes".
+func (f *ruleFile) addWeightSetters() {
+	f.setters["weighted"] = boolSetter(&f.rule.Weighted)
+	h := &f.heads.Votes
+	for base, to := range map[tally.Base]**tally.Weight{
+		tally.Members: &h.Members, tally.Present: &h.Present, tally.Voters: &h.Voters, tally.Issued: &h.Issued,
+	} {
+		f.setters[string(base)+tally.VotesSuffix] = intSetter(func(n int) { *to = new(tally.Weight(n)) })
+	}
+}
+
+// checkWeighting returns a problem if the rule is weighted and the system s cannot
+// count that, or if it has numbers of votes without being weighted.
+func (v vote) checkWeighting(s *system) fieldProblem {
+	switch {
+	case v.rule.Weighted && !s.weighs:
+		return fieldProblem{"weighted", lang.Text{
+			"không dùng được với phiếu xếp loại và phiếu xếp hạng: mỗi phiếu loại này chỉ tính là một. Hãy bỏ mục này",
+			"cannot be used with graded or ranked ballot papers, which count as one vote each. Remove it",
+		}}
+	case !v.rule.Weighted && v.heads.Votes != (tally.HeadWeights{}):
+		return fieldProblem{"weighted", lang.Text{
+			"phải là true, vì thể lệ có ghi số phiếu biểu quyết", "must be true, since the rule gives numbers of votes",
+		}}
+	}
+	return fieldProblem{}
+}
+
+// readVotesHeading checks that the header has the column of votes before the
+// names, and moves the start of the names past it.
+func (r *ballotReader) readVotesHeading(line int, cells []string) error {
+	if r.namesStart >= len(cells) || name.Fold(cells[r.namesStart]) != votesHeading {
+		return r.errorAt(line, r.namesStart, lang.Text{
+			"thể lệ tính theo số phiếu biểu quyết nên cần cột %q trước các tên. Hãy chèn cột đó vào đây",
+			"the rule is weighted, so a column %q must come before the names. Insert it here",
+		}, votesHeading)
+	}
+	r.namesStart++
+	return nil
+}
+
+// readVotes returns the votes that the ballot paper in line carries. They may be
+// omitted if the tellers rejected the paper.
+func (r *ballotReader) readVotes(line roster.Line, rejected bool) (tally.Weight, error) {
+	column := r.namesStart - 1
+	votes, problem := parseWeight(line.Cells[column])
+	switch {
+	case problem != noProblem:
+		return 0, cellError(r.path, line.Number, column+1, problem)
+	case votes == 0 && !rejected:
+		return 0, r.errorAt(line.Number, column, lang.Text{
+			"phiếu này chưa có số phiếu biểu quyết. Hãy ghi một số lớn hơn 0",
+			"this ballot paper carries no votes. Enter a number above 0",
+		})
+	}
+	return votes, nil
+}
+
+// parseWeight returns the number of votes in a cell, or 0 if the cell is empty. It
+// accepts only digits, because "1.028" is a different number in each language.
+func parseWeight(cell string) (votes tally.Weight, problem lang.Text) {
+	if cell == "" {
+		return 0, noProblem
+	}
+	n, err := strconv.ParseUint(cell, 10, 63)
+	switch {
+	case errors.Is(err, strconv.ErrRange):
+		return 0, tooManyVotesText
+	case err != nil:
+		return 0, lang.Text{
+			"%q không phải là số phiếu. Hãy ghi số nguyên, chỉ gồm chữ số, như 310000",
+			"%q is not a number of votes. Enter a whole number in digits only, such as 310000",
+		}.With(excerpt(cell))
+	}
+	return tally.Weight(n), noProblem
+}
+
+var tooManyVotesText = lang.Text{
+	"số phiếu quá lớn, không đếm được. Hãy kiểm tra lại số này", "there are too many votes to count. Check this number",
+}
+
+// summarizeVotes returns a line with the votes that the issued, returned, valid and
+// invalid ballot papers carry.
+func summarizeVotes(v tally.WeightResult) lang.Text {
+	if v.Issued == nil {
+		return lang.Text{
+			"Số phiếu biểu quyết thu về %d; hợp lệ %d (trong đó để trắng %d), không hợp lệ %d",
+			"Votes returned %d; valid %d (of which blank %d), invalid %d",
+		}.With(v.Returned, v.Valid, v.Blank, v.Invalid)
+	}
+	return lang.Text{
+		"Số phiếu biểu quyết phát ra %d, thu về %d; hợp lệ %d (trong đó để trắng %d), không hợp lệ %d",
+		"Votes issued %d, returned %d; valid %d (of which blank %d), invalid %d",
+	}.With(*v.Issued, v.Returned, v.Valid, v.Blank, v.Invalid)
+}

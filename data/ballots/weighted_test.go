@@ -1,0 +1,77 @@
+package ballots_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"thuky/data/ballots"
+	"thuky/meeting/lang"
+)
+
+func TestCountFiles_CumulativeBoardElection(t *testing.T) {
+	r, err := ballots.CountFiles("testdata/weighted/board.csv", "testdata/weighted/board.rule.json")
+	var got strings.Builder
+	if err := errors.Join(err, ballots.Table(&got, r, lang.Vietnamese), ballots.Table(&got, r, lang.English)); err != nil {
+		t.Fatal(err)
+	}
+	if want := string(mustReadFile(t, "testdata/weighted/board.golden")); got.String() != want {
+		t.Errorf("got\n%s\nwant\n%s", got.String(), want)
+	}
+	for _, want := range []string{
+		`"returned":13,"valid":12,"invalid":1,"invalid_reasons":{"over-given":1}`, `"name":"D","agree":647500,`,
+		`"elected":["C","A","B","D"],"tied":["E","F"],"open":1,"status":"tied"`,
+		`"votes":{"issued":null,"returned":972500,"valid":892500,"invalid":80000,`, `"unused":25000`,
+	} {
+		if data := string(mustJSON(t, r.JSON())); !strings.Contains(data, want) {
+			t.Errorf("%s lacks %s", data, want)
+		}
+	}
+}
+
+func TestCount_WeightedResults(t *testing.T) {
+	const motion = "paper,invalid,Votes,A\n1,,7000000000,1\n2,,2,0\n3,,1,0\n4,torn,,\n"
+	for _, c := range [][3]string{
+		{`"weighted":true,"base":"valid"`, motion, `"agree":7000000000,"disagree":3,`},
+		{`"weighted":true,"base":"present","present":4,"present_votes":14000000000`, motion, `"passes":false`},
+		{`"weighted":true,"base":"valid","issued_votes":5`, motion, `"problems":["returned_votes\u003eissued_votes"]`},
+		{`"weighted":true,"base":"valid"`, "Timestamp,votes,A\n1/1/2031,5,For\n", `"agree":5,`},
+		{`"system":"cumulative","base":"valid","quota":2`, "paper,invalid,A,B\n1,,2,\n2,,2,1\n", `"over-given":1`},
+		{
+			`"system":"cumulative","weighted":true,"base":"valid","quota":1`,
+			"paper,invalid,votes,A,B\n1,,9,5,4\n", `"invalid":0`,
+		},
+		{
+			`"system":"cumulative","weighted":true,"base":"valid","quota":1,"marks":1`,
+			"paper,invalid,votes,A,B\n1,,9,5,4\n", `"over-marked":1`,
+		},
+	} {
+		r, err := countUnderRule("{"+c[0]+"}", c[1])
+		if err != nil {
+			t.Errorf("%s: %v", c[0], err)
+		} else if got := string(mustJSON(t, r.JSON())); !strings.Contains(got, c[2]) {
+			t.Errorf("%s: %s lacks %s", c[0], got, c[2])
+		}
+	}
+}
+
+func TestCount_ExplainsBadWeightedInput(t *testing.T) {
+	const weighted, header = `"weighted":true,"base":"valid"`, "paper,invalid,votes,A\n"
+	for _, c := range [][3]string{
+		{weighted, "paper,invalid,A\n1,,1\n", `line 1, column 3: the rule is weighted`},
+		{weighted, header + "1,,1.028,1\n", `line 2, column 3: "1.028" is not a number of votes`},
+		{weighted, header + "1,,-4,1\n", `"-4" is not a number of votes`},
+		{weighted, header + "1,,,1\n", `line 2, column 3: this ballot paper carries no votes`},
+		{weighted, header + "1,,999999999999999,1\n2,,1,1\n", `line 3, column 3: there are too many votes`},
+		{weighted + `,"system":"cumulative","quota":1`, header + "1,,4,x\n", `line 2, column 4: "x" is not a number`},
+		{weighted + `,"system":"cumulative"`, header, `"quota" must be from 1 to 1000`},
+		{weighted + `,"levels":["Good","Fair"]`, header, `"weighted" cannot be used with graded or ranked`},
+		{`"weighted":true,"base":"present","present":9`, header, `"present_votes" must be given`},
+		{`"base":"valid","issued_votes":9`, header, `"weighted" must be true`},
+	} {
+		_, err := countUnderRule("{"+c[0]+"}", c[1])
+		if sentence, _ := lang.Sentence(err); !errors.Is(err, ballots.ErrInput) || !strings.Contains(sentence[lang.English], c[2]) {
+			t.Errorf("%s: got %v, want %s", c[0], err, c[2])
+		}
+	}
+}

@@ -247,6 +247,18 @@ var (
 		})
 	ErrOwnPaper = newUserError("the title cannot share a ballot paper",
 		lang.Text{"Nội dung này phải bỏ phiếu riêng.", "This vote needs its own ballot paper."})
+	ErrNeedsBallot = newUserError("the type of ballot paper needs a secret ballot", lang.Text{
+		"Loại phiếu này chỉ dùng khi bỏ phiếu kín. Hãy chọn bỏ phiếu kín hoặc đổi cách ghi phiếu.",
+		"This type of ballot paper needs a secret ballot. Choose one, or change how voters mark.",
+	})
+	ErrNeedsPapers = newUserError("the type of ballot paper cannot be counted from totals", lang.Text{
+		"Loại phiếu này không tính được từ số tổng. Hãy chọn nhập từng phiếu.",
+		"This type of ballot paper cannot be counted from totals. Choose to enter each ballot paper.",
+	})
+	ErrRatesOnly = newUserError("the vote rates its candidates and has no winners", lang.Text{
+		"Phiếu này xếp mức cho từng người, không chọn ai. Hãy ghi kết quả ở màn hình bỏ phiếu.",
+		"This ballot rates every name and has no winners. Enter its result on the voting screen.",
+	})
 	ErrNobodyStruck = newUserError("a paper on which names are struck out has no line for nobody",
 		lang.Text{
 			"Phiếu gạch tên không có dòng cuối phiếu: bỏ một trong hai.",

@@ -43,7 +43,7 @@ func (t *Title) Verb() string {
 // of an election are not, nor are those of an award whose verb asks for nothing, such
 // as "xếp loại" or "chooses".
 func (t *Title) NeedsProposal() bool {
-	return t.Office == Award && (t.verb == "" || requestVerbPattern().MatchString(t.verb))
+	return t.Office == Award && !t.Rates() && (t.verb == "" || requestVerbPattern().MatchString(t.verb))
 }
 
 // requestVerbPattern matches a verb that asks another body to decide.

@@ -1,9 +1,11 @@
 package meeting
 
 import (
+	"slices"
 	"strconv"
 
 	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
 
@@ -18,12 +20,61 @@ func (r *Round) BallotType() ballot.Type { return ballot.Of(r.Rule) }
 // Choices returns the marks that a line of the vote's ballot paper can have.
 func (r *Round) Choices() []ballot.Choice { return r.BallotType().Choices(len(r.Candidates)) }
 
-// Figures returns v, a result of the vote, as a table of figures.
+// Rates reports whether the vote rates every candidate instead of choosing
+// winners; see [ballot.Grader].
+func (r *Round) Rates() bool { return ballot.Rates(r.Rule) }
+
+// Rates reports whether the vote on n rates every candidate instead of choosing
+// winners; see [ballot.Grader].
+func (n NewTitle) Rates() bool { return ballot.Rates(n.Rule.Rule) }
+
+// FittedToBallotType returns n without the settings that its type of ballot paper
+// has no use for. For example, a vote that rates its candidates fills no office.
+func (n NewTitle) FittedToBallotType() NewTitle {
+	if n.Rates() {
+		n.Office, n.Ceiling = Award, Ceiling{}
+	}
+	if !ballot.DefinitionOf(n.Rule.Rule).Asks(ballot.AskTies) {
+		n.Rule.Ties = nil
+	}
+	return n
+}
+
+// BallotProfiles returns the ready-made voting rules that the types of ballot paper
+// supply for a meeting in the language l.
+func BallotProfiles(l lang.Lang) []Profile { return presetProfiles(ballot.Presets(l)) }
+
+// presetProfiles returns a voting rule for each preset, with every ballot paper
+// entered.
+func presetProfiles(presets []ballot.Preset) (profiles []Profile) {
+	for _, p := range presets {
+		profiles = append(profiles,
+			Profile{Name: p.Name, Rule: Rule{Method: SecretPapers, Rule: p.Rule, Source: p.Source}})
+	}
+	return profiles
+}
+
+// Figures returns v, a result of the vote, as a table of figures. The table
+// reflects what the meeting decided after the declaration, such as a tie.
 func (r *Round) Figures(w ballot.Wording, v tally.Verdict) ballot.Result {
 	if !r.Method.Secret() {
 		return ballot.OpenResult(w, v, !r.CountsOnlyHands())
 	}
-	return r.BallotType().Result(w, v)
+	return r.BallotType().Result(w, r.withSettledTie(v))
+}
+
+// withSettledTie returns v with the winners of the vote's tie among the elected.
+// It returns v unchanged unless a settlement has named them.
+func (r *Round) withSettledTie(v tally.Verdict) tally.Verdict {
+	if r.Settlement == nil || len(r.Settlement.Names) == 0 {
+		return v
+	}
+	v.Names, v.Elected = slices.Clone(v.Names), slices.Concat(v.Elected, r.Settlement.Names)
+	v.Tied, v.Open, v.Status = []string{}, 0, tally.Decided
+	for i, n := range v.Names {
+		v.Names[i].Elected = slices.Contains(v.Elected, n.Name)
+	}
+	return v
 }
 
 // ForCounting returns the ballot paper in the form that a [ballot.Type] reads.
@@ -62,5 +113,5 @@ func (r *Round) countTotals(t tally.Totals) (tally.Verdict, error) {
 
 // ballotVote returns the facts about the vote that its count needs.
 func (r *Round) ballotVote() ballot.Vote {
-	return ballot.Vote{Subject: r.Subject, Heads: r.voterCounts(), Names: Names(r.Candidates)}
+	return ballot.Vote{Subject: r.Subject, Heads: r.voterCounts(), Names: Names(r.Candidates), Nobody: r.Nobody != ""}
 }

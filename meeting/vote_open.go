@@ -51,7 +51,7 @@ func (m *Meeting) planNextRound(t *Title) (Next, error) {
 		return next, refuseIf(len(next.Candidates) == 0, ErrNoCandidates, t.Name)
 	}
 	v := last.Verdict
-	if !last.Unsettled() {
+	if !last.Unsettled() || last.Rates() {
 		return Next{}, refuse(ErrNoSeats, t.Name)
 	}
 	next := Next{Seats: last.Vacant()}

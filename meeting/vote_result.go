@@ -18,7 +18,11 @@ type Win struct {
 // Winners returns the names of those who won a seat in the declared round r.
 // Candidates elected outright come first, from most votes to fewest, then the
 // winners of a settled tie, then runners-up who replaced someone who declined.
+// It returns nil if the vote only rates its candidates.
 func (r *Round) Winners() []string {
+	if r.Rates() {
+		return nil
+	}
 	names := slices.Clone(r.Verdict.Elected)
 	if r.Settlement != nil {
 		names = append(names, r.Settlement.Names...)
@@ -69,7 +73,12 @@ func Names(candidates []Candidate) []string {
 
 // Vacant returns the number of seats that were not filled by the declared
 // result of this round, including seats for which there was no candidate.
-func (r *Round) Vacant() int { return r.Verdict.Unfilled(r.Rule.Quota) }
+func (r *Round) Vacant() int {
+	if r.Rates() {
+		return 0
+	}
+	return r.Verdict.Unfilled(r.Rule.Quota)
+}
 
 // Unsettled reports whether the declared result left seats unfilled although
 // there were candidates, as in a tie, and no decision on those seats has been

@@ -130,6 +130,7 @@ func (b ResultStated) checkElection(m *Meeting, at time.Time) error {
 	}
 	next, err := m.planNextRound(t)
 	return firstError(
+		refuseIf(t.Rates(), ErrRatesOnly),
 		err,
 		refuseIf(b.Seats != next.Seats || !slices.Equal(b.Candidates, next.Candidates), ErrBallot),
 		refuseIf(b.Seats > 0 && len(b.Winners) > b.Seats, ErrTooManyWinners, len(b.Winners), b.Seats),

@@ -103,6 +103,8 @@ func (b RoundSettled) check(m *Meeting, at time.Time) error {
 	switch {
 	case t == nil:
 		return refuse(ErrWrongMethod)
+	case r.Rates():
+		return refuse(ErrRatesOnly)
 	case m.openRoundOn(t) != nil:
 		return refuse(ErrRoundOpen, t.Name)
 	case m.LastRound(t) != r: // voided, or followed by another round

@@ -74,7 +74,7 @@ func (a *App) showScene(s ui.ShowScene) {
 	next := roomview.Choice{}
 	if s.Scene != (roomview.Scene{}) {
 		next = roomview.PinScene(a.ledger.M, s.Scene)
-		next.WinnersRead = s.WinnersShown
+		next.WinnersRead, next.Stage = s.WinnersShown, s.Stage
 	}
 	next.ForceSlide = a.privacy.Choice.ForceSlide
 	a.privacy.Choice = next

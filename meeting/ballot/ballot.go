@@ -2,7 +2,6 @@ package ballot
 
 import (
 	"iter"
-	"slices"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -49,7 +48,8 @@ type Type interface {
 	// they do not add up.
 	CountTotals(v Vote, t tally.Totals) (tally.Verdict, error)
 	// Result returns the figures of v as a table. For a verdict without names it
-	// returns the columns of a report that is filled in by hand.
+	// returns the columns of a report that is filled in by hand. If the meeting
+	// has settled a tie, its winners are among the elected in v.
 	Result(w Wording, v tally.Verdict) Result
 }
 
@@ -58,106 +58,5 @@ type Vote struct {
 	Subject string
 	Heads   tally.Heads
 	Names   []string // in ballot paper order
-}
-
-// Definition describes a type of ballot paper apart from any vote.
-type Definition struct {
-	// Paper is the name under which rules store the type. It must never change.
-	// It is empty for the two types that are older than [tally.Rule.Paper].
-	Paper tally.PaperType
-
-	Name         lang.Text // completes "Voters mark" in the form for a voting rule
-	Note         lang.Text // added to a summary of the rule; empty for the plain type
-	AllowsNobody bool      // the paper can have a "none of these" line
-
-	// Reasons describes each reason that [Type.Judge] can give.
-	Reasons map[string]Reason
-
-	// Matches reports whether the rule r asks for this type. [Register] provides
-	// Matches and Set for a type that has a stored name.
-	Matches func(r tally.Rule) bool
-	// Set changes r so that Matches returns on.
-	Set func(r *tally.Rule, on bool)
-	// New returns the type under the rule r.
-	New func(r tally.Rule) Type
-}
-
-// Reason describes why a ballot paper is invalid.
-type Reason struct {
-	Short lang.Text // for screens
-	Full  lang.Text // for documents
-}
-
-// definitions lists the registered types. The first is the plain type, which
-// applies if no other does.
-var definitions = []*Definition{&boxesDefinition}
-
-// Register adds a type of ballot paper and returns its definition. Call it only
-// while a package is being initialised.
-func Register(d Definition) *Definition {
-	if d.Paper != "" {
-		d.Matches = func(r tally.Rule) bool { return r.Paper == d.Paper }
-		d.Set = func(r *tally.Rule, on bool) {
-			r.Paper, r.Options = "", ""
-			if on {
-				r.Paper = d.Paper
-			}
-		}
-	}
-	definitions = append(definitions, &d)
-	return &d
-}
-
-// Named returns the definition with the given stored name, or nil if there is
-// none.
-func Named(paper tally.PaperType) *Definition {
-	for _, d := range definitions {
-		if d.Paper == paper && paper != "" {
-			return d
-		}
-	}
-	return nil
-}
-
-// Definitions returns every type of ballot paper, the plain one first.
-func Definitions() []*Definition { return slices.Clone(definitions) }
-
-// Plain returns the type with boxes for and against each line. Motions and
-// combined ballot papers can use no other.
-func Plain() *Definition { return definitions[0] }
-
-// IsPlain reports whether the rule r asks for the [Plain] type.
-func IsPlain(r tally.Rule) bool { return DefinitionOf(r) == Plain() }
-
-// DefinitionOf returns the definition of the type that the rule r asks for.
-func DefinitionOf(r tally.Rule) *Definition {
-	for _, d := range definitions[1:] {
-		if d.Matches(r) {
-			return d
-		}
-	}
-	return Plain()
-}
-
-// Of returns the type of ballot paper that the rule r asks for.
-func Of(r tally.Rule) Type { return DefinitionOf(r).New(r) }
-
-// Apply returns the rule r changed to ask for the type d.
-func (d *Definition) Apply(r tally.Rule) tally.Rule {
-	if old := DefinitionOf(r); old != d {
-		old.Set(&r, false)
-		d.Set(&r, true)
-	}
-	return r
-}
-
-// DescribeReason returns the description of a reason from [Type.Judge]. It
-// returns false for a reason that the tellers typed.
-func DescribeReason(reason string) (Reason, bool) {
-	for _, d := range definitions {
-		if description, ok := d.Reasons[reason]; ok {
-			return description, true
-		}
-	}
-	return Reason{}, false
+	Nobody  bool     // the last name is a "none of these" line
 }

@@ -13,7 +13,13 @@
 // # Adding a type
 //
 // Write one file that implements [Type] and calls [Register]. strike.go is a
-// short example.
+// short example, and graded.go a full one. Beyond the methods, a type can supply:
+//
+//   - in its [Definition]: ready-made rules, questions for the form that edits a
+//     rule, a check of the rule, and the words that describe it;
+//   - in its [TotalsEntry]: totals that are a list of figures;
+//   - in its [Result]: the stages of the count, and sentences about the outcome;
+//   - the methods of [Grader], if it rates every line instead of choosing winners.
 //
 // # Storage
 //

@@ -18,13 +18,53 @@ type Result struct {
 	// Detailed means that a single number of votes does not tell a line's
 	// result. Slides and concise minutes then show every column too.
 	Detailed bool
+	// Abbreviations optionally has a short title for each column. A screen that
+	// is too narrow for the full titles uses these, and explains them.
+	Abbreviations []string
+
+	// Basis is a sentence that replaces the one about the votes needed, such as
+	// "The quota is 12 votes." It is used only if [Definition.Describe] is set.
+	Basis string
+	// Stages lists the steps of a count that has several, in order. The result
+	// screen and the room view show one at a time, and documents show them all.
+	Stages []Stage
+	// Findings are sentences about the result. They follow the sentence that
+	// names the winners. For a [Grader] they are the whole outcome.
+	Findings []Finding
+}
+
+// Finding is a whole sentence about a result.
+type Finding struct {
+	Text string
+	Tone Tone // Doubtful if the meeting has something to decide or to notice
+}
+
+// Stage is the state of a count after one of its steps.
+type Stage struct {
+	Title string // a few words that say what was done: "Ben excluded"
+	Text  string // sentences that explain the step and its outcome
+
+	// Rows has the lines of the ballot paper in order, and then any further rows,
+	// such as the votes that are not transferable. All stages have the same rows.
+	Rows []StageRow
+}
+
+// StageRow is the position of one line of a ballot paper at a [Stage].
+type StageRow struct {
+	Name    string
+	Figure  string // the votes held: "7.69228", or "–" for none
+	Change  string // the difference from the previous stage: "+0.69228"; may be empty
+	Outcome string // such as "elected"; empty while the line is still in the count
+	Tone    Tone
 }
 
 // Row is the result for one line of a ballot paper.
 type Row struct {
 	Figures []string // one for each column
+	Shares  []string // optional percentages, which documents add to the first figures
 	Remark  string   // a sentence about the figures other than the line's votes
 	Outcome string   // replaces "elected" or "too few votes" in a table, unless empty
+	Tone    Tone     // of the Outcome
 }
 
 // Titles of the columns for votes for and against.
@@ -98,3 +138,6 @@ func RemainderSentence(l lang.Speaker, side tally.Mark) string {
 		"Số %s là số còn lại, không đếm riêng.", "The votes %s were not counted but taken as the remainder.",
 	}, strings.ToLower(l.T([]lang.Text{forTitle, againstTitle}[i])))
 }
+
+// StageLabel names a stage of a count. It takes the stage's number.
+var StageLabel = lang.Text{"Vòng %d", "Stage %d"}

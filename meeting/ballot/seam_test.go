@@ -17,6 +17,7 @@ import (
 var mayReadStrike = []string{
 	"meeting/ballot/*",
 	"meeting/tally/*",
+	"meeting/tally/*/*",
 	"data/templates/rules.go", // reads the rule from a file
 	// These choose the version of an event.
 	"meeting/*.go:Kind",

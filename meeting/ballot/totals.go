@@ -1,6 +1,7 @@
 package ballot
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,6 +22,70 @@ type TotalsEntry struct {
 	Format func(v tally.Votes) string
 	// Describe returns v in words, for the history.
 	Describe func(l lang.Speaker, v tally.Votes) string
+
+	// Figures replaces Parse, Format and Describe if a line's totals are not votes
+	// for and against.
+	Figures *FiguresEntry
+}
+
+// FiguresEntry describes totals that are a list of numbers for each line, such as
+// its votes at each level. They are stored in [tally.Totals.Figures], and typed
+// with spaces between them.
+type FiguresEntry struct {
+	// Parse returns the figures in the typed text, given the number of valid
+	// papers. Its errors are sentences for the user.
+	Parse func(typed string, valid int) ([]int, error)
+	// Describe returns the figures in words, for the history.
+	Describe func(l lang.Speaker, figures []int) string
+	// Query returns a clause that the user must confirm before the figures are
+	// recorded, or "" if there is none. It may be nil.
+	Query func(l lang.Speaker, figures []int, valid int) string
+}
+
+// Add parses the typed totals of the next line and appends them to t, whose number
+// of valid papers must be set. Its errors are sentences for the user.
+func (e TotalsEntry) Add(t *tally.Totals, typed string) error {
+	if e.Figures == nil {
+		votes, err := e.Parse(typed, t.Valid)
+		t.Names = append(t.Names, votes)
+		return err
+	}
+	figures, err := e.Figures.Parse(typed, t.Valid)
+	t.Names, t.Figures = append(t.Names, tally.Votes{}), append(t.Figures, figures)
+	return err
+}
+
+// Typed returns the totals of the given line of t as they are typed.
+func (e TotalsEntry) Typed(t tally.Totals, line int) string {
+	if e.Figures == nil {
+		return e.Format(t.Names[line])
+	}
+	return strings.Trim(fmt.Sprint(figuresOf(t, line)), "[]")
+}
+
+// Words returns the totals of the given line of t in words.
+func (e TotalsEntry) Words(l lang.Speaker, t tally.Totals, line int) string {
+	if e.Figures == nil {
+		return e.Describe(l, t.Names[line])
+	}
+	return e.Figures.Describe(l, figuresOf(t, line))
+}
+
+// Query returns what the user must confirm about the given line of t, or "" if
+// there is nothing.
+func (e TotalsEntry) Query(l lang.Speaker, t tally.Totals, line int) string {
+	if e.Figures == nil || e.Figures.Query == nil {
+		return ""
+	}
+	return e.Figures.Query(l, figuresOf(t, line), t.Valid)
+}
+
+// figuresOf returns the figures of the given line of t, or nil if it has none.
+func figuresOf(t tally.Totals, line int) []int {
+	if line >= len(t.Figures) {
+		return nil
+	}
+	return t.Figures[line]
 }
 
 // SplitNumbers splits typed totals at spaces, hyphens, slashes, commas and

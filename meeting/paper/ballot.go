@@ -268,7 +268,11 @@ func (s ballotPaper) heading() string {
 	if s.isElection() { // the head is elected for next year
 		key, year = "ballot.name-office", year+1
 	}
-	heading := s.newWriter().phrase(key, "mục đích", s.newWriter().purposeOfVotes(s.electionsAndAwards()))
+	purpose := s.newWriter().purposeOfVotes(s.electionsAndAwards())
+	if ballot.Rates(s.rule) { // the heading already has the word for a ballot paper
+		key, purpose = "ballot.name-office", strings.TrimPrefix(purpose, "lấy phiếu ")
+	}
+	heading := s.newWriter().phrase(key, "mục đích", purpose)
 	if !s.newWriter().isVietnamese() {
 		return upperFirst(heading + s.roundSuffix())
 	}
@@ -292,6 +296,10 @@ func (s ballotPaper) instructions() string {
 	}
 	form := s.form()
 	invalid := s.joinAlternatives(append([]string{s.newWriter().phrase("ballot.foreign")}, form.Invalid...))
+	if ballot.Rates(s.rule) { // there are no seats to mention
+		return s.newWriter().phrase("ballot.guide-rating", "cụm", asClause(organisationName(s.m.Info)),
+			"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
+	}
 	if s.hasNoCandidates() {
 		return s.newWriter().seatPhrase(s.isElection(), "ballot.guide-blank",
 			"cụm", asClause(organisationName(s.m.Info)), "số lượng", s.formatSeatCount(),

@@ -123,7 +123,9 @@ func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 			attendance+w.absentVotersSentences(r)+w.lateMembersSentence(r)+
 				w.missedVoteSentences(r)+w.recusedMembersSentence(r))
 	}
-	w.writeSeatCount(w.isElection(r), w.formatSeatCount(r.Rule))
+	if !r.Rates() {
+		w.writeSeatCount(w.isElection(r), w.formatSeatCount(r.Rule))
+	}
 	w.writeField("count.list", w.joinNames(w.candidateNames(r))+".")
 	if several {
 		w.writeParagraph(w.voteOpeningAndRuleSentences(r))

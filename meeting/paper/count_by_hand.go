@@ -63,7 +63,9 @@ func (s ballotPaper) writeBlankReport(w *writer) {
 // writeBlankResult writes the rule of one vote, and blanks for its figures and
 // result.
 func (s ballotPaper) writeBlankResult(w *writer) {
-	w.writeSeatCount(s.isElection(), s.formatSeatCount())
+	if !ballot.Rates(s.rule) {
+		w.writeSeatCount(s.isElection(), s.formatSeatCount())
+	}
 	rule := w.withSeatTerms(s.isElection(), RuleWords(w, meeting.SecretPapers, s.rule, w.formatCount))
 	w.writePhrase("votes.rule", "thể lệ", rule+"; "+MarkWords(w, s.rule, w.formatCount))
 	s.writeBlankPaperCounts(w, blankField+blankField+blankField)
@@ -75,9 +77,10 @@ func (s ballotPaper) writeBlankResult(w *writer) {
 	for _, title := range ballot.Of(s.rule).Result(w.plainFigures(), tally.Verdict{}).Columns {
 		t.Columns = append(t.Columns, Column{Title: w.localise(title), Width: 5, Align: Center})
 	}
-	t.Columns = append(t.Columns,
-		Column{Title: w.localise(shareColumn), Width: 5, Align: Center},
-		Column{Title: w.localise(resultColumn), Width: 6, Align: Center})
+	if ballot.UsesMajority(s.rule) {
+		t.Columns = append(t.Columns, Column{Title: w.localise(shareColumn), Width: 5, Align: Center})
+	}
+	t.Columns = append(t.Columns, Column{Title: w.localise(resultColumn), Width: 6, Align: Center})
 	t.Rows = s.candidateRows(len(t.Columns) - 2)
 	w.writeBlocks(t)
 	w.writeLabelled(w.localise(declaredResultLabel.timed, w.blankTime()), s.winnersIntroduction())
@@ -110,6 +113,8 @@ func (s ballotPaper) winnerLineCount() int {
 // the winners.
 func (s ballotPaper) winnersIntroduction() string {
 	switch {
+	case ballot.Rates(s.rule):
+		return ""
 	case !s.newWriter().isVietnamese():
 		return "in order of votes"
 	case s.isElection():
@@ -137,6 +142,8 @@ func (s ballotPaper) votesNeededSentence() string {
 	w, members := s.newWriter(), s.memberCount()
 	baseIsKnown := s.rule.Base == tally.Members && !s.m.Turnout().Unknown.Members
 	switch {
+	case !ballot.UsesMajority(s.rule): // the rule above has said how it decides
+		return ""
 	case s.rule.Threshold.Num == 0 || baseIsKnown:
 		return Needed(w, meeting.SecretPapers, s.rule, tally.NameResult{Base: members, Needed: s.rule.Needed(members)},
 			s.formatCount)

@@ -123,10 +123,8 @@ func (w *writer) writeBallotLogResult(r *meeting.Round) {
 		w.writeParagraph(w.sentenceWithReason(w.cancellationClause(r), r.VoidReason))
 	case r.Title == "":
 		w.writeLabelled(w.localise(logResultLabel), w.outcomeUnlessVoid(r))
-	case len(r.Verdict.Elected) == 0:
-		w.writeLabelled(w.localise(logResultLabel), upperFirst(w.noWinnerSentence(r))+w.unfilledSeatsSentence(r))
 	default:
-		w.writeLabelled(w.localise(logResultLabel), w.winnersSentence(r, r.Verdict.Elected)+w.unfilledSeatsSentence(r))
+		w.writeLabelled(w.localise(logResultLabel), w.outcomeText(r))
 	}
 	w.writeUnfilledSeatsOutcome(r)
 	w.writeParagraph(w.declinedSeatsText(r))
@@ -174,7 +172,7 @@ func (w *writer) listFigures(titles []lang.Text, figures []string) string {
 // writeUnfilledSeatsOutcome writes what became of the seats that the vote r did
 // not fill, which its ballot papers cannot show.
 func (w *writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
-	if r.State != meeting.Declared || r.Verdict.Open == 0 {
+	if r.State != meeting.Declared || r.Verdict.Open == 0 || r.Rates() {
 		return
 	}
 	label := w.withSeatTerms(w.isElection(r), w.localise(lang.Text{"Giải quyết số còn lại", "Unfilled seats"}))

@@ -36,16 +36,15 @@ func (w *writer) decisionText(d *meeting.Decision) string {
 	if r.Title == "" {
 		return w.motionDecisionText(r)
 	}
-	v, t := r.Verdict, m.Title(r.Title)
-	switch {
+	switch t := m.Title(r.Title); {
+	case r.Rates():
+		return w.purposeAndOutcomeText(r)
 	case d.Whole && d.Struck == "" && len(m.DeclaredOn(t)) > 0:
 		return w.votePurposePrefix(r) + w.overallResultText(t)
 	case d.Settles:
 		return w.votePurposePrefix(r) + w.tieSettlementSentence(r, *cmp.Or(r.Settlement, d.Settlement))
-	case len(v.Elected) == 0:
-		return w.votePurposePrefix(r) + upperFirst(w.noWinnerSentence(r)) + w.unfilledSeatsSentence(r)
 	}
-	return w.votePurposePrefix(r) + w.winnersSentence(r, v.Elected) + w.unfilledSeatsSentence(r)
+	return w.purposeAndOutcomeText(r)
 }
 
 // overallResultText summarises all rounds of voting on the election or award t.

@@ -172,7 +172,7 @@ func (w *writer) isOfSubstance(d *meeting.Decision) bool {
 	case w.awardsInOneTable(r) != nil && w.m.Task(d.ID) == nil: // the table is the council's conclusion
 		return false
 	default:
-		return len(w.m.Winners(w.m.Title(r.Title))) > 0 || r.Settlement != nil
+		return len(w.m.Winners(w.m.Title(r.Title))) > 0 || r.Settlement != nil || r.Rates()
 	}
 }
 

@@ -2,6 +2,7 @@ package paper
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 )
@@ -39,11 +40,8 @@ func (w *writer) writeBriefResult(r *meeting.Round) {
 			w.writeParagraphf("Đồng ý: %s; %s.", w.formatCount(v.Names[0].Agree),
 				w.votesNotInFavourClause(r, v.Names[0]))
 		}
-	case len(v.Elected) == 0:
-		w.writeParagraphf("%s%s%s", w.votePurposePrefix(r), upperFirst(w.noWinnerSentence(r)),
-			w.unfilledSeatsSentence(r))
-	case r.Uncounted():
-		w.writeParagraphf("%s%s%s", w.votePurposePrefix(r), w.winnersSentence(r, v.Elected), w.unfilledSeatsSentence(r))
+	case len(v.Elected) == 0, r.Uncounted(), !ballot.UsesMajority(r.Rule):
+		w.writeParagraph(w.purposeAndOutcomeText(r))
 	default:
 		w.writeParagraphf("%s%s%s", w.votePurposePrefix(r), w.winnersSentence(r, w.winnersWithVotes(r)),
 			w.unfilledSeatsSentence(r))

@@ -39,8 +39,8 @@ func News(m *meeting.Meeting) []Document {
 	}
 	for _, d := range m.Decisions {
 		r := m.Round(d.Round)
-		carriedMotion := r != nil && r.Title == "" && r.Carried()
-		if d.Struck == "" && !w.isProcedural(d) && (r == nil || carriedMotion) {
+		isNews := r == nil || r.Rates() || (r.Title == "" && r.Carried())
+		if d.Struck == "" && !w.isProcedural(d) && isNews {
 			if w.hasTypedWording(d) {
 				w.writeUnnumberedDecisionText(w.decisionText(d), w.isTypedOnSeveralLines(d))
 			} else {

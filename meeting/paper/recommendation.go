@@ -14,8 +14,12 @@ import (
 
 // recommendationPurpose returns the verb and name of t, such as "đề nghị công nhận
 // Hoàn thành tốt nhiệm vụ". It returns "" if t has no verb of its own, and in
-// English, where the name alone gives the purpose.
+// English, where the name alone gives the purpose. A vote that rates its candidates
+// always has a purpose, so that it is never worded as an award.
 func (w *writer) recommendationPurpose(t *meeting.Title) string {
+	if t != nil && t.Rates() {
+		return w.ratingPurpose(t)
+	}
 	if t.Verb() == "" || !w.isVietnamese() {
 		return ""
 	}

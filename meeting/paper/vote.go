@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/tally"
@@ -128,6 +129,8 @@ func (w *writer) ruleSentence(r *meeting.Round) string {
 		s = w.styleForDecisions().localise(lang.Text{
 			"chủ trì hỏi ý kiến chung của Hội nghị, không đếm số", "general consent, without a count",
 		})
+	case !ballot.UsesMajority(r.Rule):
+		s = RuleWords(w, r.Method, r.Rule, w.formatCount) + "; " + MarkWords(w, r.Rule, w.formatCount)
 	case r.Method.Secret():
 		s = w.localise(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.verbForWinningVote(r),
 			w.withSeatTerms(w.isElection(r), RuleWords(w, r.Method, r.Rule, w.formatCount)))
@@ -136,7 +139,7 @@ func (w *writer) ruleSentence(r *meeting.Round) string {
 		s = w.localise(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.verbForWinningVote(r),
 			w.withSeatTerms(w.isElection(r), RuleWords(w, r.Method, r.Rule, w.formatCount)))
 	}
-	if r.Nobody != "" {
+	if r.Nobody != "" && !ballot.DefinitionOf(r.Rule).CountsNobody {
 		s += w.localise(lang.Text{"; phải nhiều phiếu hơn dòng “%s”", "; a name needs more votes than “%s”"},
 			r.Nobody.Name())
 	}

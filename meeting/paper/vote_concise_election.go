@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
@@ -73,6 +74,9 @@ func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) strin
 	if w.isVietnamese() {
 		add(methodName(r.Method))
 	}
+	if !ballot.UsesMajority(r.Rule) {
+		return joinSemicolons(append(clauses, RuleWords(w, r.Method, r.Rule, w.formatCount))) + w.ruleSourceClause(r)
+	}
 	if r.Rule.Threshold.Num > 0 {
 		share := describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, majorityBaseNouns(r.Method)[r.Rule.Base],
 			w.formatCount)
@@ -132,9 +136,7 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 	case w.isTooLongForBody(names):
 		title := w.localise(lang.Text{"kết quả %s", "%s"}, w.voteName(r))
 		reference := w.addAnnex(meeting.VoteKey(r.ID), "result", title, func() { w.writeRankedTable(r) })
-		w.writeParagraphf("%s %s", opening, w.localise(lang.Text{
-			"Hội nghị chọn được %s %s (%s).", "The meeting chose %s %s (%s).",
-		}, w.formatCount(len(r.Verdict.Elected)), w.winnersNoun(r, r.Verdict.Elected), reference))
+		w.writeParagraphf("%s %s", opening, w.annexedResultSentence(r, reference))
 		w.writeParagraph(w.conciseOutcome(r, true))
 	case !w.isVietnamese() && (w.settings.Persons || isShort) && !w.hasDetailedResult(r):
 		w.writeParagraphf("%s Votes: %s.", opening, w.englishVoteRanking(r))
@@ -160,6 +162,16 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 	w.writeOverallResult(r)
 }
 
+// annexedResultSentence returns the sentence that stands for the result table of r
+// in the body of the minutes. The parameter "reference" points to the annex.
+func (w *writer) annexedResultSentence(r *meeting.Round, reference string) string {
+	if r.Rates() {
+		return w.localise(lang.Text{"Số phiếu của từng người: %s.", "For the votes on each name, %s."}, reference)
+	}
+	return w.localise(lang.Text{"Hội nghị chọn được %s %s (%s).", "The meeting chose %s %s (%s)."},
+		w.formatCount(len(r.Verdict.Elected)), w.winnersNoun(r, r.Verdict.Elected), reference)
+}
+
 // writeElectionHeading writes the heading of the election or award that r decides.
 // In Vietnamese it adds how many are chosen from how many candidates.
 func (w *writer) writeElectionHeading(r *meeting.Round) {
@@ -170,7 +182,7 @@ func (w *writer) writeElectionHeading(r *meeting.Round) {
 		}
 		return
 	}
-	if !w.isElection(r) && !w.hasCustomPhrase("votes.purpose") {
+	if !w.isElection(r) && !r.Rates() && !w.hasCustomPhrase("votes.purpose") {
 		title = upperFirst(w.officeOrAwardName(r))
 	}
 	origin := "được giới thiệu"
@@ -180,7 +192,7 @@ func (w *writer) writeElectionHeading(r *meeting.Round) {
 			origin = "đã được chọn tại điểm " + strings.TrimSuffix(letter, ")")
 		}
 	}
-	if standing := len(r.Standing()); r.Rule.Quota > 0 && r.Rule.Quota < standing {
+	if standing := len(r.Standing()); r.Rule.Quota > 0 && r.Rule.Quota < standing && !r.Rates() {
 		title += " (chọn " + w.formatCount(r.Rule.Quota) + " trong " + w.formatCount(standing) + " " +
 			w.localise(w.candidateNounForVote(r)) + " " + origin + ")"
 	}
@@ -216,7 +228,7 @@ func (w *writer) furtherRoundSentence(r, previous *meeting.Round) string {
 			", Hội nghị %[1]s lần %[2]d cho %[3]s còn lại."
 	}
 	text := s.localise(format, method, r.Number, w.formatSeats(r, r.Rule.Quota))
-	if r.Rule.Quota == 0 {
+	if r.Rule.Quota == 0 || r.Rates() {
 		text = s.localise(lang.Text{"Hội nghị %s lần %d.", "A further %s (round %d) was held."}, method, r.Number)
 	}
 	if reason := reasonClause(r.Again); reason != "" && !defaultRunOffReasonPattern().MatchString(reason) {
@@ -249,6 +261,10 @@ func (w *writer) conciseOutcome(r *meeting.Round, hasTable bool) string {
 	switch {
 	case r.State == meeting.Void:
 		return w.voidedVoteSentence(r)
+	case r.Rates():
+		return w.findingsText(r)
+	case !ballot.UsesMajority(r.Rule) && len(v.Elected) > 0:
+		return w.winnersSentence(r, v.Elected) + unfilled
 	case len(v.Elected) == 0 && r.Method == meeting.Consensus:
 		return w.consensusQuestionSentence(r) + " " + upperFirst(w.noWinnerSentence(r)) + unfilled
 	case len(v.Elected) == 0 && (isRunOffNext || r.Settlement != nil):

@@ -50,7 +50,7 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 // whose introduction already gives it.
 func (w *writer) englishMethodAndSeats(r *meeting.Round) string {
 	method := upperFirst(w.localise(methodName(r.Method)))
-	if previous, _ := w.previousRounds(r); previous == nil && r.Rule.Quota > 0 {
+	if previous, _ := w.previousRounds(r); previous == nil && r.Rule.Quota > 0 && !r.Rates() {
 		method += " for " + w.formatSeats(r, r.Rule.Quota)
 	}
 	return method
@@ -69,17 +69,14 @@ func (w *writer) winnersByConsentSentence(r *meeting.Round) string {
 
 // writeEnglishWinners writes who was elected or chosen in r.
 func (w *writer) writeEnglishWinners(r *meeting.Round) {
-	v := r.Verdict
 	switch {
 	case r.State == meeting.Void:
 		w.writeParagraph(w.voidedVoteSentence(r))
-	case len(v.Elected) == 0:
-		w.writeParagraphf("%s%s", upperFirst(w.noWinnerSentence(r)), w.unfilledSeatsSentence(r))
-	case r.Method == meeting.Consensus:
+	case r.Method == meeting.Consensus && len(r.Verdict.Elected) > 0:
 		unopposed := w.winnersByConsentSentence(r)
 		w.writeParagraphf("%s%s %s", upperFirst(unopposed), w.unfilledSeatsSentence(r), w.presentAtVoteSentence(r))
 	default:
-		w.writeParagraphf("%s%s", w.winnersSentence(r, v.Elected), w.unfilledSeatsSentence(r))
+		w.writeParagraph(w.outcomeText(r))
 	}
 }
 

@@ -51,12 +51,17 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 	for _, note := range result.Notes {
 		w.writeParagraph(note)
 	}
+	w.writeStages(result.Stages)
 }
 
 // writeVotesNeeded writes how many votes a candidate needs in r, and which
 // candidates need fewer because they may not vote on themselves. English
 // documents omit this if the most votes win.
 func (w *writer) writeVotesNeeded(r *meeting.Round) {
+	if !ballot.UsesMajority(r.Rule) {
+		w.writeParagraph(r.Figures(w.proseFigures(), r.Verdict).Basis)
+		return
+	}
 	if r.Rule.Threshold.Num == 0 && !w.isVietnamese() {
 		return
 	}
@@ -115,7 +120,16 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 		})
 	}
 	for column, title := range result.Columns {
-		add(title, 4, func(i int) string { return result.Rows[i].Figures[column] })
+		add(title, 4, func(i int) string { return figureWithShare(result.Rows[i], column) })
+	}
+	outcome := func(i int) string { return cmp.Or(result.Rows[i].Outcome, w.candidateResultLabel(r, results[i])) }
+	if !ballot.UsesMajority(r.Rule) { // the type's own figures explain the outcome
+		if !r.Rates() {
+			add(resultColumn, 6, outcome)
+		} else if slices.ContainsFunc(result.Rows, func(row ballot.Row) bool { return row.Outcome != "" }) {
+			add(resultColumn, 6, func(i int) string { return result.Rows[i].Outcome })
+		}
+		return columns
 	}
 	if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Uncounted > 0 }) {
 		addNumber(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted })
@@ -128,9 +142,7 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 		addNumber(lang.Text{"Số cần", "Needed"}, func(n tally.NameResult) int { return n.Needed })
 	}
 	add(shareColumn, 4, func(i int) string { return formatPercent(w.Lang(), results[i]) })
-	add(resultColumn, 6, func(i int) string {
-		return cmp.Or(result.Rows[i].Outcome, w.candidateResultLabel(r, results[i]))
-	})
+	add(resultColumn, 6, outcome)
 	return columns
 }
 
@@ -182,8 +194,11 @@ func (w *writer) writeDeclaredResult(r *meeting.Round) {
 		w.writeParagraph(w.voidedVoteSentence(r))
 		return
 	}
-	w.writeLabelled(w.localiseAt(declaredResultLabel, r.Ended),
-		w.declaredWinnersSentence(r)+w.unfilledSeatsSentence(r))
+	text := w.outcomeText(r)
+	if ballot.UsesMajority(r.Rule) {
+		text = w.declaredWinnersSentence(r) + w.unfilledSeatsSentence(r)
+	}
+	w.writeLabelled(w.localiseAt(declaredResultLabel, r.Ended), text)
 }
 
 // declaredWinnersSentence names the winners of r with their votes, or says that

@@ -46,6 +46,10 @@ type Figures func(n int) string
 // RuleWords describes the rule r for a vote by method m, as one sentence
 // without a full stop.
 func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) string {
+	if describe := ballot.DefinitionOf(r).Describe; describe != nil {
+		majority := describeRequiredShare(l, r.Threshold, r.Strict, majorityBaseNouns(m)[r.Base], format)
+		return describe(ballot.Wording{Speaker: l, Number: format}, r, majority)
+	}
 	if l.Speaks() == lang.English && r.Threshold.Num == 0 && r.Quota > 0 {
 		if r.Quota == 1 {
 			return l.T(lang.Text{"nhiều đồng ý nhất", "the most votes in favour"})

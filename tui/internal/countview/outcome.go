@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
@@ -20,14 +21,14 @@ import (
 func OutcomeText(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) string {
 	var sentences []string
 	for _, sentence := range OutcomeSentences(f, m, r, v) {
-		sentences = append(sentences, strings.TrimLeft(sentence.Text, "✓✗= "))
+		sentences = append(sentences, strings.TrimLeft(sentence.Text, "✓✗=! "))
 	}
 	return strings.Join(sentences, " ")
 }
 
 // OutcomeSentences describes the outcome of r in sentences, most with a leading
 // symbol. The winners come first.
-func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) (out []widget.Span) {
+func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
 	if r.Title == "" {
 		carried, lost := text.MotionCarried, text.MotionLost
 		if r.Amends != "" {
@@ -45,6 +46,16 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 		}
 		return []widget.Span{outcome}
 	}
+	findings := findingSpans(f, r, v)
+	if r.Rates() {
+		return findings
+	}
+	return append(winnerSentences(f, m, r, v), findings...)
+}
+
+// winnerSentences names the winners of the election or award r, and describes the
+// seats that its result v leaves open.
+func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) (out []widget.Span) {
 	elected := v.Elected
 	if len(r.Declined) > 0 {
 		elected = r.Winners()
@@ -141,8 +152,12 @@ func inUnsettledTie(r *meeting.Round, v tally.Verdict, name string) bool {
 }
 
 // TopResultLines returns at most n lines with the votes of the leading names.
-// If some names do not fit, the last line gives their number.
+// If some names do not fit, the last line gives their number. It returns nil if
+// one number of votes does not explain a name's result.
 func TopResultLines(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string {
+	if !ballot.UsesMajority(r.Rule) && roomview.NewFigures(f, r, v).Detailed {
+		return nil
+	}
 	list := roomview.SortByVotes(v)
 	var out []string
 	for i, x := range list {

@@ -1,11 +1,11 @@
 package countview
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
@@ -15,8 +15,11 @@ import (
 
 // ThresholdText returns a sentence, without its full stop, that gives the
 // number of votes needed. It returns "" if there is no threshold or it differs
-// between names.
+// between names. A type of ballot paper may supply its own sentence.
 func ThresholdText(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
+	if !ballot.UsesMajority(r.Rule) {
+		return strings.TrimSuffix(roomview.NewFigures(f, r, v).Basis, ".")
+	}
 	if needed, same := roomview.CommonThreshold(roomview.DisplayVerdict(r, v, true)); !same || needed == 0 {
 		return ""
 	}
@@ -30,7 +33,7 @@ func ResultTable(
 	f widget.Frame, r *meeting.Round, v tally.Verdict, final bool, cursor int,
 ) (t widget.Table, arithmetic string) {
 	v = roomview.DisplayVerdict(r, v, final)
-	names, fullScale := roomview.SortByVotes(v), 1
+	names, fullScale := roomview.ResultOrder(r, v), 1
 	for _, x := range names {
 		fullScale = max(fullScale, x.Base, x.Agree+x.Disagree+x.None+x.Uncounted)
 	}
@@ -86,30 +89,6 @@ func ResultTable(
 	return widget.NewTable(columns, rows, cursor), arithmetic
 }
 
-// withFigures returns the table of a detailed result. Each of the given rows
-// keeps its symbol and name, which are followed by all the figures of that name.
-// The outcome is shown only if final is true.
-func withFigures(
-	f widget.Frame, figures roomview.Figures, names []tally.NameResult, final bool, rows []widget.Row,
-) ([]widget.Column, []widget.Row) {
-	columns := []widget.Column{{Width: 1}, {}}
-	for _, title := range figures.Columns {
-		columns = append(columns, widget.Column{Header: f.T(title), Width: widget.Width(f.T(title)), AlignRight: true})
-	}
-	columns = append(columns, widget.Column{Width: 1})
-	for i, x := range names {
-		row := figures.Row(x)
-		if !final {
-			row.Outcome = ""
-		}
-		rows[i] = widget.Row{Cells: slices.Concat(rows[i].Cells[:2], row.Figures, []string{row.Outcome})}
-		for j := 2; j < len(columns); j++ {
-			columns[j].Width = max(columns[j].Width, widget.Width(rows[i].Cells[j]))
-		}
-	}
-	return columns, rows
-}
-
 func abstentionLabel(r *meeting.Round) lang.Text {
 	if r.Method.Secret() {
 		return text.MarkNone
@@ -121,6 +100,7 @@ func abstentionLabel(r *meeting.Round) lang.Text {
 // elected or tied. It is empty otherwise.
 func outcomeSymbol(r *meeting.Round, v tally.Verdict, x tally.NameResult) widget.Span {
 	switch {
+	case r.Rates(): // the outcome is in words
 	case roomview.IsSuccessful(r, x):
 		return widget.Good.Span("✓")
 	case inUnsettledTie(r, v, x.Name):
@@ -132,6 +112,9 @@ func outcomeSymbol(r *meeting.Round, v tally.Verdict, x tally.NameResult) widget
 // arithmeticText explains the result of x: its votes, whether they are enough,
 // and how the others voted.
 func arithmeticText(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.NameResult, final bool) string {
+	if !ballot.UsesMajority(r.Rule) {
+		return otherVotesText(f, r, v, x)
+	}
 	sentences := []string{text.FormatVotes(f.Lang, x) + "."}
 	if final && x.Needed > 0 && !r.IsNobody(x.Name) {
 		sentences[0] = text.OutcomeSentence(f, r.Rule, x)

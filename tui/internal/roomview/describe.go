@@ -80,7 +80,7 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 		return guestPicture(FindGuest(n.M, s.ID).Person)
 	case Candidates:
 		t := n.M.Title(s.ID)
-		return n.candidatesPicture(n.titleHeading(t, t.Name), n.M.Candidates(t), t.Rule.Quota)
+		return n.candidatesPicture(n.titleHeading(t, t.Name), n.M.Candidates(t), seatsOf(t.Rule.Rule))
 	case Count:
 		return n.withInterestedMembers(n.countPicture(n.M.Pile(n.M.Round(s.ID))), n.M.Round(s.ID).Interested)
 	case Result:
@@ -89,7 +89,7 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 		}
 		return n.resultPicture(n.M.Round(s.ID), n.Choice.WinnersRead)
 	case ResultTable:
-		return n.resultTablePicture(n.M.Round(s.ID))
+		return n.stageOrTablePicture(n.M.Round(s.ID), n.Choice.Stage)
 	case Decision:
 		return n.decisionPicture(n.M.Decision(s.ID))
 	case Pledge:

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
@@ -18,7 +19,7 @@ import (
 // higher authority, the heading adds that it is proposed, unless the subject
 // already says so.
 func (n pictureBuilder) titleHeading(t *meeting.Title, subject string) string {
-	if verb := t.Verb(); verb != "" {
+	if verb := t.Verb(); verb != "" && !t.Rates() {
 		return n.T(text.VerbAndSubject, text.Capitalise(verb), subject)
 	}
 	if t == nil || !n.M.OnlyProposes(t) {
@@ -64,6 +65,15 @@ func (n pictureBuilder) candidatesPicture(title string, candidates []meeting.Can
 		p.Details = []string{n.T(text.RoomChoose, seats, len(candidates))}
 	}
 	return p
+}
+
+// seatsOf returns the number of winners under the rule r. It is 0 if there is no
+// limit, or if the vote only rates its candidates.
+func seatsOf(r tally.Rule) int {
+	if ballot.Rates(r) {
+		return 0
+	}
+	return r.Quota
 }
 
 // countPicture returns the slide for a vote that is in progress.
@@ -126,7 +136,7 @@ func (n pictureBuilder) ballotPicture(r *meeting.Round) Picture {
 		}
 	}
 	if len(parts) == 1 {
-		invitation = append(invitation, n.candidatesPicture(p.Heading, r.Standing(), r.Rule.Quota).Details...)
+		invitation = append(invitation, n.candidatesPicture(p.Heading, r.Standing(), seatsOf(r.Rule)).Details...)
 	}
 	p.Details = invitation
 	return p
@@ -243,7 +253,7 @@ func candidateRows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) 
 		switch declared := r.State == meeting.Declared; {
 		case !declared && x.Passes:
 			row.Tone = Good
-		case !declared:
+		case !declared, r.Rates():
 		case IsSuccessful(r, x):
 			row.Mark, row.Tone = "✓", Good
 		case slices.Contains(v.Tied, x.Name):
@@ -356,9 +366,9 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 // votes for each candidate.
 func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	v := DisplayVerdict(r, r.Verdict, true)
-	p := Picture{State: "result", Heading: n.voteHeading(r), Rows: candidateRows(r, v, SortByVotes(v))}
+	p := Picture{State: "result", Heading: n.voteHeading(r), Rows: candidateRows(r, v, ResultOrder(r, v))}
 	papers := ""
-	if len(DeclaredWinners(r)) == 0 && v.Status != tally.Tied {
+	if len(DeclaredWinners(r)) == 0 && v.Status != tally.Tied && !r.Rates() {
 		p.Details = []string{strings.TrimSuffix(n.T(text.ElectedNone), ".")}
 	}
 	if len(r.Declined) > 0 {
@@ -372,5 +382,5 @@ func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	if !r.Uncounted() {
 		p.Details = append(p.Details, n.appendThreshold(papers, v))
 	}
-	return n.withFigures(p, r, v, SortByVotes(v))
+	return n.withFigures(p, r, v, ResultOrder(r, v))
 }

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
@@ -21,6 +22,15 @@ type Figures struct {
 // NewFigures returns the figures for v, a result of the vote r.
 func NewFigures(f widget.Frame, r *meeting.Round, v tally.Verdict) Figures {
 	return Figures{r.Figures(ballot.Wording{Speaker: f, Number: strconv.Itoa}, v), v.Names}
+}
+
+// Names returns the names in the result, in the order of the rows.
+func (t Figures) Names() []string {
+	names := make([]string, len(t.names))
+	for i, n := range t.names {
+		names[i] = n.Name
+	}
+	return names
 }
 
 // Row returns the row for n, which must be a name in the result.
@@ -42,6 +52,9 @@ func (n pictureBuilder) withFigures(p Picture, r *meeting.Round, v tally.Verdict
 	for i, x := range names {
 		row := figures.Row(x)
 		p.Rows[i].Value = strings.Join(row.Figures, figureSeparator)
+		if r.Rates() { // a bar would show only the top level
+			p.Rows[i].Bar = widget.Bar{}
+		}
 		if r.State == meeting.Declared && row.Outcome != "" {
 			p.Rows[i].Name += ": " + row.Outcome
 		}
@@ -52,4 +65,38 @@ func (n pictureBuilder) withFigures(p Picture, r *meeting.Round, v tally.Verdict
 	}
 	p.Details = append([]string{strings.Join(titles, figureSeparator)}, p.Details...)
 	return p
+}
+
+// stageOrTablePicture returns the slide for one stage in the count of the declared
+// vote r, numbered from 1. If there is no such stage, it returns the result table.
+func (n pictureBuilder) stageOrTablePicture(r *meeting.Round, number int) Picture {
+	stages := NewFigures(n.Frame, r, r.Verdict).Stages
+	if number < 1 || number > len(stages) {
+		return n.resultTablePicture(r)
+	}
+	stage := stages[number-1]
+	p := Picture{State: "result", Heading: n.voteHeading(r), Details: []string{StageHeading(n.Frame, stages, number)}}
+	for _, line := range stage.Rows {
+		row := Row{Name: line.Name, Value: line.Figure}
+		if line.Change != "" {
+			row.Value += " (" + line.Change + ")"
+		}
+		if line.Outcome != "" {
+			row.Name += ": " + line.Outcome
+		}
+		switch line.Tone {
+		case ballot.Favourable:
+			row.Mark, row.Tone = "✓", Good
+		case ballot.Unfavourable:
+			row.Tone = Faint
+		case ballot.Neutral, ballot.Doubtful:
+		}
+		p.Rows = append(p.Rows, row)
+	}
+	return p
+}
+
+// StageHeading returns the number and title of one of the stages, counting from 1.
+func StageHeading(f widget.Frame, stages []ballot.Stage, number int) string {
+	return f.T(text.StageHeading, number, len(stages), stages[number-1].Title)
 }

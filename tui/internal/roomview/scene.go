@@ -44,8 +44,9 @@ type Choice struct {
 	// WinnersRead is how many winners of a result have been read out. If it is
 	// 0 or exceeds the number of winners, all of them are shown.
 	WinnersRead int       `json:"read,omitempty"`
-	Text        string    `json:"text,omitempty"` // text of a message or a break
-	Until       time.Time `json:"until"`          // end of a break
+	Stage       int       `json:"stage,omitempty"` // the stage of a count that replaces its result table, from 1
+	Text        string    `json:"text,omitempty"`  // text of a message or a break
+	Until       time.Time `json:"until"`           // end of a break
 	// ChosenAfter is the number of the last event when the scene was pinned. A
 	// temporary scene ends at the next event that the audience should see.
 	ChosenAfter uint64 `json:"after,omitempty"`

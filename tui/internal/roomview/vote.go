@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
@@ -63,14 +64,14 @@ func DeclaredWinners(r *meeting.Round) []string {
 
 // HasUnsettledTie reports whether r ended in a tie that has not been settled.
 func HasUnsettledTie(r *meeting.Round) bool {
-	return r.Verdict.Status == tally.Tied && r.Settlement == nil
+	return r.Verdict.Status == tally.Tied && r.Settlement == nil && !r.Rates()
 }
 
 // IsSuccessful reports whether the candidate n was elected in r, by the vote or
 // by the settlement of a tie. For a motion it reports whether the motion was
 // carried.
 func IsSuccessful(r *meeting.Round, n tally.NameResult) bool {
-	electedByVote := n.Elected && len(r.Declined) == 0
+	electedByVote := n.Elected && len(r.Declined) == 0 && !r.Rates()
 	motionCarried := r.Title == "" && n.Passes
 	return electedByVote || slices.Contains(r.Winners(), n.Name) || motionCarried
 }
@@ -94,13 +95,23 @@ func SortByVotes(v tally.Verdict) []tally.NameResult {
 	return names
 }
 
+// ResultOrder returns the results in v in the order in which screens list the
+// outcome of r. That is by votes, unless the vote only rates its candidates.
+func ResultOrder(r *meeting.Round, v tally.Verdict) []tally.NameResult {
+	if r.Rates() {
+		return v.Names
+	}
+	return SortByVotes(v)
+}
+
 // DisplayVerdict returns a copy of the result v with each candidate's Passes
 // and Needed fields adjusted for display. During the count, a candidate passes
 // only if they would be elected now, which excludes those beyond the number of
 // seats or tied for the last seat. In a plurality vote, Needed is 0 and nobody
-// passes until the result is final.
+// passes until the result is final. That also applies to a type of ballot paper
+// that has its own way of deciding.
 func DisplayVerdict(r *meeting.Round, v tally.Verdict, final bool) tally.Verdict {
-	plurality := r.Rule.Threshold.Num == 0
+	plurality := r.Rule.Threshold.Num == 0 || !ballot.UsesMajority(r.Rule)
 	if r.Title == "" || (final && !plurality) {
 		return v
 	}

@@ -19,11 +19,13 @@ func FormatRule(l lang.Speaker, r meeting.Rule) string {
 	if r.Nobody != "" {
 		s += "; " + l.T(NobodyStands, r.Nobody.Name())
 	}
-	if r.Method.Secret() && !ballot.IsPlain(r.Rule) {
-		s += "; " + l.T(ballot.DefinitionOf(r.Rule).Note)
+	if note := l.T(ballot.DefinitionOf(r.Rule).Note); r.Method.Secret() && note != "" {
+		s += "; " + note
 	}
 	if r.Source != "" {
 		s += " (" + r.Source + ")"
+	} else if ballot.IsProposal(r.Rule) {
+		s += " (" + l.T(RuleIsProposal) + ")"
 	}
 	return s
 }

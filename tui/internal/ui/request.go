@@ -123,6 +123,7 @@ type GoTo struct {
 type ShowScene struct {
 	Scene        roomview.Scene
 	WinnersShown int             // for a result, the number of winners to reveal
+	Stage        int             // for a result table, the stage of the count to show instead
 	Then         request.Request // handled afterwards; may be nil
 }
 

@@ -77,11 +77,11 @@ func (d describer) formatTotals(before *meeting.Meeting, b meeting.TotalsEntered
 		case isMotion && v.Uncounted > 0:
 			line = d.T(text.DetailMotionAgree, v.Agree, v.Uncounted)
 		case isMotion:
-			line = r.BallotType().Totals().Describe(d, v)
+			line = r.BallotType().Totals().Words(d, b.Totals, i)
 		case v.Uncounted > 0:
 			line = d.T(text.DetailAgree, r.Candidates[i].Name, v.Agree, v.Uncounted)
 		default:
-			line = r.Candidates[i].Name + ": " + r.BallotType().Totals().Describe(d, v)
+			line = r.Candidates[i].Name + ": " + r.BallotType().Totals().Words(d, b.Totals, i)
 		}
 		parts = append(parts, line)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
@@ -14,13 +15,14 @@ import (
 // ProfilesForLanguage returns the predefined voting rules to offer in a meeting
 // held in the language l. For English, it replaces the built-in Vietnamese
 // rules with common ones such as a simple majority. A rule that the user saved
-// replaces a common one of the same name.
+// replaces a common one of the same name. The rules for further types of ballot
+// paper come last.
 func ProfilesForLanguage(l lang.Lang, profiles []meeting.Profile) []meeting.Profile {
-	if l == lang.Vietnamese {
-		return profiles
+	if l != lang.Vietnamese {
+		own := excludeProfilesByName(profiles, meeting.Profiles())
+		profiles = append(excludeProfilesByName(meeting.Majorities(), own), own...)
 	}
-	own := excludeProfilesByName(profiles, meeting.Profiles())
-	return append(excludeProfilesByName(meeting.Majorities(), own), own...)
+	return slices.Concat(profiles, excludeProfilesByName(meeting.BallotProfiles(l), profiles))
 }
 
 // excludeProfilesByName returns a copy of the first list without the profiles
@@ -48,6 +50,9 @@ func describeProfile(f widget.Frame, p meeting.Profile) string {
 	if p.Year > 0 {
 		source = f.T(text.ProfileYear, source, p.Year)
 	}
+	if source == "" && ballot.IsProposal(p.Rule.Rule) {
+		source = f.T(text.RuleIsProposal)
+	}
 	source = cmp.Or(outdatedRuleWarning(f, p), source)
 	if source != "" {
 		description += " " + text.Capitalise(source) + "."
@@ -57,10 +62,13 @@ func describeProfile(f widget.Frame, p meeting.Profile) string {
 
 // formatThreshold formats the share of the votes that the voting rule p
 // requires. It returns "" if the candidate with the most votes simply wins,
-// because the rule's name already says so.
+// because the rule's name already says so. For a rule that no regulation
+// prescribes, it returns the word "proposal".
 func formatThreshold(f widget.Frame, p meeting.Profile) string {
 	switch {
-	case p.Rule.Threshold.Num == 0:
+	case p.Rule.Source == "" && ballot.IsProposal(p.Rule.Rule):
+		return f.T(text.RuleProposal)
+	case p.Rule.Threshold.Num == 0, !ballot.UsesMajority(p.Rule.Rule):
 		return ""
 	case p.Rule.Strict:
 		return f.T(text.ShareOver, p.Rule.Threshold)

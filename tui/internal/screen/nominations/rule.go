@@ -19,6 +19,10 @@ import (
 // WithQuota returns the voting rule r with a new number of seats. If r allowed
 // exactly one mark per seat on a ballot paper, the result does too.
 func WithQuota(r meeting.Rule, quota int) meeting.Rule {
+	if !ballot.DefinitionOf(r.Rule).Asks(ballot.AskMarkLimit) {
+		r.Quota = quota
+		return r
+	}
 	r.Rule = r.WithQuota(quota)
 	return r
 }
@@ -27,7 +31,10 @@ func WithQuota(r meeting.Rule, quota int) meeting.Rule {
 // returns a line for each field of the election form that changed.
 func describeTitleChanges(c *ui.Context, before, after meeting.NewTitle) []string {
 	var out []string
-	for _, f := range ui.ChangedFields(ui.Fields(TitleQuestions(c, before)), ui.Fields(TitleQuestions(c, after))) {
+	fields := func(n meeting.NewTitle) []dialog.Field {
+		return append(ui.Fields(commonQuestions(c, n)), ownOptionFields(c, n.Rule.Rule)...)
+	}
+	for _, f := range ui.ChangedFields(fields(before), fields(after)) {
 		out = append(out, c.T(text.ChangedLine, c.T(f.Label), cmp.Or(f.Old, "–"), cmp.Or(f.New, "–")))
 	}
 	return out
@@ -38,25 +45,39 @@ var bases = tally.Bases()
 // TitleQuestions returns the questions about an election or award and its
 // voting rule, in the order in which a rule is read aloud.
 func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
-	blank := ui.BoolLabelFunc(c, text.BlankCounts, text.BlankDoesNot)
-	r := n.Rule
-	// The positions in the result of the questions that others depend on.
-	const methodIndex, officeIndex, markingIndex = 3, 14, 20
-	// Questions about marking apply only to a vote with ballot papers.
-	ifSecret := func(f TitleQuestion) TitleQuestion {
-		f.ShowIf = func(values []string) bool {
-			labels := ui.Labels(meeting.Methods(), ui.LabelFunc(c, text.Methods))
-			return meeting.Methods()[ui.ChoiceIndex(labels, values[methodIndex])].Secret()
-		}
-		return f
+	questions := commonQuestions(c, n)
+	isSecret := questions[markingIndex].ShowIf
+	for _, q := range optionQuestions(c, n.Rule.Rule, markingIndex) {
+		questions = append(questions, onlyIf(isSecret, q))
 	}
-	// Questions about boxes apply only to the plain type of ballot paper.
-	ifBoxes := func(f TitleQuestion) TitleQuestion {
-		secret := ifSecret(f).ShowIf
-		f.ShowIf = func(values []string) bool {
-			return secret(values) && values[markingIndex] == c.T(ballot.Plain().Name)
-		}
-		return f
+	return questions
+}
+
+// The positions in [TitleQuestions] of the questions that others depend on.
+const seatsIndex, methodIndex, officeIndex, markingIndex = 1, 3, 14, 20
+
+// onlyIf returns q changed to be shown only if the condition also holds.
+func onlyIf(condition func(values []string) bool, q TitleQuestion) TitleQuestion {
+	shown := q.ShowIf
+	q.ShowIf = func(values []string) bool { return condition(values) && (shown == nil || shown(values)) }
+	return q
+}
+
+// commonQuestions returns the questions of [TitleQuestions] that do not belong to
+// one type of ballot paper. The last asks for that type.
+func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
+	r := n.Rule
+	isSecret := func(values []string) bool {
+		labels := ui.Labels(meeting.Methods(), ui.LabelFunc(c, text.Methods))
+		return meeting.Methods()[ui.ChoiceIndex(labels, values[methodIndex])].Secret()
+	}
+	// Questions about marking apply only to a vote with ballot papers.
+	ifSecret := func(q TitleQuestion) TitleQuestion { return onlyIf(isSecret, q) }
+	// A type of ballot paper may have no use for a question.
+	ifAsked := func(asked ballot.Question, q TitleQuestion) TitleQuestion {
+		return onlyIf(func(values []string) bool {
+			return !isSecret(values) || definitionNamed(c, values[markingIndex]).Asks(asked)
+		}, q)
 	}
 	// Only awards have a type of recipient and a ceiling.
 	ifAward := func(f TitleQuestion) TitleQuestion {
@@ -68,41 +89,39 @@ func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 			n.Name = s
 			return nil
 		}),
-		ui.ParsedQuestion(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint),
-			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Quota) }),
+		ifAsked(ballot.AskSeats, ui.ParsedQuestion(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint),
+			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Quota) })),
 		ui.ParsedQuestion(text.OfficialName, n.Official, c.T(text.OfficialHint),
 			func(n *meeting.NewTitle, s string) error {
 				n.Official = s
 				return nil
 			}),
 		methodQuestion(c, r),
-		ui.ChoiceQuestion(text.BaseLabel, c.T(text.BaseHint), bases, r.Base, ui.LabelFunc(c, text.Bases),
-			func(n *meeting.NewTitle, b tally.Base) { n.Rule.Base = b }),
-		ui.ChoiceQuestion(text.StrictLabel, "", ui.BoolChoices, !r.Strict,
-			ui.BoolLabelFunc(c, text.MoreThan, text.AtLeast),
-			func(n *meeting.NewTitle, least bool) { n.Rule.Strict = !least }),
-		ui.ParsedQuestion(text.ThresholdLabel, r.Threshold.String(), c.T(text.ThresholdHint),
-			func(n *meeting.NewTitle, s string) error { return ParseFraction(s, &n.Rule.Threshold) }),
-		ifSecret(ui.ParsedQuestion(
+		ifAsked(ballot.AskMajority, ui.ChoiceQuestion(
+			text.BaseLabel, c.T(text.BaseHint), bases, r.Base, ui.LabelFunc(c, text.Bases),
+			func(n *meeting.NewTitle, b tally.Base) { n.Rule.Base = b },
+		)),
+		ifAsked(ballot.AskMajority, ui.ChoiceQuestion(
+			text.StrictLabel, "", ui.BoolChoices, !r.Strict, ui.BoolLabelFunc(c, text.MoreThan, text.AtLeast),
+			func(n *meeting.NewTitle, least bool) { n.Rule.Strict = !least },
+		)),
+		ifAsked(ballot.AskMajority, ui.ParsedQuestion(
+			text.ThresholdLabel, r.Threshold.String(), c.T(text.ThresholdHint),
+			func(n *meeting.NewTitle, s string) error { return ParseFraction(s, &n.Rule.Threshold) },
+		)),
+		ifSecret(ifAsked(ballot.AskMarkLimit, ui.ParsedQuestion(
 			text.MarksLabel, strconv.Itoa(r.Marks), c.T(text.MarksHint),
 			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Marks) },
-		)),
-		ifBoxes(ui.ChoiceQuestion(text.BlankLabel, "", ui.BoolChoices, r.Blank == tally.BlankInvalid, blank,
-			func(n *meeting.NewTitle, invalid bool) {
-				n.Rule.Blank = map[bool]tally.Blank{false: tally.BlankValid, true: tally.BlankInvalid}[invalid]
-			})),
-		ifBoxes(ui.ChoiceQuestion(text.BothLabel, "", ui.BoolChoices, r.Both == tally.BothName,
-			ui.BoolLabelFunc(c, text.BothSpoils, text.BothNoMark),
-			func(n *meeting.NewTitle, name bool) {
-				n.Rule.Both = map[bool]tally.Both{false: tally.BothPaper, true: tally.BothName}[name]
-			})),
+		))),
+		ifSecret(ifAsked(ballot.AskBlank, blankPaperQuestion(c, r))),
+		ifSecret(ifAsked(ballot.AskBoth, bothBoxesQuestion(c, r))),
 		ui.ChoiceQuestion(text.SealedLabel, "", ui.BoolChoices, r.Sealed,
 			ui.BoolLabelFunc(c, text.SealedNo, text.SealedYes),
 			func(n *meeting.NewTitle, yes bool) { n.Rule.Sealed = yes }),
 		ui.ChoiceQuestion(text.RecuseLabel, "", ui.BoolChoices, r.Recuse,
 			ui.BoolLabelFunc(c, text.RecuseNo, text.RecuseYes),
 			func(n *meeting.NewTitle, yes bool) { n.Rule.Recuse = yes }),
-		tieBreakQuestion(c, n),
+		ifAsked(ballot.AskTies, tieBreakQuestion(c, n)),
 		candidateSourceQuestion(c, n),
 		ui.ChoiceQuestion(text.OfficeLabel, "", offices, n.Office, ui.LabelFunc(c, text.Offices),
 			func(n *meeting.NewTitle, o meeting.Office) { n.Office = o }),
@@ -165,12 +184,19 @@ func methodQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 		func(n *meeting.NewTitle, m meeting.Method) { n.Rule.Method = m })
 }
 
-// markingQuestion returns the question about the type of ballot paper, such as
-// whether voters tick boxes or strike out names.
-func markingQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
-	return ui.ChoiceQuestion(text.MarkingLabel, "", ballot.Definitions(), ballot.DefinitionOf(r.Rule),
-		func(d *ballot.Definition) string { return c.T(d.Name) },
-		func(n *meeting.NewTitle, d *ballot.Definition) { n.Rule.Rule = d.Apply(n.Rule.Rule) })
+// blankPaperQuestion returns the question whether a blank ballot paper is valid.
+func blankPaperQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
+	labels := map[tally.Blank]lang.Text{tally.BlankValid: text.BlankCounts, tally.BlankInvalid: text.BlankDoesNot}
+	return ui.ChoiceQuestion(text.BlankLabel, "", []tally.Blank{tally.BlankValid, tally.BlankInvalid}, r.Blank,
+		ui.LabelFunc(c, labels), func(n *meeting.NewTitle, b tally.Blank) { n.Rule.Blank = b })
+}
+
+// bothBoxesQuestion returns the question about the effect of marking more than one
+// box for a name.
+func bothBoxesQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
+	labels := map[tally.Both]lang.Text{tally.BothPaper: text.BothSpoils, tally.BothName: text.BothNoMark}
+	return ui.ChoiceQuestion(text.BothLabel, "", []tally.Both{tally.BothPaper, tally.BothName}, r.Both,
+		ui.LabelFunc(c, labels), func(n *meeting.NewTitle, b tally.Both) { n.Rule.Both = b })
 }
 
 // singleQuestionAction returns a command palette action that edits one setting

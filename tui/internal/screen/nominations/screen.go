@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
@@ -111,7 +112,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	actions = append(actions, n.applyProfileAction(c, t), n.saveProfileAction(c, t), removeTitleAction(c, t))
 	ruleActions := []ui.Action{
 		singleQuestionAction(c, t, text.NobodySet, noneOfTheseQuestion),
-		singleQuestionAction(c, t, text.MarkingSet, markingQuestion),
+		markingAction(c, t),
 		singleQuestionAction(c, t, text.MethodSet, methodQuestion),
 	}
 	return slices.Concat(actions, n.resultActions(c, t), CombinedPaperActions(c), ruleActions, moves)
@@ -170,7 +171,9 @@ func (n *Screen) saveProfileAction(c *ui.Context, t *meeting.Title) ui.Action {
 				return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
 			}
 			rule := t.Rule
-			rule.Quota, rule.Marks = 0, 0 // these differ from one election to the next
+			if ballot.DefinitionOf(rule.Rule).Asks(ballot.AskSeats) {
+				rule.Quota, rule.Marks = 0, 0 // these differ from one election to the next
+			}
 			return ui.SaveProfile{Profile: meeting.Profile{Name: v[0], Rule: rule, Ceiling: t.Ceiling}}, nil
 		})
 	})
@@ -276,7 +279,7 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	}
 	p, candidates := n.tabs.Page(c, titleNames(c.Meeting), counts...), counts[n.tabs.Index]
 	p.Summary = widget.Summary{Text: c.T(text.Standing, candidates), Outcome: widget.Plain.Span(c.T(text.ListOpen))}
-	if t.Rule.Quota > 0 {
+	if t.Rule.Quota > 0 && !t.Rates() {
 		p.Summary.Text = c.T(text.StandingFor, candidates, t.Rule.Quota)
 	}
 	// During nominations, the chair's script takes priority over the voting

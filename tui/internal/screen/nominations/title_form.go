@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
@@ -31,21 +32,12 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	}
 	questions := insertProfileQuestion(c, n, TitleQuestions(c, n))
 	parse := func(values []string) (meeting.NewTitle, error) {
-		answer := n
-		for i, f := range questions {
-			// Parsing an unchanged answer could lose data: a rule may allow
-			// several ways to settle a tie, but the form shows only the first.
-			if values[i] == f.Value {
-				continue
-			}
-			if f.ShowIf != nil && !f.ShowIf(values) {
-				continue
-			}
-			if err := f.Parse(values[i], &answer); err != nil {
-				return answer, err
-			}
+		answer, err := parseChangedAnswers(questions, values, 0, n)
+		if err != nil {
+			return answer, err
 		}
-		if answer.Rule.Marks == n.Rule.Marks { // not edited, so let it follow the seats
+		hasMarkLimit := ballot.DefinitionOf(answer.Rule.Rule).Asks(ballot.AskMarkLimit)
+		if hasMarkLimit && answer.Rule.Marks == n.Rule.Marks { // not edited, so let it follow the seats
 			answer.Rule.Marks = WithQuota(n.Rule, answer.Rule.Quota).Marks
 		}
 		answer.Rule = answer.Rule.Contested()
@@ -53,9 +45,9 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			if answer.Office == n.Office { // not edited, so guess it from the name
 				answer.Office = c.Meeting.Info.OfficeOf(answer.Name, answer.Rule.Quota)
 			}
-			return answer.WithRecipients(), nil
+			return answer.FittedToBallotType().WithRecipients(), nil
 		}
-		return withRecipientsAfterRenaming(n, answer), nil
+		return withRecipientsAfterRenaming(n, answer.FittedToBallotType()), nil
 	}
 	verb := verbField(c, t)
 	verb.ShowIf = func(values []string) bool {
@@ -123,7 +115,9 @@ func followsAward(m *meeting.Meeting, n meeting.NewTitle) bool {
 func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []TitleQuestion {
 	const ruleIndex = 2 // the position of the inserted question
 	withoutSeats := n.Rule.Rule
-	withoutSeats.Quota = 0 // the seats have their own field
+	if ballot.DefinitionOf(withoutSeats).Asks(ballot.AskSeats) { // the seats have their own field
+		withoutSeats.Quota = 0
+	}
 	tip := c.T(text.RuleDetailsTip)
 	// The first choice keeps the current rule.
 	profiles := []meeting.Profile{{}}
@@ -153,6 +147,13 @@ func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQ
 			// The original condition expects the values without the inserted one.
 			return asked == nil || asked(slices.Delete(slices.Clone(values), ruleIndex, ruleIndex+1))
 		}
+	}
+	askedInDetails := questions[seatsIndex].ShowIf
+	questions[seatsIndex].ShowIf = func(values []string) bool {
+		if i := slices.Index(names, values[ruleIndex]); i > 0 && i < len(profiles) {
+			return ballot.DefinitionOf(profiles[i].Rule.Rule).Asks(ballot.AskSeats)
+		}
+		return askedInDetails(slices.Delete(slices.Clone(values), ruleIndex, ruleIndex+1))
 	}
 	field := dialog.Field{Label: text.RuleN, Choices: names, Value: names[0], ChoiceNotes: notes}
 	return slices.Insert(questions, ruleIndex,

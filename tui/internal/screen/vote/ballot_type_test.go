@@ -131,3 +131,18 @@ func TestBallotType_TakesListOfCandidateNumbers(t *testing.T) {
 	marks := s.M().Rounds[0].Papers[0].Marks
 	s.Assert(marks[11] == high && marks[0] == medium && marks[1] == low, "12, 1, 2 were entered as %v", marks)
 }
+
+func TestBallotType_ShowsStages(t *testing.T) {
+	inStages := func(r *meeting.Rule) { r.Rule = stagedOnTest.Apply(r.Rule) }
+	s := story.Open(t, append(story.WithRule(inStages), issued(3)...)).Press("5", "enter")
+	s.EnterPapers("123", "123", "213")
+	s.Declare()
+	s.Want("Định mức là 3", "Không ai bị loại.")
+	s.WantNot("Cần ")
+	s.Press("right", "right").Want("Vòng 2/2: mức vừa", "Cộng mức vừa.", "+2")
+	s.WantRoom("result", "Vụ Tổ chức cán bộ 3 (+2)", "Vòng 2/2: mức vừa")
+	s.Press("right").Want("Định mức là 3")
+	wantInDocuments(t, paper.Counts(s.M()),
+		"kiểm hai vòng, cần trên", "Định mức là 3.", "{Vòng 2: mức vừa ", " 1 3 (+2)]", "Cộng mức vừa.",
+		"Không ai bị loại.")
+}

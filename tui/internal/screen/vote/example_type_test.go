@@ -37,6 +37,15 @@ var (
 		func(r tally.Rule) ballot.Type { return ranks{levels{r}} })
 )
 
+var stagedOnTest = func() *ballot.Definition {
+	d := registerByThreshold(lang.Text{"theo vòng", "in stages"}, 503,
+		func(r tally.Rule) ballot.Type { return staged{levels{r}} })
+	d.Describe = func(w ballot.Wording, _ tally.Rule, majority string) string {
+		return w.T(lang.Text{"kiểm hai vòng, cần %s", "two stages, and %s"}, majority)
+	}
+	return d
+}()
+
 // registerByThreshold registers a type for the rules that need the given number
 // of thousandths, because a stored rule has no field for a test's types.
 func registerByThreshold(name lang.Text, thousandths int64, create func(tally.Rule) ballot.Type) *ballot.Definition {
@@ -198,4 +207,21 @@ func (t ranks) Entry() ballot.Entry {
 		return nil
 	}
 	return entry
+}
+
+// staged is like levels, but reports two stages: the high votes, and then those
+// with the medium votes added.
+type staged struct{ levels }
+
+func (t staged) Result(w ballot.Wording, v tally.Verdict) ballot.Result {
+	result := t.levels.Result(w, v)
+	result.Basis, result.Findings = "Định mức là 3.", []ballot.Finding{{Text: "Không ai bị loại."}}
+	result.Stages = []ballot.Stage{{Title: "mức cao", Text: "Đếm mức cao."}, {Title: "mức vừa", Text: "Cộng mức vừa."}}
+	for _, n := range v.Names {
+		first, second := &result.Stages[0], &result.Stages[1]
+		first.Rows = append(first.Rows, ballot.StageRow{Name: n.Name, Figure: strconv.Itoa(n.Agree)})
+		second.Rows = append(second.Rows,
+			ballot.StageRow{Name: n.Name, Figure: strconv.Itoa(n.Agree + n.None), Change: "+" + strconv.Itoa(n.None)})
+	}
+	return result
 }

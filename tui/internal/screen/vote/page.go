@@ -27,6 +27,9 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 	case r.State == meeting.Open && len(r.Differences()) > 0:
 		return v.differencesPage(c, r)
 	case v.showingResult || r.State != meeting.Open:
+		if stages := visibleStages(c, r); v.stage > 0 && v.stage <= len(stages) {
+			return v.stagePage(c, r, stages)
+		}
 		return v.resultPage(c, r)
 	case r.Method == meeting.RollCallVote:
 		return v.rollCallPage(c, r)
@@ -106,7 +109,10 @@ func describeNextRound(c *ui.Context, t *meeting.Title) (state widget.Span, deta
 		err = c.Meeting.Check(meeting.RoundOpened{ID: "next", Title: t.ID}, c.Now)
 	}
 	state = widget.Plain.Span("› " + c.T(text.RoundReady, candidateCount(t, next), next.Seats))
-	if next.Seats == 0 {
+	switch {
+	case t.Rates():
+		state.Text = "› " + c.T(text.RoundReadyToRate, candidateCount(t, next))
+	case next.Seats == 0:
 		state.Text = "› " + c.T(text.RoundReadyAll, candidateCount(t, next))
 	}
 	explanation := text.Capitalise(text.FormatRule(c, t.Rule))
@@ -259,6 +265,7 @@ func verdictBadge(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Span 
 		return widget.Good.Span("✓ " + strings.ToUpper(c.T(text.Carried)))
 	case r.Title == "":
 		return widget.Strong.Span("✗ " + strings.ToUpper(c.T(text.Lost)))
+	case r.Rates() && r.State == meeting.Declared && !r.Unsettled():
 	case v.Status == tally.Tied && r.Settlement == nil:
 		tied := c.T(text.ForMethod(r.Method, text.TiedBadge))
 		return widget.Warning.Span("= " + strings.ToUpper(tied))
@@ -289,7 +296,8 @@ func resultBasisPassage(c *ui.Context, r *meeting.Round, v tally.Verdict) widget
 		p.Lines = append(p.Lines, widget.Warning.Span(c.T(text.ChairReason)+": "+r.Reason))
 	}
 	if !r.Uncounted() {
-		p.Lines = append(p.Lines, widget.Plain.Span(countview.ThresholdText(c.Frame, r, v)))
+		p.Lines = append(p.Lines, widget.Plain.Span(countview.ThresholdText(c.Frame, r, v)),
+			widget.Faint.Span(countview.ColumnLegend(c.Frame, r, v)))
 	}
 	return p
 }

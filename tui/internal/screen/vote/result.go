@@ -21,8 +21,8 @@ import (
 // caller supplies the action that leaves the page.
 func (v *Screen) resultActions(c *ui.Context, r *meeting.Round, back ui.Action) []ui.Action {
 	if r.State != meeting.Open {
-		return slices.Concat(ReadOutActions(c, r), v.settleSeatsActions(c, r), []ui.Action{v.voidAction(c, r), back},
-			v.cursor.MoveActions(c, len(r.Candidates)))
+		return slices.Concat(ReadOutActions(c, r), v.settleSeatsActions(c, r), v.stageActions(c, r),
+			[]ui.Action{v.voidAction(c, r), back}, v.cursor.MoveActions(c, len(r.Candidates)))
 	}
 	declare, void := v.declareAction(c, r), v.voidAction(c, r)
 	if verdict, err := r.Count(); err == nil && isProvisional(r, verdict) {
@@ -31,8 +31,8 @@ func (v *Screen) resultActions(c *ui.Context, r *meeting.Round, back ui.Action) 
 		declare.Name = text.DeclareShort
 		return append([]ui.Action{back, void, declare}, v.cursor.MoveActions(c, len(r.Candidates))...)
 	}
-	return slices.Concat(castingVoteActions(c, r), []ui.Action{declare, void, back},
-		v.cursor.MoveActions(c, len(r.Candidates)))
+	return slices.Concat(castingVoteActions(c, r), []ui.Action{declare}, v.stageActions(c, r),
+		[]ui.Action{void, back}, v.cursor.MoveActions(c, len(r.Candidates)))
 }
 
 // declareAction returns the action that declares the result of r after a
@@ -226,7 +226,7 @@ func withOfficeHolderWarning(c *ui.Context, r *meeting.Round, names []string, li
 // undeclared winners of r unless its totals are hidden.
 func tooManyWinnersWarning(c *ui.Context, r *meeting.Round) string {
 	t := c.Meeting.Title(r.Title)
-	if t == nil || r.State == meeting.Void {
+	if t == nil || r.State == meeting.Void || r.Rates() {
 		return ""
 	}
 	pending := 0

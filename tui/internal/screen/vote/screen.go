@@ -32,6 +32,7 @@ type Screen struct {
 	previousID    meeting.ID // the vote just left, which the list is to select
 	roundID       meeting.ID // the vote that is shown; empty for the list
 	showingResult bool       // an open vote's result is shown instead of its entry
+	stage         int        // the stage of the count that the result shows, from 1; 0 for the whole result
 	entry         paperEntry
 	rollCall      rollCallCursor
 }
@@ -44,7 +45,7 @@ func (v *Screen) ShowRound(id meeting.ID) {
 	}
 	v.cursor = v.switchCursor(id)
 	v.roundID = id
-	v.showingResult = false
+	v.showingResult, v.stage = false, 0
 	v.entry = paperEntry{}
 	v.rollCall = v.rollCall.resetForRound(id)
 }
@@ -182,7 +183,7 @@ func (v *Screen) listItems(c *ui.Context) []listItem {
 			}
 		}
 		last := c.Meeting.LastRound(t)
-		unsettled := last != nil && last.State == meeting.Declared && last.Unsettled()
+		unsettled := last != nil && last.State == meeting.Declared && last.Unsettled() && !last.Rates()
 		if last == nil || unsettled || last.Renominates() {
 			out = append(out, listItem{title: t})
 		}
@@ -442,6 +443,10 @@ func outcomeSummary(c *ui.Context, r *meeting.Round) string {
 		return c.T(text.Carried)
 	case r.Title == "":
 		return c.T(text.Lost)
+	case r.Rates() && r.Unsettled():
+		return c.T(text.RatedInPart)
+	case r.Rates():
+		return c.T(text.Rated, len(v.Names))
 	case r.Settlement != nil:
 		return format(text.SettledShort, len(r.Winners()))
 	case v.Status == tally.Tied:

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -41,10 +42,11 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		},
 	}
 	headerFields := len(fields)
+	var t tally.Totals // as last submitted
 	form := c.NewForm(c.T(text.TotalsEnter)+": "+text.OneLine(r.Subject),
 		append(fields, candidateVoteFields(c, r, old)...),
 		func(val []string) (meeting.Body, error) {
-			t := tally.Totals{}
+			t = tally.Totals{}
 			for _, asked := range []struct {
 				field int
 				to    *int
@@ -61,18 +63,39 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 				return nil, err
 			}
 			for i, s := range val[headerFields:] {
-				votes, err := entry.Parse(s, t.Valid)
-				if err != nil {
+				if err := entry.Add(&t, s); err != nil {
 					return nil, &dialog.FieldError{Field: headerFields + i, Err: err}
 				}
-				t.Names = append(t.Names, votes)
 			}
 			return meeting.TotalsEntered{Round: r.ID, Totals: t}, nil
 		})
+	if entry.Figures != nil {
+		form.ConfirmWith(func(record request.Request) request.Request { return confirmTotals(c, r, t, record) })
+	}
 	if roomview.TotalsHidden(r) {
 		form.PrivateNumbers()
 	}
 	return form
+}
+
+// confirmTotals returns a request that asks the user to confirm whatever the type
+// of ballot paper queries about the totals t. It returns record if there is nothing.
+func confirmTotals(c *ui.Context, r *meeting.Round, t tally.Totals, record request.Request) request.Request {
+	var lines []string
+	entry := r.BallotType().Totals()
+	for i, candidate := range r.Candidates {
+		if query := entry.Query(c, t, i); query != "" {
+			lines = append(lines, candidate.Name+": "+query+".")
+		}
+	}
+	if lines == nil {
+		return record
+	}
+	confirm := dialog.NewConfirm(c.Clock, c.T(text.TotalsConfirm), lines, c.T(text.TotalsEnter), record)
+	if roomview.TotalsHidden(r) {
+		confirm.WithPublicLines(c.T(text.TotalsCheck))
+	}
+	return ui.OpenDialog{Dialog: confirm}
 }
 
 // visibleTotals returns the totals entered for r, or the zero value if there
@@ -97,7 +120,7 @@ func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []di
 			fields[i].Label = text.VotesLabel
 		}
 		if old.Names != nil {
-			fields[i].Value = entry.Format(old.Names[i])
+			fields[i].Value = entry.Typed(old, i)
 		}
 	}
 	return fields

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
@@ -121,7 +122,8 @@ func describeTurnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round, u *me
 func votesNeeded(r *meeting.Round) int {
 	bases := map[tally.Base]int{tally.Members: r.Members, tally.Present: r.Present, tally.Voters: r.Voters()}
 	base := bases[r.Rule.Base]
-	if base == 0 || r.Recuse || r.Method == meeting.Consensus || r.Rule.Threshold.Num == 0 {
+	hasThreshold := r.Method != meeting.Consensus && r.Rule.Threshold.Num > 0 && ballot.UsesMajority(r.Rule)
+	if base == 0 || r.Recuse || !hasThreshold {
 		return 0
 	}
 	return r.Rule.Needed(base)

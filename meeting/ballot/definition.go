@@ -1,0 +1,248 @@
+package ballot
+
+import (
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// Definition describes a type of ballot paper apart from any vote. Only Name,
+// Paper and New are required.
+type Definition struct {
+	Name lang.Text // completes "Voters mark" in the form for a voting rule
+	Note lang.Text // added to a summary of the rule; may be empty
+
+	// Paper is the name under which rules store the type. It must never change.
+	// It is empty for the two types that are older than [tally.Rule.Paper].
+	Paper tally.PaperType
+	// New returns the type under the rule r, which has passed Check.
+	New func(r tally.Rule) Type
+	// Check returns an error if the type cannot count under the rule r, for
+	// example because of its options. The error is a sentence for the user.
+	Check func(r tally.Rule) error
+
+	// Presets returns the ready-made rules for a meeting in the language l. A
+	// rule that is changed to this type gets the options of the first.
+	Presets func(l lang.Lang) []Preset
+	// Options lists the questions that the type adds to the form for a rule.
+	Options []Option
+	// Omits lists the usual questions that the form leaves out for this type.
+	Omits []Question
+
+	// Describe says how the rule r decides, as clauses without a full stop. It
+	// is set if the type does not simply elect those with most votes above a
+	// threshold. Screens and documents then use its words, and [Result.Basis],
+	// instead of their sentences about the majority and the votes needed. The
+	// parameter "majority" is the threshold of r in words, such as "more than
+	// half of the members". A quota of 0 may mean that the seats are not known.
+	Describe func(w Wording, r tally.Rule, majority string) string
+
+	// Reasons describes each reason that [Type.Judge] can give.
+	Reasons map[string]Reason
+
+	AllowsNobody bool // the paper can have a "none of these" line
+	// CountsNobody means that the type's count deals with that line itself; see
+	// [Vote.Nobody]. Otherwise [tally.Verdict.OverLast] is applied to the verdict.
+	CountsNobody bool
+	NeedsPapers  bool // the result cannot be calculated from the tellers' totals
+
+	// Matches reports whether the rule r asks for this type, and Set changes r so
+	// that Matches returns on. [Register] provides both for a type with a Paper.
+	Matches func(r tally.Rule) bool
+	Set     func(r *tally.Rule, on bool)
+}
+
+// Reason describes why a ballot paper is invalid.
+type Reason struct {
+	Short lang.Text // for screens
+	Full  lang.Text // for documents
+}
+
+// Preset is a ready-made rule, which the user can edit after choosing it.
+type Preset struct {
+	Name   string
+	Rule   tally.Rule // with a quota of 0, an election keeps its own seats
+	Source string     // the text that prescribes the rule; may be empty
+	// Proposal means that no regulation is known to prescribe the rule, so that
+	// the meeting has to agree on it.
+	Proposal bool
+}
+
+// Option is a question about a setting that only one type of ballot paper has.
+type Option struct {
+	Label, Hint lang.Text
+	Values      []OptionValue // the answers to choose from; nil if the answer is typed
+
+	// Get returns the answer under the rule r: a typed text, or the Value of one
+	// of the Values.
+	Get func(r tally.Rule) string
+	// Set stores a changed answer in r. Its error is a sentence for the user.
+	// Options are set in order, and the rule is checked after the last.
+	Set func(r *tally.Rule, answer string) error
+	// Applies reports whether the option matters under the rule r, to which the
+	// earlier options have been applied. If it is nil, the option always does.
+	Applies func(r tally.Rule) bool
+}
+
+// OptionValue is one of the answers that an [Option] offers.
+type OptionValue struct {
+	Value string
+	Name  lang.Text
+}
+
+// Question identifies one of the usual questions in the form for a voting rule.
+type Question int
+
+// The questions that a type can omit. Its Set function or its presets must leave
+// the fields behind them with values that suit it.
+const (
+	AskSeats     Question = iota // Rule.Quota; an election's seats are then not carried over
+	AskMajority                  // Rule.Base, Rule.Strict and Rule.Threshold
+	AskMarkLimit                 // Rule.Marks
+	AskBlank                     // Rule.Blank
+	AskBoth                      // Rule.Both
+	AskTies                      // the way of settling a tie
+)
+
+// Asks reports whether the form for a rule of this type has the question q.
+func (d *Definition) Asks(q Question) bool { return !slices.Contains(d.Omits, q) }
+
+// definitions lists the registered types. The first is the plain type, which
+// applies if no other does.
+var definitions = []*Definition{&boxesDefinition}
+
+// Register adds a type of ballot paper and returns its definition. Call it only
+// while a package is being initialised.
+func Register(d Definition) *Definition {
+	if d.Paper != "" {
+		d.Matches = func(r tally.Rule) bool { return r.Paper == d.Paper }
+		d.Set = func(r *tally.Rule, on bool) {
+			r.Paper, r.Options = "", ""
+			if on {
+				r.Paper = d.Paper
+			}
+		}
+	}
+	// The types without a name in the rule are the usual ones, and come first.
+	at := slices.IndexFunc(definitions, func(other *Definition) bool { return other.Paper > d.Paper })
+	if at < 0 {
+		at = len(definitions)
+	}
+	definitions = slices.Insert(definitions, at, &d)
+	return &d
+}
+
+// Named returns the definition with the given stored name, or nil if there is
+// none.
+func Named(paper tally.PaperType) *Definition {
+	for _, d := range definitions {
+		if d.Paper == paper && paper != "" {
+			return d
+		}
+	}
+	return nil
+}
+
+// Definitions returns every type of ballot paper, the plain one first.
+func Definitions() []*Definition { return slices.Clone(definitions) }
+
+// Plain returns the type with boxes for and against each line. Motions and
+// combined ballot papers can use no other.
+func Plain() *Definition { return definitions[0] }
+
+// IsPlain reports whether the rule r asks for the [Plain] type.
+func IsPlain(r tally.Rule) bool { return DefinitionOf(r) == Plain() }
+
+// DefinitionOf returns the definition of the type that the rule r asks for.
+func DefinitionOf(r tally.Rule) *Definition {
+	for _, d := range definitions[1:] {
+		if d.Matches(r) {
+			return d
+		}
+	}
+	return Plain()
+}
+
+// Of returns the type of ballot paper that the rule r asks for.
+func Of(r tally.Rule) Type { return DefinitionOf(r).New(r) }
+
+// Check returns an error if the type that the rule r asks for cannot count under
+// it. The error is a sentence for the user.
+func Check(r tally.Rule) error {
+	if check := DefinitionOf(r).Check; check != nil {
+		return check(r)
+	}
+	return nil
+}
+
+// UsesMajority reports whether the usual sentences about the majority and the votes
+// needed are true of the rule r; see [Definition.Describe].
+func UsesMajority(r tally.Rule) bool { return DefinitionOf(r).Describe == nil }
+
+// Presets returns the ready-made rules of all types for a meeting in the language l.
+func Presets(l lang.Lang) (presets []Preset) {
+	for _, d := range definitions {
+		if d.Presets != nil {
+			presets = append(presets, d.Presets(l)...)
+		}
+	}
+	return presets
+}
+
+// AllPresets returns the ready-made rules of all types, in every language.
+func AllPresets() []Preset { return append(Presets(lang.Vietnamese), Presets(lang.English)...) }
+
+// IsProposal reports whether the rule r has the options of a preset that no
+// regulation prescribes.
+func IsProposal(r tally.Rule) bool {
+	return r.Paper != "" && slices.ContainsFunc(AllPresets(),
+		func(p Preset) bool { return p.Proposal && p.Rule.Paper == r.Paper && p.Rule.Options == r.Options })
+}
+
+// Apply is like [Definition.ApplyIn] for a meeting in Vietnamese.
+func (d *Definition) Apply(r tally.Rule) tally.Rule { return d.ApplyIn(lang.Vietnamese, r) }
+
+// ApplyIn returns the rule r changed to ask for the type d, for a meeting in the
+// language l. The options, and the fields whose questions d omits, come from its
+// first preset. A rule that already asks for d is returned unchanged.
+func (d *Definition) ApplyIn(l lang.Lang, r tally.Rule) tally.Rule {
+	old := DefinitionOf(r)
+	if old == d {
+		return r
+	}
+	old.Set(&r, false)
+	d.Set(&r, true)
+	if d.Presets == nil {
+		return r
+	}
+	preset := d.Presets(l)[0].Rule
+	r.Options = preset.Options
+	for _, q := range d.Omits {
+		switch q {
+		case AskSeats:
+			r.Quota = preset.Quota
+		case AskMajority:
+			r.Base, r.Threshold, r.Strict = preset.Base, preset.Threshold, preset.Strict
+		case AskMarkLimit:
+			r.Marks = preset.Marks
+		case AskBlank:
+			r.Blank = preset.Blank
+		case AskBoth:
+			r.Both = preset.Both
+		case AskTies: // tally.Rule has no field for it
+		}
+	}
+	return r
+}
+
+// DescribeReason returns the description of a reason from [Type.Judge]. It
+// returns false for a reason that the tellers typed.
+func DescribeReason(reason string) (Reason, bool) {
+	for _, d := range definitions {
+		if description, ok := d.Reasons[reason]; ok {
+			return description, true
+		}
+	}
+	return Reason{}, false
+}

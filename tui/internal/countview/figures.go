@@ -1,0 +1,177 @@
+package countview
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/widget"
+)
+
+// This file draws the results that need more than one figure for each name.
+
+// maxTitlesWidth is the width in cells that the titles of all figures may take
+// together before they are abbreviated.
+const maxTitlesWidth = 28
+
+// columnTitles returns the titles of the figures, and a legend for any that are
+// abbreviated.
+func columnTitles(f widget.Frame, figures roomview.Figures) (titles []string, legend string) {
+	for _, title := range figures.Columns {
+		titles = append(titles, f.T(title))
+	}
+	if figures.Abbreviations == nil || widget.Width(strings.Join(titles, "")) <= maxTitlesWidth {
+		return titles, ""
+	}
+	var explained []string
+	for i, short := range figures.Abbreviations {
+		if short != titles[i] {
+			explained = append(explained, short+" "+titles[i])
+		}
+	}
+	return figures.Abbreviations, strings.Join(explained, " · ")
+}
+
+// ColumnLegend explains the abbreviated titles in the table for v, a result of r.
+// It returns "" if there are none.
+func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
+	if ballot.IsPlain(r.Rule) {
+		return ""
+	}
+	_, legend := columnTitles(f, roomview.NewFigures(f, r, v))
+	return legend
+}
+
+// withFigures returns the table of a detailed result. Each of the given rows
+// keeps its symbol and name, which are followed by all the figures of that name.
+// The outcome is shown only if final is true.
+func withFigures(
+	f widget.Frame, figures roomview.Figures, names []tally.NameResult, final bool, rows []widget.Row,
+) ([]widget.Column, []widget.Row) {
+	columns := []widget.Column{{Width: 1}, {}}
+	titles, _ := columnTitles(f, figures)
+	for _, title := range titles {
+		columns = append(columns, widget.Column{Header: title, AlignRight: true})
+	}
+	for i, x := range names {
+		row, outcome := figures.Row(x), ""
+		if final {
+			outcome = f.RenderTone(toneOf(row.Tone), row.Outcome)
+		}
+		rows[i] = widget.Row{Cells: slices.Concat(rows[i].Cells[:2], row.Figures, []string{outcome})}
+	}
+	return fitColumns(f, append(columns, widget.Column{}), rows), rows
+}
+
+// fitColumns sets the width of each column after the symbol and the name to that of
+// its content, up to two fifths of the frame.
+func fitColumns(f widget.Frame, columns []widget.Column, rows []widget.Row) []widget.Column {
+	for i := 2; i < len(columns); i++ {
+		width := max(1, widget.Width(columns[i].Header))
+		for _, row := range rows {
+			width = max(width, widget.Width(row.Cells[i]))
+		}
+		columns[i].Width = min(width, 2*f.W/5)
+	}
+	return columns
+}
+
+// StageTable returns the votes at one stage of a count as a table.
+func StageTable(f widget.Frame, stage ballot.Stage, cursor int) widget.Table {
+	rows := make([]widget.Row, len(stage.Rows))
+	for i, row := range stage.Rows {
+		symbol := ""
+		if row.Tone == ballot.Favourable {
+			symbol = f.RenderTone(widget.Good, "✓")
+		}
+		rows[i] = widget.Row{
+			Cells: []string{symbol, row.Name, row.Change, f.RenderTone(widget.Strong, row.Figure), row.Outcome},
+			Dim:   row.Tone == ballot.Unfavourable,
+		}
+	}
+	columns := []widget.Column{{Width: 1}, {}, {AlignRight: true}, {AlignRight: true}, {}}
+	return widget.NewTable(fitColumns(f, columns, rows), rows, cursor)
+}
+
+// DrawFigures draws the candidates in ballot paper order with their figures so far,
+// and a legend below them. entry is nil unless a ballot paper is being entered.
+func DrawFigures(f widget.Frame, figures roomview.Figures, entry *PaperEntry) []string {
+	titles, legend := columnTitles(f, figures)
+	cells := [][]string{titles}
+	for _, row := range figures.Rows {
+		cells = append(cells, row.Figures)
+	}
+	right, prefixWidth, cursor := alignCells(cells), numberWidth, 0
+	if entry != nil {
+		prefixWidth, cursor = entry.PrefixWidth(), entry.Cursor
+	}
+	nameWidth := max(1, f.W-prefixWidth-widget.Width(right[0]))
+	var rows []string
+	for i, name := range widget.TruncateDistinct(figures.Names(), nameWidth) {
+		prefix, style := f.Theme.Text.Render(widget.FitRight(strconv.Itoa(i+1)+". ", numberWidth)), f.Theme.Text
+		if entry != nil {
+			prefix, style = entry.RowPrefix(f, i, style)
+		}
+		rows = append(rows, prefix+style.Render(widget.Fit(name, nameWidth))+f.Theme.Strong.Render(right[i+1]))
+	}
+	var below []string
+	if legend != "" {
+		below = widget.Wrap(legend, f.W-cursorWidth)
+	}
+	height := max(1, f.H-1-len(below))
+	from := max(0, min(cursor-height/2, len(rows)-height))
+	lines := append([]string{f.Theme.Dim.Render(widget.FitRight(right[0], f.W))},
+		rows[from:min(len(rows), from+height)]...)
+	for _, line := range below {
+		lines = append(lines, "  "+f.Theme.Text.Render(line))
+	}
+	return lines
+}
+
+// alignCells joins each row of cells into a line, with the columns aligned to the
+// right. All rows must have the same length.
+func alignCells(rows [][]string) []string {
+	const gap = 2
+	lines := make([]string, len(rows))
+	for column := range rows[0] {
+		width := 0
+		for _, row := range rows {
+			width = max(width, widget.Width(row[column]))
+		}
+		for i, row := range rows {
+			lines[i] += widget.FitRight(row[column], gap+width)
+		}
+	}
+	return lines
+}
+
+// findingSpans returns the sentences that the type of ballot paper has about v, a
+// result of r.
+func findingSpans(f widget.Frame, r *meeting.Round, v tally.Verdict) (spans []widget.Span) {
+	if ballot.IsPlain(r.Rule) {
+		return nil
+	}
+	for _, finding := range roomview.NewFigures(f, r, v).Findings {
+		if finding.Tone == ballot.Doubtful {
+			finding.Text = "! " + finding.Text
+		}
+		spans = append(spans, toneOf(finding.Tone).Span(finding.Text))
+	}
+	return spans
+}
+
+// toneOf returns the style for a text that has the given tone.
+func toneOf(tone ballot.Tone) widget.Tone {
+	switch tone {
+	case ballot.Favourable:
+		return widget.Good
+	case ballot.Doubtful:
+		return widget.Warning
+	default:
+		return widget.Plain
+	}
+}

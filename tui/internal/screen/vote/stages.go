@@ -1,0 +1,60 @@
+package vote
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/countview"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// visibleStages returns the stages in the count of r. It returns nil if its type of
+// ballot paper has none, or if the figures are incomplete or must stay hidden.
+func visibleStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
+	if ballot.UsesMajority(r.Rule) || roomview.TotalsHidden(r) {
+		return nil
+	}
+	verdict := r.Verdict
+	if r.State == meeting.Open {
+		var err error
+		if verdict, err = r.Count(); err != nil || isProvisional(r, verdict) {
+			return nil
+		}
+	}
+	return roomview.NewFigures(c.Frame, r, verdict).Stages
+}
+
+// stageActions returns the actions that step through the stages in the count of r.
+// The whole result lies between the last stage and the first. Once r is declared,
+// the room view shows the same stage.
+func (v *Screen) stageActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	stages := len(visibleStages(c, r))
+	if stages == 0 {
+		return nil
+	}
+	step := func(key string, name lang.Text, offset int) ui.Action {
+		return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
+			v.stage = (v.stage + offset + stages + 1) % (stages + 1)
+			if r.State != meeting.Declared {
+				return nil
+			}
+			return ui.ShowScene{Scene: roomview.Scene{Kind: roomview.ResultTable, ID: r.ID}, Stage: v.stage}
+		}}
+	}
+	return []ui.Action{step("right", text.StageNext, 1), step("left", text.StagePrevious, -1)}
+}
+
+// stagePage returns the page with the selected stage in the count of r.
+func (v *Screen) stagePage(c *ui.Context, r *meeting.Round, stages []ballot.Stage) widget.Page {
+	stage := stages[v.stage-1]
+	return widget.Page{
+		Summary: widget.Summary{Text: roomview.StageHeading(c.Frame, stages, v.stage)},
+		Intro:   []widget.Passage{subjectPassage(c, r)},
+		List:    countview.StageTable(c.Frame, stage, v.cursor.Index),
+		Remarks: []widget.Span{widget.Plain.Span(stage.Text)},
+	}
+}

@@ -205,7 +205,7 @@ func (s Secrets) redactNominations(t *Title) {
 		}
 		n.By, n.Reason, n.Seconded = "", "", false
 		if !slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return indexByID(r.Candidates, n.ID) >= 0 }) {
-			n.Unit, n.Name, unnamed[n.ID] = "", withheldText, true
+			n.Unit, n.Name, n.Group, unnamed[n.ID] = "", withheldText, NomineeGroup{}, true
 		}
 	})
 	t.ClosedIn, t.Course = cmp.Or(s.items[t.ClosedIn], t.ClosedIn), slices.Clone(t.Course)

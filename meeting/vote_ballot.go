@@ -113,5 +113,8 @@ func (r *Round) countTotals(t tally.Totals) (tally.Verdict, error) {
 
 // ballotVote returns the facts about the vote that its count needs.
 func (r *Round) ballotVote() ballot.Vote {
-	return ballot.Vote{Subject: r.Subject, Heads: r.voterCounts(), Names: Names(r.Candidates), Nobody: r.Nobody != ""}
+	return ballot.Vote{
+		Subject: r.Subject, Heads: r.voterCounts(), Names: Names(r.Candidates), Nobody: r.Nobody != "",
+		Groups: groupNames(r.Groups),
+	}
 }

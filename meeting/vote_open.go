@@ -334,7 +334,7 @@ func (b RoundOpened) apply(m *Meeting, e Event) {
 		Nobody:           b.Rule.Nobody,
 	}
 	if t := m.Title(b.Title); t != nil {
-		r.Subject = t.Name
+		r.Subject, r.Groups = t.Name, t.GroupsOf(r.Candidates)
 	}
 	r.Number += countFunc(m.Rounds, func(earlier *Round) bool { return earlier.Title == b.Title })
 	for _, u := range m.Units {

@@ -228,8 +228,12 @@ func tableProblems(root *xmlElement) (problems []string) {
 				}
 				w := tc.children[0].findFirst("tcW").attrs["w"]
 				span := tc.children[0].findFirst("gridSpan").attrs["val"]
-				if span == strconv.Itoa(len(grid)) && w == strconv.Itoa(sum) {
-					cells = grid // one cell spans all columns
+				remaining := sum
+				for _, width := range cells {
+					remaining -= must(strconv.Atoi(width))
+				}
+				if span == strconv.Itoa(len(grid)-len(cells)) && w == strconv.Itoa(remaining) {
+					cells = append(cells, grid[len(cells):]...) // the cell spans the remaining columns
 					continue
 				}
 				cells = append(cells, w)

@@ -37,7 +37,11 @@ func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.B
 	}
 	keep := rowKeepWithNextFlags(t, x.page, withClosing)
 	for n, row := range t.Rows {
-		writeRow(row, cell, wholeRow, rowHeight(t.Tall, cell.size), keep[n])
+		if t.IsHeading(n) {
+			x.writeHeadingRow(t, row, cell, widths)
+		} else {
+			writeRow(row, cell, wholeRow, rowHeight(t.Tall, cell.size), keep[n])
+		}
 	}
 	if withClosing {
 		x.writeSpanningRow(widths, func() {
@@ -51,6 +55,23 @@ func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.B
 	} else {
 		x.closeTable(false)
 	}
+}
+
+// writeHeadingRow adds a row of t that introduces a group of rows. Its second cell
+// spans the remaining columns.
+func (x *docxWriter) writeHeadingRow(t paper.Table, row []string, s style, widths []int) {
+	writeText := func(column int) {
+		x.writeParagraph(paragraphProps{style: s.id, keepNext: true, align: s.cellAlignment(t.Columns[column])},
+			paper.Run{Text: row[column], Bold: true})
+		x.closeCell()
+	}
+	x.openRow(wholeRow, 0)
+	x.openCell(widths[0], "")
+	writeText(0)
+	x.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:gridSpan w:val="%d"/></w:tcPr>`,
+		mmToTwips(x.page.textWidth())-widths[0], len(widths)-1)
+	writeText(1)
+	x.closeRow()
 }
 
 // writeSpanningRow adds a row with one cell that spans the table, and calls the

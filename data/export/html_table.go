@@ -25,8 +25,12 @@ func (h htmlWriter) writeTable(t paper.Table) {
 		h.writeTableHeader(t)
 	}
 	h.writeRaw("<tbody>\n")
-	for _, row := range t.Rows {
-		h.writeTableRow(t, row)
+	for i, row := range t.Rows {
+		if t.IsHeading(i) {
+			h.writeHeadingRow(t, row)
+		} else {
+			h.writeTableRow(t, row)
+		}
 	}
 	h.writeRaw("</tbody>\n</table>\n")
 }
@@ -61,4 +65,15 @@ func (h htmlWriter) writeTableRow(t paper.Table, row []string) {
 		h.writeRaw("</td>")
 	}
 	h.writeRaw("</tr>\n")
+}
+
+// writeHeadingRow writes a row that introduces a group of rows.
+func (h htmlWriter) writeHeadingRow(t paper.Table, row []string) {
+	h.writeRaw("<tr>")
+	h.openTag("td", alignClasses[t.Columns[0].Align])
+	h.writeRaw("<strong>")
+	h.writeEscaped(row[0])
+	h.writeRaw(`</strong></td><td colspan="`, strconv.Itoa(len(row)-1), `"><strong>`)
+	h.writeEscaped(row[1])
+	h.writeRaw("</strong></td></tr>\n")
 }

@@ -253,6 +253,8 @@ type NomineeData struct {
 
 	Seconded      bool `json:"seconded,omitempty"`        // the nomination was proposed and seconded
 	TookOtherPost bool `json:"took_other_post,omitempty"` // withdrawn after winning another office
+
+	Group meeting.NomineeGroup `json:"group,omitzero"` // on a graded ballot
 }
 
 // DecisionData describes a decision of the meeting.

@@ -143,7 +143,9 @@ func toTitleData(m *meeting.Meeting, t *meeting.Title) TitleData {
 		ID: t.ID, Name: t.Name, Official: t.OnPaper(), Office: cmp.Or(string(t.Office), "award"),
 		From: t.From, Rule: t.Rule, Shared: t.Shared, Closed: t.Closed, Verb: t.Verb(),
 		Nominees: mapSlice(t.Nominees, func(n *meeting.Nominee) NomineeData {
-			return NomineeData{n.ID, n.Unit, m.NomineeName(n), n.By, n.Standing, n.Reason, n.Seconded, n.TookOtherPost}
+			return NomineeData{
+				n.ID, n.Unit, m.NomineeName(n), n.By, n.Standing, n.Reason, n.Seconded, n.TookOtherPost, n.Group,
+			}
 		}),
 		Winners: mapSlice(m.Winners(t), func(c meeting.Candidate) string { return c.Name }),
 	}

@@ -159,8 +159,12 @@ func (m markdownWriter) writeTable(t paper.Table) {
 	}
 	m.writeTableRow(mapSlice(titles, escapeMarkdown)...)
 	m.writeDelimiterRow(mapSlice(t.Columns, func(c paper.Column) paper.Align { return c.Align }))
-	for _, row := range t.Rows {
-		m.writeTableRow(mapSlice(row, escapeMarkdown)...)
+	for i, row := range t.Rows {
+		if t.IsHeading(i) {
+			m.writeTableRow(mapSlice(row, boldMarkdown)...)
+		} else {
+			m.writeTableRow(mapSlice(row, escapeMarkdown)...)
+		}
 	}
 	m.writeRaw("\n")
 }

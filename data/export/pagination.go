@@ -104,7 +104,7 @@ func rowKeepWithNextFlags(t paper.Table, p pageLayout, keepLast bool) []bool {
 	textHeight := mmToPoints(p.height - p.top - p.bottom)
 	unsplit := !keepLast && len(t.Rows) <= smallTableRows && estimateTableHeight(t, p) < textHeight*2/3
 	for i := range keep {
-		keep[i] = unsplit || i == 0 || i == len(keep)-2
+		keep[i] = unsplit || i == 0 || i == len(keep)-2 || t.IsHeading(i)
 	}
 	if len(keep) > 0 {
 		keep[len(keep)-1] = keepLast

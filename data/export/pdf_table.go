@@ -21,7 +21,7 @@ func (p *pdfRenderer) addTable(t paper.Table, keepLast bool) {
 	for _, w := range columnWidths(t.Columns, mmToTwips(p.page.textWidth())) {
 		edges = append(edges, edges[len(edges)-1]+float64(w)/twipsPerPoint)
 	}
-	row := func(cells []string, s style) pdfRow {
+	row := func(cells []string, s style, edges []float64) pdfRow {
 		r := pdfRow{canvas: p.canvas, edges: edges, padding: cellPaddingY, bordered: true, alignMiddle: true}
 		for i, text := range cells {
 			align := t.Columns[i].Align
@@ -40,7 +40,7 @@ func (p *pdfRenderer) addTable(t paper.Table, keepLast bool) {
 	}
 	var repeated *pdfBox
 	if !t.NoHeader {
-		head := row(columnTitles(t), headStyle).toBox()
+		head := row(columnTitles(t), headStyle, edges).toBox()
 		if head.height < p.flow.textHeight()/2 { // a taller header would crowd out the rows
 			repeated = new(head)
 		}
@@ -49,8 +49,15 @@ func (p *pdfRenderer) addTable(t paper.Table, keepLast bool) {
 	}
 	keep := rowKeepWithNextFlags(t, p.page, keepLast)
 	for i, cells := range t.Rows {
-		r := row(cells, cellStyle)
-		r.minHeight = t.Tall*pdfLineHeight*size + 2*cellPaddingY
+		var r pdfRow
+		if t.IsHeading(i) {
+			bold := cellStyle
+			bold.bold = true
+			r = row(cells[:2], bold, []float64{edges[0], edges[1], edges[len(edges)-1]})
+		} else {
+			r = row(cells, cellStyle, edges)
+			r.minHeight = t.Tall*pdfLineHeight*size + 2*cellPaddingY
+		}
 		b := r.toBox()
 		b.header, b.tall = repeated, b.height > p.flow.textHeight()
 		b.keepNext = keep[i]

@@ -59,4 +59,5 @@ type Vote struct {
 	Heads   tally.Heads
 	Names   []string // in ballot paper order
 	Nobody  bool     // the last name is a "none of these" line
+	Groups  []string // the group of each name, for a [Grader]; nil if there are no groups
 }

@@ -146,13 +146,20 @@ func (s ballotPaper) candidateRows(emptyCells int) [][]string {
 }
 
 // candidateLines returns the candidates' names or, if there are none yet,
-// enough empty lines to write them on.
+// enough empty lines to write them on. A person who is graded also has their job
+// title.
 func (s ballotPaper) candidateLines() []string {
 	const usualCandidates = 8
 	if s.hasNoCandidates() {
 		return make([]string, max(s.rule.Quota, min(usualCandidates, max(1, len(s.m.Units)))))
 	}
-	return meeting.Names(s.names)
+	lines := meeting.Names(s.names)
+	for i, post := range postsOf(s.m, s.rule, s.names) {
+		if post != "" {
+			lines[i] += ", " + post
+		}
+	}
+	return lines
 }
 
 // numberedRows returns a table row for each name. A row has its number, the
@@ -240,7 +247,7 @@ func (s ballotPaper) contentBlocks(g pageGrid) []Block {
 			{Title: s.heading(), Width: instructionsWidth},
 		},
 		Rows: [][]string{{"", s.instructions()}}, Tall: stampLines,
-	}, marks)
+	}, s.newWriter().withGroupHeadings(marks, s.groups()))
 }
 
 // form returns the content that the type of ballot paper prescribes. A combined

@@ -125,6 +125,9 @@ func (s ballotPaper) heightEstimator(g pageGrid, width int) func(rowHeight float
 		titleLines = max(titleLines, lines(s.localise(box), columns[2+i], totalWidth, wide))
 	}
 	h += row(titleLines) + below
+	for _, group := range slices.Compact(slices.Clone(s.groups())) {
+		h += row(lines(group.Name, totalWidth-columns[0], totalWidth, wide))
+	}
 	var names []int
 	for _, name := range s.candidateLines() {
 		names = append(names, lines(name, columns[1], totalWidth, letter)*line)

@@ -110,7 +110,15 @@ type Table struct {
 	NoHeader bool    // do not print the titles of the columns
 	Tall     float64 // row height in lines, to leave space for handwriting; 0 fits the text
 	Data     *Table  // if not nil, exported to spreadsheets instead, so that their columns stay fixed
+
+	// Headings lists the indexes of the rows that introduce a group of rows. Such
+	// a row is bold, and its second cell spans the columns after it.
+	Headings []int
 }
+
+// IsHeading reports whether the row with the given index introduces a group of
+// rows. It is false in a table that has too few columns for that.
+func (t Table) IsHeading(row int) bool { return len(t.Columns) > 1 && slices.Contains(t.Headings, row) }
 
 // Column is one column of a Table.
 type Column struct {

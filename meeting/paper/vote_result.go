@@ -47,7 +47,7 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 		}
 		t.Rows = append(t.Rows, row)
 	}
-	w.writeBlocks(t)
+	w.writeBlocks(w.withGroupHeadings(t, r.Groups))
 	for _, note := range result.Notes {
 		w.writeParagraph(note)
 	}
@@ -107,6 +107,11 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 	results := r.Verdict.Names
 	columns := []resultColumnSpec{
 		{Column{Title: w.localise(candidateColumn), Width: 11}, func(i int) string { return results[i].Name }},
+	}
+	if posts := postsOf(w.m, r.Rule, r.Candidates); posts != nil {
+		columns[0].column.Width = 7
+		columns = append(columns,
+			resultColumnSpec{Column{Title: w.localise(officeColumn), Width: 6}, func(i int) string { return posts[i] }})
 	}
 	add := func(title lang.Text, width int, text func(int) string) {
 		columns = append(columns, resultColumnSpec{Column{Title: w.localise(title), Width: width, Align: Center}, text})

@@ -68,6 +68,7 @@ var nominationEventNames = map[string]lang.Text{
 	"nominated":            {"đề cử", "nomination"},
 	"nominee-ruled":        {"tư cách người được đề cử", "candidate's status changed"},
 	"nominee-removed":      {"xóa đề cử", "nomination removed"},
+	"nominees-grouped":     {"chia nhóm", "names grouped"},
 	"nominee-changed":      {"sửa đề cử", "nomination corrected"},
 	"nominations-closed":   {"chốt danh sách", "nominations closed"},
 	"nominations-reopened": {"mở lại danh sách", "nominations reopened"},

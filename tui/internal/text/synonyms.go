@@ -33,8 +33,9 @@ var Synonyms = map[lang.Text]lang.Text{
 		"điện thoại, trực tuyến, từ xa, đảng viên dự bị, không biểu quyết, không có quyền biểu quyết, nhóm",
 		"telephone, phone, video, online, remote, associate, non-voting, without a vote, committee",
 	},
-	OtherPersonAdd: {"nhân viên, dự thính, cáo lỗi", "clerk, visitor, observer, apologies"},
-	GroupsName:     {"nhân dân, công chúng, báo chí, nhóm trống", "members of the public, press, visitors, empty, none"},
+	NomineeGroupSet: {"phân nhóm, nhóm xếp loại, thẩm quyền", "groups, grouping, section, heading"},
+	OtherPersonAdd:  {"nhân viên, dự thính, cáo lỗi", "clerk, visitor, observer, apologies"},
+	GroupsName:      {"nhân dân, công chúng, báo chí, nhóm trống", "members of the public, press, visitors, empty, none"},
 	HoldingsName: {
 		"phiếu gửi về, biểu quyết thay, giấy ủy quyền", "postal, mail, absentee, proxies, in writing",
 	},

@@ -340,6 +340,8 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		title := ui.OrZero(before().Title(b.Title))
 		n := ui.OrZero(findOrZero(title.Nominees, func(n *meeting.Nominee) bool { return n.ID == b.Nominee }))
 		return eventDetails{subject: before().NomineeName(&n), extra: func() string { return title.Name }}
+	case meeting.NomineesGrouped:
+		return eventDetails{subject: b.Group.Name, extra: func() string { return d.formatGroupMembers(before(), b) }}
 	case meeting.NominationsClosed:
 		return eventDetails{
 			subject: ui.OrZero(m.Title(b.Title)).Name,

@@ -115,7 +115,8 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		markingAction(c, t),
 		singleQuestionAction(c, t, text.MethodSet, methodQuestion),
 	}
-	return slices.Concat(actions, n.resultActions(c, t), CombinedPaperActions(c), ruleActions, moves)
+	return slices.Concat(actions, n.groupActions(c, t), n.resultActions(c, t), CombinedPaperActions(c), ruleActions,
+		moves)
 }
 
 // removeTitleAction returns the action that removes an election or award with
@@ -358,7 +359,7 @@ func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 	if len(scored) > 0 {
 		columns = append(columns, widget.Column{Width: 20, AlignRight: true, Optional: true})
 	}
-	return widget.NewTable(columns, rows, n.cursor.Index)
+	return widget.NewTable(addGroupColumn(t, columns, rows), rows, n.cursor.Index)
 }
 
 // nomineeDetail returns the detail line for x: other offices that x has won,

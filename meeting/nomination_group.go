@@ -1,0 +1,106 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"thuky/meeting/ballot"
+	"thuky/meeting/name"
+)
+
+// NomineeGroup is a heading under which some of the names on a graded ballot are
+// listed, such as "Managers". A limit on the top level applies to each group
+// separately. The zero value stands for the names that are in no group.
+type NomineeGroup struct {
+	Name     string `json:"name"`
+	Proposes bool   `json:"proposes,omitempty"` // the vote only proposes their levels, which another body decides
+}
+
+// NomineesGrouped sets who is in one group of the nominees for an election or
+// award. They leave any other group, and nominees who are not listed leave this
+// one. A group without nominees ceases to exist.
+//
+// The list of nominees is then reordered: each group stays together, and those in
+// no group come last.
+type NomineesGrouped struct {
+	Title    ID           `json:"title"`
+	Group    NomineeGroup `json:"group"`
+	Nominees []ID         `json:"nominees,omitempty"`
+}
+
+var _ = registerEvent[NomineesGrouped]()
+
+// Kind returns the name and version of the event in the record.
+func (NomineesGrouped) Kind() string { return "nominees-grouped/1" }
+
+func (b NomineesGrouped) check(m *Meeting, _ time.Time) error {
+	t, err := requireByID(m.Titles, b.Title)
+	if err != nil {
+		return err
+	}
+	for _, id := range b.Nominees {
+		if _, err := requireByID(t.Nominees, id); err != nil {
+			return err
+		}
+	}
+	changes := slices.ContainsFunc(t.Nominees, func(n *Nominee) bool { return b.newGroupOf(n) != n.Group })
+	return firstError(
+		m.checkNotVotedOn(t),
+		refuseIf(t.From != "", ErrDrawn, t.Name),
+		checkNotBlank(b.Group.Name),
+		refuseIf(!changes, ErrNoChange),
+	)
+}
+
+// newGroupOf returns the group of the nominee n after the event.
+func (b NomineesGrouped) newGroupOf(n *Nominee) NomineeGroup {
+	switch {
+	case slices.Contains(b.Nominees, n.ID):
+		return b.Group
+	case name.Recorded(n.Group.Name) == name.Recorded(b.Group.Name):
+		return NomineeGroup{}
+	}
+	return n.Group
+}
+
+func (b NomineesGrouped) apply(m *Meeting, _ Event) {
+	t := m.Title(b.Title)
+	position := map[NomineeGroup]int{{}: len(t.Nominees)}
+	for i, n := range t.Nominees {
+		n.Group = b.newGroupOf(n)
+		if _, seen := position[n.Group]; !seen {
+			position[n.Group] = i
+		}
+	}
+	slices.SortStableFunc(t.Nominees, func(x, y *Nominee) int {
+		return cmp.Compare(position[x.Group], position[y.Group])
+	})
+}
+
+// GroupsOf returns the group of each of the given candidates for t. It returns nil
+// if none is in a group, or if the vote on t does not grade its candidates.
+func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
+	inGroup := func(n *Nominee) bool { return n.Group != NomineeGroup{} }
+	if !slices.ContainsFunc(t.Nominees, inGroup) || !t.Rule.Method.Secret() || !ballot.Rates(t.Rule.Rule) {
+		return nil
+	}
+	groups := make([]NomineeGroup, len(candidates))
+	for i, c := range candidates {
+		if n := findByID(t.Nominees, c.ID); n != nil {
+			groups[i] = n.Group
+		}
+	}
+	if !slices.ContainsFunc(groups, func(g NomineeGroup) bool { return g != NomineeGroup{} }) {
+		return nil
+	}
+	return groups
+}
+
+// groupNames returns the name of each group, or nil if there are none.
+func groupNames(groups []NomineeGroup) (names []string) {
+	for _, g := range groups {
+		names = append(names, g.Name)
+	}
+	return names
+}

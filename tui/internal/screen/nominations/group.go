@@ -1,0 +1,91 @@
+package nominations
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// groupActions returns the palette command that puts nominees for t in a group. It
+// returns nil unless t has nominees and its vote grades them.
+func (n *Screen) groupActions(c *ui.Context, t *meeting.Title) []ui.Action {
+	if len(t.Nominees) == 0 || !ballot.Rates(t.Rule.Rule) {
+		return nil
+	}
+	selected := t.Nominees[n.cursor.Index]
+	probe := meeting.NomineesGrouped{
+		Title: t.ID, Group: meeting.NomineeGroup{Name: selected.Group.Name + "?"}, Nominees: []meeting.ID{selected.ID},
+	}
+	return []ui.Action{
+		ui.DialogAction(nil, text.NomineeGroupSet, c.CheckFunc(probe), func() dialog.Dialog {
+			return groupForm(c, t, selected)
+		}),
+	}
+}
+
+// groupForm returns a form that asks for the name of a group, and then who is in
+// it. The form starts with the group of the selected nominee.
+func groupForm(c *ui.Context, t *meeting.Title, selected *meeting.Nominee) dialog.Dialog {
+	decides, proposes := c.T(text.NomineeGroupDecides), c.T(text.NomineeGroupProposes)
+	role := dialog.Field{Label: text.NomineeGroupRole, Choices: []string{decides, proposes}, Value: decides}
+	if selected.Group.Proposes {
+		role.Value = proposes
+	}
+	fields := []dialog.Field{
+		{Label: text.NomineeGroupName, Value: selected.Group.Name, Hint: c.T(text.NomineeGroupHint)}, role,
+	}
+	submit := func(v []string) (request.Request, error) {
+		if v[0] == "" {
+			return nil, &dialog.FieldError{Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
+		}
+		group := meeting.NomineeGroup{Name: v[0], Proposes: v[1] == proposes}
+		return ui.BuildDialog(func() dialog.Dialog { return groupMembersDialog(c, t, group, selected) }), nil
+	}
+	return dialog.NewForm(text.Capitalise(c.T(text.NomineeGroupSet)), fields, c.Explain, submit).AcceptUnchanged(true)
+}
+
+// groupMembersDialog returns a dialog in which the user ticks the nominees in a
+// group. Its present members and the selected nominee are ticked at first.
+func groupMembersDialog(
+	c *ui.Context, t *meeting.Title, group meeting.NomineeGroup, selected *meeting.Nominee,
+) dialog.Dialog {
+	nominees, boxes := slices.Clone(t.Nominees), dialog.Group{Name: text.NomineeGroupNames, Optional: true}
+	for _, x := range nominees {
+		isMember, note := name.Equal(x.Group.Name, group.Name), ""
+		if !isMember && x.Group.Name != "" {
+			note = c.T(text.NomineeGroupCurrent, x.Group.Name)
+		}
+		boxes.Items, boxes.Notes = append(boxes.Items, c.Meeting.NomineeName(x)), append(boxes.Notes, note)
+		boxes.Checked = append(boxes.Checked, isMember || x.ID == selected.ID)
+	}
+	return dialog.NewChecks(group.Name, []dialog.Group{boxes}, func(ticked []dialog.Group) request.Request {
+		b := meeting.NomineesGrouped{Title: t.ID, Group: group}
+		for i, x := range nominees {
+			if ticked[0].Checked[i] {
+				b.Nominees = append(b.Nominees, x.ID)
+			}
+		}
+		return ui.Record{Body: b}
+	})
+}
+
+// addGroupColumn inserts each nominee's group after their name in rows, and returns
+// the columns with one for the groups. It changes nothing if t has no groups.
+func addGroupColumn(t *meeting.Title, columns []widget.Column, rows []widget.Row) []widget.Column {
+	const afterName, share = 2, 3 // the column takes a third of the table
+	inGroup := func(x *meeting.Nominee) bool { return x.Group.Name != "" }
+	if !slices.ContainsFunc(t.Nominees, inGroup) || !ballot.Rates(t.Rule.Rule) {
+		return columns
+	}
+	for i, x := range t.Nominees {
+		rows[i].Cells = slices.Insert(rows[i].Cells, afterName, x.Group.Name)
+	}
+	return slices.Insert(columns, afterName, widget.Column{WidthDivisor: share})
+}

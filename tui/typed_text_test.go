@@ -219,7 +219,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 		listMarker := markers[len(e.text)%len(markers)]
 		s.Paste("First line:\n" + listMarker)
 	}
-	if path.prose || field.Markup || slices.Contains(actionFields, field.Label[lang.English]) { // *a* means italics
+	if path.prose || field.Markup { // *a* means italics
 		e.text = strings.Replace(e.text, "*a* ", "*a ", 1)
 	}
 	if path.column > 0 {
@@ -248,10 +248,6 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	checkDocuments(t, m, path.label, want, random)
 	return true
 }
-
-// actionFields are the one-line fields that complete the sentence of an action,
-// which is read as markup.
-var actionFields = []string{"Due", "Owner", "Assisted by"}
 
 // unrecordedFields are the fields whose text does not belong in the record of
 // the open meeting.

@@ -221,11 +221,13 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, 
 	if w.concise && w.isVietnamese() && !listLetterPattern().MatchString(d.Text) {
 		marker = letterMarker(i, length)
 	}
-	text := w.actionSentence(w.withAddressedDoers(d))
-	if common {
-		text = name.NormalizeText(d.Text)
-	}
-	w.writeMarkedListItem(marker, text, isLast || marker != "")
+	w.writeWithPlainDoers(d, func(d *meeting.Directive) {
+		text := w.actionSentence(d)
+		if common {
+			text = name.NormalizeText(d.Text)
+		}
+		w.writeMarkedListItem(marker, text, isLast || marker != "")
+	})
 	if common && isLast {
 		w.writeParagraph(w.assignmentSentence(w.withAddressedDoers(d), lang.Text{"các nội dung trên", "these actions"}))
 	}

@@ -59,13 +59,15 @@ func Resolution(m *meeting.Meeting) []Document {
 	}
 	for _, d := range m.Directives {
 		if w.isAssignedByCongress(d) && !afterAdoption(d.At) {
-			text := w.actionSentence(w.withAddressedDoers(d))
-			if isMultiline(text) {
-				text = replacePastedBullets(text)
-			} else {
-				text = punctuateTypedSentence(text)
-			}
-			w.writeNumberedDecisionText(nextNumber(), text, isMultiline(text))
+			w.writeWithPlainDoers(d, func(d *meeting.Directive) {
+				text := w.actionSentence(d)
+				if isMultiline(text) {
+					text = replacePastedBullets(text)
+				} else {
+					text = punctuateTypedSentence(text)
+				}
+				w.writeNumberedDecisionText(nextNumber(), text, isMultiline(text))
+			})
 		}
 	}
 	if n == 0 {

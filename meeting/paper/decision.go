@@ -168,7 +168,9 @@ func (w *writer) writeDecision(number string, d *meeting.Decision) {
 		w.writeNumberedDecisionText(number, text+void, false)
 		w.writeParagraph(action)
 	default:
-		w.writeNumberedDecisionText(number, text+void+action, false)
+		w.writeRestoringAsterisks(func() {
+			w.writeNumberedDecisionText(number, text+void+protectAsterisks(action), false)
+		})
 	}
 }
 

@@ -290,3 +290,19 @@ func TestKinds_EnglishGolden(t *testing.T) {
 	}
 	h.replayAsAmerican()
 }
+
+func TestMinutes_ActionDoersKeepAsterisks(t *testing.T) {
+	m := federationInSession(t).at(9, 0, meeting.DirectiveGiven{
+		NewDirective: meeting.NewDirective{ID: "x", Text: "Send *all* of\n- the accounts", Owner: "*a*", Due: "*c*"},
+		With:         "*b*",
+	}).m
+	var got string
+	for _, b := range Minutes(m).Body {
+		if item, ok := b.(Item); ok {
+			got += runsText(item.Runs)
+		}
+	}
+	if want := "*a*, with *b*, to send all of (due: *c*)"; !strings.Contains(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

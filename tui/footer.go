@@ -18,8 +18,9 @@ import (
 // footerLines returns the two rows at the bottom of the screen. The first shows
 // the suggested next step, followed by the latest status message, the screen's
 // introduction or what Ctrl+Z would undo. The second lists the keys. An error
-// that is too long for the first row gets extra lines above it. Any other long
-// message replaces the keys, because its end often matters most.
+// or a lasting notice that is too long for the first row gets extra lines above
+// it. Any other long message replaces the keys until the next key press, because
+// its end often matters most.
 func (a *App) footerLines(c *ui.Context) []string {
 	step, hints := a.footerOffers(c)
 	width := a.W - widget.Width(step) - footerGap
@@ -34,7 +35,7 @@ func (a *App) footerLines(c *ui.Context) []string {
 		}
 	case fits:
 		beside = style.Render(message)
-	case a.status.isError:
+	case a.status.isError, a.status.text == "" && a.hasNotice():
 		above = widget.StyleLines(style, widget.FirstLines(message, a.W-2, a.H/4))
 	default:
 		start, rest := splitMessage(name.Normalize(message), width, a.W-2)
@@ -151,7 +152,7 @@ func (a *App) statusText() (theme.Style, string) {
 		return a.Theme.Bad, "! " + a.status.text
 	case a.status.text != "":
 		return a.Theme.Text, a.status.text
-	case a.opts.Now().Before(a.notice.until):
+	case a.hasNotice():
 		if a.isVisibleToRoom() {
 			return a.Theme.Warn, a.notice.Text
 		}
@@ -162,6 +163,9 @@ func (a *App) statusText() (theme.Style, string) {
 	}
 	return a.Theme.Dim, ""
 }
+
+// hasNotice reports whether a lasting notice is still to be shown.
+func (a *App) hasNotice() bool { return a.opts.Now().Before(a.notice.until) }
 
 // undoHintIn returns the description of what Ctrl+Z would undo, shortened to
 // the given width and to three fifths of the terminal's width. It returns "" if

@@ -27,16 +27,26 @@ func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 	return tea.Batch(a.routeInput(msg), a.autosave())
 }
 
+// reportIgnoredKey tells the user that a key press was ignored because it came
+// too soon after the last one. It says nothing about a key that is held down,
+// and does not replace a message that the last press produced.
+func (a *App) reportIgnoredKey(key string) {
+	if !a.keyboard.held && a.status.text == "" {
+		a.status = statusMessage{text: a.t(text.PressedTooSoon, keyName(key))}
+	}
+}
+
 // routeInput passes a key press or paste to the top dialog or the current
 // screen.
 func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	defer a.recoverInputPanic(msg, a.dialogs.Clone())
 	key, pressed := msg.(tea.KeyPressMsg)
 	top, now := a.dialogs.Top(), a.clock.now()
-	if a.keyboard.filterUnreadWarning(key.String(), top, now) {
+	if a.keyboard.filterUnreadWarning(key.String(), top, now) || a.keyboard.filterHastyStep(key.String(), top, now) {
+		a.reportIgnoredKey(key.String())
 		return nil
 	}
-	if a.keyboard.filterHastyStep(key.String(), top, now) || a.handleStripKey(key.String()) {
+	if a.handleStripKey(key.String()) {
 		return nil
 	}
 	a.intro.visible = false
@@ -44,6 +54,7 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 		a.status = statusMessage{}
 	}
 	if pressed && a.keyboard.filterDialogOpener(key.String(), top, now) {
+		a.reportIgnoredKey(key.String())
 		return nil
 	}
 	if pressed && key.String() == "ctrl+v" {
@@ -127,6 +138,7 @@ func (a *App) runAction(key string, act ui.Action) tea.Cmd {
 		a.status = statusMessage{a.t(text.KeyTurned, a.peers.lastMessage, keyName(key), a.t(act.Name)), true}
 		return nil
 	case a.keyboard.filterDoublePress(act, a.clock.now()):
+		a.reportIgnoredKey(key)
 		return nil
 	}
 	return a.handle(act.Press(key))

@@ -68,7 +68,7 @@ func (w *writer) conciseMotionSentence(r *meeting.Round, outcome string) string 
 	case r.Method == meeting.Consensus:
 		return s.localise(lang.Text{"Hội nghị nhất trí %s.", "The meeting agreed to %s."}, outcome)
 	case r.Consensus != nil:
-		return s.localise(lang.Text{"Hội nghị biểu quyết giơ tay %s.", "The meeting voted by hands to %s."}, outcome)
+		return s.localise(lang.Text{"Hội nghị biểu quyết %s.", "The meeting voted to %s."}, outcome)
 	}
 	method := methodName(r.Method)
 	if r.Method == meeting.ShowOfHands {

@@ -59,7 +59,7 @@ func (w *writer) writeAmendments(amendments []*meeting.Round) {
 					"Lúc %[3]s, Hội nghị %[1]s về đề nghị sửa đổi: %[2]s.", "At %[3]s, %[1]s on an amendment: %[2]s.",
 				},
 				lang.Text{"Hội nghị %s về đề nghị sửa đổi: %s.", "%s on an amendment: %s."},
-			}, a.Opened, methodName(a.Method), lowerFirst(asClause(a.Subject)))
+			}, a.Opened, methodNameOf(a), lowerFirst(asClause(a.Subject)))
 			w.writeVietnameseMotionVote(a, opening+" "+w.moverSentence(a))
 		case !w.usesNarrativeMotions():
 			w.writeEnglishMotionVote(a, "AMENDMENT: "+w.motionAsSentence(a.Subject)+" "+w.moverSentence(a), "")
@@ -90,7 +90,7 @@ func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
 	case r.Method == meeting.Consensus:
 		w.writeParagraphf("%s %s %s", opening, w.attendanceAtVoteSentences(r), w.consensusAnswer(r))
 	case r.Consensus != nil:
-		w.writeParagraphf("%s %s Chủ tọa kết luận theo số giơ tay, không đếm. %s", opening,
+		w.writeParagraphf("%s %s Chủ tọa kết luận, không đếm số. %s", opening,
 			w.attendanceAtVoteSentences(r),
 			w.outcomeUnlessVoid(r))
 	default:
@@ -236,7 +236,7 @@ func (w *writer) questionSentence(r *meeting.Round, question string) string {
 	if r.Method == meeting.Consensus {
 		return w.phraseAt("votes.asked", at, "nội dung", question)
 	}
-	return w.phraseAt("votes.motion", at, "cách biểu quyết", methodName(r.Method), "nội dung", question)
+	return w.phraseAt("votes.motion", at, "cách biểu quyết", methodNameOf(r), "nội dung", question)
 }
 
 // putToVoteAt returns the time at which the motion r was put to the vote: when
@@ -494,7 +494,7 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 	case r.Method == meeting.Consensus:
 		return outcome + "."
 	case r.Consensus != nil:
-		return outcome + " on a show of hands."
+		return outcome + " without a count."
 	case r.Unknown.Present && !casting: // others may have abstained, so give only the figures
 	case n.Passes && n.Disagree+n.None+n.Recused+n.Uncounted == 0 && n.Computed == tally.None:
 		return w.localise(lang.Same("%s unanimously (%d vote(s))."), outcome, n.Agree)

@@ -14,7 +14,7 @@ import (
 // the head, round 2).
 func (w *writer) voteName(r *meeting.Round) string {
 	if r.Title == "" {
-		return w.localise(methodName(r.Method)) + ": " + asClause(r.Subject)
+		return w.localise(methodNameOf(r)) + ": " + asClause(r.Subject)
 	}
 	s := w.localise(lang.Text{"%[1]s %[2]s", "%[2]s, %[1]s"}, methodName(r.Method), w.votePurpose(r))
 	if r.Number > 1 {

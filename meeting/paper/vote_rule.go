@@ -207,6 +207,15 @@ func formatPercent(l lang.Lang, n tally.NameResult) string {
 	return localiseDecimal(l, string(n.Percent)) + "%"
 }
 
+// methodNameOf returns the name of the method of the vote r. A show of hands is the
+// default for a motion, so it is named only if somebody counted hands.
+func methodNameOf(r *meeting.Round) lang.Text {
+	if r.Method == meeting.ShowOfHands && r.Consensus != nil {
+		return lang.Text{"biểu quyết", "vote"}
+	}
+	return methodName(r.Method)
+}
+
 // methodName returns the name of the voting method m.
 func methodName(m meeting.Method) lang.Text {
 	switch {

@@ -32,6 +32,7 @@ type Confirm struct {
 	forwardKeys    bool // see ForwardOtherKeys
 	nextKeyPressed bool // the next-step key was pressed while the dialog was open
 	strayKey       bool // an unrelated key was pressed, so the next Enter is probably unrelated too
+	tooSoon        bool // the last Enter was ignored because of GracePeriod
 }
 
 // NewConfirm returns a dialog that shows the given lines and asks for
@@ -60,7 +61,7 @@ func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 		if !c.strayKey && c.now().Sub(c.graceStart) >= GracePeriod {
 			return true, c.onYes
 		}
-		c.strayKey, c.graceStart = false, c.now()
+		c.tooSoon, c.strayKey, c.graceStart = !c.strayKey, false, c.now()
 	default:
 		if c.onDigit != nil && len(key.Text) == 1 && unicode.IsDigit(key.Code) {
 			return true, c.onDigit(key)
@@ -134,11 +135,13 @@ func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
 }
 
 // reminder returns a line that tells the user how to confirm. It returns ""
-// unless they have pressed a key that does not answer the question.
+// unless they have pressed a key that did not answer the question.
 func (c *Confirm) reminder(f widget.Frame) string {
 	switch {
 	case c.strayKey:
 		return f.T(text.ConfirmAstray)
+	case c.tooSoon:
+		return f.T(text.PressedTooSoon, "Enter")
 	case c.nextKeyPressed:
 		return f.T(text.ConfirmLed)
 	}

@@ -2,6 +2,7 @@ package editor
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -43,6 +44,33 @@ func (b *Buffer) EntryLines() []string {
 func (b *Buffer) SetEntryLines(lines []string) {
 	if e := b.current().entry; e.origin != generated {
 		b.replaceEntry(rowsOf(e, lines))
+	}
+}
+
+// paragraphRow returns the index of the cursor's row, or of the row above if the
+// cursor is on the blank line or empty list item that Enter has just added.
+func (b *Buffer) paragraphRow() int {
+	at, r := b.cursor.row, b.current()
+	isNew := r.origin == typed && strings.TrimSpace(r.text) == string(r.marker)
+	if isNew && at > 0 && b.rows[at-1].joins(b.rows[at]) {
+		return at - 1
+	}
+	return at
+}
+
+// TypedParagraph returns the paragraph that has the cursor, or the one above if
+// the cursor's is blank. It returns "" unless the secretary typed that paragraph.
+func (b *Buffer) TypedParagraph() string {
+	if r := b.rows[b.paragraphRow()]; r.origin == typed {
+		return strings.TrimSpace(r.text)
+	}
+	return ""
+}
+
+// DeleteTypedParagraph deletes the text that [Buffer.TypedParagraph] returns.
+func (b *Buffer) DeleteTypedParagraph() {
+	if at := b.paragraphRow(); b.rows[at].origin == typed {
+		b.replaceRows(at, b.cursor.row+1, []row{{entry: b.rows[at].entry}})
 	}
 }
 

@@ -101,9 +101,9 @@ func TestHands_VisibleMajorityWithoutCount(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "ctrl+s")
 	s.CountHands("+")
 	s.WantText(text.MotionCarried)
-	s.WantMinutes("Chủ tọa kết luận theo số giơ tay, không đếm. Hội nghị thông qua.")
+	s.WantMinutes("Chủ tọa kết luận, không đếm số. Hội nghị thông qua.")
 	s.Press("f3")
-	s.Want("không đếm, đa số giơ tay đồng ý: Đổi tên Cụm")
+	s.Want("không đếm, đa số đồng ý: Đổi tên Cụm")
 }
 
 // In a council, absent members vote in writing, so there can be more votes than

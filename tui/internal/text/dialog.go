@@ -44,10 +44,11 @@ var (
 		"Chương trình có lỗi nên không hiện được màn hình này (%v). Những gì đã ghi vẫn còn. Nhấn Esc hoặc Tab để sang chỗ khác.",
 		"This screen cannot be shown because of an internal error (%v). Your record is safe. Press Esc or Tab to leave it.",
 	}
-	OfferKey      = lang.Text{"  (phím → để nhận)", "  (press → to accept)"}
-	ConfirmLed    = lang.Text{"Nhấn Enter để xác nhận", "Press Enter to confirm"}
-	ConfirmKey    = lang.Text{"Enter: %s", "Enter: %s"}
-	ConfirmAstray = lang.Text{
+	OfferKey       = lang.Text{"  (phím → để nhận)", "  (press → to accept)"}
+	ConfirmLed     = lang.Text{"Nhấn Enter để xác nhận", "Press Enter to confirm"}
+	ConfirmKey     = lang.Text{"Enter: %s", "Enter: %s"}
+	PressedTooSoon = lang.Text{"Nhấn quá nhanh. Hãy nhấn lại %s.", "Too quick. Press %s again."}
+	ConfirmAstray  = lang.Text{
 		"Phím ấy không có tác dụng ở đây. Nhấn Enter hai lần để xác nhận.",
 		"That key does nothing here. Press Enter twice to confirm.",
 	}

@@ -180,3 +180,9 @@ var (
 		"%s Nhấn Esc lần nữa nếu muốn bỏ phần vừa sửa.", "%s To discard your changes, press Esc again.",
 	}
 )
+
+// Texts for turning a typed paragraph into a decision.
+var (
+	ResolutionMake = lang.Text{"ghi đoạn này thành quyết định", "make this a resolution"}
+	ResolutionMade = lang.Text{"Đã ghi vào màn hình 6.", "Now listed on screen 6."}
+)

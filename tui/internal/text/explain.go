@@ -71,6 +71,7 @@ var (
 	ErrHeadingFixed     = errors.New("a heading cannot be moved")
 	ErrNoSelection      = errors.New("no text is selected")
 	ErrNothingToJoin    = errors.New("no lines to join")
+	ErrNoParagraph      = errors.New("no typed paragraph at the cursor")
 	ErrNotReplaced      = errors.New("the text is in an open vote")
 	ErrMinutesSigned    = errors.New("the minutes are signed")
 	ErrDraftMismatch    = errors.New("the draft belongs to another record")
@@ -114,6 +115,10 @@ var errorSentences = map[error]lang.Text{
 	},
 	ErrNothingToJoin: {
 		"Hãy dán hoặc chọn vài dòng của cùng một đoạn trước.", "First paste or select several lines of one text.",
+	},
+	ErrNoParagraph: {
+		"Hãy đặt con trỏ vào một đoạn đã gõ dưới một mục của nghị trình.",
+		"First put the cursor in a paragraph that you typed under an agenda item.",
 	},
 	ErrNotReplaced: {
 		"Chưa thay: chỗ này thuộc một lần biểu quyết chưa có kết quả.",

@@ -87,8 +87,8 @@ var Answers = map[tally.Mark]lang.Text{
 // MostHands holds the wording for a show of hands that the chair judged without
 // counting. The key is whether the motion was carried.
 var MostHands = map[bool]lang.Text{
-	true:  {"đa số giơ tay đồng ý", "most hands in favour"},
-	false: {"đa số giơ tay không đồng ý", "most hands against"},
+	true:  {"đa số đồng ý", "most in favour"},
+	false: {"đa số không đồng ý", "most against"},
 }
 
 // Stages names the stages of scoring: a member's own scores and the verified

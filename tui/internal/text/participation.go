@@ -45,6 +45,10 @@ var (
 		"Không có danh sách thì để trống: lúc họp chỉ cần đếm số người dự.",
 		"If you have no list, leave it empty: a head count will do.",
 	}
+	TotalMembersTip = lang.Text{
+		"Danh sách chỉ có người đến dự? Nhấn Ctrl+K để ghi tổng số.",
+		"Listed only those who came? Press Ctrl+K to give the total number of members.",
+	}
 	CountPresentLabel = lang.Text{"Số có mặt", "Number present"}
 	CountPresentHint  = lang.Text{
 		"Chỉ tính người có quyền biểu quyết. Không đếm thì để trống.",

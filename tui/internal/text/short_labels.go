@@ -95,6 +95,8 @@ var ShortLabels = map[lang.Text]lang.Text{
 	SpeechBegin:        {"mời nói", "give floor"},
 	SpeechResume:       {"chạy tiếp", "resume"},
 	RoundOpen:          {"mở bỏ phiếu", "open vote"},
+	ResolutionMake:     {"là quyết định", "make resolution"},
+	HeadCountName:      {"đếm số", "head count"},
 	EditorStop:         {"xong", "done"},
 	EntryMenu:          {"sửa lời", "reword"},
 	IncludeFile:        {"chèn tệp", "include"},

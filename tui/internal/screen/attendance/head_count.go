@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"slices"
 	"strconv"
 
 	"thuky/meeting"
@@ -69,6 +70,26 @@ func optionalNumberQuestion(
 		}
 		return err
 	})
+}
+
+// headCountAction returns the action that opens [HeadCountForm]. Without keys,
+// it is only in the palette.
+func headCountAction(c *ui.Context, keys ...string) ui.Action {
+	isOpen := c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
+	return ui.DialogAction(keys, text.HeadCountName, isOpen, func() dialog.Dialog { return HeadCountForm(c) })
+}
+
+// totalMembersTip says how to give the total membership. It is empty unless
+// everyone on a list of persons is present, because the list may then name only
+// those who came.
+func totalMembersTip(c *ui.Context) widget.Passage {
+	m := c.Meeting
+	isAway := func(u *meeting.Unit) bool { return u.Status != meeting.Present }
+	mayBePartial := c.Form.Persons && len(m.HeadCounts) == 0 && !slices.ContainsFunc(m.Units, isAway)
+	if !mayBePartial || c.Form.Concludes() || headCountAction(c).Err() != nil {
+		return widget.Passage{}
+	}
+	return widget.NewPassage(widget.Faint.Span(c.T(text.TotalMembersTip)))
 }
 
 // headCountActions returns the action that changes the head count with Enter,

@@ -51,7 +51,7 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	u := c.Meeting.Units[a.members.Index]
 	contact := widget.NewPassage(widget.Plain.Span(ui.JoinParts(attendeeLabel(c, u), people.PhoneLabel(c, u))))
 	p.RowName, p.DetailHeight = u.Label(), 1
-	p.Detail = []widget.Passage{contact, unmarkedMembersPassage(c), quorumScript(c)}
+	p.Detail = []widget.Passage{contact, unmarkedMembersPassage(c), quorumScript(c), totalMembersTip(c)}
 	return p
 }
 

@@ -25,7 +25,7 @@ func PaletteActions(c *ui.Context) []ui.Action {
 		InterestAction(c),
 		ui.DialogAction(nil, text.OtherPersonAdd, isOpen, func() dialog.Dialog { return otherPersonForm(c) }),
 		ui.DialogAction(nil, text.GroupsName, isOpen, func() dialog.Dialog { return groupsForm(c) }),
-		ui.DialogAction(nil, text.HeadCountName, isOpen, func() dialog.Dialog { return HeadCountForm(c) }),
+		headCountAction(c),
 		ui.DialogAction(nil, text.HoldingsName, isOpen, func() dialog.Dialog { return holdingsDialog(c) }),
 		ui.DialogAction(nil, text.QuorumBasisName, isOpen, func() dialog.Dialog { return quorumBasisPicker(c) }),
 	}

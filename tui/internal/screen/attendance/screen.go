@@ -81,7 +81,8 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	typeList := ui.DialogAction(nil, text.MembersList, canAdd, func() dialog.Dialog { return MemberListForm(c) })
 	find := ui.LetterAction(text.FindName, func() *dialog.Pick { return a.findMemberPicker(c) })
 	if len(c.Meeting.Units) == 0 {
-		return slices.Concat(headCountActions(c), []ui.Action{add, importFile, typeList, find}, moves)
+		return slices.Concat(headCountActions(c),
+			[]ui.Action{add, importFile, typeList, find, headCountAction(c, "ctrl+k")}, moves)
 	}
 	find.HideFromHelp = false // it is the quickest way through a roll call
 
@@ -106,6 +107,7 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 		a.replaceOfficerActions(c, u),
 		vote.LatePaperActions(c, c.Meeting.OpenRounds()...),
 		[]ui.Action{markRest, add, find, edit, importFile, typeList, removeMemberAction(c, u).OnRow(u.Name)},
+		[]ui.Action{headCountAction(c, "ctrl+k")},
 		moves,
 	)
 }

@@ -109,7 +109,12 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	} else {
 		actions = slices.Concat(actions, bulk, titleActions)
 	}
-	actions = append(actions, n.applyProfileAction(c, t), n.saveProfileAction(c, t), removeTitleAction(c, t))
+	actions = append(actions, n.applyProfileAction(c, t), n.saveProfileAction(c, t), RemoveTitleAction(c, t))
+	if len(t.Nominees) == 0 { // otherwise Del removes a nomination
+		remove := RemoveTitleAction(c, t, "delete").OnRow(t.Name)
+		remove.Rare = true
+		actions = append(actions, remove)
+	}
 	ruleActions := []ui.Action{
 		singleQuestionAction(c, t, text.NobodySet, noneOfTheseQuestion),
 		markingAction(c, t),
@@ -119,15 +124,15 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		moves)
 }
 
-// removeTitleAction returns the action that removes an election or award with
-// its nominations. It has no key, and asks first.
-func removeTitleAction(c *ui.Context, t *meeting.Title) ui.Action {
+// RemoveTitleAction returns the action that removes an election or award with
+// its nominations. It asks first. Without keys, it is only in the palette.
+func RemoveTitleAction(c *ui.Context, t *meeting.Title, keys ...string) ui.Action {
 	removed := meeting.TitleRemoved{Title: t.ID}
 	var losses []string
 	if len(t.Nominees) > 0 {
 		losses = []string{c.T(text.TitleRemoveLoss, len(t.Nominees))}
 	}
-	return ui.DialogAction(nil, text.TitleRemove, c.CheckFunc(removed), func() dialog.Dialog {
+	return ui.DialogAction(keys, text.TitleRemove, c.CheckFunc(removed), func() dialog.Dialog {
 		return dialog.NewConfirm(c.Clock, c.T(text.TitleRemoveAsk, t.Name), losses, c.T(text.RemoveYes),
 			ui.Record{Body: removed})
 	})

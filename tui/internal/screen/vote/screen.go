@@ -375,8 +375,9 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 	begin := ui.DialogAction([]string{"enter"}, name, c.CheckFunc(body), func() dialog.Dialog {
 		return OpenRoundForm(c, item.title, body, true)
 	}).AsStep(meeting.Due{Duty: meeting.OpenVote, Title: item.title})
+	remove := nominations.RemoveTitleAction(c, item.title, "delete").OnRow(item.title.Name)
 	return slices.Concat([]ui.Action{begin}, UnopposedActions(c, item.title),
-		[]ui.Action{motion, nominations.StateWinnersAction(c, item.title)}, moves)
+		[]ui.Action{motion, nominations.StateWinnersAction(c, item.title), remove}, moves)
 }
 
 // voidAction returns the action that cancels the vote r or voids its declared

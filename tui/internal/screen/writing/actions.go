@@ -56,7 +56,7 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 		join.DisabledReason = ui.FixedReason(text.ErrNothingToJoin)
 	}
 	return slices.Concat([]ui.Action{
-		stop, vote.MotionAction(c), e.entryMenuAction(c), e.assignWorkAction(c),
+		stop, e.resolutionAction(c), vote.MotionAction(c), e.entryMenuAction(c), e.assignWorkAction(c),
 		{Keys: []string{"ctrl+o"}, Name: text.IncludeFile, Do: func() request.Request { return e.chooseFile(c) }},
 	}, e.bufferActions(c), []ui.Action{
 		e.moveAction(c, "ctrl+up", text.EditorMoveUp, -1), e.moveAction(c, "ctrl+down", text.EditorMoveDown, 1),
@@ -74,15 +74,18 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 // another agenda item is running.
 func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 	section := e.buffer.CursorEntry().Section
-	follow := func(key meeting.EntryKey) request.Request {
-		return ui.WithContext(func(c *ui.Context) request.Request {
-			e.load(c)
-			e.buffer.GoBelowEntry(key)
-			return nil
-		})
-	}
 	return ui.DialogAction([]string{"ctrl+d"}, text.ActionAdd, nil,
-		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, section, follow) })
+		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, section, e.goBelow) })
+}
+
+// goBelow returns a request that moves the cursor below the newly recorded entry
+// with the given key.
+func (e *Editor) goBelow(key meeting.EntryKey) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		e.load(c)
+		e.buffer.GoBelowEntry(key)
+		return nil
+	})
 }
 
 // call adapts a function without a result for use as [ui.Action.Do].

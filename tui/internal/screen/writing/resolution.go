@@ -1,0 +1,38 @@
+package writing
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// resolutionPattern matches the start of a paragraph that reads like a decision
+// of the meeting, such as "It was agreed that".
+var resolutionPattern = lazy.Regexp(`^(?i:\**(?:it was |the \pL+ )?(?:agreed|resolved|decided)\b|` +
+	`(?:hội nghị |cuộc họp |hội đồng )?(?:thống nhất|nhất trí|quyết nghị))`)
+
+// resolutionAction returns the command that turns a typed paragraph into a
+// decision with the same words. The footer offers it only if the paragraph reads
+// like a decision.
+func (e *Editor) resolutionAction(c *ui.Context) ui.Action {
+	_, words := markup.CutMarker(e.buffer.TypedParagraph())
+	section := e.buffer.CursorEntry().Section
+	act := ui.Action{Keys: []string{"ctrl+k"}, Name: text.ResolutionMake, Rare: !resolutionPattern().MatchString(words)}
+	act.DisabledReason = c.CheckFunc(meeting.DecisionMade{ID: "probe", Text: words})
+	if words == "" || (section.Item() == "" && section != meeting.OtherSection) {
+		act.DisabledReason = ui.FixedReason(text.ErrNoParagraph)
+	}
+	record := ui.WithContext(func(c *ui.Context) request.Request {
+		decision := meeting.DecisionMade{ID: c.NewID(), Text: words}
+		then := request.Batch{e.goBelow(meeting.DecisionKey(decision.ID)), ui.Notify{Text: c.T(text.ResolutionMade)}}
+		return decisions.RecordInSection(c, decision, section, then)
+	})
+	act.Do = func() request.Request {
+		return request.Batch{request.Call(e.buffer.DeleteTypedParagraph), e.saveLater(record)}
+	}
+	return act
+}

@@ -14,7 +14,7 @@ import (
 func longRecord(b *testing.B, events int) *harness {
 	b.Helper()
 	r := newHarnessAt(b, "opened")
-	r.do(PapersIssued{"r1", 1_000_000})
+	r.do(PapersIssued{Round: "r1", Issued: 1_000_000})
 	for len(r.events) < events {
 		paper := PaperSealed{Round: "r1", Marks: tally.Marks{tally.Agree, tally.Disagree, tally.None, tally.Agree}}
 		e := r.forge(paper, r.now)

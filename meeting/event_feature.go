@@ -18,14 +18,15 @@ type feature string
 
 // The features other than types of agenda item and ballot paper.
 const (
-	weightedFeature feature = "weighted" // votes are counted instead of people or ballot papers
-	numberedFeature feature = "numbered" // a mark is a level or rank
-	detailedFeature feature = "detailed" // totals or a verdict have figures of their ballot type
+	weightedFeature  feature = "weighted"  // votes are counted instead of people or ballot papers
+	numberedFeature  feature = "numbered"  // a mark is a level or rank
+	questionsFeature feature = "questions" // several motions share a ballot paper
+	detailedFeature  feature = "detailed"  // totals or a verdict have figures of their ballot type
 )
 
 // isKnown reports whether this version of the program supports f.
 func (f feature) isKnown() bool {
-	if slices.Contains([]feature{weightedFeature, numberedFeature, detailedFeature}, f) {
+	if slices.Contains([]feature{weightedFeature, numberedFeature, questionsFeature, detailedFeature}, f) {
 		return true
 	}
 	return Part(f).info().addedLater || ballot.Named(tally.PaperType(f)) != nil

@@ -1,6 +1,10 @@
 package meeting
 
-import "time"
+import (
+	"time"
+
+	"thuky/meeting/tally"
+)
 
 // InterestDeclared records that a member has a conflict of interest in an
 // agenda item and takes no part in it. During that item they are left out of
@@ -91,10 +95,11 @@ func (r *Round) withdrawBallotPaper(m *Meeting, unit ID) {
 	hadPaper := r.ballotPaperHolders(m)[unit] && *r.Issued >= r.Voters()
 	delete(voters, unit)
 	r.Interested = append(r.Interested, unit)
-	r.setVoters(m, voters)
+	var papers tally.Papers
 	if hadPaper {
-		r.Issued = new(*r.Issued - 1)
+		papers = -1
 	}
+	r.changeVoters(m, voters, papers)
 }
 
 // Ahead reports whether a vote can still be held under the agenda item. That is

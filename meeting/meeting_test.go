@@ -70,7 +70,7 @@ func TestCount_RequiresPapersIssued(t *testing.T) {
 	if _, err := r.m.Declare(r.m.Round("r1"), ""); !errors.Is(err, ErrIssuedFirst) {
 		t.Errorf("%v", err)
 	}
-	r.do(PapersIssued{"r1", 4})
+	r.do(PapersIssued{Round: "r1", Issued: 4})
 	if v, err := r.m.Round("r1").Count(); err != nil || v.Status != tally.Short || v.Returned != 0 {
 		t.Errorf("an empty pile: %+v, %v", v, err)
 	}
@@ -109,7 +109,7 @@ func newSixMemberMeeting(t testingT) *harness {
 // paper, and a roll call with a recusal.
 func TestMeeting_FullCountScenario(t *testing.T) {
 	r := newSixMemberMeeting(t)
-	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{"r1", 6})
+	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 6})
 	r.enterPapers("r1", "110 11. 1..")
 	r.undo() // the third was misread
 	r.enterPapers("r1", "11. 110 11. 111")
@@ -136,7 +136,7 @@ func TestMeeting_FullCountScenario(t *testing.T) {
 		t.Errorf("%+v", v)
 	}
 
-	r.do(RoundOpened{ID: "r2", Title: "flag", Written: 1}, PapersIssued{"r2", 6})
+	r.do(RoundOpened{ID: "r2", Title: "flag", Written: 1}, PapersIssued{Round: "r2", Issued: 6})
 	r.enterPapers("r2", ".1 01 .1 .1 01 ..")
 	v = r.declare("r2")
 	decided := v.Status == tally.Decided && slices.Equal(v.Elected, []string{"Vụ Tổ chức cán bộ"})

@@ -120,7 +120,7 @@ func TestInterestDeclared_WithCombinedBallotPaper(t *testing.T) {
 	openCombinedPaper(r)
 	r.do(InterestDeclared{Unit: "u2", Item: "i1"}, UnitsMarked{[]ID{"u5"}, Present})
 	for range 3 {
-		r.do(PaperSealed{"r1", marksFromLetters("ada"), ""})
+		r.do(PaperSealed{Round: "r1", Marks: marksFromLetters("ada")})
 	}
 	r.declare("r1")
 	// All votes on one paper have the same members.
@@ -136,12 +136,13 @@ func TestInterestDeclared_WithCombinedBallotPaper(t *testing.T) {
 func TestInterestDeclared_WithWrittenVote(t *testing.T) {
 	r := newRunningMeeting(t, keepSetup)
 	r.do(Nominated{"flag", NewNominee{ID: "x1", Unit: "u1"}}, NominationsClosed{"flag"})
-	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{"r1", 5}, UnitsMarked{[]ID{"u5"}, Present})
+	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 5},
+		UnitsMarked{[]ID{"u5"}, Present})
 	r.do(InterestDeclared{Unit: "u5", Item: "i2"})
 	if x := r.m.Round("r1"); *x.Issued != 4 || x.Voters() != 4 {
 		t.Errorf("%d papers are out for %d voters", *x.Issued, x.Voters())
 	}
 	r.undo()
-	r.do(PaperSealed{"r1", marksFromLetters("a"), ""})
+	r.do(PaperSealed{Round: "r1", Marks: marksFromLetters("a")})
 	r.wantRefusal(InterestDeclared{Unit: "u5", Item: "i2"}, ErrHasVoted)
 }

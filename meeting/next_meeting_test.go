@@ -458,7 +458,7 @@ func boardAfterElections(t testingT, votes ...string) *Meeting {
 			totals.Names = append(totals.Names, tally.Votes{Agree: agree, None: 4 - agree})
 		}
 		// A meeting of persons needs no tellers.
-		r.do(NominationsClosed{title}, RoundOpened{ID: round, Title: title}, PapersIssued{round, 4},
+		r.do(NominationsClosed{title}, RoundOpened{ID: round, Title: title}, PapersIssued{Round: round, Issued: 4},
 			TotalsEntered{round, totals})
 		r.declare(round)
 	}

@@ -544,8 +544,8 @@ var voteRefusals = []refusalCase{
 		return RoundOpened{ID: "r9", Title: "flag"}
 	}, ErrSameName},
 
-	{"fewer than no papers", "opened", func(*harness) Body { return PapersIssued{"r1", -1} }, ErrRange},
-	{"as many papers as before", "issued", func(*harness) Body { return PapersIssued{"r1", 4} }, ErrNoChange},
+	{"fewer than no papers", "opened", func(*harness) Body { return PapersIssued{Round: "r1", Issued: -1} }, ErrRange},
+	{"as many papers as before", "issued", func(*harness) Body { return PapersIssued{Round: "r1", Issued: 4} }, ErrNoChange},
 	{"a paper of another ballot", "issued", func(r *harness) Body {
 		return PaperSealed{Round: "r1", Marks: parseMarks(r.t, "1..")}
 	}, ErrRange},
@@ -669,7 +669,7 @@ var countRefusals = []refusalCase{
 		return TotalsEntered{"r1", handTotals(4, 0)}
 	}, ErrWrongMethod},
 	{"to ask the hall in a roll call", "called", func(*harness) Body { return ConsensusAsked{"r1", true} }, ErrWrongMethod},
-	{"papers in a roll call", "called", func(*harness) Body { return PapersIssued{"r1", 4} }, ErrWrongMethod},
+	{"papers in a roll call", "called", func(*harness) Body { return PapersIssued{Round: "r1", Issued: 4} }, ErrWrongMethod},
 }
 
 // settleWith returns a builder of a RoundSettled that has an ID, a reason and

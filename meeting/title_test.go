@@ -28,7 +28,7 @@ func TestDrawnNominees_AreSourceWinners(t *testing.T) {
 
 	// The open seat is voted on after all. Its winner becomes a candidate too,
 	// so the second award must wait and its list reopens.
-	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{"r2", 4})
+	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 	r.wantRefusal(RoundOpened{ID: "r3", Title: "state"}, ErrSourcePending)
 	r.enterPapers("r2", "1.. 1.. 1.. 1..")
 	r.declare("r2")
@@ -46,8 +46,8 @@ func TestDrawnNominees_AreSourceWinners(t *testing.T) {
 
 func TestDrawnNominees_IgnoreLaterWinnersOnceFrozen(t *testing.T) {
 	r := newHarnessAt(t, "short")
-	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"}, PapersIssued{"r2", 4})
-	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{"r3", 4})
+	r.do(NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"}, PapersIssued{Round: "r2", Issued: 4})
+	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{Round: "r3", Issued: 4})
 	r.enterPapers("r3", "1.. 1.. 1.. 1..")
 	r.declare("r3")
 	if got := r.m.Title("state"); len(got.Nominees) != 1 || !got.Closed {

@@ -79,7 +79,11 @@ func (r *Round) withSettledTie(v tally.Verdict) tally.Verdict {
 
 // ForCounting returns the ballot paper in the form that a [ballot.Type] reads.
 func (p Paper) ForCounting() tally.Paper {
-	return tally.Paper{Serial: strconv.Itoa(p.Number), Invalid: p.Spoiled, Marks: p.Marks}
+	serial := strconv.Itoa(p.Number)
+	if p.Card != 0 { // the count then reports a card that is in it twice
+		serial = "#" + strconv.Itoa(int(p.Card))
+	}
+	return tally.Paper{Serial: serial, Invalid: p.Spoiled, Marks: p.Marks, Votes: p.Votes, Amounts: p.Amounts}
 }
 
 // Whole returns a copy of the ballot paper with its implied marks filled in. For

@@ -27,7 +27,7 @@ func drawPile(t *rapid.T, least int) []Paper {
 func (r *harness) enterPile(pile []Paper) {
 	r.t.Helper()
 	for _, p := range pile {
-		r.do(PaperSealed{"r1", p.Marks, p.Spoiled})
+		r.do(PaperSealed{Round: "r1", Marks: p.Marks, Spoiled: p.Spoiled})
 	}
 }
 
@@ -55,10 +55,10 @@ func TestCount_UnaffectedByUndoAndCorrections(t *testing.T) {
 		pile, wrong := drawPile(t, 1), drawPile(t, 6)
 		r := newHarnessAt(t, "issued")
 		for i, p := range pile {
-			right := PaperSealed{"r1", p.Marks, p.Spoiled}
+			right := PaperSealed{Round: "r1", Marks: p.Marks, Spoiled: p.Spoiled}
 			switch rapid.IntRange(0, 4).Draw(t, "how") {
 			case 0: // entered wrongly, undone, and entered correctly
-				r.do(PaperSealed{"r1", wrong[i].Marks, wrong[i].Spoiled})
+				r.do(PaperSealed{Round: "r1", Marks: wrong[i].Marks, Spoiled: wrong[i].Spoiled})
 				r.undo()
 				r.do(right)
 			case 1: // entered correctly, undone and redone
@@ -66,8 +66,8 @@ func TestCount_UnaffectedByUndoAndCorrections(t *testing.T) {
 				r.undo()
 				r.redo()
 			case 2: // entered wrongly, then corrected
-				r.do(PaperSealed{"r1", wrong[i].Marks, wrong[i].Spoiled})
-				mended := PaperMended{"r1", i + 1, p.Marks, p.Spoiled, "đọc nhầm"}
+				r.do(PaperSealed{Round: "r1", Marks: wrong[i].Marks, Spoiled: wrong[i].Spoiled})
+				mended := PaperMended{Round: "r1", Paper: i + 1, Marks: p.Marks, Spoiled: p.Spoiled, Reason: "đọc nhầm"}
 				if r.m.Check(mended, r.now) == nil {
 					r.do(mended)
 				}

@@ -23,7 +23,7 @@ func (r *harness) holdElection(seats int, line Nobody, papers string) *Title {
 }
 
 func (r *harness) holdRound(id ID, papers string) {
-	r.do(RoundOpened{ID: id, Title: "office"}, PapersIssued{id, 4})
+	r.do(RoundOpened{ID: id, Title: "office"}, PapersIssued{Round: id, Issued: 4})
 	r.enterPapers(id, papers)
 	r.declare(id)
 }
@@ -120,7 +120,8 @@ func TestNobody_IsSeparateOnCombinedPaper(t *testing.T) {
 		r.do(TitleAdded{NewTitle{ID: id, Name: "Chức " + string(id), Rule: rule, Office: DeputyOffice, Shared: true}},
 			Nominated{id, NewNominee{ID: id + "1", Unit: "u1"}}, NominationsClosed{id})
 	}
-	r.do(RoundOpened{ID: "ra", Title: "a", With: []RoundOpened{{ID: "rb", Title: "b"}}}, PapersIssued{"ra", 4})
+	r.do(RoundOpened{ID: "ra", Title: "a", With: []RoundOpened{{ID: "rb", Title: "b"}}},
+		PapersIssued{Round: "ra", Issued: 4})
 	r.enterPapers("ra", ".11. .11. .11. 1..1")
 	r.declare("ra")
 	r.declare("rb")

@@ -94,7 +94,7 @@ type RoundOpened struct {
 	Motion
 	Candidates []Candidate `json:"candidates,omitempty"` // in ballot paper order; empty for a motion
 
-	With     []RoundOpened `json:"with,omitempty"`     // other elections on the same ballot paper, sharing Written
+	With     []RoundOpened `json:"with,omitempty"`     // other votes on the same ballot paper, sharing Written
 	Together []ID          `json:"together,omitempty"` // submitted motions that this one vote decides; see Put
 }
 
@@ -126,7 +126,7 @@ func (b RoundOpened) Kind() string {
 	for _, part := range b.With {
 		features = append(features, ruleFeatures(part.Rule)...)
 	}
-	return kindWith(kind, features)
+	return kindWith(kind, features, questionsFeature.usedIf(b.opensQuestions()))
 }
 
 // needsVersion6 reports whether b uses a field that was added in version 6 of

@@ -63,7 +63,8 @@ func (m *Meeting) Waiting(it *Item) []*Submission {
 // different motion under each item.
 func (m *Meeting) wasPutSinceItemBegan(it *Item, words string) bool {
 	return len(it.Spans) > 0 && slices.ContainsFunc(m.Rounds, func(r *Round) bool {
-		return r.Title == "" && (r.Item == it.ID || r.Opened.After(it.Spans[0].From)) && name.Equal(r.AsMoved, words)
+		isLater := r.Item == it.ID || r.Opened.After(it.Spans[0].From)
+		return r.Title == "" && isLater && !r.IsCancelledQuestion() && name.Equal(r.AsMoved, words)
 	})
 }
 
@@ -199,6 +200,7 @@ func (b MotionDivided) check(m *Meeting, at time.Time) error {
 	}
 	return firstError(
 		refuseIf(r.Title != "" || r.Amends != "", ErrWrongMethod),
+		refuseIf(r.IsQuestion(), ErrOnPrintedPaper),
 		refuseIf(r.Counted(), ErrVotedOn, r.Subject),
 		refuseIf(len(b.Clauses) == 0 && findByID(r.Together, b.Out) == nil, ErrUndivided),
 		checkMovers(b.By, ""),
@@ -241,7 +243,8 @@ func (r *Round) Lines() (lead string, parts []string) {
 	for _, s := range r.Together {
 		parts = append(parts, "- "+s.Question)
 	}
-	if r.Title != "" || r.Amends != "" || len(parts) > 0 {
+	isMotion := r.Title == "" && r.Amends == "" && r.parts == nil
+	if !isMotion || len(parts) > 0 {
 		return "", parts
 	}
 	return Clauses(r.Subject)

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -65,15 +66,26 @@ func (r *Round) Differences() []Difference {
 }
 
 // haveSameMarksAndValidity reports whether two entries of a ballot paper have the same marks
-// and the same reason for rejection, if any.
+// and votes, and the same reason for rejection, if any.
 func haveSameMarksAndValidity(a, b Paper) bool {
-	return slices.Equal(a.Marks, b.Marks) && name.Recorded(a.Spoiled) == name.Recorded(b.Spoiled)
+	sameContent := slices.Equal(a.Marks, b.Marks) && a.Equal(b.PaperVotes)
+	return sameContent && name.Recorded(a.Spoiled) == name.Recorded(b.Spoiled)
 }
 
 // Reading is the content of a ballot paper as one teller entered it.
 type Reading struct {
 	Marks   tally.Marks
 	Spoiled string
+	PaperVotes
+}
+
+// Reading returns the current content of p.
+func (p Paper) Reading() Reading { return Reading{p.Marks, p.Spoiled, p.PaperVotes} }
+
+// correct replaces the content of p, and adds the old content to p.Mends.
+func (p *Paper) correct(to Reading, reason string) {
+	p.Mends = append(p.Mends, Mend{p.Marks, p.Spoiled, reason, p.PaperVotes})
+	p.Marks, p.Spoiled, p.PaperVotes = to.Marks, to.Spoiled, to.PaperVotes
 }
 
 // Correction records the correction of a wrongly entered ballot paper.
@@ -110,6 +122,8 @@ type PaperRecounted struct {
 	Round   ID          `json:"round"`
 	Marks   tally.Marks `json:"marks"`
 	Spoiled string      `json:"spoiled"`
+	PaperVotes
+	Pile []PaperVotes `json:"pile,omitempty"` // as in PaperSealed
 }
 
 // RecountEnded ends the second count, after which the two counts are compared.
@@ -127,6 +141,7 @@ type DifferenceSettled struct {
 	Spoiled string      `json:"spoiled"`
 	Absent  bool        `json:"absent"`
 	Reason  string      `json:"reason"`
+	PaperVotes
 }
 
 var (
@@ -183,10 +198,16 @@ func (m *Meeting) requireSecondCount(id ID) (*Round, error) {
 }
 
 // Kind returns the name and version of the event in the record.
-func (b PaperRecounted) Kind() string { return kindWith("paper-recounted/1", markFeatures(b.Marks)) }
+func (b PaperRecounted) Kind() string {
+	return kindWith("paper-recounted/1", paperFeatures(b.Marks, b.PaperVotes), paperFeatures(nil, b.Pile...))
+}
 
 func (b PaperRecounted) check(m *Meeting, _ time.Time) error {
-	return errorOf(m.requireRecounting(b.Round))
+	r, err := m.requireRecounting(b.Round)
+	if err != nil {
+		return err
+	}
+	return r.CheckCards(0, papersOf(b.PaperVotes, b.Pile)...)
 }
 
 func (b PaperRecounted) checkReplay(m *Meeting) error {
@@ -194,13 +215,13 @@ func (b PaperRecounted) checkReplay(m *Meeting) error {
 	if err != nil {
 		return err
 	}
-	return r.checkMarks(b.Marks)
+	return firstError(r.checkMarks(b.Marks), r.checkEntryFits(b.PaperVotes, b.Pile, b.Spoiled))
 }
 
 func (b PaperRecounted) apply(m *Meeting, e Event) {
 	s := m.Round(b.Round).Second
 	s.recordEnteringMachine(e, len(s.Papers))
-	s.Papers = append(s.Papers, Paper{Number: len(s.Papers) + 1, Marks: b.Marks, Spoiled: b.Spoiled})
+	s.Papers = appendPapers(s.Papers, b.Marks, b.Spoiled, papersOf(b.PaperVotes, b.Pile))
 }
 
 // Kind returns the name and version of the event in the record.
@@ -219,20 +240,27 @@ func (b RecountEnded) checkReplay(m *Meeting) error { return errorOf(m.requireSe
 func (b RecountEnded) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
 	r.Second.Ended = true
-	if r.Second.Loose || r.Apart || r.Second.Apart {
+	mayBeShuffled := r.Second.Loose || r.Apart || r.Second.Apart
+	if mayBeShuffled || r.Rule.Weighted {
 		r.Second.Papers = reorderRecountToMatch(r.Papers, r.Second.Papers)
 	}
 }
 
 // reorderRecountToMatch reorders and renumbers the ballot papers of a recount
 // to match the first count. It is for papers that may have been counted in a
-// different order. Each paper is paired with an identical paper if possible,
-// and the rest fill the remaining positions.
+// different order. Each paper is paired with the paper of the same card, or else with
+// an identical paper if possible, and the rest fill the remaining positions.
 func reorderRecountToMatch(first, second []Paper) []Paper {
-	type content struct{ marks, spoiled string }
+	type content struct {
+		card                  CardNumber
+		marks, spoiled, votes string
+	}
 	contentOf := func(p Paper) content {
+		if p.Card != 0 {
+			return content{card: p.Card}
+		}
 		marks, _ := p.Marks.MarshalText() // cannot fail for valid marks
-		return content{string(marks), name.Recorded(p.Spoiled)}
+		return content{marks: string(marks), spoiled: name.Recorded(p.Spoiled), votes: fmt.Sprint(p.PaperVotes)}
 	}
 	unpaired := map[content][]int{} // indexes into second
 	for i, p := range second {
@@ -270,7 +298,7 @@ func reorderRecountToMatch(first, second []Paper) []Paper {
 
 // Kind returns the name and version of the event in the record.
 func (b DifferenceSettled) Kind() string {
-	return kindWith("difference-settled/1", markFeatures(b.Marks))
+	return kindWith("difference-settled/1", paperFeatures(b.Marks, b.PaperVotes))
 }
 
 func (b DifferenceSettled) check(m *Meeting, _ time.Time) error {
@@ -291,7 +319,7 @@ func (b DifferenceSettled) check(m *Meeting, _ time.Time) error {
 		refuseIf(b.Absent && !lone, ErrStillNeeded, b.Paper),
 		refuseIf(!b.Absent && ahead, ErrStillNeeded, b.Paper),
 		// A missing paper has no content.
-		refuseIf(b.Absent && (len(b.Marks) > 0 || b.Spoiled != ""), ErrRange, b.Paper),
+		refuseIf(b.Absent && (len(b.Marks) > 0 || b.Spoiled != "" || !b.IsZero()), ErrRange, b.Paper),
 		checkReason(b.Reason),
 	)
 }
@@ -302,6 +330,9 @@ func (b DifferenceSettled) checkReplay(m *Meeting) error {
 		return err
 	}
 	next := min(len(r.Papers), len(r.Second.Papers)) + 1
+	if err := r.checkVotesFit(b.PaperVotes, b.Spoiled); err != nil && !b.Absent {
+		return err
+	}
 	outOfRange := b.Paper < 1 || (!b.Absent && b.Paper > next)
 	return firstError(
 		refuseIf(outOfRange, ErrRange, b.Paper),
@@ -319,7 +350,7 @@ func (b DifferenceSettled) apply(m *Meeting, _ Event) {
 		Reason: b.Reason,
 	}
 	if !b.Absent {
-		agreed.Final = &Reading{b.Marks, b.Spoiled}
+		agreed.Final = &Reading{b.Marks, b.Spoiled, b.PaperVotes}
 	}
 	r.Agreed = append(r.Agreed, agreed)
 	if b.Absent {
@@ -336,7 +367,7 @@ func paperContentAt(papers []Paper, at int) *Reading {
 	if at >= len(papers) {
 		return nil
 	}
-	return &Reading{papers[at].Marks, papers[at].Spoiled}
+	return new(papers[at].Reading())
 }
 
 // applyAgreedPaperContent corrects one ballot paper in a list to the marks that
@@ -344,12 +375,11 @@ func paperContentAt(papers []Paper, at int) *Reading {
 // The previous marks are kept in the paper's Mends field.
 func applyAgreedPaperContent(papers []Paper, b DifferenceSettled) []Paper {
 	if b.Paper > len(papers) {
-		return append(papers, Paper{Number: b.Paper, Marks: b.Marks, Spoiled: b.Spoiled})
+		return appendPapers(papers, b.Marks, b.Spoiled, []PaperVotes{b.PaperVotes})
 	}
 	p := &papers[b.Paper-1]
-	if !slices.Equal(p.Marks, b.Marks) || p.Spoiled != b.Spoiled {
-		p.Mends = append(p.Mends, Mend{p.Marks, p.Spoiled, b.Reason})
-		p.Marks, p.Spoiled = b.Marks, b.Spoiled
+	if !slices.Equal(p.Marks, b.Marks) || p.Spoiled != b.Spoiled || !p.Equal(b.PaperVotes) {
+		p.correct(Reading{b.Marks, b.Spoiled, b.PaperVotes}, b.Reason)
 	}
 	return papers
 }

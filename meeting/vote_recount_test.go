@@ -23,7 +23,7 @@ func TestRecount_FreezesFirstCount(t *testing.T) {
 		t.Error("differences are shown before the second count has ended")
 	}
 	r.wantRefusal(verdict, ErrRecount)
-	r.wantRefusal(PaperMended{"r1", 1, parseMarks(t, "1..."), "", "đọc nhầm"}, ErrRecount)
+	r.wantRefusal(PaperMended{Round: "r1", Paper: 1, Marks: parseMarks(t, "1..."), Reason: "đọc nhầm"}, ErrRecount)
 	r.wantRefusal(PaperSealed{Round: "r1", Marks: parseMarks(t, "1...")}, ErrRecount)
 	r.recountPapers("1..1")
 	r.do(RecountEnded{"r1"})
@@ -31,7 +31,7 @@ func TestRecount_FreezesFirstCount(t *testing.T) {
 	if round.Recounting() || len(round.Differences()) != 0 {
 		t.Errorf("%+v", round.Differences())
 	}
-	r.wantRefusal(PaperMended{"r1", 1, parseMarks(t, "1..."), "", "đọc nhầm"}, ErrRecount)
+	r.wantRefusal(PaperMended{Round: "r1", Paper: 1, Marks: parseMarks(t, "1..."), Reason: "đọc nhầm"}, ErrRecount)
 	r.wantRefusal(RecountBegun{Round: "r1", Teller: "Lê Văn C"}, ErrRecount)
 	r.declare("r1")
 	if len(r.m.Round("r1").Second.Papers) != 4 {
@@ -61,24 +61,26 @@ func TestDifferenceSettled_KeepsPreviousEntries(t *testing.T) {
 		DifferenceSettled{Round: "r1", Paper: 4, Marks: parseMarks(t, "...1"), Reason: "xem phiếu"}, // neither
 	)
 	round := r.m.Round("r1")
-	mend := func(text, spoiled string) []Mend { return []Mend{{parseMarks(t, text), spoiled, "xem phiếu"}} }
+	mend := func(text, spoiled string) []Mend {
+		return []Mend{{Marks: parseMarks(t, text), Spoiled: spoiled, Reason: "xem phiếu"}}
+	}
 	for _, c := range []struct {
 		got, want []Paper
 	}{
 		{
 			round.Papers[1:],
 			[]Paper{
-				{2, parseMarks(t, "11.."), "", nil},
-				{3, parseMarks(t, "1..."), "", mend("11..", "")},
-				{4, parseMarks(t, "...1"), "", mend("1..1", "")},
+				{Number: 2, Marks: parseMarks(t, "11..")},
+				{Number: 3, Marks: parseMarks(t, "1..."), Mends: mend("11..", "")},
+				{Number: 4, Marks: parseMarks(t, "...1"), Mends: mend("1..1", "")},
 			},
 		},
 		{
 			round.Second.Papers[1:],
 			[]Paper{
-				{2, parseMarks(t, "11.."), "", mend("1.1.", "")},
-				{3, parseMarks(t, "1..."), "", nil},
-				{4, parseMarks(t, "...1"), "", mend("1..1", "rách")},
+				{Number: 2, Marks: parseMarks(t, "11.."), Mends: mend("1.1.", "")},
+				{Number: 3, Marks: parseMarks(t, "1...")},
+				{Number: 4, Marks: parseMarks(t, "...1"), Mends: mend("1..1", "rách")},
 			},
 		},
 	} {
@@ -178,7 +180,7 @@ func TestDifferences_NoneForEqualCounts(t *testing.T) {
 		r.enterPile(pile)
 		r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B"})
 		for _, p := range pile {
-			r.do(PaperRecounted{"r1", p.Marks, p.Spoiled})
+			r.do(PaperRecounted{Round: "r1", Marks: p.Marks, Spoiled: p.Spoiled})
 		}
 		r.do(RecountEnded{"r1"})
 		wantCountsAgree(t, r.m.Round("r1"), len(pile))
@@ -194,7 +196,7 @@ func TestDifferenceSettled_MakesCountsAgree(t *testing.T) {
 		r.enterPile(piles[0])
 		r.do(RecountBegun{Round: "r1", Teller: "Trần Thị B"})
 		for _, p := range piles[1] {
-			r.do(PaperRecounted{"r1", p.Marks, p.Spoiled})
+			r.do(PaperRecounted{Round: "r1", Marks: p.Marks, Spoiled: p.Spoiled})
 		}
 		r.do(RecountEnded{"r1"})
 		right := rapid.IntRange(0, 1).Draw(t, "right")

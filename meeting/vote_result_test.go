@@ -99,12 +99,12 @@ func TestNextRound_ChainsRounds(t *testing.T) {
 	r := newHarnessAt(t, "short") // n1 has 4, the others too few
 	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: Lot, Chosen: []ID{"n3"}, Reason: "?", Witnesses: "?"},
 		ErrNoTie)
-	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{"r2", 4})
+	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 	r.enterPapers("r2", "1.. 1.. .1. .1.")
 	r.declare("r2")
 	r.wantRefusal(RoundSettled{ID: "d9", Round: "r1", Way: LeaveOpen, Reason: "Thôi"}, ErrRoundClosed)
 	for _, id := range []ID{"r3", "r4"} {
-		r.do(RoundOpened{ID: id, Title: "flag"}, PapersIssued{id, 4})
+		r.do(RoundOpened{ID: id, Title: "flag"}, PapersIssued{Round: id, Issued: 4})
 		got := r.m.Round(id)
 		if len(got.Candidates) != 2 || got.Rule.Quota != 1 || got.Rule.Marks != 1 || got.Number != len(r.m.Rounds) {
 			t.Fatalf("%+v", got)
@@ -157,7 +157,8 @@ func TestOffers_OnlyWaysInRule(t *testing.T) {
 	flag.Rule.Ties = []Way{Lot, "duel"}
 	r.wantRefusal(TitleChanged{flag}, ErrUnknown)
 	flag.Rule.Ties = []Way{Lot}
-	r.do(TitleChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{"r1", 4})
+	r.do(TitleChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"},
+		PapersIssued{Round: "r1", Issued: 4})
 	flag.Rule.Ties = nil
 	r.wantRefusal(TitleChanged{flag}, ErrListFrozen)
 	r.enterPapers("r1", "11.. 11.. 1.1. 1.1.")
@@ -178,7 +179,8 @@ func TestNextRound_UnfilledSeatsNeedNoRunOffRule(t *testing.T) {
 	r := newHarnessAt(t, "item")
 	flag := r.m.Title("flag").NewTitle
 	flag.Rule.Ties = []Way{Lot}
-	r.do(TitleChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{"r1", 4})
+	r.do(TitleChanged{flag}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"},
+		PapersIssued{Round: "r1", Issued: 4})
 	r.enterPapers("r1", "1... 1... 1... 1...")
 	if v := r.declare("r1"); v.Status != tally.Short {
 		t.Fatalf("%+v", v)

@@ -95,7 +95,7 @@ func TestRecusal_OnlyInOpenVotes(t *testing.T) {
 	free := newRule(SecretTotals, 1)
 	r.do(TitleAdded{NewTitle{ID: "t8", Name: "Cờ", Rule: free}}, Nominated{"t8", NewNominee{ID: "n8", Unit: "u1"}},
 		NominationsClosed{"t8"})
-	r.do(RoundOpened{ID: "r8", Title: "t8"}, PapersIssued{"r8", 4})
+	r.do(RoundOpened{ID: "r8", Title: "t8"}, PapersIssued{Round: "r8", Issued: 4})
 	r.wantRefusal(TotalsEntered{
 		"r8", tally.Totals{Returned: 4, Valid: 4, Names: []tally.Votes{{Agree: 3, Recused: 1}}},
 	},

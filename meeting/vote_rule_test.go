@@ -183,7 +183,8 @@ func TestAboveCeiling_WarnsButNeverBlocks(t *testing.T) {
 		t.Error("an award without a ceiling is above it")
 	}
 	state.Ceiling = Ceiling{tally.Fraction{Num: 1, Den: 5}, "Nghị định 91/2017/NĐ-CP"}
-	r.do(TitleChanged{state}, NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"}, PapersIssued{"r2", 4})
+	r.do(TitleChanged{state}, NominationsClosed{"state"}, RoundOpened{ID: "r2", Title: "state"},
+		PapersIssued{Round: "r2", Issued: 4})
 	check := func(title ID, winners, of int, above bool) {
 		t.Helper()
 		if w, o, a := r.m.AboveCeiling(r.m.Title(title), 0); w != winners || o != of || a != above {
@@ -200,7 +201,8 @@ func TestAboveCeiling_WarnsButNeverBlocks(t *testing.T) {
 		r = newHarnessAt(t, "item")
 		free := r.m.Title("flag").NewTitle
 		free.Ceiling = Ceiling{tally.Fraction{Num: 1, Den: den}, ""}
-		r.do(TitleChanged{free}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{"r1", 4})
+		r.do(TitleChanged{free}, NominationsClosed{"flag"}, RoundOpened{ID: "r1", Title: "flag"},
+			PapersIssued{Round: "r1", Issued: 4})
 		r.enterPapers("r1", "11.. 11.. 11.. 11..")
 		r.declare("r1")
 		check("flag", 2, 5, above)

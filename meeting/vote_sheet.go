@@ -73,6 +73,9 @@ func (b RoundOpened) mapOtherElections(change func(RoundOpened) RoundOpened) Rou
 }
 
 func (b RoundOpened) checkCombinedPaper(m *Meeting, at time.Time) error {
+	if b.opensQuestions() {
+		return b.checkQuestions(m)
+	}
 	for _, part := range b.splitByElection() {
 		if err := part.checkElection(m, at); err != nil {
 			return err
@@ -87,15 +90,25 @@ func (b RoundOpened) checkCombinedPaper(m *Meeting, at time.Time) error {
 func (b RoundOpened) checkCombinedPaperReplay(m *Meeting) error {
 	var rounds, titles []ID
 	for _, part := range b.splitByElection() {
-		needsOwnPaper := part.Title == "" || (part.Rule != nil && !ballot.IsPlain(part.Rule.Rule))
-		repeated := slices.Contains(titles, part.Title)
-		if err := firstError(part.checkReplay(m), refuseIf(needsOwnPaper || repeated, ErrBallot)); err != nil {
+		fits := part.Title != "" && !slices.Contains(titles, part.Title)
+		if b.opensQuestions() {
+			fits = part.isPlainQuestion()
+		}
+		err := firstError(
+			part.checkReplay(m),
+			refuseIf(!fits || (part.Rule != nil && !ballot.IsPlain(part.Rule.Rule)), ErrBallot),
+			refuseIf(part.isWeighted() != b.isWeighted(), ErrMixedWeights),
+		)
+		if err != nil {
 			return err
 		}
 		rounds, titles = append(rounds, part.ID), append(titles, part.Title)
 	}
 	return m.checkNewIDs(rounds)
 }
+
+// isWeighted reports whether b opens a vote under a weighted rule.
+func (b RoundOpened) isWeighted() bool { return b.Rule != nil && b.Rule.Weighted }
 
 // OnSheet returns the votes that share a ballot paper with r, including r.
 func (m *Meeting) OnSheet(r *Round) []*Round {
@@ -119,10 +132,15 @@ func (m *Meeting) Pile(r *Round) *Round {
 	pile.parts, pile.Candidates, pile.Papers = parts, nil, slices.Clone(pile.Papers)
 	pile.Rule, pile.Nobody = tally.Default(tally.Returned), ""
 	pile.Rule.Both = tally.BothName // only the tellers can reject a whole paper
+	pile.Rule.Weighted = r.Rule.Weighted
 	var subjects []string
 	for _, part := range parts {
 		subjects, pile.Sealed = append(subjects, part.Subject), pile.Sealed || part.Sealed
-		pile.Candidates = append(pile.Candidates, Lines(part.Subject, part.Candidates)...)
+		lines := part.Candidates
+		if !part.IsQuestion() {
+			lines = Lines(part.Subject, lines)
+		}
+		pile.Candidates = append(pile.Candidates, lines...)
 	}
 	for i := range pile.Papers {
 		pile.Papers[i].Marks = nil
@@ -201,11 +219,11 @@ func (r *Round) countCombinedPaper() (v tally.Verdict, err error) {
 			lines = append(lines, n)
 		}
 	}
-	aside := countFunc(r.Papers, func(p Paper) bool { return p.Spoiled != "" })
+	whole, err := r.countPapers()
 	return tally.Verdict{
-		Names: lines, Issued: v.Issued, Returned: v.Returned, Valid: v.Returned - aside, Invalid: aside,
-		Balanced: v.Balanced, Problems: v.Problems,
-	}, nil
+		Names: lines, Issued: whole.Issued, Returned: whole.Returned, Valid: whole.Valid, Invalid: whole.Invalid,
+		Votes: whole.Votes, Balanced: whole.Balanced, Problems: whole.Problems,
+	}, err
 }
 
 // requireEditableBallotCount returns the open vote with the given ID, merged
@@ -228,5 +246,5 @@ func (m *Meeting) requireEditableBallotCount(id ID) (*Round, error) {
 // marks.
 func (b PaperMended) changesPaper(part *Round, marks tally.Marks) bool {
 	p := part.Papers[b.Paper-1]
-	return p.Spoiled != b.Spoiled || !slices.Equal(p.Marks, marks)
+	return p.Spoiled != b.Spoiled || !slices.Equal(p.Marks, marks) || !p.Equal(b.PaperVotes)
 }

@@ -23,7 +23,8 @@ func openCombinedPaper(r *harness) {
 		r.do(Nominated{title, NewNominee{ID: []ID{"x1", "x2", "x3"}[i], Unit: []ID{"u1", "u2", "u1"}[i]}})
 	}
 	r.do(NominationsClosed{Title: "t1"}, NominationsClosed{Title: "t2"})
-	r.do(RoundOpened{ID: "r1", Title: "t1", With: []RoundOpened{{ID: "r2", Title: "t2"}}}, PapersIssued{"r1", 4})
+	r.do(RoundOpened{ID: "r1", Title: "t1", With: []RoundOpened{{ID: "r2", Title: "t2"}}},
+		PapersIssued{Round: "r1", Issued: 4})
 }
 
 func marksFromLetters(s string) (marks tally.Marks) {
@@ -36,15 +37,15 @@ func marksFromLetters(s string) (marks tally.Marks) {
 func countCombinedPaper(r *harness) {
 	openCombinedPaper(r)
 	for _, p := range []string{"ada", "aaa", "a-d"} {
-		r.do(PaperSealed{"r1", marksFromLetters(p), ""})
+		r.do(PaperSealed{Round: "r1", Marks: marksFromLetters(p)})
 	}
-	r.do(PaperSealed{"r1", marksFromLetters("a-a"), "không có dấu"})
+	r.do(PaperSealed{Round: "r1", Marks: marksFromLetters("a-a"), Spoiled: "không có dấu"})
 }
 
 func recordCombinedPaper(r *harness) {
 	countCombinedPaper(r)
 	r.declare("r1")
-	r.do(PaperMended{"r2", 3, marksFromLetters("a-a"), "", "đọc nhầm"})
+	r.do(PaperMended{Round: "r2", Paper: 3, Marks: marksFromLetters("a-a"), Reason: "đọc nhầm"})
 	r.declare("r2")
 }
 
@@ -69,14 +70,15 @@ func TestCombinedPaper_RejectsInvalidEvents(t *testing.T) {
 			t.Errorf("%+v: %v, not %v", b, err, why)
 		}
 	}
-	refused(PaperSealed{"r1", marksFromLetters("ad"), ""}, ErrRange)
-	refused(PaperMended{"r1", 1, marksFromLetters("a"), "", "nhầm"}, ErrRange)
+	refused(PaperSealed{Round: "r1", Marks: marksFromLetters("ad")}, ErrRange)
+	refused(PaperMended{Round: "r1", Paper: 1, Marks: marksFromLetters("a"), Reason: "nhầm"}, ErrRange)
 	refused(RecountBegun{Round: "r2", Teller: "An"}, ErrSheetOnce)
 	r.declare("r1")
-	refused(PaperSealed{"r2", marksFromLetters("ada"), ""}, ErrPartDeclared)
-	refused(PapersIssued{"r2", 5}, ErrPartDeclared)
-	refused(PaperMended{"r2", 1, marksFromLetters("dda"), "", "nhầm"}, ErrPartDeclared)
-	refused(PaperMended{"r2", 1, marksFromLetters("ada"), "rách", "nhầm"}, ErrPartDeclared)
+	refused(PaperSealed{Round: "r2", Marks: marksFromLetters("ada")}, ErrPartDeclared)
+	refused(PapersIssued{Round: "r2", Issued: 5}, ErrPartDeclared)
+	refused(PaperMended{Round: "r2", Paper: 1, Marks: marksFromLetters("dda"), Reason: "nhầm"}, ErrPartDeclared)
+	refused(PaperMended{Round: "r2", Paper: 1, Marks: marksFromLetters("ada"), Spoiled: "rách", Reason: "nhầm"},
+		ErrPartDeclared)
 	r.do(RoundVoided{"r2", "sai danh sách"})
 	refused(RoundOpened{ID: "r3", Title: "t2", With: []RoundOpened{{ID: "r4", Title: "t1"}}}, ErrOwnPaper)
 	r.do(RoundVoided{"r1", "sai danh sách"})

@@ -12,7 +12,7 @@ import (
 // count in another room.
 func TestRound_StaysOpenDuringOtherBusiness(t *testing.T) {
 	r := newHarnessAt(t, "closed")
-	r.do(ItemBegun{"i3"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{"r1", 4})
+	r.do(ItemBegun{"i3"}, RoundOpened{ID: "r1", Title: "flag"}, PapersIssued{Round: "r1", Issued: 4})
 	r.do(ItemBegun{"i4"}, SpeechBegun{"s2"})
 	r.enterPapers("r1", "11.. 11..")
 	motion := MotionRule()
@@ -40,7 +40,7 @@ func TestRound_StaysOpenDuringOtherBusiness(t *testing.T) {
 // neither the base nor the voters.
 func TestPapersIssued_FixesVoters(t *testing.T) {
 	r := newHarnessAt(t, "closed")
-	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{"r1", 5})
+	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 5})
 	r.do(UnitsMarked{[]ID{"u5"}, Present}, UnitsMarked{[]ID{"u1", "u2"}, Left})
 	r.enterPapers("r1", "1... 1... 11.. 1... .1..")
 	got := r.m.Round("r1")
@@ -65,14 +65,14 @@ func TestNextRound_RunOffHasOnlyTiedCandidates(t *testing.T) {
 		t.Fatalf("%+v, %v", next, err)
 	}
 	r.wantRefusal(NominationsClosed{"state"}, ErrSourcePending)
-	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{"r2", 4})
+	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 	second := r.m.Round("r2")
 	if second.Number != 2 || second.Rule.Quota != 1 || second.Rule.Marks != 1 || second.Present != 4 {
 		t.Errorf("%+v", second)
 	}
 	r.enterPapers("r2", "1. 1. .1 .1")
 	r.declare("r2")
-	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{"r3", 4})
+	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{Round: "r3", Issued: 4})
 	r.enterPapers("r3", ".1 .1 .1 11") // the last has more marks than there are seats
 	if why := r.m.Round("r3").Invalid(r.m.Round("r3").Papers[3]); why != tally.ReasonOverMarked {
 		t.Errorf("the fourth paper is invalid for %q", why)
@@ -118,7 +118,7 @@ func TestRoundVoided_CancelsDecision(t *testing.T) {
 		t.Errorf("the other title still draws %v", state.Nominees)
 	}
 	r.do(NominationsReopened{"flag"}, NomineeRuled{"flag", "n4", Withdrawn, ""}, NominationsClosed{"flag"})
-	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{"r2", 4})
+	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 	if again := r.m.Round("r2"); again.Number != 2 || len(again.Candidates) != 3 || again.Rule.Quota != 2 {
 		t.Errorf("%+v", again)
 	}
@@ -126,7 +126,7 @@ func TestRoundVoided_CancelsDecision(t *testing.T) {
 	if ended := r.m.Round("r2").Ended; ended.IsZero() || len(r.m.Decisions) != 2 {
 		t.Error("a vote that is voided while open should end without a decision")
 	}
-	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{"r3", 4})
+	r.do(RoundOpened{ID: "r3", Title: "flag"}, PapersIssued{Round: "r3", Issued: 4})
 	r.enterPapers("r3", "11. 11. 11. 1.1")
 	r.declare("r3")
 	if d := r.m.Decision("r3"); d.Number != 3 {
@@ -160,7 +160,7 @@ func TestRoundDeclared_RejectsMorePapersThanIssued(t *testing.T) {
 
 func TestRoundDeclared_UnbalancedCountNeedsReason(t *testing.T) {
 	r := newHarnessAt(t, "entered")
-	r.do(PapersIssued{"r1", 5}) // but there are only four voters
+	r.do(PapersIssued{Round: "r1", Issued: 5}) // but there are only four voters
 	round := r.m.Round("r1")
 	b, err := r.m.Declare(round, "")
 	if err != nil || b.Verdict.Balanced || !slices.Contains(b.Verdict.Problems, "issued>voters") {
@@ -177,8 +177,8 @@ func TestRoundDeclared_UnbalancedCountNeedsReason(t *testing.T) {
 
 func TestPaperMended_KeepsPreviousEntries(t *testing.T) {
 	r := newHarnessAt(t, "entered")
-	r.do(PaperMended{"r1", 2, parseMarks(t, "...."), "rách", "phiếu rách"},
-		PaperMended{"r1", 2, parseMarks(t, "1..."), "", "đọc lại"})
+	r.do(PaperMended{Round: "r1", Paper: 2, Marks: parseMarks(t, "...."), Spoiled: "rách", Reason: "phiếu rách"},
+		PaperMended{Round: "r1", Paper: 2, Marks: parseMarks(t, "1..."), Reason: "đọc lại"})
 	p := r.m.Round("r1").Papers[1]
 	want := Paper{Number: 2, Marks: parseMarks(t, "1..."), Mends: []Mend{
 		{Marks: parseMarks(t, "11.."), Reason: "phiếu rách"},
@@ -198,7 +198,7 @@ func TestTotalsEntered_ForSecretVote(t *testing.T) {
 		NewTitle{ID: "t9", Name: "Bằng khen", Official: "Bằng khen của Bộ trưởng", Rule: newRule(SecretTotals, 0)},
 	})
 	r.do(Nominated{"t9", NewNominee{ID: "n9", Name: "Nguyễn Văn A"}}, NominationsClosed{"t9"})
-	r.do(RoundOpened{ID: "r9", Title: "t9"}, PapersIssued{"r9", 4})
+	r.do(RoundOpened{ID: "r9", Title: "t9"}, PapersIssued{Round: "r9", Issued: 4})
 	round := r.m.Round("r9")
 	r.wantRefusal(RoundDeclared{Round: "r9", Calculator: tally.Version}, ErrNoCount)
 	r.wantRefusal(PaperSealed{Round: "r9", Marks: parseMarks(t, "1")}, ErrWrongMethod)

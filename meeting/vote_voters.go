@@ -237,7 +237,6 @@ func (b PaperHanded) apply(m *Meeting, _ Event) {
 	for _, r := range m.OnSheet(m.Round(b.Round)) {
 		voters := r.electorateSet()
 		voters[b.Unit] = true
-		r.setVoters(m, voters)
-		r.Issued = new(*r.Issued + 1)
+		r.changeVoters(m, voters, 1)
 	}
 }

@@ -165,7 +165,7 @@ func TestShowOfHands_UsesThosePresentAtCount(t *testing.T) {
 // absent leaves the base, while one who left stays in it.
 func TestSecretVote_DropsMemberMarkedByMistake(t *testing.T) {
 	r := newHarnessAt(t, "item")
-	r.do(UnitsMarked{[]ID{"u5"}, Present}, openMotion("r1", SecretPapers), PapersIssued{"r1", 4})
+	r.do(UnitsMarked{[]ID{"u5"}, Present}, openMotion("r1", SecretPapers), PapersIssued{Round: "r1", Issued: 4})
 	r.do(UnitsMarked{[]ID{"u5"}, Absent}, UnitsMarked{[]ID{"u4"}, Left})
 	if round := r.m.Round("r1"); round.Present != 4 || fmt.Sprint(round.Left) != "[u4]" {
 		t.Errorf("%d vote, %v have left", round.Present, round.Left)
@@ -181,7 +181,7 @@ func TestRoundOpenedSecond_FixesVotersAtOpening(t *testing.T) {
 	if v := r.declare("r1"); v.Names[0].Base != 5 || !v.Names[0].Passes || len(r.m.Round("r1").Left) != 0 {
 		t.Errorf("%+v", v)
 	}
-	r.do(NominationsClosed{"flag"}, RoundOpenedSecond{ID: "r2", Title: "flag"}, PapersIssued{"r2", 4})
+	r.do(NominationsClosed{"flag"}, RoundOpenedSecond{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 	r.do(UnitsMarked{[]ID{"u5"}, Present})
 	r.wantRefusal(PaperHanded{"r2", "u5"}, ErrWrongMethod)
 	r.enterPapers("r2", "11.. 11.. 11.. 11.. 1...")
@@ -248,8 +248,8 @@ func TestRollCall_ArrivalsAndDepartures(t *testing.T) {
 // voters.
 func TestPaperHanded_AddsLatecomer(t *testing.T) {
 	r := newHarnessAt(t, "opened")
-	r.do(UnitsMarked{[]ID{"u1"}, Left}, UnitsMarked{[]ID{"u1"}, Present}, PapersIssued{"r1", 3})
-	r.do(UnitsMarked{[]ID{"u5"}, Present}, PapersIssued{"r1", 4})
+	r.do(UnitsMarked{[]ID{"u1"}, Left}, UnitsMarked{[]ID{"u1"}, Present}, PapersIssued{Round: "r1", Issued: 3})
+	r.do(UnitsMarked{[]ID{"u5"}, Present}, PapersIssued{Round: "r1", Issued: 4})
 	round := r.m.Round("r1")
 	if free := r.m.Unserved(round); len(free) != 1 || free[0].ID != "u5" || round.Present != 4 {
 		t.Fatalf("%d vote, %v have no paper", round.Present, free)
@@ -284,6 +284,6 @@ func TestWrittenVotes_NotCountedTwice(t *testing.T) {
 	}
 	r.undo()
 	r.undo()
-	r.do(PapersIssued{"r1", 5}, UnitsMarked{[]ID{"u5"}, Present})
+	r.do(PapersIssued{Round: "r1", Issued: 5}, UnitsMarked{[]ID{"u5"}, Present})
 	r.wantRefusal(PaperHanded{"r1", "u5"}, ErrHasPaper)
 }

@@ -16,6 +16,7 @@ type boxes struct{ forAgainst }
 var boxesDefinition = Definition{
 	Name:         lang.Text{"đánh dấu vào ô", "tick boxes"},
 	AllowsNobody: true,
+	Weighs:       true,
 	Reasons: map[string]Reason{
 		tally.ReasonBoth: {
 			lang.Text{"đánh cả hai ô", "both boxes marked"},

@@ -45,6 +45,7 @@ type Definition struct {
 	// CountsNobody means that the type's count deals with that line itself; see
 	// [Vote.Nobody]. Otherwise [tally.Verdict.OverLast] is applied to the verdict.
 	CountsNobody bool
+	Weighs       bool // the type can count under a weighted rule
 	NeedsPapers  bool // the result cannot be calculated from the tellers' totals
 
 	// Matches reports whether the rule r asks for this type, and Set changes r so
@@ -170,6 +171,12 @@ func Of(r tally.Rule) Type { return DefinitionOf(r).New(r) }
 // Check returns an error if the type that the rule r asks for cannot count under
 // it. The error is a sentence for the user.
 func Check(r tally.Rule) error {
+	if r.Weighted && !DefinitionOf(r).Weighs {
+		return lang.Errorf(tally.ErrRule, lang.Text{
+			"Loại phiếu này tính mỗi người một phiếu, không tính theo số phiếu biểu quyết. Hãy chọn tính theo người, hoặc chọn loại phiếu khác.",
+			"This type of ballot paper counts one vote per person, and cannot be weighted. Count heads, or choose another type.",
+		})
+	}
 	if check := DefinitionOf(r).Check; check != nil {
 		return check(r)
 	}

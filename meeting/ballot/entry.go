@@ -51,6 +51,10 @@ type Entry struct {
 	Rest     tally.Mark
 	RestName lang.Text
 
+	// Amounts means that a number of votes is typed for each line, instead of a
+	// mark; see [tally.Paper.Amounts].
+	Amounts bool
+
 	Label  lang.Text // names what is typed: "strike out"
 	Hint   lang.Text // says briefly what to type
 	Remind bool      // Hint appears on every paper, not only on the first

@@ -13,9 +13,10 @@ import (
 type strike struct{ forAgainst }
 
 var _ = Register(Definition{
-	Name:  lang.Text{"gạch tên người không chọn", "strike out names"},
-	Note:  lang.Text{"phiếu gạch tên", "names are struck out"},
-	Omits: []Question{AskBlank, AskBoth},
+	Name:   lang.Text{"gạch tên người không chọn", "strike out names"},
+	Note:   lang.Text{"phiếu gạch tên", "names are struck out"},
+	Omits:  []Question{AskBlank, AskBoth},
+	Weighs: true,
 	Reasons: map[string]Reason{
 		tally.ReasonOverLeft:  {overLeftReason, overLeftReason},
 		tally.ReasonAllStruck: {allStruckReason, allStruckReason},

@@ -121,7 +121,7 @@ func ParseVotes(s string, valid, recused int) (tally.Votes, error) {
 	}
 	v := tally.Votes{Agree: nums[0], Disagree: nums[1], None: nums[2], Recused: recused}
 	if majority != tally.None {
-		full, err := tally.FillMajority(valid, v, majority)
+		full, err := tally.FillWeightedMajority(tally.Weight(valid), v.Sides(), majority)
 		if err != nil {
 			return v, lang.Errorf(tally.ErrTotals, tooManyVotes, v.Agree+v.Disagree+v.None, valid)
 		}

@@ -3,6 +3,9 @@ package tally
 // Weight is a number of votes, as opposed to a number of people or ballot papers.
 type Weight int64
 
+// Papers is a number of ballot papers, whatever votes they carry.
+type Papers int
+
 // Paper is one returned ballot paper.
 type Paper struct {
 	Serial  string `json:"serial"`            // serial number, compared as text; must not be empty

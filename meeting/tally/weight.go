@@ -49,6 +49,11 @@ func (s Sides) Votes() Votes {
 	return Votes{Agree: s.Agree.clamp(), Disagree: s.Disagree.clamp(), None: s.None.clamp(), Recused: s.Recused.clamp()}
 }
 
+// Sides returns the figures of v, an element of [Totals.Names], as votes.
+func (v Votes) Sides() Sides {
+	return Sides{Weight(v.Agree), Weight(v.Disagree), Weight(v.None), Weight(v.Recused)}
+}
+
 // Sides returns the figures of n, a result under a weighted rule, as votes.
 func (n NameResult) Sides() Sides {
 	return Sides{Weight(n.Agree), Weight(n.Disagree), Weight(n.None), Weight(n.Recused)}

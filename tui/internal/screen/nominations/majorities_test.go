@@ -16,10 +16,11 @@ func TestProfilesForLanguage_EnglishGetsMajorities(t *testing.T) {
 	all := append([]meeting.Profile{ours}, meeting.Profiles()...)
 	rules := ProfilesForLanguage(lang.English, all)
 	n := len(meeting.Majorities())
-	if len(rules) != n || rules[0].Name != "Most votes" || rules[n-1].Rule.Base != tally.Members {
+	if len(rules) != n+len(meeting.BallotProfiles(lang.English)) || rules[0].Name != "Most votes" || rules[n-1].Rule.Base != tally.Members {
 		t.Errorf("English profiles = %+v, want the majorities with the user's own last", rules)
 	}
 	rules = ProfilesForLanguage(lang.Vietnamese, all)
+	all = append(all, meeting.BallotProfiles(lang.Vietnamese)...)
 	if !slices.EqualFunc(rules, all, func(a, b meeting.Profile) bool { return a.Name == b.Name }) {
 		t.Errorf("Vietnamese profiles = %+v, want them unchanged", rules)
 	}

@@ -1,0 +1,227 @@
+package meeting
+
+import (
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// This file has the rules for a secret vote whose ballot papers carry votes. Each
+// paper is entered by the number of its voting card, or by its votes alone.
+
+// PaperVotes holds the numbers of votes on a ballot paper. It is zero unless the
+// rule is weighted or cumulative.
+type PaperVotes struct {
+	Card  CardNumber `json:"card,omitempty"`  // 0 if the paper was entered by its votes alone
+	Votes Votes      `json:"votes,omitempty"` // the votes that it carries under a weighted rule
+
+	// Amounts lists the votes that a cumulative paper gives to each candidate. It is
+	// empty if the paper gives none.
+	Amounts []Votes `json:"amounts,omitempty"`
+}
+
+// Equal reports whether v and other have the same card, votes and amounts.
+func (v PaperVotes) Equal(other PaperVotes) bool {
+	return v.Card == other.Card && v.Votes == other.Votes && slices.Equal(v.Amounts, other.Amounts)
+}
+
+// IsZero reports whether v has no card, votes or amounts.
+func (v PaperVotes) IsZero() bool { return v.Equal(PaperVotes{}) }
+
+// paperFeatures returns the features that an event uses if it has the given marks
+// and votes.
+func paperFeatures(marks tally.Marks, papers ...PaperVotes) []feature {
+	carries := slices.ContainsFunc(papers, func(v PaperVotes) bool { return v.Card != 0 || v.Votes != 0 })
+	divides := slices.ContainsFunc(papers, func(v PaperVotes) bool { return len(v.Amounts) > 0 })
+	return slices.Concat(markFeatures(marks), weightedFeature.usedIf(carries),
+		feature(tally.Cumulative).usedIf(divides))
+}
+
+// papersOf returns the votes of each ballot paper that an event enters: those of
+// its pile or, if it has none, those of its single paper.
+func papersOf(single PaperVotes, pile []PaperVotes) []PaperVotes {
+	if len(pile) > 0 {
+		return pile
+	}
+	return []PaperVotes{single}
+}
+
+// checkEntryFits returns an error unless an event with the given single paper or
+// pile can be counted under the rule of r.
+func (r *Round) checkEntryFits(single PaperVotes, pile []PaperVotes, spoiled string) error {
+	if len(pile) > 0 && (!r.Rule.Weighted || !single.IsZero()) {
+		return refuse(ErrWrongMethod)
+	}
+	for _, v := range papersOf(single, pile) {
+		if err := r.checkVotesFit(v, spoiled); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkVotesFit returns an error unless a ballot paper with the votes v can be
+// counted under the rule of r. A paper that the tellers rejected needs no votes,
+// because they may be illegible.
+func (r *Round) checkVotesFit(v PaperVotes, spoiled string) error {
+	outOfRange := func(n Votes) bool { return n < 0 || n > tally.MaxWeight }
+	amountsFit := r.Rule.Paper == tally.Cumulative && len(v.Amounts) == len(r.Candidates)
+	return firstError(
+		refuseIf(!r.Rule.Weighted && (v.Card != 0 || v.Votes != 0), ErrWrongMethod),
+		refuseIf(r.Rule.Weighted && v.Votes == 0 && spoiled == "", ErrVotesNeeded),
+		refuseIf(v.Card < 0 || outOfRange(v.Votes), ErrRange, v.Votes),
+		refuseIf(len(v.Amounts) > 0 && !amountsFit, ErrRange, len(v.Amounts)),
+		refuseIf(slices.ContainsFunc(v.Amounts, outOfRange), ErrRange, v.Amounts),
+	)
+}
+
+// CheckCards returns an error unless ballot papers with the given votes can join
+// the running count of r. Each card must be in the vote and may be entered once.
+// The parameter "replaced" is the number of the paper that is being corrected, or
+// 0 if there is none.
+func (r *Round) CheckCards(replaced int, papers ...PaperVotes) error {
+	if !r.Rule.Weighted {
+		return nil
+	}
+	entered := r.enteredCards()
+	for i, v := range papers {
+		card, earlier := r.Card(v.Card), entered[v.Card]
+		switch {
+		case v.Card == 0 && v.Votes > r.IssuedVotes:
+			return refuse(ErrMoreThanIssued, r.Weighting.votesText(v.Votes), r.Weighting.votesText(r.IssuedVotes))
+		case v.Card == 0:
+			continue
+		case card == nil:
+			return refuse(ErrCardNotIssued, v.Card)
+		case card.Votes != v.Votes:
+			return refuse(ErrCardVotes, v.Card, r.Weighting.votesText(card.Votes))
+		case earlier != 0 && earlier != replaced:
+			return refuse(ErrCardEntered, v.Card, earlier)
+		}
+		entered[v.Card] = len(r.runningCount()) + 1 + i
+	}
+	return nil
+}
+
+// runningCount returns the ballot papers of the second count if it is in progress,
+// and otherwise those of the first.
+func (r *Round) runningCount() []Paper {
+	if r.Recounting() {
+		return r.Second.Papers
+	}
+	return r.Papers
+}
+
+// enteredCards maps each card in the running count to the number of its ballot
+// paper.
+func (r *Round) enteredCards() map[CardNumber]int {
+	entered := map[CardNumber]int{}
+	for _, p := range r.runningCount() {
+		if p.Card != 0 {
+			entered[p.Card] = p.Number
+		}
+	}
+	return entered
+}
+
+// RemainingCards returns a ballot paper for each card of r that is neither in the
+// running count nor among the exceptions. It returns an error if the remaining
+// cards cannot be known, if there are none, or if an exception is not in the vote.
+func (r *Round) RemainingCards(except ...CardNumber) (pile []PaperVotes, err error) {
+	if slices.ContainsFunc(r.runningCount(), func(p Paper) bool { return p.Card == 0 }) {
+		return nil, refuse(ErrPaperWithoutCard)
+	}
+	skipped := r.enteredCards()
+	for _, number := range except {
+		if r.Card(number) == nil {
+			return nil, refuse(ErrCardNotIssued, number)
+		}
+		skipped[number] = 0
+	}
+	for _, c := range r.Cards {
+		if _, skip := skipped[c.Number]; !skip && c.Votes > 0 {
+			pile = append(pile, PaperVotes{Card: c.Number, Votes: c.Votes})
+		}
+	}
+	return pile, refuseIf(len(pile) == 0, ErrNoCardsLeft)
+}
+
+// CardsWithVotes returns the number of ballot papers that r needs under a weighted
+// rule, which is one for each card that has votes.
+func (r *Round) CardsWithVotes() tally.Papers {
+	return tally.Papers(countFunc(r.Cards, func(c Card) bool { return c.Votes > 0 }))
+}
+
+// TraceablePapers returns the number of ballot papers in r whose votes identify
+// their voter, because no other card has as many. It is 0 unless the vote is secret
+// and weighted.
+func (r *Round) TraceablePapers() (n tally.Papers) {
+	if !r.Rule.Weighted || !r.Method.Secret() {
+		return 0
+	}
+	cardsWith := map[Votes]int{}
+	for _, c := range r.Cards {
+		cardsWith[c.Votes]++
+	}
+	for votes, cards := range cardsWith {
+		if cards == 1 && votes > 0 {
+			n++
+		}
+	}
+	return n
+}
+
+// weightedBallotHeads returns the numbers that are known before the weighted secret
+// vote r is counted. It omits the numbers of people, because a member with several
+// proxies has several ballot papers.
+func (r *Round) weightedBallotHeads() tally.Heads {
+	in := r.InVotes
+	return tally.Heads{Issued: r.Issued, Votes: tally.HeadWeights{
+		Members: &in.Members, Present: &in.Present, Voters: &in.Voters, Issued: new(r.IssuedVotes),
+	}}
+}
+
+// changeVoters sets the voters in the room of a secret vote whose ballot papers have
+// been issued, and changes the number issued by the given number of papers. Under a
+// weighted rule it changes the papers and votes issued as the cards have changed.
+func (r *Round) changeVoters(m *Meeting, voters map[ID]bool, papers tally.Papers) {
+	cards, votes := r.CardsWithVotes(), r.InVotes.Voters
+	r.setVoters(m, voters)
+	if r.Rule.Weighted {
+		papers = r.CardsWithVotes() - cards
+		r.IssuedVotes = max(0, r.IssuedVotes+r.InVotes.Voters-votes)
+	}
+	r.Issued = new(max(0, *r.Issued+int(papers)))
+}
+
+// These errors reject a ballot paper whose card or votes do not fit the vote.
+var (
+	ErrVotesNeeded = newUserError("a weighted ballot paper needs its votes", lang.Text{
+		"Chưa có số phiếu biểu quyết. Hãy ghi số thẻ hoặc số phiếu biểu quyết.",
+		"The number of votes is missing. Enter a card number or a number of votes.",
+	})
+	ErrMoreThanIssued = newUserError("more votes than were issued", lang.Text{
+		"%v phiếu biểu quyết là nhiều hơn tổng số %v đã phát ra. Hãy kiểm tra lại.",
+		"%v votes is more than the %v that were issued. Check the number.",
+	})
+	ErrCardNotIssued = newUserError("the card has no ballot paper", lang.Text{
+		"Thẻ số %v không được phát phiếu lần này. Hãy kiểm tra lại số thẻ.",
+		"Card %v was not given a ballot paper in this vote. Check the number.",
+	})
+	ErrCardVotes = newUserError("the card has another number of votes", lang.Text{
+		"Thẻ số %v có %v phiếu biểu quyết. Hãy chỉ ghi số thẻ, hoặc chỉ ghi số phiếu.",
+		"Card %v has %v vote(s). Enter either the card number or the votes.",
+	})
+	ErrCardEntered = newUserError("the card has been entered", lang.Text{
+		"Thẻ số %v đã nhập ở phiếu số %v. Hãy kiểm tra số thẻ, hoặc sửa phiếu đó.",
+		"Card %v was entered as ballot paper %v. Check the number, or correct that entry.",
+	})
+	ErrPaperWithoutCard = newUserError("a ballot paper was entered without its card", lang.Text{
+		"Có phiếu đã nhập mà không ghi số thẻ. Hãy sửa phiếu đó và ghi số thẻ trước.",
+		"A ballot paper was entered without its card number. Correct that entry first.",
+	})
+	ErrNoCardsLeft = newUserError("no cards remain", lang.Text{
+		"Không còn thẻ nào chưa nhập.", "There are no cards left to enter.",
+	})
+)

@@ -1,0 +1,172 @@
+package meeting
+
+import (
+	"errors"
+	"slices"
+	"testing"
+
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// beginShareholdersMeeting begins a meeting whose five members have 500, 300, 100, 50
+// and 50 shares. The first four are present, and elect two directors cumulatively.
+func beginShareholdersMeeting(r *harness) {
+	s := defaultSetup()
+	rule := Rule{Method: SecretPapers, Rule: tally.Default(tally.Present)}
+	rule.Paper, rule.Weighted, rule.Quota, rule.Threshold.Num, rule.Threshold.Den = tally.Cumulative, true, 2, 0, 1
+	s.Titles = []NewTitle{{ID: "board", Name: "Hội đồng quản trị", Rule: rule}}
+	r.do(Created{s}, weighBy(Weighting{Measure: Shares}, "500", "300", "100", "50", "50"), ItemBegun{"i1"},
+		UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
+}
+
+func openWeightedMotion(id ID, method Method) RoundOpened {
+	b := openMotion(id, method)
+	b.Rule.Weighted = true
+	return b
+}
+
+// openTwoQuestions returns the event that opens the motions q1 and q2 on one paper.
+func openTwoQuestions() RoundOpened {
+	b := openWeightedMotion("q1", SecretPapers)
+	b.With = []RoundOpened{openWeightedMotion("q2", SecretPapers)}
+	return b
+}
+
+// card returns the votes of a ballot paper for a card in the vote with the given ID.
+func (r *harness) card(round ID, number CardNumber, amounts ...Votes) PaperVotes {
+	return PaperVotes{Card: number, Votes: r.m.Round(round).Card(number).Votes, Amounts: amounts}
+}
+
+func recordWeightedBallots(r *harness) {
+	beginShareholdersMeeting(r)
+	r.do(openTwoQuestions(), PapersIssued{Round: "q1", Issued: 4, Votes: 950})
+	r.do(PaperSealed{Round: "q1", Marks: parseMarks(r.t, "0*"), PaperVotes: r.card("q1", 2)})
+	r.do(PaperSealed{Round: "q1", Marks: parseMarks(r.t, "11"), Pile: []PaperVotes{r.card("q1", 1), r.card("q1", 3)}})
+	r.do(PaperMended{
+		Round: "q1", Paper: 3, Marks: parseMarks(r.t, "11"), PaperVotes: r.card("q1", 4), Reason: "nhầm thẻ",
+	})
+	r.declare("q1")
+	r.declare("q2")
+
+	for _, id := range []ID{"u1", "u2", "u3"} {
+		r.do(Nominated{"board", NewNominee{ID: "n-" + id, Unit: id}})
+	}
+	r.do(NominationsClosed{Title: "board"}, RoundOpened{ID: "r1", Title: "board"},
+		PapersIssued{Round: "r1", Issued: 4, Votes: 950})
+	none := parseMarks(r.t, "...")
+	first, second := r.card("r1", 1, 600, 400, 0), PaperVotes{Votes: 300, Amounts: []Votes{0, 0, 590}}
+	r.do(PaperSealed{Round: "r1", Marks: none, PaperVotes: first},
+		PaperSealed{Round: "r1", Marks: none, PaperVotes: second},
+		RecountBegun{Round: "r1", Teller: "Bà Mẫu"}, PaperRecounted{Round: "r1", Marks: none, PaperVotes: second},
+		PaperRecounted{Round: "r1", Marks: none, PaperVotes: r.card("r1", 1, 400, 600, 0)}, RecountEnded{"r1"},
+		DifferenceSettled{Round: "r1", Paper: 1, Marks: none, PaperVotes: first, Reason: "xem phiếu"})
+	r.declare("r1")
+
+	r.do(openWeightedMotion("r2", SecretTotals), PapersIssued{Round: "r2", Issued: 4, Votes: 950},
+		TotalsEntered{"r2", tally.Totals{
+			Returned: 4, Valid: 3, Invalid: 1, Votes: &tally.WeightTotals{Returned: 950, Valid: 900, Invalid: 50},
+			Names: []tally.Votes{{Agree: 500, Disagree: 400}},
+		}})
+	r.declare("r2")
+	r.do(Closed{})
+}
+
+func TestPaperSealed_WeightedResults(t *testing.T) {
+	r := newHarness(t)
+	recordWeightedBallots(r)
+	first, second, board := r.m.Round("q1").Verdict, r.m.Round("q2").Verdict, r.m.Round("r1").Verdict
+	if n := first.Names[0]; n.Agree != 550 || n.Disagree != 300 || n.Base != 950 || first.Invalid != 0 {
+		t.Errorf("the first question has %+v", first)
+	}
+	if second.Invalid != 1 || second.Votes.Invalid != 300 || second.Names[0].Agree != 550 {
+		t.Errorf("the question with an invalid line has %+v", second)
+	}
+	if board.Names[0].Agree != 600 || board.Names[2].Agree != 590 || board.Unused != 10 || len(board.Elected) != 2 {
+		t.Errorf("the election has %+v", board)
+	}
+	if differences := len(r.m.Round("r1").Agreed); differences != 1 {
+		t.Errorf("the counts were paired with %d differences", differences)
+	}
+}
+
+func TestPaperSealed_RefusesWrongCardsAndVotes(t *testing.T) {
+	r := newHarness(t)
+	beginShareholdersMeeting(r)
+	r.do(openWeightedMotion("r1", SecretPapers))
+	r.wantRefusal(PapersIssued{Round: "r1", Issued: 4}, ErrRange)
+	r.do(PapersIssued{Round: "r1", Issued: 4, Votes: 950})
+	paper := func(v PaperVotes, pile ...PaperVotes) PaperSealed {
+		return PaperSealed{Round: "r1", Marks: parseMarks(t, "1"), PaperVotes: v, Pile: pile}
+	}
+	r.do(paper(r.card("r1", 1)))
+	r.wantRefusal(paper(PaperVotes{}), ErrVotesNeeded)
+	r.wantRefusal(paper(r.card("r1", 1)), ErrCardEntered)
+	r.wantRefusal(paper(PaperVotes{}, r.card("r1", 2), r.card("r1", 2)), ErrCardEntered)
+	r.wantRefusal(paper(PaperVotes{Card: 5, Votes: 50}), ErrCardNotIssued)
+	r.wantRefusal(paper(PaperVotes{Card: 2, Votes: 30}), ErrCardVotes)
+	r.wantRefusal(paper(PaperVotes{Votes: 951}), ErrMoreThanIssued)
+	r.wantRefusal(paper(r.card("r1", 2, 300)), ErrRange)
+
+	pile, err := r.m.Round("r1").RemainingCards(3)
+	if want := []PaperVotes{r.card("r1", 2), r.card("r1", 4)}; err != nil || !slices.EqualFunc(pile, want, PaperVotes.Equal) {
+		t.Errorf("the remaining cards are %v, %v", pile, err)
+	}
+	r.do(paper(PaperVotes{}, pile...), paper(PaperVotes{Votes: 10}))
+	if _, err := r.m.Round("r1").RemainingCards(); !errors.Is(err, ErrPaperWithoutCard) {
+		t.Errorf("remaining cards after a paper without a card: %v", err)
+	}
+	declared, _ := r.m.Declare(r.m.Round("r1"), "")
+	r.wantRefusal(declared, ErrUnbalanced) // every paper is back, but 90 votes are not
+}
+
+func TestPaperHanded_IssuesLatecomersVotes(t *testing.T) {
+	r := newHarness(t)
+	beginShareholdersMeeting(r)
+	r.do(openWeightedMotion("r1", SecretPapers), PapersIssued{Round: "r1", Issued: 4, Votes: 950})
+	round := r.m.Round("r1")
+	before := round.TraceablePapers()
+	r.do(UnitsMarked{[]ID{"u5"}, Present}, PaperHanded{"r1", "u5"})
+	if *round.Issued != 5 || round.IssuedVotes != 1000 || before != 4 || round.TraceablePapers() != 3 {
+		t.Errorf("%d papers and %d votes; %d traceable, then %d",
+			*round.Issued, round.IssuedVotes, before, round.TraceablePapers())
+	}
+	r.do(InterestDeclared{Unit: "u2", Item: "i1"})
+	if *round.Issued != 4 || round.IssuedVotes != 700 {
+		t.Errorf("after an interest: %d papers and %d votes", *round.Issued, round.IssuedVotes)
+	}
+}
+
+func TestPutOnOnePaper_QuestionsStayTogether(t *testing.T) {
+	r := newHarness(t)
+	beginShareholdersMeeting(r)
+	mixed := openTwoQuestions()
+	mixed.With[0].Rule.Weighted = false
+	r.wantRefusal(mixed, ErrMixedWeights)
+	for _, id := range []ID{"s1", "s2"} {
+		r.do(MotionSubmitted{"i1", Submission{ID: id, Question: "Thông qua " + string(id), Rule: MotionRule()}})
+	}
+	open := PutOnOnePaper(r.newID, r.m.AwaitingVote()...)
+	r.do(open)
+	r.wantRefusal(MotionLeft{Round: open.ID, State: Dropped}, ErrOnPrintedPaper)
+	waiting := len(r.m.AwaitingVote())
+	r.do(RoundVoided{open.ID, "in sai"})
+	if again := r.m.AwaitingVote(); waiting != 0 || len(again) != 2 || again[0].Rule.Method != ShowOfHands {
+		t.Errorf("%d motions waited during the ballot, and %+v after it was cancelled", waiting, again)
+	}
+}
+
+// Package tally shows that a paper of n votes counts as n papers. A type that it does
+// not count must refuse a weighted rule.
+func TestRuleFault_RefusesWeightsThatTypeCannotCount(t *testing.T) {
+	for _, d := range ballot.Definitions() {
+		rule := Rule{Method: SecretPapers, Rule: d.ApplyIn(lang.English, tally.Default(tally.Valid).WithQuota(1))}
+		rule.Weighted = true
+		countedByTally := d.Paper == "" || d.Paper == tally.Cumulative
+		_, err := rule.Fault()
+		if _, explained := lang.Sentence(err); (err == nil) != countedByTally || (err != nil && !explained) {
+			t.Errorf("%s: %v", d.Name[lang.English], err)
+		}
+	}
+}

@@ -46,7 +46,7 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 }
 
 // englishMethodAndSeats describes the vote r in words such as "Secret ballot
-// for 3 places". It omits the number of places for a second or later round,
+// for 3 seats". It omits the number of seats for a second or later round,
 // whose introduction already gives it.
 func (w *writer) englishMethodAndSeats(r *meeting.Round) string {
 	method := upperFirst(w.localise(methodName(r.Method)))

@@ -337,7 +337,7 @@ func ParseDateTimeNear(locale meeting.Locale, s string, near time.Time) (time.Ti
 // parseErrorWithExample returns an error for the input s that includes an
 // example of the locale's format.
 func parseErrorWithExample(locale meeting.Locale, cause error, s string) error {
-	_, day, _ := strings.Cut(DateExample(locale), ", ")
+	_, day, _ := strings.Cut(DateExample(locale, 2021), ", ")
 	hour := FormatTime(locale, time.Date(2020, time.December, 18, 14, 0, 0, 0, locale.Zone()))
 	examples := map[error]string{ErrDay: day, ErrHour: hour, ErrStart: DateTimeExample(locale)}
 	return &meeting.Refusal{Why: cause, Details: []any{s, examples[cause]}}
@@ -349,9 +349,9 @@ func DateTimeExample(locale meeting.Locale) string {
 }
 
 // DateExample returns a sample date in the locale's format, without and with
-// its year.
-func DateExample(locale meeting.Locale) string {
-	day := time.Date(2021, time.March, 31, 0, 0, 0, 0, locale.Zone())
+// the given year.
+func DateExample(locale meeting.Locale, year int) string {
+	day := time.Date(year, time.March, 31, 0, 0, 0, 0, locale.Zone())
 	return day.Format(localDateLayout(locale, "2/1")) + ", " + day.Format(localDateLayout(locale, "2/1/2006"))
 }
 

@@ -47,7 +47,7 @@ var (
 	}
 	TotalMembersTip = lang.Text{
 		"Danh sách chỉ có người đến dự? Nhấn Ctrl+K để ghi tổng số.",
-		"Listed only those who came? Press Ctrl+K to give the total number of members.",
+		"Listed only those who came? Press Ctrl+K to give the total number.",
 	}
 	CountPresentLabel = lang.Text{"Số có mặt", "Number present"}
 	CountPresentHint  = lang.Text{

@@ -195,7 +195,7 @@ func dueDateField(c *ui.Context, due string) dialog.Field {
 	return dialog.Field{
 		Label:     text.DirectiveDue,
 		Value:     text.FormatISODate(c.Locale, due),
-		Hint:      c.T(text.DirectiveDueHint, text.DateExample(c.Locale)),
+		Hint:      c.T(text.DirectiveDueHint, text.DateExample(c.Locale, c.MeetingTime().Year()+1)),
 		Interpret: func(s string) string { return text.DescribeDueDate(c.Lang, c.Locale, s, c.MeetingTime()) },
 	}
 }

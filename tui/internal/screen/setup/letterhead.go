@@ -28,7 +28,8 @@ func LetterheadQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.I
 			return &i.ProposalNumber
 		}),
 		ui.ParsedQuestion(text.ProposalDate, text.FormatISODate(i.Locale, i.ProposalDate),
-			f.T(text.ProposalDateHint, text.DateExample(i.Locale)), func(i *meeting.Info, s string) (err error) {
+			f.T(text.ProposalDateHint, text.DateExample(i.Locale, i.Start.Year())),
+			func(i *meeting.Info, s string) (err error) {
 				i.ProposalDate = ""
 				if s != "" {
 					i.ProposalDate, err = text.ParseDate(i.Locale, s, i.Start)

@@ -17,7 +17,7 @@ import (
 // of conclusions (Thông báo kết luận).
 func noticeQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
 	date := text.FormatISODate(i.Locale, i.Conclusions.Date)
-	hint := f.T(text.NoticeDateHint, text.DateExample(i.Locale))
+	hint := f.T(text.NoticeDateHint, text.DateExample(i.Locale, i.Start.Year()))
 	return []ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NoticeNo, i.Conclusions.Number, f.T(text.MinutesNumberHint),
 			func(i *meeting.Info) *string { return &i.Conclusions.Number }),

@@ -478,6 +478,9 @@ func SetsAnew(b, set Body) bool {
 	case PaperMended:
 		other, ok := set.(PaperMended)
 		return ok && b.Round == other.Round && b.Paper == other.Paper
+	case CardVoted:
+		other, ok := set.(CardVoted)
+		return ok && b.Card == other.Card && referToSameEntities(b, other)
 	case PaperSealed, PaperRecounted, PaperHanded:
 		return false
 	}

@@ -221,6 +221,9 @@ func (r *Round) isInScopeOf(h Holding) bool {
 
 // checkCanCount returns an error unless a vote under the given rule can count h.
 func (m *Meeting) checkCanCount(rule Rule, h Holding) error {
+	if rule.OpensPoll() {
+		return nil
+	}
 	return firstError(
 		refuseIf(rule.Method == Consensus, ErrWrongMethod),
 		refuseIf(rule.Recuse, ErrHoldingsWithRecusal),

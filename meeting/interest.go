@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"slices"
 	"time"
 
 	"thuky/meeting/tally"
@@ -52,7 +53,11 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 			return err
 		}
 	}
-	return firstError(refuseIf(u.Status != Present, ErrUnitAway, u.Name), refuseIf(!m.Ahead(it), ErrItemDone))
+	isRepresented := slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool {
+		return m.principalID(h.Holding) == u.ID && m.StateOf(h) == HoldingInForce
+	})
+	return firstError(refuseIf(u.Status != Present && !isRepresented, ErrUnitAway, u.Name),
+		refuseIf(!m.Ahead(it), ErrItemDone))
 }
 
 // checkReplay returns an error if a stored declaration of a conflict of

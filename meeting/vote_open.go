@@ -336,6 +336,9 @@ func (b RoundOpened) apply(m *Meeting, e Event) {
 	if t := m.Title(b.Title); t != nil {
 		r.Subject, r.Groups = t.Name, t.GroupsOf(r.Candidates)
 	}
+	if b.Rule.OpensPoll() {
+		r.startPoll()
+	}
 	r.Number += countFunc(m.Rounds, func(earlier *Round) bool { return earlier.Title == b.Title })
 	for _, u := range m.Units {
 		if u.Status != Present {

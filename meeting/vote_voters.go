@@ -13,6 +13,7 @@ import (
 //   - In a roll call, they are those present when it opened. A member who leaves
 //     before being called is absent. A latecomer counts for each candidate on
 //     which they answer, and anyone who has answered remains a voter.
+//   - In a poll, they are those present at its first entry; see [PollCardsUpdated].
 //   - In a secret vote, they are those who got a ballot paper: members present
 //     when the papers were issued, and latecomers who were handed one. A voter
 //     who is later marked absent is treated as never having been there.

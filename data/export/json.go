@@ -380,6 +380,8 @@ type RoundData struct {
 	// Count are 0, and only the quota of Rule has a meaning.
 	Stated   *meeting.Statement `json:"stated,omitempty"`
 	Seconded bool               `json:"seconded,omitempty"` // the motion was proposed and seconded
+
+	Poll *PollData `json:"poll,omitempty"` // set if Method is meeting.Poll
 }
 
 // MotionData holds the details of a motion other than its current text.
@@ -413,6 +415,11 @@ type CountData struct {
 	Votes     []UnitVoteData `json:"votes"`         // the answers in a roll call
 	Consensus *bool          `json:"consensus"`     // whether the meeting agreed by consensus
 	Casting   *bool          `json:"casting"`       // the chair's casting vote on a tied motion
+
+	// Interested holds the votes of the members with an interest in a motion, which
+	// Verdict leaves out. WithInterested is the result if they are included.
+	Interested     meeting.InterestedVotes `json:"interested_votes,omitzero"`
+	WithInterested *tally.NameResult       `json:"with_interested,omitempty"`
 }
 
 // PaperData describes a ballot paper. It has no timestamp, because that could

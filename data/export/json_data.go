@@ -247,6 +247,7 @@ func toRoundData(r *meeting.Round) RoundData {
 		Nobody:     r.Nobody,
 		Stated:     r.Stated,
 		Seconded:   r.Seconded,
+		Poll:       toPollData(r),
 		Declined: mapSlice(r.Declined, func(x meeting.Decline) DeclineData {
 			return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC()}
 		}),
@@ -276,6 +277,9 @@ func toCountData(r *meeting.Round) *CountData {
 		Votes: mapSlice(r.Votes, func(v meeting.UnitVote) UnitVoteData {
 			return UnitVoteData{v.Unit, v.Marks, nonNilCopy(v.Asked), v.Changes}
 		}),
+	}
+	if all, ok := r.WithInterested(r.Verdict); ok {
+		d.Interested, d.WithInterested = r.InterestedVotes, &all
 	}
 	if r.Second != nil {
 		d.Teller, d.Recount = r.Second.Teller, mapSlice(r.Second.Papers, toBallotPaperData)

@@ -319,5 +319,5 @@ func (s style) describePercentageDenominator(x meeting.Win) string {
 	if n.Percent == "" {
 		return ""
 	}
-	return s.localise(lang.Same("%s %s"), s.formatCount(n.Base), majorityBaseNouns(x.Round.Method)[x.Round.Rule.Base])
+	return s.localise(lang.Same("%s %s"), s.formatCount(n.Base), majorityBaseNoun(x.Round.Method, x.Round.Rule))
 }

@@ -67,7 +67,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 			if x.Round.Uncounted() {
 				remark = w.formatWinnerVotes(x)
 			}
-			base := majorityBaseNouns(x.Round.Method)[rule.Base]
+			base := majorityBaseNoun(x.Round.Method, rule)
 			share := describeRequiredShare(w, rule.Threshold, rule.Strict, base, strconv.Itoa)
 			if x.Round.Stated != nil {
 				share = ""

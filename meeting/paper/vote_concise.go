@@ -26,8 +26,13 @@ func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string)
 	subject := bulletPattern().ReplaceAllString(asClause(r.Subject), "")
 	quoted := cmp.Or(object, "nội dung “"+subject+"”")
 	if s := w.noResultSentence(r); s != "" {
-		w.writeParagraphf("Về %s: %s %s", quoted, s, movers)
+		w.writeParagraphf("Về %s: %s %s %s", quoted, w.pollDemandSentences(r), s, movers)
 		return
+	}
+	demand := ""
+	if r.Demand != nil {
+		demand = "Về " + quoted + ": " + w.pollDemandSentences(r)
+		object, quoted = "nội dung này", "nội dung này"
 	}
 	outcome := "thông qua " + quoted
 	if !hasPassed(r) {
@@ -47,7 +52,7 @@ func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string)
 		}
 		sentence = opening + " " + w.outcomeInPhrases(r)
 	}
-	w.writeParagraphf("%s %s %s %s %s", sentence, w.ballotPaperCounts(r), w.explainUnusualResult(r), movers,
+	w.writeParagraphf("%s %s %s %s %s %s", demand, sentence, w.ballotPaperCounts(r), w.explainUnusualResult(r), movers,
 		w.attendanceAtVoteSentences(r))
 	w.writeDiscrepancies(r)
 	w.writeCorrectionsAndRecount(r)
@@ -103,6 +108,9 @@ func (w *writer) outcomeInPhrases(r *meeting.Round) string {
 // for, 2 against). It omits the votes against and the abstentions if there are
 // none.
 func (w *writer) conciseMotionFigures(r *meeting.Round) string {
+	if r.Rule.Weighted {
+		return joinWeightedSides(w, r, r.Verdict.Names[0])
+	}
 	n, voters := r.Verdict.Names[0], lang.Text{"đơn vị", "member(s)"}
 	switch {
 	case r.Voters() > r.Present || len(r.Interested) > 0:
@@ -132,6 +140,9 @@ func (w *writer) conciseMotionFigures(r *meeting.Round) string {
 func (w *writer) explainUnusualResult(r *meeting.Round) string {
 	if r.Uncounted() {
 		return ""
+	}
+	if r.Rule.Weighted {
+		return w.explainWeightedResult(r)
 	}
 	n := r.Verdict.Names[0]
 	text := ""
@@ -204,6 +215,9 @@ func (w *writer) lateArrivalSentence(r *meeting.Round) string {
 func couldChangeResult(r *meeting.Round, voters int) bool {
 	if voters <= 0 || r.Uncounted() {
 		return false
+	}
+	if r.Rule.Weighted { // one voter may hold any number of votes
+		return true
 	}
 	results := r.Verdict.Names
 	return slices.ContainsFunc(results, func(n tally.NameResult) bool {

@@ -78,7 +78,7 @@ func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) strin
 		return joinSemicolons(append(clauses, RuleWords(w, r.Method, r.Rule, w.formatCount))) + w.ruleSourceClause(r)
 	}
 	if r.Rule.Threshold.Num > 0 {
-		share := describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, majorityBaseNouns(r.Method)[r.Rule.Base],
+		share := describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, majorityBaseNoun(r.Method, r.Rule),
 			w.formatCount)
 		if common.Needed > 0 {
 			share += w.localise(lang.Text{" (ít nhất %s %s)", " (at least %s %s)"}, w.formatCount(common.Needed),
@@ -100,7 +100,7 @@ func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) strin
 	}
 	if common.Base > 0 && w.isVietnamese() {
 		add(lang.Text{"tỷ lệ tính trên %s %s", "shares are of %s %s"}, w.formatCount(common.Base),
-			majorityBaseNouns(r.Method)[r.Rule.Base])
+			majorityBaseNoun(r.Method, r.Rule))
 	}
 	return joinSemicolons(clauses) + w.ruleSourceClause(r)
 }

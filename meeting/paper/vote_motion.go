@@ -81,6 +81,7 @@ func (w *writer) resumesPostponedMotion(r *meeting.Round) bool {
 // which starts with the given opening words. For a roll call, each member's
 // answer follows.
 func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
+	opening += " " + w.pollDemandSentences(r)
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s %s", opening, w.attendanceAtVoteSentences(r), s)
 		return
@@ -93,6 +94,9 @@ func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
 		w.writeParagraphf("%s %s Chủ tọa kết luận, không đếm số. %s", opening,
 			w.attendanceAtVoteSentences(r),
 			w.outcomeUnlessVoid(r))
+	case r.Rule.Weighted:
+		w.writeParagraphf("%s %s %s Kết quả: %s. %s %s", opening, w.attendanceAtVoteSentences(r),
+			w.ballotPaperCounts(r), joinWeightedSides(w, r, n), w.explainWeightedResult(r), w.outcomeUnlessVoid(r))
 	default:
 		w.writeParagraphf("%s %s %s Đồng ý: %s; %s. %s %s %s",
 			opening, w.attendanceAtVoteSentences(r), w.ballotPaperCounts(r),
@@ -451,6 +455,7 @@ func (w *writer) americanMoverSentence(r *meeting.Round, motion string) string {
 // the vote r on it. outcomeLead starts the result sentence in American minutes,
 // as in "The motion was", and is otherwise empty.
 func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead string) {
+	motion += " " + w.pollDemandSentences(r)
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s", motion, s)
 		return
@@ -495,6 +500,8 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 		return outcome + "."
 	case r.Consensus != nil:
 		return outcome + " without a count."
+	case r.Rule.Weighted:
+		return w.englishWeightedOutcome(r, outcome)
 	case r.Unknown.Present && !casting: // others may have abstained, so give only the figures
 	case n.Passes && n.Disagree+n.None+n.Recused+n.Uncounted == 0 && n.Computed == tally.None:
 		return w.localise(lang.Same("%s unanimously (%d vote(s))."), outcome, n.Agree)
@@ -538,6 +545,7 @@ func (w *writer) formatForAndAgainst(n tally.NameResult, inWords bool) string {
 // writeAnswersByName lists the members by their answer, if the motion r was
 // decided by roll call.
 func (w *writer) writeAnswersByName(r *meeting.Round) {
+	w.writeCardsByName(r)
 	if r.Method != meeting.RollCallVote {
 		return
 	}

@@ -24,6 +24,7 @@ var (
 // writeRollCallTable writes each member's answers, if r was decided by roll call.
 // Those in the room come first, in the order of the member list.
 func (w *writer) writeRollCallTable(r *meeting.Round) {
+	w.writeCardsByName(r)
 	if r.Method != meeting.RollCallVote {
 		return
 	}

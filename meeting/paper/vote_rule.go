@@ -47,7 +47,7 @@ type Figures func(n int) string
 // without a full stop.
 func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) string {
 	if describe := ballot.DefinitionOf(r).Describe; describe != nil {
-		majority := describeRequiredShare(l, r.Threshold, r.Strict, majorityBaseNouns(m)[r.Base], format)
+		majority := describeRequiredShare(l, r.Threshold, r.Strict, majorityBaseNoun(m, r), format)
 		return describe(ballot.Wording{Speaker: l, Number: format}, r, majority)
 	}
 	if l.Speaks() == lang.English && r.Threshold.Num == 0 && r.Quota > 0 {
@@ -58,7 +58,7 @@ func RuleWords(l lang.Speaker, m meeting.Method, r tally.Rule, format Figures) s
 			format(r.Quota))
 	}
 	s := l.T(lang.Text{"đạt %s", "%s in favour"},
-		describeRequiredShare(l, r.Threshold, r.Strict, majorityBaseNouns(m)[r.Base], format))
+		describeRequiredShare(l, r.Threshold, r.Strict, majorityBaseNoun(m, r), format))
 	if r.Threshold.Num == 0 {
 		s = l.T(lang.Text{"đạt ít nhất %s, không tính theo tỷ lệ", "at least %s in favour, whatever the share"},
 			format(1))
@@ -165,7 +165,7 @@ func thresholdClause(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.Nam
 	case r.Threshold.Num == r.Threshold.Den:
 		template = lang.Text{"%s tổng số %s %s", "%s of %s %s"}
 	}
-	s := l.T(template, formatFraction(r.Threshold), format(n.Base), majorityBaseNouns(m)[r.Base])
+	s := l.T(template, formatFraction(r.Threshold), format(n.Base), majorityBaseNoun(m, r))
 	if excluded := n.Recused + n.Away; excluded > 0 && r.Base != tally.Cast {
 		s += l.T(lang.Text{
 			" (không tính %s đơn vị không biểu quyết về chính đơn vị mình)", ", excluding %s as the candidate",
@@ -221,6 +221,8 @@ func methodName(m meeting.Method) lang.Text {
 	switch {
 	case m.Secret():
 		return lang.Text{"bỏ phiếu kín", "secret ballot"}
+	case m == meeting.Poll:
+		return lang.Text{"biểu quyết bằng thẻ", "poll"}
 	case m == meeting.RollCallVote:
 		return lang.Text{"biểu quyết gọi tên", "roll call"}
 	case m == meeting.Consensus:
@@ -244,7 +246,7 @@ func nounForVotingMethod(m meeting.Method) lang.Text {
 // nounAfterVoteCount returns the word, such as "votes", that follows a number
 // of votes in favour under the voting method m.
 func nounAfterVoteCount(m meeting.Method) lang.Text {
-	if m.Secret() {
+	if m.Secret() || m == meeting.Poll {
 		return lang.Text{"phiếu", "vote(s)"}
 	}
 	return lang.Text{"ý kiến đồng ý", "vote(s)"}
@@ -268,13 +270,16 @@ func tiedAdjective(m meeting.Method) lang.Text {
 	return lang.Text{"bằng nhau", "tied"}
 }
 
-// majorityBaseNouns returns the names of the totals, such as the members
-// present, from which a majority can be calculated under the voting method m.
-func majorityBaseNouns(m meeting.Method) map[tally.Base]lang.Text {
-	if m.Secret() {
-		return ballotBaseNouns
+// majorityBaseNoun returns the name of the total, such as the members present,
+// from which the rule r calculates its majority under the voting method m.
+func majorityBaseNoun(m meeting.Method, r tally.Rule) lang.Text {
+	switch {
+	case r.Weighted:
+		return weightedBaseNouns[r.Base]
+	case m.Secret():
+		return ballotBaseNouns[r.Base]
 	}
-	return openVoteBaseNouns
+	return openVoteBaseNouns[r.Base]
 }
 
 // describeTieBreak describes a way to settle a tie, for the text of a rule.

@@ -98,6 +98,10 @@ func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tal
 // For a vote recorded in an older format, they are the members who were present
 // when the vote opened.
 func VotersLine(f widget.Frame, r *meeting.Round) string {
+	if r.Method == meeting.Poll && !r.Unknown.Any() {
+		format := func(votes meeting.Votes) string { return r.Weighting.FormatVotes(f.Lang, votes) }
+		return f.T(text.PollVoters, len(r.Cards), format(r.InVotes.Voters), format(r.InVotes.Members))
+	}
 	if r.Unknown.Any() {
 		return f.T(text.DescribeTurnout(meeting.Turnout{Members: r.Members, Present: r.Present, Unknown: r.Unknown})) +
 			absentVotersClauses(f, r)
@@ -169,7 +173,9 @@ func TopResultLines(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []
 			prefix = ""
 		}
 		line := widget.Fit(outcomeSymbol(r, v, x).Text, 2) + prefix + text.FormatVotes(f.Lang, x)
-		if r.Title == "" && !r.Method.Secret() { // the votes against are declared too
+		if r.Title == "" && r.Rule.Weighted {
+			line = widget.Fit(outcomeSymbol(r, v, x).Text, 2) + weightedSidesText(f, r, x)
+		} else if r.Title == "" && !r.Method.Secret() { // the votes against are declared too
 			line += ". " + strings.TrimSuffix(otherVotesText(f, r, v, x), ".")
 		}
 		out = append(out, line)

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
@@ -23,7 +24,8 @@ func ThresholdText(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 	if needed, same := roomview.CommonThreshold(roomview.DisplayVerdict(r, v, true)); !same || needed == 0 {
 		return ""
 	}
-	return strings.TrimSuffix(text.VotesNeededSentence(f, r.Method, r.Rule, v.Names[0]), ".")
+	format := func(n int) string { return r.FormatVotes(f.Lang, n) }
+	return strings.TrimSuffix(paper.Needed(f, r.Method, r.Rule, v.Names[0], format), ".")
 }
 
 // ResultTable returns the result of r as a table: the candidates by votes,
@@ -41,16 +43,16 @@ func ResultTable(
 		passes := x.Passes && !inUnsettledTie(r, v, x.Name)
 		return widget.Bar{Votes: x.Agree, Need: x.Needed, Total: fullScale, Good: passes}
 	}
-	votes := widget.Column{Width: max(2, len(strconv.Itoa(fullScale))), AlignRight: true}
+	votes := widget.Column{Width: max(2, len(r.FormatVotes(f.Lang, fullScale))+r.Weighting.Decimals), AlignRight: true}
 	if r.Title == "" {
 		x := names[0]
-		inFavour := []string{text.Capitalise(f.T(text.MarkAgree)), strconv.Itoa(x.Agree)}
+		inFavour := []string{text.Capitalise(f.T(text.MarkAgree)), r.FormatVotes(f.Lang, x.Agree)}
 		rows := []widget.Row{{Cells: inFavour, Bar: bar(x)}}
 		for i, n := range []int{x.Disagree, x.None} {
 			if x.Uncounted == 0 {
 				side := f.T([]lang.Text{text.HandsAgainst, abstentionLabel(r)}[i])
 				rows = append(rows, widget.Row{
-					Cells: []string{text.Capitalise(side), strconv.Itoa(n)},
+					Cells: []string{text.Capitalise(side), r.FormatVotes(f.Lang, n)},
 					Bar:   widget.Bar{Votes: n, Total: fullScale},
 				})
 			}
@@ -71,7 +73,7 @@ func ResultTable(
 			Cells: []string{
 				f.RenderTone(mark.Tone, mark.Text),
 				x.Name,
-				f.RenderTone(widget.Strong, strconv.Itoa(x.Agree)),
+				f.RenderTone(widget.Strong, r.FormatVotes(f.Lang, x.Agree)),
 				"", // the bar
 				share,
 			},
@@ -115,6 +117,9 @@ func arithmeticText(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.N
 	if !ballot.UsesMajority(r.Rule) {
 		return otherVotesText(f, r, v, x)
 	}
+	if r.Title == "" && r.Rule.Weighted {
+		return strings.Join(append([]string{weightedSidesText(f, r, x) + "."}, paper.WeightedNotes(f, r, v)...), " ")
+	}
 	sentences := []string{text.FormatVotes(f.Lang, x) + "."}
 	if final && x.Needed > 0 && !r.IsNobody(x.Name) {
 		sentences[0] = text.OutcomeSentence(f, r.Rule, x)
@@ -130,6 +135,11 @@ func arithmeticText(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.N
 		sentences = append(sentences, text.Capitalise(f.T(text.RollRecused))+": "+strconv.Itoa(x.Recused+x.Away)+".")
 	}
 	return strings.Join(sentences, " ")
+}
+
+// weightedSidesText gives the votes on each side of the motion r, whose rule is weighted.
+func weightedSidesText(f widget.Frame, r *meeting.Round, x tally.NameResult) string {
+	return strings.Join(paper.WeightedSides(f, r, x), ", ")
 }
 
 // otherVotesText describes the votes that were not in favour of n, a name in the

@@ -93,6 +93,8 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 		return n.sealedCountPicture(r)
 	case r.Method == meeting.Consensus && r.Title == "":
 		return Picture{State: "question", Sentence: ConsentQuestion(n.Frame, n.M, r)}
+	case r.Title == "" && waiting && r.Method == meeting.Poll:
+		return n.motionPicture(heading, n.T(text.RoomCards))
 	case r.Title == "" && (waiting || r.Uncounted()):
 		// The chair's estimate of the hands is shown only once it is declared.
 		return n.motionPicture(heading, n.T(text.RoomHands))
@@ -185,6 +187,10 @@ func (n pictureBuilder) progressLine(r *meeting.Round, v tally.Verdict) string {
 	switch r.Method {
 	case meeting.SecretPapers:
 		return n.T(text.RoomPapers, v.Returned, *r.Issued)
+	case meeting.Poll:
+		if waiting := r.MostWaitingCards(); waiting > 0 {
+			return n.T(text.RoomCardsCounted, len(r.Cards)-waiting, len(r.Cards))
+		}
 	case meeting.RollCallVote:
 		voters := len(r.RollCallVoters())
 		return n.T(text.RollProgress, voters-r.UnansweredOn(0), voters)
@@ -197,7 +203,11 @@ func (n pictureBuilder) progressLine(r *meeting.Round, v tally.Verdict) string {
 func (n pictureBuilder) provisionalMotionLines(r *meeting.Round, v tally.Verdict) []string {
 	x, progress := v.Names[0], n.progressLine(r, v)
 	if progress == "" {
-		return n.motionVoteLines(x)
+		return n.motionVoteLines(r, x)
+	}
+	if r.Rule.Weighted {
+		x.Base = 0 // a share means little until all the votes are in
+		return append(n.motionVoteLines(r, x), progress)
 	}
 	if r.Method == meeting.RollCallVote {
 		x.None -= r.UnansweredOn(0)
@@ -208,7 +218,11 @@ func (n pictureBuilder) provisionalMotionLines(r *meeting.Round, v tally.Verdict
 
 // motionVoteLines returns one line with the votes in favour of a motion and one
 // with the other votes.
-func (n pictureBuilder) motionVoteLines(x tally.NameResult) []string {
+func (n pictureBuilder) motionVoteLines(r *meeting.Round, x tally.NameResult) []string {
+	if r.Rule.Weighted {
+		sides := paper.WeightedSides(n.Frame, r, x)
+		return []string{sides[0], strings.Join(sides[1:], ", ")}
+	}
 	return []string{n.T(text.RoomFor, x.Agree, x.Agree+x.Disagree+x.None+x.Uncounted), n.againstAndAbstainedLine(x)}
 }
 
@@ -351,7 +365,7 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 		}
 	}
 	if !r.Uncounted() {
-		p.Details = n.motionVoteLines(x)
+		p.Details = n.motionVoteLines(r, x)
 	}
 	if r.Cast != nil && r.Casting() {
 		p.Details = append(p.Details, strings.TrimSuffix(n.T(text.CastingGiven), "."))

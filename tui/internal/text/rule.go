@@ -15,6 +15,9 @@ import (
 // source. It uses the wording of the minutes, with numbers formatted for the
 // screen.
 func FormatRule(l lang.Speaker, r meeting.Rule) string {
+	if r.OpensPoll() && r.Method == meeting.ShowOfHands {
+		r.Method = meeting.Poll
+	}
 	s := l.T(Methods[r.Method]) + ": " + FormatRuleShort(l, r.Method, r.Rule)
 	if r.Nobody != "" {
 		s += "; " + l.T(NobodyStands, r.Nobody.Name())
@@ -34,12 +37,6 @@ func FormatRule(l lang.Speaker, r meeting.Rule) string {
 // the total that the share is measured against, and the number of seats.
 func FormatRuleShort(l lang.Speaker, m meeting.Method, r tally.Rule) string {
 	return paper.RuleWords(l, m, r, strconv.Itoa)
-}
-
-// VotesNeededSentence returns the sentence that states how many votes the
-// candidate n needs.
-func VotesNeededSentence(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult) string {
-	return paper.Needed(l, m, r, n, strconv.Itoa)
 }
 
 // OutcomeSentence returns a sentence that states how many votes the candidate n

@@ -204,7 +204,7 @@ func TestFormatRule_NoLeadingZeros(t *testing.T) {
 				tally.NameResult{Agree: 9, Base: 8, Needed: 5, Recused: 1, Passes: true}, strconv.Itoa)
 		r.Threshold = tally.Fraction{Den: 1}
 		got += FormatRuleShort(lang.Vietnamese, method, r)
-		got += VotesNeededSentence(lang.Vietnamese, method, r, tally.NameResult{Needed: 1})
+		got += paper.Needed(lang.Vietnamese, method, r, tally.NameResult{Needed: 1}, strconv.Itoa)
 		if zero := regexp.MustCompile(`\b0[1-9]`).FindString(got); zero != "" {
 			t.Errorf("%s: %s in %q", method, zero, got)
 		}

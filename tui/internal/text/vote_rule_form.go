@@ -86,6 +86,7 @@ var Methods = map[meeting.Method]lang.Text{
 	meeting.SecretPapers: {"bỏ phiếu kín, nhập từng phiếu", "secret ballot, each ballot paper"},
 	meeting.SecretTotals: {"bỏ phiếu kín, nhập số tổng hợp", "secret ballot, totals only"},
 	meeting.ShowOfHands:  {"biểu quyết giơ tay", "show of hands"},
+	meeting.Poll:         {"biểu quyết bằng thẻ", "poll"},
 	meeting.RollCallVote: {"gọi tên từng đơn vị", "roll call"},
 	meeting.Consensus:    {"hỏi ý kiến, nhất trí chung", "general consent"},
 }

@@ -449,6 +449,9 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		}}
 	case meeting.TotalsEntered:
 		return eventDetails{subject: d.roundName(b.Round), extra: func() string { return d.formatTotals(before(), b) }}
+	case meeting.CardVoted, meeting.RestCalculated, meeting.PollTotalled, meeting.PollDemanded,
+		meeting.InterestedCounted:
+		return d.pollDetails(b)
 	case meeting.VoteCast:
 		return eventDetails{
 			subject: people.MemberName(m, b.Unit),

@@ -54,8 +54,8 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		state := stateOpenMotionAction(c, r)
 		form.WithAlternative(state.Keys[0], state.Do()).WithAlternative("f5", state.Do())
 	}
-	for _, divide := range divideMotionActions(c, r) {
-		form.WithAlternative(divide.Keys[0], divide.Do())
+	for _, other := range append(divideMotionActions(c, r), demandPollActions(c, r)...) {
+		form.WithAlternative(other.Keys[0], other.Do())
 	}
 	return form
 }

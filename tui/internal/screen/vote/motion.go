@@ -60,6 +60,7 @@ func defaultMotion(c *ui.Context) motionInput {
 	if c.Meeting.Turnout().Unknown.Includes(x.rule.Base) {
 		x.rule.Base = tally.Cast
 	}
+	x.rule.Weighted = c.Meeting.IsWeighted()
 	return x
 }
 
@@ -135,7 +136,7 @@ func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 	if r.Stated != nil {
 		return putAgainWithoutFigures(c, x)
 	}
-	x.rule.Method, x.rule.Rule = r.Method, r.Rule
+	x.rule.Method, x.rule.Rule = r.RuleMethod(), r.Rule
 	return openMotionVote(x.openedEvent())
 }
 
@@ -245,8 +246,8 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 		q.ShowIf = func(values []string) bool { return values[offset+1] == c.T(text.MajorityOther) }
 		return q
 	}
-	bases := []tally.Base{tally.Present, tally.Cast, tally.Members, tally.Voters}
-	return []ui.Question[motionInput]{
+	bases := motionBases(c)
+	return append([]ui.Question[motionInput]{
 		ui.ChoiceQuestion(text.MethodLabel, "", methods, x.rule.Method, ui.LabelFunc(c, text.Methods),
 			func(x *motionInput, m meeting.Method) { x.rule.Method = m }),
 		rule,
@@ -261,7 +262,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 			func(x *motionInput, s string) error {
 				return nominations.ParseFraction(s, &x.rule.Threshold)
 			})),
-	}
+	}, countByQuestions(c, x)...)
 }
 
 // votingRuleLabel returns the label of a rule for motions: its name in English,
@@ -273,6 +274,7 @@ func votingRuleLabel(c *ui.Context, p meeting.Profile) string {
 	}
 	label := p.Name
 	if label == "" || c.Lang != lang.English {
+		p.Rule.Weighted = c.Meeting.IsWeighted()
 		label = text.FormatRuleShort(c, p.Rule.Method, p.Rule.Rule)
 	}
 	if len(p.Rule.Ties) > 0 {
@@ -285,7 +287,7 @@ func votingRuleLabel(c *ui.Context, p meeting.Profile) string {
 // The user edits the motion's text, and the change is put to the vote.
 func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
 	x := defaultMotion(c)
-	x.rule.Method, x.Amends, x.Reads = r.Method, r.ID, "?"
+	x.rule.Method, x.rule.Weighted, x.Amends, x.Reads = r.RuleMethod(), r.Rule.Weighted, r.ID, "?"
 	action := ui.DialogAction([]string{"ctrl+e"}, text.AmendmentOpen, c.CheckFunc(x.openedEvent()),
 		func() dialog.Dialog {
 			parse := func(x *motionInput, s string) error {

@@ -31,6 +31,8 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 			return v.stagePage(c, r, stages)
 		}
 		return v.resultPage(c, r)
+	case r.Method == meeting.Poll:
+		return v.pollPage(c, r)
 	case r.Method == meeting.RollCallVote:
 		return v.rollCallPage(c, r)
 	case r.Method == meeting.Consensus:
@@ -138,6 +140,11 @@ func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
 	}
 	for _, divide := range divideMotionActions(c, r) {
 		p.Lines = append(p.Lines, widget.Faint.Span("Ctrl+D "+c.T(divide.Name)))
+	}
+	for _, demand := range demandPollActions(c, r) {
+		if demand.Err() == nil {
+			p.Lines = append(p.Lines, widget.Faint.Span("Ctrl+O "+c.T(demand.Name)))
+		}
 	}
 	return p
 }
@@ -251,6 +258,9 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 	}
 	p.Remarks = append(remarks, widget.Good.Span(countview.SettlementSentence(c.Frame, r)),
 		widget.Warning.Span(tooManyWinnersWarning(c, r)))
+	for _, interested := range interestedVotesActions(c, r) {
+		p.Remarks = append(p.Remarks, widget.Faint.Span("Ctrl+U "+c.T(interested.Name)))
+	}
 	p.Intro = append(p.Intro, resultBasisPassage(c, r, verdict))
 	return p
 }

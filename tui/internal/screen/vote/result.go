@@ -129,6 +129,9 @@ func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict, winners [
 	if n := r.Unanswered(); r.Method == meeting.RollCallVote && n > 0 {
 		lines = append(lines, c.T(text.DeclareUncalled, n), "")
 	}
+	if n := r.MostWaitingCards(); n > 0 {
+		lines = append(lines, c.T(text.DeclareWaitingCards, n), "")
+	}
 	if teller := remoteTellerName(c, r); teller != "" {
 		lines = append(lines, c.T(text.DeclareTeller, teller), "")
 	}

@@ -35,6 +35,7 @@ type Screen struct {
 	stage         int        // the stage of the count that the result shows, from 1; 0 for the whole result
 	entry         paperEntry
 	rollCall      rollCallCursor
+	poll          pollCursor
 }
 
 // ShowRound shows the vote with the given ID, or the list of votes if the ID is
@@ -42,6 +43,9 @@ type Screen struct {
 func (v *Screen) ShowRound(id meeting.ID) {
 	if id == "" && v.roundID != "" {
 		v.previousID = v.roundID
+	}
+	if id != v.roundID {
+		v.poll = pollCursor{}
 	}
 	v.cursor = v.switchCursor(id)
 	v.roundID = id
@@ -210,6 +214,8 @@ func (v *Screen) Refresh(c *ui.Context) {
 		v.showingResult = false
 	case len(r.Differences()) > 0:
 		v.cursor.Clamp(len(r.Differences()))
+	case r.Method == meeting.Poll:
+		v.poll.sync(r)
 	case r.Method == meeting.RollCallVote:
 		v.rollCall.candidate = min(v.rollCall.candidate, len(r.Candidates)-1)
 		v.rollCall.syncSelection(r, v.rollCallMembers(c, r), c.Meeting.Head().Seq)
@@ -239,7 +245,7 @@ func (v *Screen) refreshList(c *ui.Context) {
 func (v *Screen) Actions(c *ui.Context) []ui.Action {
 	r := v.shownRound(c)
 	actions := slices.Concat(v.viewActions(c, r), resultDetailActions(c, r), editMotionActions(c, r),
-		declineSeatActions(c))
+		demandPollActions(c, r), interestedVotesActions(c, r), declineSeatActions(c))
 	if r != nil && v.CapturesDigits(c) && awaitsEntry(r) && !v.IsMarkingPaper(c) {
 		actions = append(actions, v.startEntryAction(r))
 	}
@@ -310,6 +316,8 @@ func (v *Screen) viewActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		}
 	case r.Recounting():
 		return append(v.recountActions(c, r), back)
+	case r.Method == meeting.Poll:
+		return append(v.pollActions(c, r), back)
 	case r.Method == meeting.RollCallVote:
 		return append(v.rollCallActions(c, r), back)
 	case r.Method == meeting.Consensus:
@@ -367,7 +375,8 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 			Do:   func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: item.round.ID} },
 		}
 		actions := []ui.Action{show, motion, v.voidAction(c, item.round).OnRow(item.round.Subject)}
-		return slices.Concat(actions, resultDetailActions(c, item.round), editMotionActions(c, item.round), moves)
+		return slices.Concat(actions, resultDetailActions(c, item.round), editMotionActions(c, item.round),
+			demandPollActions(c, item.round), moves)
 	}
 	id := c.NewID()
 	body := meeting.RoundOpened{ID: id, Title: item.title.ID}

@@ -152,7 +152,8 @@ func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
 		}
 		x.resultOnly = r.Stated != nil
 		if !x.resultOnly {
-			x.rule.Method, x.rule.Rule, x.rule.Ties = r.Method, r.RuleAsOpened(), r.Ties
+			x.rule.Method, x.rule.Rule, x.rule.Ties = r.RuleMethod(), r.RuleAsOpened(), r.Ties
+			x.rule.Weighted = x.rule.Weighted && r.Demand == nil // a poll is demanded for one motion only
 			x.customRule = !slices.ContainsFunc(meeting.MotionRules(c.Locale.Lang()), x.hasMajorityOf)
 		}
 	}
@@ -162,6 +163,7 @@ func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
 // hasMajorityOf reports whether x needs the same majority as the rule p, and
 // settles a tie in the same way.
 func (x motionInput) hasMajorityOf(p meeting.Profile) bool {
+	p.Rule.Weighted = x.rule.Weighted
 	return slices.Equal(p.Rule.Ties, x.rule.Ties) && p.Rule.Rule == x.rule.Rule
 }
 

@@ -35,6 +35,8 @@ func (v *Screen) Strip(c *ui.Context) widget.Strip {
 		return widget.DocumentStrip(c.Frame, c.T(text.DueCompare, roomview.VoteHeading(c.Frame, r)))
 	case v.showingResult:
 		addUndeclaredResult(c, r, &s)
+	case r.Method == meeting.Poll:
+		return v.pollStrip(c, r, s.Title)
 	case r.Method == meeting.RollCallVote:
 		if r.Title != "" {
 			s.Title = "◂ " + c.T(text.RollFor, r.Candidates[v.rollCall.candidate].Name) + " ▸"

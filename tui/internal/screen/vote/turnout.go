@@ -98,6 +98,9 @@ func describeTurnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round, u *me
 	if r.Unknown.Present {
 		return f.T(text.PresentOnSheet)
 	}
+	if r.Method == meeting.Poll {
+		return describePollTurnout(f, m, r)
+	}
 	present := u.Status == meeting.Present && !slices.Contains(r.Interested, u.ID) && m.HasVote(u)
 	isVoter := slices.Contains(r.Electorate, u.ID) || (present && r.RouteOf(u.ID) != "")
 	summary := f.T(text.TurnoutVoting, r.Voters())

@@ -1,0 +1,70 @@
+package export
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/tally"
+)
+
+// PollData holds what was entered in a poll. Its numbers of votes have the scale of
+// the meeting's weighting.
+type PollData struct {
+	ByName bool            `json:"by_name,omitempty"` // the poll was a roll call
+	Demand *PollDemandData `json:"demand,omitempty"`  // set if it replaced a show of hands
+	Lines  []PollLineData  `json:"lines"`             // one for the motion, or for each candidate
+}
+
+// PollDemandData says how a poll replaced a show of hands.
+type PollDemandData struct {
+	By       string         `json:"by"`
+	Hands    *tally.Verdict `json:"hands"`    // null if no hands had been counted or judged
+	Declared bool           `json:"declared"` // the result of the hands had been declared
+}
+
+// PollLineData holds the votes of a poll on one motion or candidate.
+type PollLineData struct {
+	Cards  []PollCardData `json:"cards"`            // empty if Totals is set
+	Totals *meeting.Split `json:"totals,omitempty"` // the tellers' totals, without the rest
+	Rest   tally.Mark     `json:"rest,omitempty"`   // the side that got the votes that were not entered
+}
+
+// PollCardData says how one card voted in a poll.
+type PollCardData struct {
+	Card  meeting.CardNumber `json:"card"`
+	Votes meeting.Votes      `json:"votes"` // all the votes on the card
+	meeting.Split
+	Entered bool `json:"entered"` // false if the votes follow from instructions or from the rest
+}
+
+// toPollData returns the entries of the poll r, or nil if r is no poll. It omits the
+// cards until the result is declared.
+func toPollData(r *meeting.Round) *PollData {
+	if r.Method != meeting.Poll {
+		return nil
+	}
+	d := &PollData{ByName: r.ByName, Lines: []PollLineData{}}
+	if r.Demand != nil {
+		d.Demand = toPollDemandData(r.Demand)
+	}
+	if r.State != meeting.Declared {
+		return d
+	}
+	for i, line := range r.Poll {
+		data := PollLineData{Cards: []PollCardData{}, Totals: line.Totals, Rest: line.Rest}
+		if line.Totals == nil {
+			data.Cards = mapSlice(r.Cards, func(c meeting.Card) PollCardData {
+				s, entered := r.CardVotes(i, c)
+				return PollCardData{c.Number, c.Votes, s, entered}
+			})
+		}
+		d.Lines = append(d.Lines, data)
+	}
+	return d
+}
+
+func toPollDemandData(demand *meeting.PollDemand) *PollDemandData {
+	d := &PollDemandData{By: demand.By}
+	if v, ok := demand.HandsResult(); ok {
+		d.Hands, d.Declared = &v, demand.Hands.State == meeting.Declared
+	}
+	return d
+}

@@ -1,0 +1,141 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// InterestedVotes says how the members with an interest in a motion voted on it.
+// The motion is decided without their votes, and the documents also give the count
+// with them.
+type InterestedVotes struct {
+	Held Votes `json:"held"` // all their votes at the meeting, cast or not
+	Split
+	Invalid Votes `json:"invalid,omitempty"`
+}
+
+// InterestedCounted records the votes of the interested members on a counted motion
+// under a weighted rule, whatever its method. A later event replaces it, and one
+// whose Held is 0 removes it.
+//
+// If members have declared an interest in the item (see [InterestDeclared]), the
+// count already leaves them out, and the event gives their votes in addition.
+// Otherwise the votes are among those counted, as on a ballot paper with several
+// questions, and are taken out of the result and of its base.
+type InterestedCounted struct {
+	Round ID `json:"round"`
+	InterestedVotes
+}
+
+var _ = registerEvent[InterestedCounted]()
+
+// Kind returns the name and version of the event in the record.
+func (InterestedCounted) Kind() string { return "interested-counted/1" }
+
+func (b InterestedCounted) check(m *Meeting, _ time.Time) error {
+	if err := b.checkReplay(m); err != nil {
+		return err
+	}
+	r := m.Round(b.Round)
+	given, held := b.Sum()+b.Invalid, r.Weighting.votesText(b.Held)
+	err := firstError(
+		refuseIf(!r.Counted(), ErrNoCount),
+		refuseIf(given > b.Held, ErrMoreThanHeld, r.Weighting.votesText(given), held),
+		refuseIf(len(r.Interested) > 0 && b.Held > r.InVotes.Interested, ErrMoreThanHeld,
+			held, r.Weighting.votesText(r.InVotes.Interested)),
+		refuseIf(b.InterestedVotes == r.InterestedVotes, ErrNoChange),
+	)
+	if err != nil {
+		return err
+	}
+	trial := *r
+	trial.InterestedVotes = b.InterestedVotes
+	if _, err := trial.Count(); err != nil {
+		return asRefusal(err)
+	}
+	return nil
+}
+
+func (b InterestedCounted) checkReplay(m *Meeting) error {
+	r, err := m.requireOpenRound(b.Round)
+	if err != nil {
+		return err
+	}
+	return firstError(
+		refuseIf(r.Title != "" || !r.Rule.Weighted || r.Uncounted(), ErrWrongMethod),
+		checkVoteNumbers(b.Held, b.For, b.Against, b.Abstain, b.Invalid),
+	)
+}
+
+func (b InterestedCounted) apply(m *Meeting, _ Event) {
+	m.Round(b.Round).InterestedVotes = b.InterestedVotes
+}
+
+// withoutInterested returns v, the count of all the votes entered for r, without
+// those of interested members. The totals of the ballot papers stay as counted.
+func (r *Round) withoutInterested(v tally.Verdict) (tally.Verdict, error) {
+	if r.InterestedVotes.Held == 0 || len(r.Interested) > 0 || v.Votes == nil {
+		return v, nil
+	}
+	n := r.shiftedByInterested(v.Names[0], -1)
+	exceedsBase := v.Balanced && n.Agree+n.Disagree > n.Base
+	if min(n.Agree, n.Disagree, n.None, n.Base) < 0 || exceedsBase {
+		return v, refuse(ErrInterestedNotInCount)
+	}
+	v.Names, v.Elected = slices.Clone(v.Names), []string{}
+	v.Names[0] = n
+	if n.Elected {
+		v.Elected = append(v.Elected, n.Name)
+	}
+	return v, nil
+}
+
+// WithInterested returns the result that the motion r would have if the votes of
+// the interested members counted, given its actual result v. It reports false
+// unless those votes were recorded; see [InterestedCounted].
+func (r *Round) WithInterested(v tally.Verdict) (tally.NameResult, bool) {
+	if r.InterestedVotes.Held == 0 || len(v.Names) == 0 {
+		return tally.NameResult{}, false
+	}
+	return r.shiftedByInterested(v.Names[0], 1), true
+}
+
+// shiftedByInterested returns n with the votes of the interested members added if
+// sign is 1, or subtracted if it is -1.
+func (r *Round) shiftedByInterested(n tally.NameResult, sign int) tally.NameResult {
+	x := r.InterestedVotes
+	inBase := x.Held
+	switch r.Rule.Base {
+	case tally.Cast:
+		inBase = x.For + x.Against
+	case tally.Valid:
+		inBase = x.Sum()
+	case tally.Returned, tally.Marked:
+		inBase = x.Sum() + x.Invalid
+	}
+	n.Agree += sign * int(x.For)
+	n.Disagree += sign * int(x.Against)
+	n.None += sign * int(x.Abstain)
+	n.Base += sign * int(inBase)
+	n.Needed = r.Rule.Needed(n.Base)
+	n.Passes = n.Base > 0 && n.Agree >= n.Needed
+	n.Elected = n.Passes
+	percent, _ := tally.Percent(n.Agree, n.Base)
+	n.Percent = tally.Share(percent)
+	return n
+}
+
+// These errors reject figures for the votes of interested members.
+var (
+	ErrMoreThanHeld = newUserError("more votes than the interested members hold", lang.Text{
+		"Tổng cộng %v phiếu, nhưng những người có lợi ích liên quan chỉ có %v. Hãy kiểm tra lại các con số.",
+		"That makes %v vote(s), but those with an interest hold only %v. Check the numbers.",
+	})
+	ErrInterestedNotInCount = newUserError("the interested votes exceed the count", lang.Text{
+		"Số phiếu có lợi ích liên quan nhiều hơn số đã đếm. Hãy sửa một trong hai.",
+		"The votes of those with an interest exceed the votes counted. Correct one or the other.",
+	})
+)

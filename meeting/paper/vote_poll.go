@@ -1,0 +1,103 @@
+package paper
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// This file words what only a poll has: the show of hands that it replaced, and the
+// votes on each card of a roll call.
+
+// pollDemandSentences says how the poll r replaced a show of hands, and what that
+// had shown. It returns "" for any other vote.
+func (w *writer) pollDemandSentences(r *meeting.Round) string {
+	if r.Demand == nil {
+		return ""
+	}
+	demand := w.localise(lang.Text{"Có yêu cầu biểu quyết bằng thẻ.", "A poll was demanded."})
+	if by := w.briefMention(asClause(r.Demand.By)); by != "" {
+		demand = w.localise(lang.Text{"%s yêu cầu biểu quyết bằng thẻ.", "%s demanded a poll."}, upperFirst(by))
+	}
+	return strings.TrimSpace(ReplacedHandsSentence(w, *r.Demand, w.formatCount) + " " + demand)
+}
+
+// ReplacedHandsSentence returns a sentence with the result of a show of hands that a
+// poll has replaced, or "" if there was none. It gives no abstentions, because a hand does not stand for the
+// proxies that its owner holds.
+func ReplacedHandsSentence(l lang.Speaker, demand meeting.PollDemand, format Figures) string {
+	v, ok := demand.HandsResult()
+	if !ok {
+		return ""
+	}
+	hands := demand.Hands
+	var figures string
+	switch n := v.Names[0]; {
+	case hands.Uncounted() && n.Passes:
+		figures = l.T(lang.Text{"đa số tán thành, không đếm", "most hands for, not counted"})
+	case hands.Uncounted():
+		figures = l.T(lang.Text{"đa số không tán thành, không đếm", "most hands against, not counted"})
+	case n.Uncounted > 0:
+		figures = l.T(lang.Text{"%s tán thành, số còn lại không đếm", "%s for, the others not counted"},
+			format(n.Agree))
+	default:
+		figures = l.T(lang.Text{"%s tán thành, %s không tán thành", "%s for, %s against"},
+			format(n.Agree), format(n.Disagree))
+	}
+	sentence := lang.Text{
+		"Khi biểu quyết giơ tay, nội dung này được công bố là không thông qua (%s).",
+		"On a show of hands the motion was declared lost (%s).",
+	}
+	switch {
+	case hands.State != meeting.Declared:
+		sentence = lang.Text{
+			"Đã biểu quyết giơ tay (%s) nhưng chưa công bố kết quả.",
+			"A show of hands was taken (%s), but not declared.",
+		}
+	case hands.Carried():
+		sentence = lang.Text{
+			"Khi biểu quyết giơ tay, nội dung này được công bố là thông qua (%s).",
+			"On a show of hands the motion was declared carried (%s).",
+		}
+	}
+	return l.T(sentence, figures)
+}
+
+// writeCardsByName lists who voted which way, with their votes, if the poll r is a
+// roll call. A card that split its votes appears on each of its sides.
+func (w *writer) writeCardsByName(r *meeting.Round) {
+	if !r.ByName {
+		return
+	}
+	for i, candidate := range r.Candidates {
+		var sentences []string
+		if r.Title != "" {
+			sentences = append(sentences, asSentence(candidate.Name))
+		}
+		for _, side := range []tally.Mark{tally.Agree, tally.Disagree, tally.None} {
+			if voters := w.cardsOnSide(r, i, side); len(voters) > 0 {
+				sentences = append(sentences, w.localise(answerLabels[side])+": "+joinSemicolons(voters)+".")
+			}
+		}
+		w.writeParagraph(strings.Join(sentences, " "))
+	}
+}
+
+// cardsOnSide returns the holder and the number of votes of each card that gave votes
+// to one side in the poll r, on the candidate at the given index.
+func (w *writer) cardsOnSide(r *meeting.Round, candidate int, side tally.Mark) (voters []string) {
+	for _, card := range r.Cards {
+		s, _ := r.CardVotes(candidate, card)
+		if s.On(side) == 0 {
+			continue
+		}
+		holder := w.m.CardName(card)
+		if holder == "" {
+			holder = w.localise(lang.Text{"thẻ số %d", "card %d"}, card.Number)
+		}
+		voters = append(voters, holder+" ("+r.Weighting.FormatVotes(w.Speaks(), s.On(side))+")")
+	}
+	return voters
+}

@@ -1,0 +1,129 @@
+package paper
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// This file words the result of a motion that is decided by votes instead of heads,
+// whether in a poll or in a secret ballot.
+
+// weightedBaseNouns names each total that a majority can be calculated from under a
+// weighted rule.
+var weightedBaseNouns = map[tally.Base]lang.Text{
+	tally.Members:  {"phiếu biểu quyết hiện có", "total vote(s)"},
+	tally.Present:  {"phiếu biểu quyết có mặt", "vote(s) present"},
+	tally.Voters:   {"phiếu biểu quyết dự họp", "vote(s) represented"},
+	tally.Issued:   {"phiếu biểu quyết phát ra", "vote(s) issued"},
+	tally.Returned: {"phiếu biểu quyết thu về", "vote(s) returned"},
+	tally.Valid:    {"phiếu biểu quyết hợp lệ", "valid vote(s)"},
+	tally.Marked:   {"phiếu biểu quyết có đánh dấu", "vote(s) on marked papers"},
+	tally.Cast:     {"phiếu tán thành và không tán thành", "vote(s) cast"},
+}
+
+// isCountedByWeight reports whether r has figures, and they are votes instead of
+// heads.
+func isCountedByWeight(r *meeting.Round) bool { return r.Rule.Weighted && !r.Uncounted() }
+
+// votesFormat returns the function that formats the votes on a name in r.
+func (w *writer) votesFormat(r *meeting.Round) Figures {
+	if !r.Rule.Weighted {
+		return w.formatCount
+	}
+	return func(n int) string { return r.FormatVotes(w.Speaks(), n) }
+}
+
+// WeightedSides returns a phrase for the votes on each side of the motion r, whose
+// rule is weighted: for, against and abstaining. Each has its share of the base of
+// n, if it is part of that base. The last phrase is omitted if nobody abstained.
+func WeightedSides(l lang.Speaker, r *meeting.Round, n tally.NameResult) []string {
+	side := func(format lang.Text, votes int, isInBase bool) string {
+		phrase := l.T(format, r.FormatVotes(l.Speaks(), votes))
+		if !isInBase || votes == 0 || n.Base == 0 {
+			return phrase
+		}
+		return phrase + " (" + meeting.FormatShare(l.Speaks(), meeting.Votes(votes), meeting.Votes(n.Base)) + ")"
+	}
+	sides := []string{
+		side(lang.Text{"%s phiếu tán thành", "%s vote(s) for"}, n.Agree, true),
+		side(lang.Text{"%s không tán thành", "%s against"}, n.Disagree, true),
+	}
+	if n.None > 0 {
+		sides = append(sides, side(lang.Text{"%s không có ý kiến", "%s abstaining"}, n.None, r.Rule.Base != tally.Cast))
+	}
+	return sides
+}
+
+// joinWeightedSides returns the phrases of [WeightedSides] as one.
+func joinWeightedSides(l lang.Speaker, r *meeting.Round, n tally.NameResult) string {
+	return strings.Join(WeightedSides(l, r, n), ", ")
+}
+
+// WeightedNotes returns sentences about the votes that the result v of the motion r
+// does not show: those that were calculated, not cast, or held by members with an
+// interest. The rule of r must be weighted.
+func WeightedNotes(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []string) {
+	format := func(votes meeting.Votes) string { return r.Weighting.FormatVotes(l.Speaks(), votes) }
+	if sentence, ok := calculatedRestSentences[v.Names[0].Computed]; ok {
+		notes = append(notes, l.T(sentence))
+	}
+	if unused := r.NotCast(v); unused > 0 {
+		notes = append(notes, l.T(lang.Text{"Có %s phiếu không tham gia biểu quyết.", "Not cast: %s vote(s)."},
+			format(unused)))
+	}
+	if excluded := max(r.InterestedVotes.Held, r.InVotes.Interested); excluded > 0 {
+		notes = append(notes, l.T(lang.Text{
+			"Kết quả này không tính %s phiếu có lợi ích liên quan.",
+			"This result leaves out %s vote(s) held by those with an interest.",
+		}, format(excluded)))
+	}
+	if all, ok := r.WithInterested(v); ok {
+		notes = append(notes, l.T(lang.Text{"Nếu tính cả số phiếu đó: %s.", "With those votes: %s."},
+			joinWeightedSides(l, r, all)))
+	}
+	return notes
+}
+
+// calculatedRestSentences holds, for each side, the sentence that says that its
+// votes were not all counted.
+var calculatedRestSentences = map[tally.Mark]lang.Text{
+	tally.Agree: {
+		"Số phiếu tán thành được tính bằng số còn lại sau khi trừ các phiếu khác, không đếm riêng.",
+		"The votes for were not counted, but calculated as the rest.",
+	},
+	tally.Disagree: {
+		"Số phiếu không tán thành được tính bằng số còn lại sau khi trừ các phiếu khác, không đếm riêng.",
+		"The votes against were not counted, but calculated as the rest.",
+	},
+}
+
+// explainWeightedResult returns the sentences that follow the figures of the motion
+// r: the votes needed, any casting vote, and [WeightedNotes].
+func (w *writer) explainWeightedResult(r *meeting.Round) string {
+	var sentences []string
+	switch n := r.Verdict.Names[0]; {
+	case r.Cast != nil && r.Casting():
+		sentences = append(sentences, w.localise(lang.Text{
+			"Số phiếu ngang nhau nên quyết định theo ý kiến của chủ tọa.",
+			"The votes were equal, and the Chair's casting vote decided.",
+		}))
+	case n.Agree < n.Base || !w.concise:
+		sentences = append(sentences, Needed(w, r.Method, r.Rule, n, w.votesFormat(r)))
+	}
+	return strings.Join(append(sentences, WeightedNotes(w, r, r.Verdict)...), " ")
+}
+
+// englishWeightedOutcome returns the outcome of the motion r with its figures and
+// their explanation. The parameter "outcome" is its beginning, such as "Carried".
+func (w *writer) englishWeightedOutcome(r *meeting.Round, outcome string) string {
+	switch {
+	case r.ByName:
+		outcome += " on a roll call"
+	case r.Method == meeting.Poll:
+		outcome += " on a poll"
+	}
+	return outcome + ": " + joinWeightedSides(w, r, r.Verdict.Names[0]) + ". " + w.explainWeightedResult(r)
+}

@@ -1,0 +1,217 @@
+package meeting
+
+import (
+	"slices"
+
+	"thuky/meeting/tally"
+)
+
+// This file counts a poll. Its events are in poll_entry.go and poll_demand.go.
+
+// Poll is the method of a [Round] that is an open vote by weight (biểu quyết bằng
+// thẻ). No [Rule] has this method: a weighted rule for a show of hands or a roll
+// call opens a poll, and so does [PollDemanded].
+const Poll Method = "poll"
+
+// Split divides a number of votes between the three answers to a question. Any
+// votes that it leaves out were not cast.
+type Split struct {
+	For     Votes `json:"for,omitempty"`
+	Against Votes `json:"against,omitempty"`
+	Abstain Votes `json:"abstain,omitempty"`
+}
+
+// Sum returns the number of votes in s, including abstentions.
+func (s Split) Sum() Votes { return s.For + s.Against + s.Abstain }
+
+// With returns s with n more votes on the given side. The side tally.None means
+// abstaining.
+func (s Split) With(side tally.Mark, n Votes) Split {
+	switch side {
+	case tally.Agree:
+		s.For += n
+	case tally.Disagree:
+		s.Against += n
+	default:
+		s.Abstain += n
+	}
+	return s
+}
+
+// On returns the votes that s gives to a side. The side tally.None means abstaining.
+func (s Split) On(side tally.Mark) Votes {
+	switch side {
+	case tally.Agree:
+		return s.For
+	case tally.Disagree:
+		return s.Against
+	default:
+		return s.Abstain
+	}
+}
+
+func (s Split) plus(other Split) Split {
+	return Split{s.For + other.For, s.Against + other.Against, s.Abstain + other.Abstain}
+}
+
+// checkVoteNumbers returns ErrRange unless every number is from 0 to
+// tally.MaxWeight, so that a few of them can be added without overflow.
+func checkVoteNumbers(numbers ...Votes) error {
+	for _, n := range numbers {
+		if n < 0 || n > tally.MaxWeight {
+			return refuse(ErrRange, n)
+		}
+	}
+	return nil
+}
+
+// AsInstructed returns the votes on c whose principals said how to cast them.
+func (c Card) AsInstructed() Split {
+	return Split{c.Instructed.For, c.Instructed.Against, c.Instructed.Withheld}
+}
+
+// Voting returns the votes of c if its holder takes the given side. Votes with
+// instructions still follow those instructions.
+func (c Card) Voting(side tally.Mark) Split { return c.AsInstructed().With(side, c.Free()) }
+
+// Obeys reports whether s casts the instructed votes on c as instructed.
+func (c Card) Obeys(s Split) bool {
+	return s.For >= c.Instructed.For && s.Against >= c.Instructed.Against
+}
+
+// PollLine holds what has been entered in a poll for its motion, or for one of
+// its candidates.
+type PollLine struct {
+	Cards  map[CardNumber]Split // the cards that were entered one by one
+	Totals *Split               // the tellers' totals; if set, Cards is empty
+
+	// Rest is the side that gets all the votes that were not entered. It is
+	// tally.None if those votes were not cast.
+	Rest tally.Mark
+}
+
+func (l PollLine) hasEntries() bool {
+	return len(l.Cards) > 0 || l.Totals != nil || l.Rest != tally.None
+}
+
+// startPoll makes r a poll in which nothing has been entered.
+func (r *Round) startPoll() {
+	r.ByName = r.Method == RollCallVote
+	r.Method, r.Rule.Weighted, r.Poll = Poll, true, make([]PollLine, len(r.Candidates))
+}
+
+// OpensPoll reports whether a vote under the rule r is a poll.
+func (r Rule) OpensPoll() bool {
+	return r.Weighted && (r.Method == ShowOfHands || r.Method == RollCallVote)
+}
+
+// RuleMethod returns the method that a [Rule] needs in order to open a vote like
+// r. It differs from r.Method only for a poll.
+func (r *Round) RuleMethod() Method {
+	switch {
+	case r.ByName:
+		return RollCallVote
+	case r.Method == Poll:
+		return ShowOfHands
+	}
+	return r.Method
+}
+
+// CardVotes returns the votes that the card c has in the poll r, on the candidate
+// at the given index. It reports whether they were entered for that card. If not,
+// they follow from its instructions and from [PollLine.Rest].
+func (r *Round) CardVotes(candidate int, c Card) (s Split, entered bool) {
+	line := r.Poll[candidate]
+	s, entered = line.Cards[c.Number]
+	if entered || line.Totals != nil {
+		return s, entered
+	}
+	if line.Rest != tally.None {
+		return c.Voting(line.Rest), false
+	}
+	return c.AsInstructed(), false
+}
+
+// PollVotes returns the votes that are known in the poll r, on the candidate at
+// the given index: those entered and those with instructions. It also returns the
+// number of remaining votes, to which [PollLine.Rest] applies.
+func (r *Round) PollVotes(candidate int) (known Split, rest Votes) {
+	line, rest := r.Poll[candidate], r.InVotes.Voters
+	if line.Totals != nil {
+		return *line.Totals, max(0, rest-line.Totals.Sum())
+	}
+	for i := range r.Cards {
+		c := &r.Cards[i]
+		if s, entered := line.Cards[c.Number]; entered {
+			known, rest = known.plus(s), rest-c.Votes
+		} else {
+			known, rest = known.plus(c.AsInstructed()), rest-c.Instructed.Sum()
+		}
+	}
+	return known, rest
+}
+
+// WaitingCards returns the number of cards in the poll r that have yet to vote on
+// the candidate at the given index. It is 0 once the tellers' totals are entered or
+// the rest is calculated.
+func (r *Round) WaitingCards(candidate int) (n int) {
+	line := r.Poll[candidate]
+	if line.Totals != nil || line.Rest != tally.None {
+		return 0
+	}
+	for i := range r.Cards {
+		if _, entered := line.Cards[r.Cards[i].Number]; !entered && r.Cards[i].Free() > 0 {
+			n++
+		}
+	}
+	return n
+}
+
+// MostWaitingCards returns the largest number of cards that have yet to vote on any
+// one candidate. It is 0 if r is not a poll.
+func (r *Round) MostWaitingCards() (most int) {
+	for i := range r.Poll {
+		most = max(most, r.WaitingCards(i))
+	}
+	return most
+}
+
+// countPoll returns the result of the poll r so far. The cards take the place of
+// ballot papers, and the votes that were cast are the valid votes. A majority of
+// the valid votes therefore leaves out those who were present but did not vote.
+func (r *Round) countPoll() (tally.Verdict, error) {
+	splits, cast := make([]Split, len(r.Poll)), Votes(0)
+	t := tally.Totals{Returned: len(r.Cards), Valid: len(r.Cards), Names: make([]tally.Votes, len(r.Poll))}
+	for i, line := range r.Poll {
+		known, rest := r.PollVotes(i)
+		if line.Rest != tally.None && rest > 0 {
+			known, t.Names[i].Computed = known.With(line.Rest, rest), line.Rest
+		}
+		splits[i], cast = known, max(cast, known.Sum())
+	}
+	for i, s := range splits {
+		votes := tally.Sides{Agree: s.For, Disagree: s.Against, None: cast - s.For - s.Against}.Votes()
+		votes.Computed = t.Names[i].Computed
+		t.Names[i] = votes
+	}
+	t.Votes = &tally.WeightTotals{Returned: cast, Valid: cast}
+	heads := tally.Heads{Votes: tally.HeadWeights{Members: &r.InVotes.Members}}
+	if !r.Unknown.Present {
+		heads.Votes.Present, heads.Votes.Voters = &r.InVotes.Present, &r.InVotes.Voters
+	} else if r.Unknown.Members {
+		heads.Votes.Members = nil
+	}
+	return tally.OfTotals(r.Subject, r.Rule, heads, Names(r.Candidates), t)
+}
+
+// NotCast returns the votes at the meeting that were not cast in the poll r, whose
+// result is v. It returns 0 for any other vote.
+func (r *Round) NotCast(v tally.Verdict) Votes {
+	if r.Method != Poll || v.Votes == nil {
+		return 0
+	}
+	return max(0, r.InVotes.Voters-v.Votes.Returned)
+}
+
+// hasPollEntries reports whether r is a poll in which anything has been entered.
+func (r *Round) hasPollEntries() bool { return slices.ContainsFunc(r.Poll, PollLine.hasEntries) }

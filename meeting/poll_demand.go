@@ -1,0 +1,109 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// PollDemanded replaces the show of hands on a motion with a poll under the same
+// majority. It may come before the hands are counted, or straight after their
+// result is declared. That result then ceases to be a decision of the meeting.
+type PollDemanded struct {
+	Round ID     `json:"round"`
+	By    string `json:"by,omitempty"` // who demanded it, in the secretary's words
+}
+
+// PollDemand says how a poll came to replace a show of hands.
+type PollDemand struct {
+	By string
+
+	// Hands is the vote as it stood when the poll was demanded, or nil if no hands
+	// had been counted or judged. Its state is Declared or Open.
+	Hands *Round
+}
+
+// HandsResult returns the result of the show of hands that the poll replaced. It
+// reports false if there was none.
+func (d PollDemand) HandsResult() (tally.Verdict, bool) {
+	if d.Hands == nil {
+		return tally.Verdict{}, false
+	}
+	if d.Hands.State == Declared {
+		return d.Hands.Verdict, true
+	}
+	v, err := d.Hands.Count()
+	return v, err == nil
+}
+
+var _ = registerEvent[PollDemanded]()
+
+// Kind returns the name and version of the event in the record.
+func (PollDemanded) Kind() string { return "poll-demanded/1" }
+
+func (b PollDemanded) check(m *Meeting, at time.Time) error {
+	if err := firstError(m.checkRunning(at), b.checkReplay(m)); err != nil {
+		return err
+	}
+	r := m.Round(b.Round)
+	if r.State == Open {
+		return firstError(errorOf(m.requireActiveRound(r.ID)), checkNotBefore(at, r.Opened))
+	}
+	return firstError(refuseIf(m.hasMovedOnFrom(r), ErrPollTooLate), m.checkQuorum(), checkNotBefore(at, r.Ended))
+}
+
+// hasMovedOnFrom reports whether the meeting has taken other business since the
+// result of the motion r was declared.
+func (m *Meeting) hasMovedOnFrom(r *Round) bool {
+	later := m.Rounds[slices.Index(m.Rounds, r)+1:]
+	if r.Item != m.currentItemID() || slices.ContainsFunc(later, func(x *Round) bool { return x.Amends != r.ID }) {
+		return true
+	}
+	if motion := m.Round(r.Amends); motion != nil {
+		return motion.State != Open || motion.Counted()
+	}
+	return indexByID(m.Decisions, r.ID) != len(m.Decisions)-1
+}
+
+func (b PollDemanded) checkReplay(m *Meeting) error {
+	r, err := requireByID(m.Rounds, b.Round)
+	if err != nil {
+		return err
+	}
+	hasAction := slices.ContainsFunc(m.Directives, func(d *Directive) bool { return d.Decision == r.ID })
+	return firstError(
+		refuseIf(r.Title != "" || r.Method != ShowOfHands || !r.Follows, ErrNotByHands),
+		refuseIf(r.State != Open && r.State != Declared, ErrRoundClosed),
+		refuseIf(hasAction, ErrPollTooLate),
+	)
+}
+
+func (b PollDemanded) apply(m *Meeting, _ Event) {
+	r := m.Round(b.Round)
+	demand := &PollDemand{By: b.By}
+	if r.Counted() {
+		demand.Hands = new(*r)
+	}
+	r.State, r.Ended, r.Verdict, r.Reason = Open, time.Time{}, tally.Verdict{}, ""
+	r.Totals, r.Consensus, r.Cast, r.Demand = nil, nil, nil, demand
+	r.startPoll()
+	r.setVotersFromAttendance(m)
+	m.Decisions = removeByID(m.Decisions, r.ID)
+	if motion := m.Round(r.Amends); motion != nil {
+		m.applyAmendments(motion)
+	}
+}
+
+// These errors reject the demand for a poll.
+var (
+	ErrNotByHands = newUserError("only a show of hands on a motion can be replaced", lang.Text{
+		"Chỉ chuyển sang biểu quyết bằng thẻ được khi một nội dung đang hoặc vừa được biểu quyết giơ tay.",
+		"A poll can replace only a show of hands on a motion.",
+	})
+	ErrPollTooLate = newUserError("the meeting has moved on", lang.Text{
+		"Hội nghị đã chuyển sang việc khác. Muốn biểu quyết lại thì hãy hủy kết quả này.",
+		"The meeting has moved on to other business. To vote again, declare this result void.",
+	})
+)

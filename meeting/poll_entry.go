@@ -1,0 +1,239 @@
+package meeting
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// CardVoted records how one card voted in a poll. A later event for the same card
+// and candidate replaces it. An empty Split means that the card did not vote.
+type CardVoted struct {
+	Round     ID         `json:"round"`
+	Candidate ID         `json:"candidate"` // for a motion, the same as Round
+	Card      CardNumber `json:"card"`
+	Split
+}
+
+// RestCalculated gives all the votes that are not entered in a poll to one side.
+// Cards that are entered later still leave that rest.
+type RestCalculated struct {
+	Round     ID         `json:"round"`
+	Candidate ID         `json:"candidate"`
+	Side      tally.Mark `json:"side"` // tally.None ends the calculation
+}
+
+// PollTotalled records the tellers' totals of a poll. It replaces everything that
+// was entered for the candidate or motion.
+type PollTotalled struct {
+	Round     ID `json:"round"`
+	Candidate ID `json:"candidate"`
+	Split
+	Rest tally.Mark `json:"rest,omitempty"` // see PollLine.Rest
+}
+
+// PollCardsUpdated takes the cards of a poll from the attendance again, because
+// someone was registered after the count began. It removes the entries of cards
+// that have gone or changed; see [Meeting.PollCardChanges].
+type PollCardsUpdated struct {
+	Round ID `json:"round"`
+}
+
+var (
+	_ = registerEvent[CardVoted]()
+	_ = registerEvent[RestCalculated]()
+	_ = registerEvent[PollTotalled]()
+	_ = registerEvent[PollCardsUpdated]()
+)
+
+// requirePoll returns the open poll with the given ID, or an error if there is none.
+func (m *Meeting) requirePoll(id ID) (*Round, error) {
+	r, err := m.requireOpenRound(id)
+	if err != nil {
+		return nil, err
+	}
+	return r, refuseIf(r.Method != Poll, ErrNotPoll)
+}
+
+// checkPollLine returns an error unless an open poll has the given candidate.
+func (m *Meeting) checkPollLine(round, candidate ID) error {
+	r, err := m.requirePoll(round)
+	if err != nil {
+		return err
+	}
+	return refuseIf(indexByID(r.Candidates, candidate) < 0, ErrUnknown, candidate)
+}
+
+// pollLine returns the entries for a candidate, who must be in the poll r.
+func (r *Round) pollLine(candidate ID) *PollLine { return &r.Poll[indexByID(r.Candidates, candidate)] }
+
+// Kind returns the name and version of the event in the record.
+func (CardVoted) Kind() string { return "card-voted/1" }
+
+func (b CardVoted) check(m *Meeting, _ time.Time) error {
+	if err := firstError(b.checkReplay(m), errorOf(m.requireActiveRound(b.Round))); err != nil {
+		return err
+	}
+	r := m.Round(b.Round)
+	card, line := r.Card(b.Card), r.pollLine(b.Candidate)
+	old, entered := line.Cards[b.Card]
+	return firstError(
+		refuseIf(line.Totals != nil, ErrPollTotalled),
+		refuseIf(b.Sum() > card.Votes, ErrMoreThanOnCard, b.Card, r.Weighting.votesText(card.Votes)),
+		refuseIf(entered && old == b.Split, ErrNoChange),
+	)
+}
+
+func (b CardVoted) checkReplay(m *Meeting) error {
+	if err := m.checkPollLine(b.Round, b.Candidate); err != nil {
+		return err
+	}
+	return firstError(
+		refuseIf(m.Round(b.Round).Card(b.Card) == nil, ErrCardNotInPoll, b.Card),
+		checkVoteNumbers(b.For, b.Against, b.Abstain),
+	)
+}
+
+func (b CardVoted) apply(m *Meeting, _ Event) {
+	line := m.Round(b.Round).pollLine(b.Candidate)
+	if line.Cards == nil {
+		line.Cards = map[CardNumber]Split{}
+	}
+	line.Cards[b.Card] = b.Split
+}
+
+// Kind returns the name and version of the event in the record.
+func (RestCalculated) Kind() string { return "rest-calculated/1" }
+
+func (b RestCalculated) check(m *Meeting, _ time.Time) error {
+	if err := firstError(b.checkReplay(m), errorOf(m.requireActiveRound(b.Round))); err != nil {
+		return err
+	}
+	r := m.Round(b.Round)
+	return firstError(r.checkRest(b.Side), refuseIf(r.pollLine(b.Candidate).Rest == b.Side, ErrNoChange))
+}
+
+// checkRest returns an error if the votes that are not entered in the poll r cannot
+// be given to a side.
+func (r *Round) checkRest(side tally.Mark) error {
+	return firstError(
+		refuseIf(side != tally.None && r.ByName, ErrCalledByName),
+		refuseIf(side != tally.None && r.Unknown.Present, ErrRestUnknown),
+	)
+}
+
+func (b RestCalculated) checkReplay(m *Meeting) error {
+	return firstError(m.checkPollLine(b.Round, b.Candidate), refuseIf(b.Side > tally.Disagree, ErrRange, b.Side))
+}
+
+func (b RestCalculated) apply(m *Meeting, _ Event) {
+	m.Round(b.Round).pollLine(b.Candidate).Rest = b.Side
+	m.updateVoters() // they follow the attendance again if nothing else is entered
+}
+
+// Kind returns the name and version of the event in the record.
+func (PollTotalled) Kind() string { return "poll-totalled/1" }
+
+func (b PollTotalled) check(m *Meeting, _ time.Time) error {
+	if err := firstError(b.checkReplay(m), errorOf(m.requireActiveRound(b.Round))); err != nil {
+		return err
+	}
+	r := m.Round(b.Round)
+	line, most := r.pollLine(b.Candidate), r.InVotes.Voters
+	return firstError(
+		refuseIf(r.ByName, ErrCalledByName),
+		r.checkRest(b.Rest),
+		refuseIf(b.Sum() > most && !r.Unknown.Present, ErrMoreThanAtMeeting,
+			r.Weighting.votesText(b.Sum()), r.Weighting.votesText(most)),
+		refuseIf(line.Totals != nil && *line.Totals == b.Split && line.Rest == b.Rest, ErrNoChange),
+	)
+}
+
+func (b PollTotalled) checkReplay(m *Meeting) error {
+	return firstError(
+		m.checkPollLine(b.Round, b.Candidate),
+		checkVoteNumbers(b.For, b.Against, b.Abstain),
+		refuseIf(b.Rest > tally.Disagree, ErrRange, b.Rest),
+	)
+}
+
+func (b PollTotalled) apply(m *Meeting, _ Event) {
+	*m.Round(b.Round).pollLine(b.Candidate) = PollLine{Totals: &b.Split, Rest: b.Rest}
+}
+
+// PollCardChanges compares the cards of the open poll r with the attendance now. It
+// returns the cards that r lacks, and those of its cards that have gone or carry
+// other votes.
+func (m *Meeting) PollCardChanges(r *Round) (added, changed []CardNumber) {
+	now := m.Asked(r)
+	for _, c := range now.Cards {
+		if r.Card(c.Number) == nil {
+			added = append(added, c.Number)
+		}
+	}
+	for _, c := range r.Cards {
+		if same := now.Card(c.Number); same == nil || same.Votes != c.Votes || same.Instructed != c.Instructed {
+			changed = append(changed, c.Number)
+		}
+	}
+	return added, changed
+}
+
+// Kind returns the name and version of the event in the record.
+func (PollCardsUpdated) Kind() string { return "poll-cards-updated/1" }
+
+func (b PollCardsUpdated) check(m *Meeting, _ time.Time) error {
+	r, err := m.requirePoll(b.Round)
+	if err != nil {
+		return err
+	}
+	added, changed := m.PollCardChanges(r)
+	return refuseIf(len(added)+len(changed) == 0, ErrNoChange)
+}
+
+func (b PollCardsUpdated) checkReplay(m *Meeting) error { return errorOf(m.requirePoll(b.Round)) }
+
+func (b PollCardsUpdated) apply(m *Meeting, _ Event) {
+	r := m.Round(b.Round)
+	_, changed := m.PollCardChanges(r)
+	for _, line := range r.Poll {
+		maps.DeleteFunc(line.Cards, func(card CardNumber, _ Split) bool {
+			_, found := slices.BinarySearch(changed, card)
+			return found
+		})
+	}
+	r.InterestedVotes = InterestedVotes{} // they were given for other voters
+	r.setVotersFromAttendance(m)
+}
+
+// These errors reject an entry that does not fit a poll.
+var (
+	ErrNotPoll = newUserError("the vote is not a poll", lang.Text{
+		"Lần biểu quyết này không tính theo thẻ.", "This vote is not a poll.",
+	})
+	ErrCardNotInPoll = newUserError("the card is not in the poll", lang.Text{
+		"Thẻ số %v không tham gia lần biểu quyết này. Hãy kiểm tra số thẻ và điểm danh.",
+		"Card %v is not in this poll. Check the number and the attendance.",
+	})
+	ErrMoreThanOnCard = newUserError("more votes than the card carries", lang.Text{
+		"Thẻ số %v chỉ có %v phiếu. Hãy kiểm tra lại các con số.", "Card %v has only %v vote(s). Check the numbers.",
+	})
+	ErrMoreThanAtMeeting = newUserError("more votes than the voters have", lang.Text{
+		"Tổng cộng %v phiếu, nhưng cả phòng chỉ có %v. Hãy kiểm tra lại các con số và điểm danh.",
+		"That makes %v vote(s), but the voters have only %v. Check the numbers and the attendance.",
+	})
+	ErrPollTotalled = newUserError("the poll has the tellers' totals", lang.Text{
+		"Đã nhập số tổng của tổ kiểm phiếu. Hãy sửa số tổng, hoặc hoàn tác để nhập từng thẻ.",
+		"The tellers' totals are entered. Correct them, or undo them to enter single cards.",
+	})
+	ErrCalledByName = newUserError("a roll call needs every card", lang.Text{
+		"Biểu quyết gọi tên thì phải ghi từng thẻ.", "In a roll call, enter each card.",
+	})
+	ErrRestUnknown = newUserError("the rest of the votes is unknown", lang.Text{
+		"Chưa biết số có mặt nên không tính được số còn lại. Hãy ghi đủ các con số.",
+		"The rest cannot be calculated, because the number present is unknown. Enter every figure.",
+	})
+)

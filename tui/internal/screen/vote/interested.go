@@ -1,0 +1,55 @@
+package vote
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// interestedVotesActions returns the action that records how the members with an
+// interest voted on r, so that it is counted with and without them. It returns nil
+// unless r is an open motion that has been counted by votes.
+func interestedVotesActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	if r == nil || r.Title != "" || !r.Rule.Weighted || len(r.Parts()) > 1 {
+		return nil
+	}
+	if r.State != meeting.Open || !r.Counted() || r.Uncounted() {
+		return nil
+	}
+	return []ui.Action{ui.DialogAction([]string{"ctrl+u"}, text.InterestedCount, nil,
+		func() dialog.Dialog { return interestedVotesForm(c, r) })}
+}
+
+func interestedVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
+	held := dialog.Field{Label: text.InterestedHeldLabel, Hint: c.T(text.InterestedHeldHint)}
+	cast := dialog.Field{Label: text.InterestedCastLabel, Hint: c.T(text.InterestedCastHint)}
+	if len(r.Interested) > 0 {
+		held.Value, held.Hint = r.Weighting.FormatVotes(c.Lang, r.InVotes.Interested), c.T(text.InterestedLeftOutHint)
+	}
+	if x := r.InterestedVotes; x.Held > 0 {
+		held.Value = r.Weighting.FormatVotes(c.Lang, x.Held)
+		cast.Value = strings.Join([]string{
+			formatSplitForTyping(c, r, x.Split, tally.None), r.Weighting.FormatVotes(c.Lang, x.Invalid),
+		}, " ")
+	}
+	title := text.Capitalise(c.T(text.InterestedCount)) + ": " + text.OneLine(r.Subject)
+	return c.NewForm(title, []dialog.Field{held, cast}, func(values []string) (_ meeting.Body, err error) {
+		b := meeting.InterestedCounted{Round: r.ID}
+		if b.Held, err = r.Weighting.ParseVotes(c.Lang, values[0]); err != nil {
+			return nil, &dialog.FieldError{Field: 0, Err: err}
+		}
+		if b.Held == 0 {
+			return b, nil
+		}
+		rest, err := parseVoteList(c, r, values[1], &b.For, &b.Against, &b.Abstain, &b.Invalid)
+		if err != nil {
+			return nil, &dialog.FieldError{Field: 1, Err: err}
+		}
+		b.Split = withRest(b.Split, rest, b.Held-b.Invalid)
+		return b, nil
+	})
+}

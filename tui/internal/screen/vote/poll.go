@@ -1,0 +1,183 @@
+package vote
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// pollCursor is the position in a poll: the selected card, and the candidate on whom
+// the cards vote.
+type pollCursor struct {
+	ui.Cursor
+	candidate int    // the index of the candidate; 0 for a motion
+	typed     string // the digits of a card's number, until an answer is entered for it
+}
+
+// sync keeps the selection on the same card while the cards of r change.
+func (p *pollCursor) sync(r *meeting.Round) {
+	p.Sync(len(r.Cards), func(i int) meeting.ID { return meeting.ID(strconv.Itoa(int(r.Cards[i].Number))) })
+}
+
+// typedIndex returns the index in r.Cards of the card whose number has been typed, or
+// -1 if there is none.
+func (p *pollCursor) typedIndex(r *meeting.Round) int {
+	number, _ := strconv.Atoi(p.typed) // no card has the number 0
+	return slices.IndexFunc(r.Cards, func(c meeting.Card) bool { return int(c.Number) == number })
+}
+
+// checkTyped returns an error if a number has been typed that no card in r has.
+func (p *pollCursor) checkTyped(r *meeting.Round) error {
+	if p.typed == "" || p.typedIndex(r) >= 0 {
+		return nil
+	}
+	return &meeting.Refusal{Why: meeting.ErrCardNotInPoll, Details: []any{p.typed}}
+}
+
+// advance selects the next card that has yet to vote, if there is one.
+func (p *pollCursor) advance(r *meeting.Round) {
+	for step := 1; step < len(r.Cards); step++ {
+		i := (p.Index + step) % len(r.Cards)
+		if _, entered := r.CardVotes(p.candidate, r.Cards[i]); !entered && r.Cards[i].Free() > 0 {
+			p.Index = i
+			return
+		}
+	}
+}
+
+// pollActions returns the actions that enter the votes of the poll r.
+func (v *Screen) pollActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	p := &v.poll
+	var actions []ui.Action
+	if next, ok := v.afterLastCardAction(r); ok {
+		actions = append(actions, next)
+	}
+	if len(r.Cards) > 0 && r.Poll[p.candidate].Totals == nil {
+		actions = slices.Concat(actions, p.answerActions(c, r), p.restActions(c, r), p.selectActions(c, r))
+	}
+	if !r.ByName {
+		actions = append(actions, ui.DialogAction([]string{"ctrl+k"}, text.PollTotals, nil,
+			func() dialog.Dialog { return v.pollTotalsForm(c, r) }))
+	}
+	actions = append(actions, v.showResultAction(r), v.voidAction(c, r), updatePollCardsAction(c, r))
+	if len(r.Candidates) > 1 {
+		actions = append(actions,
+			p.changeCandidateAction(r, "right", text.RollNextName, 1),
+			p.changeCandidateAction(r, "left", text.RollLastName, -1))
+	}
+	return actions
+}
+
+// afterLastCardAction returns the action for Enter once every card has voted on the
+// current candidate, so that one press too many changes no answer. It reports false
+// until then, and while a card's number is being typed.
+func (v *Screen) afterLastCardAction(r *meeting.Round) (ui.Action, bool) {
+	if v.poll.typed != "" || !r.Counted() || r.WaitingCards(v.poll.candidate) > 0 {
+		return ui.Action{}, false
+	}
+	if r.MostWaitingCards() > 0 {
+		return v.poll.changeCandidateAction(r, "enter", text.RollNextName, 1), true
+	}
+	show := v.showResultAction(r)
+	show.Keys = []string{"enter"}
+	return show, true
+}
+
+func (p *pollCursor) changeCandidateAction(r *meeting.Round, key string, name lang.Text, by int) ui.Action {
+	return ui.Action{Keys: []string{key}, Name: name, Rare: key != "enter", Do: func() request.Request {
+		*p = pollCursor{candidate: (p.candidate + by + len(r.Candidates)) % len(r.Candidates)}
+		return nil
+	}}
+}
+
+// answerActions returns the actions that record how the selected card voted.
+func (p *pollCursor) answerActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	card := r.Cards[p.Index]
+	// A mistyped number must not give the answer to whichever card is selected.
+	onCard := func(do func() request.Request) func() request.Request {
+		return func() request.Request {
+			err := p.checkTyped(r)
+			p.typed = ""
+			if err != nil {
+				return request.Error{Err: err}
+			}
+			return do()
+		}
+	}
+	answer := func(side tally.Mark, keys ...string) ui.Action {
+		body := meeting.CardVoted{
+			Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Card: card.Number, Split: card.Voting(side),
+		}
+		return ui.Action{
+			Keys:          keys,
+			Name:          text.PollSides[side],
+			RecordsAtOnce: true,
+			Do: onCard(func() request.Request {
+				p.advance(r)
+				return ui.Record{Body: body}
+			}),
+		}
+	}
+	inFavour := answer(tally.Agree, "enter", "+")
+	if p.typed == "" && r.Counted() && r.WaitingCards(p.candidate) == 0 {
+		inFavour.Keys = []string{"+"}
+	}
+	split := ui.Action{Keys: []string{"/"}, Name: text.PollSplit, Do: onCard(func() request.Request {
+		return ui.OpenDialog{Dialog: p.splitForm(c, r, card)}
+	})}
+	return []ui.Action{
+		inFavour, answer(tally.Disagree, "-").OnRow(c.T(text.PollCardTyped, strconv.Itoa(int(card.Number)))),
+		answer(tally.None, "space"), split,
+	}
+}
+
+// restActions returns the actions that give the votes of the remaining cards to one
+// side, or that stop doing so.
+func (p *pollCursor) restActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	rest := func(key string, side tally.Mark) ui.Action {
+		body := meeting.RestCalculated{Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Side: side}
+		action := c.RecordAction([]string{key}, text.PollRests[side], body)
+		action.Rare = side != tally.Agree
+		action.Do = func() request.Request { p.typed = ""; return ui.Record{Body: body} }
+		return action
+	}
+	switch {
+	case r.ByName:
+		return nil
+	case r.Poll[p.candidate].Rest != tally.None:
+		return []ui.Action{rest("ctrl+a", tally.None)}
+	}
+	return []ui.Action{rest("*", tally.Agree), rest("ctrl+a", tally.Disagree)}
+}
+
+// selectActions returns the actions that select a card: by its number, by its holder's
+// name, or with the cursor keys.
+func (p *pollCursor) selectActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	const maxDigits = 6
+	typeDigit := ui.Action{Keys: digitKeys, HideFromHelp: true, DoKey: func(digit string) request.Request {
+		if len(p.typed) < maxDigits {
+			p.typed += digit
+		}
+		if i := p.typedIndex(r); i >= 0 {
+			p.Index = i
+		}
+		return nil
+	}}
+	others := append(p.MoveActions(c, len(r.Cards)),
+		ui.FindRowAction(c, &p.Cursor, r.Cards, c.Meeting.CardName),
+		ui.Action{
+			Keys: []string{"backspace"}, Name: text.PollCardClear, HideFromHelp: true,
+			Do: func() request.Request { return nil },
+		})
+	for i, action := range others {
+		others[i].DoKey = func(key string) request.Request { p.typed = ""; return action.Press(key) }
+	}
+	return append(others, typeDigit)
+}

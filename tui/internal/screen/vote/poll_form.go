@@ -1,0 +1,184 @@
+package vote
+
+import (
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// parseVoteList parses up to len(into) numbers of votes in r, and stores them in order.
+// Only spaces, semicolons and slashes separate them, because a comma or a full stop
+// belongs to a number. One of the first two may be "*", in which case the result is the
+// side that it stands for.
+func parseVoteList(c *ui.Context, r *meeting.Round, s string, into ...*meeting.Votes) (rest tally.Mark, err error) {
+	fields := strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(" ;/", c) })
+	if len(fields) == 0 || len(fields) > len(into) {
+		return rest, text.ErrSplit
+	}
+	sides := []tally.Mark{tally.Agree, tally.Disagree}
+	for i, field := range fields {
+		if field == "*" && i < len(sides) && rest == tally.None {
+			rest = sides[i]
+		} else if *into[i], err = r.Weighting.ParseVotes(c.Lang, strings.TrimSuffix(field, ",")); err != nil {
+			return rest, err
+		}
+	}
+	return rest, nil
+}
+
+// parseSplit parses the votes for, against and abstaining, such as "70 30" or "* 30".
+// The side that is typed as "*" has no votes in the result.
+func parseSplit(c *ui.Context, r *meeting.Round, s string) (split meeting.Split, rest tally.Mark, err error) {
+	rest, err = parseVoteList(c, r, s, &split.For, &split.Against, &split.Abstain)
+	return split, rest, err
+}
+
+// withRest returns s with the given side filled up, so that s has the given total. It
+// returns s unchanged if the side is tally.None.
+func withRest(s meeting.Split, side tally.Mark, total meeting.Votes) meeting.Split {
+	if side == tally.None {
+		return s
+	}
+	return s.With(side, max(0, total-s.Sum()))
+}
+
+// formatSplitForTyping formats s as [parseSplit] reads it.
+func formatSplitForTyping(c *ui.Context, r *meeting.Round, s meeting.Split, rest tally.Mark) string {
+	var numbers []string
+	for _, side := range pollSides {
+		number := r.Weighting.FormatVotes(c.Lang, s.On(side))
+		if side == rest && rest != tally.None {
+			number = "*"
+		}
+		numbers = append(numbers, number)
+	}
+	return strings.Join(numbers, " ")
+}
+
+// splitFeedback says how the typed text divides the given total of votes. It returns ""
+// if the text cannot be read.
+func splitFeedback(c *ui.Context, r *meeting.Round, typed string, total meeting.Votes) string {
+	s, rest, err := parseSplit(c, r, typed)
+	if err != nil {
+		return ""
+	}
+	s = withRest(s, rest, total)
+	feedback := text.Capitalise(text.DescribeSplit(c, r.Weighting, s)) + "."
+	if unused := total - s.Sum(); unused > 0 && s.Sum() > 0 {
+		feedback += " " + c.T(text.SplitUnused, r.Weighting.FormatVotes(c.Lang, unused))
+	}
+	return feedback
+}
+
+// splitForm returns the form that divides the votes of one card in the poll r.
+func (p *pollCursor) splitForm(c *ui.Context, r *meeting.Round, card meeting.Card) dialog.Dialog {
+	field := dialog.Field{Label: text.SplitLabel, Hint: c.T(text.SplitHint), Interpret: func(typed string) string {
+		feedback := splitFeedback(c, r, typed, card.Votes)
+		if s, rest, err := parseSplit(c, r, typed); err == nil && !card.Obeys(withRest(s, rest, card.Votes)) {
+			feedback += " " + c.T(text.PollDisobeys, text.DescribeSplit(c, r.Weighting, card.AsInstructed()))
+		}
+		return feedback
+	}}
+	if s, entered := r.CardVotes(p.candidate, card); entered {
+		field.Value = formatSplitForTyping(c, r, s, tally.None)
+	}
+	title := c.T(text.SplitOfCard, card.Number, c.Meeting.CardName(card), r.Weighting.FormatVotes(c.Lang, card.Votes))
+	body := meeting.CardVoted{Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Card: card.Number}
+	return c.NewForm(title, []dialog.Field{field}, func(values []string) (meeting.Body, error) {
+		s, rest, err := parseSplit(c, r, values[0])
+		body.Split = withRest(s, rest, card.Votes)
+		return body, err
+	}, request.Call(func() { p.advance(r) }))
+}
+
+// pollTotalsForm returns the form for the tellers' totals of the poll r, on the current
+// candidate.
+func (v *Screen) pollTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
+	v.poll.typed = ""
+	candidate, total := r.Candidates[v.poll.candidate], r.InVotes.Voters
+	field := dialog.Field{
+		Label: text.SplitLabel, Hint: c.T(text.PollTotalsHint),
+		Interpret: func(typed string) string { return splitFeedback(c, r, typed, total) },
+	}
+	if line := r.Poll[v.poll.candidate]; line.Totals != nil {
+		field.Value = formatSplitForTyping(c, r, *line.Totals, line.Rest)
+	}
+	title := c.T(text.PollTotalsOf, r.Weighting.FormatVotes(c.Lang, total), text.OneLine(candidate.Name))
+	return c.NewForm(title, []dialog.Field{field}, func(values []string) (meeting.Body, error) {
+		s, rest, err := parseSplit(c, r, values[0])
+		return meeting.PollTotalled{Round: r.ID, Candidate: candidate.ID, Split: s, Rest: rest}, err
+	}, request.Call(func() { v.showingResult = len(r.Candidates) == 1 }))
+}
+
+// updatePollCardsAction returns the action that takes the cards of the poll r from the
+// attendance again, after showing what would change.
+func updatePollCardsAction(c *ui.Context, r *meeting.Round) ui.Action {
+	body := meeting.PollCardsUpdated{Round: r.ID}
+	action := ui.DialogAction([]string{"ctrl+n"}, text.PollUpdate, c.CheckFunc(body), func() dialog.Dialog {
+		number := func(n meeting.CardNumber) string { return strconv.Itoa(int(n)) }
+		var lines []string
+		added, changed := c.Meeting.PollCardChanges(r)
+		if len(added) > 0 {
+			lines = append(lines, c.T(text.PollUpdateAdds, strings.Join(ui.Labels(added, number), ", ")))
+		}
+		if len(changed) > 0 {
+			lines = append(lines, c.T(text.PollUpdateDrops, strings.Join(ui.Labels(changed, number), ", ")))
+		}
+		return dialog.NewConfirm(c.Clock, c.T(text.PollUpdateQuestion), lines, c.T(text.PollUpdate),
+			ui.Record{Body: body})
+	})
+	action.Rare = true
+	return action
+}
+
+// demandPollActions returns the action that replaces the show of hands r with a poll. It
+// returns nil for any other vote, and if a poll could not give another result because
+// everyone casts only one vote.
+func demandPollActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	if r == nil || r.Title != "" || r.Method != meeting.ShowOfHands {
+		return nil
+	}
+	mayDiffer := c.Meeting.IsWeighted() || len(r.Holdings) > 0
+	if !mayDiffer || (r.State != meeting.Open && r.State != meeting.Declared) {
+		return nil
+	}
+	body := meeting.PollDemanded{Round: r.ID}
+	return []ui.Action{ui.DialogAction([]string{"ctrl+o"}, text.PollDemand, c.CheckFunc(body), func() dialog.Dialog {
+		fields := []dialog.Field{
+			{Label: text.PollDemandedBy, Hint: c.T(text.PollDemandsHint), KnownNames: people.KnownNames(c)},
+		}
+		return c.NewForm(text.Capitalise(c.T(text.PollDemand)), fields, func(values []string) (meeting.Body, error) {
+			return meeting.PollDemanded{Round: r.ID, By: values[0]}, nil
+		}, ui.GoTo{Screen: ui.VoteScreen, Round: r.ID})
+	})}
+}
+
+// countByQuestions returns the question whether the majority on the motion x counts heads
+// or votes. It returns nil if every member has one vote.
+func countByQuestions(c *ui.Context, x motionInput) []ui.Question[motionInput] {
+	if !c.Meeting.IsWeighted() {
+		return nil
+	}
+	return []ui.Question[motionInput]{
+		ui.ChoiceQuestion(text.CountByLabel, c.T(text.CountByHint), ui.BoolChoices, x.rule.Weighted,
+			ui.BoolLabelFunc(c, text.CountByHeads, text.CountByVotes),
+			func(x *motionInput, byVotes bool) { x.rule.Weighted = byVotes }),
+	}
+}
+
+// motionBases returns the totals from which the majority on a motion can be calculated.
+// If votes are weighted, they include the votes of those who take part.
+func motionBases(c *ui.Context) []tally.Base {
+	bases := []tally.Base{tally.Present, tally.Cast, tally.Members, tally.Voters}
+	if c.Meeting.IsWeighted() {
+		bases = append(bases, tally.Valid, tally.Returned)
+	}
+	return bases
+}

@@ -1,0 +1,174 @@
+package vote
+
+import (
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// pollSides lists the sides of a question in the order in which they are typed.
+var pollSides = []tally.Mark{tally.Agree, tally.Disagree, tally.None}
+
+// pollPage returns the page that lists the cards of the poll r under its running totals.
+func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {
+	p := &v.poll
+	page := widget.Page{
+		Summary: p.summary(c, r),
+		Intro:   []widget.Passage{subjectPassage(c, r)},
+		Detail:  []widget.Passage{p.cardPassage(c, r), rulePassage(c, r)},
+		Remarks: []widget.Span{p.prompt(c, r)},
+
+		DetailHeight: 3,
+	}
+	if r.Title != "" {
+		name := r.Candidates[p.candidate].Name
+		page.Intro = append(page.Intro, widget.NewPassage(widget.Strong.Span("◂ "+c.T(text.RollFor, name)+" ▸")))
+	}
+	if r.Demand != nil {
+		hands := paper.ReplacedHandsSentence(c, *r.Demand, strconv.Itoa)
+		page.Intro = append(page.Intro, widget.NewPassage(widget.Faint.Span(hands)))
+	}
+	if r.Poll[p.candidate].Totals == nil {
+		page.List = p.cardTable(c, r)
+	}
+	return page
+}
+
+// summary returns the votes on each side so far, and how many are still to come.
+func (p *pollCursor) summary(c *ui.Context, r *meeting.Round) widget.Summary {
+	known, rest := r.PollVotes(p.candidate)
+	if side := r.Poll[p.candidate].Rest; side != tally.None {
+		known = known.With(side, rest)
+	}
+	s := widget.Summary{Text: text.Capitalise(c.T(text.Methods[meeting.Poll]))}
+	if known.Sum() > 0 {
+		s.Text = text.DescribeSplit(c, r.Weighting, known)
+	}
+	if waiting := r.WaitingCards(p.candidate); waiting > 0 {
+		s.Extra = c.T(text.PollRemaining, waiting, r.Weighting.FormatVotes(c.Lang, rest))
+	}
+	return s
+}
+
+// prompt returns the card number that is being typed, or else says what to type.
+func (p *pollCursor) prompt(c *ui.Context, r *meeting.Round) widget.Span {
+	switch {
+	case r.Poll[p.candidate].Totals != nil:
+		return widget.Plain.Span(c.T(text.PollTotalledHint))
+	case p.typed == "" && r.ByName:
+		return widget.Faint.Span(c.T(text.PollHint))
+	case p.typed == "":
+		return widget.Faint.Span(c.T(text.PollHint) + " " + c.T(text.PollShortcutsHint))
+	case p.checkTyped(r) != nil:
+		return widget.Warning.Span("? " + c.T(text.PollCardTyped, p.typed))
+	}
+	return widget.Strong.Span("› " + c.T(text.PollCardTyped, p.typed))
+}
+
+func (p *pollCursor) cardTable(c *ui.Context, r *meeting.Round) widget.Table {
+	const numberWidth, answerWidth = 4, 36
+	votesTitle := c.T(text.PollVotesColumn)
+	votesWidth := max(widget.Width(votesTitle),
+		len(r.Weighting.FormatVotes(c.Lang, r.InVotes.Voters))+r.Weighting.Decimals)
+	return widget.Table{
+		Columns: []widget.Column{
+			{Header: c.T(text.PollCardColumn), Width: numberWidth, AlignRight: true},
+			{Header: c.T(text.PollHolderColumn)},
+			{Header: votesTitle, Width: votesWidth, AlignRight: true},
+			{Header: c.T(text.PollAnswerColumn), Width: answerWidth},
+		},
+		Len:    len(r.Cards),
+		Cursor: p.Index,
+		Row: func(i int) widget.Row {
+			card := r.Cards[i]
+			answer := cardAnswer(c, r, p.candidate, card)
+			return widget.Row{Cells: []string{
+				strconv.Itoa(int(card.Number)), c.Meeting.CardName(card), r.Weighting.FormatVotes(c.Lang, card.Votes),
+				c.RenderTone(answer.Tone, answer.Text),
+			}}
+		},
+	}
+}
+
+// cardAnswer says how a card votes in the poll r on the candidate at the given index, and
+// whether that was entered or follows from something else.
+func cardAnswer(c *ui.Context, r *meeting.Round, candidate int, card meeting.Card) widget.Span {
+	s, entered := r.CardVotes(candidate, card)
+	answer := widget.Plain.Span("/ " + text.DescribeSplit(c, r.Weighting, s))
+	switch card.Votes {
+	case s.For:
+		answer = widget.Good.Span("✓ " + c.T(text.PollSides[tally.Agree]))
+	case s.Against:
+		answer = widget.Bad.Span("✗ " + c.T(text.PollSides[tally.Disagree]))
+	case s.Abstain:
+		answer = widget.Plain.Span("– " + c.T(text.PollSides[tally.None]))
+	}
+	switch {
+	case entered && s.Sum() == 0:
+		return widget.Plain.Span("○ " + c.T(text.PollNotVoted))
+	case entered:
+		return answer
+	case card.Free() == 0:
+		return widget.Faint.Span(c.T(text.PollAsInstructed, answer.Text))
+	case r.Poll[candidate].Rest != tally.None:
+		return widget.Faint.Span(c.T(text.PollCalculated, answer.Text))
+	}
+	return widget.Faint.Span("· " + c.T(text.PollWaiting))
+}
+
+// cardPassage returns a passage about the selected card: whom it represents, and how they
+// want it to vote.
+func (p *pollCursor) cardPassage(c *ui.Context, r *meeting.Round) (passage widget.Passage) {
+	if len(r.Cards) == 0 || r.Poll[p.candidate].Totals != nil {
+		return passage
+	}
+	const maxNames = 6
+	card := r.Cards[p.Index]
+	var principals []string
+	for _, h := range card.Holdings {
+		if name := c.Meeting.PartyName(h.Principal); name != "" {
+			principals = append(principals, name)
+		}
+	}
+	if more := len(principals) - maxNames; more > 0 {
+		principals = append(principals[:maxNames], c.T(text.OtherUnits, more))
+	}
+	if card.Instructed.Sum() > 0 {
+		instructed := c.T(text.PollInstructed, text.DescribeSplit(c, r.Weighting, card.AsInstructed()))
+		passage.Lines = append(passage.Lines, widget.Plain.Span(instructed))
+	}
+	if len(principals) > 0 {
+		held := c.T(text.PollHoldsFor, card.Number, strings.Join(principals, ", "))
+		passage.Lines = append(passage.Lines, widget.Plain.Span(held))
+	}
+	return passage
+}
+
+// pollStrip returns the strip for the poll r: the selected card, or a typed number that
+// no card has.
+func (v *Screen) pollStrip(c *ui.Context, r *meeting.Round, title string) widget.Strip {
+	p := &v.poll
+	if r.Title != "" {
+		title = "◂ " + c.T(text.RollFor, r.Candidates[p.candidate].Name) + " ▸"
+	}
+	if r.Poll[p.candidate].Totals != nil || p.checkTyped(r) != nil {
+		prompt := p.prompt(c, r)
+		return widget.Strip{Title: title, Line: c.RenderTone(prompt.Tone, prompt.Text)}
+	}
+	return widget.Page{List: p.cardTable(c, r)}.Strip(c.Frame, title)
+}
+
+// describePollTurnout says how many votes the poll r has after a change in attendance,
+// or that the change came too late for it.
+func describePollTurnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round) string {
+	if added, changed := m.PollCardChanges(r); len(added)+len(changed) > 0 {
+		return f.T(text.TurnoutPollFixed)
+	}
+	return f.T(text.TurnoutPoll, r.Weighting.FormatVotes(f.Lang, r.InVotes.Voters))
+}

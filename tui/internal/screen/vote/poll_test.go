@@ -1,0 +1,243 @@
+package vote_test
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+
+	"thuky/data/export"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/story"
+)
+
+// meetingOfPeople returns the set-up of a meeting of n people, who are named by the given
+// format and their number.
+func meetingOfPeople(n int, nameFormat string, language meeting.Language, quorum tally.Fraction) meeting.Created {
+	created := story.Conference(0)
+	created.Titles, created.Info.Quorum = nil, quorum
+	created.Info.Form.Persons, created.Info.Locale.Language = true, language
+	for i := 1; i <= n; i++ {
+		created.Units = append(created.Units, meeting.NewUnit{ID: story.MemberID(i), Name: fmt.Sprintf(nameFormat, i)})
+	}
+	return created
+}
+
+var concise = meeting.MinutesStyleSet{Style: meeting.ConciseMinutes, Initial: true}
+
+// present returns the event that marks members as present. Each pair of numbers gives the
+// first and last of a range.
+func present(ranges ...int) meeting.UnitsMarked {
+	b := meeting.UnitsMarked{Status: meeting.Present}
+	for i := 0; i < len(ranges); i += 2 {
+		for n := ranges[i]; n <= ranges[i+1]; n++ {
+			b.Units = append(b.Units, story.MemberID(n))
+		}
+	}
+	return b
+}
+
+func proxy(principal int, holder meeting.Party, instructed ...meeting.Instruction) meeting.Body {
+	return meeting.HoldingGiven{Holding: meeting.Holding{
+		ID: meeting.ID("h" + strconv.Itoa(principal)), Route: meeting.ByProxy, People: 1, Votes: 1,
+		Principal: meeting.Party{Unit: story.MemberID(principal)}, Holder: holder, Instructed: instructed,
+	}}
+}
+
+// blockOfFlats returns a meeting of the owners of 60 flats, of which 34 are represented.
+// The owner of flat 19 holds four proxies, and a tenant holds three.
+func blockOfFlats(rounding meeting.Rounding) []meeting.Body {
+	areas := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.FloorArea, Rounding: rounding}}
+	for _, size := range []struct {
+		flats      int
+		hundredths meeting.Stake
+	}{{12, 4560}, {18, 5890}, {18, 6835}, {12, 9275}} {
+		for range size.flats {
+			areas.Stakes = append(areas.Stakes, meeting.MemberStake{
+				Unit: story.MemberID(len(areas.Stakes) + 1), Stake: size.hundredths * meeting.WholeStake / 100,
+			})
+		}
+	}
+	owner, tenant := meeting.Party{Unit: story.MemberID(19)}, meeting.Party{Name: "Bà Mẫu Thị Thuê"}
+	return []meeting.Body{
+		meetingOfPeople(60, "Chủ căn hộ %02d", "", tally.Fraction{Num: 1, Den: 2}), concise, areas,
+		meeting.QuorumBasisSet{Basis: meeting.WithProxies},
+		proxy(1, owner), proxy(2, owner), proxy(20, owner), proxy(21, owner),
+		proxy(13, tenant), proxy(14, tenant), proxy(49, tenant),
+		present(3, 12, 15, 19, 22, 22, 31, 37, 50, 53),
+		meeting.ItemBegun{Item: story.ItemID(2)},
+	}
+}
+
+// housingAssociation returns a meeting of 84 members with one vote each. Member 1 chairs it
+// and holds 20 proxies with instructions, and a solicitor holds 6.
+func housingAssociation() []meeting.Body {
+	bodies := []meeting.Body{
+		meetingOfPeople(84, "Tenant %02d", meeting.Britain, tally.Fraction{Num: 1, Den: 10}), concise, present(1, 41),
+	}
+	for i := range 26 {
+		holder, mark := meeting.Party{Unit: story.MemberID(1)}, tally.Agree
+		switch {
+		case i >= 20:
+			holder = meeting.Party{Name: "Mr Quibble"}
+		case i == 19:
+			mark = tally.None
+		case i >= 16:
+			mark = tally.Disagree
+		}
+		bodies = append(bodies, proxy(42+i, holder, meeting.Instruction{On: story.ItemID(2), Mark: mark}))
+	}
+	return append(bodies, meeting.ItemBegun{Item: story.ItemID(2)})
+}
+
+// pressOnCards types the number of each card, followed by the given key.
+func pressOnCards(s *story.Story, key string, cards ...int) {
+	s.T.Helper()
+	for _, card := range cards {
+		s.Press(strconv.Itoa(card), key)
+	}
+}
+
+// enterServiceCharge enters the poll of [blockOfFlats], counting only the cards that are not
+// in favour. The parameter "split" is the votes of the card that carries five flats.
+func enterServiceCharge(s *story.Story, split string) {
+	s.T.Helper()
+	pressOnCards(s, "-", 9, 10, 11, 12, 33, 34, 35, 36, 37, 51, 52, 53)
+	s.Press("22", "space", "19", "/", split, "enter", "*")
+}
+
+// wantInBothMinutes fails unless the concise minutes and the full record both contain each
+// of the given texts.
+func wantInBothMinutes(s *story.Story, texts ...string) {
+	s.T.Helper()
+	for _, document := range []paper.Document{paper.Minutes(s.M()), paper.FullRecord(s.M())[0]} {
+		minutes := strings.Join(strings.Fields(export.Text(document)), " ")
+		for _, want := range texts {
+			s.Assert(strings.Contains(minutes, want), "the minutes lack %q:\n%s", want, minutes)
+		}
+	}
+}
+
+func TestPoll_BlockOfFlats(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, blockOfFlats(meeting.RoundDown))
+	s.Press("f5", "Tăng phí dịch vụ")
+	s.Press("ctrl+s")
+	s.Want("còn 28 thẻ, 2.056 phiếu")
+	s.WantRoom("motion", "Mời giơ thẻ biểu quyết")
+	enterServiceCharge(s, "90 174")
+	s.Want("1.028 tán thành, 970 không tán thành, 58 không có ý kiến")
+	s.Press("19")
+	s.Press("backspace", "enter")
+	s.Want("Cần trên 1/2 tổng số 2.056 phiếu biểu quyết dự họp: 1.029 phiếu")
+	s.Press("enter")
+	s.Press("enter")
+	s.WantRoom("decided", "1.028 phiếu tán thành (50%)", "970 không tán thành (47,18%), 58 không có ý kiến (2,82%)")
+	s.Assert(!s.M().Rounds[0].Carried(), "exactly half of the votes carried the motion")
+
+	// The same votes, as the tellers' totals and as a majority of the votes for and against.
+	s.Press("f5", "Tăng phí gửi xe", "tab", "tab", "right", "right", "ctrl+s", "ctrl+k", "* 970 58")
+	s.Press("enter", "enter", "enter")
+	// The same again, by flats.
+	s.Press("f5", "Tăng phí vệ sinh", "tab", "tab", "left", "left", "tab", "left", "ctrl+s", "18 15 1", "enter")
+	s.Declare()
+	rounds := s.M().Rounds
+	s.Assert(rounds[1].Carried() && rounds[2].Carried() && rounds[2].Verdict.Names[0].Needed == 18, "%+v", rounds[2])
+	wantInBothMinutes(s,
+		"1.028 phiếu tán thành (50%), 970 không tán thành (47,18%), 58 không có ý kiến (2,82%)",
+		"Số phiếu tán thành được tính bằng số còn lại sau khi trừ các phiếu khác, không đếm riêng.",
+		"Cần trên 1/2 tổng số 1.998 phiếu tán thành và không tán thành: 1.000 phiếu.")
+}
+
+func TestPoll_ExactFloorArea(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, blockOfFlats(meeting.Unrounded))
+	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s")
+	enterServiceCharge(s, "91,2 *")
+	s.Declare()
+	s.Assert(s.M().Rounds[0].Carried(), "the motion was lost")
+	wantInBothMinutes(s, "1.040,4 phiếu tán thành (50,06%), 979,1 không tán thành (47,11%), 58,9 không có ý kiến",
+		"2.078,4 phiếu biểu quyết dự họp: 1.039,21 phiếu.")
+}
+
+func TestPoll_ReplacesShowOfHands(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, housingAssociation())
+	s.Press("f5", "That the roof be replaced", "ctrl+s", "18 22", "enter")
+	s.Declare()
+	s.Want("LOST")
+	s.Press("ctrl+o", "The Chair", "enter")
+	s.Want("Instructed: 16 for, 3 against, 1 abstaining.")
+	s.Press("enter") // the Chair's own vote
+	for range 17 {
+		s.Press("enter")
+	}
+	for range 22 {
+		s.Press("-")
+	}
+	s.Press("space")
+	s.Press("enter", "enter", "enter")
+	s.WantRoom("decided", "40 votes for (61.54%)", "25 against (38.46%), 2 abstaining")
+	wantInBothMinutes(s, "RESOLVED: That the roof be replaced. On a show of hands the motion was declared lost "+
+		"(18 for, 22 against). The Chair demanded a poll. Carried on a poll: 40 votes for (61.54%), "+
+		"25 against (38.46%), 2 abstaining.")
+
+	// The next motion starts with a show of hands again. This one is a special resolution.
+	s.Press("f5", "That the rules be changed", "tab", "tab", "tab", "tab", "left", "left", "ctrl+s")
+	s.Press("ctrl+o", "enter", "ctrl+k", "40 25 2", "enter", "enter", "enter")
+	wantInBothMinutes(s, "A poll was demanded. Lost on a poll: 40 votes for",
+		"Needed: 49 votes, at least three-quarters of 65 votes cast.")
+}
+
+func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, blockOfFlats(meeting.RoundDown))
+	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s")
+	s.WantNoEvents(func() {
+		s.Press("40", "-") // card 4 is selected on the way, and flat 40 is absent
+		s.WantError(meeting.ErrCardNotInPoll, 40)
+		s.Press("19", "/", "200 100", "enter")
+		s.Want("Thẻ số 19 chỉ có 264 phiếu")
+		s.Press("esc")
+	})
+	s.Press("9", "-", "ctrl+z")
+	s.Assert(!s.M().Rounds[0].Counted(), "the card was not undone")
+}
+
+func TestPoll_RollCallNamesVoters(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, blockOfFlats(meeting.RoundDown))
+	s.Press("f5", "Tăng phí dịch vụ", "tab", "right", "ctrl+s", "enter", "-", "19", "/", "90 174", "enter")
+	s.Press("ctrl+r", "enter")
+	s.Want("Còn 25 thẻ chưa ghi")
+	s.Press("enter")
+	wantInBothMinutes(s, "Có 1.702 phiếu không tham gia biểu quyết.",
+		"Đồng ý: Chủ căn hộ 03 (45); Chủ căn hộ 19 (90). Không đồng ý: Chủ căn hộ 04 (45); Chủ căn hộ 19 (174).")
+}
+
+func TestPoll_CountsWithAndWithoutInterested(t *testing.T) {
+	t.Parallel()
+	bodies := append(blockOfFlats(meeting.RoundDown), present(54, 55),
+		meeting.InterestDeclared{Unit: story.MemberID(50), Item: story.ItemID(2)})
+	s := story.Open(t, bodies)
+	s.Press("f5", "Thuê công ty của chủ căn hộ 50", "ctrl+s", "ctrl+k", "1.048 1.100", "enter", "ctrl+u")
+	s.Fill(story.Keep, "92")
+	s.Press("enter", "enter")
+	wantInBothMinutes(s, "1.048 phiếu tán thành (48,79%), 1.100 không tán thành (51,21%)",
+		"Kết quả này không tính 92 phiếu có lợi ích liên quan. "+
+			"Nếu tính cả số phiếu đó: 1.140 phiếu tán thành (50,89%), 1.100 không tán thành (49,11%).")
+}
+
+func TestPoll_OnMirroredScreen(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, blockOfFlats(meeting.RoundDown))
+	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s", "9", "-", "19")
+	s.WantStrip("Chủ căn hộ 19", "264")
+	s.WantRoom("motion", "0 phiếu tán thành", "45 không tán thành", "đã ghi 1 trên 28 thẻ")
+	s.Press("/", "90 174")
+	s.Press("enter")
+	s.WantRoom("motion", "90 phiếu tán thành", "219 không tán thành")
+}

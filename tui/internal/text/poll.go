@@ -1,0 +1,146 @@
+package text
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// Texts about choosing or demanding a poll.
+var (
+	CountByLabel = lang.Text{"Tính theo", "Count by"}
+	CountByHeads = lang.Text{"đầu người", "heads"}
+	CountByVotes = lang.Text{"số phiếu", "votes"}
+	CountByHint  = lang.Text{
+		"Theo số phiếu thì giơ tay là giơ thẻ biểu quyết. Theo đầu người thì mỗi người một phiếu.",
+		"By votes, a show of hands becomes a poll of the voting cards. By heads, everyone has one vote.",
+	}
+
+	PollDemand      = lang.Text{"chuyển sang biểu quyết bằng thẻ", "demand a poll"}
+	PollDemandedBy  = lang.Text{"Người yêu cầu", "Demanded by"}
+	PollDemandsHint = lang.Text{
+		"Không bắt buộc. Kết quả theo thẻ thay cho kết quả giơ tay; biên bản ghi cả hai.",
+		"Optional. The poll replaces the show of hands, and the minutes record both.",
+	}
+)
+
+// Texts about entering a poll.
+var (
+	PollHint = lang.Text{
+		"Gõ số thẻ, rồi Enter: tán thành; -: không tán thành; dấu cách: không có ý kiến; /: chia phiếu.",
+		"Type a card's number, then Enter: for; -: against; Space: abstaining; /: split.",
+	}
+	PollShortcutsHint = lang.Text{"*: còn lại tán thành. Ctrl+K: số tổng.", "*: the rest are for. Ctrl+K: totals."}
+	PollWaiting       = lang.Text{"chưa ghi", "not entered"}
+	PollTotalledHint  = lang.Text{
+		"Đây là số tổng của tổ kiểm phiếu. Nhấn Ctrl+K để sửa.",
+		"These are the tellers' totals. Press Ctrl+K to correct them.",
+	}
+	PollCardTyped = lang.Text{"Thẻ số %s", "Card %s"}
+	PollCardClear = lang.Text{"xóa số thẻ", "clear the card's number"}
+	PollRemaining = lang.Text{"còn %d thẻ, %s phiếu", "%d card(s) with %s vote(s) to go"}
+	PollSplit     = lang.Text{"chia phiếu", "split the votes"}
+	PollTotals    = lang.Text{"nhập số tổng theo thẻ", "enter the poll's totals"}
+
+	PollCardColumn   = lang.Text{"Thẻ", "Card"}
+	PollHolderColumn = lang.Text{"Người cầm thẻ", "Holder"}
+	PollVotesColumn  = lang.Text{"Phiếu", "Votes"}
+	PollAnswerColumn = lang.Text{"Biểu quyết", "Voted"}
+	PollNotVoted     = lang.Text{"không biểu quyết", "did not vote"}
+	PollCalculated   = lang.Text{"%s (còn lại)", "%s (the rest)"}
+	PollAsInstructed = lang.Text{"%s (lời dặn)", "%s (instructed)"}
+	PollHoldsFor     = lang.Text{"Thẻ số %d biểu quyết thay: %s.", "Card %d votes for: %s."}
+	PollInstructed   = lang.Text{"Theo lời dặn: %s.", "Instructed: %s."}
+	PollDisobeys     = lang.Text{"Khác với lời dặn (%s).", "This departs from the instructions (%s)."}
+
+	SplitLabel = lang.Text{"Số phiếu", "Votes"}
+	SplitHint  = lang.Text{
+		"Tán thành, không tán thành, không có ý kiến, ví dụ 70 30. Gõ 0 nếu thẻ không biểu quyết.",
+		"For, against and abstaining, such as 70 30. Type 0 if the card did not vote.",
+	}
+	SplitOfCard    = lang.Text{"Thẻ số %d: %s, %s phiếu", "Card %d: %s, %s vote(s)"}
+	PollTotalsOf   = lang.Text{"Số tổng, trong %s phiếu: %s", "Totals, out of %s vote(s): %s"}
+	PollTotalsHint = lang.Text{
+		"Tán thành, không tán thành, không có ý kiến. Gõ * cho bên không đếm, ví dụ * 970 58.",
+		"For, against and abstaining. Type * for a side that was not counted, as in * 970 58.",
+	}
+	SplitUnused = lang.Text{"Không biểu quyết: %s.", "Not cast: %s."}
+
+	PollUpdate         = lang.Text{"lấy lại thẻ theo điểm danh", "update the poll's cards"}
+	PollUpdateQuestion = lang.Text{
+		"Lấy lại các thẻ theo điểm danh hiện tại?", "Take the cards from the attendance now?",
+	}
+	PollUpdateAdds  = lang.Text{"Thêm các thẻ số: %s.", "Cards to add: %s."}
+	PollUpdateDrops = lang.Text{
+		"Các thẻ đã ra về hoặc đổi số phiếu, sẽ bị xóa phần đã ghi: %s.",
+		"These cards have left or changed, and lose their entries: %s.",
+	}
+	DeclareWaitingCards = lang.Text{
+		"Còn %d thẻ chưa ghi; số phiếu đó được coi là không biểu quyết.",
+		"Nothing is entered for %d card(s). Those votes count as not cast.",
+	}
+	PollVoters       = lang.Text{"%d thẻ, %s trên %s phiếu", "%d card(s) with %s of %s vote(s)"}
+	TurnoutPoll      = lang.Text{"%s phiếu tham gia biểu quyết", "%s vote(s) in the poll"}
+	TurnoutPollFixed = lang.Text{
+		"cuộc biểu quyết vẫn giữ các thẻ cũ; nhấn Ctrl+N ở màn hình 5 để lấy lại",
+		"the poll keeps its cards; to update them, press Ctrl+N on screen 5",
+	}
+	RoomCardsCounted = lang.Text{"đã ghi %d trên %d thẻ", "%d of %d card(s) counted"}
+	RoomCards        = lang.Text{"Mời giơ thẻ biểu quyết", "Please show your voting cards"}
+)
+
+// Texts about the votes of members with an interest.
+var (
+	InterestedCount     = lang.Text{"phiếu có lợi ích liên quan", "votes of those with an interest"}
+	InterestedHeldLabel = lang.Text{"Số phiếu họ có", "Votes that they hold"}
+	InterestedHeldHint  = lang.Text{
+		"Được trừ khỏi số đã đếm và khỏi tổng số. Biên bản ghi cả hai kết quả. Gõ 0 để bỏ.",
+		"They are taken out of the count and its base. The minutes give both counts. Type 0 to remove them.",
+	}
+	InterestedLeftOutHint = lang.Text{
+		"Kết quả đã không tính số phiếu này. Biên bản sẽ ghi thêm kết quả khi tính cả họ.",
+		"The result already leaves these votes out. The minutes will add the count with them.",
+	}
+	InterestedCastLabel = lang.Text{"Họ biểu quyết", "How they voted"}
+	InterestedCastHint  = lang.Text{
+		"Số phiếu tán thành, không tán thành, không có ý kiến, không hợp lệ, ví dụ 800 0.",
+		"Their votes for, against, abstaining and invalid, such as 800 0.",
+	}
+)
+
+// ErrSplit is the error for numbers of votes that cannot be read as the sides of a
+// question.
+var ErrSplit = lang.Errorf(tally.ErrTotals, lang.Text{
+	"Hãy gõ số phiếu tán thành, không tán thành rồi không có ý kiến, cách nhau bằng dấu cách.",
+	"Type the votes for, against and abstaining, with spaces between them.",
+})
+
+// PollRests says which side gets the votes that are not entered in a poll.
+var PollRests = map[tally.Mark]lang.Text{
+	tally.Agree:    {"còn lại tán thành", "the rest are for"},
+	tally.Disagree: {"còn lại không tán thành", "the rest are against"},
+	tally.None:     {"thôi tính số còn lại", "stop calculating the rest"},
+}
+
+// PollSides names the sides of a question in a poll.
+var PollSides = map[tally.Mark]lang.Text{
+	tally.Agree:    {"tán thành", "for"},
+	tally.Disagree: {"không tán thành", "against"},
+	tally.None:     {"không có ý kiến", "abstaining"},
+}
+
+// DescribeSplit names each side that has votes in s, as in "70 for, 30 against".
+func DescribeSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {
+	var sides []string
+	for _, side := range []tally.Mark{tally.Agree, tally.Disagree, tally.None} {
+		if votes := s.On(side); votes > 0 {
+			sides = append(sides, w.FormatVotes(l.Speaks(), votes)+" "+l.T(PollSides[side]))
+		}
+	}
+	if sides == nil {
+		return l.T(PollNotVoted)
+	}
+	return strings.Join(sides, ", ")
+}

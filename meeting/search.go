@@ -53,6 +53,7 @@ type Finding struct {
 	About      string // the context: an election, post, action's owner, speech topic or person's member
 	Year       int    // the year of a headship; otherwise the meeting's year
 	Outcome    Outcome
+	Level      string   // for a nominee in a graded vote, the level given
 	ID         ID       // the entity's ID; for a person, the member's, guest's or officer's; empty for an elected head
 	Title      ID       // the election or award, for FoundProposal
 	Verb       string   // for FoundProposal; see Title.Verb
@@ -91,7 +92,7 @@ func (m *Meeting) Findings() []Finding {
 		for _, e := range m.Endings(t) {
 			fs.add(Finding{
 				Kind: FoundProposal, ID: e.Nominee.ID, Title: t.ID, Verb: t.Verb(),
-				Name: e.Name, About: t.Name, Outcome: e.Outcome,
+				Name: e.Name, About: t.Name, Outcome: e.Outcome, Level: e.Level,
 			},
 				t.Official, e.Nominee.By)
 		}
@@ -197,6 +198,9 @@ func (m *Meeting) decisionFinding(d *Decision) Finding {
 		}
 		if s := r.Settlement; d.Settles && s != nil { // a voided round has no Settlement
 			won = s.Names
+		}
+		if r.Rates() {
+			won = nil
 		}
 		f.Name, f.About = r.Subject, strings.Join(won, "; ")
 	}

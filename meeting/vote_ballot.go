@@ -60,6 +60,9 @@ func (r *Round) Figures(w ballot.Wording, v tally.Verdict) ballot.Result {
 	if !r.Method.Secret() {
 		return ballot.OpenResult(w, v, !r.CountsOnlyHands())
 	}
+	if grader, ok := ballot.GraderOf(r.Rule); ok && len(v.Names) == len(r.Candidates) {
+		return grader.Regraded(w, v, r.decidedLevels())
+	}
 	return r.BallotType().Result(w, r.withSettledTie(v))
 }
 

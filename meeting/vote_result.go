@@ -82,8 +82,13 @@ func (r *Round) Vacant() int {
 
 // Unsettled reports whether the declared result left seats unfilled although
 // there were candidates, as in a tie, and no decision on those seats has been
-// recorded.
-func (r *Round) Unsettled() bool { return r.Verdict.Open > 0 && r.Settlement == nil }
+// recorded. For a graded vote, it reports whether a candidate still has no level.
+func (r *Round) Unsettled() bool {
+	if r.Rates() {
+		return slices.Contains(r.Levels(), 0)
+	}
+	return r.Verdict.Open > 0 && r.Settlement == nil
+}
 
 // vacantSeats returns the number of seats in the election t that remain
 // unfilled after all its rounds and tie-breaks.

@@ -374,6 +374,11 @@ type RoundData struct {
 	Count      *CountData      `json:"count"`      // null until the result is declared
 	Settlement *SettlementData `json:"settlement"` // how unfilled seats were settled
 
+	// Levels has each candidate's level after a declared graded vote and the meeting's
+	// LevelDecisions. A level is empty until the candidate has one.
+	Levels         []string            `json:"levels,omitempty"`
+	LevelDecisions []LevelDecisionData `json:"level_decisions,omitempty"`
+
 	Unknown meeting.UnknownFigures `json:"unknown,omitzero"` // the numbers that are 0 because nobody gave them
 
 	// Stated is set for a result without figures. Method is then empty, all votes in
@@ -382,6 +387,13 @@ type RoundData struct {
 	Seconded bool               `json:"seconded,omitempty"` // the motion was proposed and seconded
 
 	Poll *PollData `json:"poll,omitempty"` // set if Method is meeting.Poll
+}
+
+// LevelDecisionData is a decision of the meeting on levels after a graded vote.
+type LevelDecisionData struct {
+	Levels []meeting.CandidateLevel `json:"levels"`
+	Reason string                   `json:"reason"`
+	At     time.Time                `json:"at,omitzero"`
 }
 
 // MotionData holds the details of a motion other than its current text.

@@ -248,6 +248,10 @@ func toRoundData(r *meeting.Round) RoundData {
 		Stated:     r.Stated,
 		Seconded:   r.Seconded,
 		Poll:       toPollData(r),
+		Levels:     r.LevelsByName(),
+		LevelDecisions: mapSlice(r.LevelDecisions, func(x meeting.LevelDecision) LevelDecisionData {
+			return LevelDecisionData{x.Levels, x.Reason, x.At.UTC()}
+		}),
 		Declined: mapSlice(r.Declined, func(x meeting.Decline) DeclineData {
 			return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC()}
 		}),

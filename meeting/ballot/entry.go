@@ -43,6 +43,10 @@ func FindChoice(choices []Choice, m tally.Mark) Choice {
 // keys that mark the selected line, the numbers of the lines, or both.
 type Entry struct {
 	Keys []Key // they mark the selected line
+	// InOrder means that one key is typed for each line in turn. Backspace then
+	// goes back, "!" rejects the paper, a key beyond the last line is refused, and
+	// a paper that stops short must be confirmed.
+	InOrder bool
 	// ByNumber marks the line whose number was typed. It is nil if digits are
 	// among the Keys.
 	ByNumber Edit
@@ -94,6 +98,14 @@ func Toggle(m tally.Mark) Edit {
 		} else {
 			marks[line] = m
 		}
+		return nil
+	}
+}
+
+// Give returns an Edit that gives a line the mark m.
+func Give(m tally.Mark) Edit {
+	return func(marks tally.Marks, line int) []Alternative {
+		marks[line] = m
 		return nil
 	}
 }

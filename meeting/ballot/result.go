@@ -36,7 +36,12 @@ type Result struct {
 // Finding is a whole sentence about a result.
 type Finding struct {
 	Text string
-	Tone Tone // Doubtful if the meeting has something to decide or to notice
+	// Tone is Favourable if the sentence sums up the outcomes of the rows, and
+	// Doubtful if the meeting has something to decide or to notice.
+	Tone Tone
+	// InTable means that the sentence only repeats figures of the table, and is
+	// left out wherever the table is shown.
+	InTable bool
 }
 
 // Stage is the state of a count after one of its steps.

@@ -261,10 +261,8 @@ func (w *writer) conciseOutcome(r *meeting.Round, hasTable bool) string {
 	switch {
 	case r.State == meeting.Void:
 		return w.voidedVoteSentence(r)
-	case r.Rates():
-		return w.findingsText(r)
-	case !ballot.UsesMajority(r.Rule) && len(v.Elected) > 0:
-		return w.winnersSentence(r, v.Elected) + unfilled
+	case !ballot.UsesMajority(r.Rule):
+		return w.outcomeText(r)
 	case len(v.Elected) == 0 && r.Method == meeting.Consensus:
 		return w.consensusQuestionSentence(r) + " " + upperFirst(w.noWinnerSentence(r)) + unfilled
 	case len(v.Elected) == 0 && (isRunOffNext || r.Settlement != nil):

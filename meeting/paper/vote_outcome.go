@@ -1,10 +1,12 @@
 package paper
 
 import (
+	"cmp"
 	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 )
 
@@ -18,32 +20,66 @@ func (w *writer) proseFigures() ballot.Wording {
 // candidates: the winners and the seats left open, or each candidate's rating.
 func (w *writer) outcomeText(r *meeting.Round) string {
 	if r.Rates() {
-		return w.findingsText(r)
+		onlyFigures := lang.Text{"Số phiếu như trong bảng kết quả.", "The votes are as in the table."}
+		return cmp.Or(w.findingsText(r, true), w.localise(onlyFigures)) + w.levelDecisionsText(r)
 	}
 	winners := upperFirst(w.noWinnerSentence(r))
 	if len(r.Verdict.Elected) > 0 {
 		winners = w.winnersSentence(r, r.Verdict.Elected)
 	}
-	return strings.TrimSpace(winners + w.unfilledSeatsSentence(r) + " " + w.findingsText(r))
+	return strings.TrimSpace(winners + w.unfilledSeatsSentence(r) + " " + w.findingsText(r, true))
 }
 
 // purposeAndOutcomeText is like outcomeText, for a passage that does not
 // otherwise say what the vote r was about.
 func (w *writer) purposeAndOutcomeText(r *meeting.Round) string {
 	if r.Rates() {
-		return upperFirst(w.votePurpose(r)) + ". " + w.outcomeText(r)
+		return upperFirst(w.votePurpose(r)) + ". " + w.findingsText(r, false)
 	}
 	return w.votePurposePrefix(r) + w.outcomeText(r)
 }
 
 // findingsText returns the sentences that the type of ballot paper has about the
-// result of r, or "" if it has none.
-func (w *writer) findingsText(r *meeting.Round) string {
+// result of r, or "" if it has none. hasTable is true if the reader also has the
+// table of figures.
+func (w *writer) findingsText(r *meeting.Round, hasTable bool) string {
 	var sentences []string
 	for _, finding := range r.Figures(w.proseFigures(), r.Verdict).Findings {
-		sentences = append(sentences, finding.Text)
+		if !hasTable || !finding.InTable {
+			sentences = append(sentences, finding.Text)
+		}
 	}
 	return strings.Join(sentences, " ")
+}
+
+// levelDecisionsText reports each decision of the meeting on the levels in the graded
+// vote r, with its reason. Each report starts with a space.
+func (w *writer) levelDecisionsText(r *meeting.Round) (text string) {
+	for _, d := range r.LevelDecisions {
+		decision := w.localise(lang.Text{"Hội nghị quyết định mức của %s", "The meeting decided the level of %s"},
+			DecidedLevels(r, d.LevelsDecided))
+		text += " " + w.sentenceWithReason(decision, d.Reason)
+	}
+	return text
+}
+
+// DecidedLevels lists the candidates on whom the meeting decided after the graded
+// vote r, each with their level, as in "An: Excellent; Ben: Good". It returns "" if r
+// is nil.
+func DecidedLevels(r *meeting.Round, b meeting.LevelsDecided) string {
+	if r == nil {
+		return ""
+	}
+	var parts []string
+	names := r.LevelNames()
+	for _, c := range r.Candidates {
+		for _, l := range b.Levels {
+			if l.Candidate == c.ID {
+				parts = append(parts, c.Name+": "+names[l.Level-1])
+			}
+		}
+	}
+	return joinSemicolons(parts)
 }
 
 // ratingPurpose returns the purpose of a vote that rates the candidates of t, such

@@ -16,7 +16,7 @@ func (o Options) decide(v Vote, verdict tally.Verdict, counts [][]int) tally.Ver
 	}
 	for i := range d.Groups {
 		g := &d.Groups[i]
-		g.Allowed = o.allowedSeats(v.Rule.Quota, *g, d.Lines)
+		g.Allowed = o.AllowedSeats(v.Rule.Quota, *g, d.Lines)
 		o.fillSeats(g, d.Lines)
 		applyLimit(*g, d.Lines)
 	}
@@ -78,9 +78,9 @@ func (o Options) votedLevel(line Line, needed int) Level {
 	return NoLevel
 }
 
-// allowedSeats returns the number of seats at the top level in the group g, or
-// nil if there is no limit.
-func (o Options) allowedSeats(quota int, g Group, lines []Line) *int {
+// AllowedSeats returns the number of seats at the top level in the group g, or
+// nil if there is no limit. It reads the Voted level of each of the lines.
+func (o Options) AllowedSeats(quota int, g Group, lines []Line) *int {
 	if quota > 0 {
 		return &quota
 	}

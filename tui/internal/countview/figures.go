@@ -149,13 +149,28 @@ func alignCells(rows [][]string) []string {
 	return lines
 }
 
-// findingSpans returns the sentences that the type of ballot paper has about v, a
-// result of r.
-func findingSpans(f widget.Frame, r *meeting.Round, v tally.Verdict) (spans []widget.Span) {
+// RemarksBelowTable is like [OutcomeSentences], but leaves out the sentences about a
+// graded vote that its result table makes unnecessary.
+func RemarksBelowTable(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
+	if !r.Rates() {
+		return OutcomeSentences(f, m, r, v)
+	}
+	repeatsTable := func(x ballot.Finding) bool { return x.InTable || x.Tone == ballot.Favourable }
+	return findingSpans(slices.DeleteFunc(findings(f, r, v), repeatsTable))
+}
+
+// findings returns the sentences that the type of ballot paper has about v, a result
+// of r.
+func findings(f widget.Frame, r *meeting.Round, v tally.Verdict) []ballot.Finding {
 	if ballot.IsPlain(r.Rule) {
 		return nil
 	}
-	for _, finding := range roomview.NewFigures(f, r, v).Findings {
+	return roomview.NewFigures(f, r, v).Findings
+}
+
+// findingSpans returns each finding in the style of its tone.
+func findingSpans(findings []ballot.Finding) (spans []widget.Span) {
+	for _, finding := range findings {
 		if finding.Tone == ballot.Doubtful {
 			finding.Text = "! " + finding.Text
 		}

@@ -46,11 +46,11 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 		}
 		return []widget.Span{outcome}
 	}
-	findings := findingSpans(f, r, v)
+	own := findingSpans(findings(f, r, v))
 	if r.Rates() {
-		return findings
+		return own
 	}
-	return append(winnerSentences(f, m, r, v), findings...)
+	return append(winnerSentences(f, m, r, v), own...)
 }
 
 // winnerSentences names the winners of the election or award r, and describes the

@@ -1,6 +1,7 @@
 package home
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -118,9 +119,9 @@ func describeAttendance(f widget.Frame, y *meeting.UnitYear) string {
 // describeCandidacy returns the election or award for which a member was
 // nominated, the outcome and the votes received.
 func describeCandidacy(f widget.Frame, c meeting.Candidacy) string {
-	parts := []string{outcomeLabel(f, c.Outcome, c.Title.Verb())}
+	parts := []string{cmp.Or(c.Level, outcomeLabel(f, c.Outcome, c.Title.Verb()))}
 	switch {
-	case c.Round == nil, c.Round.Stated != nil:
+	case c.Round == nil, c.Round.Stated != nil, c.Round.Rates():
 	case c.Round.Method == meeting.Consensus:
 		parts = append(parts, f.T(text.YearAgreed))
 	default:

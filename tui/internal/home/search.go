@@ -311,7 +311,7 @@ func (r searchResult) outcome(f widget.Frame) string {
 	if role, ok := text.Roles[meeting.Role(r.Outcome)]; ok {
 		return f.T(role)
 	}
-	return outcomeLabel(f, r.Outcome, r.Verb)
+	return cmp.Or(r.Level, outcomeLabel(f, r.Outcome, r.Verb))
 }
 
 // outcomeLabel returns the label for an outcome. A winner of a recommendation that

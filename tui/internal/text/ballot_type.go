@@ -14,6 +14,28 @@ var (
 	Rated            = lang.Text{"đã có kết quả của %d tên", "%d name(s) rated"}
 	RatedInPart      = lang.Text{"còn tên chưa xếp mức", "levels left to decide"}
 
+	MarkErase     = lang.Text{"xóa mức vừa gõ", "erase the last level"}
+	MarksComplete = lang.Text{
+		"Đã gõ đủ các tên. Nhấn Enter để ghi phiếu, hoặc Backspace để sửa.",
+		"Every name has been typed. Press Enter to record the ballot paper, or Backspace to correct it.",
+	}
+	AskStopsShort = lang.Text{
+		"Phiếu số %d chưa gõ đến tên cuối cùng. Ghi các tên chưa gõ là để trống?",
+		"Ballot paper %d stops before the last name. Record the rest as blank?",
+	}
+
+	LevelsDecide = lang.Text{"quyết định mức còn lại", "decide the open levels"}
+	LevelChange  = lang.Text{"đổi mức", "change the level"}
+	LevelHint    = lang.Text{
+		"Chọn mức mà Hội nghị quyết định bằng phím ← →.", "Use ← → to choose the level that the meeting decided.",
+	}
+	LevelReasonHint = lang.Text{"Lý do được ghi vào biên bản.", "The reason appears in the minutes."}
+	DueLevels       = lang.Text{"Quyết định mức còn lại: %s", "Decide the open levels: %s"}
+	MissingLevels   = lang.Text{
+		"%s còn tên chưa có mức. Hãy nhấn Enter ở màn hình 5.",
+		"%s has names without a level. Press Enter on screen 5 to decide.",
+	}
+
 	TotalsConfirm = lang.Text{"Số liệu đúng như vậy?", "Are these totals right?"}
 	TotalsCheck   = lang.Text{
 		"Có tên chưa đủ số phiếu hợp lệ. Hãy đối chiếu với biên bản của tổ kiểm phiếu.",

@@ -28,6 +28,7 @@ var Outcomes = map[meeting.Outcome]lang.Text{
 	meeting.Elected:      {"được bầu", "elected"},
 	meeting.NotProposed:  {"không được đề nghị", "not chosen"},
 	meeting.NotElected:   {"không được bầu", "not elected"},
+	meeting.Rated:        {"đã có kết quả", "rated"},
 	meeting.Declined:     {"không nhận nhiệm vụ", "declined"},
 	meeting.ToCouncil:    {"chuyển Hội đồng", "referred to the parent organisation"},
 	meeting.WithdrewName: {"xin rút", "withdrawn"},

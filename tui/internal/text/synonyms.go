@@ -22,6 +22,8 @@ var Synonyms = map[lang.Text]lang.Text{
 	StateResult:         {"thống nhất, nhất trí, ghi nhận, không đếm", "agreed, carried, received, noted, nem con"},
 	StateWinners:        {"thống nhất, trúng cử, không bỏ phiếu, không đếm", "elected, agreed, result, no count"},
 	VerbChoose:          {"động từ, đề nghị công nhận, xếp loại, đề nghị tặng", "recommends, grade, rating, wording"},
+	MarkingSet:          {"xếp loại, tín nhiệm, chấm điểm, các mức, loại phiếu", "graded, grading, confidence, scores, levels"},
+	LevelChange:         {"sửa xếp loại, nâng mức, hạ mức", "regrade, grade, rating"},
 	MotionLeave:         {"hủy biểu quyết", "withdrawn, postponed, call off, put off, adjourn, defer"},
 	RoundOpen:           {"bầu cử, phiếu kín", "open the ballot, voting, election, secret, poll"},
 	CombinedPaperChoose: {"một phiếu, gộp phiếu, nhiều danh hiệu", "sheet, several, together, combined, same paper"},

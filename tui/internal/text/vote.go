@@ -113,6 +113,7 @@ var voteEventNames = map[string]lang.Text{
 	"round-declared":     {"công bố kết quả", "result declared"},
 	"round-voided":       {"hủy kết quả bỏ phiếu", "result declared void"},
 	"seat-declined":      {"không nhận nhiệm vụ", "office declined"},
+	"levels-decided":     {"quyết định mức xếp loại", "levels decided"},
 	"round-settled":      {"xử lý chỉ tiêu còn lại", "unfilled seats settled"},
 	"answer-given":       {"đơn vị biểu quyết", "member voted"},
 	"vote-cast":          {"đơn vị biểu quyết", "member voted"},

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/minutes"
@@ -514,6 +515,11 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		return eventDetails{subject: d.m.NomineeName(new(ui.OrZero(nominee))), extra: func() string {
 			return ui.JoinParts(d.roundName(b.Round), d.formatLabelled(text.DeclineThen, d.T(text.Successions[b.Then])),
 				candidateName(before(), b.Round, b.Next))
+		}}
+	case meeting.LevelsDecided:
+		return eventDetails{subject: d.roundName(b.Round), extra: func() string {
+			return ui.JoinParts(paper.DecidedLevels(before().Round(b.Round), b),
+				d.formatLabelled(text.Reason, b.Reason))
 		}}
 	case meeting.RoundSettled:
 		return eventDetails{subject: d.roundName(b.Round), extra: func() string {

@@ -97,7 +97,8 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 		l.addIf(unvoted && t.Closed, c.T(text.MissingVote, t.Name))
 		l.addIf(unvoted && !t.Closed, c.T(text.MissingDecision, t.Name))
 		if r != nil && r.Unsettled() {
-			l.addIf(true, c.T(text.MissingSeats, r.Verdict.Unfilled(r.Rule.Quota), t.Name))
+			l.addIf(r.Rates(), c.T(text.MissingLevels, t.Name))
+			l.addIf(!r.Rates(), c.T(text.MissingSeats, r.Verdict.Unfilled(r.Rule.Quota), t.Name))
 		}
 	}
 	for _, due := range c.Meeting.Dues() {

@@ -173,7 +173,11 @@ func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen)
 			}
 			return label, open
 		}
-		return c.Literal(text.DueSeats, due.Title.Name), func() request.Request {
+		label := text.DueSeats
+		if due.Round.Rates() {
+			label = text.DueLevels
+		}
+		return c.Literal(label, due.Title.Name), func() request.Request {
 			return voting.ContinueRound(screen, due.Round)
 		}
 	case meeting.IssuePapers, meeting.CountVotes, meeting.CompareCounts, meeting.DeclareResult:

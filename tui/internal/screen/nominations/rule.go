@@ -262,7 +262,9 @@ func candidateSourceQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		if t.ID == n.ID {
 			break
 		}
-		sources = append(sources, t.ID)
+		if !t.Rates() {
+			sources = append(sources, t.ID)
+		}
 	}
 	name := func(id meeting.ID) string {
 		if t := c.Meeting.Title(id); t != nil {

@@ -238,7 +238,7 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 	case !final:
 		p.Summary.Text = c.T(text.Provisional, verdict.Returned, *r.Issued)
 	case len(verdict.Names) > 0:
-		remarks = countview.OutcomeSentences(c.Frame, c.Meeting, r, verdict)
+		remarks = countview.RemarksBelowTable(c.Frame, c.Meeting, r, verdict)
 		p.Summary.Badge = verdictBadge(c, r, verdict)
 		if r.State == meeting.Open {
 			p.Summary.Text = c.T(text.NotDeclared)

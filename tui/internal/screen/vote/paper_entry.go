@@ -30,6 +30,8 @@ type paperEntry struct {
 	// extraConfirmed is true once the user has confirmed that this ballot paper
 	// is to be entered although it exceeds the number issued.
 	extraConfirmed bool
+	// pastLastLine is true if the lines are typed in order, and the last has been.
+	pastLastLine bool
 
 	typedNumber  int         // the candidate number typed so far; 0 if none
 	beforeNumber tally.Marks // the marks before that number, restored if a digit follows
@@ -49,6 +51,9 @@ func (v *Screen) refreshPaper(c *ui.Context, r *meeting.Round) {
 	}
 	if identity := currentDraftKey(r) + " " + draftStamp(c, r); identity != v.entry.identity {
 		v.entry = paperEntry{earlier: v.entry.earlier, original: v.entry.original, identity: identity}
+		if earlier == nil && r.BallotType().Entry().InOrder {
+			v.resumeAfterLastMark(nextPaper(c, r))
+		}
 	}
 }
 

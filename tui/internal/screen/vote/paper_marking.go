@@ -28,7 +28,11 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 	if entry.Rest != tally.None {
 		rare = append(rare, v.markRestAction(c, r, p, entry))
 	}
-	actions := slices.Concat(common, rare, v.entry.MoveActions(c, len(r.Candidates))[:2])
+	if entry.InOrder {
+		rare[0].Keys = append(rare[0].Keys, "!")
+		rare = append(rare, v.eraseAction(c, r, p))
+	}
+	actions := slices.Concat(common, rare, v.withLineReset(v.entry.MoveActions(c, len(r.Candidates))[:2]))
 	if v.entry.typedNumber > 0 {
 		actions = withSpaceAsSeparator(actions)
 	}
@@ -56,8 +60,12 @@ func withSpaceAsSeparator(actions []ui.Action) []ui.Action {
 // candidate on the ballot paper p.
 func (v *Screen) markSelectedAction(c *ui.Context, r *meeting.Round, p meeting.Paper, key ballot.Key) ui.Action {
 	return ui.Action{Keys: key.Keys, Name: key.Name, Do: func() request.Request {
+		if v.entry.pastLastLine {
+			return ui.Report{Line: c.T(text.MarksComplete), IsError: true}
+		}
 		next := v.entry.Index
 		if key.Advance {
+			v.entry.pastLastLine = next == len(p.Marks)-1 && r.BallotType().Entry().InOrder
 			next = min(next+1, len(p.Marks)-1)
 		}
 		return v.editLine(c, r, p, lineEdit{key.Edit, v.entry.Index, next})

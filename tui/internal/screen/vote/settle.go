@@ -19,8 +19,12 @@ import (
 
 // settleSeatsActions returns the action that decides how to fill the seats that
 // are still vacant after the declared round r. It returns nil if there are
-// none, or if r is not the latest round of its election.
+// none, or if r is not the latest round of its election. After a graded vote it
+// returns the actions that give levels instead.
 func (v *Screen) settleSeatsActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	if r.Rates() {
+		return v.levelActions(c, r)
+	}
 	t := c.Meeting.Title(r.Title)
 	if t == nil || r.State != meeting.Declared || !r.Unsettled() || c.Meeting.LastRound(t) != r {
 		return nil

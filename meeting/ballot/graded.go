@@ -1,0 +1,261 @@
+package ballot
+
+import (
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/meeting/tally/graded"
+)
+
+// gradedPaper is the ballot paper on which each name gets one of several ordered
+// levels, such as the grades of an appraisal (xếp loại), levels of confidence
+// (phiếu tín nhiệm) or points. Package graded counts such papers.
+type gradedPaper struct {
+	rule    tally.Rule
+	options graded.Options
+}
+
+var _ = Register(Definition{
+	Name:     lang.Text{"chọn một mức cho mỗi tên", "give each name a level"},
+	Paper:    graded.Paper,
+	New:      func(r tally.Rule) Type { return gradedPaper{r, gradedOptionsOf(r)} },
+	Check:    checkGradedRule,
+	Presets:  gradedPresets,
+	Options:  gradedOptions,
+	Omits:    []Question{AskSeats, AskMarkLimit, AskTies},
+	Describe: describeGradedRule,
+})
+
+// levels returns every level, best first.
+func (t gradedPaper) levels() []graded.Level {
+	levels := make([]graded.Level, len(t.options.Levels))
+	for i := range levels {
+		levels[i] = graded.Level(i + 1)
+	}
+	return levels
+}
+
+// titles returns the names of the levels, for the titles of columns.
+func (t gradedPaper) titles() (titles []lang.Text) {
+	for _, name := range t.options.Levels {
+		titles = append(titles, lang.Same(name))
+	}
+	return titles
+}
+
+// keyedNames lists the levels, each after the digit that stands for it.
+func (t gradedPaper) keyedNames() string {
+	if t.options.HasPoints() {
+		return strings.Join(t.options.Levels, ", ")
+	}
+	var names []string
+	for _, l := range t.levels() {
+		names = append(names, t.options.Key(l)+" "+t.options.Name(l))
+	}
+	return strings.Join(names, ", ")
+}
+
+func (t gradedPaper) Form(p Printing) Form {
+	form := Form{
+		Boxes:       t.titles(),
+		Instruction: p.T(lang.Text{"Mỗi dòng chỉ đánh dấu X vào một ô.", "Mark one box in each row."}),
+		Tallied:     t.titles(),
+		TallyInstruction: lang.Text{
+			"Mỗi phiếu hợp lệ chọn mức nào cho một tên thì %s ở cột của mức ấy, từ trái sang phải; " +
+				"cộng khi đã đọc hết phiếu.",
+			"For each name on a valid ballot paper, %s in the column of the level marked, from left to right. " +
+				"Add up when all have been read.",
+		},
+	}
+	if t.rule.Marks > 0 {
+		format := lang.Text{"chọn mức %[1]s cho quá %[2]s tên", "it gives %[1]s to more than %[2]s name(s)"}
+		form.Invalid = append(form.Invalid, p.T(format, t.options.Name(graded.Top), p.Number(t.rule.Marks)))
+	}
+	if t.rule.Both == tally.BothPaper {
+		form.Invalid = append(form.Invalid, p.T(lang.Text{"có dòng đánh dấu nhiều ô", "a row has several marks"}))
+	}
+	if t.rule.Blank == tally.BlankInvalid {
+		form.Invalid = append(form.Invalid, p.T(lang.Text{"không đánh dấu ô nào", "no box is marked"}))
+	}
+	return form
+}
+
+func (t gradedPaper) Rules(w Wording) (clauses []string) {
+	add := func(text lang.Text, args ...any) { clauses = append(clauses, w.T(text, args...)) }
+	if t.rule.Marks > 0 {
+		add(lang.Text{
+			"mỗi phiếu chọn mức %[1]s cho không quá %[2]s tên", "a ballot paper gives %[1]s to at most %[2]s name(s)",
+		}, t.options.Name(graded.Top), w.Number(t.rule.Marks))
+	}
+	if t.rule.Both == tally.BothPaper {
+		add(lang.Text{
+			"phiếu có dòng đánh dấu nhiều ô là không hợp lệ", "a ballot paper with several marks in a row is invalid",
+		})
+	} else {
+		add(lang.Text{"dòng đánh dấu nhiều ô coi như để trống", "a row with several marks counts as unmarked"})
+	}
+	if t.rule.Blank == tally.BlankInvalid {
+		add(lang.Text{"phiếu không đánh dấu là không hợp lệ", "a blank ballot paper is invalid"})
+	}
+	return clauses
+}
+
+var (
+	severalBoxesName = lang.Text{"đánh dấu nhiều ô", "several boxes"}
+	blankLineName    = lang.Text{"để trống", "left blank"}
+)
+
+func (t gradedPaper) Choices(int) (choices []Choice) {
+	for _, l := range t.levels() {
+		key := t.options.Key(l)
+		choices = append(choices, Choice{l.Mark(), lang.Same(t.options.Name(l)), lang.Same(key), key, Neutral})
+	}
+	return append(choices,
+		Choice{tally.BothBoxes, severalBoxesName, lang.Same("*"), "✱", Doubtful},
+		Choice{tally.None, blankLineName, lang.Same("–"), "", Neutral})
+}
+
+func (t gradedPaper) Legend(lang.Lang) lang.Text {
+	return lang.Text{
+		"chữ số là mức được chọn (%s); * là đánh dấu nhiều ô; – là để trống",
+		"A digit is the level marked (%s); *: several boxes; –: left blank",
+	}.With(t.keyedNames())
+}
+
+func (t gradedPaper) Entry() Entry {
+	entry := Entry{
+		InOrder: true,
+		Label:   lang.Text{"các mức", "levels"},
+		Hint:    lang.Text{"gõ một chữ số cho mỗi tên, rồi Enter", "type one digit for each name, then Enter"},
+		Prompt: lang.Text{
+			"Phiếu số %d: gõ một chữ số cho mỗi tên, dấu chấm nếu để trống, rồi Enter.",
+			"Ballot paper %d: type one digit for each name, or a full stop for a blank row, then press Enter.",
+		},
+		AskUnmarked: lang.Text{
+			"Phiếu số %d không đánh dấu tên nào. Ghi là phiếu trắng?",
+			"Ballot paper %d has no marks. Record it as blank?",
+		},
+	}
+	for _, choice := range t.Choices(0) {
+		entry.Keys = append(entry.Keys, Key{
+			Keys: []string{t.typed(choice.Mark)}, Name: choice.Name, Edit: Give(choice.Mark), Advance: true,
+			Rare: choice.Mark == tally.BothBoxes,
+		})
+	}
+	return entry
+}
+
+// typed returns the character that enters the mark m.
+func (t gradedPaper) typed(m tally.Mark) string {
+	if l := graded.LevelOf(m); l != graded.NoLevel {
+		return t.options.Key(l)
+	}
+	return m.String()
+}
+
+func (gradedPaper) Complete(p tally.Paper) tally.Marks { return slices.Clone(p.Marks) }
+
+func (t gradedPaper) Judge(p tally.Paper) string { return graded.Judge(t.rule, p) }
+
+// Format returns the marks as they are typed, such as "112.3".
+func (t gradedPaper) Format(p tally.Paper) string {
+	if countMarks(p.Marks, tally.None) == len(p.Marks) {
+		return ""
+	}
+	var typed strings.Builder
+	for _, m := range p.Marks {
+		typed.WriteString(t.typed(m))
+	}
+	return typed.String()
+}
+
+func (gradedPaper) Summary(l lang.Speaker, p tally.Paper) string {
+	rated := len(p.Marks) - countMarks(p.Marks, tally.None) - countMarks(p.Marks, tally.BothBoxes)
+	return l.T(lang.Text{"hợp lệ, %d trên %d tên có mức", "valid, %d of %d rated"}, rated, len(p.Marks))
+}
+
+func (t gradedPaper) Contrast(l lang.Speaker, p, _ tally.Paper) string {
+	if marks := t.Format(p); marks != "" {
+		return marks
+	}
+	return l.T(lang.Text{"không đánh dấu tên nào", "no name marked"})
+}
+
+func (t gradedPaper) Totals() TotalsEntry {
+	return TotalsEntry{
+		Hint: lang.Text{
+			"Số phiếu của từng mức, cách nhau bằng dấu cách: %s.", "The votes for each level, with spaces between: %s.",
+		}.With(strings.Join(t.options.Levels, ", ")),
+		Blank:   true,
+		Figures: &FiguresEntry{Parse: t.parseCounts, Describe: t.describeCounts, Query: queryRemainder},
+	}
+}
+
+// parseCounts parses one name's votes for each level, such as "6 2 0 0".
+func (t gradedPaper) parseCounts(typed string, valid int) ([]int, error) {
+	fields := SplitNumbers(typed)
+	if len(fields) != len(t.options.Levels) {
+		return nil, lang.Errorf(tally.ErrTotals, lang.Text{
+			"Hãy gõ %d số, mỗi mức một số, kể cả số 0.", "Type %d numbers, one for each level, including any zeros.",
+		}, len(t.options.Levels))
+	}
+	counts := make([]int, len(fields))
+	for i, field := range fields {
+		n, err := strconv.Atoi(field)
+		if err != nil {
+			return nil, lang.Errorf(tally.ErrTotals, notANumber, field)
+		}
+		if n > valid {
+			return nil, lang.Errorf(tally.ErrTotals, tooManyVotes, n, valid)
+		}
+		counts[i] = n
+	}
+	if rest := graded.VotesOf(counts, valid).None; rest < 0 {
+		return nil, lang.Errorf(tally.ErrTotals, tooManyVotes, valid-rest, valid)
+	}
+	return counts, nil
+}
+
+// describeCounts lists the votes for each level, as in "Good: 2, Poor: 0".
+func (t gradedPaper) describeCounts(_ lang.Speaker, counts []int) string {
+	parts := make([]string, len(counts))
+	for i, n := range counts {
+		parts[i] = t.options.Name(graded.Level(i+1)) + ": " + strconv.Itoa(n)
+	}
+	return strings.Join(parts, ", ")
+}
+
+// queryRemainder states how many valid papers gave a name no level, or returns ""
+// if there are none.
+func queryRemainder(l lang.Speaker, counts []int, valid int) string {
+	rest := graded.VotesOf(counts, valid).None
+	if rest == 0 {
+		return ""
+	}
+	return l.T(lang.Text{"%d phiếu hợp lệ không ghi mức", "%d valid ballot paper(s) gave no level"}, rest)
+}
+
+func (t gradedPaper) vote(v Vote) graded.Vote {
+	return graded.Vote{Title: v.Subject, Rule: t.rule, Heads: v.Heads, Names: v.Names, Groups: v.Groups}
+}
+
+func (t gradedPaper) Count(v Vote, papers iter.Seq[tally.Paper]) (tally.Verdict, error) {
+	count, err := graded.New(t.vote(v))
+	if err != nil {
+		return tally.Verdict{}, err
+	}
+	for p := range papers {
+		if _, err := count.Add(p); err != nil {
+			return tally.Verdict{}, err
+		}
+	}
+	return count.Verdict(), nil
+}
+
+func (t gradedPaper) CountTotals(v Vote, totals tally.Totals) (tally.Verdict, error) {
+	return graded.OfTotals(t.vote(v), totals)
+}

@@ -1,0 +1,132 @@
+package ballot
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally/graded"
+)
+
+// findings returns the sentences about the result: each group's levels and limit,
+// and then the alerts.
+func (g gradedResult) findings() (findings []Finding) {
+	for _, group := range g.counted.Groups {
+		for i, finding := range g.groupFindings(group) {
+			// A finding that the table does not repeat may be shown without the others.
+			if group.Name != "" && (i == 0 || finding.Tone != Favourable) {
+				finding.Text = group.Name + ". " + finding.Text
+			}
+			findings = append(findings, finding)
+		}
+	}
+	for i, line := range g.counted.Lines {
+		if g.options.AlertText(line) != "" {
+			findings = append(findings, Finding{Text: g.alertSentence(i), Tone: Doubtful})
+		}
+	}
+	return findings
+}
+
+// groupFindings returns the sentences about one group of names.
+func (g gradedResult) groupFindings(group graded.Group) (findings []Finding) {
+	if !g.options.GivesLevels() {
+		for _, i := range group.Lines {
+			findings = append(findings, Finding{Text: g.names[i].Name + ": " + g.figuresSentence(i), InTable: true})
+		}
+		return findings
+	}
+	add := func(tone Tone, text string) {
+		if text != "" {
+			findings = append(findings, Finding{Text: text, Tone: tone})
+		}
+	}
+	for _, l := range g.levels() {
+		if names := g.namesWhere(group, func(i int) bool { return g.level(i) == l }); names != "" {
+			add(Favourable, g.w.T(lang.Text{"Mức %s: %s.", "%s: %s."}, g.options.Name(l), names))
+		}
+	}
+	add(Neutral, g.limitSentence(group))
+	add(g.tieSentence(group))
+	add(Doubtful, g.excessSentence(group))
+	hasNoLevel := func(i int) bool { return g.level(i) == graded.NoLevel && !slices.Contains(group.Tied, i) }
+	if names := g.namesWhere(group, hasNoLevel); names != "" {
+		add(Doubtful, g.w.T(lang.Text{
+			"Không mức nào đủ phiếu, Hội nghị chưa quyết định: %s.",
+			"No level had enough votes, and the meeting has not decided, for: %s.",
+		}, names))
+	}
+	return findings
+}
+
+// namesWhere lists the names in the group whose indexes meet the condition. It
+// returns "" if there are none.
+func (g gradedResult) namesWhere(group graded.Group, condition func(i int) bool) string {
+	var names []string
+	for _, i := range group.Lines {
+		if condition(i) {
+			names = append(names, g.names[i].Name)
+		}
+	}
+	return strings.Join(names, "; ")
+}
+
+// limitSentence gives the limit on the top level in the group, and the names that
+// it moved down. It returns "" if the limit affected nobody.
+func (g gradedResult) limitSentence(group graded.Group) string {
+	capped := g.namesWhere(group, func(i int) bool { return g.counted.Lines[i].Capped() })
+	if capped == "" || group.Allowed == nil {
+		return ""
+	}
+	return g.w.T(lang.Text{
+		"Mức %[1]s tối đa %[2]s tên, nên theo số phiếu chuyển xuống mức %[3]s: %[4]s.",
+		"%[1]s is limited to %[2]s name(s), so the count moved to %[3]s: %[4]s.",
+	}, g.options.Name(graded.Top), g.w.Number(*group.Allowed), g.options.Name(graded.Second), capped)
+}
+
+// tieSentence reports the tie at the limit on the top level, and whether the meeting
+// has yet to decide it. It returns "" if the group has no tie.
+func (g gradedResult) tieSentence(group graded.Group) (Tone, string) {
+	if len(group.Tied) == 0 {
+		return Neutral, ""
+	}
+	sentence := g.w.T(lang.Text{
+		"Cùng được %[1]s phiếu mức %[2]s, cho %[3]s chỉ tiêu: %[4]s.",
+		"Tied with %[1]s vote(s) each for %[3]s seat(s) at %[2]s: %[4]s.",
+	}, g.w.Number(g.names[group.Tied[0]].Agree), g.options.Name(graded.Top), g.w.Number(group.Open),
+		g.namesWhere(group, func(i int) bool { return slices.Contains(group.Tied, i) }))
+	if slices.ContainsFunc(group.Tied, func(i int) bool { return g.level(i) == graded.NoLevel }) {
+		return Doubtful, sentence + " " + g.w.T(lang.Text{"Hội nghị chưa quyết định.", "The meeting has not decided."})
+	}
+	return Neutral, sentence
+}
+
+// excessSentence reports that the meeting's decisions put more names at the top
+// level than the rule allows in the group. It returns "" if they did not.
+func (g gradedResult) excessSentence(group graded.Group) string {
+	lines, top := slices.Clone(g.counted.Lines), 0
+	for _, i := range group.Lines {
+		if g.decided[i] != graded.NoLevel {
+			lines[i].Voted = g.decided[i]
+		}
+		if g.level(i) == graded.Top {
+			top++
+		}
+	}
+	allowed := g.options.AllowedSeats(g.rule.Quota, group, lines)
+	if allowed == nil || top <= *allowed {
+		return ""
+	}
+	return g.w.T(lang.Text{
+		"Mức %s có %s tên, vượt giới hạn %s của thể lệ.", "%s has %s name(s), above the rule's limit of %s.",
+	}, g.options.Name(graded.Top), g.w.Number(top), g.w.Number(*allowed))
+}
+
+// alertSentence reports the alert that applies to the name with the index i.
+func (g gradedResult) alertSentence(i int) string {
+	line, lowest := g.counted.Lines[i], graded.Level(len(g.options.Levels))
+	alert, votes := g.options.Alerts[line.Alert-1], line.Counts[lowest-1]
+	return g.w.T(lang.Text{"%s có %s/%s phiếu mức %s (%s), %s: %s.", "%s had %s of %s votes for %s (%s), %s: %s."},
+		g.names[i].Name, g.w.Number(votes), g.w.Number(g.names[i].Base), g.options.Name(lowest), g.share(i, votes),
+		describeThreshold(alert), alert.Text)
+}

@@ -1,0 +1,208 @@
+package ballot
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/meeting/tally/graded"
+)
+
+func (t gradedPaper) Levels() []string {
+	if !t.options.GivesLevels() {
+		return nil
+	}
+	return t.options.Levels
+}
+
+func (t gradedPaper) Grades(v tally.Verdict) []int {
+	grades := make([]int, len(v.Names))
+	for i, line := range t.detail(v).Lines {
+		grades[i] = int(line.Level)
+	}
+	return grades
+}
+
+// detail returns the levels and groups in v. If v has none, no name has any votes.
+func (t gradedPaper) detail(v tally.Verdict) graded.Detail {
+	d, err := graded.DetailOf(v)
+	hasOtherLevels := func(l graded.Line) bool { return len(l.Counts) != len(t.options.Levels) }
+	if err != nil || slices.ContainsFunc(d.Lines, hasOtherLevels) {
+		empty := graded.Line{Counts: make([]int, len(t.options.Levels))}
+		return graded.Detail{Lines: slices.Repeat([]graded.Line{empty}, len(v.Names))}
+	}
+	return d
+}
+
+func (t gradedPaper) Result(w Wording, v tally.Verdict) Result { return t.Regraded(w, v, nil) }
+
+func (t gradedPaper) Regraded(w Wording, v tally.Verdict, decided []int) Result {
+	g := gradedResult{t, w, v.Names, t.detail(v), make([]graded.Level, len(v.Names))}
+	for i, level := range decided {
+		g.decided[i] = graded.Level(level)
+	}
+	result := Result{Detailed: true}
+	result.Columns, result.Abbreviations = g.columns()
+	if len(v.Names) == 0 {
+		return result
+	}
+	for i := range v.Names {
+		result.Rows = append(result.Rows, g.row(i))
+	}
+	result.Basis, result.Findings = g.basis(), g.findings()
+	return result
+}
+
+// gradedResult words the result of a graded vote. Its lists are in ballot paper
+// order.
+type gradedResult struct {
+	gradedPaper
+
+	w       Wording
+	names   []tally.NameResult
+	counted graded.Detail
+	decided []graded.Level // the levels that the meeting gave; NoLevel where it gave none
+}
+
+// level returns the level at which the name with the index i ends, or NoLevel.
+func (g gradedResult) level(i int) graded.Level {
+	return cmp.Or(g.decided[i], g.counted.Lines[i].Level)
+}
+
+// columns returns the titles of the figures, in full and abbreviated.
+func (g gradedResult) columns() (titles []lang.Text, short []string) {
+	titles = g.titles()
+	for _, l := range g.levels() {
+		short = append(short, g.options.Key(l))
+	}
+	if !g.options.HasPoints() {
+		return append(titles, lang.Text{"Không ghi mức", "No level"}), append(short, "–")
+	}
+	titles = append(titles,
+		lang.Text{"Không chấm", "No score"}, lang.Text{"Tổng điểm", "Sum"}, lang.Text{"Trung bình", "Mean"})
+	return titles, append(short, "–", g.w.T(lang.Text{"Tổng", "Sum"}), g.w.T(lang.Text{"TB", "Mean"}))
+}
+
+// row returns the figures and the outcome of the name with the index i.
+func (g gradedResult) row(i int) Row {
+	line := g.counted.Lines[i]
+	row := Row{Remark: g.figuresSentence(i)}
+	for _, n := range line.Counts {
+		row.Figures = append(row.Figures, g.w.Number(n))
+		if !g.options.HasPoints() {
+			row.Shares = append(row.Shares, g.share(i, n))
+		}
+	}
+	row.Figures = append(row.Figures, g.w.Number(g.names[i].None))
+	if sum, ok := g.options.Points(line); ok {
+		row.Figures = append(row.Figures, g.w.Number(int(sum)), g.mean(i))
+	}
+	if g.options.Method() == graded.Cumulative && line.Voted != graded.NoLevel {
+		row.Remark += " " + g.w.T(lang.Text{
+			"Có %[1]s/%[2]s phiếu từ mức %[3]s trở lên.", "%[1]s of %[2]s votes are for %[3]s or better.",
+		}, g.w.Number(line.AtLeast(line.Voted)), g.w.Number(g.names[i].Base), g.options.Name(line.Voted))
+	}
+	row.Outcome, row.Tone = g.outcome(i)
+	if alert := g.options.AlertText(line); alert != "" {
+		row.Outcome, row.Tone = capitalise(strings.TrimPrefix(row.Outcome+"; "+alert, "; ")), Doubtful
+	}
+	return row
+}
+
+// share returns the given votes as a percentage of the base of the name with the
+// index i. It returns "" if there are no votes.
+func (g gradedResult) share(i, votes int) string {
+	percent, ok := tally.Percent(votes, g.names[i].Base)
+	if !ok || votes == 0 {
+		return ""
+	}
+	return g.decimal(percent) + "%"
+}
+
+// mean returns the mean points of the name with the index i, or a dash if nobody
+// scored it.
+func (g gradedResult) mean(i int) string {
+	mean, _ := g.options.Mean(g.counted.Lines[i])
+	return cmp.Or(g.decimal(mean), "–")
+}
+
+// decimal converts a number with a decimal comma to the language of the text.
+func (g gradedResult) decimal(number string) string {
+	return lang.Text{number, strings.Replace(number, ",", ".", 1)}.In(g.w.Speaks())
+}
+
+// outcome returns a few words for the result of the name with the index i. They are
+// empty if the rule gives only figures.
+func (g gradedResult) outcome(i int) (string, Tone) {
+	line, level := g.counted.Lines[i], g.options.Name(g.level(i))
+	switch {
+	case g.options.Method() == graded.Sum && line.Graded() > 0:
+		return g.w.T(lang.Text{"Hạng %d", "Rank %d"}, g.rank(i)), Neutral
+	case !g.options.GivesLevels():
+		return "", Neutral
+	case g.decided[i] != graded.NoLevel:
+		return g.w.T(lang.Text{"%s (theo quyết định)", "%s (by decision)"}, level), Neutral
+	case line.Capped():
+		return g.w.T(lang.Text{"%s (do giới hạn)", "%s (capped)"}, level), Neutral
+	case line.Level != graded.NoLevel:
+		return level, Neutral
+	case line.Voted == graded.Top:
+		return g.w.T(lang.Text{"Bằng phiếu", "Tied"}), Doubtful
+	}
+	return g.w.T(lang.Text{"Chưa có mức", "No level yet"}), Doubtful
+}
+
+// rank returns the position by points of the name with the index i in its group,
+// from 1. Equal points share a position.
+func (g gradedResult) rank(i int) int {
+	own, _ := g.options.Points(g.counted.Lines[i])
+	rank := 1
+	for _, other := range g.counted.GroupOf(i).Lines {
+		if points, _ := g.options.Points(g.counted.Lines[other]); points > own {
+			rank++
+		}
+	}
+	return rank
+}
+
+// figuresSentence gives the points of the name with the index i, or else its votes
+// for each level.
+func (g gradedResult) figuresSentence(i int) string {
+	line := g.counted.Lines[i]
+	if sum, ok := g.options.Points(line); ok {
+		return g.w.T(lang.Text{"Tổng %s điểm, trung bình %s.", "%s point(s), mean %s."}, g.w.Number(int(sum)),
+			g.mean(i))
+	}
+	var parts []string
+	for _, l := range g.levels() {
+		votes := line.Counts[l-1]
+		part := g.options.Name(l) + " " + g.w.Number(votes)
+		if share := g.share(i, votes); share != "" {
+			part += " (" + share + ")"
+		}
+		parts = append(parts, part)
+	}
+	return strings.Join(parts, "; ") + "."
+}
+
+// basis returns a sentence with the votes that a level needs, or with the total to
+// which percentages refer. It returns "" if these differ between names.
+func (g gradedResult) basis() string {
+	first := g.names[0]
+	differs := slices.ContainsFunc(g.names, func(n tally.NameResult) bool { return n.Base != first.Base })
+	needed, base := g.w.Number(first.Needed), g.w.Number(first.Base)
+	switch method := g.options.Method(); {
+	case differs, first.Base == 0, method == graded.Sum:
+		return ""
+	case method == graded.None:
+		return g.w.T(lang.Text{"Tỷ lệ tính trên %s phiếu.", "Percentages are of %s vote(s)."}, base)
+	case method == graded.Most:
+		return g.w.T(lang.Text{"Mỗi mức cần %s/%s phiếu.", "A level needs %s of %s votes."}, needed, base)
+	}
+	return g.w.T(lang.Text{
+		"Mỗi mức cần %s/%s phiếu, tính cả phiếu của các mức cao hơn.",
+		"A level needs %s of %s votes, counting those for better levels.",
+	}, needed, base)
+}

@@ -1,0 +1,134 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"thuky/meeting/ballot"
+)
+
+// LevelsDecided records the levels that the meeting gave to some candidates after a
+// graded vote was declared. It settles a tie at the limit on the top level, gives a
+// level where the votes gave none, or changes a level. The verdict stays as declared.
+type LevelsDecided struct {
+	Round  ID               `json:"round"`
+	Levels []CandidateLevel `json:"levels"`
+	Reason string           `json:"reason"`
+}
+
+// CandidateLevel is the level of one candidate in a graded vote.
+type CandidateLevel struct {
+	Candidate ID  `json:"candidate"`
+	Level     int `json:"level"` // the position in [Round.LevelNames], from 1
+}
+
+// LevelDecision is a decision of the meeting on levels, and its time.
+type LevelDecision struct {
+	LevelsDecided
+
+	At time.Time
+}
+
+var _ = registerEvent[LevelsDecided]()
+
+// Kind returns the name and version of the event in the record.
+func (LevelsDecided) Kind() string { return "levels-decided/1" }
+
+func (b LevelsDecided) check(m *Meeting, at time.Time) error {
+	if err := b.checkReplay(m); err != nil {
+		return err
+	}
+	r := m.Round(b.Round)
+	current := r.Levels()
+	changes := func(l CandidateLevel) bool { return current[indexByID(r.Candidates, l.Candidate)] != l.Level }
+	return firstError(
+		refuseIf(!slices.ContainsFunc(b.Levels, changes), ErrNoChange),
+		checkNotBefore(at, r.Ended),
+		checkReason(b.Reason),
+	)
+}
+
+func (b LevelsDecided) checkReplay(m *Meeting) error {
+	r, err := requireByID(m.Rounds, b.Round)
+	if err != nil {
+		return err
+	}
+	levels := len(r.LevelNames())
+	err = firstError(
+		refuseIf(levels == 0, ErrWrongMethod),
+		refuseIf(r.State == Open, ErrRoundOpen, r.Subject),
+		refuseIf(r.State != Declared, ErrRoundClosed),
+	)
+	for i, l := range b.Levels {
+		c, unknown := requireByID(r.Candidates, l.Candidate)
+		twice := slices.ContainsFunc(b.Levels[:i], func(o CandidateLevel) bool { return o.Candidate == l.Candidate })
+		err = firstError(err, unknown, refuseIf(twice, ErrChosenTwice, c.Name),
+			refuseIf(l.Level < 1 || l.Level > levels, ErrRange, l.Level))
+	}
+	return err
+}
+
+func (b LevelsDecided) apply(m *Meeting, e Event) {
+	r := m.Round(b.Round)
+	r.LevelDecisions = append(r.LevelDecisions, LevelDecision{b, e.Occurred})
+}
+
+// LevelNames returns the levels that the vote gives its candidates, best first. It
+// returns nil if the vote gives none.
+func (r *Round) LevelNames() []string {
+	if grader, ok := ballot.GraderOf(r.Rule); ok {
+		return grader.Levels()
+	}
+	return nil
+}
+
+// Levels returns each candidate's level as a position in [Round.LevelNames], from 1.
+// It is 0 for a candidate on whom the meeting has yet to decide. Levels returns nil
+// unless the vote gives levels and is declared.
+func (r *Round) Levels() []int {
+	grader, ok := ballot.GraderOf(r.Rule)
+	if !ok || r.State != Declared || grader.Levels() == nil {
+		return nil
+	}
+	levels := grader.Grades(r.Verdict)
+	for i, decided := range r.decidedLevels() {
+		levels[i] = cmp.Or(decided, levels[i])
+	}
+	return levels
+}
+
+// LevelsByName is like [Round.Levels], but returns the names of the levels. A name
+// is empty if the candidate has no level yet.
+func (r *Round) LevelsByName() (names []string) {
+	all := append([]string{""}, r.LevelNames()...)
+	for _, level := range r.Levels() {
+		if level < 0 || level >= len(all) { // the stored verdict does not fit its rule
+			level = 0
+		}
+		names = append(names, all[level])
+	}
+	return names
+}
+
+// decidedLevels returns the level that the meeting last gave each candidate, or 0 if
+// it gave none. It returns nil if the meeting has decided on nobody.
+func (r *Round) decidedLevels() []int {
+	if len(r.LevelDecisions) == 0 {
+		return nil
+	}
+	levels := make([]int, len(r.Candidates))
+	for _, d := range r.LevelDecisions {
+		for _, l := range d.Levels {
+			levels[indexByID(r.Candidates, l.Candidate)] = l.Level
+		}
+	}
+	return levels
+}
+
+// awaitsLevels reports whether the graded vote on t has left a candidate's level to
+// the meeting.
+func (m *Meeting) awaitsLevels(t *Title) bool {
+	r := m.LastRound(t)
+	return r != nil && slices.Contains(r.Levels(), 0)
+}

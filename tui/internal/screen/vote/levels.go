@@ -1,0 +1,69 @@
+package vote
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// levelActions returns the actions by which the meeting gives levels after the
+// graded vote r: to the candidates who have none, or to the selected candidate.
+func (v *Screen) levelActions(c *ui.Context, r *meeting.Round) (actions []ui.Action) {
+	levels := r.Levels()
+	if levels == nil {
+		return nil
+	}
+	action := func(key string, name lang.Text, lines []int) ui.Action {
+		other := levels[lines[0]]%len(r.LevelNames()) + 1
+		probe := meeting.LevelsDecided{
+			Round:  r.ID,
+			Levels: []meeting.CandidateLevel{{Candidate: r.Candidates[lines[0]].ID, Level: other}},
+			Reason: "?",
+		}
+		return ui.DialogAction([]string{key}, name, c.CheckFunc(probe), func() dialog.Dialog {
+			return levelsForm(c, r, name, lines)
+		})
+	}
+	var undecided []int
+	for i, level := range levels {
+		if level == 0 {
+			undecided = append(undecided, i)
+		}
+	}
+	if undecided != nil {
+		step := meeting.Due{Duty: meeting.SettleSeats, Title: c.Meeting.Title(r.Title)}
+		actions = append(actions, action("enter", text.LevelsDecide, undecided).AsStep(step))
+	}
+	return append(actions, action("space", text.LevelChange, []int{min(v.cursor.Index, len(levels)-1)}))
+}
+
+// levelsForm returns a form that asks for the levels of the candidates of r with the
+// given indexes, and for the meeting's reason. It suggests no level.
+func levelsForm(c *ui.Context, r *meeting.Round, title lang.Text, lines []int) dialog.Dialog {
+	names, current := r.LevelNames(), r.LevelsByName()
+	var fields []dialog.Field
+	for _, i := range lines {
+		field := dialog.Field{
+			Label: lang.Same(r.Candidates[i].Name), Choices: names, Value: current[i], Hint: c.T(text.LevelHint),
+		}
+		if current[i] == "" {
+			field.Choices = append([]string{""}, names...)
+		}
+		fields = append(fields, field)
+	}
+	fields = append(fields, dialog.Field{Label: text.Reason, Private: true, Hint: c.T(text.LevelReasonHint)})
+	return c.NewForm(text.Capitalise(c.T(title)), fields, func(values []string) (meeting.Body, error) {
+		b := meeting.LevelsDecided{Round: r.ID, Reason: values[len(lines)]}
+		for field, i := range lines {
+			if values[field] != current[i] {
+				level := slices.Index(names, values[field]) + 1
+				b.Levels = append(b.Levels, meeting.CandidateLevel{Candidate: r.Candidates[i].ID, Level: level})
+			}
+		}
+		return b, nil
+	})
+}

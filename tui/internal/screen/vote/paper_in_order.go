@@ -1,0 +1,55 @@
+package vote
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// This file guards the entry of a ballot paper that takes one key for each line in
+// turn. One key too many or too few would shift every later mark to the wrong name.
+
+// eraseAction returns the action that removes the last mark typed on the ballot
+// paper p, and selects its line.
+func (v *Screen) eraseAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
+	return ui.Action{Keys: []string{"backspace"}, Name: text.MarkErase, Do: func() request.Request {
+		line := v.entry.Index
+		if !v.entry.pastLastLine {
+			line = max(0, line-1)
+		}
+		v.entry.pastLastLine = false
+		return v.editLine(c, r, p, lineEdit{ballot.Give(tally.None), line, line})
+	}}
+}
+
+// resumeAfterLastMark selects the line after the last mark on p, so that typing
+// continues where a draft left off.
+func (v *Screen) resumeAfterLastMark(p meeting.Paper) {
+	for i, mark := range p.Marks {
+		if mark != tally.None {
+			v.entry.Index, v.entry.pastLastLine = min(i+1, len(p.Marks)-1), i == len(p.Marks)-1
+		}
+	}
+}
+
+// stopsShort reports whether the last line of the ballot paper p has been neither
+// marked nor passed over as blank.
+func (v *Screen) stopsShort(r *meeting.Round, p meeting.Paper) bool {
+	isLastBlank := p.Marks[len(p.Marks)-1] == tally.None
+	return r.BallotType().Entry().InOrder && p.Spoiled == "" && isLastBlank && !v.entry.pastLastLine
+}
+
+// withLineReset returns the given cursor actions, changed so that the line that they
+// select can be marked again.
+func (v *Screen) withLineReset(moves []ui.Action) []ui.Action {
+	moves = slices.Clone(moves)
+	for i, move := range moves {
+		moves[i].Do = func() request.Request { v.entry.pastLastLine = false; return move.Do() }
+	}
+	return moves
+}

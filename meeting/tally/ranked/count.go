@@ -1,0 +1,220 @@
+package ranked
+
+import (
+	"fmt"
+	"slices"
+
+	"thuky/meeting/tally"
+)
+
+// Reasons for which a ranked ballot paper is invalid, besides
+// [tally.ReasonBlank]. They apply only if the tellers gave no reason.
+const (
+	ReasonNoFirst      = "no-first"      // it has ranks, but no 1
+	ReasonSeveralFirst = "several-first" // more than one candidate has the rank 1
+)
+
+// Preferences returns the indexes of the lines that have the ranks 1, 2 and so
+// on. It stops at the first rank that is missing or repeated.
+func Preferences(marks tally.Marks) []int { return preferences(make([]int, len(marks)+1), marks) }
+
+// preferences is Preferences with a buffer, which must be longer than marks.
+func preferences(buffer []int, marks tally.Marks) []int {
+	const missing, repeated = 0, -1
+	clear(buffer) // buffer[rank] becomes the number, from 1, of the line that has the rank
+	for line, m := range marks {
+		switch rank := m.Number(); {
+		case rank >= len(buffer): // some lower rank must be missing
+		case buffer[rank] == missing:
+			buffer[rank] = line + 1
+		default:
+			buffer[rank] = repeated
+		}
+	}
+	order := buffer[1:]
+	for i, number := range order {
+		if number == missing || number == repeated {
+			return order[:i]
+		}
+		order[i] = number - 1
+	}
+	return order
+}
+
+// Judge returns the reason why the ranked ballot paper p is invalid, or "" if it
+// is valid. A valid paper gives the rank 1 to exactly one candidate.
+func Judge(p tally.Paper) (reason string) {
+	first := slices.Index(p.Marks, tally.Numbered(1))
+	switch {
+	case p.Invalid != "":
+		return p.Invalid
+	case first >= 0 && slices.Contains(p.Marks[first+1:], tally.Numbered(1)):
+		return ReasonSeveralFirst
+	case first >= 0:
+		return ""
+	case slices.ContainsFunc(p.Marks, func(m tally.Mark) bool { return m != tally.None }):
+		return ReasonNoFirst
+	}
+	return tally.ReasonBlank
+}
+
+// Vote contains the facts about a ranked vote other than its ballot papers.
+type Vote struct {
+	Title  string
+	Rule   tally.Rule // only Quota, Options and Weighted apply
+	Heads  tally.Heads
+	Names  []string // in ballot paper order
+	Reopen bool     // see [Election.Reopen]
+}
+
+// firstPreferenceRule returns the ordinary rule under which package tally checks
+// the names, balances the papers and counts the first preferences.
+func (v Vote) firstPreferenceRule() tally.Rule {
+	r := tally.Default(tally.Valid)
+	r.Weighted = v.Rule.Weighted
+	return r
+}
+
+// system returns the counting method of v, after checking that it can be used.
+func (v Vote) system() (System, error) {
+	if len(v.Names) > MaxCandidates {
+		return "", fmt.Errorf("%w: there are more than %d", tally.ErrNames, MaxCandidates)
+	}
+	return SystemOf(v.Rule)
+}
+
+// Count accumulates ranked ballot papers. It is not safe for concurrent use.
+type Count struct {
+	vote   Vote
+	system System
+	pile   Pile
+	first  *tally.Count // counts each valid paper as a vote for its first preference
+	marks  tally.Marks  // buffer for the paper that is passed to first
+	order  []int        // buffer for the preferences of a paper
+}
+
+// New starts the count of the vote v. It returns the errors of [SystemOf] and
+// [tally.New].
+func New(v Vote) (*Count, error) {
+	system, err := v.system()
+	if err != nil {
+		return nil, err
+	}
+	first, err := tally.New(v.Title, v.firstPreferenceRule(), v.Heads, v.Names)
+	if err != nil {
+		return nil, err
+	}
+	lines := len(v.Names)
+	return &Count{
+		vote: v, system: system, first: first, marks: make(tally.Marks, lines), order: make([]int, lines+1),
+	}, nil
+}
+
+// Add counts the ballot paper p and returns the reason why it is invalid, or ""
+// if it is valid. Under a weighted rule, a paper with n votes counts as n
+// identical papers. An error wraps [tally.ErrPaper], and ends the count. Add does
+// not retain p.Marks.
+func (c *Count) Add(p tally.Paper) (reason string, err error) {
+	if len(p.Marks) != len(c.marks) {
+		return "", fmt.Errorf("%w: paper %s has %d marks for %d names",
+			tally.ErrPaper, p.Serial, len(p.Marks), len(c.marks))
+	}
+	order := preferences(c.order, p.Marks)
+	clear(c.marks)
+	if len(order) == 0 {
+		p.Invalid = Judge(p)
+	} else {
+		c.marks[order[0]] = tally.Agree
+	}
+	p.Marks = c.marks
+	if reason, err = c.first.Add(p); reason != "" || err != nil {
+		return reason, err
+	}
+	return "", c.pile.Add(order, max(1, p.Votes)) // Votes is 0 unless the rule is weighted
+}
+
+// Verdict returns the result for the papers added so far, given the lots that
+// have been drawn. See [ResultOf] for the meaning of its fields.
+func (c *Count) Verdict(lots []Lot) tally.Verdict {
+	return c.vote.decide(c.first.Verdict(), c.system, &c.pile, lots)
+}
+
+// OfPile returns the result of the vote v from a pile of its valid papers, and
+// the number of its invalid papers for each reason. The rule must not be
+// weighted. OfPile returns the errors of [SystemOf] and [tally.OfTotals].
+func OfPile(v Vote, pile *Pile, invalid map[string]int, lots []Lot) (tally.Verdict, error) {
+	system, err := v.system()
+	if err != nil {
+		return tally.Verdict{}, err
+	}
+	t := tally.Totals{Valid: int(min(pile.votes, tally.MaxCount+1)), Reasons: invalid}
+	for _, n := range invalid {
+		t.Invalid += n
+	}
+	t.Returned = t.Valid + t.Invalid
+	t.Names = slices.Repeat([]tally.Votes{{None: t.Valid}}, len(v.Names))
+	papers, err := tally.OfTotals(v.Title, v.firstPreferenceRule(), v.Heads, v.Names, t)
+	if err != nil {
+		return tally.Verdict{}, err
+	}
+	return v.decide(papers, system, pile, lots), nil
+}
+
+// decide counts the pile. It returns the given verdict, which has the names and
+// the numbers of ballot papers, completed with the result.
+func (v Vote) decide(verdict tally.Verdict, system System, pile *Pile, lots []Lot) tally.Verdict {
+	e := Election{System: system, Seats: v.Rule.Quota, Reopen: v.Reopen, Lots: lots}
+	for _, n := range verdict.Names {
+		e.Names = append(e.Names, n.Name)
+	}
+	result := pile.Count(e)
+	people := e.Names
+	if v.Reopen {
+		people = people[:len(people)-1]
+	}
+	verdict.Elected = []string{}
+	for _, s := range result.Stages {
+		for _, name := range s.Elected {
+			if slices.Contains(people, name) {
+				verdict.Elected = append(verdict.Elected, name)
+			}
+		}
+	}
+	for i := range verdict.Names {
+		n := &verdict.Names[i]
+		n.Agree = int(result.Stages[0].Votes[i].Whole())
+		n.None = n.Base - n.Agree
+		n.Passes, n.Elected = result.ElectedAt(n.Name) >= 0, slices.Contains(verdict.Elected, n.Name)
+		percent, _ := tally.Percent(n.Agree, n.Base)
+		n.Percent = tally.Share(percent)
+		if system == ScottishSTV {
+			n.Needed = int(result.Quota.Whole())
+		}
+	}
+	verdict.Open, verdict.Detail = min(e.Seats, len(people))-len(verdict.Elected), tally.NewObject(result)
+	switch {
+	case result.Pending != nil:
+		verdict.Status, verdict.Tied = tally.Tied, result.Pending.Among
+	case verdict.Open > 0:
+		verdict.Status = tally.Short
+	}
+	return verdict
+}
+
+// ResultOf returns the stages that a ranked verdict stores. It returns false if
+// v has none, or if they do not fit its names.
+//
+// In the verdict itself, Elected is in order of election, and a name's Agree is
+// its first preferences. Needed is the number that elects at the first stage.
+// "Re-open nominations" passes if it won a seat, but is never elected. The status
+// is [tally.Tied] only while the count waits for a lot.
+func ResultOf(v tally.Verdict) (Result, bool) {
+	var r Result
+	if v.Detail.Decode(&r) != nil || len(r.Stages) == 0 || len(r.Candidates) < len(v.Names) {
+		return Result{}, false
+	}
+	if slices.ContainsFunc(r.Stages, func(s Stage) bool { return len(s.Votes) != len(r.Candidates) }) {
+		return Result{}, false
+	}
+	return r, true
+}

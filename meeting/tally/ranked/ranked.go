@@ -1,0 +1,145 @@
+// Package ranked counts ballot papers on which voters number the candidates in
+// order of preference. It implements instant run-off for one seat, and the single
+// transferable vote (STV) of Scottish council elections (SSI 2007/42, rules 45
+// to 52) for several.
+//
+// A count proceeds in stages. The first gives each paper to its first
+// preference. Each later stage moves the papers of one candidate to their next
+// preferences. A candidate is "continuing" until elected or excluded.
+//
+// A [Pile] holds orders of preference and counts them. A [Count] also judges
+// individual ballot papers, and gives a [tally.Verdict]. All arithmetic uses
+// integers. The package never draws a lot: the count stops at a tie that needs
+// one, and continues when it is given the [Lot].
+package ranked
+
+import (
+	"math"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// Paper is the name under which a [tally.Rule] stores ranked ballot papers.
+const Paper tally.PaperType = "ranked"
+
+// System is a method of counting ranked ballot papers.
+type System string
+
+// The counting methods.
+const (
+	InstantRunOff System = "irv" // one seat; the winner needs more than half of the continuing votes
+	ScottishSTV   System = "stv" // any number of seats; a winner needs the quota
+)
+
+// Name returns the name of the system, for use inside a sentence.
+func (s System) Name() lang.Text {
+	if s == InstantRunOff {
+		return lang.Text{"loại dần (instant run-off)", "instant run-off"}
+	}
+	return lang.Text{"chuyển phiếu kiểu Scotland (STV)", "Scottish STV"}
+}
+
+// Options are the settings in [tally.Rule.Options] for ranked ballot papers.
+type Options struct {
+	// System is the counting method. If it is empty, one seat is counted by
+	// instant run-off and several by Scottish STV.
+	System System `json:"system,omitempty"`
+}
+
+// SystemOf returns the counting method of the rule r. It returns a
+// [*tally.RuleError] if that method is unknown or cannot fill the rule's seats.
+func SystemOf(r tally.Rule) (System, error) {
+	var o Options
+	err := r.Options.Decode(&o)
+	switch {
+	case err != nil, o.System != "" && o.System != InstantRunOff && o.System != ScottishSTV:
+		return "", &tally.RuleError{Field: "system", Why: "must be irv or stv"}
+	case r.Quota < 1:
+		return "", &tally.RuleError{Field: "quota", Why: "must be given"}
+	case o.System == InstantRunOff && r.Quota > 1:
+		return "", &tally.RuleError{Field: "quota", Why: "must be 1 for an instant run-off"}
+	case o.System == ScottishSTV, r.Quota > 1:
+		return ScottishSTV, nil
+	}
+	return InstantRunOff, nil
+}
+
+// Limits of one count.
+const (
+	MaxCandidates              = 1000
+	MaxVotes      tally.Weight = 10_000_000_000_000 // leaves room for five decimals in an int64
+)
+
+// Election holds everything that a count needs apart from the ballot papers.
+type Election struct {
+	System System
+	Seats  int      // at least 1, and exactly 1 for an instant run-off
+	Names  []string // distinct, in ballot paper order
+	// Reopen means that the last name is "Re-open nominations". It is counted like
+	// a candidate, but can win several seats, each of which stays vacant.
+	Reopen bool
+	// Lots lists the lots drawn so far. A lot for a tie that does not arise, as
+	// after the correction of a ballot paper, is ignored.
+	Lots []Lot
+}
+
+// Pile holds the preferences on the valid ballot papers of one election. The
+// zero value is an empty pile.
+type Pile struct {
+	preferences []uint16 // for each bundle, its lines in order and then endOfPaper
+	bundles     []bundle
+	votes       tally.Weight
+}
+
+// Add adds a number of identical ballot papers, or one paper that carries that
+// number of votes. The order lists indexes of [Election.Names], first preference
+// first, and is not retained. Add returns [tally.ErrTooManyVotes] if the
+// pile would exceed its limits.
+func (p *Pile) Add(order []int, papers tally.Weight) error {
+	isFull := uint64(len(p.preferences)+len(order)) >= math.MaxUint32
+	if papers < 0 || papers > MaxVotes-p.votes || isFull {
+		return tally.ErrTooManyVotes
+	}
+	p.votes += papers
+	p.bundles = append(grow(p.bundles, 1), bundle{int64(papers), uint32(len(p.preferences)), uint32(One)})
+	p.preferences = grow(p.preferences, len(order)+1)
+	for _, line := range order {
+		p.preferences = append(p.preferences, uint16(line))
+	}
+	p.preferences = append(p.preferences, endOfPaper)
+	return nil
+}
+
+// grow returns s with capacity for n more elements. It doubles the capacity,
+// because the small steps of append would copy a large pile many times.
+func grow[T any](s []T, n int) []T {
+	if cap(s)-len(s) >= n {
+		return s
+	}
+	return append(make([]T, 0, 2*len(s)+n), s...)
+}
+
+// Count counts the pile, which it leaves unchanged. If there are no votes,
+// nobody is elected. It panics if e has more than MaxCandidates names, or if a
+// preference is not an index of e.Names.
+func (p *Pile) Count(e Election) Result {
+	if len(e.Names) > MaxCandidates {
+		panic("ranked: too many candidates")
+	}
+	c := counter{
+		Result:      Result{System: e.System, Seats: e.Seats},
+		preferences: p.preferences, lots: e.Lots, reopenLine: -1, vacancies: e.Seats, total: Value(p.votes) * One,
+	}
+	if e.System == ScottishSTV {
+		c.Quota = Value(uint64(p.votes)/(uint64(e.Seats)+1)+1) * One
+	}
+	if e.Reopen {
+		c.reopenLine = len(e.Names) - 1
+	}
+	for line, name := range e.Names {
+		c.candidates, c.holder = append(c.candidates, candidate{name: name, continuing: true}), append(c.holder, line)
+	}
+	c.run(p.bundles)
+	return c.Result
+}

@@ -1,0 +1,80 @@
+package ranked
+
+import "slices"
+
+// Result is the course of a count, stage by stage.
+type Result struct {
+	System System `json:"system"`
+	Seats  int    `json:"seats"`
+	// Quota is the number of votes that elects a candidate under STV. It is 0 in
+	// an instant run-off.
+	Quota Value `json:"votes_needed,omitempty"`
+	// Candidates lists the names in ballot paper order. Each further "Re-open
+	// nominations" that entered the count follows them, with a number.
+	Candidates []string `json:"candidates"`
+	Stages     []Stage  `json:"stages"` // never empty
+	// Pending is the tie at which the count stopped because it needs a lot. It is
+	// nil if the count is complete.
+	Pending *Tie `json:"lot_needed,omitempty"`
+}
+
+// Action says which ballot papers are moved in a stage.
+type Action string
+
+// The actions of a stage.
+const (
+	First     Action = "first"     // every paper goes to its first preference
+	Surplus   Action = "surplus"   // the papers of an elected candidate move on at a reduced value
+	Exclusion Action = "exclusion" // the papers of the candidate with the fewest votes move on
+)
+
+// Stage is one step of a count, and the position after it.
+type Stage struct {
+	Action Action `json:"action"`
+	From   string `json:"from,omitempty"` // the candidate whose papers moved
+	// TiedWith lists the candidates who had as many votes as From. DecidedAt is
+	// the number, from 1, of the earlier stage whose votes broke that tie. It is 0
+	// if there was no tie or a lot broke it.
+	TiedWith  []string `json:"tied_with,omitempty"`
+	DecidedAt int      `json:"decided_at,omitempty"`
+	Lot       *Lot     `json:"lot,omitempty"` // the lot that broke the tie, if any
+
+	Votes []Value `json:"votes"` // one for each of Result.Candidates
+	// NonTransferable is the value of all papers so far that have no further
+	// preference, plus the fractions lost by truncation.
+	NonTransferable Value    `json:"non_transferable"`
+	Elected         []string `json:"elected"` // elected at this stage, from most votes to fewest
+}
+
+// Tie is a choice among candidates who had equal votes at every stage, so that
+// only a lot can make it.
+type Tie struct {
+	Action Action   `json:"action"` // what happens to the candidate who is drawn
+	Among  []string `json:"among"`  // in ballot paper order
+}
+
+// Lot is a lot that was drawn by hand to break a tie.
+type Lot struct {
+	Tie
+	Drawn string `json:"drawn"` // is excluded, or has their surplus transferred first
+}
+
+// Continuing returns the votes that candidates hold after the stage.
+func (s Stage) Continuing() (sum Value) {
+	for _, v := range s.Votes {
+		sum += v
+	}
+	return sum
+}
+
+// ElectedAt returns the index of the stage at which the candidate was elected,
+// or -1 if there is none.
+func (r Result) ElectedAt(candidate string) int {
+	return slices.IndexFunc(r.Stages, func(s Stage) bool { return slices.Contains(s.Elected, candidate) })
+}
+
+// ExcludedAt returns the index of the stage at which the candidate was excluded,
+// or -1 if there is none.
+func (r Result) ExcludedAt(candidate string) int {
+	return slices.IndexFunc(r.Stages, func(s Stage) bool { return s.Action == Exclusion && s.From == candidate })
+}

@@ -1,0 +1,241 @@
+package ranked
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+)
+
+// bundle is a number of identical ballot papers on their way through a count.
+type bundle struct {
+	papers int64
+	next   uint32 // the index in the list of preferences at which to look for a continuing candidate
+	value  uint32 // the Value of each paper, which is at most One
+}
+
+// endOfPaper follows the last preference of each bundle.
+const endOfPaper = MaxCandidates
+
+// candidate is the state of one candidate during a count.
+type candidate struct {
+	name       string
+	votes      Value
+	pile       []bundle
+	continuing bool // neither elected nor excluded
+}
+
+// counter carries out the stages of one count.
+type counter struct {
+	Result
+	preferences []uint16
+	lots        []Lot
+	candidates  []candidate
+	// holder maps each line of the ballot paper to the index of its candidate.
+	// The two differ only after "Re-open nominations" has won a seat.
+	holder     []int
+	reopenLine int // the line of "Re-open nominations", or -1
+	vacancies  int
+	total      Value
+}
+
+// run counts the bundles until the seats are filled, no candidate is left, or a
+// lot is needed.
+func (c *counter) run(bundles []bundle) {
+	c.distribute(bundles, One, One)
+	c.endStage(Stage{Action: First})
+	for c.total > 0 && c.vacancies > 0 && len(c.continuing()) > 0 {
+		from, stage, ok := c.choose()
+		if !ok {
+			break
+		}
+		c.transfer(&c.candidates[from], stage.Action)
+		c.endStage(stage)
+	}
+	for _, cand := range c.candidates {
+		c.Candidates = append(c.Candidates, cand.name)
+	}
+	for i, s := range c.Stages { // a further "Re-open nominations" had no votes before it entered
+		c.Stages[i].Votes = append(s.Votes, make([]Value, len(c.candidates)-len(s.Votes))...)
+	}
+}
+
+// transfer moves the ballot papers of an elected or excluded candidate.
+func (c *counter) transfer(from *candidate, action Action) {
+	pile, votes := from.pile, from.votes
+	from.pile, from.continuing = nil, false
+	if action == Surplus {
+		from.votes = c.Quota
+		c.distribute(pile, votes-c.Quota, votes)
+		return
+	}
+	from.votes = 0
+	c.distribute(pile, One, One)
+}
+
+// distribute gives each bundle to its next continuing preference, at the
+// fraction part/whole of its value.
+func (c *counter) distribute(bundles []bundle, part, whole Value) {
+	for _, b := range bundles {
+		if part != whole {
+			b.value = uint32(Value(b.value).scaled(part, whole))
+		}
+		for ; c.preferences[b.next] != endOfPaper; b.next++ {
+			if to := &c.candidates[c.holder[c.preferences[b.next]]]; to.continuing {
+				to.votes += Value(b.papers) * Value(b.value)
+				to.pile = append(grow(to.pile, 1), b)
+				break
+			}
+		}
+	}
+}
+
+// endStage elects the candidates who have now won, and adds the stage to the
+// result.
+func (c *counter) endStage(s Stage) {
+	for _, cand := range c.candidates {
+		s.Votes = append(s.Votes, cand.votes)
+	}
+	s.NonTransferable, s.Elected = c.total-s.Continuing(), []string{}
+	if c.total > 0 {
+		needed := c.Quota
+		if c.System == InstantRunOff {
+			needed = s.Continuing()/2 + 1
+		}
+		c.elect(&s, c.filter(func(cand candidate) bool { return cand.continuing && cand.votes >= needed }))
+		c.addNextReopen()
+		c.elect(&s, c.unopposed())
+	}
+	c.Stages = append(c.Stages, s)
+}
+
+// elect gives a seat to each of the winners, from most votes to fewest.
+func (c *counter) elect(s *Stage, winners []int) {
+	slices.SortStableFunc(winners, func(a, b int) int {
+		return cmp.Compare(c.candidates[b].votes, c.candidates[a].votes)
+	})
+	for _, i := range winners {
+		c.candidates[i].continuing = false
+		c.vacancies--
+		s.Elected = append(s.Elected, c.candidates[i].name)
+	}
+}
+
+// addNextReopen enters a further "Re-open nominations" if the last one has just
+// won a seat and seats remain. It receives the surplus of the last one, and all
+// later preferences for that line.
+func (c *counter) addNextReopen() {
+	if c.reopenLine < 0 || c.vacancies == 0 {
+		return
+	}
+	last := c.candidates[c.holder[c.reopenLine]]
+	if c.System != ScottishSTV || last.continuing || last.votes < c.Quota {
+		return
+	}
+	c.holder[c.reopenLine] = len(c.candidates)
+	name := fmt.Sprintf("%s (%d)", c.candidates[c.reopenLine].name, len(c.candidates)-c.reopenLine+1)
+	c.candidates = append(c.candidates, candidate{name: name, continuing: true})
+}
+
+// unopposed returns the continuing candidates if there are seats for all of
+// them. "Re-open nominations" can win any number of seats, so it opposes every
+// candidate for as long as it continues.
+func (c *counter) unopposed() []int {
+	left := c.continuing()
+	opposed := len(left) > 1 && c.reopenLine >= 0 && slices.Contains(left, c.holder[c.reopenLine])
+	if opposed || len(left) > c.vacancies {
+		return nil
+	}
+	return left
+}
+
+func (c *counter) continuing() []int {
+	return c.filter(func(cand candidate) bool { return cand.continuing })
+}
+
+// filter returns the indexes of the candidates for whom keep returns true.
+func (c *counter) filter(keep func(candidate) bool) (indexes []int) {
+	for i, cand := range c.candidates {
+		if keep(cand) {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
+}
+
+// choose returns the candidate whose ballot papers move next, and the start of
+// that stage. The largest surplus comes first. If there is none, the candidate
+// with the fewest votes is excluded. A tie is broken by the most recent stage at
+// which the votes differed, or else by a lot. If that lot has not been drawn,
+// choose sets c.Pending and returns false.
+func (c *counter) choose() (from int, s Stage, ok bool) {
+	s.Action = Surplus
+	tied := c.filter(func(cand candidate) bool { return c.System == ScottishSTV && cand.votes > c.Quota })
+	if len(tied) == 0 {
+		s.Action, tied = Exclusion, c.continuing()
+	}
+	stage := len(c.Stages) - 1
+	tied = c.Stages[stage].extremes(tied, s.Action)
+	equalNow := c.names(tied)
+	for len(tied) > 1 && stage > 0 {
+		stage--
+		tied = c.Stages[stage].extremes(tied, s.Action)
+	}
+	from = tied[0]
+	if len(tied) > 1 {
+		tie := Tie{Action: s.Action, Among: c.names(tied)}
+		s.Lot = findLot(c.lots, tie)
+		if s.Lot == nil {
+			c.Pending = &tie
+			return 0, s, false
+		}
+		from = tied[slices.Index(tie.Among, s.Lot.Drawn)]
+	}
+	s.From = c.candidates[from].name
+	if len(equalNow) > 1 {
+		s.TiedWith = slices.DeleteFunc(equalNow, func(name string) bool { return name == s.From })
+	}
+	if s.TiedWith != nil && s.Lot == nil {
+		s.DecidedAt = stage + 1
+	}
+	return from, s, true
+}
+
+// extremes returns those of the given candidates who had the most votes after
+// the stage if the action is Surplus, and otherwise those who had the fewest.
+func (s Stage) extremes(candidates []int, action Action) []int {
+	votes := make([]Value, len(candidates))
+	for i, c := range candidates {
+		if c < len(s.Votes) { // otherwise the candidate entered the count later
+			votes[i] = s.Votes[c]
+		}
+	}
+	extreme := slices.Min(votes)
+	if action == Surplus {
+		extreme = slices.Max(votes)
+	}
+	var found []int
+	for i, c := range candidates {
+		if votes[i] == extreme {
+			found = append(found, c)
+		}
+	}
+	return found
+}
+
+func (c *counter) names(indexes []int) []string {
+	names := make([]string, len(indexes))
+	for i, index := range indexes {
+		names[i] = c.candidates[index].name
+	}
+	return names
+}
+
+// findLot returns the lot that was drawn for the tie, or nil if there is none.
+func findLot(lots []Lot, tie Tie) *Lot {
+	for _, lot := range lots {
+		if lot.Action == tie.Action && slices.Equal(lot.Among, tie.Among) && slices.Contains(tie.Among, lot.Drawn) {
+			return &lot
+		}
+	}
+	return nil
+}

@@ -1,0 +1,165 @@
+package blt
+
+import (
+	"bytes"
+
+	"thuky/meeting/tally"
+	"thuky/meeting/tally/ranked"
+)
+
+// readPapers reads the lines after the header, up to the line with only 0.
+func (r *reader) readPapers() error {
+	line, err := r.readSettings()
+	if err != nil {
+		return err
+	}
+	for ; line != nil; line = r.nextLine() {
+		word, rest := cutWord(line)
+		if word[0] == '(' { // the paper's identifier
+			_, line, _ = bytes.Cut(line, []byte(")"))
+			word, rest = cutWord(line)
+			if parseNumber(word) != 1 {
+				return r.fail(identifierText)
+			}
+		}
+		papers := parseNumber(word)
+		switch next, _ := cutWord(rest); {
+		case papers == 0 && len(next) == 0:
+			return nil
+		case papers < 0:
+			return r.fail(notCountText, excerpt(word))
+		case papers > tally.MaxCount-r.papers:
+			return r.fail(tooManyPapersText, tally.MaxCount)
+		}
+		r.papers += papers
+		if err := r.readPreferences(rest, papers); err != nil {
+			return err
+		}
+	}
+	return r.fail(noEndText)
+}
+
+// readSettings reads the lines before the first paper, which withdraw candidates
+// or give options in brackets. It returns the line that follows them.
+func (r *reader) readSettings() (line []byte, err error) {
+	for line = r.nextLine(); line != nil; line = r.nextLine() {
+		word, _ := cutWord(line)
+		if word[0] != '-' && word[0] != '[' {
+			break
+		}
+		if err := r.readSetting(line); err != nil {
+			return nil, err
+		}
+	}
+	standing := 0
+	for i, index := range r.indexes {
+		if index != withdrawn {
+			r.indexes[i] = standing
+			standing++
+		}
+	}
+	if standing == 0 {
+		return nil, r.fail(allWithdrawnText)
+	}
+	return line, nil
+}
+
+// readSetting reads "-2 -5", "[withdrawn 2 5]" or "[nick a b c]". It ignores the
+// options that tell another program how to count, including "[tie 3 2 1]",
+// because a lot is drawn when it is needed.
+func (r *reader) readSetting(line []byte) error {
+	words := bytes.FieldsFunc(line, func(c rune) bool { return c == ']' || isSeparatorRune(c) })
+	prefix := []byte("-")
+	switch string(words[0]) {
+	case "[tie", "[droop":
+		return nil
+	case "[nick":
+		for i, alias := range words[1:] {
+			r.aliases[string(alias)] = i + 1
+		}
+		return nil
+	case "[withdrawn":
+		words, prefix = words[1:], nil
+	}
+	for _, word := range words {
+		number, ok := bytes.CutPrefix(word, prefix)
+		if !ok {
+			return r.fail(settingText, excerpt(word))
+		}
+		candidate, err := r.candidate(number)
+		if err != nil {
+			return err
+		}
+		r.indexes[candidate] = withdrawn
+	}
+	return nil
+}
+
+// readPreferences reads the preferences that the given number of papers share.
+// As on a paper with ranks, they count only up to a rank that was skipped ("-")
+// or shared ("2=3").
+func (r *reader) readPreferences(line []byte, papers int) error {
+	r.order = r.order[:0]
+	interrupted, reason := false, tally.ReasonBlank
+	word, rest := cutWord(line)
+	for ; string(word) != "0"; word, rest = cutWord(rest) {
+		candidate, err := r.candidate(word)
+		switch {
+		case len(word) == 0:
+			return r.fail(noZeroText)
+		case err != nil:
+			why, err := r.interruption(word)
+			if err != nil {
+				return err
+			}
+			if !interrupted {
+				interrupted, reason = true, why
+			}
+		case r.seenOn[candidate] == r.line:
+			return r.fail(repeatedText, candidate+1)
+		default:
+			r.seenOn[candidate] = r.line
+			if index := r.indexes[candidate]; index != withdrawn && !interrupted {
+				r.order = append(r.order, index)
+			}
+		}
+	}
+	if extra, _ := cutWord(rest); len(extra) > 0 {
+		return r.fail(afterZeroText, excerpt(extra))
+	}
+	if len(r.order) > 0 {
+		return r.Pile.Add(r.order, tally.Weight(papers))
+	}
+	if papers > 0 {
+		r.Invalid[reason] += papers
+	}
+	return nil
+}
+
+// interruption returns the reason why a paper is invalid if its first preference
+// is word, which is not a candidate. It returns an error unless word is a skipped
+// or shared rank.
+func (r *reader) interruption(word []byte) (reason string, err error) {
+	if string(word) == "-" {
+		return ranked.ReasonNoFirst, nil
+	}
+	for part := range bytes.SplitSeq(word, []byte("=")) {
+		if _, err := r.candidate(part); err != nil {
+			return "", err
+		}
+	}
+	return ranked.ReasonSeveralFirst, nil
+}
+
+// candidate returns the position, from 0, of the candidate whose number or short
+// name is word.
+func (r *reader) candidate(word []byte) (int, error) {
+	number := parseNumber(word)
+	if number < 0 {
+		number = r.aliases[string(word)]
+	}
+	if number < 1 || number > len(r.indexes) {
+		return 0, r.fail(notCandidateText, excerpt(word), len(r.indexes))
+	}
+	return number - 1, nil
+}

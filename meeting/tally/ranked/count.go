@@ -64,7 +64,7 @@ type Vote struct {
 	Rule   tally.Rule // only Quota, Options and Weighted apply
 	Heads  tally.Heads
 	Names  []string // in ballot paper order
-	Reopen bool     // see [Election.Reopen]
+	Reopen string   // see [Election.Reopen]
 }
 
 // firstPreferenceRule returns the ordinary rule under which package tally checks
@@ -163,15 +163,17 @@ func OfPile(v Vote, pile *Pile, invalid map[string]int, lots []Lot) (tally.Verdi
 // decide counts the pile. It returns the given verdict, which has the names and
 // the numbers of ballot papers, completed with the result.
 func (v Vote) decide(verdict tally.Verdict, system System, pile *Pile, lots []Lot) tally.Verdict {
-	e := Election{System: system, Seats: v.Rule.Quota, Reopen: v.Reopen, Lots: lots}
-	for _, n := range verdict.Names {
+	e := Election{System: system, Seats: v.Rule.Quota, Lots: lots}
+	var people []string
+	for i, n := range verdict.Names {
 		e.Names = append(e.Names, n.Name)
+		if v.Names[i] == v.Reopen {
+			e.Reopen = n.Name
+		} else {
+			people = append(people, n.Name)
+		}
 	}
 	result := pile.Count(e)
-	people := e.Names
-	if v.Reopen {
-		people = people[:len(people)-1]
-	}
 	verdict.Elected = []string{}
 	for _, s := range result.Stages {
 		for _, name := range s.Elected {
@@ -181,15 +183,8 @@ func (v Vote) decide(verdict tally.Verdict, system System, pile *Pile, lots []Lo
 		}
 	}
 	for i := range verdict.Names {
-		n := &verdict.Names[i]
-		n.Agree = int(result.Stages[0].Votes[i].Whole())
-		n.None = n.Base - n.Agree
-		n.Passes, n.Elected = result.ElectedAt(n.Name) >= 0, slices.Contains(verdict.Elected, n.Name)
-		percent, _ := tally.Percent(n.Agree, n.Base)
-		n.Percent = tally.Share(percent)
-		if system == ScottishSTV {
-			n.Needed = int(result.Quota.Whole())
-		}
+		result.complete(&verdict.Names[i], i)
+		verdict.Names[i].Elected = slices.Contains(verdict.Elected, e.Names[i])
 	}
 	verdict.Open, verdict.Detail = min(e.Seats, len(people))-len(verdict.Elected), tally.NewObject(result)
 	switch {
@@ -199,6 +194,18 @@ func (v Vote) decide(verdict tally.Verdict, system System, pile *Pile, lots []Lo
 		verdict.Status = tally.Short
 	}
 	return verdict
+}
+
+// complete sets the figures of n, the result for the given line of the ballot
+// paper. Its Base must be the number of valid votes.
+func (r Result) complete(n *tally.NameResult, line int) {
+	n.Agree, n.Passes = int(r.Stages[0].Votes[line].Whole()), r.ElectedAt(n.Name) >= 0
+	n.None = n.Base - n.Agree
+	percent, _ := tally.Percent(n.Agree, n.Base)
+	n.Percent = tally.Share(percent)
+	if r.System == ScottishSTV {
+		n.Needed = int(r.Quota.Whole())
+	}
 }
 
 // ResultOf returns the stages that a ranked verdict stores. It returns false if

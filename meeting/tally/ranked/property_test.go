@@ -29,7 +29,10 @@ func forRandomElections(t *testing.T, check func(e election, rng *rand.Rand) (pr
 	for seed := range cases {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		lines := 1 + rng.IntN(8)
-		e := election{Vote: ranked.Vote{Rule: tally.Rule{Quota: 1 + rng.IntN(4)}, Reopen: lines > 1 && seed%3 == 0}}
+		e := election{Vote: ranked.Vote{Rule: tally.Rule{Quota: 1 + rng.IntN(4)}}}
+		if seed%3 == 0 {
+			e.Reopen = "B"
+		}
 		for i := range lines {
 			e.Names = append(e.Names, string(rune('A'+i)))
 		}
@@ -72,7 +75,7 @@ func (e election) finish(t *testing.T) (tally.Verdict, ranked.Result) {
 // papers themselves, because the count derives them from the other votes.
 func TestCount_NoVoteAppearsOrVanishes(t *testing.T) {
 	forRandomElections(t, func(e election, _ *rand.Rand) string {
-		e.Reopen = false
+		e.Reopen = ""
 		v, result := e.finish(t)
 		trace := newPaperTrace(e, result)
 		for i, s := range result.Stages {
@@ -166,7 +169,7 @@ func TestCount_FillsEachSeatOnce(t *testing.T) {
 		switch {
 		case won > e.Rule.Quota || v.Open < 0:
 			return "there are more winners than seats"
-		case v.Valid > 0 && !e.Reopen && v.Open > 0:
+		case v.Valid > 0 && e.Reopen == "" && v.Open > 0:
 			return "a seat is open although a candidate is left"
 		}
 		return ""

@@ -15,6 +15,7 @@ package ranked
 
 import (
 	"math"
+	"slices"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -76,9 +77,10 @@ type Election struct {
 	System System
 	Seats  int      // at least 1, and exactly 1 for an instant run-off
 	Names  []string // distinct, in ballot paper order
-	// Reopen means that the last name is "Re-open nominations". It is counted like
-	// a candidate, but can win several seats, each of which stays vacant.
-	Reopen bool
+	// Reopen is the one of Names that means "Re-open nominations", or "" if none
+	// does. It is counted like a candidate, but can win several seats, each of
+	// which stays vacant.
+	Reopen string
 	// Lots lists the lots drawn so far. A lot for a tie that does not arise, as
 	// after the correction of a ballot paper, is ignored.
 	Lots []Lot
@@ -129,13 +131,11 @@ func (p *Pile) Count(e Election) Result {
 	}
 	c := counter{
 		Result:      Result{System: e.System, Seats: e.Seats},
-		preferences: p.preferences, lots: e.Lots, reopenLine: -1, vacancies: e.Seats, total: Value(p.votes) * One,
+		preferences: p.preferences, lots: e.Lots, vacancies: e.Seats, total: Value(p.votes) * One,
+		reopenLine: slices.Index(e.Names, e.Reopen),
 	}
 	if e.System == ScottishSTV {
 		c.Quota = Value(uint64(p.votes)/(uint64(e.Seats)+1)+1) * One
-	}
-	if e.Reopen {
-		c.reopenLine = len(e.Names) - 1
 	}
 	for line, name := range e.Names {
 		c.candidates, c.holder = append(c.candidates, candidate{name: name, continuing: true}), append(c.holder, line)

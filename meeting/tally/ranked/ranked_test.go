@@ -18,7 +18,7 @@ import (
 const example = "10 EBA, 9 CD, 7 DCA, 6 AD, 5 EAB, 5 B, 2 CE, 2 C"
 
 // count counts papers such as "10 EBA, 9 CD" for candidates named by the given
-// letters. A last candidate R is "Re-open nominations".
+// letters. The letter R is "Re-open nominations".
 func count(t *testing.T, letters string, seats int, papers string, lots ...ranked.Lot) tally.Verdict {
 	t.Helper()
 	var pile ranked.Pile
@@ -33,9 +33,7 @@ func count(t *testing.T, letters string, seats int, papers string, lots ...ranke
 			t.Fatal(err)
 		}
 	}
-	vote := ranked.Vote{
-		Rule: tally.Rule{Quota: seats}, Names: strings.Split(letters, ""), Reopen: strings.HasSuffix(letters, "R"),
-	}
+	vote := ranked.Vote{Rule: tally.Rule{Quota: seats}, Names: strings.Split(letters, ""), Reopen: "R"}
 	v, err := ranked.OfPile(vote, &pile, nil, lots)
 	if err != nil {
 		t.Fatal(err)

@@ -132,7 +132,7 @@ func (c *counter) addNextReopen() {
 		return
 	}
 	c.holder[c.reopenLine] = len(c.candidates)
-	name := fmt.Sprintf("%s (%d)", c.candidates[c.reopenLine].name, len(c.candidates)-c.reopenLine+1)
+	name := fmt.Sprintf("%s (%d)", c.candidates[c.reopenLine].name, len(c.candidates)-len(c.holder)+2)
 	c.candidates = append(c.candidates, candidate{name: name, continuing: true})
 }
 

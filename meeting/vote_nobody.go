@@ -3,6 +3,7 @@ package meeting
 import (
 	"slices"
 
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -53,10 +54,14 @@ func (r *Round) IsNobody(name string) bool {
 
 // Rejects reports whether the voters rejected the remaining candidates in the
 // result v. That is so if seats are unfilled and no unelected candidate has
-// more votes than the "none of these" option.
+// more votes than the "none of these" option. If the type of ballot paper counts
+// that option itself, it is so if the option has won a seat.
 func (r *Round) Rejects(v tally.Verdict) bool {
 	if r.Nobody == "" || v.Open == 0 {
 		return false
+	}
+	if ballot.DefinitionOf(r.Rule).CountsNobody {
+		return v.Names[len(v.Names)-1].Passes
 	}
 	line := v.Names[len(v.Names)-1].Agree
 	return line > 0 && !slices.ContainsFunc(v.Names, func(n tally.NameResult) bool {

@@ -53,11 +53,12 @@ type Type interface {
 	Result(w Wording, v tally.Verdict) Result
 }
 
-// Vote holds the facts about a vote that are known before it is counted.
+// Vote holds the facts about a vote other than its ballot papers.
 type Vote struct {
 	Subject string
 	Heads   tally.Heads
 	Names   []string // in ballot paper order
 	Nobody  bool     // the last name is a "none of these" line
 	Groups  []string // the group of each name, for a [Grader]; nil if there are no groups
+	Lots    []Lot    // the lots drawn so far; see [LotDrawer]
 }

@@ -19,7 +19,8 @@
 //     rule, a check of the rule, and the words that describe it;
 //   - in its [TotalsEntry]: totals that are a list of figures;
 //   - in its [Result]: the stages of the count, and sentences about the outcome;
-//   - the methods of [Grader], if it rates every line instead of choosing winners.
+//   - the methods of [Grader], if it rates every line instead of choosing winners;
+//   - the methods of [LotDrawer], if its count can stop for a lot.
 //
 // # Storage
 //

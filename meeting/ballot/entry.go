@@ -50,6 +50,9 @@ type Entry struct {
 	// ByNumber marks the line whose number was typed. It is nil if digits are
 	// among the Keys.
 	ByNumber Edit
+	// Spaced means that the numbers are typed with spaces between them. Space then
+	// only ends a number, and "10" is always the tenth line.
+	Spaced bool
 	// Rest is the mark that one key gives to all unmarked lines, and RestName
 	// labels that key. There is no such key if Rest is tally.None.
 	Rest     tally.Mark

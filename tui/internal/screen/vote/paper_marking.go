@@ -33,7 +33,7 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 		rare = append(rare, v.eraseAction(c, r, p))
 	}
 	actions := slices.Concat(common, rare, v.withLineReset(v.entry.MoveActions(c, len(r.Candidates))[:2]))
-	if v.entry.typedNumber > 0 {
+	if v.entry.typedNumber > 0 || entry.Spaced {
 		actions = withSpaceAsSeparator(actions)
 	}
 	for i, a := range actions {
@@ -118,13 +118,15 @@ func (v *Screen) editLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit
 
 // markByNumberAction returns the action that marks a candidate by their number
 // on the ballot paper. With up to ten candidates, each has one digit key. With
-// more, successive digits form one number for as long as it names a candidate.
+// more, successive digits form one number for as long as it names a candidate. That
+// also applies to exactly ten if the numbers are typed with spaces.
 func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
 	n := len(r.Candidates)
 	mark := func(line int) request.Request { return v.editLine(c, r, p, lineEdit{entry.ByNumber, line, line}) }
 	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true}
 	a.DoKey = func(key string) request.Request { return mark(slices.Index(digitKeys, key)) }
-	if n <= len(digitKeys) {
+	tenthIsZero := n == len(digitKeys) && !entry.Spaced
+	if n < len(digitKeys) || tenthIsZero {
 		return a
 	}
 	a.DoKey = func(key string) request.Request {

@@ -104,6 +104,7 @@ func New(v Vote) (*Count, error) {
 	if err != nil {
 		return nil, err
 	}
+	v.Names = slices.Clone(v.Names)
 	lines := len(v.Names)
 	return &Count{
 		vote: v, system: system, first: first, marks: make(tally.Marks, lines), order: make([]int, lines+1),

@@ -1,0 +1,233 @@
+package ballot
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/meeting/tally/ranked"
+)
+
+// Result returns each line's first choices and outcome, and the stages of the count.
+func (ranking) Result(w Wording, v tally.Verdict) Result {
+	count, counted := ranked.ResultOf(v)
+	words := rankedWords{w, count, v}
+	result := Result{Columns: []lang.Text{firstChoicesTitle}, Detailed: true}
+	for line, n := range v.Names {
+		row := Row{Figures: []string{w.Number(n.Agree)}}
+		if counted {
+			row.Outcome, row.Tone = words.outcome(n.Name)
+			row.Remark = words.course(line)
+		}
+		result.Rows = append(result.Rows, row)
+	}
+	if !counted {
+		return result
+	}
+	for i := range count.Stages {
+		result.Stages = append(result.Stages, Stage{Title: words.title(i), Text: words.explain(i), Rows: words.rows(i)})
+	}
+	result.Basis, result.Findings = words.basis(), []Finding{words.finding()}
+	return result
+}
+
+// rankedWords puts a ranked count into words. Its methods take the index of a stage.
+type rankedWords struct {
+	Wording
+	ranked.Result
+	verdict tally.Verdict
+}
+
+// votes formats a number of votes with the language's decimal mark.
+func (w rankedWords) votes(v ranked.Value) string {
+	_, point := w.Speaks().NumberMarks()
+	return strings.Replace(v.String(), ".", point, 1)
+}
+
+// takesSeat reports whether a winner is a person, and not "Re-open nominations".
+func (w rankedWords) takesSeat(winner string) bool { return slices.Contains(w.verdict.Elected, winner) }
+
+// basis returns the sentence that names the rule and says what a winner needs.
+func (w rankedWords) basis() string {
+	if w.System == ranked.InstantRunOff {
+		return w.T(lang.Text{
+			"Theo cách %s, cần quá nửa số phiếu còn được tính.",
+			"Under %s, the winner needs over half of the continuing votes.",
+		}, w.System.Name())
+	}
+	return w.T(lang.Text{"Theo cách %s, định mức là %s phiếu.", "Under %s, the quota is %s vote(s)."},
+		w.System.Name(), w.votes(w.Quota))
+}
+
+// finding returns the sentence that says how the count ended, or why it stopped.
+func (w rankedWords) finding() Finding {
+	if tie := w.Pending; tie != nil {
+		text := w.T(lang.Text{
+			"Cần bốc thăm vì bằng phiếu ở mọi vòng: %s.", "A lot is needed, as these are tied at every stage: %s.",
+		}, strings.Join(tie.Among, "; "))
+		return Finding{Text: text + " " + w.T(rankedLotEffect(tie.Action)), Tone: Doubtful}
+	}
+	last := len(w.Stages) - 1
+	var held []string
+	for i, v := range w.Stages[last].Votes {
+		if w.ExcludedAt(w.Candidates[i]) < 0 {
+			held = append(held, w.Candidates[i]+" "+w.votes(v))
+		}
+	}
+	return Finding{Text: w.T(lang.Text{
+		"Kiểm theo cách %s, số phiếu ở vòng cuối (vòng %d): %s.",
+		"The count by %s ended at stage %d with these votes: %s.",
+	}, w.System.Name(), last+1, strings.Join(held, "; "))}
+}
+
+// outcome returns the label for the end of a candidate's part in the count.
+func (w rankedWords) outcome(candidate string) (string, Tone) {
+	won, excluded := w.ElectedAt(candidate), w.ExcludedAt(candidate)
+	switch {
+	case won >= 0 && w.takesSeat(candidate):
+		return w.T(lang.Text{"Được chọn ở vòng %d", "Elected at stage %d"}, won+1), Favourable
+	case won >= 0:
+		return w.T(lang.Text{"Thắng ở vòng %d", "Won at stage %d"}, won+1), Neutral
+	case excluded >= 0:
+		return w.T(lang.Text{"Bị loại ở vòng %d", "Excluded at stage %d"}, excluded+1), Neutral
+	case w.Pending == nil:
+		return w.T(lang.Text{"Không được chọn", "Not elected"}), Neutral
+	case slices.Contains(w.Pending.Among, candidate):
+		return w.T(lang.Text{"Chờ bốc thăm", "Awaits the lot"}), Doubtful
+	}
+	return w.T(lang.Text{"Còn trong cuộc", "Still in the count"}), Neutral
+}
+
+// course returns a sentence with the votes of a line at each stage until its exclusion.
+func (w rankedWords) course(line int) string {
+	var votes []string
+	for i, s := range w.Stages {
+		if i == w.ExcludedAt(w.Candidates[line]) {
+			break
+		}
+		votes = append(votes, w.votes(s.Votes[line]))
+	}
+	return w.T(lang.Text{"Số phiếu qua các vòng: %s.", "Votes at each stage: %s."}, strings.Join(votes, "; "))
+}
+
+// title returns a few words that say which ballot papers moved at a stage.
+func (w rankedWords) title(stage int) string {
+	switch s := w.Stages[stage]; s.Action {
+	case ranked.Surplus:
+		return w.T(lang.Text{"chuyển phiếu dư của %s", "surplus of %s"}, s.From)
+	case ranked.Exclusion:
+		return w.T(lang.Text{"loại %s", "%s excluded"}, s.From)
+	default:
+		return w.T(lang.Text{"ưu tiên 1", "first choices"})
+	}
+}
+
+// explain returns the sentences that say what happened at a stage.
+func (w rankedWords) explain(stage int) string {
+	s := w.Stages[stage]
+	sentences := []string{w.transferSentence(stage)}
+	others := strings.Join(s.TiedWith, "; ")
+	switch {
+	case s.Lot != nil:
+		format := lang.Text{"Do bằng phiếu với %s, đã bốc thăm.", "The tie with %s was settled by lot."}
+		sentences = append(sentences, w.T(format, others))
+	case s.DecidedAt > 0:
+		sentences = append(sentences, w.T(lang.Text{
+			"Do bằng phiếu với %s, đã xét số phiếu ở vòng %d.", "The tie with %s was settled by the votes at stage %d.",
+		}, others, s.DecidedAt))
+	}
+	for _, winner := range s.Elected {
+		sentences = append(sentences, w.winnerSentence(s, winner))
+	}
+	return strings.Join(sentences, " ")
+}
+
+// transferSentence returns the sentence that says which ballot papers moved at a stage.
+func (w rankedWords) transferSentence(stage int) string {
+	s := w.Stages[stage]
+	from := slices.Index(w.Candidates, s.From)
+	if stage == 0 || from < 0 {
+		return w.T(lang.Text{
+			"Mỗi phiếu hợp lệ được tính cho lựa chọn thứ nhất.",
+			"Each valid ballot paper counted for its first choice.",
+		})
+	}
+	moved := w.votes(w.Stages[stage-1].Votes[from] - s.Votes[from])
+	if s.Action == ranked.Surplus {
+		return w.T(lang.Text{
+			"%s dư %s phiếu so với định mức; số dư chuyển cho các lựa chọn tiếp theo.",
+			"%s had a surplus of %s vote(s), which passed to the next choices.",
+		}, s.From, moved)
+	}
+	return w.T(lang.Text{
+		"%s ít phiếu nhất (%s) nên bị loại; các phiếu đó chuyển cho lựa chọn tiếp theo.",
+		"%s had the fewest votes (%s) and was excluded, so those votes passed to the next choices.",
+	}, s.From, moved)
+}
+
+// winnerSentence returns the reason why a candidate won a seat at the stage s.
+func (w rankedWords) winnerSentence(s ranked.Stage, winner string) string {
+	i := slices.Index(w.Candidates, winner)
+	switch {
+	case i < 0 || !w.takesSeat(winner):
+		return w.T(lang.Text{"“%s” thắng nên một chỉ tiêu để trống.", "“%s” won a seat, which stays vacant."}, winner)
+	case w.System == ranked.InstantRunOff:
+		return w.T(lang.Text{
+			"%s có %s trong %s phiếu còn được tính nên được chọn.",
+			"%s had %s of the %s continuing vote(s) and was elected.",
+		}, winner, w.votes(s.Votes[i]), w.votes(s.Continuing()))
+	case s.Votes[i] >= w.Quota:
+		return w.T(lang.Text{"%s đạt định mức nên được chọn.", "%s reached the quota and was elected."}, winner)
+	}
+	return w.T(lang.Text{
+		"%s được chọn vì số ứng viên còn lại không nhiều hơn số chỉ tiêu còn lại.",
+		"%s was elected, as there was a seat for every remaining candidate.",
+	}, winner)
+}
+
+// rows returns the votes of each candidate after a stage, and those that no
+// candidate holds.
+func (w rankedWords) rows(stage int) (rows []StageRow) {
+	s, before := w.Stages[stage], w.Stages[max(0, stage-1)]
+	for i, candidate := range w.Candidates {
+		row := StageRow{Name: candidate, Figure: w.votes(s.Votes[i]), Change: w.change(before.Votes[i], s.Votes[i])}
+		won, excluded := w.ElectedAt(candidate), w.ExcludedAt(candidate)
+		switch {
+		case won >= 0 && won <= stage && w.takesSeat(candidate):
+			row.Tone = Favourable
+			if won == stage {
+				row.Outcome = w.T(lang.Text{"được chọn", "elected"})
+			}
+		case won == stage:
+			row.Outcome = w.T(lang.Text{"để trống chỉ tiêu", "seat left vacant"})
+		case excluded >= 0 && excluded <= stage:
+			row.Figure, row.Tone = "–", Unfavourable
+			if excluded == stage {
+				row.Outcome = w.T(lang.Text{"bị loại", "excluded"})
+			}
+		}
+		rows = append(rows, row)
+	}
+	rest := lang.Text{"Không chuyển được", "Not transferable"}
+	if w.System == ranked.InstantRunOff {
+		rest = lang.Text{"Hết lựa chọn", "Exhausted"}
+	}
+	return append(rows, StageRow{
+		Name:   w.T(rest),
+		Figure: w.votes(s.NonTransferable),
+		Change: w.change(before.NonTransferable, s.NonTransferable),
+	})
+}
+
+// change returns the difference between two numbers of votes with its sign, or "" if
+// they are equal.
+func (w rankedWords) change(before, after ranked.Value) string {
+	switch {
+	case after > before:
+		return "+" + w.votes(after-before)
+	case after < before:
+		return "-" + w.votes(before-after)
+	}
+	return ""
+}

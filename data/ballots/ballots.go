@@ -5,7 +5,7 @@
 // cell may contain and how the result is presented.
 //
 // The package uses no meeting record and no database. Within this module it
-// imports only data/table, data/regular and packages under meeting.
+// imports only data/table, data/regular, data/internal/blt and packages under meeting.
 package ballots
 
 import (
@@ -22,14 +22,15 @@ const StandardInput = table.StandardInput
 
 // NeedsRule reports whether counting the ballot file at path needs a rule file.
 // It does unless the file's format includes the rule.
-func NeedsRule(path string) bool { return systemOfFile(path) == nil }
+func NeedsRule(path string) bool { return systemOfFile(path, false) == nil }
 
 // CountFiles counts the ballot papers in the file ballotPath, which may be
 // StandardInput, under the rule in the file rulePath. If [NeedsRule] reports
 // false, rulePath may be empty.
 func CountFiles(ballotPath, rulePath string) (r Result, err error) {
 	var v *vote
-	if rulePath != "" || NeedsRule(ballotPath) {
+	own := systemOfFile(ballotPath, rulePath != "")
+	if rulePath != "" || own == nil {
 		v = new(vote)
 		err = withFile(rulePath, func(in io.Reader) (err error) {
 			v.title, v.rule, v.heads, err = ReadRule(rulePath, in)
@@ -40,8 +41,8 @@ func CountFiles(ballotPath, rulePath string) (r Result, err error) {
 		}
 	}
 	count := func(in io.Reader) (err error) {
-		if s := systemOfFile(ballotPath); s != nil {
-			r, err = s.countFile(ballotPath, in, v)
+		if own != nil {
+			r, err = own.countFile(ballotPath, in, v)
 		} else {
 			r, err = Count(ballotPath, in, v.title, v.rule, v.heads)
 		}

@@ -33,10 +33,12 @@ type system struct {
 	start func(v vote, h header) (counter, error)
 
 	// extension is the suffix, such as ".blt", of a file format that belongs to
-	// the system and needs no rule file. countFile counts such a file; v is nil
-	// unless there is a rule file. Both are empty if there is no such format.
-	extension string
-	countFile func(path string, in io.Reader, v *vote) (Result, error)
+	// the system and needs no rule file. recognises reports whether the first bytes
+	// of a file have that format. countFile counts such a file; v is nil unless
+	// there is a rule file. All are empty if there is no such format.
+	extension  string
+	recognises func(start []byte) bool
+	countFile  func(path string, in io.Reader, v *vote) (Result, error)
 }
 
 // systems lists every system. The first applies if a rule file selects no other.
@@ -44,6 +46,7 @@ var systems = []*system{
 	&ordinarySystem,
 	&gradedSystem,
 	&cumulativeSystem,
+	&rankedSystem,
 }
 
 // vote contains the facts that a rule file gives.
@@ -114,11 +117,21 @@ func findSystem(matches func(*system) bool) *system {
 }
 
 // systemOfFile returns the system whose own file format path has, or nil if there
-// is none.
-func systemOfFile(path string) *system {
-	return findSystem(func(s *system) bool {
+// is none. The extension decides. Without a rule file, the first bytes can too,
+// because such files are also published as .csv or .txt.
+func systemOfFile(path string, hasRule bool) *system {
+	byExtension := findSystem(func(s *system) bool {
 		return s.extension != "" && strings.EqualFold(filepath.Ext(path), s.extension)
 	})
+	if byExtension != nil || hasRule || path == StandardInput {
+		return byExtension
+	}
+	var start []byte
+	err := withFile(path, func(in io.Reader) (err error) {
+		start, err = io.ReadAll(io.LimitReader(in, 4<<10))
+		return err
+	})
+	return findSystem(func(s *system) bool { return err == nil && s.recognises != nil && s.recognises(start) })
 }
 
 // systemNames returns the values that the field "system" may have.

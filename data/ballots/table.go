@@ -114,6 +114,9 @@ func describeInvalidReason(reason string) lang.Text {
 	case tally.ReasonBlank:
 		return lang.Text{"phiếu trắng", "blank"}
 	}
+	if description, ok := ballot.DescribeReason(reason); ok {
+		return description.Short
+	}
 	return lang.Same(name.Normalize(reason))
 }
 

@@ -1,0 +1,196 @@
+package ballots
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/data/internal/blt"
+	"thuky/data/table"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+	"thuky/meeting/tally/ranked"
+)
+
+// rankedSystem counts ballot papers that rank the names in order of preference.
+var rankedSystem = system{
+	paper: ranked.Paper, names: []string{string(ranked.InstantRunOff), string(ranked.ScottishSTV)},
+	prepareRule: prepareRankedRule, start: startRankedCount, weighs: true,
+	extension: ".blt", recognises: blt.HasHeader, countFile: countBLT,
+}
+
+// prepareRankedRule removes the fields of an ordinary majority from the rule file
+// f, because the counting method decides who wins and which papers are valid.
+func prepareRankedRule(f *ruleFile) (finish func() fieldProblem) {
+	for _, field := range []string{"threshold", "strict", "marks", "blank", "both"} {
+		delete(f.setters, field)
+	}
+	f.rule.Base = tally.Valid
+	return func() fieldProblem {
+		system := ranked.System(f.system)
+		f.rule.Options = tally.NewObject(ranked.Options{System: system})
+		if system == ranked.InstantRunOff && !f.has("quota") {
+			f.rule.Quota = 1
+		}
+		switch {
+		case f.rule.Base != tally.Valid:
+			return invalidField("base", lang.Text{
+				"Phiếu xếp thứ tự luôn tính trên số phiếu hợp lệ. Hãy xóa mục này",
+				"A ranked count is always based on the valid ballot papers. Remove the field",
+			})
+		case f.rule.Quota == 0:
+			return fieldProblem{"quota", lang.Text{
+				"phải ghi số chỉ tiêu, từ 1 trở lên", "must give the number of seats, which is at least 1",
+			}}
+		case system == ranked.InstantRunOff && f.rule.Quota > 1:
+			return invalidField("quota", lang.Text{
+				`Cách loại dần chỉ bầu một người. Để bầu nhiều người, hãy ghi "system": "stv"`,
+				`An instant run-off fills one seat. For several, use "system": "stv"`,
+			})
+		}
+		return fieldProblem{}
+	}
+}
+
+// reopenNames contains the names, converted by name.Search, under which ballot
+// files list the option to re-open nominations.
+var reopenNames = []string{
+	name.Search("Re-open nominations"), name.Search("Reopen nominations"), name.Search("Đề cử lại"),
+}
+
+// rankedVote returns the vote v on the given names.
+func rankedVote(v vote, names []string) ranked.Vote {
+	rv := ranked.Vote{Title: v.title, Rule: v.rule, Heads: v.heads, Names: names}
+	for _, n := range names {
+		full, _, _ := strings.Cut(n, " (RON)")
+		if n == "RON" || slices.Contains(reopenNames, name.Search(full)) { // "Ron" is a person
+			rv.Reopen = n
+		}
+	}
+	return rv
+}
+
+// rankedCounter is the counter of rankedSystem.
+type rankedCounter struct {
+	count *ranked.Count
+	rule  tally.Rule
+	marks tally.Marks // buffer for the current paper
+}
+
+func startRankedCount(v vote, h header) (counter, error) {
+	count, err := ranked.New(rankedVote(v, h.names))
+	if len(h.names) > tally.MaxNumber {
+		err = lang.Errorf(ErrInput, lang.Text{
+			"Bảng phiếu xếp thứ tự chỉ được có tối đa %d ứng viên. Hãy dùng tệp BLT.",
+			"A table of ranked ballot papers can have at most %d candidates. Use a BLT file.",
+		}, tally.MaxNumber)
+	}
+	return &rankedCounter{count: count, rule: v.rule, marks: make(tally.Marks, len(h.names))}, err
+}
+
+func (c *rankedCounter) add(p tally.Paper, cells []string) error {
+	for i, cell := range cells {
+		mark, ok := parseRank(cell)
+		if !ok {
+			return &badCell{i, notRankText.With(excerpt(cell))}
+		}
+		c.marks[i] = mark
+	}
+	p.Marks = c.marks
+	_, err := c.count.Add(p)
+	return err
+}
+
+var notRankText = lang.Text{
+	"%q không phải là thứ tự ưu tiên. Hãy ghi 1 cho lựa chọn thứ nhất, 2 cho lựa chọn thứ hai, v.v., hoặc để trống",
+	"%q is not a rank. Use 1 for the first choice, 2 for the second and so on, or leave the cell empty",
+}
+
+// parseRank returns the mark for a cell such as "2" or "2nd". An empty cell, "0"
+// and "-" have no rank.
+func parseRank(cell string) (m tally.Mark, ok bool) {
+	rank, digits := 0, 0
+	for ; digits < len(cell) && cell[digits]-'0' <= 9 && rank <= tally.MaxNumber; digits++ {
+		rank = 10*rank + int(cell[digits]-'0')
+	}
+	rest := cell[digits:]
+	switch {
+	case rank > tally.MaxNumber:
+		return tally.None, false
+	case rank == 0:
+		return tally.None, rest == "" || cell == "-"
+	default:
+		return tally.Numbered(rank), rest == "" || slices.Contains(rankSuffixes, strings.ToLower(rest))
+	}
+}
+
+// rankSuffixes lists what spreadsheets and online forms put after a rank.
+var rankSuffixes = []string{
+	".0", ",0", "st", "nd", "rd", "th", "st choice", "nd choice", "rd choice", "th choice",
+}
+
+func (c *rankedCounter) result() (Result, error) {
+	recount := func(lots []ranked.Lot) (tally.Verdict, error) { return c.count.Verdict(lots), nil }
+	return rankedReport{rule: c.rule, recount: recount}.result()
+}
+
+// countBLT counts a file in the BLT format. The rule file v, if there is one, can
+// change the title, the counting method and the number of seats.
+func countBLT(path string, in io.Reader, v *vote) (Result, error) {
+	if v != nil && (v.rule.Paper != ranked.Paper || v.rule.Weighted) {
+		return Result{}, lang.Errorf(ErrInput, lang.Text{
+			`%s chứa phiếu xếp thứ tự. Hãy bỏ --rule, hoặc ghi "system": "irv" hay "stv" và bỏ "weighted".`,
+			`%s contains ranked ballot papers. Omit --rule, or use an unweighted "irv" or "stv" rule.`,
+		}, table.FileName(path))
+	}
+	file, err := blt.Read(in)
+	if malformed, ok := errors.AsType[*blt.Error](err); ok {
+		return Result{}, lang.Errorf(ErrInput, lang.Text{"%s, dòng %d: %s.", "%s, line %d: %s."},
+			table.FileName(path), malformed.Line, malformed.Problem)
+	}
+	if err != nil {
+		return Result{}, table.Unread(path, err)
+	}
+	if v == nil {
+		v = &vote{rule: tally.Rule{Paper: ranked.Paper, Quota: file.Seats}}
+	}
+	if v.title == "" {
+		v.title = file.Title
+	}
+	recount := func(lots []ranked.Lot) (tally.Verdict, error) {
+		return ranked.OfPile(rankedVote(*v, file.Names), &file.Pile, file.Invalid, lots)
+	}
+	return rankedReport{rule: v.rule, recount: recount, withdrawn: file.Withdrawn}.result()
+}
+
+// WithLot continues a ranked count that has stopped for a lot. The parameter
+// "drawn" is the name of the candidate whom the lot chose, or their number in the
+// result table. An error wraps ErrInput.
+func (r Result) WithLot(drawn string) (Result, error) {
+	report, _ := r.report.(rankedReport)
+	tie := report.stages.Pending
+	if tie == nil {
+		return Result{}, lang.Errorf(ErrInput, lang.Text{
+			"Không cần bốc thăm nữa. Hãy bỏ “--lot %s”.", "No further lot is needed. Remove “--lot %s”.",
+		}, drawn)
+	}
+	i := slices.IndexFunc(tie.Among, func(n string) bool { return name.Equal(n, drawn) })
+	if i < 0 {
+		i = slices.IndexFunc(tie.Among, func(n string) bool {
+			return drawn == strconv.Itoa(1+slices.Index(report.stages.Candidates, n))
+		})
+	}
+	if i < 0 {
+		return Result{}, lang.Errorf(ErrInput, lang.Text{
+			"“%s” không có trong lần bốc thăm này. Hãy ghi một trong các tên: %s.",
+			"“%s” is not in this lot. Give one of these names: %s.",
+		}, drawn, joinNames(tie.Among))
+	}
+	report.lots = append(slices.Clip(report.lots), ranked.Lot{Tie: *tie, Drawn: tie.Among[i]})
+	next, err := report.result()
+	next.Total = r.Total
+	return next, err
+}

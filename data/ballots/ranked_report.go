@@ -1,0 +1,92 @@
+package ballots
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+	"thuky/meeting/tally/ranked"
+)
+
+// rankedReport is the report of rankedSystem.
+type rankedReport struct {
+	rule      tally.Rule
+	withdrawn []string
+	lots      []ranked.Lot
+	recount   func([]ranked.Lot) (tally.Verdict, error) // counts the same papers with other lots
+
+	verdict tally.Verdict
+	stages  ranked.Result
+}
+
+// result counts the ballot papers with r.lots.
+func (r rankedReport) result() (_ Result, err error) {
+	r.verdict, err = r.recount(r.lots)
+	r.stages, _ = ranked.ResultOf(r.verdict)
+	return Result{Verdict: r.verdict, Places: r.rule.Quota, report: r}, err
+}
+
+func (r rankedReport) json() any {
+	v := r.verdict
+	return struct {
+		papersJSON
+		Votes *tally.WeightResult `json:"votes,omitempty"`
+		ranked.Result
+		Withdrawn []string     `json:"withdrawn,omitempty"`
+		Elected   []string     `json:"elected"`
+		Tied      []string     `json:"tied"`
+		Open      int          `json:"open"`
+		Status    tally.Status `json:"status"`
+	}{newPapersJSON(v), v.Votes, r.stages, r.withdrawn, v.Elected, v.Tied, v.Open, v.Status}
+}
+
+// stagesPerTable is the number of stages whose votes fit beside the names.
+const stagesPerTable = 4
+
+func (r rankedReport) write(w *textWriter) {
+	if r.withdrawn != nil {
+		w.writeLine(lang.Text{"Đã rút: %s", "Withdrawn: %s"}, joinNames(r.withdrawn))
+	}
+	result := ballot.Of(r.rule).Result(ballot.Wording{Speaker: w.lang, Number: strconv.Itoa}, r.verdict)
+	fmt.Fprintln(w, result.Basis)
+	number := 1
+	for stages := range slices.Chunk(result.Stages, stagesPerTable) {
+		writeStages(w, stages, number)
+		number += len(stages)
+	}
+	fmt.Fprintln(w)
+	if r.stages.Pending == nil {
+		w.writeWinners(r.verdict, r.rule.Quota)
+		return
+	}
+	w.writeLine(lang.Text{"Đã được chọn: %s", "Elected so far: %s"}, joinNames(r.verdict.Elected))
+	fmt.Fprintln(w, name.Normalize(result.Findings[0].Text))
+	w.writeLine(lang.Text{
+		"Hãy bốc thăm bằng tay, rồi chạy lại lệnh và thêm --lot TÊN.",
+		"Draw the lot by hand, then repeat the command and add --lot NAME.",
+	})
+}
+
+// writeStages writes a table with the votes at the given stages, and a line that
+// explains each. The parameter "first" is the number of the first.
+func writeStages(w *textWriter, stages []ballot.Stage, first int) {
+	headings, rows := []lang.Text{{"STT", "No."}, {"Tên", "Name"}}, [][]string{}
+	for i, row := range stages[0].Rows {
+		rows = append(rows, []string{strconv.Itoa(i + 1), name.Normalize(row.Name)})
+	}
+	rows[len(rows)-1][0] = "" // the votes that no candidate holds
+	for i, stage := range stages {
+		headings = append(headings, ballot.StageLabel.With(first+i))
+		for j, row := range stage.Rows {
+			rows[j] = append(rows[j], row.Figure)
+		}
+	}
+	w.writeTable(headings, rows, 1)
+	for i, stage := range stages {
+		w.writeLine(lang.Same("%s: %s"), ballot.StageLabel.With(first+i), name.Normalize(stage.Text))
+	}
+}

@@ -180,6 +180,10 @@ var (
 			"Điểm số không cho phép chọn %v thay vì %v.",
 			"The scores do not support choosing %v over %v.",
 		})
+	ErrLotFirst = newUserError("the count waits for a lot", lang.Text{
+		"Kiểm phiếu đang dừng vì bằng phiếu. Hãy bốc thăm và ghi kết quả trước.",
+		"The count has stopped at a tie. Draw the lot and record it first.",
+	})
 	ErrWitness = newUserError("a lot needs witnesses",
 		lang.Text{"Bốc thăm cần ghi người chứng kiến.", "Enter the witnesses to the drawing of lots."})
 	ErrRecused = newUserError("a unit does not vote on itself",

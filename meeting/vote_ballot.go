@@ -122,6 +122,7 @@ func (r *Round) countTotals(t tally.Totals) (tally.Verdict, error) {
 func (r *Round) ballotVote() ballot.Vote {
 	return ballot.Vote{
 		Subject: r.Subject, Heads: r.voterCounts(), Names: Names(r.Candidates), Nobody: r.Nobody != "",
+		Lots:   r.lotsForCount(),
 		Groups: groupNames(r.Groups),
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
 	"thuky/meeting/tally"
@@ -358,7 +359,8 @@ type RoundData struct {
 	Candidates []CandidateData `json:"candidates"`
 	Nobody     meeting.Nobody  `json:"nobody,omitempty"` // set if the last candidate is an option to elect nobody
 	Declined   []DeclineData   `json:"declined,omitempty"`
-	Members    int             `json:"members"` // counted when the vote opens, as are Present and Written
+	Lots       []LotData       `json:"lots,omitempty"` // drawn during the count; empty until the result is declared
+	Members    int             `json:"members"`        // counted when the vote opens, as are Present and Written
 	Present    int             `json:"present"`
 	Written    int             `json:"written"`           // absent members who vote in writing
 	Proxies    int             `json:"proxies,omitempty"` // absent members who vote by proxy
@@ -448,6 +450,14 @@ type UnitVoteData struct {
 	Marks   tally.Marks `json:"marks"`
 	Asked   []bool      `json:"asked"`   // for each candidate, whether the member has answered
 	Changes int         `json:"changes"` // how many times the member changed an answer
+}
+
+// LotData describes a lot that broke a tie in the middle of a count.
+type LotData struct {
+	ballot.Lot
+	By        string    `json:"by"`
+	Witnesses string    `json:"witnesses"`
+	At        time.Time `json:"at,omitzero"`
 }
 
 // SettlementData describes how the seats that a vote left unfilled were

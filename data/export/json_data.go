@@ -264,6 +264,9 @@ func toRoundData(r *meeting.Round) RoundData {
 	}
 	if r.State == meeting.Declared {
 		d.Count = toCountData(r)
+		d.Lots = mapSlice(r.Lots, func(l meeting.TimedLot) LotData {
+			return LotData{l.Lot, l.By, l.Witnesses, l.At.UTC()}
+		})
 	}
 	if s := r.Settlement; s != nil {
 		d.Settlement = &SettlementData{s.Way, nonNilCopy(s.Names), s.Reason, s.Witnesses, s.At.UTC()}

@@ -52,6 +52,7 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 		w.writeParagraph(note)
 	}
 	w.writeStages(result.Stages)
+	w.writeLots(r)
 }
 
 // writeVotesNeeded writes how many votes a candidate needs in r, and which

@@ -78,6 +78,7 @@ func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tal
 		out = append(out, widget.Strong.Span(f.T(text.ElectedNone)))
 	}
 	switch left := v.Unfilled(r.Rule.Quota); {
+	case r.PendingDraw(v) != nil: // the findings describe this
 	case v.Status == tally.Tied && r.Settlement != nil: // SettlementSentence describes this
 	case v.Status == tally.Tied:
 		tie := f.T(text.ForMethod(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))

@@ -112,6 +112,7 @@ var voteEventNames = map[string]lang.Text{
 	"totals-entered":     {"nhập số liệu", "totals entered"},
 	"round-declared":     {"công bố kết quả", "result declared"},
 	"round-voided":       {"hủy kết quả bỏ phiếu", "result declared void"},
+	"lot-drawn":          {"bốc thăm khi kiểm phiếu", "lot drawn in a count"},
 	"seat-declined":      {"không nhận nhiệm vụ", "office declined"},
 	"levels-decided":     {"quyết định mức xếp loại", "levels decided"},
 	"round-settled":      {"xử lý chỉ tiêu còn lại", "unfilled seats settled"},

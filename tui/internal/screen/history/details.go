@@ -521,6 +521,11 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 			return ui.JoinParts(paper.DecidedLevels(before().Round(b.Round), b),
 				d.formatLabelled(text.Reason, b.Reason))
 		}}
+	case meeting.LotDrawn:
+		return eventDetails{subject: d.roundName(b.Round), extra: func() string {
+			return ui.JoinParts(strings.Join(b.Among, "; "), d.formatLabelled(text.LotName, b.Drawn),
+				d.formatLabelled(text.LotBy, b.By), d.formatLabelled(text.SettleWitness, b.Witnesses))
+		}}
 	case meeting.RoundSettled:
 		return eventDetails{subject: d.roundName(b.Round), extra: func() string {
 			return ui.JoinParts(d.T(text.Ways[b.Way]),

@@ -29,6 +29,9 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 	if duty == meeting.CountVotes && !due.Round.Method.Secret() {
 		label = text.DueVotes
 	}
+	if duty == meeting.DeclareResult && awaitsLot(due.Round) {
+		label = text.LotDue
+	}
 	round := pile
 	if duty == meeting.DeclareResult { // each vote on a combined ballot paper is declared separately
 		round = due.Round

@@ -37,7 +37,8 @@ func (v *Screen) resultActions(c *ui.Context, r *meeting.Round, back ui.Action) 
 
 // declareAction returns the action that declares the result of r after a
 // confirmation. If the figures of the count do not add up, it first asks for
-// the chair's reason for declaring it anyway.
+// the chair's reason for declaring it anyway. If the count has stopped for a lot,
+// the action records that instead.
 func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 	body, err := c.Meeting.Declare(r, "")
 	if partialErr := v.CheckNoPartialPaper(c, r); partialErr != nil {
@@ -45,6 +46,9 @@ func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 	}
 	if err != nil {
 		return ui.Action{Keys: []string{"enter"}, Name: text.Declare, DisabledReason: ui.FixedReason(err)}
+	}
+	if r.PendingDraw(body.Verdict) != nil {
+		return lotAction(c, r, body.Verdict)
 	}
 	step := meeting.Due{Duty: meeting.DeclareResult, Round: r}
 	if !body.Verdict.Balanced {

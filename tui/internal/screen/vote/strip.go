@@ -89,6 +89,8 @@ func addUndeclaredResult(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 		state = c.T(text.CastingWait)
 	case isProvisional(r, verdict):
 		state = c.T(text.Provisional, verdict.Returned, *r.Issued)
+	case r.PendingDraw(verdict) != nil:
+		state = c.T(text.LotWait)
 	}
 	s.Line = c.RenderTone(widget.Plain, state)
 }

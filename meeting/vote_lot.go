@@ -1,0 +1,99 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// LotDrawn records a lot that was drawn by hand to break a tie in the middle of a
+// count; see [ballot.LotDrawer]. A tie in a declared result is settled by
+// [RoundSettled] instead.
+type LotDrawn struct {
+	Round ID `json:"round"`
+	ballot.Lot
+	By        string `json:"by"` // who drew it
+	Witnesses string `json:"witnesses"`
+}
+
+// TimedLot is a lot and the time at which it was drawn.
+type TimedLot struct {
+	LotDrawn
+	At time.Time
+}
+
+var _ = registerEvent[LotDrawn]()
+
+// Kind returns the name and version of the event in the record.
+func (LotDrawn) Kind() string { return "lot-drawn/1" }
+
+func (b LotDrawn) check(m *Meeting, at time.Time) error {
+	r, err := m.requireActiveRound(b.Round)
+	if err != nil {
+		return err
+	}
+	v, err := r.Count()
+	pending := r.PendingDraw(v)
+	return firstError(
+		refuseIf(err != nil || pending == nil || !pending.Equal(b.Draw), ErrNoTie),
+		refuseIf(r.Recounting(), ErrRecount),
+		refuseIf(len(r.Differences()) > 0, ErrDiffer, len(r.Differences())),
+		checkNotBefore(at, r.Opened),
+		checkNotBlank(b.Drawn, b.By),
+		refuseIf(name.Normalize(b.Witnesses) == "", ErrWitness),
+	)
+}
+
+func (b LotDrawn) checkReplay(m *Meeting) error {
+	return firstError(
+		errorOf(m.requireOpenRound(b.Round)),
+		refuseIf(!slices.Contains(b.Among, b.Drawn), ErrUnknown, b.Drawn),
+	)
+}
+
+func (b LotDrawn) apply(m *Meeting, e Event) {
+	r := m.Round(b.Round)
+	r.Lots = append(r.Lots, TimedLot{b, e.Occurred})
+}
+
+// PendingDraw returns the lot that v, a result of the vote, waits for. It returns
+// nil if the count needs none.
+func (r *Round) PendingDraw(v tally.Verdict) *ballot.Draw {
+	_, pending := r.draws(v)
+	return pending
+}
+
+// UsedLot reports whether the declared result depends on the lot. It does not if a
+// correction to a ballot paper removed the tie.
+func (r *Round) UsedLot(lot TimedLot) bool {
+	used, _ := r.draws(r.Verdict)
+	return slices.ContainsFunc(used, func(l ballot.Lot) bool { return l.Equal(lot.Draw) })
+}
+
+// LotEffect returns a sentence that says what happens to the candidate who is
+// drawn in d.
+func (r *Round) LotEffect(d ballot.Draw) lang.Text {
+	if drawer, ok := r.BallotType().(ballot.LotDrawer); ok {
+		return drawer.Effect(d)
+	}
+	return lang.Text{}
+}
+
+func (r *Round) draws(v tally.Verdict) (used []ballot.Lot, pending *ballot.Draw) {
+	if drawer, ok := r.BallotType().(ballot.LotDrawer); ok {
+		return drawer.Draws(v)
+	}
+	return nil, nil
+}
+
+// lotsForCount returns the lots of the vote in the form that a [ballot.Type] reads.
+func (r *Round) lotsForCount() (lots []ballot.Lot) {
+	for _, l := range r.Lots {
+		lots = append(lots, l.Lot)
+	}
+	return lots
+}

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/tally"
 )
 
-// InterestedVotes says how the members with an interest in a motion voted on it.
+// InterestedVotes records how the members with an interest in a motion voted on it.
 // The motion is decided without their votes, and the documents also give the count
 // with them.
 type InterestedVotes struct {
@@ -75,9 +75,11 @@ func (b InterestedCounted) apply(m *Meeting, _ Event) {
 }
 
 // withoutInterested returns v, the count of all the votes entered for r, without
-// those of interested members. The totals of the ballot papers stay as counted.
+// those of interested members. The totals of the ballot papers stay as counted,
+// and so does the running count of a combined ballot paper.
 func (r *Round) withoutInterested(v tally.Verdict) (tally.Verdict, error) {
-	if r.InterestedVotes.Held == 0 || len(r.Interested) > 0 || v.Votes == nil {
+	areInCount := r.InterestedVotes.Held > 0 && len(r.Interested) == 0
+	if !areInCount || v.Votes == nil || r.parts != nil {
 		return v, nil
 	}
 	n := r.shiftedByInterested(v.Names[0], -1)

@@ -16,7 +16,7 @@ type PollDemanded struct {
 	By    string `json:"by,omitempty"` // who demanded it, in the secretary's words
 }
 
-// PollDemand says how a poll came to replace a show of hands.
+// PollDemand describes how a poll came to replace a show of hands.
 type PollDemand struct {
 	By string
 

@@ -18,7 +18,7 @@ type CardVoted struct {
 	Split
 }
 
-// RestCalculated gives all the votes that are not entered in a poll to one side.
+// RestCalculated assigns all the votes that are not entered in a poll to one side.
 // Cards that are entered later still leave that rest.
 type RestCalculated struct {
 	Round     ID         `json:"round"`

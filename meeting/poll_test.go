@@ -251,3 +251,43 @@ func TestInterestDeclared_TakesVotesOffHoldersCard(t *testing.T) {
 		openWeighted("r1", ShowOfHands, tally.Members), RestCalculated{"r1", "r1", tally.Agree})
 	r.wantFigures("195 0 0 of 195, true")
 }
+
+func TestInterestedCounted_ConcernsOneQuestionOnCard(t *testing.T) {
+	r := newHarnessWithShares(t)
+	opened := openWeighted("r1", SecretPapers, tally.Present)
+	opened.With = []RoundOpened{openWeighted("r2", SecretPapers, tally.Present)}
+	r.do(opened, PapersIssued{"r1", 4, 195})
+	for i, marks := range []string{"11", "00", "11", ".."} {
+		card := r.m.Round("r1").Cards[i]
+		r.do(PaperSealed{
+			Round: "r1", Marks: parseMarks(t, marks), PaperVotes: PaperVotes{Card: card.Number, Votes: card.Votes},
+		})
+	}
+	r.do(InterestedCounted{"r1", InterestedVotes{Held: 100, Split: Split{For: 100}}})
+	r.wantFigures("25 60 10 of 95, false")
+	pile, err := r.m.Pile(r.m.Round("r1")).Count()
+	if err != nil || pile.Names[0].Agree != 125 {
+		t.Errorf("the running count of the ballot papers is %+v (%v)", pile.Names, err)
+	}
+	r.declare("r2")
+	if !r.m.Round("r2").Carried() {
+		t.Error("the other question lost the interested votes too")
+	}
+}
+
+func TestPollDemanded_ClosesAmendments(t *testing.T) {
+	r := newHarnessWithShares(t)
+	amendment := openMotion("r2", ShowOfHands)
+	amendment.Motion = Motion{Amends: "r1", Reads: "Họp hằng tháng"}
+	r.do(openMotion("r1", ShowOfHands), TotalsEntered{"r1", handTotals(3, 1)}, PollDemanded{Round: "r1"})
+	r.wantRefusal(amendment, ErrVotedOn)
+}
+
+func TestCastQuorumOf_CountsWeightedVotes(t *testing.T) {
+	r := newHarnessWithShares(t)
+	r.do(QuorumBasisSet{VotesCast}, openWeighted("r1", ShowOfHands, tally.Cast), cardVoted(1, Split{For: 100}))
+	declared, _ := r.m.Declare(r.m.Round("r1"), "")
+	r.wantRefusal(declared, ErrTooFewVotes)
+	r.do(cardVoted(2, Split{Against: 60}))
+	r.declare("r1")
+}

@@ -77,8 +77,15 @@ func (m *Meeting) CastQuorumOf(r *Round, v tally.Verdict) (q CastQuorum, ok bool
 		return q, false
 	}
 	q.Needed = Votes(rule.Of(r.Members, 0).Needed)
+	valid, returned := Votes(v.Valid), Votes(v.Returned)
+	if v.Votes != nil {
+		valid, returned = v.Votes.Valid, v.Votes.Returned
+	}
+	if v.Votes != nil && r.Weighting.Measure != OneVoteEach {
+		q.Needed = rule.votesNeeded(r.InVotes.Members)
+	}
 	if r.Method.Secret() {
-		q.Cast = Votes(v.Returned)
+		q.Cast = returned
 		return q, true
 	}
 	var inFavour Votes
@@ -87,7 +94,7 @@ func (m *Meeting) CastQuorumOf(r *Round, v tally.Verdict) (q CastQuorum, ok bool
 		q.Cast, q.AtLeast = max(q.Cast, Votes(n.Agree+n.Disagree)), q.AtLeast || n.Uncounted > 0
 	}
 	if seats := Votes(r.Rule.Quota); seats > 0 { // a voter supports no more candidates than there are seats
-		q.Cast = max(q.Cast, min((inFavour+seats-1)/seats, Votes(v.Valid)))
+		q.Cast = max(q.Cast, min((inFavour+seats-1)/seats, valid))
 	}
 	q.AtLeast = q.AtLeast || len(v.Names) > 1
 	return q, true
@@ -97,6 +104,10 @@ func (m *Meeting) CastQuorumOf(r *Round, v tally.Verdict) (q CastQuorum, ok bool
 // quorum of votes cast.
 func (m *Meeting) checkEnoughVotesCast(r *Round, v tally.Verdict) error {
 	q, ok := m.CastQuorumOf(r, v)
+	if r.Rule.Weighted {
+		return refuseIf(ok && q.Cast < q.Needed, ErrTooFewVotes,
+			r.Weighting.votesText(q.Needed), r.Weighting.votesText(q.Cast))
+	}
 	return refuseIf(ok && q.Cast < q.Needed, ErrTooFewVotes, q.Needed, q.Cast)
 }
 

@@ -224,6 +224,11 @@ func (m *Meeting) correctMotion(r *Round, correct func(string) string) {
 // relabelVerdict makes the result of the motion r, if it has one, quote the
 // motion's present text. It copies the lists, which the declaring event shares.
 func (r *Round) relabelVerdict() {
+	if r.Demand != nil && r.Demand.Hands != nil {
+		hands := r.Demand.Hands
+		hands.Subject, hands.Candidates = r.Subject, r.Candidates
+		hands.relabelVerdict()
+	}
 	v := &r.Verdict
 	if len(v.Names) == 0 {
 		return

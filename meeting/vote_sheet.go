@@ -208,7 +208,9 @@ func splitMarksByVote(parts []*Round, marks tally.Marks) iter.Seq2[*Round, tally
 func (r *Round) countCombinedPaper() (v tally.Verdict, err error) {
 	var lines []tally.NameResult
 	for _, part := range r.parts {
-		if v, err = part.Count(); err != nil {
+		entered := *part
+		entered.InterestedVotes = InterestedVotes{} // the running count is of every paper
+		if v, err = entered.Count(); err != nil {
 			return v, err
 		}
 		for _, n := range v.Names {

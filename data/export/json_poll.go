@@ -13,7 +13,7 @@ type PollData struct {
 	Lines  []PollLineData  `json:"lines"`             // one for the motion, or for each candidate
 }
 
-// PollDemandData says how a poll replaced a show of hands.
+// PollDemandData describes how a poll replaced a show of hands.
 type PollDemandData struct {
 	By       string         `json:"by"`
 	Hands    *tally.Verdict `json:"hands"`    // null if no hands had been counted or judged
@@ -27,7 +27,7 @@ type PollLineData struct {
 	Rest   tally.Mark     `json:"rest,omitempty"`   // the side that got the votes that were not entered
 }
 
-// PollCardData says how one card voted in a poll.
+// PollCardData describes how one card voted in a poll.
 type PollCardData struct {
 	Card  meeting.CardNumber `json:"card"`
 	Votes meeting.Votes      `json:"votes"` // all the votes on the card

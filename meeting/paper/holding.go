@@ -101,7 +101,7 @@ func (w *writer) castQuorumSentence(r *meeting.Round) string {
 			" Số phiếu đã biểu quyết: ít nhất %s; túc số: %s.", " Votes cast: at least %s; needed for a quorum: %s.",
 		}
 	}
-	return w.localise(format, w.formatCount(int(q.Cast)), w.formatCount(int(q.Needed)))
+	return w.localise(format, w.votesFormat(r)(int(q.Cast)), w.votesFormat(r)(int(q.Needed)))
 }
 
 // absentVotersSentences returns what the full record adds to its count of the

@@ -11,8 +11,8 @@ import (
 // This file words what only a poll has: the show of hands that it replaced, and the
 // votes on each card of a roll call.
 
-// pollDemandSentences says how the poll r replaced a show of hands, and what that
-// had shown. It returns "" for any other vote.
+// pollDemandSentences describes the demand for the poll r, and the result of any
+// show of hands before it. It returns "" for any other vote.
 func (w *writer) pollDemandSentences(r *meeting.Round) string {
 	if r.Demand == nil {
 		return ""
@@ -25,7 +25,7 @@ func (w *writer) pollDemandSentences(r *meeting.Round) string {
 }
 
 // ReplacedHandsSentence returns a sentence with the result of a show of hands that a
-// poll has replaced, or "" if there was none. It gives no abstentions, because a hand does not stand for the
+// poll has replaced, or "" if there was none. It omits abstentions, because a hand does not stand for the
 // proxies that its owner holds.
 func ReplacedHandsSentence(l lang.Speaker, demand meeting.PollDemand, format Figures) string {
 	v, ok := demand.HandsResult()

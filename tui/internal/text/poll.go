@@ -117,7 +117,7 @@ var ErrSplit = lang.Errorf(tally.ErrTotals, lang.Text{
 	"Type the votes for, against and abstaining, with spaces between them.",
 })
 
-// PollRests says which side gets the votes that are not entered in a poll.
+// PollRests names the side that gets the votes that are not entered in a poll.
 var PollRests = map[tally.Mark]lang.Text{
 	tally.Agree:    {"còn lại tán thành", "the rest are for"},
 	tally.Disagree: {"còn lại không tán thành", "the rest are against"},

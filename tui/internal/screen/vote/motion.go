@@ -330,10 +330,10 @@ func editMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 }
 
 // isAmendable reports whether r is an open main motion for which no votes have
-// been entered. r may be nil.
+// been entered and no poll has been demanded. r may be nil.
 func isAmendable(r *meeting.Round) bool {
 	isMainMotion := r != nil && r.Title == "" && r.Amends == ""
-	return isMainMotion && r.State == meeting.Open && !r.Counted()
+	return isMainMotion && r.State == meeting.Open && !r.Counted() && r.Demand == nil
 }
 
 // abandonMotionForm returns a form that ends the motion r without a vote: it is

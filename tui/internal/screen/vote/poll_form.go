@@ -62,7 +62,7 @@ func formatSplitForTyping(c *ui.Context, r *meeting.Round, s meeting.Split, rest
 	return strings.Join(numbers, " ")
 }
 
-// splitFeedback says how the typed text divides the given total of votes. It returns ""
+// splitFeedback describes how the typed text divides the given total of votes. It returns ""
 // if the text cannot be read.
 func splitFeedback(c *ui.Context, r *meeting.Round, typed string, total meeting.Votes) string {
 	s, rest, err := parseSplit(c, r, typed)

@@ -56,7 +56,7 @@ func (p *pollCursor) summary(c *ui.Context, r *meeting.Round) widget.Summary {
 	return s
 }
 
-// prompt returns the card number that is being typed, or else says what to type.
+// prompt returns the card number that is being typed, or else a hint about the keys.
 func (p *pollCursor) prompt(c *ui.Context, r *meeting.Round) widget.Span {
 	switch {
 	case r.Poll[p.candidate].Totals != nil:
@@ -96,7 +96,7 @@ func (p *pollCursor) cardTable(c *ui.Context, r *meeting.Round) widget.Table {
 	}
 }
 
-// cardAnswer says how a card votes in the poll r on the candidate at the given index, and
+// cardAnswer describes how a card votes in the poll r on the candidate at the given index, and
 // whether that was entered or follows from something else.
 func cardAnswer(c *ui.Context, r *meeting.Round, candidate int, card meeting.Card) widget.Span {
 	s, entered := r.CardVotes(candidate, card)
@@ -164,7 +164,7 @@ func (v *Screen) pollStrip(c *ui.Context, r *meeting.Round, title string) widget
 	return widget.Page{List: p.cardTable(c, r)}.Strip(c.Frame, title)
 }
 
-// describePollTurnout says how many votes the poll r has after a change in attendance,
+// describePollTurnout reports how many votes the poll r has after a change in attendance,
 // or that the change came too late for it.
 func describePollTurnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round) string {
 	if added, changed := m.PollCardChanges(r); len(added)+len(changed) > 0 {

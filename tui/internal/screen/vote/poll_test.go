@@ -2,6 +2,7 @@ package vote_test
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -240,4 +241,34 @@ func TestPoll_OnMirroredScreen(t *testing.T) {
 	s.Press("/", "90 174")
 	s.Press("enter")
 	s.WantRoom("motion", "90 phiếu tán thành", "219 không tán thành")
+}
+
+func TestPoll_ElectsByVotes(t *testing.T) {
+	t.Parallel()
+	rule := meeting.MotionRule()
+	rule.Quota, rule.Weighted = 1, true
+	bodies := append(blockOfFlats(meeting.Unrounded),
+		meeting.TitleAdded{
+			NewTitle: meeting.NewTitle{ID: "head", Name: "Trưởng ban", Office: meeting.HeadOffice, Rule: rule},
+		},
+		meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(3)}},
+		meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n2", Unit: story.MemberID(4)}},
+		meeting.NominationsClosed{Title: "head"}, meeting.RoundOpened{ID: "r1", Title: "head"})
+	s := story.Open(t, bodies)
+	s.Press("5", "enter", "19", "-", "*")
+	s.Press("enter", "19", "enter", "ctrl+a", "enter")
+	s.Press("enter", "enter")
+	s.Assert(slices.Equal(s.M().Rounds[0].Winners(), []string{"Chủ căn hộ 03"}), "%+v", s.M().Rounds[0].Verdict)
+	s.WantRow("Chủ căn hộ 04", "267,9")
+}
+
+func TestPoll_TakesInLateCard(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, blockOfFlats(meeting.RoundDown))
+	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s", "9", "-", "tab", "2", "end", "space")
+	s.Want("Ctrl+N")
+	s.Press("5", "ctrl+n")
+	s.Want("Thêm các thẻ số: 60.")
+	s.Press("enter", "60", "enter")
+	s.Want("92 tán thành, 45 không tán thành")
 }

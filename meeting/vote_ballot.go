@@ -57,6 +57,9 @@ func presetProfiles(presets []ballot.Preset) (profiles []Profile) {
 // Figures returns v, a result of the vote, as a table of figures. The table
 // reflects what the meeting decided after the declaration, such as a tie.
 func (r *Round) Figures(w ballot.Wording, v tally.Verdict) ballot.Result {
+	if r.Rule.Weighted {
+		w.Number = func(n int) string { return r.FormatVotes(w.Speaks(), n) }
+	}
 	if !r.Method.Secret() {
 		return ballot.OpenResult(w, v, !r.CountsOnlyHands())
 	}

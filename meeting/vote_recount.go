@@ -82,6 +82,18 @@ type Reading struct {
 // Reading returns the current content of p.
 func (p Paper) Reading() Reading { return Reading{p.Marks, p.Spoiled, p.PaperVotes} }
 
+// Reading returns the content of the ballot paper that b enters.
+func (b PaperSealed) Reading() Reading { return Reading{b.Marks, b.Spoiled, b.PaperVotes} }
+
+// Reading returns the content of the ballot paper that b enters.
+func (b PaperRecounted) Reading() Reading { return Reading{b.Marks, b.Spoiled, b.PaperVotes} }
+
+// Reading returns the content of the ballot paper that b corrects.
+func (b PaperMended) Reading() Reading { return Reading{b.Marks, b.Spoiled, b.PaperVotes} }
+
+// Reading returns the content of the ballot paper that b settles.
+func (b DifferenceSettled) Reading() Reading { return Reading{b.Marks, b.Spoiled, b.PaperVotes} }
+
 // correct replaces the content of p, and adds the old content to p.Mends.
 func (p *Paper) correct(to Reading, reason string) {
 	p.Mends = append(p.Mends, Mend{p.Marks, p.Spoiled, reason, p.PaperVotes})
@@ -350,7 +362,7 @@ func (b DifferenceSettled) apply(m *Meeting, _ Event) {
 		Reason: b.Reason,
 	}
 	if !b.Absent {
-		agreed.Final = &Reading{b.Marks, b.Spoiled, b.PaperVotes}
+		agreed.Final = new(b.Reading())
 	}
 	r.Agreed = append(r.Agreed, agreed)
 	if b.Absent {
@@ -379,7 +391,7 @@ func applyAgreedPaperContent(papers []Paper, b DifferenceSettled) []Paper {
 	}
 	p := &papers[b.Paper-1]
 	if !slices.Equal(p.Marks, b.Marks) || p.Spoiled != b.Spoiled || !p.Equal(b.PaperVotes) {
-		p.correct(Reading{b.Marks, b.Spoiled, b.PaperVotes}, b.Reason)
+		p.correct(b.Reading(), b.Reason)
 	}
 	return papers
 }

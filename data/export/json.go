@@ -442,6 +442,9 @@ type PaperData struct {
 	Number  int         `json:"number"`
 	Marks   tally.Marks `json:"marks"`
 	Spoiled string      `json:"spoiled"` // why the tellers rejected it
+
+	Votes   meeting.Votes   `json:"votes,omitempty"`   // the votes that it carries under a weighted rule
+	Amounts []meeting.Votes `json:"amounts,omitempty"` // the votes that a cumulative paper gives to each candidate
 }
 
 // UnitVoteData describes how a member voted in a roll call.

@@ -294,4 +294,6 @@ func toCountData(r *meeting.Round) *CountData {
 	return d
 }
 
-func toBallotPaperData(p meeting.Paper) PaperData { return PaperData{p.Number, p.Marks, p.Spoiled} }
+func toBallotPaperData(p meeting.Paper) PaperData {
+	return PaperData{p.Number, p.Marks, p.Spoiled, p.Votes, p.Amounts}
+}

@@ -58,8 +58,8 @@ func (t cumulative) Form(p Printing) Form {
 		Invalid: invalid,
 		Tallied: []lang.Text{votesGivenTitle},
 		TallyInstruction: lang.Text{
-			"Với mỗi phiếu hợp lệ, chép số phiếu bầu của từng tên vào hàng ấy, không %s; cộng khi đã đọc hết phiếu.",
-			"For each valid ballot paper, copy the votes beside each name; do not %s. Add up when all have been read.",
+			"Mỗi phiếu hợp lệ bầu cho tên nào thì %s dành cho tên ấy vào hàng ấy; cộng khi đã đọc hết phiếu.",
+			"For each valid ballot paper, %s for each name into that row. Add up when all have been read.",
 		},
 	}
 }

@@ -44,6 +44,7 @@ func (t forAgainst) CountTotals(v Vote, totals tally.Totals) (tally.Verdict, err
 
 // againstAndUnmarkedRemark returns a sentence with the numbers of valid papers
 // that are against n or do not mark it.
-func againstAndUnmarkedRemark(l lang.Speaker, n tally.NameResult) string {
-	return l.T(lang.Text{"Không đồng ý %d, không đánh dấu %d.", "%d against, %d not marked."}, n.Disagree, n.None)
+func againstAndUnmarkedRemark(w Wording, n tally.NameResult) string {
+	format := lang.Text{"Không đồng ý %s, không đánh dấu %s.", "%s against, %s not marked."}
+	return w.T(format, w.Number(n.Disagree), w.Number(n.None))
 }

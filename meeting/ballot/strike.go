@@ -167,7 +167,7 @@ func parseStrikeVotes(typed string, valid int) (tally.Votes, error) {
 // names only if the totals contain some.
 func (strike) Result(w Wording, v tally.Verdict) Result {
 	remark := func(n tally.NameResult) string {
-		if n.None > 0 {
+		if n.None > 0 || v.Votes != nil { // the sentence below counts papers
 			return againstAndUnmarkedRemark(w, n)
 		}
 		return w.T(lang.Text{"Bị gạch trên %d phiếu hợp lệ.", "Struck out on %d valid ballot paper(s)."}, n.Disagree)

@@ -295,7 +295,7 @@ func (s style) formatWinnerVotes(x meeting.Win) string {
 	if x.Round.Method == meeting.Consensus {
 		return s.localise(lang.Text{"Nhất trí", "Unopposed"})
 	}
-	return strconv.Itoa(x.Result.Agree)
+	return x.Round.FormatVotes(s.Lang(), x.Result.Agree)
 }
 
 // howWonRemark returns text stating how the winner's tie was settled, or in

@@ -204,8 +204,12 @@ func Ballots(m *meeting.Meeting) []Document {
 }
 
 // printedPages returns enough full pages of ballot papers for all members, and
-// one more page to replace spoiled ones.
+// one more page to replace spoiled ones. A weighted paper has a page of its own.
 func (s ballotPaper) printedPages() []Block {
+	if s.rule.Weighted {
+		const rowHeight = 1.5 // leaves space for the lines about the card
+		return pagesPerCard(s.m, s.round, s.rule, s.contentBlocks(pageGrid{1, 1, rowHeight}))
+	}
 	g := s.choosePageGrid()
 	perSheet := g.across * g.down
 	sheets := (s.m.Turnout().Members+perSheet-1)/perSheet + 1

@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -22,19 +23,16 @@ var (
 
 // writeCombinedPaperNote writes that the vote r shared a ballot paper with
 // other votes, with the numbers of voters and of ballot papers. It does so once
-// per document.
+// per document. For motions, writeQuestionsTable does so instead.
 func (w *writer) writeCombinedPaperNote(r *meeting.Round) {
-	if r.Sheet == "" || w.hasDescribedCombinedPaper(r) {
+	if r.Sheet == "" || r.IsQuestion() || w.hasDescribedCombinedPaper(r) {
 		return
 	}
 	var titles []string
 	papers := "" // stays empty until a result is declared
 	for _, part := range w.m.OnSheet(r) {
 		titles = append(titles, w.officeOrAwardName(part))
-		if part.Verdict.Issued != nil {
-			papers = w.localise(combinedPaperCountsFormat, w.formatCount(*part.Verdict.Issued),
-				w.formatCount(part.Verdict.Returned))
-		}
+		papers = cmp.Or(w.combinedPaperCounts(part), papers)
 	}
 	w.writeParagraphf("%s %s %s",
 		w.styleForDecisions().localise(combinedPaperFormat, w.formatCount(len(titles)), joinSemicolons(titles)),

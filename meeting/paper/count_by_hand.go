@@ -44,6 +44,9 @@ func (s ballotPaper) writeBlankPaperCounts(w *writer, reasonBlank string) {
 		valid = w.localise(lang.Text{"%s (trong đó không đánh dấu: %s)", "%s (blank: %s)"}, blankField, blankField)
 	}
 	w.writeParagraph(w.localise(blankPaperCountsFormat, blankField, blankField, valid, blankField, reasonBlank))
+	if s.rule.Weighted {
+		w.writeParagraph(w.localise(votesOnPapersFormat, blankField, blankField, blankField, blankField))
+	}
 }
 
 func (s ballotPaper) writeBlankReport(w *writer) {
@@ -140,7 +143,7 @@ func (s ballotPaper) memberCount() int {
 // share of all members. Otherwise it has blanks.
 func (s ballotPaper) votesNeededSentence() string {
 	w, members := s.newWriter(), s.memberCount()
-	baseIsKnown := s.rule.Base == tally.Members && !s.m.Turnout().Unknown.Members
+	baseIsKnown := s.rule.Base == tally.Members && !s.rule.Weighted && !s.m.Turnout().Unknown.Members
 	switch {
 	case !ballot.UsesMajority(s.rule): // the rule above has said how it decides
 		return ""
@@ -148,7 +151,7 @@ func (s ballotPaper) votesNeededSentence() string {
 		return Needed(w, meeting.SecretPapers, s.rule, tally.NameResult{Base: members, Needed: s.rule.Needed(members)},
 			s.formatCount)
 	default:
-		base := lang.Same("%s (" + blankField + ")").With(ballotBaseNouns[s.rule.Base])
+		base := lang.Same("%s (" + blankField + ")").With(majorityBaseNoun(meeting.SecretPapers, s.rule))
 		return s.localise(lang.Text{"Cần %s: %s phiếu.", "Needed, %s: %s votes."},
 			describeRequiredShare(w, s.rule.Threshold, s.rule.Strict, base, s.formatCount), blankField)
 	}
@@ -168,7 +171,10 @@ func TallySheets(m *meeting.Meeting) []Document {
 			w.writeBlocks(part.tallyTable())
 		})
 		stroke := lang.Text{"gạch một ô vuông", "strike one square"}
-		if tallyBoxes(m.Turnout().Members) == "" {
+		switch {
+		case s.rule.Weighted || s.rule.Paper == tally.Cumulative:
+			stroke = lang.Text{"chép số phiếu của tờ đó", "copy its votes"}
+		case s.tallyBoxes() == "":
 			stroke = lang.Text{"ghi một vạch", "make one stroke"}
 		}
 		w.writeItalic(w.localise(s.form().TallyInstruction, stroke))
@@ -183,7 +189,7 @@ func TallySheets(m *meeting.Meeting) []Document {
 // tallyTable returns the table of a tally sheet, with boxes and a total for
 // each candidate and mark.
 func (s ballotPaper) tallyTable() Table {
-	boxes := tallyBoxes(s.m.Turnout().Members)
+	boxes := s.tallyBoxes()
 	t := Table{Tall: signatureRowHeight, Columns: []Column{
 		{Title: s.localise(numberColumn), Width: 6, Align: Center},
 		{Title: s.namesColumnTitle(), Width: 15},
@@ -199,6 +205,15 @@ func (s ballotPaper) tallyTable() Table {
 		t.Rows = append(t.Rows, row)
 	}
 	return t
+}
+
+// tallyBoxes returns the tick boxes for one candidate and mark, or "" if the tellers
+// write strokes or numbers of votes instead.
+func (s ballotPaper) tallyBoxes() string {
+	if s.rule.Weighted || s.rule.Paper == tally.Cumulative {
+		return ""
+	}
+	return tallyBoxes(s.m.Turnout().Members)
 }
 
 // tallyBoxes returns a string of tick boxes for counting votes by hand: one per

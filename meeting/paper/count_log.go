@@ -76,12 +76,16 @@ func (w *writer) writeBallotPaperTable(r *meeting.Round) {
 	s := markGrid{
 		leadColumns: []Column{{Title: w.localise(lang.Text{"Phiếu số", "Paper"}), Width: 3, Align: Center}},
 		names:       w.candidateNames(r),
+		hasAmounts:  r.BallotType().Entry().Amounts,
 	}
-	choices := r.Choices()
+	if r.Rule.Weighted {
+		votes := Column{Title: w.localise(lang.Text{"Phiếu biểu quyết", "Votes"}), Width: 6, Align: Right}
+		s.leadColumns = append(s.leadColumns, votes)
+	}
 	for i, p := range r.Papers {
-		row := markRow{lead: []string{strconv.Itoa(i + 1)}}
-		for _, mark := range p.Marks {
-			row.marks = append(row.marks, w.localise(ballot.FindChoice(choices, mark).Abbreviation))
+		row := markRow{lead: []string{strconv.Itoa(i + 1)}, marks: w.loggedMarks(r, p)}
+		if r.Rule.Weighted {
+			row.lead = append(row.lead, r.FormatVotes(w.Lang(), int(p.Votes)))
 		}
 		if reason := asClause(w.describeInvalidReason(r.Invalid(p))); reason != "" {
 			row.note = w.localise(lang.Text{"Không hợp lệ: %s", "Invalid: %s"}, reason)
@@ -96,6 +100,7 @@ func (w *writer) writePaperCorrections(r *meeting.Round) {
 	var lines []string
 	for _, c := range r.Corrected {
 		change := w.describePaperCorrection(c, w.candidateNames(r), r.Choices())
+		change = joinClauses(change, w.describeVotesChange(r, c.Before.PaperVotes, c.After.PaperVotes))
 		lines = append(lines, w.localise(paperChangeFormat, c.Paper, change, asClause(c.Reason)))
 	}
 	w.writeList(lines)
@@ -140,12 +145,12 @@ func (w *writer) writeArithmeticPerCandidate(r *meeting.Round) {
 	}
 	result, names := r.Figures(ballot.Wording{Speaker: w, Number: w.formatCount}, r.Verdict), w.candidateNames(r)
 	for i, n := range r.Verdict.Names {
-		explanation := Got(w, r.Rule, n, w.formatCount)
+		explanation := Got(w, r.Rule, n, w.votesFormat(r))
 		if !sameThreshold {
-			explanation = Arithmetic(w, r.Method, r.Rule, n, w.formatCount)
+			explanation = Arithmetic(w, r.Method, r.Rule, n, w.votesFormat(r))
 		}
 		if r.IsNobody(n.Name) { // the "none of these" line neither passes nor fails
-			explanation = w.localise(lang.Text{"Được %s.", "Received %s."}, w.formatCount(n.Agree))
+			explanation = w.localise(lang.Text{"Được %s.", "Received %s."}, w.votesFormat(r)(n.Agree))
 		}
 		if len(result.Columns) <= 2 {
 			w.writeBlocks(Dash(names[i] + ": " + lowerFirst(explanation)))

@@ -15,6 +15,7 @@ type markGrid struct {
 	leadColumns []Column // the columns before the marks
 	names       []string
 	rows        []markRow
+	hasAmounts  bool // the marks are numbers of votes, which need wider columns
 }
 
 // markRow is one row of a markGrid: the leading cells, the marks, and a remark.
@@ -28,6 +29,8 @@ const (
 	// maxColumnsPerTable is the number of candidates or criteria that fit
 	// across a page.
 	maxColumnsPerTable = 10
+	// maxAmountColumns is the number of columns with amounts that fit across a page.
+	maxAmountColumns = 4
 	// maxNamedColumns is the largest number of columns that are headed by full
 	// names. More are headed by numbers.
 	maxNamedColumns = 5
@@ -47,8 +50,12 @@ func (w *writer) writeVoteMarkTables(grid markGrid) {
 				joinSemicolons(key)))
 	}
 	hasNotes := slices.ContainsFunc(grid.rows, func(r markRow) bool { return r.note != "" })
-	for from := 0; from < len(grid.names); from += maxColumnsPerTable {
-		to := min(from+maxColumnsPerTable, len(grid.names))
+	perTable := maxColumnsPerTable
+	if grid.hasAmounts {
+		perTable = maxAmountColumns
+	}
+	for from := 0; from < len(grid.names); from += perTable {
+		to := min(from+perTable, len(grid.names))
 		t := Table{Name: grid.name, Columns: slices.Clone(grid.leadColumns)}
 		for i := from; i < to; i++ {
 			t.Columns = append(t.Columns, grid.candidateColumnAt(i))
@@ -72,6 +79,9 @@ func (g markGrid) candidateColumnAt(i int) Column {
 	c := Column{Title: g.names[i], Width: 5, Align: Center}
 	if len(g.names) > maxNamedColumns {
 		c.Title, c.Width = "("+strconv.Itoa(i+1)+")", 2
+	}
+	if g.hasAmounts {
+		c.Width = 6
 	}
 	return c
 }

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 )
 
 // This file has the ballot paper and the tellers' report for a motion that is
@@ -15,18 +16,43 @@ import (
 // secret ballot, or were submitted for one.
 func motionBallots(m *meeting.Meeting, used fileNamer) (out []Document) {
 	for _, r := range m.Rounds {
-		if r.Title == "" && r.Method.Secret() && (r.State == meeting.Open || r.State == meeting.Declared) {
+		onPaper := m.OnSheet(r)
+		stands := slices.ContainsFunc(onPaper, func(x *meeting.Round) bool {
+			return x.State == meeting.Open || x.State == meeting.Declared
+		})
+		switch {
+		case r.Title != "" || !r.Method.Secret() || !stands || r != onPaper[0]:
+		case r.Rule.Weighted || r.IsQuestion():
+			out = append(out, newWriter(m).buildQuestionsBallot(r, r.Rule, meeting.Names(m.Pile(r).Candidates), used))
+		default:
 			out = append(out, newWriter(m).buildMotionBallot(r.Subject, used))
 		}
 	}
+	if m.Phase() == meeting.Ended {
+		return out
+	}
+	return append(out, submittedMotionBallots(m, used)...)
+}
+
+// submittedMotionBallots returns the ballot papers for the motions that await a secret
+// ballot. Those under a weighted rule share one paper, as they do at a company's meeting.
+func submittedMotionBallots(m *meeting.Meeting, used fileNamer) (out []Document) {
+	var weighted []string
 	for _, it := range m.Items {
 		for _, s := range m.Waiting(it) {
-			if s.Rule.Method.Secret() && m.Phase() != meeting.Ended {
+			switch {
+			case !s.Rule.Method.Secret():
+			case s.Rule.Weighted:
+				weighted = append(weighted, s.Question)
+			default:
 				out = append(out, newWriter(m).buildMotionBallot(s.Question, used))
 			}
 		}
 	}
-	return out
+	if weighted == nil {
+		return out
+	}
+	return append(out, newWriter(m).buildQuestionsBallot(nil, tally.Rule{Weighted: true}, weighted, used))
 }
 
 // buildMotionBallot returns a ballot paper on a motion for every member, and one
@@ -64,10 +90,11 @@ func (w *writer) buildMotionBallot(motion string, used fileNamer) Document {
 }
 
 // motionsCountedInSecret returns the motions that have a result from a secret
-// ballot, even if it was declared void.
+// ballot, even if it was declared void. It returns only the first of those that shared
+// a ballot paper.
 func motionsCountedInSecret(m *meeting.Meeting) []*meeting.Round {
 	return slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool {
-		return r.Title != "" || !r.Method.Secret() || len(r.Verdict.Names) == 0
+		return r.Title != "" || !r.Method.Secret() || len(r.Verdict.Names) == 0 || r != decidedQuestions(m, r)[0]
 	})
 }
 
@@ -80,15 +107,28 @@ func (w *writer) motionBallotPurpose(r *meeting.Round) string {
 // buildMotionTellersReport returns the tellers' report on the motion r.
 func (w *writer) buildMotionTellersReport(r *meeting.Round, used fileNamer) Document {
 	w.writeTellersReportHead(r)
+	purpose, ended := w.motionBallotPurpose(r), r.Ended
+	if r.IsQuestion() {
+		w.writeQuestionsInTellersReport(r)
+		questions := decidedQuestions(w.m, r)
+		ended = slices.MaxFunc(questions, func(a, b *meeting.Round) int { return a.Ended.Compare(b.Ended) }).Ended
+		purpose = w.localise(lang.Text{"các nội dung biểu quyết số %d đến %d", "motions %d to %d"},
+			r.Number, questions[len(questions)-1].Number)
+	} else {
+		w.writeMotionInTellersReport(r)
+	}
+	w.writeParagraph(w.phraseAbout("count.ended", ended, "thời gian", w.formatDateTime(ended)))
+	file := used.uniqueName(w.localise(tellersReportFile), purpose)
+	return w.newTellersDocument(file, "names.count", upperFirst(purpose))
+}
+
+// writeMotionInTellersReport writes the text and the count of the motion r.
+func (w *writer) writeMotionInTellersReport(r *meeting.Round) {
 	w.writeMarkup(w.localise(lang.Text{"Nội dung biểu quyết:", "Motion:"}), replacePastedBullets(r.Subject))
 	if w.isVietnamese() {
 		w.writeVietnameseMotionVote(r, "")
-	} else {
-		w.writeEnglishMotionVote(r, "", "")
-		w.writeCorrectionsAndRecount(r)
+		return
 	}
-	w.writeParagraph(w.phraseAbout("count.ended", r.Ended, "thời gian", w.formatDateTime(r.Ended)))
-	purpose := w.motionBallotPurpose(r)
-	file := used.uniqueName(w.localise(tellersReportFile), purpose)
-	return w.newTellersDocument(file, "names.count", upperFirst(purpose))
+	w.writeEnglishMotionVote(r, "", "")
+	w.writeCorrectionsAndRecount(r)
 }

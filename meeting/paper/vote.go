@@ -35,6 +35,10 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 		}
 		return
 	}
+	if r.IsQuestion() && r.State == meeting.Declared {
+		w.writeQuestion(r)
+		return
+	}
 	w.writeCombinedPaperNote(r)
 	switch {
 	case r.Title == "" && w.isVietnamese():

@@ -81,7 +81,7 @@ func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) strin
 		share := describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, majorityBaseNoun(r.Method, r.Rule),
 			w.formatCount)
 		if common.Needed > 0 {
-			share += w.localise(lang.Text{" (ít nhất %s %s)", " (at least %s %s)"}, w.formatCount(common.Needed),
+			share += w.localise(lang.Text{" (ít nhất %s %s)", " (at least %s %s)"}, w.votesFormat(r)(common.Needed),
 				nounAfterVoteCount(r.Method))
 		}
 		add(lang.Text{"để được chọn phải đạt %s", "a candidate needed %s"}, share)
@@ -99,7 +99,7 @@ func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) strin
 		return ""
 	}
 	if common.Base > 0 && w.isVietnamese() {
-		add(lang.Text{"tỷ lệ tính trên %s %s", "shares are of %s %s"}, w.formatCount(common.Base),
+		add(lang.Text{"tỷ lệ tính trên %s %s", "shares are of %s %s"}, w.votesFormat(r)(common.Base),
 			majorityBaseNoun(r.Method, r.Rule))
 	}
 	return joinSemicolons(clauses) + w.ruleSourceClause(r)
@@ -324,7 +324,7 @@ func rankedResults(r *meeting.Round) []tally.NameResult {
 func (w *writer) votesPerCandidateSentence(r *meeting.Round) string {
 	var clauses []string
 	for _, n := range rankedResults(r) {
-		clause := n.Name + " được " + w.formatCount(n.Agree) + " " + w.localise(nounAfterVoteCount(r.Method))
+		clause := n.Name + " được " + w.votesFormat(r)(n.Agree) + " " + w.localise(nounAfterVoteCount(r.Method))
 		if n.Percent != "" {
 			clause += " (" + formatPercent(w.Lang(), n) + ")"
 		}
@@ -359,15 +359,15 @@ func (w *writer) writeRankedTable(r *meeting.Round) {
 		slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Disagree > 0 })
 	showBase := !haveSameThreshold(results)
 	for i, n := range results {
-		agree, against, base := w.formatCount(n.Agree), "", ""
+		agree, against, base := w.votesFormat(r)(n.Agree), "", ""
 		if n.Computed == tally.Agree {
 			agree += " (*)"
 		}
 		if showAgainst {
-			against = w.formatCount(n.Disagree)
+			against = w.votesFormat(r)(n.Disagree)
 		}
 		if showBase {
-			base = w.formatCount(n.Base)
+			base = w.votesFormat(r)(n.Base)
 		}
 		t.Rows = append(t.Rows, []string{
 			strconv.Itoa(i + 1), n.Name, agree, against, base, formatPercent(w.Lang(), n), w.conciseResultLabel(r, n),

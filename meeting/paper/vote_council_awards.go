@@ -17,7 +17,7 @@ import (
 // tie would. Otherwise it returns nil.
 func (w *writer) awardsInOneTable(r *meeting.Round) []*meeting.Round {
 	usesTable := w.concise && w.meetingType.isCouncil && !w.forReading
-	if !usesTable || r.Sheet == "" {
+	if !usesTable || r.Sheet == "" || r.IsQuestion() || r.Rule.Weighted {
 		return nil
 	}
 	parts := w.m.OnSheet(r)

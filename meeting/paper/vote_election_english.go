@@ -1,7 +1,6 @@
 package paper
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -107,18 +106,18 @@ func (w *writer) englishVoteRanking(r *meeting.Round) string {
 	})
 	afterName, sep := " ", ", "
 	isAmbiguous := func(n tally.NameResult) bool { return ambiguousNamePattern().MatchString(n.Name) }
-	if showAgainst || slices.ContainsFunc(results, isAmbiguous) {
+	if showAgainst || r.Rule.Weighted || slices.ContainsFunc(results, isAmbiguous) {
 		afterName, sep = ": ", "; "
 	}
 	lines := make([]string, len(results))
 	for i, n := range results {
-		lines[i] = fmt.Sprintf("%s%s%d", n.Name, afterName, n.Agree)
+		lines[i] = n.Name + afterName + r.FormatVotes(w.Lang(), n.Agree)
 		switch {
 		case !showAgainst:
 		case n.Uncounted > 0:
 			lines[i] += " for"
 		default:
-			lines[i] += fmt.Sprintf(" for, %d against", n.Disagree)
+			lines[i] += " for, " + r.FormatVotes(w.Lang(), n.Disagree) + " against"
 		}
 	}
 	return strings.Join(lines, sep)

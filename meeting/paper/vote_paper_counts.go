@@ -12,12 +12,17 @@ import (
 )
 
 // ballotPaperCounts returns the sentences with the numbers of ballot papers
-// issued, returned, valid and invalid in r. It returns "" if the vote is not
-// secret.
+// issued, returned, valid and invalid in r, and the votes on them. It returns "" if
+// the vote is not secret.
 func (w *writer) ballotPaperCounts(r *meeting.Round) string {
 	if !r.Method.Secret() {
 		return ""
 	}
+	return w.paperCountSentences(r) + w.votesOnPapersSentences(r)
+}
+
+// paperCountSentences returns the sentences of ballotPaperCounts that count papers.
+func (w *writer) paperCountSentences(r *meeting.Round) string {
 	v := r.Verdict
 	valid, invalid := w.formatCount(v.Valid), w.formatCount(v.Invalid)
 	if v.Blank > 0 {

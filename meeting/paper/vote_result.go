@@ -76,7 +76,7 @@ func (w *writer) writeVotesNeeded(r *meeting.Round) {
 		}
 	}
 	if haveSameThreshold(others) && others[0].Needed > 0 {
-		w.writeParagraph(Needed(w, r.Method, r.Rule, others[0], w.formatCount))
+		w.writeParagraph(Needed(w, r.Method, r.Rule, others[0], w.votesFormat(r)))
 	}
 	switch {
 	case len(recused) == 0:
@@ -86,11 +86,11 @@ func (w *writer) writeVotesNeeded(r *meeting.Round) {
 		}
 		w.writeParagraph(w.localise(format, w.joinNames(recusedNames)))
 	case len(others) == 0:
-		w.writeParagraph(Needed(w, r.Method, r.Rule, recused[0], w.formatCount))
+		w.writeParagraph(Needed(w, r.Method, r.Rule, recused[0], w.votesFormat(r)))
 	default:
 		w.writeParagraph(
 			w.localise(lang.Text{"Riêng %s: cần %s.", "For %s: %s."}, w.joinNames(recusedNames),
-				votesNeededClause(w, r.Method, r.Rule, recused[0], w.formatCount)))
+				votesNeededClause(w, r.Method, r.Rule, recused[0], w.votesFormat(r))))
 	}
 }
 
@@ -122,11 +122,15 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 			if results[i].Uncounted > 0 && f(results[i]) == 0 { // the number is unknown
 				return "–"
 			}
-			return strconv.Itoa(f(results[i]))
+			return r.FormatVotes(w.Lang(), f(results[i]))
 		})
 	}
+	figureWidth := 4
+	if r.Rule.Weighted { // millions of shares must not wrap
+		figureWidth = 7
+	}
 	for column, title := range result.Columns {
-		add(title, 4, func(i int) string { return figureWithShare(result.Rows[i], column) })
+		add(title, figureWidth, func(i int) string { return figureWithShare(result.Rows[i], column) })
 	}
 	outcome := func(i int) string { return cmp.Or(result.Rows[i].Outcome, w.candidateResultLabel(r, results[i])) }
 	if !ballot.UsesMajority(r.Rule) { // the type's own figures explain the outcome
@@ -241,11 +245,11 @@ func (w *writer) winnersWithVotes(r *meeting.Round) []string {
 	for _, elected := range v.Elected {
 		for _, n := range v.Names {
 			if n.Name == elected {
-				votes := w.formatCount(n.Agree)
+				votes := w.votesFormat(r)(n.Agree)
 				// The rules of these meetings seldom take a share of those
 				// present, so show the total that the percentage refers to.
 				if n.Percent != "" && (w.meetingType.isCouncil || w.meetingType.isCongress) {
-					votes += "/" + w.formatCount(n.Base)
+					votes += "/" + w.votesFormat(r)(n.Base)
 				}
 				s := w.localise(lang.Same("%s %s"), votes, nounAfterVoteCount(r.Method))
 				if n.Percent != "" {

@@ -17,7 +17,7 @@ func (w *writer) tieSentence(r *meeting.Round, names []string) string {
 	}
 	return " " + w.phrase("votes.tied",
 		"số", w.formatCount(len(names)), "loại", w.candidateNounForVote(r), "bằng phiếu", tiedAdjective(r.Method),
-		"số phiếu", w.localise(lang.Same("%s %s"), w.formatCount(votes), nounAfterVoteCount(r.Method)),
+		"số phiếu", w.localise(lang.Same("%s %s"), w.votesFormat(r)(votes), nounAfterVoteCount(r.Method)),
 		"số chỗ", w.formatSeats(r, r.Vacant()), "tên", w.joinNames(names))
 }
 

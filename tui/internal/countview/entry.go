@@ -15,6 +15,7 @@ import (
 type PaperEntry struct {
 	Marks   tally.Marks
 	Choices []ballot.Choice // the marks that the type of ballot paper allows
+	Amounts []string        // replaces the marks on a cumulative paper; otherwise nil
 	Cursor  int             // index of the candidate under the cursor
 	Typing  bool            // the candidate's number is being typed and may get more digits
 }
@@ -36,6 +37,9 @@ func (e *PaperEntry) symbolWidth() int {
 	width := 1
 	for _, choice := range e.Choices {
 		width = max(width, widget.Width(choice.Symbol))
+	}
+	for _, amount := range e.Amounts {
+		width = max(width, widget.Width(amount))
 	}
 	return width
 }
@@ -59,6 +63,9 @@ func (e *PaperEntry) RowPrefix(f widget.Frame, i int, nameStyle theme.Style) (st
 
 // markSymbol returns the symbol and style for the mark box of candidate i.
 func (e *PaperEntry) markSymbol(f widget.Frame, i int) (string, theme.Style) {
+	if e.Amounts != nil {
+		return widget.FitRight(e.Amounts[i], e.symbolWidth()), f.Theme.Good
+	}
 	choice := ballot.FindChoice(e.Choices, e.Marks[i])
 	symbol := widget.FitRight(choice.Symbol, e.symbolWidth())
 	switch choice.Tone {

@@ -99,7 +99,7 @@ func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tal
 // For a vote recorded in an older format, they are the members who were present
 // when the vote opened.
 func VotersLine(f widget.Frame, r *meeting.Round) string {
-	if r.Method == meeting.Poll && !r.Unknown.Any() {
+	if r.Rule.Weighted && r.Method != meeting.Consensus && !r.Unknown.Any() {
 		format := func(votes meeting.Votes) string { return r.Weighting.FormatVotes(f.Lang, votes) }
 		return f.T(text.PollVoters, len(r.Cards), format(r.InVotes.Voters), format(r.InVotes.Members))
 	}
@@ -173,7 +173,7 @@ func TopResultLines(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []
 		if r.Title == "" { // the motion is shown above, and may be long
 			prefix = ""
 		}
-		line := widget.Fit(outcomeSymbol(r, v, x).Text, 2) + prefix + text.FormatVotes(f.Lang, x)
+		line := widget.Fit(outcomeSymbol(r, v, x).Text, 2) + prefix + text.FormatVotes(f.Lang, r, x)
 		if r.Title == "" && r.Rule.Weighted {
 			line = widget.Fit(outcomeSymbol(r, v, x).Text, 2) + weightedSidesText(f, r, x)
 		} else if r.Title == "" && !r.Method.Secret() { // the votes against are declared too

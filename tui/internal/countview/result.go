@@ -120,12 +120,12 @@ func arithmeticText(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.N
 	if r.Title == "" && r.Rule.Weighted {
 		return strings.Join(append([]string{weightedSidesText(f, r, x) + "."}, paper.WeightedNotes(f, r, v)...), " ")
 	}
-	sentences := []string{text.FormatVotes(f.Lang, x) + "."}
+	sentences := []string{text.FormatVotes(f.Lang, r, x) + "."}
 	if final && x.Needed > 0 && !r.IsNobody(x.Name) {
-		sentences[0] = text.OutcomeSentence(f, r.Rule, x)
+		sentences[0] = text.OutcomeSentence(f, r, x)
 	}
 	if _, same := roomview.CommonThreshold(v); !same && x.Needed > 0 {
-		sentences = append(sentences, text.Capitalise(f.T(text.OfNeeded, x.Needed))+".")
+		sentences = append(sentences, text.Capitalise(f.T(text.OfNeeded, r.FormatVotes(f.Lang, x.Needed)))+".")
 	}
 	if final && inUnsettledTie(r, v, x.Name) {
 		sentences = append(sentences, f.T(text.ForMethod(r.Method, text.TiedName)))

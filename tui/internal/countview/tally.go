@@ -25,7 +25,7 @@ const (
 // entered.
 func DrawTally(f widget.Frame, r *meeting.Round, v tally.Verdict, entry *PaperEntry, transition Transition) []string {
 	v = roomview.DisplayVerdict(r, v, false)
-	t := newTallyLayout(f, v, entry)
+	t := newTallyLayout(f, r, v, entry)
 	lines := t.draw(v, transition)
 	if len(lines) > f.H {
 		cursorLine := 0 // first line of the cursor row
@@ -41,6 +41,7 @@ func DrawTally(f widget.Frame, r *meeting.Round, v tally.Verdict, entry *PaperEn
 // A tallyLayout holds the dimensions of the rows that DrawTally draws.
 type tallyLayout struct {
 	widget.Frame
+	round                                        *meeting.Round
 	entry                                        *PaperEntry
 	fullScale                                    int        // votes that fill a bar
 	digits                                       int        // in the largest possible total
@@ -52,8 +53,8 @@ type tallyLayout struct {
 
 // newTallyLayout chooses the largest layout that fits f. Names that do not fit
 // are truncated so that they still look different.
-func newTallyLayout(f widget.Frame, v tally.Verdict, entry *PaperEntry) tallyLayout {
-	t := tallyLayout{Frame: f, entry: entry, fullScale: 1, height: 1, prefixWidth: 4}
+func newTallyLayout(f widget.Frame, r *meeting.Round, v tally.Verdict, entry *PaperEntry) tallyLayout {
+	t := tallyLayout{Frame: f, round: r, entry: entry, fullScale: 1, height: 1, prefixWidth: 4}
 	var names []string
 	for _, x := range v.Names {
 		t.fullScale = max(t.fullScale, x.Base, x.Agree+x.Uncounted)
@@ -66,7 +67,10 @@ func newTallyLayout(f widget.Frame, v tally.Verdict, entry *PaperEntry) tallyLay
 	if v.Issued != nil { // a base that counts ballot papers grows as they are entered
 		maxTotal = max(maxTotal, *v.Issued)
 	}
-	t.digits = len(strconv.Itoa(maxTotal))
+	t.digits = len(r.FormatVotes(f.Lang, maxTotal))
+	for _, x := range v.Names { // a smaller total may have more decimals
+		t.digits = max(t.digits, len(r.FormatVotes(f.Lang, x.Agree)))
+	}
 	t.totalWidth = max(2, t.digits)
 	t.allocateWidths(names)
 	n, free := len(names), f.H
@@ -74,7 +78,7 @@ func newTallyLayout(f widget.Frame, v tally.Verdict, entry *PaperEntry) tallyLay
 	if same {
 		free-- // for the label with the votes needed
 	}
-	for large := t.withBigDigits(names, 1); large.fits(free); large = large.withBigDigits(names, large.scale+1) {
+	for large := t.withBigDigits(names, 1); !r.Rule.Weighted && large.fits(free); large = large.withBigDigits(names, large.scale+1) {
 		t = large
 	}
 	if t.scale > 0 {
@@ -129,7 +133,7 @@ func (t tallyLayout) draw(v tally.Verdict, transition Transition) []string {
 	hasSpace := t.barWidth >= minLabelledBarWidth && len(lines) < t.H
 	if needed, same := roomview.CommonThreshold(v); same && needed > 0 && hasSpace {
 		before := t.prefixWidth + t.nameWidth + 1
-		label := t.T(text.RoomNeeded, needed)
+		label := t.T(text.RoomNeeded, t.round.FormatVotes(t.Lang, needed))
 		x := before + thresholdCell(needed, t.fullScale, t.barWidth) - widget.Width(label)/2
 		indent := strings.Repeat(" ", max(0, min(x, t.W-widget.Width(label))))
 		lines = append([]string{indent + t.Theme.Dim.Render(label)}, lines...)
@@ -172,7 +176,7 @@ func (t tallyLayout) drawRow(i int, x tally.NameResult, length int) []string {
 		prefix, style = t.entry.RowPrefix(t.Frame, i, style)
 	}
 	label, height := t.labels[i], t.rowHeight(i)
-	total := []string{strconv.Itoa(x.Agree)}
+	total := []string{t.round.FormatVotes(t.Lang, x.Agree)}
 	barHeight := 1
 	if t.scale > 0 {
 		const maxBarHeight = 3

@@ -85,11 +85,12 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	v, err := r.Count()
 	waiting := err != nil || !r.Counted()
 	switch {
-	case waiting && r.Method.Secret() && r.Title == "":
+	case waiting && r.Method.Secret() && r.Title == "" && !r.IsQuestion():
 		return Picture{State: "ballot", Heading: heading, Sentence: n.T(text.RoomVoting)}
 	case waiting && r.Method.Secret():
 		return n.ballotPicture(r)
-	case TotalsHidden(r):
+	case TotalsHidden(r), r.Rule.Weighted && r.Method == meeting.SecretPapers:
+		// A total that jumps by one holder's votes would show how that holder voted.
 		return n.sealedCountPicture(r)
 	case r.Method == meeting.Consensus && r.Title == "":
 		return Picture{State: "question", Sentence: ConsentQuestion(n.Frame, n.M, r)}
@@ -98,7 +99,7 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	case r.Title == "" && (waiting || r.Uncounted()):
 		// The chair's estimate of the hands is shown only once it is declared.
 		return n.motionPicture(heading, n.T(text.RoomHands))
-	case r.Title == "":
+	case r.Title == "" && !r.IsQuestion():
 		return n.motionPicture(heading, n.provisionalMotionLines(r, v)...)
 	case waiting, r.Uncounted():
 		p := n.candidatesPicture(heading, r.Candidates, r.Rule.Quota)
@@ -107,10 +108,10 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	}
 	p := Picture{State: "counting", Heading: heading, Details: []string{n.progressLine(r, v)}}
 	for _, part := range r.Parts() {
-		p.Rows = append(p.Rows, countRows(part, len(r.Parts()) > 1, len(p.Rows))...)
+		p.Rows = append(p.Rows, n.countRows(part, len(r.Parts()) > 1, len(p.Rows))...)
 	}
 	if len(r.Parts()) == 1 { // the parts of a combined ballot paper have thresholds of their own
-		p.Details[0] = n.appendThreshold(p.Details[0], DisplayVerdict(r, v, false))
+		p.Details[0] = n.appendThreshold(p.Details[0], r, DisplayVerdict(r, v, false))
 		p = n.withFigures(p, r, v, v.Names)
 	}
 	return p
@@ -131,7 +132,7 @@ func (n pictureBuilder) ballotPicture(r *meeting.Round) Picture {
 	for _, part := range parts {
 		for _, x := range part.Candidates {
 			row := Row{Mark: strconv.Itoa(len(p.Rows) + 1), Name: x.Name}
-			if len(parts) > 1 {
+			if len(parts) > 1 && !part.IsQuestion() {
 				row.Name = part.Subject + ": " + x.Name
 			}
 			p.Rows = append(p.Rows, row)
@@ -148,16 +149,16 @@ func (n pictureBuilder) ballotPicture(r *meeting.Round) Picture {
 // the ballot paper. The parameter "before" is the number of candidates that
 // precede these on the paper. If the paper combines several votes, each row
 // also names its election.
-func countRows(r *meeting.Round, combined bool, before int) []Row {
+func (n pictureBuilder) countRows(r *meeting.Round, combined bool, before int) []Row {
 	v, err := r.Count()
 	if err != nil {
 		return nil
 	}
 	v = DisplayVerdict(r, v, false)
-	rows := candidateRows(r, v, v.Names)
+	rows := n.candidateRows(r, v, v.Names)
 	for i := range rows {
 		rows[i].Mark = strconv.Itoa(before + i + 1)
-		if combined {
+		if combined && !r.IsQuestion() {
 			rows[i].Name = r.Subject + ": " + rows[i].Name
 		}
 	}
@@ -241,9 +242,9 @@ func (n pictureBuilder) againstAndAbstainedLine(x tally.NameResult) string {
 
 // appendThreshold appends the number of votes needed to the given line, if that
 // number is the same for every candidate.
-func (n pictureBuilder) appendThreshold(line string, v tally.Verdict) string {
+func (n pictureBuilder) appendThreshold(line string, r *meeting.Round, v tally.Verdict) string {
 	if need, _ := CommonThreshold(v); need > 0 {
-		return text.Capitalise(strings.Join(nonBlank(line, n.T(text.RoomNeeded, need)), ", "))
+		return text.Capitalise(strings.Join(nonBlank(line, n.T(text.RoomNeeded, r.FormatVotes(n.Lang, need))), ", "))
 	}
 	return line
 }
@@ -251,7 +252,7 @@ func (n pictureBuilder) appendThreshold(line string, v tally.Verdict) string {
 // candidateRows returns a row for each of the given candidates, with their
 // votes. During the count, candidates who would be elected now are coloured
 // with the Good tone.
-func candidateRows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) (out []Row) {
+func (n pictureBuilder) candidateRows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) (out []Row) {
 	fullScale := 1
 	if v.Issued != nil { // a fixed scale keeps the bars from rescaling with each ballot paper
 		fullScale = *v.Issued
@@ -262,7 +263,9 @@ func candidateRows(r *meeting.Round, v tally.Verdict, names []tally.NameResult) 
 	for _, x := range names {
 		row := Row{Name: x.Name}
 		if !r.Uncounted() {
-			row.Value, row.Bar = strconv.Itoa(x.Agree), widget.Bar{Votes: x.Agree, Need: x.Needed, Total: fullScale}
+			row.Value, row.Bar = r.FormatVotes(n.Lang, x.Agree), widget.Bar{
+				Votes: x.Agree, Need: x.Needed, Total: fullScale,
+			}
 		}
 		switch declared := r.State == meeting.Declared; {
 		case !declared && x.Passes:
@@ -380,7 +383,7 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 // votes for each candidate.
 func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	v := DisplayVerdict(r, r.Verdict, true)
-	p := Picture{State: "result", Heading: n.voteHeading(r), Rows: candidateRows(r, v, ResultOrder(r, v))}
+	p := Picture{State: "result", Heading: n.voteHeading(r), Rows: n.candidateRows(r, v, ResultOrder(r, v))}
 	papers := ""
 	if len(DeclaredWinners(r)) == 0 && v.Status != tally.Tied && !r.Rates() {
 		p.Details = []string{strings.TrimSuffix(n.T(text.ElectedNone), ".")}
@@ -394,7 +397,7 @@ func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 		papers = n.T(text.RoomValid, v.Valid, v.Returned)
 	}
 	if !r.Uncounted() {
-		p.Details = append(p.Details, n.appendThreshold(papers, v))
+		p.Details = append(p.Details, n.appendThreshold(papers, r, v))
 	}
 	return n.withFigures(p, r, v, ResultOrder(r, v))
 }

@@ -34,7 +34,7 @@ func VoteHeading(f widget.Frame, r *meeting.Round) string {
 // MultilineVoteHeading is like VoteHeading, but puts each part of a motion on
 // its own line.
 func MultilineVoteHeading(f widget.Frame, r *meeting.Round) string {
-	if strings.Contains(r.Subject, "\n") && len(r.Together) == 0 {
+	if strings.Contains(r.Subject, "\n") && len(r.Together) == 0 && len(r.Parts()) == 1 {
 		return text.WithoutMarkup(r.Subject)
 	}
 	if lead, parts := r.Lines(); len(parts) > 0 {

@@ -36,7 +36,7 @@ var (
 	RoomOfPapers    = lang.Text{"%d trên %d phiếu", "%d of %d ballot papers"}
 	RoomPapers      = lang.Text{"Đã kiểm %d trên %d phiếu", "%d of %d ballot papers counted"}
 	RoomValid       = lang.Text{"%d phiếu hợp lệ trên %d", "%d of %d ballot papers valid"}
-	RoomNeeded      = lang.Text{"cần %d", "%d needed"}
+	RoomNeeded      = lang.Text{"cần %s", "%s needed"}
 	RoomHands       = lang.Text{"Mời biểu quyết", "Please vote"}
 	RoomMotion      = lang.Text{"Đang biểu quyết", "Now voting on"}
 	RoomElected     = lang.Text{"Trúng cử: %s", "Elected: %s"}

@@ -42,14 +42,14 @@ func FormatRuleShort(l lang.Speaker, m meeting.Method, r tally.Rule) string {
 // OutcomeSentence returns a sentence that states how many votes the candidate n
 // received and whether that is enough. It is the second sentence of
 // paper.Arithmetic, after the one about the votes needed.
-func OutcomeSentence(l lang.Speaker, r tally.Rule, n tally.NameResult) string {
-	return paper.Got(l, r, n, strconv.Itoa)
+func OutcomeSentence(l lang.Speaker, r *meeting.Round, n tally.NameResult) string {
+	return paper.Got(l, r.Rule, n, func(votes int) string { return r.FormatVotes(l.Speaks(), votes) })
 }
 
 // FormatVotes returns the votes of n with their percentage and no full stop, as
 // in "9 votes (69.23%)".
-func FormatVotes(l lang.Lang, n tally.NameResult) string {
-	s := HasVotes.In(l, n.Agree)
+func FormatVotes(l lang.Lang, r *meeting.Round, n tally.NameResult) string {
+	s := HasVotes.In(l, r.FormatVotes(l, n.Agree))
 	if n.Percent != "" {
 		s += " (" + FormatPercent(l, n) + ")"
 	}

@@ -31,6 +31,8 @@ var Synonyms = map[lang.Text]lang.Text{
 	MotionLeave:         {"hủy biểu quyết", "withdrawn, postponed, call off, put off, adjourn, defer"},
 	RoundOpen:           {"bầu cử, phiếu kín", "open the ballot, voting, election, secret, poll"},
 	CombinedPaperChoose: {"một phiếu, gộp phiếu, nhiều danh hiệu", "sheet, several, together, combined, same paper"},
+	QuestionsOpen:       {"phiếu biểu quyết, các tờ trình, phiếu chung", "voting card, poll card, questions, resolutions"},
+	PileEnter:           {"cả xấp, hàng loạt, tất cả đồng ý", "pile, batch, rest"},
 	TitleAdd:            {"bầu cử, chức vụ, chỉ tiêu", "office, ballot, post, position, seats"},
 	TitleEdit:           {"bầu cử, chỉ tiêu, tỷ lệ", "office, ballot, majority, threshold, seats, unopposed, method"},
 	LetterheadAmend:     {"sửa thông tin, số văn bản, ngày, địa điểm", "details, number, date, heads, copies, papers"},

@@ -61,7 +61,7 @@ var (
 	TurnoutLeft     = lang.Text{"%s về", "%s left"}
 	TurnoutAway     = lang.Text{"%s vắng", "%s is absent"}
 	TurnoutVoting   = lang.Text{"%d biểu quyết", "%d voting"}
-	OfNeeded        = lang.Text{"cần %d", "%d needed"}
+	OfNeeded        = lang.Text{"cần %s", "%s needed"}
 	TurnoutNeeded   = lang.Text{"cần %d trên %d", "%d of %d needed"}
 	TurnoutStays    = lang.Text{"vẫn được tính", "still counts"}
 	TurnoutLate     = lang.Text{"không được tính", "does not count"}

@@ -54,7 +54,7 @@ var (
 	ReasonTied       = lang.Text{"Bằng phiếu cho %d chỉ tiêu còn lại", "A tie for %d seat(s)"}
 	ReasonSeatsOpen  = lang.Text{"Còn %d chỉ tiêu chưa có đơn vị đạt", "%d seat(s) unfilled"}
 	SeatsOpen        = lang.Text{"Còn %d chỉ tiêu chưa có đơn vị đạt.", "%d seat(s) unfilled."}
-	HasVotes         = lang.Text{"Được %d", "%d vote(s)"}
+	HasVotes         = lang.Text{"Được %s", "%s vote(s)"}
 	TiedName         = lang.Text{"Bằng phiếu.", "Tied."}
 	TiedBadge        = lang.Text{"Bằng phiếu", "Tied"}
 	OthersUncounted  = lang.Text{"Không đếm %d.", "%d not counted."}

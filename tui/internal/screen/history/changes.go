@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/dialog"
@@ -50,15 +51,18 @@ func (d describer) formatTimeLimit(seconds int) string {
 	return d.T(text.Minutes, (seconds+59)/60)
 }
 
-// formatMarks describes the marks on one ballot paper of the vote with the
-// given ID. It returns "" if the marks must stay hidden or do not match the
+// formatMarks describes the marks on one ballot paper, or on a pile, of the vote
+// with the given ID. It returns "" if the marks must stay hidden or do not match the
 // vote's candidates.
-func (d describer) formatMarks(before *meeting.Meeting, id meeting.ID, marks tally.Marks, spoiled string) string {
+func (d describer) formatMarks(
+	before *meeting.Meeting, id meeting.ID, p meeting.Reading, pile ...meeting.PaperVotes,
+) string {
 	r := before.Pile(before.Round(id))
-	if r == nil || d.hidesVotes(id) || len(marks) != len(r.Candidates) {
+	if r == nil || d.hidesVotes(id) || len(p.Marks) != len(r.Candidates) {
 		return ""
 	}
-	return vote.DescribePaper(&ui.Context{Frame: d.Frame}, r, &meeting.Paper{Marks: marks, Spoiled: spoiled})
+	c, paper := &ui.Context{Frame: d.Frame}, meeting.Paper{Marks: p.Marks, Spoiled: p.Spoiled, PaperVotes: p.PaperVotes}
+	return ui.JoinParts(vote.DescribePile(c, r, pile), vote.DescribePaper(c, r, &paper))
 }
 
 // formatTotals formats each candidate's number of votes in the event payload b.
@@ -74,6 +78,10 @@ func (d describer) formatTotals(before *meeting.Meeting, b meeting.TotalsEntered
 		isMotion := r.Title == "" // the summary already names the motion
 		var line string
 		switch {
+		case r.Rule.Weighted && isMotion:
+			line = d.formatWeightedTotals(r, v)
+		case r.Rule.Weighted:
+			line = r.Candidates[i].Name + ": " + d.formatWeightedTotals(r, v)
 		case isMotion && v.Uncounted > 0:
 			line = d.T(text.DetailMotionAgree, v.Agree, v.Uncounted)
 		case isMotion:
@@ -86,6 +94,24 @@ func (d describer) formatTotals(before *meeting.Meeting, b meeting.TotalsEntered
 		parts = append(parts, line)
 	}
 	return strings.Join(parts, "; ")
+}
+
+// formatWeightedTotals formats the tellers' totals for one name in the weighted vote r.
+func (d describer) formatWeightedTotals(r *meeting.Round, v tally.Votes) string {
+	n := tally.NameResult{Agree: v.Agree, Disagree: v.Disagree, None: v.None}
+	if v.Disagree+v.None == 0 {
+		return paper.WeightedSides(d, r, n)[0]
+	}
+	return strings.Join(paper.WeightedSides(d, r, n), ", ")
+}
+
+// formatIssued formats the number of ballot papers issued in r, and their votes if
+// they carry any. r may be nil.
+func (d describer) formatIssued(r *meeting.Round, papers tally.Papers, votes meeting.Votes) string {
+	if r == nil || votes == 0 {
+		return strconv.Itoa(int(papers))
+	}
+	return d.T(text.PileSize, papers, r.Weighting.FormatVotes(d.Lang, votes))
 }
 
 // candidateName returns the name of a candidate, given the IDs of the vote and

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/minutes"
@@ -402,10 +403,12 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		}
 	case meeting.PapersIssued:
 		return eventDetails{subject: d.ballotPaperName(b.Round), extra: func() string {
-			if r := before().Round(b.Round); r != nil && r.Issued != nil {
-				return d.formatOldAndNew(strconv.Itoa(*r.Issued), strconv.Itoa(b.Issued))
+			r := before().Round(b.Round)
+			issued := d.formatIssued(r, tally.Papers(b.Issued), b.Votes)
+			if r != nil && r.Issued != nil {
+				return d.formatOldAndNew(d.formatIssued(r, tally.Papers(*r.Issued), r.IssuedVotes), issued)
 			}
-			return strconv.Itoa(b.Issued)
+			return issued
 		}}
 	case meeting.PaperHanded:
 		return eventDetails{subject: people.MemberName(m, b.Unit), extra: func() string { return d.roundName(b.Round) }}
@@ -414,7 +417,7 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 			paperNumber: d.enteredPaperNumber(s, b.Round, false),
 			subject:     d.ballotPaperName(b.Round),
 			extra: func() string {
-				return d.formatMarks(before(), b.Round, b.Marks, b.Spoiled)
+				return d.formatMarks(before(), b.Round, b.Reading(), b.Pile...)
 			},
 		}
 	case meeting.PaperMended:
@@ -422,8 +425,8 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 			p := findOrZero(ui.OrZero(before().Pile(before().Round(b.Round))).Papers, func(p meeting.Paper) bool {
 				return p.Number == b.Paper
 			})
-			old := d.formatMarks(before(), b.Round, p.Marks, p.Spoiled)
-			marks := d.formatMarks(before(), b.Round, b.Marks, b.Spoiled)
+			old := d.formatMarks(before(), b.Round, p.Reading())
+			marks := d.formatMarks(before(), b.Round, b.Reading())
 			if old != marks {
 				marks = d.formatOldAndNew(old, marks)
 			}
@@ -438,11 +441,11 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		return eventDetails{
 			paperNumber: d.enteredPaperNumber(s, b.Round, true),
 			subject:     d.roundName(b.Round),
-			extra:       func() string { return d.formatMarks(before(), b.Round, b.Marks, b.Spoiled) },
+			extra:       func() string { return d.formatMarks(before(), b.Round, b.Reading(), b.Pile...) },
 		}
 	case meeting.DifferenceSettled:
 		return eventDetails{paperNumber: b.Paper, subject: d.roundName(b.Round), extra: func() string {
-			marks := d.formatMarks(before(), b.Round, b.Marks, b.Spoiled)
+			marks := d.formatMarks(before(), b.Round, b.Reading())
 			if b.Absent {
 				marks = d.T(text.DifferNone)
 			}
@@ -456,7 +459,7 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 	case meeting.VoteCast:
 		return eventDetails{
 			subject: people.MemberName(m, b.Unit),
-			extra:   func() string { return d.formatMarks(before(), b.Round, b.Marks, "") },
+			extra:   func() string { return d.formatMarks(before(), b.Round, meeting.Reading{Marks: b.Marks}) },
 		}
 	case meeting.AnswerGiven:
 		return eventDetails{

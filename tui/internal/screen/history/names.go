@@ -137,8 +137,7 @@ func (d describer) withRoundNumber(title string, number int) string {
 
 // enteredPaperNumber returns the number of the ballot paper that the event s
 // entered. The recount flag selects the vote's second count instead of the
-// first. If d.m already includes s, the ballot papers entered after s are not
-// counted.
+// first. For a pile, it returns the number of its first ballot paper.
 func (d describer) enteredPaperNumber(s meeting.Step, round meeting.ID, recount bool) int {
 	r := ui.OrZero(d.m.Round(round))
 	n := len(r.Papers)
@@ -149,21 +148,21 @@ func (d describer) enteredPaperNumber(s meeting.Step, round meeting.ID, recount 
 		return n + 1
 	}
 	for _, later := range slices.Backward(d.m.InForce()) {
-		if later.Event.Seq <= s.Event.Seq {
+		if later.Event.Seq < s.Event.Seq {
 			break
 		}
 		switch b := later.Body.(type) {
 		case meeting.PaperSealed:
 			if b.Round == round && !recount {
-				n--
+				n -= max(1, len(b.Pile))
 			}
 		case meeting.PaperRecounted:
 			if b.Round == round && recount {
-				n--
+				n -= max(1, len(b.Pile))
 			}
 		}
 	}
-	return n
+	return n + 1
 }
 
 // scoredMemberIDs returns the IDs of the members in scores, without duplicates.

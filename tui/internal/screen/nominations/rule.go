@@ -32,7 +32,8 @@ func WithQuota(r meeting.Rule, quota int) meeting.Rule {
 func describeTitleChanges(c *ui.Context, before, after meeting.NewTitle) []string {
 	var out []string
 	fields := func(n meeting.NewTitle) []dialog.Field {
-		return append(ui.Fields(commonQuestions(c, n)), ownOptionFields(c, n.Rule.Rule)...)
+		return append(ui.Fields(append(commonQuestions(c, n), countByQuestion(c, n.Rule))),
+			ownOptionFields(c, n.Rule.Rule)...)
 	}
 	for _, f := range ui.ChangedFields(fields(before), fields(after)) {
 		out = append(out, c.T(text.ChangedLine, c.T(f.Label), cmp.Or(f.Old, "–"), cmp.Or(f.New, "–")))
@@ -176,6 +177,13 @@ func noneOfTheseQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 	choices := append([]meeting.Nobody{""}, meeting.Nobodies()...)
 	return ui.ChoiceQuestion(text.NobodyLabel, c.T(text.NobodyHint), choices, r.Nobody, label,
 		func(n *meeting.NewTitle, line meeting.Nobody) { n.Rule.Nobody = line })
+}
+
+// countByQuestion returns the question whether the majority counts heads or votes.
+func countByQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
+	return ui.ChoiceQuestion(text.CountByLabel, "", ui.BoolChoices, r.Weighted,
+		ui.BoolLabelFunc(c, text.CountByHeads, text.CountByVotes),
+		func(n *meeting.NewTitle, byVotes bool) { n.Rule.Weighted = byVotes })
 }
 
 // methodQuestion returns the question about the voting method.

@@ -22,6 +22,7 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	name := text.TitleEdit
 	n := meeting.NewTitle{ID: c.NewID(), Rule: c.Meeting.ElectionRule().Rule}
 	n.Rule.Quota, n.Rule.Marks, n.Office = 1, 1, c.Meeting.Info.OfficeOf("", 0)
+	n.Rule.Weighted = c.Meeting.IsWeighted()
 	if t != nil {
 		n = t.NewTitle
 	} else {
@@ -31,6 +32,9 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		n.Shared = len(c.Meeting.Titles) > 0 && !anySeparate
 	}
 	questions := insertProfileQuestion(c, n, TitleQuestions(c, n))
+	if c.Meeting.IsWeighted() || n.Rule.Weighted {
+		questions = append(questions, countByQuestion(c, n.Rule))
+	}
 	parse := func(values []string) (meeting.NewTitle, error) {
 		answer, err := parseChangedAnswers(questions, values, 0, n)
 		if err != nil {

@@ -311,7 +311,7 @@ func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
 // seconder for the minutes. It returns nil if r is nil or an election.
 func editMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	switch {
-	case r == nil || r.Title != "":
+	case r == nil || r.Title != "" || len(r.Parts()) > 1:
 		return nil
 	case isAmendable(r) && len(r.Together) > 0: // a motion must leave a joint vote before it is amended
 		return divideMotionActions(c, r)
@@ -332,7 +332,7 @@ func editMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // isAmendable reports whether r is an open main motion for which no votes have
 // been entered and no poll has been demanded. r may be nil.
 func isAmendable(r *meeting.Round) bool {
-	isMainMotion := r != nil && r.Title == "" && r.Amends == ""
+	isMainMotion := r != nil && r.Title == "" && r.Amends == "" && !r.IsQuestion()
 	return isMainMotion && r.State == meeting.Open && !r.Counted() && r.Demand == nil
 }
 

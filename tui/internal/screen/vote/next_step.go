@@ -98,6 +98,8 @@ func (v *Screen) entryHint(c *ui.Context, r *meeting.Round) string {
 		case !isUnmarked(p), allPapersEntered(r, p), allPapersRecounted(r, p):
 		case c.VisibleToRoom && isProgressHidden(c, r):
 			return c.T(text.StripMarkPaper)
+		case needsVotes(r, p):
+			return c.T(text.CardPrompt, p.Number)
 		case len(p.Marks) > len(digitKeys):
 			entry := r.BallotType().Entry()
 			return c.T(cmp.Or(entry.PromptMany, entry.Prompt), p.Number)

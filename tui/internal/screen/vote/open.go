@@ -40,6 +40,7 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 	}
 	// Holdings that are already in force count without being asked for again.
 	askWritten = askWritten && c.Meeting.Principals(meeting.ByPost)+c.Meeting.Principals(meeting.ByProxy) == 0
+	askWritten = askWritten && !c.Meeting.IsWeighted() // weighted votes need the names of their owners
 	visibilities, visibilityField := countVisibilityField(c, rule)
 	visibilityField.SkipInitialFocus = askWritten
 	reason := text.ReasonSeatsOpen
@@ -93,7 +94,19 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 			return nil, err
 		}
 		return OpenRound(c, t, body, visibilities[slices.Index(visibilityField.Choices, val[0])]), nil
-	})
+	}).WithSubject(weightingNotice(c, t.Rule))
+}
+
+// weightingNotice returns what the user should know before opening a vote under the
+// given rule in a meeting with weighted votes, or "" if there is nothing.
+func weightingNotice(c *ui.Context, rule meeting.Rule) string {
+	switch {
+	case c.Meeting.IsWeighted() && !rule.Weighted && rule.Method != meeting.Consensus:
+		return c.T(text.CountsHeadsNotice)
+	case rule.Weighted && rule.Method == meeting.SecretPapers:
+		return c.T(text.NoRunningTotalsNotice)
+	}
+	return ""
 }
 
 // countVisibilityField returns a form field for how much of a count the

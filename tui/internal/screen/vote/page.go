@@ -128,7 +128,7 @@ func describeNextRound(c *ui.Context, t *meeting.Title) (state widget.Span, deta
 // subjectPassage returns a passage with the subject of the vote r: the name of
 // the election, or the motion to read out with its mover and seconder.
 func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
-	if r.Title != "" {
+	if r.Title != "" || len(r.Parts()) > 1 {
 		return widget.NewPassage(widget.Strong.Span(roomview.VoteHeading(c.Frame, r)))
 	}
 	p := widget.Passage{
@@ -180,13 +180,16 @@ func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.InlineState) wi
 		Remarks: typed.Remarks,
 		Detail:  []widget.Passage{rulePassage(c, r)},
 	}
+	if r.Issued == nil {
+		p.Remarks = append(p.Remarks, widget.Warning.Span(traceableWarning(c, r)))
+	}
 	var labels []string
 	for _, x := range r.Candidates {
 		labels = append(labels, x.Name)
 	}
 	boxes, focus, boxWidth := typed.Values, typed.Focus, 12
 	switch {
-	case r.Method.Secret() && r.Title == "":
+	case r.Method.Secret() && r.Title == "" && !r.IsQuestion():
 		return p
 	case r.Method.Secret():
 		boxWidth = 1
@@ -301,6 +304,7 @@ func resultBasisPassage(c *ui.Context, r *meeting.Round, v tally.Verdict) widget
 		voters = ui.JoinParts(voters, c.T(text.RecountDone, len(r.Second.Papers), len(r.Differences())))
 	}
 	p := widget.NewPassage(widget.Faint.Span(voters), widget.Plain.Span(papers),
+		widget.Plain.Span(votesBalanceLine(c, r, v)),
 		widget.Plain.Span(departedVotersNote(c, r, v.Returned)))
 	if r.Reason != "" {
 		p.Lines = append(p.Lines, widget.Warning.Span(c.T(text.ChairReason)+": "+r.Reason))

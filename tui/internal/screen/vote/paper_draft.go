@@ -2,6 +2,7 @@ package vote
 
 import (
 	"cmp"
+	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -49,10 +50,19 @@ func nextPaper(c *ui.Context, r *meeting.Round) meeting.Paper {
 	if stamp := draft[0]; isDraftStampCurrent(c, r, stamp) || stamp == strconv.Itoa(p.Number) {
 		var marks tally.Marks
 		if marks.UnmarshalText([]byte(draft[1])) == nil && len(marks) == len(r.Candidates) {
-			p.Marks = marks
+			p.Marks, p.PaperVotes = marks, decodeDraftVotes(r, draft[2:])
 		}
 	}
 	return p
+}
+
+// decodeDraftVotes returns the votes of a ballot paper of r from the words that follow
+// the marks in its draft. It returns zero if there are none, or they do not fit r.
+func decodeDraftVotes(r *meeting.Round, words []string) (v meeting.PaperVotes) {
+	if len(words) == 0 || json.Unmarshal([]byte(words[0]), &v) != nil || len(v.Amounts) > len(r.Candidates) {
+		return meeting.PaperVotes{}
+	}
+	return v
 }
 
 // saveMarks returns a request that autosaves the marks on the ballot paper p as
@@ -65,7 +75,12 @@ func (v *Screen) saveMarks(c *ui.Context, r *meeting.Round, p meeting.Paper) req
 		return nil
 	}
 	marks, _ := p.Marks.MarshalText() // cannot fail: every mark is valid
-	return ui.SaveDraft{Key: currentDraftKey(r), Value: draftStamp(c, r) + " " + string(marks)}
+	draft := draftStamp(c, r) + " " + string(marks)
+	if !p.IsZero() {
+		votes, _ := json.Marshal(p.PaperVotes) // cannot fail: it has only numbers
+		draft += " " + string(votes)
+	}
+	return ui.SaveDraft{Key: currentDraftKey(r), Value: draft}
 }
 
 // draftStamp returns a string that identifies the ballot paper being entered

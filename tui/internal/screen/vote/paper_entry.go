@@ -33,6 +33,8 @@ type paperEntry struct {
 	// pastLastLine is true if the lines are typed in order, and the last has been.
 	pastLastLine bool
 
+	typedCard string // the card number typed so far, on a weighted ballot paper
+
 	typedNumber  int         // the candidate number typed so far; 0 if none
 	beforeNumber tally.Marks // the marks before that number, restored if a digit follows
 }
@@ -76,7 +78,8 @@ func (v *Screen) firstCountActions(c *ui.Context, r *meeting.Round, back ui.Acti
 	actions := v.markingActions(c, r, p, v.submitPaperAction(c, r, p))
 	// List the way to the previous ballot paper before the rarely used marks.
 	spoil := slices.IndexFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "ctrl+x") })
-	actions = slices.Insert(actions, max(3, spoil), v.browsePapersAction(r, "pgup", text.PaperBack, -1))
+	actions = slices.Insert(actions, min(max(3, spoil), len(actions)),
+		v.browsePapersAction(r, "pgup", text.PaperBack, -1))
 	return append(actions, v.browsePapersAction(r, "pgdown", text.PaperOn, 1), v.showResultAction(r),
 		v.beginRecountAction(c, r), v.papersIssuedAction(c, r), v.voidAction(c, r), back)
 }
@@ -172,8 +175,15 @@ func (v *Screen) papersIssuedAction(c *ui.Context, r *meeting.Round) ui.Action {
 	if r.Issued != nil {
 		issued = *r.Issued
 	}
-	check := c.CheckFunc(meeting.PapersIssued{Round: r.ID, Issued: issued + 1})
+	var probeVotes meeting.Votes
+	if r.Rule.Weighted {
+		probeVotes = 1
+	}
+	check := c.CheckFunc(meeting.PapersIssued{Round: r.ID, Issued: issued + 1, Votes: probeVotes})
 	return ui.DialogAction([]string{"ctrl+o"}, text.IssueEdit, check, func() dialog.Dialog {
+		if r.Rule.Weighted {
+			return weightedIssueForm(c, r)
+		}
 		n := issued
 		if n == 0 {
 			n = r.Voters()
@@ -198,5 +208,5 @@ func (v *Screen) papersIssuedAction(c *ui.Context, r *meeting.Round) ui.Action {
 // been entered in the first count. It also requires that p, the ballot paper on
 // screen, is new and unmarked.
 func allPapersEntered(r *meeting.Round, p meeting.Paper) bool {
-	return isUnmarked(p) && !r.Recounting() && p.Number > len(r.Papers) && len(r.Papers) >= *r.Issued
+	return isUntouched(p) && !r.Recounting() && p.Number > len(r.Papers) && len(r.Papers) >= *r.Issued
 }

@@ -16,8 +16,17 @@ import (
 // p, as its type prescribes. They are the same in the first and second count and
 // on every device. The caller supplies the action for the Enter key.
 func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper, enter ui.Action) []ui.Action {
+	if needsVotes(r, p) && v.entry.earlier == nil {
+		return v.cardActions(c, r, p, enter)
+	}
 	entry := r.BallotType().Entry()
 	common, rare := []ui.Action{enter}, []ui.Action{v.spoilAction(c, r, p)}
+	if entry.Amounts {
+		common = append(common, v.amountsAction(c, r, p))
+	}
+	if r.Rule.Weighted {
+		rare = append(rare, v.cardOrVotesAction(c, r, p))
+	}
 	for _, key := range entry.Keys {
 		if key.Rare {
 			rare = append(rare, v.markSelectedAction(c, r, p, key))
@@ -110,7 +119,7 @@ func (v *Screen) editLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit
 		})
 	}
 	picker := dialog.NewPick(r.Candidates[edit.line].Name, options, nil)
-	if r.Sealed { // the question shows how the paper marked this candidate
+	if hidesMarks(r) { // the question shows how the paper marked this candidate
 		picker.Private()
 	}
 	return ui.OpenDialog{Dialog: picker}

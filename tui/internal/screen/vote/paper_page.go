@@ -23,6 +23,9 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 	entry := &countview.PaperEntry{
 		Marks: p.Marks, Choices: r.Choices(), Cursor: v.entry.Index, Typing: v.entry.typedNumber > 0,
 	}
+	if r.BallotType().Entry().Amounts {
+		entry.Amounts = formatAmounts(c, r, p)
+	}
 	if !isUnmarked(p) {
 		entry.Marks = r.Whole(p).Marks
 	}
@@ -79,14 +82,19 @@ func (v *Screen) paperPageHeader(
 		for i, line := range widget.FirstLines(heading, f.W-widget.Width(progress[0])-4, 2) {
 			left[i] = c.Theme.Strong.Render(line)
 		}
-	case allPapersEntered(r, p) || allPapersRecounted(r, p):
+	case v.entry.typedCard == "" && (allPapersEntered(r, p) || allPapersRecounted(r, p)):
 		left[1] = ""
+	case needsVotes(r, p):
+		left[1] = v.typedCardLine(c, r)
 	case isUnmarked(p) && (isFirst || entry.Remind):
 		left[1] = c.Theme.Warn.Render(c.T(entry.Hint))
 	}
 	var lines []string
 	for i, digits := range progress {
 		lines = append(lines, widget.JoinLeftRight("  "+left[i], c.Theme.Strong.Render(digits)+" ", f.W))
+	}
+	if votes := votesBalanceLine(c, r, verdict); votes != "" && !roomview.TotalsHidden(r) {
+		lines = append(lines, "  "+c.Theme.Text.Render(widget.Fit(votes, f.W-2)))
 	}
 	if len(r.Candidates) > f.H-len(lines)-1 { // drop the divider to fit more candidates
 		return lines
@@ -97,7 +105,7 @@ func (v *Screen) paperPageHeader(
 // paperHeading returns the line that identifies the current ballot paper p, or
 // says that the count is complete or is running on another device.
 func (v *Screen) paperHeading(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
-	teller := remoteTellerName(c, r)
+	teller, votes := remoteTellerName(c, r), describeVotes(c, r, p.PaperVotes)
 	switch {
 	case allPapersRecounted(r, p) && c.Station != "":
 		return c.Theme.Warn.Render(c.T(text.StationAgain, len(r.Second.Papers)))
@@ -106,9 +114,9 @@ func (v *Screen) paperHeading(c *ui.Context, r *meeting.Round, p meeting.Paper) 
 	case r.Recounting() && teller != "":
 		return c.T(text.PaperElsewhere, teller)
 	case r.Recounting():
-		return c.Theme.Warn.Render(c.T(text.RecountPaper, p.Number, r.Second.Teller))
+		return c.Theme.Warn.Render(ui.JoinParts(c.T(text.RecountPaper, p.Number, r.Second.Teller), votes))
 	case v.entry.earlier != nil:
-		return c.Theme.Warn.Render(c.T(text.PaperAgain, p.Number))
+		return c.Theme.Warn.Render(ui.JoinParts(c.T(text.PaperAgain, p.Number), votes))
 	case teller != "":
 		return c.T(text.PaperElsewhere, teller)
 	case allPapersEntered(r, p) && c.Station != "":
@@ -116,7 +124,7 @@ func (v *Screen) paperHeading(c *ui.Context, r *meeting.Round, p meeting.Paper) 
 	case allPapersEntered(r, p):
 		return c.T(text.PaperAll, *r.Issued)
 	}
-	return c.T(text.PaperNext, p.Number)
+	return ui.JoinParts(c.T(text.PaperNext, p.Number), votes)
 }
 
 // countStatusLine returns a styled line with the numbers of issued, returned,
@@ -137,12 +145,14 @@ func countStatusLine(c *ui.Context, r *meeting.Round, verdict tally.Verdict) str
 func paperValidityLine(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 	p = r.Whole(p)
 	if reason := r.Invalid(p); reason != "" {
-		return c.Theme.Bad.Render("✗ " + c.T(text.PaperInvalid, text.InvalidPaperReason(c.Lang, reason)))
+		invalid := c.T(text.PaperInvalid, text.InvalidPaperReason(c.Lang, reason))
+		return c.Theme.Bad.Render("✗ " + ui.JoinParts(invalid, describeSum(c, r, p)))
 	}
 	if spoiled := describeInvalidPart(c, r, p); spoiled != "" {
 		return c.Theme.Bad.Render("✗ " + spoiled)
 	}
-	return c.Theme.Good.Render("✓ ") + c.Theme.Text.Render(r.BallotType().Summary(c, p.ForCounting()))
+	summary := ui.JoinParts(r.BallotType().Summary(c, p.ForCounting()), describeSum(c, r, p))
+	return c.Theme.Good.Render("✓ ") + c.Theme.Text.Render(summary)
 }
 
 // drawPaperWithoutTally draws the candidates of r with their marks on the

@@ -15,8 +15,12 @@ import (
 
 // isUnmarked reports whether p has no marks and has not been declared invalid.
 func isUnmarked(p meeting.Paper) bool {
-	return p.Spoiled == "" && !slices.ContainsFunc(p.Marks, func(m tally.Mark) bool { return m != tally.None })
+	hasMark := slices.ContainsFunc(p.Marks, func(m tally.Mark) bool { return m != tally.None })
+	return p.Spoiled == "" && !hasMark && len(p.Amounts) == 0
 }
+
+// isUntouched reports whether nothing has been entered for p, not even its card.
+func isUntouched(p meeting.Paper) bool { return isUnmarked(p) && p.IsZero() }
 
 // submitPaperAction returns the action for Enter on the ballot paper p. It
 // records p in the running count or, if p is an earlier ballot paper, records a
@@ -24,12 +28,12 @@ func isUnmarked(p meeting.Paper) bool {
 func (v *Screen) submitPaperAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
 	marks := r.Whole(p).Marks
 	record := ui.Record{
-		Body:     meeting.PaperSealed{Round: r.ID, Marks: marks, Spoiled: p.Spoiled},
+		Body:     meeting.PaperSealed{Round: r.ID, Marks: marks, Spoiled: p.Spoiled, PaperVotes: p.PaperVotes},
 		DraftKey: currentDraftKey(r),
 	}
 	switch {
 	case r.Recounting():
-		record.Body = meeting.PaperRecounted{Round: r.ID, Marks: marks, Spoiled: p.Spoiled}
+		record.Body = meeting.PaperRecounted{Round: r.ID, Marks: marks, Spoiled: p.Spoiled, PaperVotes: p.PaperVotes}
 		record.Station = meeting.TellerSeat
 	case v.entry.earlier != nil:
 		return v.correctPaperAction(c, r, p)
@@ -49,7 +53,7 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 		Keys: []string{"enter"}, Name: text.PaperSeal, DisabledReason: c.CheckFunc(record.Body), RecordsAtOnce: true,
 	}
 	_, firstCount := record.Body.(meeting.PaperSealed)
-	if firstCount && isUnmarked(p) && p.Number > issued {
+	if firstCount && isUntouched(p) && p.Number > issued {
 		return ui.Action{
 			Keys: []string{"enter"},
 			Name: text.ResultShow,
@@ -68,7 +72,7 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 				confirm := question(unmarkedPaperQuestion(c, r, p)...).ForwardOtherKeys()
 				if isInvalidUnseen(c, r, p) {
 					confirm.WithPublicLines(c.T(text.SealedInvalid))
-				} else if r.Sealed {
+				} else if hidesMarks(r) {
 					confirm.WithPublicLines(c.T(text.StripCheckPaper))
 				}
 				return confirm
@@ -102,7 +106,8 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 // count, in which the secretary's controls hide the marks from the audience. It
 // returns false on a teller's device, which always shows the marks.
 func isInvalidUnseen(c *ui.Context, r *meeting.Round, p meeting.Paper) bool {
-	if !r.Sealed || p.Spoiled != "" || c.Station != "" {
+	hidden := r.Sealed || (hidesMarks(r) && c.VisibleToRoom)
+	if !hidden || p.Spoiled != "" || c.Station != "" {
 		return false
 	}
 	p = r.Whole(p)
@@ -123,7 +128,9 @@ func unmarkedPaperQuestion(c *ui.Context, r *meeting.Round, p meeting.Paper) []s
 // correctPaperAction returns the action that asks for a reason, records p as
 // the correction of an earlier ballot paper, and resumes the count.
 func (v *Screen) correctPaperAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
-	body := meeting.PaperMended{Round: r.ID, Paper: p.Number, Marks: r.Whole(p).Marks, Spoiled: p.Spoiled}
+	body := meeting.PaperMended{
+		Round: r.ID, Paper: p.Number, Marks: r.Whole(p).Marks, Spoiled: p.Spoiled, PaperVotes: p.PaperVotes,
+	}
 	probe := body
 	probe.Reason = "?" // the form asks for the real reason
 	name := lang.Same("%s %d").With(text.PaperCorrect, body.Paper)
@@ -160,7 +167,7 @@ func (v *Screen) CheckNoPartialPaper(c *ui.Context, r *meeting.Round) error {
 	p := nextPaper(c, r)
 	if v.hasUnsavedCorrection(r) {
 		p = *v.entry.earlier
-	} else if isUnmarked(p) {
+	} else if isUntouched(p) {
 		return nil
 	}
 	return &meeting.Refusal{Why: text.ErrHalfMarked, Details: []any{p.Number}}

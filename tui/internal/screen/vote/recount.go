@@ -1,6 +1,7 @@
 package vote
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -81,7 +82,7 @@ func (v *Screen) recountActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // allPapersRecounted reports whether the running second count of r has as many
 // ballot papers as the first, and the current ballot paper p is unmarked.
 func allPapersRecounted(r *meeting.Round, p meeting.Paper) bool {
-	return r.Recounting() && isUnmarked(p) && len(r.Second.Papers) >= len(r.Papers)
+	return r.Recounting() && isUntouched(p) && len(r.Second.Papers) >= len(r.Papers)
 }
 
 // differenceActions returns the actions for the list of ballot papers on which
@@ -103,7 +104,7 @@ func (v *Screen) differencePicker(c *ui.Context, r *meeting.Round, d meeting.Dif
 	option := func(word lang.Text, reading string, p *meeting.Paper) dialog.Option {
 		b := meeting.DifferenceSettled{Round: r.ID, Paper: d.Number, Absent: p == nil}
 		if p != nil {
-			b.Marks, b.Spoiled = p.Marks, p.Spoiled
+			b.Marks, b.Spoiled, b.PaperVotes = p.Marks, p.Spoiled, p.PaperVotes
 		}
 		probe := b
 		probe.Reason = "?"
@@ -131,7 +132,8 @@ func formatBothReadings(c *ui.Context, r *meeting.Round, d meeting.Difference) (
 		if p == nil {
 			return c.T(text.DifferNone)
 		}
-		return ui.JoinParts(r.BallotType().Contrast(c, p.ForCounting(), ui.OrZero(other).ForCounting()), p.Spoiled)
+		marks := r.BallotType().Contrast(c, p.ForCounting(), ui.OrZero(other).ForCounting())
+		return ui.JoinParts(cmp.Or(listAmounts(c, r, *p), marks), p.Spoiled, describeVotes(c, r, p.PaperVotes))
 	}
 	return format(d.First, d.Second), format(d.Second, d.First)
 }
@@ -149,13 +151,15 @@ func DescribePaper(c *ui.Context, r *meeting.Round, p *meeting.Paper) string {
 			names = append(names, ballot.FindChoice(choices, m).Symbol+" "+r.Candidates[i].Name)
 		}
 	}
+	for i, amount := range formatAmounts(c, r, *p) {
+		if amount != "" {
+			names = append(names, r.Candidates[i].Name+": "+amount)
+		}
+	}
 	if p.Spoiled != "" {
 		names = append(names, "("+p.Spoiled+")")
 	}
-	if len(names) == 0 {
-		return c.T(text.DifferBlank)
-	}
-	return strings.Join(names, ", ")
+	return ui.JoinParts(describeVotes(c, r, p.PaperVotes), cmp.Or(strings.Join(names, ", "), c.T(text.DifferBlank)))
 }
 
 // differencesPage returns the page that lists the ballot papers on which the

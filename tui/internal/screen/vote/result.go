@@ -184,6 +184,9 @@ func (v *Screen) totalsEntryActions(c *ui.Context, r *meeting.Round) []ui.Action
 		return []ui.Action{issue, v.voidAction(c, r)}
 	}
 	enter := ui.DialogAction([]string{"space", "+"}, text.TotalsEnter, nil, func() dialog.Dialog {
+		if r.Method.Secret() && r.Rule.Weighted {
+			return weightedTotalsForm(c, r)
+		}
 		if r.Method.Secret() {
 			return totalsForm(c, r)
 		}

@@ -250,7 +250,8 @@ func (v *Screen) Actions(c *ui.Context) []ui.Action {
 		actions = append(actions, v.startEntryAction(r))
 	}
 	if r == nil || r.State != meeting.Open { // a stray letter must not interrupt a count
-		actions = append(actions, ui.LetterAction(text.FindRow, func() *dialog.Pick { return v.findVotePicker(c) }))
+		actions = append(actions, ui.LetterAction(text.FindRow, func() *dialog.Pick { return v.findVotePicker(c) }),
+			questionsAction(c))
 	}
 	return actions
 }
@@ -396,7 +397,7 @@ func (v *Screen) voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 	name := text.ForMethod(r.Method, text.RoundVoid)
 	switch { // an open vote is stopped rather than voided
 	case r.State == meeting.Declared, r.State == meeting.Void:
-	case r.Title == "" && !r.Counted():
+	case r.Title == "" && !r.Counted() && !r.IsQuestion():
 		name = text.MotionLeave
 	case r.Method.Secret():
 		name = text.RoundStop
@@ -405,11 +406,12 @@ func (v *Screen) voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 	}
 	return ui.DialogAction([]string{"delete"}, name, c.CheckFunc(meeting.RoundVoided{Round: r.ID, Reason: "?"}),
 		func() dialog.Dialog {
-			if r.Title == "" && r.State == meeting.Open && !r.Counted() {
+			isOpenMotion := r.Title == "" && r.State == meeting.Open && !r.IsQuestion()
+			if isOpenMotion && !r.Counted() {
 				return abandonMotionForm(c, r)
 			}
 			hint := text.ForMethod(r.Method, text.VoidHint)
-			if r.Title == "" && r.State == meeting.Open {
+			if isOpenMotion {
 				hint = text.VotedHint
 			}
 			fields := []dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(hint)}}

@@ -99,7 +99,8 @@ func addUndeclaredResult(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 // below the audience's display.
 func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	p := v.currentPaper(c, r)
-	if remoteTellerName(c, r) != "" || allPapersEntered(r, p) || allPapersRecounted(r, p) {
+	done := v.entry.typedCard == "" && (allPapersEntered(r, p) || allPapersRecounted(r, p))
+	if remoteTellerName(c, r) != "" || done {
 		s.Line = widget.StyleNested(c.Theme.Text, v.paperHeading(c, r, p))
 		return
 	}
@@ -114,14 +115,19 @@ func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	entry, marks := r.BallotType().Entry(), ""
 	s.Line = c.RenderTone(widget.Faint, c.T(entry.Hint))
 	switch {
-	case r.Sealed && !isUnmarked(p):
+	case needsVotes(r, p):
+		entry.Label, marks, s.Line = text.CardNumberLabel, v.entry.typedCard, c.RenderTone(widget.Faint,
+			c.T(text.CardHint))
+		s.Keys = []string{"enter", "ctrl+a", "=", "pgup"}
+	case hidesMarks(r) && !isUnmarked(p):
 		marks, s.Line = c.T(text.StripMarking), ""
-	case r.Sealed:
+	case hidesMarks(r):
 	case !isUnmarked(p):
 		if p.Spoiled != "" {
 			p.Spoiled = "…" // the reason that the tellers typed is private
 		}
-		marks, s.Line = formatMarks(r, p), widget.JoinCells(paperValidityLine(c, r, p), v.selectedCandidate(c, r))
+		marks = cmp.Or(listAmounts(c, r, p), formatMarks(r, p))
+		s.Line = widget.JoinCells(paperValidityLine(c, r, p), v.selectedCandidate(c, r))
 	case v.entry.Index > 0:
 		s.Line = v.selectedCandidate(c, r)
 	case p.Number > 1 && !r.Recounting():

@@ -120,6 +120,12 @@ func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) 
 			Result: openMotionVote(meeting.Put(c.NewID(), combinable...)),
 		},
 	}
+	if c.Meeting.IsWeighted() {
+		options = append(options, dialog.Option{
+			Label: text.Capitalise(c.T(text.QuestionsOpen)), Note: c.T(text.QuestionsNote),
+			Result: ui.BuildDialog(func() dialog.Dialog { return questionsForm(c) }),
+		})
+	}
 	if strings.Contains(name.Search(item.Name), "consent") { // a consent agenda is usually voted on as a whole
 		slices.Reverse(options)
 	}
@@ -130,7 +136,7 @@ func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) 
 // on each clause, or takes one motion out of a joint vote. The next vote then
 // opens at once. It returns nil if r cannot be divided.
 func divideMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	if _, parts := r.Lines(); len(parts) == 0 || r.State != meeting.Open || r.Counted() {
+	if _, parts := r.Lines(); len(parts) == 0 || !isAmendable(r) {
 		return nil
 	}
 	b, label := meeting.MotionDivided{Round: r.ID}, text.MotionDivide

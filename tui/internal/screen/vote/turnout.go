@@ -126,6 +126,7 @@ func votesNeeded(r *meeting.Round) int {
 	bases := map[tally.Base]int{tally.Members: r.Members, tally.Present: r.Present, tally.Voters: r.Voters()}
 	base := bases[r.Rule.Base]
 	hasThreshold := r.Method != meeting.Consensus && r.Rule.Threshold.Num > 0 && ballot.UsesMajority(r.Rule)
+	hasThreshold = hasThreshold && !r.Rule.Weighted // the bases above count people
 	if base == 0 || r.Recuse || !hasThreshold {
 		return 0
 	}

@@ -23,8 +23,9 @@ func (v *Screen) LocalUndoAction(c *ui.Context) (ui.Action, bool) {
 	if v.entry.earlier != nil {
 		return ui.Action{Name: text.PaperReturn, Do: v.leaveEarlierPaper}, true
 	}
-	clear := func() request.Request { return ui.SaveDraft{Key: currentDraftKey(r)} }
-	return ui.Action{Name: text.UndoOf.With(text.PaperUnmark.With(p.Number)), Do: clear}, !isUnmarked(p)
+	clear := func() request.Request { v.entry.typedCard = ""; return ui.SaveDraft{Key: currentDraftKey(r)} }
+	begun := !isUntouched(p) || v.entry.typedCard != ""
+	return ui.Action{Name: text.UndoOf.With(text.PaperUnmark.With(p.Number)), Do: clear}, begun
 }
 
 // RoundOfPaperEvent returns the open vote whose ballot papers b enters,

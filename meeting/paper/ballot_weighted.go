@@ -1,0 +1,92 @@
+package paper
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// This file prints ballot papers that carry votes, and those with several motions.
+// Each weighted paper belongs to one voting card, and so has a page of its own.
+
+// pagesPerCard returns a page for each voting card of the weighted vote r, and a spare
+// one with blanks. A page has the given content below the card's number and votes. If
+// r is nil, the vote has not opened, and the cards are those that are expected.
+func pagesPerCard(m *meeting.Meeting, r *meeting.Round, rule tally.Rule, content []Block) (body []Block) {
+	cards := m.Cards()
+	if r != nil {
+		cards = r.Cards
+	}
+	w := newWriter(m)
+	for _, c := range cards {
+		if c.Votes > 0 {
+			body = append(body, slices.Concat(w.cardHeading(&c, rule), content, []Block{Break{}})...)
+		}
+	}
+	return slices.Concat(body, w.cardHeading(nil, rule), content)
+}
+
+// cardHeading returns the lines that say whose ballot paper this is and how many votes
+// it has. They have blanks if c is nil.
+func (w *writer) cardHeading(c *meeting.Card, rule tally.Rule) []Block {
+	number, holder, votes, total := blankField, blankField+blankField, blankField, blankField
+	if c != nil {
+		number, holder = strconv.Itoa(int(c.Number)), textOrBlankField(w.m.CardName(*c))
+		votes = w.m.Weighting.FormatVotes(w.Lang(), c.Votes)
+		total = w.m.Weighting.FormatVotes(w.Lang(), rule.Entitlement(tally.Paper{Votes: c.Votes}))
+	}
+	weight := w.localise(lang.Text{"Số phiếu biểu quyết: %s", "Votes: %s"}, votes)
+	if rule.Paper == tally.Cumulative {
+		weight = w.localise(lang.Text{
+			"Tổng số phiếu bầu: %s phiếu biểu quyết × %d vị trí = %s", "Votes to give: %s × %d seat(s) = %s",
+		}, votes, rule.Quota, total)
+	}
+	return []Block{
+		Paragraph{
+			Runs: []Run{{Text: w.localise(lang.Text{"Thẻ số %s: %s", "Card %s: %s"}, number, holder)}}, Center: true,
+		},
+		Paragraph{Runs: []Run{{Text: weight, Bold: true}}, Center: true},
+		Paragraph{Runs: []Run{{Text: w.localise(notSecretNotice), Italic: true}}, Center: true},
+	}
+}
+
+var notSecretNotice = lang.Text{
+	"Người kiểm phiếu biết được phiếu này là của ai.", "The tellers can see whose ballot paper this is.",
+}
+
+// buildQuestionsBallot returns the ballot papers for one or more motions, with a line
+// for each. The vote r is the first of them, or nil if it has not opened.
+func (w *writer) buildQuestionsBallot(r *meeting.Round, rule tally.Rule, motions []string, used fileNamer) Document {
+	const boxLines = 2
+	heading := w.localise(lang.Text{"PHIẾU BIỂU QUYẾT", "BALLOT PAPER"})
+	instructions := w.localise(lang.Text{
+		"Mỗi dòng đánh dấu X vào một ô. Dòng đánh dấu nhiều ô là không hợp lệ; các dòng khác vẫn được tính.",
+		"Put a cross in one box on each line. A line with several crosses is invalid, but the other lines still count.",
+	})
+	lines := Table{Tall: boxLines, Columns: []Column{
+		{Title: w.localise(numberColumn), Width: 4, Align: Center},
+		{Title: w.localise(lang.Text{"Nội dung", "Motion"}), Width: 24},
+		{Title: w.localise(lang.Text{"Tán thành", "For"}), Width: 7, Align: Center},
+		{Title: w.localise(lang.Text{"Không tán thành", "Against"}), Width: 7, Align: Center},
+		{Title: w.localise(lang.Text{"Không ý kiến", "Abstain"}), Width: 7, Align: Center},
+	}}
+	lines.Rows = numberedRows(motions, 0, len(lines.Columns)-2)
+	one := []Block{Table{
+		Columns: []Column{
+			{Title: w.phrase("ballot.stamp"), Width: stampWidth, Align: Center},
+			{Title: heading, Width: instructionsWidth},
+		},
+		Rows: [][]string{{"", asSentence(asClause(organisationName(w.m.Info))) + " " + instructions}}, Tall: stampLines,
+	}, lines}
+	d := w.newDocument(used.uniqueName(w.localise(lang.Text{"phieu-bieu-quyet", "ballot-paper"}), motions[0]), "")
+	if rule.Weighted {
+		d.Body = pagesPerCard(w.m, r, rule, one)
+	} else {
+		d.Body = slices.Concat(one, slices.Repeat(append([]Block{Break{}}, one...), w.m.Turnout().Members))
+	}
+	d.Letterhead, d.Notice, d.Unpaged, d.Name = Letterhead{}, "", true, heading
+	return d
+}

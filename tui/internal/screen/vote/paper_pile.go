@@ -1,0 +1,138 @@
+package vote
+
+import (
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// pileActions returns the action that enters all the remaining cards of the weighted
+// vote r at once, with the same marks. It returns nil if the ballot paper cannot be
+// marked by the numbers of its lines.
+func pileActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	if r.BallotType().Entry().ByNumber == nil {
+		return nil
+	}
+	check := func() error { _, err := r.RemainingCards(); return err }
+	return []ui.Action{
+		ui.DialogAction([]string{"ctrl+a"}, text.PileEnter, check, func() dialog.Dialog { return pileForm(c, r) }),
+	}
+}
+
+// pileForm returns the form that asks which cards are not in the pile, and how the
+// pile is marked. By default it is in favour of every line.
+func pileForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
+	label := r.BallotType().Entry().Label
+	fields := []dialog.Field{
+		{Label: text.PileExcept, Hint: c.T(text.PileExceptHint), Private: true},
+		{
+			Label:            lang.Same(text.Capitalise(c.T(label))),
+			Value:            numbersForAllInFavour(r),
+			Hint:             c.T(text.PileMarksHint),
+			SkipInitialFocus: true,
+			Hidden:           len(r.Candidates) == 1,
+			Private:          true,
+		},
+	}
+	return dialog.NewForm(text.Capitalise(c.T(text.PileEnter)), fields, c.Explain,
+		func(values []string) (request.Request, error) {
+			pile, err := parsePile(r, values[0])
+			if err != nil {
+				return nil, &dialog.FieldError{Field: 0, Err: err}
+			}
+			marks, err := parsePileMarks(c, r, values[1])
+			if err != nil {
+				return nil, &dialog.FieldError{Field: 1, Err: err}
+			}
+			return confirmPile(c, r, marks, pile), nil
+		})
+}
+
+// numbersForAllInFavour returns the line numbers that are typed for a ballot paper of r
+// that favours every line. There are none if an unmarked paper already does.
+func numbersForAllInFavour(r *meeting.Round) string {
+	if !isUnmarked(r.Whole(meeting.Paper{Marks: make(tally.Marks, len(r.Candidates))})) {
+		return ""
+	}
+	numbers := make([]string, len(r.Standing()))
+	for i := range numbers {
+		numbers[i] = strconv.Itoa(i + 1)
+	}
+	return strings.Join(numbers, " ")
+}
+
+// parsePile returns the remaining cards of r, except those whose numbers were typed.
+func parsePile(r *meeting.Round, typed string) ([]meeting.PaperVotes, error) {
+	var except []meeting.CardNumber
+	for _, field := range splitList(typed) {
+		number, err := ui.ParseInt(field)
+		if err != nil {
+			return nil, err
+		}
+		except = append(except, meeting.CardNumber(number))
+	}
+	return r.RemainingCards(except...)
+}
+
+// splitList splits typed numbers at spaces, commas and semicolons. It does not split at
+// a hyphen, so that a range such as 17-23 is refused instead of being misread.
+func splitList(typed string) []string {
+	return strings.FieldsFunc(typed, func(c rune) bool { return strings.ContainsRune(" ,;", c) })
+}
+
+// parsePileMarks returns the marks of a ballot paper of r on which the lines with the
+// typed numbers are marked. It returns an error if such a paper is invalid.
+func parsePileMarks(c *ui.Context, r *meeting.Round, typed string) (tally.Marks, error) {
+	p := meeting.Paper{Marks: make(tally.Marks, len(r.Candidates))}
+	for _, field := range splitList(typed) {
+		line, err := strconv.Atoi(field)
+		if err != nil || line < 1 || line > len(p.Marks) {
+			return nil, &meeting.Refusal{Why: meeting.ErrRange, Details: []any{field}}
+		}
+		if p.Marks[line-1] == tally.None {
+			r.BallotType().Entry().ByNumber(p.Marks, line-1)
+		}
+	}
+	p = r.Whole(p)
+	if reason := r.Invalid(p); reason != "" {
+		return nil, lang.Errorf(meeting.ErrBallot, text.PileInvalid, text.InvalidPaperReason(c.Lang, reason))
+	}
+	if part := describeInvalidPart(c, r, p); part != "" {
+		return nil, lang.Errorf(meeting.ErrBallot, text.PileInvalid, part)
+	}
+	return p.Marks, nil
+}
+
+// confirmPile returns a request that shows the size of a pile, and records it in the
+// running count of r if the user confirms.
+func confirmPile(c *ui.Context, r *meeting.Round, marks tally.Marks, pile []meeting.PaperVotes) request.Request {
+	record := ui.Record{Body: meeting.PaperSealed{Round: r.ID, Marks: marks, Pile: pile}, DraftKey: currentDraftKey(r)}
+	if r.Recounting() {
+		record.Body, record.Station = meeting.PaperRecounted{Round: r.ID, Marks: marks, Pile: pile}, meeting.TellerSeat
+	}
+	return ui.BuildDialog(func() dialog.Dialog {
+		lines := []string{DescribePile(c, r, pile) + ".", c.T(text.PileCheck)}
+		return dialog.NewConfirm(c.Clock, c.T(text.PileQuestion), lines, c.T(text.PileRecord), record).
+			WithPublicLines(c.T(text.PileCheck))
+	})
+}
+
+// DescribePile returns the number of ballot papers in a pile of r and their votes, or
+// "" if the pile is empty.
+func DescribePile(c *ui.Context, r *meeting.Round, pile []meeting.PaperVotes) string {
+	if len(pile) == 0 {
+		return ""
+	}
+	var votes meeting.Votes
+	for _, p := range pile {
+		votes += p.Votes
+	}
+	return c.T(text.PileSize, len(pile), formatVotes(c, r, votes))
+}

@@ -1,0 +1,73 @@
+package vote
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// questionsAction returns the palette command that puts several motions to a secret
+// vote on one ballot paper.
+func questionsAction(c *ui.Context) ui.Action {
+	probe := defaultMotion(c)
+	probe.rule.Method = meeting.SecretPapers
+	action := ui.DialogAction(nil, text.QuestionsOpen, c.CheckFunc(probe.openedEvent()),
+		func() dialog.Dialog { return questionsForm(c) })
+	action.TakesText = true
+	return action
+}
+
+// questionsForm returns the form that chooses the motions for one ballot paper. It
+// offers those that were submitted, each with its own rule, and accepts further ones
+// under the meeting's usual rule.
+func questionsForm(c *ui.Context) dialog.Dialog {
+	const typedLines = 5
+	waiting, usual := c.Meeting.AwaitingVote(), defaultMotion(c).rule
+	choices := []string{c.T(text.QuestionOnCard), c.T(text.QuestionNotNow)}
+	var fields []dialog.Field
+	for _, s := range waiting {
+		fields = append(fields, dialog.Field{
+			Label:   lang.Same(text.OneLine(s.Question)),
+			Choices: choices,
+			Value:   choices[0],
+			Hint:    text.OneLine(s.Question),
+		})
+	}
+	fields = append(fields, dialog.Field{
+		Label: text.QuestionsTyped, Lines: typedLines,
+		Hint: c.T(text.QuestionsHint, text.FormatRuleShort(c, meeting.SecretPapers, usual.Rule)),
+	})
+	return dialog.NewForm(text.Capitalise(c.T(text.QuestionsOpen)), fields, c.Explain,
+		func(values []string) (request.Request, error) {
+			var motions []*meeting.Submission
+			for i, s := range waiting {
+				if values[i] == choices[0] {
+					motions = append(motions, s)
+				}
+			}
+			motions = append(motions, typedMotions(values[len(waiting)], usual)...)
+			if len(motions) < 2 {
+				return nil, lang.Errorf(meeting.ErrRange, text.QuestionsTooFew)
+			}
+			open := meeting.PutOnOnePaper(c.NewID, motions...)
+			return c.CheckedRecord(open, ui.GoTo{Screen: ui.VoteScreen, Round: open.ID})
+		})
+}
+
+// typedMotions returns a motion under the given rule for each line of text that is not
+// blank.
+func typedMotions(typed string, rule meeting.Rule) (motions []*meeting.Submission) {
+	for line := range strings.Lines(typed) {
+		if question := strings.TrimSpace(line); question != "" {
+			motions = append(motions, &meeting.Submission{
+				Question: question, Rule: rule, Motion: meeting.Motion{About: meeting.MatterOf(question)},
+			})
+		}
+	}
+	return motions
+}

@@ -1,0 +1,119 @@
+package vote
+
+import (
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// totalsQuestion is a question in the form for the tellers' totals.
+type totalsQuestion = ui.Question[tally.Totals]
+
+// weightedTotalsForm returns the form for the tellers' totals of the weighted secret
+// vote r. Each number of ballot papers is followed by the votes that they carry.
+func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
+	old := visibleTotals(r)
+	if old.Votes == nil {
+		old.Returned, old.Votes = *r.Issued, &tally.WeightTotals{Returned: r.IssuedVotes}
+	}
+	questions := paperAndVoteQuestions(c, r, old)
+	for i, field := range candidateVoteFields(c, r, old) {
+		field.Value = rewriteNumbers(field.Value, func(n int) string { return r.FormatVotes(c.Lang, n) })
+		questions = append(questions,
+			totalsQuestion{Field: field, Parse: func(typed string, t *tally.Totals) (err error) {
+				t.Names[i], err = parseWeightedLine(c, r, typed, t.Votes.Returned-t.Votes.Invalid)
+				return err
+			}})
+	}
+	form := c.NewForm(c.T(text.TotalsEnter)+": "+text.OneLine(r.Subject), ui.Fields(questions),
+		func(values []string) (meeting.Body, error) {
+			empty := tally.Totals{Votes: &tally.WeightTotals{}, Names: make([]tally.Votes, len(r.Candidates))}
+			t, err := ui.ParseAnswers(questions, values, empty)
+			if err != nil {
+				return nil, err
+			}
+			t.Valid, t.Votes.Valid = t.Returned-t.Invalid, t.Votes.Returned-t.Votes.Invalid
+			return meeting.TotalsEntered{Round: r.ID, Totals: t}, nil
+		})
+	if roomview.TotalsHidden(r) {
+		form.PrivateNumbers()
+	}
+	return form
+}
+
+// paperAndVoteQuestions returns the questions about the returned, invalid and blank
+// ballot papers of r and their votes, filled in from the previous totals.
+func paperAndVoteQuestions(c *ui.Context, r *meeting.Round, old tally.Totals) []totalsQuestion {
+	papers := func(label lang.Text, field func(*tally.Totals) *int) totalsQuestion {
+		return ui.ParsedQuestion(label, strconv.Itoa(*field(&old)), "", func(t *tally.Totals, s string) (err error) {
+			*field(t), err = ui.ParseInt(s)
+			return err
+		})
+	}
+	votes := func(label lang.Text, field func(*tally.Totals) *meeting.Votes) totalsQuestion {
+		return ui.ParsedQuestion(label, formatVotes(c, r, *field(&old)), c.T(text.VotesOnPapersHint),
+			func(t *tally.Totals, s string) (err error) {
+				*field(t), err = parseVotes(c, r, s)
+				return err
+			})
+	}
+	reasons := ui.ParsedQuestion(text.InvalidReasons, formatInvalidReasons(old.Reasons), c.T(text.InvalidReasonsHint),
+		func(t *tally.Totals, s string) (err error) {
+			t.Reasons, err = parseInvalidReasons(s)
+			return err
+		})
+	reasons.Private, reasons.SkipInitialFocus = true, true
+	blank := []totalsQuestion{
+		papers(text.BlankPapers, func(t *tally.Totals) *int { return &t.Blank }),
+		votes(text.BlankVotesLabel, func(t *tally.Totals) *meeting.Votes { return &t.Votes.Blank }),
+	}
+	for i := range blank {
+		blank[i].Hidden, blank[i].Private = !r.BallotType().Totals().Blank, roomview.TotalsHidden(r)
+	}
+	return append([]totalsQuestion{
+		papers(text.ReturnedLabel, func(t *tally.Totals) *int { return &t.Returned }),
+		votes(text.ReturnedVotesLabel, func(t *tally.Totals) *meeting.Votes { return &t.Votes.Returned }),
+		papers(text.InvalidLabel, func(t *tally.Totals) *int { return &t.Invalid }),
+		votes(text.InvalidVotesLabel, func(t *tally.Totals) *meeting.Votes { return &t.Votes.Invalid }),
+		reasons,
+	}, blank...)
+}
+
+// parseWeightedLine parses the typed totals of one candidate of r, given the valid
+// votes. Only spaces separate the numbers, because a comma may be part of one.
+func parseWeightedLine(c *ui.Context, r *meeting.Round, typed string, valid meeting.Votes) (tally.Votes, error) {
+	numbers := strings.Fields(typed)
+	for i, number := range numbers {
+		if number == "*" {
+			continue
+		}
+		n, err := parseVotes(c, r, number)
+		if err != nil {
+			return tally.Votes{}, err
+		}
+		numbers[i] = strconv.FormatInt(int64(n), 10)
+	}
+	votes, err := r.BallotType().Totals().Parse(strings.Join(numbers, " "), int(valid))
+	if err != nil && len(numbers) > 0 { // the type's message would give the numbers unscaled
+		err = lang.Errorf(tally.ErrTotals, text.VotesDoNotAddUp, formatVotes(c, r, valid))
+	}
+	return votes, err
+}
+
+// rewriteNumbers returns the words of s, with each whole number formatted anew.
+func rewriteNumbers(s string, format func(int) string) string {
+	words := strings.Fields(s)
+	for i, word := range words {
+		if n, err := strconv.Atoi(word); err == nil {
+			words[i] = format(n)
+		}
+	}
+	return strings.Join(words, " ")
+}

@@ -13,7 +13,7 @@ var (
 		"Use this if the ballot paper shows its votes but no card number.",
 	}
 	CardHint = lang.Text{
-		"gõ số thẻ, rồi Enter; = để ghi số phiếu", "type the card number, then Enter; = for votes",
+		"gõ số thẻ, Enter · Ctrl+A cả xấp · = số phiếu", "card number, Enter · Ctrl+A pile · = votes",
 	}
 	CardPrompt = lang.Text{
 		"Phiếu số %d: gõ số thẻ, rồi Enter.", "Ballot paper %d: type its card number, then Enter.",

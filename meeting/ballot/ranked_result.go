@@ -45,6 +45,15 @@ func (w rankedWords) votes(v ranked.Value) string {
 	return strings.Replace(v.String(), ".", point, 1)
 }
 
+// list joins names as in "Ann, Ben and Cara".
+func (w rankedWords) list(names []string) string {
+	last := len(names) - 1
+	if last < 1 {
+		return strings.Join(names, "")
+	}
+	return w.T(lang.Text{"%s và %s", "%s and %s"}, strings.Join(names[:last], ", "), names[last])
+}
+
 // takesSeat reports whether a winner is a person, and not "Re-open nominations".
 func (w rankedWords) takesSeat(winner string) bool { return slices.Contains(w.verdict.Elected, winner) }
 
@@ -127,7 +136,7 @@ func (w rankedWords) title(stage int) string {
 func (w rankedWords) explain(stage int) string {
 	s := w.Stages[stage]
 	sentences := []string{w.transferSentence(stage)}
-	others := strings.Join(s.TiedWith, "; ")
+	others := w.list(s.TiedWith)
 	switch {
 	case s.Lot != nil:
 		format := lang.Text{"Do bằng phiếu với %s, đã bốc thăm.", "The tie with %s was settled by lot."}
@@ -154,7 +163,10 @@ func (w rankedWords) transferSentence(stage int) string {
 		})
 	}
 	moved := w.votes(w.Stages[stage-1].Votes[from] - s.Votes[from])
-	if s.Action == ranked.Surplus {
+	switch {
+	case w.Stages[stage-1].Votes[from] == 0:
+		return w.T(lang.Text{"%s không có phiếu nào nên bị loại.", "%s had no votes and was excluded."}, s.From)
+	case s.Action == ranked.Surplus:
 		return w.T(lang.Text{
 			"%s dư %s phiếu so với định mức; số dư chuyển cho các lựa chọn tiếp theo.",
 			"%s had a surplus of %s vote(s), which passed to the next choices.",

@@ -25,7 +25,10 @@ var (
 	MethodSet = lang.Text{
 		"hình thức: từng phiếu, số tổng hợp, giơ tay", "voting method: one by one, totals or hands",
 	}
-	MarkingSet   = lang.Text{"cách ghi phiếu: đánh dấu hay gạch tên", "how voters mark: tick boxes or strike out names"}
+	MarkingSet = lang.Text{
+		"cách ghi phiếu: đánh dấu, gạch tên, xếp mức, xếp thứ tự",
+		"how voters mark: tick boxes, strike out names, grade or rank",
+	}
 	MarkingLabel = lang.Text{"Cách ghi phiếu", "Marking"}
 	NobodyNone   = lang.Text{"không có", "nothing"}
 	RoomReopened = lang.Text{"Mở lại danh sách đề cử", "Nominations are open again"}

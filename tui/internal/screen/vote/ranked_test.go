@@ -153,6 +153,21 @@ func TestRanked_ReopensNominations(t *testing.T) {
 	wantInDocuments(t, paper.Counts(s.M()), "“Re-open nominations” won a seat, which stays vacant.")
 }
 
+func TestRanked_AsksForEachLotInTurn(t *testing.T) {
+	s := story.OpenIn(t, lang.English, election(t, 5, 2, exampleNames))
+	s.IssuePapers("5")
+	typeRankings(s, "1", "1", "1", "1", "2")
+	s.Press("enter", "enter")
+	recordLot(s)
+	s.Want("tied at every stage: Cara; Eve.")
+	s.Press("enter")
+	recordLot(s)
+	s.Press("enter", "enter")
+	wantInDocuments(t, paper.Counts(s.M()),
+		"Dan had no votes and was excluded. The tie with Cara and Eve was settled by lot.",
+		"Ben was elected, as there was a seat for every remaining candidate.")
+}
+
 func TestRanked_EntersNumbersInOrder(t *testing.T) {
 	for _, c := range []struct {
 		names       int

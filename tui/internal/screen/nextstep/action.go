@@ -167,7 +167,7 @@ func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen)
 	case meeting.OpenVote, meeting.SettleSeats:
 		if due.Round == nil {
 			label, open := openVoteStep(c, due.Title)
-			if c.Meeting.IsWrittenUp() {
+			if c.Meeting.IsWrittenUp() && !due.Title.Rates() {
 				method := c.T(text.Methods[due.Title.Rule.Method])
 				return writtenUpResultStep(c, due.Title, c.T(text.DecideByVote, method), open)
 			}

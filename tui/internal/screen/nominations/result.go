@@ -66,6 +66,9 @@ func verbAction(c *ui.Context, t *meeting.Title) ui.Action {
 // is still open.
 func StateWinnersAction(c *ui.Context, t *meeting.Title) ui.Action {
 	disabledReason := func() error {
+		if t.Rates() {
+			return &meeting.Refusal{Why: meeting.ErrRatesOnly}
+		}
 		if !t.Closed {
 			return ui.FirstReason(c.CheckFunc(meeting.NominationsClosed{Title: t.ID}), c.Meeting.Voting().Err)()
 		}

@@ -21,7 +21,7 @@ func toRate(members int, title string, names ...string) []meeting.Body {
 		s.Titles[0].Name = title
 	})
 	for _, name := range names {
-		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", len(bodies))), Name: name}
+		nominee := meeting.NewNominee{ID: meeting.ID(fmt.Sprint("name", len(bodies))), Name: name}
 		bodies = append(bodies, meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee})
 	}
 	return append(bodies, meeting.NominationsClosed{Title: story.MinistryAward},

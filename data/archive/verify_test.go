@@ -80,3 +80,10 @@ func appendUnchecked(t *testing.T, events []meeting.Event, b meeting.Body) []mee
 	next := meeting.Event{At: last.At, Occurred: last.At, Seat: last.Seat, Kind: b.Kind(), Body: raw}.Seal(last)
 	return append(slices.Clip(events), next)
 }
+
+func TestSameOutcome_ComparesDetailOfBallotType(t *testing.T) {
+	good, poor := tally.Verdict{Detail: `{"level":2}`}, tally.Verdict{Detail: `{"level":3}`}
+	if sameOutcome(good, poor) || !sameOutcome(good, good) {
+		t.Error("verdicts must agree in their levels")
+	}
+}

@@ -1,12 +1,15 @@
 package templates
 
 import (
+	"encoding/json"
 	"errors"
 	"io"
 
 	"thuky/data/ballots"
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
 )
 
@@ -21,7 +24,7 @@ const maxSeats = 9999
 // them.
 var ruleKeys = []string{
 	"name", "year", "source", "method", "base", "threshold", "strict", "quota", "marks", "blank", "both", "strike",
-	"sealed", "recuse", "ties", "nobody", "ceiling", "ceiling-source", "outdated",
+	"paper", "options", "sealed", "recuse", "ties", "nobody", "ceiling", "ceiling-source", "outdated",
 }
 
 // Rules parses a file of voting rules. The file must have at least one, and
@@ -57,7 +60,10 @@ func readRule(t tomlTable) meeting.Profile {
 	t.readFraction("threshold", &r.Threshold)
 	t.readBool("strict", &r.Strict)
 	r.Quota = t.readInt("quota", 0, maxSeats)
-	r.Marks = r.Quota
+	readPaperType(t, &r.Rule)
+	if ballot.DefinitionOf(r.Rule).Asks(ballot.AskMarkLimit) {
+		r.Marks = r.Quota
+	}
 	if t.hasKey("marks") {
 		r.Marks = t.readInt("marks", 0, maxSeats)
 	}
@@ -79,6 +85,9 @@ func readRule(t tomlTable) meeting.Profile {
 	readChoice(t, "outdated", meeting.Outdatings(), &p.Outdated)
 	if field, err := r.Fault(); err != nil {
 		message := ruleConflicts[field]
+		if sentence, ok := lang.Sentence(err); ok && field == "options" {
+			t.reportError(t.lineOf(field), &lang.Error{Kind: ErrRule, Text: sentence})
+		}
 		if ruleErr, ok := errors.AsType[*tally.RuleError](err); ok {
 			message = ballots.RuleWords(ruleErr)
 		}
@@ -87,9 +96,34 @@ func readRule(t tomlTable) meeting.Profile {
 	return p
 }
 
+// readPaperType sets the type of ballot paper in r, and that type's options. The
+// type itself checks the options later.
+func readPaperType(t tomlTable, r *tally.Rule) {
+	var papers []tally.PaperType
+	for _, d := range ballot.Definitions() {
+		if d.Paper != "" {
+			papers = append(papers, d.Paper)
+		}
+	}
+	readChoice(t, "paper", papers, &r.Paper)
+	wanted := lang.Text{"một bảng, như { levels = [\"A\", \"B\"] }", "a table, such as { levels = [\"A\", \"B\"] }"}
+	options, ok := typedValue[map[string]any](t, "options", wanted)
+	if !ok {
+		return
+	}
+	encoded, err := json.Marshal(options)
+	if err != nil || r.Options.UnmarshalJSON([]byte(name.Normalize(string(encoded)))) != nil {
+		t.reportKeyError("options", ErrForm, lang.Text{"phải là %s", "must be %s"}, wanted)
+	}
+}
+
 // ruleConflicts has the message for each key whose value is valid alone, but
 // conflicts with the rest of the rule.
 var ruleConflicts = map[string]lang.Text{
+	"method": {
+		"không hợp với loại phiếu ở mục “paper”. Hãy đặt method = \"secret-papers\"",
+		"does not suit the type of ballot paper in “paper”. Set method = \"secret-papers\"",
+	},
 	"recuse": {
 		"chỉ dùng được khi method là hands hoặc roll-call. Hãy đặt recuse = false",
 		"applies only to the methods hands and roll-call. Set recuse = false",

@@ -139,3 +139,26 @@ func TestRules_NobodyOption(t *testing.T) {
 		}
 	}
 }
+
+func TestRules_ReadsTypeOfBallotPaper(t *testing.T) {
+	read := func(method, options string) ([]meeting.Profile, error) {
+		return Rules("", strings.NewReader("[[rule]]\nname = 'A'\nbase = 'valid'\nquota = 2\npaper = 'graded'\n"+
+			"method = '"+method+"'\noptions = "+options))
+	}
+	const levels = `{ levels = ["Tốt", "Đạt"] }`
+	rules, err := read("secret-totals", levels)
+	if err != nil || rules[0].Rule.Options != `{"levels":["Tốt","Đạt"]}` || rules[0].Rule.Marks != 0 {
+		t.Errorf("the rules are %+v, %v", rules, err)
+	}
+	for _, c := range []struct{ method, options, want string }{
+		{"hands", levels, "does not suit the type of ballot paper"},
+		{"secret-papers", `{ levels = ["Tốt"] }`, "Give 2 to 9 levels"},
+		{"secret-papers", `{ levels = ["Tốt", "A\u0007"] }`, "cannot be printed"},
+		{"secret-papers", `{ levels = nan }`, "must be a table"},
+		{"secret-papers", `"Tốt"`, "must be a table"},
+	} {
+		if _, err := read(c.method, c.options); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s, %s: the error is %v, want %q", c.method, c.options, err, c.want)
+		}
+	}
+}

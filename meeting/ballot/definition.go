@@ -30,7 +30,7 @@ type Definition struct {
 	// Omits lists the usual questions that the form leaves out for this type.
 	Omits []Question
 
-	// Describe says how the rule r decides, as clauses without a full stop. It
+	// Describe returns how the rule r decides, as clauses without a full stop. It
 	// is set if the type does not simply elect those with most votes above a
 	// threshold. Screens and documents then use its words, and [Result.Basis],
 	// instead of their sentences about the majority and the votes needed. The

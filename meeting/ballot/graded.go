@@ -65,9 +65,9 @@ func (t gradedPaper) Form(p Printing) Form {
 		Instruction: p.T(lang.Text{"Mỗi dòng chỉ đánh dấu X vào một ô.", "Mark one box in each row."}),
 		Tallied:     t.titles(),
 		TallyInstruction: lang.Text{
-			"Mỗi phiếu hợp lệ chọn mức nào cho một tên thì %s ở cột của mức ấy, từ trái sang phải; " +
+			"Mỗi phiếu hợp lệ chọn mức nào cho một tên thì %s ở phần của mức ấy, từ trái sang phải; " +
 				"cộng khi đã đọc hết phiếu.",
-			"For each name on a valid ballot paper, %s in the column of the level marked, from left to right. " +
+			"For each name on a valid ballot paper, %s against the level marked, from left to right. " +
 				"Add up when all have been read.",
 		},
 	}

@@ -71,7 +71,7 @@ func (g gradedResult) namesWhere(group graded.Group, condition func(i int) bool)
 	return strings.Join(names, "; ")
 }
 
-// limitSentence gives the limit on the top level in the group, and the names that
+// limitSentence reports the limit on the top level in the group, and the names that
 // it moved down. It returns "" if the limit affected nobody.
 func (g gradedResult) limitSentence(group graded.Group) string {
 	capped := g.namesWhere(group, func(i int) bool { return g.counted.Lines[i].Capped() })

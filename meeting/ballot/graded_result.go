@@ -167,7 +167,7 @@ func (g gradedResult) rank(i int) int {
 	return rank
 }
 
-// figuresSentence gives the points of the name with the index i, or else its votes
+// figuresSentence reports the points of the name with the index i, or else its votes
 // for each level.
 func (g gradedResult) figuresSentence(i int) string {
 	line := g.counted.Lines[i]

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -30,7 +31,14 @@ func checkGradedRule(r tally.Rule) error {
 			"A graded ballot has one vote for each member. Choose to count heads.",
 		})
 	}
-	_, err := graded.OptionsOf(r)
+	o, err := graded.OptionsOf(r)
+	// The options are stored as JSON, whose escapes can hide control characters.
+	if err == nil && strings.ContainsFunc(strings.Join(o.Levels, "")+formatAlerts(r), unicode.IsControl) {
+		return lang.Errorf(tally.ErrRule, lang.Text{
+			"Tên mức hoặc lưu ý có ký tự không in được. Hãy gõ lại.",
+			"A level or an alert has characters that cannot be printed. Type it again.",
+		})
+	}
 	return err
 }
 

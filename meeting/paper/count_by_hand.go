@@ -189,7 +189,11 @@ func TallySheets(m *meeting.Meeting) []Document {
 // tallyTable returns the table of a tally sheet, with boxes and a total for
 // each candidate and mark.
 func (s ballotPaper) tallyTable() Table {
+	const maxMarksAcross = 2
 	boxes := s.tallyBoxes()
+	if len(s.form().Tallied) > maxMarksAcross {
+		return s.tallyTableByMark(boxes)
+	}
 	t := Table{Tall: signatureRowHeight, Columns: []Column{
 		{Title: s.localise(numberColumn), Width: 6, Align: Center},
 		{Title: s.namesColumnTitle(), Width: 15},
@@ -203,6 +207,26 @@ func (s ballotPaper) tallyTable() Table {
 			row[i] = boxes
 		}
 		t.Rows = append(t.Rows, row)
+	}
+	return t
+}
+
+// tallyTableByMark returns the table of a tally sheet whose marks do not fit across
+// the page. Each candidate has a row for each mark, with the given boxes.
+func (s ballotPaper) tallyTableByMark(boxes string) Table {
+	t := Table{Columns: []Column{
+		{Title: s.localise(numberColumn), Width: 6, Align: Center},
+		{Title: s.namesColumnTitle(), Width: 19},
+		{Title: s.localise(lang.Text{"Ô được chọn", "Box marked"}), Width: 15},
+		{Title: s.localise(lang.Text{"Kiểm", "Tally"}), Width: 26},
+		{Title: s.localise(totalColumn), Width: 7},
+	}}
+	marks := s.form().Tallied
+	for _, candidate := range s.candidateRows(0) {
+		for _, mark := range marks {
+			t.Rows = append(t.Rows, []string{candidate[0], candidate[1], s.localise(mark), boxes, ""})
+			candidate = []string{"", ""}
+		}
 	}
 	return t
 }

@@ -83,6 +83,9 @@ func (w *writer) writeCandidatesBeforeVote(r *meeting.Round) {
 	if t == nil || w.firstRound(t) != r {
 		return
 	}
+	if r.Rates() && len(t.Nominees) == len(r.Candidates) { // nobody was nominated, and the table names them all
+		return
+	}
 	hasNominationItem := w.m.ItemAbout(meeting.Nomination) != ""
 	if !hasNominationItem {
 		w.writeRegistrations(t)

@@ -50,7 +50,7 @@ func TestBallotType_WorksFromRuleToDocuments(t *testing.T) {
 	s.Press("right", "right", "ctrl+s")
 	s.Assert(levelsOnTest.Matches(s.M().Titles[0].Rule.Rule), "the rule is %+v", s.M().Titles[0].Rule)
 	wantInDocuments(t, paper.Ballots(s.M())[:1], "Mỗi dòng chọn một mức.", "hai tên mức cao", "{Cao ", "{Thấp ")
-	wantInDocuments(t, paper.TallySheets(s.M())[:1], "Mỗi mức được chọn thì gạch một ô vuông.", "{Vừa ")
+	wantInDocuments(t, paper.TallySheets(s.M())[:1], "Mỗi mức được chọn thì gạch một ô vuông.", "[  Vừa □")
 	wantInDocuments(t, paper.BlankCounts(s.M())[:1], "tên để trống tính mức vừa", "{Vừa ")
 
 	s.IssuePapers("5")

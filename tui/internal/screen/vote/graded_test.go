@@ -62,6 +62,7 @@ func TestGraded_PartyCell(t *testing.T) {
 	s.Press("enter", "enter").Want("thể lệ đề xuất")
 	wantInDocuments(t, paper.Ballots(s.M()), "PHIẾU XẾP LOẠI ĐẢNG VIÊN", "Mỗi dòng chỉ đánh dấu X vào một ô.",
 		"{Xuất sắc ", "{Không hoàn thành ")
+	wantInDocuments(t, paper.TallySheets(s.M()), "[1 An Xuất sắc □□□□□  □□□□ ] [  Tốt □")
 
 	s.IssuePapers("9")
 	s.Want("1 Xuất sắc · 2 Tốt · 3 Hoàn thành · 4 Không hoàn thành")
@@ -177,4 +178,29 @@ func TestGraded_EditsRule(t *testing.T) {
 	const want = `{"levels":["A","B","C"],"alerts":[{"text":"nhắc nhở","threshold":"50/100","strict":false}]}`
 	s.Assert(rule.Options == want && rule.Quota == 2 && rule.Marks == 1, "the rule is %+v", rule)
 	s.Want("mức A không quá 2 tên")
+}
+
+func TestGraded_ConciseMinutesGiveTableAndDecision(t *testing.T) {
+	concise := meeting.MinutesStyleSet{Style: meeting.ConciseMinutes}
+	s := story.Open(t, append(toRate(3, "Xếp loại đảng viên", "An", "Bình"), concise))
+	choosePreset(s, "xep loai")
+	s.IssuePapers("3")
+	typePapers(s, "23 23 2.")
+	s.Declare()
+	wantInDocuments(t, []paper.Document{paper.Minutes(s.M())}, "[2 Bình 0 0 2 (66,67%) 0 1 Hoàn thành]")
+	s.WantMinutes("mỗi tên được xếp ở mức cao nhất", "Xếp loại đảng viên. Mức Tốt: An. Mức Hoàn thành: Bình.")
+	wantNotInDocuments(t, s.M(), electionWords...)
+}
+
+func TestGraded_SecondCountOnDevice(t *testing.T) {
+	s := story.Open(t, toRate(3, "Xếp loại", "An", "Bình"))
+	choosePreset(s, "xep loai")
+	s.IssuePapers("3")
+	typePapers(s, "23 23 2.")
+	teller := openStation(s, meeting.TellerSeat)
+	teller.Press("enter", "down", "enter") // the papers are numbered
+	typePapers(teller, "23 23 24")
+	teller.Press("enter")
+	s.Restart()
+	s.Press("5", "enter").Want("Lần một: 2.", "Lần hai: 24")
 }

@@ -2,7 +2,6 @@ package paper
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -108,13 +107,4 @@ func figureWithShare(row ballot.Row, column int) string {
 		return row.Figures[column]
 	}
 	return row.Figures[column] + " (" + row.Shares[column] + ")"
-}
-
-// figureColumnWidth returns the relative width of each column of figures in the table
-// for result. A percentage needs more space than a number of votes.
-func figureColumnWidth(result ballot.Result) int {
-	if slices.ContainsFunc(result.Rows, func(row ballot.Row) bool { return row.Shares != nil }) {
-		return 5
-	}
-	return 4
 }

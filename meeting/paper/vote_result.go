@@ -40,6 +40,11 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 	for _, c := range columns {
 		t.Columns = append(t.Columns, c.column)
 	}
+	if r.Rates() { // the rule names the columns, so each format fits them to their text
+		for i := range t.Columns {
+			t.Columns[i].Width = 0
+		}
+	}
 	for i := range result.Rows {
 		row := []string{strconv.Itoa(i + 1)}
 		for _, c := range columns {
@@ -129,8 +134,15 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 	if r.Rule.Weighted { // millions of shares must not wrap
 		figureWidth = 7
 	}
+	const maxColumnsWithShares = 6 // of names, job titles and figures; more would not fit on the page
+	sharesFit := len(columns)+len(result.Columns) <= maxColumnsWithShares
 	for column, title := range result.Columns {
-		add(title, figureWidth, func(i int) string { return figureWithShare(result.Rows[i], column) })
+		add(title, figureWidth, func(i int) string {
+			if !sharesFit {
+				return result.Rows[i].Figures[column]
+			}
+			return figureWithShare(result.Rows[i], column)
+		})
 	}
 	outcome := func(i int) string { return cmp.Or(result.Rows[i].Outcome, w.candidateResultLabel(r, results[i])) }
 	if !ballot.UsesMajority(r.Rule) { // the type's own figures explain the outcome

@@ -116,13 +116,14 @@ func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meet
 		now = now.In(meeting.Zone)
 	}
 	if r == nil {
-		return meeting.Create(kind.Setup(now.Year(), now, be.NewID), meeting.ConciseMinutes), nil
+		setup := kind.Setup(now.Year(), now, be.NewID)
+		return append(meeting.Create(setup, meeting.ConciseMinutes), kind.VotingEvents()...), nil
 	}
 	letterhead := r.Letterhead()
 	organisation, year := letterhead.Propose(kind, now.Year())
 	setup := r.Fit(kind.For(organisation).Setup(year, now, be.NewID))
 	setup.Info = letterhead.Fill(setup.Info)
-	return meeting.Create(setup, meeting.ConciseMinutes), nil
+	return append(meeting.Create(setup, meeting.ConciseMinutes), kind.VotingEvents()...), nil
 }
 
 // planNextMeeting makes b create a new meeting based on an earlier one. The

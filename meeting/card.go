@@ -67,6 +67,19 @@ func (m *Meeting) Cards() []Card {
 	return m.makeCards(inRoom, m.holdingsUnder(item, endOfTime, m.VotingTurnout()))
 }
 
+// PlannedCards returns the cards to have ready at the door, by number: one for each
+// member who has not given their votes away, and one for each holder, whether or
+// not they have arrived.
+func (m *Meeting) PlannedCards() []Card {
+	var held []Holding
+	gave := map[ID]bool{}
+	for _, h := range filter(m.Holdings, m.IsLive) {
+		held, gave[m.principalID(h.Holding)] = append(held, h.Holding), true
+	}
+	expected := filter(m.Units, func(u *Unit) bool { return u.Resigned == nil && m.HasVote(u) && !gave[u.ID] })
+	return m.makeCards(expected, held)
+}
+
 // makeCards returns the cards of the given members, who cast their own votes, and
 // of the given holdings, by number.
 func (m *Meeting) makeCards(inRoom []*Unit, held []Holding) []Card {

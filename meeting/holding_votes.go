@@ -30,12 +30,35 @@ func (h Holding) InstructionOn(subjects ...ID) (mark tally.Mark, ok bool) {
 	return tally.None, false
 }
 
+// InstructionSubject is a motion or an agenda item on which a principal can give
+// an [Instruction].
+type InstructionSubject struct {
+	ID   ID
+	Text string // the wording of the motion, or the name of the item
+}
+
+// InstructionSubjects returns the business that is still to be decided, in order:
+// the motions that were submitted for each agenda item or, if there are none, the
+// item itself. It omits items that rarely have motions, such as the roll call.
+func (m *Meeting) InstructionSubjects() (subjects []InstructionSubject) {
+	for _, it := range filter(m.Items, m.Ahead) {
+		for _, s := range m.Waiting(it) {
+			subjects = append(subjects, InstructionSubject{s.ID, s.Question})
+		}
+		takesMotions := slices.Contains([]Part{Other, Report, Discussion, LastTime}, it.Part)
+		if len(it.Submissions) == 0 && takesMotions {
+			subjects = append(subjects, InstructionSubject{it.ID, it.Name})
+		}
+	}
+	return subjects
+}
+
 // applyInstructions sets the instructed votes on the cards of r.
 func (r *Round) applyInstructions(m *Meeting) {
 	if r.Title != "" || r.Amends != "" || len(r.Holdings) == 0 {
 		return
 	}
-	subjects := m.instructionSubjects(r)
+	subjects := m.instructionKeys(r)
 	for i := range r.Cards {
 		for _, h := range r.Cards[i].Holdings {
 			if mark, ok := h.InstructionOn(subjects...); ok {
@@ -45,9 +68,9 @@ func (r *Round) applyInstructions(m *Meeting) {
 	}
 }
 
-// instructionSubjects returns the IDs by which an instruction can refer to the
+// instructionKeys returns the IDs by which an instruction can refer to the
 // motion r: the submitted motion with its wording, and then its agenda item.
-func (m *Meeting) instructionSubjects(r *Round) (subjects []ID) {
+func (m *Meeting) instructionKeys(r *Round) (subjects []ID) {
 	var elsewhere []ID // one ballot paper may carry the motions of several items
 	for _, it := range m.Items {
 		for _, s := range it.Submissions {
@@ -114,6 +137,13 @@ func (m *Meeting) fitsBeside(h Holding, given Votes) bool {
 	}
 	u := m.Unit(h.Principal.Unit)
 	return h.Part > 0 && u != nil && given+h.Votes <= m.VotesOf(u)
+}
+
+// IsLive reports whether h counts in later votes, provided that its holder is
+// present.
+func (m *Meeting) IsLive(h *TimedHolding) bool {
+	state := m.StateOf(h)
+	return (state == HoldingInForce || state == HolderAbsent) && !m.isSpent(h.Holding)
 }
 
 // isSpent reports whether h was given for one vote, which is over.

@@ -57,6 +57,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	setup.Items, setup.Titles = agenda, titles
 	bodies := append(builder.setupEvents(setup), builder.outlineEvents(agenda, renewed)...)
 	bodies = append(bodies, builder.attendanceEvents(setup)...)
+	bodies = append(bodies, builder.weightingEvents(setup)...)
 	bodies = append(bodies, verbs...)
 	if heads := builder.nextHeads(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})

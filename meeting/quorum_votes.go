@@ -64,7 +64,17 @@ func (m *Meeting) weighQuorum(q Quorum, rule QuorumRule, standing standingFunc, 
 }
 
 // votesNeeded returns the votes that make the rule's share of the given total.
-func (r QuorumRule) votesNeeded(all Votes) Votes { return Votes(r.tallyRule().Needed(int(all))) }
+// The result is at least 1.
+func (r QuorumRule) votesNeeded(all Votes) Votes {
+	// Dividing first avoids overflow, because the share has at most nine digits.
+	num, den := Votes(r.Share.Num), Votes(max(1, r.Share.Den))
+	rest := all % den * num
+	needed := all/den*num + rest/den
+	if r.Over || rest%den > 0 {
+		needed++
+	}
+	return max(1, needed)
+}
 
 // tooFewError returns the refusal of a vote because v lacks the votes needed.
 func (v QuorumVotes) tooFewError() error {

@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"fmt"
 	"math/big"
 	"strconv"
@@ -27,6 +28,33 @@ func (s Stake) String() string { return formatDecimal(int64(s), stakeDecimals, "
 
 // Format formats s as it is written in the language l: "3.950,7" or "3,950.7".
 func (s Stake) Format(l lang.Lang) string { return formatDecimalIn(l, int64(s), stakeDecimals) }
+
+// Field formats s for a form in the language l. It does not group the digits, and
+// never has exactly three decimals, so that [Measure.ParseStake] reads it back in
+// any language and for any measure.
+func (s Stake) Field(l lang.Lang) string {
+	_, point := l.NumberMarks()
+	if s.decimals() == 3 {
+		return formatDecimal(int64(s), stakeDecimals, "", point) + "0"
+	}
+	return formatDecimal(int64(s), stakeDecimals, "", point)
+}
+
+// Amount returns s with the unit of the measure, such as "68.35 m²".
+func (m Measure) Amount(s Stake) (t lang.Text) {
+	format := cmp.Or(amountFormats[m], amountFormats[StatedVotes])
+	for l := range t {
+		t[l] = format.In(lang.Lang(l), s.Format(lang.Lang(l)))
+	}
+	return t
+}
+
+var amountFormats = map[Measure]lang.Text{
+	Shares:      {"%s cổ phần", "%s share(s)"},
+	FloorArea:   lang.Same("%s m²"),
+	Percentage:  lang.Same("%s%%"),
+	StatedVotes: {"%s phiếu", "%s vote(s)"},
+}
 
 // MarshalText encodes s as by String.
 func (s Stake) MarshalText() ([]byte, error) { return []byte(s.String()), nil }

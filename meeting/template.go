@@ -53,6 +53,21 @@ type Template struct {
 	Quorum  tally.Fraction // defaults to two thirds in Vietnamese, and half in English
 	Ballots []Ballot       // if empty and the agenda has a Balloting item, a default is used
 	Asks    []Topic        // the set-up topics to ask about; empty means all
+
+	Weighting   Weighting   `toml:"-"` // zero if each member has one vote
+	QuorumBasis QuorumBasis `toml:"quorum-basis"`
+}
+
+// VotingEvents returns the event payloads that give a new meeting of this type its
+// weighting and the basis of its quorum. They follow those of [Create].
+func (t Template) VotingEvents() (bodies []Body) {
+	if t.Weighting.Measure != OneVoteEach {
+		bodies = append(bodies, VotesWeighted{Weighting: t.Weighting})
+	}
+	if t.QuorumBasis != InPerson {
+		bodies = append(bodies, QuorumBasisSet{t.QuorumBasis})
+	}
+	return bodies
 }
 
 // Ballot describes an election or award in a [Template].
@@ -309,8 +324,12 @@ func standardTemplates(l Language) []Template {
 		Meeting []struct {
 			Template
 			Form
-			Quorum  string
-			Ballots []struct {
+			Quorum        string
+			Votes         Measure
+			Rounding      Rounding
+			QuorumInVotes bool `toml:"quorum-in-votes"`
+			AbsentUnnamed bool `toml:"absent-unnamed"`
+			Ballots       []struct {
 				Ballot
 				Rule string
 			}
@@ -321,9 +340,10 @@ func standardTemplates(l Language) []Template {
 	for i, k := range file.Meeting {
 		kind := k.Template
 		quorum, _ := ParseQuorum(k.Quorum) // zero if the file gives no quorum
-		kind.Form = k.Form
+		kind.Form, kind.Form.AbsentUnnamed = k.Form, k.AbsentUnnamed
+		kind.Weighting = Weighting{Measure: k.Votes, Rounding: k.Rounding, QuorumInVotes: k.QuorumInVotes}
 		kind.Quorum, kind.Form.Least = quorum.Share, quorum.Least
-		kind.Form.Over = quorum.Over || conventionsOf(l, kind.Form).quorumExceedsShare
+		kind.Form.Over = quorum.Over || (k.Quorum == "" && conventionsOf(l, kind.Form).quorumExceedsShare)
 		for _, b := range k.Ballots {
 			b.Ballot.Rule, _ = ProfileNamed(b.Rule, nil)
 			kind.Ballots = append(kind.Ballots, b.Ballot)

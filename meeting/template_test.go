@@ -40,7 +40,8 @@ func TestTemplates_AreValid(t *testing.T) {
 			}
 		}
 	}
-	const wantKeys = "year-end mid-year pledge general hoi-dong can-bo dai-hoi cong-doan giao-ban-thang giao-ban"
+	const wantKeys = "year-end mid-year pledge general hoi-dong can-bo dai-hoi cong-doan giao-ban-thang giao-ban" +
+		" chung-cu co-dong"
 	if strings.Join(keys, " ") != wantKeys {
 		t.Errorf("%v", keys)
 	}
@@ -232,6 +233,9 @@ func TestTemplatesOf_AmericanAndBritishDefaults(t *testing.T) {
 		Britain: "Attendance and apologies, 1/2",
 	} {
 		for _, k := range TemplatesOf(language, nil) {
+			if k.Weighting.Measure != OneVoteEach { // the law on such bodies sets their quorum
+				continue
+			}
 			s := k.Setup(2026, plannedStart, sequentialIDs())
 			if got := s.Items[0].Name + ", " + s.Info.QuorumShare(); got != want {
 				t.Errorf("%s: %s, want %s", k.Name, got, want)

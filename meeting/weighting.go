@@ -224,10 +224,7 @@ func (b VotesWeighted) check(m *Meeting, _ time.Time) error {
 // give to its principal.
 func (b VotesWeighted) checkHoldingsFit(m *Meeting) error {
 	stakes, given := b.stakesAfter(m), map[ID]Stake{}
-	for _, h := range m.Holdings {
-		if state := m.StateOf(h); state == HoldingRevoked || state == HoldingLapsed || m.isSpent(h.Holding) {
-			continue
-		}
+	for _, h := range filter(m.Holdings, m.IsLive) {
 		u := m.listedMember(h.Principal)
 		if u == nil && b.Measure != OneVoteEach {
 			return refuse(ErrPrincipalNeeded)
@@ -273,6 +270,26 @@ func (b VotesWeighted) apply(m *Meeting, _ Event) {
 		h.Votes = m.votesHeld(h.Holding)
 	}
 	m.updateVoters()
+}
+
+// weightingEvents returns the event payloads that give the next meeting, with the
+// given set-up, the same weighting and stakes.
+func (b nextMeetingBuilder) weightingEvents(setup Setup) (bodies []Body) {
+	const maxPerEvent = 20_000 // keeps each event well below MaxEventSize
+	if !b.last.IsWeighted() {
+		return nil
+	}
+	var stakes []MemberStake
+	for i, u := range setup.Units {
+		if stake := b.last.Units[i].Stake; stake > 0 {
+			stakes = append(stakes, MemberStake{u.ID, stake})
+		}
+	}
+	bodies = []Body{VotesWeighted{Weighting: b.last.Weighting}}
+	for part := range slices.Chunk(stakes, maxPerEvent) {
+		bodies = append(bodies, VotesWeighted{Weighting: b.last.Weighting, Stakes: part, With: true})
+	}
+	return bodies
 }
 
 // These errors reject an event that does not fit the members' numbers of votes.

@@ -120,6 +120,66 @@ func BenchmarkKey(b *testing.B) {
 	}
 }
 
+// BenchmarkKeyWithWeights measures the same keys in a meeting of 5,000 members,
+// with one vote each and with shares. In both, 500 members have given a proxy.
+func BenchmarkKeyWithWeights(b *testing.B) {
+	const members, proxies = 5000, 500
+	plain := largeCongress(members, members+20)[:2] // the set-up and the first item
+	weighting := meeting.VotesWeighted{Weighting: meeting.Weighting{
+		Measure: meeting.Shares, Total: 20_000_000_000 * meeting.WholeStake, QuorumInVotes: true,
+	}}
+	arrived := meeting.UnitsMarked{Status: meeting.Present}
+	plain = append(plain, meeting.QuorumBasisSet{Basis: meeting.WithProxies})
+	for i := 1; i <= members; i++ {
+		id := story.MemberID(i)
+		stake := meeting.Stake(1000*i) * meeting.WholeStake
+		weighting.Stakes = append(weighting.Stakes, meeting.MemberStake{Unit: id, Stake: stake})
+		if i > proxies {
+			arrived.Units = append(arrived.Units, id)
+			continue
+		}
+		plain = append(plain, meeting.HoldingGiven{Holding: meeting.Holding{
+			ID: "for-" + id, Route: meeting.ByProxy, Principal: meeting.Party{Unit: id}, People: 1, Votes: 1,
+			Holder: meeting.Party{Unit: story.MemberID(i + proxies)},
+		}})
+	}
+	plain = append(plain, arrived, meeting.ItemBegun{Item: story.ItemID(2)})
+	for _, at := range []struct {
+		name string
+		to   []string
+	}{{"agenda", []string{"1"}}, {"attendance", []string{"2"}}, {"door", []string{"2", "ctrl+d"}}} {
+		b.Run(at.name, func(b *testing.B) {
+			compareKeys(b, at.to, plain, append(slices.Clip(plain), weighting))
+		})
+	}
+}
+
+// compareKeys opens two meetings and presses the keys in setup. It then moves the
+// cursor in each by turns, so that other work on the machine slows both alike.
+func compareKeys(b *testing.B, setup []string, plain, weighted []meeting.Body) {
+	var stories []*story.Story
+	for _, bodies := range [][]meeting.Body{plain, weighted} {
+		d, now := storeUnchecked(b, bodies)
+		s := &story.Story{T: b, Backend: d, Clock: now}
+		s.Restart()
+		stories = append(stories, s.Press(setup...))
+	}
+	var work [2][]time.Duration
+	for i := 0; b.Loop(); i++ {
+		for j, s := range stories {
+			s.Wait(1)
+			begun := time.Now()
+			s.Program.Press([]string{"down", "up"}[i%2])
+			s.View()
+			work[j] = append(work[j], time.Since(begun))
+		}
+	}
+	without, with := percentileMillis(work[0], 50), percentileMillis(work[1], 50)
+	b.ReportMetric(without, "plain-p50-ms")
+	b.ReportMetric(with, "weighted-p50-ms")
+	b.ReportMetric(with/without, "ratio")
+}
+
 // benchKeys presses the keys in setup, and then measures those in keys
 // repeatedly.
 func benchKeys(b *testing.B, d *story.Backend, now *story.Clock, setup, keys []string) {

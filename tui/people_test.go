@@ -174,7 +174,8 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				s.Fill("X")
 				s.Press("4 1", "enter", "enter", "enter", "enter")
 				votes := 1
-				if len(s.M().Titles) > 0 {
+				// The stories of weighted ballots cover elections that need cards.
+				if titles := s.M().Titles; len(titles) > 0 && !titles[0].Rule.Weighted {
 					votes = 2
 					s.Press("4", "home", "+", "enter", "enter", "+", "enter", "enter", "esc", "space", "5", "esc",
 						"home", "enter", "enter", "enter", "enter")

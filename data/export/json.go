@@ -91,6 +91,8 @@ type Data struct {
 	Groups        []meeting.Group               `json:"groups,omitempty"`
 	HeadCounts    []HeadCountData               `json:"head_counts,omitempty"` // oldest first
 
+	Weighting meeting.Weighting `json:"weighting,omitzero"` // zero if each member has one vote
+
 	Holdings []HoldingData `json:"holdings,omitempty"` // votes by post or proxy
 
 	QuorumChanges []QuorumChangeData `json:"quorum_changes,omitempty"`
@@ -125,6 +127,7 @@ type QuorumData struct {
 
 	Basis       meeting.QuorumBasis `json:"basis,omitempty"`       // empty if only those present count
 	Represented meeting.People      `json:"represented,omitempty"` // absent members who also count
+	Votes       QuorumVotesData     `json:"votes,omitzero"`        // set if votes are weighted
 }
 
 // UnitData describes a member and their attendance.
@@ -139,6 +142,11 @@ type UnitData struct {
 	Late           bool            `json:"late"`
 	Moves          []MoveData      `json:"moves"` // every change of status, in the order recorded
 	Phone          string          `json:"phone"`
+
+	// These fields are set if votes are weighted.
+	Stake meeting.Stake      `json:"stake,omitempty"`
+	Votes meeting.Votes      `json:"votes,omitempty"`
+	Card  meeting.CardNumber `json:"card,omitempty"`
 
 	Joined    *MembershipData `json:"joined,omitempty"` // set if the member joined during the meeting
 	Resigned  *MembershipData `json:"resigned,omitempty"`

@@ -20,6 +20,7 @@ type HoldingData struct {
 	Principal meeting.Party        `json:"principal,omitzero"`
 	People    meeting.People       `json:"people"`
 	Votes     meeting.Votes        `json:"votes"`
+	Part      meeting.Stake        `json:"part,omitempty"`
 	Holder    meeting.Party        `json:"holder,omitzero"`
 	Item      meeting.ID           `json:"item,omitempty"`
 	Round     meeting.ID           `json:"round,omitempty"`
@@ -43,7 +44,7 @@ func (d *Data) addParticipation(m *meeting.Meeting) {
 	for _, h := range m.Holdings {
 		d.Holdings = append(d.Holdings, HoldingData{
 			ID: h.ID, Route: h.Route, Principal: h.Principal, People: h.People, Votes: h.Votes, Holder: h.Holder,
-			Item: h.Item, Round: h.Round, State: m.StateOf(h),
+			Part: h.Part, Item: h.Item, Round: h.Round, State: m.StateOf(h),
 		})
 	}
 	d.Groups = m.Groups

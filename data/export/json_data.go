@@ -64,6 +64,7 @@ func unredactedDataOf(m *meeting.Meeting) Data {
 		d.QuorumChanges = append(d.QuorumChanges, QuorumChangeData{c.At.UTC(), oldRule, newRule, c.Reason})
 	}
 	d.addParticipation(m)
+	d.addWeighting(m)
 	d.ClosedSessions = toClosedSessionsData(m)
 	maps.Copy(d.Phrases, m.Phrases)
 	d.Info.Start, d.Info.Receiver = d.Info.Start.UTC(), nonNilCopy(d.Info.Receiver)

@@ -95,9 +95,9 @@ func TestOfficeMeeting_RejectsUnknownNames(t *testing.T) {
 	}
 	if got := Papers(); !slices.Equal(got, []string{
 		"minutes", "resolution", "delegates",
-		"log", "count", "ballot", "proposal", "list", "pledge", "follow-ups", "signin", "register", "scores",
-		"programme", "runsheet", "tally", "blank-count",
-		"draft", "invitation", "name-plates", "conclusions", "extract", "news", "full-record", "reading",
+		"log", "count", "ballot", "proposal", "list", "pledge", "follow-ups", "signin", "registration", "cards",
+		"register", "scores", "programme", "runsheet", "tally", "blank-count",
+		"draft", "invitation", "proxy", "name-plates", "conclusions", "extract", "news", "full-record", "reading",
 		"confidential",
 	}) {
 		t.Errorf("%q", got)

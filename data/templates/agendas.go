@@ -39,7 +39,8 @@ func parseAgendas(path string, src io.Reader, rules []meeting.Profile) ([]meetin
 // default file has them.
 var agendaKeys = []string{
 	"key", "name", "name-en", "title", "language", "body", "head", "deputy", "members", "member", "called", "persons",
-	"every", "symbol", "quorum", "asks", "absent-unnamed", "items", "ballots",
+	"every", "symbol", "quorum", "quorum-basis", "quorum-in-votes", "votes", "rounding", "asks", "absent-unnamed",
+	"items", "ballots",
 }
 
 func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
@@ -84,6 +85,8 @@ func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
 			"không thể lớn hơn tổng số thành viên. Hãy bỏ dấu >", "cannot be more than all members. Remove the >",
 		})
 	}
+	readChoice(t, "quorum-basis", meeting.QuorumBases()[1:], &meetingType.QuorumBasis)
+	meetingType.Weighting = readWeighting(t)
 	meetingType.Asks = readChoices(t, "asks", meeting.Topics())
 	for _, item := range t.readTables("items", "[[meeting.items]]") {
 		meetingType.Items = append(meetingType.Items, readAgendaItem(item))
@@ -138,6 +141,20 @@ func readMeetingSettings(t tomlTable) meeting.Form {
 		f.Every = meeting.Yearly
 	}
 	return f
+}
+
+// readWeighting reads how a meeting type weights its votes.
+func readWeighting(t tomlTable) (w meeting.Weighting) {
+	readChoice(t, "votes", meeting.Measures()[1:], &w.Measure)
+	readChoice(t, "rounding", meeting.Roundings()[1:], &w.Rounding)
+	t.readBool("quorum-in-votes", &w.QuorumInVotes)
+	if w.Measure == meeting.OneVoteEach && w != (meeting.Weighting{}) {
+		t.reportKeyError("votes", ErrMissing, lang.Text{
+			"còn thiếu, trong khi đã có “rounding” hoặc “quorum-in-votes”. Hãy thêm mục này",
+			"is missing, but “rounding” and “quorum-in-votes” need it. Add it",
+		})
+	}
+	return w
 }
 
 func readElection(t tomlTable, rules []meeting.Profile) meeting.Ballot {

@@ -24,7 +24,7 @@ const maxSeats = 9999
 // them.
 var ruleKeys = []string{
 	"name", "year", "source", "method", "base", "threshold", "strict", "quota", "marks", "blank", "both", "strike",
-	"paper", "options", "sealed", "recuse", "ties", "nobody", "ceiling", "ceiling-source", "outdated",
+	"weighted", "paper", "options", "sealed", "recuse", "ties", "nobody", "ceiling", "ceiling-source", "outdated",
 }
 
 // Rules parses a file of voting rules. The file must have at least one, and
@@ -70,6 +70,7 @@ func readRule(t tomlTable) meeting.Profile {
 	readChoice(t, "blank", []tally.Blank{tally.BlankValid, tally.BlankInvalid}, &r.Blank)
 	readChoice(t, "both", []tally.Both{tally.BothPaper, tally.BothName}, &r.Both)
 	t.readBool("strike", &r.Strike)
+	t.readBool("weighted", &r.Weighted)
 	t.readBool("sealed", &r.Sealed)
 	t.readBool("recuse", &r.Recuse)
 	r.Ties = readChoices(t, "ties", meeting.Ways())

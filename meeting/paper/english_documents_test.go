@@ -281,7 +281,7 @@ func TestKinds_EnglishGolden(t *testing.T) {
 	h := closedFederation(t)
 	for _, k := range Kinds() {
 		docs := k.Build(h.m)
-		if len(docs) == 0 && !slices.Contains([]Lack{NoDraft, NoCongress, NoClosedSession}, k.Lack) {
+		if len(docs) == 0 && !slices.Contains([]Lack{NoDraft, NoCongress, NoClosedSession, NoWeights}, k.Lack) {
 			t.Errorf("there is no %s", k.Name)
 		}
 		for _, d := range docs {

@@ -23,7 +23,7 @@ func (w *writer) writeProxies() {
 			continue
 		}
 		if w.m.StateOf(h) == meeting.HoldingInForce || slices.ContainsFunc(w.m.Rounds, wasUsed) {
-			lines = append(lines, line)
+			lines = append(lines, line+w.partRemark(h.Holding))
 		}
 	}
 	if len(lines) > 0 {

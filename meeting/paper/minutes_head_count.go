@@ -11,10 +11,10 @@ import (
 // empty. See meeting.HeadCount.
 
 // usesHeadCount reports whether the attendance or the quorum rests on a head
-// count, or the quorum counts more than those present.
+// count, the quorum counts more than those present, or votes are weighted.
 func (w *writer) usesHeadCount() bool {
 	return len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{} ||
-		w.m.QuorumBasis != meeting.InPerson
+		w.m.QuorumBasis != meeting.InPerson || w.m.IsWeighted()
 }
 
 // hasUnlistedMembers reports whether a head count gives members whom the list
@@ -133,7 +133,11 @@ func (w *writer) quorumSentences(q meeting.Quorum) string {
 		figures = w.localise(lang.Text{"%s: có mặt %s trên %s người. ", "%s: %s of %s attended. "},
 			upperFirst(q.Group), present, w.formatCount(q.Members))
 	}
-	figures += w.representedSentence(q)
+	if w.m.IsWeighted() && !q.Unknown.Present {
+		figures += w.weightedAttendanceSentences(q) + w.weightedQuorumSentence(q)
+	} else {
+		figures += w.representedSentence(q)
+	}
 	switch {
 	case q.Undecided, w.meetingType.isStaffMeeting && !q.Stated:
 		return strings.TrimSpace(figures)

@@ -40,6 +40,7 @@ const (
 	NoDraft                     // the meeting has not begun, or its minutes are signed
 	NoCongress                  // the meeting is not a congress, or it has no attendance or decisions yet
 	NoClosedSession             // no agenda item is confidential
+	NoWeights                   // votes are not weighted, or the list gives none
 )
 
 // Kinds returns every type of document. Those that are signed at the end of the
@@ -58,6 +59,8 @@ func Kinds() []Kind {
 		{Name: "pledge", Build: Pledge, Lack: NoPledge},
 		{Name: "follow-ups", Build: FollowUps, Lack: NoDirective},
 		{Name: "signin", Build: SignIn, Lack: NoUnits, byHand: true},
+		{Name: "registration", Build: RegistrationList, Lack: NoWeights},
+		{Name: "cards", Build: VotingCards, Lack: NoWeights, byHand: true},
 		{Name: "register", Build: Register, Lack: NoRegister},
 		{Name: "scores", Build: Scores, Lack: NoScores},
 		{Name: "programme", Build: Programme, Lack: NoItems, handedOut: true},
@@ -66,6 +69,7 @@ func Kinds() []Kind {
 		{Name: "blank-count", Build: BlankCounts, Lack: NoTitle, byHand: true},
 		{Name: "draft", Build: Draft, Lack: NoDraft, Asked: true},
 		{Name: "invitation", Build: Invitation, Lack: NoItems, Asked: true, handedOut: true},
+		{Name: "proxy", Build: ProxyForm, Lack: NoWeights, Asked: true, byHand: true, handedOut: true},
 		{Name: "name-plates", Build: NamePlates, Lack: NoUnits, Asked: true},
 		{Name: "conclusions", Build: Conclusions, Lack: NoDecision, Asked: true},
 		{Name: "extract", Build: Extracts, Lack: NoDecision, Asked: true},
@@ -102,6 +106,8 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 		planned = m.Phase() != meeting.Ended && hasItem(meeting.Directing)
 	case NoScores:
 		planned = hasItem(meeting.Scores)
+	case NoWeights:
+		planned = m.IsWeighted()
 	case NoRegister, NoClosedSession:
 		planned = false
 	}
@@ -116,6 +122,8 @@ func (k Kind) IsNeededBy(m *meeting.Meeting) bool {
 	switch k.Name {
 	case "log", "name-plates", "extract", "news", "reading":
 		return false
+	case "signin": // the registration list replaces it
+		return !m.IsWeighted() && k.AppliesTo(m)
 	case "tally", "blank-count":
 		return slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool {
 			return t.Rule.Method == meeting.SecretTotals

@@ -37,6 +37,13 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *testMeeting {
 	}).
 		at(7, 0, meeting.UnitsMarked{Units: members[:4], Status: meeting.Present},
 			meeting.UnitsMarked{Units: members[4:], Status: meeting.Excused})
+	if k.Weighting.Measure != meeting.OneVoteEach {
+		weighted := meeting.VotesWeighted{Weighting: k.Weighting}
+		for _, member := range members {
+			weighted.Stakes = append(weighted.Stakes, meeting.MemberStake{Unit: member, Stake: meeting.WholeStake})
+		}
+		h.at(7, 1, weighted)
+	}
 	for i, it := range s.Items {
 		hour := 8 + i
 		h.at(hour, 0, meeting.ItemBegun{Item: it.ID})
@@ -51,10 +58,14 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *testMeeting {
 		case meeting.Balloting:
 			for _, title := range s.Titles {
 				round := id()
-				h.at(hour, 2, meeting.RoundOpened{ID: round, Title: title.ID},
-					meeting.PapersIssued{Round: round, Issued: 4})
+				issued := meeting.PapersIssued{Round: round, Issued: 4}
+				paper := meeting.PaperSealed{Round: round, Marks: tally.Marks{tally.Agree, tally.None}}
+				if title.Rule.Weighted {
+					issued.Votes, paper.Votes = 4, 1
+				}
+				h.at(hour, 2, meeting.RoundOpened{ID: round, Title: title.ID}, issued)
 				for range 4 {
-					h.at(hour, 3, meeting.PaperSealed{Round: round, Marks: tally.Marks{tally.Agree, tally.None}})
+					h.at(hour, 3, paper)
 				}
 				h.declare(hour, 4, round, "")
 			}
@@ -89,7 +100,7 @@ func TestKinds_UseTermsOfEachMeetingType(t *testing.T) {
 		"can-bo": regexp.MustCompile(`(?i)đơn vị|cụm|đại diện`), // this type is itself called a hội nghị
 		"annual": regexp.MustCompile(`(?i)\bunits?\b|cluster|emulation|pledge|representative|conference|award`),
 	}
-	foreign["board"] = foreign["annual"]
+	foreign["board"], foreign["owners"], foreign["chung-cu"] = foreign["annual"], foreign["annual"], foreign["can-bo"]
 	for _, k := range append(meeting.Templates(), meeting.EnglishTemplates()...) {
 		words := foreign[k.Key]
 		if words == nil {

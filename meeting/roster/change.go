@@ -11,7 +11,7 @@ import (
 // Change is a detail of a member that an import would change. From is its value
 // in the meeting, and To its value in the imported list.
 type Change struct {
-	Field  Field // Representative, Honorific, Office, Phone or Score
+	Field  Field // Representative, Honorific, Office, Phone, Stake or Score
 	Column int   // index into Roster.Columns, if Field is Score
 	From   string
 	To     string

@@ -49,7 +49,7 @@ func (p Plan) scores() []meeting.Score {
 // HasChanges reports whether the import would change the meeting. It does not
 // build the events, as [Plan.Bodies] does.
 func (p Plan) HasChanges() bool {
-	changes := func(e Entry) bool { return e.State == New || e.changesMemberDetails() || len(e.scores) > 0 }
+	changes := func(e Entry) bool { return e.State == New || len(e.Changes)+len(e.scores) > 0 }
 	return p.criteria != nil || len(p.registrations)+len(p.NewAwards) > 0 || slices.ContainsFunc(p.Entries, changes)
 }
 
@@ -64,7 +64,7 @@ func (p Plan) Bodies() []meeting.Body {
 	return append(bodies, p.memberBodies()...)
 }
 
-// memberBodies returns the event payloads for members, scores and registrations.
+// memberBodies returns the event payloads for members, stakes, scores and registrations.
 func (p Plan) memberBodies() []meeting.Body {
 	var units []meeting.RosterUnit
 	for _, e := range p.Entries {
@@ -75,6 +75,9 @@ func (p Plan) memberBodies() []meeting.Body {
 	var bodies []meeting.Body
 	for _, part := range splitByJSONSize(units) {
 		bodies = append(bodies, meeting.RosterTaken{Units: part, With: len(bodies) > 0})
+	}
+	for _, part := range splitByJSONSize(p.stakes()) {
+		bodies = append(bodies, meeting.VotesWeighted{Weighting: p.Weighting, Stakes: part, With: len(bodies) > 0})
 	}
 	if p.criteria != nil {
 		bodies = append(bodies, meeting.CriteriaSet{Criteria: p.criteria, With: len(bodies) > 0})

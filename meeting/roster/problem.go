@@ -19,6 +19,7 @@ const (
 	BadPhone      Kind = "bad-phone"      // the text is not a telephone number
 	SeveralPeople Kind = "several-people" // the cell names more than one representative
 	BadPoints     Kind = "bad-points"     // the text is not a score; see meeting.ParsePoints
+	BadStake      Kind = "bad-stake"      // the text is not a number of shares or the like
 	OverMaximum   Kind = "over-maximum"   // the score exceeds the maximum Other
 	Uncomputed    Kind = "uncomputed"     // a formula has no cached value
 	ErrorValue    Kind = "error-value"    // a formula evaluates to an error, such as #REF!
@@ -73,6 +74,10 @@ var problemTexts = map[Kind]lang.Text{
 	BadPoints: {
 		"“%[1]s” không phải là điểm: hãy ghi số không âm, tối đa hai chữ số thập phân, như 97,5",
 		"“%[1]s” is not a score: enter 0 or more, with up to two decimal places, such as 97.5",
+	},
+	BadStake: {
+		"không đọc được số “%[1]s”: hãy ghi một số như 30.000 hoặc 68,35",
+		"cannot read the number “%[1]s”: enter one such as 30,000 or 68.35",
 	},
 	OverMaximum: {
 		"%[1]s điểm vượt mức tối đa %[2]s: hãy sửa điểm hoặc mức tối đa",
@@ -165,6 +170,7 @@ var fieldTexts = map[Field]lang.Text{
 	Sum:            {"tổng", "total"},
 	Number:         {"số thứ tự", "number"},
 	Entered:        {"đăng ký", "entered for"},
+	Stake:          {"số phiếu", "votes"},
 	Ignored:        {"không lấy", "not imported"},
 }
 

@@ -72,7 +72,7 @@ type outline struct {
 
 // buildOutline analyses the lines below the header. It also sets r.numbered and
 // reads any row of maximum scores into r.Columns.
-func (r *Roster) buildOutline(lines []Line) outline {
+func (r *Roster) buildOutline(lines []Line, readStake stakeReader) outline {
 	n := len(lines)
 	o := outline{
 		rows: make([]Row, n), kindByText: make([]LeftKind, n),
@@ -84,7 +84,7 @@ func (r *Roster) buildOutline(lines []Line) outline {
 	complete, total := 0, 0
 	sameHeadings := false // the other table repeats the header of the first
 	for i, l := range lines {
-		row := r.parseRow(l)
+		row := r.parseRow(l, readStake)
 		o.rows[i], o.kindByText[i] = row, r.classifyByText(l)
 		// If the user accepts a row of such a table, the rows below it count too.
 		accepted := sameHeadings && r.hints.isMemberRow[l.Number]
@@ -140,7 +140,7 @@ func (r *Roster) startsNewTable(lines []Line, at, last int) bool {
 func (r *Roster) isCertainlyMemberRow(l Line, row Row) bool {
 	hasContent := row.Unit != "" || !row.hasOnlyName()
 	numberedEntry := hasContent && r.hasRowNumber(l)
-	scoredEntry := !r.numbered && len(row.Scores)+len(row.Sums) > 0
+	scoredEntry := !r.numbered && row.hasFigures()
 	return row.Phone != "" || numberedEntry || scoredEntry
 }
 
@@ -162,10 +162,13 @@ func (r *Roster) hasMemberDetails(l Line, row Row) bool {
 	return numberOptional && !row.hasOnlyName()
 }
 
+// hasFigures reports whether r has a score, a total or a stake.
+func (r Row) hasFigures() bool { return len(r.Scores)+len(r.Sums) > 0 || r.Stake > 0 }
+
 // hasOnlyName reports whether r contains nothing except, possibly, the member's
 // name.
 func (r Row) hasOnlyName() bool {
-	return r.Representative.IsZero() && r.Phone == "" && len(r.Scores)+len(r.Sums) == 0 &&
+	return r.Representative.IsZero() && r.Phone == "" && !r.hasFigures() &&
 		!slices.ContainsFunc(r.Problems, func(p Problem) bool { return p.Kind != NoUnit })
 }
 

@@ -25,12 +25,13 @@ var (
 	preparationSet = documentSet{
 		text.SetBefore,
 		[]string{
-			"invitation", "programme", "signin", "register", "scores", "ballot", "tally", "blank-count", "runsheet",
+			"invitation", "programme", "proxy", "signin", "registration", "cards", "register", "scores", "ballot",
+			"tally", "blank-count", "runsheet",
 		},
 	}
 	signingSet = documentSet{
 		text.SetSign,
-		[]string{"minutes", "resolution", "delegates", "scores", "count", "pledge", "proposal", "list"},
+		[]string{"minutes", "resolution", "delegates", "registration", "scores", "count", "pledge", "proposal", "list"},
 	}
 	sendingSet = documentSet{
 		text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups"},

@@ -40,7 +40,8 @@ func (l *List) LoadTypePicker() (picker func(*ui.Context) dialog.Dialog, err err
 }
 
 // meetingTypes returns the custom and built-in meeting types. Those in the
-// interface language come first, starting with the user's regional variant.
+// interface language come first, starting with the user's regional variant. Types
+// with weighted votes follow the others, because fewer people need them.
 func (l *List) meetingTypes(c *ui.Context, custom []meeting.Template) (templates []meeting.Template) {
 	english := cmp.Or(l.English, meeting.LanguageIn(lang.English, c.Now))
 	languages := []meeting.Language{english, meeting.Britain, meeting.America}
@@ -55,6 +56,16 @@ func (l *List) meetingTypes(c *ui.Context, custom []meeting.Template) (templates
 			}
 		}
 	}
+	rank := func(t meeting.Template) (n int) {
+		if t.Language.Lang() != c.Lang {
+			n += 2
+		}
+		if t.Weighting.Measure != meeting.OneVoteEach {
+			n++
+		}
+		return n
+	}
+	slices.SortStableFunc(templates, func(a, b meeting.Template) int { return rank(a) - rank(b) })
 	return templates
 }
 

@@ -236,10 +236,15 @@ func nextSheet(r roster.Roster) string {
 	return r.Sheets[(slices.Index(r.Sheets, r.Sheet)+1)%len(r.Sheets)]
 }
 
+// template returns the type of the meeting that the import would create.
+func (f importFile) template(c *ui.Context) meeting.Template {
+	return meeting.TemplateOf(f.templateKey, meeting.AllTemplates(c.Lang, f.templates, c.Now))
+}
+
 // newMeetingPlan returns the plan for a new meeting of the chosen type, adapted
 // to the member list and its letterhead.
 func (f importFile) newMeetingPlan(c *ui.Context) newmeeting.Plan {
-	template := meeting.TemplateOf(f.templateKey, meeting.AllTemplates(c.Lang, f.templates, c.Now))
+	template := f.template(c)
 	plan := newmeeting.FromTemplate(template, nil, c.Now, c.NewID)
 	baseSetup, letterhead := plan.Setup, f.roster.Letterhead()
 	plan.Organisation, plan.Year = letterhead.Propose(template, c.Now.Year())
@@ -272,7 +277,7 @@ func (f importFile) targetMeeting(c *ui.Context) *meeting.Meeting {
 	m := c.Meeting
 	if m == nil {
 		s := f.newMeetingPlan(c).Setup("", c.Now.Year())
-		m = &meeting.Meeting{Info: s.Info}
+		m = &meeting.Meeting{Info: s.Info, Weighting: f.template(c).Weighting}
 		for _, t := range s.Titles {
 			m.Titles = append(m.Titles, &meeting.Title{NewTitle: t})
 		}
@@ -300,7 +305,7 @@ func (f importFile) importMembers(c *ui.Context) request.Request {
 	switch {
 	case c.Meeting == nil:
 		newMeeting := f.newMeetingPlan(c)
-		newMeeting.ExtraEvents, newMeeting.Then = bodies, ui.Notify{Text: summary}
+		newMeeting.ExtraEvents, newMeeting.Then = append(newMeeting.ExtraEvents, bodies...), ui.Notify{Text: summary}
 		return newmeeting.Start{Plan: newMeeting}
 	case len(bodies) == 0:
 		return ui.Notify{Text: c.T(text.RosterNothing)}

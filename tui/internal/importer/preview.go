@@ -216,7 +216,7 @@ func (v *preview) moveToNextProblem() {
 
 // meaningKeys lists the keys that choose the meaning of a column. There is one
 // key for each element of [roster.Meanings], in the same order.
-const meaningKeys = "1234567890d"
+const meaningKeys = "1234567890dv"
 
 // setColumnMeaning sets what the column under the cursor contains, such as
 // phone numbers. It returns the request that refreshes the preview. It ignores
@@ -435,8 +435,9 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	columns := v.plan.Roster.Columns
 	unused := v.column < len(columns) && columns[v.column].Field == roster.Ignored && at < 0
 	for i, m := range roster.Meanings {
-		// Offering registrations everywhere would cost each preview a line.
-		if m.Meaning != roster.Meaning(roster.Entered) || unused {
+		// Offering registrations and votes everywhere would cost each preview a line.
+		isRare := m.Meaning == roster.Meaning(roster.Entered) || m.Meaning == roster.Meaning(roster.Stake)
+		if !isRare || unused {
 			roles = append(roles, meaningKeys[i:i+1]+" "+f.T(m.Short))
 		}
 	}

@@ -145,7 +145,8 @@ func (n pictureBuilder) titleSlidePicture() Picture {
 // call has ended.
 func (n pictureBuilder) rollCallPicture() Picture {
 	q, it := n.M.Quorum(), n.M.RunningItem()
-	if !q.IsPlain() || n.M.HeadCount().ReplacesRoll() || n.M.HasPartialList() {
+	isCounted := n.M.HeadCount().ReplacesRoll() || n.M.HasPartialList()
+	if !q.IsPlain() || isCounted || n.M.IsWeighted() {
 		return n.headCountPicture(q)
 	}
 	calling := n.M.Counted(meeting.Unmarked) > 0 && (it == nil || it.Part == meeting.RollCall)
@@ -174,11 +175,15 @@ func (n pictureBuilder) rollCallPicture() Picture {
 }
 
 // headCountPicture returns the slide for the attendance of a meeting with a head
-// count. It shows no figure that is unknown.
+// count, proxies in its quorum or weighted votes. It shows no figure that is unknown.
 func (n pictureBuilder) headCountPicture(q meeting.Quorum) Picture {
 	p := Picture{State: "roll", Heading: n.T(text.RoomRoll), Names: []string{n.T(text.DescribeTurnout(n.M.Turnout()))}}
+	if n.M.IsWeighted() && q.Votes.All > 0 && !q.Unknown.Any() {
+		deciding, other := text.DescribeQuorumFigures(n, n.M.Weighting, q)
+		p.Names, p.Details = []string{deciding}, []string{other}
+	}
 	if q.Met && !n.Form.Concludes() {
-		p.Tone, p.Details = Good, []string{n.T(text.RoomQuorum)}
+		p.Tone, p.Details = Good, append(p.Details, n.T(text.RoomQuorum))
 	}
 	return p
 }

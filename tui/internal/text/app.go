@@ -292,7 +292,7 @@ var meetingEventNames = map[string]lang.Text{
 	"holding-given":      HoldingsName,
 	"holding-withdrawn":  HoldingWithdraw,
 	"holder-marked":      {"điểm danh người được ủy quyền", "attendance of a proxy holder"},
-	"votes-weighted":     {"số phiếu biểu quyết", "weighted votes"},
+	"votes-weighted":     WeightingName,
 	"quorum-basis-set":   {"cách tính túc số", "basis of the quorum"},
 	"groups-set":         GroupsName,
 	"next-date-set":      NextDateName,

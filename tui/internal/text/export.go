@@ -61,6 +61,9 @@ var DocumentNames = map[string]lang.Text{
 	"pledge":       {"Bản giao ước thi đua", "Pledge"},
 	"follow-ups":   {"Danh mục theo dõi", "Action list"},
 	"signin":       {"Danh sách điểm danh, ký tên", "Attendance sheet"},
+	"registration": {"Danh sách đăng ký dự họp", "Registration list"},
+	"cards":        {"Thẻ biểu quyết", "Voting cards"},
+	"proxy":        {"Mẫu giấy ủy quyền", "Proxy form"},
 	"register":     {"Danh sách đăng ký thi đua", "Register of entries"},
 	"scores":       {"Bảng điểm", "Table of scores"},
 	"programme":    {"Chương trình", "Agenda"},
@@ -113,6 +116,10 @@ var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
 	paper.NoUnits: {
 		lang.Text{"chưa có đơn vị", "there are no members"},
 		lang.Text{"thêm ở màn hình 2", "add them on screen 2"},
+	},
+	paper.NoWeights: {
+		lang.Text{"danh sách chưa có cổ phần, diện tích hay số phiếu", "the members have no weighted votes"},
+		lang.Text{"F2, gõ “co phan”, rồi ghi ở màn hình 2", "F2, type “weighted”, then enter them on screen 2"},
 	},
 	paper.NoRegister: {
 		lang.Text{"chưa có đăng ký thi đua", "there are no entries"},

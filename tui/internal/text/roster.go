@@ -233,6 +233,9 @@ func RosterDoubts(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	if len(bare) > 0 {
 		lines = append(lines, l.T(RosterBare, len(bare), joinAtMost(l, bare, maxNames, "; ")))
 	}
+	if p.ListedStake > 0 {
+		lines = append(lines, DescribeStakeSum(l, p.Weighting, p.ListedStake))
+	}
 	for _, reason := range roster.Doubtful {
 		var skipped []string
 		for _, row := range p.Roster.Left {
@@ -411,6 +414,9 @@ func entrySummaryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bo
 		summary += " · " + e.Phone
 	}
 	parts := []string{summary}
+	if e.Stake > 0 {
+		parts = append(parts, l.T(p.Weighting.Measure.Amount(e.Stake)))
+	}
 	for _, s := range e.Scores {
 		if c := p.Roster.Columns[s.Column]; !p.Leaves(c) {
 			parts = append(parts, scoreHeading(c)+" "+FormatPoints(l.Speaks(), s.Points))

@@ -50,6 +50,11 @@ var Synonyms = map[lang.Text]lang.Text{
 	HoldingsName: {
 		"phiếu gửi về, biểu quyết thay, giấy ủy quyền", "postal, mail, absentee, proxies, in writing",
 	},
+	WeightingName: {
+		"số phiếu, trọng số, m2, cổ đông, chung cư, tỷ lệ sở hữu",
+		"shares, floor area, percentage, weights, card vote, owners",
+	},
+	DoorName:        {"đăng ký cổ đông, thẻ biểu quyết, số căn hộ", "register, check in, arrival, voting card, flat number"},
 	QuorumBasisName: {"cách tính túc số, tính cả ủy quyền", "what counts towards the quorum, represented"},
 	ConfidentialName: {
 		"bí mật, nội bộ, không công khai", "closed session, private, in camera, executive session, exempt, exclude",

@@ -115,16 +115,21 @@ func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 		summary.Extra = c.T(text.GroupOfTotal, q.Group, q.Present, q.Members)
 	}
 	summary.Extra = ui.JoinParts(summary.Extra, absentVotersLabel(c))
+	summary.Outcome = quorumOutcome(c, q)
+	return summary
+}
+
+// quorumOutcome says whether the quorum q is met. It is empty for a staff meeting.
+func quorumOutcome(c *ui.Context, q meeting.Quorum) widget.Span {
 	switch {
 	case c.Form.Concludes():
+		return widget.Span{}
 	case q.Undecided && q.Basis == meeting.VotesCast:
-		summary.Outcome = widget.Faint.Span(c.T(text.QuorumByVotes))
+		return widget.Faint.Span(c.T(text.QuorumByVotes))
 	case q.Met:
-		summary.Outcome = widget.Good.Span(c.T(text.QuorumMet))
+		return widget.Good.Span(c.T(text.QuorumMet))
 	case q.Undecided:
-		summary.Outcome = widget.Faint.Span(c.T(text.QuorumUndecided))
-	default:
-		summary.Outcome = widget.Warning.Span(c.T(text.QuorumLacking))
+		return widget.Faint.Span(c.T(text.QuorumUndecided))
 	}
-	return summary
+	return widget.Warning.Span(c.T(text.QuorumLacking))
 }

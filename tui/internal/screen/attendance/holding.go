@@ -5,7 +5,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -14,11 +13,16 @@ import (
 // holdingsDialog returns a list of the votes by post or proxy, in which they are
 // added and withdrawn. If there are none, it returns the form that adds one.
 func holdingsDialog(c *ui.Context) dialog.Dialog {
+	// Owners and shareholders often send their forms in days ahead.
+	start := holdingEntry{holderExpected: c.Meeting.IsWeighted() && c.Meeting.Phase() == meeting.Planned}
 	if len(c.Meeting.Holdings) == 0 {
-		return holdingForm(c)
+		return holdingForm(c, start, nil)
 	}
 	options := []dialog.Option{
-		{Label: c.T(text.HoldingAdd), Result: ui.BuildDialog(func() dialog.Dialog { return holdingForm(c) })},
+		{
+			Label:  c.T(text.HoldingAdd),
+			Result: ui.BuildDialog(func() dialog.Dialog { return holdingForm(c, start, nil) }),
+		},
 		{
 			Label:  c.T(text.QuorumBasisTitle),
 			Result: ui.BuildDialog(func() dialog.Dialog { return quorumBasisPicker(c) }),
@@ -45,92 +49,14 @@ func DescribeHolding(f widget.Frame, m *meeting.Meeting, h meeting.Holding) stri
 	if principal := m.PartyName(h.Principal); principal != "" {
 		parts[0] = f.T(text.HoldingOfOne, principal, route)
 	}
+	if h.Part > 0 {
+		parts = append(parts, f.T(m.Weighting.Measure.Amount(h.Part)))
+	}
 	if holder := m.PartyName(h.Holder); holder != "" {
 		parts = append(parts, f.T(text.HeldBy, holder))
 	}
 	parts = append(parts, ui.OrZero(m.Item(h.Item)).Name, text.OneLine(ui.OrZero(m.Round(h.Round)).Subject))
 	return ui.JoinParts(parts...)
-}
-
-// holdingForm returns a form that adds a proxy, or votes that came by post.
-func holdingForm(c *ui.Context) dialog.Dialog {
-	id, questions := c.NewID(), holdingQuestions(c)
-	return c.NewForm(c.T(text.HoldingAdd), ui.Fields(questions), func(v []string) (meeting.Body, error) {
-		h, err := ui.ParseAnswers(questions, v, meeting.Holding{ID: id, People: 1})
-		h.Votes = meeting.Votes(h.People)
-		return meeting.HoldingGiven{Holding: h}, err
-	})
-}
-
-// holdingQuestions returns the questions of holdingForm.
-func holdingQuestions(c *ui.Context) []ui.Question[meeting.Holding] {
-	const routeIndex, principalIndex = 0, 1 // the positions in the result
-	type holding = meeting.Holding
-	ifProxy := func(q ui.Question[holding]) ui.Question[holding] {
-		parse := q.Parse
-		q.ShowIf = func(v []string) bool { return v[routeIndex] == c.T(text.Routes[meeting.ByProxy]) }
-		q.Parse = func(s string, h *holding) error {
-			if h.Route != meeting.ByProxy {
-				return nil
-			}
-			return parse(s, h)
-		}
-		return q
-	}
-	principal := ui.ParsedQuestion(text.PrincipalLabel, "", c.T(text.PrincipalHint), func(h *holding, s string) error {
-		h.Principal = partyNamed(c.Meeting, s)
-		return nil
-	})
-	holder := ui.ParsedQuestion(text.HolderLabel, "", c.T(text.HolderHint), func(h *holding, s string) error {
-		h.Holder = partyNamed(c.Meeting, s)
-		return nil
-	})
-	principal.Field, holder.Field = people.KnownNameField(c, principal.Field), people.KnownNameField(c, holder.Field)
-	count := ui.ParsedQuestion(text.PrincipalsLabel, "", "", func(h *holding, s string) error {
-		if h.Principal != (meeting.Party{}) {
-			return nil
-		}
-		n, err := ui.ParseInt(s)
-		h.People = meeting.People(n)
-		return err
-	})
-	count.ShowIf = func(v []string) bool { return v[principalIndex] == "" }
-	instructions := ui.TextQuestion(text.InstructionsLabel, "", c.T(text.InstructionsHint),
-		func(h *holding) *string { return &h.Instructions })
-	instructions.Private = true
-	return []ui.Question[holding]{
-		ui.ChoiceQuestion(text.RouteLabel, "", []meeting.Route{meeting.ByProxy, meeting.ByPost}, meeting.ByProxy,
-			ui.LabelFunc(c, text.Routes), func(h *holding, route meeting.Route) { h.Route = route }),
-		principal, count, ifProxy(holder), holdingScopeQuestion(c), ifProxy(instructions),
-	}
-}
-
-// holdingScopeQuestion returns the question that limits a holding to an agenda
-// item that is still to be decided.
-func holdingScopeQuestion(c *ui.Context) ui.Question[meeting.Holding] {
-	items := []meeting.ID{""}
-	for _, it := range c.Meeting.Items {
-		if c.Meeting.Ahead(it) {
-			items = append(items, it.ID)
-		}
-	}
-	label := func(id meeting.ID) string {
-		if id == "" {
-			return c.T(text.EveryVote)
-		}
-		return c.Meeting.Item(id).Heading()
-	}
-	return ui.ChoiceQuestion(text.HoldingScopeLabel, "", items, "", label,
-		func(h *meeting.Holding, id meeting.ID) { h.Item = id })
-}
-
-// partyNamed returns the listed member with the typed name, or else a party that
-// has only that name.
-func partyNamed(m *meeting.Meeting, typed string) meeting.Party {
-	if u := people.MemberByName(m, typed); u != nil && typed != "" {
-		return meeting.Party{Unit: u.ID}
-	}
-	return meeting.Party{Name: typed}
 }
 
 // quorumBasisPicker returns a dialog that sets who counts towards the quorum.

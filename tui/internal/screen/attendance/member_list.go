@@ -29,9 +29,12 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 	if len(c.Meeting.Units) == 0 && c.Form.Persons {
 		fields[0].Hint += " " + c.T(text.NoMemberList)
 	}
+	if c.Meeting.IsWeighted() {
+		fields[0].Hint = c.T(hint) + " " + c.T(text.StakesTypedTip, text.Measures[c.Meeting.Weighting.Measure])
+	}
 	return dialog.NewForm(text.Capitalise(c.T(text.MembersList)), fields, c.Explain,
 		func(v []string) (request.Request, error) {
-			r, err := parseTypedRoster(strings.Split(v[0], "\n"), c.Form.Persons)
+			r, err := parseTypedRoster(strings.Split(v[0], "\n"), c.Meeting)
 			if err != nil {
 				return nil, err
 			}
@@ -59,6 +62,9 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 // screen, it gives only the number of those lines.
 func importSummary(c *ui.Context, plan roster.Plan, left []roster.Left) string {
 	summary := c.T(text.RosterImported, plan.Count(roster.New), plan.Count(roster.Changed))
+	if plan.ListedStake > 0 {
+		summary += " " + text.DescribeStakeSum(c, plan.Weighting, plan.ListedStake)
+	}
 	switch {
 	case len(left) == 0:
 		return summary
@@ -71,9 +77,9 @@ func importSummary(c *ui.Context, plan roster.Plan, left []roster.Left) string {
 
 // parseTypedRoster parses typed or pasted lines as a member list. If they have
 // a header row, it reads them as a table. Otherwise each line is one member.
-// The persons flag says that the members are people, not organisations. The
+// The meeting m says whether the members are people, and have stakes. The
 // error names the first invalid line.
-func parseTypedRoster(lines []string, persons bool) (roster.Roster, error) {
+func parseTypedRoster(lines []string, m *meeting.Meeting) (roster.Roster, error) {
 	var sheet roster.Sheet
 	for i, line := range lines {
 		row := roster.Line{Number: i + 1}
@@ -88,14 +94,16 @@ func parseTypedRoster(lines []string, persons bool) (roster.Roster, error) {
 		return roster.Roster{}, nil
 	}
 	r, err := roster.Find([]roster.Sheet{sheet}, "")
+	r = r.Weighted(m)
 	table := !errors.Is(err, roster.ErrNoHeader) && hasHeaderRow(r)
 	if !table {
-		r, err = roster.Find([]roster.Sheet{withStandardColumns(sheet)}, "")
+		r, err = roster.Find([]roster.Sheet{withStandardColumns(sheet, m.Weighting.Measure)}, "")
+		r = r.Weighted(m)
 		// Line 0 is the header that withStandardColumns added.
 		r.Left = slices.DeleteFunc(r.Left, func(l roster.Left) bool { return l.Line == 0 })
 	}
 	switch {
-	case !persons, r.Sends():
+	case !m.Info.Form.Persons, r.Sends():
 	case table:
 		r = r.Persons()
 	default:
@@ -168,8 +176,9 @@ func hasHeaderRow(r roster.Roster) bool {
 }
 
 // withStandardColumns converts lines without a header to a table with the
-// standard columns. It assigns each cell to a column by its content.
-func withStandardColumns(typed roster.Sheet) roster.Sheet {
+// standard columns. It assigns each cell to a column by its content. If votes
+// follow a measure, the number at the end of a line is the member's stake.
+func withStandardColumns(typed roster.Sheet, measure meeting.Measure) roster.Sheet {
 	numbered := slices.ContainsFunc(typed.Lines, func(l roster.Line) bool {
 		number, _ := cutListNumber(l.Cells)
 		return strings.ContainsFunc(number, unicode.IsDigit)
@@ -180,7 +189,14 @@ func withStandardColumns(typed roster.Sheet) roster.Sheet {
 		// read as part of it.
 		{Cells: []string{"1", "2", "3", "4", "5", "6"}},
 	}}
+	if measure != meeting.OneVoteEach {
+		table.Lines[0].Cells = append(table.Lines[0].Cells, text.Measures[measure][lang.Vietnamese])
+	}
 	for _, l := range typed.Lines {
+		var stake []string
+		if last := len(l.Cells) - 1; measure != meeting.OneVoteEach && last > 0 && stakePattern().MatchString(l.Cells[last]) {
+			l.Cells, stake = l.Cells[:last], l.Cells[last:]
+		}
 		number, cells := cutListNumber(l.Cells)
 		switch {
 		case numbered:
@@ -195,7 +211,8 @@ func withStandardColumns(typed roster.Sheet) roster.Sheet {
 			table.Lines[0].Cells[3] = "Người đại diện"
 		}
 		table.Lines = append(table.Lines, roster.Line{
-			Number: l.Number, Cells: []string{number, cells[0], person.Honorific, person.Name, person.Office, phone},
+			Number: l.Number,
+			Cells:  append([]string{number, cells[0], person.Honorific, person.Name, person.Office, phone}, stake...),
 		})
 	}
 	return table
@@ -216,6 +233,8 @@ var (
 	// numberCellPattern matches a cell that holds only a list number, or
 	// nothing.
 	numberCellPattern = lazy.Regexp(`^(\(?\d{1,3}\)?|[IVXLC]{1,6})?[.)]?$`)
+	// stakePattern matches the start of a number, but not of a telephone number.
+	stakePattern = lazy.Regexp(`^(?:[1-9]|0[.,])`)
 	// listPrefixPattern matches a list number or bullet at the start of a cell.
 	listPrefixPattern = lazy.Regexp(`^(\d{1,3}\s*[.)/-]\s*|[IVXLC]{1,6}[.)]\s+|[-•*+]\s+)`)
 )

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
@@ -18,7 +19,7 @@ func FuzzParseTypedRoster(f *testing.F) {
 	f.Add("Tổng cộng")
 	f.Fuzz(func(t *testing.T, typed string) {
 		lines := strings.Split(name.CleanText(typed), "\n")
-		r, err := parseTypedRoster(lines, false)
+		r, err := parseTypedRoster(lines, &meeting.Meeting{})
 		if err != nil {
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 				if text.Explain(l, err) == "" {

@@ -47,9 +47,13 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	row := func(i int) widget.Row { return memberRow(c, i, c.Meeting.Units[i], isLate(c.Meeting.Units[i])) }
 	p.Summary = quorumSummary(c)
 	p.List = widget.Table{Columns: columns, Len: len(c.Meeting.Units), Row: row, Cursor: a.members.Index}
+	if c.Meeting.IsWeighted() {
+		addVotes(c, &p)
+	}
 
 	u := c.Meeting.Units[a.members.Index]
-	contact := widget.NewPassage(widget.Plain.Span(ui.JoinParts(attendeeLabel(c, u), people.PhoneLabel(c, u))))
+	contact := widget.NewPassage(widget.Plain.Span(ui.JoinParts(cardLabel(c, u), attendeeLabel(c, u),
+		people.PhoneLabel(c, u))))
 	p.RowName, p.DetailHeight = u.Label(), 1
 	p.Detail = []widget.Passage{contact, unmarkedMembersPassage(c), quorumScript(c), totalMembersTip(c)}
 	return p
@@ -59,6 +63,9 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 // quorum.
 func quorumSummary(c *ui.Context) widget.Summary {
 	q := c.Meeting.Quorum()
+	if c.Meeting.IsWeighted() && !q.Unknown.Any() {
+		return weightedSummary(c, q)
+	}
 	if !q.IsPlain() || len(c.Meeting.Holdings) > 0 {
 		return headCountSummary(c, q)
 	}
@@ -142,9 +149,11 @@ func unmarkedMembersPassage(c *ui.Context) widget.Passage {
 // quorumScript returns the words with which the chair announces the quorum. The
 // passage is empty outside the roll call and if there is no quorum to announce.
 func quorumScript(c *ui.Context) widget.Passage {
-	q, it := c.Meeting.Quorum(), c.Meeting.RunningItem()
-	inRollCall := it != nil && it.Part == meeting.RollCall
-	if !inRollCall || !q.Met || !q.IsPlain() || c.Form.Concludes() {
+	if it := c.Meeting.RunningItem(); it == nil || it.Part != meeting.RollCall {
+		return widget.Passage{}
+	}
+	q := c.Meeting.Quorum()
+	if !q.Met || !q.IsPlain() || c.Form.Concludes() {
 		return widget.Passage{}
 	}
 	script := c.ChairScript(c.InMeetingLanguage(text.CueQuorum, q.Present, q.Members))

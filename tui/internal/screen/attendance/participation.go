@@ -27,6 +27,8 @@ func PaletteActions(c *ui.Context) []ui.Action {
 		ui.DialogAction(nil, text.GroupsName, isOpen, func() dialog.Dialog { return groupsForm(c) }),
 		headCountAction(c),
 		ui.DialogAction(nil, text.HoldingsName, isOpen, func() dialog.Dialog { return holdingsDialog(c) }),
+		ui.DialogAction(nil, text.WeightingName, isOpen, func() dialog.Dialog { return weightingForm(c) }),
+		doorAction(c),
 		ui.DialogAction(nil, text.QuorumBasisName, isOpen, func() dialog.Dialog { return quorumBasisPicker(c) }),
 	}
 }

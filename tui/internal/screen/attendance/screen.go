@@ -100,10 +100,15 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 		c.CheckFunc(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: u.ID, Name: u.Name + "."}}),
 		func() dialog.Dialog { return a.memberForm(c, u) },
 	)
+	var door []ui.Action
+	if c.Meeting.IsWeighted() || len(c.Meeting.Holdings) > 0 {
+		door = append(door, doorAction(c, "ctrl+d"))
+	}
 	// The occasional actions follow the common ones, which therefore keep
 	// their places in the help line.
 	return slices.Concat(
 		append(a.markActions(c, u), chooseStatus),
+		door,
 		a.replaceOfficerActions(c, u),
 		vote.LatePaperActions(c, c.Meeting.OpenRounds()...),
 		[]ui.Action{markRest, add, find, edit, importFile, typeList, removeMemberAction(c, u).OnRow(u.Name)},
@@ -187,8 +192,8 @@ func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	if c.Form.Persons {
 		fields, parse = personMemberFields(c, n)
 	}
-	phoneIndex := len(fields)
-	fields = append(fields, dialog.Field{Label: text.Phone, Value: phone, Private: true})
+	stakeIndex, phoneIndex := len(fields), len(fields)+1
+	fields = append(fields, stakeField(c, u), dialog.Field{Label: text.Phone, Value: phone, Private: true})
 	var joining []ui.Question[meeting.MembershipChanged]
 	if u == nil && addsByJoining(c.Meeting) {
 		joining = joinQuestions(c)
@@ -227,7 +232,13 @@ func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		case u == nil:
 			b = meeting.UnitAdded{NewUnit: entered}
 		}
-		if u == nil && renamed == nil {
+		stake, err := stakeChange(c, member.ID, v[stakeIndex])
+		switch {
+		case err != nil:
+			return nil, &dialog.FieldError{Field: stakeIndex, Err: err}
+		case stake != nil:
+			return recordWithStake(c, b, renamed, *stake)
+		case u == nil && renamed == nil:
 			return recordNewMember(c, b)
 		}
 		return recordWithRenames(c, b, renamed)

@@ -84,6 +84,11 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		return eventDetails{subject: attendance.DescribeHolding(d.Frame, d.m, b.Holding)}
 	case meeting.HoldingWithdrawn:
 		return eventDetails{extra: func() string { return d.describeEarlierHolding(b.Holding) }}
+	case meeting.VotesWeighted:
+		return d.weightingDetails(b)
+	case meeting.HolderMarked:
+		status := map[bool]meeting.Status{false: meeting.Absent, true: meeting.Present}[b.Present]
+		return eventDetails{subject: ui.JoinParts(b.Name, d.T(text.Statuses[status]))}
 	case meeting.QuorumBasisSet:
 		return eventDetails{subject: d.T(text.QuorumBases[b.Basis])}
 	case meeting.ConfidentialitySet:

@@ -46,3 +46,21 @@ func (d describer) participationDetails(b meeting.ParticipationSet) eventDetails
 	}
 	return details
 }
+
+// weightingDetails says how b changes the weighting, and whose stakes it sets.
+func (d describer) weightingDetails(b meeting.VotesWeighted) eventDetails {
+	details := eventDetails{extra: func() string {
+		fields := func(w meeting.Weighting) []dialog.Field {
+			return ui.Fields(attendance.WeightingQuestions(d.Frame, w, d.m.Info.QuorumRule()))
+		}
+		return d.formatFormChanges(fields(d.before().Weighting), fields(b.Weighting))
+	}}
+	switch n := len(b.Stakes); {
+	case n == 1:
+		s := b.Stakes[0]
+		details.subject = ui.JoinParts(ui.OrZero(d.m.Unit(s.Unit)).Name, d.T(b.Measure.Amount(s.Stake)))
+	case n > 1:
+		details.subject = d.T(text.StakesChanged, n)
+	}
+	return details
+}

@@ -199,6 +199,7 @@ var screenForLack = map[paper.Lack]ui.GoTo{
 	paper.NoDecision:      {Screen: ui.DecisionsScreen, Tab: 1},
 	paper.NoRegister:      {Screen: ui.ScoresScreen, Tab: 3},
 	paper.NoUnits:         {Screen: ui.AttendanceScreen, Tab: 1},
+	paper.NoWeights:       {Screen: ui.AttendanceScreen, Tab: 1},
 	paper.NoScores:        {Screen: ui.AttendanceScreen, Tab: 1},
 	paper.NoItems:         {Screen: ui.AgendaScreen},
 	paper.NotHeld:         {Screen: ui.AgendaScreen},

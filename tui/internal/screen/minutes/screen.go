@@ -112,7 +112,7 @@ func (s *Screen) switchDocument(c *ui.Context, by int) {
 func OffersDocument(m *meeting.Meeting, k paper.Kind) bool {
 	rare := []paper.Lack{paper.NoProposed, paper.NoPledge, paper.NoRegister}
 	switch {
-	case k.Lack == paper.NoCongress, k.Lack == paper.NoClosedSession:
+	case k.Lack == paper.NoCongress, k.Lack == paper.NoClosedSession, k.Lack == paper.NoWeights:
 		return k.AppliesTo(m)
 	case m.Info.Locale.Lang() == lang.Vietnamese && !m.Info.Form.Persons:
 		return true

@@ -1,0 +1,70 @@
+package paper
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// This file words the attendance of a meeting with weighted votes.
+
+// formatVotes formats a number of votes on the meeting's scale.
+func (w *writer) formatVotes(v meeting.Votes) string { return w.m.Weighting.FormatVotes(w.Lang(), v) }
+
+// weightedAttendanceSentences says how many members and votes count towards q. The
+// result ends with a space.
+func (w *writer) weightedAttendanceSentences(q meeting.Quorum) string {
+	attending := q.Present + int(q.Represented)
+	members := w.localise(lang.Text{"%s/%s đơn vị (%s)", "%s of %s member(s) (%s)"},
+		w.formatCount(attending), w.formatCount(q.Members),
+		meeting.FormatShare(w.Lang(), meeting.Votes(attending), meeting.Votes(q.Members)))
+	if listed, _ := w.m.ListedStake(); listed < w.m.Weighting.Total || q.Unknown.Members || q.Members == 0 {
+		members = w.localise(lang.Text{"%s đơn vị", "%s member(s)"}, w.formatCount(attending)) // the list is partial
+	}
+	text := w.localise(lang.Text{"Tham dự: %s. ", "Attending: %s. "}, members)
+	if q.Represented > 0 {
+		format := lang.Text{
+			"Tham dự trực tiếp và theo ủy quyền: %s, trong đó %s đơn vị ủy quyền. ",
+			"Attending in person or by proxy: %s, %s of them by proxy. ",
+		}
+		if q.Basis == meeting.WithPost && w.m.Principals(meeting.ByPost) > 0 {
+			format = lang.Text{
+				"Tham dự: %s, trong đó %s đơn vị ủy quyền hoặc gửi phiếu. ",
+				"Taking part: %s, %s of them by post or proxy. ",
+			}
+		}
+		text = w.localise(format, members, w.formatCount(int(q.Represented)))
+	}
+	if q.Votes.All == 0 {
+		return text
+	}
+	format := lang.Text{"Số phiếu biểu quyết dự họp: %s trên %s (%s). ", "They held %s of the %s votes (%s). "}
+	if w.m.Weighting.Measure == meeting.Shares {
+		format = lang.Text{
+			"Số cổ phần dự họp: %s trên %s cổ phần có quyền biểu quyết (%s). ",
+			"They held %s of the %s voting shares (%s). ",
+		}
+	}
+	return text + w.localise(format, w.formatVotes(q.Votes.Counted()), w.formatVotes(q.Votes.All),
+		meeting.FormatShare(w.Lang(), q.Votes.Counted(), q.Votes.All))
+}
+
+// weightedQuorumSentence says how many votes or members the quorum q needs. The
+// result ends with a space. It is empty in concise minutes, and if no rule decided.
+func (w *writer) weightedQuorumSentence(q meeting.Quorum) string {
+	switch {
+	case w.concise || q.Stated || q.Undecided:
+		return ""
+	case q.InVotes:
+		return w.localise(lang.Text{"Túc số: %s phiếu. ", "The quorum was %s vote(s). "}, w.formatVotes(q.Votes.Needed))
+	}
+	return w.localise(lang.Text{"Túc số: %s đơn vị. ", "The quorum was %s member(s). "}, w.formatCount(q.Needed))
+}
+
+// partRemark returns the part of a stake that h carries, in brackets after a space.
+// It returns "" if h carries all of its principal's votes.
+func (w *writer) partRemark(h meeting.Holding) string {
+	if h.Part == 0 {
+		return ""
+	}
+	return " (" + w.localise(w.m.Weighting.Measure.Amount(h.Part)) + ")"
+}

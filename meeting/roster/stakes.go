@@ -1,0 +1,224 @@
+package roster
+
+import (
+	"cmp"
+	"math/big"
+	"regexp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// A list gives stakes, such as shares or floor areas, only if the meeting's votes
+// are weighted or the user says which column has them. In any other list, a column
+// headed "Shares" does not change anybody's vote.
+
+// stakeHeadings recognises the heading of a column of stakes, as converted by
+// name.Search. The first match decides.
+var stakeHeadings = []struct {
+	measure meeting.Measure
+	pattern func() *regexp.Regexp
+}{
+	{
+		meeting.Percentage,
+		lazy.Regexp(`^(?:t[yi] le|phan tram|percent|(?:ownership|undivided|common) interest)|percentage`),
+	},
+	{meeting.FloorArea, lazy.Regexp(`^(?:dien tich|dt|m2|sqm|sq m|square met(?:re|er)s|(?:floor |private )?area)\b`)},
+	{meeting.Shares, lazy.Regexp(`\b(?:co phan|cp|shares|shareholding|holding)\b`)},
+	{meeting.StatedVotes, lazy.Regexp(`\b(?:so phieu|phieu bieu quyet|quyen bieu quyet|trong so|votes|weight)\b`)},
+}
+
+var (
+	ownerHeadingPattern = lazy.Regexp(
+		`^(?:(?:ho (?:va )?)?ten )?(?:chu so huu|chu ho|chu can ho)|^(?:unit |flat )?(?:owner|leaseholder)s?(?: name)?$`)
+	flatHeadingPattern = lazy.Regexp(
+		`^(?:(?:so|ma) )?can(?: ho)?(?: so)?$|^(?:flat|apartment|apt|unit|lot)(?: no| number)?$`)
+)
+
+// measureInHeading returns what the stakes under a heading measure, or OneVoteEach
+// if the heading does not suggest stakes.
+func measureInHeading(title string) meeting.Measure {
+	if strings.Contains(title, "%") {
+		return meeting.Percentage
+	}
+	key := name.Search(stripHeading(title))
+	for _, h := range stakeHeadings {
+		if h.pattern().MatchString(key) {
+			return h.measure
+		}
+	}
+	return meeting.OneVoteEach
+}
+
+// matchWeightedHeading interprets the headings that only a list of owners or
+// shareholders has. The result is not recognised if votes are not weighted.
+func (rh readHints) matchWeightedHeading(title string) parsedHeading {
+	if rh.measure == meeting.OneVoteEach {
+		return parsedHeading{}
+	}
+	switch key := name.Search(stripHeading(title)); {
+	case ownerHeadingPattern().MatchString(key):
+		return parsedHeading{meaning: meanings["person"], recognised: true}
+	case key == "shareholder", key == "shareholder name":
+		return parsedHeading{meaning: meanings["member"], recognised: true}
+	case flatHeadingPattern().MatchString(key):
+		return parsedHeading{meaning: meanings["group"], recognised: true}
+	case measureInHeading(title) != meeting.OneVoteEach:
+		return parsedHeading{meaning: meanings["votes"], recognised: true}
+	}
+	return parsedHeading{}
+}
+
+// Weighted interprets the list again for a meeting whose votes are weighted, so
+// that it gives the members' stakes. It returns r unchanged for any other meeting.
+func (r Roster) Weighted(m *meeting.Meeting) Roster {
+	hints := r.hints
+	hints.measure, hints.numbers = m.Weighting.Measure, m.Info.Locale.Lang()
+	hasStakes := m.IsWeighted() || r.columnOf(Stake) >= 0
+	if !hasStakes || (hints.measure == r.hints.measure && hints.numbers == r.hints.numbers) {
+		return r
+	}
+	if reread, err := findRoster(r.sheets, cmp.Or(r.Sheet, r.requestedSheet), hints); err == nil {
+		return reread
+	}
+	return r
+}
+
+// chooseStakeColumn keeps one column of stakes: the user's choice, or else the
+// first that has the meeting's measure, or else the first with figures.
+func (rh readHints) chooseStakeColumn(columns []Column) {
+	at, best := -1, 0
+	for i, c := range columns {
+		if c.Field != Stake {
+			continue
+		}
+		rank := 1
+		switch {
+		case c.explicit:
+			rank = 3
+		case c.cells.content == fullName, c.cells.content == singleWord:
+			rank = 0 // such as the class of the shares
+		case measureInHeading(c.Title) == rh.measure:
+			rank = 2
+		}
+		if rank > best {
+			at, best = i, rank
+		}
+		columns[i].Field = Ignored
+	}
+	if at >= 0 {
+		columns[at].Field = Stake
+	}
+}
+
+// Measure returns what the stakes in the list measure, or OneVoteEach if it has
+// none.
+func (r Roster) Measure() meeting.Measure {
+	i := slices.IndexFunc(r.Columns, func(c Column) bool { return c.Field == Stake })
+	if i < 0 {
+		return meeting.OneVoteEach
+	}
+	return cmp.Or(measureInHeading(r.Columns[i].Title), r.hints.measure, meeting.StatedVotes)
+}
+
+// tellingDecimalPattern matches a number whose last mark cannot group digits.
+var tellingDecimalPattern = lazy.Regexp(`([.,])(?:\d{1,2}|\d{4,})(?:\D*|\s*m2)$`)
+
+// A stakeReader parses the stake in a line. It returns 0 for an empty cell.
+type stakeReader func(Line) (meeting.Stake, error)
+
+// newStakeReader returns the reader for a table, or nil if it has no stakes. If a mark in
+// one cell may be either a decimal mark or a separator, the other lines decide.
+func (r *Roster) newStakeReader(lines []Line) stakeReader {
+	at, measure, numbers := r.columnOf(Stake), r.Measure(), r.hints.numbers
+	if at < 0 {
+		return nil
+	}
+	for _, l := range lines {
+		if found := tellingDecimalPattern().FindStringSubmatch(l.cell(at)); found != nil && !slices.Contains(l.Numbers, at) {
+			numbers = map[string]lang.Lang{",": lang.Vietnamese, ".": lang.English}[found[1]]
+			break
+		}
+	}
+	return func(l Line) (s meeting.Stake, err error) {
+		text := l.cell(at)
+		if isEmptyOrPlaceholder(text) {
+			return 0, nil
+		}
+		// A workbook stores 68.35 as a binary number, which may be 68.349999999999994.
+		if n, ok := new(big.Float).SetString(text); ok && slices.Contains(l.Numbers, at) && n.MantExp(nil) < 64 {
+			err = s.UnmarshalText([]byte(n.Text('f', 6)))
+			return s, err
+		}
+		return measure.ParseStake(numbers, text)
+	}
+}
+
+// flatLabel returns the cell under a heading such as "Flat", as a label that makes
+// sense beside the owner's name: "Flat 305". It returns other cells unchanged.
+func (r *Roster) flatLabel(c Column, cell string) string {
+	if r.hints.measure == meeting.OneVoteEach || !c.isGroup || strings.Contains(cell, " ") {
+		return cell
+	}
+	switch key := name.Search(stripHeading(c.Title)); {
+	case !flatHeadingPattern().MatchString(key):
+		return cell
+	case strings.Contains(key, "can"):
+		return "Căn " + cell
+	default:
+		return capitalize(strings.Fields(key)[0]) + " " + cell
+	}
+}
+
+// planStake adds the change of the member's stake to changes, if the row has one.
+func (e *Entry) planStake(current *meeting.Unit, changes []Change) []Change {
+	if e.Stake == 0 || e.Stake == current.Stake {
+		return changes
+	}
+	change := Change{Field: Stake, To: e.Stake.String()}
+	if current.Stake != 0 {
+		change.From = current.Stake.String()
+	}
+	e.changesStake = true
+	return append(changes, change)
+}
+
+// planWeighting sets p.Weighting and p.ListedStake, given the meeting before the
+// import. The list decides the measure only if no member has a stake yet, and the
+// known total only if the meeting has none.
+func (p *Plan) planWeighting(m *meeting.Meeting) {
+	p.Weighting = m.Weighting
+	if p.Roster.Measure() == meeting.OneVoteEach {
+		return
+	}
+	for _, u := range m.Units {
+		p.ListedStake += u.Stake
+	}
+	if p.ListedStake == 0 || !m.IsWeighted() {
+		p.Weighting.Measure = p.Roster.Measure()
+	}
+	if p.Weighting.Measure == meeting.Percentage && m.Weighting.Measure != meeting.Percentage {
+		p.Weighting.Rounding = meeting.Unrounded // most would have no vote
+	}
+	p.Weighting.Total = cmp.Or(p.Weighting.Total, p.Roster.statedStake)
+	for _, s := range p.stakes() {
+		if u := m.Unit(s.Unit); u != nil {
+			p.ListedStake -= u.Stake
+		}
+		p.ListedStake = min(p.ListedStake+s.Stake, meeting.MaxStake)
+	}
+}
+
+// stakes returns the stakes that the import changes.
+func (p Plan) stakes() (stakes []meeting.MemberStake) {
+	for _, e := range p.Entries {
+		if e.changesStake && e.State != Refused {
+			stakes = append(stakes, meeting.MemberStake{Unit: e.member.ID, Stake: e.Stake})
+		}
+	}
+	return stakes
+}

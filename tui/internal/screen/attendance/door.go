@@ -1,0 +1,147 @@
+package attendance
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// Registration at the door is a picker that opens again after each arrival. Unlike
+// the attendance screen, it takes digits, so that the number of a flat or a card
+// finds a member. It also lists the proxy holders who are not members.
+
+// doorAction returns the action that starts registration at the door.
+func doorAction(c *ui.Context, keys ...string) ui.Action {
+	isOpen := c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
+	return ui.DialogAction(keys, text.DoorName, isOpen, func() dialog.Dialog { return doorPicker(c, "") })
+}
+
+// doorPicker returns the dialog that finds the next person at the door. Its title
+// has the running quorum. The remark, which may be empty, reports the last entry. A
+// name that is not listed is taken to be that of a new proxy holder.
+func doorPicker(c *ui.Context, remark string) *dialog.Pick {
+	options := []dialog.Option{{
+		Label: c.T(text.DoorAddProxy), Note: remark,
+		Result: ui.BuildDialog(func() dialog.Dialog { return principalPicker(c, meeting.Party{}) }),
+	}}
+	isPrincipal := map[meeting.ID]bool{}
+	for _, h := range c.Meeting.Holdings {
+		isPrincipal[h.Principal.Unit] = isPrincipal[h.Principal.Unit] || c.Meeting.IsLive(h)
+	}
+	for _, u := range c.Meeting.Units {
+		if u.Resigned == nil {
+			options = append(options, memberAtDoor(c, u, isPrincipal[u.ID]))
+		}
+	}
+	for _, card := range c.Meeting.PlannedCards() {
+		if card.Holder.Name != "" {
+			options = append(options, holderAtDoor(c, card))
+		}
+	}
+	summary := quorumSummary(c)
+	newHolder := func(typed string) request.Request {
+		return ui.BuildDialog(func() dialog.Dialog { return principalPicker(c, meeting.Party{Name: typed}) })
+	}
+	title := c.T(text.DoorTitle, ui.JoinParts(summary.Text, summary.Outcome.Text))
+	return dialog.NewPick(title, options, newHolder).WarnIfNotMember()
+}
+
+// memberAtDoor returns the option that registers the member u.
+func memberAtDoor(c *ui.Context, u *meeting.Unit, gaveProxy bool) dialog.Option {
+	mark := func(s meeting.Status) meeting.Body { return meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: s} }
+	o := dialog.Option{Label: u.Label(), Keywords: u.Attendee().Name + " " + strconv.Itoa(int(u.Card))}
+	state := ""
+	switch {
+	case u.Status == meeting.Present:
+		o.Note, state = c.T(text.DoorAgain), c.T(text.Statuses[u.Status])
+	case gaveProxy:
+		o.Note, state = c.T(text.DoorLapses), c.T(text.Routes[meeting.ByProxy])
+	default:
+		o.Note = c.T(text.DoorHint)
+	}
+	o.Detail = ui.JoinParts(state, votesLabel(c, c.Meeting.VotesOf(u)), c.T(text.DoorCard, int(u.Card)))
+	o.Result = ui.WithContext(func(c *ui.Context) request.Request {
+		if u.Status == meeting.Present {
+			return ui.OpenDialog{Dialog: presentPersonPicker(c, meeting.Party{Unit: u.ID}, mark(meeting.Left))}
+		}
+		return ui.Record{Body: mark(meeting.Present), Then: backToDoor(meeting.Party{Unit: u.ID})}
+	})
+	return o
+}
+
+// holderAtDoor returns the option that registers the holder of a card, who is not
+// a member.
+func holderAtDoor(c *ui.Context, card meeting.Card) dialog.Option {
+	holder, state := card.Holder.Name, ""
+	o := dialog.Option{
+		Label: c.T(text.OutsideHolder, holder), Keywords: strconv.Itoa(int(card.Number)), Note: c.T(text.DoorHint),
+		Result: ui.Record{Body: meeting.HolderMarked{Name: holder, Present: true}, Then: backToDoor(card.Holder)},
+	}
+	if c.Meeting.IsHolderPresent(holder) {
+		o.Note, state = c.T(text.DoorAgain), c.T(text.Statuses[meeting.Present])
+		o.Result = ui.BuildDialog(func() dialog.Dialog {
+			return presentPersonPicker(c, card.Holder, meeting.HolderMarked{Name: holder})
+		})
+	}
+	o.Detail = ui.JoinParts(state, votesLabel(c, card.Votes), c.T(text.DoorCard, int(card.Number)))
+	return o
+}
+
+// votesLabel returns a number of votes with its noun, or "" unless votes are
+// weighted.
+func votesLabel(c *ui.Context, v meeting.Votes) string {
+	if !c.Meeting.IsWeighted() {
+		return ""
+	}
+	return text.DescribeVotes(c, c.Meeting.Weighting, v)
+}
+
+// presentPersonPicker returns a dialog for someone who has registered already. It
+// adds a proxy that they hold, or records the event by which they leave.
+func presentPersonPicker(c *ui.Context, who meeting.Party, leave meeting.Body) dialog.Dialog {
+	return dialog.NewPick(c.Meeting.PartyName(who), []dialog.Option{
+		{Label: c.T(text.DoorHolds), Result: ui.BuildDialog(func() dialog.Dialog { return principalPicker(c, who) })},
+		{
+			Label: text.Capitalise(c.T(text.Statuses[meeting.Left])), DisabledReason: c.RefusalText(leave),
+			Result: ui.Record{Body: leave, Then: backToDoor(meeting.Party{})},
+		},
+	}, nil)
+}
+
+// principalPicker returns a dialog that asks whose proxy the holder has brought,
+// and then opens the form for it. The holder may be zero.
+func principalPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
+	var options []dialog.Option
+	for _, u := range c.Meeting.Units {
+		if u.Status == meeting.Present || u.Resigned != nil || !c.Meeting.HasVote(u) {
+			continue
+		}
+		options = append(options, dialog.Option{
+			Label: u.Label(), Keywords: u.Attendee().Name, Detail: votesLabel(c, c.Meeting.VotesOf(u)),
+			Result: ui.BuildDialog(func() dialog.Dialog {
+				start := holdingEntry{Holding: meeting.Holding{Principal: meeting.Party{Unit: u.ID}, Holder: holder}}
+				return holdingForm(c, start, backToDoor)
+			}),
+		})
+	}
+	return dialog.NewPick(c.T(text.DoorWhose), options, nil)
+}
+
+// backToDoor returns the request that opens the door's picker again. The picker
+// reports the card of the given holder, if they have one now.
+func backToDoor(holder meeting.Party) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		cards, remark := c.Meeting.Cards(), ""
+		i := slices.IndexFunc(cards, func(card meeting.Card) bool { return card.Holder == holder })
+		if i >= 0 && holder != (meeting.Party{}) {
+			remark = c.T(text.DoorRegistered, c.Meeting.CardName(cards[i]), int(cards[i].Number),
+				text.DescribeVotes(c, c.Meeting.Weighting, cards[i].Votes))
+		}
+		return ui.OpenDialog{Dialog: doorPicker(c, remark).Reopened()}
+	})
+}

@@ -1,0 +1,265 @@
+package attendance
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// holdingEntry holds the answers of the form for a proxy or votes by post.
+type holdingEntry struct {
+	meeting.Holding
+	others         []meeting.Party // further principals, who each get the same holding
+	isInstructed   bool
+	holderExpected bool // the holder is not a member, and has not arrived
+}
+
+type holdingQuestion = ui.Question[holdingEntry]
+
+// The positions of some questions in holdingQuestions.
+const (
+	routeIndex     = 0
+	principalIndex = 1
+	holderIndex    = 3
+	partIndex      = 4
+)
+
+// holdingForm returns a form that adds proxies, or votes that came by post. It
+// starts with the answers in start. If then is not nil, it gives the request to
+// handle afterwards.
+func holdingForm(c *ui.Context, start holdingEntry, then func(holder meeting.Party) request.Request) dialog.Dialog {
+	questions := holdingQuestions(c, start)
+	submit := func(v []string) (request.Request, error) {
+		entry, err := ui.ParseAnswers(questions, v, holdingEntry{Holding: meeting.Holding{People: 1}})
+		if err != nil {
+			return nil, err
+		}
+		var next request.Request
+		if then != nil {
+			next = then(entry.Holder)
+		}
+		record, err := checkedRecords(c, entry.bodies(c), next)
+		if errors.Is(err, meeting.ErrMoreThanOwned) || errors.Is(err, meeting.ErrVoteFraction) {
+			err = &dialog.FieldError{Field: partIndex, Err: err}
+		}
+		return record, err
+	}
+	return dialog.NewForm(c.T(text.HoldingAdd), ui.Fields(questions), c.Explain, submit)
+}
+
+// checkedRecords returns the request that records the event payloads together, or
+// the refusal of one of them. The next request may be nil.
+func checkedRecords(c *ui.Context, bodies []meeting.Body, next request.Request) (request.Request, error) {
+	if len(bodies) == 1 {
+		return c.CheckedRecord(bodies[0], next)
+	}
+	if _, err := c.Meeting.NextSteps(bodies, c.Clock(), meeting.SecretarySeat); err != nil {
+		return nil, err
+	}
+	return ui.RecordAll{Bodies: bodies, Then: next}, nil
+}
+
+// bodies returns the event payloads that record e as one user action.
+func (e holdingEntry) bodies(c *ui.Context) (bodies []meeting.Body) {
+	h := e.Holding
+	h.Votes = meeting.Votes(h.People) // the meeting replaces this if votes are weighted
+	for i, principal := range append([]meeting.Party{h.Principal}, e.others...) {
+		h.ID, h.Principal = c.NewID(), principal
+		bodies = append(bodies, meeting.HoldingGiven{Holding: h, With: i > 0})
+	}
+	if isNewHolder(c.Meeting, h.Holder) && c.Meeting.IsHolderPresent(h.Holder.Name) == e.holderExpected {
+		bodies = append(bodies, meeting.HolderMarked{Name: h.Holder.Name, Present: !e.holderExpected, With: true})
+	}
+	return bodies
+}
+
+// isNewHolder reports whether p is not a member, and holds no proxy yet.
+func isNewHolder(m *meeting.Meeting, p meeting.Party) bool {
+	holds := func(h *meeting.TimedHolding) bool { return name.Equal(h.Holder.Name, p.Name) }
+	return p.Name != "" && !slices.ContainsFunc(m.Holdings, holds)
+}
+
+// holdingQuestions returns the questions of holdingForm.
+func holdingQuestions(c *ui.Context, start holdingEntry) []holdingQuestion {
+	ifProxy := func(q holdingQuestion) holdingQuestion {
+		parse := q.Parse
+		q.ShowIf = func(v []string) bool { return v[routeIndex] == c.T(text.Routes[meeting.ByProxy]) }
+		q.Parse = func(s string, h *holdingEntry) error {
+			if h.Route != meeting.ByProxy {
+				return nil
+			}
+			return parse(s, h)
+		}
+		return q
+	}
+	holder := ui.ParsedQuestion(text.HolderLabel, c.Meeting.PartyName(start.Holder), c.T(text.HolderHint),
+		func(h *holdingEntry, s string) error {
+			h.Holder = partyNamed(c.Meeting, s)
+			return nil
+		})
+	holder.Field = people.KnownNameField(c, holder.Field)
+	for _, h := range c.Meeting.Holdings {
+		if h.Holder.Name != "" && !slices.Contains(holder.KnownNames[holder.MemberCount:], h.Holder.Name) {
+			holder.KnownNames = append(slices.Clip(holder.KnownNames), h.Holder.Name)
+		}
+	}
+	instructions := ui.TextQuestion(text.InstructionsLabel, "", c.T(text.InstructionsHint),
+		func(h *holdingEntry) *string { return &h.Instructions })
+	instructions.Private = true
+	questions := []holdingQuestion{
+		ui.ChoiceQuestion(text.RouteLabel, "", []meeting.Route{meeting.ByProxy, meeting.ByPost}, meeting.ByProxy,
+			ui.LabelFunc(c, text.Routes), func(h *holdingEntry, route meeting.Route) { h.Route = route }),
+		principalQuestion(c, start.Principal), principalCountQuestion(c), ifProxy(holder), partQuestion(c),
+		holdingScopeQuestion(c), ifProxy(instructions), holderArrivalQuestion(c, start.holderExpected),
+	}
+	return append(questions, instructionQuestions(c, len(questions))...)
+}
+
+// principalQuestion returns the question for the name of one principal, or the
+// names of several members.
+func principalQuestion(c *ui.Context, start meeting.Party) holdingQuestion {
+	hint := c.T(text.PrincipalsHint)
+	if !c.Meeting.IsWeighted() {
+		hint = c.T(text.PrincipalHint) + " " + hint
+	}
+	q := ui.ParsedQuestion(text.PrincipalLabel, c.Meeting.PartyName(start), hint,
+		func(h *holdingEntry, s string) error {
+			h.Principal = partyNamed(c.Meeting, s)
+			if h.Principal.Unit != "" || c.Meeting.HasPartialList() {
+				return nil
+			}
+			var parties []meeting.Party
+			for one := range strings.SplitSeq(s, ",") {
+				if p := partyNamed(c.Meeting, strings.TrimSpace(one)); p != (meeting.Party{}) {
+					parties = append(parties, p)
+				}
+			}
+			if len(parties) > 0 {
+				h.Principal, h.others = parties[0], parties[1:]
+			}
+			return nil
+		})
+	q.Field = people.KnownNameField(c, q.Field)
+	q.MultipleNames = !c.Meeting.HasPartialList()
+	return q
+}
+
+// principalCountQuestion returns the question for the number of principals who
+// are not named. Weighted votes need names, so it is then hidden.
+func principalCountQuestion(c *ui.Context) holdingQuestion {
+	q := ui.ParsedQuestion(text.PrincipalsLabel, "", "", func(h *holdingEntry, s string) error {
+		if h.Principal != (meeting.Party{}) {
+			return nil
+		}
+		n, err := ui.ParseInt(s)
+		h.People = meeting.People(n)
+		return err
+	})
+	q.Hidden = c.Meeting.IsWeighted()
+	q.ShowIf = func(v []string) bool { return v[principalIndex] == "" && !q.Hidden }
+	return q
+}
+
+// partQuestion returns the question that limits a holding to part of a stake. It
+// is hidden unless votes are weighted.
+func partQuestion(c *ui.Context) holdingQuestion {
+	measure := c.Meeting.Weighting.Measure
+	q := ui.ParsedQuestion(text.HoldingPartLabel, "", c.T(text.HoldingPartHint, text.Measures[measure]),
+		func(h *holdingEntry, s string) (err error) {
+			h.Part, err = parseStake(c.Frame, measure, s)
+			if err == nil && s != "" && h.Part == 0 {
+				return &meeting.Refusal{Why: meeting.ErrRange, Details: []any{s}}
+			}
+			return err
+		})
+	q.Hidden = !c.Meeting.IsWeighted()
+	return q
+}
+
+// holdingScopeQuestion returns the question that limits a holding to an agenda
+// item that is still to be decided.
+func holdingScopeQuestion(c *ui.Context) holdingQuestion {
+	items := []meeting.ID{""}
+	for _, it := range c.Meeting.Items {
+		if c.Meeting.Ahead(it) {
+			items = append(items, it.ID)
+		}
+	}
+	label := func(id meeting.ID) string {
+		if id == "" {
+			return c.T(text.EveryVote)
+		}
+		return c.Meeting.Item(id).Heading()
+	}
+	return ui.ChoiceQuestion(text.HoldingScopeLabel, "", items, "", label,
+		func(h *holdingEntry, id meeting.ID) { h.Item = id })
+}
+
+// holderArrivalQuestion returns the question whether a new holder, who is not a
+// member, is in the room yet.
+func holderArrivalQuestion(c *ui.Context, expected bool) holdingQuestion {
+	q := ui.ChoiceQuestion(text.HolderHereLabel, c.T(text.HolderHereHint), ui.BoolChoices, expected,
+		ui.BoolLabelFunc(c, text.HolderHere, text.HolderExpected),
+		func(h *holdingEntry, expected bool) { h.holderExpected = expected })
+	asked, isNew := "", false // looking a name up among thousands is too slow for every key
+	q.ShowIf = func(v []string) bool {
+		if typed := v[holderIndex]; typed != asked {
+			asked, isNew = typed, isNewHolder(c.Meeting, partyNamed(c.Meeting, typed))
+		}
+		return isNew && v[routeIndex] == c.T(text.Routes[meeting.ByProxy])
+	}
+	return q
+}
+
+// instructionQuestions returns the question whether the principal gave
+// instructions, which has the given index in the form, followed by a question for
+// each motion that they could concern.
+func instructionQuestions(c *ui.Context, index int) []holdingQuestion {
+	const maxLabelWidth = 28
+	questions := []holdingQuestion{
+		ui.ChoiceQuestion(text.InstructedLabel, c.T(text.InstructedHint), ui.BoolChoices, false,
+			ui.BoolLabelFunc(c, text.HolderChooses, text.PrincipalChooses),
+			func(h *holdingEntry, instructed bool) { h.isInstructed = instructed }),
+	}
+	marks := map[lang.Text]tally.Mark{
+		text.InstructedFor: tally.Agree, text.InstructedAgainst: tally.Disagree, text.InstructedNeither: tally.None,
+	}
+	choices := []lang.Text{text.HolderChooses, text.InstructedFor, text.InstructedAgainst, text.InstructedNeither}
+	for _, subject := range c.Meeting.InstructionSubjects() {
+		label := lang.Same(widget.Truncate(text.OneLine(subject.Text), maxLabelWidth))
+		q := ui.ChoiceQuestion(label, text.OneLine(subject.Text), choices, text.HolderChooses,
+			func(choice lang.Text) string { return c.T(choice) },
+			func(h *holdingEntry, choice lang.Text) {
+				if mark, ok := marks[choice]; ok && h.isInstructed {
+					h.Instructed = append(h.Instructed, meeting.Instruction{On: subject.ID, Mark: mark})
+				}
+			})
+		q.Private, q.ShowIf = true, func(v []string) bool { return v[index] == c.T(text.PrincipalChooses) }
+		questions = append(questions, q)
+	}
+	questions[0].Hidden = len(questions) == 1
+	return questions
+}
+
+// partyNamed returns the listed member with the typed name, or else a party that
+// has only that name.
+func partyNamed(m *meeting.Meeting, typed string) meeting.Party {
+	if typed == "" {
+		return meeting.Party{}
+	}
+	if u := people.MemberByName(m, typed); u != nil {
+		return meeting.Party{Unit: u.ID}
+	}
+	return meeting.Party{Name: typed}
+}

@@ -1,0 +1,175 @@
+package attendance
+
+import (
+	"errors"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// weightingForm returns a form that sets what the members' votes follow, their
+// known total, and whether the quorum counts them.
+func weightingForm(c *ui.Context) dialog.Dialog {
+	questions := WeightingQuestions(c.Frame, c.Meeting.Weighting, c.Meeting.Info.QuorumRule())
+	return c.NewForm(text.Capitalise(c.T(text.WeightingName)), ui.Fields(questions),
+		func(v []string) (meeting.Body, error) {
+			w, err := ui.ParseAnswers(questions, v, meeting.Weighting{})
+			return meeting.VotesWeighted{Weighting: w}, err
+		})
+}
+
+// WeightingQuestions returns the questions on how votes are weighted, with w as the
+// answers so far.
+func WeightingQuestions(f widget.Frame, w meeting.Weighting, rule meeting.QuorumRule) []ui.Question[meeting.Weighting] {
+	type weighting = meeting.Weighting
+	measureName := func(m meeting.Measure) string { return f.T(text.Measures[m]) }
+	quorumUnits := map[bool]lang.Text{false: text.QuorumOfMembers, true: text.QuorumOfVotes}
+	questions := []ui.Question[weighting]{
+		ui.ChoiceQuestion(text.MeasureLabel, f.T(text.MeasureHint), meeting.Measures(), w.Measure, measureName,
+			func(w *weighting, m meeting.Measure) { w.Measure = m }),
+		ui.ChoiceQuestion(text.RoundingLabel, "", meeting.Roundings(), w.Rounding,
+			func(r meeting.Rounding) string { return f.T(text.Roundings[r]) },
+			func(w *weighting, r meeting.Rounding) { w.Rounding = r }),
+		ui.ParsedQuestion(text.KnownTotalLabel, formatStake(f, w.Total), f.T(text.KnownTotalHint),
+			func(w *weighting, s string) (err error) {
+				w.Total, err = parseStake(f, w.Measure, s)
+				return err
+			}),
+		ui.ChoiceQuestion(text.QuorumUnitLabel, f.T(text.QuorumUnitHint, rule.Words()), ui.BoolChoices, w.QuorumInVotes,
+			func(inVotes bool) string { return f.T(quorumUnits[inVotes]) },
+			func(w *weighting, inVotes bool) { w.QuorumInVotes = inVotes }),
+	}
+	for i := 1; i < len(questions); i++ {
+		questions[i].ShowIf = func(v []string) bool { return v[0] != measureName(meeting.OneVoteEach) }
+	}
+	return questions
+}
+
+// formatStake returns s as the value of a form field, or "" if it is 0.
+func formatStake(f widget.Frame, s meeting.Stake) string {
+	if s == 0 {
+		return ""
+	}
+	return s.Field(f.Lang)
+}
+
+// parseStake parses the value of a form field. An empty field gives 0.
+func parseStake(f widget.Frame, measure meeting.Measure, typed string) (meeting.Stake, error) {
+	if typed == "" || measure == meeting.OneVoteEach {
+		return 0, nil
+	}
+	return measure.ParseStake(f.Lang, typed)
+}
+
+// stakeField returns the form field for the stake of the member u, who is nil if
+// they are being added. The field is hidden unless votes are weighted.
+func stakeField(c *ui.Context, u *meeting.Unit) dialog.Field {
+	label := text.Capitalise(c.T(text.Measures[c.Meeting.Weighting.Measure]))
+	return dialog.Field{
+		Label: lang.Same(label), Value: formatStake(c.Frame, ui.OrZero(u).Stake), Hidden: !c.Meeting.IsWeighted(),
+	}
+}
+
+// stakeChange returns the event payload that gives a member the typed stake, or
+// nil if that changes nothing.
+func stakeChange(c *ui.Context, member meeting.ID, typed string) (*meeting.VotesWeighted, error) {
+	w := c.Meeting.Weighting
+	stake, err := parseStake(c.Frame, w.Measure, typed)
+	if err != nil || !c.Meeting.IsWeighted() || stake == ui.OrZero(c.Meeting.Unit(member)).Stake {
+		return nil, err
+	}
+	return &meeting.VotesWeighted{Weighting: w, Stakes: []meeting.MemberStake{{Unit: member, Stake: stake}}}, nil
+}
+
+// recordWithStake returns the request that records a member's details b, the new
+// names of their namesakes and their stake as one user action. It leaves out b if
+// that changes nothing.
+func recordWithStake(
+	c *ui.Context, b meeting.Body, renamed []meeting.RosterUnit, stake meeting.VotesWeighted,
+) (request.Request, error) {
+	var bodies []meeting.Body
+	if !errors.Is(c.Meeting.Check(b, c.Now), meeting.ErrNoChange) {
+		bodies = append(bodies, b)
+	}
+	if renamed != nil {
+		bodies = append(bodies, meeting.RosterTaken{Units: renamed, With: true})
+	}
+	stake.With = len(bodies) > 0
+	return checkedRecords(c, append(bodies, stake), nil)
+}
+
+// weightedSummary returns the quorum q of a meeting with weighted votes, in the
+// unit that decides it.
+func weightedSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
+	const barLength = 1000 // billions of shares may not fit in an int
+	summary, w := widget.Summary{Outcome: quorumOutcome(c, q)}, c.Meeting.Weighting
+	summary.Text, summary.Extra = text.DescribeQuorumFigures(c, w, q)
+	v := q.Votes
+	switch {
+	case q.Stated || q.Undecided:
+	case q.InVotes:
+		step := v.All/barLength + 1
+		summary.Bar = widget.Bar{Votes: int(v.Counted() / step), Need: int(v.Needed / step), Total: int(v.All / step)}
+		summary.Extra = ui.JoinParts(c.T(text.QuorumNeedsVotes, w.FormatVotes(c.Lang, v.Needed)), summary.Extra)
+	default:
+		summary.Bar = widget.Bar{Votes: q.Present + int(q.Represented), Need: q.Needed, Total: q.Members}
+		summary.Extra = ui.JoinParts(c.T(text.QuorumNeedsHeads, q.Needed), summary.Extra)
+	}
+	summary.Bar.Good = q.Met
+	return summary
+}
+
+// addVotes adds each member's votes to the list of members on p, after the name.
+// Above the list, it gives the details of the quorum, for which a narrow window has
+// no space beside the tabs, and compares the stakes with their known total.
+func addVotes(c *ui.Context, p *widget.Page) {
+	const at = 2
+	w, plainRow := c.Meeting.Weighting, p.List.Row
+	sum, missing := c.Meeting.ListedStake()
+	lines := []widget.Span{widget.Plain.Span(ui.JoinParts(text.Capitalise(p.Summary.Extra), c.T(text.DoorKeyTip)))}
+	line := text.DescribeStakeSum(c, w, sum)
+	switch {
+	case missing > 0:
+		lines = append(lines, widget.Warning.Span(line+" "+c.T(text.StakesMissing, int(missing))))
+	case w.Total > 0 && sum != w.Total:
+		lines = append(lines, widget.Warning.Span(line))
+	case c.Meeting.Phase() == meeting.Planned:
+		lines = append(lines, widget.Faint.Span(line))
+	}
+	p.Summary.Extra, p.Intro = "", append(p.Intro, widget.Passage{Lines: lines})
+	width := len(w.FormatVotes(c.Lang, w.VotesFor(sum))) + w.Decimals
+	p.List.Columns = slices.Insert(p.List.Columns, at, widget.Column{Width: width, AlignRight: true})
+	p.List.Row = func(i int) widget.Row {
+		row := plainRow(i)
+		row.Cells = slices.Insert(row.Cells, at, w.FormatVotes(c.Lang, c.Meeting.VotesOf(c.Meeting.Units[i])))
+		return row
+	}
+}
+
+// cardLabel returns the card number and the stake of the member u, with the votes
+// that they hold for others. It returns "" unless votes are weighted.
+func cardLabel(c *ui.Context, u *meeting.Unit) string {
+	if !c.Meeting.IsWeighted() {
+		return ""
+	}
+	parts, w := []string{c.T(text.DoorCard, int(u.Card))}, c.Meeting.Weighting
+	if u.Stake > 0 {
+		parts = append(parts, c.T(w.Measure.Amount(u.Stake)))
+	}
+	var held meeting.Votes
+	for _, h := range c.Meeting.Holdings {
+		if h.Holder.Unit == u.ID && c.Meeting.IsLive(h) {
+			held += h.Votes
+		}
+	}
+	if held > 0 {
+		parts = append(parts, c.T(text.HoldsForOthers, text.DescribeVotes(c, w, held)))
+	}
+	return ui.JoinParts(parts...)
+}

@@ -1,0 +1,144 @@
+package text
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Texts about the members' numbers of votes.
+var (
+	WeightingName = lang.Text{"biểu quyết theo cổ phần, diện tích", "weighted votes"}
+	MeasureLabel  = lang.Text{"Số phiếu tính theo", "Votes follow"}
+	MeasureHint   = lang.Text{
+		"Sau đó lấy danh sách từ tệp, hoặc gõ số của từng người bằng Ctrl+E ở màn hình 2.",
+		"Then import the list, or type each figure with Ctrl+E on screen 2.",
+	}
+	RoundingLabel   = lang.Text{"Phần lẻ", "Fractions"}
+	KnownTotalLabel = lang.Text{"Tổng đã biết", "Known total"}
+	KnownTotalHint  = lang.Text{
+		"Không bắt buộc. Phần danh sách còn thiếu được tính là vắng mặt.",
+		"Optional. Any part of it that the list lacks counts as absent.",
+	}
+	QuorumUnitLabel = lang.Text{"Túc số tính theo", "Quorum counts"}
+	QuorumUnitHint  = lang.Text{"Túc số hiện là %s.", "The quorum is %s."}
+	QuorumOfMembers = lang.Text{"số đơn vị", "members"}
+	QuorumOfVotes   = lang.Text{"số phiếu", "votes"}
+
+	NumberOfVotes    = lang.Text{"%s phiếu", "%s vote(s)"}
+	VotesAttending   = lang.Text{"%s/%s phiếu (%s)", "%s of %s votes (%s)"}
+	MembersAttending = lang.Text{"%d/%d đơn vị", "%d of %d members"}
+	QuorumNeedsVotes = lang.Text{"cần %s phiếu", "quorum %s votes"}
+	QuorumNeedsHeads = lang.Text{"cần %d đơn vị", "quorum %d member(s)"}
+	HoldsForOthers   = lang.Text{"nhận ủy quyền %s", "holds %s by proxy"}
+
+	StakeListed  = lang.Text{"Danh sách có %s.", "The list has %s."}
+	StakeMatches = lang.Text{"Danh sách có %s, khớp với tổng đã biết.", "The list has %s, which is the known total."}
+	StakeShort   = lang.Text{
+		"Danh sách có %s, thiếu %s so với tổng đã biết là %s.", "The list has %s, %s short of the known total of %s.",
+	}
+	StakeOver = lang.Text{
+		"Danh sách có %s, thừa %s so với tổng đã biết là %s. Hãy kiểm tra lại.",
+		"The list has %s, %s more than the known total of %s. Check the figures.",
+	}
+	StakesMissing = lang.Text{
+		"Còn %d đơn vị chưa có số phiếu. Hãy nhấn Ctrl+E để ghi.",
+		"No votes yet for %d member(s). Press Ctrl+E to enter them.",
+	}
+	StakesTypedTip = lang.Text{"Ghi %s ở cuối dòng, sau dấu |.", "End each line with | and the %s."}
+	StakesChanged  = lang.Text{"số phiếu của %d đơn vị", "the votes of %d member(s)"}
+)
+
+// Texts about registration at the door, and the details of a proxy.
+var (
+	DoorName   = lang.Text{"đón tiếp, đăng ký dự họp", "registration at the door"}
+	DoorKeyTip = lang.Text{"Ctrl+D đón tiếp", "Ctrl+D registers arrivals"}
+	DoorTitle  = lang.Text{"Đón tiếp: %s", "Door: %s"}
+	DoorHint   = lang.Text{"Nhấn Enter để ghi có mặt.", "Press Enter to register them."}
+	DoorAgain  = lang.Text{
+		"Đã có mặt. Nhấn Enter để thêm ủy quyền hoặc ghi ra về.",
+		"Already here. Press Enter to add a proxy, or if they leave.",
+	}
+	DoorLapses = lang.Text{
+		"Nhấn Enter để ghi có mặt. Ủy quyền đã giao sẽ hết hiệu lực: hãy đổi thẻ của người nhận.",
+		"Press Enter to register them. Their proxy will lapse, so replace its holder's card.",
+	}
+	DoorCard       = lang.Text{"thẻ %d", "card %d"}
+	DoorRegistered = lang.Text{"Đã đăng ký %s: thẻ số %d, %s.", "Registered %s: card %d, %s."}
+	DoorAddProxy   = lang.Text{"Thêm ủy quyền", "Add a proxy"}
+	DoorHolds      = lang.Text{"Nhận ủy quyền của người khác", "Holds someone's proxy"}
+	DoorWhose      = lang.Text{"Ai ủy quyền?", "Whose proxy is it?"}
+	OutsideHolder  = lang.Text{"%s, người được ủy quyền", "%s, proxy holder"}
+
+	PrincipalsHint = lang.Text{
+		"Nhiều tên thì cách nhau bằng dấu phẩy.", "Separate several names with commas.",
+	}
+	HoldingPartLabel = lang.Text{"Phần ủy quyền", "Part given"}
+	HoldingPartHint  = lang.Text{
+		"Để trống nếu ủy quyền toàn bộ. Nếu không, hãy ghi %s.", "Leave it empty for all. Otherwise enter the %s.",
+	}
+	HolderHereLabel = lang.Text{"Người nhận", "The holder"}
+	HolderHere      = lang.Text{"đã có mặt", "is here"}
+	HolderExpected  = lang.Text{"chưa đến", "has not arrived yet"}
+	HolderHereHint  = lang.Text{
+		"Khi người này đến, hãy nhấn Ctrl+D ở màn hình 2.", "When they arrive, press Ctrl+D on screen 2.",
+	}
+	InstructedLabel  = lang.Text{"Cách biểu quyết", "How to vote"}
+	HolderChooses    = lang.Text{"người nhận tự quyết định", "the holder chooses"}
+	PrincipalChooses = lang.Text{"đã dặn theo từng nội dung", "instructed, item by item"}
+	InstructedHint   = lang.Text{
+		"Phiếu đã dặn được tính khi biểu quyết theo số phiếu.", "Instructions are counted on a poll.",
+	}
+	InstructedFor     = lang.Text{"tán thành", "for"}
+	InstructedAgainst = lang.Text{"không tán thành", "against"}
+	InstructedNeither = lang.Text{"không có ý kiến", "withheld"}
+)
+
+// Measures names what the members' votes can follow.
+var Measures = map[meeting.Measure]lang.Text{
+	meeting.OneVoteEach: {"mỗi đơn vị một phiếu", "one vote each"},
+	meeting.Shares:      {"số cổ phần", "shares"},
+	meeting.FloorArea:   {"diện tích (m²)", "floor area (m²)"},
+	meeting.Percentage:  {"tỷ lệ sở hữu (%)", "percentage"},
+	meeting.StatedVotes: {"số phiếu", "number of votes"},
+}
+
+// Roundings names what becomes of a fraction of a vote.
+var Roundings = map[meeting.Rounding]lang.Text{
+	meeting.Unrounded:    {"tính nguyên, không làm tròn", "count exactly"},
+	meeting.RoundDown:    {"bỏ đi (làm tròn xuống)", "round down"},
+	meeting.RoundNearest: {"làm tròn đến số gần nhất", "round to the nearest"},
+}
+
+// DescribeStakeSum returns a sentence that compares the sum of the stakes on the
+// member list with the known total, if w has one.
+func DescribeStakeSum(l lang.Speaker, w meeting.Weighting, sum meeting.Stake) string {
+	listed, total := w.Measure.Amount(sum), w.Total.Format(l.Speaks())
+	switch {
+	case w.Total == 0:
+		return l.T(StakeListed, listed)
+	case sum < w.Total:
+		return l.T(StakeShort, listed, (w.Total - sum).Format(l.Speaks()), total)
+	case sum > w.Total:
+		return l.T(StakeOver, listed, (sum - w.Total).Format(l.Speaks()), total)
+	}
+	return l.T(StakeMatches, listed)
+}
+
+// DescribeVotes returns a number of votes with its noun, such as "1,028 votes".
+func DescribeVotes(l lang.Speaker, w meeting.Weighting, v meeting.Votes) string {
+	return l.T(NumberOfVotes, w.FormatVotes(l.Speaks(), v))
+}
+
+// DescribeQuorumFigures returns how many members and votes count towards the
+// quorum q of a meeting with weighted votes. The figure that decides comes first.
+func DescribeQuorumFigures(l lang.Speaker, w meeting.Weighting, q meeting.Quorum) (deciding, other string) {
+	members, votes := l.T(MembersAttending, q.Present+int(q.Represented), q.Members), ""
+	if v, in := q.Votes, l.Speaks(); v.All > 0 {
+		votes = l.T(VotesAttending, w.FormatVotes(in, v.Counted()), w.FormatVotes(in, v.All),
+			meeting.FormatShare(in, v.Counted(), v.All))
+	}
+	if q.InVotes && votes != "" {
+		return votes, members
+	}
+	return members, votes
+}

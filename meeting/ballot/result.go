@@ -84,7 +84,8 @@ var (
 // it has a column for abstentions only if some were counted.
 func OpenResult(w Wording, v tally.Verdict, votersKnown bool) Result {
 	remark := func(n tally.NameResult) string {
-		return w.T(lang.Text{"Không đồng ý %d, không ý kiến %d.", "%d against, %d abstained."}, n.Disagree, n.None)
+		return w.T(lang.Text{"Không đồng ý %s, không ý kiến %s.", "%s against, %s abstained."},
+			w.Number(n.Disagree), w.Number(n.None))
 	}
 	if !votersKnown && !hasThirdFigure(v) {
 		return sidesResult(w, v, remark, forTitle, againstTitle)

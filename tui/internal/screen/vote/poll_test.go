@@ -259,7 +259,8 @@ func TestPoll_ElectsByVotes(t *testing.T) {
 	s.Press("enter", "19", "enter", "ctrl+a", "enter")
 	s.Press("enter", "enter")
 	s.Assert(slices.Equal(s.M().Rounds[0].Winners(), []string{"Chủ căn hộ 03"}), "%+v", s.M().Rounds[0].Verdict)
-	s.WantRow("Chủ căn hộ 04", "267,9")
+	s.Want("Không đồng ý 267,9")
+	wantInBothMinutes(s, "1.810,5", "267,9", "1.039,21")
 }
 
 func TestPoll_TakesInLateCard(t *testing.T) {

@@ -24,6 +24,12 @@ var weightedBaseNouns = map[tally.Base]lang.Text{
 	tally.Cast:     {"phiếu tán thành và không tán thành", "vote(s) cast"},
 }
 
+// WeightedBaseName returns the name of a total of votes from which a majority can be
+// calculated, such as "votes present".
+func WeightedBaseName(l lang.Speaker, base tally.Base) string {
+	return l.T(lang.Same("%s"), weightedBaseNouns[base])
+}
+
 // isCountedByWeight reports whether r has figures, and they are votes instead of
 // heads.
 func isCountedByWeight(r *meeting.Round) bool { return r.Rule.Weighted && !r.Uncounted() }

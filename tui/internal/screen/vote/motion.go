@@ -210,7 +210,7 @@ func moverQuestions(c *ui.Context, current meeting.Motion) []ui.Question[motionI
 // rule. The rule is a predefined one, or a custom one that takes three more
 // questions. offset is the number of questions before these in the form.
 func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question[motionInput] {
-	rules := append(meeting.MotionRules(c.Locale.Lang()), meeting.Profile{}) // the empty profile selects a custom rule
+	rules := append(motionRules(c), meeting.Profile{}) // the empty profile selects a custom rule
 	indexes := make([]int, len(rules))
 	selected := 0
 	for i, p := range rules {
@@ -251,7 +251,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 		ui.ChoiceQuestion(text.MethodLabel, "", methods, x.rule.Method, ui.LabelFunc(c, text.Methods),
 			func(x *motionInput, m meeting.Method) { x.rule.Method = m }),
 		rule,
-		ifCustom(ui.ChoiceQuestion(text.BaseLabel, "", bases, x.rule.Base, ui.LabelFunc(c, text.Bases),
+		ifCustom(ui.ChoiceQuestion(text.BaseLabel, "", bases, x.rule.Base, baseLabelFunc(c),
 			func(x *motionInput, b tally.Base) {
 				x.rule.Base, x.rule.Ties = b, nil
 			})),

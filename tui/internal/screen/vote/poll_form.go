@@ -159,26 +159,3 @@ func demandPollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		}, ui.GoTo{Screen: ui.VoteScreen, Round: r.ID})
 	})}
 }
-
-// countByQuestions returns the question whether the majority on the motion x counts heads
-// or votes. It returns nil if every member has one vote.
-func countByQuestions(c *ui.Context, x motionInput) []ui.Question[motionInput] {
-	if !c.Meeting.IsWeighted() {
-		return nil
-	}
-	return []ui.Question[motionInput]{
-		ui.ChoiceQuestion(text.CountByLabel, c.T(text.CountByHint), ui.BoolChoices, x.rule.Weighted,
-			ui.BoolLabelFunc(c, text.CountByHeads, text.CountByVotes),
-			func(x *motionInput, byVotes bool) { x.rule.Weighted = byVotes }),
-	}
-}
-
-// motionBases returns the totals from which the majority on a motion can be calculated.
-// If votes are weighted, they include the votes of those who take part.
-func motionBases(c *ui.Context) []tally.Base {
-	bases := []tally.Base{tally.Present, tally.Cast, tally.Members, tally.Voters}
-	if c.Meeting.IsWeighted() {
-		bases = append(bases, tally.Valid, tally.Returned)
-	}
-	return bases
-}

@@ -273,3 +273,20 @@ func TestPoll_TakesInLateCard(t *testing.T) {
 	s.Press("enter", "60", "enter")
 	s.Want("92 tán thành, 45 không tán thành")
 }
+
+func TestPoll_SpecialMajorityOfSharesThatVote(t *testing.T) {
+	t.Parallel()
+	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	for i, n := range []meeting.Stake{634_500, 338_000, 27_500} {
+		shares.Stakes = append(shares.Stakes,
+			meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: n * meeting.WholeStake})
+	}
+	s := story.Open(t, []meeting.Body{
+		meetingOfPeople(3, "Cổ đông %d", "", tally.Fraction{Num: 1, Den: 2}), concise, shares, present(1, 3),
+		meeting.ItemBegun{Item: story.ItemID(2)},
+	})
+	s.Press("f5", "Bổ sung ngành nghề", "tab", "tab", "left", "left", "ctrl+s", "enter", "-")
+	s.Declare()
+	s.Assert(s.M().Rounds[0].Carried(), "the shares that did not vote were counted in the base")
+	wantInBothMinutes(s, "634.500 phiếu tán thành (65,24%)", "632.125 phiếu", "Có 27.500 phiếu không tham gia")
+}

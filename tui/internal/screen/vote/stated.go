@@ -154,7 +154,7 @@ func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
 		if !x.resultOnly {
 			x.rule.Method, x.rule.Rule, x.rule.Ties = r.RuleMethod(), r.RuleAsOpened(), r.Ties
 			x.rule.Weighted = x.rule.Weighted && r.Demand == nil // a poll is demanded for one motion only
-			x.customRule = !slices.ContainsFunc(meeting.MotionRules(c.Locale.Lang()), x.hasMajorityOf)
+			x.customRule = !slices.ContainsFunc(motionRules(c), x.hasMajorityOf)
 		}
 	}
 	return x

@@ -12,6 +12,7 @@ import (
 	"thuky/data/backup"
 	"thuky/data/ballots"
 	"thuky/data/place"
+	"thuky/meeting/tally/graded"
 )
 
 // exampleBlock matches a code block of the manual that shows a file, and
@@ -21,7 +22,7 @@ var exampleBlock = regexp.MustCompile("(?ms)^```\\w+ (\\S+)\n(.*?)^```$")
 // The example files in the manual must behave as it describes.
 func TestManual_ExampleFilesWork(t *testing.T) {
 	var page []byte
-	for _, name := range []string{"importing.md", "templates.md", "file-formats.md"} {
+	for _, name := range []string{"importing.md", "templates.md", "file-formats.md", "graded-ballots.md"} {
 		content, err := os.ReadFile(filepath.Join("../tui/docs", name))
 		must(t, err)
 		page = append(page, content...)
@@ -42,6 +43,13 @@ func TestManual_ExampleFilesWork(t *testing.T) {
 	}
 	if !slices.Equal(v.Elected, []string{"Ann"}) || v.Open != 1 || v.Names[0].Needed != 3 || v.Invalid != 2 {
 		t.Errorf("ballots.csv: %+v", v)
+	}
+	v, err = ballots.CountFiles(filepath.Join(dir, "grades.csv"), filepath.Join(dir, "grades.json"))
+	must(t, err)
+	grades, err := graded.DetailOf(v.Verdict)
+	must(t, err)
+	if l := grades.Lines; l[0].Level != graded.Top || !l[1].Capped() || l[2].Level != 3 {
+		t.Errorf("grades.csv: %+v", grades)
 	}
 	agendas, err := be.Agendas()
 	if err != nil || len(agendas) != 1 {

@@ -101,6 +101,12 @@ func (s HouseStyle) check() error {
 	)
 }
 
+// partyHouseStyle returns the usual style of a body of the Communist Party. People
+// are addressed as comrades, and the chair also signs the tellers' report.
+func partyHouseStyle() HouseStyle {
+	return HouseStyle{Masthead: PartyMasthead, Address: Comrades}.WithSigners("count", HeadTellerAndChairSign)
+}
+
 // HouseStyleSet replaces the organisation's HouseStyle. Once the minutes are
 // signed, it may change only the choices for other documents.
 type HouseStyleSet struct {

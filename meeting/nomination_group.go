@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 )
 
@@ -95,6 +96,28 @@ func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
 		return nil
 	}
 	return groups
+}
+
+// withProposedLevels returns result, the figures of the graded vote r, changed to
+// say which levels are only proposed. The parameter "counted" has the level that the
+// votes gave each candidate, or 0.
+func (r *Round) withProposedLevels(w ballot.Wording, result ballot.Result, counted []int) ballot.Result {
+	decided := r.decidedLevels()
+	for i, g := range r.Groups {
+		if !g.Proposes || r.LevelNames() == nil {
+			continue
+		}
+		isDecided := decided != nil && decided[i] > 0
+		if counted[i] > 0 || isDecided {
+			result.Rows[i].Outcome = w.T(lang.Text{"Đề nghị mức %s", "Proposed: %s"}, result.Rows[i].Outcome)
+		}
+		if i == 0 || r.Groups[i-1] != g {
+			result.Findings = append(result.Findings, ballot.Finding{Text: w.T(lang.Text{
+				"Kết quả của nhóm “%s” là mức đề nghị.", "The levels in the group “%s” are proposals.",
+			}, g.Name)})
+		}
+	}
+	return result
 }
 
 // groupNames returns the name of each group, or nil if there are none.

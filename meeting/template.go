@@ -56,16 +56,21 @@ type Template struct {
 
 	Weighting   Weighting   `toml:"-"` // zero if each member has one vote
 	QuorumBasis QuorumBasis `toml:"quorum-basis"`
+	Masthead    Masthead    // the heading of its Vietnamese documents
 }
 
-// VotingEvents returns the event payloads that give a new meeting of this type its
-// weighting and the basis of its quorum. They follow those of [Create].
-func (t Template) VotingEvents() (bodies []Body) {
+// InitialEvents returns the event payloads that give a new meeting of this type its
+// weighting, the basis of its quorum and its house style. They follow those of
+// [Create].
+func (t Template) InitialEvents() (bodies []Body) {
 	if t.Weighting.Measure != OneVoteEach {
 		bodies = append(bodies, VotesWeighted{Weighting: t.Weighting})
 	}
 	if t.QuorumBasis != InPerson {
 		bodies = append(bodies, QuorumBasisSet{t.QuorumBasis})
+	}
+	if t.Masthead == PartyMasthead {
+		bodies = append(bodies, HouseStyleSet{partyHouseStyle()})
 	}
 	return bodies
 }

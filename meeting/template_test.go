@@ -41,7 +41,7 @@ func TestTemplates_AreValid(t *testing.T) {
 		}
 	}
 	const wantKeys = "year-end mid-year pledge general hoi-dong can-bo dai-hoi cong-doan giao-ban-thang giao-ban" +
-		" chung-cu co-dong"
+		" xep-loai chi-bo chung-cu co-dong"
 	if strings.Join(keys, " ") != wantKeys {
 		t.Errorf("%v", keys)
 	}
@@ -240,6 +240,20 @@ func TestTemplatesOf_AmericanAndBritishDefaults(t *testing.T) {
 			if got := s.Items[0].Name + ", " + s.Info.QuorumShare(); got != want {
 				t.Errorf("%s: %s, want %s", k.Name, got, want)
 			}
+		}
+	}
+}
+
+func TestTemplates_GradingTypesHaveGradedVote(t *testing.T) {
+	for key, masthead := range map[string]Masthead{"xep-loai": StateMasthead, "chi-bo": PartyMasthead} {
+		kind, r := TemplateOf(key, Templates()), newHarness(t)
+		r.do(Created{kind.Setup(2031, defaultSetup().Info.Start, r.newID)})
+		r.do(kind.InitialEvents()...)
+		if titles := r.m.Titles; len(titles) != 1 || !titles[0].Rates() {
+			t.Errorf("%s has the votes %+v", key, titles)
+		}
+		if got := r.m.HouseStyle.Masthead; got != masthead {
+			t.Errorf("%s has the masthead %q, want %q", key, got, masthead)
 		}
 	}
 }

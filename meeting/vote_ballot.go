@@ -64,7 +64,7 @@ func (r *Round) Figures(w ballot.Wording, v tally.Verdict) ballot.Result {
 		return ballot.OpenResult(w, v, !r.CountsOnlyHands())
 	}
 	if grader, ok := ballot.GraderOf(r.Rule); ok && len(v.Names) == len(r.Candidates) {
-		return grader.Regraded(w, v, r.decidedLevels())
+		return r.withProposedLevels(w, grader.Regraded(w, v, r.decidedLevels()), grader.Grades(v))
 	}
 	return r.BallotType().Result(w, r.withSettledTie(v))
 }

@@ -180,6 +180,9 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 					s.Press("4", "home", "+", "enter", "enter", "+", "enter", "enter", "esc", "space", "5", "esc",
 						"home", "enter", "enter", "enter", "enter")
 					for range 5 { // papers
+						if titles[0].Rates() { // each name needs a level
+							s.Press("2")
+						}
 						s.Press("1", "enter", "f9")
 						checkNoMatch(t, forbidden, "count", s.Screen())
 						s.Press("f9")

@@ -39,8 +39,8 @@ func parseAgendas(path string, src io.Reader, rules []meeting.Profile) ([]meetin
 // default file has them.
 var agendaKeys = []string{
 	"key", "name", "name-en", "title", "language", "body", "head", "deputy", "members", "member", "called", "persons",
-	"every", "symbol", "quorum", "quorum-basis", "quorum-in-votes", "votes", "rounding", "asks", "absent-unnamed",
-	"items", "ballots",
+	"every", "symbol", "masthead", "quorum", "quorum-basis", "quorum-in-votes", "votes", "rounding", "asks",
+	"absent-unnamed", "items", "ballots",
 }
 
 func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
@@ -66,6 +66,7 @@ func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
 	meetingType.Deputy = t.readText("deputy")
 	meetingType.Members = t.readText("members")
 	meetingType.Symbol = t.readText("symbol")
+	readChoice(t, "masthead", []meeting.Masthead{meeting.PartyMasthead}, &meetingType.Masthead)
 	meetingType.Form = readMeetingSettings(t)
 	if n, ok := t.values["quorum"].(int64); ok {
 		t.values["quorum"] = strconv.FormatInt(n, 10)

@@ -121,7 +121,7 @@ func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 	if !w.hasDescribedCombinedPaper(r) {
 		w.writeField("count.units",
 			attendance+w.absentVotersSentences(r)+w.lateMembersSentence(r)+
-				w.missedVoteSentences(r)+w.recusedMembersSentence(r))
+				w.missedVoteSentences(r)+w.recusedMembersSentence(r)+w.nonVotersSentence(r))
 	}
 	if !r.Rates() {
 		w.writeSeatCount(w.isElection(r), w.formatSeatCount(r.Rule))

@@ -11,9 +11,27 @@ import (
 	"thuky/meeting/tally"
 )
 
-// UngroupedHeading is the heading of the names that are in no group, in a list in
-// which other names are.
-var UngroupedHeading = lang.Text{"Các trường hợp khác", "Others"}
+// A GroupLabel identifies the group of one name on a graded ballot.
+type GroupLabel struct {
+	Numeral string // the group's position, such as "II"
+	Name    string
+	IsFirst bool // the name is the first of its group
+}
+
+// GroupLabels returns a label for each element of groups, which has the group of each
+// name in ballot order.
+func GroupLabels(l lang.Speaker, groups []meeting.NomineeGroup) (labels []GroupLabel) {
+	position := 0
+	for i, g := range groups {
+		isFirst := i == 0 || g != groups[i-1]
+		if isFirst {
+			position++
+		}
+		heading := cmp.Or(name.Normalize(g.Name), l.T(lang.Text{"Các trường hợp khác", "Others"}))
+		labels = append(labels, GroupLabel{romanNumeral(position), heading, isFirst})
+	}
+	return labels
+}
 
 // withGroupHeadings returns t with a heading row before each group. t must have a
 // number and a name in its first two columns, and one row for each element of
@@ -26,15 +44,13 @@ func (s style) withGroupHeadings(t Table, groups []meeting.NomineeGroup) Table {
 	}
 	rows := t.Rows
 	t.Rows = nil
-	for i, row := range rows {
-		if i == 0 || groups[i] != groups[i-1] {
-			t.Headings = append(t.Headings, len(t.Rows))
-			heading := make([]string, len(row))
-			heading[0] = romanNumeral(len(t.Headings))
-			heading[1] = cmp.Or(name.Normalize(groups[i].Name), s.localise(UngroupedHeading))
-			t.Rows = append(t.Rows, heading)
+	for i, label := range GroupLabels(s, groups) {
+		if label.IsFirst {
+			heading := make([]string, len(t.Columns))
+			heading[0], heading[1] = label.Numeral, label.Name
+			t.Headings, t.Rows = append(t.Headings, len(t.Rows)), append(t.Rows, heading)
 		}
-		t.Rows = append(t.Rows, row)
+		t.Rows = append(t.Rows, rows[i])
 	}
 	return t
 }
@@ -74,4 +90,18 @@ func postsOf(m *meeting.Meeting, r tally.Rule, candidates []meeting.Candidate) [
 		return nil
 	}
 	return posts
+}
+
+// nonVotersSentence says that the attendance for the graded vote r leaves out the
+// members who have no vote, such as probationers. The result starts with a space.
+// It is empty if every member has a vote, and for other votes.
+func (w *writer) nonVotersSentence(r *meeting.Round) string {
+	without := len(w.m.Units) - len(w.m.WithVotersOnly().Units)
+	if without == 0 || !r.Rates() {
+		return ""
+	}
+	return " " + w.localise(lang.Text{
+		"Các số này không kể %s đơn vị không có quyền biểu quyết.",
+		"These figures leave out %s member(s) without a vote.",
+	}, w.formatCount(without))
 }

@@ -140,7 +140,11 @@ func (k Kind) SignerChoices() []meeting.Signers {
 	switch k.Name {
 	case "count":
 		return []meeting.Signers{meeting.UsualSigners, meeting.HeadTellerSigns, meeting.HeadTellerAndChairSign}
-	case "minutes", "resolution", "delegates", "proposal", "pledge", "follow-ups", "signin", "register", "scores",
+	case "minutes": // a meeting that only holds a ballot may have no separate tellers' report
+		return slices.DeleteFunc(meeting.SignerChoices(), func(s meeting.Signers) bool {
+			return s == meeting.HeadTellerSigns
+		})
+	case "resolution", "delegates", "proposal", "pledge", "follow-ups", "signin", "register", "scores",
 		"invitation", "conclusions", "extract":
 		return []meeting.Signers{
 			meeting.UsualSigners, meeting.ChairSigns, meeting.SecretarySigns, meeting.HeadSigns,

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
 )
 
@@ -60,6 +61,9 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *testMeeting {
 				round := id()
 				issued := meeting.PapersIssued{Round: round, Issued: 4}
 				paper := meeting.PaperSealed{Round: round, Marks: tally.Marks{tally.Agree, tally.None}}
+				if ballot.Rates(title.Rule.Rule) {
+					paper.Marks[0] = tally.Numbered(1)
+				}
 				if title.Rule.Weighted {
 					issued.Votes, paper.Votes = 4, 1
 				}
@@ -101,6 +105,7 @@ func TestKinds_UseTermsOfEachMeetingType(t *testing.T) {
 		"annual": regexp.MustCompile(`(?i)\bunits?\b|cluster|emulation|pledge|representative|conference|award`),
 	}
 	foreign["board"], foreign["owners"], foreign["chung-cu"] = foreign["annual"], foreign["annual"], foreign["can-bo"]
+	foreign["xep-loai"], foreign["chi-bo"] = foreign["can-bo"], foreign["can-bo"]
 	for _, k := range append(meeting.Templates(), meeting.EnglishTemplates()...) {
 		words := foreign[k.Key]
 		if words == nil {

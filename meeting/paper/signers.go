@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 )
 
@@ -23,7 +24,11 @@ func (w *writer) signatures(kind string, usual ...Signature) []Signature {
 	case meeting.HeadTellerSigns:
 		return w.tellersSignatures()[:1]
 	case meeting.HeadTellerAndChairSign:
-		return append(w.tellersSignatures()[:1], w.chairSignatures()...)
+		head := w.tellersSignatures()[0]
+		if kind == "minutes" { // their heading need not say whose head this is
+			head.Authority = w.withMastheadAbbreviation(w.localise(lang.Text{"TM. TỔ KIỂM PHIẾU", "For the tellers"}))
+		}
+		return append([]Signature{head}, w.chairSignatures()...)
 	case meeting.AllMembersSign:
 		return append(w.secretaryAndChairSignatures(), w.memberSignatures()...)
 	}

@@ -44,8 +44,8 @@ func importStakes(t *testing.T, key string, named roster.Named, rows ...string) 
 		m, _ := meeting.Fold(events)
 		return m
 	}
-	plan := roster.NewPlan(create(kind.VotingEvents()...), r, newID)
-	return create(append(kind.VotingEvents(), plan.Bodies()...)...), plan
+	plan := roster.NewPlan(create(kind.InitialEvents()...), r, newID)
+	return create(append(kind.InitialEvents(), plan.Bodies()...)...), plan
 }
 
 func TestNewPlan_ImportsStakes(t *testing.T) {

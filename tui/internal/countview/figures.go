@@ -36,13 +36,17 @@ func columnTitles(f widget.Frame, figures roomview.Figures) (titles []string, le
 	return figures.Abbreviations, strings.Join(explained, " · ")
 }
 
-// ColumnLegend explains the abbreviated titles in the table for v, a result of r.
-// It returns "" if there are none.
+// ColumnLegend explains the abbreviated titles and the numerals of groups in the
+// table for v, a result of r. It returns "" if there are none.
 func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 	if ballot.IsPlain(r.Rule) {
 		return ""
 	}
-	_, legend := columnTitles(f, roomview.NewFigures(f, r, v))
+	figures := roomview.NewFigures(f, r, v)
+	_, legend := columnTitles(f, figures)
+	if r.Groups != nil {
+		return strings.TrimPrefix(legend+" · "+figures.GroupLegend(), " · ")
+	}
 	return legend
 }
 
@@ -62,7 +66,8 @@ func withFigures(
 		if final {
 			outcome = f.RenderTone(toneOf(row.Tone), row.Outcome)
 		}
-		rows[i] = widget.Row{Cells: slices.Concat(rows[i].Cells[:2], row.Figures, []string{outcome})}
+		start := []string{rows[i].Cells[0], figures.GroupedName(x)}
+		rows[i] = widget.Row{Cells: slices.Concat(start, row.Figures, []string{outcome})}
 	}
 	return fitColumns(f, append(columns, widget.Column{}), rows), rows
 }

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -16,12 +17,14 @@ import (
 type Figures struct {
 	ballot.Result
 
-	names []tally.NameResult // in the order of the rows
+	names  []tally.NameResult // in the order of the rows
+	groups []paper.GroupLabel // one for each row, or nil if the names are not in groups
 }
 
 // NewFigures returns the figures for v, a result of the vote r.
 func NewFigures(f widget.Frame, r *meeting.Round, v tally.Verdict) Figures {
-	return Figures{r.Figures(ballot.Wording{Speaker: f, Number: strconv.Itoa}, v), v.Names}
+	result := r.Figures(ballot.Wording{Speaker: f, Number: strconv.Itoa}, v)
+	return Figures{result, v.Names, paper.GroupLabels(f, r.Groups)}
 }
 
 // Names returns the names in the result, in the order of the rows.
@@ -36,6 +39,27 @@ func (t Figures) Names() []string {
 // Row returns the row for n, which must be a name in the result.
 func (t Figures) Row(n tally.NameResult) ballot.Row {
 	return t.Rows[slices.IndexFunc(t.names, func(x tally.NameResult) bool { return x.Name == n.Name })]
+}
+
+// GroupedName returns the name of n after the numeral of its group, if it has one.
+func (t Figures) GroupedName(n tally.NameResult) string {
+	i := slices.IndexFunc(t.names, func(x tally.NameResult) bool { return x.Name == n.Name })
+	if i < 0 || i >= len(t.groups) {
+		return n.Name
+	}
+	return t.groups[i].Numeral + figureSeparator + n.Name
+}
+
+// GroupLegend explains the numerals of [Figures.GroupedName]. It returns "" if there
+// are no groups.
+func (t Figures) GroupLegend() string {
+	var groups []string
+	for _, g := range t.groups {
+		if g.IsFirst {
+			groups = append(groups, g.Numeral+": "+g.Name)
+		}
+	}
+	return strings.Join(groups, figureSeparator)
 }
 
 // figureSeparator separates the figures of one row on a slide, and their titles.
@@ -55,6 +79,9 @@ func (n pictureBuilder) withFigures(p Picture, r *meeting.Round, v tally.Verdict
 		if r.Rates() { // a bar would show only the top level
 			p.Rows[i].Bar = widget.Bar{}
 		}
+		if r.Groups != nil {
+			p.Rows[i].Name = figures.GroupedName(x)
+		}
 		if r.State == meeting.Declared && row.Outcome != "" {
 			p.Rows[i].Name += ": " + row.Outcome
 		}
@@ -63,7 +90,11 @@ func (n pictureBuilder) withFigures(p Picture, r *meeting.Round, v tally.Verdict
 	for _, title := range figures.Columns {
 		titles = append(titles, n.T(title))
 	}
-	p.Details = append([]string{strings.Join(titles, figureSeparator)}, p.Details...)
+	legends := []string{strings.Join(titles, figureSeparator)}
+	if r.Groups != nil {
+		legends = append(legends, figures.GroupLegend())
+	}
+	p.Details = append(legends, p.Details...)
 	return p
 }
 

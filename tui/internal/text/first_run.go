@@ -28,6 +28,8 @@ var MeetingTypeKeywords = map[string]lang.Text{
 	"cong-doan":      {"đoàn viên, nhiệm kỳ", "delegates"},
 	"giao-ban-thang": {"hằng tháng, hàng tháng, họp cơ quan, họp phòng", "department"},
 	"giao-ban":       {"hằng tuần, hàng tuần, họp cơ quan, họp phòng", "department"},
+	"xep-loai":       {"đánh giá, kiểm điểm, cán bộ, công chức, viên chức, cuối năm", "appraisal, rating, performance"},
+	"chi-bo":         {"đảng viên, sinh hoạt, kiểm điểm, đánh giá, xếp loại", "branch, grading, rating"},
 }
 
 // Texts for preparing the agenda.

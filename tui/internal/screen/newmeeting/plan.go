@@ -43,7 +43,7 @@ func (Start) IsRequest() {}
 // meeting starts today at 14:00 unless that has passed. Any other starts within
 // five minutes. The default city comes from the existing meetings.
 func FromTemplate(template meeting.Template, known []meeting.Summary, now time.Time, id func() meeting.ID) Plan {
-	plan := Plan{Organisation: template.Body, ExtraEvents: template.VotingEvents()}
+	plan := Plan{Organisation: template.Body, ExtraEvents: template.InitialEvents()}
 	for _, topic := range meeting.Topics() {
 		if template.Asked(topic) {
 			plan.PendingTopics = append(plan.PendingTopics, topic)

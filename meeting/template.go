@@ -10,6 +10,7 @@ import (
 
 	"github.com/pelletier/go-toml/v2"
 
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -240,7 +241,11 @@ func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 		ballots = []Ballot{defaultBallot(conventions)}
 	}
 	for _, b := range ballots {
-		s.Titles = append(s.Titles, b.newTitle(id(), t.fillPlaceholders(b.Name, year), t.Language))
+		title := b.newTitle(id(), t.fillPlaceholders(b.Name, year), t.Language)
+		if t.Weighting.Measure != OneVoteEach && title.Rule.Method.Secret() {
+			title.Rule.Weighted = ballot.DefinitionOf(title.Rule.Rule).Weighs
+		}
+		s.Titles = append(s.Titles, title)
 	}
 	return s
 }

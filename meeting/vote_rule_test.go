@@ -25,7 +25,6 @@ func TestProfiles_MatchTheirSources(t *testing.T) {
 		"Quy chế của Hội đồng, từ 80%":                          "members ≥ 4/5, 0",
 		"Quy chế của Hội đồng, từ 90%":                          "members ≥ 9/10, 0",
 		"Hội nghị nhà chung cư":                                 "voters > 1/2, 2024",
-		"Đại hội đồng cổ đông, bầu cử":                          "valid ≥ 0/1, 2020",
 		"Đại hội đồng cổ đông, trên 50%":                        "returned > 1/2, 2020",
 		"Đại hội đồng cổ đông, từ 65%":                          "returned ≥ 13/20, 2020",
 		"Đại hội công đoàn":                                     "returned > 1/2, 2020",

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Measure says what a member's [Stake] measures. Each whole unit of it gives one
+// Measure is the unit of a member's [Stake], such as shares. Each whole unit of it gives one
 // vote.
 type Measure string
 
@@ -23,7 +23,7 @@ const (
 // Measures returns every measure, the default first.
 func Measures() []Measure { return []Measure{OneVoteEach, Shares, FloorArea, Percentage, StatedVotes} }
 
-// Rounding says what becomes of the fraction in a member's stake.
+// Rounding is the treatment of the fraction in a member's stake.
 type Rounding string
 
 // The ways of rounding a stake to votes.
@@ -197,7 +197,7 @@ func (b VotesWeighted) withDerivedFields(m *Meeting) Body {
 	return b
 }
 
-// hasCountedVotes reports whether figures that stand in r depend on the members'
+// hasCountedVotes reports whether r has valid figures that depend on the members'
 // numbers of votes.
 func (r *Round) hasCountedVotes() bool {
 	hasFigures := (r.Counted() && !r.Uncounted()) || r.Issued != nil

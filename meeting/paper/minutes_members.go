@@ -124,7 +124,11 @@ func (w *writer) memberName(u *meeting.Unit) string {
 
 // describeQuorumRule returns the quorum rule r in words.
 func (w *writer) describeQuorumRule(r meeting.QuorumRule) string {
-	share := describeRequiredShare(w, r.Share, r.Over, ballotBaseNouns[tally.Members], w.formatCount)
+	base := ballotBaseNouns[tally.Members]
+	if w.m.Weighting.QuorumInVotes {
+		base = lang.Text{"phiếu biểu quyết", "votes"}
+	}
+	share := describeRequiredShare(w, r.Share, r.Over, base, w.formatCount)
 	switch {
 	case r.Least == 0:
 		return share

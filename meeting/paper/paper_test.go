@@ -67,6 +67,9 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *testMeeting {
 				if title.Rule.Weighted {
 					issued.Votes, paper.Votes = 4, 1
 				}
+				if title.Rule.Paper == tally.Cumulative {
+					paper.Marks, paper.Amounts = make(tally.Marks, 2), []meeting.Votes{3, 2}
+				}
 				h.at(hour, 2, meeting.RoundOpened{ID: round, Title: title.ID}, issued)
 				for range 4 {
 					h.at(hour, 3, paper)

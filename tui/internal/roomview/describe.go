@@ -182,8 +182,13 @@ func (n pictureBuilder) headCountPicture(q meeting.Quorum) Picture {
 		deciding, other := text.DescribeQuorumFigures(n, n.M.Weighting, q)
 		p.Names, p.Details = []string{deciding}, []string{other}
 	}
+	met := text.RoomQuorum
+	if q.InVotes && q.Votes.All > 0 { // billions of shares do not fit in large letters
+		share := meeting.FormatShare(n.Speaks(), q.Votes.Counted(), q.Votes.All)
+		p.Names, p.Details, met = []string{share}, append(p.Names, p.Details...), text.RoomEnoughVotes
+	}
 	if q.Met && !n.Form.Concludes() {
-		p.Tone, p.Details = Good, append(p.Details, n.T(text.RoomQuorum))
+		p.Tone, p.Details = Good, append(p.Details, n.T(met))
 	}
 	return p
 }

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -148,6 +149,27 @@ func TestDoor_TakesProxiesForPartOfTheShares(t *testing.T) {
 	s.Press("enter")
 	s.Want("515.000/1.000.000 phiếu", "thẻ số 2, 205.000 phiếu")
 	s.Assert(len(s.M().Cards()) == 2, "the cards are %+v", s.M().Cards())
+}
+
+func TestImport_CreatesMeetingWithStakes(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, nil, story.StartAtHome)
+	s.Press("+")
+	pickEach(s, "dong co dong")
+	s.Fill("Công ty Đèn Đom Đóm")
+	s.Press("esc", "2")
+	s.SetRosterFile("co-dong.xlsx", story.Roster(
+		[]string{"Tên cổ đông", "Số cổ phần"}, []string{"Công ty An Phát", "700"}, []string{"Lê Văn Mẫu", "300"}))
+	s.Press("ctrl+o")
+	pickEach(s, "co-dong.xlsx")
+	s.Want("Danh sách có 1.000 cổ phần.")
+	s.Press("enter")
+	rule := s.Backend.Replay(t, s.MeetingIDs()[0]).Titles[0].Rule
+	s.Assert(rule.Weighted && rule.Paper == tally.Cumulative && rule.Quota == 5, "the board's rule is %+v", rule)
+	s.Press("1", "enter", "enter", "2", "f4")
+	pickEach(s, "an phat")
+	s.Press("esc", "f9")
+	s.WantRoomOnTop("roll", "700/1.000 phiếu (70%)", "1/2 cổ đông")
 }
 
 func TestProxyForm_RecordsInstructions(t *testing.T) {

@@ -183,7 +183,7 @@ func firstAccentedWord(r roster.Roster) string {
 }
 
 // RosterCounts returns how many rows are added, updated, unchanged and skipped,
-// with the reasons for skipping.
+// with the reasons for skipping. If the list has stakes, it adds their sum.
 func RosterCounts(l lang.Speaker, p roster.Plan) string {
 	parts := []string{l.T(RosterCount, len(p.Entries)+len(p.Roster.Left), p.Count(roster.New))}
 	for _, c := range []struct {
@@ -216,6 +216,9 @@ func RosterCounts(l lang.Speaker, p roster.Plan) string {
 	if n > 0 {
 		parts = append(parts, l.T(RosterOut, n, strings.Join(reasons, ", ")))
 	}
+	if p.ListedStake > 0 {
+		return strings.Join(parts, ", ") + ". " + DescribeStakeSum(l, p.Weighting, p.ListedStake)
+	}
 	return strings.Join(parts, ", ")
 }
 
@@ -232,9 +235,6 @@ func RosterDoubts(l lang.Speaker, p roster.Plan, maxNames int) []string {
 	var lines []string
 	if len(bare) > 0 {
 		lines = append(lines, l.T(RosterBare, len(bare), joinAtMost(l, bare, maxNames, "; ")))
-	}
-	if p.ListedStake > 0 {
-		lines = append(lines, DescribeStakeSum(l, p.Weighting, p.ListedStake))
 	}
 	for _, reason := range roster.Doubtful {
 		var skipped []string

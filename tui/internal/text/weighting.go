@@ -27,6 +27,7 @@ var (
 	NumberOfVotes    = lang.Text{"%s phiếu", "%s vote(s)"}
 	VotesAttending   = lang.Text{"%s/%s phiếu (%s)", "%s of %s votes (%s)"}
 	MembersAttending = lang.Text{"%d/%d đơn vị", "%d of %d members"}
+	RoomEnoughVotes  = lang.Text{"✓ Đủ số phiếu để họp", "✓ Enough votes for a quorum"}
 	QuorumNeedsVotes = lang.Text{"cần %s phiếu", "quorum %s votes"}
 	QuorumNeedsHeads = lang.Text{"cần %d đơn vị", "quorum %d member(s)"}
 	HoldsForOthers   = lang.Text{"nhận ủy quyền %s", "holds %s by proxy"}
@@ -52,6 +53,7 @@ var (
 var (
 	DoorName   = lang.Text{"đón tiếp, đăng ký dự họp", "registration at the door"}
 	DoorKeyTip = lang.Text{"Ctrl+D đón tiếp", "Ctrl+D registers arrivals"}
+	DoorStep   = lang.Text{"Đón tiếp từng người", "Register arrivals"}
 	DoorTitle  = lang.Text{"Đón tiếp: %s", "Door: %s"}
 	DoorHint   = lang.Text{"Nhấn Enter để ghi có mặt.", "Press Enter to register them."}
 	DoorAgain  = lang.Text{

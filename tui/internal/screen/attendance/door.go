@@ -15,8 +15,8 @@ import (
 // the attendance screen, it takes digits, so that the number of a flat or a card
 // finds a member. It also lists the proxy holders who are not members.
 
-// doorAction returns the action that starts registration at the door.
-func doorAction(c *ui.Context, keys ...string) ui.Action {
+// DoorAction returns the action that starts registration at the door.
+func DoorAction(c *ui.Context, keys ...string) ui.Action {
 	isOpen := c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
 	return ui.DialogAction(keys, text.DoorName, isOpen, func() dialog.Dialog { return doorPicker(c, "") })
 }

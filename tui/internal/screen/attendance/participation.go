@@ -28,7 +28,7 @@ func PaletteActions(c *ui.Context) []ui.Action {
 		headCountAction(c),
 		ui.DialogAction(nil, text.HoldingsName, isOpen, func() dialog.Dialog { return holdingsDialog(c) }),
 		ui.DialogAction(nil, text.WeightingName, isOpen, func() dialog.Dialog { return weightingForm(c) }),
-		doorAction(c),
+		DoorAction(c),
 		ui.DialogAction(nil, text.QuorumBasisName, isOpen, func() dialog.Dialog { return quorumBasisPicker(c) }),
 	}
 }

@@ -102,7 +102,7 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	)
 	var door []ui.Action
 	if c.Meeting.IsWeighted() || len(c.Meeting.Holdings) > 0 {
-		door = append(door, doorAction(c, "ctrl+d"))
+		door = append(door, DoorAction(c, "ctrl+d"))
 	}
 	// The occasional actions follow the common ones, which therefore keep
 	// their places in the help line.

@@ -229,13 +229,17 @@ func beginItemStep(c *ui.Context, item *meeting.Item) (lang.Text, handler) {
 
 // attendanceStep returns the next step of the roll call. From another screen,
 // it only switches to the attendance screen. There it marks everyone present,
-// or asks about the remaining members if some are marked already.
+// or asks about the remaining members if some are marked already. Owners and
+// shareholders are hardly ever all present, so they are registered one by one.
 func attendanceStep(c *ui.Context, screen int) (lang.Text, handler) {
 	if screen != ui.AttendanceScreen {
 		return text.DueAttendance, requestHandler(screenForPart[meeting.RollCall])
 	}
 	if rest := people.UnmarkedMembers(c); len(rest) < len(c.Meeting.Units) {
 		return text.DueMarkRest.With(len(rest)), dialogHandler(func() dialog.Dialog { return markRestPicker(c, rest) })
+	}
+	if c.Meeting.IsWeighted() {
+		return text.DoorStep, attendance.DoorAction(c).Do
 	}
 	allPresent := meeting.UnitsMarked{Units: people.MemberIDs(c.Meeting.Units), Status: meeting.Present}
 	return text.DueAll.With(len(c.Meeting.Units)), recordHandler(allPresent, screenForPart[meeting.RollCall])

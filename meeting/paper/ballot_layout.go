@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 )
 
@@ -27,6 +28,8 @@ func (s ballotPaper) columnWidths(g pageGrid) []int {
 	switch boxes := len(s.form().Boxes); {
 	case boxes == 0:
 		return []int{7, 40, 0, 0}
+	case ballot.Of(s.rule).Entry().Amounts: // a handwritten number needs more space than a cross
+		return []int{5, 24, 17, 17}
 	case boxes > 2:
 		return append([]int{7, 21}, slices.Repeat([]int{12}, boxes)...)
 	case g.across > 1 && english:

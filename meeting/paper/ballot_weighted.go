@@ -13,14 +13,17 @@ import (
 // Each weighted paper belongs to one voting card, and so has a page of its own.
 
 // pagesPerCard returns a page for each voting card of the weighted vote r, and a spare
-// one with blanks. A page has the given content below the card's number and votes. If
-// r is nil, the vote has not opened, and the cards are those that are expected.
+// one with blanks. A page has the given content below the card's number and votes, and
+// a line for the voter to sign. If r is nil, the vote has not opened, and the cards are those that are expected.
 func pagesPerCard(m *meeting.Meeting, r *meeting.Round, rule tally.Rule, content []Block) (body []Block) {
-	cards := m.Cards()
+	cards := m.PlannedCards()
 	if r != nil {
 		cards = r.Cards
 	}
 	w := newWriter(m)
+	signature := w.localise(lang.Text{"Người bỏ phiếu ký tên: %s", "Voter's signature: %s"},
+		blankField+blankField+blankField)
+	content = append(slices.Clip(content), Paragraph{Runs: []Run{{Text: signature}}})
 	for _, c := range cards {
 		if c.Votes > 0 {
 			body = append(body, slices.Concat(w.cardHeading(&c, rule), content, []Block{Break{}})...)

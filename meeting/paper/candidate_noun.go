@@ -56,6 +56,8 @@ func (s style) expectedCandidateNoun(t *meeting.Title, candidates []meeting.Cand
 	allMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit == "" })
 	noMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit != "" })
 	switch recipients := t.Recipients(); {
+	case s.meetingType.isCongress && t.Office != meeting.Award && t.Rule.Weighted:
+		return individualsNoun // shareholders do not call each other comrades
 	case s.meetingType.isCongress && s.settings.Persons && t.Office != meeting.Award:
 		return comradesNoun
 	case recipients == meeting.Individuals:

@@ -261,7 +261,10 @@ func (w *writer) congressWinnersSentence(r *meeting.Round) string {
 		return ""
 	}
 	lead := "Đồng chí trúng cử "
-	if len(r.Verdict.Elected) > 1 {
+	switch {
+	case r.Rule.Weighted: // shareholders do not call each other comrades
+		lead = "Trúng cử "
+	case len(r.Verdict.Elected) > 1:
 		lead = "Các đồng chí trúng cử "
 	}
 	return lead + officeInSentence(w.officeOrAwardName(r)) + ": " +

@@ -31,6 +31,7 @@ var (
 		"Lần này tính theo đầu người. Muốn tính theo số phiếu, hãy sửa thể lệ ở màn hình 4.",
 		"This vote counts heads. To count votes, edit its rule on screen 4.",
 	}
+	TotalsOnlyHere        = lang.Text{"số tờ đã kiểm; số phiếu chỉ hiện ở đây", "progress only; totals appear here"}
 	NoRunningTotalsNotice = lang.Text{
 		"Phòng họp không thấy số phiếu trong lúc kiểm, để không lộ ai bầu thế nào.",
 		"The room sees no running totals, which would show how each holder voted.",
@@ -55,6 +56,7 @@ var (
 	}
 	PileQuestion = lang.Text{"Ghi cả xấp phiếu?", "Record the whole pile?"}
 	PileRecord   = lang.Text{"ghi cả xấp", "record the pile"}
+	PileOf       = lang.Text{"xấp %d tờ", "pile of %d"}
 	PileSize     = lang.Text{"%d tờ phiếu, %s phiếu biểu quyết", "%d ballot paper(s) with %s vote(s)"}
 	PileCheck    = lang.Text{
 		"Hãy đếm số tờ trong xấp. Thẻ không thu về mà không được trừ ra sẽ bị tính là đã bỏ phiếu.",

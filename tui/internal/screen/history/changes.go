@@ -105,6 +105,15 @@ func (d describer) formatWeightedTotals(r *meeting.Round, v tally.Votes) string 
 	return strings.Join(paper.WeightedSides(d, r, n), ", ")
 }
 
+// pileQualifier returns the words that mark an event as entering a pile of ballot
+// papers, or "" if the pile is empty.
+func (d describer) pileQualifier(pile []meeting.PaperVotes) string {
+	if len(pile) == 0 {
+		return ""
+	}
+	return d.T(text.PileOf, len(pile))
+}
+
 // formatIssued formats the number of ballot papers issued in r, and their votes if
 // they carry any. r may be nil.
 func (d describer) formatIssued(r *meeting.Round, papers tally.Papers, votes meeting.Votes) string {

@@ -419,6 +419,7 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		return eventDetails{subject: people.MemberName(m, b.Unit), extra: func() string { return d.roundName(b.Round) }}
 	case meeting.PaperSealed:
 		return eventDetails{
+			qualifier:   d.pileQualifier(b.Pile),
 			paperNumber: d.enteredPaperNumber(s, b.Round, false),
 			subject:     d.ballotPaperName(b.Round),
 			extra: func() string {
@@ -444,6 +445,7 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		}
 	case meeting.PaperRecounted:
 		return eventDetails{
+			qualifier:   d.pileQualifier(b.Pile),
 			paperNumber: d.enteredPaperNumber(s, b.Round, true),
 			subject:     d.roundName(b.Round),
 			extra:       func() string { return d.formatMarks(before(), b.Round, b.Reading(), b.Pile...) },

@@ -122,6 +122,9 @@ func countVisibilityField(c *ui.Context, rule meeting.Rule) ([]roomview.CountVis
 	}
 	for _, visibility := range allowed {
 		label := c.T(text.CountVisibilities[string(visibility)])
+		if visibility == roomview.EveryPaper && rule.Weighted && rule.Method == meeting.SecretPapers {
+			label = c.T(text.TotalsOnlyHere)
+		}
 		field.Choices = append(field.Choices, label)
 		if visibility == c.CountVisibility {
 			field.Value = label

@@ -89,6 +89,9 @@ func (v *Screen) paperPageHeader(
 	case isUnmarked(p) && (isFirst || entry.Remind):
 		left[1] = c.Theme.Warn.Render(c.T(entry.Hint))
 	}
+	if sum := describeSum(c, r, p); sum != "" {
+		left[2] = c.Theme.Strong.Render(sum)
+	}
 	var lines []string
 	for i, digits := range progress {
 		lines = append(lines, widget.JoinLeftRight("  "+left[i], c.Theme.Strong.Render(digits)+" ", f.W))
@@ -145,14 +148,12 @@ func countStatusLine(c *ui.Context, r *meeting.Round, verdict tally.Verdict) str
 func paperValidityLine(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 	p = r.Whole(p)
 	if reason := r.Invalid(p); reason != "" {
-		invalid := c.T(text.PaperInvalid, text.InvalidPaperReason(c.Lang, reason))
-		return c.Theme.Bad.Render("✗ " + ui.JoinParts(invalid, describeSum(c, r, p)))
+		return c.Theme.Bad.Render("✗ " + c.T(text.PaperInvalid, text.InvalidPaperReason(c.Lang, reason)))
 	}
 	if spoiled := describeInvalidPart(c, r, p); spoiled != "" {
 		return c.Theme.Bad.Render("✗ " + spoiled)
 	}
-	summary := ui.JoinParts(r.BallotType().Summary(c, p.ForCounting()), describeSum(c, r, p))
-	return c.Theme.Good.Render("✓ ") + c.Theme.Text.Render(summary)
+	return c.Theme.Good.Render("✓ ") + c.Theme.Text.Render(r.BallotType().Summary(c, p.ForCounting()))
 }
 
 // drawPaperWithoutTally draws the candidates of r with their marks on the

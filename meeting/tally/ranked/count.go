@@ -188,6 +188,9 @@ func (v Vote) decide(verdict tally.Verdict, system System, pile *Pile, lots []Lo
 		verdict.Names[i].Elected = slices.Contains(verdict.Elected, e.Names[i])
 	}
 	verdict.Open, verdict.Detail = min(e.Seats, len(people))-len(verdict.Elected), tally.NewObject(result)
+	if reopen := slices.Index(e.Names, e.Reopen); reopen >= 0 && result.reachedQuota(reopen) {
+		verdict.Open = max(verdict.Open, 1) // even if every candidate won one of the other seats
+	}
 	switch {
 	case result.Pending != nil:
 		verdict.Status, verdict.Tied = tally.Tied, result.Pending.Among
@@ -195,6 +198,12 @@ func (v Vote) decide(verdict tally.Verdict, system System, pile *Pile, lots []Lo
 		verdict.Status = tally.Short
 	}
 	return verdict
+}
+
+// reachedQuota reports whether the given line of the ballot paper reached the
+// quota of an STV count.
+func (r Result) reachedQuota(line int) bool {
+	return r.System == ScottishSTV && r.Stages[len(r.Stages)-1].Votes[line] >= r.Quota
 }
 
 // complete sets the figures of n, the result for the given line of the ballot

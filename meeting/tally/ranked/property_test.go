@@ -16,6 +16,7 @@ import (
 type election struct {
 	ranked.Vote
 	papers []tally.Paper
+	lots   []ranked.Lot // drawn before the count asks for any
 }
 
 // forRandomElections calls check for seeded random elections. They are small, so
@@ -49,7 +50,7 @@ func forRandomElections(t *testing.T, check func(e election, rng *rand.Rand) (pr
 	}
 }
 
-// finish counts e to the end. Each lot draws the first of the tied candidates.
+// finish counts e to the end. Each further lot draws the first of the tied candidates.
 func (e election) finish(t *testing.T) (tally.Verdict, ranked.Result) {
 	t.Helper()
 	c, err := ranked.New(e.Vote)
@@ -61,7 +62,7 @@ func (e election) finish(t *testing.T) (tally.Verdict, ranked.Result) {
 			t.Fatal(err)
 		}
 	}
-	for lots := []ranked.Lot(nil); ; {
+	for lots := slices.Clone(e.lots); ; {
 		v := c.Verdict(lots)
 		result, _ := ranked.ResultOf(v)
 		if result.Pending == nil {
@@ -190,4 +191,30 @@ func TestCount_WeightedPaperEqualsIdenticalPapers(t *testing.T) {
 		}
 		return ""
 	})
+}
+
+func TestCount_SkippedLotChangesNoFigure(t *testing.T) {
+	skipped := 0
+	forRandomElections(t, func(e election, _ *rand.Rand) string {
+		e.papers = e.papers[:len(e.papers)/8]
+		before, without := e.finish(t)
+		for _, s := range without.Stages {
+			if s.TiedWith != nil && s.Lot == nil && s.DecidedAt == 0 {
+				tie := ranked.Tie{Action: s.Action, Among: append([]string{s.From}, s.TiedWith...)}
+				e.lots = append(e.lots, ranked.Lot{Tie: tie, Drawn: s.TiedWith[0]})
+				skipped++
+			}
+		}
+		after, with := e.finish(t)
+		sameFigures := func(a, b ranked.Stage) bool {
+			return slices.Equal(a.Votes, b.Votes) && slices.Equal(a.Elected, b.Elected)
+		}
+		if !slices.Equal(before.Elected, after.Elected) || !slices.EqualFunc(without.Stages, with.Stages, sameFigures) {
+			return "drawing the lots changed the count"
+		}
+		return ""
+	})
+	if skipped == 0 {
+		t.Error("no count skipped a lot")
+	}
 }

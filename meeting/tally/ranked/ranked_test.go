@@ -185,3 +185,20 @@ func TestValue_RoundTripsAsJSON(t *testing.T) {
 		}
 	}
 }
+
+func TestCount_NeedsNoLotIfAllWithoutVotesLose(t *testing.T) {
+	v := count(t, "ABCDE", 1, "3 A, 2 BA, 2 CB, 1 BC")
+	wantStages(t, v,
+		"first  [3 3 2 0 0] 0 []",
+		"exclusion D [3 3 2 0 0] 0 []",
+		"exclusion E [3 3 2 0 0] 0 []",
+		"exclusion C [3 5 0 0 0] 0 [B]")
+	// One of B and C gets the second seat, unless "Re-open nominations" opposes both.
+	wantOutcome(t, count(t, "ABC", 2, "3 A"), "tied [A], tied [B C], open 1")
+	wantOutcome(t, count(t, "ABCR", 3, "9 A, 1 R"), "short [A], tied [], open 2")
+}
+
+func TestCount_SeatWonByReopenStaysOpenIfEveryCandidateWins(t *testing.T) {
+	wantOutcome(t, count(t, "AR", 2, "5 A, 5 R"), "short [A], tied [], open 1")
+	wantOutcome(t, count(t, "AR", 2, "5 A"), "decided [A], tied [], open 0") // nobody asked to re-open
+}

@@ -34,7 +34,8 @@ type Stage struct {
 	From   string `json:"from,omitempty"` // the candidate whose papers moved
 	// TiedWith lists the candidates who had as many votes as From. DecidedAt is
 	// the number, from 1, of the earlier stage whose votes broke that tie. It is 0
-	// if there was no tie or a lot broke it.
+	// if there was no tie, if a lot broke it, or if the tied candidates have no
+	// votes and are all excluded in turn.
 	TiedWith  []string `json:"tied_with,omitempty"`
 	DecidedAt int      `json:"decided_at,omitempty"`
 	Lot       *Lot     `json:"lot,omitempty"` // the lot that broke the tie, if any

@@ -141,7 +141,7 @@ func (c *counter) addNextReopen() {
 // candidate for as long as it continues.
 func (c *counter) unopposed() []int {
 	left := c.continuing()
-	opposed := len(left) > 1 && c.reopenLine >= 0 && slices.Contains(left, c.holder[c.reopenLine])
+	opposed := len(left) > 1 && c.includesReopen(left)
 	if opposed || len(left) > c.vacancies {
 		return nil
 	}
@@ -165,8 +165,8 @@ func (c *counter) filter(keep func(candidate) bool) (indexes []int) {
 // choose returns the candidate whose ballot papers move next, and the start of
 // that stage. The largest surplus comes first. If there is none, the candidate
 // with the fewest votes is excluded. A tie is broken by the most recent stage at
-// which the votes differed, or else by a lot. If that lot has not been drawn,
-// choose sets c.Pending and returns false.
+// which the votes differed, or else by a lot. If a lot is needed and has not been
+// drawn, choose sets c.Pending and returns false.
 func (c *counter) choose() (from int, s Stage, ok bool) {
 	s.Action = Surplus
 	tied := c.filter(func(cand candidate) bool { return c.System == ScottishSTV && cand.votes > c.Quota })
@@ -184,20 +184,34 @@ func (c *counter) choose() (from int, s Stage, ok bool) {
 	if len(tied) > 1 {
 		tie := Tie{Action: s.Action, Among: c.names(tied)}
 		s.Lot = findLot(c.lots, tie)
-		if s.Lot == nil {
+		if s.Lot != nil {
+			from = tied[slices.Index(tie.Among, s.Lot.Drawn)]
+		} else if !c.allLoseWithoutVotes(tied) {
 			c.Pending = &tie
 			return 0, s, false
 		}
-		from = tied[slices.Index(tie.Among, s.Lot.Drawn)]
 	}
 	s.From = c.candidates[from].name
 	if len(equalNow) > 1 {
 		s.TiedWith = slices.DeleteFunc(equalNow, func(name string) bool { return name == s.From })
 	}
-	if s.TiedWith != nil && s.Lot == nil {
+	if s.TiedWith != nil && len(tied) == 1 {
 		s.DecidedAt = stage + 1
 	}
 	return from, s, true
+}
+
+// allLoseWithoutVotes reports whether the tied candidates have no votes and will
+// all be excluded. Their order then changes no figure at any stage, so it needs
+// no lot.
+func (c *counter) allLoseWithoutVotes(tied []int) bool {
+	others := slices.DeleteFunc(c.continuing(), func(i int) bool { return slices.Contains(tied, i) })
+	return c.candidates[tied[0]].votes == 0 && (len(others) >= c.vacancies || c.includesReopen(others))
+}
+
+// includesReopen reports whether "Re-open nominations" is among the candidates.
+func (c *counter) includesReopen(candidates []int) bool {
+	return c.reopenLine >= 0 && slices.Contains(candidates, c.holder[c.reopenLine])
 }
 
 // extremes returns those of the given candidates who had the most votes after

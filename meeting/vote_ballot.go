@@ -69,6 +69,10 @@ func (r *Round) Figures(w ballot.Wording, v tally.Verdict) ballot.Result {
 	return r.BallotType().Result(w, r.withSettledTie(v))
 }
 
+// HasStages reports whether the vote is counted in stages. The votes of a name in its
+// verdict are then only first choices, which need not explain who won.
+func (r *Round) HasStages() bool { return ballot.DefinitionOf(r.Rule).HasStages && !r.Uncounted() }
+
 // withSettledTie returns v with the winners of the vote's tie among the elected.
 // It returns v unchanged unless a settlement has named them.
 func (r *Round) withSettledTie(v tally.Verdict) tally.Verdict {

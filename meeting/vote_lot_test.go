@@ -65,3 +65,10 @@ func TestLotDrawn_IsIgnoredAfterCorrectionRemovesTie(t *testing.T) {
 		t.Error("the result uses a lot for a tie that no longer exists")
 	}
 }
+
+func TestSeatDeclined_RankedCountHasNoRunnerUp(t *testing.T) {
+	r := newHarness(t).enterRankedPapers()
+	r.do(exclusionLot("e1", "B", "B", "C"))
+	r.declare("e1")
+	r.wantRefusal(SeatDeclined{Round: "e1", Nominee: "k1", Then: NextInVotes}, ErrNobodyNext)
+}

@@ -47,6 +47,7 @@ type Definition struct {
 	CountsNobody bool
 	Weighs       bool // the type can count under a weighted rule
 	NeedsPapers  bool // the result cannot be calculated from the tellers' totals
+	HasStages    bool // the count has [Result.Stages], and a line's votes are those of the first
 
 	// Matches reports whether the rule r asks for this type, and Set changes r so
 	// that Matches returns on. [Register] provides both for a type with a Paper.
@@ -211,8 +212,9 @@ func IsProposal(r tally.Rule) bool {
 func (d *Definition) Apply(r tally.Rule) tally.Rule { return d.ApplyIn(lang.Vietnamese, r) }
 
 // ApplyIn returns the rule r changed to ask for the type d, for a meeting in the
-// language l. The options, and the fields whose questions d omits, come from its
-// first preset. A rule that already asks for d is returned unchanged.
+// language l. The options, and the fields whose questions d omits apart from the
+// majority, come from its first preset. A rule that already asks for d is returned
+// unchanged.
 func (d *Definition) ApplyIn(l lang.Lang, r tally.Rule) tally.Rule {
 	old := DefinitionOf(r)
 	if old == d {
@@ -229,8 +231,7 @@ func (d *Definition) ApplyIn(l lang.Lang, r tally.Rule) tally.Rule {
 		switch q {
 		case AskSeats:
 			r.Quota = preset.Quota
-		case AskMajority:
-			r.Base, r.Threshold, r.Strict = preset.Base, preset.Threshold, preset.Strict
+		case AskMajority: // the type ignores the majority, which is kept in case the user changes back
 		case AskMarkLimit:
 			r.Marks = preset.Marks
 		case AskBlank:

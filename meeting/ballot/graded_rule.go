@@ -2,8 +2,6 @@ package ballot
 
 import (
 	"cmp"
-	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -11,9 +9,6 @@ import (
 	"thuky/meeting/tally"
 	"thuky/meeting/tally/graded"
 )
-
-// This file has the rules for graded ballot papers: the ready-made ones, the
-// questions that edit them, and their description.
 
 // gradedOptionsOf returns the options of r without checking them, because a rule
 // that is being edited may be incomplete. Options that cannot be decoded are empty.
@@ -25,12 +20,6 @@ func gradedOptionsOf(r tally.Rule) (o graded.Options) {
 }
 
 func checkGradedRule(r tally.Rule) error {
-	if r.Weighted {
-		return lang.Errorf(tally.ErrRule, lang.Text{
-			"Phiếu xếp mức tính mỗi người một phiếu. Hãy chọn tính theo đầu người.",
-			"A graded ballot has one vote for each member. Choose to count heads.",
-		})
-	}
 	o, err := graded.OptionsOf(r)
 	// The options are stored as JSON, whose escapes can hide control characters.
 	if err == nil && strings.ContainsFunc(strings.Join(o.Levels, "")+formatAlerts(r), unicode.IsControl) {
@@ -83,222 +72,6 @@ func gradedPresets(l lang.Lang) []Preset {
 		Rule: rule(tally.Cast, graded.Options{Levels: splitList("4; 3; 2; 1; 0"), Decide: graded.Sum}),
 	}
 	return []Preset{grading, confidence, scores}
-}
-
-// splitList splits a typed list at semicolons, or at commas if it has none.
-func splitList(typed string) []string {
-	separator := ";"
-	if !strings.Contains(typed, separator) {
-		separator = ","
-	}
-	return splitAt(typed, separator)
-}
-
-// splitAt returns the trimmed parts of s between separators, without empty ones.
-func splitAt(s, separator string) (parts []string) {
-	for part := range strings.SplitSeq(s, separator) {
-		part = strings.TrimSpace(part)
-		if part != "" {
-			parts = append(parts, part)
-		}
-	}
-	return parts
-}
-
-// editGraded returns an [Option.Set] function that lets edit change a rule and its
-// decoded options.
-func editGraded(edit func(r *tally.Rule, o *graded.Options, answer string) error) func(*tally.Rule, string) error {
-	return func(r *tally.Rule, answer string) error {
-		o := gradedOptionsOf(*r)
-		if err := edit(r, &o, answer); err != nil {
-			return err
-		}
-		r.Options = tally.NewObject(o)
-		return nil
-	}
-}
-
-func givesLevels(r tally.Rule) bool { return gradedOptionsOf(r).GivesLevels() }
-
-func hasCap(r tally.Rule) bool { return gradedOptionsOf(r).HasCap() }
-
-var gradedOptions = []Option{
-	{
-		Label: lang.Text{"Các mức", "Levels"},
-		Hint: lang.Text{
-			"Mức cao nhất trước, cách nhau bằng dấu chấm phẩy. Nếu chấm điểm thì ghi 4; 3; 2; 1; 0.",
-			"Best first, with semicolons between them. For scores, type 4; 3; 2; 1; 0.",
-		},
-		Get: func(r tally.Rule) string { return strings.Join(gradedOptionsOf(r).Levels, "; ") },
-		Set: editGraded(func(_ *tally.Rule, o *graded.Options, answer string) error {
-			o.Levels = splitList(answer)
-			return nil
-		}),
-	},
-	{
-		Label: lang.Text{"Kết quả là", "The result is"},
-		Values: []OptionValue{
-			{
-				string(graded.Cumulative),
-				lang.Text{"mức đủ phiếu, cộng cả mức trên", "the level reached, with those above"},
-			},
-			{string(graded.Most), lang.Text{"mức nhiều phiếu nhất", "the level with most votes"}},
-			{string(graded.Sum), lang.Text{"tổng điểm và trung bình", "the sum and mean of points"}},
-			{string(graded.None), lang.Text{"chỉ số phiếu từng mức", "only the votes for each level"}},
-		},
-		Get: func(r tally.Rule) string { return string(gradedOptionsOf(r).Method()) },
-		Set: editGraded(func(r *tally.Rule, o *graded.Options, answer string) error {
-			o.Decide = graded.Method(answer)
-			if !o.GivesLevels() {
-				return setTopLimit(r, o, "")
-			}
-			return nil
-		}),
-	},
-	{
-		Label: lang.Text{"Giới hạn mức cao nhất", "Limit on the top level"},
-		Hint: lang.Text{
-			"Tỷ lệ, như 20% hoặc 1/5, hoặc số lượng, như 2. Để trống nếu không giới hạn.",
-			"A share, such as 20% or 1/5, or a number, such as 2. Leave it empty for no limit.",
-		},
-		Get: formatTopLimit, Set: editGraded(setTopLimit), Applies: givesLevels,
-	},
-	{
-		Label: lang.Text{"Tỷ lệ ấy tính trên", "That share is of"},
-		Values: []OptionValue{
-			{string(graded.OfSecond), lang.Text{"số tên ở mức thứ hai", "the names at the second level"}},
-			{string(graded.OfTopTwo), lang.Text{"số tên ở hai mức đầu", "the names at the top two levels"}},
-			{string(graded.OfNames), lang.Text{"tất cả các tên", "all names"}},
-		},
-		Get: func(r tally.Rule) string { return string(cmp.Or(gradedOptionsOf(r).CapOf, graded.OfSecond)) },
-		Set: editGraded(func(_ *tally.Rule, o *graded.Options, answer string) error {
-			o.CapOf = graded.CapBase(answer)
-			return nil
-		}),
-		Applies: hasCap,
-	},
-	{
-		Label: lang.Text{"Làm tròn", "Rounding"},
-		Values: []OptionValue{
-			{string(graded.HalfUp), lang.Text{"từ 0,5 thì tròn lên", "a half rounds up"}},
-			{string(graded.Down), lang.Text{"luôn tròn xuống", "always down"}},
-		},
-		Get: func(r tally.Rule) string { return string(cmp.Or(gradedOptionsOf(r).CapRound, graded.HalfUp)) },
-		Set: editGraded(func(_ *tally.Rule, o *graded.Options, answer string) error {
-			o.CapRound = graded.Rounding(answer)
-			return nil
-		}),
-		Applies: hasCap,
-	},
-	{
-		Label: lang.Text{"Mức cao nhất mỗi phiếu", "Top marks per voter"},
-		Hint: lang.Text{
-			"Mỗi phiếu được chọn mức cao nhất cho tối đa bao nhiêu tên; 0 là không giới hạn.",
-			"How many names one ballot paper may give the top level; 0 for no limit.",
-		},
-		Get: func(r tally.Rule) string { return strconv.Itoa(r.Marks) },
-		Set: func(r *tally.Rule, answer string) (err error) {
-			if r.Marks, err = strconv.Atoi(cmp.Or(answer, "0")); err != nil {
-				return lang.Errorf(tally.ErrRule, notANumber, answer)
-			}
-			return nil
-		},
-	},
-	{
-		Label: lang.Text{"Ngưỡng mức thấp nhất", "Lowest level alerts"},
-		Hint:  alertsHint,
-		Get:   formatAlerts, Set: editGraded(setAlerts),
-	},
-}
-
-var alertsHint = lang.Text{
-	"Ghi ngưỡng và hệ quả, như “>1/2: có thể xin từ chức; >=2/3: xem xét miễn nhiệm”.",
-	"Type each threshold and its consequence, such as “>1/2: may resign; >=2/3: dismissal”.",
-}
-
-// formatTopLimit returns the limit on the top level as it is typed, or "" if there
-// is none.
-func formatTopLimit(r tally.Rule) string {
-	switch o := gradedOptionsOf(r); {
-	case o.HasCap():
-		return formatShare(o.Cap)
-	case r.Quota > 0:
-		return strconv.Itoa(r.Quota)
-	}
-	return ""
-}
-
-// setTopLimit sets the limit on the top level to a number or a share, or removes it
-// if the answer is empty.
-func setTopLimit(r *tally.Rule, o *graded.Options, answer string) (err error) {
-	r.Quota, o.Cap = 0, tally.Fraction{}
-	if seats, notNumber := strconv.Atoi(cmp.Or(answer, "0")); notNumber == nil {
-		r.Quota = seats
-		return nil
-	}
-	o.Cap, err = parseShare(answer)
-	return err
-}
-
-// formatShare formats f as a percentage if that is a whole number.
-func formatShare(f tally.Fraction) string {
-	if f.Den > 0 && 100*f.Num%f.Den == 0 {
-		return strconv.FormatInt(100*f.Num/f.Den, 10) + "%"
-	}
-	return f.String()
-}
-
-// parseShare parses a fraction or a whole percentage, such as "2/3" or "20%".
-func parseShare(typed string) (tally.Fraction, error) {
-	fraction := strings.TrimSpace(typed)
-	if percent, ok := strings.CutSuffix(fraction, "%"); ok {
-		fraction = strings.TrimSpace(percent) + "/100"
-	}
-	f, err := tally.ParseFraction(fraction)
-	if err != nil {
-		return f, lang.Errorf(tally.ErrRule, lang.Text{
-			"“%v” không phải là tỷ lệ. Hãy ghi như 20%% hoặc 2/3.",
-			"“%v” is not a share. Type one such as 20%% or 2/3.",
-		}, typed)
-	}
-	return f, nil
-}
-
-// formatAlerts returns the alerts of r as they are typed.
-func formatAlerts(r tally.Rule) string {
-	var parts []string
-	for _, a := range gradedOptionsOf(r).Alerts {
-		sign := ">="
-		if a.Strict {
-			sign = ">"
-		}
-		parts = append(parts, sign+a.Threshold.String()+": "+a.Text)
-	}
-	return strings.Join(parts, "; ")
-}
-
-// setAlerts parses the format of formatAlerts. It sorts the alerts by threshold,
-// because the last one that a name meets is reported.
-func setAlerts(_ *tally.Rule, o *graded.Options, answer string) error {
-	o.Alerts = nil
-	for _, part := range splitAt(answer, ";") {
-		condition, text, hasText := strings.Cut(part, ":")
-		share, hasSign := strings.CutPrefix(strings.Replace(condition, "≥", ">=", 1), ">")
-		if !hasText || !hasSign {
-			return lang.Errorf(tally.ErrRule, alertsHint)
-		}
-		share, inclusive := strings.CutPrefix(share, "=")
-		threshold, err := parseShare(share)
-		if err != nil {
-			return err
-		}
-		o.Alerts = append(o.Alerts,
-			graded.Alert{Text: strings.TrimSpace(text), Threshold: threshold, Strict: !inclusive})
-	}
-	slices.SortStableFunc(o.Alerts, func(a, b graded.Alert) int {
-		return cmp.Compare(a.Threshold.Num*b.Threshold.Den, b.Threshold.Num*a.Threshold.Den)
-	})
-	return nil
 }
 
 func describeGradedRule(w Wording, r tally.Rule, majority string) string {

@@ -23,13 +23,14 @@ var _ = Register(Definition{
 	Paper:    ranked.Paper,
 	New:      func(r tally.Rule) Type { return ranking{r} },
 	Check:    checkRankedRule,
+	Presets:  rankedPresets,
 	Omits:    []Question{AskMajority, AskMarkLimit, AskBlank, AskBoth, AskTies},
 	Describe: describeRankedRule,
 	Reasons: map[string]Reason{
 		ranked.ReasonNoFirst:      {noFirstReason, noFirstReason},
 		ranked.ReasonSeveralFirst: {severalFirstReason, severalFirstReason},
 	},
-	AllowsNobody: true, CountsNobody: true, NeedsPapers: true,
+	AllowsNobody: true, CountsNobody: true, NeedsPapers: true, HasStages: true,
 })
 
 var (
@@ -37,6 +38,19 @@ var (
 	severalFirstReason = lang.Text{"có nhiều số 1", "more than one first choice"}
 	firstChoicesTitle  = lang.Text{"Ưu tiên 1", "First choices"}
 )
+
+// rankedPresets returns a rule for each counting method. The first names no method,
+// so that it becomes Scottish STV if the user raises its number of seats.
+func rankedPresets(l lang.Lang) []Preset {
+	runOff := tally.Default(tally.Valid)
+	runOff.Paper = ranked.Paper
+	stv := runOff
+	runOff.Quota, stv.Options = 1, tally.NewObject(ranked.Options{System: ranked.ScottishSTV})
+	return []Preset{
+		{Name: l.T(lang.Text{"Xếp thứ tự, loại dần", "Instant run-off"}), Rule: runOff},
+		{Name: l.T(lang.Text{"Xếp thứ tự, chuyển phiếu (STV)", "Scottish STV"}), Rule: stv},
+	}
+}
 
 func checkRankedRule(r tally.Rule) error {
 	_, err := ranked.SystemOf(r)
@@ -56,8 +70,10 @@ func checkRankedRule(r tally.Rule) error {
 }
 
 func describeRankedRule(w Wording, r tally.Rule, _ string) string {
+	dependsOnSeats := r.Quota == 0 && r.Options == ""
+	r.Quota = max(1, r.Quota)
 	system, err := ranked.SystemOf(r)
-	if err != nil { // the seats are not known yet
+	if dependsOnSeats || err != nil {
 		return w.T(lang.Text{
 			"xếp thứ tự ưu tiên, kiểm theo cách %s nếu bầu một, theo cách %s nếu bầu nhiều",
 			"ranked ballot, counted by %s for one seat and by %s for several",

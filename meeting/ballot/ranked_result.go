@@ -136,20 +136,31 @@ func (w rankedWords) title(stage int) string {
 func (w rankedWords) explain(stage int) string {
 	s := w.Stages[stage]
 	sentences := []string{w.transferSentence(stage)}
-	others := w.list(s.TiedWith)
-	switch {
-	case s.Lot != nil:
-		format := lang.Text{"Do bằng phiếu với %s, đã bốc thăm.", "The tie with %s was settled by lot."}
-		sentences = append(sentences, w.T(format, others))
-	case s.DecidedAt > 0:
-		sentences = append(sentences, w.T(lang.Text{
-			"Do bằng phiếu với %s, đã xét số phiếu ở vòng %d.", "The tie with %s was settled by the votes at stage %d.",
-		}, others, s.DecidedAt))
+	if len(s.TiedWith) > 0 {
+		sentences = append(sentences, w.tieSentence(s))
 	}
 	for _, winner := range s.Elected {
 		sentences = append(sentences, w.winnerSentence(s, winner))
 	}
 	return strings.Join(sentences, " ")
+}
+
+// tieSentence returns the sentence that says how the tie at the stage s was settled.
+func (w rankedWords) tieSentence(s ranked.Stage) string {
+	switch {
+	case s.Lot != nil: // an earlier stage may have kept some of s.TiedWith out of the lot
+		others := slices.DeleteFunc(slices.Clone(s.Lot.Among), func(name string) bool { return name == s.From })
+		return w.T(lang.Text{"Do bằng phiếu với %s, đã bốc thăm.", "The tie with %s was settled by lot."},
+			w.list(others))
+	case s.DecidedAt > 0:
+		return w.T(lang.Text{
+			"Do bằng phiếu với %s, đã xét số phiếu ở vòng %d.", "The tie with %s was settled by the votes at stage %d.",
+		}, w.list(s.TiedWith), s.DecidedAt)
+	}
+	return w.T(lang.Text{
+		"Không cần bốc thăm với %s, vì mọi tên không có phiếu đều bị loại.",
+		"The tie with %s needed no lot, as every name without votes was excluded.",
+	}, w.list(s.TiedWith))
 }
 
 // transferSentence returns the sentence that says which ballot papers moved at a stage.

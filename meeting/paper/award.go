@@ -299,9 +299,12 @@ func (s style) formatWinnerVotes(x meeting.Win) string {
 }
 
 // howWonRemark returns text stating how the winner's tie was settled, or in
-// which later round they won. It returns "" for a first-round win.
+// which later round they won, or that their votes are only first choices. It returns
+// "" for any other first-round win.
 func (s style) howWonRemark(x meeting.Win) string {
 	switch {
+	case x.Round.HasStages():
+		return s.localise(lang.Text{"Số phiếu là số phiếu ưu tiên 1", "The votes are first choices"})
 	case x.Settled:
 		return s.localise(lang.Text{"%s, %s", "%s; %s"}, upperFirst(s.localise(tiedAdjective(x.Round.Method))),
 			tieBreakLabels[x.Round.Settlement.Way])

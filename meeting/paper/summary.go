@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 )
@@ -60,7 +61,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 		rank, last, round := 0, -1, (*meeting.Round)(nil)
 		for i, x := range m.Wins(t) {
 			n, rule := x.Result, x.Round.Rule
-			if n.Agree != last || x.Settled || x.Round != round {
+			if n.Agree != last || x.Settled || x.Round != round || x.Round.HasStages() {
 				rank, last, round = i+1, n.Agree, x.Round
 			}
 			remark := w.howWonRemark(x)
@@ -71,6 +72,8 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 			share := describeRequiredShare(w, rule.Threshold, rule.Strict, base, strconv.Itoa)
 			if x.Round.Stated != nil {
 				share = ""
+			} else if !ballot.UsesMajority(rule) {
+				share = RuleWords(w, x.Round.Method, rule, strconv.Itoa)
 			}
 			out = append(out, Proposed{
 				Meeting: id,

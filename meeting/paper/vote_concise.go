@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
@@ -216,7 +217,8 @@ func couldChangeResult(r *meeting.Round, voters int) bool {
 	if voters <= 0 || r.Uncounted() {
 		return false
 	}
-	if r.Rule.Weighted { // one voter may hold any number of votes
+	// One voter may hold any number of votes, or decide a level or an exclusion.
+	if r.Rule.Weighted || !ballot.UsesMajority(r.Rule) {
 		return true
 	}
 	results := r.Verdict.Names

@@ -15,8 +15,8 @@ var (
 		"%s bốc thăm giữa %s, bốc được %s. Người chứng kiến: %s.", "%s drew lots among %s, and drew %s. Witnesses: %s.",
 	}
 	unusedLotSentence = lang.Text{
-		"Sau khi sửa phiếu, kết quả không cần đến lần bốc thăm này.",
-		"After the ballot papers were corrected, the result did not need this lot.",
+		"Sau khi sửa hoặc nhập thêm phiếu, kết quả không cần đến lần bốc thăm này.",
+		"After ballot papers were corrected or added, the result did not need this lot.",
 	}
 )
 

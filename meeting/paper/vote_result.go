@@ -53,6 +53,7 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 		t.Rows = append(t.Rows, row)
 	}
 	w.writeBlocks(w.withGroupHeadings(t, r.Groups))
+	w.writeSharesBelowTable(r, result)
 	for _, note := range result.Notes {
 		w.writeParagraph(note)
 	}
@@ -107,6 +108,31 @@ func haveSameThreshold(results []tally.NameResult) bool {
 	return len(results) > 0 && !slices.ContainsFunc(results, differs)
 }
 
+// sharesFit reports whether the result table of r is narrow enough for a percentage
+// beside each figure.
+func (w *writer) sharesFit(r *meeting.Round, result ballot.Result) bool {
+	const maxColumns = 5 // of job titles and figures
+	columns := len(result.Columns)
+	if postsOf(w.m, r.Rule, r.Candidates) != nil {
+		columns++
+	}
+	return columns <= maxColumns
+}
+
+// writeSharesBelowTable writes a line with the percentages of each candidate in r,
+// if they did not fit in the table. Concise minutes omit these lines if the vote gives
+// levels, because the levels are then its result.
+func (w *writer) writeSharesBelowTable(r *meeting.Round, result ballot.Result) {
+	if w.sharesFit(r, result) || (w.concise && r.LevelNames() != nil) {
+		return
+	}
+	for i, row := range result.Rows {
+		if len(row.Shares) > 0 {
+			w.writeBlocks(Dash(r.Verdict.Names[i].Name + ": " + row.Remark))
+		}
+	}
+}
+
 // resultColumns returns the columns of the result table of r: the names, the
 // figures in result, and whatever else is needed to check the outcome.
 func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultColumnSpec {
@@ -134,11 +160,10 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 	if r.Rule.Weighted { // millions of shares must not wrap
 		figureWidth = 7
 	}
-	const maxColumnsWithShares = 6 // of names, job titles and figures; more would not fit on the page
-	sharesFit := len(columns)+len(result.Columns) <= maxColumnsWithShares
+	withShares := w.sharesFit(r, result)
 	for column, title := range result.Columns {
 		add(title, figureWidth, func(i int) string {
-			if !sharesFit {
+			if !withShares {
 				return result.Rows[i].Figures[column]
 			}
 			return figureWithShare(result.Rows[i], column)
@@ -282,6 +307,10 @@ func (w *writer) unfilledSeatsSentence(r *meeting.Round) string {
 	switch unfilled := r.Vacant(); {
 	case v.Status == tally.Tied:
 		return w.tieSentence(r, v.Tied)
+	case r.Rejects(v) && ballot.DefinitionOf(r.Rule).CountsNobody:
+		return w.localise(lang.Text{
+			" Còn %s chưa có người, vì dòng “%s” thắng.", " This left %s unfilled, as “%s” won.",
+		}, w.formatSeats(r, unfilled), r.Nobody.Name())
 	case r.Rejects(v):
 		return w.localise(lang.Text{
 			" Còn %s chưa có người, vì không còn ai nhiều phiếu hơn dòng “%s”.",

@@ -83,6 +83,8 @@ func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tal
 	case v.Status == tally.Tied:
 		tie := f.T(text.ForMethod(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))
 		out = append(out, widget.Warning.Span("= "+tie))
+	case r.Rejects(v) && ballot.DefinitionOf(r.Rule).CountsNobody:
+		out = append(out, widget.Plain.Span(f.T(text.SeatsOpen, left)+" "+f.T(text.NobodyWon, r.Nobody.Name())))
 	case r.Rejects(v):
 		out = append(out, widget.Plain.Span(f.T(text.SeatsOpen, left)+" "+f.T(text.Rejected, r.Nobody.Name())))
 	case left > 0:

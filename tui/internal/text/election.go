@@ -33,6 +33,7 @@ var (
 	NobodyNone   = lang.Text{"không có", "nothing"}
 	RoomReopened = lang.Text{"Mở lại danh sách đề cử", "Nominations are open again"}
 	NobodyStands = lang.Text{"phiếu có dòng “%s”", "includes “%s”"}
+	NobodyWon    = lang.Text{"Dòng “%s” thắng.", "“%s” won."}
 	Rejected     = lang.Text{"Không còn ai nhiều phiếu hơn “%s”.", "No remaining candidate has more votes than “%s”."}
 )
 

@@ -7,8 +7,11 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/meeting/tally/graded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -192,15 +195,56 @@ func TestGraded_ConciseMinutesGiveTableAndDecision(t *testing.T) {
 	wantNotInDocuments(t, s.M(), electionWords...)
 }
 
-func TestGraded_SecondCountOnDevice(t *testing.T) {
+func TestGraded_CorrectionAndSecondCountOnDevice(t *testing.T) {
 	s := story.Open(t, toRate(3, "Xếp loại", "An", "Bình"))
 	choosePreset(s, "xep loai")
 	s.IssuePapers("3")
-	typePapers(s, "23 23 2.")
+	typePapers(s, "23 23 3.")
+	s.Press("pgup", "2", "enter")
+	s.Fill("đọc nhầm")
+	s.WantRoom("counting", "1 An 0 · 3 · 0 · 0 · 0")
 	teller := openStation(s, meeting.TellerSeat)
 	teller.Press("enter", "down", "enter") // the papers are numbered
 	typePapers(teller, "23 23 24")
 	teller.Press("enter")
 	s.Restart()
 	s.Press("5", "enter").Want("Lần một: 2.", "Lần hai: 24")
+	s.Press("enter")
+	s.Fill("đã xem lại phiếu")
+	s.Press("ctrl+r", "enter", "enter")
+	wantInDocuments(t, paper.Counts(s.M()), "lần thứ nhất để trống, lần thứ hai Không hoàn thành")
+	wantInDocuments(t, paper.Logs(s.M()), "chữ số là mức được chọn", "[1 2 3", "trước ghi Hoàn thành, sửa thành Tốt")
+}
+
+func TestGraded_MirroredMode(t *testing.T) {
+	useLevels := func(r *meeting.Rule) { r.Rule = ballot.Named(graded.Paper).Apply(r.Rule) }
+	s := story.OpenMirrored(t, append(story.WithRule(useLevels), issued(5)...)).Press("5", "enter")
+	s.WantStrip("Các mức", "gõ một chữ số cho mỗi tên")
+	s.Press("2", "1", "2").WantStrip("› 212", "hợp lệ, 3 trên 3 tên có mức")
+	s.Press("enter").WantStrip("212 ✓")
+	typePapers(s, "223 223 223 223")
+	s.Declare()
+	s.WantRow("Hoàn thành", "0 · 1 · 4")
+}
+
+func TestGraded_PrintsPercentagesBesideJobTitles(t *testing.T) {
+	for levels, want := range map[string]string{
+		"A; B; C":    "Kế toán 1 (33,33%) 2 (66,67%) 0 0]",
+		"A; B; C; D": "A 1 (33,33%); B 2 (66,67%); C 0; D 0.", // below the table, which would be too wide
+	} {
+		bodies := story.WithSetup(story.Begun(3, 3), func(s *meeting.Setup) {
+			s.Info.Form.Persons, s.Units[0].Representative = true, meeting.Person{
+				Name: s.Units[0].Name, Office: "Kế toán",
+			}
+			options := graded.Options{Levels: strings.Split(levels, "; "), Decide: graded.None}
+			s.Titles[0].Rule.Rule, _ = options.Apply(tally.Default(tally.Returned))
+		})
+		nominee := meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}
+		s := story.Open(t, append(bodies, meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee},
+			meeting.NominationsClosed{Title: story.MinistryAward}, meeting.ItemBegun{Item: story.ItemID(4)}))
+		s.IssuePapers("3")
+		typePapers(s, "1 2 2")
+		s.Declare()
+		wantInDocuments(t, paper.Counts(s.M()), want)
+	}
 }

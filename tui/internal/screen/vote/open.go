@@ -44,7 +44,7 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 	visibilities, visibilityField := countVisibilityField(c, rule)
 	visibilityField.SkipInitialFocus = askWritten
 	reason := text.ReasonSeatsOpen
-	if further && paper.Tie(last.Verdict) {
+	if further && !last.HasStages() && paper.Tie(last.Verdict) { // equal first choices are not a tie
 		reason = text.ReasonTied
 	}
 	fields := []dialog.Field{

@@ -154,18 +154,70 @@ func TestRanked_ReopensNominations(t *testing.T) {
 }
 
 func TestRanked_AsksForEachLotInTurn(t *testing.T) {
-	s := story.OpenIn(t, lang.English, election(t, 5, 2, exampleNames))
+	s := story.OpenIn(t, lang.English, election(t, 5, 2, exampleNames[:4]))
 	s.IssuePapers("5")
-	typeRankings(s, "1", "1", "1", "1", "2")
+	typeRankings(s, "1", "1", "1", "1", "1")
 	s.Press("enter", "enter")
 	recordLot(s)
-	s.Want("tied at every stage: Cara; Eve.")
+	s.Want("tied at every stage: Ben; Dan.")
 	s.Press("enter")
 	recordLot(s)
 	s.Press("enter", "enter")
 	wantInDocuments(t, paper.Counts(s.M()),
-		"Dan had no votes and was excluded. The tie with Cara and Eve was settled by lot.",
+		"Cara had no votes and was excluded. The tie with Ben and Dan was settled by lot.",
 		"Ben was elected, as there was a seat for every remaining candidate.")
+}
+
+func TestRanked_NeedsNoLotAmongLosersWithoutVotes(t *testing.T) {
+	s := story.OpenIn(t, lang.English, election(t, 5, 2, exampleNames))
+	s.IssuePapers("5")
+	typeRankings(s, "1", "1", "1", "1", "2")
+	s.Declare()
+	s.Want("Elected: Ann; Ben.")
+	wantInDocuments(t, paper.Counts(s.M()),
+		"Cara had no votes and was excluded. The tie with Dan and Eve needed no lot")
+}
+
+func TestRanked_LotNamesOnlyThoseInIt(t *testing.T) {
+	s := story.OpenIn(t, lang.English, election(t, 18, 1, exampleNames))
+	s.IssuePapers("18")
+	// After Dan's exclusion Ann, Ben and Cara have 4 votes each, but Cara had more before.
+	typeRankings(s, strings.Fields("1 1 1 2 2 2 3 3 3 3 5 5 5 5 5 5 41 42")...)
+	s.Press("enter", "enter")
+	recordLot(s)
+	s.Press("enter", "enter")
+	wantInDocuments(t, paper.Counts(s.M()), "The tie with Ann was settled by lot.")
+}
+
+func TestRanked_ReadyMadeRules(t *testing.T) {
+	for _, c := range []struct {
+		name, method string
+		seats        int
+	}{{"Instant run-off", "instant run-off", 1}, {"Scottish STV", "Scottish STV", 3}} {
+		s := story.OpenIn(t, lang.English, election(t, 5, 3, exampleNames, func(r *meeting.Rule) { r.Paper = "" }))
+		choosePreset(s, c.name)
+		s.Want("ranked ballot, counted by " + c.method)
+		s.Assert(s.M().Titles[0].Rule.Quota == c.seats, "the rule is %+v", s.M().Titles[0].Rule)
+	}
+}
+
+func TestRanked_ProposalSaysThatVotesAreFirstChoices(t *testing.T) {
+	s := story.Open(t, append(story.WithRule(useRanks), issued(5)...)).Press("5", "enter")
+	typeRankings(s, "1", "1", "2", "2", "3 1")
+	s.Declare()
+	row := paper.ProposedBy("id", s.M())[0]
+	s.Assert(strings.Contains(row.Rule, "loại dần") && strings.Contains(row.Remark, "ưu tiên 1"), "the row is %+v", row)
+}
+
+func TestRanked_EqualFirstChoicesAreNotATie(t *testing.T) {
+	s := story.OpenIn(t, lang.English,
+		election(t, 7, 1, exampleNames[:2], func(r *meeting.Rule) { r.Nobody = meeting.NoneOfThese }))
+	s.IssuePapers("7")
+	typeRankings(s, "1", "1", "1", "3", "3", "3", "2 3")
+	s.Declare()
+	s.Want("“None of these” won.")
+	wantInBothMinutes(s, "unfilled, as “None of these” won.")
+	s.Press("enter", "enter").Want("Open the vote", "1 seat unfilled ...")
 }
 
 func TestRanked_EntersNumbersInOrder(t *testing.T) {

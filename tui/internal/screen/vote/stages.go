@@ -15,7 +15,7 @@ import (
 // visibleStages returns the stages in the count of r. It returns nil if its type of
 // ballot paper has none, or if the figures are incomplete or must stay hidden.
 func visibleStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
-	if ballot.UsesMajority(r.Rule) || roomview.TotalsHidden(r) {
+	if !r.HasStages() || roomview.TotalsHidden(r) {
 		return nil
 	}
 	verdict := r.Verdict

@@ -267,7 +267,7 @@ type Quorum struct {
 	Group     string // the group that the numbers count; empty for all members
 	Unknown   UnknownFigures
 	Stated    bool // Met is the chair's finding, and Needed is 0
-	Undecided bool // nobody gave the numbers or a finding; Met is false, and Needed is 0
+	Undecided bool // nobody gave a finding, or a rule and its numbers; Met is false, and Needed is 0
 
 	Basis       QuorumBasis // with VotesCast, Undecided is set unless Stated is
 	Represented People      // absent members who count besides those present

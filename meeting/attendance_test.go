@@ -18,7 +18,6 @@ func TestQuorum_NumberNeeded(t *testing.T) {
 		{1, 2, 3, 1},
 		{13, 1, 2, 7},
 		{13, 1, 1, 13},
-		{13, 0, 1, 1}, // at least one member must be present
 	} {
 		s := defaultSetup()
 		s.Info.Quorum = tally.Fraction{Num: int64(c.num), Den: int64(c.den)}
@@ -190,5 +189,18 @@ func TestGuestsAndOfficers_Order(t *testing.T) {
 	}
 	if roles != "o3 o1 o4 " {
 		t.Error(roles)
+	}
+}
+
+func TestQuorum_ShareOfZeroIsNoRule(t *testing.T) {
+	s, motion := defaultSetup(), MotionRule()
+	s.Info.Quorum = tally.Fraction{Den: 1}
+	open := RoundOpened{ID: "r1", Question: "Họp hằng quý", Rule: &motion}
+	r := newHarness(t)
+	r.do(Created{s}, ItemBegun{"i1"})
+	r.wantRefusal(open, ErrNoAttendance) // at least one member must still be present
+	r.do(UnitsMarked{[]ID{"u1"}, Present}, open)
+	if q := r.m.Quorum(); !q.Undecided {
+		t.Errorf("the quorum is %+v", q)
 	}
 }

@@ -24,9 +24,21 @@ const (
 	detailedFeature  feature = "detailed"  // totals or a verdict have figures of their ballot type
 )
 
+// The features that let the minutes say no more than the secretary did.
+const (
+	listedFeature    feature = "listed"     // the secretary lists the signers of a document
+	plainFeature     feature = "plain"      // documents have no masthead
+	notVotingFeature feature = "not-voting" // some of those present did not vote
+	methodFeature    feature = "method"     // a result without figures says how it was reached
+	wordsFeature     feature = "words"      // the next meeting is given in words
+)
+
 // isKnown reports whether this version of the program supports f.
 func (f feature) isKnown() bool {
 	if slices.Contains([]feature{weightedFeature, numberedFeature, questionsFeature, detailedFeature}, f) {
+		return true
+	}
+	if slices.Contains([]feature{listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature}, f) {
 		return true
 	}
 	return Part(f).info().addedLater || ballot.Named(tally.PaperType(f)) != nil

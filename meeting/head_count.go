@@ -199,7 +199,7 @@ func (m *Meeting) quorumUnder(rule QuorumRule, h TimedHeadCount, standing standi
 	q.Group, q.Unknown, q.Stated = h.Group, t.Unknown, h.Finding != NoFinding
 	switch {
 	case q.Stated:
-		q.Met, q.Needed = h.Finding == FoundQuorum, 0
+		q.Met, q.Needed, q.Undecided = h.Finding == FoundQuorum, 0, false
 	case t.Unknown.Present, t.Unknown.Members && rule.Share.Num > 0:
 		q.Met, q.Needed, q.Undecided = false, 0, true
 	}
@@ -214,7 +214,8 @@ func (q Quorum) Lacking() bool { return !q.Met && !q.Undecided }
 // known numbers of all members.
 func (q Quorum) IsPlain() bool {
 	countsHeads := q.Basis == InPerson && !q.InVotes
-	return countsHeads && q.Group == "" && !q.Stated && !q.Unknown.Any()
+	followsRule := !q.Stated && !q.Undecided
+	return countsHeads && followsRule && q.Group == "" && !q.Unknown.Any()
 }
 
 // Err returns the refusal of a vote for lack of a quorum, or nil if the quorum
@@ -223,6 +224,8 @@ func (q Quorum) Err() error {
 	switch {
 	case !q.Lacking():
 		return nil
+	case q.IsPlain() && q.Members == 0:
+		return refuse(ErrNoAttendance)
 	case q.IsPlain():
 		return refuse(ErrNoQuorum, q.Needed, q.Members, q.Present)
 	case q.Stated:
@@ -304,6 +307,15 @@ func checkPeopleCount(numbers ...int) error {
 func (m *Meeting) HasPartialList() bool {
 	listed, _ := m.countListed(currentStanding, anyMember)
 	return m.HeadCount().Unknown().Members || m.Turnout().Members > listed
+}
+
+// MayListOnlyAttendees reports whether nobody has given the size of the
+// membership of a write-up. That is so if its list has only individuals who came
+// or sent apologies, as a secretary's notes usually do, and no head count gives
+// the total.
+func (m *Meeting) MayListOnlyAttendees() bool {
+	inNotes := m.Came() + m.Counted(Excused)
+	return m.IsWrittenUp() && m.Info.conventions().membersArePersons && m.HeadCount().Members == 0 && inNotes == len(m.Units)
 }
 
 // needsHeadCount reports whether a running meeting has neither a member list
@@ -389,6 +401,10 @@ var (
 	ErrFoundNoQuorum = newUserError("found to have no quorum", lang.Text{
 		"Đã ghi là chưa đủ điều kiện tiến hành. Nếu nay đã đủ, hãy đếm lại số có mặt.",
 		"You recorded that there is no quorum. If there is one now, change the head count.",
+	})
+	ErrNoAttendance = newUserError("nobody is recorded as present", lang.Text{
+		"Chưa ghi ai có mặt. Hãy điểm danh hoặc nhập số có mặt trước.",
+		"Nobody is recorded as present. Take the attendance or enter a head count first.",
 	})
 	ErrTooFewCounted = newUserError("too few counted for a quorum", lang.Text{
 		"Chưa đủ điều kiện tiến hành: cần %v, có mặt %v.", "No quorum: %v needed, %v present.",

@@ -17,6 +17,9 @@ type HouseStyle struct {
 	// Signers maps a type of document, such as "minutes", to the people who
 	// sign it. A missing type has its usual signers.
 	Signers map[string]Signers `json:"signers,omitempty"`
+	// SignerLists holds the signature blocks of each type of document whose
+	// Signers are ListedSign. Nobody signs a type that is missing.
+	SignerLists map[string][]Signer `json:"signer_lists,omitempty"`
 
 	// LegalBasis lists the laws and regulations that the award proposal (Tờ
 	// trình) cites. Documents cite no others.
@@ -26,8 +29,8 @@ type HouseStyle struct {
 	Decider string `json:"decider,omitempty"`
 }
 
-// Masthead selects the heading at the top of a Vietnamese document: the State's
-// or the Communist Party's. It also determines the form of the reference number
+// Masthead selects the heading at the top of a Vietnamese document: the State's,
+// the Communist Party's or none. It also determines the form of the reference number
 // and of the signatures.
 type Masthead string
 
@@ -35,10 +38,11 @@ type Masthead string
 const (
 	StateMasthead Masthead = ""      // NĐ 30/2020/NĐ-CP, Phụ lục I
 	PartyMasthead Masthead = "party" // Hướng dẫn 05-HD/VPTW
+	PlainMasthead Masthead = "plain" // no masthead, blank number or recipients, as for a club or a family
 )
 
 // Mastheads returns every Masthead, the default first.
-func Mastheads() []Masthead { return []Masthead{StateMasthead, PartyMasthead} }
+func Mastheads() []Masthead { return []Masthead{StateMasthead, PartyMasthead, PlainMasthead} }
 
 // Signers identifies the people who sign a document.
 type Signers string
@@ -53,12 +57,45 @@ const (
 	HeadTellerSigns        Signers = "head-teller"
 	HeadTellerAndChairSign Signers = "head-teller-chair"
 	AllMembersSign         Signers = "members" // the secretary, the chair and every member who attended
+	ListedSign             Signers = "listed"  // those in HouseStyle.SignerLists, who may be nobody
 )
+
+// Signer is a signature block that the secretary listed.
+type Signer struct {
+	Title string `json:"title"`          // such as "Clerk"
+	Name  string `json:"name,omitempty"` // empty if Role is set, or if the name is written by hand
+	// Role is Chair or Secretary if the first officer in that role signs. The
+	// block then has the right name in later meetings too.
+	Role Role `json:"role,omitempty"`
+}
+
+func (s Signer) check() error {
+	return firstError(checkNotBlank(s.Title), checkOneOf(s.Role, "", Chair, Secretary))
+}
+
+// NewSigner returns the signature block with the given title for the named
+// person. It refers to the chair and the secretary by their roles.
+func (m *Meeting) NewSigner(title, person string) Signer {
+	for _, role := range []Role{Secretary, Chair} {
+		if s := (Signer{Title: title, Role: role}); person != "" && m.SignerName(s) == person {
+			return s
+		}
+	}
+	return Signer{Title: title, Name: person}
+}
+
+// SignerName returns the name in the signature block s, or "" if there is none.
+func (m *Meeting) SignerName(s Signer) string {
+	if officers := m.With(s.Role); s.Role != "" && len(officers) > 0 {
+		return officers[0].Person.Name
+	}
+	return s.Name
+}
 
 // SignerChoices returns every value of Signers, the default first.
 func SignerChoices() []Signers {
 	return []Signers{
-		UsualSigners, ChairSigns, SecretarySigns, HeadSigns, SecretaryAndChairSign, HeadTellerSigns,
+		UsualSigners, ListedSign, ChairSigns, SecretarySigns, HeadSigns, SecretaryAndChairSign, HeadTellerSigns,
 		HeadTellerAndChairSign, AllMembersSign,
 	}
 }
@@ -70,21 +107,38 @@ func (s HouseStyle) WithSigners(document string, who Signers) HouseStyle {
 	maps.Copy(signers, s.Signers)
 	signers[document] = who
 	maps.DeleteFunc(signers, func(_ string, who Signers) bool { return who == UsualSigners })
-	s.Signers = signers
+	s.Signers, s.SignerLists = signers, maps.Clone(s.SignerLists)
+	delete(s.SignerLists, document)
+	return s
+}
+
+// WithSignerList returns a copy of s in which one type of document has the
+// given signature blocks. If the list is empty, nobody signs it.
+func (s HouseStyle) WithSignerList(document string, list []Signer) HouseStyle {
+	s = s.WithSigners(document, ListedSign)
+	if len(list) > 0 {
+		lists := map[string][]Signer{document: list}
+		maps.Copy(lists, s.SignerLists)
+		s.SignerLists = lists
+	}
 	return s
 }
 
 // Equal reports whether two house styles make the same choices.
 func (s HouseStyle) Equal(other HouseStyle) bool {
 	sameProposal := s.Decider == other.Decider && slices.Equal(s.LegalBasis, other.LegalBasis)
-	return s.givesSameMinutes(other) && sameProposal && maps.Equal(s.Signers, other.Signers)
+	sameSigners := maps.Equal(s.Signers, other.Signers) && maps.EqualFunc(s.SignerLists, other.SignerLists,
+		slices.Equal)
+	return s.givesSameMinutes(other) && sameProposal && sameSigners
 }
 
 // givesSameMinutes reports whether two house styles agree in all the choices
 // that affect the minutes.
 func (s HouseStyle) givesSameMinutes(other HouseStyle) bool {
 	sameTop := s.Masthead == other.Masthead && s.DatedMinutes == other.DatedMinutes
-	return sameTop && s.Address == other.Address && s.Signers["minutes"] == other.Signers["minutes"]
+	sameSigners := s.Signers["minutes"] == other.Signers["minutes"] &&
+		slices.Equal(s.SignerLists["minutes"], other.SignerLists["minutes"])
+	return sameTop && s.Address == other.Address && sameSigners
 }
 
 func (s HouseStyle) check() error {
@@ -92,6 +146,14 @@ func (s HouseStyle) check() error {
 		err := firstError(checkNotBlank(document), checkOneOf(s.Signers[document], SignerChoices()[1:]...))
 		if err != nil {
 			return err
+		}
+	}
+	for _, document := range slices.Sorted(maps.Keys(s.SignerLists)) {
+		for _, signer := range s.SignerLists[document] {
+			err := firstError(signer.check(), refuseIf(s.Signers[document] != ListedSign, ErrUnknown, document))
+			if err != nil {
+				return err
+			}
 		}
 	}
 	return firstError(
@@ -116,7 +178,11 @@ type HouseStyleSet struct {
 var _ = registerEvent[HouseStyleSet]()
 
 // Kind returns the name and version of the event in the record.
-func (HouseStyleSet) Kind() string { return "house-style-set/1" }
+func (b HouseStyleSet) Kind() string {
+	listsSigners := slices.Contains(slices.Collect(maps.Values(b.Signers)), ListedSign)
+	return kindWith("house-style-set/1", listedFeature.usedIf(listsSigners),
+		plainFeature.usedIf(b.Masthead == PlainMasthead))
+}
 
 func (b HouseStyleSet) check(m *Meeting, _ time.Time) error {
 	return firstError(b.HouseStyle.check(), refuseIf(b.Equal(m.HouseStyle), ErrNoChange))

@@ -7,6 +7,8 @@ import "time"
 type NextDate struct {
 	Date string `json:"date,omitempty"` // YYYY-MM-DD
 	Time string `json:"time,omitempty"` // HH:MM; empty if only the day was set
+	// Words says when the meeting will be if it has no date, such as "in 2 months".
+	Words string `json:"words,omitempty"`
 }
 
 // NextDateTimeLayout is the layout of NextDate.Time.
@@ -25,7 +27,7 @@ func (d NextDate) Start(usual time.Time) (time.Time, bool) {
 }
 
 // NextDateSet records the date of the next meeting. The minutes report it, and
-// [After] starts from it. An event without a date clears it.
+// [After] starts from it. An event without a date or words clears it.
 type NextDateSet struct {
 	NextDate
 }
@@ -33,12 +35,14 @@ type NextDateSet struct {
 var _ = registerEvent[NextDateSet]()
 
 // Kind returns the name and version of the event in the record.
-func (NextDateSet) Kind() string { return "next-date-set/1" }
+func (b NextDateSet) Kind() string {
+	return kindWith("next-date-set/1", wordsFeature.usedIf(b.Words != ""))
+}
 
 func (b NextDateSet) check(m *Meeting, _ time.Time) error {
 	_, valid := b.Start(time.Time{})
 	return firstError(
-		refuseIf(!valid && b.NextDate != NextDate{}, ErrRange, b.Date+" "+b.Time),
+		refuseIf(b.Date+b.Time != "" && (!valid || b.Words != ""), ErrRange, b.Date+" "+b.Time),
 		refuseIf(b.NextDate == m.NextDate, ErrNoChange),
 	)
 }

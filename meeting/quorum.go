@@ -24,6 +24,10 @@ type QuorumRule struct {
 // QuorumRule returns the organisation's quorum rule.
 func (i Info) QuorumRule() QuorumRule { return QuorumRule{i.Quorum, i.Form.Over, i.Form.Least} }
 
+// IsNone reports whether r asks for nobody, so that the organisation has no
+// quorum rule.
+func (r QuorumRule) IsNone() bool { return r.Share.Num == 0 && r.Least == 0 }
+
 // tallyRule expresses the share of members needed for a quorum as a tally.Rule,
 // so that package tally can compute the number needed.
 func (r QuorumRule) tallyRule() tally.Rule {
@@ -33,17 +37,23 @@ func (r QuorumRule) tallyRule() tally.Rule {
 }
 
 // Of returns the Quorum for the given numbers of members and of members
-// present.
+// present. It is undecided if there is no rule.
 func (r QuorumRule) Of(members, present int) Quorum {
 	q := Quorum{Members: members, Present: present, Needed: max(r.tallyRule().Needed(members), r.Least)}
 	q.Met = q.MetBy(present)
+	if r.IsNone() {
+		q.Met, q.Needed, q.Undecided = false, 0, true
+	}
 	return q
 }
 
-// Words formats the rule in a form that ParseQuorum accepts.
+// Words formats the rule in a form that ParseQuorum accepts. The text is empty if
+// there is no rule.
 func (r QuorumRule) Words() lang.Text {
 	share := Info{Quorum: r.Share, Form: Form{Over: r.Over}}.QuorumShare()
 	switch {
+	case r.IsNone():
+		return lang.Text{}
 	case r.Least == 0:
 		return lang.Same(share)
 	case r.Share.Num == 0:

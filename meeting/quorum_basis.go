@@ -73,7 +73,7 @@ func (m *Meeting) CastQuorumOf(r *Round, v tally.Verdict) (q CastQuorum, ok bool
 	}
 	rule := m.QuorumRuleAt(r.Opened)
 	lacksTotal := r.Unknown.Members && rule.Share.Num > 0
-	if lacksTotal || m.headCountAt(r.Opened).Finding != NoFinding {
+	if lacksTotal || rule.IsNone() || m.headCountAt(r.Opened).Finding != NoFinding {
 		return q, false
 	}
 	q.Needed = Votes(rule.Of(r.Members, 0).Needed)

@@ -55,7 +55,7 @@ func (m *Meeting) weighQuorum(q Quorum, rule QuorumRule, standing standingFunc, 
 			q.Votes.Present += votes
 		}
 	}
-	if !m.Weighting.QuorumInVotes || q.Stated {
+	if !m.Weighting.QuorumInVotes || q.Stated || rule.IsNone() {
 		return q
 	}
 	q.InVotes, q.Undecided, q.Needed, q.Votes.Needed = true, false, rule.Least, rule.votesNeeded(q.Votes.All)

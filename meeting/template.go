@@ -121,6 +121,29 @@ func (i Info) LacksOrganisation() bool {
 	return i.Cluster == defaultAgency || i.Cluster == defaultOrganisation
 }
 
+// Organisation returns the organisation's name, or "" if it is a placeholder.
+func (i Info) Organisation() string {
+	if i.LacksOrganisation() {
+		return ""
+	}
+	return i.Cluster
+}
+
+// WithOrganisation returns a copy of i with the given name of the organisation.
+// An empty name is stored as a placeholder, which documents do not print.
+func (i Info) WithOrganisation(organisation string) Info {
+	switch {
+	case organisation != "":
+		i.Cluster = organisation
+	case i.LacksOrganisation():
+	case i.Locale.Lang() == lang.Vietnamese:
+		i.Cluster = defaultAgency
+	default:
+		i.Cluster = defaultOrganisation
+	}
+	return i
+}
+
 // For returns a copy of the meeting type for the organisation with the given
 // name.
 func (t Template) For(body string) Template {

@@ -170,6 +170,7 @@ func (b RoundOpened) check(m *Meeting, at time.Time) error {
 	err := firstError(
 		m.checkRunning(at),
 		m.checkQuorum(),
+		refuseIf(m.Info.QuorumRule().IsNone() && q.Present == 0 && !q.Unknown.Present, ErrNoAttendance),
 		refuseIf(b.Written < 0 || b.Written > absent, ErrRange, b.Written, absent),
 	)
 	if err != nil {

@@ -53,13 +53,24 @@ const (
 	Unanimous     Assent = "unanimous"
 )
 
+// StatedMethod says how a motion without figures was put to the vote. It is empty
+// if the secretary did not say that there was a vote.
+type StatedMethod string
+
+// The methods of a vote without figures.
+const (
+	ByVote  StatedMethod = "vote"
+	ByHands StatedMethod = "hands"
+)
+
 // Statement is all that is known about how a result without figures was reached.
 type Statement struct {
-	Word   ResultWord `json:"word,omitempty"` // for an election or award, WordAgreed or empty
-	Assent Assent     `json:"assent,omitempty"`
+	Word   ResultWord   `json:"word,omitempty"` // for an election or award, WordAgreed or empty
+	Assent Assent       `json:"assent,omitempty"`
+	By     StatedMethod `json:"by,omitempty"` // for a motion only
 }
 
-// ResultStated records a result whose method and figures nobody gave. It takes
+// ResultStated records a result whose figures nobody gave. It takes
 // one of three forms:
 //
 //   - ID, Question and Motion record a new motion with its result.
@@ -85,7 +96,9 @@ type ResultStated struct {
 var _ = registerEvent[ResultStated]()
 
 // Kind returns the name and version of the event in the record.
-func (ResultStated) Kind() string { return "result-stated/1" }
+func (b ResultStated) Kind() string {
+	return kindWith("result-stated/1", methodFeature.usedIf(b.By != ""))
+}
 
 // Vote returns the ID of the [Round] that has the result.
 func (b ResultStated) Vote() ID { return cmp.Or(b.Round, b.ID) }
@@ -142,6 +155,7 @@ func (b ResultStated) checkElection(m *Meeting, at time.Time) error {
 func (b ResultStated) checkReplay(m *Meeting) error {
 	err := firstError(
 		checkOneOf(b.Assent, "", NobodyAgainst, Unanimous),
+		checkOneOf(b.By, "", ByVote, ByHands),
 		checkOneOf(cmp.Or(b.About, Business), Matters()...),
 	)
 	if err != nil {
@@ -150,7 +164,7 @@ func (b ResultStated) checkReplay(m *Meeting) error {
 	describesMotion := b.Question != "" || b.Motion != Motion{}
 	if b.Title != "" {
 		return firstError(
-			refuseIf(b.Round != "" || describesMotion || b.Seconded, ErrBallot),
+			refuseIf(b.Round != "" || describesMotion || b.Seconded || b.By != "", ErrBallot),
 			checkOneOf(b.Word, "", WordAgreed),
 			refuseIf(len(b.Winners) == 0, ErrEmpty),
 			refuseIf(countFunc(b.Candidates, b.isWinner) != len(b.Winners), ErrUnknown, b.Winners),

@@ -17,7 +17,9 @@ func (r *harness) electNomineeForTwoOffices() {
 	r.do(TitleAdded{deputy})
 	r.do(Nominated{"deputy", NewNominee{ID: "n8", Unit: "u5"}}, Nominated{"deputy", NewNominee{ID: "n7", Unit: "u1"}},
 		Nominated{"deputy", NewNominee{ID: "n6", Unit: "u2"}}, NominationsClosed{"deputy"})
-	r.do(ResultStated{ID: "r8", Title: "head", Winners: []ID{"n9"}, Statement: Statement{WordAgreed, Unanimous}})
+	r.do(ResultStated{
+		ID: "r8", Title: "head", Winners: []ID{"n9"}, Statement: Statement{Word: WordAgreed, Assent: Unanimous},
+	})
 }
 
 func recordStatedResults(r *harness) {
@@ -25,7 +27,7 @@ func recordStatedResults(r *harness) {
 		UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	r.do(ResultStated{
 		ID: "r1", Question: "Báo cáo quý I", Motion: Motion{Mover: "Thanh tra Bộ"}, Seconded: true,
-		Statement: Statement{WordReceived, NobodyAgainst},
+		Statement: Statement{Word: WordReceived, Assent: NobodyAgainst},
 	})
 	r.do(RoundOpened{ID: "r2", Question: "Mua máy", Rule: new(MotionRule())},
 		SecondingNoted{Round: "r2", Seconded: true}, ResultStated{Round: "r2", Statement: Statement{Word: WordLost}})
@@ -58,7 +60,8 @@ func TestResultStated_RefusesWhatCannotHaveHappened(t *testing.T) {
 	r.wantRefusal(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6", "n7"}}, ErrTooManyWinners)
 	r.wantRefusal(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n9"}}, ErrUnknown)
 	r.wantRefusal(ResultStated{ID: "r1", Title: "deputy"}, ErrEmpty)
-	r.wantRefusal(ResultStated{ID: "r1", Question: "Mua", Statement: Statement{WordLost, Unanimous}}, ErrLostWithAssent)
+	r.wantRefusal(ResultStated{ID: "r1", Question: "Mua", Statement: Statement{Word: WordLost, Assent: Unanimous}},
+		ErrLostWithAssent)
 	r.wantRefusal(WinnersDropped{[]ListedNominee{{"deputy", "n7"}}}, ErrUnknown)
 	r.do(RoundOpened{ID: "r2", Question: "Mua máy", Rule: new(MotionRule())}, TotalsEntered{"r2", handTotals(4, 0)})
 	r.wantRefusal(ResultStated{Round: "r2", Statement: Statement{Word: WordLost}}, ErrVotedOn)

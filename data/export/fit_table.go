@@ -14,10 +14,13 @@ func fitTables(d paper.Document) paper.Document {
 	page := pageLayoutOf(d)
 	fit := func(blocks []paper.Block) (fitted []paper.Block) {
 		for _, b := range blocks {
-			if t, ok := b.(paper.Table); ok && page.needsColumnFitting(t) {
-				fitted = append(fitted, page.fitTable(t)...)
-			} else {
+			switch t, isTable := b.(paper.Table); {
+			case !isTable || !isWellFormed(t):
 				fitted = append(fitted, b)
+			case page.needsColumnFitting(t):
+				fitted = append(fitted, page.fitTable(t)...)
+			default:
+				fitted = append(fitted, page.widenNarrowColumns(t))
 			}
 		}
 		return fitted
@@ -30,14 +33,41 @@ func fitTables(d paper.Document) paper.Document {
 	return d
 }
 
-// needsColumnFitting reports whether t is a well-formed table that has no column
+// isWellFormed reports whether t has columns, and a cell for each in every row.
+func isWellFormed(t paper.Table) bool {
+	isRagged := func(row []string) bool { return len(row) != len(t.Columns) }
+	return len(t.Columns) > 0 && !slices.ContainsFunc(t.Rows, isRagged)
+}
+
+// widenNarrowColumns returns t with each column wide enough for its longest word.
+// The other columns give up the space, in proportion to what they can spare. It
+// returns t unchanged if no word would break, or if the words cannot all fit.
+func (p pageLayout) widenNarrowColumns(t paper.Table) paper.Table {
+	_, cell := p.tableStyles(t)
+	widths, extents := columnWidths(t.Columns, mmToTwips(p.textWidth())), measureColumns(t)
+	least := make([]float64, len(widths)) // in twips
+	var lacking, spare float64
+	breaksWord := false
+	for i, width := range widths {
+		word := min(extents[i].word*float64(cell.size)+2*cellPaddingX, mmToPoints(p.textWidth())/4)
+		breaksWord = breaksWord || word*twipsPerPoint > float64(width)
+		least[i] = (word + widthSlack) * twipsPerPoint
+		lacking, spare = lacking+max(0, least[i]-float64(width)), spare+max(0, float64(width)-least[i])
+	}
+	if !breaksWord || lacking > spare {
+		return t
+	}
+	t.Columns = slices.Clone(t.Columns)
+	for i, width := range widths {
+		t.Columns[i].Width = int(math.Round(least[i] + max(0, float64(width)-least[i])*(1-lacking/spare)))
+	}
+	return t
+}
+
+// needsColumnFitting reports whether the well-formed table t has no column
 // widths, or has a column that is too narrow for one letter.
 func (p pageLayout) needsColumnFitting(t paper.Table) bool {
 	const narrowest = 2*cellPaddingX + minFontSize
-	isRagged := func(row []string) bool { return len(row) != len(t.Columns) }
-	if len(t.Columns) == 0 || slices.ContainsFunc(t.Rows, isRagged) {
-		return false
-	}
 	hasWidths := slices.ContainsFunc(t.Columns, func(c paper.Column) bool { return c.Width > 0 })
 	return !hasWidths || slices.Min(columnWidths(t.Columns, mmToTwips(p.textWidth()))) < narrowest*twipsPerPoint
 }

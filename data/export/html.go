@@ -121,7 +121,11 @@ func (h htmlWriter) writeLetterhead(rows [][]textColumn) {
 	if len(rows) == 0 {
 		return
 	}
-	h.writeRaw("<header class=\"letterhead\">\n")
+	if len(rows[0]) == 1 && h.typography.followsDecree30 { // the style sheet has two columns
+		h.writeRaw("<header class=\"letterhead\" style=\"display: block\">\n")
+	} else {
+		h.writeRaw("<header class=\"letterhead\">\n")
+	}
 	for _, c := range slices.Concat(rows...) {
 		if len(rows[0]) == 1 {
 			h.writeLines(c.lines)

@@ -40,15 +40,15 @@ func evenlyWrappedLine(style, text string) []styledLine {
 // letterheadRows returns the letterhead of d as rows of columns, or nil if d
 // has none. In Vietnamese documents (NĐ 30/2020/NĐ-CP, Phụ lục I), the first
 // row has the issuing agency on the left and the country's name on the right.
-// The second has the document number, and the place and date. English
-// letterheads have one column.
+// The second has the document number, and the place and date. English and
+// plain letterheads have one column.
 func letterheadRows(d paper.Document) [][]textColumn {
 	h, p := d.Letterhead, pageLayoutOf(d)
 	if h == (paper.Letterhead{}) {
 		return nil
 	}
 	superior, agency := evenlyWrappedLine(styleSuperior, h.Superior), evenlyWrappedLine(styleAgency, h.Agency)
-	if !p.typography.followsDecree30 {
+	if !p.typography.followsDecree30 || d.Plain {
 		number, date := evenlyWrappedLine(styleNumber, h.Number), evenlyWrappedLine(stylePlaceDate, h.PlaceDate)
 		lines := slices.Concat(superior, agency, number, date)
 		return [][]textColumn{{{p.textWidth(), lines}}}

@@ -58,6 +58,9 @@ func (m markdownWriter) writeBody(blocks []paper.Block) {
 			n = countBlocksInList(blocks)
 			number = m.writeList(blocks[:n], number)
 			m.writeRaw("\n")
+			if n < len(blocks) && startsTypedList(b, blocks[n]) { // a blank line alone does not end a list
+				m.writeRaw("<!-- -->\n\n")
+			}
 		case paper.Paragraph:
 			if b.Quote {
 				n, number = m.writeQuotation(blocks), 0

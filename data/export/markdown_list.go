@@ -18,6 +18,8 @@ func countBlocksInList(blocks []paper.Block) (n int) {
 		it, isItem := b.(paper.Item)
 		continues := i == n || listItemLevel(it) > 1
 		switch {
+		case i > 0 && i == n && startsTypedList(blocks[0], b):
+			return n
 		case isItem && continues:
 			n = i + 1
 		case !isTable && !isQuote(b):
@@ -25,6 +27,16 @@ func countBlocksInList(blocks []paper.Block) (n int) {
 		}
 	}
 	return n
+}
+
+// startsTypedList reports whether b is a typed bullet on the outermost level, and
+// so is no part of a generated list, such as that of the actions, that starts
+// with the block first.
+func startsTypedList(first, b paper.Block) bool {
+	generated, inList := first.(paper.Item)
+	it, isItem := b.(paper.Item)
+	isTypedBullet := isItem && it.Marker == "-" && listItemLevel(it) == 1
+	return inList && generated.Marker == "" && isTypedBullet
 }
 
 func isQuote(b paper.Block) bool {

@@ -27,6 +27,7 @@ type Document struct {
 	Lang       lang.Lang   // language of all the text
 	Letter     bool        // use US Letter instead of A4
 	Party      bool        // use the Party's masthead and layout instead of the State's
+	Plain      bool        // give a Vietnamese document no masthead, and a letterhead of one column
 
 	// The caller sets these options before printing.
 	Logo    []byte // PNG image above the letterhead, or nil

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 	"unicode/utf8"
 
 	"thuky/meeting"
@@ -19,7 +20,7 @@ import (
 // referenceLine.
 func (w *writer) newDocument(file, heading string) Document {
 	issuer := issuerName(w.m.Info)
-	if issuer == blankField && !w.isVietnamese() { // only the Vietnamese form requires the line
+	if issuer == blankField && !w.followsOfficialForm() {
 		issuer = ""
 	}
 	return Document{
@@ -31,13 +32,18 @@ func (w *writer) newDocument(file, heading string) Document {
 		Lang:       w.Lang(),
 		Letter:     w.American(),
 		Party:      w.isParty,
+		Plain:      w.isPlain,
 	}
 }
+
+// followsOfficialForm reports whether documents have the State's or the Party's
+// letterhead, in which a missing detail is a blank to fill in.
+func (s style) followsOfficialForm() bool { return s.isVietnamese() && !s.isPlain }
 
 // placeDateLine returns the letterhead line that says where and when a document
 // is signed.
 func (w *writer) placeDateLine(date string) string {
-	if city := name.Normalize(w.m.Info.City); city != "" || w.isVietnamese() {
+	if city := name.Normalize(w.m.Info.City); city != "" || w.followsOfficialForm() {
 		return textOrBlankField(city) + ", " + date
 	}
 	return date
@@ -54,10 +60,10 @@ func (w *writer) minutesPlaceDateLine() string {
 }
 
 // referenceLine returns the letterhead line with a document's reference number.
-// If number is empty, a Vietnamese line has a blank to fill in, and an English
-// one is omitted.
+// If number is empty, an official form has a blank to fill in, and other
+// documents have no line.
 func (s style) referenceLine(number, symbol string) string {
-	if !s.isVietnamese() && name.Normalize(number) == "" {
+	if !s.followsOfficialForm() && name.Normalize(number) == "" {
 		return ""
 	}
 	if s.isParty {
@@ -68,12 +74,13 @@ func (s style) referenceLine(number, symbol string) string {
 
 // referenceNumber joins a document's number and its suffix of letters, as in
 // "05/BB-CTĐ1" or, for the Communist Party, "05-BB/CB". An empty number becomes
-// a blank to fill in. A number that already includes a suffix is returned
-// unchanged.
+// a blank to fill in. A number that already includes its letters is returned
+// unchanged, but one such as "02/2026" gets them.
 func (s style) referenceNumber(number, symbol string) string {
 	number = textOrBlankField(number)
-	needsSymbol := s.isVietnamese() || name.Normalize(symbol) != ""
-	if strings.Contains(number, "/") || !needsSymbol {
+	hasSlash, hasLetters := strings.Contains(number, "/"), strings.ContainsFunc(number, unicode.IsLetter)
+	needsSymbol := (s.followsOfficialForm() && !hasSlash) || name.Normalize(symbol) != ""
+	if (hasSlash && hasLetters) || !needsSymbol {
 		return number
 	}
 	if s.isParty {
@@ -177,11 +184,11 @@ func (w *writer) subjectLinesForYear(year int) []string {
 }
 
 // subjectWithOrganisation returns a document's subject and the organisation's
-// name as two lines. An English document omits the name if its letterhead has
-// it. Every document omits a placeholder name.
+// name as two lines. An English or plain document omits the name if its
+// letterhead has it. Every document omits a placeholder name.
 func (w *writer) subjectWithOrganisation(subject string) []string {
 	lines := []string{name.Normalize(subject)}
-	needsName := w.isVietnamese() || !name.Equal(issuerName(w.m.Info), w.m.Info.Cluster)
+	needsName := w.followsOfficialForm() || !name.Equal(issuerName(w.m.Info), w.m.Info.Cluster)
 	if needsName && !w.m.Info.LacksOrganisation() {
 		lines = append(lines, name.Normalize(w.m.Info.Cluster))
 	}
@@ -190,9 +197,13 @@ func (w *writer) subjectWithOrganisation(subject string) []string {
 
 func (s style) formatYear(year int) string { return s.localise(lang.Text{"Năm %d", "%d"}, year) }
 
-// recipientLines returns the list of recipients (Nơi nhận). Every Vietnamese
-// form has this block, so it gets blanks if no recipients are set.
+// recipientLines returns the list of recipients (Nơi nhận). Every official
+// form has this block, so it gets blanks if no recipients are set. Plain
+// documents have no recipients.
 func (w *writer) recipientLines() []string {
+	if w.isPlain {
+		return nil
+	}
 	var lines []string
 	for _, s := range w.m.Info.Receiver {
 		s = name.Normalize(s)

@@ -32,7 +32,10 @@ func (w *writer) buildMinutes() Document {
 	d.Letterhead.Number = w.referenceLine(m.Info.Number, m.Info.Symbol)
 	d.Letterhead.PlaceDate = w.minutesPlaceDateLine()
 	d.Signatures = w.signatures("minutes", w.minutesSignatures()...)
-	d.Receivers = w.recipientLines()
+	// Minutes need not be sent to anybody. Before the meeting, they are a form with blanks.
+	if len(m.Info.Receiver) > 0 || m.Phase() == meeting.Planned {
+		d.Receivers = w.recipientLines()
+	}
 	d.Annexes = annexesOf(annexes)
 	return d
 }

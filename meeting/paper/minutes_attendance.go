@@ -16,7 +16,7 @@ import (
 // writeVietnameseAttendance writes the members' attendance in Vietnamese
 // minutes, as a table or as running text.
 func (w *writer) writeVietnameseAttendance() {
-	suitsTable := len(w.m.Units) <= maxAttendanceRows && !w.hasUnlistedMembers()
+	suitsTable := len(w.m.Units) <= maxAttendanceRows && !w.hasUnlistedMembers() && !w.lacksTotal()
 	if w.settings.Persons || w.forReading || w.concise || !suitsTable {
 		w.writeMembers()
 		return
@@ -228,7 +228,7 @@ func (w *writer) writeMembersByStatus() {
 		}
 		namesByStatus[status] = append(namesByStatus[status], w.attendanceListLine(u))
 	}
-	counted := w.hasUnlistedMembers()
+	counted := w.hasUnlistedMembers() || len(w.m.Units) == 0
 	if len(namesByStatus[meeting.Present]) == 0 && w.m.Counted(meeting.Unmarked) == 0 && !counted {
 		namesByStatus[meeting.Present] = []string{w.localise(lang.Text{"không có ai", "none"})}
 	}
@@ -261,8 +261,11 @@ var notMarkedLabel = lang.Text{"Chưa điểm danh", "Not marked"}
 const maxListedAttendees = 50
 
 // membersPresentLabel returns the label of the list of members present, which includes
-// their number and the total.
+// their number and the total, if it is known.
 func (w *writer) membersPresentLabel() string {
+	if w.lacksTotal() && w.isVietnamese() {
+		return "Có mặt " + w.describeTurnout(w.attended())
+	}
 	if w.isVietnamese() {
 		came := w.formatCount(w.m.Came())
 		if w.m.Counted(meeting.Unmarked) == len(w.m.Units) { // nobody is marked, so leave a blank
@@ -289,6 +292,9 @@ func (w *writer) presentCountSentence() string {
 // englishAttendanceFigures returns the attendance totals. For a British meeting
 // of people, it adds the quorum.
 func (w *writer) englishAttendanceFigures() string {
+	if w.lacksTotal() {
+		return w.formatCount(w.m.Came())
+	}
 	if w.settings.Persons && !w.American() && !w.usesHeadCount() {
 		return fmt.Sprintf("%s; quorum %d", w.attendanceTotals(), w.quorumAtRollCall().Needed)
 	}

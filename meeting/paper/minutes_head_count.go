@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -11,10 +12,19 @@ import (
 // empty. See meeting.HeadCount.
 
 // usesHeadCount reports whether the attendance or the quorum rests on a head
-// count, the quorum counts more than those present, or votes are weighted.
+// count, the quorum counts more than those present, votes are weighted, or nobody
+// gave a quorum rule or the size of the membership.
 func (w *writer) usesHeadCount() bool {
-	return len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{} ||
-		w.m.QuorumBasis != meeting.InPerson || w.m.IsWeighted()
+	counted := len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{}
+	unstated := w.m.QuorumRuleAt(w.rollCallTime()).IsNone() || w.lacksTotal()
+	return counted || unstated || w.m.QuorumBasis != meeting.InPerson || w.m.IsWeighted()
+}
+
+// lacksTotal reports whether nobody gave the size of the membership, either by
+// a full list or by a head count.
+func (w *writer) lacksTotal() bool {
+	noList := len(w.m.Units) == 0 && !w.hasUnlistedMembers()
+	return noList || w.m.MayListOnlyAttendees()
 }
 
 // hasUnlistedMembers reports whether a head count gives members whom the list
@@ -28,7 +38,8 @@ func (w *writer) hasUnlistedMembers() bool {
 func (w *writer) attended() meeting.Turnout {
 	voters := w.m.WithVotersOnly()
 	if !w.hasUnlistedMembers() {
-		return meeting.Turnout{Members: len(voters.Units), Present: voters.Came()}
+		unknown := meeting.UnknownFigures{Members: w.lacksTotal()}
+		return meeting.Turnout{Members: len(voters.Units), Present: voters.Came(), Unknown: unknown}
 	}
 	t := w.m.Turnout()
 	t.Present = max(t.Present, voters.Came())
@@ -82,10 +93,17 @@ func (w *writer) writeCountedMembers(names []string) {
 	}
 }
 
-var countedAgain = timedText{
-	lang.Text{"Lúc %s, số có mặt được đếm lại.", "A new count was taken at %s."},
-	lang.Text{"Sau đó, số có mặt được đếm lại.", "A new count was taken later."},
-}
+// The sentences that introduce a head count during the meeting.
+var (
+	countedFirst = timedText{
+		lang.Text{"Lúc %s, số có mặt được đếm.", "A count was taken at %s."},
+		lang.Text{"Số có mặt đã được đếm.", "A count was taken."},
+	}
+	countedAgain = timedText{
+		lang.Text{"Lúc %s, số có mặt được đếm lại.", "A new count was taken at %s."},
+		lang.Text{"Sau đó, số có mặt được đếm lại.", "A new count was taken later."},
+	}
+)
 
 // countedQuorumSentences says whether there was a quorum at the first head
 // count, and reports each later count that differs. It says nothing of a quorum
@@ -104,7 +122,11 @@ func (w *writer) countedQuorumSentences() string {
 		return sentences[0]
 	}
 	previous, turnout := first, w.m.TurnoutAt(w.m.HeadCounts[0].At)
-	for _, c := range w.m.HeadCounts[1:] {
+	for i, c := range w.m.HeadCounts[1:] {
+		introduction := countedFirst
+		if slices.ContainsFunc(w.m.HeadCounts[:i+1], countsThosePresent) {
+			introduction = countedAgain
+		}
 		q, t, changes := w.m.QuorumAt(c.At, ""), w.m.TurnoutAt(c.At), ""
 		if t != turnout {
 			changes = w.turnoutSentence(t)
@@ -114,11 +136,17 @@ func (w *writer) countedQuorumSentences() string {
 		}
 		changes = strings.TrimSpace(changes)
 		if changes != "" {
-			sentences = append(sentences, w.localiseAt(countedAgain, c.At), changes)
+			sentences = append(sentences, w.localiseAt(introduction, c.At), changes)
 		}
 		previous, turnout = q, t
 	}
 	return strings.TrimSpace(strings.Join(sentences, " "))
+}
+
+// countsThosePresent reports whether c says how many were present, or whether they
+// were enough.
+func countsThosePresent(c meeting.TimedHeadCount) bool {
+	return c.ReplacesRoll() || c.GroupPresent > 0 || c.Finding != meeting.NoFinding
 }
 
 // quorumSentences gives the attendance of the group that q counts, if any, and

@@ -45,7 +45,13 @@ func (w *writer) quorumAtRollCall() meeting.Quorum {
 		if counts := w.m.HeadCounts; len(counts) > 1 && !at.Before(counts[1].At) {
 			at = counts[1].At.Add(-time.Nanosecond)
 		}
-		return w.m.QuorumAt(at, "")
+		q := w.m.QuorumAt(at, "")
+		// A share may be met only because the list lacks the members who stayed away.
+		mayBeTooFew := q.Met && w.m.QuorumRuleAt(at).Share.Num > 0
+		if q.IsPlain() && w.lacksTotal() && (mayBeTooFew || q.Members == 0) {
+			q.Met, q.Needed, q.Undecided = false, 0, true
+		}
+		return q
 	}
 	return w.m.QuorumRuleAt(w.rollCallTime()).
 		Of(len(w.withMembersAtRollCall().m.Units), w.attendanceOverTime()[0].present)
@@ -130,6 +136,8 @@ func (w *writer) describeQuorumRule(r meeting.QuorumRule) string {
 	}
 	share := describeRequiredShare(w, r.Share, r.Over, base, w.formatCount)
 	switch {
+	case r.IsNone():
+		return w.localise(lang.Text{"không quy định", "none"})
 	case r.Least == 0:
 		return share
 	case r.Share.Num == 0:

@@ -1,11 +1,19 @@
 package paper
 
-import "time"
+import (
+	"time"
+
+	"thuky/meeting/lang"
+)
 
 // writeNextDate writes when the next meeting will be held, if the meeting set a
-// date. It gives a time of day only if one was set.
+// date or said it in words. It gives a time of day only if one was set.
 func (w *writer) writeNextDate() {
 	next := w.m.NextDate
+	if next.Words != "" {
+		w.writeParagraph(asSentence(w.localise(lang.Text{"Lần họp tiếp theo: %s", "Next meeting: %s"}, next.Words)))
+		return
+	}
 	start, ok := next.Start(time.Time{}.In(w.Zone()))
 	if !ok {
 		return

@@ -139,7 +139,9 @@ func (k Kind) IsNeededBy(m *meeting.Meeting) bool {
 func (k Kind) SignerChoices() []meeting.Signers {
 	switch k.Name {
 	case "count":
-		return []meeting.Signers{meeting.UsualSigners, meeting.HeadTellerSigns, meeting.HeadTellerAndChairSign}
+		return []meeting.Signers{
+			meeting.UsualSigners, meeting.ListedSign, meeting.HeadTellerSigns, meeting.HeadTellerAndChairSign,
+		}
 	case "minutes": // a meeting that only holds a ballot may have no separate tellers' report
 		return slices.DeleteFunc(meeting.SignerChoices(), func(s meeting.Signers) bool {
 			return s == meeting.HeadTellerSigns
@@ -147,7 +149,7 @@ func (k Kind) SignerChoices() []meeting.Signers {
 	case "resolution", "delegates", "proposal", "pledge", "follow-ups", "signin", "register", "scores",
 		"invitation", "conclusions", "extract":
 		return []meeting.Signers{
-			meeting.UsualSigners, meeting.ChairSigns, meeting.SecretarySigns, meeting.HeadSigns,
+			meeting.UsualSigners, meeting.ListedSign, meeting.ChairSigns, meeting.SecretarySigns, meeting.HeadSigns,
 			meeting.SecretaryAndChairSign, meeting.AllMembersSign,
 		}
 	}

@@ -41,11 +41,15 @@ func (w *writer) newSignature(office, signer string) Signature {
 // minutesSignatures returns the usual signature blocks of the minutes. Vietnamese
 // minutes follow the official form (Mẫu 1.9), with the secretary on the left
 // and the chair on the right. British minutes are signed by the chair and the
-// secretary, and American ones by the secretary alone.
+// secretary, and American ones by the secretary alone. English minutes have no
+// block for a chair if the meeting closed without one.
 func (w *writer) minutesSignatures() []Signature {
+	hadNoChair := !w.isVietnamese() && w.m.Phase() == meeting.Ended && len(w.m.With(meeting.Chair)) == 0
 	switch {
-	case w.American():
+	case w.American(), hadNoChair && !w.settings.Persons:
 		return []Signature{w.secretarySignature()}
+	case hadNoChair:
+		return nil
 	case w.settings.Persons && !w.isVietnamese(): // the chair alone signs, once the next meeting approves them
 		return w.chairSignatures()
 	}

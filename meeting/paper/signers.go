@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting"
@@ -31,8 +32,34 @@ func (w *writer) signatures(kind string, usual ...Signature) []Signature {
 		return append([]Signature{head}, w.chairSignatures()...)
 	case meeting.AllMembersSign:
 		return append(w.secretaryAndChairSignatures(), w.memberSignatures()...)
+	case meeting.ListedSign:
+		var listed []Signature
+		for _, s := range w.m.HouseStyle.SignerLists[kind] {
+			listed = append(listed, w.newSignature(s.Title, w.m.SignerName(s)))
+		}
+		return listed
 	}
 	return usual
+}
+
+// ProposedSigners returns the signature blocks with which the secretary's own
+// list starts: those of the secretary and the chair, if m has them. The title is
+// the officer's position, such as "Clerk", or else the usual one.
+func ProposedSigners(m *meeting.Meeting) (signers []meeting.Signer) {
+	w := newWriter(m)
+	propose := func(role meeting.Role, titleKey string) {
+		if officers := m.With(role); len(officers) > 0 {
+			position := officeWithoutUnit(m.Identify(officers[0].Person).Office)
+			signers = append(signers,
+				meeting.Signer{Title: upperFirst(cmp.Or(position, w.phrase(titleKey))), Role: role})
+		}
+	}
+	propose(meeting.Secretary, "signatures.secretary")
+	propose(meeting.Chair, "signatures.chair")
+	if !w.isVietnamese() {
+		slices.Reverse(signers)
+	}
+	return signers
 }
 
 // secretaryAndChairSignatures returns the signature blocks of the secretary and

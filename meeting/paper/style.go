@@ -17,6 +17,7 @@ type style struct {
 	meeting.Locale
 	settings    meeting.Form
 	meetingType meetingType
+	isPlain     bool             // Vietnamese documents have no masthead
 	isParty     bool             // documents have the Party's masthead
 	times       *meeting.Meeting // says which times are known; if nil, all are
 }
@@ -24,6 +25,7 @@ type style struct {
 func newStyle(m *meeting.Meeting) style {
 	s := style{Locale: m.Info.Locale, settings: m.Info.Form, meetingType: meetingTypeOf(m.Info), times: m}
 	s.isParty = s.isVietnamese() && m.HouseStyle.Masthead == meeting.PartyMasthead
+	s.isPlain = s.isVietnamese() && m.HouseStyle.Masthead == meeting.PlainMasthead
 	return s
 }
 

@@ -138,7 +138,17 @@ func (w *writer) votesNotInFavourClause(r *meeting.Round, n tally.NameResult) st
 	}
 	return "không đồng ý: " + w.formatCount(n.Disagree) + "; " + lowerFirst(w.localise(abstentionLabel(r.Method))) +
 		": " +
-		w.formatCount(n.None)
+		w.formatCount(n.None) + w.nonVotersClause(n, "; ")
+}
+
+// nonVotersClause returns the separator and a clause about the members who were
+// present but did not vote, or "" if there were none.
+func (w *writer) nonVotersClause(n tally.NameResult, separator string) string {
+	if n.NotVoting == 0 {
+		return ""
+	}
+	return separator + w.localise(
+		lang.Text{"%s có mặt nhưng không biểu quyết", "%s present but not voting"}, w.formatCount(n.NotVoting))
 }
 
 func castingVoteMark(agreed bool) tally.Mark {
@@ -218,7 +228,7 @@ func (w *writer) motionSetAsideSentence(r *meeting.Round) string {
 	if r.State == meeting.Dropped {
 		return w.localise(lang.Text{"Người đề xuất đã rút nội dung này.", "Withdrawn."})
 	}
-	statement := lang.Text{"Hội nghị hoãn nội dung này", "Adjourned"}
+	statement := lang.Text{"Hội nghị hoãn nội dung này", "Postponed"}
 	switch {
 	case w.American() && r.Amends != "":
 		statement[lang.English] = "The amendment was postponed"
@@ -503,6 +513,7 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 	case r.Rule.Weighted:
 		return w.englishWeightedOutcome(r, outcome)
 	case r.Unknown.Present && !casting: // others may have abstained, so give only the figures
+	case n.NotVoting > 0 && !casting:
 	case n.Passes && n.Disagree+n.None+n.Recused+n.Uncounted == 0 && n.Computed == tally.None:
 		return w.localise(lang.Same("%s unanimously (%d vote(s))."), outcome, n.Agree)
 	case n.Passes && n.Disagree+n.Uncounted == 0 && r.Rule.Base == tally.Cast && outcomeLead == "":
@@ -520,7 +531,7 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 	case !w.American(): // American minutes omit abstentions
 		text += fmt.Sprintf(", %d abstaining", n.None)
 	}
-	text += ". " + w.votesBySubtractionSentence(n.Computed)
+	text += w.nonVotersClause(n, ", ") + ". " + w.votesBySubtractionSentence(n.Computed)
 	simpleMajority := r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2} && n.Passes == (n.Agree > n.Disagree)
 	if !casting && !simpleMajority && n.Needed > 0 {
 		text += " " + w.neededAndReachedSentences(r, n)

@@ -9,17 +9,28 @@ import (
 	"thuky/meeting/name"
 )
 
-// This file has the sentences for a result without figures. They name no method
-// and no count, and say how wide the support was only if the secretary did.
+// This file has the sentences for a result without figures. They give no count,
+// and name the method and say how wide the support was only if the secretary did.
+
+// statedMethods holds the words that go before a Vietnamese verb, or after an
+// English one, to say how the vote was taken.
+var statedMethods = map[meeting.StatedMethod]lang.Text{
+	meeting.ByVote:  {"biểu quyết ", " by a vote"},
+	meeting.ByHands: {"giơ tay biểu quyết ", " by a show of hands"},
+}
 
 // StatedOutcome returns the outcome of a motion without figures as a clause, such
 // as "carried, with nobody against". Documents, screens and the room view all use
 // it.
 func StatedOutcome(l lang.Lang, s meeting.Statement) string {
-	if l == lang.Vietnamese {
-		return vietnameseStatedVerb(s) + nobodyAgainstClause(s)
+	method := statedMethods[s.By][l]
+	switch {
+	case l == lang.Vietnamese:
+		return method + vietnameseStatedVerb(s) + nobodyAgainstClause(s)
+	case s.Assent == meeting.Unanimous:
+		return s.Word.Name().In(l) + englishAssent(s) + method
 	}
-	return s.Word.Name().In(l) + englishAssent(s)
+	return s.Word.Name().In(l) + method + englishAssent(s)
 }
 
 // vietnameseStatedVerb returns the verb of the statement s, with "nhất trí" if it
@@ -81,7 +92,7 @@ func vietnameseStatedDecision(r *meeting.Round, object string) string {
 // motion r. For object, see vietnameseStatedDecision.
 func (w *writer) vietnameseStatedSentence(r *meeting.Round, object string) string {
 	sentence := asSentence(w.styleForDecisions().localise(lang.Text{"Hội nghị %s", "The meeting %s"},
-		vietnameseStatedDecision(r, object)))
+		statedMethods[r.Stated.By][lang.Vietnamese]+vietnameseStatedDecision(r, object)))
 	if r.Stated.Assent == meeting.NobodyAgainst {
 		sentence += " Không có ý kiến phản đối."
 	}

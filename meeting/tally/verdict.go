@@ -64,6 +64,7 @@ type NameResult struct {
 	// of votes cast is unknown, so Base and Needed are 0 under a rule whose
 	// base is Cast.
 	Uncounted int `json:"uncounted,omitempty"`
+	NotVoting int `json:"not_voting,omitempty"` // see Votes.NotVoting
 }
 
 // Unfilled returns how many of the given seats remain empty after the vote.
@@ -140,6 +141,7 @@ func (b voteSetup) nameResult(name string, t Totals, votes Votes) NameResult {
 	n := NameResult{
 		Name: name, Agree: votes.Agree, Disagree: votes.Disagree, None: votes.None, Recused: votes.Recused,
 		Base: base, Needed: b.rule.Needed(base), Computed: votes.Computed, Uncounted: votes.Uncounted,
+		NotVoting: votes.NotVoting,
 	}
 	if b.rule.Base == Members {
 		n.Away = votes.Away

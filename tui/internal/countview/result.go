@@ -151,7 +151,11 @@ func otherVotesText(f widget.Frame, r *meeting.Round, v tally.Verdict, n tally.N
 	if r.CountsOnlyHands() && n.None == 0 {
 		return f.T(text.HandsAgainstOnly, n.Disagree)
 	}
-	return roomview.NewFigures(f, r, v).Row(n).Remark
+	remark := roomview.NewFigures(f, r, v).Row(n).Remark
+	if n.NotVoting > 0 {
+		remark += " " + f.T(text.NotVotingCount, n.NotVoting) + "."
+	}
+	return remark
 }
 
 // DrawVoteInputs draws one row for each label, with an input box of w cells

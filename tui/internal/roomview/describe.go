@@ -44,7 +44,7 @@ func Describe(l lang.Lang, s State) Picture {
 	p.Colours = s.Theme
 	p.Footer.Time = n.FormatTime(s.Now)
 	if scene.Kind != Slide {
-		p.Footer.Meeting = strings.Join(nonBlank(s.M.Info.Title, s.M.Info.Cluster), " · ")
+		p.Footer.Meeting = strings.Join(nonBlank(s.M.Info.Title, s.M.Info.Organisation()), " · ")
 	}
 	switch {
 	case s.Rehearsal:
@@ -133,7 +133,7 @@ func (n pictureBuilder) titleSlidePicture() Picture {
 	return Picture{
 		State:    "title",
 		Tone:     Honour,
-		Heading:  info.Cluster,
+		Heading:  info.Organisation(),
 		Sentence: info.Title,
 		Details:  []string{text.Capitalise(strings.Join(placeAndDate, separator))},
 	}

@@ -224,7 +224,9 @@ func (n pictureBuilder) motionVoteLines(r *meeting.Round, x tally.NameResult) []
 		sides := paper.WeightedSides(n.Frame, r, x)
 		return []string{sides[0], strings.Join(sides[1:], ", ")}
 	}
-	return []string{n.T(text.RoomFor, x.Agree, x.Agree+x.Disagree+x.None+x.Uncounted), n.againstAndAbstainedLine(x)}
+	return []string{
+		n.T(text.RoomFor, x.Agree, x.Agree+x.Disagree+x.None+x.Uncounted+x.NotVoting), n.againstAndAbstainedLine(x),
+	}
 }
 
 // againstAndAbstainedLine returns the votes against a motion and the
@@ -236,6 +238,9 @@ func (n pictureBuilder) againstAndAbstainedLine(x tally.NameResult) string {
 	}
 	if x.None > 0 {
 		others = append(others, n.T(text.RoomNeither, x.None))
+	}
+	if x.NotVoting > 0 {
+		others = append(others, n.T(text.NotVotingCount, x.NotVoting))
 	}
 	return strings.Join(others, ", ")
 }

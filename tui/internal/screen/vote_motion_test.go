@@ -266,8 +266,8 @@ func TestHands_NoBarsWithoutCount(t *testing.T) {
 func TestHands_RefusesWrongTotal(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua báo cáo")
-	s.Press("enter", "2 1 1")
-	s.WantRefused("enter", text.ErrHands, 4, 5)
+	s.Press("enter", "2 2 2")
+	s.WantRefused("enter", text.ErrHands, 6, 5)
 }
 
 // F5 suggests each motion in the item's name once, with the names of the

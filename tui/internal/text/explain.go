@@ -55,6 +55,7 @@ var (
 	ErrAllOn            = errors.New("all of them are nominated")
 	ErrMarked           = errors.New("marked present just now")
 	ErrHands            = errors.New("hands that are not as many as vote")
+	ErrSignerTitle      = errors.New("a signer without a title")
 	ErrPhone            = errors.New("no telephone number")
 	ErrItemLine         = errors.New("no item of an agenda")
 	ErrNoTitles         = errors.New("no titles yet")
@@ -174,9 +175,12 @@ var errorSentences = map[error]lang.Text{
 		"“%v” is not a quorum. Try “5”, “> 1/2” or “1/5, at least 10”.",
 	},
 	ErrFraction: {"“%v” không phải là phân số như 1/2.", "“%v” is not a fraction such as 1/2."},
+	ErrSignerTitle: {
+		"Dòng “%v” chưa có chức danh. Hãy ghi chức danh trước dấu |.", "“%v” has no title. Type one before the |.",
+	},
 	ErrHands: {
-		"Cộng lại là %v, nhưng có %v đơn vị biểu quyết: đếm lại, hoặc bỏ số thứ ba.",
-		"The total is %v, with %v voting. Count again, or omit the third number.",
+		"Cộng lại là %v, nhưng có %v đơn vị biểu quyết: hãy đếm lại.",
+		"The total is %v, with %v voting. Count again.",
 	},
 	ErrDay:   {"“%v” không phải là ngày như %v.", "“%v” is not a date such as %v."},
 	ErrNoDay: {"Không có ngày “%v”.", "The date “%v” does not exist."},

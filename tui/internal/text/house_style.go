@@ -12,6 +12,16 @@ var (
 	SignersName    = lang.Text{"ai ký từng văn bản", "who signs each document"}
 	HouseStyleKept = lang.Text{"Lần họp sau dùng lại các lựa chọn này.", "The next meeting keeps these choices."}
 
+	SignersHint = lang.Text{
+		"Muốn đổi chức danh, thêm người ký hoặc không ai ký, hãy chọn “tự ghi”.",
+		"For other titles, more signers or none, choose “your own list”.",
+	}
+	SignerList     = lang.Text{"Những người ký", "Signers"}
+	SignerListHint = lang.Text{
+		"Mỗi dòng một người: chức danh | họ tên (nếu có). Để trống: không ai ký.",
+		"One per line: title | name. The name is optional. If the list is empty, nobody signs.",
+	}
+
 	FormOfAddress = lang.Text{"Cách xưng hô", "Form of address"}
 	GenderedHint  = lang.Text{
 		"Theo ông/bà, thầy/cô đã ghi cho từng người; ai chưa ghi thì giữ nguyên.",
@@ -54,6 +64,7 @@ var FormsOfAddress = map[meeting.FormOfAddress]lang.Text{
 var Mastheads = map[meeting.Masthead]lang.Text{
 	meeting.StateMasthead: {"Nhà nước", "State"},
 	meeting.PartyMasthead: {"Đảng", "Party"},
+	meeting.PlainMasthead: {"đơn giản, không quốc hiệu", "plain"},
 }
 
 // PlaceDateChoices holds the names for minutes with and without a line for the
@@ -70,4 +81,5 @@ var SignerChoices = map[meeting.Signers]lang.Text{
 	meeting.HeadTellerSigns:        {"Tổ trưởng kiểm phiếu", "the head teller"},
 	meeting.HeadTellerAndChairSign: {"Tổ trưởng kiểm phiếu và chủ trì", "head teller and chair"},
 	meeting.AllMembersSign:         {"tất cả đơn vị dự họp", "all members who attended"},
+	meeting.ListedSign:             {"tự ghi, hoặc không ai ký", "your own list, or nobody"},
 }

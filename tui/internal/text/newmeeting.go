@@ -14,11 +14,11 @@ var (
 	MeetingTypeOfList = lang.Text{"Chọn loại hội nghị cho danh sách này", "Choose a meeting type for this list"}
 	NewOrganisation   = lang.Text{"Cơ quan, tổ chức", "Organisation"}
 	QuorumHint        = lang.Text{
-		"Số người hoặc tỷ lệ, ví dụ “5”, “> 1/2” hoặc “1/5, ít nhất 10”.",
-		"A number or a fraction, such as “5”, “> 1/2” or “1/5, at least 10”.",
+		"Như “5”, “> 1/2” hoặc “1/5, ít nhất 10”. Để trống nếu không quy định.",
+		"Such as “5”, “> 1/2” or “1/5, at least 10”. Leave it empty if there is none.",
 	}
 	OrganisationTip = lang.Text{
-		"Như Sở Nội vụ, Hội Nhà báo tỉnh.", "As it should appear on documents, such as Riverside Chess Club.",
+		"Như Sở Nội vụ, Hội Nhà báo tỉnh.", "Optional. As on documents, such as Riverside Chess Club.",
 	}
 	EmulationGroupTip = lang.Text{
 		"Như Cụm thi đua số 1, Khối thi đua các sở, ngành.",

@@ -5,14 +5,19 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 )
 
 // Texts about the date of the next meeting.
 var (
 	NextDateName  = lang.Text{"ngày họp lần sau", "date to meet again"}
 	NextDateLabel = lang.Text{"Ngày, giờ", "Date and time"}
-	NextDateHint  = lang.Text{"Như %s; có thể thêm giờ.", "Such as %s. The time is optional."}
-	NextDateAsk   = lang.Text{
+	NextDateHint  = lang.Text{
+		"Như %s; có thể thêm giờ, hoặc ghi bằng lời.", "Such as %s, with a time if you like, or in words.",
+	}
+	NextDateWords   = lang.Text{"Không phải một ngày; in đúng như đã gõ.", "Not a date, so it is printed as typed."}
+	NextDateInWords = lang.Text{"Lần họp sau: %s.", "Next meeting: %s."}
+	NextDateAsk     = lang.Text{
 		"Lần sau họp ngày nào? Nếu đã định, gõ ngày ấy, như %s.",
 		"When will you meet again? If agreed, type the date, such as %s.",
 	}
@@ -22,7 +27,8 @@ var (
 // ParseNextDate parses s as the date of the next meeting, with an optional time
 // of day. It also takes the start time of the current meeting. The date must be
 // on a later day, or the result is an error. A date without a year means its
-// next occurrence. Empty input gives the zero NextDate.
+// next occurrence. Other text that has a word, such as "in 2 months", is kept as
+// typed. Empty input gives the zero NextDate.
 func ParseNextDate(locale meeting.Locale, s string, start time.Time) (meeting.NextDate, error) {
 	near := start.AddDate(0, 0, recentDays) // ParseDate looks back by this many days
 	day, err := ParseDate(locale, s, near)
@@ -33,6 +39,8 @@ func ParseNextDate(locale meeting.Locale, s string, start time.Time) (meeting.Ne
 		}
 	}
 	switch {
+	case err != nil && twoLettersPattern().MatchString(s):
+		return meeting.NextDate{Words: s}, nil
 	case err != nil:
 		return meeting.NextDate{}, err
 	case s != "" && next.Date <= start.In(locale.Zone()).Format(time.DateOnly):
@@ -40,3 +48,6 @@ func ParseNextDate(locale meeting.Locale, s string, start time.Time) (meeting.Ne
 	}
 	return next, nil
 }
+
+// twoLettersPattern matches a word, but not the "h" of a time such as "8h30".
+var twoLettersPattern = lazy.Regexp(`\pL{2}`)

@@ -27,9 +27,10 @@ var (
 	StatedKeyHint = lang.Text{"Để chỉ ghi kết quả, hãy nhấn F5.", "To record only the result, press F5."}
 	StatedWord    = lang.Text{"Kết quả", "Result"}
 	StatedHint    = lang.Text{
-		"Biên bản không ghi cách biểu quyết hay số phiếu.", "The minutes will give no method and no count.",
+		"Biên bản không ghi số phiếu.", "The minutes will give no count.",
 	}
 	StatedAssent  = lang.Text{"Ý kiến chung", "Support"}
+	StatedBy      = lang.Text{"Hình thức", "Decided by"}
 	StatedWinners = lang.Text{"Được chọn", "Winners"}
 	ChecksTooMany = lang.Text{"Chỉ được chọn tối đa %d. Hãy bỏ bớt.", "You can tick at most %d. Untick some."}
 	NotStated     = lang.Text{"không ghi", "not stated"}
@@ -45,6 +46,13 @@ var Assents = map[meeting.Assent]lang.Text{
 	"":                    NotStated,
 	meeting.NobodyAgainst: {"không ai phản đối", "with nobody against"},
 	meeting.Unanimous:     {"nhất trí", "unanimously"},
+}
+
+// StatedMethods names the ways in which a result without figures was reached.
+var StatedMethods = map[meeting.StatedMethod]lang.Text{
+	"":              NotStated,
+	meeting.ByHands: {"giơ tay", "a show of hands"},
+	meeting.ByVote:  {"biểu quyết", "a vote"},
 }
 
 // Dropping the winners of one office from the other lists.

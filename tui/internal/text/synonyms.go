@@ -71,7 +71,7 @@ var Synonyms = map[lang.Text]lang.Text{
 		"đồng chí, ông bà, thầy cô, Đảng, chi bộ, quốc hiệu, địa danh",
 		"form of address, honorific, masthead, Party, town",
 	},
-	SignersName:        {"chữ ký, tất cả cùng ký", "signers, signatories"},
+	SignersName:        {"chữ ký, tất cả cùng ký, không ai ký", "signers, signatories, signature blocks"},
 	InterestName:       {"xung đột lợi ích, không tham gia biểu quyết", "recuse, recusal, conflict of interest"},
 	ChairHand:          {"đổi chủ trì, chủ tọa", "preside, take the chair, vacate"},
 	AttachedName:       {"phụ lục, đính kèm", "attachment, annex, appendix"},

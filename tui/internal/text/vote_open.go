@@ -59,3 +59,14 @@ var (
 		"Nhất trí thì nhấn Enter, không nhất trí thì nhấn -.", "Press Enter if agreed, or - if not.",
 	}
 )
+
+// Texts about members who were present at a show of hands but did not vote.
+var (
+	NotVotingCount = lang.Text{"%d không biểu quyết", "%d did not vote"}
+	NotVotingAsk   = lang.Text{"Ghi %d có mặt nhưng không biểu quyết?", "Record %d as present but not voting?"}
+	NotVotingLine  = lang.Text{
+		"Cộng lại là %d trong số %d có mặt. Nếu đếm sót, hãy nhấn Esc và nhập lại.",
+		"Your figures cover %d of the %d present. If you missed a hand, press Esc and enter them again.",
+	}
+	NotVotingYes = lang.Text{"ghi như vậy", "record it"}
+)

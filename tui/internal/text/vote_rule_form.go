@@ -115,5 +115,5 @@ var Recipients = map[meeting.Recipients]lang.Text{
 var Offices = map[meeting.Office]lang.Text{
 	meeting.Award:        {"đề nghị khen thưởng", "award"},
 	meeting.HeadOffice:   {"bầu người đứng đầu", "election: leader"},
-	meeting.DeputyOffice: {"bầu cấp phó", "election: deputy or other office"},
+	meeting.DeputyOffice: {"bầu cấp phó, chức danh khác", "election: deputy or other office"},
 }

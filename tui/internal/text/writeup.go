@@ -57,7 +57,7 @@ var (
 		"Are there more members than these? Press F2 and type “head count” or “postal”.",
 	}
 	WriteUpMembersOnly = lang.Text{
-		"Biên bản coi %d người có mặt là toàn bộ. Nếu còn người khác, hãy nhấn Esc, F2 rồi gõ “tổng số”.",
-		"The minutes count the %d present as the whole membership. To give the total, press Esc, then F2, and type “head count”.",
+		"Biểu quyết coi %d người có mặt là toàn bộ. Nếu còn người khác, hãy nhấn Esc, F2 rồi gõ “tổng số”.",
+		"Votes count the %d present as the whole membership. To give the total, press Esc, then F2, and type “head count”.",
 	}
 )

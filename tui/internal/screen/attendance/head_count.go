@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -49,7 +50,8 @@ func HeadCountQuestions(f widget.Frame, h meeting.HeadCount, rule meeting.Quorum
 			func(h *count) *string { return &h.Group }),
 		inGroup(text.CountGroupPresentLabel, func(h *count) *int { return &h.GroupPresent }),
 		inGroup(text.CountGroupSizeLabel, func(h *count) *int { return &h.GroupSize }),
-		ui.ChoiceQuestion(text.FindingLabel, f.T(text.FindingHint, rule.Words()), findings, h.Finding,
+		ui.ChoiceQuestion(text.FindingLabel, f.T(text.FindingHint, cmp.Or(rule.Words(), text.NotStated)), findings,
+			h.Finding,
 			func(x meeting.QuorumFinding) string { return f.T(text.QuorumFindings[x]) },
 			func(h *count, x meeting.QuorumFinding) { h.Finding = x }),
 	}

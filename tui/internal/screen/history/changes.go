@@ -82,6 +82,8 @@ func (d describer) formatTotals(before *meeting.Meeting, b meeting.TotalsEntered
 			line = d.formatWeightedTotals(r, v)
 		case r.Rule.Weighted:
 			line = r.Candidates[i].Name + ": " + d.formatWeightedTotals(r, v)
+		case v.NotVoting > 0:
+			line = r.BallotType().Totals().Words(d, b.Totals, i) + ", " + d.T(text.NotVotingCount, v.NotVoting)
 		case isMotion && v.Uncounted > 0:
 			line = d.T(text.DetailMotionAgree, v.Agree, v.Uncounted)
 		case isMotion:

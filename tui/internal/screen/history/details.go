@@ -101,11 +101,13 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 	case meeting.GroupsSet:
 		return eventDetails{subject: cmp.Or(ui.JoinParts(attendance.FormatGroups(b.Groups)...), "–")}
 	case meeting.NextDateSet:
-		return eventDetails{subject: cmp.Or(strings.TrimSpace(b.Time+" "+text.FormatISODate(d.Locale, b.Date)), "–")}
+		date := strings.TrimSpace(b.Time + " " + text.FormatISODate(d.Locale, b.Date))
+		return eventDetails{subject: cmp.Or(b.Words, date, "–")}
 	case meeting.HouseStyleSet:
 		return eventDetails{extra: func() string {
+			m := before()
 			return d.formatFormChanges(
-				setup.HouseStyleFields(d.Frame, before().HouseStyle), setup.HouseStyleFields(d.Frame, b.HouseStyle))
+				setup.HouseStyleFields(d.Frame, m, m.HouseStyle), setup.HouseStyleFields(d.Frame, m, b.HouseStyle))
 		}}
 	case meeting.PhrasesSet:
 		return eventDetails{

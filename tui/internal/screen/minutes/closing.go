@@ -138,10 +138,16 @@ type Omission struct {
 // its minutes have no document number. Organisations often assign the number
 // after signing. English minutes usually have no number.
 func MissingNumber(c *ui.Context) []Omission {
-	if c.Meeting.Phase() != meeting.Ended || c.Meeting.Info.Number != "" || c.Locale.Lang() != lang.Vietnamese {
+	if c.Meeting.Phase() != meeting.Ended || c.Meeting.Info.Number != "" || !hasOfficialLetterhead(c) {
 		return nil
 	}
 	return []Omission{{c.T(text.MissingNumber), ui.BuildDialog(func() dialog.Dialog { return setup.NumberForm(c) })}}
+}
+
+// hasOfficialLetterhead reports whether the minutes have the State's or the
+// Party's letterhead, which needs an organisation and a number.
+func hasOfficialLetterhead(c *ui.Context) bool {
+	return c.Locale.Lang() == lang.Vietnamese && c.Meeting.HouseStyle.Masthead != meeting.PlainMasthead
 }
 
 // Omissions returns the details that the minutes still lack. They can be added
@@ -182,7 +188,7 @@ func Omissions(c *ui.Context) []Omission {
 	}
 	addIf(c.Meeting.Info.Place == "", func() dialog.Dialog { return setup.PlaceForm(c) }, text.MissingPlace)
 	organisationForm := func() dialog.Dialog { return setup.OrganisationForm(c) }
-	addIf(c.Meeting.Info.LacksOrganisation(), organisationForm, text.MissingOrganisation)
+	addIf(c.Meeting.Info.LacksOrganisation() && hasOfficialLetterhead(c), organisationForm, text.MissingOrganisation)
 	return omissions
 }
 
@@ -239,6 +245,7 @@ func ProposalOmissions(c *ui.Context) (omissions []Omission) {
 	unsigned := c.Meeting.Signing.IsZero()
 	addIf(unsigned && c.Meeting.Info.Addressee == "", text.MissingAddressee)
 	addIf(len(c.Meeting.HouseStyle.LegalBasis) == 0, text.MissingLegalBasis)
-	addIf(unsigned && proposals[0].Signatures[0].Name == "", text.MissingSigner)
+	usualSigner := c.Meeting.HouseStyle.Signers["proposal"] != meeting.ListedSign
+	addIf(unsigned && usualSigner && proposals[0].Signatures[0].Name == "", text.MissingSigner)
 	return omissions
 }

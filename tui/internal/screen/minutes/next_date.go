@@ -1,6 +1,7 @@
 package minutes
 
 import (
+	"cmp"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
@@ -24,10 +25,13 @@ func nextDateAction(c *ui.Context) ui.Action {
 func nextDateForm(c *ui.Context, then ...request.Request) dialog.Dialog {
 	current := c.Meeting.NextDate
 	field := dialog.Field{
-		Label: text.NextDateLabel, Value: text.FormatISODate(c.Locale, current.Date),
+		Label: text.NextDateLabel, Value: cmp.Or(current.Words, text.FormatISODate(c.Locale, current.Date)),
 		Hint: c.T(text.NextDateHint, text.FormatDate(c.Locale, usualNextStart(c))),
 		Interpret: func(s string) string {
-			next, _ := text.ParseNextDate(c.Locale, s, c.Meeting.Info.Start) // zero if s is not a date
+			next, _ := text.ParseNextDate(c.Locale, s, c.Meeting.Info.Start) // zero if s is invalid
+			if next.Words != "" {
+				return c.T(text.NextDateWords)
+			}
 			return describeNextDate(c, next)
 		},
 	}
@@ -69,6 +73,9 @@ func describeNextDate(c *ui.Context, next meeting.NextDate) string {
 // nextDateLine returns the line of the closing dialog that asks for the date of
 // the next meeting, or shows the date that is set.
 func nextDateLine(c *ui.Context) string {
+	if words := c.Meeting.NextDate.Words; words != "" {
+		return c.T(text.NextDateInWords, words)
+	}
 	if when := describeNextDate(c, c.Meeting.NextDate); when != "" {
 		return c.T(text.NextDateIs, when)
 	}

@@ -60,7 +60,7 @@ func renderDocument(f widget.Frame, d paper.Document) (out []string, blockEnds [
 // renderLetterhead returns the letterhead of d, w columns wide.
 func renderLetterhead(f widget.Frame, d paper.Document, w int) []string {
 	h := d.Letterhead
-	if d.Lang == lang.Vietnamese {
+	if d.Lang == lang.Vietnamese && !d.Plain {
 		return renderVietnameseLetterhead(f, h, d.Party, w)
 	}
 	var out []string

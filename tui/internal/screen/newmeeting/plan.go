@@ -100,7 +100,7 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 	form := dialog.NewForm(text.Capitalise(f.T(title)), ui.Fields(questions), explain,
 		func(v []string) (request.Request, error) {
 			answers, err := ui.ParseAnswers(questions, v, i)
-			if err == nil && answers.Cluster == "" {
+			if err == nil && answers.Cluster == "" && !i.Form.Persons { // a group of organisations has a name
 				err = &dialog.FieldError{Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
 			}
 			if err != nil {
@@ -109,7 +109,8 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 			zone := meeting.InferZone(i.Start.In(i.Locale.Zone()), now.Location())
 			s := plan.Setup(answers.Cluster, answers.Year)
 			info := &s.Info
-			info.Title, info.Cluster, info.Superior = answers.Title, answers.Cluster, answers.Superior
+			*info = info.WithOrganisation(answers.Cluster)
+			info.Title, info.Superior = answers.Title, answers.Superior
 			info.Place, info.City = answers.Place, answers.City
 			info.Start, info.Locale = meeting.StartIn(answers.Start.In(i.Locale.Zone()), i.Locale.Language, zone)
 			if plan.PreviousStart.IsZero() && i.Form.Every != meeting.Yearly {

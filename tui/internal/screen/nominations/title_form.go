@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
@@ -35,6 +36,13 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	if c.Meeting.IsWeighted() || n.Rule.Weighted {
 		questions = append(questions, countByQuestion(c, n.Rule))
 	}
+	officeAt := slices.IndexFunc(questions, func(q TitleQuestion) bool { return q.Label == text.OfficeLabel })
+	if t == nil && asksForOffice(c) {
+		questions[officeAt].DeriveValue = func(values []string) string {
+			seats, _ := ui.ParseInt(values[seatsIndex]) // saving reports the error
+			return c.T(text.Offices[c.Meeting.Info.OfficeOf(values[0], seats)])
+		}
+	}
 	parse := func(values []string) (meeting.NewTitle, error) {
 		answer, err := parseChangedAnswers(questions, values, 0, n)
 		if err != nil {
@@ -46,7 +54,7 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		}
 		answer.Rule = answer.Rule.Contested()
 		if t == nil {
-			if answer.Office == n.Office { // not edited, so guess it from the name
+			if answer.Office == n.Office && !asksForOffice(c) { // not edited, so guess it from the name
 				answer.Office = c.Meeting.Info.OfficeOf(answer.Name, answer.Rule.Quota)
 			}
 			return answer.FittedToBallotType().WithRecipients(), nil
@@ -67,6 +75,11 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		return recordTitle(c, t, answer, values[len(questions)])
 	})
 }
+
+// asksForOffice reports whether the short form asks if the vote is an election or
+// an award. A Vietnamese meeting of individuals may hold either, and the name
+// does not always tell.
+func asksForOffice(c *ui.Context) bool { return c.Form.Persons && c.Locale.Lang() == lang.Vietnamese }
 
 // recordTitle returns a request that changes t to n, or adds n if t is nil. If n is
 // an award, the request also sets its verb.
@@ -115,7 +128,8 @@ func followsAward(m *meeting.Meeting, n meeting.NewTitle) bool {
 // insertProfileQuestion adds a choice of predefined voting rules to the form
 // for the election n, after the questions about its name and seats. It hides
 // all later questions unless the user chooses to edit the rule in detail, except
-// that an award always offers to take its candidates from an earlier award.
+// that an award always offers to take its candidates from an earlier award. See
+// also asksForOffice.
 func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []TitleQuestion {
 	const ruleIndex = 2 // the position of the inserted question
 	withoutSeats := n.Rule.Rule
@@ -140,7 +154,7 @@ func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQ
 	names, notes = append(names, details), append(notes, tip)
 	for i := range questions[ruleIndex:] {
 		q := &questions[ruleIndex+i]
-		if q.Label == text.FromLabel && followsAward(c.Meeting, n) {
+		if (q.Label == text.FromLabel && followsAward(c.Meeting, n)) || (q.Label == text.OfficeLabel && asksForOffice(c)) {
 			continue
 		}
 		asked := q.ShowIf

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
@@ -22,7 +23,10 @@ import (
 func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Question[meeting.Info] {
 	return append([]ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NewTitleLabel, i.Title, "", func(i *meeting.Info) *string { return &i.Title }),
-		ui.TextQuestion(text.NewEmulationGroup, i.Cluster, "", func(i *meeting.Info) *string { return &i.Cluster }),
+		ui.ParsedQuestion(text.NewEmulationGroup, i.Organisation(), "", func(i *meeting.Info, s string) error {
+			*i = i.WithOrganisation(s)
+			return nil
+		}),
 		ui.ParsedQuestion(text.NewYear, strconv.Itoa(i.Year), "", func(i *meeting.Info, s string) (err error) {
 			i.Year, err = ParseYear(s)
 			return err
@@ -34,7 +38,7 @@ func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Questio
 		ui.TextQuestion(text.NewCity, i.City, "", func(i *meeting.Info) *string { return &i.City }),
 		ui.ParsedQuestion(text.NewQuorum, i.QuorumRule().Words()[f.Lang], f.T(text.QuorumHint),
 			func(i *meeting.Info, s string) error {
-				r, ok := meeting.ParseQuorum(s)
+				r, ok := parseQuorum(s)
 				if !ok {
 					return &meeting.Refusal{Why: text.ErrQuorum, Details: []any{s}}
 				}
@@ -45,6 +49,15 @@ func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Questio
 		ui.TextQuestion(text.NewDeputyTerm, i.Deputy, "", func(i *meeting.Info) *string { return &i.Deputy }),
 		ui.TextQuestion(text.NewPledge, i.Pledge, "", func(i *meeting.Info) *string { return &i.Pledge }).WithLines(4),
 	}, append(LetterheadQuestions(f, i), noticeQuestions(f, i)...)...)
+}
+
+// parseQuorum is like [meeting.ParseQuorum], but takes empty input to mean that
+// there is no quorum rule.
+func parseQuorum(s string) (meeting.QuorumRule, bool) {
+	if s == "" {
+		return meeting.QuorumRule{Share: tally.Fraction{Den: 1}}, true
+	}
+	return meeting.ParseQuorum(s)
 }
 
 // StartQuestion returns the question about when the meeting starts, in its
@@ -189,7 +202,8 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 		}
 	}
 
-	// Changing the quorum of a running meeting needs a reason.
+	// Changing the quorum of a running meeting needs a reason. In a write-up, a
+	// change without one corrects the rule for the whole meeting.
 	quorumIndex := questionIndex(questions, text.NewQuorum)
 	reasonIndex := quorumIndex + 1
 	reason := ui.ParsedQuestion(text.QuorumWhy, "", c.T(text.QuorumWhyHint), func(*meeting.Info, string) error {
@@ -197,7 +211,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	})
 	reason.Private = true
 	reason.ShowIf = func(v []string) bool {
-		r, ok := meeting.ParseQuorum(v[quorumIndex])
+		r, ok := parseQuorum(v[quorumIndex])
 		return ok && r != c.Meeting.Info.QuorumRule() && c.Meeting.Phase() == meeting.Running
 	}
 	questions = slices.Insert(questions, reasonIndex, reason)
@@ -210,7 +224,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 		b := c.Meeting.ChangeInfo(i)
 		if err == nil && reason.ShowIf(v) {
 			b.Reason = v[reasonIndex]
-			if b.Reason == "" {
+			if b.Reason == "" && !c.Meeting.IsWrittenUp() {
 				err = &dialog.FieldError{Field: reasonIndex, Err: &meeting.Refusal{Why: meeting.ErrReason}}
 			}
 		}

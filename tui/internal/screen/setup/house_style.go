@@ -45,12 +45,12 @@ func HouseStyleActions(c *ui.Context) []ui.Action {
 	return actions
 }
 
-// HouseStyleFields returns the settings of the house style s as labelled form
+// HouseStyleFields returns the settings of s, a house style of m, as labelled form
 // fields, such as the masthead and who signs each document. The meeting's
 // history uses them to describe which settings an event changed.
-func HouseStyleFields(f widget.Frame, s meeting.HouseStyle) []dialog.Field {
+func HouseStyleFields(f widget.Frame, m *meeting.Meeting, s meeting.HouseStyle) []dialog.Field {
 	return ui.Fields(slices.Concat(
-		appearanceQuestions(f, s, meeting.FormsOfAddress()), signerQuestions(f, s, paper.Kinds()),
+		appearanceQuestions(f, s, meeting.FormsOfAddress()), signerQuestions(f, m, s, paper.Kinds()),
 		basisQuestions(f, s)))
 }
 
@@ -95,32 +95,6 @@ func appearanceQuestions(f widget.Frame, s meeting.HouseStyle, addresses []meeti
 			func(dated bool) string { return f.T(text.PlaceDateChoices[dated]) },
 			func(s *documentSettings, dated bool) { s.Style.DatedMinutes = dated }),
 	}
-}
-
-// signersForm returns a form in which the user chooses who signs each of the
-// meeting's documents. It omits the minutes once they are signed, and the
-// invitation once the meeting has begun.
-func signersForm(c *ui.Context) dialog.Dialog {
-	kinds := slices.DeleteFunc(paper.Kinds(), func(k paper.Kind) bool {
-		signed := k.Name == "minutes" && !c.Meeting.Signing.IsZero()
-		sent := k.Name == "invitation" && c.Meeting.Phase() != meeting.Planned
-		return signed || sent || !k.AppliesTo(c.Meeting)
-	})
-	return documentSettingsForm(c, text.SignersName, signerQuestions(c.Frame, c.Meeting.HouseStyle, kinds)).
-		WithSubject(c.T(text.HouseStyleKept))
-}
-
-// signerQuestions returns a form question for each of the given document types,
-// which asks who signs it. It skips types that offer no choice of signers.
-func signerQuestions(f widget.Frame, s meeting.HouseStyle, kinds []paper.Kind) (questions []documentQuestion) {
-	for _, k := range kinds {
-		if choices := k.SignerChoices(); choices != nil {
-			questions = append(questions, ui.ChoiceQuestion(text.DocumentNames[k.Name], "", choices, s.Signers[k.Name],
-				func(who meeting.Signers) string { return f.T(text.SignerChoices[who]) },
-				func(s *documentSettings, who meeting.Signers) { s.Style = s.Style.WithSigners(k.Name, who) }))
-		}
-	}
-	return questions
 }
 
 // basisQuestions returns two form questions about the document that proposes

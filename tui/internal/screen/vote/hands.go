@@ -62,7 +62,8 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 
 // recordHandCounts returns a request that records the given hand counts as the
 // totals of the vote r. If the votes against were not counted and could change
-// an outcome, it asks for them first.
+// an outcome, it asks for them first. If some voters raised no hand, it asks the
+// user to confirm that.
 func recordHandCounts(c *ui.Context, r *meeting.Round, votes []tally.Votes) (request.Request, error) {
 	for i := range votes {
 		if !r.Certain(i, votes[i]) {
@@ -73,9 +74,15 @@ func recordHandCounts(c *ui.Context, r *meeting.Round, votes []tally.Votes) (req
 	if r.CountsOnlyHands() {
 		voters = mostHands(votes)
 	}
-	return c.CheckedRecord(meeting.TotalsEntered{
+	record, err := c.CheckedRecord(meeting.TotalsEntered{
 		Round: r.ID, Totals: tally.Totals{Returned: voters, Valid: voters, Names: votes},
 	})
+	if silent := votes[0].NotVoting; silent > 0 && err == nil {
+		lines := []string{c.T(text.NotVotingLine, voters-silent, voters)}
+		confirm := dialog.NewConfirm(c.Clock, c.T(text.NotVotingAsk, silent), lines, c.T(text.NotVotingYes), record)
+		return ui.OpenDialog{Dialog: confirm}, nil
+	}
+	return record, err
 }
 
 // votesAgainstForm returns a form that asks for the votes against candidate i,
@@ -133,6 +140,8 @@ func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 		return c.T(text.HeardUncounted, v.Agree, v.Uncounted)
 	case v.Uncounted > 0:
 		return c.T(text.HeardAsked, v.Uncounted)
+	case v.NotVoting > 0:
+		return c.T(text.NotVotingCount, v.NotVoting) + "."
 	case len(typed) == 2 && v.None > 0:
 		return c.T(text.HeardNone, v.None)
 	}
@@ -141,7 +150,8 @@ func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 
 // parseHandCount parses the hands for candidate i as [ballot.ParseVotes] does, except
 // that a single number leaves the other voters uncounted instead of abstaining.
-// It returns an error if the figures do not add up to the number of voters.
+// Voters whom three numbers omit did not vote, if r allows that. Otherwise it
+// returns an error if the figures do not add up to the number of voters.
 func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
 	if r.CountsOnlyHands() {
 		return parseHandsOnly(r, i, s)
@@ -153,8 +163,13 @@ func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
 	if len(ballot.SplitNumbers(s)) == 1 {
 		v.None, v.Uncounted = 0, v.None
 	}
+	total := v.Agree + v.Disagree + v.None + v.Recused + v.Uncounted
+	if r.AllowsNonVoters() && total < r.Voters() {
+		v.NotVoting = r.Voters() - total
+		return v, nil
+	}
 	// Check here, because the meeting's own error would mention ballot papers.
-	if total := v.Agree + v.Disagree + v.None + v.Recused + v.Uncounted; total != r.Voters() {
+	if total != r.Voters() {
 		return v, &meeting.Refusal{Why: text.ErrHands, Details: []any{total, r.Voters()}}
 	}
 	return v, nil

@@ -24,9 +24,10 @@ type motionInput struct {
 	rule       meeting.Rule
 	customRule bool // the user chose to define a rule instead of picking one
 
-	resultOnly bool // no vote is opened; the next two fields give the result
+	resultOnly bool // no vote is opened; the next fields give the result
 	statement  meeting.Statement
 	seconded   bool
+	setAside   meeting.RoundState // PutOff or Dropped, if the motion has no result
 }
 
 // openedEvent returns the event payload that opens the vote on x.
@@ -143,13 +144,19 @@ func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 // putMotionForm returns a form that asks the given questions about the motion x
 // and then opens the vote on it, or records its result.
 func putMotionForm(c *ui.Context, title lang.Text, questions []ui.Question[motionInput], x motionInput) *dialog.Form {
-	return c.NewForm(c.T(title), ui.Fields(questions), func(v []string) (meeting.Body, error) {
-		answered, err := ui.ParseAnswers(questions, v, x)
-		if answered.resultOnly {
-			return answered.statedEvent(), err
+	show := ui.GoTo{Screen: ui.VoteScreen, Round: x.ID, EnterHands: true}
+	return dialog.NewForm(c.T(title), ui.Fields(questions), c.Explain, func(v []string) (request.Request, error) {
+		switch answered, err := ui.ParseAnswers(questions, v, x); {
+		case err != nil:
+			return nil, err
+		case !answered.resultOnly:
+			return c.CheckedRecord(answered.openedEvent(), show)
+		case answered.setAside != "":
+			return recordSetAside(c, answered)
+		default:
+			return c.CheckedRecord(answered.statedEvent(), show)
 		}
-		return answered.openedEvent(), err
-	}, ui.GoTo{Screen: ui.VoteScreen, Round: x.ID, EnterHands: true})
+	})
 }
 
 // parseMotionText stores the typed motion s in x. s may have the form "text |

@@ -37,16 +37,24 @@ func StateResultAction(c *ui.Context, v *Screen, onVoteScreen bool) ui.Action {
 }
 
 // stateOpenMotionAction returns the action that ends the open motion r with a
-// result that has no method and no figures.
+// result that has no figures.
 func stateOpenMotionAction(c *ui.Context, r *meeting.Round) ui.Action {
 	probe := meeting.ResultStated{Round: r.ID, Statement: meeting.Statement{Word: meeting.WordAgreed}}
 	keys := []string{nominations.StatedKey}
 	return ui.DialogAction(keys, text.StateResult, c.CheckFunc(probe), func() dialog.Dialog {
 		questions := statementQuestions(c)
-		return c.NewForm(text.OneLine(r.Subject), ui.Fields(questions), func(v []string) (meeting.Body, error) {
+		submit := func(v []string) (request.Request, error) {
 			x, err := ui.ParseAnswers(questions, v, motionInput{})
-			return meeting.ResultStated{Round: r.ID, Statement: x.statement, Seconded: x.seconded}, err
-		})
+			switch {
+			case err != nil:
+				return nil, err
+			case x.setAside != "":
+				x.seconded = x.seconded && !r.Seconded
+				return ui.RecordAll{Bodies: x.setAsideEvents(r.ID)}, nil
+			}
+			return c.CheckedRecord(meeting.ResultStated{Round: r.ID, Statement: x.statement, Seconded: x.seconded})
+		}
+		return dialog.NewForm(text.OneLine(r.Subject), ui.Fields(questions), c.Explain, submit)
 	})
 }
 
@@ -55,16 +63,59 @@ func stateOpenMotionAction(c *ui.Context, r *meeting.Round) ui.Action {
 // never say "unanimously" by default.
 func statementQuestions(c *ui.Context) []ui.Question[motionInput] {
 	assents := []meeting.Assent{"", meeting.NobodyAgainst, meeting.Unanimous}
+	methods := []meeting.StatedMethod{"", meeting.ByHands, meeting.ByVote}
 	return []ui.Question[motionInput]{
-		ui.ChoiceQuestion(text.StatedWord, c.T(text.StatedHint), meeting.ResultWords(), meeting.WordAgreed,
-			func(w meeting.ResultWord) string { return c.T(w.Name()) },
-			func(x *motionInput, w meeting.ResultWord) { x.statement.Word = w }),
+		resultQuestion(c),
 		ui.ChoiceQuestion(text.StatedAssent, "", assents, "", ui.LabelFunc(c, text.Assents),
 			func(x *motionInput, a meeting.Assent) { x.statement.Assent = a }),
 		ui.ChoiceQuestion(text.SecondedLabel, "", ui.BoolChoices, false,
 			ui.BoolLabelFunc(c, text.NotStated, text.SecondedNote),
 			func(x *motionInput, seconded bool) { x.seconded = seconded }),
+		ui.ChoiceQuestion(text.StatedBy, "", methods, "", ui.LabelFunc(c, text.StatedMethods),
+			func(x *motionInput, by meeting.StatedMethod) { x.statement.By = by }),
 	}
+}
+
+// resultQuestion returns the question about the result of a motion without figures.
+// Besides the words for a result, it offers that the motion was postponed or
+// withdrawn.
+func resultQuestion(c *ui.Context) ui.Question[motionInput] {
+	words, endings := meeting.ResultWords(), []meeting.RoundState{meeting.PutOff, meeting.Dropped}
+	labels := append(ui.Labels(words, func(w meeting.ResultWord) string { return c.T(w.Name()) }),
+		ui.Labels(endings, ui.LabelFunc(c, text.MotionEnds))...)
+	return ui.Question[motionInput]{
+		Field: dialog.Field{Label: text.StatedWord, Hint: c.T(text.StatedHint), Choices: labels, Value: labels[0]},
+		Parse: func(s string, x *motionInput) error {
+			if i := ui.ChoiceIndex(labels, s); i < len(words) {
+				x.statement.Word = words[i]
+			} else {
+				x.setAside = endings[i-len(words)]
+			}
+			return nil
+		},
+	}
+}
+
+// recordSetAside returns a request that records the motion x as moved, and then
+// postponed or withdrawn without a vote.
+func recordSetAside(c *ui.Context, x motionInput) (request.Request, error) {
+	x.rule = defaultMotion(c).rule
+	bodies := []meeting.Body{x.openedEvent()}
+	if _, err := c.CheckedRecord(bodies[0]); err != nil {
+		return nil, err
+	}
+	return ui.RecordAll{
+		Bodies: append(bodies, x.setAsideEvents(x.ID)...), Then: ui.GoTo{Screen: ui.VoteScreen, Round: x.ID},
+	}, nil
+}
+
+// setAsideEvents returns the event payloads that postpone or withdraw an open
+// motion, as the answers in x say.
+func (x motionInput) setAsideEvents(round meeting.ID) (bodies []meeting.Body) {
+	if x.seconded {
+		bodies = append(bodies, meeting.SecondingNoted{Round: round, Seconded: true})
+	}
+	return append(bodies, meeting.MotionLeft{Round: round, State: x.setAside})
 }
 
 // newMotionForm returns the full form for the new motion x. Its methods include
@@ -147,7 +198,8 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
 	x.resultOnly = c.Meeting.IsWrittenUp()
 	for _, r := range c.Meeting.Rounds {
-		if r.Title != "" || r.Amends != "" {
+		hadNoVote := r.State == meeting.PutOff || r.State == meeting.Dropped
+		if r.Title != "" || r.Amends != "" || (hadNoVote && x.resultOnly) {
 			continue
 		}
 		x.resultOnly = r.Stated != nil

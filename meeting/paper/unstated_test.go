@@ -1,0 +1,53 @@
+package paper
+
+import (
+	"slices"
+	"testing"
+
+	"thuky/meeting"
+)
+
+func TestMinutes_NumberWithYearGetsSymbol(t *testing.T) {
+	for number, want := range map[string]string{"02/2026": "Số: 02/2026/BB-MAU", "02/BB-KHAC": "Số: 02/BB-KHAC"} {
+		h := newTestMeeting(t, func(s *meeting.Setup) { s.Info.Number, s.Info.Symbol = number, "BB-MAU" })
+		if got := Minutes(h.m).Letterhead.Number; got != want {
+			t.Errorf("%s is printed as %q, want %q", number, got, want)
+		}
+	}
+}
+
+func TestMinutes_OmitEmptyRecipients(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) { s.Info.Receiver = nil }).callRoll()
+	if got := Minutes(h.m).Receivers; got != nil {
+		t.Errorf("the recipients are %q", got)
+	}
+}
+
+func TestMinutes_FirstHeadCountIsNotNew(t *testing.T) {
+	count := func(present int) meeting.Body {
+		return meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 40, Present: present}}
+	}
+	agreed := meeting.ResultStated{ID: "r", Question: "Mua máy", Statement: meeting.Statement{Word: meeting.WordAgreed}}
+	newTestMeeting(t).callRoll().at(9, 0, agreed).
+		at(9, 10, count(30)).wantMinutes("số có mặt được đếm.").wantNotInMinutes("đếm lại").
+		at(9, 20, count(35)).wantMinutes("số có mặt được đếm lại.")
+}
+
+func TestMinutes_RewordingAddsSubjectAndNumbersDecision(t *testing.T) {
+	reword := func(key meeting.EntryKey, lines ...string) meeting.EntryEdit {
+		return meeting.EntryEdit{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}
+	}
+	h := newTestMeeting(t).callRoll().at(9, 0, meeting.DecisionMade{ID: "buy", Text: "Mua máy"}, meeting.MinutesEdited{
+		Entries: []meeting.EntryEdit{
+			reword(meeting.HeadingKey(meeting.HeadSection), "Biên bản họp", "Nội dung chính: chọn đề tài"),
+			reword(meeting.DecisionKey("buy"), "# 2. Mua máy"),
+		},
+	})
+	d := Minutes(h.m)
+	if !slices.Equal(d.Subject, []string{"Nội dung chính: chọn đề tài"}) {
+		t.Errorf("the subject is %q", d.Subject)
+	}
+	if !slices.ContainsFunc(d.Body, func(b Block) bool { h, _ := b.(Heading); return h.Text == "2. Mua máy" }) {
+		t.Errorf("the decision is no numbered heading in %q", bodyLines(d))
+	}
+}

@@ -1,0 +1,90 @@
+package setup
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// signersForm returns a form in which the user chooses who signs each of the
+// meeting's documents. It omits the minutes once they are signed, and the
+// invitation once the meeting has begun.
+func signersForm(c *ui.Context) dialog.Dialog {
+	kinds := slices.DeleteFunc(paper.Kinds(), func(k paper.Kind) bool {
+		signed := k.Name == "minutes" && !c.Meeting.Signing.IsZero()
+		sent := k.Name == "invitation" && c.Meeting.Phase() != meeting.Planned
+		return signed || sent || !k.AppliesTo(c.Meeting)
+	})
+	questions := signerQuestions(c.Frame, c.Meeting, c.Meeting.HouseStyle, kinds)
+	proposed := formatSigners(c.Meeting, paper.ProposedSigners(c.Meeting))
+	for i := 1; i < len(questions); i += 2 { // each list follows its choice
+		if questions[i-1].Value != c.T(text.SignerChoices[meeting.ListedSign]) {
+			questions[i].Value = proposed
+		}
+	}
+	return documentSettingsForm(c, text.SignersName, questions).WithSubject(c.T(text.HouseStyleKept))
+}
+
+// signerQuestions returns two form questions for each of the given document
+// types of m: who signs it under the house style s, and the secretary's own list
+// of signers. It skips types that offer no choice of signers.
+func signerQuestions(
+	f widget.Frame, m *meeting.Meeting, s meeting.HouseStyle, kinds []paper.Kind,
+) (questions []documentQuestion) {
+	for _, k := range kinds {
+		choices := k.SignerChoices()
+		if choices == nil {
+			continue
+		}
+		choiceIndex := len(questions)
+		choice := ui.ChoiceQuestion(text.DocumentNames[k.Name], f.T(text.SignersHint), choices, s.Signers[k.Name],
+			func(who meeting.Signers) string { return f.T(text.SignerChoices[who]) },
+			func(s *documentSettings, who meeting.Signers) { s.Style = s.Style.WithSigners(k.Name, who) })
+		list := signerListQuestion(f, m, s, k.Name)
+		list.ShowIf = func(v []string) bool { return v[choiceIndex] == f.T(text.SignerChoices[meeting.ListedSign]) }
+		questions = append(questions, choice, list)
+	}
+	return questions
+}
+
+// signerListQuestion returns the question for the signature blocks of one type
+// of document. Its answer applies only if the signers are [meeting.ListedSign].
+func signerListQuestion(f widget.Frame, m *meeting.Meeting, s meeting.HouseStyle, document string) documentQuestion {
+	q := ui.ParsedQuestion(text.SignerList, formatSigners(m, s.SignerLists[document]), f.T(text.SignerListHint),
+		func(s *documentSettings, lines string) error {
+			if s.Style.Signers[document] != meeting.ListedSign {
+				return nil
+			}
+			list, err := parseSigners(m, lines)
+			s.Style = s.Style.WithSignerList(document, list)
+			return err
+		}).WithLines(4)
+	q.Tabular = true
+	return q
+}
+
+// formatSigners returns a line for each signer, as parseSigners reads it.
+func formatSigners(m *meeting.Meeting, signers []meeting.Signer) string {
+	return strings.Join(ui.Labels(signers, func(s meeting.Signer) string {
+		return strings.TrimSuffix(s.Title+" | "+m.SignerName(s), " | ")
+	}), "\n")
+}
+
+// parseSigners parses lines of the form "title | name". The name is optional.
+func parseSigners(m *meeting.Meeting, lines string) (signers []meeting.Signer, err error) {
+	for _, line := range ui.NonBlankLines(lines) {
+		title, person, _ := strings.Cut(line, "|")
+		title = strings.TrimSpace(title)
+		if title == "" {
+			return nil, &meeting.Refusal{Why: text.ErrSignerTitle, Details: []any{line}}
+		}
+		signers = append(signers, m.NewSigner(title, strings.TrimSpace(person)))
+	}
+	return signers, nil
+}

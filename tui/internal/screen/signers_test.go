@@ -1,0 +1,87 @@
+package screen_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// withClerk returns a British committee whose only officer is a secretary with the
+// position of clerk.
+func withClerk() []meeting.Body {
+	return story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
+		clerk := meeting.Person{Name: "Eve Eggcup", Office: "Clerk"}
+		s.Officers = []meeting.Officer{{ID: "clerk", Role: meeting.Secretary, Person: clerk}}
+	})
+}
+
+// wantSignatures checks the titles and names in the signature blocks of the minutes.
+func wantSignatures(s *story.Story, want string) {
+	s.T.Helper()
+	var blocks []string
+	for _, b := range paper.Minutes(s.M()).Signatures {
+		blocks = append(blocks, b.Office+": "+b.Name)
+	}
+	got := strings.Join(blocks, "; ")
+	s.Assert(got == want, "the minutes are signed by %q, want %q", got, want)
+}
+
+// mostKeyPresses limits the search for a field or a choice in a form.
+const mostKeyPresses = 30
+
+// focusField moves to the form field with the given label, and returns its line.
+func focusField(s *story.Story, label string) string {
+	s.T.Helper()
+	focused := "▸ " + label + "  "
+	for i := 0; i < mostKeyPresses && !strings.Contains(s.Screen(), focused); i++ {
+		s.Press("tab")
+	}
+	return s.LineWith(focused)
+}
+
+// choose moves to the form field with the given label, and selects a choice.
+func choose(s *story.Story, label, choice string) {
+	s.T.Helper()
+	for range mostKeyPresses {
+		if strings.Contains(focusField(s, label), choice) {
+			return
+		}
+		s.Press("right")
+	}
+	s.T.Fatalf("%s has no choice %s:\n%s", label, choice, s.Screen())
+}
+
+func TestSigners_OwnListHasAnyTitlesOrNobody(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, withClerk())
+	openList := func() { s.Find("ai ky") }
+	openList()
+	choose(s, "Biên bản Hội nghị", "tự ghi")
+	s.Want("Clerk | Eve Eggcup")
+	s.Press("tab", "ctrl+end", "enter", "| Lil Lantern", "ctrl+s")
+	s.WantError(text.ErrSignerTitle, "| Lil Lantern")
+	s.Press("home", "Witness ", "end", "enter", "Staff representative", "ctrl+s")
+	wantSignatures(s, "Clerk: Eve Eggcup; Witness: Lil Lantern; Staff representative: ")
+
+	n := 0
+	next, err := meeting.After(s.M(), func() meeting.ID { n++; return meeting.ID(fmt.Sprint("x", n)) })
+	s.Assert(err == nil && strings.Contains(fmt.Sprintf("%+v", next), "{Title:Clerk Name: Role:secretary}"),
+		"the next meeting does not take the clerk from its own officers: %v", err)
+
+	s.Press("ctrl+z")
+	openList()
+	choose(s, "Biên bản Hội nghị", "tự ghi")
+	s.Press("tab", "ctrl+end", "ctrl+u", "ctrl+s")
+	wantSignatures(s, "")
+}
+
+func TestSigners_ClosedMeetingHasNoBlankChair(t *testing.T) {
+	t.Parallel()
+	wantSignatures(story.Open(t, withClerk()), "Chair: ")
+	wantSignatures(story.Open(t, append(withClerk(), meeting.Closed{Draft: true})), "")
+}

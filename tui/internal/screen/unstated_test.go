@@ -1,0 +1,140 @@
+package screen_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// These tests check that the minutes state nothing that the secretary did not.
+
+func wantNotInMinutes(s *story.Story, words ...string) {
+	s.T.Helper()
+	for _, word := range words {
+		s.Assert(!strings.Contains(s.MinutesText(), word), "the minutes have %q:\n%s", word, s.MinutesText())
+	}
+}
+
+// ofPersons returns a Vietnamese meeting of five individuals, who are all present.
+func ofPersons() []meeting.Body {
+	return story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Info.Form.Persons = true })
+}
+
+func TestDetails_OrganisationMayBeEmpty(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
+		s.Info.Letterhead = meeting.Letterhead{}
+	}))
+	s.Find(text.InfoName[0])
+	s.Fill(story.Keep, "")
+	d := paper.Minutes(s.M())
+	s.Assert(d.Letterhead == paper.Letterhead{} && len(d.Subject) == 1, "the top is %+v, %q", d.Letterhead, d.Subject)
+}
+
+func TestDetails_QuorumMayBeEmpty(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, asWriteUp(story.Committee(1)))
+	s.Assert(s.M().Quorum().Lacking(), "one member is a quorum")
+	s.Find(text.InfoName[0])
+	focusField(s, text.NewQuorum[0])
+	s.Press("ctrl+u", "ctrl+s", "f5", "That we adjourn", "ctrl+s")
+	s.WantMinutes("That we adjourn")
+	wantNotInMinutes(s, "uorum")
+}
+
+func TestHouseStyle_PlainHeading(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.WithSetup(ofPersons(), func(s *meeting.Setup) {
+		s.Info = s.Info.WithOrganisation("")
+		s.Info.Letterhead = meeting.Letterhead{Symbol: "BB", Receiver: []string{"Lưu: VT"}}
+	}))
+	s.Find("the thuc")
+	choose(s, "Thể thức", "đơn giản")
+	s.Press("ctrl+s")
+	d := paper.Minutes(s.M())
+	s.Assert(d.Plain && d.Letterhead == paper.Letterhead{} && d.Receivers == nil, "the minutes have %+v, %q",
+		d.Letterhead, d.Receivers)
+}
+
+func TestWriteUp_StatesNoTotalThatNobodyGave(t *testing.T) {
+	t.Parallel()
+	apology := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(5)}, Status: meeting.Excused}
+	s := story.Open(t, asWriteUp(append(story.Committee(4), apology)))
+	s.WantMinutes("Present (4)")
+	wantNotInMinutes(s, "of 5", "uorum")
+
+	total := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 6}}
+	story.Open(t, asWriteUp(append(story.Committee(4), apology, total))).WantMinutes("4 of 6 members")
+}
+
+func TestMotion_WithoutAttendanceSaysWhatToDo(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Units, s.Info.Form.Persons = nil, true })
+	s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(1)}))
+	s.WantRefused("f5", meeting.ErrNoAttendance)
+	s.Press("esc").WantMinutes("Có mặt: ……")
+	wantNotInMinutes(s, "không có ai", "điều kiện", "/0", "trên 0")
+}
+
+func TestHands_PresentButNotVoting(t *testing.T) {
+	t.Parallel()
+	for want, bodies := range map[string][]meeting.Body{
+		"01 có mặt nhưng không biểu quyết":               story.Begun(5, 5),
+		"4 for, none against, 1 present but not voting.": story.Committee(5),
+	} {
+		s := story.Open(t, bodies).Press("f5", "That we buy a kettle", "ctrl+s")
+		s.WantNoEvents(func() { s.Press("4 0 0", "enter") })
+		s.WantText(text.NotVotingAsk, 1)
+		s.Press("enter")
+		s.Declare()
+		s.WantMinutes(want)
+		wantNotInMinutes(s, "abstaining", "unanimously")
+	}
+}
+
+func TestStated_SaysMethodIfGiven(t *testing.T) {
+	t.Parallel()
+	for want, bodies := range map[string][]meeting.Body{
+		"Hội nghị giơ tay biểu quyết thông qua: Quỹ mới.": story.Begun(5, 5),
+		"Carried by a show of hands: Quỹ mới.":            story.Committee(5),
+	} {
+		s := story.Open(t, bodies).Press("f5", "Quỹ mới", "f5", "right", "tab", "tab", "tab", "right", "ctrl+s")
+		s.WantMinutes(want)
+	}
+}
+
+func TestStated_MotionIsPostponedOrWithdrawn(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Committee(5)).Press("f5", "That we buy a kettle", "f5")
+	choose(s, "Kết quả", "hoãn")
+	s.Press("ctrl+s", "f5", "That we buy a pot", "ctrl+s", "=")
+	choose(s, "Kết quả", "rút")
+	s.Press("ctrl+s")
+	s.WantMinutes("Postponed.", "Withdrawn.")
+	wantNotInMinutes(s, "Adjourned.", "hands")
+}
+
+func TestTitleForm_AsksElectionOrAward(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, ofPersons()).Press("4", "ctrl+o", "Kế toán")
+	choose(s, "Loại", "chức danh khác")
+	s.Press("ctrl+s", "ctrl+o", "Phó ban", "ctrl+s", "ctrl+o", "Giấy khen", "ctrl+s")
+	titles := s.M().Titles
+	for i, want := range []meeting.Office{meeting.DeputyOffice, meeting.DeputyOffice, meeting.Award} {
+		got := titles[len(titles)-3+i]
+		s.Assert(got.Office == want, "%s has the type %q, want %q", got.Name, got.Office, want)
+	}
+}
+
+func TestNextDate_MayBeInWords(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Committee(5))
+	s.Find("ngay hop lan sau")
+	s.WantNoEvents(func() { s.Fill("31/2 8h30") })
+	s.Fill("in 2 months")
+	s.WantMinutes("Next meeting: in 2 months.")
+}

@@ -54,7 +54,8 @@ type partInfo struct {
 
 // keywords holds phrases by which a type of agenda item is recognised from an
 // item's name, grouped by rank. The phrases are in the form that name.Search
-// returns, and a leading "^" anchors a phrase to the start of the name.
+// returns, and a leading "^" anchors a phrase to the start of the name. A phrase
+// matches whole words only, with or without an English plural ending.
 //
 // If the keywords of several types match, the lowest rank wins. For example,
 // "thông qua bảng điểm" (approve the scores) has the type Scores, and "Giới
@@ -86,7 +87,7 @@ var partTable = []partInfo{
 	},
 	{
 		part: Report, name: lang.Text{"Báo cáo", "Report"},
-		keywords: keywords{110: {"trinh bay"}, 150: {"bao cao", "phuong huong", "report"}},
+		keywords: keywords{110: {"trinh bay"}, 150: {"bao cao", "phuong huong", "report", "reporting"}},
 	},
 	{
 		part: FollowUp, name: lang.Text{"Kiểm điểm việc đã giao", "Actions from the last meeting"}, preliminary: true,
@@ -127,7 +128,7 @@ var partTable = []partInfo{
 		hasSteps: true,
 		keywords: keywords{70: {
 			"bo phieu", "kiem phieu", "ket qua bau", "^bau ban", "binh xet",
-			"voting", "ballot", "^election", " election",
+			"voting", "ballot", "balloting", "election",
 		}},
 	},
 	{
@@ -194,12 +195,19 @@ func (m *Meeting) About(p Part) bool {
 // PartOf guesses the Part of an agenda item from its name. It returns Other if
 // no keyword matches.
 func PartOf(item string) Part {
-	searched := "^" + name.Search(item)
+	words := " " + name.Search(item) + " "
+	inName := func(keyword string) bool {
+		phrase, anchored := strings.CutPrefix(keyword, "^")
+		matches := strings.Contains
+		if anchored {
+			matches = strings.HasPrefix
+		}
+		return matches(words, " "+phrase+" ") || matches(words, " "+phrase+"s ")
+	}
 	found, lowest := Other, math.MaxInt
 	for _, row := range partTable {
-		for rank, words := range row.keywords {
-			inName := func(keyword string) bool { return strings.Contains(searched, keyword) }
-			if rank < lowest && slices.ContainsFunc(words, inName) {
+		for rank, phrases := range row.keywords {
+			if rank < lowest && slices.ContainsFunc(phrases, inName) {
 				found, lowest = row.part, rank
 			}
 		}

@@ -22,10 +22,12 @@ func TestPartOf_RecognisesItemNames(t *testing.T) {
 		}
 	}
 	for name, want := range map[string]Part{
-		"THẢO LUẬN":          Discussion,
-		"Bầu ban kiểm phiếu": Tellers,
-		"Giải lao":           Other,
-		"":                   Other,
+		"II. NỘI DUNG CUỘC HỌP":  Other,
+		"Selection of a builder": Other,
+		"THẢO LUẬN":              Discussion,
+		"Bầu ban kiểm phiếu":     Tellers,
+		"Giải lao":               Other,
+		"":                       Other,
 		"Phát biểu của lãnh đạo cấp trên (chỉ đạo)":   Directing,
 		"Giới thiệu Trưởng Cụm":                       Opening,
 		"Chấm điểm chéo":                              Scores,

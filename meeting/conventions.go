@@ -25,6 +25,7 @@ type conventions struct {
 
 	// The agenda.
 	expectsGuests       bool // the set-up asks for guests and officers
+	listsSpeakers       bool // a discussion is minuted speaker by speaker
 	expectsAllParts     bool // every type of business, such as scores, is relevant even without an item
 	expectsPledge       bool // the members normally sign a pledge
 	reportBeforeActions bool // a yearly meeting hears its report before reviewing actions
@@ -90,6 +91,7 @@ func conventionsOf(language Language, form Form) conventions {
 		tradeUnion:        tradeUnion,
 
 		expectsGuests:       !persons, // meetings of persons rarely have any
+		listsSpeakers:       vietnamese,
 		expectsAllParts:     !persons,
 		expectsPledge:       vietnamese && !persons,
 		reportBeforeActions: defaultTerms && form.Every == Yearly,

@@ -36,7 +36,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		appAction(text.HelpName, a.openHelp, helpKey, "?"),
 		a.nextStepAction(c),
 		appAction(text.PaletteName, a.openPalette, "f2", "ctrl+p"),
-		a.undo.Action(c, a.vote, onVoteScreen), history.RedoAction(c, a.vote, onVoteScreen), history.RetimeAction(c),
+		a.undoAction(c), history.RedoAction(c, a.vote, onVoteScreen), history.RetimeAction(c),
 		history.OpenAction(c),
 		vote.MotionAction(c), vote.StateResultAction(c, a.vote, onVoteScreen), setup.AmendAction(c),
 		a.disableInRehearsal(a.exporter.Action(c)),

@@ -188,7 +188,7 @@ func (a *App) undoHint(c *ui.Context) string {
 	if a.isEditingMinutes() && a.minutes.UndoesTyping(c) {
 		return keyName("ctrl+z") + " " + a.t(text.UndoTyping)
 	}
-	if act := a.undo.Action(c, a.vote, a.screenIndex == ui.VoteScreen); act.Err() == nil {
+	if act := a.undoAction(c); act.Err() == nil {
 		return keyName(act.Keys[0]) + " " + name.Normalize(a.t(act.Name)) // collapse line breaks
 	}
 	return ""

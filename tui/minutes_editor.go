@@ -1,8 +1,6 @@
 package tui
 
 import (
-	"slices"
-
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -75,16 +73,21 @@ func (a *App) isEditingMinutes() bool {
 	return a.editorScreen() != nil && a.minutes.IsEditing() && a.dialogs.Top() == nil
 }
 
-// isWritingDiscussion reports whether the secretary is typing the running item's
-// discussion in the editor, instead of keeping a list of speakers.
+// isWritingDiscussion reports whether the secretary is typing a discussion in the
+// editor, instead of keeping a list of speakers, and has not saved that text yet.
 func (a *App) isWritingDiscussion() bool {
-	m := a.ledger.M
-	it := m.RunningItem()
-	if it == nil || a.editorScreen() == nil || !a.minutes.IsEditing() {
-		return false
+	return a.editorScreen() != nil && a.minutes.IsEditing() && a.minutes.HasUnsavedText()
+}
+
+// undoAction returns the action of Ctrl+Z outside edit mode. Straight after the
+// secretary has written in the minutes, it undoes that typing.
+func (a *App) undoAction(c *ui.Context) ui.Action {
+	if a.editorScreen() != nil {
+		if act, ok := a.minutes.UndoSavedTypingAction(c); ok {
+			return act
+		}
 	}
-	hasSpeakers := slices.ContainsFunc(m.Speeches, func(s *meeting.Speech) bool { return s.Item == it.ID })
-	return !hasSpeakers && (m.HasText(it) || a.minutes.HasUnsavedText())
+	return a.undo.Action(c, a.vote, a.screenIndex == ui.VoteScreen)
 }
 
 // editMinutes starts edit mode at the given place. If the current screen has no

@@ -67,7 +67,8 @@ func (w *writer) chairScriptForItem(it *meeting.Item) string {
 		part = meeting.Other // welcome the attendees only once
 	case part == meeting.Tellers && len(tellers) == 1: // a single teller is not put to the vote
 		part = meeting.Other
-	case part == meeting.Report && chairPresents && !w.hasCustomPhrase("chair.report"): // nobody to hand over to
+	case part == meeting.Report && (chairPresents || it.Who == "") && !w.hasCustomPhrase("chair.report"):
+		// There is nobody to hand over to.
 		part = meeting.Other
 	case part == meeting.Directing && chairConcludes:
 		part = meeting.Other

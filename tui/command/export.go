@@ -11,6 +11,7 @@ import (
 
 	"thuky/data"
 	"thuky/data/export"
+	"thuky/data/fault"
 	"thuky/data/templates"
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -42,7 +43,7 @@ func (p *program) exportCommand() *cobra.Command {
 		}),
 		Args: argsBetween(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			return p.withMeeting(args, func(source data.Source, id string) error {
+			err := p.withMeeting(args, func(source data.Source, id string) error {
 				m, err := data.Fold(source, id)
 				if err != nil {
 					return err
@@ -58,6 +59,7 @@ func (p *program) exportCommand() *cobra.Command {
 				office := export.Office{Logo: logo, FontDirs: export.SystemFontDirs(), Only: files}
 				return p.exportMeeting(office, m, out, kinds, formats)
 			})
+			return suggestPaperFlag(err, args)
 		},
 	}
 	p.addMeetingArgHelp(c)
@@ -80,6 +82,21 @@ func (p *program) exportCommand() *cobra.Command {
 	p.describeDefault(c, "format", lang.Text{"tất cả", "all"})
 	setFlagChoices(c, "format", export.Formats())
 	return c
+}
+
+// suggestPaperFlag returns err, with a pointer to --paper if the argument that
+// matched no meeting is the name of a document.
+func suggestPaperFlag(err error, args []string) error {
+	if len(args) == 0 || !errors.Is(err, fault.ErrNoMeeting) {
+		return err
+	}
+	if _, isDocument := findDocumentKind(args[0]); !isDocument {
+		return err
+	}
+	return lang.Errorf(fault.ErrNoMeeting, lang.Text{
+		"Không có hội nghị nào khớp với %q. Có phải ý bạn là “--paper %s”?",
+		"No meeting matches %q. Did you mean “--paper %s”?",
+	}, args[0], export.Slug(args[0]))
 }
 
 // lastDefaultDocument returns the file name of the last document type in the

@@ -49,7 +49,7 @@ func (p *program) rootCommand() *cobra.Command {
 				"5 tệp khôi phục không đầy đủ.",
 			"Without a command, thuky opens the meeting in progress, or the list of meetings.\n" +
 				"Documents use their meeting's language. " +
-				"Piped data is in Vietnamese unless you use --lang en or set THUKY_LANG=en.\n" +
+				"To get English when you send output to a file or a script, add --lang en or set THUKY_LANG=en.\n" +
 				"Exit status: 0 success; 1 failure; 2 invalid usage or input; 3 a check failed, " +
 				"or an import skipped data; 4 the database is in use; 5 a recovered file is incomplete.",
 		}),

@@ -31,7 +31,7 @@ type nameMatcher struct {
 	lastQuery         string
 	lastMatch         nameMatch // the result for lastQuery
 	warnedAbout       string    // the text that the user was last warned about
-	accepted          string    // the text that the user confirmed with Enter despite a warning
+	accepted          string    // the text that the user confirmed despite a warning
 }
 
 // A nameMatch is the result of resolving typed text against the known names.
@@ -216,7 +216,8 @@ func (fm *Form) suggestionIsAutomatic() bool {
 // warnAboutName shows a warning if the name typed in the field at the given
 // index looks wrong, and reports whether it did. key is the key with which the
 // user tried to leave the field or save the form. Pressing Enter after the
-// warning accepts the name, unless the name has no letters.
+// warning accepts the name, unless the name has no letters. Saving again also
+// accepts it if the field has MayBeOutsider and the name resembles no known one.
 func (fm *Form) warnAboutName(at int, key string) bool {
 	matcher := fm.matchers[at]
 	if matcher == nil || fm.fields[at].Hidden || fm.values()[at] == fm.fields[at].Value {
@@ -233,7 +234,8 @@ func (fm *Form) warnAboutName(at int, key string) bool {
 	if warning == nil {
 		return false
 	}
-	if key == "enter" && matcher.warnedAbout == typed && !errors.Is(warning, text.ErrLetters) {
+	isOutsider := fm.fields[at].MayBeOutsider && errors.Is(warning, text.ErrNoMember) && fm.suggestion() == ""
+	if (key == "enter" || isOutsider) && matcher.warnedAbout == typed && !errors.Is(warning, text.ErrLetters) {
 		matcher.accepted = typed
 		return false
 	}

@@ -1,8 +1,8 @@
 package dialog
 
 import (
+	"slices"
 	"time"
-	"unicode"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -25,7 +25,7 @@ type Confirm struct {
 	publicLines    []string // see WithPublicLines
 	yesLabel       string
 	onYes          request.Request
-	onDigit        func(tea.Msg) request.Request // see OnDigit
+	form           *Form // may be nil; see WithForm
 	graceStart     time.Time
 	now            func() time.Time
 	pageIndex      int  // the page shown if the text is long
@@ -45,7 +45,11 @@ func NewConfirm(now func() time.Time, title string, lines []string, yesLabel str
 }
 
 // Update implements [Dialog]. Enter confirms and Esc cancels.
-func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
+func (c *Confirm) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	if c.form != nil && (c.isFormChanged() || editsText(msg)) {
+		c.strayKey, c.tooSoon, c.nextKeyPressed = false, false, false
+		return c.form.Update(f, msg)
+	}
 	key, ok := msg.(tea.KeyPressMsg)
 	if !ok {
 		return false, nil
@@ -63,9 +67,6 @@ func (c *Confirm) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request) {
 		}
 		c.tooSoon, c.strayKey, c.graceStart = !c.strayKey, false, c.now()
 	default:
-		if c.onDigit != nil && len(key.Text) == 1 && unicode.IsDigit(key.Code) {
-			return true, c.onDigit(key)
-		}
 		if c.forwardKeys {
 			return true, request.ForwardKey{Key: key}
 		}
@@ -82,10 +83,22 @@ func (c *Confirm) ForwardOtherKeys() *Confirm {
 	return c
 }
 
-// OnDigit sets a function to call when the user presses a digit. The dialog
-// then closes and returns that function's request. This lets the user start
-// typing an optional answer, such as a date, straight away.
-func (c *Confirm) OnDigit(handle func(key tea.Msg) request.Request) { c.onDigit = handle }
+// WithForm shows the field of a one-field form below the question, for an optional
+// answer such as a date. Once the user has changed the field, Enter saves the form
+// instead of confirming, so that stray typing never confirms. It returns c.
+func (c *Confirm) WithForm(form *Form) *Confirm {
+	c.form = form
+	return c
+}
+
+// isFormChanged reports whether the dialog has a field that the user has changed.
+func (c *Confirm) isFormChanged() bool { return c.form != nil && c.form.isChanged() }
+
+// editsText reports whether msg types, deletes or moves within a line of text.
+func editsText(msg tea.Msg) bool {
+	key, _ := msg.(tea.KeyPressMsg)
+	return replacesSelection(msg) || slices.Contains([]string{"left", "right", "home", "end", "ctrl+u"}, key.String())
+}
 
 // DelayAnswer lengthens the time for which the dialog ignores Enter after it
 // opens, and returns c. Use it for a dialog that may open while the user is
@@ -112,7 +125,12 @@ func (c *Confirm) WithPublicLines(lines ...string) *Confirm {
 
 // Keys implements [Dialog]. The next-step key does not confirm, because it may
 // have opened the dialog and is easily pressed once too often.
-func (c *Confirm) Keys() (next Key, all []Key) { return yesNoKeys(c.yesLabel) }
+func (c *Confirm) Keys() (next Key, all []Key) {
+	if c.isFormChanged() {
+		return c.form.Keys()
+	}
+	return yesNoKeys(c.yesLabel)
+}
 
 // yesNoKeys returns the keys of a dialog that only Enter can confirm.
 func yesNoKeys(yesLabel string) (next Key, all []Key) {
@@ -122,7 +140,12 @@ func yesNoKeys(yesLabel string) (next Key, all []Key) {
 // View implements [Dialog]. A long text is split into pages.
 func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
 	f = dialogFrame(f, 78, f.H)
-	inner := f.WithSize(f.W-4, f.H-3)
+	var field scrollBox
+	if c.form != nil {
+		field = c.form.drawFields(f)
+		field.lines = append(field.lines, c.form.footerLines(f)...)
+	}
+	inner := f.WithSize(f.W-4, max(1, f.H-3-len(field.lines)))
 	lines := wrapAll(c.lines, inner.W)
 	if c.preamble != nil {
 		free := max(0, inner.H-len(lines))
@@ -130,8 +153,11 @@ func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
 		lines = append(preamble[:min(free, len(preamble))], lines...)
 	}
 	lines, _ = widget.Paginate(f, widget.StyleLines(f.Theme.Text, lines), inner.H, c.pageIndex)
-	lines = append(lines, f.RenderTone(widget.Warning, c.reminder(f)))
-	return widget.Box(f.WithSize(f.W, len(lines)+2), c.title, lines), nil
+	if field.cursor != nil { // allow for the border and its padding
+		field.cursor.X, field.cursor.Y = field.cursor.X+2, field.cursor.Y+len(lines)+1
+	}
+	lines = slices.Concat(lines, field.lines, []string{f.RenderTone(widget.Warning, c.reminder(f))})
+	return widget.Box(f.WithSize(f.W, len(lines)+2), c.title, lines), field.cursor
 }
 
 // reminder returns a line that tells the user how to confirm. It returns ""

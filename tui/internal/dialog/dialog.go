@@ -47,9 +47,11 @@ func (k Key) keyPressMsg() tea.KeyPressMsg {
 
 // TakesText reports whether text can be typed or pasted into d, which may be nil.
 func TakesText(d Dialog) bool {
-	switch d.(type) {
+	switch d := d.(type) {
 	case *Grid, *Form, *Pick, TextDialog:
 		return true
+	case *Confirm:
+		return d.form != nil
 	}
 	return false
 }

@@ -23,6 +23,9 @@ type Field struct {
 	// IsName is true if the value names a member or a person. The form then
 	// requires letters and warns about a misspelling of a known name.
 	IsName bool
+	// MayBeOutsider is true if the name is often not a known one. After the warning
+	// about such a name, saving the form again accepts it.
+	MayBeOutsider bool
 
 	// Choices, if not nil, makes the field a selection that is changed with the
 	// arrow keys. Value is the initial choice.

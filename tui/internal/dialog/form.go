@@ -31,12 +31,15 @@ type Form struct {
 	cancelPending bool      // Esc was pressed once in a changed form
 	selected      bool      // the focused value is selected; see replacesSelection
 	rejected      bool      // the focused value was just rejected: typing replaces it, but Backspace edits it
+	blocked       formError // why typing is refused until the value is corrected; see KeepRefused
 	skipLabel     lang.Text // the next-step hint if the initial values cannot be saved
 
 	confirm         func(result request.Request) request.Request // see ConfirmWith
 	alternatives    map[string]request.Request                   // see WithAlternative
 	choiceKey       choiceKey                                    // see WithChoiceKey
 	privateNumbers  bool                                         // see PrivateNumbers
+	keepRefused     bool                                         // see KeepRefused
+	titleFor        func(values []string) string                 // see WithTitleFunc
 	required        bool                                         // see Required
 	inline          func(InlineState) widget.Page                // see Inline
 	acceptUnchanged bool                                         // see AcceptUnchanged
@@ -188,6 +191,29 @@ func (fm *Form) WithSubject(subject string) *Form {
 	return fm
 }
 
+// WithTitleFunc makes the form's title depend on the values of its fields, and
+// returns fm.
+func (fm *Form) WithTitleFunc(title func(values []string) string) *Form {
+	fm.titleFor = title
+	return fm
+}
+
+// currentTitle returns the title for the form's current values.
+func (fm *Form) currentTitle() string {
+	if fm.titleFor == nil {
+		return fm.title
+	}
+	return fm.titleFor(fm.values())
+}
+
+// KeepRefused sets whether a refused value stays, and blocks further typing until
+// the user starts to correct it. Otherwise typing replaces the value, so a figure
+// that was typed ahead for the next question would answer this one. It returns fm.
+func (fm *Form) KeepRefused(keep bool) *Form {
+	fm.keepRefused = keep
+	return fm
+}
+
 // InLocale sets the locale of the text in the form. Use it for a meeting that
 // does not exist yet; other forms follow the open meeting.
 func (fm *Form) InLocale(locale meeting.Locale) *Form {
@@ -231,7 +257,8 @@ type choiceKey struct {
 }
 
 // WithChoiceKey makes a key select the given choice in one field, and move the
-// focus to the field with the index next. It returns fm.
+// focus to the field with the index next. If the form's first field is still empty,
+// the focus goes there instead. It returns fm.
 func (fm *Form) WithChoiceKey(key string, field int, choice string, next int) *Form {
 	fm.choiceKey = choiceKey{key, field, slices.Index(fm.fields[field].Choices, choice), next}
 	return fm
@@ -242,6 +269,10 @@ func (fm *Form) pressChoiceKey() {
 	fm.acceptAutomaticSuggestion()
 	fm.chosen[fm.choiceKey.field] = fm.choiceKey.choice
 	fm.updateVisibility()
+	if fm.values()[0] == "" {
+		fm.focusField(0)
+		return
+	}
 	fm.focusField(fm.choiceKey.next)
 }
 

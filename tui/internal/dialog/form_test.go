@@ -157,7 +157,7 @@ func TestForm_ReplacesSelectionOnlyWithSuitableInput(t *testing.T) {
 	s.Press("enter")
 	s.Type("8")
 	s.WantNoEvents(func() { s.Press("enter") })
-	s.Press("* 3", "enter")
+	s.Press("backspace", "* 3", "enter")
 	votes := s.M().Rounds[0].Totals.Names[0]
 	s.Assert(votes.Agree == 2 && votes.Disagree == 3, "the votes are %+v", votes)
 }

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"slices"
 
+	tea "charm.land/bubbletea/v2"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
@@ -52,6 +54,32 @@ func (fm *Form) showError(err error) {
 		fm.focusField(0)
 	}
 	fm.failure, fm.selected, fm.rejected = fm.describeError(err), false, fm.selected
+	if fm.keepRefused && fm.values()[fm.focus] != "" {
+		fm.blocked, fm.rejected = fm.failure, false
+	}
+}
+
+// refuseTyping reports whether msg is text that the focused field cannot take, and
+// if so shows why. That is the case on a choice, and on a value that must first be
+// corrected.
+func (fm *Form) refuseTyping(f widget.Frame, msg tea.Msg) bool {
+	if !insertsText(msg) {
+		fm.blocked = formError{}
+		return false
+	}
+	key, _ := msg.(tea.KeyPressMsg)
+	onChoice := formError{message: f.T(text.FormChoiceTyped)}
+	changesChoice := (key.Text == "+" || key.Text == "-") && fm.failure != onChoice // not a hyphen within a word
+	switch {
+	case fm.blocked.message != "":
+		fm.failure = formError{message: fm.blocked.message + " " + f.T(text.FormCorrectFirst)}
+	case fm.inputs[fm.focus] == nil && !changesChoice && fm.alternatives[key.String()] == nil:
+		fm.failure = onChoice
+	default:
+		return false
+	}
+	fm.cancelPending = false
+	return true
 }
 
 // describeError converts err for display. If err concerns an empty field in a

@@ -37,6 +37,9 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	if attach := fm.attachment.requestFor(msg); attach != nil {
 		return false, attach
 	}
+	if fm.refuseTyping(f, msg) {
+		return false, nil
+	}
 	if fm.fields[fm.focus].Markup {
 		msg = fm.prepareMarkup(msg)
 	}
@@ -203,7 +206,11 @@ func (fm *Form) Keys() (next Key, all []Key) {
 	case fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesArea():
 		enter.Description = text.KeyLine
 	}
-	all = []Key{enter, CancelKey, next}
+	cancel := CancelKey
+	if fm.cancelPending {
+		cancel.Description = text.KeyDiscard
+	}
+	all = []Key{enter, cancel, next}
 	if len(fm.fields) > 1 {
 		all = append(all, Key{"tab", text.KeyField})
 	}

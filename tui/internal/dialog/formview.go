@@ -18,7 +18,7 @@ const formWidth = 92
 func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
 	f = dialogFrame(f, formWidth, f.H)
 	p := fm.drawFields(f)
-	p.title, p.footer = fm.title, fm.footerLines(f)
+	p.title, p.footer = fm.currentTitle(), fm.footerLines(f)
 	if fm.subject != "" {
 		const maxSubjectLines = 4
 		p.header = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, maxSubjectLines)), "")

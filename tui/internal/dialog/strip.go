@@ -54,7 +54,7 @@ func addRemark(f widget.Frame, s *widget.Strip, remark widget.Span) {
 // Strip implements [StripDialog]. It returns a three-row version of the form,
 // with only the focused field and any error.
 func (fm *Form) Strip(f widget.Frame) widget.Strip {
-	s := widget.Strip{Title: fm.title, Position: fm.position()}
+	s := widget.Strip{Title: fm.currentTitle(), Position: fm.position()}
 	if fm.subject != "" {
 		s.Title += ": " + fm.subject
 	}
@@ -215,6 +215,9 @@ func (p *Pick) addMatches(f widget.Frame, s *widget.Strip) {
 // question, with the explanation as a message above it. Text added by
 // [Confirm.WithPreamble] is left out.
 func (c *Confirm) Strip(f widget.Frame) widget.Strip {
+	if c.isFormChanged() {
+		return c.form.Strip(f)
+	}
 	s := widget.Strip{Title: c.title, TitleIsQuestion: true}
 	for _, line := range c.publicLines {
 		s.Message = append(s.Message, widget.Plain.Span(line))

@@ -56,7 +56,7 @@ func TestHands_AsksForVotesAgainstIfDecisive(t *testing.T) {
 	s.WantRefused("enter", meeting.ErrUncounted)
 	s.Type("55")
 	s.WantNoEvents(func() { s.Press("enter") })
-	s.Type("5") // replaces the rejected 55
+	s.Press("backspace") // corrects the refused 55
 	s.WantText(text.HeardNone, 2)
 	s.Press("enter")
 	s.Assert(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 5, None: 2}, "the votes are %+v", savedVotes(s))

@@ -159,7 +159,7 @@ func TestVote_DoubledEnterRecordsNoAnswer(t *testing.T) {
 // After a stray key in a confirmation, the next Enter does not confirm. The
 // dialog says how to continue.
 func TestConfirmation_IgnoresEnterAfterStrayKey(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f8", "+")
+	s := story.Open(t, story.Begun(5, 5)).Press("f8", "down")
 	s.WantText(text.ConfirmAstray)
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.Press("enter")

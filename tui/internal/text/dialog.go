@@ -12,13 +12,19 @@ var (
 	FormLeave    = lang.Text{
 		"Nội dung chưa được ghi. Nhấn Esc lần nữa để bỏ.", "Not saved. Press Esc again to discard it.",
 	}
-	PickType   = lang.Text{"gõ để tìm, không cần dấu", "type to filter"}
-	PickFirst  = lang.Text{"Hãy chọn một dòng, rồi Enter", "Choose a row, then press Enter"}
-	FindRow    = lang.Text{"tìm trong danh sách", "find in the list"}
-	AddByName  = lang.Text{"gõ tên để thêm", "type a name to add it"}
-	PickNone   = lang.Text{"Không tìm thấy.", "No matches."}
-	PickCount  = lang.Text{"%d trên %d", "%d of %d"}
-	PickNearly = lang.Text{
+	KeyDiscard      = lang.Text{"bỏ các thay đổi", "discard changes"}
+	FormChoiceTyped = lang.Text{
+		"Ô này không nhận chữ. Nhấn ← hoặc → để chọn, hoặc ↑ để lên ô trên.",
+		"You cannot type here. Press ← or → to choose, or ↑ for the field above.",
+	}
+	FormCorrectFirst = lang.Text{"Nhấn Backspace để sửa.", "Press Backspace to correct it."}
+	PickType         = lang.Text{"gõ để tìm, không cần dấu", "type to filter"}
+	PickFirst        = lang.Text{"Hãy chọn một dòng, rồi Enter", "Choose a row, then press Enter"}
+	FindRow          = lang.Text{"tìm trong danh sách", "find in the list"}
+	AddByName        = lang.Text{"gõ tên để thêm", "type a name to add it"}
+	PickNone         = lang.Text{"Không tìm thấy.", "No matches."}
+	PickCount        = lang.Text{"%d trên %d", "%d of %d"}
+	PickNearly       = lang.Text{
 		"Có phải %s? Nhấn ↓ để chọn, hoặc Enter để giữ như đã gõ.",
 		"Did you mean %s? Press ↓ to choose it, or Enter to keep yours.",
 	}

@@ -29,12 +29,14 @@ var (
 	StatedHint    = lang.Text{
 		"Biên bản không ghi số phiếu.", "The minutes will give no count.",
 	}
-	StatedAssent  = lang.Text{"Ý kiến chung", "Support"}
-	StatedBy      = lang.Text{"Hình thức", "Decided by"}
-	StatedWinners = lang.Text{"Được chọn", "Winners"}
-	ChecksTooMany = lang.Text{"Chỉ được chọn tối đa %d. Hãy bỏ bớt.", "You can tick at most %d. Untick some."}
-	NotStated     = lang.Text{"không ghi", "not stated"}
-	ByAgreement   = lang.Text{"thống nhất", "by agreement"}
+	StatedAssent      = lang.Text{"Ý kiến chung", "Support"}
+	StatedBy          = lang.Text{"Hình thức", "Decided by"}
+	StatedWinners     = lang.Text{"Được chọn", "Winners"}
+	ChecksTooMany     = lang.Text{"Chỉ được chọn tối đa %d. Hãy bỏ bớt.", "You can tick at most %d. Untick some."}
+	NotStated         = lang.Text{"không ghi", "not stated"}
+	ByAgreement       = lang.Text{"thống nhất", "by agreement"}
+	StatedWinnersHint = lang.Text{"Mỗi dòng một tên.", "Type one name on each line."}
+	StatedTooMany     = lang.Text{"Chỉ có %d chỉ tiêu. Hãy bỏ bớt tên.", "There are only %d seat(s). Remove some names."}
 
 	SecondedLabel  = lang.Text{"Đề xuất, tán thành", "Seconding"}
 	SecondedNote   = lang.Text{"có người đề xuất và tán thành", "proposed and seconded"}

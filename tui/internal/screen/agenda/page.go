@@ -211,12 +211,17 @@ func formatSpan(c *ui.Context, s meeting.Span) string {
 }
 
 // textPassage returns a preview of the last few lines that the secretary wrote
-// in the minutes for the given agenda item.
+// in the minutes for the given agenda item, followed by its resolutions.
 func textPassage(c *ui.Context, it *meeting.Item) widget.Passage {
 	const maxLines, maxCells = 4, 150
 	var lines []string
 	for _, t := range c.Meeting.Texts(meeting.ItemSection(it.ID)) {
 		lines = append(lines, t.Lines...)
+	}
+	for _, d := range c.Meeting.Decisions {
+		if d.Item == it.ID && d.Struck == "" {
+			lines = append(lines, text.OneLine(paper.DecisionText(c.Meeting, d)))
+		}
 	}
 	if len(lines) > maxLines {
 		lines = append([]string{"…"}, lines[len(lines)-maxLines+1:]...)

@@ -144,7 +144,7 @@ func NewOfficerForm(c *ui.Context, role meeting.Role) dialog.Dialog {
 // suggestOfficer guesses the chair or the secretary of the meeting from the
 // members' job titles. It picks the organisation's head as chair, and its
 // secretary as secretary. If there is no head, the chair is the first member
-// with any other job title.
+// with any other job title. Nobody is suggested for both roles.
 //
 // It returns the zero Person for other roles, for a role that is filled, and if
 // the members are organisations.
@@ -153,12 +153,13 @@ func suggestOfficer(c *ui.Context, role meeting.Role) (chair meeting.Person) {
 	if !c.Form.Persons || len(c.Meeting.With(role)) > 0 || !guessable {
 		return chair
 	}
-	secretaryWord := " " + name.Search(text.Roles[meeting.Secretary].In(c.Locale.Lang())) + " "
+	officers := c.Meeting.With(meeting.Chair, meeting.Secretary)
 	for _, u := range c.Meeting.Units {
 		attendee := u.Attendee()
-		isSecretary := strings.Contains(" "+name.Search(attendee.Office)+" ", secretaryWord)
+		isSecretary := takesMinutes(attendee.Office)
+		isAttendee := func(o meeting.Officer) bool { return name.Equal(o.Person.Name, attendee.Name) }
 		switch {
-		case attendee.Office == "":
+		case attendee.Office == "", slices.ContainsFunc(officers, isAttendee):
 		case role == meeting.Secretary && isSecretary,
 			role == meeting.Chair && name.Equal(attendee.Office, c.Meeting.Info.Head):
 			return attendee
@@ -167,6 +168,14 @@ func suggestOfficer(c *ui.Context, role meeting.Role) (chair meeting.Person) {
 		}
 	}
 	return chair
+}
+
+// takesMinutes reports whether a job title, in either language, is that of someone
+// who usually takes the minutes.
+func takesMinutes(office string) bool {
+	words := " " + name.Search(office) + " "
+	return slices.ContainsFunc([]string{"thu ky", "secretary", "recording clerk", "minute", "minutes"},
+		func(phrase string) bool { return strings.Contains(words, " "+phrase+" ") })
 }
 
 // editOfficerForm returns a form that changes the role or the person of o.

@@ -41,15 +41,18 @@ func CloseAction(c *ui.Context) ui.Action {
 			}
 		}
 		if !c.Meeting.Finishing() {
-			lines = append(lines, nextDateLine(c))
 			addSection(text.Missing, unfinishedBusiness(c))
 		}
 		addSection(text.WarningsHeading, warningList(c))
 		addSection(omissionsHeading, omissionList(c))
+		if !c.Meeting.Finishing() {
+			lines = append(lines, "", nextDateLine(c))
+		}
 		done := recordAfter(c, begun, body)
 		confirm := dialog.NewConfirm(c.Clock, text.Capitalise(c.T(name))+"?", lines, c.T(name), done)
 		if !c.Meeting.Finishing() {
-			confirm.OnDigit(startTypingNextDate)
+			askAgain := ui.WithContext(func(c *ui.Context) request.Request { return CloseAction(c).Do() })
+			confirm.WithForm(nextDateForm(c, askAgain))
 		}
 		return ui.OpenDialog{Dialog: confirm}
 	}

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"time"
 
-	tea "charm.land/bubbletea/v2"
-
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
@@ -22,7 +20,7 @@ func nextDateAction(c *ui.Context) ui.Action {
 
 // nextDateForm returns a form for the date of the next meeting. Any given
 // requests are handled after the date is saved.
-func nextDateForm(c *ui.Context, then ...request.Request) dialog.Dialog {
+func nextDateForm(c *ui.Context, then ...request.Request) *dialog.Form {
 	current := c.Meeting.NextDate
 	field := dialog.Field{
 		Label: text.NextDateLabel, Value: cmp.Or(current.Words, text.FormatISODate(c.Locale, current.Date)),
@@ -43,18 +41,6 @@ func nextDateForm(c *ui.Context, then ...request.Request) dialog.Dialog {
 			next, err := text.ParseNextDate(c.Locale, v[0], c.Meeting.Info.Start)
 			return meeting.NextDateSet{NextDate: next}, err
 		}, then...)
-}
-
-// startTypingNextDate returns a request that opens the form for the date of the
-// next meeting, and passes the given key press to it. Once the date is saved,
-// the user is asked again whether to close the meeting.
-func startTypingNextDate(key tea.Msg) request.Request {
-	askAgain := ui.WithContext(func(c *ui.Context) request.Request { return CloseAction(c).Do() })
-	return ui.WithContext(func(c *ui.Context) request.Request {
-		form := nextDateForm(c, askAgain)
-		form.Update(c.Frame, key)
-		return ui.OpenDialog{Dialog: form}
-	})
 }
 
 // describeNextDate formats the date of the next meeting with its weekday and

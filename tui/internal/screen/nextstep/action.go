@@ -211,6 +211,9 @@ func beginItemStep(c *ui.Context, item *meeting.Item) (lang.Text, handler) {
 		label = text.WriteUpStep
 	}
 	show := screenForPart[item.Part]
+	if item.Part == meeting.Discussion && !c.Meeting.ExpectsSpeakers() {
+		show = ui.GoTo{Screen: ui.AgendaScreen} // where a letter starts the minutes, not a speaker's name
+	}
 	show.UnlessEditing = true
 	begin := agenda.Begin(c, ui.Record{
 		Body: meeting.ItemBegun{Item: item.ID},

@@ -75,12 +75,17 @@ func editNomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dial
 			b.Reason = v[1]
 		}
 		if newName := v[len(v)-1]; !listClosed && newName != oldName {
-			b.Unit, b.Name = "", newName
-			at := slices.IndexFunc(c.Meeting.Units, func(u *meeting.Unit) bool { return name.Equal(u.Name, newName) })
-			if at >= 0 {
-				b.Unit, b.Name = c.Meeting.Units[at].ID, ""
-			}
+			b.Unit, b.Name = memberOrName(c.Meeting, newName)
 		}
 		return b, nil
 	})
+}
+
+// memberOrName returns the ID of the member with the typed name. If there is no such
+// member, it returns the name instead.
+func memberOrName(m *meeting.Meeting, typed string) (member meeting.ID, otherName string) {
+	if at := slices.IndexFunc(m.Units, func(u *meeting.Unit) bool { return name.Equal(u.Name, typed) }); at >= 0 {
+		return m.Units[at].ID, ""
+	}
+	return "", typed
 }

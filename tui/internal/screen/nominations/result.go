@@ -5,8 +5,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -29,13 +31,13 @@ func (n *Screen) resultActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	return actions
 }
 
-// DropActions returns the action with the given name that records b. It returns nil
+// DropActions returns the action with the given label that records b. It returns nil
 // if b drops nobody.
-func DropActions(c *ui.Context, name lang.Text, b meeting.WinnersDropped) []ui.Action {
+func DropActions(c *ui.Context, label lang.Text, b meeting.WinnersDropped) []ui.Action {
 	if len(b.Nominees) == 0 {
 		return nil
 	}
-	return []ui.Action{c.RecordAction([]string{"ctrl+d"}, name, b)}
+	return []ui.Action{c.RecordAction([]string{"ctrl+d"}, label, b)}
 }
 
 // SecondingAction returns the palette command that records b.
@@ -63,8 +65,18 @@ func verbAction(c *ui.Context, t *meeting.Title) ui.Action {
 
 // StateWinnersAction returns the action that names the winners of the
 // election or award t without any figures. It closes the list of nominees if that
-// is still open.
+// is still open. If nobody has been nominated, it asks for the winners' names.
 func StateWinnersAction(c *ui.Context, t *meeting.Title) ui.Action {
+	if len(t.Nominees) == 0 && t.From == "" {
+		probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
+		isRunning := c.CheckFunc(meeting.ResultStated{
+			ID: "probe", Question: "?", Statement: meeting.Statement{Word: meeting.WordAgreed},
+		})
+		action := ui.DialogAction([]string{StatedKey}, text.StateWinners, ui.FirstReason(c.CheckFunc(probe), isRunning),
+			func() dialog.Dialog { return winnerNamesForm(c, t) })
+		action.TakesText = true
+		return action
+	}
 	disabledReason := func() error {
 		if t.Rates() {
 			return &meeting.Refusal{Why: meeting.ErrRatesOnly}
@@ -104,15 +116,48 @@ func winnersDialog(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	})
 }
 
+// winnerNamesForm returns a form for the names of the winners of t, which has no
+// nominees. The winners are nominated together with the result.
+func winnerNamesForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
+	field := people.KnownNameField(c, dialog.Field{Label: text.StatedWinners})
+	if t.Rule.Quota != 1 {
+		field.Lines, field.Hint = 5, c.T(text.StatedWinnersHint)
+	}
+	return dialog.NewForm(t.Name, []dialog.Field{field}, c.Explain, func(v []string) (request.Request, error) {
+		names := ui.NonBlankLines(v[0])
+		switch seats := t.Rule.Quota; {
+		case len(names) == 0:
+			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
+		case seats > 0 && len(names) > seats:
+			return nil, lang.Errorf(nil, text.StatedTooMany, seats)
+		}
+		result := meeting.ResultStated{ID: c.NewID(), Title: t.ID}
+		var nominations []meeting.Body
+		for i, winner := range names {
+			if slices.ContainsFunc(names[:i], func(earlier string) bool { return name.Equal(earlier, winner) }) {
+				continue
+			}
+			b := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: c.NewID()}}
+			b.Unit, b.Name = memberOrName(c.Meeting, winner)
+			if _, err := c.CheckedRecord(b); err != nil {
+				return nil, err
+			}
+			nominations, result.Winners = append(nominations, b), append(result.Winners, b.ID)
+		}
+		return ui.OpenDialog{Dialog: supportPicker(c, t, result, nominations...)}, nil
+	})
+}
+
 // supportPicker returns a dialog that asks how the winners in b were supported, and
 // then records them. For Vietnamese minutes it proposes their usual word, "thống nhất".
-func supportPicker(c *ui.Context, t *meeting.Title, b meeting.ResultStated) dialog.Dialog {
+// Any given nominations are recorded first.
+func supportPicker(c *ui.Context, t *meeting.Title, b meeting.ResultStated, nominations ...meeting.Body) dialog.Dialog {
 	var options []dialog.Option
 	add := func(label lang.Text, s meeting.Statement) {
 		b.Statement = s
 		record := ui.RecordAll{Bodies: []meeting.Body{b}, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID}}
 		if !t.Closed {
-			record.Bodies = []meeting.Body{meeting.NominationsClosed{Title: t.ID}, b}
+			record.Bodies = slices.Concat(nominations, []meeting.Body{meeting.NominationsClosed{Title: t.ID}, b})
 		}
 		options = append(options, dialog.Option{Label: c.T(label), Note: c.T(text.StatedRecords), Result: record})
 	}

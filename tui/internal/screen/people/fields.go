@@ -137,7 +137,7 @@ func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
 // person. The user must confirm an unknown name, unless the member list
 // contains no personal names, as in a list of organisations only.
 func OfficerField(c *ui.Context, fd dialog.Field) dialog.Field {
-	fd.MemberCount, fd.MembersArePersons = len(fd.KnownNames), true
+	fd.MemberCount, fd.MembersArePersons, fd.MayBeOutsider = len(fd.KnownNames), true, true
 	hasName := func(u *meeting.Unit) bool { return u.Attendee().Name != "" }
 	if slices.ContainsFunc(c.Meeting.Units, hasName) && listsEveryMember(c.Meeting) {
 		fd.NameWarning = func(string) error { return nil }

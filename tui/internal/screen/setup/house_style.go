@@ -135,5 +135,5 @@ func documentSettingsForm(c *ui.Context, title lang.Text, questions []documentQu
 			return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 		}
 		return ui.RecordAll{Bodies: changes}, nil
-	})
+	}).AcceptUnchanged(true)
 }

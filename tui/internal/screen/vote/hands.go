@@ -49,6 +49,7 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+text.OneLine(r.Subject), fields, c.Explain, submit).
 		Inline(func(typed dialog.InlineState) widget.Page { return voteInputPage(c, r, typed) }).
 		Required().
+		KeepRefused(r.Title == "").
 		WithAlternative("f2", ui.OpenPalette{})
 	if r.Title == "" && !r.Counted() {
 		state := stateOpenMotionAction(c, r)
@@ -121,7 +122,7 @@ func votesAgainstForm(c *ui.Context, r *meeting.Round, votes []tally.Votes, i in
 		}
 		updated.Values[i] = agree + typed.Values[0]
 		return voteInputPage(c, r, updated)
-	}).Required()
+	}).Required().KeepRefused(true)
 }
 
 // handCountFeedback explains how s, the hand count typed for candidate i,

@@ -146,7 +146,15 @@ func newMotionForm(c *ui.Context, x motionInput, hint string) dialog.Dialog {
 		q.ShowIf = func(v []string) bool { return v[at] == resultOnly }
 		questions = append(questions, q)
 	}
-	return putMotionForm(c, text.MotionOpen, questions, x).WithChoiceKey("f5", at, resultOnly, result)
+	title := func(v []string) string {
+		if v[at] == resultOnly {
+			return text.Capitalise(c.T(text.StateResult))
+		}
+		return c.T(text.MotionOpen)
+	}
+	return putMotionForm(c, text.MotionOpen, questions, x).
+		WithChoiceKey("f5", at, resultOnly, result).
+		WithTitleFunc(title)
 }
 
 // resultDetailActions returns the actions that add to what is known about the vote

@@ -145,6 +145,20 @@ func (e *Editor) bufferActions(c *ui.Context) []ui.Action {
 	return actions
 }
 
+// UndoSavedTypingAction returns the action that resumes editing and undoes the
+// typing that was saved last. It reports false if the user is still editing, or if
+// that typing is not the latest change to the meeting.
+func (e *Editor) UndoSavedTypingAction(c *ui.Context) (ui.Action, bool) {
+	if e.editing || e.buffer == nil || e.ownSeq != c.Meeting.Head().Seq || !e.UndoesTyping(c) {
+		return ui.Action{}, false
+	}
+	return e.historyAction(c, "ctrl+z", text.UndoTyping, func() {
+		e.load(c)
+		e.editing, e.find = true, nil
+		e.buffer.Undo()
+	}), true
+}
+
 // UndoesTyping reports whether the undo key would undo typing, as opposed to an
 // event of the meeting. It does if the typing is the more recent of the two.
 func (e *Editor) UndoesTyping(c *ui.Context) bool {

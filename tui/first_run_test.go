@@ -40,7 +40,7 @@ func TestMeetingTypes_OwnRegionComesFirstAndIsLabelled(t *testing.T) {
 }
 
 func TestMeetingTypes_AreFoundByEverydayWords(t *testing.T) {
-	for query, want := range map[string]string{"charity": "Annual", "agm": "Annual", "trustees": "Board"} {
+	for query, want := range map[string]string{"charity": "Charity", "agm": "Annual", "trustees": "Charity"} {
 		s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English }).Press("enter", query)
 		s.WantRow("│ ▸", want, text.Languages[meeting.Britain])
 	}

@@ -81,7 +81,22 @@ func (v view) surroundings(at screenLine) (above, below []string) {
 	if endsRow && (at.row+1 == len(v.rows) || v.rows[at.row+1].entry != r.entry) {
 		below = v.remarksBelow(r.entry)
 	}
+	if v.isEmptyOptionalSection(at.row) {
+		note := widget.Truncate(v.f.T(text.SectionEmpty), v.textWidth)
+		below = append(below, strings.Repeat(" ", gutterWidth)+v.f.Theme.Dim.Render(note))
+	}
 	return above, below
+}
+
+// isEmptyOptionalSection reports whether the row at index is the blank line of a
+// section that is printed only if it has text, and that has none.
+func (v view) isEmptyOptionalSection(index int) bool {
+	r := v.rows[index]
+	if !r.isBlankText() || (r.section != meeting.OtherSection && r.section != meeting.AnnexSection) {
+		return false
+	}
+	isFirst := index == 0 || v.rows[index-1].section != r.section || v.rows[index-1].isHeading()
+	return isFirst && (index+1 == len(v.rows) || v.rows[index+1].section != r.section)
 }
 
 // linesAboveEntry returns the blank line and the label to draw above the row at

@@ -160,7 +160,8 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	for _, l := range append(omissions, minutes.ProposalOmissions(c)...) {
 		options = append(options, dialog.Option{Label: c.T(text.SetLacks, l.Description), Result: l.Fix})
 	}
-	return ui.OpenDialog{Dialog: dialog.NewPick(text.Capitalise(c.T(text.ExportName)), options, nil).StartAtEnabled()}
+	title := c.T(text.ExportTitle, ui.JoinNames(formats, func(f string) string { return c.T(text.FormatNames[f]) }))
+	return ui.OpenDialog{Dialog: dialog.NewPick(title, options, nil).StartAtEnabled()}
 }
 
 // copiesToPrint returns the number of copies to print of each document, keyed by

@@ -249,13 +249,20 @@ var (
 	NewUnits      = lang.Text{"Các đơn vị", "Members"}
 	NewSuperior   = lang.Text{"Cơ quan chủ quản", "Parent organisation"}
 	NewAgency     = lang.Text{"Cơ quan ban hành", "Issued by"}
-	NewSymbol     = lang.Text{"Ký hiệu biên bản", "Minutes reference"}
-	NewQuorum     = lang.Text{"Tỷ lệ đủ điều kiện họp", "Quorum"}
-	NewReceivers  = lang.Text{"Nơi nhận", "Copies to"}
-	NewHeadTerm   = lang.Text{"Chức danh đứng đầu", "Leader's title"}
-	NewDeputyTerm = lang.Text{"Chức danh cấp phó", "Deputy's title"}
-	NewPledge     = lang.Text{"Nội dung giao ước", "Pledge text"}
-	States        = map[string]lang.Text{
+	NewAgencyHint = lang.Text{
+		"Tên in ở đầu văn bản. Để trống thì dùng tên cơ quan, tổ chức.",
+		"The name at the top of documents, if it is not the organisation's.",
+	}
+	NewHeadTermHint = lang.Text{"Như Chủ tịch, Giám đốc.", "Such as Chair, President or Convener."}
+	QuorumAtLeast   = lang.Text{"Có mặt đúng %s là đủ.", "Exactly %s is enough."}
+	QuorumMoreThan  = lang.Text{"Phải có mặt trên %s.", "More than %s must be present."}
+	NewSymbol       = lang.Text{"Ký hiệu biên bản", "Minutes reference"}
+	NewQuorum       = lang.Text{"Tỷ lệ đủ điều kiện họp", "Quorum"}
+	NewReceivers    = lang.Text{"Nơi nhận", "Copies to"}
+	NewHeadTerm     = lang.Text{"Chức danh đứng đầu", "Chair's title"}
+	NewDeputyTerm   = lang.Text{"Chức danh cấp phó", "Deputy's title"}
+	NewPledge       = lang.Text{"Nội dung giao ước", "Pledge text"}
+	States          = map[string]lang.Text{
 		"planned":    {"chưa khai mạc", "planned"},
 		"running":    {"đang họp", "in progress"},
 		"adjourned":  {"đã bế mạc", "closed"},

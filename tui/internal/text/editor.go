@@ -44,6 +44,10 @@ var (
 	}
 )
 
+// SectionEmpty appears in the editor under a section that is printed only if it has
+// text.
+var SectionEmpty = lang.Text{"(Phần này chỉ in khi có nội dung.)", "(This section is not printed while it is empty.)"}
+
 // SectionNames names the sections of the minutes that are not agenda items.
 var SectionNames = map[meeting.SectionID]lang.Text{
 	meeting.HeadSection:        {"Phần đầu", "Opening details"},

@@ -12,6 +12,7 @@ import (
 var (
 	DocumentsGroup = lang.Text{"Văn bản", "Documents"}
 	FormatsGroup   = lang.Text{"Định dạng", "Formats"}
+	ExportTitle    = lang.Text{"Xuất văn bản để in, gửi: %s", "Export documents to print or send: %s"}
 	SetBefore      = lang.Text{"In trước hội nghị", "To print before the meeting"}
 	SetSign        = lang.Text{"Để ký", "To sign"}
 	SetSend        = lang.Text{"Để gửi", "To send"}

@@ -14,16 +14,18 @@ var MeetingTypeKeywords = map[string]lang.Text{
 	},
 	"board": {
 		"hội đồng quản trị, ban giám đốc, ban chấp hành",
-		"trustees, charity, directors, governors, school, parish, town, club, nonprofit, non-profit, company, " +
+		"directors, governors, school, parish, town, club, nonprofit, non-profit, company, " +
 			"executive, staff, team, PTA, PCC, HOA",
 	},
-	"year-end": {"cụm thi đua, khối thi đua, cuối năm, bình xét", "annual review, awards"},
-	"mid-year": {"cụm thi đua, khối thi đua, sáu tháng, giữa năm", "half-year review"},
-	"pledge":   {"cụm thi đua, khối thi đua, phát động, đầu năm", "commitment"},
-	"general":  {"cuộc họp khác, hội thảo", "other"},
-	"hoi-dong": {"xét khen thưởng, bình xét", "honours"},
-	"can-bo":   {"viên chức, người lao động", "employees, civil servants"},
-	"dai-hoi":  {"hiệp hội, chi hội, nhiệm kỳ", "delegates"},
+	"trustees":  {"quỹ từ thiện, hội đồng quản lý quỹ", "foundation, trust"},
+	"hop-chung": {"họp chung, cuộc họp khác, họp tổ, câu lạc bộ, gia đình", "school, team, club"},
+	"year-end":  {"cụm thi đua, khối thi đua, cuối năm, bình xét", "annual review, awards"},
+	"mid-year":  {"cụm thi đua, khối thi đua, sáu tháng, giữa năm", "half-year review"},
+	"pledge":    {"cụm thi đua, khối thi đua, phát động, đầu năm", "commitment"},
+	"general":   {"cuộc họp khác, hội thảo", "other"},
+	"hoi-dong":  {"xét khen thưởng, bình xét", "honours"},
+	"can-bo":    {"viên chức, người lao động", "employees, civil servants"},
+	"dai-hoi":   {"hiệp hội, chi hội, nhiệm kỳ", "delegates"},
 
 	"cong-doan":      {"đoàn viên, nhiệm kỳ", "delegates"},
 	"giao-ban-thang": {"hằng tháng, hàng tháng, họp cơ quan, họp phòng", "department"},

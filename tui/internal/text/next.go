@@ -8,7 +8,7 @@ import (
 // Labels for the next step that the program suggests to the secretary.
 var (
 	NotEntered     = lang.Text{"Chưa ghi: %s", "Not yet entered: %s"}
-	DuePlace       = lang.Text{"Ghi địa điểm họp", "Enter the venue"}
+	DuePlace       = lang.Text{"Ghi địa điểm họp", "Add the venue"}
 	DueChair       = lang.Text{"Ghi người chủ trì", "Name the chair"}
 	DueSecretary   = lang.Text{"Ghi thư ký", "Name the secretary"}
 	DueCredentials = lang.Text{"Ghi Ban thẩm tra tư cách đại biểu", "Name the credentials committee"}
@@ -55,7 +55,7 @@ var (
 	DueAbsent         = lang.Text{"%d đơn vị chưa điểm danh", "%d member(s) not marked yet"}
 	DueClose          = lang.Text{"Bế mạc", "Close the meeting"}
 	DueNotice         = lang.Text{"In thông báo kết luận để ký", "Print the conclusions to sign"}
-	DueMinutes        = lang.Text{"In biên bản để ký", "Choose documents to sign"}
+	DueMinutes        = lang.Text{"In biên bản để ký (PDF, Word)", "Print the minutes (PDF, Word)"}
 	DueSign           = lang.Text{"Biên bản đã ký", "Mark the minutes as signed"}
 	DueHandOver       = lang.Text{"Bàn giao", "Hand over"}
 )
@@ -65,8 +65,8 @@ var (
 // entered yet.
 var (
 	DueSetUp = map[meeting.Topic]lang.Text{
-		meeting.AskMembers: {"Ghi danh sách đơn vị", "Enter the members"},
-		meeting.AskPeople:  {"Ghi khách mời", "Enter the guests"},
+		meeting.AskMembers: {"Ghi danh sách đơn vị", "Add the members"},
+		meeting.AskPeople:  {"Ghi khách mời", "Add the guests"},
 		meeting.AskAgenda:  {"Xem, sửa nghị trình", "Review the agenda"},
 		meeting.AskBallots: {"Xem, sửa danh hiệu, thể lệ", "Review elections and awards"},
 		meeting.AskPapers:  {"Xem, sửa phần đầu văn bản", "Review meeting details"},

@@ -116,6 +116,7 @@ func removeMemberAction(c *ui.Context, u *meeting.Unit) ui.Action {
 	a := ui.DialogAction(keys, text.MemberResign, func() error { return canResign(u) }, func() dialog.Dialog {
 		return resignForm(c, u)
 	})
+	a.Rare = true // beside a member's apologies, it would read as the next thing to do
 	a.Variants = []ui.Action{
 		ui.DialogAction(nil, a.Name, c.CheckFunc(joinProbe), func() dialog.Dialog {
 			return memberPicker(c, a.Name, func(u *meeting.Unit) dialog.Dialog { return resignForm(c, u) }, canResign)

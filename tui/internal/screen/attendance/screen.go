@@ -111,7 +111,7 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 		door,
 		a.replaceOfficerActions(c, u),
 		vote.LatePaperActions(c, c.Meeting.OpenRounds()...),
-		[]ui.Action{markRest, add, find, edit, importFile, typeList, removeMemberAction(c, u).OnRow(u.Name)},
+		[]ui.Action{markRest, add, edit, find, importFile, typeList, removeMemberAction(c, u).OnRow(u.Name)},
 		[]ui.Action{headCountAction(c, "ctrl+k")},
 		moves,
 	)

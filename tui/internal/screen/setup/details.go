@@ -45,7 +45,9 @@ func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Questio
 				i.Quorum, i.Form.Over, i.Form.Least = r.Share, r.Over, r.Least
 				return nil
 			}),
-		ui.TextQuestion(text.NewHeadTerm, i.Head, "", func(i *meeting.Info) *string { return &i.Head }),
+		ui.TextQuestion(text.NewHeadTerm, i.Head, f.T(text.NewHeadTermHint), func(i *meeting.Info) *string {
+			return &i.Head
+		}),
 		ui.TextQuestion(text.NewDeputyTerm, i.Deputy, "", func(i *meeting.Info) *string { return &i.Deputy }),
 		ui.TextQuestion(text.NewPledge, i.Pledge, "", func(i *meeting.Info) *string { return &i.Pledge }).WithLines(4),
 	}, append(LetterheadQuestions(f, i), noticeQuestions(f, i)...)...)
@@ -258,6 +260,7 @@ func adaptToMeeting(c *ui.Context, questions []ui.Question[meeting.Info]) []ui.Q
 		text.ProposalDate:    !hasAwards,
 		text.ProposalSubject: !hasAwards,
 		text.Addressee:       !hasAwards,
+		text.NewAgency:       c.Locale.Lang() == lang.English && c.Meeting.Info.Agency == "",
 		text.NewHeadTerm:     closed,
 		text.NewDeputyTerm:   closed,
 		text.NewQuorum:       closed || c.Meeting.Info.Form.Concludes(),
@@ -270,11 +273,28 @@ func adaptToMeeting(c *ui.Context, questions []ui.Question[meeting.Info]) []ui.Q
 	for i := range questions {
 		q := &questions[i]
 		q.Hidden = hidden[q.Label]
+		if q.Label == text.NewQuorum {
+			hint := q.Hint
+			q.Interpret = func(s string) string { return strings.TrimSpace(describeQuorumShare(c, s) + " " + hint) }
+		}
 		if label, ok := personLabels[q.Label]; ok && c.Meeting.Info.Form.Persons {
 			q.Label = label
 		}
 	}
 	return questions
+}
+
+// describeQuorumShare says whether the share in the typed quorum rule must be
+// reached or exceeded. It returns "" if the rule has no share.
+func describeQuorumShare(c *ui.Context, typed string) string {
+	switch r, ok := meeting.ParseQuorum(typed); {
+	case !ok || r.Share.Num == 0:
+		return ""
+	case r.Over:
+		return c.T(text.QuorumMoreThan, r.Share.String())
+	default:
+		return c.T(text.QuorumAtLeast, r.Share.String())
+	}
 }
 
 // PledgeAction returns the action that edits the pledge that members sign. The

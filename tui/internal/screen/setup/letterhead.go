@@ -15,7 +15,9 @@ import (
 func LetterheadQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
 	return []ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NewSuperior, i.Superior, "", func(i *meeting.Info) *string { return &i.Superior }),
-		ui.TextQuestion(text.NewAgency, i.Agency, "", func(i *meeting.Info) *string { return &i.Agency }),
+		ui.TextQuestion(text.NewAgency, i.Agency, f.T(text.NewAgencyHint), func(i *meeting.Info) *string {
+			return &i.Agency
+		}),
 		ui.TextQuestion(text.MinutesNumber, i.Number, f.T(text.MinutesNumberHint), func(i *meeting.Info) *string {
 			return &i.Number
 		}),

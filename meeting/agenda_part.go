@@ -74,7 +74,7 @@ var partTable = []partInfo{
 		part: Opening, name: lang.Text{"Khai mạc, giới thiệu", "Opening"}, preliminary: true,
 		keywords: keywords{
 			10:  {"^gioi thieu", "^tuyen bo ly do", "^khai mac", "^call to order"},
-			160: {"khai mac", "chao co", "thong qua chuong trinh", "bau doan chu tich", "opening"},
+			160: {"khai mac", "chao co", "thong qua chuong trinh", "bau doan chu tich", "neu muc dich", "opening"},
 		},
 	},
 	{
@@ -87,7 +87,7 @@ var partTable = []partInfo{
 	},
 	{
 		part: Report, name: lang.Text{"Báo cáo", "Report"},
-		keywords: keywords{110: {"trinh bay"}, 150: {"bao cao", "phuong huong", "report", "reporting"}},
+		keywords: keywords{110: {"trinh bay"}, 150: {"bao cao", "phuong huong", "tu kiem diem", "report", "reporting"}},
 	},
 	{
 		part: FollowUp, name: lang.Text{"Kiểm điểm việc đã giao", "Actions from the last meeting"}, preliminary: true,
@@ -116,7 +116,7 @@ var partTable = []partInfo{
 	{
 		part: Nomination, name: lang.Text{"Đề cử", "Nominations"}, election: true,
 		hasSteps: true,
-		keywords: keywords{80: {"de cu", "ung cu", "xin rut", "chot danh sach", "nomination"}},
+		keywords: keywords{80: {"de cu", "ung cu", "xin rut", "chot danh sach", "danh sach xep loai", "nomination"}},
 	},
 	{
 		part: Tellers, name: lang.Text{"Bầu Tổ kiểm phiếu", "Appointing tellers"}, election: true,
@@ -152,7 +152,7 @@ var partTable = []partInfo{
 	},
 	{
 		part: Closing, name: lang.Text{"Thông qua biên bản, bế mạc", "Closing"},
-		keywords: keywords{140: {
+		keywords: keywords{125: {"ket luan thong qua bien ban"}, 140: {
 			"be mac", "thong qua bien ban", "thong qua ket luan", "closing",
 			"^close", "and close", "adjournment", "next meeting",
 		}},

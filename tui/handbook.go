@@ -1,7 +1,7 @@
 package tui
 
 import (
-	_ "embed" // the program contains its handbook
+	"embed"
 	"strings"
 
 	"thuky/meeting/lang"
@@ -11,37 +11,42 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// The pages that F1 shows. They may use only the Markdown that
+// manual holds the pages that F1 shows. They may use only the Markdown that
 // [widget.RenderMarkdown] draws: no code blocks, and no tables with a third
 // column.
-var (
-	//go:embed docs/huong-dan.md
-	handbookVietnamese string
-	//go:embed docs/handbook.md
-	handbookEnglish string
-	//go:embed docs/minutes.md
-	minutesPage string
-	//go:embed docs/keys.md
-	keysPage string
-	//go:embed docs/projector.md
-	projectorPage string
-	//go:embed docs/backups.md
-	backupsPage string
-	//go:embed docs/troubleshooting.md
-	troubleshootingPage string
-)
+//
+//go:embed docs/huong-dan.md docs/handbook.md docs/preparing.md docs/attendance.md docs/proxies.md docs/motions.md
+//go:embed docs/elections.md docs/minutes.md docs/confidential.md docs/after-the-meeting.md docs/keys.md
+//go:embed docs/projector.md docs/backups.md docs/troubleshooting.md
+var manual embed.FS
+
+// englishTopics lists the pages that follow the English handbook in F1.
+// Troubleshooting comes last, because the left arrow in the help dialog wraps
+// round to it.
+var englishTopics = []string{
+	"preparing", "attendance", "proxies", "motions", "elections", "minutes", "confidential", "after-the-meeting",
+	"keys", "projector", "backups", "troubleshooting",
+}
+
+// manualPage returns the text of an embedded page, or "" if there is none.
+func manualPage(name string) string {
+	page, _ := manual.ReadFile("docs/" + name + ".md")
+	return string(page)
+}
 
 var handbookPicture = lazy.Regexp(`(?m)^!\[.*\s*`)
 
 // handbookChapters returns the chapters of the handbook in language l. The
-// first line of each is its heading. Troubleshooting comes last, because the
-// left arrow in the help dialog wraps round to it.
+// first line of each is its heading.
 func handbookChapters(l lang.Lang) []string {
 	if l == lang.Vietnamese {
-		return strings.Split(handbookVietnamese, "\n## ")
+		return strings.Split(manualPage("huong-dan"), "\n## ")
 	}
-	return append(strings.Split(handbookEnglish, "\n## "),
-		minutesPage, keysPage, projectorPage, backupsPage, troubleshootingPage)
+	chapters := strings.Split(manualPage("handbook"), "\n## ")
+	for _, topic := range englishTopics {
+		chapters = append(chapters, manualPage(topic))
+	}
+	return chapters
 }
 
 // handbookPages returns a dialog page for each chapter of the handbook in language

@@ -19,6 +19,14 @@ func TestHandbook_EndsWithTroubleshooting(t *testing.T) {
 	}
 }
 
+func TestHandbook_EmbedsEveryTopic(t *testing.T) {
+	for _, topic := range englishTopics {
+		if manualPage(topic) == "" {
+			t.Errorf("the page %s is not embedded", topic)
+		}
+	}
+}
+
 func TestHandbook_UsesOnlySupportedMarkdown(t *testing.T) {
 	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
 		for line := range strings.Lines(strings.Join(handbookChapters(l), "\n")) {

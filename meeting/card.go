@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"thuky/meeting/name"
-	"thuky/meeting/tally"
 )
 
 // CardNumber identifies a voting card, from 1. Members are numbered as they are
@@ -24,25 +23,9 @@ type Card struct {
 	Own      Votes     // 0 if the holder is not a member, or has no vote on the item
 	Holdings []Holding // in the order entered
 
-	Instructed InstructedVotes // set only in the cards of a Round
-}
-
-// InstructedVotes holds the votes on a card whose principals said how to cast
-// them on one motion.
-type InstructedVotes struct{ For, Against, Withheld Votes }
-
-// Sum returns the number of instructed votes.
-func (v InstructedVotes) Sum() Votes { return v.For + v.Against + v.Withheld }
-
-func (v *InstructedVotes) add(mark tally.Mark, n Votes) {
-	switch mark {
-	case tally.Agree:
-		v.For += n
-	case tally.Disagree:
-		v.Against += n
-	default:
-		v.Withheld += n
-	}
+	// Instructed holds the votes whose principals said how to cast them on one
+	// motion. It is set only in the cards of a Round.
+	Instructed Split
 }
 
 // Free returns the votes on c that the holder may cast as they choose.

@@ -94,12 +94,16 @@ func (b InterestDeclared) apply(m *Meeting, e Event) {
 
 // withdrawBallotPaper removes a member from a secret vote whose ballot papers
 // have been issued. It reduces the number issued by one if the member had a
-// paper.
+// paper. If the member votes by post or proxy, their holdings leave the vote too.
 func (r *Round) withdrawBallotPaper(m *Meeting, unit ID) {
 	voters := r.electorateSet()
 	hadPaper := r.ballotPaperHolders(m)[unit] && *r.Issued >= r.Voters()
 	delete(voters, unit)
 	r.Interested = append(r.Interested, unit)
+	// By heads, stored records keep the holding of a principal who has since arrived.
+	if r.Rule.Weighted || m.Unit(unit).Status != Present {
+		r.Holdings = filter(r.Holdings, func(h Holding) bool { return m.principalID(h) != unit })
+	}
 	var papers tally.Papers
 	if hadPaper {
 		papers = -1

@@ -46,6 +46,8 @@ func (b InterestedCounted) check(m *Meeting, _ time.Time) error {
 		refuseIf(given > b.Held, ErrMoreThanHeld, r.Weighting.votesText(given), held),
 		refuseIf(len(r.Interested) > 0 && b.Held > r.InVotes.Interested, ErrMoreThanHeld,
 			held, r.Weighting.votesText(r.InVotes.Interested)),
+		refuseIf(len(r.Interested) == 0 && b.Held > r.InVotes.Voters && !r.Unknown.Present, ErrMoreThanAtMeeting,
+			held, r.Weighting.votesText(r.InVotes.Voters)),
 		refuseIf(b.InterestedVotes == r.InterestedVotes, ErrNoChange),
 	)
 	if err != nil {

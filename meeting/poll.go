@@ -65,14 +65,9 @@ func checkVoteNumbers(numbers ...Votes) error {
 	return nil
 }
 
-// AsInstructed returns the votes on c whose principals said how to cast them.
-func (c Card) AsInstructed() Split {
-	return Split{c.Instructed.For, c.Instructed.Against, c.Instructed.Withheld}
-}
-
 // Voting returns the votes of c if its holder takes the given side. Votes with
 // instructions still follow those instructions.
-func (c Card) Voting(side tally.Mark) Split { return c.AsInstructed().With(side, c.Free()) }
+func (c Card) Voting(side tally.Mark) Split { return c.Instructed.With(side, c.Free()) }
 
 // Obeys reports whether s casts the instructed votes on c as instructed.
 func (c Card) Obeys(s Split) bool {
@@ -129,7 +124,7 @@ func (r *Round) CardVotes(candidate int, c Card) (s Split, entered bool) {
 	if line.Rest != tally.None {
 		return c.Voting(line.Rest), false
 	}
-	return c.AsInstructed(), false
+	return c.Instructed, false
 }
 
 // PollVotes returns the votes that are known in the poll r, on the candidate at
@@ -145,7 +140,7 @@ func (r *Round) PollVotes(candidate int) (known Split, rest Votes) {
 		if s, entered := line.Cards[c.Number]; entered {
 			known, rest = known.plus(s), rest-c.Votes
 		} else {
-			known, rest = known.plus(c.AsInstructed()), rest-c.Instructed.Sum()
+			known, rest = known.plus(c.Instructed), rest-c.Instructed.Sum()
 		}
 	}
 	return known, rest

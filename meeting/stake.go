@@ -95,14 +95,19 @@ func formatDecimal(n int64, decimals int, group, point string) string {
 }
 
 // FormatShare formats part as a percentage of whole in the language l, rounded to
-// two decimals: "56,67%" or "80%". It returns "" if whole is not positive.
+// two decimals: "56,67%" or "80%". Like tally.Percent, it gives 0% only for nothing
+// and 100% only for everything. It returns "" if whole is not positive.
 func FormatShare(l lang.Lang, part, whole Votes) string {
+	const all = 100 * 100 // in hundredths of a per cent
 	if whole <= 0 {
 		return ""
 	}
-	n := new(big.Int).Mul(big.NewInt(int64(part)), big.NewInt(100*100))
-	n.Add(n, big.NewInt(int64(whole/2))).Quo(n, big.NewInt(int64(whole)))
-	return formatDecimalIn(l, n.Int64(), 2) + "%"
+	n := new(big.Int).Mul(big.NewInt(int64(part)), big.NewInt(all))
+	share := n.Add(n, big.NewInt(int64(whole/2))).Quo(n, big.NewInt(int64(whole))).Int64()
+	if part > 0 && part < whole {
+		share = min(max(share, 1), all-1)
+	}
+	return formatDecimalIn(l, share, 2) + "%"
 }
 
 var (

@@ -195,6 +195,7 @@ func (b RoundOpened) checkMotion(m *Meeting) error {
 		b.Motion.check(m),
 		m.checkFiguresKnown(b.Rule),
 		b.checkHoldingsCanCount(m, *b.Rule),
+		b.checkInstructionsAgree(m),
 		refuseIf(b.Written > 0 && !b.Rule.allowsWrittenVotes(), ErrWrongMethod),
 		refuseIf(b.Rule.Quota != 0, ErrRange, b.Rule.Quota),
 		refuseIf(len(b.Candidates) > 0 || b.Rule.hasElectionOnlyOptions(), ErrBallot),

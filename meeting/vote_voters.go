@@ -197,6 +197,7 @@ func (r *Round) ballotPaperHolders(m *Meeting) map[ID]bool {
 
 // PaperHanded issues a ballot paper to a member who arrived after the papers
 // were issued. The member becomes a voter, and the number issued rises by one.
+// Under a weighted rule, the paper also carries the proxies that the member holds.
 type PaperHanded struct {
 	Round ID `json:"round"`
 	Unit  ID `json:"unit"`
@@ -238,6 +239,9 @@ func (b PaperHanded) apply(m *Meeting, _ Event) {
 	for _, r := range m.OnSheet(m.Round(b.Round)) {
 		voters := r.electorateSet()
 		voters[b.Unit] = true
+		if r.Rule.Weighted {
+			r.addHoldingsOf(m, b.Unit)
+		}
 		r.changeVoters(m, voters, 1)
 	}
 }

@@ -195,6 +195,26 @@ func (r *Round) changeVoters(m *Meeting, voters map[ID]bool, papers tally.Papers
 	r.Issued = new(max(0, *r.Issued+int(papers)))
 }
 
+// addHoldingsOf adds to the secret vote r the holdings of a member who arrived after
+// its ballot papers were issued. It omits any whose votes are on another paper.
+func (r *Round) addHoldingsOf(m *Meeting, holder ID) {
+	inRoom, issued := r.electorateSet(), map[Party]Votes{}
+	for _, h := range r.Holdings {
+		issued[h.Principal] += h.Votes
+	}
+	r.Holdings = slices.Clone(r.Holdings)
+	for _, h := range m.holdingsUnder(r.Item, endOfTime, m.VotingTurnout()) {
+		u := m.listedMember(h.Holder)
+		if u == nil || u.ID != holder || !r.isInScopeOf(h) || indexByID(r.Holdings, h.ID) >= 0 {
+			continue
+		}
+		if !inRoom[m.principalID(h)] && m.fitsBeside(h, issued[h.Principal]) {
+			r.Holdings = append(r.Holdings, h)
+		}
+	}
+	countPrincipalsOnce(r.Holdings)
+}
+
 // These errors reject a ballot paper whose card or votes do not fit the vote.
 var (
 	ErrVotesNeeded = newUserError("a weighted ballot paper needs its votes", lang.Text{

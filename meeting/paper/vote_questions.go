@@ -35,10 +35,7 @@ func (w *writer) writeQuestion(r *meeting.Round) {
 // the table does not: a casting vote, or a majority that differs from the first motion's.
 func (w *writer) explainQuestion(r *meeting.Round) string {
 	if r.Cast != nil && r.Casting() {
-		return w.localise(lang.Text{
-			"Số phiếu ngang nhau nên quyết định theo ý kiến của chủ tọa.",
-			"The votes were equal, and the Chair's casting vote decided.",
-		})
+		return w.localise(castingVoteDecided)
 	}
 	if needed := w.neededForQuestion(r); needed != w.neededForQuestion(decidedQuestions(w.m, r)[0]) {
 		return needed

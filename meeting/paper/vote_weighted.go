@@ -106,16 +106,18 @@ var calculatedRestSentences = map[tally.Mark]lang.Text{
 	},
 }
 
+var castingVoteDecided = lang.Text{
+	"Số phiếu ngang nhau nên quyết định theo ý kiến của chủ tọa.",
+	"The votes were equal, and the Chair's casting vote decided.",
+}
+
 // explainWeightedResult returns the sentences that follow the figures of the motion
 // r: the votes needed, any casting vote, and [WeightedNotes].
 func (w *writer) explainWeightedResult(r *meeting.Round) string {
 	var sentences []string
 	switch n := r.Verdict.Names[0]; {
 	case r.Cast != nil && r.Casting():
-		sentences = append(sentences, w.localise(lang.Text{
-			"Số phiếu ngang nhau nên quyết định theo ý kiến của chủ tọa.",
-			"The votes were equal, and the Chair's casting vote decided.",
-		}))
+		sentences = append(sentences, w.localise(castingVoteDecided))
 	case n.Agree < n.Base || !w.concise:
 		sentences = append(sentences, Needed(w, r.Method, r.Rule, n, w.votesFormat(r)))
 	}

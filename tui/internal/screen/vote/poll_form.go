@@ -82,7 +82,7 @@ func (p *pollCursor) splitForm(c *ui.Context, r *meeting.Round, card meeting.Car
 	field := dialog.Field{Label: text.SplitLabel, Hint: c.T(text.SplitHint), Interpret: func(typed string) string {
 		feedback := splitFeedback(c, r, typed, card.Votes)
 		if s, rest, err := parseSplit(c, r, typed); err == nil && !card.Obeys(withRest(s, rest, card.Votes)) {
-			feedback += " " + c.T(text.PollDisobeys, text.DescribeSplit(c, r.Weighting, card.AsInstructed()))
+			feedback += " " + c.T(text.PollDisobeys, text.DescribeSplit(c, r.Weighting, card.Instructed))
 		}
 		return feedback
 	}}

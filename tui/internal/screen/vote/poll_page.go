@@ -140,7 +140,7 @@ func (p *pollCursor) cardPassage(c *ui.Context, r *meeting.Round) (passage widge
 		principals = append(principals[:maxNames], c.T(text.OtherUnits, more))
 	}
 	if card.Instructed.Sum() > 0 {
-		instructed := c.T(text.PollInstructed, text.DescribeSplit(c, r.Weighting, card.AsInstructed()))
+		instructed := c.T(text.PollInstructed, text.DescribeSplit(c, r.Weighting, card.Instructed))
 		passage.Lines = append(passage.Lines, widget.Plain.Span(instructed))
 	}
 	if len(principals) > 0 {

@@ -1,0 +1,146 @@
+package meeting
+
+import (
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+)
+
+// Instruction says how the votes of a holding must be cast on a motion. It does
+// not apply to an amendment or an election.
+type Instruction struct {
+	On   ID         `json:"on"`   // a submitted motion, or an agenda item for the motions under it
+	Mark tally.Mark `json:"mark"` // tally.None withholds the votes
+}
+
+// InstructionOn returns the instruction that h has for the first of the given
+// motions or agenda items. It reports false if the holder may choose.
+func (h Holding) InstructionOn(subjects ...ID) (mark tally.Mark, ok bool) {
+	for _, id := range subjects {
+		if i := slices.IndexFunc(h.Instructed, func(in Instruction) bool { return in.On == id }); i >= 0 {
+			return h.Instructed[i].Mark, true
+		}
+	}
+	return tally.None, false
+}
+
+// InstructionSubject is a motion or an agenda item on which a principal can give
+// an [Instruction].
+type InstructionSubject struct {
+	ID   ID
+	Text string // the wording of the motion, or the name of the item
+}
+
+// InstructionSubjects returns the business that is still to be decided, in order:
+// the motions that were submitted for each agenda item or, if there are none, the
+// item itself. It omits items that rarely have motions, such as the roll call.
+func (m *Meeting) InstructionSubjects() (subjects []InstructionSubject) {
+	for _, it := range filter(m.Items, m.Ahead) {
+		for _, s := range m.Waiting(it) {
+			subjects = append(subjects, InstructionSubject{s.ID, s.Question})
+		}
+		takesMotions := slices.Contains([]Part{Other, Report, Discussion, LastTime}, it.Part)
+		if len(it.Submissions) == 0 && takesMotions {
+			subjects = append(subjects, InstructionSubject{it.ID, it.Name})
+		}
+	}
+	return subjects
+}
+
+// applyInstructions sets the instructed votes on the cards of r.
+func (r *Round) applyInstructions(m *Meeting) {
+	if r.Title != "" || r.Amends != "" || len(r.Holdings) == 0 {
+		return
+	}
+	subjects := m.instructionKeys(r)
+	for i := range r.Cards {
+		c := &r.Cards[i]
+		for _, h := range c.Holdings {
+			if marks := h.instructionsOnVote(r.Together, subjects); len(marks) == 1 {
+				c.Instructed = c.Instructed.With(marks[0], h.Votes)
+			}
+		}
+	}
+}
+
+// instructionsOnVote returns the distinct instructions that h has for one vote. The
+// parameter "together" lists the motions of a joint vote, and is otherwise empty.
+// An instruction on the given subjects applies if a motion has none of its own.
+func (h Holding) instructionsOnVote(together []*Submission, subjects []ID) (marks []tally.Mark) {
+	add := func(keys ...ID) {
+		if mark, ok := h.InstructionOn(keys...); ok && !slices.Contains(marks, mark) {
+			marks = append(marks, mark)
+		}
+	}
+	if len(together) == 0 {
+		add(subjects...)
+	}
+	for _, s := range together {
+		add(append([]ID{s.ID}, subjects...)...)
+	}
+	return marks
+}
+
+// checkInstructionsAgree returns an error if b opens a joint vote in which a holder
+// could not follow all of a principal's instructions.
+func (b RoundOpened) checkInstructionsAgree(m *Meeting) error {
+	if len(b.Together) == 0 || b.Rule.Method == Consensus {
+		return nil
+	}
+	together := m.submittedMotionsByID(b.Together)
+	for _, h := range b.holdings(m) {
+		if len(h.instructionsOnVote(together, []ID{m.currentItemID()})) > 1 {
+			return refuse(ErrInstructionsDiffer, m.PartyName(h.Principal))
+		}
+	}
+	return nil
+}
+
+// instructionKeys returns the IDs by which an instruction can refer to the
+// motion r: the submitted motion with its wording, and then its agenda item.
+func (m *Meeting) instructionKeys(r *Round) (subjects []ID) {
+	var elsewhere []ID // one ballot paper may carry the motions of several items
+	for _, it := range m.Items {
+		for _, s := range it.Submissions {
+			switch {
+			case !name.Equal(s.Question, r.AsMoved):
+			case it.ID == r.Item:
+				subjects = append(subjects, s.ID)
+			default:
+				elsewhere = append(elsewhere, s.ID, it.ID)
+			}
+		}
+	}
+	if subjects == nil && len(elsewhere) == 2 {
+		return elsewhere
+	}
+	return append(subjects, r.Item)
+}
+
+// checkInstructions returns an error unless each instruction of h is for, against
+// or withheld, and concerns a different agenda item or submitted motion.
+func (m *Meeting) checkInstructions(h Holding) error {
+	seen := map[ID]bool{}
+	for _, in := range h.Instructed {
+		isKnown := m.Item(in.On) != nil || len(m.submittedMotionsByID([]ID{in.On})) > 0
+		err := firstError(
+			refuseIf(!isKnown, ErrUnknown, in.On),
+			refuseIf(seen[in.On], ErrTaken, in.On),
+			refuseIf(in.Mark > tally.Disagree, ErrRange, in.Mark),
+		)
+		if err != nil {
+			return err
+		}
+		seen[in.On] = true
+	}
+	return nil
+}
+
+// ErrInstructionsDiffer is returned for a joint vote on motions that a principal
+// wants decided in different ways.
+var ErrInstructionsDiffer = newUserError("the motions have different instructions", lang.Text{
+	"%v dặn biểu quyết khác nhau về các nội dung này. Hãy biểu quyết từng nội dung.",
+	"%v gave different instructions on these motions. Put them to the vote one by one.",
+})

@@ -470,7 +470,8 @@ func referToSameEntities(a, b Body) bool {
 func SetsAnew(b, set Body) bool {
 	switch b := b.(type) {
 	case InfoChanged, LetterheadAmended, PhrasesSet, CriteriaSet, ClusterHeadsNamed, OutlineSet, // these have no ID
-		GroupsSet, AttendanceCounted, QuorumBasisSet, HouseStyleSet, MinutesStyleSet, NextDateSet, VotesWeighted:
+		GroupsSet, AttendanceCounted, QuorumBasisSet, HouseStyleSet, MinutesStyleSet, NextDateSet, VotesWeighted,
+		MotionRuleSet:
 		return reflect.TypeOf(b) == reflect.TypeOf(set)
 	case MinutesEdited:
 		other, _ := set.(MinutesEdited)

@@ -58,6 +58,9 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	bodies := append(builder.setupEvents(setup), builder.outlineEvents(agenda, renewed)...)
 	bodies = append(bodies, builder.attendanceEvents(setup)...)
 	bodies = append(bodies, builder.weightingEvents(setup)...)
+	if last.MotionRule != nil {
+		bodies = append(bodies, MotionRuleSet{*last.MotionRule})
+	}
 	bodies = append(bodies, verbs...)
 	if heads := builder.nextHeads(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})

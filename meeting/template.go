@@ -57,18 +57,24 @@ type Template struct {
 
 	Weighting   Weighting   `toml:"-"` // zero if each member has one vote
 	QuorumBasis QuorumBasis `toml:"quorum-basis"`
+	Motions     Profile     `toml:"-"` // the rule to propose for motions; the default is used if it has no name
 	Masthead    Masthead    // the heading of its Vietnamese documents
 }
 
 // InitialEvents returns the event payloads that give a new meeting of this type its
-// weighting, the basis of its quorum and its house style. They follow those of
-// [Create].
+// weighting, the basis of its quorum, its rule for motions and its house style. They
+// follow those of [Create].
 func (t Template) InitialEvents() (bodies []Body) {
 	if t.Weighting.Measure != OneVoteEach {
 		bodies = append(bodies, VotesWeighted{Weighting: t.Weighting})
 	}
 	if t.QuorumBasis != InPerson {
 		bodies = append(bodies, QuorumBasisSet{t.QuorumBasis})
+	}
+	if t.Motions.Name != "" {
+		rule := t.Motions.ForMotions()
+		rule.Weighted = t.Weighting.Measure != OneVoteEach
+		bodies = append(bodies, MotionRuleSet{rule})
 	}
 	if t.Masthead == PartyMasthead {
 		bodies = append(bodies, HouseStyleSet{partyHouseStyle()})
@@ -358,6 +364,7 @@ func standardTemplates(l Language) []Template {
 			Template
 			Form
 			Quorum        string
+			Motions       string
 			Votes         Measure
 			Rounding      Rounding
 			QuorumInVotes bool `toml:"quorum-in-votes"`
@@ -375,6 +382,9 @@ func standardTemplates(l Language) []Template {
 		quorum, _ := ParseQuorum(k.Quorum) // zero if the file gives no quorum
 		kind.Form, kind.Form.AbsentUnnamed = k.Form, k.AbsentUnnamed
 		kind.Weighting = Weighting{Measure: k.Votes, Rounding: k.Rounding, QuorumInVotes: k.QuorumInVotes}
+		if k.Motions != "" {
+			kind.Motions, _ = ProfileNamed(k.Motions, nil)
+		}
 		kind.Quorum, kind.Form.Least = quorum.Share, quorum.Least
 		kind.Form.Over = quorum.Over || (k.Quorum == "" && conventionsOf(l, kind.Form).quorumExceedsShare)
 		for _, b := range k.Ballots {

@@ -337,6 +337,8 @@ func (b RoundOpened) apply(m *Meeting, e Event) {
 	}
 	if t := m.Title(b.Title); t != nil {
 		r.Subject, r.Groups = t.Name, t.GroupsOf(r.Candidates)
+	} else {
+		r.Source = b.Rule.Source
 	}
 	if b.Rule.OpensPoll() {
 		r.startPoll()

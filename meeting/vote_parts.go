@@ -187,7 +187,7 @@ func (b MotionDivided) withDerivedFields(m *Meeting) Body {
 	for i, c := range clauses {
 		b.Clauses = append(b.Clauses, Submission{
 			ID: r.ID + ID("-"+strconv.Itoa(i+1)), Question: clauseAsMotion(lead, c), Motion: r.Motion,
-			Rule: Rule{Method: r.RuleMethod(), Rule: r.Rule, Ties: r.Ties},
+			Rule: Rule{Method: r.RuleMethod(), Rule: r.Rule, Ties: r.Ties, Source: r.Source},
 		})
 	}
 	return b

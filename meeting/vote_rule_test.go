@@ -26,7 +26,7 @@ func TestProfiles_MatchTheirSources(t *testing.T) {
 		"Quy chế của Hội đồng, từ 90%":                          "members ≥ 9/10, 0",
 		"Hội nghị nhà chung cư":                                 "voters > 1/2, 2024",
 		"Đại hội đồng cổ đông, trên 50%":                        "returned > 1/2, 2020",
-		"Đại hội đồng cổ đông, từ 65%":                          "returned ≥ 13/20, 2020",
+		"Đại hội đồng cổ đông, từ 65%":                          "returned ≥ 65/100, 2020",
 		"Đại hội công đoàn":                                     "returned > 1/2, 2020",
 		"Hội đồng Thi đua - Khen thưởng, cờ và cấp cơ sở":       "members ≥ 4/5, 2023",
 		"Hội đồng Thi đua - Khen thưởng, cấp tỉnh và toàn quốc": "members ≥ 9/10, 2023",

@@ -39,8 +39,8 @@ func parseAgendas(path string, src io.Reader, rules []meeting.Profile) ([]meetin
 // default file has them.
 var agendaKeys = []string{
 	"key", "name", "name-en", "title", "language", "body", "head", "deputy", "members", "member", "called", "persons",
-	"every", "symbol", "masthead", "quorum", "quorum-basis", "quorum-in-votes", "votes", "rounding", "asks",
-	"absent-unnamed", "items", "ballots",
+	"every", "symbol", "masthead", "quorum", "quorum-basis", "quorum-in-votes", "votes", "rounding", "motions",
+	"asks", "absent-unnamed", "items", "ballots",
 }
 
 func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
@@ -88,6 +88,7 @@ func readMeetingType(t tomlTable, rules []meeting.Profile) meeting.Template {
 	}
 	readChoice(t, "quorum-basis", meeting.QuorumBases()[1:], &meetingType.QuorumBasis)
 	meetingType.Weighting = readWeighting(t)
+	meetingType.Motions = readMotionRule(t, rules)
 	meetingType.Asks = readChoices(t, "asks", meeting.Topics())
 	for _, item := range t.readTables("items", "[[meeting.items]]") {
 		meetingType.Items = append(meetingType.Items, readAgendaItem(item))
@@ -174,19 +175,38 @@ func readElection(t tomlTable, rules []meeting.Profile) meeting.Ballot {
 				"must be 1, because only one person can head the organisation",
 			})
 	}
-	if ruleName := t.readText("rule"); ruleName != "" {
-		rule, known := meeting.ProfileNamed(ruleName, rules)
-		b.Rule = rule
-		if !known {
-			t.reportKeyError("rule", ErrChoice,
-				lang.Text{
-					"ghi thể lệ “%s” không có trong %s. Hãy sửa lại tên thể lệ",
-					"refers to the rule “%s”, which is not in %s. Correct the name",
-				},
-				ruleName, RulesFile)
-		}
-	}
+	b.Rule = readNamedRule(t, "rule", rules)
 	return b
+}
+
+// readNamedRule returns the voting rule that a key names, from the given rules or the
+// standard ones. It returns the zero Profile if the key is missing or the rule unknown.
+func readNamedRule(t tomlTable, key string, rules []meeting.Profile) meeting.Profile {
+	ruleName := t.readText(key)
+	if ruleName == "" {
+		return meeting.Profile{}
+	}
+	rule, known := meeting.ProfileNamed(ruleName, rules)
+	if !known {
+		t.reportKeyError(key, ErrChoice, lang.Text{
+			"ghi thể lệ “%s” không có trong %s. Hãy sửa lại tên thể lệ",
+			"refers to the rule “%s”, which is not in %s. Correct the name",
+		}, ruleName, RulesFile)
+	}
+	return rule
+}
+
+// readMotionRule returns the rule that a meeting type names for its motions, or the
+// zero Profile if it names none.
+func readMotionRule(t tomlTable, rules []meeting.Profile) meeting.Profile {
+	rule := readNamedRule(t, "motions", rules)
+	if rule.Name != "" && rule.ForMotions().CheckForMotions() != nil {
+		t.reportKeyError("motions", ErrChoice, lang.Text{
+			"ghi thể lệ “%s”, vốn cần phiếu bầu hoặc ứng viên. Hãy chọn thể lệ dùng được khi giơ tay",
+			"refers to the rule “%s”, which needs ballot papers or candidates. Choose one for a show of hands",
+		}, rule.Name)
+	}
+	return rule
 }
 
 // offices lists the offices that an election can fill.

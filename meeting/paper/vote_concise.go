@@ -131,7 +131,7 @@ func (w *writer) conciseMotionFigures(r *meeting.Round) string {
 	if n.None > 0 {
 		figures = append(figures, w.formatCount(n.None)+" "+lowerFirst(w.localise(abstentionLabel(r.Method))))
 	}
-	return strings.Join(figures, ", ") + w.nonVotersClause(n, ", ")
+	return strings.Join(figures, ", ") + w.nonVotersClause(r, n, ", ")
 }
 
 // explainUnusualResult returns a Vietnamese explanation of the result of the

@@ -138,17 +138,20 @@ func (w *writer) votesNotInFavourClause(r *meeting.Round, n tally.NameResult) st
 	}
 	return "không đồng ý: " + w.formatCount(n.Disagree) + "; " + lowerFirst(w.localise(abstentionLabel(r.Method))) +
 		": " +
-		w.formatCount(n.None) + w.nonVotersClause(n, "; ")
+		w.formatCount(n.None) + w.nonVotersClause(r, n, "; ")
 }
 
-// nonVotersClause returns the separator and a clause about the members who were
-// present but did not vote, or "" if there were none.
-func (w *writer) nonVotersClause(n tally.NameResult, separator string) string {
+// nonVotersClause returns the separator and a clause about the voters of r who did
+// not vote on n, or "" if there were none. It calls them present only if all were.
+func (w *writer) nonVotersClause(r *meeting.Round, n tally.NameResult, separator string) string {
 	if n.NotVoting == 0 {
 		return ""
 	}
-	return separator + w.localise(
-		lang.Text{"%s có mặt nhưng không biểu quyết", "%s present but not voting"}, w.formatCount(n.NotVoting))
+	format := lang.Text{"%s có mặt nhưng không biểu quyết", "%s present but not voting"}
+	if r.Voters() > r.Present {
+		format = lang.Text{"%s không biểu quyết", "%s not voting"}
+	}
+	return separator + w.localise(format, w.formatCount(n.NotVoting))
 }
 
 func castingVoteMark(agreed bool) tally.Mark {
@@ -531,7 +534,7 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 	case !w.American(): // American minutes omit abstentions
 		text += fmt.Sprintf(", %d abstaining", n.None)
 	}
-	text += w.nonVotersClause(n, ", ") + ". " + w.votesBySubtractionSentence(n.Computed)
+	text += w.nonVotersClause(r, n, ", ") + ". " + w.votesBySubtractionSentence(n.Computed)
 	simpleMajority := r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2} && n.Passes == (n.Agree > n.Disagree)
 	if !casting && !simpleMajority && n.Needed > 0 {
 		text += " " + w.neededAndReachedSentences(r, n)

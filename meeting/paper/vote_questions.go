@@ -60,8 +60,8 @@ func (w *writer) writeQuestionsTable(r *meeting.Round) {
 		"Hội nghị biểu quyết %s nội dung trên một phiếu; mỗi nội dung được kiểm riêng.",
 		"One ballot paper was used for %s motions, each counted separately.",
 	}, w.formatCount(len(w.m.OnSheet(r))))
-	w.writeParagraphf("%s %s %s %s", opening, w.attendanceAtVoteSentences(first), w.combinedPaperCounts(first),
-		w.neededForQuestion(first))
+	w.writeParagraphf("%s %s %s %s %s", opening, w.attendanceAtVoteSentences(first), w.combinedPaperCounts(first),
+		w.neededForQuestion(first), w.motionSourceSentence(first))
 	t := Table{Columns: []Column{{Title: w.localise(lang.Text{"Nội dung", "Motion"}), Width: 20}}}
 	for _, title := range []lang.Text{
 		{"Hợp lệ", "Valid"},

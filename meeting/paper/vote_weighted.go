@@ -112,7 +112,8 @@ var castingVoteDecided = lang.Text{
 }
 
 // explainWeightedResult returns the sentences that follow the figures of the motion
-// r: the votes needed, any casting vote, and [WeightedNotes].
+// r: the votes needed, any casting vote, and [WeightedNotes]. The full record also
+// cites the source of the rule.
 func (w *writer) explainWeightedResult(r *meeting.Round) string {
 	var sentences []string
 	switch n := r.Verdict.Names[0]; {
@@ -121,7 +122,20 @@ func (w *writer) explainWeightedResult(r *meeting.Round) string {
 	case n.Agree < n.Base || !w.concise:
 		sentences = append(sentences, Needed(w, r.Method, r.Rule, n, w.votesFormat(r)))
 	}
+	if source := w.motionSourceSentence(r); source != "" {
+		sentences = append(sentences, source)
+	}
 	return strings.Join(append(sentences, WeightedNotes(w, r, r.Verdict)...), " ")
+}
+
+// motionSourceSentence cites the source of the rule for the motion r. It returns "" if
+// there is none, and in concise minutes.
+func (w *writer) motionSourceSentence(r *meeting.Round) string {
+	source := asClause(r.Source)
+	if source == "" || w.concise {
+		return ""
+	}
+	return w.localise(lang.Text{"Căn cứ: %s.", "Source: %s."}, source)
 }
 
 // englishWeightedOutcome returns the outcome of the motion r with its figures and

@@ -88,6 +88,8 @@ func arrangeShareholdersMinutes(s *minuteTaker) {
 func countVotingCards(s *minuteTaker) {
 	s.t.Helper()
 	s.keys("esc")
+	s.pickFromList("f2", text.MotionRuleName[s.lang])
+	s.keys("tab", "right", "right", "right", "ctrl+s") // the company's rules count every share that is present
 	s.pickFromList("f2", "nhieu noi dung")
 	s.paste("Hai báo cáo", "Tờ trình (1)", "Tờ trình (2)", "Tờ trình (3)")
 	s.keys("ctrl+s", "enter", "ctrl+s")

@@ -301,6 +301,7 @@ var meetingEventNames = map[string]lang.Text{
 	"holder-marked":      {"điểm danh người được ủy quyền", "attendance of a proxy holder"},
 	"votes-weighted":     WeightingName,
 	"quorum-basis-set":   {"cách tính túc số", "basis of the quorum"},
+	"motion-rule-set":    MotionRuleName,
 	"groups-set":         GroupsName,
 	"next-date-set":      NextDateName,
 	"house-style-set":    {"thể thức văn bản", "house style"},

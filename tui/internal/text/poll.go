@@ -18,6 +18,18 @@ var (
 		"By votes, a show of hands becomes a poll of the voting cards. By heads, everyone has one vote.",
 	}
 
+	MotionRuleName   = lang.Text{"thể lệ biểu quyết các nội dung", "rule for motions"}
+	MotionSourceHint = lang.Text{
+		"Văn bản quy định tỷ lệ này, như điều lệ. Để trống thì giữ căn cứ sẵn có của tỷ lệ đã chọn, nếu có.",
+		"The text that sets this majority, such as your articles. If empty, the chosen majority keeps any source that it has.",
+	}
+	MotionRuleHint = lang.Text{"Tỷ lệ mặc định theo %s.", "The default majority follows %s."}
+
+	HandsCountHeads = lang.Text{
+		"Đang đếm theo đầu người; để đếm theo số phiếu, nhấn Ctrl+O.",
+		"This counts heads; to count votes, press Ctrl+O.",
+	}
+
 	PollDemand      = lang.Text{"chuyển sang biểu quyết bằng thẻ", "demand a poll"}
 	PollDemandedBy  = lang.Text{"Người yêu cầu", "Demanded by"}
 	PollDemandsHint = lang.Text{

@@ -69,4 +69,11 @@ var (
 		"Your figures cover %d of the %d present. If you missed a hand, press Esc and enter them again.",
 	}
 	NotVotingYes = lang.Text{"ghi như vậy", "record it"}
+
+	// These replace NotVotingAsk and NotVotingLine if some vote by post or proxy.
+	AbsentNotVotingAsk  = lang.Text{"Ghi %d không biểu quyết?", "Record %d as not voting?"}
+	AbsentNotVotingLine = lang.Text{
+		"Cộng lại là %d trong số %d, kể cả người ủy quyền hoặc gửi phiếu. Nếu đếm sót, hãy nhấn Esc và nhập lại.",
+		"Your figures cover %d of the %d voters, including those by post or proxy. To change them, press Esc.",
+	}
 )

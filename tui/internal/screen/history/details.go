@@ -89,6 +89,8 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 	case meeting.HolderMarked:
 		status := map[bool]meeting.Status{false: meeting.Absent, true: meeting.Present}[b.Present]
 		return eventDetails{subject: ui.JoinParts(b.Name, d.T(text.Statuses[status]))}
+	case meeting.MotionRuleSet:
+		return eventDetails{subject: text.FormatRuleShort(d, b.Rule.Method, b.Rule.Rule)}
 	case meeting.QuorumBasisSet:
 		return eventDetails{subject: d.T(text.QuorumBases[b.Basis])}
 	case meeting.ConfidentialitySet:

@@ -29,6 +29,9 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		if r.CountsOnlyHands() {
 			fields[i].Hint = c.T(text.HandsOnlyHint)
 		}
+		if r.Title == "" && c.Meeting.IsWeighted() { // it may have been submitted before the votes were weighted
+			fields[i].Hint = c.T(text.HandsCountHeads) + " " + fields[i].Hint
+		}
 	}
 	submit := func(val []string) (request.Request, error) {
 		if sign := val[0]; r.Title == "" && (sign == "+" || sign == "-") {
@@ -79,8 +82,12 @@ func recordHandCounts(c *ui.Context, r *meeting.Round, votes []tally.Votes) (req
 		Round: r.ID, Totals: tally.Totals{Returned: voters, Valid: voters, Names: votes},
 	})
 	if silent := votes[0].NotVoting; silent > 0 && err == nil {
-		lines := []string{c.T(text.NotVotingLine, voters-silent, voters)}
-		confirm := dialog.NewConfirm(c.Clock, c.T(text.NotVotingAsk, silent), lines, c.T(text.NotVotingYes), record)
+		ask, line := text.NotVotingAsk, text.NotVotingLine
+		if r.Voters() > r.Present {
+			ask, line = text.AbsentNotVotingAsk, text.AbsentNotVotingLine
+		}
+		lines := []string{c.T(line, voters-silent, voters)}
+		confirm := dialog.NewConfirm(c.Clock, c.T(ask, silent), lines, c.T(text.NotVotingYes), record)
 		return ui.OpenDialog{Dialog: confirm}, nil
 	}
 	return record, err
@@ -161,8 +168,11 @@ func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
 	if err != nil {
 		return v, err
 	}
-	if len(ballot.SplitNumbers(s)) == 1 {
+	switch typed := len(ballot.SplitNumbers(s)); {
+	case typed == 1:
 		v.None, v.Uncounted = 0, v.None
+	case typed == 2 && r.Proxies > 0 && r.AllowsNonVoters():
+		v.None = 0 // a holder often raises one hand, and it does not follow that the principals abstained
 	}
 	total := v.Agree + v.Disagree + v.None + v.Recused + v.Uncounted
 	if r.AllowsNonVoters() && total < r.Voters() {

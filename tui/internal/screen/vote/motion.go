@@ -40,29 +40,56 @@ func (x motionInput) openedEvent() meeting.RoundOpened {
 }
 
 // defaultMotion returns a motion with a new ID, placeholder text and the rule
-// that this meeting is likely to use. For example, the chair has a casting vote
-// if an earlier motion allowed one.
+// that this meeting has set for motions, or else is likely to use.
 func defaultMotion(c *ui.Context) motionInput {
+	x := motionInput{RoundOpened: meeting.RoundOpened{ID: c.NewID(), Question: "?"}}
+	if own := c.Meeting.MotionRule; own != nil {
+		x.rule = *own
+		x.rule.Weighted = own.Weighted && c.Meeting.IsWeighted()
+	} else {
+		x.rule = likelyMotionRule(c)
+	}
+	if c.Meeting.Turnout().Unknown.Includes(x.rule.Base) {
+		x.rule.Base, x.rule.Source = tally.Cast, ""
+	}
+	return x
+}
+
+// likelyMotionRule returns the rule for motions in a meeting that has set none. For
+// example, the chair has a casting vote if an earlier motion allowed one.
+func likelyMotionRule(c *ui.Context) meeting.Rule {
 	rules := meeting.MotionRules(c.Locale.Lang())
-	x := motionInput{RoundOpened: meeting.RoundOpened{ID: c.NewID(), Question: "?"}, rule: rules[0].Rule}
+	rule := rules[0].Rule
 	allowedCastingVote := func(r *meeting.Round) bool {
 		return r.Title == "" && slices.Contains(r.Ties, meeting.ChairWay)
 	}
 	if slices.ContainsFunc(c.Meeting.Rounds, allowedCastingVote) {
-		x.rule = rules[1].Rule
+		rule = rules[1].Rule
 	}
 	// A meeting that elects by a majority of all its members, such as a congress
 	// (đại hội), carries motions by the same majority.
 	electedByAll := func(t *meeting.Title) bool { return t.Office != meeting.Award && t.Rule.Base == tally.Members }
 	if c.Form.Persons && slices.ContainsFunc(c.Meeting.Titles, electedByAll) {
 		i := slices.IndexFunc(rules, func(p meeting.Profile) bool { return p.Rule.Base == tally.Members })
-		x.rule = rules[max(0, i)].Rule
+		rule = rules[max(0, i)].Rule
 	}
-	if c.Meeting.Turnout().Unknown.Includes(x.rule.Base) {
-		x.rule.Base = tally.Cast
+	rule.Weighted = c.Meeting.IsWeighted()
+	return rule
+}
+
+// motionRules returns the rules to choose from for a motion, including the meeting's
+// own. That replaces a ready-made rule with the same majority, whose source may differ.
+func motionRules(c *ui.Context) []meeting.Profile {
+	rules, own := c.Meeting.MotionRules(c.Locale.Lang()), c.Meeting.MotionRule
+	if own == nil {
+		return rules
 	}
-	x.rule.Weighted = c.Meeting.IsWeighted()
-	return x
+	i := slices.IndexFunc(rules, motionInput{rule: *own}.hasMajorityOf)
+	if i < 0 {
+		return append(rules, meeting.Profile{Rule: *own})
+	}
+	rules[i].Rule = *own
+	return rules
 }
 
 // MotionAction returns the action that puts a motion to the vote. It is
@@ -137,7 +164,7 @@ func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 	if r.Stated != nil {
 		return putAgainWithoutFigures(c, x)
 	}
-	x.rule.Method, x.rule.Rule = r.RuleMethod(), r.Rule
+	x.rule.Method, x.rule.Rule, x.rule.Source = r.RuleMethod(), r.Rule, r.Source
 	return openMotionVote(x.openedEvent())
 }
 
@@ -232,7 +259,11 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 	methods := []meeting.Method{
 		meeting.ShowOfHands, meeting.RollCallVote, meeting.Consensus, meeting.SecretPapers, meeting.SecretTotals,
 	}
-	rule := ui.ChoiceQuestion(text.MajorityLabel, "", indexes, selected,
+	hint := ""
+	if own := c.Meeting.MotionRule; own != nil && own.Source != "" {
+		hint = c.T(text.MotionRuleHint, own.Source)
+	}
+	rule := ui.ChoiceQuestion(text.MajorityLabel, hint, indexes, selected,
 		func(i int) string { return votingRuleLabel(c, rules[i]) },
 		func(x *motionInput, i int) {
 			x.customRule = i == len(rules)-1
@@ -260,7 +291,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 		rule,
 		ifCustom(ui.ChoiceQuestion(text.BaseLabel, "", bases, x.rule.Base, baseLabelFunc(c),
 			func(x *motionInput, b tally.Base) {
-				x.rule.Base, x.rule.Ties = b, nil
+				x.rule.Base, x.rule.Ties, x.rule.Source = b, nil, ""
 			})),
 		ifCustom(ui.ChoiceQuestion(text.StrictLabel, "", ui.BoolChoices, !x.rule.Strict,
 			ui.BoolLabelFunc(c, text.MoreThan, text.AtLeast),

@@ -1,15 +1,17 @@
 package vote
 
 import (
+	"cmp"
+
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
 
-// This file has the choices that the form for a motion gains if votes are weighted.
+// This file has the choices of a rule for motions that a meeting gains if votes are weighted.
 
 // countByQuestions returns the question whether the majority on the motion x counts heads
 // or votes. It returns nil if every member has one vote.
@@ -43,16 +45,30 @@ func baseLabelFunc(c *ui.Context) func(tally.Base) string {
 	return func(base tally.Base) string { return paper.WeightedBaseName(c, base) }
 }
 
-// motionRules returns the ready-made rules for a motion. A Vietnamese
-// meeting of shareholders also gets the two majorities of Luật Doanh nghiệp 2020, Điều 148,
-// which count the shares that attend and vote.
-func motionRules(c *ui.Context) []meeting.Profile {
-	rules := meeting.MotionRules(c.Locale.Lang())
-	if c.Meeting.Weighting.Measure != meeting.Shares || c.Locale.Lang() != lang.Vietnamese {
-		return rules
+// motionRuleActions returns the palette command that sets the rule that the meeting
+// proposes for motions. It returns nil if each member has one vote and the meeting has
+// no such rule.
+func motionRuleActions(c *ui.Context) []ui.Action {
+	if !c.Meeting.IsWeighted() && c.Meeting.MotionRule == nil {
+		return nil
 	}
-	ordinary := meeting.Rule{Method: meeting.ShowOfHands, Rule: tally.Default(tally.Valid)}
-	special := ordinary
-	special.Threshold, special.Strict = tally.Fraction{Num: 65, Den: 100}, false
-	return append(rules, meeting.Profile{Rule: ordinary}, meeting.Profile{Rule: special})
+	return []ui.Action{
+		ui.DialogAction(nil, text.MotionRuleName, nil, func() dialog.Dialog { return motionRuleForm(c) }),
+	}
+}
+
+// motionRuleForm returns the form for the rule that the meeting proposes for motions.
+func motionRuleForm(c *ui.Context) dialog.Dialog {
+	x := defaultMotion(c)
+	source := ui.ParsedQuestion(text.SourceLabel, "", c.T(text.MotionSourceHint), func(x *motionInput, s string) error {
+		x.rule.Source = cmp.Or(s, x.rule.Source)
+		return nil
+	})
+	source.SkipInitialFocus = true
+	questions := append(votingRuleQuestions(c, x, 0), source)
+	return c.NewForm(text.Capitalise(c.T(text.MotionRuleName)), ui.Fields(questions),
+		func(values []string) (meeting.Body, error) {
+			answered, err := ui.ParseAnswers(questions, values, x)
+			return meeting.MotionRuleSet{Rule: answered.rule}, err
+		})
 }

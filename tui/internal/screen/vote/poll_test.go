@@ -168,6 +168,7 @@ func TestPoll_ReplacesShowOfHands(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, housingAssociation())
 	s.Press("f5", "That the roof be replaced", "ctrl+s", "18 22", "enter")
+	s.Press("enter") // the others did not vote
 	s.Declare()
 	s.Want("LOST")
 	s.Press("ctrl+o", "The Chair", "enter")
@@ -289,4 +290,17 @@ func TestPoll_SpecialMajorityOfSharesThatVote(t *testing.T) {
 	s.Declare()
 	s.Assert(s.M().Rounds[0].Carried(), "the shares that did not vote were counted in the base")
 	wantInBothMinutes(s, "634.500 phiếu tán thành (65,24%)", "632.125 phiếu", "Có 27.500 phiếu không tham gia")
+}
+
+func TestHands_PrincipalsDoNotAbstain(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, housingAssociation())
+	s.Press("f5", "That the roof be replaced", "ctrl+s", "18 22", "enter")
+	s.Want("Record 27 as not voting?")
+	s.Press("enter")
+	s.Declare()
+	s.Press("f5", "That the gate be painted", "ctrl+s", "41 0", "enter")
+	s.Press("enter")
+	s.Declare()
+	wantInBothMinutes(s, "18 for, 22 against, 27 not voting.", "Carried, 41 for, none against, 26 not voting.")
 }

@@ -252,6 +252,7 @@ func (v *Screen) Actions(c *ui.Context) []ui.Action {
 	if r == nil || r.State != meeting.Open { // a stray letter must not interrupt a count
 		actions = append(actions, ui.LetterAction(text.FindRow, func() *dialog.Pick { return v.findVotePicker(c) }),
 			questionsAction(c))
+		actions = append(actions, motionRuleActions(c)...)
 	}
 	return actions
 }

@@ -201,8 +201,9 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 }
 
 // likeLastMotion returns x with the method of the meeting's last main motion, and
-// the majority of the last one that had a majority. The first motion of a write-up
-// has no method until the secretary chooses one.
+// the majority of the last one that had a majority, unless the meeting has set a rule
+// for motions. The first motion of a write-up has no method until the secretary
+// chooses one.
 func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
 	x.resultOnly = c.Meeting.IsWrittenUp()
 	for _, r := range c.Meeting.Rounds {
@@ -211,7 +212,11 @@ func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
 			continue
 		}
 		x.resultOnly = r.Stated != nil
-		if !x.resultOnly {
+		switch {
+		case x.resultOnly:
+		case c.Meeting.MotionRule != nil:
+			x.rule.Method = r.RuleMethod()
+		default:
 			x.rule.Method, x.rule.Rule, x.rule.Ties = r.RuleMethod(), r.RuleAsOpened(), r.Ties
 			x.rule.Weighted = x.rule.Weighted && r.Demand == nil // a poll is demanded for one motion only
 			x.customRule = !slices.ContainsFunc(motionRules(c), x.hasMajorityOf)

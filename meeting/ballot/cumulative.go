@@ -35,7 +35,10 @@ var _ = Register(Definition{
 func cumulativePresets(l lang.Lang) []Preset {
 	rule := tally.Default(tally.Present)
 	rule.Paper, rule.Threshold = tally.Cumulative, tally.Fraction{Num: 0, Den: 1}
-	source := lang.Text{"Luật Doanh nghiệp 2020, Điều 148", ""}[l] // elsewhere, the by-laws decide
+	source := "" // outside Vietnam, the by-laws decide
+	if l == lang.Vietnamese {
+		source = "Luật Doanh nghiệp 2020, Điều 148"
+	}
 	return []Preset{{Name: lang.Text{"Bầu dồn phiếu", "Cumulative voting"}[l], Rule: rule, Source: source}}
 }
 

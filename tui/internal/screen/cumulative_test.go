@@ -105,9 +105,8 @@ func TestWeightedBallot_CarriesSpecialMajority(t *testing.T) {
 	t.Parallel()
 	s := openOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
 	registerShareholders(s)
-	s.Press("1", "enter", "enter", "f5", "Bổ sung ngành nghề kinh doanh", "tab", "left", "left", "left", "tab", "left",
-		"tab")
-	s.Press("tab", "right", "tab", "65%")
+	s.Press("1", "enter", "enter", "f5", "Bổ sung ngành nghề kinh doanh", "tab", "left", "left", "left")
+	s.Press("tab", "right") // 65% follows the ordinary majority
 	s.Press("ctrl+s", "enter", "ctrl+s")
 	for _, card := range strings.Fields("1 24 25 3") {
 		s.Press(card, "enter", "1", "enter")

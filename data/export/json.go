@@ -396,7 +396,8 @@ type RoundData struct {
 	Stated   *meeting.Statement `json:"stated,omitempty"`
 	Seconded bool               `json:"seconded,omitempty"` // the motion was proposed and seconded
 
-	Poll *PollData `json:"poll,omitempty"` // set if Method is meeting.Poll
+	Source string    `json:"source,omitempty"` // the text that prescribes the rule of a motion
+	Poll   *PollData `json:"poll,omitempty"`   // set if Method is meeting.Poll
 }
 
 // LevelDecisionData is a decision of the meeting on levels after a graded vote.

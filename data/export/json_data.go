@@ -248,6 +248,7 @@ func toRoundData(r *meeting.Round) RoundData {
 		Nobody:     r.Nobody,
 		Stated:     r.Stated,
 		Seconded:   r.Seconded,
+		Source:     r.Source,
 		Poll:       toPollData(r),
 		Levels:     r.LevelsByName(),
 		LevelDecisions: mapSlice(r.LevelDecisions, func(x meeting.LevelDecision) LevelDecisionData {

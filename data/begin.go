@@ -117,13 +117,13 @@ func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meet
 	}
 	if r == nil {
 		setup := kind.Setup(now.Year(), now, be.NewID)
-		return append(meeting.Create(setup, meeting.ConciseMinutes), kind.InitialEvents()...), nil
+		return meeting.Create(setup, meeting.ConciseMinutes, kind.InitialEvents()...), nil
 	}
 	letterhead := r.Letterhead()
 	organisation, year := letterhead.Propose(kind, now.Year())
 	setup := r.Fit(kind.For(organisation).Setup(year, now, be.NewID))
 	setup.Info = letterhead.Fill(setup.Info)
-	return append(meeting.Create(setup, meeting.ConciseMinutes), kind.InitialEvents()...), nil
+	return meeting.Create(setup, meeting.ConciseMinutes, kind.InitialEvents()...), nil
 }
 
 // planNextMeeting makes b create a new meeting based on an earlier one. The

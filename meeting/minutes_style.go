@@ -23,7 +23,7 @@ func MinutesStyles() []MinutesStyle { return []MinutesStyle{ConciseMinutes, Full
 // changes no recorded fact, and none of the secretary's text.
 type MinutesStyleSet struct {
 	Style   MinutesStyle `json:"style"`
-	Initial bool         `json:"initial,omitempty"` // part of the set-up, so it cannot be undone
+	Initial bool         `json:"initial,omitempty"` // ends the set-up, which cannot be undone
 }
 
 var _ = registerEvent[MinutesStyleSet]()
@@ -34,7 +34,7 @@ func (MinutesStyleSet) Kind() string { return "minutes-style-set/1" }
 func (b MinutesStyleSet) check(m *Meeting, _ time.Time) error {
 	return firstError(
 		checkOneOf(b.Style, MinutesStyles()...),
-		refuseIf(b.Initial && m.history.last.Seq != 1, ErrPlanFixed),
+		refuseIf(b.Initial && (m.HasMinutesStyle() || m.Phase() != Planned), ErrPlanFixed),
 		refuseIf(!b.Initial && b.Style == m.MinutesStyle(), ErrNoChange),
 	)
 }
@@ -62,6 +62,9 @@ func (m *Meeting) HasSwitchedStyle() bool {
 // Create returns the event payloads that create a meeting with the given setup
 // and style of minutes. A meeting that is created by a [Created] event alone
 // uses the style [FullRecord].
-func Create(setup Setup, style MinutesStyle) []Body {
-	return []Body{Created{setup}, MinutesStyleSet{Style: style, Initial: true}}
+//
+// Any settings, such as [Template.InitialEvents], become part of the creation, so
+// they cannot be undone.
+func Create(setup Setup, style MinutesStyle, settings ...Body) []Body {
+	return slices.Concat([]Body{Created{setup}}, settings, []Body{MinutesStyleSet{Style: style, Initial: true}})
 }

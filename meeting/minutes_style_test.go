@@ -28,6 +28,19 @@ func TestMinutesStyleSet_InitialStyleCannotBeUndone(t *testing.T) {
 	}
 }
 
+func TestCreate_SettingsOfTypeCannotBeUndone(t *testing.T) {
+	for _, key := range []string{"chi-bo", "chung-cu", "co-dong"} {
+		kind, r := TemplateOf(key, Templates()), newHarness(t)
+		r.do(Create(kind.Setup(2031, plannedStart, r.newID), ConciseMinutes, kind.InitialEvents()...)...)
+		if last, err := r.m.LastAction(); err == nil {
+			t.Errorf("%s: Ctrl+Z would undo %s", key, last.Body.Kind())
+		}
+		if r.m.Weighting != kind.Weighting || r.m.HouseStyle.Masthead != kind.Masthead {
+			t.Errorf("%s has the weighting %+v and the masthead %q", key, r.m.Weighting, r.m.HouseStyle.Masthead)
+		}
+	}
+}
+
 func TestAfter_MinutesAreConciseUnlessFullRecordWasChosen(t *testing.T) {
 	for _, c := range []struct {
 		first      []Body

@@ -22,6 +22,7 @@ type Plan struct {
 	Setup func(organisation string, year int) meeting.Setup
 
 	MinutesStyle  meeting.MinutesStyle // empty for concise minutes
+	Settings      []meeting.Body       // part of the creation, so they cannot be undone
 	ExtraEvents   []meeting.Body       // recorded after the meeting is created
 	Organisation  string               // empty if the user has yet to enter it
 	Year          int                  // the year that the meeting is about; 0 for the current one
@@ -43,7 +44,7 @@ func (Start) IsRequest() {}
 // meeting starts today at 14:00 unless that has passed. Any other starts within
 // five minutes. The default city comes from the existing meetings.
 func FromTemplate(template meeting.Template, known []meeting.Summary, now time.Time, id func() meeting.ID) Plan {
-	plan := Plan{Organisation: template.Body, ExtraEvents: template.InitialEvents()}
+	plan := Plan{Organisation: template.Body, Settings: template.InitialEvents()}
 	for _, topic := range meeting.Topics() {
 		if template.Asked(topic) {
 			plan.PendingTopics = append(plan.PendingTopics, topic)
@@ -117,7 +118,8 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 				// Only a yearly meeting can review another year.
 				info.Year = info.Start.In(info.Locale.Zone()).Year()
 			}
-			bodies := append(meeting.Create(s, cmp.Or(plan.MinutesStyle, meeting.ConciseMinutes)), plan.ExtraEvents...)
+			bodies := meeting.Create(s, cmp.Or(plan.MinutesStyle, meeting.ConciseMinutes), plan.Settings...)
+			bodies = append(bodies, plan.ExtraEvents...)
 			create := ui.CreateMeeting{Bodies: bodies, PendingTopics: plan.PendingTopics, Then: plan.Then}
 			if err := own.addTo(c, &create); err != nil {
 				return nil, err

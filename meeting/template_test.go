@@ -244,6 +244,17 @@ func TestTemplatesOf_AmericanAndBritishDefaults(t *testing.T) {
 	}
 }
 
+func TestTemplates_WeightedElectionsNameTheirSource(t *testing.T) {
+	for key, want := range map[string]string{
+		"co-dong": "Luật Doanh nghiệp 2020, Điều 148", "chung-cu": "Thông tư 05/2024/TT-BXD",
+	} {
+		setup := TemplateOf(key, Templates()).Setup(2031, plannedStart, sequentialIDs())
+		if got := setup.Titles[0].Rule.Source; got != want {
+			t.Errorf("%s has the source %q, want %q", key, got, want)
+		}
+	}
+}
+
 func TestTemplates_GradingTypesHaveGradedVote(t *testing.T) {
 	for key, masthead := range map[string]Masthead{"xep-loai": StateMasthead, "chi-bo": PartyMasthead} {
 		kind, r := TemplateOf(key, Templates()), newHarness(t)

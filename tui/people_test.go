@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -124,6 +125,22 @@ func setupWithFivePeople(kind meeting.Template) meeting.Setup {
 	return setup
 }
 
+// markBallotPaper enters a ballot paper for the election t, without confirming it.
+// The card number is needed only if votes are weighted.
+func markBallotPaper(s *story.Story, t *meeting.Title, card int) {
+	if t.Rule.Weighted {
+		s.Press(fmt.Sprint(card), "enter")
+	}
+	switch {
+	case t.Rule.Paper == tally.Cumulative:
+		s.Fill("*")
+	case t.Rates(): // each name needs a level
+		s.Press("2", "1")
+	default:
+		s.Press("1")
+	}
+}
+
 // Each meeting type with individual members uses its own terms on every screen,
 // in the room view and in its documents.
 func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
@@ -174,16 +191,21 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				s.Fill("X")
 				s.Press("4 1", "enter", "enter", "enter", "enter")
 				votes := 1
-				// The stories of weighted ballots cover elections that need cards.
-				if titles := s.M().Titles; len(titles) > 0 && !titles[0].Rule.Weighted {
+				if titles := s.M().Titles; len(titles) > 0 {
 					votes = 2
 					s.Press("4", "home", "+", "enter", "enter", "+", "enter", "enter", "esc", "space", "5", "esc",
-						"home", "enter", "enter", "enter", "enter")
-					for range 5 { // papers
-						if titles[0].Rates() { // each name needs a level
-							s.Press("2")
-						}
-						s.Press("1", "enter", "f9")
+						"home", "enter")
+					if titles[0].Rule.Weighted {
+						s.Press("ctrl+s", "enter")
+						checkNoMatch(t, forbidden, "issuing", s.Screen())
+						s.Press("ctrl+s")
+					} else {
+						s.Press("enter", "enter", "enter")
+					}
+					for card := 1; card <= 5; card++ {
+						markBallotPaper(s, titles[0], card)
+						checkNoMatch(t, forbidden, "paper", s.Screen())
+						s.Press("enter", "f9")
 						checkNoMatch(t, forbidden, "count", s.Screen())
 						s.Press("f9")
 						checkNoMatch(t, forbidden, "papers", s.Screen())

@@ -264,7 +264,8 @@ func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 		case w.numberInMinutes(d) == 0:
 			continue
 		}
-		entries = append(entries, w.newEntry(decisionListEntryKey(d), entrySource{round: r}, write))
+		from := entrySource{round: r, repeats: !w.listsDecisionsAtEnd()}
+		entries = append(entries, w.newEntry(decisionListEntryKey(d), from, write))
 	}
 	return entries
 }

@@ -74,6 +74,7 @@ type entrySource struct {
 	placement placement
 	at        time.Time          // when it happened; sorts the entries of an agenda item
 	round     *meeting.Round     // the vote that the entry reports, if any
+	repeats   bool               // another entry reports that vote too
 	action    *meeting.Directive // the action that the entry reports, if any
 	annexOf   meeting.EntryKey   // for a generated annex, the entry that refers to it
 }

@@ -80,7 +80,7 @@ func (e *Entry) originalLines() []string {
 func (e *Entry) findWarning() Warning {
 	was := e.wording.Was
 	switch {
-	case e.Omit && e.round != nil:
+	case e.Omit && e.round != nil && !e.repeats:
 		return VoteOmitted
 	case e.Omit || len(e.Lines) == 0 || e.isUneditedNote():
 	case e.Kind == TextEntry:

@@ -409,11 +409,15 @@ func joinLines(s string) string {
 	return joinSemicolons(lines)
 }
 
-// writeAttachments lists the documents attached to the minutes: the
-// delegate list, the tellers' reports, and any that the secretary named.
+// writeAttachments lists the documents attached to the minutes: the list of
+// delegates or of registered shareholders, the tellers' reports, and any that the
+// secretary named.
 func (w *writer) writeAttachments() {
 	var attachments []string
-	if w.hasDelegateList() {
+	switch {
+	case w.m.Weighting.Measure == meeting.Shares && w.m.Came() > 0:
+		attachments = append(attachments, w.localise(lang.Text{"Danh sách đăng ký dự họp", "Registration list"}))
+	case w.hasDelegateList():
 		attachments = append(attachments, "Danh sách đại biểu")
 	}
 	isEndedBallot := func(r *meeting.Round) bool { return r.Method.Secret() && r.State != meeting.Open }

@@ -16,6 +16,7 @@ import (
 // writeVietnameseAttendance writes the members' attendance in Vietnamese
 // minutes, as a table or as running text.
 func (w *writer) writeVietnameseAttendance() {
+	w.writeTotalsWithNonVoters()
 	suitsTable := len(w.m.Units) <= maxAttendanceRows && !w.hasUnlistedMembers() && !w.lacksTotal()
 	if w.settings.Persons || w.forReading || w.concise || !suitsTable {
 		w.writeMembers()
@@ -24,6 +25,29 @@ func (w *writer) writeVietnameseAttendance() {
 	w.writeField("minutes.members", w.withMembersAtRollCall().attendanceTotals())
 	w.writeBlocks(w.attendanceTable())
 	w.writeMembersWithoutVote()
+}
+
+// writeTotalsWithNonVoters writes how many members were summoned, present and
+// absent, including those without a vote, whom the other figures leave out. It
+// writes nothing if every member has a vote, if anyone joined or resigned, or if
+// the roll call is incomplete.
+func (w *writer) writeTotalsWithNonVoters() {
+	all, voters := w.m, w.m.WithVotersOnly()
+	without := len(all.Units) - len(voters.Units)
+	changed := slices.ContainsFunc(all.Units, func(u *meeting.Unit) bool { return u.Joined != nil || u.Resigned != nil })
+	incomplete := all.Counted(meeting.Unmarked) > 0 || w.hasUnlistedMembers() || w.lacksTotal()
+	if without == 0 || changed || incomplete {
+		return
+	}
+	format := lang.Text{
+		"Triệu tập %s đơn vị (%s có quyền biểu quyết, %s không biểu quyết); " +
+			"có mặt %s (%s có quyền biểu quyết, %s không biểu quyết); vắng %s.",
+		"Summoned: %s member(s) (%s with a vote, %s without); present: %s (%s with a vote, %s without); absent: %s.",
+	}
+	w.writeParagraph(w.localise(format,
+		w.formatCount(len(all.Units)), w.formatCount(len(voters.Units)), w.formatCount(without),
+		w.formatCount(all.Came()), w.formatCount(voters.Came()), w.formatCount(all.Came()-voters.Came()),
+		w.formatCount(len(all.Units)-all.Came())))
 }
 
 // maxAttendanceRows is the largest number of members that are shown in a table.

@@ -26,11 +26,13 @@ func TestMinutes_PartyCell(t *testing.T) {
 	s.keys("1", "home", "enter", "enter", "2", "right", "home") // no projector
 	s.pressTimes(9, "space")
 	s.keys("enter", "ly do", "enter")
-	s.takeItem("2.")
+	s.takeItem("2.", "- Phát ra: 08 phiếu.", "Thu về: 08 phiếu, trong đó 07 phiếu hợp lệ, 01 phiếu không hợp lệ.")
+	s.takeItem("3.")
 	s.keys("4", "space", "5", "enter", "f4", "f4", "f4") // close the list, open the vote and issue the papers
-	for marks := range strings.FieldsSeq("1122 2122 2123 2123 2123 2233 22.3 !") {
+	for marks := range strings.FieldsSeq("1122 2122 2123 2123 2123 2233 22.3") {
 		s.keys(marks, "enter")
 	}
+	s.keys("!", "gach xoa", "enter")
 	s.keys("f4", "enter")
 	s.term.Want("II · Trúc Văn Dần", "II: Cán bộ do Chi bộ")
 	s.keys("f9")
@@ -65,7 +67,7 @@ func preparePartyCell(s *minuteTaker) {
 	s.keys("dau", "enter", "tab", "right", "tab", "Đảng viên dự bị", "ctrl+s")
 	s.keys("right", "+", "Trúc Thị Hợi", "tab", "Đảng ủy viên, Trưởng phòng Nhân sự Công ty", "ctrl+s")
 	s.keys("right", "+", "van ngo", "ctrl+s", "+", "mui", "ctrl+s", "1")
-	s.paste("1. Tổ kiểm phiếu do Chi bộ cử", "2. Số phiếu và kết quả")
+	s.paste("Tổ kiểm phiếu do Chi bộ cử", "Số phiếu", "Kết quả")
 	s.keys("ctrl+s")
 	s.pickFromList("f2", "sua thong tin")
 	s.replaceField(text.MinutesNumber, "06")
@@ -98,20 +100,39 @@ func editPartyCellMinutes(s *minuteTaker) {
 	s.keys("ctrl+n", "ctrl+home")
 	s.chooseForEntry(text.EntryReword)
 	s.keys("ctrl+home", "end", " KIỂM PHIẾU")
-	s.goToEntry("head/time")
+	s.goToEntry("head/opening")
 	s.write("", "Căn cứ Quy chế làm việc của Chi bộ nhiệm kỳ 2030 - 2035, Chi bộ Xưởng Khung tre họp để nhận xét và "+
 		"lấy phiếu xếp loại 04 cán bộ trong quý II năm 2031.")
-	s.goToEntry("head/time")
+	s.goToEntry("head/opening")
 	s.keys("ctrl+down")
+	s.goToEntry(guestsEntry)
+	s.keys("ctrl+down")
+	s.goToEntry(attendanceEntry)
+	s.chooseForEntry(text.EntryReword)
+	s.keys("ctrl+home", "ctrl+f", "Triệu tập", "esc", "home", "**3.1.** ")
+	s.chooseForEntry(text.EntryKeepMine)
+	s.goToEntry(guestsEntry)
+	s.reword("**3.2.** Cùng dự: đồng chí Trúc Thị Hợi, Đảng ủy viên, Trưởng phòng Nhân sự Công ty.")
+	s.chooseForEntry(text.EntryKeepMine)
 	s.goToEntry("head/quorum")
 	s.write("", "Chi bộ nghe từng cán bộ báo cáo việc đã làm trong quý, góp ý cho từng đồng chí, rồi bỏ phiếu kín "+
 		"về mức xếp loại. Đảng viên dự bị không bỏ phiếu.")
+	s.goToEntry(meeting.HeadingKey(meeting.DecisionsSection))
+	s.chooseForEntry(text.EntryOmit)
+	s.omitLastEntryWith("Mức Xuất sắc") // the conclusion only repeats the table
 	s.goToEntry("end/attachments")
 	s.chooseForEntry(text.EntryOmit)
 	s.goToEntry(endTimeEntry)
 	s.write("", "Biên bản lập thành 02 bản: 01 bản gửi Đảng ủy Công ty, 01 bản lưu tại Chi bộ.")
 	s.pickFromList("f2", "ai ky")
 	s.keys("left", "left", "ctrl+s")
+}
+
+// omitLastEntryWith leaves out the last entry that contains the given words.
+func (s *minuteTaker) omitLastEntryWith(words string) {
+	s.t.Helper()
+	s.keys("ctrl+home", "ctrl+f", words, "up", "esc")
+	s.chooseForEntry(text.EntryOmit)
 }
 
 const partyCellBallotFacts = `
@@ -133,15 +154,22 @@ const partyCellFacts = `
 # BIÊN BẢN KIỂM PHIẾU
 …Hội nghị Chi bộ xếp loại cán bộ quý II năm 2031…
 Căn cứ Quy chế làm việc của Chi bộ nhiệm kỳ 2030 - 2035…
-…15 giờ 30, ngày 27 tháng 6 năm 2031…Phòng sinh hoạt của Xưởng…
-**Khách mời:** Đồng chí Trúc Thị Hợi, Đảng ủy viên, Trưởng phòng Nhân sự Công ty.
+## I. THỜI GIAN, ĐỊA ĐIỂM, THÀNH PHẦN
+**1. …15 giờ 30, ngày 27 tháng 6 năm 2031…**2. …Phòng sinh hoạt của Xưởng…**3. Thành phần…
+**3.1.** Triệu tập 10 đảng viên (09 có quyền biểu quyết, 01 …); có mặt 09 (08 có quyền biểu quyết, 01 …); vắng 01.
 **Có mặt 08/09 đảng viên:**…
 **Vắng có lý do:** Đồng chí Trúc Văn Tuất.
 **Đảng viên dự bị (không biểu quyết):** Đồng chí Trúc Thị Dậu.
-**Chủ trì:** Đồng chí Trúc Văn Tý, Bí thư, Quản đốc.
-**Thư ký:** Đồng chí Trúc Thị Thìn, đảng viên, nhân viên thống kê.
+**3.2.** Cùng dự: đồng chí Trúc Thị Hợi, Đảng ủy viên, Trưởng phòng Nhân sự Công ty.
+**4. Chủ trì:** Đồng chí Trúc Văn Tý, Bí thư, Quản đốc.
+**5. Thư ký:** Đồng chí Trúc Thị Thìn, đảng viên, nhân viên thống kê.
+## II. NỘI DUNG
 Chi bộ nghe từng cán bộ…Đảng viên dự bị không bỏ phiếu.
 …Đồng chí Trúc Văn Ngọ, đảng viên, thợ vót nan (Tổ trưởng); đồng chí Trúc Thị Mùi, đảng viên, thủ kho.
+# 2. Số phiếu
+- Phát ra: 08 phiếu.
+- Thu về: 08 phiếu, trong đó 07 phiếu hợp lệ, 01 phiếu không hợp lệ.
+# 3. Kết quả
 Số phiếu phát ra: 08; thu về: 08; hợp lệ: 07; không hợp lệ: 01…
 | STT | … | Chức vụ | Xuất sắc | Tốt | Hoàn thành | Không hoàn thành | Không ghi mức | Kết quả |
 | **I** | **Cán bộ do Đảng ủy Công ty xếp loại** |…

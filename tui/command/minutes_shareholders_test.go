@@ -32,7 +32,7 @@ func TestMinutes_ShareholdersMeeting(t *testing.T) {
 		s.keys("ctrl+s", "enter", "f4", "enter")
 	}
 	agree("B.", "Bầu Đoàn chủ tịch: ông Quang Văn Xuân, Chủ tịch HĐQT (Chủ tọa) và bà Quang Thị Hạ, Giám đốc")
-	agree("C.", "Bầu Đoàn thư ký: bà Minh Thị Sớm (Trưởng ban), ông Minh Văn Trưa")
+	agree("C.", "Bầu Ban thư ký: bà Minh Thị Sớm (Trưởng ban), ông Minh Văn Trưa")
 	agree("C.", "Bầu Ban kiểm phiếu: ông Minh Văn Chiều (Trưởng ban), bà Minh Thị Tối")
 	agree("D.", "Thông qua chương trình (kèm theo)")
 	s.takeItem("E.")
@@ -68,8 +68,13 @@ func arrangeShareholdersMinutes(s *minuteTaker) {
 	s.write("", "Mã số doanh nghiệp: 0000000010.")
 	s.moveEntry("head/quorum", "I. THÀNH PHẦN")
 	s.moveEntry(guestsEntry, "I. THÀNH PHẦN")
-	s.goToEntry(attendanceEntry)
-	s.chooseForEntry(text.EntryOmit)
+	// Her outline replaces the standard headings, and items B and C name the officers.
+	for _, key := range []meeting.EntryKey{
+		attendanceEntry, "head/participants", "head/chairs", "head/secretaries", "head/course",
+	} {
+		s.goToEntry(key)
+		s.chooseForEntry(text.EntryOmit)
+	}
 	const firstQuestion = 4 // the decisions before it are procedural
 	for i, words := range shareholdersResolutions {
 		s.moveEntry(meeting.EntryKey("listed/"+s.savedMeeting().Decisions[firstQuestion+i].ID), "IV.")
@@ -82,6 +87,7 @@ func arrangeShareholdersMinutes(s *minuteTaker) {
 	}
 	s.goToEntry(meeting.HeadingKey(meeting.DecisionsSection))
 	s.chooseForEntry(text.EntryOmit)
+	s.omitLastEntryWith("Bầu Ban thư ký") // item C has this decision already
 }
 
 // countVotingCards puts four matters on one card, counts the cards and declares each result.
@@ -199,7 +205,7 @@ Bà Quang Thị Thu, Trưởng Ban kiểm soát, báo cáo: số cổ phần d�
 ## B. Đoàn chủ tịch
 Đại hội nhất trí bầu Đoàn chủ tịch: ông Quang Văn Xuân, Chủ tịch HĐQT (Chủ tọa) và bà Quang Thị Hạ, Giám đốc.
 ## C. Ban thư ký, Ban kiểm phiếu
-Đại hội nhất trí bầu Đoàn thư ký: bà Minh Thị Sớm…Ban kiểm phiếu: ông Minh Văn Chiều…bà Minh Thị Tối.
+Đại hội nhất trí bầu Ban thư ký: bà Minh Thị Sớm…Ban kiểm phiếu: ông Minh Văn Chiều…bà Minh Thị Tối.
 ## D. Chương trình
 …thông qua chương trình (kèm theo).
 ## E. Báo cáo, thảo luận
@@ -225,7 +231,7 @@ Bà Quang Thị Thu, Trưởng Ban kiểm soát, báo cáo: số cổ phần d�
 **4.1.** Miễn nhiệm ông Quang Văn Đông.
 **4.2.** Công nhận bà Dạ Thị Quang trúng cử (sinh năm 1991; kỹ sư điện; công tác tại Hợp tác xã Bấc Đèn).
 # V. THÔNG QUA BIÊN BẢN
-…4.000.000 phiếu tán thành (100%)…11 giờ 20 cùng ngày…
+…4.000.000 phiếu tán thành (100%)…Danh sách đăng ký dự họp…11 giờ 20 cùng ngày…
 …THƯ KÝ…Minh Thị Sớm…Quang Văn Xuân…
 `
 

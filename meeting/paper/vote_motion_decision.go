@@ -1,0 +1,105 @@
+package paper
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// This file formats the decision that results from a motion.
+
+// motionDecisionText returns the motion r worded as a decision.
+func (w *writer) motionDecisionText(r *meeting.Round) string {
+	switch listed := w.multipartDecisionText(r); {
+	case listed != "":
+		return listed
+	case !w.isVietnamese():
+		return w.englishMotionDecision(r)
+	case r.Stated != nil:
+		return asSentence(upperFirst(vietnameseStatedDecision(r, "")))
+	}
+	return asSentence(vietnameseMotionDecision(hasPassed(r), r.Subject))
+}
+
+// vietnameseMotionDecision returns a Vietnamese clause stating that the motion
+// with the given text was carried or lost. A motion that starts with a verb of
+// decision, such as "Bầu" (elect) or "Thông qua" (approve), needs no second
+// verb.
+func vietnameseMotionDecision(passed bool, subject string) string {
+	subject = bulletPattern().ReplaceAllString(name.Normalize(subject), "")
+	switch verb := decisionVerbPattern().FindString(subject); {
+	case verb == "" && passed:
+		return "Thông qua: " + subject
+	case verb == "":
+		return "Không thông qua: " + subject
+	case passed:
+		return upperFirst(subject)
+	case approvalVerbPattern().MatchString(verb):
+		return "Không " + strings.ToLower(verb) + subject[len(verb):]
+	}
+	return "Không thông qua việc " + lowerFirst(subject)
+}
+
+var (
+	// decisionVerbPattern matches a leading verb by which a meeting decides.
+	decisionVerbPattern = lazy.Regexp(`^(?i:` + approvalVerbs +
+		`|bầu|cử|giao (?:cho|ông|bà|đồng chí)|đề nghị|công nhận|bổ nhiệm|miễn nhiệm|kết nạp)[ :]`)
+	// approvalVerbPattern matches a leading verb that only expresses approval.
+	approvalVerbPattern = lazy.Regexp(`^(?i:` + approvalVerbs + `)`)
+	// agreementVerbPattern matches a leading verb that already says that all agreed.
+	agreementVerbPattern = lazy.Regexp(`^(?:nhất trí|thống nhất|đồng ý|tán thành) `)
+)
+
+const approvalVerbs = `thông qua|nhất trí|thống nhất|đồng ý|tán thành|chấp thuận|phê duyệt`
+
+// motionLine returns the motion r as English minutes show it: "RESOLVED: That
+// the accounts be approved." if it was carried, or else "MOTION: That …".
+func (w *writer) motionLine(r *meeting.Round) string {
+	text := w.motionAsSentence(r.Subject)
+	if isResolution(r) {
+		return w.carriedMotionLine(text)
+	}
+	return w.questionSentence(r, text)
+}
+
+// carriedMotionLine returns the English line that records a carried motion. An empty
+// motion yields the line that introduces a list of clauses. A news item uses a
+// full sentence where the motion's wording allows it.
+func (w *writer) carriedMotionLine(motion string) string {
+	proposal, isThatClause := strings.CutPrefix(motion, "That ")
+	switch {
+	case w.isNews && isThatClause:
+		return "The meeting resolved that " + proposal
+	case w.isNews && motion == "":
+		return "The meeting resolved:"
+	case motion == "":
+		return "RESOLVED:"
+	}
+	return "RESOLVED: " + motion
+}
+
+// motionAsSentence returns the text of a motion on one line, with a capital and
+// a full stop.
+func (w *writer) motionAsSentence(text string) string {
+	return w.normaliseProse(asSentence(upperFirst(name.Normalize(text))))
+}
+
+// isResolution reports whether the motion r was carried and is not void. A
+// motion that is worded as a question is never a resolution.
+func isResolution(r *meeting.Round) bool {
+	return hasPassed(r) && r.State != meeting.Void && !strings.HasSuffix(name.Normalize(r.Subject), "?")
+}
+
+// englishMotionDecision returns the motion r and its outcome, without any
+// figures.
+func (w *writer) englishMotionDecision(r *meeting.Round) string {
+	switch {
+	case isStatedPlainly(r):
+		return w.englishStatedDecision(r)
+	case isResolution(r):
+		return w.motionLine(r)
+	}
+	return w.motionLine(r) + " " + w.motionOutcome(r)
+}

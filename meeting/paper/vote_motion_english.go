@@ -1,0 +1,184 @@
+package paper
+
+import (
+	"fmt"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// This file writes a motion and its vote in English minutes.
+
+// writeEnglishMotion writes the motion r in English minutes: its mover, its
+// amendments, and the outcome with the votes.
+func (w *writer) writeEnglishMotion(r *meeting.Round) {
+	amendments := w.m.AmendmentsTo(r)
+	// The narrative says that somebody moved the motion, which may not be so.
+	wasMoved := w.moverSentence(r) != ""
+	if r.Stated != nil && len(amendments) == 0 && (!wasMoved || !w.usesNarrativeMotions()) {
+		w.writeEnglishStatedMotion(r)
+		return
+	}
+	if w.usesNarrativeMotions() {
+		w.writeAmericanMotion(r, amendments)
+		return
+	}
+	if len(amendments) == 0 {
+		w.writeEnglishMotionVote(r, w.motionLine(r)+" "+w.moverSentence(r), "")
+		return
+	}
+	w.writeParagraphf("%s %s", w.questionSentence(r, w.motionAsSentence(r.AsMoved)), w.moverSentence(r))
+	w.writeAmendments(amendments)
+	w.writeEnglishMotionVote(r, w.motionLine(r), "")
+}
+
+// usesNarrativeMotions reports whether motions are written in full sentences,
+// as in American minutes. Custom phrases for the outcome turn this off.
+func (w *writer) usesNarrativeMotions() bool {
+	return w.American() && w.m.Phrases["votes.passed"] == "" && w.m.Phrases["votes.failed"] == ""
+}
+
+// writeAmericanMotion writes the motion r in full sentences: Member A moved
+// “That …” The motion was adopted, 5-1. It omits a withdrawn motion.
+func (w *writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Round) {
+	if r.State == meeting.Dropped {
+		return
+	}
+	opening, outcomeLead := w.americanMoverSentence(r, "“"+w.motionAsSentence(r.AsMoved)+"”"), "The motion was"
+	if w.isClauseOfDividedMotion(r) {
+		opening, outcomeLead = "The question was put on “"+w.motionAsSentence(r.AsMoved)+"”", "The clause was"
+	}
+	if w.resumesPostponedMotion(r) {
+		motion := "The postponed motion"
+		if mover := w.briefMention(asClause(r.Mover)); mover != "" {
+			motion += " of " + mover
+		}
+		opening, outcomeLead = motion+" was taken up.", motion+" was taken up and"
+		if len(amendments) == 0 {
+			opening = ""
+		}
+	}
+	if len(amendments) == 0 {
+		w.writeEnglishMotionVote(r, opening, outcomeLead)
+		return
+	}
+	w.writeParagraph(opening)
+	w.writeAmendments(amendments)
+	if r.Subject == r.AsMoved {
+		w.writeEnglishMotionVote(r, "", "The motion was")
+	} else {
+		w.writeEnglishMotionVote(r, "", "The motion as amended, “"+asClause(r.Subject)+"”, was")
+	}
+}
+
+// americanMoverSentence returns a sentence stating that the given motion was
+// moved. It names the mover and seconder from the vote r, if they are known.
+func (w *writer) americanMoverSentence(r *meeting.Round, motion string) string {
+	switch mover, seconder := w.briefMention(asClause(r.Mover)), w.briefMention(asClause(r.Seconder)); {
+	case mover != "" && seconder != "":
+		return mover + ", seconded by " + seconder + ", moved " + motion
+	case mover != "" && r.Seconded:
+		return "It was moved by " + mover + ", and seconded, " + motion
+	case seconder == "" && r.Seconded:
+		return "It was moved and seconded " + motion
+	case mover != "":
+		return mover + " moved " + motion
+	case seconder != "":
+		return "It was moved, and seconded by " + seconder + ", " + motion
+	}
+	return "It was moved " + motion
+}
+
+// writeEnglishMotionVote writes the text of a motion, followed by the result of
+// the vote r on it. outcomeLead starts the result sentence in American minutes,
+// as in "The motion was", and is otherwise empty.
+func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead string) {
+	motion += " " + w.pollDemandSentences(r)
+	if s := w.noResultSentence(r); s != "" {
+		w.writeParagraphf("%s %s", motion, s)
+		return
+	}
+	if r.Method.Secret() {
+		motion += " " + upperFirst(w.localise(methodName(r.Method))) + ". " + w.ballotPaperCounts(r)
+	}
+	w.writeParagraphf("%s %s %s", motion, w.englishOutcomeWithVotes(r, outcomeLead), w.presentAtVoteSentence(r))
+	w.writeDiscrepancies(r)
+	w.writeAnswersByName(r)
+	if r.State == meeting.Void {
+		w.writeParagraph(w.voidedVoteSentence(r))
+	}
+}
+
+// englishOutcomeWithVotes returns the outcome of the motion r with its figures:
+// "Carried, 9 for, 2 against." or "The motion was adopted, 9-2." It adds the
+// number needed if the votes alone do not explain the result. outcomeLead is
+// the start of the sentence in American minutes, such as "The motion was", and
+// is otherwise empty.
+func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) string {
+	if r.Stated != nil {
+		return upperFirst(strings.TrimSpace(outcomeLead+" "+StatedOutcome(lang.English, *r.Stated))) + "."
+	}
+	n := r.Verdict.Names[0]
+	var outcome string
+	switch {
+	case outcomeLead == "":
+		outcome = asClause(w.motionOutcome(r))
+	case n.Passes:
+		outcome = outcomeLead + " adopted"
+	default:
+		outcome = outcomeLead + " lost"
+	}
+	casting := r.Cast != nil && r.Casting()
+	switch {
+	case r.Method == meeting.Consensus && outcomeLead == "":
+		return w.consensusAnswer(r)
+	case r.Method == meeting.Consensus && n.Passes:
+		return outcome + " without objection."
+	case r.Method == meeting.Consensus:
+		return outcome + "."
+	case r.Consensus != nil:
+		return outcome + " without a count."
+	case r.Rule.Weighted:
+		return w.englishWeightedOutcome(r, outcome)
+	case r.Unknown.Present && !casting: // others may have abstained, so give only the figures
+	case n.NotVoting > 0 && !casting:
+	case n.Passes && n.Disagree+n.None+n.Recused+n.Uncounted == 0 && n.Computed == tally.None:
+		return w.localise(lang.Same("%s unanimously (%d vote(s))."), outcome, n.Agree)
+	case n.Passes && n.Disagree+n.Uncounted == 0 && r.Rule.Base == tally.Cast && outcomeLead == "":
+		// Abstentions are not votes cast, so nobody opposed the motion.
+		return fmt.Sprintf("%s nem. con. (%d for, %d abstaining). %s", outcome, n.Agree, n.None,
+			w.votesBySubtractionSentence(n.Computed))
+	case casting:
+		outcome += " on the Chair's casting vote"
+	}
+	text := outcome + ", " + w.formatForAndAgainst(n, outcomeLead == "")
+	switch {
+	case n.None == 0:
+	case r.Method.Secret():
+		text += fmt.Sprintf(", %d blank", n.None)
+	case !w.American(): // American minutes omit abstentions
+		text += fmt.Sprintf(", %d abstaining", n.None)
+	}
+	text += w.nonVotersClause(r, n, ", ") + ". " + w.votesBySubtractionSentence(n.Computed)
+	simpleMajority := r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2} && n.Passes == (n.Agree > n.Disagree)
+	if !casting && !simpleMajority && n.Needed > 0 {
+		text += " " + w.neededAndReachedSentences(r, n)
+	}
+	return text
+}
+
+// formatForAndAgainst formats the votes on a motion as "9 for, 2 against" if
+// inWords is set, or else as "9-2".
+func (w *writer) formatForAndAgainst(n tally.NameResult, inWords bool) string {
+	switch {
+	case n.Uncounted > 0:
+		return fmt.Sprintf("%d for, the others not counted", n.Agree)
+	case !inWords:
+		return fmt.Sprintf("%d-%d", n.Agree, n.Disagree)
+	case n.Disagree == 0:
+		return fmt.Sprintf("%d for, none against", n.Agree)
+	}
+	return fmt.Sprintf("%d for, %d against", n.Agree, n.Disagree)
+}

@@ -1,0 +1,93 @@
+package history
+
+import (
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// agendaEventDetails returns the details of an event about the agenda or the text
+// of the minutes. It returns nil for any event that it has no case for.
+func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
+	switch b := s.Body.(type) {
+	case meeting.ItemBegun:
+		about := ui.OrZero(d.m.Item(b.Item)).Name
+		// Beginning an item ends the running one, which an undo would resume.
+		if running := d.before().RunningItem(); running != nil {
+			about = d.T(text.DetailEnds, about, running.Name)
+		}
+		return &eventDetails{subject: about}
+	case meeting.ItemNoted:
+		return &eventDetails{
+			subject: ui.OrZero(d.m.Item(b.Item)).Name, extra: func() string { return d.formatNote(b.Note) },
+		}
+	case meeting.MinutesEdited:
+		return new(d.editDetails(b))
+	case meeting.MinutesStyleSet:
+		return &eventDetails{subject: d.T(text.MinutesStyles[b.Style])}
+	case meeting.OutlineSet:
+		return new(d.outlineDetails(b))
+	case meeting.AgendaPlanned:
+		return &eventDetails{
+			subject: strings.Join(ui.Labels(b.Items, func(n meeting.NewItem) string { return n.Name }), "; "),
+		}
+	case meeting.ItemMoved:
+		return &eventDetails{
+			subject: ui.OrZero(d.m.Item(b.Item)).Name,
+			extra:   func() string { return d.formatPosition(ui.OrZero(d.before().Item(b.Before)).Name) },
+		}
+	case meeting.ItemInserted:
+		return &eventDetails{subject: b.Name, extra: func() string {
+			return ui.JoinParts(d.T(text.Minutes, b.Minutes), d.formatLabelled(text.Who, b.Who),
+				d.formatPosition(ui.OrZero(d.before().Item(b.Before)).Name))
+		}}
+	case meeting.ItemChanged:
+		return &eventDetails{subject: b.Name, extra: func() string {
+			it := ui.OrZero(d.before().Item(b.ID))
+			return ui.JoinParts(d.formatFieldChange(text.ItemNameLabel, it.Name, b.Name),
+				d.formatFieldChange(text.Who, it.Who, b.Who),
+				d.formatFieldChange(text.PlannedMinutes, strconv.Itoa(it.Minutes), strconv.Itoa(b.Minutes)),
+				d.formatFieldChange(text.ItemPart, d.T(it.Part.Name()), d.T(b.Part.Name())))
+		}}
+	}
+	return nil
+}
+
+// speechEventDetails returns the details of an event about a speech. It returns
+// nil for any event that it has no case for.
+func (d describer) speechEventDetails(s meeting.Step) *eventDetails {
+	switch b := s.Body.(type) {
+	case meeting.SpeechQueued:
+		return &eventDetails{
+			subject: b.Speaker,
+			extra: func() string {
+				return ui.JoinParts(d.formatLabelled(text.Topic, b.Topic), d.formatTimeLimit(b.Seconds))
+			},
+		}
+	case meeting.SpeechAdded:
+		return &eventDetails{subject: b.Speaker, extra: func() string {
+			return ui.JoinParts(d.formatLabelled(text.UnderItem, ui.OrZero(d.before().Item(b.Item)).Name),
+				d.formatLabelled(text.Topic, b.Topic))
+		}}
+	case meeting.SpeechChanged:
+		return &eventDetails{subject: b.Speaker, extra: func() string {
+			s := speechByID(d.before(), b.ID)
+			return ui.JoinParts(d.formatFieldChange(text.Speaker, s.Speaker, b.Speaker),
+				d.formatFieldChange(text.Topic, s.Topic, b.Topic),
+				d.formatFieldChange(text.ColLimit, d.formatTimeLimit(s.Seconds), d.formatTimeLimit(b.Seconds)))
+		}}
+	case meeting.SpeechMoved:
+		return &eventDetails{
+			subject: speechByID(d.m, b.Speech).Speaker,
+			extra:   func() string { return d.formatPosition(speechByID(d.before(), b.Before).Speaker) },
+		}
+	case meeting.SpeechNoted:
+		return &eventDetails{
+			subject: speechByID(d.m, b.Speech).Speaker, extra: func() string { return d.formatNote(b.Note) },
+		}
+	}
+	return nil
+}

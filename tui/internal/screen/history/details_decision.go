@@ -1,0 +1,72 @@
+package history
+
+import (
+	"thuky/meeting"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// decisionEventDetails returns the details of an event about a decision, the
+// pledge or an action. It returns nil for any event that it has no case for.
+func (d describer) decisionEventDetails(s meeting.Step) *eventDetails {
+	switch b := s.Body.(type) {
+	case meeting.DecisionChanged:
+		return &eventDetails{
+			subject: b.Text,
+			extra: func() string {
+				return d.formatLabelled(text.DetailPrevious, ui.OrZero(d.before().Decision(b.Decision)).Text)
+			},
+		}
+	case meeting.HeadsAnnounced:
+		return &eventDetails{
+			subject: b.Head.String(), extra: func() string { return d.formatAnnouncedHeads(d.before(), b.Heads) },
+		}
+	case meeting.HeadsAnnouncedFirst:
+		return &eventDetails{
+			subject: b.Head.String(), extra: func() string { return d.formatAnnouncedHeads(d.before(), b.Heads) },
+		}
+	case meeting.PledgeSigned:
+		return &eventDetails{
+			subject: d.formatMemberNames(b.Units),
+			extra:   func() string { return d.formatLabelled(text.PledgeBy, b.By) },
+		}
+	case meeting.PledgeGiven:
+		return &eventDetails{subject: b.Text, extra: func() string { return d.formatDirective(b.NewDirective) }}
+	case meeting.DirectiveGiven:
+		return &eventDetails{
+			subject: b.Text,
+			extra: func() string {
+				return ui.JoinParts(d.formatDirective(b.NewDirective), d.formatLabelled(text.ActionHelpers, b.With))
+			},
+		}
+	case meeting.DirectiveChanged:
+		return &eventDetails{subject: b.Text, extra: func() string {
+			old := directiveByID(d.before(), b.ID)
+			return ui.JoinParts(d.formatFieldChange(text.DirectiveText, old.Text, b.Text),
+				d.formatFieldChange(text.DirectiveBy, old.By, b.By),
+				d.formatFieldChange(text.DirectiveOwner, old.Owner, b.Owner),
+				d.formatFieldChange(text.ActionHelpers, old.With, b.With),
+				d.formatFieldChange(text.DirectiveDue, text.FormatISODate(d.Locale, old.Due),
+					text.FormatISODate(d.Locale, b.Due)))
+		}}
+	case meeting.TaskGiven:
+		return &eventDetails{subject: d.decisionText(b.Decision), extra: func() string {
+			return ui.JoinParts(d.formatLabelled(text.DirectiveOwner, b.Owner),
+				d.formatLabelled(text.ActionHelpers, b.With),
+				d.formatLabelled(text.DirectiveDue, text.FormatISODate(d.Locale, b.Due)))
+		}}
+	case meeting.DirectiveDone:
+		label := text.ActionNotDone
+		if b.Done {
+			label = text.ActionDone
+		}
+		return &eventDetails{qualifier: d.T(label), subject: directiveByID(d.m, b.Directive).Text}
+	case meeting.FollowUpsCarried:
+		return &eventDetails{
+			subject: formatNameList(d, text.DetailActions, b.FollowUps, func(f meeting.CarriedFollowUp) string {
+				return f.Text
+			}),
+		}
+	}
+	return nil
+}

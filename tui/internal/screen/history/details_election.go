@@ -1,0 +1,112 @@
+package history
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// electionEventDetails returns the details of an event about an election or
+// award, its nominations, or scores. It returns nil for any event that it has no
+// case for.
+func (d describer) electionEventDetails(s meeting.Step) *eventDetails {
+	switch b := s.Body.(type) {
+	case meeting.TitleAdded:
+		return &eventDetails{subject: b.Name, extra: func() string { return text.FormatRule(d, b.Rule) }}
+	case meeting.TitleChanged:
+		return &eventDetails{subject: b.Name, extra: func() string {
+			c, old := &ui.Context{Frame: d.Frame, Meeting: d.before()}, ui.OrZero(d.before().Title(b.ID)).NewTitle
+			if old.Shared != b.Shared {
+				return d.T(text.CombinedPaperOrOwn[b.Shared])
+			}
+			return d.formatFormChanges(ui.Fields(nominations.TitleQuestions(c, old)),
+				ui.Fields(nominations.TitleQuestions(c, b.NewTitle)))
+		}}
+	case meeting.Nominated:
+		return &eventDetails{
+			subject: d.m.NomineeName(&meeting.Nominee{NewNominee: b.NewNominee}),
+			extra: func() string {
+				return ui.JoinParts(ui.OrZero(d.before().Title(b.Title)).Name, d.formatLabelled(text.NominatedBy, b.By))
+			},
+		}
+	case meeting.NominatedAll:
+		names := formatNameList(d, text.DetailNames, b.Nominees, func(n meeting.NewNominee) string {
+			return d.m.NomineeName(&meeting.Nominee{NewNominee: n})
+		})
+		return &eventDetails{subject: names, extra: func() string { return ui.OrZero(d.before().Title(b.Title)).Name }}
+	case meeting.NomineeRuled:
+		n := ui.OrZero(findOrZero(ui.OrZero(d.m.Title(b.Title)).Nominees, func(n *meeting.Nominee) bool {
+			return n.ID == b.Nominee
+		}))
+		return &eventDetails{
+			qualifier: d.T(text.Standings[b.Standing]),
+			subject:   d.m.NomineeName(&n),
+			extra: func() string {
+				return ui.JoinParts(ui.OrZero(d.before().Title(b.Title)).Name, d.formatLabelled(text.Reason, b.Reason))
+			},
+		}
+	case meeting.NomineeChanged:
+		return &eventDetails{
+			subject: d.m.NomineeName(&meeting.Nominee{NewNominee: b.NewNominee}),
+			extra: func() string {
+				title := ui.OrZero(d.before().Title(b.Title))
+				n := ui.OrZero(findOrZero(title.Nominees, func(n *meeting.Nominee) bool { return n.ID == b.ID }))
+				return ui.JoinParts(title.Name,
+					d.formatFieldChange(text.ColNominee, d.before().NomineeName(&n),
+						d.before().NomineeName(&meeting.Nominee{NewNominee: b.NewNominee})),
+					d.formatFieldChange(text.NominatedBy, n.By, b.By),
+					d.formatFieldChange(text.Reason, n.Reason, b.Reason))
+			},
+		}
+	case meeting.NomineeRemoved:
+		title := ui.OrZero(d.before().Title(b.Title))
+		n := ui.OrZero(findOrZero(title.Nominees, func(n *meeting.Nominee) bool { return n.ID == b.Nominee }))
+		return &eventDetails{subject: d.before().NomineeName(&n), extra: func() string { return title.Name }}
+	case meeting.NomineesGrouped:
+		return &eventDetails{subject: b.Group.Name, extra: func() string { return d.formatGroupMembers(d.before(), b) }}
+	case meeting.NominationsClosed:
+		return &eventDetails{
+			subject: ui.OrZero(d.m.Title(b.Title)).Name,
+			extra:   func() string { return d.formatCandidateNames(d.before().Candidates(d.before().Title(b.Title))) },
+		}
+	case meeting.Registered:
+		names := formatNameList(d, text.DetailNames, b.Registrations, func(n meeting.NewRegistration) string {
+			return d.m.RegisteredName(&meeting.Registration{NewRegistration: n})
+		})
+		return &eventDetails{subject: names, extra: func() string {
+			var titles []string
+			for _, n := range b.Registrations {
+				titles = append(titles, ui.OrZero(d.before().Title(n.Title)).Name)
+			}
+			return strings.Join(slices.Compact(titles), ", ")
+		}}
+	case meeting.RegistrationRuled:
+		r, standing := ui.OrZero(d.m.Registration(b.Registration)), meeting.Eligible
+		if b.Struck {
+			standing = meeting.Ineligible
+		}
+		return &eventDetails{
+			qualifier: d.T(text.Standings[standing]),
+			subject:   d.m.RegisteredName(&r),
+			extra:     func() string { return d.formatLabelled(text.Reason, b.Reason) },
+		}
+	case meeting.RegistrationRemoved:
+		r := ui.OrZero(d.before().Registration(b.Registration))
+		return &eventDetails{subject: d.before().RegisteredName(&r)}
+	case meeting.CriteriaSet:
+		names := formatNameList(d, text.DetailCriteria, b.Criteria, func(x meeting.Criterion) string { return x.Name })
+		return &eventDetails{subject: names, extra: func() string {
+			return d.formatFieldChange(text.CriteriaSection, ui.JoinNames(d.before().Criteria, d.formatCriterion),
+				ui.JoinNames(b.Criteria, d.formatCriterion))
+		}}
+	case meeting.ScoresEntered:
+		return &eventDetails{subject: d.formatMemberNames(scoredMemberIDs(b.Scores)), extra: func() string {
+			return ui.JoinNames(b.Scores, func(s meeting.Score) string { return d.formatScoreChange(d.before(), s) })
+		}}
+	}
+	return nil
+}

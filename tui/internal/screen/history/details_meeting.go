@@ -1,0 +1,121 @@
+package history
+
+import (
+	"cmp"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// meetingEventDetails returns the details of an event about the meeting as a
+// whole, or about its record. It returns nil for any event that it has no case
+// for.
+func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
+	switch b := s.Body.(type) {
+	case meeting.Created:
+		return &eventDetails{subject: b.Info.Title, extra: func() string {
+			if len(b.Titles) == 0 {
+				return d.T(text.DetailPlain, len(b.Units), len(b.Items))
+			}
+			return d.T(text.DetailSetup, len(b.Units), len(b.Items), len(b.Titles))
+		}}
+	case meeting.InfoChanged:
+		return &eventDetails{extra: func() string {
+			old := d.before().Info
+			return ui.JoinParts(
+				d.formatFormChanges(
+					ui.Fields(setup.DetailQuestions(d.Frame, old, b.Info.Start)),
+					ui.Fields(setup.DetailQuestions(d.Frame, b.Info, b.Info.Start))),
+				d.formatFormChanges(
+					ui.Fields(minutes.DetailQuestions(d.Frame, old)),
+					ui.Fields(minutes.DetailQuestions(d.Frame, b.Info))),
+				d.formatLabelled(text.Reason, b.Reason),
+				d.formatLabelled(text.AgendaName,
+					ui.JoinNames(b.Items, func(n meeting.NewItem) string { return n.Name })),
+			)
+		}}
+	case meeting.Undone:
+		return &eventDetails{targetSeq: b.Seq}
+	case meeting.UndoneAlone:
+		return &eventDetails{targetSeq: b.Seq}
+	case meeting.Redone:
+		return &eventDetails{targetSeq: b.Seq}
+	case meeting.Retimed:
+		return &eventDetails{targetSeq: b.Seq, extra: func() string {
+			it := findOrZero(d.before().Actions(), func(s meeting.Step) bool { return s.Event.Seq == b.Seq })
+			return d.formatOldAndNew(d.FormatTime(it.Event.Occurred), d.FormatTime(b.Occurred))
+		}}
+	case meeting.TimeGiven:
+		return &eventDetails{targetSeq: b.Seq, extra: func() string { return cmp.Or(b.Time, "–") }}
+	case meeting.AttendanceCounted:
+		return &eventDetails{extra: func() string { return d.formatHeadCountChanges(b) }}
+	case meeting.ParticipationSet:
+		return new(d.participationDetails(b))
+	case meeting.HoldingGiven:
+		return &eventDetails{subject: attendance.DescribeHolding(d.Frame, d.m, b.Holding)}
+	case meeting.HoldingWithdrawn:
+		return &eventDetails{extra: func() string { return d.describeEarlierHolding(b.Holding) }}
+	case meeting.VotesWeighted:
+		return new(d.weightingDetails(b))
+	case meeting.HolderMarked:
+		status := map[bool]meeting.Status{false: meeting.Absent, true: meeting.Present}[b.Present]
+		return &eventDetails{subject: ui.JoinParts(b.Name, d.T(text.Statuses[status]))}
+	case meeting.MotionRuleSet:
+		return &eventDetails{subject: text.FormatRuleShort(d, b.Rule.Method, b.Rule.Rule)}
+	case meeting.QuorumBasisSet:
+		return &eventDetails{subject: d.T(text.QuorumBases[b.Basis])}
+	case meeting.ConfidentialitySet:
+		return &eventDetails{subject: ui.OrZero(d.m.Item(b.Item)).Name, extra: func() string {
+			if !b.Confidential {
+				return d.T(text.MadePublic)
+			}
+			return ui.JoinParts(b.Ground, b.Outcome)
+		}}
+	case meeting.GroupsSet:
+		return &eventDetails{subject: cmp.Or(ui.JoinParts(attendance.FormatGroups(b.Groups)...), "–")}
+	case meeting.NextDateSet:
+		date := strings.TrimSpace(b.Time + " " + text.FormatISODate(d.Locale, b.Date))
+		return &eventDetails{subject: cmp.Or(b.Words, date, "–")}
+	case meeting.HouseStyleSet:
+		return &eventDetails{extra: func() string {
+			m := d.before()
+			return d.formatFormChanges(
+				setup.HouseStyleFields(d.Frame, m, m.HouseStyle), setup.HouseStyleFields(d.Frame, m, b.HouseStyle))
+		}}
+	case meeting.PhrasesSet:
+		return &eventDetails{
+			subject: d.T(text.DetailPhrases, len(b.Phrases)),
+			extra:   func() string { return d.formatPhraseChanges(d.before(), b) },
+		}
+	case meeting.Amended:
+		return &eventDetails{
+			subject: d.formatNote(b.Text),
+			extra: func() string {
+				return ui.JoinParts(d.formatLabelled(text.Reason, d.formatNote(b.Reason)),
+					d.formatLabelled(text.AmendBy, b.By))
+			},
+		}
+	case meeting.LetterheadAmended:
+		return &eventDetails{subject: d.formatNote(b.Reason), extra: func() string {
+			amended := d.before().Info
+			amended.Letterhead = b.Letterhead
+			changes := d.formatFormChanges(
+				ui.Fields(setup.LetterheadQuestions(d.Frame, d.before().Info)),
+				ui.Fields(setup.LetterheadQuestions(d.Frame, amended)))
+			return ui.JoinParts(changes, d.formatLabelled(text.AmendBy, b.By))
+		}}
+	case meeting.PhrasesAmended:
+		return &eventDetails{
+			subject: d.formatNote(b.Reason),
+			extra: func() string {
+				return ui.JoinParts(d.T(text.DetailPhrases, len(b.Phrases)), d.formatLabelled(text.AmendBy, b.By))
+			},
+		}
+	}
+	return nil
+}

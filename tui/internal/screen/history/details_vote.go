@@ -1,0 +1,179 @@
+package history
+
+import (
+	"cmp"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/countview"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// voteEventDetails returns the details of an event about a vote or a motion. It
+// returns nil for any event that it has no case for.
+func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
+	switch b := s.Body.(type) {
+	case meeting.RoundOpened:
+		return new(d.roundOpenedDetails(b, d.before))
+	case meeting.RoundOpenedSecond:
+		return new(d.roundOpenedDetails(meeting.RoundOpened(b), d.before))
+	case meeting.RoundOpenedFirst:
+		opened := meeting.RoundOpened{ID: b.ID, Title: b.Title, Question: b.Question, Rule: b.Rule, Written: b.Written}
+		return new(d.roundOpenedDetails(opened, d.before))
+	case meeting.MotionSubmitted:
+		return &eventDetails{subject: cmp.Or(b.Question, "–"), extra: func() string {
+			return ui.JoinParts(ui.OrZero(d.before().Item(b.Item)).Name, d.formatLabelled(text.MovedBy, b.Mover),
+				d.formatLabelled(text.SecondedBy, b.Seconder))
+		}}
+	case meeting.MotionDivided:
+		return &eventDetails{
+			subject: d.roundName(b.Round), extra: func() string { return d.formatLabelled(text.DivideBy, b.By) },
+		}
+	case meeting.PapersIssued:
+		return &eventDetails{subject: d.ballotPaperName(b.Round), extra: func() string {
+			r := d.before().Round(b.Round)
+			issued := d.formatIssued(r, tally.Papers(b.Issued), b.Votes)
+			if r != nil && r.Issued != nil {
+				return d.formatOldAndNew(d.formatIssued(r, tally.Papers(*r.Issued), r.IssuedVotes), issued)
+			}
+			return issued
+		}}
+	case meeting.PaperHanded:
+		return &eventDetails{
+			subject: people.MemberName(d.m, b.Unit), extra: func() string { return d.roundName(b.Round) },
+		}
+	case meeting.PaperSealed:
+		return &eventDetails{
+			qualifier:   d.pileQualifier(b.Pile),
+			paperNumber: d.enteredPaperNumber(s, b.Round, false),
+			subject:     d.ballotPaperName(b.Round),
+			extra: func() string {
+				return d.formatMarks(d.before(), b.Round, b.Reading(), b.Pile...)
+			},
+		}
+	case meeting.PaperMended:
+		return &eventDetails{paperNumber: b.Paper, subject: d.ballotPaperName(b.Round), extra: func() string {
+			p := findOrZero(ui.OrZero(d.before().Pile(d.before().Round(b.Round))).Papers, func(p meeting.Paper) bool {
+				return p.Number == b.Paper
+			})
+			old := d.formatMarks(d.before(), b.Round, p.Reading())
+			marks := d.formatMarks(d.before(), b.Round, b.Reading())
+			if old != marks {
+				marks = d.formatOldAndNew(old, marks)
+			}
+			return ui.JoinParts(marks, d.formatLabelled(text.Reason, b.Reason))
+		}}
+	case meeting.RecountBegun:
+		return &eventDetails{
+			subject: d.roundName(b.Round),
+			extra:   func() string { return d.formatLabelled(text.RecountTeller, b.Teller) },
+		}
+	case meeting.PaperRecounted:
+		return &eventDetails{
+			qualifier:   d.pileQualifier(b.Pile),
+			paperNumber: d.enteredPaperNumber(s, b.Round, true),
+			subject:     d.roundName(b.Round),
+			extra:       func() string { return d.formatMarks(d.before(), b.Round, b.Reading(), b.Pile...) },
+		}
+	case meeting.DifferenceSettled:
+		return &eventDetails{paperNumber: b.Paper, subject: d.roundName(b.Round), extra: func() string {
+			marks := d.formatMarks(d.before(), b.Round, b.Reading())
+			if b.Absent {
+				marks = d.T(text.DifferNone)
+			}
+			return ui.JoinParts(marks, d.formatLabelled(text.Reason, b.Reason))
+		}}
+	case meeting.TotalsEntered:
+		return &eventDetails{
+			subject: d.roundName(b.Round), extra: func() string { return d.formatTotals(d.before(), b) },
+		}
+	case meeting.CardVoted, meeting.RestCalculated, meeting.PollTotalled, meeting.PollDemanded,
+		meeting.InterestedCounted:
+		return new(d.pollDetails(b))
+	case meeting.VoteCast:
+		return &eventDetails{
+			subject: people.MemberName(d.m, b.Unit),
+			extra:   func() string { return d.formatMarks(d.before(), b.Round, meeting.Reading{Marks: b.Marks}) },
+		}
+	case meeting.AnswerGiven:
+		return &eventDetails{
+			qualifier: d.T(text.Answers[b.Mark]),
+			subject:   people.MemberName(d.m, b.Unit),
+			extra:     func() string { return candidateName(d.before(), b.Round, b.Candidate) },
+		}
+	case meeting.ConsensusAsked:
+		answers := map[bool]lang.Text{true: text.AskYes, false: text.AskNo}
+		if ui.OrZero(d.m.Round(b.Round)).Method == meeting.ShowOfHands {
+			answers = text.MostHands
+		}
+		return &eventDetails{qualifier: d.T(answers[b.Agreed]), subject: d.roundName(b.Round)}
+	case meeting.CastingVoteGiven:
+		label := text.CastingAgainst
+		if b.Agreed {
+			label = text.CastingFor
+		}
+		return &eventDetails{qualifier: d.T(label), subject: d.roundName(b.Round)}
+	case meeting.MotionLeft:
+		return &eventDetails{
+			qualifier: d.T(text.RoundStates[b.State]),
+			subject:   d.roundName(b.Round),
+			extra:     func() string { return d.formatLabelled(text.MotionUntil, b.Until) },
+		}
+	case meeting.MotionCorrected:
+		return &eventDetails{subject: d.roundName(b.Round), extra: func() string {
+			var changes []string
+			for _, t := range b.Texts {
+				changes = append(changes, d.formatFieldChange(text.Question, t.Was, t.Now))
+			}
+			return ui.JoinParts(changes...)
+		}}
+	case meeting.MoversCorrected:
+		return &eventDetails{subject: d.roundName(b.Round), extra: func() string {
+			r := ui.OrZero(d.before().Round(b.Round))
+			return ui.JoinParts(d.formatFieldChange(text.MovedBy, r.Mover, b.Mover),
+				d.formatFieldChange(text.SecondedBy, r.Seconder, b.Seconder))
+		}}
+	case meeting.RoundDeclared:
+		return &eventDetails{subject: d.roundName(b.Round), extra: func() string {
+			return ui.JoinParts(countview.OutcomeText(d.Frame, d.before(), d.before().Round(b.Round), b.Verdict),
+				d.formatLabelled(text.ChairReason, b.Reason))
+		}}
+	case meeting.ResultStated:
+		return new(d.statedResultDetails(b))
+	case meeting.SecondingNoted:
+		return new(d.secondingDetails(b))
+	case meeting.WinnersDropped:
+		return &eventDetails{subject: ui.JoinNames(b.Nominees, d.listedNomineeName)}
+	case meeting.VerbChosen:
+		return &eventDetails{qualifier: b.Verb, subject: ui.OrZero(d.m.Title(b.Title)).Name}
+	case meeting.SeatDeclined:
+		title := ui.OrZero(d.m.Title(ui.OrZero(d.m.Round(b.Round)).Title))
+		nominee := findOrZero(title.Nominees, func(n *meeting.Nominee) bool { return n.ID == b.Nominee })
+		return &eventDetails{subject: d.m.NomineeName(new(ui.OrZero(nominee))), extra: func() string {
+			return ui.JoinParts(d.roundName(b.Round), d.formatLabelled(text.DeclineThen, d.T(text.Successions[b.Then])),
+				candidateName(d.before(), b.Round, b.Next))
+		}}
+	case meeting.LevelsDecided:
+		return &eventDetails{subject: d.roundName(b.Round), extra: func() string {
+			return ui.JoinParts(paper.DecidedLevels(d.before().Round(b.Round), b),
+				d.formatLabelled(text.Reason, b.Reason))
+		}}
+	case meeting.LotDrawn:
+		return &eventDetails{subject: d.roundName(b.Round), extra: func() string {
+			return ui.JoinParts(strings.Join(b.Among, "; "), d.formatLabelled(text.LotName, b.Drawn),
+				d.formatLabelled(text.LotBy, b.By), d.formatLabelled(text.SettleWitness, b.Witnesses))
+		}}
+	case meeting.RoundSettled:
+		return &eventDetails{subject: d.roundName(b.Round), extra: func() string {
+			return ui.JoinParts(d.T(text.Ways[b.Way]),
+				ui.JoinNames(b.Chosen, func(id meeting.ID) string { return candidateName(d.before(), b.Round, id) }),
+				d.formatLabelled(text.Reason, b.Reason), d.formatLabelled(text.SettleWitness, b.Witnesses))
+		}}
+	}
+	return nil
+}

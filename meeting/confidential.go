@@ -8,9 +8,9 @@ import (
 	"thuky/meeting/lang"
 )
 
-// ClosedSession is what the public may know about a confidential agenda item,
-// besides its heading and times. The secretary types both fields, and either
-// may be empty.
+// ClosedSession holds the public facts about a confidential agenda item, besides
+// its heading and times. The secretary types both fields, and either may be
+// empty.
 type ClosedSession struct {
 	Ground  string `json:"ground,omitempty"`  // why the public was excluded
 	Outcome string `json:"outcome,omitempty"` // what was reported in public afterwards
@@ -62,8 +62,8 @@ func (b ConfidentialitySet) apply(m *Meeting, _ Event) {
 	m.closedSessions = sessions
 }
 
-// ClosedSession returns what the public may know about an agenda item, and
-// reports whether the item itself was made confidential.
+// ClosedSession returns the public facts about an agenda item, and reports
+// whether the item itself was made confidential.
 func (m *Meeting) ClosedSession(item ID) (ClosedSession, bool) {
 	session, confidential := m.closedSessions[item]
 	return session, confidential

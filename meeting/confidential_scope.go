@@ -6,17 +6,17 @@ import (
 	"strings"
 )
 
-// Secrets says which parts of a meeting belong to its confidential items. The
-// zero value has none.
+// Secrets identifies the parts of a meeting that belong to its confidential
+// items. The zero value has none.
 //
-// A fact belongs to the item under which the secretary placed it in the
-// minutes, or else to the item during which it was recorded. A motion and its
-// amendments are confidential together, and so are all rounds of an election.
+// A fact belongs to the item under which the secretary placed it in the minutes,
+// or else to the item during which it was recorded. A motion and its amendments
+// are confidential together, and so are all rounds of an election.
 type Secrets struct {
-	m       *Meeting
-	items   map[ID]ID   // maps each confidential item or sub-item to the outermost one
-	ids     map[ID]bool // sub-items, speeches, motions, elections, votes, decisions and actions
-	touched map[ID]bool // all that the events recorded in closed session refer to
+	m         *Meeting
+	items     map[ID]ID   // maps each confidential item or sub-item to the outermost one
+	ids       map[ID]bool // sub-items, speeches, motions, elections, votes, decisions and actions
+	mentioned map[ID]bool // every ID in the events that were recorded in closed session
 }
 
 // commitmentsID ends the key of the one entry of the minutes that lists all the
@@ -31,9 +31,9 @@ func (m *Meeting) Secrets() Secrets {
 	}
 	s := Secrets{m, map[ID]ID{}, map[ID]bool{}, map[ID]bool{}}
 	s.findItems()
-	s.findTouched()
+	s.findMentioned()
 	for _, speech := range m.Speeches {
-		waiting := speech.Item == "" && s.touched[speech.ID]
+		waiting := speech.Item == "" && s.mentioned[speech.ID]
 		s.addIf(speech.ID, waiting || s.isUnder(SpeechKey(speech.ID), speech.Item))
 	}
 	s.findVotes()
@@ -42,7 +42,7 @@ func (m *Meeting) Secrets() Secrets {
 		s.addIf(d.ID, ownEntry || s.ids[d.Round])
 	}
 	for _, d := range m.Directives {
-		if d.Pledge && d.Origin == "" && s.touched[d.ID] { // a commitment has no item or entry of its own
+		if d.Pledge && d.Origin == "" && s.mentioned[d.ID] { // a commitment has no item or entry of its own
 			s.ids[d.ID], s.ids[commitmentsID] = true, true
 		}
 		s.addIf(d.ID, s.ids[d.Decision] || s.isUnder(ActionKey(d.ID), d.Item))
@@ -104,7 +104,7 @@ func (s Secrets) findItems() {
 	}
 }
 
-func (s Secrets) findTouched() {
+func (s Secrets) findMentioned() {
 	closed := false
 	for _, step := range s.m.history.done {
 		switch b := step.Body.(type) {
@@ -115,7 +115,7 @@ func (s Secrets) findTouched() {
 		}
 		if closed {
 			visitStrings(reflect.ValueOf(step.Body), reflect.TypeFor[ID](), func(id string) {
-				s.touched[ID(id)] = true
+				s.mentioned[ID(id)] = true
 			})
 		}
 	}
@@ -135,7 +135,7 @@ func (s Secrets) findVotes() {
 	planned := s.isAllConfidential(Nomination) || s.isAllConfidential(Balloting)
 	for _, t := range s.m.Titles {
 		voted := slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return r.Title == t.ID })
-		s.addIf(t.ID, !voted && (planned || s.touched[t.ID]))
+		s.addIf(t.ID, !voted && (planned || s.mentioned[t.ID]))
 	}
 	for known := -1; known != len(s.ids); {
 		known = len(s.ids)

@@ -111,9 +111,9 @@ func (s Secrets) publicItems(m *Meeting) (items []*Item) {
 // joinSpans sorts the periods of a closed session, and joins those between which
 // no public item began.
 func (s Secrets) joinSpans(spans []Span) (joined []Span) {
-	endless := func(x Span) time.Time { return cmp.Or(x.To, x.From.Add(time.Hour)) }
+	endOrLater := func(x Span) time.Time { return cmp.Or(x.To, x.From.Add(time.Hour)) }
 	slices.SortFunc(spans, func(a, b Span) int {
-		return cmp.Or(a.From.Compare(b.From), endless(a).Compare(endless(b)))
+		return cmp.Or(a.From.Compare(b.From), endOrLater(a).Compare(endOrLater(b)))
 	})
 	for _, span := range spans {
 		if last := len(joined) - 1; last >= 0 && !s.publicItemBeganBetween(joined[last].To, span.From) {
@@ -200,7 +200,7 @@ func (s Secrets) redactNominations(t *Title) {
 	unnamed := map[ID]bool{}
 	t.Nominees = changedCopies(t.Nominees, func(n *Nominee) {
 		n.TookOtherPost = n.TookOtherPost && !s.holdsOnlySecretPosts(t, n)
-		if !s.touched[n.ID] {
+		if !s.mentioned[n.ID] {
 			return
 		}
 		n.By, n.Reason, n.Seconded = "", "", false

@@ -16,7 +16,8 @@ import (
 // program wrote the record.
 type feature string
 
-// The features other than types of agenda item and ballot paper.
+// The features for new ways of voting. Types of agenda item and of ballot paper
+// are features too, under their own names.
 const (
 	weightedFeature  feature = "weighted"  // votes are counted instead of people or ballot papers
 	numberedFeature  feature = "numbered"  // a mark is a level or rank
@@ -24,7 +25,7 @@ const (
 	detailedFeature  feature = "detailed"  // totals or a verdict have figures of their ballot type
 )
 
-// The features that let the minutes say no more than the secretary did.
+// The features for details that the secretary may leave out or word herself.
 const (
 	listedFeature    feature = "listed"     // the secretary lists the signers of a document
 	plainFeature     feature = "plain"      // documents have no masthead
@@ -35,10 +36,9 @@ const (
 
 // isKnown reports whether this version of the program supports f.
 func (f feature) isKnown() bool {
-	if slices.Contains([]feature{weightedFeature, numberedFeature, questionsFeature, detailedFeature}, f) {
-		return true
-	}
-	if slices.Contains([]feature{listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature}, f) {
+	switch f {
+	case weightedFeature, numberedFeature, questionsFeature, detailedFeature,
+		listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature:
 		return true
 	}
 	return Part(f).info().addedLater || ballot.Named(tally.PaperType(f)) != nil

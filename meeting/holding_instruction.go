@@ -98,8 +98,9 @@ func (b RoundOpened) checkInstructionsAgree(m *Meeting) error {
 	return nil
 }
 
-// instructionKeys returns the IDs by which an instruction can refer to the
-// motion r: the submitted motion with its wording, and then its agenda item.
+// instructionKeys returns the IDs by which an instruction can refer to the motion
+// r. They are those of the submitted motion with the same wording, if there is
+// one, and then that of the agenda item.
 func (m *Meeting) instructionKeys(r *Round) (subjects []ID) {
 	var elsewhere []ID // one ballot paper may carry the motions of several items
 	for _, it := range m.Items {

@@ -39,7 +39,7 @@ func wantVoters(t *testing.T, r *Round, present, post, proxies int) {
 	}
 }
 
-func TestHoldingGiven_RefusesVoteThatIsNotFree(t *testing.T) {
+func TestHoldingGiven_RefusesUnavailableVote(t *testing.T) {
 	r := newHarnessWithPresent(t, "u1", "u2")
 	r.do(proxyFor("u3", "u1"))
 	twice, stranger := proxyFor("u3", "u2"), votesByPost("h1", 1)

@@ -32,8 +32,9 @@ func (b HoldingGiven) withDerivedFields(m *Meeting) Body {
 	return b
 }
 
-// fitsBeside reports whether the principal of h owns its votes as well as the
-// given number, which other holdings carry.
+// fitsBeside reports whether h can count together with other holdings of the same
+// principal, which carry the given number of votes. It can if the principal owns
+// enough votes for them all.
 func (m *Meeting) fitsBeside(h Holding, given Votes) bool {
 	if given == 0 || h.Principal == (Party{}) {
 		return true
@@ -55,8 +56,8 @@ func (m *Meeting) isSpent(h Holding) bool {
 	return r != nil && r.State != Open
 }
 
-// checkVotesFree returns an error unless the principal of b owns its votes, and has
-// not given them in one of the other holdings, which are all the principal's.
+// checkVotesFree returns an error unless the principal of b still has the votes
+// that b gives away. The parameter "others" lists the principal's other holdings.
 func (b HoldingGiven) checkVotesFree(m *Meeting, others []*TimedHolding) error {
 	who, u := m.PartyName(b.Principal), m.listedMember(b.Principal)
 	if b.Part == 0 || u == nil {

@@ -34,7 +34,7 @@ func (MinutesStyleSet) Kind() string { return "minutes-style-set/1" }
 func (b MinutesStyleSet) check(m *Meeting, _ time.Time) error {
 	return firstError(
 		checkOneOf(b.Style, MinutesStyles()...),
-		refuseIf(b.Initial && (m.HasMinutesStyle() || m.Phase() != Planned), ErrPlanFixed),
+		refuseIf(b.Initial && (m.minutesStyle != "" || m.Phase() != Planned), ErrPlanFixed),
 		refuseIf(!b.Initial && b.Style == m.MinutesStyle(), ErrNoChange),
 	)
 }
@@ -44,11 +44,6 @@ func (b MinutesStyleSet) apply(m *Meeting, _ Event) { m.minutesStyle = b.Style }
 // MinutesStyle returns the style of the minutes. It is FullRecord if the record
 // names none.
 func (m *Meeting) MinutesStyle() MinutesStyle { return cmp.Or(m.minutesStyle, FullRecord) }
-
-// HasMinutesStyle reports whether the meeting record says how detailed the
-// minutes are (see [MinutesStyle]). Records from older versions of the program
-// do not.
-func (m *Meeting) HasMinutesStyle() bool { return m.minutesStyle != "" }
 
 // HasSwitchedStyle reports whether the secretary ever changed the style of the
 // minutes, even if she undid the change.

@@ -56,7 +56,7 @@ type PersonParticipation struct {
 }
 
 // ParticipationSet records how some members or guests take part. It replaces
-// what was recorded about them before.
+// their earlier [Participation].
 type ParticipationSet struct {
 	People []PersonParticipation `json:"people"`
 	With   bool                  `json:"with,omitempty"` // undone with the previous event, which added the person

@@ -18,8 +18,8 @@ type CardVoted struct {
 	Split
 }
 
-// RestCalculated assigns all the votes that are not entered in a poll to one side.
-// Cards that are entered later still leave that rest.
+// RestCalculated assigns all the votes that are not entered in a poll to one
+// side. If a card is entered later, its votes are taken out of that rest.
 type RestCalculated struct {
 	Round     ID         `json:"round"`
 	Candidate ID         `json:"candidate"`

@@ -167,8 +167,8 @@ func (p *randomPoll) hold() tally.Verdict {
 	all := p.register()
 	bases := []tally.Base{tally.Members, tally.Present, tally.Valid, tally.Cast}
 	opened := openWeighted("r1", ShowOfHands, rapid.SampledFrom(bases).Draw(p.t, "base"))
-	opened.Rule.Threshold = rapid.SampledFrom([]tally.Fraction{{Num: 1, Den: 2}, {Num: 2, Den: 3}, {Num: 65, Den: 100}}).
-		Draw(p.t, "threshold")
+	thresholds := []tally.Fraction{{Num: 1, Den: 2}, {Num: 2, Den: 3}, {Num: 65, Den: 100}}
+	opened.Rule.Threshold = rapid.SampledFrom(thresholds).Draw(p.t, "threshold")
 	opened.Rule.Strict, opened.Rule.Weighted = p.oneIn(2), p.oneIn(2)
 	p.r.do(opened)
 	if !opened.Rule.Weighted {
@@ -207,7 +207,8 @@ func TestPoll_CountsEachVoteAsOnePaper(t *testing.T) {
 		}
 		for i, l := range p.lots {
 			for n := int64(0); l.cast && n < l.votes; n++ {
-				if _, err := count.Add(tally.Paper{Serial: fmt.Sprint(i, "-", n), Marks: tally.Marks{l.side}}); err != nil {
+				_, err := count.Add(tally.Paper{Serial: fmt.Sprint(i, "-", n), Marks: tally.Marks{l.side}})
+				if err != nil {
 					t.Fatal(err)
 				}
 			}

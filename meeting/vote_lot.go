@@ -74,8 +74,8 @@ func (r *Round) UsedLot(lot TimedLot) bool {
 	return slices.ContainsFunc(used, func(l ballot.Lot) bool { return l.Equal(lot.Draw) })
 }
 
-// LotEffect returns a sentence that says what happens to the candidate who is
-// drawn in d.
+// LotEffect returns a sentence about the consequence of being drawn in d, such as
+// "The name drawn is excluded." It is empty if the vote never draws lots.
 func (r *Round) LotEffect(d ballot.Draw) lang.Text {
 	if drawer, ok := r.BallotType().(ballot.LotDrawer); ok {
 		return drawer.Effect(d)

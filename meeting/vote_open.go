@@ -71,7 +71,7 @@ func (t *Title) ruleForSeats(seats int) Rule {
 	r := t.Rule
 	r.Rule = r.WithQuota(seats)
 	if !r.Method.Secret() { // the type of paper and the limit on its marks do not apply
-		r.Rule = ballot.Plain().Apply(r.Rule)
+		r.Rule = ballot.AsPlain(r.Rule)
 		r.Marks = 0
 	}
 	return r
@@ -385,7 +385,7 @@ func (b UnopposedDeclared) withDerivedFields(m *Meeting) Body {
 	}
 	if b.Rule != nil { // there is no ballot paper
 		b.Rule = new(*b.Rule)
-		b.Rule.Rule = ballot.Plain().Apply(b.Rule.Rule)
+		b.Rule.Rule = ballot.AsPlain(b.Rule.Rule)
 	}
 	return b
 }

@@ -53,8 +53,8 @@ const (
 	Unanimous     Assent = "unanimous"
 )
 
-// StatedMethod says how a motion without figures was put to the vote. It is empty
-// if the secretary did not say that there was a vote.
+// StatedMethod is the way in which a motion without figures was put to the vote.
+// It is empty if the secretary did not mention a vote.
 type StatedMethod string
 
 // The methods of a vote without figures.

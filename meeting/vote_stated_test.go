@@ -53,7 +53,7 @@ func (d generator) droppedWinners() Body {
 	return d.r.m.dropOfficeHolders(func(*Title, []*Title) bool { return true })
 }
 
-func TestResultStated_RefusesWhatCannotHaveHappened(t *testing.T) {
+func TestResultStated_RefusesImpossibleResults(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 	r.electNomineeForTwoOffices()

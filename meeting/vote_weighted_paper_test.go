@@ -110,7 +110,8 @@ func TestPaperSealed_RefusesWrongCardsAndVotes(t *testing.T) {
 	r.wantRefusal(paper(r.card("r1", 2, 300)), ErrRange)
 
 	pile, err := r.m.Round("r1").RemainingCards(3)
-	if want := []PaperVotes{r.card("r1", 2), r.card("r1", 4)}; err != nil || !slices.EqualFunc(pile, want, PaperVotes.Equal) {
+	want := []PaperVotes{r.card("r1", 2), r.card("r1", 4)}
+	if err != nil || !slices.EqualFunc(pile, want, PaperVotes.Equal) {
 		t.Errorf("the remaining cards are %v, %v", pile, err)
 	}
 	r.do(paper(PaperVotes{}, pile...), paper(PaperVotes{Votes: 10}))

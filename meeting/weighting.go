@@ -7,8 +7,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Measure is the unit of a member's [Stake], such as shares. Each whole unit of it gives one
-// vote.
+// Measure is the unit of a member's [Stake], such as shares. Each whole unit
+// gives one vote.
 type Measure string
 
 // The measures by which votes can be weighted.

@@ -41,7 +41,8 @@ func TestTable_Graded(t *testing.T) {
 	var got strings.Builder
 	for _, stem := range gradedCases {
 		r, err := ballots.CountFiles(stem+".csv", stem+".rule.json")
-		if err := errors.Join(err, ballots.Table(&got, r, lang.Vietnamese), ballots.Table(&got, r, lang.English)); err != nil {
+		err = errors.Join(err, ballots.Table(&got, r, lang.Vietnamese), ballots.Table(&got, r, lang.English))
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -70,8 +71,10 @@ func TestCount_GradedCellsAndStatus(t *testing.T) {
 func TestCount_GradedErrorsNameTheCause(t *testing.T) {
 	const levels = `{"base":"valid","levels":["Good","Poor"]`
 	for rule, want := range map[string]string{
-		levels + `}`:                         `a.csv, line 2, column 4: "3" is not a level. Use one of 1 (Good), 2 (Poor);`,
-		levels + `,"cap":"1/5","quota":1}`:   `"cap" is not valid. The top level can be limited to a number or to a share`,
+		levels + `}`: `a.csv, line 2, column 4: "3" is not a level. ` +
+			`Use one of 1 (Good), 2 (Poor);`,
+		levels + `,"cap":"1/5","quota":1}`: `"cap" is not valid. ` +
+			`The top level can be limited to a number or to a share`,
 		levels + `,"decide":"best"}`:         `"decide" is not valid. Use cumulative, most, sum or none.`,
 		levels + `,"alerts":{}}`:             `"alerts" must be a list`,
 		levels + `,"alerts":["x"]}`:          `item 1: must be an object`,

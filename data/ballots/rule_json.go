@@ -27,8 +27,8 @@ func hasField(fields []field, name string) bool {
 	return slices.ContainsFunc(fields, func(f field) bool { return f.name == name })
 }
 
-// fieldProblem says what is wrong with a rule file. The zero value means that
-// nothing is.
+// fieldProblem describes an error in a rule file. The zero value means that there
+// is no error.
 type fieldProblem struct {
 	field string    // empty if the problem concerns the whole file
 	text  lang.Text // completes a sentence whose subject is the field or the file

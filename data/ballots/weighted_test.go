@@ -12,7 +12,8 @@ import (
 func TestCountFiles_CumulativeBoardElection(t *testing.T) {
 	r, err := ballots.CountFiles("testdata/weighted/board.csv", "testdata/weighted/board.rule.json")
 	var got strings.Builder
-	if err := errors.Join(err, ballots.Table(&got, r, lang.Vietnamese), ballots.Table(&got, r, lang.English)); err != nil {
+	err = errors.Join(err, ballots.Table(&got, r, lang.Vietnamese), ballots.Table(&got, r, lang.English))
+	if err != nil {
 		t.Fatal(err)
 	}
 	if want := string(mustReadFile(t, "testdata/weighted/board.golden")); got.String() != want {
@@ -70,7 +71,8 @@ func TestCount_ExplainsBadWeightedInput(t *testing.T) {
 		{`"base":"valid","issued_votes":9`, header, `"weighted" must be true`},
 	} {
 		_, err := countUnderRule("{"+c[0]+"}", c[1])
-		if sentence, _ := lang.Sentence(err); !errors.Is(err, ballots.ErrInput) || !strings.Contains(sentence[lang.English], c[2]) {
+		sentence, _ := lang.Sentence(err)
+		if !errors.Is(err, ballots.ErrInput) || !strings.Contains(sentence[lang.English], c[2]) {
 			t.Errorf("%s: got %v, want %s", c[0], err, c[2])
 		}
 	}

@@ -29,9 +29,9 @@ func countBlocksInList(blocks []paper.Block) (n int) {
 	return n
 }
 
-// startsTypedList reports whether b is a typed bullet on the outermost level, and
-// so is no part of a generated list, such as that of the actions, that starts
-// with the block first.
+// startsTypedList reports whether b starts a list that the secretary typed,
+// directly after a generated list such as that of the actions. The parameter
+// "first" is the first block of the earlier list.
 func startsTypedList(first, b paper.Block) bool {
 	generated, inList := first.(paper.Item)
 	it, isItem := b.(paper.Item)

@@ -42,7 +42,8 @@ func TestFitTables_BreaksNoWords(t *testing.T) {
 	page, fitted := pageLayoutOf(d), d.Body[0].(paper.Table)
 	_, cell := page.tableStyles(fitted)
 	for i, width := range columnWidths(fitted.Columns, mmToTwips(page.textWidth())) {
-		if word := measureColumns(table)[i].word * float64(cell.size); word+2*cellPaddingX > float64(width)/twipsPerPoint {
+		word := measureColumns(table)[i].word * float64(cell.size)
+		if word+2*cellPaddingX > float64(width)/twipsPerPoint {
 			t.Errorf("the column %q breaks a word", table.Columns[i].Title)
 		}
 	}

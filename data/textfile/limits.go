@@ -5,7 +5,6 @@ import (
 	"unicode"
 
 	"thuky/data/fault"
-	"thuky/data/internal/docx"
 )
 
 // The size limits of a report. A report within them always fits in one event.
@@ -13,7 +12,6 @@ import (
 const (
 	MaxDocumentSize = 64 << 20 // bytes of a .docx file, which may have many pictures
 	MaxTextSize     = 4 << 20  // bytes of a .md or .txt file
-	MaxUnpacked     = docx.MaxUnpacked
 	MaxWords        = 50_000
 	MaxCharacters   = 500_000
 )

@@ -49,8 +49,9 @@ type Definition struct {
 	NeedsPapers  bool // the result cannot be calculated from the tellers' totals
 	HasStages    bool // the count has [Result.Stages], and a line's votes are those of the first
 
-	// Matches reports whether the rule r asks for this type, and Set changes r so
-	// that Matches returns on. [Register] provides both for a type with a Paper.
+	// Matches reports whether the rule r asks for this type. Set changes r so that
+	// the result of Matches equals its argument "on". [Register] provides both
+	// functions for a type with a Paper.
 	Matches func(r tally.Rule) bool
 	Set     func(r *tally.Rule, on bool)
 }
@@ -208,8 +209,11 @@ func IsProposal(r tally.Rule) bool {
 		func(p Preset) bool { return p.Proposal && p.Rule.Paper == r.Paper && p.Rule.Options == r.Options })
 }
 
-// Apply is like [Definition.ApplyIn] for a meeting in Vietnamese.
-func (d *Definition) Apply(r tally.Rule) tally.Rule { return d.ApplyIn(lang.Vietnamese, r) }
+// AsPlain returns the rule r changed to ask for the [Plain] type.
+func AsPlain(r tally.Rule) tally.Rule {
+	DefinitionOf(r).Set(&r, false)
+	return r
+}
 
 // ApplyIn returns the rule r changed to ask for the type d, for a meeting in the
 // language l. The options, and the fields whose questions d omits apart from the

@@ -47,7 +47,8 @@ func (t gradedPaper) titles() (titles []lang.Text) {
 	return titles
 }
 
-// keyedNames lists the levels, each after the digit that stands for it.
+// keyedNames lists the levels, each after the digit that enters it, as in "1
+// Good, 2 Poor". Points are listed without names.
 func (t gradedPaper) keyedNames() string {
 	if t.options.HasPoints() {
 		return strings.Join(t.options.Levels, ", ")

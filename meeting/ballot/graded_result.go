@@ -55,8 +55,8 @@ func (t gradedPaper) Regraded(w Wording, v tally.Verdict, decided []int) Result 
 	return result
 }
 
-// gradedResult words the result of a graded vote. Its lists are in ballot paper
-// order.
+// gradedResult formats the result of a graded vote as text. Its lists are in
+// ballot paper order.
 type gradedResult struct {
 	gradedPaper
 

@@ -10,7 +10,9 @@ import (
 	"thuky/meeting/tally/graded"
 )
 
-func gradingRule() tally.Rule { return ballot.Named(graded.Paper).Apply(tally.Default(tally.Valid)) }
+func gradingRule() tally.Rule {
+	return ballot.Named(graded.Paper).ApplyIn(lang.Vietnamese, tally.Default(tally.Valid))
+}
 
 func TestPresets_AreValidRules(t *testing.T) {
 	for _, p := range ballot.AllPresets() {

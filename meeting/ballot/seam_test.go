@@ -104,7 +104,7 @@ func TestSeam_OtherCodeAsksTheType(t *testing.T) {
 	}
 }
 
-func TestSeamLeaks(t *testing.T) {
+func TestSeam_CheckFindsLeaks(t *testing.T) {
 	for _, c := range []struct {
 		file, source string
 		leaks        int

@@ -55,24 +55,24 @@ func (e TotalsEntry) Add(t *tally.Totals, typed string) error {
 	return err
 }
 
-// Typed returns the totals of the given line of t as they are typed.
-func (e TotalsEntry) Typed(t tally.Totals, line int) string {
+// FormatLine returns the totals of the given line of t as they are typed.
+func (e TotalsEntry) FormatLine(t tally.Totals, line int) string {
 	if e.Figures == nil {
 		return e.Format(t.Names[line])
 	}
 	return strings.Trim(fmt.Sprint(figuresOf(t, line)), "[]")
 }
 
-// Words returns the totals of the given line of t in words.
-func (e TotalsEntry) Words(l lang.Speaker, t tally.Totals, line int) string {
+// DescribeLine returns the totals of the given line of t in words.
+func (e TotalsEntry) DescribeLine(l lang.Speaker, t tally.Totals, line int) string {
 	if e.Figures == nil {
 		return e.Describe(l, t.Names[line])
 	}
 	return e.Figures.Describe(l, figuresOf(t, line))
 }
 
-// Query returns what the user must confirm about the given line of t, or "" if
-// there is nothing.
+// Query returns a clause about the given line of t that the user must confirm, or
+// "" if the line needs no confirmation.
 func (e TotalsEntry) Query(l lang.Speaker, t tally.Totals, line int) string {
 	if e.Figures == nil || e.Figures.Query == nil {
 		return ""

@@ -221,7 +221,7 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, 
 	if w.concise && w.isVietnamese() && !listLetterPattern().MatchString(d.Text) {
 		marker = letterMarker(i, length)
 	}
-	w.writeWithPlainDoers(d, func(d *meeting.Directive) {
+	w.writeWithLiteralOwners(d, func(d *meeting.Directive) {
 		text := w.actionSentence(d)
 		if common {
 			text = name.NormalizeText(d.Text)

@@ -11,10 +11,10 @@ import (
 // a noncharacter, which Unicode reserves for internal use.
 const asteriskStandIn = "\uFDD0"
 
-// writeWithPlainDoers calls write with a copy of the action d whose owner,
+// writeWithLiteralOwners calls write with a copy of the action d whose owner,
 // helpers and deadline are protected from package markup. Those fields are plain
 // text, but they share a sentence with the action's text, which may have emphasis.
-func (w *writer) writeWithPlainDoers(d *meeting.Directive, write func(*meeting.Directive)) {
+func (w *writer) writeWithLiteralOwners(d *meeting.Directive, write func(*meeting.Directive)) {
 	protected := *w.withAddressedDoers(d)
 	for _, field := range []*string{&protected.Owner, &protected.With, &protected.Due} {
 		*field = protectAsterisks(*field)

@@ -12,9 +12,10 @@ import (
 // This file prints ballot papers that carry votes, and those with several motions.
 // Each weighted paper belongs to one voting card, and so has a page of its own.
 
-// pagesPerCard returns a page for each voting card of the weighted vote r, and a spare
-// one with blanks. A page has the given content below the card's number and votes, and
-// a line for the voter to sign. If r is nil, the vote has not opened, and the cards are those that are expected.
+// pagesPerCard returns a page for each voting card of the weighted vote r, and a
+// spare page with blanks. A page has the card's number and votes, the given
+// content, and a line for the voter to sign. If r is nil, the vote has not
+// opened, and the pages are for [meeting.Meeting.PlannedCards].
 func pagesPerCard(m *meeting.Meeting, r *meeting.Round, rule tally.Rule, content []Block) (body []Block) {
 	cards := m.PlannedCards()
 	if r != nil {

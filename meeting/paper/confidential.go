@@ -22,8 +22,8 @@ func fromPublicView(kinds []Kind) []Kind {
 }
 
 // Confidential returns the minutes of the confidential agenda items, followed by
-// the ballot papers and tellers' reports for their votes. No file name says what
-// they are about. It returns nil if no item is confidential.
+// the ballot papers and tellers' reports for their votes. The file names do not
+// reveal the subjects. It returns nil if no item is confidential.
 func Confidential(m *meeting.Meeting) []Document {
 	if !m.HasClosedSession() || m.IsRedacted() {
 		return nil
@@ -109,7 +109,8 @@ func (w *writer) confidentialEntries(all []Section, s Section, secrets meeting.S
 	return slices.Insert(entries, 0, heading)
 }
 
-// isWithheld reports whether the document lacks the content of the agenda item.
+// isWithheld reports whether the agenda item is confidential and the document is
+// public, so that it must omit the content of the item.
 func (w *writer) isWithheld(it *meeting.Item) bool {
 	_, confidential := w.m.ClosedSession(it.ID)
 	return confidential && w.m.IsRedacted()
@@ -145,8 +146,8 @@ func (w *writer) writeClosedSession(it *meeting.Item) {
 	}
 }
 
-// closedSessionSentence says that an item was taken in closed session, with the
-// ends of s that are known.
+// closedSessionSentence returns the sentence that an item was taken in closed
+// session during s. It includes the start and the end only if they are known.
 func (w *writer) closedSessionSentence(s meeting.Span) string {
 	knowsStart, knowsEnd := !s.From.IsZero() && w.knowsTime(s.From), !s.To.IsZero() && w.knowsTime(s.To)
 	from, to := w.formatTime(s.From), w.formatTime(s.To)

@@ -59,7 +59,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	}
 	for _, d := range m.Directives {
 		if w.isAssignedByCongress(d) && !afterAdoption(d.At) {
-			w.writeWithPlainDoers(d, func(d *meeting.Directive) {
+			w.writeWithLiteralOwners(d, func(d *meeting.Directive) {
 				text := w.actionSentence(d)
 				if isMultiline(text) {
 					text = replacePastedBullets(text)

@@ -37,9 +37,9 @@ func (w *writer) votesOnPapersSentences(r *meeting.Round) string {
 	return text + w.cumulativeBalanceSentence(r)
 }
 
-// cumulativeBalanceSentence says how many votes the valid ballot papers of r could
-// give, and how many they gave. The result starts with a space, or is empty unless
-// voting was cumulative.
+// cumulativeBalanceSentence returns a sentence with the votes that the valid
+// ballot papers of r could give, and the votes that they gave. The result starts
+// with a space, or is empty unless voting was cumulative.
 func (w *writer) cumulativeBalanceSentence(r *meeting.Round) string {
 	if r.Rule.Paper != tally.Cumulative {
 		return ""
@@ -85,8 +85,9 @@ func (w *writer) loggedMarks(r *meeting.Round, p meeting.Paper) []string {
 	return cells
 }
 
-// describePaperVotes gives the votes that a ballot paper of r carries and those that it
-// gives to each candidate. It omits the card number, which would name the voter.
+// describePaperVotes formats the votes that a ballot paper of r carries, and the
+// votes that it gives to each candidate. It omits the card number, which would
+// identify the voter.
 func (w *writer) describePaperVotes(r *meeting.Round, v meeting.PaperVotes) string {
 	var parts []string
 	if v.Votes > 0 {
@@ -114,8 +115,9 @@ func (w *writer) describeVotesChange(r *meeting.Round, from, to meeting.PaperVot
 	return w.localise(lang.Text{"trước ghi “%s”, sửa thành “%s”", "from “%s” to “%s”"}, before, after)
 }
 
-// describeDisputedVotes gives the votes on a ballot paper of r in both counts, and those
-// that the tellers agreed on. It returns "" unless the counts differed in them.
+// describeDisputedVotes formats the votes on a ballot paper of r in the first
+// count, in the second, and as the tellers agreed. It returns "" unless the two
+// counts had different votes for that paper.
 func (w *writer) describeDisputedVotes(r *meeting.Round, a meeting.Agreement) string {
 	inAllThree := a.First != nil && a.Second != nil && a.Final != nil
 	if !inAllThree || a.First.Equal(a.Second.PaperVotes) {

@@ -291,7 +291,7 @@ func TestKinds_EnglishGolden(t *testing.T) {
 	h.replayAsAmerican()
 }
 
-func TestMinutes_ActionDoersKeepAsterisks(t *testing.T) {
+func TestMinutes_ActionOwnersKeepAsterisks(t *testing.T) {
 	m := federationInSession(t).at(9, 0, meeting.DirectiveGiven{
 		NewDirective: meeting.NewDirective{ID: "x", Text: "Send *all* of\n- the accounts", Owner: "*a*", Due: "*c*"},
 		With:         "*b*",

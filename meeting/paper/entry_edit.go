@@ -61,20 +61,6 @@ func Edit(read []Section, want []SectionState) (_ meeting.MinutesEdited, changed
 	return d.edit, len(d.edit.Entries)+len(d.edit.Orders) > 0
 }
 
-// MoveEntry returns the event payload that moves an entry of the minutes to the
-// end of a section. The parameter "read" is a result of [Entries]. MoveEntry
-// reports false if the entry is there already or cannot be moved.
-func MoveEntry(read []Section, key meeting.EntryKey, to meeting.SectionID) (_ meeting.MinutesEdited, changed bool) {
-	_, e := FindEntry(read, key)
-	if e == nil {
-		return meeting.MinutesEdited{}, false
-	}
-	state := sectionByID(read, to).State()
-	state.Entries = slices.DeleteFunc(state.Entries, func(other EntryState) bool { return other.Key == key })
-	state.Entries = append(state.Entries, e.EntryState)
-	return Edit(read, []SectionState{state})
-}
-
 // sectionByID returns the section with the given ID, or an empty section with
 // that ID if there is none.
 func sectionByID(sections []Section, id meeting.SectionID) Section {

@@ -100,7 +100,11 @@ func (h *testMeeting) omit(keys ...meeting.EntryKey) *testMeeting {
 // move moves an entry to the end of a section.
 func (h *testMeeting) move(key meeting.EntryKey, to meeting.SectionID) *testMeeting {
 	h.t.Helper()
-	b, changed := MoveEntry(Entries(h.m), key, to)
+	read := Entries(h.m)
+	state := sectionByID(read, to).State()
+	state.Entries = slices.DeleteFunc(state.Entries, func(other EntryState) bool { return other.Key == key })
+	state.Entries = append(state.Entries, h.entry(key).EntryState)
+	b, changed := Edit(read, []SectionState{state})
 	if !changed {
 		h.t.Fatalf("%s does not move", key)
 	}

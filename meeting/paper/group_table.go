@@ -92,9 +92,10 @@ func postsOf(m *meeting.Meeting, r tally.Rule, candidates []meeting.Candidate) [
 	return posts
 }
 
-// nonVotersSentence says that the attendance for the graded vote r leaves out the
-// members who have no vote, such as probationers. The result starts with a space.
-// It is empty if every member has a vote, and for other votes.
+// nonVotersSentence returns the sentence that the attendance for the graded vote
+// r leaves out the members who have no vote, such as probationers. The result
+// starts with a space. It is empty if every member has a vote, or if r is not
+// graded.
 func (w *writer) nonVotersSentence(r *meeting.Round) string {
 	without := len(w.m.Units) - len(w.m.WithVotersOnly().Units)
 	if without == 0 || !r.Rates() {

@@ -34,7 +34,9 @@ func (w *writer) writeVietnameseAttendance() {
 func (w *writer) writeTotalsWithNonVoters() {
 	all, voters := w.m, w.m.WithVotersOnly()
 	without := len(all.Units) - len(voters.Units)
-	changed := slices.ContainsFunc(all.Units, func(u *meeting.Unit) bool { return u.Joined != nil || u.Resigned != nil })
+	changed := slices.ContainsFunc(all.Units, func(u *meeting.Unit) bool {
+		return u.Joined != nil || u.Resigned != nil
+	})
 	incomplete := all.Counted(meeting.Unmarked) > 0 || w.hasUnlistedMembers() || w.lacksTotal()
 	if without == 0 || changed || incomplete {
 		return

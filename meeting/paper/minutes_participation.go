@@ -52,9 +52,9 @@ func sharedChannel(m *meeting.Meeting) meeting.Channel {
 	return channels[0]
 }
 
-// channelRemark returns a one-element slice that says how the person with the
-// given ID attended. It returns nil if they were in the room, or if one sentence
-// says it of everyone.
+// channelRemark returns a one-element slice with the way in which the person with
+// the given ID attended, such as "by video". It returns nil if they were in the
+// room, or if everyone attended in the same way.
 func (w *writer) channelRemark(id meeting.ID) []string {
 	channel := w.m.Participation(id).Channel
 	remark, ok := channelRemarks[channel]
@@ -190,8 +190,8 @@ func (w *writer) writeGroups() {
 }
 
 // labelForGuests returns the label of the guests who belong to no group. If the
-// secretary listed a group for guests, it is hers, so that the minutes do not
-// say that there were none.
+// secretary listed a group for guests, its name is the label. The minutes would
+// otherwise print that group as empty.
 func (w *writer) labelForGuests() string {
 	for _, g := range w.m.Groups {
 		if slices.Contains([]string{"guests", "visitors", "khach", "khach moi"}, name.Search(g.Name)) {

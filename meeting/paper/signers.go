@@ -26,7 +26,7 @@ func (w *writer) signatures(kind string, usual ...Signature) []Signature {
 		return w.tellersSignatures()[:1]
 	case meeting.HeadTellerAndChairSign:
 		head := w.tellersSignatures()[0]
-		if kind == "minutes" { // their heading need not say whose head this is
+		if kind == "minutes" { // the title of the minutes does not mention the tellers
 			head.Authority = w.withMastheadAbbreviation(w.localise(lang.Text{"TM. TỔ KIỂM PHIẾU", "For the tellers"}))
 		}
 		return append([]Signature{head}, w.chairSignatures()...)

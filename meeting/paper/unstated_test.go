@@ -23,7 +23,7 @@ func TestMinutes_OmitEmptyRecipients(t *testing.T) {
 	}
 }
 
-func TestMinutes_FirstHeadCountIsNotNew(t *testing.T) {
+func TestMinutes_FirstHeadCountIsNotCalledNew(t *testing.T) {
 	count := func(present int) meeting.Body {
 		return meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 40, Present: present}}
 	}

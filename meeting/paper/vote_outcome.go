@@ -10,8 +10,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// proseFigures returns the wording for sentences, whose numbers may have a
-// leading zero.
+// proseFigures returns the [ballot.Wording] for figures inside a sentence. Unlike
+// those in a table, they may have a leading zero.
 func (w *writer) proseFigures() ballot.Wording {
 	return ballot.Wording{Speaker: w, Number: w.formatCount}
 }
@@ -82,9 +82,10 @@ func DecidedLevels(r *meeting.Round, b meeting.LevelsDecided) string {
 	return joinSemicolons(parts)
 }
 
-// ratingPurpose returns the purpose of a vote that rates the candidates of t, such
-// as "đề nghị xếp loại đảng viên". It is the name of t, which in Vietnamese follows
-// any verb that the secretary chose.
+// ratingPurpose returns the purpose of a vote that rates the candidates of t,
+// such as "đề nghị xếp loại đảng viên" (to propose grades for Party members). In
+// English it is the name of t. In Vietnamese, any verb that the secretary chose
+// precedes that name.
 func (w *writer) ratingPurpose(t *meeting.Title) string {
 	subject := asClause(t.OnPaper())
 	if !w.isVietnamese() {

@@ -12,8 +12,8 @@ import (
 // This file reports several motions that shared one ballot paper. One table has the
 // figures of them all, and each motion then needs only its outcome.
 
-// decidedQuestions returns the motions on the ballot paper of r that have a result,
-// even if it was declared void.
+// decidedQuestions returns the motions that share a ballot paper with r and have
+// a result, even a void one. The code calls such motions questions.
 func decidedQuestions(m *meeting.Meeting, r *meeting.Round) []*meeting.Round {
 	return slices.DeleteFunc(m.OnSheet(r), func(x *meeting.Round) bool { return len(x.Verdict.Names) == 0 })
 }

@@ -125,8 +125,9 @@ func (r Roster) Measure() meeting.Measure {
 	return cmp.Or(measureInHeading(r.Columns[i].Title), r.hints.measure, meeting.StatedVotes)
 }
 
-// tellingDecimalPattern matches a number whose last mark cannot group digits.
-var tellingDecimalPattern = lazy.Regexp(`([.,])(?:\d{1,2}|\d{4,})(?:\D*|\s*m2)$`)
+// clearDecimalPattern matches a number whose last comma or full stop must be the
+// decimal mark, because it is not followed by exactly three digits.
+var clearDecimalPattern = lazy.Regexp(`([.,])(?:\d{1,2}|\d{4,})(?:\D*|\s*m2)$`)
 
 // A stakeReader parses the stake in a line. It returns 0 for an empty cell.
 type stakeReader func(Line) (meeting.Stake, error)
@@ -139,7 +140,8 @@ func (r *Roster) newStakeReader(lines []Line) stakeReader {
 		return nil
 	}
 	for _, l := range lines {
-		if found := tellingDecimalPattern().FindStringSubmatch(l.cell(at)); found != nil && !slices.Contains(l.Numbers, at) {
+		found := clearDecimalPattern().FindStringSubmatch(l.cell(at))
+		if found != nil && !slices.Contains(l.Numbers, at) {
 			numbers = map[string]lang.Lang{",": lang.Vietnamese, ".": lang.English}[found[1]]
 			break
 		}

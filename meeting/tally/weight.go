@@ -69,8 +69,8 @@ func FillWeightedMajority(asked Weight, counted Sides, majority Mark) (Votes, er
 // returns the nearest int, which every range check rejects.
 func (w Weight) clamp() int { return int(min(max(w, math.MinInt), math.MaxInt)) }
 
-// weightLimit returns the largest number of votes that can be added to itself
-// the given number of times without overflow. If an int has 64 bits, that is
+// weightLimit returns the largest number of votes of which a sum can have the
+// given number of terms without overflow. If an int has 64 bits, that is
 // MaxWeight for up to 9,000 terms.
 func weightLimit(terms int) int {
 	const termsPerName = 8 // more than Votes.total adds

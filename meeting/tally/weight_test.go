@@ -141,7 +141,8 @@ func TestAdd_RejectsVotesThatDoNotFitRule(t *testing.T) {
 		{cumulative, tally.Paper{Votes: 1, Amounts: []tally.Weight{1, 1}}},
 	} {
 		c.paper.Serial = "1"
-		if _, err := countPapers(t, c.rule, tally.Heads{}, []string{"A"}, nil).Add(c.paper); !errors.Is(err, tally.ErrPaper) {
+		_, err := countPapers(t, c.rule, tally.Heads{}, []string{"A"}, nil).Add(c.paper)
+		if !errors.Is(err, tally.ErrPaper) {
 			t.Errorf("case %d: %v", i, err)
 		}
 	}

@@ -39,8 +39,10 @@ var variants = map[string]string{
 	papers + "# ALTERNATIVE NAME 1: Ann\n# ALTERNATIVE NAME 2: Ben\n# ALTERNATIVE NAME 3: Cara\nWard 1":  plain,
 	"3 2\n[tie 3 2 1 ]\n[nick a b c]\n4 a b 0\n(x 1) 1 c 0\n(x 2) 1 3 0\n0\n" + names:                    plain,
 
-	papers + `"Red ""Ann"""` + "\n" + `"Ben "B" Gray"` + "\nSi\xe2n (Blue)\n\"\"": `: Red "Ann"|Ben "B" Gray|Siân (Blue) [4 0 2]`,
-	papers + "\"Ann\" \"Red\"\n\"Ann\" \"Blue\"\n\"Cara\" \"Red\"\nW":             "W: Ann (Red)|Ann (Blue)|Cara [4 0 2]",
+	papers + `"Red ""Ann"""` + "\n" + `"Ben "B" Gray"` + "\nSi\xe2n (Blue)\n\"\"": `: Red "Ann"|` +
+		`Ben "B" Gray|Siân (Blue) [4 0 2]`,
+	papers + "\"Ann\" \"Red\"\n\"Ann\" \"Blue\"\n\"Cara\" \"Red\"\nW": "W: Ann (Red)|" +
+		"Ann (Blue)|Cara [4 0 2]",
 
 	"3 1\n-1\n4 1 2 0\n2 3 0\n1 1 0\n0\n" + names:      "Ward 1: Ben|Cara [4 2] without [Ann] map[blank:1]",
 	"3 1\n[withdrawn 1 2]\n4 1 3 0\n0\n" + names:       "Ward 1: Cara [4] without [Ann Ben]",

@@ -10,7 +10,7 @@ import (
 // decide returns the verdict of a graded vote, given the votes of each name for
 // each level. The argument "verdict" is the vote's result under [plainRule].
 func (o Options) decide(v Vote, verdict tally.Verdict, counts [][]int) tally.Verdict {
-	d := Detail{Lines: make([]Line, len(counts)), Groups: groupNames(v.Groups, len(counts))}
+	d := Detail{Lines: make([]Line, len(counts)), Groups: makeGroups(v.Groups, len(counts))}
 	for i, n := range verdict.Names {
 		d.Lines[i] = o.gradeLine(counts[i], n)
 	}
@@ -20,14 +20,14 @@ func (o Options) decide(v Vote, verdict tally.Verdict, counts [][]int) tally.Ver
 		o.fillSeats(g, d.Lines)
 		applyLimit(*g, d.Lines)
 	}
-	o.describeTopLevel(&verdict, d)
+	o.setTopLevelFields(&verdict, d)
 	verdict.Detail = tally.NewObject(d)
 	return verdict
 }
 
-// groupNames returns the groups of the given number of names, with only their
-// Name and Lines set. The argument "groupOf" is as [Vote.Groups].
-func groupNames(groupOf []string, names int) (groups []Group) {
+// makeGroups returns the groups of the given number of names, with only their
+// Name and Lines set. The parameter "groupOf" has the same form as [Vote.Groups].
+func makeGroups(groupOf []string, names int) (groups []Group) {
 	if len(groupOf) == 0 {
 		groupOf = make([]string, names)
 	}
@@ -168,9 +168,9 @@ func applyLimit(g Group, lines []Line) {
 	}
 }
 
-// describeTopLevel sets the ordinary fields of v from d, as the package comment
+// setTopLevelFields sets the ordinary fields of v from d, as the package comment
 // specifies.
-func (o Options) describeTopLevel(v *tally.Verdict, d Detail) {
+func (o Options) setTopLevelFields(v *tally.Verdict, d Detail) {
 	v.Elected, v.Tied, v.Open, v.Status = []string{}, []string{}, 0, tally.Decided
 	for i, line := range d.Lines {
 		v.Names[i].Passes, v.Names[i].Elected = o.contends(line), false

@@ -184,7 +184,7 @@ func (v Vote) decide(verdict tally.Verdict, system System, pile *Pile, lots []Lo
 		}
 	}
 	for i := range verdict.Names {
-		result.complete(&verdict.Names[i], i)
+		result.setFigures(&verdict.Names[i], i)
 		verdict.Names[i].Elected = slices.Contains(verdict.Elected, e.Names[i])
 	}
 	verdict.Open, verdict.Detail = min(e.Seats, len(people))-len(verdict.Elected), tally.NewObject(result)
@@ -206,9 +206,9 @@ func (r Result) reachedQuota(line int) bool {
 	return r.System == ScottishSTV && r.Stages[len(r.Stages)-1].Votes[line] >= r.Quota
 }
 
-// complete sets the figures of n, the result for the given line of the ballot
+// setFigures sets the figures of n, the result for the given line of the ballot
 // paper. Its Base must be the number of valid votes.
-func (r Result) complete(n *tally.NameResult, line int) {
+func (r Result) setFigures(n *tally.NameResult, line int) {
 	n.Agree, n.Passes = int(r.Stages[0].Votes[line].Whole()), r.ElectedAt(n.Name) >= 0
 	n.None = n.Base - n.Agree
 	percent, _ := tally.Percent(n.Agree, n.Base)

@@ -2,7 +2,7 @@ package ranked
 
 import "slices"
 
-// Result is the course of a count, stage by stage.
+// Result holds the figures of a count at each of its stages.
 type Result struct {
 	System System `json:"system"`
 	Seats  int    `json:"seats"`
@@ -18,7 +18,7 @@ type Result struct {
 	Pending *Tie `json:"lot_needed,omitempty"`
 }
 
-// Action says which ballot papers are moved in a stage.
+// Action identifies the ballot papers that are moved in a stage.
 type Action string
 
 // The actions of a stage.

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// bundle is a number of identical ballot papers on their way through a count.
+// bundle is a number of identical ballot papers, which are transferred together.
 type bundle struct {
 	papers int64
 	next   uint32 // the index in the list of preferences at which to look for a continuing candidate

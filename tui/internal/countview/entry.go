@@ -27,7 +27,7 @@ const (
 	bracketsWidth = 3 // "[] "
 )
 
-// PrefixWidth returns the width in cells of what RowPrefix draws.
+// PrefixWidth returns the width in cells of the prefix that RowPrefix draws.
 func (e *PaperEntry) PrefixWidth() int {
 	return cursorWidth + numberWidth + bracketsWidth + e.symbolWidth()
 }

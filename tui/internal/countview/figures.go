@@ -50,10 +50,10 @@ func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 	return legend
 }
 
-// withFigures returns the table of a detailed result. Each of the given rows
+// detailedTable returns the table of a detailed result. Each of the given rows
 // keeps its symbol and name, which are followed by all the figures of that name.
 // The outcome is shown only if final is true.
-func withFigures(
+func detailedTable(
 	f widget.Frame, figures roomview.Figures, names []tally.NameResult, final bool, rows []widget.Row,
 ) ([]widget.Column, []widget.Row) {
 	columns := []widget.Column{{Width: 1}, {}}

@@ -85,7 +85,7 @@ func ResultTable(
 		{Width: 1}, {}, votes, {WidthDivisor: 5, Bar: true, Optional: true}, {Width: 7, AlignRight: true},
 	}
 	if figures := roomview.NewFigures(f, r, v); figures.Detailed {
-		columns, rows = withFigures(f, figures, names, final, rows)
+		columns, rows = detailedTable(f, figures, names, final, rows)
 	}
 	arithmetic = strings.TrimSuffix(names[cursor].Name, ".") + ": " + arithmeticText(f, r, v, names[cursor], final)
 	return widget.NewTable(columns, rows, cursor), arithmetic
@@ -137,7 +137,7 @@ func arithmeticText(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.N
 	return strings.Join(sentences, " ")
 }
 
-// weightedSidesText gives the votes on each side of the motion r, whose rule is weighted.
+// weightedSidesText formats the votes on each side of the weighted motion r.
 func weightedSidesText(f widget.Frame, r *meeting.Round, x tally.NameResult) string {
 	return strings.Join(paper.WeightedSides(f, r, x), ", ")
 }

@@ -78,8 +78,9 @@ func newTallyLayout(f widget.Frame, r *meeting.Round, v tally.Verdict, entry *Pa
 	if same {
 		free-- // for the label with the votes needed
 	}
-	for large := t.withBigDigits(names, 1); !r.Rule.Weighted && large.fits(free); large = large.withBigDigits(names, large.scale+1) {
-		t = large
+	large := t.withBigDigits(names, 1)
+	for !r.Rule.Weighted && large.fits(free) {
+		t, large = large, large.withBigDigits(names, large.scale+1)
 	}
 	if t.scale > 0 {
 		return t

@@ -59,9 +59,9 @@ func (fm *Form) showError(err error) {
 	}
 }
 
-// refuseTyping reports whether msg is text that the focused field cannot take, and
-// if so shows why. That is the case on a choice, and on a value that must first be
-// corrected.
+// refuseTyping reports whether msg is text that the focused field cannot accept,
+// and if so shows the reason. A field accepts no text if it is a choice, or if
+// its refused value must first be corrected.
 func (fm *Form) refuseTyping(f widget.Frame, msg tea.Msg) bool {
 	if !insertsText(msg) {
 		fm.blocked = formError{}

@@ -127,7 +127,7 @@ func TestBallot_WrittenVotesExceedAttendance(t *testing.T) {
 
 // The written votes that are given on opening a vote are stored as a holding, and
 // are undone with the opening.
-func TestBallot_WrittenVotesAreHolding(t *testing.T) {
+func TestBallot_RecordsWrittenVotesAsHolding(t *testing.T) {
 	s := story.OpenMirrored(t, story.Nominated(13, 9, 2)).Press("5", "enter")
 	s.Press("3", "enter")
 	m := s.M()

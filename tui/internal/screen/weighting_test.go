@@ -60,7 +60,8 @@ func wantDocument(t *testing.T, documents []paper.Document, texts ...string) {
 func blockOfFlats() []string {
 	areas := slices.Concat(slices.Repeat([]string{"45,6"}, 12), slices.Repeat([]string{"58,9"}, 18),
 		slices.Repeat([]string{"68,35"}, 18), slices.Repeat([]string{"92,75"}, 12))
-	middle, given := strings.Fields("Mẫu Thử Giả Tưởng Phỏng Dụ"), strings.Fields("An Bình Chi Dũng Giang Hà Hùng Khánh Lan Linh")
+	middle := strings.Fields("Mẫu Thử Giả Tưởng Phỏng Dụ")
+	given := strings.Fields("An Bình Chi Dũng Giang Hà Hùng Khánh Lan Linh")
 	rows := []string{"Căn hộ\tChủ sở hữu\tDiện tích (m²)"}
 	for i, area := range areas {
 		rows = append(rows, fmt.Sprintf("%d\tLê %s %s\t%s", (i/10+1)*100+i%10+1, middle[i/10], given[i%10], area))

@@ -40,7 +40,7 @@ var (
 	MadePublic       = lang.Text{"công khai", "public"}
 )
 
-// What a screen that others can see shows in place of confidential text.
+// Replacements for confidential text on a screen that others can see.
 var (
 	ConfidentialHidden = lang.Text{
 		"Nội dung họp kín được ẩn. F9 để xem.", "Confidential text is hidden. To see it, press F9.",

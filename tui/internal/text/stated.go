@@ -36,7 +36,9 @@ var (
 	NotStated         = lang.Text{"không ghi", "not stated"}
 	ByAgreement       = lang.Text{"thống nhất", "by agreement"}
 	StatedWinnersHint = lang.Text{"Mỗi dòng một tên.", "Type one name on each line."}
-	StatedTooMany     = lang.Text{"Chỉ có %d chỉ tiêu. Hãy bỏ bớt tên.", "There are only %d seat(s). Remove some names."}
+	StatedTooMany     = lang.Text{
+		"Chỉ có %d chỉ tiêu. Hãy bỏ bớt tên.", "There are only %d seat(s). Remove some names.",
+	}
 
 	SecondedLabel  = lang.Text{"Đề xuất, tán thành", "Seconding"}
 	SecondedNote   = lang.Text{"có người đề xuất và tán thành", "proposed and seconded"}

@@ -17,8 +17,9 @@ import (
 
 // DoorAction returns the action that starts registration at the door.
 func DoorAction(c *ui.Context, keys ...string) ui.Action {
-	isOpen := c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
-	return ui.DialogAction(keys, text.DoorName, isOpen, func() dialog.Dialog { return doorPicker(c, "") })
+	return ui.DialogAction(keys, text.DoorName, checkAttendanceOpen(c), func() dialog.Dialog {
+		return doorPicker(c, "")
+	})
 }
 
 // doorPicker returns the dialog that finds the next person at the door. Its title

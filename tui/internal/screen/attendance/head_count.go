@@ -77,13 +77,14 @@ func optionalNumberQuestion(
 // headCountAction returns the action that opens [HeadCountForm]. Without keys,
 // it is only in the palette.
 func headCountAction(c *ui.Context, keys ...string) ui.Action {
-	isOpen := c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
-	return ui.DialogAction(keys, text.HeadCountName, isOpen, func() dialog.Dialog { return HeadCountForm(c) })
+	return ui.DialogAction(keys, text.HeadCountName, checkAttendanceOpen(c), func() dialog.Dialog {
+		return HeadCountForm(c)
+	})
 }
 
-// totalMembersTip says how to give the total membership. It is empty unless
-// everyone on a list of persons is present, because the list may then name only
-// those who came.
+// totalMembersTip returns a hint on how to enter the total membership. It is
+// empty unless everyone on a list of persons is present, because the list may
+// then name only those who came.
 func totalMembersTip(c *ui.Context) widget.Passage {
 	m := c.Meeting
 	isAway := func(u *meeting.Unit) bool { return u.Status != meeting.Present }
@@ -121,7 +122,8 @@ func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	return summary
 }
 
-// quorumOutcome says whether the quorum q is met. It is empty for a staff meeting.
+// quorumOutcome returns a label for whether the quorum q is met. It is empty for
+// a staff meeting.
 func quorumOutcome(c *ui.Context, q meeting.Quorum) widget.Span {
 	switch {
 	case c.Form.Concludes():

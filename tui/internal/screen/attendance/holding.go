@@ -41,8 +41,8 @@ func holdingsDialog(c *ui.Context) dialog.Dialog {
 	return dialog.NewPick(text.Capitalise(c.T(text.HoldingsName)), options, nil)
 }
 
-// DescribeHolding says whose votes h holds, how they are cast, and to which
-// business it is limited.
+// DescribeHolding returns a line with the principal of h, its route, its holder,
+// and any business to which it is limited.
 func DescribeHolding(f widget.Frame, m *meeting.Meeting, h meeting.Holding) string {
 	route := f.T(text.Routes[h.Route])
 	parts := []string{f.T(text.HoldingOfSeveral, int(h.People), route)}
@@ -90,8 +90,8 @@ func absentVotersLabel(c *ui.Context) string {
 	return ui.JoinParts(parts...)
 }
 
-// routeLabel says how the absent member u votes, or returns "" if u has no
-// holding in force.
+// routeLabel returns the route by which the absent member u votes, or "" if u has
+// no holding in force.
 func routeLabel(c *ui.Context, u *meeting.Unit) string {
 	i := slices.IndexFunc(c.Meeting.Holdings, func(h *meeting.TimedHolding) bool {
 		return h.Principal.Unit == u.ID && c.Meeting.StateOf(h) == meeting.HoldingInForce

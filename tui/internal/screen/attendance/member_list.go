@@ -194,7 +194,8 @@ func withStandardColumns(typed roster.Sheet, measure meeting.Measure) roster.She
 	}
 	for _, l := range typed.Lines {
 		var stake []string
-		if last := len(l.Cells) - 1; measure != meeting.OneVoteEach && last > 0 && stakePattern().MatchString(l.Cells[last]) {
+		last := len(l.Cells) - 1
+		if measure != meeting.OneVoteEach && last > 0 && stakePattern().MatchString(l.Cells[last]) {
 			l.Cells, stake = l.Cells[:last], l.Cells[last:]
 		}
 		number, cells := cutListNumber(l.Cells)

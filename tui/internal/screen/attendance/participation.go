@@ -19,7 +19,7 @@ import (
 // PaletteActions returns the actions on attendance that F2 offers on every
 // screen. They have no keys, because most meetings do not need them.
 func PaletteActions(c *ui.Context) []ui.Action {
-	isOpen := c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
+	isOpen := checkAttendanceOpen(c)
 	return []ui.Action{
 		ui.DialogAction(nil, text.ParticipationName, isOpen, func() dialog.Dialog { return participantPicker(c) }),
 		InterestAction(c),
@@ -31,6 +31,12 @@ func PaletteActions(c *ui.Context) []ui.Action {
 		DoorAction(c),
 		ui.DialogAction(nil, text.QuorumBasisName, isOpen, func() dialog.Dialog { return quorumBasisPicker(c) }),
 	}
+}
+
+// checkAttendanceOpen returns a function that returns an error if the attendance
+// can no longer be changed.
+func checkAttendanceOpen(c *ui.Context) func() error {
+	return c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
 }
 
 // participantPicker returns a dialog that asks whose way of taking part to

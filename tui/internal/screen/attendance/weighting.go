@@ -56,7 +56,7 @@ func formatStake(f widget.Frame, s meeting.Stake) string {
 	if s == 0 {
 		return ""
 	}
-	return s.Field(f.Lang)
+	return s.FormatForInput(f.Lang)
 }
 
 // parseStake parses the value of a form field. An empty field gives 0.

@@ -47,7 +47,8 @@ func (d describer) participationDetails(b meeting.ParticipationSet) eventDetails
 	return details
 }
 
-// weightingDetails says how b changes the weighting, and whose stakes it sets.
+// weightingDetails returns the changes that b makes to the weighting, and the
+// members whose stakes it sets.
 func (d describer) weightingDetails(b meeting.VotesWeighted) eventDetails {
 	details := eventDetails{extra: func() string {
 		fields := func(w meeting.Weighting) []dialog.Field {

@@ -16,7 +16,8 @@ func TestProfilesForLanguage_EnglishGetsMajorities(t *testing.T) {
 	all := append([]meeting.Profile{ours}, meeting.Profiles()...)
 	rules := ProfilesForLanguage(lang.English, all)
 	n := len(meeting.Majorities())
-	if len(rules) != n+len(meeting.BallotProfiles(lang.English)) || rules[0].Name != "Most votes" || rules[n-1].Rule.Base != tally.Members {
+	want := n + len(meeting.BallotProfiles(lang.English))
+	if len(rules) != want || rules[0].Name != "Most votes" || rules[n-1].Rule.Base != tally.Members {
 		t.Errorf("English profiles = %+v, want the majorities with the user's own last", rules)
 	}
 	rules = ProfilesForLanguage(lang.Vietnamese, all)

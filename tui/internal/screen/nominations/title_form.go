@@ -154,7 +154,8 @@ func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQ
 	names, notes = append(names, details), append(notes, tip)
 	for i := range questions[ruleIndex:] {
 		q := &questions[ruleIndex+i]
-		if (q.Label == text.FromLabel && followsAward(c.Meeting, n)) || (q.Label == text.OfficeLabel && asksForOffice(c)) {
+		offersSource := q.Label == text.FromLabel && followsAward(c.Meeting, n)
+		if offersSource || (q.Label == text.OfficeLabel && asksForOffice(c)) {
 			continue
 		}
 		asked := q.ShowIf

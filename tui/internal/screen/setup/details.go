@@ -284,8 +284,8 @@ func adaptToMeeting(c *ui.Context, questions []ui.Question[meeting.Info]) []ui.Q
 	return questions
 }
 
-// describeQuorumShare says whether the share in the typed quorum rule must be
-// reached or exceeded. It returns "" if the rule has no share.
+// describeQuorumShare returns a sentence on whether the share in the typed quorum
+// rule must be reached or exceeded. It returns "" if the rule has no share.
 func describeQuorumShare(c *ui.Context, typed string) string {
 	switch r, ok := meeting.ParseQuorum(typed); {
 	case !ok || r.Share.Num == 0:

@@ -217,7 +217,7 @@ func TestGraded_CorrectionAndSecondCountOnDevice(t *testing.T) {
 }
 
 func TestGraded_MirroredMode(t *testing.T) {
-	useLevels := func(r *meeting.Rule) { r.Rule = ballot.Named(graded.Paper).Apply(r.Rule) }
+	useLevels := func(r *meeting.Rule) { r.Rule = ballot.Named(graded.Paper).ApplyIn(lang.Vietnamese, r.Rule) }
 	s := story.OpenMirrored(t, append(story.WithRule(useLevels), issued(5)...)).Press("5", "enter")
 	s.WantStrip("Các mức", "gõ một chữ số cho mỗi tên")
 	s.Press("2", "1", "2").WantStrip("› 212", "hợp lệ, 3 trên 3 tên có mức")

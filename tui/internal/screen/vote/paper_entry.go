@@ -30,7 +30,7 @@ type paperEntry struct {
 	// extraConfirmed is true once the user has confirmed that this ballot paper
 	// is to be entered although it exceeds the number issued.
 	extraConfirmed bool
-	// pastLastLine is true if the lines are typed in order, and the last has been.
+	// pastLastLine is true if the lines are typed in order, and the last one has been typed.
 	pastLastLine bool
 
 	typedCard string // the card number typed so far, on a weighted ballot paper

@@ -71,7 +71,7 @@ func numbersForAllInFavour(r *meeting.Round) string {
 // parsePile returns the remaining cards of r, except those whose numbers were typed.
 func parsePile(r *meeting.Round, typed string) ([]meeting.PaperVotes, error) {
 	var except []meeting.CardNumber
-	for _, field := range splitList(typed) {
+	for _, field := range splitNumberList(typed) {
 		number, err := ui.ParseInt(field)
 		if err != nil {
 			return nil, err
@@ -81,9 +81,9 @@ func parsePile(r *meeting.Round, typed string) ([]meeting.PaperVotes, error) {
 	return r.RemainingCards(except...)
 }
 
-// splitList splits typed numbers at spaces, commas and semicolons. It does not split at
+// splitNumberList splits typed numbers at spaces, commas and semicolons. It does not split at
 // a hyphen, so that a range such as 17-23 is refused instead of being misread.
-func splitList(typed string) []string {
+func splitNumberList(typed string) []string {
 	return strings.FieldsFunc(typed, func(c rune) bool { return strings.ContainsRune(" ,;", c) })
 }
 
@@ -91,7 +91,7 @@ func splitList(typed string) []string {
 // typed numbers are marked. It returns an error if such a paper is invalid.
 func parsePileMarks(c *ui.Context, r *meeting.Round, typed string) (tally.Marks, error) {
 	p := meeting.Paper{Marks: make(tally.Marks, len(r.Candidates))}
-	for _, field := range splitList(typed) {
+	for _, field := range splitNumberList(typed) {
 		line, err := strconv.Atoi(field)
 		if err != nil || line < 1 || line > len(p.Marks) {
 			return nil, &meeting.Refusal{Why: meeting.ErrRange, Details: []any{field}}

@@ -1,8 +1,6 @@
 package vote
 
 import (
-	"strings"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
@@ -62,12 +60,10 @@ func questionsForm(c *ui.Context) dialog.Dialog {
 // typedMotions returns a motion under the given rule for each line of text that is not
 // blank.
 func typedMotions(typed string, rule meeting.Rule) (motions []*meeting.Submission) {
-	for line := range strings.Lines(typed) {
-		if question := strings.TrimSpace(line); question != "" {
-			motions = append(motions, &meeting.Submission{
-				Question: question, Rule: rule, Motion: meeting.Motion{About: meeting.MatterOf(question)},
-			})
-		}
+	for _, question := range ui.NonBlankLines(typed) {
+		motions = append(motions, &meeting.Submission{
+			Question: question, Rule: rule, Motion: meeting.Motion{About: meeting.MatterOf(question)},
+		})
 	}
 	return motions
 }

@@ -28,9 +28,9 @@ func visibleStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
 	return roomview.NewFigures(c.Frame, r, verdict).Stages
 }
 
-// stageActions returns the actions that step through the stages in the count of r.
-// The whole result lies between the last stage and the first. Once r is declared,
-// the room view shows the same stage.
+// stageActions returns the actions that step through the stages in the count of
+// r. Stepping past the first or last stage shows the whole result. Once r is
+// declared, the room view shows the same stage.
 func (v *Screen) stageActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	stages := len(visibleStages(c, r))
 	if stages == 0 {

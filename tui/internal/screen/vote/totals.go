@@ -78,8 +78,9 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	return form
 }
 
-// confirmTotals returns a request that asks the user to confirm whatever the type
-// of ballot paper queries about the totals t. It returns record if there is nothing.
+// confirmTotals returns a request that asks the user to confirm any unusual
+// figures in the totals t; see [ballot.TotalsEntry.Query]. If there are none, it
+// returns record.
 func confirmTotals(c *ui.Context, r *meeting.Round, t tally.Totals, record request.Request) request.Request {
 	var lines []string
 	entry := r.BallotType().Totals()
@@ -120,7 +121,7 @@ func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []di
 			fields[i].Label = text.VotesLabel
 		}
 		if old.Names != nil {
-			fields[i].Value = entry.Typed(old, i)
+			fields[i].Value = entry.FormatLine(old, i)
 		}
 	}
 	return fields

@@ -25,7 +25,7 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	}
 	questions := paperAndVoteQuestions(c, r, old)
 	for i, field := range candidateVoteFields(c, r, old) {
-		field.Value = rewriteNumbers(field.Value, func(n int) string { return r.FormatVotes(c.Lang, n) })
+		field.Value = reformatNumbers(field.Value, func(n int) string { return r.FormatVotes(c.Lang, n) })
 		questions = append(questions,
 			totalsQuestion{Field: field, Parse: func(typed string, t *tally.Totals) (err error) {
 				t.Names[i], err = parseWeightedLine(c, r, typed, t.Votes.Returned-t.Votes.Invalid)
@@ -107,8 +107,9 @@ func parseWeightedLine(c *ui.Context, r *meeting.Round, typed string, valid meet
 	return votes, err
 }
 
-// rewriteNumbers returns the words of s, with each whole number formatted anew.
-func rewriteNumbers(s string, format func(int) string) string {
+// reformatNumbers returns s with each whole number replaced by the result of
+// format. It separates the words of s with single spaces.
+func reformatNumbers(s string, format func(int) string) string {
 	words := strings.Fields(s)
 	for i, word := range words {
 		if n, err := strconv.Atoi(word); err == nil {

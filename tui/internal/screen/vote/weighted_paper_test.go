@@ -119,7 +119,7 @@ func TestWeightedBallot_RoomSeesNoHoldersVote(t *testing.T) {
 	s.WantNot("264", "không tán thành")
 }
 
-func TestQuestions_OneVoteEach(t *testing.T) {
+func TestSharedBallotPaper_OneVoteEach(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, []meeting.Body{
 		meetingOfPeople(3, "Sample %d", meeting.Britain, tally.Fraction{Num: 1, Den: 2}), concise, present(1, 3),

@@ -315,8 +315,8 @@ func (m *Meeting) HasPartialList() bool {
 // the total.
 func (m *Meeting) MayListOnlyAttendees() bool {
 	inNotes := m.Came() + m.Counted(Excused)
-	listsOnlyThose := m.Info.conventions().membersArePersons && inNotes == len(m.Units)
-	return m.IsWrittenUp() && listsOnlyThose && m.HeadCount().Members == 0
+	onlyAttendeesAndApologies := m.Info.conventions().membersArePersons && inNotes == len(m.Units)
+	return m.IsWrittenUp() && onlyAttendeesAndApologies && m.HeadCount().Members == 0
 }
 
 // needsHeadCount reports whether a running meeting has neither a member list

@@ -19,7 +19,7 @@ type minutesState struct {
 	home            int             // the screen on which the editor was last shown
 	detour          detour          // why another screen is shown while the editor is in edit mode
 	hadDialog       bool            // a dialog was open at the last call of endDetour
-	refusedRevision editor.Revision // the text that a key last tried to record
+	refusedRevision editor.Revision // the revision that a key last tried to save; it is not retried
 	opener          *int            // the screen to return to after edit mode; nil to stay
 	recovery        request.Request // records the drafts that were found on opening; nil once handled
 
@@ -142,9 +142,9 @@ func (a *App) requireSavedMinutes(do func() tea.Cmd) func() tea.Cmd {
 // that is not recorded.
 func (a *App) hasUnsavedMinutes() bool { return a.inMeeting() && a.minutes.HasUnsavedText() }
 
-// autosaveMinutes starts whatever the minutes editor needs next: recovering its
-// drafts, saving its draft, or recording its text. It returns nil if that is
-// nothing, or if another save is in progress.
+// autosaveMinutes starts the next background task of the minutes editor:
+// recovering its drafts, saving its draft, or recording its text. It returns nil
+// if there is no task, or if another save is in progress.
 func (a *App) autosaveMinutes() (cmd tea.Cmd) {
 	if !a.inMeeting() || a.saving != nil {
 		return nil
@@ -214,8 +214,8 @@ func (a *App) endDetour() {
 		r := a.ledger.M.Round(a.vote.CurrentRound())
 		isMotion := r != nil && r.Title == ""
 		uncounted := isMotion && r.Method == meeting.ShowOfHands && r.Totals == nil && r.Consensus == nil
-		countPutOff := uncounted && hadDialog
-		over = countPutOff || (isMotion && r.State != meeting.Open)
+		countCancelled := uncounted && hadDialog
+		over = countCancelled || (isMotion && r.State != meeting.Open)
 	}
 	if over {
 		a.switchScreen(a.minutes.home, "")

@@ -129,7 +129,7 @@ func (a *App) stripStatus(footer roomview.Footer, pageLabel string) string {
 // hints. An error or a long message does not go in the row; it is returned
 // separately, to be shown above the strip.
 func (a *App) stripKeyRow(c *ui.Context, s widget.Strip) (row string, overflow widget.Span) {
-	step, hints := a.stripOffers(c)
+	step, hints := a.stripStepAndHints(c)
 	step = widget.Truncate(step, c.W*3/5)
 	width := c.W - widget.Width(step) - 1
 	left := a.stripKeyHints(s, hints, width)
@@ -152,11 +152,11 @@ func (a *App) stripKeyRow(c *ui.Context, s widget.Strip) (row string, overflow w
 	return widget.JoinLeftRight(left, step, c.W), overflow
 }
 
-// stripOffers returns the F4 label and the key hints for the control strip
+// stripStepAndHints returns the F4 label and the key hints for the control strip
 // below the slide. The label is "" if F4 does nothing in the top dialog. The
 // hints use short labels and omit the name of the selected row, which appears
 // just above them.
-func (a *App) stripOffers(c *ui.Context) (step string, hints []keyHint) {
+func (a *App) stripStepAndHints(c *ui.Context) (step string, hints []keyHint) {
 	top := a.dialogs.Top()
 	if top == nil {
 		next := a.nextStepAction(c)

@@ -62,3 +62,14 @@ type Vote struct {
 	Groups  []string // the group of each name, for a [Grader]; nil if there are no groups
 	Lots    []Lot    // the lots drawn so far; see [LotDrawer]
 }
+
+// addPapers passes each ballot paper to the Add method of a count, and stops at
+// the first error. An invalid paper is not an error.
+func addPapers(add func(tally.Paper) (reason string, err error), papers iter.Seq[tally.Paper]) error {
+	for p := range papers {
+		if _, err := add(p); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -30,10 +30,8 @@ func (t forAgainst) Count(v Vote, papers iter.Seq[tally.Paper]) (tally.Verdict, 
 	if err != nil {
 		return tally.Verdict{}, err
 	}
-	for p := range papers {
-		if _, err := count.Add(p); err != nil {
-			return tally.Verdict{}, err
-		}
+	if err := addPapers(count.Add, papers); err != nil {
+		return tally.Verdict{}, err
 	}
 	return count.Verdict(), nil
 }

@@ -219,10 +219,8 @@ func (t ranking) Count(v Vote, papers iter.Seq[tally.Paper]) (tally.Verdict, err
 	if err != nil {
 		return tally.Verdict{}, err
 	}
-	for p := range papers {
-		if _, err := count.Add(p); err != nil {
-			return tally.Verdict{}, err
-		}
+	if err := addPapers(count.Add, papers); err != nil {
+		return tally.Verdict{}, err
 	}
 	var lots []ranked.Lot
 	for _, lot := range v.Lots {

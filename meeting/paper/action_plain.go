@@ -31,16 +31,7 @@ func protectAsterisks(s string) string { return strings.ReplaceAll(s, "*", aster
 func (w *writer) writeRestoringAsterisks(write func()) {
 	start := len(w.body)
 	write()
-	for i, b := range w.body[start:] {
-		switch b := b.(type) {
-		case Paragraph:
-			b.Runs = withAsterisksRestored(b.Runs)
-			w.body[start+i] = b
-		case Item:
-			b.Runs = withAsterisksRestored(b.Runs)
-			w.body[start+i] = b
-		}
-	}
+	replaceRuns(w.body[start:], withAsterisksRestored)
 }
 
 // withAsterisksRestored returns a copy of runs with an asterisk for each

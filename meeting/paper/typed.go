@@ -117,14 +117,20 @@ func (w *blockWriter) writeWithInlineStyles(typed string, write func()) {
 	if isMultiline(typed) || !strings.Contains(typed, "*") {
 		return
 	}
-	for i, b := range w.body[start:] {
+	replaceRuns(w.body[start:], withInlineStyles)
+}
+
+// replaceRuns replaces the runs of each paragraph and list item in blocks with the
+// result of convert.
+func replaceRuns(blocks []Block, convert func([]Run) []Run) {
+	for i, b := range blocks {
 		switch b := b.(type) {
 		case Paragraph:
-			b.Runs = withInlineStyles(b.Runs)
-			w.body[start+i] = b
+			b.Runs = convert(b.Runs)
+			blocks[i] = b
 		case Item:
-			b.Runs = withInlineStyles(b.Runs)
-			w.body[start+i] = b
+			b.Runs = convert(b.Runs)
+			blocks[i] = b
 		}
 	}
 }

@@ -58,14 +58,14 @@ type entry struct {
 	read    *paper.Entry // nil for a text that was not recorded when it was loaded
 }
 
-// An origin says where the text of an entry of the minutes came from: it was
-// typed, generated from the meeting record, or generated and then reworded.
+// An origin is the source of the text of an entry of the minutes: it was typed,
+// generated from the meeting record, or generated and then reworded.
 type origin int
 
 const (
 	typed     origin = iota // the secretary's text, which can be split and joined
 	generated               // the record's words, which are read-only
-	reworded                // her words in place of the record's, which stay one entry
+	reworded                // the secretary's words in place of the record's; never split or joined
 )
 
 // A position is a place between two characters: a row and a byte offset in it.

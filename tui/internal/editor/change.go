@@ -20,7 +20,7 @@ type Change struct {
 	want []paper.SectionState // only the sections that differ from read
 }
 
-// Change returns what has been changed since the last call of Load.
+// Change returns the edits that were made since the last call of Load.
 func (b *Buffer) Change() Change {
 	read := make(map[meeting.SectionID][]paper.Entry, len(b.read))
 	for _, s := range b.read {

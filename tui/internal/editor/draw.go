@@ -95,15 +95,15 @@ func (v view) isEmptyOptionalSection(index int) bool {
 	if !r.isBlankText() || (r.section != meeting.OtherSection && r.section != meeting.AnnexSection) {
 		return false
 	}
-	isFirst := index == 0 || v.rows[index-1].section != r.section || v.rows[index-1].isHeading()
-	return isFirst && (index+1 == len(v.rows) || v.rows[index+1].section != r.section)
+	isFirst := !v.isInSection(index-1, r.section) || v.rows[index-1].isHeading()
+	return isFirst && v.endsSection(index)
 }
 
 // linesAboveEntry returns the blank line and the label to draw above the row at
 // index, if that row starts a section or an annex. A heading gets no label.
 func (v view) linesAboveEntry(index int) (lines []string) {
 	r := v.rows[index]
-	startsSection := index == 0 || v.rows[index-1].section != r.section
+	startsSection := !v.isInSection(index-1, r.section)
 	if r.section == "" || (!startsSection && r.section != meeting.AnnexSection) {
 		return nil
 	}
@@ -165,7 +165,7 @@ func (v view) drawLine(at screenLine, showCursor bool) string {
 	line, style := v.linesAt(at.row)[at.line], v.rowStyle(at.row)
 	start, end := v.selectedRange(at.row)
 	cursorLine, _ := v.locate(v.cursor)
-	cursorDue := showCursor && cursorLine == at
+	cursorPending := showCursor && cursorLine == at
 
 	var out, run strings.Builder
 	out.WriteString(v.gutter(at) + strings.Repeat(" ", line.indent))
@@ -185,10 +185,10 @@ func (v view) drawLine(at screenLine, showCursor bool) string {
 			flush()
 			runSelected = selected
 		}
-		if cursorDue && c.offset >= v.cursor.col {
+		if cursorPending && c.offset >= v.cursor.col {
 			flush()
 			out.WriteString(widget.CursorMark)
-			cursorDue = false
+			cursorPending = false
 		}
 		run.WriteString(c.text)
 	}

@@ -280,9 +280,9 @@ func (b *Buffer) previousCell() {
 	}
 }
 
-// embolden makes the selected words bold by putting asterisks around them. It
+// makeBold makes the selected words bold by putting asterisks around them. It
 // skips read-only lines.
-func (b *Buffer) embolden() {
+func (b *Buffer) makeBold() {
 	b.change(separate, func() {
 		from, to := b.selection()
 		for i := from.row; i <= to.row; i++ {

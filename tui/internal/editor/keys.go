@@ -102,11 +102,11 @@ func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
 		err = b.Move(-1)
 	case "ctrl+down":
 		err = b.Move(1)
-	case "ctrl+b": // without a selection, the key takes the next step
+	case "ctrl+b": // without a selection, the App uses this key for the meeting's next step
 		if !b.HasSelection() {
 			return nil, false
 		}
-		b.embolden()
+		b.makeBold()
 	case "ctrl+a":
 		b.selectEntry()
 	case "ctrl+c", "ctrl+x":

@@ -22,7 +22,7 @@ func (b *Buffer) Load(sections []paper.Section, seq uint64) {
 	b.read, b.readSeq = sections, seq
 	b.rows = b.buildRows(nil)
 
-	at, intact := b.carryOver(old[:from], old[from:to])
+	at, intact := b.relocateEntry(old[:from], old[from:to])
 	shift := at - from
 	b.top.row = min(max(0, b.top.row+shift), len(b.rows)-1)
 	if intact {
@@ -100,14 +100,14 @@ func withoutEmphasis(line string) string {
 	return markup.Text(markup.ParseInline(line))
 }
 
-// carryOver finds the cursor's entry again after the minutes are reloaded, and
+// relocateEntry finds the cursor's entry again after the minutes are reloaded, and
 // returns its row index. The parameter "above" holds the rows that preceded the
 // entry, and the parameter "old" holds the entry's own rows. Both are from
 // before the reload.
 //
-// If the entry still has the same words, carryOver restores its old rows,
+// If the entry still has the same words, relocateEntry restores its old rows,
 // with their spacing, and reports true.
-func (b *Buffer) carryOver(above, old []row) (at int, intact bool) {
+func (b *Buffer) relocateEntry(above, old []row) (at int, intact bool) {
 	words := name.NormalizeText(strings.Join(savedLinesOf(old), "\n"))
 	at = b.findEntry(old[0].key)
 	if at < 0 {

@@ -13,7 +13,7 @@ import (
 // has been reworded. At the edge of a section, the paragraph moves into the
 // adjacent section.
 func (b *Buffer) Move(by int) error {
-	from, to := b.unitRange(b.cursor.row)
+	from, to := b.movableRange(b.cursor.row)
 	first, last := b.bodyRange(from)
 	section := b.rows[from].section
 	switch {
@@ -33,7 +33,7 @@ func (b *Buffer) Move(by int) error {
 
 // MoveTarget returns the section that would have the cursor after [Buffer.Move].
 func (b *Buffer) MoveTarget(by int) meeting.SectionID {
-	from, to := b.unitRange(b.cursor.row)
+	from, to := b.movableRange(b.cursor.row)
 	first, last := b.bodyRange(from)
 	staysInside := (by < 0 && from > first) || (by > 0 && to < last)
 	if section, _, ok := b.adjacentSection(from, by); ok && !staysInside && !b.rows[from].isHeading() {
@@ -83,10 +83,10 @@ func (b *Buffer) MoveEntryTo(section meeting.SectionID) {
 	}
 }
 
-// unitRange returns the range of rows that move together when the user moves
+// movableRange returns the range of rows that move together when the user moves
 // the row at index up or down. A row that the secretary added moves alone. A
 // passage that the program generated moves as a whole.
-func (b *Buffer) unitRange(index int) (from, to int) {
+func (b *Buffer) movableRange(index int) (from, to int) {
 	if b.rows[index].origin == typed {
 		return index, index + 1
 	}
@@ -102,7 +102,7 @@ func (b *Buffer) neighbourRange(index, moving int) (from, to int) {
 	if r := b.rows[index]; isTypedTableRow(r) && !isTypedTableRow(b.rows[moving]) {
 		return b.runAround(index, func(other row) bool { return other.entry == r.entry && isTypedTableRow(other) })
 	}
-	return b.unitRange(index)
+	return b.movableRange(index)
 }
 
 // bodyRange returns the range of rows of the section that contains the row at

@@ -20,7 +20,7 @@ type history struct {
 type snapshot struct {
 	rows   []row
 	cursor position
-	seq    uint64 // the last event before that step
+	seq    uint64 // the last meeting event before the edit that the snapshot reverses
 }
 
 // A grouping says whether an edit is undone together with the previous edit, or
@@ -38,8 +38,8 @@ func (h *history) endGroup() { h.inGroup = false }
 // state so that the modification can be undone.
 func (b *Buffer) change(g grouping, edit func()) {
 	h := &b.history
-	typesOn := g == typing && h.inGroup && h.groupEnd == b.cursor
-	sameStep := typesOn && !b.HasSelection() && h.undo[len(h.undo)-1].seq == b.readSeq
+	continuesTyping := g == typing && h.inGroup && h.groupEnd == b.cursor
+	sameStep := continuesTyping && !b.HasSelection() && h.undo[len(h.undo)-1].seq == b.readSeq
 	if !sameStep {
 		h.undo = append(h.undo, snapshot{slices.Clone(b.rows), b.cursor, b.readSeq})
 		if limit := min(maxUndoSteps, 1+maxUndoRows/len(b.rows)); len(h.undo) > limit {

@@ -42,10 +42,11 @@ func AskRemainingItems(c *ui.Context, then func(begun []meeting.Body) request.Re
 	return ui.OpenDialog{Dialog: dialog.NewChecks(c.T(text.WriteUpItemsAsk), []dialog.Group{group}, submit)}
 }
 
-// MayListOnlyAttendees reports whether a write-up may take those who came for the
-// whole membership. That is so if the members are individuals, the given number
-// of them is all who are listed, and there is no head count.
-func MayListOnlyAttendees(m *meeting.Meeting, present int) bool {
+// NeedsMembershipReminder reports whether to remind the secretary to give the
+// size of the membership, because the list of a write-up may name only those who
+// came. That is so if the members are individuals, the given number present
+// equals the length of the list, and there is no head count.
+func NeedsMembershipReminder(m *meeting.Meeting, present int) bool {
 	everyonePresent := present > 0 && present == len(m.Units)
 	return m.IsWrittenUp() && m.Info.Form.Persons && len(m.HeadCounts) == 0 && everyonePresent
 }

@@ -39,7 +39,7 @@ func timeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
 		switch v[0] {
 		case current:
-			return request.Call(func() {}), nil // a nil request would mean that she cancelled
+			return request.Call(func() {}), nil // a nil request would mean that the user cancelled
 		case "":
 			return c.CheckedRecord(meeting.TimeGiven{Seq: e.Seq})
 		}

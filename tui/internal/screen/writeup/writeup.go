@@ -80,7 +80,7 @@ func AfterEvent(c *ui.Context, b meeting.Body) request.Request {
 		return askTimeOfLastEvent(c, c.T(text.WriteUpClosed))
 	case meeting.UnitsMarked:
 		marksRest := b.Status == meeting.Present && m.Counted(meeting.Unmarked) == len(b.Units)
-		if marksRest && MayListOnlyAttendees(m, m.Came()+len(b.Units)) {
+		if marksRest && NeedsMembershipReminder(m, m.Came()+len(b.Units)) {
 			return ui.Notify{Text: c.T(text.WriteUpMembersTip)}
 		}
 		if !m.RollCalled().IsZero() && (b.Status == meeting.Present || b.Status == meeting.Left) {

@@ -18,7 +18,7 @@ func keepRefusedText(c *ui.Context, words string, reason error) request.Request 
 	if words == "" {
 		return request.Error{Err: reason}
 	}
-	// She may be typing, so this dialog has no key that discards anything.
+	// The secretary may be typing, so this dialog has no key that discards anything.
 	content := c.Explain(reason) + " " + c.T(text.RefusedTextKept) + "\n\n" + words
 	message := dialog.NewReader(c.T(text.RefusedTextTitle), func(f widget.Frame) []string {
 		return widget.StyleLines(f.Theme.Text, widget.Wrap(content, f.W))

@@ -132,6 +132,6 @@ func reportConflicts(c *ui.Context, conflicts []paper.Conflict) request.Request 
 			message = text.EditConflictCopied
 		}
 	}
-	// A dialog would swallow the words that she is typing.
+	// A dialog would swallow the words that the secretary is typing.
 	return ui.Warn{Text: c.T(message)}
 }

@@ -71,7 +71,22 @@ func (c Card) Voting(side tally.Mark) Split { return c.Instructed.With(side, c.F
 
 // Obeys reports whether s casts the instructed votes on c as instructed.
 func (c Card) Obeys(s Split) bool {
-	return s.For >= c.Instructed.For && s.Against >= c.Instructed.Against
+	mayCast := c.Votes - c.Instructed.Abstain
+	return s.For >= c.Instructed.For && s.Against >= c.Instructed.Against && s.For+s.Against <= mayCast
+}
+
+// TotalsDisobey reports whether the tellers' totals for the motion in the poll r
+// cannot include all of the instructed votes, which it also returns.
+func (r *Round) TotalsDisobey() (instructed Split, disobey bool) {
+	for i := range r.Cards {
+		instructed = instructed.plus(r.Cards[i].Instructed)
+	}
+	if r.Poll[0].Totals == nil || instructed.Sum() == 0 {
+		return instructed, false
+	}
+	cast, rest := r.PollVotes(0)
+	all := Card{Votes: max(r.InVotes.Voters, cast.Sum()), Instructed: instructed}
+	return instructed, !all.Obeys(cast.With(r.Poll[0].Rest, rest))
 }
 
 // PollLine holds what has been entered in a poll for its motion, or for one of

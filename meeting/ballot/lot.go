@@ -18,6 +18,9 @@ type LotDrawer interface {
 	Draws(v tally.Verdict) (used []Lot, pending *Draw)
 	// Effect returns a sentence that says what happens to the line that is drawn.
 	Effect(d Draw) lang.Text
+	// Outcome returns the format of a sentence that says what happened to the line
+	// that was drawn. Its argument is the name of that line.
+	Outcome(d Draw) lang.Text
 }
 
 // Draw is a choice that a count leaves to a lot.

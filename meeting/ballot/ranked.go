@@ -245,6 +245,13 @@ func (ranking) Draws(v tally.Verdict) (used []Lot, pending *Draw) {
 
 func (ranking) Effect(d Draw) lang.Text { return rankedLotEffect(ranked.Action(d.Purpose)) }
 
+func (ranking) Outcome(d Draw) lang.Text {
+	if ranked.Action(d.Purpose) == ranked.Surplus {
+		return lang.Text{"Phiếu dư của %s được chuyển trước.", "The surplus of %s was transferred first."}
+	}
+	return lang.Text{"%s bị loại.", "%s was excluded."}
+}
+
 // rankedLotEffect returns a sentence that says what happens to the candidate who is
 // drawn for the given action.
 func rankedLotEffect(action ranked.Action) lang.Text {

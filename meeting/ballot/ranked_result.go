@@ -122,10 +122,14 @@ func (w rankedWords) course(line int) string {
 
 // title returns a few words that say which ballot papers moved at a stage.
 func (w rankedWords) title(stage int) string {
-	switch s := w.Stages[stage]; s.Action {
-	case ranked.Surplus:
+	switch s := w.Stages[stage]; {
+	case s.Action == ranked.Surplus && s.Lot != nil:
+		return w.T(lang.Text{"chuyển phiếu dư của %s theo bốc thăm", "surplus of %s, chosen by lot"}, s.From)
+	case s.Action == ranked.Surplus:
 		return w.T(lang.Text{"chuyển phiếu dư của %s", "surplus of %s"}, s.From)
-	case ranked.Exclusion:
+	case s.Action == ranked.Exclusion && s.Lot != nil:
+		return w.T(lang.Text{"loại %s theo bốc thăm", "%s excluded by lot"}, s.From)
+	case s.Action == ranked.Exclusion:
 		return w.T(lang.Text{"loại %s", "%s excluded"}, s.From)
 	default:
 		return w.T(lang.Text{"ưu tiên 1", "first choices"})

@@ -15,20 +15,37 @@ import (
 func (w *writer) writeProxies() {
 	var lines []string
 	for _, h := range w.m.Holdings {
-		wasUsed := func(r *meeting.Round) bool {
-			return slices.ContainsFunc(r.Holdings, func(used meeting.Holding) bool { return used.ID == h.ID })
-		}
-		line := w.describeProxy(h.Holding)
-		if h.Route != meeting.ByProxy || line == "" {
-			continue
-		}
-		if w.m.StateOf(h) == meeting.HoldingInForce || slices.ContainsFunc(w.m.Rounds, wasUsed) {
+		if line := w.describeProxy(h.Holding); line != "" && w.isCountedProxy(h) {
 			lines = append(lines, line+w.partRemark(h.Holding))
 		}
 	}
 	if len(lines) > 0 {
 		w.writeLabelled(w.localise(lang.Text{"Ủy quyền biểu quyết", "Proxies"}), asSentence(joinSemicolons(lines)))
 	}
+}
+
+// isCountedProxy reports whether h is a proxy that is in force or was used in a vote.
+func (w *writer) isCountedProxy(h *meeting.TimedHolding) bool {
+	wasUsed := func(r *meeting.Round) bool {
+		return slices.ContainsFunc(r.Holdings, func(used meeting.Holding) bool { return used.ID == h.ID })
+	}
+	return h.Route == meeting.ByProxy &&
+		(w.m.StateOf(h) == meeting.HoldingInForce || slices.ContainsFunc(w.m.Rounds, wasUsed))
+}
+
+// unmarkedPrincipals returns the set of members who have no attendance status, but
+// whom the list of proxies accounts for.
+func (w *writer) unmarkedPrincipals() map[meeting.ID]bool {
+	gaveProxy, principals := map[meeting.ID]bool{}, map[meeting.ID]bool{}
+	for _, h := range w.m.Holdings {
+		gaveProxy[h.Principal.Unit] = gaveProxy[h.Principal.Unit] || w.isCountedProxy(h)
+	}
+	for _, u := range w.m.Units {
+		if u.Status == meeting.Unmarked && gaveProxy[u.ID] {
+			principals[u.ID] = true
+		}
+	}
+	return principals
 }
 
 // describeProxy says who votes for whom, or returns "" if h names nobody.

@@ -89,16 +89,20 @@ func (w *writer) listsDecisionsAtEnd() bool { return w.usesShortMinutes() && !w.
 func (w *writer) attendanceTotals() string {
 	total, came := w.formatCount(len(w.m.Units)), w.formatCount(w.m.Came())
 	excused, absent := w.formatCount(w.m.Counted(meeting.Excused)), w.formatCount(w.m.Counted(meeting.Absent))
-	switch unmarked := w.m.Counted(meeting.Unmarked); unmarked {
-	case len(w.m.Units):
+	if w.m.Counted(meeting.Unmarked) == len(w.m.Units) {
 		return w.phrase("minutes.sums-planned", "tổng số", total)
-	case 0:
-		return w.phrase("minutes.sums", "tổng số", total, "có mặt", came, "có lý do", excused, "không lý do", absent)
-	default:
-		return w.phrase("minutes.sums-unmarked",
+	}
+	byProxy := len(w.unmarkedPrincipals())
+	totals := w.phrase("minutes.sums", "tổng số", total, "có mặt", came, "có lý do", excused, "không lý do", absent)
+	if unmarked := w.m.Counted(meeting.Unmarked) - byProxy; unmarked > 0 {
+		totals = w.phrase("minutes.sums-unmarked",
 			"tổng số", total, "chưa điểm danh", w.formatCount(unmarked), "có mặt", came, "có lý do", excused,
 			"không lý do", absent)
 	}
+	if byProxy == 0 {
+		return totals
+	}
+	return w.localise(lang.Text{"%s; ủy quyền %s.", "%s, %s more by proxy"}, asClause(totals), w.formatCount(byProxy))
 }
 
 // attendanceTable returns the Vietnamese table of members, with their attendees
@@ -112,9 +116,12 @@ func (w *writer) attendanceTable() Table {
 		{Title: "Ghi chú", Width: 7},
 	}}
 	byHand := w.m.Counted(meeting.Unmarked) == len(w.m.Units)
+	byProxy := w.unmarkedPrincipals()
 	for _, u := range w.m.Units {
 		status := attendanceLabels[u.Status]
-		if u.Status == meeting.Unmarked && !byHand {
+		if byProxy[u.ID] {
+			status = "Ủy quyền"
+		} else if u.Status == meeting.Unmarked && !byHand {
 			status = "Chưa điểm danh"
 		}
 		if !w.hidesNamesOfMembersWithStatus(u.Status) && w.m.HasVote(u) {
@@ -244,10 +251,13 @@ func (s style) describeAuthorisation(typed string) string {
 var letterNumberPattern = lazy.Regexp(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?:,?\s+(?i:ngày)\s+(\S.*))?$`)
 
 // writeMembersByStatus lists the members who were present, excused, absent or
-// not marked.
+// not marked. It leaves unmarked members with a proxy to the list of proxies.
 func (w *writer) writeMembersByStatus() {
-	namesByStatus := map[meeting.Status][]string{}
+	namesByStatus, byProxy := map[meeting.Status][]string{}, w.unmarkedPrincipals()
 	for _, u := range w.membersChairsFirst() {
+		if byProxy[u.ID] {
+			continue
+		}
 		status := u.Status
 		if status == meeting.Left {
 			status = meeting.Present
@@ -269,7 +279,7 @@ func (w *writer) writeMembersByStatus() {
 	}
 	for _, status := range []meeting.Status{meeting.Excused, meeting.Absent, meeting.Unmarked} {
 		switch names := namesByStatus[status]; {
-		case len(names) == 0, status == meeting.Unmarked && (counted || len(names) == len(w.m.Units)):
+		case len(names) == 0, status == meeting.Unmarked && (counted || w.m.Counted(status) == len(w.m.Units)):
 		case w.hidesNamesOfMembersWithStatus(status), w.forReading && len(names) > maxNameLines,
 			status == meeting.Unmarked && len(names) > maxListedAttendees:
 			w.writeLabelled(w.absenceLabel(status),

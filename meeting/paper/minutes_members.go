@@ -235,6 +235,12 @@ func (w *writer) declaredInterestSentence(i *meeting.Interest, hasVoted bool) st
 	if i.Leaves {
 		text += w.localise(lang.Text{", rời phòng họp", ", left the room"})
 	}
+	if slices.ContainsFunc(w.m.Rounds, func(r *meeting.Round) bool { return leftBeforePoll(r, i) }) {
+		return text + w.localise(lang.Text{
+			" và không tham gia biểu quyết bằng thẻ, nhưng đã được tính trong lần giơ tay trước đó.",
+			" and took no part in the poll, but had been counted in the show of hands before it.",
+		})
+	}
 	if !i.Until.IsZero() {
 		return text + w.localise(lang.Text{
 			" và không tham gia biểu quyết việc sau đây.", " and did not vote on the following business.",
@@ -248,6 +254,15 @@ func (w *writer) declaredInterestSentence(i *meeting.Interest, hasVoted bool) st
 	return text + w.localise(lang.Text{
 		" và không tham gia biểu quyết nội dung này.", " and took no part in this item.",
 	})
+}
+
+// leftBeforePoll reports whether the member with the interest i was a voter in the
+// show of hands that the poll r replaced, and was then left out of the poll.
+func leftBeforePoll(r *meeting.Round, i *meeting.Interest) bool {
+	if r.Item != i.Item || r.Demand == nil || r.Demand.Hands == nil || !slices.Contains(r.Interested, i.Unit) {
+		return false
+	}
+	return slices.Contains(r.Demand.Hands.Electorate, i.Unit) || r.Demand.Hands.RouteOf(i.Unit) != ""
 }
 
 // remainingQuorumSentence returns a sentence stating whether a quorum remained

@@ -60,11 +60,13 @@ func (w *writer) weightedQuorumSentence(q meeting.Quorum) string {
 	return w.localise(lang.Text{"Túc số: %s đơn vị. ", "The quorum was %s member(s). "}, w.formatCount(q.Needed))
 }
 
-// partRemark returns the part of a stake that h carries, in brackets after a space.
-// It returns "" if h carries all of its principal's votes.
+// partRemark returns how many of its principal's votes h carries, in brackets after
+// a space. It returns "" if h carries all of them.
 func (w *writer) partRemark(h meeting.Holding) string {
-	if h.Part == 0 {
+	principal := w.m.Unit(h.Principal.Unit)
+	if h.Part == 0 || principal == nil {
 		return ""
 	}
-	return " (" + w.localise(w.m.Weighting.Measure.Amount(h.Part)) + ")"
+	return w.localise(lang.Text{" (%s trong %s phiếu)", " (%s of %s votes)"},
+		w.formatVotes(w.m.Weighting.VotesFor(h.Part)), w.formatVotes(w.m.VotesOf(principal)))
 }

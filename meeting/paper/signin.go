@@ -60,7 +60,7 @@ func (w *writer) personSignInTable() Table {
 	t := Table{Name: w.localise(lang.Text{"Đơn vị thành viên", "Members"}), Tall: signatureRowHeight, Columns: []Column{
 		{Title: w.localise(numberColumn), Width: 4, Align: Center},
 		{Title: w.localise(nameColumn), Width: 17},
-		{Title: w.localise(officeColumn), Width: 19},
+		{Title: w.officeColumnTitle(), Width: 19},
 		{Title: w.localise(signatureColumn), Width: 9},
 	}}
 	for i, u := range w.m.Units {
@@ -76,6 +76,28 @@ func (w *writer) personSignInTable() Table {
 		})
 	}
 	return t
+}
+
+// dwellingColumns holds the title of a column of flats, by the word that precedes
+// their numbers.
+var dwellingColumns = map[string]string{
+	"flat": "Flat", "apartment": "Apartment", "apt": "Apartment", "unit": "Unit", "lot": "Lot", "căn": "Căn hộ",
+}
+
+// officeColumnTitle returns the title of a column with the members' offices. A list of
+// owners has their flats in that place. If most members have one, the title says so.
+func (w *writer) officeColumnTitle() string {
+	counts := map[string]int{}
+	for _, u := range w.m.Units {
+		word, _, _ := strings.Cut(strings.ToLower(u.Representative.Office), " ")
+		if title, isDwelling := dwellingColumns[word]; isDwelling && w.m.IsWeighted() {
+			counts[title]++
+			if 2*counts[title] > len(w.m.Units) {
+				return title
+			}
+		}
+	}
+	return w.localise(officeColumn)
 }
 
 // officeWithoutMemberName returns p's office without the name of the member

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 )
 
@@ -12,7 +13,11 @@ var (
 		lang.Text{"Bốc thăm lúc %s", "Lot drawn at %s"}, lang.Text{"Bốc thăm", "Lot"},
 	}
 	lotSentences = lang.Text{
-		"%s bốc thăm giữa %s, bốc được %s. Người chứng kiến: %s.", "%s drew lots among %s, and drew %s. Witnesses: %s.",
+		"%s bốc thăm giữa %s, bốc được %s. Người chứng kiến: %s.",
+		"%s drew lots among %s, and drew %s. The draw was witnessed by %s.",
+	}
+	lotBetweenTwoSentences = lang.Text{
+		lotSentences[lang.Vietnamese], "%s drew lots between %s, and drew %s. The draw was witnessed by %s.",
 	}
 	unusedLotSentence = lang.Text{
 		"Sau khi sửa hoặc nhập thêm phiếu, kết quả không cần đến lần bốc thăm này.",
@@ -23,12 +28,15 @@ var (
 // writeLots writes a line for each lot that was drawn during the count of r.
 func (w *writer) writeLots(r *meeting.Round) {
 	for _, lot := range r.Lots {
-		effect := r.LotEffect(lot.Draw)
-		if !r.UsedLot(lot) {
-			effect = unusedLotSentence
+		format, outcome := lotSentences, w.localise(unusedLotSentence)
+		if len(lot.Among) == 2 {
+			format = lotBetweenTwoSentences
+		}
+		if drawer, ok := r.BallotType().(ballot.LotDrawer); ok && r.UsedLot(lot) {
+			outcome = w.localise(drawer.Outcome(lot.Draw), lot.Drawn)
 		}
 		witnesses := strings.TrimSuffix(lot.Witnesses, ".")
 		w.writeLabelled(w.localiseAt(lotLabel, lot.At),
-			w.localise(lotSentences, lot.By, w.joinNames(lot.Among), lot.Drawn, witnesses)+" "+w.localise(effect))
+			w.localise(format, lot.By, w.joinNames(lot.Among), lot.Drawn, witnesses)+" "+outcome)
 	}
 }

@@ -65,6 +65,48 @@ func ReplacedHandsSentence(l lang.Speaker, demand meeting.PollDemand, format Fig
 	return l.T(sentence, figures)
 }
 
+// DepartureSentences returns a sentence for each card in the poll r whose votes were not
+// cast as its principals instructed, or one for tellers' totals that contradict the
+// instructions. It returns nil for any other vote.
+func DepartureSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (sentences []string) {
+	if r.Method != meeting.Poll || r.Title != "" {
+		return nil
+	}
+	if instructed, disobey := r.TotalsDisobey(); disobey {
+		return []string{l.T(lang.Text{
+			"Số tổng của tổ kiểm phiếu không khớp với lời dặn của những người ủy quyền (%s).",
+			"The tellers' totals departed from the proxy instructions (%s).",
+		}, DescribeSplit(l, r.Weighting, instructed))}
+	}
+	for _, card := range r.Cards {
+		if s, entered := r.CardVotes(0, card); entered && !card.Obeys(s) {
+			sentences = append(sentences, l.T(lang.Text{
+				"Thẻ số %d (%s) không theo lời dặn của người ủy quyền (%s). Thẻ này được ghi là: %s.",
+				"Card %d (%s) departed from its proxy instructions (%s). It was recorded as: %s.",
+			}, card.Number, m.CardName(card), DescribeSplit(l, r.Weighting, card.Instructed),
+				DescribeSplit(l, r.Weighting, s)))
+		}
+	}
+	return sentences
+}
+
+// DescribeSplit names each side that has votes in s, as in "70 for, 30 against".
+func DescribeSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {
+	var sides []string
+	add := func(votes meeting.Votes, format lang.Text) {
+		if votes > 0 {
+			sides = append(sides, l.T(format, w.FormatVotes(l.Speaks(), votes)))
+		}
+	}
+	add(s.For, lang.Text{"%s tán thành", "%s for"})
+	add(s.Against, lang.Text{"%s không tán thành", "%s against"})
+	add(s.Abstain, lang.Text{"%s không có ý kiến", "%s abstaining"})
+	if sides == nil {
+		return l.T(lang.Text{"không biểu quyết", "did not vote"})
+	}
+	return strings.Join(sides, ", ")
+}
+
 // writeCardsByName lists who voted which way, with their votes, if the poll r is a
 // roll call. A card that split its votes appears on each of its sides.
 func (w *writer) writeCardsByName(r *meeting.Round) {

@@ -143,7 +143,7 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 	if posts := postsOf(w.m, r.Rule, r.Candidates); posts != nil {
 		columns[0].column.Width = 7
 		columns = append(columns,
-			resultColumnSpec{Column{Title: w.localise(officeColumn), Width: 6}, func(i int) string { return posts[i] }})
+			resultColumnSpec{Column{Title: w.officeColumnTitle(), Width: 6}, func(i int) string { return posts[i] }})
 	}
 	add := func(title lang.Text, width int, text func(int) string) {
 		columns = append(columns, resultColumnSpec{Column{Title: w.localise(title), Width: width, Align: Center}, text})

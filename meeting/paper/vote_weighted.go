@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -125,7 +126,7 @@ func (w *writer) explainWeightedResult(r *meeting.Round) string {
 	if source := w.motionSourceSentence(r); source != "" {
 		sentences = append(sentences, source)
 	}
-	return strings.Join(append(sentences, WeightedNotes(w, r, r.Verdict)...), " ")
+	return strings.Join(slices.Concat(sentences, WeightedNotes(w, r, r.Verdict), DepartureSentences(w, w.m, r)), " ")
 }
 
 // motionSourceSentence cites the source of the rule for the motion r. It returns "" if

@@ -116,7 +116,11 @@ func VotersLine(f widget.Frame, r *meeting.Round) string {
 	case r.Method.Secret() && r.Issued != nil:
 		format, voting = text.ServedLine, max(0, *r.Issued-r.Written-r.Proxies)
 	}
-	s := f.T(format, r.Members+len(r.Interested), voting) + absentVotersClauses(f, r)
+	s := f.T(format, r.Members+len(r.Interested), voting)
+	if format == text.VotersLine && r.Voters() > r.Present {
+		s = f.T(text.VotersInRoomLine, r.Members+len(r.Interested), r.Voters(), r.Present)
+	}
+	s += absentVotersClauses(f, r)
 	if n := len(r.Interested); n > 0 {
 		s += f.T(text.InterestsOff, n)
 	}

@@ -36,6 +36,7 @@ type Form struct {
 
 	confirm         func(result request.Request) request.Request // see ConfirmWith
 	alternatives    map[string]request.Request                   // see WithAlternative
+	handovers       map[string]func([]string) request.Request    // see WithHandover
 	choiceKey       choiceKey                                    // see WithChoiceKey
 	privateNumbers  bool                                         // see PrivateNumbers
 	keepRefused     bool                                         // see KeepRefused
@@ -246,6 +247,17 @@ func (fm *Form) WithAlternative(key string, alternative request.Request) *Form {
 		fm.alternatives = map[string]request.Request{}
 	}
 	fm.alternatives[key] = alternative
+	return fm
+}
+
+// WithHandover adds a shortcut that closes the form whatever has been typed. The
+// result is that of the given function, which receives the unchecked values and is
+// responsible for them. WithHandover returns fm.
+func (fm *Form) WithHandover(key string, result func(values []string) request.Request) *Form {
+	if fm.handovers == nil {
+		fm.handovers = map[string]func([]string) request.Request{}
+	}
+	fm.handovers[key] = result
 	return fm
 }
 

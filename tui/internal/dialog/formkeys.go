@@ -62,6 +62,8 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		fm.pressChoiceKey()
 	case fm.alternatives[k] != nil && (fm.draftKey != "" || !fm.isChanged()):
 		return true, fm.alternatives[k]
+	case fm.handovers[k] != nil:
+		return true, fm.handovers[k](fm.values())
 	case k == "esc" && (cancelPending || !fm.isChanged()):
 		return true, nil
 	case k == "esc":

@@ -132,7 +132,7 @@ func TestBallot_RecordsWrittenVotesAsHolding(t *testing.T) {
 	s.Press("3", "enter")
 	m := s.M()
 	s.Assert(len(m.Holdings) == 1 && m.Rounds[0].Written == 3, "the vote is %+v", m.Rounds)
-	s.Want("9 biểu quyết, 3 gửi phiếu bằng văn bản")
+	s.Want("12 biểu quyết: 9 trực tiếp, 3 gửi phiếu bằng văn bản")
 	s.Press("ctrl+z")
 	s.Assert(len(s.M().Holdings)+len(s.M().Rounds) == 0, "undo left %+v", s.M().Rounds)
 }

@@ -1,10 +1,9 @@
 package text
 
 import (
-	"strings"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 )
 
@@ -36,6 +35,13 @@ var (
 		"Không bắt buộc. Kết quả theo thẻ thay cho kết quả giơ tay; biên bản ghi cả hai.",
 		"Optional. The poll replaces the show of hands, and the minutes record both.",
 	}
+	PollDropsHands = lang.Text{
+		"Số giơ tay “%s” không khớp với %d đơn vị biểu quyết nên không được ghi. Muốn sửa thì nhấn Esc.",
+		"The hands “%s” do not account for the %d voting, so they are not recorded. To correct them, press Esc.",
+	}
+	PollOrHands = lang.Text{
+		"thẻ (theo phiếu), biểu quyết giơ tay (theo người)", "poll (by votes) or show of hands (by heads)",
+	}
 )
 
 // Texts about entering a poll.
@@ -63,7 +69,7 @@ var (
 	PollNotVoted     = lang.Text{"không biểu quyết", "did not vote"}
 	PollCalculated   = lang.Text{"%s (còn lại)", "%s (the rest)"}
 	PollAsInstructed = lang.Text{"%s (lời dặn)", "%s (instructed)"}
-	PollHoldsFor     = lang.Text{"Thẻ số %d biểu quyết thay: %s.", "Card %d votes for: %s."}
+	PollHoldsFor     = lang.Text{"Thẻ số %d biểu quyết thay: %s.", "Card %d carries the votes of: %s."}
 	PollInstructed   = lang.Text{"Theo lời dặn: %s.", "Instructed: %s."}
 	PollDisobeys     = lang.Text{"Khác với lời dặn (%s).", "This departs from the instructions (%s)."}
 
@@ -145,14 +151,5 @@ var PollSides = map[tally.Mark]lang.Text{
 
 // DescribeSplit names each side that has votes in s, as in "70 for, 30 against".
 func DescribeSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {
-	var sides []string
-	for _, side := range []tally.Mark{tally.Agree, tally.Disagree, tally.None} {
-		if votes := s.On(side); votes > 0 {
-			sides = append(sides, w.FormatVotes(l.Speaks(), votes)+" "+l.T(PollSides[side]))
-		}
-	}
-	if sides == nil {
-		return l.T(PollNotVoted)
-	}
-	return strings.Join(sides, ", ")
+	return paper.DescribeSplit(l, w, s)
 }

@@ -49,6 +49,9 @@ var (
 		"Lúc mở: %d đơn vị thành viên, %d có mặt", "When voting opened: %d member(s), %d present",
 	}
 	VotersLine       = lang.Text{"%d đơn vị thành viên, %d biểu quyết", "%d member(s), %d voting"}
+	VotersInRoomLine = lang.Text{
+		"%d đơn vị thành viên, %d biểu quyết: %d trực tiếp", "%d member(s), %d voting: %d in person",
+	}
 	ServedLine       = lang.Text{"%d đơn vị thành viên, %d nhận phiếu", "%d member(s), %d given a ballot paper"}
 	FrozenWritten    = lang.Text{", %d gửi phiếu bằng văn bản", ", %d in writing"}
 	UnopposedDeclare = lang.Text{"công bố trúng cử, không bỏ phiếu", "declare elected without a vote"}

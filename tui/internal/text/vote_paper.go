@@ -63,7 +63,9 @@ var (
 )
 
 // SpoilReasons lists the usual reasons why tellers rule a ballot paper invalid.
+// The first is the default, so it claims nothing about the paper.
 var SpoilReasons = []lang.Text{
+	{"không ghi lý do", "no reason recorded"},
 	{"không do Tổ kiểm phiếu phát ra", "not issued by the tellers"},
 	{"bị rách", "torn"},
 	{"gạch xóa, không rõ ý kiến", "unclear"},

@@ -56,7 +56,10 @@ var (
 	DoorStep   = lang.Text{"Đón tiếp từng người", "Register arrivals"}
 	DoorTitle  = lang.Text{"Đón tiếp: %s", "Door: %s"}
 	DoorHint   = lang.Text{"Nhấn Enter để ghi có mặt.", "Press Enter to register them."}
-	DoorAgain  = lang.Text{
+
+	DoorPartByProxy = lang.Text{"ủy quyền %s trong %s phiếu", "%s of %s votes by proxy"}
+
+	DoorAgain = lang.Text{
 		"Đã có mặt. Nhấn Enter để thêm ủy quyền hoặc ghi ra về.",
 		"Already here. Press Enter to add a proxy, or if they leave.",
 	}

@@ -30,13 +30,15 @@ func doorPicker(c *ui.Context, remark string) *dialog.Pick {
 		Label: c.T(text.DoorAddProxy), Note: remark,
 		Result: ui.BuildDialog(func() dialog.Dialog { return principalPicker(c, meeting.Party{}) }),
 	}}
-	isPrincipal := map[meeting.ID]bool{}
+	given := map[meeting.ID]meeting.Votes{}
 	for _, h := range c.Meeting.Holdings {
-		isPrincipal[h.Principal.Unit] = isPrincipal[h.Principal.Unit] || c.Meeting.IsLive(h)
+		if c.Meeting.IsLive(h) {
+			given[h.Principal.Unit] += h.Votes
+		}
 	}
 	for _, u := range c.Meeting.Units {
 		if u.Resigned == nil {
-			options = append(options, memberAtDoor(c, u, isPrincipal[u.ID]))
+			options = append(options, memberAtDoor(c, u, given[u.ID]))
 		}
 	}
 	for _, card := range c.Meeting.PlannedCards() {
@@ -52,20 +54,26 @@ func doorPicker(c *ui.Context, remark string) *dialog.Pick {
 	return dialog.NewPick(title, options, newHolder).WarnIfNotMember()
 }
 
-// memberAtDoor returns the option that registers the member u.
-func memberAtDoor(c *ui.Context, u *meeting.Unit, gaveProxy bool) dialog.Option {
+// memberAtDoor returns the option that registers the member u, who has given the
+// stated number of votes to others.
+func memberAtDoor(c *ui.Context, u *meeting.Unit, given meeting.Votes) dialog.Option {
 	mark := func(s meeting.Status) meeting.Body { return meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: s} }
 	o := dialog.Option{Label: u.Label(), Keywords: u.Attendee().Name + " " + strconv.Itoa(int(u.Card))}
-	state := ""
+	owned := c.Meeting.VotesOf(u)
+	state, votes := "", votesLabel(c, owned)
 	switch {
 	case u.Status == meeting.Present:
 		o.Note, state = c.T(text.DoorAgain), c.T(text.Statuses[u.Status])
-	case gaveProxy:
+	case given > 0 && given < owned:
+		w := c.Meeting.Weighting
+		o.Note = c.T(text.DoorLapses)
+		votes = c.T(text.DoorPartByProxy, w.FormatVotes(c.Lang, given), w.FormatVotes(c.Lang, owned))
+	case given > 0:
 		o.Note, state = c.T(text.DoorLapses), c.T(text.Routes[meeting.ByProxy])
 	default:
 		o.Note = c.T(text.DoorHint)
 	}
-	o.Detail = ui.JoinParts(state, votesLabel(c, c.Meeting.VotesOf(u)), c.T(text.DoorCard, int(u.Card)))
+	o.Detail = ui.JoinParts(state, votes, c.T(text.DoorCard, int(u.Card)))
 	o.Result = ui.WithContext(func(c *ui.Context) request.Request {
 		if u.Status == meeting.Present {
 			return ui.OpenDialog{Dialog: presentPersonPicker(c, meeting.Party{Unit: u.ID}, mark(meeting.Left))}

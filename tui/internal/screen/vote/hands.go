@@ -58,10 +58,51 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		state := stateOpenMotionAction(c, r)
 		form.WithAlternative(state.Keys[0], state.Do()).WithAlternative("f5", state.Do())
 	}
-	for _, other := range append(divideMotionActions(c, r), demandPollActions(c, r)...) {
+	for _, other := range divideMotionActions(c, r) {
 		form.WithAlternative(other.Keys[0], other.Do())
 	}
+	for _, demand := range demandPollActions(c, r) {
+		form.WithHandover(demand.Keys[0], func(val []string) request.Request {
+			if val[0] == fields[0].Value {
+				return demand.Do()
+			}
+			return demandPollAfterTyping(c, r, val[0])
+		})
+	}
 	return form
+}
+
+// demandPollAfterTyping returns a request that records the hands that were typed for the
+// motion r, and then opens the form that demands a poll. If the hands cannot be recorded,
+// that form says so.
+func demandPollAfterTyping(c *ui.Context, r *meeting.Round, typed string) request.Request {
+	openForm := func(hint string) request.Request {
+		return ui.WithContext(func(c *ui.Context) request.Request {
+			return ui.OpenDialog{Dialog: demandPollForm(c, r.ID, hint)}
+		})
+	}
+	var hands meeting.Body
+	if typed == "+" || typed == "-" {
+		hands = meeting.ConsensusAsked{Round: r.ID, Agreed: typed == "+"}
+	} else if votes, err := parseHandCount(r, 0, typed); err == nil {
+		hands = handTotals(r, []tally.Votes{votes})
+	}
+	switch {
+	case typed == "":
+		return openForm(c.T(text.PollDemandsHint))
+	case hands == nil || c.Meeting.Check(hands, c.Now) != nil:
+		return openForm(c.T(text.PollDropsHands, typed, r.Voters()))
+	}
+	return ui.Record{Body: hands, Then: openForm(c.T(text.PollDemandsHint))}
+}
+
+// handTotals returns the event payload that records the hand counts as the totals of r.
+func handTotals(r *meeting.Round, votes []tally.Votes) meeting.TotalsEntered {
+	voters := r.Voters()
+	if r.CountsOnlyHands() {
+		voters = mostHands(votes)
+	}
+	return meeting.TotalsEntered{Round: r.ID, Totals: tally.Totals{Returned: voters, Valid: voters, Names: votes}}
 }
 
 // recordHandCounts returns a request that records the given hand counts as the
@@ -74,13 +115,9 @@ func recordHandCounts(c *ui.Context, r *meeting.Round, votes []tally.Votes) (req
 			return ui.OpenDialog{Dialog: votesAgainstForm(c, r, votes, i)}, nil
 		}
 	}
-	voters := r.Voters()
-	if r.CountsOnlyHands() {
-		voters = mostHands(votes)
-	}
-	record, err := c.CheckedRecord(meeting.TotalsEntered{
-		Round: r.ID, Totals: tally.Totals{Returned: voters, Valid: voters, Names: votes},
-	})
+	totals := handTotals(r, votes)
+	voters := totals.Totals.Returned
+	record, err := c.CheckedRecord(totals)
 	if silent := votes[0].NotVoting; silent > 0 && err == nil {
 		ask, line := text.NotVotingAsk, text.NotVotingLine
 		if r.Voters() > r.Present {

@@ -26,6 +26,17 @@ func countByQuestions(c *ui.Context, x motionInput) []ui.Question[motionInput] {
 	}
 }
 
+// methodLabelFunc returns a function that names the method for a motion. If votes are
+// weighted, the name of a show of hands says that counting by votes makes it a poll.
+func methodLabelFunc(c *ui.Context) func(meeting.Method) string {
+	return func(m meeting.Method) string {
+		if m == meeting.ShowOfHands && c.Meeting.IsWeighted() {
+			return c.T(text.PollOrHands)
+		}
+		return c.T(text.Methods[m])
+	}
+}
+
 // motionBases returns the totals from which the majority on a motion can be calculated.
 // If votes are weighted, they include the votes of those who take part.
 func motionBases(c *ui.Context) []tally.Base {

@@ -151,11 +151,14 @@ func demandPollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	}
 	body := meeting.PollDemanded{Round: r.ID}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+o"}, text.PollDemand, c.CheckFunc(body), func() dialog.Dialog {
-		fields := []dialog.Field{
-			{Label: text.PollDemandedBy, Hint: c.T(text.PollDemandsHint), KnownNames: people.KnownNames(c)},
-		}
-		return c.NewForm(text.Capitalise(c.T(text.PollDemand)), fields, func(values []string) (meeting.Body, error) {
-			return meeting.PollDemanded{Round: r.ID, By: values[0]}, nil
-		}, ui.GoTo{Screen: ui.VoteScreen, Round: r.ID})
+		return demandPollForm(c, r.ID, c.T(text.PollDemandsHint))
 	})}
+}
+
+// demandPollForm returns the form that replaces a show of hands with a poll.
+func demandPollForm(c *ui.Context, round meeting.ID, hint string) dialog.Dialog {
+	fields := []dialog.Field{{Label: text.PollDemandedBy, Hint: hint, KnownNames: people.KnownNames(c)}}
+	return c.NewForm(text.Capitalise(c.T(text.PollDemand)), fields, func(values []string) (meeting.Body, error) {
+		return meeting.PollDemanded{Round: round, By: values[0]}, nil
+	}, ui.GoTo{Screen: ui.VoteScreen, Round: round})
 }

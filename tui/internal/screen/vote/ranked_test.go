@@ -117,7 +117,9 @@ func TestRanked_StopsForLotAndRecordsIt(t *testing.T) {
 	s.Restart(func(o *tui.Options) { o.Lang = lang.English })
 	s.Press("f4", "enter")
 	s.Assert(fmt.Sprint(s.M().Rounds[0].Winners()) == "[Ann]", "the result is %+v", s.M().Rounds[0].Verdict)
-	const lot = "Lan Example drew lots among Ann and Ben, and drew Ben. Witnesses: Tom Sample."
+	const lot = "Lan Example drew lots between Ann and Ben, and drew Ben. The draw was witnessed by Tom Sample. " +
+		"Ben was excluded."
+	s.Press("right", "right").WantRoom("result", "Stage 2 of 2: Ben excluded by lot")
 	wantInDocuments(t, paper.Counts(s.M()), lot, "The tie with Ann was settled by lot.")
 	s.Find("concise")
 	s.Press("right", "ctrl+s")
@@ -130,7 +132,8 @@ func TestRanked_MirroredMode(t *testing.T) {
 	s := story.OpenMirrored(t, append(story.WithRule(useRanks), issued(5)...)).Press("5", "enter")
 	s.Press("3", "space", "1").WantStrip("› 3 1", "hợp lệ, thứ tự 3 1")
 	typeRankings(s, "", "1", "1", "2", "2")
-	s.Press("enter", "enter", "enter")
+	s.Press("enter").WantNot("vòng kiểm")
+	s.Press("enter", "enter")
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the result was not declared")
 	wantInDocuments(t, paper.Ballots(s.M())[:1], "Ghi số 1 cho lựa chọn thứ nhất")
 	wantInDocuments(t, paper.Counts(s.M()), "kiểm theo cách loại dần (instant run-off)", "có 3 trong 5 phiếu")
@@ -140,6 +143,14 @@ func TestRanked_MirroredMode(t *testing.T) {
 	s.Press("enter", "enter", "enter") // a blank paper
 	s.WantStrip("cần bốc thăm")
 	s.Press("enter").WantStrip("Tên bốc được")
+}
+
+func TestRanked_SpoiltPaperHasNoReasonByDefault(t *testing.T) {
+	s := story.OpenIn(t, lang.English, election(t, 4, 1, exampleNames[:2]))
+	s.IssuePapers("4")
+	typeRankings(s, "1", "1", "2")
+	s.Press("ctrl+x", "enter").Declare()
+	wantInBothMinutes(s, "1 (no reason recorded)")
 }
 
 func TestRanked_ReopensNominations(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/dialog"
@@ -135,6 +136,9 @@ func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict, winners [
 	}
 	if n := r.MostWaitingCards(); n > 0 {
 		lines = append(lines, c.T(text.DeclareWaitingCards, n), "")
+	}
+	for _, departure := range paper.DepartureSentences(c, c.Meeting, r) {
+		lines = append(lines, departure, "")
 	}
 	if teller := remoteTellerName(c, r); teller != "" {
 		lines = append(lines, c.T(text.DeclareTeller, teller), "")

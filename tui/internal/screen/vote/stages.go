@@ -30,10 +30,11 @@ func visibleStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
 
 // stageActions returns the actions that step through the stages in the count of
 // r. Stepping past the first or last stage shows the whole result. Once r is
-// declared, the room view shows the same stage.
+// declared, the room view shows the same stage. Until then, a screen that the
+// audience can see shows no stages, so there are no actions.
 func (v *Screen) stageActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	stages := len(visibleStages(c, r))
-	if stages == 0 {
+	if stages == 0 || (c.VisibleToRoom && r.State != meeting.Declared) {
 		return nil
 	}
 	step := func(key string, name lang.Text, offset int) ui.Action {

@@ -242,3 +242,11 @@ func TestUnion_CanUseBallotWithBoxes(t *testing.T) {
 	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s").Want("Space đồng ý", "- không")
 	wantUnionDocuments(s, paper.Ballots(s.M())[:1], "{Đồng ý ", "{Không đồng ý ")
 }
+
+func TestStrikeOutBallot_SpaceSeparatesNumbers(t *testing.T) {
+	s := openUnionElection(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
+	s.Press("1", "space", "2", "space", "enter")
+	r := s.M().Rounds[0]
+	got := r.BallotType().Format(r.Papers[0].ForCounting())
+	s.Assert(got == "gạch 1 2" || got == "1 2", "the ballot paper reads %q", got)
+}

@@ -25,6 +25,20 @@ func TestRecount_UsesSameKeysAsFirstCount(t *testing.T) {
 		"the counts read %v and %v", first, second)
 }
 
+func TestPaperEntry_SpaceSeparatesNumbers(t *testing.T) {
+	for keys, marks := range map[string]string{
+		"1 space 2 space 3":       "aaa-",
+		"1 space space 3 space":   "a-a-",
+		"1 down space":            "aa--",
+		"1 space down down space": "a-a-",
+	} {
+		s := story.Open(t, story.Counting(5, 5, 4, "a---")).Press("5", "enter")
+		s.Press(strings.Fields(keys)...).Press("enter")
+		got := s.M().Round("r1").Papers[1].Marks
+		s.Assert(slices.Equal(got, story.Marks(marks)), "%q marks %v", keys, got)
+	}
+}
+
 // With more than ten candidates, a number may have two digits. Space ends the
 // number, but after an arrow key it marks the selected row.
 func TestPaperEntry_TwoDigitNumbers(t *testing.T) {

@@ -37,6 +37,8 @@ type paperEntry struct {
 
 	typedNumber  int         // the candidate number typed so far; 0 if none
 	beforeNumber tally.Marks // the marks before that number, restored if a digit follows
+	// afterNumber is true from a typed number until a key other than a digit or Space.
+	afterNumber bool
 }
 
 // refreshPaper updates the ballot paper on screen after the meeting has
@@ -165,7 +167,7 @@ func (v *Screen) openEarlierPaper(r *meeting.Round, number int) {
 	v.entry.original = r.Papers[number-1]
 	p := v.entry.original
 	p.Marks = slices.Clone(p.Marks)
-	v.entry.earlier, v.entry.typedNumber = &p, 0
+	v.entry.earlier, v.entry.typedNumber, v.entry.afterNumber = &p, 0, false
 }
 
 // papersIssuedAction returns the action that records or corrects the number of

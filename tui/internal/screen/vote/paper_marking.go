@@ -42,11 +42,11 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 		rare = append(rare, v.eraseAction(c, r, p))
 	}
 	actions := slices.Concat(common, rare, v.withLineReset(v.entry.MoveActions(c, len(r.Candidates))[:2]))
-	if v.entry.typedNumber > 0 || entry.Spaced {
-		actions = withSpaceAsSeparator(actions)
-	}
 	for i, a := range actions {
-		actions[i].Do = func() request.Request { v.entry.typedNumber = 0; return a.Do() }
+		actions[i].Do = func() request.Request { v.entry.typedNumber, v.entry.afterNumber = 0, false; return a.Do() }
+	}
+	if v.entry.afterNumber || entry.Spaced || entry.InOrder {
+		actions = v.withSpaceAsSeparator(actions)
 	}
 	if entry.ByNumber != nil {
 		actions = append(actions, v.markByNumberAction(c, r, p, entry))
@@ -55,13 +55,13 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 }
 
 // withSpaceAsSeparator returns the actions with Space bound to an action that
-// does nothing, so that the key only ends the number that is being typed.
-func withSpaceAsSeparator(actions []ui.Action) []ui.Action {
+// only ends the number that is being typed.
+func (v *Screen) withSpaceAsSeparator(actions []ui.Action) []ui.Action {
 	i := slices.IndexFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "space") })
 	if i < 0 {
 		i, actions = len(actions), append(actions, ui.Action{Keys: []string{"space"}, HideFromHelp: true})
 	}
-	actions[i].Do = func() request.Request { return nil }
+	actions[i].Do = func() request.Request { v.entry.typedNumber = 0; return nil }
 	return actions
 }
 
@@ -131,7 +131,10 @@ func (v *Screen) editLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit
 // also applies to exactly ten if the numbers are typed with spaces.
 func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
 	n := len(r.Candidates)
-	mark := func(line int) request.Request { return v.editLine(c, r, p, lineEdit{entry.ByNumber, line, line}) }
+	mark := func(line int) request.Request {
+		v.entry.afterNumber = true
+		return v.editLine(c, r, p, lineEdit{entry.ByNumber, line, line})
+	}
 	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true}
 	a.DoKey = func(key string) request.Request { return mark(slices.Index(digitKeys, key)) }
 	tenthIsZero := n == len(digitKeys) && !entry.Spaced

@@ -222,6 +222,10 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, 
 		marker = letterMarker(i, length)
 	}
 	w.writeWithLiteralOwners(d, func(d *meeting.Directive) {
+		if w.printsActionsAsTyped(group) {
+			w.writeBlocks(Item{Runs: []Run{{Text: w.normaliseProse(d.Text)}}, Marker: marker})
+			return
+		}
 		text := w.actionSentence(d)
 		if common {
 			text = name.NormalizeText(d.Text)
@@ -231,6 +235,15 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, 
 	if common && isLast {
 		w.writeParagraph(w.assignmentSentence(w.withAddressedDoers(d), lang.Text{"các nội dung trên", "these actions"}))
 	}
+}
+
+// printsActionsAsTyped reports whether a list of actions gets no capitals or
+// punctuation. That applies to concise minutes if each action is a single line,
+// with no owner or deadline from which to build a sentence.
+func (w *writer) printsActionsAsTyped(actions []*meeting.Directive) bool {
+	return w.concise && !slices.ContainsFunc(actions, func(d *meeting.Directive) bool {
+		return d.Owner != "" || d.With != "" || d.Due != "" || isMultiline(d.Text)
+	})
 }
 
 // minutesEntryForAction returns the entry of the minutes for the action

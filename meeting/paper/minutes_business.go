@@ -16,7 +16,7 @@ func (w *writer) minutesEntriesForItem(it *meeting.Item) []Entry {
 		return w.minutesEntriesForClosedSession(it)
 	}
 	if len(it.Spans) > 0 {
-		return w.minutesEntriesInTimeOrder(it.ID)
+		return w.withOpeningSentence(it, w.minutesEntriesInTimeOrder(it.ID))
 	}
 	return append(w.minutesEntriesForNote(it, nil), w.minutesEntriesForSpeeches(it.ID)...)
 }

@@ -135,6 +135,49 @@ func (w *writer) withTellersBeforeFirstElection(item meeting.ID, entries []Entry
 	return slices.Insert(entries, at, withoutEmptyEntries([]Entry{tellers})...)
 }
 
+// withOpeningSentence returns the entries of an agenda item. If the item is the
+// customary opening of a Vietnamese conference and ended with nothing recorded,
+// it returns a sentence that says so, to avoid an empty heading.
+func (w *writer) withOpeningSentence(it *meeting.Item, entries []Entry) []Entry {
+	isOpening := it.State() == meeting.ItemDone && name.Equal(it.Name, "Tuyên bố lý do, giới thiệu đại biểu")
+	if !isOpening || !w.concise || !w.isVietnamese() || w.forReading {
+		return entries
+	}
+	if len(entries) > 0 || len(w.m.Texts(meeting.ItemSection(it.ID))) > 0 || len(w.m.SubItems(it)) > 0 {
+		return entries
+	}
+	return []Entry{w.newEntry(meeting.EntryKey("opening/"+it.ID), entrySource{}, func() {
+		w.writeParagraph(w.localise(lang.Text{
+			"Hội nghị nghe tuyên bố lý do và giới thiệu đại biểu.", "The meeting was opened and the guests introduced.",
+		}))
+	})}
+}
+
+// directingGuestsLabel introduces the guests who gave directions.
+const directingGuestsLabel = "Dự và chỉ đạo"
+
+// isListedAsDirecting reports whether the minutes list the guest g under
+// directingGuestsLabel. Concise Vietnamese minutes do if g assigned a task or
+// spoke under the item for directions, unless the secretary has chosen her own
+// label for guests.
+func (w *writer) isListedAsDirecting(g meeting.Guest) bool {
+	hasOwnLabel := w.hasCustomPhrase("minutes.guests") || w.labelForGuests() != w.phrase("minutes.guests")
+	if !w.concise || !w.isVietnamese() || hasOwnLabel {
+		return false
+	}
+	isGuest := func(typed string) bool {
+		p, ok := w.m.ParticipantCalled(typed)
+		return ok && p.Person == g.Person
+	}
+	assigned := func(d *meeting.Directive) bool { return d.Own() && isGuest(d.By) }
+	spoke := func(s *meeting.Speech) bool {
+		it := w.m.Item(s.Item)
+		underDirections := it != nil && it.Part == meeting.Directing && strings.Contains(name.Fold(it.Name), "chỉ đạo")
+		return underDirections && s.WasMade() && isGuest(s.Speaker)
+	}
+	return slices.ContainsFunc(w.m.Directives, assigned) || slices.ContainsFunc(w.m.Speeches, spoke)
+}
+
 // writeFinalNominees writes the candidates for the election or award t in one
 // sentence, without those who withdrew or were ruled out.
 func (w *writer) writeFinalNominees(t *meeting.Title, subject string) {

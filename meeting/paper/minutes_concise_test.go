@@ -319,3 +319,29 @@ func TestExtracts_QuoteLostMotionAsConciseMinutesHaveIt(t *testing.T) {
 	h := conciseConference(t).voteByHands(8, 40, "r1", "Cử Sở A dự thi", 1, 4)
 	h.wantMinutes(plainText(Extracts(h.m)[0].Body[1]))
 }
+
+func TestMinutes_ConciseReportsGuestsDirectionsOnce(t *testing.T) {
+	const guest = "đồng chí Mai Văn Tý, Thứ trưởng"
+	person := meeting.Person{Honorific: "đồng chí", Name: "Mai Văn Tý", Office: "Thứ trưởng"}
+	direct := func(id meeting.ID, text string) meeting.Body {
+		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: guest, Text: text}}
+	}
+	speech := meeting.NewSpeech{ID: "s", Speaker: guest, Topic: "Phát biểu chỉ đạo"}
+	conciseConference(t).now(meeting.GuestAdded{Guest: meeting.Guest{ID: "leader", Person: person}}).
+		wantNotInMinutes("Dự và chỉ đạo").
+		at(8, 11, meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: "s"}).
+		at(8, 15, direct("d1", "Nâng cao nhận thức"), direct("d2", "Nhân rộng điển hình."),
+			meeting.SpeechEnded{Speech: "s"}).
+		wantMinutes("Dự và chỉ đạo: Đồng chí Mai Văn Tý, Thứ trưởng.\n", "Ý kiến chỉ đạo của "+guest+":",
+			"Nâng cao nhận thức\n", "Nhân rộng điển hình.\n").
+		wantNotInMinutes("Thứ trưởng, phát biểu chỉ đạo")
+}
+
+func TestMinutes_ConciseOpeningIsNotEmpty(t *testing.T) {
+	const sentence = "Hội nghị nghe tuyên bố lý do và giới thiệu đại biểu."
+	item := meeting.NewItem{ID: "welcome", Name: "Tuyên bố lý do, giới thiệu đại biểu", Part: meeting.Opening}
+	newTestMeeting(t, func(s *meeting.Setup) { s.Items = append(s.Items, item) }).concise().callRoll().
+		at(8, 5, meeting.ItemBegun{Item: "welcome"}).wantNotInMinutes(sentence).
+		at(8, 10, meeting.ItemBegun{Item: "talk"}).wantMinutes(sentence).
+		now(meeting.ItemNoted{Item: "welcome", Note: "Văn phòng giới thiệu đại biểu."}).wantNotInMinutes(sentence)
+}

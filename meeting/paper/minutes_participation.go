@@ -149,7 +149,11 @@ func (w *writer) guestLists() (lists nameLists) {
 		for _, remark := range w.channelRemark(g.ID) {
 			line += " (" + remark + ")"
 		}
-		lists.add(cmp.Or(w.m.Participation(g.ID).Group, w.labelForGuests()), line)
+		label := w.labelForGuests()
+		if w.isListedAsDirecting(g) {
+			label = directingGuestsLabel
+		}
+		lists.add(cmp.Or(w.m.Participation(g.ID).Group, label), line)
 	}
 	return lists
 }
@@ -159,9 +163,13 @@ func (w *writer) guestListLine(g meeting.Guest) string {
 	return w.chooseByLanguage(upperFirst(line), line)
 }
 
-// writeGuests lists the guests who belong to no other group.
+// writeGuests lists the guests who belong to no other group, starting with
+// those who gave directions.
 func (w *writer) writeGuests() {
 	lists := w.guestLists()
+	if slices.Contains(lists.labels, directingGuestsLabel) {
+		w.writeGroup(directingGuestsLabel, lists.under(directingGuestsLabel))
+	}
 	for _, label := range lists.labels {
 		if name.Equal(label, w.labelForGuests()) {
 			w.writeGroup(label, lists.under(label))
@@ -174,7 +182,7 @@ func (w *writer) writeGuests() {
 func (w *writer) writeGroups() {
 	lists := w.guestLists()
 	for _, label := range lists.labels {
-		if !name.Equal(label, w.labelForGuests()) {
+		if label != directingGuestsLabel && !name.Equal(label, w.labelForGuests()) {
 			w.writeGroup(label, lists.under(label))
 		}
 	}

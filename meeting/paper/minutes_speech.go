@@ -28,10 +28,13 @@ func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 }
 
 // isToldByActions reports whether concise minutes omit the speech s as
-// redundant. They do if it has no topic or note, and its speaker is already
-// named as having assigned a task under the same agenda item.
+// redundant. They do if it has no note, no topic other than the giving of
+// directions, and its speaker is already named as having assigned a task under
+// the same agenda item.
 func (w *writer) isToldByActions(s *meeting.Speech) bool {
-	return w.concise && asClause(s.Topic+s.Note) == "" && !w.listsDecisionsAtEnd() &&
+	topic := asClause(s.Topic)
+	addsNothing := asClause(s.Note) == "" && (topic == "" || name.Equal(topic, "Phát biểu chỉ đạo"))
+	return w.concise && addsNothing && !w.listsDecisionsAtEnd() &&
 		slices.ContainsFunc(w.m.Directives, func(d *meeting.Directive) bool {
 			return d.Own() && d.Item == s.Item && name.Equal(d.By, s.Speaker)
 		})

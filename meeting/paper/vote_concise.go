@@ -137,7 +137,7 @@ func (w *writer) conciseMotionFigures(r *meeting.Round) string {
 // explainUnusualResult returns a Vietnamese explanation of the result of the
 // motion r, if the vote counts alone are not enough. It mentions a casting
 // vote, a figure that was not counted, or a rule other than a simple majority.
-// It returns "" for a routine vote.
+// It returns "" for a routine vote, such as one with no dissent or abstention.
 func (w *writer) explainUnusualResult(r *meeting.Round) string {
 	if r.Uncounted() {
 		return ""
@@ -147,7 +147,7 @@ func (w *writer) explainUnusualResult(r *meeting.Round) string {
 	}
 	n := r.Verdict.Names[0]
 	text := ""
-	if n.Computed == tally.Agree || n.Disagree > 0 {
+	if n.Disagree > 0 || (n.Computed == tally.Agree && n.None > 0) {
 		text = w.votesBySubtractionSentence(n.Computed)
 	}
 	isHalf := r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2}

@@ -144,7 +144,7 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 		return w.englishWeightedOutcome(r, outcome)
 	case r.Unknown.Present && !casting: // others may have abstained, so give only the figures
 	case n.NotVoting > 0 && !casting:
-	case n.Passes && n.Disagree+n.None+n.Recused+n.Uncounted == 0 && n.Computed == tally.None:
+	case n.Passes && n.Disagree+n.None+n.Recused+n.Uncounted == 0 && (n.Computed == tally.None || w.concise):
 		return w.localise(lang.Same("%s unanimously (%d vote(s))."), outcome, n.Agree)
 	case n.Passes && n.Disagree+n.Uncounted == 0 && r.Rule.Base == tally.Cast && outcomeLead == "":
 		// Abstentions are not votes cast, so nobody opposed the motion.

@@ -48,14 +48,14 @@ b) Tồn tại, hạn chế
 - Điển hình tiên tiến chưa được phát hiện, nhân rộng kịp thời.`
 
 var clusterDirections = []string{
-	"Tiếp tục nâng cao nhận thức về vị trí, vai trò và tầm quan trọng của công tác thi đua, khen thưởng",
+	"Tiếp tục nâng cao nhận thức về vị trí, vai trò và tầm quan trọng của công tác thi đua, khen thưởng.",
 	"Đổi mới nội dung, hình thức thi đua theo hướng có trọng tâm, trọng điểm, bám sát nhiệm vụ chính trị của Bộ, " +
-		"ngành và của từng đơn vị",
+		"ngành và của từng đơn vị.",
 	"Quán triệt, triển khai có hiệu quả các phong trào thi đua; chú trọng phát hiện, xây dựng, bồi dưỡng điển hình " +
-		"và nhân tố mới",
-	"Đổi mới, nâng cao chất lượng công tác khen thưởng, bảo đảm thực chất",
+		"và nhân tố mới.",
+	"Đổi mới, nâng cao chất lượng công tác khen thưởng, bảo đảm thực chất.",
 	"Kiện toàn Hội đồng Thi đua - Khen thưởng, Hội đồng sáng kiến và phân công công việc cho cán bộ làm công tác " +
-		"thi đua, khen thưởng của đơn vị",
+		"thi đua, khen thưởng của đơn vị.",
 }
 
 // The test holds a conference by keys, from an empty database. Its minutes must

@@ -149,6 +149,18 @@ func TestHands_AsteriskCountsRestAsInFavour(t *testing.T) {
 	s.WantMinutes("Số đồng ý là số còn lại, không đếm riêng.")
 }
 
+func TestHands_ConciseMinutesExplainAsteriskOnlyIfNotUnanimous(t *testing.T) {
+	for votes, want := range map[string]bool{"*": false, "* 1": true, "* 0 1": true} {
+		bodies := append(story.Begun(5, 5), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes})
+		s := story.Open(t, bodies).Press("f5")
+		s.Fill("Thông qua chương trình")
+		s.CountHands(votes)
+		s.WantMinutes("tán thành")
+		got := strings.Contains(s.MinutesText(), "không đếm riêng")
+		s.Assert(got == want, "after %q, the minutes are:\n%s", votes, s.MinutesText())
+	}
+}
+
 func TestRollCall_MemberChangesVote(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s")
 	r := s.M().Rounds[0]

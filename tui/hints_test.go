@@ -66,7 +66,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 	for name, h := range map[string]hintCase{
 		"members":               {noUnits, "8 enter", text.ErrNoUnits, "", "2", lang.Text{}, text.UnitAdd},
 		"guests":                {bare, "2 right", text.GuestsNone, "", "+", lang.Text{}, text.GuestAdd},
-		"officers":              {bare, "2 left", text.OfficersNone, "", "+", lang.Text{}, text.OfficerAdd},
+		"officers":              {bare, "2 left", text.OfficersNone, "", "+", lang.Text{}, text.Role},
 		"speakers":              {begun, "3", text.SpeechesNone, "", "+", lang.Text{}, text.SpeechAdd},
 		"titles":                {noTitles, "4", text.TitlesNone, "", "+", lang.Text{}, text.TitleAdd},
 		"titles to vote on":     {noTitles, "5", text.VotesNone, "", "4", lang.Text{}, text.TitlesNone},

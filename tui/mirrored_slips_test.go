@@ -140,3 +140,15 @@ func TestStrip_OmitsExportPath(t *testing.T) {
 	above := strings.Split(s.Screen(), "\n")[s.App.H-widget.StripHeight-1]
 	s.Assert(strings.TrimSpace(above) != "" && !strings.ContainsAny(above, `/\`), "the folder is shown as %q", above)
 }
+
+func TestStrip_NamesRoleOfNewOfficer(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5))
+	s.Find("them chu tri")
+	s.WantStrip("Thêm Chủ trì ")
+	s.Press("shift+tab", "shift+tab", "right").WantStrip("Thêm Thư ký ")
+}
+
+func TestStrip_AsksWhoNominatedCandidate(t *testing.T) {
+	s := story.OpenMirrored(t, openNominations(1)).Press("4", "to chuc", "enter")
+	s.WantStrip("Ai đề cử Vụ Tổ chức cán bộ?", "Do ai đề cử", "Chưa phải tên tiếp theo")
+}

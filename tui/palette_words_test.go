@@ -43,3 +43,23 @@ func TestPalette_FindsWaysOfTakingPart(t *testing.T) {
 		}
 	}
 }
+
+func TestPalette_FindsFileFormats(t *testing.T) {
+	for _, format := range []string{"markdown", "word", "pdf"} {
+		s := story.Open(t, story.Begun(5, 5)).Press("f2", format)
+		s.Want(text.Capitalise(text.ExportName[lang.Vietnamese]))
+		s.Press("esc", "f7", format).WantText(text.SetSingle)
+	}
+}
+
+func TestPalette_ListsProjectorBeforeBrowser(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5))
+	s.Find("chieu")
+	s.WantStrip()
+}
+
+func TestTownHint_LeadsToPlaceDateLine(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5))
+	s.Find("thể thức")
+	s.WantText(text.PlaceDateLine)
+}

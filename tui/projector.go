@@ -86,10 +86,11 @@ func (a *App) projectorActions() []ui.Action {
 	choose := func(name lang.Text, p projector) ui.Action {
 		return appAction(name, func() tea.Cmd { return a.chooseProjector(p) })
 	}
-	actions := []ui.Action{choose(text.ProjectorUseSecond, secondScreen)}
+	var actions []ui.Action
 	if a.projectorInUse() != mirroredProjector {
 		actions = append(actions, choose(text.ProjectorUseMirror, mirroredProjector))
 	}
+	actions = append(actions, choose(text.ProjectorUseSecond, secondScreen))
 	if a.projectorInUse() != noProjector {
 		actions = append(actions, choose(text.ProjectorUseNone, noProjector))
 	}

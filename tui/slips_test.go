@@ -222,7 +222,7 @@ func TestHeldEnter_DoesNotSaveFormItOpened(t *testing.T) {
 			s.Advance(33 * time.Millisecond)
 		}
 	})
-	s.WantText(text.NominatedBy)
+	s.WantText(text.ProposerLabel)
 }
 
 func TestRemovalKeys_ActOnRowThatFooterNames(t *testing.T) {

@@ -126,7 +126,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 		options = append(options, o)
 	}
 	options = append(options, dialog.Option{
-		Label: c.T(text.SetSingle), Result: ui.WithContext(x.openDocumentChecklist),
+		Label: c.T(text.SetSingle), Keywords: x.formatKeywords(c), Result: ui.WithContext(x.openDocumentChecklist),
 	})
 	if c.Meeting.HasClosedSession() {
 		secret := selection{[]string{paper.ConfidentialKind}, formats}
@@ -176,4 +176,15 @@ func copiesToPrint(m *meeting.Meeting, documents []string) map[string]int {
 		}
 	}
 	return copies
+}
+
+// formatKeywords returns the names of all file formats, as search terms for the
+// export menu.
+func (x *Exporter) formatKeywords(c *ui.Context) string {
+	_, formats := x.files.Papers()
+	var keywords []string
+	for _, format := range formats {
+		keywords = append(keywords, format, c.T(text.FormatNames[format]))
+	}
+	return strings.Join(keywords, ", ")
 }

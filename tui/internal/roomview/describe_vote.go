@@ -158,6 +158,9 @@ func (n pictureBuilder) countRows(r *meeting.Round, combined bool, before int) [
 	rows := n.candidateRows(r, v, v.Names)
 	for i := range rows {
 		rows[i].Mark = strconv.Itoa(before + i + 1)
+		if r.Number > 1 && !r.Rule.Weighted { // a run-off has few names and small totals, which look like their numbers
+			rows[i].Mark, rows[i].Value = rows[i].Mark+".", n.T(text.RoomVotes, v.Names[i].Agree)
+		}
 		if combined && !r.IsQuestion() {
 			rows[i].Name = r.Subject + ": " + rows[i].Name
 		}

@@ -175,6 +175,8 @@ func TestResult_CombinesWinnersOfTwoRounds(t *testing.T) {
 	s.Press("enter", "enter", "ctrl+s", "enter", "enter")
 	s.EnterPapers("1", "1", "1", "2", "2")
 	s.WantRoom("counting", "Đề nghị tặng Cờ thi đua Ngành · lần 2")
+	runOff, _ := s.App.RoomPicture()
+	s.Assert(runOff.Rows[0].Mark == "1." && runOff.Rows[0].Value == "3 phiếu", "the rows are %+v", runOff.Rows)
 	s.Declare()
 	s.WantRoom("winners", "Đề nghị tặng Cờ thi đua Ngành", story.MemberNames[0], story.MemberNames[1])
 	s.Press("f9").WantStrip("Lần 2 · 1 đạt")

@@ -277,7 +277,7 @@ func TestMotion_SuggestedByItemWithOfficers(t *testing.T) {
 	it.Name = "Khai mạc; bầu Tổ kiểm phiếu, phổ biến thể lệ; thông qua chương trình"
 	s := story.Open(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).
 		Press("f5")
-	s.Want("Bầu Tổ kiểm phiếu gồm Đại diện Thanh tra Bộ ..")
+	s.Want("Bầu Tổ kiểm phiếu gồm Đại diện Thanh tra Bộ (Tổ trưởng) ..")
 	s.Press("ctrl+s")
 	s.CountHands("5")
 	s.Press("f5")

@@ -233,10 +233,14 @@ var (
 	NewYear           = lang.Text{"Năm tổng kết", "Year under review"}
 	NewPlace          = lang.Text{"Địa điểm", "Venue"}
 	NewCity           = lang.Text{"Địa danh trên văn bản", "Town on documents"}
-	SuchAs            = lang.Text{"Ví dụ: %s.", "Such as %s."}
-	NewStart          = lang.Text{"Bắt đầu", "Starts"}
-	NewLanguage       = lang.Text{"Ngôn ngữ", "Language"}
-	NewLanguageHint   = lang.Text{
+	NewCityHint       = lang.Text{
+		"In trước ngày của văn bản. Biên bản mặc định không in; muốn in thì nhấn F2, gõ “thể thức”.",
+		"Printed before the date of a document. To add it to the minutes, press F2 and type “house style”.",
+	}
+	SuchAs          = lang.Text{"Ví dụ: %s.", "Such as %s."}
+	NewStart        = lang.Text{"Bắt đầu", "Starts"}
+	NewLanguage     = lang.Text{"Ngôn ngữ", "Language"}
+	NewLanguageHint = lang.Text{
 		"Dùng cho màn hình phòng họp và văn bản. Nhấn ← hoặc → để chọn.",
 		"For the room view and documents. Press ← or → to choose.",
 	}

@@ -20,6 +20,12 @@ var (
 		"Tự đăng ký thì ghi chính tên ấy. Không rõ thì để trống.",
 		"Optional. For a self-nomination, enter the candidate's name.",
 	}
+	ProposerAsk   = lang.Text{"Ai đề cử %s?", "Who nominated %s?"}
+	ProposerLabel = lang.Text{"Do ai đề cử", "Nominated by"}
+	ProposerHint  = lang.Text{
+		"Chưa phải tên tiếp theo. Không rõ thì để trống; tự đăng ký thì ghi chính tên ấy.",
+		"Optional. Not the next candidate. For a self-nomination, enter their own name.",
+	}
 	NomineeEdit     = lang.Text{"sửa đề cử", "correct the nomination"}
 	NominationsEdit = lang.Text{"sửa đề cử, danh hiệu", "edit the nomination or the rule"}
 	ColNominee      = lang.Text{"Đơn vị, cá nhân được đề cử", "Candidate"}

@@ -68,6 +68,7 @@ var (
 	}
 	OfficerAdd     = lang.Text{"thêm chủ trì, thư ký, Tổ kiểm phiếu", "add chair, secretary or teller"}
 	OfficerName    = lang.Text{"thêm %s", "add %s"}
+	AsHeadTeller   = lang.Text{"%s (Tổ trưởng)", "%s (head teller)"}
 	GuestEdit      = lang.Text{"sửa khách mời", "edit guest"}
 	OfficerEdit    = lang.Text{"sửa tên, nhiệm vụ", "edit name or role"}
 	OfficerReplace = lang.Text{"cử người khác: %s", "name another %s"}

@@ -34,6 +34,7 @@ var (
 	RoomCounting    = lang.Text{"Đang kiểm phiếu", "Counting the votes"}
 	RoomRecounting  = lang.Text{"Đang kiểm phiếu lần hai", "Counting a second time"}
 	RoomOfPapers    = lang.Text{"%d trên %d phiếu", "%d of %d ballot papers"}
+	RoomVotes       = lang.Text{"%d phiếu", "%d vote(s)"}
 	RoomPapers      = lang.Text{"Đã kiểm %d trên %d phiếu", "%d of %d ballot papers counted"}
 	RoomValid       = lang.Text{"%d phiếu hợp lệ trên %d", "%d of %d ballot papers valid"}
 	RoomNeeded      = lang.Text{"cần %s", "%s needed"}

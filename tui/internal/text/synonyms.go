@@ -13,7 +13,8 @@ var Synonyms = map[lang.Text]lang.Text{
 	},
 	GiveTimeName: {"sửa giờ, giờ đến, giờ khai mạc", "give a time, correct a time, arrival time, opening time"},
 	ExportName: {
-		"in, pdf, word, excel, lưu thành tệp, biên bản", "print, pdf, word, excel, save, minutes, papers",
+		"in, pdf, word, excel, markdown, lưu thành tệp, biên bản",
+		"print, pdf, word, excel, markdown, save, minutes, papers",
 	},
 	MotionOpen:      {"bỏ phiếu, giơ tay, nghị quyết", "ballot, poll, show of hands, question, resolution"},
 	PollDemand:      {"giơ thẻ, theo cổ phần, theo số phiếu", "card vote, by shares, weighted"},

@@ -198,9 +198,16 @@ func officerForm(
 	fields := append([]dialog.Field{role}, people.PersonFields(c, 1, o.Person)...)
 	const nameIndex = 2
 	fields[nameIndex] = people.OfficerField(c, fields[nameIndex])
+	// The strip shows one field at a time, so the title names the role.
+	titleFor := func(v []string) string {
+		if title == text.OfficerAdd {
+			return c.T(text.OfficerName, v[0])
+		}
+		return c.T(title) + ": " + v[0]
+	}
 	return c.NewForm(c.T(title), fields, func(v []string) (meeting.Body, error) {
 		return body(meeting.Officer{
 			ID: o.ID, Role: roles[ui.ChoiceIndex(names, v[0])], Person: people.ParsePerson(o.Person, v[1:]),
 		}), nil
-	})
+	}).WithTitleFunc(titleFor)
 }

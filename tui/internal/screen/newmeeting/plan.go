@@ -167,7 +167,8 @@ func (p Plan) questions(f widget.Frame, i meeting.Info) []ui.Question[meeting.In
 			return i.Title
 		}
 	}
-	city := ui.TextQuestion(text.NewCity, i.City, "", func(i *meeting.Info) *string { return &i.City })
+	city := ui.TextQuestion(text.NewCity, i.City, f.T(text.NewCityHint),
+		func(i *meeting.Info) *string { return &i.City })
 	city.Hidden = !vietnamese
 	city.DeriveValue = func(v []string) string {
 		info := i

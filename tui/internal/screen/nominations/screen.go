@@ -255,9 +255,9 @@ func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label
 	warning := OfficeHolderWarning(c, t, meeting.Candidate{Name: label, Unit: nom.Unit})
 	fields := []dialog.Field{
 		people.PresentMemberField(c,
-			dialog.Field{Label: text.NominatedBy, Hint: cmp.Or(warning, c.T(text.NominatedByHint))}),
+			dialog.Field{Label: text.ProposerLabel, Hint: cmp.Or(warning, c.T(text.ProposerHint))}),
 	}
-	return c.NewForm(c.T(text.Nominate)+": "+label, fields, func(v []string) (meeting.Body, error) {
+	return c.NewForm(c.T(text.ProposerAsk, label), fields, func(v []string) (meeting.Body, error) {
 		nom.By = v[0]
 		return meeting.Nominated{Title: t.ID, NewNominee: nom}, nil
 	}, nominateAnother(t.ID))

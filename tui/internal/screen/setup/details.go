@@ -35,7 +35,8 @@ func DetailQuestions(f widget.Frame, i meeting.Info, now time.Time) []ui.Questio
 		zoneQuestion(f, i, now),
 		languageQuestion(f, i.Locale),
 		ui.TextQuestion(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place }),
-		ui.TextQuestion(text.NewCity, i.City, "", func(i *meeting.Info) *string { return &i.City }),
+		ui.TextQuestion(text.NewCity, i.City, f.T(text.NewCityHint),
+			func(i *meeting.Info) *string { return &i.City }),
 		ui.ParsedQuestion(text.NewQuorum, i.QuorumRule().Words()[f.Lang], f.T(text.QuorumHint),
 			func(i *meeting.Info, s string) error {
 				r, ok := parseQuorum(s)

@@ -444,7 +444,11 @@ func officerNamesSuffix(c *ui.Context, words string) string {
 			continue
 		}
 		for _, o := range c.Meeting.With(e.roles...) {
-			names = append(names, c.Meeting.Addressed(c.Meeting.Identify(o.Person)).String())
+			officer := c.Meeting.Addressed(c.Meeting.Identify(o.Person)).String()
+			if o.Role == meeting.HeadTeller {
+				officer = c.InMeetingLanguage(text.AsHeadTeller, officer)
+			}
+			names = append(names, officer)
 		}
 	}
 	if len(names) == 0 {

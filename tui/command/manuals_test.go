@@ -69,7 +69,7 @@ func TestManuals_ThukyCommandsWork(t *testing.T) {
 	examples := regexp.MustCompile("(?ms)^```\\w+ (\\S+)\n(.*?)^```$")
 	docs := filepath.Join(root, "tui", "docs")
 	withExamples := pages[filepath.Join(docs, "importing.md")] + pages[filepath.Join(docs, "file-formats.md")] +
-		pages[filepath.Join(docs, "weighted-votes.md")]
+		pages[filepath.Join(docs, "weighted-ballots.md")]
 	for _, file := range examples.FindAllStringSubmatch(withExamples, -1) {
 		fixture.Must(t, os.WriteFile(file[1], []byte(file[2]), 0o600))
 	}

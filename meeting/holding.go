@@ -105,6 +105,29 @@ var endOfTime = time.Date(9999, time.January, 1, 0, 0, 0, 0, time.UTC)
 // StateOf returns the current state of h.
 func (m *Meeting) StateOf(h *TimedHolding) HoldingState { return m.holdingStateAt(h, endOfTime) }
 
+// WasInForce reports whether h was in force at the given time. A holding that was
+// entered before any vote ended counts from the start of the meeting.
+func (m *Meeting) WasInForce(h *TimedHolding, at time.Time) bool {
+	return (h.fromStart || !h.Given.After(at)) && m.holdingStateAt(h, at) == HoldingInForce
+}
+
+// PrincipalArrived returns the time at which h lapsed because its principal arrived.
+// It returns the zero time if they have not, or if h had been withdrawn by then.
+func (m *Meeting) PrincipalArrived(h *TimedHolding) time.Time {
+	u := m.PrincipalOf(h.Holding)
+	if u == nil {
+		return time.Time{}
+	}
+	at := findFunc(u.Stay(), func(mv Move) bool { return mv.Status == Present && !mv.At.Before(h.Given) }).At
+	if m.holdingStateAt(h, at) != HoldingLapsed {
+		return time.Time{}
+	}
+	return at
+}
+
+// PrincipalOf returns the principal of h, or nil if the member list does not name them.
+func (m *Meeting) PrincipalOf(h Holding) *Unit { return m.listedMember(h.Principal) }
+
 func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
 	if !h.Withdrawn.IsZero() && !h.Withdrawn.After(at) {
 		return HoldingRevoked

@@ -111,6 +111,14 @@ func (r *Round) LevelsByName() (names []string) {
 	return names
 }
 
+// WithLevels returns a copy of the graded vote r as it would be after b, which must
+// name only candidates of r.
+func (r *Round) WithLevels(b LevelsDecided) *Round {
+	after := *r
+	after.LevelDecisions = append(slices.Clip(r.LevelDecisions), LevelDecision{LevelsDecided: b})
+	return &after
+}
+
 // decidedLevels returns the level that the meeting last gave each candidate, or 0 if
 // it gave none. It returns nil if the meeting has decided on nobody.
 func (r *Round) decidedLevels() []int {

@@ -71,6 +71,25 @@ func (w Weighting) VotesFor(s Stake) Votes {
 	return Votes(s / stakeSteps[w.Decimals])
 }
 
+// RoundingSentence says how stakes are rounded to votes. It returns an empty text if
+// they are not.
+func (w Weighting) RoundingSentence() lang.Text {
+	switch {
+	case w.Rounding == RoundDown && w.Measure == FloorArea:
+		return lang.Text{
+			"Mỗi m² tính một phiếu; phần lẻ của từng căn hộ được làm tròn xuống.",
+			"Each m² gives one vote, and each property's area is rounded down.",
+		}
+	case w.Rounding == RoundDown:
+		return lang.Text{"Số phiếu có phần lẻ được làm tròn xuống.", "Fractions of a vote are rounded down."}
+	case w.Rounding == RoundNearest:
+		return lang.Text{
+			"Số phiếu được làm tròn đến số nguyên gần nhất.", "Votes are rounded to the nearest whole number.",
+		}
+	}
+	return lang.Text{}
+}
+
 // FormatVotes formats v as it is written in the language l: "1.028" or "1,040.4".
 func (w Weighting) FormatVotes(l lang.Lang, v Votes) string {
 	return formatDecimalIn(l, int64(v), w.Decimals)

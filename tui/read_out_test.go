@@ -55,10 +55,17 @@ func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
 	checkRoom(winner1)
 }
 
+func TestReadOut_IsNoStepWithoutProjector(t *testing.T) {
+	s := story.Open(t, threeWinners()).Press("5", "enter", "ctrl+r", "enter", "enter")
+	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the result is not declared")
+	s.Assert(!strings.Contains(s.NextStepLine(), "Chiếu"), "the next step is %q", s.NextStepLine())
+}
+
 // The reading survives the table and a restart. Leaving the screen shows all
 // the winners.
 func TestReadOut_ResumesWhereItWas(t *testing.T) {
-	s := story.Open(t, threeWinners()).Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "space")
+	s := story.Open(t, threeWinners()).UseSecondScreen()
+	s.Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "space")
 	s.WantRoom("result")
 	s.Press("enter").WantRoom("winner", winner3)
 	s.Press("ctrl+z")

@@ -43,12 +43,14 @@ func (g gradedResult) groupFindings(group graded.Group) (findings []Finding) {
 	}
 	for _, l := range g.levels() {
 		if names := g.namesWhere(group, func(i int) bool { return g.level(i) == l }); names != "" {
-			add(Favourable, g.w.T(lang.Text{"Mức %s: %s.", "%s: %s."}, g.options.Name(l), names))
+			add(Favourable, g.w.T(lang.Text{"Mức %s: %s.", "%s: %s."}, fullLevelName(g.options, l), names))
 		}
 	}
 	add(Neutral, g.limitSentence(group))
 	add(g.tieSentence(group))
-	add(Doubtful, g.excessSentence(group))
+	if excess := g.excessSentence(group); excess != "" {
+		findings = append(findings, Finding{Text: excess, Tone: Doubtful, BreaksRule: true})
+	}
 	hasNoLevel := func(i int) bool { return g.level(i) == graded.NoLevel && !slices.Contains(group.Tied, i) }
 	if names := g.namesWhere(group, hasNoLevel); names != "" {
 		add(Doubtful, g.w.T(lang.Text{
@@ -79,8 +81,8 @@ func (g gradedResult) limitSentence(group graded.Group) string {
 		return ""
 	}
 	return g.w.T(lang.Text{
-		"Mức %[1]s tối đa %[2]s tên, nên theo số phiếu chuyển xuống mức %[3]s: %[4]s.",
-		"%[1]s is limited to %[2]s name(s), so the count moved to %[3]s: %[4]s.",
+		"Theo thể lệ, tối đa %[2]s trường hợp được xếp loại %[1]s, nên theo số phiếu chuyển xuống mức %[3]s: %[4]s.",
+		"The rule limits %[1]s to %[2]s name(s), so the count moved to %[3]s: %[4]s.",
 	}, g.options.Name(graded.Top), g.w.Number(*group.Allowed), g.options.Name(graded.Second), capped)
 }
 
@@ -90,11 +92,19 @@ func (g gradedResult) tieSentence(group graded.Group) (Tone, string) {
 	if len(group.Tied) == 0 {
 		return Neutral, ""
 	}
-	sentence := g.w.T(lang.Text{
-		"Cùng được %[1]s phiếu mức %[2]s, cho %[3]s chỉ tiêu: %[4]s.",
+	format := lang.Text{
+		"%[4]s cùng được %[1]s phiếu mức %[2]s, nhưng chỉ có %[3]s chỉ tiêu.",
 		"Tied with %[1]s vote(s) each for %[3]s seat(s) at %[2]s: %[4]s.",
-	}, g.w.Number(g.names[group.Tied[0]].Agree), g.options.Name(graded.Top), g.w.Number(group.Open),
-		g.namesWhere(group, func(i int) bool { return slices.Contains(group.Tied, i) }))
+	}
+	if group.Allowed != nil && group.Open < *group.Allowed {
+		format[lang.Vietnamese] = "%[4]s cùng được %[1]s phiếu mức %[2]s, nhưng chỉ còn %[3]s chỉ tiêu."
+	}
+	names := g.namesWhere(group, func(i int) bool { return slices.Contains(group.Tied, i) })
+	if at := strings.LastIndex(names, "; "); at >= 0 {
+		names = g.w.T(lang.Text{"%s và %s", "%s and %s"}, strings.ReplaceAll(names[:at], "; ", ", "), names[at+len("; "):])
+	}
+	sentence := g.w.T(format,
+		g.w.Number(g.names[group.Tied[0]].Agree), g.options.Name(graded.Top), g.w.Number(group.Open), names)
 	if slices.ContainsFunc(group.Tied, func(i int) bool { return g.level(i) == graded.NoLevel }) {
 		return Doubtful, sentence + " " + g.w.T(lang.Text{"Hội nghị chưa quyết định.", "The meeting has not decided."})
 	}
@@ -118,7 +128,8 @@ func (g gradedResult) excessSentence(group graded.Group) string {
 		return ""
 	}
 	return g.w.T(lang.Text{
-		"Mức %s có %s tên, vượt giới hạn %s của thể lệ.", "%s has %s name(s), above the rule's limit of %s.",
+		"Theo quyết định của Hội nghị, mức %s có %s trường hợp, vượt giới hạn %s của thể lệ.",
+		"By the meeting's decision, %s has %s name(s), above the rule's limit of %s.",
 	}, g.options.Name(graded.Top), g.w.Number(top), g.w.Number(*allowed))
 }
 

@@ -108,7 +108,7 @@ var gradedOptions = []Option{
 	{
 		Label: lang.Text{"Làm tròn", "Rounding"},
 		Values: []OptionValue{
-			{string(graded.HalfUp), lang.Text{"từ 0,5 thì tròn lên", "a half rounds up"}},
+			{string(graded.HalfUp), lang.Text{"phần lẻ từ 0,5 được làm tròn lên", "a half rounds up"}},
 			{string(graded.Down), lang.Text{"luôn tròn xuống", "always down"}},
 		},
 		Get: func(r tally.Rule) string { return string(cmp.Or(gradedOptionsOf(r).CapRound, graded.HalfUp)) },

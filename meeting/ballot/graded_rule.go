@@ -31,6 +31,22 @@ func checkGradedRule(r tally.Rule) error {
 	return err
 }
 
+// standardGrades lists the levels of the standard grading, as they head columns.
+var standardGrades = lang.Text{
+	"Xuất sắc; Tốt; Hoàn thành; Không hoàn thành", "Excellent; Good; Satisfactory; Unsatisfactory",
+}
+
+// fullLevelName returns the official name of the level l if o has the standard
+// Vietnamese levels, and otherwise the name in o.
+func fullLevelName(o graded.Options, l graded.Level) string {
+	if strings.Join(o.Levels, "; ") == standardGrades[lang.Vietnamese] {
+		o.Levels = []string{
+			"Hoàn thành xuất sắc nhiệm vụ", "Hoàn thành tốt nhiệm vụ", "Hoàn thành nhiệm vụ", "Không hoàn thành nhiệm vụ",
+		}
+	}
+	return o.Name(l)
+}
+
 func gradedPresets(l lang.Lang) []Preset {
 	levels := func(list lang.Text) []string { return splitList(list.In(l)) }
 	rule := func(base tally.Base, o graded.Options) tally.Rule {
@@ -41,10 +57,8 @@ func gradedPresets(l lang.Lang) []Preset {
 	grading := Preset{
 		Name: l.T(lang.Text{"Xếp loại bốn mức", "Grading in four levels"}),
 		Rule: rule(tally.Present, graded.Options{
-			Levels: levels(lang.Text{
-				"Xuất sắc; Tốt; Hoàn thành; Không hoàn thành", "Excellent; Good; Satisfactory; Unsatisfactory",
-			}),
-			Cap: tally.Fraction{Num: 1, Den: 5},
+			Levels: levels(standardGrades),
+			Cap:    tally.Fraction{Num: 1, Den: 5},
 		}),
 		Proposal: true,
 	}
@@ -134,7 +148,7 @@ func describeTopLimit(w Wording, r tally.Rule, o graded.Options) string {
 		},
 		graded.OfNames: {"mức %[1]s không quá %[2]s tổng số tên", "%[1]s is limited to %[2]s of all names"},
 	}[cmp.Or(o.CapOf, graded.OfSecond)]
-	rounding := lang.Text{", từ 0,5 thì tròn lên", ", with a half rounded up"}
+	rounding := lang.Text{", phần lẻ từ 0,5 được làm tròn lên", ", with a half rounded up"}
 	if o.CapRound == graded.Down {
 		rounding = lang.Text{", làm tròn xuống", ", rounded down"}
 	}

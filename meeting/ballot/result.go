@@ -42,6 +42,9 @@ type Finding struct {
 	// InTable means that the sentence only repeats figures of the table, and is
 	// left out wherever the table is shown.
 	InTable bool
+	// BreaksRule means that the sentence reports a decision of the meeting that
+	// goes beyond the voting rule.
+	BreaksRule bool
 }
 
 // Stage is the state of a count after one of its steps.

@@ -121,8 +121,11 @@ func (s ballotPaper) winnersIntroduction() string {
 	case !s.newWriter().isVietnamese():
 		return "in order of votes"
 	case s.isElection():
-		return s.localise(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"},
-			s.newWriter().electedRoleName(trimElectionVerb(true, s.title.OnPaper())))
+		w, office := s.newWriter(), trimElectionVerb(true, s.title.OnPaper())
+		if w.electsInto(office) {
+			return s.localise(lang.Text{"Hội nghị bầu vào %s:", "elected to %s:"}, office)
+		}
+		return s.localise(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, w.electedRoleName(office))
 	}
 	format := lang.Text{"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:"}
 	return s.newWriter().styleForDecisions().localise(format, s.newWriter().electionOrAwardPurpose(s.title), blankField,

@@ -157,6 +157,9 @@ func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
 // the decision is void, and any task that the decision assigns.
 func (w *writer) writeDecision(number string, d *meeting.Decision) {
 	text, void, action := DecisionText(w.m, d), w.voidDecisionNote(d), w.decisionActionSentence(d)
+	if r := w.m.Round(d.Round); r != nil && !w.forReading { // the room is not shown the reasons
+		text += w.levelDecisionsText(r)
+	}
 	switch {
 	case w.isTypedOnSeveralLines(d):
 		w.writeNumberedDecisionText(number, text, true)

@@ -23,8 +23,12 @@ func RegistrationList(m *meeting.Meeting) []Document {
 	w := newWriter(m)
 	w.writeCentred(w.formatDateTime(m.Info.Start) + ", " + textOrBlankField(m.Info.Place))
 	w.writeBlocks(w.registrationTable())
+	if note := w.roundingSentence(); note != "" {
+		w.writeParagraph(strings.TrimSpace(note))
+	}
 	if m.Came() > 0 {
-		w.writeParagraph(strings.TrimSpace(w.weightedAttendanceSentences(m.Quorum())))
+		w.writeParagraph(strings.TrimSpace(w.weightedAttendanceSentences(m.Quorum()) +
+			strings.TrimSpace(w.latePrincipalsSentence())))
 	}
 	d := w.newDocument(w.localise(lang.Text{"danh-sach-dang-ky-du-hop", "registration-list"}),
 		w.localise(lang.Text{"DANH SÁCH ĐĂNG KÝ DỰ HỌP", "Registration List"}))

@@ -1,8 +1,8 @@
 package paper
 
 import (
-	"slices"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -10,13 +10,52 @@ import (
 
 // This file words the votes by post or proxy. See meeting.Holding.
 
-// writeProxies lists the proxies whose principal or holder is named. It omits a
-// proxy that is not in force and was never used.
+// countedProxies returns the proxies that are in force, or that counted at the roll
+// call or in a vote.
+func (w *writer) countedProxies() (proxies []*meeting.TimedHolding) {
+	if len(w.m.Holdings) == 0 {
+		return nil
+	}
+	used, rollCall := map[meeting.ID]bool{}, w.rollCallTime()
+	for _, r := range w.m.Rounds {
+		for _, h := range r.Holdings {
+			used[h.ID] = true
+		}
+	}
+	for _, h := range w.m.Holdings {
+		counted := used[h.ID] || w.m.StateOf(h) == meeting.HoldingInForce || w.countsTowardsQuorum(h, rollCall)
+		if h.Route == meeting.ByProxy && counted {
+			proxies = append(proxies, h)
+		}
+	}
+	return proxies
+}
+
+// countsTowardsQuorum reports whether the proxy h was part of the quorum at the given time.
+func (w *writer) countsTowardsQuorum(h *meeting.TimedHolding, at time.Time) bool {
+	return w.m.QuorumBasis != meeting.InPerson && h.Item == "" && h.Round == "" && w.m.WasInForce(h, at)
+}
+
+// principalsWith returns the set of members with the given status who gave a counted
+// proxy.
+func (w *writer) principalsWith(status meeting.Status) map[meeting.ID]bool {
+	principals := map[meeting.ID]bool{}
+	for _, h := range w.countedProxies() {
+		if u := w.m.PrincipalOf(h.Holding); u != nil && u.Status == status {
+			principals[u.ID] = true
+		}
+	}
+	return principals
+}
+
+var representedLabel = lang.Text{"Vắng mặt, có ủy quyền", "Represented by proxy"}
+
+// writeProxies lists the counted proxies whose principal or holder is named.
 func (w *writer) writeProxies() {
 	var lines []string
-	for _, h := range w.m.Holdings {
-		if line := w.describeProxy(h.Holding); line != "" && w.isCountedProxy(h) {
-			lines = append(lines, line+w.partRemark(h.Holding))
+	for _, h := range w.countedProxies() {
+		if line := w.describeProxy(h.Holding); line != "" {
+			lines = append(lines, line+w.partRemark(h.Holding)+w.proxyEndRemark(h))
 		}
 	}
 	if len(lines) > 0 {
@@ -24,28 +63,47 @@ func (w *writer) writeProxies() {
 	}
 }
 
-// isCountedProxy reports whether h is a proxy that is in force or was used in a vote.
-func (w *writer) isCountedProxy(h *meeting.TimedHolding) bool {
-	wasUsed := func(r *meeting.Round) bool {
-		return slices.ContainsFunc(r.Holdings, func(used meeting.Holding) bool { return used.ID == h.ID })
-	}
-	return h.Route == meeting.ByProxy &&
-		(w.m.StateOf(h) == meeting.HoldingInForce || slices.ContainsFunc(w.m.Rounds, wasUsed))
-}
-
 // unmarkedPrincipals returns the set of members who have no attendance status, but
 // whom the list of proxies accounts for.
-func (w *writer) unmarkedPrincipals() map[meeting.ID]bool {
-	gaveProxy, principals := map[meeting.ID]bool{}, map[meeting.ID]bool{}
-	for _, h := range w.m.Holdings {
-		gaveProxy[h.Principal.Unit] = gaveProxy[h.Principal.Unit] || w.isCountedProxy(h)
+func (w *writer) unmarkedPrincipals() map[meeting.ID]bool { return w.principalsWith(meeting.Unmarked) }
+
+// proxyEndRemark says when and why the proxy h ended, in brackets after a space. It
+// returns "" unless the principal arrived or withdrew it.
+func (w *writer) proxyEndRemark(h *meeting.TimedHolding) string {
+	if at := w.m.PrincipalArrived(h); !at.IsZero() {
+		return w.localiseAt(timedText{
+			lang.Text{
+				" (ủy quyền chấm dứt lúc %[2]s, khi %[1]s đến dự trực tiếp)",
+				" (the proxy ended at %[2]s, when %[1]s arrived)",
+			},
+			lang.Text{" (ủy quyền chấm dứt khi %s đến dự trực tiếp)", " (the proxy ended when %s arrived)"},
+		}, at, w.m.PartyName(h.Principal))
 	}
-	for _, u := range w.m.Units {
-		if u.Status == meeting.Unmarked && gaveProxy[u.ID] {
-			principals[u.ID] = true
+	if h.Withdrawn.IsZero() {
+		return ""
+	}
+	return w.localiseAt(timedText{
+		lang.Text{" (ủy quyền được rút lúc %s)", " (the proxy was withdrawn at %s)"},
+		lang.Text{" (sau đó ủy quyền được rút)", " (the proxy was later withdrawn)"},
+	}, h.Withdrawn)
+}
+
+// latePrincipalsSentence says how many of the members who counted by proxy at the roll
+// call arrived after it. The result starts with a space, or is empty.
+func (w *writer) latePrincipalsSentence() string {
+	arrived, rollCall := map[meeting.Party]bool{}, w.rollCallTime()
+	for _, h := range w.countedProxies() {
+		if w.countsTowardsQuorum(h, rollCall) && !w.m.PrincipalArrived(h).IsZero() {
+			arrived[h.Principal] = true
 		}
 	}
-	return principals
+	if len(arrived) == 0 {
+		return ""
+	}
+	return w.localise(lang.Text{
+		" Sau khi điểm danh, %s đơn vị đã ủy quyền đến dự trực tiếp.",
+		" After the roll call, %s member(s) who had given a proxy arrived in person.",
+	}, w.formatCount(len(arrived)))
 }
 
 // describeProxy says who votes for whom, or returns "" if h names nobody.

@@ -88,7 +88,9 @@ func (w *writer) listsDecisionsAtEnd() bool { return w.usesShortMinutes() && !w.
 // present and absent.
 func (w *writer) attendanceTotals() string {
 	total, came := w.formatCount(len(w.m.Units)), w.formatCount(w.m.Came())
-	excused, absent := w.formatCount(w.m.Counted(meeting.Excused)), w.formatCount(w.m.Counted(meeting.Absent))
+	withReason := len(w.principalsWith(meeting.Absent)) // a proxy is a reason
+	excused := w.formatCount(w.m.Counted(meeting.Excused) + withReason)
+	absent := w.formatCount(w.m.Counted(meeting.Absent) - withReason)
 	if w.m.Counted(meeting.Unmarked) == len(w.m.Units) {
 		return w.phrase("minutes.sums-planned", "tổng số", total)
 	}
@@ -116,12 +118,15 @@ func (w *writer) attendanceTable() Table {
 		{Title: "Ghi chú", Width: 7},
 	}}
 	byHand := w.m.Counted(meeting.Unmarked) == len(w.m.Units)
-	byProxy := w.unmarkedPrincipals()
+	byProxy, represented := w.unmarkedPrincipals(), w.principalsWith(meeting.Absent)
 	for _, u := range w.m.Units {
 		status := attendanceLabels[u.Status]
-		if byProxy[u.ID] {
+		switch {
+		case byProxy[u.ID]:
 			status = "Ủy quyền"
-		} else if u.Status == meeting.Unmarked && !byHand {
+		case represented[u.ID]:
+			status = w.localise(representedLabel)
+		case u.Status == meeting.Unmarked && !byHand:
 			status = "Chưa điểm danh"
 		}
 		if !w.hidesNamesOfMembersWithStatus(u.Status) && w.m.HasVote(u) {
@@ -175,7 +180,12 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 	}
 	// English minutes of a meeting of people customarily give these times. In
 	// other concise minutes, a vote mentions an arrival or departure that mattered.
-	if w.concise && (w.isVietnamese() || !w.settings.Persons) {
+	// An arrival that ended a proxy always matters.
+	endedProxy := func(h *meeting.TimedHolding) bool {
+		return h.Principal.Unit == u.ID && !w.m.PrincipalArrived(h).IsZero()
+	}
+	omitsTimes := w.concise && (w.isVietnamese() || !w.settings.Persons)
+	if omitsTimes && !slices.ContainsFunc(w.m.Holdings, endedProxy) {
 		moves = nil
 	}
 	rollCall, previous := w.rollCallTime(), meeting.Unmarked
@@ -250,12 +260,16 @@ func (s style) describeAuthorisation(typed string) string {
 // an optional date.
 var letterNumberPattern = lazy.Regexp(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?:,?\s+(?i:ngày)\s+(\S.*))?$`)
 
-// writeMembersByStatus lists the members who were present, excused, absent or
-// not marked. It leaves unmarked members with a proxy to the list of proxies.
+// writeMembersByStatus lists the members who were present, represented, excused,
+// absent or not marked. It leaves unmarked members with a proxy to the list of proxies.
 func (w *writer) writeMembersByStatus() {
 	namesByStatus, byProxy := map[meeting.Status][]string{}, w.unmarkedPrincipals()
+	isRepresented, represented := w.principalsWith(meeting.Absent), []string(nil)
 	for _, u := range w.membersChairsFirst() {
-		if byProxy[u.ID] {
+		if isRepresented[u.ID] {
+			represented = append(represented, w.attendanceListLine(u))
+		}
+		if isRepresented[u.ID] || byProxy[u.ID] {
 			continue
 		}
 		status := u.Status
@@ -277,16 +291,24 @@ func (w *writer) writeMembersByStatus() {
 	default:
 		w.writeMembersPresent(present)
 	}
+	w.writeAbsentees(w.localise(representedLabel), meeting.Excused, represented)
 	for _, status := range []meeting.Status{meeting.Excused, meeting.Absent, meeting.Unmarked} {
-		switch names := namesByStatus[status]; {
-		case len(names) == 0, status == meeting.Unmarked && (counted || w.m.Counted(status) == len(w.m.Units)):
-		case w.hidesNamesOfMembersWithStatus(status), w.forReading && len(names) > maxNameLines,
-			status == meeting.Unmarked && len(names) > maxListedAttendees:
-			w.writeLabelled(w.absenceLabel(status),
-				w.localise(lang.Text{"%s đơn vị.", "%s member(s)."}, w.formatCount(len(names))))
-		default:
-			w.writeNameList(w.absenceLabel(status), names)
+		if status != meeting.Unmarked || (!counted && w.m.Counted(status) < len(w.m.Units)) {
+			w.writeAbsentees(w.absenceLabel(status), status, namesByStatus[status])
 		}
+	}
+}
+
+// writeAbsentees lists the named members under a label, or gives only their number if
+// that is the rule for their status. It writes nothing if there are none.
+func (w *writer) writeAbsentees(label string, status meeting.Status, names []string) {
+	switch {
+	case len(names) == 0:
+	case w.hidesNamesOfMembersWithStatus(status), w.forReading && len(names) > maxNameLines,
+		status == meeting.Unmarked && len(names) > maxListedAttendees:
+		w.writeLabelled(label, w.localise(lang.Text{"%s đơn vị.", "%s member(s)."}, w.formatCount(len(names))))
+	default:
+		w.writeNameList(label, names)
 	}
 }
 

@@ -113,7 +113,7 @@ func (w *writer) countedQuorumSentences() string {
 		return ""
 	}
 	first := w.quorumAtRollCall()
-	sentences := []string{w.quorumSentences(first)}
+	sentences := []string{w.quorumSentences(first) + w.latePrincipalsSentence() + w.roundingSentence()}
 	followsRoll := first.Group == "" && !first.Stated && !first.Undecided && !w.m.HeadCount().ReplacesRoll()
 	switch {
 	case len(w.m.HeadCounts) <= 1 && followsRoll:

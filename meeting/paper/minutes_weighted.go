@@ -48,6 +48,15 @@ func (w *writer) weightedAttendanceSentences(q meeting.Quorum) string {
 		meeting.FormatShare(w.Lang(), q.Votes.Counted(), q.Votes.All))
 }
 
+// roundingSentence says how stakes are rounded to votes. The result starts with a
+// space, or is empty if they are not.
+func (w *writer) roundingSentence() string {
+	if w.m.Weighting.Rounding == meeting.Unrounded {
+		return ""
+	}
+	return " " + w.localise(w.m.Weighting.RoundingSentence())
+}
+
 // weightedQuorumSentence says how many votes or members the quorum q needs. The
 // result ends with a space. It is empty in concise minutes, and if no rule decided.
 func (w *writer) weightedQuorumSentence(q meeting.Quorum) string {

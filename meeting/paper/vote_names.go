@@ -109,10 +109,12 @@ func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) str
 	n, noun := len(winners), w.winnersNoun(r, winners)
 	award := w.awardNameForPhrase("votes.result", w.officeOrAwardName(r))
 	text := w.phrase("votes.result", "danh hiệu", award, "số", w.formatCount(n), "loại", noun)
-	if w.isElection(r) {
-		text = w.phrase("votes.result-office",
-			"số", w.formatCount(n), "loại", noun,
-			"chức vụ", w.electedRoleName(w.officeOrAwardName(r)))
+	switch office := w.officeOrAwardName(r); {
+	case !w.isElection(r):
+	case w.electsInto(office) && !w.hasCustomPhrase("votes.result-office"):
+		text = w.localise(lang.Text{"bầu %s %s vào %s", "elected %s %s to %s"}, w.formatCount(n), noun, office)
+	default:
+		text = w.phrase("votes.result-office", "số", w.formatCount(n), "loại", noun, "chức vụ", w.electedRoleName(office))
 	}
 	switch {
 	case w.isVietnamese():
@@ -121,6 +123,13 @@ func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) str
 		return "was " + text
 	}
 	return "were " + text
+}
+
+// electsInto reports whether the winners of an election to office are said to be
+// elected into it ("bầu vào"). That applies to a committee in Vietnamese, except at a
+// congress.
+func (s style) electsInto(office string) bool {
+	return s.isVietnamese() && !s.meetingType.isCongress && committeePattern().MatchString(office)
 }
 
 // electedRoleName returns the Vietnamese name of the role that the winner of an

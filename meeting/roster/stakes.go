@@ -39,6 +39,12 @@ var (
 		`^(?:(?:so|ma) )?can(?: ho)?(?: so)?$|^(?:flat|apartment|apt|unit|lot)(?: no| number)?$`)
 )
 
+// In a list of flats, these words replace those for the fields Office and Unit.
+var (
+	FlatWords  = lang.Text{"căn hộ", "flat"}
+	OwnerWords = lang.Text{"chủ sở hữu", "owner"}
+)
+
 // measureInHeading returns what the stakes under a heading measure, or OneVoteEach
 // if the heading does not suggest stakes.
 func measureInHeading(title string) meeting.Measure {

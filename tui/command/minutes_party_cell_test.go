@@ -119,7 +119,7 @@ func editPartyCellMinutes(s *minuteTaker) {
 		"về mức xếp loại. Đảng viên dự bị không bỏ phiếu.")
 	s.goToEntry(meeting.HeadingKey(meeting.DecisionsSection))
 	s.chooseForEntry(text.EntryOmit)
-	s.omitLastEntryWith("Mức Xuất sắc") // the conclusion only repeats the table
+	s.omitLastEntryWith("Mức Hoàn thành xuất sắc") // the conclusion only repeats the table
 	s.goToEntry("end/attachments")
 	s.chooseForEntry(text.EntryOmit)
 	s.goToEntry(endTimeEntry)

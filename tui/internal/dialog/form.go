@@ -41,6 +41,7 @@ type Form struct {
 	privateNumbers  bool                                         // see PrivateNumbers
 	keepRefused     bool                                         // see KeepRefused
 	titleFor        func(values []string) string                 // see WithTitleFunc
+	warningFor      func(values []string) string                 // see WithWarningFunc
 	required        bool                                         // see Required
 	inline          func(InlineState) widget.Page                // see Inline
 	acceptUnchanged bool                                         // see AcceptUnchanged
@@ -196,6 +197,13 @@ func (fm *Form) WithSubject(subject string) *Form {
 // returns fm.
 func (fm *Form) WithTitleFunc(title func(values []string) string) *Form {
 	fm.titleFor = title
+	return fm
+}
+
+// WithWarningFunc makes the form show a warning below its fields while the given
+// function returns one for their values. The form can still be saved. It returns fm.
+func (fm *Form) WithWarningFunc(warning func(values []string) string) *Form {
+	fm.warningFor = warning
 	return fm
 }
 

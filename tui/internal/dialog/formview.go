@@ -19,6 +19,11 @@ func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
 	f = dialogFrame(f, formWidth, f.H)
 	p := fm.drawFields(f)
 	p.title, p.footer = fm.currentTitle(), fm.footerLines(f)
+	if fm.warningFor != nil {
+		if warning := fm.warningFor(fm.values()); warning != "" {
+			p.footer = append(widget.StyleLines(f.Theme.Warn, widget.Wrap("! "+warning, f.W-4)), p.footer...)
+		}
+	}
 	if fm.subject != "" {
 		const maxSubjectLines = 4
 		p.header = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, maxSubjectLines)), "")

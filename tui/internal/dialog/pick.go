@@ -23,6 +23,9 @@ type Option struct {
 	// Demoted sorts the option after the other matches and warns before choosing
 	// it, unless the filter text is its name.
 	Demoted bool
+	// Harmless is true if the option only opens another dialog. Enter then chooses
+	// it even in a picker that has just reopened.
+	Harmless bool
 	// Unlisted hides the option while the filter is empty.
 	Unlisted bool
 	// Result is the dialog's result if the option is chosen.
@@ -298,7 +301,7 @@ func (p *Pick) filterStrayKey(f widget.Frame, key string) bool {
 	switch {
 	case !p.reopened || p.moved || p.filter.value() != "":
 		return false
-	case key == "enter":
+	case key == "enter" && (len(p.shown) == 0 || !p.options[p.shown[p.cursor]].Harmless):
 		p.errText = f.T(text.PickFirst)
 	case key == "+":
 		p.reopened = false

@@ -10,6 +10,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"charm.land/lipgloss/v2"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/dialog"
@@ -285,6 +286,9 @@ func (v *preview) roleLabel(f widget.Frame, c roster.Column) string {
 	if v.plan.Leaves(c) {
 		return "?"
 	}
+	if measure := v.plan.Weighting.Measure; c.Field == roster.Stake && measure != meeting.OneVoteEach {
+		return f.T(text.Measures[measure])
+	}
 	return f.T(c.Role())
 }
 
@@ -431,17 +435,44 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	case leftOut != nil: // The data that is left out may be off screen.
 		add(f.Theme.Warn, text.Explain(f, leftOut))
 	}
-	var roles []string
 	columns := v.plan.Roster.Columns
 	unused := v.column < len(columns) && columns[v.column].Field == roster.Ignored && at < 0
+	return append(footer, v.wrapKeyHints(f, f.T(text.RosterMeans), v.meaningHints(f, unused))...)
+}
+
+// meaningHints returns the keys that set what a column contains, each with its label.
+// Offering them all would cost each preview a line, so the rare ones are listed only if
+// the selected column is unused. With weighted votes, the stake replaces the scores.
+func (v *preview) meaningHints(f widget.Frame, unused bool) (hints []string) {
+	measure := v.plan.Weighting.Measure
+	weighted, ofFlats := measure != meeting.OneVoteEach, measure == meeting.FloorArea
+	hasScores := slices.ContainsFunc(v.plan.Roster.Columns, func(c roster.Column) bool { return c.Field == roster.Score })
 	for i, m := range roster.Meanings {
-		// Offering registrations and votes everywhere would cost each preview a line.
-		isRare := m.Meaning == roster.Meaning(roster.Entered) || m.Meaning == roster.Meaning(roster.Stake)
-		if !isRare || unused {
-			roles = append(roles, meaningKeys[i:i+1]+" "+f.T(m.Short))
+		label, offered := m.Short, true
+		switch m.Meaning {
+		case "unit":
+			if ofFlats {
+				label = roster.OwnerWords
+			}
+		case "office":
+			if ofFlats {
+				label = roster.FlatWords
+			}
+		case "self", "crossed", "criterion", "bonus", "penalty":
+			offered = !weighted || hasScores
+		case "registered":
+			offered = unused
+		case "votes":
+			offered = unused || weighted
+			if weighted {
+				label = text.Measures[measure]
+			}
+		}
+		if offered {
+			hints = append(hints, meaningKeys[i:i+1]+" "+f.T(label))
 		}
 	}
-	return append(footer, v.wrapKeyHints(f, f.T(text.RosterMeans), roles)...)
+	return hints
 }
 
 // Keys implements [dialog.Dialog].

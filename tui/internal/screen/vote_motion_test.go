@@ -153,7 +153,7 @@ func TestElection_WinnerReportedAsElected(t *testing.T) {
 	s.EnterPapers("1", "1", "1", "1", "2")
 	s.Declare()
 	s.WantText(text.ElectedOffice, "Văn phòng Bộ")
-	s.WantMinutes("Hội nghị bầu 01 đơn vị giữ nhiệm vụ thành viên Ban Chấp hành: Văn phòng Bộ")
+	s.WantMinutes("Hội nghị bầu 01 đơn vị vào Ban Chấp hành: Văn phòng Bộ")
 	s.Assert(s.M().NextHeads() == nil, "the committee was recorded as next year's heads: %+v", s.M().NextHeads())
 	s.Press("5")
 	s.WantRow("Ban Chấp hành   ", "1 trúng cử")

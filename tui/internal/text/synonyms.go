@@ -78,6 +78,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	AttachedName:       {"phụ lục, đính kèm", "attachment, annex, appendix"},
 	UnitAdd:            {"bổ sung, kết nạp", "co-opt, coopt, admit, join"},
 	MemberResign:       {"từ chức, từ nhiệm, miễn nhiệm, xin rút", "resignation, stand down, step down"},
+	PaperBack:          {"sửa phiếu, nhập nhầm, xem lại phiếu", "correct ballot paper, correct a ballot paper, edit, mistake"},
 	PaperSpoil:         {"phiếu hỏng", "spoilt, spoiled"},
 	ResultShow:         {"kết quả", "result, abstain"},
 	HelpName:           {"hướng dẫn, sổ tay, sự cố", "handbook, manual, trouble"},

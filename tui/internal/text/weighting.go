@@ -72,6 +72,7 @@ var (
 	DoorAddProxy   = lang.Text{"Thêm ủy quyền", "Add a proxy"}
 	DoorHolds      = lang.Text{"Nhận ủy quyền của người khác", "Holds someone's proxy"}
 	DoorWhose      = lang.Text{"Ai ủy quyền?", "Whose proxy is it?"}
+	DoorGivenTo    = lang.Text{"đã ủy quyền cho %s", "gave a proxy to %s"}
 	OutsideHolder  = lang.Text{"%s, người được ủy quyền", "%s, proxy holder"}
 
 	PrincipalsHint = lang.Text{
@@ -80,6 +81,13 @@ var (
 	HoldingPartLabel = lang.Text{"Phần ủy quyền", "Part given"}
 	HoldingPartHint  = lang.Text{
 		"Để trống nếu ủy quyền toàn bộ. Nếu không, hãy ghi %s.", "Leave it empty for all. Otherwise enter the %s.",
+	}
+	CardHolderHint = lang.Text{
+		"Thẻ của người này mang số phiếu được ủy quyền. Người này vắng thì phiếu không được tính.",
+		"The holder's card carries these votes. They do not count while the holder is absent.",
+	}
+	HolderNeeded = lang.Text{
+		"Hãy ghi tên người cầm thẻ biểu quyết thay.", "Name the person whose card will carry these votes.",
 	}
 	HolderHereLabel = lang.Text{"Người nhận", "The holder"}
 	HolderHere      = lang.Text{"đã có mặt", "is here"}

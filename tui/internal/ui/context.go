@@ -36,6 +36,8 @@ type Context struct {
 	// mirrored mode and in the room view. A screen must then hide notes and
 	// speakers' overtime.
 	VisibleToRoom bool
+	// HasProjector is true if the audience sees the room view on a projector.
+	HasProjector bool
 	// RoomChoice holds the secretary's settings for the room view.
 	RoomChoice roomview.Choice
 	// CountVisibility is how much of a secret count the secretary last chose

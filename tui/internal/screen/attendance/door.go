@@ -27,7 +27,7 @@ func DoorAction(c *ui.Context, keys ...string) ui.Action {
 // name that is not listed is taken to be that of a new proxy holder.
 func doorPicker(c *ui.Context, remark string) *dialog.Pick {
 	options := []dialog.Option{{
-		Label: c.T(text.DoorAddProxy), Note: remark,
+		Label: c.T(text.DoorAddProxy), Note: remark, Harmless: true,
 		Result: ui.BuildDialog(func() dialog.Dialog { return principalPicker(c, meeting.Party{}) }),
 	}}
 	given := map[meeting.ID]meeting.Votes{}
@@ -123,15 +123,28 @@ func presentPersonPicker(c *ui.Context, who meeting.Party, leave meeting.Body) d
 }
 
 // principalPicker returns a dialog that asks whose proxy the holder has brought,
-// and then opens the form for it. The holder may be zero.
+// and then opens the form for it. The holder may be zero. A member who has given a proxy
+// is marked but still listed, because it may cover only some votes or items.
 func principalPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
+	given := map[meeting.ID]string{}
+	for _, h := range c.Meeting.Holdings {
+		if !c.Meeting.IsLive(h) {
+			continue
+		}
+		state := c.T(text.Routes[h.Route])
+		if to := c.Meeting.PartyName(h.Holder); to != "" {
+			state = c.T(text.DoorGivenTo, to)
+		}
+		given[h.Principal.Unit] = ui.JoinParts(given[h.Principal.Unit], state)
+	}
 	var options []dialog.Option
 	for _, u := range c.Meeting.Units {
 		if u.Status == meeting.Present || u.Resigned != nil || !c.Meeting.HasVote(u) {
 			continue
 		}
 		options = append(options, dialog.Option{
-			Label: u.Label(), Keywords: u.Attendee().Name, Detail: votesLabel(c, c.Meeting.VotesOf(u)),
+			Label: u.Label(), Keywords: u.Attendee().Name,
+			Detail: ui.JoinParts(given[u.ID], votesLabel(c, c.Meeting.VotesOf(u))),
 			Result: ui.BuildDialog(func() dialog.Dialog {
 				start := holdingEntry{Holding: meeting.Holding{Principal: meeting.Party{Unit: u.ID}, Holder: holder}}
 				return holdingForm(c, start, backToDoor)

@@ -103,17 +103,7 @@ func holdingQuestions(c *ui.Context, start holdingEntry) []holdingQuestion {
 		}
 		return q
 	}
-	holder := ui.ParsedQuestion(text.HolderLabel, c.Meeting.PartyName(start.Holder), c.T(text.HolderHint),
-		func(h *holdingEntry, s string) error {
-			h.Holder = partyNamed(c.Meeting, s)
-			return nil
-		})
-	holder.Field = people.KnownNameField(c, holder.Field)
-	for _, h := range c.Meeting.Holdings {
-		if h.Holder.Name != "" && !slices.Contains(holder.KnownNames[holder.MemberCount:], h.Holder.Name) {
-			holder.KnownNames = append(slices.Clip(holder.KnownNames), h.Holder.Name)
-		}
-	}
+	holder := holderQuestion(c, start.Holder)
 	instructions := ui.TextQuestion(text.InstructionsLabel, "", c.T(text.InstructionsHint),
 		func(h *holdingEntry) *string { return &h.Instructions })
 	instructions.Private = true
@@ -124,6 +114,30 @@ func holdingQuestions(c *ui.Context, start holdingEntry) []holdingQuestion {
 		holdingScopeQuestion(c), ifProxy(instructions), holderArrivalQuestion(c, start.holderExpected),
 	}
 	return append(questions, instructionQuestions(c, len(questions))...)
+}
+
+// holderQuestion returns the question for the name of a proxy's holder. Weighted votes
+// require one, because they are cast with the holder's card.
+func holderQuestion(c *ui.Context, start meeting.Party) holdingQuestion {
+	hint := text.HolderHint
+	if c.Meeting.IsWeighted() {
+		hint = text.CardHolderHint
+	}
+	q := ui.ParsedQuestion(text.HolderLabel, c.Meeting.PartyName(start), c.T(hint),
+		func(h *holdingEntry, s string) error {
+			if s == "" && c.Meeting.IsWeighted() {
+				return lang.Errorf(nil, text.HolderNeeded)
+			}
+			h.Holder = partyNamed(c.Meeting, s)
+			return nil
+		})
+	q.Field = people.KnownNameField(c, q.Field)
+	for _, h := range c.Meeting.Holdings {
+		if h.Holder.Name != "" && !slices.Contains(q.KnownNames[q.MemberCount:], h.Holder.Name) {
+			q.KnownNames = append(slices.Clip(q.KnownNames), h.Holder.Name)
+		}
+	}
+	return q
 }
 
 // principalQuestion returns the question for the name of one principal, or the

@@ -40,8 +40,11 @@ func Action(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen) ui.
 }
 
 // revealWinnerAction returns the action that reveals the next winner in the
-// room view, or nil if no winners are being read out.
+// room view, or nil if no winners are being read out or nobody would see them.
 func revealWinnerAction(c *ui.Context) *ui.Action {
+	if !c.HasProjector && !c.VisibleToRoom {
+		return nil
+	}
 	r := c.Meeting.Round(c.RoomChoice.Scene.ID)
 	if r == nil || vote.WinnersShown(c, r) == 0 {
 		return nil

@@ -71,7 +71,7 @@ func TestGraded_PartyCell(t *testing.T) {
 	s.Want("1 Xuất sắc · 2 Tốt · 3 Hoàn thành · 4 Không hoàn thành")
 	typePapers(s, "11122 11113 11123 112.3 12132 21213 11223 22134 !")
 	s.Declare()
-	s.Want("Mỗi mức cần 5/9 phiếu", "! Cùng được 6 phiếu")
+	s.Want("Mỗi mức cần 5/9 phiếu", "! An và Bình cùng được 6 phiếu")
 	s.WantRow("Tốt (do giới hạn)", "Chi", "5")
 	s.WantRoom("result", "An: Bằng phiếu 6 · 2 · 0 · 0 · 0", "Hà: Hoàn thành 0 · 2 · 5 · 1 · 0")
 	rows := []string{
@@ -80,8 +80,9 @@ func TestGraded_PartyCell(t *testing.T) {
 		"[3 Chi 5 (55,56%) 3 (33,33%) 0 0 0 Tốt (do giới hạn)]",
 		"[4 Dũng 2 (22,22%) 3 (33,33%) 2 (22,22%) 0 1 Tốt]",
 		"[5 Hà 0 2 (22,22%) 5 (55,56%) 1 (11,11%) 0 Hoàn thành]",
-		"Mức Tốt: Chi; Dũng.", "Mức Xuất sắc tối đa 01 tên",
-		"Cùng được 06 phiếu mức Xuất sắc, cho 01 chỉ tiêu: An; Bình.",
+		"Mức Hoàn thành tốt nhiệm vụ: Chi; Dũng.", "tối đa 01 trường hợp được xếp loại Xuất sắc",
+		"An và Bình cùng được 06 phiếu mức Xuất sắc, nhưng chỉ có 01 chỉ tiêu.",
+		"phần lẻ từ 0,5 được làm tròn lên",
 	}
 	wantInDocuments(t, paper.Counts(s.M()), rows...)
 	wantInDocuments(t, []paper.Document{paper.Minutes(s.M())}, rows...)
@@ -90,9 +91,9 @@ func TestGraded_PartyCell(t *testing.T) {
 	s.Assert(strings.Contains(s.NextStepLine(), "Quyết định mức còn lại"), "the next step is %q", s.NextStepLine())
 	s.Press("f4", "right", "tab", "right", "right", "tab").Type("An có sáng kiến")
 	s.Press("enter")
-	s.WantNot("! Cùng được", "BẰNG PHIẾU")
+	s.WantNot("! An và Bình", "BẰNG PHIẾU")
 	s.WantRoom("result", "An: Xuất sắc (theo quyết định) 6 · 2 · 0 · 0 · 0")
-	s.WantMinutes("Mức Xuất sắc: An. Mức Tốt: Bình; Chi; Dũng. Mức Hoàn thành: Hà.",
+	s.WantMinutes("Mức Hoàn thành xuất sắc nhiệm vụ: An. Mức Hoàn thành tốt nhiệm vụ: Bình; Chi; Dũng.",
 		"Hội nghị quyết định mức của An: Xuất sắc; Bình: Tốt. Lý do: An có sáng kiến.")
 	wantNotInDocuments(t, s.M(), electionWords...)
 }
@@ -103,11 +104,24 @@ func TestGraded_MeetingChangesLevel(t *testing.T) {
 	s.IssuePapers("3")
 	typePapers(s, "23 23 22")
 	s.Declare()
-	s.Press("space", "left", "ctrl+s").WantError(meeting.ErrReason)
+	s.Press("space").WantNot("vượt")
+	s.Press("left").Want("1 trường hợp, vượt") // before it is saved
+	s.Press("ctrl+s").WantError(meeting.ErrReason)
 	s.Fill("Cứu được lô hàng")
-	s.Want("Xuất sắc (theo quyết định)", "vượt giới hạn 0")
+	s.Want("Xuất sắc (theo quyết định)", "1 trường hợp, vượt")
+	minutes := fmt.Sprint(paper.Minutes(s.M()))
+	s.Assert(strings.Count(minutes, "Lý do: Cứu được lô hàng.") == 2, "the vote or its decision lacks the reason: %s",
+		minutes)
 	s.Press("ctrl+z")
 	s.Assert(slices.Equal(s.M().Rounds[0].Levels(), []int{2, 3}), "the levels are %v", s.M().Rounds[0].Levels())
+}
+
+func TestGraded_PaletteFindsCorrection(t *testing.T) {
+	for l, query := range map[lang.Lang]string{lang.Vietnamese: "sua phieu", lang.English: "correct ballot paper"} {
+		s := story.OpenIn(t, l, story.Counting(5, 5, 2, "a-"))
+		s.Press("5", "enter", "f2").Type(query)
+		s.WantRow(text.Capitalise(text.PaperBack.In(l)), "PgUp")
+	}
 }
 
 func TestGraded_Confidence(t *testing.T) {
@@ -191,7 +205,8 @@ func TestGraded_ConciseMinutesGiveTableAndDecision(t *testing.T) {
 	typePapers(s, "23 23 2.")
 	s.Declare()
 	wantInDocuments(t, []paper.Document{paper.Minutes(s.M())}, "[2 Bình 0 0 2 (66,67%) 0 1 Hoàn thành]")
-	s.WantMinutes("mỗi tên được xếp ở mức cao nhất", "Xếp loại đảng viên. Mức Tốt: An. Mức Hoàn thành: Bình.")
+	s.WantMinutes("mỗi tên được xếp ở mức cao nhất",
+		"Xếp loại đảng viên. Mức Hoàn thành tốt nhiệm vụ: An. Mức Hoàn thành nhiệm vụ: Bình.")
 	wantNotInDocuments(t, s.M(), electionWords...)
 }
 

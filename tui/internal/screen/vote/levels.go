@@ -2,10 +2,12 @@ package vote
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -42,7 +44,8 @@ func (v *Screen) levelActions(c *ui.Context, r *meeting.Round) (actions []ui.Act
 }
 
 // levelsForm returns a form that asks for the levels of the candidates of r with the
-// given indexes, and for the meeting's reason. It suggests no level.
+// given indexes, and for the meeting's reason. It suggests no level, and warns as soon
+// as the chosen levels exceed the limit.
 func levelsForm(c *ui.Context, r *meeting.Round, title lang.Text, lines []int) dialog.Dialog {
 	names, current := r.LevelNames(), r.LevelsByName()
 	var fields []dialog.Field
@@ -56,7 +59,7 @@ func levelsForm(c *ui.Context, r *meeting.Round, title lang.Text, lines []int) d
 		fields = append(fields, field)
 	}
 	fields = append(fields, dialog.Field{Label: text.Reason, Private: true, Hint: c.T(text.LevelReasonHint)})
-	return c.NewForm(text.Capitalise(c.T(title)), fields, func(values []string) (meeting.Body, error) {
+	decision := func(values []string) meeting.LevelsDecided {
 		b := meeting.LevelsDecided{Round: r.ID, Reason: values[len(lines)]}
 		for field, i := range lines {
 			if values[field] != current[i] {
@@ -64,6 +67,22 @@ func levelsForm(c *ui.Context, r *meeting.Round, title lang.Text, lines []int) d
 				b.Levels = append(b.Levels, meeting.CandidateLevel{Candidate: r.Candidates[i].ID, Level: level})
 			}
 		}
-		return b, nil
+		return b
+	}
+	body := func(values []string) (meeting.Body, error) { return decision(values), nil }
+	return c.NewForm(text.Capitalise(c.T(title)), fields, body).WithWarningFunc(func(values []string) string {
+		return excessWarning(c, r.WithLevels(decision(values)))
 	})
+}
+
+// excessWarning returns the sentences that say where the levels in r go beyond its
+// rule, or "" if they do not.
+func excessWarning(c *ui.Context, r *meeting.Round) string {
+	var sentences []string
+	for _, finding := range roomview.NewFigures(c.Frame, r, r.Verdict).Findings {
+		if finding.BreaksRule {
+			sentences = append(sentences, finding.Text)
+		}
+	}
+	return strings.Join(sentences, " ")
 }

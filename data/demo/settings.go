@@ -1,36 +1,21 @@
 package demo
 
 import (
-	"fmt"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 )
 
-// WithSettings returns a copy of the events of the demo r, with added events for
-// the settings that a secretary would choose before the meeting. Every demo
-// gets concise minutes, and the conference gets all that its documents need to
-// be sent. The stored demos lack those events, and a stored record is never
-// rewritten. The given events must start with the meeting's creation.
-func (r Record) WithSettings(events []meeting.Event) ([]meeting.Event, error) {
-	m, err := meeting.Fold(events[:1])
-	if err != nil {
-		return nil, fmt.Errorf("demo: %w", err)
-	}
+// settings returns the event payloads for the choices that a secretary would
+// make before the demo r, whose new meeting is m. Every demo gets concise
+// minutes, and the conference gets all that its documents need to be sent.
+func (r Record) settings(m *meeting.Meeting) []meeting.Body {
 	bodies := []meeting.Body{meeting.MinutesStyleSet{Style: meeting.ConciseMinutes, Initial: true}}
-	if r != Club {
-		bodies = append(bodies, conferenceSettings[m.Info.Locale.Lang()].bodies(m)...)
+	if r == Club {
+		// Without the list of attachments, the minutes of the README's tour fit on one page.
+		omit := meeting.EntryEdit{Key: "end/attachments", EntryWording: meeting.EntryWording{Omit: true}}
+		return append(bodies, meeting.MinutesEdited{Entries: []meeting.EntryEdit{omit}})
 	}
-	created := events[0]
-	settings, err := meeting.Continue(events[:1], bodies, created.At, created.Seat)
-	if err != nil {
-		return nil, fmt.Errorf("demo: %w", err)
-	}
-	record := append([]meeting.Event{created}, settings...)
-	for _, e := range events[1:] {
-		record = append(record, e.Seal(record[len(record)-1]))
-	}
-	return record, nil
+	return append(bodies, conferenceSettings[m.Info.Locale.Lang()].bodies(m)...)
 }
 
 // documentSettings holds the details that the documents of the conference need
@@ -51,8 +36,8 @@ var conferenceSettings = map[lang.Lang]documentSettings{
 				"Nghị định số 91/2017/NĐ-CP của Chính phủ",
 			},
 		},
-		notice: "Số liệu minh họa: phiếu, điểm, điểm danh, đề cử, phát biểu, giờ, nơi họp, tên chủ trì và thư ký " +
-			"là giả định.",
+		notice: "Số liệu minh họa: phiếu, điểm, điểm danh, đề cử, báo cáo, phát biểu, giao việc, giờ, nơi họp, " +
+			"tên chủ trì và thư ký là giả định.",
 	},
 	lang.English: {
 		style: meeting.HouseStyle{
@@ -61,8 +46,8 @@ var conferenceSettings = map[lang.Lang]documentSettings{
 				"the Law on Emulation and Commendation of 2003 (as amended in 2005 and 2013)", "Decree 91/2017",
 			},
 		},
-		notice: "Illustrative figures: votes, scores, attendance, nominations, speeches, times, place and the names " +
-			"of the chair and the secretary are made up.",
+		notice: "Illustrative figures: votes, scores, attendance, nominations, reports, speeches, actions, times, " +
+			"place and the names of the chair and the secretary are made up.",
 	},
 }
 

@@ -29,7 +29,7 @@ func TestDemo_HasConciseMinutes(t *testing.T) {
 		s.meetingID = string(record)
 		minutes := paper.Minutes(s.savedMeeting())
 		checkGoldenMinutes(t, string(record), export.Text(minutes))
-		if pages := len(export.Pages(minutes)); pages > 4 {
+		if pages := len(export.Pages(minutes)); pages > 4 || (record == demo.Club && pages > 1) {
 			t.Errorf("the minutes of %s take %d pages", record, pages)
 		}
 	}

@@ -1,0 +1,117 @@
+package demo
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// A report divides the report item of a demo into sub-items, and holds what the
+// secretary records under them. All of it is invented.
+type report struct {
+	item     meeting.ID
+	subItems []meeting.NewItem
+	steps    []Step // in order of time
+}
+
+// report returns the report of the demo r, whose new meeting is m.
+func (r Record) report(m *meeting.Meeting) report {
+	if r == Club {
+		return clubReport(m.Info.Start)
+	}
+	return conferenceReport(m.Info.Start, m.Info.Locale.Lang())
+}
+
+// plan returns the event payloads that add the sub-items to the agenda of m.
+func (r report) plan(m *meeting.Meeting) []meeting.Body {
+	parent := m.Item(r.item).NewItem
+	parent.Minutes = 0 // its sub-items share the time
+	bodies, outline := []meeting.Body{meeting.ItemChanged{NewItem: parent}}, m.Outline()
+	next := 1 + slices.Index(m.Items, m.Item(r.item))
+	for i, sub := range r.subItems {
+		bodies = append(bodies, meeting.ItemInserted{NewItem: sub, Before: m.Items[next].ID, Planned: true})
+		outline.Items = slices.Insert(outline.Items, next+i, meeting.OutlineItem{Item: sub.ID, Level: 2})
+	}
+	return append(bodies, outline)
+}
+
+// clubReport returns the report of the club, whose meeting begins at start.
+func clubReport(start time.Time) report {
+	const item, year, accounts = "report", "year", "accounts"
+	return report{
+		item: item,
+		subItems: []meeting.NewItem{
+			{ID: year, Name: "Review of the year", Part: meeting.Report, Who: "Chair", Minutes: 10},
+			{ID: accounts, Name: "Accounts", Part: meeting.Report, Who: "Treasurer", Minutes: 10},
+		},
+		steps: []Step{
+			{start.Add(6 * time.Minute), meeting.ItemBegun{Item: year}},
+			{start.Add(6 * time.Minute), moveNote(item, year)},
+			{start.Add(16 * time.Minute), meeting.ItemBegun{Item: accounts}},
+			{start.Add(21 * time.Minute), typed(accounts,
+				"| Brought forward | Income | Spending | Carried forward |",
+				"| --- | --- | --- | --- |",
+				"| £1,020 | £980 | £740 | £1,260 |",
+			)},
+			{start.Add(22 * time.Minute), action("Order the spring bulbs", "Gus Gorse", "2026-09-01")},
+		},
+	}
+}
+
+// conferenceReport returns the report of the conference in language l. The
+// conference is real, so the text says only what any such conference might.
+func conferenceReport(start time.Time, l lang.Lang) report {
+	const item, results, plans = "item-04", "results", "plans"
+	say := func(vi, en string) string { return lang.Text{vi, en}[l] }
+	head := say("Trưởng Cụm", "Head of the Cluster")
+	return report{
+		item: item,
+		subItems: []meeting.NewItem{
+			{ID: results, Name: say("Kết quả năm 2020", "Results of 2020"), Part: meeting.Report, Who: head, Minutes: 10},
+			{ID: plans, Name: say("Phương hướng năm 2021", "Plans for 2021"), Part: meeting.Report, Who: head, Minutes: 10},
+		},
+		steps: []Step{
+			{start.Add(17 * time.Minute), meeting.ItemBegun{Item: results}},
+			{start.Add(17 * time.Minute), moveNote(item, results)},
+			{start.Add(28 * time.Minute), meeting.ItemBegun{Item: plans}},
+			{start.Add(33 * time.Minute), typed(plans,
+				say("Báo cáo đề ra các việc chính trong năm:", "The report set out the main work of the year:"),
+				say("| Nội dung | Thời gian |", "| Work | When |"),
+				"| --- | --- |",
+				say("| Đăng ký thi đua | Quý I |", "| Units register their goals | First quarter |"),
+				say("| Sơ kết sáu tháng | Quý III |", "| Half-year review | Third quarter |"),
+				say("| Chấm điểm, tổng kết | Quý IV |", "| Scoring and year-end review | Fourth quarter |"),
+			)},
+			{start.Add(35 * time.Minute), action(
+				say("Hoàn thiện báo cáo", "Finalise the report"), say("Thư ký Cụm", "The Secretary"), "2020-12-31",
+			)},
+		},
+	}
+}
+
+// typed returns the event payload that adds lines to the minutes of an agenda
+// item. An item can have only one such text.
+func typed(item meeting.ID, lines ...string) meeting.MinutesEdited {
+	key := meeting.TextKey(item)
+	return meeting.MinutesEdited{
+		Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}},
+		Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection(item), Keys: []meeting.EntryKey{key}}},
+	}
+}
+
+// moveNote returns the event payload that prints the stored note of one agenda
+// item under another.
+func moveNote(from, to meeting.ID) meeting.MinutesEdited {
+	order := meeting.SectionOrder{Section: meeting.ItemSection(to), Keys: []meeting.EntryKey{meeting.NoteKey(from)}}
+	return meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}
+}
+
+// action returns the event payload that assigns the action of a report. The due
+// date has the form YYYY-MM-DD.
+func action(text, owner, due string) meeting.DirectiveGiven {
+	return meeting.DirectiveGiven{
+		NewDirective: meeting.NewDirective{ID: "report-action", Text: text, Owner: owner, Due: due},
+	}
+}

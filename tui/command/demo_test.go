@@ -26,17 +26,22 @@ func TestDemo_FiveMinuteGuideLeadsToMinutes(t *testing.T) {
 		page, heading string
 		kind          string
 		minutes       string
-		elected       []string
+		passages      []string
 	}{
 		{
 			lang.English, "../../README.md", "## Five minutes in the demo", "annual", "minutes",
 			[]string{
 				"Votes: Eve Elder 6, Dan Dahlia 3", "Votes: Ada Acorn 8, Fay Fennel 8, Ben Bramble 6, Gus Gorse 3",
+				"Review of the year", "The show drew 140 visitors.", "Spending",
+				"That the accounts be adopted", "Gus Gorse to order the bulbs",
 			},
 		},
 		{
 			lang.Vietnamese, "../docs/huong-dan.md", "## Năm phút xem thử", "", "bien-ban-hoi-nghi",
-			[]string{"Vụ Pháp luật quốc tế; Vụ Pháp luật dân sự - kinh tế"},
+			[]string{
+				"Vụ Pháp luật quốc tế; Vụ Pháp luật dân sự - kinh tế",
+				"Kết quả năm 2020", "Trưởng Cụm trình bày báo cáo.", "Sơ kết sáu tháng.", "Thư ký hoàn thiện báo cáo",
+			},
 		},
 	} {
 		t.Run(c.l.String(), func(t *testing.T) {
@@ -44,8 +49,8 @@ func TestDemo_FiveMinuteGuideLeadsToMinutes(t *testing.T) {
 			s, record := startDemo(t, c.l, c.kind)
 			_, section, _ := strings.Cut(string(readFile(t, c.page)), c.heading)
 			section, _, _ = strings.Cut(section, "\n## ")
-			for _, row := range regexp.MustCompile("(?m)^\\| (`[^|]*)").FindAllStringSubmatch(section, -1) {
-				s.followTableRow(row[1])
+			for _, row := range keyCells(section) {
+				s.followTableRow(row)
 			}
 			m, err := data.Fold(s.store, string(record))
 			closed := err == nil && m.Phase() == meeting.Ended
@@ -60,7 +65,7 @@ func TestDemo_FiveMinuteGuideLeadsToMinutes(t *testing.T) {
 			}
 			words := docxText(t, found[0])
 			isDraft := strings.Contains(words, "DRAFT") || strings.Contains(words, "DỰ THẢO")
-			for _, want := range c.elected {
+			for _, want := range c.passages {
 				if !strings.Contains(words, want) || isDraft {
 					t.Errorf("the minutes are a draft, or lack %q:\n%s", want, words)
 				}
@@ -110,6 +115,15 @@ func startDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record)
 	return s, demo.Record(opts.Offered[0])
 }
 
+// keyCells returns the first cell of each table row in page that starts with a
+// key. A vertical bar in a cell is returned without its backslash.
+func keyCells(page string) (cells []string) {
+	for _, row := range regexp.MustCompile("(?m)^\\| (`.*?) \\|").FindAllStringSubmatch(page, -1) {
+		cells = append(cells, strings.ReplaceAll(row[1], `\|`, "|"))
+	}
+	return cells
+}
+
 // followTableRow presses the keys in a row of a guide's table. If italic text
 // follows a key, it repeats the key until the footer offers that text. ↵ means
 // Enter.
@@ -124,7 +138,7 @@ func (s *secretary) followTableRow(row string) {
 				}
 				s.press(strings.ToLower(key))
 			}
-		case regexp.MustCompile(`^(F\d+|Space|Esc)$`).MatchString(key):
+		case regexp.MustCompile(`^(F\d+|Space|Esc|Tab|Ctrl\+[A-Z])$`).MatchString(key):
 			s.press(strings.ToLower(key))
 		default:
 			for i, typed := range strings.Split(key, "↵") {

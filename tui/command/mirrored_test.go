@@ -2,7 +2,6 @@ package command
 
 import (
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -32,9 +31,9 @@ func TestAnnualMeeting_RunsInMirroredMode(t *testing.T) {
 	s.mirror(lang.English)
 	_, section, _ := strings.Cut(string(readFile(t, "../../README.md")), "## Five minutes in the demo")
 	section, _, _ = strings.Cut(section, "\n## ")
-	for _, row := range regexp.MustCompile("(?m)^\\| (`[^|]*)").FindAllStringSubmatch(section, -1) {
-		if !strings.Contains(row[1], "F9") {
-			s.followTableRow(row[1])
+	for _, row := range keyCells(section) {
+		if !strings.Contains(row, "F9") {
+			s.followTableRow(row)
 		}
 	}
 	m, err := data.Fold(s.store, string(record))
@@ -46,7 +45,7 @@ func TestAnnualMeeting_RunsInMirroredMode(t *testing.T) {
 		t.Errorf("the winners are %q", winners)
 	}
 	found, _ := filepath.Glob(filepath.Join(s.exportDir, "*", "minutes.docx"))
-	if len(found) != 1 || !strings.Contains(docxText(t, found[0]), "The accounts were received.") {
+	if len(found) != 1 || !strings.Contains(docxText(t, found[0]), "The show drew 140 visitors.") {
 		t.Errorf("the minutes %q lack the note", found)
 	}
 }

@@ -27,8 +27,8 @@ func TestTutorial_LeadsToQuotedMinutes(t *testing.T) {
 	s.term = teatest.Start(t, app, 80, 24)
 
 	page := string(fixture.Read(t, "../docs/tutorial.md"))
-	for _, row := range regexp.MustCompile("(?m)^\\| (`[^|]*)").FindAllStringSubmatch(page, -1) {
-		s.followTableRow(row[1])
+	for _, row := range keyCells(page) {
+		s.followTableRow(row)
 	}
 
 	s.term.Want("FINAL")

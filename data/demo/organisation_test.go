@@ -51,9 +51,11 @@ func TestDocuments_UseOrganisationTerm(t *testing.T) {
 	cum := regexp.MustCompile(`(?i)(^|[^\pL])cụm([^\pL]|$)|CTĐ`)
 	for _, k := range paper.Kinds() {
 		documents := k.Build(m)
-		// The demo has no registrations or closed session, its minutes are
-		// signed, and it is not a congress.
-		lacking := []string{"register", paper.ConfidentialKind, "draft", "resolution", "delegates"}
+		// The demo has no registrations, weighted votes or closed session, its
+		// minutes are signed, and it is not a congress.
+		lacking := []string{
+			"register", paper.ConfidentialKind, "draft", "resolution", "delegates", "registration", "cards", "proxy",
+		}
 		if len(documents) == 0 && !slices.Contains(lacking, k.Name) {
 			t.Errorf("there is no %s", k.Name)
 		}

@@ -87,9 +87,9 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	find.HideFromHelp = false // it is the quickest way through a roll call
 
 	u := c.Meeting.Units[a.members.Index]
-	unmarked := people.MemberIDs(people.UnmarkedMembers(c))
-	markRest := c.BulkRecordAction(len(unmarked), []string{"ctrl+a"}, text.MarkRest,
-		meeting.UnitsMarked{Units: unmarked, Status: meeting.Present}).AsStep(meeting.Due{Duty: meeting.MarkAttendance})
+	expected := people.MemberIDs(people.ExpectedMembers(c))
+	markRest := c.BulkRecordAction(len(expected), []string{"ctrl+a"}, text.MarkRest,
+		meeting.UnitsMarked{Units: expected, Status: meeting.Present}).AsStep(meeting.Due{Duty: meeting.MarkAttendance})
 	chooseStatus := ui.DialogAction(
 		[]string{"enter"}, text.MarkOther,
 		c.CheckFunc(meeting.SubstituteNamed{Unit: u.ID, Person: probePerson}),

@@ -247,8 +247,8 @@ func attendanceStep(c *ui.Context, screen int) (lang.Text, handler) {
 	if c.Meeting.IsWeighted() {
 		return text.DoorStep, attendance.DoorAction(c).Do
 	}
-	allPresent := meeting.UnitsMarked{Units: people.MemberIDs(c.Meeting.Units), Status: meeting.Present}
-	return text.DueAll.With(len(c.Meeting.Units)), recordHandler(allPresent, screenForPart[meeting.RollCall])
+	allPresent := meeting.UnitsMarked{Units: people.MemberIDs(people.ExpectedMembers(c)), Status: meeting.Present}
+	return text.DueAll.With(len(allPresent.Units)), recordHandler(allPresent, screenForPart[meeting.RollCall])
 }
 
 // noQuorumStep returns the step for a meeting without a quorum. It offers to
@@ -412,16 +412,19 @@ func confirmBulkStep(
 // If others were marked present one by one, the rest may not have come, so the
 // cursor starts on the option that records nothing.
 func markRestPicker(c *ui.Context, rest []*meeting.Unit) dialog.Dialog {
-	names := ui.JoinNames(rest, func(u *meeting.Unit) string { return u.Name })
-	mark := func(label lang.Text, status meeting.Status) dialog.Option {
-		marked := ui.Record{Body: meeting.UnitsMarked{Units: people.MemberIDs(rest), Status: status}}
-		return dialog.Option{Label: c.T(label, len(rest)), Note: names, Result: marked}
+	names := func(members []*meeting.Unit) string {
+		return ui.JoinNames(members, func(u *meeting.Unit) string { return u.Name })
 	}
-	options := []dialog.Option{
-		mark(text.MarkRestPresent, meeting.Present),
-		mark(text.MarkRestAbsent, meeting.Absent),
-		{Label: c.T(text.MarkRestLater), Note: names, Result: ui.SkipStep{}},
+	mark := func(label lang.Text, members []*meeting.Unit, status meeting.Status) dialog.Option {
+		marked := ui.Record{Body: meeting.UnitsMarked{Units: people.MemberIDs(members), Status: status}}
+		return dialog.Option{Label: c.T(label, len(members)), Note: names(members), Result: marked}
 	}
+	var options []dialog.Option
+	if expected := people.ExpectedMembers(c); len(expected) > 0 {
+		options = append(options, mark(text.MarkRestPresent, expected, meeting.Present))
+	}
+	options = append(options, mark(text.MarkRestAbsent, rest, meeting.Absent),
+		dialog.Option{Label: c.T(text.MarkRestLater), Note: names(rest), Result: ui.SkipStep{}})
 	picker := dialog.NewPick(c.T(text.MarkRestTitle, len(rest)), options, nil)
 	if c.Meeting.Came() > 0 {
 		picker.StartAt(len(options) - 1)

@@ -304,3 +304,14 @@ func TestHands_PrincipalsDoNotAbstain(t *testing.T) {
 	s.Declare()
 	wantInBothMinutes(s, "18 for, 22 against, 27 not voting.", "Carried, 41 for, none against, 26 not voting.")
 }
+
+func TestAttendance_MarkingRestPresentKeepsProxies(t *testing.T) {
+	s := story.OpenIn(t, lang.English, []meeting.Body{
+		meetingOfPeople(4, "Tenant %02d", meeting.Britain, tally.Fraction{Num: 1, Den: 2}), present(1, 1),
+		proxy(2, meeting.Party{Unit: story.MemberID(1)}), meeting.ItemBegun{Item: story.ItemID(2)},
+	})
+	m := s.Press("2", "ctrl+a").M()
+	if m.Present() != 3 || m.StateOf(m.Holdings[0]) != meeting.HoldingInForce {
+		t.Errorf("%d members are present, and the proxy is %s", m.Present(), m.StateOf(m.Holdings[0]))
+	}
+}

@@ -17,7 +17,8 @@ var (
 		"%s drew lots among %s, and drew %s. The draw was witnessed by %s.",
 	}
 	lotBetweenTwoSentences = lang.Text{
-		lotSentences[lang.Vietnamese], "%s drew lots between %s, and drew %s. The draw was witnessed by %s.",
+		"%s bốc thăm giữa %s, bốc được %s. Người chứng kiến: %s.",
+		"%s drew lots between %s, and drew %s. The draw was witnessed by %s.",
 	}
 	unusedLotSentence = lang.Text{
 		"Sau khi sửa hoặc nhập thêm phiếu, kết quả không cần đến lần bốc thăm này.",

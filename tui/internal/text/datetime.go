@@ -3,6 +3,7 @@ package text
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -291,7 +292,7 @@ func ParseCorrectedTime(locale meeting.Locale, s string, original time.Time) (ti
 // ParseDateTime parses a time and a date in either order, such as "14:00
 // 18/12/2020", "8h30 18-12-2020" or "18/12/2020 8 giờ 30".
 func ParseDateTime(locale meeting.Locale, s string) (time.Time, error) {
-	words, failure := strings.Fields(strings.ReplaceAll(s, ",", " ")), parseErrorWithExample(locale, ErrStart, s)
+	words, failure := dateTimeWords(s), parseErrorWithExample(locale, ErrStart, s)
 	for i := range words {
 		first, last := strings.Join(words[:i], " "), strings.Join(words[i:], " ")
 		for _, parts := range [][2]string{{first, last}, {last, first}} {
@@ -308,6 +309,14 @@ func ParseDateTime(locale meeting.Locale, s string) (time.Time, error) {
 	return time.Time{}, failure
 }
 
+// dateTimeWords splits a typed date and time into words. It drops commas and
+// the words that join the two, such as "at".
+func dateTimeWords(s string) []string {
+	return slices.DeleteFunc(strings.Fields(strings.ReplaceAll(s, ",", " ")), func(word string) bool {
+		return slices.Contains([]string{"at", "on", "lúc", "luc"}, strings.ToLower(word))
+	})
+}
+
 // ParseDateTimeNear is like ParseDateTime, but accepts a time alone or a date
 // alone. It takes the missing part from the reference time, near. A date
 // without a year is completed as by ParseDate.
@@ -319,7 +328,7 @@ func ParseDateTimeNear(locale meeting.Locale, s string, near time.Time) (time.Ti
 	if hour, hourErr := ParseTime(locale, s, near); hourErr == nil {
 		return hour, nil
 	}
-	words := strings.Fields(strings.ReplaceAll(s, ",", " "))
+	words := dateTimeWords(s)
 	for i := range words {
 		first, last := strings.Join(words[:i], " "), strings.Join(words[i:], " ")
 		for _, parts := range [][2]string{{first, last}, {last, first}} {

@@ -289,3 +289,12 @@ func TestFormatSchedule_EachLocale(t *testing.T) {
 		}
 	}
 }
+
+func TestParseDateTime_AcceptsJoiningWords(t *testing.T) {
+	locale := meeting.Locale{Language: meeting.Britain}
+	for _, s := range []string{"23 February 2027 at 6.30pm", "6.30 pm on 23/2/2027", "23/2/2027 lúc 18h30"} {
+		if got, err := ParseDateTime(locale, s); err != nil || got.Format("2006-01-02 15:04") != "2027-02-23 18:30" {
+			t.Errorf("ParseDateTime(%q) = %v, %v", s, got, err)
+		}
+	}
+}

@@ -15,7 +15,7 @@ var (
 	NewOrganisation   = lang.Text{"Cơ quan, tổ chức", "Organisation"}
 	QuorumHint        = lang.Text{
 		"Như “5”, “> 1/2” hoặc “1/5, ít nhất 10”. Để trống nếu không quy định.",
-		"Such as “5”, “> 1/2” or “1/5, at least 10”. Leave it empty if there is none.",
+		"A number or a share: “5”, “> 1/2”, “1/5, at least 10”. Empty if there is none.",
 	}
 	OrganisationTip = lang.Text{
 		"Như Sở Nội vụ, Hội Nhà báo tỉnh.", "Optional. As on documents, such as Riverside Chess Club.",

@@ -308,7 +308,8 @@ func TestHands_PrincipalsDoNotAbstain(t *testing.T) {
 func TestAttendance_MarkingRestPresentKeepsProxies(t *testing.T) {
 	s := story.OpenIn(t, lang.English, []meeting.Body{
 		meetingOfPeople(4, "Tenant %02d", meeting.Britain, tally.Fraction{Num: 1, Den: 2}), present(1, 1),
-		proxy(2, meeting.Party{Unit: story.MemberID(1)}), meeting.ItemBegun{Item: story.ItemID(2)},
+		proxy(2, meeting.Party{Unit: story.MemberID(1)}),
+		meeting.ItemBegun{Item: story.ItemID(2)},
 	})
 	m := s.Press("2", "ctrl+a").M()
 	if m.Present() != 3 || m.StateOf(m.Holdings[0]) != meeting.HoldingInForce {

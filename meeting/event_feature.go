@@ -31,14 +31,15 @@ const (
 	plainFeature     feature = "plain"      // documents have no masthead
 	notVotingFeature feature = "not-voting" // some of those present did not vote
 	methodFeature    feature = "method"     // a result without figures says how it was reached
-	wordsFeature     feature = "words"      // the next meeting is given in words
+	wordsFeature     feature = "words"      // the next meeting or a group is given in words
+	lateFeature      feature = "late"       // the groups are changed after the close
 )
 
 // isKnown reports whether this version of the program supports f.
 func (f feature) isKnown() bool {
 	switch f {
 	case weightedFeature, numberedFeature, questionsFeature, detailedFeature,
-		listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature:
+		listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature, lateFeature:
 		return true
 	}
 	return Part(f).info().addedLater || ballot.Named(tally.PaperType(f)) != nil

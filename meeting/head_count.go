@@ -320,10 +320,16 @@ func (m *Meeting) MayListOnlyAttendees() bool {
 }
 
 // needsHeadCount reports whether a running meeting has neither a member list
-// nor a count of those present.
+// nor a count or description of those present.
 func (m *Meeting) needsHeadCount() bool {
 	h := m.HeadCount()
-	return m.Phase() == Running && len(m.Units) == 0 && !h.ReplacesRoll()
+	return m.Phase() == Running && len(m.Units) == 0 && !h.ReplacesRoll() && !m.HasAttendanceInWords()
+}
+
+// IsWrittenUpWithoutAttendance reports whether m is written up, and nobody has
+// been marked or counted. Nothing is then known about the quorum.
+func (m *Meeting) IsWrittenUpWithoutAttendance() bool {
+	return m.IsWrittenUp() && m.Counted(Unmarked) == len(m.Units) && m.HeadCount() == HeadCount{}
 }
 
 // addUnlistedMembers sets the numbers of members and voters in r whom the member

@@ -126,17 +126,27 @@ func (b ParticipationSet) apply(m *Meeting, _ Event) {
 type Group struct {
 	Name    string `json:"name"`
 	Unnamed int    `json:"unnamed,omitempty"` // the number who attended without being named
+	Words   string `json:"words,omitempty"`   // who they were, such as "all pupils of class 6H"
 }
+
+func (g Group) hasWords() bool { return g.Words != "" }
+
+// HasAttendanceInWords reports whether the secretary described a group in words.
+func (m *Meeting) HasAttendanceInWords() bool { return slices.ContainsFunc(m.Groups, Group.hasWords) }
 
 // GroupsSet replaces the groups that the attendance always lists.
 type GroupsSet struct {
 	Groups []Group `json:"groups,omitempty"`
+	Late   bool    `json:"late,omitempty"` // must be set exactly if Meeting.Finishing is true
 }
 
 var _ = registerEvent[GroupsSet]()
 
 // Kind returns the name and version of the event in the record.
-func (GroupsSet) Kind() string { return "groups-set/1" }
+func (b GroupsSet) Kind() string {
+	hasWords := slices.ContainsFunc(b.Groups, Group.hasWords)
+	return kindWith("groups-set/1", wordsFeature.usedIf(hasWords), lateFeature.usedIf(b.Late))
+}
 
 func (b GroupsSet) check(m *Meeting, _ time.Time) error {
 	seen := map[string]bool{}
@@ -149,7 +159,8 @@ func (b GroupsSet) check(m *Meeting, _ time.Time) error {
 		}
 		seen[folded] = true
 	}
-	return refuseIf(slices.Equal(b.Groups, m.Groups), ErrNoChange)
+	return firstError(
+		refuseIf(b.Late && !m.Finishing(), ErrRange, b.Late), refuseIf(slices.Equal(b.Groups, m.Groups), ErrNoChange))
 }
 
 func (b GroupsSet) apply(m *Meeting, _ Event) { m.Groups = b.Groups }
@@ -178,10 +189,12 @@ func (b nextMeetingBuilder) attendanceEvents(setup Setup) (bodies []Body) {
 	}
 	var groups []Group
 	for _, g := range b.last.Groups {
-		groups = append(groups, Group{Name: g.Name})
+		if !g.hasWords() { // without its words, "Present" would be printed as empty
+			groups = append(groups, Group{Name: g.Name})
+		}
 	}
 	if len(groups) > 0 {
-		bodies = append(bodies, GroupsSet{groups})
+		bodies = append(bodies, GroupsSet{Groups: groups})
 	}
 	last := b.last.HeadCount()
 	kept := HeadCount{Members: last.Members, Group: last.Group, GroupSize: last.GroupSize}

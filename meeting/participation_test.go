@@ -110,7 +110,7 @@ func TestSignInSheet_RefusesOnlyWhatNeedsNumberOrNames(t *testing.T) {
 func TestAttendanceEvents_KeepOnlyLastingFacts(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, setParticipation("u2", Participation{ByVideo, "Associates", true}),
-		GroupsSet{[]Group{{"Public", 12}}}, ItemBegun{"i1"},
+		GroupsSet{Groups: []Group{{Name: "Public", Unnamed: 12}}}, ItemBegun{"i1"},
 		AttendanceCounted{HeadCount{Members: 48, Present: 40, Finding: FoundQuorum}}, Closed{})
 	next := newHarness(t)
 	next.do(Created{defaultSetup()})

@@ -113,7 +113,7 @@ func (b ResultStated) withDerivedFields(m *Meeting) Body {
 }
 
 func (b ResultStated) check(m *Meeting, at time.Time) error {
-	if err := firstError(m.checkRunning(at), m.checkQuorum()); err != nil {
+	if err := firstError(m.checkRunning(at), m.CheckQuorumForStated()); err != nil {
 		return err
 	}
 	var err error
@@ -126,6 +126,15 @@ func (b ResultStated) check(m *Meeting, at time.Time) error {
 		err = firstError(checkNotBlank(b.Question), b.Motion.check(m))
 	}
 	return firstError(err, refuseIf(b.Word == WordLost && b.Assent != "", ErrLostWithAssent), b.checkReplay(m))
+}
+
+// CheckQuorumForStated returns an error if the lack of a quorum prevents a result
+// without figures. A write-up without attendance needs no quorum.
+func (m *Meeting) CheckQuorumForStated() error {
+	if m.IsWrittenUpWithoutAttendance() {
+		return nil
+	}
+	return m.checkQuorum()
 }
 
 func (b ResultStated) checkOpenMotion(m *Meeting, at time.Time) error {

@@ -18,7 +18,7 @@ func countBlocksInList(blocks []paper.Block) (n int) {
 		it, isItem := b.(paper.Item)
 		continues := i == n || listItemLevel(it) > 1
 		switch {
-		case i > 0 && i == n && startsTypedList(blocks[0], b):
+		case i > 0 && i == n && (startsTypedList(blocks[0], b) || switchesListType(blocks[0], b)):
 			return n
 		case isItem && continues:
 			n = i + 1
@@ -37,6 +37,16 @@ func startsTypedList(first, b paper.Block) bool {
 	it, isItem := b.(paper.Item)
 	isTypedBullet := isItem && it.Marker == "-" && listItemLevel(it) == 1
 	return inList && generated.Marker == "" && isTypedBullet
+}
+
+// switchesListType reports whether first and b are outermost items of which one
+// is numbered and the other is a generated bullet. In one Markdown list, the
+// numbers would have to follow bullets.
+func switchesListType(first, b paper.Block) bool {
+	x, _ := first.(paper.Item)
+	y, isItem := b.(paper.Item)
+	outermost := isItem && listItemLevel(x) == 1 && listItemLevel(y) == 1
+	return outermost && (x.Marker == "" || y.Marker == "") && isBulletItem(x) != isBulletItem(y)
 }
 
 func isQuote(b paper.Block) bool {

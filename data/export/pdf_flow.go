@@ -12,6 +12,8 @@ type pdfBox struct {
 	split     func(maxHeight float64) (first, rest pdfBox)
 	tall      bool // splits wherever it starts, because no page could hold it
 	pageBreak bool // start a new page instead of drawing
+
+	startsSigner bool // the first line below the space for a signature
 }
 
 // minHeightOnFirstPage returns the space that b needs on the page where it starts.

@@ -48,3 +48,25 @@ func TestFitTables_BreaksNoWords(t *testing.T) {
 		}
 	}
 }
+
+func TestMarkdown_KeepsNumbersBeforeGeneratedBullet(t *testing.T) {
+	t.Parallel()
+	first, second := paper.Dash("One"), paper.Dash("Two")
+	first.Marker, second.Marker = "1.", "2."
+	got := renderMarkdown(t, first, second, paper.Dash("An action"))
+	if want := "1. One\n2. Two\n\n- An action"; got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestLevelSigners_AlignsNamesBelowUnequalTitles(t *testing.T) {
+	t.Parallel()
+	title, signer := pdfBox{height: 15}, pdfBox{before: 40, height: 15, startsSigner: true}
+	cells := []pdfCell{{title, signer}, {title, title, signer}, {title}}
+	levelSigners(cells)
+	for i, want := range []float64{85, 85, 15} {
+		if got := cells[i].height(); got != want {
+			t.Errorf("cell %d has the height %v, want %v", i, got, want)
+		}
+	}
+}

@@ -45,11 +45,16 @@ type Block struct {
 
 // Parse returns the blocks of a text. Empty lines produce none. A paragraph or
 // a heading ends a list; a table, a quotation or an empty line does not.
-func Parse(lines []string) []Block {
-	var (
-		blocks []Block
-		open   openLists
-	)
+func Parse(lines []string) []Block { return new(Parser).Parse(lines) }
+
+// A Parser parses texts that follow one another, so that a list can continue
+// from one text into the next. The zero value has no list in progress.
+type Parser struct{ open openLists }
+
+// Parse is like the function [Parse], but continues the list with which the
+// previous text ended.
+func (p *Parser) Parse(lines []string) []Block {
+	var blocks []Block
 	for i := 0; i < len(lines); i++ {
 		line := strings.TrimSpace(lines[i])
 		block := Block{Line: i}
@@ -71,14 +76,14 @@ func Parse(lines []string) []Block {
 			block.Kind, block.Spans = Quotation, ParseInline(line[len("> "):])
 		case marker != "":
 			block.Kind, block.Spans, block.Marker = ListItem, ParseInline(item), string(marker)
-			block.Level = open.addItem(marker, lines[i+1:])
+			block.Level = p.open.addItem(marker, lines[i+1:])
 		case IsHeading(line):
 			_, heading, _ := strings.Cut(line, " ")
-			block.Kind, block.Spans, open = Heading, ParseInline(heading), nil
+			block.Kind, block.Spans, p.open = Heading, ParseInline(heading), nil
 		case len(line) > 1 && line[0] == '\\':
-			block.Spans, open = []Span{{Text: line[1:]}}, nil
+			block.Spans, p.open = []Span{{Text: line[1:]}}, nil
 		default:
-			block.Spans, open = ParseInline(line), nil
+			block.Spans, p.open = ParseInline(line), nil
 		}
 		blocks = append(blocks, block)
 	}

@@ -105,12 +105,13 @@ const (
 // Call Entries once for each event, and use [Edit] for each change.
 func Entries(m *meeting.Meeting) []Section {
 	sections := newMinutesWriter(m, m.MinutesStyle()).buildSections()
+	details := detailsWithDigits(m.Info)
 	for _, s := range sections {
 		for i := range s.Entries {
 			e := &s.Entries[i]
 			e.GeneratedLines = e.generatedLines()
 			if m.Signing.IsZero() {
-				e.Warning = e.findWarning()
+				e.Warning = e.findWarning(details)
 			}
 		}
 	}

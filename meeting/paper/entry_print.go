@@ -8,11 +8,13 @@ import (
 )
 
 // setPrintedBlocks sets the Printed field of each entry of s. It removes
-// entries that have neither generated text nor words of the secretary.
+// entries that have neither generated text nor words of the secretary. A list
+// continues across consecutive entries that are in her words.
 func (w *writer) setPrintedBlocks(s *Section) {
 	s.Entries = slices.DeleteFunc(s.Entries, func(e Entry) bool { return e.Generated == nil && len(e.Lines) == 0 })
 	w.setActionBlocks(s.Entries)
 	level := w.headingLevel(*s)
+	var typed markup.Parser
 	for i := range s.Entries {
 		e := &s.Entries[i]
 		switch {
@@ -27,9 +29,13 @@ func (w *writer) setPrintedBlocks(s *Section) {
 		case w.forDisputes && e.isReworded() && e.Generated != nil:
 			e.Printed = withHeadingLevel(w.recordedThenReworded(e), level+1)
 		case len(e.Lines) > 0 && !e.isUneditedNote():
-			e.Printed = withHeadingLevel(blocksFromMarkup(e.Lines), level+1)
+			e.Printed = withHeadingLevel(blocksFromParsed(typed.Parse(e.Lines)), level+1)
+			continue
 		case e.action == nil:
 			e.Printed = withHeadingLevel(e.Generated, level+1)
+		}
+		if len(e.Printed) > 0 {
+			typed = markup.Parser{}
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"thuky/meeting"
 	"thuky/meeting/lazy"
@@ -76,8 +77,8 @@ func (e *Entry) originalLines() []string {
 }
 
 // findWarning returns the [Warning] that applies to e, if any. e.GeneratedLines
-// must be set.
-func (e *Entry) findWarning() Warning {
+// must be set. For details, see detailsWithDigits.
+func (e *Entry) findWarning(details []string) Warning {
 	was := e.wording.Was
 	switch {
 	case e.Omit && e.round != nil && !e.repeats:
@@ -93,7 +94,7 @@ func (e *Entry) findWarning() Warning {
 		return StyleChanged
 	case e.wordsWithoutMarkup(was) != e.wordsWithoutMarkup(e.GeneratedLines):
 		return RecordChanged
-	case !e.wording.Confirmed && e.hasNumberNotInRecord():
+	case !e.wording.Confirmed && e.hasNumberNotInRecord(details):
 		return FiguresDiffer
 	}
 	return NoWarning
@@ -120,8 +121,8 @@ func digitsOf(figure string) string { return strings.TrimLeft(separatorRemover.R
 
 // hasNumberNotInRecord reports whether the secretary's wording of the entry e
 // contains a number that the meeting record does not have for it. The numbers
-// of her list items are ignored.
-func (e *Entry) hasNumberNotInRecord() bool {
+// of her list items are ignored, and so are the words in details.
+func (e *Entry) hasNumberNotInRecord(details []string) bool {
 	known := map[string]bool{}
 	record := strings.Join(slices.Concat(e.GeneratedLines, voteFigures(e.round)), " ")
 	for _, figure := range figurePattern().FindAllString(record, -1) {
@@ -133,8 +134,37 @@ func (e *Entry) hasNumberNotInRecord() bool {
 	for _, figure := range timesIn24Hours(record) {
 		known[digitsOf(figure)] = true
 	}
-	hers := figurePattern().FindAllString(strings.Join(markup.PlainLines(e.Lines), " "), -1)
+	words := slices.DeleteFunc(lowerCaseWords(markup.PlainLines(e.Lines)...), func(word string) bool {
+		return slices.Contains(details, word)
+	})
+	hers := figurePattern().FindAllString(strings.Join(words, " "), -1)
 	return slices.ContainsFunc(hers, func(figure string) bool { return !known[digitsOf(figure)] })
+}
+
+// detailsWithDigits returns the words that any entry may take from the details of
+// a meeting: its date in digits, and names such as "6h". It has no plain numbers,
+// because those could hide a wrong count.
+func detailsWithDigits(info meeting.Info) []string {
+	words := lowerCaseWords(info.Title, info.Cluster, info.Place, info.Agency, info.Superior)
+	words = slices.DeleteFunc(words, func(word string) bool {
+		figure := figurePattern().FindString(word)
+		return figure == "" || figure == word
+	})
+	day := info.Start.In(info.Locale.Zone())
+	for _, layout := range []string{"2006-01-02", "2/1/2006", "02/01/2006", "1/2/2006", "01/02/2006", "02.01.2006"} {
+		words = append(words, day.Format(layout))
+	}
+	return words
+}
+
+// lowerCaseWords returns the words of texts in lower case, without the
+// punctuation around them.
+func lowerCaseWords(texts ...string) []string {
+	words := strings.Fields(strings.ToLower(strings.Join(texts, " ")))
+	for i, word := range words {
+		words[i] = strings.TrimFunc(word, unicode.IsPunct)
+	}
+	return words
 }
 
 // afternoonPattern matches the hour and minutes of "7.12 pm" or "7:12 p.m.".

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 )
 
 // This file words the attendance of a meeting whose member list is partial or
@@ -13,10 +14,10 @@ import (
 
 // usesHeadCount reports whether the attendance or the quorum rests on a head
 // count, the quorum counts more than those present, votes are weighted, or nobody
-// gave a quorum rule or the size of the membership.
+// gave a quorum rule, the size of the membership or any attendance.
 func (w *writer) usesHeadCount() bool {
 	counted := len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{}
-	unstated := w.m.QuorumRuleAt(w.rollCallTime()).IsNone() || w.lacksTotal()
+	unstated := w.m.QuorumRuleAt(w.rollCallTime()).IsNone() || w.lacksTotal() || w.m.IsWrittenUpWithoutAttendance()
 	return counted || unstated || w.m.QuorumBasis != meeting.InPerson || w.m.IsWeighted()
 }
 
@@ -80,8 +81,12 @@ func (w *writer) writeCountedMembers(names []string) {
 	if h.Sheet && !t.Unknown.Present {
 		figures = w.localise(lang.Text{"%s, theo danh sách ký tên", "%s, as on the sign-in sheet"}, figures)
 	}
+	isLabel := func(g meeting.Group) bool { return g.Unnamed > 0 && name.Equal(g.Name, label) }
+	uncounted := t.Present == 0 && !h.Sheet
 	switch {
-	case t.Present == 0 && !h.Sheet:
+	case uncounted && (w.m.HasAttendanceInWords() || slices.ContainsFunc(w.m.Groups, isLabel)):
+		// The groups say who was present.
+	case uncounted:
 		w.writeLabelled(label, blankField)
 	case len(names) == 0 || w.forReading:
 		w.writeLabelled(label, asSentence(figures))
@@ -196,5 +201,5 @@ func (w *writer) partialTurnoutSentence(r *meeting.Round) string {
 // lackedQuorumAt reports whether there was no quorum when the vote r was taken.
 func (w *writer) lackedQuorumAt(r *meeting.Round) bool {
 	q := w.m.QuorumAt(voteTime(r), r.Item)
-	return q.IsPlain() && !r.Unknown.Any() && !q.MetBy(r.Present)
+	return q.IsPlain() && !r.Unknown.Any() && !q.MetBy(r.Present) && !w.m.IsWrittenUpWithoutAttendance()
 }

@@ -48,7 +48,8 @@ func (w *writer) quorumAtRollCall() meeting.Quorum {
 		q := w.m.QuorumAt(at, "")
 		// A share may be met only because the list lacks the members who stayed away.
 		mayBeTooFew := q.Met && w.m.QuorumRuleAt(at).Share.Num > 0
-		if q.IsPlain() && w.lacksTotal() && (mayBeTooFew || q.Members == 0) {
+		unknown := q.IsPlain() && w.lacksTotal() && (mayBeTooFew || q.Members == 0)
+		if unknown || w.m.IsWrittenUpWithoutAttendance() {
 			q.Met, q.Needed, q.Undecided = false, 0, true
 		}
 		return q

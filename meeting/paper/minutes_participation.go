@@ -46,7 +46,7 @@ func sharedChannel(m *meeting.Meeting) meeting.Channel {
 	}
 	hasUnnamed := slices.ContainsFunc(m.Groups, func(g meeting.Group) bool { return g.Unnamed > 0 })
 	channels = slices.Compact(channels)
-	if len(channels) != 1 || hasUnnamed || m.HeadCount().ReplacesRoll() {
+	if len(channels) != 1 || hasUnnamed || m.HasAttendanceInWords() || m.HeadCount().ReplacesRoll() {
 		return meeting.InRoom
 	}
 	return channels[0]
@@ -209,12 +209,16 @@ func (w *writer) labelForGuests() string {
 	return w.phrase("minutes.guests")
 }
 
-// writeGroup writes the names in a group and the number of others in it.
+// writeGroup writes the names in a group and the number or description of others
+// in it.
 func (w *writer) writeGroup(label string, names []string) {
 	unnamed := 0
 	for _, g := range w.m.Groups {
 		if g.Name == label {
 			unnamed = g.Unnamed
+			if g.Words != "" {
+				names = append(names, g.Words)
+			}
 		}
 	}
 	switch {

@@ -19,8 +19,11 @@ const typedHeadingLevel = 3
 
 // blocksFromMarkup parses lines with package markup and returns them as the
 // blocks of a document, with their words unchanged.
-func blocksFromMarkup(lines []string) (blocks []Block) {
-	for _, b := range markup.Parse(lines) {
+func blocksFromMarkup(lines []string) []Block { return blocksFromParsed(markup.Parse(lines)) }
+
+// blocksFromParsed converts blocks of package markup to those of a document.
+func blocksFromParsed(parsed []markup.Block) (blocks []Block) {
+	for _, b := range parsed {
 		switch b.Kind {
 		case markup.Heading:
 			blocks = append(blocks, Heading{Level: typedHeadingLevel, Text: markup.Text(b.Spans)})

@@ -51,3 +51,37 @@ func TestMinutes_RewordingAddsSubjectAndNumbersDecision(t *testing.T) {
 		t.Errorf("the decision is no numbered heading in %q", bodyLines(d))
 	}
 }
+
+func TestMinutes_ListContinuesAcrossEntries(t *testing.T) {
+	h := newTestMeeting(t).callRoll().at(9, 0,
+		meeting.DecisionMade{ID: "da", Text: "Mua máy"}, meeting.DecisionMade{ID: "db", Text: "Máy in"},
+		meeting.DecisionMade{ID: "dc", Text: "Bỏ"}, meeting.DecisionMade{ID: "dd", Text: "Mua bàn"})
+	h.reword(meeting.DecisionKey("da"), "1. Mua máy").reword(meeting.DecisionKey("db"), "- Máy in")
+	h.omit(meeting.DecisionKey("dc")).reword(meeting.DecisionKey("dd"), "+ Loại nhỏ", "2. Mua bàn")
+	var levels []int
+	for _, id := range []meeting.ID{"da", "db", "dd"} {
+		for _, b := range h.entry(meeting.DecisionKey(id)).Printed {
+			item, _ := b.(Item)
+			levels = append(levels, item.Level)
+		}
+	}
+	if want := []int{1, 2, 3, 1}; !slices.Equal(levels, want) {
+		t.Errorf("the levels are %v, want %v", levels, want)
+	}
+}
+
+func TestWarning_AcceptsDetailsOfMeeting(t *testing.T) {
+	h := newTestMeeting(t, func(s *meeting.Setup) { s.Info.Place = "Phòng 6H, tầng 7" }).callRoll().
+		at(9, 0, meeting.DecisionMade{ID: "da", Text: "Mua máy"})
+	key := meeting.DecisionKey("da")
+	for words, want := range map[string]Warning{
+		"Mua máy cho phòng 6H (2024-12-05).": NoWarning,
+		"Mua máy ngày 2024-12-06.":           FiguresDiffer,
+		"Mua 6 máy.":                         FiguresDiffer,
+		"Mua 7 máy.":                         FiguresDiffer,
+	} {
+		if got := h.reword(key, words).entry(key).Warning; got != want {
+			t.Errorf("%q has the warning %v, want %v", words, got, want)
+		}
+	}
+}

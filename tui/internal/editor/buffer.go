@@ -93,6 +93,24 @@ func (b *Buffer) newText(section meeting.SectionID) *entry {
 // isHeading reports whether e is the heading of its section.
 func (e *entry) isHeading() bool { return e.read != nil && e.read.Kind == paper.HeadingEntry }
 
+// sharesListsWith reports whether a list can continue between e and the entry
+// other, if they are adjacent. Both must be printed in the secretary's words.
+func (e *entry) sharesListsWith(other *entry) bool {
+	isHers := func(e *entry) bool { return e.origin != generated && !e.omit && !e.isHeading() }
+	sameItem := e.section == other.section && e.section != meeting.AnnexSection
+	return e == other || (sameItem && isHers(e) && isHers(other))
+}
+
+// listStart returns the index of the first row from which a list can continue to
+// the cursor's row.
+func (b *Buffer) listStart() int {
+	from := b.cursor.row
+	for from > 0 && b.rows[from-1].sharesListsWith(b.current().entry) {
+		from--
+	}
+	return from
+}
+
 // isBlankText reports whether r is an empty line of typed text.
 func (r row) isBlankText() bool { return r.origin == typed && r.text == "" }
 

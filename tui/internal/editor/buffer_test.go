@@ -295,3 +295,14 @@ func FuzzDecodeChange(f *testing.F) {
 		}
 	})
 }
+
+func TestDraw_ContinuesListInRewordedEntry(t *testing.T) {
+	t.Parallel()
+	b := New("b")
+	b.Paste("- Point")
+	b.rows = append(b.rows, row{entry: &entry{origin: reworded}, text: "+ Action"})
+	got, _, _ := strings.Cut(ansi.Strip(b.Draw(testFrame(34, 10), false)[1]), "+ Action")
+	if widget.Width(got) != gutterWidth+levelIndent {
+		t.Errorf("the action is indented by %q", got)
+	}
+}

@@ -216,9 +216,8 @@ func (b *Buffer) tab(by int) error {
 // changeLevel changes the list level of the cursor's line by replacing its
 // bullet or number. The given function is [markup.Indent] or [markup.Outdent].
 func (b *Buffer) changeLevel(shift func(before []string, line string) string) {
-	from, _ := b.entryRange(b.cursor.row)
 	old := b.current().text
-	line := shift(linesOf(b.rows[from:b.cursor.row]), old)
+	line := shift(linesOf(b.rows[b.listStart():b.cursor.row]), old)
 	if line == old {
 		return
 	}

@@ -124,12 +124,12 @@ func wrap(cells []cell, width, indent, laterIndent int) (lines []wrappedLine) {
 }
 
 // contextRange returns the range of consecutive rows around the row at index.
-// The range ends where the entry of the minutes ends, or where the given
-// function rejects a row. It includes at most contextRows rows on each side.
-func (l *layout) contextRange(index int, belongs func(line string) bool) (from, to int) {
+// The range ends where the given function rejects a row. It includes at most
+// contextRows rows on each side.
+func (l *layout) contextRange(index int, belongs func(row) bool) (from, to int) {
 	fits := func(i int) bool {
 		near := i >= max(0, index-contextRows) && i < min(len(l.rows), index+contextRows)
-		return near && l.rows[i].entry == l.rows[index].entry && belongs(l.rows[i].text)
+		return near && belongs(l.rows[i])
 	}
 	for from = index; fits(from - 1); {
 		from--
@@ -145,9 +145,10 @@ func (l *layout) listLevel(index int) int {
 	if level, known := l.levels[index]; known {
 		return level
 	}
-	from, to := l.contextRange(index, func(line string) bool {
-		marker, _ := markup.CutMarker(line)
-		return marker != "" || line == "" || markup.IsTableRow(line) || strings.HasPrefix(line, "> ")
+	from, to := l.contextRange(index, func(r row) bool {
+		marker, _ := markup.CutMarker(r.text)
+		inList := marker != "" || r.text == "" || markup.IsTableRow(r.text) || strings.HasPrefix(r.text, "> ")
+		return inList && r.sharesListsWith(l.rows[index].entry)
 	})
 	markers := make([]string, to-from) // the level depends on nothing else
 	for i := range markers {
@@ -168,7 +169,9 @@ func (l *layout) columnWidths(index int) []int {
 	if widths, known := l.columns[index]; known {
 		return widths
 	}
-	from, to := l.contextRange(index, markup.IsTableRow)
+	from, to := l.contextRange(index, func(r row) bool {
+		return r.entry == l.rows[index].entry && markup.IsTableRow(r.text)
+	})
 	var widths []int
 	for _, r := range l.rows[from:to] {
 		bars := append(barOffsets(r.text), len(r.text))

@@ -70,8 +70,7 @@ func (b *Buffer) nextMarker() markup.Marker {
 	if !isItem || !inWords || b.HasSelection() {
 		return ""
 	}
-	from, _ := b.entryRange(b.cursor.row)
-	lines, line := linesOf(b.rows[from:b.cursor.row+1]), ""
+	lines, line := linesOf(b.rows[b.listStart():b.cursor.row+1]), ""
 	blocks := markup.Parse(lines)
 	for range blocks[len(blocks)-1].Level {
 		line = markup.Indent(lines, line)

@@ -85,3 +85,14 @@ func TestSigners_ClosedMeetingHasNoBlankChair(t *testing.T) {
 	wantSignatures(story.Open(t, withClerk()), "Chair: ")
 	wantSignatures(story.Open(t, append(withClerk(), meeting.Closed{Draft: true})), "")
 }
+
+func TestSigners_OfferNoTellerWithoutTellers(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, withClerk())
+	s.Find(text.SignersName[0])
+	for range meeting.SignerChoices() {
+		line := focusField(s, text.DocumentNames["minutes"][0])
+		s.Assert(!strings.Contains(line, text.SignerChoices[meeting.HeadTellerAndChairSign][0]), "it offers %q", line)
+		s.Press("right")
+	}
+}

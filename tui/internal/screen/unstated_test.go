@@ -1,6 +1,7 @@
 package screen_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -137,4 +138,37 @@ func TestNextDate_MayBeInWords(t *testing.T) {
 	s.WantNoEvents(func() { s.Fill("31/2 8h30") })
 	s.Fill("in 2 months")
 	s.WantMinutes("Next meeting: in 2 months.")
+}
+
+// withoutMembers returns a British committee that has begun and has no member list.
+func withoutMembers() []meeting.Body {
+	return story.WithSetup(withNobodyMarked(), func(s *meeting.Setup) { s.Units = nil })
+}
+
+// withNobodyMarked returns a British committee that has begun without a roll call.
+func withNobodyMarked() []meeting.Body {
+	return slices.DeleteFunc(story.Committee(1), func(b meeting.Body) bool {
+		_, marks := b.(meeting.UnitsMarked)
+		return marks
+	})
+}
+
+func TestWriteUp_ResultNeedsNoAttendance(t *testing.T) {
+	t.Parallel()
+	for _, bodies := range [][]meeting.Body{withoutMembers(), withNobodyMarked()} {
+		s := story.Open(t, asWriteUp(bodies))
+		s.Press("f5", "That we adjourn", "ctrl+s")
+		s.WantMinutes("That we adjourn")
+		wantNotInMinutes(s, "uorum")
+	}
+}
+
+func TestGroups_AcceptWordsUntilSigning(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(withoutMembers(), meeting.Closed{Draft: true}))
+	s.Find(text.GroupsName[0])
+	s.Press("Present: all pupils of class 6H", "enter", "Absent: none", "ctrl+s")
+	s.WantMinutes("Present: all pupils of class 6H.")
+	s.WantMinutes("Absent: none.")
+	wantNotInMinutes(s, "Present: …")
 }

@@ -23,8 +23,8 @@ var (
 	GroupsName  = lang.Text{"các nhóm người dự", "groups and the public"}
 	GroupsLabel = lang.Text{"Các nhóm", "Groups"}
 	GroupsHint  = lang.Text{
-		"Mỗi dòng một nhóm, như “Khách mời” hoặc “Nhân dân: 12”. Nhóm không có ai vẫn được in.",
-		"One per line, such as “Visitors” or “Public: 12”. An empty group is printed too.",
+		"Mỗi dòng một nhóm, như “Nhân dân: 12” hoặc “Có mặt: cả lớp”. Nhóm để trống được in là “không có”.",
+		"One per line, such as “Public: 12” or “Present: the whole class”. An empty group prints “none”.",
 	}
 	GroupUnnamed = lang.Text{"%s: %d người không ghi tên", "%s: %d not named"}
 )

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"thuky/meeting"
 	"thuky/meeting/lazy"
@@ -20,11 +21,15 @@ import (
 // screen. They have no keys, because most meetings do not need them.
 func PaletteActions(c *ui.Context) []ui.Action {
 	isOpen := checkAttendanceOpen(c)
+	// The form cannot make this group, so the probe always differs from the record.
+	canSetGroups := c.CheckFunc(meeting.GroupsSet{
+		Groups: []meeting.Group{{Name: "?", Words: "?"}}, Late: c.Meeting.Finishing(),
+	})
 	return []ui.Action{
 		ui.DialogAction(nil, text.ParticipationName, isOpen, func() dialog.Dialog { return participantPicker(c) }),
 		InterestAction(c),
 		ui.DialogAction(nil, text.OtherPersonAdd, isOpen, func() dialog.Dialog { return otherPersonForm(c) }),
-		ui.DialogAction(nil, text.GroupsName, isOpen, func() dialog.Dialog { return groupsForm(c) }),
+		ui.DialogAction(nil, text.GroupsName, canSetGroups, func() dialog.Dialog { return groupsForm(c) }),
 		headCountAction(c),
 		ui.DialogAction(nil, text.HoldingsName, isOpen, func() dialog.Dialog { return holdingsDialog(c) }),
 		ui.DialogAction(nil, text.WeightingName, isOpen, func() dialog.Dialog { return weightingForm(c) }),
@@ -153,7 +158,9 @@ func groupsForm(c *ui.Context) dialog.Dialog {
 		Hint: c.T(text.GroupsHint),
 	}}
 	return c.NewForm(text.Capitalise(c.T(text.GroupsName)), fields, func(v []string) (meeting.Body, error) {
-		return parseGroups(v[0])
+		b, err := parseGroups(v[0])
+		b.Late = c.Meeting.Finishing()
+		return b, err
 	})
 }
 
@@ -161,21 +168,33 @@ func groupsForm(c *ui.Context) dialog.Dialog {
 func FormatGroups(groups []meeting.Group) []string {
 	return ui.Labels(groups, func(g meeting.Group) string {
 		if g.Unnamed == 0 {
-			return g.Name
+			return groupWithWords(g)
 		}
 		return g.Name + ": " + strconv.Itoa(g.Unnamed)
 	})
+}
+
+// groupWithWords returns the name of g, followed by its description if it has one.
+func groupWithWords(g meeting.Group) string {
+	if g.Words == "" {
+		return g.Name
+	}
+	return g.Name + ": " + g.Words
 }
 
 // parseGroups parses lines in the form that FormatGroups returns. It skips
 // blank lines.
 func parseGroups(s string) (b meeting.GroupsSet, err error) {
 	for line := range strings.Lines(s) {
-		label, number, _ := strings.Cut(line, ":")
+		label, value, _ := strings.Cut(line, ":")
 		g := meeting.Group{Name: name.Normalize(label)}
-		number = name.Normalize(number)
-		if !nobodyPattern().MatchString(number) {
-			if g.Unnamed, err = ui.ParseInt(number); err != nil {
+		value = name.Normalize(value)
+		switch {
+		case nobodyPattern().MatchString(value):
+		case strings.ContainsFunc(value, unicode.IsLetter):
+			g.Words = value
+		default:
+			if g.Unnamed, err = ui.ParseInt(value); err != nil {
 				return b, err
 			}
 		}
@@ -196,7 +215,7 @@ func groupsPassage(c *ui.Context) []widget.Passage {
 	}
 	groups := ui.Labels(c.Meeting.Groups, func(g meeting.Group) string {
 		if g.Unnamed == 0 {
-			return g.Name
+			return groupWithWords(g)
 		}
 		return c.T(text.GroupUnnamed, g.Name, g.Unnamed)
 	})

@@ -82,7 +82,7 @@ func StateWinnersAction(c *ui.Context, t *meeting.Title) ui.Action {
 			return &meeting.Refusal{Why: meeting.ErrRatesOnly}
 		}
 		if !t.Closed {
-			return ui.FirstReason(c.CheckFunc(meeting.NominationsClosed{Title: t.ID}), c.Meeting.Voting().Err)()
+			return ui.FirstReason(c.CheckFunc(meeting.NominationsClosed{Title: t.ID}), c.Meeting.CheckQuorumForStated)()
 		}
 		next, err := c.Meeting.NextRound(t)
 		if err != nil {

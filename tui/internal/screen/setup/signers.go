@@ -42,6 +42,11 @@ func signerQuestions(
 		if choices == nil {
 			continue
 		}
+		if k.Name == "minutes" && len(m.With(meeting.HeadTeller, meeting.Teller)) == 0 {
+			choices = slices.DeleteFunc(choices, func(who meeting.Signers) bool {
+				return who == meeting.HeadTellerAndChairSign && who != s.Signers[k.Name]
+			})
+		}
 		choiceIndex := len(questions)
 		choice := ui.ChoiceQuestion(text.DocumentNames[k.Name], f.T(text.SignersHint), choices, s.Signers[k.Name],
 			func(who meeting.Signers) string { return f.T(text.SignerChoices[who]) },

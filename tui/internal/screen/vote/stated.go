@@ -181,7 +181,12 @@ func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // resultOnly is true.
 func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action {
 	x := defaultMotion(c)
-	action := ui.DialogAction([]string{"f5"}, name, c.CheckFunc(x.openedEvent()), func() dialog.Dialog {
+	var probe meeting.Body = x.openedEvent()
+	if c.Meeting.IsWrittenUpWithoutAttendance() { // only a result without figures is possible
+		x.statement.Word = meeting.WordAgreed
+		probe = x.statedEvent()
+	}
+	action := ui.DialogAction([]string{"f5"}, name, c.CheckFunc(probe), func() dialog.Dialog {
 		x := x.likeLastMotion(c)
 		x.Question, x.resultOnly = "", x.resultOnly || resultOnly
 		if item := c.Meeting.RunningItem(); item != nil {

@@ -35,7 +35,7 @@ func (r *harness) nominateFour(title ID) {
 
 // gradeWithTie declares the vote "g", in which k1 and k2 tie for the only seat at the
 // top level.
-func (r *harness) gradeWithTie() *Round {
+func (r *harness) gradeWithTie() {
 	r.beginWithFourPresent().do(TitleAdded{gradingOf("k", 0)})
 	r.nominateFour("k")
 	r.do(RoundOpened{ID: "g", Title: "k"}, PapersIssued{Round: "g", Issued: 4})
@@ -44,7 +44,6 @@ func (r *harness) gradeWithTie() *Round {
 	}
 	r.do(PaperMended{Round: "g", Paper: 3, Marks: levelMarks("1122"), Reason: "đọc nhầm"})
 	r.declare("g")
-	return r.m.Round("g")
 }
 
 func recordGrading(r *harness) {

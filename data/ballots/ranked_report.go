@@ -1,7 +1,6 @@
 package ballots
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -52,19 +51,19 @@ func (r rankedReport) write(w *textWriter) {
 		w.writeLine(lang.Text{"Đã rút: %s", "Withdrawn: %s"}, joinNames(r.withdrawn))
 	}
 	result := ballot.Of(r.rule).Result(ballot.Wording{Speaker: w.lang, Number: strconv.Itoa}, r.verdict)
-	fmt.Fprintln(w, result.Basis)
+	w.WriteString(result.Basis + "\n")
 	number := 1
 	for stages := range slices.Chunk(result.Stages, stagesPerTable) {
 		writeStages(w, stages, number)
 		number += len(stages)
 	}
-	fmt.Fprintln(w)
+	w.WriteString("\n")
 	if r.stages.Pending == nil {
 		w.writeWinners(r.verdict, r.rule.Quota)
 		return
 	}
 	w.writeLine(lang.Text{"Đã được chọn: %s", "Elected so far: %s"}, joinNames(r.verdict.Elected))
-	fmt.Fprintln(w, name.Normalize(result.Findings[0].Text))
+	w.WriteString(name.Normalize(result.Findings[0].Text) + "\n")
 	w.writeLine(lang.Text{
 		"Hãy bốc thăm bằng tay, rồi chạy lại lệnh và thêm --lot TÊN.",
 		"Draw the lot by hand, then repeat the command and add --lot NAME.",

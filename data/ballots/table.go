@@ -22,7 +22,7 @@ import (
 func Table(w io.Writer, v Result, l lang.Lang) error {
 	out := &textWriter{lang: l}
 	if title := name.Normalize(v.Title); title != "" {
-		fmt.Fprintf(out, "%s\n\n", title)
+		out.WriteString(title + "\n\n")
 	}
 	out.writeLine(summarizePapers(v.Verdict))
 	if v.Votes != nil {
@@ -44,7 +44,7 @@ type textWriter struct {
 
 // writeLine formats text with args, and writes it as one line.
 func (w *textWriter) writeLine(text lang.Text, args ...any) {
-	fmt.Fprintln(w, text.In(w.lang, args...))
+	w.WriteString(text.In(w.lang, args...) + "\n")
 }
 
 // writeTable writes a table with an empty line before and after it. The columns
@@ -54,10 +54,10 @@ func (w *textWriter) writeTable(headings []lang.Text, rows [][]string, leftAlign
 	for i, heading := range headings {
 		first[i] = heading[w.lang]
 	}
-	fmt.Fprintln(w)
+	w.WriteString("\n")
 	writeAlignedRows(&w.Builder, append([][]string{first}, rows...),
 		func(column int) bool { return slices.Contains(leftAligned, column) })
-	fmt.Fprintln(w)
+	w.WriteString("\n")
 }
 
 // summarizePapers returns a line with the numbers of issued, returned, valid

@@ -69,8 +69,20 @@ func conferenceReport(start time.Time, l lang.Lang) report {
 	return report{
 		item: item,
 		subItems: []meeting.NewItem{
-			{ID: results, Name: say("Kết quả năm 2020", "Results of 2020"), Part: meeting.Report, Who: head, Minutes: 10},
-			{ID: plans, Name: say("Phương hướng năm 2021", "Plans for 2021"), Part: meeting.Report, Who: head, Minutes: 10},
+			{
+				ID:      results,
+				Name:    say("Kết quả năm 2020", "Results of 2020"),
+				Part:    meeting.Report,
+				Who:     head,
+				Minutes: 10,
+			},
+			{
+				ID:      plans,
+				Name:    say("Phương hướng năm 2021", "Plans for 2021"),
+				Part:    meeting.Report,
+				Who:     head,
+				Minutes: 10,
+			},
 		},
 		steps: []Step{
 			{start.Add(17 * time.Minute), meeting.ItemBegun{Item: results}},

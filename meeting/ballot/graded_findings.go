@@ -101,7 +101,8 @@ func (g gradedResult) tieSentence(group graded.Group) (Tone, string) {
 	}
 	names := g.namesWhere(group, func(i int) bool { return slices.Contains(group.Tied, i) })
 	if at := strings.LastIndex(names, "; "); at >= 0 {
-		names = g.w.T(lang.Text{"%s và %s", "%s and %s"}, strings.ReplaceAll(names[:at], "; ", ", "), names[at+len("; "):])
+		others, last := strings.ReplaceAll(names[:at], "; ", ", "), names[at+len("; "):]
+		names = g.w.T(lang.Text{"%s và %s", "%s and %s"}, others, last)
 	}
 	sentence := g.w.T(format,
 		g.w.Number(g.names[group.Tied[0]].Agree), g.options.Name(graded.Top), g.w.Number(group.Open), names)

@@ -114,7 +114,8 @@ func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) str
 	case w.electsInto(office) && !w.hasCustomPhrase("votes.result-office"):
 		text = w.localise(lang.Text{"bầu %s %s vào %s", "elected %s %s to %s"}, w.formatCount(n), noun, office)
 	default:
-		text = w.phrase("votes.result-office", "số", w.formatCount(n), "loại", noun, "chức vụ", w.electedRoleName(office))
+		text = w.phrase("votes.result-office", "số", w.formatCount(n), "loại", noun,
+			"chức vụ", w.electedRoleName(office))
 	}
 	switch {
 	case w.isVietnamese():

@@ -446,7 +446,8 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 func (v *preview) meaningHints(f widget.Frame, unused bool) (hints []string) {
 	measure := v.plan.Weighting.Measure
 	weighted, ofFlats := measure != meeting.OneVoteEach, measure == meeting.FloorArea
-	hasScores := slices.ContainsFunc(v.plan.Roster.Columns, func(c roster.Column) bool { return c.Field == roster.Score })
+	isScore := func(c roster.Column) bool { return c.Field == roster.Score }
+	hasScores := slices.ContainsFunc(v.plan.Roster.Columns, isScore)
 	for i, m := range roster.Meanings {
 		label, offered := m.Short, true
 		switch m.Meaning {

@@ -179,7 +179,7 @@ func TestGraded_GuardsEntryAgainstShiftedDigits(t *testing.T) {
 	s.Restart()
 	s.Press("3", "enter").WantText(text.AskStopsShort, 2)
 	s.Press("esc", ".", "enter")
-	papers := fmt.Sprint(s.M().Rounds[0].Papers[0].Marks, s.M().Rounds[0].Papers[1].Marks)
+	papers := fmt.Sprintf("%v %v", s.M().Rounds[0].Papers[0].Marks, s.M().Rounds[0].Papers[1].Marks)
 	s.Assert(papers == "[[1] [4] [1]] [[2] [3] .]", "the papers are %s", papers)
 }
 

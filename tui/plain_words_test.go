@@ -41,6 +41,13 @@ func TestPeople_OffersEditButNotResignation(t *testing.T) {
 	s.Press("delete").Want("resigns")
 }
 
+func TestPeople_OffersEditBeforeMeeting(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(4)[:1])
+	s.Resize(80, 24)
+	s.Press("2").Want("Ctrl+E edit")
+}
+
 func TestEditor_MarksSectionsThatWillNotPrint(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5))

@@ -104,14 +104,21 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	if c.Meeting.IsWeighted() || len(c.Meeting.Holdings) > 0 {
 		door = append(door, DoorAction(c, "ctrl+d"))
 	}
+	editList, prepare := []ui.Action{add, edit}, []ui.Action(nil)
+	if c.Meeting.Phase() == meeting.Planned { // correcting the list matters more than attendance
+		editList, prepare = nil, []ui.Action{edit, add}
+	}
 	// The occasional actions follow the common ones, which therefore keep
 	// their places in the help line.
 	return slices.Concat(
+		prepare,
 		append(a.markActions(c, u), chooseStatus),
 		door,
 		a.replaceOfficerActions(c, u),
 		vote.LatePaperActions(c, c.Meeting.OpenRounds()...),
-		[]ui.Action{markRest, add, edit, find, importFile, typeList, removeMemberAction(c, u).OnRow(u.Name)},
+		[]ui.Action{markRest},
+		editList,
+		[]ui.Action{find, importFile, typeList, removeMemberAction(c, u).OnRow(u.Name)},
 		[]ui.Action{headCountAction(c, "ctrl+k")},
 		moves,
 	)

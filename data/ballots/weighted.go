@@ -34,8 +34,8 @@ func (v vote) checkWeighting(s *system) fieldProblem {
 	switch {
 	case v.rule.Weighted && !s.weighs:
 		return fieldProblem{"weighted", lang.Text{
-			"không dùng được với phiếu xếp loại và phiếu xếp hạng: mỗi phiếu loại này chỉ tính là một. Hãy bỏ mục này",
-			"cannot be used with graded or ranked ballot papers, which count as one vote each. Remove it",
+			"không dùng được với loại phiếu này, vì mỗi phiếu chỉ tính là một. Hãy bỏ mục này",
+			"cannot be used with this type of ballot paper, which counts as one vote. Remove it",
 		}}
 	case !v.rule.Weighted && v.heads.Votes != (tally.HeadWeights{}):
 		return fieldProblem{"weighted", lang.Text{

@@ -110,7 +110,7 @@ func (a *App) resumeMeeting(loaded loadedMeeting) {
 		a.vote.RestorePosition(position)
 	}
 	a.restoreIntros()
-	a.minutes.recovery = a.minutes.Recover(a.screenContext())
+	a.minutes.recovery = a.minutes.RecoverDrafts(a.screenContext())
 }
 
 // enterMeeting makes m the open meeting and creates its screens.

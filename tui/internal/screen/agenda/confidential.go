@@ -48,9 +48,10 @@ func closedSessionForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	}, ui.Notify{Text: c.T(text.ConfidentialSaved)})
 }
 
-// publishesSubItem reports whether an item that is confidential in m would be
-// public in the given outline.
-func publishesSubItem(m *meeting.Meeting, outline []meeting.OutlineItem) bool {
+// exposesConfidentialSubItem reports whether rearranging the agenda of m into
+// the given outline would make a sub-item public, by taking it out from under
+// its confidential parent.
+func exposesConfidentialSubItem(m *meeting.Meeting, outline []meeting.OutlineItem) bool {
 	closedLevel := 0 // the level of the confidential item that is being passed; 0 if none
 	for _, o := range outline {
 		if closedLevel > 0 && o.Level > closedLevel {

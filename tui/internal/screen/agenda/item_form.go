@@ -21,11 +21,11 @@ type itemInput struct {
 }
 
 // itemForm returns a form for the name, presenter, duration, label and type of
-// an agenda item, filled in from x. The bodies function converts the answers to
-// the event payloads that the form records. The request, which may be nil, is
-// handled after they are saved.
+// an agenda item, filled in from x. toPayloads converts the answers to
+// the event payloads that the form records. The request then, which may be nil,
+// is handled after they are saved.
 func itemForm(
-	c *ui.Context, title lang.Text, x itemInput, then request.Request, bodies func(itemInput) []meeting.Body,
+	c *ui.Context, title lang.Text, x itemInput, then request.Request, toPayloads func(itemInput) []meeting.Body,
 ) dialog.Dialog {
 	label := ui.ParsedQuestion(text.ItemLabel, x.label, c.T(text.ItemLabelHint), func(x *itemInput, s string) error {
 		if utf8.RuneCountInString(s) > meeting.MaxLabel {
@@ -51,7 +51,7 @@ func itemForm(
 		if err != nil {
 			return nil, err
 		}
-		return checkedRecords(c, bodies(answered), "", then)
+		return checkedRecordRequest(c, toPayloads(answered), "", then)
 	})
 }
 
@@ -78,7 +78,7 @@ func editItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 // The new item is then selected, so that the next one follows it. While an item
 // is running the selection stays, because it decides where typed text goes.
 func (a *Screen) insertAction(c *ui.Context, it *meeting.Item) ui.Action {
-	return ui.DialogAction([]string{"+"}, text.ItemInsert, checkInsertion(c), func() dialog.Dialog {
+	return ui.DialogAction([]string{"+"}, text.ItemInsert, canInsertItemFunc(c), func() dialog.Dialog {
 		id := c.NewID()
 		selectNew := ui.WithContext(func(c *ui.Context) request.Request {
 			if c.Meeting.RunningItem() == nil {
@@ -89,14 +89,14 @@ func (a *Screen) insertAction(c *ui.Context, it *meeting.Item) ui.Action {
 		if it == nil {
 			return insertItemForm(c, text.ItemInsert, id, "", 1, selectNew)
 		}
-		return insertItemForm(c, text.ItemInsert, id, lastInsertedAfter(c.Meeting, it).ID, it.Level, selectNew)
+		return insertItemForm(c, text.ItemInsert, id, itemToInsertAfter(c.Meeting, it).ID, it.Level, selectNew)
 	}).AsStep(meeting.Due{Duty: meeting.PlanItem})
 }
 
 // addSubItemAction returns the command palette action that appends a sub-item
 // to the given agenda item.
 func addSubItemAction(c *ui.Context, it *meeting.Item) ui.Action {
-	reason := checkInsertion(c)
+	reason := canInsertItemFunc(c)
 	if it.Level == meeting.MaxItemLevel {
 		reason = ui.FixedReason(meeting.ErrItemLevel)
 	}
@@ -105,16 +105,17 @@ func addSubItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 	})
 }
 
-// checkInsertion returns a function that checks whether an item can be added.
-func checkInsertion(c *ui.Context) func() error {
+// canInsertItemFunc returns a function that returns an error if no agenda item
+// can be added now.
+func canInsertItemFunc(c *ui.Context) func() error {
 	return c.CheckFunc(meeting.ItemInserted{NewItem: meeting.NewItem{ID: "probe", Name: "?", Part: meeting.Other}})
 }
 
-// lastInsertedAfter returns the agenda item that a new item should follow when
+// itemToInsertAfter returns the agenda item that a new item should follow when
 // the user inserts it after the given one. It skips over items that were
 // inserted there during the meeting and have not begun. For example, a second
 // insertion after item 4 follows 4a and becomes 4b.
-func lastInsertedAfter(m *meeting.Meeting, it *meeting.Item) *meeting.Item {
+func itemToInsertAfter(m *meeting.Meeting, it *meeting.Item) *meeting.Item {
 	siblings := m.SubItems(m.Parent(it))
 	for _, next := range siblings[slices.Index(siblings, it)+1:] {
 		if !next.Inserted || !m.IsWaiting(next) {
@@ -133,14 +134,14 @@ func insertItemForm(
 ) dialog.Dialog {
 	n := meeting.NewItem{ID: id, Part: meeting.Other, Minutes: agendatext.DefaultMinutes}
 	return itemForm(c, title, itemInput{NewItem: n}, then, func(x itemInput) []meeting.Body {
-		return insertionBodies(c.Meeting, x, c.Meeting.Item(after), level)
+		return itemInsertionPayloads(c.Meeting, x, c.Meeting.Item(after), level)
 	})
 }
 
-// insertionBodies returns the event payloads that add the agenda item x on the
+// itemInsertionPayloads returns the event payloads that add the agenda item x on the
 // given level. x follows the given item and its sub-items, or comes last if
 // that item is nil.
-func insertionBodies(m *meeting.Meeting, x itemInput, previous *meeting.Item, level int) []meeting.Body {
+func itemInsertionPayloads(m *meeting.Meeting, x itemInput, previous *meeting.Item, level int) []meeting.Body {
 	bodies := []meeting.Body{meeting.ItemInserted{NewItem: x.NewItem, Planned: m.Phase() == meeting.Planned}}
 	at, givenLevel := len(m.Items), 1
 	if previous != nil {

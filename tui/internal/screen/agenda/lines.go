@@ -27,26 +27,27 @@ func (l itemLine) String() string {
 	return strings.TrimSpace(strconv.Itoa(l.minutes) + " | " + l.entry + " | " + l.who)
 }
 
-// isUnclear reports whether the line has no name, or has three columns of which
+// isMalformed reports whether the line has no name, or has three columns of which
 // the first is not a number of minutes.
-func (l itemLine) isUnclear() bool {
+func (l itemLine) isMalformed() bool {
 	hasThirdColumn := ui.ColumnSeparator().MatchString(l.who)
 	badDuration := hasThirdColumn && !l.timed
 	return l.entry == "" || badDuration
 }
 
-// lineOf converts an agenda item to a line of text.
-func lineOf(it *meeting.Item) itemLine {
+// itemLineOf returns the duration, name and presenter of an agenda item as an
+// editable line of text.
+func itemLineOf(it *meeting.Item) itemLine {
 	return itemLine{minutes: it.Minutes, entry: it.AgendaLine().String(), who: it.Who, timed: true}
 }
 
-// formatItemLine returns the line of text for an item.
-func formatItemLine(it *meeting.Item) string { return lineOf(it).String() }
+// formatItemLine formats an agenda item as "minutes | name | presenter".
+func formatItemLine(it *meeting.Item) string { return itemLineOf(it).String() }
 
-// splitLine splits a typed or pasted agenda line into its duration, name and
+// parseItemLine splits a typed or pasted agenda line into its duration, name and
 // presenter. The duration is optional. A label such as "2." or a bullet may
 // start the line or the name.
-func splitLine(line string) itemLine {
+func parseItemLine(line string) itemLine {
 	rest := strings.TrimLeftFunc(line, unicode.IsSpace)
 	l := itemLine{minutes: agendatext.DefaultMinutes, entry: line[:len(line)-len(rest)]}
 	if marker, after := markup.CutPastedMarker(rest); marker != "" {
@@ -65,9 +66,9 @@ func splitLine(line string) itemLine {
 	return l
 }
 
-// outlineOf returns the nesting level, label and name of each agenda line. The
+// parseOutline returns the nesting level, label and name of each agenda line. The
 // entry field of every line must be non-empty.
-func outlineOf(lines []itemLine) []meeting.AgendaLine {
+func parseOutline(lines []itemLine) []meeting.AgendaLine {
 	return meeting.ParseAgenda(ui.Labels(lines, func(l itemLine) string { return l.entry }))
 }
 
@@ -81,48 +82,50 @@ func Parse(
 ) ([]meeting.NewItem, []meeting.AgendaLine, error) {
 	lines, repeated := make([]itemLine, len(typed)), make([]*meeting.Item, len(typed))
 	for i, s := range typed {
-		lines[i] = splitLine(s)
+		lines[i] = parseItemLine(s)
 		// An unchanged line is not split, because its name may contain a bar or
 		// start like a label.
 		if at := slices.IndexFunc(known, func(it *meeting.Item) bool { return formatItemLine(it) == s }); at >= 0 {
-			lines[i], repeated[i] = lineOf(known[at]), known[at]
+			lines[i], repeated[i] = itemLineOf(known[at]), known[at]
 		}
-		if lines[i].isUnclear() {
+		if lines[i].isMalformed() {
 			return nil, nil, &meeting.Refusal{Why: text.ErrItemLine, Details: []any{i + 1, s}}
 		}
 	}
-	items, outline := make([]meeting.NewItem, len(lines)), outlineOf(lines)
+	items, outline := make([]meeting.NewItem, len(lines)), parseOutline(lines)
 	for i, l := range lines {
 		if it := repeated[i]; it != nil {
 			outline[i].Label, outline[i].Name = it.Label, it.Name
 		}
 		items[i] = meeting.NewItem{Name: outline[i].Name, Who: l.who, Minutes: l.minutes}
 	}
-	identifyAll(items, outline, known, newID)
+	assignItemIDsAndTypes(items, outline, known, newID)
 	return items, outline, nil
 }
 
-// identifyAll gives each item an ID and a type, which are those of the known
-// item that it repeats or rewords, if any. outline[i] belongs to items[i].
-func identifyAll(
+// assignItemIDsAndTypes sets the ID and type of each item of an edited agenda.
+// An item whose name repeats or rewords that of a known item takes over its ID.
+// Any other item gets a new ID. outline[i] holds the level, label and name of
+// items[i].
+func assignItemIDsAndTypes(
 	items []meeting.NewItem, outline []meeting.AgendaLine, known []*meeting.Item, newID func() meeting.ID,
 ) {
-	matches := matchItems(items, known)
-	keepUnwritableOutline(outline, matches, known)
+	matches := matchToExistingItems(items, known)
+	restoreLabelsAndLevels(outline, matches, known)
 	for i, old := range matches {
 		items[i].Name = outline[i].Name
-		items[i].ID, items[i].Part = identify(items[i].Name, old, newID)
+		items[i].ID, items[i].Part = itemIDAndType(items[i].Name, old, newID)
 	}
 }
 
-// keepUnwritableOutline restores the labels and levels that are lost when
+// restoreLabelsAndLevels restores the labels and levels that are lost when
 // agenda items are edited as lines of text. Examples are the label "Part A" and
 // the level of a sub-item labelled "2.".
 //
 // matches[i] is the existing item that outline[i] corresponds to, or nil if the
 // line is new.
-func keepUnwritableOutline(outline []meeting.AgendaLine, matches, known []*meeting.Item) {
-	asWritten := meeting.ParseAgenda(ui.Labels(known, func(it *meeting.Item) string { return lineOf(it).entry }))
+func restoreLabelsAndLevels(outline []meeting.AgendaLine, matches, known []*meeting.Item) {
+	asWritten := meeting.ParseAgenda(ui.Labels(known, func(it *meeting.Item) string { return itemLineOf(it).entry }))
 	previousLevel := 0
 	for i, old := range matches {
 		line := &outline[i]
@@ -140,10 +143,10 @@ func keepUnwritableOutline(outline []meeting.AgendaLine, matches, known []*meeti
 	}
 }
 
-// identify returns the ID and type of an agenda item with the given name. If
+// itemIDAndType returns the ID and type of an agenda item with the given name. If
 // the item existed before the edit, old is its previous version and supplies
 // the ID. For a new item, old is nil.
-func identify(itemName string, old *meeting.Item, newID func() meeting.ID) (meeting.ID, meeting.Part) {
+func itemIDAndType(itemName string, old *meeting.Item, newID func() meeting.ID) (meeting.ID, meeting.Part) {
 	switch {
 	case old == nil:
 		return newID(), meeting.PartOf(itemName)
@@ -153,10 +156,10 @@ func identify(itemName string, old *meeting.Item, newID func() meeting.ID) (meet
 	return old.ID, old.Part
 }
 
-// matchItems returns, for each item of an edited agenda, the existing item that
+// matchToExistingItems returns, for each item of an edited agenda, the existing item that
 // it corresponds to, or nil if it is new. Equal names match first, then the
 // most similar of the remaining names.
-func matchItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item {
+func matchToExistingItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item {
 	matches, unmatched := make([]*meeting.Item, len(edited)), slices.Clone(known)
 	for i, item := range edited {
 		if at := slices.IndexFunc(unmatched, func(it *meeting.Item) bool { return it.Name == item.Name }); at >= 0 {
@@ -172,7 +175,7 @@ func matchItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item
 		oldWords := strings.Fields(name.Search(old.Name))
 		best, bestShared := -1, 0
 		for i := range edited {
-			if shared := rewordingScore(oldWords, words[i]); matches[i] == nil && shared > bestShared {
+			if shared := sharedWordCount(oldWords, words[i]); matches[i] == nil && shared > bestShared {
 				best, bestShared = i, shared
 			}
 		}
@@ -183,12 +186,12 @@ func matchItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item
 	return matches
 }
 
-// rewordingScore measures whether one name rewords another. a and b are the
+// sharedWordCount measures whether one name rewords another. a and b are the
 // words of the two names. If every word of the shorter name is in the longer,
 // allowing a typing error in each, it returns the number of those words.
 // Otherwise it returns 0, as for "Report of the youth committee" and "Report of
 // the finance committee".
-func rewordingScore(a, b []string) int {
+func sharedWordCount(a, b []string) int {
 	if len(b) < len(a) {
 		a, b = b, a
 	}

@@ -33,7 +33,7 @@ func outlineActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	}
 	outdented := m.OutdentItem(it)
 	outdent := arrow("left", text.ItemOutdent, outdented)
-	if publishesSubItem(m, outdented.Items) {
+	if exposesConfidentialSubItem(m, outdented.Items) {
 		outdent.RecordsAtOnce = false
 		outdent.Do = func() request.Request { return c.ConfirmPublishing(ui.Record{Body: outdented}) }
 	}

@@ -36,20 +36,22 @@ type AcceptFunc func(agendatext.Agenda) (request.Request, error)
 // PastePreview returns a dialog that offers to replace the agenda with pasted
 // text. It returns an error if the text is too large or has no items.
 func PastePreview(c *ui.Context, pasted string) (dialog.Dialog, error) {
-	p := &pastePreview{accept: replaceAgenda(c)}
-	return p, p.paste(pasted)
+	p := &pastePreview{accept: replaceAgendaFunc(c)}
+	return p, p.appendPastedItems(pasted)
 }
 
-// OpenPreview returns a function that opens the preview of the agenda in a text.
-func OpenPreview(accept AcceptFunc) ui.ReadTextFile {
+// PreviewOpener returns a function that parses a text as an agenda and opens a
+// dialog that previews its items. accept is called if the user accepts them.
+func PreviewOpener(accept AcceptFunc) ui.ReadTextFile {
 	return func(content string, dropped lang.Text) (request.Request, error) {
 		p := &pastePreview{accept: accept, dropped: dropped}
-		return ui.OpenDialog{Dialog: p}, p.paste(content)
+		return ui.OpenDialog{Dialog: p}, p.appendPastedItems(content)
 	}
 }
 
-// paste appends the items in pasted. It changes nothing if it returns an error.
-func (p *pastePreview) paste(pasted string) error {
+// appendPastedItems adds the agenda items in the pasted text to the preview. It
+// changes nothing if it returns an error.
+func (p *pastePreview) appendPastedItems(pasted string) error {
 	source := p.source + pasted + "\n"
 	agenda, err := agendatext.Parse(source)
 	if err == nil {
@@ -67,7 +69,7 @@ func (p *pastePreview) Update(f widget.Frame, msg tea.Msg) (bool, request.Reques
 	p.err = nil
 	switch msg := msg.(type) {
 	case tea.PasteMsg:
-		if err := p.paste(msg.Content); err != nil {
+		if err := p.appendPastedItems(msg.Content); err != nil {
 			return false, dialog.PasteRejected{Reason: err}
 		}
 	case tea.KeyPressMsg:
@@ -87,30 +89,32 @@ func (p *pastePreview) Update(f widget.Frame, msg tea.Msg) (bool, request.Reques
 	return false, nil
 }
 
-// replaceAgenda returns a function that records an agenda in the open meeting.
+// replaceAgendaFunc returns a function that records an agenda in the open meeting.
 // It asks before it drops an item that has text or motions, or publishes a
 // confidential sub-item.
-func replaceAgenda(c *ui.Context) AcceptFunc {
+func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 	return func(agenda agendatext.Agenda) (request.Request, error) {
-		bodies, dropped := Replacement(c.Meeting, agenda, c.NewID)
+		bodies, dropped := ReplacementPayloads(c.Meeting, agenda, c.NewID)
 		if len(bodies) == 0 { // the agenda is already as pasted
 			return ui.SaveDraft{Key: ui.AgendaDraftKey}, nil
 		}
-		record, err := checkedRecords(c, bodies, ui.AgendaDraftKey, nil)
+		record, err := checkedRecordRequest(c, bodies, ui.AgendaDraftKey, nil)
 		if err != nil {
 			return nil, err
 		}
 		replace := confirmItemRemoval(c, dropped, record)
-		if publishesSubItem(c.Meeting, replacedOutline(bodies, agenda)) {
+		if exposesConfidentialSubItem(c.Meeting, outlineAfterReplacement(bodies, agenda)) {
 			return c.ConfirmPublishing(replace), nil
 		}
 		return replace, nil
 	}
 }
 
-// replacedOutline returns the outline that results from bodies, which
-// [Replacement] returned for agenda. It returns nil if they change only text.
-func replacedOutline(bodies []meeting.Body, agenda agendatext.Agenda) (outline []meeting.OutlineItem) {
+// outlineAfterReplacement returns the order and nesting levels that the agenda
+// items will have once bodies are recorded. bodies are the event payloads that
+// replace the meeting's agenda with the given one. It returns nil if they
+// change only text.
+func outlineAfterReplacement(bodies []meeting.Body, agenda agendatext.Agenda) (outline []meeting.OutlineItem) {
 	for _, body := range bodies {
 		switch b := body.(type) {
 		case meeting.OutlineSet:
@@ -124,9 +128,10 @@ func replacedOutline(bodies []meeting.Body, agenda agendatext.Agenda) (outline [
 	return outline
 }
 
-// Replacement returns the event payloads that give m the agenda, and the items
-// that they remove. An item that already has text keeps it.
-func Replacement(
+// ReplacementPayloads returns the event payloads that replace the agenda of m
+// with the given one, and the existing items that would be removed. An item
+// that already has text in the minutes keeps it.
+func ReplacementPayloads(
 	m *meeting.Meeting, agenda agendatext.Agenda, newID func() meeting.ID,
 ) (bodies []meeting.Body, dropped []*meeting.Item) {
 	items, outline := make([]meeting.NewItem, len(agenda.Items)), make([]meeting.AgendaLine, len(agenda.Items))
@@ -137,7 +142,7 @@ func Replacement(
 		}
 		items[i], outline[i] = meeting.NewItem{Name: it.Name, Who: it.Lead, Minutes: it.Minutes}, it.AgendaLine
 	}
-	identifyAll(items, outline, m.Items, newID)
+	assignItemIDsAndTypes(items, outline, m.Items, newID)
 	bodies = m.PlanAgenda(items, outline)
 	for i, it := range agenda.Items {
 		if old := m.Item(items[i].ID); len(it.Text) > 0 && (old == nil || !m.HasText(old)) {
@@ -159,17 +164,18 @@ func (*pastePreview) Keys() (next dialog.Key, all []dialog.Key) {
 func (p *pastePreview) View(f widget.Frame) (string, *tea.Cursor) {
 	const maxWidth, borderWidth, borderHeight = 84, 4, 2
 	w := min(maxWidth, f.W-2)
-	remark := widget.Faint.Span(p.remark(f))
+	remark := widget.Faint.Span(p.omissionsText(f))
 	if p.err != nil {
 		remark = widget.Bad.Span("! " + text.Explain(f, p.err))
 	}
 	below := append([]string{""}, widget.StyleLines(f.Style(remark.Tone), widget.Wrap(remark.Text, w-borderWidth))...)
-	lines := append(p.table(f).Draw(f.WithSize(w-borderWidth, f.H-borderHeight-len(below))), below...)
+	lines := append(p.itemTable(f).Draw(f.WithSize(w-borderWidth, f.H-borderHeight-len(below))), below...)
 	return widget.Box(f.WithSize(w, len(lines)+borderHeight), f.T(text.AgendaPasteTitle), lines), nil
 }
 
-// remark returns the sentences below the items, which say what was left out.
-func (p *pastePreview) remark(f widget.Frame) string {
+// omissionsText returns the sentences below the previewed items, which say what
+// parts of the pasted text or file were left out.
+func (p *pastePreview) omissionsText(f widget.Frame) string {
 	remark := p.dropped[f.Lang] + " " + f.T(text.AgendaPasteHint)
 	if n := len(p.agenda.Skipped); n > 0 {
 		remark = f.T(text.AgendaSkipped, n) + " " + remark
@@ -177,9 +183,9 @@ func (p *pastePreview) remark(f widget.Frame) string {
 	return strings.TrimSpace(remark)
 }
 
-// table returns one row for each pasted item, with its lead and duration. The
+// itemTable returns one row for each pasted item, with its lead and duration. The
 // start of its text follows its name. Skipped lines come last.
-func (p *pastePreview) table(f widget.Frame) widget.Table {
+func (p *pastePreview) itemTable(f widget.Frame) widget.Table {
 	rows := make([]widget.Row, len(p.agenda.Items))
 	for i, item := range p.agenda.Items {
 		heading := strings.Repeat("  ", item.Level-1) + name.Normalize(item.Label+" "+item.Name)

@@ -10,12 +10,12 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// checkedRecords returns a request that records the event payloads together and
+// checkedRecordRequest returns a request that records the event payloads together and
 // deletes the draft under draftKey, if any. It returns an error if there are no
 // payloads or the meeting rejects the first. Later payloads depend on the
 // first, so they are checked only when they are saved. The given request, which
 // may be nil, is handled afterwards.
-func checkedRecords(
+func checkedRecordRequest(
 	c *ui.Context, bodies []meeting.Body, draftKey string, then request.Request,
 ) (request.Request, error) {
 	if len(bodies) == 0 {

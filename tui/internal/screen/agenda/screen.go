@@ -60,7 +60,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	moves := a.cursor.MoveActions(c, len(c.Meeting.Items))
 	planned := c.Meeting.Phase() == meeting.Planned
 	if planned {
-		choose := func() request.Request { return OpenPreview(replaceAgenda(c)) }
+		choose := func() request.Request { return PreviewOpener(replaceAgendaFunc(c)) }
 		moves = append(moves, ui.Action{Name: text.AgendaImport, Do: choose})
 	}
 	if len(c.Meeting.Items) == 0 {
@@ -143,8 +143,10 @@ func Begin(c *ui.Context, begin ui.Record) request.Request {
 	switch {
 	case c.Meeting.IsWrittenUp():
 		return begin
-	case writeup.IsOffered(c):
-		return ui.BuildDialog(func() dialog.Dialog { return writeup.Offer(c, begin, withTodaysOffset(c, begin)) })
+	case writeup.ShouldOffer(c):
+		return ui.BuildDialog(func() dialog.Dialog {
+			return writeup.WriteUpOrHoldNowDialog(c, begin, withTodaysOffset(c, begin))
+		})
 	}
 	return withTodaysOffset(c, begin)
 }

@@ -15,20 +15,22 @@ import (
 // the attendance screen, it takes digits, so that the number of a flat or a card
 // finds a member. It also lists the proxy holders who are not members.
 
-// DoorAction returns the action that starts registration at the door.
-func DoorAction(c *ui.Context, keys ...string) ui.Action {
+// DoorRegistrationAction returns the action that opens a dialog for registering
+// members and proxy holders as they arrive.
+func DoorRegistrationAction(c *ui.Context, keys ...string) ui.Action {
 	return ui.DialogAction(keys, text.DoorName, checkAttendanceOpen(c), func() dialog.Dialog {
-		return doorPicker(c, "")
+		return doorRegistrationPicker(c, "")
 	})
 }
 
-// doorPicker returns the dialog that finds the next person at the door. Its title
-// has the running quorum. The remark, which may be empty, reports the last entry. A
-// name that is not listed is taken to be that of a new proxy holder.
-func doorPicker(c *ui.Context, remark string) *dialog.Pick {
+// doorRegistrationPicker returns the dialog that finds and registers the next
+// person to arrive. Its title shows the current quorum. The remark, which may
+// be empty, reports the previous registration. A name that is not listed is
+// taken to be that of a new proxy holder.
+func doorRegistrationPicker(c *ui.Context, remark string) *dialog.Pick {
 	options := []dialog.Option{{
 		Label: c.T(text.DoorAddProxy), Note: remark, Harmless: true,
-		Result: ui.BuildDialog(func() dialog.Dialog { return principalPicker(c, meeting.Party{}) }),
+		Result: ui.BuildDialog(func() dialog.Dialog { return proxyGiverPicker(c, meeting.Party{}) }),
 	}}
 	given := map[meeting.ID]meeting.Votes{}
 	for _, h := range c.Meeting.Holdings {
@@ -38,25 +40,26 @@ func doorPicker(c *ui.Context, remark string) *dialog.Pick {
 	}
 	for _, u := range c.Meeting.Units {
 		if u.Resigned == nil {
-			options = append(options, memberAtDoor(c, u, given[u.ID]))
+			options = append(options, memberArrivalOption(c, u, given[u.ID]))
 		}
 	}
 	for _, card := range c.Meeting.PlannedCards() {
 		if card.Holder.Name != "" {
-			options = append(options, holderAtDoor(c, card))
+			options = append(options, proxyHolderArrivalOption(c, card))
 		}
 	}
 	summary := quorumSummary(c)
 	newHolder := func(typed string) request.Request {
-		return ui.BuildDialog(func() dialog.Dialog { return principalPicker(c, meeting.Party{Name: typed}) })
+		return ui.BuildDialog(func() dialog.Dialog { return proxyGiverPicker(c, meeting.Party{Name: typed}) })
 	}
 	title := c.T(text.DoorTitle, ui.JoinParts(summary.Text, summary.Outcome.Text))
 	return dialog.NewPick(title, options, newHolder).WarnIfNotMember()
 }
 
-// memberAtDoor returns the option that registers the member u, who has given the
-// stated number of votes to others.
-func memberAtDoor(c *ui.Context, u *meeting.Unit, given meeting.Votes) dialog.Option {
+// memberArrivalOption returns the picker option that marks the member u as
+// present. votesGivenAway is how many of u's votes are already cast by proxy or
+// by post.
+func memberArrivalOption(c *ui.Context, u *meeting.Unit, votesGivenAway meeting.Votes) dialog.Option {
 	mark := func(s meeting.Status) meeting.Body { return meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: s} }
 	o := dialog.Option{Label: u.Label(), Keywords: u.Attendee().Name + " " + strconv.Itoa(int(u.Card))}
 	owned := c.Meeting.VotesOf(u)
@@ -64,11 +67,11 @@ func memberAtDoor(c *ui.Context, u *meeting.Unit, given meeting.Votes) dialog.Op
 	switch {
 	case u.Status == meeting.Present:
 		o.Note, state = c.T(text.DoorAgain), c.T(text.Statuses[u.Status])
-	case given > 0 && given < owned:
+	case votesGivenAway > 0 && votesGivenAway < owned:
 		w := c.Meeting.Weighting
 		o.Note = c.T(text.DoorLapses)
-		votes = c.T(text.DoorPartByProxy, w.FormatVotes(c.Lang, given), w.FormatVotes(c.Lang, owned))
-	case given > 0:
+		votes = c.T(text.DoorPartByProxy, w.FormatVotes(c.Lang, votesGivenAway), w.FormatVotes(c.Lang, owned))
+	case votesGivenAway > 0:
 		o.Note, state = c.T(text.DoorLapses), c.T(text.Routes[meeting.ByProxy])
 	default:
 		o.Note = c.T(text.DoorHint)
@@ -76,25 +79,28 @@ func memberAtDoor(c *ui.Context, u *meeting.Unit, given meeting.Votes) dialog.Op
 	o.Detail = ui.JoinParts(state, votes, c.T(text.DoorCard, int(u.Card)))
 	o.Result = ui.WithContext(func(c *ui.Context) request.Request {
 		if u.Status == meeting.Present {
-			return ui.OpenDialog{Dialog: presentPersonPicker(c, meeting.Party{Unit: u.ID}, mark(meeting.Left))}
+			return ui.OpenDialog{Dialog: addProxyOrLeavePicker(c, meeting.Party{Unit: u.ID}, mark(meeting.Left))}
 		}
-		return ui.Record{Body: mark(meeting.Present), Then: backToDoor(meeting.Party{Unit: u.ID})}
+		return ui.Record{Body: mark(meeting.Present), Then: reopenDoorRegistration(meeting.Party{Unit: u.ID})}
 	})
 	return o
 }
 
-// holderAtDoor returns the option that registers the holder of a card, who is not
-// a member.
-func holderAtDoor(c *ui.Context, card meeting.Card) dialog.Option {
+// proxyHolderArrivalOption returns the picker option that marks a proxy holder
+// who is not a member as present. card is the holder's voting card.
+func proxyHolderArrivalOption(c *ui.Context, card meeting.Card) dialog.Option {
 	holder, state := card.Holder.Name, ""
 	o := dialog.Option{
 		Label: c.T(text.OutsideHolder, holder), Keywords: strconv.Itoa(int(card.Number)), Note: c.T(text.DoorHint),
-		Result: ui.Record{Body: meeting.HolderMarked{Name: holder, Present: true}, Then: backToDoor(card.Holder)},
+		Result: ui.Record{
+			Body: meeting.HolderMarked{Name: holder, Present: true},
+			Then: reopenDoorRegistration(card.Holder),
+		},
 	}
 	if c.Meeting.IsHolderPresent(holder) {
 		o.Note, state = c.T(text.DoorAgain), c.T(text.Statuses[meeting.Present])
 		o.Result = ui.BuildDialog(func() dialog.Dialog {
-			return presentPersonPicker(c, card.Holder, meeting.HolderMarked{Name: holder})
+			return addProxyOrLeavePicker(c, card.Holder, meeting.HolderMarked{Name: holder})
 		})
 	}
 	o.Detail = ui.JoinParts(state, votesLabel(c, card.Votes), c.T(text.DoorCard, int(card.Number)))
@@ -110,22 +116,23 @@ func votesLabel(c *ui.Context, v meeting.Votes) string {
 	return text.DescribeVotes(c, c.Meeting.Weighting, v)
 }
 
-// presentPersonPicker returns a dialog for someone who has registered already. It
-// adds a proxy that they hold, or records the event by which they leave.
-func presentPersonPicker(c *ui.Context, who meeting.Party, leave meeting.Body) dialog.Dialog {
+// addProxyOrLeavePicker returns a dialog for a person who is already registered
+// as present. It offers to add a proxy that they hold, or to record their
+// departure with the event payload leave.
+func addProxyOrLeavePicker(c *ui.Context, who meeting.Party, leave meeting.Body) dialog.Dialog {
 	return dialog.NewPick(c.Meeting.PartyName(who), []dialog.Option{
-		{Label: c.T(text.DoorHolds), Result: ui.BuildDialog(func() dialog.Dialog { return principalPicker(c, who) })},
+		{Label: c.T(text.DoorHolds), Result: ui.BuildDialog(func() dialog.Dialog { return proxyGiverPicker(c, who) })},
 		{
 			Label: text.Capitalise(c.T(text.Statuses[meeting.Left])), DisabledReason: c.RefusalText(leave),
-			Result: ui.Record{Body: leave, Then: backToDoor(meeting.Party{})},
+			Result: ui.Record{Body: leave, Then: reopenDoorRegistration(meeting.Party{})},
 		},
 	}, nil)
 }
 
-// principalPicker returns a dialog that asks whose proxy the holder has brought,
+// proxyGiverPicker returns a dialog that asks whose proxy the holder has brought,
 // and then opens the form for it. The holder may be zero. A member who has given a proxy
 // is marked but still listed, because it may cover only some votes or items.
-func principalPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
+func proxyGiverPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
 	given := map[meeting.ID]string{}
 	for _, h := range c.Meeting.Holdings {
 		if !c.Meeting.IsLive(h) {
@@ -147,16 +154,17 @@ func principalPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
 			Detail: ui.JoinParts(given[u.ID], votesLabel(c, c.Meeting.VotesOf(u))),
 			Result: ui.BuildDialog(func() dialog.Dialog {
 				start := holdingEntry{Holding: meeting.Holding{Principal: meeting.Party{Unit: u.ID}, Holder: holder}}
-				return holdingForm(c, start, backToDoor)
+				return holdingForm(c, start, reopenDoorRegistration)
 			}),
 		})
 	}
 	return dialog.NewPick(c.T(text.DoorWhose), options, nil)
 }
 
-// backToDoor returns the request that opens the door's picker again. The picker
-// reports the card of the given holder, if they have one now.
-func backToDoor(holder meeting.Party) request.Request {
+// reopenDoorRegistration returns the request that opens the dialog for
+// registering arrivals again. If the person who has just registered, holder,
+// now has a voting card, the dialog shows its number and votes.
+func reopenDoorRegistration(holder meeting.Party) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		cards, remark := c.Meeting.Cards(), ""
 		i := slices.IndexFunc(cards, func(card meeting.Card) bool { return card.Holder == holder })
@@ -164,6 +172,6 @@ func backToDoor(holder meeting.Party) request.Request {
 			remark = c.T(text.DoorRegistered, c.Meeting.CardName(cards[i]), int(cards[i].Number),
 				text.DescribeVotes(c, c.Meeting.Weighting, cards[i].Votes))
 		}
-		return ui.OpenDialog{Dialog: doorPicker(c, remark).Reopened()}
+		return ui.OpenDialog{Dialog: doorRegistrationPicker(c, remark).Reopened()}
 	})
 }

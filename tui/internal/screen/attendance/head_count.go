@@ -27,8 +27,9 @@ func HeadCountForm(c *ui.Context) dialog.Dialog {
 		})
 }
 
-// HeadCountQuestions returns the questions of [HeadCountForm], with h as the
-// answers so far.
+// HeadCountQuestions returns the form questions for attendance that is given as
+// numbers: how many are present, how many members there are, and whether there
+// is a quorum. h holds the initial answers.
 func HeadCountQuestions(f widget.Frame, h meeting.HeadCount, rule meeting.QuorumRule) []ui.Question[meeting.HeadCount] {
 	const groupIndex = 3 // the position in the result
 	type count = meeting.HeadCount
@@ -74,8 +75,9 @@ func optionalNumberQuestion(
 	})
 }
 
-// headCountAction returns the action that opens [HeadCountForm]. Without keys,
-// it is only in the palette.
+// headCountAction returns the action that opens the form for entering
+// attendance as numbers instead of names. Without keys, it is only in the
+// command palette.
 func headCountAction(c *ui.Context, keys ...string) ui.Action {
 	return ui.DialogAction(keys, text.HeadCountName, checkAttendanceOpen(c), func() dialog.Dialog {
 		return HeadCountForm(c)
@@ -106,8 +108,10 @@ func headCountActions(c *ui.Context) []ui.Action {
 	}
 }
 
-// headCountSummary returns the attendance and the quorum q, if q is stated,
-// counts a group or lacks a figure, or if there are votes by post or proxy.
+// headCountSummary returns a summary of how many members attend and whether the
+// quorum q is met. It is for a quorum that the secretary stated, that counts
+// only one group or that lacks a figure, and for meetings with votes by post or
+// proxy.
 func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	summary := widget.Summary{Text: c.T(text.DescribeTurnout(c.Meeting.Turnout()))}
 	switch {
@@ -118,13 +122,13 @@ func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 		summary.Extra = c.T(text.GroupOfTotal, q.Group, q.Present, q.Members)
 	}
 	summary.Extra = ui.JoinParts(summary.Extra, absentVotersLabel(c))
-	summary.Outcome = quorumOutcome(c, q)
+	summary.Outcome = quorumStatusLabel(c, q)
 	return summary
 }
 
-// quorumOutcome returns a label for whether the quorum q is met. It is empty for
+// quorumStatusLabel returns a label for whether the quorum q is met. It is empty for
 // a staff meeting.
-func quorumOutcome(c *ui.Context, q meeting.Quorum) widget.Span {
+func quorumStatusLabel(c *ui.Context, q meeting.Quorum) widget.Span {
 	switch {
 	case c.Form.Concludes():
 		return widget.Span{}

@@ -10,9 +10,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// holdingsDialog returns a list of the votes by post or proxy, in which they are
+// proxyAndPostalVotesDialog returns a list of the votes by post or proxy, in which they are
 // added and withdrawn. If there are none, it returns the form that adds one.
-func holdingsDialog(c *ui.Context) dialog.Dialog {
+func proxyAndPostalVotesDialog(c *ui.Context) dialog.Dialog {
 	// Owners and shareholders often send their forms in days ahead.
 	start := holdingEntry{holderExpected: c.Meeting.IsWeighted() && c.Meeting.Phase() == meeting.Planned}
 	if len(c.Meeting.Holdings) == 0 {
@@ -41,8 +41,9 @@ func holdingsDialog(c *ui.Context) dialog.Dialog {
 	return dialog.NewPick(text.Capitalise(c.T(text.HoldingsName)), options, nil)
 }
 
-// DescribeHolding returns a line with the principal of h, its route, its holder,
-// and any business to which it is limited.
+// DescribeHolding describes a proxy or postal vote on one line: the absent
+// voter, whether they vote by proxy or by post, who holds the proxy, and any
+// agenda item or vote to which it is limited.
 func DescribeHolding(f widget.Frame, m *meeting.Meeting, h meeting.Holding) string {
 	route := f.T(text.Routes[h.Route])
 	parts := []string{f.T(text.HoldingOfSeveral, int(h.People), route)}
@@ -90,9 +91,9 @@ func absentVotersLabel(c *ui.Context) string {
 	return ui.JoinParts(parts...)
 }
 
-// routeLabel returns the route by which the absent member u votes, or "" if u has
-// no holding in force.
-func routeLabel(c *ui.Context, u *meeting.Unit) string {
+// proxyOrPostLabel returns a label that says whether the absent member u votes
+// by proxy or by post. It returns "" if neither is in force for u.
+func proxyOrPostLabel(c *ui.Context, u *meeting.Unit) string {
 	i := slices.IndexFunc(c.Meeting.Holdings, func(h *meeting.TimedHolding) bool {
 		return h.Principal.Unit == u.ID && c.Meeting.StateOf(h) == meeting.HoldingInForce
 	})

@@ -27,7 +27,7 @@ type holdingEntry struct {
 
 type holdingQuestion = ui.Question[holdingEntry]
 
-// The positions of some questions in holdingQuestions.
+// The positions of some fields in the form that adds a proxy or postal vote.
 const (
 	routeIndex     = 0
 	principalIndex = 1
@@ -49,7 +49,7 @@ func holdingForm(c *ui.Context, start holdingEntry, then func(holder meeting.Par
 		if then != nil {
 			next = then(entry.Holder)
 		}
-		record, err := checkedRecords(c, entry.bodies(c), next)
+		record, err := checkedRecordRequest(c, entry.eventPayloads(c), next)
 		if errors.Is(err, meeting.ErrMoreThanOwned) || errors.Is(err, meeting.ErrVoteFraction) {
 			err = &dialog.FieldError{Field: partIndex, Err: err}
 		}
@@ -58,9 +58,9 @@ func holdingForm(c *ui.Context, start holdingEntry, then func(holder meeting.Par
 	return dialog.NewForm(c.T(text.HoldingAdd), ui.Fields(questions), c.Explain, submit)
 }
 
-// checkedRecords returns the request that records the event payloads together, or
+// checkedRecordRequest returns the request that records the event payloads together, or
 // the refusal of one of them. The next request may be nil.
-func checkedRecords(c *ui.Context, bodies []meeting.Body, next request.Request) (request.Request, error) {
+func checkedRecordRequest(c *ui.Context, bodies []meeting.Body, next request.Request) (request.Request, error) {
 	if len(bodies) == 1 {
 		return c.CheckedRecord(bodies[0], next)
 	}
@@ -70,27 +70,30 @@ func checkedRecords(c *ui.Context, bodies []meeting.Body, next request.Request) 
 	return ui.RecordAll{Bodies: bodies, Then: next}, nil
 }
 
-// bodies returns the event payloads that record e as one user action.
-func (e holdingEntry) bodies(c *ui.Context) (bodies []meeting.Body) {
+// eventPayloads returns the event payloads that record the proxies or postal
+// votes in e as one user action.
+func (e holdingEntry) eventPayloads(c *ui.Context) (bodies []meeting.Body) {
 	h := e.Holding
 	h.Votes = meeting.Votes(h.People) // the meeting replaces this if votes are weighted
 	for i, principal := range append([]meeting.Party{h.Principal}, e.others...) {
 		h.ID, h.Principal = c.NewID(), principal
 		bodies = append(bodies, meeting.HoldingGiven{Holding: h, With: i > 0})
 	}
-	if isNewHolder(c.Meeting, h.Holder) && c.Meeting.IsHolderPresent(h.Holder.Name) == e.holderExpected {
+	if isNewOutsideProxyHolder(c.Meeting, h.Holder) && c.Meeting.IsHolderPresent(h.Holder.Name) == e.holderExpected {
 		bodies = append(bodies, meeting.HolderMarked{Name: h.Holder.Name, Present: !e.holderExpected, With: true})
 	}
 	return bodies
 }
 
-// isNewHolder reports whether p is not a member, and holds no proxy yet.
-func isNewHolder(m *meeting.Meeting, p meeting.Party) bool {
+// isNewOutsideProxyHolder reports whether p is not a member, and holds no proxy
+// yet.
+func isNewOutsideProxyHolder(m *meeting.Meeting, p meeting.Party) bool {
 	holds := func(h *meeting.TimedHolding) bool { return name.Equal(h.Holder.Name, p.Name) }
 	return p.Name != "" && !slices.ContainsFunc(m.Holdings, holds)
 }
 
-// holdingQuestions returns the questions of holdingForm.
+// holdingQuestions returns the questions of the form that adds a proxy or
+// postal vote, with start as the initial answers.
 func holdingQuestions(c *ui.Context, start holdingEntry) []holdingQuestion {
 	ifProxy := func(q holdingQuestion) holdingQuestion {
 		parse := q.Parse
@@ -103,22 +106,24 @@ func holdingQuestions(c *ui.Context, start holdingEntry) []holdingQuestion {
 		}
 		return q
 	}
-	holder := holderQuestion(c, start.Holder)
+	holder := proxyHolderQuestion(c, start.Holder)
 	instructions := ui.TextQuestion(text.InstructionsLabel, "", c.T(text.InstructionsHint),
 		func(h *holdingEntry) *string { return &h.Instructions })
 	instructions.Private = true
 	questions := []holdingQuestion{
 		ui.ChoiceQuestion(text.RouteLabel, "", []meeting.Route{meeting.ByProxy, meeting.ByPost}, meeting.ByProxy,
 			ui.LabelFunc(c, text.Routes), func(h *holdingEntry, route meeting.Route) { h.Route = route }),
-		principalQuestion(c, start.Principal), principalCountQuestion(c), ifProxy(holder), partQuestion(c),
+		absentVoterNamesQuestion(c, start.Principal), absentVoterCountQuestion(c), ifProxy(holder),
+		partialStakeQuestion(c),
 		holdingScopeQuestion(c), ifProxy(instructions), holderArrivalQuestion(c, start.holderExpected),
 	}
-	return append(questions, instructionQuestions(c, len(questions))...)
+	return append(questions, votingInstructionQuestions(c, len(questions))...)
 }
 
-// holderQuestion returns the question for the name of a proxy's holder. Weighted votes
-// require one, because they are cast with the holder's card.
-func holderQuestion(c *ui.Context, start meeting.Party) holdingQuestion {
+// proxyHolderQuestion returns the question for the name of the person who holds
+// a proxy. The name is required if votes are weighted, because they are then
+// cast with the holder's voting card.
+func proxyHolderQuestion(c *ui.Context, start meeting.Party) holdingQuestion {
 	hint := text.HolderHint
 	if c.Meeting.IsWeighted() {
 		hint = text.CardHolderHint
@@ -140,9 +145,9 @@ func holderQuestion(c *ui.Context, start meeting.Party) holdingQuestion {
 	return q
 }
 
-// principalQuestion returns the question for the name of one principal, or the
-// names of several members.
-func principalQuestion(c *ui.Context, start meeting.Party) holdingQuestion {
+// absentVoterNamesQuestion returns the question that asks who gave the proxy or
+// voted by post. The answer is one name, or the names of several members.
+func absentVoterNamesQuestion(c *ui.Context, start meeting.Party) holdingQuestion {
 	hint := c.T(text.PrincipalsHint)
 	if !c.Meeting.IsWeighted() {
 		hint = c.T(text.PrincipalHint) + " " + hint
@@ -169,9 +174,10 @@ func principalQuestion(c *ui.Context, start meeting.Party) holdingQuestion {
 	return q
 }
 
-// principalCountQuestion returns the question for the number of principals who
-// are not named. Weighted votes need names, so it is then hidden.
-func principalCountQuestion(c *ui.Context) holdingQuestion {
+// absentVoterCountQuestion returns the question that asks how many unnamed
+// people gave the proxy or voted by post. Weighted votes need names, so it is
+// then hidden.
+func absentVoterCountQuestion(c *ui.Context) holdingQuestion {
 	q := ui.ParsedQuestion(text.PrincipalsLabel, "", "", func(h *holdingEntry, s string) error {
 		if h.Principal != (meeting.Party{}) {
 			return nil
@@ -185,9 +191,10 @@ func principalCountQuestion(c *ui.Context) holdingQuestion {
 	return q
 }
 
-// partQuestion returns the question that limits a holding to part of a stake. It
-// is hidden unless votes are weighted.
-func partQuestion(c *ui.Context) holdingQuestion {
+// partialStakeQuestion returns the question that limits a proxy or postal vote
+// to part of the member's stake, such as some of their shares. It is hidden
+// unless votes are weighted.
+func partialStakeQuestion(c *ui.Context) holdingQuestion {
 	measure := c.Meeting.Weighting.Measure
 	q := ui.ParsedQuestion(text.HoldingPartLabel, "", c.T(text.HoldingPartHint, text.Measures[measure]),
 		func(h *holdingEntry, s string) (err error) {
@@ -201,8 +208,8 @@ func partQuestion(c *ui.Context) holdingQuestion {
 	return q
 }
 
-// holdingScopeQuestion returns the question that limits a holding to an agenda
-// item that is still to be decided.
+// holdingScopeQuestion returns the question that limits a proxy or postal vote
+// to one agenda item that is still to be decided.
 func holdingScopeQuestion(c *ui.Context) holdingQuestion {
 	items := []meeting.ID{""}
 	for _, it := range c.Meeting.Items {
@@ -220,8 +227,8 @@ func holdingScopeQuestion(c *ui.Context) holdingQuestion {
 		func(h *holdingEntry, id meeting.ID) { h.Item = id })
 }
 
-// holderArrivalQuestion returns the question whether a new holder, who is not a
-// member, is in the room yet.
+// holderArrivalQuestion returns the question that asks whether a new proxy
+// holder, who is not a member, has arrived yet.
 func holderArrivalQuestion(c *ui.Context, expected bool) holdingQuestion {
 	q := ui.ChoiceQuestion(text.HolderHereLabel, c.T(text.HolderHereHint), ui.BoolChoices, expected,
 		ui.BoolLabelFunc(c, text.HolderHere, text.HolderExpected),
@@ -229,17 +236,18 @@ func holderArrivalQuestion(c *ui.Context, expected bool) holdingQuestion {
 	asked, isNew := "", false // looking a name up among thousands is too slow for every key
 	q.ShowIf = func(v []string) bool {
 		if typed := v[holderIndex]; typed != asked {
-			asked, isNew = typed, isNewHolder(c.Meeting, partyNamed(c.Meeting, typed))
+			asked, isNew = typed, isNewOutsideProxyHolder(c.Meeting, partyNamed(c.Meeting, typed))
 		}
 		return isNew && v[routeIndex] == c.T(text.Routes[meeting.ByProxy])
 	}
 	return q
 }
 
-// instructionQuestions returns the question whether the principal gave
-// instructions, which has the given index in the form, followed by a question for
-// each motion that they could concern.
-func instructionQuestions(c *ui.Context, index int) []holdingQuestion {
+// votingInstructionQuestions returns a question that asks whether the absent
+// voter said how to vote, followed by a question for their choice on each
+// motion. firstFieldIndex is the position of the first of these questions in
+// the form.
+func votingInstructionQuestions(c *ui.Context, firstFieldIndex int) []holdingQuestion {
 	const maxLabelWidth = 28
 	questions := []holdingQuestion{
 		ui.ChoiceQuestion(text.InstructedLabel, c.T(text.InstructedHint), ui.BoolChoices, false,
@@ -259,7 +267,7 @@ func instructionQuestions(c *ui.Context, index int) []holdingQuestion {
 					h.Instructed = append(h.Instructed, meeting.Instruction{On: subject.ID, Mark: mark})
 				}
 			})
-		q.Private, q.ShowIf = true, func(v []string) bool { return v[index] == c.T(text.PrincipalChooses) }
+		q.Private, q.ShowIf = true, func(v []string) bool { return v[firstFieldIndex] == c.T(text.PrincipalChooses) }
 		questions = append(questions, q)
 	}
 	questions[0].Hidden = len(questions) == 1

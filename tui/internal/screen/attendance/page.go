@@ -48,11 +48,11 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	p.Summary = quorumSummary(c)
 	p.List = widget.Table{Columns: columns, Len: len(c.Meeting.Units), Row: row, Cursor: a.members.Index}
 	if c.Meeting.IsWeighted() {
-		addVotes(c, &p)
+		addVotesColumnAndTotals(c, &p)
 	}
 
 	u := c.Meeting.Units[a.members.Index]
-	contact := widget.NewPassage(widget.Plain.Span(ui.JoinParts(cardLabel(c, u), attendeeLabel(c, u),
+	contact := widget.NewPassage(widget.Plain.Span(ui.JoinParts(votingCardLabel(c, u), attendeeLabel(c, u),
 		people.PhoneLabel(c, u))))
 	p.RowName, p.DetailHeight = u.Label(), 1
 	p.Detail = []widget.Passage{contact, unmarkedMembersPassage(c), quorumScript(c), totalMembersTip(c)}
@@ -64,7 +64,7 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 func quorumSummary(c *ui.Context) widget.Summary {
 	q := c.Meeting.Quorum()
 	if c.Meeting.IsWeighted() && !q.Unknown.Any() {
-		return weightedSummary(c, q)
+		return weightedQuorumSummary(c, q)
 	}
 	if !q.IsPlain() || len(c.Meeting.Holdings) > 0 {
 		return headCountSummary(c, q)
@@ -115,7 +115,7 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	case counted && slices.Contains(c.Meeting.Interested(), u.ID):
 		label, symbol, counted = text.InterestStatus, widget.Plain.Span("–"), false
 	}
-	who := ui.JoinParts(u.Label(), participationLabel(c, u.ID), routeLabel(c, u))
+	who := ui.JoinParts(u.Label(), participationLabel(c, u.ID), proxyOrPostLabel(c, u))
 	cells := []string{strconv.Itoa(i + 1), who, times, c.RenderTone(symbol.Tone, symbol.Text+" "+c.T(label))}
 	return widget.Row{Cells: cells, SecondLine: attendeeLabel(c, u), Dim: counted}
 }

@@ -28,12 +28,12 @@ func PaletteActions(c *ui.Context) []ui.Action {
 	return []ui.Action{
 		ui.DialogAction(nil, text.ParticipationName, isOpen, func() dialog.Dialog { return participantPicker(c) }),
 		InterestAction(c),
-		ui.DialogAction(nil, text.OtherPersonAdd, isOpen, func() dialog.Dialog { return otherPersonForm(c) }),
-		ui.DialogAction(nil, text.GroupsName, canSetGroups, func() dialog.Dialog { return groupsForm(c) }),
+		ui.DialogAction(nil, text.OtherPersonAdd, isOpen, func() dialog.Dialog { return addNonMemberForm(c) }),
+		ui.DialogAction(nil, text.GroupsName, canSetGroups, func() dialog.Dialog { return attendeeGroupsForm(c) }),
 		headCountAction(c),
-		ui.DialogAction(nil, text.HoldingsName, isOpen, func() dialog.Dialog { return holdingsDialog(c) }),
+		ui.DialogAction(nil, text.HoldingsName, isOpen, func() dialog.Dialog { return proxyAndPostalVotesDialog(c) }),
 		ui.DialogAction(nil, text.WeightingName, isOpen, func() dialog.Dialog { return weightingForm(c) }),
-		DoorAction(c),
+		DoorRegistrationAction(c),
 		ui.DialogAction(nil, text.QuorumBasisName, isOpen, func() dialog.Dialog { return quorumBasisPicker(c) }),
 	}
 }
@@ -48,7 +48,9 @@ func checkAttendanceOpen(c *ui.Context) func() error {
 // change: that of all members, one member or one guest.
 func participantPicker(c *ui.Context) dialog.Dialog {
 	options := []dialog.Option{{
-		Label: c.T(text.EveryMember), Result: ui.BuildDialog(func() dialog.Dialog { return everyMemberForm(c) }),
+		Label: c.T(text.EveryMember), Result: ui.BuildDialog(func() dialog.Dialog {
+			return allMembersParticipationForm(c)
+		}),
 	}}
 	if len(c.Meeting.Units) == 0 {
 		options[0].DisabledReason = c.T(text.UnitsNone)
@@ -100,8 +102,8 @@ func participationForm(c *ui.Context, id meeting.ID, title string) dialog.Dialog
 	})
 }
 
-// everyMemberForm returns a form that sets the way in which all members attend.
-func everyMemberForm(c *ui.Context) dialog.Dialog {
+// allMembersParticipationForm returns a form that sets the way in which all members attend.
+func allMembersParticipationForm(c *ui.Context) dialog.Dialog {
 	questions := participationQuestions(c, c.Meeting.Participation(c.Meeting.Units[0].ID), true)[:1]
 	return c.NewForm(c.T(text.EveryMember), ui.Fields(questions), func(v []string) (meeting.Body, error) {
 		var b meeting.ParticipationSet
@@ -113,9 +115,9 @@ func everyMemberForm(c *ui.Context) dialog.Dialog {
 	})
 }
 
-// otherPersonForm returns a form that adds someone who is not a member, with
+// addNonMemberForm returns a form that adds someone who is not a member, with
 // their group and their way of attending or their apology.
-func otherPersonForm(c *ui.Context) dialog.Dialog {
+func addNonMemberForm(c *ui.Context) dialog.Dialog {
 	id, fields := c.NewID(), people.PersonFields(c, 0, meeting.Person{})
 	questions := participationQuestions(c, meeting.Participation{}, false)
 	submit := func(v []string) (request.Request, error) {
@@ -138,8 +140,9 @@ func participationLabel(c *ui.Context, id meeting.ID) string {
 	return DescribeParticipation(c.Frame, c.Meeting.Participation(id))
 }
 
-// DescribeParticipation lists what is unusual about p, or returns "" if nothing
-// is.
+// DescribeParticipation lists how p differs from attending in the room with a
+// vote: having no vote, attending remotely or apologising, and belonging to a
+// group. It returns "" if none applies.
 func DescribeParticipation(f widget.Frame, p meeting.Participation) string {
 	noVote, channel := "", ""
 	if p.NoVote {
@@ -151,8 +154,9 @@ func DescribeParticipation(f widget.Frame, p meeting.Participation) string {
 	return ui.JoinParts(noVote, channel, p.Group)
 }
 
-// groupsForm returns a form that edits the groups that the minutes always list.
-func groupsForm(c *ui.Context) dialog.Dialog {
+// attendeeGroupsForm returns a form that edits the groups of attendees, such as
+// "Public", that the minutes always list.
+func attendeeGroupsForm(c *ui.Context) dialog.Dialog {
 	fields := []dialog.Field{{
 		Label: text.GroupsLabel, Value: strings.Join(FormatGroups(c.Meeting.Groups), "\n"), Lines: 5,
 		Hint: c.T(text.GroupsHint),
@@ -168,22 +172,22 @@ func groupsForm(c *ui.Context) dialog.Dialog {
 func FormatGroups(groups []meeting.Group) []string {
 	return ui.Labels(groups, func(g meeting.Group) string {
 		if g.Unnamed == 0 {
-			return groupWithWords(g)
+			return groupNameAndDescription(g)
 		}
 		return g.Name + ": " + strconv.Itoa(g.Unnamed)
 	})
 }
 
-// groupWithWords returns the name of g, followed by its description if it has one.
-func groupWithWords(g meeting.Group) string {
+// groupNameAndDescription returns the name of g, followed by its description if it has one.
+func groupNameAndDescription(g meeting.Group) string {
 	if g.Words == "" {
 		return g.Name
 	}
 	return g.Name + ": " + g.Words
 }
 
-// parseGroups parses lines in the form that FormatGroups returns. It skips
-// blank lines.
+// parseGroups parses one group of attendees per line: a name, and optionally a
+// colon and a number or description, as in "Public: 12". It skips blank lines.
 func parseGroups(s string) (b meeting.GroupsSet, err error) {
 	for line := range strings.Lines(s) {
 		label, value, _ := strings.Cut(line, ":")
@@ -208,14 +212,15 @@ func parseGroups(s string) (b meeting.GroupsSet, err error) {
 // nobodyPattern matches the ways of saying that a group is empty.
 var nobodyPattern = lazy.Regexp(`^(?i:none|không|không có)?$`)
 
-// groupsPassage lists the groups that the minutes always print.
+// groupsPassage returns a passage that lists the groups of attendees, such as
+// "Public", that the minutes always print. It returns nil if there are none.
 func groupsPassage(c *ui.Context) []widget.Passage {
 	if len(c.Meeting.Groups) == 0 {
 		return nil
 	}
 	groups := ui.Labels(c.Meeting.Groups, func(g meeting.Group) string {
 		if g.Unnamed == 0 {
-			return groupWithWords(g)
+			return groupNameAndDescription(g)
 		}
 		return c.T(text.GroupUnnamed, g.Name, g.Unnamed)
 	})

@@ -102,7 +102,7 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	)
 	var door []ui.Action
 	if c.Meeting.IsWeighted() || len(c.Meeting.Holdings) > 0 {
-		door = append(door, DoorAction(c, "ctrl+d"))
+		door = append(door, DoorRegistrationAction(c, "ctrl+d"))
 	}
 	editList, prepare := []ui.Action{add, edit}, []ui.Action(nil)
 	if c.Meeting.Phase() == meeting.Planned { // correcting the list matters more than attendance
@@ -239,12 +239,12 @@ func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		case u == nil:
 			b = meeting.UnitAdded{NewUnit: entered}
 		}
-		stake, err := stakeChange(c, member.ID, v[stakeIndex])
+		stake, err := stakeChangePayload(c, member.ID, v[stakeIndex])
 		switch {
 		case err != nil:
 			return nil, &dialog.FieldError{Field: stakeIndex, Err: err}
 		case stake != nil:
-			return recordWithStake(c, b, renamed, *stake)
+			return recordMemberWithStake(c, b, renamed, *stake)
 		case u == nil && renamed == nil:
 			return recordNewMember(c, b)
 		}

@@ -42,7 +42,7 @@ func (a *Screen) correctTimesForm(c *ui.Context, u *meeting.Unit) dialog.Dialog 
 // giveTimePicker returns a dialog that lists the arrivals and departures of u in
 // a meeting that is written up, and asks for the time of one.
 func giveTimePicker(c *ui.Context, u *meeting.Unit) dialog.Dialog {
-	return writeup.TimePicker(c, func(s meeting.Step) string {
+	return writeup.EventTimePicker(c, func(s meeting.Step) string {
 		marked, ok := s.Body.(meeting.UnitsMarked)
 		if !ok || !slices.Contains(marked.Units, u.ID) {
 			return ""

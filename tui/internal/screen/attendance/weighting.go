@@ -13,8 +13,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// weightingForm returns a form that sets what the members' votes follow, their
-// known total, and whether the quorum counts them.
+// weightingForm returns a form that sets how votes are weighted: by which
+// measure, such as shares, the known total of that measure, and whether the
+// quorum counts votes or members.
 func weightingForm(c *ui.Context) dialog.Dialog {
 	questions := WeightingQuestions(c.Frame, c.Meeting.Weighting, c.Meeting.Info.QuorumRule())
 	return c.NewForm(text.Capitalise(c.T(text.WeightingName)), ui.Fields(questions),
@@ -51,7 +52,8 @@ func WeightingQuestions(f widget.Frame, w meeting.Weighting, rule meeting.Quorum
 	return questions
 }
 
-// formatStake returns s as the value of a form field, or "" if it is 0.
+// formatStake formats a member's stake, such as their number of shares, for a
+// form field. It returns "" if s is 0.
 func formatStake(f widget.Frame, s meeting.Stake) string {
 	if s == 0 {
 		return ""
@@ -59,7 +61,8 @@ func formatStake(f widget.Frame, s meeting.Stake) string {
 	return s.FormatForInput(f.Lang)
 }
 
-// parseStake parses the value of a form field. An empty field gives 0.
+// parseStake parses a typed stake, such as a number of shares. It returns 0 if
+// the text is empty or every member has one vote.
 func parseStake(f widget.Frame, measure meeting.Measure, typed string) (meeting.Stake, error) {
 	if typed == "" || measure == meeting.OneVoteEach {
 		return 0, nil
@@ -76,9 +79,9 @@ func stakeField(c *ui.Context, u *meeting.Unit) dialog.Field {
 	}
 }
 
-// stakeChange returns the event payload that gives a member the typed stake, or
+// stakeChangePayload returns the event payload that gives a member the typed stake, or
 // nil if that changes nothing.
-func stakeChange(c *ui.Context, member meeting.ID, typed string) (*meeting.VotesWeighted, error) {
+func stakeChangePayload(c *ui.Context, member meeting.ID, typed string) (*meeting.VotesWeighted, error) {
 	w := c.Meeting.Weighting
 	stake, err := parseStake(c.Frame, w.Measure, typed)
 	if err != nil || !c.Meeting.IsWeighted() || stake == ui.OrZero(c.Meeting.Unit(member)).Stake {
@@ -87,28 +90,30 @@ func stakeChange(c *ui.Context, member meeting.ID, typed string) (*meeting.Votes
 	return &meeting.VotesWeighted{Weighting: w, Stakes: []meeting.MemberStake{{Unit: member, Stake: stake}}}, nil
 }
 
-// recordWithStake returns the request that records a member's details b, the new
-// names of their namesakes and their stake as one user action. It leaves out b if
-// that changes nothing.
-func recordWithStake(
-	c *ui.Context, b meeting.Body, renamed []meeting.RosterUnit, stake meeting.VotesWeighted,
+// recordMemberWithStake returns the request that records three changes as one
+// user action: a member's details, the new names of other members who had the
+// same name, and the member's stake. It leaves out details if they are
+// unchanged.
+func recordMemberWithStake(
+	c *ui.Context, details meeting.Body, renamedNamesakes []meeting.RosterUnit, stake meeting.VotesWeighted,
 ) (request.Request, error) {
 	var bodies []meeting.Body
-	if !errors.Is(c.Meeting.Check(b, c.Now), meeting.ErrNoChange) {
-		bodies = append(bodies, b)
+	if !errors.Is(c.Meeting.Check(details, c.Now), meeting.ErrNoChange) {
+		bodies = append(bodies, details)
 	}
-	if renamed != nil {
-		bodies = append(bodies, meeting.RosterTaken{Units: renamed, With: true})
+	if renamedNamesakes != nil {
+		bodies = append(bodies, meeting.RosterTaken{Units: renamedNamesakes, With: true})
 	}
 	stake.With = len(bodies) > 0
-	return checkedRecords(c, append(bodies, stake), nil)
+	return checkedRecordRequest(c, append(bodies, stake), nil)
 }
 
-// weightedSummary returns the quorum q of a meeting with weighted votes, in the
-// unit that decides it.
-func weightedSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
+// weightedQuorumSummary returns a summary and progress bar for the quorum q of
+// a meeting with weighted votes. The bar counts votes or members, whichever
+// decides the quorum.
+func weightedQuorumSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	const barLength = 1000 // billions of shares may not fit in an int
-	summary, w := widget.Summary{Outcome: quorumOutcome(c, q)}, c.Meeting.Weighting
+	summary, w := widget.Summary{Outcome: quorumStatusLabel(c, q)}, c.Meeting.Weighting
 	summary.Text, summary.Extra = text.DescribeQuorumFigures(c, w, q)
 	v := q.Votes
 	switch {
@@ -125,10 +130,10 @@ func weightedSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	return summary
 }
 
-// addVotes adds each member's votes to the list of members on p, after the name.
+// addVotesColumnAndTotals adds each member's votes to the list of members on p, after the name.
 // Above the list, it gives the details of the quorum, for which a narrow window has
 // no space beside the tabs, and compares the stakes with their known total.
-func addVotes(c *ui.Context, p *widget.Page) {
+func addVotesColumnAndTotals(c *ui.Context, p *widget.Page) {
 	const at = 2
 	w, plainRow := c.Meeting.Weighting, p.List.Row
 	sum, missing := c.Meeting.ListedStake()
@@ -152,9 +157,10 @@ func addVotes(c *ui.Context, p *widget.Page) {
 	}
 }
 
-// cardLabel returns the card number and the stake of the member u, with the votes
-// that they hold for others. It returns "" unless votes are weighted.
-func cardLabel(c *ui.Context, u *meeting.Unit) string {
+// votingCardLabel returns the number of the voting card of the member u, their
+// stake, and the votes that they hold as a proxy for others. It returns ""
+// unless votes are weighted.
+func votingCardLabel(c *ui.Context, u *meeting.Unit) string {
 	if !c.Meeting.IsWeighted() {
 		return ""
 	}

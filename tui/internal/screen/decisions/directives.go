@@ -123,7 +123,7 @@ func NewPlacedDirectiveForm(
 	}
 	title, draft := c.T(text.DirectiveAdd), c.Draft(ui.DirectiveDraftKey)
 	if section == "" {
-		return newEntryForm(c, title, key, fields, payload).WithDraft(ui.DirectiveDraftKey, draft)
+		return newMinutesEntryForm(c, title, key, fields, payload).WithDraft(ui.DirectiveDraftKey, draft)
 	}
 	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
 		b, err := payload(v)

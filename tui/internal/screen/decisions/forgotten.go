@@ -11,13 +11,14 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// newEntryForm is like [ui.Context.NewForm], for a form that adds a decision or
-// an action to the minutes. The key identifies that entry in the minutes.
+// newMinutesEntryForm returns a form that adds a decision or an action to the
+// minutes. body converts the answers to the event payload, and key identifies
+// the new entry in the minutes.
 //
 // The form also asks under which item to print the entry if the meeting has
 // closed, or if the entry may belong to an earlier closed session. In that case
 // the room does not see its first field, which must hold the entry's text.
-func newEntryForm(
+func newMinutesEntryForm(
 	c *ui.Context, title string, key meeting.EntryKey, fields []dialog.Field, body func([]string) (meeting.Body, error),
 ) *dialog.Form {
 	m := c.Meeting
@@ -44,10 +45,11 @@ func newEntryForm(
 	})
 }
 
-// recordInSection is like [ui.Context.CheckedRecord], for a payload b that adds
-// the entry with the given key. It also places that entry at the end of a section
-// of the minutes. The place is saved first, and in the same write, so that an entry
-// for a confidential item is never public.
+// recordInSection returns a request that records the payload b, or an error if
+// the meeting refuses b. b adds an entry with the given key to the minutes, and
+// the request places that entry at the end of the section. The place is saved
+// first, and in the same write, so that an entry for a confidential item is
+// never public.
 //
 // It saves the place even if the entry would appear there anyway. Some styles of
 // minutes would otherwise move the entry to their section of conclusions.

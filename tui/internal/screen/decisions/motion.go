@@ -8,9 +8,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// editAction returns the action that changes the words of d. It corrects the
-// motion if d was made by a vote on one, and otherwise rewords d.
-func editAction(c *ui.Context, d *meeting.Decision) ui.Action {
+// editDecisionAction returns the action that changes the wording of the
+// decision d. If d resulted from a vote on a motion, the action corrects that
+// motion instead.
+func editDecisionAction(c *ui.Context, d *meeting.Decision) ui.Action {
 	keys := []string{"ctrl+e"}
 	if r := c.Meeting.Round(d.Round); r != nil && r.Title == "" {
 		was := c.Meeting.MotionTexts(r)[0].Text

@@ -136,7 +136,7 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 	canAssign := c.CheckFunc(assignmentProbe(c, x))
 	canStrike := c.CheckFunc(meeting.DecisionStruck{Decision: x.ID, Reason: "?"})
 	actions = append(actions,
-		editAction(c, x),
+		editDecisionAction(c, x),
 		ui.DialogAction([]string{"enter"}, text.ActionAssign, canAssign,
 			func() dialog.Dialog { return assignDecisionForm(c, x) }),
 		ui.DialogAction([]string{"-"}, text.DecisionStrike, canStrike,
@@ -149,7 +149,7 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 func addDecisionForm(c *ui.Context) dialog.Dialog {
 	id := c.NewID()
 	fields := []dialog.Field{{Label: text.DecisionText, Lines: 5, Markup: true}}
-	return newEntryForm(c, c.T(text.DecisionAdd), meeting.DecisionKey(id), fields,
+	return newMinutesEntryForm(c, c.T(text.DecisionAdd), meeting.DecisionKey(id), fields,
 		func(v []string) (meeting.Body, error) { return meeting.DecisionMade{ID: id, Text: v[0]}, nil })
 }
 

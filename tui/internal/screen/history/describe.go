@@ -215,7 +215,7 @@ func (d describer) formatOldAndNew(from, to string) string {
 func DescribeLatest(c *ui.Context) string {
 	trail := c.Meeting.Trail()
 	i := len(trail) - 1
-	if isEdit(trail[i].Body) { // it is not part of a user action
+	if isMinutesEdit(trail[i].Body) { // it is not part of a user action
 		d := describer{Frame: c.Frame, m: c.Meeting, applied: true, current: c.Meeting, brief: true}
 		return text.Capitalise(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summarise(trail[i])
 	}

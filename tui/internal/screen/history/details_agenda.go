@@ -25,7 +25,7 @@ func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 			subject: ui.OrZero(d.m.Item(b.Item)).Name, extra: func() string { return d.formatNote(b.Note) },
 		}
 	case meeting.MinutesEdited:
-		return new(d.editDetails(b))
+		return new(d.minutesEditDetails(b))
 	case meeting.MinutesStyleSet:
 		return &eventDetails{subject: d.T(text.MinutesStyles[b.Style])}
 	case meeting.OutlineSet:

@@ -59,7 +59,7 @@ func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
 	case meeting.HoldingGiven:
 		return &eventDetails{subject: attendance.DescribeHolding(d.Frame, d.m, b.Holding)}
 	case meeting.HoldingWithdrawn:
-		return &eventDetails{extra: func() string { return d.describeEarlierHolding(b.Holding) }}
+		return &eventDetails{extra: func() string { return d.describeHoldingBeforeEvent(b.Holding) }}
 	case meeting.VotesWeighted:
 		return new(d.weightingDetails(b))
 	case meeting.HolderMarked:

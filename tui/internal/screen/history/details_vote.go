@@ -144,7 +144,7 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 				d.formatLabelled(text.ChairReason, b.Reason))
 		}}
 	case meeting.ResultStated:
-		return new(d.statedResultDetails(b))
+		return new(d.resultWithoutFiguresDetails(b))
 	case meeting.SecondingNoted:
 		return new(d.secondingDetails(b))
 	case meeting.WinnersDropped:

@@ -69,7 +69,7 @@ func newDialog(c *ui.Context) dialog.Dialog {
 		switch {
 		case nextToUndo[event.Event.Seq]:
 			r.status = text.HistoryNext
-		case !inForce[event.Event.Seq] && !isUndoOrRedo(event.Body) && !isEdit(event.Body):
+		case !inForce[event.Event.Seq] && !isUndoOrRedo(event.Body) && !isMinutesEdit(event.Body):
 			r.status, r.undone = text.HistoryUndone, true
 		}
 		h.rows = append(h.rows, r)
@@ -228,7 +228,7 @@ func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 // Keys returns the keys to show in the footer.
 func (h *Dialog) Keys() (next dialog.Key, all []dialog.Key) {
 	enter := dialog.Key{Name: "enter", Description: text.KeyWhole}
-	if len(h.matches) > 0 && isEdit(h.rows[h.matches[h.selected]].Body) {
+	if len(h.matches) > 0 && isMinutesEdit(h.rows[h.matches[h.selected]].Body) {
 		enter.Description = text.KeyRestore
 	}
 	return dialog.CloseKey, []dialog.Key{

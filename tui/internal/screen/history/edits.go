@@ -12,17 +12,17 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// isEdit reports whether b edits the text of the minutes. Undo and redo do not
+// isMinutesEdit reports whether b edits the text of the minutes. Undo and redo do not
 // apply to such an event.
-func isEdit(b meeting.Body) bool {
+func isMinutesEdit(b meeting.Body) bool {
 	_, ok := b.(meeting.MinutesEdited)
 	return ok
 }
 
-// editDetails describes an edit of the minutes: the operation, such as deleting
+// minutesEditDetails describes an edit of the minutes: the operation, such as deleting
 // or rewording, and the entry that it changed. It includes the changed lines
 // only if the secretary is the sole reader.
-func (d describer) editDetails(b meeting.MinutesEdited) eventDetails {
+func (d describer) minutesEditDetails(b meeting.MinutesEdited) eventDetails {
 	var effects, places []string
 	add := func(list *[]string, s string) {
 		if s != "" && !slices.Contains(*list, s) {
@@ -30,8 +30,8 @@ func (d describer) editDetails(b meeting.MinutesEdited) eventDetails {
 		}
 	}
 	for _, e := range b.Entries {
-		add(&effects, d.T(editEffect(e)))
-		add(&places, d.entryPlace(e.Key, b.Orders))
+		add(&effects, d.T(editEffectLabel(e)))
+		add(&places, d.entryLocationName(e.Key, b.Orders))
 	}
 	if len(b.Entries) == 0 {
 		add(&effects, d.T(text.EditMoved))
@@ -46,9 +46,9 @@ func (d describer) editDetails(b meeting.MinutesEdited) eventDetails {
 	}
 }
 
-// editEffect returns a label for the effect of the edit e on an entry of the
+// editEffectLabel returns a label for the effect of the edit e on an entry of the
 // minutes, such as deleting, omitting or rewording it.
-func editEffect(e meeting.EntryEdit) lang.Text {
+func editEffectLabel(e meeting.EntryEdit) lang.Text {
 	switch hasWords := len(e.Lines) > 0; {
 	case e.Key.IsText() && !hasWords:
 		return text.EditDeleted
@@ -70,14 +70,14 @@ func (d describer) formatChangedLines(e meeting.EntryEdit) string {
 		return ""
 	}
 	earlier, _ := d.before().Text(e.Key)
-	if added := linesNotIn(e.Lines, earlier.Lines); added != "" {
+	if added := joinLinesNotIn(e.Lines, earlier.Lines); added != "" {
 		return added
 	}
-	return d.formatLabelled(text.EditRemoved, linesNotIn(earlier.Lines, e.Lines))
+	return d.formatLabelled(text.EditRemoved, joinLinesNotIn(earlier.Lines, e.Lines))
 }
 
-// linesNotIn joins the lines of the first list that are not in the second.
-func linesNotIn(lines, others []string) string {
+// joinLinesNotIn joins the lines of the first list that are not in the second.
+func joinLinesNotIn(lines, others []string) string {
 	known := make(map[string]bool, len(others))
 	for _, line := range others {
 		known[line] = true
@@ -85,12 +85,12 @@ func linesNotIn(lines, others []string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return known[line] }), " ")
 }
 
-// entryPlace returns a name that tells the user where an entry is in the
+// entryLocationName returns a name that tells the user where an entry is in the
 // minutes. For a vote, speech, decision or action, that is its subject, speaker
 // or text. For any other entry, it is the name of the section. The orders
 // parameter comes from the event that edited the entry, and helps to find the
 // section.
-func (d describer) entryPlace(key meeting.EntryKey, orders []meeting.SectionOrder) string {
+func (d describer) entryLocationName(key meeting.EntryKey, orders []meeting.SectionOrder) string {
 	first, rest, _ := strings.Cut(string(key), "/")
 	switch id := meeting.ID(rest); key {
 	case meeting.HeadingKey(meeting.SectionID(rest)):

@@ -8,8 +8,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// formatGroupMembers describes the group that b sets in the meeting m: its
-// election, its members, and whether their levels are only proposed.
+// formatGroupMembers describes the group of nominees that the event b sets in
+// the meeting m: its election or award, its members, and whether the meeting
+// decides their grades or only proposes them.
 func (d describer) formatGroupMembers(m *meeting.Meeting, b meeting.NomineesGrouped) string {
 	title := ui.OrZero(m.Title(b.Title))
 	if len(b.Nominees) == 0 {

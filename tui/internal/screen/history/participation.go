@@ -10,7 +10,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// formatHeadCountChanges lists what b changed in the head count.
+// formatHeadCountChanges lists the attendance figures that the event b changed,
+// with their old and new values.
 func (d describer) formatHeadCountChanges(b meeting.AttendanceCounted) string {
 	fields := func(h meeting.HeadCount) []dialog.Field {
 		return ui.Fields(attendance.HeadCountQuestions(d.Frame, h, d.m.Info.QuorumRule()))
@@ -18,8 +19,9 @@ func (d describer) formatHeadCountChanges(b meeting.AttendanceCounted) string {
 	return d.formatFormChanges(fields(d.before().HeadCount()), fields(b.HeadCount))
 }
 
-// describeEarlierHolding describes a holding as it was before the event.
-func (d describer) describeEarlierHolding(id meeting.ID) string {
+// describeHoldingBeforeEvent describes the proxy or postal vote with the given
+// ID, as it was before the event that d is describing.
+func (d describer) describeHoldingBeforeEvent(id meeting.ID) string {
 	m := d.before()
 	h := findOrZero(m.Holdings, func(h *meeting.TimedHolding) bool { return h.ID == id })
 	return attendance.DescribeHolding(d.Frame, m, ui.OrZero(h).Holding)
@@ -47,8 +49,8 @@ func (d describer) participationDetails(b meeting.ParticipationSet) eventDetails
 	return details
 }
 
-// weightingDetails returns the changes that b makes to the weighting, and the
-// members whose stakes it sets.
+// weightingDetails describes how the event b changes the weighting of votes,
+// and names or counts the members whose stakes, such as shares, it sets.
 func (d describer) weightingDetails(b meeting.VotesWeighted) eventDetails {
 	details := eventDetails{extra: func() string {
 		fields := func(w meeting.Weighting) []dialog.Field {

@@ -9,8 +9,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// pollDetails returns the parts of the description of an event that enters votes in a
-// poll, or the votes of interested members.
+// pollDetails describes an event of a poll, which is a vote counted by voting
+// cards. It also describes an event that records the votes of members who have
+// declared an interest.
 func (d describer) pollDetails(body meeting.Body) eventDetails {
 	r := ui.OrZero(d.m.RoundOf(body))
 	details := eventDetails{subject: d.roundName(r.ID)}

@@ -18,7 +18,7 @@ import (
 func restorableVersions(c *ui.Context, s meeting.Step) (versions []meeting.Version) {
 	edit, _ := s.Body.(meeting.MinutesEdited)
 	for _, e := range edit.Entries {
-		v := lastWords(c.Meeting, e.Key, s.Event.Seq)
+		v := lastNonEmptyVersion(c.Meeting, e.Key, s.Event.Seq)
 		if len(versionLines(c.Meeting, v)) > 0 && c.CheckFunc(v.Restore())() == nil {
 			versions = append(versions, v)
 		}
@@ -26,10 +26,10 @@ func restorableVersions(c *ui.Context, s meeting.Step) (versions []meeting.Versi
 	return versions
 }
 
-// lastWords returns the latest non-empty version of an entry of the minutes, as
+// lastNonEmptyVersion returns the latest non-empty version of an entry of the minutes, as
 // of the event with the sequence number seq. For a deletion, that is the
 // deleted text. If there is no such version, it returns the unedited one.
-func lastWords(m *meeting.Meeting, key meeting.EntryKey, seq uint64) meeting.Version {
+func lastNonEmptyVersion(m *meeting.Meeting, key meeting.EntryKey, seq uint64) meeting.Version {
 	for _, v := range slices.Backward(m.Versions(key)) {
 		if v.Event.Seq <= seq && len(v.Lines) > 0 {
 			v.Omit = false // restored words are meant to be printed
@@ -81,6 +81,6 @@ func versionLabel(c *ui.Context, number int, v meeting.Version) string {
 	if !c.VisibleToRoom {
 		return text.OneLine(words)
 	}
-	place := describer{Frame: c.Frame, m: c.Meeting, current: c.Meeting}.entryPlace(v.Key, nil)
+	place := describer{Frame: c.Frame, m: c.Meeting, current: c.Meeting}.entryLocationName(v.Key, nil)
 	return ui.JoinParts(strconv.Itoa(number), place, c.T(text.StripHidden, len(strings.Fields(words))))
 }

@@ -49,7 +49,7 @@ func giveTimeAction(c *ui.Context) ui.Action {
 	}
 	return ui.DialogAction([]string{"ctrl+t"}, text.GiveTimeName, disabledReason, func() dialog.Dialog {
 		events := describeAllEvents(c)
-		return writeup.TimePicker(c, func(s meeting.Step) string { return events[s.Event.Seq-1].short })
+		return writeup.EventTimePicker(c, func(s meeting.Step) string { return events[s.Event.Seq-1].short })
 	})
 }
 

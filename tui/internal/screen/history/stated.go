@@ -9,8 +9,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// statedResultDetails describes a result without figures: its word, and any winners.
-func (d describer) statedResultDetails(b meeting.ResultStated) eventDetails {
+// resultWithoutFiguresDetails describes a result that was recorded without a
+// count: the outcome of a motion, such as "agreed", or the winners of an
+// election.
+func (d describer) resultWithoutFiguresDetails(b meeting.ResultStated) eventDetails {
 	if b.Title == "" {
 		details := eventDetails{qualifier: paper.StatedOutcome(d.Lang, b.Statement), subject: text.OneLine(b.Question)}
 		if b.Round != "" {
@@ -26,8 +28,8 @@ func (d describer) statedResultDetails(b meeting.ResultStated) eventDetails {
 	}}
 }
 
-// secondingDetails describes which motion or nomination was seconded, or is no
-// longer said to be.
+// secondingDetails describes an event that marks a motion or nomination as
+// seconded, or that removes this mark.
 func (d describer) secondingDetails(b meeting.SecondingNoted) eventDetails {
 	var details eventDetails
 	if !b.Seconded {

@@ -57,7 +57,7 @@ func CloseAction(c *ui.Context) ui.Action {
 		return ui.OpenDialog{Dialog: confirm}
 	}
 	return ui.Action{Keys: []string{"f8"}, Name: name, DisabledReason: c.CheckFunc(body), Do: func() request.Request {
-		return writeup.AskRemainingItems(c, ask)
+		return writeup.AskWhichItemsTookPlace(c, ask)
 	}}
 }
 
@@ -68,7 +68,7 @@ func recordAfter(c *ui.Context, begun []meeting.Body, body meeting.Body) request
 	if len(begun) == 0 {
 		return ui.Record{Body: body, Then: show}
 	}
-	return ui.RecordAll{Bodies: append(begun, body), Then: request.Batch{show, writeup.AfterEvent(c, body)}}
+	return ui.RecordAll{Bodies: append(begun, body), Then: request.Batch{show, writeup.PromptAfterEvent(c, body)}}
 }
 
 // bulletList holds the lines of a list in a confirmation dialog.
@@ -241,7 +241,7 @@ func ProposalOmissions(c *ui.Context) (omissions []Omission) {
 	}
 	addIf := func(missing bool, description lang.Text) {
 		if missing {
-			form := ui.BuildDialog(func() dialog.Dialog { return setup.ProposalForm(c) })
+			form := ui.BuildDialog(func() dialog.Dialog { return setup.AwardProposalForm(c) })
 			omissions = append(omissions, Omission{c.T(description), form})
 		}
 	}

@@ -18,7 +18,7 @@ func DetailActions(c *ui.Context) []ui.Action {
 	changed.Attached += "."
 	canEdit := c.CheckFunc(meeting.InfoChanged{Info: changed})
 	return []ui.Action{
-		styleAction(c),
+		minutesStyleAction(c),
 		ui.DialogAction(nil, text.ChairHand, c.CheckFunc(meeting.ChairTaken{Who: c.Meeting.Presiding() + "?"}),
 			func() dialog.Dialog { return changeChairForm(c) }),
 		ui.DialogAction(nil, text.AttachedName, canEdit, func() dialog.Dialog {

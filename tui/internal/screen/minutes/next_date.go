@@ -24,7 +24,7 @@ func nextDateForm(c *ui.Context, then ...request.Request) *dialog.Form {
 	current := c.Meeting.NextDate
 	field := dialog.Field{
 		Label: text.NextDateLabel, Value: cmp.Or(current.Words, text.FormatISODate(c.Locale, current.Date)),
-		Hint: c.T(text.NextDateHint, text.FormatDate(c.Locale, usualNextStart(c))),
+		Hint: c.T(text.NextDateHint, text.FormatDate(c.Locale, defaultNextMeetingStart(c))),
 		Interpret: func(s string) string {
 			next, _ := text.ParseNextDate(c.Locale, s, c.Meeting.Info.Start) // zero if s is invalid
 			if next.Words != "" {
@@ -65,11 +65,11 @@ func nextDateLine(c *ui.Context) string {
 	if when := describeNextDate(c, c.Meeting.NextDate); when != "" {
 		return c.T(text.NextDateIs, when)
 	}
-	return c.T(text.NextDateAsk, text.FormatDate(c.Locale, usualNextStart(c)))
+	return c.T(text.NextDateAsk, text.FormatDate(c.Locale, defaultNextMeetingStart(c)))
 }
 
-// usualNextStart returns when the next meeting would start after the usual
+// defaultNextMeetingStart returns when the next meeting would start after the usual
 // interval.
-func usualNextStart(c *ui.Context) time.Time {
+func defaultNextMeetingStart(c *ui.Context) time.Time {
 	return c.Form.Every.After(c.Meeting.Info.Start.In(c.Locale.Zone()))
 }

@@ -11,17 +11,19 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// styleAction returns the action that chooses the style of the minutes: concise
+// minutesStyleAction returns the action that chooses the style of the minutes: concise
 // or fully detailed.
-func styleAction(c *ui.Context) ui.Action {
+func minutesStyleAction(c *ui.Context) ui.Action {
 	other := meeting.MinutesStyleSet{Style: meeting.FullRecord}
 	if c.Meeting.MinutesStyle() == other.Style {
 		other.Style = meeting.ConciseMinutes
 	}
-	return ui.DialogAction(nil, text.MinutesStyleName, c.CheckFunc(other), func() dialog.Dialog { return styleForm(c) })
+	return ui.DialogAction(nil, text.MinutesStyleName, c.CheckFunc(other), func() dialog.Dialog {
+		return minutesStyleForm(c)
+	})
 }
 
-func styleForm(c *ui.Context) dialog.Dialog {
+func minutesStyleForm(c *ui.Context) dialog.Dialog {
 	questions := []ui.Question[meeting.MinutesStyleSet]{
 		ui.ChoiceQuestion(text.MinutesStyleLabel, c.T(text.MinutesStyleHint), meeting.MinutesStyles(),
 			c.Meeting.MinutesStyle(), ui.LabelFunc(c, text.MinutesStyles),
@@ -31,14 +33,14 @@ func styleForm(c *ui.Context) dialog.Dialog {
 		func(v []string) (meeting.Body, error) {
 			return ui.ParseAnswers(questions, v, meeting.MinutesStyleSet{})
 		},
-		ui.WithContext(reportStyle))
+		ui.WithContext(notifyStyleChosen))
 }
 
-// reportStyle returns a request that tells the user which style of minutes is
+// notifyStyleChosen returns a request that tells the user which style of minutes is
 // now in use. The request opens a dialog if any reworded passages need
 // checking, or if this style leaves some of the organisation's custom phrases
 // unused.
-func reportStyle(c *ui.Context) request.Request {
+func notifyStyleChosen(c *ui.Context) request.Request {
 	chosen := c.T(text.MinutesStyleChosen, c.T(text.MinutesStyles[c.Meeting.MinutesStyle()]))
 	var notes []string
 	if n := len(Warnings(c)); n > 0 {
@@ -53,9 +55,9 @@ func reportStyle(c *ui.Context) request.Request {
 	return ui.OpenDialog{Dialog: dialog.NewMessage(strings.TrimSuffix(chosen, "."), strings.Join(notes, "\n\n"))}
 }
 
-// UnusedPhrases returns an [Omission] if the organisation has custom phrases
-// that the concise style of minutes does not print. Its fix opens the form that
-// changes the style. It returns nil once the minutes are signed.
+// UnusedPhrases returns a reminder if the organisation has custom phrases that
+// the concise style of minutes does not print. The reminder's Fix opens the
+// form that changes the style. It returns nil once the minutes are signed.
 func UnusedPhrases(c *ui.Context) []Omission {
 	unused := paper.UnusedPhrases(c.Meeting)
 	if len(unused) == 0 || !c.Meeting.Signing.IsZero() {
@@ -63,6 +65,6 @@ func UnusedPhrases(c *ui.Context) []Omission {
 	}
 	return []Omission{{
 		Description: c.T(text.PhrasesUnusedShort, strings.Join(unused, ", ")),
-		Fix:         ui.BuildDialog(func() dialog.Dialog { return styleForm(c) }),
+		Fix:         ui.BuildDialog(func() dialog.Dialog { return minutesStyleForm(c) }),
 	}}
 }

@@ -37,7 +37,9 @@ func Warnings(c *ui.Context) (warnings []Warning) {
 	return warnings
 }
 
-// warningList lists the [Warnings] and [UnusedPhrases] for a confirmation dialog.
+// warningList returns bullet points for a confirmation dialog. They list the
+// edited passages that may disagree with the meeting record, and the custom
+// phrases that the minutes do not print.
 func warningList(c *ui.Context) (l bulletList) {
 	for _, w := range Warnings(c) {
 		l.addIf(true, w.Description)

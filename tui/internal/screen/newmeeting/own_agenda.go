@@ -17,9 +17,10 @@ import (
 // for a new meeting. It has no items until she accepts a preview.
 type ownAgenda struct{ accepted agendatext.Agenda }
 
-// attachment returns the attachment through which a form fills o.
-func (o *ownAgenda) attachment(c *ui.Context) dialog.Attachment {
-	preview := agenda.OpenPreview(func(a agendatext.Agenda) (request.Request, error) {
+// formAttachment returns the part of the new-meeting form that lets the user
+// paste or import an agenda. It stores the accepted agenda in o.
+func (o *ownAgenda) formAttachment(c *ui.Context) dialog.Attachment {
+	preview := agenda.PreviewOpener(func(a agendatext.Agenda) (request.Request, error) {
 		return request.Batch{request.Call(func() { o.accepted = a }), ui.Notify{Text: c.T(text.AgendaChosen)}}, nil
 	})
 	return dialog.Attachment{Label: text.AgendaImport, Choose: preview, Paste: func(content string) request.Request {
@@ -31,8 +32,10 @@ func (o *ownAgenda) attachment(c *ui.Context) dialog.Attachment {
 	}}
 }
 
-// addTo checks the events in create, and adds those that record the agenda, if any.
-func (o *ownAgenda) addTo(c *ui.Context, create *ui.CreateMeeting) error {
+// appendAgendaEvents adds the events that record the user's own agenda, if any,
+// to the request that creates a meeting. It returns an error if the events
+// already in create are invalid.
+func (o *ownAgenda) appendAgendaEvents(c *ui.Context, create *ui.CreateMeeting) error {
 	events, err := meeting.Begin(create.Bodies, c.Now, meeting.SecretarySeat)
 	if err != nil || len(o.accepted.Items) == 0 {
 		return err
@@ -41,7 +44,7 @@ func (o *ownAgenda) addTo(c *ui.Context, create *ui.CreateMeeting) error {
 	if err != nil {
 		return err
 	}
-	bodies, _ := agenda.Replacement(m, o.accepted, c.NewID)
+	bodies, _ := agenda.ReplacementPayloads(m, o.accepted, c.NewID)
 	create.Bodies = append(create.Bodies, bodies...)
 	create.PendingTopics = slices.DeleteFunc(slices.Clone(create.PendingTopics), func(t meeting.Topic) bool {
 		return t == meeting.AskAgenda

@@ -121,13 +121,13 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 			bodies := meeting.Create(s, cmp.Or(plan.MinutesStyle, meeting.ConciseMinutes), plan.Settings...)
 			bodies = append(bodies, plan.ExtraEvents...)
 			create := ui.CreateMeeting{Bodies: bodies, PendingTopics: plan.PendingTopics, Then: plan.Then}
-			if err := own.addTo(c, &create); err != nil {
+			if err := own.appendAgendaEvents(c, &create); err != nil {
 				return nil, err
 			}
 			return done(create), nil
 		}).Required().InLocale(i.Locale)
 	if plan.PreviousStart.IsZero() { // otherwise items may carry motions, which screen 1 asks about
-		form.WithAttachment(own.attachment(c))
+		form.WithAttachment(own.formAttachment(c))
 	}
 	return form
 }

@@ -106,7 +106,7 @@ func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen)
 		}
 		return text.DueTellers, appoint(meeting.HeadTeller)
 	case meeting.NameAddressee:
-		return text.DueAddressee, dialogHandler(func() dialog.Dialog { return setup.ProposalForm(c) })
+		return text.DueAddressee, dialogHandler(func() dialog.Dialog { return setup.AwardProposalForm(c) })
 	case meeting.NameCredentials:
 		return text.DueCredentials, appoint(meeting.Credentials)
 	case meeting.ReplaceTeller:
@@ -210,7 +210,7 @@ func beginItemStep(c *ui.Context, item *meeting.Item) (lang.Text, handler) {
 	if number := text.ItemNumber(c.Meeting, item); number != "" {
 		label = c.Literal(text.DueItem, number, item.Name)
 	}
-	if writeup.IsOffered(c) {
+	if writeup.ShouldOffer(c) {
 		label = text.WriteUpStep
 	}
 	show := screenForPart[item.Part]
@@ -245,7 +245,7 @@ func attendanceStep(c *ui.Context, screen int) (lang.Text, handler) {
 		return text.DueMarkRest.With(len(rest)), dialogHandler(func() dialog.Dialog { return markRestPicker(c, rest) })
 	}
 	if c.Meeting.IsWeighted() {
-		return text.DoorStep, attendance.DoorAction(c).Do
+		return text.DoorStep, attendance.DoorRegistrationAction(c).Do
 	}
 	allPresent := meeting.UnitsMarked{Units: people.MemberIDs(people.ExpectedMembers(c)), Status: meeting.Present}
 	return text.DueAll.With(len(allPresent.Units)), recordHandler(allPresent, screenForPart[meeting.RollCall])
@@ -343,7 +343,7 @@ func writtenUpResultStep(c *ui.Context, t *meeting.Title, label string, live han
 			{
 				Label:  text.Capitalise(c.T(text.StateWinners)),
 				Note:   c.T(text.StatedHint),
-				Result: nominations.StateWinnersAction(c, t).Do(),
+				Result: nominations.WinnersWithoutFiguresAction(c, t).Do(),
 			},
 			{Label: label, Result: live()},
 		}, nil)

@@ -11,35 +11,37 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// markingQuestion returns the question about the type of ballot paper, such as
+// ballotTypeQuestion returns the question about the type of ballot paper, such as
 // whether voters tick boxes or strike out names.
-func markingQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
+func ballotTypeQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 	return ui.ChoiceQuestion(text.MarkingLabel, "", ballot.Definitions(), ballot.DefinitionOf(r.Rule),
 		func(d *ballot.Definition) string { return c.T(d.Name) },
 		func(n *meeting.NewTitle, d *ballot.Definition) { n.Rule.Rule = d.ApplyIn(c.Locale.Lang(), n.Rule.Rule) })
 }
 
-// definitionNamed returns the type of ballot paper for an answer to markingQuestion.
-func definitionNamed(c *ui.Context, answer string) *ballot.Definition {
+// ballotTypeNamed returns the type of ballot paper whose translated name the
+// user chose in a form.
+func ballotTypeNamed(c *ui.Context, answer string) *ballot.Definition {
 	definitions := ballot.Definitions()
 	names := ui.Labels(definitions, func(d *ballot.Definition) string { return c.T(d.Name) })
 	return definitions[ui.ChoiceIndex(names, answer)]
 }
 
-// optionQuestions returns the questions that all types of ballot paper add to the
-// form for the rule r. Each is shown only while its type is chosen. In the form
-// they must directly follow markingQuestion, whose position is "marking".
-func optionQuestions(c *ui.Context, r tally.Rule, marking int) (questions []TitleQuestion) {
+// ballotOptionQuestions returns the questions about the options of every type
+// of ballot paper, filled in from the rule r. Each is shown only while its type
+// is chosen. In the form they must directly follow the question that chooses
+// the type, whose position is typeFieldIndex.
+func ballotOptionQuestions(c *ui.Context, r tally.Rule, typeFieldIndex int) (questions []TitleQuestion) {
 	for _, d := range ballot.Definitions() {
 		start, first := d.ApplyIn(c.Locale.Lang(), r), len(questions)
 		for _, option := range d.Options {
-			earlier, q := slices.Clone(questions[first:]), optionQuestion(c, option, start)
+			earlier, q := slices.Clone(questions[first:]), ballotOptionQuestion(c, option, start)
 			q.ShowIf = func(values []string) bool {
-				if values[marking] != c.T(d.Name) {
+				if values[typeFieldIndex] != c.T(d.Name) {
 					return false
 				}
 				n := meeting.NewTitle{Rule: meeting.Rule{Rule: start}}
-				n, _ = parseChangedAnswers(earlier, values, marking+1+first, n) // saving reports the error
+				n, _ = parseChangedAnswers(earlier, values, typeFieldIndex+1+first, n) // saving reports the error
 				return option.Applies == nil || option.Applies(n.Rule.Rule)
 			}
 			questions = append(questions, q)
@@ -48,9 +50,9 @@ func optionQuestions(c *ui.Context, r tally.Rule, marking int) (questions []Titl
 	return questions
 }
 
-// optionQuestion returns the question about an option, with its answer under the
-// rule r.
-func optionQuestion(c *ui.Context, option ballot.Option, r tally.Rule) TitleQuestion {
+// ballotOptionQuestion returns the form question for one option of a type of
+// ballot paper, filled in with the option's value in the rule r.
+func ballotOptionQuestion(c *ui.Context, option ballot.Option, r tally.Rule) TitleQuestion {
 	set := func(n *meeting.NewTitle, answer string) error { return option.Set(&n.Rule.Rule, answer) }
 	q := ui.ParsedQuestion(option.Label, option.Get(r), c.T(option.Hint), set)
 	if option.Values == nil {
@@ -65,10 +67,11 @@ func optionQuestion(c *ui.Context, option ballot.Option, r tally.Rule) TitleQues
 	return q
 }
 
-// ownOptionFields returns the fields of optionQuestions, without a value for those
-// that do not apply to the rule r.
-func ownOptionFields(c *ui.Context, r tally.Rule) []dialog.Field {
-	fields := ui.Fields(paperQuestions(c, meeting.Rule{Rule: r}))
+// ballotOptionFields returns a form field for each option of every type of
+// ballot paper. A field has its value in the rule r, or "" if the option does
+// not apply to r.
+func ballotOptionFields(c *ui.Context, r tally.Rule) []dialog.Field {
+	fields := ui.Fields(ballotTypeAndOptionQuestions(c, meeting.Rule{Rule: r}))
 	values := ui.Labels(fields, func(f dialog.Field) string { return f.Value })
 	for i, f := range fields {
 		if f.ShowIf != nil && !f.ShowIf(values) {
@@ -78,10 +81,10 @@ func ownOptionFields(c *ui.Context, r tally.Rule) []dialog.Field {
 	return fields[1:]
 }
 
-// paperQuestions returns the question about the type of ballot paper, followed by
+// ballotTypeAndOptionQuestions returns the question about the type of ballot paper, followed by
 // those about its options.
-func paperQuestions(c *ui.Context, r meeting.Rule) []TitleQuestion {
-	return append([]TitleQuestion{markingQuestion(c, r)}, optionQuestions(c, r.Rule, 0)...)
+func ballotTypeAndOptionQuestions(c *ui.Context, r meeting.Rule) []TitleQuestion {
+	return append([]TitleQuestion{ballotTypeQuestion(c, r)}, ballotOptionQuestions(c, r.Rule, 0)...)
 }
 
 // parseChangedAnswers returns n with the answers to those questions that are shown
@@ -105,14 +108,14 @@ func parseChangedAnswers(
 	return n, nil
 }
 
-// markingAction returns the palette command that sets the type of ballot paper of t
+// setBallotTypeAction returns the palette command that sets the type of ballot paper of t
 // and its options.
-func markingAction(c *ui.Context, t *meeting.Title) ui.Action {
+func setBallotTypeAction(c *ui.Context, t *meeting.Title) ui.Action {
 	changed := t.NewTitle
 	changed.Name += "."
 	return ui.DialogAction(nil, text.MarkingSet, c.CheckFunc(meeting.TitleChanged{NewTitle: changed}),
 		func() dialog.Dialog {
-			questions := paperQuestions(c, t.Rule)
+			questions := ballotTypeAndOptionQuestions(c, t.Rule)
 			return c.NewForm(t.Name, ui.Fields(questions), func(values []string) (meeting.Body, error) {
 				n, err := parseChangedAnswers(questions, values, 0, t.NewTitle)
 				return meeting.TitleChanged{NewTitle: n.FittedToBallotType()}, err

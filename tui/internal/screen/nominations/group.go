@@ -25,14 +25,14 @@ func (n *Screen) groupActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	}
 	return []ui.Action{
 		ui.DialogAction(nil, text.NomineeGroupSet, c.CheckFunc(probe), func() dialog.Dialog {
-			return groupForm(c, t, selected)
+			return nomineeGroupForm(c, t, selected)
 		}),
 	}
 }
 
-// groupForm returns a form that asks for the name of a group, and then who is in
+// nomineeGroupForm returns a form that asks for the name of a group, and then who is in
 // it. The form starts with the group of the selected nominee.
-func groupForm(c *ui.Context, t *meeting.Title, selected *meeting.Nominee) dialog.Dialog {
+func nomineeGroupForm(c *ui.Context, t *meeting.Title, selected *meeting.Nominee) dialog.Dialog {
 	decides, proposes := c.T(text.NomineeGroupDecides), c.T(text.NomineeGroupProposes)
 	role := dialog.Field{Label: text.NomineeGroupRole, Choices: []string{decides, proposes}, Value: decides}
 	if selected.Group.Proposes {

@@ -13,15 +13,16 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// StatedKey is the key that records a result without figures.
+// StatedKey is the keyboard key that records the result of a vote without a
+// count.
 const StatedKey = "="
 
 // resultActions returns the actions that concern the result of the election or
 // award t, or the way in which it is reported.
 func (n *Screen) resultActions(c *ui.Context, t *meeting.Title) []ui.Action {
-	actions := DropActions(c, text.DropWinnersHere, c.Meeting.DropWinnersFrom(t))
+	actions := DropWinnersActions(c, text.DropWinnersHere, c.Meeting.DropWinnersFrom(t))
 	if t.Office == meeting.Award {
-		actions = append(actions, verbAction(c, t))
+		actions = append(actions, setAwardVerbAction(c, t))
 	}
 	if len(t.Nominees) > 0 && t.From == "" {
 		x := t.Nominees[n.cursor.Index]
@@ -31,16 +32,18 @@ func (n *Screen) resultActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	return actions
 }
 
-// DropActions returns the action with the given label that records b. It returns nil
-// if b drops nobody.
-func DropActions(c *ui.Context, label lang.Text, b meeting.WinnersDropped) []ui.Action {
+// DropWinnersActions returns an action with the given label that records b,
+// which removes the winners of one election or award from other lists of
+// nominees. It returns nil if b removes nobody.
+func DropWinnersActions(c *ui.Context, label lang.Text, b meeting.WinnersDropped) []ui.Action {
 	if len(b.Nominees) == 0 {
 		return nil
 	}
 	return []ui.Action{c.RecordAction([]string{"ctrl+d"}, label, b)}
 }
 
-// SecondingAction returns the palette command that records b.
+// SecondingAction returns the palette command that marks a motion or nomination
+// as seconded, or removes this mark, as b specifies.
 func SecondingAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
 	if b.Seconded {
 		return c.RecordAction(nil, text.SecondedNote, b)
@@ -48,25 +51,27 @@ func SecondingAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
 	return c.RecordAction(nil, text.SecondedRemove, b)
 }
 
-// verbField returns the form field for the verb of the award t, which may be nil.
-func verbField(c *ui.Context, t *meeting.Title) dialog.Field {
+// awardVerbField returns the form field for the verb with which the minutes
+// report the award t. t may be nil.
+func awardVerbField(c *ui.Context, t *meeting.Title) dialog.Field {
 	return dialog.Field{Label: text.VerbLabel, Value: t.Verb(), Hint: c.T(text.VerbHint)}
 }
 
-// verbAction returns the palette command that sets the verb of the award t.
-func verbAction(c *ui.Context, t *meeting.Title) ui.Action {
+// setAwardVerbAction returns the palette command that sets the verb with which
+// the minutes report the award t.
+func setAwardVerbAction(c *ui.Context, t *meeting.Title) ui.Action {
 	probe := meeting.VerbChosen{Title: t.ID, Verb: t.Verb() + "?"}
 	return ui.DialogAction(nil, text.VerbChoose, c.CheckFunc(probe), func() dialog.Dialog {
-		return c.NewForm(t.Name, []dialog.Field{verbField(c, t)}, func(v []string) (meeting.Body, error) {
+		return c.NewForm(t.Name, []dialog.Field{awardVerbField(c, t)}, func(v []string) (meeting.Body, error) {
 			return meeting.VerbChosen{Title: t.ID, Verb: v[0]}, nil
 		})
 	})
 }
 
-// StateWinnersAction returns the action that names the winners of the
+// WinnersWithoutFiguresAction returns the action that names the winners of the
 // election or award t without any figures. It closes the list of nominees if that
 // is still open. If nobody has been nominated, it asks for the winners' names.
-func StateWinnersAction(c *ui.Context, t *meeting.Title) ui.Action {
+func WinnersWithoutFiguresAction(c *ui.Context, t *meeting.Title) ui.Action {
 	if len(t.Nominees) == 0 && t.From == "" {
 		probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
 		isRunning := c.CheckFunc(meeting.ResultStated{
@@ -112,7 +117,7 @@ func winnersDialog(c *ui.Context, t *meeting.Title) dialog.Dialog {
 				b.Winners = append(b.Winners, x.ID)
 			}
 		}
-		return ui.OpenDialog{Dialog: supportPicker(c, t, b)}
+		return ui.OpenDialog{Dialog: winnersSupportPicker(c, t, b)}
 	})
 }
 
@@ -144,14 +149,16 @@ func winnerNamesForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			}
 			nominations, result.Winners = append(nominations, b), append(result.Winners, b.ID)
 		}
-		return ui.OpenDialog{Dialog: supportPicker(c, t, result, nominations...)}, nil
+		return ui.OpenDialog{Dialog: winnersSupportPicker(c, t, result, nominations...)}, nil
 	})
 }
 
-// supportPicker returns a dialog that asks how the winners in b were supported, and
+// winnersSupportPicker returns a dialog that asks how the winners in b were supported, and
 // then records them. For Vietnamese minutes it proposes their usual word, "thống nhất".
 // Any given nominations are recorded first.
-func supportPicker(c *ui.Context, t *meeting.Title, b meeting.ResultStated, nominations ...meeting.Body) dialog.Dialog {
+func winnersSupportPicker(
+	c *ui.Context, t *meeting.Title, b meeting.ResultStated, nominations ...meeting.Body,
+) dialog.Dialog {
 	var options []dialog.Option
 	add := func(label lang.Text, s meeting.Statement) {
 		b.Statement = s

@@ -33,7 +33,7 @@ func describeTitleChanges(c *ui.Context, before, after meeting.NewTitle) []strin
 	var out []string
 	fields := func(n meeting.NewTitle) []dialog.Field {
 		return append(ui.Fields(append(commonQuestions(c, n), countByQuestion(c, n.Rule))),
-			ownOptionFields(c, n.Rule.Rule)...)
+			ballotOptionFields(c, n.Rule.Rule)...)
 	}
 	for _, f := range ui.ChangedFields(fields(before), fields(after)) {
 		out = append(out, c.T(text.ChangedLine, c.T(f.Label), cmp.Or(f.Old, "–"), cmp.Or(f.New, "–")))
@@ -48,7 +48,7 @@ var bases = tally.Bases()
 func TitleQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	questions := commonQuestions(c, n)
 	isSecret := questions[markingIndex].ShowIf
-	for _, q := range optionQuestions(c, n.Rule.Rule, markingIndex) {
+	for _, q := range ballotOptionQuestions(c, n.Rule.Rule, markingIndex) {
 		questions = append(questions, onlyIf(isSecret, q))
 	}
 	return questions
@@ -77,7 +77,7 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	// A type of ballot paper may have no use for a question.
 	ifAsked := func(asked ballot.Question, q TitleQuestion) TitleQuestion {
 		return onlyIf(func(values []string) bool {
-			return !isSecret(values) || definitionNamed(c, values[markingIndex]).Asks(asked)
+			return !isSecret(values) || ballotTypeNamed(c, values[markingIndex]).Asks(asked)
 		}, q)
 	}
 	// Only awards have a type of recipient and a ceiling.
@@ -146,7 +146,7 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 			return nil
 		}),
 		noneOfTheseQuestion(c, r),
-		ifSecret(markingQuestion(c, r)),
+		ifSecret(ballotTypeQuestion(c, r)),
 	}
 }
 

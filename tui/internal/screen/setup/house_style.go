@@ -40,7 +40,7 @@ func HouseStyleActions(c *ui.Context) []ui.Action {
 	}
 	if c.Meeting.Awards() {
 		actions = append(actions,
-			ui.DialogAction(nil, text.ProposalDetailsName, nil, func() dialog.Dialog { return ProposalForm(c) }))
+			ui.DialogAction(nil, text.ProposalDetailsName, nil, func() dialog.Dialog { return AwardProposalForm(c) }))
 	}
 	return actions
 }
@@ -51,7 +51,7 @@ func HouseStyleActions(c *ui.Context) []ui.Action {
 func HouseStyleFields(f widget.Frame, m *meeting.Meeting, s meeting.HouseStyle) []dialog.Field {
 	return ui.Fields(slices.Concat(
 		appearanceQuestions(f, s, meeting.FormsOfAddress()), signerQuestions(f, m, s, paper.Kinds()),
-		basisQuestions(f, s)))
+		awardAuthorityAndLawQuestions(f, s)))
 }
 
 // houseStyleForm returns a dialog that edits the documents' letterhead and
@@ -97,9 +97,9 @@ func appearanceQuestions(f widget.Frame, s meeting.HouseStyle, addresses []meeti
 	}
 }
 
-// basisQuestions returns two form questions about the document that proposes
+// awardAuthorityAndLawQuestions returns two form questions about the document that proposes
 // awards: which authority decides on it, and which laws it cites.
-func basisQuestions(f widget.Frame, s meeting.HouseStyle) []documentQuestion {
+func awardAuthorityAndLawQuestions(f widget.Frame, s meeting.HouseStyle) []documentQuestion {
 	return []documentQuestion{
 		ui.TextQuestion(text.Decider, s.Decider, f.T(text.DeciderHint),
 			func(s *documentSettings) *string { return &s.Style.Decider }),

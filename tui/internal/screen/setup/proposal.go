@@ -10,10 +10,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// ProposalForm returns a form for the details of the award proposal (Tờ trình),
+// AwardProposalForm returns a form for the details of the award proposal (Tờ trình),
 // such as its addressee, legal basis and signer. Once the minutes are signed,
 // the form hides the details that only a formal amendment can change.
-func ProposalForm(c *ui.Context) dialog.Dialog {
+func AwardProposalForm(c *ui.Context) dialog.Dialog {
 	info, signed := c.Meeting.Info, !c.Meeting.Signing.IsZero()
 	letterhead := LetterheadQuestions(c.Frame, info)
 	detail := func(label lang.Text, hidden bool) documentQuestion {
@@ -31,7 +31,7 @@ func ProposalForm(c *ui.Context) dialog.Dialog {
 	}
 	questions := slices.Concat(
 		[]documentQuestion{detail(text.Addressee, signed)},
-		basisQuestions(c.Frame, c.Meeting.HouseStyle),
+		awardAuthorityAndLawQuestions(c.Frame, c.Meeting.HouseStyle),
 		[]documentQuestion{
 			detail(text.SignsBy, signed), detail(text.Signatory, signed), signer,
 			detail(text.ProposalNo, signed && info.ProposalNumber != ""),

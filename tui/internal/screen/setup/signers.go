@@ -74,7 +74,8 @@ func signerListQuestion(f widget.Frame, m *meeting.Meeting, s meeting.HouseStyle
 	return q
 }
 
-// formatSigners returns a line for each signer, as parseSigners reads it.
+// formatSigners returns a line of the form "title | name" for each signer. It
+// gives only the title if there is no name.
 func formatSigners(m *meeting.Meeting, signers []meeting.Signer) string {
 	return strings.Join(ui.Labels(signers, func(s meeting.Signer) string {
 		return strings.TrimSuffix(s.Title+" | "+m.SignerName(s), " | ")

@@ -21,15 +21,15 @@ func AddLateSpeech(c *ui.Context, item meeting.ID) ui.Action {
 	}
 	return ui.DialogAction(nil, text.LateSpeechAdd, c.CheckFunc(probe), func() dialog.Dialog {
 		if item == "" {
-			return itemPicker(c)
+			return lateSpeechItemPicker(c)
 		}
 		return lateSpeakerPicker(c, item)
 	})
 }
 
-// itemPicker returns a dialog that asks for the item of a forgotten speech. It
-// starts at the running item, if there is one.
-func itemPicker(c *ui.Context) dialog.Dialog {
+// lateSpeechItemPicker returns a dialog that asks during which agenda item an
+// unrecorded speech was made. It starts at the running item, if there is one.
+func lateSpeechItemPicker(c *ui.Context) dialog.Dialog {
 	m := c.Meeting
 	options := make([]dialog.Option, len(m.Items))
 	for i, it := range m.Items {
@@ -53,12 +53,12 @@ func lateSpeakerPicker(c *ui.Context, item meeting.ID) dialog.Dialog {
 		return c.NewForm(c.T(text.LateSpeechAdd), fields, func(v []string) (meeting.Body, error) {
 			n := meeting.NewSpeech{ID: chosen.ID, Unit: memberForSpeaker(c, chosen, v[0]), Speaker: v[0], Topic: v[1]}
 			return meeting.SpeechAdded{NewSpeech: n, Item: item}, nil
-		}, askForNote(chosen.ID))
+		}, openSpeechNoteRequest(chosen.ID))
 	})
 }
 
-// askForNote returns a request that opens the note of a speech.
-func askForNote(speech meeting.ID) request.Request {
+// openSpeechNoteRequest returns a request that opens the note of a speech.
+func openSpeechNoteRequest(speech meeting.ID) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		at := slices.IndexFunc(c.Meeting.Speeches, func(s *meeting.Speech) bool { return s.ID == speech })
 		if at < 0 {

@@ -55,7 +55,7 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		KeepRefused(r.Title == "").
 		WithAlternative("f2", ui.OpenPalette{})
 	if r.Title == "" && !r.Counted() {
-		state := stateOpenMotionAction(c, r)
+		state := endMotionWithoutFiguresAction(c, r)
 		form.WithAlternative(state.Keys[0], state.Do()).WithAlternative("f5", state.Do())
 	}
 	for _, other := range divideMotionActions(c, r) {
@@ -100,7 +100,7 @@ func demandPollAfterTyping(c *ui.Context, r *meeting.Round, typed string) reques
 func handTotals(r *meeting.Round, votes []tally.Votes) meeting.TotalsEntered {
 	voters := r.Voters()
 	if r.CountsOnlyHands() {
-		voters = mostHands(votes)
+		voters = largestHandCount(votes)
 	}
 	return meeting.TotalsEntered{Round: r.ID, Totals: tally.Totals{Returned: voters, Valid: voters, Names: votes}}
 }
@@ -199,7 +199,7 @@ func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 // returns an error if the figures do not add up to the number of voters.
 func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
 	if r.CountsOnlyHands() {
-		return parseHandsOnly(r, i, s)
+		return parseHandsWithoutAttendance(r, i, s)
 	}
 	v, err := ballot.ParseVotes(s, r.Voters(), r.Recusals(r.Candidates[i]))
 	if err != nil {

@@ -8,10 +8,11 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// parseHandsOnly parses the hands for, against and abstaining on candidate i,
-// when the number present is unknown. No figure can be derived from the others,
-// so the hands against are required unless the most votes win.
-func parseHandsOnly(r *meeting.Round, i int, s string) (v tally.Votes, err error) {
+// parseHandsWithoutAttendance parses the numbers of hands for, against and
+// abstaining on one candidate of r, when the number present is unknown. No
+// figure can be derived from the others, so the hands against are required
+// unless the most votes win.
+func parseHandsWithoutAttendance(r *meeting.Round, candidateIndex int, s string) (v tally.Votes, err error) {
 	fields, required := ballot.SplitNumbers(s), 2
 	if r.Rule.Threshold.Num == 0 && r.Title != "" {
 		required = 1
@@ -25,13 +26,13 @@ func parseHandsOnly(r *meeting.Round, i int, s string) (v tally.Votes, err error
 			return v, err
 		}
 	}
-	v.Recused = r.Recusals(r.Candidates[i])
+	v.Recused = r.Recusals(r.Candidates[candidateIndex])
 	return v, nil
 }
 
-// mostHands returns the largest number of members who are accounted for on any
-// one candidate.
-func mostHands(votes []tally.Votes) (most int) {
+// largestHandCount adds up the members for, against, abstaining and recused on
+// each candidate, and returns the largest of these sums.
+func largestHandCount(votes []tally.Votes) (most int) {
 	for _, v := range votes {
 		most = max(most, v.Agree+v.Disagree+v.None+v.Recused)
 	}

@@ -10,9 +10,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// interestedVotesActions returns the action that records how the members with an
-// interest voted on r, so that it is counted with and without them. It returns nil
-// unless r is an open motion that has been counted by votes.
+// interestedVotesActions returns the action that records how the members with a
+// conflict of interest voted on r, so that the result is shown with and without
+// their votes. It returns nil unless r is an open motion whose weighted votes
+// have been counted.
 func interestedVotesActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r == nil || r.Title != "" || !r.Rule.Weighted || len(r.Parts()) > 1 {
 		return nil
@@ -45,11 +46,11 @@ func interestedVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		if b.Held == 0 {
 			return b, nil
 		}
-		rest, err := parseVoteList(c, r, values[1], &b.For, &b.Against, &b.Abstain, &b.Invalid)
+		rest, err := parseVoteCountsInto(c, r, values[1], &b.For, &b.Against, &b.Abstain, &b.Invalid)
 		if err != nil {
 			return nil, &dialog.FieldError{Field: 1, Err: err}
 		}
-		b.Split = withRest(b.Split, rest, b.Held-b.Invalid)
+		b.Split = addRemainingVotesToSide(b.Split, rest, b.Held-b.Invalid)
 		return b, nil
 	})
 }

@@ -12,9 +12,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// levelActions returns the actions by which the meeting gives levels after the
-// graded vote r: to the candidates who have none, or to the selected candidate.
-func (v *Screen) levelActions(c *ui.Context, r *meeting.Round) (actions []ui.Action) {
+// assignGradeActions returns the actions by which the meeting assigns grades
+// (levels) after the vote r: to the candidates whom the vote left without one,
+// or to the selected candidate. It returns nil if r gives no grades.
+func (v *Screen) assignGradeActions(c *ui.Context, r *meeting.Round) (actions []ui.Action) {
 	levels := r.Levels()
 	if levels == nil {
 		return nil
@@ -27,7 +28,7 @@ func (v *Screen) levelActions(c *ui.Context, r *meeting.Round) (actions []ui.Act
 			Reason: "?",
 		}
 		return ui.DialogAction([]string{key}, name, c.CheckFunc(probe), func() dialog.Dialog {
-			return levelsForm(c, r, name, lines)
+			return assignGradesForm(c, r, name, lines)
 		})
 	}
 	var undecided []int
@@ -43,13 +44,14 @@ func (v *Screen) levelActions(c *ui.Context, r *meeting.Round) (actions []ui.Act
 	return append(actions, action("space", text.LevelChange, []int{min(v.cursor.Index, len(levels)-1)}))
 }
 
-// levelsForm returns a form that asks for the levels of the candidates of r with the
-// given indexes, and for the meeting's reason. It suggests no level, and warns as soon
-// as the chosen levels exceed the limit.
-func levelsForm(c *ui.Context, r *meeting.Round, title lang.Text, lines []int) dialog.Dialog {
+// assignGradesForm returns a form that asks for the grades of the given
+// candidates of r, and for the meeting's reason. It suggests no grade, and
+// warns as soon as the choices exceed the limit on how many names get the
+// highest grade.
+func assignGradesForm(c *ui.Context, r *meeting.Round, title lang.Text, candidateIndexes []int) dialog.Dialog {
 	names, current := r.LevelNames(), r.LevelsByName()
 	var fields []dialog.Field
-	for _, i := range lines {
+	for _, i := range candidateIndexes {
 		field := dialog.Field{
 			Label: lang.Same(r.Candidates[i].Name), Choices: names, Value: current[i], Hint: c.T(text.LevelHint),
 		}
@@ -60,8 +62,8 @@ func levelsForm(c *ui.Context, r *meeting.Round, title lang.Text, lines []int) d
 	}
 	fields = append(fields, dialog.Field{Label: text.Reason, Private: true, Hint: c.T(text.LevelReasonHint)})
 	decision := func(values []string) meeting.LevelsDecided {
-		b := meeting.LevelsDecided{Round: r.ID, Reason: values[len(lines)]}
-		for field, i := range lines {
+		b := meeting.LevelsDecided{Round: r.ID, Reason: values[len(candidateIndexes)]}
+		for field, i := range candidateIndexes {
 			if values[field] != current[i] {
 				level := slices.Index(names, values[field]) + 1
 				b.Levels = append(b.Levels, meeting.CandidateLevel{Candidate: r.Candidates[i].ID, Level: level})
@@ -71,13 +73,14 @@ func levelsForm(c *ui.Context, r *meeting.Round, title lang.Text, lines []int) d
 	}
 	body := func(values []string) (meeting.Body, error) { return decision(values), nil }
 	return c.NewForm(text.Capitalise(c.T(title)), fields, body).WithWarningFunc(func(values []string) string {
-		return excessWarning(c, r.WithLevels(decision(values)))
+		return gradeLimitWarning(c, r.WithLevels(decision(values)))
 	})
 }
 
-// excessWarning returns the sentences that say where the levels in r go beyond its
-// rule, or "" if they do not.
-func excessWarning(c *ui.Context, r *meeting.Round) string {
+// gradeLimitWarning returns sentences that say how the grades in r break its
+// rule, such as too many names with the highest grade. It returns "" if they do
+// not.
+func gradeLimitWarning(c *ui.Context, r *meeting.Round) string {
 	var sentences []string
 	for _, finding := range roomview.NewFigures(c.Frame, r, r.Verdict).Findings {
 		if finding.BreaksRule {

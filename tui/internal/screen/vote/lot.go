@@ -12,9 +12,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// lotAction returns the action that records the lot for which v, the count of r,
-// has stopped. It takes the place of declaring the result.
-func lotAction(c *ui.Context, r *meeting.Round, v tally.Verdict) ui.Action {
+// recordDrawnLotAction returns the action that records which name was drawn by
+// lot to break a tie in the vote r. v is the count that stopped at the tie. The
+// action takes the place of declaring the result.
+func recordDrawnLotAction(c *ui.Context, r *meeting.Round, v tally.Verdict) ui.Action {
 	draw := *r.PendingDraw(v)
 	probe := meeting.LotDrawn{Round: r.ID, Lot: ballot.Lot{Draw: draw, Drawn: draw.Among[0]}, By: "?", Witnesses: "?"}
 	return ui.DialogAction([]string{"enter"}, text.LotRecord, c.CheckFunc(probe), func() dialog.Dialog {
@@ -41,8 +42,9 @@ func lotAction(c *ui.Context, r *meeting.Round, v tally.Verdict) ui.Action {
 	}).AsStep(meeting.Due{Duty: meeting.DeclareResult, Round: r})
 }
 
-// awaitsLot reports whether the count of the open vote r has stopped for a lot.
-func awaitsLot(r *meeting.Round) bool {
+// awaitsDrawingOfLots reports whether the count of the open vote r has stopped
+// at a tie that must be broken by drawing lots.
+func awaitsDrawingOfLots(r *meeting.Round) bool {
 	if _, mayDraw := r.BallotType().(ballot.LotDrawer); !mayDraw {
 		return false
 	}

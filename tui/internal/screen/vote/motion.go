@@ -84,7 +84,7 @@ func motionRules(c *ui.Context) []meeting.Profile {
 	if own == nil {
 		return rules
 	}
-	i := slices.IndexFunc(rules, motionInput{rule: *own}.hasMajorityOf)
+	i := slices.IndexFunc(rules, motionInput{rule: *own}.hasSameMajorityRule)
 	if i < 0 {
 		return append(rules, meeting.Profile{Rule: *own})
 	}
@@ -129,7 +129,7 @@ func PutItemMotion(c *ui.Context, item *meeting.Item) request.Request {
 	x := defaultMotion(c)
 	x.Question = ItemMotionText(c, item)
 	if c.Meeting.IsWrittenUp() {
-		return ui.OpenDialog{Dialog: newMotionForm(c, x.likeLastMotion(c), "")}
+		return ui.OpenDialog{Dialog: newMotionForm(c, x.withLastMotionRule(c), "")}
 	}
 	return putMotionAskingMover(c, x)
 }
@@ -162,7 +162,7 @@ func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 	x := defaultMotion(c)
 	x.Question, x.Motion = r.Subject, meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: r.About}
 	if r.Stated != nil {
-		return putAgainWithoutFigures(c, x)
+		return reopenResultWithoutFiguresForm(c, x)
 	}
 	x.rule.Method, x.rule.Rule, x.rule.Source = r.RuleMethod(), r.Rule, r.Source
 	return openMotionVote(x.openedEvent())
@@ -179,9 +179,9 @@ func putMotionForm(c *ui.Context, title lang.Text, questions []ui.Question[motio
 		case !answered.resultOnly:
 			return c.CheckedRecord(answered.openedEvent(), show)
 		case answered.setAside != "":
-			return recordSetAside(c, answered)
+			return recordPostponedOrWithdrawnMotion(c, answered)
 		default:
-			return c.CheckedRecord(answered.statedEvent(), show)
+			return c.CheckedRecord(answered.resultWithoutFiguresPayload(), show)
 		}
 	})
 }
@@ -249,7 +249,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 	selected := 0
 	for i, p := range rules {
 		indexes[i] = i
-		if x.hasMajorityOf(p) {
+		if x.hasSameMajorityRule(p) {
 			selected = i
 		}
 	}
@@ -284,7 +284,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 		q.ShowIf = func(values []string) bool { return values[offset+1] == c.T(text.MajorityOther) }
 		return q
 	}
-	bases := motionBases(c)
+	bases := majorityBasesForMotion(c)
 	return append([]ui.Question[motionInput]{
 		ui.ChoiceQuestion(text.MethodLabel, "", methods, x.rule.Method, methodLabelFunc(c),
 			func(x *motionInput, m meeting.Method) { x.rule.Method = m }),
@@ -300,7 +300,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 			func(x *motionInput, s string) error {
 				return nominations.ParseFraction(s, &x.rule.Threshold)
 			})),
-	}, countByQuestions(c, x)...)
+	}, headsOrVotesQuestions(c, x)...)
 }
 
 // votingRuleLabel returns the label of a rule for motions: its name in English,

@@ -11,11 +11,12 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// This file has the choices of a rule for motions that a meeting gains if votes are weighted.
+// This file has the extra choices in a motion's voting rule that apply if votes
+// are weighted.
 
-// countByQuestions returns the question whether the majority on the motion x counts heads
+// headsOrVotesQuestions returns the question whether the majority on the motion x counts heads
 // or votes. It returns nil if every member has one vote.
-func countByQuestions(c *ui.Context, x motionInput) []ui.Question[motionInput] {
+func headsOrVotesQuestions(c *ui.Context, x motionInput) []ui.Question[motionInput] {
 	if !c.Meeting.IsWeighted() {
 		return nil
 	}
@@ -26,8 +27,9 @@ func countByQuestions(c *ui.Context, x motionInput) []ui.Question[motionInput] {
 	}
 }
 
-// methodLabelFunc returns a function that names the method for a motion. If votes are
-// weighted, the name of a show of hands says that counting by votes makes it a poll.
+// methodLabelFunc returns a function that gives the label of a voting method
+// for a motion. If votes are weighted, the label for a show of hands adds that
+// it becomes a poll when votes are counted instead of heads.
 func methodLabelFunc(c *ui.Context) func(meeting.Method) string {
 	return func(m meeting.Method) string {
 		if m == meeting.ShowOfHands && c.Meeting.IsWeighted() {
@@ -37,9 +39,10 @@ func methodLabelFunc(c *ui.Context) func(meeting.Method) string {
 	}
 }
 
-// motionBases returns the totals from which the majority on a motion can be calculated.
-// If votes are weighted, they include the votes of those who take part.
-func motionBases(c *ui.Context) []tally.Base {
+// majorityBasesForMotion returns the totals, such as members present or votes
+// cast, of which a motion may need a majority. If votes are weighted, it adds
+// the valid votes and the returned votes.
+func majorityBasesForMotion(c *ui.Context) []tally.Base {
 	bases := []tally.Base{tally.Present, tally.Cast, tally.Members, tally.Voters}
 	if c.Meeting.IsWeighted() {
 		bases = append(bases, tally.Valid, tally.Returned)
@@ -56,9 +59,9 @@ func baseLabelFunc(c *ui.Context) func(tally.Base) string {
 	return func(base tally.Base) string { return paper.WeightedBaseName(c, base) }
 }
 
-// motionRuleActions returns the palette command that sets the rule that the meeting
-// proposes for motions. It returns nil if each member has one vote and the meeting has
-// no such rule.
+// motionRuleActions returns the palette command that sets the meeting's default
+// voting rule for new motions. It returns nil if each member has one vote and
+// the meeting has no such rule.
 func motionRuleActions(c *ui.Context) []ui.Action {
 	if !c.Meeting.IsWeighted() && c.Meeting.MotionRule == nil {
 		return nil
@@ -68,7 +71,8 @@ func motionRuleActions(c *ui.Context) []ui.Action {
 	}
 }
 
-// motionRuleForm returns the form for the rule that the meeting proposes for motions.
+// motionRuleForm returns the form that sets the default voting method and
+// majority for new motions.
 func motionRuleForm(c *ui.Context) dialog.Dialog {
 	x := defaultMotion(c)
 	source := ui.ParsedQuestion(text.SourceLabel, "", c.T(text.MotionSourceHint), func(x *motionInput, s string) error {

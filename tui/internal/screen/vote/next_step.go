@@ -29,7 +29,7 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 	if duty == meeting.CountVotes && !due.Round.Method.Secret() {
 		label = text.DueVotes
 	}
-	if duty == meeting.DeclareResult && awaitsLot(due.Round) {
+	if duty == meeting.DeclareResult && awaitsDrawingOfLots(due.Round) {
 		label = text.LotDue
 	}
 	round := pile
@@ -96,9 +96,9 @@ func (v *Screen) entryHint(c *ui.Context, r *meeting.Round) string {
 	case v.IsMarkingPaper(c):
 		switch p := v.currentPaper(c, r); {
 		case !isUnmarked(p), allPapersEntered(r, p), allPapersRecounted(r, p):
-		case c.VisibleToRoom && isProgressHidden(c, r):
+		case c.VisibleToRoom && isCountProgressHidden(c, r):
 			return c.T(text.StripMarkPaper)
-		case needsVotes(r, p):
+		case needsCardOrVotes(r, p):
 			return c.T(text.CardPrompt, p.Number)
 		case len(p.Marks) > len(digitKeys):
 			entry := r.BallotType().Entry()

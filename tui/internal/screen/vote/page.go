@@ -27,8 +27,8 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 	case r.State == meeting.Open && len(r.Differences()) > 0:
 		return v.differencesPage(c, r)
 	case v.showingResult || r.State != meeting.Open:
-		if stages := visibleStages(c, r); v.stage > 0 && v.stage <= len(stages) {
-			return v.stagePage(c, r, stages)
+		if stages := visibleCountStages(c, r); v.stage > 0 && v.stage <= len(stages) {
+			return v.countStagePage(c, r, stages)
 		}
 		return v.resultPage(c, r)
 	case r.Method == meeting.Poll:
@@ -181,7 +181,7 @@ func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.InlineState) wi
 		Detail:  []widget.Passage{rulePassage(c, r)},
 	}
 	if r.Issued == nil {
-		p.Remarks = append(p.Remarks, widget.Warning.Span(traceableWarning(c, r)))
+		p.Remarks = append(p.Remarks, widget.Warning.Span(identifiableVotersWarning(c, r)))
 	}
 	var labels []string
 	for _, x := range r.Candidates {
@@ -304,7 +304,7 @@ func resultBasisPassage(c *ui.Context, r *meeting.Round, v tally.Verdict) widget
 		voters = ui.JoinParts(voters, c.T(text.RecountDone, len(r.Second.Papers), len(r.Differences())))
 	}
 	p := widget.NewPassage(widget.Faint.Span(voters), widget.Plain.Span(papers),
-		widget.Plain.Span(votesBalanceLine(c, r, v)),
+		widget.Plain.Span(issuedAndReturnedVotesLine(c, r, v)),
 		widget.Plain.Span(departedVotersNote(c, r, v.Returned)))
 	if r.Reason != "" {
 		p.Lines = append(p.Lines, widget.Warning.Span(c.T(text.ChairReason)+": "+r.Reason))

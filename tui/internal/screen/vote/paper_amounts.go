@@ -16,36 +16,40 @@ import (
 // This file enters a ballot paper that has a number of votes for each candidate
 // instead of a mark, as in cumulative voting.
 
-// amountsAction returns the action that asks for the votes that the ballot paper p
+// votesPerCandidateAction returns the action that asks for the votes that the ballot paper p
 // gives to each candidate.
-func (v *Screen) amountsAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
+func (v *Screen) votesPerCandidateAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
 	return ui.DialogAction([]string{"space"}, text.AmountsEnter, nil,
-		func() dialog.Dialog { return v.amountsForm(c, r, p) })
+		func() dialog.Dialog { return v.votesPerCandidateForm(c, r, p) })
 }
 
-// amountsForm returns the form for the votes that the ballot paper p gives. It accepts
+// votesPerCandidateForm returns the form for the votes that the ballot paper p gives. It accepts
 // more votes than p has, because the voter may have written them. The page then shows
 // that the paper is invalid before the user records it.
-func (v *Screen) amountsForm(c *ui.Context, r *meeting.Round, p meeting.Paper) dialog.Dialog {
+func (v *Screen) votesPerCandidateForm(c *ui.Context, r *meeting.Round, p meeting.Paper) dialog.Dialog {
 	entitlement := r.Rule.Entitlement(p.ForCounting())
 	fields := make([]dialog.Field, len(r.Candidates))
-	for i, amount := range formatAmounts(c, r, p) {
+	for i, amount := range formatVotesPerCandidate(c, r, p) {
 		fields[i] = dialog.Field{
 			Label: lang.Same(strconv.Itoa(i+1) + ". " + r.Candidates[i].Name), Value: amount,
-			Hint: c.T(text.AmountsHint), Private: hidesMarks(r),
+			Hint: c.T(text.AmountsHint), Private: hidesMarksFromAudience(r),
 		}
 	}
 	title := c.T(text.AmountsTitle, p.Number, formatVotes(c, r, entitlement))
 	return dialog.NewForm(title, fields, c.Explain, func(values []string) (_ request.Request, err error) {
 		filled := p
-		filled.Amounts, err = parseAmounts(c, r, values, entitlement)
+		filled.Amounts, err = parseVotesPerCandidate(c, r, values, entitlement)
 		return ui.WithContext(func(c *ui.Context) request.Request { return v.saveMarks(c, r, filled) }), err
 	})
 }
 
-// parseAmounts parses the typed votes for each candidate of r. One of them may be "*",
-// for the rest of the entitlement. It returns nil if no votes are given.
-func parseAmounts(c *ui.Context, r *meeting.Round, typed []string, entitlement meeting.Votes) ([]meeting.Votes, error) {
+// parseVotesPerCandidate parses the typed votes for each candidate of r.
+// entitlement is the number of votes that the ballot paper may give. One text
+// may be "*", for all the votes that the others leave over. It returns nil if
+// no votes are given.
+func parseVotesPerCandidate(
+	c *ui.Context, r *meeting.Round, typed []string, entitlement meeting.Votes,
+) ([]meeting.Votes, error) {
 	amounts, star, rest := make([]meeting.Votes, len(typed)), slices.Index(typed, "*"), entitlement
 	for i, s := range typed {
 		if i == star {
@@ -66,9 +70,9 @@ func parseAmounts(c *ui.Context, r *meeting.Round, typed []string, entitlement m
 	return amounts, nil
 }
 
-// formatAmounts returns the votes that the ballot paper p gives to each candidate of
+// formatVotesPerCandidate returns the votes that the ballot paper p gives to each candidate of
 // r, with "" for a candidate who gets none.
-func formatAmounts(c *ui.Context, r *meeting.Round, p meeting.Paper) []string {
+func formatVotesPerCandidate(c *ui.Context, r *meeting.Round, p meeting.Paper) []string {
 	amounts := make([]string, len(r.Candidates))
 	for i, amount := range p.Amounts {
 		if amount > 0 {
@@ -78,11 +82,11 @@ func formatAmounts(c *ui.Context, r *meeting.Round, p meeting.Paper) []string {
 	return amounts
 }
 
-// listAmounts lists the votes that the ballot paper p gives, each after the number of
+// summariseVotesPerCandidate lists the votes that the ballot paper p gives, each after the number of
 // its candidate, as in "1: 800; 3: 750". It returns "" if p gives none.
-func listAmounts(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
+func summariseVotesPerCandidate(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 	var parts []string
-	for i, amount := range formatAmounts(c, r, p) {
+	for i, amount := range formatVotesPerCandidate(c, r, p) {
 		if amount != "" {
 			parts = append(parts, strconv.Itoa(i+1)+": "+amount)
 		}
@@ -90,9 +94,9 @@ func listAmounts(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 	return strings.Join(parts, "; ")
 }
 
-// describeSum compares the votes that the ballot paper p gives with those that it has.
-// It returns "" if p has no amounts.
-func describeSum(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
+// describeVotesUsed says how many of its available votes the cumulative ballot
+// paper p gives to candidates. It returns "" if p gives none.
+func describeVotesUsed(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 	if len(p.Amounts) == 0 {
 		return ""
 	}

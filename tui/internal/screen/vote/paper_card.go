@@ -14,17 +14,20 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// Under a weighted rule, the entry of each ballot paper begins with its card number
-// or its votes. This file has that step.
+// If votes are weighted, the entry of each ballot paper begins with the number
+// of the voter's voting card, or with the number of votes that it carries. This
+// file has that step.
 
-// needsVotes reports whether the ballot paper p of r still lacks its card or votes.
-func needsVotes(r *meeting.Round, p meeting.Paper) bool {
+// needsCardOrVotes reports whether r is a weighted vote and the user has yet to
+// enter the voting card of the ballot paper p, or the number of votes that it
+// carries.
+func needsCardOrVotes(r *meeting.Round, p meeting.Paper) bool {
 	return r.Rule.Weighted && p.Votes == 0 && p.Spoiled == ""
 }
 
-// hidesMarks reports whether the audience must not see the marks on the ballot papers
+// hidesMarksFromAudience reports whether the audience must not see the marks on the ballot papers
 // of r. The marks on a weighted paper would show how its holder voted.
-func hidesMarks(r *meeting.Round) bool { return r.Sealed || r.Rule.Weighted }
+func hidesMarksFromAudience(r *meeting.Round) bool { return r.Sealed || r.Rule.Weighted }
 
 // formatVotes formats a number of votes in r for the screen.
 func formatVotes(c *ui.Context, r *meeting.Round, n meeting.Votes) string {
@@ -42,9 +45,12 @@ func parseVotes(c *ui.Context, r *meeting.Round, typed string) (meeting.Votes, e
 	return r.Weighting.ParseVotes(c.Lang, typed)
 }
 
-// cardActions returns the actions that take the card number of the new ballot paper
-// p. The caller supplies the action for Enter once every paper has been entered.
-func (v *Screen) cardActions(c *ui.Context, r *meeting.Round, p meeting.Paper, whenDone ui.Action) []ui.Action {
+// cardNumberEntryActions returns the actions for typing the number of the
+// voting card that the new ballot paper p belongs to. whenDone is the action
+// for Enter once every ballot paper has been entered.
+func (v *Screen) cardNumberEntryActions(
+	c *ui.Context, r *meeting.Round, p meeting.Paper, whenDone ui.Action,
+) []ui.Action {
 	const maxCardDigits = 6
 	typeDigit := ui.Action{Keys: digitKeys, HideFromHelp: true, DoKey: func(key string) request.Request {
 		if len(v.entry.typedCard) < maxCardDigits {
@@ -67,12 +73,13 @@ func (v *Screen) cardActions(c *ui.Context, r *meeting.Round, p meeting.Paper, w
 	default:
 		enter.Do = func() request.Request { return ui.Notify{Text: c.T(text.CardPrompt, p.Number)} }
 	}
-	return slices.Concat([]ui.Action{enter}, pileActions(c, r), []ui.Action{byVotes, typeDigit, erase})
+	return slices.Concat([]ui.Action{enter}, enterRemainingPapersActions(c, r), []ui.Action{byVotes, typeDigit, erase})
 }
 
-// acceptTypedCard returns a request that gives the ballot paper p the card whose
-// number was typed. A refusal appears in a dialog, which absorbs any marks that the
-// user types ahead. If the card is in the first count, the dialog offers to correct it.
+// acceptTypedCard returns a request that assigns the voting card whose number
+// was typed to the ballot paper p. A refusal appears in a dialog, which absorbs
+// any marks that the user types ahead. If the card was already entered in the
+// first count, the dialog offers to correct that earlier ballot paper.
 func (v *Screen) acceptTypedCard(c *ui.Context, r *meeting.Round, p meeting.Paper) request.Request {
 	votes, err := parseCardOrVotes(c, r, v.entry.typedCard, "")
 	v.entry.typedCard = ""
@@ -81,7 +88,7 @@ func (v *Screen) acceptTypedCard(c *ui.Context, r *meeting.Round, p meeting.Pape
 	}
 	switch {
 	case err == nil:
-		return v.setVotes(c, r, p, votes)
+		return v.setPaperCardAndVotes(c, r, p, votes)
 	case errors.Is(err, meeting.ErrCardEntered) && !r.Recounting():
 		earlier := 1 + slices.IndexFunc(r.Papers, func(x meeting.Paper) bool { return x.Card == votes.Card })
 		correct := request.Call(func() { v.openEarlierPaper(r, earlier) })
@@ -91,19 +98,22 @@ func (v *Screen) acceptTypedCard(c *ui.Context, r *meeting.Round, p meeting.Pape
 	return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.CardNumberLabel), c.Explain(err))}
 }
 
-// setVotes returns a request that gives the ballot paper p a card and votes. On a new
-// cumulative paper, it then asks how those votes are divided.
-func (v *Screen) setVotes(c *ui.Context, r *meeting.Round, p meeting.Paper, votes meeting.PaperVotes) request.Request {
+// setPaperCardAndVotes returns a request that stores the voting card and number
+// of votes of the ballot paper p. For a new ballot paper in cumulative voting,
+// it then asks how those votes are divided among the candidates.
+func (v *Screen) setPaperCardAndVotes(
+	c *ui.Context, r *meeting.Round, p meeting.Paper, votes meeting.PaperVotes,
+) request.Request {
 	p.Card, p.Votes = votes.Card, votes.Votes
 	save := ui.WithContext(func(c *ui.Context) request.Request { return v.saveMarks(c, r, p) })
 	if !r.BallotType().Entry().Amounts || !isUnmarked(p) {
 		return save
 	}
-	return request.Batch{save, ui.BuildDialog(func() dialog.Dialog { return v.amountsForm(c, r, p) })}
+	return request.Batch{save, ui.BuildDialog(func() dialog.Dialog { return v.votesPerCandidateForm(c, r, p) })}
 }
 
-// cardOrVotesAction returns the action that sets or changes the card or the votes of
-// the ballot paper p in a form.
+// cardOrVotesAction returns the action that opens a form for the voting card of
+// the ballot paper p, or the number of votes that it carries.
 func (v *Screen) cardOrVotesAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
 	return ui.DialogAction([]string{"="}, text.CardOrVotes, nil, func() dialog.Dialog {
 		v.entry.typedCard = ""
@@ -121,13 +131,14 @@ func (v *Screen) cardOrVotesAction(c *ui.Context, r *meeting.Round, p meeting.Pa
 				if err != nil {
 					return nil, err
 				}
-				return v.setVotes(c, r, p, typed), r.CheckCards(replaced, typed)
+				return v.setPaperCardAndVotes(c, r, p, typed), r.CheckCards(replaced, typed)
 			})
 	})
 }
 
-// parseCardOrVotes returns the card and votes of a ballot paper of r, given its typed
-// card number, its typed votes, or both. It does not check that they fit the vote.
+// parseCardOrVotes parses the typed voting card number of a ballot paper of r,
+// its typed number of votes, or both. If only the card is given, the votes are
+// those of the card. It does not check that they fit the vote r.
 func parseCardOrVotes(c *ui.Context, r *meeting.Round, card, votes string) (v meeting.PaperVotes, err error) {
 	if v.Votes, err = parseVotes(c, r, votes); err != nil {
 		return v, err
@@ -148,8 +159,8 @@ func parseCardOrVotes(c *ui.Context, r *meeting.Round, card, votes string) (v me
 	return v, nil
 }
 
-// typedCardLine returns the card number that is being typed, followed by the holder
-// and votes of that card if it is in the vote r.
+// typedCardLine returns the voting card number that is being typed. If that
+// card takes part in the vote r, its votes and its holder follow.
 func (v *Screen) typedCardLine(c *ui.Context, r *meeting.Round) string {
 	if v.entry.typedCard == "" {
 		return c.Theme.Warn.Render(c.T(text.CardHint))
@@ -162,8 +173,9 @@ func (v *Screen) typedCardLine(c *ui.Context, r *meeting.Round) string {
 	return c.Theme.Strong.Render(line)
 }
 
-// describeVotes returns the card and votes of a ballot paper of r, or "" if it has none.
-func describeVotes(c *ui.Context, r *meeting.Round, v meeting.PaperVotes) string {
+// describeCardAndVotes returns the voting card number of a ballot paper of r
+// and the number of votes that it carries, or "" if it has neither.
+func describeCardAndVotes(c *ui.Context, r *meeting.Round, v meeting.PaperVotes) string {
 	var card, votes string
 	if v.Card != 0 {
 		card = c.T(text.PaperCard, v.Card)
@@ -174,12 +186,12 @@ func describeVotes(c *ui.Context, r *meeting.Round, v meeting.PaperVotes) string
 	return ui.JoinParts(card, votes)
 }
 
-// weightedIssueForm returns the form for the numbers of ballot papers and votes that
+// issuedPapersAndVotesForm returns the form for the numbers of ballot papers and votes that
 // were issued in the weighted vote r.
-func weightedIssueForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
+func issuedPapersAndVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	papers, votes := r.CardsWithVotes(), r.InVotes.Voters
 	hint := strings.TrimSpace(c.T(text.IssuedCardsHint, papers, formatVotes(c, r, votes)) + " " +
-		traceableWarning(c, r))
+		identifiableVotersWarning(c, r))
 	if r.IssuedVotes > 0 {
 		papers, votes = tally.Papers(*r.Issued), r.IssuedVotes
 	}
@@ -198,18 +210,18 @@ func weightedIssueForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	})
 }
 
-// traceableWarning returns a warning that the votes on some ballot papers of r
+// identifiableVotersWarning returns a warning that the votes on some ballot papers of r
 // identify their voters, or "" if they do not.
-func traceableWarning(c *ui.Context, r *meeting.Round) string {
+func identifiableVotersWarning(c *ui.Context, r *meeting.Round) string {
 	if n := r.TraceablePapers(); n > 0 {
 		return c.T(text.TraceableWarning, n, r.CardsWithVotes())
 	}
 	return ""
 }
 
-// votesBalanceLine returns the votes that were issued and returned according to the
+// issuedAndReturnedVotesLine returns the votes that were issued and returned according to the
 // result v of r, or "" unless r is a weighted secret vote.
-func votesBalanceLine(c *ui.Context, r *meeting.Round, v tally.Verdict) string {
+func issuedAndReturnedVotesLine(c *ui.Context, r *meeting.Round, v tally.Verdict) string {
 	if v.Votes == nil || v.Votes.Issued == nil {
 		return ""
 	}

@@ -184,7 +184,7 @@ func (v *Screen) papersIssuedAction(c *ui.Context, r *meeting.Round) ui.Action {
 	check := c.CheckFunc(meeting.PapersIssued{Round: r.ID, Issued: issued + 1, Votes: probeVotes})
 	return ui.DialogAction([]string{"ctrl+o"}, text.IssueEdit, check, func() dialog.Dialog {
 		if r.Rule.Weighted {
-			return weightedIssueForm(c, r)
+			return issuedPapersAndVotesForm(c, r)
 		}
 		n := issued
 		if n == 0 {

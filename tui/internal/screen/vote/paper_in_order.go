@@ -14,16 +14,16 @@ import (
 // This file guards the entry of a ballot paper that takes one key for each line in
 // turn. One key too many or too few would shift every later mark to the wrong name.
 
-// eraseAction returns the action that removes the last mark typed on the ballot
+// eraseLastMarkAction returns the action that removes the last mark typed on the ballot
 // paper p, and selects its line.
-func (v *Screen) eraseAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
+func (v *Screen) eraseLastMarkAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
 	return ui.Action{Keys: []string{"backspace"}, Name: text.MarkErase, Do: func() request.Request {
 		line := v.entry.Index
 		if !v.entry.pastLastLine {
 			line = max(0, line-1)
 		}
 		v.entry.pastLastLine = false
-		return v.editLine(c, r, p, lineEdit{ballot.Give(tally.None), line, line})
+		return v.editBallotPaperLine(c, r, p, lineEdit{ballot.Give(tally.None), line, line})
 	}}
 }
 
@@ -37,16 +37,17 @@ func (v *Screen) resumeAfterLastMark(p meeting.Paper) {
 	}
 }
 
-// stopsShort reports whether the last line of the ballot paper p has been neither
+// isLastLineUnentered reports whether the last line of the ballot paper p has been neither
 // marked nor passed over as blank.
-func (v *Screen) stopsShort(r *meeting.Round, p meeting.Paper) bool {
+func (v *Screen) isLastLineUnentered(r *meeting.Round, p meeting.Paper) bool {
 	isLastBlank := p.Marks[len(p.Marks)-1] == tally.None
 	return r.BallotType().Entry().InOrder && p.Spoiled == "" && isLastBlank && !v.entry.pastLastLine
 }
 
-// withLineReset returns the given cursor actions, changed so that the line that they
-// select can be marked again.
-func (v *Screen) withLineReset(moves []ui.Action) []ui.Action {
+// allowMarkingAfterMove returns copies of the cursor actions that also clear
+// the state "past the last line of the ballot paper", so that the selected line
+// can be marked again.
+func (v *Screen) allowMarkingAfterMove(moves []ui.Action) []ui.Action {
 	moves = slices.Clone(moves)
 	for i, move := range moves {
 		moves[i].Do = func() request.Request { v.entry.pastLastLine = false; return move.Do() }

@@ -16,13 +16,13 @@ import (
 // p, as its type prescribes. They are the same in the first and second count and
 // on every device. The caller supplies the action for the Enter key.
 func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper, enter ui.Action) []ui.Action {
-	if needsVotes(r, p) && v.entry.earlier == nil {
-		return v.cardActions(c, r, p, enter)
+	if needsCardOrVotes(r, p) && v.entry.earlier == nil {
+		return v.cardNumberEntryActions(c, r, p, enter)
 	}
 	entry := r.BallotType().Entry()
 	common, rare := []ui.Action{enter}, []ui.Action{v.spoilAction(c, r, p)}
 	if entry.Amounts {
-		common = append(common, v.amountsAction(c, r, p))
+		common = append(common, v.votesPerCandidateAction(c, r, p))
 	}
 	if r.Rule.Weighted {
 		rare = append(rare, v.cardOrVotesAction(c, r, p))
@@ -35,13 +35,13 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 		}
 	}
 	if entry.Rest != tally.None {
-		rare = append(rare, v.markRestAction(c, r, p, entry))
+		rare = append(rare, v.markRemainingCandidatesAction(c, r, p, entry))
 	}
 	if entry.InOrder {
 		rare[0].Keys = append(rare[0].Keys, "!")
-		rare = append(rare, v.eraseAction(c, r, p))
+		rare = append(rare, v.eraseLastMarkAction(c, r, p))
 	}
-	actions := slices.Concat(common, rare, v.withLineReset(v.entry.MoveActions(c, len(r.Candidates))[:2]))
+	actions := slices.Concat(common, rare, v.allowMarkingAfterMove(v.entry.MoveActions(c, len(r.Candidates))[:2]))
 	for i, a := range actions {
 		actions[i].Do = func() request.Request { v.entry.typedNumber, v.entry.afterNumber = 0, false; return a.Do() }
 	}
@@ -77,7 +77,7 @@ func (v *Screen) markSelectedAction(c *ui.Context, r *meeting.Round, p meeting.P
 			v.entry.pastLastLine = next == len(p.Marks)-1 && r.BallotType().Entry().InOrder
 			next = min(next+1, len(p.Marks)-1)
 		}
-		return v.editLine(c, r, p, lineEdit{key.Edit, v.entry.Index, next})
+		return v.editBallotPaperLine(c, r, p, lineEdit{key.Edit, v.entry.Index, next})
 	}}
 }
 
@@ -88,11 +88,12 @@ type lineEdit struct {
 	next  int // the index of the line that is selected afterwards
 }
 
-// editLine applies the edit to the ballot paper p. It asks for confirmation
-// before the first mark on a ballot paper beyond the number issued. If the new
-// mark is unclear it asks for it, but only on an earlier ballot paper: a new one
-// is still being marked.
-func (v *Screen) editLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit lineEdit) request.Request {
+// editBallotPaperLine returns a request that applies the edit to the ballot
+// paper p. It asks for confirmation before the first mark on a ballot paper
+// beyond the number issued. If the edit could mean several marks, it asks
+// which, but only when an earlier ballot paper is being corrected: a new one is
+// still being marked.
+func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit lineEdit) request.Request {
 	isExtra := allPapersEntered(r, p) && !v.entry.extraConfirmed
 	p.Marks = slices.Clone(p.Marks)
 	alternatives := edit.apply(p.Marks, edit.line)
@@ -119,7 +120,7 @@ func (v *Screen) editLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit
 		})
 	}
 	picker := dialog.NewPick(r.Candidates[edit.line].Name, options, nil)
-	if hidesMarks(r) { // the question shows how the paper marked this candidate
+	if hidesMarksFromAudience(r) { // the question shows how the paper marked this candidate
 		picker.Private()
 	}
 	return ui.OpenDialog{Dialog: picker}
@@ -133,7 +134,7 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 	n := len(r.Candidates)
 	mark := func(line int) request.Request {
 		v.entry.afterNumber = true
-		return v.editLine(c, r, p, lineEdit{entry.ByNumber, line, line})
+		return v.editBallotPaperLine(c, r, p, lineEdit{entry.ByNumber, line, line})
 	}
 	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true}
 	a.DoKey = func(key string) request.Request { return mark(slices.Index(digitKeys, key)) }
@@ -157,9 +158,11 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 	return a
 }
 
-// markRestAction returns the action that gives the same mark to every unmarked
+// markRemainingCandidatesAction returns the action that gives the same mark to every unmarked
 // candidate on the ballot paper p.
-func (v *Screen) markRestAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
+func (v *Screen) markRemainingCandidatesAction(
+	c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry,
+) ui.Action {
 	a := ui.Action{Keys: []string{"ctrl+a"}, Name: entry.RestName, Do: func() request.Request {
 		for i, m := range p.Marks {
 			if m == tally.None {

@@ -24,7 +24,7 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 		Marks: p.Marks, Choices: r.Choices(), Cursor: v.entry.Index, Typing: v.entry.typedNumber > 0,
 	}
 	if r.BallotType().Entry().Amounts {
-		entry.Amounts = formatAmounts(c, r, p)
+		entry.Amounts = formatVotesPerCandidate(c, r, p)
 	}
 	if !isUnmarked(p) {
 		entry.Marks = r.Whole(p).Marks
@@ -84,19 +84,19 @@ func (v *Screen) paperPageHeader(
 		}
 	case v.entry.typedCard == "" && (allPapersEntered(r, p) || allPapersRecounted(r, p)):
 		left[1] = ""
-	case needsVotes(r, p):
+	case needsCardOrVotes(r, p):
 		left[1] = v.typedCardLine(c, r)
 	case isUnmarked(p) && (isFirst || entry.Remind):
 		left[1] = c.Theme.Warn.Render(c.T(entry.Hint))
 	}
-	if sum := describeSum(c, r, p); sum != "" {
+	if sum := describeVotesUsed(c, r, p); sum != "" {
 		left[2] = c.Theme.Strong.Render(sum)
 	}
 	var lines []string
 	for i, digits := range progress {
 		lines = append(lines, widget.JoinLeftRight("  "+left[i], c.Theme.Strong.Render(digits)+" ", f.W))
 	}
-	if votes := votesBalanceLine(c, r, verdict); votes != "" && !roomview.TotalsHidden(r) {
+	if votes := issuedAndReturnedVotesLine(c, r, verdict); votes != "" && !roomview.TotalsHidden(r) {
 		lines = append(lines, "  "+c.Theme.Text.Render(widget.Fit(votes, f.W-2)))
 	}
 	if len(r.Candidates) > f.H-len(lines)-1 { // drop the divider to fit more candidates
@@ -108,7 +108,7 @@ func (v *Screen) paperPageHeader(
 // paperHeading returns the line that identifies the current ballot paper p, or
 // says that the count is complete or is running on another device.
 func (v *Screen) paperHeading(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
-	teller, votes := remoteTellerName(c, r), describeVotes(c, r, p.PaperVotes)
+	teller, votes := remoteTellerName(c, r), describeCardAndVotes(c, r, p.PaperVotes)
 	switch {
 	case allPapersRecounted(r, p) && c.Station != "":
 		return c.Theme.Warn.Render(c.T(text.StationAgain, len(r.Second.Papers)))

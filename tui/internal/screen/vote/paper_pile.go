@@ -13,28 +13,32 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// pileActions returns the action that enters all the remaining cards of the weighted
-// vote r at once, with the same marks. It returns nil if the ballot paper cannot be
-// marked by the numbers of its lines.
-func pileActions(c *ui.Context, r *meeting.Round) []ui.Action {
+// enterRemainingPapersActions returns the action that enters the ballot papers
+// of all remaining voting cards in the weighted vote r at once, with the same
+// marks. It returns nil if this type of ballot paper cannot be marked by typing
+// line numbers.
+func enterRemainingPapersActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r.BallotType().Entry().ByNumber == nil {
 		return nil
 	}
 	check := func() error { _, err := r.RemainingCards(); return err }
 	return []ui.Action{
-		ui.DialogAction([]string{"ctrl+a"}, text.PileEnter, check, func() dialog.Dialog { return pileForm(c, r) }),
+		ui.DialogAction([]string{"ctrl+a"}, text.PileEnter, check, func() dialog.Dialog {
+			return identicalPapersForm(c, r)
+		}),
 	}
 }
 
-// pileForm returns the form that asks which cards are not in the pile, and how the
-// pile is marked. By default it is in favour of every line.
-func pileForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
+// identicalPapersForm returns the form that enters a pile of identically marked
+// ballot papers. It asks which of the remaining voting cards are not in the
+// pile, and how the pile is marked. The default is in favour of every line.
+func identicalPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	label := r.BallotType().Entry().Label
 	fields := []dialog.Field{
 		{Label: text.PileExcept, Hint: c.T(text.PileExceptHint), Private: true},
 		{
 			Label:            lang.Same(text.Capitalise(c.T(label))),
-			Value:            numbersForAllInFavour(r),
+			Value:            lineNumbersApprovingAllCandidates(r),
 			Hint:             c.T(text.PileMarksHint),
 			SkipInitialFocus: true,
 			Hidden:           len(r.Candidates) == 1,
@@ -43,7 +47,7 @@ func pileForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	}
 	return dialog.NewForm(text.Capitalise(c.T(text.PileEnter)), fields, c.Explain,
 		func(values []string) (request.Request, error) {
-			pile, err := parsePile(r, values[0])
+			pile, err := remainingCardsExcept(r, values[0])
 			if err != nil {
 				return nil, &dialog.FieldError{Field: 0, Err: err}
 			}
@@ -51,13 +55,14 @@ func pileForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			if err != nil {
 				return nil, &dialog.FieldError{Field: 1, Err: err}
 			}
-			return confirmPile(c, r, marks, pile), nil
+			return confirmIdenticalPapers(c, r, marks, pile), nil
 		})
 }
 
-// numbersForAllInFavour returns the line numbers that are typed for a ballot paper of r
-// that favours every line. There are none if an unmarked paper already does.
-func numbersForAllInFavour(r *meeting.Round) string {
+// lineNumbersApprovingAllCandidates returns the line numbers, such as "1 2 3",
+// that the user types for a ballot paper of r in favour of every candidate. It
+// returns "" if an unmarked ballot paper already favours them all.
+func lineNumbersApprovingAllCandidates(r *meeting.Round) string {
 	if !isUnmarked(r.Whole(meeting.Paper{Marks: make(tally.Marks, len(r.Candidates))})) {
 		return ""
 	}
@@ -68,8 +73,9 @@ func numbersForAllInFavour(r *meeting.Round) string {
 	return strings.Join(numbers, " ")
 }
 
-// parsePile returns the remaining cards of r, except those whose numbers were typed.
-func parsePile(r *meeting.Round, typed string) ([]meeting.PaperVotes, error) {
+// remainingCardsExcept returns the voting cards of r whose ballot papers have
+// not been entered, except those whose numbers are in typed.
+func remainingCardsExcept(r *meeting.Round, typed string) ([]meeting.PaperVotes, error) {
 	var except []meeting.CardNumber
 	for _, field := range splitNumberList(typed) {
 		number, err := ui.ParseInt(field)
@@ -110,9 +116,12 @@ func parsePileMarks(c *ui.Context, r *meeting.Round, typed string) (tally.Marks,
 	return p.Marks, nil
 }
 
-// confirmPile returns a request that shows the size of a pile, and records it in the
-// running count of r if the user confirms.
-func confirmPile(c *ui.Context, r *meeting.Round, marks tally.Marks, pile []meeting.PaperVotes) request.Request {
+// confirmIdenticalPapers returns a request that shows how many ballot papers
+// and votes are in a pile with the same marks. If the user confirms, it records
+// the pile in the current count or recount of r.
+func confirmIdenticalPapers(
+	c *ui.Context, r *meeting.Round, marks tally.Marks, pile []meeting.PaperVotes,
+) request.Request {
 	record := ui.Record{Body: meeting.PaperSealed{Round: r.ID, Marks: marks, Pile: pile}, DraftKey: currentDraftKey(r)}
 	if r.Recounting() {
 		record.Body, record.Station = meeting.PaperRecounted{Round: r.ID, Marks: marks, Pile: pile}, meeting.TellerSeat
@@ -124,8 +133,8 @@ func confirmPile(c *ui.Context, r *meeting.Round, marks tally.Marks, pile []meet
 	})
 }
 
-// DescribePile returns the number of ballot papers in a pile of r and their votes, or
-// "" if the pile is empty.
+// DescribePile returns the number of ballot papers and votes in a pile of
+// identically marked ballot papers of r, or "" if the pile is empty.
 func DescribePile(c *ui.Context, r *meeting.Round, pile []meeting.PaperVotes) string {
 	if len(pile) == 0 {
 		return ""

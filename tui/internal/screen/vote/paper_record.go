@@ -72,12 +72,12 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 				confirm := question(unmarkedPaperQuestion(c, r, p)...).ForwardOtherKeys()
 				if isInvalidUnseen(c, r, p) {
 					confirm.WithPublicLines(c.T(text.SealedInvalid))
-				} else if hidesMarks(r) {
+				} else if hidesMarksFromAudience(r) {
 					confirm.WithPublicLines(c.T(text.StripCheckPaper))
 				}
 				return confirm
 			})
-		case v.stopsShort(r, p):
+		case v.isLastLineUnentered(r, p):
 			return ui.BuildDialog(func() dialog.Dialog { return question(c.T(text.AskStopsShort, p.Number)) })
 		case p.Number > issued && !v.entry.extraConfirmed:
 			return ui.BuildDialog(func() dialog.Dialog { return question(c.T(text.AskExtra, issued, p.Number)) })
@@ -106,7 +106,7 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 // count, in which the secretary's controls hide the marks from the audience. It
 // returns false on a teller's device, which always shows the marks.
 func isInvalidUnseen(c *ui.Context, r *meeting.Round, p meeting.Paper) bool {
-	hidden := r.Sealed || (hidesMarks(r) && c.VisibleToRoom)
+	hidden := r.Sealed || (hidesMarksFromAudience(r) && c.VisibleToRoom)
 	if !hidden || p.Spoiled != "" || c.Station != "" {
 		return false
 	}

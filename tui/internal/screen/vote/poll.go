@@ -13,36 +13,40 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// pollCursor is the position in a poll: the selected card, and the candidate on whom
-// the cards vote.
+// pollCursor is the selection in a poll, which is a vote counted by voting
+// cards. It holds the selected card, and the candidate on whom the cards are
+// voting.
 type pollCursor struct {
 	ui.Cursor
 	candidate int    // the index of the candidate; 0 for a motion
 	typed     string // the digits of a card's number, until an answer is entered for it
 }
 
-// sync keeps the selection on the same card while the cards of r change.
+// sync keeps the same voting card selected when the list of cards in the poll r
+// changes.
 func (p *pollCursor) sync(r *meeting.Round) {
 	p.Sync(len(r.Cards), func(i int) meeting.ID { return meeting.ID(strconv.Itoa(int(r.Cards[i].Number))) })
 }
 
-// typedIndex returns the index in r.Cards of the card whose number has been typed, or
-// -1 if there is none.
-func (p *pollCursor) typedIndex(r *meeting.Round) int {
+// typedCardIndex returns the index in r.Cards of the voting card whose number
+// has been typed, or -1 if there is none.
+func (p *pollCursor) typedCardIndex(r *meeting.Round) int {
 	number, _ := strconv.Atoi(p.typed) // no card has the number 0
 	return slices.IndexFunc(r.Cards, func(c meeting.Card) bool { return int(c.Number) == number })
 }
 
-// checkTyped returns an error if a number has been typed that no card in r has.
-func (p *pollCursor) checkTyped(r *meeting.Round) error {
-	if p.typed == "" || p.typedIndex(r) >= 0 {
+// checkTypedCardExists returns an error if the user has typed a number that no
+// voting card in the poll r has.
+func (p *pollCursor) checkTypedCardExists(r *meeting.Round) error {
+	if p.typed == "" || p.typedCardIndex(r) >= 0 {
 		return nil
 	}
 	return &meeting.Refusal{Why: meeting.ErrCardNotInPoll, Details: []any{p.typed}}
 }
 
-// advance selects the next card that has yet to vote, if there is one.
-func (p *pollCursor) advance(r *meeting.Round) {
+// selectNextWaitingCard selects the next voting card whose vote has not been
+// entered, if there is one.
+func (p *pollCursor) selectNextWaitingCard(r *meeting.Round) {
 	for step := 1; step < len(r.Cards); step++ {
 		i := (p.Index + step) % len(r.Cards)
 		if _, entered := r.CardVotes(p.candidate, r.Cards[i]); !entered && r.Cards[i].Free() > 0 {
@@ -52,7 +56,8 @@ func (p *pollCursor) advance(r *meeting.Round) {
 	}
 }
 
-// pollActions returns the actions that enter the votes of the poll r.
+// pollActions returns the actions that enter the votes of the poll r, either
+// for each voting card or as totals.
 func (v *Screen) pollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	p := &v.poll
 	var actions []ui.Action
@@ -60,7 +65,8 @@ func (v *Screen) pollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		actions = append(actions, next)
 	}
 	if len(r.Cards) > 0 && r.Poll[p.candidate].Totals == nil {
-		actions = slices.Concat(actions, p.answerActions(c, r), p.restActions(c, r), p.selectActions(c, r))
+		actions = slices.Concat(actions, p.cardVoteActions(c, r), p.remainingCardsActions(c, r),
+			p.selectCardActions(c, r))
 	}
 	if !r.ByName {
 		actions = append(actions, ui.DialogAction([]string{"ctrl+k"}, text.PollTotals, nil,
@@ -75,9 +81,10 @@ func (v *Screen) pollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	return actions
 }
 
-// afterLastCardAction returns the action for Enter once every card has voted on the
-// current candidate, so that one press too many changes no answer. It reports false
-// until then, and while a card's number is being typed.
+// afterLastCardAction returns the action for Enter once every voting card has
+// voted on the current candidate. It moves to the next candidate or shows the
+// result, so that one press too many changes no answer. It reports false until
+// then, and while a card's number is being typed.
 func (v *Screen) afterLastCardAction(r *meeting.Round) (ui.Action, bool) {
 	if v.poll.typed != "" || !r.Counted() || r.WaitingCards(v.poll.candidate) > 0 {
 		return ui.Action{}, false
@@ -97,13 +104,14 @@ func (p *pollCursor) changeCandidateAction(r *meeting.Round, key string, name la
 	}}
 }
 
-// answerActions returns the actions that record how the selected card voted.
-func (p *pollCursor) answerActions(c *ui.Context, r *meeting.Round) []ui.Action {
+// cardVoteActions returns the actions that record the selected voting card as
+// for, against, abstaining, or divided among these.
+func (p *pollCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	card := r.Cards[p.Index]
 	// A mistyped number must not give the answer to whichever card is selected.
 	onCard := func(do func() request.Request) func() request.Request {
 		return func() request.Request {
-			err := p.checkTyped(r)
+			err := p.checkTypedCardExists(r)
 			p.typed = ""
 			if err != nil {
 				return request.Error{Err: err}
@@ -120,7 +128,7 @@ func (p *pollCursor) answerActions(c *ui.Context, r *meeting.Round) []ui.Action 
 			Name:          text.PollSides[side],
 			RecordsAtOnce: true,
 			Do: onCard(func() request.Request {
-				p.advance(r)
+				p.selectNextWaitingCard(r)
 				return ui.Record{Body: body}
 			}),
 		}
@@ -130,7 +138,7 @@ func (p *pollCursor) answerActions(c *ui.Context, r *meeting.Round) []ui.Action 
 		inFavour.Keys = []string{"+"}
 	}
 	split := ui.Action{Keys: []string{"/"}, Name: text.PollSplit, Do: onCard(func() request.Request {
-		return ui.OpenDialog{Dialog: p.splitForm(c, r, card)}
+		return ui.OpenDialog{Dialog: p.splitCardVotesForm(c, r, card)}
 	})}
 	return []ui.Action{
 		inFavour, answer(tally.Disagree, "-").OnRow(c.T(text.PollCardTyped, strconv.Itoa(int(card.Number)))),
@@ -138,9 +146,9 @@ func (p *pollCursor) answerActions(c *ui.Context, r *meeting.Round) []ui.Action 
 	}
 }
 
-// restActions returns the actions that give the votes of the remaining cards to one
-// side, or that stop doing so.
-func (p *pollCursor) restActions(c *ui.Context, r *meeting.Round) []ui.Action {
+// remainingCardsActions returns the actions that count all voting cards that
+// were not entered as for or as against, or that stop doing so.
+func (p *pollCursor) remainingCardsActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	rest := func(key string, side tally.Mark) ui.Action {
 		body := meeting.RestCalculated{Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Side: side}
 		action := c.RecordAction([]string{key}, text.PollRests[side], body)
@@ -157,15 +165,15 @@ func (p *pollCursor) restActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	return []ui.Action{rest("*", tally.Agree), rest("ctrl+a", tally.Disagree)}
 }
 
-// selectActions returns the actions that select a card: by its number, by its holder's
-// name, or with the cursor keys.
-func (p *pollCursor) selectActions(c *ui.Context, r *meeting.Round) []ui.Action {
+// selectCardActions returns the actions that select a voting card: by its
+// number, by its holder's name, or with the cursor keys.
+func (p *pollCursor) selectCardActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	const maxDigits = 6
 	typeDigit := ui.Action{Keys: digitKeys, HideFromHelp: true, DoKey: func(digit string) request.Request {
 		if len(p.typed) < maxDigits {
 			p.typed += digit
 		}
-		if i := p.typedIndex(r); i >= 0 {
+		if i := p.typedCardIndex(r); i >= 0 {
 			p.Index = i
 		}
 		return nil

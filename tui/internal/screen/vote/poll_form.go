@@ -13,11 +13,14 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// parseVoteList parses up to len(into) numbers of votes in r, and stores them in order.
-// Only spaces, semicolons and slashes separate them, because a comma or a full stop
-// belongs to a number. One of the first two may be "*", in which case the result is the
-// side that it stands for.
-func parseVoteList(c *ui.Context, r *meeting.Round, s string, into ...*meeting.Votes) (rest tally.Mark, err error) {
+// parseVoteCountsInto parses up to len(into) numbers of votes in r, and stores
+// them in order. Only spaces, semicolons and slashes separate them, because a
+// comma or a full stop belongs to a number. One of the first two may be "*",
+// meaning all remaining votes. rest is then tally.Agree for the first or
+// tally.Disagree for the second, and otherwise tally.None.
+func parseVoteCountsInto(
+	c *ui.Context, r *meeting.Round, s string, into ...*meeting.Votes,
+) (rest tally.Mark, err error) {
 	fields := strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(" ;/", c) })
 	if len(fields) == 0 || len(fields) > len(into) {
 		return rest, text.ErrSplit
@@ -33,23 +36,27 @@ func parseVoteList(c *ui.Context, r *meeting.Round, s string, into ...*meeting.V
 	return rest, nil
 }
 
-// parseSplit parses the votes for, against and abstaining, such as "70 30" or "* 30".
-// The side that is typed as "*" has no votes in the result.
-func parseSplit(c *ui.Context, r *meeting.Round, s string) (split meeting.Split, rest tally.Mark, err error) {
-	rest, err = parseVoteList(c, r, s, &split.For, &split.Against, &split.Abstain)
+// parseVoteSplit parses the votes for, against and abstaining, such as "70 30"
+// or "* 30". A "*" stands for all remaining votes. Its side is returned as
+// rest, and has no votes in split.
+func parseVoteSplit(c *ui.Context, r *meeting.Round, s string) (split meeting.Split, rest tally.Mark, err error) {
+	rest, err = parseVoteCountsInto(c, r, s, &split.For, &split.Against, &split.Abstain)
 	return split, rest, err
 }
 
-// withRest returns s with the given side filled up, so that s has the given total. It
-// returns s unchanged if the side is tally.None.
-func withRest(s meeting.Split, side tally.Mark, total meeting.Votes) meeting.Split {
+// addRemainingVotesToSide returns s with the votes that it lacks to reach total
+// given to one side, for or against. It returns s unchanged if the side is
+// tally.None.
+func addRemainingVotesToSide(s meeting.Split, side tally.Mark, total meeting.Votes) meeting.Split {
 	if side == tally.None {
 		return s
 	}
 	return s.With(side, max(0, total-s.Sum()))
 }
 
-// formatSplitForTyping formats s as [parseSplit] reads it.
+// formatSplitForTyping formats the votes for, against and abstaining for a form
+// field, as in "70 30 0". It writes "*" for the side rest, which gets all
+// remaining votes.
 func formatSplitForTyping(c *ui.Context, r *meeting.Round, s meeting.Split, rest tally.Mark) string {
 	var numbers []string
 	for _, side := range pollSides {
@@ -62,14 +69,14 @@ func formatSplitForTyping(c *ui.Context, r *meeting.Round, s meeting.Split, rest
 	return strings.Join(numbers, " ")
 }
 
-// splitFeedback describes how the typed text divides the given total of votes. It returns ""
+// describeTypedVoteSplit describes how the typed text divides the given total of votes. It returns ""
 // if the text cannot be read.
-func splitFeedback(c *ui.Context, r *meeting.Round, typed string, total meeting.Votes) string {
-	s, rest, err := parseSplit(c, r, typed)
+func describeTypedVoteSplit(c *ui.Context, r *meeting.Round, typed string, total meeting.Votes) string {
+	s, rest, err := parseVoteSplit(c, r, typed)
 	if err != nil {
 		return ""
 	}
-	s = withRest(s, rest, total)
+	s = addRemainingVotesToSide(s, rest, total)
 	feedback := text.Capitalise(text.DescribeSplit(c, r.Weighting, s)) + "."
 	if unused := total - s.Sum(); unused > 0 && s.Sum() > 0 {
 		feedback += " " + c.T(text.SplitUnused, r.Weighting.FormatVotes(c.Lang, unused))
@@ -77,11 +84,13 @@ func splitFeedback(c *ui.Context, r *meeting.Round, typed string, total meeting.
 	return feedback
 }
 
-// splitForm returns the form that divides the votes of one card in the poll r.
-func (p *pollCursor) splitForm(c *ui.Context, r *meeting.Round, card meeting.Card) dialog.Dialog {
+// splitCardVotesForm returns the form that divides the votes of one voting card
+// in the poll r among for, against and abstaining.
+func (p *pollCursor) splitCardVotesForm(c *ui.Context, r *meeting.Round, card meeting.Card) dialog.Dialog {
 	field := dialog.Field{Label: text.SplitLabel, Hint: c.T(text.SplitHint), Interpret: func(typed string) string {
-		feedback := splitFeedback(c, r, typed, card.Votes)
-		if s, rest, err := parseSplit(c, r, typed); err == nil && !card.Obeys(withRest(s, rest, card.Votes)) {
+		feedback := describeTypedVoteSplit(c, r, typed, card.Votes)
+		s, rest, err := parseVoteSplit(c, r, typed)
+		if err == nil && !card.Obeys(addRemainingVotesToSide(s, rest, card.Votes)) {
 			feedback += " " + c.T(text.PollDisobeys, text.DescribeSplit(c, r.Weighting, card.Instructed))
 		}
 		return feedback
@@ -92,10 +101,10 @@ func (p *pollCursor) splitForm(c *ui.Context, r *meeting.Round, card meeting.Car
 	title := c.T(text.SplitOfCard, card.Number, c.Meeting.CardName(card), r.Weighting.FormatVotes(c.Lang, card.Votes))
 	body := meeting.CardVoted{Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Card: card.Number}
 	return c.NewForm(title, []dialog.Field{field}, func(values []string) (meeting.Body, error) {
-		s, rest, err := parseSplit(c, r, values[0])
-		body.Split = withRest(s, rest, card.Votes)
+		s, rest, err := parseVoteSplit(c, r, values[0])
+		body.Split = addRemainingVotesToSide(s, rest, card.Votes)
 		return body, err
-	}, request.Call(func() { p.advance(r) }))
+	}, request.Call(func() { p.selectNextWaitingCard(r) }))
 }
 
 // pollTotalsForm returns the form for the tellers' totals of the poll r, on the current
@@ -105,20 +114,20 @@ func (v *Screen) pollTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	candidate, total := r.Candidates[v.poll.candidate], r.InVotes.Voters
 	field := dialog.Field{
 		Label: text.SplitLabel, Hint: c.T(text.PollTotalsHint),
-		Interpret: func(typed string) string { return splitFeedback(c, r, typed, total) },
+		Interpret: func(typed string) string { return describeTypedVoteSplit(c, r, typed, total) },
 	}
 	if line := r.Poll[v.poll.candidate]; line.Totals != nil {
 		field.Value = formatSplitForTyping(c, r, *line.Totals, line.Rest)
 	}
 	title := c.T(text.PollTotalsOf, r.Weighting.FormatVotes(c.Lang, total), text.OneLine(candidate.Name))
 	return c.NewForm(title, []dialog.Field{field}, func(values []string) (meeting.Body, error) {
-		s, rest, err := parseSplit(c, r, values[0])
+		s, rest, err := parseVoteSplit(c, r, values[0])
 		return meeting.PollTotalled{Round: r.ID, Candidate: candidate.ID, Split: s, Rest: rest}, err
 	}, request.Call(func() { v.showingResult = len(r.Candidates) == 1 }))
 }
 
-// updatePollCardsAction returns the action that takes the cards of the poll r from the
-// attendance again, after showing what would change.
+// updatePollCardsAction returns the action that updates the voting cards in the
+// poll r to match the current attendance, after showing what would change.
 func updatePollCardsAction(c *ui.Context, r *meeting.Round) ui.Action {
 	body := meeting.PollCardsUpdated{Round: r.ID}
 	action := ui.DialogAction([]string{"ctrl+n"}, text.PollUpdate, c.CheckFunc(body), func() dialog.Dialog {

@@ -12,17 +12,19 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// pollSides lists the sides of a question in the order in which they are typed.
+// pollSides lists the answers in a poll in the order in which they are typed:
+// for, against and abstaining.
 var pollSides = []tally.Mark{tally.Agree, tally.Disagree, tally.None}
 
-// pollPage returns the page that lists the cards of the poll r under its running totals.
+// pollPage returns the page that lists the voting cards of the poll r under its
+// running totals.
 func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {
 	p := &v.poll
 	page := widget.Page{
-		Summary: p.summary(c, r),
+		Summary: p.runningTotalsSummary(c, r),
 		Intro:   []widget.Passage{subjectPassage(c, r)},
-		Detail:  []widget.Passage{p.cardPassage(c, r), rulePassage(c, r)},
-		Remarks: []widget.Span{p.prompt(c, r)},
+		Detail:  []widget.Passage{p.selectedCardPassage(c, r), rulePassage(c, r)},
+		Remarks: []widget.Span{p.typedCardOrHint(c, r)},
 
 		DetailHeight: 3,
 	}
@@ -40,8 +42,9 @@ func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {
 	return page
 }
 
-// summary returns the votes on each side so far, and how many are still to come.
-func (p *pollCursor) summary(c *ui.Context, r *meeting.Round) widget.Summary {
+// runningTotalsSummary returns the votes for, against and abstaining so far in
+// the poll r, and how many are still to come.
+func (p *pollCursor) runningTotalsSummary(c *ui.Context, r *meeting.Round) widget.Summary {
 	known, rest := r.PollVotes(p.candidate)
 	if side := r.Poll[p.candidate].Rest; side != tally.None {
 		known = known.With(side, rest)
@@ -56,8 +59,9 @@ func (p *pollCursor) summary(c *ui.Context, r *meeting.Round) widget.Summary {
 	return s
 }
 
-// prompt returns the card number that is being typed, or else a hint about the keys.
-func (p *pollCursor) prompt(c *ui.Context, r *meeting.Round) widget.Span {
+// typedCardOrHint returns the voting card number that is being typed, or else a
+// hint about the keys.
+func (p *pollCursor) typedCardOrHint(c *ui.Context, r *meeting.Round) widget.Span {
 	switch {
 	case r.Poll[p.candidate].Totals != nil:
 		return widget.Plain.Span(c.T(text.PollTotalledHint))
@@ -65,7 +69,7 @@ func (p *pollCursor) prompt(c *ui.Context, r *meeting.Round) widget.Span {
 		return widget.Faint.Span(c.T(text.PollHint))
 	case p.typed == "":
 		return widget.Faint.Span(c.T(text.PollHint) + " " + c.T(text.PollShortcutsHint))
-	case p.checkTyped(r) != nil:
+	case p.checkTypedCardExists(r) != nil:
 		return widget.Warning.Span("? " + c.T(text.PollCardTyped, p.typed))
 	}
 	return widget.Strong.Span("› " + c.T(text.PollCardTyped, p.typed))
@@ -87,7 +91,7 @@ func (p *pollCursor) cardTable(c *ui.Context, r *meeting.Round) widget.Table {
 		Cursor: p.Index,
 		Row: func(i int) widget.Row {
 			card := r.Cards[i]
-			answer := cardAnswer(c, r, p.candidate, card)
+			answer := cardVoteLabel(c, r, p.candidate, card)
 			return widget.Row{Cells: []string{
 				strconv.Itoa(int(card.Number)), c.Meeting.CardName(card), r.Weighting.FormatVotes(c.Lang, card.Votes),
 				c.RenderTone(answer.Tone, answer.Text),
@@ -96,9 +100,11 @@ func (p *pollCursor) cardTable(c *ui.Context, r *meeting.Round) widget.Table {
 	}
 }
 
-// cardAnswer describes how a card votes in the poll r on the candidate at the given index, and
-// whether that was entered or follows from something else.
-func cardAnswer(c *ui.Context, r *meeting.Round, candidate int, card meeting.Card) widget.Span {
+// cardVoteLabel describes how a voting card votes in the poll r on the
+// candidate at the given index. It also shows if the vote was not entered, but
+// follows from a proxy's instructions or from counting all remaining cards on
+// one side.
+func cardVoteLabel(c *ui.Context, r *meeting.Round, candidate int, card meeting.Card) widget.Span {
 	s, entered := r.CardVotes(candidate, card)
 	answer := widget.Plain.Span("/ " + text.DescribeSplit(c, r.Weighting, s))
 	switch card.Votes {
@@ -122,9 +128,9 @@ func cardAnswer(c *ui.Context, r *meeting.Round, candidate int, card meeting.Car
 	return widget.Faint.Span("· " + c.T(text.PollWaiting))
 }
 
-// cardPassage returns a passage about the selected card: whom it represents, and how they
-// want it to vote.
-func (p *pollCursor) cardPassage(c *ui.Context, r *meeting.Round) (passage widget.Passage) {
+// selectedCardPassage returns a passage about the selected voting card: the
+// absent members whom it represents, and how they want it to vote.
+func (p *pollCursor) selectedCardPassage(c *ui.Context, r *meeting.Round) (passage widget.Passage) {
 	if len(r.Cards) == 0 || r.Poll[p.candidate].Totals != nil {
 		return passage
 	}
@@ -150,15 +156,16 @@ func (p *pollCursor) cardPassage(c *ui.Context, r *meeting.Round) (passage widge
 	return passage
 }
 
-// pollStrip returns the strip for the poll r: the selected card, or a typed number that
-// no card has.
-func (v *Screen) pollStrip(c *ui.Context, r *meeting.Round, title string) widget.Strip {
+// pollControlStrip returns the control strip, the secretary's status area below
+// the audience's display, for the poll r. It shows the selected voting card, or
+// a typed number that no card has.
+func (v *Screen) pollControlStrip(c *ui.Context, r *meeting.Round, title string) widget.Strip {
 	p := &v.poll
 	if r.Title != "" {
 		title = "◂ " + c.T(text.RollFor, r.Candidates[p.candidate].Name) + " ▸"
 	}
-	if r.Poll[p.candidate].Totals != nil || p.checkTyped(r) != nil {
-		prompt := p.prompt(c, r)
+	if r.Poll[p.candidate].Totals != nil || p.checkTypedCardExists(r) != nil {
+		prompt := p.typedCardOrHint(c, r)
 		return widget.Strip{Title: title, Line: c.RenderTone(prompt.Tone, prompt.Text)}
 	}
 	return widget.Page{List: p.cardTable(c, r)}.Strip(c.Frame, title)

@@ -9,21 +9,21 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// questionsAction returns the palette command that puts several motions to a secret
+// combinedBallotPaperAction returns the palette command that puts several motions to a secret
 // vote on one ballot paper.
-func questionsAction(c *ui.Context) ui.Action {
+func combinedBallotPaperAction(c *ui.Context) ui.Action {
 	probe := defaultMotion(c)
 	probe.rule.Method = meeting.SecretPapers
 	action := ui.DialogAction(nil, text.QuestionsOpen, c.CheckFunc(probe.openedEvent()),
-		func() dialog.Dialog { return questionsForm(c) })
+		func() dialog.Dialog { return combinedBallotPaperForm(c) })
 	action.TakesText = true
 	return action
 }
 
-// questionsForm returns the form that chooses the motions for one ballot paper. It
+// combinedBallotPaperForm returns the form that chooses the motions for one ballot paper. It
 // offers those that were submitted, each with its own rule, and accepts further ones
 // under the meeting's usual rule.
-func questionsForm(c *ui.Context) dialog.Dialog {
+func combinedBallotPaperForm(c *ui.Context) dialog.Dialog {
 	const typedLines = 5
 	waiting, usual := c.Meeting.AwaitingVote(), defaultMotion(c).rule
 	choices := []string{c.T(text.QuestionOnCard), c.T(text.QuestionNotNow)}
@@ -48,7 +48,7 @@ func questionsForm(c *ui.Context) dialog.Dialog {
 					motions = append(motions, s)
 				}
 			}
-			motions = append(motions, typedMotions(values[len(waiting)], usual)...)
+			motions = append(motions, motionsFromLines(values[len(waiting)], usual)...)
 			if len(motions) < 2 {
 				return nil, lang.Errorf(meeting.ErrRange, text.QuestionsTooFew)
 			}
@@ -57,9 +57,9 @@ func questionsForm(c *ui.Context) dialog.Dialog {
 		})
 }
 
-// typedMotions returns a motion under the given rule for each line of text that is not
+// motionsFromLines returns a motion under the given rule for each line of text that is not
 // blank.
-func typedMotions(typed string, rule meeting.Rule) (motions []*meeting.Submission) {
+func motionsFromLines(typed string, rule meeting.Rule) (motions []*meeting.Submission) {
 	for _, question := range ui.NonBlankLines(typed) {
 		motions = append(motions, &meeting.Submission{
 			Question: question, Rule: rule, Motion: meeting.Motion{About: meeting.MatterOf(question)},

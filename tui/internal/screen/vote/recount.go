@@ -133,7 +133,8 @@ func formatBothReadings(c *ui.Context, r *meeting.Round, d meeting.Difference) (
 			return c.T(text.DifferNone)
 		}
 		marks := r.BallotType().Contrast(c, p.ForCounting(), ui.OrZero(other).ForCounting())
-		return ui.JoinParts(cmp.Or(listAmounts(c, r, *p), marks), p.Spoiled, describeVotes(c, r, p.PaperVotes))
+		return ui.JoinParts(cmp.Or(summariseVotesPerCandidate(c, r, *p), marks), p.Spoiled,
+			describeCardAndVotes(c, r, p.PaperVotes))
 	}
 	return format(d.First, d.Second), format(d.Second, d.First)
 }
@@ -151,7 +152,7 @@ func DescribePaper(c *ui.Context, r *meeting.Round, p *meeting.Paper) string {
 			names = append(names, ballot.FindChoice(choices, m).Symbol+" "+r.Candidates[i].Name)
 		}
 	}
-	for i, amount := range formatAmounts(c, r, *p) {
+	for i, amount := range formatVotesPerCandidate(c, r, *p) {
 		if amount != "" {
 			names = append(names, r.Candidates[i].Name+": "+amount)
 		}
@@ -159,7 +160,8 @@ func DescribePaper(c *ui.Context, r *meeting.Round, p *meeting.Paper) string {
 	if p.Spoiled != "" {
 		names = append(names, "("+p.Spoiled+")")
 	}
-	return ui.JoinParts(describeVotes(c, r, p.PaperVotes), cmp.Or(strings.Join(names, ", "), c.T(text.DifferBlank)))
+	return ui.JoinParts(describeCardAndVotes(c, r, p.PaperVotes),
+		cmp.Or(strings.Join(names, ", "), c.T(text.DifferBlank)))
 }
 
 // differencesPage returns the page that lists the ballot papers on which the

@@ -22,7 +22,7 @@ import (
 // caller supplies the action that leaves the page.
 func (v *Screen) resultActions(c *ui.Context, r *meeting.Round, back ui.Action) []ui.Action {
 	if r.State != meeting.Open {
-		return slices.Concat(ReadOutActions(c, r), v.settleSeatsActions(c, r), v.stageActions(c, r),
+		return slices.Concat(ReadOutActions(c, r), v.settleSeatsActions(c, r), v.browseCountStagesActions(c, r),
 			[]ui.Action{v.voidAction(c, r), back}, v.cursor.MoveActions(c, len(r.Candidates)))
 	}
 	declare, void := v.declareAction(c, r), v.voidAction(c, r)
@@ -32,7 +32,7 @@ func (v *Screen) resultActions(c *ui.Context, r *meeting.Round, back ui.Action) 
 		declare.Name = text.DeclareShort
 		return append([]ui.Action{back, void, declare}, v.cursor.MoveActions(c, len(r.Candidates))...)
 	}
-	return slices.Concat(castingVoteActions(c, r), []ui.Action{declare}, v.stageActions(c, r),
+	return slices.Concat(castingVoteActions(c, r), []ui.Action{declare}, v.browseCountStagesActions(c, r),
 		[]ui.Action{void, back}, v.cursor.MoveActions(c, len(r.Candidates)))
 }
 
@@ -49,7 +49,7 @@ func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 		return ui.Action{Keys: []string{"enter"}, Name: text.Declare, DisabledReason: ui.FixedReason(err)}
 	}
 	if r.PendingDraw(body.Verdict) != nil {
-		return lotAction(c, r, body.Verdict)
+		return recordDrawnLotAction(c, r, body.Verdict)
 	}
 	step := meeting.Due{Duty: meeting.DeclareResult, Round: r}
 	if !body.Verdict.Balanced {

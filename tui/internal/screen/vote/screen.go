@@ -251,7 +251,7 @@ func (v *Screen) Actions(c *ui.Context) []ui.Action {
 	}
 	if r == nil || r.State != meeting.Open { // a stray letter must not interrupt a count
 		actions = append(actions, ui.LetterAction(text.FindRow, func() *dialog.Pick { return v.findVotePicker(c) }),
-			questionsAction(c))
+			combinedBallotPaperAction(c))
 		actions = append(actions, motionRuleActions(c)...)
 	}
 	return actions
@@ -388,7 +388,7 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 	}).AsStep(meeting.Due{Duty: meeting.OpenVote, Title: item.title})
 	remove := nominations.RemoveTitleAction(c, item.title, "delete").OnRow(item.title.Name)
 	return slices.Concat([]ui.Action{begin}, UnopposedActions(c, item.title),
-		[]ui.Action{motion, nominations.StateWinnersAction(c, item.title), remove}, moves)
+		[]ui.Action{motion, nominations.WinnersWithoutFiguresAction(c, item.title), remove}, moves)
 }
 
 // voidAction returns the action that cancels the vote r or voids its declared

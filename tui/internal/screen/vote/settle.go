@@ -23,7 +23,7 @@ import (
 // returns the actions that give levels instead.
 func (v *Screen) settleSeatsActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r.Rates() {
-		return v.levelActions(c, r)
+		return v.assignGradeActions(c, r)
 	}
 	t := c.Meeting.Title(r.Title)
 	if t == nil || r.State != meeting.Declared || !r.Unsettled() || c.Meeting.LastRound(t) != r {

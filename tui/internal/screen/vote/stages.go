@@ -12,9 +12,11 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// visibleStages returns the stages in the count of r. It returns nil if its type of
-// ballot paper has none, or if the figures are incomplete or must stay hidden.
-func visibleStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
+// visibleCountStages returns the successive stages in the count of r, such as
+// the eliminations in a ranked vote. It returns nil if its type of ballot paper
+// is not counted in stages, or if the figures are incomplete or must stay
+// hidden.
+func visibleCountStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
 	if !r.HasStages() || roomview.TotalsHidden(r) {
 		return nil
 	}
@@ -28,12 +30,12 @@ func visibleStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
 	return roomview.NewFigures(c.Frame, r, verdict).Stages
 }
 
-// stageActions returns the actions that step through the stages in the count of
+// browseCountStagesActions returns the actions that step through the stages in the count of
 // r. Stepping past the first or last stage shows the whole result. Once r is
 // declared, the room view shows the same stage. Until then, a screen that the
 // audience can see shows no stages, so there are no actions.
-func (v *Screen) stageActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	stages := len(visibleStages(c, r))
+func (v *Screen) browseCountStagesActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	stages := len(visibleCountStages(c, r))
 	if stages == 0 || (c.VisibleToRoom && r.State != meeting.Declared) {
 		return nil
 	}
@@ -49,8 +51,8 @@ func (v *Screen) stageActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	return []ui.Action{step("right", text.StageNext, 1), step("left", text.StagePrevious, -1)}
 }
 
-// stagePage returns the page with the selected stage in the count of r.
-func (v *Screen) stagePage(c *ui.Context, r *meeting.Round, stages []ballot.Stage) widget.Page {
+// countStagePage returns the page with the selected stage in the count of r.
+func (v *Screen) countStagePage(c *ui.Context, r *meeting.Round, stages []ballot.Stage) widget.Page {
 	stage := stages[v.stage-1]
 	return widget.Page{
 		Summary: widget.Summary{Text: roomview.StageHeading(c.Frame, stages, v.stage)},

@@ -12,37 +12,37 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// statedEvent returns the event payload that records the motion x with its result,
-// which has no figures.
-func (x motionInput) statedEvent() meeting.ResultStated {
+// resultWithoutFiguresPayload returns the event payload that records the motion
+// x together with its outcome, such as "agreed", without a count of votes.
+func (x motionInput) resultWithoutFiguresPayload() meeting.ResultStated {
 	b := x.openedEvent()
 	return meeting.ResultStated{
 		ID: b.ID, Question: b.Question, Motion: b.Motion, Statement: x.statement, Seconded: x.seconded,
 	}
 }
 
-// StateResultAction returns the action that records a result without figures. It
+// ResultWithoutFiguresAction returns the action that records a result without figures. It
 // applies to the motion that v shows, if nothing has been counted for it, and
 // otherwise to a new motion. onVoteScreen is true if v is the current screen.
-func StateResultAction(c *ui.Context, v *Screen, onVoteScreen bool) ui.Action {
+func ResultWithoutFiguresAction(c *ui.Context, v *Screen, onVoteScreen bool) ui.Action {
 	r := c.Meeting.Round(v.CurrentOpenRound(c.Meeting))
 	if !onVoteScreen || r == nil || r.Title != "" {
 		action := motionFormAction(c, text.StateResult, true)
 		action.Keys = nil
 		return action
 	}
-	action := stateOpenMotionAction(c, r)
+	action := endMotionWithoutFiguresAction(c, r)
 	action.Keys, action.HideFromHelp = nil, v.shownRound(c) != nil && !r.Counted() // the screen lists it
 	return action
 }
 
-// stateOpenMotionAction returns the action that ends the open motion r with a
+// endMotionWithoutFiguresAction returns the action that ends the open motion r with a
 // result that has no figures.
-func stateOpenMotionAction(c *ui.Context, r *meeting.Round) ui.Action {
+func endMotionWithoutFiguresAction(c *ui.Context, r *meeting.Round) ui.Action {
 	probe := meeting.ResultStated{Round: r.ID, Statement: meeting.Statement{Word: meeting.WordAgreed}}
 	keys := []string{nominations.StatedKey}
 	return ui.DialogAction(keys, text.StateResult, c.CheckFunc(probe), func() dialog.Dialog {
-		questions := statementQuestions(c)
+		questions := resultWithoutFiguresQuestions(c)
 		submit := func(v []string) (request.Request, error) {
 			x, err := ui.ParseAnswers(questions, v, motionInput{})
 			switch {
@@ -50,7 +50,7 @@ func stateOpenMotionAction(c *ui.Context, r *meeting.Round) ui.Action {
 				return nil, err
 			case x.setAside != "":
 				x.seconded = x.seconded && !r.Seconded
-				return ui.RecordAll{Bodies: x.setAsideEvents(r.ID)}, nil
+				return ui.RecordAll{Bodies: x.postponeOrWithdrawPayloads(r.ID)}, nil
 			}
 			return c.CheckedRecord(meeting.ResultStated{Round: r.ID, Statement: x.statement, Seconded: x.seconded})
 		}
@@ -58,10 +58,10 @@ func stateOpenMotionAction(c *ui.Context, r *meeting.Round) ui.Action {
 	})
 }
 
-// statementQuestions returns the questions about a motion's result without figures.
+// resultWithoutFiguresQuestions returns the questions about a motion's result without figures.
 // The answers to an earlier motion are not proposed again, so that the minutes
 // never say "unanimously" by default.
-func statementQuestions(c *ui.Context) []ui.Question[motionInput] {
+func resultWithoutFiguresQuestions(c *ui.Context) []ui.Question[motionInput] {
 	assents := []meeting.Assent{"", meeting.NobodyAgainst, meeting.Unanimous}
 	methods := []meeting.StatedMethod{"", meeting.ByHands, meeting.ByVote}
 	return []ui.Question[motionInput]{
@@ -96,22 +96,23 @@ func resultQuestion(c *ui.Context) ui.Question[motionInput] {
 	}
 }
 
-// recordSetAside returns a request that records the motion x as moved, and then
-// postponed or withdrawn without a vote.
-func recordSetAside(c *ui.Context, x motionInput) (request.Request, error) {
+// recordPostponedOrWithdrawnMotion returns a request that records that the
+// motion x was proposed, and then postponed or withdrawn without a vote.
+func recordPostponedOrWithdrawnMotion(c *ui.Context, x motionInput) (request.Request, error) {
 	x.rule = defaultMotion(c).rule
 	bodies := []meeting.Body{x.openedEvent()}
 	if _, err := c.CheckedRecord(bodies[0]); err != nil {
 		return nil, err
 	}
 	return ui.RecordAll{
-		Bodies: append(bodies, x.setAsideEvents(x.ID)...), Then: ui.GoTo{Screen: ui.VoteScreen, Round: x.ID},
+		Bodies: append(bodies, x.postponeOrWithdrawPayloads(x.ID)...),
+		Then:   ui.GoTo{Screen: ui.VoteScreen, Round: x.ID},
 	}, nil
 }
 
-// setAsideEvents returns the event payloads that postpone or withdraw an open
+// postponeOrWithdrawPayloads returns the event payloads that postpone or withdraw an open
 // motion, as the answers in x say.
-func (x motionInput) setAsideEvents(round meeting.ID) (bodies []meeting.Body) {
+func (x motionInput) postponeOrWithdrawPayloads(round meeting.ID) (bodies []meeting.Body) {
 	if x.seconded {
 		bodies = append(bodies, meeting.SecondingNoted{Round: round, Seconded: true})
 	}
@@ -142,7 +143,7 @@ func newMotionForm(c *ui.Context, x motionInput, hint string) dialog.Dialog {
 		questions[i].ShowIf = func(v []string) bool { return v[at] != resultOnly && (asked == nil || asked(v)) }
 	}
 	result := len(questions)
-	for _, q := range statementQuestions(c) {
+	for _, q := range resultWithoutFiguresQuestions(c) {
 		q.ShowIf = func(v []string) bool { return v[at] == resultOnly }
 		questions = append(questions, q)
 	}
@@ -167,13 +168,13 @@ func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	case r.Title == "":
 		seconding := nominations.SecondingAction(c, meeting.SecondingNoted{Round: r.ID, Seconded: !r.Seconded})
 		if r.State == meeting.Open && !r.Counted() {
-			return []ui.Action{stateOpenMotionAction(c, r), seconding}
+			return []ui.Action{endMotionWithoutFiguresAction(c, r), seconding}
 		}
 		return []ui.Action{seconding}
 	case r.State != meeting.Declared:
 		return nil
 	}
-	return nominations.DropActions(c, text.DropWinners, c.Meeting.DropWinnersOf(c.Meeting.Title(r.Title)))
+	return nominations.DropWinnersActions(c, text.DropWinners, c.Meeting.DropWinnersOf(c.Meeting.Title(r.Title)))
 }
 
 // motionFormAction returns an action with the given name that opens the form for a
@@ -184,10 +185,10 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 	var probe meeting.Body = x.openedEvent()
 	if c.Meeting.IsWrittenUpWithoutAttendance() { // only a result without figures is possible
 		x.statement.Word = meeting.WordAgreed
-		probe = x.statedEvent()
+		probe = x.resultWithoutFiguresPayload()
 	}
 	action := ui.DialogAction([]string{"f5"}, name, c.CheckFunc(probe), func() dialog.Dialog {
-		x := x.likeLastMotion(c)
+		x := x.withLastMotionRule(c)
 		x.Question, x.resultOnly = "", x.resultOnly || resultOnly
 		if item := c.Meeting.RunningItem(); item != nil {
 			x.Question = ItemMotionText(c, item)
@@ -205,11 +206,12 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 	return action
 }
 
-// likeLastMotion returns x with the method of the meeting's last main motion, and
-// the majority of the last one that had a majority, unless the meeting has set a rule
-// for motions. The first motion of a write-up has no method until the secretary
-// chooses one.
-func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
+// withLastMotionRule returns x with the voting method of the meeting's last
+// main motion. It also copies the majority of the last motion that needed one,
+// unless the meeting has set a default rule for motions. In a meeting that is
+// entered after it took place, the first motion has no method until the
+// secretary chooses one.
+func (x motionInput) withLastMotionRule(c *ui.Context) motionInput {
 	x.resultOnly = c.Meeting.IsWrittenUp()
 	for _, r := range c.Meeting.Rounds {
 		hadNoVote := r.State == meeting.PutOff || r.State == meeting.Dropped
@@ -224,22 +226,22 @@ func (x motionInput) likeLastMotion(c *ui.Context) motionInput {
 		default:
 			x.rule.Method, x.rule.Rule, x.rule.Ties = r.RuleMethod(), r.RuleAsOpened(), r.Ties
 			x.rule.Weighted = x.rule.Weighted && r.Demand == nil // a poll is demanded for one motion only
-			x.customRule = !slices.ContainsFunc(motionRules(c), x.hasMajorityOf)
+			x.customRule = !slices.ContainsFunc(motionRules(c), x.hasSameMajorityRule)
 		}
 	}
 	return x
 }
 
-// hasMajorityOf reports whether x needs the same majority as the rule p, and
+// hasSameMajorityRule reports whether x needs the same majority as the rule p, and
 // settles a tie in the same way.
-func (x motionInput) hasMajorityOf(p meeting.Profile) bool {
+func (x motionInput) hasSameMajorityRule(p meeting.Profile) bool {
 	p.Rule.Weighted = x.rule.Weighted
 	return slices.Equal(p.Rule.Ties, x.rule.Ties) && p.Rule.Rule == x.rule.Rule
 }
 
-// putAgainWithoutFigures returns a request that asks again for the result of the
+// reopenResultWithoutFiguresForm returns a request that asks again for the result of the
 // motion x, whose result without figures was declared void.
-func putAgainWithoutFigures(c *ui.Context, x motionInput) request.Request {
+func reopenResultWithoutFiguresForm(c *ui.Context, x motionInput) request.Request {
 	x.resultOnly = true
 	return ui.OpenDialog{Dialog: newMotionForm(c, x, "")}
 }

@@ -34,9 +34,9 @@ func (v *Screen) Strip(c *ui.Context) widget.Strip {
 	case len(r.Differences()) > 0:
 		return widget.DocumentStrip(c.Frame, c.T(text.DueCompare, roomview.VoteHeading(c.Frame, r)))
 	case v.showingResult:
-		addUndeclaredResult(c, r, &s)
+		addUndeclaredResultStatus(c, r, &s)
 	case r.Method == meeting.Poll:
-		return v.pollStrip(c, r, s.Title)
+		return v.pollControlStrip(c, r, s.Title)
 	case r.Method == meeting.RollCallVote:
 		if r.Title != "" {
 			s.Title = "◂ " + c.T(text.RollFor, r.Candidates[v.rollCall.candidate].Name) + " ▸"
@@ -46,9 +46,9 @@ func (v *Screen) Strip(c *ui.Context) widget.Strip {
 		answer := consensusAnswer(c, r)
 		s.Line = c.RenderTone(answer.Tone, answer.Text)
 	case isCountingPapers(r):
-		v.addPaper(c, r, &s)
+		v.addBallotPaperToStrip(c, r, &s)
 	case r.Counted():
-		addUndeclaredResult(c, r, &s)
+		addUndeclaredResultStatus(c, r, &s)
 	case r.Method == meeting.ShowOfHands && r.Title == "":
 		s.Line = c.RenderTone(widget.Faint, c.T(text.HandsHint))
 	default:
@@ -72,10 +72,11 @@ func endedVoteLine(c *ui.Context, r *meeting.Round) string {
 	return text.Capitalise(outcomeSummary(c, r))
 }
 
-// addUndeclaredResult adds a status line to s that says whether the result of
-// the open vote r is ready to be declared. It does not reveal the outcome,
-// unless the chair must give a casting vote.
-func addUndeclaredResult(c *ui.Context, r *meeting.Round, s *widget.Strip) {
+// addUndeclaredResultStatus adds a line to the control strip s, the status area
+// below the audience's display. The line says whether the result of the open
+// vote r is ready to be declared. It does not reveal the outcome, unless the
+// chair must give a casting vote.
+func addUndeclaredResultStatus(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	verdict, err := r.Count()
 	state := c.T(text.NotDeclared)
 	switch {
@@ -95,9 +96,9 @@ func addUndeclaredResult(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	s.Line = c.RenderTone(widget.Plain, state)
 }
 
-// addPaper adds the ballot paper that is being entered to s, the status area
+// addBallotPaperToStrip adds the ballot paper that is being entered to s, the status area
 // below the audience's display.
-func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
+func (v *Screen) addBallotPaperToStrip(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	p := v.currentPaper(c, r)
 	done := v.entry.typedCard == "" && (allPapersEntered(r, p) || allPapersRecounted(r, p))
 	if remoteTellerName(c, r) != "" || done {
@@ -106,7 +107,7 @@ func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	}
 	// Only these keys are available whatever the marks are.
 	s.Keys = []string{"enter", "ctrl+x", "pgup", "ctrl+k"}
-	if !isProgressHidden(c, r) {
+	if !isCountProgressHidden(c, r) {
 		s.Position = c.T(text.StripPaper, p.Number, *r.Issued)
 		if r.Recounting() || v.entry.earlier != nil {
 			s.Title = v.paperHeading(c, r, p)
@@ -115,21 +116,21 @@ func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	entry, marks := r.BallotType().Entry(), ""
 	s.Line = c.RenderTone(widget.Faint, c.T(entry.Hint))
 	switch {
-	case needsVotes(r, p):
+	case needsCardOrVotes(r, p):
 		entry.Label, marks, s.Line = text.CardNumberLabel, v.entry.typedCard, c.RenderTone(widget.Faint,
 			c.T(text.CardHint))
 		s.Keys = []string{"enter", "ctrl+a", "=", "pgup"}
-	case hidesMarks(r) && !isUnmarked(p):
+	case hidesMarksFromAudience(r) && !isUnmarked(p):
 		marks, s.Line = c.T(text.StripMarking), ""
-	case hidesMarks(r):
+	case hidesMarksFromAudience(r):
 	case !isUnmarked(p):
 		if p.Spoiled != "" {
 			p.Spoiled = "…" // the reason that the tellers typed is private
 		}
-		marks = cmp.Or(listAmounts(c, r, p), formatMarks(r, p))
-		s.Line = widget.JoinCells(paperValidityLine(c, r, p), v.selectedCandidate(c, r))
+		marks = cmp.Or(summariseVotesPerCandidate(c, r, p), formatMarks(r, p))
+		s.Line = widget.JoinCells(paperValidityLine(c, r, p), v.selectedCandidateLabel(c, r))
 	case v.entry.Index > 0:
-		s.Line = v.selectedCandidate(c, r)
+		s.Line = v.selectedCandidateLabel(c, r)
 	case p.Number > 1 && !r.Recounting():
 		s.Line = c.RenderTone(widget.Faint, previousPaperLine(c, r, r.Papers[p.Number-2]))
 	}
@@ -138,15 +139,15 @@ func (v *Screen) addPaper(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	}
 }
 
-// isProgressHidden reports whether the audience must not even see how many
+// isCountProgressHidden reports whether the audience must not even see how many
 // ballot papers of r have been counted.
-func isProgressHidden(c *ui.Context, r *meeting.Round) bool {
+func isCountProgressHidden(c *ui.Context, r *meeting.Round) bool {
 	return r.Sealed && c.CountVisibility == roomview.NothingUntilDeclared
 }
 
-// selectedCandidate returns the styled name of the candidate under the cursor,
+// selectedCandidateLabel returns the styled name of the candidate under the cursor,
 // whom the Space key would mark.
-func (v *Screen) selectedCandidate(c *ui.Context, r *meeting.Round) string {
+func (v *Screen) selectedCandidateLabel(c *ui.Context, r *meeting.Round) string {
 	return c.RenderTone(widget.Faint, "▸ "+r.Candidates[v.entry.Index].Name)
 }
 

@@ -123,7 +123,7 @@ func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) 
 	if c.Meeting.IsWeighted() {
 		options = append(options, dialog.Option{
 			Label: text.Capitalise(c.T(text.QuestionsOpen)), Note: c.T(text.QuestionsNote),
-			Result: ui.BuildDialog(func() dialog.Dialog { return questionsForm(c) }),
+			Result: ui.BuildDialog(func() dialog.Dialog { return combinedBallotPaperForm(c) }),
 		})
 	}
 	if strings.Contains(name.Search(item.Name), "consent") { // a consent agenda is usually voted on as a whole

@@ -28,7 +28,7 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		field.Value = reformatNumbers(field.Value, func(n int) string { return r.FormatVotes(c.Lang, n) })
 		questions = append(questions,
 			totalsQuestion{Field: field, Parse: func(typed string, t *tally.Totals) (err error) {
-				t.Names[i], err = parseWeightedLine(c, r, typed, t.Votes.Returned-t.Votes.Invalid)
+				t.Names[i], err = parseWeightedCandidateTotals(c, r, typed, t.Votes.Returned-t.Votes.Invalid)
 				return err
 			}})
 	}
@@ -86,9 +86,11 @@ func paperAndVoteQuestions(c *ui.Context, r *meeting.Round, old tally.Totals) []
 	}, blank...)
 }
 
-// parseWeightedLine parses the typed totals of one candidate of r, given the valid
+// parseWeightedCandidateTotals parses the typed totals of one candidate of r, given the valid
 // votes. Only spaces separate the numbers, because a comma may be part of one.
-func parseWeightedLine(c *ui.Context, r *meeting.Round, typed string, valid meeting.Votes) (tally.Votes, error) {
+func parseWeightedCandidateTotals(
+	c *ui.Context, r *meeting.Round, typed string, valid meeting.Votes,
+) (tally.Votes, error) {
 	numbers := strings.Fields(typed)
 	for i, number := range numbers {
 		if number == "*" {

@@ -10,11 +10,12 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// AskRemainingItems returns a request that asks which of the agenda items that
-// were not entered took place. It passes the events that begin those items to
-// then, and carries out the result. It asks nothing unless a write-up is in
-// progress and has such items.
-func AskRemainingItems(c *ui.Context, then func(begun []meeting.Body) request.Request) request.Request {
+// AskWhichItemsTookPlace returns a request that asks which of the agenda items
+// that have not begun did take place. It calls then with the events that begin
+// the chosen items, and carries out the request that then returns. It asks
+// nothing unless the meeting is being entered after it took place, and has such
+// items.
+func AskWhichItemsTookPlace(c *ui.Context, then func(begun []meeting.Body) request.Request) request.Request {
 	m := c.Meeting
 	items := slices.DeleteFunc(slices.Clone(m.Items), func(it *meeting.Item) bool { return !m.IsWaiting(it) })
 	if !m.IsWrittenUp() || m.Phase() != meeting.Running || len(items) == 0 {
@@ -43,9 +44,10 @@ func AskRemainingItems(c *ui.Context, then func(begun []meeting.Body) request.Re
 }
 
 // NeedsMembershipReminder reports whether to remind the secretary to give the
-// size of the membership, because the list of a write-up may name only those who
-// came. That is so if the members are individuals, the given number present
-// equals the length of the list, and there is no head count.
+// total number of members. When a meeting is entered after it took place, its
+// member list may name only those who came. The reminder is needed if the
+// members are individuals, the given number present equals the length of the
+// list, and no attendance figures were entered.
 func NeedsMembershipReminder(m *meeting.Meeting, present int) bool {
 	everyonePresent := present > 0 && present == len(m.Units)
 	return m.IsWrittenUp() && m.Info.Form.Persons && len(m.HeadCounts) == 0 && everyonePresent

@@ -11,10 +11,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// TimePicker returns a dialog that lists events, newest first, and asks for the
-// time of the chosen one. The function returns the label of an event, or "" to
-// leave it out.
-func TimePicker(c *ui.Context, label func(meeting.Step) string) dialog.Dialog {
+// EventTimePicker returns a dialog that lists events, newest first, and asks at
+// what time the chosen one happened. label returns the text for an event, or ""
+// to leave the event out.
+func EventTimePicker(c *ui.Context, label func(meeting.Step) string) dialog.Dialog {
 	var options []dialog.Option
 	for _, s := range slices.Backward(c.Meeting.Timeable()) {
 		if title := label(s); title != "" {
@@ -43,7 +43,7 @@ func timeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 		case "":
 			return c.CheckedRecord(meeting.TimeGiven{Seq: e.Seq})
 		}
-		at, err := text.ParseCorrectedTime(c.Locale, v[0], referenceTime(c.Meeting, e.Seq))
+		at, err := text.ParseCorrectedTime(c.Locale, v[0], referenceTimeForEvent(c.Meeting, e.Seq))
 		if err != nil {
 			return nil, err
 		}
@@ -54,10 +54,11 @@ func timeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 	})
 }
 
-// referenceTime returns the time from which a time typed for the event with the
-// given number takes its date. It is the last time given before that event, so
-// that a meeting can run past midnight, or else noon on the meeting's day.
-func referenceTime(m *meeting.Meeting, seq uint64) time.Time {
+// referenceTimeForEvent returns the moment that supplies the date when the user
+// types only a time of day for the event numbered seq. It is the last time
+// given before that event, so that a meeting can run past midnight, or else
+// noon on the meeting's day.
+func referenceTimeForEvent(m *meeting.Meeting, seq uint64) time.Time {
 	for _, s := range slices.Backward(m.Timeable()) {
 		if moment := m.When(s.Event.Occurred); moment.TimeKnown && s.Event.Seq < seq {
 			return moment.Time

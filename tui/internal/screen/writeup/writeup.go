@@ -11,9 +11,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// Action returns the command that starts writing up the meeting. The command
-// does not open the meeting.
-func Action(c *ui.Context) ui.Action {
+// StartAction returns the command that starts a write-up, in which the
+// secretary enters a meeting after it took place. The command does not open the
+// meeting.
+func StartAction(c *ui.Context) ui.Action {
 	start := startRequest(c, ui.Notify{Text: c.T(text.WriteUpStarted)})
 	return ui.Action{
 		Name: text.WriteUpName, DisabledReason: c.CheckFunc(start.Body), Do: func() request.Request { return start },
@@ -26,47 +27,51 @@ func startRequest(c *ui.Context, then request.Request) ui.Record {
 	return ui.Record{Body: meeting.NewWrittenUp(c.Meeting.Info), Then: then}
 }
 
-// IsOffered reports whether opening the meeting asks if it is to be written up.
-// That is so once the day for which it was planned has ended.
-func IsOffered(c *ui.Context) bool {
+// ShouldOffer reports whether to offer a write-up, in which the secretary
+// enters the meeting after it took place. It is true if the planned day has
+// ended and the meeting has neither begun nor become a write-up.
+func ShouldOffer(c *ui.Context) bool {
 	m := c.Meeting
 	return m.Phase() == meeting.Planned && !m.IsWrittenUp() && m.Info.IsPast(c.Now)
 }
 
-// Offer returns a dialog that asks whether a meeting with a past date is to be
-// written up or held now. It opens the meeting with the first request if it is
-// written up, and with the second otherwise.
-func Offer(c *ui.Context, afterwards, now ui.Record) dialog.Dialog {
-	return offerPicker(c, afterwards, text.WriteUpNo, now)
+// WriteUpOrHoldNowDialog returns a dialog that asks whether a meeting with a
+// past date has already taken place and is to be written up, or is being held
+// now. It opens the meeting with openAsWriteUp or openLive accordingly.
+func WriteUpOrHoldNowDialog(c *ui.Context, openAsWriteUp, openLive ui.Record) dialog.Dialog {
+	return startOrDeclinePicker(c, openAsWriteUp, text.WriteUpNo, openLive)
 }
 
 // OfferAfterCreation returns a request that asks whether a meeting that has just
 // been created is to be written up. It returns nil unless its date has passed.
 func OfferAfterCreation(c *ui.Context) request.Request {
-	if !IsOffered(c) {
+	if !ShouldOffer(c) {
 		return nil
 	}
 	started, nothing := ui.Notify{Text: c.T(text.WriteUpStarted)}, request.Call(func() {})
-	return ui.OpenDialog{Dialog: offerPicker(c, started, text.WriteUpNotYet, nothing)}
+	return ui.OpenDialog{Dialog: startOrDeclinePicker(c, started, text.WriteUpNotYet, nothing)}
 }
 
-// offerPicker returns a dialog whose first option starts writing up the meeting
-// and then carries out accepted. Its second option has the given label, and
-// carries out declined.
-func offerPicker(c *ui.Context, accepted request.Request, label lang.Text, declined request.Request) dialog.Dialog {
+// startOrDeclinePicker returns a dialog whose first option starts writing up
+// the meeting and then carries out accepted. Its second option is labelled
+// declineLabel, and carries out declined.
+func startOrDeclinePicker(
+	c *ui.Context, accepted request.Request, declineLabel lang.Text, declined request.Request,
+) dialog.Dialog {
 	day := text.FormatDateWithWeekday(c.Lang, c.Locale, c.Meeting.Info.Start)
 	return dialog.NewPick(c.T(text.WriteUpAsk, day), []dialog.Option{
 		{Label: c.T(text.WriteUpYes), Note: c.T(text.WriteUpYesNote), Result: startRequest(c, accepted)},
-		{Label: c.T(label), Note: c.T(text.WriteUpNoNote), Result: declined},
+		{Label: c.T(declineLabel), Note: c.T(text.WriteUpNoNote), Result: declined},
 	}, nil)
 }
 
-// AfterEvent returns the request that follows the event b, which is about to be
-// recorded, or nil if there is none. Secretaries usually note when a meeting
-// opened and closed, so a form asks for those times. After an arrival or a
-// departure, a message says how to give its time. If everyone on the list is
-// present, a message says how to give the size of the membership.
-func AfterEvent(c *ui.Context, b meeting.Body) request.Request {
+// PromptAfterEvent returns a form or hint to show once the event b is recorded
+// in a meeting that is entered after it took place, or nil if there is none.
+// Secretaries usually note when a meeting opened and closed, so a form asks for
+// those times. After an arrival or a departure, a message says how to give its
+// time. If everyone on the list is present, a message says how to give the size
+// of the membership.
+func PromptAfterEvent(c *ui.Context, b meeting.Body) request.Request {
 	m := c.Meeting
 	if !m.IsWrittenUp() {
 		return nil

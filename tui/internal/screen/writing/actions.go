@@ -17,17 +17,18 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// input handles a key or a paste that affects only the editor, such as typing,
+// handleInput handles a key or a paste that affects only the editor, such as typing,
 // moving the cursor or searching. It reports whether it used msg. The
 // application saves the text before it handles any other key.
-func (e *Editor) input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
-	e.load(c)
+func (e *Editor) handleInput(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
+	e.reloadMinutes(c)
 	if e.find != nil {
-		return e.findInput(c, msg)
+		return e.handleFindBarInput(c, msg)
 	}
 	key, _ := msg.(tea.KeyPressMsg)
-	if by := map[string]int{"ctrl+up": -1, "ctrl+down": 1}[key.String()]; by != 0 && e.movePublishes(c, by) {
-		return e.move(c, by), true
+	by := map[string]int{"ctrl+up": -1, "ctrl+down": 1}[key.String()]
+	if by != 0 && e.moveExposesConfidentialText(c, by) {
+		return e.moveParagraph(c, by), true
 	}
 	if result, used := e.buffer.Update(c.Frame, msg); used {
 		return result, true
@@ -51,21 +52,25 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 		e.editing = false
 		return e.Save(c, nil) // there is unsaved text only if a save has failed
 	}}
-	join := ui.Action{Name: text.EditorJoin, Do: call(e.buffer.JoinLines)}
+	join := ui.Action{Name: text.EditorJoin, Do: asActionFunc(e.buffer.JoinLines)}
 	if !e.buffer.CanJoinLines() {
 		join.DisabledReason = ui.FixedReason(text.ErrNothingToJoin)
 	}
 	return slices.Concat([]ui.Action{
-		stop, e.resolutionAction(c), vote.MotionAction(c), e.entryMenuAction(c), e.assignWorkAction(c),
-		{Keys: []string{"ctrl+o"}, Name: text.IncludeFile, Do: func() request.Request { return e.chooseFile(c) }},
+		stop, e.paragraphToDecisionAction(c), vote.MotionAction(c), e.entryMenuAction(c), e.assignWorkAction(c),
+		{Keys: []string{"ctrl+o"}, Name: text.IncludeFile, Do: func() request.Request {
+			return e.chooseFileToInsert(c)
+		}},
 	}, e.bufferActions(c), []ui.Action{
-		e.moveAction(c, "ctrl+up", text.EditorMoveUp, -1), e.moveAction(c, "ctrl+down", text.EditorMoveDown, 1),
-		{Name: text.AnnexAdd, Do: call(func() { e.buffer.AddAnnex([]string{""}) })},
+		e.moveParagraphAction(c, "ctrl+up", text.EditorMoveUp, -1),
+		e.moveParagraphAction(c, "ctrl+down", text.EditorMoveDown, 1),
+		{Name: text.AnnexAdd, Do: asActionFunc(func() { e.buffer.AddAnnex([]string{""}) })},
 		join, e.externalEditorAction(c), speakers.AddLateSpeech(c, e.buffer.CursorEntry().Section.Item()),
-		keyHelp(text.EditorLevel, "tab", "shift+tab"), keyHelp(text.EditorSelect, "shift+←→↑↓"),
-		keyHelp(text.EditorClipboard, "ctrl+c", "ctrl+x", "ctrl+v"), keyHelp(text.EditorDeleteWord, "ctrl+w"),
-		keyHelp(text.GrammarList, "-", "1.", "a)"), keyHelp(text.GrammarHeading, "#", ">"),
-		keyHelp(text.GrammarEmphasis, "**…**", "*…*"), keyHelp(text.GrammarTable, "|"),
+		helpOnlyAction(text.EditorLevel, "tab", "shift+tab"), helpOnlyAction(text.EditorSelect, "shift+←→↑↓"),
+		helpOnlyAction(text.EditorClipboard, "ctrl+c", "ctrl+x", "ctrl+v"),
+		helpOnlyAction(text.EditorDeleteWord, "ctrl+w"),
+		helpOnlyAction(text.GrammarList, "-", "1.", "a)"), helpOnlyAction(text.GrammarHeading, "#", ">"),
+		helpOnlyAction(text.GrammarEmphasis, "**…**", "*…*"), helpOnlyAction(text.GrammarTable, "|"),
 	})
 }
 
@@ -75,56 +80,57 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 	section := e.buffer.CursorEntry().Section
 	return ui.DialogAction([]string{"ctrl+d"}, text.ActionAdd, nil,
-		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, section, e.goBelow) })
+		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, section, e.moveCursorBelowEntry) })
 }
 
-// goBelow returns a request that moves the cursor below the newly recorded entry
+// moveCursorBelowEntry returns a request that moves the cursor below the newly recorded entry
 // with the given key.
-func (e *Editor) goBelow(key meeting.EntryKey) request.Request {
+func (e *Editor) moveCursorBelowEntry(key meeting.EntryKey) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
-		e.load(c)
+		e.reloadMinutes(c)
 		e.buffer.GoBelowEntry(key)
 		return nil
 	})
 }
 
-// call adapts a function without a result for use as [ui.Action.Do].
-func call(do func()) func() request.Request {
+// asActionFunc adapts a function without a result for use as [ui.Action.Do].
+func asActionFunc(do func()) func() request.Request {
 	return func() request.Request {
 		do()
 		return nil
 	}
 }
 
-// keyHelp returns a placeholder action that does nothing. It only gives a name
+// helpOnlyAction returns a placeholder action that does nothing. It only gives a name
 // to keys that are handled elsewhere, so that they can be listed for the user.
-func keyHelp(name lang.Text, keys ...string) ui.Action {
-	return ui.Action{Keys: keys, Name: name, HideFromHelp: true, Do: call(func() {})}
+func helpOnlyAction(name lang.Text, keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Name: name, HideFromHelp: true, Do: asActionFunc(func() {})}
 }
 
-func (e *Editor) moveAction(c *ui.Context, key string, name lang.Text, by int) ui.Action {
-	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request { return e.move(c, by) }}
+func (e *Editor) moveParagraphAction(c *ui.Context, key string, name lang.Text, by int) ui.Action {
+	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request { return e.moveParagraph(c, by) }}
 }
 
-// move moves the paragraph under the cursor: down for 1, and up for -1. It asks
-// first if that would publish the paragraph.
-func (e *Editor) move(c *ui.Context, by int) request.Request {
-	if !e.movePublishes(c, by) {
+// moveParagraph moves the paragraph under the cursor down if by is 1, and up if
+// it is -1. It asks first if the paragraph would leave a confidential item for
+// a public section.
+func (e *Editor) moveParagraph(c *ui.Context, by int) request.Request {
+	if !e.moveExposesConfidentialText(c, by) {
 		return request.Error{Err: e.buffer.Move(by)}
 	}
 	move := ui.WithContext(func(*ui.Context) request.Request { return request.Error{Err: e.buffer.Move(by)} })
-	return c.ConfirmPublishing(request.Batch{move, e.saveLater(nil)})
+	return c.ConfirmPublishing(request.Batch{move, e.deferredSaveRequest(nil)})
 }
 
-// movePublishes reports whether moving the paragraph under the cursor would take it
+// moveExposesConfidentialText reports whether moving the paragraph under the cursor would take it
 // from a confidential item to a public section.
-func (e *Editor) movePublishes(c *ui.Context, by int) bool {
-	return publishes(c.Meeting, e.buffer.CursorEntry().Section, e.buffer.MoveTarget(by))
+func (e *Editor) moveExposesConfidentialText(c *ui.Context, by int) bool {
+	return isConfidentialToPublic(c.Meeting, e.buffer.CursorEntry().Section, e.buffer.MoveTarget(by))
 }
 
-// publishes reports whether the section from is confidential and the section to is
+// isConfidentialToPublic reports whether the section from is confidential and the section to is
 // public.
-func publishes(m *meeting.Meeting, from, to meeting.SectionID) bool {
+func isConfidentialToPublic(m *meeting.Meeting, from, to meeting.SectionID) bool {
 	return m.ConfidentialItem(from.Item()) != nil && m.ConfidentialItem(to.Item()) == nil
 }
 
@@ -134,13 +140,14 @@ func publishes(m *meeting.Meeting, from, to meeting.SectionID) bool {
 func (e *Editor) bufferActions(c *ui.Context) []ui.Action {
 	actions := []ui.Action{
 		{Keys: []string{"ctrl+f"}, Name: text.EditorFind, Do: e.openFindBar},
-		{Keys: []string{"ctrl+n"}, Name: text.ItemNote, HideFromHelp: true, Do: call(func() {})}, // already editing
+		// The user is already editing, so this key does nothing.
+		{Keys: []string{"ctrl+n"}, Name: text.ItemNote, HideFromHelp: true, Do: asActionFunc(func() {})},
 	}
 	if e.UndoesTyping(c) {
-		actions = append(actions, e.historyAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo))
+		actions = append(actions, e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo))
 	}
 	if e.redoesTyping(c) {
-		actions = append(actions, e.historyAction(c, "ctrl+y", text.RedoTyping, e.buffer.Redo))
+		actions = append(actions, e.undoOrRedoTypingAction(c, "ctrl+y", text.RedoTyping, e.buffer.Redo))
 	}
 	return actions
 }
@@ -152,8 +159,8 @@ func (e *Editor) UndoSavedTypingAction(c *ui.Context) (ui.Action, bool) {
 	if e.editing || e.buffer == nil || e.ownSeq != c.Meeting.Head().Seq || !e.UndoesTyping(c) {
 		return ui.Action{}, false
 	}
-	return e.historyAction(c, "ctrl+z", text.UndoTyping, func() {
-		e.load(c)
+	return e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, func() {
+		e.reloadMinutes(c)
 		e.editing, e.find = true, nil
 		e.buffer.Undo()
 	}), true
@@ -182,9 +189,9 @@ func (e *Editor) redoesTyping(c *ui.Context) bool {
 	return err != nil || typedAfter < action.Event.Seq
 }
 
-// historyAction returns the command that undoes or redoes typing, by calling
+// undoOrRedoTypingAction returns the command that undoes or redoes typing, by calling
 // the given function.
-func (e *Editor) historyAction(c *ui.Context, key string, name lang.Text, step func()) ui.Action {
+func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Text, step func()) ui.Action {
 	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
 		step()
 		if e.buffer.IsOutdated() {
@@ -217,14 +224,14 @@ func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
 			} else {
 				e.buffer.InsertLines(lines)
 			}
-			return e.saveLater(nil)
+			return e.deferredSaveRequest(nil)
 		})
 	}
 	return act
 }
 
-// saveLater returns a request that saves the text of the minutes and then runs
+// deferredSaveRequest returns a request that saves the text of the minutes and then runs
 // the given request. It saves the text as it is when the request is handled.
-func (e *Editor) saveLater(then request.Request) request.Request {
+func (e *Editor) deferredSaveRequest(then request.Request) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request { return e.Save(c, then) })
 }

@@ -6,8 +6,8 @@
 //
 // Her text reaches the disk in two ways. The application saves [Editor.Draft]
 // after every key, and records [Editor.Save] before anything else happens, or
-// when [Editor.SaveIsDue]. [Editor.Recover] records the drafts that it finds when
-// a meeting is opened.
+// when [Editor.SaveIsDue]. [Editor.RecoverDrafts] records the drafts that it
+// finds when a meeting is opened.
 //
 // It may import [thuky/tui/internal/ui], [thuky/tui/internal/editor] and the
 // screen packages listed before it in [thuky/tui/internal/screen].

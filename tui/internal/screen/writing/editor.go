@@ -13,7 +13,9 @@ import (
 )
 
 // Files finds and reads the documents on disk that can be inserted into the
-// minutes. It is a subset of tui.Backend, which documents the methods.
+// minutes. TextFiles lists their paths. ReadText returns the lines of one
+// document, and a sentence about any content that it could not read. Files is a
+// subset of tui.Backend.
 type Files interface {
 	TextFiles() []string
 	ReadText(path string) (lines []string, dropped lang.Text, err error)
@@ -70,7 +72,7 @@ func (e *Editor) Open(c *ui.Context, to ui.EditMinutes) {
 	if e.buffer == nil {
 		e.buffer = editor.New(c.NewID())
 	}
-	e.load(c)
+	e.reloadMinutes(c)
 	e.editing, e.find = true, nil
 	e.buffer.GoToSection(to.Section)
 	e.buffer.GoToEntry(to.Entry)
@@ -85,13 +87,13 @@ func (e *Editor) Refresh(c *ui.Context) {
 	if !e.editing {
 		return
 	}
-	e.load(c)
+	e.reloadMinutes(c)
 	e.buffer.Scroll(e.textFrame(c.WithSize(e.emptyPage(c).BodyWidth(c.W), c.H-1)))
 }
 
-// load updates the editor's text to match the meeting record. It does nothing
+// reloadMinutes updates the editor's text to match the meeting record. It does nothing
 // while the editor has unsaved text.
-func (e *Editor) load(c *ui.Context) {
+func (e *Editor) reloadMinutes(c *ui.Context) {
 	before, seq := e.loaded, c.Meeting.Head().Seq
 	if e.buffer.IsModified() || (seq == before.seq && !before.expired) {
 		return
@@ -101,7 +103,7 @@ func (e *Editor) load(c *ui.Context) {
 		e.loaded.running = new(*it)
 	}
 	steps := c.Meeting.Trail()[min(before.seq, seq):]
-	if slices.ContainsFunc(steps, e.isForeignEdit) {
+	if slices.ContainsFunc(steps, e.isEditFromElsewhere) {
 		e.buffer.ForgetUndo()
 	}
 	e.buffer.Load(e.loaded.sections, seq)
@@ -111,14 +113,14 @@ func (e *Editor) load(c *ui.Context) {
 		return !isEdit && machine == c.Machine
 	}
 	if e.editing && slices.ContainsFunc(steps, isOwnAction) {
-		e.followAction(before)
+		e.moveCursorAfterEvent(before)
 	}
 }
 
-// isForeignEdit reports whether the event s changed the minutes from outside
+// isEditFromElsewhere reports whether the event s changed the minutes from outside
 // this editor, for example on another device. Only changing the words or moving
 // the secretary's text to another section counts as a change.
-func (e *Editor) isForeignEdit(s meeting.Step) bool {
+func (e *Editor) isEditFromElsewhere(s meeting.Step) bool {
 	switch b := s.Body.(type) {
 	case meeting.MinutesEdited:
 		movesText := slices.ContainsFunc(b.Orders, func(o meeting.SectionOrder) bool {
@@ -133,11 +135,11 @@ func (e *Editor) isForeignEdit(s meeting.Step) bool {
 	return false
 }
 
-// followAction moves the cursor to where the secretary is likely to type after
+// moveCursorAfterEvent moves the cursor to where the secretary is likely to type after
 // she has recorded an event. If an agenda item has just begun, that is the end
 // of the item. Otherwise it is below the last passage that was just added, such
 // as a speech or a vote.
-func (e *Editor) followAction(before loadedState) {
+func (e *Editor) moveCursorAfterEvent(before loadedState) {
 	if it := e.loaded.running; it != nil && it.ID != ui.OrZero(before.running).ID {
 		e.buffer.GoToSection(meeting.ItemSection(it.ID))
 		return
@@ -159,14 +161,14 @@ func (e *Editor) followAction(before loadedState) {
 	}
 }
 
-// PlaceResult returns a request to run after the result of a vote is declared.
+// MoveResultBelowDebate returns a request to run after the result of a vote is declared.
 // If the secretary has written up a debate below the motion, the request moves
 // the result below the debate. The given request, which may be nil, runs
 // afterwards.
-func (e *Editor) PlaceResult(round meeting.ID, then request.Request) request.Request {
+func (e *Editor) MoveResultBelowDebate(round meeting.ID, then request.Request) request.Request {
 	follow := func(c *ui.Context) request.Request {
 		if e.editing {
-			e.load(c)
+			e.reloadMinutes(c)
 			e.buffer.GoBelowEntry(meeting.VoteKey(round))
 			e.loaded.expired = true // loading drops the blank line that was opened below the motion
 		}

@@ -20,15 +20,16 @@ import (
 func (e *Editor) entryMenuAction(c *ui.Context) ui.Action {
 	return ui.DialogAction([]string{"ctrl+e"}, text.EntryMenu, nil, func() dialog.Dialog {
 		entry := e.buffer.CursorEntry()
-		options := slices.Concat(e.wordingOptions(c, entry), motionOptions(c, entry.Key), e.placeOptions(c, entry))
+		options := slices.Concat(e.wordingOptions(c, entry), correctMotionOptions(c, entry.Key),
+			e.moveEntryOptions(c, entry))
 		return dialog.NewPick(c.T(text.EntryMenuTitle), options, nil).StartAtEnabled()
 	})
 }
 
-// changeOption returns a menu option that calls the given function to edit the
+// editAndSaveOption returns a menu option that calls the given function to edit the
 // minutes, and then saves them.
-func (e *Editor) changeOption(label string, change func()) dialog.Option {
-	return dialog.Option{Label: label, Result: request.Batch{request.Call(change), e.saveLater(nil)}}
+func (e *Editor) editAndSaveOption(label string, change func()) dialog.Option {
+	return dialog.Option{Label: label, Result: request.Batch{request.Call(change), e.deferredSaveRequest(nil)}}
 }
 
 // wordingOptions returns the menu options that change what the minutes print
@@ -36,7 +37,7 @@ func (e *Editor) changeOption(label string, change func()) dialog.Option {
 func (e *Editor) wordingOptions(c *ui.Context, entry editor.CursorEntry) (options []dialog.Option) {
 	addIf := func(offered bool, label lang.Text, change func()) {
 		if offered {
-			options = append(options, e.changeOption(c.T(label), change))
+			options = append(options, e.editAndSaveOption(c.T(label), change))
 		}
 	}
 	_, read := paper.FindEntry(c.Entries(), entry.Key)
@@ -64,9 +65,9 @@ func (e *Editor) wordingOptions(c *ui.Context, entry editor.CursorEntry) (option
 	return options
 }
 
-// motionOptions returns the option that corrects a motion in the record, if the
+// correctMotionOptions returns the option that corrects a motion in the record, if the
 // entry with the given key reports one.
-func motionOptions(c *ui.Context, key meeting.EntryKey) []dialog.Option {
+func correctMotionOptions(c *ui.Context, key meeting.EntryKey) []dialog.Option {
 	for _, r := range c.Meeting.Rounds {
 		if r.Title == "" && (key == meeting.VoteKey(r.ID) || key == meeting.MotionKey(r.ID)) {
 			form := ui.BuildDialog(func() dialog.Dialog { return decisions.CorrectMotionForm(c, r) })
@@ -76,9 +77,9 @@ func motionOptions(c *ui.Context, key meeting.EntryKey) []dialog.Option {
 	return nil
 }
 
-// placeOptions returns the option that moves an entry to another section, unless
+// moveEntryOptions returns the option that moves an entry to another section, unless
 // the entry is a heading.
-func (e *Editor) placeOptions(c *ui.Context, entry editor.CursorEntry) []dialog.Option {
+func (e *Editor) moveEntryOptions(c *ui.Context, entry editor.CursorEntry) []dialog.Option {
 	if entry.Recorded != nil && entry.Recorded.Kind == paper.HeadingEntry {
 		return nil
 	}
@@ -98,8 +99,8 @@ func (e *Editor) sectionPicker(c *ui.Context, from meeting.SectionID) dialog.Dia
 		if s.Item != nil {
 			label = s.Item.Heading()
 		}
-		option := e.changeOption(label, func() { e.buffer.MoveEntryTo(s.ID) })
-		if publishes(c.Meeting, from, s.ID) {
+		option := e.editAndSaveOption(label, func() { e.buffer.MoveEntryTo(s.ID) })
+		if isConfidentialToPublic(c.Meeting, from, s.ID) {
 			move := option.Result
 			option.Result = ui.WithContext(func(c *ui.Context) request.Request { return c.ConfirmPublishing(move) })
 		}

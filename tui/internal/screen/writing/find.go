@@ -38,9 +38,9 @@ func (e *Editor) closeFindBar() {
 	e.buffer.Deselect()
 }
 
-// findInput handles a key or a paste in the find bar, and reports whether it used
+// handleFindBarInput handles a key or a paste in the find bar, and reports whether it used
 // msg. Function keys and Ctrl+Q close the bar and keep their global meaning.
-func (e *Editor) findInput(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
+func (e *Editor) handleFindBarInput(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
 	bar := e.find
 	key, _ := msg.(tea.KeyPressMsg)
 	switch name := key.String(); {
@@ -59,7 +59,7 @@ func (e *Editor) findInput(c *ui.Context, msg tea.Msg) (_ request.Request, used 
 		return e.replaceAll(c), true
 	case name == "ctrl+z" && e.UndoesTyping(c):
 		e.find = nil
-		return e.input(c, msg)
+		return e.handleInput(c, msg)
 	case name == "enter", name == "down", name == "ctrl+f":
 		e.findNext(1)
 	case name == "up":
@@ -108,7 +108,7 @@ func (e *Editor) replaceAll(c *ui.Context) request.Request {
 // actions returns the keys of the find bar, for the footer and the help.
 func (bar *findBar) actions() []ui.Action {
 	hint := func(key string, name lang.Text) ui.Action {
-		return ui.Action{Keys: []string{key}, Name: name, Do: call(func() {})}
+		return ui.Action{Keys: []string{key}, Name: name, Do: asActionFunc(func() {})}
 	}
 	if bar.replacing {
 		return []ui.Action{
@@ -122,9 +122,9 @@ func (bar *findBar) actions() []ui.Action {
 	}
 }
 
-// result returns the find bar's status text, which says which occurrence is
+// statusText returns the find bar's status text, which says which occurrence is
 // selected. It returns "" if the search text is empty.
-func (bar *findBar) result(f widget.Frame) string {
+func (bar *findBar) statusText(f widget.Frame) string {
 	switch {
 	case bar.count > 0:
 		return f.T(text.FindPosition, bar.index+1, bar.count)
@@ -136,21 +136,22 @@ func (bar *findBar) result(f widget.Frame) string {
 	return ""
 }
 
-// strip returns the compact form of the find bar, for use while the audience
+// controlStrip returns the compact form of the find bar, for use while the audience
 // sees the screen. The search text is then hidden, so Ctrl+R reveals it instead
 // of starting to replace.
-func (bar *findBar) strip(f widget.Frame) widget.Strip {
+func (bar *findBar) controlStrip(f widget.Frame) widget.Strip {
 	label, typed := text.FindLabel, bar.query.Value()
 	if bar.replacing {
 		label, typed = text.ReplaceLabel, bar.replacement.Value()
 	}
 	input := &widget.StripInput{Label: f.T(label), Text: typed, Col: utf8.RuneCountInString(typed), Private: true}
 	return widget.Strip{
-		Title: f.T(text.EditorFind), Position: bar.result(f), Input: input, Keys: []string{"enter", "esc"},
+		Title: f.T(text.EditorFind), Position: bar.statusText(f), Input: input, Keys: []string{"enter", "esc"},
 	}
 }
 
-// draw returns the lines of the bar.
+// draw returns the screen lines of the find bar: a divider with the status, the
+// search field and the replacement field.
 func (bar *findBar) draw(f widget.Frame) []string {
 	labelWidth := max(widget.Width(f.T(text.FindLabel)), widget.Width(f.T(text.ReplaceLabel))) + len(" ")
 	field := func(label lang.Text, in *dialog.SearchInput, focused bool) string {
@@ -163,7 +164,7 @@ func (bar *findBar) draw(f widget.Frame) []string {
 		return strings.Repeat(" ", len("   ")) + style.Render(widget.Fit(f.T(label), labelWidth)) + line
 	}
 	return []string{
-		widget.DividerRight(f, bar.result(f)),
+		widget.DividerRight(f, bar.statusText(f)),
 		field(text.FindLabel, bar.query, !bar.replacing), field(text.ReplaceLabel, bar.replacement, bar.replacing),
 	}
 }

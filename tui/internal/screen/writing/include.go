@@ -22,23 +22,23 @@ type report struct {
 	dropped  lang.Text // a sentence about what the lines lack; may be empty
 }
 
-// chooseFile returns a request that lists the files that can be inserted into
+// chooseFileToInsert returns a request that lists the files that can be inserted into
 // the minutes, and asks the user to choose one.
-func (e *Editor) chooseFile(c *ui.Context) request.Request {
+func (e *Editor) chooseFileToInsert(c *ui.Context) request.Request {
 	id, files := c.MeetingID, e.files
 	return request.Background(func() tea.Msg {
 		paths := files.TextFiles()
 		return ui.Reply{MeetingID: id, Do: func(c *ui.Context) request.Request {
-			read := func(path string) request.Request { return e.readReport(id, path) }
+			read := func(path string) request.Request { return e.readFileToInsert(id, path) }
 			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.IncludePick, text.IncludePickNone, paths, read)}
 		}}
 	})
 }
 
-// readReport returns a request that reads a file in the background, and asks
+// readFileToInsert returns a request that reads a file in the background, and asks
 // the user where in the minutes to insert it. If the file cannot be read, the
 // request shows the reason and changes nothing.
-func (e *Editor) readReport(meetingID, path string) request.Request {
+func (e *Editor) readFileToInsert(meetingID, path string) request.Request {
 	files := e.files
 	return request.Background(func() tea.Msg {
 		lines, dropped, err := files.ReadText(path)
@@ -47,20 +47,20 @@ func (e *Editor) readReport(meetingID, path string) request.Request {
 			if err != nil {
 				return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.IncludeFailed), c.Explain(err))}
 			}
-			return ui.OpenDialog{Dialog: e.placePicker(c, r)}
+			return ui.OpenDialog{Dialog: e.insertionPointPicker(c, r)}
 		}}
 	})
 }
 
-// placePicker returns a dialog that asks whether to insert the report r into
+// insertionPointPicker returns a dialog that asks whether to insert the report r into
 // the minutes at the cursor or as an annex.
-func (e *Editor) placePicker(c *ui.Context, r report) dialog.Dialog {
+func (e *Editor) insertionPointPicker(c *ui.Context, r report) dialog.Dialog {
 	words := len(strings.Fields(strings.Join(markup.PlainLines(r.lines), " ")))
 	summary := strings.TrimSpace(c.T(text.Included, r.fileName, words) + " " + r.dropped[c.Lang])
 	option := func(label, note lang.Text, include func()) dialog.Option {
 		return dialog.Option{
 			Label: c.T(label), Note: c.T(note),
-			Result: request.Batch{request.Call(include), e.saveLater(ui.Notify{Text: summary})},
+			Result: request.Batch{request.Call(include), e.deferredSaveRequest(ui.Notify{Text: summary})},
 		}
 	}
 	return dialog.NewPick(r.fileName, []dialog.Option{

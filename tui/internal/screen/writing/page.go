@@ -41,7 +41,7 @@ func (e *Editor) page(c *ui.Context) widget.Page {
 		}
 		return append(append(lines, make([]string, f.H-len(lines))...), e.find.draw(body)...)
 	}
-	p.Detail = append(p.Detail, e.outline(c, c.W-p.BodyWidth(c.W)))
+	p.Detail = append(p.Detail, e.agendaSidePanel(c, c.W-p.BodyWidth(c.W)))
 	if it := c.Meeting.RunningItem(); it != nil && it == e.CursorItem(c.Meeting) {
 		script := c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Item: it}))
 		script.WideOnly = true
@@ -50,9 +50,9 @@ func (e *Editor) page(c *ui.Context) widget.Page {
 	return p
 }
 
-// outline returns the agenda items around the one that has the cursor, for a side
+// agendaSidePanel returns the agenda items around the one that has the cursor, for a side
 // panel of the given width.
-func (e *Editor) outline(c *ui.Context, width int) widget.Passage {
+func (e *Editor) agendaSidePanel(c *ui.Context, width int) widget.Passage {
 	const panelMargin = 4
 	items, current, shown := c.Meeting.Items, e.CursorItem(c.Meeting), max(3, c.H/3)
 	first := min(max(0, slices.Index(items, current)-shown/2), max(0, len(items)-shown))

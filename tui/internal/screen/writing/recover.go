@@ -13,22 +13,22 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// Recover returns a request that restores the text that was being typed when
+// RecoverDrafts returns a request that restores the text that was being typed when
 // the program last stopped. The request saves that text in the meeting record
 // and tells the user. Call it when a meeting is opened, before any draft is
 // saved.
-func (e *Editor) Recover(c *ui.Context) request.Request {
-	notes, encoded := recoverNotes(noteOwners(c)), c.Draft(ui.MinutesDraftKey)
+func (e *Editor) RecoverDrafts(c *ui.Context) request.Request {
+	notes, encoded := recoverNotes(idsWithNoteDrafts(c)), c.Draft(ui.MinutesDraftKey)
 	if encoded == "" {
 		return request.Batch{offerToDiscardRefusedText(c), notes}
 	}
 	change, err := editor.DecodeChange(c.Meeting, encoded)
 	if err != nil {
-		return keepRefusedText(c, editor.DraftWords(encoded), text.ErrDraftMismatch)
+		return showAndKeepRefusedText(c, editor.DraftWords(encoded), text.ErrDraftMismatch)
 	}
 	e.buffer = editor.New(c.NewID())
 	e.buffer.Resume(change)
-	return e.saveLater(request.Batch{reportRecovery(c, change.Words()), offerToDiscardRefusedText(c), notes})
+	return e.deferredSaveRequest(request.Batch{reportRecovery(c, change.Words()), offerToDiscardRefusedText(c), notes})
 }
 
 // reportRecovery returns a request that tells the secretary that text was
@@ -46,9 +46,9 @@ func reportRecovery(c *ui.Context, recovered string) request.Request {
 	return ui.Warn{Text: c.T(text.Recovered), PrivateText: c.T(text.RecoveredEnding, end)}
 }
 
-// noteOwners returns the IDs of the agenda items and speeches whose notes have
+// idsWithNoteDrafts returns the IDs of the agenda items and speeches whose notes have
 // an autosaved draft.
-func noteOwners(c *ui.Context) (ids []meeting.ID) {
+func idsWithNoteDrafts(c *ui.Context) (ids []meeting.ID) {
 	for _, it := range c.Meeting.Items {
 		ids = append(ids, it.ID)
 	}
@@ -67,7 +67,7 @@ func recoverNotes(owners []meeting.ID) request.Request {
 	}
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		id, next := owners[0], recoverNotes(owners[1:])
-		body := noteFromDraft(c, id)
+		body := notePayloadFromDraft(c, id)
 		if body == nil || c.CheckFunc(body)() != nil { // the note's own dialog still offers the draft
 			return next
 		}
@@ -76,10 +76,10 @@ func recoverNotes(owners []meeting.ID) request.Request {
 	})
 }
 
-// noteFromDraft returns the event payload that stores an autosaved draft as the
+// notePayloadFromDraft returns the event payload that stores an autosaved draft as the
 // note of the agenda item or speech with the given ID. It returns nil if there
 // is no such item or speech.
-func noteFromDraft(c *ui.Context, id meeting.ID) meeting.Body {
+func notePayloadFromDraft(c *ui.Context, id meeting.ID) meeting.Body {
 	if it := c.Meeting.Item(id); it != nil {
 		return c.FirstTextEdit(it, name.NormalizeText(c.NoteDraft(id, c.FirstText(it))))
 	}

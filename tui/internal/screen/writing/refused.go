@@ -10,11 +10,11 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// keepRefusedText returns a request that displays text that could not be added
+// showAndKeepRefusedText returns a request that displays text that could not be added
 // to the minutes, with the reason. That happens if the minutes were signed on
 // another device in the meantime. The text is kept as a draft until the
 // secretary discards it.
-func keepRefusedText(c *ui.Context, words string, reason error) request.Request {
+func showAndKeepRefusedText(c *ui.Context, words string, reason error) request.Request {
 	if words == "" {
 		return request.Error{Err: reason}
 	}
@@ -27,9 +27,9 @@ func keepRefusedText(c *ui.Context, words string, reason error) request.Request 
 	return request.Batch{ui.OpenDialog{Dialog: message}, ui.SaveDraft{Key: ui.RefusedTextDraftKey, Value: kept}}
 }
 
-// offerToDiscardRefusedText returns a request that shows the text that
-// keepRefusedText has kept, and asks whether to discard it. It returns nil if
-// there is none, or if the audience can see the screen.
+// offerToDiscardRefusedText returns a request that shows the draft of any text
+// that could not be added to the minutes, and asks whether to discard it. It
+// returns nil if there is no such text, or if the audience can see the screen.
 func offerToDiscardRefusedText(c *ui.Context) request.Request {
 	words := c.Draft(ui.RefusedTextDraftKey)
 	if words == "" || c.VisibleToRoom {

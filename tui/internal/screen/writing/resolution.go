@@ -15,10 +15,10 @@ import (
 var resolutionPattern = lazy.Regexp(`^(?i:\**(?:it was |the \pL+ )?(?:agreed|resolved|decided)\b|` +
 	`(?:hội nghị |cuộc họp |hội đồng )?(?:thống nhất|nhất trí|quyết nghị))`)
 
-// resolutionAction returns the command that turns a typed paragraph into a
+// paragraphToDecisionAction returns the command that turns a typed paragraph into a
 // decision with the same words. The footer offers it only if the paragraph reads
 // like a decision.
-func (e *Editor) resolutionAction(c *ui.Context) ui.Action {
+func (e *Editor) paragraphToDecisionAction(c *ui.Context) ui.Action {
 	_, words := markup.CutMarker(e.buffer.TypedParagraph())
 	section := e.buffer.CursorEntry().Section
 	act := ui.Action{Keys: []string{"ctrl+k"}, Name: text.ResolutionMake, Rare: !resolutionPattern().MatchString(words)}
@@ -28,11 +28,13 @@ func (e *Editor) resolutionAction(c *ui.Context) ui.Action {
 	}
 	record := ui.WithContext(func(c *ui.Context) request.Request {
 		decision := meeting.DecisionMade{ID: c.NewID(), Text: words}
-		then := request.Batch{e.goBelow(meeting.DecisionKey(decision.ID)), ui.Notify{Text: c.T(text.ResolutionMade)}}
+		then := request.Batch{
+			e.moveCursorBelowEntry(meeting.DecisionKey(decision.ID)), ui.Notify{Text: c.T(text.ResolutionMade)},
+		}
 		return decisions.RecordInSection(c, decision, section, then)
 	})
 	act.Do = func() request.Request {
-		return request.Batch{request.Call(e.buffer.DeleteTypedParagraph), e.saveLater(record)}
+		return request.Batch{request.Call(e.buffer.DeleteTypedParagraph), e.deferredSaveRequest(record)}
 	}
 	return act
 }

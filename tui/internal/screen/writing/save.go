@@ -27,9 +27,9 @@ func (e *Editor) HasUnsavedText() bool { return e.buffer != nil && e.buffer.IsMo
 // edited. Call it only if there is unsaved text.
 func (e *Editor) Revision() editor.Revision { return e.buffer.Revision() }
 
-// noteChange updates the draft for autosaving, and notes when and where the
+// updateDraftIfChanged updates the draft for autosaving, and notes when and where the
 // user typed. It does nothing if the text has not changed since the last call.
-func (e *Editor) noteChange(now time.Time) {
+func (e *Editor) updateDraftIfChanged(now time.Time) {
 	if e.buffer.Revision() == e.seen {
 		return
 	}
@@ -45,7 +45,7 @@ func (e *Editor) Draft(now time.Time) string {
 	if !e.HasUnsavedText() {
 		return ""
 	}
-	e.noteChange(now)
+	e.updateDraftIfChanged(now)
 	return e.draft
 }
 
@@ -57,7 +57,7 @@ func (e *Editor) SaveIsDue(now time.Time, focused bool) bool {
 	if !e.HasUnsavedText() {
 		return false
 	}
-	e.noteChange(now)
+	e.updateDraftIfChanged(now)
 	left := !focused || e.buffer.CursorEntry().Key != e.typedIn
 	return (left && e.attempted != e.seen) || now.Sub(e.modifiedAt).Abs() >= saveInterval
 }
@@ -79,7 +79,7 @@ func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
 	}
 	if err != nil {
 		e.markSaved(c, revision)
-		return keepRefusedText(c, change.Words(), cmp.Or(c.CheckMinutesEditable(), err))
+		return showAndKeepRefusedText(c, change.Words(), cmp.Or(c.CheckMinutesEditable(), err))
 	}
 	e.attempts = append(slices.Clip(earlier), edit)
 	saved := func(c *ui.Context) request.Request {
@@ -117,7 +117,7 @@ func (e *Editor) markSaved(c *ui.Context, revision editor.Revision) {
 	if !e.buffer.IsModified() {
 		e.attempts = nil
 	}
-	e.load(c)
+	e.reloadMinutes(c)
 }
 
 // reportConflicts returns a request that tells the secretary that another machine

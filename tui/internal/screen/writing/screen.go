@@ -76,7 +76,7 @@ func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 		Keys: []string{ui.AnyLetter}, Name: text.EditorType, DisabledReason: disabledReason,
 		HideFromHelp: true, TakesText: true,
 		DoKey: func(key string) request.Request {
-			return s.startWith(c, tea.KeyPressMsg{Text: ui.TypedLetter(key)})
+			return s.startEditingWithInput(c, tea.KeyPressMsg{Text: ui.TypedLetter(key)})
 		},
 	}
 	find := ui.Action{
@@ -88,7 +88,7 @@ func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 	}
 	include := ui.Action{Name: text.IncludeFile, DisabledReason: disabledReason, Do: func() request.Request {
 		s.editor.Open(c, s.browse.EditTarget(c))
-		return s.editor.chooseFile(c)
+		return s.editor.chooseFileToInsert(c)
 	}}
 	return append(s.browse.Actions(c), typeLetter, find, include)
 }
@@ -96,9 +96,9 @@ func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 // SelectTab implements [ui.Tabbed]. It does nothing, because there are no tabs.
 func (*Screen) SelectTab(int) {}
 
-// startWith opens the minutes editor at a new paragraph, and inserts the typed
+// startEditingWithInput opens the minutes editor at a new paragraph, and inserts the typed
 // character or pasted text that msg carries.
-func (s *Screen) startWith(c *ui.Context, msg tea.Msg) request.Request {
+func (s *Screen) startEditingWithInput(c *ui.Context, msg tea.Msg) request.Request {
 	s.editor.Open(c, s.browse.EditTarget(c))
 	s.editor.buffer.StartParagraph()
 	result, _ := s.editor.buffer.Update(c.Frame, msg)
@@ -110,7 +110,7 @@ func (s *Screen) startWith(c *ui.Context, msg tea.Msg) request.Request {
 // paste.
 func (s *Screen) Input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
 	if s.editor.editing {
-		return s.editor.input(c, msg)
+		return s.editor.handleInput(c, msg)
 	}
 	paste, isPaste := msg.(tea.PasteMsg)
 	if !isPaste || strings.TrimSpace(paste.Content) == "" {
@@ -119,7 +119,7 @@ func (s *Screen) Input(c *ui.Context, msg tea.Msg) (_ request.Request, used bool
 	if err := c.CheckMinutesEditable(); err != nil {
 		return request.Error{Err: err}, true
 	}
-	return s.startWith(c, msg), true
+	return s.startEditingWithInput(c, msg), true
 }
 
 // Page implements [ui.Screen].
@@ -138,7 +138,7 @@ func (s *Screen) Strip(c *ui.Context) widget.Strip {
 	case !e.editing:
 		return s.browse.Page(c).Strip(c.Frame, title)
 	case e.find != nil:
-		return e.find.strip(c.Frame)
+		return e.find.controlStrip(c.Frame)
 	default:
 		if it := e.CursorItem(c.Meeting); it != nil {
 			title = it.Heading()

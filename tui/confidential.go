@@ -24,16 +24,19 @@ import (
 // running item, the selected row or the next step. Dialogs and messages may quote
 // other rows, so they are also searched for confidential text.
 
-// secrecy holds what App needs to hide the content of confidential items.
+// secrecy caches the public and the confidential parts of the open meeting, so
+// that App can hide confidential agenda items from the audience and from
+// assistants.
 type secrecy struct {
 	head     meeting.Hash     // the last event from which the next three fields were derived
 	public   *meeting.Meeting // the public view of the open meeting
 	secrets  meeting.Secrets  // the confidential parts of the open meeting
-	openings []string         // how each confidential text starts, as searchKey returns it
+	openings []string         // how each confidential text starts, as searchableWords returns it
 	lifted   bool             // the secretary chose to show her console although it is mirrored
 }
 
-// currentSecrecy returns a.secrecy, brought up to date with the open meeting.
+// currentSecrecy returns the cache of the open meeting's public and
+// confidential parts. It rebuilds the cache if the meeting record has changed.
 func (a *App) currentSecrecy() *secrecy {
 	const openingLength = 20 // bytes; short enough to survive the truncation of a row
 	s, m := &a.secrecy, a.ledger.M
@@ -45,7 +48,7 @@ func (a *App) currentSecrecy() *secrecy {
 			texts = append(texts, m.AsOf(undone.Event.Seq).ConfidentialTexts()...)
 		}
 		for _, secret := range texts {
-			if key := searchKey(secret); strings.TrimSpace(key) != "" {
+			if key := searchableWords(secret); strings.TrimSpace(key) != "" {
 				s.openings = append(s.openings, key[:min(len(key), openingLength)])
 			}
 		}
@@ -53,34 +56,34 @@ func (a *App) currentSecrecy() *secrecy {
 	return s
 }
 
-// searchKey returns the words of a styled text without case or diacritics, each
+// searchableWords returns the words of a styled text without case or diacritics, each
 // between spaces.
-func searchKey(s string) string { return " " + name.Search(ansi.Strip(s)) + " " }
+func searchableWords(s string) string { return " " + name.Search(ansi.Strip(s)) + " " }
 
 // hasClosedSession reports whether the open meeting has a confidential item.
 func (a *App) hasClosedSession() bool { return a.inMeeting() && a.ledger.M.HasClosedSession() }
 
-// screenMeeting returns the meeting that the screens work on. An assistant's
+// meetingForScreens returns the meeting that the screens work on. An assistant's
 // device gets only the public view.
-func (a *App) screenMeeting() *meeting.Meeting {
+func (a *App) meetingForScreens() *meeting.Meeting {
 	if a.opts.Station != nil && a.hasClosedSession() {
 		return a.currentSecrecy().public
 	}
 	return a.ledger.M
 }
 
-// quotesSecret reports whether s contains the start of a confidential text.
-func (a *App) quotesSecret(s string) bool {
+// quotesConfidentialText reports whether s contains the start of a confidential text.
+func (a *App) quotesConfidentialText(s string) bool {
 	if !a.hasClosedSession() {
 		return false
 	}
-	key := searchKey(s)
+	key := searchableWords(s)
 	return slices.ContainsFunc(a.currentSecrecy().openings, func(o string) bool { return strings.Contains(key, o) })
 }
 
-// selectedItem returns the agenda item that the secretary is working on: the one
+// selectedAgendaItemID returns the agenda item that the secretary is working on: the one
 // under the cursor of the agenda or the editor, or else the running one.
-func (a *App) selectedItem(c *ui.Context) meeting.ID {
+func (a *App) selectedAgendaItemID(c *ui.Context) meeting.ID {
 	switch {
 	case a.isEditingMinutes():
 		return ui.OrZero(a.minutes.CursorItem(c.Meeting)).ID
@@ -93,12 +96,12 @@ func (a *App) selectedItem(c *ui.Context) meeting.ID {
 // confidentialActions returns the commands for a closed session on the selected
 // agenda item.
 func (a *App) confidentialActions(c *ui.Context) []ui.Action {
-	return agenda.ConfidentialActions(c, a.selectedItem(c))
+	return agenda.ConfidentialActions(c, a.selectedAgendaItemID(c))
 }
 
-// isWorkingInPrivate reports whether the running item, the selected item or the
+// isOnConfidentialItem reports whether the running item, the selected item or the
 // selected row of the current screen is confidential.
-func (a *App) isWorkingInPrivate(c *ui.Context) bool {
+func (a *App) isOnConfidentialItem(c *ui.Context) bool {
 	if !a.hasClosedSession() {
 		return false
 	}
@@ -106,17 +109,20 @@ func (a *App) isWorkingInPrivate(c *ui.Context) bool {
 	if screen, ok := a.screens[a.screenIndex].(ui.Selector); ok && secrets.Has(screen.Selection(c)) {
 		return true
 	}
-	return c.Meeting.InClosedSession() || secrets.HasItem(a.selectedItem(c))
+	return c.Meeting.InClosedSession() || secrets.HasItem(a.selectedAgendaItemID(c))
 }
 
-// hidesFromRoom reports whether the control strip must not show the text s.
-func (a *App) hidesFromRoom(c *ui.Context, s string) bool {
-	return s != "" && (a.isWorkingInPrivate(c) || a.quotesSecret(s))
+// mustHideFromAudience reports whether the text s must be kept off the control
+// strip, the secretary's rows below the audience's slide. It must if it quotes
+// a confidential text, or if she is working on a confidential item.
+func (a *App) mustHideFromAudience(c *ui.Context, s string) bool {
+	return s != "" && (a.isOnConfidentialItem(c) || a.quotesConfidentialText(s))
 }
 
-// withoutSecrets returns the strip s as the audience may read it. If any part is
-// confidential, only the label of its input and the keys remain.
-func (a *App) withoutSecrets(c *ui.Context, s widget.Strip) widget.Strip {
+// redactControlStrip returns s, the secretary's controls below the slide, as
+// the audience may read them. If any part is confidential, only the label of
+// the input and the keys remain.
+func (a *App) redactControlStrip(c *ui.Context, s widget.Strip) widget.Strip {
 	if !a.hasClosedSession() {
 		return s
 	}
@@ -127,7 +133,7 @@ func (a *App) withoutSecrets(c *ui.Context, s widget.Strip) widget.Strip {
 	if s.Input != nil {
 		parts = append(parts, s.Input.Label, s.Input.Text)
 	}
-	if !a.isWorkingInPrivate(c) && !slices.ContainsFunc(parts, a.quotesSecret) {
+	if !a.isOnConfidentialItem(c) && !slices.ContainsFunc(parts, a.quotesConfidentialText) {
 		return s
 	}
 	hidden := widget.Strip{Title: a.t(text.ClosedSessionName), Position: s.Position, Keys: s.Keys}
@@ -137,7 +143,7 @@ func (a *App) withoutSecrets(c *ui.Context, s widget.Strip) widget.Strip {
 	}
 	hidden.Input = new(*s.Input)
 	hidden.Input.Private = true
-	if a.quotesSecret(s.Input.Label) {
+	if a.quotesConfidentialText(s.Input.Label) {
 		hidden.Input.Label = ""
 	}
 	if slices.ContainsFunc(s.Message, func(m widget.Span) bool { return m.Text != "" }) {
@@ -158,7 +164,7 @@ func (a *App) publicStepLabel(c *ui.Context, label lang.Text) lang.Text {
 		ui.OrZero(due.Motion).ID,
 	}
 	isSecret := slices.ContainsFunc(subjects, a.currentSecrecy().secrets.Has)
-	if isSecret || c.Meeting.InClosedSession() || a.quotesSecret(a.t(label)) {
+	if isSecret || c.Meeting.InClosedSession() || a.quotesConfidentialText(a.t(label)) {
 		return text.ConfidentialNext
 	}
 	return label
@@ -167,16 +173,17 @@ func (a *App) publicStepLabel(c *ui.Context, label lang.Text) lang.Text {
 // publicDialogLabel returns the label of the key that completes a dialog, or a
 // neutral one if it is confidential.
 func (a *App) publicDialogLabel(c *ui.Context, label lang.Text) lang.Text {
-	if a.hidesFromRoom(c, a.t(label)) {
+	if a.mustHideFromAudience(c, a.t(label)) {
 		return text.ConfidentialNext
 	}
 	return label
 }
 
-// curtainText returns the notice that replaces the whole console, and reports
-// whether there is one. An assistant's device gets it during a closed session. A
-// mirrored console gets it once anything is confidential, until Ctrl+R.
-func (a *App) curtainText() (notice lang.Text, drawn bool) {
+// privacyNotice returns the notice that replaces the whole console to hide
+// confidential text, and reports whether it is shown. An assistant's device
+// shows it during a closed session. A console that is mirrored on the projector
+// shows it once anything is confidential, until the secretary presses Ctrl+R.
+func (a *App) privacyNotice() (notice lang.Text, shown bool) {
 	switch {
 	case !a.hasClosedSession() || a.isConsoleCovered():
 		return notice, false
@@ -187,8 +194,9 @@ func (a *App) curtainText() (notice lang.Text, drawn bool) {
 	return text.ConfidentialCurtain, a.privacy.SingleScreen && hasSecrets && !a.secrecy.lifted
 }
 
-// drawCurtain draws a notice in place of the console.
-func (a *App) drawCurtain(notice lang.Text) string {
+// drawPrivacyNotice returns a full screen with only the given notice, which is
+// shown in place of the console to hide confidential text.
+func (a *App) drawPrivacyNotice(notice lang.Text) string {
 	lines := []string{"", a.Theme.Title.Render(text.Capitalise(a.t(text.ClosedSessionName))), ""}
 	for paragraph := range strings.SplitSeq(a.t(notice), "\n\n") {
 		lines = append(append(lines, widget.Wrap(paragraph, max(1, a.W-4))...), "")
@@ -196,11 +204,12 @@ func (a *App) drawCurtain(notice lang.Text) string {
 	return widget.FitBlock(widget.Indent(lines, 2), a.W, a.H)
 }
 
-// handleCurtainKey discards input while the curtain hides its effect, and reports
-// whether it did. Ctrl+R lifts the secretary's curtain until the room view
-// returns, and an assistant can still leave.
-func (a *App) handleCurtainKey(msg tea.Msg) bool {
-	if _, drawn := a.curtainText(); !drawn {
+// handlePrivacyNoticeInput discards input while a notice about confidential
+// text covers the console, and reports whether it did. The secretary can press
+// Ctrl+R to remove the notice until the room view returns, and an assistant can
+// still quit.
+func (a *App) handlePrivacyNoticeInput(msg tea.Msg) bool {
+	if _, drawn := a.privacyNotice(); !drawn {
 		return false
 	}
 	key, _ := msg.(tea.KeyPressMsg)
@@ -211,12 +220,12 @@ func (a *App) handleCurtainKey(msg tea.Msg) bool {
 	return true
 }
 
-// withoutSecretLines blanks the lines of an assistant's screen that quote a
+// blankConfidentialLines blanks the lines of an assistant's screen that quote a
 // confidential text, such as a message about another device's entry or a form that
 // was already open. It modifies lines.
-func (a *App) withoutSecretLines(lines []string) []string {
+func (a *App) blankConfidentialLines(lines []string) []string {
 	for i, line := range lines {
-		if a.opts.Station != nil && a.quotesSecret(line) {
+		if a.opts.Station != nil && a.quotesConfidentialText(line) {
 			lines[i] = ""
 		}
 	}

@@ -90,9 +90,9 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 	top := a.dialogs.Top()
 	switch {
 	case a.inMeeting() && a.opts.Station != nil:
-		step, hints = " "+a.Theme.Strong.Render(a.stationLabel()), a.dialogHints(top)
+		step, hints = " "+a.Theme.Strong.Render(a.stationLabel()), a.dialogKeyHints(top)
 		if top == nil {
-			hints = a.actionHints(a.screens[a.screenIndex].Actions(c), ui.Action{})
+			hints = a.actionKeyHints(a.screens[a.screenIndex].Actions(c), ui.Action{})
 		}
 		return step, hints
 	case top != nil:
@@ -107,7 +107,7 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 		next, _ = ui.FindAction(actions, nextstep.Keys[0])
 	}
 	step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, next.Name)
-	return c.Clickable("key "+nextstep.Keys[0], step), a.actionHints(actions, next)
+	return c.Clickable("key "+nextstep.Keys[0], step), a.actionKeyHints(actions, next)
 }
 
 // dialogOffers returns the footer's F4 label and key hints while the dialog d
@@ -115,7 +115,7 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 // F4 does nothing in d, it is dimmed, and the label says what Enter does.
 func (a *App) dialogOffers(d dialog.Dialog) (step string, hints []keyHint) {
 	next, _ := d.Keys()
-	hints = a.dialogHints(d)
+	hints = a.dialogKeyHints(d)
 	if next.Name == "" {
 		return a.renderStep(a.Theme.Dim.Padded(1), a.Theme.Strong, next.Description),
 			slices.DeleteFunc(hints, func(h keyHint) bool { return h.key == "enter" })

@@ -16,7 +16,7 @@ func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 	switch {
 	case pressed && a.keyboard.filterRepeat(key.String(), takesLines, a.clock.now()):
 		return nil
-	case a.handleRoomKey(msg), a.handleCurtainKey(msg):
+	case a.handleRoomKey(msg), a.handlePrivacyNoticeInput(msg):
 		return a.autosave()
 	case a.isWindowTooSmall() && !a.isConsoleCovered(): // the user could not see the effect
 		return nil
@@ -46,7 +46,7 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 		a.reportIgnoredKey(key.String())
 		return nil
 	}
-	if a.handleStripKey(key.String()) {
+	if a.handleControlStripKey(key.String()) {
 		return nil
 	}
 	a.intro.visible = false
@@ -60,7 +60,7 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	if pressed && key.String() == "ctrl+v" {
 		return a.pasteClipboard()
 	}
-	if cmd, used := a.sendToEditor(msg); used {
+	if cmd, used := a.sendToMinutesEditor(msg); used {
 		a.keyboard.edited = true
 		return cmd
 	}
@@ -73,7 +73,7 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 		return a.pasteOnScreen(msg)
 	}
 	dispatch := func() tea.Cmd { return a.dispatchKey(key.String()) }
-	return tea.Batch(a.afterSavingMinutes(dispatch), a.refreshMeetingList())
+	return tea.Batch(a.trySavingMinutesThen(dispatch), a.refreshMeetingList())
 }
 
 // recoverInputPanic recovers from a panic while a key is handled, so that only

@@ -25,10 +25,10 @@ type keyHint struct {
 // leadingKeys come first in the footer, and always in this order.
 var leadingKeys = []string{"enter", "space", "+", "-", "delete"}
 
-// position returns the hint's sort order in the footer, which is the index of
+// sortOrder returns the hint's sort order in the footer, which is the index of
 // its key in leadingKeys. Every other key gets len(leadingKeys) and so sorts
 // last.
-func (h keyHint) position() int {
+func (h keyHint) sortOrder() int {
 	if i := slices.Index(leadingKeys, h.key); i >= 0 {
 		return i
 	}
@@ -38,9 +38,9 @@ func (h keyHint) position() int {
 // hintGap separates two hints.
 const hintGap = "  "
 
-// dialogHints returns the hints for d, the most important first. It returns nil
-// if d is nil.
-func (a *App) dialogHints(d dialog.Dialog) (hints []keyHint) {
+// dialogKeyHints returns the keys of the dialog d with their labels, for the
+// footer, the most important first. It returns nil if d is nil.
+func (a *App) dialogKeyHints(d dialog.Dialog) (hints []keyHint) {
 	if d == nil {
 		return nil
 	}
@@ -54,11 +54,11 @@ func (a *App) dialogHints(d dialog.Dialog) (hints []keyHint) {
 	return hints
 }
 
-// actionHints returns the footer's key hints for the enabled actions, most
+// actionKeyHints returns the footer's key hints for the enabled actions, most
 // important first. It omits any action that does the same as the suggested next
 // step. The hints keep the screen's order, with two exceptions that move up
 // behind the first hint: the first key that acts on the selected row, and Esc.
-func (a *App) actionHints(actions []ui.Action, next ui.Action) (hints []keyHint) {
+func (a *App) actionKeyHints(actions []ui.Action, next ui.Action) (hints []keyHint) {
 	for _, act := range actions {
 		listed := !act.HideFromHelp && len(act.Keys) > 0 && act.Keys[0] != helpKey && act.Keys[0] != nextstep.Keys[0]
 		if listed && !act.Rare && !act.Repeats(next) && act.Err() == nil {
@@ -105,13 +105,14 @@ func (a *App) keyHintLine(c *ui.Context, hints []keyHint) string {
 		last = append(last, keyHint{key: helpKey, label: a.t(text.HelpName)})
 	}
 	right := render(last) + " "
-	return widget.JoinLeftRight(" "+render(a.fitHints(hints, a.W-widget.Width(right)-1-len(hintGap))), right, a.W)
+	return widget.JoinLeftRight(" "+render(a.labelAndFitKeyHints(hints, a.W-widget.Width(right)-1-len(hintGap))), right,
+		a.W)
 }
 
-// fitHints returns the key hints that fit in the given width, labelled and in
+// labelAndFitKeyHints returns the key hints that fit in the given width, labelled and in
 // display order. If one of leadingKeys, such as Enter, would be left out, it
 // switches to short labels for all hints.
-func (a *App) fitHints(hints []keyHint, width int) []keyHint {
+func (a *App) labelAndFitKeyHints(hints []keyHint, width int) []keyHint {
 	var distinct []keyHint
 	for _, h := range hints {
 		i := slices.IndexFunc(distinct, func(earlier keyHint) bool { return earlier.name == h.name })
@@ -122,23 +123,23 @@ func (a *App) fitHints(hints []keyHint, width int) []keyHint {
 			distinct[i] = h
 		}
 	}
-	shown, complete := packHints(distinct, width)
+	shown, complete := selectKeyHintsThatFit(distinct, width)
 	if !complete || a.isEditingMinutes() { // the editor has no leading keys
 		for i, h := range distinct {
 			if short, ok := text.ShortLabels[h.name]; ok {
 				distinct[i].label = a.t(short)
 			}
 		}
-		shown, _ = packHints(distinct, width)
+		shown, _ = selectKeyHintsThatFit(distinct, width)
 	}
 	return shown
 }
 
-// packHints takes key hints in order of importance until the given width is
+// selectKeyHintsThatFit takes key hints in order of importance until the given width is
 // full, and returns them in display order. complete is false if one of
 // leadingKeys, such as Enter, did not fit. If several keys act on the selected
 // row, only the last hint shows the row's name, cut to the space that remains.
-func packHints(hints []keyHint, width int) (shown []keyHint, complete bool) {
+func selectKeyHintsThatFit(hints []keyHint, width int) (shown []keyHint, complete bool) {
 	complete = true
 	free, rowWidth := width+len(hintGap), 0
 	for _, h := range hints {
@@ -153,7 +154,7 @@ func packHints(hints []keyHint, width int) (shown []keyHint, complete bool) {
 		}
 		shown, free, rowWidth = append(shown, h), free-needed, rowWidth+reserved
 	}
-	slices.SortStableFunc(shown, func(x, y keyHint) int { return cmp.Compare(x.position(), y.position()) })
+	slices.SortStableFunc(shown, func(x, y keyHint) int { return cmp.Compare(x.sortOrder(), y.sortOrder()) })
 	named := false
 	for i, h := range slices.Backward(shown) {
 		shown[i].row = ""

@@ -18,7 +18,7 @@ type minutesState struct {
 	*writing.Editor
 	home            int             // the screen on which the editor was last shown
 	detour          detour          // why another screen is shown while the editor is in edit mode
-	hadDialog       bool            // a dialog was open at the last call of endDetour
+	hadDialog       bool            // a dialog was open at the last call of returnToEditorIfDone
 	refusedRevision editor.Revision // the revision that a key last tried to save; it is not retried
 	opener          *int            // the screen to return to after edit mode; nil to stay
 	recovery        request.Request // records the drafts that were found on opening; nil once handled
@@ -53,14 +53,14 @@ func (a *App) newMinutesEditor() *writing.Editor {
 // at most once for each event.
 func (a *App) minutesEntries() []paper.Section {
 	if head := a.ledger.M.Head().Hash; a.minutes.entries == nil || a.minutes.entriesHead != head {
-		a.minutes.entries, a.minutes.entriesHead = paper.Entries(a.screenMeeting()), head
+		a.minutes.entries, a.minutes.entriesHead = paper.Entries(a.meetingForScreens()), head
 	}
 	return a.minutes.entries
 }
 
-// editorScreen returns the current screen if it has the minutes editor, and
+// currentEditorScreen returns the current screen if it has the minutes editor, and
 // otherwise nil.
-func (a *App) editorScreen() *writing.Screen {
+func (a *App) currentEditorScreen() *writing.Screen {
 	if !a.inMeeting() {
 		return nil
 	}
@@ -70,19 +70,19 @@ func (a *App) editorScreen() *writing.Screen {
 
 // isEditingMinutes reports whether keys go to the text of the minutes.
 func (a *App) isEditingMinutes() bool {
-	return a.editorScreen() != nil && a.minutes.IsEditing() && a.dialogs.Top() == nil
+	return a.currentEditorScreen() != nil && a.minutes.IsEditing() && a.dialogs.Top() == nil
 }
 
-// isWritingDiscussion reports whether the secretary is typing a discussion in the
+// hasUnsavedDiscussionText reports whether the secretary is typing a discussion in the
 // editor, instead of keeping a list of speakers, and has not saved that text yet.
-func (a *App) isWritingDiscussion() bool {
-	return a.editorScreen() != nil && a.minutes.IsEditing() && a.minutes.HasUnsavedText()
+func (a *App) hasUnsavedDiscussionText() bool {
+	return a.currentEditorScreen() != nil && a.minutes.IsEditing() && a.minutes.HasUnsavedText()
 }
 
 // undoAction returns the action of Ctrl+Z outside edit mode. Straight after the
 // secretary has written in the minutes, it undoes that typing.
 func (a *App) undoAction(c *ui.Context) ui.Action {
-	if a.editorScreen() != nil {
+	if a.currentEditorScreen() != nil {
 		if act, ok := a.minutes.UndoSavedTypingAction(c); ok {
 			return act
 		}
@@ -98,18 +98,18 @@ func (a *App) editMinutes(to ui.EditMinutes) {
 		a.showError(err)
 		return
 	}
-	if a.editorScreen() == nil {
+	if a.currentEditorScreen() == nil {
 		a.minutes.opener = new(a.screenIndex)
 		a.switchScreen(ui.MinutesScreen, "")
 	}
 	a.minutes.Open(c, to)
 }
 
-// sendToEditor passes a key or a paste to the minutes editor, and reports
+// sendToMinutesEditor passes a key or a paste to the minutes editor, and reports
 // whether it was used. Repeats of a held key always count as used. Holding the
 // undo key therefore undoes only typing, and never events of the meeting.
-func (a *App) sendToEditor(msg tea.Msg) (_ tea.Cmd, used bool) {
-	screen := a.editorScreen()
+func (a *App) sendToMinutesEditor(msg tea.Msg) (_ tea.Cmd, used bool) {
+	screen := a.currentEditorScreen()
 	if screen == nil || a.dialogs.Top() != nil || a.isPlanningAgenda() {
 		return nil, false
 	}
@@ -117,10 +117,10 @@ func (a *App) sendToEditor(msg tea.Msg) (_ tea.Cmd, used bool) {
 	return a.handle(result), used || (a.minutes.IsEditing() && a.keyboard.held)
 }
 
-// afterSavingMinutes records any unsaved text of the minutes, and then calls the
+// trySavingMinutesThen records any unsaved text of the minutes, and then calls the
 // given function. If that text has already failed to save, it warns instead of
 // trying again, so that the user can still export or quit.
-func (a *App) afterSavingMinutes(do func() tea.Cmd) tea.Cmd {
+func (a *App) trySavingMinutesThen(do func() tea.Cmd) tea.Cmd {
 	switch {
 	case !a.hasUnsavedMinutes():
 		return do()
@@ -164,20 +164,21 @@ func (a *App) autosaveMinutes() (cmd tea.Cmd) {
 	return cmd
 }
 
-// switchForStep calls the given function, which switches to another screen, for
-// example to hold a vote. If that takes the user out of the minutes editor, it
-// stores the reason, so that endDetour can return to the editor later.
-func (a *App) switchForStep(reason detour, show func()) {
-	onDetour := a.minutes.detour != noDetour || (a.editorScreen() != nil && a.minutes.IsEditing())
-	show()
-	if onDetour && a.editorScreen() == nil {
+// leaveEditorTemporarily calls switchScreen to show another screen, for example
+// to hold a vote. If that takes the user out of the minutes editor, it stores
+// the reason, so that the App can return to the editor once the reason has
+// passed.
+func (a *App) leaveEditorTemporarily(reason detour, switchScreen func()) {
+	onDetour := a.minutes.detour != noDetour || (a.currentEditorScreen() != nil && a.minutes.IsEditing())
+	switchScreen()
+	if onDetour && a.currentEditorScreen() == nil {
 		a.minutes.detour = reason
 	}
 }
 
 // refreshMinutesEditor keeps the editor up to date while its screen is shown.
 func (a *App) refreshMinutesEditor(c *ui.Context) {
-	if a.editorScreen() != nil {
+	if a.currentEditorScreen() != nil {
 		a.minutes.home, a.minutes.detour = a.screenIndex, noDetour
 		a.minutes.Refresh(c)
 	}
@@ -191,16 +192,16 @@ func (a *App) returnFromEditor() {
 		return
 	}
 	a.minutes.opener = nil
-	if a.editorScreen() != nil {
+	if a.currentEditorScreen() != nil {
 		a.screenIndex = *opener
 	}
 }
 
-// endDetour switches back to the minutes editor once the reason for leaving it
+// returnToEditorIfDone switches back to the minutes editor once the reason for leaving it
 // has passed: a command's dialog has closed, or a motion has been decided. It
 // also switches back if the user cancels the form for counting a show of hands,
 // so that she can write up the discussion.
-func (a *App) endDetour() {
+func (a *App) returnToEditorIfDone() {
 	if !a.inMeeting() || a.minutes.detour == noDetour || a.saving != nil {
 		return
 	}
@@ -226,7 +227,7 @@ func (a *App) endDetour() {
 // from another screen. It returns nil unless the user left the editor in the
 // middle of editing.
 func (a *App) resumeEditingActions() []ui.Action {
-	if !a.minutes.IsEditing() || a.editorScreen() != nil {
+	if !a.minutes.IsEditing() || a.currentEditorScreen() != nil {
 		return nil
 	}
 	return []ui.Action{appAction(text.EditorResume, func() tea.Cmd {

@@ -34,9 +34,9 @@ const projectorSetting = "one-screen"
 // already been asked about a projector in the open meeting.
 const projectorIntro = "projector"
 
-// loadProjector restores the saved projector setup. If none is saved, or it
+// loadProjectorSetting restores the saved projector setup. If none is saved, or it
 // cannot be read, App assumes that there is no projector.
-func (a *App) loadProjector() error {
+func (a *App) loadProjectorSetting() error {
 	saved, err := a.backend.Setting(projectorSetting)
 	a.setProjector(noProjector)
 	if p := projector(saved); p == secondScreen || p == mirroredProjector {
@@ -55,9 +55,9 @@ func (a *App) setProjector(p projector) {
 // has said so, or the room view has its own window.
 func (a *App) hasProjector() bool { return a.projectorInUse() != noProjector || a.hasRoomWindow() }
 
-// projectorInUse returns the projector setup of the open meeting. A meeting that
-// is written up has no audience, so it ignores a setup that was chosen in
-// another meeting.
+// projectorInUse returns the projector setup of the open meeting. A meeting
+// that is being entered after it took place has no audience, so it ignores a
+// setup that was chosen in another meeting.
 func (a *App) projectorInUse() projector {
 	if a.ledger.M != nil && a.ledger.M.IsWrittenUp() && !slices.Contains(a.intro.seen, projectorIntro) {
 		return noProjector
@@ -65,8 +65,9 @@ func (a *App) projectorInUse() projector {
 	return a.projector
 }
 
-// followProjector turns mirrored mode on or off to match projectorInUse.
-func (a *App) followProjector() {
+// syncMirroredMode turns mirrored mode, in which the audience sees this
+// terminal, on or off to match the open meeting's projector setup.
+func (a *App) syncMirroredMode() {
 	if mirrored := a.projectorInUse() == mirroredProjector; mirrored != a.privacy.SingleScreen {
 		a.privacy.SetSingleScreen(mirrored)
 	}

@@ -125,7 +125,7 @@ func (a *App) updateRoomView() {
 		}
 	}
 	a.privacy.Follow(a.ledger.M, a.clock.now())
-	a.expireReveal()
+	a.hidePrivateTextIfUnfocused()
 	a.secrecy.lifted = a.secrecy.lifted && a.privacy.SingleScreen && !a.isConsoleCovered()
 	a.pageTimer.Update(a.ledger.M, a.privacy.Choice, a.clock.now())
 	if a.opts.RoomPublisher == nil {

@@ -42,7 +42,7 @@ func (a *App) openSecondScreen() tea.Cmd {
 		opened := backend.Open(address) == nil
 		return ui.WithContext(func(c *ui.Context) request.Request {
 			a.roomPageAddress = address
-			return secondScreenReport(c, address, opened, err)
+			return secondScreenInstructions(c, address, opened, err)
 		})
 	}
 }
@@ -66,9 +66,10 @@ func (a *App) resumeSecondScreen() tea.Cmd {
 	}
 }
 
-// serveRoomPage calls [RoomPage.Serve] with the page's last address, and saves
-// the new one. If that setting cannot be read or saved, the only loss is that
-// the browser must be opened again after a restart.
+// serveRoomPage starts serving the room view to a browser, at the same URL as
+// last time if possible. It saves and returns the URL. If that setting cannot
+// be read or saved, the only loss is that the browser must be opened again
+// after a restart.
 func serveRoomPage(page RoomPage, backend Backend) (address string, err error) {
 	previous, _ := backend.Setting(roomPageSetting)
 	address, err = page.Serve(string(previous))
@@ -78,12 +79,12 @@ func serveRoomPage(page RoomPage, backend Backend) (address string, err error) {
 	return address, err
 }
 
-// secondScreenReport returns a message with the URL of the room view's web page
+// secondScreenInstructions returns a message with the URL of the room view's web page
 // and instructions for moving the browser to the projector. logoErr is the
 // error from loading the logo, or nil.
-func secondScreenReport(c *ui.Context, address string, opened bool, logoErr error) ui.Report {
+func secondScreenInstructions(c *ui.Context, address string, browserOpened bool, logoErr error) ui.Report {
 	line := c.T(text.SecondScreenOpened, address)
-	if !opened {
+	if !browserOpened {
 		line = c.T(text.SecondScreenNoBrowser, address)
 	}
 	paragraphs := []string{line, c.T(text.SecondScreenSteps)}
@@ -91,5 +92,5 @@ func secondScreenReport(c *ui.Context, address string, opened bool, logoErr erro
 		paragraphs = append(paragraphs, c.Explain(logoErr))
 	}
 	message := dialog.NewMessage(c.T(text.SecondScreenTitle), strings.Join(paragraphs, "\n\n"))
-	return ui.Report{Line: line, IsError: !opened, Dialog: message}
+	return ui.Report{Line: line, IsError: !browserOpened, Dialog: message}
 }

@@ -36,13 +36,14 @@ type drawnStrip struct {
 	messagePages int
 }
 
-// currentStrip returns the strip of the top dialog, or else of the current
-// screen, without any confidential text.
-func (a *App) currentStrip(c *ui.Context) widget.Strip {
-	return a.withoutSecrets(c, a.unredactedStrip(c))
+// currentControlStrip returns the content of the control strip, the secretary's
+// three rows below the slide. It comes from the top dialog, or else the current
+// screen, and has no confidential text.
+func (a *App) currentControlStrip(c *ui.Context) widget.Strip {
+	return a.redactControlStrip(c, a.unredactedControlStrip(c))
 }
 
-func (a *App) unredactedStrip(c *ui.Context) widget.Strip {
+func (a *App) unredactedControlStrip(c *ui.Context) widget.Strip {
 	if top := a.dialogs.Top(); top != nil {
 		return dialog.Strip(top, c.Frame)
 	}
@@ -53,45 +54,45 @@ func (a *App) unredactedStrip(c *ui.Context) widget.Strip {
 	return screen.Page(c).Strip(c.Frame, a.t(ui.ScreenNames[a.screenIndex]))
 }
 
-// handleStripKey handles the two keys of the control strip below the slide:
+// handleControlStripKey handles the two keys of the control strip below the slide:
 // Ctrl+R reveals private text, and PgDn turns the page of a long message. It
 // reports whether it consumed the key.
-func (a *App) handleStripKey(key string) bool {
+func (a *App) handleControlStripKey(key string) bool {
 	if !a.isConsoleCovered() {
 		return false
 	}
-	if key == "pgdown" && a.drawStrip(roomview.Footer{}, "").messagePages > 1 {
+	if key == "pgdown" && a.drawControlStrip(roomview.Footer{}, "").messagePages > 1 {
 		a.strip.messagePage++
 		return true
 	}
 	a.strip.messagePage = 0
-	if key == revealKey && a.currentStrip(a.screenContext()).IsPrivate() {
+	if key == revealKey && a.currentControlStrip(a.screenContext()).IsPrivate() {
 		a.strip.revealed = !a.strip.revealed
 		return true
 	}
 	return false
 }
 
-// expireReveal hides private text again once the focus has left it, so that the
+// hidePrivateTextIfUnfocused hides private text again once the focus has left it, so that the
 // next note or telephone number does not appear unasked.
-func (a *App) expireReveal() {
+func (a *App) hidePrivateTextIfUnfocused() {
 	if a.strip.revealed {
-		a.strip.revealed = a.isConsoleCovered() && a.currentStrip(a.screenContext()).IsPrivate()
+		a.strip.revealed = a.isConsoleCovered() && a.currentControlStrip(a.screenContext()).IsPrivate()
 	}
 }
 
-// drawStrip draws the secretary's control strip below the slide. The strip
+// drawControlStrip draws the secretary's control strip below the slide. The strip
 // replaces the slide's footer, so it is given that footer and the slide's page
 // number to show.
-func (a *App) drawStrip(footer roomview.Footer, pageLabel string) drawnStrip {
+func (a *App) drawControlStrip(footer roomview.Footer, pageLabel string) drawnStrip {
 	c := a.screenContext()
-	s := a.currentStrip(c)
-	title, complete := s.TitleRow(c.Frame, a.stripStatus(footer, pageLabel))
+	s := a.currentControlStrip(c)
+	title, complete := s.TitleRow(c.Frame, a.controlStripStatus(footer, pageLabel))
 	if s.TitleIsQuestion && !complete {
 		s.Message = append(s.Message, widget.Strong.Span(text.Capitalise(s.Title)))
 	}
 	input, column := s.InputRow(c.Frame, a.strip.revealed)
-	keys, overflow := a.stripKeyRow(c, s)
+	keys, overflow := a.controlStripKeyRow(c, s)
 	s.Message = append(s.Message, overflow)
 	messageFrame := c.WithSize(c.W, min(maxMessageRows, a.H-widget.StripHeight))
 	message, pages := s.MessageRows(messageFrame, a.strip.messagePage)
@@ -104,9 +105,9 @@ func (a *App) drawStrip(footer roomview.Footer, pageLabel string) drawnStrip {
 	return drawn
 }
 
-// stripStatus returns the end of the strip's first row: the slide's page number,
-// any badges and the time.
-func (a *App) stripStatus(footer roomview.Footer, pageLabel string) string {
+// controlStripStatus returns the right end of the first row of the control
+// strip below the slide: the slide's page number, any badges and the time.
+func (a *App) controlStripStatus(footer roomview.Footer, pageLabel string) string {
 	var badges []string
 	if a.strip.revealed {
 		badges = append(badges, a.Theme.Warn.Reverse(true).Render(" "+a.t(text.StripRevealed)+" "))
@@ -124,23 +125,23 @@ func (a *App) stripStatus(footer roomview.Footer, pageLabel string) string {
 		f.RenderTone(widget.Faint, footer.Time))
 }
 
-// stripKeyRow returns the third row of the control strip, with key hints on the
+// controlStripKeyRow returns the third row of the control strip, with key hints on the
 // left and the next step on the right. A short status message replaces the
 // hints. An error or a long message does not go in the row; it is returned
 // separately, to be shown above the strip.
-func (a *App) stripKeyRow(c *ui.Context, s widget.Strip) (row string, overflow widget.Span) {
-	step, hints := a.stripStepAndHints(c)
+func (a *App) controlStripKeyRow(c *ui.Context, s widget.Strip) (row string, overflow widget.Span) {
+	step, hints := a.controlStripNextStepAndHints(c)
 	step = widget.Truncate(step, c.W*3/5)
 	width := c.W - widget.Width(step) - 1
-	left := a.stripKeyHints(s, hints, width)
+	left := a.formatControlStripKeyHints(s, hints, width)
 	style, report := a.statusText()
 	if report == "" {
 		style, report = a.systemWarning()
 	}
 	switch {
-	case a.status.isError && a.hidesFromRoom(c, a.status.text):
+	case a.status.isError && a.mustHideFromAudience(c, a.status.text):
 		overflow = widget.Bad.Span("! " + a.t(text.ConfidentialHidden))
-	case a.hidesFromRoom(c, a.status.text), a.quotesSecret(report): // the key hints stay
+	case a.mustHideFromAudience(c, a.status.text), a.quotesConfidentialText(report): // the key hints stay
 	case a.status.isError:
 		overflow = widget.Bad.Span("! " + a.status.text)
 	case widget.Width(a.status.text) > width:
@@ -152,15 +153,15 @@ func (a *App) stripKeyRow(c *ui.Context, s widget.Strip) (row string, overflow w
 	return widget.JoinLeftRight(left, step, c.W), overflow
 }
 
-// stripStepAndHints returns the F4 label and the key hints for the control strip
+// controlStripNextStepAndHints returns the F4 label and the key hints for the control strip
 // below the slide. The label is "" if F4 does nothing in the top dialog. The
 // hints use short labels and omit the name of the selected row, which appears
 // just above them.
-func (a *App) stripStepAndHints(c *ui.Context) (step string, hints []keyHint) {
+func (a *App) controlStripNextStepAndHints(c *ui.Context) (step string, hints []keyHint) {
 	top := a.dialogs.Top()
 	if top == nil {
 		next := a.nextStepAction(c)
-		hints = a.actionHints(a.screens[a.screenIndex].Actions(c), next)
+		hints = a.actionKeyHints(a.screens[a.screenIndex].Actions(c), next)
 		for i, h := range hints {
 			hints[i] = keyHint{key: h.key, name: cmp.Or(text.ShortLabels[h.name], h.name)}
 		}
@@ -171,16 +172,16 @@ func (a *App) stripStepAndHints(c *ui.Context) (step string, hints []keyHint) {
 	if next.Name != "" {
 		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.publicDialogLabel(c, next.Description))
 	}
-	return step, slices.DeleteFunc(a.dialogHints(top), func(h keyHint) bool {
+	return step, slices.DeleteFunc(a.dialogKeyHints(top), func(h keyHint) bool {
 		return h.key == "f12" || (h.name == next.Description && h.key != "enter")
 	})
 }
 
-// stripKeyHints formats the key hints that fit in the given width. If s.Keys is
+// formatControlStripKeyHints formats the key hints that fit in the given width. If s.Keys is
 // set, it shows only the hints for those keys. It adds hints for leaving the
 // room view and for revealing private text.
-func (a *App) stripKeyHints(s widget.Strip, hints []keyHint, width int) (row string) {
-	hints = slices.DeleteFunc(hints, func(h keyHint) bool { return a.quotesSecret(a.t(h.name)) })
+func (a *App) formatControlStripKeyHints(s widget.Strip, hints []keyHint, width int) (row string) {
+	hints = slices.DeleteFunc(hints, func(h keyHint) bool { return a.quotesConfidentialText(a.t(h.name)) })
 	if s.Keys != nil {
 		hints = slices.DeleteFunc(hints, func(h keyHint) bool { return !slices.Contains(s.Keys, h.key) })
 		rank := func(h keyHint) int { return slices.Index(s.Keys, h.key) }
@@ -193,7 +194,7 @@ func (a *App) stripKeyHints(s widget.Strip, hints []keyHint, width int) (row str
 		}
 		hints = slices.Insert(hints, 0, reveal)
 	}
-	for _, h := range a.fitHints(append(hints, keyHint{key: "f9", name: text.StripLeave}), width) {
+	for _, h := range a.labelAndFitKeyHints(append(hints, keyHint{key: "f9", name: text.StripLeave}), width) {
 		row = widget.JoinCells(row, a.renderKeyHint(h.key, h.label))
 	}
 	return row

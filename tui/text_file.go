@@ -12,8 +12,9 @@ import (
 )
 
 // chooseTextFile returns a request that lets the user choose a document, reads
-// it in the background and passes it to use. Any open dialog stays open below.
-func (a *App) chooseTextFile(use ui.ReadTextFile) request.Request {
+// it in the background and passes its text to onRead. Any open dialog stays
+// open below.
+func (a *App) chooseTextFile(onRead ui.ReadTextFile) request.Request {
 	id, below, files := a.screenContext().MeetingID, a.dialogs.Top(), a.backend
 	read := func(path string) request.Request {
 		return request.Background(func() tea.Msg {
@@ -21,7 +22,7 @@ func (a *App) chooseTextFile(use ui.ReadTextFile) request.Request {
 			return ui.Reply{MeetingID: id, Dialog: below, Do: func(c *ui.Context) request.Request {
 				var result request.Request
 				if err == nil {
-					result, err = use(strings.Join(lines, "\n"), dropped)
+					result, err = onRead(strings.Join(lines, "\n"), dropped)
 				}
 				if err != nil {
 					return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.TextFileFailed), c.Explain(err))}

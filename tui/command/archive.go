@@ -49,7 +49,7 @@ func (p *program) archiveCommand() *cobra.Command {
 	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
 		"tệp cần ghi, hoặc - để ghi ra đầu ra chuẩn", "output file, or - for standard output",
 	}))
-	p.setValueName(c, "out", fileValue)
-	p.describeDefault(c, "out", lang.Text{"mã hội nghị và đuôi .jsonl", "the meeting's ID plus .jsonl"})
+	p.setFlagPlaceholder(c, "out", fileValue)
+	p.describeFlagDefault(c, "out", lang.Text{"mã hội nghị và đuôi .jsonl", "the meeting's ID plus .jsonl"})
 	return c
 }

@@ -43,7 +43,7 @@ func (p *program) demoCommand() *cobra.Command {
 	c.Flags().StringVar(&flags.kind, "kind", "", p.translate(lang.Text{
 		"mở bản minh họa này; --again và --finished chỉ áp dụng cho bản đó", "demo to open, restart or finish",
 	}))
-	p.setValueName(c, "kind", typeValue)
+	p.setFlagPlaceholder(c, "kind", typeValue)
 	setFlagChoices(c, "kind", demo.Kinds(p.lang))
 	c.Flags().BoolVar(&flags.finished, "finished", false,
 		p.translate(lang.Text{"mở hội nghị đã bế mạc", "open the completed meeting"}))

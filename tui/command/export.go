@@ -66,20 +66,21 @@ func (p *program) exportCommand() *cobra.Command {
 	c.Flags().StringVar(&out, "out", ".", p.translate(lang.Text{
 		"thư mục lưu văn bản, được tạo nếu chưa có", "output folder, created if necessary",
 	}))
-	p.setValueName(c, "out", lang.Text{"THƯ-MỤC", "FOLDER"})
-	p.describeDefault(c, "out", lang.Text{"thư mục hiện tại", "the current folder"})
+	p.setFlagPlaceholder(c, "out", lang.Text{"THƯ-MỤC", "FOLDER"})
+	p.describeFlagDefault(c, "out", lang.Text{"thư mục hiện tại", "the current folder"})
 	c.Flags().StringSliceVar(&documents, "paper", nil, p.translate(lang.Text{
 		"các văn bản cần xuất, cách nhau bằng dấu phẩy", "documents to export, separated by commas",
 	}))
-	p.setValueName(c, "paper", lang.Text{"TÊN,…", "NAMES"})
-	p.describeDefault(c, "paper", lang.Text{"các văn bản từ đầu đến %s", "all up to %s"}.With(lastDefaultDocument()))
-	annotate(c.Flag("paper"), choicesAnnotation, documentNames(p.lang)...)
-	_ = c.RegisterFlagCompletionFunc("paper", completeFrom(p.documentCompletions)) // the flag exists
+	p.setFlagPlaceholder(c, "paper", lang.Text{"TÊN,…", "NAMES"})
+	p.describeFlagDefault(c, "paper",
+		lang.Text{"các văn bản từ đầu đến %s", "all up to %s"}.With(lastDefaultDocument()))
+	setFlagAnnotation(c.Flag("paper"), choicesAnnotation, allDocumentFileNames(p.lang)...)
+	_ = c.RegisterFlagCompletionFunc("paper", completeFrom(p.documentNameCompletions)) // the flag exists
 	c.Flags().StringSliceVar(&formats, "format", nil, p.translate(lang.Text{
 		"các định dạng, cách nhau bằng dấu phẩy", "formats, separated by commas",
 	}))
-	p.setValueName(c, "format", lang.Text{"DẠNG,…", "FORMATS"})
-	p.describeDefault(c, "format", lang.Text{"tất cả", "all"})
+	p.setFlagPlaceholder(c, "format", lang.Text{"DẠNG,…", "FORMATS"})
+	p.describeFlagDefault(c, "format", lang.Text{"tất cả", "all"})
 	setFlagChoices(c, "format", export.Formats())
 	return c
 }

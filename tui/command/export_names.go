@@ -46,19 +46,19 @@ var documentFileNames = map[string]lang.Text{
 	paper.ConfidentialKind: {"bien-ban-hop-kin", "confidential-minutes"},
 }
 
-// documentNames returns the file name of every type of document in l. These are
+// allDocumentFileNames returns the file name of every type of document in l. These are
 // the values that the help of --paper lists.
-func documentNames(l lang.Lang) (names []string) {
+func allDocumentFileNames(l lang.Lang) (names []string) {
 	for _, kind := range export.Papers() {
 		names = append(names, documentFileNames[kind][l])
 	}
 	return names
 }
 
-// documentCompletions returns the file names of documents in the language of
+// documentNameCompletions returns the file names of documents in the language of
 // the command line, followed by the other names that [export.Papers] returns.
-func (p *program) documentCompletions() []string {
-	names := documentNames(p.lang)
+func (p *program) documentNameCompletions() []string {
+	names := allDocumentFileNames(p.lang)
 	others := slices.DeleteFunc(export.Papers(), func(kind string) bool { return slices.Contains(names, kind) })
 	return append(names, others...)
 }
@@ -74,10 +74,10 @@ func (p *program) parseDocumentNames(
 	for _, value := range values {
 		if kind, ok := findDocumentKind(value); ok {
 			kinds = append(kinds, kind)
-		} else if kind, ok := findKindOfFile(m, value); ok {
+		} else if kind, ok := findDocumentKindByFileName(m, value); ok {
 			files[kind] = append(files[kind], value)
 		} else {
-			return nil, nil, unknownValueError("--paper", value, documentNames(p.lang))
+			return nil, nil, unknownValueError("--paper", value, allDocumentFileNames(p.lang))
 		}
 	}
 	for _, kind := range kinds {
@@ -106,9 +106,9 @@ func findDocumentKind(value string) (kind string, ok bool) {
 	return "", false
 }
 
-// findKindOfFile returns the type of the document of m that has the given file
+// findDocumentKindByFileName returns the type of the document of m that has the given file
 // name. A file name may contain the meeting's own terms or the name of a vote.
-func findKindOfFile(m *meeting.Meeting, file string) (kind string, ok bool) {
+func findDocumentKindByFileName(m *meeting.Meeting, file string) (kind string, ok bool) {
 	for _, k := range paper.Kinds() {
 		if slices.ContainsFunc(k.Build(m), func(d paper.Document) bool { return d.File == file }) {
 			return k.Name, true

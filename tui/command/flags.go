@@ -26,13 +26,13 @@ var (
 	typeValue    = lang.Text{"LOẠI", "TYPE"}
 )
 
-// setValueName sets the placeholder that follows a flag in the help.
-func (p *program) setValueName(c *cobra.Command, flag string, name lang.Text) {
-	annotate(c.Flag(flag), valueNameAnnotation, p.translate(name))
+// setFlagPlaceholder sets the placeholder that follows a flag in the help.
+func (p *program) setFlagPlaceholder(c *cobra.Command, flag string, name lang.Text) {
+	setFlagAnnotation(c.Flag(flag), valueNameAnnotation, p.translate(name))
 }
 
-// describeDefault makes the help describe the default of a flag in words.
-func (p *program) describeDefault(c *cobra.Command, flag string, description lang.Text) {
+// describeFlagDefault makes the help describe the default of a flag in words.
+func (p *program) describeFlagDefault(c *cobra.Command, flag string, description lang.Text) {
 	c.Flag(flag).DefValue = p.translate(description)
 }
 
@@ -41,12 +41,13 @@ func (p *program) describeDefault(c *cobra.Command, flag string, description lan
 // value. The exception is a flag that takes a list, which the code that uses it
 // must validate.
 func setFlagChoices(c *cobra.Command, flag string, values []string) {
-	annotate(c.Flag(flag), choicesAnnotation, values...)
+	setFlagAnnotation(c.Flag(flag), choicesAnnotation, values...)
 	// Registration fails only if the flag does not exist.
 	_ = c.RegisterFlagCompletionFunc(flag, completeFrom(func() []string { return values }))
 }
 
-func annotate(f *pflag.Flag, key string, values ...string) {
+// setFlagAnnotation stores values under key in the annotations of the flag f.
+func setFlagAnnotation(f *pflag.Flag, key string, values ...string) {
 	if f.Annotations == nil {
 		f.Annotations = map[string][]string{}
 	}

@@ -113,19 +113,19 @@ func (p *program) addGlobalFlags(root *cobra.Command) {
 		database += ", " + p.translate(place.Usage)
 	}
 	global.StringVar(&p.db, "db", "", database)
-	p.setValueName(root, "db", fileValue)
-	p.describeDefault(root, "db", lang.Text{"thuky.db trong thư mục dữ liệu", "thuky.db in your data folder"})
+	p.setFlagPlaceholder(root, "db", fileValue)
+	p.describeFlagDefault(root, "db", lang.Text{"thuky.db trong thư mục dữ liệu", "thuky.db in your data folder"})
 
 	// chooseLanguage reads the value directly from the arguments.
 	global.String("lang", "", p.translate(lang.Text{"ngôn ngữ", "language"}))
-	p.setValueName(root, "lang", lang.Text{"MÃ", "CODE"})
-	p.describeDefault(root, "lang", lang.Text{
+	p.setFlagPlaceholder(root, "lang", lang.Text{"MÃ", "CODE"})
+	p.describeFlagDefault(root, "lang", lang.Text{
 		"theo THUKY_LANG, lần chọn trước hoặc hệ thống", "THUKY_LANG, your last choice, or the system's",
 	})
 	setFlagChoices(root, "lang", lang.Codes())
 
 	global.StringVar((*string)(&p.theme), "theme", p.savedTheme(), p.translate(lang.Text{"giao diện", "colour theme"}))
-	p.setValueName(root, "theme", nameValue)
+	p.setFlagPlaceholder(root, "theme", nameValue)
 	setFlagChoices(root, "theme", themeNames())
 
 	global.BoolVar(&p.noMotion, "no-motion", false,

@@ -70,10 +70,10 @@ func (p *program) summaryCommand() *cobra.Command {
 	c.Flags().StringVar(&out, "out", "", p.translate(lang.Text{
 		"ghi bảng vào tệp .xlsx hoặc .csv này", "write the table to this .xlsx or .csv file",
 	}))
-	p.setValueName(c, "out", fileValue)
+	p.setFlagPlaceholder(c, "out", fileValue)
 	c.Flags().IntVar(&year, "year", 0, p.translate(lang.Text{"chỉ tổng hợp năm này", "include only this year"}))
-	p.setValueName(c, "year", lang.Text{"NĂM", "YEAR"})
-	p.describeDefault(c, "year", lang.Text{"mọi năm", "all years"})
+	p.setFlagPlaceholder(c, "year", lang.Text{"NĂM", "YEAR"})
+	p.describeFlagDefault(c, "year", lang.Text{"mọi năm", "all years"})
 	c.Flags().BoolVar(&asJSON, "json", false, p.translate(lang.Text{"in ra dạng JSON", "print JSON"}))
 	return c
 }

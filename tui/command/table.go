@@ -37,7 +37,7 @@ func (p *program) printTable(columns []column, rows [][]string) {
 	}
 	widths := columnWidths(columns, headings, rows, p.out.width)
 	for _, row := range slices.Concat([][]string{headings}, rows) {
-		for _, line := range formatRow(columns, widths, row) {
+		for _, line := range formatTableRow(columns, widths, row) {
 			p.out.printLine(line)
 		}
 	}
@@ -78,8 +78,9 @@ func columnWidths(columns []column, headings []string, rows [][]string, maxWidth
 	return widths
 }
 
-// formatRow returns the lines of one row of a table.
-func formatRow(columns []column, widths []int, row []string) (lines []string) {
+// formatTableRow returns the lines of one row of a table, with each cell
+// wrapped and aligned in its column. It skips columns of width 0.
+func formatTableRow(columns []column, widths []int, row []string) (lines []string) {
 	indent := 0
 	for i, c := range columns {
 		if widths[i] == 0 {

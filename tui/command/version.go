@@ -23,7 +23,8 @@ func (p *program) versionCommand() *cobra.Command {
 	}
 }
 
-// versionString returns the release version, or else describes the build.
+// versionString returns the release version of thuky. In a build that is not a
+// release, it returns the module version or the commit instead.
 func (p *program) versionString() string {
 	if version != "" {
 		return version

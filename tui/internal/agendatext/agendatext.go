@@ -32,13 +32,15 @@ var (
 	ErrDuration = errors.New("agendatext: an item lasts more than a day")
 )
 
-// An Agenda is the result of reading a text.
+// Agenda holds the agenda items that [Parse] found in a text, and the lines
+// that it ignored.
 type Agenda struct {
 	Items   []Item   // their levels form a valid outline
 	Skipped []string // lines that belong to no item, such as a letterhead
 }
 
-// An Item is one item of an Agenda.
+// Item is one topic of a parsed agenda, with its title, nesting level,
+// presenter (Lead), duration and text.
 type Item struct {
 	meeting.AgendaLine
 
@@ -52,7 +54,7 @@ func Parse(text string) (Agenda, error) {
 	if utf8.RuneCountInString(text) > MaxCharacters {
 		return Agenda{}, ErrTooLong
 	}
-	rows, skipped := selectItems(readRows(text))
+	rows, skipped := selectItems(parseRows(text))
 	switch {
 	case len(rows) == 0:
 		return Agenda{}, ErrNoItems
@@ -60,23 +62,23 @@ func Parse(text string) (Agenda, error) {
 		return Agenda{}, ErrTooLong
 	}
 	items := make([]Item, len(rows))
-	for i, line := range nest(rows) {
+	for i, line := range nestRows(rows) {
 		items[i] = Item{AgendaLine: line, Lead: rows[i].lead, Text: rows[i].text}
 		if utf8.RuneCountInString(line.Name+items[i].Lead+strings.Join(items[i].Text, "\n")) > meeting.MaxText {
 			return Agenda{}, ErrTooLong
 		}
 	}
-	setMinutes(items, rows)
+	setItemDurations(items, rows)
 	if slices.ContainsFunc(items, func(it Item) bool { return it.Minutes > meeting.MaxMinutes }) {
 		return Agenda{}, ErrDuration
 	}
 	return Agenda{items, skipped}, nil
 }
 
-// nest returns the level, label and name of each row. The rows that follow a
+// nestRows returns the level, label and name of each row. The rows that follow a
 // heading are nested below it.
-func nest(rows []row) []meeting.AgendaLine {
-	headings := outlineOfHeadings(slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !r.isHeading }))
+func nestRows(rows []row) []meeting.AgendaLine {
+	headings := nestHeadings(slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !r.isHeading }))
 	var lines []meeting.AgendaLine
 	for parentLevel := 0; len(rows) > 0; {
 		end := slices.IndexFunc(rows, func(r row) bool { return r.isHeading })
@@ -88,7 +90,7 @@ func nest(rows []row) []meeting.AgendaLine {
 		case -1:
 			end = len(rows)
 		}
-		for _, line := range outlineOf(rows[:end]) {
+		for _, line := range nestByMarkers(rows[:end]) {
 			line.Level = min(parentLevel+line.Level, meeting.MaxItemLevel)
 			lines = append(lines, line)
 		}
@@ -97,10 +99,10 @@ func nest(rows []row) []meeting.AgendaLine {
 	return lines
 }
 
-// outlineOfHeadings nests headings by their depth as well as their labels. An
+// nestHeadings nests headings by their depth as well as their labels. An
 // unlabelled first heading above all the others is a title, not their parent.
-func outlineOfHeadings(rows []row) []meeting.AgendaLine {
-	lines, previous := outlineOf(rows), 0
+func nestHeadings(rows []row) []meeting.AgendaLine {
+	lines, previous := nestByMarkers(rows), 0
 	var open []int // the depths of the enclosing headings
 	for i, r := range rows {
 		open = append(slices.DeleteFunc(open, func(depth int) bool { return depth >= r.depth }), r.depth)
@@ -114,8 +116,9 @@ func outlineOfHeadings(rows []row) []meeting.AgendaLine {
 	return lines
 }
 
-// outlineOf nests rows by their markers and indentation.
-func outlineOf(rows []row) []meeting.AgendaLine {
+// nestByMarkers returns an agenda line for each row, with a nesting level that
+// follows from the row's bullet or number and its indentation.
+func nestByMarkers(rows []row) []meeting.AgendaLine {
 	entries := make([]string, len(rows))
 	for i, r := range rows {
 		entries[i] = r.indent + strings.TrimSpace(string(r.marker)+" item")

@@ -57,40 +57,40 @@ var (
 	bareNumber    = lazy.Regexp(`^\d{1,4}$`)
 )
 
-// readRows returns a row for each line of text that is not blank.
-func readRows(text string) (rows []row) {
+// parseRows returns a row for each line of text that is not blank.
+func parseRows(text string) (rows []row) {
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 	if strings.Contains(text, "\t\"") { // a spreadsheet quotes cells that have line breaks
 		text = markup.Paste(text)
 	}
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), ruleLine().MatchString)
-	numbered, dotted, hasPence := isNumbered(lines), hasDottedTimes(lines), !isVietnamese(text)
+	numbered, dotted, hasPence := firstColumnNumbersRows(lines), hasDottedTimes(lines), !isVietnamese(text)
 	var columns []column
 	for _, line := range lines {
 		rest := strings.TrimLeftFunc(line, unicode.IsSpace)
-		r := row{source: plain(strings.ReplaceAll(rest, "\t", " ")), indent: line[:len(line)-len(rest)]}
+		r := row{source: stripEmphasis(strings.ReplaceAll(rest, "\t", " ")), indent: line[:len(line)-len(rest)]}
 		r.hasPence = hasPence
 		if dotted {
-			line, rest = colonTime(line), colonTime(rest)
+			line, rest = dottedTimeToColon(line), dottedTimeToColon(rest)
 		}
-		switch cells, header := splitCells(line), readHeader(splitCells(line)); {
+		switch cells, header := splitCells(line), parseTableHeader(splitCells(line)); {
 		case r.source == "":
 			continue
 		case header != nil:
 			columns, r.isHeader = header, true
 		case len(cells) > 1 && len(cells) <= len(columns):
 			r.indent = ""
-			r.readCells(cells, columns, true)
+			r.parseCells(cells, columns, true)
 		default:
-			r.readLine(rest, numbered)
+			r.parseLine(rest, numbered)
 		}
 		rows = append(rows, r)
 	}
 	return rows
 }
 
-// plain returns s without emphasis or escapes.
-func plain(s string) string {
+// stripEmphasis returns s without emphasis or escapes.
+func stripEmphasis(s string) string {
 	return name.Normalize(strings.TrimPrefix(markup.Text(markup.ParseInline(s)), `\`))
 }
 
@@ -101,13 +101,14 @@ func splitCells(line string) []string {
 	}
 	cells := cellSeparator().Split(line, -1)
 	for i, cell := range cells {
-		cells[i] = plain(strings.TrimSpace(cell))
+		cells[i] = stripEmphasis(strings.TrimSpace(cell))
 	}
 	return cells
 }
 
-// readHeader returns the columns that cells name, or nil if they are not a header.
-func readHeader(cells []string) []column {
+// parseTableHeader returns the purpose of each column, such as time or title,
+// if cells are the header of a table. Otherwise it returns nil.
+func parseTableHeader(cells []string) []column {
 	columns, known := make([]column, len(cells)), 0
 	for i, cell := range cells {
 		heading, _, _ := strings.Cut(cell, "(")
@@ -127,9 +128,9 @@ func readHeader(cells []string) []column {
 	return columns
 }
 
-// isNumbered reports whether the bare numbers in the first cells of lines count
+// firstColumnNumbersRows reports whether the bare numbers in the first cells of lines count
 // the rows. Otherwise they are minutes.
-func isNumbered(lines []string) bool {
+func firstColumnNumbersRows(lines []string) bool {
 	var numbers []int
 	for _, line := range lines {
 		if cells := splitCells(line); len(cells) > 1 && bareNumber().MatchString(cells[0]) {
@@ -139,16 +140,18 @@ func isNumbered(lines []string) bool {
 	return len(numbers) > 1 && numbers[0] <= 1 && numbers[1] == numbers[0]+1
 }
 
-// readLine fills r from a line, without indentation, that is not under a header.
-func (r *row) readLine(line string, numbered bool) {
+// parseLine fills r from a line that is not part of a table with a header. The
+// line must have no indentation. If numbered is true, a bare number in its
+// first cell is the item's number rather than its duration.
+func (r *row) parseLine(line string, numbered bool) {
 	line = strings.TrimPrefix(line, `\`)
 	if mark := headingMark().FindStringSubmatch(line); mark != nil {
 		r.isHeading, r.depth, line = true, len(mark[1]), strings.TrimLeft(line, "# ")
-		r.source = plain(line)
+		r.source = stripEmphasis(line)
 	}
 	cells := splitCells(r.cutMarker(line))
 	hasTime := slices.ContainsFunc(cells[1:], wholeTime().MatchString)
-	r.readCells(cells, nil, numbered || hasTime)
+	r.parseCells(cells, nil, numbered || hasTime)
 	r.isData = markup.IsTableRow(line) && !slices.ContainsFunc(cells, wholeTime().MatchString)
 }
 
@@ -165,10 +168,10 @@ func (r *row) cutMarker(s string) string {
 	return rest
 }
 
-// readCells fills r from the cells of a line. A cell in a column without a
+// parseCells fills r from the cells of a line. A cell in a column without a
 // known meaning is classified by its content. A bare number at the start is the
 // item's number if numbered is true, and otherwise its duration in minutes.
-func (r *row) readCells(cells []string, columns []column, numbered bool) {
+func (r *row) parseCells(cells []string, columns []column, numbered bool) {
 	r.hasColumns = len(cells) > 1
 	for i, cell := range cells {
 		kind := unknownColumn
@@ -184,31 +187,32 @@ func (r *row) readCells(cells []string, columns []column, numbered bool) {
 		case minuteRange().MatchString(cell):
 			ends := minuteRange().FindStringSubmatch(cell)
 			r.rangeStart = toInt(ends[1])
-			r.setLength(toInt(ends[2]))
+			r.setDuration(toInt(ends[2]))
 		case isFirst && isNumber && numbered:
 			r.marker, r.label = markup.Marker(cell+"."), cell+"."
 		case isFirst && r.hasColumns && string(marker) == cell:
 			r.cutMarker(cell + " ")
 		case isNumber && !r.hasLength && kind != textColumn:
-			r.setLength(toInt(cell))
+			r.setDuration(toInt(cell))
 		case time != nil && kind == lengthColumn && !wholeLength().MatchString(time[1]):
-			r.setLength(clockMinutes(time[1]))
+			r.setDuration(minutesSinceMidnight(time[1]))
 		case time != nil && r.hasStart && kind == timeColumn && !wholeLength().MatchString(time[1]):
-			r.setLength(minutesBetween(r.start, clockMinutes(time[1])))
+			r.setDuration(minutesBetween(r.start, minutesSinceMidnight(time[1])))
 		case time != nil:
-			r.read(time[1])
+			r.parseTime(time[1])
 		default:
-			r.readWords(cell, kind, slices.Contains(columns, leadColumn))
+			r.assignTextCell(cell, kind, slices.Contains(columns, leadColumn))
 		}
 	}
 }
 
-// readWords uses a cell as the title, the lead or text, whichever is the first
-// that r lacks and that the cell's column allows.
-func (r *row) readWords(cell string, kind column, hasLeadColumn bool) {
+// assignTextCell stores a table cell in r as the item's title, its presenter
+// (lead) or a paragraph of its text. It picks the first of those that r lacks
+// and that the cell's column allows.
+func (r *row) assignTextCell(cell string, kind column, hasLeadColumn bool) {
 	switch {
 	case r.title == "" && kind != leadColumn && kind != timeColumn && kind != numberColumn:
-		r.readTitle(cell)
+		r.parseTitle(cell)
 	case r.lead == "" && (kind == leadColumn || (kind == unknownColumn && !hasLeadColumn)):
 		r.lead = cell
 	default:
@@ -216,27 +220,28 @@ func (r *row) readWords(cell string, kind column, hasLeadColumn bool) {
 	}
 }
 
-// isWording reports whether a match of leadingTime in s belongs to the words
-// after it, as in "24 hour access" or a sentence that starts with a time.
-func isWording(match []string, s string) bool {
+// timeIsPartOfTitle reports whether the time at the start of s belongs to the
+// words after it, as in "24 hour access" or a sentence that starts with a time.
+// match holds the submatches of the leadingTime pattern in s.
+func timeIsPartOfTitle(match []string, s string) bool {
 	time, rest := match[1], s[len(match[0]):]
 	first, _ := utf8.DecodeRuneInString(rest)
 	if strings.TrimSpace(match[0]) != time || !unicode.IsLower(first) {
 		return false
 	}
-	return wholeLength().MatchString(time) || clockMinutes(time) >= 2*halfDay || isProse(rest)
+	return wholeLength().MatchString(time) || minutesSinceMidnight(time) >= 2*halfDay || isProse(rest)
 }
 
-// readTitle sets the title of r to s, without any label or times at its ends.
-func (r *row) readTitle(s string) {
+// parseTitle sets the title of r to s, without any label or times at its ends.
+func (r *row) parseTitle(s string) {
 	s = r.cutMarker(s)
-	if match := r.findTime(leadingTime(), s); match != nil && !isWording(match, s) {
-		r.read(match[1])
+	if match := r.findTime(leadingTime(), s); match != nil && !timeIsPartOfTitle(match, s) {
+		r.parseTime(match[1])
 		s = r.cutMarker(s[len(match[0]):])
 	}
 	for range 2 { // a period and a duration
 		if match := r.findTime(trailingTime(), s); match != nil && match[0] != s {
-			r.read(match[1] + match[2])
+			r.parseTime(match[1] + match[2])
 			s = strings.TrimSuffix(s, match[0])
 		}
 	}
@@ -253,8 +258,8 @@ func (r *row) findTime(pattern *regexp.Regexp, s string) []string {
 	return match
 }
 
-// isVietnamese reports whether text has as many accented words as only
-// Vietnamese has.
+// isVietnamese reports whether text seems to be in Vietnamese, meaning that
+// more than a quarter of its words have non-ASCII letters.
 func isVietnamese(text string) bool {
 	words, accented := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) }), 0
 	for _, word := range words {

@@ -19,10 +19,14 @@ var (
 	signature  = lazy.Regexp(`(?i)^(?:nơi nhận|t/?m\.? |signed\b|yours \w+,?$)|, (?:secretary|clerk|chair\w*)$`)
 )
 
-// isMarked reports whether the row looks like an item by more than its words.
-func (r *row) isMarked() bool { return r.marker != "" || r.isHeading || r.hasColumns || r.isSet() }
+// hasItemFormatting reports whether the row is laid out like an agenda item: it
+// is a heading, or has a bullet, number, time or table columns.
+func (r *row) hasItemFormatting() bool {
+	return r.marker != "" || r.isHeading || r.hasColumns || r.hasStartOrDuration()
+}
 
-// isDocumentTitle reports whether the row announces the agenda.
+// isDocumentTitle reports whether the row introduces the list of items, as the
+// title "Agenda" or the header of a table does.
 func (r *row) isDocumentTitle() bool {
 	title := name.Search(r.title)
 	isItem := r.marker != "" || r.hasLength || itemOnAgenda().MatchString(title)
@@ -30,7 +34,9 @@ func (r *row) isDocumentTitle() bool {
 }
 
 // isOnlyTime reports whether the row has a time and nothing else.
-func (r *row) isOnlyTime() bool { return r.isSet() && r.title+r.lead == "" && r.text == nil }
+func (r *row) isOnlyTime() bool {
+	return r.hasStartOrDuration() && r.title+r.lead == "" && r.text == nil
+}
 
 // isProse reports whether s reads as a paragraph rather than a title.
 func isProse(s string) bool {
@@ -39,66 +45,72 @@ func isProse(s string) bool {
 	return words >= paragraph || (words >= sentence && strings.HasSuffix(s, "."))
 }
 
-func isCapitals(s string) bool {
+func isAllCapitals(s string) bool {
 	return strings.ContainsFunc(s, unicode.IsUpper) && !strings.ContainsFunc(s, unicode.IsLower)
 }
 
-// firstItem returns the index of the first row after the letterhead, title and
-// details of the meeting. lastMarked is the index of the last marked row.
-func firstItem(rows []row, lastMarked int) (start int) {
+// firstItemIndex returns the index of the first row after the letterhead, title
+// and details of the meeting. lastMarked is the index of the last row that is a
+// heading or has a bullet, number, time or columns.
+func firstItemIndex(rows []row, lastMarked int) (start int) {
 	isHeader := func(r row) bool { return r.isHeader }
 	if len(rows) > 1 && rows[0].isHeading && rows[1].isHeader && !slices.ContainsFunc(rows[2:], isHeader) {
 		return 2 // the caption of the only table
 	}
 	hasTime := false // a row so far has a time
 	for i, r := range rows {
-		standsOut := i == 0 || i <= lastMarked || isCapitals(r.title) // in a plain list, "Agenda" may be an item
+		standsOut := i == 0 || i <= lastMarked || isAllCapitals(r.title) // in a plain list, "Agenda" may be an item
 		isDetail := r.label == "" && detailLine().MatchString(r.title)
 		endsLetterhead := isDetail || (standsOut && r.isDocumentTitle())
-		isMeetingTime := !hasTime && !r.hasLength && precedesTitle(rows[i+1:])
+		isMeetingTime := !hasTime && !r.hasLength && firstItemFollowsTitle(rows[i+1:])
 		if endsLetterhead && mayFollowLetterhead(rows[i+1:], i-start) {
 			start = i + 1
-		} else if r.label != "" || (r.isSet() && !isMeetingTime) {
+		} else if r.label != "" || (r.hasStartOrDuration() && !isMeetingTime) {
 			break
 		}
-		hasTime = hasTime || r.isSet()
+		hasTime = hasTime || r.hasStartOrDuration()
 	}
-	next := start + slices.IndexFunc(rows[start:], func(r row) bool { return r.isMarked() })
+	next := start + slices.IndexFunc(rows[start:], func(r row) bool { return r.hasItemFormatting() })
 	if next >= start && (start > 0 || rows[next].isOnlyTime()) && !isPlainList(rows[start:], rows[next]) {
 		return next
 	}
 	return start
 }
 
-// isDefinite reports whether r has a label, a time or columns, which the lines
+// hasLabelTimeOrColumns reports whether r has a label, a time or columns, which the lines
 // of a letterhead seldom have.
-func isDefinite(r row) bool { return r.label != "" || r.isSet() || r.hasColumns }
-
-// mayFollowLetterhead reports whether rows can be the agenda if n lines above
-// them are left out. If not, those lines are more likely the agenda's start.
-func mayFollowLetterhead(rows []row, n int) bool {
-	return n == 0 || len(rows) >= n || slices.ContainsFunc(rows, isDefinite)
+func hasLabelTimeOrColumns(r row) bool {
+	return r.label != "" || r.hasStartOrDuration() || r.hasColumns
 }
 
-// precedesTitle reports whether the first labelled or timed row of rows is a
-// labelled row right below the title of the document.
-func precedesTitle(rows []row) bool {
-	i := slices.IndexFunc(rows, isDefinite)
+// mayFollowLetterhead reports whether rows can be the whole agenda if the given
+// number of lines above them are dropped as a letterhead. If not, those lines
+// are more likely the agenda's start.
+func mayFollowLetterhead(rows []row, letterheadLines int) bool {
+	return letterheadLines == 0 || len(rows) >= letterheadLines || slices.ContainsFunc(rows, hasLabelTimeOrColumns)
+}
+
+// firstItemFollowsTitle reports whether the first row that has a label (such as
+// "1."), a time or columns is a labelled row right below the title of the
+// document.
+func firstItemFollowsTitle(rows []row) bool {
+	i := slices.IndexFunc(rows, hasLabelTimeOrColumns)
 	return i > 0 && rows[i].label != "" && rows[i-1].isDocumentTitle()
 }
 
-// isPlainList reports whether rows are mostly titles without markers, and their
-// first marked row is only a bullet below one of them.
+// isPlainList reports whether rows are mostly titles without bullets or
+// numbers. firstMarked, the first row that is laid out like an item, must be
+// only a bullet point below one of them.
 func isPlainList(rows []row, firstMarked row) bool {
 	titles, marked := 0, 0
 	for _, r := range rows {
-		if r.isMarked() {
+		if r.hasItemFormatting() {
 			marked++
 		} else if !isProse(r.title) {
 			titles++
 		}
 	}
-	return firstMarked.marker.IsBullet() && !isDefinite(firstMarked) && titles > marked
+	return firstMarked.marker.IsBullet() && !hasLabelTimeOrColumns(firstMarked) && titles > marked
 }
 
 // startOfSignature returns the index of the signature below the last labelled
@@ -109,7 +121,7 @@ func startOfSignature(rows []row) int {
 		switch {
 		case r.label != "":
 			return start
-		case r.isSet() || r.isHeading:
+		case r.hasStartOrDuration() || r.isHeading:
 			return len(rows)
 		case r.marker == "" && !isProse(r.title) && signature().MatchString(r.title):
 			start = i
@@ -118,8 +130,9 @@ func startOfSignature(rows []row) int {
 	return len(rows)
 }
 
-// endOfItems returns the index of the first heading that follows a numbered
-// agenda which starts below a title, or len(rows) if there is none.
+// endOfItems returns the index of the heading at which a numbered agenda ends
+// and other material begins. start is the index of the first item. It returns
+// len(rows) if there is no such heading, or if no title precedes the agenda.
 func endOfItems(rows []row, start int) int {
 	end := len(rows)
 	if start == 0 || start == end || rows[start].label == "" {
@@ -127,7 +140,7 @@ func endOfItems(rows []row, start int) int {
 	}
 	for i := end - 1; i > start; i-- {
 		r := rows[i]
-		if r.isSet() || (r.label != "" && (r.isHeading || !rows[start].isHeading)) {
+		if r.hasStartOrDuration() || (r.label != "" && (r.isHeading || !rows[start].isHeading)) {
 			break
 		}
 		if r.isHeading {
@@ -142,11 +155,11 @@ func endOfItems(rows []row, start int) int {
 func selectItems(rows []row) (items []row, skipped []string) {
 	lastMarked := -1
 	for i, r := range rows {
-		if r.isMarked() {
+		if r.hasItemFormatting() {
 			lastMarked = i
 		}
 	}
-	start := firstItem(rows, lastMarked)
+	start := firstItemIndex(rows, lastMarked)
 	end := min(endOfItems(rows, start), startOfSignature(rows))
 	var pending timing // from a line that has only a time
 	timesLead := false // such lines come before their items
@@ -158,8 +171,8 @@ func selectItems(rows []row) (items []row, skipped []string) {
 		}
 		repeatsTitle := r.isDocumentTitle() && slices.Contains(skipped, r.source)
 		isOutside := i < start || i >= end || repeatsTitle || pageNumber().MatchString(r.source)
-		lacksTime := !last.isSet() && (last.isHeading || last.label != "")
-		isText := r.isTextOf(last, i < lastMarked) || (inSection && !r.isMarked())
+		lacksTime := !last.hasStartOrDuration() && (last.isHeading || last.label != "")
+		isText := r.isBodyTextOf(last, i < lastMarked) || (inSection && !r.hasItemFormatting())
 		switch {
 		case r.isHeader:
 		case isOutside || (r.title == "" && !r.isOnlyTime()):
@@ -168,31 +181,32 @@ func selectItems(rows []row) (items []row, skipped []string) {
 			last.timing = r.timing
 		case r.isOnlyTime():
 			pending, timesLead = r.timing, true
-		case len(items) > 0 && !pending.isSet() && isText:
+		case len(items) > 0 && !pending.hasStartOrDuration() && isText:
 			last.text = append(last.text, r.source)
 		default:
-			if !r.isSet() {
+			if !r.hasStartOrDuration() {
 				r.timing = pending
 			}
-			inSection = inSection || r.isHeading || pending.isSet()
+			inSection = inSection || r.isHeading || pending.hasStartOrDuration()
 			items, pending = append(items, r), timing{}
 		}
 	}
 	return items, skipped
 }
 
-// isTextOf reports whether the row is text under the item above it. amongItems
-// is true if a marked row follows.
-func (r *row) isTextOf(item *row, amongItems bool) bool {
+// isBodyTextOf reports whether the row is a paragraph of item, the agenda item
+// above it, rather than a new item. amongItems is true if a later row is laid
+// out like an item.
+func (r *row) isBodyTextOf(item *row, amongItems bool) bool {
 	switch {
 	case r.isData && r.label == "" && item.label != "" && !item.hasColumns:
 		return true
-	case r.isHeading || r.label != "" || r.hasColumns || r.isSet():
+	case r.isHeading || r.label != "" || r.hasColumns || r.hasStartOrDuration():
 		return false
 	case r.marker != "":
-		return item.marker != r.marker && (len(item.text) > 0 || isProse(r.title)) && item.isMarked()
-	case isProse(r.title) && (item.isMarked() || !isProse(item.title)):
+		return item.marker != r.marker && (len(item.text) > 0 || isProse(r.title)) && item.hasItemFormatting()
+	case isProse(r.title) && (item.hasItemFormatting() || !isProse(item.title)):
 		return true
 	}
-	return item.label != "" && amongItems && !isCapitals(r.title) && len(r.indent) <= len(item.indent)
+	return item.label != "" && amongItems && !isAllCapitals(r.title) && len(r.indent) <= len(item.indent)
 }

@@ -47,28 +47,29 @@ type timing struct {
 	mayBeLength         bool // start was written like "1:30", which may be a duration
 }
 
-// read adds the time in s, which must match anyTime.
-func (t *timing) read(s string) {
+// parseTime sets the start, the duration or both from s, such as "9:00", "15
+// min" or "9:00-9:15". s must match the anyTime pattern.
+func (t *timing) parseTime(s string) {
 	const earliestStart = 6 * hour
 	switch {
 	case wholePeriod().MatchString(s):
 		ends := periodDash().Split(strings.ToLower(s), 2)
-		t.start, t.hasStart = clockMinutes(ends[0]), true
-		t.setLength(periodMinutes(ends[0], ends[1]))
+		t.start, t.hasStart = minutesSinceMidnight(ends[0]), true
+		t.setDuration(periodMinutes(ends[0], ends[1]))
 	case wholeLength().MatchString(s):
-		t.setLength(lengthMinutes(s))
-	case clockMinutes(s) >= earliestStart || strings.ContainsAny(s, "mM"):
-		t.start, t.hasStart = clockMinutes(s), true
+		t.setDuration(parseDurationMinutes(s))
+	case minutesSinceMidnight(s) >= earliestStart || strings.ContainsAny(s, "mM"):
+		t.start, t.hasStart = minutesSinceMidnight(s), true
 	case strings.Contains(s, ":") && !t.hasStart:
-		t.start, t.hasStart, t.mayBeLength = clockMinutes(s), true, true
+		t.start, t.hasStart, t.mayBeLength = minutesSinceMidnight(s), true, true
 	default:
-		t.setLength(clockMinutes(s))
+		t.setDuration(minutesSinceMidnight(s))
 	}
 }
 
-func (t *timing) setLength(minutes int) { t.minutes, t.hasLength = minutes, true }
+func (t *timing) setDuration(minutes int) { t.minutes, t.hasLength = minutes, true }
 
-func (t *timing) isSet() bool { return t.hasStart || t.hasLength }
+func (t *timing) hasStartOrDuration() bool { return t.hasStart || t.hasLength }
 
 // toInt returns the number in s, or 0 if there is none.
 func toInt(s string) int {
@@ -76,14 +77,15 @@ func toInt(s string) int {
 	return n
 }
 
-// clockMinutes returns the minutes in a time such as "13h30". It ignores "pm".
-func clockMinutes(s string) int {
+// minutesSinceMidnight converts a time of day such as "13h30" to minutes since
+// midnight. It ignores "pm".
+func minutesSinceMidnight(s string) int {
 	numbers := append(digits().FindAllString(s, 2), "")
 	return toInt(numbers[0])*hour + toInt(numbers[1])
 }
 
-// lengthMinutes returns the minutes in a duration such as "5 min" or "1.5 hours".
-func lengthMinutes(s string) int {
+// parseDurationMinutes returns the minutes in a duration such as "5 min" or "1.5 hours".
+func parseDurationMinutes(s string) int {
 	match := hoursPart().FindStringSubmatch(s)
 	if match == nil {
 		return toInt(digits().FindString(s))
@@ -98,7 +100,7 @@ func minutesBetween(from, to int) int { return ((to-from)%halfDay + halfDay) % h
 // periodMinutes returns the time between two lower-case times of day. It may
 // be twelve hours or more, as in "8:00" to "20:00" or "9 am" to "10 pm".
 func periodMinutes(from, to string) int {
-	start, end := clockMinutes(from), clockMinutes(to)
+	start, end := minutesSinceMidnight(from), minutesSinceMidnight(to)
 	switch {
 	case strings.Contains(from, "a") && strings.Contains(to, "p"):
 		return halfDay + end%halfDay - start%halfDay
@@ -111,9 +113,10 @@ func periodMinutes(from, to string) int {
 // longestGap is the longest time between two starts that is taken as a duration.
 const longestGap = 5 * hour
 
-// resolveShortTimes decides whether each time such as "1:30" is a time of day.
-// It is if it follows one closely, or begins a rising series of three.
-func resolveShortTimes(rows []row) {
+// resolveAmbiguousTimes decides whether each time such as "1:30" in rows is a
+// time of day or a duration. It is a time of day if it comes soon after the
+// previous start time, or is the first of three rising times.
+func resolveAmbiguousTimes(rows []row) {
 	var starts []*timing
 	for i := range rows {
 		if rows[i].hasStart {
@@ -125,15 +128,15 @@ func resolveShortTimes(rows []row) {
 		rises := i == 0 && len(starts) > 2 && t.start < starts[1].start && starts[1].start < starts[2].start
 		if t.mayBeLength && !t.hasLength && !follows && !rises {
 			t.hasStart = false
-			t.setLength(t.start)
+			t.setDuration(t.start)
 		}
 	}
 }
 
-// resolveRanges turns each range such as "10-30 min" into a duration, if it
+// resolveMinuteRanges turns each range such as "10-30 min" into a duration, if it
 // continues the previous range. Otherwise it is an estimate, and the larger
 // number counts.
-func resolveRanges(rows []row) {
+func resolveMinuteRanges(rows []row) {
 	previous := 0
 	for i, r := range rows {
 		if r.rangeStart == previous && r.minutes >= previous {
@@ -143,19 +146,19 @@ func resolveRanges(rows []row) {
 	}
 }
 
-// setMinutes gives each item the duration in its row, or else the time until the
+// setItemDurations gives each item the duration in its row, or else the time until the
 // next start. Time is counted once: an item gets none if it only heads its
 // sub-items, or if the time of an earlier item covers it.
-func setMinutes(items []Item, rows []row) {
-	resolveShortTimes(rows)
-	resolveRanges(rows)
+func setItemDurations(items []Item, rows []row) {
+	resolveAmbiguousTimes(rows)
+	resolveMinuteRanges(rows)
 	coveredUntil := 0 // index of the first item that no earlier time covers
 	for i, r := range rows {
 		end, next := i+1, i+1 // the ends of its sub-items and of the rows without a time
 		for end < len(items) && items[end].Level > items[i].Level {
 			end++
 		}
-		for next < len(rows) && !rows[next].isSet() {
+		for next < len(rows) && !rows[next].hasStartOrDuration() {
 			next++
 		}
 		hasNextStart := r.hasStart && next < len(rows) && rows[next].hasStart
@@ -200,5 +203,5 @@ func hasDottedTimes(lines []string) bool {
 	return len(times) > 1 || hasOtherTimes
 }
 
-// colonTime rewrites a time such as "7.15" at the start of line as "7:15".
-func colonTime(line string) string { return dottedTime().ReplaceAllString(line, "$1$2:$3$4") }
+// dottedTimeToColon rewrites a time such as "7.15" at the start of line as "7:15".
+func dottedTimeToColon(line string) string { return dottedTime().ReplaceAllString(line, "$1$2:$3$4") }

@@ -18,8 +18,9 @@ import (
 // together before they are abbreviated.
 const maxTitlesWidth = 28
 
-// columnTitles returns the titles of the figures, and a legend for any that are
-// abbreviated.
+// columnTitles returns the column titles for a vote's table of figures. If they
+// are too wide, it returns abbreviations instead, and a legend that explains
+// them.
 func columnTitles(f widget.Frame, figures roomview.Figures) (titles []string, legend string) {
 	for _, title := range figures.Columns {
 		titles = append(titles, f.T(title))
@@ -50,10 +51,11 @@ func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 	return legend
 }
 
-// detailedTable returns the table of a detailed result. Each of the given rows
-// keeps its symbol and name, which are followed by all the figures of that name.
-// The outcome is shown only if final is true.
-func detailedTable(
+// detailedResultTable returns the columns and rows for a vote result that has
+// several figures for each candidate. It modifies rows: each keeps its symbol
+// and name, followed by all the figures of that candidate. The outcome is shown
+// only if final is true.
+func detailedResultTable(
 	f widget.Frame, figures roomview.Figures, names []tally.NameResult, final bool, rows []widget.Row,
 ) ([]widget.Column, []widget.Row) {
 	columns := []widget.Column{{Width: 1}, {}}
@@ -64,17 +66,17 @@ func detailedTable(
 	for i, x := range names {
 		row, outcome := figures.Row(x), ""
 		if final {
-			outcome = f.RenderTone(toneOf(row.Tone), row.Outcome)
+			outcome = f.RenderTone(widgetToneFor(row.Tone), row.Outcome)
 		}
-		start := []string{rows[i].Cells[0], figures.GroupedName(x)}
+		start := []string{rows[i].Cells[0], figures.NameWithGroupNumeral(x)}
 		rows[i] = widget.Row{Cells: slices.Concat(start, row.Figures, []string{outcome})}
 	}
-	return fitColumns(f, append(columns, widget.Column{}), rows), rows
+	return fitColumnsToContent(f, append(columns, widget.Column{}), rows), rows
 }
 
-// fitColumns sets the width of each column after the symbol and the name to that of
+// fitColumnsToContent sets the width of each column after the symbol and the name to that of
 // its content, up to two fifths of the frame.
-func fitColumns(f widget.Frame, columns []widget.Column, rows []widget.Row) []widget.Column {
+func fitColumnsToContent(f widget.Frame, columns []widget.Column, rows []widget.Row) []widget.Column {
 	for i := 2; i < len(columns); i++ {
 		width := max(1, widget.Width(columns[i].Header))
 		for _, row := range rows {
@@ -85,8 +87,8 @@ func fitColumns(f widget.Frame, columns []widget.Column, rows []widget.Row) []wi
 	return columns
 }
 
-// StageTable returns the votes at one stage of a count as a table.
-func StageTable(f widget.Frame, stage ballot.Stage, cursor int) widget.Table {
+// CountStageTable returns the votes at one stage of a count as a table.
+func CountStageTable(f widget.Frame, stage ballot.Stage, cursor int) widget.Table {
 	rows := make([]widget.Row, len(stage.Rows))
 	for i, row := range stage.Rows {
 		symbol := ""
@@ -99,12 +101,12 @@ func StageTable(f widget.Frame, stage ballot.Stage, cursor int) widget.Table {
 		}
 	}
 	columns := []widget.Column{{Width: 1}, {}, {AlignRight: true}, {AlignRight: true}, {}}
-	return widget.NewTable(fitColumns(f, columns, rows), rows, cursor)
+	return widget.NewTable(fitColumnsToContent(f, columns, rows), rows, cursor)
 }
 
-// DrawFigures draws the candidates in ballot paper order with their figures so far,
+// DrawCandidateFigures draws the candidates in ballot paper order with their figures so far,
 // and a legend below them. entry is nil unless a ballot paper is being entered.
-func DrawFigures(f widget.Frame, figures roomview.Figures, entry *PaperEntry) []string {
+func DrawCandidateFigures(f widget.Frame, figures roomview.Figures, entry *PaperEntry) []string {
 	titles, legend := columnTitles(f, figures)
 	cells := [][]string{titles}
 	for _, row := range figures.Rows {
@@ -154,38 +156,43 @@ func alignCells(rows [][]string) []string {
 	return lines
 }
 
-// RemarksBelowTable is like [OutcomeSentences], but leaves out the sentences about a
-// graded vote that its result table makes unnecessary.
+// RemarksBelowTable returns the sentences about the outcome to show below the
+// table for v, a result of the vote r. If voters gave grades, it leaves out the
+// sentences that the table makes unnecessary.
 func RemarksBelowTable(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
 	if !r.Rates() {
 		return OutcomeSentences(f, m, r, v)
 	}
 	repeatsTable := func(x ballot.Finding) bool { return x.InTable || x.Tone == ballot.Favourable }
-	return findingSpans(slices.DeleteFunc(findings(f, r, v), repeatsTable))
+	return styleResultRemarks(slices.DeleteFunc(resultRemarks(f, r, v), repeatsTable))
 }
 
-// findings returns the sentences that the type of ballot paper has about v, a result
-// of r.
-func findings(f widget.Frame, r *meeting.Round, v tally.Verdict) []ballot.Finding {
+// resultRemarks returns the sentences that explain v, a result of the vote r,
+// and that are specific to its type of ballot paper. It returns nil for a plain
+// ballot paper.
+func resultRemarks(f widget.Frame, r *meeting.Round, v tally.Verdict) []ballot.Finding {
 	if ballot.IsPlain(r.Rule) {
 		return nil
 	}
 	return roomview.NewFigures(f, r, v).Findings
 }
 
-// findingSpans returns each finding in the style of its tone.
-func findingSpans(findings []ballot.Finding) (spans []widget.Span) {
+// styleResultRemarks converts sentences about a vote result to styled text. It
+// highlights a favourable one, and puts "!" before one that raises a doubt.
+func styleResultRemarks(findings []ballot.Finding) (spans []widget.Span) {
 	for _, finding := range findings {
 		if finding.Tone == ballot.Doubtful {
 			finding.Text = "! " + finding.Text
 		}
-		spans = append(spans, toneOf(finding.Tone).Span(finding.Text))
+		spans = append(spans, widgetToneFor(finding.Tone).Span(finding.Text))
 	}
 	return spans
 }
 
-// toneOf returns the style for a text that has the given tone.
-func toneOf(tone ballot.Tone) widget.Tone {
+// widgetToneFor returns the screen style for a text about a vote result: good
+// if the text is favourable, a warning if it raises a doubt, and otherwise
+// plain.
+func widgetToneFor(tone ballot.Tone) widget.Tone {
 	switch tone {
 	case ballot.Favourable:
 		return widget.Good

@@ -46,7 +46,7 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 		}
 		return []widget.Span{outcome}
 	}
-	own := findingSpans(findings(f, r, v))
+	own := styleResultRemarks(resultRemarks(f, r, v))
 	if r.Rates() {
 		return own
 	}

@@ -85,7 +85,7 @@ func ResultTable(
 		{Width: 1}, {}, votes, {WidthDivisor: 5, Bar: true, Optional: true}, {Width: 7, AlignRight: true},
 	}
 	if figures := roomview.NewFigures(f, r, v); figures.Detailed {
-		columns, rows = detailedTable(f, figures, names, final, rows)
+		columns, rows = detailedResultTable(f, figures, names, final, rows)
 	}
 	arithmetic = strings.TrimSuffix(names[cursor].Name, ".") + ": " + arithmeticText(f, r, v, names[cursor], final)
 	return widget.NewTable(columns, rows, cursor), arithmetic

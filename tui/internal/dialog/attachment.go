@@ -11,12 +11,13 @@ import (
 
 const attachKey = "ctrl+o"
 
-// An Attachment is a long text, such as an agenda, that a form accepts besides
-// its fields. The form stays open while the requests are handled.
+// Attachment lets a form accept a long text, such as an agenda, besides its
+// fields. The user pastes the text or chooses a file with Ctrl+O. The form
+// stays open meanwhile.
 type Attachment struct {
-	Label  lang.Text                            // describes Ctrl+O
-	Choose request.Request                      // the result of Ctrl+O
-	Paste  func(content string) request.Request // receives a paste of three or more lines
+	Label   lang.Text                            // describes Ctrl+O
+	Choose  request.Request                      // the result of Ctrl+O
+	OnPaste func(content string) request.Request // receives a paste of three or more lines
 }
 
 // WithAttachment makes the form accept a. It returns fm.
@@ -25,18 +26,21 @@ func (fm *Form) WithAttachment(a Attachment) *Form {
 	return fm
 }
 
-// takes reports whether pasted text is meant for a, which may be nil. Two lines
-// are more likely a wrapped title or address.
-func (a *Attachment) takes(pasted string) bool {
+// acceptsPaste reports whether pasted text goes to the attachment a instead of
+// the focused field. It does if a is not nil and the text has three or more
+// lines. Two lines are more likely a wrapped title or address.
+func (a *Attachment) acceptsPaste(pasted string) bool {
 	return a != nil && strings.Count(strings.TrimSpace(cleanPaste(pasted)), "\n") > 1
 }
 
-// requestFor returns the request that msg causes, or nil if it is not meant for a.
-func (a *Attachment) requestFor(msg tea.Msg) request.Request {
+// requestForInput returns the request to attach a text if msg is Ctrl+O or a
+// paste of three or more lines. It returns nil for any other message, or if a
+// is nil.
+func (a *Attachment) requestForInput(msg tea.Msg) request.Request {
 	switch msg := msg.(type) {
 	case tea.PasteMsg:
-		if a.takes(msg.Content) {
-			return a.Paste(msg.Content)
+		if a.acceptsPaste(msg.Content) {
+			return a.OnPaste(msg.Content)
 		}
 	case tea.KeyPressMsg:
 		if a != nil && msg.String() == attachKey {

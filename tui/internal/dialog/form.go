@@ -73,7 +73,7 @@ func NewForm(
 		if len(fd.KnownNames) > 0 {
 			fm.matchers[i] = newNameMatcher(fd)
 		}
-		if fd.canGrow() && strings.Contains(fd.Value, "\n") {
+		if fd.canBecomeTextArea() && strings.Contains(fd.Value, "\n") {
 			fd.Lines, fields[i].Lines = grownHeight, grownHeight
 		}
 		switch {

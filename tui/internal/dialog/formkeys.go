@@ -21,10 +21,10 @@ func (fm *Form) onLastField() bool {
 	return !slices.ContainsFunc(fm.fields[fm.focus+1:], func(fd Field) bool { return !fd.Hidden })
 }
 
-// enterLeavesArea reports whether Enter moves from a text area to the next field
+// enterLeavesTextArea reports whether Enter moves from a text area to the next field
 // instead of adding a line. It does so on an empty line of a tabular field, and
 // in a field with Markup that has only one line.
-func (fm *Form) enterLeavesArea() bool {
+func (fm *Form) enterLeavesTextArea() bool {
 	fd, state := fm.fields[fm.focus], fm.inputs[fm.focus].state()
 	endsTable := fd.Tabular && state.cursorLine() == ""
 	oneLine := fd.Markup && !strings.Contains(state.value, "\n")
@@ -34,14 +34,14 @@ func (fm *Form) enterLeavesArea() bool {
 // Update implements [Dialog]. Cancelling a changed form takes two presses of
 // Esc.
 func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
-	if attach := fm.attachment.requestFor(msg); attach != nil {
+	if attach := fm.attachment.requestForInput(msg); attach != nil {
 		return false, attach
 	}
 	if fm.refuseTyping(f, msg) {
 		return false, nil
 	}
 	if fm.fields[fm.focus].Markup {
-		msg = fm.prepareMarkup(msg)
+		msg = fm.adaptInputForMarkupField(msg)
 	}
 	_, _, inner := fm.layOutLabels(dialogFrame(f, formWidth, f.H))
 	if in, ok := fm.inputs[fm.focus].(*areaInput); ok {
@@ -72,14 +72,14 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		// Only Enter warns here. After Tab the user is already typing the next
 		// value, so the warning waits until the form is saved.
 	case fm.inline != nil && len(fm.fields) == 1 && slices.Contains([]string{"tab", "down", "shift+tab", "up"}, k):
-		fm.moveToVoteBox(k == "tab" || k == "down")
+		fm.moveToAdjacentVoteCount(k == "tab" || k == "down")
 	case k == "tab", k == "down" && fm.arrowLeavesField(1):
 		fm.moveFocus(1)
 	case k == "shift+tab", k == "up" && fm.arrowLeavesField(-1):
 		fm.moveFocus(-1)
 	case k == "ctrl+s", k == "enter" && fm.enterSubmits():
 		return fm.trySubmit()
-	case k == "enter" && (!multiline || fm.enterLeavesArea()):
+	case k == "enter" && (!multiline || fm.enterLeavesTextArea()):
 		fm.moveFocus(1)
 	case k == "enter", k == lineBreakKey && fm.fields[fm.focus].Markup:
 		fm.acceptAutomaticSuggestion()
@@ -96,11 +96,11 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	return false, nil
 }
 
-// moveToVoteBox moves the cursor to the next or previous number while the votes
+// moveToAdjacentVoteCount moves the cursor to the next or previous number while the votes
 // of a show of hands are typed. The three counts are one text field, but are
 // drawn as separate boxes. Moving forward from an empty first box fills it with
 // "*", which means all remaining votes.
-func (fm *Form) moveToVoteBox(forward bool) {
+func (fm *Form) moveToAdjacentVoteCount(forward bool) {
 	state := fm.inputs[0].state()
 	numbers := append(strings.Fields(state.value), "")
 	if numbers[0] == "" && forward {
@@ -119,17 +119,17 @@ func (fm *Form) moveToVoteBox(forward bool) {
 
 // cycleChoice selects the next (1) or previous (-1) choice of the focused
 // field, wrapping around.
-func (fm *Form) cycleChoice(by int) {
+func (fm *Form) cycleChoice(direction int) {
 	n := len(fm.fields[fm.focus].Choices)
-	fm.chosen[fm.focus] = (fm.chosen[fm.focus] + by + n) % n
+	fm.chosen[fm.focus] = (fm.chosen[fm.focus] + direction + n) % n
 	fm.updateVisibility()
 }
 
 // arrowLeavesField reports whether Up (-1) or Down (1) moves to another field.
 // It does unless the cursor can move that way within a text area.
-func (fm *Form) arrowLeavesField(by int) bool {
+func (fm *Form) arrowLeavesField(direction int) bool {
 	in := fm.inputs[fm.focus]
-	return in == nil || in.atEdge(by)
+	return in == nil || in.atEdge(direction)
 }
 
 // editField applies a key or a paste to the focused field and records the
@@ -205,7 +205,7 @@ func (fm *Form) Keys() (next Key, all []Key) {
 	switch {
 	case fm.enterSubmits():
 		enter.Description = text.KeySave
-	case fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesArea():
+	case fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesTextArea():
 		enter.Description = text.KeyLine
 	}
 	cancel := CancelKey
@@ -219,7 +219,7 @@ func (fm *Form) Keys() (next Key, all []Key) {
 	if fm.attachment != nil {
 		all = append(all, Key{attachKey, fm.attachment.Label})
 	}
-	if fd := fm.fields[fm.focus]; fd.canGrow() || (fd.Markup && fm.enterLeavesArea()) {
+	if fd := fm.fields[fm.focus]; fd.canBecomeTextArea() || (fd.Markup && fm.enterLeavesTextArea()) {
 		all = append(all, Key{lineBreakKey, text.KeyLine})
 	}
 	if fm.skipLabel != (lang.Text{}) && !fm.required && !fm.isChanged() {

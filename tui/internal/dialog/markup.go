@@ -16,31 +16,31 @@ const (
 	grownHeight = 5
 )
 
-// canGrow reports whether fd starts as a one-line field but becomes a text area
+// canBecomeTextArea reports whether fd starts as a one-line field but becomes a text area
 // if the user adds a line.
-func (fd Field) canGrow() bool { return fd.Markup && fd.Lines <= 1 }
+func (fd Field) canBecomeTextArea() bool { return fd.Markup && fd.Lines <= 1 }
 
-// prepareMarkup adapts a key press or paste for a focused field that accepts
+// adaptInputForMarkupField adapts a key press or paste for a focused field that accepts
 // lists and tables, and returns the message to pass to that field. If the
 // message adds a line, it first turns the field into a text area.
 //
 // Enter adds a line if the text ends with a colon, because a list must follow.
-func (fm *Form) prepareMarkup(msg tea.Msg) tea.Msg {
+func (fm *Form) adaptInputForMarkupField(msg tea.Msg) tea.Msg {
 	state := fm.inputs[fm.focus].state()
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:
 		atEnd := state.col == len([]rune(state.value)) && !fm.typingReplacesValue()
 		introducesList := atEnd && strings.HasSuffix(strings.TrimSpace(state.value), ":")
 		if key := msg.String(); key == lineBreakKey || (key == "enter" && introducesList) {
-			fm.growField()
+			fm.convertFieldToTextArea()
 			return tea.KeyPressMsg{Code: 'j', Mod: tea.ModCtrl} // lineBreakKey
 		}
 	case tea.PasteMsg:
 		content := cleanPaste(msg.Content)
-		if fm.fields[fm.focus].canGrow() && !strings.Contains(strings.TrimSpace(content), "\n") {
+		if fm.fields[fm.focus].canBecomeTextArea() && !strings.Contains(strings.TrimSpace(content), "\n") {
 			return msg
 		}
-		fm.growField()
+		fm.convertFieldToTextArea()
 		content = markup.Paste(content)
 		if state.col > 0 && !fm.typingReplacesValue() && markup.IsTableRow(content) {
 			content = "\n" + content
@@ -50,10 +50,10 @@ func (fm *Form) prepareMarkup(msg tea.Msg) tea.Msg {
 	return msg
 }
 
-// growField turns the focused field into a text area with the same text and
+// convertFieldToTextArea turns the focused field into a text area with the same text and
 // cursor, unless it is one already.
-func (fm *Form) growField() {
-	if !fm.fields[fm.focus].canGrow() {
+func (fm *Form) convertFieldToTextArea() {
+	if !fm.fields[fm.focus].canBecomeTextArea() {
 		return
 	}
 	area := newAreaInput("", grownHeight, false)

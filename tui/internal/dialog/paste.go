@@ -86,7 +86,7 @@ func collapseSpace(run string) string {
 func checkPaste(d Dialog, content string) error {
 	switch d := d.(type) {
 	case *Form:
-		if d.attachment.takes(content) {
+		if d.attachment.acceptsPaste(content) {
 			return nil
 		}
 		return d.checkPaste(content)

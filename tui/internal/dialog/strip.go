@@ -25,26 +25,27 @@ func Strip(d Dialog, f widget.Frame) widget.Strip {
 	if d, ok := d.(StripDialog); ok {
 		return d.Strip(f)
 	}
-	return documentStrip(f)
+	return placeholderStrip(f)
 }
 
-// documentStrip returns the placeholder that appears below the slide for a
+// placeholderStrip returns the placeholder that appears below the slide for a
 // dialog that the audience must not see. It omits even the dialog's title.
-func documentStrip(f widget.Frame) widget.Strip {
-	return widget.DocumentStrip(f, f.T(text.StripDocument))
+func placeholderStrip(f widget.Frame) widget.Strip {
+	return widget.PlaceholderStrip(f, f.T(text.StripDocument))
 }
 
-// stripInput converts a field's text and cursor position to a labelled
+// newStripInput converts a field's text and cursor position to a labelled
 // [widget.StripInput].
-func stripInput(label string, in input) *widget.StripInput {
+func newStripInput(label string, in input) *widget.StripInput {
 	state := in.state()
 	return &widget.StripInput{Label: label, Text: state.value, Row: state.row, Col: state.col}
 }
 
-// addRemark appends a short note to the second row of the strip s. If the note
-// does not fit there, it is added to the message above the strip.
-func addRemark(f widget.Frame, s *widget.Strip, remark widget.Span) {
-	if widget.Width(widget.JoinCells(s.Line, remark.Text)) > s.LineWidth(f) {
+// addRemarkToStrip appends a short note to the second row of s, the control
+// strip below the audience's slide. If the note does not fit there, it is added
+// to the message above the strip.
+func addRemarkToStrip(f widget.Frame, s *widget.Strip, remark widget.Span) {
+	if widget.Width(widget.JoinCells(s.Line, remark.Text)) > s.AvailableLineWidth(f) {
 		s.Message = append(s.Message, remark)
 		return
 	}
@@ -54,28 +55,28 @@ func addRemark(f widget.Frame, s *widget.Strip, remark widget.Span) {
 // Strip implements [StripDialog]. It returns a three-row version of the form,
 // with only the focused field and any error.
 func (fm *Form) Strip(f widget.Frame) widget.Strip {
-	s := widget.Strip{Title: fm.currentTitle(), Position: fm.position()}
+	s := widget.Strip{Title: fm.currentTitle(), Position: fm.focusPositionLabel()}
 	if fm.subject != "" {
 		s.Title += ": " + fm.subject
 	}
 	field := fm.fields[fm.focus]
 	if in := fm.inputs[fm.focus]; in != nil {
-		s.Input = stripInput(f.T(field.Label), in)
+		s.Input = newStripInput(f.T(field.Label), in)
 		s.Input.Selected, s.Input.Private = fm.typingReplacesValue(), field.Private
 		if field.Private && field.ValueIsDefault && s.Input.Text == field.Value {
 			s.Input.Private = false // the program's own proposal, which the user must read to accept it
-			if s.LineWidth(f) < 0 {
+			if s.AvailableLineWidth(f) < 0 {
 				s.Message = append(s.Message, widget.Strong.Span(field.Value))
 			}
 		}
-		fm.addInputRemark(f, &s)
+		fm.addFieldHintToStrip(f, &s)
 	} else {
-		fm.addChoice(f, &s)
+		fm.addChoiceToStrip(f, &s)
 	}
 	if fm.Failed() {
 		message := fm.failure.format(f)
 		if fm.hasPrivateField() {
-			message = withoutQuotations(message)
+			message = redactQuotedText(message)
 		}
 		if fm.privateNumbers {
 			message = numberPattern().ReplaceAllString(message, "…")
@@ -88,35 +89,36 @@ func (fm *Form) Strip(f widget.Frame) widget.Strip {
 	return s
 }
 
-// position returns a label with the number of the focused field and the number
+// focusPositionLabel returns a label with the number of the focused field and the number
 // of visible fields. It returns "" if only one field is visible.
-func (fm *Form) position() string {
+func (fm *Form) focusPositionLabel() string {
 	countVisible := func(fields []Field) int {
 		return len(slices.DeleteFunc(slices.Clone(fields), func(fd Field) bool { return fd.Hidden }))
 	}
 	return widget.FormatPosition(countVisible(fm.fields[:fm.focus]), countVisible(fm.fields))
 }
 
-// addInputRemark adds a note about the focused field to the strip s. The note
+// addFieldHintToStrip adds a note about the focused field to the strip s. The note
 // is a suggested name or how the typed value is understood, unless that would
 // reveal private text. Otherwise it is the field's hint, until the user starts
 // to type.
-func (fm *Form) addInputRemark(f widget.Frame, s *widget.Strip) {
+func (fm *Form) addFieldHintToStrip(f widget.Frame, s *widget.Strip) {
 	field := fm.fields[fm.focus]
 	switch {
 	case !field.Private && fm.suggestionIsAutomatic():
-		addRemark(f, s, widget.Plain.Span("Enter "+fm.suggestion()))
+		addRemarkToStrip(f, s, widget.Plain.Span("Enter "+fm.suggestion()))
 	case !field.Private && fm.suggestion() != "":
-		addRemark(f, s, widget.Plain.Span("→ "+fm.suggestion()))
+		addRemarkToStrip(f, s, widget.Plain.Span("→ "+fm.suggestion()))
 	case !field.Private && fm.interpretation() != "":
-		addRemark(f, s, widget.Plain.Span(fm.interpretation()))
+		addRemarkToStrip(f, s, widget.Plain.Span(fm.interpretation()))
 	case s.Input.Text == "" || s.Input.Selected:
 		s.Line = f.RenderTone(widget.Faint, field.Hint)
 	}
 }
 
-// addChoice adds the current choice of the focused field to s.
-func (fm *Form) addChoice(f widget.Frame, s *widget.Strip) {
+// addChoiceToStrip shows the label, current choice and hint of the focused
+// selection field in s, the control strip below the audience's slide.
+func (fm *Form) addChoiceToStrip(f widget.Frame, s *widget.Strip) {
 	field, chosen := fm.fields[fm.focus], fm.chosen[fm.focus]
 	label, choice, hint := widget.Truncate(f.T(field.Label), f.W/2), field.Choices[chosen], field.Hint
 	if field.ChoiceNotes != nil {
@@ -137,9 +139,9 @@ func (fm *Form) hasPrivateField() bool {
 
 var numberPattern = lazy.Regexp(`-?\d+`)
 
-// withoutQuotations returns message with an ellipsis in place of everything
+// redactQuotedText returns message with an ellipsis in place of everything
 // between quotation marks, which is where errors repeat what the user typed.
-func withoutQuotations(message string) string {
+func redactQuotedText(message string) string {
 	var out strings.Builder
 	depth := 0
 	for _, r := range message {
@@ -164,38 +166,38 @@ func withoutQuotations(message string) string {
 // would take the first name for a suggestion.
 func (p *Pick) Strip(f widget.Frame) widget.Strip {
 	if p.private {
-		return documentStrip(f)
+		return placeholderStrip(f)
 	}
-	s := widget.Strip{Title: p.title, TitleIsQuestion: p.freeText == nil, Input: stripInput("", p.filter)}
+	s := widget.Strip{Title: p.title, TitleIsQuestion: p.freeText == nil, Input: newStripInput("", p.filter)}
 	s.Input.Private = p.privateText
 	untouched := p.filter.value() == "" && !p.moved
 	switch {
 	case p.warnIfNotMember && untouched && p.errText == "":
 		s.Line = f.RenderTone(widget.Faint, f.T(text.PickType))
 	case len(p.shown) == 0 && p.errText == "":
-		addRemark(f, &s, p.remark(f))
+		addRemarkToStrip(f, &s, p.remark(f))
 	default:
-		p.addMatches(f, &s)
+		p.addMatchesToStrip(f, &s)
 		s.Message = append(s.Message, p.remark(f))
 	}
 	return s
 }
 
-// addMatches lists the matching options in the strip s. The selected option
+// addMatchesToStrip lists the matching options in the strip s. The selected option
 // comes first, then the options after it, and then the options before it, which
 // are marked with ↑. If the selected option does not fit, it is repeated in
 // full in the strip's message.
-func (p *Pick) addMatches(f widget.Frame, s *widget.Strip) {
+func (p *Pick) addMatchesToStrip(f widget.Frame, s *widget.Strip) {
 	if len(p.shown) == 0 {
 		return
 	}
 	label := func(i int) string {
 		if p.privateText && i >= p.optionCount { // the typed text, offered as an option
-			return withoutQuotations(p.options[i].Label)
+			return redactQuotedText(p.options[i].Label)
 		}
 		return p.options[i].Label
 	}
-	selected, width := p.shown[p.cursor], s.LineWidth(f)
+	selected, width := p.shown[p.cursor], s.AvailableLineWidth(f)
 	s.Position, s.Line = widget.FormatPosition(p.cursor, len(p.shown)), f.Theme.Strong.Render("["+label(selected)+"]")
 	if widget.Width(s.Line) > width {
 		s.Message = append(s.Message, widget.Strong.Span(label(selected)))
@@ -226,7 +228,7 @@ func (c *Confirm) Strip(f widget.Frame) widget.Strip {
 	if reminder := c.reminder(f); reminder != "" {
 		prompt = widget.Warning.Span(reminder)
 	}
-	addRemark(f, &s, prompt)
+	addRemarkToStrip(f, &s, prompt)
 	return s
 }
 
@@ -240,7 +242,7 @@ func (c *Checks) Strip(f widget.Frame) widget.Strip {
 	g, i := c.cursorPosition()
 	s.Title += " · " + f.T(c.groups[g].Name)
 	s.Line = f.Theme.Key.Render("▸ ") + f.Theme.Strong.Render(c.groups[g].checkbox(i)+c.groups[g].Items[i])
-	addRemark(f, &s, c.remark(f))
+	addRemarkToStrip(f, &s, c.remark(f))
 	return s
 }
 
@@ -254,7 +256,7 @@ func (g *Grid) Strip(f widget.Frame) widget.Strip {
 		Input:    &widget.StripInput{Label: column, Text: value, Selected: true},
 	}
 	if g.editor != nil {
-		s.Input = stripInput(column, g.editor)
+		s.Input = newStripInput(column, g.editor)
 	}
 	if g.spec.Sum != nil {
 		s.Line = f.RenderTone(widget.Plain, f.T(g.spec.SumHeading)+" "+cmp.Or(g.spec.Sum(g.row, g.cells[g.row]), "·"))
@@ -273,7 +275,7 @@ func (g *Grid) Strip(f widget.Frame) widget.Strip {
 // audience must not see the text.
 func (r *Reader) Strip(f widget.Frame) widget.Strip {
 	if r.message == "" {
-		return documentStrip(f)
+		return placeholderStrip(f)
 	}
 	return widget.Strip{
 		Title:           r.pages[0].Title,

@@ -14,10 +14,10 @@ type TextDialog interface {
 	Text() string
 }
 
-// PasteAsMarkup converts pasted text to the Markdown-like markup of the
+// ConvertPasteToMarkup converts pasted text to the Markdown-like markup of the
 // minutes, and makes it safe to store and draw. It keeps a space or the line
 // breaks at each end.
-func PasteAsMarkup(content string) string {
+func ConvertPasteToMarkup(content string) string {
 	// tmux sends each "\r\n" as "\r\r", which would split a table at every row.
 	if strings.Contains(content, "\t") && strings.Count(content, "\r") == 2*strings.Count(content, "\r\r") {
 		content = strings.ReplaceAll(content, "\r\r", "\r")
@@ -25,6 +25,6 @@ func PasteAsMarkup(content string) string {
 	return pasteForText(markup.Paste(cleanPaste(content)))
 }
 
-// TypedText returns s, the text that a key press produced, without any
+// CleanTypedText returns s, the text that a key press produced, without any
 // invisible characters other than joiners.
-func TypedText(s string) string { return pasteForLine(s) }
+func CleanTypedText(s string) string { return pasteForLine(s) }

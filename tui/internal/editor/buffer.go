@@ -22,7 +22,7 @@ type Buffer struct {
 	pasteRows int      // how many rows the last change pasted; they end at the cursor
 
 	top           screenLine // the first visible line
-	width, height int        // the size at the last call of Scroll
+	width, height int        // the size at the last call of ScrollToCursor
 
 	read    []paper.Section // the minutes as last loaded
 	readSeq uint64          // the last event that read reflects
@@ -79,13 +79,13 @@ func (p position) compare(q position) int {
 // Buffer uses it as a prefix to identify the passages that the user adds.
 func New(id meeting.ID) *Buffer {
 	b := &Buffer{keyPrefix: id, goalX: noGoal, width: defaultWidth, height: 1}
-	b.rows = []row{{entry: b.newText("")}}
+	b.rows = []row{{entry: b.newTypedEntry("")}}
 	return b
 }
 
-// newText returns a new entry (a passage of the minutes) in the given section,
+// newTypedEntry returns a new entry (a passage of the minutes) in the given section,
 // for text that the secretary types.
-func (b *Buffer) newText(section meeting.SectionID) *entry {
+func (b *Buffer) newTypedEntry(section meeting.SectionID) *entry {
 	b.keyCount++
 	return &entry{key: meeting.TextKey(b.keyPrefix + meeting.ID("-"+strconv.Itoa(b.keyCount))), section: section}
 }
@@ -101,11 +101,11 @@ func (e *entry) sharesListsWith(other *entry) bool {
 	return e == other || (sameItem && isHers(e) && isHers(other))
 }
 
-// listStart returns the index of the first row from which a list can continue to
+// listStartRow returns the index of the first row from which a list can continue to
 // the cursor's row.
-func (b *Buffer) listStart() int {
+func (b *Buffer) listStartRow() int {
 	from := b.cursor.row
-	for from > 0 && b.rows[from-1].sharesListsWith(b.current().entry) {
+	for from > 0 && b.rows[from-1].sharesListsWith(b.cursorRow().entry) {
 		from--
 	}
 	return from
@@ -114,15 +114,15 @@ func (b *Buffer) listStart() int {
 // isBlankText reports whether r is an empty line of typed text.
 func (r row) isBlankText() bool { return r.origin == typed && r.text == "" }
 
-// joins reports whether the row r can be merged with the following row into one
+// canJoinWith reports whether the row r can be merged with the following row into one
 // line. Rows that are read-only or in different sections cannot.
-func (r row) joins(next row) bool {
+func (r row) canJoinWith(next row) bool {
 	bothTyped := r.origin == typed && next.origin == typed && r.section == next.section
 	return bothTyped || (r.entry == next.entry && r.origin != generated)
 }
 
-// rowsOf returns one row for each line, all belonging to the entry e.
-func rowsOf(e *entry, lines []string) []row {
+// rowsFromLines returns one row for each line, all belonging to the entry e.
+func rowsFromLines(e *entry, lines []string) []row {
 	rows := make([]row, len(lines))
 	for i, line := range lines {
 		rows[i] = row{entry: e, text: line}
@@ -130,8 +130,8 @@ func rowsOf(e *entry, lines []string) []row {
 	return rows
 }
 
-// linesOf returns the text of each row.
-func linesOf(rows []row) []string {
+// rowTexts returns the text of each row.
+func rowTexts(rows []row) []string {
 	lines := make([]string, len(rows))
 	for i, r := range rows {
 		lines[i] = r.text
@@ -139,12 +139,12 @@ func linesOf(rows []row) []string {
 	return lines
 }
 
-// current returns the row that has the cursor.
-func (b *Buffer) current() row { return b.rows[b.cursor.row] }
+// cursorRow returns the row that has the cursor.
+func (b *Buffer) cursorRow() row { return b.rows[b.cursor.row] }
 
-// runAround returns the range of consecutive rows around the row at index. The
+// matchingRowRange returns the range of consecutive rows around the row at index. The
 // range grows in both directions until the given function rejects a row.
-func (b *Buffer) runAround(index int, belongs func(row) bool) (from, to int) {
+func (b *Buffer) matchingRowRange(index int, belongs func(row) bool) (from, to int) {
 	from, to = index, index+1
 	for from > 0 && belongs(b.rows[from-1]) {
 		from--
@@ -155,37 +155,37 @@ func (b *Buffer) runAround(index int, belongs func(row) bool) (from, to int) {
 	return from, to
 }
 
-// entryRange returns the range of rows of the entry that contains the row at
-// index.
+// entryRange returns the half-open range of rows of the entry (a passage of the
+// minutes) that contains the row at index.
 func (b *Buffer) entryRange(index int) (from, to int) {
 	e := b.rows[index].entry
-	return b.runAround(index, func(r row) bool { return r.entry == e })
+	return b.matchingRowRange(index, func(r row) bool { return r.entry == e })
 }
 
 // sectionRange returns the range of rows of the section that contains the row
 // at index.
 func (b *Buffer) sectionRange(index int) (from, to int) {
 	section := b.rows[index].section
-	return b.runAround(index, func(r row) bool { return r.section == section })
+	return b.matchingRowRange(index, func(r row) bool { return r.section == section })
 }
 
-// findEntry returns the index of the first row of the minutes entry with the
+// firstRowOfEntry returns the index of the first row of the minutes entry with the
 // given key, or -1 if there is no such entry.
-func (b *Buffer) findEntry(key meeting.EntryKey) int {
+func (b *Buffer) firstRowOfEntry(key meeting.EntryKey) int {
 	return slices.IndexFunc(b.rows, func(r row) bool { return r.key == key })
 }
 
 // SectionOf returns the section of the minutes that contains the entry with the
 // given key, or "" if there is no such entry.
 func (b *Buffer) SectionOf(key meeting.EntryKey) meeting.SectionID {
-	if at := b.findEntry(key); at >= 0 {
+	if at := b.firstRowOfEntry(key); at >= 0 {
 		return b.rows[at].section
 	}
 	return ""
 }
 
-// findSection returns the index of the first row of a section, or -1.
-func (b *Buffer) findSection(section meeting.SectionID) int {
+// firstRowOfSection returns the index of the first row of a section, or -1.
+func (b *Buffer) firstRowOfSection(section meeting.SectionID) int {
 	return slices.IndexFunc(b.rows, func(r row) bool { return r.section == section })
 }
 
@@ -195,17 +195,17 @@ func (b *Buffer) isInSection(index int, section meeting.SectionID) bool {
 	return index >= 0 && index < len(b.rows) && b.rows[index].section == section
 }
 
-// relabel assigns the row at index to the entry e. It does the same for the
+// reassignRowsToEntry assigns the row at index to the entry e. It does the same for the
 // later rows of the entry to which that row belonged.
-func (b *Buffer) relabel(index int, e *entry) {
+func (b *Buffer) reassignRowsToEntry(index int, e *entry) {
 	_, to := b.entryRange(index)
 	for i := index; i < to; i++ {
 		b.rows[i].entry = e
 	}
 }
 
-// endOf returns the position at the end of the row at index.
-func (b *Buffer) endOf(index int) position { return position{index, len(b.rows[index].text)} }
+// endOfRow returns the position at the end of the row at index.
+func (b *Buffer) endOfRow(index int) position { return position{index, len(b.rows[index].text)} }
 
 // placeCursor moves the cursor to p and ends any selection.
 func (b *Buffer) placeCursor(p position) {

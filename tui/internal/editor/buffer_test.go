@@ -94,7 +94,7 @@ func (s *session) press(keys ...string) {
 			msg = teatest.Key(key)
 		}
 		s.Update(s.f, msg)
-		s.Scroll(s.f)
+		s.ScrollToCursor(s.f)
 	}
 }
 
@@ -122,11 +122,11 @@ func (s *session) checkStructure() {
 			s.t.Fatalf("%s does not end with typed text", r.section)
 		}
 	}
-	if !utf8.ValidString(s.current().text[:s.cursor.col]) {
-		s.t.Fatalf("the cursor is inside a character of %q", s.current().text)
+	if !utf8.ValidString(s.cursorRow().text[:s.cursor.col]) {
+		s.t.Fatalf("the cursor is inside a character of %q", s.cursorRow().text)
 	}
 	lines := s.Draw(s.f, true)
-	if cursor := widget.TakeCursor(lines); cursor == nil || cursor.X >= s.f.W {
+	if cursor := widget.ExtractCursorMark(lines); cursor == nil || cursor.X >= s.f.W {
 		s.t.Fatalf("the cursor is at %v in\n%s", cursor, strings.Join(lines, "\n"))
 	}
 	if err := teatest.CheckFrame(lines, s.f.W, len(lines)); err != nil || len(lines) > s.f.H {
@@ -146,7 +146,7 @@ func (s *session) checkDraft() {
 		s.t.Fatal(err)
 	}
 	resumed := &session{Buffer: New("r")}
-	resumed.Resume(change)
+	resumed.RestoreUnsavedChange(change)
 	if got, want := resumed.ownWords(), s.ownWords(); !slices.Equal(got, want) {
 		s.t.Fatalf("the draft restores\n%q, want\n%q", got, want)
 	}
@@ -160,9 +160,9 @@ var randomKeys = strings.Fields(`a ệ 漢 | * - space space enter enter backspa
 func (s *session) randomCommand(random *rand.Rand) {
 	entry := s.CursorEntry()
 	commands := []func(){
-		s.Undo, s.Undo, s.Redo, s.Reword, s.Reword, s.JoinLines, s.StartParagraph,
+		s.Undo, s.Undo, s.Redo, s.MakeCursorEntryEditable, s.MakeCursorEntryEditable, s.JoinLines, s.StartParagraph,
 		func() {
-			s.Paste("- một\n+ hai ba bốn năm sáu bảy tám chín mười mười một\n| x | y |\n| 1 | 22 |")
+			s.InsertPastedText("- một\n+ hai ba bốn năm sáu bảy tám chín mười mười một\n| x | y |\n| 1 | 22 |")
 		},
 		func() { s.InsertLines([]string{"# Báo cáo", "1. Thu"}) },
 		func() { s.AddAnnex([]string{"Phụ lục", "nội dung"}) },
@@ -171,10 +171,10 @@ func (s *session) randomCommand(random *rand.Rand) {
 		func() { s.ReplaceAll("đèn", "nến") },
 	}
 	if entry.Recorded != nil {
-		commands = append(commands, s.UseRecord, func() { s.SetOmitted(!entry.Omitted) })
+		commands = append(commands, s.RestoreGeneratedText, func() { s.SetOmitted(!entry.Omitted) })
 	}
 	commands[random.IntN(len(commands))]()
-	s.Scroll(s.f)
+	s.ScrollToCursor(s.f)
 }
 
 func TestBuffer_RandomEditsSurviveDraftAndRecord(t *testing.T) {
@@ -237,7 +237,7 @@ func TestBuffer_Keys(t *testing.T) {
 	} {
 		s := &session{Buffer: New("b"), t: t, f: testFrame(40, 12)}
 		s.press(test.keys...)
-		if got := strings.Join(linesOf(s.rows), "\n"); got != test.want {
+		if got := strings.Join(rowTexts(s.rows), "\n"); got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}
 	}
@@ -246,7 +246,7 @@ func TestBuffer_Keys(t *testing.T) {
 func TestDraw_IndentsListsAndAlignsTables(t *testing.T) {
 	t.Parallel()
 	b := New("b")
-	b.Paste("1. First point, which is too long for one line\na) Second\n| Lamp | 31.20 |\n| Kettle | 9 |")
+	b.InsertPastedText("1. First point, which is too long for one line\na) Second\n| Lamp | 31.20 |\n| Kettle | 9 |")
 	want := []string{
 		"   1. First point, which is too",
 		"      long for one line",
@@ -267,7 +267,7 @@ func TestChange_DraftOmitsUnchangedLines(t *testing.T) {
 	t.Parallel()
 	s := newSession(t)
 	s.GoToSection(meeting.ItemSection("two"))
-	s.Paste(strings.Repeat("a long line that is already recorded\n", 500) + "end")
+	s.InsertPastedText(strings.Repeat("a long line that is already recorded\n", 500) + "end")
 	s.save()
 	s.press("pgup", "x")
 	if encoded := s.Change().Encode(); len(encoded) > 300 {
@@ -288,9 +288,9 @@ func FuzzDecodeChange(f *testing.F) {
 			return
 		}
 		b := New("r")
-		b.Resume(change)
+		b.RestoreUnsavedChange(change)
 		b.Change().Payload(s.m, "id")
-		if lines := b.Draw(testFrame(40, 12), true); widget.TakeCursor(lines) == nil {
+		if lines := b.Draw(testFrame(40, 12), true); widget.ExtractCursorMark(lines) == nil {
 			t.Error("the cursor is not visible")
 		}
 	})
@@ -299,7 +299,7 @@ func FuzzDecodeChange(f *testing.F) {
 func TestDraw_ContinuesListInRewordedEntry(t *testing.T) {
 	t.Parallel()
 	b := New("b")
-	b.Paste("- Point")
+	b.InsertPastedText("- Point")
 	b.rows = append(b.rows, row{entry: &entry{origin: reworded}, text: "+ Action"})
 	got, _, _ := strings.Cut(ansi.Strip(b.Draw(testFrame(34, 10), false)[1]), "+ Action")
 	if widget.Width(got) != gutterWidth+levelIndent {

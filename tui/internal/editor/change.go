@@ -30,7 +30,7 @@ func (b *Buffer) Change() Change {
 	for from := 0; from < len(b.rows); {
 		_, to := b.sectionRange(from)
 		state := b.sectionState(from, to)
-		if !slices.EqualFunc(state.Entries, read[state.ID], hasState) {
+		if !slices.EqualFunc(state.Entries, read[state.ID], entryMatchesState) {
 			change.want = append(change.want, state)
 		}
 		from = to
@@ -38,7 +38,9 @@ func (b *Buffer) Change() Change {
 	return change
 }
 
-func hasState(want paper.EntryState, e paper.Entry) bool {
+// entryMatchesState reports whether the saved minutes entry e has the key, the
+// lines and the omitted flag of want.
+func entryMatchesState(want paper.EntryState, e paper.Entry) bool {
 	return want.Key == e.Key && want.Omit == e.Omit && slices.Equal(want.Lines, e.Lines)
 }
 
@@ -53,7 +55,7 @@ func (b *Buffer) sectionState(from, to int) paper.SectionState {
 		first := b.rows[from]
 		e := paper.EntryState{Key: first.key, Omit: first.omit}
 		if first.origin != generated {
-			e.Lines = savedLinesOf(b.rows[from:end])
+			e.Lines = linesToSave(b.rows[from:end])
 		}
 		if end-from > 1 || first.origin != typed || first.savedText() != "" {
 			state.Entries = append(state.Entries, e)
@@ -80,18 +82,18 @@ func (c Change) Payload(
 		return edit, nil
 	}
 	count := 0
-	return paper.MergeEdit(m, edit, c.lastOwnSeq(m, attempts), func() meeting.ID {
+	return paper.MergeEdit(m, edit, c.conflictBaseSeq(m, attempts), func() meeting.ID {
 		count++
 		return id + meeting.ID("-"+strconv.Itoa(count))
 	})
 }
 
-// lastOwnSeq returns the number of the event after which edits to the minutes
+// conflictBaseSeq returns the number of the event after which edits to the minutes
 // of m can conflict with c. That is normally the event that c is based on. If
 // earlier attempts to save c were recorded after all, it is the last of those,
 // because c continues them. Attempts that follow anyone else's edit do not
 // count.
-func (c Change) lastOwnSeq(m *meeting.Meeting, attempts []meeting.MinutesEdited) uint64 {
+func (c Change) conflictBaseSeq(m *meeting.Meeting, attempts []meeting.MinutesEdited) uint64 {
 	seq := c.seq
 	for _, s := range m.Trail()[min(c.seq, m.Head().Seq):] {
 		edit, isEdit := s.Body.(meeting.MinutesEdited)
@@ -130,7 +132,7 @@ type draftEntry struct {
 	Back  int              `json:"back,omitempty"`
 }
 
-func (c Change) draft() draft {
+func (c Change) toDraft() draft {
 	d, read := draft{Seq: c.seq}, entriesByKey(c.read)
 	for _, s := range c.want {
 		section := draftSection{ID: s.ID}
@@ -168,24 +170,24 @@ func (c Change) Encode() string {
 	if len(c.want) == 0 {
 		return ""
 	}
-	encoded, _ := json.Marshal(c.draft()) // strings and numbers cannot fail
+	encoded, _ := json.Marshal(c.toDraft()) // strings and numbers cannot fail
 	return string(encoded)
 }
 
-// Words returns the lines that c adds or alters, with line breaks between them.
-func (c Change) Words() string { return c.draft().words() }
+// ChangedText returns the lines that c adds or alters, with line breaks between them.
+func (c Change) ChangedText() string { return c.toDraft().changedText() }
 
-// DraftWords salvages the newly typed lines from an autosaved draft that
+// SalvageDraftText salvages the newly typed lines from an autosaved draft that
 // [DecodeChange] rejects. If the draft is malformed, it returns all of it.
-func DraftWords(encoded string) string {
+func SalvageDraftText(encoded string) string {
 	var d draft
 	if err := json.Unmarshal([]byte(encoded), &d); err != nil {
 		return encoded
 	}
-	return d.words()
+	return d.changedText()
 }
 
-func (d draft) words() string {
+func (d draft) changedText() string {
 	var lines []string
 	for _, s := range d.Sections {
 		for _, e := range s.Entries {
@@ -222,21 +224,21 @@ func DecodeChange(m *meeting.Meeting, encoded string) (Change, error) {
 	return c, nil
 }
 
-// FollowCopies keeps the cursor in the secretary's own text after an edit
+// KeepCursorAfterConflicts keeps the cursor in the secretary's own text after an edit
 // conflict with another device. Such a conflict moves her text to a new entry
 // of the minutes. Call it after saving and before [Buffer.Load].
-func (b *Buffer) FollowCopies(conflicts []paper.Conflict) {
+func (b *Buffer) KeepCursorAfterConflicts(conflicts []paper.Conflict) {
 	from, _ := b.entryRange(b.cursor.row)
 	for _, c := range conflicts {
-		if current := b.current(); c.Key == current.key && c.Copy != "" {
-			b.relabel(from, &entry{key: c.Copy, section: current.section})
+		if current := b.cursorRow(); c.Key == current.key && c.Copy != "" {
+			b.reassignRowsToEntry(from, &entry{key: c.Copy, section: current.section})
 		}
 	}
 }
 
-// Resume restores unsaved edits: it replaces the text with the minutes after
+// RestoreUnsavedChange restores unsaved edits: it replaces the text with the minutes after
 // applying c. The Buffer then counts as modified.
-func (b *Buffer) Resume(c Change) {
+func (b *Buffer) RestoreUnsavedChange(c Change) {
 	b.read, b.readSeq = c.read, c.seq
 	b.rows, b.top = b.buildRows(c.want), screenLine{}
 	b.placeCursor(position{})

@@ -17,53 +17,53 @@ type motion func(*Buffer) position
 
 // moveCursor moves the cursor to the position that m returns. If the flag is
 // true, it extends the selection to that position.
-func (b *Buffer) moveCursor(m motion, extend bool) {
+func (b *Buffer) moveCursor(m motion, extendSelection bool) {
 	anchor := b.cursor
 	if b.selecting {
 		anchor = b.anchor
 	}
 	b.placeCursor(m(b))
-	b.anchor, b.selecting = anchor, extend
+	b.anchor, b.selecting = anchor, extendSelection
 }
 
 // moveVertically moves the cursor down by a number of wrapped lines, or up if it
 // is negative. The cursor returns to its column after passing a short line.
-func (b *Buffer) moveVertically(lines int, extend bool) {
+func (b *Buffer) moveVertically(lines int, extendSelection bool) {
 	l := b.newLayout(b.width)
-	at, x := l.locate(b.cursor)
+	at, x := l.screenPositionOf(b.cursor)
 	if b.goalX != noGoal {
 		x = b.goalX
 	}
-	b.moveCursor(func(*Buffer) position { return l.positionAt(l.step(at, lines), x) }, extend)
+	b.moveCursor(func(*Buffer) position { return l.positionAt(l.offsetScreenLine(at, lines), x) }, extendSelection)
 	b.goalX = x
 }
 
-func (b *Buffer) charLeft() position {
+func (b *Buffer) previousCharPosition() position {
 	if b.cursor.col == 0 {
 		return b.previousRowEnd()
 	}
-	before := splitCells(b.current().text[:b.cursor.col])
+	before := splitCharacters(b.cursorRow().text[:b.cursor.col])
 	return position{b.cursor.row, before[len(before)-1].offset}
 }
 
-func (b *Buffer) charRight() position {
-	rest := b.current().text[b.cursor.col:]
+func (b *Buffer) nextCharPosition() position {
+	rest := b.cursorRow().text[b.cursor.col:]
 	if rest == "" {
 		return b.nextRowStart()
 	}
-	return position{b.cursor.row, b.cursor.col + len(firstCell(rest).text)}
+	return position{b.cursor.row, b.cursor.col + len(firstCharacter(rest).text)}
 }
 
-func (b *Buffer) wordLeft() position {
+func (b *Buffer) previousWordStart() position {
 	if b.cursor.col == 0 {
 		return b.previousRowEnd()
 	}
-	before := strings.TrimRight(b.current().text[:b.cursor.col], " ")
+	before := strings.TrimRight(b.cursorRow().text[:b.cursor.col], " ")
 	return position{b.cursor.row, strings.LastIndexByte(before, ' ') + 1}
 }
 
-func (b *Buffer) wordRight() position {
-	line := b.current().text
+func (b *Buffer) nextWordStart() position {
+	line := b.cursorRow().text
 	if b.cursor.col == len(line) {
 		return b.nextRowStart()
 	}
@@ -77,7 +77,7 @@ func (b *Buffer) previousRowEnd() position {
 	if b.cursor.row == 0 {
 		return b.cursor
 	}
-	return b.endOf(b.cursor.row - 1)
+	return b.endOfRow(b.cursor.row - 1)
 }
 
 // nextRowStart returns the position at the start of the row below the cursor.
@@ -91,35 +91,38 @@ func (b *Buffer) nextRowStart() position {
 
 // lineStart returns the position at the start of the screen line that the
 // cursor is on, after word wrapping.
-func (b *Buffer) lineStart() position { return b.onCursorLine(0) }
+func (b *Buffer) lineStart() position { return b.positionOnCursorLine(0) }
 
 // lineEnd returns the position at the end of the screen line that the cursor is
 // on, after word wrapping.
-func (b *Buffer) lineEnd() position { return b.onCursorLine(b.width) }
+func (b *Buffer) lineEnd() position { return b.positionOnCursorLine(b.width) }
 
-func (b *Buffer) onCursorLine(x int) position {
+// positionOnCursorLine returns the text position in screen column x of the
+// wrapped line that has the cursor.
+func (b *Buffer) positionOnCursorLine(x int) position {
 	l := b.newLayout(b.width)
-	at, _ := l.locate(b.cursor)
+	at, _ := l.screenPositionOf(b.cursor)
 	return l.positionAt(at, x)
 }
 
 func (b *Buffer) paragraphStart() position { return position{row: b.cursor.row} }
 func (b *Buffer) documentStart() position  { return position{} }
-func (b *Buffer) documentEnd() position    { return b.endOf(len(b.rows) - 1) }
+func (b *Buffer) documentEnd() position    { return b.endOfRow(len(b.rows) - 1) }
 
-// selectEntry selects the whole entry that has the cursor.
+// selectEntry selects the whole entry (a passage of the minutes) that has the
+// cursor.
 func (b *Buffer) selectEntry() {
 	from, to := b.entryRange(b.cursor.row)
-	b.placeCursor(b.endOf(to - 1))
+	b.placeCursor(b.endOfRow(to - 1))
 	b.anchor, b.selecting = position{row: from}, true
 }
 
 // GoToSection moves the cursor to the end of a section, and scrolls to its start
 // if both fit. It does nothing if there is no such section.
 func (b *Buffer) GoToSection(section meeting.SectionID) {
-	if start := b.findSection(section); start >= 0 {
+	if start := b.firstRowOfSection(section); start >= 0 {
 		_, end := b.sectionRange(start)
-		b.placeCursor(b.endOf(end - 1))
+		b.placeCursor(b.endOfRow(end - 1))
 		b.top = screenLine{row: start}
 	}
 }
@@ -127,9 +130,9 @@ func (b *Buffer) GoToSection(section meeting.SectionID) {
 // GoToEntry moves the cursor to the end of an entry, and scrolls to its start if
 // both fit. It does nothing if there is no such entry.
 func (b *Buffer) GoToEntry(key meeting.EntryKey) {
-	if start := b.findEntry(key); start >= 0 {
+	if start := b.firstRowOfEntry(key); start >= 0 {
 		_, end := b.entryRange(start)
-		b.placeCursor(b.endOf(end - 1))
+		b.placeCursor(b.endOfRow(end - 1))
 		b.top = screenLine{row: start}
 	}
 }
@@ -138,7 +141,7 @@ func (b *Buffer) GoToEntry(key meeting.EntryKey) {
 // wrote in the minutes, such as the result of a vote. It adds the line if
 // necessary. That does not count as an edit, because blank lines are not saved.
 func (b *Buffer) GoBelowEntry(key meeting.EntryKey) {
-	if start := b.findEntry(key); start >= 0 && b.rows[start].origin != typed {
+	if start := b.firstRowOfEntry(key); start >= 0 && b.rows[start].origin != typed {
 		b.placeCursor(position{row: start})
 		b.openLineBelowEntry()
 	}
@@ -147,13 +150,14 @@ func (b *Buffer) GoBelowEntry(key meeting.EntryKey) {
 // StartParagraph starts a new paragraph below the cursor's line, and moves the
 // cursor there. It does nothing if the cursor is already on a blank line.
 func (b *Buffer) StartParagraph() {
-	if !b.current().isBlankText() {
-		b.placeCursor(b.endOf(b.cursor.row))
+	if !b.cursorRow().isBlankText() {
+		b.placeCursor(b.endOfRow(b.cursor.row))
 		b.breakLine()
 	}
 }
 
-// isPrintable reports whether s, the text of a key, may be inserted.
+// isPrintable reports whether s, the text of a key press, is valid UTF-8 that
+// is not empty and has no control characters.
 func isPrintable(s string) bool {
 	return s != "" && utf8.ValidString(s) && !strings.ContainsFunc(s, unicode.IsControl)
 }

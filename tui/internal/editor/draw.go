@@ -22,9 +22,9 @@ type view struct {
 	f widget.Frame
 }
 
-// Scroll adapts the Buffer to the size of f, and scrolls as little as needed to
+// ScrollToCursor adapts the Buffer to the size of f, and scrolls as little as needed to
 // show the cursor. Call it after every change.
-func (b *Buffer) Scroll(f widget.Frame) {
+func (b *Buffer) ScrollToCursor(f widget.Frame) {
 	b.width, b.height = f.W, f.H
 	b.top = view{b.newLayout(f.W), f}.firstVisibleLine()
 }
@@ -35,12 +35,12 @@ func (b *Buffer) Draw(f widget.Frame, showCursor bool) (lines []string) {
 	v := view{b.newLayout(f.W), f}
 	top := v.firstVisibleLine()
 	for at := top; len(lines) < f.H; {
-		above, below := v.surroundings(at)
+		above, below := v.decorationsAround(at)
 		if at == top && len(above) > 0 && above[0] == "" {
 			above = above[1:]
 		}
 		lines = append(append(append(lines, above...), v.drawLine(at, showCursor)), below...)
-		next := v.step(at, 1)
+		next := v.offsetScreenLine(at, 1)
 		if next == at {
 			break
 		}
@@ -53,13 +53,13 @@ func (b *Buffer) Draw(f widget.Frame, showCursor bool) (lines []string) {
 // scrolls as little as possible from the current position to keep the cursor
 // visible.
 func (v view) firstVisibleLine() screenLine {
-	top := v.step(screenLine{min(v.top.row, len(v.rows)-1), v.top.line}, 0)
-	at, _ := v.locate(v.cursor)
-	above, below := v.surroundings(at)
+	top := v.offsetScreenLine(screenLine{min(v.top.row, len(v.rows)-1), v.top.line}, 0)
+	at, _ := v.screenPositionOf(v.cursor)
+	above, below := v.decorationsAround(at)
 	free := v.f.H - 1 - len(above) - max(len(below), scrollMargin)
 	for top.isAbove(at) {
-		previous := v.step(at, -1)
-		above, below = v.surroundings(previous)
+		previous := v.offsetScreenLine(at, -1)
+		above, below = v.decorationsAround(previous)
 		free -= len(above) + 1 + len(below)
 		if free < 0 {
 			break
@@ -69,17 +69,17 @@ func (v view) firstVisibleLine() screenLine {
 	return at
 }
 
-// surroundings returns the labels, spacing and warnings that are drawn above
+// decorationsAround returns the labels, spacing and warnings that are drawn above
 // and below a wrapped line. They are not part of the editable text.
-func (v view) surroundings(at screenLine) (above, below []string) {
+func (v view) decorationsAround(at screenLine) (above, below []string) {
 	r := v.rows[at.row]
 	startsEntry := at.line == 0 && (at.row == 0 || v.rows[at.row-1].entry != r.entry)
 	if startsEntry {
 		above = v.linesAboveEntry(at.row)
 	}
-	endsRow := at.line == len(v.linesAt(at.row))-1
+	endsRow := at.line == len(v.wrappedLinesOfRow(at.row))-1
 	if endsRow && (at.row+1 == len(v.rows) || v.rows[at.row+1].entry != r.entry) {
-		below = v.remarksBelow(r.entry)
+		below = v.remarksBelowEntry(r.entry)
 	}
 	if v.isEmptyOptionalSection(at.row) {
 		note := widget.Truncate(v.f.T(text.SectionEmpty), v.textWidth)
@@ -127,17 +127,17 @@ func (v view) sectionLabel(id meeting.SectionID) string {
 	return "[" + v.f.T(text.SectionNames[id]) + "]"
 }
 
-// remarksBelow returns the lines to draw below the entry e of the minutes. They
+// remarksBelowEntry returns the lines to draw below the entry e of the minutes. They
 // show any warning about the entry. If the secretary has reworded it, they may
 // also quote the original generated text, so that she can compare the figures.
-func (v view) remarksBelow(e *entry) (lines []string) {
+func (v view) remarksBelowEntry(e *entry) (lines []string) {
 	if e.read == nil {
 		return nil
 	}
 	if warning := e.warning(); warning != paper.NoWarning {
 		lines = widget.StyleLines(v.f.Theme.Warn, widget.Wrap(v.f.T(text.EntryWarnings[warning]), v.textWidth))
 	}
-	comparing := e.origin == reworded && (e == v.current().entry || lines != nil)
+	comparing := e.origin == reworded && (e == v.cursorRow().entry || lines != nil)
 	if comparing && len(e.read.GeneratedLines) > 0 {
 		record := strings.Join(markup.PlainLines(e.read.GeneratedLines), " ")
 		wrapped := widget.FirstLines(v.f.T(text.EntryRecordSays, record), v.textWidth, min(maxRecordLines, 1+v.f.H/4))
@@ -162,9 +162,9 @@ func (e *entry) warning() paper.Warning {
 // drawLine returns one screen line of the text, with its left margin and with
 // any selection highlighted.
 func (v view) drawLine(at screenLine, showCursor bool) string {
-	line, style := v.linesAt(at.row)[at.line], v.rowStyle(at.row)
-	start, end := v.selectedRange(at.row)
-	cursorLine, _ := v.locate(v.cursor)
+	line, style := v.wrappedLinesOfRow(at.row)[at.line], v.rowStyle(at.row)
+	start, end := v.selectedBytesInRow(at.row)
+	cursorLine, _ := v.screenPositionOf(v.cursor)
 	cursorPending := showCursor && cursorLine == at
 
 	var out, run strings.Builder
@@ -193,7 +193,7 @@ func (v view) drawLine(at screenLine, showCursor bool) string {
 		run.WriteString(c.text)
 	}
 	flush()
-	if showCursor && cursorLine == at && v.current().isBlankText() {
+	if showCursor && cursorLine == at && v.cursorRow().isBlankText() {
 		out.WriteString(v.f.Theme.Dim.Render(widget.Truncate(v.f.T(text.GrammarHint), v.textWidth-1)))
 	}
 	return out.String()
@@ -231,7 +231,7 @@ func (v view) gutter(at screenLine) string {
 		return strings.Repeat(" ", gutterWidth)
 	}
 	bar := v.f.Theme.Rule
-	if r.entry == v.current().entry {
+	if r.entry == v.cursorRow().entry {
 		bar = v.f.Theme.Key
 	}
 	return bar.Render("│") + style.Render(mark) + " "
@@ -243,9 +243,9 @@ func (v view) gutter(at screenLine) string {
 // typing would start a new paragraph.
 func (b *Buffer) StripInput(label string) *widget.StripInput {
 	in := &widget.StripInput{Label: label, Private: true}
-	if r := b.current(); r.origin != generated {
+	if r := b.cursorRow(); r.origin != generated {
 		from, to := b.entryRange(b.cursor.row)
-		in.Text = strings.Join(linesOf(b.rows[from:to]), "\n")
+		in.Text = strings.Join(rowTexts(b.rows[from:to]), "\n")
 		in.Row, in.Col = b.cursor.row-from, len([]rune(r.text[:b.cursor.col]))
 	}
 	return in

@@ -10,29 +10,29 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// Type inserts s, which has no line break, as if it was typed.
-func (b *Buffer) Type(s string) {
-	b.change(typing, func() {
+// InsertTypedText inserts s, which has no line break, as if it was typed.
+func (b *Buffer) InsertTypedText(s string) {
+	b.editWithUndo(typing, func() {
 		b.insert(s)
-		b.preferTypedMarker()
+		b.dropRedundantListMarker()
 	})
 	if strings.HasSuffix(s, " ") {
 		b.history.endGroup() // undo reverses one word at a time
 	}
 }
 
-// Paste inserts s, which may have several lines. A pasted table gets lines of
+// InsertPastedText inserts s, which may have several lines. A pasted table gets lines of
 // its own.
-func (b *Buffer) Paste(s string) {
-	b.change(separate, func() {
+func (b *Buffer) InsertPastedText(s string) {
+	b.editWithUndo(separate, func() {
 		b.deleteSelection()
-		b.leaveGenerated()
-		r := b.current()
-		bringsOwnMarkers := strings.Contains(s, "\n") || replacesMarker(s, r.marker)
-		if r.offered && r.isBareMarker() && bringsOwnMarkers {
+		b.moveOutOfReadOnlyText()
+		r := b.cursorRow()
+		bringsOwnMarkers := strings.Contains(s, "\n") || overridesListMarker(s, r.marker)
+		if r.offered && r.isEmptyListItem() && bringsOwnMarkers {
 			b.clearLine()
 		}
-		lines, line := strings.Split(s, "\n"), b.current().text
+		lines, line := strings.Split(s, "\n"), b.cursorRow().text
 		if markup.IsTableRow(lines[0]) && b.cursor.col > 0 {
 			s = "\n" + s
 		}
@@ -49,14 +49,14 @@ func (b *Buffer) Paste(s string) {
 // which is read-only, it first starts a paragraph below that entry.
 func (b *Buffer) insert(s string) {
 	b.deleteSelection()
-	b.leaveGenerated()
-	r, at := b.current(), b.cursor.row
+	b.moveOutOfReadOnlyText()
+	r, at := b.cursorRow(), b.cursor.row
 	// Input methods send combining marks separately from their letters.
 	lines := strings.Split(norm.NFC.String(r.text[:b.cursor.col]+s), "\n")
 	last := len(lines) - 1
 	cursor := position{at + last, len(lines[last])}
 	lines[last] += r.text[b.cursor.col:]
-	b.rows = slices.Replace(b.rows, at, at+1, rowsOf(r.entry, lines)...)
+	b.rows = slices.Replace(b.rows, at, at+1, rowsFromLines(r.entry, lines)...)
 	start := &b.rows[at] // the row that now has the start of the old line
 	if b.cursor.col == 0 {
 		start = &b.rows[at+last]
@@ -65,11 +65,11 @@ func (b *Buffer) insert(s string) {
 	b.placeCursor(cursor)
 }
 
-// leaveGenerated moves the cursor out of read-only text that the program
+// moveOutOfReadOnlyText moves the cursor out of read-only text that the program
 // generated, to a blank line below. It does nothing if the cursor is in
 // editable text.
-func (b *Buffer) leaveGenerated() {
-	if b.current().origin == generated {
+func (b *Buffer) moveOutOfReadOnlyText() {
+	if b.cursorRow().origin == generated {
 		b.openLineBelowEntry()
 	}
 }
@@ -82,22 +82,22 @@ func (b *Buffer) openLineBelowEntry() {
 	if next := b.rows[below]; !next.isBlankText() { // the section has a later row
 		e := next.entry
 		if e.origin != typed {
-			e = b.newText(e.section)
+			e = b.newTypedEntry(e.section)
 		}
 		b.rows = slices.Insert(b.rows, below, row{entry: e})
 	}
 	b.placeCursor(position{row: below})
 }
 
-// breakLine splits the line at the cursor, without continuing a list. If the
-// program generated the passage there, it starts a paragraph below that passage
-// instead. If the secretary has reworded the passage, that applies only at its
-// end.
+// breakLine splits the line at the cursor, without continuing a list. In
+// read-only text that the program generated, it starts a paragraph below that
+// passage instead. It does the same at the end of a generated passage that the
+// secretary has reworded.
 func (b *Buffer) breakLine() {
-	b.change(typing, func() {
+	b.editWithUndo(typing, func() {
 		b.deleteSelection()
 		_, end := b.entryRange(b.cursor.row)
-		origin, atEnd := b.current().origin, b.cursor == b.endOf(end-1)
+		origin, atEnd := b.cursorRow().origin, b.cursor == b.endOfRow(end-1)
 		if origin == generated || (origin == reworded && atEnd) {
 			b.openLineBelowEntry()
 			return
@@ -111,21 +111,21 @@ func (b *Buffer) breakLine() {
 // between the cursor and the given position, or returns an error if the cursor
 // is in read-only text.
 func (b *Buffer) deleteTo(target position) error {
-	switch r := b.current(); {
+	switch r := b.cursorRow(); {
 	case b.HasSelection():
-		b.change(separate, b.deleteSelection)
+		b.editWithUndo(separate, b.deleteSelection)
 	case r.origin == generated:
 		return text.ErrEntryRecorded
 	case target == b.cursor:
-	case r.marker != "" && r.isBareMarker() && target.row == b.cursor.row:
-		b.change(separate, b.clearLine)
-	case target.row == b.cursor.row || r.joins(b.rows[target.row]):
-		b.change(typing, func() {
+	case r.marker != "" && r.isEmptyListItem() && target.row == b.cursor.row:
+		b.editWithUndo(separate, b.clearLine)
+	case target.row == b.cursor.row || r.canJoinWith(b.rows[target.row]):
+		b.editWithUndo(typing, func() {
 			b.anchor, b.selecting = target, true
 			b.deleteSelection()
 		})
 	case r.isBlankText() && !b.endsSection(b.cursor.row):
-		b.change(typing, func() {
+		b.editWithUndo(typing, func() {
 			b.rows = slices.Delete(b.rows, b.cursor.row, b.cursor.row+1)
 			b.placeCursor(position{row: b.cursor.row})
 		})
@@ -149,23 +149,23 @@ func (b *Buffer) deleteSelection() {
 	for i := from.row; i <= to.row; i++ {
 		r := b.rows[i]
 		if r.origin != generated {
-			start, end := b.selectedRange(i)
+			start, end := b.selectedBytesInRow(i)
 			r.text = r.text[:start] + r.text[end:]
 		}
-		if last := len(kept) - 1; last >= 0 && kept[last].joins(r) {
+		if last := len(kept) - 1; last >= 0 && kept[last].canJoinWith(r) {
 			kept[last].text += r.text
 		} else {
 			kept = append(kept, r)
 		}
 	}
-	b.relabel(to.row, kept[len(kept)-1].entry)
+	b.reassignRowsToEntry(to.row, kept[len(kept)-1].entry)
 	b.rows = slices.Replace(b.rows, from.row, to.row+1, kept...)
 	b.placeCursor(from)
 }
 
-// selectedRange returns the selected bytes of the row at index. The range is
+// selectedBytesInRow returns the selected bytes of the row at index. The range is
 // empty if none are selected.
-func (b *Buffer) selectedRange(index int) (start, end int) {
+func (b *Buffer) selectedBytesInRow(index int) (start, end int) {
 	from, to := b.selection()
 	if index < from.row || index > to.row {
 		return 0, 0
@@ -185,53 +185,53 @@ func (b *Buffer) SelectedText() string {
 	from, to := b.selection()
 	var lines []string
 	for i := from.row; i <= to.row; i++ {
-		start, end := b.selectedRange(i)
+		start, end := b.selectedBytesInRow(i)
 		lines = append(lines, b.rows[i].text[start:end])
 	}
 	return strings.Join(lines, "\n")
 }
 
-// tab handles the Tab key if its argument is 1, and Shift+Tab if it is -1. In a
+// handleTabKey handles the Tab key if its argument is 1, and Shift+Tab if it is -1. In a
 // table row, it moves the cursor to the next or previous cell. In any other
 // line, it indents or outdents the list item. It returns an error on read-only
 // text.
-func (b *Buffer) tab(by int) error {
-	switch r := b.current(); {
+func (b *Buffer) handleTabKey(direction int) error {
+	switch r := b.cursorRow(); {
 	case r.origin == generated:
 		return text.ErrEntryRecorded
-	case markup.IsTableRow(r.text) && by > 0:
-		b.nextCell()
+	case markup.IsTableRow(r.text) && direction > 0:
+		b.moveToNextTableCell()
 	case markup.IsTableRow(r.text):
-		b.previousCell()
-	case by > 0 && r.offered && r.isBareMarker():
+		b.moveToPreviousTableCell()
+	case direction > 0 && r.offered && r.isEmptyListItem():
 		b.rows[b.cursor.row].offered = false // on a new line, Tab continues the list
-	case by > 0:
-		b.changeLevel(markup.Indent)
+	case direction > 0:
+		b.changeListLevel(markup.Indent)
 	default:
-		b.changeLevel(markup.Outdent)
+		b.changeListLevel(markup.Outdent)
 	}
 	return nil
 }
 
-// changeLevel changes the list level of the cursor's line by replacing its
+// changeListLevel changes the list level of the cursor's line by replacing its
 // bullet or number. The given function is [markup.Indent] or [markup.Outdent].
-func (b *Buffer) changeLevel(shift func(before []string, line string) string) {
-	old := b.current().text
-	line := shift(linesOf(b.rows[b.listStart():b.cursor.row]), old)
+func (b *Buffer) changeListLevel(shift func(before []string, line string) string) {
+	old := b.cursorRow().text
+	line := shift(rowTexts(b.rows[b.listStartRow():b.cursor.row]), old)
 	if line == old {
 		return
 	}
-	b.change(separate, func() {
+	b.editWithUndo(separate, func() {
 		marker, words := markup.CutMarker(line)
 		afterCursor := min(len(old)-b.cursor.col, len(words))
-		b.rows[b.cursor.row] = row{entry: b.current().entry, text: line, marker: marker}
+		b.rows[b.cursor.row] = row{entry: b.cursorRow().entry, text: line, marker: marker}
 		b.placeCursor(position{b.cursor.row, len(line) - afterCursor})
 	})
 }
 
-// barOffsets returns the byte offsets of the "|" characters that separate the
+// cellSeparatorOffsets returns the byte offsets of the "|" characters that separate the
 // cells of a table row.
-func barOffsets(line string) (offsets []int) {
+func cellSeparatorOffsets(line string) (offsets []int) {
 	for i := range len(line) {
 		if line[i] == '|' && (i == 0 || line[i-1] != '\\') {
 			offsets = append(offsets, i)
@@ -240,52 +240,53 @@ func barOffsets(line string) (offsets []int) {
 	return offsets
 }
 
-// cellEnd returns the byte offset at which the text of a table cell ends. The
+// tableCellEndOffset returns the byte offset at which the text of a table cell ends. The
 // cell is identified by the offset of the "|" before it.
-func cellEnd(line string, bar int) int {
+func tableCellEndOffset(line string, separatorOffset int) int {
 	end := len(line)
-	if at := slices.IndexFunc(barOffsets(line), func(offset int) bool { return offset > bar }); at >= 0 {
-		end = barOffsets(line)[at]
+	offsets := cellSeparatorOffsets(line)
+	if at := slices.IndexFunc(offsets, func(offset int) bool { return offset > separatorOffset }); at >= 0 {
+		end = offsets[at]
 	}
-	return max(len(strings.TrimRight(line[:end], " ")), min(bar+len("| "), end))
+	return max(len(strings.TrimRight(line[:end], " ")), min(separatorOffset+len("| "), end))
 }
 
-// nextCell moves the cursor to the next cell of its table row, and adds the cell
+// moveToNextTableCell moves the cursor to the next cell of its table row, and adds the cell
 // if there is none.
-func (b *Buffer) nextCell() {
-	line := b.current().text
-	for _, bar := range barOffsets(line) {
+func (b *Buffer) moveToNextTableCell() {
+	line := b.cursorRow().text
+	for _, bar := range cellSeparatorOffsets(line) {
 		if bar >= b.cursor.col && bar < len(line)-1 {
-			b.placeCursor(position{b.cursor.row, cellEnd(line, bar)})
+			b.placeCursor(position{b.cursor.row, tableCellEndOffset(line, bar)})
 			return
 		}
 	}
-	b.placeCursor(b.endOf(b.cursor.row))
+	b.placeCursor(b.endOfRow(b.cursor.row))
 	switch {
 	case strings.HasSuffix(line, "|"):
-		b.Type(" ")
+		b.InsertTypedText(" ")
 	case strings.HasSuffix(line, " "):
-		b.Type("| ")
+		b.InsertTypedText("| ")
 	default:
-		b.Type(" | ")
+		b.InsertTypedText(" | ")
 	}
 }
 
-// previousCell moves the cursor to the previous cell of its table row, if any.
-func (b *Buffer) previousCell() {
-	line := b.current().text
-	if bars := barOffsets(line[:b.cursor.col]); len(bars) > 1 {
-		b.placeCursor(position{b.cursor.row, cellEnd(line, bars[len(bars)-2])})
+// moveToPreviousTableCell moves the cursor to the previous cell of its table row, if any.
+func (b *Buffer) moveToPreviousTableCell() {
+	line := b.cursorRow().text
+	if bars := cellSeparatorOffsets(line[:b.cursor.col]); len(bars) > 1 {
+		b.placeCursor(position{b.cursor.row, tableCellEndOffset(line, bars[len(bars)-2])})
 	}
 }
 
-// makeBold makes the selected words bold by putting asterisks around them. It
+// makeSelectionBold makes the selected words bold by putting asterisks around them. It
 // skips read-only lines.
-func (b *Buffer) makeBold() {
-	b.change(separate, func() {
+func (b *Buffer) makeSelectionBold() {
+	b.editWithUndo(separate, func() {
 		from, to := b.selection()
 		for i := from.row; i <= to.row; i++ {
-			start, end := b.selectedRange(i)
+			start, end := b.selectedBytesInRow(i)
 			r := &b.rows[i]
 			_, item := markup.CutMarker(r.text)
 			start = min(max(start, len(r.text)-len(item)), end)
@@ -301,10 +302,10 @@ func (b *Buffer) makeBold() {
 	})
 }
 
-// joinRange returns the range of rows that JoinLines would join: the selected
-// rows, or else those just pasted. The range is empty unless there are at least
-// two rows, all in the same editable passage.
-func (b *Buffer) joinRange() (from, to int) {
+// joinableRowRange returns the range of rows that can be joined into
+// paragraphs: the selected rows, or else those just pasted. The range is empty
+// unless there are at least two rows, all in the same editable passage.
+func (b *Buffer) joinableRowRange() (from, to int) {
 	from, to = b.cursor.row-b.pasteRows+1, b.cursor.row+1
 	if b.HasSelection() {
 		first, last := b.selection()
@@ -319,24 +320,24 @@ func (b *Buffer) joinRange() (from, to int) {
 // CanJoinLines reports whether [Buffer.JoinLines] has lines to work on. Several
 // lines of one editable passage must be selected, or have just been pasted.
 func (b *Buffer) CanJoinLines() bool {
-	from, to := b.joinRange()
+	from, to := b.joinableRowRange()
 	return from < to
 }
 
 // JoinLines joins lines that were broken in mid-paragraph, as in text copied
 // from a PDF. It works on the selection, or else on the last paste.
 func (b *Buffer) JoinLines() {
-	from, to := b.joinRange()
-	if joined := markup.Join(linesOf(b.rows[from:to])); len(joined) > 0 {
-		b.replaceRows(from, to, rowsOf(b.rows[from].entry, joined))
+	from, to := b.joinableRowRange()
+	if joined := markup.Join(rowTexts(b.rows[from:to])); len(joined) > 0 {
+		b.replaceRows(from, to, rowsFromLines(b.rows[from].entry, joined))
 	}
 }
 
 // replaceRows replaces a range of rows, and puts the cursor at the end of the
 // new ones. There must be at least one new row. A single undo reverses it.
 func (b *Buffer) replaceRows(from, to int, rows []row) {
-	b.change(separate, func() {
+	b.editWithUndo(separate, func() {
 		b.rows = slices.Replace(b.rows, from, to, rows...)
-		b.placeCursor(b.endOf(from + len(rows) - 1))
+		b.placeCursor(b.endOfRow(from + len(rows) - 1))
 	})
 }

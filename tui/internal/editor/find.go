@@ -14,8 +14,8 @@ func queryPattern(query string) *regexp.Regexp {
 	return regexp.MustCompile("(?i)" + regexp.QuoteMeta(query))
 }
 
-// matches returns the occurrences of query in order. An empty query has none.
-func (b *Buffer) matches(query string) (found []match) {
+// findAllMatches returns the occurrences of query in order. An empty query has none.
+func (b *Buffer) findAllMatches(query string) (found []match) {
 	if query == "" {
 		return nil
 	}
@@ -31,18 +31,18 @@ func (b *Buffer) matches(query string) (found []match) {
 // Find selects an occurrence of the query, ignoring case. It returns the index
 // of that occurrence and the number of occurrences, which may be 0.
 //
-// The parameter "by" is 1 for the next occurrence, -1 for the previous one, and
-// 0 for the first from the start of the selection. The search wraps around.
-func (b *Buffer) Find(query string, by int) (index, count int) {
-	found := b.matches(query)
+// direction is 1 for the next occurrence, -1 for the previous one, and 0 for
+// the first from the start of the selection. The search wraps around.
+func (b *Buffer) Find(query string, direction int) (index, count int) {
+	found := b.findAllMatches(query)
 	start, _ := b.selection()
 	if len(found) == 0 {
 		b.placeCursor(start)
 		return 0, 0
 	}
 	index, selected := slices.BinarySearchFunc(found, start, func(m match, p position) int { return m.from.compare(p) })
-	if by < 0 || selected {
-		index += by
+	if direction < 0 || selected {
+		index += direction
 	}
 	index = (index + len(found)) % len(found)
 	b.placeCursor(found[index].to)
@@ -56,19 +56,19 @@ func (b *Buffer) Find(query string, by int) (index, count int) {
 // was replaced, as in the passage about a vote that is still open.
 func (b *Buffer) Replace(query, replacement string) bool {
 	from, to := b.selection()
-	r := b.current()
-	if !slices.Contains(b.matches(query), match{from, to}) || (r.origin == generated && !r.canReword()) {
+	r := b.cursorRow()
+	if !slices.Contains(b.findAllMatches(query), match{from, to}) || (r.origin == generated && !r.canReword()) {
 		return false
 	}
 	// A reworded line shows its markup, so count occurrences instead of bytes.
 	pattern := queryPattern(query)
 	earlier := len(pattern.FindAllString(r.text[:from.col], -1))
 	replaced := false
-	b.change(separate, func() {
+	b.editWithUndo(separate, func() {
 		b.makeEditable(from.row)
 		line := b.rows[from.row].text
 		found := pattern.FindAllStringIndex(line, -1)
-		b.placeCursor(b.endOf(from.row))
+		b.placeCursor(b.endOfRow(from.row))
 		replaced = earlier < len(found)
 		if replaced {
 			start, end := found[earlier][0], found[earlier][1]
@@ -84,11 +84,11 @@ func (b *Buffer) Replace(query, replacement string) bool {
 // returns how many passages that the program generated now count as reworded by
 // the secretary.
 func (b *Buffer) ReplaceAll(query, replacement string) (count, rewordedEntries int) {
-	if len(b.matches(query)) == 0 {
+	if len(b.findAllMatches(query)) == 0 {
 		return 0, 0
 	}
 	pattern := queryPattern(query)
-	b.change(separate, func() {
+	b.editWithUndo(separate, func() {
 		for i := range b.rows {
 			if pattern.MatchString(b.rows[i].text) && b.makeEditable(i) {
 				rewordedEntries++
@@ -98,7 +98,7 @@ func (b *Buffer) ReplaceAll(query, replacement string) (count, rewordedEntries i
 				r.text = pattern.ReplaceAllLiteralString(r.text, replacement)
 			}
 		}
-		b.placeCursor(b.endOf(b.cursor.row))
+		b.placeCursor(b.endOfRow(b.cursor.row))
 	})
 	return count, rewordedEntries
 }
@@ -112,6 +112,6 @@ func (b *Buffer) makeEditable(index int) bool {
 		return false
 	}
 	from, _ := b.entryRange(index)
-	copy(b.rows[from:], rewordedRows(e))
+	copy(b.rows[from:], editableCopyOfGeneratedText(e))
 	return true
 }

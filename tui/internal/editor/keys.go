@@ -20,9 +20,9 @@ const MaxPaste = 500_000
 
 // motions maps keys to the way they move the cursor. With Shift they select.
 var motions = map[string]motion{
-	"left": (*Buffer).charLeft, "right": (*Buffer).charRight,
-	"ctrl+left": (*Buffer).wordLeft, "ctrl+right": (*Buffer).wordRight,
-	"alt+left": (*Buffer).wordLeft, "alt+right": (*Buffer).wordRight,
+	"left": (*Buffer).previousCharPosition, "right": (*Buffer).nextCharPosition,
+	"ctrl+left": (*Buffer).previousWordStart, "ctrl+right": (*Buffer).nextWordStart,
+	"alt+left": (*Buffer).previousWordStart, "alt+right": (*Buffer).nextWordStart,
 	"home": (*Buffer).lineStart, "end": (*Buffer).lineEnd,
 	"ctrl+home": (*Buffer).documentStart, "ctrl+end": (*Buffer).documentEnd,
 }
@@ -30,9 +30,9 @@ var motions = map[string]motion{
 // deletions maps each deleting key, such as Backspace, to a cursor movement.
 // The key deletes the text that this movement would pass over.
 var deletions = map[string]motion{
-	"backspace": (*Buffer).charLeft, "shift+backspace": (*Buffer).charLeft, "ctrl+h": (*Buffer).charLeft,
-	"ctrl+w": (*Buffer).wordLeft, "ctrl+backspace": (*Buffer).wordLeft, "alt+backspace": (*Buffer).wordLeft,
-	"delete": (*Buffer).charRight, "ctrl+delete": (*Buffer).wordRight,
+	"backspace": (*Buffer).previousCharPosition, "shift+backspace": (*Buffer).previousCharPosition, "ctrl+h": (*Buffer).previousCharPosition,
+	"ctrl+w": (*Buffer).previousWordStart, "ctrl+backspace": (*Buffer).previousWordStart, "alt+backspace": (*Buffer).previousWordStart,
+	"delete": (*Buffer).nextCharPosition, "ctrl+delete": (*Buffer).nextWordStart,
 	"ctrl+u": (*Buffer).paragraphStart,
 }
 
@@ -46,7 +46,7 @@ func (b *Buffer) Update(f widget.Frame, msg tea.Msg) (_ request.Request, used bo
 		return b.handlePaste(f, msg.Content), true
 	case tea.KeyPressMsg:
 		if isPrintable(msg.Text) {
-			b.handleText(f, msg.Text)
+			b.handleTypedText(f, msg.Text)
 			return nil, true
 		}
 		return b.handleKey(msg.String())
@@ -58,23 +58,23 @@ func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
 	if n := utf8.RuneCountInString(content); n > MaxPaste {
 		return dialog.PasteRejected{Reason: &meeting.Refusal{Why: text.ErrPasteSize, Details: []any{n, MaxPaste}}}
 	}
-	if clean := repairLetters(f, dialog.PasteAsMarkup(content)); clean != "" {
-		b.Paste(clean)
+	if clean := repairVietnameseLetters(f, dialog.ConvertPasteToMarkup(content)); clean != "" {
+		b.InsertPastedText(clean)
 	}
 	return nil
 }
 
-// handleText types the text of a key, without any invisible characters.
-func (b *Buffer) handleText(f widget.Frame, typed string) {
-	if clean := repairLetters(f, dialog.TypedText(typed)); clean != "" {
-		b.Type(clean)
+// handleTypedText types the text of a key, without any invisible characters.
+func (b *Buffer) handleTypedText(f widget.Frame, typed string) {
+	if clean := repairVietnameseLetters(f, dialog.CleanTypedText(typed)); clean != "" {
+		b.InsertTypedText(clean)
 	}
 }
 
-// repairLetters replaces letters in s that only look Vietnamese with the
+// repairVietnameseLetters replaces letters in s that only look Vietnamese with the
 // correct ones, if the meeting is held in Vietnamese. Doing so during typing
 // lets the user see the correction before it is saved.
-func repairLetters(f widget.Frame, s string) string {
+func repairVietnameseLetters(f widget.Frame, s string) string {
 	if f.Locale.Lang() == lang.Vietnamese {
 		return name.RepairVietnamese(s)
 	}
@@ -85,28 +85,28 @@ func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
 	if target, ok := deletions[key]; ok {
 		return errorRequest(b.deleteTo(target(b))), true
 	}
-	if b.handleMotion(key) {
+	if b.handleMovementKey(key) {
 		return nil, true
 	}
 	var err error
 	switch key {
 	case "enter":
-		b.enter()
+		b.handleEnterKey()
 	case "shift+enter", "ctrl+j":
 		b.breakLine()
 	case "tab":
-		err = b.tab(1)
+		err = b.handleTabKey(1)
 	case "shift+tab":
-		err = b.tab(-1)
+		err = b.handleTabKey(-1)
 	case "ctrl+up":
-		err = b.Move(-1)
+		err = b.MoveParagraph(-1)
 	case "ctrl+down":
-		err = b.Move(1)
+		err = b.MoveParagraph(1)
 	case "ctrl+b": // without a selection, the App uses this key for the meeting's next step
 		if !b.HasSelection() {
 			return nil, false
 		}
-		b.makeBold()
+		b.makeSelectionBold()
 	case "ctrl+a":
 		b.selectEntry()
 	case "ctrl+c", "ctrl+x":
@@ -117,9 +117,9 @@ func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
 	return errorRequest(err), true
 }
 
-// handleMotion moves the cursor if the key is a movement key, such as an arrow,
+// handleMovementKey moves the cursor if the key is a movement key, such as an arrow,
 // and reports whether it is.
-func (b *Buffer) handleMotion(key string) bool {
+func (b *Buffer) handleMovementKey(key string) bool {
 	plain := strings.Replace(key, "shift+", "", 1)
 	extend := plain != key
 	page := max(1, b.height-scrollMargin)
@@ -142,7 +142,7 @@ func (b *Buffer) copySelection(cut bool) request.Request {
 	}
 	copied := request.Copy{Text: b.SelectedText()}
 	if cut {
-		b.change(separate, b.deleteSelection)
+		b.editWithUndo(separate, b.deleteSelection)
 	}
 	return copied
 }

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	defaultWidth = 78 // until the first call of Scroll
+	defaultWidth = 78 // until the first call of ScrollToCursor
 	gutterWidth  = 3  // cells for the mark of a recorded entry
 	levelIndent  = 2  // cells by which each list level is indented
 	// contextRows limits how far a row's list or table is read, so that a very
@@ -26,7 +26,7 @@ type cell struct {
 	width  int
 }
 
-func firstCell(s string) cell {
+func firstCharacter(s string) cell {
 	if s[0] < 0x80 && (len(s) == 1 || s[1] < 0x80) {
 		return cell{text: s[:1], width: 1}
 	}
@@ -34,11 +34,11 @@ func firstCell(s string) cell {
 	return cell{text: cluster, width: width}
 }
 
-// splitCells returns the characters of s.
-func splitCells(s string) []cell {
+// splitCharacters returns the characters of s.
+func splitCharacters(s string) []cell {
 	cells := make([]cell, 0, len(s)+1)
 	for offset := 0; offset < len(s); {
-		c := firstCell(s[offset:])
+		c := firstCharacter(s[offset:])
 		c.offset = offset
 		cells, offset = append(cells, c), offset+len(c.text)
 	}
@@ -77,14 +77,14 @@ func (b *Buffer) newLayout(width int) *layout {
 	}
 }
 
-// linesAt wraps the row at index to the width of the screen, and returns the
+// wrappedLinesOfRow wraps the row at index to the width of the screen, and returns the
 // resulting lines. The last line ends with an extra space for the cursor.
-func (l *layout) linesAt(index int) []wrappedLine {
+func (l *layout) wrappedLinesOfRow(index int) []wrappedLine {
 	if lines, done := l.wrapped[index]; done {
 		return lines
 	}
 	r := l.rows[index]
-	cells, indent, hang := append(splitCells(r.text), cell{len(r.text), " ", 1}), 0, 0
+	cells, indent, hang := append(splitCharacters(r.text), cell{len(r.text), " ", 1}), 0, 0
 	switch marker, _ := markup.CutMarker(r.text); {
 	case r.isHeading():
 	case marker != "":
@@ -92,16 +92,16 @@ func (l *layout) linesAt(index int) []wrappedLine {
 	case strings.HasPrefix(r.text, "> "):
 		hang = len("> ")
 	case markup.IsTableRow(r.text):
-		cells, hang = alignCells(cells, r.text, l.columnWidths(index)), len("| ")
+		cells, hang = padTableRow(cells, r.text, l.columnWidths(index)), len("| ")
 	}
-	l.wrapped[index] = wrap(cells, l.textWidth, indent, min(indent+hang, l.textWidth/2))
+	l.wrapped[index] = wrapCharacters(cells, l.textWidth, indent, min(indent+hang, l.textWidth/2))
 	return l.wrapped[index]
 }
 
-// wrap breaks a row's characters into lines of the given width, after a space
+// wrapCharacters breaks a row's characters into lines of the given width, after a space
 // if possible. The first line and the later lines have separate indents. Only a
 // space may take the last column.
-func wrap(cells []cell, width, indent, laterIndent int) (lines []wrappedLine) {
+func wrapCharacters(cells []cell, width, indent, laterIndent int) (lines []wrappedLine) {
 	for len(cells) > 0 {
 		x, end, afterSpace := indent, 0, 0
 		for ; end < len(cells); end++ {
@@ -123,10 +123,10 @@ func wrap(cells []cell, width, indent, laterIndent int) (lines []wrappedLine) {
 	return lines
 }
 
-// contextRange returns the range of consecutive rows around the row at index.
+// nearbyMatchingRowRange returns the range of consecutive rows around the row at index.
 // The range ends where the given function rejects a row. It includes at most
 // contextRows rows on each side.
-func (l *layout) contextRange(index int, belongs func(row) bool) (from, to int) {
+func (l *layout) nearbyMatchingRowRange(index int, belongs func(row) bool) (from, to int) {
 	fits := func(i int) bool {
 		near := i >= max(0, index-contextRows) && i < min(len(l.rows), index+contextRows)
 		return near && belongs(l.rows[i])
@@ -145,7 +145,7 @@ func (l *layout) listLevel(index int) int {
 	if level, known := l.levels[index]; known {
 		return level
 	}
-	from, to := l.contextRange(index, func(r row) bool {
+	from, to := l.nearbyMatchingRowRange(index, func(r row) bool {
 		marker, _ := markup.CutMarker(r.text)
 		inList := marker != "" || r.text == "" || markup.IsTableRow(r.text) || strings.HasPrefix(r.text, "> ")
 		return inList && r.sharesListsWith(l.rows[index].entry)
@@ -169,12 +169,12 @@ func (l *layout) columnWidths(index int) []int {
 	if widths, known := l.columns[index]; known {
 		return widths
 	}
-	from, to := l.contextRange(index, func(r row) bool {
+	from, to := l.nearbyMatchingRowRange(index, func(r row) bool {
 		return r.entry == l.rows[index].entry && markup.IsTableRow(r.text)
 	})
 	var widths []int
 	for _, r := range l.rows[from:to] {
-		bars := append(barOffsets(r.text), len(r.text))
+		bars := append(cellSeparatorOffsets(r.text), len(r.text))
 		widths = append(widths, make([]int, max(0, len(bars)-1-len(widths)))...)
 		for column := range len(bars) - 1 {
 			widths[column] = max(widths[column], widget.Width(r.text[bars[column]:bars[column+1]]))
@@ -193,14 +193,14 @@ func (l *layout) columnWidths(index int) []int {
 	return widths
 }
 
-// alignCells pads the characters of a table row with spaces, so that its
+// padTableRow pads the characters of a table row with spaces, so that its
 // columns have the given widths. It returns them unchanged if the widths are
 // nil.
-func alignCells(cells []cell, line string, widths []int) (aligned []cell) {
+func padTableRow(cells []cell, line string, widths []int) (aligned []cell) {
 	if widths == nil {
 		return cells
 	}
-	bars, used := barOffsets(line), 0
+	bars, used := cellSeparatorOffsets(line), 0
 	for _, c := range cells {
 		if column := slices.Index(bars, c.offset); column >= 0 {
 			if column > 0 && used < widths[column-1] {
@@ -214,10 +214,10 @@ func alignCells(cells []cell, line string, widths []int) (aligned []cell) {
 	return aligned
 }
 
-// locate returns the screen line and the column at which the text position p is
+// screenPositionOf returns the screen line and the column at which the text position p is
 // shown.
-func (l *layout) locate(p position) (_ screenLine, x int) {
-	lines := l.linesAt(p.row)
+func (l *layout) screenPositionOf(p position) (_ screenLine, x int) {
+	lines := l.wrappedLinesOfRow(p.row)
 	for i, line := range lines {
 		x = line.indent
 		for _, c := range line.cells {
@@ -234,7 +234,7 @@ func (l *layout) locate(p position) (_ screenLine, x int) {
 // of a wrapped line. If no character starts there, it returns the nearest
 // position to the left.
 func (l *layout) positionAt(at screenLine, x int) position {
-	line := l.linesAt(at.row)[at.line]
+	line := l.wrappedLinesOfRow(at.row)[at.line]
 	p, left := position{at.row, max(0, line.cells[0].offset)}, line.indent
 	for _, c := range line.cells {
 		if left <= x && c.offset >= 0 {
@@ -245,18 +245,18 @@ func (l *layout) positionAt(at screenLine, x int) position {
 	return p
 }
 
-// step returns the wrapped line that is a number of lines below the given one,
+// offsetScreenLine returns the wrapped line that is a number of lines below the given one,
 // or above it if the number is negative. It stops at the ends of the text.
-func (l *layout) step(at screenLine, lines int) screenLine {
+func (l *layout) offsetScreenLine(at screenLine, lines int) screenLine {
 	at.line += lines
 	for at.line < 0 && at.row > 0 {
 		at.row--
-		at.line += len(l.linesAt(at.row))
+		at.line += len(l.wrappedLinesOfRow(at.row))
 	}
-	for at.line >= len(l.linesAt(at.row)) && at.row < len(l.rows)-1 {
-		at.line -= len(l.linesAt(at.row))
+	for at.line >= len(l.wrappedLinesOfRow(at.row)) && at.row < len(l.rows)-1 {
+		at.line -= len(l.wrappedLinesOfRow(at.row))
 		at.row++
 	}
-	at.line = min(max(0, at.line), len(l.linesAt(at.row))-1)
+	at.line = min(max(0, at.line), len(l.wrappedLinesOfRow(at.row))-1)
 	return at
 }

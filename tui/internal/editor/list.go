@@ -14,9 +14,9 @@ var (
 	decimalPattern = lazy.Regexp(`^\d+\.\d+$`)
 )
 
-// isBareMarker reports whether r is a list item that has no text yet. A number
+// isEmptyListItem reports whether r is a list item that has no text yet. A number
 // that the secretary typed on a blank line does not count, as it may be a figure.
-func (r row) isBareMarker() bool {
+func (r row) isEmptyListItem() bool {
 	if r.marker != "" && strings.TrimSpace(r.text) == string(r.marker) {
 		return true
 	}
@@ -26,14 +26,15 @@ func (r row) isBareMarker() bool {
 
 // savedText returns the text of r, or "" if that is only a list marker.
 func (r row) savedText() string {
-	if r.isBareMarker() {
+	if r.isEmptyListItem() {
 		return ""
 	}
 	return r.text
 }
 
-// savedLinesOf returns the text to save for each row.
-func savedLinesOf(rows []row) []string {
+// linesToSave returns the text of each row, with "" in place of a list item
+// that has only its bullet or number.
+func linesToSave(rows []row) []string {
 	lines := make([]string, len(rows))
 	for i, r := range rows {
 		lines[i] = r.savedText()
@@ -41,14 +42,14 @@ func savedLinesOf(rows []row) []string {
 	return lines
 }
 
-// enter handles the Enter key. In a list item it starts the next item, and in an
+// handleEnterKey handles the Enter key. In a list item it starts the next item, and in an
 // empty item it ends the list. Anywhere else it breaks the line.
-func (b *Buffer) enter() {
-	if b.current().isBareMarker() && !b.HasSelection() {
-		b.change(separate, b.clearLine)
+func (b *Buffer) handleEnterKey() {
+	if b.cursorRow().isEmptyListItem() && !b.HasSelection() {
+		b.editWithUndo(separate, b.clearLine)
 		return
 	}
-	next := b.nextMarker()
+	next := b.nextListMarker()
 	b.breakLine()
 	if next == "" {
 		return
@@ -59,18 +60,18 @@ func (b *Buffer) enter() {
 	b.placeCursor(position{b.cursor.row, len(r.text) - len(words)})
 }
 
-// nextMarker returns the marker for a list item that follows the cursor's. It
-// returns "" if the cursor is not in the text of an item, or the next marker is
-// uncertain.
-func (b *Buffer) nextMarker() markup.Marker {
-	r := b.current()
+// nextListMarker returns the bullet or number for the list item after the one
+// that has the cursor. It returns "" if the cursor is not in the text of an
+// item, or the next marker is uncertain.
+func (b *Buffer) nextListMarker() markup.Marker {
+	r := b.cursorRow()
 	marker, words := markup.CutMarker(r.text)
 	inWords := words != "" && b.cursor.col > len(r.text)-len(words)
-	isItem := r.origin == typed && marker != "" && !isInitial(marker)
+	isItem := r.origin == typed && marker != "" && !looksLikeNameInitial(marker)
 	if !isItem || !inWords || b.HasSelection() {
 		return ""
 	}
-	lines, line := linesOf(b.rows[b.listStart():b.cursor.row+1]), ""
+	lines, line := rowTexts(b.rows[b.listStartRow():b.cursor.row+1]), ""
 	blocks := markup.Parse(lines)
 	for range blocks[len(blocks)-1].Level {
 		line = markup.Indent(lines, line)
@@ -82,34 +83,36 @@ func (b *Buffer) nextMarker() markup.Marker {
 	return next
 }
 
-// isInitial reports whether m could be the initial of a name.
-func isInitial(m markup.Marker) bool { return initialPattern().MatchString(string(m)) }
+// looksLikeNameInitial reports whether the list marker m, such as "A.", could
+// be the initial of a person's name.
+func looksLikeNameInitial(m markup.Marker) bool { return initialPattern().MatchString(string(m)) }
 
 // clearLine removes all text from the cursor's line.
 func (b *Buffer) clearLine() {
-	b.rows[b.cursor.row] = row{entry: b.current().entry}
+	b.rows[b.cursor.row] = row{entry: b.cursorRow().entry}
 	b.placeCursor(position{row: b.cursor.row})
 }
 
-// preferTypedMarker removes the marker that the editor added to the cursor's
-// line if the secretary has just typed markup of her own after it.
-func (b *Buffer) preferTypedMarker() {
+// dropRedundantListMarker removes the bullet or number that the editor added to
+// the cursor's line if the secretary has just typed her own marker or other
+// markup after it.
+func (b *Buffer) dropRedundantListMarker() {
 	r := &b.rows[b.cursor.row]
 	own, found := strings.CutPrefix(r.text[:b.cursor.col], string(r.marker)+" ")
 	marker, words := markup.CutMarker(own)
 	justTyped := words == "" || len(own) <= len("# ")
-	if r.marker != "" && found && justTyped && replacesMarker(own, r.marker) {
+	if r.marker != "" && found && justTyped && overridesListMarker(own, r.marker) {
 		r.text, r.marker, r.offered = own+r.text[b.cursor.col:], marker, false
 		b.placeCursor(position{b.cursor.row, len(own)})
 	}
 }
 
-// replacesMarker reports whether line starts with markup that takes the place of
+// overridesListMarker reports whether line starts with markup that takes the place of
 // the given list marker: another marker, a heading, a quotation or a table row.
-func replacesMarker(line string, added markup.Marker) bool {
+func overridesListMarker(line string, added markup.Marker) bool {
 	marker, _ := markup.CutMarker(line)
 	switch {
-	case isInitial(marker):
+	case looksLikeNameInitial(marker):
 		return marker == added
 	case decimalPattern().MatchString(string(marker)):
 		return !added.IsBullet()

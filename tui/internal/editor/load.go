@@ -22,7 +22,7 @@ func (b *Buffer) Load(sections []paper.Section, seq uint64) {
 	b.read, b.readSeq = sections, seq
 	b.rows = b.buildRows(nil)
 
-	at, intact := b.relocateEntry(old[:from], old[from:to])
+	at, intact := b.findEntryAfterReload(old[:from], old[from:to])
 	shift := at - from
 	b.top.row = min(max(0, b.top.row+shift), len(b.rows)-1)
 	if intact {
@@ -31,7 +31,7 @@ func (b *Buffer) Load(sections []paper.Section, seq uint64) {
 		return
 	}
 	_, end := b.entryRange(at)
-	b.placeCursor(b.endOf(min(cursor.row+shift, end-1)))
+	b.placeCursor(b.endOfRow(min(cursor.row+shift, end-1)))
 }
 
 // buildRows returns the editor's rows for the minutes that were last loaded.
@@ -48,13 +48,14 @@ func (b *Buffer) buildRows(changed []paper.SectionState) (rows []row) {
 			rows = append(rows, entryRows(section.ID, e, read[e.Key])...)
 		}
 		if len(rows) == start || rows[len(rows)-1].origin != typed {
-			rows = append(rows, row{entry: b.newText(section.ID)})
+			rows = append(rows, row{entry: b.newTypedEntry(section.ID)})
 		}
 	}
 	return rows
 }
 
-// entriesByKey indexes the entries of sections.
+// entriesByKey returns a map from key to entry for all entries (passages) in
+// the given sections of the minutes.
 func entriesByKey(sections []paper.Section) map[meeting.EntryKey]*paper.Entry {
 	entries := map[meeting.EntryKey]*paper.Entry{}
 	for _, s := range sections {
@@ -66,21 +67,21 @@ func entriesByKey(sections []paper.Section) map[meeting.EntryKey]*paper.Entry {
 }
 
 // entryRows returns the editor's rows for an entry of the minutes in the given
-// state. The parameter "read" is the entry as it was loaded, or nil if it has
-// not been saved yet.
-func entryRows(section meeting.SectionID, state paper.EntryState, read *paper.Entry) []row {
-	e := &entry{key: state.Key, section: section, omit: state.Omit, read: read}
+// state. loaded is the entry as it was last loaded, or nil if it has not been
+// saved yet.
+func entryRows(section meeting.SectionID, state paper.EntryState, loaded *paper.Entry) []row {
+	e := &entry{key: state.Key, section: section, omit: state.Omit, read: loaded}
 	switch {
 	case state.Key.IsText() && !state.Omit:
-		return rowsOf(e, state.Lines)
+		return rowsFromLines(e, state.Lines)
 	case len(state.Lines) > 0:
 		e.origin = reworded
-		return rowsOf(e, state.Lines)
-	case read == nil:
+		return rowsFromLines(e, state.Lines)
+	case loaded == nil:
 		return nil
 	}
 	e.origin = generated
-	rows := rowsOf(e, read.GeneratedLines)
+	rows := rowsFromLines(e, loaded.GeneratedLines)
 	for i := range rows {
 		rows[i].text = withoutEmphasis(rows[i].text)
 	}
@@ -100,66 +101,65 @@ func withoutEmphasis(line string) string {
 	return markup.Text(markup.ParseInline(line))
 }
 
-// relocateEntry finds the cursor's entry again after the minutes are reloaded, and
-// returns its row index. The parameter "above" holds the rows that preceded the
-// entry, and the parameter "old" holds the entry's own rows. Both are from
-// before the reload.
+// findEntryAfterReload finds the cursor's entry again after the minutes are
+// reloaded, and returns its row index. oldRows are the entry's rows before the
+// reload, and oldRowsAbove are the rows that preceded them.
 //
-// If the entry still has the same words, relocateEntry restores its old rows,
-// with their spacing, and reports true.
-func (b *Buffer) relocateEntry(above, old []row) (at int, intact bool) {
-	words := name.NormalizeText(strings.Join(savedLinesOf(old), "\n"))
-	at = b.findEntry(old[0].key)
+// If the entry still has the same words, it restores the old rows, with their
+// spacing, and reports true.
+func (b *Buffer) findEntryAfterReload(oldRowsAbove, oldRows []row) (at int, intact bool) {
+	words := name.NormalizeText(strings.Join(linesToSave(oldRows), "\n"))
+	at = b.firstRowOfEntry(oldRows[0].key)
 	if at < 0 {
-		if b.findSection(old[0].section) < 0 {
+		if b.firstRowOfSection(oldRows[0].section) < 0 {
 			return 0, false
 		}
-		at = b.rowAfter(above, old[0].section)
-		if old[0].origin == typed && words == "" {
-			return b.insertBlankText(at, old), true
+		at = b.rowIndexForVanishedEntry(oldRowsAbove, oldRows[0].section)
+		if oldRows[0].origin == typed && words == "" {
+			return b.insertBlankRows(at, oldRows), true
 		}
-		if !b.isInSection(at, old[0].section) {
+		if !b.isInSection(at, oldRows[0].section) {
 			at--
 		}
 		return at, false
 	}
 	_, end := b.entryRange(at)
-	e, stored := *b.rows[at].entry, linesOf(b.rows[at:end])
-	stillRewording := old[0].origin == reworded && e.origin == generated && !e.read.Locked
+	e, stored := *b.rows[at].entry, rowTexts(b.rows[at:end])
+	stillRewording := oldRows[0].origin == reworded && e.origin == generated && !e.read.Locked
 	switch {
 	case stillRewording && (words == "" || words == strings.Join(e.read.GeneratedLines, "\n")):
 		e.origin = reworded // the record does not store words that equal its own
-	case old[0].origin != e.origin || words != strings.Join(stored, "\n"):
+	case oldRows[0].origin != e.origin || words != strings.Join(stored, "\n"):
 		return at, false
 	}
-	b.rows = slices.Replace(b.rows, at, end, old...)
-	for i := range old {
+	b.rows = slices.Replace(b.rows, at, end, oldRows...)
+	for i := range oldRows {
 		b.rows[at+i].entry = &e
 	}
 	return at, true
 }
 
-// rowAfter returns the row index at which a passage that vanished in a reload
+// rowIndexForVanishedEntry returns the row index at which a passage that vanished in a reload
 // would now be. It takes the rows that were above that passage, and finds the
 // nearest of their entries that is still in the section. The result is just
 // below that entry, or else the start of the section. The section must exist.
-func (b *Buffer) rowAfter(above []row, section meeting.SectionID) int {
+func (b *Buffer) rowIndexForVanishedEntry(above []row, section meeting.SectionID) int {
 	for _, r := range slices.Backward(above) {
 		if r.section != section {
 			break
 		}
-		if at := b.findEntry(r.key); b.isInSection(at, section) {
+		if at := b.firstRowOfEntry(r.key); b.isInSection(at, section) {
 			_, after := b.entryRange(at)
 			return after
 		}
 	}
-	return b.findSection(section)
+	return b.firstRowOfSection(section)
 }
 
-// insertBlankText inserts blank rows at the given index, but never above a
+// insertBlankRows inserts blank rows at the given index, but never above a
 // heading. They replace a blank row that is already there. It returns the index
 // of the first inserted row.
-func (b *Buffer) insertBlankText(index int, blank []row) int {
+func (b *Buffer) insertBlankRows(index int, blank []row) int {
 	section := blank[0].section
 	if b.isInSection(index, section) && b.rows[index].isHeading() {
 		_, index = b.entryRange(index)

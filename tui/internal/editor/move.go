@@ -8,35 +8,36 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// Move moves the paragraph under the cursor past its neighbour: down for 1, and
+// MoveParagraph moves the paragraph under the cursor past its neighbour: down for 1, and
 // up for -1. A passage that the program generated moves as a whole, even if it
 // has been reworded. At the edge of a section, the paragraph moves into the
 // adjacent section.
-func (b *Buffer) Move(by int) error {
+func (b *Buffer) MoveParagraph(direction int) error {
 	from, to := b.movableRange(b.cursor.row)
-	first, last := b.bodyRange(from)
+	first, last := b.sectionBodyRange(from)
 	section := b.rows[from].section
 	switch {
 	case b.rows[from].isHeading():
 		return text.ErrHeadingFixed
-	case by < 0 && from > first:
-		target, _ := b.neighbourRange(from-1, from)
+	case direction < 0 && from > first:
+		target, _ := b.rowRangeToJumpOver(from-1, from)
 		b.moveRows(from, to, target, section)
-	case by > 0 && to < last:
-		_, target := b.neighbourRange(to, from)
+	case direction > 0 && to < last:
+		_, target := b.rowRangeToJumpOver(to, from)
 		b.moveRows(from, to, target, section)
 	default:
-		return b.moveToAdjacentSection(from, to, by)
+		return b.moveToAdjacentSection(from, to, direction)
 	}
 	return nil
 }
 
-// MoveTarget returns the section that would have the cursor after [Buffer.Move].
-func (b *Buffer) MoveTarget(by int) meeting.SectionID {
+// SectionAfterMove returns the section that the paragraph under the cursor
+// would be in after moving one step down (1) or up (-1).
+func (b *Buffer) SectionAfterMove(direction int) meeting.SectionID {
 	from, to := b.movableRange(b.cursor.row)
-	first, last := b.bodyRange(from)
-	staysInside := (by < 0 && from > first) || (by > 0 && to < last)
-	if section, _, ok := b.adjacentSection(from, by); ok && !staysInside && !b.rows[from].isHeading() {
+	first, last := b.sectionBodyRange(from)
+	staysInside := (direction < 0 && from > first) || (direction > 0 && to < last)
+	if section, _, ok := b.adjacentSection(from, direction); ok && !staysInside && !b.rows[from].isHeading() {
 		return section
 	}
 	return b.rows[from].section
@@ -45,9 +46,9 @@ func (b *Buffer) MoveTarget(by int) meeting.SectionID {
 // adjacentSection returns the section before or after that of the row at index,
 // and its nearest row. It reports false if there is none, or if either section is
 // the annexes.
-func (b *Buffer) adjacentSection(index, by int) (section meeting.SectionID, neighbour int, ok bool) {
+func (b *Buffer) adjacentSection(index, direction int) (section meeting.SectionID, neighbour int, ok bool) {
 	start, neighbour := b.sectionRange(index)
-	if by < 0 {
+	if direction < 0 {
 		neighbour = start - 1
 	}
 	if neighbour < 0 || neighbour == len(b.rows) {
@@ -60,13 +61,13 @@ func (b *Buffer) adjacentSection(index, by int) (section meeting.SectionID, neig
 // moveToAdjacentSection moves a range of rows to the end of the previous
 // section or the start of the next. It never moves rows into or out of the
 // annexes, because each text there is a separate document with a title.
-func (b *Buffer) moveToAdjacentSection(from, to, by int) error {
-	section, neighbour, ok := b.adjacentSection(from, by)
+func (b *Buffer) moveToAdjacentSection(from, to, direction int) error {
+	section, neighbour, ok := b.adjacentSection(from, direction)
 	if !ok {
 		return text.ErrEdge
 	}
-	target, last := b.bodyRange(neighbour)
-	if by < 0 {
+	target, last := b.sectionBodyRange(neighbour)
+	if direction < 0 {
 		target = last
 	}
 	b.moveRows(from, to, target, section)
@@ -77,8 +78,8 @@ func (b *Buffer) moveToAdjacentSection(from, to, by int) error {
 // does nothing for a heading, or if there is no such section.
 func (b *Buffer) MoveEntryTo(section meeting.SectionID) {
 	from, to := b.entryRange(b.cursor.row)
-	if start := b.findSection(section); start >= 0 && !b.rows[from].isHeading() {
-		_, target := b.bodyRange(start)
+	if start := b.firstRowOfSection(section); start >= 0 && !b.rows[from].isHeading() {
+		_, target := b.sectionBodyRange(start)
 		b.moveRows(from, to, target, section)
 	}
 }
@@ -93,21 +94,22 @@ func (b *Buffer) movableRange(index int) (from, to int) {
 	return b.entryRange(index)
 }
 
-// neighbourRange returns the range of rows that a moving row jumps over in one
-// step. The parameter "moving" is that row's index, and the parameter "index"
-// is its neighbour's. A whole table is jumped over, unless the moving row is a
-// table row too.
-func (b *Buffer) neighbourRange(index, moving int) (from, to int) {
+// rowRangeToJumpOver returns the range of rows, around neighbourRow, that
+// movingRow passes when the user moves it one step up or down. It passes a
+// whole table, unless it is a table row too.
+func (b *Buffer) rowRangeToJumpOver(neighbourRow, movingRow int) (from, to int) {
 	isTypedTableRow := func(r row) bool { return r.origin == typed && markup.IsTableRow(r.text) }
-	if r := b.rows[index]; isTypedTableRow(r) && !isTypedTableRow(b.rows[moving]) {
-		return b.runAround(index, func(other row) bool { return other.entry == r.entry && isTypedTableRow(other) })
+	if r := b.rows[neighbourRow]; isTypedTableRow(r) && !isTypedTableRow(b.rows[movingRow]) {
+		return b.matchingRowRange(neighbourRow, func(other row) bool {
+			return other.entry == r.entry && isTypedTableRow(other)
+		})
 	}
-	return b.movableRange(index)
+	return b.movableRange(neighbourRow)
 }
 
-// bodyRange returns the range of rows of the section that contains the row at
+// sectionBodyRange returns the range of rows of the section that contains the row at
 // index. It excludes the heading, and the last row if that is blank.
-func (b *Buffer) bodyRange(index int) (from, to int) {
+func (b *Buffer) sectionBodyRange(index int) (from, to int) {
 	from, to = b.sectionRange(index)
 	if b.rows[from].isHeading() {
 		_, from = b.entryRange(from)
@@ -121,7 +123,7 @@ func (b *Buffer) bodyRange(index int) (from, to int) {
 // moveRows moves a range of rows of one entry to the given section, in front of
 // the target row. The cursor must be in the range, and moves with it.
 func (b *Buffer) moveRows(from, to, target int, section meeting.SectionID) {
-	b.change(separate, func() {
+	b.editWithUndo(separate, func() {
 		moved, cursor := slices.Clone(b.rows[from:to]), b.cursor
 		length := len(b.rows)
 		b.removeRows(from, to)
@@ -138,13 +140,13 @@ func (b *Buffer) moveRows(from, to, target int, section meeting.SectionID) {
 // text. If two passages of her own text become adjacent, it merges them.
 func (b *Buffer) removeRows(from, to int) {
 	section, wasLast := b.rows[from].section, b.endsSection(to-1)
-	textAbove := b.isTextOf(from-1, section)
+	textAbove := b.isTypedRowInSection(from-1, section)
 	b.rows = slices.Delete(b.rows, from, to)
 	switch {
 	case wasLast && !textAbove:
-		b.rows = slices.Insert(b.rows, from, row{entry: b.newText(section)})
-	case textAbove && b.isTextOf(from, section) && section != meeting.AnnexSection:
-		b.relabel(from, b.rows[from-1].entry)
+		b.rows = slices.Insert(b.rows, from, row{entry: b.newTypedEntry(section)})
+	case textAbove && b.isTypedRowInSection(from, section) && section != meeting.AnnexSection:
+		b.reassignRowsToEntry(from, b.rows[from-1].entry)
 	}
 }
 
@@ -155,25 +157,25 @@ func (b *Buffer) removeRows(from, to int) {
 func (b *Buffer) insertRows(index int, section meeting.SectionID, rows []row) {
 	e := new(*rows[0].entry)
 	e.section = section
-	lines, textAbove := linesOf(rows), b.isTextOf(index-1, section)
+	lines, textAbove := rowTexts(rows), b.isTypedRowInSection(index-1, section)
 	atEnd := !b.isInSection(index, section)
 	switch {
 	case e.origin == typed && textAbove:
 		e = b.rows[index-1].entry
-	case e.origin == typed && b.isTextOf(index, section):
+	case e.origin == typed && b.isTypedRowInSection(index, section):
 		e = b.rows[index].entry
 	case e.origin == typed:
-		e = b.newText(section)
+		e = b.newTypedEntry(section)
 	case atEnd:
-		b.rows = slices.Insert(b.rows, index, row{entry: b.newText(section)})
+		b.rows = slices.Insert(b.rows, index, row{entry: b.newTypedEntry(section)})
 	case textAbove && b.rows[index-1].entry == b.rows[index].entry:
-		b.relabel(index, b.newText(section))
+		b.reassignRowsToEntry(index, b.newTypedEntry(section))
 	}
-	b.rows = slices.Insert(b.rows, index, rowsOf(e, lines)...)
+	b.rows = slices.Insert(b.rows, index, rowsFromLines(e, lines)...)
 }
 
-// isTextOf reports whether the row at index exists, is typed text, and belongs
+// isTypedRowInSection reports whether the row at index exists, is typed text, and belongs
 // to the given section.
-func (b *Buffer) isTextOf(index int, section meeting.SectionID) bool {
+func (b *Buffer) isTypedRowInSection(index int, section meeting.SectionID) bool {
 	return b.isInSection(index, section) && b.rows[index].origin == typed
 }

@@ -44,13 +44,13 @@ func NewNoteDialog(n Note) *NoteDialog {
 	if n.Draft != "" {
 		initial = n.Draft
 	}
-	b.rows = rowsOf(b.rows[0].entry, strings.Split(initial, "\n"))
+	b.rows = rowsFromLines(b.rows[0].entry, strings.Split(initial, "\n"))
 	b.placeCursor(b.documentEnd())
 	return &NoteDialog{note: n, buffer: b}
 }
 
 // Text returns the text as it is being typed.
-func (d *NoteDialog) Text() string { return strings.Join(savedLinesOf(d.buffer.rows), "\n") }
+func (d *NoteDialog) Text() string { return strings.Join(linesToSave(d.buffer.rows), "\n") }
 
 // Draft implements [dialog.Drafter]. It returns the text to autosave, which is
 // empty if the note has no unsaved changes.
@@ -68,7 +68,7 @@ func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result requ
 	key, _ := msg.(tea.KeyPressMsg)
 	wasRefused := d.refusal != nil
 	d.refusal = nil
-	d.buffer.Scroll(d.textFrame(f))
+	d.buffer.ScrollToCursor(d.textFrame(f))
 	switch key.String() {
 	case "esc", "ctrl+s":
 		edited := name.NormalizeText(d.Text())
@@ -84,7 +84,7 @@ func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result requ
 	default:
 		result, _ = d.buffer.Update(f, msg)
 	}
-	d.buffer.Scroll(d.textFrame(f))
+	d.buffer.ScrollToCursor(d.textFrame(f))
 	return false, result
 }
 
@@ -95,9 +95,9 @@ func (d *NoteDialog) textFrame(f widget.Frame) widget.Frame {
 	return f.WithSize(min(f.W-2, maxWidth)-4, min(f.H, maxHeight)-2)
 }
 
-// refusalText returns the message that says why the last attempt to save the
+// saveErrorText returns the message that says why the last attempt to save the
 // note was rejected, or "" if it was not.
-func (d *NoteDialog) refusalText(f widget.Frame) string {
+func (d *NoteDialog) saveErrorText(f widget.Frame) string {
 	if d.refusal == nil {
 		return ""
 	}
@@ -107,11 +107,11 @@ func (d *NoteDialog) refusalText(f widget.Frame) string {
 // View implements [dialog.Dialog].
 func (d *NoteDialog) View(f widget.Frame) (string, *tea.Cursor) {
 	inner := d.textFrame(f)
-	message := widget.StyleLines(f.Theme.Bad, widget.FirstLines(d.refusalText(f), inner.W, 1+inner.H/2))
+	message := widget.StyleLines(f.Theme.Bad, widget.FirstLines(d.saveErrorText(f), inner.W, 1+inner.H/2))
 	height := max(1, inner.H-len(message))
 	lines := append(d.buffer.Draw(inner.WithSize(inner.W, height), true), make([]string, height)...)[:height]
 	box := strings.Split(widget.Box(f.WithSize(inner.W+4, inner.H+2), d.note.Title, append(lines, message...)), "\n")
-	cursor := widget.TakeCursor(box)
+	cursor := widget.ExtractCursorMark(box)
 	return strings.Join(box, "\n"), cursor
 }
 
@@ -131,6 +131,6 @@ func (d *NoteDialog) Keys() (next dialog.Key, all []dialog.Key) {
 func (d *NoteDialog) Strip(f widget.Frame) widget.Strip {
 	return widget.Strip{
 		Title: d.note.Title, Input: d.buffer.StripInput(f.T(text.Note)),
-		Message: []widget.Span{widget.Bad.Span(d.refusalText(f))},
+		Message: []widget.Span{widget.Bad.Span(d.saveErrorText(f))},
 	}
 }

@@ -34,9 +34,9 @@ const (
 
 func (h *history) endGroup() { h.inGroup = false }
 
-// change calls a function that modifies the rows, and records their previous
+// editWithUndo calls a function that modifies the rows, and records their previous
 // state so that the modification can be undone.
-func (b *Buffer) change(g grouping, edit func()) {
+func (b *Buffer) editWithUndo(g grouping, edit func()) {
 	h := &b.history
 	continuesTyping := g == typing && h.inGroup && h.groupEnd == b.cursor
 	sameStep := continuesTyping && !b.HasSelection() && h.undo[len(h.undo)-1].seq == b.readSeq
@@ -55,12 +55,16 @@ func (b *Buffer) change(g grouping, edit func()) {
 // NextUndo reports whether there is typing to undo. It also returns the
 // sequence number of the last meeting event that was recorded before that
 // typing.
-func (b *Buffer) NextUndo() (seq uint64, ok bool) { return topSeq(b.history.undo) }
+func (b *Buffer) NextUndo() (seq uint64, ok bool) { return newestSnapshotSeq(b.history.undo) }
 
-// NextRedo is like [Buffer.NextUndo] for typing that can be redone.
-func (b *Buffer) NextRedo() (seq uint64, ok bool) { return topSeq(b.history.redo) }
+// NextRedo reports whether there is undone typing to redo. It also returns the
+// sequence number of the last meeting event that was recorded before that
+// typing.
+func (b *Buffer) NextRedo() (seq uint64, ok bool) { return newestSnapshotSeq(b.history.redo) }
 
-func topSeq(stack []snapshot) (seq uint64, ok bool) {
+// newestSnapshotSeq returns the meeting event number stored in the last
+// snapshot of stack. It reports false if stack is empty.
+func newestSnapshotSeq(stack []snapshot) (seq uint64, ok bool) {
 	if len(stack) == 0 {
 		return 0, false
 	}
@@ -68,14 +72,14 @@ func topSeq(stack []snapshot) (seq uint64, ok bool) {
 }
 
 // Undo reverses the last step of typing, if there is one.
-func (b *Buffer) Undo() { b.restore(&b.history.undo, &b.history.redo) }
+func (b *Buffer) Undo() { b.restoreSnapshot(&b.history.undo, &b.history.redo) }
 
 // Redo repeats the last step that Undo reversed, if there is one.
-func (b *Buffer) Redo() { b.restore(&b.history.redo, &b.history.undo) }
+func (b *Buffer) Redo() { b.restoreSnapshot(&b.history.redo, &b.history.undo) }
 
-// restore pops a snapshot from the first stack and makes it the Buffer's state.
+// restoreSnapshot pops a snapshot from the first stack and makes it the Buffer's state.
 // It pushes the state that it replaces onto the second stack.
-func (b *Buffer) restore(from, to *[]snapshot) {
+func (b *Buffer) restoreSnapshot(from, to *[]snapshot) {
 	if len(*from) == 0 {
 		return
 	}
@@ -87,14 +91,14 @@ func (b *Buffer) restore(from, to *[]snapshot) {
 	b.revision++
 }
 
-// ForgetUndo empties the undo history. Call it if anything else has changed the
+// ClearUndoHistory empties the undo history. Call it if anything else has changed the
 // text of the minutes, because undo would reverse that change too.
-func (b *Buffer) ForgetUndo() { b.history = history{} }
+func (b *Buffer) ClearUndoHistory() { b.history = history{} }
 
-// IsOutdated reports whether undo or redo has brought back generated text that
+// HasOutdatedGeneratedText reports whether undo or redo has brought back generated text that
 // no longer matches the meeting record. Saving and loading the Buffer corrects
 // that.
-func (b *Buffer) IsOutdated() bool {
+func (b *Buffer) HasOutdatedGeneratedText() bool {
 	missing := entriesByKey(b.read)
 	for _, r := range b.rows {
 		delete(missing, r.key)

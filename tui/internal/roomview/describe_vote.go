@@ -112,7 +112,7 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	}
 	if len(r.Parts()) == 1 { // the parts of a combined ballot paper have thresholds of their own
 		p.Details[0] = n.appendThreshold(p.Details[0], r, DisplayVerdict(r, v, false))
-		p = n.withFigures(p, r, v, v.Names)
+		p = n.withDetailedFigures(p, r, v, v.Names)
 	}
 	return p
 }
@@ -407,5 +407,5 @@ func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	if !r.Uncounted() {
 		p.Details = append(p.Details, n.appendThreshold(papers, r, v))
 	}
-	return n.withFigures(p, r, v, ResultOrder(r, v))
+	return n.withDetailedFigures(p, r, v, ResultOrder(r, v))
 }

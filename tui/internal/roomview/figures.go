@@ -21,7 +21,8 @@ type Figures struct {
 	groups []paper.GroupLabel // one for each row, or nil if the names are not in groups
 }
 
-// NewFigures returns the figures for v, a result of the vote r.
+// NewFigures returns the table of counts and outcomes for each candidate in v,
+// a result of the vote r, in the language of f.
 func NewFigures(f widget.Frame, r *meeting.Round, v tally.Verdict) Figures {
 	result := r.Figures(ballot.Wording{Speaker: f, Number: strconv.Itoa}, v)
 	return Figures{result, v.Names, paper.GroupLabels(f, r.Groups)}
@@ -41,8 +42,9 @@ func (t Figures) Row(n tally.NameResult) ballot.Row {
 	return t.Rows[slices.IndexFunc(t.names, func(x tally.NameResult) bool { return x.Name == n.Name })]
 }
 
-// GroupedName returns the name of n after the numeral of its group, if it has one.
-func (t Figures) GroupedName(n tally.NameResult) string {
+// NameWithGroupNumeral returns the candidate's name, preceded by the numeral of
+// their group on the ballot paper if they are in one.
+func (t Figures) NameWithGroupNumeral(n tally.NameResult) string {
 	i := slices.IndexFunc(t.names, func(x tally.NameResult) bool { return x.Name == n.Name })
 	if i < 0 || i >= len(t.groups) {
 		return n.Name
@@ -50,8 +52,8 @@ func (t Figures) GroupedName(n tally.NameResult) string {
 	return t.groups[i].Numeral + figureSeparator + n.Name
 }
 
-// GroupLegend explains the numerals of [Figures.GroupedName]. It returns "" if there
-// are no groups.
+// GroupLegend returns a line that lists the numeral and name of each group of
+// candidates. It returns "" if there are no groups.
 func (t Figures) GroupLegend() string {
 	var groups []string
 	for _, g := range t.groups {
@@ -65,10 +67,12 @@ func (t Figures) GroupLegend() string {
 // figureSeparator separates the figures of one row on a slide, and their titles.
 const figureSeparator = " · "
 
-// withFigures returns the slide p with every figure of a detailed result in its
+// withDetailedFigures returns the slide p with every figure of a detailed result in its
 // rows, and a line that names the figures. The rows must be those of the given
 // names. A slide for any other result is returned unchanged.
-func (n pictureBuilder) withFigures(p Picture, r *meeting.Round, v tally.Verdict, names []tally.NameResult) Picture {
+func (n pictureBuilder) withDetailedFigures(
+	p Picture, r *meeting.Round, v tally.Verdict, names []tally.NameResult,
+) Picture {
 	figures := NewFigures(n.Frame, r, v)
 	if !figures.Detailed {
 		return p
@@ -80,7 +84,7 @@ func (n pictureBuilder) withFigures(p Picture, r *meeting.Round, v tally.Verdict
 			p.Rows[i].Bar = widget.Bar{}
 		}
 		if r.Groups != nil {
-			p.Rows[i].Name = figures.GroupedName(x)
+			p.Rows[i].Name = figures.NameWithGroupNumeral(x)
 		}
 		if r.State == meeting.Declared && row.Outcome != "" {
 			p.Rows[i].Name += ": " + row.Outcome
@@ -127,7 +131,8 @@ func (n pictureBuilder) stageOrTablePicture(r *meeting.Round, number int) Pictur
 	return p
 }
 
-// StageHeading returns the number and title of one of the stages, counting from 1.
+// StageHeading returns the heading for one stage of a count that has several,
+// with the stage's number and title. number counts from 1.
 func StageHeading(f widget.Frame, stages []ballot.Stage, number int) string {
 	return f.T(text.StageHeading, number, len(stages), stages[number-1].Title)
 }

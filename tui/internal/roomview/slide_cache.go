@@ -17,12 +17,13 @@ type SlideCache struct {
 	pageLabel string
 }
 
-// Draw returns the results of [DrawWithoutFooter], from the cache if the slide has not
+// Draw returns the lines of the slide p without its footer, and its page number
+// if it has several pages. It reuses the last result if the slide has not
 // changed. The caller must not modify the returned lines.
-func (c *SlideCache) Draw(f widget.Frame, p Picture, shown time.Duration) (lines []string, pageLabel string) {
+func (c *SlideCache) Draw(f widget.Frame, p Picture, timeOnScreen time.Duration) (lines []string, pageLabel string) {
 	turnsPages := c.pageLabel != ""
 	if turnsPages || f != c.frame || !reflect.DeepEqual(p, c.picture) {
-		c.lines, c.pageLabel = DrawWithoutFooter(f, p, shown)
+		c.lines, c.pageLabel = DrawWithoutFooter(f, p, timeOnScreen)
 		c.frame, c.picture = f, p
 	}
 	return c.lines, c.pageLabel

@@ -32,12 +32,12 @@ func TypedLetter(key string) string {
 	return key
 }
 
-// LetterAction returns the action that runs when the user types a letter on a
+// TypeToSearchAction returns the action that runs when the user types a letter on a
 // list. It builds a searchable picker and opens it with that letter as the
 // query. The picker then receives the rest of the text, whose spaces and digits
 // would otherwise run commands.
-func LetterAction(label lang.Text, build func() *dialog.Pick) Action {
-	open := func(key string) request.Request { return OpenDialog{build().WithQuery(TypedLetter(key))} }
+func TypeToSearchAction(label lang.Text, newPicker func() *dialog.Pick) Action {
+	open := func(key string) request.Request { return OpenDialog{newPicker().WithQuery(TypedLetter(key))} }
 	return Action{
 		Keys: []string{AnyLetter}, Name: label, HideFromHelp: true,
 		DoKey: open, Do: func() request.Request { return open("") },
@@ -47,21 +47,22 @@ func LetterAction(label lang.Text, build func() *dialog.Pick) Action {
 // FindRowAction returns an action that lets the user find a row of a list by
 // typing its name. The first letter opens a [RowPicker].
 func FindRowAction[T any](c *Context, cu *Cursor, rows []T, label func(T) string) Action {
-	return LetterAction(text.FindRow, func() *dialog.Pick { return RowPicker(c, cu, rows, label) })
+	return TypeToSearchAction(text.FindRow, func() *dialog.Pick { return RowPicker(c, cu, rows, label) })
 }
 
 // AddByNameAction returns an action that lets the user add a name to a list by
-// typing it. The first letter opens the picker built by the adder function.
+// typing it. The first letter opens the picker from newAddPicker.
 //
-// If adding is disabled, the letter opens the search picker built by the finder
-// function instead. When nothing matches, that picker explains why the name
-// cannot be added.
-func AddByNameAction(c *Context, add Action, adder, finder func() *dialog.Pick) Action {
-	return LetterAction(text.AddByName, func() *dialog.Pick {
+// If the action add is disabled, the letter opens the search picker from
+// newFindPicker instead. When nothing matches, that picker explains why the
+// name cannot be added.
+func AddByNameAction(c *Context, add Action, newAddPicker, newFindPicker func() *dialog.Pick) Action {
+	return TypeToSearchAction(text.AddByName, func() *dialog.Pick {
 		if err := add.Err(); err != nil {
-			return finder().WithNoMatchRemark(c.T(text.CannotNow, text.Capitalise(c.T(add.Name)), c.Explain(err)))
+			return newFindPicker().WithNoMatchRemark(c.T(text.CannotNow, text.Capitalise(c.T(add.Name)),
+				c.Explain(err)))
 		}
-		return adder()
+		return newAddPicker()
 	})
 }
 

@@ -32,10 +32,10 @@ func (c *Context) NoteDraft(id meeting.ID, recorded string) string {
 	return draft
 }
 
-// itemState returns the section of the minutes for an agenda item. It also
+// itemMinutesSection returns the section of the minutes for an agenda item. It also
 // returns the index of the first passage there that the secretary wrote
 // herself, or -1 if there is none.
-func (c *Context) itemState(it *meeting.Item) (state paper.SectionState, firstText int) {
+func (c *Context) itemMinutesSection(it *meeting.Item) (state paper.SectionState, firstText int) {
 	sections, id := c.Entries(), meeting.ItemSection(it.ID)
 	state.ID = id
 	if at := slices.IndexFunc(sections, func(s paper.Section) bool { return s.ID == id }); at >= 0 {
@@ -44,21 +44,21 @@ func (c *Context) itemState(it *meeting.Item) (state paper.SectionState, firstTe
 	return state, slices.IndexFunc(state.Entries, func(e paper.EntryState) bool { return e.Key.IsText() && !e.Omit })
 }
 
-// FirstText returns the first passage that the secretary wrote in the minutes
+// FirstTypedPassage returns the first passage that the secretary wrote in the minutes
 // for an agenda item, or "" if there is none.
-func (c *Context) FirstText(it *meeting.Item) string {
-	state, at := c.itemState(it)
+func (c *Context) FirstTypedPassage(it *meeting.Item) string {
+	state, at := c.itemMinutesSection(it)
 	if at < 0 {
 		return ""
 	}
 	return strings.Join(state.Entries[at].Lines, "\n")
 }
 
-// FirstTextEdit returns the event payload that replaces the first passage that
+// EditOfFirstTypedPassage returns the event payload that replaces the first passage that
 // the secretary wrote in the minutes for an agenda item. If there is none, the
 // payload adds the text at the end of the item.
-func (c *Context) FirstTextEdit(it *meeting.Item, content string) meeting.MinutesEdited {
-	state, at := c.itemState(it)
+func (c *Context) EditOfFirstTypedPassage(it *meeting.Item, content string) meeting.MinutesEdited {
+	state, at := c.itemMinutesSection(it)
 	if at < 0 {
 		at = len(state.Entries)
 		state.Entries = append(state.Entries, paper.EntryState{Key: meeting.TextKey(c.NewID())})
@@ -68,12 +68,12 @@ func (c *Context) FirstTextEdit(it *meeting.Item, content string) meeting.Minute
 	return edit
 }
 
-// NewSentenceForm returns a form in which the secretary confirms or completes a
+// NewMinutesSentenceForm returns a form in which the secretary confirms or completes a
 // sentence that the program proposes for the minutes of an agenda item. The
 // given field supplies that sentence. The result replaces the first passage
 // that she wrote for the item. The given function, which may be nil, validates
 // it. The input is autosaved as a draft.
-func (c *Context) NewSentenceForm(it *meeting.Item, field dialog.Field, check func(string) error) *dialog.Form {
+func (c *Context) NewMinutesSentenceForm(it *meeting.Item, field dialog.Field, check func(string) error) *dialog.Form {
 	field.Label, field.Lines, field.Hint, field.Private = text.Note, 8, c.T(text.NoteHint), true
 	form := c.NewForm(it.Name, []dialog.Field{field}, func(v []string) (meeting.Body, error) {
 		if check != nil {
@@ -81,7 +81,7 @@ func (c *Context) NewSentenceForm(it *meeting.Item, field dialog.Field, check fu
 				return nil, err
 			}
 		}
-		return c.FirstTextEdit(it, v[0]), nil
+		return c.EditOfFirstTypedPassage(it, v[0]), nil
 	})
-	return form.WithDraft(NoteDraftKey(it.ID), c.NoteDraft(it.ID, c.FirstText(it)))
+	return form.WithDraft(NoteDraftKey(it.ID), c.NoteDraft(it.ID, c.FirstTypedPassage(it)))
 }

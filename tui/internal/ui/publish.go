@@ -6,9 +6,10 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// ConfirmPublishing returns a request that asks before it handles move, which
-// takes text or sub-items out of a confidential item.
-func (c *Context) ConfirmPublishing(move request.Request) request.Request {
+// ConfirmMoveOutOfConfidentialItem returns a request that asks the user to
+// confirm, and then runs move. Use it if move takes text or sub-items out of a
+// confidential agenda item, which makes them public.
+func (c *Context) ConfirmMoveOutOfConfidentialItem(move request.Request) request.Request {
 	lines := []string{c.T(text.MoveOutLine)}
 	return OpenDialog{dialog.NewConfirm(c.Clock, c.T(text.MoveOutAsk), lines, c.T(text.ConfidentialEndYes), move)}
 }

@@ -7,13 +7,13 @@ import (
 )
 
 // CursorMark marks the place of the terminal's cursor in a line that is still
-// being laid out. It takes no space. [TakeCursor] must remove it before the line
+// being laid out. It takes no space. [ExtractCursorMark] must remove it before the line
 // is sent to a terminal.
 const CursorMark = "\x1b]cursor\a"
 
-// TakeCursor removes the CursorMark from lines, and returns a cursor at its
+// ExtractCursorMark removes the CursorMark from lines, and returns a cursor at its
 // place. It returns nil if there is no mark.
-func TakeCursor(lines []string) *tea.Cursor {
+func ExtractCursorMark(lines []string) *tea.Cursor {
 	for y, line := range lines {
 		if before, after, found := strings.Cut(line, CursorMark); found {
 			lines[y] = before + after

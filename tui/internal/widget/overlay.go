@@ -12,8 +12,8 @@ import (
 // combined line. The uncovered parts of the lower line stay in their columns,
 // but are restyled with the backdrop style. If half of a wide character is
 // covered, the other half becomes a space.
-func Overlay(backdrop theme.Style, line, front string, x int) string {
-	plain, end := strings.TrimRight(ansi.Strip(line), " "), x+Width(front)
+func Overlay(backdrop theme.Style, background, foreground string, x int) string {
+	plain, end := strings.TrimRight(ansi.Strip(background), " "), x+Width(foreground)
 	left, right := ansi.Truncate(plain, x, ""), ""
 	if rest := Width(plain) - end; rest > 0 {
 		right = ansi.TruncateLeft(plain, end, "")
@@ -22,5 +22,5 @@ func Overlay(backdrop theme.Style, line, front string, x int) string {
 		}
 		right = backdrop.Render(right)
 	}
-	return backdrop.Render(left+strings.Repeat(" ", x-Width(left))) + front + right
+	return backdrop.Render(left+strings.Repeat(" ", x-Width(left))) + foreground + right
 }

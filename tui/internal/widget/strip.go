@@ -51,9 +51,10 @@ type StripInput struct {
 	Private bool
 }
 
-// DocumentStrip returns the strip for content that is too long or too private
-// for three rows. It tells the user how to see that content.
-func DocumentStrip(f Frame, title string) Strip {
+// PlaceholderStrip returns the control strip, the three rows below the
+// audience's slide, for content that is too long or too private to appear
+// there. It tells the user how to see that content.
+func PlaceholderStrip(f Frame, title string) Strip {
 	return Strip{Title: title, Line: f.RenderTone(Plain, f.T(text.StripNeedsF9))}
 }
 
@@ -96,10 +97,10 @@ func (s Strip) InputRow(f Frame, reveal bool) (row string, cursor int) {
 	return row, cursor
 }
 
-// LineWidth returns the number of cells available for s.Line, which shares the
+// AvailableLineWidth returns the number of cells available for s.Line, which shares the
 // strip's second row with the input. A private input is measured with its text
 // hidden.
-func (s Strip) LineWidth(f Frame) int {
+func (s Strip) AvailableLineWidth(f Frame) int {
 	if s.Input == nil {
 		return f.W
 	}
@@ -163,12 +164,12 @@ func (s Strip) MessageRows(f Frame, page int) (rows []string, pageCount int) {
 // audience's slide. name is the screen's name. The second row shows the list's
 // selected row, or the message for an empty list.
 func (p Page) Strip(f Frame, name string) Strip {
-	s := Strip{Title: p.stripTitle(f, name)}
+	s := Strip{Title: p.controlStripTitle(f, name)}
 	switch list := p.List; {
 	case p.DrawBody != nil:
-		return DocumentStrip(f, s.Title)
+		return PlaceholderStrip(f, s.Title)
 	case list.Cursor >= 0 && list.Cursor < list.Len:
-		s.Position, s.Line = FormatPosition(list.Cursor, list.Len), list.cursorLine(f)
+		s.Position, s.Line = FormatPosition(list.Cursor, list.Len), list.selectedRowAsLine(f)
 	case len(p.Intro) > 0:
 		for _, span := range p.Intro[len(p.Intro)-1].Lines {
 			s.Line = JoinCells(s.Line, f.RenderTone(Plain, span.Text))
@@ -177,10 +178,10 @@ func (p Page) Strip(f Frame, name string) Strip {
 	return s
 }
 
-// stripTitle returns a one-line title made of the screen's name, the selected
+// controlStripTitle returns a one-line title made of the screen's name, the selected
 // tab and the main text of the summary. It omits the screen's name if the tab
 // repeats it, or if there is a tab and space is short.
-func (p Page) stripTitle(f Frame, name string) string {
+func (p Page) controlStripTitle(f Frame, name string) string {
 	const statusWidth = 26 // cells for the position, a badge and the time
 	join := func(parts ...string) string { return strings.Join(slices.DeleteFunc(parts, isEmpty), " · ") }
 	summary := join(p.Summary.Text, p.Summary.Outcome.Text)
@@ -194,9 +195,9 @@ func (p Page) stripTitle(f Frame, name string) string {
 	return join(tab, summary)
 }
 
-// cursorLine returns the cells of the cursor row on one line, each after the
+// selectedRowAsLine returns the cells of the cursor row on one line, each after the
 // header of its column. If they do not fit, it shortens the name.
-func (t Table) cursorLine(f Frame) string {
+func (t Table) selectedRowAsLine(f Frame) string {
 	const minNameWidth = 24
 	cells, name := make([]string, len(t.Columns)), t.nameColumn()
 	copy(cells, t.Row(t.Cursor).Cells)

@@ -32,24 +32,26 @@ func NewLocalPage(feed func(context.Context) roomview.Feed, opts PageOptions) *L
 	return &LocalPage{feed: feed, opts: opts, stop: func() {}}
 }
 
-// Serve implements [tui.RoomPage]. Each call reads the logo again.
-func (l *LocalPage) Serve(previous string) (address string, err error) {
+// Serve implements [tui.RoomPage]. It starts the web server if necessary, and
+// returns the URL of the room view. It reuses previousURL, from an earlier run,
+// if it can. Each call reads the logo again.
+func (l *LocalPage) Serve(previousURL string) (address string, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.page == nil {
-		if err := l.start(previous); err != nil {
+		if err := l.startServer(previousURL); err != nil {
 			return "", err
 		}
 	}
 	return l.address, l.page.loadLogo(l.opts)
 }
 
-// start starts the web server. If possible, it reuses the port and secret path
+// startServer starts the web server. If possible, it reuses the port and secret path
 // of the given earlier URL. It picks new ones if that URL is invalid or its
 // port is in use.
-func (l *LocalPage) start(previous string) error {
+func (l *LocalPage) startServer(previousURL string) error {
 	const greetingTimeout = 5 * time.Second
-	port, secret := parsePageAddress(previous)
+	port, secret := parsePageAddress(previousURL)
 	listener, err := listen(netip.AddrFrom4([4]byte{127, 0, 0, 1}), int(port), maxPageConns, maxPageConns)
 	if err != nil {
 		return err

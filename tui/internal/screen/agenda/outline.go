@@ -35,7 +35,7 @@ func outlineActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	outdent := arrow("left", text.ItemOutdent, outdented)
 	if exposesConfidentialSubItem(m, outdented.Items) {
 		outdent.RecordsAtOnce = false
-		outdent.Do = func() request.Request { return c.ConfirmPublishing(ui.Record{Body: outdented}) }
+		outdent.Do = func() request.Request { return c.ConfirmMoveOutOfConfidentialItem(ui.Record{Body: outdented}) }
 	}
 	return append([]ui.Action{
 		move("up", text.MoveUp, m.MoveItemUp(it), siblings[0]),

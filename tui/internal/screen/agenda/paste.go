@@ -104,7 +104,7 @@ func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 		}
 		replace := confirmItemRemoval(c, dropped, record)
 		if exposesConfidentialSubItem(c.Meeting, outlineAfterReplacement(bodies, agenda)) {
-			return c.ConfirmPublishing(replace), nil
+			return c.ConfirmMoveOutOfConfidentialItem(replace), nil
 		}
 		return replace, nil
 	}

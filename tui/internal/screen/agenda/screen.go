@@ -184,7 +184,8 @@ func (a *Screen) writeAction(c *ui.Context, it *meeting.Item) ui.Action {
 // the previous meeting's minutes. The sentence is saved under the given agenda
 // item.
 func ApprovalForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
-	return c.NewSentenceForm(it, dialog.Field{Value: text.MinutesApproved(c.Locale, it.Name), ValueIsDefault: true},
+	return c.NewMinutesSentenceForm(it,
+		dialog.Field{Value: text.MinutesApproved(c.Locale, it.Name), ValueIsDefault: true},
 		nil)
 }
 

@@ -79,7 +79,7 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	}
 	importFile := people.ImportAction(c)
 	typeList := ui.DialogAction(nil, text.MembersList, canAdd, func() dialog.Dialog { return MemberListForm(c) })
-	find := ui.LetterAction(text.FindName, func() *dialog.Pick { return a.findMemberPicker(c) })
+	find := ui.TypeToSearchAction(text.FindName, func() *dialog.Pick { return a.findMemberPicker(c) })
 	if len(c.Meeting.Units) == 0 {
 		return slices.Concat(headCountActions(c),
 			[]ui.Action{add, importFile, typeList, find, headCountAction(c, "ctrl+k")}, moves)

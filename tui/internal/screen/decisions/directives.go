@@ -19,7 +19,7 @@ import (
 // work). The tab also lists commitments and work left over from earlier
 // meetings.
 func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
-	find := ui.LetterAction(text.FindRow, func() *dialog.Pick {
+	find := ui.TypeToSearchAction(text.FindRow, func() *dialog.Pick {
 		label := func(x *meeting.Directive) string { return x.Text }
 		return ui.RowPicker(c, &d.directives, c.Meeting.Directives, label).Private()
 	})

@@ -23,7 +23,7 @@ func (o *ownAgenda) formAttachment(c *ui.Context) dialog.Attachment {
 	preview := agenda.PreviewOpener(func(a agendatext.Agenda) (request.Request, error) {
 		return request.Batch{request.Call(func() { o.accepted = a }), ui.Notify{Text: c.T(text.AgendaChosen)}}, nil
 	})
-	return dialog.Attachment{Label: text.AgendaImport, Choose: preview, Paste: func(content string) request.Request {
+	return dialog.Attachment{Label: text.AgendaImport, Choose: preview, OnPaste: func(content string) request.Request {
 		open, err := preview(content, lang.Text{})
 		if err != nil {
 			return dialog.PasteRejected{Reason: err}

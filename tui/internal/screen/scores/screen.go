@@ -87,7 +87,7 @@ func (s *Screen) rankingActions(c *ui.Context) []ui.Action {
 		enter("enter", text.ScoresCrossed, meeting.CrossChecked),
 		enter("ctrl+e", text.ScoresSelf, meeting.SelfScored),
 		people.ImportAction(c),
-		ui.LetterAction(text.FindRow, func() *dialog.Pick {
+		ui.TypeToSearchAction(text.FindRow, func() *dialog.Pick {
 			return ui.RowPicker(c, &s.ranking, membersByRank(c.Meeting, c.Meeting.Ranking()), (*meeting.Unit).Label)
 		}),
 	}, s.ranking.MoveActions(c, len(c.Meeting.Units))...)

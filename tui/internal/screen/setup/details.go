@@ -368,12 +368,13 @@ func AmendAction(c *ui.Context) ui.Action {
 // nothing to them.
 func previousMinutesCorrectionForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	prefix := text.MinutesCorrected(c.Locale, it.Name)
-	return c.NewSentenceForm(it, dialog.Field{Value: cmp.Or(c.FirstText(it), prefix)}, func(s string) error {
-		if strings.TrimSpace(s) == strings.TrimSpace(prefix) {
-			return &meeting.Refusal{Why: meeting.ErrEmpty}
-		}
-		return nil
-	})
+	return c.NewMinutesSentenceForm(it, dialog.Field{Value: cmp.Or(c.FirstTypedPassage(it), prefix)},
+		func(s string) error {
+			if strings.TrimSpace(s) == strings.TrimSpace(prefix) {
+				return &meeting.Refusal{Why: meeting.ErrEmpty}
+			}
+			return nil
+		})
 }
 
 // amendmentForm returns a form that records an amendment to this meeting's

@@ -51,7 +51,7 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 			case err != nil:
 				return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
 			case !roomview.TotalsHidden(r) && !ballot.UsesMajority(r.Rule) && figures().Detailed:
-				return append(top, countview.DrawFigures(rest, figures(), entry)...)
+				return append(top, countview.DrawCandidateFigures(rest, figures(), entry)...)
 			case !roomview.TotalsHidden(r):
 				return append(top, countview.DrawTally(rest, r, verdict, entry, c.Animation)...)
 			case entry != nil:

@@ -250,7 +250,8 @@ func (v *Screen) Actions(c *ui.Context) []ui.Action {
 		actions = append(actions, v.startEntryAction(r))
 	}
 	if r == nil || r.State != meeting.Open { // a stray letter must not interrupt a count
-		actions = append(actions, ui.LetterAction(text.FindRow, func() *dialog.Pick { return v.findVotePicker(c) }),
+		actions = append(actions,
+			ui.TypeToSearchAction(text.FindRow, func() *dialog.Pick { return v.findVotePicker(c) }),
 			combinedBallotPaperAction(c))
 		actions = append(actions, motionRuleActions(c)...)
 	}

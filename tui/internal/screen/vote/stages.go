@@ -57,7 +57,7 @@ func (v *Screen) countStagePage(c *ui.Context, r *meeting.Round, stages []ballot
 	return widget.Page{
 		Summary: widget.Summary{Text: roomview.StageHeading(c.Frame, stages, v.stage)},
 		Intro:   []widget.Passage{subjectPassage(c, r)},
-		List:    countview.StageTable(c.Frame, stage, v.cursor.Index),
+		List:    countview.CountStageTable(c.Frame, stage, v.cursor.Index),
 		Remarks: []widget.Span{widget.Plain.Span(stage.Text)},
 	}
 }

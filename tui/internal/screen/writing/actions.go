@@ -116,16 +116,16 @@ func (e *Editor) moveParagraphAction(c *ui.Context, key string, name lang.Text, 
 // a public section.
 func (e *Editor) moveParagraph(c *ui.Context, by int) request.Request {
 	if !e.moveExposesConfidentialText(c, by) {
-		return request.Error{Err: e.buffer.Move(by)}
+		return request.Error{Err: e.buffer.MoveParagraph(by)}
 	}
-	move := ui.WithContext(func(*ui.Context) request.Request { return request.Error{Err: e.buffer.Move(by)} })
-	return c.ConfirmPublishing(request.Batch{move, e.deferredSaveRequest(nil)})
+	move := ui.WithContext(func(*ui.Context) request.Request { return request.Error{Err: e.buffer.MoveParagraph(by)} })
+	return c.ConfirmMoveOutOfConfidentialItem(request.Batch{move, e.deferredSaveRequest(nil)})
 }
 
 // moveExposesConfidentialText reports whether moving the paragraph under the cursor would take it
 // from a confidential item to a public section.
 func (e *Editor) moveExposesConfidentialText(c *ui.Context, by int) bool {
-	return isConfidentialToPublic(c.Meeting, e.buffer.CursorEntry().Section, e.buffer.MoveTarget(by))
+	return isConfidentialToPublic(c.Meeting, e.buffer.CursorEntry().Section, e.buffer.SectionAfterMove(by))
 }
 
 // isConfidentialToPublic reports whether the section from is confidential and the section to is
@@ -194,7 +194,7 @@ func (e *Editor) redoesTyping(c *ui.Context) bool {
 func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Text, step func()) ui.Action {
 	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
 		step()
-		if e.buffer.IsOutdated() {
+		if e.buffer.HasOutdatedGeneratedText() {
 			return e.Save(c, nil)
 		}
 		return nil
@@ -217,7 +217,7 @@ func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
 			if err != nil {
 				return request.Error{Err: &meeting.Refusal{Why: text.ErrExternalEditor, Details: []any{err}}}
 			}
-			lines := strings.Split(strings.Trim(dialog.PasteAsMarkup(edited), "\n"), "\n")
+			lines := strings.Split(strings.Trim(dialog.ConvertPasteToMarkup(edited), "\n"), "\n")
 			// Another machine may have changed the entry meanwhile.
 			if e.buffer.CursorEntry().Key == entry.Key && strings.Join(e.buffer.EntryLines(), "\n") == original {
 				e.buffer.SetEntryLines(lines)

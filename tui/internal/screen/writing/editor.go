@@ -88,7 +88,7 @@ func (e *Editor) Refresh(c *ui.Context) {
 		return
 	}
 	e.reloadMinutes(c)
-	e.buffer.Scroll(e.textFrame(c.WithSize(e.emptyPage(c).BodyWidth(c.W), c.H-1)))
+	e.buffer.ScrollToCursor(e.textFrame(c.WithSize(e.emptyPage(c).BodyWidth(c.W), c.H-1)))
 }
 
 // reloadMinutes updates the editor's text to match the meeting record. It does nothing
@@ -104,7 +104,7 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	}
 	steps := c.Meeting.Trail()[min(before.seq, seq):]
 	if slices.ContainsFunc(steps, e.isEditFromElsewhere) {
-		e.buffer.ForgetUndo()
+		e.buffer.ClearUndoHistory()
 	}
 	e.buffer.Load(e.loaded.sections, seq)
 	isOwnAction := func(s meeting.Step) bool {

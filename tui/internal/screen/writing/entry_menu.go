@@ -53,8 +53,8 @@ func (e *Editor) wordingOptions(c *ui.Context, entry editor.CursorEntry) (option
 	}
 	isGenerated := entry.Recorded.Kind != paper.TextEntry
 	addIf(entry.Omitted, text.EntryPrint, func() { e.buffer.SetOmitted(false) })
-	addIf(entry.IsReadOnly() && !entry.Omitted, text.EntryReword, e.buffer.Reword)
-	addIf(entry.Reworded && isGenerated, text.EntryUseRecord, e.buffer.UseRecord)
+	addIf(entry.IsReadOnly() && !entry.Omitted, text.EntryReword, e.buffer.MakeCursorEntryEditable)
+	addIf(entry.Reworded && isGenerated, text.EntryUseRecord, e.buffer.RestoreGeneratedText)
 	addIf(!entry.Omitted, text.EntryOmit, func() { e.buffer.SetOmitted(true) })
 	for _, s := range c.Meeting.Speeches {
 		if meeting.SpeechKey(s.ID) == entry.Key {
@@ -102,7 +102,9 @@ func (e *Editor) sectionPicker(c *ui.Context, from meeting.SectionID) dialog.Dia
 		option := e.editAndSaveOption(label, func() { e.buffer.MoveEntryTo(s.ID) })
 		if isConfidentialToPublic(c.Meeting, from, s.ID) {
 			move := option.Result
-			option.Result = ui.WithContext(func(c *ui.Context) request.Request { return c.ConfirmPublishing(move) })
+			option.Result = ui.WithContext(func(c *ui.Context) request.Request {
+				return c.ConfirmMoveOutOfConfidentialItem(move)
+			})
 		}
 		options = append(options, option)
 	}

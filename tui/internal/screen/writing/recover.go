@@ -24,11 +24,13 @@ func (e *Editor) RecoverDrafts(c *ui.Context) request.Request {
 	}
 	change, err := editor.DecodeChange(c.Meeting, encoded)
 	if err != nil {
-		return showAndKeepRefusedText(c, editor.DraftWords(encoded), text.ErrDraftMismatch)
+		return showAndKeepRefusedText(c, editor.SalvageDraftText(encoded), text.ErrDraftMismatch)
 	}
 	e.buffer = editor.New(c.NewID())
-	e.buffer.Resume(change)
-	return e.deferredSaveRequest(request.Batch{reportRecovery(c, change.Words()), offerToDiscardRefusedText(c), notes})
+	e.buffer.RestoreUnsavedChange(change)
+	return e.deferredSaveRequest(request.Batch{
+		reportRecovery(c, change.ChangedText()), offerToDiscardRefusedText(c), notes,
+	})
 }
 
 // reportRecovery returns a request that tells the secretary that text was
@@ -81,7 +83,7 @@ func recoverNotes(owners []meeting.ID) request.Request {
 // is no such item or speech.
 func notePayloadFromDraft(c *ui.Context, id meeting.ID) meeting.Body {
 	if it := c.Meeting.Item(id); it != nil {
-		return c.FirstTextEdit(it, name.NormalizeText(c.NoteDraft(id, c.FirstText(it))))
+		return c.EditOfFirstTypedPassage(it, name.NormalizeText(c.NoteDraft(id, c.FirstTypedPassage(it))))
 	}
 	for _, s := range c.Meeting.Speeches {
 		if s.ID == id {

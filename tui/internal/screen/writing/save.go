@@ -79,14 +79,14 @@ func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
 	}
 	if err != nil {
 		e.markSaved(c, revision)
-		return showAndKeepRefusedText(c, change.Words(), cmp.Or(c.CheckMinutesEditable(), err))
+		return showAndKeepRefusedText(c, change.ChangedText(), cmp.Or(c.CheckMinutesEditable(), err))
 	}
 	e.attempts = append(slices.Clip(earlier), edit)
 	saved := func(c *ui.Context) request.Request {
 		if len(conflicts) == 0 {
 			e.ownSeq = c.Meeting.Head().Seq
 		}
-		e.buffer.FollowCopies(conflicts)
+		e.buffer.KeepCursorAfterConflicts(conflicts)
 		e.markSaved(c, revision)
 		return request.Batch{then, reportConflicts(c, conflicts)}
 	}

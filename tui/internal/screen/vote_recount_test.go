@@ -39,6 +39,14 @@ func TestPaperEntry_SpaceSeparatesNumbers(t *testing.T) {
 	}
 }
 
+func TestPaperEntry_SpaceKeepsMarksAfterRestart(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 4, "a---")).Press("5", "enter", "1", "space", "2")
+	s.Restart()
+	s.Press("space", "3", "enter")
+	got := s.M().Round("r1").Papers[1].Marks
+	s.Assert(slices.Equal(got, story.Marks("aaa-")), "the marks are %v", got)
+}
+
 // With more than ten candidates, a number may have two digits. Space ends the
 // number, but after an arrow key it marks the selected row.
 func TestPaperEntry_TwoDigitNumbers(t *testing.T) {

@@ -39,6 +39,8 @@ type paperEntry struct {
 	beforeNumber tally.Marks // the marks before that number, restored if a digit follows
 	// afterNumber is true from a typed number until a key other than a digit or Space.
 	afterNumber bool
+	// usedOtherKey is true once a key other than a digit has been pressed for this paper.
+	usedOtherKey bool
 }
 
 // refreshPaper updates the ballot paper on screen after the meeting has

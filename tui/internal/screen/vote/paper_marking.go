@@ -43,15 +43,26 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 	}
 	actions := slices.Concat(common, rare, v.allowMarkingAfterMove(v.entry.MoveActions(c, len(r.Candidates))[:2]))
 	for i, a := range actions {
-		actions[i].Do = func() request.Request { v.entry.typedNumber, v.entry.afterNumber = 0, false; return a.Do() }
+		actions[i].Do = func() request.Request {
+			v.entry.typedNumber, v.entry.afterNumber, v.entry.usedOtherKey = 0, false, true
+			return a.Do()
+		}
 	}
-	if v.entry.afterNumber || entry.Spaced || entry.InOrder {
+	if v.entry.afterNumber || v.isResumingNumbers(p, entry) || entry.Spaced || entry.InOrder {
 		actions = v.withSpaceAsSeparator(actions)
 	}
 	if entry.ByNumber != nil {
 		actions = append(actions, v.markByNumberAction(c, r, p, entry))
 	}
 	return actions
+}
+
+// isResumingNumbers reports whether the marks on the ballot paper p come from a
+// draft, as after a restart, and the user may be continuing to type its numbers.
+// Space must not clear the mark of the selected candidate then.
+func (v *Screen) isResumingNumbers(p meeting.Paper, entry ballot.Entry) bool {
+	hasMarks := slices.ContainsFunc(p.Marks, func(m tally.Mark) bool { return m != tally.None })
+	return hasMarks && entry.ByNumber != nil && v.entry.earlier == nil && !v.entry.usedOtherKey
 }
 
 // withSpaceAsSeparator returns the actions with Space bound to an action that

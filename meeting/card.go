@@ -28,11 +28,13 @@ type Card struct {
 	Instructed Split
 }
 
-// Free returns the votes on c that the holder may cast as they choose.
+// Free returns the votes on the voting card c that carry no instruction from an
+// absent owner, so that the holder may cast them as they choose.
 func (c Card) Free() Votes { return c.Votes - c.Instructed.Sum() }
 
-// CardName returns the name of the holder of c, or else of its first principal.
-// It returns "" if the card names nobody.
+// CardName returns the name of the person who holds the voting card c, or else
+// of the first absent member whose votes it carries. It returns "" if the card
+// names nobody.
 func (m *Meeting) CardName(c Card) string {
 	if c.Holder == (Party{}) && len(c.Holdings) > 0 {
 		return m.PartyName(c.Holdings[0].Principal)
@@ -40,7 +42,8 @@ func (m *Meeting) CardName(c Card) string {
 	return m.PartyName(c.Holder)
 }
 
-// Cards returns the cards of a vote that is opened now, by number.
+// Cards returns the voting cards that would take part in a vote opened now,
+// sorted by number.
 func (m *Meeting) Cards() []Card {
 	item := m.currentItemID()
 	interested := m.membersWithDeclaredInterest(item)
@@ -63,8 +66,8 @@ func (m *Meeting) PlannedCards() []Card {
 	return m.makeCards(expected, held)
 }
 
-// makeCards returns the cards of the given members, who cast their own votes, and
-// of the given holdings, by number.
+// makeCards returns voting cards, sorted by number, for the members in the room
+// and for the given proxies and votes by post.
 func (m *Meeting) makeCards(inRoom []*Unit, held []Holding) []Card {
 	cards := make([]Card, 0, len(inRoom))
 	for _, u := range inRoom {
@@ -90,13 +93,15 @@ func (m *Meeting) makeCards(inRoom []*Unit, held []Holding) []Card {
 	return cards
 }
 
-// cardIndex searches a list that is sorted by number for a card.
+// cardIndex returns the index of the voting card with the given number, and
+// reports whether it exists. The cards must be sorted by number.
 func cardIndex(cards []Card, number CardNumber) (i int, found bool) {
 	return slices.BinarySearchFunc(cards, number, func(c Card, n CardNumber) int { return cmp.Compare(c.Number, n) })
 }
 
-// cardOf returns the number and the holder of the card that carries the votes of
-// h. The number is 0 if h needs a card of its own and has not been given one.
+// cardOf returns the number and the holder of the voting card that carries the
+// proxy or vote by post h. The number is 0 if h needs a card of its own and has
+// not been given one.
 func (m *Meeting) cardOf(h Holding) (CardNumber, Party) {
 	if u := m.listedMember(h.Holder); u != nil {
 		return u.Card, Party{Unit: u.ID}
@@ -107,8 +112,9 @@ func (m *Meeting) cardOf(h Holding) (CardNumber, Party) {
 	return m.unlistedCards[unlistedCardKey(h)], h.Holder
 }
 
-// unlistedCardKey identifies the card of a holding that is not on the card of a
-// listed member: by the name of its holder, or else by the holding itself.
+// unlistedCardKey returns the map key for the voting card of a proxy or vote by
+// post that is not on a listed member's card. The key contains the holder's
+// name, or else the ID of h.
 func unlistedCardKey(h Holding) string {
 	if h.Holder.Name != "" {
 		return "name " + name.Recorded(h.Holder.Name)
@@ -116,7 +122,8 @@ func unlistedCardKey(h Holding) string {
 	return "holding " + string(h.ID)
 }
 
-// numberCardOf gives a number to the card that carries h, unless it has one.
+// numberCardOf gives the next free number to the voting card that carries the
+// proxy or vote by post h, unless the card has a number already.
 func (m *Meeting) numberCardOf(h Holding) {
 	if number, _ := m.cardOf(h); number != 0 {
 		return
@@ -138,8 +145,8 @@ type VoteTotals struct {
 	Interested Votes // the votes of members with an interest, which are in none of the other figures
 }
 
-// Card returns the card with the given number in the vote r, or nil if there is
-// none.
+// Card returns the voting card with the given number in the vote r, or nil if
+// there is none.
 func (r *Round) Card(number CardNumber) *Card {
 	if i, found := cardIndex(r.Cards, number); found {
 		return &r.Cards[i]
@@ -156,9 +163,10 @@ func (r *Round) VotesOf(member ID) Votes {
 	return r.votesByMember[member]
 }
 
-// updateCards sets the cards of r and its totals in votes. The voters and the
-// holdings must be up to date. If votes are weighted, a voter who was only
-// counted has none, because nobody gave their stake.
+// updateCards rebuilds the voting cards of the vote r, and the totals in
+// r.InVotes. Its voters, proxies and votes by post must be up to date. If votes
+// are weighted, a voter known only from a head count has no votes, because
+// nobody gave their stake.
 func (r *Round) updateCards(m *Meeting) {
 	inRoom := make([]*Unit, len(r.Electorate))
 	for i, id := range r.Electorate {

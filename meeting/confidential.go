@@ -146,7 +146,8 @@ type LeftBehind struct {
 	Matters int // postponed and unreached motions, deferred sub-items, and elections
 }
 
-// LeftBehind returns the confidential business of m that the next meeting lacks.
+// LeftBehind counts the unfinished actions and other matters of m that are not
+// carried over to the next meeting because they are confidential.
 func (m *Meeting) LeftBehind() LeftBehind {
 	if !m.HasClosedSession() {
 		return LeftBehind{}
@@ -155,7 +156,8 @@ func (m *Meeting) LeftBehind() LeftBehind {
 	return LeftBehind{all.Actions - public.Actions, max(0, all.Matters-public.Matters)}
 }
 
-// countUnfinished counts the business of m that a next meeting would take up.
+// countUnfinished counts the open actions of m, and the motions, deferred items
+// and elections that would be carried over to a next meeting.
 func (m *Meeting) countUnfinished() LeftBehind {
 	b := nextMeetingBuilder{last: m, newID: func() ID { return "" }}
 	elections, _ := b.nextElections()
@@ -168,9 +170,9 @@ func (m *Meeting) countUnfinished() LeftBehind {
 	return LeftBehind{countFunc(m.Directives, func(d *Directive) bool { return !d.Done }), matters}
 }
 
-// confidentialityEvents returns the events that keep an item confidential at the
-// next meeting, if it recurs or was deferred. renewed maps the old IDs of
-// recurring items to their new IDs.
+// confidentialityEvents returns the events that keep an agenda item
+// confidential at the next meeting, if it recurs or was deferred. newIDByOldID
+// gives the new ID of each recurring item.
 func (b nextMeetingBuilder) confidentialityEvents(agenda []NewItem, renewed map[ID]ID) (bodies []Body) {
 	for _, n := range agenda {
 		for _, old := range b.last.Items {

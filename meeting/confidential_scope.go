@@ -19,8 +19,8 @@ type Secrets struct {
 	mentioned map[ID]bool // every ID in the events that were recorded in closed session
 }
 
-// commitmentsID ends the key of the one entry of the minutes that lists all the
-// commitments of the pledge.
+// commitmentsID is the last part of the key of the entry in the minutes that
+// lists all the commitments made in the members' joint pledge.
 const commitmentsID ID = "commitments"
 
 // Secrets returns the confidential parts of m. The result is valid until the
@@ -80,9 +80,10 @@ func (s Secrets) addIf(id ID, confidential bool) {
 	}
 }
 
-// isUnder reports whether the entry with the given key is in a confidential
-// item. Unless the secretary placed the entry in an item, any of the given items
-// decides.
+// isUnder reports whether an entry of the minutes belongs to a confidential
+// agenda item. If the secretary placed the entry in an item, only that item
+// counts. Otherwise it is enough that one of recordedUnderItems is
+// confidential.
 func (s Secrets) isUnder(key EntryKey, recorded ...ID) bool {
 	if placed := s.m.SectionOf(key).Item(); placed != "" {
 		return s.HasItem(placed)
@@ -143,8 +144,9 @@ func (s Secrets) findVotes() {
 	}
 }
 
-// addRelatedVotes adds the votes and elections that would reveal a confidential
-// one.
+// addRelatedVotes marks as confidential the votes and elections that would
+// reveal a confidential vote, such as its amendments and other votes on the
+// same ballot paper.
 func (s Secrets) addRelatedVotes() {
 	for _, r := range s.m.Rounds {
 		related := slices.DeleteFunc([]ID{r.ID, r.Title, r.Amends, r.Sheet}, func(id ID) bool { return id == "" })
@@ -159,8 +161,8 @@ func (s Secrets) addRelatedVotes() {
 	}
 }
 
-// isAllConfidential reports whether the agenda has items of type p, and all of
-// them are confidential.
+// isAllConfidential reports whether the agenda has items of the given type, and
+// all of them are confidential.
 func (s Secrets) isAllConfidential(p Part) bool {
 	return s.m.hasItemOfType(p) && !slices.ContainsFunc(s.m.Items, func(it *Item) bool {
 		return it.Part == p && !s.HasItem(it.ID)

@@ -46,8 +46,8 @@ func (m *Meeting) WasTakenInPrivate(item ID) bool {
 // withheldText replaces a confidential text that cannot be left empty.
 const withheldText = "[…]"
 
-// removeFrom returns a copy of m without the secrets. m is the meeting that they
-// were found in, or an earlier state of it.
+// removeFrom returns a copy of m without its confidential content. m must be
+// the meeting that s describes, or an earlier state of it.
 func (s Secrets) removeFrom(m *Meeting) *Meeting {
 	v := *m
 	v.Items = s.publicItems(m)
@@ -173,8 +173,9 @@ func (s Secrets) publicEdits() minutesEdits {
 	return public
 }
 
-// reassignMovedFacts changes the item of each fact in the view v that was recorded
-// in closed session, but that the secretary placed in a public item.
+// reassignMovedFacts updates the speeches, actions, votes and decisions that
+// were recorded in closed session, but that the secretary moved to a public
+// agenda item. In publicView, each then refers to the public item.
 func (s Secrets) reassignMovedFacts(v *Meeting) {
 	reassign := func(item *ID, key EntryKey) {
 		if s.HasItem(*item) {
@@ -214,9 +215,9 @@ func (s Secrets) redactNominations(t *Title) {
 	}
 }
 
-// publicListChange returns a change to the nominees for t as the public may know
-// it. The nominees of t must be redacted already, and unnamed holds those whose
-// names are withheld.
+// publicListChange returns a change to the list of nominees for the election t,
+// without its confidential details. The nominees of t must be redacted already.
+// withheldNominees is the set of nominees whose names are hidden.
 //
 // The keys of the minutes depend on the position of each change. A confidential
 // one therefore becomes a closing of nominations under a confidential item, which
@@ -244,16 +245,17 @@ func (s Secrets) publicListChange(t *Title, c ListChange, unnamed map[ID]bool) L
 	return ListChange{NominationsClosed{t.ID}, c.At, cmp.Or(s.items[c.Item], anyClosed.ID)}
 }
 
-// holdsOnlySecretPosts reports whether no public election explains why the nominee
-// n was dropped from the list for t.
+// holdsOnlySecretPosts reports whether every other office that the nominee n
+// holds was won in a confidential election. No public result then explains why
+// n was dropped from the election t.
 func (s Secrets) holdsOnlySecretPosts(t *Title, n *Nominee) bool {
 	held := s.m.Holds(s.m.Title(t.ID), Candidate{Unit: n.Unit, Name: s.m.NomineeName(n)})
 	return len(withoutSecrets(s, held)) == 0
 }
 
-// redactReasons removes from the view v the reasons that were given in closed
-// session for facts that stay public, because the attendance and quorum depend on
-// them.
+// redactReasons removes from publicView the reasons given in closed session for
+// conflicts of interest and for changes to the quorum or membership. The facts
+// themselves stay public, because the attendance and quorum depend on them.
 func (s Secrets) redactReasons(v *Meeting) {
 	redact := func(item *ID, reason *string) {
 		if s.HasItem(*item) {
@@ -304,7 +306,7 @@ func (s Secrets) HasCorrection(a Amendment) bool {
 	return false
 }
 
-// redactCorrections removes from the view v the words of the formal corrections
+// redactCorrections removes from publicView the words of the formal corrections
 // that were made in closed session.
 func (s Secrets) redactCorrections(v *Meeting) {
 	v.Amendments = slices.Clone(v.Amendments)

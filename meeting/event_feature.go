@@ -53,8 +53,8 @@ func (f feature) usedIf(used bool) []feature {
 	return []feature{f}
 }
 
-// kindWith returns kind extended by the given features, sorted and without
-// duplicates.
+// kindWith returns the name of an event type with a suffix for each feature, as
+// in "item-inserted/1/lunch". The suffixes are sorted and have no duplicates.
 func kindWith(kind string, features ...[]feature) string {
 	all := slices.Concat(features...)
 	slices.Sort(all)
@@ -74,7 +74,9 @@ func ListedKind(kind string) string {
 	return kind
 }
 
-// itemFeatures returns the newer types among the given agenda items.
+// itemFeatures returns the suffixes that the name of an event type needs if the
+// event holds the given agenda items. There is one for each item whose type
+// older programs do not know.
 func itemFeatures(items ...NewItem) (features []feature) {
 	for _, it := range items {
 		features = append(features, feature(it.Part).usedIf(it.Part.info().addedLater)...)
@@ -82,8 +84,9 @@ func itemFeatures(items ...NewItem) (features []feature) {
 	return features
 }
 
-// ruleFeatures returns the features that the voting rule r uses. The rule may
-// be nil.
+// ruleFeatures returns the suffixes that the name of an event type needs if the
+// event holds the voting rule r. They name its type of ballot paper, and say
+// whether votes are weighted. The rule may be nil.
 func ruleFeatures(r *Rule) []feature {
 	if r == nil {
 		return nil
@@ -91,7 +94,8 @@ func ruleFeatures(r *Rule) []feature {
 	return append(feature(r.Paper).usedIf(r.Paper != ""), weightedFeature.usedIf(r.Weighted)...)
 }
 
-// titleFeatures returns the features that the rules of the given elections use.
+// titleFeatures returns the suffixes that the name of an event type needs for
+// the voting rules of the given elections, such as "weighted".
 func titleFeatures(titles ...NewTitle) (features []feature) {
 	for _, t := range titles {
 		features = append(features, ruleFeatures(&t.Rule)...)
@@ -99,7 +103,8 @@ func titleFeatures(titles ...NewTitle) (features []feature) {
 	return features
 }
 
-// markFeatures returns the features that the marks of a ballot paper use.
+// markFeatures returns the suffix "numbered" for the name of an event type if
+// any mark on a ballot paper is a level or rank. Otherwise it returns nil.
 func markFeatures(marks tally.Marks) []feature {
 	return numberedFeature.usedIf(slices.ContainsFunc(marks, func(m tally.Mark) bool { return m.Number() > 0 }))
 }

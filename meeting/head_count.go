@@ -40,7 +40,8 @@ type HeadCount struct {
 // instead of a mark for each member.
 func (h HeadCount) ReplacesRoll() bool { return h.Present > 0 || h.Sheet }
 
-// Unknown returns the figures that cannot be known under h.
+// Unknown returns which of two numbers the head count leaves unknown: the total
+// membership, and the number present.
 func (h HeadCount) Unknown() UnknownFigures {
 	return UnknownFigures{Members: h.ReplacesRoll() && h.Members == 0, Present: h.Sheet && h.Present == 0}
 }
@@ -55,7 +56,8 @@ type UnknownFigures struct {
 // Any reports whether either figure is unknown.
 func (u UnknownFigures) Any() bool { return u.Members || u.Present }
 
-// Includes reports whether the base of a majority is unknown.
+// Includes reports whether the total from which a majority is calculated, such
+// as the members present, is one of the unknown numbers.
 func (u UnknownFigures) Includes(base tally.Base) bool {
 	if base == tally.Members {
 		return u.Members
@@ -101,8 +103,9 @@ type Turnout struct {
 func (m *Meeting) Turnout() Turnout { return m.turnout(m.lastHeadCount(), currentStanding) }
 
 // VotingTurnout returns the numbers of members who could take part in a vote
-// that is opened now. It excludes those whom [Meeting.Voting] excludes, but
-// counts all other members even if the quorum counts only a group.
+// that is opened now. It excludes members who have declared an interest in the
+// current agenda item, but counts all others even if the quorum counts only a
+// group.
 func (m *Meeting) VotingTurnout() Turnout {
 	h := m.lastHeadCount()
 	h.Group = ""
@@ -122,7 +125,8 @@ func currentStanding(u *Unit) (isMember, isPresent bool) {
 	return u.Resigned == nil, u.Status == Present
 }
 
-// standingAt returns the standingFunc for the given time.
+// standingAt returns a function that reports whether someone was a member, and
+// was present, at the given time.
 func standingAt(at time.Time) standingFunc {
 	return func(u *Unit) (isMember, isPresent bool) {
 		for _, mv := range u.Stay() {
@@ -210,8 +214,9 @@ func (m *Meeting) quorumUnder(rule QuorumRule, h TimedHeadCount, standing standi
 // opened then.
 func (q Quorum) Lacking() bool { return !q.Met && !q.Undecided }
 
-// IsPlain reports whether the quorum is the usual one: the rule applied to
-// known numbers of all members.
+// IsPlain reports whether q simply compares the members present with the total
+// membership. It is false if the chair stated the quorum, a number is unknown,
+// or the quorum counts a group, proxies or weighted votes.
 func (q Quorum) IsPlain() bool {
 	countsHeads := q.Basis == InPerson && !q.InVotes
 	followsRule := !q.Stated && !q.Undecided

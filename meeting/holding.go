@@ -70,8 +70,9 @@ func (m *Meeting) PartyName(p Party) string {
 	return p.Name
 }
 
-// listedMember returns the member whom p stands for, or nil if the list has
-// none. The member may have been added to a partial list after p was named.
+// listedMember returns the entry in the member list for p, the giver or holder
+// of a proxy, or nil if there is none. It also matches by name, because the
+// member may have been added to a partial list after p was named.
 func (m *Meeting) listedMember(p Party) *Unit {
 	if p.Name == "" || m.nameCounts[name.Recorded(p.Name)] == 0 {
 		return m.Unit(p.Unit)
@@ -102,17 +103,20 @@ const (
 // endOfTime is later than any event. The state at that time is the current one.
 var endOfTime = time.Date(9999, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// StateOf returns the current state of h.
+// StateOf returns whether the proxy or vote by post h is now in force, lapsed,
+// withdrawn or waiting for its holder.
 func (m *Meeting) StateOf(h *TimedHolding) HoldingState { return m.holdingStateAt(h, endOfTime) }
 
-// WasInForce reports whether h was in force at the given time. A holding that was
-// entered before any vote ended counts from the start of the meeting.
+// WasInForce reports whether the proxy or vote by post h was in force at the
+// given time. If h was entered before any vote ended, it counts from the start
+// of the meeting.
 func (m *Meeting) WasInForce(h *TimedHolding, at time.Time) bool {
 	return (h.fromStart || !h.Given.After(at)) && m.holdingStateAt(h, at) == HoldingInForce
 }
 
-// PrincipalArrived returns the time at which h lapsed because its principal arrived.
-// It returns the zero time if they have not, or if h had been withdrawn by then.
+// PrincipalArrived returns the time at which the proxy or vote by post h lapsed
+// because the member who gave it arrived. It returns the zero time if they have
+// not arrived, or if h had been withdrawn by then.
 func (m *Meeting) PrincipalArrived(h *TimedHolding) time.Time {
 	u := m.PrincipalOf(h.Holding)
 	if u == nil {
@@ -125,7 +129,8 @@ func (m *Meeting) PrincipalArrived(h *TimedHolding) time.Time {
 	return at
 }
 
-// PrincipalOf returns the principal of h, or nil if the member list does not name them.
+// PrincipalOf returns the member who gave the proxy or vote by post h, or nil
+// if the member list does not name them.
 func (m *Meeting) PrincipalOf(h Holding) *Unit { return m.listedMember(h.Principal) }
 
 func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
@@ -153,9 +158,10 @@ func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
 	return HoldingInForce
 }
 
-// holdingsInForce returns the holdings that match a filter and were in force at
-// the given time. They stand for no more principals than the members whom t
-// counts as absent, because an unnamed principal may have arrived.
+// holdingsInForce returns the proxies and votes by post that match a filter and
+// were in force at the given time. The result represents no more members than t
+// counts as absent, because an unnamed member who gave a proxy may have
+// arrived.
 func (m *Meeting) holdingsInForce(at time.Time, t Turnout, match func(Holding) bool) []Holding {
 	var held []Holding
 	given := map[Party]Votes{} // correcting the attendance can revive a holding that a later one replaced
@@ -200,8 +206,9 @@ func (m *Meeting) Principals(route Route) People {
 	return countPrincipals(m.holdingsUnder(m.currentItemID(), endOfTime, m.VotingTurnout()), route)
 }
 
-// Principals returns the number of absent members whose holdings count by the
-// given route when b opens. It needs the state of the meeting before the event.
+// Principals returns the number of absent members who vote by the given route,
+// proxy or post, in the vote that b opens. It needs the state of the meeting
+// before the event.
 func (b RoundOpened) Principals(before *Meeting, route Route) People {
 	if rule := b.InFull(before).Rule; rule == nil || rule.Method == Consensus {
 		return 0
@@ -209,14 +216,16 @@ func (b RoundOpened) Principals(before *Meeting, route Route) People {
 	return countPrincipals(b.holdings(before), route)
 }
 
-// holdings returns the holdings in force that apply to the vote that b opens.
+// holdings returns the proxies and votes by post that apply to the vote that b
+// opens.
 func (b RoundOpened) holdings(m *Meeting) []Holding {
 	r := &Round{ID: b.ID, Item: m.currentItemID(), Motion: b.Motion}
 	return filter(m.holdingsUnder(r.Item, endOfTime, m.VotingTurnout()), r.isInScopeOf)
 }
 
-// holdingsUnder returns the holdings in force for every vote under an agenda
-// item. It omits those of members who have declared an interest in the item.
+// holdingsUnder returns the proxies and votes by post that apply to every vote
+// under an agenda item at the given time. It omits those of members who have
+// declared an interest in the item.
 func (m *Meeting) holdingsUnder(item ID, at time.Time, t Turnout) []Holding {
 	return m.holdingsInForce(at, t, func(h Holding) bool {
 		interest := m.Interest(item, m.principalID(h))
@@ -224,8 +233,8 @@ func (m *Meeting) holdingsUnder(item ID, at time.Time, t Turnout) []Holding {
 	})
 }
 
-// principalID returns the ID of the principal of h, or "" if the member list does
-// not name them.
+// principalID returns the ID of the member who gave the proxy or vote by post
+// h, or "" if the member list does not name them.
 func (m *Meeting) principalID(h Holding) ID {
 	if u := m.listedMember(h.Principal); u != nil {
 		return u.ID
@@ -233,8 +242,9 @@ func (m *Meeting) principalID(h Holding) ID {
 	return ""
 }
 
-// isInScopeOf reports whether h was given for the vote r. A vote by post was sent
-// before any amendment was moved, and so does not apply to one.
+// isInScopeOf reports whether the proxy or vote by post h applies to the vote
+// r. A vote by post was sent before any amendment was moved, and so does not
+// apply to an amendment.
 func (r *Round) isInScopeOf(h Holding) bool {
 	if h.Round != "" {
 		return h.Round == r.ID || h.Round == r.Sheet
@@ -242,7 +252,8 @@ func (r *Round) isInScopeOf(h Holding) bool {
 	return cmp.Or(h.Item, r.Item) == r.Item && (h.Route != ByPost || r.Amends == "")
 }
 
-// checkCanCount returns an error unless a vote under the given rule can count h.
+// checkCanCount returns an error unless a vote under the given rule can count
+// the proxy or vote by post h.
 func (m *Meeting) checkCanCount(rule Rule, h Holding) error {
 	if rule.OpensPoll() {
 		return nil
@@ -255,9 +266,9 @@ func (m *Meeting) checkCanCount(rule Rule, h Holding) error {
 	)
 }
 
-// updateHoldings sets the holdings that count in r, whose voters in the room must
-// be up to date. The holdings in answered have been used in a roll call, and count
-// even if they are no longer in force.
+// updateHoldings sets the proxies and votes by post that count in the vote r,
+// whose voters in the room must be up to date. Those in answered have been used
+// in a roll call, and count even if they are no longer in force.
 func (r *Round) updateHoldings(m *Meeting, answered ...Holding) {
 	r.Holdings, r.departedPrincipals = nil, nil
 	if len(m.Holdings) > 0 {
@@ -287,8 +298,9 @@ func (r *Round) countAbsentVoters() {
 	r.widenBase()
 }
 
-// checkHoldingsCanCount returns an error if the vote that b opens under the given
-// rule would count the votes in the room but leave out holdings that are in force.
+// checkHoldingsCanCount returns an error if the vote that b opens under the
+// given rule would count the votes in the room but leave out a valid proxy or
+// vote by post.
 func (b RoundOpened) checkHoldingsCanCount(m *Meeting, rule Rule) error {
 	if rule.Method == Consensus || len(m.Holdings) == 0 {
 		return nil
@@ -301,8 +313,8 @@ func (b RoundOpened) checkHoldingsCanCount(m *Meeting, rule Rule) error {
 	return nil
 }
 
-// isPartyToHolding reports whether a member is the principal or the holder of a
-// holding.
+// isPartyToHolding reports whether a member has given or holds a proxy, or has
+// voted by post.
 func (m *Meeting) isPartyToHolding(unit ID) bool {
 	return slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool {
 		return h.Principal.Unit == unit || h.Holder.Unit == unit
@@ -315,7 +327,8 @@ type HoldingGiven struct {
 	With bool `json:"with,omitempty"` // undone with the previous event, which opened the vote
 }
 
-// HoldingWithdrawn ends a holding. Votes that were already counted keep it.
+// HoldingWithdrawn cancels a proxy or vote by post. It still counts in votes
+// that were already counted.
 type HoldingWithdrawn struct {
 	Holding ID `json:"holding"`
 }
@@ -351,8 +364,8 @@ func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
 	)
 }
 
-// checkOpenVotesCanCount returns an error if b applies to a vote that is being
-// taken, and would be left out of it.
+// checkOpenVotesCanCount returns an error if the new proxy or vote by post
+// applies to an open vote whose rule cannot count it.
 func (b HoldingGiven) checkOpenVotesCanCount(m *Meeting) error {
 	for _, r := range m.OpenRounds() {
 		takesVotes := !r.isVoterListFixed() && (r.Method != Consensus || r.ID == b.Round)
@@ -364,7 +377,8 @@ func (b HoldingGiven) checkOpenVotesCanCount(m *Meeting) error {
 	return nil
 }
 
-// overlap reports whether two holdings could count in the same vote.
+// overlap reports whether two proxies or votes by post could count in the same
+// vote.
 func (m *Meeting) overlap(a, b Holding) bool {
 	if a.Round != "" && b.Round != "" {
 		return a.Round == b.Round
@@ -379,8 +393,9 @@ func (m *Meeting) overlap(a, b Holding) bool {
 	return !m.isSpent(a) && !m.isSpent(b) && cmp.Or(x, y) == cmp.Or(y, x)
 }
 
-// checkPrincipal returns an error if a named principal has no vote to give,
-// given the other holdings that could count in the same vote.
+// checkPrincipal returns an error if the member named as giving the proxy or
+// vote by post has no vote to give. overlapping lists the other proxies and
+// votes by post that could count in the same vote.
 func (b HoldingGiven) checkPrincipal(m *Meeting, rivals []*TimedHolding) error {
 	who := m.PartyName(b.Principal)
 	if who == "" {
@@ -400,8 +415,9 @@ func (b HoldingGiven) checkPrincipal(m *Meeting, rivals []*TimedHolding) error {
 	)
 }
 
-// checkEnoughAbsent returns an error if b and the other holdings that could
-// count in the same vote stand for more members than are absent.
+// checkEnoughAbsent returns an error if the new proxy or vote by post, with the
+// others that could count in the same vote, represents more members than are
+// absent.
 func (b HoldingGiven) checkEnoughAbsent(m *Meeting, rivals []*TimedHolding) error {
 	t := m.Turnout()
 	if t.Unknown.Members || t.Members == 0 || m.IsWeighted() { // weighted votes all have named principals

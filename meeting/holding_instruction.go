@@ -8,15 +8,16 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Instruction says how the votes of a holding must be cast on a motion. It does
-// not apply to an amendment or an election.
+// Instruction says how an absent member wants their proxy or vote by post to be
+// cast on a motion. It does not apply to an amendment or an election.
 type Instruction struct {
 	On   ID         `json:"on"`   // a submitted motion, or an agenda item for the motions under it
 	Mark tally.Mark `json:"mark"` // tally.None withholds the votes
 }
 
-// InstructionOn returns the instruction that h has for the first of the given
-// motions or agenda items. It reports false if the holder may choose.
+// InstructionOn returns how the absent member told their proxy to vote on the
+// first of the given motions or agenda items that has an instruction. It
+// reports false if the holder may choose.
 func (h Holding) InstructionOn(subjects ...ID) (mark tally.Mark, ok bool) {
 	for _, id := range subjects {
 		if i := slices.IndexFunc(h.Instructed, func(in Instruction) bool { return in.On == id }); i >= 0 {
@@ -26,8 +27,8 @@ func (h Holding) InstructionOn(subjects ...ID) (mark tally.Mark, ok bool) {
 	return tally.None, false
 }
 
-// InstructionSubject is a motion or an agenda item on which a principal can give
-// an [Instruction].
+// InstructionSubject is a motion or an agenda item on which an absent member
+// can tell their proxy how to vote.
 type InstructionSubject struct {
 	ID   ID
 	Text string // the wording of the motion, or the name of the item
@@ -49,7 +50,8 @@ func (m *Meeting) InstructionSubjects() (subjects []InstructionSubject) {
 	return subjects
 }
 
-// applyInstructions sets the instructed votes on the cards of r.
+// applyInstructions records on each voting card of the motion r how many of its
+// votes must be for, against or withheld, as their absent owners instructed.
 func (r *Round) applyInstructions(m *Meeting) {
 	if r.Title != "" || r.Amends != "" || len(r.Holdings) == 0 {
 		return
@@ -65,9 +67,10 @@ func (r *Round) applyInstructions(m *Meeting) {
 	}
 }
 
-// instructionsOnVote returns the distinct instructions that h has for one vote. The
-// parameter "together" lists the motions of a joint vote, and is otherwise empty.
-// An instruction on the given subjects applies if a motion has none of its own.
+// instructionsOnVote returns the distinct ways in which the absent member told
+// their proxy to vote in one vote. jointMotions is empty unless the vote
+// decides several motions at once. An instruction on one of fallbackIDs, such
+// as the agenda item, applies if a motion has none of its own.
 func (h Holding) instructionsOnVote(together []*Submission, subjects []ID) (marks []tally.Mark) {
 	add := func(keys ...ID) {
 		if mark, ok := h.InstructionOn(keys...); ok && !slices.Contains(marks, mark) {
@@ -83,8 +86,8 @@ func (h Holding) instructionsOnVote(together []*Submission, subjects []ID) (mark
 	return marks
 }
 
-// checkInstructionsAgree returns an error if b opens a joint vote in which a holder
-// could not follow all of a principal's instructions.
+// checkInstructionsAgree returns an error if b opens one vote on several
+// motions, and an absent member told their proxy to vote differently on them.
 func (b RoundOpened) checkInstructionsAgree(m *Meeting) error {
 	if len(b.Together) == 0 || b.Rule.Method == Consensus {
 		return nil
@@ -98,9 +101,9 @@ func (b RoundOpened) checkInstructionsAgree(m *Meeting) error {
 	return nil
 }
 
-// instructionKeys returns the IDs by which an instruction can refer to the motion
-// r. They are those of the submitted motion with the same wording, if there is
-// one, and then that of the agenda item.
+// instructionKeys returns the IDs by which an instruction to a proxy can refer
+// to the motion r. They are the ID of the submitted motion with the same
+// wording, if there is one, and then the ID of the agenda item.
 func (m *Meeting) instructionKeys(r *Round) (subjects []ID) {
 	var elsewhere []ID // one ballot paper may carry the motions of several items
 	for _, it := range m.Items {

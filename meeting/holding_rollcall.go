@@ -17,8 +17,8 @@ func (r *Round) RollCallVoters() []ID {
 	return voters
 }
 
-// RouteOf returns the route by which a member on the list votes in r, or "" if they
-// have no holding in it.
+// RouteOf returns whether a listed member votes in r by proxy or by post. It
+// returns "" if they do neither.
 func (r *Round) RouteOf(unit ID) Route {
 	if i := slices.IndexFunc(r.Holdings, func(h Holding) bool { return h.Principal.Unit == unit }); i >= 0 {
 		return r.Holdings[i].Route
@@ -32,13 +32,15 @@ func (r *Round) isRepresented(unit ID) bool {
 	return r.RouteOf(unit) != "" && !slices.Contains(r.departedPrincipals, unit)
 }
 
-// answeredHoldings returns the holdings that have given an answer in a roll call.
+// answeredHoldings returns the proxies and votes by post for which an answer
+// has been recorded in the roll call r.
 func (r *Round) answeredHoldings() []Holding {
 	return filter(r.Holdings, func(h Holding) bool { return r.Vote(h.Principal.Unit) != nil })
 }
 
-// updateCalledPrincipals identifies the principal of each holding in the roll call
-// r by ID, and adds the answered holdings that are no longer in force.
+// updateCalledPrincipals makes each proxy or vote by post in the roll call r
+// refer to its absent member by ID. It also adds those in answered that are no
+// longer in force, so that their answers still count.
 func (r *Round) updateCalledPrincipals(m *Meeting, answered []Holding) {
 	for i, h := range r.Holdings {
 		r.Holdings[i].Principal = Party{Unit: m.principalID(h)}

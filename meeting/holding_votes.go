@@ -11,7 +11,8 @@ import (
 // This file has the rules for the votes that a holding carries, which may be part
 // of its principal's, and for a holder who is not on the member list.
 
-// votesHeld returns the votes that h carries under the current weighting.
+// votesHeld returns the number of votes that the proxy or vote by post h
+// carries under the current weighting.
 func (m *Meeting) votesHeld(h Holding) Votes {
 	u := m.listedMember(h.Principal)
 	switch {
@@ -32,9 +33,8 @@ func (b HoldingGiven) withDerivedFields(m *Meeting) Body {
 	return b
 }
 
-// fitsBeside reports whether h can count together with other holdings of the same
-// principal, which carry the given number of votes. It can if the principal owns
-// enough votes for them all.
+// fitsBeside reports whether the member who gave the proxy or vote by post h
+// owns enough votes for it, after the votes that they have already given away.
 func (m *Meeting) fitsBeside(h Holding, given Votes) bool {
 	if given == 0 || h.Principal == (Party{}) {
 		return true
@@ -43,21 +43,23 @@ func (m *Meeting) fitsBeside(h Holding, given Votes) bool {
 	return h.Part > 0 && u != nil && given+h.Votes <= m.VotesOf(u)
 }
 
-// IsLive reports whether h counts in later votes, provided that its holder is
-// present.
+// IsLive reports whether the proxy or vote by post h counts in later votes,
+// provided that its holder is present.
 func (m *Meeting) IsLive(h *TimedHolding) bool {
 	state := m.StateOf(h)
 	return (state == HoldingInForce || state == HolderAbsent) && !m.isSpent(h.Holding)
 }
 
-// isSpent reports whether h was given for one vote, which is over.
+// isSpent reports whether the proxy or vote by post h was given for a single
+// vote that has ended.
 func (m *Meeting) isSpent(h Holding) bool {
 	r := m.Round(h.Round)
 	return r != nil && r.State != Open
 }
 
-// checkVotesFree returns an error unless the principal of b still has the votes
-// that b gives away. The parameter "others" lists the principal's other holdings.
+// checkVotesFree returns an error unless the absent member still has the votes
+// that b gives away. The parameter "others" lists that member's other proxies
+// and votes by post.
 func (b HoldingGiven) checkVotesFree(m *Meeting, others []*TimedHolding) error {
 	who, u := m.PartyName(b.Principal), m.listedMember(b.Principal)
 	if b.Part == 0 || u == nil {
@@ -93,8 +95,9 @@ func (b HoldingGiven) checkHasVotes(m *Meeting) error {
 	)
 }
 
-// countPrincipalsOnce sets People to 0 in each holding whose named principal has an
-// earlier holding in the list.
+// countPrincipalsOnce ensures that a member who split their votes between
+// several proxies counts as one person. It sets People to 0 in all but the
+// first of their holdings.
 func countPrincipalsOnce(held []Holding) {
 	seen := map[Party]bool{}
 	for i, h := range held {
@@ -108,7 +111,8 @@ func countPrincipalsOnce(held []Holding) {
 	}
 }
 
-// countVotesHeld returns the number of votes that come by one of the given routes.
+// countVotesHeld returns the total votes of the holdings that come by one of
+// the given routes: by proxy or by post.
 func countVotesHeld(holdings []Holding, routes ...Route) (n Votes) {
 	for _, h := range holdings {
 		if slices.Contains(routes, h.Route) {

@@ -92,7 +92,8 @@ func (m *Meeting) SignerName(s Signer) string {
 	return s.Name
 }
 
-// SignerChoices returns every value of Signers, the default first.
+// SignerChoices returns every choice of who signs a document, the default
+// first.
 func SignerChoices() []Signers {
 	return []Signers{
 		UsualSigners, ListedSign, ChairSigns, SecretarySigns, HeadSigns, SecretaryAndChairSign, HeadTellerSigns,

@@ -107,8 +107,9 @@ func (r *Round) WithInterested(v tally.Verdict) (tally.NameResult, bool) {
 	return r.shiftedByInterested(v.Names[0], 1), true
 }
 
-// shiftedByInterested returns n with the votes of the interested members added if
-// sign is 1, or subtracted if it is -1.
+// shiftedByInterested returns n, the result of a motion, with the votes of
+// members who have a conflict of interest added if sign is 1, or subtracted if
+// it is -1.
 func (r *Round) shiftedByInterested(n tally.NameResult, sign int) tally.NameResult {
 	x := r.InterestedVotes
 	inBase := x.Held

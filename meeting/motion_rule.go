@@ -41,18 +41,19 @@ func (r Rule) CheckForMotions() error {
 	)
 }
 
-// ForMotions returns the rule of p for a show of hands, which is a poll if the rule
-// is weighted.
+// ForMotions returns the ready-made voting rule p with its method changed to a
+// show of hands. A weighted rule then opens a poll with voting cards.
 func (p Profile) ForMotions() Rule {
 	r := p.Rule
 	r.Method, r.Sealed, r.Ties = ShowOfHands, false, slices.Clone(r.Ties)
 	return r
 }
 
-// MotionRules returns the ready-made rules for a motion in the language l. They are
-// those of the function [MotionRules], and the standard weighted rules if the meeting's
-// votes are weighted. Those keep their source only if the meeting's own rule has it too,
-// so that a company never cites the regulation for blocks of flats.
+// MotionRules returns the ready-made voting rules for a motion in the language
+// l, including the standard weighted rules if the meeting's votes are weighted.
+// A weighted rule cites its legal source only if the meeting's own rule has the
+// same source, so that a company never cites the regulation for blocks of
+// flats.
 func (m *Meeting) MotionRules(l lang.Lang) []Profile {
 	rules := MotionRules(l)
 	for _, p := range standardRules()[l] {

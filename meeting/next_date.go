@@ -15,8 +15,8 @@ type NextDate struct {
 const NextDateTimeLayout = "15:04"
 
 // Start returns the date and time of the next meeting, and reports whether d
-// has a valid date. The parameter "usual" supplies the time zone, and also the
-// time of day if d has none.
+// has a valid date. usualStart supplies the time zone, and also the time of day
+// if d has none.
 func (d NextDate) Start(usual time.Time) (time.Time, bool) {
 	clock := d.Time
 	if clock == "" {

@@ -37,8 +37,10 @@ func (m *Meeting) DropWinnersFrom(list *Title) WinnersDropped {
 	return m.dropOfficeHolders(func(t *Title, _ []*Title) bool { return t == list })
 }
 
-// dropOfficeHolders returns the event payload that drops each candidate who holds
-// another office, if the filter accepts their list and the offices that they hold.
+// dropOfficeHolders returns the event payload that withdraws candidates who
+// have already won another office. It calls accept with each such candidate's
+// election and the offices that they hold, and includes them if it returns
+// true.
 func (m *Meeting) dropOfficeHolders(accept func(list *Title, held []*Title) bool) (b WinnersDropped) {
 	for _, t := range m.Titles {
 		if t.Office == Award || m.checkNomineesNotFrozen(t) != nil {

@@ -10,9 +10,10 @@ import (
 	"thuky/meeting/name"
 )
 
-// NomineeGroup is a heading under which some of the names on a graded ballot are
-// listed, such as "Managers". A limit on the top level applies to each group
-// separately. The zero value stands for the names that are in no group.
+// NomineeGroup is a heading, such as "Managers", for some of the names on a
+// ballot paper that grades people. The limit on how many names get the highest
+// grade applies to each group separately. The zero value stands for the names
+// that are in no group.
 type NomineeGroup struct {
 	Name     string `json:"name"`
 	Proposes bool   `json:"proposes,omitempty"` // the vote only proposes their levels, which another body decides
@@ -98,9 +99,9 @@ func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
 	return groups
 }
 
-// withProposedLevels returns result, the figures of the graded vote r, changed to
-// say which levels are only proposed. The parameter "counted" has the level that the
-// votes gave each candidate, or 0.
+// withProposedLevels returns result, the table of grades from the vote r, with
+// a grade labelled as proposed if another body has the final say on it. The
+// parameter "counted" has the grade that the votes gave each candidate, or 0.
 func (r *Round) withProposedLevels(w ballot.Wording, result ballot.Result, counted []int) ballot.Result {
 	decided := r.decidedLevels()
 	for i, g := range r.Groups {

@@ -65,18 +65,21 @@ func checkVoteNumbers(numbers ...Votes) error {
 	return nil
 }
 
-// Voting returns the votes of c if its holder takes the given side. Votes with
-// instructions still follow those instructions.
+// Voting returns how the votes on the voting card c are divided if its holder
+// takes the given side. Votes whose absent owners gave instructions still
+// follow those instructions.
 func (c Card) Voting(side tally.Mark) Split { return c.Instructed.With(side, c.Free()) }
 
-// Obeys reports whether s casts the instructed votes on c as instructed.
+// Obeys reports whether s, a way of casting the votes on the voting card c,
+// follows the instructions of their absent owners.
 func (c Card) Obeys(s Split) bool {
 	mayCast := c.Votes - c.Instructed.Abstain
 	return s.For >= c.Instructed.For && s.Against >= c.Instructed.Against && s.For+s.Against <= mayCast
 }
 
-// TotalsDisobey reports whether the tellers' totals for the motion in the poll r
-// cannot include all of the instructed votes, which it also returns.
+// TotalsDisobey reports whether the tellers' totals for the motion in the poll
+// r contradict how absent members told their proxies to vote. It also returns
+// the sum of those instructed votes.
 func (r *Round) TotalsDisobey() (instructed Split, disobey bool) {
 	for i := range r.Cards {
 		instructed = instructed.plus(r.Cards[i].Instructed)
@@ -110,7 +113,8 @@ func (r *Round) startPoll() {
 	r.Method, r.Rule.Weighted, r.Poll = Poll, true, make([]PollLine, len(r.Candidates))
 }
 
-// OpensPoll reports whether a vote under the rule r is a poll.
+// OpensPoll reports whether a vote under the rule r is a poll: a show of hands
+// or roll call in which votes are weighted.
 func (r Rule) OpensPoll() bool {
 	return r.Weighted && (r.Method == ShowOfHands || r.Method == RollCallVote)
 }
@@ -127,9 +131,10 @@ func (r *Round) RuleMethod() Method {
 	return r.Method
 }
 
-// CardVotes returns the votes that the card c has in the poll r, on the candidate
-// at the given index. It reports whether they were entered for that card. If not,
-// they follow from its instructions and from [PollLine.Rest].
+// CardVotes returns how the voting card c voted in the poll r on the candidate
+// at the given index, and reports whether that was entered for the card. If
+// not, the votes follow the instructions of their absent owners, and the others
+// go to any side chosen for votes that were not entered.
 func (r *Round) CardVotes(candidate int, c Card) (s Split, entered bool) {
 	line := r.Poll[candidate]
 	s, entered = line.Cards[c.Number]
@@ -142,9 +147,9 @@ func (r *Round) CardVotes(candidate int, c Card) (s Split, entered bool) {
 	return c.Instructed, false
 }
 
-// PollVotes returns the votes that are known in the poll r, on the candidate at
-// the given index: those entered and those with instructions. It also returns the
-// number of remaining votes, to which [PollLine.Rest] applies.
+// PollVotes returns the votes that are known in the poll r on the candidate at
+// the given index: those entered, and those that absent members gave
+// instructions for. It also returns the number of remaining votes.
 func (r *Round) PollVotes(candidate int) (known Split, rest Votes) {
 	line, rest := r.Poll[candidate], r.InVotes.Voters
 	if line.Totals != nil {
@@ -161,9 +166,9 @@ func (r *Round) PollVotes(candidate int) (known Split, rest Votes) {
 	return known, rest
 }
 
-// WaitingCards returns the number of cards in the poll r that have yet to vote on
-// the candidate at the given index. It is 0 once the tellers' totals are entered or
-// the rest is calculated.
+// WaitingCards returns the number of voting cards in the poll r that have yet
+// to vote on the candidate at the given index. It is 0 once the tellers' totals
+// are entered or all remaining votes are assigned to one side.
 func (r *Round) WaitingCards(candidate int) (n int) {
 	line := r.Poll[candidate]
 	if line.Totals != nil || line.Rest != tally.None {
@@ -177,8 +182,8 @@ func (r *Round) WaitingCards(candidate int) (n int) {
 	return n
 }
 
-// MostWaitingCards returns the largest number of cards that have yet to vote on any
-// one candidate. It is 0 if r is not a poll.
+// MostWaitingCards returns the largest number of voting cards that have yet to
+// vote on any one candidate. It is 0 if r is not a poll.
 func (r *Round) MostWaitingCards() (most int) {
 	for i := range r.Poll {
 		most = max(most, r.WaitingCards(i))

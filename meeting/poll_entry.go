@@ -67,7 +67,8 @@ func (m *Meeting) checkPollLine(round, candidate ID) error {
 	return refuseIf(indexByID(r.Candidates, candidate) < 0, ErrUnknown, candidate)
 }
 
-// pollLine returns the entries for a candidate, who must be in the poll r.
+// pollLine returns the votes entered in the poll r for a candidate, who must be
+// in that poll.
 func (r *Round) pollLine(candidate ID) *PollLine { return &r.Poll[indexByID(r.Candidates, candidate)] }
 
 // Kind returns the name and version of the event in the record.
@@ -116,8 +117,9 @@ func (b RestCalculated) check(m *Meeting, _ time.Time) error {
 	return firstError(r.checkRest(b.Side), refuseIf(r.pollLine(b.Candidate).Rest == b.Side, ErrNoChange))
 }
 
-// checkRest returns an error if the votes that are not entered in the poll r cannot
-// be given to a side.
+// checkRest returns an error if the votes that were not entered in the poll r
+// cannot all be assigned to the given side. That is impossible in a roll call,
+// or if the number present is unknown.
 func (r *Round) checkRest(side tally.Mark) error {
 	return firstError(
 		refuseIf(side != tally.None && r.ByName, ErrCalledByName),

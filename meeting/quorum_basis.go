@@ -26,8 +26,10 @@ const (
 // QuorumBases returns every basis of a quorum, the default first.
 func QuorumBases() []QuorumBasis { return []QuorumBasis{InPerson, WithProxies, WithPost, VotesCast} }
 
-// onQuorumBasis returns q, a quorum of those present at the given time and under
-// the given agenda item, adjusted to the meeting's basis.
+// onQuorumBasis returns q, which counts only those present at the given time
+// and agenda item, adjusted to the meeting's way of counting a quorum. It adds
+// proxies and votes by post if they count, and leaves q undecided if only votes
+// cast count.
 func (m *Meeting) onQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
 	q.Basis = m.QuorumBasis
 	switch {
@@ -56,7 +58,9 @@ func (m *Meeting) onQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
 	return q
 }
 
-// CastQuorum is the quorum of one vote, on the basis of the votes cast.
+// CastQuorum compares the votes cast in one vote with the number needed for a
+// quorum. It is used if the quorum counts votes cast instead of members
+// present.
 type CastQuorum struct {
 	Cast    Votes
 	AtLeast bool // Cast is a lower bound, because not every hand was counted
@@ -112,8 +116,8 @@ func (m *Meeting) checkEnoughVotesCast(r *Round, v tally.Verdict) error {
 }
 
 // widenBase turns a majority of those present into a majority of all voters
-// while holdings count in r. Otherwise a few votes in the room could carry a
-// motion that most voters opposed.
+// while proxies or votes by post count in r. Otherwise a few votes in the room
+// could carry a motion that most voters opposed.
 func (r *Round) widenBase() {
 	switch {
 	case len(r.Holdings) > 0 && r.Rule.Base == tally.Present:
@@ -123,8 +127,9 @@ func (r *Round) widenBase() {
 	}
 }
 
-// RuleAsOpened returns the rule with which r was opened. It differs from r.Rule if
-// holdings turned a majority of those present into a majority of all voters.
+// RuleAsOpened returns the rule with which r was opened. It differs from r.Rule
+// if proxies or votes by post turned a majority of those present into a
+// majority of all voters.
 func (r *Round) RuleAsOpened() tally.Rule {
 	rule := r.Rule
 	if r.baseWidened {

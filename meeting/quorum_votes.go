@@ -35,9 +35,9 @@ func (m *Meeting) quorumAt(at time.Time, item ID, interested []ID) Quorum {
 	return m.onQuorumBasis(q, at, item)
 }
 
-// weighQuorum adds the votes of the members to q, a quorum of those present. If the
-// quorum counts votes, they decide, together with the rule's least number of
-// members.
+// weighQuorum returns q, a quorum of those present, with the members' weighted
+// votes filled in. If the quorum counts votes, it is met only if enough votes
+// and the rule's minimum number of members are present.
 func (m *Meeting) weighQuorum(q Quorum, rule QuorumRule, standing standingFunc, interested []ID) Quorum {
 	q.Votes.decimals = m.Weighting.Decimals
 	if q.Group == "" {

@@ -56,10 +56,10 @@ var amountFormats = map[Measure]lang.Text{
 	StatedVotes: {"%s phiếu", "%s vote(s)"},
 }
 
-// MarshalText encodes s as by String.
+// MarshalText encodes s as a decimal number without grouping, such as "3950.7".
 func (s Stake) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
-// UnmarshalText decodes the result of String.
+// UnmarshalText decodes a decimal number such as "3950.7".
 func (s *Stake) UnmarshalText(text []byte) (err error) {
 	*s, err = parseStakeWith(string(text), ".")
 	return err

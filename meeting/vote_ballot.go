@@ -125,7 +125,8 @@ func (r *Round) countTotals(t tally.Totals) (tally.Verdict, error) {
 	return r.BallotType().CountTotals(r.ballotVote(), r.withAbsentNominees(t))
 }
 
-// ballotVote returns the facts about the vote that its count needs.
+// ballotVote returns what package ballot needs to count the vote r: its
+// subject, numbers of voters, candidates, lots drawn and groups.
 func (r *Round) ballotVote() ballot.Vote {
 	return ballot.Vote{
 		Subject: r.Subject, Heads: r.voterCounts(), Names: Names(r.Candidates), Nobody: r.Nobody != "",

@@ -8,9 +8,10 @@ import (
 	"thuky/meeting/ballot"
 )
 
-// LevelsDecided records the levels that the meeting gave to some candidates after a
-// graded vote was declared. It settles a tie at the limit on the top level, gives a
-// level where the votes gave none, or changes a level. The verdict stays as declared.
+// LevelsDecided records the levels (grades) that the meeting gave to some
+// candidates after a graded vote was declared. It settles a tie if too many
+// names qualify for the highest grade, gives a grade where the votes gave none,
+// or changes a grade. The verdict stays as declared.
 type LevelsDecided struct {
 	Round  ID               `json:"round"`
 	Levels []CandidateLevel `json:"levels"`
@@ -23,7 +24,8 @@ type CandidateLevel struct {
 	Level     int `json:"level"` // the position in [Round.LevelNames], from 1
 }
 
-// LevelDecision is a decision of the meeting on levels, and its time.
+// LevelDecision is the meeting's decision on some candidates' grades, with the
+// time at which it was made.
 type LevelDecision struct {
 	LevelsDecided
 
@@ -98,8 +100,9 @@ func (r *Round) Levels() []int {
 	return levels
 }
 
-// LevelsByName is like [Round.Levels], but returns the names of the levels. A name
-// is empty if the candidate has no level yet.
+// LevelsByName returns the name of each candidate's grade, or "" for a
+// candidate who has none yet. It returns nil unless the vote gives grades and
+// is declared.
 func (r *Round) LevelsByName() (names []string) {
 	all := append([]string{""}, r.LevelNames()...)
 	for _, level := range r.Levels() {
@@ -134,8 +137,8 @@ func (r *Round) decidedLevels() []int {
 	return levels
 }
 
-// awaitsLevels reports whether the graded vote on t has left a candidate's level to
-// the meeting.
+// awaitsLevels reports whether the last vote on t left a candidate without a
+// grade, which the meeting must now decide.
 func (m *Meeting) awaitsLevels(t *Title) bool {
 	r := m.LastRound(t)
 	return r != nil && slices.Contains(r.Levels(), 0)

@@ -60,8 +60,8 @@ func (b LotDrawn) apply(m *Meeting, e Event) {
 	r.Lots = append(r.Lots, TimedLot{b, e.Occurred})
 }
 
-// PendingDraw returns the lot that v, a result of the vote, waits for. It returns
-// nil if the count needs none.
+// PendingDraw returns the drawing of lots that must break a tie before v, a
+// result of the vote, can be completed. It returns nil if the count needs none.
 func (r *Round) PendingDraw(v tally.Verdict) *ballot.Draw {
 	_, pending := r.draws(v)
 	return pending

@@ -14,7 +14,8 @@ type MotionText struct {
 	Text string
 }
 
-// A MotionTextRole says which of a motion's texts a [MotionText] is.
+// A MotionTextRole says whether a text is a motion as moved, an amendment, or
+// the motion as amended.
 type MotionTextRole int
 
 // The roles of a motion's texts.
@@ -142,8 +143,9 @@ func (b MotionCorrected) correct(text string) string {
 	return text
 }
 
-// correctCopy is like correct, but compares texts with [name.Equal], because
-// that is how a vote is matched with a submitted or postponed motion.
+// correctCopy returns the correction of text, or text itself if b has none. It
+// compares texts with [name.Equal] instead of exactly, because a vote is
+// matched with a submitted or postponed motion in the same way.
 func (b MotionCorrected) correctCopy(text string) string {
 	if i := slices.IndexFunc(b.Texts, func(c TextCorrection) bool { return name.Equal(c.Was, text) }); i >= 0 {
 		return b.Texts[i].Now

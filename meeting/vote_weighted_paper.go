@@ -29,8 +29,9 @@ func (v PaperVotes) Equal(other PaperVotes) bool {
 // IsZero reports whether v has no card, votes or amounts.
 func (v PaperVotes) IsZero() bool { return v.Equal(PaperVotes{}) }
 
-// paperFeatures returns the features that an event uses if it has the given marks
-// and votes.
+// paperFeatures returns the suffixes that the name of an event type needs if
+// the event holds ballot papers with the given marks and votes: "numbered",
+// "weighted" or that of a cumulative vote.
 func paperFeatures(marks tally.Marks, papers ...PaperVotes) []feature {
 	carries := slices.ContainsFunc(papers, func(v PaperVotes) bool { return v.Card != 0 || v.Votes != 0 })
 	divides := slices.ContainsFunc(papers, func(v PaperVotes) bool { return len(v.Amounts) > 0 })
@@ -38,8 +39,9 @@ func paperFeatures(marks tally.Marks, papers ...PaperVotes) []feature {
 		feature(tally.Cumulative).usedIf(divides))
 }
 
-// papersOf returns the votes of each ballot paper that an event enters: those of
-// its pile or, if it has none, those of its single paper.
+// papersOf returns the votes on each ballot paper that an event enters. An
+// event enters either a pile of several papers or, if pile is empty, a single
+// paper.
 func papersOf(single PaperVotes, pile []PaperVotes) []PaperVotes {
 	if len(pile) > 0 {
 		return pile
@@ -76,10 +78,10 @@ func (r *Round) checkVotesFit(v PaperVotes, spoiled string) error {
 	)
 }
 
-// CheckCards returns an error unless ballot papers with the given votes can join
-// the running count of r. Each card must be in the vote and may be entered once.
-// The parameter "replaced" is the number of the paper that is being corrected, or
-// 0 if there is none.
+// CheckCards returns an error unless ballot papers with the given votes can
+// join the current count of r. Each voting card must be in the vote and may be
+// entered once. correctedPaperNumber is the number of the paper that is being
+// corrected, or 0 if there is none.
 func (r *Round) CheckCards(replaced int, papers ...PaperVotes) error {
 	if !r.Rule.Weighted {
 		return nil
@@ -113,8 +115,8 @@ func (r *Round) runningCount() []Paper {
 	return r.Papers
 }
 
-// enteredCards maps each card in the running count to the number of its ballot
-// paper.
+// enteredCards maps each voting card entered in the current count to the number
+// of its ballot paper.
 func (r *Round) enteredCards() map[CardNumber]int {
 	entered := map[CardNumber]int{}
 	for _, p := range r.runningCount() {
@@ -172,9 +174,10 @@ func (r *Round) TraceablePapers() (n tally.Papers) {
 	return n
 }
 
-// weightedBallotHeads returns the numbers that are known before the weighted secret
-// vote r is counted. It omits the numbers of people, because a member with several
-// proxies has several ballot papers.
+// weightedBallotHeads returns the totals known before the weighted secret vote
+// r is counted: the ballot papers issued, and the votes owned, present and
+// issued. It omits the numbers of people, because a member with several proxies
+// has several ballot papers.
 func (r *Round) weightedBallotHeads() tally.Heads {
 	in := r.InVotes
 	return tally.Heads{Issued: r.Issued, Votes: tally.HeadWeights{
@@ -182,9 +185,10 @@ func (r *Round) weightedBallotHeads() tally.Heads {
 	}}
 }
 
-// changeVoters sets the voters in the room of a secret vote whose ballot papers have
-// been issued, and changes the number issued by the given number of papers. Under a
-// weighted rule it changes the papers and votes issued as the cards have changed.
+// changeVoters replaces the voters in the room of a secret vote whose ballot
+// papers have been issued, and adds extraPapers, which may be negative, to the
+// number issued. Under a weighted rule it instead derives the change in papers
+// and votes issued from the voting cards.
 func (r *Round) changeVoters(m *Meeting, voters map[ID]bool, papers tally.Papers) {
 	cards, votes := r.CardsWithVotes(), r.InVotes.Voters
 	r.setVoters(m, voters)
@@ -195,8 +199,9 @@ func (r *Round) changeVoters(m *Meeting, voters map[ID]bool, papers tally.Papers
 	r.Issued = new(max(0, *r.Issued+int(papers)))
 }
 
-// addHoldingsOf adds to the secret vote r the holdings of a member who arrived after
-// its ballot papers were issued. It omits any whose votes are on another paper.
+// addHoldingsOf adds to the secret vote r the proxies held by a member who
+// arrived after its ballot papers were issued. It omits any whose votes are on
+// another ballot paper.
 func (r *Round) addHoldingsOf(m *Meeting, holder ID) {
 	inRoom, issued := r.electorateSet(), map[Party]Votes{}
 	for _, h := range r.Holdings {

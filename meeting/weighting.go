@@ -95,8 +95,9 @@ func (w Weighting) FormatVotes(l lang.Lang, v Votes) string {
 	return formatDecimalIn(l, int64(v), w.Decimals)
 }
 
-// ParseVotes parses a number of votes as [Measure.ParseStake] does. It returns
-// ErrVoteFraction if the number has more decimals than any member's votes.
+// ParseVotes parses a number of votes as a person types it in the language l,
+// such as "1,040.4". It returns ErrStake for other text, and ErrVoteFraction if
+// the number has more decimals than any member's votes.
 func (w Weighting) ParseVotes(l lang.Lang, typed string) (Votes, error) {
 	measure := w.Measure
 	if w.Decimals == 0 {
@@ -126,8 +127,8 @@ func (m *Meeting) VotesOf(u *Unit) Votes {
 	return m.Weighting.votesOwned(u.Stake)
 }
 
-// votesOwned returns the votes of a member whose stake is s, or is not given if s
-// is 0.
+// votesOwned returns the number of votes of a member whose stake, such as their
+// shares, is s. A stake of 0 means that nobody gave it.
 func (w *Weighting) votesOwned(s Stake) Votes {
 	switch {
 	case w.Measure == OneVoteEach:
@@ -239,8 +240,8 @@ func (b VotesWeighted) check(m *Meeting, _ time.Time) error {
 	return firstError(refuseIf(b.Weighting == was && len(changed) == 0, ErrNoChange), b.checkHoldingsFit(m))
 }
 
-// checkHoldingsFit returns an error if a holding would have votes that b does not
-// give to its principal.
+// checkHoldingsFit returns an error if, under the new weighting, a proxy or
+// vote by post would carry votes that its absent member does not own.
 func (b VotesWeighted) checkHoldingsFit(m *Meeting) error {
 	stakes, given := b.stakesAfter(m), map[ID]Stake{}
 	for _, h := range filter(m.Holdings, m.IsLive) {

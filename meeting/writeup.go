@@ -139,7 +139,8 @@ func (b WrittenUp) check(m *Meeting, at time.Time) error {
 
 func (b WrittenUp) apply(m *Meeting, e Event) { m.writeUp = writeUp{WrittenUp: b, seq: e.Seq} }
 
-// instant returns the time that stands for the event with the given number.
+// instant returns the artificial time of the event with the given number in a
+// meeting that is entered afterwards. The time only puts events in order.
 func (b WrittenUp) instant(seq uint64) time.Time {
 	return b.From.UTC().Add(time.Duration(seq) * time.Millisecond)
 }
@@ -179,13 +180,15 @@ func (b TimeGiven) check(m *Meeting, _ time.Time) error {
 
 func (b TimeGiven) apply(m *Meeting, _ Event) { m.writeUp.given = m.writeUp.with(b) }
 
-// on returns the time that b gives, for a meeting whose day starts at day.
+// on returns the date and time that b records, given the start of the meeting's
+// day.
 func (b TimeGiven) on(day time.Time) time.Time {
 	clock, _ := time.Parse(givenTimeLayout, b.Time) // check has validated it
 	return time.Date(day.Year(), day.Month(), day.Day()+b.Day, clock.Hour(), clock.Minute(), 0, 0, day.Location())
 }
 
-// with returns the times that are given once b is applied. It does not change w.
+// with returns the times that the secretary has given to events, updated by b
+// and sorted by event number. It does not change w.
 func (w writeUp) with(b TimeGiven) []TimeGiven {
 	given := filter(w.given, func(other TimeGiven) bool { return other.Seq != b.Seq })
 	if b.Time != "" {

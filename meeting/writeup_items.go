@@ -27,10 +27,10 @@ func (m *Meeting) markUnorderedItems(closing Event) {
 	}
 }
 
-// tickedVotingItem returns the item for voting that was ticked off as a write-up
-// was closed, if the election or award r belongs there. That is so if r was
-// entered under a preliminary item, such as the roll call. Otherwise it returns
-// nil.
+// tickedVotingItem returns the agenda item for voting, as the proper place for
+// the election or award r in a meeting that is entered afterwards. It returns
+// nil unless r was entered under a preliminary item, such as the roll call, and
+// the item for voting was merely ticked off when the meeting was closed.
 func (m *Meeting) tickedVotingItem(r *Round) *Item {
 	if r.Title == "" || !m.IsWrittenUp() {
 		return nil

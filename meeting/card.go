@@ -28,9 +28,9 @@ type Card struct {
 	Instructed Split
 }
 
-// Free returns the votes on the voting card c that carry no instruction from an
+// UninstructedVotes returns the votes on the voting card c that carry no instruction from an
 // absent owner, so that the holder may cast them as they choose.
-func (c Card) Free() Votes { return c.Votes - c.Instructed.Sum() }
+func (c Card) UninstructedVotes() Votes { return c.Votes - c.Instructed.Sum() }
 
 // CardName returns the name of the person who holds the voting card c, or else
 // of the first absent member whose votes it carries. It returns "" if the card
@@ -50,7 +50,7 @@ func (m *Meeting) Cards() []Card {
 	inRoom := filter(m.Units, func(u *Unit) bool {
 		return u.Status == Present && m.HasVote(u) && !slices.Contains(interested, u.ID)
 	})
-	return m.makeCards(inRoom, m.holdingsUnder(item, endOfTime, m.VotingTurnout()))
+	return m.buildVotingCards(inRoom, m.holdingsForAgendaItem(item, endOfTime, m.VotingTurnout()))
 }
 
 // PlannedCards returns the cards to have ready at the door, by number: one for each
@@ -59,25 +59,25 @@ func (m *Meeting) Cards() []Card {
 func (m *Meeting) PlannedCards() []Card {
 	var held []Holding
 	gave := map[ID]bool{}
-	for _, h := range filter(m.Holdings, m.IsLive) {
+	for _, h := range filter(m.Holdings, m.IsHoldingUsable) {
 		held, gave[m.principalID(h.Holding)] = append(held, h.Holding), true
 	}
 	expected := filter(m.Units, func(u *Unit) bool { return u.Resigned == nil && m.HasVote(u) && !gave[u.ID] })
-	return m.makeCards(expected, held)
+	return m.buildVotingCards(expected, held)
 }
 
-// makeCards returns voting cards, sorted by number, for the members in the room
+// buildVotingCards returns voting cards, sorted by number, for the members in the room
 // and for the given proxies and votes by post.
-func (m *Meeting) makeCards(inRoom []*Unit, held []Holding) []Card {
-	cards := make([]Card, 0, len(inRoom))
-	for _, u := range inRoom {
-		own := m.Weighting.votesOwned(u.Stake)
+func (m *Meeting) buildVotingCards(membersInRoom []*Unit, holdings []Holding) []Card {
+	cards := make([]Card, 0, len(membersInRoom))
+	for _, u := range membersInRoom {
+		own := m.Weighting.votesForMemberStake(u.Stake)
 		cards = append(cards, Card{Number: u.Card, Holder: Party{Unit: u.ID}, Votes: own, Own: own})
 	}
 	extra := map[CardNumber]int{} // the indexes of the cards that have no votes of their own
-	for _, h := range held {
-		number, holder := m.cardOf(h)
-		i, found := cardIndex(cards[:len(inRoom)], number)
+	for _, h := range holdings {
+		number, holder := m.cardForHolding(h)
+		i, found := findCardByNumber(cards[:len(membersInRoom)], number)
 		if !found {
 			i, found = extra[number]
 		}
@@ -93,20 +93,20 @@ func (m *Meeting) makeCards(inRoom []*Unit, held []Holding) []Card {
 	return cards
 }
 
-// cardIndex returns the index of the voting card with the given number, and
+// findCardByNumber returns the index of the voting card with the given number, and
 // reports whether it exists. The cards must be sorted by number.
-func cardIndex(cards []Card, number CardNumber) (i int, found bool) {
+func findCardByNumber(cards []Card, number CardNumber) (i int, found bool) {
 	return slices.BinarySearchFunc(cards, number, func(c Card, n CardNumber) int { return cmp.Compare(c.Number, n) })
 }
 
-// cardOf returns the number and the holder of the voting card that carries the
+// cardForHolding returns the number and the holder of the voting card that carries the
 // proxy or vote by post h. The number is 0 if h needs a card of its own and has
 // not been given one.
-func (m *Meeting) cardOf(h Holding) (CardNumber, Party) {
-	if u := m.listedMember(h.Holder); u != nil {
+func (m *Meeting) cardForHolding(h Holding) (CardNumber, Party) {
+	if u := m.memberForParty(h.Holder); u != nil {
 		return u.Card, Party{Unit: u.ID}
 	}
-	if u := m.listedMember(h.Principal); u != nil && h.Holder.Name == "" {
+	if u := m.memberForParty(h.Principal); u != nil && h.Holder.Name == "" {
 		return u.Card, Party{}
 	}
 	return m.unlistedCards[unlistedCardKey(h)], h.Holder
@@ -122,10 +122,10 @@ func unlistedCardKey(h Holding) string {
 	return "holding " + string(h.ID)
 }
 
-// numberCardOf gives the next free number to the voting card that carries the
+// assignCardNumber gives the next free number to the voting card that carries the
 // proxy or vote by post h, unless the card has a number already.
-func (m *Meeting) numberCardOf(h Holding) {
-	if number, _ := m.cardOf(h); number != 0 {
+func (m *Meeting) assignCardNumber(h Holding) {
+	if number, _ := m.cardForHolding(h); number != 0 {
 		return
 	}
 	if m.unlistedCards == nil {
@@ -148,7 +148,7 @@ type VoteTotals struct {
 // Card returns the voting card with the given number in the vote r, or nil if
 // there is none.
 func (r *Round) Card(number CardNumber) *Card {
-	if i, found := cardIndex(r.Cards, number); found {
+	if i, found := findCardByNumber(r.Cards, number); found {
 		return &r.Cards[i]
 	}
 	return nil
@@ -163,17 +163,17 @@ func (r *Round) VotesOf(member ID) Votes {
 	return r.votesByMember[member]
 }
 
-// updateCards rebuilds the voting cards of the vote r, and the totals in
+// updateCardsAndVoteTotals rebuilds the voting cards of the vote r, and the totals in
 // r.InVotes. Its voters, proxies and votes by post must be up to date. If votes
 // are weighted, a voter known only from a head count has no votes, because
 // nobody gave their stake.
-func (r *Round) updateCards(m *Meeting) {
+func (r *Round) updateCardsAndVoteTotals(m *Meeting) {
 	inRoom := make([]*Unit, len(r.Electorate))
 	for i, id := range r.Electorate {
 		inRoom[i] = m.Unit(id)
 	}
-	r.Weighting, r.Cards = m.Weighting, m.makeCards(inRoom, r.Holdings)
-	r.applyInstructions(m)
+	r.Weighting, r.Cards = m.Weighting, m.buildVotingCards(inRoom, r.Holdings)
+	r.setInstructedVotesOnCards(m)
 	if !m.IsWeighted() {
 		r.votesByMember = nil
 		r.InVotes = VoteTotals{Votes(r.Members), Votes(r.Present), Votes(r.Voters()), Votes(len(r.Interested))}

@@ -152,13 +152,13 @@ func (m *Meeting) LeftBehind() LeftBehind {
 	if !m.HasClosedSession() {
 		return LeftBehind{}
 	}
-	all, public := m.countUnfinished(), m.Public().countUnfinished()
+	all, public := m.countUnfinishedBusiness(), m.Public().countUnfinishedBusiness()
 	return LeftBehind{all.Actions - public.Actions, max(0, all.Matters-public.Matters)}
 }
 
-// countUnfinished counts the open actions of m, and the motions, deferred items
+// countUnfinishedBusiness counts the open actions of m, and the motions, deferred items
 // and elections that would be carried over to a next meeting.
-func (m *Meeting) countUnfinished() LeftBehind {
+func (m *Meeting) countUnfinishedBusiness() LeftBehind {
 	b := nextMeetingBuilder{last: m, newID: func() ID { return "" }}
 	elections, _ := b.nextElections()
 	matters := len(b.postponedMotionItems()) + len(m.Deferred()) + len(elections)
@@ -173,11 +173,11 @@ func (m *Meeting) countUnfinished() LeftBehind {
 // confidentialityEvents returns the events that keep an agenda item
 // confidential at the next meeting, if it recurs or was deferred. newIDByOldID
 // gives the new ID of each recurring item.
-func (b nextMeetingBuilder) confidentialityEvents(agenda []NewItem, renewed map[ID]ID) (bodies []Body) {
+func (b nextMeetingBuilder) confidentialityEvents(agenda []NewItem, newIDByOldID map[ID]ID) (bodies []Body) {
 	for _, n := range agenda {
 		for _, old := range b.last.Items {
 			session, confidential := b.last.ClosedSession(old.ID)
-			if confidential && (renewed[old.ID] == n.ID || n.Name == b.deferredItemName(old)) {
+			if confidential && (newIDByOldID[old.ID] == n.ID || n.Name == b.deferredItemName(old)) {
 				bodies = append(bodies, ConfidentialitySet{n.ID, true, ClosedSession{Ground: session.Ground}})
 				break
 			}

@@ -30,22 +30,22 @@ func (m *Meeting) Secrets() Secrets {
 		return Secrets{}
 	}
 	s := Secrets{m, map[ID]ID{}, map[ID]bool{}, map[ID]bool{}}
-	s.findItems()
-	s.findMentioned()
+	s.collectConfidentialItems()
+	s.collectIDsFromClosedSessions()
 	for _, speech := range m.Speeches {
 		waiting := speech.Item == "" && s.mentioned[speech.ID]
-		s.addIf(speech.ID, waiting || s.isUnder(SpeechKey(speech.ID), speech.Item))
+		s.markSecretIf(speech.ID, waiting || s.isEntryInConfidentialItem(SpeechKey(speech.ID), speech.Item))
 	}
-	s.findVotes()
+	s.collectConfidentialVotes()
 	for _, d := range m.Decisions {
-		ownEntry := d.Round == "" && s.isUnder(DecisionKey(d.ID), d.Item, m.DecidedUnder(d))
-		s.addIf(d.ID, ownEntry || s.ids[d.Round])
+		ownEntry := d.Round == "" && s.isEntryInConfidentialItem(DecisionKey(d.ID), d.Item, m.DecidedUnder(d))
+		s.markSecretIf(d.ID, ownEntry || s.ids[d.Round])
 	}
 	for _, d := range m.Directives {
 		if d.Pledge && d.Origin == "" && s.mentioned[d.ID] { // a commitment has no item or entry of its own
 			s.ids[d.ID], s.ids[commitmentsID] = true, true
 		}
-		s.addIf(d.ID, s.ids[d.Decision] || s.isUnder(ActionKey(d.ID), d.Item))
+		s.markSecretIf(d.ID, s.ids[d.Decision] || s.isEntryInConfidentialItem(ActionKey(d.ID), d.Item))
 	}
 	return s
 }
@@ -74,38 +74,38 @@ func (s Secrets) HasEntry(key EntryKey) bool {
 	return slices.ContainsFunc(parts[1:], func(id string) bool { return s.ids[ID(id)] || s.HasItem(ID(id)) })
 }
 
-func (s Secrets) addIf(id ID, confidential bool) {
+func (s Secrets) markSecretIf(id ID, confidential bool) {
 	if confidential {
 		s.ids[id] = true
 	}
 }
 
-// isUnder reports whether an entry of the minutes belongs to a confidential
+// isEntryInConfidentialItem reports whether an entry of the minutes belongs to a confidential
 // agenda item. If the secretary placed the entry in an item, only that item
 // counts. Otherwise it is enough that one of recordedUnderItems is
 // confidential.
-func (s Secrets) isUnder(key EntryKey, recorded ...ID) bool {
+func (s Secrets) isEntryInConfidentialItem(key EntryKey, recordedUnderItems ...ID) bool {
 	if placed := s.m.SectionOf(key).Item(); placed != "" {
 		return s.HasItem(placed)
 	}
-	return slices.ContainsFunc(recorded, s.HasItem)
+	return slices.ContainsFunc(recordedUnderItems, s.HasItem)
 }
 
-func (s Secrets) findItems() {
+func (s Secrets) collectConfidentialItems() {
 	for _, it := range s.m.Items {
 		outermost := s.m.ConfidentialItem(it.ID)
 		if outermost == nil {
 			continue
 		}
 		s.items[it.ID] = outermost.ID
-		s.addIf(it.ID, it != outermost)
+		s.markSecretIf(it.ID, it != outermost)
 		for _, motion := range it.Submissions {
 			s.ids[motion.ID] = true
 		}
 	}
 }
 
-func (s Secrets) findMentioned() {
+func (s Secrets) collectIDsFromClosedSessions() {
 	closed := false
 	for _, step := range s.m.history.done {
 		switch b := step.Body.(type) {
@@ -122,21 +122,21 @@ func (s Secrets) findMentioned() {
 	}
 }
 
-// findVotes adds the confidential votes and elections. An election that has had
+// collectConfidentialVotes adds the confidential votes and elections. An election that has had
 // no vote is confidential if it was worked on in closed session, or if the agenda
 // leaves no public item for it.
-func (s Secrets) findVotes() {
+func (s Secrets) collectConfidentialVotes() {
 	for _, r := range s.m.Rounds {
 		if r.Amends == "" {
-			s.addIf(r.ID, s.isUnder(VoteKey(r.ID), r.Item, s.m.VotedUnder(r)))
+			s.markSecretIf(r.ID, s.isEntryInConfidentialItem(VoteKey(r.ID), r.Item, s.m.VotedUnder(r)))
 		} else { // an amendment has no entry of its own
-			s.addIf(r.ID, s.isUnder(VoteKey(r.Amends), r.Item))
+			s.markSecretIf(r.ID, s.isEntryInConfidentialItem(VoteKey(r.Amends), r.Item))
 		}
 	}
-	planned := s.isAllConfidential(Nomination) || s.isAllConfidential(Balloting)
+	planned := s.areItemsOfTypeConfidential(Nomination) || s.areItemsOfTypeConfidential(Balloting)
 	for _, t := range s.m.Titles {
 		voted := slices.ContainsFunc(s.m.Rounds, func(r *Round) bool { return r.Title == t.ID })
-		s.addIf(t.ID, !voted && (planned || s.mentioned[t.ID]))
+		s.markSecretIf(t.ID, !voted && (planned || s.mentioned[t.ID]))
 	}
 	for known := -1; known != len(s.ids); {
 		known = len(s.ids)
@@ -157,36 +157,36 @@ func (s Secrets) addRelatedVotes() {
 		}
 	}
 	for _, t := range s.m.Titles {
-		s.addIf(t.ID, s.ids[t.From])
+		s.markSecretIf(t.ID, s.ids[t.From])
 	}
 }
 
-// isAllConfidential reports whether the agenda has items of the given type, and
+// areItemsOfTypeConfidential reports whether the agenda has items of the given type, and
 // all of them are confidential.
-func (s Secrets) isAllConfidential(p Part) bool {
-	return s.m.hasItemOfType(p) && !slices.ContainsFunc(s.m.Items, func(it *Item) bool {
-		return it.Part == p && !s.HasItem(it.ID)
+func (s Secrets) areItemsOfTypeConfidential(itemType Part) bool {
+	return s.m.hasItemOfType(itemType) && !slices.ContainsFunc(s.m.Items, func(it *Item) bool {
+		return it.Part == itemType && !s.HasItem(it.ID)
 	})
 }
 
 // visitStrings calls visit with each string of the given type that v contains.
 // It reads only the exported and embedded fields of a struct.
-func visitStrings(v reflect.Value, of reflect.Type, visit func(string)) {
+func visitStrings(v reflect.Value, stringType reflect.Type, visit func(string)) {
 	switch v.Kind() {
 	case reflect.String:
-		if v.Type() == of {
+		if v.Type() == stringType {
 			visit(v.String())
 		}
 	case reflect.Pointer, reflect.Interface:
-		visitStrings(v.Elem(), of, visit)
+		visitStrings(v.Elem(), stringType, visit)
 	case reflect.Slice:
 		for i := range v.Len() {
-			visitStrings(v.Index(i), of, visit)
+			visitStrings(v.Index(i), stringType, visit)
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
 			if f := v.Type().Field(i); f.IsExported() || f.Anonymous {
-				visitStrings(v.Field(i), of, visit)
+				visitStrings(v.Field(i), stringType, visit)
 			}
 		}
 	}
@@ -201,8 +201,8 @@ func (m *Meeting) ConfidentialTexts() (texts []string) {
 		return nil
 	}
 	seen := map[string]bool{"": true}
-	public.visitLines(func(line string) { seen[line] = true })
-	m.visitLines(func(line string) {
+	public.visitTextLines(func(line string) { seen[line] = true })
+	m.visitTextLines(func(line string) {
 		if !seen[line] {
 			seen[line], texts = true, append(texts, line)
 		}
@@ -210,9 +210,9 @@ func (m *Meeting) ConfidentialTexts() (texts []string) {
 	return texts
 }
 
-// visitLines calls visit with each line of text in the state of m and in the
+// visitTextLines calls visit with each line of text in the state of m and in the
 // secretary's wording of the minutes.
-func (m *Meeting) visitLines(visit func(string)) {
+func (m *Meeting) visitTextLines(visit func(string)) {
 	split := func(text string) {
 		for line := range strings.SplitSeq(text, "\n") {
 			visit(line)

@@ -21,7 +21,7 @@ func (m *Meeting) Public() *Meeting {
 	if m.IsRedacted() || !m.HasClosedSession() {
 		return m
 	}
-	return m.Secrets().removeFrom(m)
+	return m.Secrets().redactedCopyOf(m)
 }
 
 // IsRedacted reports whether m is a view from [Meeting.Public] that lacks the
@@ -46,14 +46,14 @@ func (m *Meeting) WasTakenInPrivate(item ID) bool {
 // withheldText replaces a confidential text that cannot be left empty.
 const withheldText = "[…]"
 
-// removeFrom returns a copy of m without its confidential content. m must be
+// redactedCopyOf returns a copy of m without its confidential content. m must be
 // the meeting that s describes, or an earlier state of it.
-func (s Secrets) removeFrom(m *Meeting) *Meeting {
+func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	v := *m
 	v.Items = s.publicItems(m)
 	v.Speeches, v.Rounds = withoutSecrets(s, m.Speeches), withoutSecrets(s, m.Rounds)
 	v.Decisions, v.Directives = withoutSecrets(s, m.Decisions), withoutSecrets(s, m.Directives)
-	v.Titles = changedCopies(withoutSecrets(s, m.Titles), s.redactNominations)
+	v.Titles = copyAndModifyEach(withoutSecrets(s, m.Titles), s.redactNominations)
 	v.Register = filter(m.Register, func(r *Registration) bool { return !s.ids[r.Title] })
 	v.Holdings = filter(m.Holdings, func(h *TimedHolding) bool { return !s.HasItem(h.Item) && !s.ids[h.Round] })
 	if m.Heads != nil && s.ids[m.Heads.ID] {
@@ -62,8 +62,8 @@ func (s Secrets) removeFrom(m *Meeting) *Meeting {
 	v.closedSessions = maps.Clone(s.m.closedSessions)
 	maps.DeleteFunc(v.closedSessions, func(id ID, _ ClosedSession) bool { return s.items[id] != id })
 	v.history.withheld, v.history.edits = &s, s.publicEdits()
-	v.history.done = filter(m.history.done, s.isPublicStep)
-	s.reassignMovedFacts(&v)
+	v.history.done = filter(m.history.done, s.isPublicEvent)
+	s.reassignFactsMovedToPublicItems(&v)
 	s.redactReasons(&v)
 	s.redactCorrections(&v)
 	return &v
@@ -74,8 +74,8 @@ func withoutSecrets[T identified](s Secrets, list []T) []T {
 	return filter(list, func(x T) bool { return !s.ids[x.id()] })
 }
 
-// changedCopies returns a shallow copy of each element, as modified by change.
-func changedCopies[T any](list []*T, change func(*T)) (copies []*T) {
+// copyAndModifyEach returns a shallow copy of each element, as modified by change.
+func copyAndModifyEach[T any](list []*T, change func(*T)) (copies []*T) {
 	for _, x := range list {
 		c := *x
 		change(&c)
@@ -102,15 +102,15 @@ func (s Secrets) publicItems(m *Meeting) (items []*Item) {
 			public.Spans = append(public.Spans, part.Spans...)
 		}
 		public.Minutes, public.plannedMinutes = min(public.Minutes, MaxMinutes), min(public.plannedMinutes, MaxMinutes)
-		public.Spans = s.joinSpans(public.Spans)
+		public.Spans = s.mergeClosedSessionPeriods(public.Spans)
 		items = append(items, public)
 	}
 	return items
 }
 
-// joinSpans sorts the periods of a closed session, and joins those between which
+// mergeClosedSessionPeriods sorts the periods of a closed session, and joins those between which
 // no public item began.
-func (s Secrets) joinSpans(spans []Span) (joined []Span) {
+func (s Secrets) mergeClosedSessionPeriods(spans []Span) (joined []Span) {
 	endOrLater := func(x Span) time.Time { return cmp.Or(x.To, x.From.Add(time.Hour)) }
 	slices.SortFunc(spans, func(a, b Span) int {
 		return cmp.Or(a.From.Compare(b.From), endOrLater(a).Compare(endOrLater(b)))
@@ -132,9 +132,9 @@ func (s Secrets) publicItemBeganBetween(from, to time.Time) bool {
 	})
 }
 
-// isPublicStep reports whether the event is about nothing confidential, or only
+// isPublicEvent reports whether the event is about nothing confidential, or only
 // gives the times of a closed session.
-func (s Secrets) isPublicStep(step Step) bool {
+func (s Secrets) isPublicEvent(step Step) bool {
 	switch step.Body.(type) {
 	case ItemBegun, ItemFinished:
 		return true
@@ -173,19 +173,19 @@ func (s Secrets) publicEdits() minutesEdits {
 	return public
 }
 
-// reassignMovedFacts updates the speeches, actions, votes and decisions that
+// reassignFactsMovedToPublicItems updates the speeches, actions, votes and decisions that
 // were recorded in closed session, but that the secretary moved to a public
 // agenda item. In publicView, each then refers to the public item.
-func (s Secrets) reassignMovedFacts(v *Meeting) {
+func (s Secrets) reassignFactsMovedToPublicItems(publicView *Meeting) {
 	reassign := func(item *ID, key EntryKey) {
 		if s.HasItem(*item) {
 			*item = s.m.SectionOf(key).Item()
 		}
 	}
-	v.Speeches = changedCopies(v.Speeches, func(x *Speech) { reassign(&x.Item, SpeechKey(x.ID)) })
-	v.Directives = changedCopies(v.Directives, func(x *Directive) { reassign(&x.Item, ActionKey(x.ID)) })
-	v.Rounds = changedCopies(v.Rounds, func(x *Round) { reassign(&x.Item, VoteKey(cmp.Or(x.Amends, x.ID))) })
-	v.Decisions = changedCopies(v.Decisions, func(x *Decision) {
+	publicView.Speeches = copyAndModifyEach(publicView.Speeches, func(x *Speech) { reassign(&x.Item, SpeechKey(x.ID)) })
+	publicView.Directives = copyAndModifyEach(publicView.Directives, func(x *Directive) { reassign(&x.Item, ActionKey(x.ID)) })
+	publicView.Rounds = copyAndModifyEach(publicView.Rounds, func(x *Round) { reassign(&x.Item, VoteKey(cmp.Or(x.Amends, x.ID))) })
+	publicView.Decisions = copyAndModifyEach(publicView.Decisions, func(x *Decision) {
 		if x.Round == "" {
 			reassign(&x.Item, DecisionKey(x.ID))
 		} else {
@@ -199,8 +199,8 @@ func (s Secrets) reassignMovedFacts(v *Meeting) {
 // A nominee who was dropped after winning a confidential election only withdraws.
 func (s Secrets) redactNominations(t *Title) {
 	unnamed := map[ID]bool{}
-	t.Nominees = changedCopies(t.Nominees, func(n *Nominee) {
-		n.TookOtherPost = n.TookOtherPost && !s.holdsOnlySecretPosts(t, n)
+	t.Nominees = copyAndModifyEach(t.Nominees, func(n *Nominee) {
+		n.TookOtherPost = n.TookOtherPost && !s.wonOnlyConfidentialElections(t, n)
 		if !s.mentioned[n.ID] {
 			return
 		}
@@ -211,44 +211,44 @@ func (s Secrets) redactNominations(t *Title) {
 	})
 	t.ClosedIn, t.Course = cmp.Or(s.items[t.ClosedIn], t.ClosedIn), slices.Clone(t.Course)
 	for i, change := range t.Course {
-		t.Course[i] = s.publicListChange(t, change, unnamed)
+		t.Course[i] = s.redactNomineeListChange(t, change, unnamed)
 	}
 }
 
-// publicListChange returns a change to the list of nominees for the election t,
+// redactNomineeListChange returns a change to the list of nominees for the election t,
 // without its confidential details. The nominees of t must be redacted already.
 // withheldNominees is the set of nominees whose names are hidden.
 //
 // The keys of the minutes depend on the position of each change. A confidential
 // one therefore becomes a closing of nominations under a confidential item, which
 // the public minutes do not report.
-func (s Secrets) publicListChange(t *Title, c ListChange, unnamed map[ID]bool) ListChange {
+func (s Secrets) redactNomineeListChange(t *Title, c ListChange, withheldNominees map[ID]bool) ListChange {
 	var nominee ID
 	switch b := c.Body.(type) {
 	case Nominated:
 		nominee = b.ID
-		if s.HasItem(c.Item) && !unnamed[nominee] { // later changes need the nominee on the list
+		if s.HasItem(c.Item) && !withheldNominees[nominee] { // later changes need the nominee on the list
 			return ListChange{Nominated{t.ID, NewNominee{ID: nominee}}, c.At, s.items[c.Item]}
 		}
 	case NomineeRuled:
 		nominee = b.Nominee
 	case WinnersDropped:
 		nominee = b.Nominees[0].Nominee
-		if n := findByID(t.Nominees, nominee); n != nil && !n.TookOtherPost && s.holdsOnlySecretPosts(t, n) {
+		if n := findByID(t.Nominees, nominee); n != nil && !n.TookOtherPost && s.wonOnlyConfidentialElections(t, n) {
 			c.Body = NomineeRuled{Title: t.ID, Nominee: nominee, Standing: Withdrawn}
 		}
 	}
-	if !s.HasItem(c.Item) && !unnamed[nominee] {
+	if !s.HasItem(c.Item) && !withheldNominees[nominee] {
 		return c
 	}
 	anyClosed := findFunc(s.m.Items, func(it *Item) bool { return s.HasItem(it.ID) })
 	return ListChange{NominationsClosed{t.ID}, c.At, cmp.Or(s.items[c.Item], anyClosed.ID)}
 }
 
-// holdsOnlySecretPosts reports whether every other office that the nominee n
+// wonOnlyConfidentialElections reports whether every other office that the nominee n
 // holds was won in a confidential election. No public result then explains why
 // n was dropped from the election t.
-func (s Secrets) holdsOnlySecretPosts(t *Title, n *Nominee) bool {
+func (s Secrets) wonOnlyConfidentialElections(t *Title, n *Nominee) bool {
 	held := s.m.Holds(s.m.Title(t.ID), Candidate{Unit: n.Unit, Name: s.m.NomineeName(n)})
 	return len(withoutSecrets(s, held)) == 0
 }
@@ -256,22 +256,22 @@ func (s Secrets) holdsOnlySecretPosts(t *Title, n *Nominee) bool {
 // redactReasons removes from publicView the reasons given in closed session for
 // conflicts of interest and for changes to the quorum or membership. The facts
 // themselves stay public, because the attendance and quorum depend on them.
-func (s Secrets) redactReasons(v *Meeting) {
+func (s Secrets) redactReasons(publicView *Meeting) {
 	redact := func(item *ID, reason *string) {
 		if s.HasItem(*item) {
 			*item, *reason = s.items[*item], ""
 		}
 	}
-	v.Interests = changedCopies(v.Interests, func(i *Interest) { redact(&i.Item, &i.Nature) })
-	v.QuorumChanges, v.Handovers = slices.Clone(v.QuorumChanges), slices.Clone(v.Handovers)
-	for i := range v.QuorumChanges {
-		redact(&v.QuorumChanges[i].Item, &v.QuorumChanges[i].Reason)
+	publicView.Interests = copyAndModifyEach(publicView.Interests, func(i *Interest) { redact(&i.Item, &i.Nature) })
+	publicView.QuorumChanges, publicView.Handovers = slices.Clone(publicView.QuorumChanges), slices.Clone(publicView.Handovers)
+	for i := range publicView.QuorumChanges {
+		redact(&publicView.QuorumChanges[i].Item, &publicView.QuorumChanges[i].Reason)
 	}
-	for i := range v.Handovers {
-		redact(&v.Handovers[i].Item, new(string))
+	for i := range publicView.Handovers {
+		redact(&publicView.Handovers[i].Item, new(string))
 	}
-	v.Units, v.membersByID = slices.Clone(v.Units), maps.Clone(v.membersByID)
-	for i, u := range v.Units {
+	publicView.Units, publicView.membersByID = slices.Clone(publicView.Units), maps.Clone(publicView.membersByID)
+	for i, u := range publicView.Units {
 		if u.Joined == nil && u.Resigned == nil {
 			continue
 		}
@@ -282,7 +282,7 @@ func (s Secrets) redactReasons(v *Meeting) {
 				redact(&(*change).Item, &(*change).Reason)
 			}
 		}
-		v.Units[i], v.membersByID[u.ID] = &public, &public
+		publicView.Units[i], publicView.membersByID[u.ID] = &public, &public
 	}
 }
 
@@ -308,12 +308,12 @@ func (s Secrets) HasCorrection(a Amendment) bool {
 
 // redactCorrections removes from publicView the words of the formal corrections
 // that were made in closed session.
-func (s Secrets) redactCorrections(v *Meeting) {
-	v.Amendments = slices.Clone(v.Amendments)
-	for i, a := range v.Amendments {
+func (s Secrets) redactCorrections(publicView *Meeting) {
+	publicView.Amendments = slices.Clone(publicView.Amendments)
+	for i, a := range publicView.Amendments {
 		if s.HasCorrection(a) {
-			v.Amendments[i] = Amendment{Text: withheldText, Reason: withheldText, By: withheldText, At: a.At}
-			delete(v.history.edits.wordings, EntryKey("correction/"+strconv.Itoa(i)))
+			publicView.Amendments[i] = Amendment{Text: withheldText, Reason: withheldText, By: withheldText, At: a.At}
+			delete(publicView.history.edits.wordings, EntryKey("correction/"+strconv.Itoa(i)))
 		}
 	}
 }

@@ -45,17 +45,17 @@ func (f feature) isKnown() bool {
 	return Part(f).info().addedLater || ballot.Named(tally.PaperType(f)) != nil
 }
 
-// usedIf returns a list that contains f if used is true, and nil otherwise.
-func (f feature) usedIf(used bool) []feature {
+// listIfUsed returns a list that contains f if used is true, and nil otherwise.
+func (f feature) listIfUsed(used bool) []feature {
 	if !used {
 		return nil
 	}
 	return []feature{f}
 }
 
-// kindWith returns the name of an event type with a suffix for each feature, as
+// eventKindWithFeatures returns the name of an event type with a suffix for each feature, as
 // in "item-inserted/1/lunch". The suffixes are sorted and have no duplicates.
-func kindWith(kind string, features ...[]feature) string {
+func eventKindWithFeatures(kind string, features ...[]feature) string {
 	all := slices.Concat(features...)
 	slices.Sort(all)
 	for _, f := range slices.Compact(all) {
@@ -74,37 +74,37 @@ func ListedKind(kind string) string {
 	return kind
 }
 
-// itemFeatures returns the suffixes that the name of an event type needs if the
+// eventFeaturesForAgendaItems returns the suffixes that the name of an event type needs if the
 // event holds the given agenda items. There is one for each item whose type
 // older programs do not know.
-func itemFeatures(items ...NewItem) (features []feature) {
+func eventFeaturesForAgendaItems(items ...NewItem) (features []feature) {
 	for _, it := range items {
-		features = append(features, feature(it.Part).usedIf(it.Part.info().addedLater)...)
+		features = append(features, feature(it.Part).listIfUsed(it.Part.info().addedLater)...)
 	}
 	return features
 }
 
-// ruleFeatures returns the suffixes that the name of an event type needs if the
+// eventFeaturesForRule returns the suffixes that the name of an event type needs if the
 // event holds the voting rule r. They name its type of ballot paper, and say
 // whether votes are weighted. The rule may be nil.
-func ruleFeatures(r *Rule) []feature {
+func eventFeaturesForRule(r *Rule) []feature {
 	if r == nil {
 		return nil
 	}
-	return append(feature(r.Paper).usedIf(r.Paper != ""), weightedFeature.usedIf(r.Weighted)...)
+	return append(feature(r.Paper).listIfUsed(r.Paper != ""), weightedFeature.listIfUsed(r.Weighted)...)
 }
 
-// titleFeatures returns the suffixes that the name of an event type needs for
+// eventFeaturesForElections returns the suffixes that the name of an event type needs for
 // the voting rules of the given elections, such as "weighted".
-func titleFeatures(titles ...NewTitle) (features []feature) {
+func eventFeaturesForElections(titles ...NewTitle) (features []feature) {
 	for _, t := range titles {
-		features = append(features, ruleFeatures(&t.Rule)...)
+		features = append(features, eventFeaturesForRule(&t.Rule)...)
 	}
 	return features
 }
 
-// markFeatures returns the suffix "numbered" for the name of an event type if
+// eventFeaturesForMarks returns the suffix "numbered" for the name of an event type if
 // any mark on a ballot paper is a level or rank. Otherwise it returns nil.
-func markFeatures(marks tally.Marks) []feature {
-	return numberedFeature.usedIf(slices.ContainsFunc(marks, func(m tally.Mark) bool { return m.Number() > 0 }))
+func eventFeaturesForMarks(marks tally.Marks) []feature {
+	return numberedFeature.listIfUsed(slices.ContainsFunc(marks, func(m tally.Mark) bool { return m.Number() > 0 }))
 }

@@ -32,7 +32,9 @@ var (
 )
 
 // Kind returns the name and version of the event in the record.
-func (b RoundOpenedFirst) Kind() string { return kindWith("round-opened/1", ruleFeatures(b.Rule)) }
+func (b RoundOpenedFirst) Kind() string {
+	return eventKindWithFeatures("round-opened/1", eventFeaturesForRule(b.Rule))
+}
 
 // toSecondVersion converts b to the next version of the event.
 func (b RoundOpenedFirst) toSecondVersion() RoundOpenedSecond {
@@ -51,7 +53,9 @@ func (b RoundOpenedFirst) apply(m *Meeting, e Event) {
 }
 
 // Kind returns the name and version of the event in the record.
-func (b RoundOpenedSecond) Kind() string { return kindWith("round-opened/2", ruleFeatures(b.Rule)) }
+func (b RoundOpenedSecond) Kind() string {
+	return eventKindWithFeatures("round-opened/2", eventFeaturesForRule(b.Rule))
+}
 
 func (b RoundOpenedSecond) check(m *Meeting, at time.Time) error {
 	return RoundOpened(b).withDerivedFields(m).check(m, at)

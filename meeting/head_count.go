@@ -36,14 +36,14 @@ type HeadCount struct {
 	Finding QuorumFinding `json:"finding,omitempty"` // overrides the quorum rule
 }
 
-// ReplacesRoll reports whether the attendance is a number or a sign-in sheet,
+// ReplacesRollCall reports whether the attendance is a number or a sign-in sheet,
 // instead of a mark for each member.
-func (h HeadCount) ReplacesRoll() bool { return h.Present > 0 || h.Sheet }
+func (h HeadCount) ReplacesRollCall() bool { return h.Present > 0 || h.Sheet }
 
 // Unknown returns which of two numbers the head count leaves unknown: the total
 // membership, and the number present.
 func (h HeadCount) Unknown() UnknownFigures {
-	return UnknownFigures{Members: h.ReplacesRoll() && h.Members == 0, Present: h.Sheet && h.Present == 0}
+	return UnknownFigures{Members: h.ReplacesRollCall() && h.Members == 0, Present: h.Sheet && h.Present == 0}
 }
 
 // UnknownFigures says which numbers of members nobody gave. Such a number is
@@ -100,7 +100,9 @@ type Turnout struct {
 }
 
 // Turnout returns the current numbers of members with a vote.
-func (m *Meeting) Turnout() Turnout { return m.turnout(m.lastHeadCount(), currentStanding) }
+func (m *Meeting) Turnout() Turnout {
+	return m.turnoutWithHeadCount(m.lastHeadCount(), currentAttendanceOf)
+}
 
 // VotingTurnout returns the numbers of members who could take part in a vote
 // that is opened now. It excludes members who have declared an interest in the
@@ -109,25 +111,25 @@ func (m *Meeting) Turnout() Turnout { return m.turnout(m.lastHeadCount(), curren
 func (m *Meeting) VotingTurnout() Turnout {
 	h := m.lastHeadCount()
 	h.Group = ""
-	q := m.quorumUnder(m.Info.QuorumRule(), h, currentStanding, m.membersWithDeclaredInterest(m.currentItemID()))
+	q := m.calculateQuorumOfMembers(m.Info.QuorumRule(), h, currentAttendanceOf, m.membersWithDeclaredInterest(m.currentItemID()))
 	return Turnout{q.Members, q.Present, q.Unknown}
 }
 
 // TurnoutAt returns the numbers of members with a vote at the given time.
 func (m *Meeting) TurnoutAt(at time.Time) Turnout {
-	return m.turnout(m.headCountAt(at), standingAt(at))
+	return m.turnoutWithHeadCount(m.headCountAt(at), attendanceFuncAt(at))
 }
 
-// A standingFunc reports whether u is a member, and is present, at some moment.
-type standingFunc func(u *Unit) (isMember, isPresent bool)
+// A attendanceFunc reports whether u is a member, and is present, at some moment.
+type attendanceFunc func(u *Unit) (isMember, isPresent bool)
 
-func currentStanding(u *Unit) (isMember, isPresent bool) {
+func currentAttendanceOf(u *Unit) (isMember, isPresent bool) {
 	return u.Resigned == nil, u.Status == Present
 }
 
-// standingAt returns a function that reports whether someone was a member, and
+// attendanceFuncAt returns a function that reports whether someone was a member, and
 // was present, at the given time.
-func standingAt(at time.Time) standingFunc {
+func attendanceFuncAt(at time.Time) attendanceFunc {
 	return func(u *Unit) (isMember, isPresent bool) {
 		for _, mv := range u.Stay() {
 			if !mv.At.After(at) {
@@ -138,11 +140,11 @@ func standingAt(at time.Time) standingFunc {
 	}
 }
 
-// countListed returns how many of the listed members with a vote match a
+// countListedVoters returns how many of the listed members with a vote match a
 // filter, and how many of those are present.
-func (m *Meeting) countListed(standing standingFunc, match func(*Unit) bool) (members, present int) {
+func (m *Meeting) countListedVoters(attendanceOf attendanceFunc, match func(*Unit) bool) (members, present int) {
 	for _, u := range m.Units {
-		isMember, isPresent := standing(u)
+		isMember, isPresent := attendanceOf(u)
 		if !isMember || !m.HasVote(u) || !match(u) {
 			continue
 		}
@@ -156,19 +158,19 @@ func (m *Meeting) countListed(standing standingFunc, match func(*Unit) bool) (me
 
 func anyMember(*Unit) bool { return true }
 
-// turnout combines the member list with the head count h. A member who joined,
+// turnoutWithHeadCount combines the member list with the head count h. A member who joined,
 // resigned or left after the count changes its numbers. A member who is named
 // or marked present after it is taken to be one of those counted.
-func (m *Meeting) turnout(h TimedHeadCount, standing standingFunc) Turnout {
-	members, present := m.countListed(standing, anyMember)
+func (m *Meeting) turnoutWithHeadCount(h TimedHeadCount, attendanceOf attendanceFunc) Turnout {
+	members, present := m.countListedVoters(attendanceOf, anyMember)
 	if h.Members > 0 {
-		listedThen, _ := m.countListed(standingAt(h.At), anyMember)
+		listedThen, _ := m.countListedVoters(attendanceFuncAt(h.At), anyMember)
 		members += max(0, h.Members-listedThen)
 	}
 	if h.Present > 0 {
 		left := countFunc(m.Units, func(u *Unit) bool {
-			_, wasPresent := standingAt(h.At)(u)
-			_, isPresent := standing(u)
+			_, wasPresent := attendanceFuncAt(h.At)(u)
+			_, isPresent := attendanceOf(u)
 			return wasPresent && !isPresent && m.HasVote(u)
 		})
 		present = max(present, h.Present-left)
@@ -176,27 +178,27 @@ func (m *Meeting) turnout(h TimedHeadCount, standing standingFunc) Turnout {
 	return Turnout{max(members, present), present, h.Unknown()}
 }
 
-// quorumUnder returns the quorum under a rule and the head count h, without the
+// calculateQuorumOfMembers returns the quorum under a rule and the head count h, without the
 // given members, who have declared a conflict of interest.
-func (m *Meeting) quorumUnder(rule QuorumRule, h TimedHeadCount, standing standingFunc, interested []ID) Quorum {
+func (m *Meeting) calculateQuorumOfMembers(rule QuorumRule, h TimedHeadCount, attendanceOf attendanceFunc, conflictedMembers []ID) Quorum {
 	counts := anyMember
 	var t Turnout
 	if h.Group == "" {
-		t = m.turnout(h, standing)
+		t = m.turnoutWithHeadCount(h, attendanceOf)
 	} else {
 		counts = func(u *Unit) bool {
 			group := m.participation[u.ID].Group
 			return group != "" && name.Recorded(group) == name.Recorded(h.Group)
 		}
-		members, present := m.countListed(standing, counts)
+		members, present := m.countListedVoters(attendanceOf, counts)
 		t = Turnout{Members: max(members, h.GroupSize, h.GroupPresent), Present: max(present, h.GroupPresent)}
 		t.Unknown.Members = h.GroupSize == 0 && members < max(1, h.GroupPresent)
 		t.Unknown.Present = h.GroupPresent == 0 && members == 0
 	}
 	barred, barredHere := 0, 0
-	if len(interested) > 0 {
-		barred, barredHere = m.countListed(standing, func(u *Unit) bool {
-			return slices.Contains(interested, u.ID) && counts(u)
+	if len(conflictedMembers) > 0 {
+		barred, barredHere = m.countListedVoters(attendanceOf, func(u *Unit) bool {
+			return slices.Contains(conflictedMembers, u.ID) && counts(u)
 		})
 	}
 	q := rule.Of(t.Members-barred, t.Present-barredHere)
@@ -236,7 +238,7 @@ func (q Quorum) Err() error {
 	case q.Stated:
 		return refuse(ErrFoundNoQuorum)
 	case q.Votes.Counted() < q.Votes.Needed:
-		return q.Votes.tooFewError()
+		return q.Votes.tooFewVotesError()
 	case q.Represented > 0:
 		return refuse(ErrTooFewRepresented, q.Needed, q.Present, q.Represented)
 	}
@@ -255,7 +257,7 @@ var _ = registerEvent[AttendanceCounted]()
 func (AttendanceCounted) Kind() string { return "attendance-counted/1" }
 
 func (b AttendanceCounted) check(m *Meeting, at time.Time) error {
-	listed, marked := m.countListed(currentStanding, anyMember)
+	listed, marked := m.countListedVoters(currentAttendanceOf, anyMember)
 	was, now := m.HeadCount().Unknown(), b.Unknown()
 	forgetsMembers, forgetsPresent := now.Members && !was.Members, now.Present && !was.Present
 	forgets := forgetsMembers || forgetsPresent
@@ -284,7 +286,7 @@ func (b AttendanceCounted) checkReplay(*Meeting) error {
 func (b AttendanceCounted) apply(m *Meeting, e Event) {
 	foundLate := b.Finding == FoundNoQuorum && m.Came() > 0 && !m.RollCalled().IsZero()
 	last := m.HeadCount()
-	wasPreparation := !last.ReplacesRoll() && last.GroupPresent == 0 && last.Finding == NoFinding
+	wasPreparation := !last.ReplacesRollCall() && last.GroupPresent == 0 && last.Finding == NoFinding
 	switch isLater := len(m.Rounds) > 0 || foundLate; {
 	case m.Phase() == Planned, wasPreparation && !isLater:
 		m.HeadCounts = nil
@@ -310,7 +312,7 @@ func checkPeopleCount(numbers ...int) error {
 // HasPartialList reports whether there are members whom the list does not name.
 // They may be added during the meeting without joining the organisation.
 func (m *Meeting) HasPartialList() bool {
-	listed, _ := m.countListed(currentStanding, anyMember)
+	listed, _ := m.countListedVoters(currentAttendanceOf, anyMember)
 	return m.HeadCount().Unknown().Members || m.Turnout().Members > listed
 }
 
@@ -328,7 +330,7 @@ func (m *Meeting) MayListOnlyAttendees() bool {
 // nor a count or description of those present.
 func (m *Meeting) needsHeadCount() bool {
 	h := m.HeadCount()
-	return m.Phase() == Running && len(m.Units) == 0 && !h.ReplacesRoll() && !m.HasAttendanceInWords()
+	return m.Phase() == Running && len(m.Units) == 0 && !h.ReplacesRollCall() && !m.HasAttendanceInWords()
 }
 
 // IsWrittenUpWithoutAttendance reports whether m is written up, and nobody has
@@ -341,22 +343,22 @@ func (m *Meeting) IsWrittenUpWithoutAttendance() bool {
 // list does not name. A roll call can ask only those who have a name.
 func (r *Round) addUnlistedMembers(m *Meeting) {
 	t := m.Turnout()
-	listed, marked := m.countListed(currentStanding, anyMember)
+	listed, marked := m.countListedVoters(currentAttendanceOf, anyMember)
 	r.unlisted, r.unnamedVoters, r.Unknown = t.Members-listed, t.Present-marked, t.Unknown
 	if r.Method == RollCallVote && r.unnamedVoters > 0 {
 		r.unnamedVoters, r.Unknown.Present = 0, true
 	}
 }
 
-// checkFiguresKnown returns an error if a vote under the given rule needs a
+// checkAttendanceKnownForRule returns an error if a vote under the given rule needs a
 // number or names that the attendance does not give.
-func (m *Meeting) checkFiguresKnown(rule *Rule) error {
+func (m *Meeting) checkAttendanceKnownForRule(rule *Rule) error {
 	if rule == nil || rule.Method == Consensus || len(m.HeadCounts) == 0 {
 		return nil
 	}
 	trial := Round{Method: rule.Method}
 	trial.addUnlistedMembers(m)
-	_, marked := m.countListed(currentStanding, anyMember)
+	_, marked := m.countListedVoters(currentAttendanceOf, anyMember)
 	return firstError(
 		refuseIf(rule.Method == RollCallVote && marked == 0, ErrNoNamesToCall),
 		refuseIf(trial.Unknown.Includes(rule.Base), ErrBaseUnknown),
@@ -367,10 +369,10 @@ func (m *Meeting) checkFiguresKnown(rule *Rule) error {
 // of members. Those who raised no hand are then in none of its figures.
 func (r *Round) CountsOnlyHands() bool { return r.Method == ShowOfHands && r.Unknown.Present }
 
-// countHandsOnly returns the result of a show of hands among an unknown number
+// countHandsWithUnknownTurnout returns the result of a show of hands among an unknown number
 // of members. It gives no percentage if the most votes win, because that would
 // be a share of the unknown number.
-func (r *Round) countHandsOnly(t tally.Totals) (tally.Verdict, error) {
+func (r *Round) countHandsWithUnknownTurnout(t tally.Totals) (tally.Verdict, error) {
 	for i, n := range t.Names {
 		t.Names[i].Gone = max(0, t.Valid-n.Agree-n.Disagree-n.None-n.Recused)
 	}
@@ -383,8 +385,8 @@ func (r *Round) countHandsOnly(t tally.Totals) (tally.Verdict, error) {
 	return v, err
 }
 
-// knownCounts returns h without the numbers that are unknown in r.
-func (r *Round) knownCounts(h tally.Heads) tally.Heads {
+// withoutUnknownHeadCounts returns h without the numbers that are unknown in r.
+func (r *Round) withoutUnknownHeadCounts(h tally.Heads) tally.Heads {
 	if r.Unknown.Members {
 		h.Members = nil
 	}

@@ -70,10 +70,10 @@ func (m *Meeting) PartyName(p Party) string {
 	return p.Name
 }
 
-// listedMember returns the entry in the member list for p, the giver or holder
+// memberForParty returns the entry in the member list for p, the giver or holder
 // of a proxy, or nil if there is none. It also matches by name, because the
 // member may have been added to a partial list after p was named.
-func (m *Meeting) listedMember(p Party) *Unit {
+func (m *Meeting) memberForParty(p Party) *Unit {
 	if p.Name == "" || m.nameCounts[name.Recorded(p.Name)] == 0 {
 		return m.Unit(p.Unit)
 	}
@@ -103,21 +103,21 @@ const (
 // endOfTime is later than any event. The state at that time is the current one.
 var endOfTime = time.Date(9999, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// StateOf returns whether the proxy or vote by post h is now in force, lapsed,
+// HoldingStateOf returns whether the proxy or vote by post h is now in force, lapsed,
 // withdrawn or waiting for its holder.
-func (m *Meeting) StateOf(h *TimedHolding) HoldingState { return m.holdingStateAt(h, endOfTime) }
+func (m *Meeting) HoldingStateOf(h *TimedHolding) HoldingState { return m.holdingStateAt(h, endOfTime) }
 
-// WasInForce reports whether the proxy or vote by post h was in force at the
+// WasHoldingInForce reports whether the proxy or vote by post h was in force at the
 // given time. If h was entered before any vote ended, it counts from the start
 // of the meeting.
-func (m *Meeting) WasInForce(h *TimedHolding, at time.Time) bool {
+func (m *Meeting) WasHoldingInForce(h *TimedHolding, at time.Time) bool {
 	return (h.fromStart || !h.Given.After(at)) && m.holdingStateAt(h, at) == HoldingInForce
 }
 
-// PrincipalArrived returns the time at which the proxy or vote by post h lapsed
+// PrincipalArrivalTime returns the time at which the proxy or vote by post h lapsed
 // because the member who gave it arrived. It returns the zero time if they have
 // not arrived, or if h had been withdrawn by then.
-func (m *Meeting) PrincipalArrived(h *TimedHolding) time.Time {
+func (m *Meeting) PrincipalArrivalTime(h *TimedHolding) time.Time {
 	u := m.PrincipalOf(h.Holding)
 	if u == nil {
 		return time.Time{}
@@ -131,14 +131,14 @@ func (m *Meeting) PrincipalArrived(h *TimedHolding) time.Time {
 
 // PrincipalOf returns the member who gave the proxy or vote by post h, or nil
 // if the member list does not name them.
-func (m *Meeting) PrincipalOf(h Holding) *Unit { return m.listedMember(h.Principal) }
+func (m *Meeting) PrincipalOf(h Holding) *Unit { return m.memberForParty(h.Principal) }
 
 func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
 	if !h.Withdrawn.IsZero() && !h.Withdrawn.After(at) {
 		return HoldingRevoked
 	}
-	if u := m.listedMember(h.Principal); u != nil {
-		isMember, isPresent := standingAt(at)(u)
+	if u := m.memberForParty(h.Principal); u != nil {
+		isMember, isPresent := attendanceFuncAt(at)(u)
 		cameSince := slices.ContainsFunc(u.Stay(), func(mv Move) bool {
 			return mv.Status == Present && mv.At.After(h.Given) && !mv.At.After(at)
 		})
@@ -146,9 +146,9 @@ func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
 			return HoldingLapsed
 		}
 	}
-	if u := m.listedMember(h.Holder); u != nil {
-		_, isPresent := standingAt(at)(u)
-		inHeadCount := u.Status == Unmarked && m.headCountAt(at).ReplacesRoll()
+	if u := m.memberForParty(h.Holder); u != nil {
+		_, isPresent := attendanceFuncAt(at)(u)
+		inHeadCount := u.Status == Unmarked && m.headCountAt(at).ReplacesRollCall()
 		if !isPresent && !inHeadCount {
 			return HolderAbsent
 		}
@@ -167,7 +167,7 @@ func (m *Meeting) holdingsInForce(at time.Time, t Turnout, match func(Holding) b
 	given := map[Party]Votes{} // correcting the attendance can revive a holding that a later one replaced
 	for _, h := range slices.Backward(m.Holdings) {
 		applies := (h.fromStart || !h.Given.After(at)) && match(h.Holding)
-		if applies && m.fitsBeside(h.Holding, given[h.Principal]) && m.holdingStateAt(h, at) == HoldingInForce {
+		if applies && m.principalHasVotesLeftFor(h.Holding, given[h.Principal]) && m.holdingStateAt(h, at) == HoldingInForce {
 			held = append(held, h.Holding)
 			given[h.Principal] += h.Votes
 		}
@@ -203,7 +203,7 @@ func countPrincipals(holdings []Holding, routes ...Route) (n People) {
 // Principals returns the number of absent members who would vote by the given
 // route in a vote that is opened now.
 func (m *Meeting) Principals(route Route) People {
-	return countPrincipals(m.holdingsUnder(m.currentItemID(), endOfTime, m.VotingTurnout()), route)
+	return countPrincipals(m.holdingsForAgendaItem(m.currentItemID(), endOfTime, m.VotingTurnout()), route)
 }
 
 // Principals returns the number of absent members who vote by the given route,
@@ -213,20 +213,20 @@ func (b RoundOpened) Principals(before *Meeting, route Route) People {
 	if rule := b.InFull(before).Rule; rule == nil || rule.Method == Consensus {
 		return 0
 	}
-	return countPrincipals(b.holdings(before), route)
+	return countPrincipals(b.applicableHoldings(before), route)
 }
 
-// holdings returns the proxies and votes by post that apply to the vote that b
+// applicableHoldings returns the proxies and votes by post that apply to the vote that b
 // opens.
-func (b RoundOpened) holdings(m *Meeting) []Holding {
+func (b RoundOpened) applicableHoldings(m *Meeting) []Holding {
 	r := &Round{ID: b.ID, Item: m.currentItemID(), Motion: b.Motion}
-	return filter(m.holdingsUnder(r.Item, endOfTime, m.VotingTurnout()), r.isInScopeOf)
+	return filter(m.holdingsForAgendaItem(r.Item, endOfTime, m.VotingTurnout()), r.isCoveredByHolding)
 }
 
-// holdingsUnder returns the proxies and votes by post that apply to every vote
+// holdingsForAgendaItem returns the proxies and votes by post that apply to every vote
 // under an agenda item at the given time. It omits those of members who have
 // declared an interest in the item.
-func (m *Meeting) holdingsUnder(item ID, at time.Time, t Turnout) []Holding {
+func (m *Meeting) holdingsForAgendaItem(item ID, at time.Time, t Turnout) []Holding {
 	return m.holdingsInForce(at, t, func(h Holding) bool {
 		interest := m.Interest(item, m.principalID(h))
 		return h.Round == "" && cmp.Or(h.Item, item) == item && (interest == nil || interest.At.After(at))
@@ -236,25 +236,25 @@ func (m *Meeting) holdingsUnder(item ID, at time.Time, t Turnout) []Holding {
 // principalID returns the ID of the member who gave the proxy or vote by post
 // h, or "" if the member list does not name them.
 func (m *Meeting) principalID(h Holding) ID {
-	if u := m.listedMember(h.Principal); u != nil {
+	if u := m.memberForParty(h.Principal); u != nil {
 		return u.ID
 	}
 	return ""
 }
 
-// isInScopeOf reports whether the proxy or vote by post h applies to the vote
+// isCoveredByHolding reports whether the proxy or vote by post h applies to the vote
 // r. A vote by post was sent before any amendment was moved, and so does not
 // apply to an amendment.
-func (r *Round) isInScopeOf(h Holding) bool {
+func (r *Round) isCoveredByHolding(h Holding) bool {
 	if h.Round != "" {
 		return h.Round == r.ID || h.Round == r.Sheet
 	}
 	return cmp.Or(h.Item, r.Item) == r.Item && (h.Route != ByPost || r.Amends == "")
 }
 
-// checkCanCount returns an error unless a vote under the given rule can count
+// checkRuleCanCountHolding returns an error unless a vote under the given rule can count
 // the proxy or vote by post h.
-func (m *Meeting) checkCanCount(rule Rule, h Holding) error {
+func (m *Meeting) checkRuleCanCountHolding(rule Rule, h Holding) error {
 	if rule.OpensPoll() {
 		return nil
 	}
@@ -276,15 +276,15 @@ func (r *Round) updateHoldings(m *Meeting, answered ...Holding) {
 		r.Holdings = m.holdingsInForce(endOfTime, t, func(h Holding) bool {
 			principal := m.principalID(h)
 			hasVoteToGive := !inRoom[principal] && !slices.Contains(r.Interested, principal)
-			countable := m.checkCanCount(Rule{Method: r.Method, Recuse: r.Recuse}, h) == nil
-			return hasVoteToGive && r.isInScopeOf(h) && countable
+			countable := m.checkRuleCanCountHolding(Rule{Method: r.Method, Recuse: r.Recuse}, h) == nil
+			return hasVoteToGive && r.isCoveredByHolding(h) && countable
 		})
 	}
 	if r.Method == RollCallVote {
-		r.updateCalledPrincipals(m, answered)
+		r.updateRollCallHoldings(m, answered)
 	}
 	r.countAbsentVoters()
-	r.updateCards(m)
+	r.updateCardsAndVoteTotals(m)
 }
 
 // countAbsentVoters sets the numbers of members who vote in r by post and by
@@ -295,7 +295,7 @@ func (r *Round) countAbsentVoters() {
 	r.Written += int(countPrincipals(r.Holdings, ByPost))
 	r.Proxies = int(countPrincipals(r.Holdings, ByProxy))
 	r.Members = max(r.Members, r.Voters()) // an unknown total is a lower bound
-	r.widenBase()
+	r.adjustMajorityBaseForHoldings()
 }
 
 // checkHoldingsCanCount returns an error if the vote that b opens under the
@@ -305,8 +305,8 @@ func (b RoundOpened) checkHoldingsCanCount(m *Meeting, rule Rule) error {
 	if rule.Method == Consensus || len(m.Holdings) == 0 {
 		return nil
 	}
-	for _, h := range b.holdings(m) {
-		if err := m.checkCanCount(rule, h); err != nil {
+	for _, h := range b.applicableHoldings(m) {
+		if err := m.checkRuleCanCountHolding(rule, h); err != nil {
 			return err
 		}
 	}
@@ -347,19 +347,19 @@ func (b HoldingGiven) Kind() string {
 func (b HoldingGiven) joinsPrevious() bool { return b.With }
 
 func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
-	if err := firstError(b.checkHasVotes(m), b.checkReplay(m)); err != nil {
+	if err := firstError(b.checkVoteCountKnown(m), b.checkReplay(m)); err != nil {
 		return err
 	}
 	if r := m.Round(b.Round); r != nil && (r.State != Open || r.isVoterListFixed()) {
 		return refuse(ErrVotedOn, r.Subject)
 	}
 	rivals := filter(m.Holdings, func(h *TimedHolding) bool {
-		state := m.StateOf(h)
-		return state != HoldingRevoked && state != HoldingLapsed && m.overlap(h.Holding, b.Holding)
+		state := m.HoldingStateOf(h)
+		return state != HoldingRevoked && state != HoldingLapsed && m.holdingsOverlap(h.Holding, b.Holding)
 	})
 	return firstError(
 		b.checkPrincipal(m, rivals),
-		b.checkEnoughAbsent(m, rivals),
+		b.checkEnoughMembersAbsent(m, rivals),
 		b.checkOpenVotesCanCount(m),
 	)
 }
@@ -369,17 +369,17 @@ func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
 func (b HoldingGiven) checkOpenVotesCanCount(m *Meeting) error {
 	for _, r := range m.OpenRounds() {
 		takesVotes := !r.isVoterListFixed() && (r.Method != Consensus || r.ID == b.Round)
-		err := m.checkCanCount(Rule{Method: r.Method, Recuse: r.Recuse}, b.Holding)
-		if err != nil && takesVotes && r.isInScopeOf(b.Holding) {
+		err := m.checkRuleCanCountHolding(Rule{Method: r.Method, Recuse: r.Recuse}, b.Holding)
+		if err != nil && takesVotes && r.isCoveredByHolding(b.Holding) {
 			return err
 		}
 	}
 	return nil
 }
 
-// overlap reports whether two proxies or votes by post could count in the same
+// holdingsOverlap reports whether two proxies or votes by post could count in the same
 // vote.
-func (m *Meeting) overlap(a, b Holding) bool {
+func (m *Meeting) holdingsOverlap(a, b Holding) bool {
 	if a.Round != "" && b.Round != "" {
 		return a.Round == b.Round
 	}
@@ -390,21 +390,21 @@ func (m *Meeting) overlap(a, b Holding) bool {
 		return h.Item
 	}
 	x, y := itemOf(a), itemOf(b)
-	return !m.isSpent(a) && !m.isSpent(b) && cmp.Or(x, y) == cmp.Or(y, x)
+	return !m.isHoldingForFinishedVote(a) && !m.isHoldingForFinishedVote(b) && cmp.Or(x, y) == cmp.Or(y, x)
 }
 
 // checkPrincipal returns an error if the member named as giving the proxy or
 // vote by post has no vote to give. overlapping lists the other proxies and
 // votes by post that could count in the same vote.
-func (b HoldingGiven) checkPrincipal(m *Meeting, rivals []*TimedHolding) error {
+func (b HoldingGiven) checkPrincipal(m *Meeting, overlapping []*TimedHolding) error {
 	who := m.PartyName(b.Principal)
 	if who == "" {
 		return nil
 	}
 	isPrincipal := func(p Party) bool { return name.Equal(m.PartyName(p), who) }
-	others := filter(rivals, func(h *TimedHolding) bool { return isPrincipal(h.Principal) })
-	err := firstError(b.checkVotesFree(m, others), refuseIf(isPrincipal(b.Holder), ErrOwnProxy, who))
-	u := m.listedMember(b.Principal)
+	others := filter(overlapping, func(h *TimedHolding) bool { return isPrincipal(h.Principal) })
+	err := firstError(b.checkPrincipalHasVotesLeft(m, others), refuseIf(isPrincipal(b.Holder), ErrOwnProxy, who))
+	u := m.memberForParty(b.Principal)
 	if u == nil {
 		return firstError(err, refuseIf(len(m.Units) > 0 && !m.HasPartialList(), ErrPrincipalUnknown, who))
 	}
@@ -415,17 +415,17 @@ func (b HoldingGiven) checkPrincipal(m *Meeting, rivals []*TimedHolding) error {
 	)
 }
 
-// checkEnoughAbsent returns an error if the new proxy or vote by post, with the
+// checkEnoughMembersAbsent returns an error if the new proxy or vote by post, with the
 // others that could count in the same vote, represents more members than are
 // absent.
-func (b HoldingGiven) checkEnoughAbsent(m *Meeting, rivals []*TimedHolding) error {
+func (b HoldingGiven) checkEnoughMembersAbsent(m *Meeting, overlapping []*TimedHolding) error {
 	t := m.Turnout()
 	if t.Unknown.Members || t.Members == 0 || m.IsWeighted() { // weighted votes all have named principals
 		return nil
 	}
 	free, byItem := People(t.Members-t.Present), map[ID]People{}
 	var most People // holdings for different items do not add up
-	for _, h := range rivals {
+	for _, h := range overlapping {
 		if h.Item == "" {
 			free -= h.People
 			continue
@@ -460,7 +460,7 @@ func (b HoldingGiven) checkReplay(m *Meeting) error {
 func (b HoldingGiven) apply(m *Meeting, e Event) {
 	fromStart := len(m.OpenRounds()) == len(m.Rounds)
 	m.Holdings = append(m.Holdings, &TimedHolding{Holding: b.Holding, Given: e.Occurred, fromStart: fromStart})
-	m.numberCardOf(b.Holding)
+	m.assignCardNumber(b.Holding)
 	m.updateVoters()
 }
 

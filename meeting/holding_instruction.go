@@ -18,8 +18,8 @@ type Instruction struct {
 // InstructionOn returns how the absent member told their proxy to vote on the
 // first of the given motions or agenda items that has an instruction. It
 // reports false if the holder may choose.
-func (h Holding) InstructionOn(subjects ...ID) (mark tally.Mark, ok bool) {
-	for _, id := range subjects {
+func (h Holding) InstructionOn(motionOrItemIDs ...ID) (mark tally.Mark, ok bool) {
+	for _, id := range motionOrItemIDs {
 		if i := slices.IndexFunc(h.Instructed, func(in Instruction) bool { return in.On == id }); i >= 0 {
 			return h.Instructed[i].Mark, true
 		}
@@ -50,13 +50,13 @@ func (m *Meeting) InstructionSubjects() (subjects []InstructionSubject) {
 	return subjects
 }
 
-// applyInstructions records on each voting card of the motion r how many of its
+// setInstructedVotesOnCards records on each voting card of the motion r how many of its
 // votes must be for, against or withheld, as their absent owners instructed.
-func (r *Round) applyInstructions(m *Meeting) {
+func (r *Round) setInstructedVotesOnCards(m *Meeting) {
 	if r.Title != "" || r.Amends != "" || len(r.Holdings) == 0 {
 		return
 	}
-	subjects := m.instructionKeys(r)
+	subjects := m.instructionTargetIDs(r)
 	for i := range r.Cards {
 		c := &r.Cards[i]
 		for _, h := range c.Holdings {
@@ -71,17 +71,17 @@ func (r *Round) applyInstructions(m *Meeting) {
 // their proxy to vote in one vote. jointMotions is empty unless the vote
 // decides several motions at once. An instruction on one of fallbackIDs, such
 // as the agenda item, applies if a motion has none of its own.
-func (h Holding) instructionsOnVote(together []*Submission, subjects []ID) (marks []tally.Mark) {
+func (h Holding) instructionsOnVote(jointMotions []*Submission, fallbackIDs []ID) (marks []tally.Mark) {
 	add := func(keys ...ID) {
 		if mark, ok := h.InstructionOn(keys...); ok && !slices.Contains(marks, mark) {
 			marks = append(marks, mark)
 		}
 	}
-	if len(together) == 0 {
-		add(subjects...)
+	if len(jointMotions) == 0 {
+		add(fallbackIDs...)
 	}
-	for _, s := range together {
-		add(append([]ID{s.ID}, subjects...)...)
+	for _, s := range jointMotions {
+		add(append([]ID{s.ID}, fallbackIDs...)...)
 	}
 	return marks
 }
@@ -93,7 +93,7 @@ func (b RoundOpened) checkInstructionsAgree(m *Meeting) error {
 		return nil
 	}
 	together := m.submittedMotionsByID(b.Together)
-	for _, h := range b.holdings(m) {
+	for _, h := range b.applicableHoldings(m) {
 		if len(h.instructionsOnVote(together, []ID{m.currentItemID()})) > 1 {
 			return refuse(ErrInstructionsDiffer, m.PartyName(h.Principal))
 		}
@@ -101,26 +101,26 @@ func (b RoundOpened) checkInstructionsAgree(m *Meeting) error {
 	return nil
 }
 
-// instructionKeys returns the IDs by which an instruction to a proxy can refer
+// instructionTargetIDs returns the IDs by which an instruction to a proxy can refer
 // to the motion r. They are the ID of the submitted motion with the same
 // wording, if there is one, and then the ID of the agenda item.
-func (m *Meeting) instructionKeys(r *Round) (subjects []ID) {
+func (m *Meeting) instructionTargetIDs(r *Round) (ids []ID) {
 	var elsewhere []ID // one ballot paper may carry the motions of several items
 	for _, it := range m.Items {
 		for _, s := range it.Submissions {
 			switch {
 			case !name.Equal(s.Question, r.AsMoved):
 			case it.ID == r.Item:
-				subjects = append(subjects, s.ID)
+				ids = append(ids, s.ID)
 			default:
 				elsewhere = append(elsewhere, s.ID, it.ID)
 			}
 		}
 	}
-	if subjects == nil && len(elsewhere) == 2 {
+	if ids == nil && len(elsewhere) == 2 {
 		return elsewhere
 	}
-	return append(subjects, r.Item)
+	return append(ids, r.Item)
 }
 
 // checkInstructions returns an error unless each instruction of h is for, against

@@ -26,9 +26,9 @@ func (r *Round) RouteOf(unit ID) Route {
 	return ""
 }
 
-// isRepresented reports whether someone can now answer for an absent member in the
+// canAnswerForAbsentMember reports whether someone can now answer for an absent member in the
 // roll call r.
-func (r *Round) isRepresented(unit ID) bool {
+func (r *Round) canAnswerForAbsentMember(unit ID) bool {
 	return r.RouteOf(unit) != "" && !slices.Contains(r.departedPrincipals, unit)
 }
 
@@ -38,10 +38,10 @@ func (r *Round) answeredHoldings() []Holding {
 	return filter(r.Holdings, func(h Holding) bool { return r.Vote(h.Principal.Unit) != nil })
 }
 
-// updateCalledPrincipals makes each proxy or vote by post in the roll call r
+// updateRollCallHoldings makes each proxy or vote by post in the roll call r
 // refer to its absent member by ID. It also adds those in answered that are no
 // longer in force, so that their answers still count.
-func (r *Round) updateCalledPrincipals(m *Meeting, answered []Holding) {
+func (r *Round) updateRollCallHoldings(m *Meeting, answered []Holding) {
 	for i, h := range r.Holdings {
 		r.Holdings[i].Principal = Party{Unit: m.principalID(h)}
 	}

@@ -11,10 +11,10 @@ import (
 // This file has the rules for the votes that a holding carries, which may be part
 // of its principal's, and for a holder who is not on the member list.
 
-// votesHeld returns the number of votes that the proxy or vote by post h
+// votesInHolding returns the number of votes that the proxy or vote by post h
 // carries under the current weighting.
-func (m *Meeting) votesHeld(h Holding) Votes {
-	u := m.listedMember(h.Principal)
+func (m *Meeting) votesInHolding(h Holding) Votes {
+	u := m.memberForParty(h.Principal)
 	switch {
 	case !m.IsWeighted():
 		return Votes(h.People)
@@ -23,49 +23,49 @@ func (m *Meeting) votesHeld(h Holding) Votes {
 	case h.Part > 0:
 		return m.Weighting.VotesFor(h.Part)
 	}
-	return m.Weighting.votesOwned(u.Stake)
+	return m.Weighting.votesForMemberStake(u.Stake)
 }
 
 func (b HoldingGiven) withDerivedFields(m *Meeting) Body {
 	if m.IsWeighted() {
-		b.Votes = m.votesHeld(b.Holding)
+		b.Votes = m.votesInHolding(b.Holding)
 	}
 	return b
 }
 
-// fitsBeside reports whether the member who gave the proxy or vote by post h
+// principalHasVotesLeftFor reports whether the member who gave the proxy or vote by post h
 // owns enough votes for it, after the votes that they have already given away.
-func (m *Meeting) fitsBeside(h Holding, given Votes) bool {
-	if given == 0 || h.Principal == (Party{}) {
+func (m *Meeting) principalHasVotesLeftFor(h Holding, alreadyGiven Votes) bool {
+	if alreadyGiven == 0 || h.Principal == (Party{}) {
 		return true
 	}
 	u := m.Unit(h.Principal.Unit)
-	return h.Part > 0 && u != nil && given+h.Votes <= m.VotesOf(u)
+	return h.Part > 0 && u != nil && alreadyGiven+h.Votes <= m.VotesOf(u)
 }
 
-// IsLive reports whether the proxy or vote by post h counts in later votes,
+// IsHoldingUsable reports whether the proxy or vote by post h counts in later votes,
 // provided that its holder is present.
-func (m *Meeting) IsLive(h *TimedHolding) bool {
-	state := m.StateOf(h)
-	return (state == HoldingInForce || state == HolderAbsent) && !m.isSpent(h.Holding)
+func (m *Meeting) IsHoldingUsable(h *TimedHolding) bool {
+	state := m.HoldingStateOf(h)
+	return (state == HoldingInForce || state == HolderAbsent) && !m.isHoldingForFinishedVote(h.Holding)
 }
 
-// isSpent reports whether the proxy or vote by post h was given for a single
+// isHoldingForFinishedVote reports whether the proxy or vote by post h was given for a single
 // vote that has ended.
-func (m *Meeting) isSpent(h Holding) bool {
+func (m *Meeting) isHoldingForFinishedVote(h Holding) bool {
 	r := m.Round(h.Round)
 	return r != nil && r.State != Open
 }
 
-// checkVotesFree returns an error unless the absent member still has the votes
+// checkPrincipalHasVotesLeft returns an error unless the absent member still has the votes
 // that b gives away. The parameter "others" lists that member's other proxies
 // and votes by post.
-func (b HoldingGiven) checkVotesFree(m *Meeting, others []*TimedHolding) error {
-	who, u := m.PartyName(b.Principal), m.listedMember(b.Principal)
+func (b HoldingGiven) checkPrincipalHasVotesLeft(m *Meeting, others []*TimedHolding) error {
+	who, u := m.PartyName(b.Principal), m.memberForParty(b.Principal)
 	if b.Part == 0 || u == nil {
 		return refuseIf(len(others) > 0, ErrVoteGivenTwice, who)
 	}
-	free := m.Weighting.votesOwned(u.Stake)
+	free := m.Weighting.votesForMemberStake(u.Stake)
 	for _, h := range others {
 		sameHolder := h.Route == b.Route && name.Equal(m.PartyName(h.Holder), m.PartyName(b.Holder))
 		if h.Part == 0 || sameHolder {
@@ -76,21 +76,21 @@ func (b HoldingGiven) checkVotesFree(m *Meeting, others []*TimedHolding) error {
 	tooFine := m.Weighting.Rounding == Unrounded && b.Part.decimals() > m.Weighting.Decimals
 	return firstError(
 		refuseIf(tooFine || b.Votes == 0, ErrVoteFraction, b.Part),
-		refuseIf(b.Votes > free, ErrMoreThanOwned, who, m.Weighting.votesText(max(0, free))),
+		refuseIf(b.Votes > free, ErrMoreThanOwned, who, m.Weighting.formatVotesInAllLanguages(max(0, free))),
 	)
 }
 
-// checkHasVotes returns an error if the number of votes in b cannot be known.
-func (b HoldingGiven) checkHasVotes(m *Meeting) error {
+// checkVoteCountKnown returns an error if the number of votes in b cannot be known.
+func (b HoldingGiven) checkVoteCountKnown(m *Meeting) error {
 	if !m.IsWeighted() {
 		return refuseIf(b.Votes != Votes(b.People) || b.Part != 0, ErrRange, b.Votes)
 	}
-	u, who := m.listedMember(b.Principal), m.PartyName(b.Principal)
+	u, who := m.memberForParty(b.Principal), m.PartyName(b.Principal)
 	if u == nil {
 		return firstError(refuseIf(who != "", ErrPrincipalUnknown, who), refuse(ErrPrincipalNeeded))
 	}
 	return firstError(
-		refuseIf(m.Weighting.votesOwned(u.Stake) == 0, ErrNoStake, who),
+		refuseIf(m.Weighting.votesForMemberStake(u.Stake) == 0, ErrNoStake, who),
 		refuseIf(b.Votes == 0, ErrVoteFraction, b.Part),
 	)
 }
@@ -141,7 +141,7 @@ func (b HolderMarked) check(m *Meeting, _ time.Time) error {
 	holds := slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool { return name.Equal(h.Holder.Name, b.Name) })
 	return firstError(
 		b.checkReplay(m),
-		refuseIf(!holds || m.listedMember(Party{Name: b.Name}) != nil, ErrUnknown, b.Name),
+		refuseIf(!holds || m.memberForParty(Party{Name: b.Name}) != nil, ErrUnknown, b.Name),
 		refuseIf(m.IsHolderPresent(b.Name) == b.Present, ErrNoChange),
 	)
 }

@@ -54,7 +54,7 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 		}
 	}
 	isRepresented := slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool {
-		return m.principalID(h.Holding) == u.ID && m.StateOf(h) == HoldingInForce
+		return m.principalID(h.Holding) == u.ID && m.HoldingStateOf(h) == HoldingInForce
 	})
 	return firstError(refuseIf(u.Status != Present && !isRepresented, ErrUnitAway, u.Name),
 		refuseIf(!m.Ahead(it), ErrItemDone))
@@ -108,7 +108,7 @@ func (r *Round) withdrawBallotPaper(m *Meeting, unit ID) {
 	if hadPaper {
 		papers = -1
 	}
-	r.changeVoters(m, voters, papers)
+	r.changeVotersAfterPapersIssued(m, voters, papers)
 }
 
 // Ahead reports whether a vote can still be held under the agenda item. That is

@@ -40,14 +40,14 @@ func (b InterestedCounted) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	r := m.Round(b.Round)
-	given, held := b.Sum()+b.Invalid, r.Weighting.votesText(b.Held)
+	given, held := b.Sum()+b.Invalid, r.Weighting.formatVotesInAllLanguages(b.Held)
 	err := firstError(
 		refuseIf(!r.Counted(), ErrNoCount),
-		refuseIf(given > b.Held, ErrMoreThanHeld, r.Weighting.votesText(given), held),
+		refuseIf(given > b.Held, ErrMoreThanHeld, r.Weighting.formatVotesInAllLanguages(given), held),
 		refuseIf(len(r.Interested) > 0 && b.Held > r.InVotes.Interested, ErrMoreThanHeld,
-			held, r.Weighting.votesText(r.InVotes.Interested)),
+			held, r.Weighting.formatVotesInAllLanguages(r.InVotes.Interested)),
 		refuseIf(len(r.Interested) == 0 && b.Held > r.InVotes.Voters && !r.Unknown.Present, ErrMoreThanAtMeeting,
-			held, r.Weighting.votesText(r.InVotes.Voters)),
+			held, r.Weighting.formatVotesInAllLanguages(r.InVotes.Voters)),
 		refuseIf(b.InterestedVotes == r.InterestedVotes, ErrNoChange),
 	)
 	if err != nil {
@@ -76,15 +76,15 @@ func (b InterestedCounted) apply(m *Meeting, _ Event) {
 	m.Round(b.Round).InterestedVotes = b.InterestedVotes
 }
 
-// withoutInterested returns v, the count of all the votes entered for r, without
+// subtractInterestedVotes returns v, the count of all the votes entered for r, without
 // those of interested members. The totals of the ballot papers stay as counted,
 // and so does the running count of a combined ballot paper.
-func (r *Round) withoutInterested(v tally.Verdict) (tally.Verdict, error) {
+func (r *Round) subtractInterestedVotes(v tally.Verdict) (tally.Verdict, error) {
 	areInCount := r.InterestedVotes.Held > 0 && len(r.Interested) == 0
 	if !areInCount || v.Votes == nil || r.parts != nil {
 		return v, nil
 	}
-	n := r.shiftedByInterested(v.Names[0], -1)
+	n := r.addOrSubtractInterestedVotes(v.Names[0], -1)
 	exceedsBase := v.Balanced && n.Agree+n.Disagree > n.Base
 	if min(n.Agree, n.Disagree, n.None, n.Base) < 0 || exceedsBase {
 		return v, refuse(ErrInterestedNotInCount)
@@ -97,20 +97,20 @@ func (r *Round) withoutInterested(v tally.Verdict) (tally.Verdict, error) {
 	return v, nil
 }
 
-// WithInterested returns the result that the motion r would have if the votes of
+// ResultWithInterestedVotes returns the result that the motion r would have if the votes of
 // the interested members counted, given its actual result v. It reports false
 // unless those votes were recorded; see [InterestedCounted].
-func (r *Round) WithInterested(v tally.Verdict) (tally.NameResult, bool) {
+func (r *Round) ResultWithInterestedVotes(v tally.Verdict) (tally.NameResult, bool) {
 	if r.InterestedVotes.Held == 0 || len(v.Names) == 0 {
 		return tally.NameResult{}, false
 	}
-	return r.shiftedByInterested(v.Names[0], 1), true
+	return r.addOrSubtractInterestedVotes(v.Names[0], 1), true
 }
 
-// shiftedByInterested returns n, the result of a motion, with the votes of
+// addOrSubtractInterestedVotes returns n, the result of a motion, with the votes of
 // members who have a conflict of interest added if sign is 1, or subtracted if
 // it is -1.
-func (r *Round) shiftedByInterested(n tally.NameResult, sign int) tally.NameResult {
+func (r *Round) addOrSubtractInterestedVotes(n tally.NameResult, sign int) tally.NameResult {
 	x := r.InterestedVotes
 	inBase := x.Held
 	switch r.Rule.Base {

@@ -38,10 +38,10 @@ type SectionOrder struct {
 	Keys    []EntryKey `json:"keys"`
 }
 
-// Keeping returns o with any missing entries added from an earlier order of the
+// WithMissingEntriesFrom returns o with any missing entries added from an earlier order of the
 // same section of the minutes. Each added entry follows the entry that preceded
 // it in the earlier order, or comes first if none did.
-func (o SectionOrder) Keeping(earlier []EntryKey) SectionOrder {
+func (o SectionOrder) WithMissingEntriesFrom(earlier []EntryKey) SectionOrder {
 	named := make(map[EntryKey]bool, len(o.Keys))
 	for _, key := range o.Keys {
 		named[key] = true
@@ -114,7 +114,7 @@ func (b MinutesEdited) check(m *Meeting, _ time.Time) error {
 	}
 	rewords := func(e EntryEdit) bool { return !e.Equal(edits.wordings[e.Key]) }
 	reorders := func(o SectionOrder) bool {
-		return !slices.Equal(o.Keeping(edits.orders[o.Section]).Keys, edits.orders[o.Section])
+		return !slices.Equal(o.WithMissingEntriesFrom(edits.orders[o.Section]).Keys, edits.orders[o.Section])
 	}
 	return refuseIf(!slices.ContainsFunc(b.Entries, rewords) && !slices.ContainsFunc(b.Orders, reorders), ErrNoChange)
 }
@@ -174,18 +174,18 @@ func (edits *minutesEdits) storeSectionOrders(orders []SectionOrder) {
 		edits.orders[section] = filter(edits.orders[section], stays)
 	}
 	for _, o := range orders {
-		edits.orders[o.Section] = o.Keeping(edits.orders[o.Section]).Keys
+		edits.orders[o.Section] = o.WithMissingEntriesFrom(edits.orders[o.Section]).Keys
 	}
 }
 
 // sharesEntryWith reports whether two edits change the wording of the same
 // entry of the minutes.
 func (b MinutesEdited) sharesEntryWith(other MinutesEdited) bool {
-	return slices.ContainsFunc(b.Entries, func(e EntryEdit) bool { return other.indexOf(e.Key) >= 0 })
+	return slices.ContainsFunc(b.Entries, func(e EntryEdit) bool { return other.indexOfEntry(e.Key) >= 0 })
 }
 
-// indexOf returns the index of key in b.Entries, or -1.
-func (b MinutesEdited) indexOf(key EntryKey) int {
+// indexOfEntry returns the index of key in b.Entries, or -1.
+func (b MinutesEdited) indexOfEntry(key EntryKey) int {
 	return slices.IndexFunc(b.Entries, func(e EntryEdit) bool { return e.Key == key })
 }
 
@@ -193,9 +193,11 @@ func (b MinutesEdited) indexOf(key EntryKey) int {
 // zero EntryWording if there is nothing. The caller must not modify its slices.
 func (m *Meeting) Wording(key EntryKey) EntryWording { return m.history.edits.wordings[key] }
 
-// WordedKeys returns the sorted keys of all entries of the minutes that the
+// EditedEntryKeys returns the sorted keys of all entries of the minutes that the
 // secretary has typed or changed.
-func (m *Meeting) WordedKeys() []EntryKey { return slices.Sorted(maps.Keys(m.history.edits.wordings)) }
+func (m *Meeting) EditedEntryKeys() []EntryKey {
+	return slices.Sorted(maps.Keys(m.history.edits.wordings))
+}
 
 // SectionOf returns the section of the minutes in which the secretary placed an
 // entry, or "" if the entry was never placed. If the section's agenda item no
@@ -251,7 +253,7 @@ type Version struct {
 func (m *Meeting) Versions(key EntryKey) (versions []Version) {
 	for _, s := range m.history.trail {
 		b, _ := s.Body.(MinutesEdited)
-		if at := b.indexOf(key); at >= 0 {
+		if at := b.indexOfEntry(key); at >= 0 {
 			versions = append(versions, Version{s.Event, b.Entries[at]})
 		}
 	}

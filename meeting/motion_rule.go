@@ -17,7 +17,9 @@ type MotionRuleSet struct {
 var _ = registerEvent[MotionRuleSet]()
 
 // Kind returns the name and version of the event in the record.
-func (b MotionRuleSet) Kind() string { return kindWith("motion-rule-set/1", ruleFeatures(&b.Rule)) }
+func (b MotionRuleSet) Kind() string {
+	return eventKindWithFeatures("motion-rule-set/1", eventFeaturesForRule(&b.Rule))
+}
 
 func (b MotionRuleSet) check(m *Meeting, _ time.Time) error {
 	old := m.MotionRule
@@ -41,9 +43,9 @@ func (r Rule) CheckForMotions() error {
 	)
 }
 
-// ForMotions returns the ready-made voting rule p with its method changed to a
+// RuleForMotions returns the ready-made voting rule p with its method changed to a
 // show of hands. A weighted rule then opens a poll with voting cards.
-func (p Profile) ForMotions() Rule {
+func (p Profile) RuleForMotions() Rule {
 	r := p.Rule
 	r.Method, r.Sealed, r.Ties = ShowOfHands, false, slices.Clone(r.Ties)
 	return r
@@ -57,7 +59,7 @@ func (p Profile) ForMotions() Rule {
 func (m *Meeting) MotionRules(l lang.Lang) []Profile {
 	rules := MotionRules(l)
 	for _, p := range standardRules()[l] {
-		rule := p.ForMotions()
+		rule := p.RuleForMotions()
 		if m.MotionRule == nil || m.MotionRule.Source != rule.Source {
 			rule.Source = ""
 		}

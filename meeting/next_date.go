@@ -17,12 +17,12 @@ const NextDateTimeLayout = "15:04"
 // Start returns the date and time of the next meeting, and reports whether d
 // has a valid date. usualStart supplies the time zone, and also the time of day
 // if d has none.
-func (d NextDate) Start(usual time.Time) (time.Time, bool) {
+func (d NextDate) Start(usualStart time.Time) (time.Time, bool) {
 	clock := d.Time
 	if clock == "" {
-		clock = usual.Format(NextDateTimeLayout)
+		clock = usualStart.Format(NextDateTimeLayout)
 	}
-	t, err := time.ParseInLocation(time.DateOnly+" "+NextDateTimeLayout, d.Date+" "+clock, usual.Location())
+	t, err := time.ParseInLocation(time.DateOnly+" "+NextDateTimeLayout, d.Date+" "+clock, usualStart.Location())
 	return t, err == nil
 }
 
@@ -36,7 +36,7 @@ var _ = registerEvent[NextDateSet]()
 
 // Kind returns the name and version of the event in the record.
 func (b NextDateSet) Kind() string {
-	return kindWith("next-date-set/1", wordsFeature.usedIf(b.Words != ""))
+	return eventKindWithFeatures("next-date-set/1", wordsFeature.listIfUsed(b.Words != ""))
 }
 
 func (b NextDateSet) check(m *Meeting, _ time.Time) error {

@@ -16,8 +16,8 @@ import (
 // conference of organisations, and before the reports otherwise. Postponed
 // motions and deferred items follow it. Election items are dropped if every
 // seat is filled.
-func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (out []NewItem, renewed map[ID]ID) {
-	renewed = map[ID]ID{}
+func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, newIDByOldID map[ID]ID) {
+	newIDByOldID = map[ID]ID{}
 	conventions, elected := b.last.Info.conventions(), b.allSeatsFilled()
 	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withTermsForOrganisationType())
 	for _, it := range b.prepared.Items {
@@ -30,13 +30,13 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (out []NewItem, renewe
 		if it.Part == LastTime {
 			itemName = b.minutesApprovalItemName()
 		}
-		out = append(out, NewItem{b.newID(), itemName, it.Part, b.advanceDates(reworded(it.Who)), it.plannedMinutes})
-		renewed[it.ID] = out[len(out)-1].ID
+		agenda = append(agenda, NewItem{b.newID(), itemName, it.Part, b.advanceDates(reworded(it.Who)), it.plannedMinutes})
+		newIDByOldID[it.ID] = agenda[len(agenda)-1].ID
 		planned = planned || it.Part == FollowUp
 		yearlyReport := it.Part == Report && conventions.reportBeforeActions
-		continuesBranch := it.Level > 1 && at > 0 && at == len(out)-1
+		continuesBranch := it.Level > 1 && at > 0 && at == len(agenda)-1
 		if it.Part.info().preliminary || yearlyReport || continuesBranch {
-			at = len(out)
+			at = len(agenda)
 		}
 	}
 	if hasFollowUps && !planned {
@@ -48,30 +48,30 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (out []NewItem, renewe
 			}
 		}
 		item := NewItem{b.newID(), b.format(name), FollowUp, b.format(lang.Text{"Thư ký", "Secretary"}), 10}
-		out = slices.Insert(out, at, item)
+		agenda = slices.Insert(agenda, at, item)
 		at++
 	}
-	return slices.Insert(out, at, append(b.postponedMotionItems(), b.deferredItems()...)...), renewed
+	return slices.Insert(agenda, at, append(b.postponedMotionItems(), b.deferredItems()...)...), newIDByOldID
 }
 
 // outlineEvents returns the event that gives recurring agenda items the same
 // nesting and labels as at the last meeting, or nil if the agenda is a plain
 // numbered list. A sub-item rises by a level if its parent does not recur.
-func (b nextMeetingBuilder) outlineEvents(agenda []NewItem, renewed map[ID]ID) []Body {
+func (b nextMeetingBuilder) outlineEvents(agenda []NewItem, newIDByOldID map[ID]ID) []Body {
 	outline := OutlineSet{Unnumbered: b.prepared.Unnumbered}
 	for _, n := range agenda {
 		outline.Items = append(outline.Items, OutlineItem{Item: n.ID, Level: 1})
 	}
 	needed := outline.Unnumbered
 	for _, it := range b.prepared.Items {
-		at := slices.IndexFunc(agenda, func(n NewItem) bool { return n.ID == renewed[it.ID] })
+		at := slices.IndexFunc(agenda, func(n NewItem) bool { return n.ID == newIDByOldID[it.ID] })
 		if at < 0 {
 			continue
 		}
 		o := &outline.Items[at]
 		o.Label = it.Label
 		for parent := b.prepared.Parent(it); parent != nil; parent = b.prepared.Parent(parent) {
-			if renewed[parent.ID] != "" {
+			if newIDByOldID[parent.ID] != "" {
 				o.Level++
 			}
 		}
@@ -83,13 +83,13 @@ func (b nextMeetingBuilder) outlineEvents(agenda []NewItem, renewed map[ID]ID) [
 	return []Body{outline}
 }
 
-// carriedOver is the suffix of the name of an item that was deferred from an
+// carriedOverSuffix is the suffix of the name of an item that was deferred from an
 // earlier meeting. Unlike other planned items, such an item does not recur.
-var carriedOver = lang.Text{" (chuyển từ lần họp trước)", " (carried over)"}
+var carriedOverSuffix = lang.Text{" (chuyển từ lần họp trước)", " (carried over)"}
 
 // isCarriedOver reports whether the item was deferred from an earlier meeting.
 func (it *Item) isCarriedOver() bool {
-	return slices.ContainsFunc(carriedOver[:], func(suffix string) bool { return strings.HasSuffix(it.Name, suffix) })
+	return slices.ContainsFunc(carriedOverSuffix[:], func(suffix string) bool { return strings.HasSuffix(it.Name, suffix) })
 }
 
 // Deferred returns the one-off agenda items that were skipped or not reached. A
@@ -121,7 +121,7 @@ func (b nextMeetingBuilder) deferredItemName(it *Item) string {
 	if it.isCarriedOver() {
 		return it.Name
 	}
-	return it.Name + b.format(carriedOver)
+	return it.Name + b.format(carriedOverSuffix)
 }
 
 // eventsForUnreachedNotesAndMotions returns events that copy the notes and

@@ -27,14 +27,14 @@ func (WinnersDropped) Kind() string { return "winners-dropped/1" }
 // DropWinnersOf returns the event payload that takes the winners of an election
 // off the lists of all elections that have not been held. It has no nominees if
 // there is nobody to drop.
-func (m *Meeting) DropWinnersOf(won *Title) WinnersDropped {
-	return m.dropOfficeHolders(func(_ *Title, held []*Title) bool { return slices.Contains(held, won) })
+func (m *Meeting) DropWinnersOf(wonElection *Title) WinnersDropped {
+	return m.dropOfficeHolders(func(_ *Title, held []*Title) bool { return slices.Contains(held, wonElection) })
 }
 
 // DropWinnersFrom returns the event payload that takes the winners of all other
 // elections off one list. It has no nominees if there is nobody to drop.
-func (m *Meeting) DropWinnersFrom(list *Title) WinnersDropped {
-	return m.dropOfficeHolders(func(t *Title, _ []*Title) bool { return t == list })
+func (m *Meeting) DropWinnersFrom(election *Title) WinnersDropped {
+	return m.dropOfficeHolders(func(t *Title, _ []*Title) bool { return t == election })
 }
 
 // dropOfficeHolders returns the event payload that withdraws candidates who

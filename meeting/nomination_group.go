@@ -103,7 +103,7 @@ func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
 // a grade labelled as proposed if another body has the final say on it. The
 // parameter "counted" has the grade that the votes gave each candidate, or 0.
 func (r *Round) withProposedLevels(w ballot.Wording, result ballot.Result, counted []int) ballot.Result {
-	decided := r.decidedLevels()
+	decided := r.levelsDecidedByMeeting()
 	for i, g := range r.Groups {
 		if !g.Proposes || r.LevelNames() == nil {
 			continue

@@ -137,11 +137,11 @@ func (m *Meeting) Parent(it *Item) *Item {
 // if none has.
 func (m *Meeting) BranchBegan(it *Item) time.Time { return earliestStartTime(m.Branch(it)) }
 
-// OnlyGroups reports whether an agenda item is merely a heading for its
+// IsOnlyHeadingForSubItems reports whether an agenda item is merely a heading for its
 // sub-items, so that the meeting need not spend time on the item itself. It is
 // false if motions were submitted for the item. It is also false if the item's
 // type involves business, such as an election, and no sub-item has that type.
-func (m *Meeting) OnlyGroups(it *Item) bool {
+func (m *Meeting) IsOnlyHeadingForSubItems(it *Item) bool {
 	below := m.Branch(it)[1:]
 	delegated := slices.ContainsFunc(below, func(sub *Item) bool { return sub.Part == it.Part })
 	return len(below) > 0 && len(it.Submissions) == 0 && (delegated || !it.Part.info().hasSteps)

@@ -21,23 +21,23 @@ type Participant struct {
 }
 
 // Participant returns the person who attends for the member.
-func (u *Unit) Participant() Participant { return u.participant(u.Attendee()) }
+func (u *Unit) Participant() Participant { return u.participantFor(u.Attendee()) }
 
-// participant returns p as a Participant who attends for the member u. Its Unit
+// participantFor returns p as a Participant who attends for the member u. Its Unit
 // field is the member's name, or is empty if the member is a person or has the
 // same name as p.
-func (u *Unit) participant(p Person) Participant {
+func (u *Unit) participantFor(p Person) Participant {
 	if u.isPerson || strings.EqualFold(p.Name, u.Name) {
 		return Participant{Person: p}
 	}
 	return Participant{Person: p, Unit: u.Name}
 }
 
-// Identify looks p up by name among the meeting's attendees, guests and
+// LookUpParticipant looks p up by name among the meeting's attendees, guests and
 // officers, and fills in missing details such as the job title. It returns p
 // unchanged unless exactly one person matches. If p has a job title, that must
 // match too, because p may be a namesake.
-func (m *Meeting) Identify(p Person) Participant {
+func (m *Meeting) LookUpParticipant(p Person) Participant {
 	listed, ok := m.findParticipant(func(x Person) bool {
 		return strings.EqualFold(x.Name, p.Name) && (p.Office == "" || strings.EqualFold(x.Office, p.Office))
 	})
@@ -72,8 +72,8 @@ func (m *Meeting) findParticipant(match func(Person) bool) (Participant, bool) {
 		}
 	}
 	for _, u := range m.Units {
-		add(u.participant(u.Sent()))
-		add(u.participant(u.Substitute))
+		add(u.participantFor(u.Sent()))
+		add(u.participantFor(u.Substitute))
 	}
 	if len(found) == 0 {
 		for _, g := range m.Guests {
@@ -93,7 +93,7 @@ func (m *Meeting) findParticipant(match func(Person) bool) (Participant, bool) {
 // they represent after their job title. The result's String method gives the
 // full form, and Called the short one.
 func (m *Meeting) Addressed(p Participant) Person {
-	person := m.WithUnit(p)
+	person := m.WithOrganisationInJobTitle(p)
 	address := m.HouseStyle.Address
 	isOutsider := address == Teachers && p.Guest
 	if address == AsEntered || p.Name == "" || isOutsider || m.isMemberOrganisation(p.Name) {
@@ -102,7 +102,7 @@ func (m *Meeting) Addressed(p Participant) Person {
 	if typed := typedHonorificPattern().FindString(person.Name); typed != "" && person.Honorific == "" {
 		person.Honorific, person.Name = strings.TrimSpace(typed), person.Name[len(typed):]
 	}
-	person.Honorific = address.honorific(person.Honorific)
+	person.Honorific = address.convertHonorific(person.Honorific)
 	if title := name.AcademicTitle(person.Name); title != "" && address == Comrades { // not "đồng chí TS. An"
 		person.Honorific, person.Name = strings.TrimSpace(title), person.Name[len(title):]
 	}
@@ -118,10 +118,10 @@ func (m *Meeting) isMemberOrganisation(s string) bool {
 	return !m.Info.conventions().membersArePersons && m.nameCounts[name.Recorded(s)] > 0
 }
 
-// WithUnit returns p with the name of the member organisation that they
+// WithOrganisationInJobTitle returns p with the name of the member organisation that they
 // represent added to their job title. It adds nothing if the job title already
 // names that organisation, or if p has no name.
-func (m *Meeting) WithUnit(p Participant) Person {
+func (m *Meeting) WithOrganisationInJobTitle(p Participant) Person {
 	position, others, hasOthers := strings.Cut(p.Office, ", ")
 	switch {
 	case p.Unit == "" || p.Name == "" || strings.Contains(name.Fold(p.Office), name.Fold(p.Unit)):
@@ -130,20 +130,20 @@ func (m *Meeting) WithUnit(p Participant) Person {
 	case !m.Info.conventions().unitContinuesPosition:
 		p.Office += ", " + p.Unit
 	case hasOthers:
-		p.Office = joinPositionAndUnit(position, p.Unit) + ", " + others
+		p.Office = joinJobTitleAndOrganisation(position, p.Unit) + ", " + others
 	default:
-		p.Office = joinPositionAndUnit(position, p.Unit)
+		p.Office = joinJobTitleAndOrganisation(position, p.Unit)
 	}
 	return p.Person
 }
 
-// joinPositionAndUnit joins a Vietnamese job title and the name of an
+// joinJobTitleAndOrganisation joins a Vietnamese job title and the name of an
 // organisation. Words that end one and begin the other appear once: "Chánh
 // Thanh tra" and "Thanh tra Bộ" give "Chánh Thanh tra Bộ". A job title that
 // already names the organisation in other words, such as "Vụ trưởng Vụ PLQT",
 // is returned unchanged.
-func joinPositionAndUnit(position, unit string) string {
-	before, after := strings.Fields(position), strings.Fields(unit)
+func joinJobTitleAndOrganisation(jobTitle, organisation string) string {
+	before, after := strings.Fields(jobTitle), strings.Fields(organisation)
 	for shared := min(len(before), len(after)); shared > 0; shared-- {
 		if slices.EqualFunc(before[len(before)-shared:], after[:shared], strings.EqualFold) {
 			return strings.Join(append(before, after[shared:]...), " ")
@@ -152,10 +152,10 @@ func joinPositionAndUnit(position, unit string) string {
 	for i := 1; i < len(before) && len(after) > 0; i++ {
 		initial, _ := utf8.DecodeRuneInString(before[i])
 		if before[i-1] == after[0] && unicode.IsUpper(initial) {
-			return position
+			return jobTitle
 		}
 	}
-	return position + " " + unit
+	return jobTitle + " " + organisation
 }
 
 // FormOfAddress is the way in which an organisation's documents address people.
@@ -183,9 +183,9 @@ var genderedHonorifics = map[FormOfAddress]map[string]string{
 	Teachers: {"ông": "thầy", "anh": "thầy", "bà": "cô", "chị": "cô"},
 }
 
-// honorific converts an honorific that the user entered to its equivalent in
+// convertHonorific converts an honorific that the user entered to its equivalent in
 // the form of address a. Either honorific may be empty.
-func (a FormOfAddress) honorific(entered string) string {
+func (a FormOfAddress) convertHonorific(entered string) string {
 	switch a {
 	case Comrades:
 		return "đồng chí"

@@ -15,13 +15,13 @@ func TestWithUnit_JoinsPositionAndUnit(t *testing.T) {
 		{"Kế toán", "", "Kế toán"},
 	} {
 		p := Participant{Person: Person{Name: "Lê A", Office: c.position}, Unit: c.unit}
-		if got := new(Meeting).WithUnit(p).Office; got != c.want {
+		if got := new(Meeting).WithOrganisationInJobTitle(p).Office; got != c.want {
 			t.Errorf("%q of %q is %q, want %q", c.position, c.unit, got, c.want)
 		}
 	}
 	p := Participant{Person: Person{"Dr", "Ann Lee", "Director"}, Unit: "North Branch"}
 	english := &Meeting{Info: Info{Locale: Locale{Language: Britain}}}
-	if got := english.WithUnit(p).String(); got != "Dr Ann Lee, Director, North Branch" {
+	if got := english.WithOrganisationInJobTitle(p).String(); got != "Dr Ann Lee, Director, North Branch" {
 		t.Errorf("in English: %q", got)
 	}
 }
@@ -52,7 +52,7 @@ func TestIdentify_CompletesOnlyAnUnambiguousPerson(t *testing.T) {
 		{Name: "Lê Văn Tư"}:                         "ông Lê Văn Tư, Thứ trưởng",
 		{Office: "Vụ trưởng"}:                       "Vụ trưởng",
 	} {
-		if got := m.Addressed(m.Identify(typed)).String(); got != want {
+		if got := m.Addressed(m.LookUpParticipant(typed)).String(); got != want {
 			t.Errorf("%+v is %q, want %q", typed, got, want)
 		}
 	}
@@ -69,7 +69,7 @@ func TestAddressed_FollowsFormOfAddress(t *testing.T) {
 		r := meetingWithNamesakes(t)
 		r.do(HouseStyleSet{HouseStyle{Address: address}})
 		for i, p := range people {
-			if got := r.m.Addressed(r.m.Identify(p)).Called(); got != want[i] {
+			if got := r.m.Addressed(r.m.LookUpParticipant(p)).Called(); got != want[i] {
 				t.Errorf("%s: %q, want %q", address, got, want[i])
 			}
 		}

@@ -77,7 +77,7 @@ func (b ParticipationSet) check(m *Meeting, _ time.Time) error {
 	for _, p := range b.People {
 		old := m.participation[p.ID]
 		if old.NoVote != p.NoVote {
-			if err := m.checkVoteMayChange(m.Unit(p.ID)); err != nil {
+			if err := m.checkRightToVoteMayChange(m.Unit(p.ID)); err != nil {
 				return err
 			}
 		}
@@ -86,9 +86,9 @@ func (b ParticipationSet) check(m *Meeting, _ time.Time) error {
 	return refuseIf(!changes, ErrNoChange)
 }
 
-// checkVoteMayChange returns an error if the member u can no longer be given a
+// checkRightToVoteMayChange returns an error if the member u can no longer be given a
 // vote or deprived of it, because a vote is open or u has taken part in one.
-func (m *Meeting) checkVoteMayChange(u *Unit) error {
+func (m *Meeting) checkRightToVoteMayChange(u *Unit) error {
 	tookPart := func(r *Round) bool { return r.State == Declared && slices.Contains(r.Electorate, u.ID) }
 	return firstError(
 		refuseIf(len(m.OpenRounds()) > 0, ErrVoteUnderWay),
@@ -129,10 +129,12 @@ type Group struct {
 	Words   string `json:"words,omitempty"`   // who they were, such as "all pupils of class 6H"
 }
 
-func (g Group) hasWords() bool { return g.Words != "" }
+func (g Group) hasDescription() bool { return g.Words != "" }
 
 // HasAttendanceInWords reports whether the secretary described a group in words.
-func (m *Meeting) HasAttendanceInWords() bool { return slices.ContainsFunc(m.Groups, Group.hasWords) }
+func (m *Meeting) HasAttendanceInWords() bool {
+	return slices.ContainsFunc(m.Groups, Group.hasDescription)
+}
 
 // GroupsSet replaces the groups that the attendance always lists.
 type GroupsSet struct {
@@ -144,8 +146,8 @@ var _ = registerEvent[GroupsSet]()
 
 // Kind returns the name and version of the event in the record.
 func (b GroupsSet) Kind() string {
-	hasWords := slices.ContainsFunc(b.Groups, Group.hasWords)
-	return kindWith("groups-set/1", wordsFeature.usedIf(hasWords), lateFeature.usedIf(b.Late))
+	hasWords := slices.ContainsFunc(b.Groups, Group.hasDescription)
+	return eventKindWithFeatures("groups-set/1", wordsFeature.listIfUsed(hasWords), lateFeature.listIfUsed(b.Late))
 }
 
 func (b GroupsSet) check(m *Meeting, _ time.Time) error {
@@ -189,7 +191,7 @@ func (b nextMeetingBuilder) attendanceEvents(setup Setup) (bodies []Body) {
 	}
 	var groups []Group
 	for _, g := range b.last.Groups {
-		if !g.hasWords() { // without its words, "Present" would be printed as empty
+		if !g.hasDescription() { // without its words, "Present" would be printed as empty
 			groups = append(groups, Group{Name: g.Name})
 		}
 	}

@@ -65,22 +65,24 @@ func checkVoteNumbers(numbers ...Votes) error {
 	return nil
 }
 
-// Voting returns how the votes on the voting card c are divided if its holder
+// VotesIfHolderChooses returns how the votes on the voting card c are divided if its holder
 // takes the given side. Votes whose absent owners gave instructions still
 // follow those instructions.
-func (c Card) Voting(side tally.Mark) Split { return c.Instructed.With(side, c.Free()) }
+func (c Card) VotesIfHolderChooses(side tally.Mark) Split {
+	return c.Instructed.With(side, c.UninstructedVotes())
+}
 
-// Obeys reports whether s, a way of casting the votes on the voting card c,
+// FollowsInstructions reports whether s, a way of casting the votes on the voting card c,
 // follows the instructions of their absent owners.
-func (c Card) Obeys(s Split) bool {
+func (c Card) FollowsInstructions(s Split) bool {
 	mayCast := c.Votes - c.Instructed.Abstain
 	return s.For >= c.Instructed.For && s.Against >= c.Instructed.Against && s.For+s.Against <= mayCast
 }
 
-// TotalsDisobey reports whether the tellers' totals for the motion in the poll
+// TotalsContradictInstructions reports whether the tellers' totals for the motion in the poll
 // r contradict how absent members told their proxies to vote. It also returns
 // the sum of those instructed votes.
-func (r *Round) TotalsDisobey() (instructed Split, disobey bool) {
+func (r *Round) TotalsContradictInstructions() (instructed Split, disobey bool) {
 	for i := range r.Cards {
 		instructed = instructed.plus(r.Cards[i].Instructed)
 	}
@@ -89,7 +91,7 @@ func (r *Round) TotalsDisobey() (instructed Split, disobey bool) {
 	}
 	cast, rest := r.PollVotes(0)
 	all := Card{Votes: max(r.InVotes.Voters, cast.Sum()), Instructed: instructed}
-	return instructed, !all.Obeys(cast.With(r.Poll[0].Rest, rest))
+	return instructed, !all.FollowsInstructions(cast.With(r.Poll[0].Rest, rest))
 }
 
 // PollLine holds what has been entered in a poll for its motion, or for one of
@@ -142,7 +144,7 @@ func (r *Round) CardVotes(candidate int, c Card) (s Split, entered bool) {
 		return s, entered
 	}
 	if line.Rest != tally.None {
-		return c.Voting(line.Rest), false
+		return c.VotesIfHolderChooses(line.Rest), false
 	}
 	return c.Instructed, false
 }
@@ -166,27 +168,27 @@ func (r *Round) PollVotes(candidate int) (known Split, rest Votes) {
 	return known, rest
 }
 
-// WaitingCards returns the number of voting cards in the poll r that have yet
+// CountCardsYetToVote returns the number of voting cards in the poll r that have yet
 // to vote on the candidate at the given index. It is 0 once the tellers' totals
 // are entered or all remaining votes are assigned to one side.
-func (r *Round) WaitingCards(candidate int) (n int) {
+func (r *Round) CountCardsYetToVote(candidate int) (n int) {
 	line := r.Poll[candidate]
 	if line.Totals != nil || line.Rest != tally.None {
 		return 0
 	}
 	for i := range r.Cards {
-		if _, entered := line.Cards[r.Cards[i].Number]; !entered && r.Cards[i].Free() > 0 {
+		if _, entered := line.Cards[r.Cards[i].Number]; !entered && r.Cards[i].UninstructedVotes() > 0 {
 			n++
 		}
 	}
 	return n
 }
 
-// MostWaitingCards returns the largest number of voting cards that have yet to
+// MaxCardsYetToVote returns the largest number of voting cards that have yet to
 // vote on any one candidate. It is 0 if r is not a poll.
-func (r *Round) MostWaitingCards() (most int) {
+func (r *Round) MaxCardsYetToVote() (most int) {
 	for i := range r.Poll {
-		most = max(most, r.WaitingCards(i))
+		most = max(most, r.CountCardsYetToVote(i))
 	}
 	return most
 }
@@ -219,9 +221,9 @@ func (r *Round) countPoll() (tally.Verdict, error) {
 	return tally.OfTotals(r.Subject, r.Rule, heads, Names(r.Candidates), t)
 }
 
-// NotCast returns the votes at the meeting that were not cast in the poll r, whose
+// VotesNotCast returns the votes at the meeting that were not cast in the poll r, whose
 // result is v. It returns 0 for any other vote.
-func (r *Round) NotCast(v tally.Verdict) Votes {
+func (r *Round) VotesNotCast(v tally.Verdict) Votes {
 	if r.Method != Poll || v.Votes == nil {
 		return 0
 	}

@@ -58,8 +58,8 @@ func (m *Meeting) requirePoll(id ID) (*Round, error) {
 	return r, refuseIf(r.Method != Poll, ErrNotPoll)
 }
 
-// checkPollLine returns an error unless an open poll has the given candidate.
-func (m *Meeting) checkPollLine(round, candidate ID) error {
+// checkPollHasCandidate returns an error unless an open poll has the given candidate.
+func (m *Meeting) checkPollHasCandidate(round, candidate ID) error {
 	r, err := m.requirePoll(round)
 	if err != nil {
 		return err
@@ -67,9 +67,11 @@ func (m *Meeting) checkPollLine(round, candidate ID) error {
 	return refuseIf(indexByID(r.Candidates, candidate) < 0, ErrUnknown, candidate)
 }
 
-// pollLine returns the votes entered in the poll r for a candidate, who must be
+// pollEntriesFor returns the votes entered in the poll r for a candidate, who must be
 // in that poll.
-func (r *Round) pollLine(candidate ID) *PollLine { return &r.Poll[indexByID(r.Candidates, candidate)] }
+func (r *Round) pollEntriesFor(candidate ID) *PollLine {
+	return &r.Poll[indexByID(r.Candidates, candidate)]
+}
 
 // Kind returns the name and version of the event in the record.
 func (CardVoted) Kind() string { return "card-voted/1" }
@@ -79,17 +81,17 @@ func (b CardVoted) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	r := m.Round(b.Round)
-	card, line := r.Card(b.Card), r.pollLine(b.Candidate)
+	card, line := r.Card(b.Card), r.pollEntriesFor(b.Candidate)
 	old, entered := line.Cards[b.Card]
 	return firstError(
 		refuseIf(line.Totals != nil, ErrPollTotalled),
-		refuseIf(b.Sum() > card.Votes, ErrMoreThanOnCard, b.Card, r.Weighting.votesText(card.Votes)),
+		refuseIf(b.Sum() > card.Votes, ErrMoreThanOnCard, b.Card, r.Weighting.formatVotesInAllLanguages(card.Votes)),
 		refuseIf(entered && old == b.Split, ErrNoChange),
 	)
 }
 
 func (b CardVoted) checkReplay(m *Meeting) error {
-	if err := m.checkPollLine(b.Round, b.Candidate); err != nil {
+	if err := m.checkPollHasCandidate(b.Round, b.Candidate); err != nil {
 		return err
 	}
 	return firstError(
@@ -99,7 +101,7 @@ func (b CardVoted) checkReplay(m *Meeting) error {
 }
 
 func (b CardVoted) apply(m *Meeting, _ Event) {
-	line := m.Round(b.Round).pollLine(b.Candidate)
+	line := m.Round(b.Round).pollEntriesFor(b.Candidate)
 	if line.Cards == nil {
 		line.Cards = map[CardNumber]Split{}
 	}
@@ -114,13 +116,13 @@ func (b RestCalculated) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	r := m.Round(b.Round)
-	return firstError(r.checkRest(b.Side), refuseIf(r.pollLine(b.Candidate).Rest == b.Side, ErrNoChange))
+	return firstError(r.checkCanAssignRemainingVotes(b.Side), refuseIf(r.pollEntriesFor(b.Candidate).Rest == b.Side, ErrNoChange))
 }
 
-// checkRest returns an error if the votes that were not entered in the poll r
+// checkCanAssignRemainingVotes returns an error if the votes that were not entered in the poll r
 // cannot all be assigned to the given side. That is impossible in a roll call,
 // or if the number present is unknown.
-func (r *Round) checkRest(side tally.Mark) error {
+func (r *Round) checkCanAssignRemainingVotes(side tally.Mark) error {
 	return firstError(
 		refuseIf(side != tally.None && r.ByName, ErrCalledByName),
 		refuseIf(side != tally.None && r.Unknown.Present, ErrRestUnknown),
@@ -128,11 +130,11 @@ func (r *Round) checkRest(side tally.Mark) error {
 }
 
 func (b RestCalculated) checkReplay(m *Meeting) error {
-	return firstError(m.checkPollLine(b.Round, b.Candidate), refuseIf(b.Side > tally.Disagree, ErrRange, b.Side))
+	return firstError(m.checkPollHasCandidate(b.Round, b.Candidate), refuseIf(b.Side > tally.Disagree, ErrRange, b.Side))
 }
 
 func (b RestCalculated) apply(m *Meeting, _ Event) {
-	m.Round(b.Round).pollLine(b.Candidate).Rest = b.Side
+	m.Round(b.Round).pollEntriesFor(b.Candidate).Rest = b.Side
 	m.updateVoters() // they follow the attendance again if nothing else is entered
 }
 
@@ -144,26 +146,26 @@ func (b PollTotalled) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	r := m.Round(b.Round)
-	line, most := r.pollLine(b.Candidate), r.InVotes.Voters
+	line, most := r.pollEntriesFor(b.Candidate), r.InVotes.Voters
 	return firstError(
 		refuseIf(r.ByName, ErrCalledByName),
-		r.checkRest(b.Rest),
+		r.checkCanAssignRemainingVotes(b.Rest),
 		refuseIf(b.Sum() > most && !r.Unknown.Present, ErrMoreThanAtMeeting,
-			r.Weighting.votesText(b.Sum()), r.Weighting.votesText(most)),
+			r.Weighting.formatVotesInAllLanguages(b.Sum()), r.Weighting.formatVotesInAllLanguages(most)),
 		refuseIf(line.Totals != nil && *line.Totals == b.Split && line.Rest == b.Rest, ErrNoChange),
 	)
 }
 
 func (b PollTotalled) checkReplay(m *Meeting) error {
 	return firstError(
-		m.checkPollLine(b.Round, b.Candidate),
+		m.checkPollHasCandidate(b.Round, b.Candidate),
 		checkVoteNumbers(b.For, b.Against, b.Abstain),
 		refuseIf(b.Rest > tally.Disagree, ErrRange, b.Rest),
 	)
 }
 
 func (b PollTotalled) apply(m *Meeting, _ Event) {
-	*m.Round(b.Round).pollLine(b.Candidate) = PollLine{Totals: &b.Split, Rest: b.Rest}
+	*m.Round(b.Round).pollEntriesFor(b.Candidate) = PollLine{Totals: &b.Split, Rest: b.Rest}
 }
 
 // PollCardChanges compares the cards of the open poll r with the attendance now. It

@@ -124,7 +124,7 @@ func (p *randomPoll) vote() {
 			}
 		}
 		if !isSplit {
-			split = card.Voting(side)
+			split = card.VotesIfHolderChooses(side)
 		}
 		if isEntered {
 			p.r.do(cardVoted(card.Number, split))

@@ -124,7 +124,7 @@ func TestCardVoted_SplitsAndCorrects(t *testing.T) {
 	r.wantRefusal(cardVoted(5, Split{For: 5}), ErrCardNotInPoll)
 	r.do(cardVoted(2, Split{Against: 60}), cardVoted(1, Split{For: 50, Abstain: 10}))
 	v := r.wantFigures("50 60 10 of 120, false")
-	if got := r.m.Round("r1").NotCast(v); got != 75 {
+	if got := r.m.Round("r1").VotesNotCast(v); got != 75 {
 		t.Errorf("%d votes were not cast, want 75", got)
 	}
 }
@@ -238,7 +238,7 @@ func TestInterestedCounted_GivesBothCounts(t *testing.T) {
 				ErrInterestedNotInCount)
 		}
 		r.do(InterestedCounted{"r1", InterestedVotes{Held: 100, Split: Split{For: 100}}})
-		all, _ := r.m.Round("r1").WithInterested(r.wantFigures("35 60 0 of 95, false"))
+		all, _ := r.m.Round("r1").ResultWithInterestedVotes(r.wantFigures("35 60 0 of 95, false"))
 		if got := formatFigures(all); got != "135 60 0 of 195, true" {
 			t.Errorf("declared %t: with the interested votes, the count is %q", declared, got)
 		}

@@ -26,11 +26,11 @@ const (
 // QuorumBases returns every basis of a quorum, the default first.
 func QuorumBases() []QuorumBasis { return []QuorumBasis{InPerson, WithProxies, WithPost, VotesCast} }
 
-// onQuorumBasis returns q, which counts only those present at the given time
+// applyQuorumBasis returns q, which counts only those present at the given time
 // and agenda item, adjusted to the meeting's way of counting a quorum. It adds
 // proxies and votes by post if they count, and leaves q undecided if only votes
 // cast count.
-func (m *Meeting) onQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
+func (m *Meeting) applyQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
 	q.Basis = m.QuorumBasis
 	switch {
 	case q.Basis == InPerson, q.Stated:
@@ -39,10 +39,10 @@ func (m *Meeting) onQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
 		q.Met, q.Needed, q.Votes.Needed, q.Undecided = false, 0, 0, true
 		return q
 	}
-	held := m.holdingsUnder(item, at, m.TurnoutAt(at))
+	held := m.holdingsForAgendaItem(item, at, m.TurnoutAt(at))
 	if q.Group != "" {
 		held = filter(held, func(h Holding) bool {
-			u := m.listedMember(h.Principal)
+			u := m.memberForParty(h.Principal)
 			return u != nil && name.Equal(m.participation[u.ID].Group, q.Group)
 		})
 	}
@@ -110,15 +110,15 @@ func (m *Meeting) checkEnoughVotesCast(r *Round, v tally.Verdict) error {
 	q, ok := m.CastQuorumOf(r, v)
 	if r.Rule.Weighted {
 		return refuseIf(ok && q.Cast < q.Needed, ErrTooFewVotes,
-			r.Weighting.votesText(q.Needed), r.Weighting.votesText(q.Cast))
+			r.Weighting.formatVotesInAllLanguages(q.Needed), r.Weighting.formatVotesInAllLanguages(q.Cast))
 	}
 	return refuseIf(ok && q.Cast < q.Needed, ErrTooFewVotes, q.Needed, q.Cast)
 }
 
-// widenBase turns a majority of those present into a majority of all voters
+// adjustMajorityBaseForHoldings turns a majority of those present into a majority of all voters
 // while proxies or votes by post count in r. Otherwise a few votes in the room
 // could carry a motion that most voters opposed.
-func (r *Round) widenBase() {
+func (r *Round) adjustMajorityBaseForHoldings() {
 	switch {
 	case len(r.Holdings) > 0 && r.Rule.Base == tally.Present:
 		r.Rule.Base, r.baseWidened = tally.Voters, true

@@ -23,30 +23,30 @@ func (v QuorumVotes) Counted() Votes { return v.Present + v.Represented }
 
 // quorumAt returns the quorum at the given time and under the given agenda item,
 // without the members who have an interest. The time may be endOfTime.
-func (m *Meeting) quorumAt(at time.Time, item ID, interested []ID) Quorum {
-	rule, standing := m.QuorumRuleAt(at), standingAt(at)
+func (m *Meeting) quorumAt(at time.Time, item ID, conflictedMembers []ID) Quorum {
+	rule, standing := m.QuorumRuleAt(at), attendanceFuncAt(at)
 	if at.Equal(endOfTime) {
-		standing = currentStanding
+		standing = currentAttendanceOf
 	}
-	q := m.quorumUnder(rule, m.headCountAt(at), standing, interested)
+	q := m.calculateQuorumOfMembers(rule, m.headCountAt(at), standing, conflictedMembers)
 	if m.IsWeighted() {
-		q = m.weighQuorum(q, rule, standing, interested)
+		q = m.applyVoteWeightsToQuorum(q, rule, standing, conflictedMembers)
 	}
-	return m.onQuorumBasis(q, at, item)
+	return m.applyQuorumBasis(q, at, item)
 }
 
-// weighQuorum returns q, a quorum of those present, with the members' weighted
+// applyVoteWeightsToQuorum returns q, a quorum of those present, with the members' weighted
 // votes filled in. If the quorum counts votes, it is met only if enough votes
 // and the rule's minimum number of members are present.
-func (m *Meeting) weighQuorum(q Quorum, rule QuorumRule, standing standingFunc, interested []ID) Quorum {
+func (m *Meeting) applyVoteWeightsToQuorum(q Quorum, rule QuorumRule, attendanceOf attendanceFunc, conflictedMembers []ID) Quorum {
 	q.Votes.decimals = m.Weighting.Decimals
 	if q.Group == "" {
 		q.Votes.All = m.unlistedVotes()
 	}
 	for _, u := range m.Units {
-		isMember, isPresent := standing(u)
+		isMember, isPresent := attendanceOf(u)
 		inGroup := q.Group == "" || name.Equal(m.participation[u.ID].Group, q.Group)
-		if !isMember || !inGroup || slices.Contains(interested, u.ID) {
+		if !isMember || !inGroup || slices.Contains(conflictedMembers, u.ID) {
 			continue
 		}
 		votes := m.VotesOf(u)
@@ -76,10 +76,10 @@ func (r QuorumRule) votesNeeded(all Votes) Votes {
 	return max(1, needed)
 }
 
-// tooFewError returns the refusal of a vote because v lacks the votes needed.
-func (v QuorumVotes) tooFewError() error {
+// tooFewVotesError returns the refusal of a vote because v lacks the votes needed.
+func (v QuorumVotes) tooFewVotesError() error {
 	w := Weighting{Decimals: v.decimals}
-	return refuse(ErrTooFewVotesPresent, w.votesText(v.Needed), w.votesText(v.Counted()))
+	return refuse(ErrTooFewVotesPresent, w.formatVotesInAllLanguages(v.Needed), w.formatVotesInAllLanguages(v.Counted()))
 }
 
 // ErrTooFewVotesPresent is returned if a quorum that counts votes is not met.

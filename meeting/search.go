@@ -159,7 +159,7 @@ func (m *Meeting) addMinutesFindings(fs *findingList) {
 			addLines(note.Key, note.Lines)
 		}
 	}
-	for _, key := range m.WordedKeys() {
+	for _, key := range m.EditedEntryKeys() {
 		addLines(key, markup.PlainLines(m.Wording(key).Lines))
 	}
 }

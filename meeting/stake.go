@@ -40,8 +40,8 @@ func (s Stake) FormatForInput(l lang.Lang) string {
 	return formatDecimal(int64(s), stakeDecimals, "", point)
 }
 
-// Amount returns s with the unit of the measure, such as "68.35 m²".
-func (m Measure) Amount(s Stake) (t lang.Text) {
+// FormatWithUnit returns s with the unit of the measure, such as "68.35 m²".
+func (m Measure) FormatWithUnit(s Stake) (t lang.Text) {
 	format := cmp.Or(amountFormats[m], amountFormats[StatedVotes])
 	for l := range t {
 		t[l] = format.In(lang.Lang(l), s.Format(lang.Lang(l)))
@@ -61,7 +61,7 @@ func (s Stake) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
 // UnmarshalText decodes a decimal number such as "3950.7".
 func (s *Stake) UnmarshalText(text []byte) (err error) {
-	*s, err = parseStakeWith(string(text), ".")
+	*s, err = parseStakeWithDecimalMark(string(text), ".")
 	return err
 }
 
@@ -78,15 +78,15 @@ func formatDecimalIn(l lang.Lang, n int64, decimals int) string {
 
 // formatDecimal formats n ÷ 10^decimals with the given marks. It omits zeros at
 // the end of the fraction.
-func formatDecimal(n int64, decimals int, group, point string) string {
+func formatDecimal(n int64, decimals int, groupSeparator, decimalMark string) string {
 	digits, negative := strings.CutPrefix(strconv.FormatInt(n, 10), "-")
 	digits = strings.Repeat("0", max(0, decimals+1-len(digits))) + digits
 	text, fraction := digits[:len(digits)-decimals], strings.TrimRight(digits[len(digits)-decimals:], "0")
 	for i := len(text) - 3; i > 0; i -= 3 {
-		text = text[:i] + group + text[i:]
+		text = text[:i] + groupSeparator + text[i:]
 	}
 	if fraction != "" {
-		text += point + fraction
+		text += decimalMark + fraction
 	}
 	if negative {
 		return "-" + text
@@ -134,17 +134,17 @@ func (m Measure) ParseStake(l lang.Lang, typed string) (Stake, error) {
 			point = strings.Trim(".,", mark)
 		}
 	}
-	s, err := parseStakeWith(text, point)
+	s, err := parseStakeWithDecimalMark(text, point)
 	if err != nil {
 		return 0, refuse(ErrStake, typed)
 	}
 	return s, nil
 }
 
-// parseStakeWith parses a number from 0 to MaxStake that has the given decimal
+// parseStakeWithDecimalMark parses a number from 0 to MaxStake that has the given decimal
 // mark. The digits before that mark may be in groups of three.
-func parseStakeWith(text, point string) (Stake, error) {
-	whole, fraction, hasPoint := strings.Cut(text, point)
+func parseStakeWithDecimalMark(text, decimalMark string) (Stake, error) {
+	whole, fraction, hasPoint := strings.Cut(text, decimalMark)
 	if groupedPattern().MatchString(whole) {
 		whole = strings.NewReplacer(".", "", ",", "", " ", "").Replace(whole)
 	}

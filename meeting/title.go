@@ -119,7 +119,7 @@ var (
 
 // Kind returns the name and version of the event in the record.
 func (b TitleAdded) Kind() string {
-	return kindWith("title-added/"+strconv.Itoa(b.eventVersion()), titleFeatures(b.NewTitle))
+	return eventKindWithFeatures("title-added/"+strconv.Itoa(b.eventVersion()), eventFeaturesForElections(b.NewTitle))
 }
 
 func (b TitleAdded) check(m *Meeting, _ time.Time) error {
@@ -149,7 +149,7 @@ func (b TitleAdded) apply(m *Meeting, _ Event) {
 
 // Kind returns the name and version of the event in the record.
 func (b TitleChanged) Kind() string {
-	return kindWith("title-changed/"+strconv.Itoa(b.eventVersion()), titleFeatures(b.NewTitle))
+	return eventKindWithFeatures("title-changed/"+strconv.Itoa(b.eventVersion()), eventFeaturesForElections(b.NewTitle))
 }
 
 func (b TitleChanged) check(m *Meeting, _ time.Time) error {

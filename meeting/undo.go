@@ -283,7 +283,7 @@ func collectCorrectedTimes(done []Step) correctedTimes {
 			t[b.Seq] = b.Occurred.UTC()
 		case WrittenUp:
 			for _, earlier := range done[:i] {
-				t[earlier.Event.Seq] = b.instant(earlier.Event.Seq)
+				t[earlier.Event.Seq] = b.placeholderTimeOfEvent(earlier.Event.Seq)
 			}
 		}
 	}
@@ -399,7 +399,7 @@ func (m *Meeting) WithoutLast() *Meeting {
 // m itself if no item has begun, and never changes m.
 func (m *Meeting) Prepared() *Meeting {
 	if s := m.history.withheld; s != nil {
-		return s.removeFrom(s.m.Prepared())
+		return s.redactedCopyOf(s.m.Prepared())
 	}
 	begun := slices.IndexFunc(m.history.done, func(s Step) bool { _, ok := s.Body.(ItemBegun); return ok })
 	if begun < 0 {
@@ -409,7 +409,7 @@ func (m *Meeting) Prepared() *Meeting {
 	before.rebuild(slices.Clip(m.history.done[:begun]))
 	for _, s := range m.history.done[begun:] {
 		if b, ok := s.Body.(MotionCorrected); ok {
-			b.correctPrepared(before, m)
+			b.correctPreparedAgenda(before, m)
 		}
 	}
 	return before

@@ -42,11 +42,11 @@ func (n NewTitle) FittedToBallotType() NewTitle {
 
 // BallotProfiles returns the ready-made voting rules that the types of ballot paper
 // supply for a meeting in the language l.
-func BallotProfiles(l lang.Lang) []Profile { return presetProfiles(ballot.Presets(l)) }
+func BallotProfiles(l lang.Lang) []Profile { return votingRulesFromPresets(ballot.Presets(l)) }
 
-// presetProfiles returns a voting rule for each preset, with every ballot paper
+// votingRulesFromPresets returns a voting rule for each preset, with every ballot paper
 // entered.
-func presetProfiles(presets []ballot.Preset) (profiles []Profile) {
+func votingRulesFromPresets(presets []ballot.Preset) (profiles []Profile) {
 	for _, p := range presets {
 		profiles = append(profiles,
 			Profile{Name: p.Name, Rule: Rule{Method: SecretPapers, Rule: p.Rule, Source: p.Source}})
@@ -54,9 +54,9 @@ func presetProfiles(presets []ballot.Preset) (profiles []Profile) {
 	return profiles
 }
 
-// Figures returns v, a result of the vote, as a table of figures. The table
+// ResultTable returns v, a result of the vote, as a table of figures. The table
 // reflects what the meeting decided after the declaration, such as a tie.
-func (r *Round) Figures(w ballot.Wording, v tally.Verdict) ballot.Result {
+func (r *Round) ResultTable(w ballot.Wording, v tally.Verdict) ballot.Result {
 	if r.Rule.Weighted {
 		w.Number = func(n int) string { return r.FormatVotes(w.Speaks(), n) }
 	}
@@ -64,7 +64,7 @@ func (r *Round) Figures(w ballot.Wording, v tally.Verdict) ballot.Result {
 		return ballot.OpenResult(w, v, !r.CountsOnlyHands())
 	}
 	if grader, ok := ballot.GraderOf(r.Rule); ok && len(v.Names) == len(r.Candidates) {
-		return r.withProposedLevels(w, grader.Regraded(w, v, r.decidedLevels()), grader.Grades(v))
+		return r.withProposedLevels(w, grader.Regraded(w, v, r.levelsDecidedByMeeting()), grader.Grades(v))
 	}
 	return r.BallotType().Result(w, r.withSettledTie(v))
 }
@@ -109,7 +109,7 @@ func (r *Round) Whole(p Paper) Paper {
 func (r *Round) Invalid(p Paper) string { return r.BallotType().Judge(p.ForCounting()) }
 
 func (r *Round) countPapers() (tally.Verdict, error) {
-	return r.BallotType().Count(r.ballotVote(), func(yield func(tally.Paper) bool) {
+	return r.BallotType().Count(r.countingInput(), func(yield func(tally.Paper) bool) {
 		for _, p := range r.Papers {
 			if !yield(p.ForCounting()) {
 				return
@@ -120,14 +120,14 @@ func (r *Round) countPapers() (tally.Verdict, error) {
 
 func (r *Round) countTotals(t tally.Totals) (tally.Verdict, error) {
 	if r.CountsOnlyHands() {
-		return r.countHandsOnly(r.withAbsentNominees(t))
+		return r.countHandsWithUnknownTurnout(r.withAbsentNominees(t))
 	}
-	return r.BallotType().CountTotals(r.ballotVote(), r.withAbsentNominees(t))
+	return r.BallotType().CountTotals(r.countingInput(), r.withAbsentNominees(t))
 }
 
-// ballotVote returns what package ballot needs to count the vote r: its
+// countingInput returns what package ballot needs to count the vote r: its
 // subject, numbers of voters, candidates, lots drawn and groups.
-func (r *Round) ballotVote() ballot.Vote {
+func (r *Round) countingInput() ballot.Vote {
 	return ballot.Vote{
 		Subject: r.Subject, Heads: r.voterCounts(), Names: Names(r.Candidates), Nobody: r.Nobody != "",
 		Lots:   r.lotsForCount(),

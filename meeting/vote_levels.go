@@ -94,7 +94,7 @@ func (r *Round) Levels() []int {
 		return nil
 	}
 	levels := grader.Grades(r.Verdict)
-	for i, decided := range r.decidedLevels() {
+	for i, decided := range r.levelsDecidedByMeeting() {
 		levels[i] = cmp.Or(decided, levels[i])
 	}
 	return levels
@@ -122,9 +122,9 @@ func (r *Round) WithLevels(b LevelsDecided) *Round {
 	return &after
 }
 
-// decidedLevels returns the level that the meeting last gave each candidate, or 0 if
+// levelsDecidedByMeeting returns the level that the meeting last gave each candidate, or 0 if
 // it gave none. It returns nil if the meeting has decided on nobody.
-func (r *Round) decidedLevels() []int {
+func (r *Round) levelsDecidedByMeeting() []int {
 	if len(r.LevelDecisions) == 0 {
 		return nil
 	}
@@ -137,9 +137,9 @@ func (r *Round) decidedLevels() []int {
 	return levels
 }
 
-// awaitsLevels reports whether the last vote on t left a candidate without a
+// hasUndecidedLevels reports whether the last vote on t left a candidate without a
 // grade, which the meeting must now decide.
-func (m *Meeting) awaitsLevels(t *Title) bool {
+func (m *Meeting) hasUndecidedLevels(t *Title) bool {
 	r := m.LastRound(t)
 	return r != nil && slices.Contains(r.Levels(), 0)
 }

@@ -63,27 +63,27 @@ func (b LotDrawn) apply(m *Meeting, e Event) {
 // PendingDraw returns the drawing of lots that must break a tie before v, a
 // result of the vote, can be completed. It returns nil if the count needs none.
 func (r *Round) PendingDraw(v tally.Verdict) *ballot.Draw {
-	_, pending := r.draws(v)
+	_, pending := r.usedAndPendingLots(v)
 	return pending
 }
 
 // UsedLot reports whether the declared result depends on the lot. It does not if a
 // correction to a ballot paper removed the tie.
 func (r *Round) UsedLot(lot TimedLot) bool {
-	used, _ := r.draws(r.Verdict)
+	used, _ := r.usedAndPendingLots(r.Verdict)
 	return slices.ContainsFunc(used, func(l ballot.Lot) bool { return l.Equal(lot.Draw) })
 }
 
-// LotEffect returns a sentence about the consequence of being drawn in d, such as
+// LotEffectSentence returns a sentence about the consequence of being drawn in d, such as
 // "The name drawn is excluded." It is empty if the vote never draws lots.
-func (r *Round) LotEffect(d ballot.Draw) lang.Text {
+func (r *Round) LotEffectSentence(d ballot.Draw) lang.Text {
 	if drawer, ok := r.BallotType().(ballot.LotDrawer); ok {
 		return drawer.Effect(d)
 	}
 	return lang.Text{}
 }
 
-func (r *Round) draws(v tally.Verdict) (used []ballot.Lot, pending *ballot.Draw) {
+func (r *Round) usedAndPendingLots(v tally.Verdict) (used []ballot.Lot, pending *ballot.Draw) {
 	if drawer, ok := r.BallotType().(ballot.LotDrawer); ok {
 		return drawer.Draws(v)
 	}

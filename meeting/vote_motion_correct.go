@@ -91,18 +91,18 @@ func (b MotionCorrected) check(m *Meeting, _ time.Time) error {
 			refuseIf(!isCurrent, ErrUnknown, c.Was),
 			checkNotBlank(c.Now),
 			refuseIf(c.Now == c.Was, ErrNoChange),
-			refuseIf(!name.Equal(c.Now, c.Was) && m.isWaitingUnder(r.Item, c.Now), ErrSameName, c.Now),
+			refuseIf(!name.Equal(c.Now, c.Was) && m.isMotionAwaitingVote(r.Item, c.Now), ErrSameName, c.Now),
 		)
 	}
 	return err
 }
 
-// isWaitingUnder reports whether a submitted motion with the given wording
+// isMotionAwaitingVote reports whether a submitted motion with the given wording
 // awaits a vote under an agenda item.
-func (m *Meeting) isWaitingUnder(item ID, words string) bool {
+func (m *Meeting) isMotionAwaitingVote(item ID, wording string) bool {
 	it := m.Item(item)
 	return it != nil &&
-		slices.ContainsFunc(m.Waiting(it), func(s *Submission) bool { return name.Equal(s.Question, words) })
+		slices.ContainsFunc(m.Waiting(it), func(s *Submission) bool { return name.Equal(s.Question, wording) })
 }
 
 func (b MotionCorrected) checkReplay(m *Meeting) error {
@@ -119,13 +119,13 @@ func (b MotionCorrected) apply(m *Meeting, _ Event) {
 	for i, other := range m.Rounds {
 		switch {
 		case other == r:
-			m.correctMotion(r, b.correct)
+			m.correctMotion(r, b.correctExactMatch)
 		case other.Title == "" && other.Amends == "" && m.Rounds[min(i, at)].canBePutAgain():
-			m.correctMotion(other, b.correctCopy)
+			m.correctMotion(other, b.correctLooseMatch)
 		}
 	}
 	for _, it := range m.Items {
-		b.correctItem(m, it, r)
+		b.correctMotionCopiesInItem(m, it, r)
 	}
 }
 
@@ -135,48 +135,48 @@ func (r *Round) canBePutAgain() bool {
 	return r.State == PutOff || r.State == Void || r.State == Divided
 }
 
-// correct returns the correction of text, or text itself if b has none.
-func (b MotionCorrected) correct(text string) string {
+// correctExactMatch returns the correction of text, or text itself if b has none.
+func (b MotionCorrected) correctExactMatch(text string) string {
 	if i := slices.IndexFunc(b.Texts, func(c TextCorrection) bool { return c.Was == text }); i >= 0 {
 		return b.Texts[i].Now
 	}
 	return text
 }
 
-// correctCopy returns the correction of text, or text itself if b has none. It
+// correctLooseMatch returns the correction of text, or text itself if b has none. It
 // compares texts with [name.Equal] instead of exactly, because a vote is
 // matched with a submitted or postponed motion in the same way.
-func (b MotionCorrected) correctCopy(text string) string {
+func (b MotionCorrected) correctLooseMatch(text string) string {
 	if i := slices.IndexFunc(b.Texts, func(c TextCorrection) bool { return name.Equal(c.Was, text) }); i >= 0 {
 		return b.Texts[i].Now
 	}
 	return text
 }
 
-// correctItem corrects the agenda item's copies of the motion r, which has been
+// correctMotionCopiesInItem corrects the agenda item's copies of the motion r, which has been
 // corrected already. Otherwise they would appear never to have been put to the
 // vote. A copy that belongs to another vote with the same wording is left alone.
-func (b MotionCorrected) correctItem(m *Meeting, it *Item, r *Round) {
+func (b MotionCorrected) correctMotionCopiesInItem(m *Meeting, it *Item, r *Round) {
 	if postponed := it.Motion(); postponed != "" && (it.ID == r.Item || !wasMotionPut(m.Rounds, postponed)) {
 		b.correctItemName(it)
 	}
 	beganEarlier := len(it.Spans) > 0 && r.Opened.After(it.Spans[0].From)
 	for i, s := range it.Submissions {
 		if it.ID == r.Item || (beganEarlier && !m.wasPutSinceItemBegan(it, s.Question)) {
-			it.Submissions[i] = s.corrected(b.correctCopy)
+			it.Submissions[i] = s.withCorrectedText(b.correctLooseMatch)
 		}
 	}
 }
 
 // correctItemName corrects the postponed motion that an item's name quotes.
 func (b MotionCorrected) correctItemName(it *Item) {
-	it.Name = strings.Replace(it.Name, "“"+it.Motion(), "“"+b.correctCopy(it.Motion()), 1)
+	it.Name = strings.Replace(it.Name, "“"+it.Motion(), "“"+b.correctLooseMatch(it.Motion()), 1)
 }
 
-// correctPrepared corrects the motions on the agenda of prepared, an earlier
+// correctPreparedAgenda corrects the motions on the agenda of prepared, an earlier
 // state of m. It skips a motion whose words are still the same in m, because b
 // corrected a different motion.
-func (b MotionCorrected) correctPrepared(prepared, m *Meeting) {
+func (b MotionCorrected) correctPreparedAgenda(prepared, m *Meeting) {
 	for _, it := range prepared.Items {
 		current := m.Item(it.ID)
 		if current == nil {
@@ -187,14 +187,14 @@ func (b MotionCorrected) correctPrepared(prepared, m *Meeting) {
 		}
 		for i, s := range it.Submissions {
 			if now := findByID(current.Submissions, s.ID); now != nil && now.Question != s.Question {
-				it.Submissions[i] = s.corrected(b.correctCopy)
+				it.Submissions[i] = s.withCorrectedText(b.correctLooseMatch)
 			}
 		}
 	}
 }
 
-// corrected returns a copy of s with the given function applied to its text.
-func (s Submission) corrected(correct func(string) string) *Submission {
+// withCorrectedText returns a copy of s with the given function applied to its text.
+func (s Submission) withCorrectedText(correct func(string) string) *Submission {
 	s.Question = correct(s.Question)
 	return &s
 }
@@ -204,32 +204,32 @@ func (s Submission) corrected(correct func(string) string) *Submission {
 func (m *Meeting) correctMotion(r *Round, correct func(string) string) {
 	r.AsMoved = correct(r.AsMoved)
 	for i, s := range r.Together {
-		r.Together[i] = s.corrected(correct)
+		r.Together[i] = s.withCorrectedText(correct)
 		r.AsMoved = Put(r.ID, r.Together...).Question
 	}
 	r.Division.Clauses = slices.Clone(r.Division.Clauses) // the event still holds the original slice
 	for i, clause := range r.Division.Clauses {
-		r.Division.Clauses[i] = *clause.corrected(correct)
+		r.Division.Clauses[i] = *clause.withCorrectedText(correct)
 	}
 	for _, amendment := range m.AmendmentsTo(r) {
 		amendment.AsMoved, amendment.Reads = correct(amendment.AsMoved), correct(amendment.Reads)
 		m.applyAmendments(amendment)
-		amendment.relabelVerdict()
+		amendment.updateMotionTextInVerdict()
 	}
 	m.applyAmendments(r)
-	r.relabelVerdict()
+	r.updateMotionTextInVerdict()
 	if d := m.Decision(r.ID); d != nil {
 		m.updateActionForDecision(d)
 	}
 }
 
-// relabelVerdict makes the result of the motion r, if it has one, quote the
+// updateMotionTextInVerdict makes the result of the motion r, if it has one, quote the
 // motion's present text. It copies the lists, which the declaring event shares.
-func (r *Round) relabelVerdict() {
+func (r *Round) updateMotionTextInVerdict() {
 	if r.Demand != nil && r.Demand.Hands != nil {
 		hands := r.Demand.Hands
 		hands.Subject, hands.Candidates = r.Subject, r.Candidates
-		hands.relabelVerdict()
+		hands.updateMotionTextInVerdict()
 	}
 	v := &r.Verdict
 	if len(v.Names) == 0 {

@@ -122,11 +122,11 @@ func (b RoundOpened) Kind() string {
 	case b.Motion != (Motion{}), b.Rule != nil && b.Rule.countsShareOfMarkedPapers():
 		kind = "round-opened/4"
 	}
-	features := ruleFeatures(b.Rule)
+	features := eventFeaturesForRule(b.Rule)
 	for _, part := range b.With {
-		features = append(features, ruleFeatures(part.Rule)...)
+		features = append(features, eventFeaturesForRule(part.Rule)...)
 	}
-	return kindWith(kind, features, questionsFeature.usedIf(b.opensQuestions()))
+	return eventKindWithFeatures(kind, features, questionsFeature.listIfUsed(b.opensCombinedMotions()))
 }
 
 // needsVersion6 reports whether b uses a field that was added in version 6 of
@@ -193,7 +193,7 @@ func (b RoundOpened) checkMotion(m *Meeting) error {
 		checkNotBlank(b.Question),
 		b.Rule.check(),
 		b.Motion.check(m),
-		m.checkFiguresKnown(b.Rule),
+		m.checkAttendanceKnownForRule(b.Rule),
 		b.checkHoldingsCanCount(m, *b.Rule),
 		b.checkInstructionsAgree(m),
 		refuseIf(b.Written > 0 && !b.Rule.allowsWrittenVotes(), ErrWrongMethod),
@@ -218,7 +218,7 @@ func (b RoundOpened) checkElection(m *Meeting, at time.Time) error {
 		refuseIf(!reflect.DeepEqual(b, given.withDerivedFields(m)) && !reflect.DeepEqual(b, given.Sealed(m)),
 			ErrBallot),
 		m.checkTellers(t.Rule.Method),
-		m.checkFiguresKnown(&t.Rule),
+		m.checkAttendanceKnownForRule(&t.Rule),
 		b.checkHoldingsCanCount(m, t.Rule),
 		checkUniqueNames(next.Candidates),
 		checkNotBefore(at, m.lastVoteTime(t)),
@@ -370,7 +370,7 @@ var _ = registerEvent[UnopposedDeclared]("unopposed-declared/2")
 // Kind returns the name and version of the event in the record. Version 2
 // stores who was elected.
 func (b UnopposedDeclared) Kind() string {
-	return kindWith(versionedKind("unopposed-declared", b.Rule != nil), ruleFeatures(b.Rule))
+	return eventKindWithFeatures(versionedKind("unopposed-declared", b.Rule != nil), eventFeaturesForRule(b.Rule))
 }
 
 // toRoundOpened returns the event payload that opens a vote for this unopposed

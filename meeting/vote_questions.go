@@ -45,12 +45,12 @@ func (r *Round) IsCancelledQuestion() bool {
 	return r.IsQuestion() && r.State == Void && len(r.Verdict.Names) == 0
 }
 
-// opensQuestions reports whether b opens several motions on one ballot paper.
-func (b RoundOpened) opensQuestions() bool { return b.Title == "" && len(b.With) > 0 }
+// opensCombinedMotions reports whether b opens several motions on one ballot paper.
+func (b RoundOpened) opensCombinedMotions() bool { return b.Title == "" && len(b.With) > 0 }
 
-// checkQuestions returns an error unless each motion that b opens could be put to
+// checkCombinedMotions returns an error unless each motion that b opens could be put to
 // the vote alone, and differs from the others.
-func (b RoundOpened) checkQuestions(m *Meeting) error {
+func (b RoundOpened) checkCombinedMotions(m *Meeting) error {
 	parts := b.splitByElection()
 	for i, part := range parts {
 		twice := slices.ContainsFunc(parts[:i], func(o RoundOpened) bool {
@@ -63,8 +63,8 @@ func (b RoundOpened) checkQuestions(m *Meeting) error {
 	return nil
 }
 
-// isPlainQuestion reports whether b opens a motion that can share a ballot paper.
-func (b RoundOpened) isPlainQuestion() bool {
+// canShareBallotPaper reports whether b opens a motion that can share a ballot paper.
+func (b RoundOpened) canShareBallotPaper() bool {
 	standsAlone := b.Title == "" && b.Amends == "" && len(b.Together) == 0
 	return standsAlone && b.Rule != nil && b.Rule.Method == SecretPapers
 }

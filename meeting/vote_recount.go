@@ -211,7 +211,7 @@ func (m *Meeting) requireSecondCount(id ID) (*Round, error) {
 
 // Kind returns the name and version of the event in the record.
 func (b PaperRecounted) Kind() string {
-	return kindWith("paper-recounted/1", paperFeatures(b.Marks, b.PaperVotes), paperFeatures(nil, b.Pile...))
+	return eventKindWithFeatures("paper-recounted/1", eventFeaturesForBallotPapers(b.Marks, b.PaperVotes), eventFeaturesForBallotPapers(nil, b.Pile...))
 }
 
 func (b PaperRecounted) check(m *Meeting, _ time.Time) error {
@@ -219,7 +219,7 @@ func (b PaperRecounted) check(m *Meeting, _ time.Time) error {
 	if err != nil {
 		return err
 	}
-	return r.CheckCards(0, papersOf(b.PaperVotes, b.Pile)...)
+	return r.CheckCards(0, pileOrSinglePaper(b.PaperVotes, b.Pile)...)
 }
 
 func (b PaperRecounted) checkReplay(m *Meeting) error {
@@ -227,13 +227,13 @@ func (b PaperRecounted) checkReplay(m *Meeting) error {
 	if err != nil {
 		return err
 	}
-	return firstError(r.checkMarks(b.Marks), r.checkEntryFits(b.PaperVotes, b.Pile, b.Spoiled))
+	return firstError(r.checkMarks(b.Marks), r.checkEnteredPapersFitRule(b.PaperVotes, b.Pile, b.Spoiled))
 }
 
 func (b PaperRecounted) apply(m *Meeting, e Event) {
 	s := m.Round(b.Round).Second
 	s.recordEnteringMachine(e, len(s.Papers))
-	s.Papers = appendPapers(s.Papers, b.Marks, b.Spoiled, papersOf(b.PaperVotes, b.Pile))
+	s.Papers = appendPapers(s.Papers, b.Marks, b.Spoiled, pileOrSinglePaper(b.PaperVotes, b.Pile))
 }
 
 // Kind returns the name and version of the event in the record.
@@ -310,7 +310,7 @@ func reorderRecountToMatch(first, second []Paper) []Paper {
 
 // Kind returns the name and version of the event in the record.
 func (b DifferenceSettled) Kind() string {
-	return kindWith("difference-settled/1", paperFeatures(b.Marks, b.PaperVotes))
+	return eventKindWithFeatures("difference-settled/1", eventFeaturesForBallotPapers(b.Marks, b.PaperVotes))
 }
 
 func (b DifferenceSettled) check(m *Meeting, _ time.Time) error {
@@ -342,7 +342,7 @@ func (b DifferenceSettled) checkReplay(m *Meeting) error {
 		return err
 	}
 	next := min(len(r.Papers), len(r.Second.Papers)) + 1
-	if err := r.checkVotesFit(b.PaperVotes, b.Spoiled); err != nil && !b.Absent {
+	if err := r.checkPaperVotesFitRule(b.PaperVotes, b.Spoiled); err != nil && !b.Absent {
 		return err
 	}
 	outOfRange := b.Paper < 1 || (!b.Absent && b.Paper > next)

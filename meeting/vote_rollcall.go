@@ -119,7 +119,7 @@ func (r *Round) Called(candidate int) []ID {
 func (r *Round) Missed(unit ID, candidate int) bool {
 	arrivedLate := r.Follows && slices.Contains(r.absentAtOpening, unit)
 	away := (arrivedLate || slices.Contains(r.Left, unit) || slices.Contains(r.departedPrincipals, unit)) &&
-		!r.isRepresented(unit)
+		!r.canAnswerForAbsentMember(unit)
 	return away && !r.Answered(unit, candidate) && !r.Recused(unit, r.Candidates[candidate])
 }
 
@@ -131,7 +131,7 @@ func (m *Meeting) MayAnswer(r *Round, unit ID, candidate int) bool {
 		return slices.Contains(r.Electorate, unit)
 	}
 	takesPart := m.Unit(unit).Status == Present && !slices.Contains(r.Interested, unit) && m.HasVote(m.Unit(unit))
-	return takesPart || r.isRepresented(unit) || r.Answered(unit, candidate)
+	return takesPart || r.canAnswerForAbsentMember(unit) || r.Answered(unit, candidate)
 }
 
 // Recused reports whether a member is barred from voting on the candidate c,

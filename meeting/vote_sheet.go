@@ -73,8 +73,8 @@ func (b RoundOpened) mapOtherElections(change func(RoundOpened) RoundOpened) Rou
 }
 
 func (b RoundOpened) checkCombinedPaper(m *Meeting, at time.Time) error {
-	if b.opensQuestions() {
-		return b.checkQuestions(m)
+	if b.opensCombinedMotions() {
+		return b.checkCombinedMotions(m)
 	}
 	for _, part := range b.splitByElection() {
 		if err := part.checkElection(m, at); err != nil {
@@ -91,8 +91,8 @@ func (b RoundOpened) checkCombinedPaperReplay(m *Meeting) error {
 	var rounds, titles []ID
 	for _, part := range b.splitByElection() {
 		fits := part.Title != "" && !slices.Contains(titles, part.Title)
-		if b.opensQuestions() {
-			fits = part.isPlainQuestion()
+		if b.opensCombinedMotions() {
+			fits = part.canShareBallotPaper()
 		}
 		err := firstError(
 			part.checkReplay(m),

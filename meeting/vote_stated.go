@@ -97,7 +97,7 @@ var _ = registerEvent[ResultStated]()
 
 // Kind returns the name and version of the event in the record.
 func (b ResultStated) Kind() string {
-	return kindWith("result-stated/1", methodFeature.usedIf(b.By != ""))
+	return eventKindWithFeatures("result-stated/1", methodFeature.listIfUsed(b.By != ""))
 }
 
 // Vote returns the ID of the [Round] that has the result.
@@ -113,7 +113,7 @@ func (b ResultStated) withDerivedFields(m *Meeting) Body {
 }
 
 func (b ResultStated) check(m *Meeting, at time.Time) error {
-	if err := firstError(m.checkRunning(at), m.CheckQuorumForStated()); err != nil {
+	if err := firstError(m.checkRunning(at), m.CheckQuorumForStatedResult()); err != nil {
 		return err
 	}
 	var err error
@@ -128,9 +128,9 @@ func (b ResultStated) check(m *Meeting, at time.Time) error {
 	return firstError(err, refuseIf(b.Word == WordLost && b.Assent != "", ErrLostWithAssent), b.checkReplay(m))
 }
 
-// CheckQuorumForStated returns an error if the lack of a quorum prevents a result
+// CheckQuorumForStatedResult returns an error if the lack of a quorum prevents a result
 // without figures. A write-up without attendance needs no quorum.
-func (m *Meeting) CheckQuorumForStated() error {
+func (m *Meeting) CheckQuorumForStatedResult() error {
 	if m.IsWrittenUpWithoutAttendance() {
 		return nil
 	}
@@ -241,8 +241,8 @@ var _ = registerEvent[SecondingNoted]()
 // Kind returns the name and version of the event in the record.
 func (SecondingNoted) Kind() string { return "seconding-noted/1" }
 
-// flag returns the field that b sets, or nil if b names no motion or nominee.
-func (b SecondingNoted) flag(m *Meeting) *bool {
+// secondedField returns the field that b sets, or nil if b names no motion or nominee.
+func (b SecondingNoted) secondedField(m *Meeting) *bool {
 	if r := m.Round(b.Round); r != nil && r.Title == "" && b.Title+b.Nominee == "" {
 		return &r.Seconded
 	}
@@ -255,19 +255,19 @@ func (b SecondingNoted) flag(m *Meeting) *bool {
 }
 
 func (b SecondingNoted) check(m *Meeting, _ time.Time) error {
-	seconded := b.flag(m)
+	seconded := b.secondedField(m)
 	if seconded == nil {
 		return refuse(ErrUnknown, cmp.Or(b.Nominee, b.Round))
 	}
 	return refuseIf(*seconded == b.Seconded, ErrNoChange)
 }
 
-func (b SecondingNoted) apply(m *Meeting, _ Event) { *b.flag(m) = b.Seconded }
+func (b SecondingNoted) apply(m *Meeting, _ Event) { *b.secondedField(m) = b.Seconded }
 
-// NextStated returns the candidates and seats for a result of t without figures,
+// NextRoundForStatedResult returns the candidates and seats for a result of t without figures,
 // as they will be once nominations are closed. It has no candidates if no further
 // round can be held.
-func (m *Meeting) NextStated(t *Title) Next {
+func (m *Meeting) NextRoundForStatedResult(t *Title) Next {
 	closed := *t
 	closed.Closed = true
 	next, _ := m.planNextRound(&closed) // NextRound reports the error

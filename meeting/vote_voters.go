@@ -94,7 +94,7 @@ func (r *Round) setVotersFromAttendance(m *Meeting) {
 // holdings.
 func (r *Round) setVoters(m *Meeting, voters map[ID]bool) {
 	r.setElectorate(m, voters)
-	r.updateCards(m)
+	r.updateCardsAndVoteTotals(m)
 }
 
 // setElectorate sets the voters in the room to the given members, and updates the
@@ -240,8 +240,8 @@ func (b PaperHanded) apply(m *Meeting, _ Event) {
 		voters := r.electorateSet()
 		voters[b.Unit] = true
 		if r.Rule.Weighted {
-			r.addHoldingsOf(m, b.Unit)
+			r.addHoldingsOfLateArrival(m, b.Unit)
 		}
-		r.changeVoters(m, voters, 1)
+		r.changeVotersAfterPapersIssued(m, voters, 1)
 	}
 }

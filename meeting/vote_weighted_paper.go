@@ -29,49 +29,49 @@ func (v PaperVotes) Equal(other PaperVotes) bool {
 // IsZero reports whether v has no card, votes or amounts.
 func (v PaperVotes) IsZero() bool { return v.Equal(PaperVotes{}) }
 
-// paperFeatures returns the suffixes that the name of an event type needs if
+// eventFeaturesForBallotPapers returns the suffixes that the name of an event type needs if
 // the event holds ballot papers with the given marks and votes: "numbered",
 // "weighted" or that of a cumulative vote.
-func paperFeatures(marks tally.Marks, papers ...PaperVotes) []feature {
+func eventFeaturesForBallotPapers(marks tally.Marks, papers ...PaperVotes) []feature {
 	carries := slices.ContainsFunc(papers, func(v PaperVotes) bool { return v.Card != 0 || v.Votes != 0 })
 	divides := slices.ContainsFunc(papers, func(v PaperVotes) bool { return len(v.Amounts) > 0 })
-	return slices.Concat(markFeatures(marks), weightedFeature.usedIf(carries),
-		feature(tally.Cumulative).usedIf(divides))
+	return slices.Concat(eventFeaturesForMarks(marks), weightedFeature.listIfUsed(carries),
+		feature(tally.Cumulative).listIfUsed(divides))
 }
 
-// papersOf returns the votes on each ballot paper that an event enters. An
+// pileOrSinglePaper returns the votes on each ballot paper that an event enters. An
 // event enters either a pile of several papers or, if pile is empty, a single
 // paper.
-func papersOf(single PaperVotes, pile []PaperVotes) []PaperVotes {
+func pileOrSinglePaper(single PaperVotes, pile []PaperVotes) []PaperVotes {
 	if len(pile) > 0 {
 		return pile
 	}
 	return []PaperVotes{single}
 }
 
-// checkEntryFits returns an error unless an event with the given single paper or
+// checkEnteredPapersFitRule returns an error unless an event with the given single paper or
 // pile can be counted under the rule of r.
-func (r *Round) checkEntryFits(single PaperVotes, pile []PaperVotes, spoiled string) error {
+func (r *Round) checkEnteredPapersFitRule(single PaperVotes, pile []PaperVotes, spoiledReason string) error {
 	if len(pile) > 0 && (!r.Rule.Weighted || !single.IsZero()) {
 		return refuse(ErrWrongMethod)
 	}
-	for _, v := range papersOf(single, pile) {
-		if err := r.checkVotesFit(v, spoiled); err != nil {
+	for _, v := range pileOrSinglePaper(single, pile) {
+		if err := r.checkPaperVotesFitRule(v, spoiledReason); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// checkVotesFit returns an error unless a ballot paper with the votes v can be
+// checkPaperVotesFitRule returns an error unless a ballot paper with the votes v can be
 // counted under the rule of r. A paper that the tellers rejected needs no votes,
 // because they may be illegible.
-func (r *Round) checkVotesFit(v PaperVotes, spoiled string) error {
+func (r *Round) checkPaperVotesFitRule(v PaperVotes, spoiledReason string) error {
 	outOfRange := func(n Votes) bool { return n < 0 || n > tally.MaxWeight }
 	amountsFit := r.Rule.Paper == tally.Cumulative && len(v.Amounts) == len(r.Candidates)
 	return firstError(
 		refuseIf(!r.Rule.Weighted && (v.Card != 0 || v.Votes != 0), ErrWrongMethod),
-		refuseIf(r.Rule.Weighted && v.Votes == 0 && spoiled == "", ErrVotesNeeded),
+		refuseIf(r.Rule.Weighted && v.Votes == 0 && spoiledReason == "", ErrVotesNeeded),
 		refuseIf(v.Card < 0 || outOfRange(v.Votes), ErrRange, v.Votes),
 		refuseIf(len(v.Amounts) > 0 && !amountsFit, ErrRange, len(v.Amounts)),
 		refuseIf(slices.ContainsFunc(v.Amounts, outOfRange), ErrRange, v.Amounts),
@@ -82,44 +82,44 @@ func (r *Round) checkVotesFit(v PaperVotes, spoiled string) error {
 // join the current count of r. Each voting card must be in the vote and may be
 // entered once. correctedPaperNumber is the number of the paper that is being
 // corrected, or 0 if there is none.
-func (r *Round) CheckCards(replaced int, papers ...PaperVotes) error {
+func (r *Round) CheckCards(correctedPaperNumber int, papers ...PaperVotes) error {
 	if !r.Rule.Weighted {
 		return nil
 	}
-	entered := r.enteredCards()
+	entered := r.paperNumbersByCard()
 	for i, v := range papers {
 		card, earlier := r.Card(v.Card), entered[v.Card]
 		switch {
 		case v.Card == 0 && v.Votes > r.IssuedVotes:
-			return refuse(ErrMoreThanIssued, r.Weighting.votesText(v.Votes), r.Weighting.votesText(r.IssuedVotes))
+			return refuse(ErrMoreThanIssued, r.Weighting.formatVotesInAllLanguages(v.Votes), r.Weighting.formatVotesInAllLanguages(r.IssuedVotes))
 		case v.Card == 0:
 			continue
 		case card == nil:
 			return refuse(ErrCardNotIssued, v.Card)
 		case card.Votes != v.Votes:
-			return refuse(ErrCardVotes, v.Card, r.Weighting.votesText(card.Votes))
-		case earlier != 0 && earlier != replaced:
+			return refuse(ErrCardVotes, v.Card, r.Weighting.formatVotesInAllLanguages(card.Votes))
+		case earlier != 0 && earlier != correctedPaperNumber:
 			return refuse(ErrCardEntered, v.Card, earlier)
 		}
-		entered[v.Card] = len(r.runningCount()) + 1 + i
+		entered[v.Card] = len(r.papersInCurrentCount()) + 1 + i
 	}
 	return nil
 }
 
-// runningCount returns the ballot papers of the second count if it is in progress,
+// papersInCurrentCount returns the ballot papers of the second count if it is in progress,
 // and otherwise those of the first.
-func (r *Round) runningCount() []Paper {
+func (r *Round) papersInCurrentCount() []Paper {
 	if r.Recounting() {
 		return r.Second.Papers
 	}
 	return r.Papers
 }
 
-// enteredCards maps each voting card entered in the current count to the number
+// paperNumbersByCard maps each voting card entered in the current count to the number
 // of its ballot paper.
-func (r *Round) enteredCards() map[CardNumber]int {
+func (r *Round) paperNumbersByCard() map[CardNumber]int {
 	entered := map[CardNumber]int{}
-	for _, p := range r.runningCount() {
+	for _, p := range r.papersInCurrentCount() {
 		if p.Card != 0 {
 			entered[p.Card] = p.Number
 		}
@@ -131,10 +131,10 @@ func (r *Round) enteredCards() map[CardNumber]int {
 // running count nor among the exceptions. It returns an error if the remaining
 // cards cannot be known, if there are none, or if an exception is not in the vote.
 func (r *Round) RemainingCards(except ...CardNumber) (pile []PaperVotes, err error) {
-	if slices.ContainsFunc(r.runningCount(), func(p Paper) bool { return p.Card == 0 }) {
+	if slices.ContainsFunc(r.papersInCurrentCount(), func(p Paper) bool { return p.Card == 0 }) {
 		return nil, refuse(ErrPaperWithoutCard)
 	}
-	skipped := r.enteredCards()
+	skipped := r.paperNumbersByCard()
 	for _, number := range except {
 		if r.Card(number) == nil {
 			return nil, refuse(ErrCardNotIssued, number)
@@ -149,16 +149,16 @@ func (r *Round) RemainingCards(except ...CardNumber) (pile []PaperVotes, err err
 	return pile, refuseIf(len(pile) == 0, ErrNoCardsLeft)
 }
 
-// CardsWithVotes returns the number of ballot papers that r needs under a weighted
+// CountCardsWithVotes returns the number of ballot papers that r needs under a weighted
 // rule, which is one for each card that has votes.
-func (r *Round) CardsWithVotes() tally.Papers {
+func (r *Round) CountCardsWithVotes() tally.Papers {
 	return tally.Papers(countFunc(r.Cards, func(c Card) bool { return c.Votes > 0 }))
 }
 
-// TraceablePapers returns the number of ballot papers in r whose votes identify
+// CountTraceablePapers returns the number of ballot papers in r whose votes identify
 // their voter, because no other card has as many. It is 0 unless the vote is secret
 // and weighted.
-func (r *Round) TraceablePapers() (n tally.Papers) {
+func (r *Round) CountTraceablePapers() (n tally.Papers) {
 	if !r.Rule.Weighted || !r.Method.Secret() {
 		return 0
 	}
@@ -174,46 +174,46 @@ func (r *Round) TraceablePapers() (n tally.Papers) {
 	return n
 }
 
-// weightedBallotHeads returns the totals known before the weighted secret vote
+// totalsBeforeWeightedCount returns the totals known before the weighted secret vote
 // r is counted: the ballot papers issued, and the votes owned, present and
 // issued. It omits the numbers of people, because a member with several proxies
 // has several ballot papers.
-func (r *Round) weightedBallotHeads() tally.Heads {
+func (r *Round) totalsBeforeWeightedCount() tally.Heads {
 	in := r.InVotes
 	return tally.Heads{Issued: r.Issued, Votes: tally.HeadWeights{
 		Members: &in.Members, Present: &in.Present, Voters: &in.Voters, Issued: new(r.IssuedVotes),
 	}}
 }
 
-// changeVoters replaces the voters in the room of a secret vote whose ballot
+// changeVotersAfterPapersIssued replaces the voters in the room of a secret vote whose ballot
 // papers have been issued, and adds extraPapers, which may be negative, to the
 // number issued. Under a weighted rule it instead derives the change in papers
 // and votes issued from the voting cards.
-func (r *Round) changeVoters(m *Meeting, voters map[ID]bool, papers tally.Papers) {
-	cards, votes := r.CardsWithVotes(), r.InVotes.Voters
+func (r *Round) changeVotersAfterPapersIssued(m *Meeting, voters map[ID]bool, extraPapers tally.Papers) {
+	cards, votes := r.CountCardsWithVotes(), r.InVotes.Voters
 	r.setVoters(m, voters)
 	if r.Rule.Weighted {
-		papers = r.CardsWithVotes() - cards
+		extraPapers = r.CountCardsWithVotes() - cards
 		r.IssuedVotes = max(0, r.IssuedVotes+r.InVotes.Voters-votes)
 	}
-	r.Issued = new(max(0, *r.Issued+int(papers)))
+	r.Issued = new(max(0, *r.Issued+int(extraPapers)))
 }
 
-// addHoldingsOf adds to the secret vote r the proxies held by a member who
+// addHoldingsOfLateArrival adds to the secret vote r the proxies held by a member who
 // arrived after its ballot papers were issued. It omits any whose votes are on
 // another ballot paper.
-func (r *Round) addHoldingsOf(m *Meeting, holder ID) {
+func (r *Round) addHoldingsOfLateArrival(m *Meeting, holder ID) {
 	inRoom, issued := r.electorateSet(), map[Party]Votes{}
 	for _, h := range r.Holdings {
 		issued[h.Principal] += h.Votes
 	}
 	r.Holdings = slices.Clone(r.Holdings)
-	for _, h := range m.holdingsUnder(r.Item, endOfTime, m.VotingTurnout()) {
-		u := m.listedMember(h.Holder)
-		if u == nil || u.ID != holder || !r.isInScopeOf(h) || indexByID(r.Holdings, h.ID) >= 0 {
+	for _, h := range m.holdingsForAgendaItem(r.Item, endOfTime, m.VotingTurnout()) {
+		u := m.memberForParty(h.Holder)
+		if u == nil || u.ID != holder || !r.isCoveredByHolding(h) || indexByID(r.Holdings, h.ID) >= 0 {
 			continue
 		}
-		if !inRoom[m.principalID(h)] && m.fitsBeside(h, issued[h.Principal]) {
+		if !inRoom[m.principalID(h)] && m.principalHasVotesLeftFor(h, issued[h.Principal]) {
 			r.Holdings = append(r.Holdings, h)
 		}
 	}

@@ -127,11 +127,11 @@ func TestPaperHanded_IssuesLatecomersVotes(t *testing.T) {
 	beginShareholdersMeeting(r)
 	r.do(openWeightedMotion("r1", SecretPapers), PapersIssued{Round: "r1", Issued: 4, Votes: 950})
 	round := r.m.Round("r1")
-	before := round.TraceablePapers()
+	before := round.CountTraceablePapers()
 	r.do(UnitsMarked{[]ID{"u5"}, Present}, PaperHanded{"r1", "u5"})
-	if *round.Issued != 5 || round.IssuedVotes != 1000 || before != 4 || round.TraceablePapers() != 3 {
+	if *round.Issued != 5 || round.IssuedVotes != 1000 || before != 4 || round.CountTraceablePapers() != 3 {
 		t.Errorf("%d papers and %d votes; %d traceable, then %d",
-			*round.Issued, round.IssuedVotes, before, round.TraceablePapers())
+			*round.Issued, round.IssuedVotes, before, round.CountTraceablePapers())
 	}
 	r.do(InterestDeclared{Unit: "u2", Item: "i1"})
 	if *round.Issued != 4 || round.IssuedVotes != 700 {

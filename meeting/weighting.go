@@ -110,8 +110,8 @@ func (w Weighting) ParseVotes(l lang.Lang, typed string) (Votes, error) {
 	return Votes(s / stakeSteps[w.Decimals]), nil
 }
 
-// votesText returns v in every language, for use in a refusal.
-func (w Weighting) votesText(v Votes) (t lang.Text) {
+// formatVotesInAllLanguages returns v in every language, for use in a refusal.
+func (w Weighting) formatVotesInAllLanguages(v Votes) (t lang.Text) {
 	for l := range t {
 		t[l] = w.FormatVotes(lang.Lang(l), v)
 	}
@@ -124,12 +124,12 @@ func (m *Meeting) VotesOf(u *Unit) Votes {
 	if !m.HasVote(u) {
 		return 0
 	}
-	return m.Weighting.votesOwned(u.Stake)
+	return m.Weighting.votesForMemberStake(u.Stake)
 }
 
-// votesOwned returns the number of votes of a member whose stake, such as their
+// votesForMemberStake returns the number of votes of a member whose stake, such as their
 // shares, is s. A stake of 0 means that nobody gave it.
-func (w *Weighting) votesOwned(s Stake) Votes {
+func (w *Weighting) votesForMemberStake(s Stake) Votes {
 	switch {
 	case w.Measure == OneVoteEach:
 		return 1
@@ -244,8 +244,8 @@ func (b VotesWeighted) check(m *Meeting, _ time.Time) error {
 // vote by post would carry votes that its absent member does not own.
 func (b VotesWeighted) checkHoldingsFit(m *Meeting) error {
 	stakes, given := b.stakesAfter(m), map[ID]Stake{}
-	for _, h := range filter(m.Holdings, m.IsLive) {
-		u := m.listedMember(h.Principal)
+	for _, h := range filter(m.Holdings, m.IsHoldingUsable) {
+		u := m.memberForParty(h.Principal)
 		if u == nil && b.Measure != OneVoteEach {
 			return refuse(ErrPrincipalNeeded)
 		}
@@ -287,7 +287,7 @@ func (b VotesWeighted) apply(m *Meeting, _ Event) {
 		m.Unit(s.Unit).Stake = s.Stake
 	}
 	for _, h := range m.Holdings {
-		h.Votes = m.votesHeld(h.Holding)
+		h.Votes = m.votesInHolding(h.Holding)
 	}
 	m.updateVoters()
 }

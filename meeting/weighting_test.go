@@ -11,7 +11,7 @@ import (
 )
 
 func mustStake(text string) Stake {
-	s, err := parseStakeWith(text, ".")
+	s, err := parseStakeWithDecimalMark(text, ".")
 	if err != nil {
 		panic(err)
 	}
@@ -150,7 +150,7 @@ func TestCard_CountsInstructionsWithOneVoteEach(t *testing.T) {
 	r.do(QuorumBasisSet{WithProxies}, against, elsewhere, outside, openMotion("r1", ShowOfHands))
 	vote := r.m.Round("r1")
 	wantCards(t, vote.Cards, "1: 3", "2: 1", "6: 1")
-	if c := vote.Card(1); c.Instructed != (Split{Against: 1}) || c.Free() != 2 {
+	if c := vote.Card(1); c.Instructed != (Split{Against: 1}) || c.UninstructedVotes() != 2 {
 		t.Errorf("the first card is %+v", c)
 	}
 }

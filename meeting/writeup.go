@@ -31,13 +31,13 @@ func (m *Meeting) When(t time.Time) Moment {
 	case !m.IsWrittenUp() || t.IsZero():
 		return Moment{t.In(m.Info.Locale.Zone()), true}
 	}
-	day := m.Info.day()
+	day := m.Info.startOfMeetingDay()
 	moment := Moment{Time: day}
 	for _, given := range m.writeUp.given {
-		switch at := m.writeUp.instant(given.Seq); {
+		switch at := m.writeUp.placeholderTimeOfEvent(given.Seq); {
 		case at.Equal(t):
-			return Moment{given.on(day), true}
-		case at.Before(t) && !t.After(m.writeUp.instant(m.history.last.Seq)):
+			return Moment{given.absoluteTime(day), true}
+		case at.Before(t) && !t.After(m.writeUp.placeholderTimeOfEvent(m.history.last.Seq)):
 			moment.Time = day.AddDate(0, 0, given.Day)
 		}
 	}
@@ -60,11 +60,11 @@ func (m *Meeting) WhenCorrected(a Amendment) Moment {
 func (m *Meeting) IsWrittenUp() bool { return m.writeUp.seq > 0 }
 
 // IsPast reports whether the day for which the meeting is planned has ended.
-func (i Info) IsPast(now time.Time) bool { return !now.Before(i.day().AddDate(0, 0, 1)) }
+func (i Info) IsPast(now time.Time) bool { return !now.Before(i.startOfMeetingDay().AddDate(0, 0, 1)) }
 
-// day returns the start of the day for which the meeting is planned, in its
+// startOfMeetingDay returns the start of the day for which the meeting is planned, in its
 // time zone.
-func (i Info) day() time.Time {
+func (i Info) startOfMeetingDay() time.Time {
 	start := i.Start.In(i.Locale.Zone())
 	return time.Date(start.Year(), start.Month(), start.Day(), 0, 0, 0, 0, start.Location())
 }
@@ -123,7 +123,7 @@ var (
 
 // NewWrittenUp returns the payload that starts writing up the meeting with the
 // given details.
-func NewWrittenUp(info Info) WrittenUp { return WrittenUp{info.day().UTC()} }
+func NewWrittenUp(info Info) WrittenUp { return WrittenUp{info.startOfMeetingDay().UTC()} }
 
 // Kind returns the name and version of the event in the record.
 func (WrittenUp) Kind() string { return "written-up/1" }
@@ -132,16 +132,16 @@ func (b WrittenUp) check(m *Meeting, at time.Time) error {
 	return firstError(
 		refuseIf(m.IsWrittenUp(), ErrWrittenUp),
 		refuseIf(m.Phase() != Planned, ErrBegunLive),
-		refuseIf(m.Info.day().After(at), ErrNotYetHeld),
-		refuseIf(!b.From.Equal(m.Info.day()), ErrRange, b.From.Format(time.DateOnly)),
+		refuseIf(m.Info.startOfMeetingDay().After(at), ErrNotYetHeld),
+		refuseIf(!b.From.Equal(m.Info.startOfMeetingDay()), ErrRange, b.From.Format(time.DateOnly)),
 	)
 }
 
 func (b WrittenUp) apply(m *Meeting, e Event) { m.writeUp = writeUp{WrittenUp: b, seq: e.Seq} }
 
-// instant returns the artificial time of the event with the given number in a
+// placeholderTimeOfEvent returns the artificial time of the event with the given number in a
 // meeting that is entered afterwards. The time only puts events in order.
-func (b WrittenUp) instant(seq uint64) time.Time {
+func (b WrittenUp) placeholderTimeOfEvent(seq uint64) time.Time {
 	return b.From.UTC().Add(time.Duration(seq) * time.Millisecond)
 }
 
@@ -155,8 +155,8 @@ const givenTimeLayout = "15:04"
 // NewTimeGiven returns the payload that gives the time t, to the minute, to the
 // event with the given number.
 func NewTimeGiven(info Info, seq uint64, t time.Time) TimeGiven {
-	day := Info{Start: t, Locale: info.Locale}.day()
-	return TimeGiven{seq, int(day.Sub(info.day()) / (24 * time.Hour)), t.In(day.Location()).Format(givenTimeLayout)}
+	day := Info{Start: t, Locale: info.Locale}.startOfMeetingDay()
+	return TimeGiven{seq, int(day.Sub(info.startOfMeetingDay()) / (24 * time.Hour)), t.In(day.Location()).Format(givenTimeLayout)}
 }
 
 // Kind returns the name and version of the event in the record.
@@ -167,8 +167,8 @@ func (b TimeGiven) check(m *Meeting, _ time.Time) error {
 	clock, err := time.Parse(givenTimeLayout, b.Time)
 	clears := b == TimeGiven{Seq: b.Seq}
 	valid := clears || (err == nil && clock.Format(givenTimeLayout) == b.Time)
-	given, day := m.writeUp.with(b), m.Info.day()
-	inOrder := slices.IsSortedFunc(given, func(x, y TimeGiven) int { return x.on(day).Compare(y.on(day)) })
+	given, day := m.writeUp.givenTimesAfter(b), m.Info.startOfMeetingDay()
+	inOrder := slices.IsSortedFunc(given, func(x, y TimeGiven) int { return x.absoluteTime(day).Compare(y.absoluteTime(day)) })
 	return firstError(
 		refuseIf(!m.IsWrittenUp(), ErrNotWrittenUp),
 		refuseIf(b.Seq <= m.writeUp.seq || b.Seq > m.history.last.Seq, ErrUnknown, b.Seq),
@@ -178,18 +178,18 @@ func (b TimeGiven) check(m *Meeting, _ time.Time) error {
 	)
 }
 
-func (b TimeGiven) apply(m *Meeting, _ Event) { m.writeUp.given = m.writeUp.with(b) }
+func (b TimeGiven) apply(m *Meeting, _ Event) { m.writeUp.given = m.writeUp.givenTimesAfter(b) }
 
-// on returns the date and time that b records, given the start of the meeting's
+// absoluteTime returns the date and time that b records, given the start of the meeting's
 // day.
-func (b TimeGiven) on(day time.Time) time.Time {
+func (b TimeGiven) absoluteTime(meetingDay time.Time) time.Time {
 	clock, _ := time.Parse(givenTimeLayout, b.Time) // check has validated it
-	return time.Date(day.Year(), day.Month(), day.Day()+b.Day, clock.Hour(), clock.Minute(), 0, 0, day.Location())
+	return time.Date(meetingDay.Year(), meetingDay.Month(), meetingDay.Day()+b.Day, clock.Hour(), clock.Minute(), 0, 0, meetingDay.Location())
 }
 
-// with returns the times that the secretary has given to events, updated by b
+// givenTimesAfter returns the times that the secretary has given to events, updated by b
 // and sorted by event number. It does not change w.
-func (w writeUp) with(b TimeGiven) []TimeGiven {
+func (w writeUp) givenTimesAfter(b TimeGiven) []TimeGiven {
 	given := filter(w.given, func(other TimeGiven) bool { return other.Seq != b.Seq })
 	if b.Time != "" {
 		given = append(given, b)
@@ -198,10 +198,10 @@ func (w writeUp) with(b TimeGiven) []TimeGiven {
 	return given
 }
 
-// Timeable returns the events of a written-up meeting to which a time can be
+// EventsThatAcceptTime returns the events of a written-up meeting to which a time can be
 // given, oldest first. They are the events in force since [WrittenUp], apart
 // from those that give a time.
-func (m *Meeting) Timeable() []Step {
+func (m *Meeting) EventsThatAcceptTime() []Step {
 	return filter(m.history.done, func(s Step) bool {
 		_, givesTime := s.Body.(TimeGiven)
 		return m.IsWrittenUp() && s.Event.Seq > m.writeUp.seq && !givesTime

@@ -27,11 +27,11 @@ func (m *Meeting) markUnorderedItems(closing Event) {
 	}
 }
 
-// tickedVotingItem returns the agenda item for voting, as the proper place for
+// votingItemBegunAtClose returns the agenda item for voting, as the proper place for
 // the election or award r in a meeting that is entered afterwards. It returns
 // nil unless r was entered under a preliminary item, such as the roll call, and
 // the item for voting was merely ticked off when the meeting was closed.
-func (m *Meeting) tickedVotingItem(r *Round) *Item {
+func (m *Meeting) votingItemBegunAtClose(r *Round) *Item {
 	if r.Title == "" || !m.IsWrittenUp() {
 		return nil
 	}

@@ -44,7 +44,7 @@ func (d *Data) addParticipation(m *meeting.Meeting) {
 	for _, h := range m.Holdings {
 		d.Holdings = append(d.Holdings, HoldingData{
 			ID: h.ID, Route: h.Route, Principal: h.Principal, People: h.People, Votes: h.Votes, Holder: h.Holder,
-			Part: h.Part, Item: h.Item, Round: h.Round, State: m.StateOf(h),
+			Part: h.Part, Item: h.Item, Round: h.Round, State: m.HoldingStateOf(h),
 		})
 	}
 	d.Groups = m.Groups

@@ -111,7 +111,7 @@ func (w *writer) attendeesForConclusionsNotice() (attendees []string) {
 		}
 	}
 	switch {
-	case len(attendees) > maxNamed || w.m.HeadCount().ReplacesRoll():
+	case len(attendees) > maxNamed || w.m.HeadCount().ReplacesRollCall():
 		attendees = []string{w.describeTurnout(w.attended())}
 	case len(attendees) > 0 && !w.settings.Persons:
 		attendees[0] = w.localise(lang.Same("đại diện các đơn vị: %s"), attendees[0])

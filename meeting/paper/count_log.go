@@ -143,7 +143,7 @@ func (w *writer) writeArithmeticPerCandidate(r *meeting.Round) {
 	if sameThreshold {
 		w.writeVotesNeeded(r)
 	}
-	result, names := r.Figures(ballot.Wording{Speaker: w, Number: w.formatCount}, r.Verdict), w.candidateNames(r)
+	result, names := r.ResultTable(ballot.Wording{Speaker: w, Number: w.formatCount}, r.Verdict), w.candidateNames(r)
 	for i, n := range r.Verdict.Names {
 		explanation := Got(w, r.Rule, n, w.votesFormat(r))
 		if !sameThreshold {

@@ -39,7 +39,7 @@ func (w *writer) applyOrderAndWording(generated []Section) []Section {
 	for i, s := range generated {
 		keys := w.entryKeysInPrintedOrder(s, byKey)
 		if s.ID == meeting.OtherSection {
-			keys = append(keys, slices.DeleteFunc(w.m.WordedKeys(), func(key meeting.EntryKey) bool {
+			keys = append(keys, slices.DeleteFunc(w.m.EditedEntryKeys(), func(key meeting.EntryKey) bool {
 				return byKey[key].Key != "" || w.m.SectionOf(key) != ""
 			})...)
 		}
@@ -70,7 +70,7 @@ func (w *writer) entryKeysInPrintedOrder(s Section, byKey map[meeting.EntryKey]E
 			later = append(later, e.Key)
 		}
 	}
-	keys := append(order.Keeping(fixed).Keys, later...)
+	keys := append(order.WithMissingEntriesFrom(fixed).Keys, later...)
 	if heading := meeting.HeadingKey(s.ID); isHeading(heading) {
 		return slices.Insert(keys, 0, heading)
 	}

@@ -103,7 +103,7 @@ func (d *editBuilder) addSectionChanges(read Section, want SectionState) {
 			staying = append(staying, key)
 		}
 	}
-	order = order.Keeping(staying)
+	order = order.WithMissingEntriesFrom(staying)
 	if mustPlace || !slices.Equal(order.Keys, staying) {
 		d.edit.Orders = append(d.edit.Orders, order)
 	}

@@ -23,7 +23,7 @@ func (w *writer) countedProxies() (proxies []*meeting.TimedHolding) {
 		}
 	}
 	for _, h := range w.m.Holdings {
-		counted := used[h.ID] || w.m.StateOf(h) == meeting.HoldingInForce || w.countsTowardsQuorum(h, rollCall)
+		counted := used[h.ID] || w.m.HoldingStateOf(h) == meeting.HoldingInForce || w.countsTowardsQuorum(h, rollCall)
 		if h.Route == meeting.ByProxy && counted {
 			proxies = append(proxies, h)
 		}
@@ -33,7 +33,7 @@ func (w *writer) countedProxies() (proxies []*meeting.TimedHolding) {
 
 // countsTowardsQuorum reports whether the proxy h was part of the quorum at the given time.
 func (w *writer) countsTowardsQuorum(h *meeting.TimedHolding, at time.Time) bool {
-	return w.m.QuorumBasis != meeting.InPerson && h.Item == "" && h.Round == "" && w.m.WasInForce(h, at)
+	return w.m.QuorumBasis != meeting.InPerson && h.Item == "" && h.Round == "" && w.m.WasHoldingInForce(h, at)
 }
 
 // principalsWith returns the set of members with the given status who gave a counted
@@ -70,7 +70,7 @@ func (w *writer) unmarkedPrincipals() map[meeting.ID]bool { return w.principalsW
 // proxyEndRemark says when and why the proxy h ended, in brackets after a space. It
 // returns "" unless the principal arrived or withdrew it.
 func (w *writer) proxyEndRemark(h *meeting.TimedHolding) string {
-	if at := w.m.PrincipalArrived(h); !at.IsZero() {
+	if at := w.m.PrincipalArrivalTime(h); !at.IsZero() {
 		return w.localiseAt(timedText{
 			lang.Text{
 				" (ủy quyền chấm dứt lúc %[2]s, khi %[1]s đến dự trực tiếp)",
@@ -93,7 +93,7 @@ func (w *writer) proxyEndRemark(h *meeting.TimedHolding) string {
 func (w *writer) latePrincipalsSentence() string {
 	arrived, rollCall := map[meeting.Party]bool{}, w.rollCallTime()
 	for _, h := range w.countedProxies() {
-		if w.countsTowardsQuorum(h, rollCall) && !w.m.PrincipalArrived(h).IsZero() {
+		if w.countsTowardsQuorum(h, rollCall) && !w.m.PrincipalArrivalTime(h).IsZero() {
 			arrived[h.Principal] = true
 		}
 	}

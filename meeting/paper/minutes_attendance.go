@@ -182,7 +182,7 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 	// other concise minutes, a vote mentions an arrival or departure that mattered.
 	// An arrival that ended a proxy always matters.
 	endedProxy := func(h *meeting.TimedHolding) bool {
-		return h.Principal.Unit == u.ID && !w.m.PrincipalArrived(h).IsZero()
+		return h.Principal.Unit == u.ID && !w.m.PrincipalArrivalTime(h).IsZero()
 	}
 	omitsTimes := w.concise && (w.isVietnamese() || !w.settings.Persons)
 	if omitsTimes && !slices.ContainsFunc(w.m.Holdings, endedProxy) {

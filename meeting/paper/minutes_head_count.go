@@ -31,7 +31,7 @@ func (w *writer) lacksTotal() bool {
 // hasUnlistedMembers reports whether a head count gives members whom the list
 // does not name.
 func (w *writer) hasUnlistedMembers() bool {
-	return w.m.HeadCount().ReplacesRoll() || w.m.HeadCount().Members > 0
+	return w.m.HeadCount().ReplacesRollCall() || w.m.HeadCount().Members > 0
 }
 
 // attended returns the number of members with a vote who attended at any time,
@@ -119,7 +119,7 @@ func (w *writer) countedQuorumSentences() string {
 	}
 	first := w.quorumAtRollCall()
 	sentences := []string{w.quorumSentences(first) + w.latePrincipalsSentence() + w.roundingSentence()}
-	followsRoll := first.Group == "" && !first.Stated && !first.Undecided && !w.m.HeadCount().ReplacesRoll()
+	followsRoll := first.Group == "" && !first.Stated && !first.Undecided && !w.m.HeadCount().ReplacesRollCall()
 	switch {
 	case len(w.m.HeadCounts) <= 1 && followsRoll:
 		return sentences[0] + w.quorumChangeSentences(false)
@@ -151,7 +151,7 @@ func (w *writer) countedQuorumSentences() string {
 // countsThosePresent reports whether c says how many were present, or whether they
 // were enough.
 func countsThosePresent(c meeting.TimedHeadCount) bool {
-	return c.ReplacesRoll() || c.GroupPresent > 0 || c.Finding != meeting.NoFinding
+	return c.ReplacesRollCall() || c.GroupPresent > 0 || c.Finding != meeting.NoFinding
 }
 
 // quorumSentences gives the attendance of the group that q counts, if any, and

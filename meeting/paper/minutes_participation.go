@@ -46,7 +46,7 @@ func sharedChannel(m *meeting.Meeting) meeting.Channel {
 	}
 	hasUnnamed := slices.ContainsFunc(m.Groups, func(g meeting.Group) bool { return g.Unnamed > 0 })
 	channels = slices.Compact(channels)
-	if len(channels) != 1 || hasUnnamed || m.HasAttendanceInWords() || m.HeadCount().ReplacesRoll() {
+	if len(channels) != 1 || hasUnnamed || m.HasAttendanceInWords() || m.HeadCount().ReplacesRollCall() {
 		return meeting.InRoom
 	}
 	return channels[0]

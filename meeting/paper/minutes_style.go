@@ -69,7 +69,7 @@ func UnusedPhrases(m *meeting.Meeting) []string {
 // words are still printed.
 func (w *writer) withRewordingOfOtherStyle(sections []Section) []Section {
 	isReworded := func(key meeting.EntryKey) bool { return !key.IsText() && len(w.m.Wording(key).Lines) > 0 }
-	if !slices.ContainsFunc(w.m.WordedKeys(), isReworded) || (!w.forDisputes && !w.m.HasSwitchedStyle()) {
+	if !slices.ContainsFunc(w.m.EditedEntryKeys(), isReworded) || (!w.forDisputes && !w.m.HasSwitchedStyle()) {
 		return sections
 	}
 	other := newMinutesWriter(w.m, meeting.FullRecord)

@@ -15,7 +15,9 @@ import (
 // person returns p as documents name them. It fills in missing details from the
 // meeting's lists of people, and applies the organisation's preferred
 // honorific.
-func (w *writer) person(p meeting.Person) meeting.Person { return w.m.Addressed(w.m.Identify(p)) }
+func (w *writer) person(p meeting.Person) meeting.Person {
+	return w.m.Addressed(w.m.LookUpParticipant(p))
+}
 
 // guest returns the guest g as documents name them, with the organisation's
 // preferred honorific.

@@ -165,7 +165,7 @@ func RunSheet(m *meeting.Meeting) []Document {
 			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), name.Normalize(s.item.Who), "",
 			w.chairScriptForItem(s.item), "",
 		}
-		if m.OnlyGroups(s.item) {
+		if m.IsOnlyHeadingForSubItems(s.item) {
 			row[5] = ""
 		}
 		switch {

@@ -49,7 +49,7 @@ func ProposedSigners(m *meeting.Meeting) (signers []meeting.Signer) {
 	w := newWriter(m)
 	propose := func(role meeting.Role, titleKey string) {
 		if officers := m.With(role); len(officers) > 0 {
-			position := officeWithoutUnit(m.Identify(officers[0].Person).Office)
+			position := officeWithoutUnit(m.LookUpParticipant(officers[0].Person).Office)
 			signers = append(signers,
 				meeting.Signer{Title: upperFirst(cmp.Or(position, w.phrase(titleKey))), Role: role})
 		}

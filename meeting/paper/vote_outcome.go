@@ -44,7 +44,7 @@ func (w *writer) purposeAndOutcomeText(r *meeting.Round) string {
 // table of figures.
 func (w *writer) findingsText(r *meeting.Round, hasTable bool) string {
 	var sentences []string
-	for _, finding := range r.Figures(w.proseFigures(), r.Verdict).Findings {
+	for _, finding := range r.ResultTable(w.proseFigures(), r.Verdict).Findings {
 		if !hasTable || !finding.InTable {
 			sentences = append(sentences, finding.Text)
 		}

@@ -72,14 +72,14 @@ func DepartureSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (s
 	if r.Method != meeting.Poll || r.Title != "" {
 		return nil
 	}
-	if instructed, disobey := r.TotalsDisobey(); disobey {
+	if instructed, disobey := r.TotalsContradictInstructions(); disobey {
 		return []string{l.T(lang.Text{
 			"Số tổng của tổ kiểm phiếu không khớp với lời dặn của những người ủy quyền (%s).",
 			"The tellers' totals departed from the proxy instructions (%s).",
 		}, DescribeSplit(l, r.Weighting, instructed))}
 	}
 	for _, card := range r.Cards {
-		if s, entered := r.CardVotes(0, card); entered && !card.Obeys(s) {
+		if s, entered := r.CardVotes(0, card); entered && !card.FollowsInstructions(s) {
 			sentences = append(sentences, l.T(lang.Text{
 				"Thẻ số %d (%s) không theo lời dặn của người ủy quyền (%s). Thẻ này được ghi là: %s.",
 				"Card %d (%s) departed from its proxy instructions (%s). It was recorded as: %s.",

@@ -88,7 +88,7 @@ func (w *writer) questionRows(r *meeting.Round) [][]string {
 	if v.Votes != nil {
 		invalid = int(v.Votes.Invalid)
 	}
-	all, countedTwice := r.WithInterested(v)
+	all, countedTwice := r.ResultWithInterestedVotes(v)
 	if !countedTwice {
 		return [][]string{w.questionRow(r, subject, v.Names[0], invalid)}
 	}

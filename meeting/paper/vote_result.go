@@ -27,14 +27,14 @@ func (w *writer) plainFigures() ballot.Wording {
 // hasDetailedResult reports whether the result of r needs its full table even
 // where other results are given as votes per candidate.
 func (w *writer) hasDetailedResult(r *meeting.Round) bool {
-	return r.Figures(w.plainFigures(), r.Verdict).Detailed
+	return r.ResultTable(w.plainFigures(), r.Verdict).Detailed
 }
 
 // writeResultTable writes the number of votes needed in r, and a table with a
 // row for each candidate in ballot order.
 func (w *writer) writeResultTable(r *meeting.Round) {
 	w.writeVotesNeeded(r)
-	result := r.Figures(w.plainFigures(), r.Verdict)
+	result := r.ResultTable(w.plainFigures(), r.Verdict)
 	columns := w.resultColumns(r, result)
 	t := Table{Columns: []Column{{Title: w.localise(numberColumn), Width: 3, Align: Center}}}
 	for _, c := range columns {
@@ -66,7 +66,7 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 // documents omit this if the most votes win.
 func (w *writer) writeVotesNeeded(r *meeting.Round) {
 	if !ballot.UsesMajority(r.Rule) {
-		w.writeParagraph(r.Figures(w.proseFigures(), r.Verdict).Basis)
+		w.writeParagraph(r.ResultTable(w.proseFigures(), r.Verdict).Basis)
 		return
 	}
 	if r.Rule.Threshold.Num == 0 && !w.isVietnamese() {

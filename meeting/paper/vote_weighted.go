@@ -77,7 +77,7 @@ func WeightedNotes(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []s
 	if sentence, ok := calculatedRestSentences[v.Names[0].Computed]; ok {
 		notes = append(notes, l.T(sentence))
 	}
-	if unused := r.NotCast(v); unused > 0 {
+	if unused := r.VotesNotCast(v); unused > 0 {
 		notes = append(notes, l.T(lang.Text{"Có %s phiếu không tham gia biểu quyết.", "Not cast: %s vote(s)."},
 			format(unused)))
 	}
@@ -87,7 +87,7 @@ func WeightedNotes(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []s
 			"This result leaves out %s vote(s) held by those with an interest.",
 		}, format(excluded)))
 	}
-	if all, ok := r.WithInterested(v); ok {
+	if all, ok := r.ResultWithInterestedVotes(v); ok {
 		notes = append(notes, l.T(lang.Text{"Nếu tính cả số phiếu đó: %s.", "With those votes: %s."},
 			joinWeightedSides(l, r, all)))
 	}

@@ -73,7 +73,7 @@ func TestConference_ConciseMinutesNeedNoRewording(t *testing.T) {
 	s.closeClusterConference()
 
 	m := s.savedMeeting()
-	for _, key := range m.WordedKeys() {
+	for _, key := range m.EditedEntryKeys() {
 		if wording := m.Wording(key); !key.IsText() && (len(wording.Lines) > 0 || wording.Omit) {
 			t.Errorf("%s is reworded or omitted", key)
 		}

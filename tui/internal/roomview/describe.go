@@ -145,7 +145,7 @@ func (n pictureBuilder) titleSlidePicture() Picture {
 // call has ended.
 func (n pictureBuilder) rollCallPicture() Picture {
 	q, it := n.M.Quorum(), n.M.RunningItem()
-	isCounted := n.M.HeadCount().ReplacesRoll() || n.M.HasPartialList()
+	isCounted := n.M.HeadCount().ReplacesRollCall() || n.M.HasPartialList()
 	if !q.IsPlain() || isCounted || n.M.IsWeighted() {
 		return n.headCountPicture(q)
 	}

@@ -192,7 +192,7 @@ func (n pictureBuilder) progressLine(r *meeting.Round, v tally.Verdict) string {
 	case meeting.SecretPapers:
 		return n.T(text.RoomPapers, v.Returned, *r.Issued)
 	case meeting.Poll:
-		if waiting := r.MostWaitingCards(); waiting > 0 {
+		if waiting := r.MaxCardsYetToVote(); waiting > 0 {
 			return n.T(text.RoomCardsCounted, len(r.Cards)-waiting, len(r.Cards))
 		}
 	case meeting.RollCallVote:

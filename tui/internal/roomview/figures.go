@@ -24,7 +24,7 @@ type Figures struct {
 // NewFigures returns the table of counts and outcomes for each candidate in v,
 // a result of the vote r, in the language of f.
 func NewFigures(f widget.Frame, r *meeting.Round, v tally.Verdict) Figures {
-	result := r.Figures(ballot.Wording{Speaker: f, Number: strconv.Itoa}, v)
+	result := r.ResultTable(ballot.Wording{Speaker: f, Number: strconv.Itoa}, v)
 	return Figures{result, v.Names, paper.GroupLabels(f, r.Groups)}
 }
 

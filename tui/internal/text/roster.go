@@ -416,7 +416,7 @@ func entrySummaryLines(l lang.Speaker, p *roster.Plan, e roster.Entry, public bo
 	}
 	parts := []string{summary}
 	if e.Stake > 0 {
-		parts = append(parts, l.T(p.Weighting.Measure.Amount(e.Stake)))
+		parts = append(parts, l.T(p.Weighting.Measure.FormatWithUnit(e.Stake)))
 	}
 	for _, s := range e.Scores {
 		if c := p.Roster.Columns[s.Column]; !p.Leaves(c) {

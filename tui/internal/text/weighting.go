@@ -125,7 +125,7 @@ var Roundings = map[meeting.Rounding]lang.Text{
 // DescribeStakeSum returns a sentence that compares the sum of the stakes on the
 // member list with the known total, if w has one.
 func DescribeStakeSum(l lang.Speaker, w meeting.Weighting, sum meeting.Stake) string {
-	listed, total := w.Measure.Amount(sum), w.Total.Format(l.Speaks())
+	listed, total := w.Measure.FormatWithUnit(sum), w.Total.Format(l.Speaks())
 	switch {
 	case w.Total == 0:
 		return l.T(StakeListed, listed)

@@ -34,7 +34,7 @@ func doorRegistrationPicker(c *ui.Context, remark string) *dialog.Pick {
 	}}
 	given := map[meeting.ID]meeting.Votes{}
 	for _, h := range c.Meeting.Holdings {
-		if c.Meeting.IsLive(h) {
+		if c.Meeting.IsHoldingUsable(h) {
 			given[h.Principal.Unit] += h.Votes
 		}
 	}
@@ -135,7 +135,7 @@ func addProxyOrLeavePicker(c *ui.Context, who meeting.Party, leave meeting.Body)
 func proxyGiverPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
 	given := map[meeting.ID]string{}
 	for _, h := range c.Meeting.Holdings {
-		if !c.Meeting.IsLive(h) {
+		if !c.Meeting.IsHoldingUsable(h) {
 			continue
 		}
 		state := c.T(text.Routes[h.Route])

@@ -34,7 +34,7 @@ func proxyAndPostalVotesDialog(c *ui.Context) dialog.Dialog {
 		}
 		options = append(options, dialog.Option{
 			Label:  DescribeHolding(c.Frame, c.Meeting, h.Holding),
-			Detail: c.T(text.HoldingStates[c.Meeting.StateOf(h)]), PrivateDetail: h.Instructions,
+			Detail: c.T(text.HoldingStates[c.Meeting.HoldingStateOf(h)]), PrivateDetail: h.Instructions,
 			Note: c.T(text.HoldingPickHint), Result: ui.Record{Body: meeting.HoldingWithdrawn{Holding: h.ID}},
 		})
 	}
@@ -51,7 +51,7 @@ func DescribeHolding(f widget.Frame, m *meeting.Meeting, h meeting.Holding) stri
 		parts[0] = f.T(text.HoldingOfOne, principal, route)
 	}
 	if h.Part > 0 {
-		parts = append(parts, f.T(m.Weighting.Measure.Amount(h.Part)))
+		parts = append(parts, f.T(m.Weighting.Measure.FormatWithUnit(h.Part)))
 	}
 	if holder := m.PartyName(h.Holder); holder != "" {
 		parts = append(parts, f.T(text.HeldBy, holder))
@@ -95,7 +95,7 @@ func absentVotersLabel(c *ui.Context) string {
 // by proxy or by post. It returns "" if neither is in force for u.
 func proxyOrPostLabel(c *ui.Context, u *meeting.Unit) string {
 	i := slices.IndexFunc(c.Meeting.Holdings, func(h *meeting.TimedHolding) bool {
-		return h.Principal.Unit == u.ID && c.Meeting.StateOf(h) == meeting.HoldingInForce
+		return h.Principal.Unit == u.ID && c.Meeting.HoldingStateOf(h) == meeting.HoldingInForce
 	})
 	if i < 0 {
 		return ""

@@ -166,11 +166,11 @@ func votingCardLabel(c *ui.Context, u *meeting.Unit) string {
 	}
 	parts, w := []string{c.T(text.DoorCard, int(u.Card))}, c.Meeting.Weighting
 	if u.Stake > 0 {
-		parts = append(parts, c.T(w.Measure.Amount(u.Stake)))
+		parts = append(parts, c.T(w.Measure.FormatWithUnit(u.Stake)))
 	}
 	var held meeting.Votes
 	for _, h := range c.Meeting.Holdings {
-		if h.Holder.Unit == u.ID && c.Meeting.IsLive(h) {
+		if h.Holder.Unit == u.ID && c.Meeting.IsHoldingUsable(h) {
 			held += h.Votes
 		}
 	}

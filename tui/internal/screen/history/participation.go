@@ -61,7 +61,7 @@ func (d describer) weightingDetails(b meeting.VotesWeighted) eventDetails {
 	switch n := len(b.Stakes); {
 	case n == 1:
 		s := b.Stakes[0]
-		details.subject = ui.JoinParts(ui.OrZero(d.m.Unit(s.Unit)).Name, d.T(b.Measure.Amount(s.Stake)))
+		details.subject = ui.JoinParts(ui.OrZero(d.m.Unit(s.Unit)).Name, d.T(b.Measure.FormatWithUnit(s.Stake)))
 	case n > 1:
 		details.subject = d.T(text.StakesChanged, n)
 	}

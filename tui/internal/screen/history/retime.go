@@ -42,7 +42,7 @@ func giveTimeAction(c *ui.Context) ui.Action {
 		switch {
 		case !c.Meeting.Signing.IsZero():
 			return meeting.ErrAdjourned
-		case len(c.Meeting.Timeable()) == 0:
+		case len(c.Meeting.EventsThatAcceptTime()) == 0:
 			return meeting.ErrNothingToUndo
 		}
 		return nil

@@ -113,7 +113,7 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 	came := c.Meeting.Came()
 	l.addIf(writeup.NeedsMembershipReminder(c.Meeting, came), c.T(text.WriteUpMembersOnly, came))
 	unmarked := c.Meeting.Counted(meeting.Unmarked)
-	l.addIf(unmarked > 0 && !c.Meeting.HeadCount().ReplacesRoll(), c.T(text.MissingMarks, unmarked))
+	l.addIf(unmarked > 0 && !c.Meeting.HeadCount().ReplacesRollCall(), c.T(text.MissingMarks, unmarked))
 	return l
 }
 

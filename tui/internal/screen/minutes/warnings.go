@@ -19,7 +19,7 @@ type Warning struct {
 // meeting record because the secretary reworded it or left it out. They are in
 // the order of the minutes.
 func Warnings(c *ui.Context) (warnings []Warning) {
-	if len(c.Meeting.WordedKeys()) == 0 { // avoid building the minutes
+	if len(c.Meeting.EditedEntryKeys()) == 0 { // avoid building the minutes
 		return nil
 	}
 	for _, s := range c.Entries() {

@@ -259,7 +259,7 @@ func noQuorumStep(c *ui.Context) (lang.Text, handler) {
 		var rollCall request.Request = ui.ShowScene{
 			Scene: roomview.Scene{Kind: roomview.RollCall}, Then: screenForPart[meeting.RollCall],
 		}
-		if h := c.Meeting.HeadCount(); h.ReplacesRoll() || h.Finding != meeting.NoFinding {
+		if h := c.Meeting.HeadCount(); h.ReplacesRollCall() || h.Finding != meeting.NoFinding {
 			rollCall = ui.BuildDialog(func() dialog.Dialog { return attendance.HeadCountForm(c) })
 		}
 		return dialog.NewPick(title, []dialog.Option{

@@ -87,7 +87,7 @@ func WinnersWithoutFiguresAction(c *ui.Context, t *meeting.Title) ui.Action {
 			return &meeting.Refusal{Why: meeting.ErrRatesOnly}
 		}
 		if !t.Closed {
-			return ui.FirstReason(c.CheckFunc(meeting.NominationsClosed{Title: t.ID}), c.Meeting.CheckQuorumForStated)()
+			return ui.FirstReason(c.CheckFunc(meeting.NominationsClosed{Title: t.ID}), c.Meeting.CheckQuorumForStatedResult)()
 		}
 		next, err := c.Meeting.NextRound(t)
 		if err != nil {
@@ -103,7 +103,7 @@ func WinnersWithoutFiguresAction(c *ui.Context, t *meeting.Title) ui.Action {
 // winnersDialog returns a dialog in which the user ticks the winners of t. All the
 // candidates are ticked at first, unless they outnumber the seats.
 func winnersDialog(c *ui.Context, t *meeting.Title) dialog.Dialog {
-	next := c.Meeting.NextStated(t)
+	next := c.Meeting.NextRoundForStatedResult(t)
 	group := dialog.Group{Name: text.StatedWinners, Items: meeting.Names(next.Candidates)}
 	for _, x := range next.Candidates {
 		group.Checked = append(group.Checked, next.Seats == 0 || len(next.Candidates) <= next.Seats)

@@ -175,7 +175,7 @@ func KnownPersons(c *ui.Context) []meeting.Person {
 		out = append(out, o.Person)
 	}
 	for _, u := range c.Meeting.Units {
-		out = append(out, c.Meeting.WithUnit(u.Participant()))
+		out = append(out, c.Meeting.WithOrganisationInJobTitle(u.Participant()))
 	}
 	return out
 }

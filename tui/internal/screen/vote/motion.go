@@ -444,7 +444,7 @@ func officerNamesSuffix(c *ui.Context, words string) string {
 			continue
 		}
 		for _, o := range c.Meeting.With(e.roles...) {
-			officer := c.Meeting.Addressed(c.Meeting.Identify(o.Person)).String()
+			officer := c.Meeting.Addressed(c.Meeting.LookUpParticipant(o.Person)).String()
 			if o.Role == meeting.HeadTeller {
 				officer = c.InMeetingLanguage(text.AsHeadTeller, officer)
 			}

@@ -87,7 +87,7 @@ func (v *Screen) entryHint(c *ui.Context, r *meeting.Round) string {
 	case r.State != meeting.Open:
 	case r.Method == meeting.Consensus && r.Consensus == nil:
 		return c.T(text.AskWait)
-	case r.Method == meeting.Poll && (r.WaitingCards(v.poll.candidate) > 0 || !r.Counted()):
+	case r.Method == meeting.Poll && (r.CountCardsYetToVote(v.poll.candidate) > 0 || !r.Counted()):
 		return c.T(text.PollHint)
 	case r.Method == meeting.RollCallVote:
 		if members := v.rollCallMembers(c, r); slices.ContainsFunc(members, v.rollCall.awaitsAnswerFunc(r)) {

@@ -189,7 +189,7 @@ func describeCardAndVotes(c *ui.Context, r *meeting.Round, v meeting.PaperVotes)
 // issuedPapersAndVotesForm returns the form for the numbers of ballot papers and votes that
 // were issued in the weighted vote r.
 func issuedPapersAndVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
-	papers, votes := r.CardsWithVotes(), r.InVotes.Voters
+	papers, votes := r.CountCardsWithVotes(), r.InVotes.Voters
 	hint := strings.TrimSpace(c.T(text.IssuedCardsHint, papers, formatVotes(c, r, votes)) + " " +
 		identifiableVotersWarning(c, r))
 	if r.IssuedVotes > 0 {
@@ -213,8 +213,8 @@ func issuedPapersAndVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 // identifiableVotersWarning returns a warning that the votes on some ballot papers of r
 // identify their voters, or "" if they do not.
 func identifiableVotersWarning(c *ui.Context, r *meeting.Round) string {
-	if n := r.TraceablePapers(); n > 0 {
-		return c.T(text.TraceableWarning, n, r.CardsWithVotes())
+	if n := r.CountTraceablePapers(); n > 0 {
+		return c.T(text.TraceableWarning, n, r.CountCardsWithVotes())
 	}
 	return ""
 }

@@ -49,7 +49,7 @@ func (p *pollCursor) checkTypedCardExists(r *meeting.Round) error {
 func (p *pollCursor) selectNextWaitingCard(r *meeting.Round) {
 	for step := 1; step < len(r.Cards); step++ {
 		i := (p.Index + step) % len(r.Cards)
-		if _, entered := r.CardVotes(p.candidate, r.Cards[i]); !entered && r.Cards[i].Free() > 0 {
+		if _, entered := r.CardVotes(p.candidate, r.Cards[i]); !entered && r.Cards[i].UninstructedVotes() > 0 {
 			p.Index = i
 			return
 		}
@@ -86,10 +86,10 @@ func (v *Screen) pollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // result, so that one press too many changes no answer. It reports false until
 // then, and while a card's number is being typed.
 func (v *Screen) afterLastCardAction(r *meeting.Round) (ui.Action, bool) {
-	if v.poll.typed != "" || !r.Counted() || r.WaitingCards(v.poll.candidate) > 0 {
+	if v.poll.typed != "" || !r.Counted() || r.CountCardsYetToVote(v.poll.candidate) > 0 {
 		return ui.Action{}, false
 	}
-	if r.MostWaitingCards() > 0 {
+	if r.MaxCardsYetToVote() > 0 {
 		return v.poll.changeCandidateAction(r, "enter", text.RollNextName, 1), true
 	}
 	show := v.showResultAction(r)
@@ -121,7 +121,7 @@ func (p *pollCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui.Actio
 	}
 	answer := func(side tally.Mark, keys ...string) ui.Action {
 		body := meeting.CardVoted{
-			Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Card: card.Number, Split: card.Voting(side),
+			Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Card: card.Number, Split: card.VotesIfHolderChooses(side),
 		}
 		return ui.Action{
 			Keys:          keys,
@@ -134,7 +134,7 @@ func (p *pollCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui.Actio
 		}
 	}
 	inFavour := answer(tally.Agree, "enter", "+")
-	if p.typed == "" && r.Counted() && r.WaitingCards(p.candidate) == 0 {
+	if p.typed == "" && r.Counted() && r.CountCardsYetToVote(p.candidate) == 0 {
 		inFavour.Keys = []string{"+"}
 	}
 	split := ui.Action{Keys: []string{"/"}, Name: text.PollSplit, Do: onCard(func() request.Request {

@@ -90,7 +90,7 @@ func (p *pollCursor) splitCardVotesForm(c *ui.Context, r *meeting.Round, card me
 	field := dialog.Field{Label: text.SplitLabel, Hint: c.T(text.SplitHint), Interpret: func(typed string) string {
 		feedback := describeTypedVoteSplit(c, r, typed, card.Votes)
 		s, rest, err := parseVoteSplit(c, r, typed)
-		if err == nil && !card.Obeys(addRemainingVotesToSide(s, rest, card.Votes)) {
+		if err == nil && !card.FollowsInstructions(addRemainingVotesToSide(s, rest, card.Votes)) {
 			feedback += " " + c.T(text.PollDisobeys, text.DescribeSplit(c, r.Weighting, card.Instructed))
 		}
 		return feedback

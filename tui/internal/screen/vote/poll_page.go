@@ -53,7 +53,7 @@ func (p *pollCursor) runningTotalsSummary(c *ui.Context, r *meeting.Round) widge
 	if known.Sum() > 0 {
 		s.Text = text.DescribeSplit(c, r.Weighting, known)
 	}
-	if waiting := r.WaitingCards(p.candidate); waiting > 0 {
+	if waiting := r.CountCardsYetToVote(p.candidate); waiting > 0 {
 		s.Extra = c.T(text.PollRemaining, waiting, r.Weighting.FormatVotes(c.Lang, rest))
 	}
 	return s
@@ -120,7 +120,7 @@ func cardVoteLabel(c *ui.Context, r *meeting.Round, candidate int, card meeting.
 		return widget.Plain.Span("○ " + c.T(text.PollNotVoted))
 	case entered:
 		return answer
-	case card.Free() == 0:
+	case card.UninstructedVotes() == 0:
 		return widget.Faint.Span(c.T(text.PollAsInstructed, answer.Text))
 	case r.Poll[candidate].Rest != tally.None:
 		return widget.Faint.Span(c.T(text.PollCalculated, answer.Text))

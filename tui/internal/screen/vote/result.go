@@ -134,7 +134,7 @@ func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict, winners [
 	if n := r.Unanswered(); r.Method == meeting.RollCallVote && n > 0 {
 		lines = append(lines, c.T(text.DeclareUncalled, n), "")
 	}
-	if n := r.MostWaitingCards(); n > 0 {
+	if n := r.MaxCardsYetToVote(); n > 0 {
 		lines = append(lines, c.T(text.DeclareWaitingCards, n), "")
 	}
 	for _, departure := range paper.DepartureSentences(c, c.Meeting, r) {

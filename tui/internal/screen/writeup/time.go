@@ -16,7 +16,7 @@ import (
 // to leave the event out.
 func EventTimePicker(c *ui.Context, label func(meeting.Step) string) dialog.Dialog {
 	var options []dialog.Option
-	for _, s := range slices.Backward(c.Meeting.Timeable()) {
+	for _, s := range slices.Backward(c.Meeting.EventsThatAcceptTime()) {
 		if title := label(s); title != "" {
 			form := ui.BuildDialog(func() dialog.Dialog { return timeForm(c, s.Event, title) })
 			options = append(options, dialog.Option{Label: title, Detail: c.FormatTime(s.Event.Occurred), Result: form})
@@ -59,7 +59,7 @@ func timeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 // given before that event, so that a meeting can run past midnight, or else
 // noon on the meeting's day.
 func referenceTimeForEvent(m *meeting.Meeting, seq uint64) time.Time {
-	for _, s := range slices.Backward(m.Timeable()) {
+	for _, s := range slices.Backward(m.EventsThatAcceptTime()) {
 		if moment := m.When(s.Event.Occurred); moment.TimeKnown && s.Event.Seq < seq {
 			return moment.Time
 		}

@@ -183,8 +183,12 @@ func (s Secrets) reassignFactsMovedToPublicItems(publicView *Meeting) {
 		}
 	}
 	publicView.Speeches = copyAndModifyEach(publicView.Speeches, func(x *Speech) { reassign(&x.Item, SpeechKey(x.ID)) })
-	publicView.Directives = copyAndModifyEach(publicView.Directives, func(x *Directive) { reassign(&x.Item, ActionKey(x.ID)) })
-	publicView.Rounds = copyAndModifyEach(publicView.Rounds, func(x *Round) { reassign(&x.Item, VoteKey(cmp.Or(x.Amends, x.ID))) })
+	publicView.Directives = copyAndModifyEach(publicView.Directives, func(x *Directive) {
+		reassign(&x.Item, ActionKey(x.ID))
+	})
+	publicView.Rounds = copyAndModifyEach(publicView.Rounds, func(x *Round) {
+		reassign(&x.Item, VoteKey(cmp.Or(x.Amends, x.ID)))
+	})
 	publicView.Decisions = copyAndModifyEach(publicView.Decisions, func(x *Decision) {
 		if x.Round == "" {
 			reassign(&x.Item, DecisionKey(x.ID))
@@ -263,7 +267,8 @@ func (s Secrets) redactReasons(publicView *Meeting) {
 		}
 	}
 	publicView.Interests = copyAndModifyEach(publicView.Interests, func(i *Interest) { redact(&i.Item, &i.Nature) })
-	publicView.QuorumChanges, publicView.Handovers = slices.Clone(publicView.QuorumChanges), slices.Clone(publicView.Handovers)
+	publicView.QuorumChanges = slices.Clone(publicView.QuorumChanges)
+	publicView.Handovers = slices.Clone(publicView.Handovers)
 	for i := range publicView.QuorumChanges {
 		redact(&publicView.QuorumChanges[i].Item, &publicView.QuorumChanges[i].Reason)
 	}

@@ -111,7 +111,8 @@ func (m *Meeting) Turnout() Turnout {
 func (m *Meeting) VotingTurnout() Turnout {
 	h := m.lastHeadCount()
 	h.Group = ""
-	q := m.calculateQuorumOfMembers(m.Info.QuorumRule(), h, currentAttendanceOf, m.membersWithDeclaredInterest(m.currentItemID()))
+	q := m.calculateQuorumOfMembers(m.Info.QuorumRule(), h, currentAttendanceOf,
+		m.membersWithDeclaredInterest(m.currentItemID()))
 	return Turnout{q.Members, q.Present, q.Unknown}
 }
 
@@ -180,7 +181,9 @@ func (m *Meeting) turnoutWithHeadCount(h TimedHeadCount, attendanceOf attendance
 
 // calculateQuorumOfMembers returns the quorum under a rule and the head count h, without the
 // given members, who have declared a conflict of interest.
-func (m *Meeting) calculateQuorumOfMembers(rule QuorumRule, h TimedHeadCount, attendanceOf attendanceFunc, conflictedMembers []ID) Quorum {
+func (m *Meeting) calculateQuorumOfMembers(
+	rule QuorumRule, h TimedHeadCount, attendanceOf attendanceFunc, conflictedMembers []ID,
+) Quorum {
 	counts := anyMember
 	var t Turnout
 	if h.Group == "" {

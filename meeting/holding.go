@@ -167,7 +167,8 @@ func (m *Meeting) holdingsInForce(at time.Time, t Turnout, match func(Holding) b
 	given := map[Party]Votes{} // correcting the attendance can revive a holding that a later one replaced
 	for _, h := range slices.Backward(m.Holdings) {
 		applies := (h.fromStart || !h.Given.After(at)) && match(h.Holding)
-		if applies && m.principalHasVotesLeftFor(h.Holding, given[h.Principal]) && m.holdingStateAt(h, at) == HoldingInForce {
+		if applies && m.principalHasVotesLeftFor(h.Holding, given[h.Principal]) &&
+			m.holdingStateAt(h, at) == HoldingInForce {
 			held = append(held, h.Holding)
 			given[h.Principal] += h.Votes
 		}

@@ -30,7 +30,8 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 		if it.Part == LastTime {
 			itemName = b.minutesApprovalItemName()
 		}
-		agenda = append(agenda, NewItem{b.newID(), itemName, it.Part, b.advanceDates(reworded(it.Who)), it.plannedMinutes})
+		agenda = append(agenda,
+			NewItem{b.newID(), itemName, it.Part, b.advanceDates(reworded(it.Who)), it.plannedMinutes})
 		newIDByOldID[it.ID] = agenda[len(agenda)-1].ID
 		planned = planned || it.Part == FollowUp
 		yearlyReport := it.Part == Report && conventions.reportBeforeActions
@@ -89,7 +90,9 @@ var carriedOverSuffix = lang.Text{" (chuyển từ lần họp trước)", " (ca
 
 // isCarriedOver reports whether the item was deferred from an earlier meeting.
 func (it *Item) isCarriedOver() bool {
-	return slices.ContainsFunc(carriedOverSuffix[:], func(suffix string) bool { return strings.HasSuffix(it.Name, suffix) })
+	return slices.ContainsFunc(carriedOverSuffix[:], func(suffix string) bool {
+		return strings.HasSuffix(it.Name, suffix)
+	})
 }
 
 // Deferred returns the one-off agenda items that were skipped or not reached. A

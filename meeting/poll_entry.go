@@ -116,7 +116,8 @@ func (b RestCalculated) check(m *Meeting, _ time.Time) error {
 		return err
 	}
 	r := m.Round(b.Round)
-	return firstError(r.checkCanAssignRemainingVotes(b.Side), refuseIf(r.pollEntriesFor(b.Candidate).Rest == b.Side, ErrNoChange))
+	return firstError(r.checkCanAssignRemainingVotes(b.Side),
+		refuseIf(r.pollEntriesFor(b.Candidate).Rest == b.Side, ErrNoChange))
 }
 
 // checkCanAssignRemainingVotes returns an error if the votes that were not entered in the poll r
@@ -130,7 +131,8 @@ func (r *Round) checkCanAssignRemainingVotes(side tally.Mark) error {
 }
 
 func (b RestCalculated) checkReplay(m *Meeting) error {
-	return firstError(m.checkPollHasCandidate(b.Round, b.Candidate), refuseIf(b.Side > tally.Disagree, ErrRange, b.Side))
+	return firstError(m.checkPollHasCandidate(b.Round, b.Candidate),
+		refuseIf(b.Side > tally.Disagree, ErrRange, b.Side))
 }
 
 func (b RestCalculated) apply(m *Meeting, _ Event) {

@@ -38,7 +38,9 @@ func (m *Meeting) quorumAt(at time.Time, item ID, conflictedMembers []ID) Quorum
 // applyVoteWeightsToQuorum returns q, a quorum of those present, with the members' weighted
 // votes filled in. If the quorum counts votes, it is met only if enough votes
 // and the rule's minimum number of members are present.
-func (m *Meeting) applyVoteWeightsToQuorum(q Quorum, rule QuorumRule, attendanceOf attendanceFunc, conflictedMembers []ID) Quorum {
+func (m *Meeting) applyVoteWeightsToQuorum(
+	q Quorum, rule QuorumRule, attendanceOf attendanceFunc, conflictedMembers []ID,
+) Quorum {
 	q.Votes.decimals = m.Weighting.Decimals
 	if q.Group == "" {
 		q.Votes.All = m.unlistedVotes()
@@ -79,7 +81,8 @@ func (r QuorumRule) votesNeeded(all Votes) Votes {
 // tooFewVotesError returns the refusal of a vote because v lacks the votes needed.
 func (v QuorumVotes) tooFewVotesError() error {
 	w := Weighting{Decimals: v.decimals}
-	return refuse(ErrTooFewVotesPresent, w.formatVotesInAllLanguages(v.Needed), w.formatVotesInAllLanguages(v.Counted()))
+	return refuse(ErrTooFewVotesPresent, w.formatVotesInAllLanguages(v.Needed),
+		w.formatVotesInAllLanguages(v.Counted()))
 }
 
 // ErrTooFewVotesPresent is returned if a quorum that counts votes is not met.

@@ -211,7 +211,8 @@ func (m *Meeting) requireSecondCount(id ID) (*Round, error) {
 
 // Kind returns the name and version of the event in the record.
 func (b PaperRecounted) Kind() string {
-	return eventKindWithFeatures("paper-recounted/1", eventFeaturesForBallotPapers(b.Marks, b.PaperVotes), eventFeaturesForBallotPapers(nil, b.Pile...))
+	return eventKindWithFeatures("paper-recounted/1", eventFeaturesForBallotPapers(b.Marks, b.PaperVotes),
+		eventFeaturesForBallotPapers(nil, b.Pile...))
 }
 
 func (b PaperRecounted) check(m *Meeting, _ time.Time) error {

@@ -91,7 +91,8 @@ func (r *Round) CheckCards(correctedPaperNumber int, papers ...PaperVotes) error
 		card, earlier := r.Card(v.Card), entered[v.Card]
 		switch {
 		case v.Card == 0 && v.Votes > r.IssuedVotes:
-			return refuse(ErrMoreThanIssued, r.Weighting.formatVotesInAllLanguages(v.Votes), r.Weighting.formatVotesInAllLanguages(r.IssuedVotes))
+			return refuse(ErrMoreThanIssued, r.Weighting.formatVotesInAllLanguages(v.Votes),
+				r.Weighting.formatVotesInAllLanguages(r.IssuedVotes))
 		case v.Card == 0:
 			continue
 		case card == nil:

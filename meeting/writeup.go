@@ -156,7 +156,9 @@ const givenTimeLayout = "15:04"
 // event with the given number.
 func NewTimeGiven(info Info, seq uint64, t time.Time) TimeGiven {
 	day := Info{Start: t, Locale: info.Locale}.startOfMeetingDay()
-	return TimeGiven{seq, int(day.Sub(info.startOfMeetingDay()) / (24 * time.Hour)), t.In(day.Location()).Format(givenTimeLayout)}
+	return TimeGiven{
+		seq, int(day.Sub(info.startOfMeetingDay()) / (24 * time.Hour)), t.In(day.Location()).Format(givenTimeLayout),
+	}
 }
 
 // Kind returns the name and version of the event in the record.
@@ -168,7 +170,9 @@ func (b TimeGiven) check(m *Meeting, _ time.Time) error {
 	clears := b == TimeGiven{Seq: b.Seq}
 	valid := clears || (err == nil && clock.Format(givenTimeLayout) == b.Time)
 	given, day := m.writeUp.givenTimesAfter(b), m.Info.startOfMeetingDay()
-	inOrder := slices.IsSortedFunc(given, func(x, y TimeGiven) int { return x.absoluteTime(day).Compare(y.absoluteTime(day)) })
+	inOrder := slices.IsSortedFunc(given, func(x, y TimeGiven) int {
+		return x.absoluteTime(day).Compare(y.absoluteTime(day))
+	})
 	return firstError(
 		refuseIf(!m.IsWrittenUp(), ErrNotWrittenUp),
 		refuseIf(b.Seq <= m.writeUp.seq || b.Seq > m.history.last.Seq, ErrUnknown, b.Seq),
@@ -184,7 +188,8 @@ func (b TimeGiven) apply(m *Meeting, _ Event) { m.writeUp.given = m.writeUp.give
 // day.
 func (b TimeGiven) absoluteTime(meetingDay time.Time) time.Time {
 	clock, _ := time.Parse(givenTimeLayout, b.Time) // check has validated it
-	return time.Date(meetingDay.Year(), meetingDay.Month(), meetingDay.Day()+b.Day, clock.Hour(), clock.Minute(), 0, 0, meetingDay.Location())
+	return time.Date(meetingDay.Year(), meetingDay.Month(), meetingDay.Day()+b.Day, clock.Hour(), clock.Minute(), 0, 0,
+		meetingDay.Location())
 }
 
 // givenTimesAfter returns the times that the secretary has given to events, updated by b

@@ -261,7 +261,8 @@ func (w *writer) officerNames(role meeting.Role) []string {
 	var names []string
 	for _, o := range w.m.With(role) {
 		p := w.person(o.Person)
-		if !w.isVietnamese() && w.m.LookUpParticipant(o.Person).Unit == "" { // the list of those present gives the office
+		// The list of those present gives the office.
+		if !w.isVietnamese() && w.m.LookUpParticipant(o.Person).Unit == "" {
 			p.Office = o.Person.Office
 		}
 		if omitHonorifics { // either all officers have an honorific or none does

@@ -87,7 +87,8 @@ func WinnersWithoutFiguresAction(c *ui.Context, t *meeting.Title) ui.Action {
 			return &meeting.Refusal{Why: meeting.ErrRatesOnly}
 		}
 		if !t.Closed {
-			return ui.FirstReason(c.CheckFunc(meeting.NominationsClosed{Title: t.ID}), c.Meeting.CheckQuorumForStatedResult)()
+			return ui.FirstReason(c.CheckFunc(meeting.NominationsClosed{Title: t.ID}),
+				c.Meeting.CheckQuorumForStatedResult)()
 		}
 		next, err := c.Meeting.NextRound(t)
 		if err != nil {

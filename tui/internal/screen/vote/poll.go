@@ -121,7 +121,10 @@ func (p *pollCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui.Actio
 	}
 	answer := func(side tally.Mark, keys ...string) ui.Action {
 		body := meeting.CardVoted{
-			Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Card: card.Number, Split: card.VotesIfHolderChooses(side),
+			Round:     r.ID,
+			Candidate: r.Candidates[p.candidate].ID,
+			Card:      card.Number,
+			Split:     card.VotesIfHolderChooses(side),
 		}
 		return ui.Action{
 			Keys:          keys,

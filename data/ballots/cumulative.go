@@ -19,7 +19,8 @@ var cumulativeSystem = system{
 	start:       startCumulativeCount,
 }
 
-// cumulativeCounter is the counter of cumulativeSystem.
+// cumulativeCounter adds up ballot papers that divide their votes among the
+// candidates.
 type cumulativeCounter struct {
 	count   *tally.Count
 	amounts []tally.Weight // buffer for the current paper
@@ -52,7 +53,7 @@ func (c *cumulativeCounter) result() (Result, error) {
 	return Result{Verdict: v, Places: c.seats, report: cumulativeReport{v, c.seats}}, nil
 }
 
-// cumulativeReport is the report of cumulativeSystem.
+// cumulativeReport presents the result of cumulative voting as text or JSON.
 type cumulativeReport struct {
 	verdict tally.Verdict
 	seats   int

@@ -45,7 +45,8 @@ func prepareGradedRule(f *ruleFile) (finish func() fieldProblem) {
 	}
 }
 
-// gradedCounter is the counter of gradedSystem.
+// gradedCounter adds up ballot papers that give each candidate a level, such as
+// a grade.
 type gradedCounter struct {
 	count   *graded.Count
 	options graded.Options

@@ -10,8 +10,8 @@ import (
 	"thuky/meeting/tally/graded"
 )
 
-// gradedReport is the report of gradedSystem. A file has no groups of names, so
-// the detail has exactly one.
+// gradedReport presents the result of a graded vote as text or JSON. A ballot
+// file cannot divide the candidates into groups, so all are in one.
 type gradedReport struct {
 	verdict tally.Verdict
 	detail  graded.Detail

@@ -12,7 +12,8 @@ import (
 // ordinarySystem counts ballot papers with a vote for or against each name.
 var ordinarySystem = system{weighs: true, prepareRule: prepareOrdinaryRule, start: startOrdinaryCount}
 
-// prepareOrdinaryRule makes "marks" default to the quota.
+// prepareOrdinaryRule makes the field "marks" of a rule file, the most names
+// that a paper may vote for, default to the number of seats.
 func prepareOrdinaryRule(f *ruleFile) (finish func() fieldProblem) {
 	return func() fieldProblem {
 		if !f.has("marks") {
@@ -22,7 +23,8 @@ func prepareOrdinaryRule(f *ruleFile) (finish func() fieldProblem) {
 	}
 }
 
-// ordinaryCounter is the counter of ordinarySystem.
+// ordinaryCounter adds up ballot papers with a vote for or against each
+// candidate.
 type ordinaryCounter struct {
 	count       *tally.Count
 	marks       tally.Marks // buffer for the current paper
@@ -115,7 +117,8 @@ var formAnswerText = lang.Text{
 		"If this question chooses among names, delete the other questions' columns",
 }
 
-// ordinaryReport is the report of ordinarySystem.
+// ordinaryReport presents the result of a vote for or against each candidate as
+// text or JSON.
 type ordinaryReport struct {
 	verdict tally.Verdict
 	seats   int // 0 if unlimited

@@ -61,7 +61,8 @@ var reopenNames = []string{
 	name.Search("Re-open nominations"), name.Search("Reopen nominations"), name.Search("Đề cử lại"),
 }
 
-// rankedVote returns the vote v on the given names.
+// rankedVote converts the rule file's settings v and the candidates' names to
+// the form that package ranked counts.
 func rankedVote(v vote, names []string) ranked.Vote {
 	rv := ranked.Vote{Title: v.title, Rule: v.rule, Heads: v.heads, Names: names}
 	for _, n := range names {
@@ -73,7 +74,8 @@ func rankedVote(v vote, names []string) ranked.Vote {
 	return rv
 }
 
-// rankedCounter is the counter of rankedSystem.
+// rankedCounter adds up ballot papers that rank the candidates in order of
+// preference.
 type rankedCounter struct {
 	count *ranked.Count
 	rule  tally.Rule

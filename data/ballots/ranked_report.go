@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/tally/ranked"
 )
 
-// rankedReport is the report of rankedSystem.
+// rankedReport presents the result of a ranked vote as text or JSON.
 type rankedReport struct {
 	rule      tally.Rule
 	withdrawn []string
@@ -22,7 +22,8 @@ type rankedReport struct {
 	stages  ranked.Result
 }
 
-// result counts the ballot papers with r.lots.
+// result counts the ballot papers, breaking ties with the lots that have been
+// drawn so far.
 func (r rankedReport) result() (_ Result, err error) {
 	r.verdict, err = r.recount(r.lots)
 	r.stages, _ = ranked.ResultOf(r.verdict)

@@ -185,8 +185,9 @@ func Check(r tally.Rule) error {
 	return nil
 }
 
-// UsesMajority reports whether the usual sentences about the majority and the votes
-// needed are true of the rule r; see [Definition.Describe].
+// UsesMajority reports whether the voting rule r can be described with the
+// usual sentences about a majority and the votes needed. It is false if the
+// type of ballot paper has its own description; see [Definition.Describe].
 func UsesMajority(r tally.Rule) bool { return DefinitionOf(r).Describe == nil }
 
 // Presets returns the ready-made rules of all types for a meeting in the language l.
@@ -209,16 +210,17 @@ func IsProposal(r tally.Rule) bool {
 		func(p Preset) bool { return p.Proposal && p.Rule.Paper == r.Paper && p.Rule.Options == r.Options })
 }
 
-// AsPlain returns the rule r changed to ask for the [Plain] type.
+// AsPlain returns the voting rule r changed to use the ordinary ballot paper,
+// with boxes for and against.
 func AsPlain(r tally.Rule) tally.Rule {
 	DefinitionOf(r).Set(&r, false)
 	return r
 }
 
-// ApplyIn returns the rule r changed to ask for the type d, for a meeting in the
-// language l. The options, and the fields whose questions d omits apart from the
-// majority, come from its first preset. A rule that already asks for d is returned
-// unchanged.
+// ApplyIn returns the voting rule r changed to use the type of ballot paper d,
+// for a meeting in the language l. The type's first preset supplies its
+// options, and the settings that its form does not ask for, except the
+// majority. A rule that already uses d is returned unchanged.
 func (d *Definition) ApplyIn(l lang.Lang, r tally.Rule) tally.Rule {
 	old := DefinitionOf(r)
 	if old == d {

@@ -13,7 +13,7 @@ type Wording struct {
 	Number func(n int) string // formats a count; documents may add a leading zero
 }
 
-// Printing holds what a type needs to word a printed ballot paper.
+// Printing holds the facts that decide the wording of a printed ballot paper.
 type Printing struct {
 	Wording
 	// Phrase returns the standard sentence with the given key, which an

@@ -8,8 +8,9 @@ import (
 	"thuky/meeting/tally/graded"
 )
 
-// findings returns the sentences about the result: each group's levels and limit,
-// and then the alerts.
+// findings returns the sentences that report a graded result: who got which
+// level in each group, any limit on how many get the highest level, and then
+// any consequences of many votes for the lowest level.
 func (g gradedResult) findings() (findings []Finding) {
 	for _, group := range g.counted.Groups {
 		for i, finding := range g.groupFindings(group) {
@@ -73,8 +74,9 @@ func (g gradedResult) namesWhere(group graded.Group, condition func(i int) bool)
 	return strings.Join(names, "; ")
 }
 
-// limitSentence reports the limit on the top level in the group, and the names that
-// it moved down. It returns "" if the limit affected nobody.
+// limitSentence states how many names in the group may get the highest level,
+// and which names were moved down as a result. It returns "" if the limit
+// affected nobody.
 func (g gradedResult) limitSentence(group graded.Group) string {
 	capped := g.namesWhere(group, func(i int) bool { return g.counted.Lines[i].Capped() })
 	if capped == "" || group.Allowed == nil {
@@ -86,8 +88,9 @@ func (g gradedResult) limitSentence(group graded.Group) string {
 	}, g.options.Name(graded.Top), g.w.Number(*group.Allowed), g.options.Name(graded.Second), capped)
 }
 
-// tieSentence reports the tie at the limit on the top level, and whether the meeting
-// has yet to decide it. It returns "" if the group has no tie.
+// tieSentence names the candidates in the group who tied for the last seats at
+// the highest level, and says whether the meeting has yet to decide. It returns
+// "" if the group has no tie.
 func (g gradedResult) tieSentence(group graded.Group) (Tone, string) {
 	if len(group.Tied) == 0 {
 		return Neutral, ""
@@ -134,7 +137,8 @@ func (g gradedResult) excessSentence(group graded.Group) string {
 	}, g.options.Name(graded.Top), g.w.Number(top), g.w.Number(*allowed))
 }
 
-// alertSentence reports the alert that applies to the name with the index i.
+// alertSentence states the consequence for the candidate with the index i of
+// getting too many votes for the lowest level.
 func (g gradedResult) alertSentence(i int) string {
 	line, lowest := g.counted.Lines[i], graded.Level(len(g.options.Levels))
 	alert, votes := g.options.Alerts[line.Alert-1], line.Counts[lowest-1]

@@ -144,8 +144,9 @@ var alertsHint = lang.Text{
 	"Type each threshold and its consequence, such as “>1/2: may resign; >=2/3: dismissal”.",
 }
 
-// formatTopLimit returns the limit on the top level as it is typed, or "" if there
-// is none.
+// formatTopLimit returns the limit on how many names get the highest level, as
+// a number or a share in the form that the user types. It returns "" if there
+// is no limit.
 func formatTopLimit(r tally.Rule) string {
 	switch o := gradedOptionsOf(r); {
 	case o.HasCap():
@@ -156,8 +157,8 @@ func formatTopLimit(r tally.Rule) string {
 	return ""
 }
 
-// setTopLimit sets the limit on the top level to a number or a share, or removes it
-// if the answer is empty.
+// setTopLimit sets the limit on how many names get the highest level to the
+// typed number or share. An empty answer removes the limit.
 func setTopLimit(r *tally.Rule, o *graded.Options, answer string) (err error) {
 	r.Quota, o.Cap = 0, tally.Fraction{}
 	if seats, notNumber := strconv.Atoi(cmp.Or(answer, "0")); notNumber == nil {
@@ -192,7 +193,8 @@ func parseShare(typed string) (tally.Fraction, error) {
 	return f, nil
 }
 
-// formatAlerts returns the alerts of r as they are typed.
+// formatAlerts returns the rule's alerts (consequences of too many votes for
+// the lowest level) in the form that the user types.
 func formatAlerts(r tally.Rule) string {
 	var parts []string
 	for _, a := range gradedOptionsOf(r).Alerts {
@@ -205,8 +207,9 @@ func formatAlerts(r tally.Rule) string {
 	return strings.Join(parts, "; ")
 }
 
-// setAlerts parses the format of formatAlerts. It sorts the alerts by threshold,
-// because the last one that a name meets is reported.
+// setAlerts parses the typed alerts (consequences of too many votes for the
+// lowest level) and stores them in o. It sorts them by threshold, because the
+// last one that a name meets is reported.
 func setAlerts(_ *tally.Rule, o *graded.Options, answer string) error {
 	o.Alerts = nil
 	for _, part := range splitAt(answer, ";") {

@@ -130,8 +130,8 @@ func describeThreshold(a graded.Alert) lang.Text {
 	return lang.Text{"từ %v trở lên", "at least %v"}.With(a.Threshold)
 }
 
-// describeTopLimit describes the limit on the top level, or returns "" if there is
-// none.
+// describeTopLimit describes the limit on how many names get the highest level,
+// or returns "" if there is none.
 func describeTopLimit(w Wording, r tally.Rule, o graded.Options) string {
 	top := o.Name(graded.Top)
 	if !o.HasCap() {

@@ -23,18 +23,19 @@ type LotDrawer interface {
 	Outcome(d Draw) lang.Text
 }
 
-// Draw is a choice that a count leaves to a lot.
+// Draw describes a tie between candidates that must be broken by drawing a lot
+// before the count can continue.
 type Draw struct {
 	Purpose string   `json:"purpose"` // has a meaning only to the type, such as "exclusion"
 	Among   []string `json:"among"`   // the tied names
 }
 
-// Equal reports whether d and other are the same choice.
+// Equal reports whether d and other describe the same tie.
 func (d Draw) Equal(other Draw) bool {
 	return d.Purpose == other.Purpose && slices.Equal(d.Among, other.Among)
 }
 
-// Lot is the outcome of a [Draw].
+// Lot records which candidate was drawn to break a tie; see [Draw].
 type Lot struct {
 	Draw
 	Drawn string `json:"drawn"` // one of Among

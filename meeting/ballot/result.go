@@ -33,7 +33,8 @@ type Result struct {
 	Findings []Finding
 }
 
-// Finding is a whole sentence about a result.
+// Finding is a whole sentence that reports part of a vote's result on screens
+// and in documents.
 type Finding struct {
 	Text string
 	// Tone is Favourable if the sentence sums up the outcomes of the rows, and

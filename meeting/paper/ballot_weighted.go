@@ -33,8 +33,9 @@ func pagesPerCard(m *meeting.Meeting, r *meeting.Round, rule tally.Rule, content
 	return slices.Concat(body, w.cardHeading(nil, rule), content)
 }
 
-// cardHeading returns the lines that say whose ballot paper this is and how many votes
-// it has. They have blanks if c is nil.
+// cardHeading returns the lines at the top of a ballot paper that say whose
+// voting card it belongs to and how many votes it has. They have blanks if c is
+// nil.
 func (w *writer) cardHeading(c *meeting.Card, rule tally.Rule) []Block {
 	number, holder, votes, total := blankField, blankField+blankField, blankField, blankField
 	if c != nil {

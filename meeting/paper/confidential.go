@@ -12,8 +12,9 @@ import (
 // of confidential agenda items.
 const ConfidentialKind = "confidential"
 
-// fromPublicView makes each type of document read only [meeting.Meeting.Public].
-// It modifies kinds.
+// fromPublicView changes each type of document in kinds, in place, so that it
+// is built without the content of confidential agenda items. See
+// [meeting.Meeting.Public].
 func fromPublicView(kinds []Kind) []Kind {
 	for i, k := range kinds {
 		kinds[i].Build = func(m *meeting.Meeting) []Document { return k.Build(m.Public()) }

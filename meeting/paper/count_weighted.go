@@ -19,8 +19,9 @@ var votesOnPapersFormat = lang.Text{
 	"Votes on them: issued %s, returned %s, valid %s, invalid %s.",
 }
 
-// votesOnPapersSentences accounts for the votes on the ballot papers of r. The result
-// starts with a space, or is empty if each paper is one vote.
+// votesOnPapersSentences states how many votes the issued, returned, valid and
+// invalid ballot papers of the vote r carry. The result starts with a space, or
+// is empty if each paper is one vote.
 func (w *writer) votesOnPapersSentences(r *meeting.Round) string {
 	v, format := r.Verdict.Votes, func(n meeting.Votes) string { return r.FormatVotes(w.Lang(), int(n)) }
 	text := ""

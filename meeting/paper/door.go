@@ -81,13 +81,15 @@ func (w *writer) registrationTable() Table {
 	return t
 }
 
-// heldOnCard is a holding and the number of the card that carries it.
+// heldOnCard pairs a holding (a member's votes that are cast by proxy or post)
+// with the number of the voting card that carries those votes.
 type heldOnCard struct {
 	meeting.Holding
 	card meeting.CardNumber
 }
 
-// cardsByPrincipal returns the holdings of each member that have not lapsed.
+// cardsByPrincipal maps each member to their holdings (votes cast by proxy or
+// post) that are still in force, each with its voting card number.
 func (w *writer) cardsByPrincipal() map[meeting.ID][]heldOnCard {
 	byMember := map[meeting.ID][]heldOnCard{}
 	for _, c := range w.m.PlannedCards() {
@@ -98,8 +100,9 @@ func (w *writer) cardsByPrincipal() map[meeting.ID][]heldOnCard {
 	return byMember
 }
 
-// describeRegistration says how the member u takes part, given their holdings, and
-// lists the cards that carry their votes.
+// describeRegistration returns two cells for the registration list: how the
+// member u takes part, such as by proxy, and which voting cards carry their
+// votes.
 func (w *writer) describeRegistration(u *meeting.Unit, held []heldOnCard) (attendance, cards string) {
 	var ways, numbers []string
 	if !u.Arrived().IsZero() {
@@ -211,7 +214,8 @@ func ProxyForm(m *meeting.Meeting) []Document {
 // writingLine leaves space for a few handwritten words.
 var writingLine = strings.Repeat(blankField, 4)
 
-// writeProxyParties writes a table for the details of the principal and the holder.
+// writeProxyParties writes the table of the proxy form for the details of the
+// member who gives the proxy and the person who receives it.
 func (w *writer) writeProxyParties() {
 	labels := []lang.Text{{"Họ và tên", "Name"}, {"Số định danh", "Address"}, {"Điện thoại", "Telephone"}}
 	if measure := w.m.Weighting.Measure; measure == meeting.FloorArea || measure == meeting.Percentage {

@@ -76,8 +76,9 @@ func (e *Entry) originalLines() []string {
 	return e.GeneratedLines
 }
 
-// findWarning returns the [Warning] that applies to e, if any. e.GeneratedLines
-// must be set. For details, see detailsWithDigits.
+// findWarning returns the [Warning] that applies to the entry e, if any.
+// e.GeneratedLines must be set. details lists words with digits, such as the
+// meeting's date, that any entry may contain without a warning.
 func (e *Entry) findWarning(details []string) Warning {
 	was := e.wording.Was
 	switch {
@@ -141,9 +142,10 @@ func (e *Entry) hasNumberNotInRecord(details []string) bool {
 	return slices.ContainsFunc(hers, func(figure string) bool { return !known[digitsOf(figure)] })
 }
 
-// detailsWithDigits returns the words that any entry may take from the details of
-// a meeting: its date in digits, and names such as "6h". It has no plain numbers,
-// because those could hide a wrong count.
+// detailsWithDigits returns the words with digits in a meeting's details: its
+// date, and names such as "6h". The secretary may use them in any entry without
+// a warning about unknown numbers. The result has no plain numbers, because
+// those could hide a wrong count.
 func detailsWithDigits(info meeting.Info) []string {
 	words := lowerCaseWords(info.Title, info.Cluster, info.Place, info.Agency, info.Superior)
 	words = slices.DeleteFunc(words, func(word string) bool {

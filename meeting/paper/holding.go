@@ -36,8 +36,8 @@ func (w *writer) countsTowardsQuorum(h *meeting.TimedHolding, at time.Time) bool
 	return w.m.QuorumBasis != meeting.InPerson && h.Item == "" && h.Round == "" && w.m.WasHoldingInForce(h, at)
 }
 
-// principalsWith returns the set of members with the given status who gave a counted
-// proxy.
+// principalsWith returns the set of members who have the given attendance
+// status and gave a proxy that is in force or was counted.
 func (w *writer) principalsWith(status meeting.Status) map[meeting.ID]bool {
 	principals := map[meeting.ID]bool{}
 	for _, h := range w.countedProxies() {
@@ -50,7 +50,8 @@ func (w *writer) principalsWith(status meeting.Status) map[meeting.ID]bool {
 
 var representedLabel = lang.Text{"Vắng mặt, có ủy quyền", "Represented by proxy"}
 
-// writeProxies lists the counted proxies whose principal or holder is named.
+// writeProxies writes a list of who votes for whom. It includes the proxies
+// that are in force or were counted, if they name the giver or the holder.
 func (w *writer) writeProxies() {
 	var lines []string
 	for _, h := range w.countedProxies() {
@@ -63,8 +64,8 @@ func (w *writer) writeProxies() {
 	}
 }
 
-// unmarkedPrincipals returns the set of members who have no attendance status, but
-// whom the list of proxies accounts for.
+// unmarkedPrincipals returns the set of members who have no attendance status,
+// but who gave a proxy and so appear in the minutes' list of proxies.
 func (w *writer) unmarkedPrincipals() map[meeting.ID]bool { return w.principalsWith(meeting.Unmarked) }
 
 // proxyEndRemark says when and why the proxy h ended, in brackets after a space. It
@@ -141,8 +142,8 @@ func (w *writer) waysOfVotingSentence(r *meeting.Round) string {
 	return w.localise(format, strings.Join(ways, ", "))
 }
 
-// routeFormat returns the format that says by which route a number of members, or a
-// named one, voted.
+// routeFormat returns the format string that says that some members, or a named
+// one, voted by the given route, such as by post or by proxy.
 func (w *writer) routeFormat(route meeting.Route) lang.Text {
 	switch {
 	case route == meeting.ByProxy:
@@ -188,8 +189,8 @@ func (w *writer) absentVotersSentences(r *meeting.Round) string {
 	return w.castQuorumSentence(r)
 }
 
-// representedSentence says how many absent members count towards q. The result
-// ends with a space, or is empty.
+// representedSentence says how many absent members count towards the quorum q,
+// for example through a proxy. The result ends with a space, or is empty.
 func (w *writer) representedSentence(q meeting.Quorum) string {
 	if q.Represented == 0 {
 		return ""

@@ -12,9 +12,11 @@ import (
 // This file words the attendance of a meeting whose member list is partial or
 // empty. See meeting.HeadCount.
 
-// usesHeadCount reports whether the attendance or the quorum rests on a head
-// count, the quorum counts more than those present, votes are weighted, or nobody
-// gave a quorum rule, the size of the membership or any attendance.
+// usesHeadCount reports whether the minutes state attendance as figures instead
+// of deriving it from the member list alone. They do if the attendance or the
+// quorum rests on a head count, if the quorum counts more than those present,
+// or if votes are weighted. They also do if nobody gave a quorum rule, the size
+// of the membership or any attendance.
 func (w *writer) usesHeadCount() bool {
 	counted := len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{}
 	unstated := w.m.QuorumRuleAt(w.rollCallTime()).IsNone() || w.lacksTotal() || w.m.IsWrittenUpWithoutAttendance()
@@ -73,8 +75,8 @@ func (w *writer) turnoutSentence(t meeting.Turnout) string {
 	return w.localise(lang.Text{"Có mặt %s.", "%s attended."}, w.describeTurnout(t))
 }
 
-// writeCountedMembers writes how many members were present, and the names of
-// those whom the list has.
+// writeCountedMembers writes how many members were present, followed by the
+// names of those who are on the member list.
 func (w *writer) writeCountedMembers(names []string) {
 	label, t, h := w.localise(lang.Text{"Có mặt", "Present"}), w.attended(), w.m.HeadCount()
 	figures := w.describeTurnout(t)

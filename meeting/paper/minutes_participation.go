@@ -17,8 +17,9 @@ var channelRemarks = map[meeting.Channel]lang.Text{
 	meeting.ByVideo:     {"dự trực tuyến", "by video"},
 }
 
-// sharedChannelSentences holds the sentence that replaces those remarks if
-// everyone attends in the same way.
+// sharedChannelSentences holds, for each way of attending, such as by video,
+// the sentence that says everyone attended so. It replaces a remark after each
+// name.
 var sharedChannelSentences = map[meeting.Channel]lang.Text{
 	meeting.ByTelephone: {"Tất cả dự họp qua điện thoại.", "All took part by telephone."},
 	meeting.ByVideo:     {"Tất cả dự họp trực tuyến.", "All took part by video."},

@@ -69,8 +69,9 @@ func (w *writer) weightedQuorumSentence(q meeting.Quorum) string {
 	return w.localise(lang.Text{"Túc số: %s đơn vị. ", "The quorum was %s member(s). "}, w.formatCount(q.Needed))
 }
 
-// partRemark returns how many of its principal's votes h carries, in brackets after
-// a space. It returns "" if h carries all of them.
+// partRemark returns how many of a member's votes the proxy h carries, in
+// brackets after a space. It returns "" if h carries all of that member's
+// votes.
 func (w *writer) partRemark(h meeting.Holding) string {
 	principal := w.m.Unit(h.Principal.Unit)
 	if h.Part == 0 || principal == nil {

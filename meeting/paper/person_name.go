@@ -54,7 +54,7 @@ func (w *writer) mention(typed string) string {
 
 // briefMention converts a name that the user typed to the short form in which a
 // sentence refers to that person, in any language. If the user also typed a
-// position, it is the same as [writer.mention].
+// position, Vietnamese uses the full form instead.
 func (w *writer) briefMention(typed string) string {
 	if p, ok := w.m.ParticipantCalled(typed); ok && !strings.Contains(typed, ",") {
 		return lowerHonorific(w.m.Addressed(p).Called())
@@ -62,7 +62,8 @@ func (w *writer) briefMention(typed string) string {
 	return w.mention(typed)
 }
 
-// mentionEach applies [writer.mention] to each name that the user typed.
+// mentionEach converts each name that the user typed to the form in which a
+// sentence refers to that person: full in Vietnamese, and short in English.
 func (w *writer) mentionEach(names []string) []string {
 	out := make([]string, len(names))
 	for i, s := range names {

@@ -26,9 +26,10 @@ func (w *writer) recommendationPurpose(t *meeting.Title) string {
 	return t.Verb() + " " + asClause(t.OnPaper())
 }
 
-// vietnameseRecommendation returns the words that say what is recommended for the
-// given winners of r, without their names. It returns "" if recommendationPurpose
-// does.
+// vietnameseRecommendation returns the words that say what is recommended for
+// the given winners of the vote r, without their names. It returns "" in
+// English, and for an award for which the secretary chose no verb, unless the
+// vote rates its candidates.
 func (w *writer) vietnameseRecommendation(r *meeting.Round, winners []string) string {
 	t := w.m.Title(r.Title)
 	purpose := w.recommendationPurpose(t)

@@ -22,8 +22,9 @@ func (s style) withSeatTerms(isElection bool, text string) string {
 	return awardTerms.Replace(text)
 }
 
-// seatPhrase is like phrase, for a phrase that mentions seats. Only the standard
-// text is reworded for an award.
+// seatPhrase returns the customisable phrase with the given key, filled in from
+// pairs of placeholder names and values. For an award, the standard text is
+// reworded so that it does not mention seats. Custom text is kept.
 func (w *writer) seatPhrase(isElection bool, key string, pairs ...any) string {
 	if w.hasCustomPhrase(key) {
 		return w.phrase(key, pairs...)

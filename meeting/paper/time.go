@@ -33,12 +33,14 @@ func (s style) sameMinute(a, b time.Time) bool {
 // unknown time. The first takes the time as its last argument.
 type timedText struct{ timed, untimed lang.Text }
 
-// localiseAt formats the wording of text that suits the time t.
+// localiseAt formats the wording of text that mentions the time t, or the
+// wording without a time if t is unknown.
 func (w *writer) localiseAt(text timedText, t time.Time, args ...any) string {
 	return w.localiseAtIn(w.style, text, t, args...)
 }
 
-// localiseAtIn is like localiseAt, but uses the terms of the style s.
+// localiseAtIn formats text in the terms of the style s. It uses the wording
+// that mentions the time t, or the wording without a time if t is unknown.
 func (w *writer) localiseAtIn(s style, text timedText, t time.Time, args ...any) string {
 	if !w.knowsTime(t) {
 		return s.localise(text.untimed, args...)
@@ -63,14 +65,16 @@ var untimedPhrases = map[string]lang.Text{
 	"votes.settling-tie": {"Giải quyết trường hợp {bằng phiếu}", "Decision on the tie"},
 }
 
-// phraseAt is like phraseAbout, but also fills the placeholder for the time.
+// phraseAt returns the customisable phrase with the given key, with t in its
+// time placeholder. If t is unknown, a standard phrase omits the time.
 func (w *writer) phraseAt(key string, t time.Time, pairs ...any) string {
 	return w.phraseAbout(key, t, append(pairs, "giờ", w.formatTime(t))...)
 }
 
-// phraseAbout is like phrase, for a phrase that mentions the time t. If that
-// time is unknown, it uses the standard wording without it. The organisation's
-// own wording is always kept.
+// phraseAbout returns the customisable phrase with the given key, filled in
+// from pairs of placeholder names and values. If the time t is unknown, it uses
+// the standard wording that mentions no time. The organisation's own wording is
+// always kept.
 func (w *writer) phraseAbout(key string, t time.Time, pairs ...any) string {
 	if w.knowsTime(t) {
 		return w.phrase(key, pairs...)
@@ -78,7 +82,8 @@ func (w *writer) phraseAbout(key string, t time.Time, pairs ...any) string {
 	return w.untimedPhrase(key, pairs...)
 }
 
-// untimedPhrase is like phrase, for a phrase whose time is unknown.
+// untimedPhrase returns the customisable phrase with the given key, for
+// something that happened at an unknown time.
 func (w *writer) untimedPhrase(key string, pairs ...any) string {
 	if w.hasCustomPhrase(key) {
 		return w.phrase(key, pairs...)

@@ -30,8 +30,9 @@ func (w *writer) outcomeText(r *meeting.Round) string {
 	return strings.TrimSpace(winners + w.unfilledSeatsSentence(r) + " " + w.findingsText(r, true))
 }
 
-// purposeAndOutcomeText is like outcomeText, for a passage that does not
-// otherwise say what the vote r was about.
+// purposeAndOutcomeText returns sentences that give both the purpose and the
+// outcome of the vote r on candidates. It is for a passage that does not
+// otherwise say what the vote was about.
 func (w *writer) purposeAndOutcomeText(r *meeting.Round) string {
 	if r.Rates() {
 		return upperFirst(w.votePurpose(r)) + ". " + w.findingsText(r, false)
@@ -39,9 +40,9 @@ func (w *writer) purposeAndOutcomeText(r *meeting.Round) string {
 	return w.votePurposePrefix(r) + w.outcomeText(r)
 }
 
-// findingsText returns the sentences that the type of ballot paper has about the
-// result of r, or "" if it has none. hasTable is true if the reader also has the
-// table of figures.
+// findingsText returns the sentences that explain the result of the vote r on a
+// special ballot paper, such as a graded or ranked one, or "" if there are
+// none. hasTable is true if the reader also has the table of figures.
 func (w *writer) findingsText(r *meeting.Round, hasTable bool) string {
 	var sentences []string
 	for _, finding := range r.ResultTable(w.proseFigures(), r.Verdict).Findings {

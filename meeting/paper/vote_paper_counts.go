@@ -21,7 +21,8 @@ func (w *writer) ballotPaperCounts(r *meeting.Round) string {
 	return w.paperCountSentences(r) + w.votesOnPapersSentences(r)
 }
 
-// paperCountSentences returns the sentences of ballotPaperCounts that count papers.
+// paperCountSentences returns the sentences with the numbers of ballot papers
+// that were issued, returned, valid and invalid in the vote r.
 func (w *writer) paperCountSentences(r *meeting.Round) string {
 	v := r.Verdict
 	valid, invalid := w.formatCount(v.Valid), w.formatCount(v.Invalid)

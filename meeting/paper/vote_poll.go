@@ -65,9 +65,10 @@ func ReplacedHandsSentence(l lang.Speaker, demand meeting.PollDemand, format Fig
 	return l.T(sentence, figures)
 }
 
-// DepartureSentences returns a sentence for each card in the poll r whose votes were not
-// cast as its principals instructed, or one for tellers' totals that contradict the
-// instructions. It returns nil for any other vote.
+// DepartureSentences returns a sentence for each voting card in the poll r
+// whose holder did not vote as the members who gave the proxies instructed. If
+// tellers' totals contradict the instructions, it returns one sentence about
+// those. It returns nil if r is not a poll.
 func DepartureSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (sentences []string) {
 	if r.Method != meeting.Poll || r.Title != "" {
 		return nil

@@ -55,8 +55,9 @@ func nobodyAgainstClause(s meeting.Statement) string {
 	return ""
 }
 
-// englishAssent returns the words that follow an English outcome to give its
-// assent, or "" if none was stated.
+// englishAssent returns the words that follow an English outcome to say how
+// wide the support was, such as "with nobody against". It returns "" if the
+// secretary did not say.
 func englishAssent(s meeting.Statement) string {
 	switch s.Assent {
 	case meeting.Unanimous:
@@ -89,7 +90,8 @@ func vietnameseStatedDecision(r *meeting.Round, object string) string {
 }
 
 // vietnameseStatedSentence returns the sentence of the minutes that reports the
-// motion r. For object, see vietnameseStatedDecision.
+// motion r, which has no vote counts. If object is not empty, it replaces the
+// motion's text.
 func (w *writer) vietnameseStatedSentence(r *meeting.Round, object string) string {
 	sentence := asSentence(w.styleForDecisions().localise(lang.Text{"Hội nghị %s", "The meeting %s"},
 		statedMethods[r.Stated.By][lang.Vietnamese]+vietnameseStatedDecision(r, object)))

@@ -64,7 +64,8 @@ func WeightedSides(l lang.Speaker, r *meeting.Round, n tally.NameResult) []strin
 	return sides
 }
 
-// joinWeightedSides returns the phrases of [WeightedSides] as one.
+// joinWeightedSides returns one phrase with the weighted votes for, against and
+// abstaining on the motion r.
 func joinWeightedSides(l lang.Speaker, r *meeting.Round, n tally.NameResult) string {
 	return strings.Join(WeightedSides(l, r, n), ", ")
 }

@@ -46,7 +46,8 @@ func classifyCell(cell string) (c content, hasCommonName bool) {
 	return classifyWords(name.Bare(cell))
 }
 
-// classifyWords implements classifyCell for a cell that consists of words.
+// classifyWords returns what a cell that consists of words appears to contain,
+// and reports whether it has a common personal name.
 func classifyWords(text string) (c content, hasCommonName bool) {
 	honorific, text := cutHonorific(text)
 	if text == "" || honorificWord.includes(strings.TrimSuffix(text, ".")) {
@@ -72,7 +73,8 @@ func classifyWords(text string) (c content, hasCommonName bool) {
 	return fullName, common
 }
 
-// evidence describes the cells at the top of a column.
+// evidence summarises what the cells at the top of a column appear to contain.
+// It is used to guess the column's meaning.
 type evidence struct {
 	content       content // of more than half the filled cells
 	filled        int
@@ -83,15 +85,16 @@ type evidence struct {
 	counting      bool // the cells count up from 1, like row numbers
 }
 
-// sampleLines returns the lines whose cells serve as evidence, given all the
-// lines below a header.
+// sampleLines returns the lines that are examined to guess the meaning of each
+// column, given all the lines below a header.
 func sampleLines(lines []Line) []Line {
 	const maxSample = 40
 	sample := slices.Clone(lines[:min(len(lines), maxSample)])
 	return slices.DeleteFunc(sample, func(l Line) bool { return l.Hidden || isColumnNumbering(l) })
 }
 
-// examineColumn returns the evidence of one column of sample.
+// examineColumn summarises what the cells in one column of the sample lines
+// appear to contain.
 func examineColumn(sample []Line, at int) evidence {
 	var (
 		e             evidence

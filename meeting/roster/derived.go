@@ -107,7 +107,7 @@ func (s series) rankOrder() []int {
 }
 
 // ranks reports whether the places in s rank scores from highest to lowest.
-// order is the result of rankOrder.
+// order lists the row indexes from first place to last.
 func (s series) ranks(scores series, order []int) bool {
 	for i, row := range order[1:] {
 		above := order[i]

@@ -130,10 +130,11 @@ func repeatsName(sample []Line, c, whole Column) bool {
 	return 2*repeats >= c.cells.filled
 }
 
-// A claim is the strength of the evidence that a column lists the members.
+// A claim rates how likely it is that a column of an imported table lists the
+// members.
 type claim int
 
-// The claims, from weakest to strongest.
+// The likelihoods that a column lists the members, from lowest to highest.
 const (
 	noClaim           claim = iota
 	contradictedClaim       // the heading could denote the members, but the cells do not fit it
@@ -147,8 +148,9 @@ const (
 	usersChoice
 )
 
-// memberClaim weighs the heading and the cells of c as evidence that it lists
-// the members. people reports whether the members are known to be individuals.
+// memberClaim rates how likely it is that the column c lists the members,
+// judging by its heading and cells. membersArePeople is true if the members are
+// known to be individuals.
 func (c Column) memberClaim(people bool) claim {
 	isHeaded := c.Field == Unit || c.isGroup || c.isPersonName
 	mayBeNames := c.isPersonName || c.cells.hasNames()
@@ -175,8 +177,8 @@ func (c Column) memberClaim(people bool) claim {
 	return c.claimOfCells()
 }
 
-// claimOfCells returns the claim of a column whose heading does not denote the
-// members.
+// claimOfCells rates, from its cells, how likely it is that the column c lists
+// the members. It is for a column whose heading does not say so.
 func (c Column) claimOfCells() claim {
 	if !c.cells.hasNames() || c.hasScoreHeading() {
 		return noClaim
@@ -197,10 +199,11 @@ func (c Column) claimOfCells() claim {
 	return possibleNames
 }
 
-// chooseMemberColumn makes the first column with the strongest claim the member
-// column, together with the other parts of its name. If the members are people,
-// columns of organisations and groups become their workplaces. Columns that
-// might list the members instead are skipped as Ambiguous.
+// chooseMemberColumn selects the column that most likely lists the members,
+// together with columns for other parts of their names. The first wins a tie.
+// If the members are people, columns of organisations and groups become their
+// workplaces. Columns that might list the members instead are skipped as
+// Ambiguous.
 func chooseMemberColumn(columns []Column, people bool) {
 	at, best := -1, noClaim
 	for i, c := range columns {
@@ -238,8 +241,9 @@ func chooseMemberColumn(columns []Column, people bool) {
 	}
 }
 
-// isRivalOf reports whether c might list the members instead of the column
-// member, which has the given claim, or might hold the rest of their names.
+// isRivalOf reports whether c might list the members instead of the chosen
+// member column, or might hold the rest of their names. best is the likelihood
+// of the chosen column.
 func (c Column) isRivalOf(member Column, best claim, people bool) bool {
 	if !c.isUnexplained() || best == usersChoice || !c.cells.distinct {
 		return false

@@ -49,7 +49,8 @@ func (p Paper) Given() (sum Weight) {
 	return sum
 }
 
-// judgeAmounts is [Rule.Judge] for a cumulative ballot paper.
+// judgeAmounts returns the reason why the cumulative ballot paper p is invalid,
+// or "" if it is valid. It also reports whether p is blank.
 func (r Rule) judgeAmounts(p Paper) (reason string, blank bool) {
 	chosen := 0
 	for _, amount := range p.Amounts {

@@ -59,8 +59,9 @@ func (n NameResult) Sides() Sides {
 	return Sides{Weight(n.Agree), Weight(n.Disagree), Weight(n.None), Weight(n.Recused)}
 }
 
-// FillWeightedMajority is [FillMajority] for a weighted rule. The parameter
-// "asked" is the votes of all the people asked, and may be up to MaxWeight.
+// FillWeightedMajority completes the totals of a weighted vote in which the
+// majority side was not counted, by subtracting the counted votes from asked.
+// asked is the votes of all the people asked, and may be up to MaxWeight.
 func FillWeightedMajority(asked Weight, counted Sides, majority Mark) (Votes, error) {
 	return fillMajority(asked.clamp(), counted.Votes(), majority, weightLimit(1))
 }
@@ -77,7 +78,8 @@ func weightLimit(terms int) int {
 	return min(MaxWeight.clamp(), math.MaxInt/max(terms, termsPerName))
 }
 
-// asHeads returns w as if every vote were a person.
+// asHeads converts the numbers of votes in w to head counts, treating each vote
+// as one person.
 func (w HeadWeights) asHeads() Heads {
 	convert := func(votes *Weight) *int {
 		if votes == nil {

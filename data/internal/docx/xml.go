@@ -117,7 +117,8 @@ func (s *scanner) text() string {
 	return text.String()
 }
 
-// load reads the descendants of e, the current element, and returns e.
+// load reads all elements nested in e, which must be the scanner's current XML
+// element, into e. It returns e.
 func (s *scanner) load(e *element) *element {
 	for child := range s.children() {
 		e.children = append(e.children, s.load(child))

@@ -41,8 +41,9 @@ func makeGroups(groupOf []string, names int) (groups []Group) {
 	return groups
 }
 
-// gradeLine returns the result for one name before the limit on the top level. It
-// takes the name's base and the votes needed from n.
+// gradeLine returns the result for one name, given its votes for each level. It
+// ignores the limit on how many names get the highest level. n supplies the
+// votes needed and the total that they are calculated from.
 func (o Options) gradeLine(counts []int, n tally.NameResult) Line {
 	line := Line{Counts: counts}
 	if n.Base == 0 {
@@ -109,7 +110,8 @@ func (o Options) AllowedSeats(quota int, g Group, lines []Line) *int {
 	}
 }
 
-// capOf returns the cap's share of the given number of names, rounded.
+// capOf returns how many names may get the highest level: the fraction o.Cap of
+// the given number of names, rounded.
 func (o Options) capOf(names int) int {
 	product := o.Cap.Num * int64(names)
 	if o.CapRound == Down {
@@ -135,7 +137,8 @@ func (o Options) score(l Line) int64 {
 	return int64(l.Counts[0])
 }
 
-// fillSeats sets g.Top, g.Tied and g.Open. Ballot order never breaks a tie.
+// fillSeats decides which names in the group g get the highest level. It sets
+// g.Top, g.Tied and g.Open. Ballot order never breaks a tie.
 func (o Options) fillSeats(g *Group, lines []Line) {
 	ranked := slices.DeleteFunc(slices.Clone(g.Lines), func(i int) bool { return !o.contends(lines[i]) })
 	slices.SortStableFunc(ranked, func(a, b int) int { return cmp.Compare(o.score(lines[b]), o.score(lines[a])) })
@@ -168,8 +171,8 @@ func applyLimit(g Group, lines []Line) {
 	}
 }
 
-// setTopLevelFields sets the ordinary fields of v from d, as the package comment
-// specifies.
+// setTopLevelFields fills in the fields that every verdict has, such as Elected
+// and Tied, so that they describe who gets the highest level in d.
 func (o Options) setTopLevelFields(v *tally.Verdict, d Detail) {
 	v.Elected, v.Tied, v.Open, v.Status = []string{}, []string{}, 0, tally.Decided
 	for i, line := range d.Lines {

@@ -16,7 +16,7 @@ type Detail struct {
 	Groups []Group `json:"groups"` // in order of first appearance; one without a name if there are no groups
 }
 
-// Line is the result for one name.
+// Line holds one candidate's votes for each level, and the level that results.
 type Line struct {
 	Counts []int `json:"counts"`          // votes for each level, best first
 	Voted  Level `json:"voted,omitempty"` // the level that the votes gave, before the limit on the top level
@@ -70,7 +70,8 @@ func (d Detail) GroupOf(line int) Group {
 	return Group{}
 }
 
-// Capped reports whether the limit on the top level moved the name down.
+// Capped reports whether the votes gave the name the highest level, but it was
+// moved down because only a limited number of names may have that level.
 func (l Line) Capped() bool { return l.Voted == Top && l.Level == Second }
 
 // AtLeast returns the name's votes for the given level and all better ones.

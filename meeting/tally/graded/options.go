@@ -47,10 +47,12 @@ const (
 // Methods returns every way in which votes can become a result, the default first.
 func Methods() []Method { return []Method{Cumulative, Most, Sum, None} }
 
-// CapBase selects the names of which a cap is a share.
+// CapBase selects the names that are counted when the highest level is limited
+// to a fraction of them (the cap).
 type CapBase string
 
-// The names of which a cap can be a share.
+// The sets of names from which the limit on the highest level can be
+// calculated.
 const (
 	OfSecond CapBase = "second"  // those that end at the second level, including those that the cap moves there
 	OfTopTwo CapBase = "top-two" // those at the first two levels
@@ -60,7 +62,8 @@ const (
 // CapBases returns every value of CapBase, the default first.
 func CapBases() []CapBase { return []CapBase{OfSecond, OfTopTwo, OfNames} }
 
-// Rounding specifies how a cap is rounded to a whole number of seats.
+// Rounding specifies how the limit on the number of names at the highest level
+// is rounded to a whole number.
 type Rounding string
 
 // The ways to round a cap.

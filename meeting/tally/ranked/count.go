@@ -18,7 +18,9 @@ const (
 // on. It stops at the first rank that is missing or repeated.
 func Preferences(marks tally.Marks) []int { return preferences(make([]int, len(marks)+1), marks) }
 
-// preferences is Preferences with a buffer, which must be longer than marks.
+// preferences returns the indexes of the lines ranked 1, 2 and so on, up to the
+// first missing or repeated rank. It works in buffer, which must be longer than
+// marks.
 func preferences(buffer []int, marks tally.Marks) []int {
 	const missing, repeated = 0, -1
 	clear(buffer) // buffer[rank] becomes the number, from 1, of the line that has the rank

@@ -72,8 +72,8 @@ func (c *counter) transfer(from *candidate, action Action) {
 	c.distribute(pile, One, One)
 }
 
-// distribute gives each bundle to its next continuing preference, at the
-// fraction part/whole of its value.
+// distribute gives each bundle of ballot papers to its next preferred candidate
+// who is neither elected nor excluded, at the fraction part/whole of its value.
 func (c *counter) distribute(bundles []bundle, part, whole Value) {
 	for _, b := range bundles {
 		if part != whole {

@@ -76,7 +76,7 @@ func (be Backend) Begin(after, into string, r *units.Roster, now time.Time) (Beg
 	if err == nil && r != nil {
 		b.Plan = units.NewPlan(b.m, *r, func() string { return string(be.NewID()) })
 		imported := b.Plan.Bodies()
-		b.Appointments = units.Appointments(b.m, imported, be.NewID)
+		b.Appointments = units.OfficerAppointmentsFromImport(b.m, imported, be.NewID)
 		b.Bodies = slices.Concat(b.Bodies, imported, b.Appointments)
 	}
 	return b, err
@@ -120,9 +120,9 @@ func (be Backend) defaultMeetingPayloads(now time.Time, r *units.Roster) ([]meet
 		return meeting.Create(setup, meeting.ConciseMinutes, kind.InitialEvents()...), nil
 	}
 	letterhead := r.Letterhead()
-	organisation, year := letterhead.Propose(kind, now.Year())
+	organisation, year := letterhead.ProposeOrganisationAndYear(kind, now.Year())
 	setup := r.Fit(kind.For(organisation).Setup(year, now, be.NewID))
-	setup.Info = letterhead.Fill(setup.Info)
+	setup.Info = letterhead.FillMeetingInfo(setup.Info)
 	return meeting.Create(setup, meeting.ConciseMinutes, kind.InitialEvents()...), nil
 }
 

@@ -48,7 +48,7 @@ func TestManual_ExampleFilesWork(t *testing.T) {
 	must(t, err)
 	grades, err := graded.DetailOf(v.Verdict)
 	must(t, err)
-	if l := grades.Lines; l[0].Level != graded.Top || !l[1].Capped() || l[2].Level != 3 {
+	if l := grades.Lines; l[0].Level != graded.Top || !l[1].IsDemotedByLimit() || l[2].Level != 3 {
 		t.Errorf("grades.csv: %+v", grades)
 	}
 	agendas, err := be.Agendas()

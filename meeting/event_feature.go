@@ -42,7 +42,7 @@ func (f feature) isKnown() bool {
 		listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature, lateFeature:
 		return true
 	}
-	return Part(f).info().addedLater || ballot.Named(tally.PaperType(f)) != nil
+	return Part(f).info().addedLater || ballot.DefinitionNamed(tally.PaperType(f)) != nil
 }
 
 // listIfUsed returns a list that contains f if used is true, and nil otherwise.

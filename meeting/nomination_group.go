@@ -84,7 +84,7 @@ func (b NomineesGrouped) apply(m *Meeting, _ Event) {
 // if none is in a group, or if the vote on t does not grade its candidates.
 func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
 	inGroup := func(n *Nominee) bool { return n.Group != NomineeGroup{} }
-	if !slices.ContainsFunc(t.Nominees, inGroup) || !t.Rule.Method.Secret() || !ballot.Rates(t.Rule.Rule) {
+	if !slices.ContainsFunc(t.Nominees, inGroup) || !t.Rule.Method.Secret() || !ballot.RatesEveryLine(t.Rule.Rule) {
 		return nil
 	}
 	groups := make([]NomineeGroup, len(candidates))
@@ -113,7 +113,7 @@ func (r *Round) withProposedLevels(w ballot.Wording, result ballot.Result, count
 			result.Rows[i].Outcome = w.T(lang.Text{"Đề nghị mức %s", "Proposed: %s"}, result.Rows[i].Outcome)
 		}
 		if i == 0 || r.Groups[i-1] != g {
-			result.Findings = append(result.Findings, ballot.Finding{Text: w.T(lang.Text{
+			result.Findings = append(result.Findings, ballot.ResultSentence{Text: w.T(lang.Text{
 				"Kết quả của nhóm “%s” là mức đề nghị.", "The levels in the group “%s” are proposals.",
 			}, g.Name)})
 		}

@@ -107,7 +107,7 @@ func markersAsListLines(markers []markup.Marker, indents []string) []string {
 		}
 		list[i] = indents[i] + string(marker) + " item"
 	}
-	return strings.Split(markup.Paste(strings.Join(list, "\n")), "\n")
+	return strings.Split(markup.ConvertPastedText(strings.Join(list, "\n")), "\n")
 }
 
 // topLevelMarker returns the list marker to assume for agenda lines that have

@@ -22,11 +22,11 @@ func (r *Round) Choices() []ballot.Choice { return r.BallotType().Choices(len(r.
 
 // Rates reports whether the vote rates every candidate instead of choosing
 // winners; see [ballot.Grader].
-func (r *Round) Rates() bool { return ballot.Rates(r.Rule) }
+func (r *Round) Rates() bool { return ballot.RatesEveryLine(r.Rule) }
 
 // Rates reports whether the vote on n rates every candidate instead of choosing
 // winners; see [ballot.Grader].
-func (n NewTitle) Rates() bool { return ballot.Rates(n.Rule.Rule) }
+func (n NewTitle) Rates() bool { return ballot.RatesEveryLine(n.Rule.Rule) }
 
 // FittedToBallotType returns n without the settings that its type of ballot paper
 // has no use for. For example, a vote that rates its candidates fills no office.
@@ -61,7 +61,7 @@ func (r *Round) ResultTable(w ballot.Wording, v tally.Verdict) ballot.Result {
 		w.Number = func(n int) string { return r.FormatVotes(w.Speaks(), n) }
 	}
 	if !r.Method.Secret() {
-		return ballot.OpenResult(w, v, !r.CountsOnlyHands())
+		return ballot.OpenVoteResult(w, v, !r.CountsOnlyHands())
 	}
 	if grader, ok := ballot.GraderOf(r.Rule); ok && len(v.Names) == len(r.Candidates) {
 		return r.withProposedLevels(w, grader.Regraded(w, v, r.levelsDecidedByMeeting()), grader.Grades(v))

@@ -20,7 +20,7 @@ func gradingOf(id ID, preset int) NewTitle {
 // levelMarks returns the marks for a string with one digit for each name.
 func levelMarks(digits string) (marks tally.Marks) {
 	for _, digit := range digits {
-		marks = append(marks, tally.Numbered(int(digit-'0')))
+		marks = append(marks, tally.NumberedMark(int(digit-'0')))
 	}
 	return marks
 }

@@ -162,7 +162,7 @@ func TestPutOnOnePaper_QuestionsStayTogether(t *testing.T) {
 // not count must refuse a weighted rule.
 func TestRuleFault_RefusesWeightsThatTypeCannotCount(t *testing.T) {
 	for _, d := range ballot.Definitions() {
-		rule := Rule{Method: SecretPapers, Rule: d.ApplyIn(lang.English, tally.Default(tally.Valid).WithQuota(1))}
+		rule := Rule{Method: SecretPapers, Rule: d.ConvertRule(lang.English, tally.Default(tally.Valid).WithQuota(1))}
 		rule.Weighted = true
 		countedByTally := d.Paper == "" || d.Paper == tally.Cumulative
 		_, err := rule.Fault()

@@ -226,7 +226,7 @@ func TestEditor_WarnsAboutOwnWords(t *testing.T) {
 	s.Press("esc", "f7", "kiem tra", "enter")
 	s.Want(story.Truncate(text.EntryWarnings[paper.FiguresDiffer][lang.Vietnamese], 30))
 	chooseInEntryMenu(s, text.EntryKeepMine)
-	s.Assert(len(paper.Warnings(paper.Entries(s.M()))) == 0, "the warning stays")
+	s.Assert(len(paper.EntriesWithWarnings(paper.Entries(s.M()))) == 0, "the warning stays")
 	s.Press("esc")
 	s.WantMinutes("Thông qua với 37 phiếu")
 	s.Assert(s.M().Rounds[0].Verdict.Names[0].Agree == 4, "the record has changed")

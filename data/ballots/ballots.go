@@ -22,14 +22,14 @@ const StandardInput = table.StandardInput
 
 // NeedsRule reports whether counting the ballot file at path needs a rule file.
 // It does unless the file's format includes the rule.
-func NeedsRule(path string) bool { return systemOfFile(path, false) == nil }
+func NeedsRule(path string) bool { return countingSystemForFile(path, false) == nil }
 
 // CountFiles counts the ballot papers in the file ballotPath, which may be
 // StandardInput, under the rule in the file rulePath. If [NeedsRule] reports
 // false, rulePath may be empty.
 func CountFiles(ballotPath, rulePath string) (r Result, err error) {
 	var v *vote
-	own := systemOfFile(ballotPath, rulePath != "")
+	own := countingSystemForFile(ballotPath, rulePath != "")
 	if rulePath != "" || own == nil {
 		v = new(vote)
 		err = withFile(rulePath, func(in io.Reader) (err error) {

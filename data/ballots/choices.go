@@ -20,17 +20,18 @@ type answer struct {
 	text string
 }
 
-// isChoice reports whether a names candidates, as an answer to a single-choice
+// namesCandidates reports whether a names candidates, as an answer to a single-choice
 // or checkbox question does.
-func (a answer) isChoice() bool { return parseMark(a.text) == invalidMark }
+func (a answer) namesCandidates() bool { return parseMark(a.text) == invalidMark }
 
-// isVote reports whether a votes for or against.
-func (a answer) isVote() bool { return !a.isChoice() && parseMark(a.text) != tally.None }
+// isForOrAgainst reports whether a votes for or against.
+func (a answer) isForOrAgainst() bool { return !a.namesCandidates() && parseMark(a.text) != tally.None }
 
 // countAnswers counts the answers to a form's only question. If they name
 // candidates, it starts the count again with those names, in order of appearance.
 func (r *ballotReader) countAnswers() error {
-	choice, vote := slices.IndexFunc(r.answers, answer.isChoice), slices.IndexFunc(r.answers, answer.isVote)
+	choice, vote := slices.IndexFunc(r.answers, answer.namesCandidates), slices.IndexFunc(r.answers,
+		answer.isForOrAgainst)
 	if choice >= 0 && vote >= 0 {
 		return r.errorAt(r.answers[choice].line, r.namesStart, lang.Text{
 			"%q là một lựa chọn, còn %q ở dòng %d là đồng ý hoặc không đồng ý. Hãy sửa để các câu trả lời cùng một loại",
@@ -126,7 +127,7 @@ func (r *ballotReader) choiceSeparator(seats int) (string, error) {
 			case !seen:
 				seenIn[part] = a.text
 			case other == a.text:
-			case other == part && seats == 1 && !areAnswers(strings.Split(a.text, comma), seenIn):
+			case other == part && seats == 1 && !areAllWholeAnswers(strings.Split(a.text, comma), seenIn):
 				return "", r.errorAt(a.line, r.namesStart, doubtfulCommaText)
 			case other == part && seats == 1:
 				separator = comma
@@ -143,8 +144,8 @@ func (r *ballotReader) choiceSeparator(seats int) (string, error) {
 	return separator, nil
 }
 
-// areAnswers reports whether each part is a whole answer, which seenIn maps to itself.
-func areAnswers(parts []string, seenIn map[string]string) bool {
+// areAllWholeAnswers reports whether each part is a whole answer, which seenIn maps to itself.
+func areAllWholeAnswers(parts []string, seenIn map[string]string) bool {
 	return !slices.ContainsFunc(parts, func(part string) bool { return seenIn[part] != part })
 }
 

@@ -37,9 +37,9 @@ func prepareGradedRule(f *ruleFile) (finish func() fieldProblem) {
 	})
 	return func() fieldProblem {
 		var err error
-		f.rule, err = o.Apply(f.rule)
+		f.rule, err = o.ApplyToRule(f.rule)
 		if invalid, ok := errors.AsType[*graded.OptionError](err); ok {
-			return invalidField(invalid.Field, invalid.Remedy)
+			return invalidFieldProblem(invalid.Field, invalid.Remedy)
 		}
 		return fieldProblem{}
 	}
@@ -67,7 +67,7 @@ func startGradedCount(v vote, h header) (counter, error) {
 	byCell := map[string]tally.Mark{"": tally.None, "*": tally.BothBoxes}
 	for i, levelName := range options.Levels {
 		l := graded.Level(i + 1)
-		byCell[options.Key(l)], byCell[levelName] = l.Mark(), l.Mark()
+		byCell[options.LevelKey(l)], byCell[levelName] = l.Mark(), l.Mark()
 	}
 	return &gradedCounter{
 		count: count, options: options, seats: v.rule.Quota, marks: make(tally.Marks, len(h.names)), byCell: byCell,
@@ -78,7 +78,7 @@ func (c *gradedCounter) add(p tally.Paper, cells []string) error {
 	for i, cell := range cells {
 		mark, ok := c.byCell[cell]
 		if !ok {
-			mark = c.options.Find(cell).Mark()
+			mark = c.options.FindLevel(cell).Mark()
 		}
 		if !ok && mark == tally.None {
 			return &badCell{i, unknownLevelText.With(excerpt(cell), c.listLevels())}
@@ -99,7 +99,7 @@ var unknownLevelText = lang.Text{
 func (c *gradedCounter) listLevels() string {
 	levels := make([]string, len(c.options.Levels))
 	for i, levelName := range c.options.Levels {
-		levels[i] = c.options.Key(graded.Level(i + 1))
+		levels[i] = c.options.LevelKey(graded.Level(i + 1))
 		if !c.options.HasPoints() {
 			levels[i] += " (" + name.Normalize(levelName) + ")"
 		}

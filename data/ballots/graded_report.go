@@ -55,7 +55,7 @@ func (r gradedReport) json() any {
 		papersJSON: newPapersJSON(v), Levels: r.options.Levels, Allowed: r.detail.Groups[0].Allowed,
 		Top: v.Elected, Tied: v.Tied, Open: v.Open, Status: v.Status,
 	}
-	if v.Status != tally.Tied && len(r.detail.Undecided(r.options)) > 0 {
+	if v.Status != tally.Tied && len(r.detail.LinesWithoutLevel(r.options)) > 0 {
 		out.Status = undecided
 	}
 	for i, line := range r.detail.Lines {
@@ -66,17 +66,17 @@ func (r gradedReport) json() any {
 
 func (r gradedReport) nameJSON(n tally.NameResult, line graded.Line) gradedNameJSON {
 	o := r.options
-	mean, _ := o.Mean(line)
+	mean, _ := o.FormatMeanPoints(line)
 	out := gradedNameJSON{
 		Name: n.Name, Counts: line.Counts, None: n.None, Base: n.Base, Needed: n.Needed,
-		Voted: nilIfEmpty(o.Name(line.Voted)), Level: nilIfEmpty(o.Name(line.Level)),
+		Voted: nilIfEmpty(o.LevelName(line.Voted)), Level: nilIfEmpty(o.LevelName(line.Level)),
 		Mean: nilIfEmpty(mean), Alert: nilIfEmpty(o.AlertText(line)),
 	}
 	for _, votes := range line.Counts {
 		percent, _ := tally.Percent(votes, n.Base)
 		out.Percents = append(out.Percents, tally.Share(percent))
 	}
-	if sum, ok := o.Points(line); ok {
+	if sum, ok := o.TotalPoints(line); ok {
 		out.Sum = &sum
 	}
 	return out
@@ -90,7 +90,7 @@ func nilIfEmpty(s string) *string {
 }
 
 func (r gradedReport) write(w *textWriter) {
-	columns := r.columns()
+	columns := r.tableColumns()
 	headings, rows := make([]lang.Text, len(columns)), make([][]string, len(r.detail.Lines))
 	var leftAligned []int
 	for c, column := range columns {
@@ -113,9 +113,9 @@ type gradedColumn struct {
 	isText  bool
 }
 
-// columns returns the columns of the table, leaving out those that do not apply
+// tableColumns returns the columns of the table, leaving out those that do not apply
 // under the rule.
-func (r gradedReport) columns() []gradedColumn {
+func (r gradedReport) tableColumns() []gradedColumn {
 	o, names, lines := r.options, r.verdict.Names, r.detail.Lines
 	var columns []gradedColumn
 	addText := func(heading lang.Text, cell func(int) lang.Text) {
@@ -127,9 +127,11 @@ func (r gradedReport) columns() []gradedColumn {
 	number := func(n int) lang.Text { return lang.Same(strconv.Itoa(n)) }
 
 	addFigure(lang.Text{"STT", "No."}, func(i int) lang.Text { return number(i + 1) })
-	addText(lang.Text{"Tên", "Name"}, func(i int) lang.Text { return typedText(names[i].Name) })
+	addText(lang.Text{"Tên", "Name"}, func(i int) lang.Text { return userTextOnOneLine(names[i].Name) })
 	for l, level := range o.Levels {
-		addFigure(typedText(level), func(i int) lang.Text { return formatVotes(lines[i].Counts[l], names[i].Base) })
+		addFigure(userTextOnOneLine(level), func(i int) lang.Text {
+			return formatVotes(lines[i].Counts[l], names[i].Base)
+		})
 	}
 	addFigure(lang.Text{"Không ghi mức", "No level"}, func(i int) lang.Text { return number(names[i].None) })
 	addFigure(lang.Text{"Tính trên", "Out of"}, func(i int) lang.Text { return number(names[i].Base) })
@@ -138,11 +140,11 @@ func (r gradedReport) columns() []gradedColumn {
 	}
 	if o.HasPoints() {
 		addFigure(lang.Text{"Tổng điểm", "Sum"}, func(i int) lang.Text {
-			sum, _ := o.Points(lines[i])
+			sum, _ := o.TotalPoints(lines[i])
 			return lang.Same(strconv.FormatInt(sum, 10))
 		})
 		addFigure(lang.Text{"Trung bình", "Mean"}, func(i int) lang.Text {
-			mean, _ := o.Mean(lines[i])
+			mean, _ := o.FormatMeanPoints(lines[i])
 			return formatDecimal(mean)
 		})
 	}
@@ -150,13 +152,13 @@ func (r gradedReport) columns() []gradedColumn {
 		addText(lang.Text{"Kết quả", "Result"}, r.describeLevel)
 	}
 	if len(o.Alerts) > 0 {
-		addText(lang.Text{"Lưu ý", "Alert"}, func(i int) lang.Text { return typedText(o.AlertText(lines[i])) })
+		addText(lang.Text{"Lưu ý", "Alert"}, func(i int) lang.Text { return userTextOnOneLine(o.AlertText(lines[i])) })
 	}
 	return columns
 }
 
-// typedText returns text from the user's files in a form that fits on one line.
-func typedText(s string) lang.Text { return lang.Same(name.Normalize(s)) }
+// userTextOnOneLine returns text from the user's files in a form that fits on one line.
+func userTextOnOneLine(s string) lang.Text { return lang.Same(name.Normalize(s)) }
 
 // formatVotes returns a number of votes with its share of the base, such as
 // "3 (25%)". It omits the share if either number is 0.
@@ -172,13 +174,13 @@ func formatVotes(votes, base int) lang.Text {
 // why it has none.
 func (r gradedReport) describeLevel(i int) lang.Text {
 	line := r.detail.Lines[i]
-	level := name.Normalize(r.options.Name(line.Level))
+	level := name.Normalize(r.options.LevelName(line.Level))
 	switch {
 	case slices.Contains(r.detail.Groups[0].Tied, i):
 		return lang.Text{"Bằng phiếu", "Tied"}
 	case line.Level == graded.NoLevel:
 		return lang.Text{"Chưa xếp được mức", "Undecided"}
-	case line.Capped():
+	case line.IsDemotedByLimit():
 		return lang.Text{"%s (do giới hạn)", "%s (capped)"}.With(level)
 	}
 	return lang.Same(level)
@@ -188,7 +190,7 @@ func (r gradedReport) describeLevel(i int) lang.Text {
 // meeting to decide.
 func (r gradedReport) writeOutcome(w *textWriter) {
 	v, allowed := r.verdict, r.detail.Groups[0].Allowed
-	top := name.Normalize(r.options.Name(graded.Top))
+	top := name.Normalize(r.options.LevelName(graded.Top))
 	switch {
 	case r.options.Method() == graded.None:
 	case r.options.Method() == graded.Sum && allowed == nil:
@@ -204,7 +206,7 @@ func (r gradedReport) writeOutcome(w *textWriter) {
 		w.writeLine(tiedText, v.Open, joinNames(v.Tied))
 	}
 	var withoutLevel []string
-	for _, i := range r.detail.Undecided(r.options) {
+	for _, i := range r.detail.LinesWithoutLevel(r.options) {
 		withoutLevel = append(withoutLevel, v.Names[i].Name)
 	}
 	if len(withoutLevel) > 0 {

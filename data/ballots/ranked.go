@@ -37,7 +37,7 @@ func prepareRankedRule(f *ruleFile) (finish func() fieldProblem) {
 		}
 		switch {
 		case f.rule.Base != tally.Valid:
-			return invalidField("base", lang.Text{
+			return invalidFieldProblem("base", lang.Text{
 				"Phiếu xếp thứ tự luôn tính trên số phiếu hợp lệ. Hãy xóa mục này",
 				"A ranked count is always based on the valid ballot papers. Remove the field",
 			})
@@ -46,7 +46,7 @@ func prepareRankedRule(f *ruleFile) (finish func() fieldProblem) {
 				"phải ghi số chỉ tiêu, từ 1 trở lên", "must give the number of seats, which is at least 1",
 			}}
 		case system == ranked.InstantRunOff && f.rule.Quota > 1:
-			return invalidField("quota", lang.Text{
+			return invalidFieldProblem("quota", lang.Text{
 				`Cách loại dần chỉ bầu một người. Để bầu nhiều người, hãy ghi "system": "stv"`,
 				`An instant run-off fills one seat. For several, use "system": "stv"`,
 			})
@@ -125,7 +125,7 @@ func parseRank(cell string) (m tally.Mark, ok bool) {
 	case rank == 0:
 		return tally.None, rest == "" || cell == "-"
 	default:
-		return tally.Numbered(rank), rest == "" || slices.Contains(rankSuffixes, strings.ToLower(rest))
+		return tally.NumberedMark(rank), rest == "" || slices.Contains(rankSuffixes, strings.ToLower(rest))
 	}
 }
 
@@ -136,7 +136,7 @@ var rankSuffixes = []string{
 
 func (c *rankedCounter) result() (Result, error) {
 	recount := func(lots []ranked.Lot) (tally.Verdict, error) { return c.count.Verdict(lots), nil }
-	return rankedReport{rule: c.rule, recount: recount}.result()
+	return rankedReport{rule: c.rule, recount: recount}.countWithLots()
 }
 
 // countBLT counts a file in the BLT format. The rule file v, if there is one, can
@@ -163,36 +163,36 @@ func countBLT(path string, in io.Reader, v *vote) (Result, error) {
 		v.title = file.Title
 	}
 	recount := func(lots []ranked.Lot) (tally.Verdict, error) {
-		return ranked.OfPile(rankedVote(*v, file.Names), &file.Pile, file.Invalid, lots)
+		return ranked.VerdictFromPile(rankedVote(*v, file.Names), &file.Pile, file.Invalid, lots)
 	}
-	return rankedReport{rule: v.rule, recount: recount, withdrawn: file.Withdrawn}.result()
+	return rankedReport{rule: v.rule, recount: recount, withdrawn: file.Withdrawn}.countWithLots()
 }
 
 // WithLot continues a ranked count that has stopped for a lot. The parameter
-// "drawn" is the name of the candidate whom the lot chose, or their number in the
+// "drawnCandidate" is the name of the candidate whom the lot chose, or their number in the
 // result table. An error wraps ErrInput.
-func (r Result) WithLot(drawn string) (Result, error) {
+func (r Result) WithLot(drawnCandidate string) (Result, error) {
 	report, _ := r.report.(rankedReport)
 	tie := report.stages.Pending
 	if tie == nil {
 		return Result{}, lang.Errorf(ErrInput, lang.Text{
 			"Không cần bốc thăm nữa. Hãy bỏ “--lot %s”.", "No further lot is needed. Remove “--lot %s”.",
-		}, drawn)
+		}, drawnCandidate)
 	}
-	i := slices.IndexFunc(tie.Among, func(n string) bool { return name.Equal(n, drawn) })
+	i := slices.IndexFunc(tie.Among, func(n string) bool { return name.Equal(n, drawnCandidate) })
 	if i < 0 {
 		i = slices.IndexFunc(tie.Among, func(n string) bool {
-			return drawn == strconv.Itoa(1+slices.Index(report.stages.Candidates, n))
+			return drawnCandidate == strconv.Itoa(1+slices.Index(report.stages.Candidates, n))
 		})
 	}
 	if i < 0 {
 		return Result{}, lang.Errorf(ErrInput, lang.Text{
 			"“%s” không có trong lần bốc thăm này. Hãy ghi một trong các tên: %s.",
 			"“%s” is not in this lot. Give one of these names: %s.",
-		}, drawn, joinNames(tie.Among))
+		}, drawnCandidate, joinNames(tie.Among))
 	}
 	report.lots = append(slices.Clip(report.lots), ranked.Lot{Tie: *tie, Drawn: tie.Among[i]})
-	next, err := report.result()
+	next, err := report.countWithLots()
 	next.Total = r.Total
 	return next, err
 }

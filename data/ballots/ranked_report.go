@@ -22,9 +22,9 @@ type rankedReport struct {
 	stages  ranked.Result
 }
 
-// result counts the ballot papers, breaking ties with the lots that have been
+// countWithLots counts the ballot papers, breaking ties with the lots that have been
 // drawn so far.
-func (r rankedReport) result() (_ Result, err error) {
+func (r rankedReport) countWithLots() (_ Result, err error) {
 	r.verdict, err = r.recount(r.lots)
 	r.stages, _ = ranked.ResultOf(r.verdict)
 	return Result{Verdict: r.verdict, Places: r.rule.Quota, report: r}, err
@@ -72,21 +72,21 @@ func (r rankedReport) write(w *textWriter) {
 }
 
 // writeStages writes a table with the votes at the given stages, and a line that
-// explains each. The parameter "first" is the number of the first.
-func writeStages(w *textWriter, stages []ballot.Stage, first int) {
+// explains each. The parameter "firstStageNumber" is the number of the first.
+func writeStages(w *textWriter, stages []ballot.Stage, firstStageNumber int) {
 	headings, rows := []lang.Text{{"STT", "No."}, {"Tên", "Name"}}, [][]string{}
 	for i, row := range stages[0].Rows {
 		rows = append(rows, []string{strconv.Itoa(i + 1), name.Normalize(row.Name)})
 	}
 	rows[len(rows)-1][0] = "" // the votes that no candidate holds
 	for i, stage := range stages {
-		headings = append(headings, ballot.StageLabel.With(first+i))
+		headings = append(headings, ballot.StageLabel.With(firstStageNumber+i))
 		for j, row := range stage.Rows {
 			rows[j] = append(rows[j], row.Figure)
 		}
 	}
 	w.writeTable(headings, rows, 1)
 	for i, stage := range stages {
-		w.writeLine(lang.Same("%s: %s"), ballot.StageLabel.With(first+i), name.Normalize(stage.Text))
+		w.writeLine(lang.Same("%s: %s"), ballot.StageLabel.With(firstStageNumber+i), name.Normalize(stage.Text))
 	}
 }

@@ -34,9 +34,9 @@ type fieldProblem struct {
 	text  lang.Text // completes a sentence whose subject is the field or the file
 }
 
-// invalidField returns the problem that the named field is invalid. The remedy
+// invalidFieldProblem returns the problem that the named field is invalid. The remedy
 // consists of whole sentences.
-func invalidField(name string, remedy lang.Text) fieldProblem {
+func invalidFieldProblem(name string, remedy lang.Text) fieldProblem {
 	text := lang.Text{"không hợp lệ. %s", "is not valid. %s"}.With(remedy)
 	for l := range text {
 		text[l] = strings.TrimSuffix(text[l], ".")

@@ -116,10 +116,10 @@ func findSystem(matches func(*system) bool) *system {
 	return nil
 }
 
-// systemOfFile returns the system whose own file format path has, or nil if there
+// countingSystemForFile returns the system whose own file format path has, or nil if there
 // is none. The extension decides. Without a rule file, the first bytes can too,
 // because such files are also published as .csv or .txt.
-func systemOfFile(path string, hasRule bool) *system {
+func countingSystemForFile(path string, hasRule bool) *system {
 	byExtension := findSystem(func(s *system) bool {
 		return s.extension != "" && strings.EqualFold(filepath.Ext(path), s.extension)
 	})

@@ -16,16 +16,16 @@ type report struct {
 	steps    []Step // in order of time
 }
 
-// report returns the report of the demo r, whose new meeting is m.
-func (r Record) report(m *meeting.Meeting) report {
+// sampleReport returns the report of the demo r, whose new meeting is m.
+func (r Record) sampleReport(m *meeting.Meeting) report {
 	if r == Club {
 		return clubReport(m.Info.Start)
 	}
 	return conferenceReport(m.Info.Start, m.Info.Locale.Lang())
 }
 
-// plan returns the event payloads that add the sub-items to the agenda of m.
-func (r report) plan(m *meeting.Meeting) []meeting.Body {
+// subItemEvents returns the event payloads that add the sub-items to the agenda of m.
+func (r report) subItemEvents(m *meeting.Meeting) []meeting.Body {
 	parent := m.Item(r.item).NewItem
 	parent.Minutes = 0 // its sub-items share the time
 	bodies, outline := []meeting.Body{meeting.ItemChanged{NewItem: parent}}, m.Outline()
@@ -48,14 +48,14 @@ func clubReport(start time.Time) report {
 		},
 		steps: []Step{
 			{start.Add(6 * time.Minute), meeting.ItemBegun{Item: year}},
-			{start.Add(6 * time.Minute), moveNote(item, year)},
+			{start.Add(6 * time.Minute), moveNoteEvent(item, year)},
 			{start.Add(16 * time.Minute), meeting.ItemBegun{Item: accounts}},
-			{start.Add(21 * time.Minute), typed(accounts,
+			{start.Add(21 * time.Minute), minutesTextEvent(accounts,
 				"| Brought forward | Income | Spending | Carried forward |",
 				"| --- | --- | --- | --- |",
 				"| £1,020 | £980 | £740 | £1,260 |",
 			)},
-			{start.Add(22 * time.Minute), action("Order the spring bulbs", "Gus Gorse", "2026-09-01")},
+			{start.Add(22 * time.Minute), assignActionEvent("Order the spring bulbs", "Gus Gorse", "2026-09-01")},
 		},
 	}
 }
@@ -86,9 +86,9 @@ func conferenceReport(start time.Time, l lang.Lang) report {
 		},
 		steps: []Step{
 			{start.Add(17 * time.Minute), meeting.ItemBegun{Item: results}},
-			{start.Add(17 * time.Minute), moveNote(item, results)},
+			{start.Add(17 * time.Minute), moveNoteEvent(item, results)},
 			{start.Add(28 * time.Minute), meeting.ItemBegun{Item: plans}},
-			{start.Add(33 * time.Minute), typed(plans,
+			{start.Add(33 * time.Minute), minutesTextEvent(plans,
 				say("Báo cáo đề ra các việc chính trong năm:", "The report set out the main work of the year:"),
 				say("| Nội dung | Thời gian |", "| Work | When |"),
 				"| --- | --- |",
@@ -96,16 +96,16 @@ func conferenceReport(start time.Time, l lang.Lang) report {
 				say("| Sơ kết sáu tháng | Quý III |", "| Half-year review | Third quarter |"),
 				say("| Chấm điểm, tổng kết | Quý IV |", "| Scoring and year-end review | Fourth quarter |"),
 			)},
-			{start.Add(35 * time.Minute), action(
+			{start.Add(35 * time.Minute), assignActionEvent(
 				say("Hoàn thiện báo cáo", "Finalise the report"), say("Thư ký Cụm", "The Secretary"), "2020-12-31",
 			)},
 		},
 	}
 }
 
-// typed returns the event payload that adds lines to the minutes of an agenda
+// minutesTextEvent returns the event payload that adds lines to the minutes of an agenda
 // item. An item can have only one such text.
-func typed(item meeting.ID, lines ...string) meeting.MinutesEdited {
+func minutesTextEvent(item meeting.ID, lines ...string) meeting.MinutesEdited {
 	key := meeting.TextKey(item)
 	return meeting.MinutesEdited{
 		Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}},
@@ -113,16 +113,16 @@ func typed(item meeting.ID, lines ...string) meeting.MinutesEdited {
 	}
 }
 
-// moveNote returns the event payload that prints the stored note of one agenda
+// moveNoteEvent returns the event payload that prints the stored note of one agenda
 // item under another.
-func moveNote(from, to meeting.ID) meeting.MinutesEdited {
+func moveNoteEvent(from, to meeting.ID) meeting.MinutesEdited {
 	order := meeting.SectionOrder{Section: meeting.ItemSection(to), Keys: []meeting.EntryKey{meeting.NoteKey(from)}}
 	return meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}
 }
 
-// action returns the event payload that assigns the action of a report. The due
+// assignActionEvent returns the event payload that assigns the action of a report. The due
 // date has the form YYYY-MM-DD.
-func action(text, owner, due string) meeting.DirectiveGiven {
+func assignActionEvent(text, owner, due string) meeting.DirectiveGiven {
 	return meeting.DirectiveGiven{
 		NewDirective: meeting.NewDirective{ID: "report-action", Text: text, Owner: owner, Due: due},
 	}

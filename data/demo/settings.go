@@ -5,17 +5,17 @@ import (
 	"thuky/meeting/lang"
 )
 
-// settings returns the event payloads for the choices that a secretary would
+// settingsEvents returns the event payloads for the choices that a secretary would
 // make before the demo r, whose new meeting is m. Every demo gets concise
 // minutes, and the conference gets all that its documents need to be sent.
-func (r Record) settings(m *meeting.Meeting) []meeting.Body {
+func (r Record) settingsEvents(m *meeting.Meeting) []meeting.Body {
 	bodies := []meeting.Body{meeting.MinutesStyleSet{Style: meeting.ConciseMinutes, Initial: true}}
 	if r == Club {
 		// Without the list of attachments, the minutes of the README's tour fit on one page.
 		omit := meeting.EntryEdit{Key: "end/attachments", EntryWording: meeting.EntryWording{Omit: true}}
 		return append(bodies, meeting.MinutesEdited{Entries: []meeting.EntryEdit{omit}})
 	}
-	return append(bodies, conferenceSettings[m.Info.Locale.Lang()].bodies(m)...)
+	return append(bodies, conferenceSettings[m.Info.Locale.Lang()].eventPayloads(m)...)
 }
 
 // documentSettings holds the details that the documents of the conference need
@@ -54,8 +54,8 @@ var conferenceSettings = map[lang.Lang]documentSettings{
 // signerNames holds the invented names of the officers who sign. Mẫu means "sample".
 var signerNames = map[meeting.Role]string{meeting.Chair: "Nguyễn Văn Mẫu", meeting.Secretary: "Trần Thị Mẫu"}
 
-// bodies returns the event payloads that apply s to the new meeting m.
-func (s documentSettings) bodies(m *meeting.Meeting) []meeting.Body {
+// eventPayloads returns the event payloads that apply s to the new meeting m.
+func (s documentSettings) eventPayloads(m *meeting.Meeting) []meeting.Body {
 	info := m.Info
 	info.Notice, info.Signer = s.notice, signerNames[meeting.Chair]
 	bodies := []meeting.Body{m.ChangeInfo(info), meeting.HouseStyleSet{HouseStyle: s.style}}

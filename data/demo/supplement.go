@@ -7,19 +7,20 @@ import (
 	"thuky/meeting"
 )
 
-// Supplement returns a copy of the events of the demo r, with added events for
+// WithSettingsAndReportEvents returns a copy of the events of the demo r, with added events for
 // its settings, the sub-items of its report and the minutes of those sub-items.
 // The stored demos lack those events, and a stored record is never rewritten.
 // The given events must start with the meeting's creation. Nothing is added
 // later than the last of them, so a planned meeting stays planned.
-func (r Record) Supplement(events []meeting.Event) ([]meeting.Event, error) {
+func (r Record) WithSettingsAndReportEvents(events []meeting.Event) ([]meeting.Event, error) {
 	created := events[0]
 	m, err := meeting.Fold(events[:1])
 	if err != nil {
 		return nil, fmt.Errorf("demo: %w", err)
 	}
-	report := r.report(m)
-	prepared, err := meeting.Continue(events[:1], append(r.settings(m), report.plan(m)...), created.At, created.Seat)
+	report := r.sampleReport(m)
+	prepared, err := meeting.Continue(events[:1], append(r.settingsEvents(m), report.subItemEvents(m)...), created.At,
+		created.Seat)
 	if err != nil {
 		return nil, fmt.Errorf("demo: %w", err)
 	}

@@ -15,7 +15,7 @@ func fitTables(d paper.Document) paper.Document {
 	fit := func(blocks []paper.Block) (fitted []paper.Block) {
 		for _, b := range blocks {
 			switch t, isTable := b.(paper.Table); {
-			case !isTable || !isWellFormed(t):
+			case !isTable || !isRectangularTable(t):
 				fitted = append(fitted, b)
 			case page.needsColumnFitting(t):
 				fitted = append(fitted, page.fitTable(t)...)
@@ -33,8 +33,8 @@ func fitTables(d paper.Document) paper.Document {
 	return d
 }
 
-// isWellFormed reports whether t has columns, and a cell for each in every row.
-func isWellFormed(t paper.Table) bool {
+// isRectangularTable reports whether t has columns, and a cell for each in every row.
+func isRectangularTable(t paper.Table) bool {
 	isRagged := func(row []string) bool { return len(row) != len(t.Columns) }
 	return len(t.Columns) > 0 && !slices.ContainsFunc(t.Rows, isRagged)
 }

@@ -55,14 +55,14 @@ func (d *Data) addParticipation(m *meeting.Meeting) {
 
 func toQuorumData(q meeting.Quorum) QuorumData {
 	return QuorumData{
-		Members: zeroIf(q.Unknown.Members, q.Members), Present: zeroIf(q.Unknown.Present, q.Present),
+		Members: zeroIfUnknown(q.Unknown.Members, q.Members), Present: zeroIfUnknown(q.Unknown.Present, q.Present),
 		Needed: q.Needed, Met: q.Met, Group: q.Group, Unknown: q.Unknown, Stated: q.Stated, Undecided: q.Undecided,
 		Basis: q.Basis, Represented: q.Represented,
 	}
 }
 
-// zeroIf returns n, or 0 if n is unknown.
-func zeroIf(unknown bool, n int) int {
+// zeroIfUnknown returns n, or 0 if n is unknown.
+func zeroIfUnknown(unknown bool, n int) int {
 	if unknown {
 		return 0
 	}

@@ -231,8 +231,8 @@ func toRoundData(r *meeting.Round) RoundData {
 		Candidates: mapSlice(r.Candidates, func(c meeting.Candidate) CandidateData {
 			return CandidateData{c.ID, c.Name, c.Unit}
 		}),
-		Members:    zeroIf(r.Unknown.Members, r.Members),
-		Present:    zeroIf(r.Unknown.Present, r.Present),
+		Members:    zeroIfUnknown(r.Unknown.Members, r.Members),
+		Present:    zeroIfUnknown(r.Unknown.Present, r.Present),
 		Unknown:    r.Unknown,
 		Written:    r.Written,
 		Proxies:    r.Proxies,

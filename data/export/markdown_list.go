@@ -18,7 +18,7 @@ func countBlocksInList(blocks []paper.Block) (n int) {
 		it, isItem := b.(paper.Item)
 		continues := i == n || listItemLevel(it) > 1
 		switch {
-		case i > 0 && i == n && (startsTypedList(blocks[0], b) || switchesListType(blocks[0], b)):
+		case i > 0 && i == n && (startsTypedList(blocks[0], b) || mixesNumbersAndBullets(blocks[0], b)):
 			return n
 		case isItem && continues:
 			n = i + 1
@@ -39,10 +39,10 @@ func startsTypedList(first, b paper.Block) bool {
 	return inList && generated.Marker == "" && isTypedBullet
 }
 
-// switchesListType reports whether first and b are outermost items of which one
+// mixesNumbersAndBullets reports whether first and b are outermost items of which one
 // is numbered and the other is a generated bullet. In one Markdown list, the
 // numbers would have to follow bullets.
-func switchesListType(first, b paper.Block) bool {
+func mixesNumbersAndBullets(first, b paper.Block) bool {
 	x, _ := first.(paper.Item)
 	y, isItem := b.(paper.Item)
 	outermost := isItem && listItemLevel(x) == 1 && listItemLevel(y) == 1
@@ -100,13 +100,13 @@ func consecutiveNumberRange(nodes []listNode) (first, last int, ok bool) {
 // renumbers lists and has no letters, so unless the numbers are consecutive,
 // each number becomes the first word of a bulleted item.
 //
-// The parameter "previous" is the list number of the preceding paragraph, from
+// The parameter "previousNumber" is the list number of the preceding paragraph, from
 // which Markdown would continue, or 0. writeList returns the number from which
 // Markdown would continue after this list.
-func (m markdownWriter) writeList(blocks []paper.Block, previous int) int {
+func (m markdownWriter) writeList(blocks []paper.Block, previousNumber int) int {
 	nodes := groupByTopLevelItem(blocks)
 	first, last, numbered := consecutiveNumberRange(nodes)
-	if previous != 0 && first != previous+1 {
+	if previousNumber != 0 && first != previousNumber+1 {
 		last, numbered = 0, false
 	}
 	for _, node := range nodes {

@@ -21,13 +21,13 @@ const (
 // party is the layout of the Party's documents. The Party's name replaces that
 // of the state and its motto. The signer's office is not bold, and the heading
 // of the recipients is underlined.
-var party = partyTypography(vietnamese)
+var party = communistPartyTypography(vietnamese)
 
-// partyTypography returns t with the paragraph styles that documents of the
+// communistPartyTypography returns t with the paragraph styles that documents of the
 // Communist Party of Vietnam use.
-func partyTypography(t typography) typography {
+func communistPartyTypography(t typography) typography {
 	t.isParty = true
-	t.customStyles = slices.Concat(mapSlice(t.customStyles, partyStyle), []style{
+	t.customStyles = slices.Concat(mapSlice(t.customStyles, communistPartyStyle), []style{
 		{id: styleMark, name: "Dấu phân cách", align: "center", keepNext: true},
 		{
 			id: stylePlainOffice, name: "Chức vụ người ký (Đảng)", size: sizeOffice, align: "center", before: 6,
@@ -45,9 +45,9 @@ article p.to { font-weight: normal; font-style: normal; text-decoration: underli
 	return t
 }
 
-// partyStyle returns the paragraph style s as documents of the Communist Party
+// communistPartyStyle returns the paragraph style s as documents of the Communist Party
 // of Vietnam use it.
-func partyStyle(s style) style {
+func communistPartyStyle(s style) style {
 	switch s.id {
 	case styleNation:
 		s.name, s.size = "Tiêu đề", sizePartyName

@@ -41,7 +41,7 @@ func newCSVReader(file *bufio.Reader, chosen Encoding) (*csvReader, error) {
 	r := &csvReader{in: bufio.NewReaderSize(text, sampleSize), fileEncoding: fileEncoding, font: fileEncoding}
 	head, _ := r.in.Peek(sampleSize) // any error recurs when the text is read
 	sample := string(head)
-	if err := checkText(sample, fileEncoding); err != nil {
+	if err := checkNotBinary(sample, fileEncoding); err != nil {
 		return nil, err
 	}
 	switch {

@@ -117,7 +117,7 @@ func appendCellText(text []byte, cell docx.Cell) []byte {
 				text = append(text, block.Marker+" "...)
 			}
 			for _, run := range block.Runs {
-				text = append(text, ConvertFont(run.Text, run.Font)...)
+				text = append(text, DecodeLegacyFontText(run.Text, run.Font)...)
 			}
 			text = append(text, ' ')
 		case docx.Table:

@@ -130,13 +130,13 @@ func (r *odsReader) startElement(e xml.StartElement) error {
 		r.columns, r.line, r.rowRepeats = 0, roster.Line{}, 1
 	case "table-column":
 		first := r.columns
-		r.columns = min(first+odsCount(e, "number-columns-repeated"), roster.MaxColumns)
+		r.columns = min(first+odsRepeatOrSpanCount(e, "number-columns-repeated"), roster.MaxColumns)
 		for c := first; c < r.columns && isODSHidden(e) && len(r.sheets) > 0; c++ {
-			r.sheet().HiddenColumns = append(r.sheet().HiddenColumns, c)
+			r.currentSheet().HiddenColumns = append(r.currentSheet().HiddenColumns, c)
 		}
 	case "table-row":
 		r.line = roster.Line{Number: r.line.Number + r.rowRepeats, Hidden: isODSHidden(e)}
-		r.column, r.rowRepeats = 0, odsCount(e, "number-rows-repeated")
+		r.column, r.rowRepeats = 0, odsRepeatOrSpanCount(e, "number-rows-repeated")
 	case "table-cell", "covered-table-cell":
 		r.cell, r.text = e, r.text[:0]
 	case "p", "h":
@@ -157,19 +157,19 @@ func (r *odsReader) endElement(element string) error {
 	case "table-cell":
 		return r.addCells()
 	case "covered-table-cell": // fillMergedCells supplies its value
-		r.column += odsCount(r.cell, "number-columns-repeated")
+		r.column += odsRepeatOrSpanCount(r.cell, "number-columns-repeated")
 	case "table-row":
 		return r.addLines()
 	}
 	return nil
 }
 
-// sheet returns the current worksheet.
-func (r *odsReader) sheet() *roster.Sheet { return &r.sheets[len(r.sheets)-1] }
+// currentSheet returns the current worksheet.
+func (r *odsReader) currentSheet() *roster.Sheet { return &r.sheets[len(r.sheets)-1] }
 
 // addCells stores the current cell in the current row, as often as it repeats.
 func (r *odsReader) addCells() error {
-	first, repeats := r.column, odsCount(r.cell, "number-columns-repeated")
+	first, repeats := r.column, odsRepeatOrSpanCount(r.cell, "number-columns-repeated")
 	r.column += repeats
 	text, isNumber := r.cellValue()
 	hasFormula := attribute(r.cell, "formula") != ""
@@ -178,7 +178,7 @@ func (r *odsReader) addCells() error {
 		return nil
 	}
 	if r.column > roster.MaxColumns {
-		return tooWideError(r.sheet().Name, r.line.Number)
+		return tooWideError(r.currentSheet().Name, r.line.Number)
 	}
 	r.line.Cells = append(r.line.Cells, make([]string, r.column-len(r.line.Cells))...)
 	for c := first; c < r.column; c++ {
@@ -193,7 +193,8 @@ func (r *odsReader) addCells() error {
 			r.line.Numbers = append(r.line.Numbers, c)
 		}
 	}
-	columns, rows := odsCount(r.cell, "number-columns-spanned"), odsCount(r.cell, "number-rows-spanned")
+	columns, rows := odsRepeatOrSpanCount(r.cell, "number-columns-spanned"), odsRepeatOrSpanCount(r.cell,
+		"number-rows-spanned")
 	if areas := &r.merged[len(r.merged)-1]; max(columns, rows) > 1 && len(*areas) < maxMerged {
 		*areas = append(*areas, cellRange{first + 1, r.line.Number, first + columns, r.line.Number + rows - 1})
 	}
@@ -219,7 +220,7 @@ func (r *odsReader) cellValue() (text string, isNumber bool) {
 // addLines stores the current row, as often as it repeats. An empty row may
 // repeat a million times at no cost.
 func (r *odsReader) addLines() error {
-	line, sheet := r.line, r.sheet()
+	line, sheet := r.line, r.currentSheet()
 	r.line.Cells, r.line.Numbers, r.line.Computed, r.line.Uncomputed, r.column = nil, nil, nil, nil, 0
 	if len(line.Cells) == 0 {
 		return nil
@@ -252,9 +253,9 @@ func (r *odsReader) addLines() error {
 	return nil
 }
 
-// odsCount returns the number of repeats or spanned cells in the named attribute
+// odsRepeatOrSpanCount returns the number of repeats or spanned cells in the named attribute
 // of e. It is at least 1, and at most the size of the largest worksheet.
-func odsCount(e xml.StartElement, attributeName string) int {
+func odsRepeatOrSpanCount(e xml.StartElement, attributeName string) int {
 	const maxCount = 1 << 24
 	value := attribute(e, attributeName)
 	if value == "" {

@@ -11,10 +11,10 @@ import (
 	"golang.org/x/text/encoding/charmap"
 )
 
-// CheckSignature examines the first bytes of a file. It returns an error such
+// CheckFileSignature examines the first bytes of a file. It returns an error such
 // as [ErrPDF] or [ErrLocked] if the file is empty, or is known to be neither
 // text nor a zip archive.
-func CheckSignature(raw []byte) error {
+func CheckFileSignature(raw []byte) error {
 	if bytes.HasPrefix(raw, []byte(oleMagic)) {
 		return oleFileError(raw)
 	}
@@ -31,14 +31,14 @@ func DecodeText(raw []byte) (string, error) {
 	}
 	in, detected, err := newDecodingReader(bufio.NewReaderSize(bytes.NewReader(raw), sampleSize), chosen)
 	if err != nil {
-		return "", errors.Join(checkText(western, ""), err)
+		return "", errors.Join(checkNotBinary(western, ""), err)
 	}
 	decoded, err := io.ReadAll(in)
 	if err != nil {
 		return "", errors.Join(ErrUndetected, err)
 	}
 	text, font := string(decoded), detected
-	if err := checkText(text, detected); err != nil {
+	if err := checkNotBinary(text, detected); err != nil {
 		return "", err
 	}
 	isUnicode := detected == UTF8 || detected == UTF16
@@ -68,9 +68,9 @@ func mayBeVietnamese(text string) bool {
 	return 4*accented > words
 }
 
-// checkText returns ErrNotText if text, decoded from the given encoding, is binary
+// checkNotBinary returns ErrNotText if text, decoded from the given encoding, is binary
 // data. An image can pass for UTF-16, but decodes badly.
-func checkText(text string, from Encoding) error {
+func checkNotBinary(text string, from Encoding) error {
 	badUTF16 := from == UTF16 && strings.Count(text, "\ufffd")*10 > utf8.RuneCountInString(text)
 	if badUTF16 || strings.ContainsFunc(text, isBinaryControl) {
 		return ErrNotText
@@ -78,9 +78,9 @@ func checkText(text string, from Encoding) error {
 	return nil
 }
 
-// ConvertFont returns text as Unicode if it was typed for the named legacy font,
+// DecodeLegacyFontText returns text as Unicode if it was typed for the named legacy font,
 // such as ".VnTime" or "VNI-Times". It returns any other text unchanged.
-func ConvertFont(text, font string) string {
+func DecodeLegacyFontText(text, font string) string {
 	font = strings.ToLower(font)
 	switch {
 	case !fitsWindows1252(text):

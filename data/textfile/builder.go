@@ -165,12 +165,12 @@ func (b *builder) finish() (Text, error) {
 	case len(lines) == 0:
 		return Text{}, fault.ErrReportEmpty
 	}
-	return Text{Lines: lines, Outline: b.outline(lines), Dropped: b.dropped}, nil
+	return Text{Lines: lines, Outline: b.linesWithOriginalStructure(lines), Dropped: b.dropped}, nil
 }
 
-// outline returns a copy of lines, the formatted blocks, with the structure that
+// linesWithOriginalStructure returns a copy of lines, the formatted blocks, with the structure that
 // the minutes cannot hold restored. See [Text].
-func (b *builder) outline(lines []string) []string {
+func (b *builder) linesWithOriginalStructure(lines []string) []string {
 	lines = slices.Clone(lines)
 	at := 0 // index of the block's first line
 	for _, block := range b.blocks {

@@ -110,7 +110,7 @@ func (c *documentConverter) listLevel(p docx.Paragraph) int {
 func (c *documentConverter) paragraphSpans(p docx.Paragraph) (spans []markup.Span) {
 	label := 0 // index of the first span with the current link
 	for i, run := range p.Runs {
-		text := strings.Map(symbolToBullet, table.ConvertFont(run.Text, run.Font))
+		text := strings.Map(symbolToBullet, table.DecodeLegacyFontText(run.Text, run.Font))
 		spans = append(spans, markup.Span{Text: text, Bold: run.Bold, Italic: run.Italic})
 		if i == len(p.Runs)-1 || p.Runs[i+1].Link != run.Link {
 			spans = c.appendLinkAddress(spans, label, run.Link)

@@ -13,7 +13,8 @@ import (
 // addPlainText appends the content of a text file. Lists, lines with tabs or bars
 // and "> " quotations keep their meaning. Everything else is literal.
 func (b *builder) addPlainText(text string) {
-	lines := strings.Split(markup.Paste(strings.Join(joinWrappedLines(strings.Split(text, "\n")), "\n")), "\n")
+	lines := strings.Split(markup.ConvertPastedText(strings.Join(joinWrappedLines(strings.Split(text, "\n")), "\n")),
+		"\n")
 	for i, line := range lines {
 		lines[i] = name.Normalize(line)
 	}

@@ -57,7 +57,7 @@ func readFile(path string) ([]byte, error) {
 
 // convertFileContent converts the content of a file with the given extension.
 func convertFileContent(raw []byte, extension string) (Text, error) {
-	if err := table.CheckSignature(raw); err != nil {
+	if err := table.CheckFileSignature(raw); err != nil {
 		return Text{}, err
 	}
 	isDocument := bytes.HasPrefix(raw, []byte("PK\x03\x04")) || extension == ".docx"

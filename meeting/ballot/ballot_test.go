@@ -15,8 +15,8 @@ func TestApply_SwitchesBetweenAllTypes(t *testing.T) {
 	plain := tally.Default(tally.Returned)
 	for _, from := range ballot.Definitions() {
 		for _, to := range ballot.Definitions() {
-			rule := to.ApplyIn(lang.Vietnamese, from.ApplyIn(lang.Vietnamese, plain))
-			if ballot.DefinitionOf(rule) != to || rule != to.ApplyIn(lang.Vietnamese, plain) {
+			rule := to.ConvertRule(lang.Vietnamese, from.ConvertRule(lang.Vietnamese, plain))
+			if ballot.DefinitionOf(rule) != to || rule != to.ConvertRule(lang.Vietnamese, plain) {
 				t.Errorf("from %v to %v: the rule is %+v", from.Name, to.Name, rule)
 			}
 		}
@@ -43,7 +43,7 @@ func TestType_MethodsAreConsistent(t *testing.T) {
 		t.Run(d.Name[lang.English], func(t *testing.T) {
 			rule := tally.Default(tally.Returned)
 			rule.Quota, rule.Marks, rule.Blank = 2, 2, tally.BlankInvalid
-			paperType := ballot.Of(d.ApplyIn(lang.Vietnamese, rule))
+			paperType := ballot.Of(d.ConvertRule(lang.Vietnamese, rule))
 			papers, invalid := allPapers(paperType.Choices(3)), 0
 			for i, p := range papers {
 				papers[i] = checkComplete(t, paperType, p)

@@ -47,7 +47,7 @@ func (t boxes) Form(p Printing) Form {
 		return Form{
 			Boxes:       []lang.Text{{"Bầu", "Vote"}},
 			Instruction: t.oneBoxInstruction(),
-			Invalid:     t.invalidIf(p),
+			Invalid:     t.invalidPaperConditions(p),
 			Tallied:     []lang.Text{forTitle},
 			TallyInstruction: lang.Text{
 				"Mỗi phiếu hợp lệ đánh dấu X cho tên nào thì %s ở hàng ấy, từ trái sang phải; cộng khi đã đọc hết phiếu.",
@@ -59,7 +59,7 @@ func (t boxes) Form(p Printing) Form {
 	return Form{
 		Boxes:       []lang.Text{forTitle, againstTitle},
 		Instruction: t.twoBoxInstruction(p),
-		Invalid:     t.invalidIf(p),
+		Invalid:     t.invalidPaperConditions(p),
 		Tallied:     []lang.Text{forTitle, againstTitle},
 		TallyInstruction: lang.Text{
 			"Mỗi phiếu hợp lệ được đánh dấu ô nào thì %s ở cột ấy, từ trái sang phải; cộng khi đã đọc hết " +
@@ -98,8 +98,8 @@ func (t boxes) twoBoxInstruction(p Printing) string {
 	return text
 }
 
-// invalidIf returns the conditions that make the paper invalid.
-func (t boxes) invalidIf(p Printing) (clauses []string) {
+// invalidPaperConditions returns the conditions that make the paper invalid.
+func (t boxes) invalidPaperConditions(p Printing) (clauses []string) {
 	if t.rule.Marks > 0 {
 		format := lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}
 		clauses = append(clauses, p.T(format, p.Number(t.rule.Marks), p.Noun))
@@ -162,9 +162,11 @@ func (boxes) Entry() Entry {
 	return Entry{
 		Keys: []Key{
 			{Keys: []string{"space", "+"}, Name: inFavourLabel, Edit: toggleVote},
-			{Keys: []string{"-"}, Name: AgainstLabel, Edit: Toggle(tally.Disagree)},
+			{Keys: []string{"-"}, Name: AgainstLabel, Edit: ToggleMarkEdit(tally.Disagree)},
 			{
-				Keys: []string{"*"}, Name: lang.Text{"đánh cả hai ô", "both boxes"}, Edit: Toggle(tally.BothBoxes),
+				Keys: []string{"*"},
+				Name: lang.Text{"đánh cả hai ô", "both boxes"},
+				Edit: ToggleMarkEdit(tally.BothBoxes),
 				Rare: true,
 			},
 		},
@@ -226,9 +228,9 @@ func (boxes) Complete(p tally.Paper) tally.Marks { return slices.Clone(p.Marks) 
 // and lines with both boxes ticked after "✱".
 func (boxes) Format(p tally.Paper) string {
 	groups := []string{
-		lineNumbers("", p.Marks, tally.Agree),
-		lineNumbers("– ", p.Marks, tally.Disagree),
-		lineNumbers("✱ ", p.Marks, tally.BothBoxes),
+		formatLinesWithMark("", p.Marks, tally.Agree),
+		formatLinesWithMark("– ", p.Marks, tally.Disagree),
+		formatLinesWithMark("✱ ", p.Marks, tally.BothBoxes),
 	}
 	return strings.Join(slices.DeleteFunc(groups, func(s string) bool { return s == "" }), " · ")
 }
@@ -249,7 +251,7 @@ func (t boxes) Contrast(l lang.Speaker, p, other tally.Paper) string {
 	rest, uniform := commonNonVoteMark(p.Marks)
 	otherRest, otherUniform := commonNonVoteMark(other.Marks)
 	if uniform && otherUniform && rest == otherRest {
-		marks = lineNumbers("", p.Marks, tally.Agree)
+		marks = formatLinesWithMark("", p.Marks, tally.Agree)
 	}
 	return cmp.Or(marks, l.T(lang.Text{"không đánh dấu tên nào", "no name marked"}))
 }
@@ -270,7 +272,7 @@ func (boxes) Totals() TotalsEntry {
 func (t boxes) Result(w Wording, v tally.Verdict) Result {
 	remark := func(n tally.NameResult) string { return againstAndUnmarkedRemark(w, n) }
 	if t.hasOneBox(w.Speaks()) {
-		return sidesResult(w, v, remark, forTitle)
+		return forAndAgainstResultTable(w, v, remark, forTitle)
 	}
-	return sidesResult(w, v, remark, forTitle, againstTitle, noMarkTitle)
+	return forAndAgainstResultTable(w, v, remark, forTitle, againstTitle, noMarkTitle)
 }

@@ -144,5 +144,5 @@ func (cumulative) Totals() TotalsEntry {
 }
 
 func (cumulative) Result(w Wording, v tally.Verdict) Result {
-	return sidesResult(w, v, func(tally.NameResult) string { return "" }, votesGivenTitle)
+	return forAndAgainstResultTable(w, v, func(tally.NameResult) string { return "" }, votesGivenTitle)
 }

@@ -136,9 +136,9 @@ func Register(d Definition) *Definition {
 	return &d
 }
 
-// Named returns the definition with the given stored name, or nil if there is
+// DefinitionNamed returns the definition with the given stored name, or nil if there is
 // none.
-func Named(paper tally.PaperType) *Definition {
+func DefinitionNamed(paper tally.PaperType) *Definition {
 	for _, d := range definitions {
 		if d.Paper == paper && paper != "" {
 			return d
@@ -150,12 +150,12 @@ func Named(paper tally.PaperType) *Definition {
 // Definitions returns every type of ballot paper, the plain one first.
 func Definitions() []*Definition { return slices.Clone(definitions) }
 
-// Plain returns the type with boxes for and against each line. Motions and
+// PlainDefinition returns the type with boxes for and against each line. Motions and
 // combined ballot papers can use no other.
-func Plain() *Definition { return definitions[0] }
+func PlainDefinition() *Definition { return definitions[0] }
 
-// IsPlain reports whether the rule r asks for the [Plain] type.
-func IsPlain(r tally.Rule) bool { return DefinitionOf(r) == Plain() }
+// IsPlain reports whether the rule r asks for the [PlainDefinition] type.
+func IsPlain(r tally.Rule) bool { return DefinitionOf(r) == PlainDefinition() }
 
 // DefinitionOf returns the definition of the type that the rule r asks for.
 func DefinitionOf(r tally.Rule) *Definition {
@@ -164,7 +164,7 @@ func DefinitionOf(r tally.Rule) *Definition {
 			return d
 		}
 	}
-	return Plain()
+	return PlainDefinition()
 }
 
 // Of returns the type of ballot paper that the rule r asks for.
@@ -203,9 +203,9 @@ func Presets(l lang.Lang) (presets []Preset) {
 // AllPresets returns the ready-made rules of all types, in every language.
 func AllPresets() []Preset { return append(Presets(lang.Vietnamese), Presets(lang.English)...) }
 
-// IsProposal reports whether the rule r has the options of a preset that no
+// IsUnofficialPreset reports whether the rule r has the options of a preset that no
 // regulation prescribes.
-func IsProposal(r tally.Rule) bool {
+func IsUnofficialPreset(r tally.Rule) bool {
 	return r.Paper != "" && slices.ContainsFunc(AllPresets(),
 		func(p Preset) bool { return p.Proposal && p.Rule.Paper == r.Paper && p.Rule.Options == r.Options })
 }
@@ -217,11 +217,11 @@ func AsPlain(r tally.Rule) tally.Rule {
 	return r
 }
 
-// ApplyIn returns the voting rule r changed to use the type of ballot paper d,
+// ConvertRule returns the voting rule r changed to use the type of ballot paper d,
 // for a meeting in the language l. The type's first preset supplies its
 // options, and the settings that its form does not ask for, except the
 // majority. A rule that already uses d is returned unchanged.
-func (d *Definition) ApplyIn(l lang.Lang, r tally.Rule) tally.Rule {
+func (d *Definition) ConvertRule(l lang.Lang, r tally.Rule) tally.Rule {
 	old := DefinitionOf(r)
 	if old == d {
 		return r

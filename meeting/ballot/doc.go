@@ -29,7 +29,7 @@
 //
 //   - [tally.Rule.Paper] names the type, and [tally.Rule.Options] holds its
 //     settings.
-//   - [tally.Numbered] makes the marks for levels and ranks.
+//   - [tally.NumberedMark] makes the marks for levels and ranks.
 //   - [tally.Totals.Figures] holds the tellers' totals for each line.
 //   - [tally.Verdict.Detail] holds the rest of the result, such as its stages.
 //

@@ -92,9 +92,9 @@ type Alternative struct {
 	Name lang.Text
 }
 
-// Toggle returns an Edit that gives a line the mark m, or removes m if the line
+// ToggleMarkEdit returns an Edit that gives a line the mark m, or removes m if the line
 // has it already.
-func Toggle(m tally.Mark) Edit {
+func ToggleMarkEdit(m tally.Mark) Edit {
 	return func(marks tally.Marks, line int) []Alternative {
 		if marks[line] == m {
 			marks[line] = tally.None
@@ -105,17 +105,17 @@ func Toggle(m tally.Mark) Edit {
 	}
 }
 
-// Give returns an Edit that gives a line the mark m.
-func Give(m tally.Mark) Edit {
+// SetMarkEdit returns an Edit that gives a line the mark m.
+func SetMarkEdit(m tally.Mark) Edit {
 	return func(marks tally.Marks, line int) []Alternative {
 		marks[line] = m
 		return nil
 	}
 }
 
-// lineNumbers lists the numbers of the lines that have the mark m, after the
+// formatLinesWithMark lists the numbers of the lines that have the mark m, after the
 // given prefix. It returns "" if there are none.
-func lineNumbers(prefix string, marks tally.Marks, m tally.Mark) string {
+func formatLinesWithMark(prefix string, marks tally.Marks, m tally.Mark) string {
 	var numbers []string
 	for i, mark := range marks {
 		if mark == m {

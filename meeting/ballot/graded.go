@@ -39,32 +39,32 @@ func (t gradedPaper) levels() []graded.Level {
 	return levels
 }
 
-// titles returns the names of the levels, for the titles of columns.
-func (t gradedPaper) titles() (titles []lang.Text) {
+// levelColumnTitles returns the names of the levels, for the titles of columns.
+func (t gradedPaper) levelColumnTitles() (titles []lang.Text) {
 	for _, name := range t.options.Levels {
 		titles = append(titles, lang.Same(name))
 	}
 	return titles
 }
 
-// keyedNames lists the levels, each after the digit that enters it, as in "1
+// describeLevelKeys lists the levels, each after the digit that enters it, as in "1
 // Good, 2 Poor". Points are listed without names.
-func (t gradedPaper) keyedNames() string {
+func (t gradedPaper) describeLevelKeys() string {
 	if t.options.HasPoints() {
 		return strings.Join(t.options.Levels, ", ")
 	}
 	var names []string
 	for _, l := range t.levels() {
-		names = append(names, t.options.Key(l)+" "+t.options.Name(l))
+		names = append(names, t.options.LevelKey(l)+" "+t.options.LevelName(l))
 	}
 	return strings.Join(names, ", ")
 }
 
 func (t gradedPaper) Form(p Printing) Form {
 	form := Form{
-		Boxes:       t.titles(),
+		Boxes:       t.levelColumnTitles(),
 		Instruction: p.T(lang.Text{"Mỗi dòng chỉ đánh dấu X vào một ô.", "Mark one box in each row."}),
-		Tallied:     t.titles(),
+		Tallied:     t.levelColumnTitles(),
 		TallyInstruction: lang.Text{
 			"Mỗi phiếu hợp lệ chọn mức nào cho một tên thì %s ở phần của mức ấy, từ trái sang phải; " +
 				"cộng khi đã đọc hết phiếu.",
@@ -74,7 +74,7 @@ func (t gradedPaper) Form(p Printing) Form {
 	}
 	if t.rule.Marks > 0 {
 		format := lang.Text{"chọn mức %[1]s cho quá %[2]s tên", "it gives %[1]s to more than %[2]s name(s)"}
-		form.Invalid = append(form.Invalid, p.T(format, t.options.Name(graded.Top), p.Number(t.rule.Marks)))
+		form.Invalid = append(form.Invalid, p.T(format, t.options.LevelName(graded.Top), p.Number(t.rule.Marks)))
 	}
 	if t.rule.Both == tally.BothPaper {
 		form.Invalid = append(form.Invalid, p.T(lang.Text{"có dòng đánh dấu nhiều ô", "a row has several marks"}))
@@ -90,7 +90,7 @@ func (t gradedPaper) Rules(w Wording) (clauses []string) {
 	if t.rule.Marks > 0 {
 		add(lang.Text{
 			"mỗi phiếu chọn mức %[1]s cho không quá %[2]s tên", "a ballot paper gives %[1]s to at most %[2]s name(s)",
-		}, t.options.Name(graded.Top), w.Number(t.rule.Marks))
+		}, t.options.LevelName(graded.Top), w.Number(t.rule.Marks))
 	}
 	if t.rule.Both == tally.BothPaper {
 		add(lang.Text{
@@ -112,8 +112,8 @@ var (
 
 func (t gradedPaper) Choices(int) (choices []Choice) {
 	for _, l := range t.levels() {
-		key := t.options.Key(l)
-		choices = append(choices, Choice{l.Mark(), lang.Same(t.options.Name(l)), lang.Same(key), key, Neutral})
+		key := t.options.LevelKey(l)
+		choices = append(choices, Choice{l.Mark(), lang.Same(t.options.LevelName(l)), lang.Same(key), key, Neutral})
 	}
 	return append(choices,
 		Choice{tally.BothBoxes, severalBoxesName, lang.Same("*"), "✱", Doubtful},
@@ -124,7 +124,7 @@ func (t gradedPaper) Legend(lang.Lang) lang.Text {
 	return lang.Text{
 		"chữ số là mức được chọn (%s); * là đánh dấu nhiều ô; – là để trống",
 		"A digit is the level marked (%s); *: several boxes; –: left blank",
-	}.With(t.keyedNames())
+	}.With(t.describeLevelKeys())
 }
 
 func (t gradedPaper) Entry() Entry {
@@ -143,17 +143,17 @@ func (t gradedPaper) Entry() Entry {
 	}
 	for _, choice := range t.Choices(0) {
 		entry.Keys = append(entry.Keys, Key{
-			Keys: []string{t.typed(choice.Mark)}, Name: choice.Name, Edit: Give(choice.Mark), Advance: true,
+			Keys: []string{t.keyForMark(choice.Mark)}, Name: choice.Name, Edit: SetMarkEdit(choice.Mark), Advance: true,
 			Rare: choice.Mark == tally.BothBoxes,
 		})
 	}
 	return entry
 }
 
-// typed returns the character that enters the mark m.
-func (t gradedPaper) typed(m tally.Mark) string {
+// keyForMark returns the character that enters the mark m.
+func (t gradedPaper) keyForMark(m tally.Mark) string {
 	if l := graded.LevelOf(m); l != graded.NoLevel {
-		return t.options.Key(l)
+		return t.options.LevelKey(l)
 	}
 	return m.String()
 }
@@ -169,7 +169,7 @@ func (t gradedPaper) Format(p tally.Paper) string {
 	}
 	var typed strings.Builder
 	for _, m := range p.Marks {
-		typed.WriteString(t.typed(m))
+		typed.WriteString(t.keyForMark(m))
 	}
 	return typed.String()
 }
@@ -191,13 +191,15 @@ func (t gradedPaper) Totals() TotalsEntry {
 		Hint: lang.Text{
 			"Số phiếu của từng mức, cách nhau bằng dấu cách: %s.", "The votes for each level, with spaces between: %s.",
 		}.With(strings.Join(t.options.Levels, ", ")),
-		Blank:   true,
-		Figures: &FiguresEntry{Parse: t.parseCounts, Describe: t.describeCounts, Query: queryRemainder},
+		Blank: true,
+		Figures: &FiguresEntry{
+			Parse: t.parseVotesPerLevel, Describe: t.describeVotesPerLevel, Query: describeUngradedPapers,
+		},
 	}
 }
 
-// parseCounts parses one name's votes for each level, such as "6 2 0 0".
-func (t gradedPaper) parseCounts(typed string, valid int) ([]int, error) {
+// parseVotesPerLevel parses one name's votes for each level, such as "6 2 0 0".
+func (t gradedPaper) parseVotesPerLevel(typed string, valid int) ([]int, error) {
 	fields := SplitNumbers(typed)
 	if len(fields) != len(t.options.Levels) {
 		return nil, lang.Errorf(tally.ErrTotals, lang.Text{
@@ -215,37 +217,37 @@ func (t gradedPaper) parseCounts(typed string, valid int) ([]int, error) {
 		}
 		counts[i] = n
 	}
-	if rest := graded.VotesOf(counts, valid).None; rest < 0 {
+	if rest := graded.ForAgainstVotes(counts, valid).None; rest < 0 {
 		return nil, lang.Errorf(tally.ErrTotals, tooManyVotes, valid-rest, valid)
 	}
 	return counts, nil
 }
 
-// describeCounts lists the votes for each level, as in "Good: 2, Poor: 0".
-func (t gradedPaper) describeCounts(_ lang.Speaker, counts []int) string {
+// describeVotesPerLevel lists the votes for each level, as in "Good: 2, Poor: 0".
+func (t gradedPaper) describeVotesPerLevel(_ lang.Speaker, counts []int) string {
 	parts := make([]string, len(counts))
 	for i, n := range counts {
-		parts[i] = t.options.Name(graded.Level(i+1)) + ": " + strconv.Itoa(n)
+		parts[i] = t.options.LevelName(graded.Level(i+1)) + ": " + strconv.Itoa(n)
 	}
 	return strings.Join(parts, ", ")
 }
 
-// queryRemainder states how many valid papers gave a name no level, or returns ""
+// describeUngradedPapers states how many valid papers gave a name no level, or returns ""
 // if there are none.
-func queryRemainder(l lang.Speaker, counts []int, valid int) string {
-	rest := graded.VotesOf(counts, valid).None
+func describeUngradedPapers(l lang.Speaker, counts []int, valid int) string {
+	rest := graded.ForAgainstVotes(counts, valid).None
 	if rest == 0 {
 		return ""
 	}
 	return l.T(lang.Text{"%d phiếu hợp lệ không ghi mức", "%d valid ballot paper(s) gave no level"}, rest)
 }
 
-func (t gradedPaper) vote(v Vote) graded.Vote {
+func (t gradedPaper) toGradedVote(v Vote) graded.Vote {
 	return graded.Vote{Title: v.Subject, Rule: t.rule, Heads: v.Heads, Names: v.Names, Groups: v.Groups}
 }
 
 func (t gradedPaper) Count(v Vote, papers iter.Seq[tally.Paper]) (tally.Verdict, error) {
-	count, err := graded.New(t.vote(v))
+	count, err := graded.New(t.toGradedVote(v))
 	if err != nil {
 		return tally.Verdict{}, err
 	}
@@ -256,5 +258,5 @@ func (t gradedPaper) Count(v Vote, papers iter.Seq[tally.Paper]) (tally.Verdict,
 }
 
 func (t gradedPaper) CountTotals(v Vote, totals tally.Totals) (tally.Verdict, error) {
-	return graded.OfTotals(t.vote(v), totals)
+	return graded.VerdictFromTotals(t.toGradedVote(v), totals)
 }

@@ -8,12 +8,12 @@ import (
 	"thuky/meeting/tally/graded"
 )
 
-// findings returns the sentences that report a graded result: who got which
+// resultSentences returns the sentences that report a graded result: who got which
 // level in each group, any limit on how many get the highest level, and then
 // any consequences of many votes for the lowest level.
-func (g gradedResult) findings() (findings []Finding) {
+func (g gradedResult) resultSentences() (findings []ResultSentence) {
 	for _, group := range g.counted.Groups {
-		for i, finding := range g.groupFindings(group) {
+		for i, finding := range g.groupResultSentences(group) {
 			// A finding that the table does not repeat may be shown without the others.
 			if group.Name != "" && (i == 0 || finding.Tone != Favourable) {
 				finding.Text = group.Name + ". " + finding.Text
@@ -23,37 +23,38 @@ func (g gradedResult) findings() (findings []Finding) {
 	}
 	for i, line := range g.counted.Lines {
 		if g.options.AlertText(line) != "" {
-			findings = append(findings, Finding{Text: g.alertSentence(i), Tone: Doubtful})
+			findings = append(findings, ResultSentence{Text: g.alertSentence(i), Tone: Doubtful})
 		}
 	}
 	return findings
 }
 
-// groupFindings returns the sentences about one group of names.
-func (g gradedResult) groupFindings(group graded.Group) (findings []Finding) {
+// groupResultSentences returns the sentences about one group of names.
+func (g gradedResult) groupResultSentences(group graded.Group) (findings []ResultSentence) {
 	if !g.options.GivesLevels() {
 		for _, i := range group.Lines {
-			findings = append(findings, Finding{Text: g.names[i].Name + ": " + g.figuresSentence(i), InTable: true})
+			findings = append(findings,
+				ResultSentence{Text: g.names[i].Name + ": " + g.figuresSentence(i), InTable: true})
 		}
 		return findings
 	}
 	add := func(tone Tone, text string) {
 		if text != "" {
-			findings = append(findings, Finding{Text: text, Tone: tone})
+			findings = append(findings, ResultSentence{Text: text, Tone: tone})
 		}
 	}
 	for _, l := range g.levels() {
-		if names := g.namesWhere(group, func(i int) bool { return g.level(i) == l }); names != "" {
+		if names := g.joinMatchingNames(group, func(i int) bool { return g.finalLevel(i) == l }); names != "" {
 			add(Favourable, g.w.T(lang.Text{"Mức %s: %s.", "%s: %s."}, fullLevelName(g.options, l), names))
 		}
 	}
-	add(Neutral, g.limitSentence(group))
+	add(Neutral, g.topLevelLimitSentence(group))
 	add(g.tieSentence(group))
-	if excess := g.excessSentence(group); excess != "" {
-		findings = append(findings, Finding{Text: excess, Tone: Doubtful, BreaksRule: true})
+	if excess := g.topLevelExceededSentence(group); excess != "" {
+		findings = append(findings, ResultSentence{Text: excess, Tone: Doubtful, BreaksRule: true})
 	}
-	hasNoLevel := func(i int) bool { return g.level(i) == graded.NoLevel && !slices.Contains(group.Tied, i) }
-	if names := g.namesWhere(group, hasNoLevel); names != "" {
+	hasNoLevel := func(i int) bool { return g.finalLevel(i) == graded.NoLevel && !slices.Contains(group.Tied, i) }
+	if names := g.joinMatchingNames(group, hasNoLevel); names != "" {
 		add(Doubtful, g.w.T(lang.Text{
 			"Không mức nào đủ phiếu, Hội nghị chưa quyết định: %s.",
 			"No level had enough votes, and the meeting has not decided, for: %s.",
@@ -62,9 +63,9 @@ func (g gradedResult) groupFindings(group graded.Group) (findings []Finding) {
 	return findings
 }
 
-// namesWhere lists the names in the group whose indexes meet the condition. It
+// joinMatchingNames lists the names in the group whose indexes meet the condition. It
 // returns "" if there are none.
-func (g gradedResult) namesWhere(group graded.Group, condition func(i int) bool) string {
+func (g gradedResult) joinMatchingNames(group graded.Group, condition func(i int) bool) string {
 	var names []string
 	for _, i := range group.Lines {
 		if condition(i) {
@@ -74,18 +75,18 @@ func (g gradedResult) namesWhere(group graded.Group, condition func(i int) bool)
 	return strings.Join(names, "; ")
 }
 
-// limitSentence states how many names in the group may get the highest level,
+// topLevelLimitSentence states how many names in the group may get the highest level,
 // and which names were moved down as a result. It returns "" if the limit
 // affected nobody.
-func (g gradedResult) limitSentence(group graded.Group) string {
-	capped := g.namesWhere(group, func(i int) bool { return g.counted.Lines[i].Capped() })
+func (g gradedResult) topLevelLimitSentence(group graded.Group) string {
+	capped := g.joinMatchingNames(group, func(i int) bool { return g.counted.Lines[i].IsDemotedByLimit() })
 	if capped == "" || group.Allowed == nil {
 		return ""
 	}
 	return g.w.T(lang.Text{
 		"Theo thể lệ, tối đa %[2]s trường hợp được xếp loại %[1]s, nên theo số phiếu chuyển xuống mức %[3]s: %[4]s.",
 		"The rule limits %[1]s to %[2]s name(s), so the count moved to %[3]s: %[4]s.",
-	}, g.options.Name(graded.Top), g.w.Number(*group.Allowed), g.options.Name(graded.Second), capped)
+	}, g.options.LevelName(graded.Top), g.w.Number(*group.Allowed), g.options.LevelName(graded.Second), capped)
 }
 
 // tieSentence names the candidates in the group who tied for the last seats at
@@ -102,28 +103,28 @@ func (g gradedResult) tieSentence(group graded.Group) (Tone, string) {
 	if group.Allowed != nil && group.Open < *group.Allowed {
 		format[lang.Vietnamese] = "%[4]s cùng được %[1]s phiếu mức %[2]s, nhưng chỉ còn %[3]s chỉ tiêu."
 	}
-	names := g.namesWhere(group, func(i int) bool { return slices.Contains(group.Tied, i) })
+	names := g.joinMatchingNames(group, func(i int) bool { return slices.Contains(group.Tied, i) })
 	if at := strings.LastIndex(names, "; "); at >= 0 {
 		others, last := strings.ReplaceAll(names[:at], "; ", ", "), names[at+len("; "):]
 		names = g.w.T(lang.Text{"%s và %s", "%s and %s"}, others, last)
 	}
 	sentence := g.w.T(format,
-		g.w.Number(g.names[group.Tied[0]].Agree), g.options.Name(graded.Top), g.w.Number(group.Open), names)
-	if slices.ContainsFunc(group.Tied, func(i int) bool { return g.level(i) == graded.NoLevel }) {
+		g.w.Number(g.names[group.Tied[0]].Agree), g.options.LevelName(graded.Top), g.w.Number(group.Open), names)
+	if slices.ContainsFunc(group.Tied, func(i int) bool { return g.finalLevel(i) == graded.NoLevel }) {
 		return Doubtful, sentence + " " + g.w.T(lang.Text{"Hội nghị chưa quyết định.", "The meeting has not decided."})
 	}
 	return Neutral, sentence
 }
 
-// excessSentence reports that the meeting's decisions put more names at the top
+// topLevelExceededSentence reports that the meeting's decisions put more names at the top
 // level than the rule allows in the group. It returns "" if they did not.
-func (g gradedResult) excessSentence(group graded.Group) string {
+func (g gradedResult) topLevelExceededSentence(group graded.Group) string {
 	lines, top := slices.Clone(g.counted.Lines), 0
 	for _, i := range group.Lines {
 		if g.decided[i] != graded.NoLevel {
 			lines[i].Voted = g.decided[i]
 		}
-		if g.level(i) == graded.Top {
+		if g.finalLevel(i) == graded.Top {
 			top++
 		}
 	}
@@ -134,7 +135,7 @@ func (g gradedResult) excessSentence(group graded.Group) string {
 	return g.w.T(lang.Text{
 		"Theo quyết định của Hội nghị, mức %s có %s trường hợp, vượt giới hạn %s của thể lệ.",
 		"By the meeting's decision, %s has %s name(s), above the rule's limit of %s.",
-	}, g.options.Name(graded.Top), g.w.Number(top), g.w.Number(*allowed))
+	}, g.options.LevelName(graded.Top), g.w.Number(top), g.w.Number(*allowed))
 }
 
 // alertSentence states the consequence for the candidate with the index i of
@@ -143,6 +144,7 @@ func (g gradedResult) alertSentence(i int) string {
 	line, lowest := g.counted.Lines[i], graded.Level(len(g.options.Levels))
 	alert, votes := g.options.Alerts[line.Alert-1], line.Counts[lowest-1]
 	return g.w.T(lang.Text{"%s có %s/%s phiếu mức %s (%s), %s: %s.", "%s had %s of %s votes for %s (%s), %s: %s."},
-		g.names[i].Name, g.w.Number(votes), g.w.Number(g.names[i].Base), g.options.Name(lowest), g.share(i, votes),
+		g.names[i].Name, g.w.Number(votes), g.w.Number(g.names[i].Base), g.options.LevelName(lowest),
+		g.formatVotePercentage(i, votes),
 		describeThreshold(alert), alert.Text)
 }

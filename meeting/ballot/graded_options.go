@@ -33,9 +33,11 @@ func splitAt(s, separator string) (parts []string) {
 	return parts
 }
 
-// editGraded returns an [Option.Set] function that lets edit change a rule and its
+// gradedOptionSetter returns an [Option.Set] function that lets edit change a rule and its
 // decoded options.
-func editGraded(edit func(r *tally.Rule, o *graded.Options, answer string) error) func(*tally.Rule, string) error {
+func gradedOptionSetter(
+	edit func(r *tally.Rule, o *graded.Options, answer string) error,
+) func(*tally.Rule, string) error {
 	return func(r *tally.Rule, answer string) error {
 		o := gradedOptionsOf(*r)
 		if err := edit(r, &o, answer); err != nil {
@@ -48,7 +50,7 @@ func editGraded(edit func(r *tally.Rule, o *graded.Options, answer string) error
 
 func givesLevels(r tally.Rule) bool { return gradedOptionsOf(r).GivesLevels() }
 
-func hasCap(r tally.Rule) bool { return gradedOptionsOf(r).HasCap() }
+func hasTopLevelCap(r tally.Rule) bool { return gradedOptionsOf(r).HasCap() }
 
 var gradedOptions = []Option{
 	{
@@ -58,7 +60,7 @@ var gradedOptions = []Option{
 			"Best first, with semicolons between them. For scores, type 4; 3; 2; 1; 0.",
 		},
 		Get: func(r tally.Rule) string { return strings.Join(gradedOptionsOf(r).Levels, "; ") },
-		Set: editGraded(func(_ *tally.Rule, o *graded.Options, answer string) error {
+		Set: gradedOptionSetter(func(_ *tally.Rule, o *graded.Options, answer string) error {
 			o.Levels = splitList(answer)
 			return nil
 		}),
@@ -75,7 +77,7 @@ var gradedOptions = []Option{
 			{string(graded.None), lang.Text{"chỉ số phiếu từng mức", "only the votes for each level"}},
 		},
 		Get: func(r tally.Rule) string { return string(gradedOptionsOf(r).Method()) },
-		Set: editGraded(func(r *tally.Rule, o *graded.Options, answer string) error {
+		Set: gradedOptionSetter(func(r *tally.Rule, o *graded.Options, answer string) error {
 			o.Decide = graded.Method(answer)
 			if !o.GivesLevels() {
 				return setTopLimit(r, o, "")
@@ -89,7 +91,7 @@ var gradedOptions = []Option{
 			"Tỷ lệ, như 20% hoặc 1/5, hoặc số lượng, như 2. Để trống nếu không giới hạn.",
 			"A share, such as 20% or 1/5, or a number, such as 2. Leave it empty for no limit.",
 		},
-		Get: formatTopLimit, Set: editGraded(setTopLimit), Applies: givesLevels,
+		Get: formatTopLimit, Set: gradedOptionSetter(setTopLimit), Applies: givesLevels,
 	},
 	{
 		Label: lang.Text{"Tỷ lệ ấy tính trên", "That share is of"},
@@ -99,11 +101,11 @@ var gradedOptions = []Option{
 			{string(graded.OfNames), lang.Text{"tất cả các tên", "all names"}},
 		},
 		Get: func(r tally.Rule) string { return string(cmp.Or(gradedOptionsOf(r).CapOf, graded.OfSecond)) },
-		Set: editGraded(func(_ *tally.Rule, o *graded.Options, answer string) error {
+		Set: gradedOptionSetter(func(_ *tally.Rule, o *graded.Options, answer string) error {
 			o.CapOf = graded.CapBase(answer)
 			return nil
 		}),
-		Applies: hasCap,
+		Applies: hasTopLevelCap,
 	},
 	{
 		Label: lang.Text{"Làm tròn", "Rounding"},
@@ -112,11 +114,11 @@ var gradedOptions = []Option{
 			{string(graded.Down), lang.Text{"luôn tròn xuống", "always down"}},
 		},
 		Get: func(r tally.Rule) string { return string(cmp.Or(gradedOptionsOf(r).CapRound, graded.HalfUp)) },
-		Set: editGraded(func(_ *tally.Rule, o *graded.Options, answer string) error {
+		Set: gradedOptionSetter(func(_ *tally.Rule, o *graded.Options, answer string) error {
 			o.CapRound = graded.Rounding(answer)
 			return nil
 		}),
-		Applies: hasCap,
+		Applies: hasTopLevelCap,
 	},
 	{
 		Label: lang.Text{"Mức cao nhất mỗi phiếu", "Top marks per voter"},
@@ -135,7 +137,7 @@ var gradedOptions = []Option{
 	{
 		Label: lang.Text{"Ngưỡng mức thấp nhất", "Lowest level alerts"},
 		Hint:  alertsHint,
-		Get:   formatAlerts, Set: editGraded(setAlerts),
+		Get:   formatAlerts, Set: gradedOptionSetter(setAlerts),
 	},
 }
 

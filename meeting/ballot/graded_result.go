@@ -19,14 +19,14 @@ func (t gradedPaper) Levels() []string {
 
 func (t gradedPaper) Grades(v tally.Verdict) []int {
 	grades := make([]int, len(v.Names))
-	for i, line := range t.detail(v).Lines {
+	for i, line := range t.gradingDetail(v).Lines {
 		grades[i] = int(line.Level)
 	}
 	return grades
 }
 
-// detail returns the levels and groups in v. If v has none, no name has any votes.
-func (t gradedPaper) detail(v tally.Verdict) graded.Detail {
+// gradingDetail returns the levels and groups in v. If v has none, no name has any votes.
+func (t gradedPaper) gradingDetail(v tally.Verdict) graded.Detail {
 	d, err := graded.DetailOf(v)
 	hasOtherLevels := func(l graded.Line) bool { return len(l.Counts) != len(t.options.Levels) }
 	if err != nil || slices.ContainsFunc(d.Lines, hasOtherLevels) {
@@ -39,19 +39,19 @@ func (t gradedPaper) detail(v tally.Verdict) graded.Detail {
 func (t gradedPaper) Result(w Wording, v tally.Verdict) Result { return t.Regraded(w, v, nil) }
 
 func (t gradedPaper) Regraded(w Wording, v tally.Verdict, decided []int) Result {
-	g := gradedResult{t, w, v.Names, t.detail(v), make([]graded.Level, len(v.Names))}
+	g := gradedResult{t, w, v.Names, t.gradingDetail(v), make([]graded.Level, len(v.Names))}
 	for i, level := range decided {
 		g.decided[i] = graded.Level(level)
 	}
 	result := Result{Detailed: true}
-	result.Columns, result.Abbreviations = g.columns()
+	result.Columns, result.Abbreviations = g.columnTitles()
 	if len(v.Names) == 0 {
 		return result
 	}
 	for i := range v.Names {
-		result.Rows = append(result.Rows, g.row(i))
+		result.Rows = append(result.Rows, g.resultRow(i))
 	}
-	result.Basis, result.Findings = g.basis(), g.findings()
+	result.Basis, result.Findings = g.votesNeededOrBaseSentence(), g.resultSentences()
 	return result
 }
 
@@ -66,16 +66,16 @@ type gradedResult struct {
 	decided []graded.Level // the levels that the meeting gave; NoLevel where it gave none
 }
 
-// level returns the level at which the name with the index i ends, or NoLevel.
-func (g gradedResult) level(i int) graded.Level {
+// finalLevel returns the level at which the name with the index i ends, or NoLevel.
+func (g gradedResult) finalLevel(i int) graded.Level {
 	return cmp.Or(g.decided[i], g.counted.Lines[i].Level)
 }
 
-// columns returns the titles of the figures, in full and abbreviated.
-func (g gradedResult) columns() (titles []lang.Text, short []string) {
-	titles = g.titles()
+// columnTitles returns the titles of the figures, in full and abbreviated.
+func (g gradedResult) columnTitles() (titles []lang.Text, short []string) {
+	titles = g.levelColumnTitles()
 	for _, l := range g.levels() {
-		short = append(short, g.options.Key(l))
+		short = append(short, g.options.LevelKey(l))
 	}
 	if !g.options.HasPoints() {
 		return append(titles, lang.Text{"Không ghi mức", "No level"}), append(short, "–")
@@ -85,66 +85,66 @@ func (g gradedResult) columns() (titles []lang.Text, short []string) {
 	return titles, append(short, "–", g.w.T(lang.Text{"Tổng", "Sum"}), g.w.T(lang.Text{"TB", "Mean"}))
 }
 
-// row returns the figures and the outcome of the name with the index i.
-func (g gradedResult) row(i int) Row {
+// resultRow returns the figures and the outcome of the name with the index i.
+func (g gradedResult) resultRow(i int) Row {
 	line := g.counted.Lines[i]
 	row := Row{Remark: g.figuresSentence(i)}
 	for _, n := range line.Counts {
 		row.Figures = append(row.Figures, g.w.Number(n))
 		if !g.options.HasPoints() {
-			row.Shares = append(row.Shares, g.share(i, n))
+			row.Shares = append(row.Shares, g.formatVotePercentage(i, n))
 		}
 	}
 	row.Figures = append(row.Figures, g.w.Number(g.names[i].None))
-	if sum, ok := g.options.Points(line); ok {
-		row.Figures = append(row.Figures, g.w.Number(int(sum)), g.mean(i))
+	if sum, ok := g.options.TotalPoints(line); ok {
+		row.Figures = append(row.Figures, g.w.Number(int(sum)), g.formatMeanPoints(i))
 	}
 	if g.options.Method() == graded.Cumulative && line.Voted != graded.NoLevel {
 		row.Remark += " " + g.w.T(lang.Text{
 			"Có %[1]s/%[2]s phiếu từ mức %[3]s trở lên.", "%[1]s of %[2]s votes are for %[3]s or better.",
-		}, g.w.Number(line.AtLeast(line.Voted)), g.w.Number(g.names[i].Base), g.options.Name(line.Voted))
+		}, g.w.Number(line.VotesAtOrAbove(line.Voted)), g.w.Number(g.names[i].Base), g.options.LevelName(line.Voted))
 	}
-	row.Outcome, row.Tone = g.outcome(i)
+	row.Outcome, row.Tone = g.outcomeLabel(i)
 	if alert := g.options.AlertText(line); alert != "" {
 		row.Outcome, row.Tone = capitalise(strings.TrimPrefix(row.Outcome+"; "+alert, "; ")), Doubtful
 	}
 	return row
 }
 
-// share returns the given votes as a percentage of the base of the name with the
+// formatVotePercentage returns the given votes as a percentage of the base of the name with the
 // index i. It returns "" if there are no votes.
-func (g gradedResult) share(i, votes int) string {
+func (g gradedResult) formatVotePercentage(i, votes int) string {
 	percent, ok := tally.Percent(votes, g.names[i].Base)
 	if !ok || votes == 0 {
 		return ""
 	}
-	return g.decimal(percent) + "%"
+	return g.localiseDecimalMark(percent) + "%"
 }
 
-// mean returns the mean points of the name with the index i, or a dash if nobody
+// formatMeanPoints returns the mean points of the name with the index i, or a dash if nobody
 // scored it.
-func (g gradedResult) mean(i int) string {
-	mean, _ := g.options.Mean(g.counted.Lines[i])
-	return cmp.Or(g.decimal(mean), "–")
+func (g gradedResult) formatMeanPoints(i int) string {
+	mean, _ := g.options.FormatMeanPoints(g.counted.Lines[i])
+	return cmp.Or(g.localiseDecimalMark(mean), "–")
 }
 
-// decimal converts a number with a decimal comma to the language of the text.
-func (g gradedResult) decimal(number string) string {
+// localiseDecimalMark converts a number with a decimal comma to the language of the text.
+func (g gradedResult) localiseDecimalMark(number string) string {
 	return lang.Text{number, strings.Replace(number, ",", ".", 1)}.In(g.w.Speaks())
 }
 
-// outcome returns a few words for the result of the name with the index i. They are
+// outcomeLabel returns a few words for the result of the name with the index i. They are
 // empty if the rule gives only figures.
-func (g gradedResult) outcome(i int) (string, Tone) {
-	line, level := g.counted.Lines[i], g.options.Name(g.level(i))
+func (g gradedResult) outcomeLabel(i int) (string, Tone) {
+	line, level := g.counted.Lines[i], g.options.LevelName(g.finalLevel(i))
 	switch {
-	case g.options.Method() == graded.Sum && line.Graded() > 0:
-		return g.w.T(lang.Text{"Hạng %d", "Rank %d"}, g.rank(i)), Neutral
+	case g.options.Method() == graded.Sum && line.GradedPaperCount() > 0:
+		return g.w.T(lang.Text{"Hạng %d", "Rank %d"}, g.rankByPoints(i)), Neutral
 	case !g.options.GivesLevels():
 		return "", Neutral
 	case g.decided[i] != graded.NoLevel:
 		return g.w.T(lang.Text{"%s (theo quyết định)", "%s (by decision)"}, level), Neutral
-	case line.Capped():
+	case line.IsDemotedByLimit():
 		return g.w.T(lang.Text{"%s (do giới hạn)", "%s (capped)"}, level), Neutral
 	case line.Level != graded.NoLevel:
 		return level, Neutral
@@ -154,13 +154,13 @@ func (g gradedResult) outcome(i int) (string, Tone) {
 	return g.w.T(lang.Text{"Chưa có mức", "No level yet"}), Doubtful
 }
 
-// rank returns the position by points of the name with the index i in its group,
+// rankByPoints returns the position by points of the name with the index i in its group,
 // from 1. Equal points share a position.
-func (g gradedResult) rank(i int) int {
-	own, _ := g.options.Points(g.counted.Lines[i])
+func (g gradedResult) rankByPoints(i int) int {
+	own, _ := g.options.TotalPoints(g.counted.Lines[i])
 	rank := 1
 	for _, other := range g.counted.GroupOf(i).Lines {
-		if points, _ := g.options.Points(g.counted.Lines[other]); points > own {
+		if points, _ := g.options.TotalPoints(g.counted.Lines[other]); points > own {
 			rank++
 		}
 	}
@@ -171,15 +171,15 @@ func (g gradedResult) rank(i int) int {
 // for each level.
 func (g gradedResult) figuresSentence(i int) string {
 	line := g.counted.Lines[i]
-	if sum, ok := g.options.Points(line); ok {
+	if sum, ok := g.options.TotalPoints(line); ok {
 		return g.w.T(lang.Text{"Tổng %s điểm, trung bình %s.", "%s point(s), mean %s."}, g.w.Number(int(sum)),
-			g.mean(i))
+			g.formatMeanPoints(i))
 	}
 	var parts []string
 	for _, l := range g.levels() {
 		votes := line.Counts[l-1]
-		part := g.options.Name(l) + " " + g.w.Number(votes)
-		if share := g.share(i, votes); share != "" {
+		part := g.options.LevelName(l) + " " + g.w.Number(votes)
+		if share := g.formatVotePercentage(i, votes); share != "" {
 			part += " (" + share + ")"
 		}
 		parts = append(parts, part)
@@ -187,9 +187,9 @@ func (g gradedResult) figuresSentence(i int) string {
 	return strings.Join(parts, "; ") + "."
 }
 
-// basis returns a sentence with the votes that a level needs, or with the total to
+// votesNeededOrBaseSentence returns a sentence with the votes that a level needs, or with the total to
 // which percentages refer. It returns "" if these differ between names.
-func (g gradedResult) basis() string {
+func (g gradedResult) votesNeededOrBaseSentence() string {
 	first := g.names[0]
 	differs := slices.ContainsFunc(g.names, func(n tally.NameResult) bool { return n.Base != first.Base })
 	needed, base := g.w.Number(first.Needed), g.w.Number(first.Base)

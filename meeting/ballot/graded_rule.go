@@ -44,7 +44,7 @@ func fullLevelName(o graded.Options, l graded.Level) string {
 			"Hoàn thành xuất sắc nhiệm vụ", "Hoàn thành tốt nhiệm vụ", "Hoàn thành nhiệm vụ", "Không hoàn thành nhiệm vụ",
 		}
 	}
-	return o.Name(l)
+	return o.LevelName(l)
 }
 
 func gradedPresets(l lang.Lang) []Preset {
@@ -117,7 +117,7 @@ func describeGradedRule(w Wording, r tally.Rule, majority string) string {
 	}
 	for _, a := range o.Alerts {
 		add(lang.Text{"số phiếu mức %s %s: %s", "%s from %s: %s"},
-			o.Name(graded.Level(len(o.Levels))), describeThreshold(a), a.Text)
+			o.LevelName(graded.Level(len(o.Levels))), describeThreshold(a), a.Text)
 	}
 	return strings.Join(clauses, "; ")
 }
@@ -133,7 +133,7 @@ func describeThreshold(a graded.Alert) lang.Text {
 // describeTopLimit describes the limit on how many names get the highest level,
 // or returns "" if there is none.
 func describeTopLimit(w Wording, r tally.Rule, o graded.Options) string {
-	top := o.Name(graded.Top)
+	top := o.LevelName(graded.Top)
 	if !o.HasCap() {
 		if r.Quota == 0 || !o.GivesLevels() {
 			return ""
@@ -152,5 +152,5 @@ func describeTopLimit(w Wording, r tally.Rule, o graded.Options) string {
 	if o.CapRound == graded.Down {
 		rounding = lang.Text{", làm tròn xuống", ", rounded down"}
 	}
-	return w.T(format, top, formatShare(o.Cap), o.Name(graded.Second)) + w.T(rounding)
+	return w.T(format, top, formatShare(o.Cap), o.LevelName(graded.Second)) + w.T(rounding)
 }

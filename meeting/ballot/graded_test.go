@@ -11,12 +11,12 @@ import (
 )
 
 func gradingRule() tally.Rule {
-	return ballot.Named(graded.Paper).ApplyIn(lang.Vietnamese, tally.Default(tally.Valid))
+	return ballot.DefinitionNamed(graded.Paper).ConvertRule(lang.Vietnamese, tally.Default(tally.Valid))
 }
 
 func TestPresets_AreValidRules(t *testing.T) {
 	for _, p := range ballot.AllPresets() {
-		if !ballot.Rates(p.Rule) {
+		if !ballot.RatesEveryLine(p.Rule) {
 			p.Rule.Quota = max(1, p.Rule.Quota) // an election brings its own seats
 		}
 		if p.Rule.Check() != nil || ballot.Check(p.Rule) != nil {
@@ -33,7 +33,7 @@ func FuzzGradedOptions(f *testing.F) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, answer string) {
-		for _, option := range ballot.Named(graded.Paper).Options {
+		for _, option := range ballot.DefinitionNamed(graded.Paper).Options {
 			if option.Values != nil {
 				continue
 			}
@@ -62,7 +62,7 @@ func FuzzGradedTotals(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, typed string) {
 		paperType, totals := ballot.Of(gradingRule()), tally.Totals{Returned: 9, Valid: 9}
-		if err := paperType.Totals().Add(&totals, typed); err != nil {
+		if err := paperType.Totals().ParseAndAppendLine(&totals, typed); err != nil {
 			if _, worded := lang.Sentence(err); !worded {
 				t.Fatalf("%q: the error is %v", typed, err)
 			}

@@ -29,9 +29,9 @@ func GraderOf(r tally.Rule) (Grader, bool) {
 	return grader, ok
 }
 
-// Rates reports whether a vote under the rule r rates every line instead of
+// RatesEveryLine reports whether a vote under the rule r rates every line instead of
 // choosing winners.
-func Rates(r tally.Rule) bool {
+func RatesEveryLine(r tally.Rule) bool {
 	_, ok := GraderOf(r)
 	return ok
 }

@@ -117,7 +117,7 @@ func (ranking) Choices(lines int) (choices []Choice) {
 	for rank := 1; rank <= min(lines, tally.MaxNumber); rank++ {
 		number := strconv.Itoa(rank)
 		name := lang.Text{"ưu tiên %d", "choice %d"}.With(rank)
-		choices = append(choices, Choice{tally.Numbered(rank), name, lang.Same(number), number, Favourable})
+		choices = append(choices, Choice{tally.NumberedMark(rank), name, lang.Same(number), number, Favourable})
 	}
 	return append(choices, Choice{tally.None, lang.Text{"không xếp", "not ranked"}, lang.Same("–"), "", Neutral})
 }
@@ -132,7 +132,11 @@ func (ranking) Legend(lang.Lang) lang.Text {
 func (ranking) Entry() Entry {
 	return Entry{
 		Keys: []Key{
-			{Keys: []string{"backspace"}, Name: lang.Text{"bỏ lựa chọn cuối", "remove last choice"}, Edit: unrankLast},
+			{
+				Keys: []string{"backspace"},
+				Name: lang.Text{"bỏ lựa chọn cuối", "remove last choice"},
+				Edit: removeLastRank,
+			},
 			{
 				Keys: []string{"+"},
 				Name: lang.Text{"xếp tiếp tên này", "rank this name next"},
@@ -160,20 +164,20 @@ func (ranking) Entry() Entry {
 func toggleRank(marks tally.Marks, line int) []Alternative {
 	removed := marks[line]
 	if removed == tally.None {
-		marks[line] = tally.Numbered(min(slices.Max(marks).Number()+1, tally.MaxNumber))
+		marks[line] = tally.NumberedMark(min(slices.Max(marks).Number()+1, tally.MaxNumber))
 		return nil
 	}
 	marks[line] = tally.None
 	for i, m := range marks {
 		if m.Number() > max(1, removed.Number()) {
-			marks[i] = tally.Numbered(m.Number() - 1)
+			marks[i] = tally.NumberedMark(m.Number() - 1)
 		}
 	}
 	return nil
 }
 
-// unrankLast is the [Edit] that removes the last choice, whichever line is selected.
-func unrankLast(marks tally.Marks, _ int) []Alternative {
+// removeLastRank is the [Edit] that removes the last choice, whichever line is selected.
+func removeLastRank(marks tally.Marks, _ int) []Alternative {
 	marks[slices.Index(marks, slices.Max(marks))] = tally.None
 	return nil
 }
@@ -243,7 +247,7 @@ func (ranking) Draws(v tally.Verdict) (used []Lot, pending *Draw) {
 	return used, pending
 }
 
-func (ranking) Effect(d Draw) lang.Text { return rankedLotEffect(ranked.Action(d.Purpose)) }
+func (ranking) Effect(d Draw) lang.Text { return lotEffectSentence(ranked.Action(d.Purpose)) }
 
 func (ranking) Outcome(d Draw) lang.Text {
 	if ranked.Action(d.Purpose) == ranked.Surplus {
@@ -252,9 +256,9 @@ func (ranking) Outcome(d Draw) lang.Text {
 	return lang.Text{"%s bị loại.", "%s was excluded."}
 }
 
-// rankedLotEffect returns a sentence that says what happens to the candidate who is
+// lotEffectSentence returns a sentence that says what happens to the candidate who is
 // drawn for the given action.
-func rankedLotEffect(action ranked.Action) lang.Text {
+func lotEffectSentence(action ranked.Action) lang.Text {
 	if action == ranked.Surplus {
 		return lang.Text{
 			"Phiếu dư của tên bốc được sẽ chuyển trước.", "The surplus of the name drawn is transferred first.",

@@ -17,8 +17,8 @@ func (ranking) Result(w Wording, v tally.Verdict) Result {
 	for line, n := range v.Names {
 		row := Row{Figures: []string{w.Number(n.Agree)}}
 		if counted {
-			row.Outcome, row.Tone = words.outcome(n.Name)
-			row.Remark = words.course(line)
+			row.Outcome, row.Tone = words.candidateOutcomeLabel(n.Name)
+			row.Remark = words.votesByStageSentence(line)
 		}
 		result.Rows = append(result.Rows, row)
 	}
@@ -26,9 +26,10 @@ func (ranking) Result(w Wording, v tally.Verdict) Result {
 		return result
 	}
 	for i := range count.Stages {
-		result.Stages = append(result.Stages, Stage{Title: words.title(i), Text: words.explain(i), Rows: words.rows(i)})
+		result.Stages = append(result.Stages,
+			Stage{Title: words.stageTitle(i), Text: words.explainStage(i), Rows: words.stageRows(i)})
 	}
-	result.Basis, result.Findings = words.basis(), []Finding{words.finding()}
+	result.Basis, result.Findings = words.winningRuleSentence(), []ResultSentence{words.countOutcomeSentence()}
 	return result
 }
 
@@ -39,14 +40,14 @@ type rankedWords struct {
 	verdict tally.Verdict
 }
 
-// votes formats a number of votes with the language's decimal mark.
-func (w rankedWords) votes(v ranked.Value) string {
+// formatVotes formats a number of votes with the language's decimal mark.
+func (w rankedWords) formatVotes(v ranked.Value) string {
 	_, point := w.Speaks().NumberMarks()
 	return strings.Replace(v.String(), ".", point, 1)
 }
 
-// list joins names as in "Ann, Ben and Cara".
-func (w rankedWords) list(names []string) string {
+// joinNames joins names as in "Ann, Ben and Cara".
+func (w rankedWords) joinNames(names []string) string {
 	last := len(names) - 1
 	if last < 1 {
 		return strings.Join(names, "")
@@ -54,11 +55,13 @@ func (w rankedWords) list(names []string) string {
 	return w.T(lang.Text{"%s và %s", "%s and %s"}, strings.Join(names[:last], ", "), names[last])
 }
 
-// takesSeat reports whether a winner is a person, and not "Re-open nominations".
-func (w rankedWords) takesSeat(winner string) bool { return slices.Contains(w.verdict.Elected, winner) }
+// isElectedPerson reports whether a winner is a person, and not "Re-open nominations".
+func (w rankedWords) isElectedPerson(winner string) bool {
+	return slices.Contains(w.verdict.Elected, winner)
+}
 
-// basis returns the sentence that names the rule and says what a winner needs.
-func (w rankedWords) basis() string {
+// winningRuleSentence returns the sentence that names the rule and says what a winner needs.
+func (w rankedWords) winningRuleSentence() string {
 	if w.System == ranked.InstantRunOff {
 		return w.T(lang.Text{
 			"Theo cách %s, cần quá nửa số phiếu còn được tính.",
@@ -66,35 +69,35 @@ func (w rankedWords) basis() string {
 		}, w.System.Name())
 	}
 	return w.T(lang.Text{"Theo cách %s, định mức là %s phiếu.", "Under %s, the quota is %s vote(s)."},
-		w.System.Name(), w.votes(w.Quota))
+		w.System.Name(), w.formatVotes(w.Quota))
 }
 
-// finding returns the sentence that says how the count ended, or why it stopped.
-func (w rankedWords) finding() Finding {
+// countOutcomeSentence returns the sentence that says how the count ended, or why it stopped.
+func (w rankedWords) countOutcomeSentence() ResultSentence {
 	if tie := w.Pending; tie != nil {
 		text := w.T(lang.Text{
 			"Cần bốc thăm vì bằng phiếu ở mọi vòng: %s.", "A lot is needed, as these are tied at every stage: %s.",
 		}, strings.Join(tie.Among, "; "))
-		return Finding{Text: text + " " + w.T(rankedLotEffect(tie.Action)), Tone: Doubtful}
+		return ResultSentence{Text: text + " " + w.T(lotEffectSentence(tie.Action)), Tone: Doubtful}
 	}
 	last := len(w.Stages) - 1
 	var held []string
 	for i, v := range w.Stages[last].Votes {
-		if w.ExcludedAt(w.Candidates[i]) < 0 {
-			held = append(held, w.Candidates[i]+" "+w.votes(v))
+		if w.StageOfExclusion(w.Candidates[i]) < 0 {
+			held = append(held, w.Candidates[i]+" "+w.formatVotes(v))
 		}
 	}
-	return Finding{Text: w.T(lang.Text{
+	return ResultSentence{Text: w.T(lang.Text{
 		"Kiểm theo cách %s, số phiếu ở vòng cuối (vòng %d): %s.",
 		"The count by %s ended at stage %d with these votes: %s.",
 	}, w.System.Name(), last+1, strings.Join(held, "; "))}
 }
 
-// outcome returns the label for the end of a candidate's part in the count.
-func (w rankedWords) outcome(candidate string) (string, Tone) {
-	won, excluded := w.ElectedAt(candidate), w.ExcludedAt(candidate)
+// candidateOutcomeLabel returns the label for the end of a candidate's part in the count.
+func (w rankedWords) candidateOutcomeLabel(candidate string) (string, Tone) {
+	won, excluded := w.StageOfElection(candidate), w.StageOfExclusion(candidate)
 	switch {
-	case won >= 0 && w.takesSeat(candidate):
+	case won >= 0 && w.isElectedPerson(candidate):
 		return w.T(lang.Text{"Được chọn ở vòng %d", "Elected at stage %d"}, won+1), Favourable
 	case won >= 0:
 		return w.T(lang.Text{"Thắng ở vòng %d", "Won at stage %d"}, won+1), Neutral
@@ -108,20 +111,20 @@ func (w rankedWords) outcome(candidate string) (string, Tone) {
 	return w.T(lang.Text{"Còn trong cuộc", "Still in the count"}), Neutral
 }
 
-// course returns a sentence with the votes of a line at each stage until its exclusion.
-func (w rankedWords) course(line int) string {
+// votesByStageSentence returns a sentence with the votes of a line at each stage until its exclusion.
+func (w rankedWords) votesByStageSentence(line int) string {
 	var votes []string
 	for i, s := range w.Stages {
-		if i == w.ExcludedAt(w.Candidates[line]) {
+		if i == w.StageOfExclusion(w.Candidates[line]) {
 			break
 		}
-		votes = append(votes, w.votes(s.Votes[line]))
+		votes = append(votes, w.formatVotes(s.Votes[line]))
 	}
 	return w.T(lang.Text{"Số phiếu qua các vòng: %s.", "Votes at each stage: %s."}, strings.Join(votes, "; "))
 }
 
-// title returns a few words that say which ballot papers moved at a stage.
-func (w rankedWords) title(stage int) string {
+// stageTitle returns a few words that say which ballot papers moved at a stage.
+func (w rankedWords) stageTitle(stage int) string {
 	switch s := w.Stages[stage]; {
 	case s.Action == ranked.Surplus && s.Lot != nil:
 		return w.T(lang.Text{"chuyển phiếu dư của %s theo bốc thăm", "surplus of %s, chosen by lot"}, s.From)
@@ -136,8 +139,8 @@ func (w rankedWords) title(stage int) string {
 	}
 }
 
-// explain returns the sentences that say what happened at a stage.
-func (w rankedWords) explain(stage int) string {
+// explainStage returns the sentences that say what happened at a stage.
+func (w rankedWords) explainStage(stage int) string {
 	s := w.Stages[stage]
 	sentences := []string{w.transferSentence(stage)}
 	if len(s.TiedWith) > 0 {
@@ -155,16 +158,16 @@ func (w rankedWords) tieSentence(s ranked.Stage) string {
 	case s.Lot != nil: // an earlier stage may have kept some of s.TiedWith out of the lot
 		others := slices.DeleteFunc(slices.Clone(s.Lot.Among), func(name string) bool { return name == s.From })
 		return w.T(lang.Text{"Do bằng phiếu với %s, đã bốc thăm.", "The tie with %s was settled by lot."},
-			w.list(others))
+			w.joinNames(others))
 	case s.DecidedAt > 0:
 		return w.T(lang.Text{
 			"Do bằng phiếu với %s, đã xét số phiếu ở vòng %d.", "The tie with %s was settled by the votes at stage %d.",
-		}, w.list(s.TiedWith), s.DecidedAt)
+		}, w.joinNames(s.TiedWith), s.DecidedAt)
 	}
 	return w.T(lang.Text{
 		"Không cần bốc thăm với %s, vì mọi tên không có phiếu đều bị loại.",
 		"The tie with %s needed no lot, as every name without votes was excluded.",
-	}, w.list(s.TiedWith))
+	}, w.joinNames(s.TiedWith))
 }
 
 // transferSentence returns the sentence that says which ballot papers moved at a stage.
@@ -177,7 +180,7 @@ func (w rankedWords) transferSentence(stage int) string {
 			"Each valid ballot paper counted for its first choice.",
 		})
 	}
-	moved := w.votes(w.Stages[stage-1].Votes[from] - s.Votes[from])
+	moved := w.formatVotes(w.Stages[stage-1].Votes[from] - s.Votes[from])
 	switch {
 	case w.Stages[stage-1].Votes[from] == 0:
 		return w.T(lang.Text{"%s không có phiếu nào nên bị loại.", "%s had no votes and was excluded."}, s.From)
@@ -197,13 +200,13 @@ func (w rankedWords) transferSentence(stage int) string {
 func (w rankedWords) winnerSentence(s ranked.Stage, winner string) string {
 	i := slices.Index(w.Candidates, winner)
 	switch {
-	case i < 0 || !w.takesSeat(winner):
+	case i < 0 || !w.isElectedPerson(winner):
 		return w.T(lang.Text{"“%s” thắng nên một chỉ tiêu để trống.", "“%s” won a seat, which stays vacant."}, winner)
 	case w.System == ranked.InstantRunOff:
 		return w.T(lang.Text{
 			"%s có %s trong %s phiếu còn được tính nên được chọn.",
 			"%s had %s of the %s continuing vote(s) and was elected.",
-		}, winner, w.votes(s.Votes[i]), w.votes(s.Continuing()))
+		}, winner, w.formatVotes(s.Votes[i]), w.formatVotes(s.VotesHeldByCandidates()))
 	case s.Votes[i] >= w.Quota:
 		return w.T(lang.Text{"%s đạt định mức nên được chọn.", "%s reached the quota and was elected."}, winner)
 	}
@@ -213,15 +216,17 @@ func (w rankedWords) winnerSentence(s ranked.Stage, winner string) string {
 	}, winner)
 }
 
-// rows returns the votes of each candidate after a stage, and those that no
+// stageRows returns the votes of each candidate after a stage, and those that no
 // candidate holds.
-func (w rankedWords) rows(stage int) (rows []StageRow) {
+func (w rankedWords) stageRows(stage int) (rows []StageRow) {
 	s, before := w.Stages[stage], w.Stages[max(0, stage-1)]
 	for i, candidate := range w.Candidates {
-		row := StageRow{Name: candidate, Figure: w.votes(s.Votes[i]), Change: w.change(before.Votes[i], s.Votes[i])}
-		won, excluded := w.ElectedAt(candidate), w.ExcludedAt(candidate)
+		row := StageRow{
+			Name: candidate, Figure: w.formatVotes(s.Votes[i]), Change: w.formatVoteChange(before.Votes[i], s.Votes[i]),
+		}
+		won, excluded := w.StageOfElection(candidate), w.StageOfExclusion(candidate)
 		switch {
-		case won >= 0 && won <= stage && w.takesSeat(candidate):
+		case won >= 0 && won <= stage && w.isElectedPerson(candidate):
 			row.Tone = Favourable
 			if won == stage {
 				row.Outcome = w.T(lang.Text{"được chọn", "elected"})
@@ -242,19 +247,19 @@ func (w rankedWords) rows(stage int) (rows []StageRow) {
 	}
 	return append(rows, StageRow{
 		Name:   w.T(rest),
-		Figure: w.votes(s.NonTransferable),
-		Change: w.change(before.NonTransferable, s.NonTransferable),
+		Figure: w.formatVotes(s.NonTransferable),
+		Change: w.formatVoteChange(before.NonTransferable, s.NonTransferable),
 	})
 }
 
-// change returns the difference between two numbers of votes with its sign, or "" if
+// formatVoteChange returns the difference between two numbers of votes with its sign, or "" if
 // they are equal.
-func (w rankedWords) change(before, after ranked.Value) string {
+func (w rankedWords) formatVoteChange(before, after ranked.Value) string {
 	switch {
 	case after > before:
-		return "+" + w.votes(after-before)
+		return "+" + w.formatVotes(after-before)
 	case after < before:
-		return "-" + w.votes(before-after)
+		return "-" + w.formatVotes(before-after)
 	}
 	return ""
 }

@@ -30,12 +30,12 @@ type Result struct {
 	Stages []Stage
 	// Findings are sentences about the result. They follow the sentence that
 	// names the winners. For a [Grader] they are the whole outcome.
-	Findings []Finding
+	Findings []ResultSentence
 }
 
-// Finding is a whole sentence that reports part of a vote's result on screens
+// ResultSentence is a whole sentence that reports part of a vote's result on screens
 // and in documents.
-type Finding struct {
+type ResultSentence struct {
 	Text string
 	// Tone is Favourable if the sentence sums up the outcomes of the rows, and
 	// Doubtful if the meeting has something to decide or to notice.
@@ -83,29 +83,31 @@ var (
 	noMarkTitle  = lang.Text{"Không đánh dấu", "No mark"}
 )
 
-// OpenResult returns the figures of a vote without ballot papers, such as a show
+// OpenVoteResult returns the figures of a vote without ballot papers, such as a show
 // of hands: for, against and abstaining. Unless the number of voters is known,
 // it has a column for abstentions only if some were counted.
-func OpenResult(w Wording, v tally.Verdict, votersKnown bool) Result {
+func OpenVoteResult(w Wording, v tally.Verdict, votersKnown bool) Result {
 	remark := func(n tally.NameResult) string {
 		return w.T(lang.Text{"Không đồng ý %s, không ý kiến %s.", "%s against, %s abstained."},
 			w.Number(n.Disagree), w.Number(n.None))
 	}
-	if !votersKnown && !hasThirdFigure(v) {
-		return sidesResult(w, v, remark, forTitle, againstTitle)
+	if !votersKnown && !hasAbstentions(v) {
+		return forAndAgainstResultTable(w, v, remark, forTitle, againstTitle)
 	}
-	return sidesResult(w, v, remark, forTitle, againstTitle, lang.Text{"Không ý kiến", "Abstained"})
+	return forAndAgainstResultTable(w, v, remark, forTitle, againstTitle, lang.Text{"Không ý kiến", "Abstained"})
 }
 
-// hasThirdFigure reports whether anybody voted neither for nor against a line
+// hasAbstentions reports whether anybody voted neither for nor against a line
 // of v.
-func hasThirdFigure(v tally.Verdict) bool {
+func hasAbstentions(v tally.Verdict) bool {
 	return slices.ContainsFunc(v.Names, func(n tally.NameResult) bool { return n.None > 0 })
 }
 
-// sidesResult returns a table of the votes for, the votes against and the rest.
+// forAndAgainstResultTable returns a table of the votes for, the votes against and the rest.
 // It has only as many of these columns as there are titles.
-func sidesResult(w Wording, v tally.Verdict, remark func(tally.NameResult) string, titles ...lang.Text) Result {
+func forAndAgainstResultTable(
+	w Wording, v tally.Verdict, remark func(tally.NameResult) string, titles ...lang.Text,
+) Result {
 	result := Result{Columns: titles}
 	for _, n := range v.Names {
 		figures := []string{w.Number(n.Agree), w.Number(n.Disagree), w.Number(n.None)}
@@ -120,7 +122,7 @@ func sidesResult(w Wording, v tally.Verdict, remark func(tally.NameResult) strin
 	}
 	for _, side := range sides {
 		if slices.ContainsFunc(v.Names, func(n tally.NameResult) bool { return n.Computed == side }) {
-			result.Notes = append(result.Notes, "(*) "+RemainderSentence(w, side))
+			result.Notes = append(result.Notes, "(*) "+CalculatedVotesSentence(w, side))
 		}
 	}
 	return result
@@ -136,10 +138,10 @@ var remainderRemarks = map[tally.Mark]lang.Text{
 	tally.Disagree: {" Còn lại không đồng ý.", " The rest against."},
 }
 
-// RemainderSentence returns a sentence stating that the votes of the given side
+// CalculatedVotesSentence returns a sentence stating that the votes of the given side
 // were not counted, but calculated by subtracting the others from the total. It
 // returns "" unless side is tally.Agree or tally.Disagree.
-func RemainderSentence(l lang.Speaker, side tally.Mark) string {
+func CalculatedVotesSentence(l lang.Speaker, side tally.Mark) string {
 	i := slices.Index(sides, side)
 	if i < 0 {
 		return ""

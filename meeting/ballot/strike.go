@@ -36,7 +36,7 @@ func (t strike) Form(p Printing) Form {
 		Instruction: p.T(lang.Text{
 			"Không chọn ai thì gạch ngang cả họ và tên người đó.", "Strike out each name you do not vote for.",
 		}),
-		Invalid: t.invalidIf(p),
+		Invalid: t.invalidPaperConditions(p),
 		Tallied: []lang.Text{forTitle, againstTitle},
 		TallyInstruction: lang.Text{
 			"Trên mỗi phiếu hợp lệ, tên còn để lại là Đồng ý, tên bị gạch là Không đồng ý: %s ở cột ấy, " +
@@ -47,9 +47,9 @@ func (t strike) Form(p Printing) Form {
 	}
 }
 
-// invalidIf returns the conditions that make the paper invalid. The tellers
+// invalidPaperConditions returns the conditions that make the paper invalid. The tellers
 // judge whether it has marks other than strokes.
-func (t strike) invalidIf(p Printing) (clauses []string) {
+func (t strike) invalidPaperConditions(p Printing) (clauses []string) {
 	if t.rule.Marks > 0 && t.rule.Marks < p.Lines {
 		clauses = append(clauses,
 			p.T(lang.Text{"để lại quá %s tên", "it leaves more than %s name(s)"}, p.Number(t.rule.Marks)))
@@ -82,8 +82,8 @@ func (strike) Legend(lang.Lang) lang.Text {
 func (strike) Entry() Entry {
 	label := lang.Text{"gạch tên", "strike out"}
 	return Entry{
-		Keys:     []Key{{Keys: []string{"space", "-"}, Name: label, Edit: Toggle(tally.Disagree)}},
-		ByNumber: Toggle(tally.Disagree), // tellers read out the names that were struck out
+		Keys:     []Key{{Keys: []string{"space", "-"}, Name: label, Edit: ToggleMarkEdit(tally.Disagree)}},
+		ByNumber: ToggleMarkEdit(tally.Disagree), // tellers read out the names that were struck out
 		Rest:     tally.Agree,
 		RestName: lang.Text{"không gạch tên nào nữa", "keep all other names"},
 		Label:    label,
@@ -120,7 +120,7 @@ func (strike) Complete(p tally.Paper) tally.Marks {
 	return marks
 }
 
-func (strike) Format(p tally.Paper) string { return lineNumbers("", p.Marks, tally.Disagree) }
+func (strike) Format(p tally.Paper) string { return formatLinesWithMark("", p.Marks, tally.Disagree) }
 
 func (strike) Summary(l lang.Speaker, p tally.Paper) string {
 	left := countMarks(p.Marks, tally.Agree)
@@ -128,7 +128,7 @@ func (strike) Summary(l lang.Speaker, p tally.Paper) string {
 }
 
 func (strike) Contrast(l lang.Speaker, p, _ tally.Paper) string {
-	struck := lineNumbers(l.T(lang.Text{"gạch ", "struck out: "}), p.Marks, tally.Disagree)
+	struck := formatLinesWithMark(l.T(lang.Text{"gạch ", "struck out: "}), p.Marks, tally.Disagree)
 	return cmp.Or(struck, l.T(lang.Text{"không gạch tên nào", "no name struck out"}))
 }
 
@@ -172,8 +172,8 @@ func (strike) Result(w Wording, v tally.Verdict) Result {
 		}
 		return w.T(lang.Text{"Bị gạch trên %d phiếu hợp lệ.", "Struck out on %d valid ballot paper(s)."}, n.Disagree)
 	}
-	if hasThirdFigure(v) {
-		return sidesResult(w, v, remark, forTitle, againstTitle, noMarkTitle)
+	if hasAbstentions(v) {
+		return forAndAgainstResultTable(w, v, remark, forTitle, againstTitle, noMarkTitle)
 	}
-	return sidesResult(w, v, remark, forTitle, againstTitle)
+	return forAndAgainstResultTable(w, v, remark, forTitle, againstTitle)
 }

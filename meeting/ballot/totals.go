@@ -42,9 +42,9 @@ type FiguresEntry struct {
 	Query func(l lang.Speaker, figures []int, valid int) string
 }
 
-// Add parses the typed totals of the next line and appends them to t, whose number
+// ParseAndAppendLine parses the typed totals of the next line and appends them to t, whose number
 // of valid papers must be set. Its errors are sentences for the user.
-func (e TotalsEntry) Add(t *tally.Totals, typed string) error {
+func (e TotalsEntry) ParseAndAppendLine(t *tally.Totals, typed string) error {
 	if e.Figures == nil {
 		votes, err := e.Parse(typed, t.Valid)
 		t.Names = append(t.Names, votes)
@@ -71,9 +71,9 @@ func (e TotalsEntry) DescribeLine(l lang.Speaker, t tally.Totals, line int) stri
 	return e.Figures.Describe(l, figuresOf(t, line))
 }
 
-// Query returns a clause about the given line of t that the user must confirm, or
+// ConfirmationClause returns a clause about the given line of t that the user must confirm, or
 // "" if the line needs no confirmation.
-func (e TotalsEntry) Query(l lang.Speaker, t tally.Totals, line int) string {
+func (e TotalsEntry) ConfirmationClause(l lang.Speaker, t tally.Totals, line int) string {
 	if e.Figures == nil || e.Figures.Query == nil {
 		return ""
 	}

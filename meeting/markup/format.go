@@ -36,7 +36,7 @@ func Format(blocks []Block) []string {
 			if i > 0 && blocks[i-1].Kind == TableBlock {
 				lines = append(lines, "")
 			}
-			lines = append(lines, b.Table.format()...)
+			lines = append(lines, b.Table.markupLines()...)
 		}
 	}
 	return lines
@@ -53,7 +53,7 @@ func escapeIfNotParagraph(line string, spans []Span) string {
 	return Escape(Text(spans))
 }
 
-func (t *Table) format() []string {
+func (t *Table) markupLines() []string {
 	var rows [][]string
 	for _, row := range append([][]string{t.Header}, t.Rows...) {
 		if row == nil {
@@ -76,12 +76,12 @@ type markerChooser struct {
 }
 
 // markerForNextItem adds an item to the list and returns the bullet or number
-// to write in front of it. The parameter "after" holds the blocks that follow
+// to write in front of it. The parameter "followingBlocks" holds the blocks that follow
 // the item.
-func (w *markerChooser) markerForNextItem(item Block, after []Block) Marker {
+func (w *markerChooser) markerForNextItem(item Block, followingBlocks []Block) Marker {
 	var following []string // only the next marker matters: see openLists.styleOf
-	if len(after) > 0 {
-		following = []string{after[0].Marker + " text"}
+	if len(followingBlocks) > 0 {
+		following = []string{followingBlocks[0].Marker + " text"}
 	}
 	parents := len(w.levels)
 	for parents > 0 && w.levels[parents-1] >= item.Level {
@@ -126,7 +126,7 @@ func FormatInline(spans []Span) string {
 		done int // runes of text that are in line
 		end  int
 	)
-	for _, span := range mergeSpans(spans) {
+	for _, span := range mergeSpansWithSameEmphasis(spans) {
 		start := end
 		end = min(end+utf8.RuneCountInString(span.Text), len(text)) // a span may end within a character
 		stars := span.emphasisAsterisks()
@@ -158,9 +158,9 @@ func (s Span) emphasisAsterisks() (stars string) {
 	return stars
 }
 
-// mergeSpans joins adjacent spans that have the same emphasis. A span of spaces
+// mergeSpansWithSameEmphasis joins adjacent spans that have the same emphasis. A span of spaces
 // takes the emphasis of the span before it.
-func mergeSpans(spans []Span) (merged []Span) {
+func mergeSpansWithSameEmphasis(spans []Span) (merged []Span) {
 	for len(spans) > 0 {
 		first := spans[0]
 		n := 1 + slices.IndexFunc(spans[1:], func(s Span) bool {

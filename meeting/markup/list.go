@@ -158,11 +158,11 @@ func openListsAfter(lines []string) (open openLists) {
 }
 
 // Indent returns a line with its list marker changed to nest it one level
-// deeper. The parameter "before" holds the preceding lines. A paragraph becomes
+// deeper. The parameter "precedingLines" holds the preceding lines. A paragraph becomes
 // a list item. An item can be at most one level below the previous item; if it
 // cannot go deeper, Indent returns it unchanged.
-func Indent(before []string, line string) string {
-	open := openListsAfter(before)
+func Indent(precedingLines []string, line string) string {
+	open := openListsAfter(precedingLines)
 	marker, text := CutMarker(line)
 	depth := 0
 	if marker != "" {
@@ -179,10 +179,10 @@ func Indent(before []string, line string) string {
 }
 
 // Outdent returns a line with its list marker changed to move it one level out.
-// The parameter "before" holds the preceding lines. An item on the first level
+// The parameter "precedingLines" holds the preceding lines. An item on the first level
 // becomes a paragraph.
-func Outdent(before []string, line string) string {
-	open := openListsAfter(before)
+func Outdent(precedingLines []string, line string) string {
+	open := openListsAfter(precedingLines)
 	marker, text := CutMarker(line)
 	if marker == "" {
 		return line

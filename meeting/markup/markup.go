@@ -15,7 +15,7 @@
 // italics and nests by indentation, which a meeting record cannot store.
 //
 // [Parse] returns the [Block] values of a text, and [Format] does the reverse.
-// [Paste] converts text from other programs to the grammar. The package imports only meeting/lazy from this
+// [ConvertPastedText] converts text from other programs to the grammar. The package imports only meeting/lazy from this
 // module.
 package markup
 

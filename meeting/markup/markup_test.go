@@ -93,7 +93,7 @@ var pasteTests = map[string]string{
 
 func TestPaste(t *testing.T) {
 	for text, want := range pasteTests {
-		got := strings.ReplaceAll(Paste(strings.ReplaceAll(text, "⏎", "\n")), "\n", "⏎")
+		got := strings.ReplaceAll(ConvertPastedText(strings.ReplaceAll(text, "⏎", "\n")), "\n", "⏎")
 		if got != want {
 			t.Errorf("Paste(%q) = %q, want %q", text, got, want)
 		}
@@ -101,7 +101,7 @@ func TestPaste(t *testing.T) {
 }
 
 func TestJoin(t *testing.T) {
-	got := Join(lines("The report⏎was read.⏎⏎It had⏎two parts:⏎- the⏎first⏎| a |⏎Then"))
+	got := JoinWrappedLines(lines("The report⏎was read.⏎⏎It had⏎two parts:⏎- the⏎first⏎| a |⏎Then"))
 	if want := "The report was read.⏎It had two parts:⏎- the first⏎| a |⏎Then"; strings.Join(got, "⏎") != want {
 		t.Errorf("Join returned %q, want %q", got, want)
 	}
@@ -183,7 +183,7 @@ func FuzzPaste(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		kept := func(s string) string { return strings.ReplaceAll(lettersAndDigits(s), "o", "") } // o may be a bullet
-		if got := Paste(text); utf8.ValidString(text) && (kept(got) != kept(text) || strings.Contains(got, "\t")) {
+		if got := ConvertPastedText(text); utf8.ValidString(text) && (kept(got) != kept(text) || strings.Contains(got, "\t")) {
 			t.Errorf("Paste(%q) = %q", text, got)
 		}
 	})

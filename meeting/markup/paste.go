@@ -8,12 +8,12 @@ import (
 	"unicode/utf8"
 )
 
-// Paste converts text from a word processor, a spreadsheet or a text file to
+// ConvertPastedText converts text from a word processor, a spreadsheet or a text file to
 // the markup of this package. Lines with tabs become table rows, and indented
 // bullets get the marker of their level. Line breaks must be "\n". Spaces and
 // line breaks at the ends are kept, because the text may be pasted into the
 // middle of a sentence.
-func Paste(text string) string {
+func ConvertPastedText(text string) string {
 	if rows := parseQuotedRows(text); rows != nil {
 		return strings.Join(FormatTable(rows, HasHeader(rows)), "\n") + text[len(strings.TrimRight(text, "\n")):]
 	}
@@ -136,11 +136,11 @@ func (levels *bulletLevels) convertLine(line string) string {
 	return string(marker) + " " + text
 }
 
-// Join undoes hard line wrapping, as in text copied from a PDF or an e-mail. It
+// JoinWrappedLines undoes hard line wrapping, as in text copied from a PDF or an e-mail. It
 // appends each paragraph line to the line before it. An empty line separates
 // paragraphs and is removed. List items, headings, quotations and table rows
 // start a new line.
-func Join(lines []string) []string {
+func JoinWrappedLines(lines []string) []string {
 	var joined []string
 	continues := false
 	for _, line := range lines {

@@ -85,7 +85,7 @@ func Normalize(s string) string {
 		switch {
 		case unicode.IsSpace(r):
 			pendingSpace, base = b.Len() > 0, 0
-		case IsJoiner(r) && TakesJoiner(base):
+		case IsJoiner(r) && AllowsJoinerAfter(base):
 			b.WriteRune(r)
 			base = 0
 		case isInvisible(r):

@@ -16,10 +16,10 @@ var joiningScripts = []*unicode.RangeTable{
 	unicode.Malayalam, unicode.Sinhala, unicode.Tibetan, unicode.Myanmar, unicode.Khmer,
 }
 
-// TakesJoiner reports whether a joiner has a meaning after the character r and
+// AllowsJoinerAfter reports whether a joiner has a meaning after the character r and
 // its marks. The next character does not matter, because a word may end with a
 // joiner, as in Malayalam.
-func TakesJoiner(r rune) bool {
+func AllowsJoinerAfter(r rune) bool {
 	dingbat, pictograph := r >= 0x2600 && r <= 0x27bf, r >= 0x1f300 && r <= 0x1faff // emoji
 	return dingbat || pictograph || unicode.In(r, joiningScripts...)
 }

@@ -123,7 +123,7 @@ func (w *writer) writeEarlierActions(item meeting.ID) {
 			if d.Done {
 				done++
 			}
-			sentence := w.actionSentence(w.withAddressedDoers(d))
+			sentence := w.actionSentence(w.actionWithOwnerHonorifics(d))
 			lines = append(lines, name.Normalize(sentence)+": "+w.localise(actionStatus(d)))
 		}
 		from := asClause(name.Normalize(origin))
@@ -148,7 +148,7 @@ func (w *writer) writePledgeCommitments(item meeting.ID) {
 	var lines []string
 	for _, d := range w.m.Directives {
 		if d.Pledge && d.Origin == "" {
-			lines = append(lines, w.actionSentence(w.withAddressedDoers(d)))
+			lines = append(lines, w.actionSentence(w.actionWithOwnerHonorifics(d)))
 		}
 	}
 	if len(lines) > 0 {
@@ -196,9 +196,9 @@ func (w *writer) writeActionGroup(group []*meeting.Directive) {
 // the same owner and deadline.
 func (w *writer) shareOwnerAndDeadline(actions []*meeting.Directive) bool {
 	differs := func(d *meeting.Directive) bool {
-		return w.doerPhrase(d) != w.doerPhrase(actions[0]) || d.Due != actions[0].Due
+		return w.actionOwnersPhrase(d) != w.actionOwnersPhrase(actions[0]) || d.Due != actions[0].Due
 	}
-	return len(actions) > 1 && w.doerPhrase(actions[0]) != "" && !slices.ContainsFunc(actions, differs)
+	return len(actions) > 1 && w.actionOwnersPhrase(actions[0]) != "" && !slices.ContainsFunc(actions, differs)
 }
 
 // writeActionListItem writes one action (assigned task), group[i], as an item
@@ -214,14 +214,14 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, 
 	switch {
 	case i > 0:
 	case by != "":
-		w.writePhrase("minutes.directed-by", "người", lowerHonorific(w.mention(by)))
+		w.writePhrase("minutes.directed-by", "người", lowerHonorific(w.nameForSentence(by)))
 	default:
 		w.writePhrase("minutes.directed")
 	}
 	if w.concise && w.isVietnamese() && !listLetterPattern().MatchString(d.Text) {
 		marker = letterMarker(i, length)
 	}
-	w.writeWithLiteralOwners(d, func(d *meeting.Directive) {
+	w.writeActionWithPlainOwners(d, func(d *meeting.Directive) {
 		if w.printsActionsAsTyped(group) {
 			w.writeBlocks(Item{Runs: []Run{{Text: w.normaliseProse(d.Text)}}, Marker: marker})
 			return
@@ -233,7 +233,8 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, 
 		w.writeMarkedListItem(marker, text, isLast || marker != "")
 	})
 	if common && isLast {
-		w.writeParagraph(w.assignmentSentence(w.withAddressedDoers(d), lang.Text{"các nội dung trên", "these actions"}))
+		w.writeParagraph(w.assignmentSentence(w.actionWithOwnerHonorifics(d),
+			lang.Text{"các nội dung trên", "these actions"}))
 	}
 }
 

@@ -11,11 +11,11 @@ import (
 // a noncharacter, which Unicode reserves for internal use.
 const asteriskStandIn = "\uFDD0"
 
-// writeWithLiteralOwners calls write with a copy of the action d whose owner,
+// writeActionWithPlainOwners calls write with a copy of the action d whose owner,
 // helpers and deadline are protected from package markup. Those fields are plain
 // text, but they share a sentence with the action's text, which may have emphasis.
-func (w *writer) writeWithLiteralOwners(d *meeting.Directive, write func(*meeting.Directive)) {
-	protected := *w.withAddressedDoers(d)
+func (w *writer) writeActionWithPlainOwners(d *meeting.Directive, write func(*meeting.Directive)) {
+	protected := *w.actionWithOwnerHonorifics(d)
 	for _, field := range []*string{&protected.Owner, &protected.With, &protected.Due} {
 		*field = protectAsterisks(*field)
 	}

@@ -16,7 +16,7 @@ import (
 // unchanged.
 func (s style) actionSentence(d *meeting.Directive) string {
 	task, rest, hasRest := strings.Cut(name.NormalizeText(d.Text), "\n")
-	task, doer := asClause(task), s.doerPhrase(d)
+	task, doer := asClause(task), s.actionOwnersPhrase(d)
 	switch {
 	case doer == "" || (d.With == "" && s.hasOwnerAsSubject(task, d.Owner)):
 	case s.isVietnamese() && vietnameseTaskPattern().MatchString(task):
@@ -25,7 +25,7 @@ func (s style) actionSentence(d *meeting.Directive) string {
 		task = withCommaAfterOffice(doer) + " to " + strings.TrimPrefix(lowerFirst(task), "to ")
 	// Otherwise the text may be a noun or a whole sentence, so it cannot continue this one.
 	case s.isVietnamese() && d.Owner != "" && !d.Pledge && !strings.HasPrefix(name.Fold(task), "giao "):
-		task = "Giao " + s.lowerCommonStart(doer) + ": " + task
+		task = "Giao " + s.lowerCaseLeadingCommonWord(doer) + ": " + task
 	default:
 		task = doer + ": " + task
 	}
@@ -65,9 +65,9 @@ var (
 		`(?:$| (?:[^o]|o[^f]|of\S))`) // "Review of fees" is a noun
 )
 
-// doerPhrase names who carries out the action d, and who assists. It returns ""
+// actionOwnersPhrase names who carries out the action d, and who assists. It returns ""
 // if d names nobody.
-func (s style) doerPhrase(d *meeting.Directive) string {
+func (s style) actionOwnersPhrase(d *meeting.Directive) string {
 	owner, with := asClause(name.Normalize(d.Owner)), asClause(name.Normalize(d.With))
 	switch {
 	case with == "":
@@ -76,13 +76,13 @@ func (s style) doerPhrase(d *meeting.Directive) string {
 		return s.localise(lang.Text{"%s phối hợp", "%s (assisting)"}, with)
 	}
 	return s.localise(lang.Text{"%s chủ trì, phối hợp với %s", "%s, with %s"},
-		s.chooseByLanguage(withCommaAfterOffice(owner), owner), s.lowerCommonStart(with))
+		s.chooseByLanguage(withCommaAfterOffice(owner), owner), s.lowerCaseLeadingCommonWord(with))
 }
 
-// lowerCommonStart prepares the name of a person or group for use inside a
+// lowerCaseLeadingCommonWord prepares the name of a person or group for use inside a
 // sentence. It converts a leading honorific, or a common word such as "Các"
 // (all the), to lower case.
-func (s style) lowerCommonStart(who string) string {
+func (s style) lowerCaseLeadingCommonWord(who string) string {
 	if s.isVietnamese() && strings.HasPrefix(who, "Các ") {
 		return lowerFirst(who)
 	}
@@ -119,11 +119,11 @@ var (
 // the action d, or "" if d has neither. object is the sentence's grammatical
 // object, such as "these actions".
 func (s style) assignmentSentence(d *meeting.Directive, object lang.Text) string {
-	doer, deadline := s.doerPhrase(d), s.deadlineClause(d)
+	doer, deadline := s.actionOwnersPhrase(d), s.deadlineClause(d)
 	switch {
 	case doer != "":
 		return upperFirst(s.localise(lang.Text{"Giao %s thực hiện %s%s.", "%s to carry out %s%s."},
-			withCommaAfterOffice(s.lowerCommonStart(doer)), object, deadline))
+			withCommaAfterOffice(s.lowerCaseLeadingCommonWord(doer)), object, deadline))
 	case deadline != "":
 		return s.localise(lang.Text{"Thực hiện %s%s.", "The meeting asked for %s to be done%s."}, object, deadline)
 	}

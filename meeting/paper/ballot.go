@@ -154,7 +154,7 @@ func (s ballotPaper) candidateLines() []string {
 		return make([]string, max(s.rule.Quota, min(usualCandidates, max(1, len(s.m.Units)))))
 	}
 	lines := meeting.Names(s.names)
-	for i, post := range postsOf(s.m, s.rule, s.names) {
+	for i, post := range candidateJobTitles(s.m, s.rule, s.names) {
 		if post != "" {
 			lines[i] += ", " + post
 		}
@@ -208,7 +208,7 @@ func Ballots(m *meeting.Meeting) []Document {
 func (s ballotPaper) printedPages() []Block {
 	if s.rule.Weighted {
 		const rowHeight = 1.5 // leaves space for the lines about the card
-		return pagesPerCard(s.m, s.round, s.rule, s.contentBlocks(pageGrid{1, 1, rowHeight}))
+		return ballotPagesForVotingCards(s.m, s.round, s.rule, s.contentBlocks(pageGrid{1, 1, rowHeight}))
 	}
 	g := s.choosePageGrid()
 	perSheet := g.across * g.down
@@ -251,7 +251,7 @@ func (s ballotPaper) contentBlocks(g pageGrid) []Block {
 			{Title: s.heading(), Width: instructionsWidth},
 		},
 		Rows: [][]string{{"", s.instructions()}}, Tall: stampLines,
-	}, s.newWriter().withGroupHeadings(marks, s.groups()))
+	}, s.newWriter().withGroupHeadings(marks, s.candidateGroups()))
 }
 
 // form returns the content that the type of ballot paper prescribes. A combined
@@ -280,7 +280,7 @@ func (s ballotPaper) heading() string {
 		key, year = "ballot.name-office", year+1
 	}
 	purpose := s.newWriter().purposeOfVotes(s.electionsAndAwards())
-	if ballot.Rates(s.rule) { // the heading already has the word for a ballot paper
+	if ballot.RatesEveryLine(s.rule) { // the heading already has the word for a ballot paper
 		key, purpose = "ballot.name-office", strings.TrimPrefix(purpose, "lấy phiếu ")
 	}
 	heading := s.newWriter().phrase(key, "mục đích", purpose)
@@ -307,17 +307,17 @@ func (s ballotPaper) instructions() string {
 	}
 	form := s.form()
 	invalid := s.joinAlternatives(append([]string{s.newWriter().phrase("ballot.foreign")}, form.Invalid...))
-	if ballot.Rates(s.rule) { // there are no seats to mention
+	if ballot.RatesEveryLine(s.rule) { // there are no seats to mention
 		return s.newWriter().phrase("ballot.guide-rating", "cụm", asClause(organisationName(s.m.Info)),
 			"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
 	}
 	if s.hasNoCandidates() {
-		return s.newWriter().seatPhrase(s.isElection(), "ballot.guide-blank",
+		return s.newWriter().seatOrAwardPhrase(s.isElection(), "ballot.guide-blank",
 			"cụm", asClause(organisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
 			"loại", s.localise(s.candidateNoun()), "cách đánh dấu", form.Instruction, "lý do", invalid,
 			"ghi chú", s.m.Info.Notice)
 	}
-	return s.newWriter().seatPhrase(s.isElection(), "ballot.guide",
+	return s.newWriter().seatOrAwardPhrase(s.isElection(), "ballot.guide",
 		"cụm", asClause(organisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
 		"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
 }

@@ -23,7 +23,7 @@ var (
 
 // writeCombinedPaperNote writes that the vote r shared a ballot paper with
 // other votes, with the numbers of voters and of ballot papers. It does so once
-// per document. For motions, writeQuestionsTable does so instead.
+// per document. For motions, writeSharedPaperMotionsTable does so instead.
 func (w *writer) writeCombinedPaperNote(r *meeting.Round) {
 	if r.Sheet == "" || r.IsQuestion() || w.hasDescribedCombinedPaper(r) {
 		return
@@ -32,7 +32,7 @@ func (w *writer) writeCombinedPaperNote(r *meeting.Round) {
 	papers := "" // stays empty until a result is declared
 	for _, part := range w.m.OnSheet(r) {
 		titles = append(titles, w.officeOrAwardName(part))
-		papers = cmp.Or(w.combinedPaperCounts(part), papers)
+		papers = cmp.Or(w.describeCombinedPaperCounts(part), papers)
 	}
 	w.writeParagraphf("%s %s %s",
 		w.styleForDecisions().localise(combinedPaperFormat, w.formatCount(len(titles)), joinSemicolons(titles)),

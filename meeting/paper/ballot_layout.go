@@ -128,7 +128,7 @@ func (s ballotPaper) heightEstimator(g pageGrid, width int) func(rowHeight float
 		titleLines = max(titleLines, lines(s.localise(box), columns[2+i], totalWidth, wide))
 	}
 	h += row(titleLines) + below
-	for _, group := range slices.Compact(slices.Clone(s.groups())) {
+	for _, group := range slices.Compact(slices.Clone(s.candidateGroups())) {
 		h += row(lines(group.Name, totalWidth-columns[0], totalWidth, wide))
 	}
 	var names []int

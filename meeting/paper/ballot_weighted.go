@@ -12,11 +12,11 @@ import (
 // This file prints ballot papers that carry votes, and those with several motions.
 // Each weighted paper belongs to one voting card, and so has a page of its own.
 
-// pagesPerCard returns a page for each voting card of the weighted vote r, and a
+// ballotPagesForVotingCards returns a page for each voting card of the weighted vote r, and a
 // spare page with blanks. A page has the card's number and votes, the given
 // content, and a line for the voter to sign. If r is nil, the vote has not
 // opened, and the pages are for [meeting.Meeting.PlannedCards].
-func pagesPerCard(m *meeting.Meeting, r *meeting.Round, rule tally.Rule, content []Block) (body []Block) {
+func ballotPagesForVotingCards(m *meeting.Meeting, r *meeting.Round, rule tally.Rule, content []Block) (body []Block) {
 	cards := m.PlannedCards()
 	if r != nil {
 		cards = r.Cards
@@ -27,21 +27,21 @@ func pagesPerCard(m *meeting.Meeting, r *meeting.Round, rule tally.Rule, content
 	content = append(slices.Clip(content), Paragraph{Runs: []Run{{Text: signature}}})
 	for _, c := range cards {
 		if c.Votes > 0 {
-			body = append(body, slices.Concat(w.cardHeading(&c, rule), content, []Block{Break{}})...)
+			body = append(body, slices.Concat(w.votingCardBallotHeading(&c, rule), content, []Block{Break{}})...)
 		}
 	}
-	return slices.Concat(body, w.cardHeading(nil, rule), content)
+	return slices.Concat(body, w.votingCardBallotHeading(nil, rule), content)
 }
 
-// cardHeading returns the lines at the top of a ballot paper that say whose
+// votingCardBallotHeading returns the lines at the top of a ballot paper that say whose
 // voting card it belongs to and how many votes it has. They have blanks if c is
 // nil.
-func (w *writer) cardHeading(c *meeting.Card, rule tally.Rule) []Block {
+func (w *writer) votingCardBallotHeading(c *meeting.Card, rule tally.Rule) []Block {
 	number, holder, votes, total := blankField, blankField+blankField, blankField, blankField
 	if c != nil {
 		number, holder = strconv.Itoa(int(c.Number)), textOrBlankField(w.m.CardName(*c))
 		votes = w.m.Weighting.FormatVotes(w.Lang(), c.Votes)
-		total = w.m.Weighting.FormatVotes(w.Lang(), rule.Entitlement(tally.Paper{Votes: c.Votes}))
+		total = w.m.Weighting.FormatVotes(w.Lang(), rule.CumulativeVotesAllowed(tally.Paper{Votes: c.Votes}))
 	}
 	weight := w.localise(lang.Text{"Số phiếu biểu quyết: %s", "Votes: %s"}, votes)
 	if rule.Paper == tally.Cumulative {
@@ -62,9 +62,9 @@ var notSecretNotice = lang.Text{
 	"Người kiểm phiếu biết được phiếu này là của ai.", "The tellers can see whose ballot paper this is.",
 }
 
-// buildQuestionsBallot returns the ballot papers for one or more motions, with a line
+// buildMultiMotionBallot returns the ballot papers for one or more motions, with a line
 // for each. The vote r is the first of them, or nil if it has not opened.
-func (w *writer) buildQuestionsBallot(r *meeting.Round, rule tally.Rule, motions []string, used fileNamer) Document {
+func (w *writer) buildMultiMotionBallot(r *meeting.Round, rule tally.Rule, motions []string, used fileNamer) Document {
 	const boxLines = 2
 	heading := w.localise(lang.Text{"PHIẾU BIỂU QUYẾT", "BALLOT PAPER"})
 	instructions := w.localise(lang.Text{
@@ -88,7 +88,7 @@ func (w *writer) buildQuestionsBallot(r *meeting.Round, rule tally.Rule, motions
 	}, lines}
 	d := w.newDocument(used.uniqueName(w.localise(lang.Text{"phieu-bieu-quyet", "ballot-paper"}), motions[0]), "")
 	if rule.Weighted {
-		d.Body = pagesPerCard(w.m, r, rule, one)
+		d.Body = ballotPagesForVotingCards(w.m, r, rule, one)
 	} else {
 		d.Body = slices.Concat(one, slices.Repeat(append([]Block{Break{}}, one...), w.m.Turnout().Members))
 	}

@@ -54,7 +54,7 @@ func (w *writer) applyVietnameseNoticeLayout(d *Document) {
 	info, day := w.m.Info, meetingDay(w.m)
 	var chairs []string
 	for _, o := range w.m.With(meeting.Chair) {
-		chairs = append(chairs, w.nameInNotice(w.person(o.Person)))
+		chairs = append(chairs, w.nameInNotice(w.personForDocument(o.Person)))
 	}
 	meetingName, chairNames := meetingNameInSentence(info.Title), textOrBlankField(joinSemicolons(chairs))
 	opening := upperFirst(w.formatDate(day)) + "," + w.placeClause() + " " +
@@ -107,18 +107,18 @@ func (w *writer) attendeesForConclusionsNotice() (attendees []string) {
 		if came := u.Status == meeting.Present || u.Status == meeting.Left; came && !w.settings.Persons {
 			attendees = append(attendees, u.Name)
 		} else if came && !isChair {
-			attendees = append(attendees, w.nameInNotice(w.attendee(u)))
+			attendees = append(attendees, w.nameInNotice(w.attendeeForDocument(u)))
 		}
 	}
 	switch {
 	case len(attendees) > maxNamed || w.m.HeadCount().ReplacesRollCall():
-		attendees = []string{w.describeTurnout(w.attended())}
+		attendees = []string{w.describeTurnout(w.overallTurnout())}
 	case len(attendees) > 0 && !w.settings.Persons:
 		attendees[0] = w.localise(lang.Same("đại diện các đơn vị: %s"), attendees[0])
 	}
 	var guests []string
 	for _, g := range w.m.GuestsAttending() {
-		guests = append(guests, w.nameInNotice(w.guest(g)))
+		guests = append(guests, w.nameInNotice(w.guestForDocument(g)))
 	}
 	if w.meetingType.isStaffMeeting { // guests at a staff meeting are not superiors, so they come last
 		return append(attendees, guests...)
@@ -333,7 +333,7 @@ func (w *writer) expandInformalNames(noted string) string {
 		matches := func(p meeting.Person) bool { return s != "" && strings.HasSuffix(" "+name.Fold(p.Name), suffix) }
 		switch p, ok := w.findUniquePerson(matches); {
 		case ok:
-			text, last = text+"; "+w.nameInNotice(w.person(p)), p
+			text, last = text+"; "+w.nameInNotice(w.personForDocument(p)), p
 		case last.IsZero(): // an organisation's name may contain commas
 			text += ", " + s
 		case !name.Equal(s, last.Office):

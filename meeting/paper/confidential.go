@@ -12,36 +12,36 @@ import (
 // of confidential agenda items.
 const ConfidentialKind = "confidential"
 
-// fromPublicView changes each type of document in kinds, in place, so that it
+// withoutConfidentialContent changes each type of document in kinds, in place, so that it
 // is built without the content of confidential agenda items. See
 // [meeting.Meeting.Public].
-func fromPublicView(kinds []Kind) []Kind {
+func withoutConfidentialContent(kinds []Kind) []Kind {
 	for i, k := range kinds {
 		kinds[i].Build = func(m *meeting.Meeting) []Document { return k.Build(m.Public()) }
 	}
 	return kinds
 }
 
-// Confidential returns the minutes of the confidential agenda items, followed by
+// ConfidentialDocuments returns the minutes of the confidential agenda items, followed by
 // the ballot papers and tellers' reports for their votes. The file names do not
 // reveal the subjects. It returns nil if no item is confidential.
-func Confidential(m *meeting.Meeting) []Document {
+func ConfidentialDocuments(m *meeting.Meeting) []Document {
 	if !m.HasClosedSession() || m.IsRedacted() {
 		return nil
 	}
 	secrets := m.Secrets()
 	w := newMinutesWriter(m, m.MinutesStyle())
 	documents := []Document{w.buildConfidentialMinutes(secrets)}
-	for i, d := range confidentialVotePapers(m, secrets) {
+	for i, d := range confidentialVoteDocuments(m, secrets) {
 		d.File = w.localise(lang.Text{"bieu-quyet-hop-kin-", "confidential-vote-"}) + strconv.Itoa(i+1)
 		documents = append(documents, d)
 	}
 	return documents
 }
 
-// confidentialVotePapers returns the tellers' reports on the confidential votes.
+// confidentialVoteDocuments returns the tellers' reports on the confidential votes.
 // Until the meeting closes, the ballot papers precede them.
-func confidentialVotePapers(m *meeting.Meeting, secrets meeting.Secrets) []Document {
+func confidentialVoteDocuments(m *meeting.Meeting, secrets meeting.Secrets) []Document {
 	only := *m
 	only.Titles = slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool { return !secrets.Has(t.ID) })
 	only.Rounds = slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool { return !secrets.Has(r.ID) })
@@ -110,9 +110,9 @@ func (w *writer) confidentialEntries(all []Section, s Section, secrets meeting.S
 	return slices.Insert(entries, 0, heading)
 }
 
-// isWithheld reports whether the agenda item is confidential and the document is
+// omitsConfidentialItem reports whether the agenda item is confidential and the document is
 // public, so that it must omit the content of the item.
-func (w *writer) isWithheld(it *meeting.Item) bool {
+func (w *writer) omitsConfidentialItem(it *meeting.Item) bool {
 	_, confidential := w.m.ClosedSession(it.ID)
 	return confidential && w.m.IsRedacted()
 }

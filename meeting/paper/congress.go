@@ -59,7 +59,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	}
 	for _, d := range m.Directives {
 		if w.isAssignedByCongress(d) && !afterAdoption(d.At) {
-			w.writeWithLiteralOwners(d, func(d *meeting.Directive) {
+			w.writeActionWithPlainOwners(d, func(d *meeting.Directive) {
 				text := w.actionSentence(d)
 				if isMultiline(text) {
 					text = replacePastedBullets(text)
@@ -74,7 +74,7 @@ func Resolution(m *meeting.Meeting) []Document {
 		return nil
 	}
 	if adoption != nil && !lost {
-		w.writeParagraph(w.localiseAt(timedText{
+		w.writeParagraph(w.formatTimedText(timedText{
 			lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./."),
 			lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua./."),
 		}, adoption.Opened))
@@ -122,7 +122,7 @@ func (w *blockWriter) writeEndOfDocumentMark() {
 // writeResolutionPreamble writes when the congress met, how many attended, and
 // which reports it heard.
 func (w *writer) writeResolutionPreamble() {
-	attendance := lowerFirst(asClause(w.turnoutSentence(w.attended())))
+	attendance := lowerFirst(asClause(w.turnoutSentence(w.overallTurnout())))
 	w.writeParagraphf("%s họp %s,%s %s.",
 		withCommaAfterOffice(asClause(w.m.Info.Title)), w.formatDate(meetingDay(w.m)), w.placeClause(), attendance)
 	var reports []string

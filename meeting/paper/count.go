@@ -74,10 +74,10 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 	}
 	end := w.formatDateTime(ended)
 	if last.Settlement != nil { // the settlement appears above with a later time
-		end += w.withSeatTerms(w.isElection(last),
+		end += w.rewordSeatsForAward(w.isElection(last),
 			w.localise(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled seats were settled"}))
 	}
-	w.writeParagraph(w.phraseAbout("count.ended", ended, "thời gian", end))
+	w.writeParagraph(w.phraseMentioningTime("count.ended", ended, "thời gian", end))
 	return w.newTellersDocument(file, "names.count", upperFirst(w.purposeOfVotes(titles)))
 }
 
@@ -136,7 +136,7 @@ func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 		w.writeParagraph(w.voidedVoteSentence(r))
 		return
 	}
-	w.writeParagraph(w.ballotPaperCounts(r))
+	w.writeParagraph(w.paperAndVoteCountSentences(r))
 	w.writeCountAndResult(r)
 }
 

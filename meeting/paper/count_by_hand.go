@@ -66,10 +66,10 @@ func (s ballotPaper) writeBlankReport(w *writer) {
 // writeBlankResult writes the rule of one vote, and blanks for its figures and
 // result.
 func (s ballotPaper) writeBlankResult(w *writer) {
-	if !ballot.Rates(s.rule) {
+	if !ballot.RatesEveryLine(s.rule) {
 		w.writeSeatCount(s.isElection(), s.formatSeatCount())
 	}
-	rule := w.withSeatTerms(s.isElection(), RuleWords(w, meeting.SecretPapers, s.rule, w.formatCount))
+	rule := w.rewordSeatsForAward(s.isElection(), RuleWords(w, meeting.SecretPapers, s.rule, w.formatCount))
 	w.writePhrase("votes.rule", "thể lệ", rule+"; "+MarkWords(w, s.rule, w.formatCount))
 	s.writeBlankPaperCounts(w, blankField+blankField+blankField)
 	w.writeParagraph(s.votesNeededSentence())
@@ -116,13 +116,13 @@ func (s ballotPaper) winnerLineCount() int {
 // the winners.
 func (s ballotPaper) winnersIntroduction() string {
 	switch {
-	case ballot.Rates(s.rule):
+	case ballot.RatesEveryLine(s.rule):
 		return ""
 	case !s.newWriter().isVietnamese():
 		return "in order of votes"
 	case s.isElection():
 		w, office := s.newWriter(), trimElectionVerb(true, s.title.OnPaper())
-		if w.electsInto(office) {
+		if w.usesElectedIntoWording(office) {
 			return s.localise(lang.Text{"Hội nghị bầu vào %s:", "elected to %s:"}, office)
 		}
 		return s.localise(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, w.electedRoleName(office))

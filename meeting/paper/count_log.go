@@ -83,7 +83,7 @@ func (w *writer) writeBallotPaperTable(r *meeting.Round) {
 		s.leadColumns = append(s.leadColumns, votes)
 	}
 	for i, p := range r.Papers {
-		row := markRow{lead: []string{strconv.Itoa(i + 1)}, marks: w.loggedMarks(r, p)}
+		row := markRow{lead: []string{strconv.Itoa(i + 1)}, marks: w.ballotLogCells(r, p)}
 		if r.Rule.Weighted {
 			row.lead = append(row.lead, r.FormatVotes(w.Lang(), int(p.Votes)))
 		}
@@ -116,7 +116,7 @@ func (w *writer) writeBallotLogResult(r *meeting.Round) {
 		w.writeParagraph(w.sentenceWithReason(w.cancellationClause(r), r.VoidReason))
 		return
 	}
-	w.writeParagraph(w.ballotPaperCounts(r))
+	w.writeParagraph(w.paperAndVoteCountSentences(r))
 	w.writeDiscrepancies(r)
 	if w.hasDetailedResult(r) {
 		w.writeResultTable(r)
@@ -145,12 +145,12 @@ func (w *writer) writeArithmeticPerCandidate(r *meeting.Round) {
 	}
 	result, names := r.ResultTable(ballot.Wording{Speaker: w, Number: w.formatCount}, r.Verdict), w.candidateNames(r)
 	for i, n := range r.Verdict.Names {
-		explanation := Got(w, r.Rule, n, w.votesFormat(r))
+		explanation := Got(w, r.Rule, n, w.voteCountFormatter(r))
 		if !sameThreshold {
-			explanation = Arithmetic(w, r.Method, r.Rule, n, w.votesFormat(r))
+			explanation = Arithmetic(w, r.Method, r.Rule, n, w.voteCountFormatter(r))
 		}
 		if r.IsNobody(n.Name) { // the "none of these" line neither passes nor fails
-			explanation = w.localise(lang.Text{"Được %s.", "Received %s."}, w.votesFormat(r)(n.Agree))
+			explanation = w.localise(lang.Text{"Được %s.", "Received %s."}, w.voteCountFormatter(r)(n.Agree))
 		}
 		if len(result.Columns) <= 2 {
 			w.writeBlocks(Dash(names[i] + ": " + lowerFirst(explanation)))
@@ -180,7 +180,7 @@ func (w *writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
 	if r.State != meeting.Declared || r.Verdict.Open == 0 || r.Rates() {
 		return
 	}
-	label := w.withSeatTerms(w.isElection(r), w.localise(lang.Text{"Giải quyết số còn lại", "Unfilled seats"}))
+	label := w.rewordSeatsForAward(w.isElection(r), w.localise(lang.Text{"Giải quyết số còn lại", "Unfilled seats"}))
 	if r.Verdict.Status == tally.Tied {
 		label = w.localise(lang.Text{"Giải quyết trường hợp bằng phiếu", "The tie"})
 	}

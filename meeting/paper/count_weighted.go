@@ -35,17 +35,17 @@ func (w *writer) votesOnPapersSentences(r *meeting.Round) string {
 		text = " " + w.localise(votesOnPapersFormat,
 			format(*v.Issued), format(v.Returned), format(v.Valid), format(v.Invalid))
 	}
-	return text + w.cumulativeBalanceSentence(r)
+	return text + w.availableAndGivenVotesSentence(r)
 }
 
-// cumulativeBalanceSentence returns a sentence with the votes that the valid
+// availableAndGivenVotesSentence returns a sentence with the votes that the valid
 // ballot papers of r could give, and the votes that they gave. The result starts
 // with a space, or is empty unless voting was cumulative.
-func (w *writer) cumulativeBalanceSentence(r *meeting.Round) string {
+func (w *writer) availableAndGivenVotesSentence(r *meeting.Round) string {
 	if r.Rule.Paper != tally.Cumulative {
 		return ""
 	}
-	given, unused, format := 0, int(r.Verdict.Unused), w.votesFormat(r)
+	given, unused, format := 0, int(r.Verdict.Unused), w.voteCountFormatter(r)
 	for _, n := range r.Verdict.Names {
 		given += n.Agree
 	}
@@ -55,25 +55,25 @@ func (w *writer) cumulativeBalanceSentence(r *meeting.Round) string {
 	}, w.formatCount(r.Rule.Quota), format(given+unused), format(given), format(unused))
 }
 
-// combinedPaperCounts returns the numbers of ballot papers that were issued and returned
+// describeCombinedPaperCounts returns the numbers of ballot papers that were issued and returned
 // in r, with their votes under a weighted rule. It returns "" until r has a result.
-func (w *writer) combinedPaperCounts(r *meeting.Round) string {
+func (w *writer) describeCombinedPaperCounts(r *meeting.Round) string {
 	v := r.Verdict
 	if v.Issued == nil {
 		return ""
 	}
 	issued, returned := w.formatCount(*v.Issued), w.formatCount(v.Returned)
 	if v.Votes != nil && v.Votes.Issued != nil {
-		withVotes, format := lang.Text{"%s (%s phiếu biểu quyết)", "%s (%s vote(s))"}, w.votesFormat(r)
+		withVotes, format := lang.Text{"%s (%s phiếu biểu quyết)", "%s (%s vote(s))"}, w.voteCountFormatter(r)
 		issued = w.localise(withVotes, issued, format(int(*v.Votes.Issued)))
 		returned = w.localise(withVotes, returned, format(int(v.Votes.Returned)))
 	}
 	return w.localise(combinedPaperCountsFormat, issued, returned)
 }
 
-// loggedMarks returns the cells for the ballot paper p in the ballot log of r: an
+// ballotLogCells returns the cells for the ballot paper p in the ballot log of r: an
 // abbreviation for each mark, or the votes given to each candidate.
-func (w *writer) loggedMarks(r *meeting.Round, p meeting.Paper) []string {
+func (w *writer) ballotLogCells(r *meeting.Round, p meeting.Paper) []string {
 	choices, cells := r.Choices(), make([]string, len(p.Marks))
 	for i, mark := range p.Marks {
 		cells[i] = w.localise(ballot.FindChoice(choices, mark).Abbreviation)

@@ -73,7 +73,7 @@ func (w *writer) chairScriptForItem(it *meeting.Item) string {
 	case part == meeting.Directing && chairConcludes:
 		part = meeting.Other
 	case part == meeting.Directing: // the first guest in protocol order speaks
-		presenter = name.Normalize(w.guest(w.m.GuestsAttending()[0]).Called())
+		presenter = name.Normalize(w.guestForDocument(w.m.GuestsAttending()[0]).Called())
 	}
 	text := w.phrase("chair."+string(cmp.Or(part, meeting.Other)),
 		"nội dung", title, "người", presenter, "có mặt", present, "tổng số", total, "cụm", w.m.Info.Cluster,

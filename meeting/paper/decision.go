@@ -104,9 +104,9 @@ func (w *writer) appointmentText(d *meeting.Decision) string {
 	if w.isVietnamese() && asClause(h.Number+date+h.Signer) == "" {
 		return w.appointmentTextWithoutCitation(h)
 	}
-	heads := []string{w.appointeeClause(w.person(h.Head), info.Head)}
+	heads := []string{w.appointeeClause(w.personForDocument(h.Head), info.Head)}
 	for _, p := range h.Deputies {
-		heads = append(heads, w.appointeeClause(w.person(p), info.Deputy))
+		heads = append(heads, w.appointeeClause(w.personForDocument(p), info.Deputy))
 	}
 	text := w.phrase("minutes.heads",
 		"số", textOrBlankField(h.Number), "ngày", textOrBlankField(date), "cơ quan", textOrBlankField(h.Signer),
@@ -129,11 +129,12 @@ func (w *writer) appointmentText(d *meeting.Decision) string {
 // appointmentTextWithoutCitation announces the next heads in Vietnamese, without citing
 // an appointing decision.
 func (w *writer) appointmentTextWithoutCitation(h *meeting.Heads) string {
-	text := fmt.Sprintf("Công bố %s năm %d: %s", w.m.Info.Head, h.Year, lowerHonorific(w.person(h.Head).String()))
+	text := fmt.Sprintf("Công bố %s năm %d: %s", w.m.Info.Head, h.Year,
+		lowerHonorific(w.personForDocument(h.Head).String()))
 	if len(h.Deputies) > 0 {
 		deputies := make([]string, len(h.Deputies))
 		for i, p := range h.Deputies {
-			deputies[i] = lowerHonorific(w.person(p).String())
+			deputies[i] = lowerHonorific(w.personForDocument(p).String())
 		}
 		text += fmt.Sprintf("; %s năm %d: %s", w.m.Info.Deputy, h.Year, joinSemicolons(deputies))
 	}
@@ -147,7 +148,7 @@ func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
 	switch h := w.m.Heads; {
 	case d.Struck != "" && (w.isVietnamese() || w.concise):
 	case d.Heads && w.concise && w.isVietnamese() && asClause(h.Number+h.Date+h.Signer) == "":
-		w.writeAnnouncedHeads(h)
+		w.writeNextYearsLeaders(h)
 	default:
 		w.writeDecision("", d)
 	}
@@ -158,7 +159,7 @@ func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
 func (w *writer) writeDecision(number string, d *meeting.Decision) {
 	text, void, action := DecisionText(w.m, d), w.voidDecisionNote(d), w.decisionActionSentence(d)
 	if r := w.m.Round(d.Round); r != nil && !w.forReading { // the room is not shown the reasons
-		text += w.levelDecisionsText(r)
+		text += w.gradeDecisionSentences(r)
 	}
 	switch {
 	case w.isTypedOnSeveralLines(d):
@@ -233,7 +234,7 @@ func (w *writer) decisionActionSentence(d *meeting.Decision) string {
 	if t == nil {
 		return ""
 	}
-	assignment := w.assignmentSentence(w.withAddressedDoers(t), lang.Text{"nội dung này", "this decision"})
+	assignment := w.assignmentSentence(w.actionWithOwnerHonorifics(t), lang.Text{"nội dung này", "this decision"})
 	if assignment == "" {
 		return ""
 	}
@@ -264,7 +265,7 @@ func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 			continue
 		case w.listsDecisionsAtEnd() && r != nil && d.Struck == "":
 			write = func() { w.writeNumberedVote(number, r, d) }
-		case w.numberInMinutes(d) == 0:
+		case w.decisionNumberInMinutes(d) == 0:
 			continue
 		}
 		from := entrySource{round: r, repeats: !w.listsDecisionsAtEnd()}
@@ -289,7 +290,7 @@ func (w *writer) writeNumberedVote(number string, r *meeting.Round, d *meeting.D
 // returns "" if d has none, and in English minutes, which number only their
 // items.
 func (w *writer) decisionNumberPrefix(d *meeting.Decision) string {
-	if number := w.numberInMinutes(d); number > 0 && w.isVietnamese() {
+	if number := w.decisionNumberInMinutes(d); number > 0 && w.isVietnamese() {
 		return strconv.Itoa(number) + ". "
 	}
 	return ""
@@ -298,7 +299,7 @@ func (w *writer) decisionNumberPrefix(d *meeting.Decision) string {
 // writeActionsOfUnlistedVote writes who carries out the decision that the vote
 // r made. It does so only if that decision is not in the list of decisions.
 func (w *writer) writeActionsOfUnlistedVote(r *meeting.Round) {
-	if d := w.m.Decision(r.ID); d != nil && w.listsOnlySubstance() && !w.isOfSubstance(d) {
+	if d := w.m.Decision(r.ID); d != nil && w.listsOnlyMajorDecisions() && !w.isMajorDecision(d) {
 		w.writeActionsAssignedByVote(r)
 	}
 }

@@ -23,12 +23,12 @@ func RegistrationList(m *meeting.Meeting) []Document {
 	w := newWriter(m)
 	w.writeCentred(w.formatDateTime(m.Info.Start) + ", " + textOrBlankField(m.Info.Place))
 	w.writeBlocks(w.registrationTable())
-	if note := w.roundingSentence(); note != "" {
+	if note := w.stakeRoundingSentence(); note != "" {
 		w.writeParagraph(strings.TrimSpace(note))
 	}
 	if m.Came() > 0 {
 		w.writeParagraph(strings.TrimSpace(w.weightedAttendanceSentences(m.Quorum()) +
-			strings.TrimSpace(w.latePrincipalsSentence())))
+			strings.TrimSpace(w.lateProxyGiversSentence())))
 	}
 	d := w.newDocument(w.localise(lang.Text{"danh-sach-dang-ky-du-hop", "registration-list"}),
 		w.localise(lang.Text{"DANH SÁCH ĐĂNG KÝ DỰ HỌP", "Registration List"}))
@@ -58,7 +58,7 @@ func (w *writer) registrationTable() Table {
 		{Title: w.localise(lang.Text{"Thẻ số", "Card"}), Width: 5, Align: Center},
 		{Title: w.localise(signatureColumn), Width: 9},
 	}}
-	cardsByMember := w.cardsByPrincipal()
+	cardsByMember := w.votingCardsByMember()
 	var stakes meeting.Stake
 	var votes meeting.Votes
 	for i, u := range w.m.Units {
@@ -88,9 +88,9 @@ type heldOnCard struct {
 	card meeting.CardNumber
 }
 
-// cardsByPrincipal maps each member to their holdings (votes cast by proxy or
+// votingCardsByMember maps each member to their holdings (votes cast by proxy or
 // post) that are still in force, each with its voting card number.
-func (w *writer) cardsByPrincipal() map[meeting.ID][]heldOnCard {
+func (w *writer) votingCardsByMember() map[meeting.ID][]heldOnCard {
 	byMember := map[meeting.ID][]heldOnCard{}
 	for _, c := range w.m.PlannedCards() {
 		for _, h := range c.Holdings {
@@ -112,11 +112,11 @@ func (w *writer) describeRegistration(u *meeting.Unit, held []heldOnCard) (atten
 		numbers = append(numbers, strconv.Itoa(int(u.Card)))
 	}
 	for _, h := range held {
-		way := upperFirst(strings.TrimSpace(w.localise(w.routeFormat(h.Route), "")))
+		way := upperFirst(strings.TrimSpace(w.localise(w.votingRouteFormat(h.Route), "")))
 		if holder := w.m.PartyName(h.Holder); holder != "" {
 			way = w.localise(lang.Text{"Ủy quyền cho %s", "Proxy: %s"}, holder)
 		}
-		ways, numbers = append(ways, way+w.partRemark(h.Holding)), append(numbers, strconv.Itoa(int(h.card)))
+		ways, numbers = append(ways, way+w.partialProxyRemark(h.Holding)), append(numbers, strconv.Itoa(int(h.card)))
 	}
 	return strings.Join(ways, "; "), strings.Join(numbers, ", ")
 }
@@ -185,7 +185,7 @@ func ProxyForm(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w := newWriter(m)
-	w.writeProxyParties()
+	w.writeProxyFormPeopleTable()
 	w.writeParagraph(w.localise(lang.Text{
 		"Người được ủy quyền thay mặt người ủy quyền tham dự, phát biểu và biểu quyết tại %s, họp lúc %s.",
 		"I appoint this proxy to attend, speak and vote for me at the %s, to be held at %s.",
@@ -214,9 +214,9 @@ func ProxyForm(m *meeting.Meeting) []Document {
 // writingLine leaves space for a few handwritten words.
 var writingLine = strings.Repeat(blankField, 4)
 
-// writeProxyParties writes the table of the proxy form for the details of the
+// writeProxyFormPeopleTable writes the table of the proxy form for the details of the
 // member who gives the proxy and the person who receives it.
-func (w *writer) writeProxyParties() {
+func (w *writer) writeProxyFormPeopleTable() {
 	labels := []lang.Text{{"Họ và tên", "Name"}, {"Số định danh", "Address"}, {"Điện thoại", "Telephone"}}
 	if measure := w.m.Weighting.Measure; measure == meeting.FloorArea || measure == meeting.Percentage {
 		labels = append(labels, lang.Text{"Căn hộ", "Property"})

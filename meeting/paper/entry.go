@@ -105,7 +105,7 @@ const (
 // Call Entries once for each event, and use [Edit] for each change.
 func Entries(m *meeting.Meeting) []Section {
 	sections := newMinutesWriter(m, m.MinutesStyle()).buildSections()
-	details := detailsWithDigits(m.Info)
+	details := meetingDetailWordsWithDigits(m.Info)
 	for _, s := range sections {
 		for i := range s.Entries {
 			e := &s.Entries[i]

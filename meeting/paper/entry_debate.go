@@ -7,12 +7,12 @@ import (
 	"thuky/meeting/lang"
 )
 
-// SplitAroundDebate returns the event payload that moves a motion's result
+// MoveMotionResultBelowDebate returns the event payload that moves a motion's result
 // below its debate in the minutes. The debate is the text that the secretary
 // typed below the motion before the vote. A new entry with only the motion's
 // wording stays above the debate. It reports false if no text follows the
 // motion in its section.
-func SplitAroundDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
+func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
 	r, vote := m.Round(round), meeting.VoteKey(round)
 	section := m.SectionOf(vote)
 	if r == nil || r.Title != "" || section == "" || m.SectionOf(meeting.MotionKey(round)) != "" {
@@ -34,7 +34,7 @@ func SplitAroundDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesE
 }
 
 // minutesEntriesForDebatedMotion returns a slice with the entry that states a motion
-// above its debate, if [SplitAroundDebate] has made one.
+// above its debate, if [MoveMotionResultBelowDebate] has made one.
 func (w *writer) minutesEntriesForDebatedMotion(r *meeting.Round) []Entry {
 	key := meeting.MotionKey(r.ID)
 	if w.m.SectionOf(key) == "" {

@@ -26,8 +26,8 @@ func (s Section) State() SectionState {
 // Edit returns the smallest event payload that records the secretary's changes
 // to the minutes. It reports false if nothing would change.
 //
-// The parameter "read" is the minutes before the changes, as [Entries] returned
-// them. The parameter "want" is their new state. It needs only the sections
+// The parameter "before" is the minutes before the changes, as [Entries] returned
+// them. The parameter "after" is their new state. It needs only the sections
 // that changed, and no entry's key may occur in it twice. In the new state:
 //
 //   - A new key from [meeting.TextKey] adds a text.
@@ -43,20 +43,20 @@ func (s Section) State() SectionState {
 // read. A new vote is then placed after the secretary's text. A vote that
 // changed gets a warning if she reworded it. Use [MergeEdit] if another machine
 // may have edited the minutes.
-func Edit(read []Section, want []SectionState) (_ meeting.MinutesEdited, changed bool) {
+func Edit(before []Section, after []SectionState) (_ meeting.MinutesEdited, changed bool) {
 	d := editBuilder{read: map[meeting.EntryKey]*Entry{}, wanted: map[meeting.EntryKey]meeting.SectionID{}}
-	for _, s := range read {
+	for _, s := range before {
 		for i := range s.Entries {
 			d.read[s.Entries[i].Key] = &s.Entries[i]
 		}
 	}
-	for _, s := range want {
+	for _, s := range after {
 		for _, e := range s.Entries {
 			d.wanted[e.Key] = s.ID
 		}
 	}
-	for _, s := range want {
-		d.addSectionChanges(sectionByID(read, s.ID), s)
+	for _, s := range after {
+		d.addSectionChanges(sectionByID(before, s.ID), s)
 	}
 	return d.edit, len(d.edit.Entries)+len(d.edit.Orders) > 0
 }
@@ -80,9 +80,9 @@ type editBuilder struct {
 
 // addSectionChanges compares a section of the minutes before and after editing,
 // and adds the differences to the edit that is being built.
-func (d *editBuilder) addSectionChanges(read Section, want SectionState) {
-	order, mustPlace := meeting.SectionOrder{Section: want.ID}, false
-	for _, state := range want.Entries {
+func (d *editBuilder) addSectionChanges(before Section, after SectionState) {
+	order, mustPlace := meeting.SectionOrder{Section: after.ID}, false
+	for _, state := range after.Entries {
 		e := d.read[state.Key]
 		if e == nil {
 			e = placeholderEntry(state.Key)
@@ -94,7 +94,7 @@ func (d *editBuilder) addSectionChanges(read Section, want SectionState) {
 		mustPlace = mustPlace || (e.isUneditedNote() && len(wording.Lines) > 0)
 	}
 	var staying []meeting.EntryKey
-	for _, key := range read.keysAfterHeading() {
+	for _, key := range before.keysAfterHeading() {
 		e, section := d.read[key], d.wanted[key]
 		switch {
 		case e.Kind == TextEntry && section == "":
@@ -155,7 +155,7 @@ func (e *Entry) wordingForState(want EntryState) meeting.EntryWording {
 	case len(e.wording.Lines) == 0:
 		return meeting.EntryWording{Lines: lines, Omit: want.Omit, Was: e.originalLines()}
 	}
-	// Keep the stored Was, so that only KeepMine ends the warning that the
+	// Keep the stored Was, so that only KeepSecretaryWording ends the warning that the
 	// record changed.
 	confirmed := e.wording.Confirmed && (sameLines || e.Generated == nil)
 	return meeting.EntryWording{Lines: lines, Omit: want.Omit, Was: e.wording.Was, Confirmed: confirmed}

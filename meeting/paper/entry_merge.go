@@ -16,7 +16,7 @@ type Conflict struct {
 }
 
 // MergeEdit adapts the edit b of the minutes to changes that other devices have
-// made to m in the meantime. The parameter "known" is the number of the last
+// made to m in the meantime. The parameter "lastSeenEvent" is the number of the last
 // event that b was based on.
 //
 // No words are lost. If another device changed the same entry, the version in b
@@ -25,9 +25,9 @@ type Conflict struct {
 //
 // If m already has all of b, Check rejects the result with meeting.ErrNoChange.
 func MergeEdit(
-	m *meeting.Meeting, b meeting.MinutesEdited, known uint64, newID func() meeting.ID,
+	m *meeting.Meeting, b meeting.MinutesEdited, lastSeenEvent uint64, newID func() meeting.ID,
 ) (merged meeting.MinutesEdited, conflicts []Conflict) {
-	base := m.AsOf(known)
+	base := m.AsOf(lastSeenEvent)
 	now := Entries(m)
 	merged.Orders = withoutKeysMovedByOthers(b.Orders, Entries(base), now)
 	for _, mine := range b.Entries {
@@ -50,14 +50,14 @@ func MergeEdit(
 
 // withoutKeysMovedByOthers returns a copy of the section orders without the
 // entries that another device has moved to a different section, unless this
-// edit moves them too. base is the minutes before both edits, and now is the
+// edit moves them too. base is the minutes before both edits, and current is the
 // current minutes.
-func withoutKeysMovedByOthers(orders []meeting.SectionOrder, base, now []Section) []meeting.SectionOrder {
+func withoutKeysMovedByOthers(orders []meeting.SectionOrder, base, current []Section) []meeting.SectionOrder {
 	orders = slices.Clone(orders)
 	for i, o := range orders {
 		orders[i].Keys = slices.DeleteFunc(slices.Clone(o.Keys), func(key meeting.EntryKey) bool {
 			was, _ := FindEntry(base, key)
-			is, _ := FindEntry(now, key)
+			is, _ := FindEntry(current, key)
 			return was != nil && is != nil && was.ID == o.Section && is.ID != o.Section
 		})
 	}
@@ -67,13 +67,13 @@ func withoutKeysMovedByOthers(orders []meeting.SectionOrder, base, now []Section
 // insertConflictCopy returns the section orders with this device's version of a
 // conflicting entry (c.Copy) inserted below the entry itself (c.Key). The
 // current sections of the minutes must contain that entry.
-func insertConflictCopy(orders []meeting.SectionOrder, now []Section, c Conflict) []meeting.SectionOrder {
+func insertConflictCopy(orders []meeting.SectionOrder, current []Section, c Conflict) []meeting.SectionOrder {
 	naming := func(key meeting.EntryKey) int {
 		return slices.IndexFunc(orders, func(o meeting.SectionOrder) bool { return slices.Contains(o.Keys, key) })
 	}
 	at := naming(c.Key)
 	if at < 0 {
-		section, _ := FindEntry(now, c.Key)
+		section, _ := FindEntry(current, c.Key)
 		at = slices.IndexFunc(orders, func(o meeting.SectionOrder) bool { return o.Section == section.ID })
 		if at < 0 {
 			orders, at = append(orders, meeting.SectionOrder{Section: section.ID}), len(orders)

@@ -27,7 +27,7 @@ func (w *writer) setPrintedBlocks(s *Section) {
 		case e.Kind == TextEntry && s.ID == meeting.AnnexSection:
 			e.Printed = blocksWithFirstLineAsHeading(e.Lines, level)
 		case w.forDisputes && e.isReworded() && e.Generated != nil:
-			e.Printed = withHeadingLevel(w.recordedThenReworded(e), level+1)
+			e.Printed = withHeadingLevel(w.generatedAndRewordedBlocks(e), level+1)
 		case len(e.Lines) > 0 && !e.isUneditedNote():
 			e.Printed = withHeadingLevel(blocksFromParsed(typed.Parse(e.Lines)), level+1)
 			continue

@@ -190,7 +190,7 @@ func TestEntries_NotePrintsAsBeforeUntilEdited(t *testing.T) {
 	h.reword(note, append(h.entry(note).Lines, "and *more*")...).
 		wantMinutes("\n# 3 is *red*.\n1. read out.\n- noted.\nand more\n").wantWarning(note, NoWarning)
 	h.now(meeting.ItemNoted{Item: "accounts", Note: "From the library"}).wantWarning(note, RecordChanged).
-		wantMinutes("and more").now(UseRecord(h.entry(note))).wantMinutes("Accounts\nFrom the library.\n")
+		wantMinutes("and more").now(RestoreGeneratedWording(h.entry(note))).wantMinutes("Accounts\nFrom the library.\n")
 	h.reword(note).wantNotInMinutes("library")
 }
 
@@ -310,11 +310,11 @@ func TestWarnings_FiguresAndChanges(t *testing.T) {
 	h := clubAtAccounts(t).vote("spend", "That £1,500 be spent", 4, 1).
 		reword(vote, "9. Spending £1500 was agreed by 04 votes to 1 of 5, or 80%.").wantWarning(vote, NoWarning).
 		reword(vote, "Agreed by 8 votes to 1.").wantWarning(vote, FiguresDiffer).wantMinutes("Agreed by 8")
-	h.now(KeepMine(h.entry(vote))).wantWarning(vote, NoWarning).
+	h.now(KeepSecretaryWording(h.entry(vote))).wantWarning(vote, NoWarning).
 		now(meeting.RoundVoided{Round: "spend", Reason: "Miscounted"}).wantWarning(vote, RecordChanged).
 		reword(vote, "Agreed.").wantWarning(vote, RecordChanged).wantMinutes("\nAgreed.\n")
-	h.now(UseRecord(h.entry(vote))).wantMinutes("Miscounted").omit(vote).wantNotInMinutes("spent")
-	if got := Warnings(Entries(h.m)); len(got) != 1 || got[0].Warning != VoteOmitted {
+	h.now(RestoreGeneratedWording(h.entry(vote))).wantMinutes("Miscounted").omit(vote).wantNotInMinutes("spent")
+	if got := EntriesWithWarnings(Entries(h.m)); len(got) != 1 || got[0].Warning != VoteOmitted {
 		t.Errorf("the warnings are %v", got)
 	}
 	h.now(meeting.Closed{}).wantWarning(vote, NoWarning)
@@ -333,7 +333,7 @@ func TestWarnings_EntryIsGone(t *testing.T) {
 	h := clubAtAccounts(t).now(meeting.DecisionMade{ID: "d1", Text: "Noted"}).reword(decision, "Duly noted").
 		undo().wantWarning(decision, RecordGone).wantNotInMinutes("Duly noted", "Other business").
 		redo().wantWarning(decision, NoWarning).wantMinutes("Accounts\nDuly noted").undo()
-	h.now(KeepMine(h.entry(decision))).wantWarning(decision, NoWarning).wantMinutes("Duly noted").
+	h.now(KeepSecretaryWording(h.entry(decision))).wantWarning(decision, NoWarning).wantMinutes("Duly noted").
 		reword(decision, "Duly noted again").wantMinutes("Duly noted again")
 }
 

@@ -30,15 +30,15 @@ const (
 	// printed.
 	RecordGone
 	// VoteOmitted means that the secretary left a vote out of the minutes. Only
-	// [UseRecord] ends this warning.
+	// [RestoreGeneratedWording] ends this warning.
 	VoteOmitted
 	// StyleChanged means that the secretary reworded an entry in the other style
 	// of minutes, whose text or numbering differs. Her words are still printed.
 	StyleChanged
 )
 
-// Warnings returns the entries of sections that have a warning, in order.
-func Warnings(sections []Section) (warned []Entry) {
+// EntriesWithWarnings returns the entries of sections that have a warning, in order.
+func EntriesWithWarnings(sections []Section) (warned []Entry) {
 	for _, s := range sections {
 		for _, e := range s.Entries {
 			if e.Warning != NoWarning {
@@ -49,18 +49,20 @@ func Warnings(sections []Section) (warned []Entry) {
 	return warned
 }
 
-// KeepMine returns the event payload that dismisses the warning on the entry e
+// KeepSecretaryWording returns the event payload that dismisses the warning on the entry e
 // and keeps the secretary's wording. She is warned again if the recorded facts
 // behind the entry change once more.
-func KeepMine(e Entry) meeting.MinutesEdited {
+func KeepSecretaryWording(e Entry) meeting.MinutesEdited {
 	return newWordingEdit(e.Key,
 		meeting.EntryWording{Lines: e.Lines, Omit: e.Omit, Was: e.originalLines(), Confirmed: true})
 }
 
-// UseRecord returns the event payload that discards the secretary's wording of
+// RestoreGeneratedWording returns the event payload that discards the secretary's wording of
 // the entry e, so that the generated text is printed again. If e is text that
 // she added herself, the payload deletes it.
-func UseRecord(e Entry) meeting.MinutesEdited { return newWordingEdit(e.Key, meeting.EntryWording{}) }
+func RestoreGeneratedWording(e Entry) meeting.MinutesEdited {
+	return newWordingEdit(e.Key, meeting.EntryWording{})
+}
 
 func newWordingEdit(key meeting.EntryKey, wording meeting.EntryWording) meeting.MinutesEdited {
 	return meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: key, EntryWording: wording}}}
@@ -125,7 +127,7 @@ func digitsOf(figure string) string { return strings.TrimLeft(separatorRemover.R
 // of her list items are ignored, and so are the words in details.
 func (e *Entry) hasNumberNotInRecord(details []string) bool {
 	known := map[string]bool{}
-	record := strings.Join(slices.Concat(e.GeneratedLines, voteFigures(e.round)), " ")
+	record := strings.Join(slices.Concat(e.GeneratedLines, voteCountsAsText(e.round)), " ")
 	for _, figure := range figurePattern().FindAllString(record, -1) {
 		known[digitsOf(figure)] = true
 		for part := range strings.FieldsFuncSeq(figure, func(r rune) bool { return r == '.' || r == ',' }) {
@@ -142,11 +144,11 @@ func (e *Entry) hasNumberNotInRecord(details []string) bool {
 	return slices.ContainsFunc(hers, func(figure string) bool { return !known[digitsOf(figure)] })
 }
 
-// detailsWithDigits returns the words with digits in a meeting's details: its
+// meetingDetailWordsWithDigits returns the words with digits in a meeting's details: its
 // date, and names such as "6h". The secretary may use them in any entry without
 // a warning about unknown numbers. The result has no plain numbers, because
 // those could hide a wrong count.
-func detailsWithDigits(info meeting.Info) []string {
+func meetingDetailWordsWithDigits(info meeting.Info) []string {
 	words := lowerCaseWords(info.Title, info.Cluster, info.Place, info.Agency, info.Superior)
 	words = slices.DeleteFunc(words, func(word string) bool {
 		figure := figurePattern().FindString(word)
@@ -184,9 +186,9 @@ func timesIn24Hours(text string) (figures []string) {
 	return figures
 }
 
-// voteFigures returns the numbers that were counted in the vote r, as text. r
+// voteCountsAsText returns the numbers that were counted in the vote r, as text. r
 // may be nil.
-func voteFigures(r *meeting.Round) (figures []string) {
+func voteCountsAsText(r *meeting.Round) (figures []string) {
 	if r == nil {
 		return nil
 	}

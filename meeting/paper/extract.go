@@ -71,7 +71,7 @@ func (w *writer) writeDecisionAsWordedInMinutes(d *meeting.Decision) {
 		w.writeBlocks(blocksFromMarkup(listed)...)
 	case len(own) > 0:
 		w.writeMarkup(number, strings.Join(own, "\n"))
-	case underItem == meeting.VoteKey(d.Round) && w.numberInMinutes(d) == 0: // only the vote reports it
+	case underItem == meeting.VoteKey(d.Round) && w.decisionNumberInMinutes(d) == 0: // only the vote reports it
 		w.writeVote(w.m.Round(d.Round))
 	default:
 		w.writeDecision(number, d)

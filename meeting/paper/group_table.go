@@ -61,9 +61,9 @@ func romanNumeral(n int) string {
 	return strings.Repeat("X", n/10) + [...]string{"", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"}[n%10]
 }
 
-// groups returns the group of each name on the ballot paper, or nil if there are
+// candidateGroups returns the group of each name on the ballot paper, or nil if there are
 // no groups.
-func (s ballotPaper) groups() []meeting.NomineeGroup {
+func (s ballotPaper) candidateGroups() []meeting.NomineeGroup {
 	switch {
 	case s.round != nil:
 		return s.round.Groups
@@ -73,11 +73,11 @@ func (s ballotPaper) groups() []meeting.NomineeGroup {
 	return s.title.GroupsOf(s.names)
 }
 
-// postsOf returns the job title of each candidate in a vote under the rule r, with
+// candidateJobTitles returns the job title of each candidate in a vote under the rule r, with
 // "" for a candidate who has none. It returns nil unless the vote grades its
 // candidates and at least one has a job title.
-func postsOf(m *meeting.Meeting, r tally.Rule, candidates []meeting.Candidate) []string {
-	if !ballot.Rates(r) || !m.Info.Form.Persons {
+func candidateJobTitles(m *meeting.Meeting, r tally.Rule, candidates []meeting.Candidate) []string {
+	if !ballot.RatesEveryLine(r) || !m.Info.Form.Persons {
 		return nil
 	}
 	posts := make([]string, len(candidates))

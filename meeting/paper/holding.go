@@ -36,9 +36,9 @@ func (w *writer) countsTowardsQuorum(h *meeting.TimedHolding, at time.Time) bool
 	return w.m.QuorumBasis != meeting.InPerson && h.Item == "" && h.Round == "" && w.m.WasHoldingInForce(h, at)
 }
 
-// principalsWith returns the set of members who have the given attendance
+// proxyGiversWithStatus returns the set of members who have the given attendance
 // status and gave a proxy that is in force or was counted.
-func (w *writer) principalsWith(status meeting.Status) map[meeting.ID]bool {
+func (w *writer) proxyGiversWithStatus(status meeting.Status) map[meeting.ID]bool {
 	principals := map[meeting.ID]bool{}
 	for _, h := range w.countedProxies() {
 		if u := w.m.PrincipalOf(h.Holding); u != nil && u.Status == status {
@@ -56,7 +56,7 @@ func (w *writer) writeProxies() {
 	var lines []string
 	for _, h := range w.countedProxies() {
 		if line := w.describeProxy(h.Holding); line != "" {
-			lines = append(lines, line+w.partRemark(h.Holding)+w.proxyEndRemark(h))
+			lines = append(lines, line+w.partialProxyRemark(h.Holding)+w.proxyEndRemark(h))
 		}
 	}
 	if len(lines) > 0 {
@@ -64,15 +64,17 @@ func (w *writer) writeProxies() {
 	}
 }
 
-// unmarkedPrincipals returns the set of members who have no attendance status,
+// proxyGiversWithoutAttendance returns the set of members who have no attendance status,
 // but who gave a proxy and so appear in the minutes' list of proxies.
-func (w *writer) unmarkedPrincipals() map[meeting.ID]bool { return w.principalsWith(meeting.Unmarked) }
+func (w *writer) proxyGiversWithoutAttendance() map[meeting.ID]bool {
+	return w.proxyGiversWithStatus(meeting.Unmarked)
+}
 
 // proxyEndRemark says when and why the proxy h ended, in brackets after a space. It
 // returns "" unless the principal arrived or withdrew it.
 func (w *writer) proxyEndRemark(h *meeting.TimedHolding) string {
 	if at := w.m.PrincipalArrivalTime(h); !at.IsZero() {
-		return w.localiseAt(timedText{
+		return w.formatTimedText(timedText{
 			lang.Text{
 				" (ủy quyền chấm dứt lúc %[2]s, khi %[1]s đến dự trực tiếp)",
 				" (the proxy ended at %[2]s, when %[1]s arrived)",
@@ -83,15 +85,15 @@ func (w *writer) proxyEndRemark(h *meeting.TimedHolding) string {
 	if h.Withdrawn.IsZero() {
 		return ""
 	}
-	return w.localiseAt(timedText{
+	return w.formatTimedText(timedText{
 		lang.Text{" (ủy quyền được rút lúc %s)", " (the proxy was withdrawn at %s)"},
 		lang.Text{" (sau đó ủy quyền được rút)", " (the proxy was later withdrawn)"},
 	}, h.Withdrawn)
 }
 
-// latePrincipalsSentence says how many of the members who counted by proxy at the roll
+// lateProxyGiversSentence says how many of the members who counted by proxy at the roll
 // call arrived after it. The result starts with a space, or is empty.
-func (w *writer) latePrincipalsSentence() string {
+func (w *writer) lateProxyGiversSentence() string {
 	arrived, rollCall := map[meeting.Party]bool{}, w.rollCallTime()
 	for _, h := range w.countedProxies() {
 		if w.countsTowardsQuorum(h, rollCall) && !w.m.PrincipalArrivalTime(h).IsZero() {
@@ -133,8 +135,8 @@ func (w *writer) waysOfVotingSentence(r *meeting.Round) string {
 	if !r.Unknown.Present {
 		add(r.Present, lang.Text{"%s trực tiếp", "%s in person"})
 	}
-	add(r.Written, w.routeFormat(meeting.ByPost))
-	add(r.Proxies, w.routeFormat(meeting.ByProxy))
+	add(r.Written, w.votingRouteFormat(meeting.ByPost))
+	add(r.Proxies, w.votingRouteFormat(meeting.ByProxy))
 	format := lang.Text{" Tham gia biểu quyết: %s.", " Taking part: %s."}
 	if r.Unknown.Present {
 		format = lang.Text{" Ngoài số có mặt, tham gia biểu quyết: %s.", " Taking part besides those present: %s."}
@@ -142,9 +144,9 @@ func (w *writer) waysOfVotingSentence(r *meeting.Round) string {
 	return w.localise(format, strings.Join(ways, ", "))
 }
 
-// routeFormat returns the format string that says that some members, or a named
+// votingRouteFormat returns the format string that says that some members, or a named
 // one, voted by the given route, such as by post or by proxy.
-func (w *writer) routeFormat(route meeting.Route) lang.Text {
+func (w *writer) votingRouteFormat(route meeting.Route) lang.Text {
 	switch {
 	case route == meeting.ByProxy:
 		return lang.Text{"%s qua ủy quyền", "%s by proxy"}
@@ -154,19 +156,19 @@ func (w *writer) routeFormat(route meeting.Route) lang.Text {
 	return lang.Text{"%s gửi văn bản", "%s by post"}
 }
 
-// calledName returns the name of a member in the roll call r. It adds the route if
+// nameInRollCall returns the name of a member in the roll call r. It adds the route if
 // the member voted by post or proxy.
-func (w *writer) calledName(r *meeting.Round, member meeting.ID) string {
+func (w *writer) nameInRollCall(r *meeting.Round, member meeting.ID) string {
 	route := r.RouteOf(member)
 	if route == "" {
 		return w.memberNameByID(member)
 	}
-	return w.memberNameByID(member) + " (" + strings.TrimSpace(w.localise(w.routeFormat(route), "")) + ")"
+	return w.memberNameByID(member) + " (" + strings.TrimSpace(w.localise(w.votingRouteFormat(route), "")) + ")"
 }
 
-// castQuorumSentence compares the votes cast in r with the quorum, if that
+// votesCastQuorumSentence compares the votes cast in r with the quorum, if that
 // counts them. The result starts with a space, or is empty.
-func (w *writer) castQuorumSentence(r *meeting.Round) string {
+func (w *writer) votesCastQuorumSentence(r *meeting.Round) string {
 	q, ok := w.m.CastQuorumOf(r, r.Verdict)
 	if !ok {
 		return ""
@@ -177,21 +179,21 @@ func (w *writer) castQuorumSentence(r *meeting.Round) string {
 			" Số phiếu đã biểu quyết: ít nhất %s; túc số: %s.", " Votes cast: at least %s; needed for a quorum: %s.",
 		}
 	}
-	return w.localise(format, w.votesFormat(r)(int(q.Cast)), w.votesFormat(r)(int(q.Needed)))
+	return w.localise(format, w.voteCountFormatter(r)(int(q.Cast)), w.voteCountFormatter(r)(int(q.Needed)))
 }
 
 // absentVotersSentences returns what the full record adds to its count of the
 // members at the vote r. Each sentence starts with a space.
 func (w *writer) absentVotersSentences(r *meeting.Round) string {
 	if r.Proxies > 0 || (r.Written > 0 && r.Unknown.Any()) {
-		return w.waysOfVotingSentence(r) + w.castQuorumSentence(r)
+		return w.waysOfVotingSentence(r) + w.votesCastQuorumSentence(r)
 	}
-	return w.castQuorumSentence(r)
+	return w.votesCastQuorumSentence(r)
 }
 
-// representedSentence says how many absent members count towards the quorum q,
+// representedAbsenteesSentence says how many absent members count towards the quorum q,
 // for example through a proxy. The result ends with a space, or is empty.
-func (w *writer) representedSentence(q meeting.Quorum) string {
+func (w *writer) representedAbsenteesSentence(q meeting.Quorum) string {
 	if q.Represented == 0 {
 		return ""
 	}

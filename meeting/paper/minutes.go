@@ -16,7 +16,7 @@ import (
 // sections other than agenda items are omitted if they have no content. See
 // [Entries] for the secretary's own text and wording, and
 // [meeting.Meeting.MinutesStyle] for how much detail they have. They lack the
-// content of confidential items; see [Confidential].
+// content of confidential items; see [ConfidentialDocuments].
 func Minutes(m *meeting.Meeting) Document {
 	return newMinutesWriter(m.Public(), m.MinutesStyle()).buildMinutes()
 }
@@ -96,7 +96,7 @@ func (w *writer) minutesEntriesBeforeAgenda() []Entry {
 func (w *writer) decisionsSection() Section {
 	heading := w.captureBlocks(func() {
 		w.writeSectionHeading("minutes.decisions")
-		if w.listsOnlySubstance() && w.isVietnamese() && slices.ContainsFunc(w.m.Decisions, w.isOfSubstance) {
+		if w.listsOnlyMajorDecisions() && w.isVietnamese() && slices.ContainsFunc(w.m.Decisions, w.isMajorDecision) {
 			w.writeParagraph(w.styleForDecisions().
 				localise(lang.Text{"Hội nghị đã quyết định:", "The meeting decided:"}))
 		}
@@ -120,20 +120,20 @@ func (w *writer) decisionsSection() Section {
 // of substance is a result without figures, and assigns no action.
 func (w *writer) conclusionsAddNothing() bool {
 	listed := slices.DeleteFunc(slices.Clone(w.m.Decisions), func(d *meeting.Decision) bool {
-		return !w.isOfSubstance(d)
+		return !w.isMajorDecision(d)
 	})
 	needsSummary := func(d *meeting.Decision) bool {
 		r := w.m.Round(d.Round)
 		return r == nil || r.Stated == nil || w.m.Task(d.ID) != nil
 	}
-	return w.listsOnlySubstance() && len(listed) > 0 && !slices.ContainsFunc(listed, needsSummary)
+	return w.listsOnlyMajorDecisions() && len(listed) > 0 && !slices.ContainsFunc(listed, needsSummary)
 }
 
 // minutesEntriesAfterAgenda returns the entries at the end of the minutes: the
 // closing time, the list of attachments and the formal corrections.
 func (w *writer) minutesEntriesAfterAgenda() []Entry {
 	closing := w.newFixedPlaceEntry("end/time", w.writeClosingTime)
-	nextDate := w.newFixedPlaceEntry("end/next-date", w.writeNextDate)
+	nextDate := w.newFixedPlaceEntry("end/next-date", w.writeNextMeetingDate)
 	attachments := w.newFixedPlaceEntry("end/attachments", w.writeAttachments)
 	if w.isVietnamese() {
 		var approvals []Entry
@@ -169,7 +169,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 	quorum := w.newFixedPlaceEntry("head/quorum", func() {
 		switch {
 		case w.usesHeadCount():
-			w.writeCountedQuorum()
+			w.writeHeadCountQuorum()
 		case w.concise:
 			w.writeConciseQuorum()
 		case !w.usesShortMinutes():
@@ -178,7 +178,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 	})
 	attendance := []Entry{
 		w.newFixedPlaceEntry("head/opening", func() {
-			if w.numbersParts() {
+			if w.hasNumberedParts() {
 				w.writeHeading(1, "I. THỜI GIAN, ĐỊA ĐIỂM, THÀNH PHẦN")
 			}
 		}),
@@ -187,7 +187,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 			w.writeField("minutes.place", asSentence(textOrBlankField(w.m.Info.Place)))
 		}),
 		w.newFixedPlaceEntry("head/participants", func() {
-			if w.numbersParts() {
+			if w.hasNumberedParts() {
 				w.writeField("minutes.attendance", "")
 			} else {
 				w.writeSectionHeading("minutes.attendance")
@@ -195,7 +195,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 		}),
 		w.newFixedPlaceEntry("head/guests", w.writeGuests),
 		w.newFixedPlaceEntry(attendanceKey, w.writeVietnameseAttendance),
-		w.newFixedPlaceEntry("head/groups", w.writeGroups),
+		w.newFixedPlaceEntry("head/groups", w.writeOtherAttendeeGroups),
 		w.newFixedPlaceEntry("head/proxies", w.writeProxies),
 	}
 	panels := []Entry{
@@ -206,7 +206,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 			w.writePanelMembers("Ban thẩm tra tư cách đại biểu", w.officerNames(meeting.Credentials))
 		}),
 		w.newFixedPlaceEntry("head/tellers", func() {
-			if !w.namesTellersInBusiness() {
+			if !w.namesTellersUnderAgendaItem() {
 				w.writePanelMembers(w.phrase("minutes.tellers"), w.tellerNames())
 			}
 		}),
@@ -255,12 +255,14 @@ func (w *writer) writePanelMembers(label string, names []string) {
 // officerNames returns the names and job titles of the meeting's officers in
 // the given role, such as chair or secretary.
 func (w *writer) officerNames(role meeting.Role) []string {
-	lacksHonorific := func(o meeting.Officer) bool { return o.Person.Name != "" && w.person(o.Person).Honorific == "" }
+	lacksHonorific := func(o meeting.Officer) bool {
+		return o.Person.Name != "" && w.personForDocument(o.Person).Honorific == ""
+	}
 	omitHonorifics := w.settings.Persons && w.isVietnamese() &&
 		slices.ContainsFunc(w.m.With(meeting.Chair, meeting.Secretary), lacksHonorific)
 	var names []string
 	for _, o := range w.m.With(role) {
-		p := w.person(o.Person)
+		p := w.personForDocument(o.Person)
 		// The list of those present gives the office.
 		if !w.isVietnamese() && w.m.LookUpParticipant(o.Person).Unit == "" {
 			p.Office = o.Person.Office
@@ -282,7 +284,7 @@ func (w *writer) writeClosingTime() {
 			ended = w.formatClock(t) + " cùng ngày"
 		}
 	}
-	w.writeParagraph(w.phraseAbout("minutes.ended", w.m.Adjourned, "thời gian", ended))
+	w.writeParagraph(w.phraseMentioningTime("minutes.ended", w.m.Adjourned, "thời gian", ended))
 }
 
 // englishHeading returns the heading and subject of an English document about a
@@ -299,7 +301,7 @@ func (w *writer) englishHeading(documentName string) (heading string, subject []
 		place += ","
 	}
 	start := startTime(w.m)
-	when := w.onWeekdayAtTime(start)
+	when := w.englishDateAndTimePhrase(start)
 	if w.American() {
 		when = "on " + w.formatDay(start)
 	}
@@ -325,7 +327,7 @@ func (w *writer) englishOpeningEntries() []Entry {
 	writeQuorum := w.writeQuorum
 	switch {
 	case w.usesHeadCount():
-		writeQuorum = w.writeCountedQuorum
+		writeQuorum = w.writeHeadCountQuorum
 	case w.settings.Persons || w.concise:
 		writeQuorum = w.writeBriefQuorum
 	}
@@ -338,7 +340,7 @@ func (w *writer) englishOpeningEntries() []Entry {
 		}),
 		w.newFixedPlaceEntry(attendanceKey, w.writeMembers),
 		w.newFixedPlaceEntry("head/guests", w.writeGuests),
-		w.newFixedPlaceEntry("head/groups", w.writeGroups),
+		w.newFixedPlaceEntry("head/groups", w.writeOtherAttendeeGroups),
 		w.newFixedPlaceEntry("head/proxies", w.writeProxies),
 		w.newFixedPlaceEntry("head/tellers", w.writeEnglishTellers),
 		w.newFixedPlaceEntry("head/quorum", writeQuorum),
@@ -363,13 +365,13 @@ func (w *writer) writeCallToOrder() {
 	}
 	presiding := ""
 	if chairs := w.m.With(meeting.Chair); len(chairs) > 0 {
-		chair := w.person(chairs[0].Person).Called()
+		chair := w.personForDocument(chairs[0].Person).Called()
 		if chairs[0].Person.Name == "" || officeAsNamePattern().MatchString(chair) {
 			chair = withDefiniteArticle(chair)
 		}
 		presiding = ", " + chair + " presiding"
 	}
-	w.writeParagraph(w.localiseAt(timedText{
+	w.writeParagraph(w.formatTimedText(timedText{
 		lang.Same("The meeting was called to order at %[2]s%[1]s."), lang.Same("The meeting was called to order%s."),
 	}, w.m.Began(), presiding))
 }

@@ -17,7 +17,7 @@ import (
 // minutes, as a table or as running text.
 func (w *writer) writeVietnameseAttendance() {
 	w.writeTotalsWithNonVoters()
-	suitsTable := len(w.m.Units) <= maxAttendanceRows && !w.hasUnlistedMembers() && !w.lacksTotal()
+	suitsTable := len(w.m.Units) <= maxAttendanceRows && !w.hasUnlistedMembers() && !w.isMembershipSizeUnknown()
 	if w.settings.Persons || w.forReading || w.concise || !suitsTable {
 		w.writeMembers()
 		return
@@ -37,7 +37,7 @@ func (w *writer) writeTotalsWithNonVoters() {
 	changed := slices.ContainsFunc(all.Units, func(u *meeting.Unit) bool {
 		return u.Joined != nil || u.Resigned != nil
 	})
-	incomplete := all.Counted(meeting.Unmarked) > 0 || w.hasUnlistedMembers() || w.lacksTotal()
+	incomplete := all.Counted(meeting.Unmarked) > 0 || w.hasUnlistedMembers() || w.isMembershipSizeUnknown()
 	if without == 0 || changed || incomplete {
 		return
 	}
@@ -88,13 +88,13 @@ func (w *writer) listsDecisionsAtEnd() bool { return w.usesShortMinutes() && !w.
 // present and absent.
 func (w *writer) attendanceTotals() string {
 	total, came := w.formatCount(len(w.m.Units)), w.formatCount(w.m.Came())
-	withReason := len(w.principalsWith(meeting.Absent)) // a proxy is a reason
+	withReason := len(w.proxyGiversWithStatus(meeting.Absent)) // a proxy is a reason
 	excused := w.formatCount(w.m.Counted(meeting.Excused) + withReason)
 	absent := w.formatCount(w.m.Counted(meeting.Absent) - withReason)
 	if w.m.Counted(meeting.Unmarked) == len(w.m.Units) {
 		return w.phrase("minutes.sums-planned", "tổng số", total)
 	}
-	byProxy := len(w.unmarkedPrincipals())
+	byProxy := len(w.proxyGiversWithoutAttendance())
 	totals := w.phrase("minutes.sums", "tổng số", total, "có mặt", came, "có lý do", excused, "không lý do", absent)
 	if unmarked := w.m.Counted(meeting.Unmarked) - byProxy; unmarked > 0 {
 		totals = w.phrase("minutes.sums-unmarked",
@@ -118,7 +118,7 @@ func (w *writer) attendanceTable() Table {
 		{Title: "Ghi chú", Width: 7},
 	}}
 	byHand := w.m.Counted(meeting.Unmarked) == len(w.m.Units)
-	byProxy, represented := w.unmarkedPrincipals(), w.principalsWith(meeting.Absent)
+	byProxy, represented := w.proxyGiversWithoutAttendance(), w.proxyGiversWithStatus(meeting.Absent)
 	for _, u := range w.m.Units {
 		status := attendanceLabels[u.Status]
 		switch {
@@ -156,7 +156,7 @@ func (w *writer) attendeeName(u *meeting.Unit) string {
 	if u.Status == meeting.Excused || u.Status == meeting.Absent {
 		return ""
 	}
-	return upperFirst(w.withoutUnit(u.Attendee()).String())
+	return upperFirst(w.personWithoutOrganisation(u.Attendee()).String())
 }
 
 // attendanceRemarks returns notes on anything unusual about u's attendance:
@@ -166,7 +166,7 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 	moves, remarks := arrivalsAndDepartures(w.m, u), append(w.participationRemarks(u), w.membershipRemark(u.Joined)...)
 	if len(moves) > 0 && !u.Substitute.IsZero() {
 		s := w.localise(lang.Text{"được ủy quyền", "substitute"})
-		sent := lowerHonorific(w.withoutUnit(u.Sent()).Called())
+		sent := lowerHonorific(w.personWithoutOrganisation(u.Sent()).Called())
 		switch {
 		case w.settings.Persons:
 			s = w.chooseByLanguage("dự thay "+sent, s)
@@ -194,11 +194,11 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 		case u.Joined != nil && mv.At.Equal(u.Joined.At), u.Resigned != nil && mv.At.Equal(u.Resigned.At):
 			// The remark on joining or resigning covers this change of status.
 		case mv.Status == meeting.Left:
-			remarks = append(remarks, w.localiseAt(leftRemark, mv.At))
+			remarks = append(remarks, w.formatTimedText(leftRemark, mv.At))
 		case mv.Status == meeting.Present && previous == meeting.Left:
-			remarks = append(remarks, w.localiseAt(returnedRemark, mv.At))
+			remarks = append(remarks, w.formatTimedText(returnedRemark, mv.At))
 		case mv.Status == meeting.Present && mv.At.After(rollCall):
-			remarks = append(remarks, w.localiseAt(lateRemark, mv.At))
+			remarks = append(remarks, w.formatTimedText(lateRemark, mv.At))
 		}
 		previous = mv.Status
 	}
@@ -263,8 +263,8 @@ var letterNumberPattern = lazy.Regexp(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?
 // writeMembersByStatus lists the members who were present, represented, excused,
 // absent or not marked. It leaves unmarked members with a proxy to the list of proxies.
 func (w *writer) writeMembersByStatus() {
-	namesByStatus, byProxy := map[meeting.Status][]string{}, w.unmarkedPrincipals()
-	isRepresented, represented := w.principalsWith(meeting.Absent), []string(nil)
+	namesByStatus, byProxy := map[meeting.Status][]string{}, w.proxyGiversWithoutAttendance()
+	isRepresented, represented := w.proxyGiversWithStatus(meeting.Absent), []string(nil)
 	for _, u := range w.membersChairsFirst() {
 		if isRepresented[u.ID] {
 			represented = append(represented, w.attendanceListLine(u))
@@ -285,7 +285,7 @@ func (w *writer) writeMembersByStatus() {
 	present := namesByStatus[meeting.Present]
 	switch {
 	case counted:
-		w.writeCountedMembers(present)
+		w.writeHeadCountAndNames(present)
 	case w.forReading:
 		w.writeParagraph(w.presentCountSentence())
 	default:
@@ -321,8 +321,8 @@ const maxListedAttendees = 50
 // membersPresentLabel returns the label of the list of members present, which includes
 // their number and the total, if it is known.
 func (w *writer) membersPresentLabel() string {
-	if w.lacksTotal() && w.isVietnamese() {
-		return "Có mặt " + w.describeTurnout(w.attended())
+	if w.isMembershipSizeUnknown() && w.isVietnamese() {
+		return "Có mặt " + w.describeTurnout(w.overallTurnout())
 	}
 	if w.isVietnamese() {
 		came := w.formatCount(w.m.Came())
@@ -350,7 +350,7 @@ func (w *writer) presentCountSentence() string {
 // englishAttendanceFigures returns the attendance totals. For a British meeting
 // of people, it adds the quorum.
 func (w *writer) englishAttendanceFigures() string {
-	if w.lacksTotal() {
+	if w.isMembershipSizeUnknown() {
 		return w.formatCount(w.m.Came())
 	}
 	if w.settings.Persons && !w.American() && !w.usesHeadCount() {
@@ -385,9 +385,10 @@ func (w *writer) attendanceListLine(u *meeting.Unit) string {
 	away := u.Status != meeting.Present && u.Status != meeting.Left
 	if w.isVietnamese() && w.settings.Persons {
 		if away {
-			return w.nameWithRemarks(u, upperFirst(w.withoutUnit(u.Sent()).String()), w.attendanceRemarks(u))
+			return w.nameWithRemarks(u, upperFirst(w.personWithoutOrganisation(u.Sent()).String()),
+				w.attendanceRemarks(u))
 		}
-		return w.nameWithRemarks(u, upperFirst(w.attendee(u).String()), w.attendanceRemarks(u))
+		return w.nameWithRemarks(u, upperFirst(w.attendeeForDocument(u).String()), w.attendanceRemarks(u))
 	}
 	if w.hasDelegateList() && w.concise {
 		return w.nameWithRemarks(u, u.Name, w.participationRemarks(u))
@@ -396,7 +397,7 @@ func (w *writer) attendanceListLine(u *meeting.Unit) string {
 		return w.nameWithRemarks(u, w.memberName(u), w.attendanceRemarks(u))
 	}
 	var remarks []string
-	attendee := w.withoutUnit(u.Attendee())
+	attendee := w.personWithoutOrganisation(u.Attendee())
 	attendee.Office = officeWithoutMemberName(attendee, u.Name)
 	if name.Tells(u.Name, attendee.Office) {
 		attendee.Office = ""
@@ -507,7 +508,7 @@ func (w *writer) writeRollCallResult(item meeting.ID) {
 // the roll call.
 func (w *writer) rollCallSentence() string {
 	if w.usesHeadCount() {
-		return w.countedQuorumSentences()
+		return w.headCountQuorumSentences()
 	}
 	key, q := "minutes.not-enough", w.quorumAtRollCall()
 	if q.Met {

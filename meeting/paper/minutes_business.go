@@ -12,7 +12,7 @@ import (
 // under an agenda item. An item that never began can have only a note, and
 // speeches that were added afterwards.
 func (w *writer) minutesEntriesForItem(it *meeting.Item) []Entry {
-	if w.isWithheld(it) {
+	if w.omitsConfidentialItem(it) {
 		return w.minutesEntriesForClosedSession(it)
 	}
 	if len(it.Spans) > 0 {

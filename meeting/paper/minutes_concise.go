@@ -12,19 +12,19 @@ import (
 
 // This file has the passages that only concise minutes have, apart from votes.
 
-// numbersParts reports whether the minutes are divided into parts numbered I to
+// hasNumberedParts reports whether the minutes are divided into parts numbered I to
 // III. That is usual for concise Vietnamese minutes, other than short ones (see
 // usesShortMinutes). It is false if the secretary wants no numbers. It is also
 // false if she labels the agenda items herself, because her labels may be Roman
 // numerals too.
-func (w *writer) numbersParts() bool {
+func (w *writer) hasNumberedParts() bool {
 	hasOwnLabel := func(it *meeting.Item) bool { return it.Level == 1 && it.Label != "" }
 	numbersItems := !w.m.Unnumbered && !slices.ContainsFunc(w.m.Items, hasOwnLabel)
 	return w.concise && w.isVietnamese() && !w.usesShortMinutes() && numbersItems
 }
 
 // partNumbers maps the key of each heading or label in Vietnamese minutes to
-// the number that precedes it, such as "II. " or "1. ". See numbersParts.
+// the number that precedes it, such as "II. " or "1. ". See hasNumberedParts.
 var partNumbers = map[string]string{
 	"minutes.course": "II. ", "minutes.decisions": "III. ",
 
@@ -36,7 +36,7 @@ var partNumbers = map[string]string{
 // phrase's number from partNumbers, if any, when the minutes are divided into
 // numbered parts.
 func (w *writer) numberedLabel(key string) string {
-	if w.numbersParts() {
+	if w.hasNumberedParts() {
 		return partNumbers[key] + w.phrase(key)
 	}
 	return w.phrase(key)
@@ -109,10 +109,10 @@ func (w *writer) firstElection() *meeting.Round {
 	return nil
 }
 
-// namesTellersInBusiness reports whether Vietnamese minutes name the tellers
+// namesTellersUnderAgendaItem reports whether Vietnamese minutes name the tellers
 // (vote counters) under the agenda item in which they began their work, instead
 // of at the top.
-func (w *writer) namesTellersInBusiness() bool {
+func (w *writer) namesTellersUnderAgendaItem() bool {
 	hasPlace := w.m.ItemAbout(meeting.Tellers) != "" || w.firstElection() != nil
 	return w.concise && w.isVietnamese() && !w.forReading && hasPlace
 }
@@ -121,7 +121,7 @@ func (w *writer) namesTellersInBusiness() bool {
 // counters) to the entries of an agenda item. It does so only if this item has
 // the meeting's first election, and no other item appoints the tellers.
 func (w *writer) withTellersBeforeFirstElection(item meeting.ID, entries []Entry) []Entry {
-	if !w.namesTellersInBusiness() || w.m.ItemAbout(meeting.Tellers) != "" {
+	if !w.namesTellersUnderAgendaItem() || w.m.ItemAbout(meeting.Tellers) != "" {
 		return entries
 	}
 	first := w.firstElection()
@@ -156,11 +156,11 @@ func (w *writer) withOpeningSentence(it *meeting.Item, entries []Entry) []Entry 
 // directingGuestsLabel introduces the guests who gave directions.
 const directingGuestsLabel = "Dự và chỉ đạo"
 
-// isListedAsDirecting reports whether the minutes list the guest g under
+// isListedAsDirectingGuest reports whether the minutes list the guest g under
 // directingGuestsLabel. Concise Vietnamese minutes do if g assigned a task or
 // spoke under the item for directions, unless the secretary has chosen her own
 // label for guests.
-func (w *writer) isListedAsDirecting(g meeting.Guest) bool {
+func (w *writer) isListedAsDirectingGuest(g meeting.Guest) bool {
 	hasOwnLabel := w.hasCustomPhrase("minutes.guests") || w.labelForGuests() != w.phrase("minutes.guests")
 	if !w.concise || !w.isVietnamese() || hasOwnLabel {
 		return false
@@ -200,10 +200,10 @@ func (w *writer) writeFinalNominees(t *meeting.Title, subject string) {
 	w.writeParagraphf("%s %s", lead, asSentence(list))
 }
 
-// isOfSubstance reports whether the decision d is important enough to be listed
+// isMajorDecision reports whether the decision d is important enough to be listed
 // among the conclusions of concise minutes. It must be in force, decide
 // something, and concern more than the running of the meeting.
-func (w *writer) isOfSubstance(d *meeting.Decision) bool {
+func (w *writer) isMajorDecision(d *meeting.Decision) bool {
 	if d.Number == 0 || d.Struck != "" || w.isProcedural(d) {
 		return false
 	}
@@ -212,31 +212,31 @@ func (w *writer) isOfSubstance(d *meeting.Decision) bool {
 		return true
 	case r.Title == "":
 		return hasPassed(r)
-	case w.awardsInOneTable(r) != nil && w.m.Task(d.ID) == nil: // the table is the council's conclusion
+	case w.awardVotesSharingTable(r) != nil && w.m.Task(d.ID) == nil: // the table is the council's conclusion
 		return false
 	default:
 		return len(w.m.Winners(w.m.Title(r.Title))) > 0 || r.Settlement != nil || r.Rates()
 	}
 }
 
-// listsOnlySubstance reports whether the list of decisions in the minutes
+// listsOnlyMajorDecisions reports whether the list of decisions in the minutes
 // leaves out minor ones, such as procedural or void decisions. It is false for
 // short minutes, which report decisions nowhere else.
-func (w *writer) listsOnlySubstance() bool { return w.concise && !w.listsDecisionsAtEnd() }
+func (w *writer) listsOnlyMajorDecisions() bool { return w.concise && !w.listsDecisionsAtEnd() }
 
-// numberInMinutes returns the number of d in the list of decisions, or 0 if it is
+// decisionNumberInMinutes returns the number of d in the list of decisions, or 0 if it is
 // not listed.
-func (w *writer) numberInMinutes(d *meeting.Decision) int {
+func (w *writer) decisionNumberInMinutes(d *meeting.Decision) int {
 	switch {
-	case !w.listsOnlySubstance():
+	case !w.listsOnlyMajorDecisions():
 		return d.Number
-	case w.m.HasClosedSession() && w.isOfSubstance(d): // two documents share the numbers
+	case w.m.HasClosedSession() && w.isMajorDecision(d): // two documents share the numbers
 		return d.Number
 	}
 	if w.decisionNumbers == nil {
 		w.decisionNumbers = map[meeting.ID]int{}
 		for _, x := range w.m.Decisions {
-			if w.isOfSubstance(x) {
+			if w.isMajorDecision(x) {
 				w.decisionNumbers[x.ID] = len(w.decisionNumbers) + 1
 			}
 		}
@@ -249,7 +249,7 @@ func (w *writer) numberInMinutes(d *meeting.Decision) int {
 // it after an item had finished and before another began, unless the secretary
 // has reworded its passage under that item.
 func (w *writer) isOnlyInConclusions(d *meeting.Decision) bool {
-	isListed := w.listsOnlySubstance() && w.isVietnamese() && !w.forReading && w.isOfSubstance(d)
+	isListed := w.listsOnlyMajorDecisions() && w.isVietnamese() && !w.forReading && w.isMajorDecision(d)
 	duringMeeting := d.At.After(w.m.Began()) && (w.m.Adjourned.IsZero() || !d.At.After(w.m.Adjourned))
 	covers := func(s meeting.Span) bool { return !d.At.Before(s.From) && (s.To.IsZero() || !d.At.After(s.To)) }
 	duringItem := slices.ContainsFunc(w.m.Items, func(it *meeting.Item) bool {
@@ -284,13 +284,13 @@ func (w *writer) isReportedAtEnd(r *meeting.Round) bool {
 	return w.concise && w.isVietnamese() && approvesMinutes && !hasOwnItem
 }
 
-// writeAnnouncedHeads writes who will lead the organisation next year, in
+// writeNextYearsLeaders writes who will lead the organisation next year, in
 // Vietnamese, with a line for each head or deputy.
-func (w *writer) writeAnnouncedHeads(h *meeting.Heads) {
-	posts, lines := w.m.Info.Head, []string{w.appointeeClause(w.person(h.Head), w.m.Info.Head)}
+func (w *writer) writeNextYearsLeaders(h *meeting.Heads) {
+	posts, lines := w.m.Info.Head, []string{w.appointeeClause(w.personForDocument(h.Head), w.m.Info.Head)}
 	for _, p := range h.Deputies {
 		posts, lines = w.m.Info.Head+", "+w.m.Info.Deputy, append(lines,
-			w.appointeeClause(w.person(p), w.m.Info.Deputy))
+			w.appointeeClause(w.personForDocument(p), w.m.Info.Deputy))
 	}
 	w.writeParagraph(w.localise(lang.Text{"Hội nghị nghe công bố %s năm %d:", "Announced as %s for %d:"}, posts,
 		h.Year))
@@ -299,16 +299,16 @@ func (w *writer) writeAnnouncedHeads(h *meeting.Heads) {
 
 // conciseAttachments returns the names of the documents that are attached to
 // concise minutes, such as the table of scores. They hold details that the
-// minutes omit. The parameter "reports" is the number of reports from the
+// minutes omit. The parameter "tellersReportCount" is the number of reports from the
 // tellers (vote counters).
-func (w *writer) conciseAttachments(reports int) (names []string) {
+func (w *writer) conciseAttachments(tellersReportCount int) (names []string) {
 	if hasScoresToReport(w.m) {
 		names = append(names, w.localise(lang.Text{"bảng điểm", "the table of scores"}))
 	}
 	switch {
-	case reports == 1:
+	case tellersReportCount == 1:
 		names = append(names, w.localise(lang.Text{"biên bản kiểm phiếu", "the tellers' report"}))
-	case reports > 1:
+	case tellersReportCount > 1:
 		names = append(names, w.localise(lang.Text{"các biên bản kiểm phiếu", "the tellers' reports"}))
 	}
 	if w.m.Signed() > 0 && strings.TrimSpace(w.m.Info.Pledge) != "" {

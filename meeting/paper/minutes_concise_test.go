@@ -132,12 +132,12 @@ func TestMinutes_RewordingSurvivesChangeOfStyle(t *testing.T) {
 		h.wantWarning(key, StyleChanged)
 	}
 	h.useStyle(meeting.FullRecord)
-	if warned := Warnings(Entries(h.m)); warned != nil {
+	if warned := EntriesWithWarnings(Entries(h.m)); warned != nil {
 		t.Errorf("back in the full record, there are warnings: %v", warned)
 	}
 	h.concise()
 	for _, key := range keys {
-		h.now(KeepMine(h.entry(key))).wantWarning(key, NoWarning)
+		h.now(KeepSecretaryWording(h.entry(key))).wantWarning(key, NoWarning)
 	}
 }
 

@@ -19,13 +19,13 @@ import (
 // of the membership or any attendance.
 func (w *writer) usesHeadCount() bool {
 	counted := len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{}
-	unstated := w.m.QuorumRuleAt(w.rollCallTime()).IsNone() || w.lacksTotal() || w.m.IsWrittenUpWithoutAttendance()
+	unstated := w.m.QuorumRuleAt(w.rollCallTime()).IsNone() || w.isMembershipSizeUnknown() || w.m.IsWrittenUpWithoutAttendance()
 	return counted || unstated || w.m.QuorumBasis != meeting.InPerson || w.m.IsWeighted()
 }
 
-// lacksTotal reports whether nobody gave the size of the membership, either by
+// isMembershipSizeUnknown reports whether nobody gave the size of the membership, either by
 // a full list or by a head count.
-func (w *writer) lacksTotal() bool {
+func (w *writer) isMembershipSizeUnknown() bool {
 	noList := len(w.m.Units) == 0 && !w.hasUnlistedMembers()
 	return noList || w.m.MayListOnlyAttendees()
 }
@@ -36,12 +36,12 @@ func (w *writer) hasUnlistedMembers() bool {
 	return w.m.HeadCount().ReplacesRollCall() || w.m.HeadCount().Members > 0
 }
 
-// attended returns the number of members with a vote who attended at any time,
+// overallTurnout returns the number of members with a vote who attended at any time,
 // and the size of the membership.
-func (w *writer) attended() meeting.Turnout {
+func (w *writer) overallTurnout() meeting.Turnout {
 	voters := w.m.WithVotersOnly()
 	if !w.hasUnlistedMembers() {
-		unknown := meeting.UnknownFigures{Members: w.lacksTotal()}
+		unknown := meeting.UnknownFigures{Members: w.isMembershipSizeUnknown()}
 		return meeting.Turnout{Members: len(voters.Units), Present: voters.Came(), Unknown: unknown}
 	}
 	t := w.m.Turnout()
@@ -75,10 +75,10 @@ func (w *writer) turnoutSentence(t meeting.Turnout) string {
 	return w.localise(lang.Text{"Có mặt %s.", "%s attended."}, w.describeTurnout(t))
 }
 
-// writeCountedMembers writes how many members were present, followed by the
+// writeHeadCountAndNames writes how many members were present, followed by the
 // names of those who are on the member list.
-func (w *writer) writeCountedMembers(names []string) {
-	label, t, h := w.localise(lang.Text{"Có mặt", "Present"}), w.attended(), w.m.HeadCount()
+func (w *writer) writeHeadCountAndNames(names []string) {
+	label, t, h := w.localise(lang.Text{"Có mặt", "Present"}), w.overallTurnout(), w.m.HeadCount()
 	figures := w.describeTurnout(t)
 	if h.Sheet && !t.Unknown.Present {
 		figures = w.localise(lang.Text{"%s, theo danh sách ký tên", "%s, as on the sign-in sheet"}, figures)
@@ -112,15 +112,15 @@ var (
 	}
 )
 
-// countedQuorumSentences says whether there was a quorum at the first head
+// headCountQuorumSentences says whether there was a quorum at the first head
 // count, and reports each later count that differs. It says nothing of a quorum
 // that nobody counted or stated.
-func (w *writer) countedQuorumSentences() string {
+func (w *writer) headCountQuorumSentences() string {
 	if w.m.Phase() == meeting.Planned {
 		return ""
 	}
 	first := w.quorumAtRollCall()
-	sentences := []string{w.quorumSentences(first) + w.latePrincipalsSentence() + w.roundingSentence()}
+	sentences := []string{w.quorumSentences(first) + w.lateProxyGiversSentence() + w.stakeRoundingSentence()}
 	followsRoll := first.Group == "" && !first.Stated && !first.Undecided && !w.m.HeadCount().ReplacesRollCall()
 	switch {
 	case len(w.m.HeadCounts) <= 1 && followsRoll:
@@ -131,7 +131,7 @@ func (w *writer) countedQuorumSentences() string {
 	previous, turnout := first, w.m.TurnoutAt(w.m.HeadCounts[0].At)
 	for i, c := range w.m.HeadCounts[1:] {
 		introduction := countedFirst
-		if slices.ContainsFunc(w.m.HeadCounts[:i+1], countsThosePresent) {
+		if slices.ContainsFunc(w.m.HeadCounts[:i+1], statesAttendanceOrQuorum) {
 			introduction = countedAgain
 		}
 		q, t, changes := w.m.QuorumAt(c.At, ""), w.m.TurnoutAt(c.At), ""
@@ -143,16 +143,16 @@ func (w *writer) countedQuorumSentences() string {
 		}
 		changes = strings.TrimSpace(changes)
 		if changes != "" {
-			sentences = append(sentences, w.localiseAt(introduction, c.At), changes)
+			sentences = append(sentences, w.formatTimedText(introduction, c.At), changes)
 		}
 		previous, turnout = q, t
 	}
 	return strings.TrimSpace(strings.Join(sentences, " "))
 }
 
-// countsThosePresent reports whether c says how many were present, or whether they
+// statesAttendanceOrQuorum reports whether c says how many were present, or whether they
 // were enough.
-func countsThosePresent(c meeting.TimedHeadCount) bool {
+func statesAttendanceOrQuorum(c meeting.TimedHeadCount) bool {
 	return c.ReplacesRollCall() || c.GroupPresent > 0 || c.Finding != meeting.NoFinding
 }
 
@@ -171,7 +171,7 @@ func (w *writer) quorumSentences(q meeting.Quorum) string {
 	if w.m.IsWeighted() && !q.Unknown.Present {
 		figures += w.weightedAttendanceSentences(q) + w.weightedQuorumSentence(q)
 	} else {
-		figures += w.representedSentence(q)
+		figures += w.representedAbsenteesSentence(q)
 	}
 	switch {
 	case q.Undecided, w.meetingType.isStaffMeeting && !q.Stated:
@@ -182,11 +182,11 @@ func (w *writer) quorumSentences(q meeting.Quorum) string {
 	return figures + w.localise(lang.Text{"Hội nghị chưa đủ điều kiện tiến hành.", "There was no quorum."})
 }
 
-// writeCountedQuorum writes the quorum of a meeting with a head count, unless a
+// writeHeadCountQuorum writes the quorum of a meeting with a head count, unless a
 // roll-call item reports it.
-func (w *writer) writeCountedQuorum() {
+func (w *writer) writeHeadCountQuorum() {
 	if w.m.ItemAbout(meeting.RollCall) == "" || w.usesShortMinutes() {
-		w.writeParagraph(w.countedQuorumSentences())
+		w.writeParagraph(w.headCountQuorumSentences())
 	}
 }
 

@@ -27,7 +27,7 @@ func (w *writer) withMembersAtRollCall() *writer {
 // writeAttendanceCount writes how many of the members at the roll call
 // attended.
 func (w *writer) writeAttendanceCount() {
-	w.writeParagraph(w.turnoutSentence(w.withMembersAtRollCall().attended()))
+	w.writeParagraph(w.turnoutSentence(w.withMembersAtRollCall().overallTurnout()))
 }
 
 // joinedAfterRollCall returns a function that reports whether a member joined
@@ -48,7 +48,7 @@ func (w *writer) quorumAtRollCall() meeting.Quorum {
 		q := w.m.QuorumAt(at, "")
 		// A share may be met only because the list lacks the members who stayed away.
 		mayBeTooFew := q.Met && w.m.QuorumRuleAt(at).Share.Num > 0
-		unknown := q.IsPlain() && w.lacksTotal() && (mayBeTooFew || q.Members == 0)
+		unknown := q.IsPlain() && w.isMembershipSizeUnknown() && (mayBeTooFew || q.Members == 0)
 		if unknown || w.m.IsWrittenUpWithoutAttendance() {
 			q.Met, q.Needed, q.Undecided = false, 0, true
 		}
@@ -77,7 +77,7 @@ func (w *writer) writeMembers() {
 			format := lang.Text{
 				"Tính cả số bổ sung, có mặt %s trên %s đơn vị.", "With them, %s of %s member(s) attended.",
 			}
-			t := w.attended()
+			t := w.overallTurnout()
 			w.writeParagraph(w.localise(format, w.formatCount(t.Present), w.formatCount(t.Members)))
 		}
 	}
@@ -118,13 +118,13 @@ func (w *writer) membershipRemark(c *meeting.Membership) []string {
 	if c == nil {
 		return nil
 	}
-	return []string{w.localiseAt(membershipTexts[c.How].remark, c.At)}
+	return []string{w.formatTimedText(membershipTexts[c.How].remark, c.At)}
 }
 
 // memberName returns the name of u for the start of a sentence.
 func (w *writer) memberName(u *meeting.Unit) string {
 	if w.settings.Persons {
-		return upperFirst(w.withoutUnit(u.Sent()).Called())
+		return upperFirst(w.personWithoutOrganisation(u.Sent()).Called())
 	}
 	return u.Name
 }
@@ -165,7 +165,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
 			if c != nil && c.Item == item {
 				addEntry(meeting.EntryKey(string(c.How)+"/"+string(u.ID)), *c,
-					w.localiseAt(membershipTexts[c.How].sentence, c.At, w.memberName(u)))
+					w.formatTimedText(membershipTexts[c.How].sentence, c.At, w.memberName(u)))
 			}
 		}
 	}
@@ -181,7 +181,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 				},
 			}
 			addEntry(entryKeyWithIndex("quorum", i), meeting.Membership{At: c.At, Reason: c.Reason},
-				w.localiseAt(format, c.At, w.describeQuorumRule(c.Was), w.describeQuorumRule(c.Now)))
+				w.formatTimedText(format, c.At, w.describeQuorumRule(c.Was), w.describeQuorumRule(c.Now)))
 		}
 	}
 	return entries
@@ -214,7 +214,7 @@ func (w *writer) minutesEntriesForDeclaredInterests(item meeting.ID) (entries []
 		key := entryKeyWithIndex("interest", slices.Index(w.m.Interests, i))
 		entries = append(entries, w.sentenceEntry(key, entryTime, text))
 		if !i.Until.IsZero() {
-			again := w.localiseAt(timedText{
+			again := w.formatTimedText(timedText{
 				lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
 				lang.Text{"%s tham gia biểu quyết trở lại.", "%s took part again."},
 			}, i.Until, w.memberName(w.m.Unit(i.Unit)))

@@ -6,9 +6,9 @@ import (
 	"thuky/meeting/lang"
 )
 
-// writeNextDate writes when the next meeting will be held, if the meeting set a
+// writeNextMeetingDate writes when the next meeting will be held, if the meeting set a
 // date or said it in words. It gives a time of day only if one was set.
-func (w *writer) writeNextDate() {
+func (w *writer) writeNextMeetingDate() {
 	next := w.m.NextDate
 	if next.Words != "" {
 		w.writeParagraph(asSentence(w.localise(lang.Text{"Lần họp tiếp theo: %s", "Next meeting: %s"}, next.Words)))

@@ -29,9 +29,9 @@ func hasAttended(u *meeting.Unit) bool {
 	return u.Status == meeting.Present || u.Status == meeting.Left
 }
 
-// sharedChannel returns the way in which everyone attended, or InRoom if they
+// commonAttendanceChannel returns the way in which everyone attended, or InRoom if they
 // differ or some are not named.
-func sharedChannel(m *meeting.Meeting) meeting.Channel {
+func commonAttendanceChannel(m *meeting.Meeting) meeting.Channel {
 	isInRoom := func(u *meeting.Unit) bool { return hasAttended(u) && m.Participation(u.ID).Channel == meeting.InRoom }
 	if slices.ContainsFunc(m.Units, isInRoom) { // the usual case, which must be quick
 		return meeting.InRoom
@@ -53,10 +53,10 @@ func sharedChannel(m *meeting.Meeting) meeting.Channel {
 	return channels[0]
 }
 
-// channelRemark returns a one-element slice with the way in which the person with
+// remoteAttendanceRemark returns a one-element slice with the way in which the person with
 // the given ID attended, such as "by video". It returns nil if they were in the
 // room, or if everyone attended in the same way.
-func (w *writer) channelRemark(id meeting.ID) []string {
+func (w *writer) remoteAttendanceRemark(id meeting.ID) []string {
 	channel := w.m.Participation(id).Channel
 	remark, ok := channelRemarks[channel]
 	if !ok || channel == w.sharedChannel {
@@ -72,7 +72,7 @@ func (w *writer) participationRemarks(u *meeting.Unit) (remarks []string) {
 		remarks = append(remarks, p.Group)
 	}
 	if hasAttended(u) {
-		remarks = append(remarks, w.channelRemark(u.ID)...)
+		remarks = append(remarks, w.remoteAttendanceRemark(u.ID)...)
 	}
 	return remarks
 }
@@ -109,7 +109,7 @@ func (l *nameLists) add(label string, names ...string) {
 	l.names[key] = append(l.names[key], names...)
 }
 
-func (l *nameLists) under(label string) []string { return l.names[name.Recorded(label)] }
+func (l *nameLists) namesWithLabel(label string) []string { return l.names[name.Recorded(label)] }
 
 // writeMembersWithoutVote lists the members who have no vote, by group.
 func (w *writer) writeMembersWithoutVote() {
@@ -132,7 +132,7 @@ func (w *writer) writeMembersWithoutVote() {
 		lists.add(label, line)
 	}
 	for _, label := range lists.labels {
-		w.writeNameList(label, lists.under(label))
+		w.writeNameList(label, lists.namesWithLabel(label))
 	}
 	if sentence, ok := sharedChannelSentences[w.sharedChannel]; ok {
 		w.writeParagraph(w.localise(sentence))
@@ -147,11 +147,11 @@ func (w *writer) guestLists() (lists nameLists) {
 	}
 	for _, g := range w.m.GuestsAttending() {
 		line := w.guestListLine(g)
-		for _, remark := range w.channelRemark(g.ID) {
+		for _, remark := range w.remoteAttendanceRemark(g.ID) {
 			line += " (" + remark + ")"
 		}
 		label := w.labelForGuests()
-		if w.isListedAsDirecting(g) {
+		if w.isListedAsDirectingGuest(g) {
 			label = directingGuestsLabel
 		}
 		lists.add(cmp.Or(w.m.Participation(g.ID).Group, label), line)
@@ -160,7 +160,7 @@ func (w *writer) guestLists() (lists nameLists) {
 }
 
 func (w *writer) guestListLine(g meeting.Guest) string {
-	line := w.guest(g).String()
+	line := w.guestForDocument(g).String()
 	return w.chooseByLanguage(upperFirst(line), line)
 }
 
@@ -169,22 +169,22 @@ func (w *writer) guestListLine(g meeting.Guest) string {
 func (w *writer) writeGuests() {
 	lists := w.guestLists()
 	if slices.Contains(lists.labels, directingGuestsLabel) {
-		w.writeGroup(directingGuestsLabel, lists.under(directingGuestsLabel))
+		w.writeAttendeeGroup(directingGuestsLabel, lists.namesWithLabel(directingGuestsLabel))
 	}
 	for _, label := range lists.labels {
 		if name.Equal(label, w.labelForGuests()) {
-			w.writeGroup(label, lists.under(label))
+			w.writeAttendeeGroup(label, lists.namesWithLabel(label))
 		}
 	}
 }
 
-// writeGroups lists the other groups, such as the staff and the public, and then
+// writeOtherAttendeeGroups lists the other groups, such as the staff and the public, and then
 // the guests who sent apologies.
-func (w *writer) writeGroups() {
+func (w *writer) writeOtherAttendeeGroups() {
 	lists := w.guestLists()
 	for _, label := range lists.labels {
 		if label != directingGuestsLabel && !name.Equal(label, w.labelForGuests()) {
-			w.writeGroup(label, lists.under(label))
+			w.writeAttendeeGroup(label, lists.namesWithLabel(label))
 		}
 	}
 	var apologies []string
@@ -210,9 +210,9 @@ func (w *writer) labelForGuests() string {
 	return w.phrase("minutes.guests")
 }
 
-// writeGroup writes the names in a group and the number or description of others
+// writeAttendeeGroup writes the names in a group and the number or description of others
 // in it.
-func (w *writer) writeGroup(label string, names []string) {
+func (w *writer) writeAttendeeGroup(label string, names []string) {
 	unnamed := 0
 	for _, g := range w.m.Groups {
 		if g.Name == label {

@@ -19,7 +19,7 @@ func (w *writer) writeChairsByItem() {
 	}
 	var first, parts []string
 	for _, o := range w.m.With(meeting.Chair) {
-		first = append(first, w.person(o.Person).Called())
+		first = append(first, w.personForDocument(o.Person).Called())
 	}
 	turns := append([]meeting.Handover{{Who: textOrBlankField(w.joinNames(first))}}, w.m.Handovers...)
 	for i, turn := range turns {
@@ -40,7 +40,7 @@ func (w *writer) writeChairsByItem() {
 		}
 		ranges := collapseRanges(items)
 		parts = append(parts,
-			w.localise(format, upperFirst(w.briefMention(turn.Who)),
+			w.localise(format, upperFirst(w.shortNameForSentence(turn.Who)),
 				w.chooseByLanguage(strings.Join(ranges, ", "), w.joinNames(ranges))))
 	}
 	w.writeLabelled(w.localise(lang.Text{"Điều hành", "In the chair"}),
@@ -62,10 +62,10 @@ func (w *writer) minutesEntriesForChairHandovers(item meeting.ID) (entries []Ent
 		if h.Item != item {
 			continue
 		}
-		text := w.localiseAt(timedText{
+		text := w.formatTimedText(timedText{
 			lang.Text{"%s điều hành từ %s.", "%s took the chair at %s."},
 			lang.Text{"%s nhận điều hành.", "%s took the chair."},
-		}, h.At, upperFirst(w.briefMention(h.Who)))
+		}, h.At, upperFirst(w.shortNameForSentence(h.Who)))
 		at := h.At
 		if len(nominated) > 0 && !slices.ContainsFunc(nominated, h.At.After) {
 			at = time.Time{}
@@ -216,7 +216,7 @@ func (w *writer) quorumChangeSentences(withCounts bool) (text string) {
 	counts[0].quorumMet = w.quorumAtRollCall().Met
 	for i, c := range counts[1:] {
 		if withCounts && c.present != counts[i].present {
-			text += " " + w.phraseAt("minutes.came-later", c.at, "số", w.formatCount(c.present))
+			text += " " + w.phraseWithTimeFilledIn("minutes.came-later", c.at, "số", w.formatCount(c.present))
 		}
 		switch {
 		case c.quorumMet == counts[i].quorumMet:
@@ -225,14 +225,14 @@ func (w *writer) quorumChangeSentences(withCounts bool) (text string) {
 				lang.Text{" Đủ điều kiện tiến hành từ %s", " A quorum was present from %s"},
 				lang.Text{" Sau đó đủ điều kiện tiến hành", " A quorum was present later"},
 			}
-			text += w.localiseAt(format, c.at) +
+			text += w.formatTimedText(format, c.at) +
 				w.formatWithNamesOrCount(c.arrived, lang.Text{", khi %s đến", ", when %s arrived"}) + "."
 		default:
 			format := timedText{
 				lang.Text{" Không đủ điều kiện tiến hành từ %s", " There was no quorum from %s"},
 				lang.Text{" Sau đó không đủ điều kiện tiến hành", " The quorum was lost later"},
 			}
-			text += w.localiseAt(format, c.at) +
+			text += w.formatTimedText(format, c.at) +
 				w.formatWithNamesOrCount(c.departed, lang.Text{", khi %s ra về", ", when %s left"}) + "."
 		}
 	}

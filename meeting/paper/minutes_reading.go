@@ -37,7 +37,7 @@ func (w *writer) writeBriefResult(r *meeting.Round) {
 		}
 		w.writeUnnumberedDecisionText(text, isMultiline(r.Subject) && isMultiline(text))
 		if isCountedByWeight(r) {
-			w.writeParagraphf("Có %s.", joinWeightedSides(w, r, v.Names[0]))
+			w.writeParagraphf("Có %s.", weightedVotesPerSideText(w, r, v.Names[0]))
 		} else if !r.Uncounted() {
 			w.writeParagraphf("Đồng ý: %s; %s.", w.formatCount(v.Names[0].Agree),
 				w.votesNotInFavourClause(r, v.Names[0]))

@@ -34,9 +34,9 @@ func FullRecord(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// recordedThenReworded returns both versions of the entry e of the minutes: the
+// generatedAndRewordedBlocks returns both versions of the entry e of the minutes: the
 // generated text, and then the secretary's rewording under a label.
-func (w *writer) recordedThenReworded(e *Entry) []Block {
+func (w *writer) generatedAndRewordedBlocks(e *Entry) []Block {
 	label := w.captureBlocks(func() {
 		w.writeItalic(w.localise(lang.Text{
 			"Trong biên bản, đoạn này được ghi là:", "The minutes word this as follows:",
@@ -85,7 +85,7 @@ func (w *writer) withRewordingOfOtherStyle(sections []Section) []Section {
 					in.Entries = slices.Insert(in.Entries, next, Entry{EntryState: EntryState{Key: theirs.Key}})
 					e = &in.Entries[next]
 				}
-				e.adoptOtherStyle(theirs)
+				e.storeTextOfOtherStyle(theirs)
 			}
 			if e != nil && in.ID == s.ID {
 				next = 1 + slices.IndexFunc(in.Entries, func(x Entry) bool { return x.Key == theirs.Key })
@@ -95,10 +95,10 @@ func (w *writer) withRewordingOfOtherStyle(sections []Section) []Section {
 	return sections
 }
 
-// adoptOtherStyle stores in the entry e the text that the same entry has in the
+// storeTextOfOtherStyle stores in the entry e the text that the same entry has in the
 // other style of minutes (concise or full). If e has no generated text in the
 // current style, it uses that text instead.
-func (e *Entry) adoptOtherStyle(theirs Entry) {
+func (e *Entry) storeTextOfOtherStyle(theirs Entry) {
 	e.linesInOtherStyle = theirs.generatedLines()
 	if e.Generated == nil {
 		e.Generated, e.entrySource, e.onlyInOtherStyle = theirs.Generated, theirs.entrySource, true

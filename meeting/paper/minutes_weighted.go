@@ -48,9 +48,9 @@ func (w *writer) weightedAttendanceSentences(q meeting.Quorum) string {
 		meeting.FormatShare(w.Lang(), q.Votes.Counted(), q.Votes.All))
 }
 
-// roundingSentence says how stakes are rounded to votes. The result starts with a
+// stakeRoundingSentence says how stakes are rounded to votes. The result starts with a
 // space, or is empty if they are not.
-func (w *writer) roundingSentence() string {
+func (w *writer) stakeRoundingSentence() string {
 	if w.m.Weighting.Rounding == meeting.Unrounded {
 		return ""
 	}
@@ -69,10 +69,10 @@ func (w *writer) weightedQuorumSentence(q meeting.Quorum) string {
 	return w.localise(lang.Text{"Túc số: %s đơn vị. ", "The quorum was %s member(s). "}, w.formatCount(q.Needed))
 }
 
-// partRemark returns how many of a member's votes the proxy h carries, in
+// partialProxyRemark returns how many of a member's votes the proxy h carries, in
 // brackets after a space. It returns "" if h carries all of that member's
 // votes.
-func (w *writer) partRemark(h meeting.Holding) string {
+func (w *writer) partialProxyRemark(h meeting.Holding) string {
 	principal := w.m.Unit(h.Principal.Unit)
 	if h.Part == 0 || principal == nil {
 		return ""

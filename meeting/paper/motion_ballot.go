@@ -23,7 +23,7 @@ func motionBallots(m *meeting.Meeting, used fileNamer) (out []Document) {
 		switch {
 		case r.Title != "" || !r.Method.Secret() || !stands || r != onPaper[0]:
 		case r.Rule.Weighted || r.IsQuestion():
-			out = append(out, newWriter(m).buildQuestionsBallot(r, r.Rule, meeting.Names(m.Pile(r).Candidates), used))
+			out = append(out, newWriter(m).buildMultiMotionBallot(r, r.Rule, meeting.Names(m.Pile(r).Candidates), used))
 		default:
 			out = append(out, newWriter(m).buildMotionBallot(r.Subject, used))
 		}
@@ -52,7 +52,7 @@ func submittedMotionBallots(m *meeting.Meeting, used fileNamer) (out []Document)
 	if weighted == nil {
 		return out
 	}
-	return append(out, newWriter(m).buildQuestionsBallot(nil, tally.Rule{Weighted: true}, weighted, used))
+	return append(out, newWriter(m).buildMultiMotionBallot(nil, tally.Rule{Weighted: true}, weighted, used))
 }
 
 // buildMotionBallot returns a ballot paper on a motion for every member, and one
@@ -94,7 +94,7 @@ func (w *writer) buildMotionBallot(motion string, used fileNamer) Document {
 // a ballot paper.
 func motionsCountedInSecret(m *meeting.Meeting) []*meeting.Round {
 	return slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool {
-		return r.Title != "" || !r.Method.Secret() || len(r.Verdict.Names) == 0 || r != decidedQuestions(m, r)[0]
+		return r.Title != "" || !r.Method.Secret() || len(r.Verdict.Names) == 0 || r != decidedMotionsOnSamePaper(m, r)[0]
 	})
 }
 
@@ -109,15 +109,15 @@ func (w *writer) buildMotionTellersReport(r *meeting.Round, used fileNamer) Docu
 	w.writeTellersReportHead(r)
 	purpose, ended := w.motionBallotPurpose(r), r.Ended
 	if r.IsQuestion() {
-		w.writeQuestionsInTellersReport(r)
-		questions := decidedQuestions(w.m, r)
+		w.writeSharedPaperMotionsInTellersReport(r)
+		questions := decidedMotionsOnSamePaper(w.m, r)
 		ended = slices.MaxFunc(questions, func(a, b *meeting.Round) int { return a.Ended.Compare(b.Ended) }).Ended
 		purpose = w.localise(lang.Text{"các nội dung biểu quyết số %d đến %d", "motions %d to %d"},
 			r.Number, questions[len(questions)-1].Number)
 	} else {
 		w.writeMotionInTellersReport(r)
 	}
-	w.writeParagraph(w.phraseAbout("count.ended", ended, "thời gian", w.formatDateTime(ended)))
+	w.writeParagraph(w.phraseMentioningTime("count.ended", ended, "thời gian", w.formatDateTime(ended)))
 	file := used.uniqueName(w.localise(tellersReportFile), purpose)
 	return w.newTellersDocument(file, "names.count", upperFirst(purpose))
 }

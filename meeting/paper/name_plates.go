@@ -28,17 +28,17 @@ func NamePlates(m *meeting.Meeting) []Document {
 		seated[key], seated[name.Fold(member)] = true, true
 	}
 	for _, g := range m.GuestsAttending() {
-		addPlate(w.guest(g), "")
+		addPlate(w.guestForDocument(g), "")
 	}
 	for _, u := range m.Units {
 		member := u.Name
 		if m.Info.Form.Persons || name.Equal(member, u.Attendee().Name) { // show the person's office instead
 			member = ""
 		}
-		addPlate(w.withoutUnit(u.Attendee()), member)
+		addPlate(w.personWithoutOrganisation(u.Attendee()), member)
 	}
 	for _, o := range m.Officers {
-		addPlate(w.person(o.Person), "")
+		addPlate(w.personForDocument(o.Person), "")
 	}
 	if len(w.body) == 0 {
 		return nil

@@ -26,7 +26,7 @@ func News(m *meeting.Meeting) []Document {
 	if len(m.GuestsAttending()) > 0 {
 		var guests []string
 		for _, g := range m.GuestsAttending() {
-			guests = append(guests, lowerHonorific(w.guest(g).String()))
+			guests = append(guests, lowerHonorific(w.guestForDocument(g).String()))
 		}
 		w.writeParagraph(
 			w.localise(lang.Text{"Tới dự Hội nghị có %s", "Also present: %s"}, asSentence(w.joinNames(guests))))
@@ -62,5 +62,5 @@ func (w *writer) newsWinnersSentence(r *meeting.Round, names []string) string {
 	}
 	result := lowerFirst(w.electedOrProposedPhrase(r, names))
 	return w.styleForDecisions().localise(lang.Text{"Hội nghị %s: %s.", "The meeting %s: %s."}, result,
-		w.joinNames(w.mentionEach(names)))
+		w.joinNames(w.namesForSentence(names)))
 }

@@ -47,7 +47,7 @@ const (
 // meeting come first. All but [ConfidentialKind] are built from
 // [meeting.Meeting.Public].
 func Kinds() []Kind {
-	public := fromPublicView([]Kind{
+	public := withoutConfidentialContent([]Kind{
 		{Name: "minutes", Build: func(m *meeting.Meeting) []Document { return []Document{Minutes(m)} }},
 		{Name: "resolution", Build: Resolution, Lack: NoCongress},
 		{Name: "delegates", Build: Delegates, Lack: NoCongress},
@@ -77,7 +77,8 @@ func Kinds() []Kind {
 		{Name: "full-record", Build: FullRecord, Lack: NotHeld, Asked: true},
 		{Name: "reading", Build: Reading, Lack: NotHeld, Asked: true},
 	})
-	return append(public, Kind{Name: ConfidentialKind, Build: Confidential, Lack: NoClosedSession, Asked: true})
+	return append(public,
+		Kind{Name: ConfidentialKind, Build: ConfidentialDocuments, Lack: NoClosedSession, Asked: true})
 }
 
 // AppliesTo reports whether documents of type k are relevant to m, which means

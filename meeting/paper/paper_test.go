@@ -61,8 +61,8 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *testMeeting {
 				round := id()
 				issued := meeting.PapersIssued{Round: round, Issued: 4}
 				paper := meeting.PaperSealed{Round: round, Marks: tally.Marks{tally.Agree, tally.None}}
-				if ballot.Rates(title.Rule.Rule) {
-					paper.Marks[0] = tally.Numbered(1)
+				if ballot.RatesEveryLine(title.Rule.Rule) {
+					paper.Marks[0] = tally.NumberedMark(1)
 				}
 				if title.Rule.Weighted {
 					issued.Votes, paper.Votes = 4, 1

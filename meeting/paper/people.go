@@ -162,7 +162,7 @@ func (w *writer) officeHolderName(office string) string {
 // organisation under which c registered for the award, if that is known.
 func (w *writer) candidateWithOffice(c meeting.Candidate) meeting.Person {
 	if u := w.m.Unit(c.Unit); u != nil && w.settings.Persons {
-		return w.withoutUnit(u.Sent())
+		return w.personWithoutOrganisation(u.Sent())
 	}
 	if listed, ok := w.m.ParticipantCalled(c.Name); ok && c.Unit == "" {
 		return w.m.Addressed(listed)

@@ -12,35 +12,37 @@ import (
 // return a meeting.Person, whose String method gives the honorific, name,
 // position and unit, and whose Called method gives the honorific and name.
 
-// person returns p as documents name them. It fills in missing details from the
+// personForDocument returns p as documents name them. It fills in missing details from the
 // meeting's lists of people, and applies the organisation's preferred
 // honorific.
-func (w *writer) person(p meeting.Person) meeting.Person {
+func (w *writer) personForDocument(p meeting.Person) meeting.Person {
 	return w.m.Addressed(w.m.LookUpParticipant(p))
 }
 
-// guest returns the guest g as documents name them, with the organisation's
+// guestForDocument returns the guest g as documents name them, with the organisation's
 // preferred honorific.
-func (w *writer) guest(g meeting.Guest) meeting.Person {
+func (w *writer) guestForDocument(g meeting.Guest) meeting.Person {
 	return w.m.Addressed(meeting.Participant{Person: g.Person, Guest: true})
 }
 
-// attendee returns the person who attends for the member u, with the
+// attendeeForDocument returns the person who attends for the member u, with the
 // organisation's preferred honorific.
-func (w *writer) attendee(u *meeting.Unit) meeting.Person { return w.m.Addressed(u.Participant()) }
+func (w *writer) attendeeForDocument(u *meeting.Unit) meeting.Person {
+	return w.m.Addressed(u.Participant())
+}
 
-// withoutUnit returns p with the organisation's preferred honorific, but
+// personWithoutOrganisation returns p with the organisation's preferred honorific, but
 // without the member organisation that p represents. Use it where the document
 // has already named that organisation.
-func (w *writer) withoutUnit(p meeting.Person) meeting.Person {
+func (w *writer) personWithoutOrganisation(p meeting.Person) meeting.Person {
 	return w.m.Addressed(meeting.Participant{Person: p})
 }
 
-// mention converts a name that the user typed to the form in which a sentence
+// nameForSentence converts a name that the user typed to the form in which a sentence
 // refers to that person. Vietnamese uses the full form, and English the short
 // one. The name is returned unchanged unless it matches exactly one person
 // listed for the meeting.
-func (w *writer) mention(typed string) string {
+func (w *writer) nameForSentence(typed string) string {
 	p, ok := w.m.ParticipantCalled(typed)
 	if !ok {
 		return typed
@@ -52,22 +54,22 @@ func (w *writer) mention(typed string) string {
 	return person.Called()
 }
 
-// briefMention converts a name that the user typed to the short form in which a
+// shortNameForSentence converts a name that the user typed to the short form in which a
 // sentence refers to that person, in any language. If the user also typed a
 // position, Vietnamese uses the full form instead.
-func (w *writer) briefMention(typed string) string {
+func (w *writer) shortNameForSentence(typed string) string {
 	if p, ok := w.m.ParticipantCalled(typed); ok && !strings.Contains(typed, ",") {
 		return lowerHonorific(w.m.Addressed(p).Called())
 	}
-	return w.mention(typed)
+	return w.nameForSentence(typed)
 }
 
-// mentionEach converts each name that the user typed to the form in which a
+// namesForSentence converts each name that the user typed to the form in which a
 // sentence refers to that person: full in Vietnamese, and short in English.
-func (w *writer) mentionEach(names []string) []string {
+func (w *writer) namesForSentence(names []string) []string {
 	out := make([]string, len(names))
 	for i, s := range names {
-		out[i] = w.mention(s)
+		out[i] = w.nameForSentence(s)
 	}
 	return out
 }
@@ -77,7 +79,7 @@ func (w *writer) mentionEach(names []string) []string {
 func (w *writer) speakerName(s *meeting.Speech) string {
 	speaker, u := asClause(s.Speaker), w.m.Unit(s.Unit)
 	if u == nil {
-		return upperFirst(w.mention(speaker))
+		return upperFirst(w.nameForSentence(speaker))
 	}
 	speaker = u.Renamed(speaker)
 	attendee := u.Attendee()
@@ -86,9 +88,9 @@ func (w *writer) speakerName(s *meeting.Speech) string {
 	hasOwnName := asClause(attendee.Name) != "" && !strings.Contains(name.Fold(attendee.Name), name.Fold(u.Name))
 	switch {
 	case isAttendee && w.settings.Persons && !w.isVietnamese():
-		return upperFirst(w.attendee(u).Called())
+		return upperFirst(w.attendeeForDocument(u).Called())
 	case isAttendee && (w.settings.Persons || hasOwnName):
-		return upperFirst(asClause(w.attendee(u).String()))
+		return upperFirst(asClause(w.attendeeForDocument(u).String()))
 	case !w.settings.Persons && !strings.Contains(name.Fold(speaker), name.Fold(u.Name)):
 		return upperFirst(speaker) + " (" + u.Name + ")"
 	}
@@ -108,17 +110,17 @@ func joinPeople(names []string) string {
 	return joinSemicolons(names)
 }
 
-// withAddressedDoers returns a copy of the action d in which a listed person who
+// actionWithOwnerHonorifics returns a copy of the action d in which a listed person who
 // owns it or assists has their honorific. It returns d itself in English, or if
 // the text of d already starts with its owner.
-func (w *writer) withAddressedDoers(d *meeting.Directive) *meeting.Directive {
+func (w *writer) actionWithOwnerHonorifics(d *meeting.Directive) *meeting.Directive {
 	if !w.isVietnamese() || (d.With == "" && w.hasOwnerAsSubject(d.Text, d.Owner)) {
 		return d
 	}
 	addressed := *d
-	if owner := w.briefMention(d.Owner); owner != d.Owner {
+	if owner := w.shortNameForSentence(d.Owner); owner != d.Owner {
 		addressed.Owner = upperFirst(owner)
 	}
-	addressed.With = w.briefMention(d.With)
+	addressed.With = w.shortNameForSentence(d.With)
 	return &addressed
 }

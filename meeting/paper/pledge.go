@@ -67,7 +67,7 @@ func (w *writer) pledgeSignerRemark(u *meeting.Unit) []string {
 	case !u.Signed && absent, attendee.Name == "", name.Equal(attendee.Name, u.Name):
 		return nil
 	default:
-		return []string{w.withoutUnit(attendee).Called()}
+		return []string{w.personWithoutOrganisation(attendee).Called()}
 	}
 }
 

@@ -129,7 +129,7 @@ func (w *writer) englishNoticeHeading(documentName string) (heading string, subj
 		place = "at " + place
 	}
 	return documentName + " of " + withDefiniteArticle(lines[0]),
-		append(lines[1:], "to be held "+place+" "+w.onWeekdayAtTime(info.Start))
+		append(lines[1:], "to be held "+place+" "+w.englishDateAndTimePhrase(info.Start))
 }
 
 // laptopFailureAdvice explains how to continue if the computer fails. It is

@@ -16,14 +16,14 @@ import (
 // and the attachments.
 func (w *writer) writeProposalBody(titles []*meeting.Title) {
 	w.writeLegalBasis()
-	w.writeMeetingBehindProposal(titles)
+	w.writeProposalMeetingSummary(titles)
 	w.writeProposalRequest()
 	for i, t := range titles {
 		var names []string
 		for _, c := range w.m.Winners(t) {
 			names = append(names, w.candidateWithOffice(c).String())
 		}
-		w.writeParagraphf("%d. %s", i+1, upperFirst(w.awardRequest(t)))
+		w.writeParagraphf("%d. %s", i+1, upperFirst(w.awardRequestLine(t)))
 		w.writeList(names)
 	}
 	w.writeSeatsReferredToCouncil()
@@ -57,10 +57,10 @@ func (w *writer) writeLegalBasis() {
 // user may have copied with the name of a law.
 var legalBasisPrefixPattern = lazy.Regexp(`^(?:[-•] )?(?i:căn cứ:? )?`)
 
-// writeMeetingBehindProposal writes when the meeting was held and how many members
+// writeProposalMeetingSummary writes when the meeting was held and how many members
 // attended.
-func (w *writer) writeMeetingBehindProposal(titles []*meeting.Title) {
-	info, t := w.m.Info, w.withMembersAtRollCall().attended()
+func (w *writer) writeProposalMeetingSummary(titles []*meeting.Title) {
+	info, t := w.m.Info, w.withMembersAtRollCall().overallTurnout()
 	key := "proposal.held-planned"
 	if t.Present > 0 && !t.Unknown.Any() {
 		key = "proposal.held"
@@ -93,11 +93,11 @@ func (w *writer) writeProposalRequest() {
 		"cấp trên", w.proposalAddressee(), "người", decider)
 }
 
-// awardRequest returns the line of the award proposal that requests the award
+// awardRequestLine returns the line of the award proposal that requests the award
 // t. For an award of the State, it asks the recipient to pass the request to a
 // higher authority. For any other award, it asks the recipient to grant it.
-func (w *writer) awardRequest(t *meeting.Title) string {
-	grantor, award := w.higherGrantor(t), w.awardName(t.OnPaper())
+func (w *writer) awardRequestLine(t *meeting.Title) string {
+	grantor, award := w.higherAwardingAuthority(t), w.awardName(t.OnPaper())
 	winners := meeting.Names(w.m.Winners(t))
 	count, noun := w.formatCount(len(winners)), w.winnersNoun(w.m.LastRound(t), winners)
 	introHasVerb := strings.HasSuffix(asClause(w.m.Phrases["proposal.grounds"]), " tặng")
@@ -127,11 +127,11 @@ var (
 	presidentsAwardPattern = lazy.Regexp(`(?i)huân chương|anh hùng lao động`)
 )
 
-// higherGrantor returns the authority to which the recipient of the award
+// higherAwardingAuthority returns the authority to which the recipient of the award
 // proposal must forward the request for the award t. It returns "" if the
 // recipient can grant the award. The President's awards go through the Prime
 // Minister.
-func (w *writer) higherGrantor(t *meeting.Title) string {
+func (w *writer) higherAwardingAuthority(t *meeting.Title) string {
 	primeMinister := w.chooseByLanguage("Thủ tướng Chính phủ", "the Prime Minister")
 	goesToPrimeMinister := strings.Contains(w.m.Info.Addressee+" "+w.m.HouseStyle.Decider, primeMinister)
 	isPresidents := w.isVietnamese() && presidentsAwardPattern().MatchString(t.OnPaper())

@@ -54,7 +54,7 @@ func (w *writer) englishRecommendation(r *meeting.Round, winners []string, manne
 		return ""
 	}
 	return w.styleForDecisions().localise(lang.Text{"Hội nghị %s %s: %s%s.", "The meeting %s %s for %s%s."},
-		t.Verb(), w.joinNames(w.mentionEach(winners)), asClause(t.OnPaper()), manner)
+		t.Verb(), w.joinNames(w.namesForSentence(winners)), asClause(t.OnPaper()), manner)
 }
 
 // recommendationsSubject returns the subject of a Vietnamese proposal in which some

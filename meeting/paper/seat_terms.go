@@ -13,37 +13,37 @@ var awardTerms = strings.NewReplacer(
 	"filled in order", "given in order", "unfilled", "unallocated", "Unfilled", "Unallocated", "vacant", "unallocated",
 )
 
-// withSeatTerms returns a built-in text about seats unchanged for an election,
+// rewordSeatsForAward returns a built-in text about seats unchanged for an election,
 // and reworded for an award. The text must not contain the user's words.
-func (s style) withSeatTerms(isElection bool, text string) string {
+func (s style) rewordSeatsForAward(isElection bool, text string) string {
 	if isElection || s.Lang() != lang.English {
 		return text
 	}
 	return awardTerms.Replace(text)
 }
 
-// seatPhrase returns the customisable phrase with the given key, filled in from
+// seatOrAwardPhrase returns the customisable phrase with the given key, filled in from
 // pairs of placeholder names and values. For an award, the standard text is
 // reworded so that it does not mention seats. Custom text is kept.
-func (w *writer) seatPhrase(isElection bool, key string, pairs ...any) string {
+func (w *writer) seatOrAwardPhrase(isElection bool, key string, pairs ...any) string {
 	if w.hasCustomPhrase(key) {
 		return w.phrase(key, pairs...)
 	}
-	return w.fillTemplate(w.withSeatTerms(isElection, w.standardTemplate(key)), pairs...)
+	return w.fillTemplate(w.rewordSeatsForAward(isElection, w.standardTemplate(key)), pairs...)
 }
 
-// seatLabel returns label, which was made from the phrase with the given key,
+// seatOrAwardLabel returns label, which was made from the phrase with the given key,
 // reworded for an award unless the organisation has its own text.
-func (w *writer) seatLabel(isElection bool, key, label string) string {
+func (w *writer) seatOrAwardLabel(isElection bool, key, label string) string {
 	if w.hasCustomPhrase(key) {
 		return label
 	}
-	return w.withSeatTerms(isElection, label)
+	return w.rewordSeatsForAward(isElection, label)
 }
 
 // writeSeatCount writes the line of a tellers' report that gives the number of
 // seats or awards.
 func (w *writer) writeSeatCount(isElection bool, count string) {
 	const key = "count.quota"
-	w.writeLabelled(w.seatLabel(isElection, key, w.numberedLabel(key)), count+".")
+	w.writeLabelled(w.seatOrAwardLabel(isElection, key, w.numberedLabel(key)), count+".")
 }

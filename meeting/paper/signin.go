@@ -68,7 +68,8 @@ func (w *writer) personSignInTable() Table {
 		office := []string{name.Normalize(p.Office)}
 		if !u.Substitute.IsZero() {
 			office = append(office,
-				w.localise(lang.Text{"dự thay %s", "for %s"}, lowerHonorific(w.withoutUnit(u.Sent()).Called())))
+				w.localise(lang.Text{"dự thay %s", "for %s"},
+					lowerHonorific(w.personWithoutOrganisation(u.Sent()).Called())))
 		}
 		t.Rows = append(t.Rows, []string{
 			strconv.Itoa(i + 1), name.Normalize(p.Name),

@@ -33,15 +33,15 @@ func (s style) sameMinute(a, b time.Time) bool {
 // unknown time. The first takes the time as its last argument.
 type timedText struct{ timed, untimed lang.Text }
 
-// localiseAt formats the wording of text that mentions the time t, or the
+// formatTimedText formats the wording of text that mentions the time t, or the
 // wording without a time if t is unknown.
-func (w *writer) localiseAt(text timedText, t time.Time, args ...any) string {
-	return w.localiseAtIn(w.style, text, t, args...)
+func (w *writer) formatTimedText(text timedText, t time.Time, args ...any) string {
+	return w.formatTimedTextInStyle(w.style, text, t, args...)
 }
 
-// localiseAtIn formats text in the terms of the style s. It uses the wording
+// formatTimedTextInStyle formats text in the terms of the style s. It uses the wording
 // that mentions the time t, or the wording without a time if t is unknown.
-func (w *writer) localiseAtIn(s style, text timedText, t time.Time, args ...any) string {
+func (w *writer) formatTimedTextInStyle(s style, text timedText, t time.Time, args ...any) string {
 	if !w.knowsTime(t) {
 		return s.localise(text.untimed, args...)
 	}
@@ -65,17 +65,17 @@ var untimedPhrases = map[string]lang.Text{
 	"votes.settling-tie": {"Giải quyết trường hợp {bằng phiếu}", "Decision on the tie"},
 }
 
-// phraseAt returns the customisable phrase with the given key, with t in its
+// phraseWithTimeFilledIn returns the customisable phrase with the given key, with t in its
 // time placeholder. If t is unknown, a standard phrase omits the time.
-func (w *writer) phraseAt(key string, t time.Time, pairs ...any) string {
-	return w.phraseAbout(key, t, append(pairs, "giờ", w.formatTime(t))...)
+func (w *writer) phraseWithTimeFilledIn(key string, t time.Time, pairs ...any) string {
+	return w.phraseMentioningTime(key, t, append(pairs, "giờ", w.formatTime(t))...)
 }
 
-// phraseAbout returns the customisable phrase with the given key, filled in
+// phraseMentioningTime returns the customisable phrase with the given key, filled in
 // from pairs of placeholder names and values. If the time t is unknown, it uses
 // the standard wording that mentions no time. The organisation's own wording is
 // always kept.
-func (w *writer) phraseAbout(key string, t time.Time, pairs ...any) string {
+func (w *writer) phraseMentioningTime(key string, t time.Time, pairs ...any) string {
 	if w.knowsTime(t) {
 		return w.phrase(key, pairs...)
 	}
@@ -91,9 +91,9 @@ func (w *writer) untimedPhrase(key string, pairs ...any) string {
 	return upperFirst(w.fillTemplate(w.localisePhrase(key, untimedPhrases[key]), pairs...))
 }
 
-// onWeekdayAtTime returns the English words for when a meeting is held: "on
+// englishDateAndTimePhrase returns the English words for when a meeting is held: "on
 // Tuesday 3 March 2026 at 7.30 pm". It omits a time that is unknown.
-func (w *writer) onWeekdayAtTime(t time.Time) string {
+func (w *writer) englishDateAndTimePhrase(t time.Time) string {
 	day := "on " + w.m.When(t).Time.Format("Monday ") + w.formatDay(t)
 	if !w.knowsTime(t) {
 		return day

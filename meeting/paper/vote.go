@@ -29,14 +29,14 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 		w.writeBriefResult(r)
 		return
 	}
-	if parts := w.awardsInOneTable(r); parts != nil {
+	if parts := w.awardVotesSharingTable(r); parts != nil {
 		if r == parts[0] {
 			w.writeAwardsInOneTable(parts)
 		}
 		return
 	}
 	if r.IsQuestion() && r.State == meeting.Declared {
-		w.writeQuestion(r)
+		w.writeSharedPaperMotionOutcome(r)
 		return
 	}
 	w.writeCombinedPaperNote(r)
@@ -54,7 +54,7 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 		w.writeActionsAssignedByVote(r)
 		return
 	case r.Stated != nil:
-		w.writeStatedElection(r)
+		w.writeElectionWithoutFigures(r)
 		return
 	case w.concise:
 		w.writeConciseElection(r)
@@ -72,7 +72,7 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 		w.writeParagraphf("%s %s", w.attendanceAtVoteSentences(r), s)
 		return
 	}
-	w.writeParagraphf("%s %s", w.attendanceAtVoteSentences(r), w.ballotPaperCounts(r))
+	w.writeParagraphf("%s %s", w.attendanceAtVoteSentences(r), w.paperAndVoteCountSentences(r))
 	w.writeCountAndResult(r)
 }
 
@@ -117,7 +117,7 @@ func (w *writer) writeCountAndResult(r *meeting.Round) {
 // which rule decides it. If the previous round had the same rule, the text
 // refers to that round instead of repeating the rule.
 func (w *writer) voteOpeningAndRuleSentences(r *meeting.Round) string {
-	opened := w.phraseAt("votes.opened", r.Opened)
+	opened := w.phraseWithTimeFilledIn("votes.opened", r.Opened)
 	rule := w.ruleSentence(r)
 	for _, x := range w.m.Rounds {
 		if x.Title == r.Title && x.Number == r.Number-1 && w.ruleSentence(x) == rule {
@@ -140,11 +140,11 @@ func (w *writer) ruleSentence(r *meeting.Round) string {
 		s = RuleWords(w, r.Method, r.Rule, w.formatCount) + "; " + MarkWords(w, r.Rule, w.formatCount)
 	case r.Method.Secret():
 		s = w.localise(lang.Text{"%s khi số phiếu đồng ý %s", "%s with %s"}, w.verbForWinningVote(r),
-			w.withSeatTerms(w.isElection(r), RuleWords(w, r.Method, r.Rule, w.formatCount)))
+			w.rewordSeatsForAward(w.isElection(r), RuleWords(w, r.Method, r.Rule, w.formatCount)))
 		s += "; " + MarkWords(w, r.Rule, w.formatCount)
 	default:
 		s = w.localise(lang.Text{"%s khi số đồng ý %s", "%s with %s"}, w.verbForWinningVote(r),
-			w.withSeatTerms(w.isElection(r), RuleWords(w, r.Method, r.Rule, w.formatCount)))
+			w.rewordSeatsForAward(w.isElection(r), RuleWords(w, r.Method, r.Rule, w.formatCount)))
 	}
 	if r.Nobody != "" && !ballot.DefinitionOf(r.Rule).CountsNobody {
 		s += w.localise(lang.Text{"; phải nhiều phiếu hơn dòng “%s”", "; a name needs more votes than “%s”"},
@@ -158,7 +158,7 @@ func (w *writer) ruleSentence(r *meeting.Round) string {
 	if len(r.Ties) > 0 && r.Method != meeting.Consensus {
 		var ways []string
 		for _, way := range r.Ties {
-			ways = append(ways, w.withSeatTerms(w.isElection(r), w.describeTieBreak(way, r.Method)))
+			ways = append(ways, w.rewordSeatsForAward(w.isElection(r), w.describeTieBreak(way, r.Method)))
 		}
 		s += w.localise(lang.Text{". Khi %s: %s", ". If %s: %s"}, tiedAdjective(r.Method), joinSemicolons(ways))
 	}
@@ -399,10 +399,11 @@ func (w *writer) writeNextYearsHeads(r *meeting.Round) {
 	}
 	deputies := make([]string, len(h.Deputies))
 	for i, p := range h.Deputies {
-		deputies[i] = upperFirst(w.person(p).String())
+		deputies[i] = upperFirst(w.personForDocument(p).String())
 	}
 	w.writeParagraphf("%s năm %d: %s. %s năm %d: %s.",
-		w.m.Info.Head, h.Year, upperFirst(w.person(h.Head).String()), w.m.Info.Deputy, h.Year, joinSemicolons(deputies))
+		w.m.Info.Head, h.Year, upperFirst(w.personForDocument(h.Head).String()), w.m.Info.Deputy, h.Year,
+		joinSemicolons(deputies))
 }
 
 // defaultRunOffReasonPattern matches a reason for a run-off that only repeats

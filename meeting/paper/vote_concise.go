@@ -45,15 +45,16 @@ func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string)
 	}
 	sentence := w.conciseMotionSentence(r, outcome)
 	if r.Stated != nil {
-		sentence = w.vietnameseStatedSentence(r, object)
+		sentence = w.vietnameseSentenceWithoutFigures(r, object)
 	} else if w.hasCustomPhrase(motionPhraseKeys...) {
 		opening := "Về " + quoted + ":"
 		if object == "" && w.hasCustomPhrase("votes.motion", "votes.asked") {
 			opening = w.questionSentence(r, subject)
 		}
-		sentence = opening + " " + w.outcomeInPhrases(r)
+		sentence = opening + " " + w.customisableOutcomeSentences(r)
 	}
-	w.writeParagraphf("%s %s %s %s %s %s", demand, sentence, w.ballotPaperCounts(r), w.explainUnusualResult(r), movers,
+	w.writeParagraphf("%s %s %s %s %s %s", demand, sentence, w.paperAndVoteCountSentences(r), w.explainUnusualResult(r),
+		movers,
 		w.attendanceAtVoteSentences(r))
 	w.writeDiscrepancies(r)
 	w.writeCorrectionsAndRecount(r)
@@ -90,11 +91,11 @@ var motionPhraseKeys = []string{
 	"votes.motion", "votes.asked", "votes.passed", "votes.failed", "votes.unanimous", "votes.not-unanimous",
 }
 
-// outcomeInPhrases returns a Vietnamese sentence with the vote counts of the
+// customisableOutcomeSentences returns a Vietnamese sentence with the vote counts of the
 // motion r, if votes were counted, and another with its outcome. The outcome
 // has its own sentence so that the organisation's custom wording for it can be
 // used.
-func (w *writer) outcomeInPhrases(r *meeting.Round) string {
+func (w *writer) customisableOutcomeSentences(r *meeting.Round) string {
 	switch {
 	case r.Method == meeting.Consensus:
 		return w.consensusAnswer(r)
@@ -110,7 +111,7 @@ func (w *writer) outcomeInPhrases(r *meeting.Round) string {
 // none.
 func (w *writer) conciseMotionFigures(r *meeting.Round) string {
 	if r.Rule.Weighted {
-		return joinWeightedSides(w, r, r.Verdict.Names[0])
+		return weightedVotesPerSideText(w, r, r.Verdict.Names[0])
 	}
 	n, voters := r.Verdict.Names[0], lang.Text{"đơn vị", "member(s)"}
 	switch {
@@ -179,7 +180,7 @@ func (w *writer) notableAttendanceSentences(r *meeting.Round) (text string) {
 			" Có %s đơn vị vắng mặt gửi ý kiến bằng văn bản.", " %s absent member(s) voted in writing.",
 		}, w.formatCount(r.Written))
 	}
-	text += w.castQuorumSentence(r)
+	text += w.votesCastQuorumSentence(r)
 	if missed := w.m.WithVotersOnly().Came() - r.Present - len(r.Interested); couldChangeResult(r, missed) {
 		text += w.missedVoteSentences(r)
 	} else if w.isVietnamese() {
@@ -204,7 +205,7 @@ func (w *writer) lateArrivalSentence(r *meeting.Round) string {
 		moves := u.Stay()
 		arrivedLater := len(moves) > 0 && moves[0].At.After(voteTime(r))
 		if arrivedLater && u.Joined == nil && w.m.HasVote(u) && !slices.Contains(r.Electorate, u.ID) {
-			late = append(late, w.briefMention(u.Name))
+			late = append(late, w.shortNameForSentence(u.Name))
 		}
 	}
 	return w.formatWithNamesOrCount(late,

@@ -35,12 +35,12 @@ func (w *writer) minutesEntriesForRule(r *meeting.Round) []Entry {
 	}
 	var results []tally.NameResult
 	for _, x := range w.m.Rounds {
-		if hasVotingRule(x) && w.conciseRule(x, nil) == w.conciseRule(r, nil) {
+		if hasVotingRule(x) && w.conciseWinningRuleText(x, nil) == w.conciseWinningRuleText(r, nil) {
 			results = append(results, x.Verdict.Names...)
 		}
 	}
 	return withoutEmptyEntries([]Entry{w.newEntry(ruleEntryKey(r), entrySource{at: r.Opened}, func() {
-		if rule := w.conciseRule(r, results); rule != "" {
+		if rule := w.conciseWinningRuleText(r, results); rule != "" {
 			w.writePhrase("votes.rule", "thể lệ", rule)
 		}
 	})})
@@ -53,18 +53,18 @@ func (w *writer) writeRuleIfDifferent(r, previous *meeting.Round) {
 	if previous != nil && previous.Stated == nil {
 		assumed = previous
 	}
-	if w.forReading || !hasVotingRule(r) || w.conciseRule(r, nil) == w.conciseRule(assumed, nil) {
+	if w.forReading || !hasVotingRule(r) || w.conciseWinningRuleText(r, nil) == w.conciseWinningRuleText(assumed, nil) {
 		return
 	}
 	plurality := w.localise(lang.Text{"lấy từ cao xuống thấp", "the candidates with the most votes were chosen"})
-	w.writePhrase("votes.rule", "thể lệ", cmp.Or(w.conciseRule(r, r.Verdict.Names), plurality))
+	w.writePhrase("votes.rule", "thể lệ", cmp.Or(w.conciseWinningRuleText(r, r.Verdict.Names), plurality))
 }
 
-// conciseRule describes what a candidate needs to win the vote r, without
+// conciseWinningRuleText describes what a candidate needs to win the vote r, without
 // mentioning the number of seats. It gives the votes needed and the total that
 // percentages are calculated from, if these are the same for all candidates. In
 // English, it returns "" if the most votes simply win.
-func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) string {
+func (w *writer) conciseWinningRuleText(r *meeting.Round, results []tally.NameResult) string {
 	var common tally.NameResult
 	if haveSameThreshold(results) {
 		common = results[0]
@@ -81,7 +81,8 @@ func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) strin
 		share := describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, majorityBaseNoun(r.Method, r.Rule),
 			w.formatCount)
 		if common.Needed > 0 {
-			share += w.localise(lang.Text{" (ít nhất %s %s)", " (at least %s %s)"}, w.votesFormat(r)(common.Needed),
+			share += w.localise(lang.Text{" (ít nhất %s %s)", " (at least %s %s)"},
+				w.voteCountFormatter(r)(common.Needed),
 				nounAfterVoteCount(r.Method))
 		}
 		add(lang.Text{"để được chọn phải đạt %s", "a candidate needed %s"}, share)
@@ -99,7 +100,7 @@ func (w *writer) conciseRule(r *meeting.Round, results []tally.NameResult) strin
 		return ""
 	}
 	if common.Base > 0 && w.isVietnamese() {
-		add(lang.Text{"tỷ lệ tính trên %s %s", "shares are of %s %s"}, w.votesFormat(r)(common.Base),
+		add(lang.Text{"tỷ lệ tính trên %s %s", "shares are of %s %s"}, w.voteCountFormatter(r)(common.Base),
 			majorityBaseNoun(r.Method, r.Rule))
 	}
 	return joinSemicolons(clauses) + w.ruleSourceClause(r)
@@ -126,27 +127,27 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 	if opening == "" && !w.isVietnamese() && r.Method != meeting.Consensus {
 		opening = w.englishMethodAndSeats(r) + "."
 	}
-	opening += " " + w.ballotPaperCounts(r) + " " + w.attendanceAtVoteSentences(r)
+	opening += " " + w.paperAndVoteCountSentences(r) + " " + w.attendanceAtVoteSentences(r)
 	const maxNamesInSentence = 4
 	names := len(r.Verdict.Names)
 	isShort := names == 1 || (previous != nil && names <= maxNamesInSentence)
 	switch {
 	case r.Method == meeting.Consensus:
-		w.writeParagraphf("%s %s", opening, w.conciseOutcome(r, false))
+		w.writeParagraphf("%s %s", opening, w.conciseElectionOutcomeText(r, false))
 	case w.isTooLongForBody(names):
 		title := w.localise(lang.Text{"kết quả %s", "%s"}, w.voteName(r))
-		reference := w.addAnnex(meeting.VoteKey(r.ID), "result", title, func() { w.writeRankedTable(r) })
+		reference := w.addAnnex(meeting.VoteKey(r.ID), "result", title, func() { w.writeResultTableByVotes(r) })
 		w.writeParagraphf("%s %s", opening, w.annexedResultSentence(r, reference))
-		w.writeParagraph(w.conciseOutcome(r, true))
+		w.writeParagraph(w.conciseElectionOutcomeText(r, true))
 	case !w.isVietnamese() && (w.settings.Persons || isShort) && !w.hasDetailedResult(r):
-		w.writeParagraphf("%s Votes: %s.", opening, w.englishVoteRanking(r))
-		w.writeParagraph(w.conciseOutcome(r, false))
+		w.writeParagraphf("%s Votes: %s.", opening, w.englishVotesPerCandidateText(r))
+		w.writeParagraph(w.conciseElectionOutcomeText(r, false))
 	case isShort && !w.hasDetailedResult(r):
-		w.writeParagraphf("%s %s %s", opening, w.votesPerCandidateSentence(r), w.conciseOutcome(r, false))
+		w.writeParagraphf("%s %s %s", opening, w.votesPerCandidateSentence(r), w.conciseElectionOutcomeText(r, false))
 	default:
 		w.writeParagraph(opening)
-		w.writeRankedTable(r)
-		w.writeParagraph(w.conciseOutcome(r, true))
+		w.writeResultTableByVotes(r)
+		w.writeParagraph(w.conciseElectionOutcomeText(r, true))
 	}
 	w.writeDiscrepancies(r)
 	w.writeCorrectionsAndRecount(r)
@@ -188,7 +189,7 @@ func (w *writer) writeElectionHeading(r *meeting.Round) {
 	origin := "được giới thiệu"
 	if source := w.m.Title(w.m.Title(r.Title).From); source != nil {
 		origin = "đã được chọn để " + w.electionOrAwardPurpose(source)
-		if letter := w.electionLetter(source.ID, r.Item); letter != "" {
+		if letter := w.electionListLetter(source.ID, r.Item); letter != "" {
 			origin = "đã được chọn tại điểm " + strings.TrimSuffix(letter, ")")
 		}
 	}
@@ -196,13 +197,13 @@ func (w *writer) writeElectionHeading(r *meeting.Round) {
 		title += " (chọn " + w.formatCount(r.Rule.Quota) + " trong " + w.formatCount(standing) + " " +
 			w.localise(w.candidateNounForVote(r)) + " " + origin + ")"
 	}
-	w.writeHeading(3, w.electionLetter(r.Title, r.Item)+" "+title)
+	w.writeHeading(3, w.electionListLetter(r.Title, r.Item)+" "+title)
 }
 
-// electionLetter returns the label, such as "b)", of an election or award among
+// electionListLetter returns the label, such as "b)", of an election or award among
 // those that were voted on under an agenda item. It returns "" if it is the only
 // one, or was not voted on there.
-func (w *writer) electionLetter(title, item meeting.ID) string {
+func (w *writer) electionListLetter(title, item meeting.ID) string {
 	var titles []meeting.ID
 	for _, r := range w.m.Rounds {
 		if r.Title != "" && r.Item == item && !slices.Contains(titles, r.Title) {
@@ -248,11 +249,11 @@ func (w *writer) nextRound(r *meeting.Round) *meeting.Round {
 	return nil
 }
 
-// conciseOutcome returns text stating who won the vote r and which seats stayed
+// conciseElectionOutcomeText returns text stating who won the vote r and which seats stayed
 // open. hasTable is true if a table already names the winners. The text then
 // repeats them only if the organisation has custom wording for announcing
 // winners.
-func (w *writer) conciseOutcome(r *meeting.Round, hasTable bool) string {
+func (w *writer) conciseElectionOutcomeText(r *meeting.Round, hasTable bool) string {
 	v, unfilled := r.Verdict, w.unfilledSeatsSentence(r)
 	isRunOffNext := v.Status == tally.Tied && w.nextRound(r) != nil && w.isVietnamese()
 	if isRunOffNext { // the next round starts with the tie
@@ -311,9 +312,9 @@ func (w *writer) winnerLabel(r *meeting.Round) string {
 	return "được " + cmp.Or(w.m.Title(r.Title).Verb(), "đề nghị")
 }
 
-// rankedResults returns the results of r by descending votes. Equal results stay
+// resultsByDescendingVotes returns the results of r by descending votes. Equal results stay
 // in ballot order.
-func rankedResults(r *meeting.Round) []tally.NameResult {
+func resultsByDescendingVotes(r *meeting.Round) []tally.NameResult {
 	results := slices.Clone(r.Verdict.Names)
 	slices.SortStableFunc(results, func(a, b tally.NameResult) int { return b.Agree - a.Agree })
 	return results
@@ -323,8 +324,8 @@ func rankedResults(r *meeting.Round) []tally.NameResult {
 // candidate in r.
 func (w *writer) votesPerCandidateSentence(r *meeting.Round) string {
 	var clauses []string
-	for _, n := range rankedResults(r) {
-		clause := n.Name + " được " + w.votesFormat(r)(n.Agree) + " " + w.localise(nounAfterVoteCount(r.Method))
+	for _, n := range resultsByDescendingVotes(r) {
+		clause := n.Name + " được " + w.voteCountFormatter(r)(n.Agree) + " " + w.localise(nounAfterVoteCount(r.Method))
 		if n.Percent != "" {
 			clause += " (" + formatPercent(w.Lang(), n) + ")"
 		}
@@ -333,10 +334,10 @@ func (w *writer) votesPerCandidateSentence(r *meeting.Round) string {
 	return upperFirst(joinSemicolons(clauses)) + "."
 }
 
-// writeRankedTable writes the result of the vote r as a table of candidates,
+// writeResultTableByVotes writes the result of the vote r as a table of candidates,
 // with the most votes first. It shows the votes against only if there are some
 // and the voting rule counts them. A detailed result gets its full table instead.
-func (w *writer) writeRankedTable(r *meeting.Round) {
+func (w *writer) writeResultTableByVotes(r *meeting.Round) {
 	if w.hasDetailedResult(r) {
 		w.writeResultTable(r)
 		return
@@ -354,20 +355,20 @@ func (w *writer) writeRankedTable(r *meeting.Round) {
 	if noun := w.candidateNounForVote(r); noun == individualsNoun || noun == comradesNoun {
 		t.Columns[1].Title = w.localise(nameColumn)
 	}
-	results := rankedResults(r)
+	results := resultsByDescendingVotes(r)
 	showAgainst := r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 &&
 		slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Disagree > 0 })
 	showBase := !haveSameThreshold(results)
 	for i, n := range results {
-		agree, against, base := w.votesFormat(r)(n.Agree), "", ""
+		agree, against, base := w.voteCountFormatter(r)(n.Agree), "", ""
 		if n.Computed == tally.Agree {
 			agree += " (*)"
 		}
 		if showAgainst {
-			against = w.votesFormat(r)(n.Disagree)
+			against = w.voteCountFormatter(r)(n.Disagree)
 		}
 		if showBase {
-			base = w.votesFormat(r)(n.Base)
+			base = w.voteCountFormatter(r)(n.Base)
 		}
 		t.Rows = append(t.Rows, []string{
 			strconv.Itoa(i + 1), n.Name, agree, against, base, formatPercent(w.Lang(), n), w.conciseResultLabel(r, n),

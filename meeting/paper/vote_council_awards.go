@@ -11,11 +11,11 @@ import (
 // A council decides many awards on one combined ballot paper. Its concise
 // minutes report them in one table, with the award beside each name.
 
-// awardsInOneTable returns the votes that share a combined ballot paper with
+// awardVotesSharingTable returns the votes that share a combined ballot paper with
 // the vote r, if the minutes report them in one table. They must all be
 // declared votes on awards under the same rule, and need no explanation, as a
 // tie would. Otherwise it returns nil.
-func (w *writer) awardsInOneTable(r *meeting.Round) []*meeting.Round {
+func (w *writer) awardVotesSharingTable(r *meeting.Round) []*meeting.Round {
 	usesTable := w.concise && w.meetingType.isCouncil && !w.forReading
 	if !usesTable || r.Sheet == "" || r.IsQuestion() || r.Rule.Weighted {
 		return nil
@@ -25,7 +25,7 @@ func (w *writer) awardsInOneTable(r *meeting.Round) []*meeting.Round {
 		v, first := x.Verdict, parts[0].Verdict
 		isRoutine := x.State == meeting.Declared && v.Status == tally.Decided && v.Balanced && x.Second == nil
 		samePapers := v.Valid == first.Valid && v.Invalid == first.Invalid
-		sameRule := w.conciseRule(x, nil) == w.conciseRule(parts[0], nil)
+		sameRule := w.conciseWinningRuleText(x, nil) == w.conciseWinningRuleText(parts[0], nil)
 		isSingleAwardVote := !w.isElection(x) && len(w.m.RoundsOn(w.m.Title(x.Title))) == 1
 		return !isRoutine || !samePapers || !sameRule || !isSingleAwardVote
 	}
@@ -38,7 +38,7 @@ func (w *writer) awardsInOneTable(r *meeting.Round) []*meeting.Round {
 // writeAwardsInOneTable writes the results of several votes on awards as one
 // table. If every candidate won with the same number of votes, one sentence
 // gives that number, and the table has only the names and awards.
-func (w *writer) writeAwardsInOneTable(parts []*meeting.Round) {
+func (w *writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 	t := Table{Columns: []Column{
 		{Title: w.localise(numberColumn), Width: 3, Align: Center},
 		{Title: w.namesColumnTitle(mixedNoun), Width: 14},
@@ -47,12 +47,12 @@ func (w *writer) writeAwardsInOneTable(parts []*meeting.Round) {
 		{Title: w.localise(shareColumn), Width: 4, Align: Center},
 		{Title: w.localise(resultColumn), Width: 6, Align: Center},
 	}}
-	first, allAlike := parts[0].Verdict.Names[0], true
-	for _, r := range parts {
-		for _, n := range rankedResults(r) {
+	first, allAlike := awardVotes[0].Verdict.Names[0], true
+	for _, r := range awardVotes {
+		for _, n := range resultsByDescendingVotes(r) {
 			allAlike = allAlike && n.Elected && n.Agree == first.Agree && n.Base == first.Base
 			t.Rows = append(t.Rows, []string{
-				strconv.Itoa(len(t.Rows) + 1), upperFirst(w.mention(n.Name)), w.m.Title(r.Title).OnPaper(),
+				strconv.Itoa(len(t.Rows) + 1), upperFirst(w.nameForSentence(n.Name)), w.m.Title(r.Title).OnPaper(),
 				w.formatCount(n.Agree) + "/" + w.formatCount(n.Base), formatPercent(w.Lang(), n),
 				w.conciseResultLabel(r, n),
 			})
@@ -71,8 +71,9 @@ func (w *writer) writeAwardsInOneTable(parts []*meeting.Round) {
 			t.Rows[i] = t.Rows[i][:namesAndAwards]
 		}
 	}
-	wholePaper := *parts[0]
+	wholePaper := *awardVotes[0]
 	wholePaper.Verdict.Blank = 0 // it counts the papers without a mark for this award only
-	w.writeParagraphf("%s %s %s", w.ballotPaperCounts(&wholePaper), w.attendanceAtVoteSentences(parts[0]), outcome)
+	w.writeParagraphf("%s %s %s", w.paperAndVoteCountSentences(&wholePaper), w.attendanceAtVoteSentences(awardVotes[0]),
+		outcome)
 	w.writeBlocks(t)
 }

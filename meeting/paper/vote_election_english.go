@@ -31,8 +31,8 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 	switch {
 	case r.Method != meeting.Consensus:
 		taken := timedText{lang.Same("%s at %s."), lang.Same("%s.")}
-		w.writeParagraphf("%s %s %s", w.localiseAt(taken, voteTime(r), w.englishMethodAndSeats(r)),
-			w.attendanceAtVoteSentences(r), w.ballotPaperCounts(r))
+		w.writeParagraphf("%s %s %s", w.formatTimedText(taken, voteTime(r), w.englishMethodAndSeats(r)),
+			w.attendanceAtVoteSentences(r), w.paperAndVoteCountSentences(r))
 		w.writeDiscrepancies(r)
 		w.writeRollCallTable(r)
 		w.writeEnglishVotes(r)
@@ -63,7 +63,7 @@ func (w *writer) winnersByConsentSentence(r *meeting.Round) string {
 		return s
 	}
 	return w.phrase("votes.concluded-unanimous",
-		"kết quả", w.electedOrProposedPhrase(r, elected), "tên", w.joinNames(w.mentionEach(elected)))
+		"kết quả", w.electedOrProposedPhrase(r, elected), "tên", w.joinNames(w.namesForSentence(elected)))
 }
 
 // writeEnglishWinners writes who was elected or chosen in r.
@@ -86,7 +86,7 @@ func (w *writer) writeEnglishVotes(r *meeting.Round) {
 		w.writeResultTable(r)
 		return
 	}
-	w.writeParagraphf("Votes: %s.", w.englishVoteRanking(r))
+	w.writeParagraphf("Votes: %s.", w.englishVotesPerCandidateText(r))
 	if r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 { // the number needed differs for each candidate
 		w.writeParagraphf("Needed: %s.",
 			describeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, ballotBaseNouns[tally.Cast], w.formatCount))
@@ -95,11 +95,11 @@ func (w *writer) writeEnglishVotes(r *meeting.Round) {
 	}
 }
 
-// englishVoteRanking lists the candidates of r by descending votes: "Member A
+// englishVotesPerCandidateText lists the candidates of r by descending votes: "Member A
 // 8, Member B 7". If that would be unclear, it uses the form "Member A: 8 for,
 // 1 against; …" or "Branch 1: 8; …".
-func (w *writer) englishVoteRanking(r *meeting.Round) string {
-	results := rankedResults(r)
+func (w *writer) englishVotesPerCandidateText(r *meeting.Round) string {
+	results := resultsByDescendingVotes(r)
 	againstMatters := r.Rule.Threshold.Num > 0 && (!w.concise || r.Rule.Base == tally.Cast)
 	showAgainst := againstMatters && slices.ContainsFunc(results, func(n tally.NameResult) bool {
 		return n.Disagree > 0

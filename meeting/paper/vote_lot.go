@@ -37,7 +37,7 @@ func (w *writer) writeLots(r *meeting.Round) {
 			outcome = w.localise(drawer.Outcome(lot.Draw), lot.Drawn)
 		}
 		witnesses := strings.TrimSuffix(lot.Witnesses, ".")
-		w.writeLabelled(w.localiseAt(lotLabel, lot.At),
+		w.writeLabelled(w.formatTimedText(lotLabel, lot.At),
 			w.localise(format, lot.By, w.joinNames(lot.Among), lot.Drawn, witnesses)+" "+outcome)
 	}
 }

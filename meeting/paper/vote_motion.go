@@ -52,7 +52,7 @@ func (w *writer) writeAmendments(amendments []*meeting.Round) {
 		case w.isVietnamese() && (w.concise || a.Stated != nil):
 			w.writeConciseMotionVote(a, "đề nghị sửa đổi ("+lowerFirst(asClause(a.Subject))+")", w.moverSentence(a))
 		case w.isVietnamese():
-			opening := w.localiseAtIn(w.styleForDecisions(), timedText{
+			opening := w.formatTimedTextInStyle(w.styleForDecisions(), timedText{
 				lang.Text{
 					"Lúc %[3]s, Hội nghị %[1]s về đề nghị sửa đổi: %[2]s.", "At %[3]s, %[1]s on an amendment: %[2]s.",
 				},
@@ -94,10 +94,11 @@ func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
 			w.outcomeUnlessVoid(r))
 	case r.Rule.Weighted:
 		w.writeParagraphf("%s %s %s Kết quả: %s. %s %s", opening, w.attendanceAtVoteSentences(r),
-			w.ballotPaperCounts(r), joinWeightedSides(w, r, n), w.explainWeightedResult(r), w.outcomeUnlessVoid(r))
+			w.paperAndVoteCountSentences(r), weightedVotesPerSideText(w, r, n), w.explainWeightedResult(r),
+			w.outcomeUnlessVoid(r))
 	default:
 		w.writeParagraphf("%s %s %s Đồng ý: %s; %s. %s %s %s",
-			opening, w.attendanceAtVoteSentences(r), w.ballotPaperCounts(r),
+			opening, w.attendanceAtVoteSentences(r), w.paperAndVoteCountSentences(r),
 			w.formatCount(n.Agree), w.votesNotInFavourClause(r, n),
 			w.votesBySubtractionSentence(n.Computed), w.explainVietnameseMotionResult(r), w.outcomeUnlessVoid(r))
 	}
@@ -163,7 +164,7 @@ func castingVoteMark(agreed bool) tally.Mark {
 // neither is known. It also returns "" if r is a clause of a divided motion,
 // and they were already named for the whole motion.
 func (w *writer) moverSentence(r *meeting.Round) string {
-	mover, seconder := w.briefMention(asClause(r.Mover)), w.briefMention(asClause(r.Seconder))
+	mover, seconder := w.shortNameForSentence(asClause(r.Mover)), w.shortNameForSentence(asClause(r.Seconder))
 	switch {
 	case w.isClauseOfDividedMotion(r):
 		return ""
@@ -195,10 +196,10 @@ func (w *writer) moverClause(r *meeting.Round) string {
 		moved[lang.English] = "moved by %s"
 	}
 	var clauses []string
-	if mover := w.briefMention(asClause(r.Mover)); mover != "" {
+	if mover := w.shortNameForSentence(asClause(r.Mover)); mover != "" {
 		clauses = append(clauses, w.localise(moved, mover))
 	}
-	if seconder := w.briefMention(asClause(r.Seconder)); seconder != "" {
+	if seconder := w.shortNameForSentence(asClause(r.Seconder)); seconder != "" {
 		clauses = append(clauses, w.localise(seconded, seconder))
 	}
 	return strings.Join(clauses, w.chooseByLanguage("; ", ", "))
@@ -249,9 +250,9 @@ func (w *writer) questionSentence(r *meeting.Round, question string) string {
 	at := w.putToVoteAt(r)
 	// The Vietnamese placeholder names also match their English equivalents.
 	if r.Method == meeting.Consensus {
-		return w.phraseAt("votes.asked", at, "nội dung", question)
+		return w.phraseWithTimeFilledIn("votes.asked", at, "nội dung", question)
 	}
-	return w.phraseAt("votes.motion", at, "cách biểu quyết", methodNameOf(r), "nội dung", question)
+	return w.phraseWithTimeFilledIn("votes.motion", at, "cách biểu quyết", methodNameOf(r), "nội dung", question)
 }
 
 // putToVoteAt returns the time at which the motion r was put to the vote: when
@@ -291,7 +292,7 @@ func hasPassed(r *meeting.Round) bool { return len(r.Verdict.Names) > 0 && r.Ver
 // writeAnswersByName lists the members by their answer, if the motion r was
 // decided by roll call.
 func (w *writer) writeAnswersByName(r *meeting.Round) {
-	w.writeCardsByName(r)
+	w.writePollVotesByName(r)
 	if r.Method != meeting.RollCallVote {
 		return
 	}
@@ -302,7 +303,7 @@ func (w *writer) writeAnswersByName(r *meeting.Round) {
 		if r.Answered(id, 0) {
 			answer = answerLabels[r.Vote(id).Marks[0]]
 		}
-		namesByAnswer[answer] = append(namesByAnswer[answer], w.calledName(r, id))
+		namesByAnswer[answer] = append(namesByAnswer[answer], w.nameInRollCall(r, id))
 	}
 	var sentences []string
 	for _, answer := range []lang.Text{

@@ -18,7 +18,7 @@ func (w *writer) motionDecisionText(r *meeting.Round) string {
 	case !w.isVietnamese():
 		return w.englishMotionDecision(r)
 	case r.Stated != nil:
-		return asSentence(upperFirst(vietnameseStatedDecision(r, "")))
+		return asSentence(upperFirst(vietnameseDecisionWithoutFigures(r, "")))
 	}
 	return asSentence(vietnameseMotionDecision(hasPassed(r), r.Subject))
 }
@@ -96,8 +96,8 @@ func isResolution(r *meeting.Round) bool {
 // figures.
 func (w *writer) englishMotionDecision(r *meeting.Round) string {
 	switch {
-	case isStatedPlainly(r):
-		return w.englishStatedDecision(r)
+	case isUncountedNonResolution(r):
+		return w.englishDecisionWithoutFigures(r)
 	case isResolution(r):
 		return w.motionLine(r)
 	}

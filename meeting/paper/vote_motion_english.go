@@ -18,7 +18,7 @@ func (w *writer) writeEnglishMotion(r *meeting.Round) {
 	// The narrative says that somebody moved the motion, which may not be so.
 	wasMoved := w.moverSentence(r) != ""
 	if r.Stated != nil && len(amendments) == 0 && (!wasMoved || !w.usesNarrativeMotions()) {
-		w.writeEnglishStatedMotion(r)
+		w.writeEnglishMotionWithoutFigures(r)
 		return
 	}
 	if w.usesNarrativeMotions() {
@@ -52,7 +52,7 @@ func (w *writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Rou
 	}
 	if w.resumesPostponedMotion(r) {
 		motion := "The postponed motion"
-		if mover := w.briefMention(asClause(r.Mover)); mover != "" {
+		if mover := w.shortNameForSentence(asClause(r.Mover)); mover != "" {
 			motion += " of " + mover
 		}
 		opening, outcomeLead = motion+" was taken up.", motion+" was taken up and"
@@ -76,7 +76,7 @@ func (w *writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Rou
 // americanMoverSentence returns a sentence stating that the given motion was
 // moved. It names the mover and seconder from the vote r, if they are known.
 func (w *writer) americanMoverSentence(r *meeting.Round, motion string) string {
-	switch mover, seconder := w.briefMention(asClause(r.Mover)), w.briefMention(asClause(r.Seconder)); {
+	switch mover, seconder := w.shortNameForSentence(asClause(r.Mover)), w.shortNameForSentence(asClause(r.Seconder)); {
 	case mover != "" && seconder != "":
 		return mover + ", seconded by " + seconder + ", moved " + motion
 	case mover != "" && r.Seconded:
@@ -101,7 +101,7 @@ func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead st
 		return
 	}
 	if r.Method.Secret() {
-		motion += " " + upperFirst(w.localise(methodName(r.Method))) + ". " + w.ballotPaperCounts(r)
+		motion += " " + upperFirst(w.localise(methodName(r.Method))) + ". " + w.paperAndVoteCountSentences(r)
 	}
 	w.writeParagraphf("%s %s %s", motion, w.englishOutcomeWithVotes(r, outcomeLead), w.presentAtVoteSentence(r))
 	w.writeDiscrepancies(r)

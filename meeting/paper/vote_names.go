@@ -111,7 +111,7 @@ func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) str
 	text := w.phrase("votes.result", "danh hiệu", award, "số", w.formatCount(n), "loại", noun)
 	switch office := w.officeOrAwardName(r); {
 	case !w.isElection(r):
-	case w.electsInto(office) && !w.hasCustomPhrase("votes.result-office"):
+	case w.usesElectedIntoWording(office) && !w.hasCustomPhrase("votes.result-office"):
 		text = w.localise(lang.Text{"bầu %s %s vào %s", "elected %s %s to %s"}, w.formatCount(n), noun, office)
 	default:
 		text = w.phrase("votes.result-office", "số", w.formatCount(n), "loại", noun,
@@ -126,10 +126,10 @@ func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) str
 	return "were " + text
 }
 
-// electsInto reports whether the winners of an election to office are said to be
+// usesElectedIntoWording reports whether the winners of an election to office are said to be
 // elected into it ("bầu vào"). That applies to a committee in Vietnamese, except at a
 // congress.
-func (s style) electsInto(office string) bool {
+func (s style) usesElectedIntoWording(office string) bool {
 	return s.isVietnamese() && !s.meetingType.isCongress && committeePattern().MatchString(office)
 }
 
@@ -176,7 +176,7 @@ func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
 // resultSentence returns a sentence that gives the named winners a result, such
 // as "was elected".
 func (w *writer) resultSentence(result string, names []string) string {
-	winners := w.joinNames(w.mentionEach(names))
+	winners := w.joinNames(w.namesForSentence(names))
 	if w.isVietnamese() {
 		return upperFirst(result) + ": " + winners + "."
 	}

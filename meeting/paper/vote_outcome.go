@@ -10,9 +10,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// proseFigures returns the [ballot.Wording] for figures inside a sentence. Unlike
+// wordingForFiguresInSentences returns the [ballot.Wording] for figures inside a sentence. Unlike
 // those in a table, they may have a leading zero.
-func (w *writer) proseFigures() ballot.Wording {
+func (w *writer) wordingForFiguresInSentences() ballot.Wording {
 	return ballot.Wording{Speaker: w, Number: w.formatCount}
 }
 
@@ -21,13 +21,13 @@ func (w *writer) proseFigures() ballot.Wording {
 func (w *writer) outcomeText(r *meeting.Round) string {
 	if r.Rates() {
 		onlyFigures := lang.Text{"Số phiếu như trong bảng kết quả.", "The votes are as in the table."}
-		return cmp.Or(w.findingsText(r, true), w.localise(onlyFigures)) + w.levelDecisionsText(r)
+		return cmp.Or(w.resultSentencesText(r, true), w.localise(onlyFigures)) + w.gradeDecisionSentences(r)
 	}
 	winners := upperFirst(w.noWinnerSentence(r))
 	if len(r.Verdict.Elected) > 0 {
 		winners = w.winnersSentence(r, r.Verdict.Elected)
 	}
-	return strings.TrimSpace(winners + w.unfilledSeatsSentence(r) + " " + w.findingsText(r, true))
+	return strings.TrimSpace(winners + w.unfilledSeatsSentence(r) + " " + w.resultSentencesText(r, true))
 }
 
 // purposeAndOutcomeText returns sentences that give both the purpose and the
@@ -35,17 +35,17 @@ func (w *writer) outcomeText(r *meeting.Round) string {
 // otherwise say what the vote was about.
 func (w *writer) purposeAndOutcomeText(r *meeting.Round) string {
 	if r.Rates() {
-		return upperFirst(w.votePurpose(r)) + ". " + w.findingsText(r, false)
+		return upperFirst(w.votePurpose(r)) + ". " + w.resultSentencesText(r, false)
 	}
 	return w.votePurposePrefix(r) + w.outcomeText(r)
 }
 
-// findingsText returns the sentences that explain the result of the vote r on a
+// resultSentencesText returns the sentences that explain the result of the vote r on a
 // special ballot paper, such as a graded or ranked one, or "" if there are
 // none. hasTable is true if the reader also has the table of figures.
-func (w *writer) findingsText(r *meeting.Round, hasTable bool) string {
+func (w *writer) resultSentencesText(r *meeting.Round, hasTable bool) string {
 	var sentences []string
-	for _, finding := range r.ResultTable(w.proseFigures(), r.Verdict).Findings {
+	for _, finding := range r.ResultTable(w.wordingForFiguresInSentences(), r.Verdict).Findings {
 		if !hasTable || !finding.InTable {
 			sentences = append(sentences, finding.Text)
 		}
@@ -53,21 +53,21 @@ func (w *writer) findingsText(r *meeting.Round, hasTable bool) string {
 	return strings.Join(sentences, " ")
 }
 
-// levelDecisionsText reports each decision of the meeting on the levels in the graded
+// gradeDecisionSentences reports each decision of the meeting on the levels in the graded
 // vote r, with its reason. Each report starts with a space.
-func (w *writer) levelDecisionsText(r *meeting.Round) (text string) {
+func (w *writer) gradeDecisionSentences(r *meeting.Round) (text string) {
 	for _, d := range r.LevelDecisions {
 		decision := w.localise(lang.Text{"Hội nghị quyết định mức của %s", "The meeting decided the level of %s"},
-			DecidedLevels(r, d.LevelsDecided))
+			DescribeDecidedGrades(r, d.LevelsDecided))
 		text += " " + w.sentenceWithReason(decision, d.Reason)
 	}
 	return text
 }
 
-// DecidedLevels lists the candidates on whom the meeting decided after the graded
+// DescribeDecidedGrades lists the candidates on whom the meeting decided after the graded
 // vote r, each with their level, as in "An: Excellent; Ben: Good". It returns "" if r
 // is nil.
-func DecidedLevels(r *meeting.Round, b meeting.LevelsDecided) string {
+func DescribeDecidedGrades(r *meeting.Round, b meeting.LevelsDecided) string {
 	if r == nil {
 		return ""
 	}
@@ -103,8 +103,8 @@ func (w *writer) ratingPurpose(t *meeting.Title) string {
 	return strings.Join(append(verb, lowerFirst(subject)), " ")
 }
 
-// figureWithShare returns a figure of row, followed by its percentage if it has one.
-func figureWithShare(row ballot.Row, column int) string {
+// figureWithPercentage returns a figure of row, followed by its percentage if it has one.
+func figureWithPercentage(row ballot.Row, column int) string {
 	if column >= len(row.Shares) || row.Shares[column] == "" {
 		return row.Figures[column]
 	}

@@ -11,10 +11,10 @@ import (
 	"thuky/meeting/tally"
 )
 
-// ballotPaperCounts returns the sentences with the numbers of ballot papers
+// paperAndVoteCountSentences returns the sentences with the numbers of ballot papers
 // issued, returned, valid and invalid in r, and the votes on them. It returns "" if
 // the vote is not secret.
-func (w *writer) ballotPaperCounts(r *meeting.Round) string {
+func (w *writer) paperAndVoteCountSentences(r *meeting.Round) string {
 	if !r.Method.Secret() {
 		return ""
 	}

@@ -85,7 +85,7 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 			lang.Text{"Lúc %[2]s, Hội nghị %[1]s về nội dung trên.", "At %[2]s, %[1]s."},
 			lang.Text{"Hội nghị %s về nội dung trên.", "%s."},
 		}
-		voteSentence := w.localiseAtIn(w.styleForDecisions(), format, w.putToVoteAt(r), methodNameOf(r))
+		voteSentence := w.formatTimedTextInStyle(w.styleForDecisions(), format, w.putToVoteAt(r), methodNameOf(r))
 		w.writeVietnameseMotionVote(r, movers+" "+voteSentence)
 	case w.usesNarrativeMotions() && len(r.Together) > 0:
 		w.writeEnglishMotionVote(r, "", "The consent agenda was")

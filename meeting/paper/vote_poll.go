@@ -18,16 +18,16 @@ func (w *writer) pollDemandSentences(r *meeting.Round) string {
 		return ""
 	}
 	demand := w.localise(lang.Text{"Có yêu cầu biểu quyết bằng thẻ.", "A poll was demanded."})
-	if by := w.briefMention(asClause(r.Demand.By)); by != "" {
+	if by := w.shortNameForSentence(asClause(r.Demand.By)); by != "" {
 		demand = w.localise(lang.Text{"%s yêu cầu biểu quyết bằng thẻ.", "%s demanded a poll."}, upperFirst(by))
 	}
-	return strings.TrimSpace(ReplacedHandsSentence(w, *r.Demand, w.formatCount) + " " + demand)
+	return strings.TrimSpace(ReplacedShowOfHandsSentence(w, *r.Demand, w.formatCount) + " " + demand)
 }
 
-// ReplacedHandsSentence returns a sentence with the result of a show of hands that a
+// ReplacedShowOfHandsSentence returns a sentence with the result of a show of hands that a
 // poll has replaced, or "" if there was none. It omits abstentions, because a hand does not stand for the
 // proxies that its owner holds.
-func ReplacedHandsSentence(l lang.Speaker, demand meeting.PollDemand, format Figures) string {
+func ReplacedShowOfHandsSentence(l lang.Speaker, demand meeting.PollDemand, format Figures) string {
 	v, ok := demand.HandsResult()
 	if !ok {
 		return ""
@@ -65,11 +65,11 @@ func ReplacedHandsSentence(l lang.Speaker, demand meeting.PollDemand, format Fig
 	return l.T(sentence, figures)
 }
 
-// DepartureSentences returns a sentence for each voting card in the poll r
+// IgnoredProxyInstructionSentences returns a sentence for each voting card in the poll r
 // whose holder did not vote as the members who gave the proxies instructed. If
 // tellers' totals contradict the instructions, it returns one sentence about
 // those. It returns nil if r is not a poll.
-func DepartureSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (sentences []string) {
+func IgnoredProxyInstructionSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (sentences []string) {
 	if r.Method != meeting.Poll || r.Title != "" {
 		return nil
 	}
@@ -77,22 +77,22 @@ func DepartureSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (s
 		return []string{l.T(lang.Text{
 			"Số tổng của tổ kiểm phiếu không khớp với lời dặn của những người ủy quyền (%s).",
 			"The tellers' totals departed from the proxy instructions (%s).",
-		}, DescribeSplit(l, r.Weighting, instructed))}
+		}, DescribeVoteSplit(l, r.Weighting, instructed))}
 	}
 	for _, card := range r.Cards {
 		if s, entered := r.CardVotes(0, card); entered && !card.FollowsInstructions(s) {
 			sentences = append(sentences, l.T(lang.Text{
 				"Thẻ số %d (%s) không theo lời dặn của người ủy quyền (%s). Thẻ này được ghi là: %s.",
 				"Card %d (%s) departed from its proxy instructions (%s). It was recorded as: %s.",
-			}, card.Number, m.CardName(card), DescribeSplit(l, r.Weighting, card.Instructed),
-				DescribeSplit(l, r.Weighting, s)))
+			}, card.Number, m.CardName(card), DescribeVoteSplit(l, r.Weighting, card.Instructed),
+				DescribeVoteSplit(l, r.Weighting, s)))
 		}
 	}
 	return sentences
 }
 
-// DescribeSplit names each side that has votes in s, as in "70 for, 30 against".
-func DescribeSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {
+// DescribeVoteSplit names each side that has votes in s, as in "70 for, 30 against".
+func DescribeVoteSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {
 	var sides []string
 	add := func(votes meeting.Votes, format lang.Text) {
 		if votes > 0 {
@@ -108,9 +108,9 @@ func DescribeSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string 
 	return strings.Join(sides, ", ")
 }
 
-// writeCardsByName lists who voted which way, with their votes, if the poll r is a
+// writePollVotesByName lists who voted which way, with their votes, if the poll r is a
 // roll call. A card that split its votes appears on each of its sides.
-func (w *writer) writeCardsByName(r *meeting.Round) {
+func (w *writer) writePollVotesByName(r *meeting.Round) {
 	if !r.ByName {
 		return
 	}
@@ -120,7 +120,7 @@ func (w *writer) writeCardsByName(r *meeting.Round) {
 			sentences = append(sentences, asSentence(candidate.Name))
 		}
 		for _, side := range []tally.Mark{tally.Agree, tally.Disagree, tally.None} {
-			if voters := w.cardsOnSide(r, i, side); len(voters) > 0 {
+			if voters := w.describePollVotersOnSide(r, i, side); len(voters) > 0 {
 				sentences = append(sentences, w.localise(answerLabels[side])+": "+joinSemicolons(voters)+".")
 			}
 		}
@@ -128,9 +128,9 @@ func (w *writer) writeCardsByName(r *meeting.Round) {
 	}
 }
 
-// cardsOnSide returns the holder and the number of votes of each card that gave votes
+// describePollVotersOnSide returns the holder and the number of votes of each card that gave votes
 // to one side in the poll r, on the candidate at the given index.
-func (w *writer) cardsOnSide(r *meeting.Round, candidate int, side tally.Mark) (voters []string) {
+func (w *writer) describePollVotersOnSide(r *meeting.Round, candidate int, side tally.Mark) (voters []string) {
 	for _, card := range r.Cards {
 		s, _ := r.CardVotes(candidate, card)
 		if s.On(side) == 0 {

@@ -57,7 +57,7 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 	for _, note := range result.Notes {
 		w.writeParagraph(note)
 	}
-	w.writeStages(result.Stages)
+	w.writeCountStages(result.Stages)
 	w.writeLots(r)
 }
 
@@ -66,7 +66,7 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 // documents omit this if the most votes win.
 func (w *writer) writeVotesNeeded(r *meeting.Round) {
 	if !ballot.UsesMajority(r.Rule) {
-		w.writeParagraph(r.ResultTable(w.proseFigures(), r.Verdict).Basis)
+		w.writeParagraph(r.ResultTable(w.wordingForFiguresInSentences(), r.Verdict).Basis)
 		return
 	}
 	if r.Rule.Threshold.Num == 0 && !w.isVietnamese() {
@@ -82,7 +82,7 @@ func (w *writer) writeVotesNeeded(r *meeting.Round) {
 		}
 	}
 	if haveSameThreshold(others) && others[0].Needed > 0 {
-		w.writeParagraph(Needed(w, r.Method, r.Rule, others[0], w.votesFormat(r)))
+		w.writeParagraph(Needed(w, r.Method, r.Rule, others[0], w.voteCountFormatter(r)))
 	}
 	switch {
 	case len(recused) == 0:
@@ -92,11 +92,11 @@ func (w *writer) writeVotesNeeded(r *meeting.Round) {
 		}
 		w.writeParagraph(w.localise(format, w.joinNames(recusedNames)))
 	case len(others) == 0:
-		w.writeParagraph(Needed(w, r.Method, r.Rule, recused[0], w.votesFormat(r)))
+		w.writeParagraph(Needed(w, r.Method, r.Rule, recused[0], w.voteCountFormatter(r)))
 	default:
 		w.writeParagraph(
 			w.localise(lang.Text{"Riêng %s: cần %s.", "For %s: %s."}, w.joinNames(recusedNames),
-				votesNeededClause(w, r.Method, r.Rule, recused[0], w.votesFormat(r))))
+				votesNeededClause(w, r.Method, r.Rule, recused[0], w.voteCountFormatter(r))))
 	}
 }
 
@@ -113,7 +113,7 @@ func haveSameThreshold(results []tally.NameResult) bool {
 func (w *writer) sharesFit(r *meeting.Round, result ballot.Result) bool {
 	const maxColumns = 5 // of job titles and figures
 	columns := len(result.Columns)
-	if postsOf(w.m, r.Rule, r.Candidates) != nil {
+	if candidateJobTitles(w.m, r.Rule, r.Candidates) != nil {
 		columns++
 	}
 	return columns <= maxColumns
@@ -140,7 +140,7 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 	columns := []resultColumnSpec{
 		{Column{Title: w.localise(candidateColumn), Width: 11}, func(i int) string { return results[i].Name }},
 	}
-	if posts := postsOf(w.m, r.Rule, r.Candidates); posts != nil {
+	if posts := candidateJobTitles(w.m, r.Rule, r.Candidates); posts != nil {
 		columns[0].column.Width = 7
 		columns = append(columns,
 			resultColumnSpec{Column{Title: w.officeColumnTitle(), Width: 6}, func(i int) string { return posts[i] }})
@@ -166,7 +166,7 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 			if !withShares {
 				return result.Rows[i].Figures[column]
 			}
-			return figureWithShare(result.Rows[i], column)
+			return figureWithPercentage(result.Rows[i], column)
 		})
 	}
 	outcome := func(i int) string { return cmp.Or(result.Rows[i].Outcome, w.candidateResultLabel(r, results[i])) }
@@ -231,7 +231,7 @@ func (w *writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) stri
 // given mark were not counted, but calculated by subtracting the others from
 // the total. It returns "" unless mark is Agree or Disagree.
 func (s style) votesBySubtractionSentence(mark tally.Mark) string {
-	return ballot.RemainderSentence(s, mark)
+	return ballot.CalculatedVotesSentence(s, mark)
 }
 
 // writeDeclaredResult writes the winners of r by descending votes, and which
@@ -245,7 +245,7 @@ func (w *writer) writeDeclaredResult(r *meeting.Round) {
 	if ballot.UsesMajority(r.Rule) {
 		text = w.declaredWinnersSentence(r) + w.unfilledSeatsSentence(r)
 	}
-	w.writeLabelled(w.localiseAt(declaredResultLabel, r.Ended), text)
+	w.writeLabelled(w.formatTimedText(declaredResultLabel, r.Ended), text)
 }
 
 // declaredWinnersSentence names the winners of r with their votes, or says that
@@ -282,11 +282,11 @@ func (w *writer) winnersWithVotes(r *meeting.Round) []string {
 	for _, elected := range v.Elected {
 		for _, n := range v.Names {
 			if n.Name == elected {
-				votes := w.votesFormat(r)(n.Agree)
+				votes := w.voteCountFormatter(r)(n.Agree)
 				// The rules of these meetings seldom take a share of those
 				// present, so show the total that the percentage refers to.
 				if n.Percent != "" && (w.meetingType.isCouncil || w.meetingType.isCongress) {
-					votes += "/" + w.votesFormat(r)(n.Base)
+					votes += "/" + w.voteCountFormatter(r)(n.Base)
 				}
 				s := w.localise(lang.Same("%s %s"), votes, nounAfterVoteCount(r.Method))
 				if n.Percent != "" {
@@ -319,11 +319,11 @@ func (w *writer) unfilledSeatsSentence(r *meeting.Round) string {
 	case r.Uncounted() && w.m.IsWrittenUp(): // the number of seats may only be the meeting type's default
 		return ""
 	case unfilled > 0 && (r.Uncounted() || v.Status == tally.Decided): // nobody is known to lack votes
-		return " " + w.seatPhrase(w.isElection(r), "votes.seats-left", "số chỗ", w.formatSeats(r, unfilled))
+		return " " + w.seatOrAwardPhrase(w.isElection(r), "votes.seats-left", "số chỗ", w.formatSeats(r, unfilled))
 	case v.Status == tally.Short && len(tiedBelowThreshold(v)) > 0:
 		return w.tieSentence(r, tiedBelowThreshold(v)) + w.chooseByLanguage(" Số đồng ý này chưa đủ theo thể lệ.", "")
 	case v.Status == tally.Short:
-		return " " + w.seatPhrase(w.isElection(r), "votes.seats-short",
+		return " " + w.seatOrAwardPhrase(w.isElection(r), "votes.seats-short",
 			"số chỗ", w.formatSeats(r, unfilled), "loại", w.candidateNounForVote(r))
 	}
 	return ""

@@ -24,7 +24,7 @@ var (
 // writeRollCallTable writes each member's answers, if r was decided by roll call.
 // Those in the room come first, in the order of the member list.
 func (w *writer) writeRollCallTable(r *meeting.Round) {
-	w.writeCardsByName(r)
+	w.writePollVotesByName(r)
 	if r.Method != meeting.RollCallVote {
 		return
 	}
@@ -50,7 +50,7 @@ func (w *writer) writeRollCallTable(r *meeting.Round) {
 		{Title: w.localise(numberColumn), Width: 4, Align: Center}, {Title: w.localise(memberColumn), Width: 9},
 	}}
 	for i, id := range r.RollCallVoters() {
-		row := markRow{lead: []string{strconv.Itoa(i + 1), w.calledName(r, id)}, note: w.rollCallRemark(r, id)}
+		row := markRow{lead: []string{strconv.Itoa(i + 1), w.nameInRollCall(r, id)}, note: w.rollCallRemark(r, id)}
 		marks := make(tally.Marks, len(r.Candidates))
 		if v := r.Vote(id); v != nil {
 			marks = v.Marks

@@ -11,9 +11,9 @@ import (
 // stagesPerTable is the number of stages whose figures fit across a page.
 const stagesPerTable = 5
 
-// writeStages writes the figures of a count in stages, and then a line that
+// writeCountStages writes the figures of a count in stages, and then a line that
 // explains each stage. It writes nothing if there are no stages.
-func (w *writer) writeStages(stages []ballot.Stage) {
+func (w *writer) writeCountStages(stages []ballot.Stage) {
 	for first := 0; first < len(stages); first += stagesPerTable {
 		w.writeBlocks(w.stageTable(stages[first:min(len(stages), first+stagesPerTable)], first+1))
 	}

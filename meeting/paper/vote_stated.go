@@ -28,9 +28,9 @@ func StatedOutcome(l lang.Lang, s meeting.Statement) string {
 	case l == lang.Vietnamese:
 		return method + vietnameseStatedVerb(s) + nobodyAgainstClause(s)
 	case s.Assent == meeting.Unanimous:
-		return s.Word.Name().In(l) + englishAssent(s) + method
+		return s.Word.Name().In(l) + englishLevelOfSupportClause(s) + method
 	}
-	return s.Word.Name().In(l) + method + englishAssent(s)
+	return s.Word.Name().In(l) + method + englishLevelOfSupportClause(s)
 }
 
 // vietnameseStatedVerb returns the verb of the statement s, with "nhất trí" if it
@@ -55,10 +55,10 @@ func nobodyAgainstClause(s meeting.Statement) string {
 	return ""
 }
 
-// englishAssent returns the words that follow an English outcome to say how
+// englishLevelOfSupportClause returns the words that follow an English outcome to say how
 // wide the support was, such as "with nobody against". It returns "" if the
 // secretary did not say.
-func englishAssent(s meeting.Statement) string {
+func englishLevelOfSupportClause(s meeting.Statement) string {
 	switch s.Assent {
 	case meeting.Unanimous:
 		return " unanimously"
@@ -68,10 +68,10 @@ func englishAssent(s meeting.Statement) string {
 	return ""
 }
 
-// vietnameseStatedDecision returns a clause that says what the meeting decided on
+// vietnameseDecisionWithoutFigures returns a clause that says what the meeting decided on
 // the motion r, such as "ghi nhận: Báo cáo quý I". If object is not empty, it
 // replaces the motion's text. A verb that starts the text is not repeated.
-func vietnameseStatedDecision(r *meeting.Round, object string) string {
+func vietnameseDecisionWithoutFigures(r *meeting.Round, object string) string {
 	s := *r.Stated
 	verb, subject := vietnameseStatedVerb(s), bulletPattern().ReplaceAllString(asClause(r.Subject), "")
 	rest, repeatsWord := strings.CutPrefix(lowerFirst(subject), s.Word.Name().In(lang.Vietnamese)+" ")
@@ -89,55 +89,55 @@ func vietnameseStatedDecision(r *meeting.Round, object string) string {
 	return verb + ": " + subject
 }
 
-// vietnameseStatedSentence returns the sentence of the minutes that reports the
+// vietnameseSentenceWithoutFigures returns the sentence of the minutes that reports the
 // motion r, which has no vote counts. If object is not empty, it replaces the
 // motion's text.
-func (w *writer) vietnameseStatedSentence(r *meeting.Round, object string) string {
+func (w *writer) vietnameseSentenceWithoutFigures(r *meeting.Round, object string) string {
 	sentence := asSentence(w.styleForDecisions().localise(lang.Text{"Hội nghị %s", "The meeting %s"},
-		statedMethods[r.Stated.By][lang.Vietnamese]+vietnameseStatedDecision(r, object)))
+		statedMethods[r.Stated.By][lang.Vietnamese]+vietnameseDecisionWithoutFigures(r, object)))
 	if r.Stated.Assent == meeting.NobodyAgainst {
 		sentence += " Không có ý kiến phản đối."
 	}
 	return sentence
 }
 
-// isStatedPlainly reports whether r is a motion without figures whose English text
+// isUncountedNonResolution reports whether r is a motion without figures whose English text
 // is not worded as a resolution, such as "The Treasurer's report".
-func isStatedPlainly(r *meeting.Round) bool {
+func isUncountedNonResolution(r *meeting.Round) bool {
 	return r.Stated != nil && !strings.HasPrefix(upperFirst(name.Normalize(r.Subject)), "That ")
 }
 
-// englishStatedDecision returns the outcome and text of the motion r, as in
+// englishDecisionWithoutFigures returns the outcome and text of the motion r, as in
 // "Received: The Treasurer's report."
-func (w *writer) englishStatedDecision(r *meeting.Round) string {
+func (w *writer) englishDecisionWithoutFigures(r *meeting.Round) string {
 	return upperFirst(StatedOutcome(lang.English, *r.Stated)) + ": " + w.motionAsSentence(r.Subject)
 }
 
-// writeEnglishStatedMotion writes the motion r, which has no figures and no
+// writeEnglishMotionWithoutFigures writes the motion r, which has no figures and no
 // amendments.
-func (w *writer) writeEnglishStatedMotion(r *meeting.Round) {
-	if !isStatedPlainly(r) {
+func (w *writer) writeEnglishMotionWithoutFigures(r *meeting.Round) {
+	if !isUncountedNonResolution(r) {
 		w.writeEnglishMotionVote(r, w.motionLine(r)+" "+w.moverSentence(r), "")
 		return
 	}
-	w.writeParagraphf("%s %s %s", w.englishStatedDecision(r), w.moverSentence(r), w.recusedMembersSentence(r))
+	w.writeParagraphf("%s %s %s", w.englishDecisionWithoutFigures(r), w.moverSentence(r), w.recusedMembersSentence(r))
 	if r.State == meeting.Void {
 		w.writeParagraph(w.voidedVoteSentence(r))
 	}
 }
 
-// writeStatedElection writes the winners of the election or award r, which has no
+// writeElectionWithoutFigures writes the winners of the election or award r, which has no
 // figures. Concise minutes list the candidates only if some of them lost.
-func (w *writer) writeStatedElection(r *meeting.Round) {
+func (w *writer) writeElectionWithoutFigures(r *meeting.Round) {
 	// A Vietnamese result names its own subject, so a single one needs no heading.
-	needsHeading := !w.isVietnamese() || w.electionLetter(r.Title, r.Item) != ""
+	needsHeading := !w.isVietnamese() || w.electionListLetter(r.Title, r.Item) != ""
 	if first := w.firstRound(w.m.Title(r.Title)); needsHeading && (first == r || first.Item != r.Item) {
 		w.writeElectionHeading(r)
 	}
 	if !w.concise || len(r.Verdict.Elected) < len(r.Candidates) {
 		w.writeCandidatesBeforeVote(r)
 	}
-	w.writeParagraphf("%s %s%s %s", w.nomineeRemarks(r), w.statedWinnersSentence(r), w.unfilledSeatsSentence(r),
+	w.writeParagraphf("%s %s%s %s", w.nomineeRemarks(r), w.winnersSentenceWithoutFigures(r), w.unfilledSeatsSentence(r),
 		w.recusedMembersSentence(r))
 	if r.State == meeting.Void {
 		w.writeParagraph(w.voidedVoteSentence(r))
@@ -146,16 +146,16 @@ func (w *writer) writeStatedElection(r *meeting.Round) {
 	w.writeOverallResult(r)
 }
 
-// statedWinnersSentence names the winners of the election or award r, which has no
+// winnersSentenceWithoutFigures names the winners of the election or award r, which has no
 // figures.
-func (w *writer) statedWinnersSentence(r *meeting.Round) string {
+func (w *writer) winnersSentenceWithoutFigures(r *meeting.Round) string {
 	s, winners := *r.Stated, r.Verdict.Elected
 	result := w.electedOrProposedPhrase(r, winners)
 	if w.isVietnamese() {
 		return w.styleForDecisions().localise(lang.Text{"Hội nghị %s: %s%s.", "The meeting %s: %s%s."},
 			strings.TrimSpace(vietnameseStatedVerb(s)+" "+result), w.joinNames(winners), nobodyAgainstClause(s))
 	}
-	manner := englishAssent(s)
+	manner := englishLevelOfSupportClause(s)
 	if s.Word == meeting.WordAgreed {
 		manner = cmp.Or(manner, " by agreement")
 	}
@@ -174,7 +174,7 @@ func (w *writer) nomineeRemarks(r *meeting.Round) string {
 	var seconded, dropped, droppedInVain []string
 	for _, n := range t.Nominees {
 		if n.Seconded {
-			seconded = append(seconded, w.briefMention(w.m.NomineeName(n)))
+			seconded = append(seconded, w.shortNameForSentence(w.m.NomineeName(n)))
 		}
 		switch {
 		case n.TookOtherPost && w.m.HoldsOtherPost(t, n):

@@ -17,7 +17,7 @@ func (w *writer) tieSentence(r *meeting.Round, names []string) string {
 	}
 	return " " + w.phrase("votes.tied",
 		"số", w.formatCount(len(names)), "loại", w.candidateNounForVote(r), "bằng phiếu", tiedAdjective(r.Method),
-		"số phiếu", w.localise(lang.Same("%s %s"), w.votesFormat(r)(votes), nounAfterVoteCount(r.Method)),
+		"số phiếu", w.localise(lang.Same("%s %s"), w.voteCountFormatter(r)(votes), nounAfterVoteCount(r.Method)),
 		"số chỗ", w.formatSeats(r, r.Vacant()), "tên", w.joinNames(names))
 }
 
@@ -59,9 +59,9 @@ func (w *writer) writeTieSettlement(r *meeting.Round) {
 	if s == nil {
 		return
 	}
-	label := w.seatLabel(w.isElection(r), "votes.settling", w.phraseAt("votes.settling", s.At))
+	label := w.seatOrAwardLabel(w.isElection(r), "votes.settling", w.phraseWithTimeFilledIn("votes.settling", s.At))
 	if r.Verdict.Status == tally.Tied {
-		label = w.phraseAt("votes.settling-tie", s.At, "bằng phiếu", tiedAdjective(r.Method))
+		label = w.phraseWithTimeFilledIn("votes.settling-tie", s.At, "bằng phiếu", tiedAdjective(r.Method))
 	}
 	w.writeLabelled(label, w.tieSettlementSentence(r, *s))
 }
@@ -102,7 +102,7 @@ func (w *writer) tieSettlementSentence(r *meeting.Round, s meeting.Settlement) s
 		text = w.phrase("votes.settled-vote",
 			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
 	default:
-		text = w.seatPhrase(w.isElection(r), "votes.settled-open", "số chỗ", seats, "mục đích", purpose, "lý do",
+		text = w.seatOrAwardPhrase(w.isElection(r), "votes.settled-open", "số chỗ", seats, "mục đích", purpose, "lý do",
 			reason)
 	}
 	return upperFirst(text)

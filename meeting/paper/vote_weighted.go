@@ -35,18 +35,18 @@ func WeightedBaseName(l lang.Speaker, base tally.Base) string {
 // heads.
 func isCountedByWeight(r *meeting.Round) bool { return r.Rule.Weighted && !r.Uncounted() }
 
-// votesFormat returns the function that formats the votes on a name in r.
-func (w *writer) votesFormat(r *meeting.Round) Figures {
+// voteCountFormatter returns the function that formats the votes on a name in r.
+func (w *writer) voteCountFormatter(r *meeting.Round) Figures {
 	if !r.Rule.Weighted {
 		return w.formatCount
 	}
 	return func(n int) string { return r.FormatVotes(w.Speaks(), n) }
 }
 
-// WeightedSides returns a phrase for the votes on each side of the motion r, whose
+// DescribeWeightedVotesPerSide returns a phrase for the votes on each side of the motion r, whose
 // rule is weighted: for, against and abstaining. Each has its share of the base of
 // n, if it is part of that base. The last phrase is omitted if nobody abstained.
-func WeightedSides(l lang.Speaker, r *meeting.Round, n tally.NameResult) []string {
+func DescribeWeightedVotesPerSide(l lang.Speaker, r *meeting.Round, n tally.NameResult) []string {
 	side := func(format lang.Text, votes int, isInBase bool) string {
 		phrase := l.T(format, r.FormatVotes(l.Speaks(), votes))
 		if !isInBase || votes == 0 || n.Base == 0 {
@@ -64,16 +64,16 @@ func WeightedSides(l lang.Speaker, r *meeting.Round, n tally.NameResult) []strin
 	return sides
 }
 
-// joinWeightedSides returns one phrase with the weighted votes for, against and
+// weightedVotesPerSideText returns one phrase with the weighted votes for, against and
 // abstaining on the motion r.
-func joinWeightedSides(l lang.Speaker, r *meeting.Round, n tally.NameResult) string {
-	return strings.Join(WeightedSides(l, r, n), ", ")
+func weightedVotesPerSideText(l lang.Speaker, r *meeting.Round, n tally.NameResult) string {
+	return strings.Join(DescribeWeightedVotesPerSide(l, r, n), ", ")
 }
 
-// WeightedNotes returns sentences about the votes that the result v of the motion r
+// WeightedResultNotes returns sentences about the votes that the result v of the motion r
 // does not show: those that were calculated, not cast, or held by members with an
 // interest. The rule of r must be weighted.
-func WeightedNotes(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []string) {
+func WeightedResultNotes(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []string) {
 	format := func(votes meeting.Votes) string { return r.Weighting.FormatVotes(l.Speaks(), votes) }
 	if sentence, ok := calculatedRestSentences[v.Names[0].Computed]; ok {
 		notes = append(notes, l.T(sentence))
@@ -90,7 +90,7 @@ func WeightedNotes(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []s
 	}
 	if all, ok := r.ResultWithInterestedVotes(v); ok {
 		notes = append(notes, l.T(lang.Text{"Nếu tính cả số phiếu đó: %s.", "With those votes: %s."},
-			joinWeightedSides(l, r, all)))
+			weightedVotesPerSideText(l, r, all)))
 	}
 	return notes
 }
@@ -114,7 +114,7 @@ var castingVoteDecided = lang.Text{
 }
 
 // explainWeightedResult returns the sentences that follow the figures of the motion
-// r: the votes needed, any casting vote, and [WeightedNotes]. The full record also
+// r: the votes needed, any casting vote, and [WeightedResultNotes]. The full record also
 // cites the source of the rule.
 func (w *writer) explainWeightedResult(r *meeting.Round) string {
 	var sentences []string
@@ -122,17 +122,19 @@ func (w *writer) explainWeightedResult(r *meeting.Round) string {
 	case r.Cast != nil && r.Casting():
 		sentences = append(sentences, w.localise(castingVoteDecided))
 	case n.Agree < n.Base || !w.concise:
-		sentences = append(sentences, Needed(w, r.Method, r.Rule, n, w.votesFormat(r)))
+		sentences = append(sentences, Needed(w, r.Method, r.Rule, n, w.voteCountFormatter(r)))
 	}
-	if source := w.motionSourceSentence(r); source != "" {
+	if source := w.motionRuleSourceSentence(r); source != "" {
 		sentences = append(sentences, source)
 	}
-	return strings.Join(slices.Concat(sentences, WeightedNotes(w, r, r.Verdict), DepartureSentences(w, w.m, r)), " ")
+	return strings.Join(slices.Concat(sentences, WeightedResultNotes(w, r, r.Verdict),
+		IgnoredProxyInstructionSentences(w, w.m, r)),
+		" ")
 }
 
-// motionSourceSentence cites the source of the rule for the motion r. It returns "" if
+// motionRuleSourceSentence cites the source of the rule for the motion r. It returns "" if
 // there is none, and in concise minutes.
-func (w *writer) motionSourceSentence(r *meeting.Round) string {
+func (w *writer) motionRuleSourceSentence(r *meeting.Round) string {
 	source := asClause(r.Source)
 	if source == "" || w.concise {
 		return ""
@@ -149,5 +151,5 @@ func (w *writer) englishWeightedOutcome(r *meeting.Round, outcome string) string
 	case r.Method == meeting.Poll:
 		outcome += " on a poll"
 	}
-	return outcome + ": " + joinWeightedSides(w, r, r.Verdict.Names[0]) + ". " + w.explainWeightedResult(r)
+	return outcome + ": " + weightedVotesPerSideText(w, r, r.Verdict.Names[0]) + ". " + w.explainWeightedResult(r)
 }

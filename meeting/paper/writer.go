@@ -181,7 +181,7 @@ type writer struct {
 	m               *meeting.Meeting
 	describedSheets []meeting.ID       // combined ballot papers that this document has already described
 	annexes         []Entry            // the annexes that the generated entries so far refer to
-	decisionNumbers map[meeting.ID]int // cache for numberInMinutes
+	decisionNumbers map[meeting.ID]int // cache for decisionNumberInMinutes
 	usedPhrases     map[string]bool    // if not nil, collects the keys of the custom phrases that are used
 	sharedChannel   meeting.Channel    // the way in which everyone attended, if it is the same
 
@@ -193,7 +193,7 @@ type writer struct {
 }
 
 func newWriter(m *meeting.Meeting) *writer {
-	return &writer{blockWriter: blockWriter{style: newStyle(m)}, m: m, sharedChannel: sharedChannel(m)}
+	return &writer{blockWriter: blockWriter{style: newStyle(m)}, m: m, sharedChannel: commonAttendanceChannel(m)}
 }
 
 // writePhrase writes the phrase with the given key as a paragraph.
@@ -204,7 +204,7 @@ func (w *writer) writePhrase(key string, pairs ...any) { w.writeParagraph(w.phra
 // agenda item.
 func (w *writer) writeSectionHeading(key string) {
 	switch {
-	case w.numbersParts():
+	case w.hasNumberedParts():
 		w.writeHeading(1, strings.ToUpper(w.numberedLabel(key)))
 	case w.isVietnamese():
 		w.writeHeading(1, w.phrase(key)+":")

@@ -9,26 +9,26 @@ import (
 	"thuky/meeting/name"
 )
 
-// content is what a cell, or most of a column, appears to contain.
-type content int
+// cellContent is what a cell, or most of a column, appears to contain.
+type cellContent int
 
 const (
-	noContent      content = iota // empty, or a placeholder
-	otherText                     // for a column, also a mixture
-	fullName                      // "Alma Reed", "Reed, Alma"
-	singleWord                    // one capitalised word, which may be part of a name
-	honorificText                 // "Mrs"
-	officeText                    // "Vice Chair"
-	phoneNumber                   // "07700 900123"
-	networkAddress                // an e-mail or web address
-	figure                        // a number, a date or a code such as "14a"
+	noContent      cellContent = iota // empty, or a placeholder
+	otherText                         // for a column, also a mixture
+	fullName                          // "Alma Reed", "Reed, Alma"
+	singleWord                        // one capitalised word, which may be part of a name
+	honorificText                     // "Mrs"
+	officeText                        // "Vice Chair"
+	phoneNumber                       // "07700 900123"
+	networkAddress                    // an e-mail or web address
+	figure                            // a number, a date or a code such as "14a"
 	contentCount
 )
 
 // classifyCell returns what cell appears to contain. The second result reports
 // whether it has a common personal name, which sets "Ann Hill" apart from
 // "Castle Hill".
-func classifyCell(cell string) (c content, hasCommonName bool) {
+func classifyCell(cell string) (c cellContent, hasCommonName bool) {
 	const maxBytes = 200 // a longer cell is prose
 	oneWord := !strings.Contains(cell, " ")
 	switch {
@@ -48,7 +48,7 @@ func classifyCell(cell string) (c content, hasCommonName bool) {
 
 // classifyWords returns what a cell that consists of words appears to contain,
 // and reports whether it has a common personal name.
-func classifyWords(text string) (c content, hasCommonName bool) {
+func classifyWords(text string) (c cellContent, hasCommonName bool) {
 	honorific, text := cutHonorific(text)
 	if text == "" || honorificWord.includes(strings.TrimSuffix(text, ".")) {
 		return honorificText, false
@@ -73,10 +73,10 @@ func classifyWords(text string) (c content, hasCommonName bool) {
 	return fullName, common
 }
 
-// evidence summarises what the cells at the top of a column appear to contain.
+// columnEvidence summarises what the cells at the top of a column appear to contain.
 // It is used to guess the column's meaning.
-type evidence struct {
-	content       content // of more than half the filled cells
+type columnEvidence struct {
+	content       cellContent // of more than half the filled cells
 	filled        int
 	common        int  // cells with a common personal name
 	commonNames   bool // at least a third of the cells have a common personal name
@@ -95,9 +95,9 @@ func sampleLines(lines []Line) []Line {
 
 // examineColumn summarises what the cells in one column of the sample lines
 // appear to contain.
-func examineColumn(sample []Line, at int) evidence {
+func examineColumn(sample []Line, at int) columnEvidence {
 	var (
-		e             evidence
+		e             columnEvidence
 		counts        [contentCount]int
 		sequence      int
 		organisations int
@@ -127,7 +127,7 @@ func examineColumn(sample []Line, at int) evidence {
 	}
 	e.content = otherText
 	if c := slices.IndexFunc(counts[:], func(n int) bool { return 2*n > e.filled }); c >= 0 {
-		e.content = content(c)
+		e.content = cellContent(c)
 	}
 	e.commonNames = 3*e.common >= e.filled
 	e.organisations = 3*organisations >= e.filled
@@ -136,39 +136,41 @@ func examineColumn(sample []Line, at int) evidence {
 	return e
 }
 
-// continuesNames reports whether a column of sample may hold the rest of the
+// mayContinuePreviousNameColumn reports whether a column of sample may hold the rest of the
 // names in the column before it. It ignores lines that have no such name, such
 // as the signatures below a short list.
-func continuesNames(sample []Line, at int) bool {
+func mayContinuePreviousNameColumn(sample []Line, at int) bool {
 	named := slices.DeleteFunc(slices.Clone(sample), func(l Line) bool { return l.cell(at-1) == "" })
 	return examineColumn(named, at).hasNameWords()
 }
 
 // hasNames reports whether the cells look like the names of different people.
-func (e evidence) hasNames() bool { return e.content == fullName && (e.distinct || e.commonNames) }
+func (e columnEvidence) hasNames() bool {
+	return e.content == fullName && (e.distinct || e.commonNames)
+}
 
 // hasCommonNames reports whether the cells are almost certainly people's names.
-func (e evidence) hasCommonNames() bool { return e.hasNames() && e.commonNames }
+func (e columnEvidence) hasCommonNames() bool { return e.hasNames() && e.commonNames }
 
 // hasNameWords reports whether the cells may be names or parts of names.
-func (e evidence) hasNameWords() bool { return e.content == fullName || e.content == singleWord }
+func (e columnEvidence) hasNameWords() bool { return e.content == fullName || e.content == singleWord }
 
 // hasGivenNames reports whether the cells are single words, and enough of them
 // are common given names.
-func (e evidence) hasGivenNames() bool {
+func (e columnEvidence) hasGivenNames() bool {
 	const enough = 3
 	return e.content == singleWord && (e.commonNames || e.common >= enough)
 }
 
-// isTelling reports whether the cells are of a type that a heading rarely is.
-func (e evidence) isTelling() bool {
-	return !slices.Contains([]content{noContent, otherText, singleWord}, e.content)
+// isUnlikeHeading reports whether the cells are of a type that a heading rarely is.
+func (e columnEvidence) isUnlikeHeading() bool {
+	return !slices.Contains([]cellContent{noContent, otherText, singleWord}, e.content)
 }
 
 // hasNoWords reports whether several cells show that the column holds numbers,
 // codes or addresses.
-func (e evidence) hasNoWords() bool {
-	return e.filled > 1 && slices.Contains([]content{phoneNumber, networkAddress, figure}, e.content)
+func (e columnEvidence) hasNoWords() bool {
+	return e.filled > 1 && slices.Contains([]cellContent{phoneNumber, networkAddress, figure}, e.content)
 }
 
 // unmistakablePhonePattern matches a telephone number that needs no heading: an
@@ -177,31 +179,31 @@ func (e evidence) hasNoWords() bool {
 var unmistakablePhonePattern = lazy.Regexp(
 	`^\(?\+(?:[ .()-]*\d){8,15}$|^\(?0(?:[ .()-]*\d){9,10}$|` + northAmericanPhone)
 
-// applyContent gives a meaning to the columns whose cells say more than their
+// inferFieldsFromCells gives a meaning to the columns whose cells say more than their
 // headings. It never overrides the user, and leaves names to chooseMemberColumn.
-func applyContent(columns []Column) {
+func inferFieldsFromCells(columns []Column) {
 	has := func(f Field) bool {
 		return slices.ContainsFunc(columns, func(c Column) bool { return c.Field == f && c.cells.filled > 0 })
 	}
 	wordsSeen := false
 	for i := range columns {
 		c := &columns[i]
-		switch open := c.isUnexplained(); {
+		switch open := c.hasNoMeaningYet(); {
 		case c.explicit:
 		case c.cells.content == networkAddress && (open || c.Field == Phone): // "Contact"
 			c.Field, c.recognised = Ignored, true
 		case c.isPersonName && c.part != wholeName && c.cells.hasNoWords(): // years under "Last"
 			c.Field, c.isPersonName = Ignored, false
 		case c.cells.content == phoneNumber && (open || c.Field == Number) && !has(Phone):
-			c.infer(Phone)
+			c.setInferredField(Phone)
 		case c.cells.content == honorificText && open && !has(Honorific):
-			c.infer(Honorific)
+			c.setInferredField(Honorific)
 		case c.cells.content == honorificText && c.Field == Office && name.Equal(c.Title, "title"):
 			c.Field = Honorific
 		case c.cells.content == officeText && open && c.Title == "" && !has(Office):
-			c.infer(Office)
+			c.setInferredField(Office)
 		case c.cells.counting && open && !wordsSeen && !has(Number):
-			c.infer(Number)
+			c.setInferredField(Number)
 		}
 		if c.cells.filled > 0 && !c.cells.hasNoWords() {
 			wordsSeen = true
@@ -209,10 +211,10 @@ func applyContent(columns []Column) {
 	}
 }
 
-// isUnexplained reports whether nothing has given c a meaning yet.
-func (c Column) isUnexplained() bool {
+// hasNoMeaningYet reports whether nothing has given c a meaning yet.
+func (c Column) hasNoMeaningYet() bool {
 	return !c.recognised && c.Field == Ignored && c.skipReason == ""
 }
 
-// infer sets the field of c to f, and marks it as inferred from the cells.
-func (c *Column) infer(f Field) { c.Field, c.Inferred = f, true }
+// setInferredField sets the field of c to f, and marks it as inferred from the cells.
+func (c *Column) setInferredField(f Field) { c.Field, c.Inferred = f, true }

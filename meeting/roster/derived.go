@@ -32,9 +32,9 @@ func (r *Roster) scoreSeries(rows []Row) []series {
 	return all
 }
 
-// columnSeries returns the numbers in a column without their signs, or nil if a
+// unsignedColumnNumbers returns the numbers in a column without their signs, or nil if a
 // cell holds anything else. An empty cell counts as zero.
-func columnSeries(lines []Line, at int) series {
+func unsignedColumnNumbers(lines []Line, at int) series {
 	values := make(series, len(lines))
 	for i, l := range lines {
 		cell := strings.TrimLeft(l.cell(at), "+-–−")
@@ -58,14 +58,14 @@ func (s series) isDerivedFrom(sources []series, heading string) bool {
 	if len(s) < minRows || slices.Min(s) == slices.Max(s) {
 		return false
 	}
-	order, isHeadedRank := s.rankOrder(), rankHeading().MatchString(name.Search(heading))
+	order, isHeadedRank := s.rowsInRankOrder(), rankHeading().MatchString(name.Search(heading))
 	for i, a := range sources {
-		if order != nil && s.ranks(a, order) && (isHeadedRank || a.countDistinct() >= minPlaces) {
+		if order != nil && s.isRankingOf(a, order) && (isHeadedRank || a.countDistinct() >= minPlaces) {
 			return true
 		}
 		for _, b := range sources[:i] {
 			difference := func(row int) meeting.Points { return max(a[row]-b[row], b[row]-a[row]) }
-			if s.equals(difference) || s.equals(func(row int) meeting.Points { return a[row] + b[row] }) {
+			if s.matchesFormula(difference) || s.matchesFormula(func(row int) meeting.Points { return a[row] + b[row] }) {
 				return true
 			}
 		}
@@ -79,8 +79,8 @@ var rankHeading = lazy.Regexp(`\b(?:rank\w*|place|placing|position|pos|order|han
 // countDistinct returns the number of different values in s.
 func (s series) countDistinct() int { return len(slices.Compact(slices.Sorted(slices.Values(s)))) }
 
-// equals reports whether formula yields s in every row.
-func (s series) equals(formula func(row int) meeting.Points) bool {
+// matchesFormula reports whether formula yields s in every row.
+func (s series) matchesFormula(formula func(row int) meeting.Points) bool {
 	for row, value := range s {
 		if formula(row) != value {
 			return false
@@ -89,9 +89,9 @@ func (s series) equals(formula func(row int) meeting.Points) bool {
 	return true
 }
 
-// rankOrder returns the rows from first place to last, or nil if the numbers in
+// rowsInRankOrder returns the rows from first place to last, or nil if the numbers in
 // s are not places. Tied rows may share a place.
-func (s series) rankOrder() []int {
+func (s series) rowsInRankOrder() []int {
 	const one = meeting.Points(1_00)
 	order := make([]int, len(s))
 	for i := range order {
@@ -106,9 +106,9 @@ func (s series) rankOrder() []int {
 	return order
 }
 
-// ranks reports whether the places in s rank scores from highest to lowest.
+// isRankingOf reports whether the places in s rank scores from highest to lowest.
 // order lists the row indexes from first place to last.
-func (s series) ranks(scores series, order []int) bool {
+func (s series) isRankingOf(scores series, order []int) bool {
 	for i, row := range order[1:] {
 		above := order[i]
 		isFalseTie := s[row] == s[above] && scores[row] != scores[above]

@@ -15,18 +15,18 @@ type rowFinder struct {
 	columns []Column // the evidence of the cells below it
 }
 
-// rulesOut reports whether the line that h treats as a header is a title or one
+// isTitleOrDataRow reports whether the line that h treats as a header is a title or one
 // of the rows. best is the most likely header above it.
-func (f *rowFinder) rulesOut(h, best header) bool {
+func (f *rowFinder) isTitleOrDataRow(h, best header) bool {
 	l := f.lines[h.at]
 	if f.found { // only headings can start another table
-		return h.memberColumn().Inferred || best.namesMemberIn(l) || resemblesRows(l, f.columns)
+		return h.memberColumn().Inferred || best.hasMemberNameIn(l) || looksLikeDataRow(l, f.columns)
 	}
-	if !spansTable(l, sampleLines(f.lines[h.end:])) {
+	if !isAsWideAsTable(l, sampleLines(f.lines[h.end:])) {
 		return h.memberColumn().Inferred
 	}
-	isRow := resemblesRows(l, h.columns)
-	if isRow || best.namesMemberIn(l) {
+	isRow := looksLikeDataRow(l, h.columns)
+	if isRow || best.hasMemberNameIn(l) {
 		f.found, f.at, f.columns = true, h.at, h.columns
 	}
 	return isRow
@@ -40,27 +40,27 @@ func (f *rowFinder) hasLineOfHeadings() bool {
 	}
 	above := f.lines[f.at-1]
 	return countDistinctTexts(above) > 1 && !strings.HasSuffix(above.cell(0), ":") &&
-		spansTable(above, sampleLines(f.lines[f.at:]))
+		isAsWideAsTable(above, sampleLines(f.lines[f.at:]))
 }
 
-// namesMemberIn reports whether l has a name in the column of people's names
+// hasMemberNameIn reports whether l has a name in the column of people's names
 // under h.
-func (h header) namesMemberIn(l Line) bool {
+func (h header) hasMemberNameIn(l Line) bool {
 	member := h.memberColumn()
 	cell := l.cell(member.At)
 	own, _ := classifyCell(cell)
-	return member.isPersonName && member.cells.hasNameWords() && own == member.cells.content && !hintsAtNames(cell)
+	return member.isPersonName && member.cells.hasNameWords() && own == member.cells.content && !headingSuggestsNames(cell)
 }
 
-// resemblesRows reports whether l is more like the rows below it than like a
+// looksLikeDataRow reports whether l is more like the rows below it than like a
 // header above them. Only the positions and cells of columns matter.
-func resemblesRows(l Line, columns []Column) bool {
+func looksLikeDataRow(l Line, columns []Column) bool {
 	balance := 0
 	for _, c := range columns {
 		cell := l.cell(c.At)
 		own, hasCommonName := classifyCell(cell)
 		isAmongNames := c.cells.commonNames && hasCommonName
-		isTelling := c.cells.isTelling() || isAmongNames
+		isTelling := c.cells.isUnlikeHeading() || isAmongNames
 		isPersonal := hasCommonName || own == networkAddress || own == phoneNumber
 		isHeading := parseHeading(cell).recognised
 		switch alike := isTelling && own == c.cells.content; {
@@ -68,7 +68,7 @@ func resemblesRows(l Line, columns []Column) bool {
 			return false
 		case alike && !isHeading && isPersonal:
 			balance += 2
-		case alike && own != figure && !isHeading && !hintsAtNames(cell):
+		case alike && own != figure && !isHeading && !headingSuggestsNames(cell):
 			balance++
 		case alike: // a year or "Member" may be either
 		case own == officeText && !isTelling: // "Member" among positions that are not known
@@ -79,15 +79,15 @@ func resemblesRows(l Line, columns []Column) bool {
 	return balance > 0
 }
 
-// hasDoubtfulFirstLine reports whether nothing tells if l, the first line of the
+// mayBeHeaderOrMember reports whether nothing tells if l, the first line of the
 // table, is its header or a member. "Plot Holder" and "Kofi Ward" look alike.
-func (h header) hasDoubtfulFirstLine(l Line) bool {
+func (h header) mayBeHeaderOrMember(l Line) bool {
 	member := h.memberColumn()
 	isHeader := h.end > h.at
 	decides := func(c Column) bool {
 		own, _ := classifyCell(l.cell(c.At))
-		fitsRows := own == noContent || (c.cells.isTelling() && own == c.cells.content)
-		isEvidence := c.recognised || c.cells.isTelling()
+		fitsRows := own == noContent || (c.cells.isUnlikeHeading() && own == c.cells.content)
+		isEvidence := c.recognised || c.cells.isUnlikeHeading()
 		return c.At != member.At && isEvidence && (!isHeader || !fitsRows)
 	}
 	if !member.Inferred || slices.ContainsFunc(h.columns, decides) {
@@ -97,15 +97,15 @@ func (h header) hasDoubtfulFirstLine(l Line) bool {
 	_, hasCommonName := classifyCell(cell)
 	words := splitPhrase(cell)
 	if len(words) == 1 { // "Holder" or "Kofi"
-		isHeading := hintsAtNames(cell) || words.has(headingWord) || parseHeading(cell).recognised
+		isHeading := headingSuggestsNames(cell) || words.hasWordOfClass(headingWord) || parseHeading(cell).recognised
 		return isHeader && member.part == wholeName && words.isCapitalised() && !isHeading
 	}
-	return len(words) > 1 && words.isCapitalised() && !hasCommonName && !hintsAtNames(cell)
+	return len(words) > 1 && words.isCapitalised() && !hasCommonName && !headingSuggestsNames(cell)
 }
 
-// spansTable reports whether l is about as wide as the lines of sample. A title
+// isAsWideAsTable reports whether l is about as wide as the lines of sample. A title
 // or a section heading is not.
-func spansTable(l Line, sample []Line) bool {
+func isAsWideAsTable(l Line, sample []Line) bool {
 	width := func(l Line) int {
 		cells := slices.DeleteFunc(slices.Clone(l.Cells), func(cell string) bool { return cell == "" })
 		return len(slices.Compact(cells)) // a merged cell repeats its value

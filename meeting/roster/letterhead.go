@@ -96,10 +96,10 @@ var (
 	recentYearPattern = lazy.Regexp(`\b20\d\d\b`)
 )
 
-// Propose returns the organisation and year for a new meeting of the given type.
+// ProposeOrganisationAndYear returns the organisation and year for a new meeting of the given type.
 // The type's own organisation takes precedence. The year is that of h only for
 // a yearly meeting, because other meetings are about the current year.
-func (h Letterhead) Propose(t meeting.Template, currentYear int) (organisation string, year int) {
+func (h Letterhead) ProposeOrganisationAndYear(t meeting.Template, currentYear int) (organisation string, year int) {
 	year = currentYear
 	if t.Form.Every == meeting.Yearly {
 		year = cmp.Or(h.Year, currentYear)
@@ -107,9 +107,9 @@ func (h Letterhead) Propose(t meeting.Template, currentYear int) (organisation s
 	return cmp.Or(t.Body, h.Organisation), year
 }
 
-// Fill returns info with its empty venue, city and parent organisation taken
+// FillMeetingInfo returns info with its empty venue, city and parent organisation taken
 // from h.
-func (h Letterhead) Fill(info meeting.Info) meeting.Info {
+func (h Letterhead) FillMeetingInfo(info meeting.Info) meeting.Info {
 	info.Place, info.City = cmp.Or(info.Place, h.Place), cmp.Or(info.City, h.City)
 	info.Superior = cmp.Or(info.Superior, h.Superior)
 	return info

@@ -14,10 +14,10 @@ const (
 	lastPart  = 3
 )
 
-// nameHint returns the meaning of the words for a name within a heading that is
+// nameMeaningInHeading returns the meaning of the words for a name within a heading that is
 // not recognised as a whole, such as "Student last name". It reports whether
 // there are any.
-func nameHint(title string) (meaning, bool) {
+func nameMeaningInHeading(title string) (meaning, bool) {
 	const maxHeadingWords, maxPhraseWords = 8, 3
 	words := strings.Fields(name.Search(stripHeading(truncate(title))))
 	words = words[:min(len(words), maxHeadingWords)]
@@ -35,16 +35,16 @@ func nameHint(title string) (meaning, bool) {
 	return meaning{}, false
 }
 
-// hintsAtNames reports whether a heading has a word for a name or for a
+// headingSuggestsNames reports whether a heading has a word for a name or for a
 // position, such as "Trustee".
-func hintsAtNames(title string) bool {
-	_, found := nameHint(title)
+func headingSuggestsNames(title string) bool {
+	_, found := nameMeaningInHeading(title)
 	return found || splitPhrase(truncate(title)).namesOffice()
 }
 
 // makeNamePart makes c a part of a personal name, on the evidence of its cells.
 func (c *Column) makeNamePart(part int) {
-	c.infer(Representative)
+	c.setInferredField(Representative)
 	c.isPersonName, c.part = true, part
 }
 
@@ -64,16 +64,16 @@ func findNameParts(columns []Column) {
 		return
 	}
 	for i, c := range columns {
-		if !c.isUnexplained() || !c.cells.hasNameWords() {
+		if !c.hasNoMeaningYet() || !c.cells.hasNameWords() {
 			continue
 		}
-		if hint, _ := nameHint(c.Title); hint.part != wholeName && lacks(hint.part) {
+		if hint, _ := nameMeaningInHeading(c.Title); hint.part != wholeName && lacks(hint.part) {
 			columns[i].makeNamePart(hint.part)
 		}
 	}
 	given, most := -1, 0
 	for i, c := range columns {
-		if c.isUnexplained() && c.cells.hasGivenNames() && c.cells.common > most {
+		if c.hasNoMeaningYet() && c.cells.hasGivenNames() && c.cells.common > most {
 			given, most = i, c.cells.common
 		}
 	}
@@ -86,7 +86,7 @@ func findNameParts(columns []Column) {
 		}
 		c := &columns[i]
 		mayBeSurnames := c.cells.content == singleWord && c.cells.distinct && !splitPhrase(c.Title).namesOrganisation()
-		if lacks(lastPart) && c.isUnexplained() && mayBeSurnames {
+		if lacks(lastPart) && c.hasNoMeaningYet() && mayBeSurnames {
 			c.makeNamePart(lastPart)
 		}
 		if c.isPersonName && c.part == lastPart {
@@ -102,7 +102,7 @@ func findNameParts(columns []Column) {
 func reconcileNameColumns(columns []Column, sample []Line) {
 	whole, last := indexOfNamePart(columns, wholeName), indexOfNamePart(columns, lastPart)
 	if whole >= 0 && last >= 0 && indexOfNamePart(columns, firstPart) < 0 &&
-		!repeatsName(sample, columns[last], columns[whole]) {
+		!repeatsPartOfFullName(sample, columns[last], columns[whole]) {
 		columns[whole].part, whole = firstPart, -1
 	}
 	for i, c := range columns {
@@ -110,16 +110,16 @@ func reconcileNameColumns(columns []Column, sample []Line) {
 			continue
 		}
 		isUnused := c.part == wholeName && c.cells.filled == 0 && max(whole, last) >= 0
-		isRepeat := whole >= 0 && c.Title != columns[whole].Title && repeatsName(sample, c, columns[whole])
+		isRepeat := whole >= 0 && c.Title != columns[whole].Title && repeatsPartOfFullName(sample, c, columns[whole])
 		if isUnused || isRepeat {
 			columns[i].Field, columns[i].isPersonName = Ignored, false
 		}
 	}
 }
 
-// repeatsName reports whether, in most lines of sample, the cell in column c
+// repeatsPartOfFullName reports whether, in most lines of sample, the cell in column c
 // begins with a word of the name in the column whole.
-func repeatsName(sample []Line, c, whole Column) bool {
+func repeatsPartOfFullName(sample []Line, c, whole Column) bool {
 	repeats := 0
 	for _, l := range sample {
 		own := splitPhrase(name.Fold(l.cell(c.At)))
@@ -130,60 +130,60 @@ func repeatsName(sample []Line, c, whole Column) bool {
 	return 2*repeats >= c.cells.filled
 }
 
-// A claim rates how likely it is that a column of an imported table lists the
+// A memberColumnLikelihood rates how likely it is that a column of an imported table lists the
 // members.
-type claim int
+type memberColumnLikelihood int
 
 // The likelihoods that a column lists the members, from lowest to highest.
 const (
-	noClaim           claim = iota
-	contradictedClaim       // the heading could denote the members, but the cells do not fit it
-	misplacedNames          // common names, under a heading that means something else
-	possibleNames           // cells shaped like names
-	hintedNames             // the same, under a heading such as "Trustee"
-	commonNames             // cells with common names
-	hintedCommonNames       // the same, under a heading such as "Trustee"
-	secondaryHeading        // a heading that denotes the members if no other does
-	primaryHeading          // the usual heading for this type of member
+	noClaim           memberColumnLikelihood = iota
+	contradictedClaim                        // the heading could denote the members, but the cells do not fit it
+	misplacedNames                           // common names, under a heading that means something else
+	possibleNames                            // cells shaped like names
+	hintedNames                              // the same, under a heading such as "Trustee"
+	commonNames                              // cells with common names
+	hintedCommonNames                        // the same, under a heading such as "Trustee"
+	secondaryHeading                         // a heading that denotes the members if no other does
+	primaryHeading                           // the usual heading for this type of member
 	usersChoice
 )
 
-// memberClaim rates how likely it is that the column c lists the members,
+// likelihoodOfListingMembers rates how likely it is that the column c lists the members,
 // judging by its heading and cells. membersArePeople is true if the members are
 // known to be individuals.
-func (c Column) memberClaim(people bool) claim {
+func (c Column) likelihoodOfListingMembers(membersArePeople bool) memberColumnLikelihood {
 	isHeaded := c.Field == Unit || c.isGroup || c.isPersonName
 	mayBeNames := c.isPersonName || c.cells.hasNames()
-	namesMembers := people && c.isPersonName
+	namesMembers := membersArePeople && c.isPersonName
 	switch {
-	case c.explicit && c.Field == Unit && (!people || mayBeNames):
+	case c.explicit && c.Field == Unit && (!membersArePeople || mayBeNames):
 		return usersChoice
 	case c.explicit && c.Field == Unit: // perhaps saved from a list of organisations
 		return secondaryHeading
 	case c.explicit && !namesMembers:
 		return noClaim
-	case isHeaded && c.cells.hasNoWords() && (people || c.isPersonName): // an organisation may be called "A05"
+	case isHeaded && c.cells.hasNoWords() && (membersArePeople || c.isPersonName): // an organisation may be called "A05"
 		return contradictedClaim
-	case namesMembers, !people && c.Field == Unit:
+	case namesMembers, !membersArePeople && c.Field == Unit:
 		return primaryHeading
-	case people && c.isMember && c.cells.filled > 0, !people && c.isPersonName,
-		!people && c.isGroup && (c.cells.distinct || c.cells.filled == 0):
+	case membersArePeople && c.isMember && c.cells.filled > 0, !membersArePeople && c.isPersonName,
+		!membersArePeople && c.isGroup && (c.cells.distinct || c.cells.filled == 0):
 		return secondaryHeading
 	case isHeaded && c.cells.hasCommonNames():
 		return misplacedNames
 	case isHeaded:
 		return contradictedClaim
 	}
-	return c.claimOfCells()
+	return c.memberLikelihoodFromCells()
 }
 
-// claimOfCells rates, from its cells, how likely it is that the column c lists
+// memberLikelihoodFromCells rates, from its cells, how likely it is that the column c lists
 // the members. It is for a column whose heading does not say so.
-func (c Column) claimOfCells() claim {
+func (c Column) memberLikelihoodFromCells() memberColumnLikelihood {
 	if !c.cells.hasNames() || c.hasScoreHeading() {
 		return noClaim
 	}
-	hinted, common := c.Field == Representative || hintsAtNames(c.Title), c.cells.commonNames
+	hinted, common := c.Field == Representative || headingSuggestsNames(c.Title), c.cells.commonNames
 	switch meansOther := c.recognised && c.Field != Representative; {
 	case meansOther && common:
 		return misplacedNames
@@ -204,10 +204,10 @@ func (c Column) claimOfCells() claim {
 // If the members are people, columns of organisations and groups become their
 // workplaces. Columns that might list the members instead are skipped as
 // Ambiguous.
-func chooseMemberColumn(columns []Column, people bool) {
+func chooseMemberColumn(columns []Column, membersArePeople bool) {
 	at, best := -1, noClaim
 	for i, c := range columns {
-		if own := c.memberClaim(people); own > best {
+		if own := c.likelihoodOfListingMembers(membersArePeople); own > best {
 			at, best = i, own
 		}
 	}
@@ -224,16 +224,16 @@ func chooseMemberColumn(columns []Column, people bool) {
 	for i := range columns {
 		switch c := &columns[i]; {
 		case i == at:
-		case c.isRivalOf(*member, best, people):
+		case c.isAlternativeMemberColumn(*member, best, membersArePeople):
 			c.skip(Ambiguous)
-		case c.isPersonName && member.isPersonName && (people || !c.explicit):
+		case c.isPersonName && member.isPersonName && (membersArePeople || !c.explicit):
 			c.Field = Unit
 			if c.part == wholeName || member.part == wholeName {
 				c.skip(Twice)
 			}
 		case c.isMember && c.cells.hasNoWords() && !c.explicit: // membership numbers
 			c.Field = Ignored
-		case people && ofPeople && (c.Field == Unit || c.isGroup):
+		case membersArePeople && ofPeople && (c.Field == Unit || c.isGroup):
 			c.Field, c.part = Office, 1
 		case c.Field == Unit:
 			c.skip(Twice)
@@ -241,31 +241,31 @@ func chooseMemberColumn(columns []Column, people bool) {
 	}
 }
 
-// isRivalOf reports whether c might list the members instead of the chosen
+// isAlternativeMemberColumn reports whether c might list the members instead of the chosen
 // member column, or might hold the rest of their names. best is the likelihood
 // of the chosen column.
-func (c Column) isRivalOf(member Column, best claim, people bool) bool {
-	if !c.isUnexplained() || best == usersChoice || !c.cells.distinct {
+func (c Column) isAlternativeMemberColumn(member Column, best memberColumnLikelihood, membersArePeople bool) bool {
+	if !c.hasNoMeaningYet() || best == usersChoice || !c.cells.distinct {
 		return false
 	}
 	isGuess := best < secondaryHeading
 	switch {
-	case !people && (member.isPersonName || member.isGroup) && c.At < member.At:
+	case !membersArePeople && (member.isPersonName || member.isGroup) && c.At < member.At:
 		return hasLetter(c.Title) // it may list the organisations that these people represent
 	case isGuess && c.At < member.At && c.cells.organisations && !splitPhrase(member.Title).namesOffice():
 		return true // the names may be those of their proxies
-	case c.cells.hasNoWords(), !people && !member.isPersonName:
+	case c.cells.hasNoWords(), !membersArePeople && !member.isPersonName:
 		return false
-	case !people && isGuess:
+	case !membersArePeople && isGuess:
 		return true
 	case c.cells.hasCommonNames():
 		return isGuess || !member.cells.hasNameWords()
 	case best <= misplacedNames:
 		return c.cells.hasNameWords()
 	case best == commonNames: // rarer names are still names
-		return c.cells.hasNames() && (c.At < member.At || hintsAtNames(c.Title))
+		return c.cells.hasNames() && (c.At < member.At || headingSuggestsNames(c.Title))
 	}
-	return isGuess && c.memberClaim(people) == best
+	return isGuess && c.likelihoodOfListingMembers(membersArePeople) == best
 }
 
 // CheckMemberColumn returns an error that wraps [ErrNoHeader] if the members are
@@ -292,7 +292,7 @@ func flagIncompleteNames(columns []Column) {
 	isSurname := member.part == lastPart && member.cells.content == singleWord
 	isPartial := member.part == firstPart || isSurname
 	for i := max(0, at-1); isPartial && i < min(at+2, len(columns)); i++ {
-		if c := &columns[i]; c.isUnexplained() && c.cells.hasNameWords() {
+		if c := &columns[i]; c.hasNoMeaningYet() && c.cells.hasNameWords() {
 			c.skip(Ambiguous)
 		}
 	}

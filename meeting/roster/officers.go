@@ -28,13 +28,15 @@ var headOffices = []string{
 	"Trưởng phòng", "Trưởng ban", "Tổ trưởng",
 }
 
-// Appointments returns the event payloads that appoint the chair and the
+// OfficerAppointmentsFromImport returns the event payloads that appoint the chair and the
 // secretary from among new members. imported holds the payloads that add those
 // members to m.
 //
 // A role is filled only before the meeting, if it is vacant and exactly one of
 // the new members has that office.
-func Appointments(m *meeting.Meeting, imported []meeting.Body, newID func() meeting.ID) (appointments []meeting.Body) {
+func OfficerAppointmentsFromImport(
+	m *meeting.Meeting, imported []meeting.Body, newID func() meeting.ID,
+) (appointments []meeting.Body) {
 	persons := importedPersons(imported)
 	if !m.Info.Form.Persons || m.Phase() != meeting.Planned || len(persons) == 0 {
 		return nil

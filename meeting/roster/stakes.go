@@ -79,9 +79,9 @@ func (rh readHints) matchWeightedHeading(title string) parsedHeading {
 	return parsedHeading{}
 }
 
-// Weighted interprets the list again for a meeting whose votes are weighted, so
+// WithStakesIfWeighted interprets the list again for a meeting whose votes are weighted, so
 // that it gives the members' stakes. It returns r unchanged for any other meeting.
-func (r Roster) Weighted(m *meeting.Meeting) Roster {
+func (r Roster) WithStakesIfWeighted(m *meeting.Meeting) Roster {
 	hints := r.hints
 	hints.measure, hints.numbers = m.Weighting.Measure, m.Info.Locale.Lang()
 	hasStakes := m.IsWeighted() || r.columnOf(Stake) >= 0
@@ -121,9 +121,9 @@ func (rh readHints) chooseStakeColumn(columns []Column) {
 	}
 }
 
-// Measure returns what the stakes in the list measure, or OneVoteEach if it has
+// StakeMeasure returns what the stakes in the list measure, or OneVoteEach if it has
 // none.
-func (r Roster) Measure() meeting.Measure {
+func (r Roster) StakeMeasure() meeting.Measure {
 	i := slices.IndexFunc(r.Columns, func(c Column) bool { return c.Field == Stake })
 	if i < 0 {
 		return meeting.OneVoteEach
@@ -141,7 +141,7 @@ type stakeReader func(Line) (meeting.Stake, error)
 // newStakeReader returns the reader for a table, or nil if it has no stakes. If a mark in
 // one cell may be either a decimal mark or a separator, the other lines decide.
 func (r *Roster) newStakeReader(lines []Line) stakeReader {
-	at, measure, numbers := r.columnOf(Stake), r.Measure(), r.hints.numbers
+	at, measure, numbers := r.columnOf(Stake), r.StakeMeasure(), r.hints.numbers
 	if at < 0 {
 		return nil
 	}
@@ -166,9 +166,9 @@ func (r *Roster) newStakeReader(lines []Line) stakeReader {
 	}
 }
 
-// flatLabel returns the cell under a heading such as "Flat", as a label that makes
+// apartmentLabel returns the cell under a heading such as "Flat", as a label that makes
 // sense beside the owner's name: "Flat 305". It returns other cells unchanged.
-func (r *Roster) flatLabel(c Column, cell string) string {
+func (r *Roster) apartmentLabel(c Column, cell string) string {
 	if r.hints.measure == meeting.OneVoteEach || !c.isGroup || strings.Contains(cell, " ") {
 		return cell
 	}
@@ -200,20 +200,20 @@ func (e *Entry) planStake(current *meeting.Unit, changes []Change) []Change {
 // known total only if the meeting has none.
 func (p *Plan) planWeighting(m *meeting.Meeting) {
 	p.Weighting = m.Weighting
-	if p.Roster.Measure() == meeting.OneVoteEach {
+	if p.Roster.StakeMeasure() == meeting.OneVoteEach {
 		return
 	}
 	for _, u := range m.Units {
 		p.ListedStake += u.Stake
 	}
 	if p.ListedStake == 0 || !m.IsWeighted() {
-		p.Weighting.Measure = p.Roster.Measure()
+		p.Weighting.Measure = p.Roster.StakeMeasure()
 	}
 	if p.Weighting.Measure == meeting.Percentage && m.Weighting.Measure != meeting.Percentage {
 		p.Weighting.Rounding = meeting.Unrounded // most would have no vote
 	}
 	p.Weighting.Total = cmp.Or(p.Weighting.Total, p.Roster.statedStake)
-	for _, s := range p.stakes() {
+	for _, s := range p.changedStakes() {
 		if u := m.Unit(s.Unit); u != nil {
 			p.ListedStake -= u.Stake
 		}
@@ -221,8 +221,8 @@ func (p *Plan) planWeighting(m *meeting.Meeting) {
 	}
 }
 
-// stakes returns the stakes that the import changes.
-func (p Plan) stakes() (stakes []meeting.MemberStake) {
+// changedStakes returns the stakes that the import changes.
+func (p Plan) changedStakes() (stakes []meeting.MemberStake) {
 	for _, e := range p.Entries {
 		if e.changesStake && e.State != Refused {
 			stakes = append(stakes, meeting.MemberStake{Unit: e.member.ID, Stake: e.Stake})

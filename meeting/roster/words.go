@@ -66,8 +66,8 @@ func splitPhrase(text string) phrase {
 // includes reports whether word belongs to the class.
 func (class wordClass) includes(word string) bool { return wordSets()[class][strings.ToLower(word)] }
 
-// has reports whether any word of p belongs to the class.
-func (p phrase) has(class wordClass) bool { return slices.ContainsFunc(p, class.includes) }
+// hasWordOfClass reports whether any word of p belongs to the class.
+func (p phrase) hasWordOfClass(class wordClass) bool { return slices.ContainsFunc(p, class.includes) }
 
 // startsWith reports whether p begins with a word or phrase of the class.
 func (p phrase) startsWith(class wordClass) bool {
@@ -81,18 +81,18 @@ func (p phrase) startsWith(class wordClass) bool {
 }
 
 // namesOffice reports whether p has a word for a position, such as "Treasurer".
-func (p phrase) namesOffice() bool { return p.has(officeWord) || p.startsWith(officeStart) }
+func (p phrase) namesOffice() bool { return p.hasWordOfClass(officeWord) || p.startsWith(officeStart) }
 
 // namesOrganisation reports whether p has a word for an organisation or a place.
 func (p phrase) namesOrganisation() bool {
-	return p.has(organisationWord) || p.startsWith(organisationStart)
+	return p.hasWordOfClass(organisationWord) || p.startsWith(organisationStart)
 }
 
 // hasCommonName reports whether p has a common given name, or begins with a
 // common Vietnamese family name.
 func (p phrase) hasCommonName() bool {
 	isVietnamese := len(p) > 1 && familyWord.includes(p[0])
-	return isVietnamese || p.has(givenWord)
+	return isVietnamese || p.hasWordOfClass(givenWord)
 }
 
 // isCapitalised reports whether p has words and all are written like those of a

@@ -112,7 +112,7 @@ func (c *Count) checkPaper(p Paper) error {
 	}
 	switch {
 	case c.setup.rule.Paper == Cumulative:
-		return checkAmounts(p, len(c.marks))
+		return checkCumulativePaper(p, len(c.marks))
 	case len(p.Amounts) > 0:
 		return fmt.Errorf("%w: paper %s has amounts, but the vote is not cumulative", ErrPaper, p.Serial)
 	case len(p.Marks) != len(c.marks):
@@ -135,7 +135,7 @@ func (c *Count) addChoices(p Paper) {
 		}
 		return
 	}
-	votes := int(c.setup.rule.votesOn(p))
+	votes := int(c.setup.rule.votesCarriedBy(p))
 	for i, m := range p.Marks {
 		c.marks[i][m&BothBoxes] += votes // the mask avoids a bounds check; checkPaper validated m
 	}

@@ -24,10 +24,10 @@ const maxCumulativeSeats = 1000
 // if it gives more votes than it has.
 const ReasonOverGiven = "over-given"
 
-// Entitlement returns the number of votes that the ballot paper p may give in
+// CumulativeVotesAllowed returns the number of votes that the ballot paper p may give in
 // cumulative voting under the rule r.
-func (r Rule) Entitlement(p Paper) Weight {
-	return min(r.votesOn(p), MaxWeight) * Weight(r.votesPerWeight())
+func (r Rule) CumulativeVotesAllowed(p Paper) Weight {
+	return min(r.votesCarriedBy(p), MaxWeight) * Weight(r.votesPerWeight())
 }
 
 // votesPerWeight returns the number of seats in cumulative voting, and 1
@@ -39,9 +39,9 @@ func (r Rule) votesPerWeight() int {
 	return 1
 }
 
-// Given returns the sum of p.Amounts. A sum that exceeds every possible
+// TotalVotesGiven returns the sum of p.Amounts. A sum that exceeds every possible
 // entitlement is capped, so that it cannot overflow.
-func (p Paper) Given() (sum Weight) {
+func (p Paper) TotalVotesGiven() (sum Weight) {
 	const beyondAny = MaxWeight*maxCumulativeSeats + 1
 	for _, amount := range p.Amounts {
 		sum = min(sum+min(amount, beyondAny), beyondAny)
@@ -49,9 +49,9 @@ func (p Paper) Given() (sum Weight) {
 	return sum
 }
 
-// judgeAmounts returns the reason why the cumulative ballot paper p is invalid,
+// judgeCumulativePaper returns the reason why the cumulative ballot paper p is invalid,
 // or "" if it is valid. It also reports whether p is blank.
-func (r Rule) judgeAmounts(p Paper) (reason string, blank bool) {
+func (r Rule) judgeCumulativePaper(p Paper) (reason string, blank bool) {
 	chosen := 0
 	for _, amount := range p.Amounts {
 		if amount > 0 {
@@ -62,7 +62,7 @@ func (r Rule) judgeAmounts(p Paper) (reason string, blank bool) {
 	switch {
 	case p.Invalid != "":
 		return p.Invalid, blank
-	case p.Given() > r.Entitlement(p):
+	case p.TotalVotesGiven() > r.CumulativeVotesAllowed(p):
 		return ReasonOverGiven, blank
 	case r.Marks > 0 && chosen > r.Marks:
 		return ReasonOverMarked, blank
@@ -72,9 +72,9 @@ func (r Rule) judgeAmounts(p Paper) (reason string, blank bool) {
 	return "", blank
 }
 
-// checkAmounts returns an error that wraps ErrPaper unless p is a cumulative
+// checkCumulativePaper returns an error that wraps ErrPaper unless p is a cumulative
 // ballot paper for the given number of names.
-func checkAmounts(p Paper, names int) error {
+func checkCumulativePaper(p Paper, names int) error {
 	switch {
 	case len(p.Amounts) != names && len(p.Amounts) > 0:
 		return fmt.Errorf("%w: paper %s has %d amounts for %d names", ErrPaper, p.Serial, len(p.Amounts), names)
@@ -86,15 +86,15 @@ func checkAmounts(p Paper, names int) error {
 	return nil
 }
 
-// checkGiven checks the candidates' totals in cumulative voting. The totals t
+// checkCumulativeTotals checks the candidates' totals in cumulative voting. The totals t
 // must be in range, and in the unit that decides the vote.
-func (b voteSetup) checkGiven(t Totals) error {
+func (b voteSetup) checkCumulativeTotals(t Totals) error {
 	for i, v := range t.Names {
 		if v != (Votes{Agree: v.Agree}) {
 			return fmt.Errorf("%w: %q can only have votes in favour", ErrTotals, b.names[i])
 		}
 	}
-	if err := checkRange(b.limit()/b.rule.Quota, t.Returned); err != nil {
+	if err := checkRange(b.maxAllowedTotal()/b.rule.Quota, t.Returned); err != nil {
 		return err
 	}
 	if given, most := sumAgree(t), (t.Valid-t.Blank)*b.rule.Quota; given > most {

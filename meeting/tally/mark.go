@@ -11,7 +11,7 @@ import (
 // Mark is a voter's choice for one candidate or motion on a ballot paper.
 type Mark uint8
 
-// The marks of a ballot paper with boxes for and against. See also [Numbered].
+// The marks of a ballot paper with boxes for and against. See also [NumberedMark].
 const (
 	None      Mark = iota // no box marked
 	Agree                 // for (đồng ý)
@@ -22,11 +22,11 @@ const (
 // MaxNumber is the highest level or rank that a Mark can hold.
 const MaxNumber = math.MaxUint8 - int(BothBoxes)
 
-// Numbered returns the mark for the level or rank n, which must be from 1 to
+// NumberedMark returns the mark for the level or rank n, which must be from 1 to
 // MaxNumber.
-func Numbered(n int) Mark { return BothBoxes + Mark(n) }
+func NumberedMark(n int) Mark { return BothBoxes + Mark(n) }
 
-// Number returns the level or rank of a mark made by [Numbered], or 0 for any
+// Number returns the level or rank of a mark made by [NumberedMark], or 0 for any
 // other mark.
 func (m Mark) Number() int { return max(0, int(m)-int(BothBoxes)) }
 
@@ -97,8 +97,8 @@ func decodeMark(text []byte) (m Mark, size int) {
 		return None, 0
 	}
 	n, err := strconv.Atoi(string(text[1:end]))
-	if err != nil || n < 1 || n > MaxNumber || Numbered(n).String() != string(text[:end+1]) {
+	if err != nil || n < 1 || n > MaxNumber || NumberedMark(n).String() != string(text[:end+1]) {
 		return None, 0
 	}
-	return Numbered(n), end + 1
+	return NumberedMark(n), end + 1
 }

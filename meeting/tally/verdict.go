@@ -100,12 +100,12 @@ func (b voteSetup) computeVerdict(t Totals, problems []string) Verdict {
 	maps.Copy(v.InvalidReasons, t.Reasons)
 	if t.Votes != nil {
 		v.Votes = &WeightResult{Issued: b.heads.Votes.clone().Issued, WeightTotals: t.Votes.clone()}
-		v.Problems = append(v.Problems, b.heads.weightProblems(t)...)
+		v.Problems = append(v.Problems, b.heads.contradictoryVoteTotals(t)...)
 	}
 	slices.Sort(v.Problems)
 	v.Balanced = len(v.Problems) == 0
 
-	t, b.heads = t.decidingTotals(), b.decidingHeads()
+	t, b.heads = t.inDecidingUnit(), b.headCountsInDecidingUnit()
 	if b.rule.Paper == Cumulative {
 		v.Unused = Weight(t.Valid*b.rule.Quota - sumAgree(t))
 	}

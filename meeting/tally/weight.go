@@ -46,7 +46,12 @@ type Sides struct{ Agree, Disagree, None, Recused Weight }
 
 // Votes returns s as an element of [Totals.Names].
 func (s Sides) Votes() Votes {
-	return Votes{Agree: s.Agree.clamp(), Disagree: s.Disagree.clamp(), None: s.None.clamp(), Recused: s.Recused.clamp()}
+	return Votes{
+		Agree:    s.Agree.clampToInt(),
+		Disagree: s.Disagree.clampToInt(),
+		None:     s.None.clampToInt(),
+		Recused:  s.Recused.clampToInt(),
+	}
 }
 
 // Sides returns the figures of v, an element of [Totals.Names], as votes.
@@ -63,19 +68,19 @@ func (n NameResult) Sides() Sides {
 // majority side was not counted, by subtracting the counted votes from asked.
 // asked is the votes of all the people asked, and may be up to MaxWeight.
 func FillWeightedMajority(asked Weight, counted Sides, majority Mark) (Votes, error) {
-	return fillMajority(asked.clamp(), counted.Votes(), majority, weightLimit(1))
+	return fillMajority(asked.clampToInt(), counted.Votes(), majority, weightLimit(1))
 }
 
-// clamp returns w as an int. If an int has 32 bits and w does not fit, it
+// clampToInt returns w as an int. If an int has 32 bits and w does not fit, it
 // returns the nearest int, which every range check rejects.
-func (w Weight) clamp() int { return int(min(max(w, math.MinInt), math.MaxInt)) }
+func (w Weight) clampToInt() int { return int(min(max(w, math.MinInt), math.MaxInt)) }
 
 // weightLimit returns the largest number of votes of which a sum can have the
 // given number of terms without overflow. If an int has 64 bits, that is
 // MaxWeight for up to 9,000 terms.
 func weightLimit(terms int) int {
 	const termsPerName = 8 // more than Votes.total adds
-	return min(MaxWeight.clamp(), math.MaxInt/max(terms, termsPerName))
+	return min(MaxWeight.clampToInt(), math.MaxInt/max(terms, termsPerName))
 }
 
 // asHeads converts the numbers of votes in w to head counts, treating each vote
@@ -85,7 +90,7 @@ func (w HeadWeights) asHeads() Heads {
 		if votes == nil {
 			return nil
 		}
-		return new(votes.clamp())
+		return new(votes.clampToInt())
 	}
 	return Heads{
 		Members: convert(w.Members), Present: convert(w.Present), Voters: convert(w.Voters), Issued: convert(w.Issued),
@@ -126,42 +131,42 @@ func (w WeightTotals) clone() WeightTotals {
 	return w
 }
 
-// decidingHeads returns the head counts in the unit that decides the vote: votes
+// headCountsInDecidingUnit returns the head counts in the unit that decides the vote: votes
 // under a weighted rule, and people otherwise.
-func (b voteSetup) decidingHeads() Heads {
+func (b voteSetup) headCountsInDecidingUnit() Heads {
 	if b.rule.Weighted {
 		return b.heads.Votes.asHeads()
 	}
 	return b.heads
 }
 
-// decidingTotals returns t in the unit that decides the vote. If t has totals in
+// inDecidingUnit returns t in the unit that decides the vote. If t has totals in
 // votes, a ballot paper of n votes becomes n papers.
-func (t Totals) decidingTotals() Totals {
+func (t Totals) inDecidingUnit() Totals {
 	w := t.Votes
 	if w == nil {
 		return t
 	}
-	t.Returned, t.Valid, t.Invalid, t.Blank = w.Returned.clamp(), w.Valid.clamp(), w.Invalid.clamp(), w.Blank.clamp()
+	t.Returned, t.Valid, t.Invalid, t.Blank = w.Returned.clampToInt(), w.Valid.clampToInt(), w.Invalid.clampToInt(), w.Blank.clampToInt()
 	t.Reasons, t.Votes = map[string]int{}, nil
 	for reason, votes := range w.Reasons {
-		t.Reasons[reason] = votes.clamp()
+		t.Reasons[reason] = votes.clampToInt()
 	}
 	return t
 }
 
-// limit returns the largest number that the totals of the vote may contain, in
+// maxAllowedTotal returns the largest number that the totals of the vote may contain, in
 // the unit that decides it.
-func (b voteSetup) limit() int {
+func (b voteSetup) maxAllowedTotal() int {
 	if b.rule.Weighted || b.rule.Paper == Cumulative {
 		return weightLimit(len(b.names))
 	}
 	return MaxCount
 }
 
-// votesOn returns the number of votes that the ballot paper p carries under the
+// votesCarriedBy returns the number of votes that the ballot paper p carries under the
 // rule: p.Votes if the rule is weighted, and otherwise 1.
-func (r Rule) votesOn(p Paper) Weight {
+func (r Rule) votesCarriedBy(p Paper) Weight {
 	if r.Weighted {
 		return p.Votes
 	}
@@ -179,7 +184,7 @@ func (c *Count) checkVotes(p Paper) error {
 		return nil
 	case p.Votes < 0, p.Votes == 0 && p.Invalid == "":
 		return fmt.Errorf("%w: paper %s carries no votes", ErrPaper, p.Serial)
-	case p.Votes > Weight(c.setup.limit()/rule.votesPerWeight())-c.votes.Returned:
+	case p.Votes > Weight(c.setup.maxAllowedTotal()/rule.votesPerWeight())-c.votes.Returned:
 		return fmt.Errorf("%w: paper %s", ErrTooManyVotes, p.Serial)
 	}
 	return nil
@@ -196,18 +201,18 @@ func checkPapersCarryVotes(t Totals) error {
 	case t.Blank > t.Valid:
 		return &SumError{Sum: SumNone, Left: t.Blank, Right: t.Valid}
 	case t.Invalid == 0 && t.Votes.Invalid > 0:
-		return &SumError{Sum: SumCarried, Left: t.Votes.Invalid.clamp(), InVotes: true}
+		return &SumError{Sum: SumCarried, Left: t.Votes.Invalid.clampToInt(), InVotes: true}
 	case t.Blank == 0 && t.Votes.Blank > 0:
-		return &SumError{Sum: SumCarried, Left: t.Votes.Blank.clamp(), InVotes: true}
+		return &SumError{Sum: SumCarried, Left: t.Votes.Blank.clampToInt(), InVotes: true}
 	}
 	return checkPaperSums(t)
 }
 
-// weightProblems returns the numbers of votes that contradict each other, each
+// contradictoryVoteTotals returns the numbers of votes that contradict each other, each
 // in a form such as "returned_votes>issued_votes". If every ballot paper was
 // returned, every vote must have been returned too.
-func (h Heads) weightProblems(t Totals) []string {
-	problems := h.Votes.asHeads().inconsistencies(t.Votes.Returned.clamp(), VotesSuffix)
+func (h Heads) contradictoryVoteTotals(t Totals) []string {
+	problems := h.Votes.asHeads().inconsistencies(t.Votes.Returned.clampToInt(), VotesSuffix)
 	allReturned := h.Issued != nil && *h.Issued == t.Returned
 	if allReturned && h.Votes.Issued != nil && *h.Votes.Issued > t.Votes.Returned {
 		problems = append(problems, string(Issued+VotesSuffix+">"+Returned+VotesSuffix))

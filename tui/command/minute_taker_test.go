@@ -228,7 +228,7 @@ func (s *minuteTaker) checkMinutes(fileName, facts string) {
 	files, err := filepath.Glob(filepath.Join(s.exportDir, "*", fileName))
 	s.assert(err == nil && len(files) == 1, "the minutes are %q, %v", files, err)
 	m, minutes := s.savedMeeting(), string(readFile(s.t, files[0]))
-	for _, e := range paper.Warnings(paper.Entries(m)) {
+	for _, e := range paper.EntriesWithWarnings(paper.Entries(m)) {
 		s.t.Errorf("%s has warning %d", e.Key, e.Warning)
 	}
 	wantInOrder(s.t, withItemsAtTopLevel(minutes, m.Items[0]), facts)

@@ -127,8 +127,8 @@ func (r *reader) nextLine() []byte {
 	return nil
 }
 
-// fail returns an error about the current line.
-func (r *reader) fail(problem lang.Text, args ...any) error {
+// errorAtCurrentLine returns an error about the current line.
+func (r *reader) errorAtCurrentLine(problem lang.Text, args ...any) error {
 	return &Error{max(1, r.line), problem.With(args...)}
 }
 
@@ -140,11 +140,11 @@ func (r *reader) readHeader() error {
 	candidates, seats := parseNumber(first), parseNumber(second)
 	switch {
 	case candidates < 1 || seats < 1 || len(extra) > 0:
-		return r.fail(headerText)
+		return r.errorAtCurrentLine(headerText)
 	case candidates > ranked.MaxCandidates:
-		return r.fail(tooManyCandidatesText, ranked.MaxCandidates)
+		return r.errorAtCurrentLine(tooManyCandidatesText, ranked.MaxCandidates)
 	case seats > candidates:
-		return r.fail(tooManySeatsText, seats, candidates)
+		return r.errorAtCurrentLine(tooManySeatsText, seats, candidates)
 	}
 	r.Seats, r.indexes, r.seenOn = seats, make([]int, candidates), make([]int, candidates)
 	return nil
@@ -186,8 +186,8 @@ func parseNumber(word []byte) int {
 	return int(n)
 }
 
-// excerpt returns the start of word, for an error message.
-func excerpt(word []byte) string {
+// excerptForError returns the start of word, for an error message.
+func excerptForError(word []byte) string {
 	const maxLetters = 20
 	if letters := []rune(string(word)); len(letters) > maxLetters {
 		return string(letters[:maxLetters]) + "…"

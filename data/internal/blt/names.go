@@ -25,10 +25,10 @@ func (r *reader) readNames() error {
 		return err
 	}
 	if len(lines) > 0 && len(lines) <= candidates && len(lines[0].fields) >= candidates {
-		lines = splitSharedLines(lines, candidates+1)
+		lines = splitIntoOneFieldPerLine(lines, candidates+1)
 	}
 	if len(lines) <= candidates {
-		return r.fail(fewNamesText, candidates, len(lines))
+		return r.errorAtCurrentLine(fewNamesText, candidates, len(lines))
 	}
 	r.Title = lines[candidates].fields[0]
 	names, err := distinctNames(lines[:candidates])
@@ -57,7 +57,7 @@ func (r *reader) readNameLines(limit int) (lines []nameLine, err error) {
 		text := r.lines.Text()
 		if !utf8.ValidString(text) {
 			if text, err = table.DecodeText([]byte(text)); err != nil {
-				return nil, r.fail(encodingText)
+				return nil, r.errorAtCurrentLine(encodingText)
 			}
 		}
 		text = trimSeparators(prefLibNamePattern().ReplaceAllString(text, ""))
@@ -65,11 +65,11 @@ func (r *reader) readNameLines(limit int) (lines []nameLine, err error) {
 			continue
 		}
 		if paperPattern().MatchString(text) {
-			return nil, r.fail(earlyEndText)
+			return nil, r.errorAtCurrentLine(earlyEndText)
 		}
 		fields := splitFields(text)
 		if fields == nil {
-			return nil, r.fail(unclosedQuoteText)
+			return nil, r.errorAtCurrentLine(unclosedQuoteText)
 		}
 		for i, field := range fields {
 			fields[i] = name.Normalize(field)
@@ -118,9 +118,9 @@ func quotedStrings(text string) (fields []string) {
 	return fields
 }
 
-// splitSharedLines returns a line for each field, if there are exactly as many
+// splitIntoOneFieldPerLine returns a line for each field, if there are exactly as many
 // fields as wanted. Otherwise it returns the lines unchanged.
-func splitSharedLines(lines []nameLine, want int) []nameLine {
+func splitIntoOneFieldPerLine(lines []nameLine, want int) []nameLine {
 	var split []nameLine
 	for _, line := range lines {
 		for field := range slices.Chunk(line.fields, 1) {

@@ -19,7 +19,7 @@ func (r *reader) readPapers() error {
 			_, line, _ = bytes.Cut(line, []byte(")"))
 			word, rest = cutWord(line)
 			if parseNumber(word) != 1 {
-				return r.fail(identifierText)
+				return r.errorAtCurrentLine(identifierText)
 			}
 		}
 		papers := parseNumber(word)
@@ -27,16 +27,16 @@ func (r *reader) readPapers() error {
 		case papers == 0 && len(next) == 0:
 			return nil
 		case papers < 0:
-			return r.fail(notCountText, excerpt(word))
+			return r.errorAtCurrentLine(notCountText, excerptForError(word))
 		case papers > tally.MaxCount-r.papers:
-			return r.fail(tooManyPapersText, tally.MaxCount)
+			return r.errorAtCurrentLine(tooManyPapersText, tally.MaxCount)
 		}
 		r.papers += papers
 		if err := r.readPreferences(rest, papers); err != nil {
 			return err
 		}
 	}
-	return r.fail(noEndText)
+	return r.errorAtCurrentLine(noEndText)
 }
 
 // readSettings reads the lines before the first paper, which withdraw candidates
@@ -59,7 +59,7 @@ func (r *reader) readSettings() (line []byte, err error) {
 		}
 	}
 	if standing == 0 {
-		return nil, r.fail(allWithdrawnText)
+		return nil, r.errorAtCurrentLine(allWithdrawnText)
 	}
 	return line, nil
 }
@@ -84,9 +84,9 @@ func (r *reader) readSetting(line []byte) error {
 	for _, word := range words {
 		number, ok := bytes.CutPrefix(word, prefix)
 		if !ok {
-			return r.fail(settingText, excerpt(word))
+			return r.errorAtCurrentLine(settingText, excerptForError(word))
 		}
-		candidate, err := r.candidate(number)
+		candidate, err := r.candidateIndex(number)
 		if err != nil {
 			return err
 		}
@@ -103,12 +103,12 @@ func (r *reader) readPreferences(line []byte, papers int) error {
 	interrupted, reason := false, tally.ReasonBlank
 	word, rest := cutWord(line)
 	for ; string(word) != "0"; word, rest = cutWord(rest) {
-		candidate, err := r.candidate(word)
+		candidate, err := r.candidateIndex(word)
 		switch {
 		case len(word) == 0:
-			return r.fail(noZeroText)
+			return r.errorAtCurrentLine(noZeroText)
 		case err != nil:
-			why, err := r.interruption(word)
+			why, err := r.invalidReasonForFirstPreference(word)
 			if err != nil {
 				return err
 			}
@@ -116,7 +116,7 @@ func (r *reader) readPreferences(line []byte, papers int) error {
 				interrupted, reason = true, why
 			}
 		case r.seenOn[candidate] == r.line:
-			return r.fail(repeatedText, candidate+1)
+			return r.errorAtCurrentLine(repeatedText, candidate+1)
 		default:
 			r.seenOn[candidate] = r.line
 			if index := r.indexes[candidate]; index != withdrawn && !interrupted {
@@ -125,7 +125,7 @@ func (r *reader) readPreferences(line []byte, papers int) error {
 		}
 	}
 	if extra, _ := cutWord(rest); len(extra) > 0 {
-		return r.fail(afterZeroText, excerpt(extra))
+		return r.errorAtCurrentLine(afterZeroText, excerptForError(extra))
 	}
 	if len(r.order) > 0 {
 		return r.Pile.Add(r.order, tally.Weight(papers))
@@ -136,30 +136,30 @@ func (r *reader) readPreferences(line []byte, papers int) error {
 	return nil
 }
 
-// interruption returns the reason why a paper is invalid if its first preference
+// invalidReasonForFirstPreference returns the reason why a paper is invalid if its first preference
 // is word, which is not a candidate. It returns an error unless word is a skipped
 // or shared rank.
-func (r *reader) interruption(word []byte) (reason string, err error) {
+func (r *reader) invalidReasonForFirstPreference(word []byte) (reason string, err error) {
 	if string(word) == "-" {
 		return ranked.ReasonNoFirst, nil
 	}
 	for part := range bytes.SplitSeq(word, []byte("=")) {
-		if _, err := r.candidate(part); err != nil {
+		if _, err := r.candidateIndex(part); err != nil {
 			return "", err
 		}
 	}
 	return ranked.ReasonSeveralFirst, nil
 }
 
-// candidate returns the position, from 0, of the candidate whose number or short
+// candidateIndex returns the position, from 0, of the candidate whose number or short
 // name is word.
-func (r *reader) candidate(word []byte) (int, error) {
+func (r *reader) candidateIndex(word []byte) (int, error) {
 	number := parseNumber(word)
 	if number < 0 {
 		number = r.aliases[string(word)]
 	}
 	if number < 1 || number > len(r.indexes) {
-		return 0, r.fail(notCandidateText, excerpt(word), len(r.indexes))
+		return 0, r.errorAtCurrentLine(notCandidateText, excerptForError(word), len(r.indexes))
 	}
 	return number - 1, nil
 }

@@ -16,7 +16,7 @@ import (
 type archive struct {
 	scanner
 
-	files    map[string]*zip.File // by partName
+	files    map[string]*zip.File // by normalisePartName
 	unpacked int                  // bytes so far
 }
 
@@ -27,21 +27,21 @@ func openArchive(in io.ReaderAt, size int64) (*archive, error) {
 	}
 	a := &archive{files: map[string]*zip.File{}}
 	for _, f := range z.File {
-		a.files[partName(f.Name)] = f
+		a.files[normalisePartName(f.Name)] = f
 	}
 	return a, nil
 }
 
-// partName normalises the name of a file inside a DOCX archive to lower case
+// normalisePartName normalises the name of a file inside a DOCX archive to lower case
 // with forward slashes, because programs differ in case and in slashes.
-func partName(name string) string {
+func normalisePartName(name string) string {
 	return strings.TrimPrefix(path.Clean(strings.ToLower(strings.ReplaceAll(name, `\`, "/"))), "/")
 }
 
-// read opens an XML file in the DOCX archive, and calls visit with the scanner
+// readPart opens an XML file in the DOCX archive, and calls visit with the scanner
 // just inside its root element. It returns the name of that element, or "" if
 // there is no such file.
-func (a *archive) read(part string, visit func()) (root string) {
+func (a *archive) readPart(part string, visit func()) (root string) {
 	f := a.files[part]
 	if f == nil || a.err != nil {
 		return ""
@@ -103,12 +103,12 @@ type relationships map[string]relationship
 func (a *archive) relationships(part string) relationships {
 	folder, file := path.Split(part)
 	all := relationships{}
-	a.read(folder+"_rels/"+file+".rels", func() {
+	a.readPart(folder+"_rels/"+file+".rels", func() {
 		for e := range a.children() {
 			r := relationship{kind: path.Base(e.attr("Type")), target: e.attr("Target")}
-			r.part = partName(folder + r.target)
+			r.part = normalisePartName(folder + r.target)
 			if strings.HasPrefix(r.target, "/") {
-				r.part = partName(r.target)
+				r.part = normalisePartName(r.target)
 			}
 			all[e.attr("Id")] = r
 		}
@@ -116,9 +116,9 @@ func (a *archive) relationships(part string) relationships {
 	return all
 }
 
-// parts returns the names of the linked files of one kind, such as "header",
+// linkedFileNames returns the names of the linked files of one kind, such as "header",
 // sorted and without duplicates.
-func (all relationships) parts(kind string) (names []string) {
+func (all relationships) linkedFileNames(kind string) (names []string) {
 	for _, r := range all {
 		if r.kind == kind {
 			names = append(names, r.part)
@@ -128,6 +128,8 @@ func (all relationships) parts(kind string) (names []string) {
 	return slices.Compact(names)
 }
 
-// part returns the name of the linked file of one kind, such as "styles", or ""
+// linkedFileName returns the name of the linked file of one kind, such as "styles", or ""
 // if there is none.
-func (all relationships) part(kind string) string { return cmp.Or(all.parts(kind)...) }
+func (all relationships) linkedFileName(kind string) string {
+	return cmp.Or(all.linkedFileNames(kind)...)
+}

@@ -40,7 +40,7 @@ func (r *bodyReader) readBlocks() (blocks []Block, cellProperties *element) {
 				blocks = append(blocks, t)
 			}
 		case "tcPr":
-			cellProperties = r.load(e)
+			cellProperties = r.readDescendants(e)
 		case "altChunk":
 			r.omitted.Pictures++
 		case "oMath":
@@ -80,8 +80,8 @@ func (p *paragraphReader) read() {
 }
 
 func (p *paragraphReader) setProperties(properties *element) {
-	p.properties, p.styleID = properties, cmp.Or(properties.value("pStyle"), p.styles.normal)
-	p.style = p.styles.resolve(p.styleID)
+	p.properties, p.styleID = properties, cmp.Or(properties.childValue("pStyle"), p.styles.normal)
+	p.style = p.styles.styleWithInheritance(p.styleID)
 	mark := properties.child("rPr")
 	dropCap := properties.child("framePr").attr("dropCap")
 	p.joinsNext = mark.child("del") != nil || mark.child("moveFrom") != nil || dropCap == "drop" || dropCap == "margin"
@@ -98,14 +98,14 @@ func (p *paragraphReader) finish() []Block {
 		return p.boxes
 	}
 	own := paragraphFormatOf(p.properties)
-	format := own.over(p.style.paragraph)
-	marker, at, level := p.numbering.next(format, p.styleID)
+	format := own.withDefaultsFrom(p.style.paragraph)
+	marker, at, level := p.numbering.nextListMarker(format, p.styleID)
 	if level != nil {
-		p.count(len(marker))
+		p.countElements(len(marker))
 		paragraph.Marker, paragraph.Level, paragraph.Bullet = marker, at, level.format == "bullet"
-		format = own.over(level.paragraph).over(p.style.paragraph)
+		format = own.withDefaultsFrom(level.paragraph).withDefaultsFrom(p.style.paragraph)
 	}
-	paragraph.Indent = format.indent()
+	paragraph.Indent = format.firstLineIndent()
 	paragraph.Heading = p.style.role == headingRole || (format.outline != "" && format.outline != "9")
 	switch {
 	case isBlank && (paragraph.Bullet || paragraph.Marker == ""):
@@ -122,8 +122,8 @@ func (r *bodyReader) readTable() (t Table) {
 	r.walk(func(e *element) bool {
 		switch e.name {
 		case "tblPr":
-			properties := r.load(e)
-			marksHeader := r.styles.resolve(properties.value("tblStyle")).marksHeader
+			properties := r.readDescendants(e)
+			marksHeader := r.styles.styleWithInheritance(properties.childValue("tblStyle")).marksHeader
 			t.Header = marksHeader && !isOff(properties.child("tblLook").attr("firstRow"))
 		case "tr":
 			cells, properties := r.readRow()
@@ -147,14 +147,14 @@ const maxColumns = 63
 // properties.
 func (r *bodyReader) readRow() (cells []Cell, properties *element) {
 	addEmpty := func(n int) {
-		r.count(n)
+		r.countElements(n)
 		cells = append(cells, make([]Cell, n)...)
 	}
 	r.walk(func(e *element) bool {
 		switch e.name {
 		case "trPr":
-			properties = r.load(e)
-			addEmpty(toInt(properties.value("gridBefore"), 0, maxColumns))
+			properties = r.readDescendants(e)
+			addEmpty(parseClampedInt(properties.childValue("gridBefore"), 0, maxColumns))
 		case "tc":
 			cell, span := r.readCell()
 			cells = append(cells, cell)
@@ -171,8 +171,8 @@ func (r *bodyReader) readRow() (cells []Cell, properties *element) {
 // and the number of columns that it spans.
 func (r *bodyReader) readCell() (cell Cell, span int) {
 	cell, properties := r.readBlocks()
-	span = toInt(properties.value("gridSpan"), 1, maxColumns)
-	startsMerge := properties.value("vMerge") == "restart" || properties.value("hMerge") == "restart"
+	span = parseClampedInt(properties.childValue("gridSpan"), 1, maxColumns)
+	startsMerge := properties.childValue("vMerge") == "restart" || properties.childValue("hMerge") == "restart"
 	if startsMerge || (span > 1 && properties.child("vMerge") == nil) {
 		r.omitted.Merges++
 	}

@@ -98,13 +98,13 @@ func Read(in io.ReaderAt, size int64) (Document, error) {
 	if err != nil {
 		return Document{}, err
 	}
-	main := cmp.Or(a.relationships("").part("officeDocument"), "word/document.xml")
+	main := cmp.Or(a.relationships("").linkedFileName("officeDocument"), "word/document.xml")
 	links := a.relationships(main)
-	r := bodyReader{archive: a, links: links, styles: readStyles(a, links.part("styles"))}
-	r.numbering = readNumbering(a, links.part("numbering"), r.styles)
+	r := bodyReader{archive: a, links: links, styles: readStyles(a, links.linkedFileName("styles"))}
+	r.numbering = readNumbering(a, links.linkedFileName("numbering"), r.styles)
 	var blocks []Block
-	root := a.read(main, func() { blocks, _ = r.readBlocks() })
-	for _, part := range append(links.parts("header"), links.parts("footer")...) {
+	root := a.readPart(main, func() { blocks, _ = r.readBlocks() })
+	for _, part := range append(links.linkedFileNames("header"), links.linkedFileNames("footer")...) {
 		if hasWords(a, part) {
 			r.omitted.Headers++
 		}
@@ -121,9 +121,9 @@ func Read(in io.ReaderAt, size int64) (Document, error) {
 // hasWords reports whether the named file in the DOCX archive, such as a page
 // header, has any text other than page numbers.
 func hasWords(a *archive, part string) (found bool) {
-	a.read(part, func() {
+	a.readPart(part, func() {
 		a.walk(func(e *element) bool {
-			if e.name == "t" && strings.ContainsFunc(a.text(), unicode.IsLetter) {
+			if e.name == "t" && strings.ContainsFunc(a.readText(), unicode.IsLetter) {
 				found = true
 			}
 			return true

@@ -24,14 +24,18 @@ type level struct {
 	paragraph paragraphFormat
 }
 
-func levelOf(e *element) *level {
+func parseListLevel(e *element) *level {
 	l := &level{
-		start: toInt(e.value("start"), 0, maxNumber), format: e.value("numFmt"), text: e.value("lvlText"),
-		style: e.value("pStyle"), legal: e.child("isLgl").isOn(), restart: listLevels,
+		start:     parseClampedInt(e.childValue("start"), 0, maxNumber),
+		format:    e.childValue("numFmt"),
+		text:      e.childValue("lvlText"),
+		style:     e.childValue("pStyle"),
+		legal:     e.child("isLgl").isOn(),
+		restart:   listLevels,
 		paragraph: paragraphFormatOf(e.child("pPr")),
 	}
-	if restart := e.value("lvlRestart"); restart != "" {
-		l.restart = toInt(restart, 0, listLevels)
+	if restart := e.childValue("lvlRestart"); restart != "" {
+		l.restart = parseClampedInt(restart, 0, listLevels)
 	}
 	if len(l.text) > maxLevelText {
 		l.text = ""
@@ -39,7 +43,7 @@ func levelOf(e *element) *level {
 	return l
 }
 
-func levelIndex(s string) int { return toInt(s, 0, listLevels-1) }
+func parseListLevelIndex(s string) int { return parseClampedInt(s, 0, listLevels-1) }
 
 // A series is a numbering definition in Word (w:abstractNum) with its current
 // counters. Lists that share a series continue each other's numbers.
@@ -66,19 +70,19 @@ type numbering struct {
 
 func readNumbering(a *archive, part string, styles styles) numbering {
 	n := numbering{map[string]*series{}, map[string]*list{}}
-	a.read(part, func() {
+	a.readPart(part, func() {
 		for e := range a.children() {
 			switch e.name {
 			case "abstractNum":
-				n.series[e.attr("abstractNumId")] = seriesOf(a.load(e))
+				n.series[e.attr("abstractNumId")] = parseNumberingSeries(a.readDescendants(e))
 			case "num":
-				n.lists[e.attr("numId")] = listOf(a.load(e))
+				n.lists[e.attr("numId")] = parseList(a.readDescendants(e))
 			}
 		}
 	})
 	for _, l := range n.lists {
 		if s := n.series[l.series]; s != nil && s.styleLink != "" {
-			if linked := n.lists[styles.resolve(s.styleLink).paragraph.list]; linked != nil {
+			if linked := n.lists[styles.styleWithInheritance(s.styleLink).paragraph.list]; linked != nil {
 				l.series = linked.series
 			}
 		}
@@ -88,40 +92,40 @@ func readNumbering(a *archive, part string, styles styles) numbering {
 	return n
 }
 
-func seriesOf(e *element) *series {
-	s := &series{styleLink: e.value("numStyleLink")}
+func parseNumberingSeries(e *element) *series {
+	s := &series{styleLink: e.childValue("numStyleLink")}
 	for _, child := range e.children {
 		if child.name == "lvl" {
-			s.levels[levelIndex(child.attr("ilvl"))] = levelOf(child)
+			s.levels[parseListLevelIndex(child.attr("ilvl"))] = parseListLevel(child)
 		}
 	}
 	return s
 }
 
-func listOf(e *element) *list {
-	l := &list{series: e.value("abstractNumId"), restarts: map[int]int{}}
+func parseList(e *element) *list {
+	l := &list{series: e.childValue("abstractNumId"), restarts: map[int]int{}}
 	for _, override := range e.children {
-		at := levelIndex(override.attr("ilvl"))
+		at := parseListLevelIndex(override.attr("ilvl"))
 		if definition := override.child("lvl"); definition != nil {
-			l.overrides[at] = levelOf(definition)
+			l.overrides[at] = parseListLevel(definition)
 		}
-		if start := override.value("startOverride"); start != "" {
-			l.restarts[at] = toInt(start, 0, maxNumber)
+		if start := override.childValue("startOverride"); start != "" {
+			l.restarts[at] = parseClampedInt(start, 0, maxNumber)
 		}
 	}
 	return l
 }
 
-// next advances the list numbering for a paragraph with the given format and
+// nextListMarker advances the list numbering for a paragraph with the given format and
 // style. It returns the paragraph's number or bullet, its nesting level, and
 // the definition of that level. The definition is nil if the paragraph is not
 // in a list.
-func (n numbering) next(f paragraphFormat, styleID string) (marker string, at int, l *level) {
+func (n numbering) nextListMarker(f paragraphFormat, styleID string) (marker string, at int, l *level) {
 	list := n.lists[f.list]
 	if list == nil || n.series[list.series] == nil {
 		return "", 0, nil
 	}
-	s, at := n.series[list.series], levelIndex(f.level)
+	s, at := n.series[list.series], parseListLevelIndex(f.level)
 	var levels [listLevels]*level
 	for i := range levels {
 		levels[i] = cmp.Or(list.overrides[i], s.levels[i], &level{})
@@ -129,18 +133,18 @@ func (n numbering) next(f paragraphFormat, styleID string) (marker string, at in
 			at = i
 		}
 	}
-	s.advance(levels, at)
+	s.advanceCounters(levels, at)
 	if start, ok := list.restarts[at]; ok {
 		s.numbers[at] = start
 		delete(list.restarts, at)
 	}
-	return s.marker(levels, at), at, levels[at]
+	return s.currentMarker(levels, at), at, levels[at]
 }
 
-// advance updates the list counters for a new item at the given nesting level.
+// advanceCounters updates the list counters for a new item at the given nesting level.
 // Outer levels that have no item yet take their starting number, and deeper
 // levels start again.
-func (s *series) advance(levels [listLevels]*level, at int) {
+func (s *series) advanceCounters(levels [listLevels]*level, at int) {
 	for i, l := range levels {
 		switch {
 		case i > at:
@@ -153,9 +157,9 @@ func (s *series) advance(levels [listLevels]*level, at int) {
 	}
 }
 
-// marker returns the number or bullet, such as "2.1", of the latest list item
+// currentMarker returns the number or bullet, such as "2.1", of the latest list item
 // at the given nesting level.
-func (s *series) marker(levels [listLevels]*level, at int) string {
+func (s *series) currentMarker(levels [listLevels]*level, at int) string {
 	marker := levels[at].text
 	for i, l := range levels {
 		format := l.format

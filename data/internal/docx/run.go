@@ -12,17 +12,17 @@ func (p *paragraphReader) readInline(link string) {
 	p.walk(func(e *element) bool {
 		switch e.name {
 		case "pPr":
-			p.setProperties(p.load(e))
+			p.setProperties(p.readDescendants(e))
 		case "r":
 			p.readRun(link)
 		case "hyperlink":
 			address := withAnchor(p.links[e.attr("id")].target, e.attr("anchor"))
-			p.count(len(address))
+			p.countElements(len(address))
 			p.readInline(address)
 		case "fldSimple":
 			p.readInline(cmp.Or(fieldLink(e.attr("instr")), link))
 		case "del":
-			p.omit(&p.omitted.Deletions)
+			p.countOmission(&p.omitted.Deletions)
 		case "moveFrom": // the text is in the corresponding moveTo
 		case "oMath":
 			p.omitted.Equations++
@@ -33,9 +33,9 @@ func (p *paragraphReader) readInline(link string) {
 	})
 }
 
-// omit increments a counter of content that is left out, such as deleted text.
+// countOmission increments a counter of content that is left out, such as deleted text.
 // Consecutive omissions of the same type count only once.
-func (p *paragraphReader) omit(count *int) {
+func (p *paragraphReader) countOmission(count *int) {
 	if p.gap != count {
 		*count++
 	}
@@ -48,20 +48,22 @@ var specialText = map[string]string{"tab": "\t", "ptab": "\t", "br": "\n", "cr":
 
 // readRun reads the current run element (w:r), a stretch of text in one format.
 func (p *paragraphReader) readRun(link string) {
-	inherited := p.style.run.over(p.styles.defaults)
+	inherited := p.style.run.withDefaultsFrom(p.styles.defaults)
 	format := inherited
 	p.walk(func(e *element) bool {
 		switch e.name {
 		case "rPr":
-			format = runFormatOf(p.load(e)).over(p.styles.resolve(e.value("rStyle")).run).over(inherited)
+			format = runFormatOf(p.readDescendants(e)).
+				withDefaultsFrom(p.styles.styleWithInheritance(e.childValue("rStyle")).run).
+				withDefaultsFrom(inherited)
 		case "t":
-			p.addText(p.text(), format, link)
+			p.addText(p.readText(), format, link)
 		case "sym":
 			p.addText(p.symbolText(e), format, link)
 		case "fldChar":
-			p.addText(p.readFieldMark(p.load(e)), format, link)
+			p.addText(p.readFieldMark(p.readDescendants(e)), format, link)
 		case "instrText":
-			p.addInstruction(p.text())
+			p.addInstruction(p.readText())
 		case "footnoteReference", "endnoteReference":
 			p.omitted.Footnotes++
 		case "commentReference":
@@ -84,10 +86,10 @@ func (p *paragraphReader) addText(text string, format runFormat, link string) {
 	case text == "" || inInstruction:
 		return
 	case format.hidden == on:
-		p.omit(&p.omitted.Hidden)
+		p.countOmission(&p.omitted.Hidden)
 		return
 	case format.strike == on || format.doubleStrike == on:
-		p.omit(&p.omitted.Deletions)
+		p.countOmission(&p.omitted.Deletions)
 		return
 	}
 	p.gap = nil

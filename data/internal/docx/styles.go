@@ -30,12 +30,12 @@ func runFormatOf(properties *element) runFormat {
 	return runFormat{
 		bold: setting("b"), italic: setting("i"), hidden: setting("vanish"),
 		strike: setting("strike"), doubleStrike: setting("dstrike"),
-		position: properties.value("vertAlign"), font: cmp.Or(fonts.attr("hAnsiTheme"), fonts.attr("hAnsi")),
+		position: properties.childValue("vertAlign"), font: cmp.Or(fonts.attr("hAnsiTheme"), fonts.attr("hAnsi")),
 	}
 }
 
-// over returns a copy of f in which each empty field has the value from base.
-func (f runFormat) over(base runFormat) runFormat {
+// withDefaultsFrom returns a copy of f in which each empty field has the value from base.
+func (f runFormat) withDefaultsFrom(base runFormat) runFormat {
 	return runFormat{
 		cmp.Or(f.bold, base.bold), cmp.Or(f.italic, base.italic), cmp.Or(f.hidden, base.hidden),
 		cmp.Or(f.strike, base.strike), cmp.Or(f.doubleStrike, base.doubleStrike),
@@ -55,8 +55,11 @@ type paragraphFormat struct {
 func paragraphFormatOf(properties *element) paragraphFormat {
 	number, indent := properties.child("numPr"), properties.child("ind")
 	f := paragraphFormat{
-		list: number.value("numId"), level: number.value("ilvl"), outline: properties.value("outlineLvl"),
-		left: cmp.Or(indent.attr("left"), indent.attr("start")), firstLine: indent.attr("firstLine"),
+		list:      number.childValue("numId"),
+		level:     number.childValue("ilvl"),
+		outline:   properties.childValue("outlineLvl"),
+		left:      cmp.Or(indent.attr("left"), indent.attr("start")),
+		firstLine: indent.attr("firstLine"),
 	}
 	if hanging := indent.attr("hanging"); hanging != "" {
 		f.firstLine = "-" + hanging
@@ -64,18 +67,18 @@ func paragraphFormatOf(properties *element) paragraphFormat {
 	return f
 }
 
-// over returns a copy of f in which each empty field has the value from base.
-func (f paragraphFormat) over(base paragraphFormat) paragraphFormat {
+// withDefaultsFrom returns a copy of f in which each empty field has the value from base.
+func (f paragraphFormat) withDefaultsFrom(base paragraphFormat) paragraphFormat {
 	return paragraphFormat{
 		cmp.Or(f.list, base.list), cmp.Or(f.level, base.level), cmp.Or(f.outline, base.outline),
 		cmp.Or(f.left, base.left), cmp.Or(f.firstLine, base.firstLine),
 	}
 }
 
-// indent returns the position of the first line, in twentieths of a point.
-func (f paragraphFormat) indent() int {
+// firstLineIndent returns the position of the first line, in twentieths of a point.
+func (f paragraphFormat) firstLineIndent() int {
 	const widest = 31_680 // Word's largest page
-	return toInt(f.left, -widest, widest) + toInt(f.firstLine, -widest, widest)
+	return parseClampedInt(f.left, -widest, widest) + parseClampedInt(f.firstLine, -widest, widest)
 }
 
 // A role is the purpose of a paragraph style, such as heading or quotation.
@@ -88,9 +91,9 @@ const (
 	contentsRole
 )
 
-// roleOf returns the role of a built-in style of Word or LibreOffice. Their names
+// roleOfBuiltInStyle returns the role of a built-in style of Word or LibreOffice. Their names
 // are stored in English, whatever the user's language.
-func roleOf(name string) role {
+func roleOfBuiltInStyle(name string) role {
 	switch strings.TrimRight(strings.ToLower(name), " 123456789") {
 	case "heading", "title":
 		return headingRole
@@ -120,22 +123,22 @@ type styles struct {
 
 func readStyles(a *archive, part string) styles {
 	all := styles{byID: map[string]style{}}
-	a.read(part, func() {
+	a.readPart(part, func() {
 		for e := range a.children() {
 			switch e.name {
 			case "docDefaults":
-				all.defaults = runFormatOf(a.load(e).child("rPrDefault").child("rPr"))
+				all.defaults = runFormatOf(a.readDescendants(e).child("rPrDefault").child("rPr"))
 			case "style":
-				all.add(a.load(e))
+				all.addStyle(a.readDescendants(e))
 			}
 		}
 	})
 	return all
 }
 
-func (all *styles) add(e *element) {
+func (all *styles) addStyle(e *element) {
 	s := style{
-		base: e.value("basedOn"), role: roleOf(e.value("name")),
+		base: e.childValue("basedOn"), role: roleOfBuiltInStyle(e.childValue("name")),
 		run: runFormatOf(e.child("rPr")), paragraph: paragraphFormatOf(e.child("pPr")),
 	}
 	for _, child := range e.children {
@@ -152,9 +155,9 @@ func (all *styles) add(e *element) {
 	}
 }
 
-// resolve returns a style with all that it inherits, or the zero style if id is
+// styleWithInheritance returns a style with all that it inherits, or the zero style if id is
 // unknown.
-func (all *styles) resolve(id string) (s style) {
+func (all *styles) styleWithInheritance(id string) (s style) {
 	const maxChain = 20 // also ends a cycle
 	for range maxChain {
 		base, ok := all.byID[id]
@@ -162,7 +165,7 @@ func (all *styles) resolve(id string) (s style) {
 			break
 		}
 		s.role, s.marksHeader = cmp.Or(s.role, base.role), s.marksHeader || base.marksHeader
-		s.run, s.paragraph = s.run.over(base.run), s.paragraph.over(base.paragraph)
+		s.run, s.paragraph = s.run.withDefaultsFrom(base.run), s.paragraph.withDefaultsFrom(base.paragraph)
 		id = base.base
 	}
 	return s

@@ -38,19 +38,19 @@ func (s *scanner) fail(err error) {
 	}
 }
 
-// count adds n to the number of XML elements read. It records ErrTooLarge if
+// countElements adds n to the number of XML elements read. It records ErrTooLarge if
 // there are too many or they nest too deeply. Callers also use it to count the
 // table cells and bytes that a single element expands to.
-func (s *scanner) count(n int) {
+func (s *scanner) countElements(n int) {
 	s.elements += n
 	if s.elements > maxElements || s.depth > maxDepth {
 		s.fail(ErrTooLarge)
 	}
 }
 
-// next returns the next XML token. It returns nil at the end of the input,
+// nextToken returns the next XML token. It returns nil at the end of the input,
 // after an error, or once the element at the given depth has been closed.
-func (s *scanner) next(depth int) xml.Token {
+func (s *scanner) nextToken(depth int) xml.Token {
 	if s.err != nil || s.depth < depth {
 		return nil
 	}
@@ -61,7 +61,7 @@ func (s *scanner) next(depth int) xml.Token {
 	switch token.(type) {
 	case xml.StartElement:
 		s.depth++
-		s.count(1)
+		s.countElements(1)
 	case xml.EndElement:
 		s.depth--
 	}
@@ -74,7 +74,7 @@ func (s *scanner) next(depth int) xml.Token {
 func (s *scanner) children() iter.Seq[*element] {
 	return func(yield func(*element) bool) {
 		depth := s.depth
-		for token := s.next(depth); token != nil; token = s.next(depth) {
+		for token := s.nextToken(depth); token != nil; token = s.nextToken(depth) {
 			start, ok := token.(xml.StartElement)
 			if ok && s.depth == depth+1 && !yield(&element{name: start.Name.Local, attrs: start.Attr}) {
 				return
@@ -105,11 +105,11 @@ func (s *scanner) walk(visit func(*element) bool) {
 	}
 }
 
-// text reads the rest of the current element and returns its text.
-func (s *scanner) text() string {
+// readText reads the rest of the current element and returns its text.
+func (s *scanner) readText() string {
 	var text strings.Builder
 	depth := s.depth
-	for token := s.next(depth); token != nil; token = s.next(depth) {
+	for token := s.nextToken(depth); token != nil; token = s.nextToken(depth) {
 		if data, ok := token.(xml.CharData); ok {
 			text.Write(data)
 		}
@@ -117,11 +117,11 @@ func (s *scanner) text() string {
 	return text.String()
 }
 
-// load reads all elements nested in e, which must be the scanner's current XML
+// readDescendants reads all elements nested in e, which must be the scanner's current XML
 // element, into e. It returns e.
-func (s *scanner) load(e *element) *element {
+func (s *scanner) readDescendants(e *element) *element {
 	for child := range s.children() {
-		e.children = append(e.children, s.load(child))
+		e.children = append(e.children, s.readDescendants(child))
 	}
 	return e
 }
@@ -158,9 +158,9 @@ func (e *element) attr(name string) string {
 	return ""
 }
 
-// value returns the "val" attribute of the named child element, or "" if either
+// childValue returns the "val" attribute of the named child element, or "" if either
 // is absent.
-func (e *element) value(name string) string { return e.child(name).attr("val") }
+func (e *element) childValue(name string) string { return e.child(name).attr("val") }
 
 // isOn reports whether a boolean property element, such as w:b for bold, is
 // present and not set to "0", "false" or "off".
@@ -168,9 +168,9 @@ func (e *element) isOn() bool { return e != nil && !isOff(e.attr("val")) }
 
 func isOff(value string) bool { return value == "0" || value == "false" || value == "off" }
 
-// toInt returns the number in s, limited to the range from low to high. Any other
+// parseClampedInt returns the number in s, limited to the range from low to high. Any other
 // text counts as 0.
-func toInt(s string, low, high int) int {
+func parseClampedInt(s string, low, high int) int {
 	n, _ := strconv.Atoi(s)
 	return min(max(n, low), high)
 }

@@ -55,7 +55,7 @@ func (o Options) checkLevels() error {
 	}
 	for i, level := range o.Levels {
 		l := Level(i + 1)
-		if o.Find(level) != l || o.Find(o.Key(l)) != l {
+		if o.FindLevel(level) != l || o.FindLevel(o.LevelKey(l)) != l {
 			return &OptionError{"levels", ambiguousLevelText.With(level)}
 		}
 	}

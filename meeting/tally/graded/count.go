@@ -10,7 +10,7 @@ import (
 // Vote contains the facts about a graded vote that are fixed before counting.
 type Vote struct {
 	Title string
-	Rule  tally.Rule // see [Options.Apply]
+	Rule  tally.Rule // see [Options.ApplyToRule]
 	Heads tally.Heads
 	Names []string // in ballot order
 
@@ -28,16 +28,16 @@ func (v Vote) options() (Options, error) {
 	return OptionsOf(v.Rule)
 }
 
-// plainRule returns the ordinary rule that treats the top level as a vote for a
+// equivalentForAgainstRule returns the ordinary rule that treats the top level as a vote for a
 // name, and every other level as a vote against. Under that rule, package tally
 // judges the papers, balances them and finds each name's base.
-func plainRule(r tally.Rule) tally.Rule {
+func equivalentForAgainstRule(r tally.Rule) tally.Rule {
 	r.Paper, r.Options, r.Quota = "", "", 0
 	return r
 }
 
 // appendPlainMarks appends to plain the equivalents of the graded marks under
-// [plainRule].
+// [equivalentForAgainstRule].
 func appendPlainMarks(plain, marks tally.Marks) tally.Marks {
 	for _, m := range marks {
 		switch l := LevelOf(m); {
@@ -56,7 +56,7 @@ func appendPlainMarks(plain, marks tally.Marks) tally.Marks {
 // [tally.ReasonOverMarked] or [tally.ReasonBlank].
 func Judge(r tally.Rule, p tally.Paper) (reason string) {
 	p.Marks = appendPlainMarks(nil, p.Marks)
-	reason, _ = plainRule(r).Judge(p)
+	reason, _ = equivalentForAgainstRule(r).Judge(p)
 	return reason
 }
 
@@ -77,7 +77,7 @@ func New(v Vote) (*Count, error) {
 	if err != nil {
 		return nil, err
 	}
-	plain, err := tally.New(v.Title, plainRule(v.Rule), v.Heads, v.Names)
+	plain, err := tally.New(v.Title, equivalentForAgainstRule(v.Rule), v.Heads, v.Names)
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +113,7 @@ func (c *Count) Add(p tally.Paper) (reason string, err error) {
 }
 
 // Totals returns the totals of the papers added so far, in the form that
-// [OfTotals] accepts.
+// [VerdictFromTotals] accepts.
 func (c *Count) Totals() tally.Totals {
 	t := c.plain.Totals()
 	for _, counts := range c.counts {
@@ -124,13 +124,13 @@ func (c *Count) Totals() tally.Totals {
 
 // Verdict returns the result for the papers added so far.
 func (c *Count) Verdict() tally.Verdict {
-	return c.options.decide(c.vote, c.plain.Verdict(), c.counts)
+	return c.options.gradedVerdict(c.vote, c.plain.Verdict(), c.counts)
 }
 
-// VotesOf returns the ordinary totals of a name, given its votes for each level
+// ForAgainstVotes returns the ordinary totals of a name, given its votes for each level
 // and the number of valid papers. None is negative if there are more votes than
 // papers.
-func VotesOf(counts []int, valid int) tally.Votes {
+func ForAgainstVotes(counts []int, valid int) tally.Votes {
 	votes := tally.Votes{None: valid}
 	for i, n := range counts {
 		if i == 0 {
@@ -143,13 +143,13 @@ func VotesOf(counts []int, valid int) tally.Votes {
 	return votes
 }
 
-// OfTotals returns the result for the tellers' totals t. t.Figures has the votes
+// VerdictFromTotals returns the result for the tellers' totals t. t.Figures has the votes
 // of each name for each level, best first. The valid papers that remain gave the
 // name no level, so t.Names is ignored.
 //
 // Besides the errors of [New] and [tally.OfTotals], it returns a
 // [*tally.SumError] if a name has more votes than there are valid papers.
-func OfTotals(v Vote, t tally.Totals) (tally.Verdict, error) {
+func VerdictFromTotals(v Vote, t tally.Totals) (tally.Verdict, error) {
 	options, err := v.options()
 	if err != nil {
 		return tally.Verdict{}, err
@@ -164,13 +164,13 @@ func OfTotals(v Vote, t tally.Totals) (tally.Verdict, error) {
 		if err := options.checkCounts(v.Names[i], counts, t.Valid); err != nil {
 			return tally.Verdict{}, err
 		}
-		plain.Names[i] = VotesOf(counts, t.Valid)
+		plain.Names[i] = ForAgainstVotes(counts, t.Valid)
 	}
-	verdict, err := tally.OfTotals(v.Title, plainRule(v.Rule), v.Heads, v.Names, plain)
+	verdict, err := tally.OfTotals(v.Title, equivalentForAgainstRule(v.Rule), v.Heads, v.Names, plain)
 	if err != nil {
 		return tally.Verdict{}, err
 	}
-	return options.decide(v, verdict, t.Figures), nil
+	return options.gradedVerdict(v, verdict, t.Figures), nil
 }
 
 // checkCounts checks that a name has one number of votes for each level, and

@@ -27,7 +27,7 @@ type failer interface {
 // newVote returns a vote on the given number of names, which are A, B and so on.
 func newVote(t failer, o graded.Options, r tally.Rule, names int) graded.Vote {
 	t.Helper()
-	rule, err := o.Apply(r)
+	rule, err := o.ApplyToRule(r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -153,7 +153,7 @@ func TestJudge_ReturnsFirstReason(t *testing.T) {
 
 func TestAdd_RejectsMalformedPaper(t *testing.T) {
 	c := countPapers(t, newVote(t, graded.Options{Levels: grades}, tally.Default(tally.Valid), 1), nil)
-	for _, marks := range []tally.Marks{{tally.Agree}, {tally.Numbered(5)}, {}, {tally.None, tally.None}} {
+	for _, marks := range []tally.Marks{{tally.Agree}, {tally.NumberedMark(5)}, {}, {tally.None, tally.None}} {
 		if _, err := c.Add(tally.Paper{Serial: "1", Marks: marks}); !errors.Is(err, tally.ErrPaper) {
 			t.Errorf("%v: error %v", marks, err)
 		}
@@ -166,7 +166,7 @@ func TestAdd_RejectsMalformedPaper(t *testing.T) {
 func TestOfTotals_RejectsImpossibleFigures(t *testing.T) {
 	vote := newVote(t, graded.Options{Levels: grades}, tally.Default(tally.Valid), 1)
 	for _, figures := range [][][]int{nil, {{1, 2}}, {{3, 3, 0, 0}}, {{1, -1, 1, 0}}} {
-		_, err := graded.OfTotals(vote, tally.Totals{Returned: 5, Valid: 5, Figures: figures})
+		_, err := graded.VerdictFromTotals(vote, tally.Totals{Returned: 5, Valid: 5, Figures: figures})
 		if !errors.Is(err, tally.ErrTotals) {
 			t.Errorf("%v: error %v", figures, err)
 		}
@@ -175,10 +175,10 @@ func TestOfTotals_RejectsImpossibleFigures(t *testing.T) {
 
 func TestMean_LeavesOutBlankLinesAndRoundsHalfUp(t *testing.T) {
 	o := graded.Options{Levels: scores}
-	if mean, _ := o.Mean(graded.Line{Counts: []int{0, 0, 0, 1, 7}}); mean != "0,13" {
+	if mean, _ := o.FormatMeanPoints(graded.Line{Counts: []int{0, 0, 0, 1, 7}}); mean != "0,13" {
 		t.Errorf("mean %q, want 0,13", mean)
 	}
-	if mean, ok := o.Mean(graded.Line{Counts: make([]int, 5)}); ok {
+	if mean, ok := o.FormatMeanPoints(graded.Line{Counts: make([]int, 5)}); ok {
 		t.Errorf("a name without marks has the mean %q", mean)
 	}
 }
@@ -206,7 +206,7 @@ func TestCheck_NamesTheInvalidField(t *testing.T) {
 		{options: graded.Options{Levels: grades, Alerts: []graded.Alert{{Threshold: half}}}, field: "alerts"},
 		{options: graded.Options{Levels: grades}, rule: tally.Rule{Weighted: true}, field: "weighted"},
 	} {
-		_, err := c.options.Apply(c.rule)
+		_, err := c.options.ApplyToRule(c.rule)
 		if got, ok := errors.AsType[*graded.OptionError](err); !ok || got.Field != c.field {
 			t.Errorf("%+v: error %v, want one about %s", c.options, err, c.field)
 		}

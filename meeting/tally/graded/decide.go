@@ -7,9 +7,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// decide returns the verdict of a graded vote, given the votes of each name for
-// each level. The argument "verdict" is the vote's result under [plainRule].
-func (o Options) decide(v Vote, verdict tally.Verdict, counts [][]int) tally.Verdict {
+// gradedVerdict returns the verdict of a graded vote, given the votes of each name for
+// each level. The argument "verdict" is the vote's result under [equivalentForAgainstRule].
+func (o Options) gradedVerdict(v Vote, verdict tally.Verdict, counts [][]int) tally.Verdict {
 	d := Detail{Lines: make([]Line, len(counts)), Groups: makeGroups(v.Groups, len(counts))}
 	for i, n := range verdict.Names {
 		d.Lines[i] = o.gradeLine(counts[i], n)
@@ -17,8 +17,8 @@ func (o Options) decide(v Vote, verdict tally.Verdict, counts [][]int) tally.Ver
 	for i := range d.Groups {
 		g := &d.Groups[i]
 		g.Allowed = o.AllowedSeats(v.Rule.Quota, *g, d.Lines)
-		o.fillSeats(g, d.Lines)
-		applyLimit(*g, d.Lines)
+		o.fillTopLevelSeats(g, d.Lines)
+		applyTopLevelLimit(*g, d.Lines)
 	}
 	o.setTopLevelFields(&verdict, d)
 	verdict.Detail = tally.NewObject(d)
@@ -64,7 +64,7 @@ func (o Options) votedLevel(line Line, needed int) Level {
 	switch o.Method() {
 	case Cumulative:
 		for l := Top; int(l) <= len(line.Counts); l++ {
-			if line.AtLeast(l) >= needed {
+			if line.VotesAtOrAbove(l) >= needed {
 				return l
 			}
 		}
@@ -96,23 +96,23 @@ func (o Options) AllowedSeats(quota int, g Group, lines []Line) *int {
 	}
 	switch o.CapOf {
 	case OfNames:
-		return new(o.capOf(len(g.Lines)))
+		return new(o.topLevelSeatsFor(len(g.Lines)))
 	case OfTopTwo:
-		return new(o.capOf(topTwo))
+		return new(o.topLevelSeatsFor(topTwo))
 	default:
 		// Each seat at the top level takes one name from the second level, of
 		// which the cap is a share.
 		seats := 0
-		for seats < topTwo && seats+1 <= o.capOf(topTwo-seats-1) {
+		for seats < topTwo && seats+1 <= o.topLevelSeatsFor(topTwo-seats-1) {
 			seats++
 		}
 		return &seats
 	}
 }
 
-// capOf returns how many names may get the highest level: the fraction o.Cap of
+// topLevelSeatsFor returns how many names may get the highest level: the fraction o.Cap of
 // the given number of names, rounded.
-func (o Options) capOf(names int) int {
+func (o Options) topLevelSeatsFor(names int) int {
 	product := o.Cap.Num * int64(names)
 	if o.CapRound == Down {
 		return int(product / o.Cap.Den)
@@ -120,35 +120,37 @@ func (o Options) capOf(names int) int {
 	return int((2*product + o.Cap.Den) / (2 * o.Cap.Den))
 }
 
-// contends reports whether a name competes for a seat at the top level.
-func (o Options) contends(l Line) bool {
+// competesForTopLevel reports whether a name competes for a seat at the top level.
+func (o Options) competesForTopLevel(l Line) bool {
 	if o.Method() == Sum {
-		return l.Graded() > 0
+		return l.GradedPaperCount() > 0
 	}
 	return l.Voted == Top
 }
 
-// score returns the figure by which a name is ranked for a seat at the top level.
-func (o Options) score(l Line) int64 {
+// topLevelRankingScore returns the figure by which a name is ranked for a seat at the top level.
+func (o Options) topLevelRankingScore(l Line) int64 {
 	if o.Method() == Sum {
-		points, _ := o.Points(l)
+		points, _ := o.TotalPoints(l)
 		return points
 	}
 	return int64(l.Counts[0])
 }
 
-// fillSeats decides which names in the group g get the highest level. It sets
+// fillTopLevelSeats decides which names in the group g get the highest level. It sets
 // g.Top, g.Tied and g.Open. Ballot order never breaks a tie.
-func (o Options) fillSeats(g *Group, lines []Line) {
-	ranked := slices.DeleteFunc(slices.Clone(g.Lines), func(i int) bool { return !o.contends(lines[i]) })
-	slices.SortStableFunc(ranked, func(a, b int) int { return cmp.Compare(o.score(lines[b]), o.score(lines[a])) })
+func (o Options) fillTopLevelSeats(g *Group, lines []Line) {
+	ranked := slices.DeleteFunc(slices.Clone(g.Lines), func(i int) bool { return !o.competesForTopLevel(lines[i]) })
+	slices.SortStableFunc(ranked, func(a, b int) int {
+		return cmp.Compare(o.topLevelRankingScore(lines[b]), o.topLevelRankingScore(lines[a]))
+	})
 	if g.Allowed == nil || *g.Allowed >= len(ranked) {
 		g.Top = ranked
 		return
 	}
 	// A name needs a higher score than the first name beyond the limit.
-	cutoff := o.score(lines[ranked[*g.Allowed]])
-	isAtCutoff := func(i int) bool { return o.score(lines[i]) == cutoff }
+	cutoff := o.topLevelRankingScore(lines[ranked[*g.Allowed]])
+	isAtCutoff := func(i int) bool { return o.topLevelRankingScore(lines[i]) == cutoff }
 	g.Top = ranked[:slices.IndexFunc(ranked, isAtCutoff)]
 	g.Open = *g.Allowed - len(g.Top)
 	for _, i := range ranked {
@@ -158,9 +160,9 @@ func (o Options) fillSeats(g *Group, lines []Line) {
 	}
 }
 
-// applyLimit changes the level of each name in g that the votes put at the top
+// applyTopLevelLimit changes the level of each name in g that the votes put at the top
 // level, but that has no seat there.
-func applyLimit(g Group, lines []Line) {
+func applyTopLevelLimit(g Group, lines []Line) {
 	for _, i := range g.Lines {
 		switch {
 		case slices.Contains(g.Tied, i):
@@ -176,7 +178,7 @@ func applyLimit(g Group, lines []Line) {
 func (o Options) setTopLevelFields(v *tally.Verdict, d Detail) {
 	v.Elected, v.Tied, v.Open, v.Status = []string{}, []string{}, 0, tally.Decided
 	for i, line := range d.Lines {
-		v.Names[i].Passes, v.Names[i].Elected = o.contends(line), false
+		v.Names[i].Passes, v.Names[i].Elected = o.competesForTopLevel(line), false
 	}
 	var tied []int
 	for _, g := range d.Groups {

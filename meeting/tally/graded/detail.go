@@ -47,10 +47,10 @@ func DetailOf(v tally.Verdict) (Detail, error) {
 	return d, nil
 }
 
-// Undecided returns the indexes of the names to which the votes gave no level. It
+// LinesWithoutLevel returns the indexes of the names to which the votes gave no level. It
 // returns nil if the options o give no levels at all. The limit on the top level
 // is provisional while a name is undecided.
-func (d Detail) Undecided(o Options) (lines []int) {
+func (d Detail) LinesWithoutLevel(o Options) (lines []int) {
 	for i, l := range d.Lines {
 		if o.GivesLevels() && l.Voted == NoLevel {
 			lines = append(lines, i)
@@ -70,24 +70,24 @@ func (d Detail) GroupOf(line int) Group {
 	return Group{}
 }
 
-// Capped reports whether the votes gave the name the highest level, but it was
+// IsDemotedByLimit reports whether the votes gave the name the highest level, but it was
 // moved down because only a limited number of names may have that level.
-func (l Line) Capped() bool { return l.Voted == Top && l.Level == Second }
+func (l Line) IsDemotedByLimit() bool { return l.Voted == Top && l.Level == Second }
 
-// AtLeast returns the name's votes for the given level and all better ones.
-func (l Line) AtLeast(level Level) (votes int) {
+// VotesAtOrAbove returns the name's votes for the given level and all better ones.
+func (l Line) VotesAtOrAbove(level Level) (votes int) {
 	for _, n := range l.Counts[:min(int(level), len(l.Counts))] {
 		votes += n
 	}
 	return votes
 }
 
-// Graded returns the number of valid papers that gave the name a level.
-func (l Line) Graded() int { return l.AtLeast(Level(len(l.Counts))) }
+// GradedPaperCount returns the number of valid papers that gave the name a level.
+func (l Line) GradedPaperCount() int { return l.VotesAtOrAbove(Level(len(l.Counts))) }
 
-// Points returns the total points of a name. It reports false if the levels are
+// TotalPoints returns the total points of a name. It reports false if the levels are
 // not points.
-func (o Options) Points(l Line) (sum int64, ok bool) {
+func (o Options) TotalPoints(l Line) (sum int64, ok bool) {
 	if !o.HasPoints() || len(l.Counts) != len(o.Levels) {
 		return 0, false
 	}
@@ -97,15 +97,15 @@ func (o Options) Points(l Line) (sum int64, ok bool) {
 	return sum, true
 }
 
-// Mean formats the mean points of a name over the papers that graded it, such as
+// FormatMeanPoints formats the mean points of a name over the papers that graded it, such as
 // "2,50". It rounds half up to two decimals. It reports false if the levels are
 // not points or no paper graded the name.
-func (o Options) Mean(l Line) (mean string, ok bool) {
-	sum, ok := o.Points(l)
-	if !ok || l.Graded() == 0 {
+func (o Options) FormatMeanPoints(l Line) (mean string, ok bool) {
+	sum, ok := o.TotalPoints(l)
+	if !ok || l.GradedPaperCount() == 0 {
 		return "", false
 	}
-	return strings.Replace(big.NewRat(sum, int64(l.Graded())).FloatString(2), ".", ",", 1), true
+	return strings.Replace(big.NewRat(sum, int64(l.GradedPaperCount())).FloatString(2), ".", ",", 1), true
 }
 
 // AlertText returns the text of the alert that applies to a name, or "" if none

@@ -5,7 +5,7 @@
 // A graded rule is a [tally.Rule] with [Options]. The mark for a level is
 // [Level.Mark]. [tally.BothBoxes] is a line with several boxes marked, and
 // [tally.None] is a line with none. Papers are added to a [Count], or the
-// tellers' totals are passed to [OfTotals].
+// tellers' totals are passed to [VerdictFromTotals].
 //
 // The result is a [tally.Verdict], and [DetailOf] returns the levels in it. The
 // verdict's ordinary fields describe the top level:
@@ -17,7 +17,7 @@
 //   - Tied lists the names that compete for the last seats, and Open is the number
 //     of those seats. The package never breaks a tie.
 //   - Status is [tally.Tied] or [tally.Decided]. It is never [tally.Short], because
-//     a limit on the top level need not be reached. See [Detail.Undecided].
+//     a limit on the top level need not be reached. See [Detail.LinesWithoutLevel].
 //
 // Names may be in groups. The limit on the top level then applies to each group
 // separately.

@@ -98,7 +98,7 @@ func (l Level) Mark() tally.Mark {
 	if l == NoLevel {
 		return tally.None
 	}
-	return tally.Numbered(int(l))
+	return tally.NumberedMark(int(l))
 }
 
 // LevelOf returns the level that the mark m gives, or NoLevel if it gives none.
@@ -114,9 +114,9 @@ func OptionsOf(r tally.Rule) (Options, error) {
 	return o, o.Check(r)
 }
 
-// Apply returns the rule r changed to a graded rule with the options o. If they
+// ApplyToRule returns the rule r changed to a graded rule with the options o. If they
 // fail [Options.Check], it returns r unchanged and that error.
-func (o Options) Apply(r tally.Rule) (tally.Rule, error) {
+func (o Options) ApplyToRule(r tally.Rule) (tally.Rule, error) {
 	if err := o.Check(r); err != nil {
 		return r, err
 	}
@@ -140,29 +140,29 @@ func (o Options) HasPoints() bool {
 	return len(o.Levels) > 0 && !slices.ContainsFunc(o.Levels, isName)
 }
 
-// Name returns the name of the level l, or "" if there is no such level.
-func (o Options) Name(l Level) string {
+// LevelName returns the name of the level l, or "" if there is no such level.
+func (o Options) LevelName(l Level) string {
 	if l < Top || int(l) > len(o.Levels) {
 		return ""
 	}
 	return o.Levels[l-1]
 }
 
-// Key returns the digit that stands for the level l in entry and in files. It is
+// LevelKey returns the digit that stands for the level l in entry and in files. It is
 // the level's points if it has any, and otherwise its position.
-func (o Options) Key(l Level) string {
+func (o Options) LevelKey(l Level) string {
 	if o.HasPoints() {
-		return o.Name(l)
+		return o.LevelName(l)
 	}
 	return strconv.Itoa(int(l))
 }
 
-// Find returns the level whose key or name is text, ignoring case. It returns
+// FindLevel returns the level whose key or name is text, ignoring case. It returns
 // NoLevel if there is none.
-func (o Options) Find(text string) Level {
+func (o Options) FindLevel(text string) Level {
 	folded := name.Fold(text)
 	for l := Top; int(l) <= len(o.Levels); l++ {
-		if folded == o.Key(l) || folded == name.Fold(o.Name(l)) {
+		if folded == o.LevelKey(l) || folded == name.Fold(o.LevelName(l)) {
 			return l
 		}
 	}

@@ -60,7 +60,7 @@ func TestCount_NoVoteAppearsOrVanishes(t *testing.T) {
 			if got := append([]int{verdict.Names[i].None}, line.Counts...); !slices.Equal(got, want) {
 				t.Fatalf("name %d has the votes %v, want %v", i, got, want)
 			}
-			if total := line.Graded() + verdict.Names[i].None + verdict.Invalid; total != len(papers) {
+			if total := line.GradedPaperCount() + verdict.Names[i].None + verdict.Invalid; total != len(papers) {
 				t.Fatalf("name %d accounts for %d of %d papers", i, total, len(papers))
 			}
 		}
@@ -82,7 +82,7 @@ func TestOfTotals_AgreesWithPapers(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		vote, papers := drawVote(t)
 		c := countPapers(t, vote, papers)
-		got, err := graded.OfTotals(vote, c.Totals())
+		got, err := graded.VerdictFromTotals(vote, c.Totals())
 		if want := c.Verdict(); err != nil || !reflect.DeepEqual(got, want) {
 			t.Fatalf("got  %+v, %v\nwant %+v", got, err, want)
 		}

@@ -16,12 +16,14 @@ const (
 
 // Preferences returns the indexes of the lines that have the ranks 1, 2 and so
 // on. It stops at the first rank that is missing or repeated.
-func Preferences(marks tally.Marks) []int { return preferences(make([]int, len(marks)+1), marks) }
+func Preferences(marks tally.Marks) []int {
+	return preferencesUsingBuffer(make([]int, len(marks)+1), marks)
+}
 
-// preferences returns the indexes of the lines ranked 1, 2 and so on, up to the
+// preferencesUsingBuffer returns the indexes of the lines ranked 1, 2 and so on, up to the
 // first missing or repeated rank. It works in buffer, which must be longer than
 // marks.
-func preferences(buffer []int, marks tally.Marks) []int {
+func preferencesUsingBuffer(buffer []int, marks tally.Marks) []int {
 	const missing, repeated = 0, -1
 	clear(buffer) // buffer[rank] becomes the number, from 1, of the line that has the rank
 	for line, m := range marks {
@@ -46,11 +48,11 @@ func preferences(buffer []int, marks tally.Marks) []int {
 // Judge returns the reason why the ranked ballot paper p is invalid, or "" if it
 // is valid. A valid paper gives the rank 1 to exactly one candidate.
 func Judge(p tally.Paper) (reason string) {
-	first := slices.Index(p.Marks, tally.Numbered(1))
+	first := slices.Index(p.Marks, tally.NumberedMark(1))
 	switch {
 	case p.Invalid != "":
 		return p.Invalid
-	case first >= 0 && slices.Contains(p.Marks[first+1:], tally.Numbered(1)):
+	case first >= 0 && slices.Contains(p.Marks[first+1:], tally.NumberedMark(1)):
 		return ReasonSeveralFirst
 	case first >= 0:
 		return ""
@@ -122,7 +124,7 @@ func (c *Count) Add(p tally.Paper) (reason string, err error) {
 		return "", fmt.Errorf("%w: paper %s has %d marks for %d names",
 			tally.ErrPaper, p.Serial, len(p.Marks), len(c.marks))
 	}
-	order := preferences(c.order, p.Marks)
+	order := preferencesUsingBuffer(c.order, p.Marks)
 	clear(c.marks)
 	if len(order) == 0 {
 		p.Invalid = Judge(p)
@@ -139,13 +141,13 @@ func (c *Count) Add(p tally.Paper) (reason string, err error) {
 // Verdict returns the result for the papers added so far, given the lots that
 // have been drawn. See [ResultOf] for the meaning of its fields.
 func (c *Count) Verdict(lots []Lot) tally.Verdict {
-	return c.vote.decide(c.first.Verdict(), c.system, &c.pile, lots)
+	return c.vote.completeVerdict(c.first.Verdict(), c.system, &c.pile, lots)
 }
 
-// OfPile returns the result of the vote v from a pile of its valid papers, and
+// VerdictFromPile returns the result of the vote v from a pile of its valid papers, and
 // the number of its invalid papers for each reason. The rule must not be
-// weighted. OfPile returns the errors of [SystemOf] and [tally.OfTotals].
-func OfPile(v Vote, pile *Pile, invalid map[string]int, lots []Lot) (tally.Verdict, error) {
+// weighted. VerdictFromPile returns the errors of [SystemOf] and [tally.OfTotals].
+func VerdictFromPile(v Vote, pile *Pile, invalid map[string]int, lots []Lot) (tally.Verdict, error) {
 	system, err := v.system()
 	if err != nil {
 		return tally.Verdict{}, err
@@ -160,12 +162,12 @@ func OfPile(v Vote, pile *Pile, invalid map[string]int, lots []Lot) (tally.Verdi
 	if err != nil {
 		return tally.Verdict{}, err
 	}
-	return v.decide(papers, system, pile, lots), nil
+	return v.completeVerdict(papers, system, pile, lots), nil
 }
 
-// decide counts the pile. It returns the given verdict, which has the names and
+// completeVerdict counts the pile. It returns the given verdict, which has the names and
 // the numbers of ballot papers, completed with the result.
-func (v Vote) decide(verdict tally.Verdict, system System, pile *Pile, lots []Lot) tally.Verdict {
+func (v Vote) completeVerdict(verdict tally.Verdict, system System, pile *Pile, lots []Lot) tally.Verdict {
 	e := Election{System: system, Seats: v.Rule.Quota, Lots: lots}
 	var people []string
 	for i, n := range verdict.Names {
@@ -211,7 +213,7 @@ func (r Result) reachedQuota(line int) bool {
 // setFigures sets the figures of n, the result for the given line of the ballot
 // paper. Its Base must be the number of valid votes.
 func (r Result) setFigures(n *tally.NameResult, line int) {
-	n.Agree, n.Passes = int(r.Stages[0].Votes[line].Whole()), r.ElectedAt(n.Name) >= 0
+	n.Agree, n.Passes = int(r.Stages[0].Votes[line].Whole()), r.StageOfElection(n.Name) >= 0
 	n.None = n.Base - n.Agree
 	percent, _ := tally.Percent(n.Agree, n.Base)
 	n.Percent = tally.Share(percent)

@@ -40,7 +40,7 @@ func forRandomElections(t *testing.T, check func(e election, rng *rand.Rand) (pr
 		for i := range rng.IntN(60) {
 			marks := make(tally.Marks, lines)
 			for rank, line := range rng.Perm(lines)[:rng.IntN(lines+1)] {
-				marks[line] = tally.Numbered(rank + 1 + rng.IntN(20)/19) // sometimes a gap or a repeat
+				marks[line] = tally.NumberedMark(rank + 1 + rng.IntN(20)/19) // sometimes a gap or a repeat
 			}
 			e.papers = append(e.papers, tally.Paper{Serial: strconv.Itoa(i), Marks: marks})
 		}
@@ -82,7 +82,7 @@ func TestCount_NoVoteAppearsOrVanishes(t *testing.T) {
 		for i, s := range result.Stages {
 			votes, lost := trace.after(i)
 			switch {
-			case s.Continuing()+s.NonTransferable != ranked.Value(v.Valid)*ranked.One:
+			case s.VotesHeldByCandidates()+s.NonTransferable != ranked.Value(v.Valid)*ranked.One:
 				return "the votes do not add up at stage " + strconv.Itoa(i+1)
 			case !slices.Equal(votes, s.Votes) || lost != s.NonTransferable:
 				return "following each paper gives other votes at stage " + strconv.Itoa(i+1)
@@ -125,7 +125,7 @@ func (p *paperTrace) after(stage int) (votes []ranked.Value, lost ranked.Value) 
 		kept = p.Quota
 	}
 	isOut := func(line int) bool {
-		elected, excluded := p.ElectedAt(p.Candidates[line]), p.ExcludedAt(p.Candidates[line])
+		elected, excluded := p.StageOfElection(p.Candidates[line]), p.StageOfExclusion(p.Candidates[line])
 		hasSeat, isExcluded := elected >= 0 && elected < stage, excluded >= 0 && excluded <= stage
 		return hasSeat || isExcluded
 	}

@@ -140,6 +140,6 @@ func (p *Pile) Count(e Election) Result {
 	for line, name := range e.Names {
 		c.candidates, c.holder = append(c.candidates, candidate{name: name, continuing: true}), append(c.holder, line)
 	}
-	c.run(p.bundles)
+	c.runStages(p.bundles)
 	return c.Result
 }

@@ -34,7 +34,7 @@ func count(t *testing.T, letters string, seats int, papers string, lots ...ranke
 		}
 	}
 	vote := ranked.Vote{Rule: tally.Rule{Quota: seats}, Names: strings.Split(letters, ""), Reopen: "R"}
-	v, err := ranked.OfPile(vote, &pile, nil, lots)
+	v, err := ranked.VerdictFromPile(vote, &pile, nil, lots)
 	if err != nil {
 		t.Fatal(err)
 	}

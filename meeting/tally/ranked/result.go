@@ -60,22 +60,22 @@ type Lot struct {
 	Drawn string `json:"drawn"` // is excluded, or has their surplus transferred first
 }
 
-// Continuing returns the votes that candidates hold after the stage.
-func (s Stage) Continuing() (sum Value) {
+// VotesHeldByCandidates returns the votes that candidates hold after the stage.
+func (s Stage) VotesHeldByCandidates() (sum Value) {
 	for _, v := range s.Votes {
 		sum += v
 	}
 	return sum
 }
 
-// ElectedAt returns the index of the stage at which the candidate was elected,
+// StageOfElection returns the index of the stage at which the candidate was elected,
 // or -1 if there is none.
-func (r Result) ElectedAt(candidate string) int {
+func (r Result) StageOfElection(candidate string) int {
 	return slices.IndexFunc(r.Stages, func(s Stage) bool { return slices.Contains(s.Elected, candidate) })
 }
 
-// ExcludedAt returns the index of the stage at which the candidate was excluded,
+// StageOfExclusion returns the index of the stage at which the candidate was excluded,
 // or -1 if there is none.
-func (r Result) ExcludedAt(candidate string) int {
+func (r Result) StageOfExclusion(candidate string) int {
 	return slices.IndexFunc(r.Stages, func(s Stage) bool { return s.Action == Exclusion && s.From == candidate })
 }

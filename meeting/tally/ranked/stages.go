@@ -38,17 +38,17 @@ type counter struct {
 	total      Value
 }
 
-// run counts the bundles until the seats are filled, no candidate is left, or a
+// runStages counts the bundles until the seats are filled, no candidate is left, or a
 // lot is needed.
-func (c *counter) run(bundles []bundle) {
-	c.distribute(bundles, One, One)
+func (c *counter) runStages(bundles []bundle) {
+	c.distributeToNextPreferences(bundles, One, One)
 	c.endStage(Stage{Action: First})
-	for c.total > 0 && c.vacancies > 0 && len(c.continuing()) > 0 {
-		from, stage, ok := c.choose()
+	for c.total > 0 && c.vacancies > 0 && len(c.continuingCandidates()) > 0 {
+		from, stage, ok := c.chooseNextTransfer()
 		if !ok {
 			break
 		}
-		c.transfer(&c.candidates[from], stage.Action)
+		c.transferPapers(&c.candidates[from], stage.Action)
 		c.endStage(stage)
 	}
 	for _, cand := range c.candidates {
@@ -59,22 +59,22 @@ func (c *counter) run(bundles []bundle) {
 	}
 }
 
-// transfer moves the ballot papers of an elected or excluded candidate.
-func (c *counter) transfer(from *candidate, action Action) {
+// transferPapers moves the ballot papers of an elected or excluded candidate.
+func (c *counter) transferPapers(from *candidate, action Action) {
 	pile, votes := from.pile, from.votes
 	from.pile, from.continuing = nil, false
 	if action == Surplus {
 		from.votes = c.Quota
-		c.distribute(pile, votes-c.Quota, votes)
+		c.distributeToNextPreferences(pile, votes-c.Quota, votes)
 		return
 	}
 	from.votes = 0
-	c.distribute(pile, One, One)
+	c.distributeToNextPreferences(pile, One, One)
 }
 
-// distribute gives each bundle of ballot papers to its next preferred candidate
+// distributeToNextPreferences gives each bundle of ballot papers to its next preferred candidate
 // who is neither elected nor excluded, at the fraction part/whole of its value.
-func (c *counter) distribute(bundles []bundle, part, whole Value) {
+func (c *counter) distributeToNextPreferences(bundles []bundle, part, whole Value) {
 	for _, b := range bundles {
 		if part != whole {
 			b.value = uint32(Value(b.value).scaled(part, whole))
@@ -95,15 +95,15 @@ func (c *counter) endStage(s Stage) {
 	for _, cand := range c.candidates {
 		s.Votes = append(s.Votes, cand.votes)
 	}
-	s.NonTransferable, s.Elected = c.total-s.Continuing(), []string{}
+	s.NonTransferable, s.Elected = c.total-s.VotesHeldByCandidates(), []string{}
 	if c.total > 0 {
 		needed := c.Quota
 		if c.System == InstantRunOff {
-			needed = s.Continuing()/2 + 1
+			needed = s.VotesHeldByCandidates()/2 + 1
 		}
-		c.elect(&s, c.filter(func(cand candidate) bool { return cand.continuing && cand.votes >= needed }))
-		c.addNextReopen()
-		c.elect(&s, c.unopposed())
+		c.elect(&s, c.filterCandidates(func(cand candidate) bool { return cand.continuing && cand.votes >= needed }))
+		c.addNextReopenNominations()
+		c.elect(&s, c.unopposedCandidates())
 	}
 	c.Stages = append(c.Stages, s)
 }
@@ -120,10 +120,10 @@ func (c *counter) elect(s *Stage, winners []int) {
 	}
 }
 
-// addNextReopen enters a further "Re-open nominations" if the last one has just
+// addNextReopenNominations enters a further "Re-open nominations" if the last one has just
 // won a seat and seats remain. It receives the surplus of the last one, and all
 // later preferences for that line.
-func (c *counter) addNextReopen() {
+func (c *counter) addNextReopenNominations() {
 	if c.reopenLine < 0 || c.vacancies == 0 {
 		return
 	}
@@ -136,11 +136,11 @@ func (c *counter) addNextReopen() {
 	c.candidates = append(c.candidates, candidate{name: name, continuing: true})
 }
 
-// unopposed returns the continuing candidates if there are seats for all of
+// unopposedCandidates returns the continuing candidates if there are seats for all of
 // them. "Re-open nominations" can win any number of seats, so it opposes every
 // candidate for as long as it continues.
-func (c *counter) unopposed() []int {
-	left := c.continuing()
+func (c *counter) unopposedCandidates() []int {
+	left := c.continuingCandidates()
 	opposed := len(left) > 1 && c.includesReopen(left)
 	if opposed || len(left) > c.vacancies {
 		return nil
@@ -148,12 +148,12 @@ func (c *counter) unopposed() []int {
 	return left
 }
 
-func (c *counter) continuing() []int {
-	return c.filter(func(cand candidate) bool { return cand.continuing })
+func (c *counter) continuingCandidates() []int {
+	return c.filterCandidates(func(cand candidate) bool { return cand.continuing })
 }
 
-// filter returns the indexes of the candidates for whom keep returns true.
-func (c *counter) filter(keep func(candidate) bool) (indexes []int) {
+// filterCandidates returns the indexes of the candidates for whom keep returns true.
+func (c *counter) filterCandidates(keep func(candidate) bool) (indexes []int) {
 	for i, cand := range c.candidates {
 		if keep(cand) {
 			indexes = append(indexes, i)
@@ -162,27 +162,27 @@ func (c *counter) filter(keep func(candidate) bool) (indexes []int) {
 	return indexes
 }
 
-// choose returns the candidate whose ballot papers move next, and the start of
+// chooseNextTransfer returns the candidate whose ballot papers move next, and the start of
 // that stage. The largest surplus comes first. If there is none, the candidate
 // with the fewest votes is excluded. A tie is broken by the most recent stage at
 // which the votes differed, or else by a lot. If a lot is needed and has not been
 // drawn, choose sets c.Pending and returns false.
-func (c *counter) choose() (from int, s Stage, ok bool) {
+func (c *counter) chooseNextTransfer() (from int, s Stage, ok bool) {
 	s.Action = Surplus
-	tied := c.filter(func(cand candidate) bool { return c.System == ScottishSTV && cand.votes > c.Quota })
+	tied := c.filterCandidates(func(cand candidate) bool { return c.System == ScottishSTV && cand.votes > c.Quota })
 	if len(tied) == 0 {
-		s.Action, tied = Exclusion, c.continuing()
+		s.Action, tied = Exclusion, c.continuingCandidates()
 	}
 	stage := len(c.Stages) - 1
-	tied = c.Stages[stage].extremes(tied, s.Action)
-	equalNow := c.names(tied)
+	tied = c.Stages[stage].candidatesWithMostOrFewestVotes(tied, s.Action)
+	equalNow := c.candidateNames(tied)
 	for len(tied) > 1 && stage > 0 {
 		stage--
-		tied = c.Stages[stage].extremes(tied, s.Action)
+		tied = c.Stages[stage].candidatesWithMostOrFewestVotes(tied, s.Action)
 	}
 	from = tied[0]
 	if len(tied) > 1 {
-		tie := Tie{Action: s.Action, Among: c.names(tied)}
+		tie := Tie{Action: s.Action, Among: c.candidateNames(tied)}
 		s.Lot = findLot(c.lots, tie)
 		if s.Lot != nil {
 			from = tied[slices.Index(tie.Among, s.Lot.Drawn)]
@@ -205,7 +205,7 @@ func (c *counter) choose() (from int, s Stage, ok bool) {
 // all be excluded. Their order then changes no figure at any stage, so it needs
 // no lot.
 func (c *counter) allLoseWithoutVotes(tied []int) bool {
-	others := slices.DeleteFunc(c.continuing(), func(i int) bool { return slices.Contains(tied, i) })
+	others := slices.DeleteFunc(c.continuingCandidates(), func(i int) bool { return slices.Contains(tied, i) })
 	return c.candidates[tied[0]].votes == 0 && (len(others) >= c.vacancies || c.includesReopen(others))
 }
 
@@ -214,9 +214,9 @@ func (c *counter) includesReopen(candidates []int) bool {
 	return c.reopenLine >= 0 && slices.Contains(candidates, c.holder[c.reopenLine])
 }
 
-// extremes returns those of the given candidates who had the most votes after
+// candidatesWithMostOrFewestVotes returns those of the given candidates who had the most votes after
 // the stage if the action is Surplus, and otherwise those who had the fewest.
-func (s Stage) extremes(candidates []int, action Action) []int {
+func (s Stage) candidatesWithMostOrFewestVotes(candidates []int, action Action) []int {
 	votes := make([]Value, len(candidates))
 	for i, c := range candidates {
 		if c < len(s.Votes) { // otherwise the candidate entered the count later
@@ -236,7 +236,7 @@ func (s Stage) extremes(candidates []int, action Action) []int {
 	return found
 }
 
-func (c *counter) names(indexes []int) []string {
+func (c *counter) candidateNames(indexes []int) []string {
 	names := make([]string, len(indexes))
 	for i, index := range indexes {
 		names[i] = c.candidates[index].name

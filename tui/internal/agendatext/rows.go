@@ -61,7 +61,7 @@ var (
 func parseRows(text string) (rows []row) {
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 	if strings.Contains(text, "\t\"") { // a spreadsheet quotes cells that have line breaks
-		text = markup.Paste(text)
+		text = markup.ConvertPastedText(text)
 	}
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), ruleLine().MatchString)
 	numbered, dotted, hasPence := firstColumnNumbersRows(lines), hasDottedTimes(lines), !isVietnamese(text)

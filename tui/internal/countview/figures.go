@@ -163,14 +163,14 @@ func RemarksBelowTable(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v t
 	if !r.Rates() {
 		return OutcomeSentences(f, m, r, v)
 	}
-	repeatsTable := func(x ballot.Finding) bool { return x.InTable || x.Tone == ballot.Favourable }
+	repeatsTable := func(x ballot.ResultSentence) bool { return x.InTable || x.Tone == ballot.Favourable }
 	return styleResultRemarks(slices.DeleteFunc(resultRemarks(f, r, v), repeatsTable))
 }
 
 // resultRemarks returns the sentences that explain v, a result of the vote r,
 // and that are specific to its type of ballot paper. It returns nil for a plain
 // ballot paper.
-func resultRemarks(f widget.Frame, r *meeting.Round, v tally.Verdict) []ballot.Finding {
+func resultRemarks(f widget.Frame, r *meeting.Round, v tally.Verdict) []ballot.ResultSentence {
 	if ballot.IsPlain(r.Rule) {
 		return nil
 	}
@@ -179,7 +179,7 @@ func resultRemarks(f widget.Frame, r *meeting.Round, v tally.Verdict) []ballot.F
 
 // styleResultRemarks converts sentences about a vote result to styled text. It
 // highlights a favourable one, and puts "!" before one that raises a doubt.
-func styleResultRemarks(findings []ballot.Finding) (spans []widget.Span) {
+func styleResultRemarks(findings []ballot.ResultSentence) (spans []widget.Span) {
 	for _, finding := range findings {
 		if finding.Tone == ballot.Doubtful {
 			finding.Text = "! " + finding.Text

@@ -118,7 +118,8 @@ func arithmeticText(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.N
 		return otherVotesText(f, r, v, x)
 	}
 	if r.Title == "" && r.Rule.Weighted {
-		return strings.Join(append([]string{weightedSidesText(f, r, x) + "."}, paper.WeightedNotes(f, r, v)...), " ")
+		return strings.Join(append([]string{weightedSidesText(f, r, x) + "."}, paper.WeightedResultNotes(f, r, v)...),
+			" ")
 	}
 	sentences := []string{text.FormatVotes(f.Lang, r, x) + "."}
 	if final && x.Needed > 0 && !r.IsNobody(x.Name) {
@@ -139,7 +140,7 @@ func arithmeticText(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.N
 
 // weightedSidesText formats the votes on each side of the weighted motion r.
 func weightedSidesText(f widget.Frame, r *meeting.Round, x tally.NameResult) string {
-	return strings.Join(paper.WeightedSides(f, r, x), ", ")
+	return strings.Join(paper.DescribeWeightedVotesPerSide(f, r, x), ", ")
 }
 
 // otherVotesText describes the votes that were not in favour of n, a name in the

@@ -41,7 +41,7 @@ func (fm *Form) adaptInputForMarkupField(msg tea.Msg) tea.Msg {
 			return msg
 		}
 		fm.convertFieldToTextArea()
-		content = markup.Paste(content)
+		content = markup.ConvertPastedText(content)
 		if state.col > 0 && !fm.typingReplacesValue() && markup.IsTableRow(content) {
 			content = "\n" + content
 		}

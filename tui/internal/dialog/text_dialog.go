@@ -22,7 +22,7 @@ func ConvertPasteToMarkup(content string) string {
 	if strings.Contains(content, "\t") && strings.Count(content, "\r") == 2*strings.Count(content, "\r\r") {
 		content = strings.ReplaceAll(content, "\r\r", "\r")
 	}
-	return pasteForText(markup.Paste(cleanPaste(content)))
+	return pasteForText(markup.ConvertPastedText(cleanPaste(content)))
 }
 
 // CleanTypedText returns s, the text that a key press produced, without any

@@ -328,7 +328,7 @@ func (b *Buffer) CanJoinLines() bool {
 // from a PDF. It works on the selection, or else on the last paste.
 func (b *Buffer) JoinLines() {
 	from, to := b.joinableRowRange()
-	if joined := markup.Join(rowTexts(b.rows[from:to])); len(joined) > 0 {
+	if joined := markup.JoinWrappedLines(rowTexts(b.rows[from:to])); len(joined) > 0 {
 		b.replaceRows(from, to, rowsFromLines(b.rows[from].entry, joined))
 	}
 }

@@ -247,10 +247,10 @@ func (f importFile) newMeetingPlan(c *ui.Context) newmeeting.Plan {
 	template := f.template(c)
 	plan := newmeeting.FromTemplate(template, nil, c.Now, c.NewID)
 	baseSetup, letterhead := plan.Setup, f.roster.Letterhead()
-	plan.Organisation, plan.Year = letterhead.Propose(template, c.Now.Year())
+	plan.Organisation, plan.Year = letterhead.ProposeOrganisationAndYear(template, c.Now.Year())
 	plan.Setup = func(organisation string, year int) meeting.Setup {
 		s := f.roster.Fit(baseSetup(organisation, year))
-		s.Info = letterhead.Fill(s.Info)
+		s.Info = letterhead.FillMeetingInfo(s.Info)
 		// The IDs must be the same on every call, because registrations refer to
 		// them before the meeting is created.
 		for i := range s.Titles {
@@ -299,7 +299,7 @@ func (f importFile) importMembers(c *ui.Context) request.Request {
 	if leftOut := plan.Left(); leftOut != nil {
 		summary += " " + text.Explain(c.Lang, leftOut)
 	}
-	appointments := roster.Appointments(f.targetMeeting(c), bodies, c.NewID)
+	appointments := roster.OfficerAppointmentsFromImport(f.targetMeeting(c), bodies, c.NewID)
 	messages := text.Appointed(c.Lang, appointments)
 	bodies, summary = append(bodies, appointments...), strings.Join(append([]string{summary}, messages...), " ")
 	switch {

@@ -70,7 +70,7 @@ func (n pictureBuilder) candidatesPicture(title string, candidates []meeting.Can
 // seatsOf returns the number of winners under the rule r. It is 0 if there is no
 // limit, or if the vote only rates its candidates.
 func seatsOf(r tally.Rule) int {
-	if ballot.Rates(r) {
+	if ballot.RatesEveryLine(r) {
 		return 0
 	}
 	return r.Quota
@@ -224,7 +224,7 @@ func (n pictureBuilder) provisionalMotionLines(r *meeting.Round, v tally.Verdict
 // with the other votes.
 func (n pictureBuilder) motionVoteLines(r *meeting.Round, x tally.NameResult) []string {
 	if r.Rule.Weighted {
-		sides := paper.WeightedSides(n.Frame, r, x)
+		sides := paper.DescribeWeightedVotesPerSide(n.Frame, r, x)
 		return []string{sides[0], strings.Join(sides[1:], ", ")}
 	}
 	return []string{

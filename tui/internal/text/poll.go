@@ -151,5 +151,5 @@ var PollSides = map[tally.Mark]lang.Text{
 
 // DescribeSplit names each side that has votes in s, as in "70 for, 30 against".
 func DescribeSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {
-	return paper.DescribeSplit(l, w, s)
+	return paper.DescribeVoteSplit(l, w, s)
 }

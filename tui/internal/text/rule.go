@@ -27,7 +27,7 @@ func FormatRule(l lang.Speaker, r meeting.Rule) string {
 	}
 	if r.Source != "" {
 		s += " (" + r.Source + ")"
-	} else if ballot.IsProposal(r.Rule) {
+	} else if ballot.IsUnofficialPreset(r.Rule) {
 		s += " (" + l.T(RuleIsProposal) + ")"
 	}
 	return s

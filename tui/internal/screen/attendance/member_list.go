@@ -48,7 +48,7 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 			if len(bodies) == 0 {
 				return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 			}
-			appointments := roster.Appointments(c.Meeting, bodies, c.NewID)
+			appointments := roster.OfficerAppointmentsFromImport(c.Meeting, bodies, c.NewID)
 			messages := text.Appointed(c.Lang, appointments)
 			report := func(c *ui.Context) request.Request {
 				return ui.Notify{Text: strings.Join(append([]string{importSummary(c, plan, r.Left)}, messages...), " ")}
@@ -94,11 +94,11 @@ func parseTypedRoster(lines []string, m *meeting.Meeting) (roster.Roster, error)
 		return roster.Roster{}, nil
 	}
 	r, err := roster.Find([]roster.Sheet{sheet}, "")
-	r = r.Weighted(m)
+	r = r.WithStakesIfWeighted(m)
 	table := !errors.Is(err, roster.ErrNoHeader) && hasHeaderRow(r)
 	if !table {
 		r, err = roster.Find([]roster.Sheet{withStandardColumns(sheet, m.Weighting.Measure)}, "")
-		r = r.Weighted(m)
+		r = r.WithStakesIfWeighted(m)
 		// Line 0 is the header that withStandardColumns added.
 		r.Left = slices.DeleteFunc(r.Left, func(l roster.Left) bool { return l.Line == 0 })
 	}

@@ -258,7 +258,7 @@ func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 func recordNewMember(c *ui.Context, b meeting.Body) (request.Request, error) {
 	bodies := []meeting.Body{b}
 	record, err := c.CheckedRecord(b)
-	appointments := roster.Appointments(c.Meeting, bodies, c.NewID)
+	appointments := roster.OfficerAppointmentsFromImport(c.Meeting, bodies, c.NewID)
 	if err != nil || len(appointments) == 0 {
 		return record, err
 	}

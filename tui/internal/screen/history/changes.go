@@ -102,9 +102,9 @@ func (d describer) formatTotals(before *meeting.Meeting, b meeting.TotalsEntered
 func (d describer) formatWeightedTotals(r *meeting.Round, v tally.Votes) string {
 	n := tally.NameResult{Agree: v.Agree, Disagree: v.Disagree, None: v.None}
 	if v.Disagree+v.None == 0 {
-		return paper.WeightedSides(d, r, n)[0]
+		return paper.DescribeWeightedVotesPerSide(d, r, n)[0]
 	}
-	return strings.Join(paper.WeightedSides(d, r, n), ", ")
+	return strings.Join(paper.DescribeWeightedVotesPerSide(d, r, n), ", ")
 }
 
 // pileQualifier returns the words that mark an event as entering a pile of ballot

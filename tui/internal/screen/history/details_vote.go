@@ -160,7 +160,7 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 		}}
 	case meeting.LevelsDecided:
 		return &eventDetails{subject: d.roundName(b.Round), extra: func() string {
-			return ui.JoinParts(paper.DecidedLevels(d.before().Round(b.Round), b),
+			return ui.JoinParts(paper.DescribeDecidedGrades(d.before().Round(b.Round), b),
 				d.formatLabelled(text.Reason, b.Reason))
 		}}
 	case meeting.LotDrawn:

@@ -27,7 +27,7 @@ func Warnings(c *ui.Context) (warnings []Warning) {
 		if s.Item != nil {
 			section = s.Item.Heading()
 		}
-		for _, e := range paper.Warnings([]paper.Section{s}) {
+		for _, e := range paper.EntriesWithWarnings([]paper.Section{s}) {
 			warnings = append(warnings, Warning{
 				Description: c.T(text.WarningSummaries[e.Warning], section),
 				Show:        ui.EditMinutes{Section: s.ID, Entry: e.Key},

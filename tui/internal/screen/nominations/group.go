@@ -16,7 +16,7 @@ import (
 // groupActions returns the palette command that puts nominees for t in a group. It
 // returns nil unless t has nominees and its vote grades them.
 func (n *Screen) groupActions(c *ui.Context, t *meeting.Title) []ui.Action {
-	if len(t.Nominees) == 0 || !ballot.Rates(t.Rule.Rule) {
+	if len(t.Nominees) == 0 || !ballot.RatesEveryLine(t.Rule.Rule) {
 		return nil
 	}
 	selected := t.Nominees[n.cursor.Index]
@@ -81,7 +81,7 @@ func groupMembersDialog(
 func addGroupColumn(t *meeting.Title, columns []widget.Column, rows []widget.Row) []widget.Column {
 	const afterName, share = 2, 3 // the column takes a third of the table
 	inGroup := func(x *meeting.Nominee) bool { return x.Group.Name != "" }
-	if !slices.ContainsFunc(t.Nominees, inGroup) || !ballot.Rates(t.Rule.Rule) {
+	if !slices.ContainsFunc(t.Nominees, inGroup) || !ballot.RatesEveryLine(t.Rule.Rule) {
 		return columns
 	}
 	for i, x := range t.Nominees {

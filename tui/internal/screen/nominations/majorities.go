@@ -50,7 +50,7 @@ func describeProfile(f widget.Frame, p meeting.Profile) string {
 	if p.Year > 0 {
 		source = f.T(text.ProfileYear, source, p.Year)
 	}
-	if source == "" && ballot.IsProposal(p.Rule.Rule) {
+	if source == "" && ballot.IsUnofficialPreset(p.Rule.Rule) {
 		source = f.T(text.RuleIsProposal)
 	}
 	source = cmp.Or(outdatedRuleWarning(f, p), source)
@@ -66,7 +66,7 @@ func describeProfile(f widget.Frame, p meeting.Profile) string {
 // prescribes, it returns the word "proposal".
 func formatThreshold(f widget.Frame, p meeting.Profile) string {
 	switch {
-	case p.Rule.Source == "" && ballot.IsProposal(p.Rule.Rule):
+	case p.Rule.Source == "" && ballot.IsUnofficialPreset(p.Rule.Rule):
 		return f.T(text.RuleProposal)
 	case p.Rule.Threshold.Num == 0, !ballot.UsesMajority(p.Rule.Rule):
 		return ""

@@ -232,7 +232,9 @@ func TestGraded_CorrectionAndSecondCountOnDevice(t *testing.T) {
 }
 
 func TestGraded_MirroredMode(t *testing.T) {
-	useLevels := func(r *meeting.Rule) { r.Rule = ballot.Named(graded.Paper).ApplyIn(lang.Vietnamese, r.Rule) }
+	useLevels := func(r *meeting.Rule) {
+		r.Rule = ballot.DefinitionNamed(graded.Paper).ConvertRule(lang.Vietnamese, r.Rule)
+	}
 	s := story.OpenMirrored(t, append(story.WithRule(useLevels), issued(5)...)).Press("5", "enter")
 	s.WantStrip("Các mức", "gõ một chữ số cho mỗi tên")
 	s.Press("2", "1", "2").WantStrip("› 212", "hợp lệ, 3 trên 3 tên có mức")
@@ -252,7 +254,7 @@ func TestGraded_PrintsPercentagesBesideJobTitles(t *testing.T) {
 				Name: s.Units[0].Name, Office: "Kế toán",
 			}
 			options := graded.Options{Levels: strings.Split(levels, "; "), Decide: graded.None}
-			s.Titles[0].Rule.Rule, _ = options.Apply(tally.Default(tally.Returned))
+			s.Titles[0].Rule.Rule, _ = options.ApplyToRule(tally.Default(tally.Returned))
 		})
 		nominee := meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}
 		s := story.Open(t, append(bodies, meeting.Nominated{Title: story.MinistryAward, NewNominee: nominee},

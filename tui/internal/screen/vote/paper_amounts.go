@@ -27,7 +27,7 @@ func (v *Screen) votesPerCandidateAction(c *ui.Context, r *meeting.Round, p meet
 // more votes than p has, because the voter may have written them. The page then shows
 // that the paper is invalid before the user records it.
 func (v *Screen) votesPerCandidateForm(c *ui.Context, r *meeting.Round, p meeting.Paper) dialog.Dialog {
-	entitlement := r.Rule.Entitlement(p.ForCounting())
+	entitlement := r.Rule.CumulativeVotesAllowed(p.ForCounting())
 	fields := make([]dialog.Field, len(r.Candidates))
 	for i, amount := range formatVotesPerCandidate(c, r, p) {
 		fields[i] = dialog.Field{
@@ -101,5 +101,6 @@ func describeVotesUsed(c *ui.Context, r *meeting.Round, p meeting.Paper) string 
 		return ""
 	}
 	counted := p.ForCounting()
-	return c.T(text.AmountsGiven, formatVotes(c, r, counted.Given()), formatVotes(c, r, r.Rule.Entitlement(counted)))
+	return c.T(text.AmountsGiven, formatVotes(c, r, counted.TotalVotesGiven()),
+		formatVotes(c, r, r.Rule.CumulativeVotesAllowed(counted)))
 }

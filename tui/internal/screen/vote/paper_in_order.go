@@ -23,7 +23,7 @@ func (v *Screen) eraseLastMarkAction(c *ui.Context, r *meeting.Round, p meeting.
 			line = max(0, line-1)
 		}
 		v.entry.pastLastLine = false
-		return v.editBallotPaperLine(c, r, p, lineEdit{ballot.Give(tally.None), line, line})
+		return v.editBallotPaperLine(c, r, p, lineEdit{ballot.SetMarkEdit(tally.None), line, line})
 	}}
 }
 

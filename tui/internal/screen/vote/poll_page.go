@@ -33,7 +33,7 @@ func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {
 		page.Intro = append(page.Intro, widget.NewPassage(widget.Strong.Span("◂ "+c.T(text.RollFor, name)+" ▸")))
 	}
 	if r.Demand != nil {
-		hands := paper.ReplacedHandsSentence(c, *r.Demand, strconv.Itoa)
+		hands := paper.ReplacedShowOfHandsSentence(c, *r.Demand, strconv.Itoa)
 		page.Intro = append(page.Intro, widget.NewPassage(widget.Faint.Span(hands)))
 	}
 	if r.Poll[p.candidate].Totals == nil {

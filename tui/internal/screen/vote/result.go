@@ -137,7 +137,7 @@ func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict, winners [
 	if n := r.MaxCardsYetToVote(); n > 0 {
 		lines = append(lines, c.T(text.DeclareWaitingCards, n), "")
 	}
-	for _, departure := range paper.DepartureSentences(c, c.Meeting, r) {
+	for _, departure := range paper.IgnoredProxyInstructionSentences(c, c.Meeting, r) {
 		lines = append(lines, departure, "")
 	}
 	if teller := remoteTellerName(c, r); teller != "" {

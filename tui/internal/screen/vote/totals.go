@@ -63,7 +63,7 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 				return nil, err
 			}
 			for i, s := range val[headerFields:] {
-				if err := entry.Add(&t, s); err != nil {
+				if err := entry.ParseAndAppendLine(&t, s); err != nil {
 					return nil, &dialog.FieldError{Field: headerFields + i, Err: err}
 				}
 			}
@@ -79,13 +79,13 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 }
 
 // confirmTotals returns a request that asks the user to confirm any unusual
-// figures in the totals t; see [ballot.TotalsEntry.Query]. If there are none, it
+// figures in the totals t; see [ballot.TotalsEntry.ConfirmationClause]. If there are none, it
 // returns record.
 func confirmTotals(c *ui.Context, r *meeting.Round, t tally.Totals, record request.Request) request.Request {
 	var lines []string
 	entry := r.BallotType().Totals()
 	for i, candidate := range r.Candidates {
-		if query := entry.Query(c, t, i); query != "" {
+		if query := entry.ConfirmationClause(c, t, i); query != "" {
 			lines = append(lines, candidate.Name+": "+query+".")
 		}
 	}

@@ -146,7 +146,7 @@ func TestSharedBallotPaper_OneVoteEach(t *testing.T) {
 func TestTitleForm_RefusesWeightedGradedBallot(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, blockOfFlats(meeting.RoundDown))
-	graded := ballot.Named("graded").Presets(lang.Vietnamese)[0].Name
+	graded := ballot.DefinitionNamed("graded").Presets(lang.Vietnamese)[0].Name
 	s.Press("4", "+", "Ban quản trị", "tab", "tab")
 	for i := 0; !strings.Contains(s.Screen(), graded); i++ {
 		s.Assert(i < 40, "no graded rule is offered")

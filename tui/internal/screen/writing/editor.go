@@ -175,7 +175,7 @@ func (e *Editor) MoveResultBelowDebate(round meeting.ID, then request.Request) r
 		return then
 	}
 	return ui.WithContext(func(c *ui.Context) request.Request {
-		if edit, split := paper.SplitAroundDebate(c.Meeting, round); split {
+		if edit, split := paper.MoveMotionResultBelowDebate(c.Meeting, round); split {
 			return ui.Record{Body: edit, Then: ui.WithContext(follow)}
 		}
 		return then

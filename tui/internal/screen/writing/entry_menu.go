@@ -43,7 +43,7 @@ func (e *Editor) wordingOptions(c *ui.Context, entry editor.CursorEntry) (option
 	_, read := paper.FindEntry(c.Entries(), entry.Key)
 	if read != nil && read.Warning != paper.NoWarning && read.Warning != paper.VoteOmitted {
 		options = append(options,
-			dialog.Option{Label: c.T(text.EntryKeepMine), Result: ui.Record{Body: paper.KeepMine(*read)}})
+			dialog.Option{Label: c.T(text.EntryKeepMine), Result: ui.Record{Body: paper.KeepSecretaryWording(*read)}})
 	}
 	if entry.Recorded == nil {
 		return options

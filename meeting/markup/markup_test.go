@@ -183,7 +183,8 @@ func FuzzPaste(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		kept := func(s string) string { return strings.ReplaceAll(lettersAndDigits(s), "o", "") } // o may be a bullet
-		if got := ConvertPastedText(text); utf8.ValidString(text) && (kept(got) != kept(text) || strings.Contains(got, "\t")) {
+		if got := ConvertPastedText(text); utf8.ValidString(text) &&
+			(kept(got) != kept(text) || strings.Contains(got, "\t")) {
 			t.Errorf("Paste(%q) = %q", text, got)
 		}
 	})

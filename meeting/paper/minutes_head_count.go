@@ -19,7 +19,8 @@ import (
 // of the membership or any attendance.
 func (w *writer) usesHeadCount() bool {
 	counted := len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{}
-	unstated := w.m.QuorumRuleAt(w.rollCallTime()).IsNone() || w.isMembershipSizeUnknown() || w.m.IsWrittenUpWithoutAttendance()
+	unstated := w.m.QuorumRuleAt(w.rollCallTime()).IsNone() ||
+		w.isMembershipSizeUnknown() || w.m.IsWrittenUpWithoutAttendance()
 	return counted || unstated || w.m.QuorumBasis != meeting.InPerson || w.m.IsWeighted()
 }
 

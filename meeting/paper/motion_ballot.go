@@ -94,7 +94,8 @@ func (w *writer) buildMotionBallot(motion string, used fileNamer) Document {
 // a ballot paper.
 func motionsCountedInSecret(m *meeting.Meeting) []*meeting.Round {
 	return slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool {
-		return r.Title != "" || !r.Method.Secret() || len(r.Verdict.Names) == 0 || r != decidedMotionsOnSamePaper(m, r)[0]
+		return r.Title != "" || !r.Method.Secret() || len(r.Verdict.Names) == 0 ||
+			r != decidedMotionsOnSamePaper(m, r)[0]
 	})
 }
 

@@ -37,7 +37,8 @@ func (w *writer) explainSharedPaperMotionResult(r *meeting.Round) string {
 	if r.Cast != nil && r.Casting() {
 		return w.localise(castingVoteDecided)
 	}
-	if needed := w.describeVotesNeededForMotion(r); needed != w.describeVotesNeededForMotion(decidedMotionsOnSamePaper(w.m, r)[0]) {
+	needed := w.describeVotesNeededForMotion(r)
+	if needed != w.describeVotesNeededForMotion(decidedMotionsOnSamePaper(w.m, r)[0]) {
 		return needed
 	}
 	return ""

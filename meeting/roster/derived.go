@@ -65,7 +65,8 @@ func (s series) isDerivedFrom(sources []series, heading string) bool {
 		}
 		for _, b := range sources[:i] {
 			difference := func(row int) meeting.Points { return max(a[row]-b[row], b[row]-a[row]) }
-			if s.matchesFormula(difference) || s.matchesFormula(func(row int) meeting.Points { return a[row] + b[row] }) {
+			if s.matchesFormula(difference) ||
+				s.matchesFormula(func(row int) meeting.Points { return a[row] + b[row] }) {
 				return true
 			}
 		}

@@ -49,7 +49,8 @@ func (h header) hasMemberNameIn(l Line) bool {
 	member := h.memberColumn()
 	cell := l.cell(member.At)
 	own, _ := classifyCell(cell)
-	return member.isPersonName && member.cells.hasNameWords() && own == member.cells.content && !headingSuggestsNames(cell)
+	return member.isPersonName && member.cells.hasNameWords() &&
+		own == member.cells.content && !headingSuggestsNames(cell)
 }
 
 // looksLikeDataRow reports whether l is more like the rows below it than like a

@@ -162,7 +162,8 @@ func (c Column) likelihoodOfListingMembers(membersArePeople bool) memberColumnLi
 		return secondaryHeading
 	case c.explicit && !namesMembers:
 		return noClaim
-	case isHeaded && c.cells.hasNoWords() && (membersArePeople || c.isPersonName): // an organisation may be called "A05"
+	case isHeaded && c.cells.hasNoWords() &&
+		(membersArePeople || c.isPersonName): // an organisation may be called "A05"
 		return contradictedClaim
 	case namesMembers, !membersArePeople && c.Field == Unit:
 		return primaryHeading

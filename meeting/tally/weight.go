@@ -147,7 +147,8 @@ func (t Totals) inDecidingUnit() Totals {
 	if w == nil {
 		return t
 	}
-	t.Returned, t.Valid, t.Invalid, t.Blank = w.Returned.clampToInt(), w.Valid.clampToInt(), w.Invalid.clampToInt(), w.Blank.clampToInt()
+	t.Returned, t.Valid = w.Returned.clampToInt(), w.Valid.clampToInt()
+	t.Invalid, t.Blank = w.Invalid.clampToInt(), w.Blank.clampToInt()
 	t.Reasons, t.Votes = map[string]int{}, nil
 	for reason, votes := range w.Reasons {
 		t.Reasons[reason] = votes.clampToInt()

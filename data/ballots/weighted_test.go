@@ -66,7 +66,7 @@ func TestCount_ExplainsBadWeightedInput(t *testing.T) {
 		{weighted, header + "1,,999999999999999,1\n2,,1,1\n", `line 3, column 3: there are too many votes`},
 		{weighted + `,"system":"cumulative","quota":1`, header + "1,,4,x\n", `line 2, column 4: "x" is not a number`},
 		{weighted + `,"system":"cumulative"`, header, `"quota" must be from 1 to 1000`},
-		{weighted + `,"levels":["Good","Fair"]`, header, `"weighted" cannot be used with graded or ranked`},
+		{weighted + `,"levels":["Good","Fair"]`, header, `"weighted" cannot be used with this type of ballot paper`},
 		{`"weighted":true,"base":"present","present":9`, header, `"present_votes" must be given`},
 		{`"base":"valid","issued_votes":9`, header, `"weighted" must be true`},
 	} {

@@ -104,20 +104,20 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	if c.Meeting.IsWeighted() || len(c.Meeting.Holdings) > 0 {
 		door = append(door, DoorRegistrationAction(c, "ctrl+d"))
 	}
-	editList, prepare := []ui.Action{add, edit}, []ui.Action(nil)
-	if c.Meeting.Phase() == meeting.Planned { // correcting the list matters more than attendance
-		editList, prepare = nil, []ui.Action{edit, add}
+	common, others := a.markActions(c, u), []ui.Action{markRest, add}
+	if c.Meeting.Phase() == meeting.Planned { // names are corrected mostly before the meeting
+		common = append(common, edit)
+	} else {
+		others = append(others, edit)
 	}
 	// The occasional actions follow the common ones, which therefore keep
 	// their places in the help line.
 	return slices.Concat(
-		prepare,
-		append(a.markActions(c, u), chooseStatus),
+		append(common, chooseStatus),
 		door,
 		a.replaceOfficerActions(c, u),
 		vote.LatePaperActions(c, c.Meeting.OpenRounds()...),
-		[]ui.Action{markRest},
-		editList,
+		others,
 		[]ui.Action{find, importFile, typeList, removeMemberAction(c, u).OnRow(u.Name)},
 		[]ui.Action{headCountAction(c, "ctrl+k")},
 		moves,

@@ -245,7 +245,13 @@ func (w *twinSession) randomStep() {
 	case n < 6 && w.mirrored.App.TopDialog() == nil && w.mirrored.View().Cursor == nil:
 		w.press("ctrl+r") // in private text, the key has a meaning only in mirrored mode
 	default:
-		w.press(keys[w.rand.IntN(len(keys))])
+		key := keys[w.rand.IntN(len(keys))]
+		// Scrolling the preview chooses where typed text goes, but only if the
+		// preview is visible. The two records would rightly differ.
+		scrolls := w.plain.App.ShowsDocuments() && w.plain.App.TopDialog() == nil && (key == "space" || key == "down")
+		if !scrolls {
+			w.press(key)
+		}
 	}
 }
 

@@ -48,9 +48,9 @@ func closedSessionForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	}, ui.Notify{Text: c.T(text.ConfidentialSaved)})
 }
 
-// exposesConfidentialSubItem reports whether rearranging the agenda of m into
-// the given outline would make a sub-item public, by taking it out from under
-// its confidential parent.
+// exposesConfidentialSubItem reports whether rearranging the agenda of m would
+// make a sub-item public, by taking it out from under its confidential parent.
+// outline lists the items in their new order, with their new nesting levels.
 func exposesConfidentialSubItem(m *meeting.Meeting, outline []meeting.OutlineItem) bool {
 	closedLevel := 0 // the level of the confidential item that is being passed; 0 if none
 	for _, o := range outline {

@@ -126,9 +126,10 @@ func itemToInsertAfter(m *meeting.Meeting, it *meeting.Item) *meeting.Item {
 	return it
 }
 
-// insertItemForm returns a form that adds the agenda item id on the given level.
-// The new item follows the item after and its sub-items, or comes last if there
-// is no such item. The request, which may be nil, is handled once it is saved.
+// insertItemForm returns a form that adds an agenda item with the given ID and
+// nesting level. The new item is placed behind the item that "after" identifies
+// and its sub-items, or last if there is no such item. The given request, which
+// may be nil, is handled once the new item is saved.
 func insertItemForm(
 	c *ui.Context, title lang.Text, id, after meeting.ID, level int, then request.Request,
 ) dialog.Dialog {

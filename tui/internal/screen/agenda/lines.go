@@ -66,17 +66,16 @@ func parseItemLine(line string) itemLine {
 	return l
 }
 
-// parseOutline returns the nesting level, label and name of each agenda line. The
-// entry field of every line must be non-empty.
-func parseOutline(lines []itemLine) []meeting.AgendaLine {
+// parseLevelsAndLabels returns the nesting level, label (such as "2.") and name
+// of each agenda line. No line may have an empty name.
+func parseLevelsAndLabels(lines []itemLine) []meeting.AgendaLine {
 	return meeting.ParseAgenda(ui.Labels(lines, func(l itemLine) string { return l.entry }))
 }
 
-// Parse parses the draft of an agenda that an earlier version saved, with one
-// item per line. It returns the items and their
-// outline, which gives each a level and label. A line that repeats or rewords
-// an existing item keeps that item's ID, so the item keeps its text and
-// motions.
+// Parse parses an agenda that an earlier version of thuky saved as a draft,
+// with one item per line. It returns the items and, in a second slice, the
+// nesting level and label of each. A line that repeats or rewords an existing
+// item keeps that item's ID, so the item keeps its text and motions.
 func Parse(
 	typed []string, known []*meeting.Item, newID func() meeting.ID,
 ) ([]meeting.NewItem, []meeting.AgendaLine, error) {
@@ -92,7 +91,7 @@ func Parse(
 			return nil, nil, &meeting.Refusal{Why: text.ErrItemLine, Details: []any{i + 1, s}}
 		}
 	}
-	items, outline := make([]meeting.NewItem, len(lines)), parseOutline(lines)
+	items, outline := make([]meeting.NewItem, len(lines)), parseLevelsAndLabels(lines)
 	for i, l := range lines {
 		if it := repeated[i]; it != nil {
 			outline[i].Label, outline[i].Name = it.Label, it.Name
@@ -175,7 +174,7 @@ func matchToExistingItems(edited []meeting.NewItem, known []*meeting.Item) []*me
 		oldWords := strings.Fields(name.Search(old.Name))
 		best, bestShared := -1, 0
 		for i := range edited {
-			if shared := sharedWordCount(oldWords, words[i]); matches[i] == nil && shared > bestShared {
+			if shared := wordsSharedByRewordedName(oldWords, words[i]); matches[i] == nil && shared > bestShared {
 				best, bestShared = i, shared
 			}
 		}
@@ -186,12 +185,12 @@ func matchToExistingItems(edited []meeting.NewItem, known []*meeting.Item) []*me
 	return matches
 }
 
-// sharedWordCount measures whether one name rewords another. a and b are the
-// words of the two names. If every word of the shorter name is in the longer,
-// allowing a typing error in each, it returns the number of those words.
-// Otherwise it returns 0, as for "Report of the youth committee" and "Report of
-// the finance committee".
-func sharedWordCount(a, b []string) int {
+// wordsSharedByRewordedName measures whether one name rewords another. a and b
+// are the words of the two names. If every word of the shorter name is in the
+// longer, allowing a typing error in each, it returns the number of those
+// words. Otherwise it returns 0, as for "Report of the youth committee" and
+// "Report of the finance committee".
+func wordsSharedByRewordedName(a, b []string) int {
 	if len(b) < len(a) {
 		a, b = b, a
 	}

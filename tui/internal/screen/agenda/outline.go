@@ -11,10 +11,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// outlineActions returns the actions that move an agenda item or change its
-// nesting level, together with its sub-items. It includes the actions that
-// change the numbering of the agenda.
-func outlineActions(c *ui.Context, it *meeting.Item) []ui.Action {
+// moveIndentAndNumberItemActions returns the actions that move an agenda item
+// or change its nesting level, together with its sub-items. It includes the
+// actions that change the numbering of the agenda.
+func moveIndentAndNumberItemActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	m := c.Meeting
 	siblings := m.SubItems(m.Parent(it))
 	arrow := func(direction string, name lang.Text, b meeting.Body) ui.Action {
@@ -66,10 +66,10 @@ func numberingActions(c *ui.Context) []ui.Action {
 	return actions
 }
 
-// removeAction returns the action that removes an agenda item before the
+// removeOrOmitItemAction returns the action that removes an agenda item before the
 // meeting. Once the meeting has begun, the action instead leaves the item out
 // of the minutes or puts it back.
-func removeAction(c *ui.Context, it *meeting.Item) ui.Action {
+func removeOrOmitItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 	keys := []string{"delete"}
 	heading := meeting.HeadingKey(meeting.ItemSection(it.ID))
 	toggled := meeting.EntryEdit{Key: heading, EntryWording: c.Meeting.Wording(heading)}

@@ -103,18 +103,20 @@ func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 			return nil, err
 		}
 		replace := confirmItemRemoval(c, dropped, record)
-		if exposesConfidentialSubItem(c.Meeting, outlineAfterReplacement(bodies, agenda)) {
+		if exposesConfidentialSubItem(c.Meeting, itemOrderAndLevelsAfterReplacement(bodies, agenda)) {
 			return c.ConfirmMoveOutOfConfidentialItem(replace), nil
 		}
 		return replace, nil
 	}
 }
 
-// outlineAfterReplacement returns the order and nesting levels that the agenda
-// items will have once bodies are recorded. bodies are the event payloads that
-// replace the meeting's agenda with the given one. It returns nil if they
-// change only text.
-func outlineAfterReplacement(bodies []meeting.Body, agenda agendatext.Agenda) (outline []meeting.OutlineItem) {
+// itemOrderAndLevelsAfterReplacement returns the order and nesting levels that
+// the agenda items will have after the meeting's agenda is replaced with the
+// given one. bodies are the event payloads that make the replacement. It
+// returns nil if they change only text.
+func itemOrderAndLevelsAfterReplacement(
+	bodies []meeting.Body, agenda agendatext.Agenda,
+) (outline []meeting.OutlineItem) {
 	for _, body := range bodies {
 		switch b := body.(type) {
 		case meeting.OutlineSet:
@@ -164,7 +166,7 @@ func (*pastePreview) Keys() (next dialog.Key, all []dialog.Key) {
 func (p *pastePreview) View(f widget.Frame) (string, *tea.Cursor) {
 	const maxWidth, borderWidth, borderHeight = 84, 4, 2
 	w := min(maxWidth, f.W-2)
-	remark := widget.Faint.Span(p.omissionsText(f))
+	remark := widget.Faint.Span(p.describeSkippedContent(f))
 	if p.err != nil {
 		remark = widget.Bad.Span("! " + text.Explain(f, p.err))
 	}
@@ -173,9 +175,9 @@ func (p *pastePreview) View(f widget.Frame) (string, *tea.Cursor) {
 	return widget.Box(f.WithSize(w, len(lines)+borderHeight), f.T(text.AgendaPasteTitle), lines), nil
 }
 
-// omissionsText returns the sentences below the previewed items, which say what
-// parts of the pasted text or file were left out.
-func (p *pastePreview) omissionsText(f widget.Frame) string {
+// describeSkippedContent returns the sentences below the previewed items, which
+// say what parts of the pasted text or file were left out.
+func (p *pastePreview) describeSkippedContent(f widget.Frame) string {
 	remark := p.dropped[f.Lang] + " " + f.T(text.AgendaPasteHint)
 	if n := len(p.agenda.Skipped); n > 0 {
 		remark = f.T(text.AgendaSkipped, n) + " " + remark
@@ -183,8 +185,9 @@ func (p *pastePreview) omissionsText(f widget.Frame) string {
 	return strings.TrimSpace(remark)
 }
 
-// itemTable returns one row for each pasted item, with its lead and duration. The
-// start of its text follows its name. Skipped lines come last.
+// itemTable returns one row for each pasted agenda item, with its presenter and
+// duration. Each name is followed by the first words of the item's text. Lines
+// that were skipped come last.
 func (p *pastePreview) itemTable(f widget.Frame) widget.Table {
 	rows := make([]widget.Row, len(p.agenda.Items))
 	for i, item := range p.agenda.Items {

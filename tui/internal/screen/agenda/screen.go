@@ -78,8 +78,10 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	edit := ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit, canEdit,
 		func() dialog.Dialog { return editItemForm(c, it) })
 	write.Rare, skip.Rare = planned, planned // leave the footer to the keys that edit the list
-	actions := []ui.Action{beginOrFinishAction(c, it), write, a.insertAction(c, it), skip, removeAction(c, it), edit}
-	return slices.Concat(actions, outlineActions(c, it), moves)
+	actions := []ui.Action{
+		beginOrFinishAction(c, it), write, a.insertAction(c, it), skip, removeOrOmitItemAction(c, it), edit,
+	}
+	return slices.Concat(actions, moveIndentAndNumberItemActions(c, it), moves)
 }
 
 // Review returns the request that shows the agenda, for the user to edit. If an

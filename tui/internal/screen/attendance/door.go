@@ -18,15 +18,15 @@ import (
 // DoorRegistrationAction returns the action that opens a dialog for registering
 // members and proxy holders as they arrive.
 func DoorRegistrationAction(c *ui.Context, keys ...string) ui.Action {
-	return ui.DialogAction(keys, text.DoorName, checkAttendanceOpen(c), func() dialog.Dialog {
+	return ui.DialogAction(keys, text.DoorName, canChangeAttendanceFunc(c), func() dialog.Dialog {
 		return doorRegistrationPicker(c, "")
 	})
 }
 
 // doorRegistrationPicker returns the dialog that finds and registers the next
 // person to arrive. Its title shows the current quorum. The remark, which may
-// be empty, reports the previous registration. A name that is not listed is
-// taken to be that of a new proxy holder.
+// be empty, reports the previous registration. If the user types an unlisted
+// name, the person is treated as a new proxy holder.
 func doorRegistrationPicker(c *ui.Context, remark string) *dialog.Pick {
 	options := []dialog.Option{{
 		Label: c.T(text.DoorAddProxy), Note: remark, Harmless: true,
@@ -63,7 +63,7 @@ func memberArrivalOption(c *ui.Context, u *meeting.Unit, votesGivenAway meeting.
 	mark := func(s meeting.Status) meeting.Body { return meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: s} }
 	o := dialog.Option{Label: u.Label(), Keywords: u.Attendee().Name + " " + strconv.Itoa(int(u.Card))}
 	owned := c.Meeting.VotesOf(u)
-	state, votes := "", votesLabel(c, owned)
+	state, votes := "", voteCountLabelIfWeighted(c, owned)
 	switch {
 	case u.Status == meeting.Present:
 		o.Note, state = c.T(text.DoorAgain), c.T(text.Statuses[u.Status])
@@ -103,13 +103,13 @@ func proxyHolderArrivalOption(c *ui.Context, card meeting.Card) dialog.Option {
 			return addProxyOrLeavePicker(c, card.Holder, meeting.HolderMarked{Name: holder})
 		})
 	}
-	o.Detail = ui.JoinParts(state, votesLabel(c, card.Votes), c.T(text.DoorCard, int(card.Number)))
+	o.Detail = ui.JoinParts(state, voteCountLabelIfWeighted(c, card.Votes), c.T(text.DoorCard, int(card.Number)))
 	return o
 }
 
-// votesLabel returns a number of votes with its noun, or "" unless votes are
-// weighted.
-func votesLabel(c *ui.Context, v meeting.Votes) string {
+// voteCountLabelIfWeighted returns a label such as "300 votes". It returns ""
+// if every member has exactly one vote.
+func voteCountLabelIfWeighted(c *ui.Context, v meeting.Votes) string {
 	if !c.Meeting.IsWeighted() {
 		return ""
 	}
@@ -129,9 +129,10 @@ func addProxyOrLeavePicker(c *ui.Context, who meeting.Party, leave meeting.Body)
 	}, nil)
 }
 
-// proxyGiverPicker returns a dialog that asks whose proxy the holder has brought,
-// and then opens the form for it. The holder may be zero. A member who has given a proxy
-// is marked but still listed, because it may cover only some votes or items.
+// proxyGiverPicker returns a dialog that asks which member has appointed holder
+// as their proxy, and then opens the form that records the proxy. holder may be
+// the zero value. Members who already have a proxy are marked but still listed,
+// because that proxy may cover only some of their votes or some agenda items.
 func proxyGiverPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
 	given := map[meeting.ID]string{}
 	for _, h := range c.Meeting.Holdings {
@@ -151,10 +152,12 @@ func proxyGiverPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
 		}
 		options = append(options, dialog.Option{
 			Label: u.Label(), Keywords: u.Attendee().Name,
-			Detail: ui.JoinParts(given[u.ID], votesLabel(c, c.Meeting.VotesOf(u))),
+			Detail: ui.JoinParts(given[u.ID], voteCountLabelIfWeighted(c, c.Meeting.VotesOf(u))),
 			Result: ui.BuildDialog(func() dialog.Dialog {
-				start := holdingEntry{Holding: meeting.Holding{Principal: meeting.Party{Unit: u.ID}, Holder: holder}}
-				return holdingForm(c, start, reopenDoorRegistration)
+				start := proxyOrPostalAnswers{
+					Holding: meeting.Holding{Principal: meeting.Party{Unit: u.ID}, Holder: holder},
+				}
+				return proxyOrPostalVoteForm(c, start, reopenDoorRegistration)
 			}),
 		})
 	}

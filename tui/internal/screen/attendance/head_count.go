@@ -13,8 +13,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// HeadCountForm returns a form for the attendance of a meeting whose member list
-// is partial or empty, and for the group that its quorum counts.
+// HeadCountForm returns a form for entering attendance as numbers, for use when
+// the member list is partial or empty. If only one group of members counts
+// towards the quorum, the form also takes that group's numbers.
 func HeadCountForm(c *ui.Context) dialog.Dialog {
 	questions := HeadCountQuestions(c.Frame, c.Meeting.HeadCount(), c.Meeting.Info.QuorumRule())
 	return c.NewForm(text.Capitalise(c.T(text.HeadCountName)), ui.Fields(questions),
@@ -58,8 +59,9 @@ func HeadCountQuestions(f widget.Frame, h meeting.HeadCount, rule meeting.Quorum
 	}
 }
 
-// optionalNumberQuestion returns a question for a number in h. An empty answer
-// stands for 0, which means that the number is not known.
+// optionalNumberQuestion returns a form question for one attendance number,
+// such as how many members are present. An empty answer is stored as 0, which
+// means that the number is not known.
 func optionalNumberQuestion(
 	label lang.Text, hint string, h meeting.HeadCount, field func(*meeting.HeadCount) *int,
 ) ui.Question[meeting.HeadCount] {
@@ -79,15 +81,15 @@ func optionalNumberQuestion(
 // attendance as numbers instead of names. Without keys, it is only in the
 // command palette.
 func headCountAction(c *ui.Context, keys ...string) ui.Action {
-	return ui.DialogAction(keys, text.HeadCountName, checkAttendanceOpen(c), func() dialog.Dialog {
+	return ui.DialogAction(keys, text.HeadCountName, canChangeAttendanceFunc(c), func() dialog.Dialog {
 		return HeadCountForm(c)
 	})
 }
 
-// totalMembersTip returns a hint on how to enter the total membership. It is
-// empty unless everyone on a list of persons is present, because the list may
-// then name only those who came.
-func totalMembersTip(c *ui.Context) widget.Passage {
+// enterTotalMembersHint returns a hint on how to enter the total number of members.
+// The hint appears only if the members are individuals and all of those listed
+// are present, because the list may then name only those who came.
+func enterTotalMembersHint(c *ui.Context) widget.Passage {
 	m := c.Meeting
 	isAway := func(u *meeting.Unit) bool { return u.Status != meeting.Present }
 	mayBePartial := c.Form.Persons && len(m.HeadCounts) == 0 && !slices.ContainsFunc(m.Units, isAway)
@@ -97,9 +99,10 @@ func totalMembersTip(c *ui.Context) widget.Passage {
 	return widget.NewPassage(widget.Faint.Span(c.T(text.TotalMembersTip)))
 }
 
-// headCountActions returns the action that changes the head count with Enter,
-// if there is a count and no member is listed.
-func headCountActions(c *ui.Context) []ui.Action {
+// editHeadCountOnEnterActions returns the action, bound to Enter, that edits
+// attendance that was entered as numbers instead of names. It is for an empty
+// member list, and returns nil if no numbers were entered.
+func editHeadCountOnEnterActions(c *ui.Context) []ui.Action {
 	if len(c.Meeting.HeadCounts) == 0 {
 		return nil
 	}
@@ -109,9 +112,9 @@ func headCountActions(c *ui.Context) []ui.Action {
 }
 
 // headCountSummary returns a summary of how many members attend and whether the
-// quorum q is met. It is for a quorum that the secretary stated, that counts
-// only one group or that lacks a figure, and for meetings with votes by post or
-// proxy.
+// quorum q is met. It is used in four cases: the secretary simply stated
+// whether there is a quorum, only one group counts towards the quorum, an
+// attendance number is unknown, or some members vote by post or proxy.
 func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	summary := widget.Summary{Text: c.T(text.DescribeTurnout(c.Meeting.Turnout()))}
 	switch {
@@ -121,7 +124,7 @@ func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	default:
 		summary.Extra = c.T(text.GroupOfTotal, q.Group, q.Present, q.Members)
 	}
-	summary.Extra = ui.JoinParts(summary.Extra, absentVotersLabel(c))
+	summary.Extra = ui.JoinParts(summary.Extra, postalAndProxyCountsLabel(c))
 	summary.Outcome = quorumStatusLabel(c, q)
 	return summary
 }

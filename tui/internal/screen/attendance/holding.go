@@ -14,18 +14,18 @@ import (
 // added and withdrawn. If there are none, it returns the form that adds one.
 func proxyAndPostalVotesDialog(c *ui.Context) dialog.Dialog {
 	// Owners and shareholders often send their forms in days ahead.
-	start := holdingEntry{holderExpected: c.Meeting.IsWeighted() && c.Meeting.Phase() == meeting.Planned}
+	start := proxyOrPostalAnswers{holderExpected: c.Meeting.IsWeighted() && c.Meeting.Phase() == meeting.Planned}
 	if len(c.Meeting.Holdings) == 0 {
-		return holdingForm(c, start, nil)
+		return proxyOrPostalVoteForm(c, start, nil)
 	}
 	options := []dialog.Option{
 		{
 			Label:  c.T(text.HoldingAdd),
-			Result: ui.BuildDialog(func() dialog.Dialog { return holdingForm(c, start, nil) }),
+			Result: ui.BuildDialog(func() dialog.Dialog { return proxyOrPostalVoteForm(c, start, nil) }),
 		},
 		{
 			Label:  c.T(text.QuorumBasisTitle),
-			Result: ui.BuildDialog(func() dialog.Dialog { return quorumBasisPicker(c) }),
+			Result: ui.BuildDialog(func() dialog.Dialog { return whoCountsForQuorumPicker(c) }),
 		},
 	}
 	for _, h := range c.Meeting.Holdings {
@@ -33,7 +33,7 @@ func proxyAndPostalVotesDialog(c *ui.Context) dialog.Dialog {
 			continue
 		}
 		options = append(options, dialog.Option{
-			Label:  DescribeHolding(c.Frame, c.Meeting, h.Holding),
+			Label:  DescribeProxyOrPostalVote(c.Frame, c.Meeting, h.Holding),
 			Detail: c.T(text.HoldingStates[c.Meeting.HoldingStateOf(h)]), PrivateDetail: h.Instructions,
 			Note: c.T(text.HoldingPickHint), Result: ui.Record{Body: meeting.HoldingWithdrawn{Holding: h.ID}},
 		})
@@ -41,10 +41,10 @@ func proxyAndPostalVotesDialog(c *ui.Context) dialog.Dialog {
 	return dialog.NewPick(text.Capitalise(c.T(text.HoldingsName)), options, nil)
 }
 
-// DescribeHolding describes a proxy or postal vote on one line: the absent
+// DescribeProxyOrPostalVote describes a proxy or postal vote on one line: the absent
 // voter, whether they vote by proxy or by post, who holds the proxy, and any
 // agenda item or vote to which it is limited.
-func DescribeHolding(f widget.Frame, m *meeting.Meeting, h meeting.Holding) string {
+func DescribeProxyOrPostalVote(f widget.Frame, m *meeting.Meeting, h meeting.Holding) string {
 	route := f.T(text.Routes[h.Route])
 	parts := []string{f.T(text.HoldingOfSeveral, int(h.People), route)}
 	if principal := m.PartyName(h.Principal); principal != "" {
@@ -60,8 +60,9 @@ func DescribeHolding(f widget.Frame, m *meeting.Meeting, h meeting.Holding) stri
 	return ui.JoinParts(parts...)
 }
 
-// quorumBasisPicker returns a dialog that sets who counts towards the quorum.
-func quorumBasisPicker(c *ui.Context) dialog.Dialog {
+// whoCountsForQuorumPicker returns a dialog that sets who counts towards the quorum,
+// for example whether members who vote by proxy do.
+func whoCountsForQuorumPicker(c *ui.Context) dialog.Dialog {
 	var options []dialog.Option
 	for _, basis := range meeting.QuorumBases() {
 		set := meeting.QuorumBasisSet{Basis: basis}
@@ -76,9 +77,9 @@ func quorumBasisPicker(c *ui.Context) dialog.Dialog {
 	return dialog.NewPick(c.T(text.QuorumBasisTitle), options, nil).StartAtEnabled()
 }
 
-// absentVotersLabel counts the members who vote by post and by proxy, or returns
-// "" if there are none.
-func absentVotersLabel(c *ui.Context) string {
+// postalAndProxyCountsLabel counts the members who vote by post and by proxy,
+// or returns "" if there are none.
+func postalAndProxyCountsLabel(c *ui.Context) string {
 	if len(c.Meeting.Holdings) == 0 {
 		return ""
 	}
@@ -92,7 +93,7 @@ func absentVotersLabel(c *ui.Context) string {
 }
 
 // proxyOrPostLabel returns a label that says whether the absent member u votes
-// by proxy or by post. It returns "" if neither is in force for u.
+// by proxy or by post. It returns "" if u does neither.
 func proxyOrPostLabel(c *ui.Context, u *meeting.Unit) string {
 	i := slices.IndexFunc(c.Meeting.Holdings, func(h *meeting.TimedHolding) bool {
 		return h.Principal.Unit == u.ID && c.Meeting.HoldingStateOf(h) == meeting.HoldingInForce

@@ -17,15 +17,15 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// holdingEntry holds the answers of the form for a proxy or votes by post.
-type holdingEntry struct {
+// proxyOrPostalAnswers holds the answers of the form for a proxy or votes by post.
+type proxyOrPostalAnswers struct {
 	meeting.Holding
 	others         []meeting.Party // further principals, who each get the same holding
 	isInstructed   bool
 	holderExpected bool // the holder is not a member, and has not arrived
 }
 
-type holdingQuestion = ui.Question[holdingEntry]
+type holdingQuestion = ui.Question[proxyOrPostalAnswers]
 
 // The positions of some fields in the form that adds a proxy or postal vote.
 const (
@@ -35,13 +35,15 @@ const (
 	partIndex      = 4
 )
 
-// holdingForm returns a form that adds proxies, or votes that came by post. It
-// starts with the answers in start. If then is not nil, it gives the request to
-// handle afterwards.
-func holdingForm(c *ui.Context, start holdingEntry, then func(holder meeting.Party) request.Request) dialog.Dialog {
-	questions := holdingQuestions(c, start)
+// proxyOrPostalVoteForm returns a form that adds proxies or postal votes, with
+// start as the initial answers. If the callback is not nil, it receives the
+// proxy holder and returns the request to handle after saving.
+func proxyOrPostalVoteForm(
+	c *ui.Context, start proxyOrPostalAnswers, then func(holder meeting.Party) request.Request,
+) dialog.Dialog {
+	questions := proxyOrPostalVoteQuestions(c, start)
 	submit := func(v []string) (request.Request, error) {
-		entry, err := ui.ParseAnswers(questions, v, holdingEntry{Holding: meeting.Holding{People: 1}})
+		entry, err := ui.ParseAnswers(questions, v, proxyOrPostalAnswers{Holding: meeting.Holding{People: 1}})
 		if err != nil {
 			return nil, err
 		}
@@ -58,8 +60,9 @@ func holdingForm(c *ui.Context, start holdingEntry, then func(holder meeting.Par
 	return dialog.NewForm(c.T(text.HoldingAdd), ui.Fields(questions), c.Explain, submit)
 }
 
-// checkedRecordRequest returns the request that records the event payloads together, or
-// the refusal of one of them. The next request may be nil.
+// checkedRecordRequest returns a request that records the event payloads
+// together and then handles next, which may be nil. It returns an error if the
+// meeting rejects a payload.
 func checkedRecordRequest(c *ui.Context, bodies []meeting.Body, next request.Request) (request.Request, error) {
 	if len(bodies) == 1 {
 		return c.CheckedRecord(bodies[0], next)
@@ -72,7 +75,7 @@ func checkedRecordRequest(c *ui.Context, bodies []meeting.Body, next request.Req
 
 // eventPayloads returns the event payloads that record the proxies or postal
 // votes in e as one user action.
-func (e holdingEntry) eventPayloads(c *ui.Context) (bodies []meeting.Body) {
+func (e proxyOrPostalAnswers) eventPayloads(c *ui.Context) (bodies []meeting.Body) {
 	h := e.Holding
 	h.Votes = meeting.Votes(h.People) // the meeting replaces this if votes are weighted
 	for i, principal := range append([]meeting.Party{h.Principal}, e.others...) {
@@ -92,13 +95,13 @@ func isNewOutsideProxyHolder(m *meeting.Meeting, p meeting.Party) bool {
 	return p.Name != "" && !slices.ContainsFunc(m.Holdings, holds)
 }
 
-// holdingQuestions returns the questions of the form that adds a proxy or
+// proxyOrPostalVoteQuestions returns the questions of the form that adds a proxy or
 // postal vote, with start as the initial answers.
-func holdingQuestions(c *ui.Context, start holdingEntry) []holdingQuestion {
+func proxyOrPostalVoteQuestions(c *ui.Context, start proxyOrPostalAnswers) []holdingQuestion {
 	ifProxy := func(q holdingQuestion) holdingQuestion {
 		parse := q.Parse
 		q.ShowIf = func(v []string) bool { return v[routeIndex] == c.T(text.Routes[meeting.ByProxy]) }
-		q.Parse = func(s string, h *holdingEntry) error {
+		q.Parse = func(s string, h *proxyOrPostalAnswers) error {
 			if h.Route != meeting.ByProxy {
 				return nil
 			}
@@ -108,32 +111,33 @@ func holdingQuestions(c *ui.Context, start holdingEntry) []holdingQuestion {
 	}
 	holder := proxyHolderQuestion(c, start.Holder)
 	instructions := ui.TextQuestion(text.InstructionsLabel, "", c.T(text.InstructionsHint),
-		func(h *holdingEntry) *string { return &h.Instructions })
+		func(h *proxyOrPostalAnswers) *string { return &h.Instructions })
 	instructions.Private = true
 	questions := []holdingQuestion{
 		ui.ChoiceQuestion(text.RouteLabel, "", []meeting.Route{meeting.ByProxy, meeting.ByPost}, meeting.ByProxy,
-			ui.LabelFunc(c, text.Routes), func(h *holdingEntry, route meeting.Route) { h.Route = route }),
+			ui.LabelFunc(c, text.Routes), func(h *proxyOrPostalAnswers, route meeting.Route) { h.Route = route }),
 		absentVoterNamesQuestion(c, start.Principal), absentVoterCountQuestion(c), ifProxy(holder),
-		partialStakeQuestion(c),
-		holdingScopeQuestion(c), ifProxy(instructions), holderArrivalQuestion(c, start.holderExpected),
+		limitProxyToSomeSharesQuestion(c),
+		limitProxyToItemQuestion(c), ifProxy(instructions), proxyHolderArrivedQuestion(c, start.holderExpected),
 	}
 	return append(questions, votingInstructionQuestions(c, len(questions))...)
 }
 
-// proxyHolderQuestion returns the question for the name of the person who holds
-// a proxy. The name is required if votes are weighted, because they are then
-// cast with the holder's voting card.
+// proxyHolderQuestion returns the question for the name of the person who votes
+// on an absent member's behalf. The name is required if members have unequal
+// votes, as with shares, because the votes are then cast with that person's
+// voting card.
 func proxyHolderQuestion(c *ui.Context, start meeting.Party) holdingQuestion {
 	hint := text.HolderHint
 	if c.Meeting.IsWeighted() {
 		hint = text.CardHolderHint
 	}
 	q := ui.ParsedQuestion(text.HolderLabel, c.Meeting.PartyName(start), c.T(hint),
-		func(h *holdingEntry, s string) error {
+		func(h *proxyOrPostalAnswers, s string) error {
 			if s == "" && c.Meeting.IsWeighted() {
 				return lang.Errorf(nil, text.HolderNeeded)
 			}
-			h.Holder = partyNamed(c.Meeting, s)
+			h.Holder = memberOrOutsiderNamed(c.Meeting, s)
 			return nil
 		})
 	q.Field = people.KnownNameField(c, q.Field)
@@ -153,14 +157,14 @@ func absentVoterNamesQuestion(c *ui.Context, start meeting.Party) holdingQuestio
 		hint = c.T(text.PrincipalHint) + " " + hint
 	}
 	q := ui.ParsedQuestion(text.PrincipalLabel, c.Meeting.PartyName(start), hint,
-		func(h *holdingEntry, s string) error {
-			h.Principal = partyNamed(c.Meeting, s)
+		func(h *proxyOrPostalAnswers, s string) error {
+			h.Principal = memberOrOutsiderNamed(c.Meeting, s)
 			if h.Principal.Unit != "" || c.Meeting.HasPartialList() {
 				return nil
 			}
 			var parties []meeting.Party
 			for one := range strings.SplitSeq(s, ",") {
-				if p := partyNamed(c.Meeting, strings.TrimSpace(one)); p != (meeting.Party{}) {
+				if p := memberOrOutsiderNamed(c.Meeting, strings.TrimSpace(one)); p != (meeting.Party{}) {
 					parties = append(parties, p)
 				}
 			}
@@ -175,10 +179,10 @@ func absentVoterNamesQuestion(c *ui.Context, start meeting.Party) holdingQuestio
 }
 
 // absentVoterCountQuestion returns the question that asks how many unnamed
-// people gave the proxy or voted by post. Weighted votes need names, so it is
-// then hidden.
+// people gave the proxy or voted by post. It is hidden if members have unequal
+// votes, as with shares, because their names are then needed.
 func absentVoterCountQuestion(c *ui.Context) holdingQuestion {
-	q := ui.ParsedQuestion(text.PrincipalsLabel, "", "", func(h *holdingEntry, s string) error {
+	q := ui.ParsedQuestion(text.PrincipalsLabel, "", "", func(h *proxyOrPostalAnswers, s string) error {
 		if h.Principal != (meeting.Party{}) {
 			return nil
 		}
@@ -191,13 +195,13 @@ func absentVoterCountQuestion(c *ui.Context) holdingQuestion {
 	return q
 }
 
-// partialStakeQuestion returns the question that limits a proxy or postal vote
-// to part of the member's stake, such as some of their shares. It is hidden
-// unless votes are weighted.
-func partialStakeQuestion(c *ui.Context) holdingQuestion {
+// limitProxyToSomeSharesQuestion returns the question that limits a proxy or
+// postal vote to some of the member's voting power, such as 100 of their 300
+// shares. It is hidden if every member has one vote.
+func limitProxyToSomeSharesQuestion(c *ui.Context) holdingQuestion {
 	measure := c.Meeting.Weighting.Measure
 	q := ui.ParsedQuestion(text.HoldingPartLabel, "", c.T(text.HoldingPartHint, text.Measures[measure]),
-		func(h *holdingEntry, s string) (err error) {
+		func(h *proxyOrPostalAnswers, s string) (err error) {
 			h.Part, err = parseStake(c.Frame, measure, s)
 			if err == nil && s != "" && h.Part == 0 {
 				return &meeting.Refusal{Why: meeting.ErrRange, Details: []any{s}}
@@ -208,9 +212,9 @@ func partialStakeQuestion(c *ui.Context) holdingQuestion {
 	return q
 }
 
-// holdingScopeQuestion returns the question that limits a proxy or postal vote
+// limitProxyToItemQuestion returns the question that limits a proxy or postal vote
 // to one agenda item that is still to be decided.
-func holdingScopeQuestion(c *ui.Context) holdingQuestion {
+func limitProxyToItemQuestion(c *ui.Context) holdingQuestion {
 	items := []meeting.ID{""}
 	for _, it := range c.Meeting.Items {
 		if c.Meeting.Ahead(it) {
@@ -224,19 +228,19 @@ func holdingScopeQuestion(c *ui.Context) holdingQuestion {
 		return c.Meeting.Item(id).Heading()
 	}
 	return ui.ChoiceQuestion(text.HoldingScopeLabel, "", items, "", label,
-		func(h *holdingEntry, id meeting.ID) { h.Item = id })
+		func(h *proxyOrPostalAnswers, id meeting.ID) { h.Item = id })
 }
 
-// holderArrivalQuestion returns the question that asks whether a new proxy
+// proxyHolderArrivedQuestion returns the question that asks whether a new proxy
 // holder, who is not a member, has arrived yet.
-func holderArrivalQuestion(c *ui.Context, expected bool) holdingQuestion {
+func proxyHolderArrivedQuestion(c *ui.Context, expected bool) holdingQuestion {
 	q := ui.ChoiceQuestion(text.HolderHereLabel, c.T(text.HolderHereHint), ui.BoolChoices, expected,
 		ui.BoolLabelFunc(c, text.HolderHere, text.HolderExpected),
-		func(h *holdingEntry, expected bool) { h.holderExpected = expected })
+		func(h *proxyOrPostalAnswers, expected bool) { h.holderExpected = expected })
 	asked, isNew := "", false // looking a name up among thousands is too slow for every key
 	q.ShowIf = func(v []string) bool {
 		if typed := v[holderIndex]; typed != asked {
-			asked, isNew = typed, isNewOutsideProxyHolder(c.Meeting, partyNamed(c.Meeting, typed))
+			asked, isNew = typed, isNewOutsideProxyHolder(c.Meeting, memberOrOutsiderNamed(c.Meeting, typed))
 		}
 		return isNew && v[routeIndex] == c.T(text.Routes[meeting.ByProxy])
 	}
@@ -252,7 +256,7 @@ func votingInstructionQuestions(c *ui.Context, firstFieldIndex int) []holdingQue
 	questions := []holdingQuestion{
 		ui.ChoiceQuestion(text.InstructedLabel, c.T(text.InstructedHint), ui.BoolChoices, false,
 			ui.BoolLabelFunc(c, text.HolderChooses, text.PrincipalChooses),
-			func(h *holdingEntry, instructed bool) { h.isInstructed = instructed }),
+			func(h *proxyOrPostalAnswers, instructed bool) { h.isInstructed = instructed }),
 	}
 	marks := map[lang.Text]tally.Mark{
 		text.InstructedFor: tally.Agree, text.InstructedAgainst: tally.Disagree, text.InstructedNeither: tally.None,
@@ -262,7 +266,7 @@ func votingInstructionQuestions(c *ui.Context, firstFieldIndex int) []holdingQue
 		label := lang.Same(widget.Truncate(text.OneLine(subject.Text), maxLabelWidth))
 		q := ui.ChoiceQuestion(label, text.OneLine(subject.Text), choices, text.HolderChooses,
 			func(choice lang.Text) string { return c.T(choice) },
-			func(h *holdingEntry, choice lang.Text) {
+			func(h *proxyOrPostalAnswers, choice lang.Text) {
 				if mark, ok := marks[choice]; ok && h.isInstructed {
 					h.Instructed = append(h.Instructed, meeting.Instruction{On: subject.ID, Mark: mark})
 				}
@@ -274,9 +278,9 @@ func votingInstructionQuestions(c *ui.Context, firstFieldIndex int) []holdingQue
 	return questions
 }
 
-// partyNamed returns the listed member with the typed name, or else a party that
-// has only that name.
-func partyNamed(m *meeting.Meeting, typed string) meeting.Party {
+// memberOrOutsiderNamed returns the listed member with the typed name, or else
+// a party that has only that name.
+func memberOrOutsiderNamed(m *meeting.Meeting, typed string) meeting.Party {
 	if typed == "" {
 		return meeting.Party{}
 	}

@@ -55,7 +55,7 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	contact := widget.NewPassage(widget.Plain.Span(ui.JoinParts(votingCardLabel(c, u), attendeeLabel(c, u),
 		people.PhoneLabel(c, u))))
 	p.RowName, p.DetailHeight = u.Label(), 1
-	p.Detail = []widget.Passage{contact, unmarkedMembersPassage(c), quorumScript(c), totalMembersTip(c)}
+	p.Detail = []widget.Passage{contact, unmarkedMembersPassage(c), quorumScript(c), enterTotalMembersHint(c)}
 	return p
 }
 
@@ -163,7 +163,7 @@ func quorumScript(c *ui.Context) widget.Passage {
 
 // guestPage returns p with the list of guests.
 func (a *Screen) guestPage(c *ui.Context, p widget.Page) widget.Page {
-	p.Intro = groupsPassage(c)
+	p.Intro = attendeeGroupsPassage(c)
 	if len(c.Meeting.Guests) == 0 {
 		return c.EmptyPage(p, text.GuestsNone)
 	}

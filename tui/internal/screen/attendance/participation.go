@@ -20,7 +20,7 @@ import (
 // PaletteActions returns the actions on attendance that F2 offers on every
 // screen. They have no keys, because most meetings do not need them.
 func PaletteActions(c *ui.Context) []ui.Action {
-	isOpen := checkAttendanceOpen(c)
+	isOpen := canChangeAttendanceFunc(c)
 	// The form cannot make this group, so the probe always differs from the record.
 	canSetGroups := c.CheckFunc(meeting.GroupsSet{
 		Groups: []meeting.Group{{Name: "?", Words: "?"}}, Late: c.Meeting.Finishing(),
@@ -32,20 +32,21 @@ func PaletteActions(c *ui.Context) []ui.Action {
 		ui.DialogAction(nil, text.GroupsName, canSetGroups, func() dialog.Dialog { return attendeeGroupsForm(c) }),
 		headCountAction(c),
 		ui.DialogAction(nil, text.HoldingsName, isOpen, func() dialog.Dialog { return proxyAndPostalVotesDialog(c) }),
-		ui.DialogAction(nil, text.WeightingName, isOpen, func() dialog.Dialog { return weightingForm(c) }),
+		ui.DialogAction(nil, text.WeightingName, isOpen, func() dialog.Dialog { return voteWeightSettingsForm(c) }),
 		DoorRegistrationAction(c),
-		ui.DialogAction(nil, text.QuorumBasisName, isOpen, func() dialog.Dialog { return quorumBasisPicker(c) }),
+		ui.DialogAction(nil, text.QuorumBasisName, isOpen, func() dialog.Dialog { return whoCountsForQuorumPicker(c) }),
 	}
 }
 
-// checkAttendanceOpen returns a function that returns an error if the attendance
+// canChangeAttendanceFunc returns a function that returns an error if the attendance
 // can no longer be changed.
-func checkAttendanceOpen(c *ui.Context) func() error {
+func canChangeAttendanceFunc(c *ui.Context) func() error {
 	return c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
 }
 
-// participantPicker returns a dialog that asks whose way of taking part to
-// change: that of all members, one member or one guest.
+// participantPicker returns a dialog for choosing all members, one member or
+// one guest, in order to change how they attend, such as in the room or by
+// video.
 func participantPicker(c *ui.Context) dialog.Dialog {
 	options := []dialog.Option{{
 		Label: c.T(text.EveryMember), Result: ui.BuildDialog(func() dialog.Dialog {
@@ -70,8 +71,9 @@ func participantPicker(c *ui.Context) dialog.Dialog {
 	return dialog.NewPick(text.Capitalise(c.T(text.ParticipationName)), options, nil).StartAtEnabled()
 }
 
-// participationQuestions returns the questions on how a member or a guest takes
-// part, with p as the answers so far.
+// participationQuestions returns the form questions on how a member or guest
+// attends (such as by video), whether they have a vote, and which group they
+// are in. p holds the initial answers.
 func participationQuestions(
 	c *ui.Context, p meeting.Participation, isMember bool,
 ) []ui.Question[meeting.Participation] {
@@ -92,8 +94,9 @@ func participationQuestions(
 	}
 }
 
-// participationForm returns a form that changes how the member or guest with
-// the given ID takes part.
+// participationForm returns a form that sets how the member or guest with the
+// given ID attends (such as by video), whether they have a vote, and which
+// group they are in.
 func participationForm(c *ui.Context, id meeting.ID, title string) dialog.Dialog {
 	questions := participationQuestions(c, c.Meeting.Participation(id), c.Meeting.Unit(id) != nil)
 	return c.NewForm(title, ui.Fields(questions), func(v []string) (meeting.Body, error) {
@@ -115,8 +118,9 @@ func allMembersParticipationForm(c *ui.Context) dialog.Dialog {
 	})
 }
 
-// addNonMemberForm returns a form that adds someone who is not a member, with
-// their group and their way of attending or their apology.
+// addNonMemberForm returns a form that adds someone who is not a member. It
+// asks for their group, such as "Public", and whether they attend in the room,
+// attend remotely or have sent apologies.
 func addNonMemberForm(c *ui.Context) dialog.Dialog {
 	id, fields := c.NewID(), people.PersonFields(c, 0, meeting.Person{})
 	questions := participationQuestions(c, meeting.Participation{}, false)
@@ -134,8 +138,9 @@ func addNonMemberForm(c *ui.Context) dialog.Dialog {
 	return dialog.NewForm(title, slices.Concat(fields, ui.Fields(questions)), c.Explain, submit)
 }
 
-// participationLabel describes how the member or guest with the given ID takes
-// part. It returns "" if nothing is unusual.
+// participationLabel returns a note on how the member or guest with the given
+// ID attends, such as by video or without a vote. It returns "" if they attend
+// in the usual way.
 func participationLabel(c *ui.Context, id meeting.ID) string {
 	return DescribeParticipation(c.Frame, c.Meeting.Participation(id))
 }
@@ -212,9 +217,9 @@ func parseGroups(s string) (b meeting.GroupsSet, err error) {
 // nobodyPattern matches the ways of saying that a group is empty.
 var nobodyPattern = lazy.Regexp(`^(?i:none|không|không có)?$`)
 
-// groupsPassage returns a passage that lists the groups of attendees, such as
+// attendeeGroupsPassage returns a passage that lists the groups of attendees, such as
 // "Public", that the minutes always print. It returns nil if there are none.
-func groupsPassage(c *ui.Context) []widget.Passage {
+func attendeeGroupsPassage(c *ui.Context) []widget.Passage {
 	if len(c.Meeting.Groups) == 0 {
 		return nil
 	}

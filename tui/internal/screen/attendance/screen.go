@@ -81,7 +81,7 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	typeList := ui.DialogAction(nil, text.MembersList, canAdd, func() dialog.Dialog { return MemberListForm(c) })
 	find := ui.TypeToSearchAction(text.FindName, func() *dialog.Pick { return a.findMemberPicker(c) })
 	if len(c.Meeting.Units) == 0 {
-		return slices.Concat(headCountActions(c),
+		return slices.Concat(editHeadCountOnEnterActions(c),
 			[]ui.Action{add, importFile, typeList, find, headCountAction(c, "ctrl+k")}, moves)
 	}
 	find.HideFromHelp = false // it is the quickest way through a roll call

@@ -13,10 +13,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// weightingForm returns a form that sets how votes are weighted: by which
-// measure, such as shares, the known total of that measure, and whether the
-// quorum counts votes or members.
-func weightingForm(c *ui.Context) dialog.Dialog {
+// voteWeightSettingsForm returns a form that sets what decides each member's
+// number of votes, such as their shares. It also asks for the total, such as
+// all shares issued, and whether the quorum counts votes or members.
+func voteWeightSettingsForm(c *ui.Context) dialog.Dialog {
 	questions := WeightingQuestions(c.Frame, c.Meeting.Weighting, c.Meeting.Info.QuorumRule())
 	return c.NewForm(text.Capitalise(c.T(text.WeightingName)), ui.Fields(questions),
 		func(v []string) (meeting.Body, error) {
@@ -25,8 +25,8 @@ func weightingForm(c *ui.Context) dialog.Dialog {
 		})
 }
 
-// WeightingQuestions returns the questions on how votes are weighted, with w as the
-// answers so far.
+// WeightingQuestions returns the form questions on what decides each member's
+// number of votes, such as their shares. w holds the initial answers.
 func WeightingQuestions(f widget.Frame, w meeting.Weighting, rule meeting.QuorumRule) []ui.Question[meeting.Weighting] {
 	type weighting = meeting.Weighting
 	measureName := func(m meeting.Measure) string { return f.T(text.Measures[m]) }
@@ -52,8 +52,8 @@ func WeightingQuestions(f widget.Frame, w meeting.Weighting, rule meeting.Quorum
 	return questions
 }
 
-// formatStake formats a member's stake, such as their number of shares, for a
-// form field. It returns "" if s is 0.
+// formatStake formats s, the amount (such as shares) that decides a member's
+// number of votes, for a form field. It returns "" if s is 0.
 func formatStake(f widget.Frame, s meeting.Stake) string {
 	if s == 0 {
 		return ""
@@ -61,8 +61,9 @@ func formatStake(f widget.Frame, s meeting.Stake) string {
 	return s.FormatForInput(f.Lang)
 }
 
-// parseStake parses a typed stake, such as a number of shares. It returns 0 if
-// the text is empty or every member has one vote.
+// parseStake parses the typed amount, such as shares, that decides a member's
+// number of votes. It returns 0 if the text is empty or every member has one
+// vote.
 func parseStake(f widget.Frame, measure meeting.Measure, typed string) (meeting.Stake, error) {
 	if typed == "" || measure == meeting.OneVoteEach {
 		return 0, nil
@@ -70,8 +71,9 @@ func parseStake(f widget.Frame, measure meeting.Measure, typed string) (meeting.
 	return measure.ParseStake(f.Lang, typed)
 }
 
-// stakeField returns the form field for the stake of the member u, who is nil if
-// they are being added. The field is hidden unless votes are weighted.
+// stakeField returns the form field for the amount, such as shares, that
+// decides how many votes the member u has. u is nil for a new member. The field
+// is hidden if every member has one vote.
 func stakeField(c *ui.Context, u *meeting.Unit) dialog.Field {
 	label := text.Capitalise(c.T(text.Measures[c.Meeting.Weighting.Measure]))
 	return dialog.Field{
@@ -79,8 +81,9 @@ func stakeField(c *ui.Context, u *meeting.Unit) dialog.Field {
 	}
 }
 
-// stakeChangePayload returns the event payload that gives a member the typed stake, or
-// nil if that changes nothing.
+// stakeChangePayload returns the event payload that sets the amount, such as
+// shares, that decides how many votes a member has. It returns nil if the typed
+// amount changes nothing.
 func stakeChangePayload(c *ui.Context, member meeting.ID, typed string) (*meeting.VotesWeighted, error) {
 	w := c.Meeting.Weighting
 	stake, err := parseStake(c.Frame, w.Measure, typed)
@@ -92,8 +95,8 @@ func stakeChangePayload(c *ui.Context, member meeting.ID, typed string) (*meetin
 
 // recordMemberWithStake returns the request that records three changes as one
 // user action: a member's details, the new names of other members who had the
-// same name, and the member's stake. It leaves out details if they are
-// unchanged.
+// same name, and the amount (such as shares) that decides the member's number
+// of votes. It leaves out the details if they are unchanged.
 func recordMemberWithStake(
 	c *ui.Context, details meeting.Body, renamedNamesakes []meeting.RosterUnit, stake meeting.VotesWeighted,
 ) (request.Request, error) {
@@ -130,9 +133,11 @@ func weightedQuorumSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	return summary
 }
 
-// addVotesColumnAndTotals adds each member's votes to the list of members on p, after the name.
-// Above the list, it gives the details of the quorum, for which a narrow window has
-// no space beside the tabs, and compares the stakes with their known total.
+// addVotesColumnAndTotals adds a column with each member's votes to the member
+// list on the page p. It moves the details of the quorum above the list,
+// because a narrow window has no space for them beside the tabs. It also
+// compares the sum of the members' shares, or other source of votes, with the
+// known total.
 func addVotesColumnAndTotals(c *ui.Context, p *widget.Page) {
 	const at = 2
 	w, plainRow := c.Meeting.Weighting, p.List.Row
@@ -157,9 +162,9 @@ func addVotesColumnAndTotals(c *ui.Context, p *widget.Page) {
 	}
 }
 
-// votingCardLabel returns the number of the voting card of the member u, their
-// stake, and the votes that they hold as a proxy for others. It returns ""
-// unless votes are weighted.
+// votingCardLabel returns the number of the member u's voting card, their
+// shares or other source of votes, and the votes that they cast as a proxy for
+// others. It returns "" if every member has one vote.
 func votingCardLabel(c *ui.Context, u *meeting.Unit) string {
 	if !c.Meeting.IsWeighted() {
 		return ""

@@ -123,14 +123,14 @@ func NewPlacedDirectiveForm(
 	}
 	title, draft := c.T(text.DirectiveAdd), c.Draft(ui.DirectiveDraftKey)
 	if section == "" {
-		return newMinutesEntryForm(c, title, key, fields, payload).WithDraft(ui.DirectiveDraftKey, draft)
+		return newDecisionOrActionForm(c, title, key, fields, payload).WithDraft(ui.DirectiveDraftKey, draft)
 	}
 	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
 		b, err := payload(v)
 		if err != nil {
 			return nil, err
 		}
-		return recordInSection(c, b, key, section, saved(key))
+		return recordAtEndOfMinutesSection(c, b, key, section, saved(key))
 	}).WithDraft(ui.DirectiveDraftKey, draft)
 }
 

@@ -11,14 +11,15 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// newMinutesEntryForm returns a form that adds a decision or an action to the
-// minutes. body converts the answers to the event payload, and key identifies
-// the new entry in the minutes.
+// newDecisionOrActionForm returns a form that adds a decision or an action
+// (assigned work) to the minutes. body converts the answers to the event
+// payload, and key identifies the new passage in the minutes.
 //
-// The form also asks under which item to print the entry if the meeting has
-// closed, or if the entry may belong to an earlier closed session. In that case
-// the room does not see its first field, which must hold the entry's text.
-func newMinutesEntryForm(
+// The form also asks under which agenda item to print the passage if the
+// meeting has closed, or if the passage may belong to an earlier confidential
+// item. In the latter case the first field, which must hold the text, is hidden
+// from the audience.
+func newDecisionOrActionForm(
 	c *ui.Context, title string, key meeting.EntryKey, fields []dialog.Field, body func([]string) (meeting.Body, error),
 ) *dialog.Form {
 	m := c.Meeting
@@ -39,21 +40,22 @@ func newMinutesEntryForm(
 			return nil, err
 		}
 		if chosen := ui.ChoiceIndex(choices, v[len(v)-1]); chosen > 0 {
-			return recordInSection(c, b, key, meeting.ItemSection(items[chosen-1].ID), nil)
+			return recordAtEndOfMinutesSection(c, b, key, meeting.ItemSection(items[chosen-1].ID), nil)
 		}
 		return c.CheckedRecord(b)
 	})
 }
 
-// recordInSection returns a request that records the payload b, or an error if
-// the meeting refuses b. b adds an entry with the given key to the minutes, and
-// the request places that entry at the end of the section. The place is saved
-// first, and in the same write, so that an entry for a confidential item is
-// never public.
+// recordAtEndOfMinutesSection returns a request that records the payload b and
+// prints the resulting passage, identified by key, at the end of the given
+// section of the minutes. It returns an error if the meeting rejects b. The
+// position is saved before b, in the same write, so that a passage for a
+// confidential item is never public.
 //
-// It saves the place even if the entry would appear there anyway. Some styles of
-// minutes would otherwise move the entry to their section of conclusions.
-func recordInSection(
+// The position is saved even if the passage would appear there anyway. Some
+// layouts of the minutes would otherwise move it to their section of
+// conclusions.
+func recordAtEndOfMinutesSection(
 	c *ui.Context, b meeting.Body, key meeting.EntryKey, section meeting.SectionID, then request.Request,
 ) (request.Request, error) {
 	checked, err := c.CheckedRecord(b, then)

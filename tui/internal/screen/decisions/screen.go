@@ -149,7 +149,7 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 func addDecisionForm(c *ui.Context) dialog.Dialog {
 	id := c.NewID()
 	fields := []dialog.Field{{Label: text.DecisionText, Lines: 5, Markup: true}}
-	return newMinutesEntryForm(c, c.T(text.DecisionAdd), meeting.DecisionKey(id), fields,
+	return newDecisionOrActionForm(c, c.T(text.DecisionAdd), meeting.DecisionKey(id), fields,
 		func(v []string) (meeting.Body, error) { return meeting.DecisionMade{ID: id, Text: v[0]}, nil })
 }
 
@@ -158,7 +158,7 @@ func addDecisionForm(c *ui.Context) dialog.Dialog {
 func RecordInSection(
 	c *ui.Context, d meeting.DecisionMade, section meeting.SectionID, then request.Request,
 ) request.Request {
-	record, err := recordInSection(c, d, meeting.DecisionKey(d.ID), section, then)
+	record, err := recordAtEndOfMinutesSection(c, d, meeting.DecisionKey(d.ID), section, then)
 	if err != nil {
 		return request.Error{Err: err}
 	}

@@ -62,7 +62,7 @@ func (d describer) formatMarks(
 		return ""
 	}
 	c, paper := &ui.Context{Frame: d.Frame}, meeting.Paper{Marks: p.Marks, Spoiled: p.Spoiled, PaperVotes: p.PaperVotes}
-	return ui.JoinParts(vote.DescribePile(c, r, pile), vote.DescribePaper(c, r, &paper))
+	return ui.JoinParts(vote.DescribeIdenticalPapers(c, r, pile), vote.DescribePaper(c, r, &paper))
 }
 
 // formatTotals formats each candidate's number of votes in the event payload b.

@@ -9,8 +9,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// agendaEventDetails returns the details of an event about the agenda or the text
-// of the minutes. It returns nil for any event that it has no case for.
+// agendaEventDetails returns the description that the history shows for an
+// event about the agenda or the text of the minutes. It returns nil for other
+// events.
 func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 	switch b := s.Body.(type) {
 	case meeting.ItemBegun:
@@ -29,7 +30,7 @@ func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 	case meeting.MinutesStyleSet:
 		return &eventDetails{subject: d.T(text.MinutesStyles[b.Style])}
 	case meeting.OutlineSet:
-		return new(d.outlineDetails(b))
+		return new(d.agendaStructureChangeDetails(b))
 	case meeting.AgendaPlanned:
 		return &eventDetails{
 			subject: strings.Join(ui.Labels(b.Items, func(n meeting.NewItem) string { return n.Name }), "; "),
@@ -56,8 +57,8 @@ func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 	return nil
 }
 
-// speechEventDetails returns the details of an event about a speech. It returns
-// nil for any event that it has no case for.
+// speechEventDetails returns the description that the history shows for an
+// event about a speech. It returns nil for other events.
 func (d describer) speechEventDetails(s meeting.Step) *eventDetails {
 	switch b := s.Body.(type) {
 	case meeting.SpeechQueued:

@@ -6,8 +6,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// decisionEventDetails returns the details of an event about a decision, the
-// pledge or an action. It returns nil for any event that it has no case for.
+// decisionEventDetails returns the description that the history shows for an
+// event about a decision, the meeting's pledge or assigned work. It returns nil
+// for other events.
 func (d describer) decisionEventDetails(s meeting.Step) *eventDetails {
 	switch b := s.Body.(type) {
 	case meeting.DecisionChanged:

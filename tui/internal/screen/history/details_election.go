@@ -10,9 +10,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// electionEventDetails returns the details of an event about an election or
-// award, its nominations, or scores. It returns nil for any event that it has no
-// case for.
+// electionEventDetails returns the description that the history shows for an
+// event about an election or award, its nominations, or scores. It returns nil
+// for other events.
 func (d describer) electionEventDetails(s meeting.Step) *eventDetails {
 	switch b := s.Body.(type) {
 	case meeting.TitleAdded:

@@ -12,9 +12,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// meetingEventDetails returns the details of an event about the meeting as a
-// whole, or about its record. It returns nil for any event that it has no case
-// for.
+// meetingEventDetails returns the description that the history shows for an
+// event about the meeting as a whole, or about its record. It returns nil for
+// other events.
 func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
 	switch b := s.Body.(type) {
 	case meeting.Created:
@@ -57,11 +57,11 @@ func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
 	case meeting.ParticipationSet:
 		return new(d.participationDetails(b))
 	case meeting.HoldingGiven:
-		return &eventDetails{subject: attendance.DescribeHolding(d.Frame, d.m, b.Holding)}
+		return &eventDetails{subject: attendance.DescribeProxyOrPostalVote(d.Frame, d.m, b.Holding)}
 	case meeting.HoldingWithdrawn:
-		return &eventDetails{extra: func() string { return d.describeHoldingBeforeEvent(b.Holding) }}
+		return &eventDetails{extra: func() string { return d.describeProxyOrPostalVoteBeforeEvent(b.Holding) }}
 	case meeting.VotesWeighted:
-		return new(d.weightingDetails(b))
+		return new(d.voteWeightChangeDetails(b))
 	case meeting.HolderMarked:
 		status := map[bool]meeting.Status{false: meeting.Absent, true: meeting.Present}[b.Present]
 		return &eventDetails{subject: ui.JoinParts(b.Name, d.T(text.Statuses[status]))}

@@ -10,8 +10,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// peopleEventDetails returns the details of an event about members, guests or
-// officers. It returns nil for any event that it has no case for.
+// peopleEventDetails returns the description that the history shows for an
+// event about members, guests or officers. It returns nil for other events.
 func (d describer) peopleEventDetails(s meeting.Step) *eventDetails {
 	switch b := s.Body.(type) {
 	case meeting.UnitAdded:

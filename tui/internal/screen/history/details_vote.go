@@ -14,8 +14,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// voteEventDetails returns the details of an event about a vote or a motion. It
-// returns nil for any event that it has no case for.
+// voteEventDetails returns the description that the history shows for an event
+// about a vote or a motion. It returns nil for other events.
 func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 	switch b := s.Body.(type) {
 	case meeting.RoundOpened:
@@ -144,7 +144,7 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 				d.formatLabelled(text.ChairReason, b.Reason))
 		}}
 	case meeting.ResultStated:
-		return new(d.resultWithoutFiguresDetails(b))
+		return new(d.uncountedResultDetails(b))
 	case meeting.SecondingNoted:
 		return new(d.secondingDetails(b))
 	case meeting.WinnersDropped:

@@ -19,9 +19,9 @@ func isMinutesEdit(b meeting.Body) bool {
 	return ok
 }
 
-// minutesEditDetails describes an edit of the minutes: the operation, such as deleting
-// or rewording, and the entry that it changed. It includes the changed lines
-// only if the secretary is the sole reader.
+// minutesEditDetails describes an edit of the minutes: the operation, such as
+// deleting or rewording, and the passage that it changed. It quotes the changed
+// lines only if nobody but the secretary will see the description.
 func (d describer) minutesEditDetails(b meeting.MinutesEdited) eventDetails {
 	var effects, places []string
 	add := func(list *[]string, s string) {
@@ -31,7 +31,7 @@ func (d describer) minutesEditDetails(b meeting.MinutesEdited) eventDetails {
 	}
 	for _, e := range b.Entries {
 		add(&effects, d.T(editEffectLabel(e)))
-		add(&places, d.entryLocationName(e.Key, b.Orders))
+		add(&places, d.describeLocationInMinutes(e.Key, b.Orders))
 	}
 	if len(b.Entries) == 0 {
 		add(&effects, d.T(text.EditMoved))
@@ -46,7 +46,7 @@ func (d describer) minutesEditDetails(b meeting.MinutesEdited) eventDetails {
 	}
 }
 
-// editEffectLabel returns a label for the effect of the edit e on an entry of the
+// editEffectLabel returns a label for what the edit e did to a passage of the
 // minutes, such as deleting, omitting or rewording it.
 func editEffectLabel(e meeting.EntryEdit) lang.Text {
 	switch hasWords := len(e.Lines) > 0; {
@@ -85,12 +85,12 @@ func joinLinesNotIn(lines, others []string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return known[line] }), " ")
 }
 
-// entryLocationName returns a name that tells the user where an entry is in the
-// minutes. For a vote, speech, decision or action, that is its subject, speaker
-// or text. For any other entry, it is the name of the section. The orders
-// parameter comes from the event that edited the entry, and helps to find the
-// section.
-func (d describer) entryLocationName(key meeting.EntryKey, orders []meeting.SectionOrder) string {
+// describeLocationInMinutes returns a name by which the user can find the passage of
+// the minutes with the given key. A vote is named by its subject, a speech by
+// its speaker, and a decision or action by its text. Any other passage is named
+// by its section. orders, which comes from the event that edited the passage,
+// lists the passages in each section and helps to find that section.
+func (d describer) describeLocationInMinutes(key meeting.EntryKey, orders []meeting.SectionOrder) string {
 	first, rest, _ := strings.Cut(string(key), "/")
 	switch id := meeting.ID(rest); key {
 	case meeting.HeadingKey(meeting.SectionID(rest)):
@@ -121,10 +121,10 @@ func (d describer) sectionName(section meeting.SectionID) string {
 	return d.T(text.EditedSections[section])
 }
 
-// outlineDetails describes a change to the structure of the agenda. It lists
-// the items whose level or label changed, and says whether automatic numbering
-// was switched on or off.
-func (d describer) outlineDetails(b meeting.OutlineSet) eventDetails {
+// agendaStructureChangeDetails describes a change to the structure of the
+// agenda. It lists the items whose level or label changed, and says whether
+// automatic numbering was switched on or off.
+func (d describer) agendaStructureChangeDetails(b meeting.OutlineSet) eventDetails {
 	before := d.before()
 	changed := slices.DeleteFunc(slices.Clone(b.Items), func(o meeting.OutlineItem) bool {
 		it := before.Item(o.Item)

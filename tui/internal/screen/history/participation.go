@@ -10,8 +10,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// formatHeadCountChanges lists the attendance figures that the event b changed,
-// with their old and new values.
+// formatHeadCountChanges lists the attendance numbers, such as members present,
+// that the event b changed, with their old and new values.
 func (d describer) formatHeadCountChanges(b meeting.AttendanceCounted) string {
 	fields := func(h meeting.HeadCount) []dialog.Field {
 		return ui.Fields(attendance.HeadCountQuestions(d.Frame, h, d.m.Info.QuorumRule()))
@@ -19,15 +19,16 @@ func (d describer) formatHeadCountChanges(b meeting.AttendanceCounted) string {
 	return d.formatFormChanges(fields(d.before().HeadCount()), fields(b.HeadCount))
 }
 
-// describeHoldingBeforeEvent describes the proxy or postal vote with the given
-// ID, as it was before the event that d is describing.
-func (d describer) describeHoldingBeforeEvent(id meeting.ID) string {
+// describeProxyOrPostalVoteBeforeEvent describes the proxy or postal vote with
+// the given ID, as it was before the event that d is describing.
+func (d describer) describeProxyOrPostalVoteBeforeEvent(id meeting.ID) string {
 	m := d.before()
 	h := findOrZero(m.Holdings, func(h *meeting.TimedHolding) bool { return h.ID == id })
-	return attendance.DescribeHolding(d.Frame, m, ui.OrZero(h).Holding)
+	return attendance.DescribeProxyOrPostalVote(d.Frame, m, ui.OrZero(h).Holding)
 }
 
-// participationDetails names the people in b and says how each takes part.
+// participationDetails names the people in the event b and says how each
+// attends, such as by video or without a vote.
 func (d describer) participationDetails(b meeting.ParticipationSet) eventDetails {
 	nameOf := func(p meeting.PersonParticipation) string {
 		guest := findOrZero(d.m.Guests, func(g meeting.Guest) bool { return g.ID == p.ID })
@@ -49,9 +50,10 @@ func (d describer) participationDetails(b meeting.ParticipationSet) eventDetails
 	return details
 }
 
-// weightingDetails describes how the event b changes the weighting of votes,
-// and names or counts the members whose stakes, such as shares, it sets.
-func (d describer) weightingDetails(b meeting.VotesWeighted) eventDetails {
+// voteWeightChangeDetails describes an event that changes what decides the members'
+// numbers of votes, such as shares. It names or counts the members whose
+// amounts the event sets.
+func (d describer) voteWeightChangeDetails(b meeting.VotesWeighted) eventDetails {
 	details := eventDetails{extra: func() string {
 		fields := func(w meeting.Weighting) []dialog.Field {
 			return ui.Fields(attendance.WeightingQuestions(d.Frame, w, d.m.Info.QuorumRule()))

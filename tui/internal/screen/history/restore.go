@@ -26,9 +26,10 @@ func restorableVersions(c *ui.Context, s meeting.Step) (versions []meeting.Versi
 	return versions
 }
 
-// lastNonEmptyVersion returns the latest non-empty version of an entry of the minutes, as
-// of the event with the sequence number seq. For a deletion, that is the
-// deleted text. If there is no such version, it returns the unedited one.
+// lastNonEmptyVersion returns the latest non-empty version of the passage of
+// the minutes with the given key, as of the event numbered seq. If that event
+// deleted the passage, the result is the deleted text. If there is no such
+// version, it returns the unedited one.
 func lastNonEmptyVersion(m *meeting.Meeting, key meeting.EntryKey, seq uint64) meeting.Version {
 	for _, v := range slices.Backward(m.Versions(key)) {
 		if v.Event.Seq <= seq && len(v.Lines) > 0 {
@@ -39,9 +40,9 @@ func lastNonEmptyVersion(m *meeting.Meeting, key meeting.EntryKey, seq uint64) m
 	return meeting.Version{EntryEdit: meeting.EntryEdit{Key: key}}
 }
 
-// versionLines returns the text of v, a version of an entry of the minutes. If
-// v has no text and the entry is an agenda item's note, it returns the unedited
-// note.
+// versionLines returns the text of v, a saved version of a passage of the
+// minutes. If v has no text and the passage is an agenda item's note, it
+// returns the unedited note.
 func versionLines(m *meeting.Meeting, v meeting.Version) []string {
 	if len(v.Lines) == 0 {
 		return m.NoteLines(v.Key)
@@ -49,10 +50,10 @@ func versionLines(m *meeting.Meeting, v meeting.Version) []string {
 	return v.Lines
 }
 
-// restoreDialog returns a dialog that shows an earlier text of the minutes and
-// offers to restore it. If there are several versions, it first asks which. The
-// given request is handled once the text is restored.
-func restoreDialog(c *ui.Context, versions []meeting.Version, then request.Request) dialog.Dialog {
+// restoreMinutesTextDialog returns a dialog that shows an earlier text of the
+// minutes and offers to restore it. If there are several versions, it first
+// asks which. The given request is handled once the text is restored.
+func restoreMinutesTextDialog(c *ui.Context, versions []meeting.Version, then request.Request) dialog.Dialog {
 	words := func(v meeting.Version) string { return c.PrivateNote(strings.Join(versionLines(c.Meeting, v), "\n")) }
 	confirm := func(v meeting.Version) dialog.Dialog {
 		restore := ui.Record{Body: v.Restore(), Then: request.Batch{then, ui.Notify{Text: c.T(text.Restored)}}}
@@ -81,6 +82,6 @@ func versionLabel(c *ui.Context, number int, v meeting.Version) string {
 	if !c.VisibleToRoom {
 		return text.OneLine(words)
 	}
-	place := describer{Frame: c.Frame, m: c.Meeting, current: c.Meeting}.entryLocationName(v.Key, nil)
+	place := describer{Frame: c.Frame, m: c.Meeting, current: c.Meeting}.describeLocationInMinutes(v.Key, nil)
 	return ui.JoinParts(strconv.Itoa(number), place, c.T(text.StripHidden, len(strings.Fields(words))))
 }

@@ -9,10 +9,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// resultWithoutFiguresDetails describes a result that was recorded without a
+// uncountedResultDetails describes a result that was recorded without a
 // count: the outcome of a motion, such as "agreed", or the winners of an
 // election.
-func (d describer) resultWithoutFiguresDetails(b meeting.ResultStated) eventDetails {
+func (d describer) uncountedResultDetails(b meeting.ResultStated) eventDetails {
 	if b.Title == "" {
 		details := eventDetails{qualifier: paper.StatedOutcome(d.Lang, b.Statement), subject: text.OneLine(b.Question)}
 		if b.Round != "" {

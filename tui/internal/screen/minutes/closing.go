@@ -46,7 +46,7 @@ func CloseAction(c *ui.Context) ui.Action {
 		addSection(text.WarningsHeading, warningList(c))
 		addSection(omissionsHeading, omissionList(c))
 		if !c.Meeting.Finishing() {
-			lines = append(lines, "", nextDateLine(c))
+			lines = append(lines, "", nextMeetingDateLine(c))
 		}
 		done := recordAfter(c, begun, body)
 		confirm := dialog.NewConfirm(c.Clock, text.Capitalise(c.T(name))+"?", lines, c.T(name), done)

@@ -56,9 +56,9 @@ func describeNextDate(c *ui.Context, next meeting.NextDate) string {
 	return text.FormatDateWithWeekday(c.Lang, c.Locale, start) + ", " + text.FormatTime(c.Locale, start)
 }
 
-// nextDateLine returns the line of the closing dialog that asks for the date of
-// the next meeting, or shows the date that is set.
-func nextDateLine(c *ui.Context) string {
+// nextMeetingDateLine returns the line of the closing dialog that asks for the
+// date of the next meeting, or shows the date that is set.
+func nextMeetingDateLine(c *ui.Context) string {
 	if words := c.Meeting.NextDate.Words; words != "" {
 		return c.T(text.NextDateInWords, words)
 	}

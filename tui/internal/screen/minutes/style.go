@@ -36,10 +36,10 @@ func minutesStyleForm(c *ui.Context) dialog.Dialog {
 		ui.WithContext(notifyStyleChosen))
 }
 
-// notifyStyleChosen returns a request that tells the user which style of minutes is
-// now in use. The request opens a dialog if any reworded passages need
-// checking, or if this style leaves some of the organisation's custom phrases
-// unused.
+// notifyStyleChosen returns a request that tells the user whether the minutes
+// are now concise or fully detailed. The request opens a dialog if any reworded
+// passages need checking, or if some of the organisation's custom phrases will
+// no longer be printed.
 func notifyStyleChosen(c *ui.Context) request.Request {
 	chosen := c.T(text.MinutesStyleChosen, c.T(text.MinutesStyles[c.Meeting.MinutesStyle()]))
 	var notes []string

@@ -14,12 +14,12 @@ import (
 )
 
 // ownAgenda holds the agenda that the user has pasted or imported into the form
-// for a new meeting. It has no items until she accepts a preview.
+// for a new meeting. It has no items until the user accepts the preview.
 type ownAgenda struct{ accepted agendatext.Agenda }
 
-// formAttachment returns the part of the new-meeting form that lets the user
-// paste or import an agenda. It stores the accepted agenda in o.
-func (o *ownAgenda) formAttachment(c *ui.Context) dialog.Attachment {
+// pasteOrImportAgendaControl returns the part of the new-meeting form that lets
+// the user paste or import an agenda. It stores the accepted agenda in o.
+func (o *ownAgenda) pasteOrImportAgendaControl(c *ui.Context) dialog.Attachment {
 	preview := agenda.PreviewOpener(func(a agendatext.Agenda) (request.Request, error) {
 		return request.Batch{request.Call(func() { o.accepted = a }), ui.Notify{Text: c.T(text.AgendaChosen)}}, nil
 	})

@@ -14,11 +14,11 @@ import (
 )
 
 // GuestToIntroduce returns the index in m.Guests of the first guest who has not
-// been introduced yet, or -1 if there is none. Guests are in order of
-// precedence.
+// been introduced yet. Guests are in order of precedence.
 //
-// It also returns -1 unless the agenda item for introductions is running, and
-// while attendance must be taken, someone is speaking or a vote is open.
+// It returns -1 if there is no such guest or if now is not the time: the agenda
+// item for introductions is not running, attendance must be taken first,
+// someone is speaking, or a vote is open.
 func GuestToIntroduce(m *meeting.Meeting, due meeting.Due, introduced []meeting.ID) int {
 	running := m.RunningItem()
 	if running == nil || running.Part != meeting.Opening || running != introductionItem(m) {

@@ -89,9 +89,9 @@ func ballotTypeAndOptionQuestions(c *ui.Context, r meeting.Rule) []TitleQuestion
 	return append([]TitleQuestion{ballotTypeQuestion(c, r)}, ballotOptionQuestions(c, r.Rule, 0)...)
 }
 
-// parseChangedAnswers returns n with the answers to those questions that are shown
-// and that the user has changed. The first question has the position "first" among
-// the form's values.
+// parseChangedAnswers applies a form's answers to n, the settings of an
+// election or award, and returns the result. values[first+i] is the answer to
+// questions[i]. Hidden questions and unchanged answers are skipped.
 //
 // Parsing an unchanged answer could lose data: a rule may allow several ways to
 // settle a tie, but the form shows only the first.

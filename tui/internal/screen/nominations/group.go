@@ -13,8 +13,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// groupActions returns the palette command that puts nominees for t in a group. It
-// returns nil unless t has nominees and its vote grades them.
+// groupActions returns the command palette action that puts nominees for the
+// election or award t in a named group. It returns nil unless t has nominees
+// and its vote gives each of them a grade.
 func (n *Screen) groupActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if len(t.Nominees) == 0 || !ballot.RatesEveryLine(t.Rule.Rule) {
 		return nil
@@ -51,8 +52,9 @@ func nomineeGroupForm(c *ui.Context, t *meeting.Title, selected *meeting.Nominee
 	return dialog.NewForm(text.Capitalise(c.T(text.NomineeGroupSet)), fields, c.Explain, submit).AcceptUnchanged(true)
 }
 
-// groupMembersDialog returns a dialog in which the user ticks the nominees in a
-// group. Its present members and the selected nominee are ticked at first.
+// groupMembersDialog returns a dialog in which the user ticks the nominees who
+// belong to a group. The group's current members and the selected nominee start
+// ticked.
 func groupMembersDialog(
 	c *ui.Context, t *meeting.Title, group meeting.NomineeGroup, selected *meeting.Nominee,
 ) dialog.Dialog {

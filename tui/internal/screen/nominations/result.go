@@ -17,9 +17,11 @@ import (
 // count.
 const StatedKey = "="
 
-// resultActions returns the actions that concern the result of the election or
-// award t, or the way in which it is reported.
-func (n *Screen) resultActions(c *ui.Context, t *meeting.Title) []ui.Action {
+// nomineeAndResultDetailActions returns the actions that remove winners of
+// other votes from the nominees for t, mark the selected nomination as
+// seconded, and set the verb with which the minutes report an award. t is an
+// election or award.
+func (n *Screen) nomineeAndResultDetailActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	actions := DropWinnersActions(c, text.DropWinnersHere, c.Meeting.DropWinnersFrom(t))
 	if t.Office == meeting.Award {
 		actions = append(actions, setAwardVerbAction(c, t))
@@ -51,9 +53,9 @@ func SecondingAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
 	return c.RecordAction(nil, text.SecondedRemove, b)
 }
 
-// awardVerbField returns the form field for the verb with which the minutes
+// awardVerbInMinutesField returns the form field for the verb with which the minutes
 // report the award t. t may be nil.
-func awardVerbField(c *ui.Context, t *meeting.Title) dialog.Field {
+func awardVerbInMinutesField(c *ui.Context, t *meeting.Title) dialog.Field {
 	return dialog.Field{Label: text.VerbLabel, Value: t.Verb(), Hint: c.T(text.VerbHint)}
 }
 
@@ -62,15 +64,16 @@ func awardVerbField(c *ui.Context, t *meeting.Title) dialog.Field {
 func setAwardVerbAction(c *ui.Context, t *meeting.Title) ui.Action {
 	probe := meeting.VerbChosen{Title: t.ID, Verb: t.Verb() + "?"}
 	return ui.DialogAction(nil, text.VerbChoose, c.CheckFunc(probe), func() dialog.Dialog {
-		return c.NewForm(t.Name, []dialog.Field{awardVerbField(c, t)}, func(v []string) (meeting.Body, error) {
+		return c.NewForm(t.Name, []dialog.Field{awardVerbInMinutesField(c, t)}, func(v []string) (meeting.Body, error) {
 			return meeting.VerbChosen{Title: t.ID, Verb: v[0]}, nil
 		})
 	})
 }
 
-// WinnersWithoutFiguresAction returns the action that names the winners of the
-// election or award t without any figures. It closes the list of nominees if that
-// is still open. If nobody has been nominated, it asks for the winners' names.
+// WinnersWithoutFiguresAction returns the action that records who won the
+// election or award t, without any vote counts. It closes the list of nominees
+// if the list is still open. If nobody has been nominated, it asks for the
+// winners' names.
 func WinnersWithoutFiguresAction(c *ui.Context, t *meeting.Title) ui.Action {
 	if len(t.Nominees) == 0 && t.From == "" {
 		probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
@@ -98,12 +101,12 @@ func WinnersWithoutFiguresAction(c *ui.Context, t *meeting.Title) ui.Action {
 		return c.CheckFunc(probe)()
 	}
 	return ui.DialogAction([]string{StatedKey}, text.StateWinners, disabledReason,
-		func() dialog.Dialog { return winnersDialog(c, t) })
+		func() dialog.Dialog { return chooseWinnersDialog(c, t) })
 }
 
-// winnersDialog returns a dialog in which the user ticks the winners of t. All the
-// candidates are ticked at first, unless they outnumber the seats.
-func winnersDialog(c *ui.Context, t *meeting.Title) dialog.Dialog {
+// chooseWinnersDialog returns a dialog in which the user ticks the winners of
+// t. All the candidates are ticked at first, unless they outnumber the seats.
+func chooseWinnersDialog(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	next := c.Meeting.NextRoundForStatedResult(t)
 	group := dialog.Group{Name: text.StatedWinners, Items: meeting.Names(next.Candidates)}
 	for _, x := range next.Candidates {
@@ -118,7 +121,7 @@ func winnersDialog(c *ui.Context, t *meeting.Title) dialog.Dialog {
 				b.Winners = append(b.Winners, x.ID)
 			}
 		}
-		return ui.OpenDialog{Dialog: winnersSupportPicker(c, t, b)}
+		return ui.OpenDialog{Dialog: howWinnersWereChosenPicker(c, t, b)}
 	})
 }
 
@@ -150,14 +153,15 @@ func winnerNamesForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			}
 			nominations, result.Winners = append(nominations, b), append(result.Winners, b.ID)
 		}
-		return ui.OpenDialog{Dialog: winnersSupportPicker(c, t, result, nominations...)}, nil
+		return ui.OpenDialog{Dialog: howWinnersWereChosenPicker(c, t, result, nominations...)}, nil
 	})
 }
 
-// winnersSupportPicker returns a dialog that asks how the winners in b were supported, and
-// then records them. For Vietnamese minutes it proposes their usual word, "thống nhất".
-// Any given nominations are recorded first.
-func winnersSupportPicker(
+// howWinnersWereChosenPicker returns a dialog that asks how the winners in b were
+// chosen, such as by agreement or with nobody against, and then records them.
+// For Vietnamese minutes it suggests the customary "thống nhất" (agreed). Any
+// given nominations are recorded first.
+func howWinnersWereChosenPicker(
 	c *ui.Context, t *meeting.Title, b meeting.ResultStated, nominations ...meeting.Body,
 ) dialog.Dialog {
 	var options []dialog.Option

@@ -120,7 +120,8 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		setBallotTypeAction(c, t),
 		singleQuestionAction(c, t, text.MethodSet, methodQuestion),
 	}
-	return slices.Concat(actions, n.groupActions(c, t), n.resultActions(c, t), CombinedPaperActions(c), ruleActions,
+	return slices.Concat(actions, n.groupActions(c, t), n.nomineeAndResultDetailActions(c, t), CombinedPaperActions(c),
+		ruleActions,
 		moves)
 }
 

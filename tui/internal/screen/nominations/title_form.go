@@ -61,7 +61,7 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		}
 		return withRecipientsAfterRenaming(n, answer.FittedToBallotType()), nil
 	}
-	verb := awardVerbField(c, t)
+	verb := awardVerbInMinutesField(c, t)
 	verb.ShowIf = func(values []string) bool {
 		answer, _ := parse(values) // saving reports the error
 		return answer.Office == meeting.Award

@@ -45,9 +45,10 @@ func HouseStyleActions(c *ui.Context) []ui.Action {
 	return actions
 }
 
-// HouseStyleFields returns the settings of s, a house style of m, as labelled form
-// fields, such as the masthead and who signs each document. The meeting's
-// history uses them to describe which settings an event changed.
+// HouseStyleFields returns the organisation's document settings s, such as the
+// letterhead and who signs each document, as labelled form fields for the
+// meeting m. The history screen uses the fields to describe which settings an
+// event changed.
 func HouseStyleFields(f widget.Frame, m *meeting.Meeting, s meeting.HouseStyle) []dialog.Field {
 	return ui.Fields(slices.Concat(
 		appearanceQuestions(f, s, meeting.FormsOfAddress()), signerQuestions(f, m, s, paper.Kinds()),

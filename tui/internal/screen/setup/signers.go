@@ -31,9 +31,10 @@ func signersForm(c *ui.Context) dialog.Dialog {
 	return documentSettingsForm(c, text.SignersName, questions).WithSubject(c.T(text.HouseStyleKept))
 }
 
-// signerQuestions returns two form questions for each of the given document
-// types of m: who signs it under the house style s, and the secretary's own list
-// of signers. It skips types that offer no choice of signers.
+// signerQuestions returns two form questions for each given type of document.
+// The first chooses who signs it, starting from the settings s. The second lets
+// the secretary type a custom list of signers. Types that offer no choice of
+// signers are skipped.
 func signerQuestions(
 	f widget.Frame, m *meeting.Meeting, s meeting.HouseStyle, kinds []paper.Kind,
 ) (questions []documentQuestion) {

@@ -11,41 +11,41 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// AddLateSpeech returns the action that records a speech that nobody recorded
-// when it was made. If the ID of the agenda item is empty, the action first
-// asks for the item. The action has no key.
-func AddLateSpeech(c *ui.Context, item meeting.ID) ui.Action {
+// AddUnrecordedSpeechAction returns the action that records a speech that
+// nobody recorded when it was made. If the ID of the agenda item is empty, the
+// action first asks for the item. The action has no key.
+func AddUnrecordedSpeechAction(c *ui.Context, item meeting.ID) ui.Action {
 	probe := meeting.SpeechAdded{NewSpeech: probeSpeech, Item: item}
 	if item == "" && len(c.Meeting.Items) > 0 {
 		probe.Item = c.Meeting.Items[0].ID
 	}
 	return ui.DialogAction(nil, text.LateSpeechAdd, c.CheckFunc(probe), func() dialog.Dialog {
 		if item == "" {
-			return lateSpeechItemPicker(c)
+			return unrecordedSpeechItemPicker(c)
 		}
-		return lateSpeakerPicker(c, item)
+		return unrecordedSpeechSpeakerPicker(c, item)
 	})
 }
 
-// lateSpeechItemPicker returns a dialog that asks during which agenda item an
+// unrecordedSpeechItemPicker returns a dialog that asks during which agenda item an
 // unrecorded speech was made. It starts at the running item, if there is one.
-func lateSpeechItemPicker(c *ui.Context) dialog.Dialog {
+func unrecordedSpeechItemPicker(c *ui.Context) dialog.Dialog {
 	m := c.Meeting
 	options := make([]dialog.Option, len(m.Items))
 	for i, it := range m.Items {
 		options[i] = dialog.Option{
 			Label:  text.ItemPath(m, it),
-			Result: ui.BuildDialog(func() dialog.Dialog { return lateSpeakerPicker(c, it.ID) }),
+			Result: ui.BuildDialog(func() dialog.Dialog { return unrecordedSpeechSpeakerPicker(c, it.ID) }),
 		}
 	}
 	return dialog.NewPick(c.T(text.LateSpeechItem), options, nil).
 		StartAt(max(0, slices.Index(m.Items, m.RunningItem())))
 }
 
-// lateSpeakerPicker returns a dialog that adds a speech that nobody recorded
-// during the given agenda item. It asks for the speaker, the topic, and what was
-// said.
-func lateSpeakerPicker(c *ui.Context, item meeting.ID) dialog.Dialog {
+// unrecordedSpeechSpeakerPicker returns a dialog that adds a speech that nobody
+// recorded during the given agenda item. It asks for the speaker, the topic,
+// and what was said.
+func unrecordedSpeechSpeakerPicker(c *ui.Context, item meeting.ID) dialog.Dialog {
 	return speakerPicker(c, c.T(text.LateSpeechWho), func(chosen meeting.NewSpeech) dialog.Dialog {
 		fields := []dialog.Field{
 			people.KnownNameField(c, dialog.Field{Label: text.Speaker, Value: chosen.Speaker}), {Label: text.Topic},

@@ -42,8 +42,7 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
 }
 
 // mergeNotes merges two concurrent edits of the same original note. It returns
-// the other person's version, followed by the lines that only the local version
-// adds.
+// theirs, followed by the lines that only mine adds.
 func mergeNotes(original, theirs, mine string) string {
 	if added, extends := strings.CutPrefix(mine, original); extends && strings.IndexAny(added, " \n") == 0 {
 		mine = strings.TrimSpace(added)

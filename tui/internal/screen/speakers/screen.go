@@ -72,7 +72,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 // "+" key. It is the queue action until the meeting closes, and then the two
 // swap.
 func addActions(c *ui.Context) (usual, other ui.Action) {
-	queue, late := queueAction(c), AddLateSpeech(c, "")
+	queue, late := queueAction(c), AddUnrecordedSpeechAction(c, "")
 	if c.Meeting.Finishing() {
 		late.Keys, queue.Keys = []string{"+", "ctrl+o"}, nil
 		return late, queue

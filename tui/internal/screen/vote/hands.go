@@ -55,7 +55,7 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		KeepRefused(r.Title == "").
 		WithAlternative("f2", ui.OpenPalette{})
 	if r.Title == "" && !r.Counted() {
-		state := endMotionWithoutFiguresAction(c, r)
+		state := endMotionWithoutCountAction(c, r)
 		form.WithAlternative(state.Keys[0], state.Do()).WithAlternative("f5", state.Do())
 	}
 	for _, other := range divideMotionActions(c, r) {

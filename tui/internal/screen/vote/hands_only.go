@@ -8,10 +8,11 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// parseHandsWithoutAttendance parses the numbers of hands for, against and
-// abstaining on one candidate of r, when the number present is unknown. No
-// figure can be derived from the others, so the hands against are required
-// unless the most votes win.
+// parseHandsWithoutAttendance parses the typed numbers of hands for, against
+// and abstaining on one candidate of the vote r, when the number of members
+// present is unknown. A missing number cannot then be worked out by
+// subtraction, so the hands against are required unless the candidate with the
+// most votes simply wins.
 func parseHandsWithoutAttendance(r *meeting.Round, candidateIndex int, s string) (v tally.Votes, err error) {
 	fields, required := ballot.SplitNumbers(s), 2
 	if r.Rule.Threshold.Num == 0 && r.Title != "" {

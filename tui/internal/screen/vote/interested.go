@@ -10,11 +10,12 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// interestedVotesActions returns the action that records how the members with a
-// conflict of interest voted on r, so that the result is shown with and without
-// their votes. It returns nil unless r is an open motion whose weighted votes
-// have been counted.
-func interestedVotesActions(c *ui.Context, r *meeting.Round) []ui.Action {
+// conflictOfInterestVotesActions returns the action that records how the
+// members with a conflict of interest voted on r, so that the result is shown
+// with and without their votes. It returns nil unless r is an open motion on
+// which members have unequal votes, as with shares, and those votes have been
+// counted.
+func conflictOfInterestVotesActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r == nil || r.Title != "" || !r.Rule.Weighted || len(r.Parts()) > 1 {
 		return nil
 	}
@@ -22,10 +23,10 @@ func interestedVotesActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		return nil
 	}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+u"}, text.InterestedCount, nil,
-		func() dialog.Dialog { return interestedVotesForm(c, r) })}
+		func() dialog.Dialog { return conflictOfInterestVotesForm(c, r) })}
 }
 
-func interestedVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
+func conflictOfInterestVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	held := dialog.Field{Label: text.InterestedHeldLabel, Hint: c.T(text.InterestedHeldHint)}
 	cast := dialog.Field{Label: text.InterestedCastLabel, Hint: c.T(text.InterestedCastHint)}
 	if len(r.Interested) > 0 {

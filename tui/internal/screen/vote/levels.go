@@ -12,9 +12,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// assignGradeActions returns the actions by which the meeting assigns grades
-// (levels) after the vote r: to the candidates whom the vote left without one,
-// or to the selected candidate. It returns nil if r gives no grades.
+// assignGradeActions returns the actions that record a grade which the meeting
+// decides after the vote r, in which nominees are graded. They apply to the
+// candidates whom the vote left without a grade, or to the selected candidate.
+// It returns nil if r gives no grades.
 func (v *Screen) assignGradeActions(c *ui.Context, r *meeting.Round) (actions []ui.Action) {
 	levels := r.Levels()
 	if levels == nil {

@@ -13,8 +13,8 @@ import (
 )
 
 // recordDrawnLotAction returns the action that records which name was drawn by
-// lot to break a tie in the vote r. v is the count that stopped at the tie. The
-// action takes the place of declaring the result.
+// lot to break a tie in the vote r. v is the provisional result, which contains
+// the tie. The action is offered instead of the one that declares the result.
 func recordDrawnLotAction(c *ui.Context, r *meeting.Round, v tally.Verdict) ui.Action {
 	draw := *r.PendingDraw(v)
 	probe := meeting.LotDrawn{Round: r.ID, Lot: ballot.Lot{Draw: draw, Drawn: draw.Among[0]}, By: "?", Witnesses: "?"}

@@ -162,7 +162,7 @@ func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 	x := defaultMotion(c)
 	x.Question, x.Motion = r.Subject, meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: r.About}
 	if r.Stated != nil {
-		return reopenResultWithoutFiguresForm(c, x)
+		return reopenUncountedResultForm(c, x)
 	}
 	x.rule.Method, x.rule.Rule, x.rule.Source = r.RuleMethod(), r.Rule, r.Source
 	return openMotionVote(x.openedEvent())
@@ -181,7 +181,7 @@ func putMotionForm(c *ui.Context, title lang.Text, questions []ui.Question[motio
 		case answered.setAside != "":
 			return recordPostponedOrWithdrawnMotion(c, answered)
 		default:
-			return c.CheckedRecord(answered.resultWithoutFiguresPayload(), show)
+			return c.CheckedRecord(answered.uncountedResultPayload(), show)
 		}
 	})
 }
@@ -289,7 +289,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 		ui.ChoiceQuestion(text.MethodLabel, "", methods, x.rule.Method, methodLabelFunc(c),
 			func(x *motionInput, m meeting.Method) { x.rule.Method = m }),
 		rule,
-		ifCustom(ui.ChoiceQuestion(text.BaseLabel, "", bases, x.rule.Base, baseLabelFunc(c),
+		ifCustom(ui.ChoiceQuestion(text.BaseLabel, "", bases, x.rule.Base, majorityBaseLabelFunc(c),
 			func(x *motionInput, b tally.Base) {
 				x.rule.Base, x.rule.Ties, x.rule.Source = b, nil, ""
 			})),
@@ -300,7 +300,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 			func(x *motionInput, s string) error {
 				return nominations.ParseFraction(s, &x.rule.Threshold)
 			})),
-	}, headsOrVotesQuestions(c, x)...)
+	}, countMembersOrVotesQuestions(c, x)...)
 }
 
 // votingRuleLabel returns the label of a rule for motions: its name in English,

@@ -14,9 +14,10 @@ import (
 // This file has the extra choices in a motion's voting rule that apply if votes
 // are weighted.
 
-// headsOrVotesQuestions returns the question whether the majority on the motion x counts heads
-// or votes. It returns nil if every member has one vote.
-func headsOrVotesQuestions(c *ui.Context, x motionInput) []ui.Question[motionInput] {
+// countMembersOrVotesQuestions returns the form question that asks whether each
+// member counts once on the motion x, or with all their votes, such as one per
+// share. It returns nil if every member has one vote.
+func countMembersOrVotesQuestions(c *ui.Context, x motionInput) []ui.Question[motionInput] {
 	if !c.Meeting.IsWeighted() {
 		return nil
 	}
@@ -28,8 +29,9 @@ func headsOrVotesQuestions(c *ui.Context, x motionInput) []ui.Question[motionInp
 }
 
 // methodLabelFunc returns a function that gives the label of a voting method
-// for a motion. If votes are weighted, the label for a show of hands adds that
-// it becomes a poll when votes are counted instead of heads.
+// for a motion. If members have unequal votes, as with shares, the label for a
+// show of hands adds that counting those votes turns it into a poll (a count of
+// voting cards).
 func methodLabelFunc(c *ui.Context) func(meeting.Method) string {
 	return func(m meeting.Method) string {
 		if m == meeting.ShowOfHands && c.Meeting.IsWeighted() {
@@ -39,9 +41,10 @@ func methodLabelFunc(c *ui.Context) func(meeting.Method) string {
 	}
 }
 
-// majorityBasesForMotion returns the totals, such as members present or votes
-// cast, of which a motion may need a majority. If votes are weighted, it adds
-// the valid votes and the returned votes.
+// majorityBasesForMotion returns the totals against which a motion's majority
+// can be measured, such as members present or votes cast. If members have
+// unequal votes, as with shares, it adds the votes on valid ballot papers and
+// on all returned ballot papers.
 func majorityBasesForMotion(c *ui.Context) []tally.Base {
 	bases := []tally.Base{tally.Present, tally.Cast, tally.Members, tally.Voters}
 	if c.Meeting.IsWeighted() {
@@ -50,9 +53,10 @@ func majorityBasesForMotion(c *ui.Context) []tally.Base {
 	return bases
 }
 
-// baseLabelFunc returns a function that names the total from which a majority is
-// calculated, in votes if the meeting weights them.
-func baseLabelFunc(c *ui.Context) func(tally.Base) string {
+// majorityBaseLabelFunc returns a function that labels the total against which a
+// majority is measured, such as members present. If members have unequal votes,
+// as with shares, the labels speak of votes instead of members.
+func majorityBaseLabelFunc(c *ui.Context) func(tally.Base) string {
 	if !c.Meeting.IsWeighted() {
 		return ui.LabelFunc(c, text.Bases)
 	}

@@ -98,7 +98,7 @@ func (v *Screen) entryHint(c *ui.Context, r *meeting.Round) string {
 		case !isUnmarked(p), allPapersEntered(r, p), allPapersRecounted(r, p):
 		case c.VisibleToRoom && isCountProgressHidden(c, r):
 			return c.T(text.StripMarkPaper)
-		case needsCardOrVotes(r, p):
+		case needsCardNumberOrVoteCount(r, p):
 			return c.T(text.CardPrompt, p.Number)
 		case len(p.Marks) > len(digitKeys):
 			entry := r.BallotType().Entry()

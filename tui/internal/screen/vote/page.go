@@ -261,7 +261,7 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 	}
 	p.Remarks = append(remarks, widget.Good.Span(countview.SettlementSentence(c.Frame, r)),
 		widget.Warning.Span(tooManyWinnersWarning(c, r)))
-	for _, interested := range interestedVotesActions(c, r) {
+	for _, interested := range conflictOfInterestVotesActions(c, r) {
 		p.Remarks = append(p.Remarks, widget.Faint.Span("Ctrl+U "+c.T(interested.Name)))
 	}
 	p.Intro = append(p.Intro, resultBasisPassage(c, r, verdict))

@@ -23,9 +23,10 @@ func (v *Screen) votesPerCandidateAction(c *ui.Context, r *meeting.Round, p meet
 		func() dialog.Dialog { return v.votesPerCandidateForm(c, r, p) })
 }
 
-// votesPerCandidateForm returns the form for the votes that the ballot paper p gives. It accepts
-// more votes than p has, because the voter may have written them. The page then shows
-// that the paper is invalid before the user records it.
+// votesPerCandidateForm returns the form for how many votes the ballot paper p
+// gives to each candidate. It accepts more votes than the voter has, because
+// the voter may have written too many. The screen then shows that the ballot
+// paper is invalid before the user records it.
 func (v *Screen) votesPerCandidateForm(c *ui.Context, r *meeting.Round, p meeting.Paper) dialog.Dialog {
 	entitlement := r.Rule.CumulativeVotesAllowed(p.ForCounting())
 	fields := make([]dialog.Field, len(r.Candidates))
@@ -94,8 +95,9 @@ func summariseVotesPerCandidate(c *ui.Context, r *meeting.Round, p meeting.Paper
 	return strings.Join(parts, "; ")
 }
 
-// describeVotesUsed says how many of its available votes the cumulative ballot
-// paper p gives to candidates. It returns "" if p gives none.
+// describeVotesUsed says how many votes the ballot paper p gives out, and how
+// many it may give, in a vote where voters divide their votes among the
+// candidates. It returns "" if p gives none.
 func describeVotesUsed(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 	if len(p.Amounts) == 0 {
 		return ""

@@ -18,15 +18,17 @@ import (
 // of the voter's voting card, or with the number of votes that it carries. This
 // file has that step.
 
-// needsCardOrVotes reports whether r is a weighted vote and the user has yet to
-// enter the voting card of the ballot paper p, or the number of votes that it
-// carries.
-func needsCardOrVotes(r *meeting.Round, p meeting.Paper) bool {
+// needsCardNumberOrVoteCount reports whether the user must still enter the
+// voting card number or the number of votes for the ballot paper p. That is
+// needed only if voters in r have unequal votes, as with shares.
+func needsCardNumberOrVoteCount(r *meeting.Round, p meeting.Paper) bool {
 	return r.Rule.Weighted && p.Votes == 0 && p.Spoiled == ""
 }
 
-// hidesMarksFromAudience reports whether the audience must not see the marks on the ballot papers
-// of r. The marks on a weighted paper would show how its holder voted.
+// hidesMarksFromAudience reports whether the audience must not see how the
+// ballot papers of r are marked. That is so if the count is sealed, or if
+// voters have unequal votes, because a ballot paper's number of votes could
+// then identify its voter.
 func hidesMarksFromAudience(r *meeting.Round) bool { return r.Sealed || r.Rule.Weighted }
 
 // formatVotes formats a number of votes in r for the screen.
@@ -62,7 +64,7 @@ func (v *Screen) cardNumberEntryActions(
 		v.entry.typedCard = v.entry.typedCard[:max(0, len(v.entry.typedCard)-1)]
 		return nil
 	}}
-	byVotes := v.cardOrVotesAction(c, r, p)
+	byVotes := v.editPaperCardOrVoteCountAction(c, r, p)
 	enter := ui.Action{Keys: []string{"enter"}, Name: text.CardAccept, Do: func() request.Request {
 		return v.acceptTypedCard(c, r, p)
 	}}
@@ -76,12 +78,12 @@ func (v *Screen) cardNumberEntryActions(
 	return slices.Concat([]ui.Action{enter}, enterRemainingPapersActions(c, r), []ui.Action{byVotes, typeDigit, erase})
 }
 
-// acceptTypedCard returns a request that assigns the voting card whose number
-// was typed to the ballot paper p. A refusal appears in a dialog, which absorbs
-// any marks that the user types ahead. If the card was already entered in the
-// first count, the dialog offers to correct that earlier ballot paper.
+// acceptTypedCard returns a request that links the ballot paper p to the voting
+// card whose number was typed. Any error appears in a dialog, so that keys
+// typed ahead do not mark the ballot paper. If the first count already has a
+// ballot paper for that card, the dialog offers to correct it.
 func (v *Screen) acceptTypedCard(c *ui.Context, r *meeting.Round, p meeting.Paper) request.Request {
-	votes, err := parseCardOrVotes(c, r, v.entry.typedCard, "")
+	votes, err := parseCardNumberOrVoteCount(c, r, v.entry.typedCard, "")
 	v.entry.typedCard = ""
 	if err == nil {
 		err = r.CheckCards(0, votes)
@@ -112,9 +114,9 @@ func (v *Screen) setPaperCardAndVotes(
 	return request.Batch{save, ui.BuildDialog(func() dialog.Dialog { return v.votesPerCandidateForm(c, r, p) })}
 }
 
-// cardOrVotesAction returns the action that opens a form for the voting card of
-// the ballot paper p, or the number of votes that it carries.
-func (v *Screen) cardOrVotesAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
+// editPaperCardOrVoteCountAction returns the action that opens a form for the
+// voting card of the ballot paper p, or the number of votes that it carries.
+func (v *Screen) editPaperCardOrVoteCountAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
 	return ui.DialogAction([]string{"="}, text.CardOrVotes, nil, func() dialog.Dialog {
 		v.entry.typedCard = ""
 		card := dialog.Field{Label: text.CardNumberLabel, SkipInitialFocus: p.Card == 0}
@@ -127,7 +129,7 @@ func (v *Screen) cardOrVotesAction(c *ui.Context, r *meeting.Round, p meeting.Pa
 		replaced := ui.OrZero(v.entry.earlier).Number
 		return dialog.NewForm(c.T(text.PaperNext, p.Number), []dialog.Field{card, votes}, c.Explain,
 			func(values []string) (request.Request, error) {
-				typed, err := parseCardOrVotes(c, r, values[0], values[1])
+				typed, err := parseCardNumberOrVoteCount(c, r, values[0], values[1])
 				if err != nil {
 					return nil, err
 				}
@@ -136,10 +138,11 @@ func (v *Screen) cardOrVotesAction(c *ui.Context, r *meeting.Round, p meeting.Pa
 	})
 }
 
-// parseCardOrVotes parses the typed voting card number of a ballot paper of r,
-// its typed number of votes, or both. If only the card is given, the votes are
-// those of the card. It does not check that they fit the vote r.
-func parseCardOrVotes(c *ui.Context, r *meeting.Round, card, votes string) (v meeting.PaperVotes, err error) {
+// parseCardNumberOrVoteCount parses the voting card number and the number of
+// votes that were typed for a ballot paper of r. Either may be empty. If only
+// the card is given, the votes are those of the card. It does not check that
+// the card or the votes are allowed in r.
+func parseCardNumberOrVoteCount(c *ui.Context, r *meeting.Round, card, votes string) (v meeting.PaperVotes, err error) {
 	if v.Votes, err = parseVotes(c, r, votes); err != nil {
 		return v, err
 	}
@@ -210,8 +213,9 @@ func issuedPapersAndVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	})
 }
 
-// identifiableVotersWarning returns a warning that the votes on some ballot papers of r
-// identify their voters, or "" if they do not.
+// identifiableVotersWarning returns a warning if some voters in the secret vote
+// r can be identified by the number of votes on their ballot papers. Otherwise
+// it returns "".
 func identifiableVotersWarning(c *ui.Context, r *meeting.Round) string {
 	if n := r.CountTraceablePapers(); n > 0 {
 		return c.T(text.TraceableWarning, n, r.CountCardsWithVotes())
@@ -219,8 +223,9 @@ func identifiableVotersWarning(c *ui.Context, r *meeting.Round) string {
 	return ""
 }
 
-// issuedAndReturnedVotesLine returns the votes that were issued and returned according to the
-// result v of r, or "" unless r is a weighted secret vote.
+// issuedAndReturnedVotesLine returns a line with the numbers of votes on the
+// issued, returned and valid ballot papers in v, the result of r. It returns ""
+// unless r is a secret vote in which voters have unequal votes.
 func issuedAndReturnedVotesLine(c *ui.Context, r *meeting.Round, v tally.Verdict) string {
 	if v.Votes == nil || v.Votes.Issued == nil {
 		return ""

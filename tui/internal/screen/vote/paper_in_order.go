@@ -37,16 +37,16 @@ func (v *Screen) resumeAfterLastMark(p meeting.Paper) {
 	}
 }
 
-// isLastLineUnentered reports whether the last line of the ballot paper p has been neither
-// marked nor passed over as blank.
-func (v *Screen) isLastLineUnentered(r *meeting.Round, p meeting.Paper) bool {
+// awaitsLastBallotPaperLine reports whether the user, who is entering the ballot
+// paper p line by line, has yet to mark or skip its last line.
+func (v *Screen) awaitsLastBallotPaperLine(r *meeting.Round, p meeting.Paper) bool {
 	isLastBlank := p.Marks[len(p.Marks)-1] == tally.None
 	return r.BallotType().Entry().InOrder && p.Spoiled == "" && isLastBlank && !v.entry.pastLastLine
 }
 
-// allowMarkingAfterMove returns copies of the cursor actions that also clear
-// the state "past the last line of the ballot paper", so that the selected line
-// can be marked again.
+// allowMarkingAfterMove returns copies of the given cursor actions that also
+// re-enable marking. Marking stops once the user has entered the last line of a
+// ballot paper, and moving the cursor lets them mark the selected line again.
 func (v *Screen) allowMarkingAfterMove(moves []ui.Action) []ui.Action {
 	moves = slices.Clone(moves)
 	for i, move := range moves {

@@ -12,11 +12,12 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// markingActions returns the actions that enter the marks on the ballot paper
-// p, as its type prescribes. They are the same in the first and second count and
-// on every device. The caller supplies the action for the Enter key.
+// markingActions returns the actions for entering what the voter marked on the
+// ballot paper p. The keys depend on the type of ballot paper, but are the same
+// in the first and second count and on every device. The caller supplies the
+// action for the Enter key.
 func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper, enter ui.Action) []ui.Action {
-	if needsCardOrVotes(r, p) && v.entry.earlier == nil {
+	if needsCardNumberOrVoteCount(r, p) && v.entry.earlier == nil {
 		return v.cardNumberEntryActions(c, r, p, enter)
 	}
 	entry := r.BallotType().Entry()
@@ -25,7 +26,7 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 		common = append(common, v.votesPerCandidateAction(c, r, p))
 	}
 	if r.Rule.Weighted {
-		rare = append(rare, v.cardOrVotesAction(c, r, p))
+		rare = append(rare, v.editPaperCardOrVoteCountAction(c, r, p))
 	}
 	for _, key := range entry.Keys {
 		if key.Rare {
@@ -48,7 +49,7 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 			return a.Do()
 		}
 	}
-	if v.entry.afterNumber || v.isResumingNumbers(p, entry) || entry.Spaced || entry.InOrder {
+	if v.entry.afterNumber || v.isResumingTypedCandidateNumbers(p, entry) || entry.Spaced || entry.InOrder {
 		actions = v.withSpaceAsSeparator(actions)
 	}
 	if entry.ByNumber != nil {
@@ -57,10 +58,11 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 	return actions
 }
 
-// isResumingNumbers reports whether the marks on the ballot paper p come from a
-// draft, as after a restart, and the user may be continuing to type its numbers.
-// Space must not clear the mark of the selected candidate then.
-func (v *Screen) isResumingNumbers(p meeting.Paper, entry ballot.Entry) bool {
+// isResumingTypedCandidateNumbers reports whether the user may be continuing to type
+// candidate numbers for the ballot paper p after it was restored from a draft,
+// as after a restart. Space must then separate numbers instead of clearing the
+// selected candidate's mark.
+func (v *Screen) isResumingTypedCandidateNumbers(p meeting.Paper, entry ballot.Entry) bool {
 	hasMarks := slices.ContainsFunc(p.Marks, func(m tally.Mark) bool { return m != tally.None })
 	return hasMarks && entry.ByNumber != nil && v.entry.earlier == nil && !v.entry.usedOtherKey
 }
@@ -100,10 +102,10 @@ type lineEdit struct {
 }
 
 // editBallotPaperLine returns a request that applies the edit to the ballot
-// paper p. It asks for confirmation before the first mark on a ballot paper
-// beyond the number issued. If the edit could mean several marks, it asks
-// which, but only when an earlier ballot paper is being corrected: a new one is
-// still being marked.
+// paper p. If p is one more ballot paper than were issued, it asks for
+// confirmation before the first mark. If the edit is ambiguous and p is an
+// earlier ballot paper that is being corrected, it asks which mark is meant. It
+// does not ask for a new ballot paper, which is still being marked.
 func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit lineEdit) request.Request {
 	isExtra := allPapersEntered(r, p) && !v.entry.extraConfirmed
 	p.Marks = slices.Clone(p.Marks)
@@ -137,10 +139,11 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 	return ui.OpenDialog{Dialog: picker}
 }
 
-// markByNumberAction returns the action that marks a candidate by their number
-// on the ballot paper. With up to ten candidates, each has one digit key. With
-// more, successive digits form one number for as long as it names a candidate. That
-// also applies to exactly ten if the numbers are typed with spaces.
+// markByNumberAction returns the action that marks a candidate when the user
+// types their number on the ballot paper. With up to ten candidates, each has
+// one digit key. With more, digits are joined while they still match a
+// candidate, so 1 then 2 means 12. Digits are also joined for exactly ten
+// candidates if spaces separate the numbers.
 func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
 	n := len(r.Candidates)
 	mark := func(line int) request.Request {

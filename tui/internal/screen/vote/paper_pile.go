@@ -51,7 +51,7 @@ func identicalPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			if err != nil {
 				return nil, &dialog.FieldError{Field: 0, Err: err}
 			}
-			marks, err := parsePileMarks(c, r, values[1])
+			marks, err := parseMarksOfIdenticalPapers(c, r, values[1])
 			if err != nil {
 				return nil, &dialog.FieldError{Field: 1, Err: err}
 			}
@@ -93,9 +93,10 @@ func splitNumberList(typed string) []string {
 	return strings.FieldsFunc(typed, func(c rune) bool { return strings.ContainsRune(" ,;", c) })
 }
 
-// parsePileMarks returns the marks of a ballot paper of r on which the lines with the
-// typed numbers are marked. It returns an error if such a paper is invalid.
-func parsePileMarks(c *ui.Context, r *meeting.Round, typed string) (tally.Marks, error) {
+// parseMarksOfIdenticalPapers returns the marks of a ballot paper of r on which
+// the lines with the typed numbers are marked. It returns an error if such a
+// paper is invalid.
+func parseMarksOfIdenticalPapers(c *ui.Context, r *meeting.Round, typed string) (tally.Marks, error) {
 	p := meeting.Paper{Marks: make(tally.Marks, len(r.Candidates))}
 	for _, field := range splitNumberList(typed) {
 		line, err := strconv.Atoi(field)
@@ -127,15 +128,15 @@ func confirmIdenticalPapers(
 		record.Body, record.Station = meeting.PaperRecounted{Round: r.ID, Marks: marks, Pile: pile}, meeting.TellerSeat
 	}
 	return ui.BuildDialog(func() dialog.Dialog {
-		lines := []string{DescribePile(c, r, pile) + ".", c.T(text.PileCheck)}
+		lines := []string{DescribeIdenticalPapers(c, r, pile) + ".", c.T(text.PileCheck)}
 		return dialog.NewConfirm(c.Clock, c.T(text.PileQuestion), lines, c.T(text.PileRecord), record).
 			WithPublicLines(c.T(text.PileCheck))
 	})
 }
 
-// DescribePile returns the number of ballot papers and votes in a pile of
+// DescribeIdenticalPapers returns the number of ballot papers and votes in a pile of
 // identically marked ballot papers of r, or "" if the pile is empty.
-func DescribePile(c *ui.Context, r *meeting.Round, pile []meeting.PaperVotes) string {
+func DescribeIdenticalPapers(c *ui.Context, r *meeting.Round, pile []meeting.PaperVotes) string {
 	if len(pile) == 0 {
 		return ""
 	}

@@ -77,7 +77,7 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 				}
 				return confirm
 			})
-		case v.isLastLineUnentered(r, p):
+		case v.awaitsLastBallotPaperLine(r, p):
 			return ui.BuildDialog(func() dialog.Dialog { return question(c.T(text.AskStopsShort, p.Number)) })
 		case p.Number > issued && !v.entry.extraConfirmed:
 			return ui.BuildDialog(func() dialog.Dialog { return question(c.T(text.AskExtra, issued, p.Number)) })

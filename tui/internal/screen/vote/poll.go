@@ -61,11 +61,11 @@ func (p *pollCursor) selectNextWaitingCard(r *meeting.Round) {
 func (v *Screen) pollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	p := &v.poll
 	var actions []ui.Action
-	if next, ok := v.afterLastCardAction(r); ok {
+	if next, ok := v.nextCandidateOrResultAction(r); ok {
 		actions = append(actions, next)
 	}
 	if len(r.Cards) > 0 && r.Poll[p.candidate].Totals == nil {
-		actions = slices.Concat(actions, p.cardVoteActions(c, r), p.remainingCardsActions(c, r),
+		actions = slices.Concat(actions, p.cardVoteActions(c, r), p.setVoteOfRemainingCardsActions(c, r),
 			p.selectCardActions(c, r))
 	}
 	if !r.ByName {
@@ -81,11 +81,12 @@ func (v *Screen) pollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	return actions
 }
 
-// afterLastCardAction returns the action for Enter once every voting card has
-// voted on the current candidate. It moves to the next candidate or shows the
-// result, so that one press too many changes no answer. It reports false until
-// then, and while a card's number is being typed.
-func (v *Screen) afterLastCardAction(r *meeting.Round) (ui.Action, bool) {
+// nextCandidateOrResultAction returns the action for Enter once every voting card's
+// vote on the current candidate has been entered. The action moves to the next
+// candidate or shows the result, so that pressing Enter once too often changes
+// no vote. The bool is false while cards remain or a card number is being
+// typed.
+func (v *Screen) nextCandidateOrResultAction(r *meeting.Round) (ui.Action, bool) {
 	if v.poll.typed != "" || !r.Counted() || r.CountCardsYetToVote(v.poll.candidate) > 0 {
 		return ui.Action{}, false
 	}
@@ -149,9 +150,9 @@ func (p *pollCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui.Actio
 	}
 }
 
-// remainingCardsActions returns the actions that count all voting cards that
+// setVoteOfRemainingCardsActions returns the actions that count all voting cards that
 // were not entered as for or as against, or that stop doing so.
-func (p *pollCursor) remainingCardsActions(c *ui.Context, r *meeting.Round) []ui.Action {
+func (p *pollCursor) setVoteOfRemainingCardsActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	rest := func(key string, side tally.Mark) ui.Action {
 		body := meeting.RestCalculated{Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Side: side}
 		action := c.RecordAction([]string{key}, text.PollRests[side], body)

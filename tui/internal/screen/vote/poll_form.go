@@ -13,11 +13,11 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// parseVoteCountsInto parses up to len(into) numbers of votes in r, and stores
-// them in order. Only spaces, semicolons and slashes separate them, because a
-// comma or a full stop belongs to a number. One of the first two may be "*",
-// meaning all remaining votes. rest is then tally.Agree for the first or
-// tally.Disagree for the second, and otherwise tally.None.
+// parseVoteCountsInto parses up to len(into) typed numbers of votes for r, and
+// stores them in into. Only spaces, semicolons and slashes separate them,
+// because a comma or a full stop belongs to a number. One of the first two may
+// be "*", meaning all remaining votes. The result rest is tally.Agree if "*" is
+// first, tally.Disagree if it is second, and otherwise tally.None.
 func parseVoteCountsInto(
 	c *ui.Context, r *meeting.Round, s string, into ...*meeting.Votes,
 ) (rest tally.Mark, err error) {
@@ -36,17 +36,16 @@ func parseVoteCountsInto(
 	return rest, nil
 }
 
-// parseVoteSplit parses the votes for, against and abstaining, such as "70 30"
-// or "* 30". A "*" stands for all remaining votes. Its side is returned as
-// rest, and has no votes in split.
+// parseVoteSplit parses typed votes for, against and abstaining, such as "70
+// 30". A "*" stands for all remaining votes: "* 30" returns a split with only
+// the 30 votes against, and tally.Agree as rest.
 func parseVoteSplit(c *ui.Context, r *meeting.Round, s string) (split meeting.Split, rest tally.Mark, err error) {
 	rest, err = parseVoteCountsInto(c, r, s, &split.For, &split.Against, &split.Abstain)
 	return split, rest, err
 }
 
-// addRemainingVotesToSide returns s with the votes that it lacks to reach total
-// given to one side, for or against. It returns s unchanged if the side is
-// tally.None.
+// addRemainingVotesToSide tops up one side of s, for or against, so that the
+// votes in s add up to total. It returns s unchanged if side is tally.None.
 func addRemainingVotesToSide(s meeting.Split, side tally.Mark, total meeting.Votes) meeting.Split {
 	if side == tally.None {
 		return s
@@ -69,8 +68,9 @@ func formatSplitForTyping(c *ui.Context, r *meeting.Round, s meeting.Split, rest
 	return strings.Join(numbers, " ")
 }
 
-// describeTypedVoteSplit describes how the typed text divides the given total of votes. It returns ""
-// if the text cannot be read.
+// describeTypedVoteSplit describes how typed text such as "70 30" divides the
+// total votes among for, against and abstaining. It returns "" if the text does
+// not parse.
 func describeTypedVoteSplit(c *ui.Context, r *meeting.Round, typed string, total meeting.Votes) string {
 	s, rest, err := parseVoteSplit(c, r, typed)
 	if err != nil {
@@ -107,8 +107,9 @@ func (p *pollCursor) splitCardVotesForm(c *ui.Context, r *meeting.Round, card me
 	}, request.Call(func() { p.selectNextWaitingCard(r) }))
 }
 
-// pollTotalsForm returns the form for the tellers' totals of the poll r, on the current
-// candidate.
+// pollTotalsForm returns the form for the total votes that the tellers (vote
+// counters) report for the current candidate in the poll r, a vote counted by
+// voting cards.
 func (v *Screen) pollTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	v.poll.typed = ""
 	candidate, total := r.Candidates[v.poll.candidate], r.InVotes.Voters
@@ -147,9 +148,10 @@ func updatePollCardsAction(c *ui.Context, r *meeting.Round) ui.Action {
 	return action
 }
 
-// demandPollActions returns the action that replaces the show of hands r with a poll. It
-// returns nil for any other vote, and if a poll could not give another result because
-// everyone casts only one vote.
+// demandPollActions returns the action that replaces the show of hands r with a
+// poll, which counts all the votes on each voting card. It returns nil if r is
+// not a show of hands on a motion. It also does if everyone casts only one
+// vote, because a poll would give the same result.
 func demandPollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r == nil || r.Title != "" || r.Method != meeting.ShowOfHands {
 		return nil

@@ -171,8 +171,9 @@ func (v *Screen) pollControlStrip(c *ui.Context, r *meeting.Round, title string)
 	return widget.Page{List: p.cardTable(c, r)}.Strip(c.Frame, title)
 }
 
-// describePollTurnout reports how many votes the poll r has after a change in attendance,
-// or that the change came too late for it.
+// describePollTurnout returns a message to show when attendance changes during
+// the poll r, a vote counted by voting cards. It says how many votes can now be
+// cast, or that the change came too late to count.
 func describePollTurnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round) string {
 	if added, changed := m.PollCardChanges(r); len(added)+len(changed) > 0 {
 		return f.T(text.TurnoutPollFixed)

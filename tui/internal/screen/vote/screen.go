@@ -245,7 +245,7 @@ func (v *Screen) refreshList(c *ui.Context) {
 func (v *Screen) Actions(c *ui.Context) []ui.Action {
 	r := v.shownRound(c)
 	actions := slices.Concat(v.viewActions(c, r), resultDetailActions(c, r), editMotionActions(c, r),
-		demandPollActions(c, r), interestedVotesActions(c, r), declineSeatActions(c))
+		demandPollActions(c, r), conflictOfInterestVotesActions(c, r), declineSeatActions(c))
 	if r != nil && v.CapturesDigits(c) && awaitsEntry(r) && !v.IsMarkingPaper(c) {
 		actions = append(actions, v.startEntryAction(r))
 	}

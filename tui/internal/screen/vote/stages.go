@@ -13,8 +13,8 @@ import (
 )
 
 // visibleCountStages returns the successive stages in the count of r, such as
-// the eliminations in a ranked vote. It returns nil if its type of ballot paper
-// is not counted in stages, or if the figures are incomplete or must stay
+// the eliminations in a ranked vote. It returns nil if this type of ballot
+// paper is not counted in stages, or if the count is incomplete or must stay
 // hidden.
 func visibleCountStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
 	if !r.HasStages() || roomview.TotalsHidden(r) {

@@ -12,18 +12,19 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// resultWithoutFiguresPayload returns the event payload that records the motion
+// uncountedResultPayload returns the event payload that records the motion
 // x together with its outcome, such as "agreed", without a count of votes.
-func (x motionInput) resultWithoutFiguresPayload() meeting.ResultStated {
+func (x motionInput) uncountedResultPayload() meeting.ResultStated {
 	b := x.openedEvent()
 	return meeting.ResultStated{
 		ID: b.ID, Question: b.Question, Motion: b.Motion, Statement: x.statement, Seconded: x.seconded,
 	}
 }
 
-// ResultWithoutFiguresAction returns the action that records a result without figures. It
-// applies to the motion that v shows, if nothing has been counted for it, and
-// otherwise to a new motion. onVoteScreen is true if v is the current screen.
+// ResultWithoutFiguresAction returns the action that records a motion's
+// outcome, such as "agreed", without counting votes. It applies to the motion
+// that v shows if no votes have been counted for it, and otherwise to a new
+// motion. onVoteScreen is true if v is the current screen.
 func ResultWithoutFiguresAction(c *ui.Context, v *Screen, onVoteScreen bool) ui.Action {
 	r := c.Meeting.Round(v.CurrentOpenRound(c.Meeting))
 	if !onVoteScreen || r == nil || r.Title != "" {
@@ -31,18 +32,18 @@ func ResultWithoutFiguresAction(c *ui.Context, v *Screen, onVoteScreen bool) ui.
 		action.Keys = nil
 		return action
 	}
-	action := endMotionWithoutFiguresAction(c, r)
+	action := endMotionWithoutCountAction(c, r)
 	action.Keys, action.HideFromHelp = nil, v.shownRound(c) != nil && !r.Counted() // the screen lists it
 	return action
 }
 
-// endMotionWithoutFiguresAction returns the action that ends the open motion r with a
-// result that has no figures.
-func endMotionWithoutFiguresAction(c *ui.Context, r *meeting.Round) ui.Action {
+// endMotionWithoutCountAction returns the action that ends the open motion r
+// by recording its outcome, such as "agreed", without counting votes.
+func endMotionWithoutCountAction(c *ui.Context, r *meeting.Round) ui.Action {
 	probe := meeting.ResultStated{Round: r.ID, Statement: meeting.Statement{Word: meeting.WordAgreed}}
 	keys := []string{nominations.StatedKey}
 	return ui.DialogAction(keys, text.StateResult, c.CheckFunc(probe), func() dialog.Dialog {
-		questions := resultWithoutFiguresQuestions(c)
+		questions := uncountedResultQuestions(c)
 		submit := func(v []string) (request.Request, error) {
 			x, err := ui.ParseAnswers(questions, v, motionInput{})
 			switch {
@@ -58,14 +59,14 @@ func endMotionWithoutFiguresAction(c *ui.Context, r *meeting.Round) ui.Action {
 	})
 }
 
-// resultWithoutFiguresQuestions returns the questions about a motion's result without figures.
-// The answers to an earlier motion are not proposed again, so that the minutes
-// never say "unanimously" by default.
-func resultWithoutFiguresQuestions(c *ui.Context) []ui.Question[motionInput] {
+// uncountedResultQuestions returns the form questions for the outcome of a
+// motion whose votes were not counted. They do not default to the answers for
+// an earlier motion, so that the minutes never say "unanimously" by accident.
+func uncountedResultQuestions(c *ui.Context) []ui.Question[motionInput] {
 	assents := []meeting.Assent{"", meeting.NobodyAgainst, meeting.Unanimous}
 	methods := []meeting.StatedMethod{"", meeting.ByHands, meeting.ByVote}
 	return []ui.Question[motionInput]{
-		resultQuestion(c),
+		uncountedOutcomeQuestion(c),
 		ui.ChoiceQuestion(text.StatedAssent, "", assents, "", ui.LabelFunc(c, text.Assents),
 			func(x *motionInput, a meeting.Assent) { x.statement.Assent = a }),
 		ui.ChoiceQuestion(text.SecondedLabel, "", ui.BoolChoices, false,
@@ -76,10 +77,10 @@ func resultWithoutFiguresQuestions(c *ui.Context) []ui.Question[motionInput] {
 	}
 }
 
-// resultQuestion returns the question about the result of a motion without figures.
-// Besides the words for a result, it offers that the motion was postponed or
-// withdrawn.
-func resultQuestion(c *ui.Context) ui.Question[motionInput] {
+// uncountedOutcomeQuestion returns the form question for the outcome of a
+// motion whose votes were not counted. The choices are words such as "agreed",
+// followed by "postponed" and "withdrawn".
+func uncountedOutcomeQuestion(c *ui.Context) ui.Question[motionInput] {
 	words, endings := meeting.ResultWords(), []meeting.RoundState{meeting.PutOff, meeting.Dropped}
 	labels := append(ui.Labels(words, func(w meeting.ResultWord) string { return c.T(w.Name()) }),
 		ui.Labels(endings, ui.LabelFunc(c, text.MotionEnds))...)
@@ -119,9 +120,10 @@ func (x motionInput) postponeOrWithdrawPayloads(round meeting.ID) (bodies []meet
 	return append(bodies, meeting.MotionLeft{Round: round, State: x.setAside})
 }
 
-// newMotionForm returns the full form for the new motion x. Its methods include
-// "result only", which F5 selects. The form then asks for the result instead of
-// the majority.
+// newMotionForm returns the full form for a new motion, with x as the initial
+// answers. One of its voting methods, which F5 selects, is "result only". With
+// that method, the form asks for the outcome, such as "agreed", instead of the
+// majority needed.
 func newMotionForm(c *ui.Context, x motionInput, hint string) dialog.Dialog {
 	questions := motionQuestions(c, x, hint, moverQuestionsIfUsed(c, x.Motion))
 	at := slices.IndexFunc(questions, func(q ui.Question[motionInput]) bool { return q.Label == text.MethodLabel })
@@ -143,7 +145,7 @@ func newMotionForm(c *ui.Context, x motionInput, hint string) dialog.Dialog {
 		questions[i].ShowIf = func(v []string) bool { return v[at] != resultOnly && (asked == nil || asked(v)) }
 	}
 	result := len(questions)
-	for _, q := range resultWithoutFiguresQuestions(c) {
+	for _, q := range uncountedResultQuestions(c) {
 		q.ShowIf = func(v []string) bool { return v[at] == resultOnly }
 		questions = append(questions, q)
 	}
@@ -158,9 +160,10 @@ func newMotionForm(c *ui.Context, x motionInput, hint string) dialog.Dialog {
 		WithTitleFunc(title)
 }
 
-// resultDetailActions returns the actions that add to what is known about the vote
-// r, which may be nil: a motion's result without figures, that it was seconded, or
-// that the winners of an election leave the other lists.
+// resultDetailActions returns the actions that add details to the vote r. For a
+// motion, they mark it as seconded or record its outcome without counting
+// votes. For a declared election, they remove its winners from other lists of
+// nominees. It returns nil if r is nil.
 func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	switch {
 	case r == nil:
@@ -168,7 +171,7 @@ func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	case r.Title == "":
 		seconding := nominations.SecondingAction(c, meeting.SecondingNoted{Round: r.ID, Seconded: !r.Seconded})
 		if r.State == meeting.Open && !r.Counted() {
-			return []ui.Action{endMotionWithoutFiguresAction(c, r), seconding}
+			return []ui.Action{endMotionWithoutCountAction(c, r), seconding}
 		}
 		return []ui.Action{seconding}
 	case r.State != meeting.Declared:
@@ -185,7 +188,7 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 	var probe meeting.Body = x.openedEvent()
 	if c.Meeting.IsWrittenUpWithoutAttendance() { // only a result without figures is possible
 		x.statement.Word = meeting.WordAgreed
-		probe = x.resultWithoutFiguresPayload()
+		probe = x.uncountedResultPayload()
 	}
 	action := ui.DialogAction([]string{"f5"}, name, c.CheckFunc(probe), func() dialog.Dialog {
 		x := x.withLastMotionRule(c)
@@ -207,10 +210,10 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 }
 
 // withLastMotionRule returns x with the voting method of the meeting's last
-// main motion. It also copies the majority of the last motion that needed one,
-// unless the meeting has set a default rule for motions. In a meeting that is
-// entered after it took place, the first motion has no method until the
-// secretary chooses one.
+// motion, ignoring amendments. It also copies the required majority from the
+// last motion that had one, unless the meeting has a default rule for motions.
+// In a meeting that is entered after it took place, the first motion has no
+// method until the secretary chooses one.
 func (x motionInput) withLastMotionRule(c *ui.Context) motionInput {
 	x.resultOnly = c.Meeting.IsWrittenUp()
 	for _, r := range c.Meeting.Rounds {
@@ -239,9 +242,10 @@ func (x motionInput) hasSameMajorityRule(p meeting.Profile) bool {
 	return slices.Equal(p.Rule.Ties, x.rule.Ties) && p.Rule.Rule == x.rule.Rule
 }
 
-// reopenResultWithoutFiguresForm returns a request that asks again for the result of the
-// motion x, whose result without figures was declared void.
-func reopenResultWithoutFiguresForm(c *ui.Context, x motionInput) request.Request {
+// reopenUncountedResultForm returns a request that opens the motion form,
+// filled in from x, to ask for an outcome such as "agreed" without counting
+// votes. It is used after the motion's previous outcome was declared void.
+func reopenUncountedResultForm(c *ui.Context, x motionInput) request.Request {
 	x.resultOnly = true
 	return ui.OpenDialog{Dialog: newMotionForm(c, x, "")}
 }

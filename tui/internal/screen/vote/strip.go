@@ -116,7 +116,7 @@ func (v *Screen) addBallotPaperToStrip(c *ui.Context, r *meeting.Round, s *widge
 	entry, marks := r.BallotType().Entry(), ""
 	s.Line = c.RenderTone(widget.Faint, c.T(entry.Hint))
 	switch {
-	case needsCardOrVotes(r, p):
+	case needsCardNumberOrVoteCount(r, p):
 		entry.Label, marks, s.Line = text.CardNumberLabel, v.entry.typedCard, c.RenderTone(widget.Faint,
 			c.T(text.CardHint))
 		s.Keys = []string{"enter", "ctrl+a", "=", "pgup"}

@@ -16,14 +16,16 @@ import (
 // totalsQuestion is a question in the form for the tellers' totals.
 type totalsQuestion = ui.Question[tally.Totals]
 
-// weightedTotalsForm returns the form for the tellers' totals of the weighted secret
-// vote r. Each number of ballot papers is followed by the votes that they carry.
+// weightedTotalsForm returns the form for the totals that the tellers (vote
+// counters) report for r, a secret vote in which voters have unequal votes.
+// After each number of ballot papers, it asks how many votes those papers
+// carry.
 func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	old := visibleTotals(r)
 	if old.Votes == nil {
 		old.Returned, old.Votes = *r.Issued, &tally.WeightTotals{Returned: r.IssuedVotes}
 	}
-	questions := paperAndVoteQuestions(c, r, old)
+	questions := ballotPaperAndVoteTotalsQuestions(c, r, old)
 	for i, field := range candidateVoteFields(c, r, old) {
 		field.Value = reformatNumbers(field.Value, func(n int) string { return r.FormatVotes(c.Lang, n) })
 		questions = append(questions,
@@ -48,9 +50,10 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	return form
 }
 
-// paperAndVoteQuestions returns the questions about the returned, invalid and blank
-// ballot papers of r and their votes, filled in from the previous totals.
-func paperAndVoteQuestions(c *ui.Context, r *meeting.Round, old tally.Totals) []totalsQuestion {
+// ballotPaperAndVoteTotalsQuestions returns the questions about the returned,
+// invalid and blank ballot papers of r and their votes, filled in from the
+// previous totals.
+func ballotPaperAndVoteTotalsQuestions(c *ui.Context, r *meeting.Round, old tally.Totals) []totalsQuestion {
 	papers := func(label lang.Text, field func(*tally.Totals) *int) totalsQuestion {
 		return ui.ParsedQuestion(label, strconv.Itoa(*field(&old)), "", func(t *tally.Totals, s string) (err error) {
 			*field(t), err = ui.ParseInt(s)

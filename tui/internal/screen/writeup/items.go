@@ -10,11 +10,11 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// AskWhichItemsTookPlace returns a request that asks which of the agenda items
-// that have not begun did take place. It calls then with the events that begin
-// the chosen items, and carries out the request that then returns. It asks
-// nothing unless the meeting is being entered after it took place, and has such
-// items.
+// AskWhichItemsTookPlace returns a request that lists the agenda items that
+// were never begun, and asks which of them did take place. The callback
+// receives the event payloads that begin the chosen items, and returns the next
+// request. The question is asked only if there are such items and the meeting
+// is being entered after it took place.
 func AskWhichItemsTookPlace(c *ui.Context, then func(begun []meeting.Body) request.Request) request.Request {
 	m := c.Meeting
 	items := slices.DeleteFunc(slices.Clone(m.Items), func(it *meeting.Item) bool { return !m.IsWaiting(it) })
@@ -46,8 +46,8 @@ func AskWhichItemsTookPlace(c *ui.Context, then func(begun []meeting.Body) reque
 // NeedsMembershipReminder reports whether to remind the secretary to give the
 // total number of members. When a meeting is entered after it took place, its
 // member list may name only those who came. The reminder is needed if the
-// members are individuals, the given number present equals the length of the
-// list, and no attendance figures were entered.
+// members are individuals, everyone listed is present, and attendance was not
+// also entered as numbers.
 func NeedsMembershipReminder(m *meeting.Meeting, present int) bool {
 	everyonePresent := present > 0 && present == len(m.Units)
 	return m.IsWrittenUp() && m.Info.Form.Persons && len(m.HeadCounts) == 0 && everyonePresent

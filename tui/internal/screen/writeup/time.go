@@ -18,7 +18,7 @@ func EventTimePicker(c *ui.Context, label func(meeting.Step) string) dialog.Dial
 	var options []dialog.Option
 	for _, s := range slices.Backward(c.Meeting.EventsThatAcceptTime()) {
 		if title := label(s); title != "" {
-			form := ui.BuildDialog(func() dialog.Dialog { return timeForm(c, s.Event, title) })
+			form := ui.BuildDialog(func() dialog.Dialog { return eventTimeForm(c, s.Event, title) })
 			options = append(options, dialog.Option{Label: title, Detail: c.FormatTime(s.Event.Occurred), Result: form})
 		}
 	}
@@ -28,12 +28,12 @@ func EventTimePicker(c *ui.Context, label func(meeting.Step) string) dialog.Dial
 // askTimeOfLastEvent returns a request that asks for the time of the event that
 // is the latest when the request is handled.
 func askTimeOfLastEvent(c *ui.Context, title string) request.Request {
-	return ui.BuildDialog(func() dialog.Dialog { return timeForm(c, c.Meeting.Head(), title) })
+	return ui.BuildDialog(func() dialog.Dialog { return eventTimeForm(c, c.Meeting.Head(), title) })
 }
 
-// timeForm returns a form for the time at which the event e happened. An empty
+// eventTimeForm returns a form for the time at which the event e happened. An empty
 // answer means that the time is unknown.
-func timeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
+func eventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 	current := c.FormatTime(e.Occurred)
 	fields := []dialog.Field{{Label: text.GiveTimeLabel, Value: current, Hint: c.T(text.GiveTimeHint)}}
 	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {

@@ -15,15 +15,15 @@ import (
 // secretary enters a meeting after it took place. The command does not open the
 // meeting.
 func StartAction(c *ui.Context) ui.Action {
-	start := startRequest(c, ui.Notify{Text: c.T(text.WriteUpStarted)})
+	start := startWriteUpRequest(c, ui.Notify{Text: c.T(text.WriteUpStarted)})
 	return ui.Action{
 		Name: text.WriteUpName, DisabledReason: c.CheckFunc(start.Body), Do: func() request.Request { return start },
 	}
 }
 
-// startRequest returns a request that starts writing up the meeting, and then
-// carries out the given request.
-func startRequest(c *ui.Context, then request.Request) ui.Record {
+// startWriteUpRequest returns a request that switches to entering the meeting
+// after it took place, and then handles the given request.
+func startWriteUpRequest(c *ui.Context, then request.Request) ui.Record {
 	return ui.Record{Body: meeting.NewWrittenUp(c.Meeting.Info), Then: then}
 }
 
@@ -39,28 +39,30 @@ func ShouldOffer(c *ui.Context) bool {
 // past date has already taken place and is to be written up, or is being held
 // now. It opens the meeting with openAsWriteUp or openLive accordingly.
 func WriteUpOrHoldNowDialog(c *ui.Context, openAsWriteUp, openLive ui.Record) dialog.Dialog {
-	return startOrDeclinePicker(c, openAsWriteUp, text.WriteUpNo, openLive)
+	return offerWriteUpPicker(c, openAsWriteUp, text.WriteUpNo, openLive)
 }
 
-// OfferAfterCreation returns a request that asks whether a meeting that has just
-// been created is to be written up. It returns nil unless its date has passed.
-func OfferAfterCreation(c *ui.Context) request.Request {
+// OfferWriteUpOfNewMeeting returns a request that asks whether a newly created
+// meeting has already taken place and is only being entered now. It returns nil
+// unless the meeting's date has passed.
+func OfferWriteUpOfNewMeeting(c *ui.Context) request.Request {
 	if !ShouldOffer(c) {
 		return nil
 	}
 	started, nothing := ui.Notify{Text: c.T(text.WriteUpStarted)}, request.Call(func() {})
-	return ui.OpenDialog{Dialog: startOrDeclinePicker(c, started, text.WriteUpNotYet, nothing)}
+	return ui.OpenDialog{Dialog: offerWriteUpPicker(c, started, text.WriteUpNotYet, nothing)}
 }
 
-// startOrDeclinePicker returns a dialog whose first option starts writing up
-// the meeting and then carries out accepted. Its second option is labelled
-// declineLabel, and carries out declined.
-func startOrDeclinePicker(
+// offerWriteUpPicker returns a dialog with two options. The first switches to
+// entering the meeting after it took place, and then handles the request
+// accepted. The second is labelled declineLabel, and handles the request
+// declined.
+func offerWriteUpPicker(
 	c *ui.Context, accepted request.Request, declineLabel lang.Text, declined request.Request,
 ) dialog.Dialog {
 	day := text.FormatDateWithWeekday(c.Lang, c.Locale, c.Meeting.Info.Start)
 	return dialog.NewPick(c.T(text.WriteUpAsk, day), []dialog.Option{
-		{Label: c.T(text.WriteUpYes), Note: c.T(text.WriteUpYesNote), Result: startRequest(c, accepted)},
+		{Label: c.T(text.WriteUpYes), Note: c.T(text.WriteUpYesNote), Result: startWriteUpRequest(c, accepted)},
 		{Label: c.T(declineLabel), Note: c.T(text.WriteUpNoNote), Result: declined},
 	}, nil)
 }

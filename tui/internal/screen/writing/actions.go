@@ -36,7 +36,7 @@ func (e *Editor) handleInput(c *ui.Context, msg tea.Msg) (_ request.Request, use
 	if key.String() == "ctrl+b" { // users of Word expect bold
 		return ui.Warn{Text: c.T(text.NextStepNotBold)}, false
 	}
-	if act, found := ui.FindAction(e.bufferActions(c), key.String()); found {
+	if act, found := ui.FindAction(e.actionsThatNeedNoSave(c), key.String()); found {
 		return act.Do(), true
 	}
 	return nil, false
@@ -61,11 +61,11 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 		{Keys: []string{"ctrl+o"}, Name: text.IncludeFile, Do: func() request.Request {
 			return e.chooseFileToInsert(c)
 		}},
-	}, e.bufferActions(c), []ui.Action{
+	}, e.actionsThatNeedNoSave(c), []ui.Action{
 		e.moveParagraphAction(c, "ctrl+up", text.EditorMoveUp, -1),
 		e.moveParagraphAction(c, "ctrl+down", text.EditorMoveDown, 1),
 		{Name: text.AnnexAdd, Do: asActionFunc(func() { e.buffer.AddAnnex([]string{""}) })},
-		join, e.externalEditorAction(c), speakers.AddLateSpeech(c, e.buffer.CursorEntry().Section.Item()),
+		join, e.externalEditorAction(c), speakers.AddUnrecordedSpeechAction(c, e.buffer.CursorEntry().Section.Item()),
 		helpOnlyAction(text.EditorLevel, "tab", "shift+tab"), helpOnlyAction(text.EditorSelect, "shift+←→↑↓"),
 		helpOnlyAction(text.EditorClipboard, "ctrl+c", "ctrl+x", "ctrl+v"),
 		helpOnlyAction(text.EditorDeleteWord, "ctrl+w"),
@@ -83,8 +83,8 @@ func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, section, e.moveCursorBelowEntry) })
 }
 
-// moveCursorBelowEntry returns a request that moves the cursor below the newly recorded entry
-// with the given key.
+// moveCursorBelowEntry returns a request that moves the cursor below a newly
+// recorded passage of the minutes, which key identifies.
 func (e *Editor) moveCursorBelowEntry(key meeting.EntryKey) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		e.reloadMinutes(c)
@@ -125,19 +125,19 @@ func (e *Editor) moveParagraph(c *ui.Context, by int) request.Request {
 // moveExposesConfidentialText reports whether moving the paragraph under the cursor would take it
 // from a confidential item to a public section.
 func (e *Editor) moveExposesConfidentialText(c *ui.Context, by int) bool {
-	return isConfidentialToPublic(c.Meeting, e.buffer.CursorEntry().Section, e.buffer.SectionAfterMove(by))
+	return isMoveFromConfidentialToPublic(c.Meeting, e.buffer.CursorEntry().Section, e.buffer.SectionAfterMove(by))
 }
 
-// isConfidentialToPublic reports whether the section from is confidential and the section to is
-// public.
-func isConfidentialToPublic(m *meeting.Meeting, from, to meeting.SectionID) bool {
+// isMoveFromConfidentialToPublic reports whether the section from is
+// confidential and the section to is public.
+func isMoveFromConfidentialToPublic(m *meeting.Meeting, from, to meeting.SectionID) bool {
 	return m.ConfidentialItem(from.Item()) != nil && m.ConfidentialItem(to.Item()) == nil
 }
 
-// bufferActions returns the editor's commands that can run without saving the
+// actionsThatNeedNoSave returns the editor's commands that can run without saving the
 // text first. It includes undo and redo only if they would apply to typing.
 // Otherwise those keys undo and redo events of the meeting.
-func (e *Editor) bufferActions(c *ui.Context) []ui.Action {
+func (e *Editor) actionsThatNeedNoSave(c *ui.Context) []ui.Action {
 	actions := []ui.Action{
 		{Keys: []string{"ctrl+f"}, Name: text.EditorFind, Do: e.openFindBar},
 		// The user is already editing, so this key does nothing.
@@ -201,8 +201,8 @@ func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Tex
 	}}
 }
 
-// externalEditorAction returns the action that opens the cursor's entry in the
-// user's own text editor.
+// externalEditorAction returns the action that opens the passage under the
+// cursor in the user's own text editor.
 func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
 	act := ui.Action{Name: text.EditorExternal}
 	switch {

@@ -88,7 +88,7 @@ func (e *Editor) Refresh(c *ui.Context) {
 		return
 	}
 	e.reloadMinutes(c)
-	e.buffer.ScrollToCursor(e.textFrame(c.WithSize(e.emptyPage(c).BodyWidth(c.W), c.H-1)))
+	e.buffer.ScrollToCursor(e.textAreaFrame(c.WithSize(e.emptyPage(c).BodyWidth(c.W), c.H-1)))
 }
 
 // reloadMinutes updates the editor's text to match the meeting record. It does nothing
@@ -117,9 +117,10 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	}
 }
 
-// isEditFromElsewhere reports whether the event s changed the minutes from outside
-// this editor, for example on another device. Only changing the words or moving
-// the secretary's text to another section counts as a change.
+// isEditFromElsewhere reports whether the event s changed the minutes from
+// outside this editor, for example on another device. An event counts only if
+// it changes the wording, or moves text that the secretary typed to another
+// section.
 func (e *Editor) isEditFromElsewhere(s meeting.Step) bool {
 	switch b := s.Body.(type) {
 	case meeting.MinutesEdited:

@@ -15,12 +15,12 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// entryMenuAction returns the command that opens a menu for the entry of the
-// minutes under the cursor.
+// entryMenuAction returns the action that opens a menu for rewording, omitting
+// or moving the passage of the minutes under the cursor.
 func (e *Editor) entryMenuAction(c *ui.Context) ui.Action {
 	return ui.DialogAction([]string{"ctrl+e"}, text.EntryMenu, nil, func() dialog.Dialog {
 		entry := e.buffer.CursorEntry()
-		options := slices.Concat(e.wordingOptions(c, entry), correctMotionOptions(c, entry.Key),
+		options := slices.Concat(e.rewordOrOmitOptions(c, entry), correctMotionOptions(c, entry.Key),
 			e.moveEntryOptions(c, entry))
 		return dialog.NewPick(c.T(text.EntryMenuTitle), options, nil).StartAtEnabled()
 	})
@@ -32,9 +32,9 @@ func (e *Editor) editAndSaveOption(label string, change func()) dialog.Option {
 	return dialog.Option{Label: label, Result: request.Batch{request.Call(change), e.deferredSaveRequest(nil)}}
 }
 
-// wordingOptions returns the menu options that change what the minutes print
-// for an entry, such as rewording it or leaving it out.
-func (e *Editor) wordingOptions(c *ui.Context, entry editor.CursorEntry) (options []dialog.Option) {
+// rewordOrOmitOptions returns the menu options that change how a passage is printed
+// in the minutes, such as rewording it or leaving it out.
+func (e *Editor) rewordOrOmitOptions(c *ui.Context, entry editor.CursorEntry) (options []dialog.Option) {
 	addIf := func(offered bool, label lang.Text, change func()) {
 		if offered {
 			options = append(options, e.editAndSaveOption(c.T(label), change))
@@ -65,8 +65,9 @@ func (e *Editor) wordingOptions(c *ui.Context, entry editor.CursorEntry) (option
 	return options
 }
 
-// correctMotionOptions returns the option that corrects a motion in the record, if the
-// entry with the given key reports one.
+// correctMotionOptions returns the menu option that corrects a motion's text in
+// the meeting record. It returns nil unless the passage of the minutes with the
+// given key reports a motion.
 func correctMotionOptions(c *ui.Context, key meeting.EntryKey) []dialog.Option {
 	for _, r := range c.Meeting.Rounds {
 		if r.Title == "" && (key == meeting.VoteKey(r.ID) || key == meeting.MotionKey(r.ID)) {
@@ -77,19 +78,19 @@ func correctMotionOptions(c *ui.Context, key meeting.EntryKey) []dialog.Option {
 	return nil
 }
 
-// moveEntryOptions returns the option that moves an entry to another section, unless
-// the entry is a heading.
+// moveEntryOptions returns the menu option that moves a passage of the minutes
+// to another section. It returns nil for a heading.
 func (e *Editor) moveEntryOptions(c *ui.Context, entry editor.CursorEntry) []dialog.Option {
 	if entry.Recorded != nil && entry.Recorded.Kind == paper.HeadingEntry {
 		return nil
 	}
-	picker := ui.BuildDialog(func() dialog.Dialog { return e.sectionPicker(c, entry.Section) })
+	picker := ui.BuildDialog(func() dialog.Dialog { return e.moveToSectionPicker(c, entry.Section) })
 	return []dialog.Option{{Label: c.T(text.EntryMove), Result: picker}}
 }
 
-// sectionPicker returns a dialog that asks for another section of the minutes,
-// and moves the entry under the cursor there.
-func (e *Editor) sectionPicker(c *ui.Context, from meeting.SectionID) dialog.Dialog {
+// moveToSectionPicker returns a dialog that asks for another section of the minutes,
+// and moves the passage under the cursor there.
+func (e *Editor) moveToSectionPicker(c *ui.Context, from meeting.SectionID) dialog.Dialog {
 	var options []dialog.Option
 	for _, s := range c.Entries() {
 		if s.ID == from || s.ID == meeting.AnnexSection {
@@ -100,7 +101,7 @@ func (e *Editor) sectionPicker(c *ui.Context, from meeting.SectionID) dialog.Dia
 			label = s.Item.Heading()
 		}
 		option := e.editAndSaveOption(label, func() { e.buffer.MoveEntryTo(s.ID) })
-		if isConfidentialToPublic(c.Meeting, from, s.ID) {
+		if isMoveFromConfidentialToPublic(c.Meeting, from, s.ID) {
 			move := option.Result
 			option.Result = ui.WithContext(func(c *ui.Context) request.Request {
 				return c.ConfirmMoveOutOfConfidentialItem(move)

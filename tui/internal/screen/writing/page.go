@@ -20,9 +20,9 @@ func (e *Editor) emptyPage(c *ui.Context) widget.Page {
 	return widget.Page{MinListWidth: textWidth, BodyHeight: c.H, Detail: []widget.Passage{}}
 }
 
-// textFrame returns the area in which the editor shows its text: the given
+// textAreaFrame returns the area in which the editor shows its text: the given
 // area, less the find bar if that is open.
-func (e *Editor) textFrame(body widget.Frame) widget.Frame {
+func (e *Editor) textAreaFrame(body widget.Frame) widget.Frame {
 	if e.find != nil {
 		return body.WithSize(body.W, body.H-findBarHeight)
 	}
@@ -34,7 +34,7 @@ func (e *Editor) textFrame(body widget.Frame) widget.Frame {
 func (e *Editor) page(c *ui.Context) widget.Page {
 	p := e.emptyPage(c)
 	p.DrawBody = func(body widget.Frame) []string {
-		f := e.textFrame(body)
+		f := e.textAreaFrame(body)
 		lines := e.buffer.Draw(f, e.find == nil)
 		if e.find == nil {
 			return lines

@@ -18,7 +18,7 @@ import (
 // and tells the user. Call it when a meeting is opened, before any draft is
 // saved.
 func (e *Editor) RecoverDrafts(c *ui.Context) request.Request {
-	notes, encoded := recoverNotes(idsWithNoteDrafts(c)), c.Draft(ui.MinutesDraftKey)
+	notes, encoded := saveNoteDraftsRequest(idsWithNoteDrafts(c)), c.Draft(ui.MinutesDraftKey)
 	if encoded == "" {
 		return request.Batch{offerToDiscardRefusedText(c), notes}
 	}
@@ -33,8 +33,8 @@ func (e *Editor) RecoverDrafts(c *ui.Context) request.Request {
 	})
 }
 
-// reportRecovery returns a request that tells the secretary that text was
-// recovered, and quotes its end.
+// reportRecovery returns a request that tells the secretary that unsaved text
+// was recovered, and quotes the last words of that text.
 func reportRecovery(c *ui.Context, recovered string) request.Request {
 	const quotedWords = 8
 	words := strings.Fields(recovered)
@@ -60,15 +60,15 @@ func idsWithNoteDrafts(c *ui.Context) (ids []meeting.ID) {
 	return slices.DeleteFunc(ids, func(id meeting.ID) bool { return c.Draft(ui.NoteDraftKey(id)) == "" })
 }
 
-// recoverNotes returns a request that saves the autosaved drafts of notes in
+// saveNoteDraftsRequest returns a request that saves the autosaved drafts of notes in
 // the meeting record, one after another. The IDs are those of the notes' agenda
 // items or speeches. It returns nil if there are none.
-func recoverNotes(owners []meeting.ID) request.Request {
+func saveNoteDraftsRequest(owners []meeting.ID) request.Request {
 	if len(owners) == 0 {
 		return nil
 	}
 	return ui.WithContext(func(c *ui.Context) request.Request {
-		id, next := owners[0], recoverNotes(owners[1:])
+		id, next := owners[0], saveNoteDraftsRequest(owners[1:])
 		body := notePayloadFromDraft(c, id)
 		if body == nil || c.CheckFunc(body)() != nil { // the note's own dialog still offers the draft
 			return next

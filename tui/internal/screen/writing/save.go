@@ -120,8 +120,9 @@ func (e *Editor) markSaved(c *ui.Context, revision editor.Revision) {
 	e.reloadMinutes(c)
 }
 
-// reportConflicts returns a request that tells the secretary that another machine
-// edited the same entries, or nil if there are no conflicts.
+// reportConflicts returns a request that tells the secretary that another
+// device edited the same passages of the minutes, or nil if there are no
+// conflicts.
 func reportConflicts(c *ui.Context, conflicts []paper.Conflict) request.Request {
 	if len(conflicts) == 0 {
 		return nil

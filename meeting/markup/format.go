@@ -25,7 +25,7 @@ func Format(blocks []Block) []string {
 		text := FormatInline(b.Spans)
 		switch b.Kind {
 		case Paragraph:
-			lines, list = append(lines, escapeIfNotParagraph(text, b.Spans)), markerChooser{}
+			lines, list = append(lines, escapeUnlessParsedAsParagraph(text, b.Spans)), markerChooser{}
 		case Heading:
 			lines, list = append(lines, "# "+text), markerChooser{}
 		case Quotation:
@@ -42,10 +42,10 @@ func Format(blocks []Block) []string {
 	return lines
 }
 
-// escapeIfNotParagraph makes sure that a line of markup is read as a paragraph
+// escapeUnlessParsedAsParagraph makes sure that a line of markup is read as a paragraph
 // with the text of the given spans. It returns the line unchanged if [Parse]
 // reads it so. Otherwise it returns the plain text of the spans, escaped.
-func escapeIfNotParagraph(line string, spans []Span) string {
+func escapeUnlessParsedAsParagraph(line string, spans []Span) string {
 	blocks := Parse([]string{line})
 	if len(blocks) == 1 && blocks[0].Kind == Paragraph && Text(blocks[0].Spans) == Text(spans) {
 		return line
@@ -75,11 +75,11 @@ type markerChooser struct {
 	levels []int // for each open list, the Level of its latest item
 }
 
-// markerForNextItem adds an item to the list and returns the bullet or number
-// to write in front of it. The parameter "followingBlocks" holds the blocks that follow
-// the item.
+// markerForNextItem adds an item to the list and returns the bullet or number to
+// write in front of it. followingBlocks holds the rest of the text, which shows
+// whether a marker such as "i)" is a letter or a Roman numeral.
 func (w *markerChooser) markerForNextItem(item Block, followingBlocks []Block) Marker {
-	var following []string // only the next marker matters: see openLists.styleOf
+	var following []string // only the next marker matters: see openLists.firstMarkerOfSeries
 	if len(followingBlocks) > 0 {
 		following = []string{followingBlocks[0].Marker + " text"}
 	}
@@ -88,27 +88,27 @@ func (w *markerChooser) markerForNextItem(item Block, followingBlocks []Block) M
 		parents--
 	}
 	marker := Marker(item.Marker)
-	if marker == "" || w.open[:parents].indexOfStyle(w.open.styleOf(marker, following)) >= 0 {
-		marker = w.distinctMarker(marker, w.open[:parents])
+	if marker == "" || w.open[:parents].indexOfListWithMarkerStyle(w.open.firstMarkerOfSeries(marker, following)) >= 0 {
+		marker = w.markerUnlikeEnclosingLists(marker, w.open[:parents])
 	}
 	w.levels = append(w.levels[:w.open.addItem(marker, following)-1], item.Level)
 	return marker
 }
 
-// distinctMarker returns a list marker in a style that no enclosing list uses,
+// markerUnlikeEnclosingLists returns a list marker in a style that no enclosing list uses,
 // such as "1)" for "1." inside a list numbered "1.". It returns the marker
 // unchanged if no such style is free. A number changes its style only at the
 // start of a series.
-func (w *markerChooser) distinctMarker(marker Marker, parents openLists) Marker {
+func (w *markerChooser) markerUnlikeEnclosingLists(marker Marker, parents openLists) Marker {
 	choices := bullets
 	if marker != "" && !marker.IsBullet() {
 		label := Marker(marker.label())
 		choices = []Marker{label + ".", label + ")", "(" + label + ")", label + "/"}
 	}
 	for _, choice := range choices {
-		style := w.open.styleOf(choice, nil)
-		inSeries := style == choice || w.open.indexOfStyle(style) >= 0
-		if inSeries && parents.indexOfStyle(style) < 0 && markerPattern().MatchString(string(choice)) {
+		style := w.open.firstMarkerOfSeries(choice, nil)
+		inSeries := style == choice || w.open.indexOfListWithMarkerStyle(style) >= 0
+		if inSeries && parents.indexOfListWithMarkerStyle(style) < 0 && markerPattern().MatchString(string(choice)) {
 			return choice
 		}
 	}

@@ -43,11 +43,12 @@ func CutMarker(line string) (marker Marker, text string) {
 // IsBullet reports whether m has no number or letter.
 func (m Marker) IsBullet() bool { return slices.Contains(bullets, m) }
 
-// label returns m without its punctuation.
+// label returns the number or letter of the list marker m, such as "iv" for "(iv)".
 func (m Marker) label() string { return strings.Trim(string(m), "()./") }
 
-// withLabel returns m with another number or letter.
-func (m Marker) withLabel(label string) Marker {
+// withNumberOrLetter returns the list marker m with its number or letter replaced
+// by label. For example, "a)" with the label "b" becomes "b)".
+func (m Marker) withNumberOrLetter(label string) Marker {
 	return Marker(strings.Replace(string(m), m.label(), label, 1))
 }
 
@@ -62,17 +63,18 @@ type openList struct {
 // first.
 type openLists []openList
 
-// indexOfStyle returns the index of the open list whose markers have the given
-// style, or -1.
-func (open openLists) indexOfStyle(style Marker) int {
+// indexOfListWithMarkerStyle returns the index of the list level whose series of
+// markers starts with the given marker, such as "1." or "a)". It returns -1 if
+// there is none.
+func (open openLists) indexOfListWithMarkerStyle(style Marker) int {
 	return slices.IndexFunc(open, func(l openList) bool { return l.style == style })
 }
 
 // addItem adds an item with the given marker to the nested list, and returns
 // the item's level. The parameter "following" holds the lines after the item.
 func (open *openLists) addItem(marker Marker, following []string) int {
-	style := open.styleOf(marker, following)
-	depth := open.indexOfStyle(style)
+	style := open.firstMarkerOfSeries(marker, following)
+	depth := open.indexOfListWithMarkerStyle(style)
 	if depth < 0 {
 		depth = min(len(*open), MaxLevel-1)
 	}
@@ -80,11 +82,12 @@ func (open *openLists) addItem(marker Marker, following []string) int {
 	return depth + 1
 }
 
-// styleOf returns the style of a list marker, which is the first marker of its
-// series: "a)" for "c)". A lone i, v or x is ambiguous. It counts as a letter
-// if a lettered list of that style is in progress, unless it starts or
-// continues a series of Roman numerals.
-func (open openLists) styleOf(marker Marker, following []string) Marker {
+// firstMarkerOfSeries returns the first marker of the series that a list marker
+// belongs to: "a)" for "c)". The result identifies the marker's style. A lone i,
+// v or x is ambiguous. It counts as a letter if a lettered list with the same
+// punctuation is in progress, unless it starts or continues a series of Roman
+// numerals.
+func (open openLists) firstMarkerOfSeries(marker Marker, following []string) Marker {
 	label := marker.label()
 	first, _ := utf8.DecodeRuneInString(label)
 	switch {
@@ -93,19 +96,19 @@ func (open openLists) styleOf(marker Marker, following []string) Marker {
 	case strings.Contains(label, "."):
 		return Marker("1" + strings.Repeat(".1", strings.Count(label, ".")))
 	case unicode.IsDigit(first):
-		return marker.withLabel("1")
+		return marker.withNumberOrLetter("1")
 	}
-	letters, numerals := marker.withLabel("a"), marker.withLabel("i")
+	letters, numerals := marker.withNumberOrLetter("a"), marker.withNumberOrLetter("i")
 	if unicode.IsUpper(first) {
-		letters, numerals = marker.withLabel("A"), marker.withLabel("I")
+		letters, numerals = marker.withNumberOrLetter("A"), marker.withNumberOrLetter("I")
 	}
 	if !slices.Contains(romanNumerals, strings.ToLower(label)) && utf8.RuneCountInString(label) == 1 {
 		return letters
 	}
-	if len(label) > 1 || open.indexOfStyle(letters) < 0 {
+	if len(label) > 1 || open.indexOfListWithMarkerStyle(letters) < 0 {
 		return numerals
 	}
-	if at := open.indexOfStyle(numerals); at >= 0 && open[at].nextMarker() == marker {
+	if at := open.indexOfListWithMarkerStyle(numerals); at >= 0 && open[at].nextMarker() == marker {
 		return numerals
 	}
 	if marker == numerals && len(following) > 0 {
@@ -127,7 +130,7 @@ func (l openList) nextMarker() Marker {
 		prefix, digits = label[:dot+1], label[dot+1:]
 	}
 	if n, err := strconv.Atoi(digits); err == nil && n < 99 {
-		return l.last.withLabel(prefix + strconv.Itoa(n+1))
+		return l.last.withNumberOrLetter(prefix + strconv.Itoa(n+1))
 	}
 	series := strings.Split("abcdefghijklmnopqrstuvwxyz", "")
 	if strings.EqualFold(l.style.label(), "i") {
@@ -138,14 +141,14 @@ func (l openList) nextMarker() Marker {
 	case at < 0:
 		return l.last
 	case label == series[at]:
-		return l.last.withLabel(series[at+1])
+		return l.last.withNumberOrLetter(series[at+1])
 	}
-	return l.last.withLabel(strings.ToUpper(series[at+1]))
+	return l.last.withNumberOrLetter(strings.ToUpper(series[at+1]))
 }
 
-// openListsAfter returns the levels of the nested list that is still in
+// unfinishedListsAtEndOf returns the levels of the nested list that is still in
 // progress at the end of the given lines.
-func openListsAfter(lines []string) (open openLists) {
+func unfinishedListsAtEndOf(lines []string) (open openLists) {
 	for _, block := range Parse(lines) {
 		switch block.Kind {
 		case ListItem:
@@ -162,7 +165,7 @@ func openListsAfter(lines []string) (open openLists) {
 // a list item. An item can be at most one level below the previous item; if it
 // cannot go deeper, Indent returns it unchanged.
 func Indent(precedingLines []string, line string) string {
-	open := openListsAfter(precedingLines)
+	open := unfinishedListsAtEndOf(precedingLines)
 	marker, text := CutMarker(line)
 	depth := 0
 	if marker != "" {
@@ -174,7 +177,7 @@ func Indent(precedingLines []string, line string) string {
 	if depth > len(open) || depth == MaxLevel {
 		return line
 	}
-	unused := slices.IndexFunc(bullets, func(bullet Marker) bool { return open.indexOfStyle(bullet) < 0 })
+	unused := slices.IndexFunc(bullets, func(bullet Marker) bool { return open.indexOfListWithMarkerStyle(bullet) < 0 })
 	return string(bullets[unused]) + " " + text
 }
 
@@ -182,7 +185,7 @@ func Indent(precedingLines []string, line string) string {
 // The parameter "precedingLines" holds the preceding lines. An item on the first level
 // becomes a paragraph.
 func Outdent(precedingLines []string, line string) string {
-	open := openListsAfter(precedingLines)
+	open := unfinishedListsAtEndOf(precedingLines)
 	marker, text := CutMarker(line)
 	if marker == "" {
 		return line

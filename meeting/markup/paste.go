@@ -14,7 +14,7 @@ import (
 // line breaks at the ends are kept, because the text may be pasted into the
 // middle of a sentence.
 func ConvertPastedText(text string) string {
-	if rows := parseQuotedRows(text); rows != nil {
+	if rows := parseQuotedSpreadsheetRows(text); rows != nil {
 		return strings.Join(FormatTable(rows, HasHeader(rows)), "\n") + text[len(strings.TrimRight(text, "\n")):]
 	}
 	var (
@@ -33,10 +33,10 @@ func ConvertPastedText(text string) string {
 	return strings.Join(converted, "\n")
 }
 
-// parseQuotedRows parses cells that were copied from a spreadsheet, if one of
+// parseQuotedSpreadsheetRows parses cells that were copied from a spreadsheet, if one of
 // them is in quotes because it contains a line break. It returns nil for any
 // other text.
-func parseQuotedRows(text string) [][]string {
+func parseQuotedSpreadsheetRows(text string) [][]string {
 	if !strings.Contains(text, "\t") || !strings.Contains(text, `"`) {
 		return nil
 	}

@@ -123,7 +123,7 @@ func (w *writer) writeEarlierActions(item meeting.ID) {
 			if d.Done {
 				done++
 			}
-			sentence := w.actionSentence(w.actionWithOwnerHonorifics(d))
+			sentence := w.actionSentence(w.actionWithHonorificsAddedToNames(d))
 			lines = append(lines, name.Normalize(sentence)+": "+w.localise(actionStatus(d)))
 		}
 		from := asClause(name.Normalize(origin))
@@ -148,7 +148,7 @@ func (w *writer) writePledgeCommitments(item meeting.ID) {
 	var lines []string
 	for _, d := range w.m.Directives {
 		if d.Pledge && d.Origin == "" {
-			lines = append(lines, w.actionSentence(w.actionWithOwnerHonorifics(d)))
+			lines = append(lines, w.actionSentence(w.actionWithHonorificsAddedToNames(d)))
 		}
 	}
 	if len(lines) > 0 {
@@ -219,9 +219,9 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, 
 		w.writePhrase("minutes.directed")
 	}
 	if w.concise && w.isVietnamese() && !listLetterPattern().MatchString(d.Text) {
-		marker = letterMarker(i, length)
+		marker = vietnameseListLetter(i, length)
 	}
-	w.writeActionWithPlainOwners(d, func(d *meeting.Directive) {
+	w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Directive) {
 		if w.printsActionsAsTyped(group) {
 			w.writeBlocks(Item{Runs: []Run{{Text: w.normaliseProse(d.Text)}}, Marker: marker})
 			return
@@ -233,7 +233,7 @@ func (w *writer) writeActionListItem(group []*meeting.Directive, i, length int, 
 		w.writeMarkedListItem(marker, text, isLast || marker != "")
 	})
 	if common && isLast {
-		w.writeParagraph(w.assignmentSentence(w.actionWithOwnerHonorifics(d),
+		w.writeParagraph(w.ownerAndDeadlineSentence(w.actionWithHonorificsAddedToNames(d),
 			lang.Text{"các nội dung trên", "these actions"}))
 	}
 }
@@ -249,7 +249,7 @@ func (w *writer) printsActionsAsTyped(actions []*meeting.Directive) bool {
 
 // minutesEntryForAction returns the entry of the minutes for the action
 // (assigned task) d. The given time decides the entry's position. Adjacent
-// actions form one list, so setActionBlocks replaces the entry's blocks once
+// actions form one list, so setPrintedTextOfActions replaces the entry's blocks once
 // the order is known.
 func (w *writer) minutesEntryForAction(d *meeting.Directive, at time.Time) Entry {
 	return w.newEntry(meeting.ActionKey(d.ID), entrySource{at: at, action: d}, func() {

@@ -11,23 +11,25 @@ import (
 // a noncharacter, which Unicode reserves for internal use.
 const asteriskStandIn = "\uFDD0"
 
-// writeActionWithPlainOwners calls write with a copy of the action d whose owner,
-// helpers and deadline are protected from package markup. Those fields are plain
-// text, but they share a sentence with the action's text, which may have emphasis.
-func (w *writer) writeActionWithPlainOwners(d *meeting.Directive, write func(*meeting.Directive)) {
-	protected := *w.actionWithOwnerHonorifics(d)
+// writeActionKeepingAsterisksInNames calls write to print the action (assigned
+// task) d, and makes sure that an asterisk in its owner, helpers or deadline is
+// printed as an asterisk. Those fields are plain text, but they share a sentence
+// with the task's description, in which asterisks mark bold or italics.
+func (w *writer) writeActionKeepingAsterisksInNames(d *meeting.Directive, write func(*meeting.Directive)) {
+	protected := *w.actionWithHonorificsAddedToNames(d)
 	for _, field := range []*string{&protected.Owner, &protected.With, &protected.Due} {
-		*field = protectAsterisks(*field)
+		*field = hideAsterisksFromMarkup(*field)
 	}
 	w.writeRestoringAsterisks(func() { write(&protected) })
 }
 
-// protectAsterisks hides the asterisks of s from package markup. The result must be
-// written inside [writer.writeRestoringAsterisks].
-func protectAsterisks(s string) string { return strings.ReplaceAll(s, "*", asteriskStandIn) }
+// hideAsterisksFromMarkup replaces each asterisk in s with a placeholder
+// character, so that it is not read as marking bold or italics. Write the result
+// inside [writer.writeRestoringAsterisks], which puts the asterisks back.
+func hideAsterisksFromMarkup(s string) string { return strings.ReplaceAll(s, "*", asteriskStandIn) }
 
-// writeRestoringAsterisks calls write, and restores the protected asterisks in the
-// blocks that it wrote.
+// writeRestoringAsterisks calls write, and then turns each placeholder character
+// (asteriskStandIn) in the written text back into an asterisk.
 func (w *writer) writeRestoringAsterisks(write func()) {
 	start := len(w.body)
 	write()

@@ -18,7 +18,7 @@ func (s style) actionSentence(d *meeting.Directive) string {
 	task, rest, hasRest := strings.Cut(name.NormalizeText(d.Text), "\n")
 	task, doer := asClause(task), s.actionOwnersPhrase(d)
 	switch {
-	case doer == "" || (d.With == "" && s.hasOwnerAsSubject(task, d.Owner)):
+	case doer == "" || (d.With == "" && s.taskAlreadyNamesOwner(task, d.Owner)):
 	case s.isVietnamese() && vietnameseTaskPattern().MatchString(task):
 		task = withCommaAfterOffice(doer) + " " + lowerFirst(task)
 	case !s.isVietnamese() && englishTaskPattern().MatchString(task):
@@ -36,9 +36,9 @@ func (s style) actionSentence(d *meeting.Directive) string {
 	return task
 }
 
-// hasOwnerAsSubject reports whether a task already says that its owner does it, as
+// taskAlreadyNamesOwner reports whether a task already says that its owner does it, as
 // in "Mark to book the hall". "Mark the car park bays" only starts with that name.
-func (s style) hasOwnerAsSubject(task, owner string) bool {
+func (s style) taskAlreadyNamesOwner(task, owner string) bool {
 	rest, found := strings.CutPrefix(strings.TrimPrefix(name.Fold(task), "giao "), name.Fold(asClause(owner))+" ")
 	startsWithVerb := s.isVietnamese() && vietnameseTaskPattern().MatchString(rest)
 	return found && (startsWithVerb || auxiliaryVerbPattern().MatchString(rest))
@@ -115,10 +115,10 @@ var (
 	deadlineEventPattern = lazy.Regexp(`^(?i:the|next|end of) `)
 )
 
-// assignmentSentence returns a sentence that states the owner and deadline of
+// ownerAndDeadlineSentence returns a sentence that states the owner and deadline of
 // the action d, or "" if d has neither. object is the sentence's grammatical
 // object, such as "these actions".
-func (s style) assignmentSentence(d *meeting.Directive, object lang.Text) string {
+func (s style) ownerAndDeadlineSentence(d *meeting.Directive, object lang.Text) string {
 	doer, deadline := s.actionOwnersPhrase(d), s.deadlineClause(d)
 	switch {
 	case doer != "":

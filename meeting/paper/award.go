@@ -80,7 +80,7 @@ func (w *writer) proposalSubject(titles []*meeting.Title) string {
 	if custom := asClause(name.Normalize(w.m.Info.Proposal)); custom != "" {
 		return custom
 	}
-	if subject := w.recommendationsSubject(titles); subject != "" {
+	if subject := w.awardProposalSubjectLine(titles); subject != "" {
 		return subject
 	}
 	awards := w.joinAwardNames(titles, w.phraseHasAwardNoun("proposal.subject"))
@@ -290,7 +290,7 @@ func proposedAwards(m *meeting.Meeting) []*meeting.Title {
 // figures, it returns the stated support, which may be empty.
 func (s style) formatWinnerVotes(x meeting.Win) string {
 	if stated := x.Round.Stated; stated != nil {
-		return upperFirst(strings.TrimLeft(StatedOutcome(s.Lang(), *stated), ", "))
+		return upperFirst(strings.TrimLeft(DescribeUncountedOutcome(s.Lang(), *stated), ", "))
 	}
 	if x.Round.Method == meeting.Consensus {
 		return s.localise(lang.Text{"Nhất trí", "Unopposed"})

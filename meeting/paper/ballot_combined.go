@@ -32,7 +32,7 @@ func (w *writer) writeCombinedPaperNote(r *meeting.Round) {
 	papers := "" // stays empty until a result is declared
 	for _, part := range w.m.OnSheet(r) {
 		titles = append(titles, w.officeOrAwardName(part))
-		papers = cmp.Or(w.describeCombinedPaperCounts(part), papers)
+		papers = cmp.Or(w.describePapersIssuedAndReturned(part), papers)
 	}
 	w.writeParagraphf("%s %s %s",
 		w.styleForDecisions().localise(combinedPaperFormat, w.formatCount(len(titles)), joinSemicolons(titles)),

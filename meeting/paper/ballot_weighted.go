@@ -12,10 +12,11 @@ import (
 // This file prints ballot papers that carry votes, and those with several motions.
 // Each weighted paper belongs to one voting card, and so has a page of its own.
 
-// ballotPagesForVotingCards returns a page for each voting card of the weighted vote r, and a
-// spare page with blanks. A page has the card's number and votes, the given
-// content, and a line for the voter to sign. If r is nil, the vote has not
-// opened, and the pages are for [meeting.Meeting.PlannedCards].
+// ballotPagesForVotingCards returns one ballot paper for each voting card in the
+// vote r, and a spare page with blanks. A voting card is the numbered card that
+// shows how many votes its holder may cast. A page has the card's number and
+// votes, the given content, and a line for the voter to sign. If r is nil, the
+// vote has not opened, and the pages are for [meeting.Meeting.PlannedCards].
 func ballotPagesForVotingCards(m *meeting.Meeting, r *meeting.Round, rule tally.Rule, content []Block) (body []Block) {
 	cards := m.PlannedCards()
 	if r != nil {

@@ -29,9 +29,10 @@ func (s style) nomineeNoun(t *meeting.Title) lang.Text {
 	return s.chooseCandidateNoun(t, candidates...)
 }
 
-// chooseCandidateNoun returns the noun for the given candidates for the election
-// or award t. Whatever the award is for, a candidate is counted as a collective
-// only if the record shows that it is an organisation.
+// chooseCandidateNoun returns the noun, such as "individuals" or "collectives",
+// for the given candidates for the election or award t. Even if the award is
+// meant for organisations, a candidate is called a collective only if the meeting
+// record shows that it is one.
 func (s style) chooseCandidateNoun(t *meeting.Title, candidates ...meeting.Candidate) lang.Text {
 	noun := s.expectedCandidateNoun(t, candidates)
 	if noun != collectivesNoun && noun != mixedNoun {
@@ -48,10 +49,10 @@ func (s style) chooseCandidateNoun(t *meeting.Title, candidates ...meeting.Candi
 	return mixedNoun
 }
 
-// expectedCandidateNoun returns the noun that the election or award t suggests
-// for its candidates, given which of them are members of the meeting. If the
-// members are individuals, a non-member may still be an organisation, unless t
-// is an election.
+// expectedCandidateNoun guesses the noun, such as "individuals" or "members", for
+// the candidates for the election or award t. It judges by whom t is meant for
+// and by which candidates are members of the meeting. Even if all members are
+// people, an outside candidate for an award may be an organisation.
 func (s style) expectedCandidateNoun(t *meeting.Title, candidates []meeting.Candidate) lang.Text {
 	allMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit == "" })
 	noMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit != "" })
@@ -82,8 +83,9 @@ func (s style) isKnownPerson(c meeting.Candidate) bool {
 	return formOfAddressPattern().MatchString(c.Name)
 }
 
-// isKnownOrganisation reports whether c, which is not a known person, is a member
-// of the meeting or has a name that says what type of organisation it is.
+// isKnownOrganisation reports whether the candidate c is a member of the meeting,
+// or has a name that includes a type of organisation. The caller must already
+// have ruled out that c is a person.
 func isKnownOrganisation(c meeting.Candidate) bool {
 	return c.Unit != "" || organisationNamePattern().MatchString(c.Name)
 }

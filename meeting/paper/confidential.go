@@ -80,12 +80,13 @@ func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) Document {
 	d.Draft = w.m.Phase() != meeting.Ended
 	d.Letterhead.PlaceDate = w.minutesPlaceDateLine()
 	d.Signatures = w.signatures("minutes", w.minutesSignatures()...)
-	d.Annexes = annexesOf(sections[last])
+	d.Annexes = groupEntriesIntoAnnexes(sections[last])
 	return d
 }
 
-// confidentialEntries returns the entries of the section s that the public
-// minutes lack, under the section's heading.
+// confidentialEntries returns the passages of the section s that are left out of
+// the public minutes, preceded by the section's heading. all holds every section
+// of the minutes.
 func (w *writer) confidentialEntries(all []Section, s Section, secrets meeting.Secrets) []Entry {
 	if s.Item != nil && secrets.HasItem(s.Item.ID) {
 		if secrets.Has(s.Item.ID) || len(s.Entries) == 0 {
@@ -125,8 +126,9 @@ func (w *writer) minutesEntriesForClosedSession(it *meeting.Item) []Entry {
 	})
 }
 
-// writeClosedSession writes the times, ground and reported outcome of a
-// confidential item. It writes nothing if the item was not taken.
+// writeClosedSession writes when a confidential agenda item was discussed in
+// private, why, and the outcome that was made public. It writes nothing if the
+// item was not discussed.
 func (w *writer) writeClosedSession(it *meeting.Item) {
 	if !w.m.WasTakenInPrivate(it.ID) {
 		return

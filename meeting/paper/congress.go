@@ -59,7 +59,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	}
 	for _, d := range m.Directives {
 		if w.isAssignedByCongress(d) && !afterAdoption(d.At) {
-			w.writeActionWithPlainOwners(d, func(d *meeting.Directive) {
+			w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Directive) {
 				text := w.actionSentence(d)
 				if isMultiline(text) {
 					text = replacePastedBullets(text)
@@ -74,7 +74,7 @@ func Resolution(m *meeting.Meeting) []Document {
 		return nil
 	}
 	if adoption != nil && !lost {
-		w.writeParagraph(w.formatTimedText(timedText{
+		w.writeParagraph(w.formatTextWithTimeIfKnown(timedText{
 			lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./."),
 			lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua./."),
 		}, adoption.Opened))

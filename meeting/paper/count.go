@@ -77,7 +77,7 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 		end += w.rewordSeatsForAward(w.isElection(last),
 			w.localise(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled seats were settled"}))
 	}
-	w.writeParagraph(w.phraseMentioningTime("count.ended", ended, "thời gian", end))
+	w.writeParagraph(w.phraseOrVariantWithoutTime("count.ended", ended, "thời gian", end))
 	return w.newTellersDocument(file, "names.count", upperFirst(w.purposeOfVotes(titles)))
 }
 
@@ -120,7 +120,7 @@ func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 	}
 	if !w.hasDescribedCombinedPaper(r) {
 		w.writeField("count.units",
-			attendance+w.absentVotersSentences(r)+w.lateMembersSentence(r)+
+			attendance+w.proxyTurnoutAndQuorumSentences(r)+w.lateMembersSentence(r)+
 				w.missedVoteSentences(r)+w.recusedMembersSentence(r)+w.nonVotersSentence(r))
 	}
 	if !r.Rates() {

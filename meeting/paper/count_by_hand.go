@@ -122,7 +122,7 @@ func (s ballotPaper) winnersIntroduction() string {
 		return "in order of votes"
 	case s.isElection():
 		w, office := s.newWriter(), trimElectionVerb(true, s.title.OnPaper())
-		if w.usesElectedIntoWording(office) {
+		if w.saysElectedIntoCommittee(office) {
 			return s.localise(lang.Text{"Hội nghị bầu vào %s:", "elected to %s:"}, office)
 		}
 		return s.localise(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, w.electedRoleName(office))

@@ -100,7 +100,7 @@ func (w *writer) writePaperCorrections(r *meeting.Round) {
 	var lines []string
 	for _, c := range r.Corrected {
 		change := w.describePaperCorrection(c, w.candidateNames(r), r.Choices())
-		change = joinClauses(change, w.describeVotesChange(r, c.Before.PaperVotes, c.After.PaperVotes))
+		change = joinClauses(change, w.describeChangeToBallotPaperVotes(r, c.Before.PaperVotes, c.After.PaperVotes))
 		lines = append(lines, w.localise(paperChangeFormat, c.Paper, change, asClause(c.Reason)))
 	}
 	w.writeList(lines)

@@ -19,10 +19,10 @@ var votesOnPapersFormat = lang.Text{
 	"Votes on them: issued %s, returned %s, valid %s, invalid %s.",
 }
 
-// votesOnPapersSentences states how many votes the issued, returned, valid and
+// votesCarriedByBallotPapersSentences states how many votes the issued, returned, valid and
 // invalid ballot papers of the vote r carry. The result starts with a space, or
 // is empty if each paper is one vote.
-func (w *writer) votesOnPapersSentences(r *meeting.Round) string {
+func (w *writer) votesCarriedByBallotPapersSentences(r *meeting.Round) string {
 	v, format := r.Verdict.Votes, func(n meeting.Votes) string { return r.FormatVotes(w.Lang(), int(n)) }
 	text := ""
 	switch {
@@ -35,13 +35,13 @@ func (w *writer) votesOnPapersSentences(r *meeting.Round) string {
 		text = " " + w.localise(votesOnPapersFormat,
 			format(*v.Issued), format(v.Returned), format(v.Valid), format(v.Invalid))
 	}
-	return text + w.availableAndGivenVotesSentence(r)
+	return text + w.cumulativeVoteTotalsSentence(r)
 }
 
-// availableAndGivenVotesSentence returns a sentence with the votes that the valid
+// cumulativeVoteTotalsSentence returns a sentence with the votes that the valid
 // ballot papers of r could give, and the votes that they gave. The result starts
 // with a space, or is empty unless voting was cumulative.
-func (w *writer) availableAndGivenVotesSentence(r *meeting.Round) string {
+func (w *writer) cumulativeVoteTotalsSentence(r *meeting.Round) string {
 	if r.Rule.Paper != tally.Cumulative {
 		return ""
 	}
@@ -55,9 +55,10 @@ func (w *writer) availableAndGivenVotesSentence(r *meeting.Round) string {
 	}, w.formatCount(r.Rule.Quota), format(given+unused), format(given), format(unused))
 }
 
-// describeCombinedPaperCounts returns the numbers of ballot papers that were issued and returned
-// in r, with their votes under a weighted rule. It returns "" until r has a result.
-func (w *writer) describeCombinedPaperCounts(r *meeting.Round) string {
+// describePapersIssuedAndReturned says how many ballot papers were issued and
+// returned in the vote r. If members have different numbers of votes, it adds how
+// many votes those papers carry. It returns "" until r has a result.
+func (w *writer) describePapersIssuedAndReturned(r *meeting.Round) string {
 	v := r.Verdict
 	if v.Issued == nil {
 		return ""
@@ -71,8 +72,10 @@ func (w *writer) describeCombinedPaperCounts(r *meeting.Round) string {
 	return w.localise(combinedPaperCountsFormat, issued, returned)
 }
 
-// ballotLogCells returns the cells for the ballot paper p in the ballot log of r: an
-// abbreviation for each mark, or the votes given to each candidate.
+// ballotLogCells returns the table cells that show how the ballot paper p was
+// marked, for the list of all ballot papers in the vote r. Each cell has an
+// abbreviation of the voter's choice, or the number of votes given to a
+// candidate.
 func (w *writer) ballotLogCells(r *meeting.Round, p meeting.Paper) []string {
 	choices, cells := r.Choices(), make([]string, len(p.Marks))
 	for i, mark := range p.Marks {
@@ -86,10 +89,10 @@ func (w *writer) ballotLogCells(r *meeting.Round, p meeting.Paper) []string {
 	return cells
 }
 
-// describePaperVotes formats the votes that a ballot paper of r carries, and the
+// describeVotesOnBallotPaper formats the votes that a ballot paper of r carries, and the
 // votes that it gives to each candidate. It omits the card number, which would
 // identify the voter.
-func (w *writer) describePaperVotes(r *meeting.Round, v meeting.PaperVotes) string {
+func (w *writer) describeVotesOnBallotPaper(r *meeting.Round, v meeting.PaperVotes) string {
 	var parts []string
 	if v.Votes > 0 {
 		format := lang.Text{"%s phiếu biểu quyết", "%s vote(s)"}
@@ -103,31 +106,33 @@ func (w *writer) describePaperVotes(r *meeting.Round, v meeting.PaperVotes) stri
 	return joinSemicolons(parts)
 }
 
-// describeVotesChange describes how the votes on a ballot paper of r changed from one
-// reading to another. It returns "" if they did not.
-func (w *writer) describeVotesChange(r *meeting.Round, from, to meeting.PaperVotes) string {
+// describeChangeToBallotPaperVotes describes a correction to the numbers of votes
+// that were entered for a ballot paper in the vote r. It returns "" if the
+// numbers did not change.
+func (w *writer) describeChangeToBallotPaperVotes(r *meeting.Round, from, to meeting.PaperVotes) string {
 	if from.Equal(to) {
 		return ""
 	}
-	before, after := w.describePaperVotes(r, from), w.describePaperVotes(r, to)
+	before, after := w.describeVotesOnBallotPaper(r, from), w.describeVotesOnBallotPaper(r, to)
 	if before == after {
 		return w.localise(lang.Text{"sửa số thẻ", "the card number was corrected"})
 	}
 	return w.localise(lang.Text{"trước ghi “%s”, sửa thành “%s”", "from “%s” to “%s”"}, before, after)
 }
 
-// describeDisputedVotes formats the votes on a ballot paper of r in the first
-// count, in the second, and as the tellers agreed. It returns "" unless the two
-// counts had different votes for that paper.
-func (w *writer) describeDisputedVotes(r *meeting.Round, a meeting.Agreement) string {
+// describeVotesThatCountsDisagreeOn describes a ballot paper that was read
+// differently when the vote r was counted twice. It gives the votes in the first
+// count, in the second, and as the tellers (vote counters) finally agreed. It
+// returns "" if both counts had the same votes.
+func (w *writer) describeVotesThatCountsDisagreeOn(r *meeting.Round, a meeting.Agreement) string {
 	inAllThree := a.First != nil && a.Second != nil && a.Final != nil
 	if !inAllThree || a.First.Equal(a.Second.PaperVotes) {
 		return ""
 	}
 	return w.localise(lang.Text{
 		"lần thứ nhất “%s”, lần thứ hai “%s”, thống nhất là “%s”", "first count “%s”, second count “%s”, agreed “%s”",
-	}, w.describePaperVotes(r, a.First.PaperVotes), w.describePaperVotes(r, a.Second.PaperVotes),
-		w.describePaperVotes(r, a.Final.PaperVotes))
+	}, w.describeVotesOnBallotPaper(r, a.First.PaperVotes), w.describeVotesOnBallotPaper(r, a.Second.PaperVotes),
+		w.describeVotesOnBallotPaper(r, a.Final.PaperVotes))
 }
 
 // joinClauses joins those of the clauses that are not empty, with semicolons.

@@ -173,7 +173,7 @@ func (w *writer) writeDecision(number string, d *meeting.Decision) {
 		w.writeParagraph(action)
 	default:
 		w.writeRestoringAsterisks(func() {
-			w.writeNumberedDecisionText(number, text+void+protectAsterisks(action), false)
+			w.writeNumberedDecisionText(number, text+void+hideAsterisksFromMarkup(action), false)
 		})
 	}
 }
@@ -208,7 +208,7 @@ func (w *writer) writeNumberedDecisionText(number, text string, asTyped bool) {
 		return
 	}
 	first, list, _ := strings.Cut(text, "\n")
-	w.writeWithInlineStyles(first+list, func() {
+	w.writeWithAsterisksAsBoldOrItalic(first+list, func() {
 		w.writeParagraphf("%s%s", number, first)
 		w.writeNote(list)
 	})
@@ -220,7 +220,7 @@ func (w *writer) writeUnnumberedDecisionText(text string, asTyped bool) {
 	if asTyped {
 		w.writeMarkup("", text)
 	} else {
-		w.writeWithInlineStyles(text, func() { w.writeNote(text) })
+		w.writeWithAsterisksAsBoldOrItalic(text, func() { w.writeNote(text) })
 	}
 }
 
@@ -234,7 +234,8 @@ func (w *writer) decisionActionSentence(d *meeting.Decision) string {
 	if t == nil {
 		return ""
 	}
-	assignment := w.assignmentSentence(w.actionWithOwnerHonorifics(t), lang.Text{"nội dung này", "this decision"})
+	assignment := w.ownerAndDeadlineSentence(w.actionWithHonorificsAddedToNames(t),
+		lang.Text{"nội dung này", "this decision"})
 	if assignment == "" {
 		return ""
 	}
@@ -261,7 +262,7 @@ func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 		r, number := w.m.Round(d.Round), w.decisionNumberPrefix(d)
 		write := func() { w.writeDecision(number, d) }
 		switch {
-		case w.onlyApprovesMinutes(d), r != nil && w.isReportedAtEnd(r):
+		case w.onlyApprovesMinutes(d), r != nil && w.isPrintedAtEndOfMinutes(r):
 			continue
 		case w.listsDecisionsAtEnd() && r != nil && d.Struck == "":
 			write = func() { w.writeNumberedVote(number, r, d) }

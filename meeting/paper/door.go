@@ -23,12 +23,12 @@ func RegistrationList(m *meeting.Meeting) []Document {
 	w := newWriter(m)
 	w.writeCentred(w.formatDateTime(m.Info.Start) + ", " + textOrBlankField(m.Info.Place))
 	w.writeBlocks(w.registrationTable())
-	if note := w.stakeRoundingSentence(); note != "" {
+	if note := w.roundingOfSharesToVotesSentence(); note != "" {
 		w.writeParagraph(strings.TrimSpace(note))
 	}
 	if m.Came() > 0 {
 		w.writeParagraph(strings.TrimSpace(w.weightedAttendanceSentences(m.Quorum()) +
-			strings.TrimSpace(w.lateProxyGiversSentence())))
+			strings.TrimSpace(w.proxyGiversArrivedLateSentence())))
 	}
 	d := w.newDocument(w.localise(lang.Text{"danh-sach-dang-ky-du-hop", "registration-list"}),
 		w.localise(lang.Text{"DANH SÁCH ĐĂNG KÝ DỰ HỌP", "Registration List"}))
@@ -45,8 +45,10 @@ var stakeColumns = map[meeting.Measure]lang.Text{
 	meeting.StatedVotes: {"Số phiếu", "Votes"},
 }
 
-// registrationTable returns a row for each member, and a row of totals. It has a
-// column of stakes only if they are rounded, because they equal the votes otherwise.
+// registrationTable returns the table that members sign on arrival, with a row
+// for each member and a row of totals. A column shows what each member owns, such
+// as shares or floor area, only if that amount is rounded to give their votes.
+// Otherwise it would repeat the column of votes.
 func (w *writer) registrationTable() Table {
 	weighting := w.m.Weighting
 	t := Table{Name: w.localise(lang.Text{"Đơn vị thành viên", "Members"}), Tall: signatureRowHeight, Columns: []Column{
@@ -63,7 +65,7 @@ func (w *writer) registrationTable() Table {
 	var votes meeting.Votes
 	for i, u := range w.m.Units {
 		stakes, votes = stakes+u.Stake, votes+w.m.VotesOf(u)
-		attendance, cards := w.describeRegistration(u, cardsByMember[u.ID])
+		attendance, cards := w.attendanceAndVotingCardCells(u, cardsByMember[u.ID])
 		t.Rows = append(t.Rows, []string{
 			strconv.Itoa(i + 1), u.Label(), u.Stake.Format(w.Lang()), w.formatVotes(w.m.VotesOf(u)), attendance, cards,
 			"",
@@ -81,15 +83,16 @@ func (w *writer) registrationTable() Table {
 	return t
 }
 
-// heldOnCard pairs a holding (a member's votes that are cast by proxy or post)
-// with the number of the voting card that carries those votes.
+// heldOnCard pairs the votes that a member casts by proxy or post with the number
+// of the voting card that carries those votes.
 type heldOnCard struct {
 	meeting.Holding
 	card meeting.CardNumber
 }
 
-// votingCardsByMember maps each member to their holdings (votes cast by proxy or
-// post) that are still in force, each with its voting card number.
+// votingCardsByMember maps each member to the proxies and postal votes that they
+// have given and that are still in force, each with the number of the voting card
+// that carries it.
 func (w *writer) votingCardsByMember() map[meeting.ID][]heldOnCard {
 	byMember := map[meeting.ID][]heldOnCard{}
 	for _, c := range w.m.PlannedCards() {
@@ -100,10 +103,10 @@ func (w *writer) votingCardsByMember() map[meeting.ID][]heldOnCard {
 	return byMember
 }
 
-// describeRegistration returns two cells for the registration list: how the
+// attendanceAndVotingCardCells returns two cells for the registration list: how the
 // member u takes part, such as by proxy, and which voting cards carry their
 // votes.
-func (w *writer) describeRegistration(u *meeting.Unit, held []heldOnCard) (attendance, cards string) {
+func (w *writer) attendanceAndVotingCardCells(u *meeting.Unit, held []heldOnCard) (attendance, cards string) {
 	var ways, numbers []string
 	if !u.Arrived().IsZero() {
 		ways = append(ways, w.localise(lang.Text{"Trực tiếp", "In person"}))
@@ -112,11 +115,12 @@ func (w *writer) describeRegistration(u *meeting.Unit, held []heldOnCard) (atten
 		numbers = append(numbers, strconv.Itoa(int(u.Card)))
 	}
 	for _, h := range held {
-		way := upperFirst(strings.TrimSpace(w.localise(w.votingRouteFormat(h.Route), "")))
+		way := upperFirst(strings.TrimSpace(w.localise(w.formatStringForVotingRoute(h.Route), "")))
 		if holder := w.m.PartyName(h.Holder); holder != "" {
 			way = w.localise(lang.Text{"Ủy quyền cho %s", "Proxy: %s"}, holder)
 		}
-		ways, numbers = append(ways, way+w.partialProxyRemark(h.Holding)), append(numbers, strconv.Itoa(int(h.card)))
+		ways, numbers = append(ways, way+w.votesGivenToProxyRemark(h.Holding)), append(numbers,
+			strconv.Itoa(int(h.card)))
 	}
 	return strings.Join(ways, "; "), strings.Join(numbers, ", ")
 }
@@ -168,7 +172,8 @@ func (w *writer) writeVotingCard(c meeting.Card) {
 	})
 }
 
-// memberLabel returns the name of p, with their flat or office if p is a member.
+// memberLabel returns the name of the person or organisation p. For a member of
+// the meeting, it adds their apartment or job title.
 func (w *writer) memberLabel(p meeting.Party) string {
 	if u := w.m.Unit(p.Unit); u != nil {
 		return u.Label()
@@ -235,8 +240,9 @@ func (w *writer) writeProxyFormPeopleTable() {
 	w.writeBlocks(t)
 }
 
-// writeProxyInstructions writes a table in which the principal can say how to vote
-// on each motion. It writes nothing if no motion is left.
+// writeProxyInstructions writes the table of the proxy form in which a member
+// tells their proxy how to vote on each motion. It writes nothing if no motion
+// remains to be voted on.
 func (w *writer) writeProxyInstructions() {
 	t := Table{Name: w.localise(lang.Text{"Cách biểu quyết", "Instructions"}), Columns: []Column{
 		{Title: w.localise(lang.Text{"Nội dung", "Business"}), Width: 11},

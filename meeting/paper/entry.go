@@ -79,10 +79,9 @@ type entrySource struct {
 	annexOf   meeting.EntryKey   // for a generated annex, the entry that refers to it
 }
 
-// A placement says how a generated entry is positioned in its section of the
-// minutes. It decides where the entry goes if the secretary arranged the
-// section before the entry existed. It also says how the entry depends on the
-// section's heading.
+// A placement says where a generated passage goes in its section of the minutes,
+// if the secretary rearranged the section before the passage existed. It also
+// says whether the passage needs the section's heading above it.
 type placement int
 
 const (
@@ -105,7 +104,7 @@ const (
 // Call Entries once for each event, and use [Edit] for each change.
 func Entries(m *meeting.Meeting) []Section {
 	sections := newMinutesWriter(m, m.MinutesStyle()).buildSections()
-	details := meetingDetailWordsWithDigits(m.Info)
+	details := wordsWithDigitsInMeetingDetails(m.Info)
 	for _, s := range sections {
 		for i := range s.Entries {
 			e := &s.Entries[i]
@@ -121,19 +120,19 @@ func Entries(m *meeting.Meeting) []Section {
 // buildSections returns the sections of the minutes, ready to print. It does
 // not fill in the fields of each Entry that only the editor needs.
 func (w *writer) buildSections() []Section {
-	return w.arrangeSections(w.withRewordingOfOtherStyle(w.generateSections()))
+	return w.applySecretaryEditsToSections(w.keepRewordingAcrossMinutesStyles(w.generateSections()))
 }
 
-// arrangeSections applies the secretary's order and wording to the generated
+// applySecretaryEditsToSections applies the secretary's order and wording to the generated
 // sections, and decides what each entry prints.
-func (w *writer) arrangeSections(generated []Section) []Section {
-	sections := w.applyOrderAndWording(generated)
+func (w *writer) applySecretaryEditsToSections(generated []Section) []Section {
+	sections := w.applySecretaryOrderAndWording(generated)
 	w.hideUnreachedItems(sections)
 	for i := range sections {
 		w.setPrintedBlocks(&sections[i])
 	}
 	w.hideEmptyHeadings(sections)
-	removeEarlyEndMark(sections)
+	removeEndMarkIfTextFollows(sections)
 	return slices.DeleteFunc(sections, w.isUnusedSection)
 }
 
@@ -196,13 +195,13 @@ func (e *Entry) isReworded() bool { return e.Kind != TextEntry && len(e.Lines) >
 // secretary has not edited in the minutes.
 func (e *Entry) isUneditedNote() bool { return e.Kind == TextEntry && len(e.wording.Lines) == 0 }
 
-// isOrphanedRewording reports whether the secretary reworded e, but the fact
+// isRewordingOfRemovedFact reports whether the secretary reworded e, but the fact
 // that it reported has since been removed from the meeting record. It is false
 // once she has chosen to keep her words anyway.
-func (e *Entry) isOrphanedRewording() bool {
+func (e *Entry) isRewordingOfRemovedFact() bool {
 	kept := e.isReworded() && e.wording.Confirmed && len(e.wording.Was) == 0
 	return e.Kind != TextEntry && e.Generated == nil && !kept
 }
 
 // isPrinted reports whether the minutes contain e.
-func (e *Entry) isPrinted() bool { return !e.Omit && !e.hidden && !e.isOrphanedRewording() }
+func (e *Entry) isPrinted() bool { return !e.Omit && !e.hidden && !e.isRewordingOfRemovedFact() }

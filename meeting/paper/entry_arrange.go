@@ -6,8 +6,8 @@ import (
 	"thuky/meeting"
 )
 
-// newEntry returns an entry of the minutes whose text is the output of the
-// given function.
+// newEntry returns a passage of the minutes whose text is whatever the function
+// write writes.
 func (w *writer) newEntry(key meeting.EntryKey, from entrySource, write func()) Entry {
 	return Entry{EntryState: EntryState{Key: key}, Generated: w.captureBlocks(write), entrySource: from}
 }
@@ -24,11 +24,11 @@ func headingEntry(section meeting.SectionID, blocks ...Block) Entry {
 	return Entry{EntryState: EntryState{Key: meeting.HeadingKey(section)}, Kind: HeadingEntry, Generated: blocks}
 }
 
-// applyOrderAndWording applies the secretary's edits to the generated sections
+// applySecretaryOrderAndWording applies the secretary's edits to the generated sections
 // of the minutes: her order, her added text and her rewording. If she reworded
 // an entry that no longer exists, her words stay where she put the entry, or
 // else go to the section for other business.
-func (w *writer) applyOrderAndWording(generated []Section) []Section {
+func (w *writer) applySecretaryOrderAndWording(generated []Section) []Section {
 	byKey := map[meeting.EntryKey]Entry{}
 	for _, s := range generated {
 		for _, e := range s.Entries {
@@ -45,7 +45,7 @@ func (w *writer) applyOrderAndWording(generated []Section) []Section {
 		}
 		sections[i].Entries = nil
 		for _, key := range keys {
-			if e, exists := w.entryWithWording(key, byKey[key]); exists {
+			if e, exists := w.entryWithSecretaryWording(key, byKey[key]); exists {
 				sections[i].Entries = append(sections[i].Entries, e)
 			}
 		}
@@ -77,11 +77,11 @@ func (w *writer) entryKeysInPrintedOrder(s Section, byKey map[meeting.EntryKey]E
 	return keys
 }
 
-// entryWithWording returns the entry of the minutes with the given key, with
-// the secretary's wording applied. e is the generated entry, or the zero Entry
-// if there is none. It reports false if there is neither wording nor a
-// generated entry.
-func (w *writer) entryWithWording(key meeting.EntryKey, e Entry) (_ Entry, exists bool) {
+// entryWithSecretaryWording returns the passage of the minutes with the given
+// key, including any text that the secretary typed for it. e is the passage as
+// generated from the meeting record, or the zero Entry if there is none. It
+// reports false if there is neither typed nor generated text.
+func (w *writer) entryWithSecretaryWording(key meeting.EntryKey, e Entry) (_ Entry, exists bool) {
 	generated := e.Key != ""
 	e.Key, e.wording = key, w.m.Wording(key)
 	e.Locked = e.round != nil && e.round.State == meeting.Open
@@ -93,7 +93,7 @@ func (w *writer) entryWithWording(key meeting.EntryKey, e Entry) (_ Entry, exist
 			e.Omit = false
 		}
 		e.hidden = e.annexOf != "" && w.m.Wording(e.annexOf).Omit
-		mayBeConfidential := w.m.IsRedacted() && e.isOrphanedRewording()
+		mayBeConfidential := w.m.IsRedacted() && e.isRewordingOfRemovedFact()
 		return e, generated || (e.isReworded() && !mayBeConfidential)
 	}
 	text, exists := w.m.Text(key)

@@ -116,9 +116,10 @@ func (e *Entry) hasWordsAfterEdit(wording meeting.EntryWording) bool {
 	return len(wording.Lines) > 0 || (unchanged && len(e.Lines) > 0)
 }
 
-// placeholderEntry returns a stand-in for an entry that was missing when the
-// editor read the minutes. The key of a text gets an empty text. Any other key
-// gets a locked entry, which can be moved but not reworded.
+// placeholderEntry returns a stand-in for a passage that did not exist when the
+// editor read the minutes. If the key belongs to text that the secretary added,
+// the stand-in is an empty text. Otherwise it is locked, so it can be moved but
+// not reworded.
 func placeholderEntry(key meeting.EntryKey) *Entry {
 	if key.IsText() {
 		return &Entry{EntryState: EntryState{Key: key}, Kind: TextEntry}
@@ -130,16 +131,17 @@ func placeholderEntry(key meeting.EntryKey) *Entry {
 // difference in wording to the edit that is being built. It returns the entry's
 // wording after the edit.
 func (d *editBuilder) addWordingChange(e *Entry, want EntryState) meeting.EntryWording {
-	wording := e.wordingForState(want)
+	wording := e.wordingToStoreForEditedState(want)
 	if !wording.Equal(e.wording) {
 		d.edit.Entries = append(d.edit.Entries, meeting.EntryEdit{Key: e.Key, EntryWording: wording})
 	}
 	return wording
 }
 
-// wordingForState returns the wording to store in the meeting record so that
-// the entry e has the given state: its lines, and whether it is left out.
-func (e *Entry) wordingForState(want EntryState) meeting.EntryWording {
+// wordingToStoreForEditedState converts want, the editor's version of the passage
+// e of the minutes, to the form that the meeting record stores: the secretary's
+// lines, and whether the passage is left out.
+func (e *Entry) wordingToStoreForEditedState(want EntryState) meeting.EntryWording {
 	lines := want.Lines
 	if !slices.Equal(lines, e.Lines) {
 		lines = normaliseLinesForStorage(lines, e.Lines)
@@ -153,7 +155,7 @@ func (e *Entry) wordingForState(want EntryState) meeting.EntryWording {
 	case e.Kind != TextEntry && (len(lines) == 0 || slices.Equal(lines, e.GeneratedLines)):
 		return meeting.EntryWording{Omit: want.Omit}
 	case len(e.wording.Lines) == 0:
-		return meeting.EntryWording{Lines: lines, Omit: want.Omit, Was: e.originalLines()}
+		return meeting.EntryWording{Lines: lines, Omit: want.Omit, Was: e.linesBeforeRewording()}
 	}
 	// Keep the stored Was, so that only KeepSecretaryWording ends the warning that the
 	// record changed.

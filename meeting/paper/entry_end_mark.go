@@ -10,10 +10,10 @@ import (
 // endMark replaces the last full stop of a Vietnamese document.
 const endMark = "./."
 
-// removeEarlyEndMark replaces "./.", which ends a Vietnamese document, with a
+// removeEndMarkIfTextFollows replaces "./.", which ends a Vietnamese document, with a
 // full stop if the secretary has put anything but an annex after the generated
 // closing sentence. It does not add the mark to her own words.
-func removeEarlyEndMark(sections []Section) {
+func removeEndMarkIfTextFollows(sections []Section) {
 	var closing *Entry
 	for _, s := range sections {
 		for i := range s.Entries {

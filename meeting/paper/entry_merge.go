@@ -29,7 +29,7 @@ func MergeEdit(
 ) (merged meeting.MinutesEdited, conflicts []Conflict) {
 	base := m.AsOf(lastSeenEvent)
 	now := Entries(m)
-	merged.Orders = withoutKeysMovedByOthers(b.Orders, Entries(base), now)
+	merged.Orders = withoutEntriesMovedOnOtherDevices(b.Orders, Entries(base), now)
 	for _, mine := range b.Entries {
 		theirs := m.Wording(mine.Key)
 		unchanged := slices.Equal(theirs.Lines, base.Wording(mine.Key).Lines)
@@ -48,11 +48,11 @@ func MergeEdit(
 	return merged, conflicts
 }
 
-// withoutKeysMovedByOthers returns a copy of the section orders without the
+// withoutEntriesMovedOnOtherDevices returns a copy of the section orders without the
 // entries that another device has moved to a different section, unless this
 // edit moves them too. base is the minutes before both edits, and current is the
 // current minutes.
-func withoutKeysMovedByOthers(orders []meeting.SectionOrder, base, current []Section) []meeting.SectionOrder {
+func withoutEntriesMovedOnOtherDevices(orders []meeting.SectionOrder, base, current []Section) []meeting.SectionOrder {
 	orders = slices.Clone(orders)
 	for i, o := range orders {
 		orders[i].Keys = slices.DeleteFunc(slices.Clone(o.Keys), func(key meeting.EntryKey) bool {

@@ -7,12 +7,13 @@ import (
 	"thuky/meeting/markup"
 )
 
-// setPrintedBlocks sets the Printed field of each entry of s. It removes
-// entries that have neither generated text nor words of the secretary. A list
-// continues across consecutive entries that are in her words.
+// setPrintedBlocks works out the final text of each passage in the section s, and
+// stores it in the passage's Printed field. It removes passages that have neither
+// generated nor typed text. A list continues across consecutive passages that the
+// secretary typed.
 func (w *writer) setPrintedBlocks(s *Section) {
 	s.Entries = slices.DeleteFunc(s.Entries, func(e Entry) bool { return e.Generated == nil && len(e.Lines) == 0 })
-	w.setActionBlocks(s.Entries)
+	w.setPrintedTextOfActions(s.Entries)
 	level := w.headingLevel(*s)
 	var typed markup.Parser
 	for i := range s.Entries {
@@ -29,7 +30,7 @@ func (w *writer) setPrintedBlocks(s *Section) {
 		case w.forDisputes && e.isReworded() && e.Generated != nil:
 			e.Printed = withHeadingLevel(w.generatedAndRewordedBlocks(e), level+1)
 		case len(e.Lines) > 0 && !e.isUneditedNote():
-			e.Printed = withHeadingLevel(blocksFromParsed(typed.Parse(e.Lines)), level+1)
+			e.Printed = withHeadingLevel(blocksFromParsedMarkup(typed.Parse(e.Lines)), level+1)
 			continue
 		case e.action == nil:
 			e.Printed = withHeadingLevel(e.Generated, level+1)
@@ -77,10 +78,10 @@ func blocksWithFirstLineAsHeading(lines []string, level int) []Block {
 	return append([]Block{Heading{Level: level, Text: title}}, body...)
 }
 
-// setActionBlocks sets the blocks of the entries that report actions. Adjacent
-// actions from the same person form one list, and the first entry has the
-// list's introduction.
-func (w *writer) setActionBlocks(entries []Entry) {
+// setPrintedTextOfActions sets the printed text of the passages of the minutes
+// that report actions (assigned tasks). Adjacent actions that the same person
+// assigned form one list, and the first passage includes the list's introduction.
+func (w *writer) setPrintedTextOfActions(entries []Entry) {
 	var list []*Entry
 	for i := range entries {
 		e := &entries[i]
@@ -88,21 +89,21 @@ func (w *writer) setActionBlocks(entries []Entry) {
 			continue
 		}
 		if len(list) > 0 && (e.action == nil || e.action.By != list[0].action.By) {
-			w.setActionListBlocks(list)
+			w.setPrintedTextOfActionList(list)
 			list = nil
 		}
 		if e.action != nil {
 			list = append(list, e)
 		}
 	}
-	w.setActionListBlocks(list)
+	w.setPrintedTextOfActionList(list)
 }
 
-// setActionListBlocks sets the printed text of entries that form one list of
+// setPrintedTextOfActionList sets the printed text of entries that form one list of
 // actions (assigned tasks). If all have the same owner and deadline, these are
 // printed once, unless the secretary reworded an action. The Generated text of
 // each entry always names its owner and deadline.
-func (w *writer) setActionListBlocks(list []*Entry) {
+func (w *writer) setPrintedTextOfActionList(list []*Entry) {
 	actions := make([]*meeting.Directive, len(list))
 	for i, e := range list {
 		actions[i] = e.action
@@ -140,17 +141,18 @@ func (w *writer) hideEmptyHeadings(sections []Section) {
 	hideUnless(sections[other].needsHeading(), meeting.HeadingKey(meeting.OtherSection))
 	hideUnless(sections[decisions].needsHeading() && !gathered, meeting.HeadingKey(meeting.DecisionsSection))
 	concludes := (gathered && sections[decisions].needsHeading()) || sections[conclusions].needsHeading()
-	hasItemHeading := endsWithConcludingItem(sections[:conclusions]) && !sections[conclusions].Entries[0].isReworded()
+	hasItemHeading := endsWithConcludingRemarks(sections[:conclusions]) &&
+		!sections[conclusions].Entries[0].isReworded()
 	hideUnless(concludes && !hasItemHeading, meeting.HeadingKey(meeting.ConclusionsSection))
 	hideUnless(!w.usesShortMinutes() || slices.ContainsFunc(sections, func(s Section) bool {
 		return (s.Item != nil || s.ID == meeting.OtherSection) && len(printedBlocks(s)) > 0
 	}), proceedingsHeadingKey)
 }
 
-// endsWithConcludingItem reports whether the last printed section is the agenda
+// endsWithConcludingRemarks reports whether the last printed section is the agenda
 // item for the chair's concluding remarks. The list of conclusions then shares
 // that item's heading.
-func endsWithConcludingItem(sections []Section) bool {
+func endsWithConcludingRemarks(sections []Section) bool {
 	for _, s := range slices.Backward(sections) {
 		if len(printedBlocks(s)) > 0 {
 			return s.Item != nil && s.Item.Part == meeting.Directing && len(s.Item.Spans) > 0
@@ -169,10 +171,11 @@ func printedBlocks(sections ...Section) (blocks []Block) {
 	return blocks
 }
 
-// annexesOf groups the entries of the section s into annexes. Each typed text
-// and each generated annex starts a new annex. Any other entry continues the
-// previous one.
-func annexesOf(s Section) (annexes []Annex) {
+// groupEntriesIntoAnnexes divides the passages of the section s into the annexes
+// of the minutes. A new annex starts at each text that the secretary typed, and
+// at the heading of each generated annex. Any other passage continues the
+// previous annex.
+func groupEntriesIntoAnnexes(s Section) (annexes []Annex) {
 	for _, e := range s.Entries {
 		switch {
 		case len(e.Printed) == 0:
@@ -194,8 +197,9 @@ func startsWithHeading(blocks []Block) bool {
 	return ok
 }
 
-// setTitleFromBlocks sets the Heading and Subject of d from the text of blocks.
-// If blocks is empty, the former heading becomes the Name of d.
+// setTitleFromBlocks makes the first line of blocks the heading of the document
+// d, and the other lines its subject. If blocks is empty, d gets neither, and its
+// former heading is kept as d.Name.
 func (d *Document) setTitleFromBlocks(blocks []Block) {
 	if len(blocks) == 0 {
 		d.Name, d.Heading, d.Subject = d.Heading, "", nil

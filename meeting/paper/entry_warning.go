@@ -54,7 +54,7 @@ func EntriesWithWarnings(sections []Section) (warned []Entry) {
 // behind the entry change once more.
 func KeepSecretaryWording(e Entry) meeting.MinutesEdited {
 	return newWordingEdit(e.Key,
-		meeting.EntryWording{Lines: e.Lines, Omit: e.Omit, Was: e.originalLines(), Confirmed: true})
+		meeting.EntryWording{Lines: e.Lines, Omit: e.Omit, Was: e.linesBeforeRewording(), Confirmed: true})
 }
 
 // RestoreGeneratedWording returns the event payload that discards the secretary's wording of
@@ -68,10 +68,10 @@ func newWordingEdit(key meeting.EntryKey, wording meeting.EntryWording) meeting.
 	return meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: key, EntryWording: wording}}}
 }
 
-// originalLines returns the text that the secretary's wording replaces: the
+// linesBeforeRewording returns the text that the secretary's wording replaces: the
 // generated text of e, or the agenda item's note. It is stored in
 // EntryWording.Was.
-func (e *Entry) originalLines() []string {
+func (e *Entry) linesBeforeRewording() []string {
 	if e.Kind == TextEntry {
 		return e.note
 	}
@@ -91,9 +91,9 @@ func (e *Entry) findWarning(details []string) Warning {
 		if len(e.note) > 0 && len(was) > 0 && !slices.Equal(was, e.note) {
 			return RecordChanged
 		}
-	case e.isOrphanedRewording():
+	case e.isRewordingOfRemovedFact():
 		return RecordGone
-	case e.isWordedForOtherStyle():
+	case e.wasRewordedBeforeMinutesStyleChanged():
 		return StyleChanged
 	case e.wordsWithoutMarkup(was) != e.wordsWithoutMarkup(e.GeneratedLines):
 		return RecordChanged
@@ -144,11 +144,11 @@ func (e *Entry) hasNumberNotInRecord(details []string) bool {
 	return slices.ContainsFunc(hers, func(figure string) bool { return !known[digitsOf(figure)] })
 }
 
-// meetingDetailWordsWithDigits returns the words with digits in a meeting's details: its
+// wordsWithDigitsInMeetingDetails returns the words with digits in a meeting's details: its
 // date, and names such as "6h". The secretary may use them in any entry without
 // a warning about unknown numbers. The result has no plain numbers, because
 // those could hide a wrong count.
-func meetingDetailWordsWithDigits(info meeting.Info) []string {
+func wordsWithDigitsInMeetingDetails(info meeting.Info) []string {
 	words := lowerCaseWords(info.Title, info.Cluster, info.Place, info.Agency, info.Superior)
 	words = slices.DeleteFunc(words, func(word string) bool {
 		figure := figurePattern().FindString(word)

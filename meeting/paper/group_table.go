@@ -18,8 +18,9 @@ type GroupLabel struct {
 	IsFirst bool // the name is the first of its group
 }
 
-// GroupLabels returns a label for each element of groups, which has the group of each
-// name in ballot order.
+// GroupLabels returns a group label for each candidate on a ballot paper that
+// lists its candidates in groups. groups holds the group of each candidate, in
+// ballot order.
 func GroupLabels(l lang.Speaker, groups []meeting.NomineeGroup) (labels []GroupLabel) {
 	position := 0
 	for i, g := range groups {
@@ -92,10 +93,10 @@ func candidateJobTitles(m *meeting.Meeting, r tally.Rule, candidates []meeting.C
 	return posts
 }
 
-// nonVotersSentence returns the sentence that the attendance for the graded vote
-// r leaves out the members who have no vote, such as probationers. The result
-// starts with a space. It is empty if every member has a vote, or if r is not
-// graded.
+// nonVotersSentence returns a sentence explaining that the attendance given for
+// the vote r excludes members who have no vote, such as probationers. The result
+// starts with a space. It is empty if every member has a vote, or unless r gives
+// each candidate a grade.
 func (w *writer) nonVotersSentence(r *meeting.Round) string {
 	without := len(w.m.Units) - len(w.m.WithVotersOnly().Units)
 	if without == 0 || !r.Rates() {

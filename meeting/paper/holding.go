@@ -10,9 +10,9 @@ import (
 
 // This file words the votes by post or proxy. See meeting.Holding.
 
-// countedProxies returns the proxies that are in force, or that counted at the roll
+// proxiesInForceOrCounted returns the proxies that are in force, or that counted at the roll
 // call or in a vote.
-func (w *writer) countedProxies() (proxies []*meeting.TimedHolding) {
+func (w *writer) proxiesInForceOrCounted() (proxies []*meeting.TimedHolding) {
 	if len(w.m.Holdings) == 0 {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (w *writer) countsTowardsQuorum(h *meeting.TimedHolding, at time.Time) bool
 // status and gave a proxy that is in force or was counted.
 func (w *writer) proxyGiversWithStatus(status meeting.Status) map[meeting.ID]bool {
 	principals := map[meeting.ID]bool{}
-	for _, h := range w.countedProxies() {
+	for _, h := range w.proxiesInForceOrCounted() {
 		if u := w.m.PrincipalOf(h.Holding); u != nil && u.Status == status {
 			principals[u.ID] = true
 		}
@@ -54,9 +54,9 @@ var representedLabel = lang.Text{"Vắng mặt, có ủy quyền", "Represented 
 // that are in force or were counted, if they name the giver or the holder.
 func (w *writer) writeProxies() {
 	var lines []string
-	for _, h := range w.countedProxies() {
+	for _, h := range w.proxiesInForceOrCounted() {
 		if line := w.describeProxy(h.Holding); line != "" {
-			lines = append(lines, line+w.partialProxyRemark(h.Holding)+w.proxyEndRemark(h))
+			lines = append(lines, line+w.votesGivenToProxyRemark(h.Holding)+w.proxyEndRemark(h))
 		}
 	}
 	if len(lines) > 0 {
@@ -70,11 +70,12 @@ func (w *writer) proxyGiversWithoutAttendance() map[meeting.ID]bool {
 	return w.proxyGiversWithStatus(meeting.Unmarked)
 }
 
-// proxyEndRemark says when and why the proxy h ended, in brackets after a space. It
-// returns "" unless the principal arrived or withdrew it.
+// proxyEndRemark says when and why the proxy h ended, in brackets after a space.
+// It returns "" unless the member who gave the proxy arrived in person or
+// withdrew it.
 func (w *writer) proxyEndRemark(h *meeting.TimedHolding) string {
 	if at := w.m.PrincipalArrivalTime(h); !at.IsZero() {
-		return w.formatTimedText(timedText{
+		return w.formatTextWithTimeIfKnown(timedText{
 			lang.Text{
 				" (ủy quyền chấm dứt lúc %[2]s, khi %[1]s đến dự trực tiếp)",
 				" (the proxy ended at %[2]s, when %[1]s arrived)",
@@ -85,17 +86,17 @@ func (w *writer) proxyEndRemark(h *meeting.TimedHolding) string {
 	if h.Withdrawn.IsZero() {
 		return ""
 	}
-	return w.formatTimedText(timedText{
+	return w.formatTextWithTimeIfKnown(timedText{
 		lang.Text{" (ủy quyền được rút lúc %s)", " (the proxy was withdrawn at %s)"},
 		lang.Text{" (sau đó ủy quyền được rút)", " (the proxy was later withdrawn)"},
 	}, h.Withdrawn)
 }
 
-// lateProxyGiversSentence says how many of the members who counted by proxy at the roll
+// proxyGiversArrivedLateSentence says how many of the members who counted by proxy at the roll
 // call arrived after it. The result starts with a space, or is empty.
-func (w *writer) lateProxyGiversSentence() string {
+func (w *writer) proxyGiversArrivedLateSentence() string {
 	arrived, rollCall := map[meeting.Party]bool{}, w.rollCallTime()
-	for _, h := range w.countedProxies() {
+	for _, h := range w.proxiesInForceOrCounted() {
 		if w.countsTowardsQuorum(h, rollCall) && !w.m.PrincipalArrivalTime(h).IsZero() {
 			arrived[h.Principal] = true
 		}
@@ -109,7 +110,8 @@ func (w *writer) lateProxyGiversSentence() string {
 	}, w.formatCount(len(arrived)))
 }
 
-// describeProxy says who votes for whom, or returns "" if h names nobody.
+// describeProxy says which person votes on behalf of which member under the proxy
+// h. It returns "" if h names neither.
 func (w *writer) describeProxy(h meeting.Holding) string {
 	principal, holder := w.m.PartyName(h.Principal), w.m.PartyName(h.Holder)
 	switch {
@@ -123,9 +125,9 @@ func (w *writer) describeProxy(h meeting.Holding) string {
 	return w.localise(lang.Text{"%s biểu quyết thay %s", "%s for %s"}, holder, principal)
 }
 
-// waysOfVotingSentence says how many members took part in the vote r in person,
+// inPersonPostalAndProxyCountsSentence says how many members took part in the vote r in person,
 // by post and by proxy. The sentence starts with a space.
-func (w *writer) waysOfVotingSentence(r *meeting.Round) string {
+func (w *writer) inPersonPostalAndProxyCountsSentence(r *meeting.Round) string {
 	var ways []string
 	add := func(n int, way lang.Text) {
 		if n > 0 {
@@ -135,8 +137,8 @@ func (w *writer) waysOfVotingSentence(r *meeting.Round) string {
 	if !r.Unknown.Present {
 		add(r.Present, lang.Text{"%s trực tiếp", "%s in person"})
 	}
-	add(r.Written, w.votingRouteFormat(meeting.ByPost))
-	add(r.Proxies, w.votingRouteFormat(meeting.ByProxy))
+	add(r.Written, w.formatStringForVotingRoute(meeting.ByPost))
+	add(r.Proxies, w.formatStringForVotingRoute(meeting.ByProxy))
 	format := lang.Text{" Tham gia biểu quyết: %s.", " Taking part: %s."}
 	if r.Unknown.Present {
 		format = lang.Text{" Ngoài số có mặt, tham gia biểu quyết: %s.", " Taking part besides those present: %s."}
@@ -144,9 +146,9 @@ func (w *writer) waysOfVotingSentence(r *meeting.Round) string {
 	return w.localise(format, strings.Join(ways, ", "))
 }
 
-// votingRouteFormat returns the format string that says that some members, or a named
+// formatStringForVotingRoute returns the format string that says that some members, or a named
 // one, voted by the given route, such as by post or by proxy.
-func (w *writer) votingRouteFormat(route meeting.Route) lang.Text {
+func (w *writer) formatStringForVotingRoute(route meeting.Route) lang.Text {
 	switch {
 	case route == meeting.ByProxy:
 		return lang.Text{"%s qua ủy quyền", "%s by proxy"}
@@ -163,12 +165,14 @@ func (w *writer) nameInRollCall(r *meeting.Round, member meeting.ID) string {
 	if route == "" {
 		return w.memberNameByID(member)
 	}
-	return w.memberNameByID(member) + " (" + strings.TrimSpace(w.localise(w.votingRouteFormat(route), "")) + ")"
+	return w.memberNameByID(member) + " (" + strings.TrimSpace(w.localise(w.formatStringForVotingRoute(route), "")) +
+		")"
 }
 
-// votesCastQuorumSentence compares the votes cast in r with the quorum, if that
-// counts them. The result starts with a space, or is empty.
-func (w *writer) votesCastQuorumSentence(r *meeting.Round) string {
+// votesCastAgainstQuorumSentence returns a sentence such as " Votes cast: 40;
+// needed for a quorum: 30." for the vote r, with a leading space. It returns ""
+// unless the quorum is measured by the votes cast.
+func (w *writer) votesCastAgainstQuorumSentence(r *meeting.Round) string {
 	q, ok := w.m.CastQuorumOf(r, r.Verdict)
 	if !ok {
 		return ""
@@ -182,18 +186,20 @@ func (w *writer) votesCastQuorumSentence(r *meeting.Round) string {
 	return w.localise(format, w.voteCountFormatter(r)(int(q.Cast)), w.voteCountFormatter(r)(int(q.Needed)))
 }
 
-// absentVotersSentences returns what the full record adds to its count of the
-// members at the vote r. Each sentence starts with a space.
-func (w *writer) absentVotersSentences(r *meeting.Round) string {
+// proxyTurnoutAndQuorumSentences returns extra sentences on the turnout at the
+// vote r for the unabridged minutes: how many voted by proxy or post, and whether
+// enough votes were cast for a quorum. Each is included only if it applies, and
+// starts with a space.
+func (w *writer) proxyTurnoutAndQuorumSentences(r *meeting.Round) string {
 	if r.Proxies > 0 || (r.Written > 0 && r.Unknown.Any()) {
-		return w.waysOfVotingSentence(r) + w.votesCastQuorumSentence(r)
+		return w.inPersonPostalAndProxyCountsSentence(r) + w.votesCastAgainstQuorumSentence(r)
 	}
-	return w.votesCastQuorumSentence(r)
+	return w.votesCastAgainstQuorumSentence(r)
 }
 
-// representedAbsenteesSentence says how many absent members count towards the quorum q,
+// absenteesCountedInQuorumSentence says how many absent members count towards the quorum q,
 // for example through a proxy. The result ends with a space, or is empty.
-func (w *writer) representedAbsenteesSentence(q meeting.Quorum) string {
+func (w *writer) absenteesCountedInQuorumSentence(q meeting.Quorum) string {
 	if q.Represented == 0 {
 		return ""
 	}

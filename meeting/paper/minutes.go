@@ -36,7 +36,7 @@ func (w *writer) buildMinutes() Document {
 	if len(m.Info.Receiver) > 0 || m.Phase() == meeting.Planned {
 		d.Receivers = w.recipientLines()
 	}
-	d.Annexes = annexesOf(annexes)
+	d.Annexes = groupEntriesIntoAnnexes(annexes)
 	return d
 }
 
@@ -138,7 +138,7 @@ func (w *writer) minutesEntriesAfterAgenda() []Entry {
 	if w.isVietnamese() {
 		var approvals []Entry
 		for _, r := range w.m.Rounds {
-			if w.isReportedAtEnd(r) {
+			if w.isPrintedAtEndOfMinutes(r) {
 				approvals = append(approvals, w.minutesEntryForVote(r, placeFixed))
 			}
 		}
@@ -168,7 +168,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 	}
 	quorum := w.newFixedPlaceEntry("head/quorum", func() {
 		switch {
-		case w.usesHeadCount():
+		case w.statesAttendanceAsNumbers():
 			w.writeHeadCountQuorum()
 		case w.concise:
 			w.writeConciseQuorum()
@@ -178,7 +178,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 	})
 	attendance := []Entry{
 		w.newFixedPlaceEntry("head/opening", func() {
-			if w.hasNumberedParts() {
+			if w.dividesMinutesIntoNumberedParts() {
 				w.writeHeading(1, "I. THỜI GIAN, ĐỊA ĐIỂM, THÀNH PHẦN")
 			}
 		}),
@@ -187,7 +187,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 			w.writeField("minutes.place", asSentence(textOrBlankField(w.m.Info.Place)))
 		}),
 		w.newFixedPlaceEntry("head/participants", func() {
-			if w.hasNumberedParts() {
+			if w.dividesMinutesIntoNumberedParts() {
 				w.writeField("minutes.attendance", "")
 			} else {
 				w.writeSectionHeading("minutes.attendance")
@@ -221,7 +221,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 // minutesEntriesForAgendaAdoption returns a slice with the entry for the vote
 // that adopted the agenda, if it is printed above the first agenda item.
 func (w *writer) minutesEntriesForAgendaAdoption() []Entry {
-	at := slices.IndexFunc(w.m.Rounds, w.isReportedAtStart)
+	at := slices.IndexFunc(w.m.Rounds, w.isPrintedBeforeFirstAgendaItem)
 	if at < 0 || w.isListedInConclusions(w.m.Rounds[at]) {
 		return nil
 	}
@@ -284,7 +284,7 @@ func (w *writer) writeClosingTime() {
 			ended = w.formatClock(t) + " cùng ngày"
 		}
 	}
-	w.writeParagraph(w.phraseMentioningTime("minutes.ended", w.m.Adjourned, "thời gian", ended))
+	w.writeParagraph(w.phraseOrVariantWithoutTime("minutes.ended", w.m.Adjourned, "thời gian", ended))
 }
 
 // englishHeading returns the heading and subject of an English document about a
@@ -326,7 +326,7 @@ var placePrepositionPattern = lazy.Regexp(`^((?i:at|in|on|by|via) |online\b|Onli
 func (w *writer) englishOpeningEntries() []Entry {
 	writeQuorum := w.writeQuorum
 	switch {
-	case w.usesHeadCount():
+	case w.statesAttendanceAsNumbers():
 		writeQuorum = w.writeHeadCountQuorum
 	case w.settings.Persons || w.concise:
 		writeQuorum = w.writeBriefQuorum
@@ -371,7 +371,7 @@ func (w *writer) writeCallToOrder() {
 		}
 		presiding = ", " + chair + " presiding"
 	}
-	w.writeParagraph(w.formatTimedText(timedText{
+	w.writeParagraph(w.formatTextWithTimeIfKnown(timedText{
 		lang.Same("The meeting was called to order at %[2]s%[1]s."), lang.Same("The meeting was called to order%s."),
 	}, w.m.Began(), presiding))
 }
@@ -433,10 +433,10 @@ func (w *writer) writeAttachments() {
 	}
 	for _, r := range motionsCountedInSecret(w.m) {
 		reports = append(reports,
-			w.localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.motionBallotPurpose(r)))
+			w.localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.motionLabelForSecretBallot(r)))
 	}
 	if w.concise {
-		reports = w.conciseAttachments(len(reports))
+		reports = w.attachmentNamesForConciseMinutes(len(reports))
 	}
 	attachments = append(attachments, reports...)
 	if typed := joinLines(w.m.Info.Attached); asClause(typed) != "" {

@@ -9,8 +9,8 @@ import (
 // print in their main text. A longer one goes into an annex.
 const maxRowsInBody = 20
 
-// isTooLongForBody reports whether a list of the given length belongs in an annex.
-func (w *writer) isTooLongForBody(rows int) bool { return w.concise && rows > maxRowsInBody }
+// listNeedsAnnex reports whether a list of the given length belongs in an annex.
+func (w *writer) listNeedsAnnex(rows int) bool { return w.concise && rows > maxRowsInBody }
 
 // addAnnex adds an annex to the minutes, with the output of the given function
 // as its content. It returns a reference such as "see the annex".
@@ -31,7 +31,7 @@ func (w *writer) addAnnex(parent meeting.EntryKey, part, title string, write fun
 // in an annex and writes a reference to it instead. See addAnnex for the
 // parameters parent, part and title.
 func (w *writer) writeListOrAnnex(parent meeting.EntryKey, part, title string, lines []string) {
-	if !w.isTooLongForBody(len(lines)) {
+	if !w.listNeedsAnnex(len(lines)) {
 		w.writeList(lines)
 		return
 	}

@@ -163,7 +163,8 @@ func (w *writer) attendeeName(u *meeting.Unit) string {
 // joining or resigning, a substitute, and late arrivals, departures and
 // returns.
 func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
-	moves, remarks := arrivalsAndDepartures(w.m, u), append(w.participationRemarks(u), w.membershipRemark(u.Joined)...)
+	moves, remarks := arrivalsAndDepartures(w.m, u), append(w.groupAndRemoteAttendanceRemarks(u),
+		w.membershipRemark(u.Joined)...)
 	if len(moves) > 0 && !u.Substitute.IsZero() {
 		s := w.localise(lang.Text{"được ủy quyền", "substitute"})
 		sent := lowerHonorific(w.personWithoutOrganisation(u.Sent()).Called())
@@ -194,11 +195,11 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 		case u.Joined != nil && mv.At.Equal(u.Joined.At), u.Resigned != nil && mv.At.Equal(u.Resigned.At):
 			// The remark on joining or resigning covers this change of status.
 		case mv.Status == meeting.Left:
-			remarks = append(remarks, w.formatTimedText(leftRemark, mv.At))
+			remarks = append(remarks, w.formatTextWithTimeIfKnown(leftRemark, mv.At))
 		case mv.Status == meeting.Present && previous == meeting.Left:
-			remarks = append(remarks, w.formatTimedText(returnedRemark, mv.At))
+			remarks = append(remarks, w.formatTextWithTimeIfKnown(returnedRemark, mv.At))
 		case mv.Status == meeting.Present && mv.At.After(rollCall):
-			remarks = append(remarks, w.formatTimedText(lateRemark, mv.At))
+			remarks = append(remarks, w.formatTextWithTimeIfKnown(lateRemark, mv.At))
 		}
 		previous = mv.Status
 	}
@@ -285,7 +286,7 @@ func (w *writer) writeMembersByStatus() {
 	present := namesByStatus[meeting.Present]
 	switch {
 	case counted:
-		w.writeHeadCountAndNames(present)
+		w.writeNumberPresentAndNames(present)
 	case w.forReading:
 		w.writeParagraph(w.presentCountSentence())
 	default:
@@ -353,7 +354,7 @@ func (w *writer) englishAttendanceFigures() string {
 	if w.isMembershipSizeUnknown() {
 		return w.formatCount(w.m.Came())
 	}
-	if w.settings.Persons && !w.American() && !w.usesHeadCount() {
+	if w.settings.Persons && !w.American() && !w.statesAttendanceAsNumbers() {
 		return fmt.Sprintf("%s; quorum %d", w.attendanceTotals(), w.quorumAtRollCall().Needed)
 	}
 	return w.attendanceTotals()
@@ -391,7 +392,7 @@ func (w *writer) attendanceListLine(u *meeting.Unit) string {
 		return w.nameWithRemarks(u, upperFirst(w.attendeeForDocument(u).String()), w.attendanceRemarks(u))
 	}
 	if w.hasDelegateList() && w.concise {
-		return w.nameWithRemarks(u, u.Name, w.participationRemarks(u))
+		return w.nameWithRemarks(u, u.Name, w.groupAndRemoteAttendanceRemarks(u))
 	}
 	if away {
 		return w.nameWithRemarks(u, w.memberName(u), w.attendanceRemarks(u))
@@ -507,7 +508,7 @@ func (w *writer) writeRollCallResult(item meeting.ID) {
 // rollCallSentence returns the sentence that says whether there was a quorum at
 // the roll call.
 func (w *writer) rollCallSentence() string {
-	if w.usesHeadCount() {
+	if w.statesAttendanceAsNumbers() {
 		return w.headCountQuorumSentences()
 	}
 	key, q := "minutes.not-enough", w.quorumAtRollCall()

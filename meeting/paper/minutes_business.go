@@ -16,7 +16,7 @@ func (w *writer) minutesEntriesForItem(it *meeting.Item) []Entry {
 		return w.minutesEntriesForClosedSession(it)
 	}
 	if len(it.Spans) > 0 {
-		return w.withOpeningSentence(it, w.minutesEntriesInTimeOrder(it.ID))
+		return w.withDefaultTextForEmptyOpeningItem(it, w.minutesEntriesInTimeOrder(it.ID))
 	}
 	return append(w.minutesEntriesForNote(it, nil), w.minutesEntriesForSpeeches(it.ID)...)
 }
@@ -88,13 +88,13 @@ func entryKeyWithIndex(list meeting.EntryKey, index int) meeting.EntryKey {
 // actions and other facts under an agenda item. It leaves out the item's
 // speeches and note.
 func (w *writer) minutesEntriesForOutcomes(item meeting.ID) []Entry {
-	entries := slices.Concat(w.minutesEntriesForChairHandovers(item), w.minutesEntriesWithoutTime(item),
+	entries := slices.Concat(w.minutesEntriesForChairHandovers(item), w.minutesEntriesBeforeVotes(item),
 		w.minutesEntriesForMembershipChanges(item),
 		w.minutesEntriesForDeclaredInterests(item), w.minutesEntriesForNomineeChanges(item),
 		w.minutesEntriesForVotes(item))
 	gathered := w.listsDecisionsAtEnd()
 	for _, d := range w.m.Decisions {
-		isInPlace := (!gathered || w.onlyApprovesMinutes(d)) && !w.isOnlyInConclusions(d)
+		isInPlace := (!gathered || w.onlyApprovesMinutes(d)) && !w.isPrintedOnlyInConclusions(d)
 		if d.Round == "" && ToldUnder(w.m, d) == item && isInPlace {
 			entries = append(entries,
 				w.newEntry(meeting.DecisionKey(d.ID), entrySource{at: d.At}, func() { w.writeDecisionWithoutVote(d) }))
@@ -106,10 +106,10 @@ func (w *writer) minutesEntriesForOutcomes(item meeting.ID) []Entry {
 	return append(entries, w.minutesEntriesForActions(item)...)
 }
 
-// minutesEntriesWithoutTime returns the entries for the roll call, earlier
+// minutesEntriesBeforeVotes returns the entries for the roll call, earlier
 // meetings' actions, scores and nominations that belong under an agenda item.
 // They have no time, so they sort before the votes, decisions and actions.
-func (w *writer) minutesEntriesWithoutTime(item meeting.ID) []Entry {
+func (w *writer) minutesEntriesBeforeVotes(item meeting.ID) []Entry {
 	entries := []Entry{
 		w.newEntry("roll-call/result", entrySource{}, func() { w.writeRollCallResult(item) }),
 		w.newEntry(earlierActionsKey, entrySource{}, func() { w.writeEarlierActions(item) }),
@@ -125,10 +125,10 @@ func (w *writer) minutesEntriesWithoutTime(item meeting.ID) []Entry {
 // An amendment is part of the entry of its motion.
 func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
 	for _, r := range w.m.Rounds {
-		isElsewhere := w.isListedInConclusions(r) || w.isReportedAtStart(r) || w.isReportedAtEnd(r)
+		isElsewhere := w.isListedInConclusions(r) || w.isPrintedBeforeFirstAgendaItem(r) || w.isPrintedAtEndOfMinutes(r)
 		if r.Amends == "" && w.m.VotedUnder(r) == item && !isElsewhere {
 			entries = append(entries, w.minutesEntriesForDebatedMotion(r)...)
-			entries = append(append(entries, w.minutesEntriesForRule(r)...), w.minutesEntryForVote(r, placeAtEnd))
+			entries = append(append(entries, w.minutesEntriesForVotingRule(r)...), w.minutesEntryForVote(r, placeAtEnd))
 		}
 	}
 	return entries
@@ -161,9 +161,10 @@ func (w *writer) minutesEntriesForActions(item meeting.ID) (entries []Entry) {
 	return entries
 }
 
-// ToldUnder returns the agenda item under which the minutes show the decision
-// d. A decision that the secretary typed stays under the item during which she
-// typed it. Any other may belong to an item of a suitable type.
+// ToldUnder returns the ID of the agenda item under which the minutes print the
+// decision d. A decision that the secretary typed stays under the item during
+// which she typed it. One that results from a vote or from choosing leaders may
+// move to an item that is meant for such business.
 func ToldUnder(m *meeting.Meeting, d *meeting.Decision) meeting.ID {
 	if d.Round == "" && !d.Heads {
 		return d.Item

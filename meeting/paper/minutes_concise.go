@@ -12,19 +12,19 @@ import (
 
 // This file has the passages that only concise minutes have, apart from votes.
 
-// hasNumberedParts reports whether the minutes are divided into parts numbered I to
+// dividesMinutesIntoNumberedParts reports whether the minutes are divided into parts numbered I to
 // III. That is usual for concise Vietnamese minutes, other than short ones (see
 // usesShortMinutes). It is false if the secretary wants no numbers. It is also
 // false if she labels the agenda items herself, because her labels may be Roman
 // numerals too.
-func (w *writer) hasNumberedParts() bool {
+func (w *writer) dividesMinutesIntoNumberedParts() bool {
 	hasOwnLabel := func(it *meeting.Item) bool { return it.Level == 1 && it.Label != "" }
 	numbersItems := !w.m.Unnumbered && !slices.ContainsFunc(w.m.Items, hasOwnLabel)
 	return w.concise && w.isVietnamese() && !w.usesShortMinutes() && numbersItems
 }
 
 // partNumbers maps the key of each heading or label in Vietnamese minutes to
-// the number that precedes it, such as "II. " or "1. ". See hasNumberedParts.
+// the number that precedes it, such as "II. " or "1. ". See dividesMinutesIntoNumberedParts.
 var partNumbers = map[string]string{
 	"minutes.course": "II. ", "minutes.decisions": "III. ",
 
@@ -32,11 +32,11 @@ var partNumbers = map[string]string{
 	"minutes.secretaries": "5. ",
 }
 
-// numberedLabel returns the heading phrase with the given key. It prefixes the
+// headingWithPartNumber returns the heading phrase with the given key. It prefixes the
 // phrase's number from partNumbers, if any, when the minutes are divided into
 // numbered parts.
-func (w *writer) numberedLabel(key string) string {
-	if w.hasNumberedParts() {
+func (w *writer) headingWithPartNumber(key string) string {
+	if w.dividesMinutesIntoNumberedParts() {
 		return partNumbers[key] + w.phrase(key)
 	}
 	return w.phrase(key)
@@ -45,10 +45,10 @@ func (w *writer) numberedLabel(key string) string {
 // letterMarkers are the letters that label the points of a Vietnamese document.
 var letterMarkers = []rune("abcdđeghiklmnopqrstuvxy")
 
-// letterMarker returns the letter, such as "đ)", that labels the item with the
+// vietnameseListLetter returns the letter, such as "đ)", that labels the item with the
 // given index in a Vietnamese list. It returns "" if the list has only one
 // item, or more items than the alphabet has letters.
-func letterMarker(index, length int) string {
+func vietnameseListLetter(index, length int) string {
 	if length < 2 || length > len(letterMarkers) {
 		return ""
 	}
@@ -65,7 +65,7 @@ func (w *writer) hasDelegateList() bool {
 // writeMembersPresent writes the names of the members who attended, or refers
 // the reader to an attached list of them.
 func (w *writer) writeMembersPresent(names []string) {
-	label, isLong := w.membersPresentLabel(), w.isTooLongForBody(len(names))
+	label, isLong := w.membersPresentLabel(), w.listNeedsAnnex(len(names))
 	switch {
 	case w.hasDelegateList() && (w.meetingType.isCongress || isLong):
 		w.writeLabelled(label, "có danh sách kèm theo.")
@@ -102,7 +102,7 @@ func (w *writer) writeConciseQuorum() {
 // there is none.
 func (w *writer) firstElection() *meeting.Round {
 	for _, r := range w.m.Rounds {
-		if hasVotingRule(r) {
+		if isCountedVoteOnCandidates(r) {
 			return r
 		}
 	}
@@ -126,7 +126,7 @@ func (w *writer) withTellersBeforeFirstElection(item meeting.ID, entries []Entry
 	}
 	first := w.firstElection()
 	at := slices.IndexFunc(entries, func(e Entry) bool {
-		return e.Key == ruleEntryKey(first) || e.Key == meeting.VoteKey(first.ID)
+		return e.Key == votingRuleEntryKey(first) || e.Key == meeting.VoteKey(first.ID)
 	})
 	if at < 0 {
 		return entries
@@ -135,10 +135,10 @@ func (w *writer) withTellersBeforeFirstElection(item meeting.ID, entries []Entry
 	return slices.Insert(entries, at, withoutEmptyEntries([]Entry{tellers})...)
 }
 
-// withOpeningSentence returns the entries of an agenda item. If the item is the
+// withDefaultTextForEmptyOpeningItem returns the entries of an agenda item. If the item is the
 // customary opening of a Vietnamese conference and ended with nothing recorded,
 // it returns a sentence that says so, to avoid an empty heading.
-func (w *writer) withOpeningSentence(it *meeting.Item, entries []Entry) []Entry {
+func (w *writer) withDefaultTextForEmptyOpeningItem(it *meeting.Item, entries []Entry) []Entry {
 	isOpening := it.State() == meeting.ItemDone && name.Equal(it.Name, "Tuyên bố lý do, giới thiệu đại biểu")
 	if !isOpening || !w.concise || !w.isVietnamese() || w.forReading {
 		return entries
@@ -156,12 +156,12 @@ func (w *writer) withOpeningSentence(it *meeting.Item, entries []Entry) []Entry 
 // directingGuestsLabel introduces the guests who gave directions.
 const directingGuestsLabel = "Dự và chỉ đạo"
 
-// isListedAsDirectingGuest reports whether the minutes list the guest g under
-// directingGuestsLabel. Concise Vietnamese minutes do if g assigned a task or
-// spoke under the item for directions, unless the secretary has chosen her own
-// label for guests.
-func (w *writer) isListedAsDirectingGuest(g meeting.Guest) bool {
-	hasOwnLabel := w.hasCustomPhrase("minutes.guests") || w.labelForGuests() != w.phrase("minutes.guests")
+// isListedAsGuestGivingDirections reports whether the minutes list g among the
+// senior guests who came to give directions to the meeting. Concise Vietnamese
+// minutes do so if g assigned a task or spoke under the agenda item for
+// directions, unless the secretary has chosen her own heading for guests.
+func (w *writer) isListedAsGuestGivingDirections(g meeting.Guest) bool {
+	hasOwnLabel := w.hasCustomPhrase("minutes.guests") || w.headingForUngroupedGuests() != w.phrase("minutes.guests")
 	if !w.concise || !w.isVietnamese() || hasOwnLabel {
 		return false
 	}
@@ -193,7 +193,7 @@ func (w *writer) writeFinalNominees(t *meeting.Title, subject string) {
 	lead := w.phrase("minutes.nominated", "danh hiệu", subject, "mục đích", w.electionOrAwardPurpose(t),
 		"số", w.formatCount(len(names)), "loại", w.nomineeNoun(t))
 	list := w.joinNames(names)
-	if w.isTooLongForBody(len(names)) {
+	if w.listNeedsAnnex(len(names)) {
 		title := w.localise(lang.Text{"danh sách giới thiệu, %s", "nominations, %s"}, subject)
 		list = w.addAnnex(nominationsEntryKey(t), "names", title, func() { w.writeList(names) })
 	}
@@ -212,7 +212,7 @@ func (w *writer) isMajorDecision(d *meeting.Decision) bool {
 		return true
 	case r.Title == "":
 		return hasPassed(r)
-	case w.awardVotesSharingTable(r) != nil && w.m.Task(d.ID) == nil: // the table is the council's conclusion
+	case w.awardVotesReportedInSameTable(r) != nil && w.m.Task(d.ID) == nil: // the table is the council's conclusion
 		return false
 	default:
 		return len(w.m.Winners(w.m.Title(r.Title))) > 0 || r.Settlement != nil || r.Rates()
@@ -244,11 +244,11 @@ func (w *writer) decisionNumberInMinutes(d *meeting.Decision) int {
 	return w.decisionNumbers[d.ID]
 }
 
-// isOnlyInConclusions reports whether concise minutes print the typed decision d
-// among their conclusions and under no agenda item. They do if the meeting made
-// it after an item had finished and before another began, unless the secretary
-// has reworded its passage under that item.
-func (w *writer) isOnlyInConclusions(d *meeting.Decision) bool {
+// isPrintedOnlyInConclusions reports whether concise minutes print the decision d
+// only in their closing list of conclusions, and under no agenda item. That
+// applies to a decision that the secretary typed between two agenda items, unless
+// she has reworded its passage under the earlier item.
+func (w *writer) isPrintedOnlyInConclusions(d *meeting.Decision) bool {
 	isListed := w.listsOnlyMajorDecisions() && w.isVietnamese() && !w.forReading && w.isMajorDecision(d)
 	duringMeeting := d.At.After(w.m.Began()) && (w.m.Adjourned.IsZero() || !d.At.After(w.m.Adjourned))
 	covers := func(s meeting.Span) bool { return !d.At.Before(s.From) && (s.To.IsZero() || !d.At.After(s.To)) }
@@ -258,11 +258,11 @@ func (w *writer) isOnlyInConclusions(d *meeting.Decision) bool {
 	return isListed && duringMeeting && !duringItem && len(w.m.Wording(meeting.DecisionKey(d.ID)).Lines) == 0
 }
 
-// isReportedAtStart reports whether the vote r is printed above the first agenda
+// isPrintedBeforeFirstAgendaItem reports whether the vote r is printed above the first agenda
 // item. That applies to the adoption of the agenda (chương trình) if the meeting
 // opens with a report or a discussion: the record has no earlier item to hold
 // the vote.
-func (w *writer) isReportedAtStart(r *meeting.Round) bool {
+func (w *writer) isPrintedBeforeFirstAgendaItem(r *meeting.Round) bool {
 	it := w.m.Item(r.Item)
 	adoptsAgenda := r.About == meeting.OwnAgenda && r.Amends == ""
 	if !w.concise || !w.isVietnamese() || it == nil || !adoptsAgenda {
@@ -274,10 +274,10 @@ func (w *writer) isReportedAtStart(r *meeting.Round) bool {
 	return opensWithBusiness && r == w.m.Rounds[0] && strings.Contains(name.Fold(r.Subject), "chương trình")
 }
 
-// isReportedAtEnd reports whether the vote r is printed at the end of the
+// isPrintedAtEndOfMinutes reports whether the vote r is printed at the end of the
 // minutes, after the conclusions. That applies to a vote that approves the
 // minutes themselves and has no agenda item of its own.
-func (w *writer) isReportedAtEnd(r *meeting.Round) bool {
+func (w *writer) isPrintedAtEndOfMinutes(r *meeting.Round) bool {
 	it := w.m.Item(w.m.VotedUnder(r))
 	hasOwnItem := it != nil && it.Part == meeting.Closing
 	approvesMinutes := r.About == meeting.OwnMinutes && r.Amends == ""
@@ -297,11 +297,11 @@ func (w *writer) writeNextYearsLeaders(h *meeting.Heads) {
 	w.writeList(lines)
 }
 
-// conciseAttachments returns the names of the documents that are attached to
+// attachmentNamesForConciseMinutes returns the names of the documents that are attached to
 // concise minutes, such as the table of scores. They hold details that the
 // minutes omit. The parameter "tellersReportCount" is the number of reports from the
 // tellers (vote counters).
-func (w *writer) conciseAttachments(tellersReportCount int) (names []string) {
+func (w *writer) attachmentNamesForConciseMinutes(tellersReportCount int) (names []string) {
 	if hasScoresToReport(w.m) {
 		names = append(names, w.localise(lang.Text{"bảng điểm", "the table of scores"}))
 	}
@@ -324,14 +324,14 @@ func hasScoresToReport(m *meeting.Meeting) bool {
 	return m.ItemAbout(meeting.Scores) != "" && len(m.Ranking()) > 0
 }
 
-// AttachesScores reports whether the minutes of m refer to the table of scores as
+// MinutesAttachScoreTable reports whether the minutes of m refer to the table of scores as
 // an attachment, so that it must be printed with them.
-func AttachesScores(m *meeting.Meeting) bool {
+func MinutesAttachScoreTable(m *meeting.Meeting) bool {
 	return m.MinutesStyle() == meeting.ConciseMinutes && hasScoresToReport(m.Public())
 }
 
-// AttachesDelegates reports whether the minutes of m refer to the list of delegates
+// MinutesAttachDelegateList reports whether the minutes of m refer to the list of delegates
 // as an attachment, so that it must be printed with them.
-func AttachesDelegates(m *meeting.Meeting) bool {
+func MinutesAttachDelegateList(m *meeting.Meeting) bool {
 	return newMinutesWriter(m, m.MinutesStyle()).hasDelegateList()
 }

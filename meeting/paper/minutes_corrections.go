@@ -31,9 +31,9 @@ func (w *writer) minutesEntriesForCorrections() (entries []Entry) {
 }
 
 func (w *writer) writeCorrection(a meeting.Amendment) {
-	made, when, phrase := w.m.WhenCorrected(a), w.blankDateTime(), w.untimedPhrase
+	made, when, phrase := w.m.WhenCorrected(a), w.blankDateTime(), w.phraseForUnknownTime
 	if made.TimeKnown {
-		when, phrase = w.withTypedTimes().formatDateTime(made.Time), w.phrase
+		when, phrase = w.withAllTimesTreatedAsKnown().formatDateTime(made.Time), w.phrase
 	}
 	if a.After {
 		when += w.localise(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})

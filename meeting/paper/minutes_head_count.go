@@ -12,12 +12,13 @@ import (
 // This file words the attendance of a meeting whose member list is partial or
 // empty. See meeting.HeadCount.
 
-// usesHeadCount reports whether the minutes state attendance as figures instead
-// of deriving it from the member list alone. They do if the attendance or the
-// quorum rests on a head count, if the quorum counts more than those present,
-// or if votes are weighted. They also do if nobody gave a quorum rule, the size
-// of the membership or any attendance.
-func (w *writer) usesHeadCount() bool {
+// statesAttendanceAsNumbers reports whether the minutes state attendance as
+// numbers, such as "35 of 48 members", instead of deriving it from the member
+// list alone. They do in any of these cases: the secretary entered a count of
+// those present; absent members can count towards the quorum; members have
+// different numbers of votes; or the quorum rule, the size of the membership or
+// the attendance was never given.
+func (w *writer) statesAttendanceAsNumbers() bool {
 	counted := len(w.m.HeadCounts) > 1 || w.m.HeadCount() != meeting.HeadCount{}
 	unstated := w.m.QuorumRuleAt(w.rollCallTime()).IsNone() ||
 		w.isMembershipSizeUnknown() || w.m.IsWrittenUpWithoutAttendance()
@@ -31,8 +32,8 @@ func (w *writer) isMembershipSizeUnknown() bool {
 	return noList || w.m.MayListOnlyAttendees()
 }
 
-// hasUnlistedMembers reports whether a head count gives members whom the list
-// does not name.
+// hasUnlistedMembers reports whether the secretary's count of the members
+// includes people who are not on the member list.
 func (w *writer) hasUnlistedMembers() bool {
 	return w.m.HeadCount().ReplacesRollCall() || w.m.HeadCount().Members > 0
 }
@@ -54,8 +55,8 @@ func (w *writer) overallTurnout() meeting.Turnout {
 	return t
 }
 
-// describeTurnout returns a phrase such as "35 of 48 members", without any
-// figure that is unknown.
+// describeTurnout returns a phrase such as "35 of 48 members". It leaves out
+// either number if it is unknown.
 func (w *writer) describeTurnout(t meeting.Turnout) string {
 	switch {
 	case t.Unknown.Present:
@@ -67,8 +68,8 @@ func (w *writer) describeTurnout(t meeting.Turnout) string {
 		w.formatCount(t.Present), w.formatCount(t.Members))
 }
 
-// turnoutSentence returns a sentence that says how many members attended,
-// without any figure that is unknown.
+// turnoutSentence returns a sentence that says how many members attended, and out
+// of how many. It leaves out either number if it is unknown.
 func (w *writer) turnoutSentence(t meeting.Turnout) string {
 	if t.Unknown.Present {
 		return w.localise(lang.Text{"Số có mặt theo danh sách ký tên.", "Attendance was as on the sign-in sheet."})
@@ -76,9 +77,9 @@ func (w *writer) turnoutSentence(t meeting.Turnout) string {
 	return w.localise(lang.Text{"Có mặt %s.", "%s attended."}, w.describeTurnout(t))
 }
 
-// writeHeadCountAndNames writes how many members were present, followed by the
+// writeNumberPresentAndNames writes how many members were present, followed by the
 // names of those who are on the member list.
-func (w *writer) writeHeadCountAndNames(names []string) {
+func (w *writer) writeNumberPresentAndNames(names []string) {
 	label, t, h := w.localise(lang.Text{"Có mặt", "Present"}), w.overallTurnout(), w.m.HeadCount()
 	figures := w.describeTurnout(t)
 	if h.Sheet && !t.Unknown.Present {
@@ -121,7 +122,9 @@ func (w *writer) headCountQuorumSentences() string {
 		return ""
 	}
 	first := w.quorumAtRollCall()
-	sentences := []string{w.quorumSentences(first) + w.lateProxyGiversSentence() + w.stakeRoundingSentence()}
+	sentences := []string{
+		w.quorumSentences(first) + w.proxyGiversArrivedLateSentence() + w.roundingOfSharesToVotesSentence(),
+	}
 	followsRoll := first.Group == "" && !first.Stated && !first.Undecided && !w.m.HeadCount().ReplacesRollCall()
 	switch {
 	case len(w.m.HeadCounts) <= 1 && followsRoll:
@@ -144,7 +147,7 @@ func (w *writer) headCountQuorumSentences() string {
 		}
 		changes = strings.TrimSpace(changes)
 		if changes != "" {
-			sentences = append(sentences, w.formatTimedText(introduction, c.At), changes)
+			sentences = append(sentences, w.formatTextWithTimeIfKnown(introduction, c.At), changes)
 		}
 		previous, turnout = q, t
 	}
@@ -157,8 +160,9 @@ func statesAttendanceOrQuorum(c meeting.TimedHeadCount) bool {
 	return c.ReplacesRollCall() || c.GroupPresent > 0 || c.Finding != meeting.NoFinding
 }
 
-// quorumSentences gives the attendance of the group that q counts, if any, and
-// says whether q is met.
+// quorumSentences says whether the quorum q is met, as in "A quorum was present."
+// If only one group of members counts towards q, it first says how many of them
+// attended.
 func (w *writer) quorumSentences(q meeting.Quorum) string {
 	figures, present := "", w.formatCount(q.Present)
 	switch {
@@ -172,7 +176,7 @@ func (w *writer) quorumSentences(q meeting.Quorum) string {
 	if w.m.IsWeighted() && !q.Unknown.Present {
 		figures += w.weightedAttendanceSentences(q) + w.weightedQuorumSentence(q)
 	} else {
-		figures += w.representedAbsenteesSentence(q)
+		figures += w.absenteesCountedInQuorumSentence(q)
 	}
 	switch {
 	case q.Undecided, w.meetingType.isStaffMeeting && !q.Stated:
@@ -183,17 +187,19 @@ func (w *writer) quorumSentences(q meeting.Quorum) string {
 	return figures + w.localise(lang.Text{"Hội nghị chưa đủ điều kiện tiến hành.", "There was no quorum."})
 }
 
-// writeHeadCountQuorum writes the quorum of a meeting with a head count, unless a
-// roll-call item reports it.
+// writeHeadCountQuorum writes whether there was a quorum, for a meeting whose
+// attendance is stated as numbers instead of names. It writes nothing if an
+// agenda item for the roll call already reports the quorum.
 func (w *writer) writeHeadCountQuorum() {
 	if w.m.ItemAbout(meeting.RollCall) == "" || w.usesShortMinutes() {
 		w.writeParagraph(w.headCountQuorumSentences())
 	}
 }
 
-// partialTurnoutSentence returns the sentence on the attendance at the vote r,
-// of which a figure is unknown. It returns "" if the number present is unknown.
-func (w *writer) partialTurnoutSentence(r *meeting.Round) string {
+// numberPresentAtVoteSentence returns a sentence such as "Present: 12 members."
+// for the vote r. It is used when the attendance is only partly known, and
+// returns "" if even the number present is unknown.
+func (w *writer) numberPresentAtVoteSentence(r *meeting.Round) string {
 	if r.Unknown.Present {
 		return ""
 	}

@@ -40,7 +40,7 @@ func (w *writer) joinedAfterRollCall() func(*meeting.Unit) bool {
 // quorumAtRollCall returns the state of the quorum at the roll call, ignoring
 // later changes.
 func (w *writer) quorumAtRollCall() meeting.Quorum {
-	if w.usesHeadCount() {
+	if w.statesAttendanceAsNumbers() {
 		at := w.rollCallTime()
 		if counts := w.m.HeadCounts; len(counts) > 1 && !at.Before(counts[1].At) {
 			at = counts[1].At.Add(-time.Nanosecond)
@@ -118,7 +118,7 @@ func (w *writer) membershipRemark(c *meeting.Membership) []string {
 	if c == nil {
 		return nil
 	}
-	return []string{w.formatTimedText(membershipTexts[c.How].remark, c.At)}
+	return []string{w.formatTextWithTimeIfKnown(membershipTexts[c.How].remark, c.At)}
 }
 
 // memberName returns the name of u for the start of a sentence.
@@ -165,7 +165,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
 			if c != nil && c.Item == item {
 				addEntry(meeting.EntryKey(string(c.How)+"/"+string(u.ID)), *c,
-					w.formatTimedText(membershipTexts[c.How].sentence, c.At, w.memberName(u)))
+					w.formatTextWithTimeIfKnown(membershipTexts[c.How].sentence, c.At, w.memberName(u)))
 			}
 		}
 	}
@@ -181,7 +181,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 				},
 			}
 			addEntry(entryKeyWithIndex("quorum", i), meeting.Membership{At: c.At, Reason: c.Reason},
-				w.formatTimedText(format, c.At, w.describeQuorumRule(c.Was), w.describeQuorumRule(c.Now)))
+				w.formatTextWithTimeIfKnown(format, c.At, w.describeQuorumRule(c.Was), w.describeQuorumRule(c.Now)))
 		}
 	}
 	return entries
@@ -214,7 +214,7 @@ func (w *writer) minutesEntriesForDeclaredInterests(item meeting.ID) (entries []
 		key := entryKeyWithIndex("interest", slices.Index(w.m.Interests, i))
 		entries = append(entries, w.sentenceEntry(key, entryTime, text))
 		if !i.Until.IsZero() {
-			again := w.formatTimedText(timedText{
+			again := w.formatTextWithTimeIfKnown(timedText{
 				lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
 				lang.Text{"%s tham gia biểu quyết trở lại.", "%s took part again."},
 			}, i.Until, w.memberName(w.m.Unit(i.Unit)))

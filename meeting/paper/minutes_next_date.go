@@ -28,11 +28,11 @@ func (w *writer) writeNextMeetingDate() {
 	switch {
 	case next.Time == "":
 	case w.isVietnamese():
-		when = w.withTypedTimes().formatDateTime(start)
+		when = w.withAllTimesTreatedAsKnown().formatDateTime(start)
 	case w.American():
-		when += ", at " + w.withTypedTimes().formatClock(start)
+		when += ", at " + w.withAllTimesTreatedAsKnown().formatClock(start)
 	default:
-		when += " at " + w.withTypedTimes().formatClock(start)
+		when += " at " + w.withAllTimesTreatedAsKnown().formatClock(start)
 	}
 	w.writePhrase("minutes.next-meeting", "thời gian", when)
 }

@@ -29,8 +29,9 @@ func hasAttended(u *meeting.Unit) bool {
 	return u.Status == meeting.Present || u.Status == meeting.Left
 }
 
-// commonAttendanceChannel returns the way in which everyone attended, or InRoom if they
-// differ or some are not named.
+// commonAttendanceChannel returns the way in which everyone attended the meeting,
+// such as by video. It returns InRoom if they attended in different ways, or if
+// some attendees are not named.
 func commonAttendanceChannel(m *meeting.Meeting) meeting.Channel {
 	isInRoom := func(u *meeting.Unit) bool { return hasAttended(u) && m.Participation(u.ID).Channel == meeting.InRoom }
 	if slices.ContainsFunc(m.Units, isInRoom) { // the usual case, which must be quick
@@ -65,9 +66,10 @@ func (w *writer) remoteAttendanceRemark(id meeting.ID) []string {
 	return []string{w.localise(remark)}
 }
 
-// participationRemarks returns the group of the member u, if u has a vote, and
-// the way in which u attended.
-func (w *writer) participationRemarks(u *meeting.Unit) (remarks []string) {
+// groupAndRemoteAttendanceRemarks returns the remarks that go with the name of
+// the member u in the attendance list: the group that u belongs to, if u has a
+// vote, and how u attended remotely, such as "by video".
+func (w *writer) groupAndRemoteAttendanceRemarks(u *meeting.Unit) (remarks []string) {
 	if p := w.m.Participation(u.ID); p.Group != "" && !p.NoVote {
 		remarks = append(remarks, p.Group)
 	}
@@ -77,8 +79,8 @@ func (w *writer) participationRemarks(u *meeting.Unit) (remarks []string) {
 	return remarks
 }
 
-// absenceLabel returns the label of the list of those with status s, which is
-// Excused, Absent or Unmarked.
+// absenceLabel returns the heading for the list of absent members who have the
+// status s, which is Excused, Absent or Unmarked.
 func (w *writer) absenceLabel(s meeting.Status) string {
 	switch {
 	case s == meeting.Unmarked:
@@ -139,8 +141,9 @@ func (w *writer) writeMembersWithoutVote() {
 	}
 }
 
-// guestLists returns the guests who attended, by group. It has a list for each
-// of Meeting.Groups, even if that is empty.
+// guestLists returns the names of the guests who attended, in one list for each
+// group of attendees, such as staff. Every group that the secretary defined has a
+// list, even if it is empty.
 func (w *writer) guestLists() (lists nameLists) {
 	for _, g := range w.m.Groups {
 		lists.add(g.Name)
@@ -150,8 +153,8 @@ func (w *writer) guestLists() (lists nameLists) {
 		for _, remark := range w.remoteAttendanceRemark(g.ID) {
 			line += " (" + remark + ")"
 		}
-		label := w.labelForGuests()
-		if w.isListedAsDirectingGuest(g) {
+		label := w.headingForUngroupedGuests()
+		if w.isListedAsGuestGivingDirections(g) {
 			label = directingGuestsLabel
 		}
 		lists.add(cmp.Or(w.m.Participation(g.ID).Group, label), line)
@@ -172,7 +175,7 @@ func (w *writer) writeGuests() {
 		w.writeAttendeeGroup(directingGuestsLabel, lists.namesWithLabel(directingGuestsLabel))
 	}
 	for _, label := range lists.labels {
-		if name.Equal(label, w.labelForGuests()) {
+		if name.Equal(label, w.headingForUngroupedGuests()) {
 			w.writeAttendeeGroup(label, lists.namesWithLabel(label))
 		}
 	}
@@ -183,7 +186,7 @@ func (w *writer) writeGuests() {
 func (w *writer) writeOtherAttendeeGroups() {
 	lists := w.guestLists()
 	for _, label := range lists.labels {
-		if label != directingGuestsLabel && !name.Equal(label, w.labelForGuests()) {
+		if label != directingGuestsLabel && !name.Equal(label, w.headingForUngroupedGuests()) {
 			w.writeAttendeeGroup(label, lists.namesWithLabel(label))
 		}
 	}
@@ -198,10 +201,11 @@ func (w *writer) writeOtherAttendeeGroups() {
 	}
 }
 
-// labelForGuests returns the label of the guests who belong to no group. If the
-// secretary listed a group for guests, its name is the label. The minutes would
-// otherwise print that group as empty.
-func (w *writer) labelForGuests() string {
+// headingForUngroupedGuests returns the heading under which the minutes list
+// guests who were not assigned to a group of attendees. If the secretary created
+// a group called "Guests", "Visitors" or similar, its name is used, so that the
+// minutes do not also print that group as empty.
+func (w *writer) headingForUngroupedGuests() string {
 	for _, g := range w.m.Groups {
 		if slices.Contains([]string{"guests", "visitors", "khach", "khach moi"}, name.Search(g.Name)) {
 			return g.Name
@@ -210,8 +214,8 @@ func (w *writer) labelForGuests() string {
 	return w.phrase("minutes.guests")
 }
 
-// writeAttendeeGroup writes the names in a group and the number or description of others
-// in it.
+// writeAttendeeGroup writes one group of attendees, such as the staff, under the
+// given label. The names are followed by any unnamed attendees, as in "3 others".
 func (w *writer) writeAttendeeGroup(label string, names []string) {
 	unnamed := 0
 	for _, g := range w.m.Groups {
@@ -228,7 +232,7 @@ func (w *writer) writeAttendeeGroup(label string, names []string) {
 	case unnamed > 0:
 		names = []string{w.localise(lang.Text{"%s người", "%s"}, w.formatCount(unnamed))}
 	case len(names) > 0:
-	case w.isUsedForAbsentees(label), w.m.Phase() == meeting.Planned:
+	case w.isHeadingOfNonEmptyAbsenceList(label), w.m.Phase() == meeting.Planned:
 		return
 	default:
 		names = []string{w.localise(lang.Text{"không có", "none"})}
@@ -236,9 +240,9 @@ func (w *writer) writeAttendeeGroup(label string, names []string) {
 	w.writeNameList(upperFirst(label), names)
 }
 
-// isUsedForAbsentees reports whether label, such as "Apologies", describes
-// someone who is listed as absent.
-func (w *writer) isUsedForAbsentees(label string) bool {
+// isHeadingOfNonEmptyAbsenceList reports whether label is a heading for absent
+// people, such as "Apologies", and at least one person belongs under it.
+func (w *writer) isHeadingOfNonEmptyAbsenceList(label string) bool {
 	excused := w.m.Counted(meeting.Excused) + len(w.m.Guests) - len(w.m.GuestsAttending())
 	folded := name.Search(label)
 	switch {

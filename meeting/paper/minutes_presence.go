@@ -62,7 +62,7 @@ func (w *writer) minutesEntriesForChairHandovers(item meeting.ID) (entries []Ent
 		if h.Item != item {
 			continue
 		}
-		text := w.formatTimedText(timedText{
+		text := w.formatTextWithTimeIfKnown(timedText{
 			lang.Text{"%s điều hành từ %s.", "%s took the chair at %s."},
 			lang.Text{"%s nhận điều hành.", "%s took the chair."},
 		}, h.At, upperFirst(w.shortNameForSentence(h.Who)))
@@ -113,7 +113,7 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 		return "Vote at " + at + ". " + w.attendanceAtVoteSentences(r)
 	}
 	return w.fillTemplate(template, append(facts, "giờ", at)...) +
-		w.absentVotersSentences(r) + w.missedVoteSentences(r) + w.recusedMembersSentence(r)
+		w.proxyTurnoutAndQuorumSentences(r) + w.missedVoteSentences(r) + w.recusedMembersSentence(r)
 }
 
 // attendanceTemplateWithVoteTime returns the English template that says how
@@ -225,14 +225,14 @@ func (w *writer) quorumChangeSentences(withCounts bool) (text string) {
 				lang.Text{" Đủ điều kiện tiến hành từ %s", " A quorum was present from %s"},
 				lang.Text{" Sau đó đủ điều kiện tiến hành", " A quorum was present later"},
 			}
-			text += w.formatTimedText(format, c.at) +
+			text += w.formatTextWithTimeIfKnown(format, c.at) +
 				w.formatWithNamesOrCount(c.arrived, lang.Text{", khi %s đến", ", when %s arrived"}) + "."
 		default:
 			format := timedText{
 				lang.Text{" Không đủ điều kiện tiến hành từ %s", " There was no quorum from %s"},
 				lang.Text{" Sau đó không đủ điều kiện tiến hành", " The quorum was lost later"},
 			}
-			text += w.formatTimedText(format, c.at) +
+			text += w.formatTextWithTimeIfKnown(format, c.at) +
 				w.formatWithNamesOrCount(c.departed, lang.Text{", khi %s ra về", ", when %s left"}) + "."
 		}
 	}

@@ -36,8 +36,8 @@ func (w *writer) writeBriefResult(r *meeting.Round) {
 			text = w.styleForDecisions().localise(lang.Text{"Hội nghị thông qua.", "Carried."})
 		}
 		w.writeUnnumberedDecisionText(text, isMultiline(r.Subject) && isMultiline(text))
-		if isCountedByWeight(r) {
-			w.writeParagraphf("Có %s.", weightedVotesPerSideText(w, r, v.Names[0]))
+		if hasWeightedVoteCounts(r) {
+			w.writeParagraphf("Có %s.", weightedForAgainstAbstainText(w, r, v.Names[0]))
 		} else if !r.Uncounted() {
 			w.writeParagraphf("Đồng ý: %s; %s.", w.formatCount(v.Names[0].Agree),
 				w.votesNotInFavourClause(r, v.Names[0]))

@@ -14,7 +14,7 @@ import (
 // during an agenda item. Minutes for reading aloud keep a single speech, but
 // replace several with their number.
 func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
-	speeches := slices.DeleteFunc(w.speechesDuringItem(item), w.isSpeechCoveredByActions)
+	speeches := slices.DeleteFunc(w.speechesDuringItem(item), w.speechOnlyRepeatsAssignedTasks)
 	if w.forReading && len(speeches) > 1 {
 		return []Entry{w.speechCountEntry(speeches)}
 	}
@@ -27,11 +27,11 @@ func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 	return entries
 }
 
-// isSpeechCoveredByActions reports whether concise minutes omit the speech s as
+// speechOnlyRepeatsAssignedTasks reports whether concise minutes omit the speech s as
 // redundant. They do if it has no note, no topic other than the giving of
 // directions, and its speaker is already named as having assigned a task under
 // the same agenda item.
-func (w *writer) isSpeechCoveredByActions(s *meeting.Speech) bool {
+func (w *writer) speechOnlyRepeatsAssignedTasks(s *meeting.Speech) bool {
 	topic := asClause(s.Topic)
 	addsNothing := asClause(s.Note) == "" && (topic == "" || name.Equal(topic, "Phát biểu chỉ đạo"))
 	return w.concise && addsNothing && !w.listsDecisionsAtEnd() &&

@@ -11,17 +11,19 @@ import (
 // One writer produces both styles of minutes, and a fact has the same entry key
 // in both. This file holds what connects the two styles.
 
-// newMinutesWriter returns a writer for the minutes of m in the given style.
+// newMinutesWriter returns a writer for the minutes of m. style selects how
+// detailed they are, such as concise or full.
 func newMinutesWriter(m *meeting.Meeting, style meeting.MinutesStyle) *writer {
 	w := newWriter(m)
 	w.isMinutes, w.concise = true, style == meeting.ConciseMinutes
 	return w
 }
 
-// FullRecord returns the minutes with every step, time and figure, whichever
-// style the meeting uses. It is for settling disputes, so it has every vote, and
-// the secretary's rewording follows the recorded passage instead of replacing
-// it. It returns nil before the meeting begins.
+// FullRecord returns the unabridged minutes, with every step, time and vote
+// count, even if the meeting normally uses concise minutes. It is for settling
+// disputes, so it has every vote, and the secretary's rewording follows the
+// generated passage instead of replacing it. It returns nil before the meeting
+// begins.
 func FullRecord(m *meeting.Meeting) []Document {
 	if m.Began().IsZero() {
 		return nil
@@ -63,18 +65,18 @@ func UnusedPhrases(m *meeting.Meeting) []string {
 	return slices.Sorted(maps.Keys(unused))
 }
 
-// withRewordingOfOtherStyle keeps the secretary's rewording when the minutes
-// switch between the concise and the full style. If she reworded an entry that
-// only the other style has, it adds that entry to the sections, so that her
-// words are still printed.
-func (w *writer) withRewordingOfOtherStyle(sections []Section) []Section {
+// keepRewordingAcrossMinutesStyles makes sure that text typed by the secretary
+// survives a switch between concise and full minutes. Some passages exist in only
+// one of these two versions. If she reworded a passage that the current version
+// lacks, it is added to the returned sections.
+func (w *writer) keepRewordingAcrossMinutesStyles(sections []Section) []Section {
 	isReworded := func(key meeting.EntryKey) bool { return !key.IsText() && len(w.m.Wording(key).Lines) > 0 }
 	if !slices.ContainsFunc(w.m.EditedEntryKeys(), isReworded) || (!w.forDisputes && !w.m.HasSwitchedStyle()) {
 		return sections
 	}
 	other := newMinutesWriter(w.m, meeting.FullRecord)
 	other.concise, other.forReading = !w.concise, w.forReading
-	for _, s := range other.arrangeSections(other.generateSections()) {
+	for _, s := range other.applySecretaryEditsToSections(other.generateSections()) {
 		home := slices.IndexFunc(sections, func(x Section) bool { return x.ID == s.ID })
 		next := 0 // the index in the home section after the last entry that both styles have
 		for _, theirs := range s.Entries {
@@ -85,7 +87,7 @@ func (w *writer) withRewordingOfOtherStyle(sections []Section) []Section {
 					in.Entries = slices.Insert(in.Entries, next, Entry{EntryState: EntryState{Key: theirs.Key}})
 					e = &in.Entries[next]
 				}
-				e.storeTextOfOtherStyle(theirs)
+				e.rememberTextFromOtherMinutesStyle(theirs)
 			}
 			if e != nil && in.ID == s.ID {
 				next = 1 + slices.IndexFunc(in.Entries, func(x Entry) bool { return x.Key == theirs.Key })
@@ -95,20 +97,21 @@ func (w *writer) withRewordingOfOtherStyle(sections []Section) []Section {
 	return sections
 }
 
-// storeTextOfOtherStyle stores in the entry e the text that the same entry has in the
-// other style of minutes (concise or full). If e has no generated text in the
-// current style, it uses that text instead.
-func (e *Entry) storeTextOfOtherStyle(theirs Entry) {
+// rememberTextFromOtherMinutesStyle saves in e the generated text of theirs. The
+// two are the same passage of the minutes, one from the concise version and one
+// from the full version. If e has no generated text of its own, it also adopts
+// the text of theirs.
+func (e *Entry) rememberTextFromOtherMinutesStyle(theirs Entry) {
 	e.linesInOtherStyle = theirs.generatedLines()
 	if e.Generated == nil {
 		e.Generated, e.entrySource, e.onlyInOtherStyle = theirs.Generated, theirs.entrySource, true
 	}
 }
 
-// isWordedForOtherStyle reports whether the secretary reworded the entry e
-// before the minutes switched between the concise and the full style. It is
-// false once she has chosen to keep her words in the current style.
-func (e *Entry) isWordedForOtherStyle() bool {
+// wasRewordedBeforeMinutesStyleChanged reports whether the secretary reworded the
+// passage e and then switched from concise to full minutes, or the reverse. It is
+// false once she has confirmed that she wants to keep her words.
+func (e *Entry) wasRewordedBeforeMinutesStyleChanged() bool {
 	if e.linesInOtherStyle == nil || !slices.Equal(e.wording.Was, e.linesInOtherStyle) {
 		return false
 	}

@@ -7,11 +7,13 @@ import (
 
 // This file words the attendance of a meeting with weighted votes.
 
-// formatVotes formats a number of votes on the meeting's scale.
+// formatVotes formats a number of votes for a meeting whose members have
+// different numbers of votes, such as one for each share.
 func (w *writer) formatVotes(v meeting.Votes) string { return w.m.Weighting.FormatVotes(w.Lang(), v) }
 
-// weightedAttendanceSentences says how many members and votes count towards q. The
-// result ends with a space.
+// weightedAttendanceSentences says how many members count towards the quorum q
+// and how many votes they have, as in "They held 600 of the 1,000 votes (60%)."
+// The result ends with a space.
 func (w *writer) weightedAttendanceSentences(q meeting.Quorum) string {
 	attending := q.Present + int(q.Represented)
 	members := w.localise(lang.Text{"%s/%s đơn vị (%s)", "%s of %s member(s) (%s)"},
@@ -48,9 +50,10 @@ func (w *writer) weightedAttendanceSentences(q meeting.Quorum) string {
 		meeting.FormatShare(w.Lang(), q.Votes.Counted(), q.Votes.All))
 }
 
-// stakeRoundingSentence says how stakes are rounded to votes. The result starts with a
-// space, or is empty if they are not.
-func (w *writer) stakeRoundingSentence() string {
+// roundingOfSharesToVotesSentence says how the amount that each member owns, such
+// as shares or floor area, is rounded to give their votes. The result starts with
+// a space, or is empty if nothing is rounded.
+func (w *writer) roundingOfSharesToVotesSentence() string {
 	if w.m.Weighting.Rounding == meeting.Unrounded {
 		return ""
 	}
@@ -69,10 +72,10 @@ func (w *writer) weightedQuorumSentence(q meeting.Quorum) string {
 	return w.localise(lang.Text{"Túc số: %s đơn vị. ", "The quorum was %s member(s). "}, w.formatCount(q.Needed))
 }
 
-// partialProxyRemark returns how many of a member's votes the proxy h carries, in
+// votesGivenToProxyRemark returns how many of a member's votes the proxy h carries, in
 // brackets after a space. It returns "" if h carries all of that member's
 // votes.
-func (w *writer) partialProxyRemark(h meeting.Holding) string {
+func (w *writer) votesGivenToProxyRemark(h meeting.Holding) string {
 	principal := w.m.Unit(h.Principal.Unit)
 	if h.Part == 0 || principal == nil {
 		return ""

@@ -31,12 +31,12 @@ func motionBallots(m *meeting.Meeting, used fileNamer) (out []Document) {
 	if m.Phase() == meeting.Ended {
 		return out
 	}
-	return append(out, submittedMotionBallots(m, used)...)
+	return append(out, ballotPapersForPendingMotions(m, used)...)
 }
 
-// submittedMotionBallots returns the ballot papers for the motions that await a secret
+// ballotPapersForPendingMotions returns the ballot papers for the motions that await a secret
 // ballot. Those under a weighted rule share one paper, as they do at a company's meeting.
-func submittedMotionBallots(m *meeting.Meeting, used fileNamer) (out []Document) {
+func ballotPapersForPendingMotions(m *meeting.Meeting, used fileNamer) (out []Document) {
 	var weighted []string
 	for _, it := range m.Items {
 		for _, s := range m.Waiting(it) {
@@ -99,16 +99,16 @@ func motionsCountedInSecret(m *meeting.Meeting) []*meeting.Round {
 	})
 }
 
-// motionBallotPurpose returns the words that identify the secret ballot on the
+// motionLabelForSecretBallot returns the words that identify the secret ballot on the
 // motion r, such as "motion 2".
-func (w *writer) motionBallotPurpose(r *meeting.Round) string {
+func (w *writer) motionLabelForSecretBallot(r *meeting.Round) string {
 	return w.localise(lang.Text{"nội dung biểu quyết số %d", "motion %d"}, r.Number)
 }
 
 // buildMotionTellersReport returns the tellers' report on the motion r.
 func (w *writer) buildMotionTellersReport(r *meeting.Round, used fileNamer) Document {
 	w.writeTellersReportHead(r)
-	purpose, ended := w.motionBallotPurpose(r), r.Ended
+	purpose, ended := w.motionLabelForSecretBallot(r), r.Ended
 	if r.IsQuestion() {
 		w.writeSharedPaperMotionsInTellersReport(r)
 		questions := decidedMotionsOnSamePaper(w.m, r)
@@ -118,7 +118,7 @@ func (w *writer) buildMotionTellersReport(r *meeting.Round, used fileNamer) Docu
 	} else {
 		w.writeMotionInTellersReport(r)
 	}
-	w.writeParagraph(w.phraseMentioningTime("count.ended", ended, "thời gian", w.formatDateTime(ended)))
+	w.writeParagraph(w.phraseOrVariantWithoutTime("count.ended", ended, "thời gian", w.formatDateTime(ended)))
 	file := used.uniqueName(w.localise(tellersReportFile), purpose)
 	return w.newTellersDocument(file, "names.count", upperFirst(purpose))
 }

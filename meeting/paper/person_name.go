@@ -110,11 +110,11 @@ func joinPeople(names []string) string {
 	return joinSemicolons(names)
 }
 
-// actionWithOwnerHonorifics returns a copy of the action d in which a listed person who
+// actionWithHonorificsAddedToNames returns a copy of the action d in which a listed person who
 // owns it or assists has their honorific. It returns d itself in English, or if
 // the text of d already starts with its owner.
-func (w *writer) actionWithOwnerHonorifics(d *meeting.Directive) *meeting.Directive {
-	if !w.isVietnamese() || (d.With == "" && w.hasOwnerAsSubject(d.Text, d.Owner)) {
+func (w *writer) actionWithHonorificsAddedToNames(d *meeting.Directive) *meeting.Directive {
+	if !w.isVietnamese() || (d.With == "" && w.taskAlreadyNamesOwner(d.Text, d.Owner)) {
 		return d
 	}
 	addressed := *d

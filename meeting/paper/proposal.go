@@ -28,7 +28,7 @@ func (w *writer) writeProposalBody(titles []*meeting.Title) {
 	}
 	w.writeSeatsReferredToCouncil()
 	w.writePhrase("proposal.attached", "danh sách", w.joinNames(w.proposalAttachments()))
-	w.writePhrase(w.proposalClosingKey(), "cụm", w.proposalSubmitter(), "cấp trên", w.proposalAddressee())
+	w.writePhrase(w.proposalClosingPhraseKey(), "cụm", w.proposalSubmitter(), "cấp trên", w.proposalAddressee())
 }
 
 // writeLegalBasis cites the laws and regulations in the organisation's house
@@ -68,7 +68,7 @@ func (w *writer) writeProposalMeetingSummary(titles []*meeting.Title) {
 	meetingName := w.chooseByLanguage(meetingNameInSentence(info.Title), asClause(info.Title))
 	if w.meetingType.isCouncil {
 		purpose := "xét tặng "
-		if w.recommendationsSubject(titles) != "" {
+		if w.awardProposalSubjectLine(titles) != "" {
 			purpose = "xét "
 		}
 		meetingName = "phiên họp " + purpose + w.joinAwardNames(titles, false) + " năm " + strconv.Itoa(info.Year)
@@ -82,7 +82,7 @@ func (w *writer) writeProposalMeetingSummary(titles []*meeting.Title) {
 // writeProposalRequest writes the sentence that introduces the awards. An awards
 // council only advises, so it is asked to pass them on to whoever decides.
 func (w *writer) writeProposalRequest() {
-	key, submitter, decider := "proposal.grounds", w.proposalSubmitter(), w.proposalDecider()
+	key, submitter, decider := "proposal.grounds", w.proposalSubmitter(), w.finalAwardDecisionMaker()
 	switch {
 	case w.m.Phrases[key] != "":
 		submitter = asClause(organisationName(w.m.Info))
@@ -181,9 +181,9 @@ func (w *writer) proposalAddressee() string {
 	return cmp.Or(asClause(name.Normalize(w.m.Info.Addressee)), blankField+blankField)
 }
 
-// proposalDecider returns who decides on the awards, if the addressee of the
+// finalAwardDecisionMaker returns who decides on the awards, if the addressee of the
 // proposal only passes them on. Otherwise it returns "".
-func (w *writer) proposalDecider() string {
+func (w *writer) finalAwardDecisionMaker() string {
 	decider := asClause(w.m.HouseStyle.Decider)
 	if decider == "" && awardsCouncilPattern().MatchString(w.proposalAddressee()) {
 		return "cấp có thẩm quyền"
@@ -191,11 +191,12 @@ func (w *writer) proposalDecider() string {
 	return decider
 }
 
-// proposalClosingKey returns the key of the phrase that ends the award proposal. An
-// addressee who does not decide is not asked to, unless the organisation has its
+// proposalClosingPhraseKey returns the key of the phrase that ends the award
+// proposal. The usual phrase asks the addressee to decide. An addressee who only
+// passes the proposal on gets a different phrase, unless the organisation has its
 // own wording.
-func (w *writer) proposalClosingKey() string {
-	if w.proposalDecider() == "" || w.hasCustomPhrase("proposal.asks") {
+func (w *writer) proposalClosingPhraseKey() string {
+	if w.finalAwardDecisionMaker() == "" || w.hasCustomPhrase("proposal.asks") {
 		return "proposal.asks"
 	}
 	return "proposal.asks-onward"

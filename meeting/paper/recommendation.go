@@ -12,13 +12,14 @@ import (
 // This file has the wording for a recommendation whose verb the secretary chose.
 // Her verb takes precedence over the standard and the custom phrases for awards.
 
-// recommendationPurpose returns the verb and name of t, such as "đề nghị công nhận
-// Hoàn thành tốt nhiệm vụ". It returns "" if t has no verb of its own, and in
-// English, where the name alone gives the purpose. A vote that rates its candidates
-// always has a purpose, so that it is never worded as an award.
-func (w *writer) recommendationPurpose(t *meeting.Title) string {
+// vietnameseAwardVotePurpose returns the purpose of a vote on the award t in
+// Vietnamese, such as "đề nghị công nhận …" (to propose recognising …). It
+// returns "" if the secretary chose no verb for t, and in English, where the
+// award's name is enough. A vote that rates its candidates always gets a purpose,
+// in either language, so that it is never worded as an award.
+func (w *writer) vietnameseAwardVotePurpose(t *meeting.Title) string {
 	if t != nil && t.Rates() {
-		return w.ratingPurpose(t)
+		return w.purposeOfRatingVote(t)
 	}
 	if t.Verb() == "" || !w.isVietnamese() {
 		return ""
@@ -32,7 +33,7 @@ func (w *writer) recommendationPurpose(t *meeting.Title) string {
 // vote rates its candidates.
 func (w *writer) vietnameseRecommendation(r *meeting.Round, winners []string) string {
 	t := w.m.Title(r.Title)
-	purpose := w.recommendationPurpose(t)
+	purpose := w.vietnameseAwardVotePurpose(t)
 	if purpose == "" {
 		return ""
 	}
@@ -57,10 +58,12 @@ func (w *writer) englishRecommendation(r *meeting.Round, winners []string, manne
 		t.Verb(), w.joinNames(w.namesForSentence(winners)), asClause(t.OnPaper()), manner)
 }
 
-// recommendationsSubject returns the subject of a Vietnamese proposal in which some
-// of the titles have their own verbs. Otherwise it returns "".
-func (w *writer) recommendationsSubject(titles []*meeting.Title) string {
-	if !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return w.recommendationPurpose(t) != "" }) {
+// awardProposalSubjectLine returns the subject line of a Vietnamese award
+// proposal, which lists what is requested for each award in titles. It returns ""
+// unless one of them rates its candidates, or has a verb that the secretary
+// chose, such as "công nhận" (recognise).
+func (w *writer) awardProposalSubjectLine(titles []*meeting.Title) string {
+	if !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return w.vietnameseAwardVotePurpose(t) != "" }) {
 		return ""
 	}
 	var purposes []string

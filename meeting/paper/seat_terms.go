@@ -32,8 +32,10 @@ func (w *writer) seatOrAwardPhrase(isElection bool, key string, pairs ...any) st
 	return w.fillTemplate(w.rewordSeatsForAward(isElection, w.standardTemplate(key)), pairs...)
 }
 
-// seatOrAwardLabel returns label, which was made from the phrase with the given key,
-// reworded for an award unless the organisation has its own text.
+// seatOrAwardLabel adapts a label that mentions seats, so that it also suits a
+// vote on an award. It returns label unchanged for an election, or if the
+// organisation has customised the phrase with the given key, from which label was
+// made.
 func (w *writer) seatOrAwardLabel(isElection bool, key, label string) string {
 	if w.hasCustomPhrase(key) {
 		return label
@@ -45,5 +47,5 @@ func (w *writer) seatOrAwardLabel(isElection bool, key, label string) string {
 // seats or awards.
 func (w *writer) writeSeatCount(isElection bool, count string) {
 	const key = "count.quota"
-	w.writeLabelled(w.seatOrAwardLabel(isElection, key, w.numberedLabel(key)), count+".")
+	w.writeLabelled(w.seatOrAwardLabel(isElection, key, w.headingWithPartNumber(key)), count+".")
 }

@@ -13,9 +13,10 @@ import (
 // knowsTime reports whether the time of day of t is known.
 func (s style) knowsTime(t time.Time) bool { return s.times.When(t).TimeKnown }
 
-// withTypedTimes returns a style for times that the secretary typed, such as
-// the start of the next meeting, which are always known.
-func (s style) withTypedTimes() style {
+// withAllTimesTreatedAsKnown returns a copy of the formatting settings s that
+// treats every time of day as known. Use it for times that the secretary typed,
+// such as the start of the next meeting.
+func (s style) withAllTimesTreatedAsKnown() style {
 	s.times = nil
 	return s
 }
@@ -33,15 +34,16 @@ func (s style) sameMinute(a, b time.Time) bool {
 // unknown time. The first takes the time as its last argument.
 type timedText struct{ timed, untimed lang.Text }
 
-// formatTimedText formats the wording of text that mentions the time t, or the
-// wording without a time if t is unknown.
-func (w *writer) formatTimedText(text timedText, t time.Time, args ...any) string {
-	return w.formatTimedTextInStyle(w.style, text, t, args...)
+// formatTextWithTimeIfKnown fills in text with args. text has two variants: one
+// that mentions the time t, and one that is used if t is unknown.
+func (w *writer) formatTextWithTimeIfKnown(text timedText, t time.Time, args ...any) string {
+	return w.formatStyledTextWithTimeIfKnown(w.style, text, t, args...)
 }
 
-// formatTimedTextInStyle formats text in the terms of the style s. It uses the wording
-// that mentions the time t, or the wording without a time if t is unknown.
-func (w *writer) formatTimedTextInStyle(s style, text timedText, t time.Time, args ...any) string {
+// formatStyledTextWithTimeIfKnown fills in text with args, using the language and
+// vocabulary of s. text has two variants: one that mentions the time t, and one
+// that is used if t is unknown.
+func (w *writer) formatStyledTextWithTimeIfKnown(s style, text timedText, t time.Time, args ...any) string {
 	if !w.knowsTime(t) {
 		return s.localise(text.untimed, args...)
 	}
@@ -68,23 +70,23 @@ var untimedPhrases = map[string]lang.Text{
 // phraseWithTimeFilledIn returns the customisable phrase with the given key, with t in its
 // time placeholder. If t is unknown, a standard phrase omits the time.
 func (w *writer) phraseWithTimeFilledIn(key string, t time.Time, pairs ...any) string {
-	return w.phraseMentioningTime(key, t, append(pairs, "giờ", w.formatTime(t))...)
+	return w.phraseOrVariantWithoutTime(key, t, append(pairs, "giờ", w.formatTime(t))...)
 }
 
-// phraseMentioningTime returns the customisable phrase with the given key, filled in
+// phraseOrVariantWithoutTime returns the customisable phrase with the given key, filled in
 // from pairs of placeholder names and values. If the time t is unknown, it uses
 // the standard wording that mentions no time. The organisation's own wording is
 // always kept.
-func (w *writer) phraseMentioningTime(key string, t time.Time, pairs ...any) string {
+func (w *writer) phraseOrVariantWithoutTime(key string, t time.Time, pairs ...any) string {
 	if w.knowsTime(t) {
 		return w.phrase(key, pairs...)
 	}
-	return w.untimedPhrase(key, pairs...)
+	return w.phraseForUnknownTime(key, pairs...)
 }
 
-// untimedPhrase returns the customisable phrase with the given key, for
+// phraseForUnknownTime returns the customisable phrase with the given key, for
 // something that happened at an unknown time.
-func (w *writer) untimedPhrase(key string, pairs ...any) string {
+func (w *writer) phraseForUnknownTime(key string, pairs ...any) string {
 	if w.hasCustomPhrase(key) {
 		return w.phrase(key, pairs...)
 	}

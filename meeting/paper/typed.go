@@ -19,10 +19,10 @@ const typedHeadingLevel = 3
 
 // blocksFromMarkup parses lines with package markup and returns them as the
 // blocks of a document, with their words unchanged.
-func blocksFromMarkup(lines []string) []Block { return blocksFromParsed(markup.Parse(lines)) }
+func blocksFromMarkup(lines []string) []Block { return blocksFromParsedMarkup(markup.Parse(lines)) }
 
-// blocksFromParsed converts blocks of package markup to those of a document.
-func blocksFromParsed(parsed []markup.Block) (blocks []Block) {
+// blocksFromParsedMarkup converts blocks of package markup to those of a document.
+func blocksFromParsedMarkup(parsed []markup.Block) (blocks []Block) {
 	for _, b := range parsed {
 		switch b.Kind {
 		case markup.Heading:
@@ -110,17 +110,17 @@ func (w *blockWriter) writeMarkup(lead, text string) {
 	w.writeBlocks(blocks...)
 }
 
-// writeWithInlineStyles calls a function that writes a passage containing text
+// writeWithAsterisksAsBoldOrItalic calls a function that writes a passage containing text
 // that the user typed. It then converts the asterisks in that passage to bold
 // and italics. It converts nothing if the typed text has several lines, because
 // the function parses such text itself.
-func (w *blockWriter) writeWithInlineStyles(typed string, write func()) {
+func (w *blockWriter) writeWithAsterisksAsBoldOrItalic(typed string, write func()) {
 	start := len(w.body)
 	write()
 	if isMultiline(typed) || !strings.Contains(typed, "*") {
 		return
 	}
-	replaceRuns(w.body[start:], withInlineStyles)
+	replaceRuns(w.body[start:], withAsterisksAsBoldOrItalic)
 }
 
 // replaceRuns replaces the runs of each paragraph and list item in blocks with the
@@ -138,9 +138,9 @@ func replaceRuns(blocks []Block, convert func([]Run) []Run) {
 	}
 }
 
-// withInlineStyles converts the asterisks that mark bold or italics in the runs
+// withAsterisksAsBoldOrItalic converts the asterisks that mark bold or italics in the runs
 // to real styles. It splits a run where the style changes.
-func withInlineStyles(runs []Run) (styled []Run) {
+func withAsterisksAsBoldOrItalic(runs []Run) (styled []Run) {
 	for _, run := range runs {
 		parsed := runsFromSpans(markup.ParseInline(run.Text))
 		if !slices.ContainsFunc(parsed, func(r Run) bool { return r.Bold || r.Italic }) {

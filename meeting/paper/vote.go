@@ -18,7 +18,7 @@ func (w *writer) writeVote(r *meeting.Round) {
 	for _, amendment := range w.m.AmendmentsTo(r) {
 		typed += amendment.Subject
 	}
-	w.writeWithInlineStyles(typed, func() { w.writeVoteAsPlainText(r) })
+	w.writeWithAsterisksAsBoldOrItalic(typed, func() { w.writeVoteAsPlainText(r) })
 }
 
 // writeVoteAsPlainText writes the vote r in the minutes, as writeVote does. If
@@ -29,7 +29,7 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 		w.writeBriefResult(r)
 		return
 	}
-	if parts := w.awardVotesSharingTable(r); parts != nil {
+	if parts := w.awardVotesReportedInSameTable(r); parts != nil {
 		if r == parts[0] {
 			w.writeAwardsInOneTable(parts)
 		}
@@ -54,7 +54,7 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 		w.writeActionsAssignedByVote(r)
 		return
 	case r.Stated != nil:
-		w.writeElectionWithoutFigures(r)
+		w.writeUncountedElection(r)
 		return
 	case w.concise:
 		w.writeConciseElection(r)
@@ -65,7 +65,7 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 	}
 	w.writeHeading(3, upperFirst(w.voteName(r)))
 	w.writeCandidatesBeforeVote(r)
-	w.writeParagraph(w.nomineeRemarks(r))
+	w.writeParagraph(w.secondedAndRemovedNomineesSentences(r))
 	w.writeRepeatVoteReason(r)
 	w.writeParagraph(w.voteOpeningAndRuleSentences(r))
 	if s := w.noResultSentence(r); s != "" {
@@ -202,13 +202,14 @@ func (w *writer) attendanceAtVoteSentences(r *meeting.Round) string {
 		return w.recusedMembersSentence(r)
 	}
 	if w.concise {
-		return w.notableAttendanceSentences(r)
+		return w.attendanceAffectingResultSentences(r)
 	}
 	if r.Unknown.Any() {
-		return w.partialTurnoutSentence(r) + w.absentVotersSentences(r) + w.recusedMembersSentence(r)
+		return w.numberPresentAtVoteSentence(r) + w.proxyTurnoutAndQuorumSentences(r) + w.recusedMembersSentence(r)
 	}
 	key, facts := w.attendanceAtVotePhrase(r)
-	return w.phrase(key, facts...) + w.absentVotersSentences(r) + w.missedVoteSentences(r) + w.recusedMembersSentence(r)
+	return w.phrase(key, facts...) + w.proxyTurnoutAndQuorumSentences(r) + w.missedVoteSentences(r) +
+		w.recusedMembersSentence(r)
 }
 
 // attendanceAtVotePhrase returns the key of the phrase that counts the members
@@ -219,7 +220,7 @@ func (w *writer) attendanceAtVotePhrase(r *meeting.Round) (key string, facts []a
 		"cách biểu quyết", w.localise(nounForVotingMethod(r.Method)),
 		"có mặt", w.formatCount(r.Present),
 	}
-	if r.Written == 0 || r.Proxies > 0 { // see absentVotersSentences
+	if r.Written == 0 || r.Proxies > 0 { // see proxyTurnoutAndQuorumSentences
 		return "votes.electorate", facts
 	}
 	submitted := w.localise(lang.Text{"ý kiến", "votes"})

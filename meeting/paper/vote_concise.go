@@ -27,12 +27,12 @@ func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string)
 	subject := bulletPattern().ReplaceAllString(asClause(r.Subject), "")
 	quoted := cmp.Or(object, "nội dung “"+subject+"”")
 	if s := w.noResultSentence(r); s != "" {
-		w.writeParagraphf("Về %s: %s %s %s", quoted, w.pollDemandSentences(r), s, movers)
+		w.writeParagraphf("Về %s: %s %s %s", quoted, w.describeDemandForPoll(r), s, movers)
 		return
 	}
 	demand := ""
 	if r.Demand != nil {
-		demand = "Về " + quoted + ": " + w.pollDemandSentences(r)
+		demand = "Về " + quoted + ": " + w.describeDemandForPoll(r)
 		object, quoted = "nội dung này", "nội dung này"
 	}
 	outcome := "thông qua " + quoted
@@ -45,13 +45,13 @@ func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string)
 	}
 	sentence := w.conciseMotionSentence(r, outcome)
 	if r.Stated != nil {
-		sentence = w.vietnameseSentenceWithoutFigures(r, object)
+		sentence = w.vietnameseUncountedMotionSentence(r, object)
 	} else if w.hasCustomPhrase(motionPhraseKeys...) {
 		opening := "Về " + quoted + ":"
 		if object == "" && w.hasCustomPhrase("votes.motion", "votes.asked") {
 			opening = w.questionSentence(r, subject)
 		}
-		sentence = opening + " " + w.customisableOutcomeSentences(r)
+		sentence = opening + " " + w.voteCountAndOutcomeSentences(r)
 	}
 	w.writeParagraphf("%s %s %s %s %s %s", demand, sentence, w.paperAndVoteCountSentences(r), w.explainUnusualResult(r),
 		movers,
@@ -82,7 +82,7 @@ func (w *writer) conciseMotionSentence(r *meeting.Round, outcome string) string 
 		method = nounForVotingMethod(r.Method)
 	}
 	return s.localise(lang.Text{"Hội nghị %s %s, với %s.", "The meeting held a %s to %s, with %s."}, method, outcome,
-		w.conciseMotionFigures(r))
+		w.conciseMotionVoteCounts(r))
 }
 
 // motionPhraseKeys lists the keys of the customisable sentences with which full
@@ -91,27 +91,27 @@ var motionPhraseKeys = []string{
 	"votes.motion", "votes.asked", "votes.passed", "votes.failed", "votes.unanimous", "votes.not-unanimous",
 }
 
-// customisableOutcomeSentences returns a Vietnamese sentence with the vote counts of the
+// voteCountAndOutcomeSentences returns a Vietnamese sentence with the vote counts of the
 // motion r, if votes were counted, and another with its outcome. The outcome
 // has its own sentence so that the organisation's custom wording for it can be
 // used.
-func (w *writer) customisableOutcomeSentences(r *meeting.Round) string {
+func (w *writer) voteCountAndOutcomeSentences(r *meeting.Round) string {
 	switch {
 	case r.Method == meeting.Consensus:
 		return w.consensusAnswer(r)
 	case r.Consensus != nil:
 		return w.outcomeUnlessVoid(r)
 	}
-	return "Có " + w.conciseMotionFigures(r) + ". " + w.outcomeUnlessVoid(r)
+	return "Có " + w.conciseMotionVoteCounts(r) + ". " + w.outcomeUnlessVoid(r)
 }
 
-// conciseMotionFigures returns the vote counts of the motion r in Vietnamese,
+// conciseMotionVoteCounts returns the vote counts of the motion r in Vietnamese,
 // as in "10/12 đơn vị có mặt tán thành, 02 không tán thành" (10 of 12 present
 // for, 2 against). It omits the votes against and the abstentions if there are
 // none.
-func (w *writer) conciseMotionFigures(r *meeting.Round) string {
+func (w *writer) conciseMotionVoteCounts(r *meeting.Round) string {
 	if r.Rule.Weighted {
-		return weightedVotesPerSideText(w, r, r.Verdict.Names[0])
+		return weightedForAgainstAbstainText(w, r, r.Verdict.Names[0])
 	}
 	n, voters := r.Verdict.Names[0], lang.Text{"đơn vị", "member(s)"}
 	switch {
@@ -162,10 +162,10 @@ func (w *writer) explainUnusualResult(r *meeting.Round) string {
 	return text + " " + w.neededAndReachedSentences(r, n)
 }
 
-// notableAttendanceSentences returns text about the attendance at the vote r, if
+// attendanceAffectingResultSentences returns text about the attendance at the vote r, if
 // it bears on the result: there was no quorum, members voted in writing or had
 // an interest, or those who missed the vote could have changed it.
-func (w *writer) notableAttendanceSentences(r *meeting.Round) (text string) {
+func (w *writer) attendanceAffectingResultSentences(r *meeting.Round) (text string) {
 	if !w.meetingType.isStaffMeeting && w.lackedQuorumAt(r) {
 		text = w.localise(lang.Text{
 			"Khi biểu quyết có mặt %s/%s đơn vị, chưa đủ điều kiện tiến hành.",
@@ -174,14 +174,14 @@ func (w *writer) notableAttendanceSentences(r *meeting.Round) (text string) {
 	}
 	switch {
 	case len(r.Holdings) > 0:
-		text += w.waysOfVotingSentence(r)
+		text += w.inPersonPostalAndProxyCountsSentence(r)
 	case r.Written > 0:
 		text += w.localise(lang.Text{
 			" Có %s đơn vị vắng mặt gửi ý kiến bằng văn bản.", " %s absent member(s) voted in writing.",
 		}, w.formatCount(r.Written))
 	}
-	text += w.votesCastQuorumSentence(r)
-	if missed := w.m.WithVotersOnly().Came() - r.Present - len(r.Interested); couldChangeResult(r, missed) {
+	text += w.votesCastAgainstQuorumSentence(r)
+	if missed := w.m.WithVotersOnly().Came() - r.Present - len(r.Interested); extraVotersCouldChangeResult(r, missed) {
 		text += w.missedVoteSentences(r)
 	} else if w.isVietnamese() {
 		text += w.lateArrivalSentence(r)
@@ -190,9 +190,9 @@ func (w *writer) notableAttendanceSentences(r *meeting.Round) (text string) {
 }
 
 // lateArrivalSentence names the members who arrived after the vote r, to explain
-// why its figures show fewer members than the attendance does. It returns ""
-// unless r is the first counted motion, so that the minutes say this once. The
-// sentence starts with a space.
+// why fewer members voted than the attendance list shows. It returns "" unless r
+// is the first motion whose votes were counted, so that the minutes say this
+// once. The sentence starts with a space.
 func (w *writer) lateArrivalSentence(r *meeting.Round) string {
 	first := slices.IndexFunc(w.m.Rounds, func(x *meeting.Round) bool {
 		return x.Title == "" && w.noResultSentence(x) == "" && !x.Uncounted()
@@ -212,9 +212,9 @@ func (w *writer) lateArrivalSentence(r *meeting.Round) string {
 		lang.Text{" Tại thời điểm biểu quyết, %s chưa có mặt.", " %s arrived after this vote."})
 }
 
-// couldChangeResult reports whether the given number of further voters could have
+// extraVotersCouldChangeResult reports whether the given number of further voters could have
 // changed the result of r. It is false for a vote without a count.
-func couldChangeResult(r *meeting.Round, voters int) bool {
+func extraVotersCouldChangeResult(r *meeting.Round, voters int) bool {
 	if voters <= 0 || r.Uncounted() {
 		return false
 	}

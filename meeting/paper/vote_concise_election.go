@@ -17,43 +17,46 @@ import (
 // This file has the passages with which concise minutes report a vote on
 // candidates.
 
-// ruleEntryKey returns the key of the entry of the minutes that states the
+// votingRuleEntryKey returns the key of the entry of the minutes that states the
 // meeting's usual voting rule, given its first vote on candidates.
-func ruleEntryKey(r *meeting.Round) meeting.EntryKey { return meeting.EntryKey("rule/" + r.ID) }
+func votingRuleEntryKey(r *meeting.Round) meeting.EntryKey { return meeting.EntryKey("rule/" + r.ID) }
 
-// hasVotingRule reports whether r is a vote on candidates in which votes are counted.
-func hasVotingRule(r *meeting.Round) bool {
+// isCountedVoteOnCandidates reports whether r is a vote on candidates in which votes are counted.
+func isCountedVoteOnCandidates(r *meeting.Round) bool {
 	return r.Title != "" && r.Method != meeting.Consensus && r.Stated == nil
 }
 
-// minutesEntriesForRule returns a slice with the entry that states the usual voting
+// minutesEntriesForVotingRule returns a slice with the entry that states the usual voting
 // rule, if r is the meeting's first vote on candidates. A later vote with another
-// rule states that itself; see writeRuleIfDifferent.
-func (w *writer) minutesEntriesForRule(r *meeting.Round) []Entry {
+// rule states that itself; see writeVotingRuleIfChanged.
+func (w *writer) minutesEntriesForVotingRule(r *meeting.Round) []Entry {
 	if !w.concise || w.forReading || r != w.firstElection() {
 		return nil
 	}
 	var results []tally.NameResult
 	for _, x := range w.m.Rounds {
-		if hasVotingRule(x) && w.conciseWinningRuleText(x, nil) == w.conciseWinningRuleText(r, nil) {
+		if isCountedVoteOnCandidates(x) && w.conciseWinningRuleText(x, nil) == w.conciseWinningRuleText(r, nil) {
 			results = append(results, x.Verdict.Names...)
 		}
 	}
-	return withoutEmptyEntries([]Entry{w.newEntry(ruleEntryKey(r), entrySource{at: r.Opened}, func() {
+	return withoutEmptyEntries([]Entry{w.newEntry(votingRuleEntryKey(r), entrySource{at: r.Opened}, func() {
 		if rule := w.conciseWinningRuleText(r, results); rule != "" {
 			w.writePhrase("votes.rule", "thể lệ", rule)
 		}
 	})})
 }
 
-// writeRuleIfDifferent writes the rule of the vote r if the reader would assume
-// another: that of its previous round, which may be nil, or else the usual one.
-func (w *writer) writeRuleIfDifferent(r, previous *meeting.Round) {
+// writeVotingRuleIfChanged writes what a candidate needs to win the vote r, if
+// the reader would otherwise assume a different rule. The reader assumes the rule
+// of the previous round, or that of the meeting's first election if previous is
+// nil.
+func (w *writer) writeVotingRuleIfChanged(r, previous *meeting.Round) {
 	assumed := w.firstElection()
 	if previous != nil && previous.Stated == nil {
 		assumed = previous
 	}
-	if w.forReading || !hasVotingRule(r) || w.conciseWinningRuleText(r, nil) == w.conciseWinningRuleText(assumed, nil) {
+	if w.forReading || !isCountedVoteOnCandidates(r) ||
+		w.conciseWinningRuleText(r, nil) == w.conciseWinningRuleText(assumed, nil) {
 		return
 	}
 	plurality := w.localise(lang.Text{"lấy từ cao xuống thấp", "the candidates with the most votes were chosen"})
@@ -118,8 +121,8 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 	if first := w.firstRound(w.m.Title(r.Title)); first == r || first.Item != r.Item {
 		w.writeElectionHeading(r)
 	}
-	w.writeRuleIfDifferent(r, previous)
-	w.writeParagraph(w.nomineeRemarks(r))
+	w.writeVotingRuleIfChanged(r, previous)
+	w.writeParagraph(w.secondedAndRemovedNomineesSentences(r))
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s", opening, s)
 		return
@@ -134,10 +137,10 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 	switch {
 	case r.Method == meeting.Consensus:
 		w.writeParagraphf("%s %s", opening, w.conciseElectionOutcomeText(r, false))
-	case w.isTooLongForBody(names):
+	case w.listNeedsAnnex(names):
 		title := w.localise(lang.Text{"kết quả %s", "%s"}, w.voteName(r))
-		reference := w.addAnnex(meeting.VoteKey(r.ID), "result", title, func() { w.writeResultTableByVotes(r) })
-		w.writeParagraphf("%s %s", opening, w.annexedResultSentence(r, reference))
+		reference := w.addAnnex(meeting.VoteKey(r.ID), "result", title, func() { w.writeResultTableSortedByVotes(r) })
+		w.writeParagraphf("%s %s", opening, w.referenceToResultAnnexSentence(r, reference))
 		w.writeParagraph(w.conciseElectionOutcomeText(r, true))
 	case !w.isVietnamese() && (w.settings.Persons || isShort) && !w.hasDetailedResult(r):
 		w.writeParagraphf("%s Votes: %s.", opening, w.englishVotesPerCandidateText(r))
@@ -146,7 +149,7 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 		w.writeParagraphf("%s %s %s", opening, w.votesPerCandidateSentence(r), w.conciseElectionOutcomeText(r, false))
 	default:
 		w.writeParagraph(opening)
-		w.writeResultTableByVotes(r)
+		w.writeResultTableSortedByVotes(r)
 		w.writeParagraph(w.conciseElectionOutcomeText(r, true))
 	}
 	w.writeDiscrepancies(r)
@@ -163,9 +166,9 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 	w.writeOverallResult(r)
 }
 
-// annexedResultSentence returns the sentence that stands for the result table of r
+// referenceToResultAnnexSentence returns the sentence that stands for the result table of r
 // in the body of the minutes. The parameter "reference" points to the annex.
-func (w *writer) annexedResultSentence(r *meeting.Round, reference string) string {
+func (w *writer) referenceToResultAnnexSentence(r *meeting.Round, reference string) string {
 	if r.Rates() {
 		return w.localise(lang.Text{"Số phiếu của từng người: %s.", "For the votes on each name, %s."}, reference)
 	}
@@ -211,7 +214,7 @@ func (w *writer) electionListLetter(title, item meeting.ID) string {
 		}
 	}
 	if at := slices.Index(titles, title); at >= 0 {
-		return letterMarker(at, len(titles))
+		return vietnameseListLetter(at, len(titles))
 	}
 	return ""
 }
@@ -275,19 +278,20 @@ func (w *writer) conciseElectionOutcomeText(r *meeting.Round, hasTable bool) str
 	case !w.isVietnamese() && w.m.Title(r.Title).Verb() != "":
 		return w.winnersSentence(r, v.Elected) + unfilled
 	case !w.isVietnamese() && !hasTable:
-		return w.resultSentence(w.electedOrProposedPhrase(r, v.Elected)+w.electedToClause(r), v.Elected) + unfilled
+		return w.sentenceFromResultAndWinners(w.electedOrProposedPhrase(r, v.Elected)+w.electedOfficeClause(r),
+			v.Elected) + unfilled
 	case w.hasCustomPhrase("votes.concluded", "votes.concluded-order", "votes.concluded-order-open"):
 		return w.declaredWinnersSentence(r) + unfilled
 	case hasTable:
 		return unfilled
 	}
-	return "Kết quả: " + w.joinNames(v.Elected) + " " + w.winnerLabel(r) + "." + unfilled
+	return "Kết quả: " + w.joinNames(v.Elected) + " " + w.vietnameseWordsForWinning(r) + "." + unfilled
 }
 
-// electedToClause returns the English words that name the office after "was
+// electedOfficeClause returns the English words that name the office after "was
 // elected", such as " as Chair" or " to the Committee". It returns "" for an
 // award, or if the organisation has its own wording for the result.
-func (w *writer) electedToClause(r *meeting.Round) string {
+func (w *writer) electedOfficeClause(r *meeting.Round) string {
 	office := w.officeOrAwardName(r)
 	switch {
 	case !w.isElection(r) || w.hasCustomPhrase("votes.result-office", "votes.concluded", "votes.concluded-order"):
@@ -303,9 +307,10 @@ func (w *writer) electedToClause(r *meeting.Round) string {
 var englishCommitteePattern = lazy.Regexp(
 	`^(?i)(?:the )?(?:\S+ )?(?:\S*committee|board|council|panel)(?: of .+)?$`)
 
-// winnerLabel returns the Vietnamese words for having won r. An award is only
+// vietnameseWordsForWinning returns the Vietnamese words for having won the vote
+// r, such as "được đề nghị" (is proposed). The winner of an award is only
 // proposed, because another organisation grants it.
-func (w *writer) winnerLabel(r *meeting.Round) string {
+func (w *writer) vietnameseWordsForWinning(r *meeting.Round) string {
 	if w.isElection(r) {
 		return w.localise(w.verbForWinningVote(r))
 	}
@@ -334,10 +339,10 @@ func (w *writer) votesPerCandidateSentence(r *meeting.Round) string {
 	return upperFirst(joinSemicolons(clauses)) + "."
 }
 
-// writeResultTableByVotes writes the result of the vote r as a table of candidates,
+// writeResultTableSortedByVotes writes the result of the vote r as a table of candidates,
 // with the most votes first. It shows the votes against only if there are some
 // and the voting rule counts them. A detailed result gets its full table instead.
-func (w *writer) writeResultTableByVotes(r *meeting.Round) {
+func (w *writer) writeResultTableSortedByVotes(r *meeting.Round) {
 	if w.hasDetailedResult(r) {
 		w.writeResultTable(r)
 		return
@@ -389,11 +394,11 @@ func (w *writer) conciseResultLabel(r *meeting.Round, n tally.NameResult) string
 		return ""
 	case !w.isVietnamese() || r.IsNobody(n.Name):
 	case n.Elected:
-		return upperFirst(w.winnerLabel(r))
+		return upperFirst(w.vietnameseWordsForWinning(r))
 	case isTied && next != nil:
 		return upperFirst(w.localise(nounForVotingMethod(next.Method))) + " " + w.roundLabel(next.Number)
 	case n.Passes && !isTied:
-		return "Không " + w.winnerLabel(r)
+		return "Không " + w.vietnameseWordsForWinning(r)
 	}
 	return w.candidateResultLabel(r, n)
 }

@@ -11,11 +11,11 @@ import (
 // A council decides many awards on one combined ballot paper. Its concise
 // minutes report them in one table, with the award beside each name.
 
-// awardVotesSharingTable returns the votes that share a combined ballot paper with
+// awardVotesReportedInSameTable returns the votes that share a combined ballot paper with
 // the vote r, if the minutes report them in one table. They must all be
 // declared votes on awards under the same rule, and need no explanation, as a
 // tie would. Otherwise it returns nil.
-func (w *writer) awardVotesSharingTable(r *meeting.Round) []*meeting.Round {
+func (w *writer) awardVotesReportedInSameTable(r *meeting.Round) []*meeting.Round {
 	usesTable := w.concise && w.meetingType.isCouncil && !w.forReading
 	if !usesTable || r.Sheet == "" || r.IsQuestion() || r.Rule.Weighted {
 		return nil

@@ -22,7 +22,7 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 		w.writeHeading(3, title)
 	}
 	w.writeCandidatesBeforeVote(r)
-	w.writeParagraph(w.nomineeRemarks(r))
+	w.writeParagraph(w.secondedAndRemovedNomineesSentences(r))
 	w.writeRepeatVoteReason(r)
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s", w.attendanceAtVoteSentences(r), s)
@@ -31,11 +31,11 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 	switch {
 	case r.Method != meeting.Consensus:
 		taken := timedText{lang.Same("%s at %s."), lang.Same("%s.")}
-		w.writeParagraphf("%s %s %s", w.formatTimedText(taken, voteTime(r), w.englishMethodAndSeats(r)),
+		w.writeParagraphf("%s %s %s", w.formatTextWithTimeIfKnown(taken, voteTime(r), w.englishMethodAndSeats(r)),
 			w.attendanceAtVoteSentences(r), w.paperAndVoteCountSentences(r))
 		w.writeDiscrepancies(r)
 		w.writeRollCallTable(r)
-		w.writeEnglishVotes(r)
+		w.writeEnglishVotesPerCandidate(r)
 	case !hasPassed(r):
 		w.writeConsensusQuestion(r)
 	}
@@ -79,9 +79,9 @@ func (w *writer) writeEnglishWinners(r *meeting.Round) {
 	}
 }
 
-// writeEnglishVotes writes the votes for each candidate in r, and the number
+// writeEnglishVotesPerCandidate writes the votes for each candidate in r, and the number
 // needed.
-func (w *writer) writeEnglishVotes(r *meeting.Round) {
+func (w *writer) writeEnglishVotesPerCandidate(r *meeting.Round) {
 	if w.hasDetailedResult(r) {
 		w.writeResultTable(r)
 		return

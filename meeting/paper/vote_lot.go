@@ -26,8 +26,9 @@ var (
 	}
 )
 
-// writeLots writes a line for each lot that was drawn during the count of r.
-func (w *writer) writeLots(r *meeting.Round) {
+// writeDrawingsOfLots writes a line for each time that lots were drawn to break a
+// tie while the vote r was counted.
+func (w *writer) writeDrawingsOfLots(r *meeting.Round) {
 	for _, lot := range r.Lots {
 		format, outcome := lotSentences, w.localise(unusedLotSentence)
 		if len(lot.Among) == 2 {
@@ -37,7 +38,7 @@ func (w *writer) writeLots(r *meeting.Round) {
 			outcome = w.localise(drawer.Outcome(lot.Draw), lot.Drawn)
 		}
 		witnesses := strings.TrimSuffix(lot.Witnesses, ".")
-		w.writeLabelled(w.formatTimedText(lotLabel, lot.At),
+		w.writeLabelled(w.formatTextWithTimeIfKnown(lotLabel, lot.At),
 			w.localise(format, lot.By, w.joinNames(lot.Among), lot.Drawn, witnesses)+" "+outcome)
 	}
 }

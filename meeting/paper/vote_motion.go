@@ -52,14 +52,14 @@ func (w *writer) writeAmendments(amendments []*meeting.Round) {
 		case w.isVietnamese() && (w.concise || a.Stated != nil):
 			w.writeConciseMotionVote(a, "đề nghị sửa đổi ("+lowerFirst(asClause(a.Subject))+")", w.moverSentence(a))
 		case w.isVietnamese():
-			opening := w.formatTimedTextInStyle(w.styleForDecisions(), timedText{
+			opening := w.formatStyledTextWithTimeIfKnown(w.styleForDecisions(), timedText{
 				lang.Text{
 					"Lúc %[3]s, Hội nghị %[1]s về đề nghị sửa đổi: %[2]s.", "At %[3]s, %[1]s on an amendment: %[2]s.",
 				},
 				lang.Text{"Hội nghị %s về đề nghị sửa đổi: %s.", "%s on an amendment: %s."},
 			}, a.Opened, methodNameOf(a), lowerFirst(asClause(a.Subject)))
 			w.writeVietnameseMotionVote(a, opening+" "+w.moverSentence(a))
-		case !w.usesNarrativeMotions():
+		case !w.writesMotionsAsFullSentences():
 			w.writeEnglishMotionVote(a, "AMENDMENT: "+w.motionAsSentence(a.Subject)+" "+w.moverSentence(a), "")
 		case a.State != meeting.Dropped:
 			w.writeEnglishMotionVote(a, w.americanMoverSentence(a, lowerFirst(asSentence(a.Subject))),
@@ -79,7 +79,7 @@ func (w *writer) resumesPostponedMotion(r *meeting.Round) bool {
 // which starts with the given opening words. For a roll call, each member's
 // answer follows.
 func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
-	opening += " " + w.pollDemandSentences(r)
+	opening += " " + w.describeDemandForPoll(r)
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s %s", opening, w.attendanceAtVoteSentences(r), s)
 		return
@@ -94,7 +94,7 @@ func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
 			w.outcomeUnlessVoid(r))
 	case r.Rule.Weighted:
 		w.writeParagraphf("%s %s %s Kết quả: %s. %s %s", opening, w.attendanceAtVoteSentences(r),
-			w.paperAndVoteCountSentences(r), weightedVotesPerSideText(w, r, n), w.explainWeightedResult(r),
+			w.paperAndVoteCountSentences(r), weightedForAgainstAbstainText(w, r, n), w.explainWeightedResult(r),
 			w.outcomeUnlessVoid(r))
 	default:
 		w.writeParagraphf("%s %s %s Đồng ý: %s; %s. %s %s %s",
@@ -192,7 +192,7 @@ func (w *writer) moverClause(r *meeting.Round) string {
 	}
 	moved := lang.Text{"người đề xuất: %s", "proposed by %s"}
 	seconded := lang.Text{"người tán thành: %s", "seconded by %s"}
-	if w.usesNarrativeMotions() {
+	if w.writesMotionsAsFullSentences() {
 		moved[lang.English] = "moved by %s"
 	}
 	var clauses []string

@@ -18,7 +18,7 @@ func (w *writer) motionDecisionText(r *meeting.Round) string {
 	case !w.isVietnamese():
 		return w.englishMotionDecision(r)
 	case r.Stated != nil:
-		return asSentence(upperFirst(vietnameseDecisionWithoutFigures(r, "")))
+		return asSentence(upperFirst(vietnameseUncountedMotionDecision(r, "")))
 	}
 	return asSentence(vietnameseMotionDecision(hasPassed(r), r.Subject))
 }
@@ -92,12 +92,12 @@ func isResolution(r *meeting.Round) bool {
 	return hasPassed(r) && r.State != meeting.Void && !strings.HasSuffix(name.Normalize(r.Subject), "?")
 }
 
-// englishMotionDecision returns the motion r and its outcome, without any
-// figures.
+// englishMotionDecision returns the text of the motion r and its outcome, without
+// any vote counts.
 func (w *writer) englishMotionDecision(r *meeting.Round) string {
 	switch {
-	case isUncountedNonResolution(r):
-		return w.englishDecisionWithoutFigures(r)
+	case isUncountedMotionNotWordedAsResolution(r):
+		return w.englishUncountedMotionDecision(r)
 	case isResolution(r):
 		return w.motionLine(r)
 	}

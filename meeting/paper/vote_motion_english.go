@@ -17,11 +17,11 @@ func (w *writer) writeEnglishMotion(r *meeting.Round) {
 	amendments := w.m.AmendmentsTo(r)
 	// The narrative says that somebody moved the motion, which may not be so.
 	wasMoved := w.moverSentence(r) != ""
-	if r.Stated != nil && len(amendments) == 0 && (!wasMoved || !w.usesNarrativeMotions()) {
-		w.writeEnglishMotionWithoutFigures(r)
+	if r.Stated != nil && len(amendments) == 0 && (!wasMoved || !w.writesMotionsAsFullSentences()) {
+		w.writeEnglishUncountedMotion(r)
 		return
 	}
-	if w.usesNarrativeMotions() {
+	if w.writesMotionsAsFullSentences() {
 		w.writeAmericanMotion(r, amendments)
 		return
 	}
@@ -34,9 +34,9 @@ func (w *writer) writeEnglishMotion(r *meeting.Round) {
 	w.writeEnglishMotionVote(r, w.motionLine(r), "")
 }
 
-// usesNarrativeMotions reports whether motions are written in full sentences,
+// writesMotionsAsFullSentences reports whether motions are written in full sentences,
 // as in American minutes. Custom phrases for the outcome turn this off.
-func (w *writer) usesNarrativeMotions() bool {
+func (w *writer) writesMotionsAsFullSentences() bool {
 	return w.American() && w.m.Phrases["votes.passed"] == "" && w.m.Phrases["votes.failed"] == ""
 }
 
@@ -95,7 +95,7 @@ func (w *writer) americanMoverSentence(r *meeting.Round, motion string) string {
 // the vote r on it. outcomeLead starts the result sentence in American minutes,
 // as in "The motion was", and is otherwise empty.
 func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead string) {
-	motion += " " + w.pollDemandSentences(r)
+	motion += " " + w.describeDemandForPoll(r)
 	if s := w.noResultSentence(r); s != "" {
 		w.writeParagraphf("%s %s", motion, s)
 		return
@@ -118,7 +118,7 @@ func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead st
 // is otherwise empty.
 func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) string {
 	if r.Stated != nil {
-		return upperFirst(strings.TrimSpace(outcomeLead+" "+StatedOutcome(lang.English, *r.Stated))) + "."
+		return upperFirst(strings.TrimSpace(outcomeLead+" "+DescribeUncountedOutcome(lang.English, *r.Stated))) + "."
 	}
 	n := r.Verdict.Names[0]
 	var outcome string

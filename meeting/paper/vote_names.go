@@ -31,7 +31,7 @@ func (s style) roundLabel(round int) string {
 // officeOrAwardName returns the name of the office or award that r decides, as
 // it was when r opened, for use in a sentence.
 func (w *writer) officeOrAwardName(r *meeting.Round) string {
-	return w.officeWithTermOrAwardName(w.isElection(r), w.officialElectionOrAwardName(r))
+	return w.electionOrAwardNameForSentence(w.isElection(r), w.officialElectionOrAwardName(r))
 }
 
 // officialElectionOrAwardName returns the official name of r's election or award. If that
@@ -43,11 +43,11 @@ func (w *writer) officialElectionOrAwardName(r *meeting.Round) string {
 	return r.Subject
 }
 
-// officeWithTermOrAwardName returns the name of an election or award in the
+// electionOrAwardNameForSentence returns the name of an election or award in the
 // form that fits in a sentence. For an election, it removes a leading "Election
 // of" or similar, and adds the term of office. The name of an award is
 // unchanged.
-func (w *writer) officeWithTermOrAwardName(isElection bool, name string) string {
+func (w *writer) electionOrAwardNameForSentence(isElection bool, name string) string {
 	if isElection {
 		return w.withTermOfOffice(trimElectionVerb(isElection, name))
 	}
@@ -70,11 +70,11 @@ func trimElectionVerb(isElection bool, name string) string {
 // as "bầu Trưởng Cụm" (to elect the head). Unlike votePurpose, it works before
 // any vote is held.
 func (w *writer) electionOrAwardPurpose(t *meeting.Title) string {
-	if purpose := w.recommendationPurpose(t); purpose != "" {
+	if purpose := w.vietnameseAwardVotePurpose(t); purpose != "" {
 		return purpose
 	}
 	isElection := t.Office != meeting.Award
-	return w.formatVotePurpose(isElection, w.officeWithTermOrAwardName(isElection, t.OnPaper()))
+	return w.formatVotePurpose(isElection, w.electionOrAwardNameForSentence(isElection, t.OnPaper()))
 }
 
 // isElection reports whether r elects someone to an office, as opposed to
@@ -87,7 +87,7 @@ func (w *writer) isElection(r *meeting.Round) bool {
 // votePurpose returns the purpose of the vote r on candidates as a phrase, such
 // as "bầu Trưởng Cụm năm 2021" (to elect the head for 2021).
 func (w *writer) votePurpose(r *meeting.Round) string {
-	if purpose := w.recommendationPurpose(w.m.Title(r.Title)); purpose != "" {
+	if purpose := w.vietnameseAwardVotePurpose(w.m.Title(r.Title)); purpose != "" {
 		return purpose
 	}
 	return w.formatVotePurpose(w.isElection(r), w.officeOrAwardName(r))
@@ -111,7 +111,7 @@ func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) str
 	text := w.phrase("votes.result", "danh hiệu", award, "số", w.formatCount(n), "loại", noun)
 	switch office := w.officeOrAwardName(r); {
 	case !w.isElection(r):
-	case w.usesElectedIntoWording(office) && !w.hasCustomPhrase("votes.result-office"):
+	case w.saysElectedIntoCommittee(office) && !w.hasCustomPhrase("votes.result-office"):
 		text = w.localise(lang.Text{"bầu %s %s vào %s", "elected %s %s to %s"}, w.formatCount(n), noun, office)
 	default:
 		text = w.phrase("votes.result-office", "số", w.formatCount(n), "loại", noun,
@@ -126,10 +126,10 @@ func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) str
 	return "were " + text
 }
 
-// usesElectedIntoWording reports whether the winners of an election to office are said to be
-// elected into it ("bầu vào"). That applies to a committee in Vietnamese, except at a
-// congress.
-func (s style) usesElectedIntoWording(office string) bool {
+// saysElectedIntoCommittee reports whether the minutes say that winners are
+// elected "into" the given office ("bầu vào"). Vietnamese minutes say so for a
+// committee, except at a congress.
+func (s style) saysElectedIntoCommittee(office string) bool {
 	return s.isVietnamese() && !s.meetingType.isCongress && committeePattern().MatchString(office)
 }
 
@@ -170,12 +170,12 @@ func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
 	if s := w.englishRecommendation(r, names, ""); s != "" {
 		return s
 	}
-	return w.resultSentence(w.electedOrProposedPhrase(r, names), names)
+	return w.sentenceFromResultAndWinners(w.electedOrProposedPhrase(r, names), names)
 }
 
-// resultSentence returns a sentence that gives the named winners a result, such
+// sentenceFromResultAndWinners returns a sentence that gives the named winners a result, such
 // as "was elected".
-func (w *writer) resultSentence(result string, names []string) string {
+func (w *writer) sentenceFromResultAndWinners(result string, names []string) string {
 	winners := w.joinNames(w.namesForSentence(names))
 	if w.isVietnamese() {
 		return upperFirst(result) + ": " + winners + "."

@@ -10,9 +10,10 @@ import (
 	"thuky/meeting/name"
 )
 
-// wordingForFiguresInSentences returns the [ballot.Wording] for figures inside a sentence. Unlike
-// those in a table, they may have a leading zero.
-func (w *writer) wordingForFiguresInSentences() ballot.Wording {
+// numberFormatsForSentences returns the settings for formatting vote counts
+// inside a sentence. Unlike numbers in a table, these may have a leading zero, as
+// in "02".
+func (w *writer) numberFormatsForSentences() ballot.Wording {
 	return ballot.Wording{Speaker: w, Number: w.formatCount}
 }
 
@@ -21,13 +22,13 @@ func (w *writer) wordingForFiguresInSentences() ballot.Wording {
 func (w *writer) outcomeText(r *meeting.Round) string {
 	if r.Rates() {
 		onlyFigures := lang.Text{"Số phiếu như trong bảng kết quả.", "The votes are as in the table."}
-		return cmp.Or(w.resultSentencesText(r, true), w.localise(onlyFigures)) + w.gradeDecisionSentences(r)
+		return cmp.Or(w.explainSpecialBallotResult(r, true), w.localise(onlyFigures)) + w.gradeDecisionSentences(r)
 	}
 	winners := upperFirst(w.noWinnerSentence(r))
 	if len(r.Verdict.Elected) > 0 {
 		winners = w.winnersSentence(r, r.Verdict.Elected)
 	}
-	return strings.TrimSpace(winners + w.unfilledSeatsSentence(r) + " " + w.resultSentencesText(r, true))
+	return strings.TrimSpace(winners + w.unfilledSeatsSentence(r) + " " + w.explainSpecialBallotResult(r, true))
 }
 
 // purposeAndOutcomeText returns sentences that give both the purpose and the
@@ -35,17 +36,18 @@ func (w *writer) outcomeText(r *meeting.Round) string {
 // otherwise say what the vote was about.
 func (w *writer) purposeAndOutcomeText(r *meeting.Round) string {
 	if r.Rates() {
-		return upperFirst(w.votePurpose(r)) + ". " + w.resultSentencesText(r, false)
+		return upperFirst(w.votePurpose(r)) + ". " + w.explainSpecialBallotResult(r, false)
 	}
 	return w.votePurposePrefix(r) + w.outcomeText(r)
 }
 
-// resultSentencesText returns the sentences that explain the result of the vote r on a
-// special ballot paper, such as a graded or ranked one, or "" if there are
-// none. hasTable is true if the reader also has the table of figures.
-func (w *writer) resultSentencesText(r *meeting.Round, hasTable bool) string {
+// explainSpecialBallotResult returns the sentences that explain the result of the
+// vote r, if voters graded or ranked the candidates or used another special
+// ballot paper. It returns "" if there are none. hasTable is true if a table of
+// the vote counts is printed too.
+func (w *writer) explainSpecialBallotResult(r *meeting.Round, hasTable bool) string {
 	var sentences []string
-	for _, finding := range r.ResultTable(w.wordingForFiguresInSentences(), r.Verdict).Findings {
+	for _, finding := range r.ResultTable(w.numberFormatsForSentences(), r.Verdict).Findings {
 		if !hasTable || !finding.InTable {
 			sentences = append(sentences, finding.Text)
 		}
@@ -53,8 +55,9 @@ func (w *writer) resultSentencesText(r *meeting.Round, hasTable bool) string {
 	return strings.Join(sentences, " ")
 }
 
-// gradeDecisionSentences reports each decision of the meeting on the levels in the graded
-// vote r, with its reason. Each report starts with a space.
+// gradeDecisionSentences reports the grades, such as Excellent, that the meeting
+// decided for candidates after the vote r, with the reason for each decision.
+// Each report starts with a space.
 func (w *writer) gradeDecisionSentences(r *meeting.Round) (text string) {
 	for _, d := range r.LevelDecisions {
 		decision := w.localise(lang.Text{"Hội nghị quyết định mức của %s", "The meeting decided the level of %s"},
@@ -64,9 +67,8 @@ func (w *writer) gradeDecisionSentences(r *meeting.Round) (text string) {
 	return text
 }
 
-// DescribeDecidedGrades lists the candidates on whom the meeting decided after the graded
-// vote r, each with their level, as in "An: Excellent; Ben: Good". It returns "" if r
-// is nil.
+// DescribeDecidedGrades lists the grades that the meeting decided for candidates
+// after the vote r, as in "An: Excellent; Ben: Good". It returns "" if r is nil.
 func DescribeDecidedGrades(r *meeting.Round, b meeting.LevelsDecided) string {
 	if r == nil {
 		return ""
@@ -83,11 +85,11 @@ func DescribeDecidedGrades(r *meeting.Round, b meeting.LevelsDecided) string {
 	return joinSemicolons(parts)
 }
 
-// ratingPurpose returns the purpose of a vote that rates the candidates of t,
+// purposeOfRatingVote returns the purpose of a vote that rates the candidates of t,
 // such as "đề nghị xếp loại đảng viên" (to propose grades for Party members). In
 // English it is the name of t. In Vietnamese, any verb that the secretary chose
 // precedes that name.
-func (w *writer) ratingPurpose(t *meeting.Title) string {
+func (w *writer) purposeOfRatingVote(t *meeting.Title) string {
 	subject := asClause(t.OnPaper())
 	if !w.isVietnamese() {
 		return subject
@@ -103,8 +105,9 @@ func (w *writer) ratingPurpose(t *meeting.Title) string {
 	return strings.Join(append(verb, lowerFirst(subject)), " ")
 }
 
-// figureWithPercentage returns a figure of row, followed by its percentage if it has one.
-func figureWithPercentage(row ballot.Row, column int) string {
+// formatCountWithPercentage returns the number in the given column of a row of
+// results, followed by its percentage if it has one, as in "12 (60%)".
+func formatCountWithPercentage(row ballot.Row, column int) string {
 	if column >= len(row.Shares) || row.Shares[column] == "" {
 		return row.Figures[column]
 	}

@@ -18,7 +18,7 @@ func (w *writer) paperAndVoteCountSentences(r *meeting.Round) string {
 	if !r.Method.Secret() {
 		return ""
 	}
-	return w.paperCountSentences(r) + w.votesOnPapersSentences(r)
+	return w.paperCountSentences(r) + w.votesCarriedByBallotPapersSentences(r)
 }
 
 // paperCountSentences returns the sentences with the numbers of ballot papers
@@ -62,8 +62,8 @@ func (w *writer) paperCountSentences(r *meeting.Round) string {
 	return text
 }
 
-// writeDiscrepancies writes which figures of r do not add up, if any, and why
-// the result was declared anyway.
+// writeDiscrepancies writes which counts of ballot papers or votes in r do not
+// add up, if any, and why the result was declared anyway.
 func (w *writer) writeDiscrepancies(r *meeting.Round) {
 	v := r.Verdict
 	if v.Balanced {

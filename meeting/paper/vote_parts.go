@@ -49,14 +49,14 @@ func motionTextOf(r *meeting.Round) motionText {
 func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 	text := motionTextOf(r)
 	switch {
-	case len(text.parts) == 0, w.usesNarrativeMotions() && r.State == meeting.Dropped:
+	case len(text.parts) == 0, w.writesMotionsAsFullSentences() && r.State == meeting.Dropped:
 		return false
 	case r.Division.Out != "": // the remaining motions appear with their own vote
 		w.writeParagraph(w.motionSetAsideSentence(r))
 		return true
 	}
 	movers := w.moverSentence(r)
-	if w.usesNarrativeMotions() {
+	if w.writesMotionsAsFullSentences() {
 		movers = ""
 	}
 	for i, s := range r.Together {
@@ -70,7 +70,7 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 		w.writeParagraph(movers)
 		w.writeAmendments(amendments)
 		movers = ""
-		if w.isVietnamese() || w.usesNarrativeMotions() {
+		if w.isVietnamese() || w.writesMotionsAsFullSentences() {
 			opening = w.localise(lang.Text{"Nội dung đưa ra biểu quyết:", "The motion then read:"})
 		}
 	}
@@ -85,11 +85,12 @@ func (w *writer) writeMultipartMotion(r *meeting.Round) bool {
 			lang.Text{"Lúc %[2]s, Hội nghị %[1]s về nội dung trên.", "At %[2]s, %[1]s."},
 			lang.Text{"Hội nghị %s về nội dung trên.", "%s."},
 		}
-		voteSentence := w.formatTimedTextInStyle(w.styleForDecisions(), format, w.putToVoteAt(r), methodNameOf(r))
+		voteSentence := w.formatStyledTextWithTimeIfKnown(w.styleForDecisions(), format, w.putToVoteAt(r),
+			methodNameOf(r))
 		w.writeVietnameseMotionVote(r, movers+" "+voteSentence)
-	case w.usesNarrativeMotions() && len(r.Together) > 0:
+	case w.writesMotionsAsFullSentences() && len(r.Together) > 0:
 		w.writeEnglishMotionVote(r, "", "The consent agenda was")
-	case w.usesNarrativeMotions():
+	case w.writesMotionsAsFullSentences():
 		w.writeEnglishMotionVote(r, "", "The motion was")
 	default:
 		w.writeEnglishMotionVote(r, movers, "")
@@ -105,9 +106,9 @@ func (w *writer) multipartMotionIntroduction(r *meeting.Round, resolved bool) st
 		word = "RESOLVED"
 	}
 	switch {
-	case w.usesNarrativeMotions() && together:
+	case w.writesMotionsAsFullSentences() && together:
 		return "The following were taken up as a consent agenda:"
-	case w.usesNarrativeMotions():
+	case w.writesMotionsAsFullSentences():
 		return w.americanMoverSentence(r, "the following:")
 	case together:
 		return w.localise(lang.Text{
@@ -145,7 +146,7 @@ func (w *writer) multipartDecisionText(r *meeting.Round) string {
 	opening := w.carriedMotionLine(strings.TrimSpace(upperFirst(lead)))
 	switch {
 	case r.Stated != nil:
-		opening = strings.TrimSpace(upperFirst(StatedOutcome(w.Lang(), *r.Stated)) + ": " + upperFirst(lead))
+		opening = strings.TrimSpace(upperFirst(DescribeUncountedOutcome(w.Lang(), *r.Stated)) + ": " + upperFirst(lead))
 	case w.isVietnamese() && lead == "":
 		// The opening has the verb, so the lines do not repeat it.
 		withoutVerb := func(line string) string {
@@ -170,7 +171,7 @@ func (w *writer) dividedMotionSentence(r *meeting.Round) string {
 	})
 	if at := slices.IndexFunc(r.Together, func(s *meeting.Submission) bool { return s.ID == r.Division.Out }); at >= 0 {
 		format := lang.Text{"Nội dung “%s” được tách ra để biểu quyết riêng", "“%s” was taken out for a separate vote"}
-		if w.usesNarrativeMotions() {
+		if w.writesMotionsAsFullSentences() {
 			format[lang.English] = "“%s” was removed from the consent agenda"
 		}
 		text = w.localise(format, asClause(r.Together[at].Question))
@@ -190,7 +191,7 @@ func (w *writer) minutesEntriesForUnvotedMotions(it *meeting.Item, place placeme
 	}
 	for _, s := range w.m.Waiting(it) {
 		entries = append(entries, w.newEntry(meeting.EntryKey("unvoted/"+s.ID), entrySource{placement: place}, func() {
-			w.writeWithInlineStyles(s.Question, func() {
+			w.writeWithAsterisksAsBoldOrItalic(s.Question, func() {
 				w.writeParagraph(w.localise(lang.Text{"Chưa đưa ra biểu quyết: “%s”.", "Not put to the vote: “%s”."},
 					asClause(s.Question)))
 			})
@@ -210,11 +211,11 @@ func (w *writer) writeSubmittedMotions() {
 				w.writeLabelled(label, "")
 				w.writeMarkup("", replacePastedBullets(s.Question))
 			case len(text.parts) == 0:
-				w.writeWithInlineStyles(s.Question, func() {
+				w.writeWithAsterisksAsBoldOrItalic(s.Question, func() {
 					w.writeLabelled(label, upperFirst(asSentence(text.lead)))
 				})
 			default:
-				w.writeWithInlineStyles(s.Question, func() {
+				w.writeWithAsterisksAsBoldOrItalic(s.Question, func() {
 					w.writeLabelled(label, upperFirst(text.lead))
 					w.writeNote(strings.Join(text.parts, "\n"))
 				})

@@ -11,9 +11,10 @@ import (
 // This file words what only a poll has: the show of hands that it replaced, and the
 // votes on each card of a roll call.
 
-// pollDemandSentences describes the demand for the poll r, and the result of any
-// show of hands before it. It returns "" for any other vote.
-func (w *writer) pollDemandSentences(r *meeting.Round) string {
+// describeDemandForPoll describes the demand that r be decided by a poll (a count
+// of each member's votes instead of raised hands), and the result of any show of
+// hands before it. It returns "" if r is not a poll.
+func (w *writer) describeDemandForPoll(r *meeting.Round) string {
 	if r.Demand == nil {
 		return ""
 	}
@@ -24,9 +25,10 @@ func (w *writer) pollDemandSentences(r *meeting.Round) string {
 	return strings.TrimSpace(ReplacedShowOfHandsSentence(w, *r.Demand, w.formatCount) + " " + demand)
 }
 
-// ReplacedShowOfHandsSentence returns a sentence with the result of a show of hands that a
-// poll has replaced, or "" if there was none. It omits abstentions, because a hand does not stand for the
-// proxies that its owner holds.
+// ReplacedShowOfHandsSentence returns a sentence with the result of a show of
+// hands that was followed by a poll (a count of each member's votes). It returns
+// "" if there was no show of hands. It omits abstentions, because a raised hand
+// does not represent the proxies that the voter holds.
 func ReplacedShowOfHandsSentence(l lang.Speaker, demand meeting.PollDemand, format Figures) string {
 	v, ok := demand.HandsResult()
 	if !ok {
@@ -91,7 +93,8 @@ func IgnoredProxyInstructionSentences(l lang.Speaker, m *meeting.Meeting, r *mee
 	return sentences
 }
 
-// DescribeVoteSplit names each side that has votes in s, as in "70 for, 30 against".
+// DescribeVoteSplit says how the votes in s are divided, as in "70 for, 30
+// against". It leaves out any choice that has no votes.
 func DescribeVoteSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {
 	var sides []string
 	add := func(votes meeting.Votes, format lang.Text) {
@@ -120,7 +123,7 @@ func (w *writer) writePollVotesByName(r *meeting.Round) {
 			sentences = append(sentences, asSentence(candidate.Name))
 		}
 		for _, side := range []tally.Mark{tally.Agree, tally.Disagree, tally.None} {
-			if voters := w.describePollVotersOnSide(r, i, side); len(voters) > 0 {
+			if voters := w.describePollVotersWhoChose(r, i, side); len(voters) > 0 {
 				sentences = append(sentences, w.localise(answerLabels[side])+": "+joinSemicolons(voters)+".")
 			}
 		}
@@ -128,9 +131,11 @@ func (w *writer) writePollVotesByName(r *meeting.Round) {
 	}
 }
 
-// describePollVotersOnSide returns the holder and the number of votes of each card that gave votes
-// to one side in the poll r, on the candidate at the given index.
-func (w *writer) describePollVotersOnSide(r *meeting.Round, candidate int, side tally.Mark) (voters []string) {
+// describePollVotersWhoChose lists the voters who made the given choice (side),
+// such as for or against, in the vote r. Each string has the holder of a voting
+// card and their number of votes. candidate is the index of the candidate who was
+// voted on.
+func (w *writer) describePollVotersWhoChose(r *meeting.Round, candidate int, side tally.Mark) (voters []string) {
 	for _, card := range r.Cards {
 		s, _ := r.CardVotes(candidate, card)
 		if s.On(side) == 0 {

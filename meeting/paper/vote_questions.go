@@ -62,8 +62,8 @@ func (w *writer) writeSharedPaperMotionsTable(r *meeting.Round) {
 		"One ballot paper was used for %s motions, each counted separately.",
 	}, w.formatCount(len(w.m.OnSheet(r))))
 	w.writeParagraphf("%s %s %s %s %s", opening, w.attendanceAtVoteSentences(first),
-		w.describeCombinedPaperCounts(first),
-		w.describeVotesNeededForMotion(first), w.motionRuleSourceSentence(first))
+		w.describePapersIssuedAndReturned(first),
+		w.describeVotesNeededForMotion(first), w.votingRuleCitationSentence(first))
 	t := Table{Columns: []Column{{Title: w.localise(lang.Text{"Nội dung", "Motion"}), Width: 20}}}
 	for _, title := range []lang.Text{
 		{"Hợp lệ", "Valid"},
@@ -108,7 +108,9 @@ func (w *writer) motionTableRows(r *meeting.Round) [][]string {
 	}
 }
 
-// motionTableRow returns the table row for n, a count of the motion r.
+// motionTableRow returns a row for the table of results of motions: the label,
+// the numbers of valid, invalid, for, against and abstaining votes, and the
+// outcome. n holds the vote counts of the motion r.
 func (w *writer) motionTableRow(r *meeting.Round, label string, n tally.NameResult, invalid int) []string {
 	outcome := lang.Text{"Không thông qua", "Lost"}
 	switch {

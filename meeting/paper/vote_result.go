@@ -58,7 +58,7 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 		w.writeParagraph(note)
 	}
 	w.writeCountStages(result.Stages)
-	w.writeLots(r)
+	w.writeDrawingsOfLots(r)
 }
 
 // writeVotesNeeded writes how many votes a candidate needs in r, and which
@@ -66,7 +66,7 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 // documents omit this if the most votes win.
 func (w *writer) writeVotesNeeded(r *meeting.Round) {
 	if !ballot.UsesMajority(r.Rule) {
-		w.writeParagraph(r.ResultTable(w.wordingForFiguresInSentences(), r.Verdict).Basis)
+		w.writeParagraph(r.ResultTable(w.numberFormatsForSentences(), r.Verdict).Basis)
 		return
 	}
 	if r.Rule.Threshold.Num == 0 && !w.isVietnamese() {
@@ -166,7 +166,7 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 			if !withShares {
 				return result.Rows[i].Figures[column]
 			}
-			return figureWithPercentage(result.Rows[i], column)
+			return formatCountWithPercentage(result.Rows[i], column)
 		})
 	}
 	outcome := func(i int) string { return cmp.Or(result.Rows[i].Outcome, w.candidateResultLabel(r, results[i])) }
@@ -245,7 +245,7 @@ func (w *writer) writeDeclaredResult(r *meeting.Round) {
 	if ballot.UsesMajority(r.Rule) {
 		text = w.declaredWinnersSentence(r) + w.unfilledSeatsSentence(r)
 	}
-	w.writeLabelled(w.formatTimedText(declaredResultLabel, r.Ended), text)
+	w.writeLabelled(w.formatTextWithTimeIfKnown(declaredResultLabel, r.Ended), text)
 }
 
 // declaredWinnersSentence names the winners of r with their votes, or says that
@@ -320,8 +320,9 @@ func (w *writer) unfilledSeatsSentence(r *meeting.Round) string {
 		return ""
 	case unfilled > 0 && (r.Uncounted() || v.Status == tally.Decided): // nobody is known to lack votes
 		return " " + w.seatOrAwardPhrase(w.isElection(r), "votes.seats-left", "số chỗ", w.formatSeats(r, unfilled))
-	case v.Status == tally.Short && len(tiedBelowThreshold(v)) > 0:
-		return w.tieSentence(r, tiedBelowThreshold(v)) + w.chooseByLanguage(" Số đồng ý này chưa đủ theo thể lệ.", "")
+	case v.Status == tally.Short && len(candidatesTiedWithTooFewVotes(v)) > 0:
+		return w.tieSentence(r, candidatesTiedWithTooFewVotes(v)) +
+			w.chooseByLanguage(" Số đồng ý này chưa đủ theo thể lệ.", "")
 	case v.Status == tally.Short:
 		return " " + w.seatOrAwardPhrase(w.isElection(r), "votes.seats-short",
 			"số chỗ", w.formatSeats(r, unfilled), "loại", w.candidateNounForVote(r))

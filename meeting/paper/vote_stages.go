@@ -11,8 +11,9 @@ import (
 // stagesPerTable is the number of stages whose figures fit across a page.
 const stagesPerTable = 5
 
-// writeCountStages writes the figures of a count in stages, and then a line that
-// explains each stage. It writes nothing if there are no stages.
+// writeCountStages writes the results of a count that has several stages, as in a
+// ranked vote: tables of the votes at each stage, and then a line that explains
+// each stage. It writes nothing if there are no stages.
 func (w *writer) writeCountStages(stages []ballot.Stage) {
 	for first := 0; first < len(stages); first += stagesPerTable {
 		w.writeBlocks(w.stageTable(stages[first:min(len(stages), first+stagesPerTable)], first+1))
@@ -22,8 +23,8 @@ func (w *writer) writeCountStages(stages []ballot.Stage) {
 	}
 }
 
-// stageTable returns a table with a column for each of the given stages. The
-// parameter "number" is the number of the first.
+// stageTable returns a table of the candidates' votes, with a column for each of
+// the given stages of a count. The columns are numbered starting from number.
 func (w *writer) stageTable(stages []ballot.Stage, number int) Table {
 	t := Table{Columns: []Column{{Title: w.localise(candidateColumn), Width: 9}}}
 	for _, row := range stages[0].Rows {
@@ -33,15 +34,16 @@ func (w *writer) stageTable(stages []ballot.Stage, number int) Table {
 		title := w.localise(lang.Same("%s: %s"), w.localise(ballot.StageLabel, number+i), stage.Title)
 		t.Columns = append(t.Columns, Column{Title: title, Width: 5, Align: Center})
 		for j, row := range stage.Rows {
-			t.Rows[j] = append(t.Rows[j], stageCell(row))
+			t.Rows[j] = append(t.Rows[j], formatVotesAtCountStage(row))
 		}
 	}
 	return t
 }
 
-// stageCell returns the votes in row, with their change and the outcome in
+// formatVotesAtCountStage returns a candidate's votes at one stage of a count,
+// for a table cell. Any change since the previous stage and any outcome follow in
 // brackets.
-func stageCell(row ballot.StageRow) string {
+func formatVotesAtCountStage(row ballot.StageRow) string {
 	remarks := slices.DeleteFunc([]string{row.Change, row.Outcome}, func(s string) bool { return s == "" })
 	if len(remarks) == 0 {
 		return row.Figure

@@ -19,23 +19,24 @@ var statedMethods = map[meeting.StatedMethod]lang.Text{
 	meeting.ByHands: {"giơ tay biểu quyết ", " by a show of hands"},
 }
 
-// StatedOutcome returns the outcome of a motion without figures as a clause, such
-// as "carried, with nobody against". Documents, screens and the room view all use
-// it.
-func StatedOutcome(l lang.Lang, s meeting.Statement) string {
+// DescribeUncountedOutcome returns the outcome of a motion whose votes were not
+// counted, as a clause such as "carried, with nobody against". Documents, screens
+// and the audience display all use it.
+func DescribeUncountedOutcome(l lang.Lang, s meeting.Statement) string {
 	method := statedMethods[s.By][l]
 	switch {
 	case l == lang.Vietnamese:
-		return method + vietnameseStatedVerb(s) + nobodyAgainstClause(s)
+		return method + vietnameseVerbForUncountedOutcome(s) + nobodyAgainstClause(s)
 	case s.Assent == meeting.Unanimous:
 		return s.Word.Name().In(l) + englishLevelOfSupportClause(s) + method
 	}
 	return s.Word.Name().In(l) + method + englishLevelOfSupportClause(s)
 }
 
-// vietnameseStatedVerb returns the verb of the statement s, with "nhất trí" if it
-// was unanimous. It may be empty for an election.
-func vietnameseStatedVerb(s meeting.Statement) string {
+// vietnameseVerbForUncountedOutcome returns the Vietnamese verb for the outcome s
+// of a vote that was not counted. It includes "nhất trí" (unanimously) if
+// everyone agreed. The result may be empty for an election.
+func vietnameseVerbForUncountedOutcome(s meeting.Statement) string {
 	verb := s.Word.Name().In(lang.Vietnamese)
 	switch {
 	case s.Assent != meeting.Unanimous:
@@ -68,12 +69,12 @@ func englishLevelOfSupportClause(s meeting.Statement) string {
 	return ""
 }
 
-// vietnameseDecisionWithoutFigures returns a clause that says what the meeting decided on
+// vietnameseUncountedMotionDecision returns a clause that says what the meeting decided on
 // the motion r, such as "ghi nhận: Báo cáo quý I". If object is not empty, it
 // replaces the motion's text. A verb that starts the text is not repeated.
-func vietnameseDecisionWithoutFigures(r *meeting.Round, object string) string {
+func vietnameseUncountedMotionDecision(r *meeting.Round, object string) string {
 	s := *r.Stated
-	verb, subject := vietnameseStatedVerb(s), bulletPattern().ReplaceAllString(asClause(r.Subject), "")
+	verb, subject := vietnameseVerbForUncountedOutcome(s), bulletPattern().ReplaceAllString(asClause(r.Subject), "")
 	rest, repeatsWord := strings.CutPrefix(lowerFirst(subject), s.Word.Name().In(lang.Vietnamese)+" ")
 	hasVerb := decisionVerbPattern().MatchString(subject)
 	switch {
@@ -89,46 +90,48 @@ func vietnameseDecisionWithoutFigures(r *meeting.Round, object string) string {
 	return verb + ": " + subject
 }
 
-// vietnameseSentenceWithoutFigures returns the sentence of the minutes that reports the
+// vietnameseUncountedMotionSentence returns the sentence of the minutes that reports the
 // motion r, which has no vote counts. If object is not empty, it replaces the
 // motion's text.
-func (w *writer) vietnameseSentenceWithoutFigures(r *meeting.Round, object string) string {
+func (w *writer) vietnameseUncountedMotionSentence(r *meeting.Round, object string) string {
 	sentence := asSentence(w.styleForDecisions().localise(lang.Text{"Hội nghị %s", "The meeting %s"},
-		statedMethods[r.Stated.By][lang.Vietnamese]+vietnameseDecisionWithoutFigures(r, object)))
+		statedMethods[r.Stated.By][lang.Vietnamese]+vietnameseUncountedMotionDecision(r, object)))
 	if r.Stated.Assent == meeting.NobodyAgainst {
 		sentence += " Không có ý kiến phản đối."
 	}
 	return sentence
 }
 
-// isUncountedNonResolution reports whether r is a motion without figures whose English text
-// is not worded as a resolution, such as "The Treasurer's report".
-func isUncountedNonResolution(r *meeting.Round) bool {
+// isUncountedMotionNotWordedAsResolution reports whether the votes on the motion
+// r were not counted, and its English text is not worded as a resolution. "The
+// Treasurer's report" is an example of such a text.
+func isUncountedMotionNotWordedAsResolution(r *meeting.Round) bool {
 	return r.Stated != nil && !strings.HasPrefix(upperFirst(name.Normalize(r.Subject)), "That ")
 }
 
-// englishDecisionWithoutFigures returns the outcome and text of the motion r, as in
+// englishUncountedMotionDecision returns the outcome and text of the motion r, as in
 // "Received: The Treasurer's report."
-func (w *writer) englishDecisionWithoutFigures(r *meeting.Round) string {
-	return upperFirst(StatedOutcome(lang.English, *r.Stated)) + ": " + w.motionAsSentence(r.Subject)
+func (w *writer) englishUncountedMotionDecision(r *meeting.Round) string {
+	return upperFirst(DescribeUncountedOutcome(lang.English, *r.Stated)) + ": " + w.motionAsSentence(r.Subject)
 }
 
-// writeEnglishMotionWithoutFigures writes the motion r, which has no figures and no
-// amendments.
-func (w *writer) writeEnglishMotionWithoutFigures(r *meeting.Round) {
-	if !isUncountedNonResolution(r) {
+// writeEnglishUncountedMotion writes the motion r in English minutes. It is for a
+// motion that has no amendments and whose votes were not counted.
+func (w *writer) writeEnglishUncountedMotion(r *meeting.Round) {
+	if !isUncountedMotionNotWordedAsResolution(r) {
 		w.writeEnglishMotionVote(r, w.motionLine(r)+" "+w.moverSentence(r), "")
 		return
 	}
-	w.writeParagraphf("%s %s %s", w.englishDecisionWithoutFigures(r), w.moverSentence(r), w.recusedMembersSentence(r))
+	w.writeParagraphf("%s %s %s", w.englishUncountedMotionDecision(r), w.moverSentence(r), w.recusedMembersSentence(r))
 	if r.State == meeting.Void {
 		w.writeParagraph(w.voidedVoteSentence(r))
 	}
 }
 
-// writeElectionWithoutFigures writes the winners of the election or award r, which has no
-// figures. Concise minutes list the candidates only if some of them lost.
-func (w *writer) writeElectionWithoutFigures(r *meeting.Round) {
+// writeUncountedElection writes the winners of the election or award r, whose
+// votes were not counted. Concise minutes list the candidates only if some of
+// them lost.
+func (w *writer) writeUncountedElection(r *meeting.Round) {
 	// A Vietnamese result names its own subject, so a single one needs no heading.
 	needsHeading := !w.isVietnamese() || w.electionListLetter(r.Title, r.Item) != ""
 	if first := w.firstRound(w.m.Title(r.Title)); needsHeading && (first == r || first.Item != r.Item) {
@@ -137,7 +140,8 @@ func (w *writer) writeElectionWithoutFigures(r *meeting.Round) {
 	if !w.concise || len(r.Verdict.Elected) < len(r.Candidates) {
 		w.writeCandidatesBeforeVote(r)
 	}
-	w.writeParagraphf("%s %s%s %s", w.nomineeRemarks(r), w.winnersSentenceWithoutFigures(r), w.unfilledSeatsSentence(r),
+	w.writeParagraphf("%s %s%s %s", w.secondedAndRemovedNomineesSentences(r), w.uncountedElectionWinnersSentence(r),
+		w.unfilledSeatsSentence(r),
 		w.recusedMembersSentence(r))
 	if r.State == meeting.Void {
 		w.writeParagraph(w.voidedVoteSentence(r))
@@ -146,27 +150,28 @@ func (w *writer) writeElectionWithoutFigures(r *meeting.Round) {
 	w.writeOverallResult(r)
 }
 
-// winnersSentenceWithoutFigures names the winners of the election or award r, which has no
-// figures.
-func (w *writer) winnersSentenceWithoutFigures(r *meeting.Round) string {
+// uncountedElectionWinnersSentence returns a sentence that names the winners of
+// the election or award r, whose votes were not counted.
+func (w *writer) uncountedElectionWinnersSentence(r *meeting.Round) string {
 	s, winners := *r.Stated, r.Verdict.Elected
 	result := w.electedOrProposedPhrase(r, winners)
 	if w.isVietnamese() {
 		return w.styleForDecisions().localise(lang.Text{"Hội nghị %s: %s%s.", "The meeting %s: %s%s."},
-			strings.TrimSpace(vietnameseStatedVerb(s)+" "+result), w.joinNames(winners), nobodyAgainstClause(s))
+			strings.TrimSpace(vietnameseVerbForUncountedOutcome(s)+" "+result), w.joinNames(winners),
+			nobodyAgainstClause(s))
 	}
 	manner := englishLevelOfSupportClause(s)
 	if s.Word == meeting.WordAgreed {
 		manner = cmp.Or(manner, " by agreement")
 	}
 	return cmp.Or(w.englishRecommendation(r, winners, manner),
-		w.resultSentence(result+w.electedToClause(r)+manner, winners))
+		w.sentenceFromResultAndWinners(result+w.electedOfficeClause(r)+manner, winners))
 }
 
-// nomineeRemarks returns sentences that name the nominees who were proposed and
+// secondedAndRemovedNomineesSentences returns sentences that name the nominees who were proposed and
 // seconded, and those who left the list because they took another post. It returns
 // "" unless r is the first round of an election or award.
-func (w *writer) nomineeRemarks(r *meeting.Round) string {
+func (w *writer) secondedAndRemovedNomineesSentences(r *meeting.Round) string {
 	t := w.m.Title(r.Title)
 	if t == nil || w.firstRound(t) != r {
 		return ""
@@ -187,10 +192,10 @@ func (w *writer) nomineeRemarks(r *meeting.Round) string {
 		"%s được đưa ra khỏi danh sách do một kết quả bầu trước đó; kết quả ấy nay không còn hiệu lực.",
 		"%s had left the list because of an earlier election result, which no longer stands.",
 	}
-	remarks := strings.TrimSpace(w.sentenceAboutNames(seconded,
+	remarks := strings.TrimSpace(w.singularOrPluralSentenceAboutNames(seconded,
 		lang.Text{"Việc đề cử %s đã có người đề xuất và người tán thành.", "%s was proposed and seconded."},
 		lang.Text{"Việc đề cử %s đã có người đề xuất và người tán thành.", "%s were proposed and seconded."},
-	) + " " + w.sentenceAboutNames(dropped,
+	) + " " + w.singularOrPluralSentenceAboutNames(dropped,
 		lang.Text{
 			"%s đã được bầu vào chức danh khác nên không còn trong danh sách.",
 			"%s had taken another post and left the list.",
@@ -200,12 +205,12 @@ func (w *writer) nomineeRemarks(r *meeting.Round) string {
 			"%s had taken other posts and left the list.",
 		},
 	))
-	return strings.TrimSpace(remarks + " " + w.sentenceAboutNames(droppedInVain, lapsed, lapsed))
+	return strings.TrimSpace(remarks + " " + w.singularOrPluralSentenceAboutNames(droppedInVain, lapsed, lapsed))
 }
 
-// sentenceAboutNames formats the sentence for one name or for several. It returns
+// singularOrPluralSentenceAboutNames formats the sentence for one name or for several. It returns
 // "" if there are no names.
-func (w *writer) sentenceAboutNames(names []string, one, several lang.Text) string {
+func (w *writer) singularOrPluralSentenceAboutNames(names []string, one, several lang.Text) string {
 	switch len(names) {
 	case 0:
 		return ""

@@ -21,10 +21,10 @@ func (w *writer) tieSentence(r *meeting.Round, names []string) string {
 		"số chỗ", w.formatSeats(r, r.Vacant()), "tên", w.joinNames(names))
 }
 
-// tiedBelowThreshold returns the candidates who tied without getting enough
+// candidatesTiedWithTooFewVotes returns the candidates who tied without getting enough
 // votes to win. They are the unelected candidates with the most votes, if they
 // outnumber the open seats. It returns nil if there is no such tie.
-func tiedBelowThreshold(v tally.Verdict) []string {
+func candidatesTiedWithTooFewVotes(v tally.Verdict) []string {
 	topVotes := 1
 	var names []string
 	for _, n := range v.Names {
@@ -46,7 +46,7 @@ func tiedBelowThreshold(v tally.Verdict) []string {
 // equal votes.
 func Tie(v tally.Verdict) bool {
 	if v.Status == tally.Short {
-		return len(tiedBelowThreshold(v)) > 0
+		return len(candidatesTiedWithTooFewVotes(v)) > 0
 	}
 	return v.Status == tally.Tied
 }

@@ -25,17 +25,18 @@ var weightedBaseNouns = map[tally.Base]lang.Text{
 	tally.Cast:     {"phiếu tán thành và không tán thành", "vote(s) cast"},
 }
 
-// WeightedBaseName returns the name of a total of votes from which a majority can be
+// NameOfTotalForMajority returns the name of a total of votes from which a majority can be
 // calculated, such as "votes present".
-func WeightedBaseName(l lang.Speaker, base tally.Base) string {
+func NameOfTotalForMajority(l lang.Speaker, base tally.Base) string {
 	return l.T(lang.Same("%s"), weightedBaseNouns[base])
 }
 
-// isCountedByWeight reports whether r has figures, and they are votes instead of
-// heads.
-func isCountedByWeight(r *meeting.Round) bool { return r.Rule.Weighted && !r.Uncounted() }
+// hasWeightedVoteCounts reports whether the votes in r were counted, under a rule
+// that gives members different numbers of votes, such as one for each share.
+func hasWeightedVoteCounts(r *meeting.Round) bool { return r.Rule.Weighted && !r.Uncounted() }
 
-// voteCountFormatter returns the function that formats the votes on a name in r.
+// voteCountFormatter returns the function that formats a number of votes for a
+// candidate or motion in the vote r.
 func (w *writer) voteCountFormatter(r *meeting.Round) Figures {
 	if !r.Rule.Weighted {
 		return w.formatCount
@@ -43,9 +44,10 @@ func (w *writer) voteCountFormatter(r *meeting.Round) Figures {
 	return func(n int) string { return r.FormatVotes(w.Speaks(), n) }
 }
 
-// DescribeWeightedVotesPerSide returns a phrase for the votes on each side of the motion r, whose
-// rule is weighted: for, against and abstaining. Each has its share of the base of
-// n, if it is part of that base. The last phrase is omitted if nobody abstained.
+// DescribeWeightedVotesPerSide returns phrases with the votes for, against and
+// abstaining on the motion r, on which members had different numbers of votes. A
+// phrase includes a percentage if its votes count towards the total from which
+// the majority is calculated. Abstentions are omitted if there are none.
 func DescribeWeightedVotesPerSide(l lang.Speaker, r *meeting.Round, n tally.NameResult) []string {
 	side := func(format lang.Text, votes int, isInBase bool) string {
 		phrase := l.T(format, r.FormatVotes(l.Speaks(), votes))
@@ -64,15 +66,16 @@ func DescribeWeightedVotesPerSide(l lang.Speaker, r *meeting.Round, n tally.Name
 	return sides
 }
 
-// weightedVotesPerSideText returns one phrase with the weighted votes for, against and
+// weightedForAgainstAbstainText returns one phrase with the weighted votes for, against and
 // abstaining on the motion r.
-func weightedVotesPerSideText(l lang.Speaker, r *meeting.Round, n tally.NameResult) string {
+func weightedForAgainstAbstainText(l lang.Speaker, r *meeting.Round, n tally.NameResult) string {
 	return strings.Join(DescribeWeightedVotesPerSide(l, r, n), ", ")
 }
 
-// WeightedResultNotes returns sentences about the votes that the result v of the motion r
-// does not show: those that were calculated, not cast, or held by members with an
-// interest. The rule of r must be weighted.
+// WeightedResultNotes returns sentences that explain the result v of the motion
+// r, on which members must have had different numbers of votes. They report votes
+// that were calculated instead of counted, votes that were not cast, and votes of
+// members with a conflict of interest.
 func WeightedResultNotes(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []string) {
 	format := func(votes meeting.Votes) string { return r.Weighting.FormatVotes(l.Speaks(), votes) }
 	if sentence, ok := calculatedRestSentences[v.Names[0].Computed]; ok {
@@ -90,7 +93,7 @@ func WeightedResultNotes(l lang.Speaker, r *meeting.Round, v tally.Verdict) (not
 	}
 	if all, ok := r.ResultWithInterestedVotes(v); ok {
 		notes = append(notes, l.T(lang.Text{"Nếu tính cả số phiếu đó: %s.", "With those votes: %s."},
-			weightedVotesPerSideText(l, r, all)))
+			weightedForAgainstAbstainText(l, r, all)))
 	}
 	return notes
 }
@@ -113,9 +116,10 @@ var castingVoteDecided = lang.Text{
 	"The votes were equal, and the Chair's casting vote decided.",
 }
 
-// explainWeightedResult returns the sentences that follow the figures of the motion
-// r: the votes needed, any casting vote, and [WeightedResultNotes]. The full record also
-// cites the source of the rule.
+// explainWeightedResult returns the sentences that follow the vote counts of the
+// motion r, on which members had different numbers of votes. They give the votes
+// needed, any casting vote by the chair, and [WeightedResultNotes]. Unabridged
+// minutes also cite the source of the voting rule.
 func (w *writer) explainWeightedResult(r *meeting.Round) string {
 	var sentences []string
 	switch n := r.Verdict.Names[0]; {
@@ -124,7 +128,7 @@ func (w *writer) explainWeightedResult(r *meeting.Round) string {
 	case n.Agree < n.Base || !w.concise:
 		sentences = append(sentences, Needed(w, r.Method, r.Rule, n, w.voteCountFormatter(r)))
 	}
-	if source := w.motionRuleSourceSentence(r); source != "" {
+	if source := w.votingRuleCitationSentence(r); source != "" {
 		sentences = append(sentences, source)
 	}
 	return strings.Join(slices.Concat(sentences, WeightedResultNotes(w, r, r.Verdict),
@@ -132,9 +136,9 @@ func (w *writer) explainWeightedResult(r *meeting.Round) string {
 		" ")
 }
 
-// motionRuleSourceSentence cites the source of the rule for the motion r. It returns "" if
+// votingRuleCitationSentence cites the source of the rule for the motion r. It returns "" if
 // there is none, and in concise minutes.
-func (w *writer) motionRuleSourceSentence(r *meeting.Round) string {
+func (w *writer) votingRuleCitationSentence(r *meeting.Round) string {
 	source := asClause(r.Source)
 	if source == "" || w.concise {
 		return ""
@@ -142,8 +146,9 @@ func (w *writer) motionRuleSourceSentence(r *meeting.Round) string {
 	return w.localise(lang.Text{"Căn cứ: %s.", "Source: %s."}, source)
 }
 
-// englishWeightedOutcome returns the outcome of the motion r with its figures and
-// their explanation. The parameter "outcome" is its beginning, such as "Carried".
+// englishWeightedOutcome returns the result of the motion r in English, with its
+// vote counts and their explanation. It is for a vote in which members had
+// different numbers of votes. outcome holds the opening words, such as "Carried".
 func (w *writer) englishWeightedOutcome(r *meeting.Round, outcome string) string {
 	switch {
 	case r.ByName:
@@ -151,5 +156,5 @@ func (w *writer) englishWeightedOutcome(r *meeting.Round, outcome string) string
 	case r.Method == meeting.Poll:
 		outcome += " on a poll"
 	}
-	return outcome + ": " + weightedVotesPerSideText(w, r, r.Verdict.Names[0]) + ". " + w.explainWeightedResult(r)
+	return outcome + ": " + weightedForAgainstAbstainText(w, r, r.Verdict.Names[0]) + ". " + w.explainWeightedResult(r)
 }

@@ -204,8 +204,8 @@ func (w *writer) writePhrase(key string, pairs ...any) { w.writeParagraph(w.phra
 // agenda item.
 func (w *writer) writeSectionHeading(key string) {
 	switch {
-	case w.hasNumberedParts():
-		w.writeHeading(1, strings.ToUpper(w.numberedLabel(key)))
+	case w.dividesMinutesIntoNumberedParts():
+		w.writeHeading(1, strings.ToUpper(w.headingWithPartNumber(key)))
 	case w.isVietnamese():
 		w.writeHeading(1, w.phrase(key)+":")
 	default:
@@ -215,7 +215,7 @@ func (w *writer) writeSectionHeading(key string) {
 
 // writeField writes s after a bold label, which is the phrase with the given
 // key.
-func (w *writer) writeField(key, s string) { w.writeLabelled(w.numberedLabel(key), s) }
+func (w *writer) writeField(key, s string) { w.writeLabelled(w.headingWithPartNumber(key), s) }
 
 // writeSection calls the given function and inserts a heading above its output.
 // If the function writes nothing, the heading is omitted.

@@ -61,11 +61,11 @@ func classifyWords(text string) (c cellContent, hasCommonName bool) {
 	common := honorific != "" || words.hasCommonName()
 	shaped := len(words) <= maxNameWords && words.isCapitalised()
 	switch {
-	case words.startsWith(organisationStart) && !words.namesOffice():
+	case words.startsWith(organisationStart) && !words.mentionsJobTitle():
 		return otherText, false
-	case !common && words.namesOffice():
+	case !common && words.mentionsJobTitle():
 		return officeText, false
-	case !shaped, !common && words.namesOrganisation():
+	case !shaped, !common && words.mentionsOrganisationOrPlace():
 		return otherText, false
 	case len(words) == 1 && honorific == "":
 		return singleWord, common
@@ -115,7 +115,7 @@ func examineColumn(sample []Line, at int) columnEvidence {
 		if hasCommonName {
 			e.common++
 		}
-		if c == otherText && splitPhrase(truncate(cell)).namesOrganisation() {
+		if c == otherText && splitPhrase(truncate(cell)).mentionsOrganisationOrPlace() {
 			organisations++
 		}
 		if n, err := strconv.Atoi(strings.Trim(cell, "().")); err == nil && n == sequence+1 {
@@ -136,12 +136,12 @@ func examineColumn(sample []Line, at int) columnEvidence {
 	return e
 }
 
-// mayContinuePreviousNameColumn reports whether a column of sample may hold the rest of the
+// mayHoldRestOfPreviousColumnsNames reports whether a column of sample may hold the rest of the
 // names in the column before it. It ignores lines that have no such name, such
 // as the signatures below a short list.
-func mayContinuePreviousNameColumn(sample []Line, at int) bool {
+func mayHoldRestOfPreviousColumnsNames(sample []Line, at int) bool {
 	named := slices.DeleteFunc(slices.Clone(sample), func(l Line) bool { return l.cell(at-1) == "" })
-	return examineColumn(named, at).hasNameWords()
+	return examineColumn(named, at).mayHoldNamesOrNameParts()
 }
 
 // hasNames reports whether the cells look like the names of different people.
@@ -152,8 +152,10 @@ func (e columnEvidence) hasNames() bool {
 // hasCommonNames reports whether the cells are almost certainly people's names.
 func (e columnEvidence) hasCommonNames() bool { return e.hasNames() && e.commonNames }
 
-// hasNameWords reports whether the cells may be names or parts of names.
-func (e columnEvidence) hasNameWords() bool { return e.content == fullName || e.content == singleWord }
+// mayHoldNamesOrNameParts reports whether the cells may be names or parts of names.
+func (e columnEvidence) mayHoldNamesOrNameParts() bool {
+	return e.content == fullName || e.content == singleWord
+}
 
 // hasGivenNames reports whether the cells are single words, and enough of them
 // are common given names.
@@ -162,14 +164,15 @@ func (e columnEvidence) hasGivenNames() bool {
 	return e.content == singleWord && (e.commonNames || e.common >= enough)
 }
 
-// isUnlikeHeading reports whether the cells are of a type that a heading rarely is.
-func (e columnEvidence) isUnlikeHeading() bool {
+// holdsContentRareInHeadings reports whether the column's cells hold something
+// that is rarely used as a heading, such as numbers or people's full names.
+func (e columnEvidence) holdsContentRareInHeadings() bool {
 	return !slices.Contains([]cellContent{noContent, otherText, singleWord}, e.content)
 }
 
-// hasNoWords reports whether several cells show that the column holds numbers,
+// holdsNumbersOrAddresses reports whether several cells show that the column holds numbers,
 // codes or addresses.
-func (e columnEvidence) hasNoWords() bool {
+func (e columnEvidence) holdsNumbersOrAddresses() bool {
 	return e.filled > 1 && slices.Contains([]cellContent{phoneNumber, networkAddress, figure}, e.content)
 }
 
@@ -188,11 +191,11 @@ func inferFieldsFromCells(columns []Column) {
 	wordsSeen := false
 	for i := range columns {
 		c := &columns[i]
-		switch open := c.hasNoMeaningYet(); {
+		switch open := c.isStillUnidentified(); {
 		case c.explicit:
 		case c.cells.content == networkAddress && (open || c.Field == Phone): // "Contact"
 			c.Field, c.recognised = Ignored, true
-		case c.isPersonName && c.part != wholeName && c.cells.hasNoWords(): // years under "Last"
+		case c.isPersonName && c.part != wholeName && c.cells.holdsNumbersOrAddresses(): // years under "Last"
 			c.Field, c.isPersonName = Ignored, false
 		case c.cells.content == phoneNumber && (open || c.Field == Number) && !has(Phone):
 			c.setInferredField(Phone)
@@ -205,14 +208,16 @@ func inferFieldsFromCells(columns []Column) {
 		case c.cells.counting && open && !wordsSeen && !has(Number):
 			c.setInferredField(Number)
 		}
-		if c.cells.filled > 0 && !c.cells.hasNoWords() {
+		if c.cells.filled > 0 && !c.cells.holdsNumbersOrAddresses() {
 			wordsSeen = true
 		}
 	}
 }
 
-// hasNoMeaningYet reports whether nothing has given c a meaning yet.
-func (c Column) hasNoMeaningYet() bool {
+// isStillUnidentified reports whether the import has not yet decided what the
+// column c contains: its heading is unknown, and it has been neither assigned to
+// a field nor skipped.
+func (c Column) isStillUnidentified() bool {
 	return !c.recognised && c.Field == Ignored && c.skipReason == ""
 }
 

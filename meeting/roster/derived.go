@@ -13,9 +13,10 @@ import (
 // A series holds one number for each imported row.
 type series []meeting.Points
 
-// scoreSeries returns the series that another column may be derived from: each
-// column of scores, and the members' own and final totals.
-func (r *Roster) scoreSeries(rows []Row) []series {
+// scoreColumnsAndTotals returns the numbers from which another column of the
+// imported table might have been calculated: each column of scores, the totals
+// that members gave themselves, and their final totals.
+func (r *Roster) scoreColumnsAndTotals(rows []Row) []series {
 	own, final := make(series, len(rows)), make(series, len(rows))
 	all, byColumn := []series{own, final}, map[int]series{}
 	for i, row := range rows {
@@ -49,11 +50,12 @@ func unsignedColumnNumbers(lines []Line, at int) series {
 	return values
 }
 
-// isDerivedFrom reports whether s is, in every row, the rank by one of sources,
-// or the difference or sum of two of them. It requires enough rows and variety
-// to make a coincidence unlikely. A few small scores easily resemble a rank, so
-// a rank needs more variety unless heading, the column's title, announces it.
-func (s series) isDerivedFrom(sources []series, heading string) bool {
+// isRankSumOrDifferenceOf reports whether the column of numbers s was calculated
+// from the columns in sources: it ranks the rows by one of them, or is the sum or
+// difference of two. It requires enough rows and different values to make a
+// coincidence unlikely. A few small scores easily resemble ranks, so ranks need
+// more different values unless the column's heading says that it holds ranks.
+func (s series) isRankSumOrDifferenceOf(sources []series, heading string) bool {
 	const minRows, minPlaces = 3, 6
 	if len(s) < minRows || slices.Min(s) == slices.Max(s) {
 		return false

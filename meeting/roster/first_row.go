@@ -5,9 +5,10 @@ import (
 	"strings"
 )
 
-// A rowFinder notices where the rows of a table begin, while the lines of a
-// worksheet are tried as its header from the top. Cells alone cannot identify a
-// header, because names also lie below a title and below every other row.
+// A rowFinder finds the first data row of a table while each line of a worksheet,
+// from the top down, is tried as the table's header. Having names below it does
+// not make a line the header, because a title and every data row have names below
+// them too.
 type rowFinder struct {
 	lines   []Line
 	found   bool
@@ -15,8 +16,9 @@ type rowFinder struct {
 	columns []Column // the evidence of the cells below it
 }
 
-// isTitleOrDataRow reports whether the line that h treats as a header is a title or one
-// of the rows. best is the most likely header above it.
+// isTitleOrDataRow reports whether the possible header h is really a title above
+// the table or one of its data rows. best is the most likely header among the
+// lines above h.
 func (f *rowFinder) isTitleOrDataRow(h, best header) bool {
 	l := f.lines[h.at]
 	if f.found { // only headings can start another table
@@ -32,9 +34,9 @@ func (f *rowFinder) isTitleOrDataRow(h, best header) bool {
 	return isRow
 }
 
-// hasLineOfHeadings reports whether the line above the first row has several texts
+// hasHeadingsAboveFirstDataRow reports whether the line above the first row has several texts
 // and spans the table. It is then a header, even if no heading is understood.
-func (f *rowFinder) hasLineOfHeadings() bool {
+func (f *rowFinder) hasHeadingsAboveFirstDataRow() bool {
 	if f.at == 0 {
 		return false
 	}
@@ -43,13 +45,13 @@ func (f *rowFinder) hasLineOfHeadings() bool {
 		isAsWideAsTable(above, sampleLines(f.lines[f.at:]))
 }
 
-// hasMemberNameIn reports whether l has a name in the column of people's names
-// under h.
+// hasMemberNameIn reports whether the line l has a person's name in the column
+// that, according to the header h, lists the members.
 func (h header) hasMemberNameIn(l Line) bool {
 	member := h.memberColumn()
 	cell := l.cell(member.At)
 	own, _ := classifyCell(cell)
-	return member.isPersonName && member.cells.hasNameWords() &&
+	return member.isPersonName && member.cells.mayHoldNamesOrNameParts() &&
 		own == member.cells.content && !headingSuggestsNames(cell)
 }
 
@@ -61,7 +63,7 @@ func looksLikeDataRow(l Line, columns []Column) bool {
 		cell := l.cell(c.At)
 		own, hasCommonName := classifyCell(cell)
 		isAmongNames := c.cells.commonNames && hasCommonName
-		isTelling := c.cells.isUnlikeHeading() || isAmongNames
+		isTelling := c.cells.holdsContentRareInHeadings() || isAmongNames
 		isPersonal := hasCommonName || own == networkAddress || own == phoneNumber
 		isHeading := parseHeading(cell).recognised
 		switch alike := isTelling && own == c.cells.content; {
@@ -80,15 +82,16 @@ func looksLikeDataRow(l Line, columns []Column) bool {
 	return balance > 0
 }
 
-// mayBeHeaderOrMember reports whether nothing tells if l, the first line of the
-// table, is its header or a member. "Plot Holder" and "Kofi Ward" look alike.
-func (h header) mayBeHeaderOrMember(l Line) bool {
+// couldBeEitherHeaderOrMemberRow reports whether it is impossible to tell if l,
+// the first line of a table, is the header or a member's row. For example, the
+// heading "Plot Holder" looks like the name "Kofi Ward".
+func (h header) couldBeEitherHeaderOrMemberRow(l Line) bool {
 	member := h.memberColumn()
 	isHeader := h.end > h.at
 	decides := func(c Column) bool {
 		own, _ := classifyCell(l.cell(c.At))
-		fitsRows := own == noContent || (c.cells.isUnlikeHeading() && own == c.cells.content)
-		isEvidence := c.recognised || c.cells.isUnlikeHeading()
+		fitsRows := own == noContent || (c.cells.holdsContentRareInHeadings() && own == c.cells.content)
+		isEvidence := c.recognised || c.cells.holdsContentRareInHeadings()
 		return c.At != member.At && isEvidence && (!isHeader || !fitsRows)
 	}
 	if !member.Inferred || slices.ContainsFunc(h.columns, decides) {

@@ -41,7 +41,7 @@ func (r Roster) Letterhead() Letterhead {
 			h.City, dated = strings.Trim(dateLine[1], ".… "), firstYear(text)
 		default:
 			organisation, title := cutListTitle(text)
-			if splitPhrase(organisation).namesOrganisation() {
+			if splitPhrase(organisation).mentionsOrganisationOrPlace() {
 				organisations = append(organisations, organisation)
 			}
 			h.Year = cmp.Or(h.Year, firstYear(title))
@@ -96,9 +96,10 @@ var (
 	recentYearPattern = lazy.Regexp(`\b20\d\d\b`)
 )
 
-// ProposeOrganisationAndYear returns the organisation and year for a new meeting of the given type.
-// The type's own organisation takes precedence. The year is that of h only for
-// a yearly meeting, because other meetings are about the current year.
+// ProposeOrganisationAndYear suggests the organisation and year for a new meeting
+// of the type t, from the lines above an imported member list. An organisation
+// that t specifies takes precedence. The list's year is used only for a yearly
+// meeting, because other meetings are about the current year.
 func (h Letterhead) ProposeOrganisationAndYear(t meeting.Template, currentYear int) (organisation string, year int) {
 	year = currentYear
 	if t.Form.Every == meeting.Yearly {

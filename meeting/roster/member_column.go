@@ -14,10 +14,10 @@ const (
 	lastPart  = 3
 )
 
-// nameMeaningInHeading returns the meaning of the words for a name within a heading that is
-// not recognised as a whole, such as "Student last name". It reports whether
-// there are any.
-func nameMeaningInHeading(title string) (meaning, bool) {
+// findPersonNameTermInHeading looks for a term for a person's name within a
+// longer column heading, such as "last name" in "Student last name". It returns
+// what the term means, and reports whether it found one.
+func findPersonNameTermInHeading(title string) (meaning, bool) {
 	const maxHeadingWords, maxPhraseWords = 8, 3
 	words := strings.Fields(name.Search(stripHeading(truncate(title))))
 	words = words[:min(len(words), maxHeadingWords)]
@@ -38,42 +38,44 @@ func nameMeaningInHeading(title string) (meaning, bool) {
 // headingSuggestsNames reports whether a heading has a word for a name or for a
 // position, such as "Trustee".
 func headingSuggestsNames(title string) bool {
-	_, found := nameMeaningInHeading(title)
-	return found || splitPhrase(truncate(title)).namesOffice()
+	_, found := findPersonNameTermInHeading(title)
+	return found || splitPhrase(truncate(title)).mentionsJobTitle()
 }
 
-// makeNamePart makes c a part of a personal name, on the evidence of its cells.
-func (c *Column) makeNamePart(part int) {
+// markAsPartOfPersonName marks the column c as holding the given part of people's
+// names, such as the family name. It records that this was guessed from the
+// cells.
+func (c *Column) markAsPartOfPersonName(part int) {
 	c.setInferredField(Representative)
 	c.isPersonName, c.part = true, part
 }
 
-// indexOfNamePart returns the index of the first filled column with the given
+// indexOfColumnWithNamePart returns the index of the first filled column with the given
 // part of a personal name, or -1.
-func indexOfNamePart(columns []Column, part int) int {
+func indexOfColumnWithNamePart(columns []Column, part int) int {
 	return slices.IndexFunc(columns, func(c Column) bool {
 		return c.isPersonName && c.part == part && c.cells.filled > 0
 	})
 }
 
-// findNameParts finds given and family names under headings that are not
+// markGivenAndFamilyNameColumns finds given and family names under headings that are not
 // recognised. It does nothing if a column holds whole names.
-func findNameParts(columns []Column) {
-	lacks := func(part int) bool { return indexOfNamePart(columns, part) < 0 }
+func markGivenAndFamilyNameColumns(columns []Column) {
+	lacks := func(part int) bool { return indexOfColumnWithNamePart(columns, part) < 0 }
 	if !lacks(wholeName) {
 		return
 	}
 	for i, c := range columns {
-		if !c.hasNoMeaningYet() || !c.cells.hasNameWords() {
+		if !c.isStillUnidentified() || !c.cells.mayHoldNamesOrNameParts() {
 			continue
 		}
-		if hint, _ := nameMeaningInHeading(c.Title); hint.part != wholeName && lacks(hint.part) {
-			columns[i].makeNamePart(hint.part)
+		if hint, _ := findPersonNameTermInHeading(c.Title); hint.part != wholeName && lacks(hint.part) {
+			columns[i].markAsPartOfPersonName(hint.part)
 		}
 	}
 	given, most := -1, 0
 	for i, c := range columns {
-		if c.hasNoMeaningYet() && c.cells.hasGivenNames() && c.cells.common > most {
+		if c.isStillUnidentified() && c.cells.hasGivenNames() && c.cells.common > most {
 			given, most = i, c.cells.common
 		}
 	}
@@ -85,12 +87,13 @@ func findNameParts(columns []Column) {
 			continue
 		}
 		c := &columns[i]
-		mayBeSurnames := c.cells.content == singleWord && c.cells.distinct && !splitPhrase(c.Title).namesOrganisation()
-		if lacks(lastPart) && c.hasNoMeaningYet() && mayBeSurnames {
-			c.makeNamePart(lastPart)
+		mayBeSurnames := c.cells.content == singleWord && c.cells.distinct && !splitPhrase(c.Title).
+			mentionsOrganisationOrPlace()
+		if lacks(lastPart) && c.isStillUnidentified() && mayBeSurnames {
+			c.markAsPartOfPersonName(lastPart)
 		}
 		if c.isPersonName && c.part == lastPart {
-			columns[given].makeNamePart(firstPart)
+			columns[given].markAsPartOfPersonName(firstPart)
 		}
 	}
 }
@@ -100,8 +103,8 @@ func findNameParts(columns []Column) {
 // Columns that are empty or only repeat a part of it are ignored: an online
 // form adds its own "Name" column even if one of its questions asks for a name.
 func reconcileNameColumns(columns []Column, sample []Line) {
-	whole, last := indexOfNamePart(columns, wholeName), indexOfNamePart(columns, lastPart)
-	if whole >= 0 && last >= 0 && indexOfNamePart(columns, firstPart) < 0 &&
+	whole, last := indexOfColumnWithNamePart(columns, wholeName), indexOfColumnWithNamePart(columns, lastPart)
+	if whole >= 0 && last >= 0 && indexOfColumnWithNamePart(columns, firstPart) < 0 &&
 		!repeatsPartOfFullName(sample, columns[last], columns[whole]) {
 		columns[whole].part, whole = firstPart, -1
 	}
@@ -162,7 +165,7 @@ func (c Column) likelihoodOfListingMembers(membersArePeople bool) memberColumnLi
 		return secondaryHeading
 	case c.explicit && !namesMembers:
 		return noClaim
-	case isHeaded && c.cells.hasNoWords() &&
+	case isHeaded && c.cells.holdsNumbersOrAddresses() &&
 		(membersArePeople || c.isPersonName): // an organisation may be called "A05"
 		return contradictedClaim
 	case namesMembers, !membersArePeople && c.Field == Unit:
@@ -232,7 +235,7 @@ func chooseMemberColumn(columns []Column, membersArePeople bool) {
 			if c.part == wholeName || member.part == wholeName {
 				c.skip(Twice)
 			}
-		case c.isMember && c.cells.hasNoWords() && !c.explicit: // membership numbers
+		case c.isMember && c.cells.holdsNumbersOrAddresses() && !c.explicit: // membership numbers
 			c.Field = Ignored
 		case membersArePeople && ofPeople && (c.Field == Unit || c.isGroup):
 			c.Field, c.part = Office, 1
@@ -246,23 +249,23 @@ func chooseMemberColumn(columns []Column, membersArePeople bool) {
 // member column, or might hold the rest of their names. best is the likelihood
 // of the chosen column.
 func (c Column) isAlternativeMemberColumn(member Column, best memberColumnLikelihood, membersArePeople bool) bool {
-	if !c.hasNoMeaningYet() || best == usersChoice || !c.cells.distinct {
+	if !c.isStillUnidentified() || best == usersChoice || !c.cells.distinct {
 		return false
 	}
 	isGuess := best < secondaryHeading
 	switch {
 	case !membersArePeople && (member.isPersonName || member.isGroup) && c.At < member.At:
 		return hasLetter(c.Title) // it may list the organisations that these people represent
-	case isGuess && c.At < member.At && c.cells.organisations && !splitPhrase(member.Title).namesOffice():
+	case isGuess && c.At < member.At && c.cells.organisations && !splitPhrase(member.Title).mentionsJobTitle():
 		return true // the names may be those of their proxies
-	case c.cells.hasNoWords(), !membersArePeople && !member.isPersonName:
+	case c.cells.holdsNumbersOrAddresses(), !membersArePeople && !member.isPersonName:
 		return false
 	case !membersArePeople && isGuess:
 		return true
 	case c.cells.hasCommonNames():
-		return isGuess || !member.cells.hasNameWords()
+		return isGuess || !member.cells.mayHoldNamesOrNameParts()
 	case best <= misplacedNames:
-		return c.cells.hasNameWords()
+		return c.cells.mayHoldNamesOrNameParts()
 	case best == commonNames: // rarer names are still names
 		return c.cells.hasNames() && (c.At < member.At || headingSuggestsNames(c.Title))
 	}
@@ -281,9 +284,10 @@ func (r Roster) CheckMemberColumn() error {
 	return noHeaderError(r.Sheet, r.sheets)
 }
 
-// flagIncompleteNames skips as Ambiguous the unexplained words beside a member
-// column that holds only given names or only family names.
-func flagIncompleteNames(columns []Column) {
+// markPossibleNamePartsAmbiguous handles a member column that holds only given
+// names or only family names. An unidentified column next to it may hold the rest
+// of the names, so if its cells look like names, it is skipped as Ambiguous.
+func markPossibleNamePartsAmbiguous(columns []Column) {
 	isMember := func(c Column) bool { return c.Field == Unit }
 	at := slices.IndexFunc(columns, isMember)
 	if at < 0 || slices.ContainsFunc(columns[at+1:], isMember) {
@@ -293,7 +297,7 @@ func flagIncompleteNames(columns []Column) {
 	isSurname := member.part == lastPart && member.cells.content == singleWord
 	isPartial := member.part == firstPart || isSurname
 	for i := max(0, at-1); isPartial && i < min(at+2, len(columns)); i++ {
-		if c := &columns[i]; c.hasNoMeaningYet() && c.cells.hasNameWords() {
+		if c := &columns[i]; c.isStillUnidentified() && c.cells.mayHoldNamesOrNameParts() {
 			c.skip(Ambiguous)
 		}
 	}

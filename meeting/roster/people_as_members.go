@@ -85,7 +85,7 @@ func (r Row) Person() Row {
 	// form "O'Brien, Seán".
 	before, after, _ := strings.Cut(text, ",")
 	rest := splitPhrase(after)
-	followsList := r.surnameFirst && !rest.namesOffice()
+	followsList := r.surnameFirst && !rest.mentionsJobTitle()
 	hasOfficeElsewhere := r.Representative.Office != "" && mayBeGivenNames(rest)
 	if who.Name == "" || continuesName(before, after) || followsList || hasOfficeElsewhere {
 		who = normalizeHonorific(meeting.Person{Name: text})

@@ -45,9 +45,10 @@ var (
 	OwnerWords = lang.Text{"chủ sở hữu", "owner"}
 )
 
-// measureInHeading returns what the stakes under a heading measure, or OneVoteEach
-// if the heading does not suggest stakes.
-func measureInHeading(title string) meeting.Measure {
+// votingWeightUnitInHeading returns the unit by which a column with the given
+// heading weights members' votes, such as shares or floor area. It returns
+// OneVoteEach if the heading suggests no such unit.
+func votingWeightUnitInHeading(title string) meeting.Measure {
 	if strings.Contains(title, "%") {
 		return meeting.Percentage
 	}
@@ -60,9 +61,10 @@ func measureInHeading(title string) meeting.Measure {
 	return meeting.OneVoteEach
 }
 
-// matchWeightedHeading interprets the headings that only a list of owners or
-// shareholders has. The result is not recognised if votes are not weighted.
-func (rh readHints) matchWeightedHeading(title string) parsedHeading {
+// parseOwnerOrShareholderHeading interprets a column heading that only a list of
+// owners or shareholders has, such as "Flat" or "Shares". It recognises nothing
+// if the meeting gives each member one vote.
+func (rh readHints) parseOwnerOrShareholderHeading(title string) parsedHeading {
 	if rh.measure == meeting.OneVoteEach {
 		return parsedHeading{}
 	}
@@ -73,15 +75,16 @@ func (rh readHints) matchWeightedHeading(title string) parsedHeading {
 		return parsedHeading{meaning: meanings["member"], recognised: true}
 	case flatHeadingPattern().MatchString(key):
 		return parsedHeading{meaning: meanings["group"], recognised: true}
-	case measureInHeading(title) != meeting.OneVoteEach:
+	case votingWeightUnitInHeading(title) != meeting.OneVoteEach:
 		return parsedHeading{meaning: meanings["votes"], recognised: true}
 	}
 	return parsedHeading{}
 }
 
-// WithStakesIfWeighted interprets the list again for a meeting whose votes are weighted, so
-// that it gives the members' stakes. It returns r unchanged for any other meeting.
-func (r Roster) WithStakesIfWeighted(m *meeting.Meeting) Roster {
+// RereadWithVotingWeights reads the member list again to include how much each
+// member owns, such as shares or floor area, if that decides their number of
+// votes in the meeting m. It returns r unchanged for any other meeting.
+func (r Roster) RereadWithVotingWeights(m *meeting.Meeting) Roster {
 	hints := r.hints
 	hints.measure, hints.numbers = m.Weighting.Measure, m.Info.Locale.Lang()
 	hasStakes := m.IsWeighted() || r.columnOf(Stake) >= 0
@@ -94,9 +97,11 @@ func (r Roster) WithStakesIfWeighted(m *meeting.Meeting) Roster {
 	return r
 }
 
-// chooseStakeColumn keeps one column of stakes: the user's choice, or else the
-// first that has the meeting's measure, or else the first with figures.
-func (rh readHints) chooseStakeColumn(columns []Column) {
+// chooseVotingWeightColumn picks the one column that decides each member's number
+// of votes, such as "Shares", and ignores the other columns that could. It
+// prefers the user's choice, then the first column in the unit that the meeting
+// uses, then the first with numbers.
+func (rh readHints) chooseVotingWeightColumn(columns []Column) {
 	at, best := -1, 0
 	for i, c := range columns {
 		if c.Field != Stake {
@@ -108,7 +113,7 @@ func (rh readHints) chooseStakeColumn(columns []Column) {
 			rank = 3
 		case c.cells.content == fullName, c.cells.content == singleWord:
 			rank = 0 // such as the class of the shares
-		case measureInHeading(c.Title) == rh.measure:
+		case votingWeightUnitInHeading(c.Title) == rh.measure:
 			rank = 2
 		}
 		if rank > best {
@@ -121,25 +126,29 @@ func (rh readHints) chooseStakeColumn(columns []Column) {
 	}
 }
 
-// StakeMeasure returns what the stakes in the list measure, or OneVoteEach if it has
-// none.
+// StakeMeasure returns the unit by which the imported list weights members'
+// votes, such as shares or floor area. It returns OneVoteEach if the list has no
+// such column.
 func (r Roster) StakeMeasure() meeting.Measure {
 	i := slices.IndexFunc(r.Columns, func(c Column) bool { return c.Field == Stake })
 	if i < 0 {
 		return meeting.OneVoteEach
 	}
-	return cmp.Or(measureInHeading(r.Columns[i].Title), r.hints.measure, meeting.StatedVotes)
+	return cmp.Or(votingWeightUnitInHeading(r.Columns[i].Title), r.hints.measure, meeting.StatedVotes)
 }
 
 // clearDecimalPattern matches a number whose last comma or full stop must be the
 // decimal mark, because it is not followed by exactly three digits.
 var clearDecimalPattern = lazy.Regexp(`([.,])(?:\d{1,2}|\d{4,})(?:\D*|\s*m2)$`)
 
-// A stakeReader parses the stake in a line. It returns 0 for an empty cell.
+// A stakeReader parses how much a member owns, such as their number of shares,
+// from a line of the imported table. It returns 0 for an empty cell.
 type stakeReader func(Line) (meeting.Stake, error)
 
-// newStakeReader returns the reader for a table, or nil if it has no stakes. If a mark in
-// one cell may be either a decimal mark or a separator, the other lines decide.
+// newStakeReader returns a function that parses how much a member owns, such as
+// shares or floor area, from one of lines. It returns nil if the table has no
+// such column. If a number such as "1,250" could be read in two ways, the other
+// lines decide which character is the decimal mark.
 func (r *Roster) newStakeReader(lines []Line) stakeReader {
 	at, measure, numbers := r.columnOf(Stake), r.StakeMeasure(), r.hints.numbers
 	if at < 0 {
@@ -182,8 +191,9 @@ func (r *Roster) apartmentLabel(c Column, cell string) string {
 	}
 }
 
-// planStake adds the change of the member's stake to changes, if the row has one.
-func (e *Entry) planStake(current *meeting.Unit, changes []Change) []Change {
+// appendVotingWeightChange appends a change to changes if the imported row e
+// gives the member a new voting weight, such as a different number of shares.
+func (e *Entry) appendVotingWeightChange(current *meeting.Unit, changes []Change) []Change {
 	if e.Stake == 0 || e.Stake == current.Stake {
 		return changes
 	}
@@ -195,10 +205,12 @@ func (e *Entry) planStake(current *meeting.Unit, changes []Change) []Change {
 	return append(changes, change)
 }
 
-// planWeighting sets p.Weighting and p.ListedStake, given the meeting before the
-// import. The list decides the measure only if no member has a stake yet, and the
-// known total only if the meeting has none.
-func (p *Plan) planWeighting(m *meeting.Meeting) {
+// planWeightedVotingSettings works out how votes will be weighted after the
+// import (p.Weighting), and how much the listed members will own in total
+// (p.ListedStake). m is the meeting before the import. The imported list sets the
+// unit, such as shares, only if no member has an amount yet. It sets the total
+// for the whole organisation only if m has none.
+func (p *Plan) planWeightedVotingSettings(m *meeting.Meeting) {
 	p.Weighting = m.Weighting
 	if p.Roster.StakeMeasure() == meeting.OneVoteEach {
 		return
@@ -221,7 +233,8 @@ func (p *Plan) planWeighting(m *meeting.Meeting) {
 	}
 }
 
-// changedStakes returns the stakes that the import changes.
+// changedStakes returns the new voting weight, such as a number of shares, of
+// each member for whom the import changes it.
 func (p Plan) changedStakes() (stakes []meeting.MemberStake) {
 	for _, e := range p.Entries {
 		if e.changesStake && e.State != Refused {

@@ -11,7 +11,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// A wordClass is a label in words.txt.
+// A wordClass is a category of words, such as job titles or common given names.
+// The file words.txt lists the words in each category.
 type wordClass string
 
 const (
@@ -80,11 +81,13 @@ func (p phrase) startsWith(class wordClass) bool {
 	return false
 }
 
-// namesOffice reports whether p has a word for a position, such as "Treasurer".
-func (p phrase) namesOffice() bool { return p.hasWordOfClass(officeWord) || p.startsWith(officeStart) }
+// mentionsJobTitle reports whether p has a word for a position, such as "Treasurer".
+func (p phrase) mentionsJobTitle() bool {
+	return p.hasWordOfClass(officeWord) || p.startsWith(officeStart)
+}
 
-// namesOrganisation reports whether p has a word for an organisation or a place.
-func (p phrase) namesOrganisation() bool {
+// mentionsOrganisationOrPlace reports whether p has a word for an organisation or a place.
+func (p phrase) mentionsOrganisationOrPlace() bool {
 	return p.hasWordOfClass(organisationWord) || p.startsWith(organisationStart)
 }
 

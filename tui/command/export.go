@@ -137,7 +137,7 @@ func (p *program) exportMeeting(
 	}
 	if len(documents) == 0 && len(paths) > 0 {
 		// The default set, on which scripts rely, has that list only for a congress.
-		if p.errIsTerminal && !m.Info.Form.Congress() && paper.AttachesDelegates(m) {
+		if p.errIsTerminal && !m.Info.Form.Congress() && paper.MinutesAttachDelegateList(m) {
 			fmt.Fprintln(p.errOut, p.translate(text.ExportDelegatesHint))
 		}
 		lacking = slices.DeleteFunc(lacking, func(k paper.Kind) bool { return !k.AppliesTo(m) })

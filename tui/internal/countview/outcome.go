@@ -35,7 +35,7 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 			carried, lost = text.AmendmentCarried, text.AmendmentLost
 		}
 		if r.Stated != nil {
-			carried = lang.Same(text.Capitalise(paper.StatedOutcome(f.Lang, *r.Stated)) + ".")
+			carried = lang.Same(text.Capitalise(paper.DescribeUncountedOutcome(f.Lang, *r.Stated)) + ".")
 		}
 		outcome := widget.Strong.Span("✗ " + f.T(lost))
 		if v.Names[0].Passes {

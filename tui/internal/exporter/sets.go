@@ -63,7 +63,7 @@ func (s documentSet) nonEmptyDocuments(m *meeting.Meeting, available []string) [
 			return slices.Contains(s.documents, "draft") && m.Signing.IsZero()
 		case "scores":
 			if slices.Contains(s.documents, "minutes") {
-				return !paper.AttachesScores(m)
+				return !paper.MinutesAttachScoreTable(m)
 			}
 		case "draft":
 			return m.Phase() == meeting.Planned || !m.Signing.IsZero()

@@ -94,11 +94,11 @@ func parseTypedRoster(lines []string, m *meeting.Meeting) (roster.Roster, error)
 		return roster.Roster{}, nil
 	}
 	r, err := roster.Find([]roster.Sheet{sheet}, "")
-	r = r.WithStakesIfWeighted(m)
+	r = r.RereadWithVotingWeights(m)
 	table := !errors.Is(err, roster.ErrNoHeader) && hasHeaderRow(r)
 	if !table {
 		r, err = roster.Find([]roster.Sheet{withStandardColumns(sheet, m.Weighting.Measure)}, "")
-		r = r.WithStakesIfWeighted(m)
+		r = r.RereadWithVotingWeights(m)
 		// Line 0 is the header that withStandardColumns added.
 		r.Left = slices.DeleteFunc(r.Left, func(l roster.Left) bool { return l.Line == 0 })
 	}

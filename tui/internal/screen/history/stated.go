@@ -14,7 +14,9 @@ import (
 // election.
 func (d describer) uncountedResultDetails(b meeting.ResultStated) eventDetails {
 	if b.Title == "" {
-		details := eventDetails{qualifier: paper.StatedOutcome(d.Lang, b.Statement), subject: text.OneLine(b.Question)}
+		details := eventDetails{
+			qualifier: paper.DescribeUncountedOutcome(d.Lang, b.Statement), subject: text.OneLine(b.Question),
+		}
 		if b.Round != "" {
 			details.subject = d.roundName(b.Round)
 		}

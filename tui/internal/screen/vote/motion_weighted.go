@@ -60,7 +60,7 @@ func majorityBaseLabelFunc(c *ui.Context) func(tally.Base) string {
 	if !c.Meeting.IsWeighted() {
 		return ui.LabelFunc(c, text.Bases)
 	}
-	return func(base tally.Base) string { return paper.WeightedBaseName(c, base) }
+	return func(base tally.Base) string { return paper.NameOfTotalForMajority(c, base) }
 }
 
 // motionRuleActions returns the palette command that sets the meeting's default

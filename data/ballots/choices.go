@@ -20,17 +20,19 @@ type answer struct {
 	text string
 }
 
-// namesCandidates reports whether a names candidates, as an answer to a single-choice
-// or checkbox question does.
-func (a answer) namesCandidates() bool { return parseMark(a.text) == invalidMark }
+// containsCandidateNames reports whether the answer consists of candidates' names,
+// like an answer to a single-choice or checkbox question.
+func (a answer) containsCandidateNames() bool { return parseMark(a.text) == invalidMark }
 
-// isForOrAgainst reports whether a votes for or against.
-func (a answer) isForOrAgainst() bool { return !a.namesCandidates() && parseMark(a.text) != tally.None }
+// isForOrAgainst reports whether the answer is a vote for or against.
+func (a answer) isForOrAgainst() bool {
+	return !a.containsCandidateNames() && parseMark(a.text) != tally.None
+}
 
-// countAnswers counts the answers to a form's only question. If they name
+// countOnlineFormAnswers counts the answers to a form's only question. If they name
 // candidates, it starts the count again with those names, in order of appearance.
-func (r *ballotReader) countAnswers() error {
-	choice, vote := slices.IndexFunc(r.answers, answer.namesCandidates), slices.IndexFunc(r.answers,
+func (r *ballotReader) countOnlineFormAnswers() error {
+	choice, vote := slices.IndexFunc(r.answers, answer.containsCandidateNames), slices.IndexFunc(r.answers,
 		answer.isForOrAgainst)
 	if choice >= 0 && vote >= 0 {
 		return r.errorAt(r.answers[choice].line, r.namesStart, lang.Text{
@@ -73,7 +75,7 @@ func (r *ballotReader) countAnswers() error {
 // readChoices returns the names in the answers, and for each answer the indexes
 // of the names that it chooses. "Abstain" chooses nobody.
 func (r *ballotReader) readChoices(seats int) (names []string, chosen [][]int, err error) {
-	separator, err := r.choiceSeparator(seats)
+	separator, err := r.detectNameSeparator(seats)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -107,12 +109,12 @@ func (r *ballotReader) readChoices(seats int) (names []string, chosen [][]int, e
 	return names, chosen, nil
 }
 
-// choiceSeparator returns the text between the names in an answer. Downloads use
+// detectNameSeparator returns the text between the names in an answer. Downloads use
 // a semicolon, but Google Sheets uses a comma, which may also be part of a name.
 // A comma separates names if one of them is also a whole answer. For one seat, all
 // of them must be, because "Approve, with changes" may be offered beside "Approve".
 // If the answers only suggest a separator, it returns an error.
-func (r *ballotReader) choiceSeparator(seats int) (string, error) {
+func (r *ballotReader) detectNameSeparator(seats int) (string, error) {
 	const semicolon, comma = ";", ", "
 	if slices.ContainsFunc(r.answers, func(a answer) bool { return strings.Contains(a.text, semicolon) }) {
 		return semicolon, nil
@@ -127,7 +129,7 @@ func (r *ballotReader) choiceSeparator(seats int) (string, error) {
 			case !seen:
 				seenIn[part] = a.text
 			case other == a.text:
-			case other == part && seats == 1 && !areAllWholeAnswers(strings.Split(a.text, comma), seenIn):
+			case other == part && seats == 1 && !eachPartIsAlsoAnAnswer(strings.Split(a.text, comma), seenIn):
 				return "", r.errorAt(a.line, r.namesStart, doubtfulCommaText)
 			case other == part && seats == 1:
 				separator = comma
@@ -144,8 +146,10 @@ func (r *ballotReader) choiceSeparator(seats int) (string, error) {
 	return separator, nil
 }
 
-// areAllWholeAnswers reports whether each part is a whole answer, which seenIn maps to itself.
-func areAllWholeAnswers(parts []string, seenIn map[string]string) bool {
+// eachPartIsAlsoAnAnswer reports whether each of the parts was also somebody's
+// entire answer in the online form. The map seenIn maps such an answer to
+// itself.
+func eachPartIsAlsoAnAnswer(parts []string, seenIn map[string]string) bool {
 	return !slices.ContainsFunc(parts, func(part string) bool { return seenIn[part] != part })
 }
 

@@ -13,11 +13,13 @@ import (
 // gradedSystem counts ballot papers that give each name one of several levels.
 var gradedSystem = system{
 	paper: graded.Paper, names: []string{string(graded.Paper)}, key: "levels",
-	prepareRule: prepareGradedRule, start: startGradedCount,
+	prepareRule: configureGradedRuleParsing, start: startGradedCount,
 }
 
-// prepareGradedRule adds the fields of [graded.Options] to the rule file f.
-func prepareGradedRule(f *ruleFile) (finish func() fieldProblem) {
+// configureGradedRuleParsing makes the rule file f accept the JSON fields of a graded
+// vote, such as "levels". Call finish after parsing, to check their values and
+// store them in the rule.
+func configureGradedRuleParsing(f *ruleFile) (finish func() fieldProblem) {
 	var o graded.Options
 	f.setters["levels"] = listSetter(stringSetter(func(level string) lang.Text {
 		o.Levels = append(o.Levels, level)
@@ -81,7 +83,7 @@ func (c *gradedCounter) add(p tally.Paper, cells []string) error {
 			mark = c.options.FindLevel(cell).Mark()
 		}
 		if !ok && mark == tally.None {
-			return &badCell{i, unknownLevelText.With(excerpt(cell), c.listLevels())}
+			return &badCell{i, unknownLevelText.With(excerpt(cell), c.formatLevelKeysAndNames())}
 		}
 		c.marks[i] = mark
 	}
@@ -95,8 +97,8 @@ var unknownLevelText = lang.Text{
 	"%q is not a level. Use one of %s; * for several boxes; or leave the cell empty",
 }
 
-// listLevels returns the key and name of every level, as in "1 (Good), 2 (Poor)".
-func (c *gradedCounter) listLevels() string {
+// formatLevelKeysAndNames returns the key and name of every level, as in "1 (Good), 2 (Poor)".
+func (c *gradedCounter) formatLevelKeysAndNames() string {
 	levels := make([]string, len(c.options.Levels))
 	for i, levelName := range c.options.Levels {
 		levels[i] = c.options.LevelKey(graded.Level(i + 1))

@@ -10,8 +10,9 @@ import (
 	"thuky/meeting/tally/graded"
 )
 
-// gradedReport presents the result of a graded vote as text or JSON. A ballot
-// file cannot divide the candidates into groups, so all are in one.
+// gradedReport presents the result of a graded vote as text or JSON. It lists
+// all candidates together, because a ballot file cannot divide them into
+// groups.
 type gradedReport struct {
 	verdict tally.Verdict
 	detail  graded.Detail
@@ -52,19 +53,19 @@ const undecided tally.Status = "undecided"
 func (r gradedReport) json() any {
 	v := r.verdict
 	out := gradedJSON{
-		papersJSON: newPapersJSON(v), Levels: r.options.Levels, Allowed: r.detail.Groups[0].Allowed,
+		papersJSON: newBallotTotalsJSON(v), Levels: r.options.Levels, Allowed: r.detail.Groups[0].Allowed,
 		Top: v.Elected, Tied: v.Tied, Open: v.Open, Status: v.Status,
 	}
 	if v.Status != tally.Tied && len(r.detail.LinesWithoutLevel(r.options)) > 0 {
 		out.Status = undecided
 	}
 	for i, line := range r.detail.Lines {
-		out.Names = append(out.Names, r.nameJSON(v.Names[i], line))
+		out.Names = append(out.Names, r.candidateResultJSON(v.Names[i], line))
 	}
 	return out
 }
 
-func (r gradedReport) nameJSON(n tally.NameResult, line graded.Line) gradedNameJSON {
+func (r gradedReport) candidateResultJSON(n tally.NameResult, line graded.Line) gradedNameJSON {
 	o := r.options
 	mean, _ := o.FormatMeanPoints(line)
 	out := gradedNameJSON{
@@ -130,7 +131,7 @@ func (r gradedReport) tableColumns() []gradedColumn {
 	addText(lang.Text{"Tên", "Name"}, func(i int) lang.Text { return userTextOnOneLine(names[i].Name) })
 	for l, level := range o.Levels {
 		addFigure(userTextOnOneLine(level), func(i int) lang.Text {
-			return formatVotes(lines[i].Counts[l], names[i].Base)
+			return formatVotesWithPercentage(lines[i].Counts[l], names[i].Base)
 		})
 	}
 	addFigure(lang.Text{"Không ghi mức", "No level"}, func(i int) lang.Text { return number(names[i].None) })
@@ -149,7 +150,7 @@ func (r gradedReport) tableColumns() []gradedColumn {
 		})
 	}
 	if o.GivesLevels() {
-		addText(lang.Text{"Kết quả", "Result"}, r.describeLevel)
+		addText(lang.Text{"Kết quả", "Result"}, r.describeCandidateGrade)
 	}
 	if len(o.Alerts) > 0 {
 		addText(lang.Text{"Lưu ý", "Alert"}, func(i int) lang.Text { return userTextOnOneLine(o.AlertText(lines[i])) })
@@ -160,9 +161,9 @@ func (r gradedReport) tableColumns() []gradedColumn {
 // userTextOnOneLine returns text from the user's files in a form that fits on one line.
 func userTextOnOneLine(s string) lang.Text { return lang.Same(name.Normalize(s)) }
 
-// formatVotes returns a number of votes with its share of the base, such as
-// "3 (25%)". It omits the share if either number is 0.
-func formatVotes(votes, base int) lang.Text {
+// formatVotesWithPercentage returns a number of votes with its percentage of the total base,
+// such as "3 (25%)". It omits the percentage if either number is 0.
+func formatVotesWithPercentage(votes, base int) lang.Text {
 	percent, ok := tally.Percent(votes, base)
 	if !ok || votes == 0 {
 		return lang.Same(strconv.Itoa(votes))
@@ -170,9 +171,9 @@ func formatVotes(votes, base int) lang.Text {
 	return lang.Same("%d (%s%%)").With(votes, formatDecimal(percent))
 }
 
-// describeLevel returns the level of the name with the given index, or the reason
-// why it has none.
-func (r gradedReport) describeLevel(i int) lang.Text {
+// describeCandidateGrade returns the grade that candidate i received, or the reason why
+// they received none.
+func (r gradedReport) describeCandidateGrade(i int) lang.Text {
 	line := r.detail.Lines[i]
 	level := name.Normalize(r.options.LevelName(line.Level))
 	switch {
@@ -186,8 +187,8 @@ func (r gradedReport) describeLevel(i int) lang.Text {
 	return lang.Same(level)
 }
 
-// writeOutcome writes who has a seat at the top level, and what is left for the
-// meeting to decide.
+// writeOutcome writes which candidates get the highest grade, and what is left
+// for the meeting to decide.
 func (r gradedReport) writeOutcome(w *textWriter) {
 	v, allowed := r.verdict, r.detail.Groups[0].Allowed
 	top := name.Normalize(r.options.LevelName(graded.Top))

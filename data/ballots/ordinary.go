@@ -10,11 +10,12 @@ import (
 )
 
 // ordinarySystem counts ballot papers with a vote for or against each name.
-var ordinarySystem = system{weighs: true, prepareRule: prepareOrdinaryRule, start: startOrdinaryCount}
+var ordinarySystem = system{weighs: true, prepareRule: configureOrdinaryRuleParsing, start: startOrdinaryCount}
 
-// prepareOrdinaryRule makes the field "marks" of a rule file, the most names
-// that a paper may vote for, default to the number of seats.
-func prepareOrdinaryRule(f *ruleFile) (finish func() fieldProblem) {
+// configureOrdinaryRuleParsing returns a function to call once the rule file f is
+// parsed. If the file does not say how many names a ballot paper may vote for
+// ("marks"), the function sets that limit to the number of seats.
+func configureOrdinaryRuleParsing(f *ruleFile) (finish func() fieldProblem) {
 	return func() fieldProblem {
 		if !f.has("marks") {
 			f.rule.Marks = f.rule.Quota

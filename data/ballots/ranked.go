@@ -18,13 +18,14 @@ import (
 // rankedSystem counts ballot papers that rank the names in order of preference.
 var rankedSystem = system{
 	paper: ranked.Paper, names: []string{string(ranked.InstantRunOff), string(ranked.ScottishSTV)},
-	prepareRule: prepareRankedRule, start: startRankedCount, weighs: true,
+	prepareRule: configureRankedRuleParsing, start: startRankedCount, weighs: true,
 	extension: ".blt", recognises: blt.HasHeader, countFile: countBLT,
 }
 
-// prepareRankedRule removes the fields of an ordinary majority from the rule file
-// f, because the counting method decides who wins and which papers are valid.
-func prepareRankedRule(f *ruleFile) (finish func() fieldProblem) {
+// configureRankedRuleParsing makes the rule file f reject fields such as "threshold",
+// because in a ranked vote the counting method decides who wins and which
+// papers are valid. Call finish after parsing, to complete and check the rule.
+func configureRankedRuleParsing(f *ruleFile) (finish func() fieldProblem) {
 	for _, field := range []string{"threshold", "strict", "marks", "blank", "both"} {
 		delete(f.setters, field)
 	}
@@ -61,9 +62,9 @@ var reopenNames = []string{
 	name.Search("Re-open nominations"), name.Search("Reopen nominations"), name.Search("Đề cử lại"),
 }
 
-// rankedVote converts the rule file's settings v and the candidates' names to
+// toRankedVote converts the rule file's settings v and the candidates' names to
 // the form that package ranked counts.
-func rankedVote(v vote, names []string) ranked.Vote {
+func toRankedVote(v vote, names []string) ranked.Vote {
 	rv := ranked.Vote{Title: v.title, Rule: v.rule, Heads: v.heads, Names: names}
 	for _, n := range names {
 		full, _, _ := strings.Cut(n, " (RON)")
@@ -83,7 +84,7 @@ type rankedCounter struct {
 }
 
 func startRankedCount(v vote, h header) (counter, error) {
-	count, err := ranked.New(rankedVote(v, h.names))
+	count, err := ranked.New(toRankedVote(v, h.names))
 	if len(h.names) > tally.MaxNumber {
 		err = lang.Errorf(ErrInput, lang.Text{
 			"Bảng phiếu xếp thứ tự chỉ được có tối đa %d ứng viên. Hãy dùng tệp BLT.",
@@ -136,7 +137,7 @@ var rankSuffixes = []string{
 
 func (c *rankedCounter) result() (Result, error) {
 	recount := func(lots []ranked.Lot) (tally.Verdict, error) { return c.count.Verdict(lots), nil }
-	return rankedReport{rule: c.rule, recount: recount}.countWithLots()
+	return rankedReport{rule: c.rule, recount: recount}.countUsingDrawnLots()
 }
 
 // countBLT counts a file in the BLT format. The rule file v, if there is one, can
@@ -163,14 +164,14 @@ func countBLT(path string, in io.Reader, v *vote) (Result, error) {
 		v.title = file.Title
 	}
 	recount := func(lots []ranked.Lot) (tally.Verdict, error) {
-		return ranked.VerdictFromPile(rankedVote(*v, file.Names), &file.Pile, file.Invalid, lots)
+		return ranked.VerdictFromPile(toRankedVote(*v, file.Names), &file.Pile, file.Invalid, lots)
 	}
-	return rankedReport{rule: v.rule, recount: recount, withdrawn: file.Withdrawn}.countWithLots()
+	return rankedReport{rule: v.rule, recount: recount, withdrawn: file.Withdrawn}.countUsingDrawnLots()
 }
 
-// WithLot continues a ranked count that has stopped for a lot. The parameter
-// "drawnCandidate" is the name of the candidate whom the lot chose, or their number in the
-// result table. An error wraps ErrInput.
+// WithLot continues a ranked count that stopped at a tie, once lots have been
+// drawn. drawnCandidate is the name of the candidate who was drawn, or their
+// number in the result table. An error wraps ErrInput.
 func (r Result) WithLot(drawnCandidate string) (Result, error) {
 	report, _ := r.report.(rankedReport)
 	tie := report.stages.Pending
@@ -192,7 +193,7 @@ func (r Result) WithLot(drawnCandidate string) (Result, error) {
 		}, drawnCandidate, joinNames(tie.Among))
 	}
 	report.lots = append(slices.Clip(report.lots), ranked.Lot{Tie: *tie, Drawn: tie.Among[i]})
-	next, err := report.countWithLots()
+	next, err := report.countUsingDrawnLots()
 	next.Total = r.Total
 	return next, err
 }

@@ -22,9 +22,9 @@ type rankedReport struct {
 	stages  ranked.Result
 }
 
-// countWithLots counts the ballot papers, breaking ties with the lots that have been
+// countUsingDrawnLots counts the ballot papers, breaking ties with the lots that have been
 // drawn so far.
-func (r rankedReport) countWithLots() (_ Result, err error) {
+func (r rankedReport) countUsingDrawnLots() (_ Result, err error) {
 	r.verdict, err = r.recount(r.lots)
 	r.stages, _ = ranked.ResultOf(r.verdict)
 	return Result{Verdict: r.verdict, Places: r.rule.Quota, report: r}, err
@@ -41,7 +41,7 @@ func (r rankedReport) json() any {
 		Tied      []string     `json:"tied"`
 		Open      int          `json:"open"`
 		Status    tally.Status `json:"status"`
-	}{newPapersJSON(v), v.Votes, r.stages, r.withdrawn, v.Elected, v.Tied, v.Open, v.Status}
+	}{newBallotTotalsJSON(v), v.Votes, r.stages, r.withdrawn, v.Elected, v.Tied, v.Open, v.Status}
 }
 
 // stagesPerTable is the number of stages whose votes fit beside the names.

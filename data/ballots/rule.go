@@ -58,12 +58,12 @@ func (f *ruleFile) read(data []byte) fieldProblem {
 		return p
 	}
 	f.rule.Paper, f.setters = s.paper, f.commonSetters()
-	f.addWeightSetters()
+	f.acceptWeightedVoteFields()
 	finish := s.prepareRule(f)
 	if p := setFields(f.fields, f.setters); p.found() {
 		return p
 	}
-	if p := f.checkWeighting(s); p.found() {
+	if p := f.checkWeightedVoteSettings(s); p.found() {
 		return p
 	}
 	if p := finish(); p.found() {

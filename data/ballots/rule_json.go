@@ -34,8 +34,9 @@ type fieldProblem struct {
 	text  lang.Text // completes a sentence whose subject is the field or the file
 }
 
-// invalidFieldProblem returns the problem that the named field is invalid. The remedy
-// consists of whole sentences.
+// invalidFieldProblem returns an error message saying that the named field of a
+// rule file is invalid. The remedy tells the user how to fix it, in whole
+// sentences.
 func invalidFieldProblem(name string, remedy lang.Text) fieldProblem {
 	text := lang.Text{"không hợp lệ. %s", "is not valid. %s"}.With(remedy)
 	for l := range text {

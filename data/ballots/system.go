@@ -49,7 +49,8 @@ var systems = []*system{
 	&rankedSystem,
 }
 
-// vote contains the facts that a rule file gives.
+// vote holds the contents of a rule file: the vote's title, its voting rule,
+// and the numbers of people, such as those present.
 type vote struct {
 	title string
 	rule  tally.Rule
@@ -92,14 +93,15 @@ type papersJSON struct {
 	Problems       []string       `json:"problems"`
 }
 
-func newPapersJSON(v tally.Verdict) papersJSON {
+func newBallotTotalsJSON(v tally.Verdict) papersJSON {
 	return papersJSON{
 		Title: v.Title, Issued: v.Issued, Returned: v.Returned, Valid: v.Valid, Invalid: v.Invalid,
 		InvalidReasons: v.InvalidReasons, Blank: v.Blank, Balanced: v.Balanced, Problems: v.Problems,
 	}
 }
 
-// A report presents the result of a count in the terms of its system.
+// A report formats the result of a count as text or JSON. Each type of ballot
+// paper has its own implementation.
 type report interface {
 	// json returns the value to encode for the machine-readable result.
 	json() any
@@ -116,9 +118,10 @@ func findSystem(matches func(*system) bool) *system {
 	return nil
 }
 
-// countingSystemForFile returns the system whose own file format path has, or nil if there
-// is none. The extension decides. Without a rule file, the first bytes can too,
-// because such files are also published as .csv or .txt.
+// countingSystemForFile returns the counting system for a file in a special
+// format, such as ranked voting for a .blt file. It returns nil for any other
+// file. It goes by the extension. Without a rule file, it also examines the
+// first bytes, because such files are also published as .csv or .txt.
 func countingSystemForFile(path string, hasRule bool) *system {
 	byExtension := findSystem(func(s *system) bool {
 		return s.extension != "" && strings.EqualFold(filepath.Ext(path), s.extension)

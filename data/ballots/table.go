@@ -26,7 +26,7 @@ func Table(w io.Writer, v Result, l lang.Lang) error {
 	}
 	out.writeLine(summarizePapers(v.Verdict))
 	if v.Votes != nil {
-		out.writeLine(summarizeVotes(*v.Votes))
+		out.writeLine(formatWeightedBallotTotals(*v.Votes))
 	}
 	v.reportOrDefault().write(out)
 	for _, p := range v.Problems {

@@ -16,9 +16,9 @@ import (
 // votesHeading is the column that precedes the names under a weighted rule.
 const votesHeading = "votes"
 
-// addWeightSetters adds the setters for the field "weighted", and for the head
-// counts in votes, such as "present_votes".
-func (f *ruleFile) addWeightSetters() {
+// acceptWeightedVoteFields makes the rule file accept the JSON fields for voters with
+// unequal numbers of votes: "weighted", and totals such as "present_votes".
+func (f *ruleFile) acceptWeightedVoteFields() {
 	f.setters["weighted"] = boolSetter(&f.rule.Weighted)
 	h := &f.heads.Votes
 	for base, to := range map[tally.Base]**tally.Weight{
@@ -28,9 +28,10 @@ func (f *ruleFile) addWeightSetters() {
 	}
 }
 
-// checkWeighting returns a problem if the rule is weighted and the system s cannot
-// count that, or if it has numbers of votes without being weighted.
-func (v vote) checkWeighting(s *system) fieldProblem {
+// checkWeightedVoteSettings returns a problem if the rule gives voters unequal numbers of
+// votes and the counting system s does not support this. It also rejects totals
+// such as "present_votes" if each voter has one vote.
+func (v vote) checkWeightedVoteSettings(s *system) fieldProblem {
 	switch {
 	case v.rule.Weighted && !s.weighs:
 		return fieldProblem{"weighted", lang.Text{
@@ -45,9 +46,10 @@ func (v vote) checkWeighting(s *system) fieldProblem {
 	return fieldProblem{}
 }
 
-// readVotesHeading checks that the header has the column of votes before the
-// names, and moves the start of the names past it.
-func (r *ballotReader) readVotesHeading(line int, cells []string) error {
+// readWeightColumnHeading checks that the header row has a column for each ballot
+// paper's number of votes, before the candidates' columns. It records that the
+// candidates start after this column.
+func (r *ballotReader) readWeightColumnHeading(line int, cells []string) error {
 	if r.namesStart >= len(cells) || name.Fold(cells[r.namesStart]) != votesHeading {
 		return r.errorAt(line, r.namesStart, lang.Text{
 			"thể lệ tính theo số phiếu biểu quyết nên cần cột %q trước các tên. Hãy chèn cột đó vào đây",
@@ -58,9 +60,9 @@ func (r *ballotReader) readVotesHeading(line int, cells []string) error {
 	return nil
 }
 
-// readVotes returns the votes that the ballot paper in line carries. They may be
+// readBallotWeight returns the votes that the ballot paper in line carries. They may be
 // omitted if the tellers rejected the paper.
-func (r *ballotReader) readVotes(line roster.Line, rejected bool) (tally.Weight, error) {
+func (r *ballotReader) readBallotWeight(line roster.Line, rejected bool) (tally.Weight, error) {
 	column := r.namesStart - 1
 	votes, problem := parseWeight(line.Cells[column])
 	switch {
@@ -98,9 +100,9 @@ var tooManyVotesText = lang.Text{
 	"số phiếu quá lớn, không đếm được. Hãy kiểm tra lại số này", "there are too many votes to count. Check this number",
 }
 
-// summarizeVotes returns a line with the votes that the issued, returned, valid and
+// formatWeightedBallotTotals returns a line with the votes that the issued, returned, valid and
 // invalid ballot papers carry.
-func summarizeVotes(v tally.WeightResult) lang.Text {
+func formatWeightedBallotTotals(v tally.WeightResult) lang.Text {
 	if v.Issued == nil {
 		return lang.Text{
 			"Số phiếu biểu quyết thu về %d; hợp lệ %d (trong đó để trắng %d), không hợp lệ %d",

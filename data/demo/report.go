@@ -8,15 +8,16 @@ import (
 	"thuky/meeting/lang"
 )
 
-// A report divides the report item of a demo into sub-items, and holds what the
-// secretary records under them. All of it is invented.
+// A report is invented content for the agenda item in which a demo meeting
+// hears a report: its sub-items, and what the secretary records under them.
 type report struct {
 	item     meeting.ID
 	subItems []meeting.NewItem
 	steps    []Step // in order of time
 }
 
-// sampleReport returns the report of the demo r, whose new meeting is m.
+// sampleReport returns the invented sub-items and minutes for the demo's
+// report. m is the newly created demo meeting.
 func (r Record) sampleReport(m *meeting.Meeting) report {
 	if r == Club {
 		return clubReport(m.Info.Start)
@@ -50,7 +51,7 @@ func clubReport(start time.Time) report {
 			{start.Add(6 * time.Minute), meeting.ItemBegun{Item: year}},
 			{start.Add(6 * time.Minute), moveNoteEvent(item, year)},
 			{start.Add(16 * time.Minute), meeting.ItemBegun{Item: accounts}},
-			{start.Add(21 * time.Minute), minutesTextEvent(accounts,
+			{start.Add(21 * time.Minute), addMinutesTextEvent(accounts,
 				"| Brought forward | Income | Spending | Carried forward |",
 				"| --- | --- | --- | --- |",
 				"| £1,020 | £980 | £740 | £1,260 |",
@@ -88,7 +89,7 @@ func conferenceReport(start time.Time, l lang.Lang) report {
 			{start.Add(17 * time.Minute), meeting.ItemBegun{Item: results}},
 			{start.Add(17 * time.Minute), moveNoteEvent(item, results)},
 			{start.Add(28 * time.Minute), meeting.ItemBegun{Item: plans}},
-			{start.Add(33 * time.Minute), minutesTextEvent(plans,
+			{start.Add(33 * time.Minute), addMinutesTextEvent(plans,
 				say("Báo cáo đề ra các việc chính trong năm:", "The report set out the main work of the year:"),
 				say("| Nội dung | Thời gian |", "| Work | When |"),
 				"| --- | --- |",
@@ -103,9 +104,9 @@ func conferenceReport(start time.Time, l lang.Lang) report {
 	}
 }
 
-// minutesTextEvent returns the event payload that adds lines to the minutes of an agenda
+// addMinutesTextEvent returns the event payload that adds lines to the minutes of an agenda
 // item. An item can have only one such text.
-func minutesTextEvent(item meeting.ID, lines ...string) meeting.MinutesEdited {
+func addMinutesTextEvent(item meeting.ID, lines ...string) meeting.MinutesEdited {
 	key := meeting.TextKey(item)
 	return meeting.MinutesEdited{
 		Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}},
@@ -120,8 +121,8 @@ func moveNoteEvent(from, to meeting.ID) meeting.MinutesEdited {
 	return meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}
 }
 
-// assignActionEvent returns the event payload that assigns the action of a report. The due
-// date has the form YYYY-MM-DD.
+// assignActionEvent returns the event payload that assigns a piece of work,
+// described by text, to owner. The due date has the form YYYY-MM-DD.
 func assignActionEvent(text, owner, due string) meeting.DirectiveGiven {
 	return meeting.DirectiveGiven{
 		NewDirective: meeting.NewDirective{ID: "report-action", Text: text, Owner: owner, Due: due},

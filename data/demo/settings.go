@@ -5,9 +5,9 @@ import (
 	"thuky/meeting/lang"
 )
 
-// settingsEvents returns the event payloads for the choices that a secretary would
-// make before the demo r, whose new meeting is m. Every demo gets concise
-// minutes, and the conference gets all that its documents need to be sent.
+// settingsEvents returns the event payloads that configure the newly created
+// demo meeting m, as a secretary would. Every demo gets concise minutes. The
+// conference demo also gets the details needed to send its documents.
 func (r Record) settingsEvents(m *meeting.Meeting) []meeting.Body {
 	bodies := []meeting.Body{meeting.MinutesStyleSet{Style: meeting.ConciseMinutes, Initial: true}}
 	if r == Club {
@@ -18,8 +18,8 @@ func (r Record) settingsEvents(m *meeting.Meeting) []meeting.Body {
 	return append(bodies, conferenceSettings[m.Info.Locale.Lang()].eventPayloads(m)...)
 }
 
-// documentSettings holds the details that the documents of the conference need
-// and its stored record lacks.
+// documentSettings holds extra details to print in the documents of the
+// conference demo. The demo's stored meeting record lacks them.
 type documentSettings struct {
 	style  meeting.HouseStyle
 	notice string // replaces Info.Notice, to say that the signers are invented

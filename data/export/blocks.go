@@ -17,9 +17,9 @@ func allBlocks(d paper.Document) []paper.Block {
 	return blocks
 }
 
-// runsOf returns the runs of a paragraph or a list item, and nil for any other
-// block.
-func runsOf(b paper.Block) []paper.Run {
+// textRunsOf returns the pieces of formatted text (runs) in a paragraph or a list
+// item, and nil for any other block.
+func textRunsOf(b paper.Block) []paper.Run {
 	switch b := b.(type) {
 	case paper.Paragraph:
 		return b.Runs
@@ -43,10 +43,10 @@ func paragraphStyle(p paper.Paragraph) string {
 // headingLevel returns the level of h, from 1 to paper.MaxHeadingLevel.
 func headingLevel(h paper.Heading) int { return min(max(h.Level, 1), paper.MaxHeadingLevel) }
 
-// needsExtraStyles reports whether d has an annex, a quotation, a link, a deep
+// needsOptionalDocumentStyles reports whether d has an annex, a quotation, a link, a deep
 // heading or a numbered item. Other documents do not define the styles for
 // these, so that exporting an old meeting again gives the same files.
-func needsExtraStyles(d paper.Document) bool {
+func needsOptionalDocumentStyles(d paper.Document) bool {
 	isExtra := func(b paper.Block) bool {
 		switch b := b.(type) {
 		case paper.Heading:

@@ -45,7 +45,7 @@ func (x *docxWriter) writeBodyAndSignatures() {
 // blocks must be short.
 func (x *docxWriter) canHoldSignaturesInLastRow(t paper.Table, rest []paper.Block) bool {
 	isTall := func(b paper.Block) bool {
-		return x.page.isTallText(plainText(runsOf(b)), x.page.typography.bodySize, mmToTwips(x.page.textWidth()))
+		return x.page.isTallText(plainText(textRunsOf(b)), x.page.typography.bodySize, mmToTwips(x.page.textWidth()))
 	}
 	return hasRows(t) && !slices.ContainsFunc(rest, isTall)
 }
@@ -69,7 +69,7 @@ func (x *docxWriter) writeBlock(b paper.Block, keepNext bool) {
 		x.writeParagraph(paragraphProps{style: paragraphStyle(b), keepNext: keepNext}, b.Runs...)
 	case paper.Item:
 		l := x.page.typography.layOutListItem(b)
-		ownIndents := !x.page.typography.matchesListStyleIndents(l)
+		ownIndents := !x.page.typography.hasDefaultListIndents(l)
 		x.writeParagraph(paragraphProps{style: styleItem, keepNext: keepNext, item: &l, itemIndents: ownIndents},
 			b.Runs...)
 	case paper.Table:

@@ -4,7 +4,7 @@ import "thuky/meeting/paper"
 
 // fitToPages returns d as it is exported: with tables that fit the width of the
 // page, and in smaller type if that saves a page.
-func fitToPages(d paper.Document) paper.Document { return fitToOnePage(fitTables(d)) }
+func fitToPages(d paper.Document) paper.Document { return fitToOnePage(fitTablesToPage(d)) }
 
 // fitToOnePage returns d in smaller type if that saves a second page, and d
 // unchanged otherwise. It measures the PDF layout, whatever the format. It uses

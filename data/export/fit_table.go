@@ -8,9 +8,9 @@ import (
 	"thuky/meeting/paper"
 )
 
-// fitTables returns d with every table made to fit the width of the page. See
+// fitTablesToPage returns d with every table made to fit the width of the page. See
 // pageLayout.fitTable.
-func fitTables(d paper.Document) paper.Document {
+func fitTablesToPage(d paper.Document) paper.Document {
 	page := pageLayoutOf(d)
 	fit := func(blocks []paper.Block) (fitted []paper.Block) {
 		for _, b := range blocks {

@@ -232,7 +232,7 @@ func (h htmlWriter) writeItem(it paper.Item) {
 	if level := listItemLevel(it); level > 1 {
 		h.writeRawf(` aria-level="%d"`, level)
 	}
-	if !h.typography.matchesListStyleIndents(l) {
+	if !h.typography.hasDefaultListIndents(l) {
 		h.writeRawf(` style="padding-left:%.1fpt;text-indent:%.1fpt"`, l.left, l.firstLine)
 	}
 	h.writeRaw(">")

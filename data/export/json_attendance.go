@@ -6,14 +6,16 @@ import (
 	"thuky/meeting"
 )
 
-// HeadCountData describes a head count and the time from which it applies.
+// HeadCountData is the JSON form of a count of the people present, with the
+// time from which it applies.
 type HeadCountData struct {
 	At time.Time `json:"at,omitzero"`
 	meeting.HeadCount
 }
 
-// HoldingData describes a proxy, or votes that came by post. It omits the
-// instructions, which would reveal a vote.
+// HoldingData is the JSON form of an absent member's votes that were given to a
+// proxy or sent by post. It omits the voting instructions, which would reveal
+// how the member voted.
 type HoldingData struct {
 	ID        meeting.ID           `json:"id"`
 	Route     meeting.Route        `json:"route"`
@@ -27,9 +29,10 @@ type HoldingData struct {
 	State     meeting.HoldingState `json:"state"`
 }
 
-// addParticipation adds the ways of taking part, the groups, the head counts and
-// the holdings of m to d.
-func (d *Data) addParticipation(m *meeting.Meeting) {
+// addAttendanceAndProxies copies attendance details from m to d: how each person took
+// part, the groups, the counts of people present, and the proxies and postal
+// votes.
+func (d *Data) addAttendanceAndProxies(m *meeting.Meeting) {
 	add := func(id meeting.ID) {
 		if p := m.Participation(id); p != (meeting.Participation{}) {
 			d.Participation = append(d.Participation, meeting.PersonParticipation{ID: id, Participation: p})

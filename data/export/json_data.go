@@ -63,12 +63,12 @@ func unredactedDataOf(m *meeting.Meeting) Data {
 		oldRule, newRule := c.Was.Words()[lang.English], c.Now.Words()[lang.English]
 		d.QuorumChanges = append(d.QuorumChanges, QuorumChangeData{c.At.UTC(), oldRule, newRule, c.Reason})
 	}
-	d.addParticipation(m)
-	d.addWeighting(m)
+	d.addAttendanceAndProxies(m)
+	d.addMemberVoteWeights(m)
 	d.ClosedSessions = toClosedSessionsData(m)
 	maps.Copy(d.Phrases, m.Phrases)
 	d.Info.Start, d.Info.Receiver = d.Info.Start.UTC(), nonNilCopy(d.Info.Receiver)
-	return withKnownTimes(d, m)
+	return clearUnrecordedTimes(d, m)
 }
 
 // utcOrNil returns t in UTC, or nil if t is zero.

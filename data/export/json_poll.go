@@ -5,15 +5,17 @@ import (
 	"thuky/meeting/tally"
 )
 
-// PollData holds what was entered in a poll. Its numbers of votes have the scale of
-// the meeting's weighting.
+// PollData is the JSON form of a poll, a vote in which each member casts all
+// the votes on their voting card. Numbers of votes are integers scaled by
+// [meeting.Weighting.Decimals]: with 2 decimals, 6835 means 68.35 votes.
 type PollData struct {
 	ByName bool            `json:"by_name,omitempty"` // the poll was a roll call
 	Demand *PollDemandData `json:"demand,omitempty"`  // set if it replaced a show of hands
 	Lines  []PollLineData  `json:"lines"`             // one for the motion, or for each candidate
 }
 
-// PollDemandData describes how a poll replaced a show of hands.
+// PollDemandData records who demanded that a show of hands be replaced by a
+// count of each member's votes (a poll), and the result of the hands.
 type PollDemandData struct {
 	By       string         `json:"by"`
 	Hands    *tally.Verdict `json:"hands"`    // null if no hands had been counted or judged
@@ -27,7 +29,7 @@ type PollLineData struct {
 	Rest   tally.Mark     `json:"rest,omitempty"`   // the side that got the votes that were not entered
 }
 
-// PollCardData describes how one card voted in a poll.
+// PollCardData records how the votes on one member's voting card were cast.
 type PollCardData struct {
 	Card  meeting.CardNumber `json:"card"`
 	Votes meeting.Votes      `json:"votes"` // all the votes on the card
@@ -35,8 +37,8 @@ type PollCardData struct {
 	Entered bool `json:"entered"` // false if the votes follow from instructions or from the rest
 }
 
-// toPollData returns the entries of the poll r, or nil if r is no poll. It omits the
-// cards until the result is declared.
+// toPollData returns the JSON form of the vote r, or nil if its method is not
+// [meeting.Poll]. It omits the votes cast until the result is declared.
 func toPollData(r *meeting.Round) *PollData {
 	if r.Method != meeting.Poll {
 		return nil

@@ -15,9 +15,10 @@ type WriteUpData struct {
 	Signed bool   `json:"signed"` // the minutes are signed
 }
 
-// withKnownTimes returns the data d of the meeting m with only the times that
-// are known.
-func withKnownTimes(d Data, m *meeting.Meeting) Data {
+// clearUnrecordedTimes returns the export data d without the times that nobody
+// supplied. Times can be unknown if the meeting m was typed in after it took
+// place.
+func clearUnrecordedTimes(d Data, m *meeting.Meeting) Data {
 	if !m.IsWrittenUp() {
 		return d
 	}

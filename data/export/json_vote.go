@@ -61,7 +61,8 @@ type RoundData struct {
 	Poll   *PollData `json:"poll,omitempty"`   // set if Method is meeting.Poll
 }
 
-// LevelDecisionData is a decision of the meeting on levels after a graded vote.
+// LevelDecisionData records the grades that the meeting itself decided to give
+// candidates after a graded vote, and its reason.
 type LevelDecisionData struct {
 	Levels []meeting.CandidateLevel `json:"levels"`
 	Reason string                   `json:"reason"`
@@ -133,8 +134,8 @@ type LotData struct {
 	At        time.Time `json:"at,omitzero"`
 }
 
-// SettlementData describes how the seats that a vote left unfilled were
-// settled.
+// SettlementData records what the meeting did about seats that a vote left
+// unfilled, such as drawing lots or letting the chair decide.
 type SettlementData struct {
 	Way       meeting.Way `json:"way"` // score, lot, chair, council, open
 	Names     []string    `json:"names"`

@@ -2,8 +2,9 @@ package export
 
 import "thuky/meeting"
 
-// QuorumVotesData holds the figures of the quorum as numbers of votes, on the scale
-// that the weighting's decimals give.
+// QuorumVotesData holds the numbers of votes that exist, are present, are
+// represented and are needed for a quorum. They are integers scaled by
+// [meeting.Weighting.Decimals]: with 2 decimals, 6835 means 68.35 votes.
 type QuorumVotesData struct {
 	All         meeting.Votes `json:"all"`
 	Present     meeting.Votes `json:"present"`
@@ -11,9 +12,10 @@ type QuorumVotesData struct {
 	Needed      meeting.Votes `json:"needed"` // 0 unless the quorum counts votes
 }
 
-// addWeighting adds the weighting of m and each member's votes and card to d. It
-// adds nothing if each member has one vote.
-func (d *Data) addWeighting(m *meeting.Meeting) {
+// addMemberVoteWeights adds to d the rule by which the members of m have unequal
+// numbers of votes, and each member's shares, votes and voting card. It adds
+// nothing if each member has one vote.
+func (d *Data) addMemberVoteWeights(m *meeting.Meeting) {
 	if !m.IsWeighted() {
 		return
 	}

@@ -39,7 +39,7 @@ func safeLinkURL(r paper.Run) string {
 func documentLinks(d paper.Document) (links []string) {
 	seen := map[string]bool{"": true}
 	for _, b := range allBlocks(d) {
-		for _, r := range runsOf(b) {
+		for _, r := range textRunsOf(b) {
 			if link := safeLinkURL(r); !seen[link] {
 				seen[link], links = true, append(links, link)
 			}

@@ -67,9 +67,9 @@ func (t *typography) layOutListItem(it paper.Item) itemLayout {
 	return itemLayout{marker: marker, left: indent + width(marker), firstLine: -width(marker)}
 }
 
-// matchesListStyleIndents reports whether the paragraph style for list items
+// hasDefaultListIndents reports whether the paragraph style for list items
 // already has the indents of l.
-func (t *typography) matchesListStyleIndents(l itemLayout) bool {
+func (t *typography) hasDefaultListIndents(l itemLayout) bool {
 	plain := t.layOutListItem(paper.Item{})
 	return l.left == plain.left && l.firstLine == plain.firstLine
 }

@@ -58,7 +58,7 @@ func (m markdownWriter) writeBody(blocks []paper.Block) {
 			n = countBlocksInList(blocks)
 			number = m.writeList(blocks[:n], number)
 			m.writeRaw("\n")
-			if n < len(blocks) && startsTypedList(b, blocks[n]) { // a blank line alone does not end a list
+			if n < len(blocks) && startsUserListAfterGenerated(b, blocks[n]) { // a blank line alone does not end a list
 				m.writeRaw("<!-- -->\n\n")
 			}
 		case paper.Paragraph:
@@ -82,7 +82,7 @@ func (m markdownWriter) writeQuotation(blocks []paper.Block) (n int) {
 		if n > 0 {
 			m.writeRaw(">\n")
 		}
-		m.writeRaw("> " + withHardBreaks(runsToMarkdown(runsOf(blocks[n])), "> ") + "\n")
+		m.writeRaw("> " + withHardBreaks(runsToMarkdown(textRunsOf(blocks[n])), "> ") + "\n")
 	}
 	m.writeRaw("\n")
 	return n

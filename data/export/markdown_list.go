@@ -18,7 +18,7 @@ func countBlocksInList(blocks []paper.Block) (n int) {
 		it, isItem := b.(paper.Item)
 		continues := i == n || listItemLevel(it) > 1
 		switch {
-		case i > 0 && i == n && (startsTypedList(blocks[0], b) || mixesNumbersAndBullets(blocks[0], b)):
+		case i > 0 && i == n && (startsUserListAfterGenerated(blocks[0], b) || mixesNumbersAndBullets(blocks[0], b)):
 			return n
 		case isItem && continues:
 			n = i + 1
@@ -29,19 +29,20 @@ func countBlocksInList(blocks []paper.Block) (n int) {
 	return n
 }
 
-// startsTypedList reports whether b starts a list that the secretary typed,
+// startsUserListAfterGenerated reports whether b starts a list that the secretary typed,
 // directly after a generated list such as that of the actions. The parameter
 // "first" is the first block of the earlier list.
-func startsTypedList(first, b paper.Block) bool {
+func startsUserListAfterGenerated(first, b paper.Block) bool {
 	generated, inList := first.(paper.Item)
 	it, isItem := b.(paper.Item)
 	isTypedBullet := isItem && it.Marker == "-" && listItemLevel(it) == 1
 	return inList && generated.Marker == "" && isTypedBullet
 }
 
-// mixesNumbersAndBullets reports whether first and b are outermost items of which one
-// is numbered and the other is a generated bullet. In one Markdown list, the
-// numbers would have to follow bullets.
+// mixesNumbersAndBullets reports whether first and b are top-level list items,
+// one with a number and the other with a bullet that thuky generated. Such
+// items need separate Markdown lists, or the numbers would be printed after
+// bullets.
 func mixesNumbersAndBullets(first, b paper.Block) bool {
 	x, _ := first.(paper.Item)
 	y, isItem := b.(paper.Item)

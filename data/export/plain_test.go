@@ -38,7 +38,7 @@ func TestFitTables_BreaksNoWords(t *testing.T) {
 		},
 		Rows: [][]string{{"1", long, long, "Tự nguyện", long}},
 	}
-	d := fitTables(paper.Document{Body: []paper.Block{table}})
+	d := fitTablesToPage(paper.Document{Body: []paper.Block{table}})
 	page, fitted := pageLayoutOf(d), d.Body[0].(paper.Table)
 	_, cell := page.tableStyles(fitted)
 	for i, width := range columnWidths(fitted.Columns, mmToTwips(page.textWidth())) {

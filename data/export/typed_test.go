@@ -188,7 +188,9 @@ func TestCheckDocument_CoversAnnexes(t *testing.T) {
 		{paper.Plate{}, ErrBlock},
 		{paper.Table{Columns: make([]paper.Column, 2), Rows: [][]string{{""}}}, ErrCells},
 	} {
-		err := checkDocument(fitTables(paper.Document{Annexes: []paper.Annex{{}, {Body: []paper.Block{c.block}}}}))
+		err := checkDocument(fitTablesToPage(paper.Document{
+			Annexes: []paper.Annex{{}, {Body: []paper.Block{c.block}}},
+		}))
 		if !errors.Is(err, c.want) || !strings.HasPrefix(err.Error(), "annex 2, block 1") {
 			t.Errorf("%T: %v", c.block, err)
 		}
@@ -313,7 +315,7 @@ func TestDOCX_PrintsAwkwardTablesInFull(t *testing.T) {
 
 func TestFitTables_SplitsOnlyThePrintedTable(t *testing.T) {
 	t.Parallel()
-	d := fitTables(typedDocument("| Name |" + numberedWords("September", 20, "|")))
+	d := fitTablesToPage(typedDocument("| Name |" + numberedWords("September", 20, "|")))
 	if len(d.Body) < 2 {
 		t.Fatal("the table was not split")
 	}
@@ -330,7 +332,7 @@ func TestFitTables_SplitsOnlyThePrintedTable(t *testing.T) {
 func TestFitTables_SplitsTooManyColumnsWithWidths(t *testing.T) {
 	t.Parallel()
 	wide := paper.Table{Columns: slices.Repeat([]paper.Column{{Title: "A", Width: 1}}, 200)}
-	if err := checkDocument(fitTables(paper.Document{Body: []paper.Block{wide}, Landscape: true})); err != nil {
+	if err := checkDocument(fitTablesToPage(paper.Document{Body: []paper.Block{wide}, Landscape: true})); err != nil {
 		t.Error(err)
 	}
 }

@@ -40,7 +40,7 @@ func (b *book) readDocument(raw []byte) ([]roster.Sheet, [][]cellRange, error) {
 			rows = append(append(rows, t.Rows...), nil)
 		}
 	}
-	lines, err := b.documentLines(rows)
+	lines, err := b.wordRowsToLines(rows)
 	return []roster.Sheet{{Open: true, Lines: lines}}, make([][]cellRange, 1), err
 }
 
@@ -55,9 +55,12 @@ func longestTable(blocks []docx.Block) (longest docx.Table) {
 }
 
 // unwrapLayoutTables replaces the tables that only position a letterhead or
-// signatures with their contents. Such a table has one row, or has two and lies
-// before list, the longest table. A row with the columns of list and no stacked
-// lines is kept, because it may be a part of list that a page break cut off.
+// signatures with their contents. The parameter "list" is the document's main
+// (longest) table.
+//
+// A table counts as layout if it has one row, or has two and comes before the
+// main table. A row with the main table's columns and one paragraph per cell is
+// kept, because a page break may have cut it off from the main table.
 func unwrapLayoutTables(blocks []docx.Block, list docx.Table) (unwrapped []docx.Block) {
 	const maxLayoutColumns = 3
 	listSeen := false
@@ -65,9 +68,9 @@ func unwrapLayoutTables(blocks []docx.Block, list docx.Table) (unwrapped []docx.
 		t, isTable := block.(docx.Table)
 		isList := isTable && len(t.Rows) == len(list.Rows)
 		listSeen = listSeen || isList
-		isLetterhead := len(t.Rows) == 2 && !listSeen && len(t.Rows[0]) <= maxLayoutColumns && hasStackedLines(t)
+		isLetterhead := len(t.Rows) == 2 && !listSeen && len(t.Rows[0]) <= maxLayoutColumns && hasMultilineTopCell(t)
 		isPartOfList := len(t.Rows) == 1 && len(list.Rows) > 1 && len(t.Rows[0]) == len(list.Rows[len(list.Rows)-1]) &&
-			!hasStackedLines(t)
+			!hasMultilineTopCell(t)
 		isLayout := len(t.Rows) == 1 || isLetterhead
 		if isPartOfList || !isLayout {
 			unwrapped = append(unwrapped, block)
@@ -80,14 +83,14 @@ func unwrapLayoutTables(blocks []docx.Block, list docx.Table) (unwrapped []docx.
 	return unwrapped
 }
 
-// hasStackedLines reports whether a cell in the first row of t has several
+// hasMultilineTopCell reports whether a cell in the first row of t has several
 // paragraphs, as in a letterhead.
-func hasStackedLines(t docx.Table) bool {
+func hasMultilineTopCell(t docx.Table) bool {
 	return slices.ContainsFunc(t.Rows[0], func(cell docx.Cell) bool { return len(cell) > 1 })
 }
 
-// documentLines converts rows of Word cells to lines, leaving out empty ones.
-func (b *book) documentLines(rows [][]docx.Cell) (lines []roster.Line, err error) {
+// wordRowsToLines converts rows of Word cells to lines, leaving out empty ones.
+func (b *book) wordRowsToLines(rows [][]docx.Cell) (lines []roster.Line, err error) {
 	for i, row := range rows {
 		line, textBytes := roster.Line{Number: i + 1}, 0
 		for _, cell := range row {

@@ -44,7 +44,7 @@ func (b *book) readOpenDocument() ([]roster.Sheet, [][]cellRange, error) {
 	if len(r.sheets) == 0 {
 		return nil, nil, ErrDamaged
 	}
-	active, err := b.activeTableName()
+	active, err := b.activeWorksheetName()
 	at := slices.IndexFunc(r.sheets, func(s roster.Sheet) bool { return s.Name == active && !s.Hidden })
 	if at < 0 {
 		at = max(0, slices.IndexFunc(r.sheets, func(s roster.Sheet) bool { return !s.Hidden }))
@@ -76,9 +76,9 @@ func (b *book) checkOpenDocumentType() error {
 	})
 }
 
-// activeTableName returns the name of the worksheet that was active when the
+// activeWorksheetName returns the name of the worksheet that was active when the
 // file was saved, or "" if the file does not say.
-func (b *book) activeTableName() (active string, err error) {
+func (b *book) activeWorksheetName() (active string, err error) {
 	setting := ""
 	begin := func(e xml.StartElement) { setting = attribute(e, "name") }
 	err = b.walkXML("settings.xml", begin, func(_, text string) error {
@@ -155,11 +155,11 @@ func (r *odsReader) endElement(element string) error {
 	case "p", "h":
 		r.inParagraph = false
 	case "table-cell":
-		return r.addCells()
+		return r.appendCurrentCell()
 	case "covered-table-cell": // fillMergedCells supplies its value
 		r.column += odsRepeatOrSpanCount(r.cell, "number-columns-repeated")
 	case "table-row":
-		return r.addLines()
+		return r.appendCurrentRow()
 	}
 	return nil
 }
@@ -167,8 +167,8 @@ func (r *odsReader) endElement(element string) error {
 // currentSheet returns the current worksheet.
 func (r *odsReader) currentSheet() *roster.Sheet { return &r.sheets[len(r.sheets)-1] }
 
-// addCells stores the current cell in the current row, as often as it repeats.
-func (r *odsReader) addCells() error {
+// appendCurrentCell stores the current cell in the current row, as often as it repeats.
+func (r *odsReader) appendCurrentCell() error {
 	first, repeats := r.column, odsRepeatOrSpanCount(r.cell, "number-columns-repeated")
 	r.column += repeats
 	text, isNumber := r.cellValue()
@@ -217,9 +217,9 @@ func (r *odsReader) cellValue() (text string, isNumber bool) {
 	return value, true
 }
 
-// addLines stores the current row, as often as it repeats. An empty row may
+// appendCurrentRow stores the current row, as often as it repeats. An empty row may
 // repeat a million times at no cost.
-func (r *odsReader) addLines() error {
+func (r *odsReader) appendCurrentRow() error {
 	line, sheet := r.line, r.currentSheet()
 	r.line.Cells, r.line.Numbers, r.line.Computed, r.line.Uncomputed, r.column = nil, nil, nil, nil, 0
 	if len(line.Cells) == 0 {

@@ -16,7 +16,7 @@ import (
 // its file is converted to text for the minutes.
 type builder struct {
 	blocks         []markup.Block
-	ambiguousItems []int // indexes of list items that may really be paragraphs; see mayBeOrdinaryText
+	ambiguousItems []int // indexes of list items that may really be paragraphs; see mayNotBeListItem
 	dropped        Dropped
 	cells          int // number of cells in all tables, with short rows filled up
 	addressBytes   int // total length of the links' addresses so far
@@ -47,8 +47,9 @@ func (b *builder) addBlock(block markup.Block) {
 	}
 }
 
-// lineBreakIndex returns the number of runes of text that fit in one stored
-// line. It breaks after a space if it can.
+// lineBreakIndex returns the index at which to split text so that the first
+// part fits the length limit of a line in the minutes. It splits after a space
+// if it can.
 func lineBreakIndex(text []rune) int {
 	if len(text) <= maxLine {
 		return len(text)
@@ -61,10 +62,10 @@ func lineBreakIndex(text []rune) int {
 	return maxLine
 }
 
-// addItem appends a list item with the given marker, such as "1." or "a)". An
+// addItemWithMarker appends a list item with the given marker, such as "1." or "a)". An
 // empty marker means a bullet. If package markup does not recognise the marker,
 // as with "Article 1", the item becomes an ordinary paragraph.
-func (b *builder) addItem(marker string, level int, spans []markup.Span) {
+func (b *builder) addItemWithMarker(marker string, level int, spans []markup.Span) {
 	marker = name.Normalize(marker)
 	known, _ := markup.CutMarker(marker + " text")
 	if string(known) != marker || len(normalizeSpans(spans)) == 0 {
@@ -74,19 +75,19 @@ func (b *builder) addItem(marker string, level int, spans []markup.Span) {
 	b.addBlock(markup.Block{Kind: markup.ListItem, Marker: marker, Level: level, Spans: spans})
 }
 
-// addTypedItem appends a list item whose number or bullet the author typed by
+// addHandTypedListItem appends a list item whose number or bullet the author typed by
 // hand. If the line may be ordinary text, such as "- 5 degrees", it marks the
-// item for resolveAmbiguousItems to decide.
-func (b *builder) addTypedItem(marker markup.Marker, level int, spans []markup.Span) {
-	if mayBeOrdinaryText(marker, spans) {
+// item for convertLoneDoubtfulListItems to decide.
+func (b *builder) addHandTypedListItem(marker markup.Marker, level int, spans []markup.Span) {
+	if mayNotBeListItem(marker, spans) {
 		b.ambiguousItems = append(b.ambiguousItems, len(b.blocks))
 	}
-	b.addItem(string(marker), level, spans)
+	b.addItemWithMarker(string(marker), level, spans)
 }
 
-// resolveAmbiguousItems turns each list item that may be ordinary text, such as
+// convertLoneDoubtfulListItems turns each list item that may be ordinary text, such as
 // "- 5 degrees", into a paragraph, unless it is next to another item.
-func (b *builder) resolveAmbiguousItems() {
+func (b *builder) convertLoneDoubtfulListItems() {
 	isItem := func(i int) bool { return i >= 0 && i < len(b.blocks) && b.blocks[i].Kind == markup.ListItem }
 	for _, i := range b.ambiguousItems {
 		if isItem(i) && !isItem(i-1) && !isItem(i+1) {
@@ -151,7 +152,7 @@ const maxAddressBytes = utf8.UTFMax * MaxCharacters
 
 // finish returns the text, or an error if it is empty or too long.
 func (b *builder) finish() (Text, error) {
-	b.resolveAmbiguousItems()
+	b.convertLoneDoubtfulListItems()
 	lines := markup.Format(b.blocks)
 	words, characters := 0, 0
 	for i, line := range lines {
@@ -165,12 +166,13 @@ func (b *builder) finish() (Text, error) {
 	case len(lines) == 0:
 		return Text{}, fault.ErrReportEmpty
 	}
-	return Text{Lines: lines, Outline: b.linesWithOriginalStructure(lines), Dropped: b.dropped}, nil
+	return Text{Lines: lines, Outline: b.restoreHeadingAndListLevels(lines), Dropped: b.dropped}, nil
 }
 
-// linesWithOriginalStructure returns a copy of lines, the formatted blocks, with the structure that
-// the minutes cannot hold restored. See [Text].
-func (b *builder) linesWithOriginalStructure(lines []string) []string {
+// restoreHeadingAndListLevels returns a copy of the converted lines with the
+// source file's heading depths, list indents and item numbers put back. The
+// lines lack these details because the minutes cannot store them.
+func (b *builder) restoreHeadingAndListLevels(lines []string) []string {
 	lines = slices.Clone(lines)
 	at := 0 // index of the block's first line
 	for _, block := range b.blocks {

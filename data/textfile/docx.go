@@ -52,7 +52,7 @@ func (c *documentConverter) addParagraph(p docx.Paragraph) {
 	case p.Bullet:
 		c.addBulletItem(p, spans)
 	case p.Marker != "":
-		c.addItem(p.Marker, c.listLevel(p), spans)
+		c.addItemWithMarker(p.Marker, c.listLevel(p), spans)
 	default:
 		for _, line := range splitLines(spans) {
 			c.addLine(p, line)
@@ -63,16 +63,16 @@ func (c *documentConverter) addParagraph(p docx.Paragraph) {
 // addLine appends one line of the paragraph p, which Word does not number
 // automatically.
 func (c *documentConverter) addLine(p docx.Paragraph, line []markup.Span) {
-	marker, rest := cutTypedMarker(line)
+	marker, rest := cutListMarker(line)
 	switch {
 	case p.Quote:
 		c.addBlock(markup.Block{Kind: markup.Quotation, Spans: line})
 	case marker == "":
 		c.addBlock(markup.Block{Spans: line})
-	case marker == "•" || (marker == "–" && !mayBeOrdinaryText(marker, rest)): // awkward to type in the editor
-		c.addItem("", c.listLevel(p), rest)
+	case marker == "•" || (marker == "–" && !mayNotBeListItem(marker, rest)): // awkward to type in the editor
+		c.addItemWithMarker("", c.listLevel(p), rest)
 	default:
-		c.addTypedItem(marker, c.listLevel(p), rest)
+		c.addHandTypedListItem(marker, c.listLevel(p), rest)
 	}
 }
 
@@ -87,7 +87,7 @@ func (c *documentConverter) addBulletItem(p docx.Paragraph, spans []markup.Span)
 	case "☐", "☑", "☒":
 		spans = append(unstyledSpans(p.Marker+" "), spans...)
 	}
-	c.addItem(marker, c.listLevel(p), spans)
+	c.addItemWithMarker(marker, c.listLevel(p), spans)
 }
 
 // listLevel returns the level of the list item p. It goes by the indents, because
@@ -120,8 +120,9 @@ func (c *documentConverter) paragraphSpans(p docx.Paragraph) (spans []markup.Spa
 	return spans
 }
 
-// symbolToBullet replaces the private characters of Word's symbol fonts, which no
-// other font has. In running text they are nearly always bullets.
+// symbolToBullet returns a bullet if r is a private-use character of Word's
+// symbol fonts, and otherwise r. Other fonts lack such characters, and in
+// running text they are nearly always bullets.
 func symbolToBullet(r rune) rune {
 	if r >= '\uf020' && r <= '\uf0ff' {
 		return '•'

@@ -80,11 +80,11 @@ func (c markdownConverter) addNode(n ast.Node) {
 // starts with a marker such as "a)", which Markdown lacks, is a list item.
 func (c markdownConverter) addLines(spans []markup.Span) {
 	for _, line := range splitLines(spans) {
-		switch marker, rest := cutTypedMarker(line); {
+		switch marker, rest := cutListMarker(line); {
 		case c.quoted:
 			c.addBlock(markup.Block{Kind: markup.Quotation, Spans: line})
 		case marker != "" && !marker.IsBullet():
-			c.addItem(string(marker), c.level+1, rest)
+			c.addItemWithMarker(string(marker), c.level+1, rest)
 		default:
 			c.addBlock(markup.Block{Spans: line})
 		}
@@ -104,7 +104,7 @@ func (c markdownConverter) addListItem(item *ast.ListItem) {
 	if next != nil && (next.Kind() == ast.KindParagraph || next.Kind() == ast.KindTextBlock) {
 		lines, next = splitLines(c.inlineSpans(next)), next.NextSibling()
 	}
-	c.addItem(marker, c.level, lines[0])
+	c.addItemWithMarker(marker, c.level, lines[0])
 	for _, line := range lines[1:] {
 		c.addLines(line)
 	}

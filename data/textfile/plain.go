@@ -26,7 +26,7 @@ func (b *builder) addPlainText(text string) {
 		case block.Kind == markup.TableBlock:
 			b.addTable(block.Table.Rows, false)
 		case block.Kind == markup.ListItem:
-			b.addTypedItem(markup.Marker(block.Marker), 0, unstyledSpans(line[len(block.Marker):]))
+			b.addHandTypedListItem(markup.Marker(block.Marker), 0, unstyledSpans(line[len(block.Marker):]))
 		case block.Kind == markup.Quotation:
 			b.addBlock(markup.Block{Kind: markup.Quotation, Spans: unstyledSpans(line[len(">"):])})
 		case line != ">": // an empty line of a quotation

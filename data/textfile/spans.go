@@ -51,10 +51,10 @@ func splitLines(spans []markup.Span) [][]markup.Span {
 	return lines
 }
 
-// cutTypedMarker splits a line into the list marker that its author typed and the
+// cutListMarker splits a line into the list marker that its author typed and the
 // rest. The marker is empty if there is none. A number with emphasis is not a
 // marker: it belongs to a heading, and would lose its emphasis.
-func cutTypedMarker(line []markup.Span) (markup.Marker, []markup.Span) {
+func cutListMarker(line []markup.Span) (markup.Marker, []markup.Span) {
 	line = normalizeSpans(line)
 	marker, _ := markup.CutMarker(markup.Text(line))
 	if marker == "" || (!marker.IsBullet() && (line[0].Bold || line[0].Italic)) {
@@ -70,11 +70,11 @@ func cutTypedMarker(line []markup.Span) (markup.Marker, []markup.Span) {
 	return marker, line
 }
 
-// mayBeOrdinaryText reports whether a line that starts like a list item may be
+// mayNotBeListItem reports whether a line that starts like a list item may be
 // ordinary text, such as the footnote "* estimated" or the amount "- 5
 // degrees". As a list item, the line would lose its sign, because English
 // minutes print • in its place.
-func mayBeOrdinaryText(marker markup.Marker, rest []markup.Span) bool {
+func mayNotBeListItem(marker markup.Marker, rest []markup.Span) bool {
 	first, _ := utf8.DecodeRuneInString(plainText(rest))
 	isAmount := unicode.IsDigit(first) || unicode.Is(unicode.Sc, first)
 	return marker == "*" || (marker.IsBullet() && marker != "•" && isAmount)

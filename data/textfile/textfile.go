@@ -21,7 +21,8 @@ import (
 	"thuky/data/table"
 )
 
-// Text is the content of a report.
+// Text is the content of a Word, Markdown or text file, converted to lines for
+// the minutes.
 type Text struct {
 	Lines   []string // normalised, and none longer than meeting.MaxText; empty only between two tables
 	Outline []string // Lines with the depth of headings, and with numbered items indented and labelled as written
@@ -39,7 +40,7 @@ func Read(path string) (Text, error) {
 	}
 	text, err := convertFileContent(raw, strings.ToLower(filepath.Ext(path)))
 	if err != nil {
-		return Text{}, &fault.Error{Kind: faultSentinelFor(err), Path: path, Cause: err}
+		return Text{}, &fault.Error{Kind: toUserFacingError(err), Path: path, Cause: err}
 	}
 	return text, nil
 }
@@ -109,9 +110,9 @@ var errorKinds = []struct {
 	{fault.ErrReportEncoding, []error{table.ErrUndetected}},
 }
 
-// faultSentinelFor returns the sentinel error of package fault that describes
+// toUserFacingError returns the sentinel error of package fault that describes
 // an error from convertFileContent to the user.
-func faultSentinelFor(err error) error {
+func toUserFacingError(err error) error {
 	for _, k := range errorKinds {
 		if slices.ContainsFunc(k.causes, func(cause error) bool { return errors.Is(err, cause) }) {
 			return k.kind

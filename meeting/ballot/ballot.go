@@ -7,8 +7,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Type is a type of ballot paper under one voting rule. Its methods do not
-// change their arguments.
+// Type prints, reads and counts one kind of ballot paper, such as ranked or
+// graded, under a particular voting rule. Its methods do not change their
+// arguments.
 type Type interface {
 	// Form returns the content of the printed ballot paper and tally sheet.
 	Form(p Printing) Form

@@ -10,7 +10,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// boxes is the ballot paper with a box for and a box against each line.
+// boxes is the ballot paper with a "for" box and an "against" box beside each
+// candidate or motion.
 type boxes struct{ forAgainst }
 
 var boxesDefinition = Definition{
@@ -33,17 +34,17 @@ var boxesDefinition = Definition{
 	New:     func(r tally.Rule) Type { return boxes{forAgainst{r}} },
 }
 
-// hasOneBox reports whether the paper has no box for voting against a line.
+// omitsAgainstBox reports whether the paper has no box for voting against a line.
 // English ballot papers omit that box if a mark in it would count the same as no
 // mark. That is so if the most votes win, or if a majority of the ballot papers
 // is needed.
-func (t boxes) hasOneBox(l lang.Lang) bool {
+func (t boxes) omitsAgainstBox(l lang.Lang) bool {
 	againstHasNoEffect := t.rule.Threshold.Num == 0 || t.rule.Base == tally.Valid || t.rule.Base == tally.Marked
 	return l == lang.English && againstHasNoEffect
 }
 
 func (t boxes) Form(p Printing) Form {
-	if t.hasOneBox(p.Speaks()) {
+	if t.omitsAgainstBox(p.Speaks()) {
 		return Form{
 			Boxes:       []lang.Text{{"Bầu", "Vote"}},
 			Instruction: t.oneBoxInstruction(),
@@ -104,7 +105,7 @@ func (t boxes) invalidPaperConditions(p Printing) (clauses []string) {
 		format := lang.Text{"đồng ý quá %s %s", "it votes for more than %s %s(s)"}
 		clauses = append(clauses, p.T(format, p.Number(t.rule.Marks), p.Noun))
 	}
-	if t.rule.Both == tally.BothPaper && !t.hasOneBox(p.Speaks()) {
+	if t.rule.Both == tally.BothPaper && !t.omitsAgainstBox(p.Speaks()) {
 		format := lang.Text{"đánh dấu cả hai ô của một %s", "both boxes beside a %s are marked"}
 		clauses = append(clauses, p.T(format, p.Noun))
 	}
@@ -121,7 +122,7 @@ func (t boxes) Rules(w Wording) (clauses []string) {
 			w.Number(t.rule.Marks))
 	}
 	switch {
-	case t.hasOneBox(w.Speaks()):
+	case t.omitsAgainstBox(w.Speaks()):
 	case t.rule.Both == tally.BothPaper:
 		add(lang.Text{
 			"phiếu đánh dấu cả hai ô của một tên là không hợp lệ",
@@ -144,7 +145,7 @@ func (t boxes) Rules(w Wording) (clauses []string) {
 }
 
 func (t boxes) Legend(l lang.Lang) lang.Text {
-	if t.hasOneBox(l) {
+	if t.omitsAgainstBox(l) {
 		return lang.Text{"Đ là đồng ý; – là không đánh dấu", "F: for; –: no mark"}
 	}
 	return lang.Text{
@@ -161,7 +162,7 @@ var inFavourLabel = lang.Text{"đồng ý", "in favour"}
 func (boxes) Entry() Entry {
 	return Entry{
 		Keys: []Key{
-			{Keys: []string{"space", "+"}, Name: inFavourLabel, Edit: toggleVote},
+			{Keys: []string{"space", "+"}, Name: inFavourLabel, Edit: toggleMarkInFavour},
 			{Keys: []string{"-"}, Name: AgainstLabel, Edit: ToggleMarkEdit(tally.Disagree)},
 			{
 				Keys: []string{"*"},
@@ -170,7 +171,7 @@ func (boxes) Entry() Entry {
 				Rare: true,
 			},
 		},
-		ByNumber: toggleVote,
+		ByNumber: toggleMarkInFavour,
 		// Voters often tick "against" for everyone whom they did not choose.
 		Rest:     tally.Disagree,
 		RestName: lang.Text{"các tên còn lại không đồng ý", "all other names against"},
@@ -191,14 +192,15 @@ func (boxes) Entry() Entry {
 	}
 }
 
-// toggleVote is the [Edit] that gives a line a vote in favour, or removes it. A
-// removed vote is replaced by the mark of the other lines that got no vote.
-func toggleVote(marks tally.Marks, line int) []Alternative {
+// toggleMarkInFavour is the [Edit] that ticks or unticks "for" on one line of a ballot
+// paper. If all other lines without a "for" share a mark, such as "against", an
+// unticked line gets that mark too.
+func toggleMarkInFavour(marks tally.Marks, line int) []Alternative {
 	if marks[line] != tally.Agree {
 		marks[line] = tally.Agree
 		return nil
 	}
-	common, known := commonNonVoteMark(marks)
+	common, known := sharedMarkOfUnchosenLines(marks)
 	marks[line] = common
 	if known {
 		return nil
@@ -206,10 +208,10 @@ func toggleVote(marks tally.Marks, line int) []Alternative {
 	return []Alternative{{tally.Disagree, AgainstLabel}, {tally.None, lang.Text{"không đánh dấu", "no mark"}}}
 }
 
-// commonNonVoteMark returns the mark of the lines that got no vote in favour, if
+// sharedMarkOfUnchosenLines returns the mark of the lines that got no vote in favour, if
 // they all have the same one. It returns tally.None and false if there are no
 // such lines, if their marks differ, or if any has both boxes ticked.
-func commonNonVoteMark(marks tally.Marks) (common tally.Mark, ok bool) {
+func sharedMarkOfUnchosenLines(marks tally.Marks) (common tally.Mark, ok bool) {
 	for _, mark := range marks {
 		switch {
 		case mark == tally.Agree:
@@ -244,12 +246,13 @@ func (t boxes) Summary(l lang.Speaker, p tally.Paper) string {
 	return l.T(lang.Text{"hợp lệ, đã chọn %d", "valid, %d marked"}, marked)
 }
 
-// Contrast omits the lines without a vote in favour if they all have the same
-// mark in both readings.
+// Contrast formats the marks of p for comparison with other, a second reading
+// of the same ballot paper. It lists only the votes in favour if all remaining
+// lines have the same mark in both readings.
 func (t boxes) Contrast(l lang.Speaker, p, other tally.Paper) string {
 	marks := t.Format(p)
-	rest, uniform := commonNonVoteMark(p.Marks)
-	otherRest, otherUniform := commonNonVoteMark(other.Marks)
+	rest, uniform := sharedMarkOfUnchosenLines(p.Marks)
+	otherRest, otherUniform := sharedMarkOfUnchosenLines(other.Marks)
 	if uniform && otherUniform && rest == otherRest {
 		marks = formatLinesWithMark("", p.Marks, tally.Agree)
 	}
@@ -270,8 +273,8 @@ func (boxes) Totals() TotalsEntry {
 }
 
 func (t boxes) Result(w Wording, v tally.Verdict) Result {
-	remark := func(n tally.NameResult) string { return againstAndUnmarkedRemark(w, n) }
-	if t.hasOneBox(w.Speaks()) {
+	remark := func(n tally.NameResult) string { return describeAgainstAndUnmarked(w, n) }
+	if t.omitsAgainstBox(w.Speaks()) {
 		return forAndAgainstResultTable(w, v, remark, forTitle)
 	}
 	return forAndAgainstResultTable(w, v, remark, forTitle, againstTitle, noMarkTitle)

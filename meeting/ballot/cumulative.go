@@ -105,8 +105,9 @@ func (cumulative) Entry() Entry {
 
 func (cumulative) Complete(p tally.Paper) tally.Marks { return make(tally.Marks, len(p.Marks)) }
 
-// Format lists the lines that get votes. It omits the amounts, because only the
-// meeting knows how its numbers of votes are written.
+// Format lists the line numbers of the candidates to whom p gives votes. It
+// omits how many each gets, because formatting those numbers needs the
+// meeting's settings.
 func (cumulative) Format(p tally.Paper) string {
 	var lines []string
 	for i, amount := range p.Amounts {

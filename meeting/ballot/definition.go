@@ -7,8 +7,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Definition describes a type of ballot paper apart from any vote. Only Name,
-// Paper and New are required.
+// Definition holds what is the same in every vote that uses one type of ballot
+// paper, such as its name and ready-made rules. Only Name, Paper and New are
+// required.
 type Definition struct {
 	Name lang.Text // completes "Voters mark" in the form for a voting rule
 	Note lang.Text // added to a summary of the rule; may be empty
@@ -154,10 +155,12 @@ func Definitions() []*Definition { return slices.Clone(definitions) }
 // combined ballot papers can use no other.
 func PlainDefinition() *Definition { return definitions[0] }
 
-// IsPlain reports whether the rule r asks for the [PlainDefinition] type.
+// IsPlain reports whether the voting rule r uses the ordinary ballot paper,
+// with boxes for and against.
 func IsPlain(r tally.Rule) bool { return DefinitionOf(r) == PlainDefinition() }
 
-// DefinitionOf returns the definition of the type that the rule r asks for.
+// DefinitionOf returns the definition of the type of ballot paper that the
+// voting rule r uses.
 func DefinitionOf(r tally.Rule) *Definition {
 	for _, d := range definitions[1:] {
 		if d.Matches(r) {
@@ -170,8 +173,8 @@ func DefinitionOf(r tally.Rule) *Definition {
 // Of returns the type of ballot paper that the rule r asks for.
 func Of(r tally.Rule) Type { return DefinitionOf(r).New(r) }
 
-// Check returns an error if the type that the rule r asks for cannot count under
-// it. The error is a sentence for the user.
+// Check returns an error if the voting rule r has settings that its type of
+// ballot paper does not support. The error is a sentence for the user.
 func Check(r tally.Rule) error {
 	if r.Weighted && !DefinitionOf(r).Weighs {
 		return lang.Errorf(tally.ErrRule, lang.Text{
@@ -203,8 +206,8 @@ func Presets(l lang.Lang) (presets []Preset) {
 // AllPresets returns the ready-made rules of all types, in every language.
 func AllPresets() []Preset { return append(Presets(lang.Vietnamese), Presets(lang.English)...) }
 
-// IsUnofficialPreset reports whether the rule r has the options of a preset that no
-// regulation prescribes.
+// IsUnofficialPreset reports whether the voting rule r has the options of a
+// ready-made rule that is not based on any official regulation.
 func IsUnofficialPreset(r tally.Rule) bool {
 	return r.Paper != "" && slices.ContainsFunc(AllPresets(),
 		func(p Preset) bool { return p.Proposal && p.Rule.Paper == r.Paper && p.Rule.Options == r.Options })
@@ -217,10 +220,12 @@ func AsPlain(r tally.Rule) tally.Rule {
 	return r
 }
 
-// ConvertRule returns the voting rule r changed to use the type of ballot paper d,
-// for a meeting in the language l. The type's first preset supplies its
-// options, and the settings that its form does not ask for, except the
-// majority. A rule that already uses d is returned unchanged.
+// ConvertRule returns the voting rule r changed to use the type of ballot paper
+// d, for a meeting in the language l. A rule that already uses d is returned
+// unchanged.
+//
+// The first ready-made rule of d supplies the options. It also supplies any
+// setting, except the majority, that the user cannot edit for this type.
 func (d *Definition) ConvertRule(l lang.Lang, r tally.Rule) tally.Rule {
 	old := DefinitionOf(r)
 	if old == d {
@@ -250,8 +255,9 @@ func (d *Definition) ConvertRule(l lang.Lang, r tally.Rule) tally.Rule {
 	return r
 }
 
-// DescribeReason returns the description of a reason from [Type.Judge]. It
-// returns false for a reason that the tellers typed.
+// DescribeReason returns the description of a built-in reason why a ballot
+// paper is invalid, as returned by [Type.Judge]. It returns false for a reason
+// that the tellers typed.
 func DescribeReason(reason string) (Reason, bool) {
 	for _, d := range definitions {
 		if description, ok := d.Reasons[reason]; ok {

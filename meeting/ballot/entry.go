@@ -72,7 +72,8 @@ type Entry struct {
 	AskUnmarked lang.Text // asks whether to enter a paper without marks
 }
 
-// Key is a command that marks the selected line.
+// Key is a keyboard shortcut that marks the selected line while a ballot paper
+// is being typed in.
 type Key struct {
 	Keys    []string // such as "space" or "1"
 	Name    lang.Text
@@ -86,7 +87,8 @@ type Key struct {
 // The user chooses among them when correcting a recorded paper.
 type Edit func(marks tally.Marks, line int) (alternatives []Alternative)
 
-// Alternative is a mark that the user is offered for a line.
+// Alternative is one of the marks that the user can choose from when a key
+// press leaves the new mark of a ballot paper's line ambiguous.
 type Alternative struct {
 	Mark tally.Mark
 	Name lang.Text

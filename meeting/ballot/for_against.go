@@ -40,9 +40,9 @@ func (t forAgainst) CountTotals(v Vote, totals tally.Totals) (tally.Verdict, err
 	return tally.OfTotals(v.Subject, t.rule, v.Heads, v.Names, totals)
 }
 
-// againstAndUnmarkedRemark returns a sentence with the numbers of valid papers
-// that are against n or do not mark it.
-func againstAndUnmarkedRemark(w Wording, n tally.NameResult) string {
+// describeAgainstAndUnmarked returns a sentence that says how many valid ballot
+// papers voted against the candidate n, and how many left the name unmarked.
+func describeAgainstAndUnmarked(w Wording, n tally.NameResult) string {
 	format := lang.Text{"Không đồng ý %s, không đánh dấu %s.", "%s against, %s not marked."}
 	return w.T(format, w.Number(n.Disagree), w.Number(n.None))
 }

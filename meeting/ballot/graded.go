@@ -162,7 +162,8 @@ func (gradedPaper) Complete(p tally.Paper) tally.Marks { return slices.Clone(p.M
 
 func (t gradedPaper) Judge(p tally.Paper) string { return graded.Judge(t.rule, p) }
 
-// Format returns the marks as they are typed, such as "112.3".
+// Format returns the key typed for each candidate's grade, with a dot for no
+// grade, such as "112.3".
 func (t gradedPaper) Format(p tally.Paper) string {
 	if countMarks(p.Marks, tally.None) == len(p.Marks) {
 		return ""

@@ -23,7 +23,7 @@ func (g gradedResult) resultSentences() (findings []ResultSentence) {
 	}
 	for i, line := range g.counted.Lines {
 		if g.options.AlertText(line) != "" {
-			findings = append(findings, ResultSentence{Text: g.alertSentence(i), Tone: Doubtful})
+			findings = append(findings, ResultSentence{Text: g.describeLowGradeConsequence(i), Tone: Doubtful})
 		}
 	}
 	return findings
@@ -34,7 +34,7 @@ func (g gradedResult) groupResultSentences(group graded.Group) (findings []Resul
 	if !g.options.GivesLevels() {
 		for _, i := range group.Lines {
 			findings = append(findings,
-				ResultSentence{Text: g.names[i].Name + ": " + g.figuresSentence(i), InTable: true})
+				ResultSentence{Text: g.names[i].Name + ": " + g.describePointsOrVotes(i), InTable: true})
 		}
 		return findings
 	}
@@ -48,9 +48,9 @@ func (g gradedResult) groupResultSentences(group graded.Group) (findings []Resul
 			add(Favourable, g.w.T(lang.Text{"Mức %s: %s.", "%s: %s."}, fullLevelName(g.options, l), names))
 		}
 	}
-	add(Neutral, g.topLevelLimitSentence(group))
+	add(Neutral, g.describeTopGradeLimitEffect(group))
 	add(g.tieSentence(group))
-	if excess := g.topLevelExceededSentence(group); excess != "" {
+	if excess := g.describeTooManyTopGrades(group); excess != "" {
 		findings = append(findings, ResultSentence{Text: excess, Tone: Doubtful, BreaksRule: true})
 	}
 	hasNoLevel := func(i int) bool { return g.finalLevel(i) == graded.NoLevel && !slices.Contains(group.Tied, i) }
@@ -75,10 +75,10 @@ func (g gradedResult) joinMatchingNames(group graded.Group, condition func(i int
 	return strings.Join(names, "; ")
 }
 
-// topLevelLimitSentence states how many names in the group may get the highest level,
+// describeTopGradeLimitEffect states how many names in the group may get the highest level,
 // and which names were moved down as a result. It returns "" if the limit
 // affected nobody.
-func (g gradedResult) topLevelLimitSentence(group graded.Group) string {
+func (g gradedResult) describeTopGradeLimitEffect(group graded.Group) string {
 	capped := g.joinMatchingNames(group, func(i int) bool { return g.counted.Lines[i].IsDemotedByLimit() })
 	if capped == "" || group.Allowed == nil {
 		return ""
@@ -116,9 +116,9 @@ func (g gradedResult) tieSentence(group graded.Group) (Tone, string) {
 	return Neutral, sentence
 }
 
-// topLevelExceededSentence reports that the meeting's decisions put more names at the top
+// describeTooManyTopGrades reports that the meeting's decisions put more names at the top
 // level than the rule allows in the group. It returns "" if they did not.
-func (g gradedResult) topLevelExceededSentence(group graded.Group) string {
+func (g gradedResult) describeTooManyTopGrades(group graded.Group) string {
 	lines, top := slices.Clone(g.counted.Lines), 0
 	for _, i := range group.Lines {
 		if g.decided[i] != graded.NoLevel {
@@ -138,9 +138,9 @@ func (g gradedResult) topLevelExceededSentence(group graded.Group) string {
 	}, g.options.LevelName(graded.Top), g.w.Number(top), g.w.Number(*allowed))
 }
 
-// alertSentence states the consequence for the candidate with the index i of
+// describeLowGradeConsequence states the consequence for the candidate with the index i of
 // getting too many votes for the lowest level.
-func (g gradedResult) alertSentence(i int) string {
+func (g gradedResult) describeLowGradeConsequence(i int) string {
 	line, lowest := g.counted.Lines[i], graded.Level(len(g.options.Levels))
 	alert, votes := g.options.Alerts[line.Alert-1], line.Counts[lowest-1]
 	return g.w.T(lang.Text{"%s có %s/%s phiếu mức %s (%s), %s: %s.", "%s had %s of %s votes for %s (%s), %s: %s."},

@@ -48,9 +48,9 @@ func gradedOptionSetter(
 	}
 }
 
-func givesLevels(r tally.Rule) bool { return gradedOptionsOf(r).GivesLevels() }
+func ruleAssignsGrades(r tally.Rule) bool { return gradedOptionsOf(r).GivesLevels() }
 
-func hasTopLevelCap(r tally.Rule) bool { return gradedOptionsOf(r).HasCap() }
+func limitsShareOfTopGrades(r tally.Rule) bool { return gradedOptionsOf(r).HasCap() }
 
 var gradedOptions = []Option{
 	{
@@ -80,7 +80,7 @@ var gradedOptions = []Option{
 		Set: gradedOptionSetter(func(r *tally.Rule, o *graded.Options, answer string) error {
 			o.Decide = graded.Method(answer)
 			if !o.GivesLevels() {
-				return setTopLimit(r, o, "")
+				return setTopGradeLimit(r, o, "")
 			}
 			return nil
 		}),
@@ -91,7 +91,7 @@ var gradedOptions = []Option{
 			"Tỷ lệ, như 20% hoặc 1/5, hoặc số lượng, như 2. Để trống nếu không giới hạn.",
 			"A share, such as 20% or 1/5, or a number, such as 2. Leave it empty for no limit.",
 		},
-		Get: formatTopLimit, Set: gradedOptionSetter(setTopLimit), Applies: givesLevels,
+		Get: formatTopGradeLimit, Set: gradedOptionSetter(setTopGradeLimit), Applies: ruleAssignsGrades,
 	},
 	{
 		Label: lang.Text{"Tỷ lệ ấy tính trên", "That share is of"},
@@ -105,7 +105,7 @@ var gradedOptions = []Option{
 			o.CapOf = graded.CapBase(answer)
 			return nil
 		}),
-		Applies: hasTopLevelCap,
+		Applies: limitsShareOfTopGrades,
 	},
 	{
 		Label: lang.Text{"Làm tròn", "Rounding"},
@@ -118,7 +118,7 @@ var gradedOptions = []Option{
 			o.CapRound = graded.Rounding(answer)
 			return nil
 		}),
-		Applies: hasTopLevelCap,
+		Applies: limitsShareOfTopGrades,
 	},
 	{
 		Label: lang.Text{"Mức cao nhất mỗi phiếu", "Top marks per voter"},
@@ -137,7 +137,7 @@ var gradedOptions = []Option{
 	{
 		Label: lang.Text{"Ngưỡng mức thấp nhất", "Lowest level alerts"},
 		Hint:  alertsHint,
-		Get:   formatAlerts, Set: gradedOptionSetter(setAlerts),
+		Get:   formatLowGradeAlerts, Set: gradedOptionSetter(setLowGradeAlerts),
 	},
 }
 
@@ -146,10 +146,10 @@ var alertsHint = lang.Text{
 	"Type each threshold and its consequence, such as “>1/2: may resign; >=2/3: dismissal”.",
 }
 
-// formatTopLimit returns the limit on how many names get the highest level, as
+// formatTopGradeLimit returns the limit on how many names get the highest level, as
 // a number or a share in the form that the user types. It returns "" if there
 // is no limit.
-func formatTopLimit(r tally.Rule) string {
+func formatTopGradeLimit(r tally.Rule) string {
 	switch o := gradedOptionsOf(r); {
 	case o.HasCap():
 		return formatShare(o.Cap)
@@ -159,9 +159,9 @@ func formatTopLimit(r tally.Rule) string {
 	return ""
 }
 
-// setTopLimit sets the limit on how many names get the highest level to the
+// setTopGradeLimit sets the limit on how many names get the highest level to the
 // typed number or share. An empty answer removes the limit.
-func setTopLimit(r *tally.Rule, o *graded.Options, answer string) (err error) {
+func setTopGradeLimit(r *tally.Rule, o *graded.Options, answer string) (err error) {
 	r.Quota, o.Cap = 0, tally.Fraction{}
 	if seats, notNumber := strconv.Atoi(cmp.Or(answer, "0")); notNumber == nil {
 		r.Quota = seats
@@ -195,9 +195,9 @@ func parseShare(typed string) (tally.Fraction, error) {
 	return f, nil
 }
 
-// formatAlerts returns the rule's alerts (consequences of too many votes for
+// formatLowGradeAlerts returns the rule's alerts (consequences of too many votes for
 // the lowest level) in the form that the user types.
-func formatAlerts(r tally.Rule) string {
+func formatLowGradeAlerts(r tally.Rule) string {
 	var parts []string
 	for _, a := range gradedOptionsOf(r).Alerts {
 		sign := ">="
@@ -209,10 +209,10 @@ func formatAlerts(r tally.Rule) string {
 	return strings.Join(parts, "; ")
 }
 
-// setAlerts parses the typed alerts (consequences of too many votes for the
+// setLowGradeAlerts parses the typed alerts (consequences of too many votes for the
 // lowest level) and stores them in o. It sorts them by threshold, because the
 // last one that a name meets is reported.
-func setAlerts(_ *tally.Rule, o *graded.Options, answer string) error {
+func setLowGradeAlerts(_ *tally.Rule, o *graded.Options, answer string) error {
 	o.Alerts = nil
 	for _, part := range splitAt(answer, ";") {
 		condition, text, hasText := strings.Cut(part, ":")

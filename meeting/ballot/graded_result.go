@@ -25,7 +25,8 @@ func (t gradedPaper) Grades(v tally.Verdict) []int {
 	return grades
 }
 
-// gradingDetail returns the levels and groups in v. If v has none, no name has any votes.
+// gradingDetail returns each candidate's votes per grade, and the groups of
+// candidates, stored in v. If v lacks them, every candidate has zero votes.
 func (t gradedPaper) gradingDetail(v tally.Verdict) graded.Detail {
 	d, err := graded.DetailOf(v)
 	hasOtherLevels := func(l graded.Line) bool { return len(l.Counts) != len(t.options.Levels) }
@@ -51,7 +52,7 @@ func (t gradedPaper) Regraded(w Wording, v tally.Verdict, decided []int) Result 
 	for i := range v.Names {
 		result.Rows = append(result.Rows, g.resultRow(i))
 	}
-	result.Basis, result.Findings = g.votesNeededOrBaseSentence(), g.resultSentences()
+	result.Basis, result.Findings = g.describeVotesNeededOrTotal(), g.resultSentences()
 	return result
 }
 
@@ -66,12 +67,14 @@ type gradedResult struct {
 	decided []graded.Level // the levels that the meeting gave; NoLevel where it gave none
 }
 
-// finalLevel returns the level at which the name with the index i ends, or NoLevel.
+// finalLevel returns the final grade of candidate i, or NoLevel if they have
+// none.
 func (g gradedResult) finalLevel(i int) graded.Level {
 	return cmp.Or(g.decided[i], g.counted.Lines[i].Level)
 }
 
-// columnTitles returns the titles of the figures, in full and abbreviated.
+// columnTitles returns the titles of the numeric columns in the result table,
+// in full and abbreviated.
 func (g gradedResult) columnTitles() (titles []lang.Text, short []string) {
 	titles = g.levelColumnTitles()
 	for _, l := range g.levels() {
@@ -85,10 +88,11 @@ func (g gradedResult) columnTitles() (titles []lang.Text, short []string) {
 	return titles, append(short, "–", g.w.T(lang.Text{"Tổng", "Sum"}), g.w.T(lang.Text{"TB", "Mean"}))
 }
 
-// resultRow returns the figures and the outcome of the name with the index i.
+// resultRow returns the row of the result table for candidate i, with their
+// votes and outcome.
 func (g gradedResult) resultRow(i int) Row {
 	line := g.counted.Lines[i]
-	row := Row{Remark: g.figuresSentence(i)}
+	row := Row{Remark: g.describePointsOrVotes(i)}
 	for _, n := range line.Counts {
 		row.Figures = append(row.Figures, g.w.Number(n))
 		if !g.options.HasPoints() {
@@ -111,8 +115,9 @@ func (g gradedResult) resultRow(i int) Row {
 	return row
 }
 
-// formatVotePercentage returns the given votes as a percentage of the base of the name with the
-// index i. It returns "" if there are no votes.
+// formatVotePercentage formats votes as a percentage of the total against which
+// candidate i is measured, such as the valid ballot papers. It returns "" if
+// there are no votes.
 func (g gradedResult) formatVotePercentage(i, votes int) string {
 	percent, ok := tally.Percent(votes, g.names[i].Base)
 	if !ok || votes == 0 {
@@ -133,8 +138,8 @@ func (g gradedResult) localiseDecimalMark(number string) string {
 	return lang.Text{number, strings.Replace(number, ",", ".", 1)}.In(g.w.Speaks())
 }
 
-// outcomeLabel returns a few words for the result of the name with the index i. They are
-// empty if the rule gives only figures.
+// outcomeLabel returns a few words for the result of candidate i. It returns ""
+// if the rule only reports numbers of votes and decides nothing.
 func (g gradedResult) outcomeLabel(i int) (string, Tone) {
 	line, level := g.counted.Lines[i], g.options.LevelName(g.finalLevel(i))
 	switch {
@@ -154,8 +159,8 @@ func (g gradedResult) outcomeLabel(i int) (string, Tone) {
 	return g.w.T(lang.Text{"Chưa có mức", "No level yet"}), Doubtful
 }
 
-// rankByPoints returns the position by points of the name with the index i in its group,
-// from 1. Equal points share a position.
+// rankByPoints returns the rank of candidate i within their group, from 1 for
+// the most points. Candidates with equal points share a rank.
 func (g gradedResult) rankByPoints(i int) int {
 	own, _ := g.options.TotalPoints(g.counted.Lines[i])
 	rank := 1
@@ -167,9 +172,9 @@ func (g gradedResult) rankByPoints(i int) int {
 	return rank
 }
 
-// figuresSentence reports the points of the name with the index i, or else its votes
-// for each level.
-func (g gradedResult) figuresSentence(i int) string {
+// describePointsOrVotes returns a sentence with the points of candidate i or, if the
+// grades are not points, their votes for each grade.
+func (g gradedResult) describePointsOrVotes(i int) string {
 	line := g.counted.Lines[i]
 	if sum, ok := g.options.TotalPoints(line); ok {
 		return g.w.T(lang.Text{"Tổng %s điểm, trung bình %s.", "%s point(s), mean %s."}, g.w.Number(int(sum)),
@@ -187,9 +192,10 @@ func (g gradedResult) figuresSentence(i int) string {
 	return strings.Join(parts, "; ") + "."
 }
 
-// votesNeededOrBaseSentence returns a sentence with the votes that a level needs, or with the total to
-// which percentages refer. It returns "" if these differ between names.
-func (g gradedResult) votesNeededOrBaseSentence() string {
+// describeVotesNeededOrTotal returns a sentence that says how many votes a
+// candidate needs to get a grade, or else the total of which percentages are
+// taken. It returns "" if the number differs between candidates.
+func (g gradedResult) describeVotesNeededOrTotal() string {
 	first := g.names[0]
 	differs := slices.ContainsFunc(g.names, func(n tally.NameResult) bool { return n.Base != first.Base })
 	needed, base := g.w.Number(first.Needed), g.w.Number(first.Base)

@@ -22,7 +22,7 @@ func gradedOptionsOf(r tally.Rule) (o graded.Options) {
 func checkGradedRule(r tally.Rule) error {
 	o, err := graded.OptionsOf(r)
 	// The options are stored as JSON, whose escapes can hide control characters.
-	if err == nil && strings.ContainsFunc(strings.Join(o.Levels, "")+formatAlerts(r), unicode.IsControl) {
+	if err == nil && strings.ContainsFunc(strings.Join(o.Levels, "")+formatLowGradeAlerts(r), unicode.IsControl) {
 		return lang.Errorf(tally.ErrRule, lang.Text{
 			"Tên mức hoặc lưu ý có ký tự không in được. Hãy gõ lại.",
 			"A level or an alert has characters that cannot be printed. Type it again.",
@@ -41,7 +41,8 @@ var standardGrades = lang.Text{
 func fullLevelName(o graded.Options, l graded.Level) string {
 	if strings.Join(o.Levels, "; ") == standardGrades[lang.Vietnamese] {
 		o.Levels = []string{
-			"Hoàn thành xuất sắc nhiệm vụ", "Hoàn thành tốt nhiệm vụ", "Hoàn thành nhiệm vụ", "Không hoàn thành nhiệm vụ",
+			"Hoàn thành xuất sắc nhiệm vụ", "Hoàn thành tốt nhiệm vụ", "Hoàn thành nhiệm vụ",
+			"Không hoàn thành nhiệm vụ",
 		}
 	}
 	return o.LevelName(l)
@@ -112,7 +113,7 @@ func describeGradedRule(w Wording, r tally.Rule, majority string) string {
 	case graded.None:
 		add(lang.Text{"công bố số phiếu của từng tên ở các mức %s", "each name's votes are announced for %s"}, levels)
 	}
-	if limit := describeTopLimit(w, r, o); limit != "" {
+	if limit := describeTopGradeLimit(w, r, o); limit != "" {
 		clauses = append(clauses, limit)
 	}
 	for _, a := range o.Alerts {
@@ -122,7 +123,8 @@ func describeGradedRule(w Wording, r tally.Rule, majority string) string {
 	return strings.Join(clauses, "; ")
 }
 
-// describeThreshold describes the share of the votes from which the alert a applies.
+// describeThreshold describes the share of votes for the lowest grade that
+// triggers the consequence a.
 func describeThreshold(a graded.Alert) lang.Text {
 	if a.Strict {
 		return lang.Text{"trên %v", "more than %v"}.With(a.Threshold)
@@ -130,9 +132,9 @@ func describeThreshold(a graded.Alert) lang.Text {
 	return lang.Text{"từ %v trở lên", "at least %v"}.With(a.Threshold)
 }
 
-// describeTopLimit describes the limit on how many names get the highest level,
+// describeTopGradeLimit describes the limit on how many names get the highest level,
 // or returns "" if there is none.
-func describeTopLimit(w Wording, r tally.Rule, o graded.Options) string {
+func describeTopGradeLimit(w Wording, r tally.Rule, o graded.Options) string {
 	top := o.LevelName(graded.Top)
 	if !o.HasCap() {
 		if r.Quota == 0 || !o.GivesLevels() {

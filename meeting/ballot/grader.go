@@ -19,8 +19,9 @@ type Grader interface {
 	Regraded(w Wording, v tally.Verdict, decided []int) Result
 }
 
-// GraderOf returns the type that the rule r asks for, and reports whether it is a
-// [Grader].
+// GraderOf returns the type of ballot paper that the rule r uses, if that type
+// grades every candidate instead of choosing winners. Otherwise it reports
+// false.
 func GraderOf(r tally.Rule) (Grader, bool) {
 	if r.Paper == "" {
 		return nil, false

@@ -39,8 +39,9 @@ var (
 	firstChoicesTitle  = lang.Text{"Ưu tiên 1", "First choices"}
 )
 
-// rankedPresets returns a rule for each counting method. The first names no method,
-// so that it becomes Scottish STV if the user raises its number of seats.
+// rankedPresets returns a ready-made voting rule for each way of counting
+// ranked ballot papers. The first leaves the method unset, so that it switches
+// to Scottish STV (single transferable vote) if the user adds seats.
 func rankedPresets(l lang.Lang) []Preset {
 	runOff := tally.Default(tally.Valid)
 	runOff.Paper = ranked.Paper
@@ -140,11 +141,11 @@ func (ranking) Entry() Entry {
 			{
 				Keys: []string{"+"},
 				Name: lang.Text{"xếp tiếp tên này", "rank this name next"},
-				Edit: toggleRank,
+				Edit: assignOrClearRank,
 				Rare: true,
 			},
 		},
-		ByNumber: toggleRank,
+		ByNumber: assignOrClearRank,
 		Spaced:   true,
 		Label:    lang.Text{"thứ tự", "order"},
 		Hint:     lang.Text{"gõ số các tên theo thứ tự ưu tiên: 3 1 2 Enter", "type the numbers, first choice first: 3 1 2 Enter"},
@@ -159,9 +160,9 @@ func (ranking) Entry() Entry {
 	}
 }
 
-// toggleRank is the [Edit] that gives a line the next rank. If the line has a
+// assignOrClearRank is the [Edit] that gives a line the next rank. If the line has a
 // rank already, it loses it, and the later choices move up.
-func toggleRank(marks tally.Marks, line int) []Alternative {
+func assignOrClearRank(marks tally.Marks, line int) []Alternative {
 	removed := marks[line]
 	if removed == tally.None {
 		marks[line] = tally.NumberedMark(min(slices.Max(marks).Number()+1, tally.MaxNumber))
@@ -203,8 +204,8 @@ func (t ranking) Contrast(l lang.Speaker, p, _ tally.Paper) string {
 	return cmp.Or(t.Format(p), l.T(noFirstReason))
 }
 
-// Totals returns the entry for votes for and against. It is never used, because the
-// type needs the ballot papers.
+// Totals exists only to implement [Type]. It is never used, because a ranked
+// vote is counted from individual ballot papers, not from totals.
 func (ranking) Totals() TotalsEntry { return boxes{}.Totals() }
 
 func (ranking) CountTotals(Vote, tally.Totals) (tally.Verdict, error) {
@@ -247,7 +248,7 @@ func (ranking) Draws(v tally.Verdict) (used []Lot, pending *Draw) {
 	return used, pending
 }
 
-func (ranking) Effect(d Draw) lang.Text { return lotEffectSentence(ranked.Action(d.Purpose)) }
+func (ranking) Effect(d Draw) lang.Text { return describeEffectOfBeingDrawn(ranked.Action(d.Purpose)) }
 
 func (ranking) Outcome(d Draw) lang.Text {
 	if ranked.Action(d.Purpose) == ranked.Surplus {
@@ -256,9 +257,9 @@ func (ranking) Outcome(d Draw) lang.Text {
 	return lang.Text{"%s bị loại.", "%s was excluded."}
 }
 
-// lotEffectSentence returns a sentence that says what happens to the candidate who is
-// drawn for the given action.
-func lotEffectSentence(action ranked.Action) lang.Text {
+// describeEffectOfBeingDrawn returns a sentence that says what happens to the candidate
+// who is drawn in a tie, such as being excluded.
+func describeEffectOfBeingDrawn(action ranked.Action) lang.Text {
 	if action == ranked.Surplus {
 		return lang.Text{
 			"Phiếu dư của tên bốc được sẽ chuyển trước.", "The surplus of the name drawn is transferred first.",

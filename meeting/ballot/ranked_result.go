@@ -33,7 +33,8 @@ func (ranking) Result(w Wording, v tally.Verdict) Result {
 	return result
 }
 
-// rankedWords puts a ranked count into words. Its methods take the index of a stage.
+// rankedWords writes the sentences and labels that report a ranked count. Its
+// methods identify a stage (one round of the count) by its index.
 type rankedWords struct {
 	Wording
 	ranked.Result
@@ -78,7 +79,7 @@ func (w rankedWords) countOutcomeSentence() ResultSentence {
 		text := w.T(lang.Text{
 			"Cần bốc thăm vì bằng phiếu ở mọi vòng: %s.", "A lot is needed, as these are tied at every stage: %s.",
 		}, strings.Join(tie.Among, "; "))
-		return ResultSentence{Text: text + " " + w.T(lotEffectSentence(tie.Action)), Tone: Doubtful}
+		return ResultSentence{Text: text + " " + w.T(describeEffectOfBeingDrawn(tie.Action)), Tone: Doubtful}
 	}
 	last := len(w.Stages) - 1
 	var held []string
@@ -93,7 +94,8 @@ func (w rankedWords) countOutcomeSentence() ResultSentence {
 	}, w.System.Name(), last+1, strings.Join(held, "; "))}
 }
 
-// candidateOutcomeLabel returns the label for the end of a candidate's part in the count.
+// candidateOutcomeLabel returns a few words for a candidate's result, such as
+// whether they were elected or excluded.
 func (w rankedWords) candidateOutcomeLabel(candidate string) (string, Tone) {
 	won, excluded := w.StageOfElection(candidate), w.StageOfExclusion(candidate)
 	switch {

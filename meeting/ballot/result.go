@@ -8,8 +8,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Result is the table of figures for a counted vote, independent of any format.
-// Screens and documents add the names, shares and votes needed.
+// Result is the table of vote counts for a counted vote, independent of any
+// output format. Screens and documents add the names, percentages and votes
+// needed.
 type Result struct {
 	Columns []lang.Text // the titles of the figures
 	Rows    []Row       // in ballot paper order
@@ -58,7 +59,8 @@ type Stage struct {
 	Rows []StageRow
 }
 
-// StageRow is the position of one line of a ballot paper at a [Stage].
+// StageRow is one row, usually a candidate's votes, in the table for one step
+// of a ranked count.
 type StageRow struct {
 	Name    string
 	Figure  string // the votes held: "7.69228", or "–" for none
@@ -83,9 +85,9 @@ var (
 	noMarkTitle  = lang.Text{"Không đánh dấu", "No mark"}
 )
 
-// OpenVoteResult returns the figures of a vote without ballot papers, such as a show
-// of hands: for, against and abstaining. Unless the number of voters is known,
-// it has a column for abstentions only if some were counted.
+// OpenVoteResult returns the result table of a vote without ballot papers, such
+// as a show of hands: for, against and abstaining. Unless the number of voters
+// is known, it has a column for abstentions only if some were counted.
 func OpenVoteResult(w Wording, v tally.Verdict, votersKnown bool) Result {
 	remark := func(n tally.NameResult) string {
 		return w.T(lang.Text{"Không đồng ý %s, không ý kiến %s.", "%s against, %s abstained."},
@@ -103,8 +105,8 @@ func hasAbstentions(v tally.Verdict) bool {
 	return slices.ContainsFunc(v.Names, func(n tally.NameResult) bool { return n.None > 0 })
 }
 
-// forAndAgainstResultTable returns a table of the votes for, the votes against and the rest.
-// It has only as many of these columns as there are titles.
+// forAndAgainstResultTable returns a result table with up to three columns, one
+// per title: votes for, votes against, and neither.
 func forAndAgainstResultTable(
 	w Wording, v tally.Verdict, remark func(tally.NameResult) string, titles ...lang.Text,
 ) Result {

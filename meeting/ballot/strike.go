@@ -137,16 +137,16 @@ func (strike) Totals() TotalsEntry {
 		Hint: lang.Text{
 			"Số phiếu hợp lệ không gạch tên này.", "Valid ballot papers on which this name is not struck out.",
 		},
-		Parse:    parseStrikeVotes,
+		Parse:    parseStrikeOutBallotTotals,
 		Format:   FormatVotes,
 		Describe: DescribeVotes,
 	}
 }
 
-// parseStrikeVotes parses one name's totals as [ParseVotes] does, except that
+// parseStrikeOutBallotTotals parses one name's totals as [ParseVotes] does, except that
 // nobody can abstain. If only the votes in favour were typed, the remaining
 // valid papers count against.
-func parseStrikeVotes(typed string, valid int) (tally.Votes, error) {
+func parseStrikeOutBallotTotals(typed string, valid int) (tally.Votes, error) {
 	v, err := ParseVotes(typed, valid, 0)
 	if err != nil {
 		return v, err
@@ -163,12 +163,12 @@ func parseStrikeVotes(typed string, valid int) (tally.Votes, error) {
 	return v, nil
 }
 
-// Result returns the figures of v as a table. It includes a column for unmarked
-// names only if the totals contain some.
+// Result returns a table of the votes for and against each name in v. It
+// includes a column for unmarked names only if the totals contain some.
 func (strike) Result(w Wording, v tally.Verdict) Result {
 	remark := func(n tally.NameResult) string {
 		if n.None > 0 || v.Votes != nil { // the sentence below counts papers
-			return againstAndUnmarkedRemark(w, n)
+			return describeAgainstAndUnmarked(w, n)
 		}
 		return w.T(lang.Text{"Bị gạch trên %d phiếu hợp lệ.", "Struck out on %d valid ballot paper(s)."}, n.Disagree)
 	}

@@ -10,7 +10,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// TotalsEntry describes how the tellers' totals for one line are typed.
+// TotalsEntry describes how the user types the hand-counted vote totals of one
+// candidate or motion.
 type TotalsEntry struct {
 	Hint  lang.Text // names the numbers to type
 	Blank bool      // a valid paper can be blank, so the tellers count those too
@@ -28,9 +29,9 @@ type TotalsEntry struct {
 	Figures *FiguresEntry
 }
 
-// FiguresEntry describes totals that are a list of numbers for each line, such as
-// its votes at each level. They are stored in [tally.Totals.Figures], and typed
-// with spaces between them.
+// FiguresEntry describes how the user types a candidate's totals if they are a
+// list of numbers, such as "6 2 0" for the votes at three grades. The numbers
+// are stored in [tally.Totals.Figures].
 type FiguresEntry struct {
 	// Parse returns the figures in the typed text, given the number of valid
 	// papers. Its errors are sentences for the user.
@@ -60,7 +61,7 @@ func (e TotalsEntry) FormatLine(t tally.Totals, line int) string {
 	if e.Figures == nil {
 		return e.Format(t.Names[line])
 	}
-	return strings.Trim(fmt.Sprint(figuresOf(t, line)), "[]")
+	return strings.Trim(fmt.Sprint(typedNumbersForLine(t, line)), "[]")
 }
 
 // DescribeLine returns the totals of the given line of t in words.
@@ -68,20 +69,22 @@ func (e TotalsEntry) DescribeLine(l lang.Speaker, t tally.Totals, line int) stri
 	if e.Figures == nil {
 		return e.Describe(l, t.Names[line])
 	}
-	return e.Figures.Describe(l, figuresOf(t, line))
+	return e.Figures.Describe(l, typedNumbersForLine(t, line))
 }
 
-// ConfirmationClause returns a clause about the given line of t that the user must confirm, or
-// "" if the line needs no confirmation.
+// ConfirmationClause returns a warning that the user must confirm about the
+// totals typed for one candidate, such as ballot papers that gave them no
+// grade. It returns "" if there is nothing to confirm.
 func (e TotalsEntry) ConfirmationClause(l lang.Speaker, t tally.Totals, line int) string {
 	if e.Figures == nil || e.Figures.Query == nil {
 		return ""
 	}
-	return e.Figures.Query(l, figuresOf(t, line), t.Valid)
+	return e.Figures.Query(l, typedNumbersForLine(t, line), t.Valid)
 }
 
-// figuresOf returns the figures of the given line of t, or nil if it has none.
-func figuresOf(t tally.Totals, line int) []int {
+// typedNumbersForLine returns the numbers typed for one candidate in t, such as their
+// votes for each grade, or nil if there are none.
+func typedNumbersForLine(t tally.Totals, line int) []int {
 	if line >= len(t.Figures) {
 		return nil
 	}

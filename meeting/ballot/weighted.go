@@ -17,9 +17,9 @@ var voteCountNames = map[tally.Base]lang.Text{
 	tally.Returned + tally.VotesSuffix: {"số phiếu biểu quyết thu về", "votes returned"},
 }
 
-// DescribeVoteImbalance puts one of [tally.Verdict.Problems] into words if it
-// compares numbers of votes, as "returned_votes>issued_votes" does. It reports
-// false for any other problem.
+// DescribeVoteImbalance returns a message for a problem code such as
+// "returned_votes>issued_votes", which says that two vote totals contradict
+// each other. It reports false for any other code in [tally.Verdict.Problems].
 func DescribeVoteImbalance(problem string) (lang.Text, bool) {
 	more, less, _ := strings.Cut(problem, ">")
 	excess, ok := voteCountNames[tally.Base(more)]

@@ -107,7 +107,7 @@ func (c *Count) checkPaper(p Paper) error {
 	if p.Serial == "" {
 		return fmt.Errorf("%w: it has no serial", ErrPaper)
 	}
-	if err := c.checkVotes(p); err != nil {
+	if err := c.checkPaperWeight(p); err != nil {
 		return err
 	}
 	switch {

@@ -27,20 +27,21 @@ const ReasonOverGiven = "over-given"
 // CumulativeVotesAllowed returns the number of votes that the ballot paper p may give in
 // cumulative voting under the rule r.
 func (r Rule) CumulativeVotesAllowed(p Paper) Weight {
-	return min(r.votesCarriedBy(p), MaxWeight) * Weight(r.votesPerWeight())
+	return min(r.votesCarriedBy(p), MaxWeight) * Weight(r.cumulativeVoteMultiplier())
 }
 
-// votesPerWeight returns the number of seats in cumulative voting, and 1
-// otherwise.
-func (r Rule) votesPerWeight() int {
+// cumulativeVoteMultiplier returns the factor by which a voter's votes are multiplied:
+// the number of seats in cumulative voting, and 1 otherwise.
+func (r Rule) cumulativeVoteMultiplier() int {
 	if r.Paper == Cumulative {
 		return min(max(r.Quota, 1), maxCumulativeSeats)
 	}
 	return 1
 }
 
-// TotalVotesGiven returns the sum of p.Amounts. A sum that exceeds every possible
-// entitlement is capped, so that it cannot overflow.
+// TotalVotesGiven returns the votes that the ballot paper gives to all
+// candidates together. To prevent overflow, the sum is capped once it is more
+// than any voter could have.
 func (p Paper) TotalVotesGiven() (sum Weight) {
 	const beyondAny = MaxWeight*maxCumulativeSeats + 1
 	for _, amount := range p.Amounts {
@@ -49,9 +50,9 @@ func (p Paper) TotalVotesGiven() (sum Weight) {
 	return sum
 }
 
-// judgeCumulativePaper returns the reason why the cumulative ballot paper p is invalid,
+// validateCumulativePaper returns the reason why the cumulative ballot paper p is invalid,
 // or "" if it is valid. It also reports whether p is blank.
-func (r Rule) judgeCumulativePaper(p Paper) (reason string, blank bool) {
+func (r Rule) validateCumulativePaper(p Paper) (reason string, blank bool) {
 	chosen := 0
 	for _, amount := range p.Amounts {
 		if amount > 0 {
@@ -86,8 +87,9 @@ func checkCumulativePaper(p Paper, names int) error {
 	return nil
 }
 
-// checkCumulativeTotals checks the candidates' totals in cumulative voting. The totals t
-// must be in range, and in the unit that decides the vote.
+// checkCumulativeTotals checks the candidates' totals in cumulative voting. The
+// caller must have checked the range of t and, if voters have unequal numbers
+// of votes, converted it from ballot papers to votes.
 func (b voteSetup) checkCumulativeTotals(t Totals) error {
 	for i, v := range t.Names {
 		if v != (Votes{Agree: v.Agree}) {
@@ -97,14 +99,14 @@ func (b voteSetup) checkCumulativeTotals(t Totals) error {
 	if err := checkRange(b.maxAllowedTotal()/b.rule.Quota, t.Returned); err != nil {
 		return err
 	}
-	if given, most := sumAgree(t), (t.Valid-t.Blank)*b.rule.Quota; given > most {
+	if given, most := totalVotesInFavour(t), (t.Valid-t.Blank)*b.rule.Quota; given > most {
 		return &SumError{Sum: SumGiven, Left: given, Right: most}
 	}
 	return nil
 }
 
-// sumAgree returns the votes in favour of all names together.
-func sumAgree(t Totals) (sum int) {
+// totalVotesInFavour returns the votes in favour of all names together.
+func totalVotesInFavour(t Totals) (sum int) {
 	for _, v := range t.Names {
 		sum += v.Agree
 	}

@@ -105,9 +105,9 @@ func (b voteSetup) computeVerdict(t Totals, problems []string) Verdict {
 	slices.Sort(v.Problems)
 	v.Balanced = len(v.Problems) == 0
 
-	t, b.heads = t.inDecidingUnit(), b.headCountsInDecidingUnit()
+	t, b.heads = t.withOnePaperPerVote(), b.attendanceAsPeopleOrVotes()
 	if b.rule.Paper == Cumulative {
-		v.Unused = Weight(t.Valid*b.rule.Quota - sumAgree(t))
+		v.Unused = Weight(t.Valid*b.rule.Quota - totalVotesInFavour(t))
 	}
 	for i, name := range b.names {
 		v.Names[i] = b.nameResult(name, t, t.Names[i])

@@ -15,8 +15,9 @@ const MaxWeight Weight = 999_999_999_999_999
 // [Verdict.Problems].
 const VotesSuffix = "_votes"
 
-// HeadWeights contains the votes of the people and ballot papers that [Heads]
-// counts. A nil field is unknown and is not checked.
+// HeadWeights holds how many votes belong to all members, those present, the
+// voters and the issued ballot papers, when people have unequal numbers of
+// votes. A nil field is unknown and is not checked.
 type HeadWeights struct {
 	Members *Weight `json:"members,omitempty"`
 	Present *Weight `json:"present,omitempty"`
@@ -24,8 +25,10 @@ type HeadWeights struct {
 	Issued  *Weight `json:"issued,omitempty"`
 }
 
-// WeightTotals contains the votes of the ballot papers that [Totals] counts. In
-// an open vote, Returned and Valid are both the votes of the people asked.
+// WeightTotals holds how many votes the returned, valid, invalid and blank
+// ballot papers carry, when voters have unequal numbers of votes. In a vote
+// without ballot papers, Returned and Valid are both the votes of the people
+// asked.
 type WeightTotals struct {
 	Returned Weight            `json:"returned"`
 	Valid    Weight            `json:"valid"`
@@ -34,17 +37,19 @@ type WeightTotals struct {
 	Reasons  map[string]Weight `json:"reasons,omitempty"` // the votes of invalid papers by reason; optional
 }
 
-// WeightResult contains the votes of the ballot papers that a [Verdict] counts.
+// WeightResult holds how many votes the issued, returned, valid and invalid
+// ballot papers carry, for the result of a vote in which voters have unequal
+// numbers of votes.
 type WeightResult struct {
 	Issued *Weight `json:"issued"` // nil if unknown
 	WeightTotals
 }
 
-// Sides contains the votes on one name under a weighted rule. Its fields have
-// the same meaning as those of [Votes].
+// Sides holds the votes for, against, abstaining and recused on one candidate
+// or motion, when voters have unequal numbers of votes.
 type Sides struct{ Agree, Disagree, None, Recused Weight }
 
-// Votes returns s as an element of [Totals.Names].
+// Votes converts s to the int fields that [Totals.Names] stores.
 func (s Sides) Votes() Votes {
 	return Votes{
 		Agree:    s.Agree.clampToInt(),
@@ -54,38 +59,41 @@ func (s Sides) Votes() Votes {
 	}
 }
 
-// Sides returns the figures of v, an element of [Totals.Names], as votes.
+// Sides converts the votes for, against, abstaining and recused in v from int
+// to [Weight].
 func (v Votes) Sides() Sides {
 	return Sides{Weight(v.Agree), Weight(v.Disagree), Weight(v.None), Weight(v.Recused)}
 }
 
-// Sides returns the figures of n, a result under a weighted rule, as votes.
+// Sides returns the candidate's votes for, against, abstaining and recused as
+// [Weight] values. Use it if voters have unequal numbers of votes.
 func (n NameResult) Sides() Sides {
 	return Sides{Weight(n.Agree), Weight(n.Disagree), Weight(n.None), Weight(n.Recused)}
 }
 
-// FillWeightedMajority completes the totals of a weighted vote in which the
-// majority side was not counted, by subtracting the counted votes from asked.
-// asked is the votes of all the people asked, and may be up to MaxWeight.
+// FillWeightedMajority calculates the votes of the majority side when only the
+// other sides were counted, by subtracting those from asked. It returns the
+// totals of all sides. asked is the votes of everybody asked to vote, up to
+// MaxWeight.
 func FillWeightedMajority(asked Weight, counted Sides, majority Mark) (Votes, error) {
-	return fillMajority(asked.clampToInt(), counted.Votes(), majority, weightLimit(1))
+	return fillMajority(asked.clampToInt(), counted.Votes(), majority, maxSummableWeight(1))
 }
 
 // clampToInt returns w as an int. If an int has 32 bits and w does not fit, it
 // returns the nearest int, which every range check rejects.
 func (w Weight) clampToInt() int { return int(min(max(w, math.MinInt), math.MaxInt)) }
 
-// weightLimit returns the largest number of votes of which a sum can have the
-// given number of terms without overflow. If an int has 64 bits, that is
-// MaxWeight for up to 9,000 terms.
-func weightLimit(terms int) int {
+// maxSummableWeight returns the largest number of votes that can be added up terms
+// times without overflowing an int. If an int has 64 bits, that is MaxWeight
+// for up to 9,000 terms.
+func maxSummableWeight(terms int) int {
 	const termsPerName = 8 // more than Votes.total adds
 	return min(MaxWeight.clampToInt(), math.MaxInt/max(terms, termsPerName))
 }
 
-// asHeads converts the numbers of votes in w to head counts, treating each vote
-// as one person.
-func (w HeadWeights) asHeads() Heads {
+// toPeopleCounts converts the numbers of votes in w to numbers of people, treating
+// each vote as one person.
+func (w HeadWeights) toPeopleCounts() Heads {
 	convert := func(votes *Weight) *int {
 		if votes == nil {
 			return nil
@@ -131,18 +139,19 @@ func (w WeightTotals) clone() WeightTotals {
 	return w
 }
 
-// headCountsInDecidingUnit returns the head counts in the unit that decides the vote: votes
-// under a weighted rule, and people otherwise.
-func (b voteSetup) headCountsInDecidingUnit() Heads {
+// attendanceAsPeopleOrVotes returns the numbers of members, people present,
+// voters and issued ballot papers. If voters have unequal numbers of votes, it
+// returns their votes instead.
+func (b voteSetup) attendanceAsPeopleOrVotes() Heads {
 	if b.rule.Weighted {
-		return b.heads.Votes.asHeads()
+		return b.heads.Votes.toPeopleCounts()
 	}
 	return b.heads
 }
 
-// inDecidingUnit returns t in the unit that decides the vote. If t has totals in
-// votes, a ballot paper of n votes becomes n papers.
-func (t Totals) inDecidingUnit() Totals {
+// withOnePaperPerVote returns t as if each ballot paper that carries n votes were n
+// papers. It returns t unchanged if each paper carries one vote.
+func (t Totals) withOnePaperPerVote() Totals {
 	w := t.Votes
 	if w == nil {
 		return t
@@ -156,11 +165,12 @@ func (t Totals) inDecidingUnit() Totals {
 	return t
 }
 
-// maxAllowedTotal returns the largest number that the totals of the vote may contain, in
-// the unit that decides it.
+// maxAllowedTotal returns the upper limit for any total in the vote. It is a
+// number of votes if voters have unequal numbers of votes, and otherwise of
+// people.
 func (b voteSetup) maxAllowedTotal() int {
 	if b.rule.Weighted || b.rule.Paper == Cumulative {
-		return weightLimit(len(b.names))
+		return maxSummableWeight(len(b.names))
 	}
 	return MaxCount
 }
@@ -174,9 +184,9 @@ func (r Rule) votesCarriedBy(p Paper) Weight {
 	return 1
 }
 
-// checkVotes returns an error that wraps ErrPaper if the votes of p do not fit
+// checkPaperWeight returns an error that wraps ErrPaper if the votes of p do not fit
 // the rule, or ErrTooManyVotes if they would take the count beyond its limit.
-func (c *Count) checkVotes(p Paper) error {
+func (c *Count) checkPaperWeight(p Paper) error {
 	rule := &c.setup.rule
 	switch {
 	case !rule.Weighted && p.Votes != 0:
@@ -185,16 +195,17 @@ func (c *Count) checkVotes(p Paper) error {
 		return nil
 	case p.Votes < 0, p.Votes == 0 && p.Invalid == "":
 		return fmt.Errorf("%w: paper %s carries no votes", ErrPaper, p.Serial)
-	case p.Votes > Weight(c.setup.maxAllowedTotal()/rule.votesPerWeight())-c.votes.Returned:
+	case p.Votes > Weight(c.setup.maxAllowedTotal()/rule.cumulativeVoteMultiplier())-c.votes.Returned:
 		return fmt.Errorf("%w: paper %s", ErrTooManyVotes, p.Serial)
 	}
 	return nil
 }
 
-// checkPapersCarryVotes checks the numbers of ballot papers in t, the totals
-// under a weighted rule. It returns an error if they are out of range, do not
-// add up, or are missing for some votes.
-func checkPapersCarryVotes(t Totals) error {
+// checkWeightedPaperCounts checks the numbers of ballot papers in t, for a vote in
+// which each paper carries its own number of votes. It returns an error if they
+// are out of range or do not add up, or if t has votes without any paper to
+// carry them.
+func checkWeightedPaperCounts(t Totals) error {
 	if err := checkRange(MaxCount, t.paperCounts()...); err != nil {
 		return err
 	}
@@ -213,7 +224,7 @@ func checkPapersCarryVotes(t Totals) error {
 // in a form such as "returned_votes>issued_votes". If every ballot paper was
 // returned, every vote must have been returned too.
 func (h Heads) contradictoryVoteTotals(t Totals) []string {
-	problems := h.Votes.asHeads().inconsistencies(t.Votes.Returned.clampToInt(), VotesSuffix)
+	problems := h.Votes.toPeopleCounts().inconsistencies(t.Votes.Returned.clampToInt(), VotesSuffix)
 	allReturned := h.Issued != nil && *h.Issued == t.Returned
 	if allReturned && h.Votes.Issued != nil && *h.Votes.Issued > t.Votes.Returned {
 		problems = append(problems, string(Issued+VotesSuffix+">"+Returned+VotesSuffix))

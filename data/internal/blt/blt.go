@@ -71,7 +71,7 @@ func Read(in io.Reader) (*File, error) {
 	r := newReader(in)
 	err := r.readHeader()
 	if err == nil {
-		err = r.readPapers()
+		err = r.readBallotLines()
 	}
 	if err == nil {
 		err = r.readNames()

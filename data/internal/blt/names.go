@@ -10,7 +10,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// nameLine is a line after the ballot papers.
+// nameLine is a line from the end of a BLT file, where the candidates' names
+// and the title are listed.
 type nameLine struct {
 	number int
 	fields []string // a name and perhaps a party, or the title; never empty
@@ -31,7 +32,7 @@ func (r *reader) readNames() error {
 		return r.errorAtCurrentLine(fewNamesText, candidates, len(lines))
 	}
 	r.Title = lines[candidates].fields[0]
-	names, err := distinctNames(lines[:candidates])
+	names, err := disambiguateCandidateNames(lines[:candidates])
 	for i, n := range names {
 		if r.indexes[i] == withdrawn {
 			r.Withdrawn = append(r.Withdrawn, n)
@@ -133,9 +134,9 @@ func splitIntoOneFieldPerLine(lines []nameLine, want int) []nameLine {
 	return split
 }
 
-// distinctNames returns the name on each line. It adds the party to the names
+// disambiguateCandidateNames returns the name on each line. It adds the party to the names
 // that several candidates share, and returns an error if that is not enough.
-func distinctNames(lines []nameLine) ([]string, error) {
+func disambiguateCandidateNames(lines []nameLine) ([]string, error) {
 	uses := map[string]int{}
 	for _, line := range lines {
 		uses[name.Recorded(line.fields[0])]++

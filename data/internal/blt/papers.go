@@ -7,8 +7,8 @@ import (
 	"thuky/meeting/tally/ranked"
 )
 
-// readPapers reads the lines after the header, up to the line with only 0.
-func (r *reader) readPapers() error {
+// readBallotLines reads the lines after the header, up to the line with only 0.
+func (r *reader) readBallotLines() error {
 	line, err := r.readSettings()
 	if err != nil {
 		return err
@@ -95,9 +95,9 @@ func (r *reader) readSetting(line []byte) error {
 	return nil
 }
 
-// readPreferences reads the preferences that the given number of papers share.
-// As on a paper with ranks, they count only up to a rank that was skipped ("-")
-// or shared ("2=3").
+// readPreferences parses one ranking of the candidates, and adds it for the
+// given number of identical ballot papers. Preferences count only up to the
+// first rank that was skipped ("-") or shared ("2=3").
 func (r *reader) readPreferences(line []byte, papers int) error {
 	r.order = r.order[:0]
 	interrupted, reason := false, tally.ReasonBlank
@@ -108,7 +108,7 @@ func (r *reader) readPreferences(line []byte, papers int) error {
 		case len(word) == 0:
 			return r.errorAtCurrentLine(noZeroText)
 		case err != nil:
-			why, err := r.invalidReasonForFirstPreference(word)
+			why, err := r.explainInvalidFirstRank(word)
 			if err != nil {
 				return err
 			}
@@ -136,10 +136,10 @@ func (r *reader) readPreferences(line []byte, papers int) error {
 	return nil
 }
 
-// invalidReasonForFirstPreference returns the reason why a paper is invalid if its first preference
-// is word, which is not a candidate. It returns an error unless word is a skipped
-// or shared rank.
-func (r *reader) invalidReasonForFirstPreference(word []byte) (reason string, err error) {
+// explainInvalidFirstRank returns the reason why a ballot paper is
+// invalid if its first rank, word, is skipped ("-") or shared ("2=3"). It
+// returns an error for any other word.
+func (r *reader) explainInvalidFirstRank(word []byte) (reason string, err error) {
 	if string(word) == "-" {
 		return ranked.ReasonNoFirst, nil
 	}

@@ -16,7 +16,7 @@ import (
 type archive struct {
 	scanner
 
-	files    map[string]*zip.File // by normalisePartName
+	files    map[string]*zip.File // by normaliseArchivePath
 	unpacked int                  // bytes so far
 }
 
@@ -27,21 +27,21 @@ func openArchive(in io.ReaderAt, size int64) (*archive, error) {
 	}
 	a := &archive{files: map[string]*zip.File{}}
 	for _, f := range z.File {
-		a.files[normalisePartName(f.Name)] = f
+		a.files[normaliseArchivePath(f.Name)] = f
 	}
 	return a, nil
 }
 
-// normalisePartName normalises the name of a file inside a DOCX archive to lower case
+// normaliseArchivePath normalises the name of a file inside a DOCX archive to lower case
 // with forward slashes, because programs differ in case and in slashes.
-func normalisePartName(name string) string {
+func normaliseArchivePath(name string) string {
 	return strings.TrimPrefix(path.Clean(strings.ToLower(strings.ReplaceAll(name, `\`, "/"))), "/")
 }
 
-// readPart opens an XML file in the DOCX archive, and calls visit with the scanner
+// readXMLFile opens an XML file in the DOCX archive, and calls visit with the scanner
 // just inside its root element. It returns the name of that element, or "" if
 // there is no such file.
-func (a *archive) readPart(part string, visit func()) (root string) {
+func (a *archive) readXMLFile(part string, visit func()) (root string) {
 	f := a.files[part]
 	if f == nil || a.err != nil {
 		return ""
@@ -103,12 +103,12 @@ type relationships map[string]relationship
 func (a *archive) relationships(part string) relationships {
 	folder, file := path.Split(part)
 	all := relationships{}
-	a.readPart(folder+"_rels/"+file+".rels", func() {
+	a.readXMLFile(folder+"_rels/"+file+".rels", func() {
 		for e := range a.children() {
 			r := relationship{kind: path.Base(e.attr("Type")), target: e.attr("Target")}
-			r.part = normalisePartName(folder + r.target)
+			r.part = normaliseArchivePath(folder + r.target)
 			if strings.HasPrefix(r.target, "/") {
-				r.part = normalisePartName(r.target)
+				r.part = normaliseArchivePath(r.target)
 			}
 			all[e.attr("Id")] = r
 		}

@@ -16,9 +16,9 @@ type bodyReader struct {
 	omitted   Omitted
 }
 
-// readBlocks reads the paragraphs and tables in the current element, including
-// those in content controls and other wrappers. If the element is a table cell,
-// it also returns its properties.
+// readBlocks reads the paragraphs and tables in the current XML element,
+// including those inside wrappers such as Word's content controls. If the
+// element is a table cell, it also returns the cell's properties.
 func (r *bodyReader) readBlocks() (blocks []Block, cellProperties *element) {
 	p := &paragraphReader{bodyReader: r}
 	flush := func() {
@@ -76,7 +76,7 @@ type paragraphReader struct {
 // the text continues in the next such element, and read may be called again.
 func (p *paragraphReader) read() {
 	p.setProperties(nil)
-	p.readInline("")
+	p.readTextRuns("")
 }
 
 func (p *paragraphReader) setProperties(properties *element) {
@@ -91,7 +91,7 @@ func (p *paragraphReader) setProperties(properties *element) {
 // text boxes. It leaves out the paragraph if that is empty or belongs to a
 // table of contents.
 func (p *paragraphReader) finish() []Block {
-	p.endRun()
+	p.flushTextRun()
 	paragraph := Paragraph{Runs: p.runs, Quote: p.style.role == quoteRole}
 	isBlank := strings.TrimSpace(paragraph.Text()) == ""
 	if isBlank && p.joinsNext {
@@ -101,7 +101,7 @@ func (p *paragraphReader) finish() []Block {
 	format := own.withDefaultsFrom(p.style.paragraph)
 	marker, at, level := p.numbering.nextListMarker(format, p.styleID)
 	if level != nil {
-		p.countElements(len(marker))
+		p.countTowardsElementLimit(len(marker))
 		paragraph.Marker, paragraph.Level, paragraph.Bullet = marker, at, level.format == "bullet"
 		format = own.withDefaultsFrom(level.paragraph).withDefaultsFrom(p.style.paragraph)
 	}
@@ -124,13 +124,13 @@ func (r *bodyReader) readTable() (t Table) {
 		case "tblPr":
 			properties := r.readDescendants(e)
 			marksHeader := r.styles.styleWithInheritance(properties.childValue("tblStyle")).marksHeader
-			t.Header = marksHeader && !isOff(properties.child("tblLook").attr("firstRow"))
+			t.Header = marksHeader && !isFalseValue(properties.child("tblLook").attr("firstRow"))
 		case "tr":
 			cells, properties := r.readRow()
 			if properties.child("del") != nil || len(cells) == 0 {
 				break
 			}
-			t.Header = t.Header || (len(t.Rows) == 0 && properties.child("tblHeader").isOn())
+			t.Header = t.Header || (len(t.Rows) == 0 && properties.child("tblHeader").isPropertyEnabled())
 			t.Rows = append(t.Rows, cells)
 		default:
 			return true
@@ -147,7 +147,7 @@ const maxColumns = 63
 // properties.
 func (r *bodyReader) readRow() (cells []Cell, properties *element) {
 	addEmpty := func(n int) {
-		r.countElements(n)
+		r.countTowardsElementLimit(n)
 		cells = append(cells, make([]Cell, n)...)
 	}
 	r.walk(func(e *element) bool {

@@ -103,9 +103,9 @@ func Read(in io.ReaderAt, size int64) (Document, error) {
 	r := bodyReader{archive: a, links: links, styles: readStyles(a, links.linkedFileName("styles"))}
 	r.numbering = readNumbering(a, links.linkedFileName("numbering"), r.styles)
 	var blocks []Block
-	root := a.readPart(main, func() { blocks, _ = r.readBlocks() })
+	root := a.readXMLFile(main, func() { blocks, _ = r.readBlocks() })
 	for _, part := range append(links.linkedFileNames("header"), links.linkedFileNames("footer")...) {
-		if hasWords(a, part) {
+		if xmlFileHasText(a, part) {
 			r.omitted.Headers++
 		}
 	}
@@ -118,10 +118,10 @@ func Read(in io.ReaderAt, size int64) (Document, error) {
 	return Document{blocks, r.omitted}, nil
 }
 
-// hasWords reports whether the named file in the DOCX archive, such as a page
+// xmlFileHasText reports whether the named file in the DOCX archive, such as a page
 // header, has any text other than page numbers.
-func hasWords(a *archive, part string) (found bool) {
-	a.readPart(part, func() {
+func xmlFileHasText(a *archive, part string) (found bool) {
+	a.readXMLFile(part, func() {
 		a.walk(func(e *element) bool {
 			if e.name == "t" && strings.ContainsFunc(a.readText(), unicode.IsLetter) {
 				found = true

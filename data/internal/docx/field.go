@@ -20,10 +20,10 @@ const (
 	maxInstruction = 4096 // bytes
 )
 
-// readFieldMark handles a w:fldChar element, which marks the start or end of a
+// handleFieldBoundary handles a w:fldChar element, which marks the start or end of a
 // Word field, or the end of its instruction. It returns "☒" or "☐" at the start
 // of a tick box, which stores no text of its own, and otherwise "".
-func (r *bodyReader) readFieldMark(e *element) string {
+func (r *bodyReader) handleFieldBoundary(e *element) string {
 	last := len(r.fields) - 1
 	switch kind := e.attr("fldCharType"); {
 	case kind == "begin" && last < maxFieldDepth:
@@ -32,20 +32,20 @@ func (r *bodyReader) readFieldMark(e *element) string {
 		if box == nil {
 			return ""
 		}
-		if cmp.Or(box.child("checked"), box.child("default")).isOn() {
+		if cmp.Or(box.child("checked"), box.child("default")).isPropertyEnabled() {
 			return "☒"
 		}
 		return "☐"
 	case kind == "separate" && last >= 0:
-		r.fields[last].hasResult, r.fields[last].link = true, fieldLink(r.fields[last].instruction)
+		r.fields[last].hasResult, r.fields[last].link = true, parseHyperlinkInstruction(r.fields[last].instruction)
 	case kind == "end" && last >= 0:
 		r.fields = r.fields[:last]
 	}
 	return ""
 }
 
-// addInstruction appends text to the instruction of the innermost field.
-func (r *bodyReader) addInstruction(text string) {
+// appendFieldInstruction appends text to the instruction of the innermost field.
+func (r *bodyReader) appendFieldInstruction(text string) {
 	if last := len(r.fields) - 1; last >= 0 && len(r.fields[last].instruction) < maxInstruction {
 		r.fields[last].instruction += text
 	}
@@ -61,16 +61,16 @@ func (r *bodyReader) fieldState() (link string, inInstruction bool) {
 	return link, inInstruction
 }
 
-// fieldLink returns the address in a HYPERLINK instruction. It returns "" for
+// parseHyperlinkInstruction returns the address in a HYPERLINK instruction. It returns "" for
 // another instruction, or for a link within the document.
-func fieldLink(instruction string) string {
+func parseHyperlinkInstruction(instruction string) string {
 	arguments, ok := strings.CutPrefix(strings.TrimSpace(instruction), "HYPERLINK ")
 	arguments = strings.TrimSpace(arguments)
 	if !ok || strings.HasPrefix(arguments, `\`) {
 		return ""
 	}
 	_, anchor, _ := strings.Cut(arguments, ` \l `)
-	return withAnchor(firstArgument(arguments), firstArgument(strings.TrimSpace(anchor)))
+	return appendURLFragment(firstArgument(arguments), firstArgument(strings.TrimSpace(anchor)))
 }
 
 // firstArgument returns the first word or quoted string in the arguments of a
@@ -84,9 +84,9 @@ func firstArgument(arguments string) string {
 	return first
 }
 
-// withAnchor returns the URL "address#anchor". It returns the address unchanged
+// appendURLFragment returns the URL "address#anchor". It returns the address unchanged
 // if either argument is empty.
-func withAnchor(address, anchor string) string {
+func appendURLFragment(address, anchor string) string {
 	if address == "" || anchor == "" {
 		return address
 	}

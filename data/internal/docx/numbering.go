@@ -30,7 +30,7 @@ func parseListLevel(e *element) *level {
 		format:    e.childValue("numFmt"),
 		text:      e.childValue("lvlText"),
 		style:     e.childValue("pStyle"),
-		legal:     e.child("isLgl").isOn(),
+		legal:     e.child("isLgl").isPropertyEnabled(),
 		restart:   listLevels,
 		paragraph: paragraphFormatOf(e.child("pPr")),
 	}
@@ -62,7 +62,8 @@ type list struct {
 	restarts  map[int]int // by level: the number of its first item in this list
 }
 
-// numbering computes automatic numbers, paragraph by paragraph.
+// numbering computes the automatic list numbers of a Word document, paragraph
+// by paragraph.
 type numbering struct {
 	series map[string]*series
 	lists  map[string]*list
@@ -70,7 +71,7 @@ type numbering struct {
 
 func readNumbering(a *archive, part string, styles styles) numbering {
 	n := numbering{map[string]*series{}, map[string]*list{}}
-	a.readPart(part, func() {
+	a.readXMLFile(part, func() {
 		for e := range a.children() {
 			switch e.name {
 			case "abstractNum":

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// readInline reads the text runs in the current element, including those in
+// readTextRuns reads the text runs in the current element, including those in
 // tracked insertions, content controls and other wrappers. The parameter "link"
 // is the address of the enclosing hyperlink, or "".
-func (p *paragraphReader) readInline(link string) {
+func (p *paragraphReader) readTextRuns(link string) {
 	p.walk(func(e *element) bool {
 		switch e.name {
 		case "pPr":
@@ -16,13 +16,13 @@ func (p *paragraphReader) readInline(link string) {
 		case "r":
 			p.readRun(link)
 		case "hyperlink":
-			address := withAnchor(p.links[e.attr("id")].target, e.attr("anchor"))
-			p.countElements(len(address))
-			p.readInline(address)
+			address := appendURLFragment(p.links[e.attr("id")].target, e.attr("anchor"))
+			p.countTowardsElementLimit(len(address))
+			p.readTextRuns(address)
 		case "fldSimple":
-			p.readInline(cmp.Or(fieldLink(e.attr("instr")), link))
+			p.readTextRuns(cmp.Or(parseHyperlinkInstruction(e.attr("instr")), link))
 		case "del":
-			p.countOmission(&p.omitted.Deletions)
+			p.countSkippedContent(&p.omitted.Deletions)
 		case "moveFrom": // the text is in the corresponding moveTo
 		case "oMath":
 			p.omitted.Equations++
@@ -33,9 +33,9 @@ func (p *paragraphReader) readInline(link string) {
 	})
 }
 
-// countOmission increments a counter of content that is left out, such as deleted text.
+// countSkippedContent increments a counter of content that is left out, such as deleted text.
 // Consecutive omissions of the same type count only once.
-func (p *paragraphReader) countOmission(count *int) {
+func (p *paragraphReader) countSkippedContent(count *int) {
 	if p.gap != count {
 		*count++
 	}
@@ -61,9 +61,9 @@ func (p *paragraphReader) readRun(link string) {
 		case "sym":
 			p.addText(p.symbolText(e), format, link)
 		case "fldChar":
-			p.addText(p.readFieldMark(p.readDescendants(e)), format, link)
+			p.addText(p.handleFieldBoundary(p.readDescendants(e)), format, link)
 		case "instrText":
-			p.addInstruction(p.readText())
+			p.appendFieldInstruction(p.readText())
 		case "footnoteReference", "endnoteReference":
 			p.omitted.Footnotes++
 		case "commentReference":
@@ -71,7 +71,7 @@ func (p *paragraphReader) readRun(link string) {
 		case "drawing", "pict", "object":
 			p.readDrawing()
 		case "rubyBase":
-			p.readInline(link)
+			p.readTextRuns(link)
 		default:
 			p.addText(specialText[e.name], format, link)
 		}
@@ -86,16 +86,16 @@ func (p *paragraphReader) addText(text string, format runFormat, link string) {
 	case text == "" || inInstruction:
 		return
 	case format.hidden == on:
-		p.countOmission(&p.omitted.Hidden)
+		p.countSkippedContent(&p.omitted.Hidden)
 		return
 	case format.strike == on || format.doubleStrike == on:
-		p.countOmission(&p.omitted.Deletions)
+		p.countSkippedContent(&p.omitted.Deletions)
 		return
 	}
 	p.gap = nil
 	run := Run{Bold: format.bold == on, Italic: format.italic == on, Font: format.font, Link: cmp.Or(link, fieldLink)}
 	if n := len(p.runs); n == 0 || p.runs[n-1] != run {
-		p.endRun()
+		p.flushTextRun()
 		p.runs = append(p.runs, run)
 	}
 	if digits := scriptDigits[format.position]; digits != nil {
@@ -104,8 +104,8 @@ func (p *paragraphReader) addText(text string, format runFormat, link string) {
 	p.pending.WriteString(text)
 }
 
-// endRun moves the buffered text into the paragraph's last Run.
-func (p *paragraphReader) endRun() {
+// flushTextRun moves the buffered text into the paragraph's last Run.
+func (p *paragraphReader) flushTextRun() {
 	if n := len(p.runs); n > 0 {
 		p.runs[n-1].Text = p.pending.String()
 	}
@@ -127,7 +127,8 @@ var symbols = map[string]string{
 	"Symbol A3": "≤", "Symbol B3": "≥", "Symbol AE": "→", "Symbol DE": "⇒",
 }
 
-// symbolText returns the text of a sym element, or "" if it is unknown.
+// symbolText returns the character that a Word symbol element (w:sym)
+// represents, or "" if it is unknown.
 func (r *bodyReader) symbolText(e *element) string {
 	code := strings.ToUpper(e.attr("char"))
 	text := symbols[e.attr("font")+" "+code[max(0, len(code)-2):]]

@@ -15,13 +15,14 @@ type runFormat struct {
 
 const on = "on"
 
-// runFormatOf returns the format that an rPr element sets.
+// runFormatOf returns the character formatting, such as bold, that a w:rPr XML
+// element specifies.
 func runFormatOf(properties *element) runFormat {
 	setting := func(name string) string {
 		switch e := properties.child(name); {
 		case e == nil:
 			return ""
-		case e.isOn():
+		case e.isPropertyEnabled():
 			return on
 		}
 		return "off"
@@ -51,7 +52,8 @@ type paragraphFormat struct {
 	left, firstLine string // indents; firstLine is negative if it hangs
 }
 
-// paragraphFormatOf returns the format that a pPr element sets.
+// paragraphFormatOf returns the paragraph formatting, such as indents, that a
+// w:pPr XML element specifies.
 func paragraphFormatOf(properties *element) paragraphFormat {
 	number, indent := properties.child("numPr"), properties.child("ind")
 	f := paragraphFormat{
@@ -123,7 +125,7 @@ type styles struct {
 
 func readStyles(a *archive, part string) styles {
 	all := styles{byID: map[string]style{}}
-	a.readPart(part, func() {
+	a.readXMLFile(part, func() {
 		for e := range a.children() {
 			switch e.name {
 			case "docDefaults":
@@ -147,7 +149,7 @@ func (all *styles) addStyle(e *element) {
 		}
 	}
 	id, isDefault := e.attr("styleId"), e.attr("default")
-	if e.attr("type") == "paragraph" && isDefault != "" && !isOff(isDefault) {
+	if e.attr("type") == "paragraph" && isDefault != "" && !isFalseValue(isDefault) {
 		all.normal = id
 	}
 	if id != "" {
@@ -155,8 +157,9 @@ func (all *styles) addStyle(e *element) {
 	}
 }
 
-// styleWithInheritance returns a style with all that it inherits, or the zero style if id is
-// unknown.
+// styleWithInheritance returns the Word style with the given ID, including the
+// formatting that it inherits from its parent styles. It returns the zero value
+// if id is unknown.
 func (all *styles) styleWithInheritance(id string) (s style) {
 	const maxChain = 20 // also ends a cycle
 	for range maxChain {

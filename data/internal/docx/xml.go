@@ -38,10 +38,10 @@ func (s *scanner) fail(err error) {
 	}
 }
 
-// countElements adds n to the number of XML elements read. It records ErrTooLarge if
+// countTowardsElementLimit adds n to the number of XML elements read. It records ErrTooLarge if
 // there are too many or they nest too deeply. Callers also use it to count the
 // table cells and bytes that a single element expands to.
-func (s *scanner) countElements(n int) {
+func (s *scanner) countTowardsElementLimit(n int) {
 	s.elements += n
 	if s.elements > maxElements || s.depth > maxDepth {
 		s.fail(ErrTooLarge)
@@ -61,7 +61,7 @@ func (s *scanner) nextToken(depth int) xml.Token {
 	switch token.(type) {
 	case xml.StartElement:
 		s.depth++
-		s.countElements(1)
+		s.countTowardsElementLimit(1)
 	case xml.EndElement:
 		s.depth--
 	}
@@ -162,11 +162,11 @@ func (e *element) attr(name string) string {
 // is absent.
 func (e *element) childValue(name string) string { return e.child(name).attr("val") }
 
-// isOn reports whether a boolean property element, such as w:b for bold, is
+// isPropertyEnabled reports whether a boolean property element, such as w:b for bold, is
 // present and not set to "0", "false" or "off".
-func (e *element) isOn() bool { return e != nil && !isOff(e.attr("val")) }
+func (e *element) isPropertyEnabled() bool { return e != nil && !isFalseValue(e.attr("val")) }
 
-func isOff(value string) bool { return value == "0" || value == "false" || value == "off" }
+func isFalseValue(value string) bool { return value == "0" || value == "false" || value == "off" }
 
 // parseClampedInt returns the number in s, limited to the range from low to high. Any other
 // text counts as 0.

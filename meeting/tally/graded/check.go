@@ -36,7 +36,7 @@ func (o Options) Check(r tally.Rule) error {
 	if r.Weighted {
 		return &OptionError{"weighted", weightedText}
 	}
-	return cmp.Or(o.checkLevels(), o.checkMethod(), o.checkCap(r), o.checkAlerts())
+	return cmp.Or(o.checkLevels(), o.checkMethod(), o.checkTopGradeLimit(r), o.checkAlerts())
 }
 
 func (o Options) checkLevels() error {
@@ -74,7 +74,7 @@ func (o Options) checkMethod() error {
 	return nil
 }
 
-func (o Options) checkCap(r tally.Rule) error {
+func (o Options) checkTopGradeLimit(r tally.Rule) error {
 	switch {
 	case !slices.Contains(CapBases(), cmp.Or(o.CapOf, OfSecond)):
 		return &OptionError{"cap_of", lang.Text{"Hãy ghi second, top-two hoặc names.", "Use second, top-two or names."}}

@@ -28,17 +28,18 @@ func (v Vote) options() (Options, error) {
 	return OptionsOf(v.Rule)
 }
 
-// equivalentForAgainstRule returns the ordinary rule that treats the top level as a vote for a
-// name, and every other level as a vote against. Under that rule, package tally
-// judges the papers, balances them and finds each name's base.
+// equivalentForAgainstRule returns a for/against rule in which the highest
+// grade is a vote for a candidate, and any other grade is a vote against. It
+// lets package tally validate graded ballot papers, check that their numbers
+// add up, and find the total for each candidate's percentages.
 func equivalentForAgainstRule(r tally.Rule) tally.Rule {
 	r.Paper, r.Options, r.Quota = "", "", 0
 	return r
 }
 
-// appendPlainMarks appends to plain the equivalents of the graded marks under
-// [equivalentForAgainstRule].
-func appendPlainMarks(plain, marks tally.Marks) tally.Marks {
+// appendAsForAgainstMarks converts graded marks to for/against marks and appends them
+// to plain. The highest grade becomes "for", and any other grade "against".
+func appendAsForAgainstMarks(plain, marks tally.Marks) tally.Marks {
 	for _, m := range marks {
 		switch l := LevelOf(m); {
 		case l == Top:
@@ -55,7 +56,7 @@ func appendPlainMarks(plain, marks tally.Marks) tally.Marks {
 // r, or "" if it is valid. The reason is p.Invalid, [tally.ReasonBoth],
 // [tally.ReasonOverMarked] or [tally.ReasonBlank].
 func Judge(r tally.Rule, p tally.Paper) (reason string) {
-	p.Marks = appendPlainMarks(nil, p.Marks)
+	p.Marks = appendAsForAgainstMarks(nil, p.Marks)
 	reason, _ = equivalentForAgainstRule(r).Judge(p)
 	return reason
 }
@@ -98,7 +99,7 @@ func (c *Count) Add(p tally.Paper) (reason string, err error) {
 			return "", fmt.Errorf("%w: paper %s: %v is not a level", tally.ErrPaper, p.Serial, m)
 		}
 	}
-	c.buffer = appendPlainMarks(c.buffer[:0], p.Marks)
+	c.buffer = appendAsForAgainstMarks(c.buffer[:0], p.Marks)
 	plain := p
 	plain.Marks = c.buffer
 	if reason, err = c.plain.Add(plain); reason != "" || err != nil {
@@ -127,9 +128,9 @@ func (c *Count) Verdict() tally.Verdict {
 	return c.options.gradedVerdict(c.vote, c.plain.Verdict(), c.counts)
 }
 
-// ForAgainstVotes returns the ordinary totals of a name, given its votes for each level
-// and the number of valid papers. None is negative if there are more votes than
-// papers.
+// ForAgainstVotes converts a candidate's votes for each grade to votes for (the
+// highest grade) and against (the others). The field None holds the remaining
+// valid ballot papers, and is negative if the votes exceed them.
 func ForAgainstVotes(counts []int, valid int) tally.Votes {
 	votes := tally.Votes{None: valid}
 	for i, n := range counts {
@@ -161,7 +162,7 @@ func VerdictFromTotals(v Vote, t tally.Totals) (tally.Verdict, error) {
 	plain := t
 	plain.Names, plain.Figures = make([]tally.Votes, len(v.Names)), nil
 	for i, counts := range t.Figures {
-		if err := options.checkCounts(v.Names[i], counts, t.Valid); err != nil {
+		if err := options.checkVotesPerGrade(v.Names[i], counts, t.Valid); err != nil {
 			return tally.Verdict{}, err
 		}
 		plain.Names[i] = ForAgainstVotes(counts, t.Valid)
@@ -173,9 +174,9 @@ func VerdictFromTotals(v Vote, t tally.Totals) (tally.Verdict, error) {
 	return options.gradedVerdict(v, verdict, t.Figures), nil
 }
 
-// checkCounts checks that a name has one number of votes for each level, and
+// checkVotesPerGrade checks that a name has one number of votes for each level, and
 // that these do not exceed the valid papers.
-func (o Options) checkCounts(name string, counts []int, valid int) error {
+func (o Options) checkVotesPerGrade(name string, counts []int, valid int) error {
 	if len(counts) != len(o.Levels) {
 		return fmt.Errorf("%w: %q has %d numbers for %d levels", tally.ErrTotals, name, len(counts), len(o.Levels))
 	}

@@ -7,27 +7,29 @@ import (
 	"thuky/meeting/tally"
 )
 
-// gradedVerdict returns the verdict of a graded vote, given the votes of each name for
-// each level. The argument "verdict" is the vote's result under [equivalentForAgainstRule].
+// gradedVerdict completes verdict with each candidate's grade, given their
+// votes for each grade in counts. The verdict passed in treats the highest
+// grade as a vote for, and all others as votes against.
 func (o Options) gradedVerdict(v Vote, verdict tally.Verdict, counts [][]int) tally.Verdict {
-	d := Detail{Lines: make([]Line, len(counts)), Groups: makeGroups(v.Groups, len(counts))}
+	d := Detail{Lines: make([]Line, len(counts)), Groups: groupCandidates(v.Groups, len(counts))}
 	for i, n := range verdict.Names {
-		d.Lines[i] = o.gradeLine(counts[i], n)
+		d.Lines[i] = o.gradeCandidate(counts[i], n)
 	}
 	for i := range d.Groups {
 		g := &d.Groups[i]
 		g.Allowed = o.AllowedSeats(v.Rule.Quota, *g, d.Lines)
-		o.fillTopLevelSeats(g, d.Lines)
-		applyTopLevelLimit(*g, d.Lines)
+		o.chooseTopGradeWinners(g, d.Lines)
+		demoteBeyondTopGradeLimit(*g, d.Lines)
 	}
-	o.setTopLevelFields(&verdict, d)
+	o.reportTopGradesAsElected(&verdict, d)
 	verdict.Detail = tally.NewObject(d)
 	return verdict
 }
 
-// makeGroups returns the groups of the given number of names, with only their
-// Name and Lines set. The parameter "groupOf" has the same form as [Vote.Groups].
-func makeGroups(groupOf []string, names int) (groups []Group) {
+// groupCandidates divides the candidates into groups, setting only each group's Name
+// and Lines. groupOf holds each candidate's group name. If it is empty, all
+// candidates form one group.
+func groupCandidates(groupOf []string, names int) (groups []Group) {
 	if len(groupOf) == 0 {
 		groupOf = make([]string, names)
 	}
@@ -41,15 +43,15 @@ func makeGroups(groupOf []string, names int) (groups []Group) {
 	return groups
 }
 
-// gradeLine returns the result for one name, given its votes for each level. It
+// gradeCandidate returns the result for one name, given its votes for each level. It
 // ignores the limit on how many names get the highest level. n supplies the
 // votes needed and the total that they are calculated from.
-func (o Options) gradeLine(counts []int, n tally.NameResult) Line {
+func (o Options) gradeCandidate(counts []int, n tally.NameResult) Line {
 	line := Line{Counts: counts}
 	if n.Base == 0 {
 		return line
 	}
-	line.Voted = o.votedLevel(line, n.Needed)
+	line.Voted = o.gradeEarnedByVotes(line, n.Needed)
 	line.Level = line.Voted
 	for i, a := range o.Alerts {
 		if counts[len(counts)-1] >= (tally.Rule{Threshold: a.Threshold, Strict: a.Strict}).Needed(n.Base) {
@@ -59,8 +61,8 @@ func (o Options) gradeLine(counts []int, n tally.NameResult) Line {
 	return line
 }
 
-// votedLevel returns the level that the votes give a name, or NoLevel.
-func (o Options) votedLevel(line Line, needed int) Level {
+// gradeEarnedByVotes returns the level that the votes give a name, or NoLevel.
+func (o Options) gradeEarnedByVotes(line Line, needed int) Level {
 	switch o.Method() {
 	case Cumulative:
 		for l := Top; int(l) <= len(line.Counts); l++ {
@@ -79,8 +81,9 @@ func (o Options) votedLevel(line Line, needed int) Level {
 	return NoLevel
 }
 
-// AllowedSeats returns the number of seats at the top level in the group g, or
-// nil if there is no limit. It reads the Voted level of each of the lines.
+// AllowedSeats returns how many candidates in the group g may get the highest
+// grade, or nil if there is no limit. A positive quota is that limit. Otherwise
+// it may depend on the grades that the votes gave, which lines holds.
 func (o Options) AllowedSeats(quota int, g Group, lines []Line) *int {
 	if quota > 0 {
 		return &quota
@@ -96,23 +99,23 @@ func (o Options) AllowedSeats(quota int, g Group, lines []Line) *int {
 	}
 	switch o.CapOf {
 	case OfNames:
-		return new(o.topLevelSeatsFor(len(g.Lines)))
+		return new(o.maxTopGradesAmong(len(g.Lines)))
 	case OfTopTwo:
-		return new(o.topLevelSeatsFor(topTwo))
+		return new(o.maxTopGradesAmong(topTwo))
 	default:
 		// Each seat at the top level takes one name from the second level, of
 		// which the cap is a share.
 		seats := 0
-		for seats < topTwo && seats+1 <= o.topLevelSeatsFor(topTwo-seats-1) {
+		for seats < topTwo && seats+1 <= o.maxTopGradesAmong(topTwo-seats-1) {
 			seats++
 		}
 		return &seats
 	}
 }
 
-// topLevelSeatsFor returns how many names may get the highest level: the fraction o.Cap of
+// maxTopGradesAmong returns how many names may get the highest level: the fraction o.Cap of
 // the given number of names, rounded.
-func (o Options) topLevelSeatsFor(names int) int {
+func (o Options) maxTopGradesAmong(names int) int {
 	product := o.Cap.Num * int64(names)
 	if o.CapRound == Down {
 		return int(product / o.Cap.Den)
@@ -120,16 +123,19 @@ func (o Options) topLevelSeatsFor(names int) int {
 	return int((2*product + o.Cap.Den) / (2 * o.Cap.Den))
 }
 
-// competesForTopLevel reports whether a name competes for a seat at the top level.
-func (o Options) competesForTopLevel(l Line) bool {
+// qualifiesForTopGrade reports whether the candidate l qualifies for the highest
+// grade, before any limit on how many may get it is applied.
+func (o Options) qualifiesForTopGrade(l Line) bool {
 	if o.Method() == Sum {
 		return l.GradedPaperCount() > 0
 	}
 	return l.Voted == Top
 }
 
-// topLevelRankingScore returns the figure by which a name is ranked for a seat at the top level.
-func (o Options) topLevelRankingScore(l Line) int64 {
+// scoreForTopGrade returns the score that ranks candidates for the highest
+// grade: their total points if the rule adds up points, and otherwise their
+// votes for that grade.
+func (o Options) scoreForTopGrade(l Line) int64 {
 	if o.Method() == Sum {
 		points, _ := o.TotalPoints(l)
 		return points
@@ -137,20 +143,20 @@ func (o Options) topLevelRankingScore(l Line) int64 {
 	return int64(l.Counts[0])
 }
 
-// fillTopLevelSeats decides which names in the group g get the highest level. It sets
+// chooseTopGradeWinners decides which names in the group g get the highest level. It sets
 // g.Top, g.Tied and g.Open. Ballot order never breaks a tie.
-func (o Options) fillTopLevelSeats(g *Group, lines []Line) {
-	ranked := slices.DeleteFunc(slices.Clone(g.Lines), func(i int) bool { return !o.competesForTopLevel(lines[i]) })
+func (o Options) chooseTopGradeWinners(g *Group, lines []Line) {
+	ranked := slices.DeleteFunc(slices.Clone(g.Lines), func(i int) bool { return !o.qualifiesForTopGrade(lines[i]) })
 	slices.SortStableFunc(ranked, func(a, b int) int {
-		return cmp.Compare(o.topLevelRankingScore(lines[b]), o.topLevelRankingScore(lines[a]))
+		return cmp.Compare(o.scoreForTopGrade(lines[b]), o.scoreForTopGrade(lines[a]))
 	})
 	if g.Allowed == nil || *g.Allowed >= len(ranked) {
 		g.Top = ranked
 		return
 	}
 	// A name needs a higher score than the first name beyond the limit.
-	cutoff := o.topLevelRankingScore(lines[ranked[*g.Allowed]])
-	isAtCutoff := func(i int) bool { return o.topLevelRankingScore(lines[i]) == cutoff }
+	cutoff := o.scoreForTopGrade(lines[ranked[*g.Allowed]])
+	isAtCutoff := func(i int) bool { return o.scoreForTopGrade(lines[i]) == cutoff }
 	g.Top = ranked[:slices.IndexFunc(ranked, isAtCutoff)]
 	g.Open = *g.Allowed - len(g.Top)
 	for _, i := range ranked {
@@ -160,9 +166,10 @@ func (o Options) fillTopLevelSeats(g *Group, lines []Line) {
 	}
 }
 
-// applyTopLevelLimit changes the level of each name in g that the votes put at the top
-// level, but that has no seat there.
-func applyTopLevelLimit(g Group, lines []Line) {
+// demoteBeyondTopGradeLimit takes the highest grade away from the candidates in g who
+// had enough votes for it, but did not fit within the limit on how many may get
+// it.
+func demoteBeyondTopGradeLimit(g Group, lines []Line) {
 	for _, i := range g.Lines {
 		switch {
 		case slices.Contains(g.Tied, i):
@@ -173,12 +180,12 @@ func applyTopLevelLimit(g Group, lines []Line) {
 	}
 }
 
-// setTopLevelFields fills in the fields that every verdict has, such as Elected
-// and Tied, so that they describe who gets the highest level in d.
-func (o Options) setTopLevelFields(v *tally.Verdict, d Detail) {
+// reportTopGradesAsElected sets v.Elected, v.Tied and related fields from d, treating
+// the candidates who get the highest grade as elected.
+func (o Options) reportTopGradesAsElected(v *tally.Verdict, d Detail) {
 	v.Elected, v.Tied, v.Open, v.Status = []string{}, []string{}, 0, tally.Decided
 	for i, line := range d.Lines {
-		v.Names[i].Passes, v.Names[i].Elected = o.competesForTopLevel(line), false
+		v.Names[i].Passes, v.Names[i].Elected = o.qualifiesForTopGrade(line), false
 	}
 	var tied []int
 	for _, g := range d.Groups {

@@ -24,8 +24,8 @@ type Line struct {
 	Alert  int   `json:"alert,omitempty"` // position in Options.Alerts, from 1; 0 if no alert applies
 }
 
-// Group is the result for the top level in one group of names. Its lists contain
-// indexes into [Detail.Lines].
+// Group records which candidates in one group get the highest grade, and which
+// are tied for it. Its lists contain indexes into [Detail.Lines].
 type Group struct {
 	Name    string `json:"name,omitempty"`
 	Lines   []int  `json:"lines"`             // its names, in ballot order
@@ -47,9 +47,9 @@ func DetailOf(v tally.Verdict) (Detail, error) {
 	return d, nil
 }
 
-// LinesWithoutLevel returns the indexes of the names to which the votes gave no level. It
-// returns nil if the options o give no levels at all. The limit on the top level
-// is provisional while a name is undecided.
+// LinesWithoutLevel returns the indexes of the candidates to whom the votes
+// gave no grade. While there are any, the limit on how many get the highest
+// grade is provisional. It returns nil if the options o never assign grades.
 func (d Detail) LinesWithoutLevel(o Options) (lines []int) {
 	for i, l := range d.Lines {
 		if o.GivesLevels() && l.Voted == NoLevel {
@@ -108,8 +108,9 @@ func (o Options) FormatMeanPoints(l Line) (mean string, ok bool) {
 	return strings.Replace(big.NewRat(sum, int64(l.GradedPaperCount())).FloatString(2), ".", ",", 1), true
 }
 
-// AlertText returns the text of the alert that applies to a name, or "" if none
-// does.
+// AlertText returns the consequence that the candidate l faces for too many
+// votes at the lowest grade, such as that they may resign, or "" if there is
+// none.
 func (o Options) AlertText(l Line) string {
 	if l.Alert < 1 || l.Alert > len(o.Alerts) {
 		return ""

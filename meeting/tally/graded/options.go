@@ -47,8 +47,8 @@ const (
 // Methods returns every way in which votes can become a result, the default first.
 func Methods() []Method { return []Method{Cumulative, Most, Sum, None} }
 
-// CapBase selects the names that are counted when the highest level is limited
-// to a fraction of them (the cap).
+// CapBase selects the whole in a limit such as "at most 20% may get the highest
+// grade": for example, all candidates, or only those with the top two grades.
 type CapBase string
 
 // The sets of names from which the limit on the highest level can be
@@ -72,7 +72,8 @@ const (
 	Down   Rounding = "down"
 )
 
-// Roundings returns every way to round a cap, the default first.
+// Roundings returns every way to round the limit on how many candidates get the
+// highest grade, the default first.
 func Roundings() []Rounding { return []Rounding{HalfUp, Down} }
 
 // Alert is a consequence of too many votes for the lowest level, such as that
@@ -83,7 +84,8 @@ type Alert struct {
 	Strict    bool           `json:"strict"`    // the threshold must be exceeded, not just reached
 }
 
-// Level is the position of a level in [Options.Levels], from 1 for the best.
+// Level is a grade, such as Good or Poor, given as its position in
+// [Options.Levels]. The best is 1.
 type Level int
 
 // The levels that have a meaning in every rule.
@@ -124,7 +126,8 @@ func (o Options) ApplyToRule(r tally.Rule) (tally.Rule, error) {
 	return r, nil
 }
 
-// Method returns o.Decide, or its default if it is empty.
+// Method returns the way in which a candidate's votes become their result:
+// o.Decide, or the default if that field is empty.
 func (o Options) Method() Method { return cmp.Or(o.Decide, Cumulative) }
 
 // GivesLevels reports whether the count gives each name a level.
@@ -148,8 +151,8 @@ func (o Options) LevelName(l Level) string {
 	return o.Levels[l-1]
 }
 
-// LevelKey returns the digit that stands for the level l in entry and in files. It is
-// the level's points if it has any, and otherwise its position.
+// LevelKey returns the digit that users type, and that files contain, for the
+// grade l. It is the grade's points if it has any, and otherwise its position.
 func (o Options) LevelKey(l Level) string {
 	if o.HasPoints() {
 		return o.LevelName(l)

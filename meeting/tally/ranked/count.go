@@ -71,8 +71,9 @@ type Vote struct {
 	Reopen string   // see [Election.Reopen]
 }
 
-// firstPreferenceRule returns the ordinary rule under which package tally checks
-// the names, balances the papers and counts the first preferences.
+// firstPreferenceRule returns a for/against rule that treats a first preference
+// as a vote in favour. It lets package tally check the names, check that the
+// numbers of ballot papers add up, and count first preferences.
 func (v Vote) firstPreferenceRule() tally.Rule {
 	r := tally.Default(tally.Valid)
 	r.Weighted = v.Rule.Weighted
@@ -165,8 +166,9 @@ func VerdictFromPile(v Vote, pile *Pile, invalid map[string]int, lots []Lot) (ta
 	return v.completeVerdict(papers, system, pile, lots), nil
 }
 
-// completeVerdict counts the pile. It returns the given verdict, which has the names and
-// the numbers of ballot papers, completed with the result.
+// completeVerdict counts the ranked ballot papers in pile, and returns verdict
+// with the outcome added. The verdict passed in must already have the
+// candidates' names and the numbers of ballot papers.
 func (v Vote) completeVerdict(verdict tally.Verdict, system System, pile *Pile, lots []Lot) tally.Verdict {
 	e := Election{System: system, Seats: v.Rule.Quota, Lots: lots}
 	var people []string
@@ -188,7 +190,7 @@ func (v Vote) completeVerdict(verdict tally.Verdict, system System, pile *Pile, 
 		}
 	}
 	for i := range verdict.Names {
-		result.setFigures(&verdict.Names[i], i)
+		result.fillCandidateResult(&verdict.Names[i], i)
 		verdict.Names[i].Elected = slices.Contains(verdict.Elected, e.Names[i])
 	}
 	verdict.Open, verdict.Detail = min(e.Seats, len(people))-len(verdict.Elected), tally.NewObject(result)
@@ -204,15 +206,16 @@ func (v Vote) completeVerdict(verdict tally.Verdict, system System, pile *Pile, 
 	return verdict
 }
 
-// reachedQuota reports whether the given line of the ballot paper reached the
-// quota of an STV count.
+// reachedQuota reports whether the candidate with the index line reached the
+// quota, the votes that win a seat under the single transferable vote.
 func (r Result) reachedQuota(line int) bool {
 	return r.System == ScottishSTV && r.Stages[len(r.Stages)-1].Votes[line] >= r.Quota
 }
 
-// setFigures sets the figures of n, the result for the given line of the ballot
-// paper. Its Base must be the number of valid votes.
-func (r Result) setFigures(n *tally.NameResult, line int) {
+// fillCandidateResult fills in n for the candidate with the index line: their first
+// preferences, their percentage, the votes needed and whether they won. n.Base
+// must already be the number of valid votes.
+func (r Result) fillCandidateResult(n *tally.NameResult, line int) {
 	n.Agree, n.Passes = int(r.Stages[0].Votes[line].Whole()), r.StageOfElection(n.Name) >= 0
 	n.None = n.Base - n.Agree
 	percent, _ := tally.Percent(n.Agree, n.Base)

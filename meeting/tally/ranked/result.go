@@ -2,7 +2,7 @@ package ranked
 
 import "slices"
 
-// Result holds the figures of a count at each of its stages.
+// Result holds the candidates' votes at each stage of a ranked count.
 type Result struct {
 	System System `json:"system"`
 	Seats  int    `json:"seats"`
@@ -18,7 +18,8 @@ type Result struct {
 	Pending *Tie `json:"lot_needed,omitempty"`
 }
 
-// Action identifies the ballot papers that are moved in a stage.
+// Action says what a stage of a ranked count does, such as transferring a
+// winner's surplus votes or excluding a candidate.
 type Action string
 
 // The actions of a stage.
@@ -28,7 +29,8 @@ const (
 	Exclusion Action = "exclusion" // the papers of the candidate with the fewest votes move on
 )
 
-// Stage is one step of a count, and the position after it.
+// Stage is one step of a ranked count, with each candidate's votes after that
+// step.
 type Stage struct {
 	Action Action `json:"action"`
 	From   string `json:"from,omitempty"` // the candidate whose papers moved
@@ -54,7 +56,7 @@ type Tie struct {
 	Among  []string `json:"among"`  // in ballot paper order
 }
 
-// Lot is a lot that was drawn by hand to break a tie.
+// Lot records which of the tied candidates was drawn by hand to break a tie.
 type Lot struct {
 	Tie
 	Drawn string `json:"drawn"` // is excluded, or has their surplus transferred first

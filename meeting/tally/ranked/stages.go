@@ -43,7 +43,7 @@ type counter struct {
 func (c *counter) runStages(bundles []bundle) {
 	c.distributeToNextPreferences(bundles, One, One)
 	c.endStage(Stage{Action: First})
-	for c.total > 0 && c.vacancies > 0 && len(c.continuingCandidates()) > 0 {
+	for c.total > 0 && c.vacancies > 0 && len(c.candidatesStillInCount()) > 0 {
 		from, stage, ok := c.chooseNextTransfer()
 		if !ok {
 			break
@@ -120,9 +120,9 @@ func (c *counter) elect(s *Stage, winners []int) {
 	}
 }
 
-// addNextReopenNominations enters a further "Re-open nominations" if the last one has just
-// won a seat and seats remain. It receives the surplus of the last one, and all
-// later preferences for that line.
+// addNextReopenNominations adds another "Re-open nominations" candidate (a vote
+// to leave a seat open) if the previous one has just won and seats remain. The
+// new one receives its surplus votes, and all later preferences for it.
 func (c *counter) addNextReopenNominations() {
 	if c.reopenLine < 0 || c.vacancies == 0 {
 		return
@@ -136,19 +136,19 @@ func (c *counter) addNextReopenNominations() {
 	c.candidates = append(c.candidates, candidate{name: name, continuing: true})
 }
 
-// unopposedCandidates returns the continuing candidates if there are seats for all of
-// them. "Re-open nominations" can win any number of seats, so it opposes every
-// candidate for as long as it continues.
+// unopposedCandidates returns the candidates still in the count, if there are
+// seats for all of them. Nobody is unopposed while "Re-open nominations" is in
+// the count, because that option can win any number of seats.
 func (c *counter) unopposedCandidates() []int {
-	left := c.continuingCandidates()
-	opposed := len(left) > 1 && c.includesReopen(left)
+	left := c.candidatesStillInCount()
+	opposed := len(left) > 1 && c.includesReopenNominations(left)
 	if opposed || len(left) > c.vacancies {
 		return nil
 	}
 	return left
 }
 
-func (c *counter) continuingCandidates() []int {
+func (c *counter) candidatesStillInCount() []int {
 	return c.filterCandidates(func(cand candidate) bool { return cand.continuing })
 }
 
@@ -162,16 +162,19 @@ func (c *counter) filterCandidates(keep func(candidate) bool) (indexes []int) {
 	return indexes
 }
 
-// chooseNextTransfer returns the candidate whose ballot papers move next, and the start of
-// that stage. The largest surplus comes first. If there is none, the candidate
-// with the fewest votes is excluded. A tie is broken by the most recent stage at
-// which the votes differed, or else by a lot. If a lot is needed and has not been
-// drawn, choose sets c.Pending and returns false.
+// chooseNextTransfer returns the candidate whose ballot papers are transferred
+// next, and a new Stage for the transfer. It picks the winner with the most
+// surplus votes or, if there is none, excludes the candidate with the fewest
+// votes.
+//
+// A tie is broken by the most recent stage at which the votes differed, or else
+// by a lot. If that lot has not been drawn, it sets c.Pending and returns
+// false.
 func (c *counter) chooseNextTransfer() (from int, s Stage, ok bool) {
 	s.Action = Surplus
 	tied := c.filterCandidates(func(cand candidate) bool { return c.System == ScottishSTV && cand.votes > c.Quota })
 	if len(tied) == 0 {
-		s.Action, tied = Exclusion, c.continuingCandidates()
+		s.Action, tied = Exclusion, c.candidatesStillInCount()
 	}
 	stage := len(c.Stages) - 1
 	tied = c.Stages[stage].candidatesWithMostOrFewestVotes(tied, s.Action)
@@ -183,10 +186,10 @@ func (c *counter) chooseNextTransfer() (from int, s Stage, ok bool) {
 	from = tied[0]
 	if len(tied) > 1 {
 		tie := Tie{Action: s.Action, Among: c.candidateNames(tied)}
-		s.Lot = findLot(c.lots, tie)
+		s.Lot = findDrawnLotForTie(c.lots, tie)
 		if s.Lot != nil {
 			from = tied[slices.Index(tie.Among, s.Lot.Drawn)]
-		} else if !c.allLoseWithoutVotes(tied) {
+		} else if !c.canExcludeTiedInAnyOrder(tied) {
 			c.Pending = &tie
 			return 0, s, false
 		}
@@ -201,16 +204,16 @@ func (c *counter) chooseNextTransfer() (from int, s Stage, ok bool) {
 	return from, s, true
 }
 
-// allLoseWithoutVotes reports whether the tied candidates have no votes and will
-// all be excluded. Their order then changes no figure at any stage, so it needs
-// no lot.
-func (c *counter) allLoseWithoutVotes(tied []int) bool {
-	others := slices.DeleteFunc(c.continuingCandidates(), func(i int) bool { return slices.Contains(tied, i) })
-	return c.candidates[tied[0]].votes == 0 && (len(others) >= c.vacancies || c.includesReopen(others))
+// canExcludeTiedInAnyOrder reports whether the tied candidates have no votes and
+// will all be excluded. The order of their exclusion then changes nobody's
+// votes, so no lot is needed.
+func (c *counter) canExcludeTiedInAnyOrder(tied []int) bool {
+	others := slices.DeleteFunc(c.candidatesStillInCount(), func(i int) bool { return slices.Contains(tied, i) })
+	return c.candidates[tied[0]].votes == 0 && (len(others) >= c.vacancies || c.includesReopenNominations(others))
 }
 
-// includesReopen reports whether "Re-open nominations" is among the candidates.
-func (c *counter) includesReopen(candidates []int) bool {
+// includesReopenNominations reports whether "Re-open nominations" is among the candidates.
+func (c *counter) includesReopenNominations(candidates []int) bool {
 	return c.reopenLine >= 0 && slices.Contains(candidates, c.holder[c.reopenLine])
 }
 
@@ -244,8 +247,8 @@ func (c *counter) candidateNames(indexes []int) []string {
 	return names
 }
 
-// findLot returns the lot that was drawn for the tie, or nil if there is none.
-func findLot(lots []Lot, tie Tie) *Lot {
+// findDrawnLotForTie returns the lot that was drawn for the tie, or nil if there is none.
+func findDrawnLotForTie(lots []Lot, tie Tie) *Lot {
 	for _, lot := range lots {
 		if lot.Action == tie.Action && slices.Equal(lot.Among, tie.Among) && slices.Contains(tie.Among, lot.Drawn) {
 			return &lot

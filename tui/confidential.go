@@ -81,8 +81,9 @@ func (a *App) quotesConfidentialText(s string) bool {
 	return slices.ContainsFunc(a.currentSecrecy().openings, func(o string) bool { return strings.Contains(key, o) })
 }
 
-// selectedAgendaItemID returns the agenda item that the secretary is working on: the one
-// under the cursor of the agenda or the editor, or else the running one.
+// selectedAgendaItemID returns the ID of the agenda item under the cursor of
+// the agenda screen or the minutes editor. Otherwise it returns the ID of the
+// item that the meeting is now discussing.
 func (a *App) selectedAgendaItemID(c *ui.Context) meeting.ID {
 	switch {
 	case a.isEditingMinutes():
@@ -93,14 +94,16 @@ func (a *App) selectedAgendaItemID(c *ui.Context) meeting.ID {
 	return a.agenda.EditTarget(c).Section.Item()
 }
 
-// confidentialActions returns the commands for a closed session on the selected
-// agenda item.
+// confidentialActions returns the commands that control whether the selected
+// agenda item is confidential, meaning that it is discussed in a closed
+// session.
 func (a *App) confidentialActions(c *ui.Context) []ui.Action {
 	return agenda.ConfidentialActions(c, a.selectedAgendaItemID(c))
 }
 
-// isOnConfidentialItem reports whether the running item, the selected item or the
-// selected row of the current screen is confidential.
+// isOnConfidentialItem reports whether the secretary is working on something
+// confidential: the agenda item under discussion, the selected agenda item, or
+// the selected row of the current screen.
 func (a *App) isOnConfidentialItem(c *ui.Context) bool {
 	if !a.hasClosedSession() {
 		return false
@@ -112,9 +115,9 @@ func (a *App) isOnConfidentialItem(c *ui.Context) bool {
 	return c.Meeting.InClosedSession() || secrets.HasItem(a.selectedAgendaItemID(c))
 }
 
-// mustHideFromAudience reports whether the text s must be kept off the control
-// strip, the secretary's rows below the audience's slide. It must if it quotes
-// a confidential text, or if she is working on a confidential item.
+// mustHideFromAudience reports whether the text s is too confidential for the
+// screen that the audience sees. That is so if s quotes a confidential text, or
+// if the secretary is working on a confidential agenda item.
 func (a *App) mustHideFromAudience(c *ui.Context, s string) bool {
 	return s != "" && (a.isOnConfidentialItem(c) || a.quotesConfidentialText(s))
 }
@@ -179,10 +182,11 @@ func (a *App) publicDialogLabel(c *ui.Context, label lang.Text) lang.Text {
 	return label
 }
 
-// privacyNotice returns the notice that replaces the whole console to hide
+// privacyNotice returns the notice that covers the whole screen to hide
 // confidential text, and reports whether it is shown. An assistant's device
-// shows it during a closed session. A console that is mirrored on the projector
-// shows it once anything is confidential, until the secretary presses Ctrl+R.
+// shows it during a closed session. If the projector mirrors the secretary's
+// terminal, that terminal shows it once the meeting has anything confidential,
+// until she presses Ctrl+R.
 func (a *App) privacyNotice() (notice lang.Text, shown bool) {
 	switch {
 	case !a.hasClosedSession() || a.isConsoleCovered():

@@ -25,9 +25,9 @@ type keyHint struct {
 // leadingKeys come first in the footer, and always in this order.
 var leadingKeys = []string{"enter", "space", "+", "-", "delete"}
 
-// sortOrder returns the hint's sort order in the footer, which is the index of
-// its key in leadingKeys. Every other key gets len(leadingKeys) and so sorts
-// last.
+// sortOrder returns a number that orders the key hints in the footer, lowest
+// first. The keys in leadingKeys, such as Enter, come first in the order of
+// that list. All other keys share the last place.
 func (h keyHint) sortOrder() int {
 	if i := slices.Index(leadingKeys, h.key); i >= 0 {
 		return i

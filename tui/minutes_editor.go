@@ -49,8 +49,8 @@ func (a *App) newMinutesEditor() *writing.Editor {
 	})
 }
 
-// minutesEntries returns the entries of the open meeting's minutes. It builds them
-// at most once for each event.
+// minutesEntries returns the sections of the open meeting's minutes, each with
+// its passages of text. The result is cached until the meeting record changes.
 func (a *App) minutesEntries() []paper.Section {
 	if head := a.ledger.M.Head().Hash; a.minutes.entries == nil || a.minutes.entriesHead != head {
 		a.minutes.entries, a.minutes.entriesHead = paper.Entries(a.meetingForScreens()), head
@@ -79,8 +79,9 @@ func (a *App) hasUnsavedDiscussionText() bool {
 	return a.currentEditorScreen() != nil && a.minutes.IsEditing() && a.minutes.HasUnsavedText()
 }
 
-// undoAction returns the action of Ctrl+Z outside edit mode. Straight after the
-// secretary has written in the minutes, it undoes that typing.
+// undoAction returns the action that Ctrl+Z runs while the secretary is not
+// typing in the minutes editor. If her last change was to type in the minutes,
+// the action undoes that typing.
 func (a *App) undoAction(c *ui.Context) ui.Action {
 	if a.currentEditorScreen() != nil {
 		if act, ok := a.minutes.UndoSavedTypingAction(c); ok {
@@ -90,8 +91,9 @@ func (a *App) undoAction(c *ui.Context) ui.Action {
 	return a.undo.Action(c, a.vote, a.screenIndex == ui.VoteScreen)
 }
 
-// editMinutes starts edit mode at the given place. If the current screen has no
-// editor, it shows the minutes screen until edit mode ends.
+// editMinutes lets the user start typing in the minutes at the given place. If
+// the current screen has no editor, it shows the minutes screen until she stops
+// editing.
 func (a *App) editMinutes(to ui.EditMinutes) {
 	c := a.screenContext()
 	if err := c.CheckMinutesEditable(); err != nil {

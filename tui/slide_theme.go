@@ -16,10 +16,11 @@ import (
 // secretary chose for slides. It is empty for the default.
 const slideThemeSetting = "slide-theme"
 
-// slideTheme returns the theme of the open meeting's slides. Unless the
-// secretary has chosen one, a Vietnamese meeting gets [theme.Ceremony] and any
-// other the console's theme. The light and high-contrast themes carry over in
-// every language, because they are chosen for a bright room or a weak projector.
+// slideTheme returns the colour theme of the open meeting's slides. Unless the
+// secretary has chosen one, the slides use the same theme as her own screen, or
+// [theme.Ceremony] in a Vietnamese meeting. If her theme is light or
+// high-contrast, the slides use it in every language, because it was chosen for
+// a bright room or a weak projector.
 func (a *App) slideTheme() theme.Name {
 	if slices.Contains(theme.SlideNames(), a.slideChoice) {
 		return a.slideChoice

@@ -23,13 +23,15 @@ const revealKey = "ctrl+r"
 // the control strip may cover.
 const maxMessageRows = 8
 
-// stripState is the state of the control strip below the slide.
+// stripState is the state of the control strip, the secretary's three rows
+// below the audience's slide.
 type stripState struct {
 	revealed    bool // the current line of private text is shown
 	messagePage int  // how many times PgDn has paged a long message
 }
 
-// A drawnStrip is the control strip, ready to go below the slide.
+// A drawnStrip is the rendered form of the control strip, the secretary's three
+// rows below the audience's slide.
 type drawnStrip struct {
 	rows         []string    // the message, followed by the three rows of the strip
 	cursor       *tea.Cursor // in the terminal's coordinates; nil if there is no input

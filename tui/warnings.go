@@ -11,9 +11,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// meetingWarnings returns a few words on each thing that needs attention on any
-// screen: a lost quorum, working offline, open votes, a speaker's time, unsigned
-// minutes and a delay. It returns "" if nothing does.
+// meetingWarnings returns short warnings about the meeting, to be shown on
+// every screen. They cover a lost quorum, working offline, open votes, a
+// speaker's time, unsigned minutes and running late. It returns "" if there are
+// none.
 func (a *App) meetingWarnings(c *ui.Context) string {
 	var warnings []string
 	counted := c.Meeting.Phase() == meeting.Running && !c.Meeting.RollCalled().IsZero()

@@ -63,10 +63,10 @@ func (p *program) documentNameCompletions() []string {
 	return append(names, others...)
 }
 
-// parseDocumentNames converts the values of --paper to the names that
-// [export.Papers] returns. If the values name only some files of a type, files
-// lists those under the type's name. It returns a usage error for an unknown
-// value.
+// parseDocumentNames converts the values of the --paper flag, which selects the
+// documents to export, to the document types that [export.Papers] lists. A type
+// may have several files. If the values select only some of them, files maps
+// the type to those file names. An unknown value is a usage error.
 func (p *program) parseDocumentNames(
 	m *meeting.Meeting, values []string,
 ) (kinds []string, files map[string][]string, err error) {

@@ -26,7 +26,8 @@ var (
 	typeValue    = lang.Text{"LOẠI", "TYPE"}
 )
 
-// setFlagPlaceholder sets the placeholder that follows a flag in the help.
+// setFlagPlaceholder sets the word that represents a flag's value in the help,
+// such as FILE in "--db FILE".
 func (p *program) setFlagPlaceholder(c *cobra.Command, flag string, name lang.Text) {
 	setFlagAnnotation(c.Flag(flag), valueNameAnnotation, p.translate(name))
 }

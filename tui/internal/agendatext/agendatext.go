@@ -99,8 +99,10 @@ func nestRows(rows []row) []meeting.AgendaLine {
 	return lines
 }
 
-// nestHeadings nests headings by their depth as well as their labels. An
-// unlabelled first heading above all the others is a title, not their parent.
+// nestHeadings returns an agenda line for each of rows, which are headings. A
+// line's nesting level follows from the heading's depth ("##" is below "#") and
+// its number. An unnumbered first heading that outranks all the others is the
+// document's title, so they are not nested below it.
 func nestHeadings(rows []row) []meeting.AgendaLine {
 	lines, previous := nestByMarkers(rows), 0
 	var open []int // the depths of the enclosing headings

@@ -13,7 +13,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// A row is one line of the text, split into the parts of an item.
+// A row is one line of a pasted or imported agenda, split into parts such as
+// its number, time and title.
 type row struct {
 	timing
 
@@ -30,7 +31,8 @@ type row struct {
 	isHeader           bool // the row names the columns of a table
 }
 
-// A column is the purpose of a table's column.
+// A column says what one column of an agenda table contains, such as times or
+// titles.
 type column int
 
 const (
@@ -89,12 +91,14 @@ func parseRows(text string) (rows []row) {
 	return rows
 }
 
-// stripEmphasis returns s without emphasis or escapes.
+// stripEmphasis returns s without Markdown's marks for bold and italics, and
+// without backslash escapes.
 func stripEmphasis(s string) string {
 	return name.Normalize(strings.TrimPrefix(markup.Text(markup.ParseInline(s)), `\`))
 }
 
-// splitCells splits line at its tabs and bars.
+// splitCells splits a line of a table into its cells, at tabs and "|"
+// characters.
 func splitCells(line string) []string {
 	if markup.IsTableRow(line) {
 		line = strings.TrimSuffix(strings.TrimSpace(line)[1:], "|")
@@ -128,8 +132,8 @@ func parseTableHeader(cells []string) []column {
 	return columns
 }
 
-// firstColumnNumbersRows reports whether the bare numbers in the first cells of lines count
-// the rows. Otherwise they are minutes.
+// firstColumnNumbersRows reports whether the numbers in the first column of a
+// table are row numbers (1, 2, 3) rather than durations in minutes.
 func firstColumnNumbersRows(lines []string) bool {
 	var numbers []int
 	for _, line := range lines {
@@ -206,9 +210,9 @@ func (r *row) parseCells(cells []string, columns []column, numbered bool) {
 	}
 }
 
-// assignTextCell stores a table cell in r as the item's title, its presenter
-// (lead) or a paragraph of its text. It picks the first of those that r lacks
-// and that the cell's column allows.
+// assignTextCell stores the text of a table cell in the agenda row r. The text
+// becomes the title, the presenter or a paragraph of the description: the first
+// of these that is still missing and that suits the cell's column.
 func (r *row) assignTextCell(cell string, kind column, hasLeadColumn bool) {
 	switch {
 	case r.title == "" && kind != leadColumn && kind != timeColumn && kind != numberColumn:

@@ -77,30 +77,34 @@ func firstItemIndex(rows []row, lastMarked int) (start int) {
 	return start
 }
 
-// hasLabelTimeOrColumns reports whether r has a label, a time or columns, which the lines
-// of a letterhead seldom have.
+// hasLabelTimeOrColumns reports whether r has an item number such as "1.", a
+// time or table columns. These suggest an agenda item, because the lines of a
+// letterhead seldom have them.
 func hasLabelTimeOrColumns(r row) bool {
 	return r.label != "" || r.hasStartOrDuration() || r.hasColumns
 }
 
-// mayFollowLetterhead reports whether rows can be the whole agenda if the given
-// number of lines above them are dropped as a letterhead. If not, those lines
-// are more likely the agenda's start.
+// mayFollowLetterhead reports whether the letterheadLines lines above rows can
+// be skipped as a letterhead, rather than read as the first agenda items. They
+// can if rows are at least as many, or if any row has an item number, a time or
+// table columns.
 func mayFollowLetterhead(rows []row, letterheadLines int) bool {
 	return letterheadLines == 0 || len(rows) >= letterheadLines || slices.ContainsFunc(rows, hasLabelTimeOrColumns)
 }
 
-// firstItemFollowsTitle reports whether the first row that has a label (such as
-// "1."), a time or columns is a labelled row right below the title of the
-// document.
+// firstItemFollowsTitle reports whether the agenda starts with a numbered row,
+// such as "1. Welcome", right below the document's title. No earlier row may
+// have a number, a time or table columns.
 func firstItemFollowsTitle(rows []row) bool {
 	i := slices.IndexFunc(rows, hasLabelTimeOrColumns)
 	return i > 0 && rows[i].label != "" && rows[i-1].isDocumentTitle()
 }
 
-// isPlainList reports whether rows are mostly titles without bullets or
-// numbers. firstMarked, the first row that is laid out like an item, must be
-// only a bullet point below one of them.
+// isPlainList reports whether rows are an agenda whose items are mostly bare
+// titles, without bullets or numbers. firstMarked is the first row that has a
+// bullet, number, time or other item formatting. The result is false unless
+// that row is a simple bullet point, which is then a detail of the title above
+// it.
 func isPlainList(rows []row, firstMarked row) bool {
 	titles, marked := 0, 0
 	for _, r := range rows {
@@ -113,8 +117,9 @@ func isPlainList(rows []row, firstMarked row) bool {
 	return firstMarked.marker.IsBullet() && !hasLabelTimeOrColumns(firstMarked) && titles > marked
 }
 
-// startOfSignature returns the index of the signature below the last labelled
-// item, or len(rows) if there is none.
+// startOfSignature returns the index of the row at which the author's signature
+// begins, below the last numbered agenda item. It returns len(rows) if there is
+// no signature.
 func startOfSignature(rows []row) int {
 	start := len(rows)
 	for i, r := range slices.Backward(rows) {

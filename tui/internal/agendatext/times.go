@@ -94,11 +94,14 @@ func parseDurationMinutes(s string) int {
 	return int(math.Round(hours*hour)) + toInt(match[2])
 }
 
-// minutesBetween returns the time between two readings of a twelve-hour clock.
+// minutesBetween returns the minutes from one time of day to another on a
+// twelve-hour clock, so that 12:30 to 1:00 is 30. Both times are in minutes
+// since midnight.
 func minutesBetween(from, to int) int { return ((to-from)%halfDay + halfDay) % halfDay }
 
-// periodMinutes returns the time between two lower-case times of day. It may
-// be twelve hours or more, as in "8:00" to "20:00" or "9 am" to "10 pm".
+// periodMinutes returns the minutes from one time of day to another, both given
+// as lower-case text. The result may be twelve hours or more, as from "8:00" to
+// "20:00" or from "9 am" to "10 pm".
 func periodMinutes(from, to string) int {
 	start, end := minutesSinceMidnight(from), minutesSinceMidnight(to)
 	switch {
@@ -133,9 +136,10 @@ func resolveAmbiguousTimes(rows []row) {
 	}
 }
 
-// resolveMinuteRanges turns each range such as "10-30 min" into a duration, if it
-// continues the previous range. Otherwise it is an estimate, and the larger
-// number counts.
+// resolveMinuteRanges sets the duration of rows that give a range of minutes,
+// such as "10-30 min". If the previous range ended at 10, the item runs from
+// minute 10 to minute 30, and lasts 20 minutes. Otherwise the range is an
+// estimate, and the duration stays 30.
 func resolveMinuteRanges(rows []row) {
 	previous := 0
 	for i, r := range rows {
@@ -146,9 +150,10 @@ func resolveMinuteRanges(rows []row) {
 	}
 }
 
-// setItemDurations gives each item the duration in its row, or else the time until the
-// next start. Time is counted once: an item gets none if it only heads its
-// sub-items, or if the time of an earlier item covers it.
+// setItemDurations gives each agenda item the duration that its row states, or
+// else the time until the next start time. To avoid counting minutes twice, an
+// item gets no duration if it is only a heading for its sub-items, or if an
+// earlier item's duration includes it.
 func setItemDurations(items []Item, rows []row) {
 	resolveAmbiguousTimes(rows)
 	resolveMinuteRanges(rows)
@@ -179,8 +184,9 @@ func setItemDurations(items []Item, rows []row) {
 }
 
 // hasDottedTimes reports whether numbers such as "7.15" at the start of lines
-// are times of day. They are labels if they count, as "2.01" and "2.02" do, or
-// if they belong to an item such as "7.".
+// are times of day rather than item numbers. They are item numbers if they are
+// consecutive, like "2.01" and "2.02", or if there is a parent item such as
+// "7.".
 func hasDottedTimes(lines []string) bool {
 	var times, items []int
 	hasOtherTimes := false

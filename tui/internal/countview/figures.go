@@ -18,9 +18,9 @@ import (
 // together before they are abbreviated.
 const maxTitlesWidth = 28
 
-// columnTitles returns the column titles for a vote's table of figures. If they
-// are too wide, it returns abbreviations instead, and a legend that explains
-// them.
+// columnTitles returns the column titles for the table of a vote's result. If
+// they are too wide, it returns abbreviations instead, and a legend that
+// explains them.
 func columnTitles(f widget.Frame, figures roomview.Figures) (titles []string, legend string) {
 	for _, title := range figures.Columns {
 		titles = append(titles, f.T(title))
@@ -37,8 +37,9 @@ func columnTitles(f widget.Frame, figures roomview.Figures) (titles []string, le
 	return figures.Abbreviations, strings.Join(explained, " · ")
 }
 
-// ColumnLegend explains the abbreviated titles and the numerals of groups in the
-// table for v, a result of r. It returns "" if there are none.
+// ColumnLegend returns the legend for the table that shows the result v of the
+// vote r. The legend explains abbreviated column titles, and the numerals that
+// identify groups of candidates. It is "" if the table has neither.
 func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 	if ballot.IsPlain(r.Rule) {
 		return ""
@@ -52,9 +53,9 @@ func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 }
 
 // detailedResultTable returns the columns and rows for a vote result that has
-// several figures for each candidate. It modifies rows: each keeps its symbol
-// and name, followed by all the figures of that candidate. The outcome is shown
-// only if final is true.
+// several numbers for each candidate, such as one count for each grade. It
+// modifies rows: each keeps its symbol and name, followed by that candidate's
+// numbers. Each candidate's outcome is shown only if final is true.
 func detailedResultTable(
 	f widget.Frame, figures roomview.Figures, names []tally.NameResult, final bool, rows []widget.Row,
 ) ([]widget.Column, []widget.Row) {
@@ -74,8 +75,9 @@ func detailedResultTable(
 	return fitColumnsToContent(f, append(columns, widget.Column{}), rows), rows
 }
 
-// fitColumnsToContent sets the width of each column after the symbol and the name to that of
-// its content, up to two fifths of the frame.
+// fitColumnsToContent sizes the columns of a result table to fit their content,
+// each up to two fifths of the width of f. It skips the first two columns,
+// which hold a symbol and the candidate's name.
 func fitColumnsToContent(f widget.Frame, columns []widget.Column, rows []widget.Row) []widget.Column {
 	for i := 2; i < len(columns); i++ {
 		width := max(1, widget.Width(columns[i].Header))
@@ -87,7 +89,8 @@ func fitColumnsToContent(f widget.Frame, columns []widget.Column, rows []widget.
 	return columns
 }
 
-// CountStageTable returns the votes at one stage of a count as a table.
+// CountStageTable returns a table of the votes at one stage of a count that
+// takes several stages, such as a count of ranked ballot papers.
 func CountStageTable(f widget.Frame, stage ballot.Stage, cursor int) widget.Table {
 	rows := make([]widget.Row, len(stage.Rows))
 	for i, row := range stage.Rows {
@@ -104,8 +107,9 @@ func CountStageTable(f widget.Frame, stage ballot.Stage, cursor int) widget.Tabl
 	return widget.NewTable(fitColumnsToContent(f, columns, rows), rows, cursor)
 }
 
-// DrawCandidateFigures draws the candidates in ballot paper order with their figures so far,
-// and a legend below them. entry is nil unless a ballot paper is being entered.
+// DrawCandidateFigures draws a line for each candidate, in ballot paper order,
+// with the votes counted so far. A legend follows. entry is the ballot paper
+// that is being typed in, or nil if there is none.
 func DrawCandidateFigures(f widget.Frame, figures roomview.Figures, entry *PaperEntry) []string {
 	titles, legend := columnTitles(f, figures)
 	cells := [][]string{titles}
@@ -156,9 +160,9 @@ func alignCells(rows [][]string) []string {
 	return lines
 }
 
-// RemarksBelowTable returns the sentences about the outcome to show below the
-// table for v, a result of the vote r. If voters gave grades, it leaves out the
-// sentences that the table makes unnecessary.
+// RemarksBelowTable returns the sentences that explain the result v of the vote
+// r, to be shown below the result table. If voters graded the candidates, it
+// omits sentences that only repeat the table.
 func RemarksBelowTable(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
 	if !r.Rates() {
 		return OutcomeSentences(f, m, r, v)
@@ -167,9 +171,9 @@ func RemarksBelowTable(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v t
 	return styleResultRemarks(slices.DeleteFunc(resultRemarks(f, r, v), repeatsTable))
 }
 
-// resultRemarks returns the sentences that explain v, a result of the vote r,
-// and that are specific to its type of ballot paper. It returns nil for a plain
-// ballot paper.
+// resultRemarks returns the sentences that explain the result v of the vote r,
+// if the vote used a special type of ballot paper, such as one with grades. It
+// returns nil for an ordinary ballot paper.
 func resultRemarks(f widget.Frame, r *meeting.Round, v tally.Verdict) []ballot.ResultSentence {
 	if ballot.IsPlain(r.Rule) {
 		return nil

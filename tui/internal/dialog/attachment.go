@@ -20,7 +20,8 @@ type Attachment struct {
 	OnPaste func(content string) request.Request // receives a paste of three or more lines
 }
 
-// WithAttachment makes the form accept a. It returns fm.
+// WithAttachment lets the user paste a long text into the form, or load it from
+// a file, as described by the Attachment a. It returns fm.
 func (fm *Form) WithAttachment(a Attachment) *Form {
 	fm.attachment = &a
 	return fm

@@ -21,9 +21,10 @@ func (fm *Form) onLastField() bool {
 	return !slices.ContainsFunc(fm.fields[fm.focus+1:], func(fd Field) bool { return !fd.Hidden })
 }
 
-// enterLeavesTextArea reports whether Enter moves from a text area to the next field
-// instead of adding a line. It does so on an empty line of a tabular field, and
-// in a field with Markup that has only one line.
+// enterLeavesTextArea reports whether Enter moves from a multi-line field to
+// the next field, instead of adding a line. It does so on an empty line of a
+// field that holds a table, and in a field for formatted text that has only one
+// line so far.
 func (fm *Form) enterLeavesTextArea() bool {
 	fd, state := fm.fields[fm.focus], fm.inputs[fm.focus].state()
 	endsTable := fd.Tabular && state.cursorLine() == ""
@@ -96,10 +97,10 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	return false, nil
 }
 
-// moveToAdjacentVoteCount moves the cursor to the next or previous number while the votes
-// of a show of hands are typed. The three counts are one text field, but are
-// drawn as separate boxes. Moving forward from an empty first box fills it with
-// "*", which means all remaining votes.
+// moveToAdjacentVoteCount moves the cursor between the three boxes for the
+// votes of a show of hands: for, against and abstaining. The boxes are drawn
+// separately, but are one text field. Moving forward from an empty first box
+// fills it with "*", which means all remaining votes.
 func (fm *Form) moveToAdjacentVoteCount(forward bool) {
 	state := fm.inputs[0].state()
 	numbers := append(strings.Fields(state.value), "")

@@ -34,8 +34,8 @@ func placeholderStrip(f widget.Frame) widget.Strip {
 	return widget.PlaceholderStrip(f, f.T(text.StripDocument))
 }
 
-// newStripInput converts a field's text and cursor position to a labelled
-// [widget.StripInput].
+// newStripInput returns a copy of a field's text and cursor position, with the
+// given label, for display in the three rows below the audience's slide.
 func newStripInput(label string, in input) *widget.StripInput {
 	state := in.state()
 	return &widget.StripInput{Label: label, Text: state.value, Row: state.row, Col: state.col}
@@ -98,10 +98,10 @@ func (fm *Form) focusPositionLabel() string {
 	return widget.FormatPosition(countVisible(fm.fields[:fm.focus]), countVisible(fm.fields))
 }
 
-// addFieldHintToStrip adds a note about the focused field to the strip s. The note
-// is a suggested name or how the typed value is understood, unless that would
-// reveal private text. Otherwise it is the field's hint, until the user starts
-// to type.
+// addFieldHintToStrip adds a note about the focused field to s, the compact
+// form below the audience's slide. The note suggests a name or says how the
+// typed value is understood, unless that would reveal private text. Otherwise
+// it is the field's hint, until the user starts to type.
 func (fm *Form) addFieldHintToStrip(f widget.Frame, s *widget.Strip) {
 	field := fm.fields[fm.focus]
 	switch {
@@ -132,7 +132,8 @@ func (fm *Form) addChoiceToStrip(f widget.Frame, s *widget.Strip) {
 	s.Line = widget.JoinCells(s.Line, f.RenderTone(widget.Faint, hint))
 }
 
-// hasPrivateField reports whether an error of the form could quote private text.
+// hasPrivateField reports whether the form has a field whose text the audience
+// must not see. An error message of such a form could quote that text.
 func (fm *Form) hasPrivateField() bool {
 	return slices.ContainsFunc(fm.fields, func(fd Field) bool { return fd.Private && !fd.Hidden })
 }
@@ -183,10 +184,10 @@ func (p *Pick) Strip(f widget.Frame) widget.Strip {
 	return s
 }
 
-// addMatchesToStrip lists the matching options in the strip s. The selected option
-// comes first, then the options after it, and then the options before it, which
-// are marked with ↑. If the selected option does not fit, it is repeated in
-// full in the strip's message.
+// addMatchesToStrip lists the options that match the picker's filter in s, the
+// compact form below the audience's slide. The selected option comes first,
+// then the later options, and then the earlier ones, marked with ↑. If the
+// selected option does not fit, it is repeated in full in s's message.
 func (p *Pick) addMatchesToStrip(f widget.Frame, s *widget.Strip) {
 	if len(p.shown) == 0 {
 		return
@@ -270,9 +271,9 @@ func (g *Grid) Strip(f widget.Frame) widget.Strip {
 	return s
 }
 
-// Strip implements [StripDialog]. For a reader from [NewMessage], the result
-// contains the message. For any other reader it is a placeholder, because the
-// audience must not see the text.
+// Strip implements [StripDialog]. It returns a three-row version of the dialog,
+// which the audience can see. That version shows the text only if it is a short
+// message made by [NewMessage]. Any other text is replaced by a placeholder.
 func (r *Reader) Strip(f widget.Frame) widget.Strip {
 	if r.message == "" {
 		return placeholderStrip(f)

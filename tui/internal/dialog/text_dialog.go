@@ -25,6 +25,6 @@ func ConvertPasteToMarkup(content string) string {
 	return pasteForText(markup.ConvertPastedText(cleanPaste(content)))
 }
 
-// CleanTypedText returns s, the text that a key press produced, without any
-// invisible characters other than joiners.
+// CleanTypedText removes invisible characters from s, the text that a key press
+// produced. It keeps Unicode joiners, such as the zero-width joiner.
 func CleanTypedText(s string) string { return pasteForLine(s) }

@@ -38,8 +38,9 @@ type Buffer struct {
 // A Revision identifies a state of a Buffer's text.
 type Revision int
 
-// A row is one line of text in the editor, before it is wrapped. The rows of
-// one entry (passage) of the minutes are adjacent, and share one *entry.
+// A row is one line of text in the editor, before word wrapping. It points to
+// the passage of the minutes that it is part of. The rows of one passage are
+// adjacent, and share the same pointer.
 type row struct {
 	*entry
 	text    string
@@ -58,8 +59,9 @@ type entry struct {
 	read    *paper.Entry // nil for a text that was not recorded when it was loaded
 }
 
-// An origin is the source of the text of an entry of the minutes: it was typed,
-// generated from the meeting record, or generated and then reworded.
+// An origin says who wrote a passage of the minutes: the secretary typed it,
+// the program generated it, or the program generated it and she then reworded
+// it.
 type origin int
 
 const (
@@ -83,26 +85,30 @@ func New(id meeting.ID) *Buffer {
 	return b
 }
 
-// newTypedEntry returns a new entry (a passage of the minutes) in the given section,
-// for text that the secretary types.
+// newTypedEntry returns a new passage in the given section of the minutes, for
+// text that the secretary types.
 func (b *Buffer) newTypedEntry(section meeting.SectionID) *entry {
 	b.keyCount++
 	return &entry{key: meeting.TextKey(b.keyPrefix + meeting.ID("-"+strconv.Itoa(b.keyCount))), section: section}
 }
 
-// isHeading reports whether e is the heading of its section.
+// isHeading reports whether the passage e is the heading of a section of the
+// minutes.
 func (e *entry) isHeading() bool { return e.read != nil && e.read.Kind == paper.HeadingEntry }
 
-// sharesListsWith reports whether a list can continue between e and the entry
-// other, if they are adjacent. Both must be printed in the secretary's words.
+// sharesListsWith reports whether one bulleted or numbered list can span the
+// passages e and other. It can if they are the same passage. Otherwise they
+// must be in the same section, outside the annexes, and both be printed body
+// text that the secretary typed or reworded.
 func (e *entry) sharesListsWith(other *entry) bool {
 	isHers := func(e *entry) bool { return e.origin != generated && !e.omit && !e.isHeading() }
 	sameItem := e.section == other.section && e.section != meeting.AnnexSection
 	return e == other || (sameItem && isHers(e) && isHers(other))
 }
 
-// listStartRow returns the index of the first row from which a list can continue to
-// the cursor's row.
+// listStartRow returns the index of the first row of the unbroken run of the
+// secretary's own text that contains the cursor. A bulleted or numbered list at
+// the cursor cannot have begun above that row.
 func (b *Buffer) listStartRow() int {
 	from := b.cursor.row
 	for from > 0 && b.rows[from-1].sharesListsWith(b.cursorRow().entry) {
@@ -121,7 +127,8 @@ func (r row) canJoinWith(next row) bool {
 	return bothTyped || (r.entry == next.entry && r.origin != generated)
 }
 
-// rowsFromLines returns one row for each line, all belonging to the entry e.
+// rowsFromLines returns one editor row for each line, all belonging to the
+// passage e.
 func rowsFromLines(e *entry, lines []string) []row {
 	rows := make([]row, len(lines))
 	for i, line := range lines {
@@ -142,8 +149,8 @@ func rowTexts(rows []row) []string {
 // cursorRow returns the row that has the cursor.
 func (b *Buffer) cursorRow() row { return b.rows[b.cursor.row] }
 
-// matchingRowRange returns the range of consecutive rows around the row at index. The
-// range grows in both directions until the given function rejects a row.
+// matchingRowRange returns the half-open range of consecutive rows, around the
+// row at index, for which belongs returns true.
 func (b *Buffer) matchingRowRange(index int, belongs func(row) bool) (from, to int) {
 	from, to = index, index+1
 	for from > 0 && belongs(b.rows[from-1]) {
@@ -155,8 +162,8 @@ func (b *Buffer) matchingRowRange(index int, belongs func(row) bool) (from, to i
 	return from, to
 }
 
-// entryRange returns the half-open range of rows of the entry (a passage of the
-// minutes) that contains the row at index.
+// entryRange returns the half-open range of rows of the passage of the minutes
+// that contains the row at index.
 func (b *Buffer) entryRange(index int) (from, to int) {
 	e := b.rows[index].entry
 	return b.matchingRowRange(index, func(r row) bool { return r.entry == e })
@@ -169,14 +176,14 @@ func (b *Buffer) sectionRange(index int) (from, to int) {
 	return b.matchingRowRange(index, func(r row) bool { return r.section == section })
 }
 
-// firstRowOfEntry returns the index of the first row of the minutes entry with the
-// given key, or -1 if there is no such entry.
+// firstRowOfEntry returns the index of the first row of the passage with the
+// given key, or -1 if the minutes have no such passage.
 func (b *Buffer) firstRowOfEntry(key meeting.EntryKey) int {
 	return slices.IndexFunc(b.rows, func(r row) bool { return r.key == key })
 }
 
-// SectionOf returns the section of the minutes that contains the entry with the
-// given key, or "" if there is no such entry.
+// SectionOf returns the section of the minutes that contains the passage with
+// the given key, or "" if there is no such passage.
 func (b *Buffer) SectionOf(key meeting.EntryKey) meeting.SectionID {
 	if at := b.firstRowOfEntry(key); at >= 0 {
 		return b.rows[at].section
@@ -195,8 +202,8 @@ func (b *Buffer) isInSection(index int, section meeting.SectionID) bool {
 	return index >= 0 && index < len(b.rows) && b.rows[index].section == section
 }
 
-// reassignRowsToEntry assigns the row at index to the entry e. It does the same for the
-// later rows of the entry to which that row belonged.
+// reassignRowsToEntry splits a passage of the minutes at the row at index: that
+// row and the passage's later rows become part of the passage e.
 func (b *Buffer) reassignRowsToEntry(index int, e *entry) {
 	_, to := b.entryRange(index)
 	for i := index; i < to; i++ {

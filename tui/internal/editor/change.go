@@ -38,16 +38,17 @@ func (b *Buffer) Change() Change {
 	return change
 }
 
-// entryMatchesState reports whether the saved minutes entry e has the key, the
-// lines and the omitted flag of want.
+// entryMatchesState reports whether e, a saved passage of the minutes, already
+// has the content that want describes: the same key, the same lines, and the
+// same choice of whether to print it.
 func entryMatchesState(want paper.EntryState, e paper.Entry) bool {
 	return want.Key == e.Key && want.Omit == e.Omit && slices.Equal(want.Lines, e.Lines)
 }
 
 // sectionState returns the current content of one section of the minutes, given
-// the range of its rows. It groups the rows into entries (passages), and skips
-// any passage that is only a blank line. Text that the program generated is
-// identified by its key, and is not copied.
+// the range of its rows. It groups the rows into passages, and skips any
+// passage that is only a blank line. A passage that the program generated is
+// listed by its key, without its text.
 func (b *Buffer) sectionState(from, to int) paper.SectionState {
 	state := paper.SectionState{ID: b.rows[from].section}
 	for from < to {
@@ -88,11 +89,12 @@ func (c Change) Payload(
 	})
 }
 
-// conflictBaseSeq returns the number of the event after which edits to the minutes
-// of m can conflict with c. That is normally the event that c is based on. If
-// earlier attempts to save c were recorded after all, it is the last of those,
-// because c continues them. Attempts that follow anyone else's edit do not
-// count.
+// conflictBaseSeq returns the sequence number of the last event of m that the
+// change c already takes into account. Any later edit to the minutes may
+// conflict with c. This is normally the last event before the editor loaded the
+// text. However, earlier attempts to save c may have been recorded although
+// they seemed to fail. The result is then the last such attempt that no one
+// else's edit precedes, because c continues it.
 func (c Change) conflictBaseSeq(m *meeting.Meeting, attempts []meeting.MinutesEdited) uint64 {
 	seq := c.seq
 	for _, s := range m.Trail()[min(c.seq, m.Head().Seq):] {
@@ -121,9 +123,9 @@ type draftSection struct {
 	Entries []draftEntry      `json:"entries"`
 }
 
-// A draftEntry stores the edits to one entry of the minutes. Front and Back
-// count the unchanged lines at the start and the end of the entry. Lines
-// replaces everything between them.
+// A draftEntry stores the unsaved edits to one passage of the minutes. Front
+// and Back count the unchanged lines at the start and the end of the passage.
+// Lines replaces everything between them.
 type draftEntry struct {
 	Key   meeting.EntryKey `json:"key"`
 	Omit  bool             `json:"omit,omitempty"`
@@ -145,7 +147,7 @@ func (c Change) toDraft() draft {
 }
 
 // recordedLines returns the last saved text that the secretary wrote for the
-// minutes entry e. It returns nil if e is nil.
+// passage e of the minutes. It returns nil if e is nil.
 func recordedLines(e *paper.Entry) []string {
 	if e == nil {
 		return nil
@@ -224,9 +226,9 @@ func DecodeChange(m *meeting.Meeting, encoded string) (Change, error) {
 	return c, nil
 }
 
-// KeepCursorAfterConflicts keeps the cursor in the secretary's own text after an edit
-// conflict with another device. Such a conflict moves her text to a new entry
-// of the minutes. Call it after saving and before [Buffer.Load].
+// KeepCursorAfterConflicts keeps the cursor in the secretary's own text after
+// another device has edited the same passage. Saving keeps both versions, and
+// moves hers to a new passage. Call it after saving and before [Buffer.Load].
 func (b *Buffer) KeepCursorAfterConflicts(conflicts []paper.Conflict) {
 	from, _ := b.entryRange(b.cursor.row)
 	for _, c := range conflicts {

@@ -15,8 +15,8 @@ const noGoal = -1
 // A motion returns the position to which a key moves the cursor.
 type motion func(*Buffer) position
 
-// moveCursor moves the cursor to the position that m returns. If the flag is
-// true, it extends the selection to that position.
+// moveCursor moves the cursor to the position that m returns. If
+// extendSelection is true, it extends the selection to that position.
 func (b *Buffer) moveCursor(m motion, extendSelection bool) {
 	anchor := b.cursor
 	if b.selecting {
@@ -109,7 +109,7 @@ func (b *Buffer) paragraphStart() position { return position{row: b.cursor.row} 
 func (b *Buffer) documentStart() position  { return position{} }
 func (b *Buffer) documentEnd() position    { return b.endOfRow(len(b.rows) - 1) }
 
-// selectEntry selects the whole entry (a passage of the minutes) that has the
+// selectEntry selects the whole passage of the minutes that contains the
 // cursor.
 func (b *Buffer) selectEntry() {
 	from, to := b.entryRange(b.cursor.row)
@@ -117,8 +117,9 @@ func (b *Buffer) selectEntry() {
 	b.anchor, b.selecting = position{row: from}, true
 }
 
-// GoToSection moves the cursor to the end of a section, and scrolls to its start
-// if both fit. It does nothing if there is no such section.
+// GoToSection moves the cursor to the end of a section of the minutes. It
+// scrolls to show the whole section if that fits on the screen. It does nothing
+// if there is no such section.
 func (b *Buffer) GoToSection(section meeting.SectionID) {
 	if start := b.firstRowOfSection(section); start >= 0 {
 		_, end := b.sectionRange(start)
@@ -127,8 +128,9 @@ func (b *Buffer) GoToSection(section meeting.SectionID) {
 	}
 }
 
-// GoToEntry moves the cursor to the end of an entry, and scrolls to its start if
-// both fit. It does nothing if there is no such entry.
+// GoToEntry moves the cursor to the end of the passage with the given key. It
+// scrolls to show the whole passage if that fits on the screen. It does nothing
+// if there is no such passage.
 func (b *Buffer) GoToEntry(key meeting.EntryKey) {
 	if start := b.firstRowOfEntry(key); start >= 0 {
 		_, end := b.entryRange(start)
@@ -137,9 +139,10 @@ func (b *Buffer) GoToEntry(key meeting.EntryKey) {
 	}
 }
 
-// GoBelowEntry moves the cursor to a blank line below an entry that the program
-// wrote in the minutes, such as the result of a vote. It adds the line if
-// necessary. That does not count as an edit, because blank lines are not saved.
+// GoBelowEntry moves the cursor to a blank line below a passage that the
+// program wrote in the minutes, such as the result of a vote. It adds the line
+// if necessary. Adding it does not count as an edit, because blank lines are
+// not saved.
 func (b *Buffer) GoBelowEntry(key meeting.EntryKey) {
 	if start := b.firstRowOfEntry(key); start >= 0 && b.rows[start].origin != typed {
 		b.placeCursor(position{row: start})

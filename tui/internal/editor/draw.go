@@ -88,8 +88,9 @@ func (v view) decorationsAround(at screenLine) (above, below []string) {
 	return above, below
 }
 
-// isEmptyOptionalSection reports whether the row at index is the blank line of a
-// section that is printed only if it has text, and that has none.
+// isEmptyOptionalSection reports whether the row at index is the only line of
+// an empty section, and the printed minutes omit that section while it is
+// empty.
 func (v view) isEmptyOptionalSection(index int) bool {
 	r := v.rows[index]
 	if !r.isBlankText() || (r.section != meeting.OtherSection && r.section != meeting.AnnexSection) {
@@ -127,9 +128,10 @@ func (v view) sectionLabel(id meeting.SectionID) string {
 	return "[" + v.f.T(text.SectionNames[id]) + "]"
 }
 
-// remarksBelowEntry returns the lines to draw below the entry e of the minutes. They
-// show any warning about the entry. If the secretary has reworded it, they may
-// also quote the original generated text, so that she can compare the figures.
+// remarksBelowEntry returns the lines to draw below the passage e of the
+// minutes. They show any warning about the passage. If the secretary has
+// reworded it, they may also quote the text that the program generated, so that
+// she can check her numbers against it.
 func (v view) remarksBelowEntry(e *entry) (lines []string) {
 	if e.read == nil {
 		return nil
@@ -149,9 +151,10 @@ func (v view) remarksBelowEntry(e *entry) (lines []string) {
 	return lines
 }
 
-// warning returns the warning that the minutes entry e had when it was loaded,
-// for example that its wording is out of date. It returns paper.NoWarning if
-// the secretary has since restored the generated text.
+// warning returns the warning that the passage e had when the minutes were
+// loaded, for example that its wording is out of date. It returns
+// paper.NoWarning if the secretary has since restored the text that the program
+// generated.
 func (e *entry) warning() paper.Warning {
 	if e.read == nil || (e.origin == generated && !e.omit) {
 		return paper.NoWarning
@@ -199,8 +202,8 @@ func (v view) drawLine(at screenLine, showCursor bool) string {
 	return out.String()
 }
 
-// rowStyle returns the style of the row at index. Anything that the minutes do
-// not print is dimmed.
+// rowStyle returns the colours and font attributes for drawing the row at
+// index. Text that will not appear in the printed minutes is dimmed.
 func (v view) rowStyle(index int) theme.Style {
 	r := v.rows[index]
 	startsEntry := index == 0 || v.rows[index-1].entry != r.entry
@@ -215,9 +218,10 @@ func (v view) rowStyle(index int) theme.Style {
 	return v.f.Theme.Text
 }
 
-// gutter returns the left margin of a wrapped line. An entry that was generated
-// from the meeting record has a vertical bar there. The bar is followed by "!"
-// for a warning, "-" if the entry is left out, or "*" if it is reworded.
+// gutter returns the left margin of a screen line. The margin of a passage that
+// the program generated has a vertical bar. The bar is followed by "!" for a
+// warning, "-" if the passage will not be printed, or "*" if the secretary has
+// reworded it.
 func (v view) gutter(at screenLine) string {
 	r, mark, style := v.rows[at.row], " ", v.f.Theme.Key
 	switch {

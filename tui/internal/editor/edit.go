@@ -45,8 +45,8 @@ func (b *Buffer) InsertPastedText(s string) {
 	})
 }
 
-// insert replaces the selection with s. If the cursor is on a generated entry,
-// which is read-only, it first starts a paragraph below that entry.
+// insert replaces the selection with s. If the cursor is in read-only text that
+// the program generated, it first starts a paragraph below that text.
 func (b *Buffer) insert(s string) {
 	b.deleteSelection()
 	b.moveOutOfReadOnlyText()
@@ -163,8 +163,9 @@ func (b *Buffer) deleteSelection() {
 	b.placeCursor(from)
 }
 
-// selectedBytesInRow returns the selected bytes of the row at index. The range is
-// empty if none are selected.
+// selectedBytesInRow returns the byte offsets at which the selection starts and
+// ends within the row at index. The range is empty if nothing in the row is
+// selected.
 func (b *Buffer) selectedBytesInRow(index int) (start, end int) {
 	from, to := b.selection()
 	if index < from.row || index > to.row {

@@ -103,8 +103,8 @@ func (b *Buffer) ReplaceAll(query, replacement string) (count, rewordedEntries i
 	return count, rewordedEntries
 }
 
-// makeEditable turns the generated entry that contains the row at index into
-// editable text, and reports whether it did. The entry of a vote that is still
+// makeEditable unlocks the read-only, generated passage that contains the row
+// at index, and reports whether it did. A passage about a vote that is still
 // open stays read-only.
 func (b *Buffer) makeEditable(index int) bool {
 	e := b.rows[index].entry

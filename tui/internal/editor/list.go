@@ -14,8 +14,9 @@ var (
 	decimalPattern = lazy.Regexp(`^\d+\.\d+$`)
 )
 
-// isEmptyListItem reports whether r is a list item that has no text yet. A number
-// that the secretary typed on a blank line does not count, as it may be a figure.
+// isEmptyListItem reports whether r has only a bullet or an item number, and no
+// text yet. A number that the secretary typed herself on a blank line does not
+// count, because it may be a quantity.
 func (r row) isEmptyListItem() bool {
 	if r.marker != "" && strings.TrimSpace(r.text) == string(r.marker) {
 		return true
@@ -24,7 +25,8 @@ func (r row) isEmptyListItem() bool {
 	return r.origin == typed && marker.IsBullet() && words == ""
 }
 
-// savedText returns the text of r, or "" if that is only a list marker.
+// savedText returns the text to save for the row r, which is "" if r has only
+// the bullet or number of a list item.
 func (r row) savedText() string {
 	if r.isEmptyListItem() {
 		return ""
@@ -93,9 +95,9 @@ func (b *Buffer) clearLine() {
 	b.placeCursor(position{row: b.cursor.row})
 }
 
-// dropRedundantListMarker removes the bullet or number that the editor added to
-// the cursor's line if the secretary has just typed her own marker or other
-// markup after it.
+// dropRedundantListMarker removes the bullet or number that the editor added
+// automatically to the cursor's line, if the secretary has just typed her own
+// bullet, number or other markup after it. For example, "- 1. " becomes "1. ".
 func (b *Buffer) dropRedundantListMarker() {
 	r := &b.rows[b.cursor.row]
 	own, found := strings.CutPrefix(r.text[:b.cursor.col], string(r.marker)+" ")

@@ -10,9 +10,9 @@ import (
 	"thuky/meeting/paper"
 )
 
-// Load replaces the text with the given sections of the minutes. The number is
-// that of the last meeting event that they reflect. Call it only while the
-// Buffer has no unsaved changes.
+// Load replaces the text with the given sections of the minutes. seq is the
+// sequence number of the last meeting event that they reflect. Call it only
+// while the Buffer has no unsaved changes.
 //
 // The cursor stays in the same passage. That passage keeps any extra spaces and
 // blank lines, although they are not saved.
@@ -54,8 +54,8 @@ func (b *Buffer) buildRows(changed []paper.SectionState) (rows []row) {
 	return rows
 }
 
-// entriesByKey returns a map from key to entry for all entries (passages) in
-// the given sections of the minutes.
+// entriesByKey returns all passages in the given sections of the minutes,
+// indexed by their keys.
 func entriesByKey(sections []paper.Section) map[meeting.EntryKey]*paper.Entry {
 	entries := map[meeting.EntryKey]*paper.Entry{}
 	for _, s := range sections {
@@ -66,9 +66,9 @@ func entriesByKey(sections []paper.Section) map[meeting.EntryKey]*paper.Entry {
 	return entries
 }
 
-// entryRows returns the editor's rows for an entry of the minutes in the given
-// state. loaded is the entry as it was last loaded, or nil if it has not been
-// saved yet.
+// entryRows returns the editor's rows for one passage of the minutes, whose
+// current content is state. loaded is the passage as it was last loaded, or nil
+// if it has not been saved yet.
 func entryRows(section meeting.SectionID, state paper.EntryState, loaded *paper.Entry) []row {
 	e := &entry{key: state.Key, section: section, omit: state.Omit, read: loaded}
 	switch {
@@ -101,11 +101,10 @@ func withoutEmphasis(line string) string {
 	return markup.Text(markup.ParseInline(line))
 }
 
-// findEntryAfterReload finds the cursor's entry again after the minutes are
-// reloaded, and returns its row index. oldRows are the entry's rows before the
-// reload, and oldRowsAbove are the rows that preceded them.
-//
-// If the entry still has the same words, it restores the old rows, with their
+// findEntryAfterReload returns the new row index of the passage that contained
+// the cursor before the minutes were reloaded. oldRows are the passage's rows
+// before the reload, and oldRowsAbove are the rows that preceded them. If the
+// passage still has the same words, it restores the old rows, with their
 // spacing, and reports true.
 func (b *Buffer) findEntryAfterReload(oldRowsAbove, oldRows []row) (at int, intact bool) {
 	words := name.NormalizeText(strings.Join(linesToSave(oldRows), "\n"))
@@ -139,10 +138,11 @@ func (b *Buffer) findEntryAfterReload(oldRowsAbove, oldRows []row) (at int, inta
 	return at, true
 }
 
-// rowIndexForVanishedEntry returns the row index at which a passage that vanished in a reload
-// would now be. It takes the rows that were above that passage, and finds the
-// nearest of their entries that is still in the section. The result is just
-// below that entry, or else the start of the section. The section must exist.
+// rowIndexForVanishedEntry returns the row index at which a passage would be if
+// reloading the minutes had not removed it. above holds the rows that used to
+// precede it. The result is just below the nearest of those passages that is
+// still in the section, or else the start of the section. The section must
+// exist.
 func (b *Buffer) rowIndexForVanishedEntry(above []row, section meeting.SectionID) int {
 	for _, r := range slices.Backward(above) {
 		if r.section != section {

@@ -43,9 +43,10 @@ func (b *Buffer) SectionAfterMove(direction int) meeting.SectionID {
 	return b.rows[from].section
 }
 
-// adjacentSection returns the section before or after that of the row at index,
-// and its nearest row. It reports false if there is none, or if either section is
-// the annexes.
+// adjacentSection returns the section of the minutes before (direction -1) or
+// after (1) the one that contains the row at index. neighbour is the index of
+// that section's nearest row. ok is false if there is no such section, or if
+// either section holds the annexes.
 func (b *Buffer) adjacentSection(index, direction int) (section meeting.SectionID, neighbour int, ok bool) {
 	start, neighbour := b.sectionRange(index)
 	if direction < 0 {
@@ -74,8 +75,9 @@ func (b *Buffer) moveToAdjacentSection(from, to, direction int) error {
 	return nil
 }
 
-// MoveEntryTo moves the entry that has the cursor to the end of a section. It
-// does nothing for a heading, or if there is no such section.
+// MoveEntryTo moves the passage that contains the cursor to the end of a
+// section of the minutes. It does nothing for a heading, or if there is no such
+// section.
 func (b *Buffer) MoveEntryTo(section meeting.SectionID) {
 	from, to := b.entryRange(b.cursor.row)
 	if start := b.firstRowOfSection(section); start >= 0 && !b.rows[from].isHeading() {
@@ -94,9 +96,10 @@ func (b *Buffer) movableRange(index int) (from, to int) {
 	return b.entryRange(index)
 }
 
-// rowRangeToJumpOver returns the range of rows, around neighbourRow, that
-// movingRow passes when the user moves it one step up or down. It passes a
-// whole table, unless it is a table row too.
+// rowRangeToJumpOver returns the range of rows that movingRow swaps places with
+// when the user moves it one step up or down, towards neighbourRow. If
+// neighbourRow is in a table, the range is the whole table, unless movingRow is
+// a table row too.
 func (b *Buffer) rowRangeToJumpOver(neighbourRow, movingRow int) (from, to int) {
 	isTypedTableRow := func(r row) bool { return r.origin == typed && markup.IsTableRow(r.text) }
 	if r := b.rows[neighbourRow]; isTypedTableRow(r) && !isTypedTableRow(b.rows[movingRow]) {
@@ -120,8 +123,9 @@ func (b *Buffer) sectionBodyRange(index int) (from, to int) {
 	return from, to
 }
 
-// moveRows moves a range of rows of one entry to the given section, in front of
-// the target row. The cursor must be in the range, and moves with it.
+// moveRows moves a range of rows, all from one passage, to the given section,
+// in front of the target row. The cursor must be in the range, and moves with
+// it.
 func (b *Buffer) moveRows(from, to, target int, section meeting.SectionID) {
 	b.editWithUndo(separate, func() {
 		moved, cursor := slices.Clone(b.rows[from:to]), b.cursor

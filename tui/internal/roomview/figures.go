@@ -13,7 +13,8 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Figures is the table of figures for the result of a vote, worded for a screen.
+// Figures is the result table of a vote, as text for a screen. It has a row for
+// each candidate, with their vote counts and outcome.
 type Figures struct {
 	ballot.Result
 
@@ -28,7 +29,8 @@ func NewFigures(f widget.Frame, r *meeting.Round, v tally.Verdict) Figures {
 	return Figures{result, v.Names, paper.GroupLabels(f, r.Groups)}
 }
 
-// Names returns the names in the result, in the order of the rows.
+// Names returns the candidates' names, in the order of the rows of the result
+// table.
 func (t Figures) Names() []string {
 	names := make([]string, len(t.names))
 	for i, n := range t.names {
@@ -37,7 +39,8 @@ func (t Figures) Names() []string {
 	return names
 }
 
-// Row returns the row for n, which must be a name in the result.
+// Row returns the row of the result table for the candidate n, who must be in
+// the table.
 func (t Figures) Row(n tally.NameResult) ballot.Row {
 	return t.Rows[slices.IndexFunc(t.names, func(x tally.NameResult) bool { return x.Name == n.Name })]
 }
@@ -67,9 +70,10 @@ func (t Figures) GroupLegend() string {
 // figureSeparator separates the figures of one row on a slide, and their titles.
 const figureSeparator = " · "
 
-// withDetailedFigures returns the slide p with every figure of a detailed result in its
-// rows, and a line that names the figures. The rows must be those of the given
-// names. A slide for any other result is returned unchanged.
+// withDetailedFigures adds each candidate's numbers to the result slide p, if
+// the result has several for each candidate, such as one count for each grade.
+// It also adds a line that says what the numbers are. The rows of p must match
+// names. For any other result, it returns p unchanged.
 func (n pictureBuilder) withDetailedFigures(
 	p Picture, r *meeting.Round, v tally.Verdict, names []tally.NameResult,
 ) Picture {

@@ -10,8 +10,9 @@ import (
 // execMsgType is the unexported type of the message that [tea.ExecProcess] sends.
 var execMsgType = reflect.TypeOf(tea.ExecProcess(nil, nil)())
 
-// runProcess runs the process that msg requests, and returns the message of its
-// callback. Only Bubble Tea can read msg, so it goes to a program that has no
+// runProcess runs the external process that msg asks Bubble Tea to start, and
+// returns the message that reports its end. The contents of msg are private to
+// Bubble Tea, so runProcess passes it to a temporary Bubble Tea program without
 // input or output.
 func (p *Program) runProcess(msg tea.Msg) tea.Msg {
 	runner := &processRunner{request: msg}

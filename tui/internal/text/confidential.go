@@ -58,8 +58,9 @@ var (
 	}
 )
 
-// LeftBehind returns the warning about confidential business that the next
-// meeting lacks, or "" if there is none.
+// LeftBehind returns a warning that confidential unfinished business was not
+// copied to the next meeting, with the counts from left. It returns "" if all
+// counts are zero.
 func LeftBehind(speaker lang.Speaker, left meeting.LeftBehind) string {
 	if left == (meeting.LeftBehind{}) {
 		return ""

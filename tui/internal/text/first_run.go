@@ -61,7 +61,9 @@ var appointedTexts = map[meeting.Role]lang.Text{
 	meeting.Secretary: {"Thư ký là %s.", "%s will take the minutes."},
 }
 
-// Appointed returns a sentence for each officer whom the event payloads appoint.
+// Appointed returns a sentence for each event payload in bodies that appoints
+// an officer, such as the chair or the secretary. Each sentence names the
+// person and the role.
 func Appointed(l lang.Lang, bodies []meeting.Body) (sentences []string) {
 	for _, body := range bodies {
 		if b, ok := body.(meeting.OfficerAdded); ok {

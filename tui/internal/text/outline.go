@@ -80,9 +80,9 @@ func ItemPosition(s lang.Speaker, withTotal lang.Text, m *meeting.Meeting, it *m
 	}
 }
 
-// lastItemNumber returns the number of the last planned top-level agenda item.
-// It returns 0 if that number differs from the count of those items, as when
-// the numbering does not start at 1.
+// lastItemNumber returns the number of the last planned top-level agenda item,
+// which is the 7 in "Item 3 / 7". It returns 0 if that is not also the count of
+// those items, as when the numbering does not start at 1.
 func lastItemNumber(m *meeting.Meeting) int {
 	if !m.HasOutline() {
 		return m.LastNumber()

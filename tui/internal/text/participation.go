@@ -101,8 +101,8 @@ var QuorumFindings = map[meeting.QuorumFinding]lang.Text{
 	meeting.FoundNoQuorum: {"chưa đủ điều kiện", "there is no quorum"},
 }
 
-// DescribeTurnout says how many members are present, without any figure that is
-// unknown.
+// DescribeTurnout returns a text that says how many members are present, and
+// out of how many. It leaves out any number that was not recorded.
 func DescribeTurnout(t meeting.Turnout) lang.Text {
 	switch {
 	case t.Unknown.Present:

@@ -76,9 +76,9 @@ func RowPicker[T any](c *Context, cu *Cursor, rows []T, label func(T) string) *d
 	return FindRowPicker(c, options)
 }
 
-// FindRowPicker returns a dialog that lists the rows of a screen as options. The
-// room does not see it if the meeting has a confidential item, because any row may
-// belong to that item.
+// FindRowPicker returns a searchable dialog that lists the rows of a screen as
+// options. It is hidden from the audience if the meeting has a confidential
+// agenda item, because any row may belong to that item.
 func FindRowPicker(c *Context, options []dialog.Option) *dialog.Pick {
 	picker := dialog.NewPick(c.T(text.FindRow), options, nil)
 	if c.Meeting.HasClosedSession() {

@@ -11,8 +11,9 @@ import (
 // is sent to a terminal.
 const CursorMark = "\x1b]cursor\a"
 
-// ExtractCursorMark removes the CursorMark from lines, and returns a cursor at its
-// place. It returns nil if there is no mark.
+// ExtractCursorMark finds [CursorMark], the marker that shows where the cursor
+// belongs in drawn text, and removes it from lines. It returns a terminal
+// cursor at that position, or nil if there is no marker.
 func ExtractCursorMark(lines []string) *tea.Cursor {
 	for y, line := range lines {
 		if before, after, found := strings.Cut(line, CursorMark); found {

@@ -58,11 +58,12 @@ func PlaceholderStrip(f Frame, title string) Strip {
 	return Strip{Title: title, Line: f.RenderTone(Plain, f.T(text.StripNeedsF9))}
 }
 
-// IsPrivate reports whether s has a private input.
+// IsPrivate reports whether s contains typed text that the audience must not
+// see.
 func (s Strip) IsPrivate() bool { return s.Input != nil && s.Input.Private }
 
-// FormatPosition formats the zero-based index of one of n things for
-// [Strip.Position]. It returns "" if n is less than 2.
+// FormatPosition returns a label that says which of n things, such as rows or
+// fields, is selected. index counts from 0. It returns "" if n is less than 2.
 func FormatPosition(index, n int) string {
 	if n < 2 {
 		return ""
@@ -83,8 +84,9 @@ func (s Strip) TitleRow(f Frame, status string) (row string, complete bool) {
 	return JoinLeftRight(f.RenderTone(Strong, title), right, f.W), Width(title)+1+Width(right) <= f.W
 }
 
-// InputRow draws the second row, and returns the column of the cursor, or -1 if
-// there is no input. If reveal is true, it shows the text of a private input.
+// InputRow draws the second of the three rows below the audience's slide, which
+// shows the text being typed. It also returns the cursor's column, or -1 if
+// there is no input field. Private text is hidden unless reveal is true.
 func (s Strip) InputRow(f Frame, reveal bool) (row string, cursor int) {
 	if s.Input == nil {
 		return Truncate(oneLine(s.Line), f.W), -1
@@ -108,7 +110,8 @@ func (s Strip) AvailableLineWidth(f Frame) int {
 	return f.W - Width(row) - len(inputGap)
 }
 
-// draw returns the label and the visible text, and the column of the cursor.
+// draw returns the input field as one row, with its label and as much text as
+// fits. It also returns the cursor's column.
 func (in *StripInput) draw(f Frame, reveal bool) (row string, cursor int) {
 	prompt := f.Theme.Key.Render("› ")
 	if in.Label != "" {

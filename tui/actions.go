@@ -80,10 +80,10 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		appAction(text.LanguageName, a.switchLanguage, "ctrl+l"),
 		appAction(text.ThemeName, a.chooseTheme), appAction(text.SlideThemeName, a.chooseSlideTheme),
 		appAction(a.toggleMouseLabel(), a.toggleMouse),
-		a.disableInRehearsal(appAction(text.RehearseName, a.requireSavedMinutes(a.startRehearsal))),
+		a.disableInRehearsal(appAction(text.RehearseName, a.wrapToSaveMinutesFirst(a.startRehearsal))),
 		a.disableInRehearsal(appAction(text.SecondBackupName, a.askSecondBackupDir)),
 		a.disableInRehearsal(setup.PhrasesAction(c, a.backend)), a.disableInRehearsal(a.nextMeetingAction()),
-		appAction(a.leaveMeetingLabel(), a.requireSavedMinutes(a.leaveMeeting)),
+		appAction(a.leaveMeetingLabel(), a.wrapToSaveMinutesFirst(a.leaveMeeting)),
 		appAction(text.QuitName, a.confirmQuit, "ctrl+c", "ctrl+q"),
 	)
 }
@@ -105,7 +105,7 @@ func (a *App) screenStepper(by int) func() tea.Cmd {
 // open one. The list of meetings has the same command. The action is disabled
 // until the open meeting has closed.
 func (a *App) nextMeetingAction() ui.Action {
-	act := appAction(text.AfterName, a.requireSavedMinutes(func() tea.Cmd {
+	act := appAction(text.AfterName, a.wrapToSaveMinutesFirst(func() tea.Cmd {
 		id := a.ledger.ID
 		return tea.Batch(a.leaveMeeting(), a.home.StartNextMeeting(id, a.backend.NewID))
 	}))

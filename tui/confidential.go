@@ -31,13 +31,13 @@ type secrecy struct {
 	head     meeting.Hash     // the last event from which the next three fields were derived
 	public   *meeting.Meeting // the public view of the open meeting
 	secrets  meeting.Secrets  // the confidential parts of the open meeting
-	openings []string         // how each confidential text starts, as searchableWords returns it
+	openings []string         // how each confidential text starts, after normaliseWordsForSearch
 	lifted   bool             // the secretary chose to show her console although it is mirrored
 }
 
-// currentSecrecy returns the cache of the open meeting's public and
+// currentConfidentialityCache returns the cache of the open meeting's public and
 // confidential parts. It rebuilds the cache if the meeting record has changed.
-func (a *App) currentSecrecy() *secrecy {
+func (a *App) currentConfidentialityCache() *secrecy {
 	const openingLength = 20 // bytes; short enough to survive the truncation of a row
 	s, m := &a.secrecy, a.ledger.M
 	if s.public == nil || s.head != m.Head().Hash {
@@ -48,7 +48,7 @@ func (a *App) currentSecrecy() *secrecy {
 			texts = append(texts, m.AsOf(undone.Event.Seq).ConfidentialTexts()...)
 		}
 		for _, secret := range texts {
-			if key := searchableWords(secret); strings.TrimSpace(key) != "" {
+			if key := normaliseWordsForSearch(secret); strings.TrimSpace(key) != "" {
 				s.openings = append(s.openings, key[:min(len(key), openingLength)])
 			}
 		}
@@ -56,18 +56,18 @@ func (a *App) currentSecrecy() *secrecy {
 	return s
 }
 
-// searchableWords returns the words of a styled text without case or diacritics, each
+// normaliseWordsForSearch returns the words of a styled text without case or diacritics, each
 // between spaces.
-func searchableWords(s string) string { return " " + name.Search(ansi.Strip(s)) + " " }
+func normaliseWordsForSearch(s string) string { return " " + name.Search(ansi.Strip(s)) + " " }
 
 // hasClosedSession reports whether the open meeting has a confidential item.
 func (a *App) hasClosedSession() bool { return a.inMeeting() && a.ledger.M.HasClosedSession() }
 
-// meetingForScreens returns the meeting that the screens work on. An assistant's
+// meetingVisibleOnThisDevice returns the meeting that the screens work on. An assistant's
 // device gets only the public view.
-func (a *App) meetingForScreens() *meeting.Meeting {
+func (a *App) meetingVisibleOnThisDevice() *meeting.Meeting {
 	if a.opts.Station != nil && a.hasClosedSession() {
-		return a.currentSecrecy().public
+		return a.currentConfidentialityCache().public
 	}
 	return a.ledger.M
 }
@@ -77,8 +77,10 @@ func (a *App) quotesConfidentialText(s string) bool {
 	if !a.hasClosedSession() {
 		return false
 	}
-	key := searchableWords(s)
-	return slices.ContainsFunc(a.currentSecrecy().openings, func(o string) bool { return strings.Contains(key, o) })
+	key := normaliseWordsForSearch(s)
+	return slices.ContainsFunc(a.currentConfidentialityCache().openings, func(o string) bool {
+		return strings.Contains(key, o)
+	})
 }
 
 // selectedAgendaItemID returns the ID of the agenda item under the cursor of
@@ -108,7 +110,7 @@ func (a *App) isOnConfidentialItem(c *ui.Context) bool {
 	if !a.hasClosedSession() {
 		return false
 	}
-	secrets := a.currentSecrecy().secrets
+	secrets := a.currentConfidentialityCache().secrets
 	if screen, ok := a.screens[a.screenIndex].(ui.Selector); ok && secrets.Has(screen.Selection(c)) {
 		return true
 	}
@@ -155,9 +157,9 @@ func (a *App) redactControlStrip(c *ui.Context, s widget.Strip) widget.Strip {
 	return hidden
 }
 
-// publicStepLabel returns the label of the meeting's next step, or a neutral one
+// nextStepLabelForAudience returns the label of the meeting's next step, or a neutral one
 // if that step is confidential.
-func (a *App) publicStepLabel(c *ui.Context, label lang.Text) lang.Text {
+func (a *App) nextStepLabelForAudience(c *ui.Context, label lang.Text) lang.Text {
 	if !a.hasClosedSession() {
 		return label
 	}
@@ -166,16 +168,16 @@ func (a *App) publicStepLabel(c *ui.Context, label lang.Text) lang.Text {
 		ui.OrZero(due.Item).ID, ui.OrZero(due.Title).ID, ui.OrZero(due.Round).ID, ui.OrZero(due.Speech).ID,
 		ui.OrZero(due.Motion).ID,
 	}
-	isSecret := slices.ContainsFunc(subjects, a.currentSecrecy().secrets.Has)
+	isSecret := slices.ContainsFunc(subjects, a.currentConfidentialityCache().secrets.Has)
 	if isSecret || c.Meeting.InClosedSession() || a.quotesConfidentialText(a.t(label)) {
 		return text.ConfidentialNext
 	}
 	return label
 }
 
-// publicDialogLabel returns the label of the key that completes a dialog, or a
+// dialogSubmitLabelForAudience returns the label of the key that completes a dialog, or a
 // neutral one if it is confidential.
-func (a *App) publicDialogLabel(c *ui.Context, label lang.Text) lang.Text {
+func (a *App) dialogSubmitLabelForAudience(c *ui.Context, label lang.Text) lang.Text {
 	if a.mustHideFromAudience(c, a.t(label)) {
 		return text.ConfidentialNext
 	}
@@ -194,7 +196,7 @@ func (a *App) privacyNotice() (notice lang.Text, shown bool) {
 	case a.opts.Station != nil:
 		return text.ConfidentialStation, a.ledger.M.InClosedSession()
 	}
-	hasSecrets := a.ledger.M.InClosedSession() || len(a.currentSecrecy().openings) > 0
+	hasSecrets := a.ledger.M.InClosedSession() || len(a.currentConfidentialityCache().openings) > 0
 	return text.ConfidentialCurtain, a.privacy.SingleScreen && hasSecrets && !a.secrecy.lifted
 }
 

@@ -18,12 +18,12 @@ type minutesState struct {
 	*writing.Editor
 	home            int             // the screen on which the editor was last shown
 	detour          detour          // why another screen is shown while the editor is in edit mode
-	hadDialog       bool            // a dialog was open at the last call of returnToEditorIfDone
+	hadDialog       bool            // a dialog was open at the last call of returnToEditorAfterInterruption
 	refusedRevision editor.Revision // the revision that a key last tried to save; it is not retried
 	opener          *int            // the screen to return to after edit mode; nil to stay
 	recovery        request.Request // records the drafts that were found on opening; nil once handled
 
-	entries     []paper.Section // the cached result of App.minutesEntries
+	entries     []paper.Section // the cached result of App.cachedMinutesSections
 	entriesHead meeting.Hash    // the last event that entries reflects
 }
 
@@ -49,11 +49,11 @@ func (a *App) newMinutesEditor() *writing.Editor {
 	})
 }
 
-// minutesEntries returns the sections of the open meeting's minutes, each with
+// cachedMinutesSections returns the sections of the open meeting's minutes, each with
 // its passages of text. The result is cached until the meeting record changes.
-func (a *App) minutesEntries() []paper.Section {
+func (a *App) cachedMinutesSections() []paper.Section {
 	if head := a.ledger.M.Head().Hash; a.minutes.entries == nil || a.minutes.entriesHead != head {
-		a.minutes.entries, a.minutes.entriesHead = paper.Entries(a.meetingForScreens()), head
+		a.minutes.entries, a.minutes.entriesHead = paper.Entries(a.meetingVisibleOnThisDevice()), head
 	}
 	return a.minutes.entries
 }
@@ -91,10 +91,10 @@ func (a *App) undoAction(c *ui.Context) ui.Action {
 	return a.undo.Action(c, a.vote, a.screenIndex == ui.VoteScreen)
 }
 
-// editMinutes lets the user start typing in the minutes at the given place. If
+// startEditingMinutes lets the user start typing in the minutes at the given place. If
 // the current screen has no editor, it shows the minutes screen until she stops
 // editing.
-func (a *App) editMinutes(to ui.EditMinutes) {
+func (a *App) startEditingMinutes(to ui.EditMinutes) {
 	c := a.screenContext()
 	if err := c.CheckMinutesEditable(); err != nil {
 		a.showError(err)
@@ -131,12 +131,12 @@ func (a *App) trySavingMinutesThen(do func() tea.Cmd) tea.Cmd {
 		return do()
 	}
 	a.minutes.refusedRevision = a.minutes.Revision() // it no longer counts once the save succeeds
-	return a.requireSavedMinutes(do)()
+	return a.wrapToSaveMinutesFirst(do)()
 }
 
-// requireSavedMinutes wraps a function that must not run while the minutes have
+// wrapToSaveMinutesFirst wraps a function that must not run while the minutes have
 // unsaved text. The result records that text first, and stops if it cannot.
-func (a *App) requireSavedMinutes(do func() tea.Cmd) func() tea.Cmd {
+func (a *App) wrapToSaveMinutesFirst(do func() tea.Cmd) func() tea.Cmd {
 	return func() tea.Cmd { return a.handle(a.minutes.Save(a.screenContext(), request.Run(do))) }
 }
 
@@ -199,11 +199,11 @@ func (a *App) returnFromEditor() {
 	}
 }
 
-// returnToEditorIfDone switches back to the minutes editor once the reason for leaving it
+// returnToEditorAfterInterruption switches back to the minutes editor once the reason for leaving it
 // has passed: a command's dialog has closed, or a motion has been decided. It
 // also switches back if the user cancels the form for counting a show of hands,
 // so that she can write up the discussion.
-func (a *App) returnToEditorIfDone() {
+func (a *App) returnToEditorAfterInterruption() {
 	if !a.inMeeting() || a.minutes.detour == noDetour || a.saving != nil {
 		return
 	}

@@ -136,7 +136,7 @@ func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]stri
 	a.agenda.SelectCurrent(m)
 	speakers.SelectCurrent(m)
 	a.restoreRoomView()
-	a.syncMirroredMode()
+	a.updateMirroringFromProjectorSetup()
 	a.clock.updateLag(m)
 }
 

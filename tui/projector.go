@@ -53,7 +53,9 @@ func (a *App) setProjector(p projector) {
 
 // hasProjector reports whether an audience sees the room view: the secretary
 // has said so, or the room view has its own window.
-func (a *App) hasProjector() bool { return a.projectorInUse() != noProjector || a.hasRoomWindow() }
+func (a *App) hasProjector() bool {
+	return a.projectorInUse() != noProjector || a.isRoomViewShownElsewhere()
+}
 
 // projectorInUse returns the projector setup of the open meeting. A meeting
 // that is being entered after it took place has no audience, so it ignores a
@@ -65,17 +67,17 @@ func (a *App) projectorInUse() projector {
 	return a.projector
 }
 
-// syncMirroredMode turns mirrored mode, in which the audience sees this
+// updateMirroringFromProjectorSetup turns mirrored mode, in which the audience sees this
 // terminal, on or off to match the open meeting's projector setup.
-func (a *App) syncMirroredMode() {
+func (a *App) updateMirroringFromProjectorSetup() {
 	if mirrored := a.projectorInUse() == mirroredProjector; mirrored != a.privacy.SingleScreen {
 		a.privacy.SetSingleScreen(mirrored)
 	}
 }
 
-// hasRoomWindow reports whether another terminal, or the browser on the second
+// isRoomViewShownElsewhere reports whether another terminal, or the browser on the second
 // screen, shows the room view of the open meeting.
-func (a *App) hasRoomWindow() bool {
+func (a *App) isRoomViewShownElsewhere() bool {
 	inBrowser := a.projector == secondScreen && a.roomPageAddress != ""
 	return inBrowser || (a.opts.RoomPublisher != nil && a.opts.RoomPublisher.Watched(a.ledger.ID))
 }
@@ -85,7 +87,7 @@ func (a *App) hasRoomWindow() bool {
 // because its browser may have been closed.
 func (a *App) projectorActions() []ui.Action {
 	choose := func(name lang.Text, p projector) ui.Action {
-		return appAction(name, func() tea.Cmd { return a.chooseProjector(p) })
+		return appAction(name, func() tea.Cmd { return a.setAndSaveProjectorSetup(p) })
 	}
 	var actions []ui.Action
 	if a.projectorInUse() != mirroredProjector {
@@ -98,9 +100,9 @@ func (a *App) projectorActions() []ui.Action {
 	return actions
 }
 
-// chooseProjector switches to the projector setup p and saves it. For a second
+// setAndSaveProjectorSetup switches to the projector setup p and saves it. For a second
 // screen, it also opens the room view in the browser.
-func (a *App) chooseProjector(p projector) tea.Cmd {
+func (a *App) setAndSaveProjectorSetup(p projector) tea.Cmd {
 	a.setProjector(p)
 	if a.rehearsal == nil && !slices.Contains(a.intro.seen, projectorIntro) {
 		a.intro.seen = append(a.intro.seen, projectorIntro)
@@ -108,7 +110,7 @@ func (a *App) chooseProjector(p projector) tea.Cmd {
 	save := a.saveSetting(projectorSetting, string(p))
 	switch p {
 	case secondScreen:
-		return tea.Batch(save, a.openSecondScreen())
+		return tea.Batch(save, a.openRoomViewInBrowser())
 	case mirroredProjector:
 		a.status = statusMessage{text: a.t(text.ProjectorNowMirror)}
 	case noProjector:
@@ -117,17 +119,17 @@ func (a *App) chooseProjector(p projector) tea.Cmd {
 	return save
 }
 
-// askAboutProjector asks the secretary whether there is a projector, if the
+// askAboutProjectorIfMeetingStarts asks the secretary whether there is a projector, if the
 // request r begins the meeting and they have not been asked in this meeting. It
 // reports whether it asked. If it did, r is recorded after they answer.
-func (a *App) askAboutProjector(r ui.Record) bool {
+func (a *App) askAboutProjectorIfMeetingStarts(r ui.Record) bool {
 	_, begins := r.Body.(meeting.ItemBegun)
 	practice := a.rehearsal != nil || a.opts.Demo
 	beginsMeeting := begins && !practice && a.ledger.M.Phase() == meeting.Planned && !a.ledger.M.IsWrittenUp()
 	if !beginsMeeting || slices.Contains(a.intro.seen, projectorIntro) {
 		return false
 	}
-	if a.hasRoomWindow() && a.projector != mirroredProjector { // the second screen is already in use
+	if a.isRoomViewShownElsewhere() && a.projector != mirroredProjector { // the second screen is already in use
 		return false
 	}
 	var options []dialog.Option
@@ -136,7 +138,7 @@ func (a *App) askAboutProjector(r ui.Record) bool {
 		if p == a.projector {
 			last = len(options)
 		}
-		choose := func() tea.Cmd { return tea.Batch(a.chooseProjector(p), a.recordEvent(r)) }
+		choose := func() tea.Cmd { return tea.Batch(a.setAndSaveProjectorSetup(p), a.recordEvent(r)) }
 		options = append(options, dialog.Option{Label: a.t(label), Note: a.t(note), Result: request.Run(choose)})
 	}
 	add(noProjector, text.ProjectorNone, text.ProjectorNoneNote)

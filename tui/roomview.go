@@ -34,8 +34,8 @@ func (a *App) roomActions(c *ui.Context) []ui.Action {
 	act := func(name lang.Text, do func() request.Request, keys ...string) ui.Action {
 		return ui.Action{Keys: keys, Name: name, Do: do}
 	}
-	toggleCover := func() request.Request { a.privacy.ToggleCover(a.hasRoomWindow()); return nil }
-	toggleSlide := func() request.Request { a.privacy.ToggleSlide(a.hasRoomWindow()); return nil }
+	toggleCover := func() request.Request { a.privacy.ToggleCover(a.isRoomViewShownElsewhere()); return nil }
+	toggleSlide := func() request.Request { a.privacy.ToggleSlide(a.isRoomViewShownElsewhere()); return nil }
 	out := []ui.Action{act(text.RoomCover, toggleCover, "f9", "ctrl+g"), act(text.RoomHide, toggleSlide, "f12")}
 	return slices.Concat(out, sceneActions(c), a.projectorActions())
 }
@@ -51,14 +51,14 @@ func (a *App) handleRoomKey(msg tea.Msg) (done bool) {
 	if key, ok := msg.(tea.KeyPressMsg); ok {
 		switch key.String() {
 		case "f9", "ctrl+g":
-			a.privacy.ToggleCover(a.hasRoomWindow())
+			a.privacy.ToggleCover(a.isRoomViewShownElsewhere())
 			return true
 		case "f12":
-			a.privacy.ToggleSlide(a.hasRoomWindow())
+			a.privacy.ToggleSlide(a.isRoomViewShownElsewhere())
 			return true
 		}
 	}
-	return a.privacy.RefuseInput(a.hasRoomWindow())
+	return a.privacy.RefuseInput(a.isRoomViewShownElsewhere())
 }
 
 // saveSetting returns a command that saves a setting and reports any error.
@@ -83,7 +83,7 @@ func (a *App) showScene(s ui.ShowScene) {
 // isConsoleCovered reports whether this terminal shows the room view or the
 // title slide instead of the console.
 func (a *App) isConsoleCovered() bool {
-	return a.inMeeting() && a.privacy.CoversConsole(a.hasRoomWindow())
+	return a.inMeeting() && a.privacy.CoversConsole(a.isRoomViewShownElsewhere())
 }
 
 // isVisibleToRoom reports whether the audience is assumed to see this terminal.
@@ -176,7 +176,7 @@ func (a *App) publishViewState(v roomview.ViewState) {
 // chosen and F9 would show.
 func (a *App) roomViewLabel() string {
 	choice, format := a.privacy.PublicChoice(), text.RoomSees
-	if !a.privacy.SingleScreen && !a.hasRoomWindow() { // no other screen is known
+	if !a.privacy.SingleScreen && !a.isRoomViewShownElsewhere() { // no other screen is known
 		format = text.RoomWouldSee
 	}
 	shown := choice.VisibleScene(a.ledger.M)

@@ -25,10 +25,10 @@ type RoomPage interface {
 // the room view was served to a browser.
 const roomPageSetting = "room-page"
 
-// openSecondScreen returns a command that opens the room view in the default
+// openRoomViewInBrowser returns a command that opens the room view in the default
 // browser, and then explains how to move it to the projector. If the program
 // has no [RoomPage], it explains how to use a second terminal instead.
-func (a *App) openSecondScreen() tea.Cmd {
+func (a *App) openRoomViewInBrowser() tea.Cmd {
 	if a.opts.RoomPage == nil {
 		a.dialogs.Open(dialog.NewMessage(a.t(text.SecondScreenTitle), a.t(text.SecondScreenTerminal)))
 		return nil
@@ -47,11 +47,11 @@ func (a *App) openSecondScreen() tea.Cmd {
 	}
 }
 
-// resumeSecondScreen returns a command that serves the room view's web page
+// resumeServingRoomView returns a command that serves the room view's web page
 // again after a restart in the middle of a meeting. A browser that is still
 // open on the projector can then reconnect. It returns nil if there can be no
 // such browser.
-func (a *App) resumeSecondScreen() tea.Cmd {
+func (a *App) resumeServingRoomView() tea.Cmd {
 	running := a.inMeeting() && a.ledger.M.Phase() == meeting.Running
 	if !running || a.projectorInUse() != secondScreen || a.opts.RoomPage == nil {
 		return nil

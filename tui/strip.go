@@ -167,12 +167,12 @@ func (a *App) controlStripNextStepAndHints(c *ui.Context) (step string, hints []
 		for i, h := range hints {
 			hints[i] = keyHint{key: h.key, name: cmp.Or(text.ShortLabels[h.name], h.name)}
 		}
-		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.publicStepLabel(c, next.Name))
+		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.nextStepLabelForAudience(c, next.Name))
 		return step, append(hints, keyHint{key: "f2", name: text.PaletteName})
 	}
 	next, _ := top.Keys()
 	if next.Name != "" {
-		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.publicDialogLabel(c, next.Description))
+		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.dialogSubmitLabelForAudience(c, next.Description))
 	}
 	return step, slices.DeleteFunc(a.dialogKeyHints(top), func(h keyHint) bool {
 		return h.key == "f12" || (h.name == next.Description && h.key != "enter")

@@ -54,7 +54,7 @@ func Parse(text string) (Agenda, error) {
 	if utf8.RuneCountInString(text) > MaxCharacters {
 		return Agenda{}, ErrTooLong
 	}
-	rows, skipped := selectItems(parseRows(text))
+	rows, skipped := separateItemsFromOtherLines(parseRows(text))
 	switch {
 	case len(rows) == 0:
 		return Agenda{}, ErrNoItems
@@ -62,7 +62,7 @@ func Parse(text string) (Agenda, error) {
 		return Agenda{}, ErrTooLong
 	}
 	items := make([]Item, len(rows))
-	for i, line := range nestRows(rows) {
+	for i, line := range assignNestingLevels(rows) {
 		items[i] = Item{AgendaLine: line, Lead: rows[i].lead, Text: rows[i].text}
 		if utf8.RuneCountInString(line.Name+items[i].Lead+strings.Join(items[i].Text, "\n")) > meeting.MaxText {
 			return Agenda{}, ErrTooLong
@@ -75,10 +75,10 @@ func Parse(text string) (Agenda, error) {
 	return Agenda{items, skipped}, nil
 }
 
-// nestRows returns the level, label and name of each row. The rows that follow a
+// assignNestingLevels returns the level, label and name of each row. The rows that follow a
 // heading are nested below it.
-func nestRows(rows []row) []meeting.AgendaLine {
-	headings := nestHeadings(slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !r.isHeading }))
+func assignNestingLevels(rows []row) []meeting.AgendaLine {
+	headings := assignLevelsToHeadings(slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !r.isHeading }))
 	var lines []meeting.AgendaLine
 	for parentLevel := 0; len(rows) > 0; {
 		end := slices.IndexFunc(rows, func(r row) bool { return r.isHeading })
@@ -90,7 +90,7 @@ func nestRows(rows []row) []meeting.AgendaLine {
 		case -1:
 			end = len(rows)
 		}
-		for _, line := range nestByMarkers(rows[:end]) {
+		for _, line := range assignLevelsByListMarker(rows[:end]) {
 			line.Level = min(parentLevel+line.Level, meeting.MaxItemLevel)
 			lines = append(lines, line)
 		}
@@ -99,12 +99,12 @@ func nestRows(rows []row) []meeting.AgendaLine {
 	return lines
 }
 
-// nestHeadings returns an agenda line for each of rows, which are headings. A
+// assignLevelsToHeadings returns an agenda line for each of rows, which are headings. A
 // line's nesting level follows from the heading's depth ("##" is below "#") and
 // its number. An unnumbered first heading that outranks all the others is the
 // document's title, so they are not nested below it.
-func nestHeadings(rows []row) []meeting.AgendaLine {
-	lines, previous := nestByMarkers(rows), 0
+func assignLevelsToHeadings(rows []row) []meeting.AgendaLine {
+	lines, previous := assignLevelsByListMarker(rows), 0
 	var open []int // the depths of the enclosing headings
 	for i, r := range rows {
 		open = append(slices.DeleteFunc(open, func(depth int) bool { return depth >= r.depth }), r.depth)
@@ -118,9 +118,9 @@ func nestHeadings(rows []row) []meeting.AgendaLine {
 	return lines
 }
 
-// nestByMarkers returns an agenda line for each row, with a nesting level that
+// assignLevelsByListMarker returns an agenda line for each row, with a nesting level that
 // follows from the row's bullet or number and its indentation.
-func nestByMarkers(rows []row) []meeting.AgendaLine {
+func assignLevelsByListMarker(rows []row) []meeting.AgendaLine {
 	entries := make([]string, len(rows))
 	for i, r := range rows {
 		entries[i] = r.indent + strings.TrimSpace(string(r.marker)+" item")

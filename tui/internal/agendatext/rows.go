@@ -66,7 +66,7 @@ func parseRows(text string) (rows []row) {
 		text = markup.ConvertPastedText(text)
 	}
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), ruleLine().MatchString)
-	numbered, dotted, hasPence := firstColumnNumbersRows(lines), hasDottedTimes(lines), !isVietnamese(text)
+	numbered, dotted, hasPence := firstColumnHasRowNumbers(lines), usesDotsInTimesOfDay(lines), !isVietnamese(text)
 	var columns []column
 	for _, line := range lines {
 		rest := strings.TrimLeftFunc(line, unicode.IsSpace)
@@ -132,9 +132,9 @@ func parseTableHeader(cells []string) []column {
 	return columns
 }
 
-// firstColumnNumbersRows reports whether the numbers in the first column of a
+// firstColumnHasRowNumbers reports whether the numbers in the first column of a
 // table are row numbers (1, 2, 3) rather than durations in minutes.
-func firstColumnNumbersRows(lines []string) bool {
+func firstColumnHasRowNumbers(lines []string) bool {
 	var numbers []int
 	for _, line := range lines {
 		if cells := splitCells(line); len(cells) > 1 && bareNumber().MatchString(cells[0]) {
@@ -153,14 +153,14 @@ func (r *row) parseLine(line string, numbered bool) {
 		r.isHeading, r.depth, line = true, len(mark[1]), strings.TrimLeft(line, "# ")
 		r.source = stripEmphasis(line)
 	}
-	cells := splitCells(r.cutMarker(line))
+	cells := splitCells(r.extractListMarker(line))
 	hasTime := slices.ContainsFunc(cells[1:], wholeTime().MatchString)
 	r.parseCells(cells, nil, numbered || hasTime)
 	r.isData = markup.IsTableRow(line) && !slices.ContainsFunc(cells, wholeTime().MatchString)
 }
 
-// cutMarker moves a bullet or label from the start of s to r, and returns the rest.
-func (r *row) cutMarker(s string) string {
+// extractListMarker moves a bullet or label from the start of s to r, and returns the rest.
+func (r *row) extractListMarker(s string) string {
 	marker, rest := markup.CutPastedMarker(s)
 	if marker == "" || r.label != "" {
 		return s
@@ -195,25 +195,25 @@ func (r *row) parseCells(cells []string, columns []column, numbered bool) {
 		case isFirst && isNumber && numbered:
 			r.marker, r.label = markup.Marker(cell+"."), cell+"."
 		case isFirst && r.hasColumns && string(marker) == cell:
-			r.cutMarker(cell + " ")
+			r.extractListMarker(cell + " ")
 		case isNumber && !r.hasLength && kind != textColumn:
 			r.setDuration(toInt(cell))
 		case time != nil && kind == lengthColumn && !wholeLength().MatchString(time[1]):
 			r.setDuration(minutesSinceMidnight(time[1]))
 		case time != nil && r.hasStart && kind == timeColumn && !wholeLength().MatchString(time[1]):
-			r.setDuration(minutesBetween(r.start, minutesSinceMidnight(time[1])))
+			r.setDuration(minutesBetweenOn12HourClock(r.start, minutesSinceMidnight(time[1])))
 		case time != nil:
 			r.parseTime(time[1])
 		default:
-			r.assignTextCell(cell, kind, slices.Contains(columns, leadColumn))
+			r.storeCellAsTitlePresenterOrText(cell, kind, slices.Contains(columns, leadColumn))
 		}
 	}
 }
 
-// assignTextCell stores the text of a table cell in the agenda row r. The text
+// storeCellAsTitlePresenterOrText stores the text of a table cell in the agenda row r. The text
 // becomes the title, the presenter or a paragraph of the description: the first
 // of these that is still missing and that suits the cell's column.
-func (r *row) assignTextCell(cell string, kind column, hasLeadColumn bool) {
+func (r *row) storeCellAsTitlePresenterOrText(cell string, kind column, hasLeadColumn bool) {
 	switch {
 	case r.title == "" && kind != leadColumn && kind != timeColumn && kind != numberColumn:
 		r.parseTitle(cell)
@@ -233,15 +233,15 @@ func timeIsPartOfTitle(match []string, s string) bool {
 	if strings.TrimSpace(match[0]) != time || !unicode.IsLower(first) {
 		return false
 	}
-	return wholeLength().MatchString(time) || minutesSinceMidnight(time) >= 2*halfDay || isProse(rest)
+	return wholeLength().MatchString(time) || minutesSinceMidnight(time) >= 2*halfDay || looksLikeParagraph(rest)
 }
 
 // parseTitle sets the title of r to s, without any label or times at its ends.
 func (r *row) parseTitle(s string) {
-	s = r.cutMarker(s)
+	s = r.extractListMarker(s)
 	if match := r.findTime(leadingTime(), s); match != nil && !timeIsPartOfTitle(match, s) {
 		r.parseTime(match[1])
-		s = r.cutMarker(s[len(match[0]):])
+		s = r.extractListMarker(s[len(match[0]):])
 	}
 	for range 2 { // a period and a duration
 		if match := r.findTime(trailingTime(), s); match != nil && match[0] != s {

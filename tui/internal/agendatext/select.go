@@ -38,8 +38,8 @@ func (r *row) isOnlyTime() bool {
 	return r.hasStartOrDuration() && r.title+r.lead == "" && r.text == nil
 }
 
-// isProse reports whether s reads as a paragraph rather than a title.
-func isProse(s string) bool {
+// looksLikeParagraph reports whether s reads as a paragraph rather than a title.
+func looksLikeParagraph(s string) bool {
 	const sentence, paragraph = 5, 30 // words
 	words := len(strings.Fields(s))
 	return words >= paragraph || (words >= sentence && strings.HasSuffix(s, "."))
@@ -63,7 +63,7 @@ func firstItemIndex(rows []row, lastMarked int) (start int) {
 		isDetail := r.label == "" && detailLine().MatchString(r.title)
 		endsLetterhead := isDetail || (standsOut && r.isDocumentTitle())
 		isMeetingTime := !hasTime && !r.hasLength && firstItemFollowsTitle(rows[i+1:])
-		if endsLetterhead && mayFollowLetterhead(rows[i+1:], i-start) {
+		if endsLetterhead && canSkipLinesAsLetterhead(rows[i+1:], i-start) {
 			start = i + 1
 		} else if r.label != "" || (r.hasStartOrDuration() && !isMeetingTime) {
 			break
@@ -71,7 +71,7 @@ func firstItemIndex(rows []row, lastMarked int) (start int) {
 		hasTime = hasTime || r.hasStartOrDuration()
 	}
 	next := start + slices.IndexFunc(rows[start:], func(r row) bool { return r.hasItemFormatting() })
-	if next >= start && (start > 0 || rows[next].isOnlyTime()) && !isPlainList(rows[start:], rows[next]) {
+	if next >= start && (start > 0 || rows[next].isOnlyTime()) && !isListOfBareTitles(rows[start:], rows[next]) {
 		return next
 	}
 	return start
@@ -84,11 +84,11 @@ func hasLabelTimeOrColumns(r row) bool {
 	return r.label != "" || r.hasStartOrDuration() || r.hasColumns
 }
 
-// mayFollowLetterhead reports whether the letterheadLines lines above rows can
+// canSkipLinesAsLetterhead reports whether the letterheadLines lines above rows can
 // be skipped as a letterhead, rather than read as the first agenda items. They
 // can if rows are at least as many, or if any row has an item number, a time or
 // table columns.
-func mayFollowLetterhead(rows []row, letterheadLines int) bool {
+func canSkipLinesAsLetterhead(rows []row, letterheadLines int) bool {
 	return letterheadLines == 0 || len(rows) >= letterheadLines || slices.ContainsFunc(rows, hasLabelTimeOrColumns)
 }
 
@@ -100,27 +100,27 @@ func firstItemFollowsTitle(rows []row) bool {
 	return i > 0 && rows[i].label != "" && rows[i-1].isDocumentTitle()
 }
 
-// isPlainList reports whether rows are an agenda whose items are mostly bare
+// isListOfBareTitles reports whether rows are an agenda whose items are mostly bare
 // titles, without bullets or numbers. firstMarked is the first row that has a
 // bullet, number, time or other item formatting. The result is false unless
 // that row is a simple bullet point, which is then a detail of the title above
 // it.
-func isPlainList(rows []row, firstMarked row) bool {
+func isListOfBareTitles(rows []row, firstMarked row) bool {
 	titles, marked := 0, 0
 	for _, r := range rows {
 		if r.hasItemFormatting() {
 			marked++
-		} else if !isProse(r.title) {
+		} else if !looksLikeParagraph(r.title) {
 			titles++
 		}
 	}
 	return firstMarked.marker.IsBullet() && !hasLabelTimeOrColumns(firstMarked) && titles > marked
 }
 
-// startOfSignature returns the index of the row at which the author's signature
+// signatureRowIndex returns the index of the row at which the author's signature
 // begins, below the last numbered agenda item. It returns len(rows) if there is
 // no signature.
-func startOfSignature(rows []row) int {
+func signatureRowIndex(rows []row) int {
 	start := len(rows)
 	for i, r := range slices.Backward(rows) {
 		switch {
@@ -128,17 +128,17 @@ func startOfSignature(rows []row) int {
 			return start
 		case r.hasStartOrDuration() || r.isHeading:
 			return len(rows)
-		case r.marker == "" && !isProse(r.title) && signature().MatchString(r.title):
+		case r.marker == "" && !looksLikeParagraph(r.title) && signature().MatchString(r.title):
 			start = i
 		}
 	}
 	return len(rows)
 }
 
-// endOfItems returns the index of the heading at which a numbered agenda ends
+// indexAfterLastItem returns the index of the heading at which a numbered agenda ends
 // and other material begins. start is the index of the first item. It returns
 // len(rows) if there is no such heading, or if no title precedes the agenda.
-func endOfItems(rows []row, start int) int {
+func indexAfterLastItem(rows []row, start int) int {
 	end := len(rows)
 	if start == 0 || start == end || rows[start].label == "" {
 		return end
@@ -155,9 +155,9 @@ func endOfItems(rows []row, start int) int {
 	return end
 }
 
-// selectItems returns the rows that are items, each with the text below it, and
+// separateItemsFromOtherLines returns the rows that are items, each with the text below it, and
 // the lines that belong to no item.
-func selectItems(rows []row) (items []row, skipped []string) {
+func separateItemsFromOtherLines(rows []row) (items []row, skipped []string) {
 	lastMarked := -1
 	for i, r := range rows {
 		if r.hasItemFormatting() {
@@ -165,7 +165,7 @@ func selectItems(rows []row) (items []row, skipped []string) {
 		}
 	}
 	start := firstItemIndex(rows, lastMarked)
-	end := min(endOfItems(rows, start), startOfSignature(rows))
+	end := min(indexAfterLastItem(rows, start), signatureRowIndex(rows))
 	var pending timing // from a line that has only a time
 	timesLead := false // such lines come before their items
 	inSection := false // below a heading, or a time on its own line
@@ -209,8 +209,8 @@ func (r *row) isBodyTextOf(item *row, amongItems bool) bool {
 	case r.isHeading || r.label != "" || r.hasColumns || r.hasStartOrDuration():
 		return false
 	case r.marker != "":
-		return item.marker != r.marker && (len(item.text) > 0 || isProse(r.title)) && item.hasItemFormatting()
-	case isProse(r.title) && (item.hasItemFormatting() || !isProse(item.title)):
+		return item.marker != r.marker && (len(item.text) > 0 || looksLikeParagraph(r.title)) && item.hasItemFormatting()
+	case looksLikeParagraph(r.title) && (item.hasItemFormatting() || !looksLikeParagraph(item.title)):
 		return true
 	}
 	return item.label != "" && amongItems && !isAllCapitals(r.title) && len(r.indent) <= len(item.indent)

@@ -55,7 +55,7 @@ func (t *timing) parseTime(s string) {
 	case wholePeriod().MatchString(s):
 		ends := periodDash().Split(strings.ToLower(s), 2)
 		t.start, t.hasStart = minutesSinceMidnight(ends[0]), true
-		t.setDuration(periodMinutes(ends[0], ends[1]))
+		t.setDuration(minutesBetweenTimeStrings(ends[0], ends[1]))
 	case wholeLength().MatchString(s):
 		t.setDuration(parseDurationMinutes(s))
 	case minutesSinceMidnight(s) >= earliestStart || strings.ContainsAny(s, "mM"):
@@ -94,15 +94,15 @@ func parseDurationMinutes(s string) int {
 	return int(math.Round(hours*hour)) + toInt(match[2])
 }
 
-// minutesBetween returns the minutes from one time of day to another on a
+// minutesBetweenOn12HourClock returns the minutes from one time of day to another on a
 // twelve-hour clock, so that 12:30 to 1:00 is 30. Both times are in minutes
 // since midnight.
-func minutesBetween(from, to int) int { return ((to-from)%halfDay + halfDay) % halfDay }
+func minutesBetweenOn12HourClock(from, to int) int { return ((to-from)%halfDay + halfDay) % halfDay }
 
-// periodMinutes returns the minutes from one time of day to another, both given
+// minutesBetweenTimeStrings returns the minutes from one time of day to another, both given
 // as lower-case text. The result may be twelve hours or more, as from "8:00" to
 // "20:00" or from "9 am" to "10 pm".
-func periodMinutes(from, to string) int {
+func minutesBetweenTimeStrings(from, to string) int {
 	start, end := minutesSinceMidnight(from), minutesSinceMidnight(to)
 	switch {
 	case strings.Contains(from, "a") && strings.Contains(to, "p"):
@@ -110,7 +110,7 @@ func periodMinutes(from, to string) int {
 	case end > start && !strings.Contains(from, "m"):
 		return end - start
 	}
-	return minutesBetween(start, end)
+	return minutesBetweenOn12HourClock(start, end)
 }
 
 // longestGap is the longest time between two starts that is taken as a duration.
@@ -127,7 +127,7 @@ func resolveAmbiguousTimes(rows []row) {
 		}
 	}
 	for i, t := range starts {
-		follows := i > 0 && starts[i-1].hasStart && minutesBetween(starts[i-1].start, t.start) <= longestGap
+		follows := i > 0 && starts[i-1].hasStart && minutesBetweenOn12HourClock(starts[i-1].start, t.start) <= longestGap
 		rises := i == 0 && len(starts) > 2 && t.start < starts[1].start && starts[1].start < starts[2].start
 		if t.mayBeLength && !t.hasLength && !follows && !rises {
 			t.hasStart = false
@@ -136,11 +136,11 @@ func resolveAmbiguousTimes(rows []row) {
 	}
 }
 
-// resolveMinuteRanges sets the duration of rows that give a range of minutes,
+// convertMinuteRangesToDurations sets the duration of rows that give a range of minutes,
 // such as "10-30 min". If the previous range ended at 10, the item runs from
 // minute 10 to minute 30, and lasts 20 minutes. Otherwise the range is an
 // estimate, and the duration stays 30.
-func resolveMinuteRanges(rows []row) {
+func convertMinuteRangesToDurations(rows []row) {
 	previous := 0
 	for i, r := range rows {
 		if r.rangeStart == previous && r.minutes >= previous {
@@ -156,7 +156,7 @@ func resolveMinuteRanges(rows []row) {
 // earlier item's duration includes it.
 func setItemDurations(items []Item, rows []row) {
 	resolveAmbiguousTimes(rows)
-	resolveMinuteRanges(rows)
+	convertMinuteRangesToDurations(rows)
 	coveredUntil := 0 // index of the first item that no earlier time covers
 	for i, r := range rows {
 		end, next := i+1, i+1 // the ends of its sub-items and of the rows without a time
@@ -175,19 +175,19 @@ func setItemDurations(items []Item, rows []row) {
 			items[i].Minutes = r.minutes
 		case r.hasLength:
 			items[i].Minutes, coveredUntil = r.minutes, max(coveredUntil, end)
-		case hasNextStart && minutesBetween(r.start, rows[next].start) <= longestGap:
-			items[i].Minutes, coveredUntil = minutesBetween(r.start, rows[next].start), next
+		case hasNextStart && minutesBetweenOn12HourClock(r.start, rows[next].start) <= longestGap:
+			items[i].Minutes, coveredUntil = minutesBetweenOn12HourClock(r.start, rows[next].start), next
 		case end == i+1 && i >= coveredUntil:
 			items[i].Minutes = DefaultMinutes
 		}
 	}
 }
 
-// hasDottedTimes reports whether numbers such as "7.15" at the start of lines
+// usesDotsInTimesOfDay reports whether numbers such as "7.15" at the start of lines
 // are times of day rather than item numbers. They are item numbers if they are
 // consecutive, like "2.01" and "2.02", or if there is a parent item such as
 // "7.".
-func hasDottedTimes(lines []string) bool {
+func usesDotsInTimesOfDay(lines []string) bool {
 	var times, items []int
 	hasOtherTimes := false
 	for _, line := range lines {

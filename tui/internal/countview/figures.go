@@ -18,10 +18,10 @@ import (
 // together before they are abbreviated.
 const maxTitlesWidth = 28
 
-// columnTitles returns the column titles for the table of a vote's result. If
+// resultColumnTitles returns the column titles for the table of a vote's result. If
 // they are too wide, it returns abbreviations instead, and a legend that
 // explains them.
-func columnTitles(f widget.Frame, figures roomview.Figures) (titles []string, legend string) {
+func resultColumnTitles(f widget.Frame, figures roomview.ResultTable) (titles []string, legend string) {
 	for _, title := range figures.Columns {
 		titles = append(titles, f.T(title))
 	}
@@ -44,8 +44,8 @@ func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 	if ballot.IsPlain(r.Rule) {
 		return ""
 	}
-	figures := roomview.NewFigures(f, r, v)
-	_, legend := columnTitles(f, figures)
+	figures := roomview.NewResultTable(f, r, v)
+	_, legend := resultColumnTitles(f, figures)
 	if r.Groups != nil {
 		return strings.TrimPrefix(legend+" · "+figures.GroupLegend(), " · ")
 	}
@@ -57,10 +57,10 @@ func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 // modifies rows: each keeps its symbol and name, followed by that candidate's
 // numbers. Each candidate's outcome is shown only if final is true.
 func detailedResultTable(
-	f widget.Frame, figures roomview.Figures, names []tally.NameResult, final bool, rows []widget.Row,
+	f widget.Frame, figures roomview.ResultTable, names []tally.NameResult, final bool, rows []widget.Row,
 ) ([]widget.Column, []widget.Row) {
 	columns := []widget.Column{{Width: 1}, {}}
-	titles, _ := columnTitles(f, figures)
+	titles, _ := resultColumnTitles(f, figures)
 	for _, title := range titles {
 		columns = append(columns, widget.Column{Header: title, AlignRight: true})
 	}
@@ -107,11 +107,11 @@ func CountStageTable(f widget.Frame, stage ballot.Stage, cursor int) widget.Tabl
 	return widget.NewTable(fitColumnsToContent(f, columns, rows), rows, cursor)
 }
 
-// DrawCandidateFigures draws a line for each candidate, in ballot paper order,
+// DrawCandidateVoteCounts draws a line for each candidate, in ballot paper order,
 // with the votes counted so far. A legend follows. entry is the ballot paper
 // that is being typed in, or nil if there is none.
-func DrawCandidateFigures(f widget.Frame, figures roomview.Figures, entry *PaperEntry) []string {
-	titles, legend := columnTitles(f, figures)
+func DrawCandidateVoteCounts(f widget.Frame, figures roomview.ResultTable, entry *PaperEntry) []string {
+	titles, legend := resultColumnTitles(f, figures)
 	cells := [][]string{titles}
 	for _, row := range figures.Rows {
 		cells = append(cells, row.Figures)
@@ -160,25 +160,25 @@ func alignCells(rows [][]string) []string {
 	return lines
 }
 
-// RemarksBelowTable returns the sentences that explain the result v of the vote
+// RemarksBelowResultTable returns the sentences that explain the result v of the vote
 // r, to be shown below the result table. If voters graded the candidates, it
 // omits sentences that only repeat the table.
-func RemarksBelowTable(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
+func RemarksBelowResultTable(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
 	if !r.Rates() {
 		return OutcomeSentences(f, m, r, v)
 	}
 	repeatsTable := func(x ballot.ResultSentence) bool { return x.InTable || x.Tone == ballot.Favourable }
-	return styleResultRemarks(slices.DeleteFunc(resultRemarks(f, r, v), repeatsTable))
+	return styleResultRemarks(slices.DeleteFunc(remarksForBallotType(f, r, v), repeatsTable))
 }
 
-// resultRemarks returns the sentences that explain the result v of the vote r,
+// remarksForBallotType returns the sentences that explain the result v of the vote r,
 // if the vote used a special type of ballot paper, such as one with grades. It
 // returns nil for an ordinary ballot paper.
-func resultRemarks(f widget.Frame, r *meeting.Round, v tally.Verdict) []ballot.ResultSentence {
+func remarksForBallotType(f widget.Frame, r *meeting.Round, v tally.Verdict) []ballot.ResultSentence {
 	if ballot.IsPlain(r.Rule) {
 		return nil
 	}
-	return roomview.NewFigures(f, r, v).Findings
+	return roomview.NewResultTable(f, r, v).Findings
 }
 
 // styleResultRemarks converts sentences about a vote result to styled text. It

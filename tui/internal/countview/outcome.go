@@ -46,7 +46,7 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 		}
 		return []widget.Span{outcome}
 	}
-	own := styleResultRemarks(resultRemarks(f, r, v))
+	own := styleResultRemarks(remarksForBallotType(f, r, v))
 	if r.Rates() {
 		return own
 	}
@@ -81,7 +81,7 @@ func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tal
 	case r.PendingDraw(v) != nil: // the findings describe this
 	case v.Status == tally.Tied && r.Settlement != nil: // SettlementSentence describes this
 	case v.Status == tally.Tied:
-		tie := f.T(text.ForMethod(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))
+		tie := f.T(text.AdaptToVotingMethod(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))
 		out = append(out, widget.Warning.Span("= "+tie))
 	case r.Rejects(v) && ballot.DefinitionOf(r.Rule).CountsNobody:
 		out = append(out, widget.Plain.Span(f.T(text.SeatsOpen, left)+" "+f.T(text.NobodyWon, r.Nobody.Name())))
@@ -131,7 +131,7 @@ func VotersLine(f widget.Frame, r *meeting.Round) string {
 // clause starts with a comma.
 func absentVotersClauses(f widget.Frame, r *meeting.Round) (s string) {
 	if r.Written > 0 {
-		s += f.T(text.ForMethod(r.Method, text.FrozenWritten), r.Written)
+		s += f.T(text.AdaptToVotingMethod(r.Method, text.FrozenWritten), r.Written)
 	}
 	if r.Proxies > 0 {
 		s += f.T(text.VotersByProxy, r.Proxies)
@@ -166,7 +166,7 @@ func inUnsettledTie(r *meeting.Round, v tally.Verdict, name string) bool {
 // If some names do not fit, the last line gives their number. It returns nil if
 // one number of votes does not explain a name's result.
 func TopResultLines(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string {
-	if !ballot.UsesMajority(r.Rule) && roomview.NewFigures(f, r, v).Detailed {
+	if !ballot.UsesMajority(r.Rule) && roomview.NewResultTable(f, r, v).Detailed {
 		return nil
 	}
 	list := roomview.SortByVotes(v)
@@ -202,7 +202,7 @@ func SettlementSentence(f widget.Frame, r *meeting.Round) string {
 // SettlementDetails describes how a tie or an unfilled seat was settled: the
 // method, the winners and the witnesses.
 func SettlementDetails(f widget.Frame, r *meeting.Round, s *meeting.Settlement) string {
-	details := f.T(text.ForMethod(r.Method, text.Ways[s.Way]))
+	details := f.T(text.AdaptToVotingMethod(r.Method, text.Ways[s.Way]))
 	if len(s.Names) > 0 {
 		details += ": " + strings.Join(s.Names, "; ")
 	}

@@ -20,9 +20,9 @@ type Attachment struct {
 	OnPaste func(content string) request.Request // receives a paste of three or more lines
 }
 
-// WithAttachment lets the user paste a long text into the form, or load it from
+// AcceptPastedOrLoadedText lets the user paste a long text into the form, or load it from
 // a file, as described by the Attachment a. It returns fm.
-func (fm *Form) WithAttachment(a Attachment) *Form {
+func (fm *Form) AcceptPastedOrLoadedText(a Attachment) *Form {
 	fm.attachment = &a
 	return fm
 }
@@ -34,10 +34,10 @@ func (a *Attachment) acceptsPaste(pasted string) bool {
 	return a != nil && strings.Count(strings.TrimSpace(cleanPaste(pasted)), "\n") > 1
 }
 
-// requestForInput returns the request to attach a text if msg is Ctrl+O or a
+// attachRequestForKeyOrPaste returns the request to attach a text if msg is Ctrl+O or a
 // paste of three or more lines. It returns nil for any other message, or if a
 // is nil.
-func (a *Attachment) requestForInput(msg tea.Msg) request.Request {
+func (a *Attachment) attachRequestForKeyOrPaste(msg tea.Msg) request.Request {
 	switch msg := msg.(type) {
 	case tea.PasteMsg:
 		if a.acceptsPaste(msg.Content) {

@@ -46,7 +46,7 @@ type Form struct {
 	inline          func(InlineState) widget.Page                // see Inline
 	acceptUnchanged bool                                         // see AcceptUnchanged
 	locale          *meeting.Locale                              // see InLocale
-	attachment      *Attachment                                  // see WithAttachment
+	attachment      *Attachment                                  // see AcceptPastedOrLoadedText
 	draftKey        string                                       // see WithDraft
 }
 

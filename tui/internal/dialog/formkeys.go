@@ -35,14 +35,14 @@ func (fm *Form) enterLeavesTextArea() bool {
 // Update implements [Dialog]. Cancelling a changed form takes two presses of
 // Esc.
 func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
-	if attach := fm.attachment.requestForInput(msg); attach != nil {
+	if attach := fm.attachment.attachRequestForKeyOrPaste(msg); attach != nil {
 		return false, attach
 	}
 	if fm.refuseTyping(f, msg) {
 		return false, nil
 	}
 	if fm.fields[fm.focus].Markup {
-		msg = fm.adaptInputForMarkupField(msg)
+		msg = fm.adaptKeyOrPasteForFormattedField(msg)
 	}
 	_, _, inner := fm.layOutLabels(dialogFrame(f, formWidth, f.H))
 	if in, ok := fm.inputs[fm.focus].(*areaInput); ok {
@@ -51,7 +51,7 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, isKey := msg.(tea.KeyPressMsg)
 	fm.failure = formError{}
 	if !isKey {
-		fm.editField(msg)
+		fm.applyInputToFocusedField(msg)
 		return false, nil
 	}
 	cancelPending := fm.cancelPending
@@ -73,7 +73,7 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		// Only Enter warns here. After Tab the user is already typing the next
 		// value, so the warning waits until the form is saved.
 	case fm.inline != nil && len(fm.fields) == 1 && slices.Contains([]string{"tab", "down", "shift+tab", "up"}, k):
-		fm.moveToAdjacentVoteCount(k == "tab" || k == "down")
+		fm.moveCursorToAdjacentVoteCountBox(k == "tab" || k == "down")
 	case k == "tab", k == "down" && fm.arrowLeavesField(1):
 		fm.moveFocus(1)
 	case k == "shift+tab", k == "up" && fm.arrowLeavesField(-1):
@@ -84,7 +84,7 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		fm.moveFocus(1)
 	case k == "enter", k == lineBreakKey && fm.fields[fm.focus].Markup:
 		fm.acceptAutomaticSuggestion()
-		fm.editField(tea.KeyPressMsg{Code: tea.KeyEnter})
+		fm.applyInputToFocusedField(tea.KeyPressMsg{Code: tea.KeyEnter})
 	case k == "right" && fm.suggestion() != "":
 		fm.acceptSuggestion()
 	case choices != nil && (k == "left" || k == "-"):
@@ -92,16 +92,16 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	case choices != nil && (k == "right" || k == "+"):
 		fm.cycleChoice(1)
 	default:
-		fm.editField(msg)
+		fm.applyInputToFocusedField(msg)
 	}
 	return false, nil
 }
 
-// moveToAdjacentVoteCount moves the cursor between the three boxes for the
+// moveCursorToAdjacentVoteCountBox moves the cursor between the three boxes for the
 // votes of a show of hands: for, against and abstaining. The boxes are drawn
 // separately, but are one text field. Moving forward from an empty first box
 // fills it with "*", which means all remaining votes.
-func (fm *Form) moveToAdjacentVoteCount(forward bool) {
+func (fm *Form) moveCursorToAdjacentVoteCountBox(forward bool) {
 	state := fm.inputs[0].state()
 	numbers := append(strings.Fields(state.value), "")
 	if numbers[0] == "" && forward {
@@ -133,9 +133,9 @@ func (fm *Form) arrowLeavesField(direction int) bool {
 	return in == nil || in.atEdge(direction)
 }
 
-// editField applies a key or a paste to the focused field and records the
+// applyInputToFocusedField applies a key or a paste to the focused field and records the
 // change for undo.
-func (fm *Form) editField(msg tea.Msg) {
+func (fm *Form) applyInputToFocusedField(msg tea.Msg) {
 	in := fm.inputs[fm.focus]
 	if in == nil {
 		return

@@ -20,12 +20,12 @@ const (
 // if the user adds a line.
 func (fd Field) canBecomeTextArea() bool { return fd.Markup && fd.Lines <= 1 }
 
-// adaptInputForMarkupField adapts a key press or paste for a focused field that accepts
+// adaptKeyOrPasteForFormattedField adapts a key press or paste for a focused field that accepts
 // lists and tables, and returns the message to pass to that field. If the
 // message adds a line, it first turns the field into a text area.
 //
 // Enter adds a line if the text ends with a colon, because a list must follow.
-func (fm *Form) adaptInputForMarkupField(msg tea.Msg) tea.Msg {
+func (fm *Form) adaptKeyOrPasteForFormattedField(msg tea.Msg) tea.Msg {
 	state := fm.inputs[fm.focus].state()
 	switch msg := msg.(type) {
 	case tea.KeyPressMsg:

@@ -25,26 +25,26 @@ func Strip(d Dialog, f widget.Frame) widget.Strip {
 	if d, ok := d.(StripDialog); ok {
 		return d.Strip(f)
 	}
-	return placeholderStrip(f)
+	return controlStripForHiddenDialog(f)
 }
 
-// placeholderStrip returns the placeholder that appears below the slide for a
+// controlStripForHiddenDialog returns the placeholder that appears below the slide for a
 // dialog that the audience must not see. It omits even the dialog's title.
-func placeholderStrip(f widget.Frame) widget.Strip {
-	return widget.PlaceholderStrip(f, f.T(text.StripDocument))
+func controlStripForHiddenDialog(f widget.Frame) widget.Strip {
+	return widget.ControlStripForHiddenContent(f, f.T(text.StripDocument))
 }
 
-// newStripInput returns a copy of a field's text and cursor position, with the
+// newControlStripInput returns a copy of a field's text and cursor position, with the
 // given label, for display in the three rows below the audience's slide.
-func newStripInput(label string, in input) *widget.StripInput {
+func newControlStripInput(label string, in input) *widget.StripInput {
 	state := in.state()
 	return &widget.StripInput{Label: label, Text: state.value, Row: state.row, Col: state.col}
 }
 
-// addRemarkToStrip appends a short note to the second row of s, the control
+// addRemarkToControlStrip appends a short note to the second row of s, the control
 // strip below the audience's slide. If the note does not fit there, it is added
 // to the message above the strip.
-func addRemarkToStrip(f widget.Frame, s *widget.Strip, remark widget.Span) {
+func addRemarkToControlStrip(f widget.Frame, s *widget.Strip, remark widget.Span) {
 	if widget.Width(widget.JoinCells(s.Line, remark.Text)) > s.AvailableLineWidth(f) {
 		s.Message = append(s.Message, remark)
 		return
@@ -61,7 +61,7 @@ func (fm *Form) Strip(f widget.Frame) widget.Strip {
 	}
 	field := fm.fields[fm.focus]
 	if in := fm.inputs[fm.focus]; in != nil {
-		s.Input = newStripInput(f.T(field.Label), in)
+		s.Input = newControlStripInput(f.T(field.Label), in)
 		s.Input.Selected, s.Input.Private = fm.typingReplacesValue(), field.Private
 		if field.Private && field.ValueIsDefault && s.Input.Text == field.Value {
 			s.Input.Private = false // the program's own proposal, which the user must read to accept it
@@ -69,9 +69,9 @@ func (fm *Form) Strip(f widget.Frame) widget.Strip {
 				s.Message = append(s.Message, widget.Strong.Span(field.Value))
 			}
 		}
-		fm.addFieldHintToStrip(f, &s)
+		fm.addFieldHintToControlStrip(f, &s)
 	} else {
-		fm.addChoiceToStrip(f, &s)
+		fm.addSelectedChoiceToControlStrip(f, &s)
 	}
 	if fm.Failed() {
 		message := fm.failure.format(f)
@@ -98,27 +98,27 @@ func (fm *Form) focusPositionLabel() string {
 	return widget.FormatPosition(countVisible(fm.fields[:fm.focus]), countVisible(fm.fields))
 }
 
-// addFieldHintToStrip adds a note about the focused field to s, the compact
+// addFieldHintToControlStrip adds a note about the focused field to s, the compact
 // form below the audience's slide. The note suggests a name or says how the
 // typed value is understood, unless that would reveal private text. Otherwise
 // it is the field's hint, until the user starts to type.
-func (fm *Form) addFieldHintToStrip(f widget.Frame, s *widget.Strip) {
+func (fm *Form) addFieldHintToControlStrip(f widget.Frame, s *widget.Strip) {
 	field := fm.fields[fm.focus]
 	switch {
 	case !field.Private && fm.suggestionIsAutomatic():
-		addRemarkToStrip(f, s, widget.Plain.Span("Enter "+fm.suggestion()))
+		addRemarkToControlStrip(f, s, widget.Plain.Span("Enter "+fm.suggestion()))
 	case !field.Private && fm.suggestion() != "":
-		addRemarkToStrip(f, s, widget.Plain.Span("→ "+fm.suggestion()))
+		addRemarkToControlStrip(f, s, widget.Plain.Span("→ "+fm.suggestion()))
 	case !field.Private && fm.interpretation() != "":
-		addRemarkToStrip(f, s, widget.Plain.Span(fm.interpretation()))
+		addRemarkToControlStrip(f, s, widget.Plain.Span(fm.interpretation()))
 	case s.Input.Text == "" || s.Input.Selected:
 		s.Line = f.RenderTone(widget.Faint, field.Hint)
 	}
 }
 
-// addChoiceToStrip shows the label, current choice and hint of the focused
+// addSelectedChoiceToControlStrip shows the label, current choice and hint of the focused
 // selection field in s, the control strip below the audience's slide.
-func (fm *Form) addChoiceToStrip(f widget.Frame, s *widget.Strip) {
+func (fm *Form) addSelectedChoiceToControlStrip(f widget.Frame, s *widget.Strip) {
 	field, chosen := fm.fields[fm.focus], fm.chosen[fm.focus]
 	label, choice, hint := widget.Truncate(f.T(field.Label), f.W/2), field.Choices[chosen], field.Hint
 	if field.ChoiceNotes != nil {
@@ -167,28 +167,28 @@ func redactQuotedText(message string) string {
 // would take the first name for a suggestion.
 func (p *Pick) Strip(f widget.Frame) widget.Strip {
 	if p.private {
-		return placeholderStrip(f)
+		return controlStripForHiddenDialog(f)
 	}
-	s := widget.Strip{Title: p.title, TitleIsQuestion: p.freeText == nil, Input: newStripInput("", p.filter)}
+	s := widget.Strip{Title: p.title, TitleIsQuestion: p.freeText == nil, Input: newControlStripInput("", p.filter)}
 	s.Input.Private = p.privateText
 	untouched := p.filter.value() == "" && !p.moved
 	switch {
 	case p.warnIfNotMember && untouched && p.errText == "":
 		s.Line = f.RenderTone(widget.Faint, f.T(text.PickType))
 	case len(p.shown) == 0 && p.errText == "":
-		addRemarkToStrip(f, &s, p.remark(f))
+		addRemarkToControlStrip(f, &s, p.remark(f))
 	default:
-		p.addMatchesToStrip(f, &s)
+		p.addMatchingOptionsToControlStrip(f, &s)
 		s.Message = append(s.Message, p.remark(f))
 	}
 	return s
 }
 
-// addMatchesToStrip lists the options that match the picker's filter in s, the
+// addMatchingOptionsToControlStrip lists the options that match the picker's filter in s, the
 // compact form below the audience's slide. The selected option comes first,
 // then the later options, and then the earlier ones, marked with ↑. If the
 // selected option does not fit, it is repeated in full in s's message.
-func (p *Pick) addMatchesToStrip(f widget.Frame, s *widget.Strip) {
+func (p *Pick) addMatchingOptionsToControlStrip(f widget.Frame, s *widget.Strip) {
 	if len(p.shown) == 0 {
 		return
 	}
@@ -229,7 +229,7 @@ func (c *Confirm) Strip(f widget.Frame) widget.Strip {
 	if reminder := c.reminder(f); reminder != "" {
 		prompt = widget.Warning.Span(reminder)
 	}
-	addRemarkToStrip(f, &s, prompt)
+	addRemarkToControlStrip(f, &s, prompt)
 	return s
 }
 
@@ -243,7 +243,7 @@ func (c *Checks) Strip(f widget.Frame) widget.Strip {
 	g, i := c.cursorPosition()
 	s.Title += " · " + f.T(c.groups[g].Name)
 	s.Line = f.Theme.Key.Render("▸ ") + f.Theme.Strong.Render(c.groups[g].checkbox(i)+c.groups[g].Items[i])
-	addRemarkToStrip(f, &s, c.remark(f))
+	addRemarkToControlStrip(f, &s, c.remark(f))
 	return s
 }
 
@@ -257,7 +257,7 @@ func (g *Grid) Strip(f widget.Frame) widget.Strip {
 		Input:    &widget.StripInput{Label: column, Text: value, Selected: true},
 	}
 	if g.editor != nil {
-		s.Input = newStripInput(column, g.editor)
+		s.Input = newControlStripInput(column, g.editor)
 	}
 	if g.spec.Sum != nil {
 		s.Line = f.RenderTone(widget.Plain, f.T(g.spec.SumHeading)+" "+cmp.Or(g.spec.Sum(g.row, g.cells[g.row]), "·"))
@@ -276,7 +276,7 @@ func (g *Grid) Strip(f widget.Frame) widget.Strip {
 // message made by [NewMessage]. Any other text is replaced by a placeholder.
 func (r *Reader) Strip(f widget.Frame) widget.Strip {
 	if r.message == "" {
-		return placeholderStrip(f)
+		return controlStripForHiddenDialog(f)
 	}
 	return widget.Strip{
 		Title:           r.pages[0].Title,

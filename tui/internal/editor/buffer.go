@@ -96,22 +96,22 @@ func (b *Buffer) newTypedEntry(section meeting.SectionID) *entry {
 // minutes.
 func (e *entry) isHeading() bool { return e.read != nil && e.read.Kind == paper.HeadingEntry }
 
-// sharesListsWith reports whether one bulleted or numbered list can span the
+// canContinueListWith reports whether one bulleted or numbered list can span the
 // passages e and other. It can if they are the same passage. Otherwise they
 // must be in the same section, outside the annexes, and both be printed body
 // text that the secretary typed or reworded.
-func (e *entry) sharesListsWith(other *entry) bool {
+func (e *entry) canContinueListWith(other *entry) bool {
 	isHers := func(e *entry) bool { return e.origin != generated && !e.omit && !e.isHeading() }
 	sameItem := e.section == other.section && e.section != meeting.AnnexSection
 	return e == other || (sameItem && isHers(e) && isHers(other))
 }
 
-// listStartRow returns the index of the first row of the unbroken run of the
+// earliestRowOfListAtCursor returns the index of the first row of the unbroken run of the
 // secretary's own text that contains the cursor. A bulleted or numbered list at
 // the cursor cannot have begun above that row.
-func (b *Buffer) listStartRow() int {
+func (b *Buffer) earliestRowOfListAtCursor() int {
 	from := b.cursor.row
-	for from > 0 && b.rows[from-1].sharesListsWith(b.cursorRow().entry) {
+	for from > 0 && b.rows[from-1].canContinueListWith(b.cursorRow().entry) {
 		from--
 	}
 	return from
@@ -162,16 +162,16 @@ func (b *Buffer) matchingRowRange(index int, belongs func(row) bool) (from, to i
 	return from, to
 }
 
-// entryRange returns the half-open range of rows of the passage of the minutes
+// rowRangeOfEntry returns the half-open range of rows of the passage of the minutes
 // that contains the row at index.
-func (b *Buffer) entryRange(index int) (from, to int) {
+func (b *Buffer) rowRangeOfEntry(index int) (from, to int) {
 	e := b.rows[index].entry
 	return b.matchingRowRange(index, func(r row) bool { return r.entry == e })
 }
 
-// sectionRange returns the range of rows of the section that contains the row
+// rowRangeOfSection returns the range of rows of the section that contains the row
 // at index.
-func (b *Buffer) sectionRange(index int) (from, to int) {
+func (b *Buffer) rowRangeOfSection(index int) (from, to int) {
 	section := b.rows[index].section
 	return b.matchingRowRange(index, func(r row) bool { return r.section == section })
 }
@@ -205,7 +205,7 @@ func (b *Buffer) isInSection(index int, section meeting.SectionID) bool {
 // reassignRowsToEntry splits a passage of the minutes at the row at index: that
 // row and the passage's later rows become part of the passage e.
 func (b *Buffer) reassignRowsToEntry(index int, e *entry) {
-	_, to := b.entryRange(index)
+	_, to := b.rowRangeOfEntry(index)
 	for i := index; i < to; i++ {
 		b.rows[i].entry = e
 	}

@@ -101,7 +101,7 @@ func (s *session) press(keys ...string) {
 // ownWords returns every line with the secretary's words, after its section.
 func (s *session) ownWords() (lines []string) {
 	for _, r := range s.rows {
-		if line := name.Normalize(r.savedText()); r.origin == typed && line != "" {
+		if line := name.Normalize(r.textToSave()); r.origin == typed && line != "" {
 			lines = append(lines, string(r.section)+": "+line)
 		}
 	}
@@ -118,7 +118,7 @@ func (s *session) checkStructure() {
 			s.t.Fatalf("row %d repeats the key %s", i, r.key)
 		}
 		seen[r.key] = true
-		if s.endsSection(i) && r.origin != typed {
+		if s.isLastRowOfSection(i) && r.origin != typed {
 			s.t.Fatalf("%s does not end with typed text", r.section)
 		}
 	}
@@ -171,7 +171,7 @@ func (s *session) randomCommand(random *rand.Rand) {
 		func() { s.ReplaceAll("đèn", "nến") },
 	}
 	if entry.Recorded != nil {
-		commands = append(commands, s.RestoreGeneratedText, func() { s.SetOmitted(!entry.Omitted) })
+		commands = append(commands, s.RestoreGeneratedText, func() { s.SetCursorEntryOmitted(!entry.Omitted) })
 	}
 	commands[random.IntN(len(commands))]()
 	s.ScrollToCursor(s.f)

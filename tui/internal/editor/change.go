@@ -28,7 +28,7 @@ func (b *Buffer) Change() Change {
 	}
 	change := Change{read: b.read, seq: b.readSeq}
 	for from := 0; from < len(b.rows); {
-		_, to := b.sectionRange(from)
+		_, to := b.rowRangeOfSection(from)
 		state := b.sectionState(from, to)
 		if !slices.EqualFunc(state.Entries, read[state.ID], entryMatchesState) {
 			change.want = append(change.want, state)
@@ -52,13 +52,13 @@ func entryMatchesState(want paper.EntryState, e paper.Entry) bool {
 func (b *Buffer) sectionState(from, to int) paper.SectionState {
 	state := paper.SectionState{ID: b.rows[from].section}
 	for from < to {
-		_, end := b.entryRange(from)
+		_, end := b.rowRangeOfEntry(from)
 		first := b.rows[from]
 		e := paper.EntryState{Key: first.key, Omit: first.omit}
 		if first.origin != generated {
 			e.Lines = linesToSave(b.rows[from:end])
 		}
-		if end-from > 1 || first.origin != typed || first.savedText() != "" {
+		if end-from > 1 || first.origin != typed || first.textToSave() != "" {
 			state.Entries = append(state.Entries, e)
 		}
 		from = end
@@ -83,19 +83,19 @@ func (c Change) Payload(
 		return edit, nil
 	}
 	count := 0
-	return paper.MergeEdit(m, edit, c.conflictBaseSeq(m, attempts), func() meeting.ID {
+	return paper.MergeEdit(m, edit, c.lastEventSeqIncluded(m, attempts), func() meeting.ID {
 		count++
 		return id + meeting.ID("-"+strconv.Itoa(count))
 	})
 }
 
-// conflictBaseSeq returns the sequence number of the last event of m that the
+// lastEventSeqIncluded returns the sequence number of the last event of m that the
 // change c already takes into account. Any later edit to the minutes may
 // conflict with c. This is normally the last event before the editor loaded the
 // text. However, earlier attempts to save c may have been recorded although
 // they seemed to fail. The result is then the last such attempt that no one
 // else's edit precedes, because c continues it.
-func (c Change) conflictBaseSeq(m *meeting.Meeting, attempts []meeting.MinutesEdited) uint64 {
+func (c Change) lastEventSeqIncluded(m *meeting.Meeting, attempts []meeting.MinutesEdited) uint64 {
 	seq := c.seq
 	for _, s := range m.Trail()[min(c.seq, m.Head().Seq):] {
 		edit, isEdit := s.Body.(meeting.MinutesEdited)
@@ -139,16 +139,16 @@ func (c Change) toDraft() draft {
 	for _, s := range c.want {
 		section := draftSection{ID: s.ID}
 		for _, e := range s.Entries {
-			section.Entries = append(section.Entries, newDraftEntry(e, recordedLines(read[e.Key])))
+			section.Entries = append(section.Entries, newDraftEntry(e, lastSavedLines(read[e.Key])))
 		}
 		d.Sections = append(d.Sections, section)
 	}
 	return d
 }
 
-// recordedLines returns the last saved text that the secretary wrote for the
+// lastSavedLines returns the last saved text that the secretary wrote for the
 // passage e of the minutes. It returns nil if e is nil.
-func recordedLines(e *paper.Entry) []string {
+func lastSavedLines(e *paper.Entry) []string {
 	if e == nil {
 		return nil
 	}
@@ -214,7 +214,7 @@ func DecodeChange(m *meeting.Meeting, encoded string) (Change, error) {
 	for _, s := range d.Sections {
 		state := paper.SectionState{ID: s.ID}
 		for _, e := range s.Entries {
-			recorded := recordedLines(read[e.Key])
+			recorded := lastSavedLines(read[e.Key])
 			if min(e.Front, e.Back) < 0 || e.Back > len(recorded)-e.Front {
 				return Change{}, ErrDraft
 			}
@@ -226,11 +226,11 @@ func DecodeChange(m *meeting.Meeting, encoded string) (Change, error) {
 	return c, nil
 }
 
-// KeepCursorAfterConflicts keeps the cursor in the secretary's own text after
+// KeepCursorInOwnTextAfterConflicts keeps the cursor in the secretary's own text after
 // another device has edited the same passage. Saving keeps both versions, and
 // moves hers to a new passage. Call it after saving and before [Buffer.Load].
-func (b *Buffer) KeepCursorAfterConflicts(conflicts []paper.Conflict) {
-	from, _ := b.entryRange(b.cursor.row)
+func (b *Buffer) KeepCursorInOwnTextAfterConflicts(conflicts []paper.Conflict) {
+	from, _ := b.rowRangeOfEntry(b.cursor.row)
 	for _, c := range conflicts {
 		if current := b.cursorRow(); c.Key == current.key && c.Copy != "" {
 			b.reassignRowsToEntry(from, &entry{key: c.Copy, section: current.section})

@@ -34,7 +34,7 @@ func (b *Buffer) moveVertically(lines int, extendSelection bool) {
 	if b.goalX != noGoal {
 		x = b.goalX
 	}
-	b.moveCursor(func(*Buffer) position { return l.positionAt(l.offsetScreenLine(at, lines), x) }, extendSelection)
+	b.moveCursor(func(*Buffer) position { return l.positionAt(l.screenLineAtOffset(at, lines), x) }, extendSelection)
 	b.goalX = x
 }
 
@@ -109,10 +109,10 @@ func (b *Buffer) paragraphStart() position { return position{row: b.cursor.row} 
 func (b *Buffer) documentStart() position  { return position{} }
 func (b *Buffer) documentEnd() position    { return b.endOfRow(len(b.rows) - 1) }
 
-// selectEntry selects the whole passage of the minutes that contains the
+// selectCursorEntry selects the whole passage of the minutes that contains the
 // cursor.
-func (b *Buffer) selectEntry() {
-	from, to := b.entryRange(b.cursor.row)
+func (b *Buffer) selectCursorEntry() {
+	from, to := b.rowRangeOfEntry(b.cursor.row)
 	b.placeCursor(b.endOfRow(to - 1))
 	b.anchor, b.selecting = position{row: from}, true
 }
@@ -122,7 +122,7 @@ func (b *Buffer) selectEntry() {
 // if there is no such section.
 func (b *Buffer) GoToSection(section meeting.SectionID) {
 	if start := b.firstRowOfSection(section); start >= 0 {
-		_, end := b.sectionRange(start)
+		_, end := b.rowRangeOfSection(start)
 		b.placeCursor(b.endOfRow(end - 1))
 		b.top = screenLine{row: start}
 	}
@@ -133,7 +133,7 @@ func (b *Buffer) GoToSection(section meeting.SectionID) {
 // if there is no such passage.
 func (b *Buffer) GoToEntry(key meeting.EntryKey) {
 	if start := b.firstRowOfEntry(key); start >= 0 {
-		_, end := b.entryRange(start)
+		_, end := b.rowRangeOfEntry(start)
 		b.placeCursor(b.endOfRow(end - 1))
 		b.top = screenLine{row: start}
 	}
@@ -146,7 +146,7 @@ func (b *Buffer) GoToEntry(key meeting.EntryKey) {
 func (b *Buffer) GoBelowEntry(key meeting.EntryKey) {
 	if start := b.firstRowOfEntry(key); start >= 0 && b.rows[start].origin != typed {
 		b.placeCursor(position{row: start})
-		b.openLineBelowEntry()
+		b.moveToBlankLineBelowEntry()
 	}
 }
 

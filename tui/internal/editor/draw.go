@@ -35,12 +35,12 @@ func (b *Buffer) Draw(f widget.Frame, showCursor bool) (lines []string) {
 	v := view{b.newLayout(f.W), f}
 	top := v.firstVisibleLine()
 	for at := top; len(lines) < f.H; {
-		above, below := v.decorationsAround(at)
+		above, below := v.labelsAndWarningsAround(at)
 		if at == top && len(above) > 0 && above[0] == "" {
 			above = above[1:]
 		}
 		lines = append(append(append(lines, above...), v.drawLine(at, showCursor)), below...)
-		next := v.offsetScreenLine(at, 1)
+		next := v.screenLineAtOffset(at, 1)
 		if next == at {
 			break
 		}
@@ -53,13 +53,13 @@ func (b *Buffer) Draw(f widget.Frame, showCursor bool) (lines []string) {
 // scrolls as little as possible from the current position to keep the cursor
 // visible.
 func (v view) firstVisibleLine() screenLine {
-	top := v.offsetScreenLine(screenLine{min(v.top.row, len(v.rows)-1), v.top.line}, 0)
+	top := v.screenLineAtOffset(screenLine{min(v.top.row, len(v.rows)-1), v.top.line}, 0)
 	at, _ := v.screenPositionOf(v.cursor)
-	above, below := v.decorationsAround(at)
+	above, below := v.labelsAndWarningsAround(at)
 	free := v.f.H - 1 - len(above) - max(len(below), scrollMargin)
 	for top.isAbove(at) {
-		previous := v.offsetScreenLine(at, -1)
-		above, below = v.decorationsAround(previous)
+		previous := v.screenLineAtOffset(at, -1)
+		above, below = v.labelsAndWarningsAround(previous)
 		free -= len(above) + 1 + len(below)
 		if free < 0 {
 			break
@@ -69,9 +69,9 @@ func (v view) firstVisibleLine() screenLine {
 	return at
 }
 
-// decorationsAround returns the labels, spacing and warnings that are drawn above
+// labelsAndWarningsAround returns the labels, spacing and warnings that are drawn above
 // and below a wrapped line. They are not part of the editable text.
-func (v view) decorationsAround(at screenLine) (above, below []string) {
+func (v view) labelsAndWarningsAround(at screenLine) (above, below []string) {
 	r := v.rows[at.row]
 	startsEntry := at.line == 0 && (at.row == 0 || v.rows[at.row-1].entry != r.entry)
 	if startsEntry {
@@ -97,7 +97,7 @@ func (v view) isEmptyOptionalSection(index int) bool {
 		return false
 	}
 	isFirst := !v.isInSection(index-1, r.section) || v.rows[index-1].isHeading()
-	return isFirst && v.endsSection(index)
+	return isFirst && v.isLastRowOfSection(index)
 }
 
 // linesAboveEntry returns the blank line and the label to draw above the row at
@@ -241,14 +241,14 @@ func (v view) gutter(at screenLine) string {
 	return bar.Render("│") + style.Render(mark) + " "
 }
 
-// StripInput returns the passage under the cursor as an input field for the
+// ControlStripInput returns the passage under the cursor as an input field for the
 // control strip, the secretary's bar on a screen that the audience also sees.
 // The field is marked private. It is empty if the passage is read-only, because
 // typing would start a new paragraph.
-func (b *Buffer) StripInput(label string) *widget.StripInput {
+func (b *Buffer) ControlStripInput(label string) *widget.StripInput {
 	in := &widget.StripInput{Label: label, Private: true}
 	if r := b.cursorRow(); r.origin != generated {
-		from, to := b.entryRange(b.cursor.row)
+		from, to := b.rowRangeOfEntry(b.cursor.row)
 		in.Text = strings.Join(rowTexts(b.rows[from:to]), "\n")
 		in.Row, in.Col = b.cursor.row-from, len([]rune(r.text[:b.cursor.col]))
 	}

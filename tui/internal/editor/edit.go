@@ -70,15 +70,15 @@ func (b *Buffer) insert(s string) {
 // editable text.
 func (b *Buffer) moveOutOfReadOnlyText() {
 	if b.cursorRow().origin == generated {
-		b.openLineBelowEntry()
+		b.moveToBlankLineBelowEntry()
 	}
 }
 
-// openLineBelowEntry moves the cursor to a blank line below the current passage
+// moveToBlankLineBelowEntry moves the cursor to a blank line below the current passage
 // of the minutes, and adds the line if necessary. The passage must be one that
 // the program generated, although the secretary may have reworded it.
-func (b *Buffer) openLineBelowEntry() {
-	_, below := b.entryRange(b.cursor.row)
+func (b *Buffer) moveToBlankLineBelowEntry() {
+	_, below := b.rowRangeOfEntry(b.cursor.row)
 	if next := b.rows[below]; !next.isBlankText() { // the section has a later row
 		e := next.entry
 		if e.origin != typed {
@@ -96,10 +96,10 @@ func (b *Buffer) openLineBelowEntry() {
 func (b *Buffer) breakLine() {
 	b.editWithUndo(typing, func() {
 		b.deleteSelection()
-		_, end := b.entryRange(b.cursor.row)
+		_, end := b.rowRangeOfEntry(b.cursor.row)
 		origin, atEnd := b.cursorRow().origin, b.cursor == b.endOfRow(end-1)
 		if origin == generated || (origin == reworded && atEnd) {
-			b.openLineBelowEntry()
+			b.moveToBlankLineBelowEntry()
 			return
 		}
 		b.insert("\n")
@@ -124,7 +124,7 @@ func (b *Buffer) deleteTo(target position) error {
 			b.anchor, b.selecting = target, true
 			b.deleteSelection()
 		})
-	case r.isBlankText() && !b.endsSection(b.cursor.row):
+	case r.isBlankText() && !b.isLastRowOfSection(b.cursor.row):
 		b.editWithUndo(typing, func() {
 			b.rows = slices.Delete(b.rows, b.cursor.row, b.cursor.row+1)
 			b.placeCursor(position{row: b.cursor.row})
@@ -133,8 +133,8 @@ func (b *Buffer) deleteTo(target position) error {
 	return nil
 }
 
-// endsSection reports whether the row at index is the last of its section.
-func (b *Buffer) endsSection(index int) bool {
+// isLastRowOfSection reports whether the row at index is the last of its section.
+func (b *Buffer) isLastRowOfSection(index int) bool {
 	return index+1 == len(b.rows) || b.rows[index+1].section != b.rows[index].section
 }
 
@@ -218,7 +218,7 @@ func (b *Buffer) handleTabKey(direction int) error {
 // bullet or number. The given function is [markup.Indent] or [markup.Outdent].
 func (b *Buffer) changeListLevel(shift func(before []string, line string) string) {
 	old := b.cursorRow().text
-	line := shift(rowTexts(b.rows[b.listStartRow():b.cursor.row]), old)
+	line := shift(rowTexts(b.rows[b.earliestRowOfListAtCursor():b.cursor.row]), old)
 	if line == old {
 		return
 	}

@@ -35,16 +35,16 @@ func (b *Buffer) CursorEntry() CursorEntry {
 // secretary has not reworded it. Such text cannot be edited directly.
 func (e CursorEntry) IsReadOnly() bool { return e.Recorded != nil && !e.Reworded }
 
-// EntryLines returns the lines of the passage of the minutes that contains the
+// CursorEntryLines returns the lines of the passage of the minutes that contains the
 // cursor.
-func (b *Buffer) EntryLines() []string {
-	from, to := b.entryRange(b.cursor.row)
+func (b *Buffer) CursorEntryLines() []string {
+	from, to := b.rowRangeOfEntry(b.cursor.row)
 	return rowTexts(b.rows[from:to])
 }
 
-// SetEntryLines replaces the text of the passage that contains the cursor,
+// SetCursorEntryLines replaces the text of the passage that contains the cursor,
 // unless that passage is read-only. lines must not be empty.
-func (b *Buffer) SetEntryLines(lines []string) {
+func (b *Buffer) SetCursorEntryLines(lines []string) {
 	if e := b.cursorRow().entry; e.origin != generated {
 		b.replaceCursorEntryRows(rowsFromLines(e, lines))
 	}
@@ -61,9 +61,9 @@ func (b *Buffer) currentParagraphRow() int {
 	return at
 }
 
-// TypedParagraph returns the paragraph that has the cursor, or the one above if
+// TypedParagraphAtCursor returns the paragraph that has the cursor, or the one above if
 // the cursor's is blank. It returns "" unless the secretary typed that paragraph.
-func (b *Buffer) TypedParagraph() string {
+func (b *Buffer) TypedParagraphAtCursor() string {
 	if r := b.rows[b.currentParagraphRow()]; r.origin == typed {
 		return strings.TrimSpace(r.text)
 	}
@@ -82,7 +82,7 @@ func (b *Buffer) DeleteTypedParagraph() {
 // replaceCursorEntryRows replaces the passage of the minutes that contains the
 // cursor with the given rows.
 func (b *Buffer) replaceCursorEntryRows(rows []row) {
-	from, to := b.entryRange(b.cursor.row)
+	from, to := b.rowRangeOfEntry(b.cursor.row)
 	b.replaceRows(from, to, rows)
 }
 
@@ -109,12 +109,12 @@ func (b *Buffer) MakeCursorEntryEditable() {
 	}
 }
 
-// SetOmitted sets whether the passage under the cursor is left out of the
+// SetCursorEntryOmitted sets whether the passage under the cursor is left out of the
 // printed minutes. It applies only to passages that the program generated.
-func (b *Buffer) SetOmitted(omit bool) {
+func (b *Buffer) SetCursorEntryOmitted(omit bool) {
 	e := *b.cursorRow().entry
 	e.omit = omit
-	b.replaceCursorEntryRows(rowsFromLines(&e, b.EntryLines()))
+	b.replaceCursorEntryRows(rowsFromLines(&e, b.CursorEntryLines()))
 }
 
 // RestoreGeneratedText discards the secretary's rewording of the passage under
@@ -134,7 +134,7 @@ func (b *Buffer) InsertLines(lines []string) {
 	b.editWithUndo(separate, func() {
 		b.placeCursor(b.cursor)
 		if b.cursorRow().origin != typed {
-			b.openLineBelowEntry()
+			b.moveToBlankLineBelowEntry()
 		}
 		from, to := b.cursor.row+1, b.cursor.row+1
 		if b.cursorRow().isBlankText() {
@@ -148,7 +148,7 @@ func (b *Buffer) InsertLines(lines []string) {
 // AddAnnex adds an annex to the minutes, after any others. There must be at
 // least one line, and the first is the title.
 func (b *Buffer) AddAnnex(lines []string) {
-	start, end := b.sectionRange(b.firstRowOfSection(meeting.AnnexSection))
+	start, end := b.rowRangeOfSection(b.firstRowOfSection(meeting.AnnexSection))
 	from := end
 	if end-start == 1 && b.rows[start].isBlankText() {
 		from = start

@@ -65,7 +65,7 @@ func (b *Buffer) Replace(query, replacement string) bool {
 	earlier := len(pattern.FindAllString(r.text[:from.col], -1))
 	replaced := false
 	b.editWithUndo(separate, func() {
-		b.makeEditable(from.row)
+		b.makeEntryEditableAtRow(from.row)
 		line := b.rows[from.row].text
 		found := pattern.FindAllStringIndex(line, -1)
 		b.placeCursor(b.endOfRow(from.row))
@@ -90,7 +90,7 @@ func (b *Buffer) ReplaceAll(query, replacement string) (count, rewordedEntries i
 	pattern := queryPattern(query)
 	b.editWithUndo(separate, func() {
 		for i := range b.rows {
-			if pattern.MatchString(b.rows[i].text) && b.makeEditable(i) {
+			if pattern.MatchString(b.rows[i].text) && b.makeEntryEditableAtRow(i) {
 				rewordedEntries++
 			}
 			if r := &b.rows[i]; r.origin != generated {
@@ -103,15 +103,15 @@ func (b *Buffer) ReplaceAll(query, replacement string) (count, rewordedEntries i
 	return count, rewordedEntries
 }
 
-// makeEditable unlocks the read-only, generated passage that contains the row
+// makeEntryEditableAtRow unlocks the read-only, generated passage that contains the row
 // at index, and reports whether it did. A passage about a vote that is still
 // open stays read-only.
-func (b *Buffer) makeEditable(index int) bool {
+func (b *Buffer) makeEntryEditableAtRow(index int) bool {
 	e := b.rows[index].entry
 	if !e.canReword() {
 		return false
 	}
-	from, _ := b.entryRange(index)
+	from, _ := b.rowRangeOfEntry(index)
 	copy(b.rows[from:], editableCopyOfGeneratedText(e))
 	return true
 }

@@ -30,10 +30,15 @@ var motions = map[string]motion{
 // deletions maps each deleting key, such as Backspace, to a cursor movement.
 // The key deletes the text that this movement would pass over.
 var deletions = map[string]motion{
-	"backspace": (*Buffer).previousCharPosition, "shift+backspace": (*Buffer).previousCharPosition, "ctrl+h": (*Buffer).previousCharPosition,
-	"ctrl+w": (*Buffer).previousWordStart, "ctrl+backspace": (*Buffer).previousWordStart, "alt+backspace": (*Buffer).previousWordStart,
-	"delete": (*Buffer).nextCharPosition, "ctrl+delete": (*Buffer).nextWordStart,
-	"ctrl+u": (*Buffer).paragraphStart,
+	"backspace":       (*Buffer).previousCharPosition,
+	"shift+backspace": (*Buffer).previousCharPosition,
+	"ctrl+h":          (*Buffer).previousCharPosition,
+	"ctrl+w":          (*Buffer).previousWordStart,
+	"ctrl+backspace":  (*Buffer).previousWordStart,
+	"alt+backspace":   (*Buffer).previousWordStart,
+	"delete":          (*Buffer).nextCharPosition,
+	"ctrl+delete":     (*Buffer).nextWordStart,
+	"ctrl+u":          (*Buffer).paragraphStart,
 }
 
 // Update handles a paste or an editing key, and reports whether it used msg.
@@ -108,7 +113,7 @@ func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
 		}
 		b.makeSelectionBold()
 	case "ctrl+a":
-		b.selectEntry()
+		b.selectCursorEntry()
 	case "ctrl+c", "ctrl+x":
 		return b.copySelection(key == "ctrl+x"), true
 	default:

@@ -148,7 +148,7 @@ func (l *layout) listLevel(index int) int {
 	from, to := l.nearbyMatchingRowRange(index, func(r row) bool {
 		marker, _ := markup.CutMarker(r.text)
 		inList := marker != "" || r.text == "" || markup.IsTableRow(r.text) || strings.HasPrefix(r.text, "> ")
-		return inList && r.sharesListsWith(l.rows[index].entry)
+		return inList && r.canContinueListWith(l.rows[index].entry)
 	})
 	markers := make([]string, to-from) // the level depends on nothing else
 	for i := range markers {
@@ -245,9 +245,9 @@ func (l *layout) positionAt(at screenLine, x int) position {
 	return p
 }
 
-// offsetScreenLine returns the wrapped line that is a number of lines below the given one,
+// screenLineAtOffset returns the wrapped line that is a number of lines below the given one,
 // or above it if the number is negative. It stops at the ends of the text.
-func (l *layout) offsetScreenLine(at screenLine, lines int) screenLine {
+func (l *layout) screenLineAtOffset(at screenLine, lines int) screenLine {
 	at.line += lines
 	for at.line < 0 && at.row > 0 {
 		at.row--

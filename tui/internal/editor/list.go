@@ -25,9 +25,9 @@ func (r row) isEmptyListItem() bool {
 	return r.origin == typed && marker.IsBullet() && words == ""
 }
 
-// savedText returns the text to save for the row r, which is "" if r has only
+// textToSave returns the text to save for the row r, which is "" if r has only
 // the bullet or number of a list item.
-func (r row) savedText() string {
+func (r row) textToSave() string {
 	if r.isEmptyListItem() {
 		return ""
 	}
@@ -39,7 +39,7 @@ func (r row) savedText() string {
 func linesToSave(rows []row) []string {
 	lines := make([]string, len(rows))
 	for i, r := range rows {
-		lines[i] = r.savedText()
+		lines[i] = r.textToSave()
 	}
 	return lines
 }
@@ -73,7 +73,7 @@ func (b *Buffer) nextListMarker() markup.Marker {
 	if !isItem || !inWords || b.HasSelection() {
 		return ""
 	}
-	lines, line := rowTexts(b.rows[b.listStartRow():b.cursor.row+1]), ""
+	lines, line := rowTexts(b.rows[b.earliestRowOfListAtCursor():b.cursor.row+1]), ""
 	blocks := markup.Parse(lines)
 	for range blocks[len(blocks)-1].Level {
 		line = markup.Indent(lines, line)

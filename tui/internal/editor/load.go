@@ -17,12 +17,12 @@ import (
 // The cursor stays in the same passage. That passage keeps any extra spaces and
 // blank lines, although they are not saved.
 func (b *Buffer) Load(sections []paper.Section, seq uint64) {
-	from, to := b.entryRange(b.cursor.row)
+	from, to := b.rowRangeOfEntry(b.cursor.row)
 	old, cursor, anchor := b.rows, b.cursor, b.anchor
 	b.read, b.readSeq = sections, seq
 	b.rows = b.buildRows(nil)
 
-	at, intact := b.findEntryAfterReload(old[:from], old[from:to])
+	at, intact := b.findCursorEntryAfterReload(old[:from], old[from:to])
 	shift := at - from
 	b.top.row = min(max(0, b.top.row+shift), len(b.rows)-1)
 	if intact {
@@ -30,7 +30,7 @@ func (b *Buffer) Load(sections []paper.Section, seq uint64) {
 		b.selecting = b.selecting && anchor.row >= from && anchor.row < to
 		return
 	}
-	_, end := b.entryRange(at)
+	_, end := b.rowRangeOfEntry(at)
 	b.placeCursor(b.endOfRow(min(cursor.row+shift, end-1)))
 }
 
@@ -101,19 +101,19 @@ func withoutEmphasis(line string) string {
 	return markup.Text(markup.ParseInline(line))
 }
 
-// findEntryAfterReload returns the new row index of the passage that contained
+// findCursorEntryAfterReload returns the new row index of the passage that contained
 // the cursor before the minutes were reloaded. oldRows are the passage's rows
 // before the reload, and oldRowsAbove are the rows that preceded them. If the
 // passage still has the same words, it restores the old rows, with their
 // spacing, and reports true.
-func (b *Buffer) findEntryAfterReload(oldRowsAbove, oldRows []row) (at int, intact bool) {
+func (b *Buffer) findCursorEntryAfterReload(oldRowsAbove, oldRows []row) (at int, intact bool) {
 	words := name.NormalizeText(strings.Join(linesToSave(oldRows), "\n"))
 	at = b.firstRowOfEntry(oldRows[0].key)
 	if at < 0 {
 		if b.firstRowOfSection(oldRows[0].section) < 0 {
 			return 0, false
 		}
-		at = b.rowIndexForVanishedEntry(oldRowsAbove, oldRows[0].section)
+		at = b.rowIndexWhereRemovedEntryWas(oldRowsAbove, oldRows[0].section)
 		if oldRows[0].origin == typed && words == "" {
 			return b.insertBlankRows(at, oldRows), true
 		}
@@ -122,7 +122,7 @@ func (b *Buffer) findEntryAfterReload(oldRowsAbove, oldRows []row) (at int, inta
 		}
 		return at, false
 	}
-	_, end := b.entryRange(at)
+	_, end := b.rowRangeOfEntry(at)
 	e, stored := *b.rows[at].entry, rowTexts(b.rows[at:end])
 	stillRewording := oldRows[0].origin == reworded && e.origin == generated && !e.read.Locked
 	switch {
@@ -138,18 +138,18 @@ func (b *Buffer) findEntryAfterReload(oldRowsAbove, oldRows []row) (at int, inta
 	return at, true
 }
 
-// rowIndexForVanishedEntry returns the row index at which a passage would be if
+// rowIndexWhereRemovedEntryWas returns the row index at which a passage would be if
 // reloading the minutes had not removed it. above holds the rows that used to
 // precede it. The result is just below the nearest of those passages that is
 // still in the section, or else the start of the section. The section must
 // exist.
-func (b *Buffer) rowIndexForVanishedEntry(above []row, section meeting.SectionID) int {
+func (b *Buffer) rowIndexWhereRemovedEntryWas(above []row, section meeting.SectionID) int {
 	for _, r := range slices.Backward(above) {
 		if r.section != section {
 			break
 		}
 		if at := b.firstRowOfEntry(r.key); b.isInSection(at, section) {
-			_, after := b.entryRange(at)
+			_, after := b.rowRangeOfEntry(at)
 			return after
 		}
 	}
@@ -162,7 +162,7 @@ func (b *Buffer) rowIndexForVanishedEntry(above []row, section meeting.SectionID
 func (b *Buffer) insertBlankRows(index int, blank []row) int {
 	section := blank[0].section
 	if b.isInSection(index, section) && b.rows[index].isHeading() {
-		_, index = b.entryRange(index)
+		_, index = b.rowRangeOfEntry(index)
 	}
 	end := index
 	if b.isInSection(index, section) && b.rows[index].isBlankText() {

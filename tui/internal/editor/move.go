@@ -13,17 +13,17 @@ import (
 // has been reworded. At the edge of a section, the paragraph moves into the
 // adjacent section.
 func (b *Buffer) MoveParagraph(direction int) error {
-	from, to := b.movableRange(b.cursor.row)
+	from, to := b.rowRangeThatMovesTogether(b.cursor.row)
 	first, last := b.sectionBodyRange(from)
 	section := b.rows[from].section
 	switch {
 	case b.rows[from].isHeading():
 		return text.ErrHeadingFixed
 	case direction < 0 && from > first:
-		target, _ := b.rowRangeToJumpOver(from-1, from)
+		target, _ := b.rowRangeToSwapWith(from-1, from)
 		b.moveRows(from, to, target, section)
 	case direction > 0 && to < last:
-		_, target := b.rowRangeToJumpOver(to, from)
+		_, target := b.rowRangeToSwapWith(to, from)
 		b.moveRows(from, to, target, section)
 	default:
 		return b.moveToAdjacentSection(from, to, direction)
@@ -34,7 +34,7 @@ func (b *Buffer) MoveParagraph(direction int) error {
 // SectionAfterMove returns the section that the paragraph under the cursor
 // would be in after moving one step down (1) or up (-1).
 func (b *Buffer) SectionAfterMove(direction int) meeting.SectionID {
-	from, to := b.movableRange(b.cursor.row)
+	from, to := b.rowRangeThatMovesTogether(b.cursor.row)
 	first, last := b.sectionBodyRange(from)
 	staysInside := (direction < 0 && from > first) || (direction > 0 && to < last)
 	if section, _, ok := b.adjacentSection(from, direction); ok && !staysInside && !b.rows[from].isHeading() {
@@ -48,7 +48,7 @@ func (b *Buffer) SectionAfterMove(direction int) meeting.SectionID {
 // that section's nearest row. ok is false if there is no such section, or if
 // either section holds the annexes.
 func (b *Buffer) adjacentSection(index, direction int) (section meeting.SectionID, neighbour int, ok bool) {
-	start, neighbour := b.sectionRange(index)
+	start, neighbour := b.rowRangeOfSection(index)
 	if direction < 0 {
 		neighbour = start - 1
 	}
@@ -79,43 +79,43 @@ func (b *Buffer) moveToAdjacentSection(from, to, direction int) error {
 // section of the minutes. It does nothing for a heading, or if there is no such
 // section.
 func (b *Buffer) MoveEntryTo(section meeting.SectionID) {
-	from, to := b.entryRange(b.cursor.row)
+	from, to := b.rowRangeOfEntry(b.cursor.row)
 	if start := b.firstRowOfSection(section); start >= 0 && !b.rows[from].isHeading() {
 		_, target := b.sectionBodyRange(start)
 		b.moveRows(from, to, target, section)
 	}
 }
 
-// movableRange returns the range of rows that move together when the user moves
+// rowRangeThatMovesTogether returns the range of rows that move together when the user moves
 // the row at index up or down. A row that the secretary added moves alone. A
 // passage that the program generated moves as a whole.
-func (b *Buffer) movableRange(index int) (from, to int) {
+func (b *Buffer) rowRangeThatMovesTogether(index int) (from, to int) {
 	if b.rows[index].origin == typed {
 		return index, index + 1
 	}
-	return b.entryRange(index)
+	return b.rowRangeOfEntry(index)
 }
 
-// rowRangeToJumpOver returns the range of rows that movingRow swaps places with
+// rowRangeToSwapWith returns the range of rows that movingRow swaps places with
 // when the user moves it one step up or down, towards neighbourRow. If
 // neighbourRow is in a table, the range is the whole table, unless movingRow is
 // a table row too.
-func (b *Buffer) rowRangeToJumpOver(neighbourRow, movingRow int) (from, to int) {
+func (b *Buffer) rowRangeToSwapWith(neighbourRow, movingRow int) (from, to int) {
 	isTypedTableRow := func(r row) bool { return r.origin == typed && markup.IsTableRow(r.text) }
 	if r := b.rows[neighbourRow]; isTypedTableRow(r) && !isTypedTableRow(b.rows[movingRow]) {
 		return b.matchingRowRange(neighbourRow, func(other row) bool {
 			return other.entry == r.entry && isTypedTableRow(other)
 		})
 	}
-	return b.movableRange(neighbourRow)
+	return b.rowRangeThatMovesTogether(neighbourRow)
 }
 
 // sectionBodyRange returns the range of rows of the section that contains the row at
 // index. It excludes the heading, and the last row if that is blank.
 func (b *Buffer) sectionBodyRange(index int) (from, to int) {
-	from, to = b.sectionRange(index)
+	from, to = b.rowRangeOfSection(index)
 	if b.rows[from].isHeading() {
-		_, from = b.entryRange(from)
+		_, from = b.rowRangeOfEntry(from)
 	}
 	if b.rows[to-1].isBlankText() {
 		to--
@@ -143,7 +143,7 @@ func (b *Buffer) moveRows(from, to, target int, section meeting.SectionID) {
 // a blank row if the section would otherwise not end with the secretary's own
 // text. If two passages of her own text become adjacent, it merges them.
 func (b *Buffer) removeRows(from, to int) {
-	section, wasLast := b.rows[from].section, b.endsSection(to-1)
+	section, wasLast := b.rows[from].section, b.isLastRowOfSection(to-1)
 	textAbove := b.isTypedRowInSection(from-1, section)
 	b.rows = slices.Delete(b.rows, from, to)
 	switch {

@@ -130,7 +130,7 @@ func (d *NoteDialog) Keys() (next dialog.Key, all []dialog.Key) {
 // dialog, for use while the audience sees the screen.
 func (d *NoteDialog) Strip(f widget.Frame) widget.Strip {
 	return widget.Strip{
-		Title: d.note.Title, Input: d.buffer.StripInput(f.T(text.Note)),
+		Title: d.note.Title, Input: d.buffer.ControlStripInput(f.T(text.Note)),
 		Message: []widget.Span{widget.Bad.Span(d.saveErrorText(f))},
 	}
 }

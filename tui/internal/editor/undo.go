@@ -52,15 +52,15 @@ func (b *Buffer) editWithUndo(g grouping, edit func()) {
 	h.inGroup, h.groupEnd = g == typing, b.cursor
 }
 
-// NextUndo reports whether there is typing to undo. It also returns the
+// NextUndoEventSeq reports whether there is typing to undo. It also returns the
 // sequence number of the last meeting event that was recorded before that
 // typing.
-func (b *Buffer) NextUndo() (seq uint64, ok bool) { return newestSnapshotSeq(b.history.undo) }
+func (b *Buffer) NextUndoEventSeq() (seq uint64, ok bool) { return newestSnapshotSeq(b.history.undo) }
 
-// NextRedo reports whether there is undone typing to redo. It also returns the
+// NextRedoEventSeq reports whether there is undone typing to redo. It also returns the
 // sequence number of the last meeting event that was recorded before that
 // typing.
-func (b *Buffer) NextRedo() (seq uint64, ok bool) { return newestSnapshotSeq(b.history.redo) }
+func (b *Buffer) NextRedoEventSeq() (seq uint64, ok bool) { return newestSnapshotSeq(b.history.redo) }
 
 // newestSnapshotSeq returns the meeting event number stored in the last
 // snapshot of stack. It reports false if stack is empty.

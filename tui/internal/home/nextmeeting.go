@@ -52,7 +52,7 @@ func (l *List) StartNextMeeting(id string, newID func() meeting.ID) tea.Cmd {
 			carriedOver := describeCarriedOver(c.Frame, bodies)
 			summary := strings.TrimSpace(carriedOver + " " + text.DeferredItems(c, last.Public().Deferred()))
 			var then request.Request = ui.Notify{Text: summary}
-			if left := text.LeftBehind(c, last.LeftBehind()); left != "" {
+			if left := text.ConfidentialNotCarriedOverWarning(c, last.LeftBehind()); left != "" {
 				then = request.Batch{then, ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.Attention), left)}}
 			}
 			return ui.OpenDialog{Dialog: l.NewMeetingForm(c, newmeeting.Plan{

@@ -291,7 +291,7 @@ func (r searchResult) description() string {
 	if about := name.Normalize(r.About); about != "" && showsAbout {
 		words += sep + about
 	}
-	return name.Normalize(text.OneLine(words))
+	return name.Normalize(text.PlainTextOnOneLine(words))
 }
 
 // outcome returns the text of the result's last column, such as the outcome of

@@ -300,7 +300,7 @@ func (f importFile) importMembers(c *ui.Context) request.Request {
 		summary += " " + text.Explain(c.Lang, leftOut)
 	}
 	appointments := roster.OfficerAppointmentsFromImport(f.targetMeeting(c), bodies, c.NewID)
-	messages := text.Appointed(c.Lang, appointments)
+	messages := text.DescribeOfficerAppointments(c.Lang, appointments)
 	bodies, summary = append(bodies, appointments...), strings.Join(append([]string{summary}, messages...), " ")
 	switch {
 	case c.Meeting == nil:

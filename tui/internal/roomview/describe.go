@@ -89,7 +89,7 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 		}
 		return n.resultPicture(n.M.Round(s.ID), n.Choice.WinnersRead)
 	case ResultTable:
-		return n.stageOrTablePicture(n.M.Round(s.ID), n.Choice.Stage)
+		return n.countStageOrResultSlide(n.M.Round(s.ID), n.Choice.Stage)
 	case Decision:
 		return n.decisionPicture(n.M.Decision(s.ID))
 	case Pledge:
@@ -179,7 +179,7 @@ func (n pictureBuilder) rollCallPicture() Picture {
 func (n pictureBuilder) headCountPicture(q meeting.Quorum) Picture {
 	p := Picture{State: "roll", Heading: n.T(text.RoomRoll), Names: []string{n.T(text.DescribeTurnout(n.M.Turnout()))}}
 	if n.M.IsWeighted() && q.Votes.All > 0 && !q.Unknown.Any() {
-		deciding, other := text.DescribeQuorumFigures(n, n.M.Weighting, q)
+		deciding, other := text.DescribeMembersAndVotesAttending(n, n.M.Weighting, q)
 		p.Names, p.Details = []string{deciding}, []string{other}
 	}
 	met := text.RoomQuorum
@@ -317,7 +317,7 @@ func (n pictureBuilder) carriedActionsPicture() Picture {
 	for i, d := range n.M.Carried() {
 		row := Row{
 			Mark:  strconv.Itoa(i + 1),
-			Name:  preventBadBreaks(text.OneLine(d.Text)),
+			Name:  preventBadBreaks(text.PlainTextOnOneLine(d.Text)),
 			Value: strings.Join(nonBlank(d.Owner, text.FormatISODate(n.Locale, d.Due)), ", "),
 		}
 		if d.Done {
@@ -349,7 +349,7 @@ func (n pictureBuilder) breakPicture() Picture {
 // itemHeading returns the line above the name of an agenda item: its number and,
 // for a sub-item, the name of the item above it.
 func (n pictureBuilder) itemHeading(it *meeting.Item) string {
-	heading := text.ItemPosition(n, text.RoomItem, n.M, it)
+	heading := text.ItemPositionLabel(n, text.RoomItem, n.M, it)
 	if parent := n.M.Parent(it); parent != nil {
 		return strings.Join(nonBlank(heading, parent.Name), " · ")
 	}

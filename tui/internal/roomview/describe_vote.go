@@ -112,7 +112,7 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	}
 	if len(r.Parts()) == 1 { // the parts of a combined ballot paper have thresholds of their own
 		p.Details[0] = n.appendThreshold(p.Details[0], r, DisplayVerdict(r, v, false))
-		p = n.withDetailedFigures(p, r, v, v.Names)
+		p = n.addDetailedVoteCountsToSlide(p, r, v, v.Names)
 	}
 	return p
 }
@@ -313,7 +313,7 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 		p.Details = paper.Declines(n.Frame, r)
 	case len(winners) == 0, HasUnsettledTie(r): // a tie here was decided by a later round
 		return n.resultTablePicture(r)
-	case r.Settlement == nil && NewFigures(n.Frame, r, r.Verdict).Detailed:
+	case r.Settlement == nil && NewResultTable(n.Frame, r, r.Verdict).Detailed:
 		return n.resultTablePicture(r)
 	case r.Settlement != nil:
 		p.Details = []string{n.settlementLine(r)}
@@ -338,12 +338,12 @@ func (n pictureBuilder) settlementLine(r *meeting.Round) string {
 	if len(r.Settlement.Names) == 0 {
 		return n.tieBreakLabel(r, r.Settlement.Way)
 	}
-	way := n.T(text.ForMethod(r.Method, text.Ways[r.Settlement.Way]))
+	way := n.T(text.AdaptToVotingMethod(r.Method, text.Ways[r.Settlement.Way]))
 	return n.T(text.RoomSettledFor, strings.Join(r.Settlement.Names, ", "), way)
 }
 
 func (n pictureBuilder) tieBreakLabel(r *meeting.Round, w meeting.Way) string {
-	return text.Capitalise(n.T(text.ForMethod(r.Method, text.Ways[w])))
+	return text.Capitalise(n.T(text.AdaptToVotingMethod(r.Method, text.Ways[w])))
 }
 
 // tiePicture returns the slide that lists the candidates tied for the remaining
@@ -382,7 +382,7 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 		p.Details = append(p.Details, strings.TrimSuffix(n.T(text.CastingGiven), "."))
 	}
 	if motion := n.M.Round(r.Amends); motion != nil && motion.State == meeting.Open {
-		p.Details = append(p.Details, n.T(text.RoomNext, text.OneLine(motion.Subject)))
+		p.Details = append(p.Details, n.T(text.RoomNext, text.PlainTextOnOneLine(motion.Subject)))
 	}
 	return p
 }
@@ -407,5 +407,5 @@ func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	if !r.Uncounted() {
 		p.Details = append(p.Details, n.appendThreshold(papers, r, v))
 	}
-	return n.withDetailedFigures(p, r, v, ResultOrder(r, v))
+	return n.addDetailedVoteCountsToSlide(p, r, v, ResultOrder(r, v))
 }

@@ -13,25 +13,25 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Figures is the result table of a vote, as text for a screen. It has a row for
+// ResultTable is the result table of a vote, as text for a screen. It has a row for
 // each candidate, with their vote counts and outcome.
-type Figures struct {
+type ResultTable struct {
 	ballot.Result
 
 	names  []tally.NameResult // in the order of the rows
 	groups []paper.GroupLabel // one for each row, or nil if the names are not in groups
 }
 
-// NewFigures returns the table of counts and outcomes for each candidate in v,
+// NewResultTable returns the table of counts and outcomes for each candidate in v,
 // a result of the vote r, in the language of f.
-func NewFigures(f widget.Frame, r *meeting.Round, v tally.Verdict) Figures {
+func NewResultTable(f widget.Frame, r *meeting.Round, v tally.Verdict) ResultTable {
 	result := r.ResultTable(ballot.Wording{Speaker: f, Number: strconv.Itoa}, v)
-	return Figures{result, v.Names, paper.GroupLabels(f, r.Groups)}
+	return ResultTable{result, v.Names, paper.GroupLabels(f, r.Groups)}
 }
 
 // Names returns the candidates' names, in the order of the rows of the result
 // table.
-func (t Figures) Names() []string {
+func (t ResultTable) Names() []string {
 	names := make([]string, len(t.names))
 	for i, n := range t.names {
 		names[i] = n.Name
@@ -41,13 +41,13 @@ func (t Figures) Names() []string {
 
 // Row returns the row of the result table for the candidate n, who must be in
 // the table.
-func (t Figures) Row(n tally.NameResult) ballot.Row {
+func (t ResultTable) Row(n tally.NameResult) ballot.Row {
 	return t.Rows[slices.IndexFunc(t.names, func(x tally.NameResult) bool { return x.Name == n.Name })]
 }
 
 // NameWithGroupNumeral returns the candidate's name, preceded by the numeral of
 // their group on the ballot paper if they are in one.
-func (t Figures) NameWithGroupNumeral(n tally.NameResult) string {
+func (t ResultTable) NameWithGroupNumeral(n tally.NameResult) string {
 	i := slices.IndexFunc(t.names, func(x tally.NameResult) bool { return x.Name == n.Name })
 	if i < 0 || i >= len(t.groups) {
 		return n.Name
@@ -57,7 +57,7 @@ func (t Figures) NameWithGroupNumeral(n tally.NameResult) string {
 
 // GroupLegend returns a line that lists the numeral and name of each group of
 // candidates. It returns "" if there are no groups.
-func (t Figures) GroupLegend() string {
+func (t ResultTable) GroupLegend() string {
 	var groups []string
 	for _, g := range t.groups {
 		if g.IsFirst {
@@ -70,14 +70,14 @@ func (t Figures) GroupLegend() string {
 // figureSeparator separates the figures of one row on a slide, and their titles.
 const figureSeparator = " · "
 
-// withDetailedFigures adds each candidate's numbers to the result slide p, if
+// addDetailedVoteCountsToSlide adds each candidate's numbers to the result slide p, if
 // the result has several for each candidate, such as one count for each grade.
 // It also adds a line that says what the numbers are. The rows of p must match
 // names. For any other result, it returns p unchanged.
-func (n pictureBuilder) withDetailedFigures(
+func (n pictureBuilder) addDetailedVoteCountsToSlide(
 	p Picture, r *meeting.Round, v tally.Verdict, names []tally.NameResult,
 ) Picture {
-	figures := NewFigures(n.Frame, r, v)
+	figures := NewResultTable(n.Frame, r, v)
 	if !figures.Detailed {
 		return p
 	}
@@ -106,15 +106,17 @@ func (n pictureBuilder) withDetailedFigures(
 	return p
 }
 
-// stageOrTablePicture returns the slide for one stage in the count of the declared
+// countStageOrResultSlide returns the slide for one stage in the count of the declared
 // vote r, numbered from 1. If there is no such stage, it returns the result table.
-func (n pictureBuilder) stageOrTablePicture(r *meeting.Round, number int) Picture {
-	stages := NewFigures(n.Frame, r, r.Verdict).Stages
+func (n pictureBuilder) countStageOrResultSlide(r *meeting.Round, number int) Picture {
+	stages := NewResultTable(n.Frame, r, r.Verdict).Stages
 	if number < 1 || number > len(stages) {
 		return n.resultTablePicture(r)
 	}
 	stage := stages[number-1]
-	p := Picture{State: "result", Heading: n.voteHeading(r), Details: []string{StageHeading(n.Frame, stages, number)}}
+	p := Picture{
+		State: "result", Heading: n.voteHeading(r), Details: []string{CountStageHeading(n.Frame, stages, number)},
+	}
 	for _, line := range stage.Rows {
 		row := Row{Name: line.Name, Value: line.Figure}
 		if line.Change != "" {
@@ -135,8 +137,8 @@ func (n pictureBuilder) stageOrTablePicture(r *meeting.Round, number int) Pictur
 	return p
 }
 
-// StageHeading returns the heading for one stage of a count that has several,
+// CountStageHeading returns the heading for one stage of a count that has several,
 // with the stage's number and title. number counts from 1.
-func StageHeading(f widget.Frame, stages []ballot.Stage, number int) string {
+func CountStageHeading(f widget.Frame, stages []ballot.Stage, number int) string {
 	return f.T(text.StageHeading, number, len(stages), stages[number-1].Title)
 }

@@ -26,7 +26,7 @@ func VoteHeading(f widget.Frame, r *meeting.Round) string {
 	case r.Amends != "":
 		return f.T(text.AmendmentHead, r.Subject)
 	case r.Title == "" || r.Number == 1:
-		return text.OneLine(r.Subject)
+		return text.PlainTextOnOneLine(r.Subject)
 	}
 	return r.Subject + " · " + f.T(text.RoundNumber, r.Number)
 }

@@ -58,10 +58,10 @@ var (
 	}
 )
 
-// LeftBehind returns a warning that confidential unfinished business was not
+// ConfidentialNotCarriedOverWarning returns a warning that confidential unfinished business was not
 // copied to the next meeting, with the counts from left. It returns "" if all
 // counts are zero.
-func LeftBehind(speaker lang.Speaker, left meeting.LeftBehind) string {
+func ConfidentialNotCarriedOverWarning(speaker lang.Speaker, left meeting.LeftBehind) string {
 	if left == (meeting.LeftBehind{}) {
 		return ""
 	}

@@ -61,10 +61,10 @@ var appointedTexts = map[meeting.Role]lang.Text{
 	meeting.Secretary: {"Thư ký là %s.", "%s will take the minutes."},
 }
 
-// Appointed returns a sentence for each event payload in bodies that appoints
+// DescribeOfficerAppointments returns a sentence for each event payload in bodies that appoints
 // an officer, such as the chair or the secretary. Each sentence names the
 // person and the role.
-func Appointed(l lang.Lang, bodies []meeting.Body) (sentences []string) {
+func DescribeOfficerAppointments(l lang.Lang, bodies []meeting.Body) (sentences []string) {
 	for _, body := range bodies {
 		if b, ok := body.(meeting.OfficerAdded); ok {
 			sentences = append(sentences, appointedTexts[b.Role].In(l, b.Person.Name))

@@ -29,6 +29,6 @@ func WithoutMarkup(s string) string {
 	return strings.Join(lines, "\n")
 }
 
-// OneLine converts the formatted text s to plain text on a single line, for a
+// PlainTextOnOneLine converts the formatted text s to plain text on a single line, for a
 // title or a row of a list.
-func OneLine(s string) string { return strings.ReplaceAll(WithoutMarkup(s), "\n", " ") }
+func PlainTextOnOneLine(s string) string { return strings.ReplaceAll(WithoutMarkup(s), "\n", " ") }

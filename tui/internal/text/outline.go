@@ -64,11 +64,11 @@ func ItemNumber(m *meeting.Meeting, it *meeting.Item) string {
 	return it.ShownNumber() // the item or one above it has no number
 }
 
-// ItemPosition returns a label such as "Item 3 / 7" for the position of an
+// ItemPositionLabel returns a label such as "Item 3 / 7" for the position of an
 // agenda item. withTotal is the format for that label, and takes the item's
 // number and the last number. If the items are not numbered from 1, the label
 // omits the total. It is "" if the item has no number.
-func ItemPosition(s lang.Speaker, withTotal lang.Text, m *meeting.Meeting, it *meeting.Item) string {
+func ItemPositionLabel(s lang.Speaker, withTotal lang.Text, m *meeting.Meeting, it *meeting.Item) string {
 	number := ItemNumber(m, it)
 	switch last := lastItemNumber(m); {
 	case number == "":
@@ -99,12 +99,12 @@ func lastItemNumber(m *meeting.Meeting) int {
 	return count
 }
 
-// ItemPath returns an agenda item's heading preceded by those of its parents,
+// ItemHeadingWithParents returns an agenda item's heading preceded by those of its parents,
 // such as "2. Reports › a) Finance". This distinguishes items with the same
 // name.
-func ItemPath(m *meeting.Meeting, it *meeting.Item) string {
+func ItemHeadingWithParents(m *meeting.Meeting, it *meeting.Item) string {
 	if parent := m.Parent(it); parent != nil {
-		return ItemPath(m, parent) + " › " + it.Heading()
+		return ItemHeadingWithParents(m, parent) + " › " + it.Heading()
 	}
 	return it.Heading()
 }

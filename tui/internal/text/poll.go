@@ -149,8 +149,8 @@ var PollSides = map[tally.Mark]lang.Text{
 	tally.None:     {"không có ý kiến", "abstaining"},
 }
 
-// DescribeSplit formats the votes for, against and abstaining in s, as in "70
+// DescribeVotesPerAnswer formats the votes for, against and abstaining in s, as in "70
 // for, 30 against". It omits an answer that has no votes.
-func DescribeSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {
+func DescribeVotesPerAnswer(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {
 	return paper.DescribeVoteSplit(l, w, s)
 }

@@ -217,7 +217,8 @@ func RosterCounts(l lang.Speaker, p roster.Plan) string {
 		parts = append(parts, l.T(RosterOut, n, strings.Join(reasons, ", ")))
 	}
 	if p.ListedStake > 0 {
-		return strings.TrimSpace(strings.Join(parts, ", ") + ". " + DescribeStakeSum(l, p.Weighting, p.ListedStake) +
+		return strings.TrimSpace(strings.Join(parts, ", ") + ". " +
+			DescribeListedStakesAgainstTotal(l, p.Weighting, p.ListedStake) +
 			" " + l.T(p.Weighting.RoundingSentence()))
 	}
 	return strings.Join(parts, ", ")

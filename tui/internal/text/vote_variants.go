@@ -43,20 +43,20 @@ var openVoteTexts = map[lang.Text]lang.Text{
 	},
 }
 
-// ForMethod adapts w, a text written for a secret ballot, to the voting method
+// AdaptToVotingMethod adapts w, a text written for a secret ballot, to the voting method
 // m. For an open vote, such as a show of hands, it returns the version that
 // does not mention ballot papers, if there is one. Otherwise it returns w.
-func ForMethod(m meeting.Method, w lang.Text) lang.Text {
+func AdaptToVotingMethod(m meeting.Method, w lang.Text) lang.Text {
 	if open, ok := openVoteTexts[w]; ok && !m.Secret() {
 		return open
 	}
 	return w
 }
 
-// ForElection takes a text about the winners of an award and returns the
+// AdaptToElection takes a text about the winners of an award and returns the
 // equivalent text for an election. It returns w unchanged if there is no
 // equivalent.
-func ForElection(w lang.Text) lang.Text {
+func AdaptToElection(w lang.Text) lang.Text {
 	if election, ok := electionTexts[w]; ok {
 		return election
 	}

@@ -122,10 +122,10 @@ var Roundings = map[meeting.Rounding]lang.Text{
 	meeting.RoundNearest: {"làm tròn đến số gần nhất", "round to the nearest"},
 }
 
-// DescribeStakeSum returns a sentence that states sum, the shares or floor area
+// DescribeListedStakesAgainstTotal returns a sentence that states sum, the shares or floor area
 // that the listed members own together. If w gives the expected total, the
 // sentence also says whether sum matches it, falls short or exceeds it.
-func DescribeStakeSum(l lang.Speaker, w meeting.Weighting, sum meeting.Stake) string {
+func DescribeListedStakesAgainstTotal(l lang.Speaker, w meeting.Weighting, sum meeting.Stake) string {
 	listed, total := w.Measure.FormatWithUnit(sum), w.Total.Format(l.Speaks())
 	switch {
 	case w.Total == 0:
@@ -143,11 +143,11 @@ func DescribeVotes(l lang.Speaker, w meeting.Weighting, v meeting.Votes) string 
 	return l.T(NumberOfVotes, w.FormatVotes(l.Speaks(), v))
 }
 
-// DescribeQuorumFigures returns two phrases about attendance at a meeting whose
+// DescribeMembersAndVotesAttending returns two phrases about attendance at a meeting whose
 // members have different numbers of votes: how many members attend, and how
 // many votes they have. deciding is the phrase for whichever of the two the
 // quorum q is measured in.
-func DescribeQuorumFigures(l lang.Speaker, w meeting.Weighting, q meeting.Quorum) (deciding, other string) {
+func DescribeMembersAndVotesAttending(l lang.Speaker, w meeting.Weighting, q meeting.Quorum) (deciding, other string) {
 	members, votes := l.T(MembersAttending, q.Present+int(q.Represented), q.Members), ""
 	if v, in := q.Votes, l.Speaks(); v.All > 0 {
 		votes = l.T(VotesAttending, w.FormatVotes(in, v.Counted()), w.FormatVotes(in, v.All),

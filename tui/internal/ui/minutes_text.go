@@ -19,11 +19,11 @@ func (c *Context) CheckMinutesEditable() error {
 	return nil
 }
 
-// NoteDraft returns the autosaved draft of the note on an agenda item or
+// AutosavedNoteDraft returns the autosaved draft of the note on an agenda item or
 // speech, or "" if there is none. It also takes the note as it is now in the
 // meeting record. If another device may have changed that note in the meantime,
 // the result contains both texts.
-func (c *Context) NoteDraft(id meeting.ID, recorded string) string {
+func (c *Context) AutosavedNoteDraft(id meeting.ID, recorded string) string {
 	draft := c.Draft(NoteDraftKey(id))
 	shared := c.Machine != "" || c.Helpers[meeting.NotesSeat] != ""
 	if shared && draft != "" && !strings.Contains(draft, recorded) {
@@ -44,9 +44,9 @@ func (c *Context) itemMinutesSection(it *meeting.Item) (state paper.SectionState
 	return state, slices.IndexFunc(state.Entries, func(e paper.EntryState) bool { return e.Key.IsText() && !e.Omit })
 }
 
-// FirstTypedPassage returns the first passage that the secretary wrote in the minutes
+// FirstTypedMinutesText returns the first passage that the secretary wrote in the minutes
 // for an agenda item, or "" if there is none.
-func (c *Context) FirstTypedPassage(it *meeting.Item) string {
+func (c *Context) FirstTypedMinutesText(it *meeting.Item) string {
 	state, at := c.itemMinutesSection(it)
 	if at < 0 {
 		return ""
@@ -54,10 +54,10 @@ func (c *Context) FirstTypedPassage(it *meeting.Item) string {
 	return strings.Join(state.Entries[at].Lines, "\n")
 }
 
-// EditOfFirstTypedPassage returns the event payload that replaces the first passage that
+// EventReplacingFirstTypedMinutesText returns the event payload that replaces the first passage that
 // the secretary wrote in the minutes for an agenda item. If there is none, the
 // payload adds the text at the end of the item.
-func (c *Context) EditOfFirstTypedPassage(it *meeting.Item, content string) meeting.MinutesEdited {
+func (c *Context) EventReplacingFirstTypedMinutesText(it *meeting.Item, content string) meeting.MinutesEdited {
 	state, at := c.itemMinutesSection(it)
 	if at < 0 {
 		at = len(state.Entries)
@@ -81,7 +81,7 @@ func (c *Context) NewMinutesSentenceForm(it *meeting.Item, field dialog.Field, c
 				return nil, err
 			}
 		}
-		return c.EditOfFirstTypedPassage(it, v[0]), nil
+		return c.EventReplacingFirstTypedMinutesText(it, v[0]), nil
 	})
-	return form.WithDraft(NoteDraftKey(it.ID), c.NoteDraft(it.ID, c.FirstTypedPassage(it)))
+	return form.WithDraft(NoteDraftKey(it.ID), c.AutosavedNoteDraft(it.ID, c.FirstTypedMinutesText(it)))
 }

@@ -51,10 +51,10 @@ type StripInput struct {
 	Private bool
 }
 
-// PlaceholderStrip returns the control strip, the three rows below the
+// ControlStripForHiddenContent returns the control strip, the three rows below the
 // audience's slide, for content that is too long or too private to appear
 // there. It tells the user how to see that content.
-func PlaceholderStrip(f Frame, title string) Strip {
+func ControlStripForHiddenContent(f Frame, title string) Strip {
 	return Strip{Title: title, Line: f.RenderTone(Plain, f.T(text.StripNeedsF9))}
 }
 
@@ -170,7 +170,7 @@ func (p Page) Strip(f Frame, name string) Strip {
 	s := Strip{Title: p.controlStripTitle(f, name)}
 	switch list := p.List; {
 	case p.DrawBody != nil:
-		return PlaceholderStrip(f, s.Title)
+		return ControlStripForHiddenContent(f, s.Title)
 	case list.Cursor >= 0 && list.Cursor < list.Len:
 		s.Position, s.Line = FormatPosition(list.Cursor, list.Len), list.selectedRowAsLine(f)
 	case len(p.Intro) > 0:

@@ -143,7 +143,7 @@ func (a *Screen) progressSummary(c *ui.Context) widget.Summary {
 		return widget.Summary{Extra: text.Capitalise(c.T(text.EndPlanned, expected, planned))}
 	default:
 		return widget.Summary{
-			Text: text.ItemPosition(c, text.ItemOf, c.Meeting, it), Extra: c.T(text.EndPlanned, expected, planned),
+			Text: text.ItemPositionLabel(c, text.ItemOf, c.Meeting, it), Extra: c.T(text.EndPlanned, expected, planned),
 		}
 	}
 }
@@ -159,7 +159,7 @@ func writeUpSummary(c *ui.Context) widget.Summary {
 	case m.Phase() == meeting.Planned:
 		summary.Text = text.Capitalise(c.T(text.NotBegun))
 	case it != nil:
-		summary.Text = text.ItemPosition(c, text.ItemOf, m, it)
+		summary.Text = text.ItemPositionLabel(c, text.ItemOf, m, it)
 	}
 	return summary
 }
@@ -220,7 +220,7 @@ func textPassage(c *ui.Context, it *meeting.Item) widget.Passage {
 	}
 	for _, d := range c.Meeting.Decisions {
 		if d.Item == it.ID && d.Struck == "" {
-			lines = append(lines, text.OneLine(paper.DecisionText(c.Meeting, d)))
+			lines = append(lines, text.PlainTextOnOneLine(paper.DecisionText(c.Meeting, d)))
 		}
 	}
 	if len(lines) > maxLines {

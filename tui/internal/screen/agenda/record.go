@@ -45,7 +45,7 @@ func confirmItemRemoval(c *ui.Context, items []*meeting.Item, record request.Req
 			effects = append(effects, c.T(text.ItemLosesNote, it.Name))
 		}
 		for _, motion := range it.Submissions {
-			effects = append(effects, c.T(text.ItemLosesMotion, it.Name, text.OneLine(motion.Question)))
+			effects = append(effects, c.T(text.ItemLosesMotion, it.Name, text.PlainTextOnOneLine(motion.Question)))
 		}
 	}
 	if effects == nil {

@@ -56,7 +56,7 @@ func DescribeProxyOrPostalVote(f widget.Frame, m *meeting.Meeting, h meeting.Hol
 	if holder := m.PartyName(h.Holder); holder != "" {
 		parts = append(parts, f.T(text.HeldBy, holder))
 	}
-	parts = append(parts, ui.OrZero(m.Item(h.Item)).Name, text.OneLine(ui.OrZero(m.Round(h.Round)).Subject))
+	parts = append(parts, ui.OrZero(m.Item(h.Item)).Name, text.PlainTextOnOneLine(ui.OrZero(m.Round(h.Round)).Subject))
 	return ui.JoinParts(parts...)
 }
 

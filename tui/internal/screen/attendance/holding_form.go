@@ -263,8 +263,8 @@ func votingInstructionQuestions(c *ui.Context, firstFieldIndex int) []holdingQue
 	}
 	choices := []lang.Text{text.HolderChooses, text.InstructedFor, text.InstructedAgainst, text.InstructedNeither}
 	for _, subject := range c.Meeting.InstructionSubjects() {
-		label := lang.Same(widget.Truncate(text.OneLine(subject.Text), maxLabelWidth))
-		q := ui.ChoiceQuestion(label, text.OneLine(subject.Text), choices, text.HolderChooses,
+		label := lang.Same(widget.Truncate(text.PlainTextOnOneLine(subject.Text), maxLabelWidth))
+		q := ui.ChoiceQuestion(label, text.PlainTextOnOneLine(subject.Text), choices, text.HolderChooses,
 			func(choice lang.Text) string { return c.T(choice) },
 			func(h *proxyOrPostalAnswers, choice lang.Text) {
 				if mark, ok := marks[choice]; ok && h.isInstructed {

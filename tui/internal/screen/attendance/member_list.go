@@ -49,7 +49,7 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 				return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 			}
 			appointments := roster.OfficerAppointmentsFromImport(c.Meeting, bodies, c.NewID)
-			messages := text.Appointed(c.Lang, appointments)
+			messages := text.DescribeOfficerAppointments(c.Lang, appointments)
 			report := func(c *ui.Context) request.Request {
 				return ui.Notify{Text: strings.Join(append([]string{importSummary(c, plan, r.Left)}, messages...), " ")}
 			}
@@ -63,7 +63,7 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 func importSummary(c *ui.Context, plan roster.Plan, left []roster.Left) string {
 	summary := c.T(text.RosterImported, plan.Count(roster.New), plan.Count(roster.Changed))
 	if plan.ListedStake > 0 {
-		summary += " " + text.DescribeStakeSum(c, plan.Weighting, plan.ListedStake)
+		summary += " " + text.DescribeListedStakesAgainstTotal(c, plan.Weighting, plan.ListedStake)
 	}
 	switch {
 	case len(left) == 0:

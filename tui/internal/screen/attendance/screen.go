@@ -262,7 +262,7 @@ func recordNewMember(c *ui.Context, b meeting.Body) (request.Request, error) {
 	if err != nil || len(appointments) == 0 {
 		return record, err
 	}
-	report := ui.Notify{Text: strings.Join(text.Appointed(c.Lang, appointments), " ")}
+	report := ui.Notify{Text: strings.Join(text.DescribeOfficerAppointments(c.Lang, appointments), " ")}
 	return ui.RecordAll{Bodies: append(bodies, appointments...), Then: report}, nil
 }
 

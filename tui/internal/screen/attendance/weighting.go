@@ -117,7 +117,7 @@ func recordMemberWithStake(
 func weightedQuorumSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	const barLength = 1000 // billions of shares may not fit in an int
 	summary, w := widget.Summary{Outcome: quorumStatusLabel(c, q)}, c.Meeting.Weighting
-	summary.Text, summary.Extra = text.DescribeQuorumFigures(c, w, q)
+	summary.Text, summary.Extra = text.DescribeMembersAndVotesAttending(c, w, q)
 	v := q.Votes
 	switch {
 	case q.Stated || q.Undecided:
@@ -143,7 +143,7 @@ func addVotesColumnAndTotals(c *ui.Context, p *widget.Page) {
 	w, plainRow := c.Meeting.Weighting, p.List.Row
 	sum, missing := c.Meeting.ListedStake()
 	lines := []widget.Span{widget.Plain.Span(ui.JoinParts(text.Capitalise(p.Summary.Extra), c.T(text.DoorKeyTip)))}
-	line := text.DescribeStakeSum(c, w, sum)
+	line := text.DescribeListedStakesAgainstTotal(c, w, sum)
 	switch {
 	case missing > 0:
 		lines = append(lines, widget.Warning.Span(line+" "+c.T(text.StakesMissing, int(missing))))

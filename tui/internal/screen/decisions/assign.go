@@ -35,5 +35,5 @@ func assignDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
 	}, func(v []string) (meeting.Body, error) {
 		due, err := text.ParseDueDate(c.Locale, v[2], c.MeetingTime())
 		return meeting.TaskGiven{ID: t.ID, Decision: d.ID, Owner: v[0], With: v[1], Due: due}, err
-	}).WithSubject(text.OneLine(paper.DecisionText(c.Meeting, d)))
+	}).WithSubject(text.PlainTextOnOneLine(paper.DecisionText(c.Meeting, d)))
 }

@@ -230,7 +230,7 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 			mark, owner, due = "", cmp.Or(owner, placeholder), cmp.Or(due, placeholder)
 		}
 		rows = append(rows, widget.Row{
-			Cells: []string{mark, strconv.Itoa(i + 1), text.OneLine(x.Text), owner, due}, Dim: x.Done,
+			Cells: []string{mark, strconv.Itoa(i + 1), text.PlainTextOnOneLine(x.Text), owner, due}, Dim: x.Done,
 		})
 	}
 	p.Summary.Text = c.T(text.ActionsOpen, open, len(rows))

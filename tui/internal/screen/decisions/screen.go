@@ -232,7 +232,7 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 	row := func(i int) widget.Row {
 		x := c.Meeting.Decisions[i]
 		return widget.Row{
-			Cells:      []string{decisionNumber(x), text.OneLine(paper.DecisionText(c.Meeting, x))},
+			Cells:      []string{decisionNumber(x), text.PlainTextOnOneLine(paper.DecisionText(c.Meeting, x))},
 			SecondLine: secondLine(x),
 			Dim:        x.Struck != "",
 		}

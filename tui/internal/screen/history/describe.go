@@ -161,7 +161,7 @@ func (d describer) formatSummary(b meeting.Body, details eventDetails) string {
 		summary = d.T(text.QuotedEvent, summary)
 	}
 	if details.subject != "" && (!d.inStrip || !quotesAction(b)) {
-		return d.T(text.About, summary, text.OneLine(details.subject))
+		return d.T(text.About, summary, text.PlainTextOnOneLine(details.subject))
 	}
 	return summary
 }

@@ -96,13 +96,13 @@ func (d describer) describeLocationInMinutes(key meeting.EntryKey, orders []meet
 	case meeting.HeadingKey(meeting.SectionID(rest)):
 		return d.sectionName(meeting.SectionID(rest))
 	case meeting.VoteKey(id), meeting.MotionKey(id):
-		return text.OneLine(d.roundName(id))
+		return text.PlainTextOnOneLine(d.roundName(id))
 	case meeting.SpeechKey(id):
 		return speechByID(d.m, id).Speaker
 	case meeting.DecisionKey(id):
-		return text.OneLine(d.decisionText(id))
+		return text.PlainTextOnOneLine(d.decisionText(id))
 	case meeting.ActionKey(id):
-		return text.OneLine(directiveByID(d.m, id).Text)
+		return text.PlainTextOnOneLine(directiveByID(d.m, id).Text)
 	}
 	ordered := findOrZero(orders, func(o meeting.SectionOrder) bool { return slices.Contains(o.Keys, key) })
 	return cmp.Or(

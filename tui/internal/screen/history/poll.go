@@ -18,9 +18,9 @@ func (d describer) pollDetails(body meeting.Body) eventDetails {
 	describe := func(candidate meeting.ID, s meeting.Split) func() string {
 		return func() string {
 			if r.Title == "" {
-				return text.DescribeSplit(d, r.Weighting, s)
+				return text.DescribeVotesPerAnswer(d, r.Weighting, s)
 			}
-			return candidateName(d.m, r.ID, candidate) + ": " + text.DescribeSplit(d, r.Weighting, s)
+			return candidateName(d.m, r.ID, candidate) + ": " + text.DescribeVotesPerAnswer(d, r.Weighting, s)
 		}
 	}
 	switch b := body.(type) {

@@ -80,7 +80,7 @@ func restoreMinutesTextDialog(c *ui.Context, versions []meeting.Version, then re
 func versionLabel(c *ui.Context, number int, v meeting.Version) string {
 	words := strings.Join(versionLines(c.Meeting, v), "\n")
 	if !c.VisibleToRoom {
-		return text.OneLine(words)
+		return text.PlainTextOnOneLine(words)
 	}
 	place := describer{Frame: c.Frame, m: c.Meeting, current: c.Meeting}.describeLocationInMinutes(v.Key, nil)
 	return ui.JoinParts(strconv.Itoa(number), place, c.T(text.StripHidden, len(strings.Fields(words))))

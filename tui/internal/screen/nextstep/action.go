@@ -275,12 +275,12 @@ func noQuorumStep(c *ui.Context) (lang.Text, handler) {
 // none, the handler asks for the wording.
 func putMotionStep(c *ui.Context, due meeting.Due) (lang.Text, handler) {
 	if due.Round != nil {
-		return c.Literal(text.DueAgain, text.OneLine(due.Round.Subject)), func() request.Request {
+		return c.Literal(text.DueAgain, text.PlainTextOnOneLine(due.Round.Subject)), func() request.Request {
 			return vote.PutAgain(c, due.Round)
 		}
 	}
 	if due.Motion != nil {
-		return c.Literal(text.DueMotion, text.OneLine(due.Motion.Question)), func() request.Request {
+		return c.Literal(text.DueMotion, text.PlainTextOnOneLine(due.Motion.Question)), func() request.Request {
 			return vote.PutSubmission(c, due.Item, due.Motion)
 		}
 	}

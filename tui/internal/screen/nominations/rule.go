@@ -246,13 +246,13 @@ func tieBreakQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		if w == anyWay {
 			return c.T(text.TiesAny)
 		}
-		return c.T(text.ForMethod(r.Method, text.Ways[w]))
+		return c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w]))
 	}
 	offered := slices.DeleteFunc(meeting.Ways(), func(w meeting.Way) bool {
 		return w != current && !slices.Contains(c.Meeting.WaysFor(n.Office), w)
 	})
 	choices := append([]meeting.Way{anyWay}, offered...)
-	return ui.ChoiceQuestion(text.ForMethod(r.Method, text.TiesLabel), "", choices, current, name,
+	return ui.ChoiceQuestion(text.AdaptToVotingMethod(r.Method, text.TiesLabel), "", choices, current, name,
 		func(n *meeting.NewTitle, w meeting.Way) {
 			n.Rule.Ties = nil
 			if w != anyWay {

@@ -368,7 +368,7 @@ func AmendAction(c *ui.Context) ui.Action {
 // nothing to them.
 func previousMinutesCorrectionForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	prefix := text.MinutesCorrected(c.Locale, it.Name)
-	return c.NewMinutesSentenceForm(it, dialog.Field{Value: cmp.Or(c.FirstTypedPassage(it), prefix)},
+	return c.NewMinutesSentenceForm(it, dialog.Field{Value: cmp.Or(c.FirstTypedMinutesText(it), prefix)},
 		func(s string) error {
 			if strings.TrimSpace(s) == strings.TrimSpace(prefix) {
 				return &meeting.Refusal{Why: meeting.ErrEmpty}

@@ -34,7 +34,7 @@ func unrecordedSpeechItemPicker(c *ui.Context) dialog.Dialog {
 	options := make([]dialog.Option, len(m.Items))
 	for i, it := range m.Items {
 		options[i] = dialog.Option{
-			Label:  text.ItemPath(m, it),
+			Label:  text.ItemHeadingWithParents(m, it),
 			Result: ui.BuildDialog(func() dialog.Dialog { return unrecordedSpeechSpeakerPicker(c, it.ID) }),
 		}
 	}

@@ -37,7 +37,7 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
 	}
 	return editor.NewNoteDialog(editor.Note{
 		Title: sp.Speaker, Recorded: original, Submit: submit,
-		DraftKey: ui.NoteDraftKey(id), Draft: c.NoteDraft(id, original),
+		DraftKey: ui.NoteDraftKey(id), Draft: c.AutosavedNoteDraft(id, original),
 	})
 }
 

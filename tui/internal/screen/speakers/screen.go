@@ -273,7 +273,7 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 	p := widget.Page{List: widget.NewTable(columns, rows, s.cursor.Index), RowName: sp.Speaker, DetailHeight: 2}
 	p.List.ExpandCursorRow, p.Detail = true, []widget.Passage{c.NotePassage(sp.Note)}
 	if it := c.Meeting.Item(sp.Item); it != nil && !sp.Added.IsZero() {
-		under := c.T(text.About, c.T(text.UnderItem), text.ItemPath(c.Meeting, it))
+		under := c.T(text.About, c.T(text.UnderItem), text.ItemHeadingWithParents(c.Meeting, it))
 		p.Detail = append(p.Detail, widget.NewPassage(widget.Faint.Span(under)))
 	}
 	if next != nil {

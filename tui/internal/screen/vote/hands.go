@@ -49,7 +49,7 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		}
 		return recordHandCounts(c, r, votes)
 	}
-	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+text.OneLine(r.Subject), fields, c.Explain, submit).
+	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+text.PlainTextOnOneLine(r.Subject), fields, c.Explain, submit).
 		Inline(func(typed dialog.InlineState) widget.Page { return voteInputPage(c, r, typed) }).
 		Required().
 		KeepRefused(r.Title == "").

@@ -38,7 +38,7 @@ func conflictOfInterestVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog 
 			formatSplitForTyping(c, r, x.Split, tally.None), r.Weighting.FormatVotes(c.Lang, x.Invalid),
 		}, " ")
 	}
-	title := text.Capitalise(c.T(text.InterestedCount)) + ": " + text.OneLine(r.Subject)
+	title := text.Capitalise(c.T(text.InterestedCount)) + ": " + text.PlainTextOnOneLine(r.Subject)
 	return c.NewForm(title, []dialog.Field{held, cast}, func(values []string) (_ meeting.Body, err error) {
 		b := meeting.InterestedCounted{Round: r.ID}
 		if b.Held, err = r.Weighting.ParseVotes(c.Lang, values[0]); err != nil {

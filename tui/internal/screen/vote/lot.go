@@ -29,7 +29,7 @@ func recordDrawnLotAction(c *ui.Context, r *meeting.Round, v tally.Verdict) ui.A
 			people.NameField(c, dialog.Field{Label: text.LotBy}),
 			people.OwnersField(c, dialog.Field{Label: text.SettleWitness}),
 		}
-		title := c.T(text.LotDue, text.OneLine(r.Subject))
+		title := c.T(text.LotDue, text.PlainTextOnOneLine(r.Subject))
 		return c.NewForm(title, fields, func(values []string) (meeting.Body, error) {
 			for i, value := range values[:2] {
 				if value == "" {

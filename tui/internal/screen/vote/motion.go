@@ -139,7 +139,7 @@ func PutItemMotion(c *ui.Context, item *meeting.Item) request.Request {
 // them and x has no mover.
 func putMotionAskingMover(c *ui.Context, x motionInput) request.Request {
 	if movers := moverQuestionsIfUsed(c, x.Motion); movers != nil && x.Mover == "" {
-		return ui.OpenDialog{Dialog: putMotionForm(c, lang.Same(text.OneLine(x.Question)), movers, x)}
+		return ui.OpenDialog{Dialog: putMotionForm(c, lang.Same(text.PlainTextOnOneLine(x.Question)), movers, x)}
 	}
 	return openMotionVote(x.openedEvent())
 }
@@ -359,7 +359,8 @@ func editMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	probe := meeting.MoversCorrected{Round: r.ID, Mover: r.Mover + "x", Seconder: r.Seconder}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+e"}, text.MoversEdit, c.CheckFunc(probe), func() dialog.Dialog {
 		questions := moverQuestions(c, r.Motion)
-		return c.NewForm(text.Capitalise(c.T(text.MoversEdit))+": "+text.OneLine(r.Subject), ui.Fields(questions),
+		return c.NewForm(text.Capitalise(c.T(text.MoversEdit))+": "+text.PlainTextOnOneLine(r.Subject),
+			ui.Fields(questions),
 			func(v []string) (meeting.Body, error) {
 				x, err := ui.ParseAnswers(questions, v, motionInput{})
 				return meeting.MoversCorrected{Round: r.ID, Mover: x.Mover, Seconder: x.Seconder}, err
@@ -380,10 +381,15 @@ func abandonMotionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	states := []meeting.RoundState{meeting.Dropped, meeting.PutOff, meeting.Void}
 	names := ui.Labels(states, func(s meeting.RoundState) string { return c.T(text.MotionEnds[s]) })
 	ifChosen := func(s int) func([]string) bool { return func(v []string) bool { return v[0] == names[s] } }
-	return c.NewForm(c.T(text.MotionEnd)+": "+text.OneLine(r.Subject), []dialog.Field{
+	return c.NewForm(c.T(text.MotionEnd)+": "+text.PlainTextOnOneLine(r.Subject), []dialog.Field{
 		{Label: text.MotionEnd, Choices: names, Value: names[0]},
 		{Label: text.MotionUntil, Hint: c.T(text.MotionUntilHint), ShowIf: ifChosen(1)},
-		{Label: text.Reason, Private: true, Hint: c.T(text.ForMethod(r.Method, text.VoidHint)), ShowIf: ifChosen(2)},
+		{
+			Label:   text.Reason,
+			Private: true,
+			Hint:    c.T(text.AdaptToVotingMethod(r.Method, text.VoidHint)),
+			ShowIf:  ifChosen(2),
+		},
 	}, func(v []string) (meeting.Body, error) {
 		switch state := states[ui.ChoiceIndex(names, v[0])]; state {
 		case meeting.Dropped:

@@ -57,13 +57,13 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 			Private: true,
 		},
 		{
-			Label:  text.ForMethod(t.Rule.Method, text.WrittenLabel),
+			Label:  text.AdaptToVotingMethod(t.Rule.Method, text.WrittenLabel),
 			Value:  "0",
 			Hint:   hint,
 			Hidden: !askWritten,
 		},
 	}
-	title := c.T(text.ForMethod(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
+	title := c.T(text.AdaptToVotingMethod(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
 	if combined != nil {
 		title = c.T(text.RoundOpen)
 		if !q.Unknown.Any() {

@@ -241,7 +241,7 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 	case !final:
 		p.Summary.Text = c.T(text.Provisional, verdict.Returned, *r.Issued)
 	case len(verdict.Names) > 0:
-		remarks = countview.RemarksBelowTable(c.Frame, c.Meeting, r, verdict)
+		remarks = countview.RemarksBelowResultTable(c.Frame, c.Meeting, r, verdict)
 		p.Summary.Badge = verdictBadge(c, r, verdict)
 		if r.State == meeting.Open {
 			p.Summary.Text = c.T(text.NotDeclared)
@@ -280,7 +280,7 @@ func verdictBadge(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Span 
 		return widget.Strong.Span("✗ " + strings.ToUpper(c.T(text.Lost)))
 	case r.Rates() && r.State == meeting.Declared && !r.Unsettled():
 	case v.Status == tally.Tied && r.Settlement == nil:
-		tied := c.T(text.ForMethod(r.Method, text.TiedBadge))
+		tied := c.T(text.AdaptToVotingMethod(r.Method, text.TiedBadge))
 		return widget.Warning.Span("= " + strings.ToUpper(tied))
 	}
 	return widget.Span{}

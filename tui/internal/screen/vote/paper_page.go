@@ -46,12 +46,12 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 		DrawBody: func(f widget.Frame) []string {
 			top := v.paperPageHeader(c, f, r, p, verdict)
 			rest := f.WithSize(f.W-1, f.H-len(top))
-			figures := func() roomview.Figures { return roomview.NewFigures(f, r, verdict) }
+			figures := func() roomview.ResultTable { return roomview.NewResultTable(f, r, verdict) }
 			switch {
 			case err != nil:
 				return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
 			case !roomview.TotalsHidden(r) && !ballot.UsesMajority(r.Rule) && figures().Detailed:
-				return append(top, countview.DrawCandidateFigures(rest, figures(), entry)...)
+				return append(top, countview.DrawCandidateVoteCounts(rest, figures(), entry)...)
 			case !roomview.TotalsHidden(r):
 				return append(top, countview.DrawTally(rest, r, verdict, entry, c.Animation)...)
 			case entry != nil:

@@ -77,7 +77,7 @@ func describeTypedVoteSplit(c *ui.Context, r *meeting.Round, typed string, total
 		return ""
 	}
 	s = addRemainingVotesToSide(s, rest, total)
-	feedback := text.Capitalise(text.DescribeSplit(c, r.Weighting, s)) + "."
+	feedback := text.Capitalise(text.DescribeVotesPerAnswer(c, r.Weighting, s)) + "."
 	if unused := total - s.Sum(); unused > 0 && s.Sum() > 0 {
 		feedback += " " + c.T(text.SplitUnused, r.Weighting.FormatVotes(c.Lang, unused))
 	}
@@ -91,7 +91,7 @@ func (p *pollCursor) splitCardVotesForm(c *ui.Context, r *meeting.Round, card me
 		feedback := describeTypedVoteSplit(c, r, typed, card.Votes)
 		s, rest, err := parseVoteSplit(c, r, typed)
 		if err == nil && !card.FollowsInstructions(addRemainingVotesToSide(s, rest, card.Votes)) {
-			feedback += " " + c.T(text.PollDisobeys, text.DescribeSplit(c, r.Weighting, card.Instructed))
+			feedback += " " + c.T(text.PollDisobeys, text.DescribeVotesPerAnswer(c, r.Weighting, card.Instructed))
 		}
 		return feedback
 	}}
@@ -120,7 +120,7 @@ func (v *Screen) pollTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	if line := r.Poll[v.poll.candidate]; line.Totals != nil {
 		field.Value = formatSplitForTyping(c, r, *line.Totals, line.Rest)
 	}
-	title := c.T(text.PollTotalsOf, r.Weighting.FormatVotes(c.Lang, total), text.OneLine(candidate.Name))
+	title := c.T(text.PollTotalsOf, r.Weighting.FormatVotes(c.Lang, total), text.PlainTextOnOneLine(candidate.Name))
 	return c.NewForm(title, []dialog.Field{field}, func(values []string) (meeting.Body, error) {
 		s, rest, err := parseVoteSplit(c, r, values[0])
 		return meeting.PollTotalled{Round: r.ID, Candidate: candidate.ID, Split: s, Rest: rest}, err

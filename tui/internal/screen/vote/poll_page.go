@@ -51,7 +51,7 @@ func (p *pollCursor) runningTotalsSummary(c *ui.Context, r *meeting.Round) widge
 	}
 	s := widget.Summary{Text: text.Capitalise(c.T(text.Methods[meeting.Poll]))}
 	if known.Sum() > 0 {
-		s.Text = text.DescribeSplit(c, r.Weighting, known)
+		s.Text = text.DescribeVotesPerAnswer(c, r.Weighting, known)
 	}
 	if waiting := r.CountCardsYetToVote(p.candidate); waiting > 0 {
 		s.Extra = c.T(text.PollRemaining, waiting, r.Weighting.FormatVotes(c.Lang, rest))
@@ -106,7 +106,7 @@ func (p *pollCursor) cardTable(c *ui.Context, r *meeting.Round) widget.Table {
 // one side.
 func cardVoteLabel(c *ui.Context, r *meeting.Round, candidate int, card meeting.Card) widget.Span {
 	s, entered := r.CardVotes(candidate, card)
-	answer := widget.Plain.Span("/ " + text.DescribeSplit(c, r.Weighting, s))
+	answer := widget.Plain.Span("/ " + text.DescribeVotesPerAnswer(c, r.Weighting, s))
 	switch card.Votes {
 	case s.For:
 		answer = widget.Good.Span("✓ " + c.T(text.PollSides[tally.Agree]))
@@ -146,7 +146,7 @@ func (p *pollCursor) selectedCardPassage(c *ui.Context, r *meeting.Round) (passa
 		principals = append(principals[:maxNames], c.T(text.OtherUnits, more))
 	}
 	if card.Instructed.Sum() > 0 {
-		instructed := c.T(text.PollInstructed, text.DescribeSplit(c, r.Weighting, card.Instructed))
+		instructed := c.T(text.PollInstructed, text.DescribeVotesPerAnswer(c, r.Weighting, card.Instructed))
 		passage.Lines = append(passage.Lines, widget.Plain.Span(instructed))
 	}
 	if len(principals) > 0 {

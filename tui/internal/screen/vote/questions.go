@@ -30,10 +30,10 @@ func combinedBallotPaperForm(c *ui.Context) dialog.Dialog {
 	var fields []dialog.Field
 	for _, s := range waiting {
 		fields = append(fields, dialog.Field{
-			Label:   lang.Same(text.OneLine(s.Question)),
+			Label:   lang.Same(text.PlainTextOnOneLine(s.Question)),
 			Choices: choices,
 			Value:   choices[0],
-			Hint:    text.OneLine(s.Question),
+			Hint:    text.PlainTextOnOneLine(s.Question),
 		})
 	}
 	fields = append(fields, dialog.Field{

@@ -69,7 +69,7 @@ func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 func declareUnbalancedForm(c *ui.Context, r *meeting.Round, body meeting.RoundDeclared) dialog.Dialog {
 	hint := c.T(text.UnbalancedHint, text.FormatImbalances(c.Lang, body.Verdict.Problems))
 	fields := []dialog.Field{{Label: text.ChairReason, Private: true, Hint: hint}}
-	title := c.T(text.Declare) + ": " + text.OneLine(r.Subject)
+	title := c.T(text.Declare) + ": " + text.PlainTextOnOneLine(r.Subject)
 	return dialog.NewForm(title, fields, c.Explain, func(val []string) (request.Request, error) {
 		body.Reason = val[0]
 		if body.Reason == "" {

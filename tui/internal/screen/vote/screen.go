@@ -383,7 +383,7 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 	}
 	id := c.NewID()
 	body := meeting.RoundOpened{ID: id, Title: item.title.ID}
-	name := text.ForMethod(item.title.Rule.Method, text.RoundOpen)
+	name := text.AdaptToVotingMethod(item.title.Rule.Method, text.RoundOpen)
 	begin := ui.DialogAction([]string{"enter"}, name, c.CheckFunc(body), func() dialog.Dialog {
 		return OpenRoundForm(c, item.title, body, true)
 	}).AsStep(meeting.Due{Duty: meeting.OpenVote, Title: item.title})
@@ -396,7 +396,7 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 // result, after asking for a reason. A motion with no votes entered can be
 // withdrawn or postponed instead.
 func (v *Screen) voidAction(c *ui.Context, r *meeting.Round) ui.Action {
-	name := text.ForMethod(r.Method, text.RoundVoid)
+	name := text.AdaptToVotingMethod(r.Method, text.RoundVoid)
 	switch { // an open vote is stopped rather than voided
 	case r.State == meeting.Declared, r.State == meeting.Void:
 	case r.Title == "" && !r.Counted() && !r.IsQuestion():
@@ -412,12 +412,12 @@ func (v *Screen) voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 			if isOpenMotion && !r.Counted() {
 				return abandonMotionForm(c, r)
 			}
-			hint := text.ForMethod(r.Method, text.VoidHint)
+			hint := text.AdaptToVotingMethod(r.Method, text.VoidHint)
 			if isOpenMotion {
 				hint = text.VotedHint
 			}
 			fields := []dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(hint)}}
-			subject := text.OneLine(r.Subject)
+			subject := text.PlainTextOnOneLine(r.Subject)
 			if r.State == meeting.Open { // every vote on a combined ballot paper ends with it
 				subject = roomview.VoteHeading(c.Frame, c.Meeting.Pile(r))
 			}
@@ -446,9 +446,9 @@ func outcomeSummary(c *ui.Context, r *meeting.Round) string {
 	v := r.Verdict
 	format := func(w lang.Text, n ...any) string {
 		if t := c.Meeting.Title(r.Title); t != nil && t.Office != meeting.Award {
-			w = text.ForElection(w)
+			w = text.AdaptToElection(w)
 		}
-		return c.T(text.ForMethod(r.Method, w), n...)
+		return c.T(text.AdaptToVotingMethod(r.Method, w), n...)
 	}
 	switch {
 	case r.Title == "" && r.Stated != nil:

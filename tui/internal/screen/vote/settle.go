@@ -44,7 +44,7 @@ func (v *Screen) settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Ro
 		label = text.RunOffOpen
 	}
 	options := []dialog.Option{{
-		Label:          text.Capitalise(c.T(text.ForMethod(t.Rule.Method, label))),
+		Label:          text.Capitalise(c.T(text.AdaptToVotingMethod(t.Rule.Method, label))),
 		DisabledReason: c.RefusalText(nextRound),
 		Result:         ui.OpenDialog{Dialog: OpenRoundForm(c, t, nextRound, true)},
 	}}
@@ -66,12 +66,12 @@ func (v *Screen) settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Ro
 			continue
 		}
 		options = append(options, dialog.Option{
-			Label:          text.Capitalise(c.T(text.ForMethod(r.Method, text.Ways[w]))),
+			Label:          text.Capitalise(c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w]))),
 			DisabledReason: c.RefusalText(v.trialSettlement(c, r, w)),
 			Result:         ui.OpenDialog{Dialog: v.settlementForm(c, r, w)},
 		})
 	}
-	return dialog.NewPick(c.T(text.SettleName)+": "+text.OneLine(r.Subject), options, nil).StartAtEnabled()
+	return dialog.NewPick(c.T(text.SettleName)+": "+text.PlainTextOnOneLine(r.Subject), options, nil).StartAtEnabled()
 }
 
 // trialSettlement returns a placeholder event payload for checking whether the
@@ -143,20 +143,21 @@ func (v *Screen) settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) 
 	if w == meeting.Lot {
 		fields = append(fields, people.OwnersField(c, dialog.Field{Label: text.SettleWitness}))
 	}
-	return c.NewForm(c.T(text.ForMethod(r.Method, text.Ways[w])), fields, func(val []string) (meeting.Body, error) {
-		b.Chosen, names = nil, val[:n]
-		for i, chosen := range val[:n] {
-			if chosen == "" {
-				return nil, &dialog.FieldError{Field: i, Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
+	return c.NewForm(c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w])), fields,
+		func(val []string) (meeting.Body, error) {
+			b.Chosen, names = nil, val[:n]
+			for i, chosen := range val[:n] {
+				if chosen == "" {
+					return nil, &dialog.FieldError{Field: i, Err: &meeting.Refusal{Why: meeting.ErrEmpty}}
+				}
+				b.Chosen = append(b.Chosen, ids[ui.ChoiceIndex(r.Verdict.Tied, chosen)])
 			}
-			b.Chosen = append(b.Chosen, ids[ui.ChoiceIndex(r.Verdict.Tied, chosen)])
-		}
-		b.Reason = val[n]
-		if w == meeting.Lot {
-			b.Witnesses = val[n+1]
-		}
-		return b, nil
-	}).ConfirmWith(func(decided request.Request) request.Request {
+			b.Reason = val[n]
+			if w == meeting.Lot {
+				b.Witnesses = val[n+1]
+			}
+			return b, nil
+		}).ConfirmWith(func(decided request.Request) request.Request {
 		details := text.Capitalise(countview.SettlementDetails(c.Frame, r,
 			&meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
 		lines := []string{

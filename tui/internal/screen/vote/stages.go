@@ -27,7 +27,7 @@ func visibleCountStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
 			return nil
 		}
 	}
-	return roomview.NewFigures(c.Frame, r, verdict).Stages
+	return roomview.NewResultTable(c.Frame, r, verdict).Stages
 }
 
 // browseCountStagesActions returns the actions that step through the stages in the count of
@@ -55,7 +55,7 @@ func (v *Screen) browseCountStagesActions(c *ui.Context, r *meeting.Round) []ui.
 func (v *Screen) countStagePage(c *ui.Context, r *meeting.Round, stages []ballot.Stage) widget.Page {
 	stage := stages[v.stage-1]
 	return widget.Page{
-		Summary: widget.Summary{Text: roomview.StageHeading(c.Frame, stages, v.stage)},
+		Summary: widget.Summary{Text: roomview.CountStageHeading(c.Frame, stages, v.stage)},
 		Intro:   []widget.Passage{subjectPassage(c, r)},
 		List:    countview.CountStageTable(c.Frame, stage, v.cursor.Index),
 		Remarks: []widget.Span{widget.Plain.Span(stage.Text)},

@@ -55,7 +55,7 @@ func endMotionWithoutCountAction(c *ui.Context, r *meeting.Round) ui.Action {
 			}
 			return c.CheckedRecord(meeting.ResultStated{Round: r.ID, Statement: x.statement, Seconded: x.seconded})
 		}
-		return dialog.NewForm(text.OneLine(r.Subject), ui.Fields(questions), c.Explain, submit)
+		return dialog.NewForm(text.PlainTextOnOneLine(r.Subject), ui.Fields(questions), c.Explain, submit)
 	})
 }
 

@@ -32,7 +32,7 @@ func (v *Screen) Strip(c *ui.Context) widget.Strip {
 	case r.State != meeting.Open:
 		s.Line = c.RenderTone(widget.Plain, endedVoteLine(c, r))
 	case len(r.Differences()) > 0:
-		return widget.PlaceholderStrip(c.Frame, c.T(text.DueCompare, roomview.VoteHeading(c.Frame, r)))
+		return widget.ControlStripForHiddenContent(c.Frame, c.T(text.DueCompare, roomview.VoteHeading(c.Frame, r)))
 	case v.showingResult:
 		addUndeclaredResultStatus(c, r, &s)
 	case r.Method == meeting.Poll:

@@ -60,7 +60,9 @@ func submissionDialog(c *ui.Context, item *meeting.Item, x motionInput) dialog.D
 	for _, s := range waiting {
 		edit := submitMotionForm(c, item, motionFromEvent(meeting.Put(s.ID, s)))
 		options = append(options, dialog.Option{
-			Label: text.OneLine(s.Question), Note: c.T(text.MotionChange), Result: ui.OpenDialog{Dialog: edit},
+			Label:  text.PlainTextOnOneLine(s.Question),
+			Note:   c.T(text.MotionChange),
+			Result: ui.OpenDialog{Dialog: edit},
 		})
 	}
 	return dialog.NewPick(item.Name, options, func(typed string) request.Request {
@@ -145,7 +147,7 @@ func divideMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	questions := []ui.Question[meeting.MotionDivided]{by}
 	if len(r.Together) > 0 {
 		b.Out, label = r.Together[0].ID, text.MotionTakeOut
-		words := func(s *meeting.Submission) string { return text.OneLine(s.Question) }
+		words := func(s *meeting.Submission) string { return text.PlainTextOnOneLine(s.Question) }
 		out := ui.ChoiceQuestion(text.Question, "", r.Together, r.Together[0], words,
 			func(b *meeting.MotionDivided, s *meeting.Submission) { b.Out = s.ID })
 		questions = slices.Insert(questions, 0, out)

@@ -87,7 +87,7 @@ func (s *TellerScreen) Actions(c *ui.Context) []ui.Action {
 			func() dialog.Dialog {
 				loose := begin
 				loose.Loose = true
-				return dialog.NewPick(text.Capitalise(c.T(text.RecountBegin))+": "+text.OneLine(r.Subject),
+				return dialog.NewPick(text.Capitalise(c.T(text.RecountBegin))+": "+text.PlainTextOnOneLine(r.Subject),
 					[]dialog.Option{
 						{
 							Label:  c.T(text.PapersLoose),

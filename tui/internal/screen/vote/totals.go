@@ -43,7 +43,7 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	}
 	headerFields := len(fields)
 	var t tally.Totals // as last submitted
-	form := c.NewForm(c.T(text.TotalsEnter)+": "+text.OneLine(r.Subject),
+	form := c.NewForm(c.T(text.TotalsEnter)+": "+text.PlainTextOnOneLine(r.Subject),
 		append(fields, candidateVoteFields(c, r, old)...),
 		func(val []string) (meeting.Body, error) {
 			t = tally.Totals{}

@@ -34,7 +34,7 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 				return err
 			}})
 	}
-	form := c.NewForm(c.T(text.TotalsEnter)+": "+text.OneLine(r.Subject), ui.Fields(questions),
+	form := c.NewForm(c.T(text.TotalsEnter)+": "+text.PlainTextOnOneLine(r.Subject), ui.Fields(questions),
 		func(values []string) (meeting.Body, error) {
 			empty := tally.Totals{Votes: &tally.WeightTotals{}, Names: make([]tally.Votes, len(r.Candidates))}
 			t, err := ui.ParseAnswers(questions, values, empty)

@@ -69,7 +69,7 @@ func describeTurnoutInOpenVotes(
 	for _, r := range rounds {
 		description := describeTurnout(f, m, r, u)
 		if len(rounds) > 1 {
-			description = text.OneLine(r.Subject) + ": " + description
+			description = text.PlainTextOnOneLine(r.Subject) + ": " + description
 		}
 		parts = append(parts, description)
 	}

@@ -169,7 +169,7 @@ func (e *Editor) UndoSavedTypingAction(c *ui.Context) (ui.Action, bool) {
 // UndoesTyping reports whether the undo key would undo typing, as opposed to an
 // event of the meeting. It does if the typing is the more recent of the two.
 func (e *Editor) UndoesTyping(c *ui.Context) bool {
-	typedAfter, ok := e.buffer.NextUndo()
+	typedAfter, ok := e.buffer.NextUndoEventSeq()
 	if !ok {
 		return false
 	}
@@ -181,7 +181,7 @@ func (e *Editor) UndoesTyping(c *ui.Context) bool {
 // event of the meeting. If both were undone, the one that originally happened
 // first is redone first.
 func (e *Editor) redoesTyping(c *ui.Context) bool {
-	typedAfter, ok := e.buffer.NextRedo()
+	typedAfter, ok := e.buffer.NextRedoEventSeq()
 	if !ok {
 		return false
 	}
@@ -212,15 +212,15 @@ func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
 		act.DisabledReason = ui.FixedReason(text.ErrEntryRecorded)
 	}
 	act.Do = func() request.Request {
-		entry, original := e.buffer.CursorEntry(), strings.Join(e.buffer.EntryLines(), "\n")
+		entry, original := e.buffer.CursorEntry(), strings.Join(e.buffer.CursorEntryLines(), "\n")
 		return e.external(original+"\n", func(edited string, err error) request.Request {
 			if err != nil {
 				return request.Error{Err: &meeting.Refusal{Why: text.ErrExternalEditor, Details: []any{err}}}
 			}
 			lines := strings.Split(strings.Trim(dialog.ConvertPasteToMarkup(edited), "\n"), "\n")
 			// Another machine may have changed the entry meanwhile.
-			if e.buffer.CursorEntry().Key == entry.Key && strings.Join(e.buffer.EntryLines(), "\n") == original {
-				e.buffer.SetEntryLines(lines)
+			if e.buffer.CursorEntry().Key == entry.Key && strings.Join(e.buffer.CursorEntryLines(), "\n") == original {
+				e.buffer.SetCursorEntryLines(lines)
 			} else {
 				e.buffer.InsertLines(lines)
 			}

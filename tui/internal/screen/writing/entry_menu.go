@@ -52,10 +52,10 @@ func (e *Editor) rewordOrOmitOptions(c *ui.Context, entry editor.CursorEntry) (o
 		return append(options, dialog.Option{Label: c.T(text.EntryReword), DisabledReason: c.T(text.EntryLocked)})
 	}
 	isGenerated := entry.Recorded.Kind != paper.TextEntry
-	addIf(entry.Omitted, text.EntryPrint, func() { e.buffer.SetOmitted(false) })
+	addIf(entry.Omitted, text.EntryPrint, func() { e.buffer.SetCursorEntryOmitted(false) })
 	addIf(entry.IsReadOnly() && !entry.Omitted, text.EntryReword, e.buffer.MakeCursorEntryEditable)
 	addIf(entry.Reworded && isGenerated, text.EntryUseRecord, e.buffer.RestoreGeneratedText)
-	addIf(!entry.Omitted, text.EntryOmit, func() { e.buffer.SetOmitted(true) })
+	addIf(!entry.Omitted, text.EntryOmit, func() { e.buffer.SetCursorEntryOmitted(true) })
 	for _, s := range c.Meeting.Speeches {
 		if meeting.SpeechKey(s.ID) == entry.Key {
 			note := ui.BuildDialog(func() dialog.Dialog { return speakers.NoteDialog(c, s) })

@@ -83,11 +83,12 @@ func saveNoteDraftsRequest(owners []meeting.ID) request.Request {
 // is no such item or speech.
 func notePayloadFromDraft(c *ui.Context, id meeting.ID) meeting.Body {
 	if it := c.Meeting.Item(id); it != nil {
-		return c.EditOfFirstTypedPassage(it, name.NormalizeText(c.NoteDraft(id, c.FirstTypedPassage(it))))
+		return c.EventReplacingFirstTypedMinutesText(it,
+			name.NormalizeText(c.AutosavedNoteDraft(id, c.FirstTypedMinutesText(it))))
 	}
 	for _, s := range c.Meeting.Speeches {
 		if s.ID == id {
-			return speakers.NotePayload(id, name.NormalizeText(c.NoteDraft(id, s.Note)))
+			return speakers.NotePayload(id, name.NormalizeText(c.AutosavedNoteDraft(id, s.Note)))
 		}
 	}
 	return nil

@@ -19,7 +19,7 @@ var resolutionPattern = lazy.Regexp(`^(?i:\**(?:it was |the \pL+ )?(?:agreed|res
 // decision with the same words. The footer offers it only if the paragraph reads
 // like a decision.
 func (e *Editor) paragraphToDecisionAction(c *ui.Context) ui.Action {
-	_, words := markup.CutMarker(e.buffer.TypedParagraph())
+	_, words := markup.CutMarker(e.buffer.TypedParagraphAtCursor())
 	section := e.buffer.CursorEntry().Section
 	act := ui.Action{Keys: []string{"ctrl+k"}, Name: text.ResolutionMake, Rare: !resolutionPattern().MatchString(words)}
 	act.DisabledReason = c.CheckFunc(meeting.DecisionMade{ID: "probe", Text: words})

@@ -86,7 +86,7 @@ func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
 		if len(conflicts) == 0 {
 			e.ownSeq = c.Meeting.Head().Seq
 		}
-		e.buffer.KeepCursorAfterConflicts(conflicts)
+		e.buffer.KeepCursorInOwnTextAfterConflicts(conflicts)
 		e.markSaved(c, revision)
 		return request.Batch{then, reportConflicts(c, conflicts)}
 	}

@@ -144,7 +144,7 @@ func (s *Screen) Strip(c *ui.Context) widget.Strip {
 			title = it.Heading()
 		}
 		return widget.Strip{
-			Title: title, Input: e.buffer.StripInput(c.T(text.MinutesName)), Keys: []string{"esc", "f5"},
+			Title: title, Input: e.buffer.ControlStripInput(c.T(text.MinutesName)), Keys: []string{"esc", "f5"},
 		}
 	}
 }

@@ -209,7 +209,8 @@ func (r *row) isBodyTextOf(item *row, amongItems bool) bool {
 	case r.isHeading || r.label != "" || r.hasColumns || r.hasStartOrDuration():
 		return false
 	case r.marker != "":
-		return item.marker != r.marker && (len(item.text) > 0 || looksLikeParagraph(r.title)) && item.hasItemFormatting()
+		return item.marker != r.marker &&
+			(len(item.text) > 0 || looksLikeParagraph(r.title)) && item.hasItemFormatting()
 	case looksLikeParagraph(r.title) && (item.hasItemFormatting() || !looksLikeParagraph(item.title)):
 		return true
 	}

@@ -127,7 +127,8 @@ func resolveAmbiguousTimes(rows []row) {
 		}
 	}
 	for i, t := range starts {
-		follows := i > 0 && starts[i-1].hasStart && minutesBetweenOn12HourClock(starts[i-1].start, t.start) <= longestGap
+		follows := i > 0 && starts[i-1].hasStart &&
+			minutesBetweenOn12HourClock(starts[i-1].start, t.start) <= longestGap
 		rises := i == 0 && len(starts) > 2 && t.start < starts[1].start && starts[1].start < starts[2].start
 		if t.mayBeLength && !t.hasLength && !follows && !rises {
 			t.hasStart = false

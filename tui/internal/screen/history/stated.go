@@ -15,7 +15,8 @@ import (
 func (d describer) uncountedResultDetails(b meeting.ResultStated) eventDetails {
 	if b.Title == "" {
 		details := eventDetails{
-			qualifier: paper.DescribeUncountedOutcome(d.Lang, b.Statement), subject: text.PlainTextOnOneLine(b.Question),
+			qualifier: paper.DescribeUncountedOutcome(d.Lang, b.Statement),
+			subject:   text.PlainTextOnOneLine(b.Question),
 		}
 		if b.Round != "" {
 			details.subject = d.roundName(b.Round)

@@ -21,7 +21,7 @@ const maxTitlesWidth = 28
 // resultColumnTitles returns the column titles for the table of a vote's result. If
 // they are too wide, it returns abbreviations instead, and a legend that
 // explains them.
-func resultColumnTitles(f widget.Frame, figures roomview.ResultTable) (titles []string, legend string) {
+func resultColumnTitles(f widget.Frame, figures roomview.VoteResultTable) (titles []string, legend string) {
 	for _, title := range figures.Columns {
 		titles = append(titles, f.T(title))
 	}
@@ -44,7 +44,7 @@ func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 	if ballot.IsPlain(r.Rule) {
 		return ""
 	}
-	figures := roomview.NewResultTable(f, r, v)
+	figures := roomview.NewVoteResultTable(f, r, v)
 	_, legend := resultColumnTitles(f, figures)
 	if r.Groups != nil {
 		return strings.TrimPrefix(legend+" · "+figures.GroupLegend(), " · ")
@@ -57,7 +57,7 @@ func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 // modifies rows: each keeps its symbol and name, followed by that candidate's
 // numbers. Each candidate's outcome is shown only if final is true.
 func detailedResultTable(
-	f widget.Frame, figures roomview.ResultTable, names []tally.NameResult, final bool, rows []widget.Row,
+	f widget.Frame, figures roomview.VoteResultTable, names []tally.NameResult, final bool, rows []widget.Row,
 ) ([]widget.Column, []widget.Row) {
 	columns := []widget.Column{{Width: 1}, {}}
 	titles, _ := resultColumnTitles(f, figures)
@@ -110,7 +110,7 @@ func CountStageTable(f widget.Frame, stage ballot.Stage, cursor int) widget.Tabl
 // DrawCandidateVoteCounts draws a line for each candidate, in ballot paper order,
 // with the votes counted so far. A legend follows. entry is the ballot paper
 // that is being typed in, or nil if there is none.
-func DrawCandidateVoteCounts(f widget.Frame, figures roomview.ResultTable, entry *PaperEntry) []string {
+func DrawCandidateVoteCounts(f widget.Frame, figures roomview.VoteResultTable, entry *PaperEntry) []string {
 	titles, legend := resultColumnTitles(f, figures)
 	cells := [][]string{titles}
 	for _, row := range figures.Rows {
@@ -178,7 +178,7 @@ func remarksForBallotType(f widget.Frame, r *meeting.Round, v tally.Verdict) []b
 	if ballot.IsPlain(r.Rule) {
 		return nil
 	}
-	return roomview.NewResultTable(f, r, v).Findings
+	return roomview.NewVoteResultTable(f, r, v).Findings
 }
 
 // styleResultRemarks converts sentences about a vote result to styled text. It

@@ -166,7 +166,7 @@ func inUnsettledTie(r *meeting.Round, v tally.Verdict, name string) bool {
 // If some names do not fit, the last line gives their number. It returns nil if
 // one number of votes does not explain a name's result.
 func TopResultLines(f widget.Frame, r *meeting.Round, v tally.Verdict, n int) []string {
-	if !ballot.UsesMajority(r.Rule) && roomview.NewResultTable(f, r, v).Detailed {
+	if !ballot.UsesMajority(r.Rule) && roomview.NewVoteResultTable(f, r, v).Detailed {
 		return nil
 	}
 	list := roomview.SortByVotes(v)

@@ -19,7 +19,7 @@ import (
 // between names. A type of ballot paper may supply its own sentence.
 func ThresholdText(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 	if !ballot.UsesMajority(r.Rule) {
-		return strings.TrimSuffix(roomview.NewResultTable(f, r, v).Basis, ".")
+		return strings.TrimSuffix(roomview.NewVoteResultTable(f, r, v).Basis, ".")
 	}
 	if needed, same := roomview.CommonThreshold(roomview.DisplayVerdict(r, v, true)); !same || needed == 0 {
 		return ""
@@ -84,7 +84,7 @@ func ResultTable(
 	columns := []widget.Column{
 		{Width: 1}, {}, votes, {WidthDivisor: 5, Bar: true, Optional: true}, {Width: 7, AlignRight: true},
 	}
-	if figures := roomview.NewResultTable(f, r, v); figures.Detailed {
+	if figures := roomview.NewVoteResultTable(f, r, v); figures.Detailed {
 		columns, rows = detailedResultTable(f, figures, names, final, rows)
 	}
 	arithmetic = strings.TrimSuffix(names[cursor].Name, ".") + ": " + arithmeticText(f, r, v, names[cursor], final)
@@ -152,7 +152,7 @@ func otherVotesText(f widget.Frame, r *meeting.Round, v tally.Verdict, n tally.N
 	if r.CountsOnlyHands() && n.None == 0 {
 		return f.T(text.HandsAgainstOnly, n.Disagree)
 	}
-	remark := roomview.NewResultTable(f, r, v).Row(n).Remark
+	remark := roomview.NewVoteResultTable(f, r, v).Row(n).Remark
 	if n.NotVoting > 0 {
 		remark += " " + f.T(text.NotVotingCount, n.NotVoting) + "."
 	}

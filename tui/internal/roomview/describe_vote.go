@@ -313,7 +313,7 @@ func (n pictureBuilder) resultPicture(r *meeting.Round, read int) Picture {
 		p.Details = paper.Declines(n.Frame, r)
 	case len(winners) == 0, HasUnsettledTie(r): // a tie here was decided by a later round
 		return n.resultTablePicture(r)
-	case r.Settlement == nil && NewResultTable(n.Frame, r, r.Verdict).Detailed:
+	case r.Settlement == nil && NewVoteResultTable(n.Frame, r, r.Verdict).Detailed:
 		return n.resultTablePicture(r)
 	case r.Settlement != nil:
 		p.Details = []string{n.settlementLine(r)}

@@ -13,25 +13,25 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// ResultTable is the result table of a vote, as text for a screen. It has a row for
+// VoteResultTable is the result table of a vote, as text for a screen. It has a row for
 // each candidate, with their vote counts and outcome.
-type ResultTable struct {
+type VoteResultTable struct {
 	ballot.Result
 
 	names  []tally.NameResult // in the order of the rows
 	groups []paper.GroupLabel // one for each row, or nil if the names are not in groups
 }
 
-// NewResultTable returns the table of counts and outcomes for each candidate in v,
+// NewVoteResultTable returns the table of counts and outcomes for each candidate in v,
 // a result of the vote r, in the language of f.
-func NewResultTable(f widget.Frame, r *meeting.Round, v tally.Verdict) ResultTable {
+func NewVoteResultTable(f widget.Frame, r *meeting.Round, v tally.Verdict) VoteResultTable {
 	result := r.ResultTable(ballot.Wording{Speaker: f, Number: strconv.Itoa}, v)
-	return ResultTable{result, v.Names, paper.GroupLabels(f, r.Groups)}
+	return VoteResultTable{result, v.Names, paper.GroupLabels(f, r.Groups)}
 }
 
 // Names returns the candidates' names, in the order of the rows of the result
 // table.
-func (t ResultTable) Names() []string {
+func (t VoteResultTable) Names() []string {
 	names := make([]string, len(t.names))
 	for i, n := range t.names {
 		names[i] = n.Name
@@ -41,13 +41,13 @@ func (t ResultTable) Names() []string {
 
 // Row returns the row of the result table for the candidate n, who must be in
 // the table.
-func (t ResultTable) Row(n tally.NameResult) ballot.Row {
+func (t VoteResultTable) Row(n tally.NameResult) ballot.Row {
 	return t.Rows[slices.IndexFunc(t.names, func(x tally.NameResult) bool { return x.Name == n.Name })]
 }
 
 // NameWithGroupNumeral returns the candidate's name, preceded by the numeral of
 // their group on the ballot paper if they are in one.
-func (t ResultTable) NameWithGroupNumeral(n tally.NameResult) string {
+func (t VoteResultTable) NameWithGroupNumeral(n tally.NameResult) string {
 	i := slices.IndexFunc(t.names, func(x tally.NameResult) bool { return x.Name == n.Name })
 	if i < 0 || i >= len(t.groups) {
 		return n.Name
@@ -57,7 +57,7 @@ func (t ResultTable) NameWithGroupNumeral(n tally.NameResult) string {
 
 // GroupLegend returns a line that lists the numeral and name of each group of
 // candidates. It returns "" if there are no groups.
-func (t ResultTable) GroupLegend() string {
+func (t VoteResultTable) GroupLegend() string {
 	var groups []string
 	for _, g := range t.groups {
 		if g.IsFirst {
@@ -77,7 +77,7 @@ const figureSeparator = " · "
 func (n pictureBuilder) addDetailedVoteCountsToSlide(
 	p Picture, r *meeting.Round, v tally.Verdict, names []tally.NameResult,
 ) Picture {
-	figures := NewResultTable(n.Frame, r, v)
+	figures := NewVoteResultTable(n.Frame, r, v)
 	if !figures.Detailed {
 		return p
 	}
@@ -109,7 +109,7 @@ func (n pictureBuilder) addDetailedVoteCountsToSlide(
 // countStageOrResultSlide returns the slide for one stage in the count of the declared
 // vote r, numbered from 1. If there is no such stage, it returns the result table.
 func (n pictureBuilder) countStageOrResultSlide(r *meeting.Round, number int) Picture {
-	stages := NewResultTable(n.Frame, r, r.Verdict).Stages
+	stages := NewVoteResultTable(n.Frame, r, r.Verdict).Stages
 	if number < 1 || number > len(stages) {
 		return n.resultTablePicture(r)
 	}

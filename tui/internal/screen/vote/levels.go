@@ -83,7 +83,7 @@ func assignGradesForm(c *ui.Context, r *meeting.Round, title lang.Text, candidat
 // not.
 func gradeLimitWarning(c *ui.Context, r *meeting.Round) string {
 	var sentences []string
-	for _, finding := range roomview.NewResultTable(c.Frame, r, r.Verdict).Findings {
+	for _, finding := range roomview.NewVoteResultTable(c.Frame, r, r.Verdict).Findings {
 		if finding.BreaksRule {
 			sentences = append(sentences, finding.Text)
 		}

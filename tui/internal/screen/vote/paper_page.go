@@ -46,7 +46,7 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 		DrawBody: func(f widget.Frame) []string {
 			top := v.paperPageHeader(c, f, r, p, verdict)
 			rest := f.WithSize(f.W-1, f.H-len(top))
-			figures := func() roomview.ResultTable { return roomview.NewResultTable(f, r, verdict) }
+			figures := func() roomview.VoteResultTable { return roomview.NewVoteResultTable(f, r, verdict) }
 			switch {
 			case err != nil:
 				return append(top, c.Theme.Bad.Render(text.Explain(c, err)))

@@ -27,7 +27,7 @@ func visibleCountStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
 			return nil
 		}
 	}
-	return roomview.NewResultTable(c.Frame, r, verdict).Stages
+	return roomview.NewVoteResultTable(c.Frame, r, verdict).Stages
 }
 
 // browseCountStagesActions returns the actions that step through the stages in the count of

@@ -13,9 +13,9 @@ import (
 type CardNumber int
 
 // Card is a voting card (thẻ biểu quyết): all the votes that one person casts,
-// both their own and those that they hold for others. If a holding names no
-// holder, such as a vote by post, it is on the card of its principal. Cards also
-// exist if each member has one vote.
+// both their own and those that they hold as a proxy. Votes that nobody holds,
+// such as votes by post, are on the card of the absent member who owns them.
+// Cards also exist if each member has one vote.
 type Card struct {
 	Number   CardNumber
 	Holder   Party     // zero if nobody is named; see [Meeting.CardName]
@@ -53,9 +53,9 @@ func (m *Meeting) Cards() []Card {
 	return m.buildVotingCards(inRoom, m.holdingsForAgendaItem(item, endOfTime, m.VotingTurnout()))
 }
 
-// PlannedCards returns the cards to have ready at the door, by number: one for each
-// member who has not given their votes away, and one for each holder, whether or
-// not they have arrived.
+// PlannedCards returns the voting cards to have ready at the door, sorted by
+// number. There is one for each member who has not given their votes away, and
+// one for each proxy holder, whether or not they have arrived.
 func (m *Meeting) PlannedCards() []Card {
 	var held []Holding
 	gave := map[ID]bool{}
@@ -135,8 +135,9 @@ func (m *Meeting) assignCardNumber(h Holding) {
 	m.unlistedCards[unlistedCardKey(h)] = m.lastCard
 }
 
-// VoteTotals holds the totals of a vote as numbers of votes. They correspond to
-// the numbers of people in a [Round], and equal them if each member has one vote.
+// VoteTotals holds the attendance at one vote, measured in votes instead of
+// people: a member with 100 shares adds 100. If each member has one vote, the
+// totals equal the numbers of people in the [Round].
 type VoteTotals struct {
 	Members Votes // the votes of all members, including any known total that the list lacks
 	Present Votes // the votes that their owners cast in the room
@@ -154,8 +155,9 @@ func (r *Round) Card(number CardNumber) *Card {
 	return nil
 }
 
-// VotesOf returns the votes that a listed member owned when the voters of r were
-// fixed, whoever casts them and even if the member has an interest.
+// VotesOf returns how many votes a member owned when the list of voters for r
+// was fixed. It includes votes given to a proxy, and ignores any conflict of
+// interest.
 func (r *Round) VotesOf(member ID) Votes {
 	if r.votesByMember == nil {
 		return 1
@@ -163,10 +165,10 @@ func (r *Round) VotesOf(member ID) Votes {
 	return r.votesByMember[member]
 }
 
-// updateCardsAndVoteTotals rebuilds the voting cards of the vote r, and the totals in
-// r.InVotes. Its voters, proxies and votes by post must be up to date. If votes
-// are weighted, a voter known only from a head count has no votes, because
-// nobody gave their stake.
+// updateCardsAndVoteTotals rebuilds the voting cards of the vote r, and the
+// totals in r.InVotes. Its voters, proxies and votes by post must be up to
+// date. If votes depend on shares or the like, voters who were counted but not
+// named get no votes, because their shares are unknown.
 func (r *Round) updateCardsAndVoteTotals(m *Meeting) {
 	inRoom := make([]*Unit, len(r.Electorate))
 	for i, id := range r.Electorate {

@@ -77,9 +77,10 @@ func (m *Meeting) HasClosedSession() bool {
 	})
 }
 
-// ConfidentialItem returns the outermost confidential item that is, or is above,
-// the agenda item with the given ID. It returns nil if that item is public or
-// does not exist.
+// ConfidentialItem returns the agenda item that makes the item with the given
+// ID confidential: the item itself or one that contains it. If several do, it
+// returns the outermost. It returns nil if the item is public or does not
+// exist.
 func (m *Meeting) ConfidentialItem(id ID) (outermost *Item) {
 	if len(m.closedSessions) == 0 {
 		return nil
@@ -109,10 +110,10 @@ func (m *Meeting) checkRemovalKeepsSecrets(it *Item) error {
 	return refuseIf(m.hasMinutesContent(it) || len(m.Branch(it)) > 1, ErrConfidential)
 }
 
-// checkUndoKeepsSecrets returns ErrUndoPublishes if undoing the user action that
-// begins with the event numbered seq would publish text that was typed in
-// confidence after it. Typed text is outside the undo stack, so it outlives the
-// sub-item or the setting that makes it confidential.
+// checkUndoKeepsSecrets returns ErrUndoPublishes if an undo would make
+// confidential text public. seq is the number of the first event to be undone.
+// Undo never removes text typed into the minutes, so the text would outlive the
+// sub-item or setting that keeps it confidential.
 func (m *Meeting) checkUndoKeepsSecrets(seq uint64) error {
 	if !m.HasClosedSession() {
 		return nil

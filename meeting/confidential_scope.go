@@ -57,9 +57,10 @@ func (s Secrets) Has(id ID) bool { return s.ids[id] }
 // HasItem reports whether the content of an agenda item is confidential.
 func (s Secrets) HasItem(item ID) bool { return s.items[item] != "" }
 
-// HasEntry reports whether the secretary placed an entry of the minutes in a
-// confidential item, or the entry is about something confidential. It is false
-// for the heading of an outermost confidential item.
+// HasEntry reports whether the passage of the minutes with the given key is
+// confidential. It is if the secretary placed it under a confidential agenda
+// item, or if it is about something confidential. The heading of an outermost
+// confidential item is public.
 func (s Secrets) HasEntry(key EntryKey) bool {
 	if s.m == nil {
 		return false
@@ -80,10 +81,10 @@ func (s Secrets) markSecretIf(id ID, confidential bool) {
 	}
 }
 
-// isEntryInConfidentialItem reports whether an entry of the minutes belongs to a confidential
-// agenda item. If the secretary placed the entry in an item, only that item
-// counts. Otherwise it is enough that one of recordedUnderItems is
-// confidential.
+// isEntryInConfidentialItem reports whether the passage of the minutes with the
+// given key belongs to a confidential agenda item. If the secretary placed the
+// passage under an item, that item decides. Otherwise the passage is
+// confidential if any of recordedUnderItems is.
 func (s Secrets) isEntryInConfidentialItem(key EntryKey, recordedUnderItems ...ID) bool {
 	if placed := s.m.SectionOf(key).Item(); placed != "" {
 		return s.HasItem(placed)
@@ -122,9 +123,13 @@ func (s Secrets) collectIDsFromClosedSessions() {
 	}
 }
 
-// collectConfidentialVotes adds the confidential votes and elections. An election that has had
-// no vote is confidential if it was worked on in closed session, or if the agenda
-// leaves no public item for it.
+// collectConfidentialVotes adds to s the IDs of the votes and elections that
+// the public must not see. These are the votes under confidential agenda items,
+// and any others that would reveal them.
+//
+// An election with no vote yet is added if it was worked on in closed session.
+// It is also added if all agenda items for nominating, or all those for voting,
+// are confidential.
 func (s Secrets) collectConfidentialVotes() {
 	for _, r := range s.m.Rounds {
 		if r.Amends == "" {

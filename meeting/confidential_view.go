@@ -28,8 +28,9 @@ func (m *Meeting) Public() *Meeting {
 // content of confidential items.
 func (m *Meeting) IsRedacted() bool { return m.history.withheld != nil }
 
-// WasTakenInPrivate reports whether the agenda item is confidential and was dealt
-// with. It has then begun, or has text in the minutes or a reported outcome.
+// WasTakenInPrivate reports whether the meeting dealt with an agenda item in
+// closed session. The item must be confidential, and must have begun, have text
+// in the minutes or have a reported outcome.
 func (m *Meeting) WasTakenInPrivate(item ID) bool {
 	if m.IsRedacted() {
 		m = m.history.withheld.m
@@ -108,8 +109,9 @@ func (s Secrets) publicItems(m *Meeting) (items []*Item) {
 	return items
 }
 
-// mergeClosedSessionPeriods sorts the periods of a closed session, and joins those between which
-// no public item began.
+// mergeClosedSessionPeriods sorts the periods spent on a confidential agenda
+// item. It joins two consecutive periods into one unless a public item began
+// between them.
 func (s Secrets) mergeClosedSessionPeriods(spans []Span) (joined []Span) {
 	endOrLater := func(x Span) time.Time { return cmp.Or(x.To, x.From.Add(time.Hour)) }
 	slices.SortFunc(spans, func(a, b Span) int {
@@ -198,9 +200,10 @@ func (s Secrets) reassignFactsMovedToPublicItems(publicView *Meeting) {
 	})
 }
 
-// redactNominations removes from t, an election with a public vote, what was said
-// about its nominees in closed session. The names that were put to the vote stay.
-// A nominee who was dropped after winning a confidential election only withdraws.
+// redactNominations removes from the election t everything that was said about
+// its nominees in closed session. The vote itself is public, so the candidates'
+// names stay. A nominee who left the list after winning a confidential election
+// appears simply to have withdrawn.
 func (s Secrets) redactNominations(t *Title) {
 	unnamed := map[ID]bool{}
 	t.Nominees = copyAndModifyEach(t.Nominees, func(n *Nominee) {
@@ -249,9 +252,9 @@ func (s Secrets) redactNomineeListChange(t *Title, c ListChange, withheldNominee
 	return ListChange{NominationsClosed{t.ID}, c.At, cmp.Or(s.items[c.Item], anyClosed.ID)}
 }
 
-// wonOnlyConfidentialElections reports whether every other office that the nominee n
-// holds was won in a confidential election. No public result then explains why
-// n was dropped from the election t.
+// wonOnlyConfidentialElections reports whether the nominee n won all their
+// offices, other than t, in confidential elections. If so, the public minutes
+// cannot say why n was taken off the list for the election t.
 func (s Secrets) wonOnlyConfidentialElections(t *Title, n *Nominee) bool {
 	held := s.m.Holds(s.m.Title(t.ID), Candidate{Unit: n.Unit, Name: s.m.NomineeName(n)})
 	return len(withoutSecrets(s, held)) == 0

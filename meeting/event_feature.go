@@ -8,12 +8,13 @@ import (
 	"thuky/meeting/tally"
 )
 
-// feature names content that the first version of an event could not hold, such
-// as a newer type of agenda item or ballot paper. An event that uses a feature
-// appends the name to its kind, as in "item-inserted/1/lunch". The longer kind
-// acts as a new version, because an existing version must never accept new
-// values. An older program does not know it, and so reports that a newer
-// program wrote the record.
+// feature is a suffix on the name of an event type that marks content added in
+// a later release. For example, inserting a lunch break is stored as
+// "item-inserted/1/lunch" instead of "item-inserted/1".
+//
+// An existing version of an event must never accept new values, so the longer
+// name acts as a new version. An older program does not know the name, and
+// reports that a newer program wrote the record.
 type feature string
 
 // The features for new ways of voting. Types of agenda item and of ballot paper

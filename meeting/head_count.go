@@ -19,9 +19,10 @@ const (
 	FoundNoQuorum QuorumFinding = "no-quorum"
 )
 
-// HeadCount holds what is known about the attendance beyond the member list,
-// which may then be partial or empty. Its numbers are of members with a vote,
-// and include those on the list. A number is 0 if nobody gave it.
+// HeadCount gives the attendance as totals, such as "40 of 55 members present",
+// for a meeting whose member list is partial or empty. The totals cover all
+// members with a vote, including those on the list. A total is 0 if nobody gave
+// it.
 type HeadCount struct {
 	Members int  `json:"members,omitempty"`
 	Present int  `json:"present,omitempty"`
@@ -46,18 +47,20 @@ func (h HeadCount) Unknown() UnknownFigures {
 	return UnknownFigures{Members: h.ReplacesRollCall() && h.Members == 0, Present: h.Sheet && h.Present == 0}
 }
 
-// UnknownFigures says which numbers of members nobody gave. Such a number is
-// only a lower bound, and must not be shown or used as the base of a majority.
+// UnknownFigures says whether the total membership, the number present, or both
+// were never entered. The program then knows only a lower bound, which must not
+// be shown or used to calculate a majority.
 type UnknownFigures struct {
 	Members bool `json:"members,omitempty"`
 	Present bool `json:"present,omitempty"`
 }
 
-// Any reports whether either figure is unknown.
+// Any reports whether the total membership or the number present is unknown.
 func (u UnknownFigures) Any() bool { return u.Members || u.Present }
 
-// Includes reports whether the total from which a majority is calculated, such
-// as the members present, is one of the unknown numbers.
+// Includes reports whether a majority cannot be calculated because the total
+// that it needs is unknown. base says which total that is, such as the members
+// present.
 func (u UnknownFigures) Includes(base tally.Base) bool {
 	if base == tally.Members {
 		return u.Members
@@ -92,14 +95,15 @@ func (m *Meeting) headCountAt(at time.Time) (count TimedHeadCount) {
 	return count
 }
 
-// Turnout holds the numbers of members with a vote, whether or not the member
-// list names them.
+// Turnout holds how many members have a vote and how many of them are present.
+// It includes members who were counted but are not on the member list.
 type Turnout struct {
 	Members, Present int
 	Unknown          UnknownFigures
 }
 
-// Turnout returns the current numbers of members with a vote.
+// Turnout returns how many members have a vote now, and how many of them are
+// present.
 func (m *Meeting) Turnout() Turnout {
 	return m.turnoutWithHeadCount(m.lastHeadCount(), currentAttendanceOf)
 }
@@ -116,12 +120,14 @@ func (m *Meeting) VotingTurnout() Turnout {
 	return Turnout{q.Members, q.Present, q.Unknown}
 }
 
-// TurnoutAt returns the numbers of members with a vote at the given time.
+// TurnoutAt returns how many members had a vote at the given time, and how many
+// of them were present.
 func (m *Meeting) TurnoutAt(at time.Time) Turnout {
 	return m.turnoutWithHeadCount(m.headCountAt(at), attendanceFuncAt(at))
 }
 
-// A attendanceFunc reports whether u is a member, and is present, at some moment.
+// An attendanceFunc reports whether u is a member, and is present, at some
+// moment.
 type attendanceFunc func(u *Unit) (isMember, isPresent bool)
 
 func currentAttendanceOf(u *Unit) (isMember, isPresent bool) {
@@ -159,9 +165,10 @@ func (m *Meeting) countListedVoters(attendanceOf attendanceFunc, match func(*Uni
 
 func anyMember(*Unit) bool { return true }
 
-// turnoutWithHeadCount combines the member list with the head count h. A member who joined,
-// resigned or left after the count changes its numbers. A member who is named
-// or marked present after it is taken to be one of those counted.
+// turnoutWithHeadCount returns the numbers of members and of those present,
+// from both the member list and the totals in h. It adjusts the totals for
+// members who joined, resigned or left after h was counted. A member who is
+// named or marked present afterwards is assumed to be in the totals already.
 func (m *Meeting) turnoutWithHeadCount(h TimedHeadCount, attendanceOf attendanceFunc) Turnout {
 	members, present := m.countListedVoters(attendanceOf, anyMember)
 	if h.Members > 0 {
@@ -228,8 +235,8 @@ func (q Quorum) IsPlain() bool {
 	return countsHeads && followsRule && q.Group == "" && !q.Unknown.Any()
 }
 
-// Err returns the refusal of a vote for lack of a quorum, or nil if the quorum
-// is not lacking.
+// Err returns an error that explains why no vote can be opened if the quorum is
+// known not to be met. Otherwise it returns nil.
 func (q Quorum) Err() error {
 	switch {
 	case !q.Lacking():
@@ -248,8 +255,9 @@ func (q Quorum) Err() error {
 	return refuse(ErrTooFewCounted, q.Needed, q.Present)
 }
 
-// AttendanceCounted records a head count, which applies until the next. The
-// zero value returns the meeting to its member list.
+// AttendanceCounted records the attendance as totals, such as "40 of 55 members
+// present". They apply until the next such event. After the zero value,
+// attendance comes from the member list alone again.
 type AttendanceCounted struct {
 	HeadCount
 }
@@ -312,17 +320,19 @@ func checkPeopleCount(numbers ...int) error {
 	return nil
 }
 
-// HasPartialList reports whether there are members whom the list does not name.
-// They may be added during the meeting without joining the organisation.
+// HasPartialList reports whether some members are missing from the member list.
+// Adding one of them during the meeting only names an existing member, and does
+// not increase the membership.
 func (m *Meeting) HasPartialList() bool {
 	listed, _ := m.countListedVoters(currentAttendanceOf, anyMember)
 	return m.HeadCount().Unknown().Members || m.Turnout().Members > listed
 }
 
-// MayListOnlyAttendees reports whether nobody has given the size of the
-// membership of a write-up. That is so if its list has only individuals who came
-// or sent apologies, as a secretary's notes usually do, and no head count gives
-// the total.
+// MayListOnlyAttendees reports whether the member list may omit absent members,
+// so that its length need not be the total membership. This applies to a
+// meeting that is entered afterwards, if nobody gave the total and everyone
+// listed is an individual who came or sent apologies. A secretary's notes
+// usually name only those people.
 func (m *Meeting) MayListOnlyAttendees() bool {
 	inNotes := m.Came() + m.Counted(Excused)
 	onlyAttendeesAndApologies := m.Info.conventions().membersArePersons && inNotes == len(m.Units)
@@ -336,8 +346,9 @@ func (m *Meeting) needsHeadCount() bool {
 	return m.Phase() == Running && len(m.Units) == 0 && !h.ReplacesRollCall() && !m.HasAttendanceInWords()
 }
 
-// IsWrittenUpWithoutAttendance reports whether m is written up, and nobody has
-// been marked or counted. Nothing is then known about the quorum.
+// IsWrittenUpWithoutAttendance reports whether the meeting is being entered
+// after it took place, and no attendance has been entered by name or as a
+// total. Nothing is then known about the quorum.
 func (m *Meeting) IsWrittenUpWithoutAttendance() bool {
 	return m.IsWrittenUp() && m.Counted(Unmarked) == len(m.Units) && m.HeadCount() == HeadCount{}
 }
@@ -353,8 +364,9 @@ func (r *Round) addUnlistedMembers(m *Meeting) {
 	}
 }
 
-// checkAttendanceKnownForRule returns an error if a vote under the given rule needs a
-// number or names that the attendance does not give.
+// checkAttendanceKnownForRule returns an error if too little is known about the
+// attendance to hold a vote under the given rule. For example, a majority of
+// those present needs the number present.
 func (m *Meeting) checkAttendanceKnownForRule(rule *Rule) error {
 	if rule == nil || rule.Method == Consensus || len(m.HeadCounts) == 0 {
 		return nil
@@ -368,8 +380,8 @@ func (m *Meeting) checkAttendanceKnownForRule(rule *Rule) error {
 	)
 }
 
-// CountsOnlyHands reports whether r is a show of hands among an unknown number
-// of members. Those who raised no hand are then in none of its figures.
+// CountsOnlyHands reports whether r is a show of hands at which nobody counted
+// the members present. Its result then cannot say how many did not vote.
 func (r *Round) CountsOnlyHands() bool { return r.Method == ShowOfHands && r.Unknown.Present }
 
 // countHandsWithUnknownTurnout returns the result of a show of hands among an unknown number
@@ -388,7 +400,9 @@ func (r *Round) countHandsWithUnknownTurnout(t tally.Totals) (tally.Verdict, err
 	return v, err
 }
 
-// withoutUnknownHeadCounts returns h without the numbers that are unknown in r.
+// withoutUnknownHeadCounts returns the attendance totals h with the total
+// membership set to nil if it was unknown at the vote r. It does the same for
+// the numbers of members present and voters, except in a roll call.
 func (r *Round) withoutUnknownHeadCounts(h tally.Heads) tally.Heads {
 	if r.Unknown.Members {
 		h.Members = nil

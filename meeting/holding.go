@@ -10,13 +10,15 @@ import (
 	"thuky/meeting/tally"
 )
 
-// People is a number of members, whatever their votes.
+// People is a number of members. Each counts as one, however many votes they
+// have.
 type People int
 
-// Votes is a number of votes, whoever owns them.
+// Votes is a number of votes. It differs from a number of [People] if members
+// have several votes each, such as one per share.
 type Votes = tally.Weight
 
-// Route is the way in which the votes of an absent member reach the meeting.
+// Route is how an absent member votes: by proxy or by post.
 type Route string
 
 // The routes of a holding.
@@ -25,9 +27,9 @@ const (
 	ByPost  Route = "post"  // the member sent the votes in writing
 )
 
-// Holding says who casts the votes of members who do not attend, or that those
-// votes came by post. Such a member is called a principal, and is never counted
-// as present. A member who has no holding casts their own votes.
+// Holding is a proxy or a vote by post, by which one or more absent members
+// vote. Such a member is called the principal, and is never counted as present.
+// The person who votes for them is called the holder.
 type Holding struct {
 	ID    ID    `json:"id"`
 	Route Route `json:"route"`
@@ -55,14 +57,15 @@ type Holding struct {
 
 func (h Holding) id() ID { return h.ID }
 
-// Party is the principal or the holder of a holding. At most one of its fields
-// is set.
+// Party identifies a person in a proxy or vote by post: either the absent
+// member or the person who votes for them. At most one of its fields is set.
 type Party struct {
 	Unit ID     `json:"unit,omitempty"` // a member on the list
 	Name string `json:"name,omitempty"` // anyone else
 }
 
-// PartyName returns the name of p, or "" if p is zero.
+// PartyName returns the name of p, the giver or holder of a proxy. It returns
+// "" if p is zero.
 func (m *Meeting) PartyName(p Party) string {
 	if u := m.Unit(p.Unit); u != nil {
 		return u.Name
@@ -80,7 +83,8 @@ func (m *Meeting) memberForParty(p Party) *Unit {
 	return findFunc(m.Units, func(u *Unit) bool { return name.Equal(u.Name, p.Name) })
 }
 
-// TimedHolding is a holding and the period for which it was given.
+// TimedHolding is a proxy or vote by post, with the period for which it was
+// given.
 type TimedHolding struct {
 	Holding
 	Given     time.Time
@@ -89,7 +93,8 @@ type TimedHolding struct {
 	fromStart bool // it was entered before any vote ended, and so applies to the roll call too
 }
 
-// HoldingState says whether the votes of a holding can be cast.
+// HoldingState says whether a proxy or vote by post can be used, or why it
+// cannot.
 type HoldingState string
 
 // The states of a holding.
@@ -158,10 +163,10 @@ func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
 	return HoldingInForce
 }
 
-// holdingsInForce returns the proxies and votes by post that match a filter and
-// were in force at the given time. The result represents no more members than t
-// counts as absent, because an unnamed member who gave a proxy may have
-// arrived.
+// holdingsInForce returns the proxies and votes by post that were in force at
+// the given time and that match accepts. It limits them to the number of
+// members absent according to t, because an unnamed member who gave a proxy may
+// have arrived since.
 func (m *Meeting) holdingsInForce(at time.Time, t Turnout, match func(Holding) bool) []Holding {
 	var held []Holding
 	given := map[Party]Votes{} // correcting the attendance can revive a holding that a later one replaced
@@ -190,8 +195,9 @@ func (m *Meeting) holdingsInForce(at time.Time, t Turnout, match func(Holding) b
 	return slices.DeleteFunc(held, func(h Holding) bool { return h.Votes == 0 })
 }
 
-// countPrincipals returns the number of members whose votes come by one of the
-// given routes.
+// countPrincipals returns how many absent members vote through the given
+// proxies and votes by post. routes selects which to count: proxies, votes by
+// post or both.
 func countPrincipals(holdings []Holding, routes ...Route) (n People) {
 	for _, h := range holdings {
 		if slices.Contains(routes, h.Route) {
@@ -201,8 +207,8 @@ func countPrincipals(holdings []Holding, routes ...Route) (n People) {
 	return n
 }
 
-// Principals returns the number of absent members who would vote by the given
-// route in a vote that is opened now.
+// Principals returns how many absent members would vote by proxy, or by post,
+// in a vote opened now. route selects which of the two to count.
 func (m *Meeting) Principals(route Route) People {
 	return countPrincipals(m.holdingsForAgendaItem(m.currentItemID(), endOfTime, m.VotingTurnout()), route)
 }
@@ -288,9 +294,9 @@ func (r *Round) updateHoldings(m *Meeting, answered ...Holding) {
 	r.updateCardsAndVoteTotals(m)
 }
 
-// countAbsentVoters sets the numbers of members who vote in r by post and by
-// proxy. It caps the number of written votes that was given at the opening at
-// the number of members who have been absent throughout.
+// countAbsentVoters stores in r how many members vote by post and how many by
+// proxy. If a number of written votes was entered when r opened, it is limited
+// to the number of members who have been absent throughout.
 func (r *Round) countAbsentVoters() {
 	r.Written = min(r.writtenAtOpening, len(r.possibleAbsenteeVoters())+r.unlisted-r.unnamedVoters)
 	r.Written += int(countPrincipals(r.Holdings, ByPost))
@@ -476,8 +482,8 @@ func (b HoldingWithdrawn) check(m *Meeting, _ time.Time) error {
 	return refuseIf(!h.Withdrawn.IsZero(), ErrNoChange)
 }
 
-// apply ends the holding. It removes the holding altogether if no vote has used
-// it, so that a mistaken entry leaves no trace in the minutes.
+// apply ends the proxy or vote by post. If no vote has used it, apply deletes
+// it, so that a mistake leaves no trace in the minutes.
 func (b HoldingWithdrawn) apply(m *Meeting, e Event) {
 	findByID(m.Holdings, b.Holding).Withdrawn = e.Occurred
 	m.updateVoters()

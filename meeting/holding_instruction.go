@@ -15,9 +15,10 @@ type Instruction struct {
 	Mark tally.Mark `json:"mark"` // tally.None withholds the votes
 }
 
-// InstructionOn returns how the absent member told their proxy to vote on the
-// first of the given motions or agenda items that has an instruction. It
-// reports false if the holder may choose.
+// InstructionOn returns how the absent member told their proxy to vote on a
+// motion or agenda item. It tries the given IDs in order and returns the first
+// instruction found. It reports false if there is none, so that the proxy may
+// choose.
 func (h Holding) InstructionOn(motionOrItemIDs ...ID) (mark tally.Mark, ok bool) {
 	for _, id := range motionOrItemIDs {
 		if i := slices.IndexFunc(h.Instructed, func(in Instruction) bool { return in.On == id }); i >= 0 {

@@ -11,8 +11,9 @@ import (
 // This file has the rules for the votes that a holding carries, which may be part
 // of its principal's, and for a holder who is not on the member list.
 
-// votesInHolding returns the number of votes that the proxy or vote by post h
-// carries under the current weighting.
+// votesInHolding returns how many votes the proxy or vote by post h carries.
+// This is one for each absent member, unless votes depend on shares or the
+// like.
 func (m *Meeting) votesInHolding(h Holding) Votes {
 	u := m.memberForParty(h.Principal)
 	switch {
@@ -80,7 +81,8 @@ func (b HoldingGiven) checkPrincipalHasVotesLeft(m *Meeting, others []*TimedHold
 	)
 }
 
-// checkVoteCountKnown returns an error if the number of votes in b cannot be known.
+// checkVoteCountKnown returns an error if it is impossible to tell how many
+// votes the new proxy or vote by post carries.
 func (b HoldingGiven) checkVoteCountKnown(m *Meeting) error {
 	if !m.IsWeighted() {
 		return refuseIf(b.Votes != Votes(b.People) || b.Part != 0, ErrRange, b.Votes)
@@ -96,8 +98,8 @@ func (b HoldingGiven) checkVoteCountKnown(m *Meeting) error {
 }
 
 // countPrincipalsOnce ensures that a member who split their votes between
-// several proxies counts as one person. It sets People to 0 in all but the
-// first of their holdings.
+// several proxies counts as one person. It sets the People field to 0 in all
+// but the first of those proxies.
 func countPrincipalsOnce(held []Holding) {
 	seen := map[Party]bool{}
 	for i, h := range held {
@@ -111,8 +113,8 @@ func countPrincipalsOnce(held []Holding) {
 	}
 }
 
-// countVotesHeld returns the total votes of the holdings that come by one of
-// the given routes: by proxy or by post.
+// countVotesHeld returns the total number of votes in the given proxies and
+// votes by post. routes selects which to count: proxies, votes by post or both.
 func countVotesHeld(holdings []Holding, routes ...Route) (n Votes) {
 	for _, h := range holdings {
 		if slices.Contains(routes, h.Route) {

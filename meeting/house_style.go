@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// HouseStyle holds an organisation's choices about the form of its documents.
-// The next meeting inherits them. The zero value is the usual form for the
-// meeting's language.
+// HouseStyle holds an organisation's preferences for its documents, such as the
+// heading and who signs them. The next meeting inherits them. The zero value
+// gives the usual layout for the meeting's language.
 type HouseStyle struct {
 	Address      FormOfAddress `json:"address,omitempty"`
 	Masthead     Masthead      `json:"masthead,omitempty"`
@@ -60,7 +60,8 @@ const (
 	ListedSign             Signers = "listed"  // those in HouseStyle.SignerLists, who may be nobody
 )
 
-// Signer is a signature block that the secretary listed.
+// Signer is one place for a signature at the end of a document, with the
+// signer's title and name. The secretary lists them by hand.
 type Signer struct {
 	Title string `json:"title"`          // such as "Clerk"
 	Name  string `json:"name,omitempty"` // empty if Role is set, or if the name is written by hand
@@ -125,7 +126,7 @@ func (s HouseStyle) WithSignerList(document string, list []Signer) HouseStyle {
 	return s
 }
 
-// Equal reports whether two house styles make the same choices.
+// Equal reports whether s and other hold the same preferences for documents.
 func (s HouseStyle) Equal(other HouseStyle) bool {
 	sameProposal := s.Decider == other.Decider && slices.Equal(s.LegalBasis, other.LegalBasis)
 	sameSigners := maps.Equal(s.Signers, other.Signers) && maps.EqualFunc(s.SignerLists, other.SignerLists,
@@ -133,8 +134,8 @@ func (s HouseStyle) Equal(other HouseStyle) bool {
 	return s.givesSameMinutes(other) && sameProposal && sameSigners
 }
 
-// givesSameMinutes reports whether two house styles agree in all the choices
-// that affect the minutes.
+// givesSameMinutes reports whether the minutes would be the same with the
+// document preferences s as with other.
 func (s HouseStyle) givesSameMinutes(other HouseStyle) bool {
 	sameTop := s.Masthead == other.Masthead && s.DatedMinutes == other.DatedMinutes
 	sameSigners := s.Signers["minutes"] == other.Signers["minutes"] &&
@@ -164,8 +165,9 @@ func (s HouseStyle) check() error {
 	)
 }
 
-// partyHouseStyle returns the usual style of a body of the Communist Party. People
-// are addressed as comrades, and the chair also signs the tellers' report.
+// partyHouseStyle returns the usual document preferences of a Communist Party
+// organisation. People are addressed as comrades, and the chair also signs the
+// tellers' report.
 func partyHouseStyle() HouseStyle {
 	return HouseStyle{Masthead: PartyMasthead, Address: Comrades}.WithSigners("count", HeadTellerAndChairSign)
 }

@@ -8,9 +8,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// InterestedVotes records how the members with an interest in a motion voted on it.
-// The motion is decided without their votes, and the documents also give the count
-// with them.
+// InterestedVotes records how the members with a conflict of interest voted on
+// a motion. The motion is decided without their votes, but the documents also
+// show the count with them.
 type InterestedVotes struct {
 	Held Votes `json:"held"` // all their votes at the meeting, cast or not
 	Split

@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// EntryWording is the text that the secretary wrote for one entry of the
-// minutes. Setting the zero EntryWording deletes an entry that the secretary
-// typed. For a generated entry or an agenda item's note, it restores the
-// original text.
+// EntryWording is the text that the secretary wrote for one passage of the
+// minutes. Saving the zero value deletes a passage that the secretary added.
+// For a generated passage or an agenda item's note, it restores the original
+// text.
 type EntryWording struct {
 	Lines []string `json:"lines,omitempty"` // in the grammar of package markup
 	Omit  bool     `json:"omit,omitempty"`  // the entry is not printed
@@ -26,21 +26,24 @@ func (w EntryWording) Equal(other EntryWording) bool {
 	return sameFlags && slices.Equal(w.Lines, other.Lines) && slices.Equal(w.Was, other.Was)
 }
 
-// An EntryEdit replaces the wording of one entry of the minutes.
+// An EntryEdit replaces the text of one passage of the minutes, such as the
+// report of a vote.
 type EntryEdit struct {
 	Key EntryKey `json:"key"`
 	EntryWording
 }
 
-// A SectionOrder lists the entries of one section of the minutes, in order.
+// A SectionOrder lists the passages in one section of the minutes, in the order
+// in which they are printed.
 type SectionOrder struct {
 	Section SectionID  `json:"section"`
 	Keys    []EntryKey `json:"keys"`
 }
 
-// WithMissingEntriesFrom returns o with any missing entries added from an earlier order of the
-// same section of the minutes. Each added entry follows the entry that preceded
-// it in the earlier order, or comes first if none did.
+// WithMissingEntriesFrom returns o plus the passages of the minutes that it
+// lacks and that earlier, a previous order of the same section, contains. Each
+// is inserted after the passage that it used to follow, or at the start if it
+// came first.
 func (o SectionOrder) WithMissingEntriesFrom(earlier []EntryKey) SectionOrder {
 	named := make(map[EntryKey]bool, len(o.Keys))
 	for _, key := range o.Keys {
@@ -121,8 +124,9 @@ func (b MinutesEdited) check(m *Meeting, _ time.Time) error {
 
 func hasLineBreak(s string) bool { return strings.Contains(s, "\n") }
 
-// keysInSectionOrders returns the set of entry keys in b.Orders. It returns an
-// error if a key or section is malformed or repeated.
+// keysInSectionOrders returns the keys of all the passages of the minutes that
+// b puts in order. It returns an error if a key or section is malformed or
+// repeated.
 func (b MinutesEdited) keysInSectionOrders() (map[EntryKey]bool, error) {
 	placed, ordered := map[EntryKey]bool{}, map[SectionID]bool{}
 	for _, o := range b.Orders {
@@ -157,8 +161,8 @@ func (b MinutesEdited) apply(m *Meeting, _ Event) {
 	}
 }
 
-// storeSectionOrders stores the new order of entries for each section in
-// orders, and removes those entries from other sections.
+// storeSectionOrders stores the new order of passages for some sections of the
+// minutes. It removes those passages from any other section that listed them.
 func (edits *minutesEdits) storeSectionOrders(orders []SectionOrder) {
 	left := map[SectionID]bool{}
 	for _, o := range orders {
@@ -184,7 +188,8 @@ func (b MinutesEdited) sharesEntryWith(other MinutesEdited) bool {
 	return slices.ContainsFunc(b.Entries, func(e EntryEdit) bool { return other.indexOfEntry(e.Key) >= 0 })
 }
 
-// indexOfEntry returns the index of key in b.Entries, or -1.
+// indexOfEntry returns the index in b.Entries of the edit to the passage with
+// the given key, or -1 if b does not edit that passage.
 func (b MinutesEdited) indexOfEntry(key EntryKey) int {
 	return slices.IndexFunc(b.Entries, func(e EntryEdit) bool { return e.Key == key })
 }
@@ -235,8 +240,9 @@ func (m *Meeting) Order(section SectionID) []EntryKey {
 	return keys
 }
 
-// IsOrdered reports whether an order of entries is stored for a section of the
-// minutes. Typing in a section or moving an entry stores one.
+// IsOrdered reports whether a section of the minutes has a saved order for its
+// passages. It gets one when the secretary first types in the section or moves
+// a passage.
 func (m *Meeting) IsOrdered(section SectionID) bool {
 	_, ordered := m.history.edits.orders[section]
 	return ordered

@@ -41,12 +41,12 @@ func (b MinutesStyleSet) check(m *Meeting, _ time.Time) error {
 
 func (b MinutesStyleSet) apply(m *Meeting, _ Event) { m.minutesStyle = b.Style }
 
-// MinutesStyle returns the style of the minutes. It is FullRecord if the record
-// names none.
+// MinutesStyle returns how detailed the minutes are: concise, or a full record.
+// It returns FullRecord if no choice was recorded.
 func (m *Meeting) MinutesStyle() MinutesStyle { return cmp.Or(m.minutesStyle, FullRecord) }
 
-// HasSwitchedStyle reports whether the secretary ever changed the style of the
-// minutes, even if she undid the change.
+// HasSwitchedStyle reports whether the secretary ever switched between concise
+// and full minutes, even if the switch was undone.
 func (m *Meeting) HasSwitchedStyle() bool {
 	return slices.ContainsFunc(m.history.trail, func(s Step) bool {
 		b, ok := s.Body.(MinutesStyleSet)
@@ -54,12 +54,12 @@ func (m *Meeting) HasSwitchedStyle() bool {
 	})
 }
 
-// Create returns the event payloads that create a meeting with the given setup
-// and style of minutes. A meeting that is created by a [Created] event alone
-// uses the style [FullRecord].
+// Create returns the event payloads that create a meeting with the given setup.
+// style chooses concise or full minutes. A meeting that is created by a
+// [Created] event alone has full minutes.
 //
-// Any settings, such as [Template.InitialEvents], become part of the creation, so
-// they cannot be undone.
+// Any settings, such as [Template.InitialEvents], become part of the creation,
+// so they cannot be undone.
 func Create(setup Setup, style MinutesStyle, settings ...Body) []Body {
 	return slices.Concat([]Body{Created{setup}}, settings, []Body{MinutesStyleSet{Style: style, Initial: true}})
 }

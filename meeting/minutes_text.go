@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// A Text is an entry of the minutes that the secretary typed.
+// A Text is a passage that the secretary typed into the minutes, as opposed to
+// one that the program generates.
 type Text struct {
 	Key   EntryKey
 	Lines []string
@@ -64,7 +65,8 @@ func (m *Meeting) ItemText(it *Item) string {
 	return strings.Join(lines, "\n")
 }
 
-// HasText reports whether there is typed text under an item.
+// HasText reports whether the minutes contain text that the secretary typed
+// under the agenda item.
 func (m *Meeting) HasText(it *Item) bool { return len(m.Texts(ItemSection(it.ID))) > 0 }
 
 // IsLeftOut reports whether the secretary omitted an agenda item's heading from

@@ -43,19 +43,20 @@ func (r Rule) CheckForMotions() error {
 	)
 }
 
-// RuleForMotions returns the ready-made voting rule p with its method changed to a
-// show of hands. A weighted rule then opens a poll with voting cards.
+// RuleForMotions returns the ready-made voting rule p with its method changed
+// to a show of hands. If the rule counts votes by shares or the like, members
+// then vote with voting cards instead of hands.
 func (p Profile) RuleForMotions() Rule {
 	r := p.Rule
 	r.Method, r.Sealed, r.Ties = ShowOfHands, false, slices.Clone(r.Ties)
 	return r
 }
 
-// MotionRules returns the ready-made voting rules for a motion in the language
-// l, including the standard weighted rules if the meeting's votes are weighted.
-// A weighted rule cites its legal source only if the meeting's own rule has the
-// same source, so that a company never cites the regulation for blocks of
-// flats.
+// MotionRules returns the ready-made voting rules for a motion, in the language
+// l. If members' votes depend on shares or the like, it includes the standard
+// rules for such votes. Each of those cites its law only if the meeting's own
+// rule cites the same law, so that a company never cites the regulation for
+// blocks of flats.
 func (m *Meeting) MotionRules(l lang.Lang) []Profile {
 	rules := MotionRules(l)
 	for _, p := range standardRules()[l] {

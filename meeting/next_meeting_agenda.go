@@ -56,8 +56,9 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 }
 
 // outlineEvents returns the event that gives recurring agenda items the same
-// nesting and labels as at the last meeting, or nil if the agenda is a plain
-// numbered list. A sub-item rises by a level if its parent does not recur.
+// nesting and labels, such as "a)", as at the last meeting. A sub-item moves up
+// a level if its parent does not recur. The result is nil if the agenda is a
+// plain numbered list.
 func (b nextMeetingBuilder) outlineEvents(agenda []NewItem, newIDByOldID map[ID]ID) []Body {
 	outline := OutlineSet{Unnumbered: b.prepared.Unnumbered}
 	for _, n := range agenda {

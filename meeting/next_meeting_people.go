@@ -55,10 +55,10 @@ func (b nextMeetingBuilder) hasResigned(p Person) bool {
 	})
 }
 
-// nextChair returns the person who will head the organisation at the next
-// meeting. If a member organisation was elected as head, this is its
-// representative. If the members are individuals and no head is recorded, it is
-// the member who holds the office of head.
+// nextChair returns the person who will lead the organisation at the next
+// meeting. If a member organisation was elected to lead, this is its
+// representative. If the members are individuals and no leader is recorded, it
+// is the member whose office is that of leader.
 func (b nextMeetingBuilder) nextChair() Person {
 	head := b.nextHeads().Head
 	for _, u := range b.last.Units {
@@ -73,9 +73,9 @@ func (b nextMeetingBuilder) nextChair() Person {
 	return head
 }
 
-// isOutgoingHead reports whether p headed the organisation until now. Either
-// the record says so, or p's office contains the organisation's term for its
-// head.
+// isOutgoingHead reports whether p led the organisation until now. Either the
+// record says so, or p's job title contains the organisation's word for its
+// leader, such as "chair".
 func (b nextMeetingBuilder) isOutgoingHead(p Person) bool {
 	if now := b.last.ClusterHeads; now != nil && !now.Head.IsZero() && p.sameAs(now.Head) {
 		return true
@@ -93,9 +93,9 @@ func (p Person) sameAs(other Person) bool {
 	return name.Equal(p.Name, other.Name)
 }
 
-// nextHeads returns the organisation's head and deputies for the next meeting:
-// those who were announced or elected at the last meeting. If there are none
-// and the year is unchanged, it returns the current head and deputies. It omits
+// nextHeads returns the organisation's leader and deputy leaders for the next
+// meeting: those who were announced or elected at the last meeting. If there
+// are none and the year is unchanged, it returns the current ones. It omits
 // anyone who resigned.
 func (b nextMeetingBuilder) nextHeads() (heads ClusterHeads) {
 	next, now := b.last.NextHeads(), b.last.ClusterHeads
@@ -145,8 +145,8 @@ func (b nextMeetingBuilder) electedOffices() []electedOffice {
 	return out
 }
 
-// nextRepresentative returns the Representative field of the member u for the
-// next meeting. A member who is an individual gains the office to which they
+// nextRepresentative returns the name and office to list for the member u at
+// the next meeting. A member who is an individual gains an office to which they
 // were elected, and loses an office that someone else won.
 func (b nextMeetingBuilder) nextRepresentative(u *Unit, offices []electedOffice) Person {
 	p := u.Representative

@@ -24,15 +24,16 @@ var _ = registerEvent[WinnersDropped]()
 // Kind returns the name and version of the event in the record.
 func (WinnersDropped) Kind() string { return "winners-dropped/1" }
 
-// DropWinnersOf returns the event payload that takes the winners of an election
-// off the lists of all elections that have not been held. It has no nominees if
-// there is nobody to drop.
+// DropWinnersOf returns the event payload that withdraws the winners of
+// wonElection as candidates from every election still to be held. The payload
+// is empty if there is nobody to withdraw.
 func (m *Meeting) DropWinnersOf(wonElection *Title) WinnersDropped {
 	return m.dropOfficeHolders(func(_ *Title, held []*Title) bool { return slices.Contains(held, wonElection) })
 }
 
-// DropWinnersFrom returns the event payload that takes the winners of all other
-// elections off one list. It has no nominees if there is nobody to drop.
+// DropWinnersFrom returns the event payload that withdraws from the given
+// election every candidate who has already won another. The payload is empty if
+// there is nobody to withdraw.
 func (m *Meeting) DropWinnersFrom(election *Title) WinnersDropped {
 	return m.dropOfficeHolders(func(t *Title, _ []*Title) bool { return t == election })
 }
@@ -92,8 +93,9 @@ func (m *Meeting) HoldsOtherPost(t *Title, n *Nominee) bool {
 	return len(m.Holds(t, Candidate{n.ID, m.NomineeName(n), n.Unit})) > 0
 }
 
-// restoreDroppedNominees reverses [WinnersDropped] for each nominee who no longer
-// holds another office. It leaves alone a list that has been voted on.
+// restoreDroppedNominees puts back the candidates who were withdrawn because
+// they had won another office (see [WinnersDropped]), if they no longer hold
+// that office. It does not change an election that has had a vote.
 func (m *Meeting) restoreDroppedNominees() {
 	for _, t := range m.Titles {
 		for _, n := range t.Nominees {

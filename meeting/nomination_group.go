@@ -99,9 +99,9 @@ func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
 	return groups
 }
 
-// withProposedLevels returns result, the table of grades from the vote r, with
-// a grade labelled as proposed if another body has the final say on it. The
-// parameter "counted" has the grade that the votes gave each candidate, or 0.
+// withProposedLevels returns result, the table of candidates' grades from the
+// vote r, with "proposed" added to each grade that another organisation must
+// approve. counted holds the grade that the votes gave each candidate, or 0.
 func (r *Round) withProposedLevels(w ballot.Wording, result ballot.Result, counted []int) ballot.Result {
 	decided := r.levelsDecidedByMeeting()
 	for i, g := range r.Groups {

@@ -16,16 +16,18 @@ const (
 	MaxLabel = 20
 )
 
-// An OutlineItem holds the level and label of an agenda item.
+// An OutlineItem holds how deeply an agenda item is nested, and its label, such
+// as "a)".
 type OutlineItem struct {
 	Item  ID     `json:"item"`
 	Level int    `json:"level"`           // from 1 to MaxItemLevel
 	Label string `json:"label,omitempty"` // as typed; empty if the item is numbered automatically
 }
 
-// OutlineSet sets the order, levels and labels of all agenda items. The first
-// item is on level 1, and no item is more than one level below the previous one.
-// [Meeting.IndentItem] and similar methods build the event.
+// OutlineSet is the event that sets the order, nesting and labels, such as
+// "a)", of all agenda items. The first item is on level 1, the top, and no item
+// is more than one level below the previous one. [Meeting.IndentItem] and
+// similar methods build the event.
 type OutlineSet struct {
 	Items      []OutlineItem `json:"items"`
 	Unnumbered bool          `json:"unnumbered,omitempty"` // items without a label have no number either
@@ -166,8 +168,9 @@ func (m *Meeting) levelForInsertionBefore(before ID) int {
 	return m.Item(before).Level
 }
 
-// ShownNumber returns what identifies the item in lists: its label as typed, or
-// a number such as "3", "3.1" or "4a". It is empty if the item has neither.
+// ShownNumber returns the number to print before an agenda item: the label that
+// the secretary typed, or else an automatic number such as "3", "3.1" or "4a".
+// It is empty if the item has neither.
 func (it *Item) ShownNumber() string { return cmp.Or(it.Label, it.outlineNumber) }
 
 // Heading returns the item's name after its label or number: "3. Reports",
@@ -195,9 +198,9 @@ func (m *Meeting) ItemReference(it *Item) string {
 // trimLabelPunctuation returns label without the punctuation around it.
 func trimLabelPunctuation(label string) string { return strings.Trim(label, "().:/") }
 
-// assignOutlineNumbers numbers the agenda items that have no typed label: 1,
-// 1.1, 1.1.1. Once the meeting has begun, an item keeps its number for as long
-// as its parent keeps its own.
+// assignOutlineNumbers gives numbers such as 1, 1.1 and 1.1.1 to the agenda
+// items that have no typed label. Once the meeting has begun, an item is
+// renumbered only if its parent's number changes.
 func (m *Meeting) assignOutlineNumbers() {
 	flat, planned := !m.HasOutline(), m.hasNotBegun()
 	for _, it := range m.Items {

@@ -34,13 +34,14 @@ func (l AgendaLine) String() string {
 }
 
 // ParseAgenda returns the items of a typed or pasted agenda, and skips blank
-// lines. Their levels always form a valid outline.
+// lines. The first item is on level 1, and no item is more than one level below
+// the previous one.
 //
-// The style of a line's marker, such as "1." or "a)", sets its level, as in
-// package markup. A new style starts a deeper level, and a style that is
-// already in use returns to its level, unless it is indented and starts again
-// from 1 or a. A line without a marker is on level 1, unless it is indented. In
-// a line such as "- 1. Chair", the bullet sets the level and the label is kept.
+// The form of a line's marker, such as "1." or "a)", sets its level, as in
+// package markup. A new form starts a deeper level. A form that is already in
+// use returns to its level, unless it is indented and starts again from 1 or a.
+// A line without a marker is on level 1, unless it is indented. In a line such
+// as "- 1. Chair", the bullet sets the level and the label is kept.
 func ParseAgenda(lines []string) []AgendaLine {
 	var (
 		items   []AgendaLine
@@ -74,10 +75,10 @@ func ParseAgenda(lines []string) []AgendaLine {
 	return items
 }
 
-// nestRestartedLists makes an indented list a sub-list of the preceding agenda
-// line if its labels start again, as with "1." or "a)". It does so even if both
-// have the same style of label. Indentation alone is not enough, because it may
-// only align the labels on the right.
+// nestRestartedLists turns indented agenda lines into sub-items of the line
+// above if their numbering starts again, as with "1." or "a)". It does so even
+// if the line above is numbered in the same way. Indentation alone is not
+// enough, because it may only right-align the numbers.
 func nestRestartedLists(items []AgendaLine, indents []string) {
 	firstLabels := []string{"1", "a", "A", "i", "I"}
 	for i := 1; i < len(items); i++ {

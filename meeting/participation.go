@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// Channel is the way in which a person attends a meeting.
+// Channel is how a person attends a meeting, such as in the room or online.
 type Channel string
 
 // The ways of attending. The zero value is attendance in the room.
@@ -21,8 +21,9 @@ const (
 	ByApology Channel = "apology"
 )
 
-// Participation says how a member or guest takes part. With the zero value, a
-// member votes and a guest belongs to no group, and both are in the room.
+// Participation holds how a member or guest attends, whether a member has a
+// vote, and the heading under which a guest is listed. The zero value means in
+// the room, with a vote for a member and no heading for a guest.
 type Participation struct {
 	Channel Channel `json:"channel,omitempty"`
 	Group   string  `json:"group,omitempty"`   // such as "Staff" or "Committee"
@@ -131,12 +132,14 @@ type Group struct {
 
 func (g Group) hasDescription() bool { return g.Words != "" }
 
-// HasAttendanceInWords reports whether the secretary described a group in words.
+// HasAttendanceInWords reports whether the secretary described some attendees
+// in free text, such as "about 20 residents", instead of listing them.
 func (m *Meeting) HasAttendanceInWords() bool {
 	return slices.ContainsFunc(m.Groups, Group.hasDescription)
 }
 
-// GroupsSet replaces the groups that the attendance always lists.
+// GroupsSet replaces the headings, such as "Staff", that always appear in the
+// attendance section of the minutes.
 type GroupsSet struct {
 	Groups []Group `json:"groups,omitempty"`
 	Late   bool    `json:"late,omitempty"` // must be set exactly if Meeting.Finishing is true
@@ -167,10 +170,10 @@ func (b GroupsSet) check(m *Meeting, _ time.Time) error {
 
 func (b GroupsSet) apply(m *Meeting, _ Event) { m.Groups = b.Groups }
 
-// attendanceEvents returns the event payloads that give the next meeting, with
-// the given set-up, the lasting facts about attendance: who has no vote, the
-// groups, the size of the membership and the basis of the quorum. It carries
-// over nothing that was counted on the day.
+// attendanceEvents returns the event payloads that copy the lasting attendance
+// settings to the next meeting: who has no vote, headings such as "Staff", the
+// total membership and who counts towards the quorum. It copies nothing that
+// was counted on the day.
 func (b nextMeetingBuilder) attendanceEvents(setup Setup) (bodies []Body) {
 	var people []PersonParticipation
 	carry := func(from, to ID) {

@@ -13,8 +13,8 @@ import (
 // call opens a poll, and so does [PollDemanded].
 const Poll Method = "poll"
 
-// Split divides a number of votes between the three answers to a question. Any
-// votes that it leaves out were not cast.
+// Split holds the numbers of votes for, against and abstaining. Votes that were
+// not cast are in none of the three.
 type Split struct {
 	For     Votes `json:"for,omitempty"`
 	Against Votes `json:"against,omitempty"`
@@ -24,8 +24,8 @@ type Split struct {
 // Sum returns the number of votes in s, including abstentions.
 func (s Split) Sum() Votes { return s.For + s.Against + s.Abstain }
 
-// With returns s with n more votes on the given side. The side tally.None means
-// abstaining.
+// With returns s with n votes added for, against or abstaining, as side
+// selects. tally.None selects abstaining.
 func (s Split) With(side tally.Mark, n Votes) Split {
 	switch side {
 	case tally.Agree:
@@ -38,7 +38,8 @@ func (s Split) With(side tally.Mark, n Votes) Split {
 	return s
 }
 
-// On returns the votes that s gives to a side. The side tally.None means abstaining.
+// On returns the number of votes in s for, against or abstaining, as side
+// selects. tally.None selects abstaining.
 func (s Split) On(side tally.Mark) Votes {
 	switch side {
 	case tally.Agree:
@@ -94,8 +95,9 @@ func (r *Round) TotalsContradictInstructions() (instructed Split, disobey bool) 
 	return instructed, !all.FollowsInstructions(cast.With(r.Poll[0].Rest, rest))
 }
 
-// PollLine holds what has been entered in a poll for its motion, or for one of
-// its candidates.
+// PollLine holds the votes entered so far for one motion or candidate in a
+// poll. A poll is an open vote that counts the votes on each voting card,
+// instead of one per hand.
 type PollLine struct {
 	Cards  map[CardNumber]Split // the cards that were entered one by one
 	Totals *Split               // the tellers' totals; if set, Cards is empty
@@ -109,20 +111,23 @@ func (l PollLine) hasEntries() bool {
 	return len(l.Cards) > 0 || l.Totals != nil || l.Rest != tally.None
 }
 
-// startPoll makes r a poll in which nothing has been entered.
+// startPoll turns r into a poll, an open vote that is counted by voting card,
+// with no votes entered yet.
 func (r *Round) startPoll() {
 	r.ByName = r.Method == RollCallVote
 	r.Method, r.Rule.Weighted, r.Poll = Poll, true, make([]PollLine, len(r.Candidates))
 }
 
 // OpensPoll reports whether a vote under the rule r is a poll: a show of hands
-// or roll call in which votes are weighted.
+// or roll call in which members have different numbers of votes, such as one
+// per share.
 func (r Rule) OpensPoll() bool {
 	return r.Weighted && (r.Method == ShowOfHands || r.Method == RollCallVote)
 }
 
-// RuleMethod returns the method that a [Rule] needs in order to open a vote like
-// r. It differs from r.Method only for a poll.
+// RuleMethod returns the voting method to put in a [Rule] in order to hold
+// another vote like r. This is r.Method, except for a poll (a vote by voting
+// card), which a rule cannot name directly.
 func (r *Round) RuleMethod() Method {
 	switch {
 	case r.ByName:
@@ -134,9 +139,10 @@ func (r *Round) RuleMethod() Method {
 }
 
 // CardVotes returns how the voting card c voted in the poll r on the candidate
-// at the given index, and reports whether that was entered for the card. If
-// not, the votes follow the instructions of their absent owners, and the others
-// go to any side chosen for votes that were not entered.
+// at the given index, and reports whether the tellers entered that card. For a
+// card that was not entered, votes with an absent owner's instruction follow
+// it. Its other votes go to the side, if any, that was chosen for all remaining
+// votes.
 func (r *Round) CardVotes(candidate int, c Card) (s Split, entered bool) {
 	line := r.Poll[candidate]
 	s, entered = line.Cards[c.Number]
@@ -193,9 +199,9 @@ func (r *Round) MaxCardsYetToVote() (most int) {
 	return most
 }
 
-// countPoll returns the result of the poll r so far. The cards take the place of
-// ballot papers, and the votes that were cast are the valid votes. A majority of
-// the valid votes therefore leaves out those who were present but did not vote.
+// countPoll returns the result so far of r, a vote by voting card. It treats
+// each card as a ballot paper, and only the votes cast as valid. A majority of
+// the valid votes therefore ignores those who were present but did not vote.
 func (r *Round) countPoll() (tally.Verdict, error) {
 	splits, cast := make([]Split, len(r.Poll)), Votes(0)
 	t := tally.Totals{Returned: len(r.Cards), Valid: len(r.Cards), Names: make([]tally.Votes, len(r.Poll))}

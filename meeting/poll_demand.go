@@ -8,9 +8,10 @@ import (
 	"thuky/meeting/tally"
 )
 
-// PollDemanded replaces the show of hands on a motion with a poll under the same
-// majority. It may come before the hands are counted, or straight after their
-// result is declared. That result then ceases to be a decision of the meeting.
+// PollDemanded replaces the show of hands on a motion with a poll, which counts
+// the votes on each voting card. The majority needed stays the same. The demand
+// may come before the hands are counted, or straight after their result is
+// declared. That result then ceases to be a decision of the meeting.
 type PollDemanded struct {
 	Round ID     `json:"round"`
 	By    string `json:"by,omitempty"` // who demanded it, in the secretary's words

@@ -18,8 +18,9 @@ type CardVoted struct {
 	Split
 }
 
-// RestCalculated assigns all the votes that are not entered in a poll to one
-// side. If a card is entered later, its votes are taken out of that rest.
+// RestCalculated records that every vote not yet entered in a poll goes to one
+// side, as in "all the others are in favour". A voting card that is entered
+// later counts as entered instead.
 type RestCalculated struct {
 	Round     ID         `json:"round"`
 	Candidate ID         `json:"candidate"`
@@ -35,9 +36,10 @@ type PollTotalled struct {
 	Rest tally.Mark `json:"rest,omitempty"` // see PollLine.Rest
 }
 
-// PollCardsUpdated takes the cards of a poll from the attendance again, because
-// someone was registered after the count began. It removes the entries of cards
-// that have gone or changed; see [Meeting.PollCardChanges].
+// PollCardsUpdated rebuilds the voting cards of a poll from the current
+// attendance, because someone was registered after the count began. It discards
+// the votes entered for cards that have gone or changed; see
+// [Meeting.PollCardChanges].
 type PollCardsUpdated struct {
 	Round ID `json:"round"`
 }

@@ -23,7 +23,8 @@ const (
 	VotesCast QuorumBasis = "votes-cast"
 )
 
-// QuorumBases returns every basis of a quorum, the default first.
+// QuorumBases returns every choice of who counts towards the quorum, the
+// default first.
 func QuorumBases() []QuorumBasis { return []QuorumBasis{InPerson, WithProxies, WithPost, VotesCast} }
 
 // applyQuorumBasis returns q, which counts only those present at the given time
@@ -67,10 +68,11 @@ type CastQuorum struct {
 	Needed  Votes
 }
 
-// CastQuorumOf returns the quorum of the vote r, whose result is v. The votes
-// cast are the ballot papers returned, or the votes for and against. It reports
-// false if the quorum has another basis, the chair stated it, or a figure is
-// unknown.
+// CastQuorumOf compares the votes cast in the vote r, whose result is v, with
+// the number needed for a quorum. The votes cast are the ballot papers
+// returned, or the votes for and against. It reports false if the meeting's
+// quorum does not count votes cast, the chair stated the quorum, or a total
+// that it needs is unknown.
 func (m *Meeting) CastQuorumOf(r *Round, v tally.Verdict) (q CastQuorum, ok bool) {
 	if m.QuorumBasis != VotesCast || r.Uncounted() || len(v.Names) == 0 {
 		return q, false

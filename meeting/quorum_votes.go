@@ -8,7 +8,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// QuorumVotes holds the figures of a [Quorum] as numbers of votes.
+// QuorumVotes holds the totals of a [Quorum] measured in votes instead of
+// people: the votes of all members, those present, those sent by proxy or post,
+// and those needed.
 type QuorumVotes struct {
 	All         Votes // the votes of all members, including any known total that the list lacks
 	Present     Votes // the votes of the members present
@@ -65,8 +67,8 @@ func (m *Meeting) applyVoteWeightsToQuorum(
 	return q
 }
 
-// votesNeeded returns the votes that make the rule's share of the given total.
-// The result is at least 1.
+// votesNeeded returns how many votes make a quorum under r, given the votes of
+// all members. The result is at least 1.
 func (r QuorumRule) votesNeeded(all Votes) Votes {
 	// Dividing first avoids overflow, because the share has at most nine digits.
 	num, den := Votes(r.Share.Num), Votes(max(1, r.Share.Den))
@@ -78,7 +80,8 @@ func (r QuorumRule) votesNeeded(all Votes) Votes {
 	return max(1, needed)
 }
 
-// tooFewVotesError returns the refusal of a vote because v lacks the votes needed.
+// tooFewVotesError returns the error that says that too few votes are present
+// for a quorum.
 func (v QuorumVotes) tooFewVotesError() error {
 	w := Weighting{Decimals: v.decimals}
 	return refuse(ErrTooFewVotesPresent, w.formatVotesInAllLanguages(v.Needed),

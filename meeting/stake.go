@@ -40,7 +40,8 @@ func (s Stake) FormatForInput(l lang.Lang) string {
 	return formatDecimal(int64(s), stakeDecimals, "", point)
 }
 
-// FormatWithUnit returns s with the unit of the measure, such as "68.35 m²".
+// FormatWithUnit returns the amount s followed by the unit m, such as "68.35
+// m²".
 func (m Measure) FormatWithUnit(s Stake) (t lang.Text) {
 	format := cmp.Or(amountFormats[m], amountFormats[StatedVotes])
 	for l := range t {
@@ -116,11 +117,13 @@ var (
 	digitsPattern      = lazy.Regexp(`^\d+$`)
 )
 
-// ParseStake parses a stake as a person or a spreadsheet writes it, such as
-// "68,35 m²", "1,000,000" or "2.5%". Either mark may be the decimal mark. If a
-// single mark precedes three digits, as in "1.250", it groups the digits of
-// shares, is the decimal mark of a percentage, and otherwise has its meaning in
-// the language l. The error is ErrStake.
+// ParseStake parses a member's shares, floor area or percentage as a person or
+// a spreadsheet writes it: "1,000,000", "68,35 m²" or "2.5%". It returns
+// ErrStake for other text.
+//
+// Either a comma or a point may be the decimal mark. A number such as "1.250"
+// is ambiguous. It means 1250 for shares and 1.25 for a percentage, and is
+// otherwise read as is usual in the language l.
 func (m Measure) ParseStake(l lang.Lang, typed string) (Stake, error) {
 	text := stakeSuffixPattern().ReplaceAllString(strings.Join(strings.Fields(typed), " "), "")
 	group, point := l.NumberMarks()

@@ -30,8 +30,9 @@ func (b VerbChosen) check(m *Meeting, _ time.Time) error {
 
 func (b VerbChosen) apply(m *Meeting, _ Event) { m.Title(b.Title).verb = b.Verb }
 
-// Verb returns the verb that was set by [VerbChosen]. It returns "" if there is
-// none, or if t is nil or an election to an office.
+// Verb returns the verb with which documents report the winners of the award t,
+// such as "recommends"; see [VerbChosen]. It returns "" if none was chosen, or
+// if t is nil or an election to an office.
 func (t *Title) Verb() string {
 	if t == nil || t.Office != Award {
 		return ""
@@ -39,9 +40,10 @@ func (t *Title) Verb() string {
 	return t.verb
 }
 
-// NeedsProposal reports whether the winners of t are submitted to another body. Those
-// of an election are not, nor are those of an award whose verb asks for nothing, such
-// as "xếp loại" or "chooses".
+// NeedsProposal reports whether the winners of the award t must be proposed to
+// another organisation for approval. It is false for an election. It is also
+// false if the verb that reports the winners is final, such as "xếp loại" or
+// "chooses".
 func (t *Title) NeedsProposal() bool {
 	return t.Office == Award && !t.Rates() && (t.verb == "" || requestVerbPattern().MatchString(t.verb))
 }

@@ -44,8 +44,9 @@ func (n NewTitle) FittedToBallotType() NewTitle {
 // supply for a meeting in the language l.
 func BallotProfiles(l lang.Lang) []Profile { return votingRulesFromPresets(ballot.Presets(l)) }
 
-// votingRulesFromPresets returns a voting rule for each preset, with every ballot paper
-// entered.
+// votingRulesFromPresets converts the presets of package ballot to ready-made
+// voting rules. Under each rule, the tellers enter the ballot papers one by one
+// instead of as totals.
 func votingRulesFromPresets(presets []ballot.Preset) (profiles []Profile) {
 	for _, p := range presets {
 		profiles = append(profiles,
@@ -54,8 +55,9 @@ func votingRulesFromPresets(presets []ballot.Preset) (profiles []Profile) {
 	return profiles
 }
 
-// ResultTable returns v, a result of the vote, as a table of figures. The table
-// reflects what the meeting decided after the declaration, such as a tie.
+// ResultTable returns v, a result of the vote, as a table for documents and
+// screens. The table includes what the meeting decided after the declaration,
+// such as who won a tie.
 func (r *Round) ResultTable(w ballot.Wording, v tally.Verdict) ballot.Result {
 	if r.Rule.Weighted {
 		w.Number = func(n int) string { return r.FormatVotes(w.Speaks(), n) }
@@ -69,12 +71,13 @@ func (r *Round) ResultTable(w ballot.Wording, v tally.Verdict) ballot.Result {
 	return r.BallotType().Result(w, r.withSettledTie(v))
 }
 
-// HasStages reports whether the vote is counted in stages. The votes of a name in its
-// verdict are then only first choices, which need not explain who won.
+// HasStages reports whether the vote is counted in stages, as when ranked
+// choices are transferred between candidates. The result then shows only each
+// candidate's first choices, which need not explain who won.
 func (r *Round) HasStages() bool { return ballot.DefinitionOf(r.Rule).HasStages && !r.Uncounted() }
 
-// withSettledTie returns v with the winners of the vote's tie among the elected.
-// It returns v unchanged unless a settlement has named them.
+// withSettledTie returns the result v with the candidates who won a tie-break
+// added to those elected. It returns v unchanged if no tie has been settled.
 func (r *Round) withSettledTie(v tally.Verdict) tally.Verdict {
 	if r.Settlement == nil || len(r.Settlement.Names) == 0 {
 		return v

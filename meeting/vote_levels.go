@@ -18,7 +18,8 @@ type LevelsDecided struct {
 	Reason string           `json:"reason"`
 }
 
-// CandidateLevel is the level of one candidate in a graded vote.
+// CandidateLevel is the grade, such as "excellent", given to one candidate in a
+// vote that grades people.
 type CandidateLevel struct {
 	Candidate ID  `json:"candidate"`
 	Level     int `json:"level"` // the position in [Round.LevelNames], from 1
@@ -76,8 +77,8 @@ func (b LevelsDecided) apply(m *Meeting, e Event) {
 	r.LevelDecisions = append(r.LevelDecisions, LevelDecision{b, e.Occurred})
 }
 
-// LevelNames returns the levels that the vote gives its candidates, best first. It
-// returns nil if the vote gives none.
+// LevelNames returns the names of the grades that the vote can give its
+// candidates, best first. It returns nil if the vote does not grade them.
 func (r *Round) LevelNames() []string {
 	if grader, ok := ballot.GraderOf(r.Rule); ok {
 		return grader.Levels()
@@ -85,9 +86,10 @@ func (r *Round) LevelNames() []string {
 	return nil
 }
 
-// Levels returns each candidate's level as a position in [Round.LevelNames], from 1.
-// It is 0 for a candidate on whom the meeting has yet to decide. Levels returns nil
-// unless the vote gives levels and is declared.
+// Levels returns each candidate's grade as a number, where 1 is the best; see
+// [Round.LevelNames]. The number is 0 if the meeting has yet to decide on the
+// candidate. The result is nil unless the vote grades its candidates and has
+// been declared.
 func (r *Round) Levels() []int {
 	grader, ok := ballot.GraderOf(r.Rule)
 	if !ok || r.State != Declared || grader.Levels() == nil {
@@ -114,16 +116,17 @@ func (r *Round) LevelsByName() (names []string) {
 	return names
 }
 
-// WithLevels returns a copy of the graded vote r as it would be after b, which must
-// name only candidates of r.
+// WithLevels returns a copy of the vote r in which the candidates have the
+// grades that b gives them. b must name only candidates of r.
 func (r *Round) WithLevels(b LevelsDecided) *Round {
 	after := *r
 	after.LevelDecisions = append(slices.Clip(r.LevelDecisions), LevelDecision{LevelsDecided: b})
 	return &after
 }
 
-// levelsDecidedByMeeting returns the level that the meeting last gave each candidate, or 0 if
-// it gave none. It returns nil if the meeting has decided on nobody.
+// levelsDecidedByMeeting returns the grade that the meeting last chose for each
+// candidate after the vote, or 0 if it chose none. It returns nil if the
+// meeting chose no grade for anyone.
 func (r *Round) levelsDecidedByMeeting() []int {
 	if len(r.LevelDecisions) == 0 {
 		return nil

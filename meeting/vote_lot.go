@@ -20,7 +20,8 @@ type LotDrawn struct {
 	Witnesses string `json:"witnesses"`
 }
 
-// TimedLot is a lot and the time at which it was drawn.
+// TimedLot is the outcome of drawing lots to break a tie, with the time of the
+// draw.
 type TimedLot struct {
 	LotDrawn
 	At time.Time
@@ -67,8 +68,9 @@ func (r *Round) PendingDraw(v tally.Verdict) *ballot.Draw {
 	return pending
 }
 
-// UsedLot reports whether the declared result depends on the lot. It does not if a
-// correction to a ballot paper removed the tie.
+// UsedLot reports whether the declared result depends on the given drawing of
+// lots. It does not if a correction to a ballot paper removed the tie that the
+// draw broke.
 func (r *Round) UsedLot(lot TimedLot) bool {
 	used, _ := r.usedAndPendingLots(r.Verdict)
 	return slices.ContainsFunc(used, func(l ballot.Lot) bool { return l.Equal(lot.Draw) })
@@ -90,7 +92,8 @@ func (r *Round) usedAndPendingLots(v tally.Verdict) (used []ballot.Lot, pending 
 	return nil, nil
 }
 
-// lotsForCount returns the lots of the vote in the form that a [ballot.Type] reads.
+// lotsForCount returns the outcomes of the lots drawn to break ties in the
+// vote, in the form that a [ballot.Type] reads.
 func (r *Round) lotsForCount() (lots []ballot.Lot) {
 	for _, l := range r.Lots {
 		lots = append(lots, l.Lot)

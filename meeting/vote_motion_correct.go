@@ -135,7 +135,8 @@ func (r *Round) canBePutAgain() bool {
 	return r.State == PutOff || r.State == Void || r.State == Divided
 }
 
-// correctExactMatch returns the correction of text, or text itself if b has none.
+// correctExactMatch returns the corrected wording of a motion if b corrects
+// exactly the given text. Otherwise it returns text unchanged.
 func (b MotionCorrected) correctExactMatch(text string) string {
 	if i := slices.IndexFunc(b.Texts, func(c TextCorrection) bool { return c.Was == text }); i >= 0 {
 		return b.Texts[i].Now
@@ -143,9 +144,10 @@ func (b MotionCorrected) correctExactMatch(text string) string {
 	return text
 }
 
-// correctLooseMatch returns the correction of text, or text itself if b has none. It
-// compares texts with [name.Equal] instead of exactly, because a vote is
-// matched with a submitted or postponed motion in the same way.
+// correctLooseMatch returns the corrected wording of a motion if b corrects a
+// text that equals the given one according to [name.Equal]. Otherwise it
+// returns text unchanged. The comparison is loose because a vote is matched
+// with a submitted or postponed motion in the same way.
 func (b MotionCorrected) correctLooseMatch(text string) string {
 	if i := slices.IndexFunc(b.Texts, func(c TextCorrection) bool { return name.Equal(c.Was, text) }); i >= 0 {
 		return b.Texts[i].Now
@@ -168,7 +170,8 @@ func (b MotionCorrected) correctMotionCopiesInItem(m *Meeting, it *Item, r *Roun
 	}
 }
 
-// correctItemName corrects the postponed motion that an item's name quotes.
+// correctItemName corrects the wording of a postponed motion where the name of
+// the agenda item quotes it.
 func (b MotionCorrected) correctItemName(it *Item) {
 	it.Name = strings.Replace(it.Name, "“"+it.Motion(), "“"+b.correctLooseMatch(it.Motion()), 1)
 }

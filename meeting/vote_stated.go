@@ -9,8 +9,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// ResultWord is the word by which the secretary reports a result that has no
-// figures.
+// ResultWord is an outcome, such as "carried", that the secretary reports for a
+// vote without giving the numbers of votes.
 type ResultWord string
 
 // The words for a result without figures. All but WordLost mean that the motion
@@ -25,7 +25,8 @@ const (
 	WordLost     ResultWord = "lost"
 )
 
-// ResultWords returns every word for a result without figures.
+// ResultWords returns every outcome, such as "carried", that can be reported
+// without the numbers of votes.
 func ResultWords() []ResultWord {
 	return []ResultWord{WordAgreed, WordCarried, WordApproved, WordAdopted, WordReceived, WordNoted, WordLost}
 }
@@ -43,8 +44,8 @@ var resultWordNames = map[ResultWord]lang.Text{
 // Name returns the word as documents and screens print it, in lower case.
 func (w ResultWord) Name() lang.Text { return resultWordNames[w] }
 
-// Assent says how widely a result without figures was supported. It is empty if
-// the secretary did not say.
+// Assent says how widely a result was supported, such as unanimously, if the
+// numbers of votes were not recorded. It is empty if the secretary did not say.
 type Assent string
 
 // The degrees of assent.
@@ -53,8 +54,9 @@ const (
 	Unanimous     Assent = "unanimous"
 )
 
-// StatedMethod is the way in which a motion without figures was put to the vote.
-// It is empty if the secretary did not mention a vote.
+// StatedMethod is how a motion was voted on, such as by a show of hands, if the
+// numbers of votes were not recorded. It is empty if the secretary did not
+// mention a vote.
 type StatedMethod string
 
 // The methods of a vote without figures.
@@ -63,15 +65,16 @@ const (
 	ByHands StatedMethod = "hands"
 )
 
-// Statement is all that is known about how a result without figures was reached.
+// Statement holds what the secretary reported about a result for which the
+// numbers of votes were not recorded.
 type Statement struct {
 	Word   ResultWord   `json:"word,omitempty"` // for an election or award, WordAgreed or empty
 	Assent Assent       `json:"assent,omitempty"`
 	By     StatedMethod `json:"by,omitempty"` // for a motion only
 }
 
-// ResultStated records a result whose figures nobody gave. It takes
-// one of three forms:
+// ResultStated records a result, such as "carried", without the numbers of
+// votes. It takes one of three forms:
 //
 //   - ID, Question and Motion record a new motion with its result.
 //   - Round ends an open motion for which nothing has been counted.
@@ -128,8 +131,9 @@ func (b ResultStated) check(m *Meeting, at time.Time) error {
 	return firstError(err, refuseIf(b.Word == WordLost && b.Assent != "", ErrLostWithAssent), b.checkReplay(m))
 }
 
-// CheckQuorumForStatedResult returns an error if the lack of a quorum prevents a result
-// without figures. A write-up without attendance needs no quorum.
+// CheckQuorumForStatedResult returns an error if there is no quorum for
+// recording a result without the numbers of votes. A meeting that is entered
+// afterwards, with no attendance, needs no quorum.
 func (m *Meeting) CheckQuorumForStatedResult() error {
 	if m.IsWrittenUpWithoutAttendance() {
 		return nil
@@ -196,8 +200,9 @@ func (b ResultStated) checkReplay(m *Meeting) error {
 
 func (b ResultStated) isWinner(c Candidate) bool { return slices.Contains(b.Winners, c.ID) }
 
-// toRoundOpened returns the event payload that opens the vote in which the result
-// is stored. Of its rule, only the number of seats has a meaning.
+// toRoundOpened returns the event payload that opens a vote in which to store
+// this uncounted result. In the vote's rule, only the number of seats has a
+// meaning.
 func (b ResultStated) toRoundOpened() RoundOpened {
 	rule := MotionRule()
 	rule.Quota = b.Seats
@@ -221,8 +226,9 @@ func (b ResultStated) apply(m *Meeting, e Event) {
 	RoundDeclared{Round: r.ID, Verdict: r.statedVerdict(), Decision: m.decisionIDFor(r)}.apply(m, e)
 }
 
-// statedVerdict returns the verdict of a result without figures. Its winners are
-// in the order of the candidates, and all its vote counts are zero.
+// statedVerdict returns the result of r, a vote whose outcome was reported
+// without the numbers of votes. Its winners are in the order of the candidates,
+// and all its counts are zero.
 func (r *Round) statedVerdict() tally.Verdict {
 	return r.uncountedVerdict(func(c Candidate) bool { return slices.Contains(r.statedWinners, c.ID) })
 }
@@ -241,7 +247,8 @@ var _ = registerEvent[SecondingNoted]()
 // Kind returns the name and version of the event in the record.
 func (SecondingNoted) Kind() string { return "seconding-noted/1" }
 
-// secondedField returns the field that b sets, or nil if b names no motion or nominee.
+// secondedField returns a pointer to the Seconded flag of the motion or nominee
+// that b names, or nil if there is no such motion or nominee.
 func (b SecondingNoted) secondedField(m *Meeting) *bool {
 	if r := m.Round(b.Round); r != nil && r.Title == "" && b.Title+b.Nominee == "" {
 		return &r.Seconded
@@ -264,8 +271,9 @@ func (b SecondingNoted) check(m *Meeting, _ time.Time) error {
 
 func (b SecondingNoted) apply(m *Meeting, _ Event) { *b.secondedField(m) = b.Seconded }
 
-// NextRoundForStatedResult returns the candidates and seats for a result of t without figures,
-// as they will be once nominations are closed. It has no candidates if no further
+// NextRoundForStatedResult returns the candidates and seats to offer when the
+// secretary enters the winners of the election t without the numbers of votes.
+// It treats nominations as closed. The result has no candidates if no further
 // round can be held.
 func (m *Meeting) NextRoundForStatedResult(t *Title) Next {
 	closed := *t

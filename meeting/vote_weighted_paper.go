@@ -10,8 +10,9 @@ import (
 // This file has the rules for a secret vote whose ballot papers carry votes. Each
 // paper is entered by the number of its voting card, or by its votes alone.
 
-// PaperVotes holds the numbers of votes on a ballot paper. It is zero unless the
-// rule is weighted or cumulative.
+// PaperVotes holds how many votes one ballot paper carries. It is zero unless
+// voters have several votes, either from shares or the like, or to spread
+// between candidates.
 type PaperVotes struct {
 	Card  CardNumber `json:"card,omitempty"`  // 0 if the paper was entered by its votes alone
 	Votes Votes      `json:"votes,omitempty"` // the votes that it carries under a weighted rule
@@ -49,8 +50,9 @@ func pileOrSinglePaper(single PaperVotes, pile []PaperVotes) []PaperVotes {
 	return []PaperVotes{single}
 }
 
-// checkEnteredPapersFitRule returns an error unless an event with the given single paper or
-// pile can be counted under the rule of r.
+// checkEnteredPapersFitRule returns an error unless the voting rule of r can
+// count the ballot papers that an event enters. The event enters those in pile
+// or, if pile is empty, the single paper.
 func (r *Round) checkEnteredPapersFitRule(single PaperVotes, pile []PaperVotes, spoiledReason string) error {
 	if len(pile) > 0 && (!r.Rule.Weighted || !single.IsZero()) {
 		return refuse(ErrWrongMethod)
@@ -128,9 +130,10 @@ func (r *Round) paperNumbersByCard() map[CardNumber]int {
 	return entered
 }
 
-// RemainingCards returns a ballot paper for each card of r that is neither in the
-// running count nor among the exceptions. It returns an error if the remaining
-// cards cannot be known, if there are none, or if an exception is not in the vote.
+// RemainingCards returns a ballot paper for each voting card of r that has not
+// been entered in the current count, apart from the cards in except. It returns
+// an error if the remaining cards cannot be known, if there are none, or if a
+// card in except is not in the vote.
 func (r *Round) RemainingCards(except ...CardNumber) (pile []PaperVotes, err error) {
 	if slices.ContainsFunc(r.papersInCurrentCount(), func(p Paper) bool { return p.Card == 0 }) {
 		return nil, refuse(ErrPaperWithoutCard)
@@ -150,15 +153,16 @@ func (r *Round) RemainingCards(except ...CardNumber) (pile []PaperVotes, err err
 	return pile, refuseIf(len(pile) == 0, ErrNoCardsLeft)
 }
 
-// CountCardsWithVotes returns the number of ballot papers that r needs under a weighted
-// rule, which is one for each card that has votes.
+// CountCardsWithVotes returns how many voting cards in r carry at least one
+// vote. If votes depend on shares or the like, this is the number of ballot
+// papers needed.
 func (r *Round) CountCardsWithVotes() tally.Papers {
 	return tally.Papers(countFunc(r.Cards, func(c Card) bool { return c.Votes > 0 }))
 }
 
-// CountTraceablePapers returns the number of ballot papers in r whose votes identify
-// their voter, because no other card has as many. It is 0 unless the vote is secret
-// and weighted.
+// CountTraceablePapers returns how many ballot papers in r would reveal their
+// voter, because nobody else has the same number of votes. It is 0 unless the
+// vote is secret and votes depend on shares or the like.
 func (r *Round) CountTraceablePapers() (n tally.Papers) {
 	if !r.Rule.Weighted || !r.Method.Secret() {
 		return 0
@@ -175,10 +179,10 @@ func (r *Round) CountTraceablePapers() (n tally.Papers) {
 	return n
 }
 
-// totalsBeforeWeightedCount returns the totals known before the weighted secret vote
-// r is counted: the ballot papers issued, and the votes owned, present and
-// issued. It omits the numbers of people, because a member with several proxies
-// has several ballot papers.
+// totalsBeforeWeightedCount returns the totals known before counting r, a
+// secret vote by shares or the like: the ballot papers issued, and the votes
+// owned, present and issued. It omits the numbers of people, because a member
+// with several proxies has several ballot papers.
 func (r *Round) totalsBeforeWeightedCount() tally.Heads {
 	in := r.InVotes
 	return tally.Heads{Issued: r.Issued, Votes: tally.HeadWeights{

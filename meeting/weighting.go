@@ -7,8 +7,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// Measure is the unit of a member's [Stake], such as shares. Each whole unit
-// gives one vote.
+// Measure is what determines a member's number of votes, such as shares or
+// floor area. Each whole unit gives one vote.
 type Measure string
 
 // The measures by which votes can be weighted.
@@ -20,10 +20,12 @@ const (
 	StatedVotes Measure = "votes"   // such as the votes of a branch; one if no number is given
 )
 
-// Measures returns every measure, the default first.
+// Measures returns everything that can determine a member's number of votes,
+// such as shares, with the default first.
 func Measures() []Measure { return []Measure{OneVoteEach, Shares, FloorArea, Percentage, StatedVotes} }
 
-// Rounding is the treatment of the fraction in a member's stake.
+// Rounding says how a fractional amount, such as 68.35 m² of floor area, is
+// rounded to give a member's votes.
 type Rounding string
 
 // The ways of rounding a stake to votes.
@@ -36,8 +38,8 @@ const (
 // Roundings returns every way of rounding, the default first.
 func Roundings() []Rounding { return []Rounding{Unrounded, RoundDown, RoundNearest} }
 
-// Weighting says how the members' stakes become votes. With the zero value, each
-// member has one vote.
+// Weighting says how members' shares, floor areas or similar amounts are
+// converted to votes. With the zero value, each member has one vote.
 type Weighting struct {
 	Measure  Measure  `json:"measure,omitempty"`
 	Rounding Rounding `json:"rounding,omitempty"`
@@ -60,7 +62,8 @@ func (m *Meeting) IsWeighted() bool { return m.Weighting.Measure != OneVoteEach 
 // stakeSteps holds the stake that gives a Votes value of 1, by Weighting.Decimals.
 var stakeSteps = [stakeDecimals + 1]Stake{1_000_000, 100_000, 10_000, 1000, 100, 10, 1}
 
-// VotesFor returns the votes that the stake s gives.
+// VotesFor returns the number of votes that a member gets for s, an amount of
+// shares, floor area or the like.
 func (w Weighting) VotesFor(s Stake) Votes {
 	if w.Rounding == RoundNearest {
 		s += WholeStake / 2
@@ -71,8 +74,8 @@ func (w Weighting) VotesFor(s Stake) Votes {
 	return Votes(s / stakeSteps[w.Decimals])
 }
 
-// RoundingSentence says how stakes are rounded to votes. It returns an empty text if
-// they are not.
+// RoundingSentence returns a sentence that says how members' floor areas or
+// similar amounts are rounded to votes. It is empty if they are not rounded.
 func (w Weighting) RoundingSentence() lang.Text {
 	switch {
 	case w.Rounding == RoundDown && w.Measure == FloorArea:
@@ -110,7 +113,8 @@ func (w Weighting) ParseVotes(l lang.Lang, typed string) (Votes, error) {
 	return Votes(s / stakeSteps[w.Decimals]), nil
 }
 
-// formatVotesInAllLanguages returns v in every language, for use in a refusal.
+// formatVotesInAllLanguages formats the number of votes v in every language,
+// for use in an error message.
 func (w Weighting) formatVotesInAllLanguages(v Votes) (t lang.Text) {
 	for l := range t {
 		t[l] = w.FormatVotes(lang.Lang(l), v)
@@ -118,8 +122,9 @@ func (w Weighting) formatVotesInAllLanguages(v Votes) (t lang.Text) {
 	return t
 }
 
-// VotesOf returns the votes that the member u owns, whoever casts them. The
-// result is 0 if u has no vote, or needs a stake and has none.
+// VotesOf returns how many votes the member u owns, including any given to a
+// proxy. It returns 0 if u has no right to vote, or if votes depend on shares
+// or the like and none were entered for u.
 func (m *Meeting) VotesOf(u *Unit) Votes {
 	if !m.HasVote(u) {
 		return 0
@@ -139,8 +144,9 @@ func (w *Weighting) votesForMemberStake(s Stake) Votes {
 	return w.VotesFor(s)
 }
 
-// ListedStake returns the sum of the stakes on the member list, and the number of
-// members with a vote who need a stake and have none.
+// ListedStake returns the total shares, floor area or similar amount of the
+// members on the list. missing counts the members with a vote for whom the
+// amount is needed but was not entered.
 func (m *Meeting) ListedStake() (sum Stake, missing People) {
 	for _, u := range m.Units {
 		sum += u.Stake
@@ -155,7 +161,9 @@ func (m *Meeting) ListedStake() (sum Stake, missing People) {
 	return sum, missing
 }
 
-// unlistedVotes returns the votes in the known total that the member list lacks.
+// unlistedVotes returns the votes of members who are not on the member list:
+// the total that was entered for the organisation, less the votes of those
+// listed.
 func (m *Meeting) unlistedVotes() Votes {
 	if m.Weighting.Total == 0 {
 		return 0
@@ -164,14 +172,16 @@ func (m *Meeting) unlistedVotes() Votes {
 	return m.Weighting.VotesFor(max(0, m.Weighting.Total-listed))
 }
 
-// MemberStake is the stake of one member. A zero Stake removes it.
+// MemberStake is one member's shares, floor area or similar amount. A zero
+// Stake removes the amount entered earlier.
 type MemberStake struct {
 	Unit  ID    `json:"unit"`
 	Stake Stake `json:"stake"`
 }
 
-// VotesWeighted sets how votes are weighted, and the stakes of some members. The
-// others keep theirs. Weighting.Decimals is derived and stored in the event.
+// VotesWeighted sets what determines members' numbers of votes, such as shares,
+// and the amounts that some members own. Other members keep their amounts.
+// Weighting.Decimals is derived and stored in the event.
 type VotesWeighted struct {
 	Weighting
 	Stakes []MemberStake `json:"stakes,omitempty"`
@@ -185,7 +195,8 @@ func (VotesWeighted) Kind() string { return "votes-weighted/1" }
 
 func (b VotesWeighted) joinsPrevious() bool { return b.With }
 
-// stakesAfter returns the stake that each member has after b.
+// stakesAfter returns the shares, floor area or similar amount that each member
+// will own once b is applied.
 func (b VotesWeighted) stakesAfter(m *Meeting) map[ID]Stake {
 	stakes := make(map[ID]Stake, len(m.Units))
 	for _, u := range m.Units {
@@ -217,8 +228,9 @@ func (b VotesWeighted) withDerivedFields(m *Meeting) Body {
 	return b
 }
 
-// hasCountedVotes reports whether r has valid figures that depend on the members'
-// numbers of votes.
+// hasCountedVotes reports whether changing members' shares or the like would
+// invalidate the vote r. It would if r goes by those amounts, is open or
+// declared, and has had votes counted or ballot papers issued.
 func (r *Round) hasCountedVotes() bool {
 	hasFigures := (r.Counted() && !r.Uncounted()) || r.Issued != nil
 	return r.Rule.Weighted && hasFigures && (r.State == Open || r.State == Declared)
@@ -240,8 +252,9 @@ func (b VotesWeighted) check(m *Meeting, _ time.Time) error {
 	return firstError(refuseIf(b.Weighting == was && len(changed) == 0, ErrNoChange), b.checkHoldingsFit(m))
 }
 
-// checkHoldingsFit returns an error if, under the new weighting, a proxy or
-// vote by post would carry votes that its absent member does not own.
+// checkHoldingsFit returns an error if an existing proxy or vote by post would
+// be invalid once b changes the members' numbers of votes. For example, it
+// might give away more shares than its absent member then owns.
 func (b VotesWeighted) checkHoldingsFit(m *Meeting) error {
 	stakes, given := b.stakesAfter(m), map[ID]Stake{}
 	for _, h := range filter(m.Holdings, m.IsHoldingUsable) {
@@ -292,8 +305,9 @@ func (b VotesWeighted) apply(m *Meeting, _ Event) {
 	m.updateVoters()
 }
 
-// weightingEvents returns the event payloads that give the next meeting, with the
-// given set-up, the same weighting and stakes.
+// weightingEvents returns the event payloads that copy the members' shares or
+// similar amounts to the next meeting, with the rule that converts them to
+// votes.
 func (b nextMeetingBuilder) weightingEvents(setup Setup) (bodies []Body) {
 	const maxPerEvent = 20_000 // keeps each event well below MaxEventSize
 	if !b.last.IsWeighted() {

@@ -44,9 +44,9 @@ func (m *Meeting) When(t time.Time) Moment {
 	return moment
 }
 
-// WhenCorrected returns what is known about the time of the formal correction a.
-// A correction that follows the close of a written-up meeting is no part of that
-// meeting. It is made when it is entered, unless the secretary gave it a time.
+// WhenCorrected returns what is known about the time of the formal correction
+// a. If a meeting was entered afterwards and corrected after its close, the
+// correction is dated when it was typed, unless the secretary gave it a time.
 func (m *Meeting) WhenCorrected(a Amendment) Moment {
 	moment := m.When(a.At)
 	if moment.TimeKnown || a.entered.IsZero() {
@@ -69,8 +69,8 @@ func (i Info) startOfMeetingDay() time.Time {
 	return time.Date(start.Year(), start.Month(), start.Day(), 0, 0, 0, 0, start.Location())
 }
 
-// writeUp is the state of a meeting that is written up. It is zero for any
-// other meeting.
+// writeUp holds the times given for a meeting that is entered after it took
+// place. It is zero for a meeting that is recorded as it happens.
 type writeUp struct {
 	WrittenUp
 	seq   uint64      // the number of the WrittenUp event
@@ -121,8 +121,8 @@ var (
 	})
 )
 
-// NewWrittenUp returns the payload that starts writing up the meeting with the
-// given details.
+// NewWrittenUp returns the event payload that marks the meeting described by
+// info as being entered after it took place.
 func NewWrittenUp(info Info) WrittenUp { return WrittenUp{info.startOfMeetingDay().UTC()} }
 
 // Kind returns the name and version of the event in the record.
@@ -152,8 +152,9 @@ const maxGivenDay = 9999
 // givenTimeLayout is the layout of TimeGiven.Time.
 const givenTimeLayout = "15:04"
 
-// NewTimeGiven returns the payload that gives the time t, to the minute, to the
-// event with the given number.
+// NewTimeGiven returns the event payload that records that the event numbered
+// seq happened at the time t, to the minute. It is for a meeting that is
+// entered after it took place.
 func NewTimeGiven(info Info, seq uint64, t time.Time) TimeGiven {
 	day := Info{Start: t, Locale: info.Locale}.startOfMeetingDay()
 	return TimeGiven{
@@ -203,9 +204,10 @@ func (w writeUp) givenTimesAfter(b TimeGiven) []TimeGiven {
 	return given
 }
 
-// EventsThatAcceptTime returns the events of a written-up meeting to which a time can be
-// given, oldest first. They are the events in force since [WrittenUp], apart
-// from those that give a time.
+// EventsThatAcceptTime returns the events for which the secretary can say when
+// they happened, in a meeting that is entered afterwards. These are the events
+// since [WrittenUp], oldest first, except those that were undone or that only
+// give a time.
 func (m *Meeting) EventsThatAcceptTime() []Step {
 	return filter(m.history.done, func(s Step) bool {
 		_, givesTime := s.Body.(TimeGiven)

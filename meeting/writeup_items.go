@@ -2,10 +2,11 @@ package meeting
 
 import "time"
 
-// TakenAt returns the time that places an agenda item among the others, which is
-// when it or one of its sub-items first began. It ignores items that were only
-// ticked off as a write-up was closed, because nobody said when those were taken.
-// It returns the zero time if no item remains.
+// TakenAt returns when an agenda item or any of its sub-items first began, for
+// sorting items in the order in which they were taken. It ignores items that
+// were merely ticked off when closing a meeting entered afterwards, because
+// nobody said when those were taken. It returns the zero time if no other item
+// began.
 func (m *Meeting) TakenAt(it *Item) (first time.Time) {
 	for _, part := range m.Branch(it) {
 		if len(part.Spans) > 0 && !part.unordered && (first.IsZero() || part.Spans[0].From.Before(first)) {
@@ -15,8 +16,9 @@ func (m *Meeting) TakenAt(it *Item) (first time.Time) {
 	return first
 }
 
-// markUnorderedItems marks the agenda items that were first begun directly
-// before the closing event of a write-up, with nothing entered under them.
+// markUnorderedItems flags the agenda items whose real order is unknown in a
+// meeting that is entered afterwards. These items were merely ticked off just
+// before the closing event, with nothing entered under them.
 func (m *Meeting) markUnorderedItems(closing Event) {
 	for seq := closing.Seq - 1; seq > 0; seq-- {
 		it := findFunc(m.Items, func(it *Item) bool { return it.begunBy == seq })
@@ -27,10 +29,11 @@ func (m *Meeting) markUnorderedItems(closing Event) {
 	}
 }
 
-// votingItemBegunAtClose returns the agenda item for voting, as the proper place for
-// the election or award r in a meeting that is entered afterwards. It returns
-// nil unless r was entered under a preliminary item, such as the roll call, and
-// the item for voting was merely ticked off when the meeting was closed.
+// votingItemBegunAtClose returns the agenda item for voting if the election or
+// award r belongs there but was entered elsewhere, and otherwise nil. This
+// happens in a meeting that is entered afterwards: r was entered under a
+// preliminary item, such as the roll call, and the item for voting was merely
+// ticked off at the close.
 func (m *Meeting) votingItemBegunAtClose(r *Round) *Item {
 	if r.Title == "" || !m.IsWrittenUp() {
 		return nil
